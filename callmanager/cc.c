@@ -2,7 +2,7 @@
  */
 #include "callmanager/process.h"
 
-enum { READY };
+enum { READY = 0 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

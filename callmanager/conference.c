@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-enum { READY, ENDING };
+enum { READY = 0, ENDING = 1 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

@@ -9,7 +9,7 @@
 
 #include "common/base/roster.h"
 
-enum { READY };
+enum { READY = 0 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

@@ -11,12 +11,12 @@
 #include "callmanager/station.h"
 
 enum {
-	CTI_STATION_INITIAL,
-	CTI_STATION_REGISTERED,
-	CTI_STATION_OWNER_ALIVE, /* its CTIManagers are lost; somebody may come back for it */
-	CTI_STATION_UNREGISTERING,
-	CTI_STATION_LEAVING,
-	CTI_STATION_GONE,
+	CTI_STATION_INITIAL = 0,
+	CTI_STATION_REGISTERED = 1,
+	CTI_STATION_OWNER_ALIVE = 2, /* its CTIManagers are lost; somebody may come back for it */
+	CTI_STATION_UNREGISTERING = 3,
+	CTI_STATION_LEAVING = 4,
+	CTI_STATION_GONE = 5,
 };
 
 struct cti_station_d {

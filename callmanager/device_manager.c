@@ -5,7 +5,14 @@
 
 #include <string.h>
 
-enum { DATABASE, DATABASE_WAIT, DIGIT_ANALYSIS, CALL_CONTROL, COMPLETE, RELOADING };
+enum {
+	DATABASE = 0,
+	DATABASE_WAIT = 1,
+	DIGIT_ANALYSIS = 2,
+	CALL_CONTROL = 3,
+	COMPLETE = 4,
+	RELOADING = 5
+};
 
 static const struct sdl_state states[] = {
 	[DATABASE] = { "database", 0, PARAM_NONE, "Db, which always answers" },

@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-enum { LOCKING, PREPARING, COMMITTING };
+enum { LOCKING = 0, PREPARING = 1, COMMITTING = 2 };
 
 static const struct sdl_state states[] = {
 	[LOCKING] = { "locking", 0, PARAM_NONE,

@@ -20,23 +20,23 @@
 #include "callmanager/srtp.h"
 
 enum leg_state {
-	LEG_NULL,
-	LEG_CALL_INITIATED,  /* dial tone */
-	LEG_OVERLAP_SENDING, /* some digits are there */
-	LEG_CALL_PROCEEDING, /* on its way to the called line */
-	LEG_CALL_DELIVERED,  /* the other side rings */
-	LEG_CALL_PRESENT,    /* offered to an application */
-	LEG_CALL_RECEIVED,   /* rings here */
-	LEG_CONNECT_REQUEST, /* answered here; another device may have been faster */
-	LEG_ACTIVE10,
-	LEG_HOLD,
-	LEG_REDIRECT_REQUEST,	/* has asked the other leg to go on without it */
-	LEG_REROUTING,		/* was asked so, and looks for the new party */
-	LEG_TRANSFER_REQUEST,	/* locked: the other side is about to get another peer */
-	LEG_TRANSFERRING,	/* is about to get another peer */
-	LEG_PRESERVED,		/* the other side's node is gone, the stream goes on */
-	LEG_DISCONNECT_REQUEST, /* failed; tone until the user hangs up */
-	LEG_RELEASE_REQUEST,	/* over; last answers are awaited */
+	LEG_NULL = 0,
+	LEG_CALL_INITIATED = 1,	 /* dial tone */
+	LEG_OVERLAP_SENDING = 2, /* some digits are there */
+	LEG_CALL_PROCEEDING = 3, /* on its way to the called line */
+	LEG_CALL_DELIVERED = 4,	 /* the other side rings */
+	LEG_CALL_PRESENT = 5,	 /* offered to an application */
+	LEG_CALL_RECEIVED = 6,	 /* rings here */
+	LEG_CONNECT_REQUEST = 7, /* answered here; another device may have been faster */
+	LEG_ACTIVE10 = 8,
+	LEG_HOLD = 9,
+	LEG_REDIRECT_REQUEST = 10,   /* has asked the other leg to go on without it */
+	LEG_REROUTING = 11,	     /* was asked so, and looks for the new party */
+	LEG_TRANSFER_REQUEST = 12,   /* locked: the other side is about to get another peer */
+	LEG_TRANSFERRING = 13,	     /* is about to get another peer */
+	LEG_PRESERVED = 14,	     /* the other side's node is gone, the stream goes on */
+	LEG_DISCONNECT_REQUEST = 15, /* failed; tone until the user hangs up */
+	LEG_RELEASE_REQUEST = 16,    /* over; last answers are awaited */
 };
 
 enum leg_reception { LEG_RX_CLOSED, LEG_RX_OPENING, LEG_RX_OPEN };

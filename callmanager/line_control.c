@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-enum { INITIAL, READY, LOCKED, CLOSED };
+enum { INITIAL = 0, READY = 1, LOCKED = 2, CLOSED = 3 };
 
 static const struct sdl_state states[] = {
 	[INITIAL] = { "initial", 0, PARAM_NONE, "its configuration, sent with its creation" },

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-enum { READY };
+enum { READY = 0 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

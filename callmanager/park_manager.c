@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-enum { READY, LOADING };
+enum { READY = 0, LOADING = 1 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

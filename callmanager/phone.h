@@ -13,11 +13,11 @@
 #include "callmanager/station.h"
 
 enum {
-	STATION_INITIAL,
-	STATION_REGISTERED,
-	STATION_ORIGINATING, /* the user wants to call; the line has not answered yet */
-	STATION_UNREGISTERING,
-	STATION_LEAVING,
+	STATION_INITIAL = 0,
+	STATION_REGISTERED = 1,
+	STATION_ORIGINATING = 2, /* the user wants to call; the line has not answered yet */
+	STATION_UNREGISTERING = 3,
+	STATION_LEAVING = 4,
 	STATION_STATES,
 };
 

@@ -11,7 +11,7 @@
 
 #include <stdio.h>
 
-enum { INITIAL, ASKING, TAKING };
+enum { INITIAL = 0, ASKING = 1, TAKING = 2 };
 
 static const struct sdl_state states[] = {
 	[INITIAL] = { "initial", 0, PARAM_NONE, "who asks, sent with its creation" },

@@ -14,19 +14,19 @@
 
 /* Type numbers that only this program uses; the others are in address.h. */
 enum {
-	CM_STATION_D = TYPE_FIRST_FREE,
-	CM_CTI_STATION_D,
-	CM_LINE_CONTROL,
-	CM_LINE_CDPC,
-	CM_TRANSFER,
-	CM_PARK_MANAGER,
-	CM_PARK_SLOT,
-	CM_SIP_STATION_D,
-	CM_SHARED_LINE,
-	CM_PICKUP_MANAGER,
-	CM_PICKUP,
-	CM_CONFERENCE,
-	CM_JOIN,
+	CM_STATION_D = 10,
+	CM_CTI_STATION_D = 11,
+	CM_LINE_CONTROL = 12,
+	CM_LINE_CDPC = 13,
+	CM_TRANSFER = 14,
+	CM_PARK_MANAGER = 15,
+	CM_PARK_SLOT = 16,
+	CM_SIP_STATION_D = 17,
+	CM_SHARED_LINE = 18,
+	CM_PICKUP_MANAGER = 19,
+	CM_PICKUP = 20,
+	CM_CONFERENCE = 21,
+	CM_JOIN = 22,
 };
 
 extern const struct sdl_type cm_db;

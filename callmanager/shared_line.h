@@ -7,7 +7,15 @@
 
 #include "callmanager/process.h"
 
-enum { OFFERING, RINGING, REDIRECTING, ANSWERING, MOVING, JOINING, ENDING };
+enum {
+	OFFERING = 0,
+	RINGING = 1,
+	REDIRECTING = 2,
+	ANSWERING = 3,
+	MOVING = 4,
+	JOINING = 5,
+	ENDING = 6
+};
 
 enum place { ASKED, HAS_IT, GONE };
 

@@ -1,7 +1,7 @@
 /* SIPStationInit: the registrar for SIP phones: whom it admits, it makes a SIPStationD for. */
 #include "callmanager/phone_door.h"
 
-enum { READY };
+enum { READY = 0 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

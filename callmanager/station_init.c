@@ -1,7 +1,7 @@
 /* StationInit: the door for SCCP phones. */
 #include "callmanager/phone_door.h"
 
-enum { READY };
+enum { READY = 0 };
 
 static const struct sdl_state states[] = {
 	[READY] = { "ready", 0, PARAM_NONE, "" },

@@ -17,7 +17,7 @@
 
 #include "common/msg/messages.h"
 
-enum { OUT_OF_SERVICE, LINK_UP, IN_SERVICE };
+enum { OUT_OF_SERVICE = 0, LINK_UP = 1, IN_SERVICE = 2 };
 
 static const struct sdl_state states[] = {
 	[OUT_OF_SERVICE] = { "out_of_service", .waits = "the link to the CallManager" },

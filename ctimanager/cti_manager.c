@@ -21,7 +21,7 @@
 #include "ctimanager/login_throttle.h"
 #include "ctimanager/provider.h"
 
-enum { INITIALIZING, READY };
+enum { INITIALIZING = 0, READY = 1 };
 
 static const struct sdl_state states[] = {
 	[INITIALIZING] = { "initializing", SIG_CtiDbInitTimer, PARAM_DATABASE_POLL_INTERVAL, "" },

@@ -18,15 +18,15 @@
 
 /* The states of a CTIDeviceLineMgr. */
 enum device_state {
-	LOOKING_UP,
-	WATCHING,
-	OPENING,
-	LINES_OPENING,
-	IN_SERVICE,
-	AWAIT_REHOME,
-	WAITING,
-	CLOSING,
-	GONE,
+	LOOKING_UP = 0,
+	WATCHING = 1,
+	OPENING = 2,
+	LINES_OPENING = 3,
+	IN_SERVICE = 4,
+	AWAIT_REHOME = 5,
+	WAITING = 6,
+	CLOSING = 7,
+	GONE = 8,
 };
 
 /* A line that at least one opener has open. */

@@ -6,7 +6,15 @@
 #include "ctimanager/provider.h"
 #include "common/msg/messages.h"
 
-enum handler_state { INIT, AWAIT_PROVOPEN, REJECTED, AWAIT_AUTH, AUTHENTICATING, VERIFYING, READY };
+enum handler_state {
+	INIT = 0,
+	AWAIT_PROVOPEN = 1,
+	REJECTED = 2,
+	AWAIT_AUTH = 3,
+	AUTHENTICATING = 4,
+	VERIFYING = 5,
+	READY = 6
+};
 
 /* Lengths of texts that applications send. */
 #define NAME_LENGTH_MAX	  128 /* a device, an instance, a password */

@@ -19,7 +19,7 @@
 #include "common/base/roster.h"
 #include "common/msg/messages.h"
 
-enum { WATCHING };
+enum { WATCHING = 0 };
 
 static const struct sdl_state states[] = { [WATCHING] = { "watching", .waits = "" } };
 

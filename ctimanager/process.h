@@ -6,9 +6,9 @@
 #include "common/msg/address.h"
 
 enum ctim_type {
-	CTIM_CTI_HANDLER = TYPE_FIRST_FREE,
-	CTIM_CTI_DEVICE_LINE_MGR,
-	CTIM_CM_LINK,
+	CTIM_CTI_HANDLER = 10,
+	CTIM_CTI_DEVICE_LINE_MGR = 11,
+	CTIM_CM_LINK = 12,
 };
 
 extern const struct sdl_type ctim_cti_manager;

@@ -20,27 +20,27 @@
 #include "sdl/sdl.h"
 
 enum sdl_record_kind {
-	SDL_REC_START = 1,  /* program started; payload: its name; seq: its incarnation */
-	SDL_REC_SIGNAL,	    /* SdlSig: handled, from this program */
-	SDL_REC_IN,	    /* SdlSig-I: handled, from another program */
-	SDL_REC_OUT,	    /* SdlSig-O: sent to another program */
-	SDL_REC_LOST,	    /* not sent: link out of service */
-	SDL_REC_UNEXPECTED, /* no row in this state: discarded */
-	SDL_REC_STALE,	    /* for a process that has ended, or from an older session: discarded */
-	SDL_REC_SAVED,	    /* put aside until the state changes */
-	SDL_REC_CREATED,    /* to = the new process, from = its creator */
-	SDL_REC_STOPPED,    /* to = the process */
-	SDL_REC_STATE,	    /* to's state changed; state = the new one, number = the old one */
-	SDL_REC_LABEL,	    /* to = process; payload: text */
-	SDL_REC_INFO,	    /* to = process; payload: text of a decision (AppInfo) */
-	SDL_REC_LINK,	    /* LnkState; to.node/app = peer; state: 1 in service, 0 out; number:
+	SDL_REC_START = 1,	/* program started; payload: its name; seq: its incarnation */
+	SDL_REC_SIGNAL = 2,	/* SdlSig: handled, from this program */
+	SDL_REC_IN = 3,		/* SdlSig-I: handled, from another program */
+	SDL_REC_OUT = 4,	/* SdlSig-O: sent to another program */
+	SDL_REC_LOST = 5,	/* not sent: link out of service */
+	SDL_REC_UNEXPECTED = 6, /* no row in this state: discarded */
+	SDL_REC_STALE = 7,   /* for a process that has ended, or from an older session: discarded */
+	SDL_REC_SAVED = 8,   /* put aside until the state changes */
+	SDL_REC_CREATED = 9, /* to = the new process, from = its creator */
+	SDL_REC_STOPPED = 10,	/* to = the process */
+	SDL_REC_STATE = 11,	/* to's state changed; state = the new one, number = the old one */
+	SDL_REC_LABEL = 12,	/* to = process; payload: text */
+	SDL_REC_INFO = 13,	/* to = process; payload: text of a decision (AppInfo) */
+	SDL_REC_LINK = 14,	/* LnkState; to.node/app = peer; state: 1 in service, 0 out; number:
 			      reason; payload: uint64 incarnation of the peer */
-	SDL_REC_ALARM,	    /* payload: the alarm's line */
-	SDL_REC_PARAMS,	    /* what the program was started with; payload: as param_set_write */
-	SDL_REC_DRAW,	    /* random draw; payload: uint64 value */
-	SDL_REC_MALFORMED,  /* a frame or envelope was refused; payload: why */
-	SDL_REC_FAULT,	    /* the harness struck; payload: the verb line */
-	SDL_REC_END,	    /* orderly end; number: exit status */
+	SDL_REC_ALARM = 15,	/* payload: the alarm's line */
+	SDL_REC_PARAMS = 16,	/* what the program was started with; payload: as param_set_write */
+	SDL_REC_DRAW = 17,	/* random draw; payload: uint64 value */
+	SDL_REC_MALFORMED = 18, /* a frame or envelope was refused; payload: why */
+	SDL_REC_FAULT = 19,	/* the harness struck; payload: the verb line */
+	SDL_REC_END = 20,	/* orderly end; number: exit status */
 };
 
 /* Entries are 8-byte aligned; len is the whole length with header and padding. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 static const struct mutant mutants[MUTANTS] = {
-#define MUTANT(id, name_, program_, clause_, seeds_, text_)                                        \
+#define MUTANT(number, id, name_, program_, clause_, seeds_, text_)                                \
 	[MUTANT_##id] = { name_, program_, clause_, text_, seeds_ },
 #include "common/base/mutant.def"
 #undef MUTANT

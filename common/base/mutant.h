@@ -12,10 +12,13 @@
 #include <stdint.h>
 
 enum mutant_id {
-#define MUTANT(id, name, program, clause, seeds, text) MUTANT_##id,
+#define MUTANT(number, id, name, program, clause, seeds, text) MUTANT_##id = (number),
 #include "common/base/mutant.def"
 #undef MUTANT
-	MUTANTS, /* how many there are */
+#define MUTANT(...) +1
+	MUTANTS = 0
+#include "common/base/mutant.def"
+#undef MUTANT
 };
 
 struct mutant {

@@ -7,7 +7,7 @@
 #include <string.h>
 
 static const struct alarm_def defs[ALARM_IDS] = {
-#define ALARM(name_, facility_, severity_, text_, ...)                                             \
+#define ALARM(number, name_, facility_, severity_, text_, ...)                                     \
 	[ALARM_##name_] = { .name = #name_,                                                        \
 			    .text = text_,                                                         \
 			    .params = { __VA_ARGS__ },                                             \

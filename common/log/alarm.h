@@ -18,10 +18,13 @@
 
 /* Enumerators bear the alarms' names as they stand: ALARM_SDLLinkOOS. */
 enum alarm_id {
-#define ALARM(name, ...) ALARM_##name,
+#define ALARM(number, name, ...) ALARM_##name = (number),
 #include "common/log/alarm.def"
 #undef ALARM
-	ALARM_IDS,
+#define ALARM(...) +1
+	ALARM_IDS = 0
+#include "common/log/alarm.def"
+#undef ALARM
 };
 
 enum alarm_facility {

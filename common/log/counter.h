@@ -3,10 +3,13 @@
 #define COMMON_LOG_COUNTER_H
 
 enum counter_id {
-#define COUNTER(id, object, name, kind, help) COUNTER_##id,
+#define COUNTER(number, id, object, name, kind, help) COUNTER_##id = (number),
 #include "common/log/counter.def"
 #undef COUNTER
-	COUNTER_COUNT
+#define COUNTER(...) +1
+	COUNTER_COUNT = 0
+#include "common/log/counter.def"
+#undef COUNTER
 };
 
 enum counter_kind {

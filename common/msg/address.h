@@ -35,7 +35,6 @@ enum {
 	/* endpoints of media: phones and applications */
 	ENDPOINT_MEDIA = 5,
 
-	TYPE_FIRST_FREE = 10,
 };
 
 #endif

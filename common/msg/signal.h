@@ -11,7 +11,13 @@
 #include <stdint.h>
 #include <protobuf-c/protobuf-c.h>
 
-enum signal_class { SIGNAL_HIGH, SIGNAL_NORMAL, SIGNAL_LOW, SIGNAL_LOWEST, SIGNAL_CLASSES };
+enum signal_class {
+	SIGNAL_HIGH = 0,
+	SIGNAL_NORMAL = 1,
+	SIGNAL_LOW = 2,
+	SIGNAL_LOWEST = 3,
+	SIGNAL_CLASSES
+};
 
 /* Which frames may carry it in from outside. */
 enum signal_reach {
@@ -23,13 +29,16 @@ enum signal_reach {
 	REACH_CONTROL,	 /* between harness and program */
 };
 
-/* SIG_<Name>; the numbers are positions in signal.def, the same in every program of one version. */
+/* SIG_<Name>; the numbers are those of signal.def: the same in every release, and without gaps. */
 enum signal {
 	SIG_NONE,
-#define SIGNAL(name, klass, reach, message) SIG_##name,
+#define SIGNAL(number, name, klass, reach, message) SIG_##name = (number),
 #include "common/msg/signal.def"
 #undef SIGNAL
-	SIGNAL_COUNT
+#define SIGNAL(...) +1
+	SIGNAL_COUNT = 1
+#include "common/msg/signal.def"
+#undef SIGNAL
 };
 
 struct signal_def {

@@ -15,7 +15,7 @@
 #include "common/msg/cti_relay.h"
 #include "sdl/link/link_admin.h"
 
-enum { STARTING, RUNNING };
+enum { STARTING = 0, RUNNING = 1 };
 
 static sdl_handler on_start, on_provider_open, on_provider_request, on_get_device_info,
 	on_get_directory, on_acquire, on_change_filter, on_device_open, on_request, on_response,

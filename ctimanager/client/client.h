@@ -12,7 +12,7 @@
 #include "common/msg/address.h"
 #include "ctimanager/client/program.h"
 
-enum { CTI_TYPE_PROVIDER = TYPE_FIRST_FREE };
+enum { CTI_TYPE_PROVIDER = 10 };
 
 extern const struct sdl_type cti_application; /* APP_CTI_APPLICATION, instance 1 */
 extern const struct sdl_type cti_provider_type;

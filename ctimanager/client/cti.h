@@ -58,19 +58,19 @@ enum cti_registration {
 };
 
 enum cti_call_state {
-	CTI_IDLE,
-	CTI_OFFERING,
-	CTI_ACCEPTED,
-	CTI_DIALTONE,
-	CTI_DIALING,
-	CTI_PROCEEDING,
-	CTI_RINGBACK,
-	CTI_CONNECTED,
-	CTI_ONHOLD,
-	CTI_BUSY,
-	CTI_REORDER,
-	CTI_DISCONNECTED,
-	CTI_UNKNOWN_CALL_STATE,
+	CTI_IDLE = 0,
+	CTI_OFFERING = 1,
+	CTI_ACCEPTED = 2,
+	CTI_DIALTONE = 3,
+	CTI_DIALING = 4,
+	CTI_PROCEEDING = 5,
+	CTI_RINGBACK = 6,
+	CTI_CONNECTED = 7,
+	CTI_ONHOLD = 8,
+	CTI_BUSY = 9,
+	CTI_REORDER = 10,
+	CTI_DISCONNECTED = 11,
+	CTI_UNKNOWN_CALL_STATE = 12,
 };
 
 enum cti_device_change { CTI_DEVICE_CREATED = 1, CTI_DEVICE_REMOVED = 2 };
@@ -122,87 +122,87 @@ enum cti_event_kind {
 	/* [request, seq, result, text; handles of what was opened or made; heartbeat_s of a
 	 * provider open; names of ProviderGetDeviceInfo (devices) and DeviceOpen (its lines, in
 	 * order), names and numbers of ProviderGetDirectory; more; number of CallPark and LineGetForwardInfo] */
-	CTI_RESPONSE,
+	CTI_RESPONSE = 0,
 	/* Once per provider: it is open for the first time. [node of the CTIManager] */
-	CTI_PROVIDER_OPEN_COMPLETED,
+	CTI_PROVIDER_OPEN_COMPLETED = 1,
 	/* After that, and after each recovery on another CTIManager. [node] */
-	CTI_PROVIDER_IN_SERVICE,
+	CTI_PROVIDER_IN_SERVICE = 2,
 	/* Its CTIManager is lost. Before it came, in this order (CTF-01):
 	 * CTI_CALL_OBSERVATION_ENDED for each call, LineOutOfService and DeviceOutOfService with
 	 * cause 1007. The library goes on to the next CTIManager by itself. [node, cause;
 	 * no_backup: the list names no other, so the provider stays out of service until it is
 	 * closed and opened anew (MGR-06)] */
-	CTI_PROVIDER_OUT_OF_SERVICE,
+	CTI_PROVIDER_OUT_OF_SERVICE = 3,
 	/* The provider has ended; its handles with it. [result, text: why] */
-	CTI_PROVIDER_CLOSED,
+	CTI_PROVIDER_CLOSED = 4,
 	/* [device, device_handle; node of the CallManager] */
-	CTI_DEVICE_IN_SERVICE,
+	CTI_DEVICE_IN_SERVICE = 5,
 	/* [device, device_handle, cause] */
-	CTI_DEVICE_OUT_OF_SERVICE,
+	CTI_DEVICE_OUT_OF_SERVICE = 6,
 	/* Closed without being asked for: it has to be opened again (CMF-11, CTF-10, USR-04).
 	 * [device, device_handle, result, text] */
-	CTI_DEVICE_CLOSED,
+	CTI_DEVICE_CLOSED = 7,
 	/* As for devices; of the calls of a line that is closed nothing more is told. [device, dn,
 	 * line_handle; node, cause, result and text] */
-	CTI_LINE_IN_SERVICE,
-	CTI_LINE_OUT_OF_SERVICE,
-	CTI_LINE_CLOSED,
+	CTI_LINE_IN_SERVICE = 8,
+	CTI_LINE_OUT_OF_SERVICE = 9,
+	CTI_LINE_CLOSED = 10,
 	/* Of a call: [device, dn, line_handle, call, global_call, state, call_cause, reason, calling,
 	 * called, original_called, last_redirecting, outgoing] */
-	CTI_NEW_CALL,
+	CTI_NEW_CALL = 11,
 	/* Part of a snapshot: after a line was opened or reopened (CTF-03). Streams that run already are
 	 * not told, only their end. */
-	CTI_EXISTING_CALL,
+	CTI_EXISTING_CALL = 12,
 	/* The snapshot of a line is complete. [device, dn, line_handle] */
-	CTI_EXISTING_CALL_COMPLETED,
-	CTI_CALL_STATE_CHANGED,
-	CTI_CALL_PARTY_INFO_CHANGED,
+	CTI_EXISTING_CALL_COMPLETED = 13,
+	CTI_CALL_STATE_CHANGED = 14,
+	CTI_CALL_PARTY_INFO_CHANGED = 15,
 	/* The call is part of another one now: after a transfer, a conference, a park. */
-	CTI_GLOBAL_CALL_HANDLE_CHANGED,
-	CTI_CALL_CLOSED,
+	CTI_GLOBAL_CALL_HANDLE_CHANGED = 16,
+	CTI_CALL_CLOSED = 17,
 	/* The CTIManager is lost; the call goes on unobserved. [as far as known, cause] */
-	CTI_CALL_OBSERVATION_ENDED,
+	CTI_CALL_OBSERVATION_ENDED = 18,
 	/* Dynamic media: answer with cti_device_set_rtp_for_call() within Media Exchange Timeout
 	 * (MED-03). [device, dn, call, codec] */
-	CTI_DEVICE_CALL_OPEN_LOGICAL_CHANNEL,
+	CTI_DEVICE_CALL_OPEN_LOGICAL_CHANNEL = 19,
 	/* [device, dn, call, codec; ip and port: own end for reception, far end for transmission;
 	 * encrypted, and to who has asked and may (GRP-05) key and salt] */
-	CTI_START_RECEPTION,
-	CTI_STOP_RECEPTION,
-	CTI_START_TRANSMISSION,
-	CTI_STOP_TRANSMISSION,
+	CTI_START_RECEPTION = 20,
+	CTI_STOP_RECEPTION = 21,
+	CTI_START_TRANSMISSION = 22,
+	CTI_STOP_TRANSMISSION = 23,
 	/* Tones that came from the other side. [device, dn, call, digits] */
-	CTI_DTMF,
+	CTI_DTMF = 24,
 	/* Call Forward All of the line is now that, whoever set it; "" = none. [device, dn,
 	 * line_handle, number] */
-	CTI_LINE_FORWARD,
+	CTI_LINE_FORWARD = 25,
 	/* What changes several calls of the line at once begins, and has ended. [device, dn,
 	 * line_handle, call, others; ended: result, text] */
-	CTI_LINE_TRANSFER_STARTED,
-	CTI_LINE_TRANSFER_ENDED,
-	CTI_LINE_CONFERENCE_STARTED,
-	CTI_LINE_CONFERENCE_ENDED,
+	CTI_LINE_TRANSFER_STARTED = 26,
+	CTI_LINE_TRANSFER_ENDED = 27,
+	CTI_LINE_CONFERENCE_STARTED = 28,
+	CTI_LINE_CONFERENCE_ENDED = 29,
 	/* What a device sends to applications. [device, device_handle, data] */
-	CTI_DEVICE_DATA_PASS_THROUGH,
+	CTI_DEVICE_DATA_PASS_THROUGH = 30,
 	/* The provider may open a device from now on, or no longer: an administrator has changed the
 	 * user's Controlled Devices, or a super provider has acquired it or let go of it (USR-04,
 	 * SUP-02). What is open is closed after that (CTI_DEVICE_CLOSED). At the next CTIManager what was
 	 * acquired is acquired again, without a word; what was gained or lost on the way there is told
 	 * (CTF-10). [device, change] */
-	CTI_PROVIDER_DEVICE_CONFIGURATION_CHANGED,
+	CTI_PROVIDER_DEVICE_CONFIGURATION_CHANGED = 31,
 	/* The user is in other groups now: what he may. Who has lost the control of all devices is told of
 	 * each that is not his own (CTI_PROVIDER_DEVICE_CONFIGURATION_CHANGED), those that are open are
 	 * closed, and the provider goes out of service and logs in anew at the same CTIManager, or at the
 	 * next; it is closed if it may not. [capabilities] */
-	CTI_PROVIDER_USER_CHANGED,
+	CTI_PROVIDER_USER_CHANGED = 32,
 	/* A call park number of the cluster, for who has asked and may (GRP-02): a call is parked there,
 	 * is not any more (retrieved, or call_cause says why), or is back with who parked it, which ends
 	 * the parking, too. existing: it was parked before that was asked for, or before a CallManager
 	 * came back into reach. [dn: the number; node, park_status, global_call, parked, parked_by,
 	 * retrieved_by, call_cause, existing] */
-	CTI_LINE_PARK_STATUS,
+	CTI_LINE_PARK_STATUS = 33,
 	/* A timer of cti_timer_start() ran out. [timer] */
-	CTI_TIMER,
+	CTI_TIMER = 34,
 	CTI_EVENT_KINDS
 };
 

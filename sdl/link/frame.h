@@ -17,11 +17,11 @@
 
 enum frame_kind {
 	FRAME_HELLO = 1, /* opens a session; acknowledges the other's */
-	FRAME_DATA,	 /* signals */
-	FRAME_HEARTBEAT,
-	FRAME_GOODBYE, /* orderly end */
-	FRAME_CONNECT, /* application to CTIManager: first frame of a connection */
-	FRAME_WELCOME, /* the answer */
+	FRAME_DATA = 2,	 /* signals */
+	FRAME_HEARTBEAT = 3,
+	FRAME_GOODBYE = 4, /* orderly end */
+	FRAME_CONNECT = 5, /* application to CTIManager: first frame of a connection */
+	FRAME_WELCOME = 6, /* the answer */
 };
 
 struct frame {

@@ -13,7 +13,7 @@
 #include "sdl/link/link_admin.h"
 #include "sdl/view/text.h"
 
-enum { WAIT };
+enum { WAIT = 0 };
 
 static sdl_handler on_DoorQuery, on_LinkFault, on_LinkPeer, on_CrashPoint, on_Terminate;
 

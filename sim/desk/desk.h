@@ -83,7 +83,7 @@ struct desk_call {
 	UT_hash_handle hh;
 };
 
-enum desk_past_kind { DESK_MISSED, DESK_RECEIVED, DESK_PLACED };
+enum desk_past_kind { DESK_MISSED = 0, DESK_RECEIVED = 1, DESK_PLACED = 2 };
 
 struct desk_past {
 	enum desk_past_kind kind;

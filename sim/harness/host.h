@@ -205,7 +205,12 @@ int sim_host_kill_all(struct sim_host *host, struct sim_program *const *programs
 int sim_host_term(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 int sim_host_freeze(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 int sim_host_thaw(struct sim_host *host, struct sim_program *program, struct sim_error *err);
-enum sim_moment { SIM_BEFORE_SENT, SIM_AFTER_SENT, SIM_BEFORE_HANDLED, SIM_AFTER_HANDLED };
+enum sim_moment {
+	SIM_BEFORE_SENT = 0,
+	SIM_AFTER_SENT = 1,
+	SIM_BEFORE_HANDLED = 2,
+	SIM_AFTER_HANDLED = 3
+};
 /* That moment of the nth signal of that number that a program meets from now on. It may have eight
  * such points; they go with it. */
 struct sim_place_of {

@@ -19,7 +19,7 @@
 #include "common/msg/messages.h"
 #include "sim/media.h"
 
-enum { UNPLUGGED, READY };
+enum { UNPLUGGED = 0, READY = 1 };
 
 static const struct sdl_state states[] = {
 	[UNPLUGGED] = { .name = "unplugged", .waits = "PhoneInit to say what it is" },

@@ -18,7 +18,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 
-enum { QUIET, STREAMING };
+enum { QUIET = 0, STREAMING = 1 };
 
 /* Ticks that may be missing before the other side counts as gone. */
 #define MISSED_MAX 3

@@ -9,9 +9,9 @@
 #include "sim/phones.h"
 
 enum {
-	PHONES_SCCP_PHONE = TYPE_FIRST_FREE,
-	PHONES_SIP_PHONE,
-	PHONES_CONFERENCE_BRIDGE,
+	PHONES_SCCP_PHONE = 10,
+	PHONES_SIP_PHONE = 11,
+	PHONES_CONFERENCE_BRIDGE = 12,
 };
 
 /* Makes the phones and hands them what the user does. */

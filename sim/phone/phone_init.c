@@ -24,7 +24,7 @@
 #define REGISTRATIONS_MAX 256
 #define PORTS_MAX	  (BRIDGE_FIRST_PORT - 1)
 
-enum { READY };
+enum { READY = 0 };
 
 struct entry {
 	char name[PHONE_NAME_MAX + 1]; /* key */

@@ -128,7 +128,7 @@ static void tell_commit(const struct replay *r)
 	sim_place_commit(here, sizeof(here));
 	if (*r->commit && strcmp(here, r->commit) != 0)
 		printf("recorded at commit %s, this is %s: %s\n", r->commit, here,
-		       r->real ? "if signals were added between them, numbers have moved"
+		       r->real ? "the programs may have changed between them"
 			       : "a seed repeats its own commit only");
 }
 
