@@ -94,10 +94,11 @@ int cti_leave(struct cti *cti)
 
 void cti_deliver(struct cti *cti, const struct cti_event *e)
 {
-	cti_callback *one = cti_event_callback(cti->app, e->kind);
+	const struct cti_app app = cti_app_of(cti);
+	cti_callback *one = cti_event_callback(&app, e->kind);
 
-	if (cti->app->on_event)
-		cti->app->on_event(cti, e);
+	if (app.on_event)
+		app.on_event(cti, e);
 	if (one)
 		one(cti, e);
 }
@@ -111,8 +112,8 @@ static int on_start(struct sdl_process *self, const struct sdl_signal *sig)
 	(void)sig;
 	ready.incarnation = cti->incarnation;
 	sdl_send(self, harness, SIG_Ready, &ready);
-	if (cti->app->on_start)
-		cti->app->on_start(cti);
+	if (cti_app_of(cti).on_start)
+		cti_app_of(cti).on_start(cti);
 	if (cti->provider)
 		cti_provider_open(cti, cti->provider, NULL);
 	return cti_leave(cti);
@@ -311,7 +312,7 @@ void cti_end(struct cti *cti, int status)
 
 void *cti_data(const struct cti *cti)
 {
-	return cti->app->data;
+	return cti->given_app->data;
 }
 
 struct sdl_process *cti_process(const struct cti *cti)
@@ -348,7 +349,8 @@ struct cti *cti_new(const struct cti_app *app)
 	if (!cti)
 		abort();
 	cti->context.cti = cti;
-	cti->app = app;
+	cti->given_app = app;
+	cti->app_size = sizeof(*app);
 	cti->types[cti->types_n++] = &sdl_link_admin;
 	cti->types[cti->types_n++] = &cti_application;
 	cti->types[cti->types_n++] = &cti_provider_type;

@@ -7,6 +7,7 @@
 #ifndef CTIMANAGER_CLIENT_CLIENT_H
 #define CTIMANAGER_CLIENT_CLIENT_H
 
+#include <string.h>
 #include <uthash.h>
 
 #include "common/msg/address.h"
@@ -48,7 +49,8 @@ struct cti_timer {
 
 struct cti {
 	struct cti_context context;
-	const struct cti_app *app;
+	const struct cti_app *given_app; /* may be of an older, shorter layout: use cti_app_of() */
+	size_t app_size;
 	char *name;
 	uint64_t incarnation;
 	uint32_t last_seq;
@@ -75,6 +77,23 @@ static inline struct cti *cti_of(const struct sdl_process *self)
 	const struct cti_context *context = sdl_context(self);
 
 	return context->cti;
+}
+
+/* Copies a caller's struct into this release's layout; members that it lacks become zero.
+ * Returns `to`, or NULL if `from` is NULL. */
+static inline void *cti_widen(void *to, size_t to_size, const void *from, size_t from_size)
+{
+	memset(to, 0, to_size);
+	return from ? memcpy(to, from, from_size < to_size ? from_size : to_size) : NULL;
+}
+
+/* Read at each use, because an application may change its callbacks while it runs. */
+static inline struct cti_app cti_app_of(const struct cti *cti)
+{
+	struct cti_app app;
+
+	cti_widen(&app, sizeof(app), cti->given_app, cti->app_size);
+	return app;
 }
 
 /* ---- application.c: a turn of CtiApplication in which callbacks may run */

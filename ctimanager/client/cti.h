@@ -477,6 +477,47 @@ CTI_API int cti_fd(const struct cti *cti);
 /* Does what is due; never blocks. False: the application has ended. */
 CTI_API bool cti_dispatch(struct cti *cti);
 
+/* ---- binary compatibility -------------------------------------------------------------------- */
+/* Later releases may append members to any struct above, so initialize structs with = { ... } or
+ * memset(). The library is told how large the caller's structs are and takes members beyond that
+ * size as zero. C and C++ callers need not do anything: the inline definitions below pass the sizes.
+ * Bindings in other languages call the _sized functions. The exported functions without the suffix
+ * read only the members of the first release. */
+CTI_API int cti_provider_open_sized(struct cti *cti, const struct cti_provider *how,
+				    size_t how_size, int *provider);
+CTI_API int cti_device_open_sized(struct cti *cti, int provider, const char *device,
+				  const struct cti_media *media, size_t media_size);
+CTI_API int cti_main_sized(const struct cti_app *app, size_t app_size, int argc, char **argv);
+CTI_API struct cti *cti_open_sized(const struct cti_app *app, size_t app_size,
+				   const struct cti_options *options, size_t options_size,
+				   char *why, size_t why_size);
+
+#ifndef CTI_NO_INLINE
+#define CTI_INLINE extern __inline__ __attribute__((__gnu_inline__, __always_inline__))
+
+CTI_INLINE int cti_provider_open(struct cti *cti_, const struct cti_provider *how_, int *provider_)
+{
+	return cti_provider_open_sized(cti_, how_, sizeof(*how_), provider_);
+}
+
+CTI_INLINE int cti_device_open(struct cti *cti_, int provider_, const char *device_,
+			       const struct cti_media *media_)
+{
+	return cti_device_open_sized(cti_, provider_, device_, media_, sizeof(*media_));
+}
+
+CTI_INLINE int cti_main(const struct cti_app *app_, int argc_, char **argv_)
+{
+	return cti_main_sized(app_, sizeof(*app_), argc_, argv_);
+}
+
+CTI_INLINE struct cti *cti_open(const struct cti_app *app_, const struct cti_options *options_,
+				char *why_, size_t why_size_)
+{
+	return cti_open_sized(app_, sizeof(*app_), options_, sizeof(*options_), why_, why_size_);
+}
+#endif
+
 #ifdef __cplusplus
 }
 #endif

@@ -22,14 +22,18 @@ static void post_to_host(void *arg, const struct sdl_envelope *e)
 }
 
 /* ---- a loop of the application's own ------------------------------------------------------- */
-struct cti *cti_open(const struct cti_app *app, const struct cti_options *options, char *why,
-		     size_t why_size)
+struct cti *cti_open_sized(const struct cti_app *app, size_t app_size,
+			   const struct cti_options *options, size_t options_size, char *why,
+			   size_t why_size)
 {
+	struct cti_options whole;
 	struct loop *loop = calloc(1, sizeof(*loop));
 	struct cti *cti = cti_new(app);
 
 	if (!loop)
 		abort();
+	cti->app_size = app_size;
+	options = cti_widen(&whole, sizeof(whole), options, options_size);
 	sdl_real_options_init(&loop->options, SDL_APP_CTI, "app");
 	loop->options.config.name = app->name ? app->name : "app";
 	if (options) {
@@ -310,13 +314,14 @@ void cti_tell_unanswered(struct sdl_real_options *options)
 	options->beside_arg = options;
 }
 
-int cti_main(const struct cti_app *app, int argc, char **argv)
+int cti_main_sized(const struct cti_app *app, size_t app_size, int argc, char **argv)
 {
 	struct sdl_real_options options;
 	struct cti_arguments arguments;
 	struct cti *cti = cti_new(app);
 	int status;
 
+	cti->app_size = app_size;
 	/* What it has said is to be read when it hangs or was killed, in a file, too. */
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	sdl_real_options_init(&options, SDL_APP_CTI, app->name ? app->name : "app");

@@ -84,13 +84,16 @@ static uint32_t filter_of(bool park_monitoring, bool key_material)
 	return (park_monitoring ? 1u : 0u) | (key_material ? 2u : 0u);
 }
 
-int cti_provider_open(struct cti *cti, const struct cti_provider *how, int *provider)
+int cti_provider_open_sized(struct cti *cti, const struct cti_provider *how, size_t how_size,
+			    int *provider)
 {
+	struct cti_provider whole;
 	ClientProviderOpen m = CLIENT_PROVIDER_OPEN__INIT;
 	uint32_t nodes[CTI_CTIMANAGERS_MAX];
 	int place = free_place(cti);
 	int result;
 
+	how = cti_widen(&whole, sizeof(whole), how, how_size);
 	if (!provider_is_sound(how))
 		return CTI_INVALID_PARAMETER;
 	if (place < 0)
@@ -218,13 +221,15 @@ static bool media_is_sound(const struct cti_media *media)
 	       (media->registration != CTI_STATIC_MEDIA || (media->ip && media->port));
 }
 
-int cti_device_open(struct cti *cti, int provider, const char *device,
-		    const struct cti_media *media)
+int cti_device_open_sized(struct cti *cti, int provider, const char *device,
+			  const struct cti_media *media, size_t media_size)
 {
+	struct cti_media whole;
 	ClientDeviceOpen m = CLIENT_DEVICE_OPEN__INIT;
 	DeviceOpen open = DEVICE_OPEN__INIT;
 	uint32_t codecs[CTI_CODECS_MAX];
 
+	media = cti_widen(&whole, sizeof(whole), media, media_size);
 	if (!known(cti, (uint32_t)provider))
 		return CTI_PROVIDER_NOT_OPEN;
 	if (!fits(device, CTI_DEVICE_MAX) || !media_is_sound(media))
