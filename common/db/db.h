@@ -42,7 +42,7 @@ struct db;
 	X(-5, DB_ELOCKED)     /* somebody else holds it locked; try again */                       \
 	X(-6, DB_EFULL)	      /* no space left */                                                  \
 	X(-7, DB_EREADONLY)   /* opened, or lies, read-only */                                     \
-	X(-8, DB_ECORRUPT)    /* damaged */                                                        \
+	X(-8, DB_ECORRUPT)    /* damaged or incomplete */                                          \
 	X(-9, DB_ECONSTRAINT) /* refused by a rule of the schema */                                \
 	X(-10, DB_EINUSE)     /* refused: something else depends on it */                          \
 	X(-11, DB_ENOTFOUND)  /* no object of that name */                                         \
@@ -145,7 +145,11 @@ const char *db_group_name(unsigned group);
 
 /* ---- life ----------------------------------------------------------------------------------- */
 
-enum db_mode { DB_READ_ONLY, DB_READ_WRITE };
+enum db_mode {
+	DB_READ_ONLY,  /* an old version is read from an upgraded copy in memory */
+	DB_READ_WRITE, /* an old version is upgraded in place */
+	DB_READ_LIVE,  /* read-only, but upgrades in place, so that later changes are visible */
+};
 
 #define DB_BUSY_MS 2000 /* how long db_open's connections wait for a lock of somebody else */
 
@@ -155,8 +159,8 @@ int db_create(struct db **out, const char *path, struct db_error *err);
 int db_memory(struct db **out, struct db_error *err);
 /* Makes now what these two copy, else the first of them does: for a process whose children need it. */
 void db_preload(void);
-/* Opens an existing file; checks that it is one of ours, of this version, and that the settings
- * (WAL, foreign keys, synchronous) took effect. */
+/* Opens an existing file and upgrades it if it is old (see enum db_mode). Refuses a foreign, newer or
+ * incomplete database. Checks that the settings (WAL, foreign keys, synchronous) took effect. */
 int db_open(struct db **out, const char *path, enum db_mode mode, struct db_error *err);
 /* Closes and sets *db to NULL; NULL in *db is fine. */
 void db_close(struct db **db);

@@ -7,31 +7,32 @@
 /* Tables whose rows running programs have read, and whom a row is about: a column, or with another
  * table the name that the column's pkid has there. */
 static const struct {
+	int since; /* the schema version that adds the triggers */
 	const char *table;
 	const char *column;
 	const char *other, *other_name;
 } watched[] = {
-	{ "processnode", "name", NULL, NULL },
-	{ "processnodeservice", "fkprocessnode", "processnode", "name" },
-	{ "processconfig", "paramname", NULL, NULL },
-	{ "callmanager", "name", NULL, NULL },
-	{ "callmanagergroup", "name", NULL, NULL },
-	{ "callmanagergroupmember", "fkcallmanagergroup", "callmanagergroup", "name" },
-	{ "routepartition", "name", NULL, NULL },
-	{ "callingsearchspace", "name", NULL, NULL },
-	{ "callingsearchspacemember", "fkcallingsearchspace", "callingsearchspace", "name" },
-	{ "devicepool", "name", NULL, NULL },
-	{ "device", "name", NULL, NULL },
-	{ "numplan", "dnorpattern", NULL, NULL },
-	{ "callforwarddynamic", "fknumplan", "numplan", "dnorpattern" },
-	{ "devicenumplanmap", "fkdevice", "device", "name" },
-	{ "pickupgrouplinemap", "fknumplan_line", "numplan", "dnorpattern" },
-	{ "enduser", "userid", NULL, NULL },
-	{ "applicationuser", "name", NULL, NULL },
-	{ "enduserdevicemap", "fkenduser", "enduser", "userid" },
-	{ "applicationuserdevicemap", "fkapplicationuser", "applicationuser", "name" },
-	{ "enduserdirgroupmap", "fkenduser", "enduser", "userid" },
-	{ "applicationuserdirgroupmap", "fkapplicationuser", "applicationuser", "name" },
+	{ 2, "processnode", "name", NULL, NULL },
+	{ 2, "processnodeservice", "fkprocessnode", "processnode", "name" },
+	{ 2, "processconfig", "paramname", NULL, NULL },
+	{ 2, "callmanager", "name", NULL, NULL },
+	{ 2, "callmanagergroup", "name", NULL, NULL },
+	{ 2, "callmanagergroupmember", "fkcallmanagergroup", "callmanagergroup", "name" },
+	{ 2, "routepartition", "name", NULL, NULL },
+	{ 2, "callingsearchspace", "name", NULL, NULL },
+	{ 2, "callingsearchspacemember", "fkcallingsearchspace", "callingsearchspace", "name" },
+	{ 2, "devicepool", "name", NULL, NULL },
+	{ 2, "device", "name", NULL, NULL },
+	{ 2, "numplan", "dnorpattern", NULL, NULL },
+	{ 2, "callforwarddynamic", "fknumplan", "numplan", "dnorpattern" },
+	{ 2, "devicenumplanmap", "fkdevice", "device", "name" },
+	{ 2, "pickupgrouplinemap", "fknumplan_line", "numplan", "dnorpattern" },
+	{ 2, "enduser", "userid", NULL, NULL },
+	{ 2, "applicationuser", "name", NULL, NULL },
+	{ 2, "enduserdevicemap", "fkenduser", "enduser", "userid" },
+	{ 2, "applicationuserdevicemap", "fkapplicationuser", "applicationuser", "name" },
+	{ 2, "enduserdirgroupmap", "fkenduser", "enduser", "userid" },
+	{ 2, "applicationuserdirgroupmap", "fkapplicationuser", "applicationuser", "name" },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */
@@ -56,7 +57,7 @@ static void former(size_t t, char *sql, size_t size)
 		 watched[t].table, name, watched[t].column, watched[t].column);
 }
 
-int db_make_change_triggers(struct db *db)
+int db_make_change_triggers(struct db *db, int version)
 {
 	static const char *const operations[][2] = { { "insert", "NEW" },
 						     { "update", "NEW" },
@@ -64,6 +65,8 @@ int db_make_change_triggers(struct db *db)
 	char name[160], more[400], sql[1024];
 
 	for (size_t t = 0; t < sizeof(watched) / sizeof(watched[0]); t++) {
+		if (watched[t].since != version)
+			continue;
 		for (size_t o = 0; o < 3; o++) {
 			const char *row = operations[o][1];
 			int rc;

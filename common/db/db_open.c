@@ -14,16 +14,6 @@
 
 #include "common/base/utf8.h"
 
-static const char schema_sql[] =
-#include "schema.sql.inc"
-	;
-static const char constraints_sql[] =
-#include "constraints.sql.inc"
-	;
-static const char rows_sql[] =
-#include "rows.sql.inc"
-	;
-
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
 
@@ -56,11 +46,24 @@ struct setting {
 	const char *wanted;
 };
 
+/* When two connections switch to WAL at once, SQLite fails one without calling its busy handler. */
+static int set_pragma(struct db *db, const char *sql)
+{
+	int rc, waited_ms = 0;
+
+	db_busy_timeout(db, 0);
+	while (((rc = sqlite3_exec(db->sq, sql, NULL, NULL, NULL)) & 0xff) == SQLITE_BUSY &&
+	       waited_ms < DB_BUSY_MS)
+		waited_ms += sqlite3_sleep(1 + (int)randombytes_uniform(10));
+	db_busy_timeout(db, DB_BUSY_MS);
+	return rc;
+}
+
 static int apply(struct db *db, const struct setting *settings, size_t n, const char *path,
 		 struct db_error *err)
 {
 	for (size_t i = 0; i < n; i++) {
-		int rc = sqlite3_exec(db->sq, settings[i].set, NULL, NULL, NULL);
+		int rc = set_pragma(db, settings[i].set);
 
 		if (rc) {
 			static const struct db_fact none[DB_FACTS_MAX];
@@ -161,21 +164,57 @@ static int connect_file(struct db *db, const char *path, int flags, struct db_er
 	return sqlite3_busy_timeout(db->sq, DB_BUSY_MS);
 }
 
-static int install(struct db *db, struct db_error *err)
+int db_build(struct db **out, const struct db_schema *schema, struct db_error *err)
 {
-	static const struct db_fact none[DB_FACTS_MAX];
-	char version[120];
+	struct db_query q = { db_new(), "Making the tables of a new database", err, 0 };
 
-	snprintf(version, sizeof(version), "PRAGMA application_id = %d; PRAGMA user_version = %d;",
-		 DB_APPLICATION_ID, DB_USER_VERSION);
-	if (sqlite3_exec(db->sq, "BEGIN EXCLUSIVE", NULL, NULL, NULL) ||
-	    sqlite3_exec(db->sq, schema_sql, NULL, NULL, NULL) ||
-	    sqlite3_exec(db->sq, constraints_sql, NULL, NULL, NULL) ||
-	    sqlite3_exec(db->sq, rows_sql, NULL, NULL, NULL) || db_make_change_triggers(db) ||
-	    sqlite3_exec(db->sq, version, NULL, NULL, NULL) ||
-	    sqlite3_exec(db->sq, "COMMIT", NULL, NULL, NULL))
-		return db_explain(db, err, "Making the tables of a new database", none);
-	return 0;
+	q.rc = connect_file(q.db, ":memory:", MEMORY_FLAGS, err);
+	if (!q.rc)
+		q.rc = settings_memory(q.db, err);
+	db_query_run(&q, "PRAGMA foreign_keys = 0; BEGIN; PRAGMA application_id = %d",
+		     DB_APPLICATION_ID);
+	for (size_t i = 0; i < schema->n; i++)
+		db_apply_version(&q, &schema->versions[i]);
+	db_query_run(&q, "DELETE FROM rehomechange; DELETE FROM sqlite_sequence;"
+			 " COMMIT; PRAGMA foreign_keys = 1");
+	if (q.rc)
+		db_close(&q.db);
+	*out = q.db;
+	return q.rc;
+}
+
+unsigned char *db_image(struct db_query *q, size_t *size)
+{
+	sqlite3_int64 n = 0;
+	unsigned char *image = q->rc ? NULL : sqlite3_serialize(q->db->sq, "main", &n, 0);
+
+	*size = (size_t)n;
+	/* Bytes 18 and 19 say WAL, which a database in memory cannot have. */
+	if (image)
+		image[18] = image[19] = 1;
+	else if (!q->rc)
+		q->rc = db_error_set(q->err, DB_EIO, "%s: cannot copy it into memory.", q->doing);
+	return image;
+}
+
+/* Takes ownership of image. */
+static int open_image(struct db **out, unsigned char *image, size_t size, unsigned flags,
+		      struct db_error *err)
+{
+	struct db *db = db_new();
+	int rc = connect_file(db, ":memory:", MEMORY_FLAGS, err);
+
+	if (rc)
+		sqlite3_free(image);
+	else if (sqlite3_deserialize(db->sq, "main", image, (sqlite3_int64)size,
+				     (sqlite3_int64)size, SQLITE_DESERIALIZE_FREEONCLOSE | flags))
+		rc = db_last_error(db, "Cloning a database", err);
+	if (!rc)
+		rc = settings_memory(db, err);
+	if (rc)
+		db_close(&db);
+	*out = db;
+	return rc;
 }
 
 /* What can be said before SQLite looks at the file, in clearer words than its own. */
@@ -203,42 +242,14 @@ static int check_path(const char *path, enum db_mode mode, struct db_error *err)
 	return 0;
 }
 
-static int pragma_int(sqlite3 *sq, const char *sql, int *value)
+static int check_content(struct db_query *q, const char *path, const struct db_schema *schema)
 {
-	sqlite3_stmt *stmt = NULL;
-	int rc = sqlite3_prepare_v2(sq, sql, -1, &stmt, NULL);
+	int version;
 
-	if (!rc) {
-		rc = sqlite3_step(stmt);
-		if (rc == SQLITE_ROW)
-			*value = sqlite3_column_int(stmt, 0);
-		rc = rc == SQLITE_ROW ? 0 : rc;
-	}
-	sqlite3_finalize(stmt);
-	return rc;
-}
-
-static int check_kind(struct db *db, const char *path, struct db_error *err)
-{
-	static const struct db_fact none[DB_FACTS_MAX];
-	int application = 0, version = 0;
-	char doing[256];
-
-	if (pragma_int(db->sq, "PRAGMA application_id", &application) ||
-	    pragma_int(db->sq, "PRAGMA user_version", &version)) {
-		snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
-		return db_explain(db, err, doing, none);
-	}
-	if (application != DB_APPLICATION_ID)
-		return db_error_set(err, DB_ENOTDB,
-				    "'%s' is an SQLite database, but not one of Rehome.", path);
-	if (version != DB_USER_VERSION)
-		return db_error_set(
-			err, DB_EVERSION,
-			"Database '%s' has version %d, this program needs version %d; make "
-			"a new one with the programs of this version.",
-			path, version, DB_USER_VERSION);
-	return 0;
+	db_query_run(q, "BEGIN");
+	version = db_verify(q, path, schema);
+	db_query_run(q, "COMMIT");
+	return version;
 }
 
 /* To read along with writers SQLite has to write beside the file. Who may not can read what lies there alone:
@@ -247,7 +258,6 @@ static int connect_alone(struct db *db, const char *path, struct db_error *err)
 {
 	char whole[PATH_MAX], uri[3 * PATH_MAX + 20];
 	size_t n;
-	int rc;
 
 	if (!realpath(path, whole))
 		return DB_EREADONLY; /* as *err says */
@@ -259,36 +269,80 @@ static int connect_alone(struct db *db, const char *path, struct db_error *err)
 		n += (size_t)sprintf(uri + n, strchr("%?#", *c) ? "%%%02X" : "%c", *c);
 	strcpy(uri + n, "?immutable=1");
 	sqlite3_close_v2(db->sq);
-	rc = connect_file(db, uri, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, err);
-	return rc ? rc : check_kind(db, path, err);
+	return connect_file(db, uri, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, err);
+}
+
+/* Replaces the connection with one to a private copy. flags: SQLITE_DESERIALIZE_... */
+static void move_to_memory(struct db_query *q, unsigned flags)
+{
+	size_t size;
+	unsigned char *image = db_image(q, &size);
+
+	if (!image)
+		return;
+	db_close(&q->db);
+	q->rc = open_image(&q->db, image, size, flags, q->err);
+}
+
+/* Opens the file without upgrading it, and returns its version. */
+static int open_file(struct db_query *q, const char *path, enum db_mode mode,
+		     const struct db_schema *schema)
+{
+	const bool writes = mode == DB_READ_WRITE;
+	int version;
+
+	q->db = db_new();
+	q->rc = check_path(path, mode, q->err);
+	if (!q->rc)
+		q->rc = connect_file(q->db, path,
+				     writes ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY, q->err);
+	version = check_content(q, path, schema);
+	if (q->rc == DB_EREADONLY && !writes) {
+		q->rc = connect_alone(q->db, path, q->err);
+		version = check_content(q, path, schema);
+	}
+	if (!q->rc)
+		q->rc = settings_file(q->db, path, mode, q->err);
+	return version;
+}
+
+static void upgrade(struct db_query *q, const char *path, enum db_mode mode,
+		    const struct db_schema *schema)
+{
+	if (mode == DB_READ_ONLY) {
+		move_to_memory(q, SQLITE_DESERIALIZE_RESIZEABLE);
+	} else if (mode == DB_READ_LIVE) {
+		db_close(&q->db);
+		open_file(q, path, DB_READ_WRITE, schema);
+	}
+	if (!q->rc)
+		q->rc = db_migrate(q->db, path, schema, mode != DB_READ_ONLY, q->err);
+	if (mode == DB_READ_ONLY) {
+		move_to_memory(q, SQLITE_DESERIALIZE_READONLY);
+	} else if (mode == DB_READ_LIVE && !q->rc) {
+		db_close(&q->db);
+		open_file(q, path, mode, schema);
+	}
+}
+
+int db_open_schema(struct db **out, const char *path, enum db_mode mode,
+		   const struct db_schema *schema, struct db_error *err)
+{
+	char doing[256];
+	struct db_query q = { .doing = doing, .err = err };
+
+	snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
+	if (open_file(&q, path, mode, schema) < db_schema_latest(schema) && !q.rc)
+		upgrade(&q, path, mode, schema);
+	if (q.rc)
+		db_close(&q.db);
+	*out = q.db;
+	return q.rc;
 }
 
 int db_open(struct db **out, const char *path, enum db_mode mode, struct db_error *err)
 {
-	static const struct db_fact none[DB_FACTS_MAX];
-	struct db *db;
-	int rc = check_path(path, mode, err);
-
-	*out = NULL;
-	if (rc)
-		return rc;
-	db = db_new();
-	rc = connect_file(db, path,
-			  mode == DB_READ_WRITE ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY,
-			  err);
-	if (!rc)
-		rc = check_kind(db, path, err);
-	if (rc == DB_EREADONLY && mode == DB_READ_ONLY)
-		rc = connect_alone(db, path, err);
-	if (!rc)
-		rc = settings_file(db, path, mode, err);
-	/* The first statement that names a table reads the definitions of them all. */
-	if (!rc && !db_bind(db, DB_S_NODE_PKID, ""))
-		rc = db_explain(db, err, "Reading what tables there are", none);
-	if (rc)
-		db_close(&db);
-	*out = db;
-	return rc;
+	return db_open_schema(out, path, mode, &db_current_schema, err);
 }
 
 void db_close(struct db **db)
@@ -309,14 +363,10 @@ void db_busy_timeout(struct db *db, int timeout_ms)
 
 int db_limit_pages(struct db *db, int pages, struct db_error *err)
 {
-	char sql[64];
-	int now = 0;
+	struct db_query q = { db, "The size limit was not set", err, 0 };
 
-	snprintf(sql, sizeof(sql), "PRAGMA max_page_count = %d", pages > 0 ? pages : 1073741823);
-	if (pragma_int(db->sq, sql, &now))
-		return db_error_set(err, DB_EIO, "The size limit was not set: %s.",
-				    sqlite3_errmsg(db->sq));
-	return 0;
+	db_query_int(&q, "PRAGMA max_page_count = %d", pages > 0 ? pages : 1073741823);
+	return q.rc;
 }
 
 static int stop(void *arg)
@@ -339,42 +389,25 @@ struct sqlite3 *db_sqlite(struct db *db)
 
 static int clone_image(struct db **out, const struct db_template *t, struct db_error *err)
 {
-	static const struct db_fact none[DB_FACTS_MAX];
-	struct db *db = db_new();
 	unsigned char *image = sqlite3_malloc64(t->size);
-	int rc = connect_file(db, ":memory:", MEMORY_FLAGS, err);
 
 	if (!image)
 		abort();
 	memcpy(image, t->image, t->size);
-	if (rc)
-		sqlite3_free(image);
-	else if (sqlite3_deserialize(
-			 db->sq, "main", image, (sqlite3_int64)t->size, (sqlite3_int64)t->size,
-			 SQLITE_DESERIALIZE_FREEONCLOSE | SQLITE_DESERIALIZE_RESIZEABLE))
-		rc = db_explain(db, err, "Cloning a database", none);
-	if (!rc)
-		rc = settings_memory(db, err);
-	if (rc)
-		db_close(&db);
-	*out = db;
-	return rc;
+	return open_image(out, image, t->size, SQLITE_DESERIALIZE_RESIZEABLE, err);
 }
 
 struct db_template *db_template_new(struct db *db)
 {
 	struct db_template *t = calloc(1, sizeof(*t));
-	sqlite3_int64 size = 0;
+	struct db_query q = { .db = db, .doing = "" };
 	struct db *ready;
 
 	if (!t)
 		abort();
-	t->image = sqlite3_serialize(db->sq, "main", &size, 0);
+	t->image = db_image(&q, &t->size);
 	if (!t->image)
 		abort();
-	t->size = (size_t)size;
-	/* Bytes 18 and 19 say WAL, which a database in memory cannot have. */
-	t->image[18] = t->image[19] = 1;
 	if (clone_image(&ready, t, NULL) == 0)
 		atomic_store(&t->ready, ready);
 	return t;
@@ -437,10 +470,9 @@ static struct db_error not_fresh;
 
 static void make_fresh(void)
 {
-	struct db *db = db_new();
+	struct db *db;
 
-	if (!connect_file(db, ":memory:", MEMORY_FLAGS, &not_fresh) &&
-	    !settings_memory(db, &not_fresh) && !install(db, &not_fresh))
+	if (!db_build(&db, &db_current_schema, &not_fresh))
 		fresh = db_template_new(db);
 	db_close(&db);
 }

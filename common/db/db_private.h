@@ -4,12 +4,13 @@
 
 #include "common/base/prng.h"
 #include "common/db/db.h"
+#include "common/db/db_schema.h"
 #include "common/db/db_statements.h"
 
 #include <sqlite3.h>
 
-#define DB_APPLICATION_ID 0x52656831 /* "Reh1" in the file's header */
-#define DB_USER_VERSION	  2	     /* of the schema; a file of another one is refused */
+#define DB_APPLICATION_ID  0x52656831 /* "Reh1" in the file's header */
+#define DB_UPGRADE_BUSY_MS 60000      /* how long to wait for another process's upgrade */
 
 #define DB_ENTERPRISE_NODE "00000000-1111-0000-0000-000000000000"
 
@@ -52,8 +53,8 @@ int db_need_optional(struct db *db, enum db_stmt id, const char *kind, const cha
 		     char pkid[DB_PKID], struct db_error *err);
 /* DB_EINUSE with the dependents of the object in the sentence. */
 int db_in_use(struct db *db, enum db_kind kind, const char *name, struct db_error *err);
-/* Change notification triggers; run once when a database is made. 0 or an SQLite code. */
-int db_make_change_triggers(struct db *db);
+/* Creates the change notification triggers that a schema version adds. 0 or an SQLite code. */
+int db_make_change_triggers(struct db *db, int version);
 
 /* Finds an end user or application user of that id. */
 int db_find_user(struct db *db, const char *userid, char pkid[DB_PKID], bool *application,
@@ -61,5 +62,37 @@ int db_find_user(struct db *db, const char *userid, char pkid[DB_PKID], bool *ap
 
 /* Those of the device, into it. */
 int db_read_dial_rules(struct db *db, struct db_device *dev);
+
+/* ---- one-off statements --------------------------------------------------------------------- */
+
+/* The first failure sets rc and *err; later calls do nothing. Formats are sqlite3_mprintf()'s. */
+struct db_query {
+	struct db *db;
+	const char *doing; /* prefix of the error message */
+	struct db_error *err;
+	int rc; /* 0 or one of DB_CODES */
+};
+void db_query_run(struct db_query *q, const char *format, ...);
+/* Call db_query_next() until it returns false, which finalizes the statement. */
+sqlite3_stmt *db_query_rows(struct db_query *q, const char *format, ...);
+bool db_query_next(struct db_query *q, sqlite3_stmt *stmt);
+const char *db_query_text(sqlite3_stmt *stmt, int column); /* "" for NULL */
+/* The first value of the first row, or 0. */
+int db_query_int(struct db_query *q, const char *format, ...);
+/* The first values of all rows, or NULL if there are none. Free with sqlite3_free(). */
+char *db_query_join(struct db_query *q, const char *separator, const char *format, ...);
+
+/* ---- schema versions ------------------------------------------------------------------------ */
+
+int db_schema_latest(const struct db_schema *schema);
+/* Returns the database's version, or sets q->rc. Call it inside a transaction. */
+int db_verify(struct db_query *q, const char *path, const struct db_schema *schema);
+/* Call it inside a transaction, with foreign keys off. */
+void db_apply_version(struct db_query *q, const struct db_version *version);
+/* Upgrades to the latest version. After a failure, close the connection to roll back. */
+int db_migrate(struct db *db, const char *path, const struct db_schema *schema, bool with_backup,
+	       struct db_error *err);
+/* The database as a self-contained file image, or NULL with q->rc. Free with sqlite3_free(). */
+unsigned char *db_image(struct db_query *q, size_t *size);
 
 #endif

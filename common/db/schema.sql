@@ -3,6 +3,7 @@
 -- PKID (the guid key with its default) and FLAG (a column that is 't' or 'f').
 -- fk... points to a pkid, tk... to the enum of a type table, ik... is a soft link.
 -- constraints.sql has the rules that need an index or a trigger, rows.sql what is always there.
+-- These three files define version 2. Make changes in a migration: see docs/database.md.
 
 CREATE TABLE typeautoanswer (enum INTEGER PRIMARY KEY, name TEXT NOT NULL, moniker TEXT NOT NULL);
 CREATE TABLE typeclass (enum INTEGER PRIMARY KEY, name TEXT NOT NULL, moniker TEXT NOT NULL);

@@ -53,7 +53,7 @@ void sdl_database_tell(struct sdl_database *place, struct db *db, struct sdl_ans
 
 static int open_file(struct db **db, const struct sdl_database *place, struct db_error *err)
 {
-	int rc = db_open(db, place->path, place->writes ? DB_READ_WRITE : DB_READ_ONLY, err);
+	int rc = db_open(db, place->path, place->writes ? DB_READ_WRITE : DB_READ_LIVE, err);
 
 	if (rc == DB_EREADONLY || rc == DB_EACCESS) /* what it would write is refused, no more */
 		rc = db_open(db, place->path, DB_READ_ONLY, err);

@@ -1,9 +1,13 @@
 #include "tests/lib/db_fixture.h"
 
+#include <dirent.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "common/base/hash.h"
 
 struct db *db;
 struct db_error err;
@@ -77,13 +81,95 @@ void db_fixture_folder_up(void)
 
 void db_fixture_folder_down(void)
 {
-	static const char *const names[] = { "cluster.db", "cluster.db-wal", "cluster.db-shm",
-					     "copy.db" };
-	char path[128];
+	DIR *dir = opendir(folder);
 
-	for (int i = 0; i < 4; i++) {
-		snprintf(path, sizeof(path), "%s/%s", folder, names[i]);
-		unlink(path);
-	}
+	ck_assert_ptr_nonnull(dir);
+	for (const struct dirent *e; (e = readdir(dir));)
+		unlinkat(dirfd(dir), e->d_name, 0);
+	closedir(dir);
 	rmdir(folder);
+}
+
+void db_fixture_copy(const char *from, const char *to)
+{
+	FILE *in = fopen(from, "rb"), *out = fopen(to, "wb");
+	char bytes[65536];
+
+	ck_assert_msg(in && out, "cannot copy %s to %s", from, to);
+	for (size_t n; (n = fread(bytes, 1, sizeof(bytes), in));)
+		ck_assert_uint_eq(fwrite(bytes, 1, n, out), n);
+	ck_assert_int_eq(fclose(in) | fclose(out), 0);
+}
+
+void db_fixture_edit(const char *path, const char *sql)
+{
+	sqlite3 *sq;
+
+	ck_assert_int_eq(sqlite3_open(path, &sq), SQLITE_OK);
+	ck_assert_msg(!sqlite3_exec(sq, sql, NULL, NULL, NULL), "%s: %s", sql, sqlite3_errmsg(sq));
+	sqlite3_close(sq);
+}
+
+int db_fixture_int(struct db *from, const char *sql)
+{
+	sqlite3 *sq = db_sqlite(from);
+	sqlite3_stmt *stmt;
+	int value;
+
+	ck_assert_msg(!sqlite3_prepare_v2(sq, sql, -1, &stmt, NULL) &&
+			      sqlite3_step(stmt) == SQLITE_ROW,
+		      "%s: %s", sql, sqlite3_errmsg(sq));
+	value = sqlite3_column_int(stmt, 0);
+	sqlite3_finalize(stmt);
+	return value;
+}
+
+uint64_t db_fixture_hash_rows(struct db *from, const char *sql)
+{
+	sqlite3 *sq = db_sqlite(from);
+	sqlite3_stmt *rows;
+	uint64_t sum = 0;
+
+	ck_assert_msg(!sqlite3_prepare_v2(sq, sql, -1, &rows, NULL), "%s", sqlite3_errmsg(sq));
+	while (sqlite3_step(rows) == SQLITE_ROW) {
+		uint64_t hash = hash64_text(0, sql);
+
+		for (int i = 0; i < sqlite3_column_count(rows); i++) {
+			const char *text = (const char *)sqlite3_column_text(rows, i);
+
+			hash = text ? hash64_text(hash, text) : hash64_u64(hash, 0);
+		}
+		sum += hash;
+	}
+	ck_assert_int_eq(sqlite3_finalize(rows), SQLITE_OK);
+	return sum;
+}
+
+uint64_t db_fixture_hash(struct db *from)
+{
+	sqlite3_stmt *tables;
+	uint64_t sum = 0;
+
+	sqlite3_prepare_v2(db_sqlite(from),
+			   "SELECT 'SELECT * FROM ' || name FROM sqlite_schema"
+			   " WHERE type = 'table' AND name NOT GLOB 'sqlite_*'",
+			   -1, &tables, NULL);
+	while (sqlite3_step(tables) == SQLITE_ROW)
+		sum += db_fixture_hash_rows(from, (const char *)sqlite3_column_text(tables, 0));
+	sqlite3_finalize(tables);
+	ck_assert_uint_ne(sum, 0);
+	return sum;
+}
+
+uint64_t db_fixture_hash_file(const char *path)
+{
+	FILE *in = fopen(path, "rb");
+	char bytes[65536];
+	uint64_t hash = 0;
+
+	ck_assert_msg(in, "cannot read %s", path);
+	for (size_t n; (n = fread(bytes, 1, sizeof(bytes), in));)
+		hash = hash64(hash, bytes, n);
+	fclose(in);
+	return hash;
 }

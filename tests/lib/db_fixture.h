@@ -28,8 +28,20 @@ void db_fixture_fill(struct db *to);
 /* db, in memory and filled. */
 void db_fixture_up(void);
 void db_fixture_down(void);
-/* An empty folder for cluster.db and copy.db. */
+/* An empty folder for files. */
 void db_fixture_folder_up(void);
 void db_fixture_folder_down(void);
+
+/* Made by the first release. Tests open copies of it. */
+#define DB_FIXTURE_RELEASED "tests/compat/68d249a/cluster.db"
+void db_fixture_copy(const char *from, const char *to);
+/* Runs SQL on a file as the sqlite3 shell does: without checks and with foreign keys off. */
+void db_fixture_edit(const char *path, const char *sql);
+/* The first value of a query's result. */
+int db_fixture_int(struct db *from, const char *sql);
+/* Hashes of a query's rows and of all rows, in any order, and of a file's bytes. */
+uint64_t db_fixture_hash_rows(struct db *from, const char *sql);
+uint64_t db_fixture_hash(struct db *from);
+uint64_t db_fixture_hash_file(const char *path);
 
 #endif

@@ -183,7 +183,7 @@ START_TEST(a_wrong_file_is_refused_with_its_reason)
 		     NULL);
 	sqlite3_close(sq);
 	ck_assert_int_eq(db_open(&file, path, DB_READ_WRITE, &err), DB_EVERSION);
-	SAYS("has version 99, this program needs version 2");
+	SAYS("has version 99, this program needs version ");
 }
 END_TEST
 

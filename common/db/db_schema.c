@@ -1,0 +1,16 @@
+/* The list of schema versions. Append to it; never edit an entry or its SQL files. */
+#include "common/db/db_schema.h"
+
+static const char version_2[] =
+#include "schema.sql.inc"
+
+#include "constraints.sql.inc"
+
+#include "rows.sql.inc"
+	;
+
+static const struct db_version versions[] = {
+	{ 2, 0x06afd5e6a69fe52f, version_2 },
+};
+
+const struct db_schema db_current_schema = { versions, sizeof(versions) / sizeof(versions[0]) };

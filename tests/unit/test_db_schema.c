@@ -1,0 +1,171 @@
+/* Schema versions never change, and a database that lacks a part of its version is refused. */
+#include "common/db/db_schema.h"
+#include "tests/lib/db_fixture.h"
+#include "tests/lib/suite.h"
+
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+/* The hash of all stock rows of each version, oldest first. Append only. */
+static const uint64_t stock_rows[] = {
+	0x14efe322b57115cf,
+};
+
+static char path[128];
+
+static void set_up(void)
+{
+	db_fixture_folder_up();
+	snprintf(path, sizeof(path), "%s/cluster.db", folder);
+	db_fixture_copy(DB_FIXTURE_RELEASED, path);
+}
+
+START_TEST(a_change_of_schema_or_stock_rows_needs_a_new_version)
+{
+	for (size_t i = 0; i < db_current_schema.n; i++) {
+		const struct db_version *v = &db_current_schema.versions[i];
+
+		ck_assert_int_eq(v->number, 2 + (int)i);
+		OK(db_build(&db, &(struct db_schema){ db_current_schema.versions, i + 1 }, &err));
+		ck_assert_msg(
+			db_fingerprint(db) == v->fingerprint && i < COUNT(stock_rows) &&
+				db_fixture_hash(db) == stock_rows[i],
+			"Version %d has changed: undo that and add a migration (docs/database.md). "
+			"If it is new, enter fingerprint %#" PRIx64 " in db_schema.c and "
+			"stock_rows %#" PRIx64 " in this test.",
+			v->number, db_fingerprint(db), db_fixture_hash(db));
+		ck_assert_int_eq(
+			db_fixture_int(db, "SELECT count(*) FROM pragma_foreign_key_check"), 0);
+		db_close(&db);
+	}
+}
+END_TEST
+
+START_TEST(the_released_database_upgrades_to_the_schema_and_stock_rows_of_a_new_one)
+{
+	sqlite3_stmt *checks;
+	char attach[200];
+	uint64_t upgraded;
+	int n = 0;
+
+	OK(db_open(&db, path, DB_READ_WRITE, &err));
+	upgraded = db_fingerprint(db);
+	db_close(&db);
+	snprintf(attach, sizeof(attach), "ATTACH '%s' AS released", path);
+	snprintf(path, sizeof(path), "%s/new.db", folder);
+	OK(db_create(&db, path, &err));
+	ck_assert_uint_eq(db_fingerprint(db), upgraded);
+	ck_assert_int_eq(sqlite3_exec(db_sqlite(db), attach, NULL, NULL, NULL), SQLITE_OK);
+	sqlite3_prepare_v2(db_sqlite(db),
+			   "SELECT printf('SELECT count(*) FROM (SELECT * FROM main.%s EXCEPT"
+			   " SELECT * FROM released.%s)', name, name)"
+			   " FROM main.sqlite_schema WHERE type = 'table'",
+			   -1, &checks, NULL);
+	for (; sqlite3_step(checks) == SQLITE_ROW; n++) {
+		const char *sql = (const char *)sqlite3_column_text(checks, 0);
+
+		ck_assert_msg(db_fixture_int(db, sql) == 0, "%s", sql);
+	}
+	ck_assert_int_gt(n, 50);
+	sqlite3_finalize(checks);
+	db_close(&db);
+}
+END_TEST
+
+static void assert_refused(int code, const char *cause)
+{
+	const uint64_t before = db_fixture_hash_file(path);
+
+	for (enum db_mode mode = DB_READ_ONLY; mode <= DB_READ_WRITE; mode++) {
+		ck_assert_msg(db_open(&db, path, mode, &err) == code, "%s: %s", cause, err.text);
+		SAYS(path);
+		SAYS(cause);
+	}
+	ck_assert_uint_eq(db_fixture_hash_file(path), before);
+	db_fixture_copy(DB_FIXTURE_RELEASED, path);
+}
+
+START_TEST(an_incomplete_database_is_refused_with_the_missing_part)
+{
+	static const char *const cases[][2] = {
+		{ "DROP TABLE devicenumplanmap", "table 'devicenumplanmap' is missing" },
+		{ "DROP TABLE typemodel", "table 'typemodel'" },
+		{ "ALTER TABLE device DROP COLUMN description",
+		  "column 'description' of table device" },
+		{ "DROP TRIGGER change_device_update", "trigger 'change_device_update'" },
+		{ "DROP VIEW rehomeplace", "view 'rehomeplace'" },
+		{ "DROP INDEX RH_DEVICE_TAKEN", "index 'RH_DEVICE_TAKEN'" },
+		{ "DELETE FROM typemodel WHERE enum = 7", "row 'Cisco 7960' of table typemodel" },
+		{ "DELETE FROM securityprofile", "of table securityprofile" },
+		{ "UPDATE processnode SET name = 'x' WHERE nodeid = 1;"
+		  "DELETE FROM processnode WHERE nodeid = 1",
+		  "row 'EnterpriseWideData'" },
+	};
+
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		db_fixture_edit(path, cases[i][0]);
+		assert_refused(DB_ECORRUPT, cases[i][1]);
+	}
+}
+END_TEST
+
+START_TEST(a_truncated_database_is_refused)
+{
+	struct stat st;
+
+	ck_assert_int_eq(stat(path, &st), 0);
+	const off_t sizes[] = { st.st_size - 1, st.st_size - 4096, st.st_size / 3, 4096, 100 };
+
+	for (size_t i = 0; i < COUNT(sizes); i++) {
+		ck_assert_int_eq(truncate(path, sizes[i]), 0);
+		assert_refused(DB_ECORRUPT, "truncated");
+	}
+	ck_assert_int_eq(truncate(path, 0), 0);
+	assert_refused(DB_ENOTDB, "the file is empty");
+}
+END_TEST
+
+START_TEST(an_unsupported_version_is_refused)
+{
+	db_fixture_edit(path, "PRAGMA user_version = 1000");
+	assert_refused(DB_EVERSION, "a newer Rehome");
+	db_fixture_edit(path, "PRAGMA user_version = 1");
+	assert_refused(DB_EVERSION, "predates the first release");
+}
+END_TEST
+
+START_TEST(additions_and_deleted_unused_rows_are_accepted)
+{
+	db_fixture_edit(path, "CREATE TABLE typewriters (a); CREATE TABLE \"my \"\"notes\" (b);"
+			      "CREATE INDEX mine ON device (description);"
+			      "CREATE VIEW names AS SELECT name FROM device;"
+			      "ALTER TABLE device ADD asset TEXT;"
+			      "INSERT INTO typemodel VALUES (99999, 'Mine', 'MINE');"
+			      "DELETE FROM typemodel WHERE enum = 30028; ANALYZE; VACUUM");
+	OK(db_open(&db, path, DB_READ_WRITE, &err));
+	OK(db_add_partition(db, "added", &err));
+	db_close(&db);
+}
+END_TEST
+
+#define CASE(t) SUITE_CASE_WITH(t, set_up, db_fixture_folder_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(a_change_of_schema_or_stock_rows_needs_a_new_version),
+		CASE(the_released_database_upgrades_to_the_schema_and_stock_rows_of_a_new_one),
+		CASE(an_incomplete_database_is_refused_with_the_missing_part),
+		CASE(a_truncated_database_is_refused),
+		CASE(an_unsupported_version_is_refused),
+		CASE(additions_and_deleted_unused_rows_are_accepted),
+	};
+
+	return suite_main(argc, argv, "unit/test_db_schema", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
