@@ -1,19 +1,15 @@
 /* The program of a kind on the real host: its command line, its file, and what its user has before him. */
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "common/msg/address.h"
 #include "sdl/database.h"
 #include "sdl/real.h"
 #include "sim/app.h"
 #include "sim/app/frame.h"
+#include "sim/app/keep.h"
 
 struct arguments {
 	const char *config;
@@ -118,35 +114,17 @@ static const void *read_config(const struct sim_app_kind *kind, const struct arg
 	return settings;
 }
 
-/* A file that is written as memory is outlives even SIGKILL. One of another size is of another version, and
- * begins anew. */
-static void *lasting(const struct sim_app_kind *kind, const char *path)
-{
-	size_t size = kind->lasting_size;
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-	struct stat st;
-	void *p = MAP_FAILED;
-
-	if (fd >= 0 && !fstat(fd, &st) &&
-	    ((size_t)st.st_size == size || (!ftruncate(fd, 0) && !ftruncate(fd, (off_t)size))))
-		p = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-	if (p == MAP_FAILED)
-		fprintf(stderr, "%s: %s: %s; what it should keep ends with it\n", kind->name, path,
-			strerror(errno));
-	if (fd >= 0)
-		close(fd);
-	return p == MAP_FAILED ? NULL : p;
-}
-
-static void keep(struct sim_app_options *o, const struct arguments *a,
+static bool keep(struct sim_app_options *o, const struct arguments *a,
 		 const struct sdl_real_options *real)
 {
 	char path[SIM_APP_PATH];
 
 	if (!o->kind->lasting_size || (!a->keep && !real->run_dir))
-		return;
-	snprintf(path, sizeof(path), "%s/%s.keep", real->run_dir, real->config.name);
-	o->lasting = lasting(o->kind, a->keep ? a->keep : path);
+		return true;
+	if (!a->keep)
+		snprintf(path, sizeof(path), "%s/%s.keep", real->run_dir, real->config.name);
+	o->lasting = sim_app_keep_open(o->kind, a->keep ? a->keep : path, !a->keep);
+	return o->lasting != NULL;
 }
 
 struct beside {
@@ -201,7 +179,10 @@ int sim_app_main(const struct sim_app_kind *kind, const struct sim_app_desk *des
 	o.clock = a.clock;
 	if (desk && desk->shown)
 		o.shown = desk->shown;
-	keep(&o, &a, &real);
+	if (!keep(&o, &a, &real)) {
+		sim_memory_free(&memory);
+		return SDL_EXIT_USAGE;
+	}
 	beside.app = sim_app_new(&o);
 	sim_app_program(&real.config, beside.app);
 	if (kind->resource)
