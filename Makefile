@@ -13,19 +13,31 @@ SOVERSION := 0
 OBJCOPY ?= objcopy
 # `make install` as root tells the dynamic linker of libcti; LDCONFIG=: where it need not know.
 LDCONFIG ?= ldconfig
+PKG_CONFIG ?= pkg-config
+PROTOC  ?= $(shell command -v protoc >/dev/null && command -v protoc-gen-c >/dev/null && echo protoc || echo protoc-c)
+ifndef LUA_PKG
+LUA_PKG := $(shell PKG_CONFIG='$(PKG_CONFIG)' scripts/requirements --lua)
+endif
 
+# WERROR=1 is for development and CI: a newer compiler's warnings must not stop a user's build.
 WARN := -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \
-        -Wformat=2 -Werror
-PKGS := libzmq libprotobuf-c sqlite3 lua5.4 jansson libsodium libedit
-PKGCFLAGS := $(shell pkg-config --cflags $(PKGS) libxml-2.0)
-CFLAGS  = -std=c11 -D_GNU_SOURCE -fPIC -pthread $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
-          -DREHOME_VERSION='"$(VERSION)"' $(PKGCFLAGS)
-LDLIBS := $(shell pkg-config --libs $(PKGS)) -pthread -lm
+        -Wformat=2 $(if $(filter 1,$(WERROR)),-Werror)
+# Silent, because the rule for $B/requirements reports what is missing.
+pkg = $(shell $(PKG_CONFIG) $(1) 2>/dev/null)
+PKGS := libzmq libprotobuf-c sqlite3 $(LUA_PKG) jansson libsodium libedit
+PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0) \
+             $(call pkg,--cflags-only-I libmicrohttpd gnutls ncursesw) $(call pkg,--cflags-only-I check)
+# CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
+# them, except for -fPIC, which the shared libraries need.
+ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
+             -DREHOME_VERSION='"$(VERSION)"' $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO)
+LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
+LIBS := $(call pkg,--libs $(PKGS)) -pthread -lm $(LDLIBS)
 # Only what serves pages loads it.
-HTTPLIBS := $(shell pkg-config --libs libmicrohttpd gnutls)
-XMLLIBS  := $(shell pkg-config --libs libxml-2.0)
-CURSESLIBS := $(shell pkg-config --libs ncursesw)
-TESTLIBS := $(HTTPLIBS) $(XMLLIBS) $(CURSESLIBS) $(shell pkg-config --libs check)
+HTTPLIBS := $(call pkg,--libs libmicrohttpd gnutls)
+XMLLIBS  := $(call pkg,--libs libxml-2.0)
+CURSESLIBS := $(call pkg,--libs ncursesw)
+TESTLIBS := $(HTTPLIBS) $(XMLLIBS) $(CURSESLIBS) $(call pkg,--libs check)
 export VERSION
 
 # Generated from the messages in common/proto.
@@ -84,15 +96,17 @@ $B/obj/libcti.o: $(LIB_client) $(LIB_sdl) $(LIB_common)
 	@mkdir -p $(@D)
 	$(LD) -r -o $@ --whole-archive $(LIB_client) --no-whole-archive --start-group $(LIB_sdl) $(LIB_common) --end-group
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
+# ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
+$(call obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O): NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
 $B/libcti.a: $B/obj/libcti.o
 $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
-	$(CC) $(CFLAGS) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LDLIBS)
+	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)
 $B/libcti.so: $B/libcti.so.$(SOVERSION)
 	ln -sf $(<F) $@
 $B/%.a:
 	@mkdir -p $(@D)
 	@rm -f $@
-	ar rcs $@ $(filter %.o,$^)
+	$(AR) rcs $@ $(filter %.o,$^)
 
 BASE := $(LIB_sdl) $(LIB_common)
 $B/callmanager: $B/obj/callmanager/main.o $(LIB_callmanager) $(BASE)
@@ -101,12 +115,12 @@ $B/phones: $B/obj/sim/phone/main.o $(LIB_sim) $(BASE)
 $B/ctiapp: $B/obj/sim/app/main.o $(LIB_sim) $(LIB_client) $(BASE)
 $(APPS:%=$B/%): $B/%: $B/obj/sim/%/main.o $(LIB_sim) $(LIB_client) $(BASE)
 $B/webdialer: $(LIB_ctimanager)
-$B/webdialer: LDLIBS += $(HTTPLIBS) $(XMLLIBS)
+$B/webdialer: LIBS += $(HTTPLIBS) $(XMLLIBS)
 $B/rehome: $B/obj/sim/harness/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
-$B/rehome $B/attendant: LDLIBS += $(HTTPLIBS)
-$B/softphone: LDLIBS += $(CURSESLIBS)
+$B/rehome $B/attendant: LIBS += $(HTTPLIBS)
+$B/softphone: LIBS += $(CURSESLIBS)
 $(PROGRAMS):
-	$(CC) $(CFLAGS) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LDLIBS)
+	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
 
 $B/man/rehome.1: $B/rehome
 	@mkdir -p $(@D)
@@ -125,24 +139,31 @@ $B/completion/rehome: $B/rehome
 # fixtures that it uses, and this.
 $B/tests/librehome.so: $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -shared -Wl,--no-undefined -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
-		$(TESTLIBS) $(LDLIBS)
+	$(LINK) -shared -Wl,--no-undefined -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
+		$(TESTLIBS) $(LIBS)
 $B/tests/fixtures.a: $(TESTLIB)
 $(TESTS): $B/tests/%: $B/obj/tests/%.o $B/tests/fixtures.a $B/tests/librehome.so
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
-		$(TESTLIBS) $(LDLIBS)
-# Nobody waits for tests' own code, but for its compilation.
-$B/obj/tests/%.o: OPT := -O0 -g
+	$(LINK) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
+		$(TESTLIBS) $(LIBS)
+# Nobody waits for tests' own code, but for its compilation. _FORTIFY_SOURCE needs optimization.
+$B/obj/tests/%.o: OPT := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),-O2,-O0) -g
+
+$B/requirements $B/requirements-tests:
+	@missing=$$(scripts/requirements $(if $(filter %-tests,$@),--tests)) || { \
+		echo "Cannot build Rehome. Missing:"; echo "$$missing" | sed 's/^/  /'; \
+		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/install.md."; exit 1; } >&2
+	@mkdir -p $(@D) && touch $@
+$(TESTLIB) $(TESTS:$B/%=$B/obj/%.o): | $B/requirements-tests
 
 $B/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -MMD -MP -c -o $@ $<
+	$(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
-	$(CC) -std=c11 -fPIC $(OPT) $(SAN) -I$B/gen -c -o $@ $<
-$B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto
+	$(CC) -std=c11 $(OPT) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
+$B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
 	@mkdir -p $(@D)
-	protoc-c --proto_path=common/proto --c_out=$B/gen $<
+	$(PROTOC) --proto_path=common/proto --c_out=$B/gen $<
 $B/gen/%.sql.inc: common/db/%.sql common/db/expand.sed
 	@mkdir -p $(@D)
 	sed -f common/db/expand.sed $< >$@
@@ -170,14 +191,17 @@ fuzz:
 fuzzers: $(FUZZERS) $B/fuzz/seeds
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LDLIBS) $(HTTPLIBS) $(XMLLIBS)
+	$(LINK) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(HTTPLIBS) $(XMLLIBS)
 $B/fuzz/seeds: $B/obj/tests/fuzz/seeds.o $(BASE)
 	@mkdir -p $(@D)
-	$(CC) $(CFLAGS) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LDLIBS)
+	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
 fuzz-nightly: # half an hour each
 	SEED=0 scripts/fuzz 1800
 valgrind:
 	scripts/valgrind
+# For scripts/lint: generates the headers and prints the compiler's options, one per line.
+lint-flags: $(GEN_H) $(SQL_INC) $(PAGE_INC)
+	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
 
 # Programs, the application library with its header and pkg-config file, scenarios and topologies.
 install: all
@@ -199,4 +223,4 @@ install: all
 clean:
 	rm -rf $B build-asan build-fuzz
 -include $(shell find $B -name '*.d' 2>/dev/null)
-.PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly install clean
+.PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly lint-flags install clean
