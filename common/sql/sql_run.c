@@ -369,6 +369,16 @@ static int run_translated(struct run *run, const char *sql, struct db_error *err
 	return rc;
 }
 
+/* Settings whose defaults depend on SQLite's version and build: "x" can be a string, as in Informix,
+ * and real numbers have 15 digits. */
+static void set_dialect(sqlite3 *sq)
+{
+	sqlite3_db_config(sq, SQLITE_DBCONFIG_DQS_DML, 1, (int *)NULL);
+#ifdef SQLITE_DBCONFIG_FP_DIGITS
+	sqlite3_db_config(sq, SQLITE_DBCONFIG_FP_DIGITS, 15, (int *)NULL);
+#endif
+}
+
 static int run_bounded(struct run *run, const char *statement, struct db_error *err)
 {
 	int before[BOUNDS], rc;
@@ -377,6 +387,7 @@ static int run_bounded(struct run *run, const char *statement, struct db_error *
 	if (!sql)
 		return err ? err->code : DB_ESQL;
 	sql_functions_add(run->db);
+	set_dialect(run->sq);
 	bind_limits(run, before);
 	rc = run_translated(run, sql, err);
 	lift_limits(run, before);

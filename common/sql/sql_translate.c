@@ -389,6 +389,24 @@ static void subscript(struct sql_tokens *s, size_t i)
 		sql_drop(s, k);
 }
 
+/* Informix's concat takes two arguments. SQLite 3.44 and later would run their own for any other number. */
+static bool has_wrong_concat(const struct sql_tokens *s)
+{
+	for (size_t i = 0; i < s->n; i++) {
+		int depth = s->t[i].depth + 1, brackets = 0, commas = 0;
+
+		if (!sql_is(s, i, "concat") || !sql_is_sign(s, i + 1, '('))
+			continue;
+		for (size_t j = i + 2; j < s->n && s->t[j].depth >= depth; j++) {
+			brackets += sql_is_sign(s, j, '[') - sql_is_sign(s, j, ']');
+			commas += s->t[j].depth == depth && !brackets && sql_is_sign(s, j, ',');
+		}
+		if (commas != 1)
+			return true;
+	}
+	return false;
+}
+
 static void edit(struct sql_tokens *s)
 {
 	aliases(s);
@@ -432,6 +450,8 @@ char *sql_translate(const char *statement, struct db_error *err)
 			     tokens.unclosed);
 	} else if (!tokens.n) {
 		db_error_set(err, DB_ESQL, "The statement is empty.");
+	} else if (has_wrong_concat(&tokens)) {
+		db_error_set(err, DB_ESQL, "Routine (concat) can not be resolved.");
 	} else {
 		edit(&tokens);
 		out = sql_tokens_write(&tokens);

@@ -181,6 +181,7 @@ START_TEST(a_result_has_header_ruler_and_padded_rows)
 	       "NULL        CTIP_1\n"
 	       "IVR*entry   CTIRP_5000\n");
 	prints("select pkid from device where name = 'nothing'", "pkid\n====\n");
+	prints("select 0.1 + 0.2 as a from device where name = \"CTIP_1\"", "a\n===\n0.3\n");
 }
 END_TEST
 
@@ -200,6 +201,10 @@ START_TEST(errors_are_in_informix_words)
 {
 	refuses("select concat('a', 'b', 'c') from device", DB_ESQL,
 		"Routine (concat) can not be resolved.");
+	refuses("select concat(name[1,3]) from device where 0", DB_ESQL,
+		"Routine (concat) can not be resolved.");
+	prints("select concat(name[1,3], concat(',', 'x')) as a from device where name = 'CTIP_1'",
+	       "a\n=====\nCTI,x\n");
 	refuses("select nosuch(name) from device", DB_ESQL,
 		"Routine (nosuch) can not be resolved.");
 	refuses("select * from nosuch", DB_ESQL,
