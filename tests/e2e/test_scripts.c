@@ -247,7 +247,8 @@ START_TEST(setup_lists_what_to_install_where_there_is_no_dpkg)
 	ck_assert_int_eq(set_up_machine(), 1);
 	ck_assert_ptr_nonnull(strstr(output, "this is not Debian"));
 	ck_assert_ptr_nonnull(strstr(output, "docs/install.md"));
-	ck_assert_ptr_nonnull(strstr(output, "\n  program protoc-c\n"));
+	ck_assert_ptr_nonnull(
+		strstr(output, "\n  program protoc with protoc-gen-c, or protoc-c\n"));
 	ck_assert_ptr_nonnull(strstr(output, "\n  library libzmq with its headers\n"));
 }
 END_TEST
@@ -272,9 +273,56 @@ START_TEST(setup_without_root_says_what_root_has_to_type)
 	ck_assert_int_eq(set_up_machine(), 1);
 	ck_assert_ptr_nonnull(strstr(output, "needs root; as root:\n"));
 	ck_assert_ptr_nonnull(strstr(output, "apt-get install --no-install-recommends check\n"));
-	ck_assert_int_eq(run("PATH=$PWD/bin scripts/setup --quiet --tests 2>&1"), 1);
-	ck_assert_ptr_nonnull(
-		strstr(output, "--no-install-recommends check chromium-headless-shell\n"));
+	ck_assert_int_eq(run("PATH=$PWD/bin scripts/setup --quiet --build 2>&1"), 0);
+}
+END_TEST
+
+START_TEST(setup_continues_without_a_browser_except_in_ci)
+{
+	ck_assert_int_eq(
+		run("mkdir bin && ln -sf /bin/true scripts/requirements && "
+		    "for c in parallel python3 git prove; do ln -s /bin/true bin/$c; done"),
+		0);
+	add_command("dpkg-query", "echo installed");
+	add_command("apt-get", "echo \"$*\" >>asked; [[ $* != *chromium* ]]");
+	add_command("chromium-browser", "exit 1");
+	add_command("id", "echo 0");
+	ck_assert_int_eq(set_up_machine(), 0);
+	ck_assert_int_eq(run("CI= PATH=$PWD/bin scripts/setup --tests 2>&1"), 0);
+	ck_assert_ptr_nonnull(strstr(output, "page tests will be skipped"));
+	ck_assert_int_eq(run("grep 'install .* chromium-headless-shell' asked"), 0);
+	ck_assert_int_eq(run("CI=true PATH=$PWD/bin scripts/setup --tests 2>&1"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "CI=true requires the page tests"));
+}
+END_TEST
+
+START_TEST(lua_is_found_under_each_name_but_only_in_version_5_4)
+{
+	ck_assert_int_eq(
+		run("for p in lua5.4:5.4.4 lua-5.4:5.4 lua54:5.4.8 lua:5.4.6 lua:5.3.6 lua:5.5.0; "
+		    "do "
+		    "printf 'Name: L\\nDescription: L\\nVersion: %s\\n' ${p#*:} >${p%:*}.pc; "
+		    "LUA_PKG= PKG_CONFIG_PATH= PKG_CONFIG_LIBDIR=. scripts/requirements --lua || "
+		    "echo none; "
+		    "rm *.pc; done"),
+		0);
+	ck_assert_str_eq(output, "lua5.4\nlua-5.4\nlua54\nlua\nnone\nnone\n");
+}
+END_TEST
+
+START_TEST(lint_selects_new_files_with_and_without_git)
+{
+	write_file(".gitignore", "/build*/\n");
+	write_file(".lint-exempt", "sdl/old.c\nsdl/moved.c\n");
+	write_file("docs/tool", "#!/bin/sh\n");
+	ck_assert_int_eq(run("ls scripts/* >>.lint-exempt && mkdir -p tests/compat/68d249a && "
+			     "touch sdl/old.c sdl/core/moved.c tests/unit/old.c build/generated.c "
+			     "tests/compat/68d249a/cti.h"),
+			 0);
+	ck_assert_int_eq(run("scripts/lint --list 2>&1"), 0);
+	ck_assert_str_eq(output, "tests/unit/old.c\ndocs/tool\n");
+	ck_assert_int_eq(run("rm -rf .git && scripts/lint --list 2>&1"), 0);
+	ck_assert_str_eq(output, "tests/unit/old.c\ndocs/tool\n");
 }
 END_TEST
 
@@ -338,6 +386,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_lists_what_to_install_where_there_is_no_dpkg),
 		SUITE_CASE(setup_says_nothing_and_needs_no_root_when_nothing_is_missing),
 		SUITE_CASE(setup_without_root_says_what_root_has_to_type),
+		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
+		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
+		SUITE_CASE(lint_selects_new_files_with_and_without_git),
 		SUITE_LOOP(setup_tells_why_packages_cannot_be_installed, 0,
 			   sizeof(failures) / sizeof(failures[0])),
 	};

@@ -1,5 +1,6 @@
 /* Chromium's own debugging protocol over a pair of pipes: JSON messages that end with a NUL. */
 #include "tests/lib/browser.h"
+#include "tests/lib/suite.h"
 
 #include <check.h>
 #include <fcntl.h>
@@ -32,11 +33,26 @@ static struct {
 	char *answer;
 } browser;
 
-static void start(int in, int out)
+/* The installed browser, or NULL. */
+static const char *find_program(void)
 {
 	/* The first is Chromium without what a window needs; it starts in a third of the time. */
 	static const char *const names[] = { "chromium-headless-shell", "chromium",
-					     "chromium-browser", "google-chrome" };
+					     "google-chrome" };
+	char command[80];
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		snprintf(command, sizeof(command), "command -v %s >/dev/null", names[i]);
+		if (system(command) == 0)
+			return names[i];
+	}
+	/* On Ubuntu this is a placeholder that fails unless the snap is installed. */
+	return system("chromium-browser --version >/dev/null 2>&1") == 0 ? "chromium-browser"
+									 : NULL;
+}
+
+static void start(const char *program, int in, int out)
+{
 	char home[80];
 	/* The sandbox needs rights that containers rarely give; the pages are our own. */
 	const char *argv[] = {
@@ -67,8 +83,7 @@ static void start(int in, int out)
 	/* 3 and 4 are what it listens and speaks on; `in` and `out` are above them. */
 	if (dup2(in, 3) < 0 || dup2(out, 4) < 0)
 		_exit(126);
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		execvp(names[i], (char *const *)(uintptr_t)argv);
+	execvp(program, (char *const *)(uintptr_t)argv);
 	_exit(127);
 }
 
@@ -78,9 +93,6 @@ static void complain_of_end(void)
 
 	waitpid(browser.pid, &status, 0);
 	browser.pid = 0;
-	ck_assert_msg(!WIFEXITED(status) || WEXITSTATUS(status) != 127,
-		      "there is no Chromium, which tests of pages need: "
-		      "scripts/setup --tests installs it");
 	ck_abort_msg("Chromium ended, status %d", status);
 }
 
@@ -206,9 +218,12 @@ static void tell(const char *method, json_t *params)
 /* ---- life ---------------------------------------------------------------------------------- */
 void browser_begin(void)
 {
+	const char *program = find_program();
 	int in[2], out[2];
 	json_t *result;
 
+	if (!program)
+		suite_skip("page tests need Chromium or Google Chrome");
 	snprintf(browser.home, sizeof(browser.home), "/tmp/rehome-browser-XXXXXX");
 	ck_assert_ptr_nonnull(mkdtemp(browser.home));
 	signal(SIGPIPE, SIG_IGN);
@@ -227,7 +242,7 @@ void browser_begin(void)
 	browser.pid = fork();
 	ck_assert_int_ge(browser.pid, 0);
 	if (browser.pid == 0)
-		start(its_in, its_out);
+		start(program, its_in, its_out);
 	close(its_in);
 	close(its_out);
 	browser.session[0] = '\0';
@@ -265,6 +280,8 @@ static void close_it(void)
 
 void browser_end(void)
 {
+	if (!browser.home[0])
+		return;
 	if (browser.pid > 0)
 		close_it();
 	close(browser.to);

@@ -8,8 +8,8 @@
  *	browser_end();
  *
  * Scripts are JavaScript expressions; an `await` may stand in them. A test fails by itself when the
- * page throws, breaks its own security policy, or Chromium is not there. Nothing outside 127/8 is reached, any certificate is
- * taken. The browser ends with the test, however that ends.
+ * page throws or breaks its own security policy; it is skipped if no browser is installed. Nothing outside 127/8 is
+ * reached, any certificate is taken. The browser ends with the test, however that ends.
  */
 #ifndef TESTS_LIB_BROWSER_H
 #define TESTS_LIB_BROWSER_H

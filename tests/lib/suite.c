@@ -11,6 +11,13 @@
 
 #include "common/db/db.h"
 
+/* Check cannot skip a case, so a skipped case fails with a message that has this prefix. */
+#define SKIP_PREFIX "suite_skip: "
+
+enum outcome { PASSED, FAILED, SKIPPED, OUTCOMES };
+
+static const struct suite_case *running;
+
 size_t suite_clauses(const char *case_name, char ids[SUITE_CLAUSES_MAX][8])
 {
 	const char *s = case_name;
@@ -56,8 +63,9 @@ static FILE *open_verdicts(const char *name)
 	return f;
 }
 
-static void write_verdict(FILE *f, const char *name, const char *case_name, bool passed)
+static void write_verdict(FILE *f, const char *name, const char *case_name, enum outcome outcome)
 {
+	static const char *const names[OUTCOMES] = { "passed", "failed", "skipped" };
 	char ids[SUITE_CLAUSES_MAX][8];
 	size_t n;
 
@@ -67,7 +75,7 @@ static void write_verdict(FILE *f, const char *name, const char *case_name, bool
 	fprintf(f, "{\"test\":\"%s\",\"case\":\"%s\",\"clauses\":[", name, case_name);
 	for (size_t i = 0; i < n; i++)
 		fprintf(f, "%s\"%s\"", i ? "," : "", ids[i]);
-	fprintf(f, "],\"verdict\":\"%s\"}\n", passed ? "passed" : "failed");
+	fprintf(f, "],\"verdict\":\"%s\"}\n", names[outcome]);
 	fflush(f);
 }
 
@@ -141,24 +149,49 @@ static SRunner *runner_of(const char *name, const struct suite_case *c)
 	return runner;
 }
 
+void suite_skip(const char *reason)
+{
+	const char *ci = getenv("CI");
+
+	if (running->teardown)
+		running->teardown();
+	ck_assert_msg(!ci || strcmp(ci, "true") != 0, "CI=true allows no skipped test: %s", reason);
+	ck_abort_msg(SKIP_PREFIX "%s", reason);
+	abort();
+}
+
+static enum outcome outcome_of(TestResult **failures, int n)
+{
+	for (int i = 0; i < n; i++)
+		if (strncmp(tr_msg(failures[i]), SKIP_PREFIX, strlen(SKIP_PREFIX)) != 0)
+			return FAILED;
+	return n ? SKIPPED : PASSED;
+}
+
 /* One Check runner per case, so that each result is on the screen before the next case starts. */
-static bool run_case(const char *name, const struct suite_case *c)
+static enum outcome run_case(const char *name, const struct suite_case *c)
 {
 	SRunner *runner = runner_of(name, c);
 	int failed;
 	TestResult **results;
+	enum outcome outcome;
 
+	running = c;
 	srunner_run_all(runner, CK_SILENT);
 	failed = srunner_ntests_failed(runner);
-	printf("%s %s\n", failed ? "FAILED" : "passed", c->name);
 	results = srunner_failures(runner);
-	for (int i = 0; i < failed; i++)
+	outcome = outcome_of(results, failed);
+	if (outcome == SKIPPED)
+		printf("skipped %s: %s\n", c->name, tr_msg(results[0]) + strlen(SKIP_PREFIX));
+	else
+		printf("%s %s\n", failed ? "FAILED" : "passed", c->name);
+	for (int i = 0; outcome == FAILED && i < failed; i++)
 		printf("\t%s:%d: %s\n", tr_lfile(results[i]), tr_lno(results[i]),
 		       tr_msg(results[i]));
 	free(results);
 	fflush(stdout);
 	srunner_free(runner);
-	return failed == 0;
+	return outcome;
 }
 
 static bool wanted(const char *case_name, int argc, char **argv)
@@ -173,8 +206,7 @@ static bool wanted(const char *case_name, int argc, char **argv)
 
 int suite_main(int argc, char **argv, const char *name, const struct suite_case *cases, size_t n)
 {
-	unsigned passed = 0;
-	unsigned failed = 0;
+	unsigned count[OUTCOMES] = { 0 };
 	FILE *verdicts;
 
 	if (argc == 2 && strcmp(argv[1], "--list") == 0) {
@@ -188,23 +220,20 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 	}
 	verdicts = open_verdicts(name);
 	for (size_t i = 0; i < n; i++) {
-		bool ok;
+		enum outcome outcome;
 
 		if (!wanted(cases[i].name, argc, argv))
 			continue;
-		ok = run_case(name, &cases[i]);
-		write_verdict(verdicts, name, cases[i].name, ok);
-		if (ok)
-			passed++;
-		else
-			failed++;
+		outcome = run_case(name, &cases[i]);
+		write_verdict(verdicts, name, cases[i].name, outcome);
+		count[outcome]++;
 	}
 	if (verdicts)
 		fclose(verdicts);
-	printf("%s: %u passed, %u failed\n", name, passed, failed);
-	if (passed + failed == 0) {
+	printf("%s: %u passed, %u failed\n", name, count[PASSED], count[FAILED]);
+	if (count[PASSED] + count[FAILED] + count[SKIPPED] == 0) {
 		fprintf(stderr, "%s: no case has such a name; see --list\n", name);
 		return 2;
 	}
-	return failed ? 1 : 0;
+	return count[FAILED] ? 1 : 0;
 }

@@ -17,7 +17,7 @@
  *
  * Arguments: --list prints the names; any other word runs only the cases that contain it.
  * When REHOME_VERDICTS names a directory, one file per program is written there, a JSON object
- * a line: {"test":...,"case":...,"clauses":[...],"verdict":"passed"|"failed"}.
+ * a line: {"test":...,"case":...,"clauses":[...],"verdict":"passed"|"failed"|"skipped"}.
  * REHOME_TEST_SHARE=N runs every Nth turn of a loop, for tools that make a program slow.
  */
 #ifndef TESTS_LIB_SUITE_H
@@ -56,6 +56,10 @@ struct suite_case {
 /* Runs the cases; last line printed is "<name>: N passed, N failed". Returns the exit status:
  * 0 all passed, 1 something failed, 2 usage. */
 int suite_main(int argc, char **argv, const char *name, const struct suite_case *cases, size_t n);
+
+/* From a case or its setup: runs the teardown and reports the case as skipped. With CI=true in the
+ * environment the case fails instead. */
+_Noreturn void suite_skip(const char *reason);
 
 /* From a constructor of a fixture: make is called once, before the cases get processes of their own, and
  * makes what each of them begins with. */
