@@ -1,11 +1,12 @@
-# Rehome. Targets: all (default), tests, check, asan, valgrind, fuzz, fuzz-nightly, install, clean;
-# see README.md and docs/install.md.
+# Rehome. Targets: all (default), tests, check, asan, valgrind, fuzz, fuzz-nightly, install, uninstall,
+# deb, dist, clean; see README.md and docs/install.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 B       ?= build
 CC      ?= gcc
 OPT     ?= -O2 -g1
 PREFIX  ?= /usr/local
+LIBDIR  ?= $(PREFIX)/lib
 DESTDIR ?=
 VERSION := 0.1.0
 # Of libcti; changes when programs must be built again.
@@ -203,24 +204,21 @@ valgrind:
 lint-flags: $(GEN_H) $(SQL_INC) $(PAGE_INC)
 	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
 
-# Programs, the application library with its header and pkg-config file, scenarios and topologies.
+# Some shells pass PREFIX=~/dir on unexpanded.
+home = $(if $(filter ~ ~/%,$(firstword $(1))),$(HOME)$(patsubst ~%,%,$(1)),$(1))
 install: all
-	install -d $(DESTDIR)$(PREFIX)/bin $(DESTDIR)$(PREFIX)/include $(DESTDIR)$(PREFIX)/lib/pkgconfig
-	install -m 755 $(PROGRAMS) $(DESTDIR)$(PREFIX)/bin
-	install -m 644 ctimanager/client/cti.h $(DESTDIR)$(PREFIX)/include
-	install -m 644 $B/libcti.a $(DESTDIR)$(PREFIX)/lib
-	install -m 755 $B/libcti.so.$(SOVERSION) $(DESTDIR)$(PREFIX)/lib
-	ln -sf libcti.so.$(SOVERSION) $(DESTDIR)$(PREFIX)/lib/libcti.so
-	sed 's|@PREFIX@|$(PREFIX)|; s|@VERSION@|$(VERSION)|' ctimanager/client/libcti.pc.in \
-		>$(DESTDIR)$(PREFIX)/lib/pkgconfig/libcti.pc
-	install -d $(DESTDIR)$(PREFIX)/share/man/man1 $(DESTDIR)$(PREFIX)/share/bash-completion/completions
-	install -m 644 $(MAN) $(DESTDIR)$(PREFIX)/share/man/man1
-	install -m 644 $B/completion/rehome $(DESTDIR)$(PREFIX)/share/bash-completion/completions
-	install -d $(DESTDIR)$(PREFIX)/share/rehome
-	cp -R sim/scenarios sim/topologies sim/applications sim/lessons docs/examples docs/clauses.md \
-		$(DESTDIR)$(PREFIX)/share/rehome
+install uninstall:
+	B='$B' DESTDIR='$(call home,$(DESTDIR))' PREFIX='$(call home,$(PREFIX))' LIBDIR='$(call home,$(LIBDIR))' \
+		SOVERSION=$(SOVERSION) PROGRAMS='$(notdir $(PROGRAMS))' packaging/install $(if $(filter install,$@),add,remove)
 	@[ -n '$(DESTDIR)' ] || [ "$$(id -u)" != 0 ] || PATH="$$PATH:/sbin" $(LDCONFIG)
+
+# The time stamp of packaged files: that of the last commit, which a source archive keeps in its files.
+SOURCE_DATE_EPOCH ?= $(shell [ -e .git ] && git log -1 --format=%ct 2>/dev/null || stat -c %Y Makefile)
+deb:
+	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/deb $B/deb $B
+dist:
+	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/dist $B/rehome-$(VERSION).tar.gz
 clean:
 	rm -rf $B build-asan build-fuzz
--include $(shell find $B -name '*.d' 2>/dev/null)
-.PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly lint-flags install clean
+-include $(shell find $B/obj -name '*.d' 2>/dev/null)
+.PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean

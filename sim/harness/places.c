@@ -80,6 +80,9 @@ static void ask_git(const char *question, char *answer, size_t size)
 
 	answer[0] = '\0';
 	sim_place_programs(dir, sizeof(dir));
+	/* A repository that contains an installation is the user's, not Rehome's. */
+	if (there(command, sizeof(command), dir, "../share/rehome"))
+		return;
 	snprintf(command, sizeof(command), "git -C '%s' %s 2>/dev/null", dir, question);
 	if (*dir && !strchr(dir, '\''))
 		f = popen(command, "re");

@@ -15,7 +15,7 @@ void sim_place_link(char *link, size_t size, const char *folder, const char *pat
 /* The directory of the running program; "" when it is not known. */
 void sim_place_programs(char *path, size_t size);
 /* The commit of the tree in which the program lies, wherever it is run, with a + if files of it were
- * changed; the version where there is no git. REHOME_COMMIT comes before both. */
+ * changed; the version if installed or without git. REHOME_COMMIT comes before both. */
 void sim_place_commit(char *commit, size_t size);
 
 #endif
