@@ -6,7 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/blank.h"
 #include "sim/data/data.h"
+#include "sim/data/input.h"
 
 #define INSTRUCTIONS_MAX 20000000
 #define MEMORY_MAX	 (512u << 20)
@@ -113,30 +115,13 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 
 char *sim_data_file(const char *path, const char *what, struct sim_error *err)
 {
-	FILE *f = fopen(path, "re");
-	char *text = NULL;
 	size_t n;
+	char *text = sim_input_file(path, FILE_MAX_BYTES, &n);
 
-	if (!f) {
+	if (text)
+		sim_blank_normalize(text, n, SIM_SYNTAX_LUA);
+	else
 		sim_fail(err, SIM_USAGE, "%s: the %s cannot be read: %s", path, what,
-			 strerror(errno));
-		return NULL;
-	}
-	text = malloc(FILE_MAX_BYTES + 1);
-	if (!text)
-		abort();
-	n = fread(text, 1, FILE_MAX_BYTES, f);
-	if (ferror(f) || (n == FILE_MAX_BYTES && fgetc(f) != EOF)) {
-		sim_fail(err, SIM_USAGE, "%s: the %s cannot be read: %s", path, what,
-			 ferror(f) ? strerror(errno) : "it is larger than 16 MiB");
-		free(text);
-		fclose(f);
-		return NULL;
-	}
-	fclose(f);
-	text[n] = '\0';
-	text = realloc(text, n + 1);
-	if (!text)
-		abort();
+			 errno == EFBIG ? "it is larger than 16 MiB" : strerror(errno));
 	return text;
 }

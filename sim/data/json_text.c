@@ -1,9 +1,18 @@
 #include "sim/data/json_text.h"
 
+#include <errno.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "common/base/utf8.h"
+#include "sim/data/blank.h"
+#include "sim/data/input.h"
+#include "sim/harness/host.h"
+
+#define FILE_MAX_BYTES (16u << 20)
+#define EXACT_MAX      0x1p53 /* a larger double may have been rounded */
 
 json_t *sim_json_text(const char *text)
 {
@@ -37,4 +46,47 @@ void sim_json_print(FILE *out, json_t *value)
 	json_dumpf(value, out, JSON_INDENT(2));
 	fputc('\n', out);
 	json_decref(value);
+}
+
+json_t *sim_json_parse(const char *text, size_t n, size_t flags, json_error_t *error)
+{
+	char *copy = calloc(1, n + 1);
+	json_t *value;
+
+	if (!copy)
+		abort();
+	if (n)
+		memcpy(copy, text, n);
+	value = json_loadb(copy, sim_blank_normalize(copy, n, SIM_SYNTAX_JSON), flags, error);
+	explicit_bzero(copy, n); /* requests can contain passwords */
+	free(copy);
+	return value;
+}
+
+json_t *sim_json_file(const char *path, struct sim_error *err)
+{
+	size_t n;
+	char *text = sim_input_file(path, FILE_MAX_BYTES, &n);
+	json_error_t why;
+	json_t *value;
+
+	if (!text) {
+		sim_fail(err, SIM_USAGE, "unable to open %s: %s", path,
+			 errno == EFBIG ? "it is larger than 16 MiB" : strerror(errno));
+		return NULL;
+	}
+	value = sim_json_parse(text, n, 0, &why);
+	free(text);
+	if (!value)
+		sim_fail(err, SIM_USAGE, "%s:%d: %s", path, why.line, why.text);
+	return value;
+}
+
+bool sim_json_integer(const json_t *json, json_int_t *value)
+{
+	double real = json_real_value(json);
+	bool whole = json_is_real(json) && fabs(real) <= EXACT_MAX && real == floor(real);
+
+	*value = whole ? (json_int_t)real : json_integer_value(json);
+	return whole || json_is_integer(json);
 }
