@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/blank.h"
+#include "sim/data/json_text.h"
 #include "sim/harness/topology.h"
 
 #define ARGS_MAX 10
@@ -238,9 +240,10 @@ static bool read_node(const struct bridge *b, const json_t *node, uint64_t *numb
 {
 	const char *text = json_is_string(node) ? json_string_value(node) : "";
 	int cluster, address, end = 0;
+	json_int_t whole;
 
-	if (json_is_integer(node))
-		*number = (uint64_t)json_integer_value(node);
+	if (sim_json_integer(node, &whole))
+		*number = (uint64_t)whole;
 	else if (sscanf(text, "127.%3d.0.%2d%n", &cluster, &address, &end) == 2 && !text[end])
 		*number = (uint64_t)address;
 	else
@@ -279,14 +282,22 @@ static bool read_bytes(const char *text, struct value *v)
 	return true;
 }
 
+static bool read_number(const json_t *json, uint64_t *number)
+{
+	json_int_t value;
+	bool whole = sim_json_integer(json, &value);
+
+	*number = (uint64_t)value;
+	return whole && value >= 0 && value <= UINT32_MAX;
+}
+
 static bool read_one(const struct bridge *b, enum type type, const json_t *json, uint64_t *number)
 {
 	if (type == CALLS)
 		return read_call(json_string_value(json), number);
 	if (type == NODES)
 		return read_node(b, json, number);
-	*number = (uint64_t)json_integer_value(json);
-	return json_is_integer(json) && json_integer_value(json) > 0;
+	return read_number(json, number) && *number > 0;
 }
 
 static bool read_list(const struct bridge *b, enum type type, const json_t *json, struct value *v)
@@ -314,9 +325,7 @@ static bool read_value(const struct bridge *b, const struct arg *arg, const json
 	case TEXT:
 		return v->text != NULL;
 	case NUMBER:
-		v->number = (uint64_t)json_integer_value(json);
-		return json_is_integer(json) && json_integer_value(json) >= 0 &&
-		       v->number <= UINT32_MAX;
+		return read_number(json, &v->number);
 	case FLAG:
 		v->number = json_is_true(json);
 		return json_is_boolean(json);
@@ -410,6 +419,8 @@ static bool read_values(struct bridge *b, json_t *line, const struct request *r,
 			refuse(b, line, "%s has no '%s'; it takes: %s", r->name, key, takes);
 			return false;
 		}
+		if (json_is_null(json) && !arg->needed)
+			continue;
 		if (!read_value(b, arg, json, &v[at])) {
 			refuse(b, line, "%s: %s has to be %s", r->name, key, form(arg));
 			return false;
@@ -467,11 +478,10 @@ void bridge_request(struct bridge *b, const char *text, size_t len)
 		refuse(b, NULL, "a request is one line of less than 64 KiB");
 		return;
 	}
-	while (len && strchr(" \t\r", text[len - 1]))
-		len--;
+	len = sim_blank_end(text, len);
 	if (!len)
 		return;
-	line = json_loadb(text, len, JSON_REJECT_DUPLICATES, &error);
+	line = sim_json_parse(text, len, JSON_REJECT_DUPLICATES, &error);
 	r = line ? find(json_string_value(json_object_get(line, "request"))) : NULL;
 	if (!json_is_object(line)) {
 		refuse(b, NULL, "this is no JSON object: %s", line ? "{...} is" : error.text);
