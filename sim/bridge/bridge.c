@@ -56,8 +56,12 @@ static void take_lines(struct bridge *b, struct input *in)
 
 static void take_input(struct bridge *b, struct input *in)
 {
-	ssize_t n = read(in->fd, in->bytes + in->n, sizeof(in->bytes) - in->n);
+	ssize_t n;
 
+	/* take_lines always leaves room, but _FORTIFY_SOURCE=3 needs to see the bound. */
+	if (in->n >= sizeof(in->bytes))
+		abort();
+	n = read(in->fd, in->bytes + in->n, sizeof(in->bytes) - in->n);
 	if (n < 0 && (errno == EINTR || errno == EAGAIN))
 		return;
 	if (n > 0) {
