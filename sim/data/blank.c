@@ -1,6 +1,7 @@
 #include "sim/data/blank.h"
 
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const struct blank {
@@ -64,6 +65,8 @@ void sim_blank_trim(char *text)
 	const char *start = text + sim_blank_span(text);
 	size_t n = sim_blank_end(start, strlen(start));
 
+	if (!text[n])
+		return;
 	memmove(text, start, n);
 	text[n] = '\0';
 }
@@ -93,13 +96,27 @@ static size_t long_bracket_length(const char *text)
 	return strlen(text);
 }
 
+static size_t sql_comment_length(const char *text)
+{
+	const char *end;
+
+	if (strncmp(text, "--", 2) == 0)
+		return strcspn(text, "\n");
+	if (strncmp(text, "/*", 2) != 0)
+		return 0;
+	end = strstr(text + 2, "*/");
+	return end ? (size_t)(end - text) + 2 : strlen(text);
+}
+
 /* The length of the string or comment at the start of text, or 0. */
 static size_t quoted_length(const char *text, enum sim_syntax syntax)
 {
 	size_t n;
 
 	if (syntax != SIM_SYNTAX_PLAIN && (*text == '"' || *text == '\''))
-		return string_length(text, syntax != SIM_SYNTAX_WORDS);
+		return string_length(text, syntax == SIM_SYNTAX_JSON || syntax == SIM_SYNTAX_LUA);
+	if (syntax == SIM_SYNTAX_SQL)
+		return sql_comment_length(text);
 	if (syntax != SIM_SYNTAX_LUA)
 		return 0;
 	if (text[0] != '-' || text[1] != '-')
@@ -128,4 +145,14 @@ size_t sim_blank_normalize(char *text, size_t n, enum sim_syntax syntax)
 	}
 	text[to] = '\0';
 	return to;
+}
+
+char *sim_blank_normalized(const char *text, enum sim_syntax syntax)
+{
+	char *copy = strdup(text);
+
+	if (!copy)
+		abort();
+	sim_blank_normalize(copy, strlen(copy), syntax);
+	return copy;
 }

@@ -12,7 +12,8 @@
 /* Determines which parts of a text are quoted. */
 enum sim_syntax {
 	SIM_SYNTAX_PLAIN, /* none */
-	SIM_SYNTAX_WORDS, /* '...' and "..." without escapes: prompts and SQL */
+	SIM_SYNTAX_WORDS, /* '...' and "..." without escapes: prompts */
+	SIM_SYNTAX_SQL,
 	SIM_SYNTAX_JSON,
 	SIM_SYNTAX_LUA,
 };
@@ -21,10 +22,12 @@ enum sim_syntax {
 size_t sim_blank_span(const char *text);
 /* The length of the first n bytes of text without their trailing blanks. */
 size_t sim_blank_end(const char *text, size_t n);
-/* Removes leading and trailing blanks in place. */
+/* Removes leading and trailing blanks in place. A text without any is not written to. */
 void sim_blank_trim(char *text);
 /* Outside quotes, turns Unicode spaces into ASCII spaces and removes invisible separators, in place.
  * text[n] must be 0. Line numbers do not change. Returns the new length. */
 size_t sim_blank_normalize(char *text, size_t n, enum sim_syntax syntax);
+/* The same on a copy, to free(). */
+char *sim_blank_normalized(const char *text, enum sim_syntax syntax);
 
 #endif

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sdl/view/text.h"
+
 /* The first place that is not in a comment, if there is one. */
 static const char *place_of(const char *source, const char *text)
 {
@@ -69,6 +71,17 @@ void data_stop(struct sim_data *d, const char *quoted, const char *format, ...)
 
 /* ---- fields of the table on top of the stack ----------------------------------------- */
 
+static void unknown_field(struct sim_data *d, const char *what, const char *name,
+			  const char *const *keys)
+{
+	char valid[600] = "";
+	struct sdl_text list = sdl_text_in(valid, sizeof(valid));
+
+	for (const char *const *k = keys; *k; k++)
+		sdl_text_put(&list, "%s%s", k == keys ? "; valid fields are: " : ", ", *k);
+	data_stop(d, name, "%s has no field '%s'%s", what, name, valid);
+}
+
 /* A table may hold only these keys; keys are names, or positions up to `positions`. */
 void data_only(struct sim_data *d, const char *what, const char *const *keys, int positions)
 {
@@ -81,8 +94,7 @@ void data_only(struct sim_data *d, const char *what, const char *const *keys, in
 			for (const char *const *k = keys; *k; k++)
 				known = known || !strcmp(*k, lua_tostring(d->L, -1));
 			if (!known)
-				data_stop(d, lua_tostring(d->L, -1), "%s has no field '%s'", what,
-					  lua_tostring(d->L, -1));
+				unknown_field(d, what, lua_tostring(d->L, -1), keys);
 		} else if (!lua_isinteger(d->L, -1) || lua_tointeger(d->L, -1) < 1 ||
 			   (positions >= 0 && lua_tointeger(d->L, -1) > positions)) {
 			data_stop(d, NULL, "%s: what has no field name does not belong there",
@@ -111,12 +123,11 @@ const char *data_text(struct sim_data *d, const char *what, const char *key)
 
 int data_number(struct sim_data *d, const char *what, const char *key, int none, int min, int max)
 {
-	int value = none;
+	int value = none, whole;
+	int type = lua_getfield(d->L, -1, key);
+	lua_Integer n = lua_tointegerx(d->L, -1, &whole);
 
-	lua_getfield(d->L, -1, key);
-	if (lua_isinteger(d->L, -1)) {
-		lua_Integer n = lua_tointeger(d->L, -1);
-
+	if (type == LUA_TNUMBER && whole) {
 		if (n < min || n > max)
 			data_stop(d, key, "%s: %s = %lld: allowed is %d to %d", what, key,
 				  (long long)n, min, max);

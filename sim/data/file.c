@@ -73,8 +73,11 @@ static int failed(const struct sim_data *d)
 static int run(struct reading *r)
 {
 	struct sim_data *d = r->d;
+	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
+	int loaded = luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t");
 
-	if (luaL_loadbufferx(d->L, d->text, strlen(d->text), "=" CHUNK, "t") != LUA_OK)
+	free(code);
+	if (loaded != LUA_OK)
 		return failed(d);
 	lua_newtable(d->L);
 	if (!lua_setupvalue(d->L, -2, 1))
@@ -100,8 +103,6 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 	struct reading r = { d, read, arg };
 	int result;
 
-	if (!strncmp(d->text, "\xef\xbb\xbf", 3)) /* some editors begin with a mark */
-		d->text += 3;
 	if (!d->source)
 		d->source = d->text;
 	d->L = lua_newstate(allocate, d);
@@ -118,10 +119,14 @@ char *sim_data_file(const char *path, const char *what, struct sim_error *err)
 	size_t n;
 	char *text = sim_input_file(path, FILE_MAX_BYTES, &n);
 
-	if (text)
-		sim_blank_normalize(text, n, SIM_SYNTAX_LUA);
-	else
+	if (!text)
 		sim_fail(err, SIM_USAGE, "%s: the %s cannot be read: %s", path, what,
 			 errno == EFBIG ? "it is larger than 16 MiB" : strerror(errno));
+	if (text && strlen(text) != n) {
+		sim_fail(err, SIM_USAGE, "%s: the %s has a zero byte; save it as UTF-8 text", path,
+			 what);
+		free(text);
+		return NULL;
+	}
 	return text;
 }

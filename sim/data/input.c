@@ -101,7 +101,7 @@ int sim_input_line(struct sim_input *in, struct sim_error *err)
 	in->after_cr = c == '\r';
 	if (ferror(in->file))
 		return sim_fail(err, SIM_USAGE, "%s: %s", in->name, strerror(errno));
-	if (strlen(in->line) != n)
+	if (!in->allow_zeros && strlen(in->line) != n)
 		return sim_fail(err, SIM_USAGE,
 				"%s:%zu: the line has a zero byte; save the file as UTF-8 text",
 				in->name, in->number);

@@ -24,6 +24,7 @@ enum sim_encoding { SIM_ENCODING_UNKNOWN, SIM_BYTES, SIM_UTF16LE, SIM_UTF16BE };
 struct sim_input {
 	FILE *file;		    /* borrowed */
 	const char *name;	    /* for error messages */
+	bool allow_zeros;	    /* a zero byte truncates its line instead of being an error */
 	char *line;		    /* the current line; the caller may modify it */
 	size_t number;		    /* of that line, from 1 */
 	enum sim_encoding encoding; /* known after the first read */

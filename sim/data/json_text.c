@@ -90,3 +90,18 @@ bool sim_json_integer(const json_t *json, json_int_t *value)
 	*value = whole ? (json_int_t)real : json_integer_value(json);
 	return whole || json_is_integer(json);
 }
+
+void sim_json_token(json_t *object, const char *key)
+{
+	const json_t *value = json_object_get(object, key);
+	const char *text = json_string_value(value);
+	json_int_t whole;
+
+	if (text) {
+		text += sim_blank_span(text);
+		json_object_set_new(object, key,
+				    json_stringn(text, sim_blank_end(text, strlen(text))));
+	} else if (sim_json_integer(value, &whole)) {
+		json_object_set_new(object, key, json_sprintf("%" JSON_INTEGER_FORMAT, whole));
+	}
+}

@@ -18,5 +18,7 @@ struct sim_error;
 json_t *sim_json_file(const char *path, struct sim_error *err);
 /* Accepts a whole number in any spelling: 30, 30.0, 3e1. Otherwise returns false and stores 0. */
 bool sim_json_integer(const json_t *json, json_int_t *value);
+/* For a member that holds a name or a number: trims a string, and converts a whole number to one. */
+void sim_json_token(json_t *object, const char *key);
 
 #endif

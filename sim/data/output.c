@@ -24,6 +24,7 @@ static int cannot_write(struct sim_error *err, const char *path, const char *why
 static struct input {
 	struct stat file;
 	struct input *next;
+	char path[];
 } * inputs;
 
 static bool same_file(const struct stat *a, const struct stat *b)
@@ -40,8 +41,11 @@ static bool is_open_as(const struct stat *file, int fd)
 
 static bool is_input(const struct stat *file)
 {
+	struct stat now;
+
+	/* The inode number of a deleted or rewritten input can have been reused. */
 	for (const struct input *i = inputs; i; i = i->next)
-		if (same_file(file, &i->file))
+		if (same_file(file, &i->file) && stat(i->path, &now) == 0 && same_file(file, &now))
 			return true;
 	return is_open_as(file, STDIN_FILENO);
 }
@@ -53,10 +57,12 @@ void sim_output_protect(const char *path)
 
 	if (stat(path, &file) < 0 || is_input(&file))
 		return;
-	input = malloc(sizeof(*input));
+	input = malloc(sizeof(*input) + strlen(path) + 1);
 	if (!input)
 		abort();
-	*input = (struct input){ file, inputs };
+	input->file = file;
+	input->next = inputs;
+	memcpy(input->path, path, strlen(path) + 1);
 	inputs = input;
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/db/db.h"
 #include "common/sql/sql.h"
+#include "sim/data/blank.h"
 #include "sim/data/json_text.h"
 #include "sim/harness/host.h"
 
@@ -80,8 +81,10 @@ int sim_sql(struct db *db, const char *statement, bool json, FILE *out, struct s
 	struct result r = { .out = out };
 	struct sql_taker taker = { .row = on_row, .changed = on_changed, .arg = &r };
 	struct db_error e = { 0 };
-	int rc = json ? sql_take(db, statement, &taker, &e) : sql_run(db, statement, out, &e);
+	char *sql = sim_blank_normalized(statement, SIM_SYNTAX_SQL);
+	int rc = json ? sql_take(db, sql, &taker, &e) : sql_run(db, sql, out, &e);
 
+	free(sql);
 	json_decref(r.keys);
 	if (rc < 0)
 		return sim_fail_db(err, NULL, &e);

@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 
 #include "common/msg/messages.h"
+#include "sim/data/blank.h"
 #include "sim/data/data.h"
 #include "sim/harness/places.h"
 
@@ -65,6 +66,7 @@ static bool load(struct customers *c, const char *path, char *why, size_t why_si
 		snprintf(why, why_size, "%s", err.text);
 		return false;
 	}
+	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_SQL);
 	done = sqlite3_open(":memory:", &c->db) == SQLITE_OK &&
 	       sqlite3_exec(c->db, text, NULL, NULL, &message) == SQLITE_OK;
 	if (!done)
