@@ -3,23 +3,62 @@
 #include <stdlib.h>
 #include <string.h>
 
-void csv_open(struct csv *csv, FILE *in)
-{
-	static const unsigned char mark[3] = { 0xef, 0xbb, 0xbf };
-	size_t n;
+#include "sim/data/blank.h"
 
-	*csv = (struct csv){ .in = in };
-	n = fread(csv->ahead, 1, sizeof(csv->ahead), in);
-	csv->ahead_n = n == 3 && !memcmp(csv->ahead, mark, 3) ? 0 : n;
-	csv->utf16 = n >= 2 &&
-		     (!memcmp(csv->ahead, "\xff\xfe", 2) || !memcmp(csv->ahead, "\xfe\xff", 2));
+/* This rule defines plain rows and must not change. */
+static bool needs_quotes(const char *text)
+{
+	size_t n = strlen(text);
+
+	return strpbrk(text, ",;\t\"\n\r") || (n && (text[0] == ' ' || text[n - 1] == ' '));
 }
 
+/* Spreadsheets may skip blanks before a formula, and some drop a leading apostrophe. */
+static bool needs_escape(const char *text)
+{
+	return strspn(text, "'\t\r") || strspn(text + sim_blank_span(text), "=+-@");
+}
+
+bool csv_is_escaped(const char *cell)
+{
+	return *cell == '\'' && needs_escape(cell + 1);
+}
+
+void csv_open(struct csv *csv, FILE *in)
+{
+	*csv = (struct csv){ .in = in, .input.file = in };
+}
+
+/* Returns EOF once the row is too long, which read_row reports. */
 static int next(struct csv *csv)
 {
-	if (csv->ahead_at < csv->ahead_n)
-		return csv->ahead[csv->ahead_at++];
-	return getc_unlocked(csv->in);
+	int c;
+
+	if (csv->has_ahead) {
+		csv->has_ahead = false;
+		return csv->ahead;
+	}
+	if (++csv->row_bytes > CSV_ROW_MAX)
+		return EOF;
+	c = sim_input_byte(&csv->input);
+	if (c == EOF)
+		return EOF;
+	csv->unterminated = c != '\n' && c != '\r';
+	if (csv->copy)
+		putc_unlocked(c, csv->copy);
+	return c;
+}
+
+/* Consumes the line ending that starts with c. */
+static int end_line(struct csv *csv, int c)
+{
+	csv->line_end = "\n";
+	if (c == '\r') {
+		csv->ahead = next(csv);
+		csv->has_ahead = csv->ahead != '\n';
+		csv->line_end = csv->has_ahead ? "\r" : "\r\n";
+	}
+	return '\n';
 }
 
 void csv_close(struct csv *csv)
@@ -28,18 +67,15 @@ void csv_close(struct csv *csv)
 	csv->text = NULL;
 }
 
-static bool put(struct csv *csv, size_t *n, int c)
+static void put(struct csv *csv, size_t *n, int c)
 {
 	if (*n == csv->room) {
-		if (csv->room == CSV_ROW_MAX)
-			return false;
 		csv->room = csv->room ? csv->room * 2 : 4096;
 		csv->text = realloc(csv->text, csv->room);
 		if (!csv->text)
 			abort();
 	}
 	csv->text[(*n)++] = (char)c;
-	return true;
 }
 
 static bool separates(struct csv *csv, int c)
@@ -63,8 +99,6 @@ static bool quotes_end(struct csv *csv, int *c)
 	if (*c == '"')
 		return false;
 	*c = past_blanks(csv, *c);
-	if (*c == '\r')
-		*c = next(csv);
 	return true;
 }
 
@@ -76,33 +110,31 @@ static int read_cell(struct csv *csv, size_t *n, const char **why)
 	bool quoted = c == '"';
 	size_t begin = *n;
 
+	csv->quoted[csv->n - 1] = quoted;
 	if (quoted)
 		c = next(csv);
 	for (;; c = next(csv)) {
 		if (quoted && c == '"') {
 			if (quotes_end(csv, &c))
 				break;
-		} else if (!quoted && (separates(csv, c) || c == '\n' || c == EOF)) {
-			break;
-		} else if (!quoted && c == '\r') {
-			c = next(csv);
+		} else if (!quoted && (separates(csv, c) || c == '\n' || c == '\r' || c == EOF)) {
 			break;
 		} else if (!quoted && c == '"') {
 			*why = "a quote stands in the middle of a cell; put the whole cell in "
 			       "quotes and double those in it";
 			return -2;
 		}
-		if (c == EOF || !c || !put(csv, n, c)) {
-			*why = c == EOF ? "its quotes do not end"
-			       : c	? "it is longer than 1 MiB"
-					: "it has a zero byte";
+		if (c == EOF || !c) {
+			*why = c == EOF ? "its quotes do not end" : "it has a zero byte";
 			return -2;
 		}
+		put(csv, n, c);
 		csv->lines += c == '\n';
 	}
-	if (!separates(csv, c) && c != '\n' && c != EOF) {
-		*why = quoted ? "there is something behind the quote that ends a cell"
-			      : "a carriage return stands in the middle of a line";
+	if (c == '\n' || c == '\r') {
+		c = end_line(csv, c);
+	} else if (!separates(csv, c) && c != EOF) {
+		*why = "there is something behind the quote that ends a cell";
 		return -2;
 	}
 	while (!quoted && *n > begin && csv->text[*n - 1] == ' ')
@@ -113,9 +145,24 @@ static int read_cell(struct csv *csv, size_t *n, const char **why)
 static bool is_empty(const struct csv *csv)
 {
 	for (size_t i = 0; i < csv->n; i++)
-		if (*csv->cells[i])
+		if (csv->cells[i][csv->quoted[i] ? 0 : sim_blank_span(csv->cells[i])])
 			return false;
 	return true;
+}
+
+static void decode_cells(struct csv *csv)
+{
+	csv->plain = (!csv->separator || csv->separator == ',') &&
+		     (!csv->line_end || *csv->line_end == '\n');
+	for (size_t i = 0; i < csv->n; i++)
+		if (csv->quoted[i] && !needs_quotes(csv->cells[i]))
+			csv->plain = false;
+	for (size_t i = 0; i < csv->n; i++) {
+		if (!csv->quoted[i] && !(csv->plain && csv->exact))
+			sim_blank_trim(csv->cells[i]);
+		if (!csv->plain && csv_is_escaped(csv->cells[i]))
+			csv->cells[i]++;
+	}
 }
 
 static int read_row(struct csv *csv, const char **why)
@@ -123,7 +170,7 @@ static int read_row(struct csv *csv, const char **why)
 	size_t at[CSV_CELLS_MAX], n = 0;
 	int end;
 
-	csv->n = 0;
+	csv->n = csv->padding = csv->row_bytes = 0;
 	csv->line = csv->lines + 1;
 	do {
 		if (csv->n == CSV_CELLS_MAX) {
@@ -132,14 +179,20 @@ static int read_row(struct csv *csv, const char **why)
 		}
 		at[csv->n++] = n;
 		end = read_cell(csv, &n, why);
-		if (end == -2 || !put(csv, &n, '\0'))
+		if (csv->row_bytes > CSV_ROW_MAX) {
+			*why = "line too long: it is longer than 1 MiB";
 			return -1;
+		}
+		if (end == -2)
+			return -1;
+		put(csv, &n, '\0');
 	} while (end != '\n' && end != EOF);
 	for (size_t i = 0; i < csv->n; i++)
 		csv->cells[i] = csv->text + at[i];
 	csv->lines += end == '\n';
-	while (csv->n > csv->width && !*csv->cells[csv->n - 1])
-		csv->n--;
+	decode_cells(csv);
+	for (; csv->n > csv->width && !*csv->cells[csv->n - 1]; csv->n--)
+		csv->padding++;
 	return end == EOF && is_empty(csv) ? 0 : 1;
 }
 
@@ -147,44 +200,64 @@ int csv_read(struct csv *csv, const char **why)
 {
 	int got;
 
-	if (csv->utf16) {
-		*why = "it is UTF-16; save it as UTF-8 (spreadsheets call that 'CSV UTF-8')";
-		return -1;
-	}
-	do
-		got = read_row(csv, why);
-	while (got == 1 && is_empty(csv));
+	while ((got = read_row(csv, why)) == 1 && is_empty(csv))
+		if (!csv->width)
+			csv_skip_title(csv);
 	if (got == 1 && !csv->width)
 		csv->width = csv->n;
 	return got;
 }
 
-/* What would not be read as it stands. */
-static bool needs_quotes(const char *text)
+void csv_skip_title(struct csv *csv)
 {
+	csv->separator = 0;
+	csv->width = 0;
+}
+
+static void write_cell(FILE *out, const char *text, bool quoted)
+{
+	bool escaped = needs_escape(text);
 	size_t n = strlen(text);
 
-	return strpbrk(text, ",;\t\"\n\r") || (n && (text[0] == ' ' || text[n - 1] == ' '));
+	if (!quoted && !escaped && !needs_quotes(text) && !sim_blank_span(text) &&
+	    sim_blank_end(text, n) == n) {
+		fputs(text, out);
+		return;
+	}
+	fputs(escaped ? "\"'" : "\"", out);
+	for (; *text; text++) {
+		if (*text == '"')
+			putc_unlocked('"', out);
+		putc_unlocked(*text, out);
+	}
+	putc_unlocked('"', out);
+}
+
+/* A row with an escape must not be plain. Usually the quotes around the escaped cell ensure that. If it
+ * needs them anyway, another cell is quoted; if all cells do, the row ends in CRLF. */
+void csv_write_as(FILE *out, const struct csv_style *style, const char *const *cells, size_t n)
+{
+	bool plain = style->separator == ',' && *style->line_end == '\n', escapes = false;
+	size_t spare = n;
+
+	for (size_t i = 0; i < n; i++) {
+		bool escaped = cells[i] && needs_escape(cells[i]);
+
+		escapes = escapes || escaped;
+		if (!cells[i] || !needs_quotes(cells[i])) {
+			plain = plain && !escaped;
+			spare = i;
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		if (i)
+			putc_unlocked(style->separator, out);
+		write_cell(out, cells[i] ? cells[i] : "", escapes && plain && i == spare);
+	}
+	fputs(escapes && plain && spare == n ? "\r\n" : style->line_end, out);
 }
 
 void csv_write(FILE *out, const char *const *cells, size_t n)
 {
-	for (size_t i = 0; i < n; i++) {
-		const char *text = cells[i] ? cells[i] : "";
-
-		if (i)
-			putc_unlocked(',', out);
-		if (!needs_quotes(text)) {
-			fputs(text, out);
-			continue;
-		}
-		putc_unlocked('"', out);
-		for (; *text; text++) {
-			if (*text == '"')
-				putc_unlocked('"', out);
-			putc_unlocked(*text, out);
-		}
-		putc_unlocked('"', out);
-	}
-	putc_unlocked('\n', out);
+	csv_write_as(out, &(struct csv_style){ ',', "\n" }, cells, n);
 }

@@ -1,10 +1,14 @@
 /*
  * csv.h - tables as comma-separated values (RFC 4180): quotes around what has commas, quotes or line
- * ends; a quote in quotes is doubled. Lines end in LF or CR LF; a byte order mark is passed over.
+ * ends; a quote in quotes is doubled. Lines end in LF, CRLF or CR; for encodings see input.h.
  *
  * What spreadsheets make of such tables is read, too: semicolons or tabs between the cells (the first
  * that stands in the first row), blanks around cells, rows without anything, and empty cells
  * behind the last column. Blanks that belong to a cell are kept by quotes.
+ *
+ * The writer puts an apostrophe before a cell that a spreadsheet would evaluate, and the reader removes
+ * it. Release 68d249a wrote such cells unescaped, in "plain" rows: commas, LF, and quotes only where
+ * required. The reader therefore takes plain rows literally, and a row with an escape is never plain.
  */
 #ifndef SIM_ADMIN_CSV_H
 #define SIM_ADMIN_CSV_H
@@ -13,13 +17,19 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "sim/data/input.h"
+
 #define CSV_CELLS_MAX 64
 #define CSV_ROW_MAX   (1u << 20) /* bytes */
 
 struct csv {
 	FILE *in;
-	unsigned char ahead[3]; /* read already, while it was not known whether it is a mark */
-	size_t ahead_n, ahead_at;
+	FILE *copy; /* optional: receives all that is read, as UTF-8 */
+	bool exact; /* optional: in plain rows, trim only ASCII spaces */
+	struct sim_input input;
+	int ahead; /* a byte that was read after CR */
+	bool has_ahead;
+	size_t row_bytes;
 	size_t line;  /* the line on which the row began, from 1 */
 	size_t lines; /* read so far */
 	char *text;   /* of the cells, each ended by 0 */
@@ -28,14 +38,29 @@ struct csv {
 	size_t n;
 	size_t width;	/* cells of the first row; 0 before it */
 	char separator; /* 0 until one is met in the first row */
-	bool utf16;
+	size_t padding; /* empty cells that were dropped from the end of the row */
+	bool quoted[CSV_CELLS_MAX];
+	bool plain;	      /* the row is plain */
+	const char *line_end; /* of the last row that had one, or NULL */
+	bool unterminated;    /* the last byte read does not end a line */
+};
+
+struct csv_style {
+	char separator;
+	const char *line_end;
 };
 
 void csv_open(struct csv *csv, FILE *in);
 void csv_close(struct csv *csv);
 /* The next row that is not empty. 1, or 0 at the end, or -1 with what is wrong with it. */
 int csv_read(struct csv *csv, const char **why);
+/* The row that was read is a title: the next one determines the separator and the width. */
+void csv_skip_title(struct csv *csv);
+/* Whether a cell looks like one that the writer has escaped. */
+bool csv_is_escaped(const char *cell);
 
+/* Writes a row with commas and LF. A NULL cell is empty. */
 void csv_write(FILE *out, const char *const *cells, size_t n);
+void csv_write_as(FILE *out, const struct csv_style *style, const char *const *cells, size_t n);
 
 #endif

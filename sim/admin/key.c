@@ -6,8 +6,11 @@
 #include <time.h>
 
 #include <sqlite3.h>
+#include <unistd.h>
 
 #include "sdl/real.h"
+#include "sim/data/output.h"
+#include "sim/harness/host.h"
 
 struct listing {
 	sqlite3_stmt *stmt;
@@ -90,6 +93,7 @@ static int user_exists(struct admin *a, const char *user, struct db_error *err)
 
 static int make(struct admin *a, const char *user, const char *file, struct db_error *err)
 {
+	struct sim_error refused;
 	char why[512];
 	int rc;
 
@@ -98,6 +102,8 @@ static int make(struct admin *a, const char *user, const char *file, struct db_e
 				    "Where is the key of '%s' to be written? --file names a new "
 				    "file, which the application gets.",
 				    user);
+	if (access(file, F_OK) != 0 && sim_output_prepare(file, &refused) < 0)
+		return db_error_set(err, DB_EINPUT, "%.500s.", refused.text);
 	rc = sdl_real_key_make(a->keys, SDL_KEY_USER, user, file, why, sizeof(why));
 	return done(a, rc, why, err);
 }

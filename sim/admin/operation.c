@@ -2,10 +2,12 @@
 #include <string.h>
 
 #include <jansson.h>
+#include <unistd.h>
 
 #include "sim/admin/user.h"
 #include "sim/admin/work.h"
 #include "sim/data/json_text.h"
+#include "sim/data/output.h"
 #include "sim/harness/table.h"
 #include "sim/harness/topology.h"
 
@@ -80,6 +82,8 @@ int work_create(struct work *w, struct db_error *e)
 
 	if (w->words_n != 1)
 		return db_error_set(e, DB_EINPUT, "Which file is to be made? create FILE.");
+	if (access(path, F_OK) != 0 && sim_output_prepare(path, w->err) < 0)
+		return db_error_set(e, DB_EACCESS, "%.500s.", w->err->text);
 	if (w->topology && sim_topology_load(&topology, w->topology, w->err) < 0)
 		return db_error_set(e, DB_EINPUT, "%.500s", w->err->text);
 	rc = db_create(&db, path, e);

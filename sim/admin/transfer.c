@@ -9,10 +9,22 @@
 #include <sqlite3.h>
 
 #include "sim/admin/csv.h"
+#include "sim/data/blank.h"
+#include "sim/data/output.h"
 
 static int file_failed(struct db_error *e, const char *path)
 {
 	return db_error_set(e, DB_EINPUT, "%s: %s.", path, strerror(errno));
+}
+
+static size_t cells_of(const struct admin_kind *kind, const char *const *values, const char **cells)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; kind->columns[i].name; i++)
+		if (kind->columns[i].type != ADMIN_SHOWN && kind->columns[i].type != ADMIN_SECRET)
+			cells[n++] = values ? values[i] : kind->columns[i].name;
+	return n;
 }
 
 /* ---- import -------------------------------------------------------------------------- */
@@ -58,6 +70,16 @@ static int bad_row(const struct import *im, struct db_error *e, const char *why)
 			    why ? why : refused.text, why ? "." : "");
 }
 
+static bool is_export_heading(const struct csv *csv, const struct admin_kind *kind)
+{
+	const char *names[ADMIN_COLUMNS_MAX];
+	bool same = cells_of(kind, NULL, names) == csv->n;
+
+	for (size_t i = 0; same && i < csv->n; i++)
+		same = !strcmp(names[i], csv->cells[i]);
+	return same;
+}
+
 static int read_heading(struct import *im, struct db_error *e)
 {
 	const struct admin_kind *kind = im->w->kind;
@@ -68,6 +90,7 @@ static int read_heading(struct import *im, struct db_error *e)
 		return db_error_set(e, DB_EINPUT, "The first row names the columns: %s.",
 				    got ? why : "there is none");
 	im->n = im->csv.n;
+	im->csv.exact = is_export_heading(&im->csv, kind);
 	for (size_t i = 0; i < im->n; i++) {
 		const char *name = im->csv.cells[i];
 		int column = admin_column(kind, name, strlen(name));
@@ -133,6 +156,37 @@ static int update(struct import *im, const struct admin_object *o, struct db_err
 	return any ? admin_change(admin, &key, &to, e) : 0;
 }
 
+/* Whether the schema allows neither blanks nor apostrophes in a column. */
+static bool is_token(const struct admin_column *c)
+{
+	return c->type == ADMIN_WHOLE || c->type == ADMIN_FLAG || !strcmp(c->name, "dnorpattern") ||
+	       !strcmp(c->name, "prefixdigitsout") || strstr(c->name, "transformationmask") ||
+	       strstr(c->name, "destination");
+}
+
+/* A spreadsheet can save an escaped cell in a plain row (see csv.h). Only in free text is that ambiguous. */
+static void decode_plain_row(struct import *im)
+{
+	for (size_t i = 0; i < im->n; i++) {
+		const struct admin_column *c;
+		char **cell = &im->csv.cells[i];
+
+		if (im->columns[i] < 0 || !**cell)
+			continue;
+		c = &im->w->kind->columns[im->columns[i]];
+		if (is_token(c)) {
+			sim_blank_trim(*cell);
+			*cell += csv_is_escaped(*cell);
+		} else if (csv_is_escaped(*cell) && c->type != ADMIN_SECRET) {
+			admin_warn(&im->w->admin,
+				   "line %zu: %s %.60s keeps its apostrophe. If it only protects "
+				   "the cell, save the file with all text cells quoted and import "
+				   "it with --update.",
+				   im->csv.line, c->name, *cell);
+		}
+	}
+}
+
 static int take_row(struct import *im, struct db_error *e)
 {
 	struct work *w = im->w;
@@ -171,6 +225,8 @@ static int take_rows(struct import *im, struct db_error *e)
 			return bad_row(im, e, cells);
 		}
 		*e = (struct db_error){ 0 };
+		if (im->csv.plain)
+			decode_plain_row(im);
 		rc = take_row(im, e);
 		progress(im);
 		if (rc)
@@ -184,16 +240,20 @@ static const char *import_path(const struct work *w)
 	return w->words_n ? w->words[0] : "-";
 }
 
-/* All of `from` in a file that is gone when it is closed; NULL with errno. */
+/* Copies a pipe to a temporary file, up to the first malformed row, which the import then reports.
+ * NULL with errno. */
 static FILE *copy_of(FILE *from)
 {
 	FILE *to = tmpfile();
-	char some[65536];
-	size_t n;
+	const char *why;
+	struct csv csv;
 
-	while (to && (n = fread(some, 1, sizeof(some), from)))
-		fwrite(some, 1, n, to);
-	if (to && (ferror(from) || fflush(to))) {
+	csv_open(&csv, from);
+	csv.copy = to;
+	while (to && !ferror(to) && csv_read(&csv, &why) > 0)
+		;
+	csv_close(&csv);
+	if (to && (ferror(from) || fflush(to) || ferror(to))) {
 		int error = errno;
 
 		fclose(to);
@@ -249,35 +309,33 @@ int work_import(struct work *w, struct db_error *e)
 
 /* ---- export -------------------------------------------------------------------------- */
 
-struct export
-{
-	FILE *out;
-};
-
-static size_t cells_of(const struct admin_kind *kind, const char *const *values, const char **cells)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; kind->columns[i].name; i++)
-		if (kind->columns[i].type != ADMIN_SHOWN && kind->columns[i].type != ADMIN_SECRET)
-			cells[n++] = values ? values[i] : kind->columns[i].name;
-	return n;
-}
-
 static int write_row(void *arg, const struct admin_kind *kind, const char *const *values)
 {
-	const struct export *ex = arg;
+	FILE *out = arg;
 	const char *cells[ADMIN_COLUMNS_MAX];
 
-	csv_write(ex->out, cells, cells_of(kind, values, cells));
-	return ferror(ex->out) ? DB_EIO : 0;
+	csv_write(out, cells, cells_of(kind, values, cells));
+	return ferror(out) ? DB_EIO : 0;
+}
+
+static int write_table(struct work *w, FILE *out, const char *path, struct db_error *e)
+{
+	int rc = write_row(out, w->kind, NULL);
+
+	if (!rc)
+		rc = admin_list_objects(&w->admin, w->kind, NULL, write_row, out, e);
+	if ((fflush(out) || ferror(out)) && (!rc || rc == DB_EIO)) {
+		file_failed(e, path);
+		e->code = rc = DB_EIO;
+	}
+	return rc;
 }
 
 int work_export(struct work *w, struct db_error *e)
 {
 	const char *path = w->words_n ? w->words[0] : "-";
-	struct export ex = { .out = w->out };
-	const char *cells[ADMIN_COLUMNS_MAX];
+	struct sim_output out;
+	struct sim_error err;
 	int rc;
 
 	if (w->words_n > 1)
@@ -287,17 +345,14 @@ int work_export(struct work *w, struct db_error *e)
 				    "'%.200s' is a pattern, and export writes all %s to a FILE; "
 				    "'rehome admin list %s' takes one.",
 				    path, w->kind->plural, w->kind->name);
-	if (strcmp(path, "-") != 0)
-		ex.out = fopen(path, "we");
-	if (!ex.out)
-		return file_failed(e, path);
-	csv_write(ex.out, cells, cells_of(w->kind, NULL, cells));
-	rc = admin_list_objects(&w->admin, w->kind, NULL, write_row, &ex, e);
-	if ((fflush(ex.out) || ferror(ex.out)) && (!rc || rc == DB_EIO)) {
-		rc = file_failed(e, path);
-		e->code = rc = DB_EIO;
-	}
-	if (ex.out != w->out)
-		fclose(ex.out);
+	if (!strcmp(path, "-"))
+		return write_table(w, w->out, path, e);
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &err) < 0)
+		return db_error_set(e, DB_EINPUT, "%.500s.", err.text);
+	rc = write_table(w, out.file, path, e);
+	if (rc)
+		sim_output_discard(&out);
+	else if (sim_output_commit(&out, &err) < 0)
+		rc = db_error_set(e, DB_EIO, "%.500s.", err.text);
 	return rc;
 }

@@ -7,6 +7,7 @@
 #include "common/base/phone_model.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/key.h"
+#include "sim/data/input.h"
 
 #define PASSWORD_MAX 127
 
@@ -17,11 +18,15 @@ static const char *userid(const struct admin_object *o)
 
 int admin_read_password(struct admin_object *o, size_t column, struct db_error *err)
 {
+	struct sim_input in = { .file = stdin };
 	char *line = o->room[2];
+	size_t n = 0;
+	int c;
 
 	_Static_assert(PASSWORD_MAX + 3 < sizeof(o->room[2]), "one that is too long is seen to be");
-	if (!fgets(line, sizeof(o->room[2]), stdin))
-		*line = '\0';
+	while (n + 1 < sizeof(o->room[2]) && (c = sim_input_byte(&in)) != EOF && c != '\n')
+		line[n++] = (char)c;
+	line[n] = '\0';
 	line[strcspn(line, "\r\n")] = '\0';
 	if (!*line)
 		return db_error_set(err, DB_EINPUT, "There is no password on standard input.");

@@ -1,6 +1,7 @@
 /* The texts of an object: which object they say, and what is bound for them. */
 #include "sim/admin/object.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -8,6 +9,7 @@
 
 #include "common/base/utf8.h"
 #include "sim/admin/sentence.h"
+#include "sim/data/blank.h"
 #include "sim/harness/nearest.h"
 
 #define TEXT_MAX 128 /* bytes; what programs read has room for no more */
@@ -153,6 +155,13 @@ int admin_refer(struct admin *a, enum admin_reference reference, const char *nam
 	sentence_begin(&s, "%s", "");
 	sentence_expand(&s, r->find, "?1");
 	rc = admin_look(a, s.text, 1, &name, key, size, err);
+	if (!rc && !*key) { /* a stored name can contain any blank, so the exact one comes first */
+		char *clean = sim_blank_normalized(name, SIM_SYNTAX_PLAIN);
+
+		sim_blank_trim(clean);
+		rc = admin_look(a, s.text, 1, (const char *[]){ clean }, key, size, err);
+		free(clean);
+	}
 	return rc || *key ? rc : no_such(a, r, name, err);
 }
 

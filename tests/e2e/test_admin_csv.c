@@ -182,7 +182,7 @@ START_TEST(files_that_cannot_be_read_or_written_are_named)
 {
 	ck_assert_int_eq(ADMIN("import phone /nowhere/x.csv"), 2);
 	rehome_says("/nowhere/x.csv: No such file or directory");
-	ck_assert_int_eq(ADMIN("export phone /nowhere/x.csv"), 2);
+	ck_assert_int_eq(ADMIN("export phone /dev/null/x.csv"), 2);
 	ck_assert_int_eq(ADMIN("export phone /dev/full"), 1);
 	rehome_says("/dev/full: No space left on device");
 	ck_assert_int_eq(ADMIN("import phone a b"), 2);

@@ -23,7 +23,7 @@ static void again(const struct csv *row)
 	csv_open(&csv, f);
 	csv.width = row->n; /* of the heading that it had */
 	/* A mark of the order of bytes is passed over at the beginning. */
-	if (strncmp(cells[0], "\xef\xbb\xbf", 3) != 0 && !csv.utf16) {
+	if (strncmp(text, "\xff\xfe", 2) != 0 && strncmp(text, "\xfe\xff", 2) != 0) {
 		if (csv_read(&csv, &why) != 1 || csv.n != row->n)
 			abort();
 		for (size_t i = 0; i < row->n; i++)

@@ -78,10 +78,6 @@ static const struct {
 	{ "a\"b\n", "a quote stands in the middle" },
 	{ "\"a\"b\n", "something behind the quote" },
 	{ "\"a,b\n", "its quotes do not end" },
-	{ "a\rb\r", "a carriage return stands in the middle" },
-	{ "\xff\xfe"
-	  "a",
-	  "it is UTF-16; save it as UTF-8" },
 };
 
 START_TEST(a_row_that_is_none_is_refused)
@@ -108,7 +104,7 @@ START_TEST(too_much_and_zero_bytes_are_refused)
 	memset(text, 'x', sizeof(text));
 	reads(text, sizeof(text));
 	ck_assert_int_eq(csv_read(&csv, &why), -1);
-	ck_assert_str_eq(why, "it is longer than 1 MiB");
+	ck_assert_str_eq(why, "line too long: it is longer than 1 MiB");
 	done();
 	reads("a\0b\n", 4);
 	ck_assert_int_eq(csv_read(&csv, &why), -1);
