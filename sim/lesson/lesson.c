@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/data/output.h"
 #include "sim/harness/places.h"
 #include "sim/harness/table.h"
 
@@ -146,7 +147,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 	o.report = report ? report : "rehome-report";
 	sim_scenario_run(run, path, &o);
 	result = (int)run->verdict;
-	if (at->wrong) {
+	if (at->unreadable) {
 		result = err->status;
 	} else if (result != SIM_PASSED) {
 		*err = run->err;
@@ -160,7 +161,13 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 			printf("what happened, signal by signal: %s/report.html\n", run->bundle);
 		name_of(path, lesson);
 		if (export && lesson_export(s, export, name ? name : "", lesson, err) < 0)
-			result = err->status;
+			result = SIM_UNKNOWN;
+		else if (at->invalid)
+			result = sim_fail(err, SIM_USAGE,
+					  "%s: %u of %zu answers matched no choice and got 0 "
+					  "points; the others were graded%s",
+					  at->in.name, at->invalid, s->n,
+					  export ? " and exported" : "");
 		else
 			result = lesson_points(s) == s->n * 100 ? SIM_PASSED : SIM_FAILED;
 	}
@@ -172,6 +179,8 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 int sim_lesson_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *export = sim_command_value(command, "export");
+	const char *answers = sim_command_value(command, "answers");
+	const char *name = sim_command_value(command, "student");
 	struct lesson_terminal at;
 	struct student *s;
 	char path[PATH_MAX];
@@ -179,15 +188,17 @@ int sim_lesson_command(struct sim_command *command, struct sim_error *err)
 
 	if (!command->args[0])
 		return list(sim_command_value(command, "json") != NULL, err);
-	if (lesson_find(command->args[0], path, err) < 0 ||
-	    (export && lesson_can_export(export, err) < 0))
+	if (lesson_find(command->args[0], path, err) < 0)
+		return err->status;
+	sim_output_protect(path);
+	if (answers)
+		sim_output_protect(answers);
+	if (export && lesson_can_export(export, name ? name : "", err) < 0)
 		return err->status;
 	s = calloc(1, sizeof(*s));
 	if (!s)
 		abort();
-	result = lesson_sit(s, &at, sim_command_value(command, "answers"), err) < 0
-			 ? err->status
-			 : take(command, s, path, err);
+	result = lesson_sit(s, &at, answers, err) < 0 ? err->status : take(command, s, path, err);
 	lesson_stand(&at);
 	lesson_forget(s);
 	free(s);

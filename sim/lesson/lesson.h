@@ -8,6 +8,7 @@
 #ifndef SIM_LESSON_LESSON_H
 #define SIM_LESSON_LESSON_H
 
+#include "sim/data/input.h"
 #include "sim/harness/command.h"
 #include "sim/script/script.h"
 
@@ -53,12 +54,11 @@ int lesson_find(const char *name, char *path, struct sim_error *err);
 
 /* ---- terminal.c --------------------------------------------------------------------------------- */
 struct lesson_terminal {
-	FILE *in;
-	bool typing;	       /* somebody is there: asked again after a slip */
-	const char *from;      /* name of the file with the answers; NULL = standard input */
-	unsigned line;	       /* of it */
-	struct sim_error *err; /* an answer in a file that is none */
-	bool wrong;	       /* *err is set */
+	struct sim_input in;
+	bool typing; /* somebody is there: asked again after a slip */
+	struct sim_error *err;
+	bool unreadable;  /* *err is set; nothing more is asked, revealed or exported */
+	unsigned invalid; /* answers in the file that match no choice */
 };
 /* Answers come from the file, or from standard input (NULL). */
 int lesson_sit(struct student *s, struct lesson_terminal *t, const char *path,
@@ -81,9 +81,14 @@ unsigned lesson_grade(const char *const *given, const char *const *right, size_t
 /* ---- results.c ------------------------------------------------------------------------------- */
 void lesson_show(const struct student *s);
 /* Said before anybody has answered: the results of a lesson are not had twice. */
-int lesson_can_export(const char *path, struct sim_error *err);
+int lesson_can_export(const char *path, const char *name, struct sim_error *err);
 /* As CSV or JSON, by the file's ending; a CSV file that is there gets further rows. */
 int lesson_export(const struct student *s, const char *path, const char *name, const char *lesson,
 		  struct sim_error *err);
+
+/* ---- gradebook.c: the CSV part of lesson_can_export and lesson_export ------------------------ */
+int lesson_gradebook_check(const char *path, const char *name, struct sim_error *err);
+int lesson_gradebook_append(const struct student *s, const char *path, const char *name,
+			    const char *lesson, struct sim_error *err);
 
 #endif

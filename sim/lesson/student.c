@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/blank.h"
 #include "sim/lesson/lesson.h"
 
 #define LINE_MAX_BYTES 1000
@@ -61,19 +62,17 @@ bool lesson_read(const struct sim_question *q, const char *line, size_t order[SI
 		 char *why, size_t why_size)
 {
 	char words[LINE_MAX_BYTES];
-	size_t len;
 
-	while (isspace((unsigned char)*line))
-		line++;
-	snprintf(words, sizeof(words), "%s", line);
-	for (len = strlen(words); len && isspace((unsigned char)words[len - 1]);)
-		words[--len] = '\0';
+	snprintf(words, sizeof(words), "%s", line + sim_blank_span(line));
+	sim_blank_trim(words);
+	if (choice(q, words) == q->choices_n)
+		sim_blank_normalize(words, strlen(words), SIM_SYNTAX_PLAIN);
 	if (q->order)
 		return read_order(q, words, order, why, why_size);
 	order[0] = choice(q, words);
 	if (order[0] == q->choices_n)
-		snprintf(why, why_size, "'%s' is none of them; write its number, 1 to %zu", words,
-			 q->choices_n);
+		snprintf(why, why_size, "'%.100s' is none of them; write its number, 1 to %zu",
+			 words, q->choices_n);
 	return order[0] < q->choices_n;
 }
 

@@ -6,8 +6,6 @@
 #include "sim/harness/wrap.h"
 #include "sim/lesson/lesson.h"
 
-#define LINE_MAX_BYTES 1000
-
 static void begun(struct student *s)
 {
 	sim_wrap("\n%s (%s)\n\n", s->title, s->clause);
@@ -26,32 +24,38 @@ static void put(const struct sim_question *q)
 static bool read_line(struct lesson_terminal *t, const struct sim_question *q,
 		      size_t order[SIM_CHOICES_MAX])
 {
-	char line[LINE_MAX_BYTES], why[300];
+	char why[300];
+	int got;
 
-	while (!t->wrong && fgets(line, sizeof(line), t->in)) {
-		t->line++;
+	while ((got = sim_input_line(&t->in, t->err)) > 0) {
+		if (!t->typing && !*t->in.line)
+			continue;
 		if (!t->typing)
-			printf("%s%s", line, strchr(line, '\n') ? "" : "\n");
-		if (lesson_read(q, line, order, why, sizeof(why)))
+			printf("%.1000s\n", t->in.line);
+		if (lesson_read(q, t->in.line, order, why, sizeof(why)))
 			return true;
 		if (!t->typing) {
-			t->wrong = true;
-			sim_fail(t->err, SIM_USAGE, "%s:%u: %s",
-				 t->from ? t->from : "standard input", t->line, why);
+			t->invalid++;
+			fflush(stdout);
+			fprintf(stderr, "rehome: %s:%zu: %s\n", t->in.name, t->in.number, why);
 			return false;
 		}
 		printf("  %s> ", why);
 		fflush(stdout);
 	}
+	t->unreadable = got < 0;
 	return false;
 }
 
 static bool hear(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
 {
+	struct lesson_terminal *t = s->arg;
 	bool heard;
 
+	if (t->unreadable)
+		return false;
 	put(q);
-	heard = read_line(s->arg, q, order);
+	heard = read_line(t, q, order);
 	if (!heard)
 		puts("  (no answer)");
 	return heard;
@@ -59,7 +63,10 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 
 static void revealed(struct student *s, const struct lesson_answer *a)
 {
-	(void)s;
+	const struct lesson_terminal *t = s->arg;
+
+	if (t->unreadable)
+		return;
 	sim_wrap("\n%s %s\n", a->points == 100 ? "= right:" : "= it is:", a->right);
 	if (a->points < 100)
 		sim_wrap("  you said: %s\n", *a->given ? a->given : "nothing");
@@ -72,18 +79,19 @@ int lesson_sit(struct student *s, struct lesson_terminal *t, const char *path,
 	static const struct lesson_seat seat = { begun, hear, revealed };
 
 	*t = (struct lesson_terminal){
-		.in = path ? fopen(path, "re") : stdin,
-		.from = path,
+		.in.file = path ? fopen(path, "re") : stdin,
+		.in.name = path ? path : "standard input",
 		.typing = !path && isatty(STDIN_FILENO),
 		.err = err,
 	};
 	s->seat = &seat;
 	s->arg = t;
-	return t->in ? 0 : sim_fail(err, SIM_USAGE, "lesson: %s: %s", path, strerror(errno));
+	return t->in.file ? 0 : sim_fail(err, SIM_USAGE, "lesson: %s: %s", path, strerror(errno));
 }
 
 void lesson_stand(struct lesson_terminal *t)
 {
-	if (t->from && t->in)
-		fclose(t->in);
+	if (t->in.file && t->in.file != stdin)
+		fclose(t->in.file);
+	sim_input_free(&t->in);
 }
