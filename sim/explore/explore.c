@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/data/output.h"
 #include "sim/explore/explore_private.h"
 #include "sim/harness/places.h"
 
@@ -63,6 +64,8 @@ static int open_results(struct explore *x, const struct sim_command *c, struct s
 		out = resume;
 	if (!out)
 		return 0;
+	if (sim_output_prepare(out, err) < 0)
+		return -1;
 	if (out != resume &&
 	    explore_resume(&unasked, out, err) < 0) /* results go behind results only */
 		return -1;

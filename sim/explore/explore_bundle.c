@@ -1,24 +1,28 @@
 /* What a breach leaves behind: a scenario that fails in the same way, and the bundle of its run. */
 #include "sim/explore/explore_private.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
+#include "sim/data/output.h"
 #include "sim/explore/shrink.h"
 #include "sim/script/script.h"
 
 static int write_scenario(const struct plan *plan, const struct watch_breach *breach,
 			  const char *path)
 {
-	FILE *f = fopen(path, "we");
+	struct sim_output out;
+	struct sim_error err;
+	int result = sim_output_open(&out, path, SIM_OUTPUT_REWRITE, &err);
 
-	if (!f)
-		return -1;
-	shrink_write(plan, breach, f);
-	return fclose(f);
+	if (result == 0) {
+		shrink_write(plan, breach, out.file);
+		result = sim_output_commit(&out, &err);
+	}
+	if (result < 0)
+		fprintf(stderr, "rehome explore: %s\n", err.text);
+	return result;
 }
 
 /* The breach as the plan has it now; who waits for what is told beside the bundle. */
@@ -95,9 +99,7 @@ void explore_bundle(struct explore *x, struct plan *plan, const struct watch_bre
 	fflush(stdout);
 	snprintf(path, sizeof(path), "%.900s/%llu-%s", x->bundles, (unsigned long long)plan->seed,
 		 watch_rule_def(found->rule)->name);
-	if (mkdir(x->bundles, 0777) < 0 && errno != EEXIST)
-		fprintf(stderr, "rehome explore: %s: %s\n", x->bundles, strerror(errno));
-	else if (explore_leave(plan, found, 0, shrink, path))
+	if (explore_leave(plan, found, 0, shrink, path))
 		printf("seed %llu: %zu of %zu steps are left in %s.lua\n",
 		       (unsigned long long)plan->seed, plan->steps_n, steps_n, path);
 	fflush(stdout);

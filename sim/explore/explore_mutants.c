@@ -11,7 +11,6 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -116,10 +115,7 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 
 	snprintf(path, sizeof(path), "%.900s/%s", x->bundles, name);
 	h->untold = true;
-	if (mkdir(x->bundles, 0777) < 0 && errno != EEXIST)
-		fprintf(stderr, "rehome explore: %s: %s\n", x->bundles, strerror(errno));
-	else
-		h->untold = !explore_leave(plan, &h->breach, mutant_bit(h->id), true, path);
+	h->untold = !explore_leave(plan, &h->breach, mutant_bit(h->id), true, path);
 	if (!h->untold)
 		printf("%s: %zu of %zu steps are left; again: rehome run --mutant %s %s.lua\n",
 		       name, plan->steps_n, steps_n, name, path);

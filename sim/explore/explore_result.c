@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/data/input.h"
+#include "sim/data/json_text.h"
 #include "sim/explore/watch_private.h"
 
 static int by_value(const void *a, const void *b)
@@ -28,7 +30,7 @@ bool explore_known(const struct explore *x, uint64_t seed)
  * no result. */
 static bool take_line(struct explore *x, const char *line)
 {
-	json_t *o = json_loads(line, 0, NULL);
+	json_t *o = sim_json_parse(line, strlen(line), 0, NULL);
 	const char *commit = json_string_value(json_object_get(o, "commit"));
 	const char *seed = json_string_value(json_object_get(o, "seed"));
 	const char *verdict = json_string_value(json_object_get(o, "verdict"));
@@ -51,8 +53,8 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 	FILE *f = fopen(path, "re");
 	struct stat st;
 	bool ours = true;
-	char *line = NULL;
-	size_t size = 0;
+	struct sim_input in = { .file = f, .name = path };
+	int got = 0;
 
 	if (!f && errno == ENOENT)
 		return 0;
@@ -63,12 +65,19 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 		fclose(f);
 		return 0;
 	}
-	for (size_t n = 0; ours && getline(&line, &size, f) > 0; n++) {
-		ours = take_line(x, line) || n;
-		x->torn = !strchr(line, '\n');
+	while (ours && (got = sim_input_line(&in, err)) > 0) {
+		if (!*in.line)
+			continue;
+		ours = take_line(x, in.line) || in.allow_zeros;
+		in.allow_zeros = true; /* after the first result, skip lines that a crash damaged */
 	}
-	free(line);
+	x->torn = fseek(f, -1, SEEK_END) == 0 && getc(f) != '\n';
+	sim_input_free(&in);
 	fclose(f);
+	if (got < 0)
+		return -1;
+	if (ours && in.encoding != SIM_BYTES)
+		return sim_fail(err, SIM_USAGE, "%s is UTF-16; save it as UTF-8", path);
 	if (!ours)
 		return sim_fail(err, SIM_USAGE,
 				"%s has something else in it than results; name another file, or "

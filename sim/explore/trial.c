@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "sim/data/output.h"
 #include "sim/explore/rest.h"
 #include "sim/explore/watch_private.h"
 
@@ -150,15 +151,16 @@ static void live(struct running *r)
 static void leave_pending(struct running *r)
 {
 	char path[1100];
-	FILE *f;
+	struct sim_output out;
+	struct sim_error ignored;
 
 	snprintf(path, sizeof(path), "%.1000s/pending.txt", r->trial->bundle);
-	f = fopen(path, "we");
-	if (!f)
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &ignored) < 0)
 		return;
-	fprintf(f, "%s: %s\n", watch_rule_clause(r->trial->breach.rule), r->trial->breach.text);
-	rest_pending(r->host, f);
-	fclose(f);
+	fprintf(out.file, "%s: %s\n", watch_rule_clause(r->trial->breach.rule),
+		r->trial->breach.text);
+	rest_pending(r->host, out.file);
+	sim_output_commit(&out, &ignored);
 }
 
 /* Rules of a whole life, which this one has kept. */

@@ -1,9 +1,9 @@
 /* rehome compare: the verdicts beside each other, and both ladders around the first difference; in the terminal, and as
  * a page. */
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/output.h"
 #include "sim/harness/command.h"
 #include "sim/report/compare.h"
 #include "sim/report/picture.h"
@@ -195,7 +195,7 @@ static bool print_verdicts(const struct comparison *c)
 static int compare(struct comparison *c, const char *html, struct sim_error *err)
 {
 	bool differ = print_verdicts(c);
-	FILE *f;
+	struct sim_output out;
 
 	c->differ = compare_runs(c->runs, &c->first);
 	if (c->differ)
@@ -203,12 +203,11 @@ static int compare(struct comparison *c, const char *html, struct sim_error *err
 	else
 		puts("no difference: programs told each other the same");
 	if (html) {
-		f = fopen(html, "we");
-		if (f)
-			write_page(c, f);
-		if (!f || (ferror(f) | fclose(f)))
-			return sim_fail(err, SIM_USAGE, "%s cannot be written: %s", html,
-					strerror(errno));
+		if (sim_output_open(&out, html, SIM_OUTPUT_REPLACE, err) < 0)
+			return -1;
+		write_page(c, out.file);
+		if (sim_output_commit(&out, err) < 0)
+			return -1;
 		printf("page: %s\n", html);
 	}
 	return differ || c->differ ? SIM_FAILED : SIM_PASSED;

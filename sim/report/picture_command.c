@@ -1,11 +1,12 @@
 /* rehome ladder: a part of a run as a picture for slides. */
 #include <errno.h>
-#include <limits.h>
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
+#include "sim/data/output.h"
 #include "sim/harness/command.h"
 #include "sim/report/picture.h"
 
@@ -15,38 +16,60 @@ extern char **environ;
 
 static int write_svg(const struct picture *p, const char *path, struct sim_error *err)
 {
-	FILE *f = fopen(path, "we");
+	struct sim_output out;
 
-	if (f)
-		picture_draw(p, f);
-	if (!f || (ferror(f) | fclose(f)))
-		return sim_fail(err, SIM_USAGE, "%s cannot be written: %s", path, strerror(errno));
-	return 0;
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
+		return -1;
+	picture_draw(p, out.file);
+	return sim_output_commit(&out, err);
 }
 
-static int write_png(const struct picture *p, const char *path, struct sim_error *err)
+/* svg and png are empty temporary files. */
+static int convert(const struct picture *p, FILE *svg, FILE *png, struct sim_error *err)
 {
-	char svg[PATH_MAX];
-	char *argv[] = { "rsvg-convert",	  "--zoom", "2", "--output",
-			 (char *)(uintptr_t)path, svg,	    NULL };
-	int status = 0;
+	char *argv[] = { "rsvg-convert", "--zoom", "2", NULL };
+	posix_spawn_file_actions_t files;
+	int status;
 	pid_t pid;
 
-	snprintf(svg, sizeof(svg), "%s.svg", path);
-	if (write_svg(p, svg, err) < 0)
-		return -1;
-	if (posix_spawnp(&pid, argv[0], NULL, NULL, argv, environ) != 0) {
-		remove(svg);
+	picture_draw(p, svg);
+	if (fflush(svg) != 0 || ferror(svg) || lseek(fileno(svg), 0, SEEK_SET) < 0)
+		return sim_fail(err, SIM_USAGE, "cannot write a temporary file: %s",
+				strerror(errno));
+	posix_spawn_file_actions_init(&files);
+	posix_spawn_file_actions_adddup2(&files, fileno(svg), STDIN_FILENO);
+	posix_spawn_file_actions_adddup2(&files, fileno(png), STDOUT_FILENO);
+	status = posix_spawnp(&pid, argv[0], &files, NULL, argv, environ);
+	posix_spawn_file_actions_destroy(&files);
+	if (status)
 		return sim_fail(
 			err, SIM_USAGE,
 			"for PNG there has to be rsvg-convert (Debian: librsvg2-bin); SVG needs "
 			"nothing");
-	}
 	waitpid(pid, &status, 0);
-	remove(svg);
-	if (status)
-		return sim_fail(err, SIM_USAGE, "rsvg-convert could not write %s", path);
-	return 0;
+	return status ? sim_fail(err, SIM_USAGE, "rsvg-convert could not convert the picture") : 0;
+}
+
+static int write_png(const struct picture *p, const char *path, struct sim_error *err)
+{
+	FILE *svg = tmpfile(), *png = tmpfile();
+	struct sim_output out;
+	int result = -1;
+
+	if (!svg || !png) {
+		sim_fail(err, SIM_USAGE, "cannot create a temporary file: %s", strerror(errno));
+	} else if (convert(p, svg, png, err) == 0 &&
+		   sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) == 0) {
+		rewind(png);
+		for (int c = getc(png); c != EOF; c = getc(png))
+			putc(c, out.file);
+		result = sim_output_commit(&out, err);
+	}
+	if (svg)
+		fclose(svg);
+	if (png)
+		fclose(png);
+	return result;
 }
 
 static int64_t time_of(struct sim_command *command, const char *name)
@@ -92,6 +115,8 @@ int sim_ladder_command(struct sim_command *command, struct sim_error *err)
 		choice.after_fault = true;
 	picture_choose(&p, &run, &choice);
 	result = check(&p, bundle, err);
+	if (result == 0 && png)
+		result = sim_output_prepare(png, err);
 	if (result == 0 && svg)
 		result = write_svg(&p, svg, err);
 	if (result == 0 && png)
