@@ -78,11 +78,13 @@ static void on_events(void *arg, const struct web_request *request)
 
 static void on_do(void *arg, const struct web_request *request)
 {
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	char why[200];
 	AppCommand m;
 
 	(void)arg;
+	sim_json_token(o, "to");
+	sim_json_token(o, "call");
 	if (attendant_command(o, &m, why, sizeof(why))) {
 		sim_app_do(page.program, &m);
 		web_say(request, 202, "it is being done");

@@ -1,10 +1,12 @@
 #include "sim/bench/figure.h"
 
 #include <jansson.h>
+#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/json_text.h"
 #include "sim/harness/table.h"
 
 #define NOISE_MIN 0.10
@@ -209,11 +211,11 @@ int bench_write(const struct bench_report *report, FILE *out, struct sim_error *
 
 static bool read_quantity(struct bench_quantity *q, json_t *o)
 {
-	int n;
+	json_int_t n;
 
-	if (json_unpack(o, "{s:F, s:F, s:F, s:i}", "median", &q->median, "min", &q->min, "max",
-			&q->max, "samples", &n) < 0 ||
-	    n < 0)
+	if (json_unpack(o, "{s:F, s:F, s:F}", "median", &q->median, "min", &q->min, "max",
+			&q->max) < 0 ||
+	    !sim_json_integer(json_object_get(o, "samples"), &n) || n < 0 || n > INT_MAX)
 		return false;
 	q->n = (unsigned)n;
 	return true;
@@ -235,21 +237,19 @@ static bool read_figure(struct bench_figure *f, json_t *o)
 	snprintf(f->yardstick, sizeof(f->yardstick), "%s", yardstick);
 	snprintf(f->aim, sizeof(f->aim), "%s", aim);
 	f->better = !strcmp(better, "higher") ? BENCH_HIGHER : BENCH_LOWER;
-	return read_quantity(&f->value, value) && (!yard || read_quantity(&f->yard, yard));
+	return read_quantity(&f->value, value) &&
+	       (!yard || json_is_null(yard) || read_quantity(&f->yard, yard));
 }
 
 int bench_read(struct bench_report *report, const char *path, struct sim_error *err)
 {
-	json_error_t why;
-	json_t *o = json_load_file(path, 0, &why);
+	json_t *o = sim_json_file(path, err);
 	json_t *list = json_object_get(o, "figures");
 	bool good = json_is_array(list) && json_array_size(list) <= BENCH_FIGURES_MAX;
 
 	memset(report, 0, sizeof(*report));
-	if (!o && why.line < 1)
-		return sim_fail(err, SIM_USAGE, "%s", why.text);
 	if (!o)
-		return sim_fail(err, SIM_USAGE, "%s:%d: %s", path, why.line, why.text);
+		return -1;
 	report->quick = json_is_true(json_object_get(o, "quick"));
 	for (size_t i = 0; good && i < json_array_size(list); i++)
 		good = read_figure(&report->figures[report->n++], json_array_get(list, i));

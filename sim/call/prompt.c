@@ -2,6 +2,7 @@
 #include "sim/call/call.h"
 
 #include <errno.h>
+#include <locale.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,8 @@
 
 #include <editline/readline.h>
 
+#include "sim/data/blank.h"
+#include "sim/data/input.h"
 #include "sim/harness/control.h"
 #include "sim/harness/run_dir.h"
 #include "sim/harness/table.h"
@@ -228,13 +231,11 @@ static void do_words(struct prompt *p, char **words, size_t n)
 
 static void do_line(struct prompt *p, const char *line)
 {
-	char *own = strdup(line);
+	char *own = sim_blank_normalized(line, SIM_SYNTAX_PLAIN);
 	char *words[WORDS_MAX];
 	char *save = NULL;
 	size_t n = 0;
 
-	if (!own)
-		abort();
 	for (char *w = strtok_r(own, " \t\r\n", &save); w && n < WORDS_MAX;
 	     w = strtok_r(NULL, " \t\r\n", &save))
 		words[n++] = w;
@@ -332,6 +333,7 @@ static void do_typed(struct prompt *p)
 
 static void talk(struct prompt *p)
 {
+	setlocale(LC_CTYPE, "C.UTF-8"); /* otherwise libedit drops non-ASCII input */
 	rl_attempted_completion_function = on_complete;
 	at_terminal = p;
 	rl_callback_handler_install(prompt_text, on_line);
@@ -350,21 +352,20 @@ static void talk(struct prompt *p)
 
 /* ---- from a file or a pipe ----------------------------------------------------------------- */
 
-static int obey(struct prompt *p)
+static int obey(struct prompt *p, struct sim_error *err)
 {
-	char *line = NULL;
-	size_t size = 0;
-	int status = 0;
+	struct sim_input in = { .file = stdin, .name = "standard input" };
+	int status = 0, got = 0;
 
-	while (!p->over && getline(&line, &size, stdin) > 0) {
-		printf("%s%s", prompt_text, line);
-		do_line(p, line);
+	while (!p->over && (got = sim_input_line(&in, err)) > 0) {
+		printf("%s%s\n", prompt_text, in.line);
+		do_line(p, in.line);
 		if (!status)
 			status = p->status;
 		follow(p, 0);
 	}
-	free(line);
-	return status;
+	sim_input_free(&in);
+	return got < 0 ? err->status : status;
 }
 
 int sim_call_command(struct sim_command *command, struct sim_error *err)
@@ -394,7 +395,7 @@ int sim_call_command(struct sim_command *command, struct sim_error *err)
 			puts("calls by hand; 'help' says how, 'quit' ends this");
 		talk(&p);
 	} else if (!from) {
-		status = obey(&p);
+		status = obey(&p, err);
 	}
 	call_view_destroy(&p.view);
 	call_who_free(&p.who);

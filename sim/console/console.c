@@ -11,6 +11,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
+#include "sim/data/json_text.h"
 #include "sim/harness/run_dir.h"
 
 #define BATCH_NS    40000000 /* how often a page is told; a picture of film */
@@ -176,7 +177,7 @@ static void on_done(void *arg, const char *answer)
 static void on_do(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	struct sim_error err = { 0 };
 	struct pending *p;
 	char *line, *text;
@@ -207,7 +208,7 @@ static void on_scenario(void *arg, const struct web_request *request)
 static void on_save(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	const char *name = json_string_value(json_object_get(o, "name"));
 	struct sim_error err = { 0 };
 	char said[200];
@@ -240,7 +241,7 @@ static void tell_time(struct console *c, uint64_t id)
 static void on_time(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	const char *how = json_string_value(json_object_get(o, "time"));
 	struct sim_error err = { 0 };
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/console/console_private.h"
+#include "sim/data/json_text.h"
 #include "sim/lesson/lesson.h"
 
 static void add(void *arg, const char *name, const struct student *s)
@@ -56,7 +57,7 @@ static int go_home(struct console *c, struct sim_error *err)
 void console_on_lesson(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	const char *name = json_string_value(json_object_get(o, "name"));
 	struct sim_error err = { 0 };
 
@@ -73,10 +74,12 @@ void console_on_answer(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
 	struct story *story = c->now.stage->story;
-	json_t *o = json_loadb(request->body, request->body_n, 0, NULL);
-	const char *answer = json_string_value(json_object_get(o, "answer"));
+	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
+	const char *answer;
 	struct sim_error err = { 0 };
 
+	sim_json_token(o, "answer");
+	answer = json_string_value(json_object_get(o, "answer"));
 	if (!story)
 		sim_fail(&err, SIM_USAGE, "no lesson is taken");
 	if (err.status || story_answer(story, answer ? answer : "", &err) < 0)

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/data/data.h"
+#include "sim/harness/control.h"
 #include "sim/script/script.h"
 
 #define ACTS_MAX  10000
@@ -132,26 +133,6 @@ static void put_args(FILE *f, const struct sim_verb *verb, const char *const *ar
 	fputs(options ? " })" : ")", f);
 }
 
-static int read_args(const json_t *request, const struct sim_verb *verb, const char **args,
-		     struct sim_error *err)
-{
-	const char *key;
-	json_t *value;
-
-	json_object_foreach(json_object_get(request, "args"), key, value)
-	{
-		unsigned i = 0;
-
-		while (i < sim_verb_args(verb) && strcmp(verb->args[i].name, key) != 0)
-			i++;
-		if (i == sim_verb_args(verb) || !json_is_string(value))
-			return sim_fail(err, SIM_USAGE, "%s has no argument '%.60s'", verb->name,
-					key);
-		args[i] = json_string_value(value);
-	}
-	return sim_verb_check(verb, args, NULL, NULL, NULL, err);
-}
-
 /* c, or c:phone("SEP..."), or c:app("ada"). */
 static void put_subject(FILE *f, enum sim_subject subject, const char *whom)
 {
@@ -179,7 +160,8 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 	    (!(verb->where & SIM_SCENARIO) && strcmp(verb->name, "why") != 0))
 		return sim_fail(err, SIM_USAGE, "the console has no verb '%.60s'",
 				name ? name : "");
-	if (read_args(request, verb, args, err) < 0)
+	if (sim_control_args(json_object_get(request, "args"), verb, args, err) < 0 ||
+	    sim_verb_check(verb, args, NULL, NULL, NULL, err) < 0)
 		return -1;
 	if (!(verb->where & SIM_SCENARIO))
 		return 0;
@@ -437,7 +419,11 @@ static int write_file(const char *path, const char *text, struct sim_error *err)
 	if (!f)
 		return sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
 	fputs(text, f);
-	return fclose(f) == 0 ? 0 : sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
+	if (!(ferror(f) | fclose(f)))
+		return 0;
+	sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
+	unlink(path);
+	return -1;
 }
 
 /* Scenarios of others may call their cluster something else than c, or end in a return. */

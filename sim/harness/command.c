@@ -15,6 +15,8 @@
 #include "sim/bridge/bridge.h"
 #include "sim/call/call.h"
 #include "sim/console/console.h"
+#include "sim/data/blank.h"
+#include "sim/data/output.h"
 #include "sim/harness/control.h"
 #include "sim/harness/metrics.h"
 #include "sim/harness/nearest.h"
@@ -156,6 +158,13 @@ static int parse_verb(struct sim_command *c, int argc, char **argv, int *next,
 	return 0;
 }
 
+static void trim_values(struct sim_command *c)
+{
+	for (unsigned i = 0; i < sim_verb_args(c->verb); i++)
+		if (c->args[i] && sim_control_is_token(&c->verb->args[i]))
+			sim_blank_trim((char *)(uintptr_t)c->args[i]);
+}
+
 int sim_command_parse(struct sim_command *command, int argc, char **argv, struct sim_error *err)
 {
 	bool words_only = false;
@@ -187,6 +196,7 @@ int sim_command_parse(struct sim_command *command, int argc, char **argv, struct
 		if (result < 0)
 			return -1;
 	}
+	trim_values(command);
 	return sim_verb_check(command->verb, command->args, NULL, NULL, NULL, err);
 }
 
@@ -323,6 +333,7 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 			if (!strcmp(here[i].verb, command->verb->name)) {
 				int status = here[i].run(command, err);
 
+				sim_output_unprotect_all();
 				return status < 0 ? err->status : status;
 			}
 	if (!strcmp(command->verb->name, "metrics") && command->args[0]) {

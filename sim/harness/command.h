@@ -14,7 +14,11 @@ struct sim_command {
 	size_t rest_n;
 };
 
-/* argv[0] is the verb. 0, or -1 with what is wrong. Borrows argv; the caller frees rest. */
+/* Splits and trims arguments, in place, at pasted no-break spaces. Returns a new vector to free() and
+ * updates *argc. Existing file names, passwords, descriptions and words after -- stay as they are. */
+char **sim_command_unpaste(int *argc, char **argv); /* command_paste.c */
+/* argv[0] is the verb. 0, or -1 with what is wrong. Borrows argv, and trims its
+ * names and numbers in place; the caller frees rest. */
 int sim_command_parse(struct sim_command *command, int argc, char **argv, struct sim_error *err);
 /* The value of an argument by its name. */
 const char *sim_command_value(const struct sim_command *command, const char *name);

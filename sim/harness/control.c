@@ -75,22 +75,68 @@ static const struct sim_verb *verb_of(const json_t *request, struct sim_error *e
 	return verb;
 }
 
-static int read_args(const json_t *request, const struct sim_verb *verb, struct sim_call *call)
+bool sim_control_is_token(const struct sim_arg *arg)
 {
-	const json_t *args = json_object_get(request, "args");
+	switch (arg->type) {
+	case SIM_ARG_TARGET:
+	case SIM_ARG_NODE:
+	case SIM_ARG_NODES:
+	case SIM_ARG_DEVICE:
+	case SIM_ARG_DIGITS:
+	case SIM_ARG_PARTY:
+	case SIM_ARG_ANYBODY:
+	case SIM_ARG_TOPOLOGY:
+	case SIM_ARG_LESSON:
+	case SIM_ARG_MUTANTS:
+	case SIM_ARG_COUNT:
+	case SIM_ARG_ORDINAL:
+	case SIM_ARG_TIME:
+	case SIM_ARG_CHOICE:
+	case SIM_ARG_SIGNAL:
+	case SIM_ARG_RATE:
+		return true;
+	default:
+		return false;
+	}
+}
+
+/* False if the value has the wrong type. */
+static bool read_arg(json_t *object, const struct sim_arg *arg, const char **text)
+{
+	const json_t *value = json_object_get(object, arg->name);
+
+	if (json_is_null(value))
+		return true;
+	if (arg->type == SIM_ARG_FLAG && !json_is_string(value)) {
+		*text = json_is_true(value) ? "true" : NULL;
+		return json_is_boolean(value);
+	}
+	if (!json_is_string(value) || sim_control_is_token(arg))
+		sim_json_token(object, arg->name);
+	*text = json_string_value(json_object_get(object, arg->name));
+	return *text != NULL;
+}
+
+int sim_control_args(json_t *object, const struct sim_verb *verb, const char **args,
+		     struct sim_error *err)
+{
 	const char *key;
 	json_t *value;
 
-	json_object_foreach((json_t *)(uintptr_t)args, key, value)
+	json_object_foreach(object, key, value)
 	{
 		unsigned i = 0;
 
 		while (i < sim_verb_args(verb) && strcmp(verb->args[i].name, key) != 0)
 			i++;
-		if (i == sim_verb_args(verb) || !json_is_string(value))
-			return sim_fail(call->err, SIM_USAGE, "%s has no argument '%.60s'",
-					verb->name, key);
-		call->args[i] = json_string_value(value);
+		if (i == sim_verb_args(verb))
+			return sim_fail(err, SIM_USAGE, "%s has no argument '%.60s'", verb->name,
+					key);
+		if (!read_arg(object, &verb->args[i], &args[i]))
+			return sim_fail(err, SIM_USAGE, "%s: %s must be %s", verb->name, key,
+					verb->args[i].type == SIM_ARG_FLAG
+						? "true or false"
+						: "a string or a whole number");
 	}
 	return 0;
 }
@@ -118,7 +164,7 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 	call.out = open_memstream(&output, &size);
 	if (!call.out)
 		abort();
-	result = read_args(request, call.verb, &call);
+	result = sim_control_args(json_object_get(request, "args"), call.verb, call.args, &err);
 	if (result == 0)
 		result = sim_verb_run(&call);
 	fclose(call.out);
@@ -130,7 +176,7 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down)
 {
 	json_error_t why;
-	json_t *request = json_loadb(line, len, 0, &why);
+	json_t *request = sim_json_parse(line, len, 0, &why);
 	char *text;
 
 	if (!json_is_object(request)) {

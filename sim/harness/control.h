@@ -35,4 +35,12 @@ int sim_control_connect(const char *dir, struct sim_error *err);
 /* A pidfd of the supervisor, for waiting for its end. */
 int sim_control_supervisor(const char *dir, struct sim_error *err);
 
+/* Reads the "args" object of a request. Its values are converted to strings, which args borrows; null
+ * means absent. */
+struct json_t;
+int sim_control_args(struct json_t *object, const struct sim_verb *verb, const char **args,
+		     struct sim_error *err);
+/* Whether blanks around the value of an argument are ignored. */
+bool sim_control_is_token(const struct sim_arg *arg);
+
 #endif

@@ -85,20 +85,13 @@ static void turn_help(int argc, char **argv)
 	argv[argc - 1] = option;
 }
 
-/* What is as big comes from the kernel each time, zero as it is; else the records of each run in virtual time
- * would be cleared byte by byte, a twelfth of exploration. */
-#define MAPPED_FROM (1 << 20)
-
-int main(int argc, char **argv)
+static int run(int argc, char **argv)
 {
 	struct sim_command command;
 	struct sim_error err = { 0 };
 	const char *cluster = NULL;
 	int status;
 
-	mallopt(M_MMAP_THRESHOLD, MAPPED_FROM);
-	argc--;
-	argv++;
 	if (argc > 1 && !strcmp(argv[0], "--cluster")) {
 		cluster = argv[1];
 		argc -= 2;
@@ -124,4 +117,19 @@ int main(int argc, char **argv)
 	status = sim_command_run(&command, &err);
 	free(command.rest);
 	return complain(&err, status);
+}
+
+/* What is as big comes from the kernel each time, zero as it is; else the records of each run in virtual time
+ * would be cleared byte by byte, a twelfth of exploration. */
+#define MAPPED_FROM (1 << 20)
+
+int main(int argc, char **argv)
+{
+	int n = argc - 1, status;
+	char **words = sim_command_unpaste(&n, argv + 1);
+
+	mallopt(M_MMAP_THRESHOLD, MAPPED_FROM);
+	status = run(n, words);
+	free(words);
+	return status;
 }

@@ -1,6 +1,5 @@
 #include "sim/script/transcript.h"
 
-#include <errno.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,6 +8,8 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
+#include "sim/data/blank.h"
+#include "sim/data/output.h"
 #include "sim/harness/command.h"
 #include "sim/harness/nearest.h"
 #include "sim/shell/words.h"
@@ -25,12 +26,19 @@ struct transcript {
 
 bool transcript_is(const char *text)
 {
-	return *text == '>' || *text == '#';
+	const char *first = text + sim_blank_span(text);
+
+	return (*first == '>' || *first == '#') && (first == text || strchr("\r\n", first[-1]));
 }
 
 static size_t line_length(const char *line)
 {
 	return strcspn(line, "\r\n");
+}
+
+static size_t trimmed_length(const char *line)
+{
+	return sim_blank_end(line, line_length(line));
 }
 
 static const char *next_line(const char *line)
@@ -61,13 +69,14 @@ static void put_line(FILE *f, const char *line, size_t n, size_t number)
 	const char *word = text + 1;
 
 	snprintf(text, sizeof(text), "%.*s", (int)n, line);
-	word += strspn(word, " ");
-	for (size_t i = 0; i < 3; i++) {
+	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_WORDS);
+	word += sim_blank_span(word);
+	for (size_t i = 0; i < 3 && n < sizeof(text); i++) {
 		size_t k = strlen(own[i]);
 
-		if (strncmp(word, own[i], k) != 0 || (word[k] && word[k] != ' '))
+		if (strncmp(word, own[i], k) != 0 || (word[k] && !sim_blank_span(word + k)))
 			continue;
-		word += k + strspn(word + k, " ");
+		word += k + sim_blank_span(word + k);
 		fprintf(f, "%s(", own[i]);
 		put_text(f, !*word && i == 1 ? "10s" : word);
 		fputs(") ", f);
@@ -87,7 +96,7 @@ char *transcript_scenario(const char *text)
 	for (const char *line = text; *line; line = next_line(line)) {
 		number++;
 		if (*line == '>')
-			put_line(f, line, line_length(line), number);
+			put_line(f, line, trimmed_length(line), number);
 		fputc('\n', f);
 	}
 	fclose(f);
@@ -237,7 +246,10 @@ static void read_words(lua_State *L, const char *line, struct words *w)
 	size_t used = 0;
 	int result;
 
-	snprintf(text, sizeof(text), "%.*s", (int)line_length(line), line);
+	if (trimmed_length(line) >= sizeof(text))
+		engine_raise(L, SIM_USAGE, "line too long; the limit is %d bytes",
+			     LINE_MAX_SIZE - 1);
+	snprintf(text, sizeof(text), "%.*s", (int)trimmed_length(line), line);
 	result = shell_words_read(&words, text + 1, &why);
 	for (size_t i = 0; result == 0 && i < words.n && i < WORDS_MAX; i++) {
 		size_t n = strlen(words.word[i]) + 1;
@@ -272,27 +284,60 @@ static bool read_command(lua_State *L, struct words *w, struct sim_command *c)
 
 /* ---- what is expected ---------------------------------------------------------------- */
 
+/* The line without trailing blanks and with ASCII spaces; free(). */
+static char *normalized_line(const char *line)
+{
+	char *text = strndup(line, trimmed_length(line));
+
+	if (!text)
+		abort();
+	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_PLAIN);
+	return text;
+}
+
 static bool expected_line(const char *line)
 {
-	return !strncmp(line, OUTPUT_BEGINS, strlen(OUTPUT_BEGINS));
+	char *text = normalized_line(line);
+	bool indented = !strncmp(text, OUTPUT_BEGINS, strlen(OUTPUT_BEGINS));
+
+	free(text);
+	return indented;
+}
+
+static bool same_line(const char *a, const char *b)
+{
+	char *x = normalized_line(a), *y = normalized_line(b);
+	bool same = !strcmp(x, y);
+
+	free(x);
+	free(y);
+	return same;
+}
+
+static const char *next_nonblank_line(const char *line)
+{
+	do
+		line = next_line(line);
+	while (*line && !trimmed_length(line));
+	return line;
 }
 
 static void compare(lua_State *L, const char *line, const char *output)
 {
-	const char *want = next_line(line);
+	const char *want = next_nonblank_line(line);
 
 	for (; *output || expected_line(want); output = next_line(output)) {
 		size_t n = line_length(output);
 		bool is = expected_line(want);
 		size_t k = is ? line_length(want) : 0;
 
-		if (n != k || strncmp(want, output, n) != 0)
+		if (!is || !same_line(want, output))
 			engine_raise(
 				L, SIM_FAILED,
 				"something else came of it; --rewrite takes it over\nexpected: "
 				"%.*s\ncame:     %.*s",
 				(int)k, k ? want : "", (int)n, output);
-		want = next_line(want);
+		want = next_nonblank_line(want);
 	}
 }
 
@@ -372,20 +417,18 @@ void transcript_open(struct engine *e)
 
 int transcript_rewrite(struct engine *e)
 {
-	FILE *f = fopen(e->path, "we");
 	const char *line = e->source;
+	struct sim_output out;
 
-	if (!f)
-		return sim_fail(&e->err, SIM_USAGE, "%s: %s", e->path, strerror(errno));
+	if (sim_output_open(&out, e->path, SIM_OUTPUT_REWRITE, &e->err) < 0)
+		return -1;
 	for (size_t i = 0; i < e->transcript->n; i++, line = next_line(line)) {
 		if (!expected_line(line))
-			fprintf(f, "%.*s\n", (int)line_length(line), line);
+			fprintf(out.file, "%.*s\n", (int)line_length(line), line);
 		if (e->transcript->outputs[i])
-			fputs(e->transcript->outputs[i], f);
+			fputs(e->transcript->outputs[i], out.file);
 	}
-	if (fclose(f) != 0)
-		return sim_fail(&e->err, SIM_USAGE, "%s: %s", e->path, strerror(errno));
-	return 0;
+	return sim_output_commit(&out, &e->err);
 }
 
 void transcript_end(struct engine *e)

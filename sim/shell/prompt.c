@@ -2,6 +2,7 @@
 #include "sim/shell/shell.h"
 
 #include <errno.h>
+#include <locale.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdio.h>
@@ -12,6 +13,8 @@
 #include <unistd.h>
 
 #include <editline/readline.h>
+
+#include "sim/data/blank.h"
 
 #define HISTORY_LINES 1000
 #define PATH_SIZE     512
@@ -178,6 +181,7 @@ void shell_talk(struct shell *shell)
 
 	if (!history_path(path))
 		path[0] = '\0';
+	setlocale(LC_CTYPE, "C.UTF-8"); /* otherwise libedit drops non-ASCII input */
 	using_history();
 	stifle_history(HISTORY_LINES);
 	if (*path)
@@ -194,6 +198,7 @@ void shell_talk(struct shell *shell)
 			putchar('\n');
 			break;
 		}
+		sim_blank_normalize(line, strlen(line), SIM_SYNTAX_WORDS);
 		remember(line, path);
 		if (shell_is_own(line))
 			do_here(shell, line);

@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "sim/data/blank.h"
+#include "sim/data/input.h"
 #include "sim/harness/control.h"
 #include "sim/harness/run_dir.h"
 #include "sim/harness/table.h"
@@ -287,14 +289,13 @@ bool shell_is_own(const char *line)
 	return false;
 }
 
-int shell_do(struct shell *shell, const char *line, struct sim_error *err)
+static int do_line(struct shell *shell, const char *line, struct sim_error *err)
 {
 	struct shell_words words;
 	const char *why;
 	int status;
 
 	*err = (struct sim_error){ 0 };
-	line += strspn(line, " \t\r\n");
 	if (!*line || *line == '#')
 		return 0;
 	if (platform_sql(line)) {
@@ -311,6 +312,17 @@ int shell_do(struct shell *shell, const char *line, struct sim_error *err)
 	return status;
 }
 
+int shell_do(struct shell *shell, const char *line, struct sim_error *err)
+{
+	char *clean = sim_blank_normalized(line, SIM_SYNTAX_WORDS);
+	int status;
+
+	sim_blank_trim(clean);
+	status = do_line(shell, clean, err);
+	free(clean);
+	return status;
+}
+
 /* ---- from a pipe, or from the command line ----------------------------------------------- */
 
 static int do_and_tell(struct shell *shell, const char *line)
@@ -324,25 +336,21 @@ static int do_and_tell(struct shell *shell, const char *line)
 	return status;
 }
 
-static int obey(struct shell *shell)
+static int obey(struct shell *shell, struct sim_error *err)
 {
-	char *line = NULL;
-	size_t size = 0;
-	ssize_t n;
-	int status = 0;
+	struct sim_input in = { .file = stdin, .name = "standard input" };
+	int status = 0, got = 0;
 
-	while (!shell->over && (n = getline(&line, &size, stdin)) > 0) {
+	while (!shell->over && (got = sim_input_line(&in, err)) > 0) {
 		int one;
 
-		if (line[n - 1] == '\n')
-			line[n - 1] = '\0';
-		printf("admin:%s\n", line);
+		printf("admin:%s\n", in.line);
 		fflush(stdout);
-		one = do_and_tell(shell, line);
+		one = do_and_tell(shell, in.line);
 		status = status ? status : one;
 	}
-	free(line);
-	return status;
+	sim_input_free(&in);
+	return got < 0 ? err->status : status;
 }
 
 static int obey_text(struct shell *shell, const char *text)
@@ -375,7 +383,7 @@ int sim_shell_command(struct sim_command *command, struct sim_error *err)
 	if (text)
 		return obey_text(&shell, text);
 	if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
-		return obey(&shell);
+		return obey(&shell, err);
 	shell_talk(&shell);
 	return 0;
 }

@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/data/blank.h"
+
 static bool is_blank(char c)
 {
 	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
@@ -39,9 +41,7 @@ int shell_words_read(struct shell_words *words, const char *line, const char **w
 	const char *from;
 	char *to;
 
-	*words = (struct shell_words){ .text = strdup(line) };
-	if (!words->text)
-		abort();
+	*words = (struct shell_words){ .text = sim_blank_normalized(line, SIM_SYNTAX_WORDS) };
 	from = to = words->text;
 	for (;;) {
 		while (is_blank(*from))

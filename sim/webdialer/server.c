@@ -12,6 +12,7 @@
 
 #include "sim/app/frame.h"
 #include "sim/data/json_text.h"
+#include "sim/data/output.h"
 #include "sim/web/web.h"
 #include "sim/webdialer/secret.h"
 #include "sim/webdialer/session.h"
@@ -159,7 +160,7 @@ static void read_text(const json_t *body, const char *name, char to[TEXT_MAX])
 
 static json_t *read_body(const struct web_request *request)
 {
-	json_t *body = json_loadb(request->body, request->body_n, JSON_REJECT_DUPLICATES, NULL);
+	json_t *body = sim_json_parse(request->body, request->body_n, JSON_REJECT_DUPLICATES, NULL);
 
 	if (!json_is_object(body)) {
 		json_decref(body);
@@ -214,6 +215,9 @@ static void act(struct server *s, const struct web_request *request, const char 
 
 	if (!body)
 		return;
+	sim_json_token(body, "destination");
+	sim_json_token(body, "device");
+	sim_json_token(body, "dn");
 	read_text(body, "destination", destination);
 	read_text(body, "device", device);
 	read_text(body, "dn", dn);
@@ -335,14 +339,14 @@ static void close_server(void *desk)
 static void keep_certificate(const struct server *s, const char *dir, const char *name)
 {
 	char path[300];
-	FILE *f;
+	struct sim_output out;
+	struct sim_error ignored;
 
 	snprintf(path, sizeof(path), "%s/%s.pem", dir, name);
-	f = fopen(path, "we");
-	if (!f)
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &ignored) < 0)
 		return;
-	fputs(web_certificate(s->web), f);
-	fclose(f);
+	fputs(web_certificate(s->web), out.file);
+	sim_output_commit(&out, &ignored);
 }
 
 static int open_server(struct sim_app *app, struct sdl_real *real)

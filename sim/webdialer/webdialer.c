@@ -14,6 +14,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/base/hash.h"
+#include "sim/data/blank.h"
 #include "sim/webdialer/directory.h"
 #include "sim/webdialer/secret.h"
 
@@ -243,7 +244,10 @@ static bool read_number(char to[CTI_DN_MAX + 1], const char *from)
 	size_t n = 0;
 
 	for (; from && *from; from++) {
-		if (strchr(" -./()", *from))
+		from += sim_blank_span(from);
+		if (!*from)
+			break;
+		if (strchr("-./()", *from))
 			continue;
 		if (!strchr("0123456789*#+", *from) || n == CTI_DN_MAX)
 			return false;

@@ -81,7 +81,7 @@ START_TEST(app_03_what_an_application_says_to_a_caller_is_seen)
 		      "%s", rehome_output);
 	rehome_until(0, "trace app:aa", "4 of 4 ports are in service");
 	terminal_begin(&t, "call", "call> ");
-	terminal_type(&t, "call 1002 5000\n");
+	terminal_type(&t, "call\u00a01002 5000\n");
 	terminal_shows(&t, "SEP000000000002    hears \"Welcome. Dial an extension");
 	terminal_end(&t);
 }

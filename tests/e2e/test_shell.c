@@ -142,7 +142,7 @@ START_TEST(ctrl_c_ends_the_line_and_not_the_shell)
 	terminal_type(&t, "node\n");
 	terminal_shows(&t, "\nccm1\r\n");
 	terminal_shows(&t, "admin:");
-	terminal_type(&t, "metrics --listen 0\n");
+	terminal_type(&t, "metrics\u00a0--listen 0\n");
 	terminal_shows(&t, "metrics of cluster");
 	terminal_type(&t, "\003");
 	terminal_shows(&t, "admin:");
