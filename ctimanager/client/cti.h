@@ -130,8 +130,8 @@ enum cti_event_kind {
 	/* Its CTIManager is lost. Before it came, in this order (CTF-01):
 	 * CTI_CALL_OBSERVATION_ENDED for each call, LineOutOfService and DeviceOutOfService with
 	 * cause 1007. The library goes on to the next CTIManager by itself. [node, cause;
-	 * no_backup: the list names no other, so the provider stays out of service until it is
-	 * closed and opened anew (MGR-06)] */
+	 * no_backup: the list names no other, so the same one is tried each
+	 * ProviderRetryInterval until it is back (MGR-06)] */
 	CTI_PROVIDER_OUT_OF_SERVICE = 3,
 	/* The provider has ended; its handles with it. [result, text: why] */
 	CTI_PROVIDER_CLOSED = 4,

@@ -4,7 +4,7 @@
  *   new --ClientProviderOpen--> connecting --SdlConnUp--> opening --Response--> in service
  *                                 ^    ^                    |                      |
  *                                 |    +---- the next one --+---- lost ------------+
- *   retry --ClientRetryTimer------+         (all have failed: retry; no other one in the list: out)
+ *   retry --ClientRetryTimer------+         (all have failed: retry)
  *
  *   closing: ProviderClose was sent. It ends when the application has closed it, when a login is
  *   refused, or when it could not be opened in time.
@@ -46,8 +46,8 @@ static const struct sdl_state states[] = {
 	[PROVIDER_IN_SERVICE] = { "in service", SIG_NONE, PARAM_NONE, "" },
 	[PROVIDER_RETRY] = { "waiting for retry", SIG_ClientRetryTimer,
 			     PARAM_PROVIDER_RETRY_INTERVAL, NULL },
-	[PROVIDER_OUT_OF_SERVICE] = { "out of service", SIG_NONE, PARAM_NONE,
-				      "a close: the list names no other CTIManager" },
+	/* Never entered. Records of release 68d249a contain it. */
+	[PROVIDER_OUT_OF_SERVICE] = { "out of service", SIG_NONE, PARAM_NONE, "" },
 	[PROVIDER_CLOSING] = { "closing", SIG_ClientCloseTimer, PARAM_POST_CONDITION_TIMEOUT,
 			       NULL },
 };
@@ -203,10 +203,6 @@ static int try_next(struct sdl_process *self)
 	/* A first open that was refused wherever it was asked is answered now. */
 	if (p->open_seq && p->last_refusal)
 		return end(self, p->last_refusal);
-	/* Only where it was could it have come back to. */
-	if (p->anew && p->nodes_n == 1)
-		return end(self, p->last_refusal ? p->last_refusal
-						 : (uint32_t)CTIERR_CLUSTER_LINK_FAILURE);
 	return PROVIDER_RETRY | SDL_REENTER;
 }
 
@@ -322,7 +318,6 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 	granted(self, m);
 	p->tried = 0;
 	p->last_refusal = 0;
-	p->anew = false;
 	if (p->open_seq) {
 		Response answer = *m;
 
@@ -370,10 +365,7 @@ static int lost(struct sdl_process *self, bool anew)
 	ev.has_no_backup = true;
 	ev.no_backup = p->nodes_n == 1 && !anew;
 	tell_provider(self, SIG_ProviderOutOfService, &ev);
-	if (ev.no_backup)
-		return PROVIDER_OUT_OF_SERVICE;
 	p->last_refusal = 0;
-	p->anew = anew;
 	p->tried = anew ? 0 : 1u << p->current;
 	return anew ? connect_to(self, p->current) : try_next(self);
 }

@@ -41,7 +41,6 @@ struct provider {
 	char refusal_text[384]; /* beyond what the code says; "" = nothing */
 	unsigned current;	/* index in nodes */
 	unsigned tried;		/* set of indices, in this round */
-	bool anew;		/* it has to log in again where it was, with other rights */
 	struct sdl_pid far;	/* none = no connection */
 
 	int64_t beat_ns; /* a quarter of the interval granted */

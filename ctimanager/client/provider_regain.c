@@ -3,8 +3,6 @@
  * its user might. The first is acquired again; of the others the application is told what has
  * changed meanwhile.
  *
- * Who has no other CTIManager, and cannot lose the control of all devices, which is to log in anew,
- * never needs the list of its user's devices, and does not ask for it.
  * A change during the change of CTIManagers may be told twice. */
 #include "ctimanager/client/provider.h"
 
@@ -177,8 +175,7 @@ void cti_provider_regain(struct sdl_process *self)
 	p->regained_to[0] = '\0';
 	name_list_free(&p->regained);
 	name_list_free(&p->listed);
-	if (p->nodes_n > 1 || p->is_known || (p->capabilities & CTI_MAY_CONTROL_ALL_DEVICES))
-		ask_list(self, NULL);
+	ask_list(self, NULL);
 }
 
 void cti_provider_regain_free(struct provider *p)

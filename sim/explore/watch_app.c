@@ -184,7 +184,6 @@ static void told_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 	uint64_t bit = UINT64_C(1) << m->provider_id % 64;
 
 	a->in_service &= ~bit;
-	a->alone &= ~bit;
 	if (signal == SIG_ProviderInService) {
 		a->in_service |= bit;
 		watch_login_taken(w, a, m);
@@ -192,13 +191,11 @@ static void told_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 		a->super &= ~bit; /* unknown until it is said again */
 		a->demoted &= ~bit;
 	}
-	if (signal == SIG_ProviderOutOfService && m->no_backup)
-		a->alone |= bit;
 	watch_parked_unknown(a, (uint32_t)m->provider_id);
 	if (signal != SIG_ProviderClosed)
 		return;
 	watch_filter_over(a, (uint32_t)m->provider_id);
-	a->provider_asked = (a->in_service | a->alone) != 0;
+	a->provider_asked = a->in_service != 0;
 	for (size_t i = a->devices_n; i > 0; i--)
 		if (!a->devices[i - 1].handle || watch_provider_of(&a->devices[i - 1]) == bit)
 			watch_drop_device(a, &a->devices[i - 1]);

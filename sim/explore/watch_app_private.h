@@ -77,7 +77,6 @@ struct watch_app {
 	bool provider_asked;
 	/* Providers by number, as bits; there may be two when an impatient user opens one more. */
 	uint64_t in_service;
-	uint64_t alone; /* the list names no other CTIManager (MGR-06): told, and left so */
 	struct app_device *devices;
 	size_t devices_n;
 	struct app_request *requests;

@@ -98,7 +98,7 @@ bool watch_login_waits(const struct watch *w, const struct watch_app *a, const s
 	uint64_t bit = watch_provider_of(d);
 	const struct app_login *l = &a->login[__builtin_ctzll(bit)];
 
-	return (a->alone & bit) || (!(a->in_service & bit) && l->list && !has_place(w, l));
+	return !(a->in_service & bit) && l->list && !has_place(w, l);
 }
 
 bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum watch_rule *rule,
@@ -109,7 +109,7 @@ bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum wa
 	*rule = WATCH_REST_PROVIDERS;
 	for (size_t i = 0; i < WATCH_PROVIDERS; i++)
 		waits = waits || (a->login[i].list && has_place(w, &a->login[i]));
-	if (a->provider_asked && !a->in_service && !a->alone && waits) {
+	if (a->provider_asked && !a->in_service && waits) {
 		snprintf(why, why_size, "%s: its provider is out of service", a->name);
 		return false;
 	}

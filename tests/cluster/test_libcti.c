@@ -118,7 +118,7 @@ START_TEST(ctf_02_when_all_have_failed_the_list_is_tried_again_each_retry_interv
 }
 END_TEST
 
-START_TEST(mgr_06_without_a_backup_the_provider_stays_out_of_service_and_says_so)
+START_TEST(mgr_06_without_a_backup_the_provider_returns_with_its_ctimanager)
 {
 	size_t out;
 
@@ -129,10 +129,13 @@ START_TEST(mgr_06_without_a_backup_the_provider_stays_out_of_service_and_says_so
 	ck_assert(ivr_until(SIG_ProviderOutOfService, SECONDS(1)));
 	out = ivr_find(0, CTI_PROVIDER_OUT_OF_SERVICE, NULL);
 	ck_assert(ivr.told[out].event.no_backup);
-	cluster_start(ivr.c, "ctim1");
-	cluster_advance(ivr.c, SECONDS(300));
-	ck_assert_uint_eq(ivr.fakes[0].providers, 1);
+	cluster_advance(ivr.c, SECONDS(600));
 	ck_assert_uint_eq(ivr_count(CTI_PROVIDER_IN_SERVICE), 1);
+	cluster_start(ivr.c, "ctim1");
+	ck_assert(ivr_until(SIG_LineInService, SECONDS(31)));
+	ck_assert_uint_eq(ivr_count(CTI_PROVIDER_IN_SERVICE), 2);
+	ck_assert_uint_eq(ivr_count(CTI_PROVIDER_OUT_OF_SERVICE), 1);
+	ck_assert_uint_eq(ivr.fakes[1].providers, 0);
 }
 END_TEST
 
@@ -337,7 +340,7 @@ int main(int argc, char **argv)
 		CASE(ctf_02_ctf_03_the_next_of_the_list_takes_devices_lines_and_a_snapshot_under_old_handles),
 		CASE(ctf_05_ctf_06_it_stays_on_the_backup_until_that_fails),
 		CASE(ctf_02_when_all_have_failed_the_list_is_tried_again_each_retry_interval),
-		CASE(mgr_06_without_a_backup_the_provider_stays_out_of_service_and_says_so),
+		CASE(mgr_06_without_a_backup_the_provider_returns_with_its_ctimanager),
 		CASE(usr_05_a_provider_whose_user_may_no_longer_log_in_is_closed_and_told_why),
 		CASE(ctf_02_a_ctimanager_that_cannot_take_it_now_is_passed_over),
 		CASE(ctf_10_a_device_that_cannot_be_reopened_is_closed_and_the_application_told),

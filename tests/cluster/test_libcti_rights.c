@@ -71,26 +71,28 @@ START_TEST(grp_04_who_finds_his_ctimanager_full_goes_to_the_next)
 }
 END_TEST
 
-START_TEST(grp_04_without_another_ctimanager_there_is_nowhere_else_to_log_in_anew)
+START_TEST(grp_04_without_another_ctimanager_a_temporary_refusal_is_retried)
 {
 	ivr_open();
 	ivr.fakes[0].refuse_provider = CTIERR_TEMPORARY_FAILURE;
 	log_in_anew();
 	ck_assert(!ivr.told[ivr_find(0, CTI_PROVIDER_OUT_OF_SERVICE, NULL)].event.no_backup);
-	ck_assert(ivr_until(SIG_ProviderClosed, SECONDS(1)));
-	ck_assert_uint_eq(ivr.told[ivr_find(0, CTI_PROVIDER_CLOSED, NULL)].event.result,
-			  CTIERR_TEMPORARY_FAILURE);
+	ck_assert(!ivr_until(SIG_ProviderInService, SECONDS(100)));
+	ivr.fakes[0].refuse_provider = 0;
+	ck_assert(ivr_until(SIG_LineInService, SECONDS(31)));
+	ck_assert_uint_eq(ivr_count(CTI_PROVIDER_CLOSED), 0);
 }
 END_TEST
 
-START_TEST(mgr_06_a_ctimanager_without_backup_that_dies_meanwhile_closes_the_provider)
+START_TEST(mgr_06_a_ctimanager_without_backup_that_dies_meanwhile_is_retried)
 {
 	ivr_open();
 	log_in_anew();
 	cluster_kill(ivr.c, "ctim1");
-	ck_assert(ivr_until(SIG_ProviderClosed, SECONDS(20)));
-	ck_assert_uint_eq(ivr.told[ivr_find(0, CTI_PROVIDER_CLOSED, NULL)].event.result,
-			  CTIERR_CLUSTER_LINK_FAILURE);
+	cluster_advance(ivr.c, SECONDS(100));
+	cluster_start(ivr.c, "ctim1");
+	ck_assert(ivr_until(SIG_LineInService, SECONDS(31)));
+	ck_assert_uint_eq(ivr_count(CTI_PROVIDER_CLOSED), 0);
 }
 END_TEST
 
@@ -211,11 +213,11 @@ START_TEST(ctf_10_a_device_gained_between_two_pages_of_the_list_is_known)
 }
 END_TEST
 
-START_TEST(mgr_06_who_has_no_other_ctimanager_asks_for_no_list)
+START_TEST(mgr_06_a_provider_without_backup_lists_its_devices_for_the_return)
 {
 	ivr_open();
 	cluster_advance(ivr.c, SECONDS(5));
-	ck_assert_uint_eq(ivr.fakes[0].lists, 0);
+	ck_assert_uint_eq(ivr.fakes[0].lists, 1);
 }
 END_TEST
 
@@ -316,18 +318,16 @@ int main(int argc, char **argv)
 		CASE(grp_04_who_may_less_than_before_logs_in_anew_where_he_was),
 		CASE(grp_04_who_may_not_log_in_anew_is_closed_and_told_why),
 		CASE(grp_04_who_finds_his_ctimanager_full_goes_to_the_next),
-		SUITE_CASE_WITH(
-			grp_04_without_another_ctimanager_there_is_nowhere_else_to_log_in_anew,
-			alone, ivr_down),
-		SUITE_CASE_WITH(
-			mgr_06_a_ctimanager_without_backup_that_dies_meanwhile_closes_the_provider,
-			alone, ivr_down),
+		SUITE_CASE_WITH(grp_04_without_another_ctimanager_a_temporary_refusal_is_retried,
+				alone, ivr_down),
+		SUITE_CASE_WITH(mgr_06_a_ctimanager_without_backup_that_dies_meanwhile_is_retried,
+				alone, ivr_down),
 		CASE(ctf_10_devices_gained_and_lost_on_the_way_to_the_next_ctimanager_are_announced),
 		CASE(ctf_10_what_the_first_ctimanager_has_told_is_no_news_of_the_next),
 		CASE(ctf_10_a_device_gained_between_two_pages_of_the_list_is_known),
 		CASE(ctf_10_a_list_that_cannot_be_had_now_is_asked_for_again),
-		SUITE_CASE_WITH(mgr_06_who_has_no_other_ctimanager_asks_for_no_list, alone,
-				ivr_down),
+		SUITE_CASE_WITH(mgr_06_a_provider_without_backup_lists_its_devices_for_the_return,
+				alone, ivr_down),
 		SUITE_CASE_WITH(ctf_10_sup_02_what_was_acquired_is_acquired_again_without_a_word,
 				super, ivr_down),
 		SUITE_CASE_WITH(ctf_10_sup_02_what_cannot_be_acquired_again_is_told_as_lost, super,

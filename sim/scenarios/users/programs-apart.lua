@@ -55,8 +55,8 @@ expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 called(other, mark(), clause "MGR-01")
 called(backed, mark(), clause "MGR-01 CTF-03")
 
-say "It comes back, and changes nothing for either of them."
+say "It comes back: the application without a backup returns to it, the other one stays where it is."
 m = mark()
 c:start("ccm1", "ctimanager")
-never(alone, "ProviderInService", within(scaled "10s"), from(m), clause "MGR-06")
+expect(alone, "ProviderInService", { node = "ccm1" }, within "70s", from(m), clause "MGR-06")
 never(backed, "ProviderOutOfService", within "1ms", from(m), clause "CTF-05")
