@@ -114,6 +114,8 @@ static void end_in_order(sigset_t *waiting)
 
 /* Asked to end, it waits for answers as long as any come: that of ProviderOpen may be minutes away. */
 static const struct timespec patience = { .tv_sec = 2 };
+/* How often an unanswered ProviderOpen is checked. */
+static const struct timespec glance = { .tv_nsec = 250000000 };
 
 static int loop(struct bridge *b, struct input *in)
 {
@@ -124,7 +126,7 @@ static int loop(struct bridge *b, struct input *in)
 	while (cti_dispatch(b->cti)) {
 		struct pollfd fds[] = { { .fd = cti_fd(b->cti), .events = POLLIN },
 					{ .fd = in->over ? -1 : in->fd, .events = POLLIN } };
-		bool open = false;
+		bool open = false, opening = bridge_report_unreachable(b);
 		int ready;
 
 		unread = ferror(b->out) != 0;
@@ -137,8 +139,8 @@ static int loop(struct bridge *b, struct input *in)
 			closing = close_all(b);
 			continue;
 		}
-		ready = ppoll(fds, 2, told_to_end ? &patience : NULL, &waiting);
-		quiet = ready == 0;
+		ready = ppoll(fds, 2, told_to_end ? &patience : opening ? &glance : NULL, &waiting);
+		quiet = told_to_end && ready == 0;
 		if (ready > 0 && fds[1].revents)
 			take_input(b, in);
 	}

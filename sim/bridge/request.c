@@ -47,8 +47,10 @@ static int provider_open(struct bridge *b, const struct value *v)
 	for (size_t i = 0; i < v[2].list_n && i < CTI_CTIMANAGERS_MAX; i++)
 		how.ctimanagers[i] = (uint8_t)v[2].list[i];
 	seq = cti_provider_open(b->cti, &how, &provider);
-	if (seq > 0)
+	if (seq > 0) {
 		b->providers[provider] = true;
+		bridge_opening_begin(b, provider, &how);
+	}
 	return seq;
 }
 

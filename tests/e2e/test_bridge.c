@@ -229,7 +229,7 @@ START_TEST(chk_09_the_checklist_knows_an_application_from_outside)
 }
 END_TEST
 
-START_TEST(asked_to_end_it_does_not_wait_for_a_ctimanager)
+START_TEST(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm)
 {
 	const char *argv[] = { "sh", "-c", "exec \"$0\" app-bridge <<'END'\n" OPEN "nonsense\nEND",
 			       rehome_program, NULL };
@@ -241,6 +241,8 @@ START_TEST(asked_to_end_it_does_not_wait_for_a_ctimanager)
 	done("kill ccm2:ctimanager");
 	c = spawn(argv);
 	wait_for(&c, "this is no JSON object");
+	wait_for(&c, "{\"event\":\"ProviderUnreachable\",\"provider\":1,\"text\":\"no CTIManager "
+		     "answers at ccm2, ccm1;");
 	ck_assert_int_eq(kill(c.pid, SIGTERM), 0);
 	wait_for(&c, "\"result\":\"PROVIDER_CLOSED\"");
 	ck_assert_int_eq(waitpid(c.pid, &status, 0), c.pid);
@@ -292,7 +294,7 @@ int main(int argc, char **argv)
 		CASE(ctf_01_the_example_in_python_answers_calls_and_survives_its_ctimanager),
 		CASE(why_knows_an_application_from_outside_by_its_user),
 		CASE(chk_09_the_checklist_knows_an_application_from_outside),
-		CASE(asked_to_end_it_does_not_wait_for_a_ctimanager),
+		CASE(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm),
 		CASE(a_socket_serves_one_application_and_goes_with_it),
 	};
 

@@ -1,0 +1,61 @@
+/* Reports a ProviderOpen that no CTIManager answers. The library keeps trying for minutes before it
+ * fails the request, because applications may be started before their CTIManagers. */
+#include "sim/bridge/bridge.h"
+
+#include <string.h>
+#include <time.h>
+
+#include "ctimanager/client/program.h"
+#include "sdl/view/text.h"
+#include "sim/data/json_text.h"
+#include "sim/harness/topology.h"
+
+static int64_t now_ms(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
+}
+
+void bridge_opening_begin(struct bridge *b, int provider, const struct cti_provider *how)
+{
+	b->opening[provider].report_at_ms = now_ms() + CTI_UNANSWERED_MS;
+	memcpy(b->opening[provider].ctimanagers, how->ctimanagers, sizeof(how->ctimanagers));
+}
+
+static void report(struct bridge *b, int provider)
+{
+	const uint8_t *nodes = b->opening[provider].ctimanagers;
+	char message[1000];
+	struct sdl_text text = sdl_text_in(message, sizeof(message));
+
+	sdl_text_put(&text, "no CTIManager answers at");
+	for (size_t i = 0; i < CTI_CTIMANAGERS_MAX && nodes[i]; i++) {
+		sdl_text_put(&text, "%s ", i ? "," : "");
+		if (b->topology && nodes[i] <= b->topology->nodes_n)
+			sdl_text_put(&text, "%s", b->topology->nodes[nodes[i] - 1].name);
+		else
+			sdl_text_put(&text, "node %u", nodes[i]);
+	}
+	sdl_text_put(&text, "; trying again ('rehome status' shows which are running)");
+	bridge_put(b, json_pack("{s:s, s:i, s:o}", "event", "ProviderUnreachable", "provider",
+				provider, "text", sim_json_text(message)));
+	fprintf(stderr, "app-bridge: %s\n", message);
+}
+
+bool bridge_report_unreachable(struct bridge *b)
+{
+	bool waiting = false;
+
+	for (int i = 1; i <= CTI_PROVIDERS_MAX; i++) {
+		struct bridge_opening *o = &b->opening[i];
+
+		if (o->report_at_ms && o->report_at_ms <= now_ms()) {
+			o->report_at_ms = 0;
+			report(b, i);
+		}
+		waiting = waiting || o->report_at_ms;
+	}
+	return waiting;
+}
