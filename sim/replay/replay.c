@@ -12,6 +12,7 @@
 
 #include "common/base/mutant.h"
 #include "sdl/view/trace.h"
+#include "sim/data/json_text.h"
 #include "sim/harness/command.h"
 #include "sim/harness/places.h"
 #include "sim/replay/journal.h"
@@ -78,7 +79,6 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 {
 	char path[PATH_MAX];
-	json_error_t why;
 	json_t *o;
 	int result;
 
@@ -88,9 +88,9 @@ static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 	snprintf(r->record, sizeof(r->record), "%s/virtual.rec", dir);
 	if (access(path, R_OK) < 0)
 		return sim_fail(err, SIM_USAGE, "%s: there is no bundle: %s", dir, strerror(errno));
-	o = json_load_file(path, 0, &why);
+	o = sim_json_file(path, err);
 	if (!o)
-		return sim_fail(err, SIM_USAGE, "%s:%d: %s", path, why.line, why.text);
+		return -1;
 	result = read_run(r, dir, o, err);
 	json_decref(o);
 	return result;
@@ -195,8 +195,8 @@ static int replay_real(struct replay *r, const char *dir, bool step, struct sim_
 	status = (int)tell_recorded(&r->recorded, r->day_ns, stdout);
 	if (status == SIM_FAILED)
 		tell_commit(r);
-	if (step)
-		step_prompt(&r->journal, run_recorded, r, stdin, stdout);
+	if (step && step_prompt(&r->journal, run_recorded, r, stdin, stdout, err) < 0)
+		status = err->status;
 	journal_free(&r->journal);
 	recorded_close(&r->recorded);
 	return status;
@@ -219,8 +219,8 @@ static int replay_virtual(struct replay *r, bool step, struct sim_error *err)
 	} else {
 		status = tell(r) ? SIM_PASSED : SIM_FAILED;
 		err->text[0] = '\0';
-		if (step)
-			step_prompt(&r->journal, run_again, r, stdin, stdout);
+		if (step && step_prompt(&r->journal, run_again, r, stdin, stdout, err) < 0)
+			status = err->status;
 	}
 	sim_run_free(&r->run);
 	journal_free(&r->journal);

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "sdl/view/trace.h"
+#include "sim/data/blank.h"
+#include "sim/data/input.h"
 #include "sim/harness/process_types.h"
 #include "sim/harness/verb.h"
 
@@ -14,7 +16,10 @@
 
 struct step {
 	const struct journal *journal;
-	FILE *in, *out;
+	struct sim_input in;
+	FILE *out;
+	struct sim_error *err;
+	int got;	 /* the last result of sim_input_line */
 	uint64_t goal;	 /* the signal to stand at next */
 	uint64_t at;	 /* handled so far in this run */
 	int64_t time_ns; /* of the last one */
@@ -257,16 +262,18 @@ static void obey(struct step *s, char *line)
 
 static void ask(struct step *s)
 {
-	char line[400];
-
 	where(s, "");
 	for (s->moved = false; !s->moved;) {
 		fputs("> ", s->out);
 		fflush(s->out);
-		if (fgets(line, sizeof(line), s->in))
-			obey(s, line);
-		else
+		s->got = sim_input_line(&s->in, s->err);
+		if (s->got > 0) {
+			s->in.line[sim_blank_normalize(s->in.line, strlen(s->in.line),
+						       SIM_SYNTAX_PLAIN)] = '\0';
+			obey(s, s->in.line);
+		} else {
 			quit(s, "");
+		}
 	}
 }
 
@@ -289,13 +296,17 @@ static void stepped(void *arg, struct sim_host *host)
 	ask(s);
 }
 
-void step_prompt(const struct journal *journal, step_run *run, void *arg, FILE *in, FILE *out)
+int step_prompt(const struct journal *journal, step_run *run, void *arg, FILE *in, FILE *out,
+		struct sim_error *err)
 {
-	struct step s = { .journal = journal, .in = in, .out = out };
+	struct step s = { .journal = journal,
+			  .in = { .file = in, .name = "standard input" },
+			  .out = out,
+			  .err = err };
 	const struct sim_watch watch = { stepped, &s };
 
 	if (!journal->stops_n)
-		return;
+		return 0;
 	fputs("Enter goes on by one signal, 'help' lists what else there is\n", out);
 	do {
 		s.at = 0;
@@ -307,4 +318,6 @@ void step_prompt(const struct journal *journal, step_run *run, void *arg, FILE *
 				(unsigned long long)s.goal);
 	} while (s.over && !s.quit);
 	fputc('\n', out);
+	sim_input_free(&s.in);
+	return s.got < 0 ? -1 : 0;
 }
