@@ -54,6 +54,8 @@ struct sdl_peer {
 };
 
 #define SDL_PEERS_MAX 64
+/* The default size of a program's record file. */
+#define SDL_REAL_RECORD_SIZE ((size_t)16 * 1024 * 1024)
 
 struct sdl_real_options {
 	/* node, app, name, incarnation, cluster_id, token, seed: from the options; types, types_n,

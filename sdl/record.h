@@ -79,8 +79,12 @@ void sdl_record_append(struct sdl_record *r, struct sdl_record_entry *entry, con
  */
 uint64_t sdl_record_hash(const struct sdl_record *r);
 
-/* Writes all that is still in the ring to a file that sdl_record_attach reads. 0 or -errno. */
+/* Writes all that is still in the ring to a file that sdl_record_attach reads, as the smallest ring
+ * that holds it. The file is replaced atomically, and may be the record's own. 0 or -errno. */
 int sdl_record_save(const struct sdl_record *r, const char *path);
+/* Bytes of the ring: as it is, and as it would be saved. */
+size_t sdl_record_size(const struct sdl_record *r);
+size_t sdl_record_saved_size(const struct sdl_record *r);
 
 /* A reader's place. Zero = from the oldest. */
 struct sdl_record_cursor {

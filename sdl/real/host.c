@@ -25,10 +25,10 @@
 
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sdl/log_file.h"
 #include "sdl/real/host.h"
 
 #define STEPS_PER_TURN	       2000
-#define RECORD_SIZE	       ((size_t)16 * 1024 * 1024)
 #define RECORD_SIZE_OF_LIBRARY ((size_t)1024 * 1024)
 
 int64_t sdl_real_now(void)
@@ -99,6 +99,7 @@ static void raise_alarm(void *w, const char *line)
 		len = sizeof(text) - 1;
 		text[len - 1] = '\n';
 	}
+	sdl_log_rotate(r->alarms, r->alarms_path);
 	/* One write: lines of several programs do not mix. */
 	if (write(r->alarms, text, (size_t)len) < 0)
 		fprintf(stderr, "%s: cannot write alarms.log: %s\n", r->config.name,
@@ -240,13 +241,14 @@ static int open_files(struct sdl_real *r, char *why, size_t why_size)
 	}
 	sdl_real_record_path(o->run_dir, r->config.name, r->config.app, r->config.incarnation, path,
 			     sizeof(path));
-	r->record = sdl_record_create(path, o->record_size ? o->record_size : RECORD_SIZE);
+	r->record = sdl_record_create(path, o->record_size ? o->record_size : SDL_REAL_RECORD_SIZE);
 	if (!r->record) {
 		snprintf(why, why_size, "cannot make the record %.200s: %s", path, strerror(errno));
 		return -1;
 	}
 	snprintf(path, sizeof(path), "%s/alarms.log", o->run_dir);
-	r->alarms = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+	memcpy(r->alarms_path, path, sizeof(r->alarms_path));
+	r->alarms = sdl_log_open(path);
 	if (r->alarms < 0) {
 		snprintf(why, why_size, "cannot write %.200s: %s", path, strerror(errno));
 		return -1;

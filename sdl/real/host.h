@@ -127,6 +127,7 @@ struct sdl_real {
 	struct sdl_program *program;
 	void *zmq;
 	int epoll;
+	char alarms_path[4096];
 	int alarms;	    /* -1 = none */
 	struct source lock; /* abstract socket, held for life */
 	struct source timer;

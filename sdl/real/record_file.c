@@ -3,6 +3,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -119,19 +121,11 @@ void sdl_record_destroy(struct sdl_record **record)
 	*record = NULL;
 }
 
-int sdl_record_save(const struct sdl_record *r, const char *path)
+static int write_out(int fd, const void *bytes, size_t left)
 {
-	const char *from = (const char *)r->ring;
-	size_t whole = sizeof *r->ring + r->ring->size;
-	size_t left = whole;
-	int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-	int rc = 0;
+	const char *from = bytes;
 
-	if (fd < 0)
-		return -errno;
-	if (sdl_record_head(r) < r->ring->size) /* not full yet: the rest stays a hole */
-		left = sizeof *r->ring + sdl_record_head(r);
-	while (left && !rc) {
+	while (left) {
 		ssize_t n = write(fd, from, left);
 
 		if (n < 0 && errno == EFAULT) { /* it has no place on the disk: a hole */
@@ -140,14 +134,56 @@ int sdl_record_save(const struct sdl_record *r, const char *path)
 			lseek(fd, n, SEEK_CUR);
 		}
 		if (n < 0 && errno != EINTR)
-			rc = -errno;
+			return -errno;
 		if (n > 0) {
 			from += n;
 			left -= (size_t)n;
 		}
 	}
-	if (!rc && ftruncate(fd, (off_t)whole))
+	return 0;
+}
+
+/* Entries of a ring that has not wrapped have the same offsets in any ring that holds them all. */
+static size_t smallest_ring(size_t size, uint64_t head)
+{
+	while (size > PAGE && size / 2 >= head)
+		size /= 2;
+	return size;
+}
+
+size_t sdl_record_saved_size(const struct sdl_record *r)
+{
+	return smallest_ring(r->ring->size, sdl_record_head(r));
+}
+
+size_t sdl_record_size(const struct sdl_record *r)
+{
+	return r->ring->size;
+}
+
+int sdl_record_save(const struct sdl_record *r, const char *path)
+{
+	uint64_t head = sdl_record_head(r);
+	struct record_ring header;
+	char temporary[PATH_MAX + 8];
+	int fd, rc;
+
+	record_ring_init(&header, smallest_ring(r->ring->size, head));
+	header.hash = r->ring->hash;
+	header.head = head;
+	header.tail = r->ring->tail;
+	snprintf(temporary, sizeof(temporary), "%s.XXXXXX", path);
+	fd = mkostemp(temporary, O_CLOEXEC);
+	if (fd < 0)
+		return -errno;
+	rc = write_out(fd, &header, sizeof(header));
+	if (!rc)
+		rc = write_out(fd, r->ring->bytes, head < header.size ? head : header.size);
+	if (!rc &&
+	    (ftruncate(fd, (off_t)(sizeof(header) + header.size)) || rename(temporary, path)))
 		rc = -errno;
+	if (rc)
+		unlink(temporary);
 	close(fd);
 	return rc;
 }

@@ -74,6 +74,14 @@ static bool is_looked_at(const char *name)
 	       !strcmp(name + n - 4, ".rec");
 }
 
+static void drop_source(struct call_view *v, struct source *s)
+{
+	HASH_DEL(v->sources, s);
+	sdl_record_destroy(&s->record);
+	free(s->name);
+	free(s);
+}
+
 /* Programs come; of one that was there at the beginning only what comes now is shown. The phones
  * say at their beginning who they are. */
 static void look_for_records(struct call_view *v, bool from_end)
@@ -322,12 +330,8 @@ void call_view_destroy(struct call_view **view)
 	struct call_view *v = *view;
 	struct source *s, *next;
 
-	HASH_ITER (hh, v->sources, s, next) {
-		HASH_DEL(v->sources, s);
-		sdl_record_destroy(&s->record);
-		free(s->name);
-		free(s);
-	}
+	HASH_ITER (hh, v->sources, s, next)
+		drop_source(v, s);
 	while (v->legs)
 		forget(v, v->legs);
 	while (v->phones) {
@@ -356,8 +360,11 @@ size_t call_view_read(struct call_view *view, void (*print)(void *arg, const cha
 	size_t n;
 
 	look_for_records(view, false);
-	HASH_ITER (hh, view->sources, s, next)
+	HASH_ITER (hh, view->sources, s, next) {
 		read_source(view, s);
+		if (!sim_run_dir_has(view->dir, s->name))
+			drop_source(view, s);
+	}
 	if (view->shown_n > 1)
 		qsort(view->shown, view->shown_n, sizeof(*view->shown), by_time);
 	for (size_t i = 0; i < view->shown_n; i++) {

@@ -66,6 +66,14 @@ static int64_t now_ns(void)
 
 /* ---- records ----------------------------------------------------------------------------- */
 
+static void drop_source(struct real *r, struct source *s)
+{
+	HASH_DEL(r->sources, s);
+	sdl_record_destroy(&s->record);
+	free(s->name);
+	free(s);
+}
+
 /* What was there before us is told by the cluster's state; of new programs all is news. */
 static void look_for_records(struct real *r, bool from_end)
 {
@@ -112,6 +120,8 @@ static void real_read(struct stage *stage, struct news *news)
 		if (s->cursor.lost != s->lost)
 			news_lose(news, s->cursor.lost - s->lost);
 		s->lost = s->cursor.lost;
+		if (r->looked_ns == now && !sim_run_dir_has(r->dir, s->name))
+			drop_source(r, s);
 	}
 	stage->now_ns = now;
 }
@@ -205,12 +215,8 @@ static void real_destroy(struct stage *stage)
 	while (r->asked)
 		finish(r, r->asked,
 		       "{\"status\":3,\"output\":\"\",\"error\":\"the console has ended\"}");
-	HASH_ITER (hh, r->sources, s, next) {
-		HASH_DEL(r->sources, s);
-		sdl_record_destroy(&s->record);
-		free(s->name);
-		free(s);
-	}
+	HASH_ITER (hh, r->sources, s, next)
+		drop_source(r, s);
 	close(r->epoll);
 	free(r);
 }

@@ -3,11 +3,13 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/db/db.h"
 #include "common/log/alarm.h"
+#include "sdl/log_file.h"
 #include "sdl/view/trace.h"
 #include "sim/data/json_text.h"
 #include "sim/data/sql.h"
@@ -51,15 +53,6 @@ int sim_cmd_sql(struct sim_command *command, struct sim_error *err)
 
 /* ---- alarms -------------------------------------------------------------------------- */
 
-static void copy_alarms(FILE *f)
-{
-	char bytes[65536];
-	size_t n;
-
-	while ((n = fread(bytes, 1, sizeof(bytes), f)) > 0)
-		fwrite(bytes, 1, n, stdout);
-}
-
 static json_t *alarm_json(const char *line)
 {
 	struct alarm_line a;
@@ -75,38 +68,31 @@ static json_t *alarm_json(const char *line)
 			 params, "text", sim_json_text(a.text));
 }
 
-/* No file: none was raised yet. */
-static void tell_alarms(FILE *f)
+static void tell_alarms(char *text)
 {
 	json_t *all = json_array();
-	char *line = NULL;
-	size_t size = 0;
 
-	while (f && getline(&line, &size, f) > 0) {
-		line[strcspn(line, "\n")] = '\0';
-		json_array_append_new(all, alarm_json(line));
-	}
-	free(line);
+	while (text && *text)
+		json_array_append_new(all, alarm_json(strsep(&text, "\n")));
 	sim_json_print(stdout, all);
 }
 
 int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
 {
 	char dir[SIM_RUN_DIR_SIZE], path[SIM_RUN_DIR_SIZE + 16];
-	FILE *f;
+	char *text;
 
 	if (find(command, dir, err) < 0)
 		return -1;
 	snprintf(path, sizeof(path), "%s/alarms.log", dir);
-	f = fopen(path, "re");
-	if (!f && errno != ENOENT)
+	text = sdl_log_read(path);
+	if (!text)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
 	if (sim_command_value(command, "json"))
-		tell_alarms(f);
-	else if (f)
-		copy_alarms(f);
-	if (f)
-		fclose(f);
+		tell_alarms(text);
+	else
+		fputs(text, stdout);
+	free(text);
 	return 0;
 }
 
@@ -205,12 +191,23 @@ static void prefix_of(const char *program, char *prefix, size_t size)
 		snprintf(prefix, size, "phones-300.");
 }
 
-/* A virtual run has left one record, of all programs. */
-static bool is_virtual(const char *path)
+/* The time of day at the zero of a record's clock. A bundle stores it, because the monotonic clock
+ * of the reader may be that of another boot or machine. */
+static int64_t day_ns_of(const char *path)
 {
-	const char *name = strrchr(path, '/');
+	const char *name = strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
+	char file[PATH_MAX];
+	json_int_t day_ns;
+	json_t *run;
 
-	return !strcmp(name ? name + 1 : path, "virtual.rec");
+	if (!strcmp(name, "virtual.rec"))
+		return SDL_TRACE_VIRTUAL_DAY_NS;
+	snprintf(file, sizeof(file), "%.*srun.json", (int)(name - path), path);
+	run = json_load_file(file, 0, NULL);
+	if (!sim_json_integer(json_object_get(run, "day_ns"), &day_ns))
+		day_ns = sim_record_day_ns();
+	json_decref(run);
+	return day_ns;
 }
 
 /* The columns of a line, as sdl/view/trace.h has them; what is no signal has only the first three. */
@@ -265,7 +262,7 @@ static int show(const char *dir, const char *name, bool json, struct sim_error *
 	struct sdl_trace *trace;
 
 	snprintf(path, sizeof(path), "%s%s%s", dir, *dir ? "/" : "", name);
-	o.day_ns = is_virtual(path) ? SDL_TRACE_VIRTUAL_DAY_NS : sim_record_day_ns();
+	o.day_ns = day_ns_of(path);
 	record = sdl_record_attach(path);
 	if (!record)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path,

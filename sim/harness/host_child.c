@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "sdl/link/frame.h"
+#include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/harness/arguments.h"
 
@@ -79,7 +80,7 @@ static int open_log(const struct sim_host *host, const struct sim_program *p, st
 
 	arguments_file_name(p, name);
 	snprintf(path, sizeof(path), "%s/%s.log", host->options.dir, name);
-	fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+	fd = sdl_log_open(path);
 	if (fd < 0)
 		sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
 	return fd;
@@ -95,7 +96,8 @@ static void expect_record(struct sim_host *host, struct sim_program *p, uint64_t
 	arguments_file_name(p, name);
 	snprintf(file, sizeof(file), "%s.%llu", name, (unsigned long long)incarnation);
 	snprintf(p->record_path, sizeof(p->record_path), "%.199s", path);
-	sim_host_log(host, NULL, path, file);
+	sim_host_prune_logs(host, p);
+	sim_host_log(host, NULL, path, file)->program = p;
 }
 
 static void forget_end(struct host_real *r, struct host_child *c)

@@ -77,6 +77,7 @@ struct sim_log {
 	struct sdl_record *record; /* NULL: its file is not there yet */
 	char path[256];		   /* "": in memory */
 	char name[SIM_NAME_SIZE * 2];
+	const struct sim_program *program; /* its writer; NULL = the harness, or all */
 };
 
 struct sim_device;
@@ -93,6 +94,7 @@ struct sim_host {
 	size_t programs_n;
 	struct sim_log *logs; /* the first one is the harness's own, or the one that all share */
 	size_t logs_n;
+	struct sim_reader *readers;
 	struct sim_program *broken;
 	bool restart; /* a service is to be started again */
 	bool ending;  /* nothing is, any more */
@@ -195,5 +197,7 @@ void sim_host_params(const struct sim_host *host, struct param_set *params);
 /* Adds a log; its record may come later. */
 struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, const char *path,
 			     const char *name);
+/* Shrinks the records of a program's earlier starts, and deletes the oldest beyond the limits. */
+void sim_host_prune_logs(struct sim_host *host, const struct sim_program *program);
 
 #endif

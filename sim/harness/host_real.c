@@ -14,6 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/harness/builds.h"
 #include "sim/harness/topology.h"
@@ -85,21 +86,12 @@ static int real_fd(const struct sim_host *host)
 static char *real_alarms(struct sim_host *host)
 {
 	char path[256];
-	char *text = calloc(1, 1);
-	size_t n = 0;
-	FILE *f;
+	char *text;
 
 	snprintf(path, sizeof(path), "%s/alarms.log", host->options.dir);
-	f = fopen(path, "re");
-	while (f && !feof(f) && !ferror(f)) {
-		text = realloc(text, n + 65537);
-		if (!text)
-			abort();
-		n += fread(text + n, 1, 65536, f);
-		text[n] = '\0';
-	}
-	if (f)
-		fclose(f);
+	text = sdl_log_read(path);
+	if (!text)
+		text = strdup("");
 	if (!text)
 		abort();
 	return text;

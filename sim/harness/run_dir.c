@@ -349,3 +349,11 @@ int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_e
 	return sim_fail(err, SIM_USAGE, "there is no cluster '%s'; %s%s", name,
 			n ? "running: " : "none runs, 'rehome up' starts one", names);
 }
+
+bool sim_run_dir_has(const char *path, const char *name)
+{
+	char file[SIM_RUN_DIR_SIZE + 300];
+
+	snprintf(file, sizeof(file), "%s/%s", path, name);
+	return access(file, F_OK) == 0;
+}

@@ -37,5 +37,7 @@ void sim_run_dir_remove(struct sim_run_dir *dir);
 int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_error *err);
 /* The c of its addresses, 127.c.0.n; -1: it cannot be read. */
 int sim_run_dir_cluster(const char *path, struct sim_error *err);
+/* Whether the directory still has that file. Unmap a record that was pruned, to free its space. */
+bool sim_run_dir_has(const char *path, const char *name);
 
 #endif

@@ -141,7 +141,10 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 	if (n >= 0)
 		free(files);
 	if (!result && !r->n)
-		return sim_fail(err, SIM_USAGE, "%s has no records of programs (*.rec)", dir);
+		return sim_fail(err, SIM_USAGE,
+				"%s has no records of programs (*.rec); a suite keeps those of "
+				"passed runs only with --full-bundles",
+				dir);
 	return result;
 }
 

@@ -57,8 +57,7 @@ START_TEST(each_record_gives_the_trace_that_the_release_wrote)
 	ck_assert_int_eq(glob("story-*/*.rec", 0, NULL, &found), 0);
 	ck_assert_uint_eq(found.gl_pathc, 7);
 	for (size_t i = 0; i < found.gl_pathc; i++)
-		released_sh("f=%s; rehome trace $f | cut -d'|' -f1,3- >now; cut -d'|' -f1,3- "
-			    "${f%%.rec}.txt | diff - now",
+		released_sh("f=%s; TZ=EST5 rehome trace $f | diff ${f%%.rec}.txt -",
 			    found.gl_pathv[i]);
 	globfree(&found);
 }

@@ -2,6 +2,7 @@
 #include "tests/lib/suite.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -128,9 +129,11 @@ START_TEST(what_is_broken_in_a_file_counts_as_lost_and_ends_the_reading)
 		append(r, 2, "to be broken");
 		append(r, 3, "behind it");
 		ck_assert_int_eq(sdl_record_save(r, path), 0);
+		close(fd);
+		fd = open(path, O_WRONLY | O_CLOEXEC);
 		/* The ring ends the file. */
 		ck_assert_int_eq(pwrite(fd, &broken[i], sizeof broken[i],
-					lseek(fd, 0, SEEK_END) - 131072 + (off_t)at.at),
+					lseek(fd, 0, SEEK_END) - 4096 + (off_t)at.at),
 				 sizeof broken[i]);
 		close(fd);
 		before = at;

@@ -1,0 +1,81 @@
+#include "sdl/log_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define OLDER "%s.1"
+
+static int open_current(const char *path)
+{
+	return open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+}
+
+int sdl_log_open(const char *path)
+{
+	int fd = open_current(path);
+
+	if (fd >= 0)
+		sdl_log_rotate(fd, path);
+	return fd;
+}
+
+void sdl_log_rotate(int fd, const char *path)
+{
+	struct stat own, named;
+	char older[PATH_MAX];
+	int next;
+
+	if (fstat(fd, &own) < 0 || own.st_size < SDL_LOG_MAX)
+		return;
+	/* Only one writer renames. The others do not wait for it: it may be frozen. */
+	snprintf(older, sizeof(older), OLDER, path);
+	if (!flock(fd, LOCK_EX | LOCK_NB) && !stat(path, &named) && named.st_ino == own.st_ino)
+		rename(path, older);
+	next = open_current(path);
+	if (next >= 0) {
+		dup3(next, fd, O_CLOEXEC);
+		close(next);
+	}
+}
+
+/* Returns 0 or an errno value. */
+static int copy(const char *path, FILE *to)
+{
+	FILE *from = fopen(path, "re");
+	char bytes[8192];
+	size_t n;
+
+	if (!from)
+		return errno == ENOENT ? 0 : errno;
+	while ((n = fread(bytes, 1, sizeof(bytes), from)) > 0)
+		fwrite(bytes, 1, n, to);
+	fclose(from);
+	return 0;
+}
+
+char *sdl_log_read(const char *path)
+{
+	char older[PATH_MAX], *text = NULL;
+	size_t size;
+	FILE *all = open_memstream(&text, &size);
+	int error;
+
+	if (!all)
+		abort();
+	snprintf(older, sizeof(older), OLDER, path);
+	error = copy(older, all);
+	if (!error)
+		error = copy(path, all);
+	fclose(all);
+	if (!error)
+		return text;
+	free(text);
+	errno = error;
+	return NULL;
+}

@@ -1,0 +1,131 @@
+/* Records and logs take bounded space, however often programs restart. */
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sdl/log_file.h"
+#include "sdl/real.h"
+#include "sim/harness/host_private.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+static const struct sim_host_ops real_files = { .is_virtual = false };
+static struct sim_host host = { .ops = &real_files };
+static int64_t written, visited;
+
+static void set_up(void)
+{
+	rehome_set_up();
+	ck_assert_int_eq(chdir(rehome_place), 0);
+}
+
+static size_t bytes_of(const char *pattern)
+{
+	size_t bytes = 0;
+	struct stat st;
+	glob_t found;
+
+	ck_assert_int_eq(glob(pattern, 0, NULL, &found), 0);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		ck_assert_int_eq(stat(found.gl_pathv[i], &st), 0);
+		bytes += (size_t)st.st_size;
+	}
+	globfree(&found);
+	return bytes;
+}
+
+/* What the harness and a program do from one start to the next. Each entry takes 1 KiB. */
+static void start(int program, int incarnation, int entries)
+{
+	static const char payload[1024 - sizeof(struct sdl_record_entry)];
+	struct sdl_record *record;
+	char path[40];
+
+	snprintf(path, sizeof(path), "p%d.%d.rec", program, incarnation);
+	sim_host_prune_logs(&host, &host.programs[program]);
+	sim_host_log(&host, NULL, path, path)->program = &host.programs[program];
+	record = sdl_record_create(path, SDL_REAL_RECORD_SIZE);
+	ck_assert_ptr_nonnull(record);
+	for (int i = 0; i < entries; i++) {
+		struct sdl_record_entry e = { .kind = SDL_REC_INFO, .time_ns = ++written };
+
+		sdl_record_append(record, &e, payload, sizeof(payload));
+	}
+	sdl_record_destroy(&record);
+}
+
+static void visit(void *arg, const struct sdl_record_entry *e)
+{
+	(void)arg;
+	ck_assert_int_eq(e->time_ns, ++visited);
+}
+
+START_TEST(the_size_is_flat_over_restarts_and_a_slow_reader_misses_nothing)
+{
+	struct sim_reader *reader = sim_reader_new(&host);
+	size_t early = 0;
+
+	start(1, 1, 3);
+	for (int i = 1; i <= 200; i++) {
+		start(0, i, 1 + i % 8); /* 4 and 8 fill the shrunk ring exactly */
+		if (i == 24)
+			early = bytes_of("p0.*");
+		if (i % 50 == 0)
+			sim_reader_read(reader, visit, NULL);
+	}
+	ck_assert_uint_eq(bytes_of("p0.*"), early);
+	ck_assert_uint_lt(early, SDL_REAL_RECORD_SIZE + 200000);
+	ck_assert_uint_eq(host.logs_n, 1 + 17);
+	ck_assert_uint_gt(bytes_of("p1.1.rec"), SDL_REAL_RECORD_SIZE);
+	ck_assert_int_eq(visited, written);
+	ck_assert_uint_eq(sim_reader_lost(reader), 0);
+	sim_reader_destroy(&reader);
+}
+END_TEST
+
+START_TEST(of_full_records_the_current_one_and_two_more_stay)
+{
+	for (int i = 1; i <= 4; i++)
+		start(0, i, 17000);
+	ck_assert_uint_eq(bytes_of("p0.*"), bytes_of("p0.[234].rec"));
+	ck_assert_uint_eq(bytes_of("p0.*") / SDL_REAL_RECORD_SIZE, 3);
+}
+END_TEST
+
+START_TEST(a_log_of_two_writers_keeps_its_newest_lines_in_order)
+{
+	enum { LINE = 65536, PER_FILE = SDL_LOG_MAX / LINE, LINES = 3 * PER_FILE + 5 };
+	const int writers[] = { sdl_log_open("a.log"), sdl_log_open("a.log") };
+	char *text, *at;
+
+	for (int i = 0; i < LINES; i++) {
+		int fd = writers[i == 0 || i == LINES - 2]; /* the second misses three rotations */
+
+		sdl_log_rotate(fd, "a.log");
+		ck_assert_int_eq(dprintf(fd, "%*d\n", LINE - 1, i), LINE);
+	}
+	ck_assert_uint_eq(bytes_of("a.log*"), SDL_LOG_MAX + 5 * LINE);
+	text = at = sdl_log_read("a.log");
+	for (int i = 2 * PER_FILE; i < LINES; i++)
+		ck_assert_int_eq(strtol(at, &at, 10), i);
+	ck_assert_str_eq(at, "\n");
+	free(text);
+}
+END_TEST
+
+#define CASE(name) SUITE_CASE_WITH(name, set_up, rehome_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(the_size_is_flat_over_restarts_and_a_slow_reader_misses_nothing),
+		CASE(of_full_records_the_current_one_and_two_more_stay),
+		CASE(a_log_of_two_writers_keeps_its_newest_lines_in_order),
+	};
+
+	return suite_main(argc, argv, "unit/test_disk_bounds", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
