@@ -95,8 +95,10 @@ static void press_consult(struct sdl_process *self, struct cm_station_call *call
 	struct cm_station_call *held, *consult;
 	CtiLineCallToReq req = CTI_LINE_CALL_TO_REQ__INIT;
 
-	if (!call)
+	if (!call) {
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "there is no active call");
 		return;
+	}
 	if (cm_station_consult_pair(&p->station, call, purpose, &held, &consult)) {
 		if (transfer)
 			cm_station_transfer(self, held, consult, &me);
@@ -112,14 +114,16 @@ static void press_consult(struct sdl_process *self, struct cm_station_call *call
 }
 
 /* The call with that party; without a number, the one that the key is about. */
-static void press_select(const struct cm_station *s, struct cm_station_call *call,
-			 const char *number)
+static void press_select(struct sdl_process *self, const struct cm_station *s,
+			 struct cm_station_call *call, const char *number)
 {
 	for (struct cm_station_call *c = s->calls; number && number[0] && c; c = c->next)
 		if (strcmp(c->outgoing ? c->called : c->calling, number) == 0)
 			call = c;
 	if (call)
 		call->selected = !call->selected;
+	else
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "there is no call to select");
 }
 
 #define SELECTED_MAX 64
@@ -165,14 +169,19 @@ static void press_selected(struct sdl_process *self, struct cm_station_call *cal
 		cm_station_transfer(self, list[0], list[1], &me);
 	else if (n > 1 && !transfer)
 		cm_station_join(self, list[0], list + 1, n - 1, &me);
+	else
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE,
+			       "select a second call on the same line first");
 }
 
 static void press_remove_last(struct sdl_process *self, const struct cm_station_call *call)
 {
 	CcConference req = CC_CONFERENCE__INIT;
 
-	if (!call || !call->conference)
+	if (!call || !call->conference) {
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "the call is not a conference");
 		return;
+	}
 	req.conference = call->conference;
 	sdl_send(self, sdl_local(self, CM_MEDIA_RESOURCE_MANAGER), SIG_CcConferenceDropReq, &req);
 }
@@ -193,9 +202,12 @@ static void pick_up(struct sdl_process *self, const struct cm_station_line *line
 	const struct cm_phone *p = sdl_data(self);
 	const struct cm_station_asker own = { .pid = sdl_self(self) };
 
-	if (line && line->pickup_group)
+	if (line && line->pickup_group) {
 		cm_station_pickup(self, &p->station, line, line->pickup_group, &own);
-	else if (p->protocol->show_text)
+		return;
+	}
+	cm_key_refused(self, CTIERR_OPERATION_NOT_ALLOWED, "the line is not in a pickup group");
+	if (p->protocol->show_text)
 		p->protocol->show_text(self, "No Pickup Group", 0);
 }
 
@@ -214,6 +226,9 @@ bool cm_phone_soft_key(struct sdl_process *self, const StationSoftKeyEvent *key)
 		call = call ? call : cm_phone_incoming(s, key->line);
 		if (call)
 			cm_phone_answer(self, call);
+		else
+			cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE,
+				       "the call is no longer ringing");
 		return true;
 	case STATION_SOFT_KEY__HoldKey:
 		ask(self, call ? call : cm_phone_current(s), SIG_CtiLineCallHoldReq);
@@ -224,6 +239,7 @@ bool cm_phone_soft_key(struct sdl_process *self, const StationSoftKeyEvent *key)
 		if (!call)
 			return true;
 		if (call->held) {
+			cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "nobody has answered yet");
 			if (p->protocol->show_text)
 				p->protocol->show_text(self, "Nobody Has Answered Yet", 0);
 			return true;
@@ -238,7 +254,7 @@ bool cm_phone_soft_key(struct sdl_process *self, const StationSoftKeyEvent *key)
 		press_consult(self, call ? call : cm_phone_current(s), key, false);
 		return true;
 	case STATION_SOFT_KEY__Select:
-		press_select(s, call ? call : cm_phone_current(s), key->digits);
+		press_select(self, s, call ? call : cm_phone_current(s), key->digits);
 		return true;
 	case STATION_SOFT_KEY__DirTrfr:
 		press_selected(self, cm_phone_current(s), true);
@@ -255,6 +271,8 @@ bool cm_phone_soft_key(struct sdl_process *self, const StationSoftKeyEvent *key)
 		if (line)
 			cm_station_set_forward(self, &p->station, line,
 					       key->digits && key->digits[0] ? key->digits : NULL);
+		else
+			cm_key_refused(self, CTIERR_UNDEFINED_LINE, "the phone has no such line");
 		return true;
 	}
 	case STATION_SOFT_KEY__PickUp:
@@ -264,6 +282,8 @@ bool cm_phone_soft_key(struct sdl_process *self, const StationSoftKeyEvent *key)
 		call = call ? call : cm_phone_current(s);
 		if (call && call->state == CTI_CALL_STATE__CONNECTED)
 			cm_station_park(self, call, sdl_self(self), 0);
+		else
+			cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "no call is connected");
 		return true;
 	default:
 		return false;

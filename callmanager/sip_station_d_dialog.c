@@ -220,6 +220,8 @@ int sip_station_on_invite(struct sdl_process *self, const struct sdl_signal *sig
 
 	if (dialog)
 		return invited_again(self, dialog, invite);
+	if (!line)
+		cm_key_refused(self, CTIERR_UNDEFINED_LINE, "the phone has no such line");
 	if (invite->call_id < SIP_PHONE_CALLS || !invite->sdp || !line) {
 		sip_station_fail(self, invite->call_id, invite->cseq, line ? 481 : 404, 0);
 		sip_station_initcall_done(self, invite->refer, CTIERR_UNDEFINED_LINE, 0);
@@ -369,6 +371,7 @@ int sip_station_on_refer(struct sdl_process *self, const struct sdl_signal *sig)
 
 	res.refer = refer->refer;
 	if (refer->has_call_id && !dialog) {
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "the call has ended");
 		res.status = 481;
 		sdl_send(self, d->phone.pid, SIG_SipReferRes, &res);
 		return STATION_REGISTERED;

@@ -14,6 +14,7 @@
 #ifndef CALLMANAGER_STATION_H
 #define CALLMANAGER_STATION_H
 
+#include "callmanager/key_refused.h"
 #include "callmanager/pids.h"
 #include "callmanager/process.h"
 #include "callmanager/srtp.h"

@@ -10,8 +10,10 @@ static int originate(struct sdl_process *self, uint32_t index, const char *numbe
 	struct station_d *d = sdl_data(self);
 	struct cm_station_line *line = cm_station_line_at(&d->phone.station, index ? index : 1);
 
-	if (!line)
+	if (!line) {
+		cm_key_refused(self, CTIERR_UNDEFINED_LINE, "the phone has no such line");
 		return station_on_off_hook_rejected(self, NULL);
+	}
 	strncpy(d->enbloc, number ? number : "", CM_DN_SIZE - 1);
 	cm_phone_make_way(self, NULL);
 	sdl_send(self, line->control, SIG_CcOffHookReq, NULL);

@@ -92,9 +92,12 @@ void cm_station_set_forward(struct sdl_process *self, struct cm_station *s,
 {
 	uint32_t wrong = number ? check(self, line, number) : CTIERR_SUCCESS;
 
-	if (!wrong)
+	if (!wrong) {
 		write(self, line, number, sdl_self(self), 0);
-	else if (s->show_forward)
+		return;
+	}
+	cm_key_refused(self, wrong, "calls cannot be forwarded to that number");
+	if (s->show_forward)
 		s->show_forward(self, line, wrong);
 }
 
@@ -137,6 +140,7 @@ int cm_station_on_forward_res(struct sdl_process *self, const struct sdl_signal 
 		answer.result = ok ? CTIERR_SUCCESS : CTIERR_DB_ERROR;
 		sdl_send(self, asker, SIG_CtiLineSetForwardRes, &answer);
 	} else if (!ok && line && s->show_forward) {
+		cm_key_refused(self, CTIERR_DB_ERROR, "the forward cannot be saved");
 		s->show_forward(self, line, CTIERR_DB_ERROR);
 	}
 	return sdl_state(self);
