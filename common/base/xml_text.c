@@ -1,5 +1,7 @@
 #include "common/base/xml_text.h"
 
+#include <string.h>
+
 #include "common/base/utf8.h"
 
 static const char *escape_of(char c)
@@ -26,7 +28,8 @@ void xml_text(FILE *f, const char *text)
 
 		if (escape)
 			fputs(escape, f);
-		else if (!n)
+		else if (!n || !strncmp(text, "\xef\xbf\xbe", 3) ||
+			 !strncmp(text, "\xef\xbf\xbf", 3))
 			fputs(UTF8_UNKNOWN, f);
 		else if ((unsigned char)*text < ' ' && *text != '\t' && *text != '\n')
 			fputc('?', f);

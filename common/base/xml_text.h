@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 /* Marks are escaped; controls that XML does not know (all but tab and line feed) become
- * '?', bytes that are no UTF-8 U+FFFD. */
+ * '?'. Invalid UTF-8, U+FFFE and U+FFFF become U+FFFD. */
 void xml_text(FILE *f, const char *text);
 
 #endif

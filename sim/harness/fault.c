@@ -128,6 +128,17 @@ int sim_host_thaw(struct sim_host *host, struct sim_program *program, struct sim
 int sim_host_post(struct sim_host *host, struct sim_program *program, uint8_t type, uint16_t number,
 		  const void *msg, struct sim_error *err)
 {
+	return sim_host_post_action(host, program, type, number, msg, 0, err);
+}
+
+uint32_t sim_tag_action(const struct sdl_tag *tag)
+{
+	return tag->origin.app == SDL_APP_HARNESS && tag->origin.inst ? tag->seq : 0;
+}
+
+int sim_host_post_action(struct sim_host *host, struct sim_program *program, uint8_t type,
+			 uint16_t number, const void *msg, uint32_t action, struct sim_error *err)
+{
 	static _Thread_local uint8_t bytes[SDL_SIGNAL_MAX];
 	struct sdl_envelope e = {
 		.to = { .node = program->node, .app = program->app, .type = type, .inst = 1 },
@@ -144,6 +155,9 @@ int sim_host_post(struct sim_host *host, struct sim_program *program, uint8_t ty
 		return sim_fail(err, SIM_USAGE, "a command for %s is too long", program->name);
 	e.len = (uint32_t)len;
 	e.tag.origin = e.from;
+	/* Instance 0 has the tags that the receiving program numbers itself. */
+	e.tag.origin.inst = action != 0;
+	e.tag.seq = action;
 	return host->ops->post(host, program, &e, err);
 }
 

@@ -151,6 +151,9 @@ const struct sim_host_options *sim_host_options(const struct sim_host *host);
 /* Starts all programs of the topology, plugs the phones in, and waits until all are ready. */
 int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
 
+/* The application user of WebDialer, which is created on demand. */
+#define SIM_SERVICE_USER "WDSysUser"
+
 struct sim_app_spec {
 	const char *name;		/* "ivr": the program is app:ivr */
 	const char *user;		/* of the topology, or any */
@@ -269,6 +272,11 @@ int sim_host_target(struct sim_host *host, const char *target,
  */
 int sim_host_post(struct sim_host *host, struct sim_program *program, uint8_t type, uint16_t number,
 		  const void *msg, struct sim_error *err);
+
+/* The same for an action of a scenario. Its number (0 = none) is in the tag of all resulting signals. */
+int sim_host_post_action(struct sim_host *host, struct sim_program *program, uint8_t type,
+			 uint16_t number, const void *msg, uint32_t action, struct sim_error *err);
+uint32_t sim_tag_action(const struct sdl_tag *tag);
 
 /* Whoever wants the signals that programs send to the harness (Ready is seen by the host itself).
  * One listener at a time; NULL = none. e lives until it returns. */

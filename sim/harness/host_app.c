@@ -268,11 +268,9 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 
 /* ---- services of nodes ---------------------------------------------------------------- */
 
-#define SERVICE_USER "WDSysUser"
-
 static int broken(const struct db_error *e, struct sim_error *err)
 {
-	return sim_fail(err, SIM_FAILED, "user " SERVICE_USER ": %s", e->text);
+	return sim_fail(err, SIM_FAILED, "user " SIM_SERVICE_USER ": %s", e->text);
 }
 
 /* The field's own application user, who may control all devices; an administrator may take that away. He
@@ -281,7 +279,7 @@ static int make_service_user(struct sim_host *host, struct sim_error *err)
 {
 	static const unsigned groups[] = { DB_GROUP_CTI_ENABLED, DB_GROUP_CONTROL_ALL };
 	char *password = host->service_password;
-	const struct db_user_spec spec = { .userid = SERVICE_USER,
+	const struct db_user_spec spec = { .userid = SIM_SERVICE_USER,
 					   .application = true,
 					   .password = password };
 	struct db *db = host->options.db;
@@ -295,9 +293,9 @@ static int make_service_user(struct sim_host *host, struct sim_error *err)
 		return sim_fail(err, SIM_UNKNOWN, "no random numbers: %s", strerror(errno));
 	snprintf(password, sizeof(host->service_password), "%016llx%016llx",
 		 (unsigned long long)random[0], (unsigned long long)random[1]);
-	switch (db_user_by_id(db, SERVICE_USER, &user, &e)) {
+	switch (db_user_by_id(db, SIM_SERVICE_USER, &user, &e)) {
 	case 0:
-		return db_set_password(db, SERVICE_USER, password, DB_COST_MINIMAL, &e)
+		return db_set_password(db, SIM_SERVICE_USER, password, DB_COST_MINIMAL, &e)
 			       ? broken(&e, err)
 			       : 0;
 	case DB_ENOTFOUND:
@@ -308,7 +306,7 @@ static int make_service_user(struct sim_host *host, struct sim_error *err)
 	if (db_add_user(db, &spec, &e))
 		return broken(&e, err);
 	for (size_t i = 0; i < sizeof(groups) / sizeof(groups[0]); i++)
-		if (db_join_group(db, SERVICE_USER, db_group_name(groups[i]), &e))
+		if (db_join_group(db, SIM_SERVICE_USER, db_group_name(groups[i]), &e))
 			return broken(&e, err);
 	return 0;
 }
@@ -319,7 +317,7 @@ int sim_host_service(struct sim_host *host, struct sim_program *p, const char *k
 	const struct sim_topology *t = host->options.topology;
 	const char *managers[10];
 	struct sim_app_spec spec = { .name = p->name,
-				     .user = SERVICE_USER,
+				     .user = SIM_SERVICE_USER,
 				     .password = host->service_password,
 				     .kind = kind,
 				     .ctimanagers = managers };

@@ -101,6 +101,9 @@ struct sim_call {
 	FILE *out;			/* what is shown to the user */
 	bool watch; /* somebody waits for what comes of it: tell it (command line) */
 	bool patient; /* and for what an application is answered, too: not in transcripts or consoles */
+	uint32_t action; /* of a scenario: see sim_host_post_action; 0 = none */
+	const char
+		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
 	struct sim_error *err;
 };
 

@@ -206,6 +206,7 @@ int sim_each_pair(struct sim_call *call, sim_line_strike *one, bool one_way)
 	int an = sim_host_target(call->host, call->args[0], a, call->err);
 	int bn = an < 0 ? -1 : sim_host_target(call->host, call->args[1], b, call->err);
 	int done = 0;
+	bool running = false;
 
 	if (bn < 0)
 		return -1;
@@ -214,11 +215,14 @@ int sim_each_pair(struct sim_call *call, sim_line_strike *one, bool one_way)
 			if (a[i] == b[k])
 				continue;
 			done++;
+			running = running || runs(a[i]) || (!one_way && runs(b[k]));
 			if (runs(a[i]) && one(call, a[i], b[k]) < 0)
 				return -1;
 			if (!one_way && runs(b[k]) && one(call, b[k], a[i]) < 0)
 				return -1;
 		}
+	if (!running && call->verb->run != sim_do_heal)
+		call->ignored = "no program is running on the sending side";
 	if (!done)
 		return sim_fail(call->err, SIM_USAGE, "%s: %s has no line to itself",
 				call->verb->name, call->args[0]);

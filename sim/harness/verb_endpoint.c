@@ -80,7 +80,8 @@ static int command(struct sim_call *call, uint8_t type, uint16_t number, const v
 
 	if (call->watch)
 		sim_host_listen(call->host, hear, &a);
-	result = sim_host_post(call->host, call->program, type, number, msg, call->err);
+	result = sim_host_post_action(call->host, call->program, type, number, msg, call->action,
+				      call->err);
 	if (result == 0 && call->watch && call->program->state != SIM_FROZEN)
 		sim_host_until(call->host, came, &a, sim_host_now(call->host) + wait_ns);
 	if (call->watch)

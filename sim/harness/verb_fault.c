@@ -6,6 +6,7 @@
 
 #include "common/db/db.h"
 #include "common/msg/messages.h"
+#include "sim/data/blank.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
 
@@ -52,6 +53,7 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 		return sim_fail(err, SIM_USAGE, "a fault is at most %zu letters long",
 				sizeof(w->text) - 1);
 	strcpy(w->text, text);
+	sim_blank_normalize(w->text, strlen(w->text), SIM_SYNTAX_PLAIN);
 	word = strtok_r(w->text, " ", &rest);
 	w->verb = word ? sim_verb(SIM_ON_CLUSTER, word) : NULL;
 	if (!w->verb || !(w->verb->where & SIM_FAULT))

@@ -69,6 +69,7 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 		.speed = (int)speed,
 		.busy_ms = (int)json_integer_value(json_object_get(o, "busy_ms")),
 		.calm = json_is_true(json_object_get(o, "calm")),
+		.strict = json_is_true(json_object_get(o, "strict")),
 		.strict_budgets = json_is_true(json_object_get(o, "strict_budgets")),
 		.topology = r->topology,
 		.quiet = true,

@@ -1,10 +1,11 @@
 /* A run's page: the model made, then the template filled. */
 #include "sim/report/report_private.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+
+#include "sim/data/output.h"
+#include "sim/harness/host.h"
 
 static const char page[] =
 #include "report.html.inc"
@@ -115,6 +116,38 @@ static void plain(FILE *f, const struct sim_report *in)
 	fputs("</pre>", f);
 }
 
+static void refusals(FILE *f, const struct sim_report *in)
+{
+	if (!in->refusals_n)
+		return;
+	fputs("<section id=\"refusals\"><h2>Refused actions</h2><table><thead><tr><th>source</th>"
+	      "<th>action</th><th>error</th><th>count</th></tr></thead><tbody>\n",
+	      f);
+	for (size_t i = 0; i < in->refusals_n; i++) {
+		const struct sim_report_refusal *r = &in->refusals[i];
+
+		fputs("<tr><td class=\"mono\">", f);
+		report_html_text(f, r->file);
+		fprintf(f, ":%d</td><td>", r->line);
+		report_html_text(f, r->action);
+		fputs("</td><td class=\"r1\">", f);
+		report_html_text(f, r->error);
+		fputs(": ", f);
+		report_html_text(f, r->message);
+		fprintf(f, "</td><td>%u</td></tr>\n", r->count);
+	}
+	fputs("</tbody></table></section>\n", f);
+}
+
+static void crash(FILE *f, const struct sim_report *in)
+{
+	if (!in->log || !*in->log)
+		return;
+	fputs("<section id=\"crash\"><h2>Application output</h2><pre class=\"mono\">", f);
+	report_html_text(f, in->log);
+	fputs("</pre></section>\n", f);
+}
+
 static void fill(FILE *f, const char *place, size_t len, const struct report_model *m)
 {
 	if (!strncmp(place, "TITLE", len)) {
@@ -123,6 +156,9 @@ static void fill(FILE *f, const char *place, size_t len, const struct report_mod
 		fputs(style, f);
 	} else if (!strncmp(place, "PLAIN", len)) {
 		plain(f, m->in);
+	} else if (!strncmp(place, "PROBLEMS", len)) {
+		refusals(f, m->in);
+		crash(f, m->in);
 	} else if (!strncmp(place, "DATA", len)) {
 		report_json(f, m);
 	} else if (!strncmp(place, "SCRIPT", len)) {
@@ -147,37 +183,19 @@ static void write_page(FILE *f, const struct report_model *m)
 	fputs(at, f);
 }
 
-static int failed(char *why, size_t why_size, const char *path, int error)
-{
-	snprintf(why, why_size, "the report cannot be written to %s: %s", path, strerror(error));
-	return error ? -error : -EIO;
-}
-
 int sim_report_write(const struct sim_report *report, const char *path, char *why, size_t why_size)
 {
 	struct report_model m;
-	char *unfinished;
-	FILE *f;
-	int error = 0;
+	struct sim_output out;
+	struct sim_error err;
 
-	if (asprintf(&unfinished, "%s.unfinished", path) < 0)
-		abort();
-	f = fopen(unfinished, "w");
-	if (!f) {
-		error = errno;
-		free(unfinished);
-		return failed(why, why_size, path, error);
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &err) == 0) {
+		report_model_make(&m, report);
+		write_page(out.file, &m);
+		report_model_free(&m);
+		if (sim_output_commit(&out, &err) == 0)
+			return 0;
 	}
-	report_model_make(&m, report);
-	write_page(f, &m);
-	report_model_free(&m);
-	errno = EIO;
-	if (ferror(f) | fclose(f))
-		error = errno;
-	if (!error && rename(unfinished, path) < 0)
-		error = errno;
-	if (error)
-		unlink(unfinished);
-	free(unfinished);
-	return error ? failed(why, why_size, path, error) : 0;
+	snprintf(why, why_size, "%s", err.text);
+	return -1;
 }

@@ -56,6 +56,16 @@ struct sim_report_verdict {
 	int64_t at_ns;	     /* when it was judged */
 };
 
+/* An action that was refused unexpectedly. */
+struct sim_report_refusal {
+	const char *file; /* of the scenario */
+	int line;
+	unsigned count;
+	char action[160]; /* "SEP000000000001 answer" */
+	char error[64];	  /* "ILLEGAL_CALLSTATE" */
+	char message[400];
+};
+
 /* A clause that a verdict names. */
 struct sim_report_clause {
 	const char *id;
@@ -93,6 +103,9 @@ struct sim_report {
 	const char *repeat; /* the line that repeats the run */
 	const char *
 		unstruck; /* where a fault waited in vain, as sim_host_unstruck tells it; "" = none */
+	const struct sim_report_refusal *refusals;
+	size_t refusals_n;
+	const char *log; /* output of crashed applications; may be NULL */
 
 	const struct sim_report_program *programs;
 	size_t programs_n;
@@ -120,8 +133,7 @@ struct sim_report {
 			       first, then the oldest, and the page says so */
 };
 
-/* Makes the file anew (its folder exists); nothing is left of it on failure. Returns 0, or -errno
- * with a sentence in why. */
+/* Replaces the file atomically (see sim/data/output.h). Returns 0, or -1 with a message in why. */
 int sim_report_write(const struct sim_report *report, const char *path, char *why, size_t why_size);
 
 /* ---- for other pages ------------------------------------------------------------------- */

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/data/output.h"
+
 static const char begins[] = "<script type=\"application/json\" id=\"data\">";
 
 static char *read_all(const char *path, struct sim_error *err)
@@ -21,6 +23,7 @@ static char *read_all(const char *path, struct sim_error *err)
 			fclose(f);
 		return NULL;
 	}
+	sim_output_protect(path);
 	text = calloc((size_t)st.st_size + 1, 1);
 	if (!text)
 		abort();

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
+#include "sim/data/output.h"
 #include "sim/run/series.h"
 
 /* Whoever interrupts a run wants nothing left of it: programs and directories go first. */
@@ -51,6 +52,7 @@ static void read_options(const struct sim_command *c, struct sim_run_options *o)
 	o->narrate = flag(c, "narrate");
 	o->rewrite = flag(c, "rewrite");
 	o->step = flag(c, "step");
+	o->strict = flag(c, "strict");
 	o->strict_budgets = flag(c, "strict-budgets");
 	o->allow_spawn = flag(c, "allow-spawn");
 	o->real = o->real || flag(c, "parity");
@@ -96,8 +98,6 @@ static int read_looks(const struct sim_command *c, struct sim_run_options *o, st
 	if (busy && (o->real || busy_ns < 1000000 || busy_ns > 1000000000))
 		return sim_fail(err, SIM_USAGE, "run: --busy is 1ms to 1s, on the virtual host");
 	o->busy_ms = (int)(busy_ns / 1000000);
-	if (trace && !(o->trace = fopen(trace, "we")))
-		return sim_fail(err, SIM_USAGE, "%s: %s", trace, strerror(errno));
 	return 0;
 }
 
@@ -137,6 +137,7 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 	s->list = flag(c, "list");
 	s->junit = sim_command_value(c, "junit");
 	s->summary = sim_command_value(c, "summary");
+	s->trace = sim_command_value(c, "trace");
 	s->limit_ns = limit ? sim_time_parse(limit) : 0;
 	if (limit && s->limit_ns < 1000000)
 		return sim_fail(err, SIM_USAGE, "run: --timeout %.40s: write 30s, 10m", limit);
@@ -157,7 +158,7 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 				"run: --step asks somebody: not with --jobs, --tap or --json");
 	if (s->keep && s->jobs > 1)
 		return sim_fail(err, SIM_USAGE, "run: --keep keeps one cluster: not with --jobs");
-	if (s->options.trace && s->jobs > 1)
+	if (s->trace && s->jobs > 1)
 		return sim_fail(err, SIM_USAGE, "run: --trace is one file: not with --jobs");
 	return 0;
 }
@@ -186,25 +187,63 @@ static void enter(const struct series *s)
 		execl(rehome, "rehome", "--cluster", s->kept, "shell", (char *)NULL);
 }
 
-int series_close(FILE *f, const char *path, struct sim_error *err)
+/* Two outputs in one regular file would overwrite each other. Their folders exist. */
+static bool same_output(const char *a, const char *b)
 {
-	bool whole = !ferror(f);
+	const char *paths[2] = { a, b };
+	char resolved[2][2 * PATH_MAX], folder[PATH_MAX], real[PATH_MAX];
+	struct stat st;
 
-	if (fclose(f) == 0 && whole)
-		return 0;
-	return sim_fail(err, SIM_UNKNOWN, "%s cannot be written: %s", path, strerror(errno));
+	if (!a || !b || !strncmp(a, "/dev/", 5) || (stat(a, &st) == 0 && !S_ISREG(st.st_mode)))
+		return false;
+	for (int i = 0; i < 2; i++) {
+		const char *name = basename(paths[i]);
+
+		if (realpath(paths[i], resolved[i]))
+			continue;
+		snprintf(folder, sizeof(folder), "%.*s.", (int)(name - paths[i]), paths[i]);
+		if (!realpath(folder, real))
+			return false;
+		snprintf(resolved[i], sizeof(resolved[i]), "%s/%s", real, name);
+	}
+	return !strcmp(resolved[0], resolved[1]);
 }
 
-/* Said before anything runs, not after all of it. */
-static int can_write(const char *path, struct sim_error *err)
+/* Called after the scenarios were read, so that they are known as inputs, and before any of them runs. */
+static int prepare_outputs(const struct series *s, struct sim_error *err)
 {
-	FILE *f = path ? fopen(path, "ae") : NULL;
+	const char *paths[] = { s->junit, s->summary, s->trace };
 
-	if (path && !f)
-		return sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
-	if (f)
-		fclose(f);
+	for (int i = 0; i < 3; i++) {
+		if (paths[i] && sim_output_prepare(paths[i], err) < 0)
+			return -1;
+		for (int k = 0; k < i; k++)
+			if (same_output(paths[k], paths[i]))
+				return sim_fail(
+					err, SIM_USAGE,
+					"run: %s is named for two outputs; give each its own file",
+					paths[i]);
+	}
 	return 0;
+}
+
+static int write_results(const struct series *s, struct sim_error *err)
+{
+	return (s->junit && junit_write(s, err) < 0) || (s->summary && summary_write(s, err) < 0)
+		       ? -1
+		       : 0;
+}
+
+/* Nothing can run. A pipeline still gets results, and not those of an earlier run. */
+static void reject(struct series *s)
+{
+	struct sim_error err;
+
+	if (s->list || (!s->items_n && !s->skips_n))
+		return;
+	series_reject(s);
+	if (prepare_outputs(s, &err) < 0 || write_results(s, &err) < 0)
+		fprintf(stderr, "rehome: %s\n", err.text);
 }
 
 static int can_hold_reports(const char *folder, struct sim_error *err)
@@ -214,7 +253,7 @@ static int can_hold_reports(const char *folder, struct sim_error *err)
 	if (!folder)
 		return 0;
 	snprintf(inside, sizeof(inside), "%s/.", folder);
-	if ((mkdir(folder, 0777) == 0 || errno == EEXIST) && access(inside, W_OK | X_OK) == 0)
+	if (sim_output_folder(folder, err) == 0 && access(inside, W_OK | X_OK) == 0)
 		return 0;
 	return sim_fail(err, SIM_USAGE,
 			"run: no reports can be written in %s: %s; --report names another folder, "
@@ -224,6 +263,7 @@ static int can_hold_reports(const char *folder, struct sim_error *err)
 
 static int run(struct series *s, struct sim_error *err)
 {
+	struct sim_output trace;
 	int status;
 
 	if (s->list) {
@@ -234,13 +274,16 @@ static int run(struct series *s, struct sim_error *err)
 				puts(s->items[i].path);
 		return SIM_PASSED;
 	}
-	if (can_write(s->junit, err) < 0 || can_write(s->summary, err) < 0 ||
-	    can_hold_reports(s->options.report, err) < 0)
+	if (prepare_outputs(s, err) < 0 || can_hold_reports(s->options.report, err) < 0 ||
+	    (s->trace && sim_output_open(&trace, s->trace, SIM_OUTPUT_STREAM, err) < 0))
 		return err->status;
+	s->options.trace = s->trace ? trace.file : NULL;
 	read_view(s);
 	status = series_run(s, &interrupted);
-	if ((s->junit && junit_write(s, err) < 0) || (s->summary && summary_write(s, err) < 0))
-		return err->status;
+	if ((s->trace && sim_output_commit(&trace, err) < 0) || write_results(s, err) < 0) {
+		err->status = SIM_UNKNOWN;
+		return SIM_UNKNOWN;
+	}
 	err->text[0] = '\0';
 	return status;
 }
@@ -262,9 +305,9 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 		status = series_select(&s, &choice, command->rest, command->rest_n, err);
 		if (status == 0)
 			status = run(&s, err);
+		else
+			reject(&s);
 	}
-	if (s.options.trace)
-		fclose(s.options.trace);
 	series_forget(&s);
 	/* The shell, or whoever started the run, hears what ended it. */
 	if (interrupted)

@@ -14,6 +14,8 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "sim/data/json_text.h"
+#include "sim/data/output.h"
 #include "sim/script/stack.h"
 
 #define OUTPUT_MAX (8u << 20) /* of what one run prints; the rest is passed over */
@@ -149,7 +151,8 @@ static void keep_words(const struct series *s, const struct series_result *r, co
 	const char *title = slash ? slash + 1 : r->item->path;
 	FILE *words = r->output && *r->output ? fmemopen(r->output, strlen(r->output), "r") : NULL;
 	char path[1200];
-	FILE *f;
+	struct sim_output out;
+	struct sim_error unread;
 
 	if (!s->options.report || !words) {
 		if (words)
@@ -159,14 +162,13 @@ static void keep_words(const struct series *s, const struct series_result *r, co
 	snprintf(path, sizeof(path), "%s/%.*s-%s-%llu.crash.txt", s->options.report,
 		 (int)strcspn(title, "."), title, s->options.real ? "real" : "virtual",
 		 (unsigned long long)r->seed);
-	f = fopen(path, "we");
-	if (f) {
-		fprintf(f, "%s: %s\n", r->item->path, why);
-		stack_copy(words, f);
-		fclose(f);
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &unread) == 0) {
+		fprintf(out.file, "%s: %s\n", r->item->path, why);
+		stack_copy(words, out.file);
+		sim_output_commit(&out, &unread);
 	}
 	fclose(words);
-	json_object_set_new(r->told, "crash", json_string(path));
+	json_object_set_new(r->told, "crash", sim_json_text(path));
 }
 
 /* The line that repeats it, as the run would have told it. */
@@ -185,7 +187,7 @@ static json_t *repeat_of(const struct series *s, const struct series_result *r)
 		parity_repeat(run, s->options.mutants);
 	else
 		sim_run_repeat(run);
-	line = json_string(run->repeat);
+	line = sim_json_text(run->repeat);
 	free(run);
 	return line;
 }
@@ -208,12 +210,12 @@ static void died(struct series *s, struct series_job *job, int status)
 		snprintf(why, sizeof(why), "the run ended with status %d, at: %.200s",
 			 WEXITSTATUS(status), job->page->doing);
 	r->verdict = product && !job->ended_ns ? SIM_FAILED : SIM_UNKNOWN;
-	r->told = json_pack("{s:s, s:s, s:s, s:o}", "verdict", series_verdict(r->verdict), "class",
+	r->told = json_pack("{s:s, s:s, s:o, s:o}", "verdict", series_verdict(r->verdict), "class",
 			    job->ended_ns ? "ended"
 			    : struck	  ? "stranger"
 			    : product	  ? "product"
 					  : "harness",
-			    "why", why, "repeat", repeat_of(s, r));
+			    "why", sim_json_text(why), "repeat", repeat_of(s, r));
 	keep_words(s, r, why);
 }
 

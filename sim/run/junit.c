@@ -1,12 +1,12 @@
 /* JUnit: failed is a failure of what was tested, unknown an error of the run. */
 #include "sim/run/series.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/xml_text.h"
+#include "sim/data/output.h"
 
 static void first_line(FILE *f, const char *text)
 {
@@ -20,19 +20,35 @@ static void first_line(FILE *f, const char *text)
 static void output(FILE *f, const struct series_result *r)
 {
 	const char *bundle = r->verdict == SIM_PASSED ? "" : series_text(r, "bundle");
-	char *remarks = show_remarks(r);
+	char *remarks = show_remarks(r), *refusals = show_refusals(r);
 
-	if (*bundle || *remarks) {
+	if (*bundle || *remarks || *refusals) {
 		fputs("\n    <system-out>", f);
 		if (*bundle)
 			fputs("bundle: ", f);
 		xml_text(f, bundle);
-		if (*bundle && *remarks)
+		if (*bundle && (*remarks || *refusals))
 			fputc('\n', f);
+		xml_text(f, refusals);
 		xml_text(f, remarks);
 		fputs("</system-out>", f);
 	}
+	free(refusals);
 	free(remarks);
+}
+
+static void begin_case(FILE *f, const struct series *s, const char *path)
+{
+	fprintf(f, "  <testcase classname=\"%s\" name=\"", s->options.real ? "real" : "virtual");
+	xml_text(f, path);
+}
+
+static void skipped_case(FILE *f, const struct series *s, const struct series_skip *skip)
+{
+	begin_case(f, s, skip->path);
+	fputs("\" time=\"0.000\">\n    <skipped message=\"", f);
+	xml_text(f, skip->reason);
+	fputs("\"/>\n  </testcase>\n", f);
 }
 
 static void one_case(FILE *f, const struct series *s, const struct series_result *r)
@@ -40,8 +56,7 @@ static void one_case(FILE *f, const struct series *s, const struct series_result
 	const char *tag = r->verdict == SIM_FAILED ? "failure" : "error";
 	char *failure;
 
-	fprintf(f, "  <testcase classname=\"%s\" name=\"", s->options.real ? "real" : "virtual");
-	xml_text(f, r->item->path);
+	begin_case(f, s, r->item->path);
 	if (s->rounds != 1)
 		fprintf(f, " seed %llu", (unsigned long long)r->seed);
 	fprintf(f, "\" time=\"%.3f\">", r->took_s);
@@ -54,7 +69,8 @@ static void one_case(FILE *f, const struct series *s, const struct series_result
 		first_line(f, failure);
 		fputs("\">", f);
 		xml_text(f, failure);
-		fputs("repeat with: ", f);
+		if (*series_text(r, "repeat"))
+			fputs("repeat with: ", f);
 		xml_text(f, series_text(r, "repeat"));
 		fprintf(f, "</%s>", tag);
 		free(failure);
@@ -65,18 +81,23 @@ static void one_case(FILE *f, const struct series *s, const struct series_result
 
 int junit_write(const struct series *s, struct sim_error *err)
 {
-	FILE *f = fopen(s->junit, "we");
+	struct sim_output out;
+	FILE *f;
 
-	if (!f)
-		return sim_fail(err, SIM_USAGE, "%s: %s", s->junit, strerror(errno));
+	if (sim_output_open(&out, s->junit, SIM_OUTPUT_REPLACE, err) < 0)
+		return -1;
+	f = out.file;
 	fprintf(f,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 		"<testsuite name=\"rehome\" tests=\"%zu\" failures=\"%u\" errors=\"%u\" "
-		"time=\"%.3f\">\n",
-		s->results_n, s->count[SIM_FAILED], s->count[SIM_UNKNOWN] + s->count[SIM_USAGE],
+		"skipped=\"%zu\" time=\"%.3f\">\n",
+		s->results_n + s->skips_n, s->count[SIM_FAILED],
+		s->count[SIM_UNKNOWN] + s->count[SIM_USAGE], s->skips_n,
 		(double)(series_now() - s->began_ns) / 1e9);
 	for (size_t i = 0; i < s->results_n; i++)
 		one_case(f, s, &s->results[i]);
+	for (size_t i = 0; i < s->skips_n; i++)
+		skipped_case(f, s, &s->skips[i]);
 	fputs("</testsuite>\n", f);
-	return series_close(f, s->junit, err);
+	return sim_output_commit(&out, err);
 }

@@ -10,6 +10,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "sim/data/input.h"
 #include "sim/harness/command.h"
 #include "sim/harness/control.h"
 #include "sim/shell/words.h"
@@ -155,7 +156,9 @@ static bool do_line(struct sim_host *host, const char *line)
 void kept_prompt(struct sim_host *host)
 {
 	bool typing = isatty(0);
-	char line[1000];
+	struct sim_input in = { .file = stdin, .name = "standard input" };
+	struct sim_error err;
+	int got;
 
 	printf("the cluster of the run stands still at ");
 	show_time(host);
@@ -164,5 +167,9 @@ void kept_prompt(struct sim_host *host)
 		if (typing)
 			fputs("virtual> ", stdout);
 		fflush(stdout);
-	} while (fgets(line, sizeof(line), stdin) && do_line(host, line));
+		got = sim_input_line(&in, &err);
+	} while (got > 0 && do_line(host, in.line));
+	if (got < 0)
+		fprintf(stderr, "rehome: %s\n", err.text);
+	sim_input_free(&in);
 }

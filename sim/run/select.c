@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/data/output.h"
+
 static bool name_matches(const char *path, const char *pattern)
 {
 	return strpbrk(pattern, "*?[") ? fnmatch(pattern, path, 0) == 0
@@ -43,37 +45,74 @@ static bool any(const struct sim_run *run, const char *list, bool clause)
 	return false;
 }
 
-/* Transcripts over real time would say something else each time. */
-static bool for_others(const struct series *s, const struct sim_run *run)
+/* Why it cannot run with these options; NULL = it can. Transcripts over real time would differ each time. */
+static const char *skip_reason(const struct series *s, const struct sim_run *run)
 {
 	bool transcript = sim_scenario_is_transcript(run->path);
 
-	if (s->parity)
-		return transcript || run->spawns || run->seeded;
-	return s->options.real ? transcript : run->spawns;
+	if (run->is_topology)
+		return SIM_NOT_A_SCENARIO;
+	if (s->parity && (transcript || run->spawns || run->seeded))
+		return "--parity needs scenarios for both hosts: no transcripts, no seeds of their "
+		       "own, and nothing that spawns programs";
+	if (s->options.real && transcript)
+		return "transcripts are for the virtual host; add --host=virtual";
+	if (!s->options.real && run->spawns)
+		return "what spawns programs of this machine is for the real host; add "
+		       "--host=real --allow-spawn";
+	return NULL;
 }
 
-/* 1: chosen, 0: not, -1: wrong. */
-static int look(struct series *s, const char *path, const struct series_choice *choice,
-		struct sim_error *err)
+static char *copy(const char *text)
+{
+	char *c = strdup(text);
+
+	if (!c)
+		abort();
+	return c;
+}
+
+void series_skip(struct series *s, const char *path, const char *reason)
+{
+	s->skips = realloc(s->skips, (s->skips_n + 1) * sizeof(*s->skips));
+	if (!s->skips)
+		abort();
+	s->skips[s->skips_n++] = (struct series_skip){ copy(path), reason };
+}
+
+/* Counts over all shards. */
+struct tally {
+	size_t chosen, skipped, invalid;
+};
+
+/* *err gets the first input error or, if there is none, the first reason to skip. */
+static void look(struct series *s, const char *path, const struct series_choice *choice,
+		 struct tally *t, struct sim_error *err)
 {
 	struct sim_run *run = calloc(1, sizeof(*run));
-	int result;
 
 	if (!run)
 		abort();
 	run->options.real = s->options.real && !sim_scenario_is_transcript(path);
 	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
-	result = sim_scenario_check(run, path, err);
-	if (result == 0)
-		result = any(run, choice->names, false) && any(run, choice->clauses, true);
-	if (result > 0 && for_others(s, run)) {
-		s->left_out++;
-		result = 0;
+	sim_output_protect(path);
+	if (sim_scenario_check(run, path, &run->err) < 0) {
+		s->items[s->items_n++] =
+			(struct series_item){ .path = copy(path), .error = copy(run->err.text) };
+		if (!t->invalid++)
+			*err = run->err;
+	} else if (any(run, choice->names, false) && any(run, choice->clauses, true)) {
+		const char *reason = skip_reason(s, run);
+
+		if (reason && !t->skipped && !t->invalid)
+			sim_fail(err, SIM_USAGE, "%s: %s", path, reason);
+		if (reason && t->skipped++ % choice->shards == choice->shard - 1)
+			series_skip(s, path, reason);
+		if (!reason && t->chosen++ % choice->shards == choice->shard - 1)
+			s->items[s->items_n++].path = copy(path);
 	}
 	sim_run_free(run);
 	free(run);
-	return result;
 }
 
 static const char *title_of(const char *path, size_t *n)
@@ -122,17 +161,6 @@ static void tell_apart(struct series *s, char *const *paths, size_t n)
 	}
 }
 
-const char *series_for_others(const struct series *s)
-{
-	if (s->parity)
-		return "--parity needs scenarios for both hosts: no transcripts, no seeds of their "
-		       "own, "
-		       "and nothing that spawns programs";
-	return s->options.real ? "transcripts are for the virtual host; add --host=virtual"
-			       : "what spawns programs of this machine is for the real host; add "
-				 "--host=real --allow-spawn";
-}
-
 static void nothing(const struct series_choice *choice, size_t found, struct sim_error *err)
 {
 	sim_fail(err, SIM_USAGE, "run: none of %zu scenarios %s%s%s%s%s", found,
@@ -145,43 +173,39 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 		  size_t paths_n, struct sim_error *err)
 {
 	char **found = NULL;
-	size_t n = 0, chosen = 0;
-	int result = 0;
+	size_t n = 0;
+	struct tally t = { 0 };
 
 	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0)
 		return -1;
 	s->items = calloc(n + 1, sizeof(*s->items));
 	if (!s->items)
 		abort();
-	for (size_t i = 0; i < n && result >= 0; i++) {
-		result = look(s, found[i], choice, err);
-		if (result > 0 && chosen++ % choice->shards == choice->shard - 1) {
-			s->items[s->items_n].path = strdup(found[i]);
-			if (!s->items[s->items_n++].path)
-				abort();
-		}
-	}
-	if (result >= 0 && !chosen) {
-		if (s->left_out)
-			sim_fail(err, SIM_USAGE, "run: %s", series_for_others(s));
-		else
-			nothing(choice, n, err);
-		result = -1;
-	}
+	for (size_t i = 0; i < n; i++)
+		look(s, found[i], choice, &t, err);
+	if (!t.invalid && !t.chosen && !t.skipped)
+		nothing(choice, n, err);
 	tell_apart(s, found, n);
 	for (size_t i = 0; i < n; i++)
 		free(found[i]);
 	free(found);
-	return result < 0 ? -1 : 0;
+	if (t.invalid || !t.chosen)
+		return -1;
+	*err = (struct sim_error){ 0 };
+	return 0;
 }
 
 void series_forget(struct series *s)
 {
 	for (size_t i = 0; i < s->items_n; i++) {
 		free(s->items[i].path);
+		free(s->items[i].error);
 		free(s->items[i].bundle);
 	}
 	free(s->items);
+	for (size_t i = 0; i < s->skips_n; i++)
+		free(s->skips[i].path);
+	free(s->skips);
 	for (size_t i = 0; i < s->results_n; i++) {
 		json_decref(s->results[i].told);
 		free(s->results[i].output);

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/data/json_text.h"
+
 #define LOOK_MS	 100	       /* what runs is shown that often */
 #define GRACE_NS 10000000000LL /* to end in order */
 
@@ -120,7 +122,10 @@ static void ended(struct course *c, struct series_job *job)
 		show_output(s, job, true);
 		job->output_text = NULL;
 	}
-	show_result(s, r);
+	if (again && s->form == SERIES_TAP)
+		tap_retried(r);
+	else
+		show_result(s, r);
 	if (again) {
 		json_decref(r->told);
 		free(r->output);
@@ -170,6 +175,34 @@ static void leave_rest(struct course *c)
 
 		not_run(c, &r);
 	}
+	for (; c->next < s->items_n; c->next++)
+		series_skip(s, s->items[c->next].path,
+			    c->left	      ? c->left
+			    : *c->interrupted ? "the run was interrupted"
+					      : "the run stopped at an earlier failure");
+}
+
+void series_reject(struct series *s)
+{
+	s->began_ns = series_now();
+	for (size_t i = 0; i < s->items_n; i++) {
+		struct series_result r = { .item = &s->items[i],
+					   .seed = s->options.seed,
+					   .verdict = SIM_USAGE };
+
+		if (!r.item->error) {
+			series_skip(s, r.item->path, "another scenario has an input error");
+			continue;
+		}
+		r.told = json_pack("{s:o}", "why", sim_json_text(r.item->error));
+		keep_result(s, &r);
+	}
+	if (s->form != SERIES_TAP)
+		return;
+	tap_begin();
+	for (size_t i = 0; i < s->results_n; i++)
+		tap_result(&s->results[i]);
+	tap_end(s);
 }
 
 /* ---- the loop ------------------------------------------------------------------------------- */

@@ -17,7 +17,14 @@
 /* A scenario that was chosen. */
 struct series_item {
 	char *path;
+	char *error;  /* its input error; NULL = none */
 	char *bundle; /* the name of its bundles where others are called the same; NULL = its own */
+};
+
+/* A scenario that was selected but not run. */
+struct series_skip {
+	char *path;
+	const char *reason;
 };
 
 /* One run, told. */
@@ -52,9 +59,10 @@ struct series {
 	enum series_form form;
 	bool terminal; /* somebody watches: what runs is shown below what has been */
 	bool stream;   /* one at a time, and what it prints is shown at once */
-	const char *junit, *summary;
+	const char *junit, *summary, *trace;
 
-	size_t left_out; /* scenarios that are for the other host */
+	struct series_skip *skips;
+	size_t skips_n;
 
 	struct series_result *results;
 	size_t results_n, results_size;
@@ -65,8 +73,8 @@ struct series {
 };
 
 int64_t series_now(void);
-/* Why some are left out, and what runs them. */
-const char *series_for_others(const struct series *s);
+/* reason is a constant. */
+void series_skip(struct series *s, const char *path, const char *reason);
 /* The value of a text in what was told; "" = there is none. */
 const char *series_text(const struct series_result *r, const char *key);
 const char *series_verdict(enum sim_exit verdict);
@@ -79,13 +87,15 @@ struct series_choice {
 	unsigned shard, shards;
 };
 
-/* Checks all and keeps the chosen. */
+/* Checks all and keeps the chosen. After an error, items and skips have what was found. */
 int series_select(struct series *s, const struct series_choice *choice, const char *const *paths,
 		  size_t paths_n, struct sim_error *err);
 void series_forget(struct series *s);
 
 /* ---- series.c ------------------------------------------------------------------------------ */
 
+/* Runs nothing: items with an input error become results, and the others are skipped. */
+void series_reject(struct series *s);
 /* The exit status. */
 int series_run(struct series *s, const volatile sig_atomic_t *interrupted);
 
@@ -149,11 +159,15 @@ char *show_failure(const struct series_result *r, unsigned columns);
 /* Why its verdict says little, whatever that is, a line each: a fault that never struck, a scenario that
  * expects nothing. Owned by the caller. */
 char *show_remarks(const struct series_result *r);
+/* Its refused actions, one "file:line: ..." per line. Owned by the caller. */
+char *show_refusals(const struct series_result *r);
 
 /* ---- machine.c ----------------------------------------------------------------------------- */
 
 void tap_begin(void);
 void tap_result(const struct series_result *r);
+/* A comment for an attempt that is repeated. */
+void tap_retried(const struct series_result *r);
 void tap_end(const struct series *s);
 void json_listed(const struct series_item *item);
 void json_started(const struct series_result *r);
@@ -164,7 +178,5 @@ void json_end(const struct series *s);
 
 int junit_write(const struct series *s, struct sim_error *err);
 int summary_write(const struct series *s, struct sim_error *err);
-/* Closes what was written; an error if not all of it is in the file. */
-int series_close(FILE *f, const char *path, struct sim_error *err);
 
 #endif

@@ -117,7 +117,7 @@ char *show_failure(const struct series_result *r, unsigned columns)
 
 	if (!f)
 		abort();
-	fprintf(f, "%s\n", series_text(r, "why"));
+	fprintf(f, "%s\n%s", series_text(r, "why"), series_text(r, "log"));
 	if (r->verdict != SIM_USAGE) /* it is about the scenario */
 		section(f, "last records of the programs concerned:", series_text(r, "last"),
 			columns);
@@ -152,6 +152,33 @@ char *show_remarks(const struct series_result *r)
 		fputs("it expects nothing: only its verbs could fail\n", f);
 	if (*series_text(r, "unstruck"))
 		fprintf(f, "a fault never struck: %s\n", series_text(r, "unstruck"));
+	fclose(f);
+	return text;
+}
+
+char *show_refusals(const struct series_result *r)
+{
+	const json_t *list = json_object_get(r->told, "refusals");
+	char *text = NULL;
+	size_t n;
+	FILE *f = open_memstream(&text, &n);
+
+	if (!f)
+		abort();
+	for (size_t i = 0; i < json_array_size(list); i++) {
+		const char *action, *error, *message;
+		int line, count;
+
+		if (json_unpack(json_array_get(list, i), "{s:i, s:s, s:s, s:s, s:i}", "line", &line,
+				"action", &action, "error", &error, "message", &message, "count",
+				&count) < 0)
+			continue;
+		fprintf(f, "%s:%d: refused: %s: %s: %s", r->item->path, line, action, error,
+			message);
+		if (count > 1)
+			fprintf(f, " (%d times)", count);
+		fputc('\n', f);
+	}
 	fclose(f);
 	return text;
 }
@@ -214,6 +241,14 @@ static void remarks(const struct series_result *r)
 	free(text);
 }
 
+static void refusals(const struct series_result *r, const char *by)
+{
+	char *text = show_refusals(r);
+
+	indented(text, by);
+	free(text);
+}
+
 /* Of a run that was shown as it went on. */
 static void show_whole(const struct series *s, const struct series_result *r)
 {
@@ -224,6 +259,7 @@ static void show_whole(const struct series *s, const struct series_result *r)
 		fputs(failure, stderr);
 		free(failure);
 	}
+	refusals(r, "");
 	show_times(r);
 	if (r->verdict != SIM_USAGE) {
 		where(r, "");
@@ -258,6 +294,7 @@ static void show_line(const struct series *s, const struct series_result *r)
 	if (over_budget(r))
 		printf("  over budget");
 	remarks(r);
+	refusals(r, "    ");
 	if (over_budget(r))
 		show_times(r);
 	if (r->verdict == SIM_PASSED)
@@ -335,6 +372,22 @@ static void list_failures(const struct series *s)
 	}
 }
 
+/* One line for each reason. */
+static void list_skips(const struct series *s)
+{
+	for (size_t i = 0; i < s->skips_n; i++) {
+		size_t first = 0, n = 0;
+
+		while (s->skips[first].reason != s->skips[i].reason)
+			first++;
+		for (size_t k = i; first == i && k < s->skips_n; k++)
+			n += s->skips[k].reason == s->skips[i].reason;
+		if (n)
+			printf("%zu left out: %s (%s%s)\n", n, s->skips[i].reason, s->skips[i].path,
+			       n > 1 ? ", ..." : "");
+	}
+}
+
 void show_end(const struct series *s)
 {
 	if (s->form == SERIES_TAP) {
@@ -351,8 +404,7 @@ void show_end(const struct series *s)
 				printf(", %u refused", s->count[SIM_USAGE]);
 			printf(" in %.1f s\n", (double)(series_now() - s->began_ns) / 1e9);
 		}
-		if (s->left_out)
-			printf("%zu left out: %s\n", s->left_out, series_for_others(s));
+		list_skips(s);
 		if (*s->kept)
 			show_kept(s);
 	}

@@ -1,10 +1,11 @@
 /* Markdown, as the page of a pipeline's run shows it; added to the file, whose other parts stay. */
 #include "sim/run/series.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "sim/data/output.h"
 
 #define SHOWN_MAX 10 /* failures with all that is known; such pages have an end */
 
@@ -65,31 +66,47 @@ static void table(FILE *f, const struct series *s)
 	}
 }
 
+/* A list item for each line of text. */
+static void items(FILE *f, const char *path, const char *label, const char *text)
+{
+	for (; *text; text += strspn(text, "\n")) {
+		size_t n = strcspn(text, "\n");
+
+		fputs("\n- ", f);
+		cell(f, path, 200);
+		fputs(label, f);
+		cell(f, text, n);
+		text += n;
+	}
+}
+
 /* What makes a verdict say little, a good one too. */
 static void remarks(FILE *f, const struct series *s)
 {
 	for (size_t i = 0; i < s->results_n; i++) {
-		char *text = show_remarks(&s->results[i]);
+		char *text = show_remarks(&s->results[i]),
+		     *refusals = show_refusals(&s->results[i]);
 
-		for (char *rest = text, *line; (line = strtok_r(rest, "\n", &rest));) {
-			fputs("\n- ", f);
-			cell(f, s->results[i].item->path, 200);
-			fputs(": ", f);
-			cell(f, line, strlen(line));
-		}
+		items(f, s->results[i].item->path, ": ", text);
+		items(f, "", "", refusals);
+		free(refusals);
 		free(text);
 	}
+	for (size_t i = 0; i < s->skips_n; i++)
+		items(f, s->skips[i].path, ": skipped: ", s->skips[i].reason);
 	fputc('\n', f);
 }
 
 int summary_write(const struct series *s, struct sim_error *err)
 {
-	FILE *f = fopen(s->summary, "ae");
+	struct sim_output out;
+	FILE *f;
 	unsigned bad = s->count[SIM_FAILED] + s->count[SIM_UNKNOWN] + s->count[SIM_USAGE];
 	unsigned shown = 0;
 
-	if (!f)
-		return sim_fail(err, SIM_USAGE, "%s: %s", s->summary, strerror(errno));
+	if (sim_output_open(&out, s->summary, SIM_OUTPUT_APPEND, err) < 0)
+		return -1;
+	f = out.file;
 	fprintf(f, "## Rehome, %s host: %u passed, %u failed, %u unknown (%.1f s)\n",
 		s->options.real ? "real" : "virtual", s->count[SIM_PASSED],
 		s->count[SIM_FAILED] + s->count[SIM_USAGE], s->count[SIM_UNKNOWN],
@@ -104,5 +121,5 @@ int summary_write(const struct series *s, struct sim_error *err)
 		}
 	if (bad > shown)
 		fprintf(f, "\n%u more are in the table alone.\n", bad - shown);
-	return series_close(f, s->summary, err);
+	return sim_output_commit(&out, err);
 }

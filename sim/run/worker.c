@@ -7,12 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "common/base/crash.h"
 #include "common/base/hash.h"
 #include "sim/data/json_text.h"
+#include "sim/data/output.h"
 #include "sim/harness/run_dir.h"
 #include "sim/run/kept.h"
 
@@ -43,19 +43,17 @@ static void write_verdicts(const struct sim_run *run)
 	const char *dir = getenv("REHOME_VERDICTS");
 	char path[1024], place[PATH_MAX];
 	uint64_t key = hash64_text(0, realpath(run->path, place) ? place : run->path);
-	FILE *f;
+	struct sim_output out;
+	struct sim_error unread;
 
 	if (!dir || !*dir) {
 		if (!run->options.report)
 			return;
-		mkdir("rehome-report", 0777);
 		dir = "rehome-report/verdicts";
 	}
-	mkdir(dir, 0777);
 	snprintf(path, sizeof(path), "%s/scenario-%s-%016llx-%s.jsonl", dir, run->title,
 		 (unsigned long long)key, run->options.real ? "real" : "virtual");
-	f = fopen(path, "we");
-	if (!f)
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &unread) < 0)
 		return;
 	for (size_t i = 0; i < run->judged_n; i++) {
 		json_t *o;
@@ -67,11 +65,11 @@ static void write_verdicts(const struct sim_run *run)
 			      run->options.real ? "real" : "virtual", "verdict",
 			      series_verdict(run->judged[i].verdict));
 		if (o)
-			json_dumpf(o, f, JSON_COMPACT);
-		fputc('\n', f);
+			json_dumpf(o, out.file, JSON_COMPACT);
+		fputc('\n', out.file);
 		json_decref(o);
 	}
-	fclose(f);
+	sim_output_commit(&out, &unread);
 }
 
 /* ---- telling ------------------------------------------------------------------------------- */
@@ -115,6 +113,8 @@ static void tell(const struct sim_run *run, const char *kept, int to)
 	json_object_set_new(o, "hash", json_string(run->options.real ? "" : hash));
 	json_object_set_new(o, "times", sim_run_times(run));
 	json_object_set_new(o, "judged", judged_of(run));
+	json_object_set_new(o, "refusals", sim_run_refusals(run));
+	json_object_set_new(o, "log", sim_json_text(run->log ? run->log : ""));
 	json_object_set_new(o, "asserts", json_boolean(run->asserts));
 	json_object_set_new(o, "unstruck", sim_json_text(run->unstruck));
 	json_object_set_new(o, "last", sim_json_text(run->last ? run->last : ""));

@@ -14,6 +14,7 @@
  * events that never happened says nothing. */
 static void check_call(lua_State *L, int args_n)
 {
+	engine_of(L)->concurrent = true;
 	if (lua_pcall(L, args_n, 0, 0) != LUA_OK) {
 		if (engine_of(L)->fatal)
 			lua_error(L);
@@ -160,6 +161,7 @@ static int every_turn(lua_State *L, int status, lua_KContext ctx)
 {
 	(void)status;
 	engine_passed(engine_of(L));
+	engine_of(L)->view.loop_steps = 0;
 	lua_pushvalue(L, 1);
 	lua_callk(L, 0, 0, ctx, every_again);
 	return every_again(L, LUA_OK, ctx);
@@ -236,6 +238,7 @@ static int on_turn(lua_State *L, int status, lua_KContext ctx)
 	if (e->until != SIM_DONE)
 		return 0;
 	engine_passed(e);
+	e->view.loop_steps = 0;
 	lua_pushvalue(L, 1);
 	engine_push_event(L, o->search.last, o->wanted.from_ns);
 	lua_callk(L, 1, 0, ctx, on_again);

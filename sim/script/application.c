@@ -2,6 +2,7 @@
 #include "sim/script/engine.h"
 
 #include <lauxlib.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,9 +10,13 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
+#include "sim/app/kind.h"
 #include "sim/data/data.h"
 #include "sim/harness/nearest.h"
 #include "sim/script/fiber.h"
+#include "sim/script/loops.h"
+#include "sim/script/names.h"
+#include "sim/script/refusal.h"
 
 /* ---- options ------------------------------------------------------------------------- */
 
@@ -146,18 +151,39 @@ static int wait_app(lua_State *L, const struct sim_program *program)
 
 /* ---- its start ------------------------------------------------------------------------ */
 
+void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec)
+{
+	char path[SIM_APP_PATH];
+	struct sim_error unread;
+	char *config = spec->config ? sim_app_file_find(spec->config, path, &unread) : NULL;
+
+	names_introduce(e, spec->user);
+	names_introduce(e, config);
+	free(config);
+	for (const char *const *word = spec->command; word && *word; word++)
+		names_introduce(e, *word);
+	for (const char *const *word = spec->environment; word && *word; word++)
+		names_introduce(e, *word);
+}
+
 /* options: the place of the table that may say wait = false. Returns the application. */
 static int start(lua_State *L, const struct sim_app_spec *spec, int options, const char *what)
 {
 	struct engine *e = engine_of(L);
 	struct sim_program *p = NULL;
 	struct actor *actor;
+	char login[SIM_NAME_SIZE];
 	bool wait;
 
+	loops_step(L);
+	engine_introduce_app(e, spec);
 	if (e->mode == ENGINE_RUN) {
 		engine_act(e, what, false);
 		if (sim_host_app(e->host, spec, &p, &e->err) < 0)
 			engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
+		snprintf(login, sizeof(login), "login of %s", spec->name);
+		if (!spec->command)
+			actions_await_login(e->actions, refusals_track(L, NULL, login), p->node);
 	}
 	lua_getfield(L, options, "wait");
 	wait = !lua_isboolean(L, -1) || lua_toboolean(L, -1);
@@ -235,6 +261,7 @@ int engine_new_app(lua_State *L)
 	char what[100];
 
 	spec.name = luaL_checkstring(L, 2);
+	engine_line_at(e, engine_line(L))->introductions--;
 	if (!lua_istable(L, 3))
 		return app_of_topology(L, spec.name);
 	engine_check_options(L, 3, known);
@@ -373,6 +400,19 @@ static void may_spawn(lua_State *L, const struct spawning *s)
 		"--host=real");
 }
 
+/* beside "answer.py": the absolute path of that name in the scenario's folder. */
+int engine_beside(lua_State *L)
+{
+	const char *name = luaL_checkstring(L, 1);
+	char path[PATH_MAX];
+
+	if (!realpath(engine_of(L)->path, path))
+		engine_raise(L, SIM_USAGE, "beside: the scenario is not in a folder");
+	*strrchr(path, '/') = '\0';
+	lua_pushfstring(L, "%s/%s", path, name);
+	return 1;
+}
+
 int engine_spawn(lua_State *L)
 {
 	static const char *const known[] = { "cmd", "name",	   "user", "password",
@@ -392,6 +432,7 @@ int engine_spawn(lua_State *L)
 	memset(s, 0, sizeof(*s));
 	read_command(L, s);
 	read_environment(L, s);
+	engine_line_at(e, engine_line(L))->introductions--;
 	may_spawn(L, s);
 	spec.name = name_of(L, s);
 	spec.user = engine_option_text(L, 2, "user");

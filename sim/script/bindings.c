@@ -11,12 +11,16 @@
 
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
+#include "sim/data/blank.h"
 #include "sim/harness/nearest.h"
 #include "sim/harness/supervisor.h"
 #include "sim/harness/wrap.h"
 #include "sim/script/fiber.h"
-#include "sim/script/option.h"
 #include "sim/script/home.h"
+#include "sim/script/loops.h"
+#include "sim/script/names.h"
+#include "sim/script/option.h"
+#include "sim/script/refusal.h"
 
 #define READY_NS 30000000000LL
 #define ACTOR	 "rehome.actor"
@@ -107,15 +111,14 @@ bool engine_app_known(void *arg, const char *name)
 /* A value as the text that verbs take; NULL = none of the types. Stays valid on the stack. */
 static const char *text_of(lua_State *L, int i)
 {
+	int whole;
+
 	switch (lua_type(L, i)) {
 	case LUA_TSTRING:
 		return lua_tostring(L, i);
 	case LUA_TNUMBER:
-		if (lua_isinteger(L, i)) {
-			lua_pushvalue(L, i);
-			return lua_tostring(L, -1);
-		}
-		return NULL;
+		lua_tointegerx(L, i, &whole);
+		return whole ? engine_push_number(L, i) : NULL;
 	case LUA_TBOOLEAN:
 		return lua_toboolean(L, i) ? "true" : NULL;
 	default:
@@ -145,6 +148,7 @@ static unsigned option_of(lua_State *L, const struct sim_verb *verb, const char 
 static void read_options(lua_State *L, int table, const struct sim_verb *verb, const char **args)
 {
 	for (lua_pushnil(L); lua_next(L, table);) {
+		int key = lua_absindex(L, -2);
 		unsigned at;
 
 		if (lua_type(L, -2) != LUA_TSTRING)
@@ -154,11 +158,9 @@ static void read_options(lua_State *L, int table, const struct sim_verb *verb, c
 		if (!args[at] && !lua_isboolean(L, -1))
 			engine_blame(L, lua_tostring(L, -2), "%s: %s is a %s, not a text",
 				     verb->name, lua_tostring(L, -2), luaL_typename(L, -1));
-		/* The texts belong to the table, which stays. */
-		lua_settop(L, lua_gettop(L) - (lua_type(L, -1) == LUA_TSTRING &&
-							       lua_type(L, -2) == LUA_TNUMBER
-						       ? 2
-						       : 1));
+		/* The value, or the string made of it, stays on the stack below the key. */
+		luaL_checkstack(L, 8, verb->name);
+		lua_pushvalue(L, key);
 	}
 }
 
@@ -200,7 +202,35 @@ static void describe(const struct actor *a, const struct sim_verb *verb, const c
 
 	for (unsigned i = 0; i < sim_verb_args(verb) && n < size; i++)
 		if (args[i])
-			n += (size_t)snprintf(buf + n, size - n, " %s", args[i]);
+			n += (size_t)snprintf(buf + n, size - n, " %s",
+					      strcmp(verb->args[i].name, "password") ? args[i]
+										     : "***");
+}
+
+static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
+{
+	struct engine *e = engine_of(L);
+	const struct sim_verb *verb = call->verb;
+	char what[300];
+
+	describe(a, verb, call->args, what, sizeof(what));
+	if (!(verb->where & (e->run->options.real ? SIM_REAL : SIM_VIRTUAL))) {
+		if (verb->run != sim_do_rest)
+			action_refuse(actions_at(e->actions, refusals_track(L, verb, what)),
+				      ACTION_NOT_DONE, "it does not work on this host");
+		return;
+	}
+	engine_doing(e, engine_line(L), "does", what);
+	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
+	call->subject = a->name;
+	call->action = refusals_track(L, verb, what);
+	e->administered = e->administered || verb->run == sim_do_administer;
+	if (verb->run == sim_do_at)
+		actions_await_fault(e->actions, call->action, call->args[2]);
+	if (sim_verb_run(call) < 0)
+		refusals_raise(L, call->action, call->err);
+	else if (call->ignored)
+		action_refuse(actions_at(e->actions, call->action), ACTION_NOT_DONE, call->ignored);
 }
 
 static int call_verb(lua_State *L)
@@ -210,8 +240,6 @@ static int call_verb(lua_State *L)
 	struct actor *a = actor_at(L, 1);
 	struct sim_error err = { 0 };
 	struct sim_call call = { .verb = verb, .host = e->host, .out = stdout, .err = &err };
-	unsigned here = e->run->options.real ? SIM_REAL : SIM_VIRTUAL;
-	char what[300];
 
 	if (!a)
 		engine_blame(L, verb->name, "write x:%s(...), with a colon", verb->name);
@@ -221,15 +249,15 @@ static int call_verb(lua_State *L)
 	if (e->mode == ENGINE_CHECK && verb->run == sim_do_administer &&
 	    sim_admin_expect(call.args[0], e->topology, &err) < 0)
 		engine_raise_error(L, &err);
-	if (e->mode == ENGINE_CHECK || !(verb->where & here))
-		return 0;
-	describe(a, verb, call.args, what, sizeof(what));
-	engine_doing(e, engine_line(L), "does", what);
-	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
-	call.subject = a->name;
-	e->administered = e->administered || verb->run == sim_do_administer;
-	if (sim_verb_run(&call) < 0)
-		engine_raise(L, (enum sim_exit)err.status, "%s", err.text);
+	loops_step(L);
+	for (unsigned i = 0; i < sim_verb_args(verb); i++)
+		if (names_in_argument(verb, i)) {
+			names_introduce(e, call.args[i]);
+			engine_line_at(e, e->last_line)->introductions--;
+		}
+	e->run->checks = e->run->checks || verb->run == sim_do_rest;
+	if (e->mode == ENGINE_RUN)
+		perform(L, a, &call);
 	return 0;
 }
 
@@ -384,6 +412,7 @@ static void make_host(lua_State *L, struct engine *e)
 	if (result < 0)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 	e->history = sim_history_new(e->host);
+	sim_history_observe(e->history, actions_observe, e->actions);
 	if (sim_host_up(e->host, sim_host_now(e->host) + READY_NS, &e->err) < 0)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 }
@@ -420,7 +449,7 @@ static void cluster_options(lua_State *L, struct engine *e)
 /* A name, a path, or the text of a topology itself. */
 static int load_topology(struct engine *e, const char *name)
 {
-	if (strncmp(name + strspn(name, " \t\r\n"), "return", 6) != 0)
+	if (strncmp(name + sim_blank_span(name), "return", 6) != 0)
 		return sim_topology_load(&e->topology, name, &e->err);
 	if (sim_topology_parse(&e->topology, "the scenario's cluster", name, &e->err) < 0)
 		return -1;
@@ -446,6 +475,13 @@ static int new_cluster(lua_State *L)
 		engine_blame(L, name, "%.2000s", e->err.text);
 	for (size_t i = 0; i < e->topology->apps_n && e->apps_n < ENGINE_APPS_MAX; i++)
 		snprintf(e->apps[e->apps_n++], SIM_NAME_SIZE, "%s", e->topology->apps[i].name);
+	for (size_t i = 0; i < e->topology->apps_n; i++) {
+		struct sim_app_spec spec;
+
+		sim_app_spec_of(&e->topology->apps[i], &spec);
+		engine_introduce_app(e, &spec);
+	}
+	e->cluster_line = engine_line(L);
 	cluster_options(L, e);
 	if (e->mode == ENGINE_RUN) {
 		engine_doing(e, engine_line(L),
@@ -477,4 +513,5 @@ void bindings_open(struct engine *e)
 	lua_setfield(L, -2, "__tostring");
 	lua_pop(L, 1);
 	lua_register(L, "cluster", new_cluster);
+	lua_register(L, "beside", engine_beside);
 }

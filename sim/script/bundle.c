@@ -171,6 +171,8 @@ static void write_run(const struct engine *e, const char *commit)
 		      run->options.real ? "" : hash, "repeat", sim_json_text(run->repeat),
 		      "cluster", e->host ? e->host->options.cluster : 0, "day_ns",
 		      (json_int_t)day_ns(e), "judged", judged);
+	json_object_set_new(o, "strict", json_boolean(run->options.strict));
+	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	if (f) {
 		if (o)
 			json_dumpf(o, f, JSON_INDENT(1));
@@ -310,6 +312,9 @@ static void page_fill(struct page *p, struct engine *e, const char *commit)
 					.topology = e->topology->name,
 					.repeat = run->repeat,
 					.unstruck = run->unstruck,
+					.refusals = run->refusals,
+					.refusals_n = run->refusals_n,
+					.log = run->log,
 					.from_ns = sim_history_start(e->history),
 					.type_of = sim_type_of,
 					.time_of_day_ns = day_ns(e) } };

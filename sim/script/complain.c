@@ -19,7 +19,7 @@ int engine_line(lua_State *L)
 		if (ar.currentline > 0)
 			return ar.currentline;
 	}
-	return 1;
+	return engine_of(L)->last_line ? engine_of(L)->last_line : 1;
 }
 
 /* ---- finding ------------------------------------------------------------------------- */
@@ -122,6 +122,13 @@ static bool find_called(lua_State *L, const char *words, struct place *at)
 	return false;
 }
 
+int engine_culprit_line(lua_State *L, const char *culprit)
+{
+	struct place at;
+
+	return find_called(L, culprit, &at) ? at.line : 0;
+}
+
 /* ---- showing ------------------------------------------------------------------------- */
 
 static void whole_line(const struct engine *e, int line, struct place *at)
@@ -171,7 +178,8 @@ __attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit statu
 		e->run->blame = SIM_BLAME_ENDED;
 	}
 	if (status == SIM_USAGE && !e->fatal) {
-		if (!find_called(L, culprit, &at))
+		e->certain = find_called(L, culprit, &at);
+		if (!e->certain)
 			whole_line(e, line, &at);
 		show(&at, shown, sizeof(shown));
 		/* In a statement of many lines, the one that it is about. */

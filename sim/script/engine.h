@@ -23,7 +23,19 @@ enum engine_mode {
 struct engine_view {
 	size_t from;
 	int64_t from_ns;
-	bool acted; /* since time last passed */
+	bool acted;	     /* since time last passed */
+	unsigned block;	     /* the running expect_refused call; 0 = none */
+	uint64_t loop_steps; /* consecutive steps in an open loop, since loop_ns */
+	int64_t loop_ns;
+};
+
+/* What is known about one line of the scenario. */
+struct engine_line {
+	bool open_loop;	   /* it is in a loop without a fixed number of iterations */
+	bool exit_test;	   /* it has the condition of a loop, or break */
+	int introductions; /* actions that can introduce names (names.h) and were not executed */
+	bool judged;
+	uint32_t queries;
 };
 
 /* The user was thinking. */
@@ -51,6 +63,19 @@ struct engine {
 	char apps[ENGINE_APPS_MAX][SIM_NAME_SIZE]; /* applications so far */
 	size_t apps_n;
 
+	struct engine_line *lines; /* see engine_line_at */
+	int lines_n;
+	int cluster_line, strict_line; /* 0 = not called */
+	int last_line;		       /* of the latest action, wait or query */
+	bool may_spawn;		       /* c:spawn appears in the text */
+	bool may_administer;	       /* and c:administer */
+	struct engine_name *names;
+	struct actions *actions;
+	unsigned blocks;      /* expect_refused calls so far */
+	int64_t responses_ns; /* until then, an action may still be refused */
+	int64_t ended_ns;     /* when the last line had run */
+	bool complete;	      /* it was executed to its end */
+
 	struct engine_view view;
 	struct engine_pause *pauses;
 	size_t pauses_n;
@@ -64,6 +89,10 @@ struct engine {
 	bool administered; /* what there is has been changed */
 	bool fatal;
 	bool guessed;	    /* in a check: what never ran has been looked at */
+	bool concurrent;    /* in a check: a function that would run concurrently was called */
+	bool queried;	    /* in a check: a branch may have depended on a guess */
+	bool polled;	    /* in a check: a loop may have run more often than it will */
+	bool certain;	    /* the error is about a word that is written in the statement */
 	char asserted[400]; /* what assert or error said last */
 	struct sim_error err;
 	size_t memory;
@@ -91,9 +120,23 @@ void engine_interrupted(lua_State *L);
 /* The line of the scenario that is being executed. */
 int engine_line(lua_State *L);
 
-/* The same, without leaving: it is at that line, and ends the scenario as soon as it is looked at. */
+/* The line of the current statement that contains culprit, or 0. */
+int engine_culprit_line(lua_State *L, const char *culprit);
+
+/* source.c: reads e->path and allocates e->lines. Returns a string to free(), or NULL with e->err. */
+char *source_read(struct engine *e, size_t *n);
+/* Never NULL: lines outside the file share one entry. */
+struct engine_line *engine_line_at(const struct engine *e, int line);
+/* Trims the string at i and turns its no-break spaces into spaces. Returns "" for other types. */
+const char *engine_plain_text(lua_State *L, int i);
+/* Pushes the number at i as a string; 30.0 becomes "30". */
+const char *engine_push_number(lua_State *L, int i);
+
+/* Like engine_blame, without leaving: it is at that line, and ends the scenario as soon as it is looked at. */
 __attribute__((format(printf, 4, 5))) void
 engine_mistake(struct engine *e, int line, const char *culprit, const char *format, ...);
+/* lexical.c: fills e->lines and e->may_spawn, before the scenario is executed. */
+void lexical_survey(struct engine *e);
 /* lexical.c: what is written out is checked, wherever it stands. */
 void lexical_check(struct engine *e);
 /* What the error on top of the stack says; only the scenario itself raises one that is no text. */
@@ -145,12 +188,17 @@ struct actor *engine_push_actor(lua_State *L, enum actor_kind kind, const char *
 /* application.c: c:app, c:spawn; options in a table at that place, known ends with NULL. */
 int engine_new_app(lua_State *L);
 int engine_spawn(lua_State *L);
+int engine_beside(lua_State *L);
+/* Introduces the names that an application will use (names.h). */
+void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec);
 void engine_check_options(lua_State *L, int options, const char *const *known);
 const char *engine_option_text(lua_State *L, int options, const char *key);
 /* Is that an application's name? arg: the engine. */
 bool engine_app_known(void *arg, const char *name);
 
 struct sim_judged *engine_judge(struct engine *e, int line);
+/* Notes when it was judged, and prints it with --narrate. */
+void engine_show_judged(const struct engine *e, struct sim_judged *j);
 void engine_tell(struct sim_told **list, size_t *n, int64_t at_ns, const char *text,
 		 int64_t took_ns, int64_t budget_ns);
 
@@ -160,6 +208,9 @@ void engine_rest(struct engine *e, int64_t quiet_ns, int64_t most_ns);
 
 /* What the run is about just now, for whoever watches it: "line 31: waits for ...". */
 void engine_doing(struct engine *e, int line, const char *what, const char *whom);
+
+/* crash_log.c: fills run->log of a run that did not pass. */
+void crash_log_collect(struct engine *e);
 
 /* bundle.c: begun before anything is judged, so that a run which dies has left what repeats it. */
 void bundle_begin(struct engine *e);

@@ -7,6 +7,7 @@
 #include "sdl/view/fields.h"
 #include "sim/harness/wrap.h"
 #include "sim/script/fiber.h"
+#include "sim/script/loops.h"
 #include "sim/script/option.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
@@ -19,6 +20,11 @@ struct sim_judged *engine_judge(struct engine *e, int line)
 {
 	struct sim_run *run = e->run;
 
+	/* A loop that the check pass cannot leave repeats the same expectations. */
+	if (e->mode == ENGINE_CHECK && e->view.loop_steps > 1000 && run->judged_n > 1000 &&
+	    engine_line_at(e, line)->judged)
+		run->judged_n--;
+	engine_line_at(e, line)->judged = true;
 	run->judged = realloc(run->judged, (run->judged_n + 1) * sizeof(*run->judged));
 	if (!run->judged)
 		abort();
@@ -44,7 +50,7 @@ static struct sim_judged *judge(lua_State *L, const struct wanted *w, const char
 	return j;
 }
 
-static void show(const struct engine *e, struct sim_judged *j)
+void engine_show_judged(const struct engine *e, struct sim_judged *j)
 {
 	char took[24] = "";
 
@@ -129,7 +135,7 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 	if (pace && sim_host_overloaded(e->host, pace, late, sizeof(late))) {
 		j->verdict = SIM_UNKNOWN;
 		e->run->blame = SIM_BLAME_OVERLOAD;
-		show(e, j);
+		engine_show_judged(e, j);
 		engine_raise(L, SIM_UNKNOWN,
 			     "the machine is overloaded (%s): %s%s%s\nlast events:%s", late, what,
 			     j->text, missing, seen);
@@ -138,7 +144,7 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 	if (pace)
 		need_records(L, s->wanted->from);
 	e->run->blame = SIM_BLAME_PRODUCT;
-	show(e, j);
+	engine_show_judged(e, j);
 	engine_raise(L, SIM_FAILED, "%s%s%s%s%s\nlast events:%s", j->clause, *j->clause ? ": " : "",
 		     what, j->text, missing, seen);
 }
@@ -182,6 +188,7 @@ static void set_field(void *arg, const char *field, const char *text)
 /* What is not known before the run is any value. */
 static int anything(lua_State *L)
 {
+	loops_guess(L);
 	lua_pushliteral(L, SIM_VALUE_ANY);
 	return 1;
 }
@@ -300,7 +307,7 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 		miss(L, j, &x->search, "came too late: ", &x->until.pace);
 	j->took_ns = engine_took(e, x->wanted.from_ns, event->time_ns);
 	sim_history_print(e->history, x->search.last, j->seen, sizeof(j->seen));
-	show(e, j);
+	engine_show_judged(e, j);
 	engine_push_event(L, x->search.last, x->wanted.from_ns);
 	engine_passed(e);
 	return 1;
@@ -338,7 +345,7 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 	engine_interrupted(L);
 	need_records(L, x->wanted.from);
 	snprintf(j->seen, sizeof(j->seen), "it did not come");
-	show(e, j);
+	engine_show_judged(e, j);
 	engine_passed(e);
 	return 0;
 }
@@ -364,8 +371,7 @@ static int do_seen(lua_State *L)
 
 	wanted_read(L, lua_gettop(L), &w);
 	if (e->mode == ENGINE_CHECK) {
-		e->guessed = true;
-		lua_pushinteger(L, 0);
+		lua_pushinteger(L, loops_guess(L));
 		return 1;
 	}
 	search_begin(&s, e, &w);
@@ -435,7 +441,7 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 			     c->always ? "did not hold all the time" : "did not come to hold");
 	}
 	snprintf(j->seen, sizeof(j->seen), "it held");
-	show(e, j);
+	engine_show_judged(e, j);
 	engine_passed(e);
 	return 0;
 }
@@ -473,6 +479,9 @@ static int condition(lua_State *L, bool always)
 	if (!lua_isfunction(L, 1))
 		engine_raise(L, SIM_USAGE, "%s: a condition is a function, not a %s", what,
 			     luaL_typename(L, 1));
+	if (!e->topology)
+		engine_raise(L, SIM_USAGE, "%s: there is no cluster yet", what);
+	loops_step(L);
 	j = engine_judge(e, engine_line(L));
 	snprintf(j->text, sizeof(j->text), "%s", what);
 	j->deadline_ns = read_condition(L, j, what);

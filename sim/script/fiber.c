@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/script/refusal.h"
+
 #define FIBERS_MAX 1000
 
 struct fiber {
@@ -75,6 +77,7 @@ struct fiber *fiber_new(lua_State *L, int args_n, const char *title)
 		engine_raise(L, SIM_USAGE, "more than %d go on beside each other", FIBERS_MAX);
 	f->parent = e->current;
 	f->view = e->view;
+	f->view.block = 0;
 	f->args_n = args_n;
 	f->ready = true;
 	snprintf(f->title, sizeof(f->title), "%s", title);
@@ -194,6 +197,7 @@ static bool anybody(void *arg)
 	struct drive *d = arg;
 	bool any = false;
 
+	refusals_poll(d->e);
 	for (struct fiber *f = d->e->fibers; f; f = f->next) {
 		if (f->ended)
 			continue;
@@ -260,8 +264,11 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 			     "a condition is looked at while others wait: it cannot "
 			     "wait itself");
 	if (!f) {
+		/* The real host can sleep when nothing is waited for. */
+		fiber_done *look = done || sim_host_is_virtual(e->host) ? anybody : NULL;
+
 		e->until = fibers_run(e) ? drive(L, &d, deadline_ns)
-					 : sim_host_until(e->host, done, arg, deadline_ns);
+					 : sim_host_until(e->host, look, &d, deadline_ns);
 		return then(L, LUA_OK, (lua_KContext)arg);
 	}
 	if (L != f->L || !lua_isyieldable(L))

@@ -33,6 +33,8 @@ struct sim_history {
 	struct block *blocks;
 	struct sim_jtapi *jtapi;
 	int64_t start_ns;
+	sim_history_observer *observer;
+	void *observer_arg;
 };
 
 #define BLOCK_SIZE (1u << 20)
@@ -53,6 +55,12 @@ struct sim_history *sim_history_new(struct sim_host *host)
 	h->jtapi = sim_jtapi_new();
 	h->start_ns = sim_host_is_virtual(host) ? 0 : sim_host_now(host);
 	return h;
+}
+
+void sim_history_observe(struct sim_history *history, sim_history_observer *observer, void *arg)
+{
+	history->observer = observer;
+	history->observer_arg = arg;
 }
 
 static void forget_labels(struct sim_history *h)
@@ -204,6 +212,7 @@ static bool of_endpoint(const struct sdl_record_entry *e)
 static void visit(void *arg, const struct sdl_record_entry *e)
 {
 	struct sim_history *h = arg;
+	uint32_t refused = h->observer ? h->observer(h->observer_arg, e) : 0;
 
 	switch (e->kind) {
 	case SDL_REC_START:
@@ -218,6 +227,7 @@ static void visit(void *arg, const struct sdl_record_entry *e)
 	case SDL_REC_IN:
 		if (of_endpoint(e)) {
 			add(h, e, SIM_EVENT_SIGNAL);
+			h->events[h->n - 1].refused = refused;
 			derive_jtapi(h, e);
 		}
 		break;

@@ -24,11 +24,16 @@ struct sim_event {
 	const char *label;    /* of the process; "" = none */
 	const uint8_t *bytes; /* the packed message, or the alarm's line (not ended by 0) */
 	uint32_t len;
+	uint32_t refused; /* the action whose refusal it reports; 0 = none */
 };
 
 struct sim_history;
 struct sim_history *sim_history_new(struct sim_host *host);
 void sim_history_destroy(struct sim_history **history);
+
+/* Sees every log entry. The result becomes the `refused` field if the entry is an event. */
+typedef uint32_t sim_history_observer(void *arg, const struct sdl_record_entry *entry);
+void sim_history_observe(struct sim_history *history, sim_history_observer *observer, void *arg);
 
 /* Takes in what the records have got since the last call. */
 void sim_history_update(struct sim_history *history);

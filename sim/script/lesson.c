@@ -32,6 +32,7 @@ static int do_lesson(lua_State *L)
 	if (!lesson.title || !lesson.clause || !lesson.text)
 		engine_raise(L, SIM_USAGE,
 			     "lesson { title = \"...\", clause = \"CMF-01\", text = \"...\" }");
+	e->run->checks = true;
 	if (t)
 		t->begin(t->arg, &lesson, e->mode == ENGINE_CHECK);
 	return 0;

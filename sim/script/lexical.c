@@ -10,8 +10,10 @@
 
 #include "common/log/alarm.h"
 #include "common/msg/messages.h"
+#include "sim/data/blank.h"
 #include "sim/harness/clauses.h"
 #include "sim/harness/nearest.h"
+#include "sim/script/names.h"
 
 #define NAMES_MAX 256
 
@@ -267,7 +269,8 @@ static void check_args(struct lexer ahead, const struct sim_verb *verb)
 		/* "x" .. y is no text yet. */
 		if (ahead.now.kind != TEXT || !ahead.now.whole || is(&ahead.next, "."))
 			return;
-		if (sim_arg_check(&verb->args[k], ahead.now.text, e->topology, any_app, NULL,
+		if (sim_arg_check(&verb->args[k], ahead.now.text,
+				  e->polled && !e->complete ? NULL : e->topology, any_app, NULL,
 				  &why) < 0)
 			engine_mistake(e, ahead.now.line, ahead.now.text, "%s: %s", verb->name,
 				       why.text);
@@ -299,11 +302,21 @@ static void check_verb(struct lexer *l)
 /* clause "CMF-01", within "2s"; the text is the next token, or in brackets. */
 static void check_word(struct lexer *l)
 {
-	const struct token *t = is(&l->next, "(") ? &l->third : &l->next;
+	struct token plain = is(&l->next, "(") ? l->third : l->next;
+	const struct token *t = &plain;
 	char id[SIM_NAME_SIZE];
 
 	if (t->kind != TEXT || !t->whole)
 		return;
+	sim_blank_normalize(plain.text, strlen(plain.text), SIM_SYNTAX_PLAIN);
+	sim_blank_trim(plain.text);
+	/* --clause also selects by what follows a loop that the check pass did not leave. */
+	if (is(&l->now, "clause") && l->e->polled && !l->e->complete &&
+	    !engine_line_at(l->e, t->line)->judged) {
+		struct sim_judged *j = engine_judge(l->e, t->line);
+
+		snprintf(j->clause, sizeof(j->clause), "%.39s", t->text);
+	}
 	if (is(&l->now, "within") && (!*t->text || sim_time_parse(t->text) < 0))
 		engine_mistake(l->e, t->line, t->text,
 			       "within: write a time as \"500ms\", \"2s\" or \"1m\"");
@@ -365,6 +378,84 @@ void lexical_check(struct engine *e)
 	for (begin(l, e); l->now.kind != END && !e->fatal; step(l)) {
 		check(l, of_table);
 		of_table = is(&l->now, ".") || is(&l->now, ":");
+	}
+	free(l);
+}
+
+/* ---- survey -------------------------------------------------------------------------- */
+
+#define BLOCKS_MAX 256 /* more than Lua can nest */
+
+static bool introduces_names(const struct token *method)
+{
+	for (int subject = 0; subject < SIM_SUBJECTS; subject++) {
+		const struct sim_verb *verb = sim_verb((enum sim_subject)subject, method->text);
+
+		for (unsigned i = 0; verb && i < sim_verb_args(verb); i++)
+			if (names_in_argument(verb, i))
+				return true;
+	}
+	return is(method, "app") || is(method, "spawn");
+}
+
+static bool is_operator(const struct token *t)
+{
+	return is(t, "and") || is(t, "or") || is(t, "not") ||
+	       (t->kind == OTHER && *t->text && strchr("=~<>+-*/.", *t->text));
+}
+
+/* The condition after "until" belongs to the loop, and may continue on further lines. */
+static void survey_until(struct lexer ahead)
+{
+	int brackets = 0;
+
+	do {
+		struct engine_line *line;
+
+		step(&ahead);
+		line = engine_line_at(ahead.e, ahead.now.line);
+		line->open_loop = line->exit_test = true;
+		brackets += is(&ahead.now, "(") + is(&ahead.now, "{") - is(&ahead.now, ")") -
+			    is(&ahead.now, "}");
+	} while (ahead.next.kind != END && !is(&ahead.next, "until") &&
+		 (brackets > 0 || ahead.next.line == ahead.now.line || is_operator(&ahead.now) ||
+		  is_operator(&ahead.next)));
+}
+
+void lexical_survey(struct engine *e)
+{
+	struct lexer *l = calloc(1, sizeof(*l));
+	bool open[BLOCKS_MAX] = { false }; /* by depth: inside an open loop */
+	bool header = false;		   /* between "while" and "do" */
+	int depth = 0;
+
+	if (!l)
+		abort();
+	for (begin(l, e); l->now.kind != END; step(l)) {
+		const struct token *t = &l->now;
+		struct engine_line *line = engine_line_at(e, t->line);
+
+		header = header || is(t, "while") || (is(t, "huge") && is(&l->next, "do"));
+		if (depth < BLOCKS_MAX - 1 &&
+		    (is(t, "do") || is(t, "repeat") || is(t, "if") || is(t, "function"))) {
+			depth++;
+			open[depth] = open[depth - 1] || header || is(t, "repeat");
+			header = header && !is(t, "do");
+		}
+		/* A label can start a loop with goto. */
+		open[depth] = open[depth] || (is(t, ":") && is(&l->next, ":"));
+		line->open_loop = line->open_loop || header || open[depth];
+		if (is(t, "until"))
+			survey_until(*l);
+		if (depth > 0 && (is(t, "end") || is(t, "until")))
+			depth--;
+		if (is(t, ":") && introduces_names(&l->next))
+			line->introductions++;
+		line->exit_test = line->exit_test || header || is(t, "break");
+		e->may_administer = e->may_administer || is(t, "administer");
+		e->may_spawn = e->may_spawn || (is(t, ":") && is(&l->next, "spawn"));
+		if (is(t, "error") && (is(&l->next, "(") || l->next.kind == TEXT))
+			e->run->checks = true;
 	}
 	free(l);
 }

@@ -7,6 +7,7 @@
 #include "common/msg/messages.h"
 #include "sim/harness/wrap.h"
 #include "sim/script/fiber.h"
+#include "sim/script/loops.h"
 #include "sim/script/option.h"
 
 #define QUIET_NS 500000000LL /* nothing new for so long: at rest */
@@ -67,7 +68,7 @@ int64_t engine_time(lua_State *L, int i, const char *what)
 {
 	struct option *o = option_at(L, i);
 	int64_t ns = o && o->kind == OPTION_WITHIN   ? o->ns
-		     : lua_type(L, i) == LUA_TSTRING ? sim_time_parse(lua_tostring(L, i))
+		     : lua_type(L, i) == LUA_TSTRING ? sim_time_parse(engine_plain_text(L, i))
 						     : -1;
 
 	if (ns < 0)
@@ -92,6 +93,7 @@ static void need_host(lua_State *L, const struct engine *e)
 {
 	if (!e->topology)
 		engine_raise(L, SIM_USAGE, "there is no cluster yet");
+	loops_step(L);
 }
 
 static int passed(lua_State *L, int status, lua_KContext ctx)

@@ -1,12 +1,12 @@
 /* rehome new: a scenario that runs as it stands, or a transcript for --rewrite to complete. */
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/stat.h>
 
 #include "common/base/shell_text.h"
+#include "sim/data/output.h"
 #include "sim/harness/command.h"
 #include "sim/script/script.h"
 
@@ -100,7 +100,8 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 		"-- What is shown, and why.\n--\n"
 		"-- rehome run FILE --host=virtual --narrate; verbs are in docs/verbs.md, the rest "
 		"in "
-		"docs/scenarios.md.\n\nlocal c = cluster \"%s\"\n",
+		"docs/scenarios.md.\n\nstrict() -- a refused action fails the scenario\n\n"
+		"local c = cluster \"%s\"\n",
 		c->topology);
 	if (c->caller && c->called)
 		write_call(f, c);
@@ -132,26 +133,24 @@ static int make(const char *path, bool transcript, const char *topology, struct 
 {
 	struct cast cast = { .topology = topology };
 	struct sim_topology *t;
-	FILE *f;
-	int fd;
+	struct sim_output out;
+	struct stat st;
 
+	if (lstat(path, &st) == 0)
+		return sim_fail(err, SIM_USAGE, "new: %s: %s", path, strerror(EEXIST));
 	if (sim_topology_load(&t, topology, err) < 0)
 		return -1;
-	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-	f = fd < 0 ? NULL : fdopen(fd, "w");
-	if (!f) {
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0) {
 		sim_topology_destroy(&t);
-		return sim_fail(err, SIM_USAGE, "new: %s: %s", path, strerror(errno));
+		return -1;
 	}
 	find_cast(t, &cast);
 	if (transcript)
-		write_transcript(f, &cast);
+		write_transcript(out.file, &cast);
 	else
-		write_scenario(f, t, &cast);
+		write_scenario(out.file, t, &cast);
 	sim_topology_destroy(&t);
-	if (fclose(f) != 0)
-		return sim_fail(err, SIM_USAGE, "new: %s: %s", path, strerror(errno));
-	return 0;
+	return sim_output_commit(&out, err);
 }
 
 int sim_new_command(struct sim_command *command, struct sim_error *err)

@@ -28,7 +28,7 @@ static struct option *push_option(lua_State *L, enum option_kind kind)
 
 static int make_within(lua_State *L)
 {
-	const char *text = lua_type(L, 1) == LUA_TSTRING ? lua_tostring(L, 1) : "";
+	const char *text = engine_plain_text(L, 1);
 	int64_t ns = sim_time_parse(text);
 
 	if (ns < 0 || !*text)
@@ -54,7 +54,7 @@ static void no_clause(lua_State *L, const char *id)
 
 static int make_clause(lua_State *L)
 {
-	const char *text = lua_type(L, 1) == LUA_TSTRING ? lua_tostring(L, 1) : "";
+	const char *text = engine_plain_text(L, 1);
 	struct option *o;
 
 	for (const char *p = text; *p || p == text;) {
@@ -139,7 +139,7 @@ static int make_after(lua_State *L)
 
 static int make_times(lua_State *L)
 {
-	lua_Integer n = lua_isinteger(L, 1) ? lua_tointeger(L, 1) : 0;
+	lua_Integer n = lua_type(L, 1) == LUA_TNUMBER ? lua_tointeger(L, 1) : 0;
 
 	if (n < 1 || n > 1000000)
 		engine_raise(L, SIM_USAGE, "times: how often? 1 to 1000000");
@@ -154,6 +154,11 @@ static int make_sequence(lua_State *L)
 			     "sequence: a list of 1 to %d { \"Event\", field = value }",
 			     WANTED_STEPS);
 	lua_settop(L, 1);
+	for (lua_pushnil(L); lua_next(L, 1); lua_pop(L, 1))
+		if (lua_type(L, -2) == LUA_TSTRING)
+			engine_blame(L, lua_tostring(L, -2),
+				     "sequence: '%s' belongs inside the braces of an event",
+				     lua_tostring(L, -2));
 	luaL_setmetatable(L, SEQUENCE);
 	return 1;
 }

@@ -1,5 +1,4 @@
 /* A scenario's life: read, checked, rehearsed, run. */
-#include <errno.h>
 #include <lauxlib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,38 +9,63 @@
 #include "common/db/db.h"
 #include "sim/script/fiber.h"
 #include "sim/script/live_trace.h"
+#include "sim/script/loops.h"
+#include "sim/script/names.h"
+#include "sim/script/refusal.h"
 #include "sim/script/saw.h"
 #include "sim/script/transcript.h"
 
-#define SCENARIO_MAX (1u << 20)
-
-static char *read_file(const char *path, size_t *n, struct sim_error *err)
+/* The value that the file returned is on top of the stack. */
+static void require_cluster(struct engine *e)
 {
-	FILE *f = fopen(path, "re");
-	char *text;
+	if (e->topology || e->run->asserts)
+		return;
+	lua_pushliteral(e->L, "nodes");
+	e->run->is_topology = lua_istable(e->L, -2) && lua_rawget(e->L, -2) != LUA_TNIL;
+	if (e->run->is_topology && e->mode == ENGINE_CHECK)
+		return;
+	e->fatal = true;
+	sim_fail(&e->err, SIM_USAGE, "%s:1: %s", e->path,
+		 e->run->is_topology ? SIM_NOT_A_SCENARIO
+				     : "this is not a scenario: it starts no cluster; 'rehome new "
+				       "scenario NAME' writes an example");
+}
 
-	if (!f) {
-		sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
-		return NULL;
+static void end_check(struct engine *e)
+{
+	bool all_names = !(e->may_administer && e->queried);
+
+	loops_end_check(e);
+	e->run->spawns = e->run->spawns || (!e->complete && e->may_spawn);
+	for (int line = 1; line <= e->lines_n; line++)
+		all_names = all_names && e->lines[line].introductions <= 0;
+	/* Otherwise the run decides. */
+	if (all_names)
+		names_resolve(e);
+	if (!e->transcript && !e->fatal)
+		lexical_check(e);
+}
+
+/* A Lua function, so that it can raise errors. */
+static int end_run(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+
+	refusals_await(e);
+	engine_interrupted(L);
+	engine_broken(L, SIM_BROKEN);
+	return 0;
+}
+
+static void judge_run(struct engine *e)
+{
+	e->ended_ns = sim_host_now(e->host);
+	names_resolve(e);
+	if (!e->fatal && !e->transcript) {
+		lua_pushcfunction(e->L, end_run);
+		lua_pcall(e->L, 0, 0, 0);
 	}
-	text = malloc(SCENARIO_MAX + 2);
-	if (!text)
-		abort();
-	errno = 0;
-	*n = fread(text, 1, SCENARIO_MAX + 1, f);
-	if (ferror(f) || *n > SCENARIO_MAX) {
-		sim_fail(err, SIM_USAGE, "%s: %s", path,
-			 errno ? strerror(errno) : "it is larger than 1 MiB");
-		free(text);
-		text = NULL;
-	}
-	if (text) {
-		text[*n] = '\0';
-		if (!strncmp(text, "\xef\xbb\xbf", 3)) /* some editors begin with a mark */
-			memmove(text, text + 3, (*n -= 3) + 1);
-	}
-	fclose(f);
-	return text;
+	refusals_judge(e);
 }
 
 static int execute(struct engine *e)
@@ -49,7 +73,7 @@ static int execute(struct engine *e)
 	char chunk[60];
 	size_t n;
 	char *code = NULL;
-	char *text = read_file(e->path, &n, &e->err);
+	char *text = source_read(e, &n);
 
 	if (!text)
 		return -1;
@@ -66,14 +90,22 @@ static int execute(struct engine *e)
 	narrate_open(e);
 	lesson_open(e);
 	actors_open(e);
+	refusals_open(e);
 	if (code)
 		transcript_open(e);
-	if (luaL_loadbufferx(e->L, code ? code : text, n, chunk, "t") != LUA_OK ||
-	    lua_pcall(e->L, 0, 0, 0) != LUA_OK)
+	else
+		lexical_survey(e);
+	e->complete = luaL_loadbufferx(e->L, code ? code : text, n, chunk, "t") == LUA_OK &&
+		      lua_pcall(e->L, 0, 1, 0) == LUA_OK;
+	if (!e->complete)
 		engine_take_error(e);
-	if (e->mode == ENGINE_CHECK && !code && !e->fatal)
-		lexical_check(e);
+	else if (!e->fatal)
+		require_cluster(e);
+	if (e->mode == ENGINE_CHECK)
+		end_check(e);
 	fibers_end(e);
+	if (e->history)
+		judge_run(e);
 	if (code && !e->fatal && e->mode == ENGINE_RUN && e->run->options.rewrite)
 		e->fatal = transcript_rewrite(e) < 0;
 	transcript_end(e);
@@ -90,21 +122,34 @@ static void engine_begin(struct engine *e, struct sim_run *run, enum engine_mode
 	memset(e, 0, sizeof(*e));
 	e->mode = mode;
 	e->run = run;
+	e->actions = actions_new();
 	e->path = run->path;
 	snprintf(e->chunk, sizeof(e->chunk), "%.49s", slash ? slash + 1 : run->path);
 	e->dir.lock = e->dir.number = -1;
 	prng_key(&e->random, run->options.seed, "scenario", "math.random");
 }
 
+/* A program can still fail while it shuts down; the report must then say so. */
+static void shut_down(struct engine *e)
+{
+	enum sim_exit before = e->run->verdict;
+
+	bundle_end(e);
+	if (e->run->verdict == before)
+		return;
+	crash_log_collect(e);
+	bundle_write(e);
+}
+
 static void engine_end(struct engine *e)
 {
 	if (e->L)
 		lua_close(e->L);
-	sim_history_destroy(&e->history);
 	if (e->live && e->host)
 		live_trace_update(e->live, e->host);
 	if (e->host)
-		bundle_end(e);
+		shut_down(e);
+	sim_history_destroy(&e->history);
 	sim_host_destroy(&e->host);
 	live_trace_destroy(&e->live);
 	if (e->db)
@@ -113,6 +158,9 @@ static void engine_end(struct engine *e)
 		sim_run_dir_remove(&e->dir);
 	sim_topology_destroy(&e->topology);
 	free(e->pauses);
+	free(e->lines);
+	names_free(e);
+	actions_destroy(&e->actions);
 }
 
 static void forget_told(struct sim_told **list, size_t *n)
@@ -130,10 +178,14 @@ static void forget(struct sim_run *run)
 	free(run->judged);
 	run->judged = NULL;
 	run->judged_n = 0;
+	free(run->refusals);
+	run->refusals = NULL;
+	run->refusals_n = 0;
+	free(run->log);
 	free(run->last);
 	free(run->state);
 	free(run->ladder);
-	run->last = run->state = run->ladder = NULL;
+	run->log = run->last = run->state = run->ladder = NULL;
 	sim_saw_destroy(&run->saw);
 	forget_told(&run->said, &run->said_n);
 	forget_told(&run->times, &run->times_n);
@@ -193,11 +245,11 @@ void sim_run_repeat(struct sim_run *run)
 		snprintf(busy, sizeof(busy), " --busy %dms", o->busy_ms);
 	mutants_names(o->mutants, mutants, sizeof(mutants));
 	snprintf(run->repeat, sizeof(run->repeat),
-		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s",
+		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s",
 		 shell_text(run->path, path, sizeof(path)), o->real ? "real" : "virtual",
 		 (unsigned long long)o->seed, speed, busy, run->spawns ? " --allow-spawn" : "",
-		 o->strict_budgets ? " --strict-budgets" : "", *mutants ? " --mutant " : "",
-		 mutants);
+		 o->strict ? " --strict" : "", o->strict_budgets ? " --strict-budgets" : "",
+		 *mutants ? " --mutant " : "", mutants);
 }
 
 /* What was begun and not judged to its end is as unknown as the run; where nothing could be judged,
@@ -230,13 +282,14 @@ static void looked_back(struct engine *e, bool bundle)
 	struct sim_run *run = e->run;
 
 	run->trace_hash = sim_host_trace_hash(e->host);
-	run->took_ns = engine_took(e, run->ready_ns, sim_host_now(e->host));
+	run->took_ns = engine_took(e, run->ready_ns, e->ended_ns);
 	run->slack_ns = sim_host_slack(e->host, NULL);
 	sim_host_unstruck(e->host, run->unstruck, sizeof(run->unstruck));
 	if (run->options.strict_budgets && run->verdict == SIM_PASSED)
 		hold_to_budgets(run);
 	if (!bundle)
 		return;
+	crash_log_collect(e);
 	if (run->verdict != SIM_PASSED && run->options.explain)
 		bundle_explain(e);
 	bundle_write(e);

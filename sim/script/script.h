@@ -12,8 +12,11 @@
 #include <stdio.h>
 
 #include "sim/harness/host.h"
+#include "sim/report/report.h"
 
 #define SIM_DOING_SIZE 200
+#define SIM_NOT_A_SCENARIO                                                                         \
+	"this is a topology, not a scenario; pass it to cluster or to 'rehome up'"
 
 struct sim_run;
 struct sim_run_dir;
@@ -63,6 +66,7 @@ struct sim_run_options {
 	bool step;    /* waits for Enter before each fault */
 	bool saw;     /* what applications were told is kept, to be compared */
 	bool calm;    /* before each verb all hear out what is under way */
+	bool strict;  /* an unexpected refusal fails the run */
 	bool strict_budgets; /* what is over its budget has failed */
 	bool allow_spawn;    /* it may start programs of this machine (c:spawn) */
 	bool explain;	     /* of a run that did not pass: last, state and ladder are made */
@@ -117,9 +121,12 @@ struct sim_run {
 	char path[512];
 	char title[64]; /* file name without .lua */
 	struct sim_run_options options;
-	bool spawns;  /* it starts programs of this machine, and is for the real host */
-	bool asserts; /* it has verdicts of its own, by assert() */
-	bool seeded;  /* its seed is its own: it shows what happens by chance */
+	bool spawns;	     /* it starts programs of this machine, and is for the real host */
+	bool asserts;	     /* it has verdicts of its own, by assert() */
+	bool checks;	     /* it can fail by error() or c:rest(), or is a lesson */
+	bool is_topology;    /* the check found a topology, which cannot be run */
+	uint64_t loop_steps; /* that the check pass needed; see loops.h */
+	bool seeded;	     /* its seed is its own: it shows what happens by chance */
 	enum sim_exit verdict;
 	struct sim_error err; /* why it is not passed; begins with file:line where there is one */
 	uint64_t trace_hash;  /* virtual host */
@@ -131,6 +138,9 @@ struct sim_run {
 	int64_t slack_ns;   /* real host: what deadlines were given in addition, at last */
 	struct sim_judged *judged;
 	size_t judged_n;
+	struct sim_report_refusal *refusals; /* that the scenario did not expect */
+	size_t refusals_n;
+	char *log; /* last output and log path of crashed applications; may be NULL */
 	struct sim_told *said;
 	size_t said_n;
 	struct sim_told *times;
@@ -157,6 +167,8 @@ void sim_run_repeat(struct sim_run *run);
 char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real);
 void sim_saw_destroy(struct sim_saw **saw);
 
+/* run->refusals as a JSON array, which the caller owns. */
+json_t *sim_run_refusals(const struct sim_run *run);
 /* What times.json holds; the caller's. */
 json_t *sim_run_times(const struct sim_run *run);
 /* Something took longer than its budget: what, and how long. */

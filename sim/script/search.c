@@ -7,6 +7,7 @@
 #include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
+#include "sim/script/actions.h"
 
 void search_begin(struct search *s, struct engine *e, const struct wanted *w)
 {
@@ -74,6 +75,13 @@ static bool step_is(const struct wanted_step *step, const struct sim_event *even
 	return is;
 }
 
+/* A matcher expects a refusal if it names the error, not if it accepts any response. */
+static bool names_error(const struct wanted_step *step)
+{
+	return *wanted_field(step, "result") || *wanted_field(step, "code") ||
+	       *wanted_field(step, "text") || *wanted_field(step, "status");
+}
+
 bool search_look(struct search *s)
 {
 	struct sim_history *h = s->engine->history;
@@ -87,6 +95,8 @@ bool search_look(struct search *s)
 		if (!search_actor(s, event) || !step_is(&s->wanted->steps[s->step], event))
 			continue;
 		s->last = s->next;
+		if (event->refused && names_error(&s->wanted->steps[s->step]))
+			actions_at(s->engine->actions, event->refused)->expected = true;
 		if (++s->step == s->wanted->steps_n && ++s->count < s->wanted->times)
 			s->step = 0;
 	}

@@ -6,6 +6,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/data/output.h"
+#include "sim/harness/host.h"
+
 /* What addr2line says of "PATH(+0xOFFSET) [...]". */
 static void put_place(const char *line, FILE *to)
 {
@@ -49,13 +52,17 @@ bool stack_copy(FILE *from, FILE *to)
 static bool copy(const char *from, const char *to)
 {
 	FILE *in = fopen(from, "re");
-	FILE *out = in ? fopen(to, "we") : NULL;
-	bool any = out && stack_copy(in, out);
+	struct sim_output out;
+	struct sim_error unread;
+	bool any = false;
 
-	if (in)
-		fclose(in);
-	if (out)
-		fclose(out);
+	if (!in)
+		return false;
+	if (sim_output_open(&out, to, SIM_OUTPUT_STREAM, &unread) == 0) {
+		any = stack_copy(in, out.file);
+		sim_output_commit(&out, &unread);
+	}
+	fclose(in);
 	return any;
 }
 
@@ -74,7 +81,6 @@ bool stack_copy_logs(const char *from, const char *to)
 		if (n < 5 || strcmp(e->d_name + n - 4, ".log") != 0 ||
 		    !strcmp(e->d_name, "alarms.log") || stat(source, &st) < 0 || st.st_size == 0)
 			continue;
-		mkdir(to, 0777);
 		snprintf(target, sizeof(target), "%.600s/%.255s", to, e->d_name);
 		any = copy(source, target) || any;
 	}

@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include "common/log/alarm.h"
-#include "sdl/view/fields.h"
 #include "sim/harness/nearest.h"
+#include "sim/script/loops.h"
+#include "sim/script/matcher.h"
 #include "sim/script/option.h"
 
 static const char *keep(lua_State *L, struct wanted *w, const char *text)
@@ -21,17 +22,6 @@ static const char *keep(lua_State *L, struct wanted *w, const char *text)
 	return w->texts + w->texts_n - n;
 }
 
-static void no_alarm(lua_State *L, const char *name)
-{
-	struct sim_nearest near;
-
-	sim_nearest_begin(&near, name);
-	for (int i = 0; i < ALARM_IDS; i++)
-		sim_nearest_try(&near, alarm_def((enum alarm_id)i)->name);
-	engine_blame(L, name, "there is no alarm '%s': a cluster's events are its alarms%s", name,
-		     sim_nearest_says(&near));
-}
-
 static void read_event(lua_State *L, struct wanted *w, const char *name)
 {
 	struct sim_nearest near;
@@ -42,8 +32,7 @@ static void read_event(lua_State *L, struct wanted *w, const char *name)
 	step = &w->steps[w->steps_n++];
 	step->name = keep(L, w, name);
 	if (w->actor.kind == ACTOR_CLUSTER) {
-		if (alarm_by_name(name) == ALARM_IDS)
-			no_alarm(L, name);
+		matcher_check_alarm(L, name);
 		return;
 	}
 	if (!strncmp(name, "jtapi.", 6)) {
@@ -56,7 +45,8 @@ static void read_event(lua_State *L, struct wanted *w, const char *name)
 	}
 	if (step->signal == SIG_NONE)
 		engine_blame(L, name, "there is no event '%s'%s", name,
-			     sim_nearest_signal(&near, name));
+			     alarm_by_name(name) != ALARM_IDS ? "; alarms are events of the cluster"
+							      : sim_nearest_signal(&near, name));
 }
 
 /* Its value is the number of a node, which a scenario writes by name. The alarms' NodeID is a name itself. */
@@ -84,8 +74,7 @@ static const char *value_of(lua_State *L, struct wanted *w, const char *field)
 	case LUA_TBOOLEAN:
 		return lua_toboolean(L, -1) ? "true" : "false";
 	case LUA_TNUMBER:
-		lua_pushvalue(L, -1);
-		field = keep(L, w, lua_tostring(L, -1));
+		field = keep(L, w, engine_push_number(L, -1));
 		lua_pop(L, 1);
 		return field;
 	case LUA_TSTRING:
@@ -102,70 +91,6 @@ static const char *value_of(lua_State *L, struct wanted *w, const char *field)
 	}
 }
 
-/* Of an alarm: its own parameters, and those that say where it comes from. */
-static void check_parameter(lua_State *L, const struct wanted_step *step, const char *field)
-{
-	static const char *const common[] = { "AppID", "ClusterID", "NodeID" };
-	const struct alarm_def *def = alarm_def(alarm_by_name(step->name));
-	struct sim_nearest near;
-
-	sim_nearest_begin(&near, field);
-	for (size_t i = 0; i < 3 + ALARM_PARAMS_MAX; i++) {
-		const char *name = i < 3 ? common[i] : def->params[i - 3];
-
-		if (!name)
-			break;
-		if (!strcmp(name, field))
-			return;
-		sim_nearest_try(&near, name);
-	}
-	engine_blame(L, field, "alarm %s has no parameter '%s'%s", step->name, field,
-		     sim_nearest_says(&near));
-}
-
-static void no_node(lua_State *L, const struct engine *e, const char *name)
-{
-	struct sim_nearest near;
-
-	engine_blame(L, name, "there is no node '%s' in %s%s", name, engine_topology(e)->name,
-		     sim_nearest_node(&near, engine_topology(e), name));
-}
-
-static void check_field(lua_State *L, const struct wanted *w, const struct wanted_step *step,
-			const char *field, const char *value)
-{
-	struct engine *e = engine_of(L);
-	struct sim_nearest near;
-	char why[300] = "";
-
-	if (w->actor.kind == ACTOR_CLUSTER) {
-		check_parameter(L, step, field);
-	} else if (!sdl_field_known(step->signal, field)) {
-		sim_nearest_begin(&near, field);
-		for (unsigned i = 0; sdl_field_at(step->signal, i); i++)
-			sim_nearest_try(&near, sdl_field_at(step->signal, i));
-		engine_blame(L, field, "%s has no field '%s'%s", step->name, field,
-			     sim_nearest_says(&near));
-	}
-	if (!strcmp(value, SIM_VALUE_ANY))
-		return;
-	if (is_node_number(w, field) && value[strspn(value, "0123456789")])
-		no_node(L, e, value);
-	if (w->actor.kind == ACTOR_CLUSTER) {
-		if (!strcmp(field, "NodeID") && engine_names(e) &&
-		    !sim_topology_node(engine_names(e), value))
-			no_node(L, e, value);
-		return;
-	}
-	if (!strcmp(field, "device") && *value && engine_names(e) &&
-	    !sim_topology_device(engine_names(e), value))
-		engine_blame(L, value, "there is no device '%s' in %s%s", value,
-			     engine_topology(e)->name,
-			     sim_nearest_device(&near, engine_topology(e), value));
-	if (!sdl_field_accepts(step->signal, field, value, why, sizeof(why)))
-		engine_blame(L, value, "%s: %s", step->name, why);
-}
-
 /* Named fields of the table on top, by the order of their names. */
 static void read_fields(lua_State *L, struct wanted *w, struct wanted_step *step)
 {
@@ -173,7 +98,8 @@ static void read_fields(lua_State *L, struct wanted *w, struct wanted_step *step
 		const char *field;
 		unsigned at = step->fields_n;
 
-		if (lua_type(L, -2) == LUA_TNUMBER)
+		if (lua_type(L, -2) == LUA_TNUMBER && lua_type(L, -1) == LUA_TSTRING &&
+		    !strcmp(lua_tostring(L, -1), step->name))
 			continue;
 		if (lua_type(L, -2) != LUA_TSTRING || step->fields_n == WANTED_FIELDS)
 			engine_raise(L, SIM_USAGE, "%s: write { field = value }", step->name);
@@ -186,7 +112,10 @@ static void read_fields(lua_State *L, struct wanted *w, struct wanted_step *step
 		step->fields[at] = field;
 		step->values[at] = value_of(L, w, field);
 		step->fields_n++;
-		check_field(L, w, step, field, step->values[at]);
+		if (w->actor.kind == ACTOR_CLUSTER)
+			matcher_check_parameter(L, step->name, field, step->values[at]);
+		else
+			matcher_check_field(L, w, step, field, step->values[at]);
 	}
 }
 
@@ -267,6 +196,9 @@ void wanted_read(lua_State *L, int n, struct wanted *w)
 	}
 	if (!w->steps_n)
 		engine_raise(L, SIM_USAGE, "which event?");
+	for (unsigned i = 0; i < w->steps_n && w->actor.kind != ACTOR_CLUSTER; i++)
+		matcher_check_event(L, w, &w->steps[i]);
+	loops_step(L);
 	if (!w->has_from) {
 		w->from = e->view.from;
 		w->from_ns = e->view.from_ns;

@@ -5,7 +5,7 @@
 #include "sim/script/engine.h"
 
 #define WANTED_STEPS  16
-#define WANTED_FIELDS 12
+#define WANTED_FIELDS 16
 
 struct wanted_step {
 	uint16_t signal;  /* SIG_NONE: an alarm */

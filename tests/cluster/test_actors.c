@@ -195,12 +195,13 @@ END_TEST
 START_TEST(a_run_with_actors_depends_on_the_seed_alone)
 {
 	static const char text[] = PHONES
+		"local m = mark()\n"
 		"every(\"700ms\", function() b:call \"1003\"; advance \"200ms\"; b:hangup() end)\n"
 		"parallel { function() for i = 1, 3 do a:call \"1004\"; advance \"900ms\"; "
 		"a:hangup() end end,\n"
 		"function() advance(math.random(500) .. \"ms\"); c:kill(\"ccm1\", "
 		"\"callmanager\") "
-		"end }\nadvance \"3s\"";
+		"end }\nadvance \"3s\"\nassert(seen(c, \"SDLLinkOOS\", m) > 0)";
 	struct sim_run *one = scenario_run(text, 3);
 	struct sim_run *two = scenario_run(text, 3);
 

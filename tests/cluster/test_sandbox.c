@@ -28,7 +28,7 @@ START_TEST(sorting_keeps_equals_in_their_order_whatever_compares_them)
 			"assert(x[1] < y[1] or (x[1] == y[1] and x[2] < y[2])) end");
 	/* A comparison that contradicts itself ends, too. */
 	scenario_passes("local t = {}\nfor i = 1, 200 do t[i] = i end\n"
-			"table.sort(t, function() return true end)");
+			"table.sort(t, function() return true end)\nassert(#t == 200)");
 	scenario_passes(
 		"local t = { 'b', 'a', 'c' }\ntable.sort(t)\nassert(table.concat(t) == 'abc')");
 }

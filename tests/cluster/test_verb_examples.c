@@ -27,8 +27,12 @@ struct before {
 #define POINT	"ivr:open \"CTIRP_5000\""
 #define HEARD	PORT ";a:call \"6001\";ivr:answer \"CTIP_6001\""
 #define CALLED	PHONE ";b:call \"1001\";a:answer()"
-#define WEB	"c:activate(\"ccm1\", \"webdialer\");web = c:app \"ccm1:webdialer\""
-#define TWO	CALL ";b:hold();" PORT ";ivr:call(\"CTIP_6001\", \"1002\");b:answer();b:select \"1001\""
+#define SUPER	"c:join_group(\"ivr\", \"Standard CTI Allow Control of All Devices\")"
+#define WEB                                                                                        \
+	"c:administer \"add enduser ada --password secret\";c:associate(\"ada\", "                 \
+	"\"SEP000000000001\");"                                                                    \
+	"c:activate(\"ccm1\", \"webdialer\");web = c:app \"ccm1:webdialer\""
+#define TWO CALL ";b:hold();" PORT ";ivr:call(\"CTIP_6001\", \"1002\");b:answer();b:select \"1001\""
 /* Of who has a desk, and its number. */
 #define RINGS(number)	  "a:call \"" number "\""
 #define TALK(who, number) RINGS(number) ";" who ":answer()"
@@ -66,12 +70,17 @@ static const struct before befores[] = {
 	{ SIM_ON_PHONE, "rmlstc", TWO ";b:join()" },
 	{ SIM_ON_PHONE, "pickup", PORT ";ivr:call(\"CTIP_6001\", \"1001\")" },
 	{ SIM_ON_PHONE, "qrt", PHONE ";" CALL },
+	{ SIM_ON_APP, "filter",
+	  "c:join_group(\"ivr\", \"Standard CTI Allow Call Park Monitoring\")" },
+	{ SIM_ON_APP, "acquire", SUPER },
+	{ SIM_ON_APP, "deacquire",
+	  SUPER ";c:dissociate(\"ivr\", \"CTIP_6001\");ivr:acquire \"CTIP_6001\"" },
 	{ SIM_ON_APP, "close", POINT },
 	{ SIM_ON_APP, "lineopen", POINT ";ivr:lineclose(\"CTIRP_5000\", \"5000\")" },
 	{ SIM_ON_APP, "lineclose", POINT },
 	{ SIM_ON_APP, "accept", POINT ";a:call \"5000\"" },
 	{ SIM_ON_APP, "answer", OFFERED },
-	{ SIM_ON_APP, "redirect", POINT ";a:call \"5000\"" },
+	{ SIM_ON_APP, "redirect", PORT ";" POINT ";a:call \"5000\"" },
 	{ SIM_ON_APP, "hold", TALKS },
 	{ SIM_ON_APP, "retrieve", TALKS ";ivr:hold \"CTIP_6001\"" },
 	{ SIM_ON_APP, "drop", TALKS },
@@ -97,9 +106,10 @@ static const struct before befores[] = {
 	{ SIM_ON_APP, "auto", POINT },
 	{ SIM_ON_APP, "setrtp",
 	  "ivr:media \"hand\";" POINT ";a:call \"5000\";ivr:answer \"CTIRP_5000\"" },
-	{ SIM_ON_APP, "provider_open", "ivr:provider_close()" },
+	{ SIM_ON_APP, "provider_open",
+	  "ivr:provider_close();c:administer \"change applicationuser ivr --password guess\"" },
 	{ SIM_ON_WEBDIALER, "make_call", WEB },
-	{ SIM_ON_WEBDIALER, "end_call", WEB },
+	{ SIM_ON_WEBDIALER, "end_call", WEB ";web:make_call(\"ada\", \"secret\", \"1002\")" },
 	{ SIM_ON_WEBDIALER, "profile", WEB },
 	DESK(SIM_ON_SOFTPHONE, "desk", "1003"),
 	DESK(SIM_ON_ATTENDANT, "reception", "1004"),
@@ -209,7 +219,10 @@ static void run_line(const struct sim_verb *verb)
 	for (const char *acts = before(verb); *acts;) {
 		size_t n = strcspn(acts, ";");
 
-		put_line(f, acts, n);
+		/* Transcripts cannot add users, and do not wait for the requests that need them. */
+		if (strncmp(acts, "c:administer", 12) != 0 &&
+		    strncmp(acts, "c:associate(\"ada", 16) != 0)
+			put_line(f, acts, n);
 		acts += n + (acts[n] == ';');
 	}
 	sim_verb_example(verb, line, sizeof(line));

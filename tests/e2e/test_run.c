@@ -243,7 +243,7 @@ START_TEST(ways_to_look_at_a_run_that_do_not_go_together_are_refused)
 		{ "--host=real --trace t.txt", "--trace is for the virtual host" },
 		{ "--record-size 0", "--record-size is 1 to 1024" },
 		{ "--record-size 1025", "--record-size is 1 to 1024" },
-		{ "--trace /nowhere/t.txt", "/nowhere/t.txt: No such file" },
+		{ "--trace /dev/null/t.txt", "Not a directory" },
 	};
 
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {

@@ -132,8 +132,9 @@ START_TEST(what_cannot_be_chosen_is_refused)
 	rehome_says("scenario is missing; usage: run SCENARIO [");
 	rehome_says(" [--mutant MUTANT]\n"); /* to its end */
 	ck_assert_int_eq(
-		rehome_run("run %s/s --no-report --junit /no/j.xml --name one", rehome_place), 2);
-	rehome_says("/no/j.xml: No such file");
+		rehome_run("run %s/s --no-report --junit /dev/null/j.xml --name one", rehome_place),
+		2);
+	rehome_says("Not a directory");
 	ck_assert(!rehome_said("passed")); /* before anything runs */
 	rehome_write("taken", "");
 	ck_assert_int_eq(
@@ -151,7 +152,7 @@ END_TEST
 START_TEST(runs_are_told_as_tap)
 {
 	ck_assert_int_eq(rehome_run("run %s/s --tap --report %s/r", rehome_place, rehome_place), 1);
-	ck_assert(!strncmp(rehome_output, "TAP version 14\nok 1 - ", 22));
+	ck_assert(!strncmp(rehome_output, "TAP version 13\nok 1 - ", 22));
 	rehome_says("not ok 3 - ");
 	rehome_says("  verdict: failed\n  class: product\n  message: |\n");
 	rehome_says("\n1..3\n");

@@ -1,0 +1,237 @@
+#include "sim/script/matcher.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/cause.h"
+#include "common/base/cti_error.h"
+#include "common/msg/messages.h"
+#include "sim/harness/nearest.h"
+#include "sim/script/names.h"
+
+#define CONNECTION "CTIconnectionId, IPAddress"
+#define DEVICE	   "CTIconnectionId, DeviceName"
+#define LINK	   "LinkID, LocalNodeId, LocalApplicationId, RemoteNodeID, RemoteApplicationId"
+
+/* alarm.def is the catalog of a real CUCM. These are the alarms that Rehome raises, with the parameters that
+ * it sets. test_matchers compares the list with the sources. */
+static const char *const raised[ALARM_IDS] = {
+	[ALARM_ApplicationConnectionDropped] = CONNECTION,
+	[ALARM_CMVersionMismatch] = "RemoteNodeID",
+	[ALARM_CallManagerOnline] = "CCMVersion",
+	[ALARM_CtiDeviceClosed] = DEVICE ", DeviceId, Reason",
+	[ALARM_CtiDeviceInService] = DEVICE ", DeviceId, callManagerId",
+	[ALARM_CtiDeviceOpenFailure] = DEVICE ", Reason",
+	[ALARM_CtiDeviceOpened] = DEVICE ", DeviceId, DeviceType, MediaControlled, SeqNumber",
+	[ALARM_CtiDeviceOutofService] = DEVICE ", DeviceId, Reason",
+	[ALARM_CtiIncompatibleProtocolVersion] = CONNECTION ", Version",
+	[ALARM_CtiLineClosed] = DEVICE ", DirNum, LineId, Reason",
+	[ALARM_CtiLineInService] = DEVICE ", DirNum, LineId",
+	[ALARM_CtiLineOpenFailure] = DEVICE ", DirNum, Partition, Reason",
+	[ALARM_CtiLineOpened] = DEVICE ", DirNum, Partition, SeqNumber",
+	[ALARM_CtiLineOutOfService] = DEVICE ", DirNum, LineId, Reason",
+	[ALARM_CtiMaxConnectionReached] = CONNECTION,
+	[ALARM_CtiProviderCloseHeartbeatTimeout] = CONNECTION ", LoginUserId",
+	[ALARM_CtiProviderClosePeerCertExpired] = CONNECTION ", LoginUserId",
+	[ALARM_CtiProviderClosed] = CONNECTION ", LoginUserId, Reason",
+	[ALARM_CtiProviderOpenFailure] = CONNECTION ", LoginUserId, Reason",
+	[ALARM_CtiProviderOpened] = CONNECTION ", LoginUserId, SeqNumber, Version",
+	[ALARM_CtiQbeFailureResponse] = "CTIconnectionId, ErrorCode, ErrorMessageString",
+	[ALARM_DBLException] = "ErrorCode, ExceptionString",
+	[ALARM_DbInfoError] = "DeviceName, Reason",
+	[ALARM_DbInfoTimeout] = "DeviceName, Reason",
+	[ALARM_DeviceRegistered] = "DeviceName, DeviceType, IPAddress, Protocol",
+	[ALARM_DeviceResetInitiated] = "DeviceName, DeviceType",
+	[ALARM_DeviceRestartInitiated] = "DeviceName, DeviceType",
+	[ALARM_DeviceUnregistered] = "DeviceName, DeviceType, IPAddress, Protocol, Reason",
+	[ALARM_InvalidQBEMessage] = "InstanceNumber, PDUNumber",
+	[ALARM_MaxCallDurationTimeout] = "DeviceName, DirNum, CallId",
+	[ALARM_MaxDevicesPerNodeExceeded] = "CTIconnectionId, LoginUserId, DevicesOpen, Limit",
+	[ALARM_MaxDevicesPerProviderExceeded] = "CTIconnectionId, LoginUserId, DevicesOpen, Limit",
+	[ALARM_MaxHoldDurationTimeout] = "DeviceName, DirNum, CallId",
+	[ALARM_NumDevRegExceeded] = "DevicesRegistered, Limit",
+	[ALARM_RedirectCallRequestFailed] = "SeqNumber",
+	[ALARM_SDLLinkISV] = LINK,
+	[ALARM_SDLLinkOOS] = LINK,
+	[ALARM_kCtiDeviceOpenFailAccessDenied] = "LoginUserId, DeviceName",
+	[ALARM_kCtiDirectoryLoginFailure] = "LoginUserId, Reason, SeqNumber",
+	[ALARM_kCtiIllegalQbeHeader] = "CTIconnectionId",
+	[ALARM_kCtiProviderOpenInvalidUserNameSize] = "CTIconnectionId, Length",
+	[ALARM_kCtiQbeLengthMisMatch] = "CTIconnectionId, Length",
+	[ALARM_kCtiQbeMessageTooLong] = "CTIconnectionId, Length",
+};
+
+enum form {
+	TEXT,
+	NAME,
+	NODE,
+	CHOICE,
+	NUMBER,
+	ADDRESS,
+	HANDLE,
+	LINK_ID,
+	ERROR,
+	OUTAGE,
+	UNREGISTERED
+};
+
+/* The first row that fits applies. alarm is a part of the alarm's name. Other parameters are numbers. */
+static const struct parameter {
+	const char *alarm, *name;
+	enum form form;
+	enum name_kind kind;
+	const char *choices;
+} parameters[] = {
+	{ "Cti", "AppID", CHOICE, .choices = "Cisco CTIManager" },
+	{ "DeviceRe", "AppID", CHOICE, .choices = "Cisco CallManager" },
+	{ "DeviceUnregistered", "AppID", CHOICE, .choices = "Cisco CallManager" },
+	{ "", "AppID", CHOICE, .choices = "Cisco CallManager, Cisco CTIManager" },
+	{ "", "ClusterID", NAME, .kind = NAME_CLUSTER },
+	{ "", "NodeID", NAME, .kind = NAME_NODE },
+	{ "DbInfo", "DeviceName", .form = TEXT }, /* whatever was looked up */
+	{ "", "DeviceName", NAME, .kind = NAME_DEVICE },
+	{ "", "DirNum", NAME, .kind = NAME_NUMBER },
+	{ "", "LoginUserId", NAME, .kind = NAME_USER },
+	{ "", "Partition", NAME, .kind = NAME_PARTITION },
+	{ "", "LocalNodeId", .form = NODE },
+	{ "", "RemoteNodeID", .form = NODE },
+	{ "", "callManagerId", .form = NODE },
+	{ "", "LocalApplicationId", CHOICE, .choices = "100, 200" },
+	{ "", "RemoteApplicationId", CHOICE, .choices = "100, 200, 300" },
+	{ "", "LinkID", .form = LINK_ID },
+	{ "", "Protocol", CHOICE, .choices = "SCCP, SIP" },
+	{ "Cti", "DeviceType", CHOICE,
+	  .choices = "SCCP phone, SIP phone, CTI Port, CTI Route Point" },
+	{ "", "MediaControlled", CHOICE, .choices = "0, 1" },
+	{ "", "IPAddress", .form = ADDRESS },
+	{ "", "DeviceId", .form = HANDLE },
+	{ "", "LineId", .form = HANDLE },
+	{ "CtiDeviceOutofService", "Reason", .form = OUTAGE },
+	{ "CtiLineOutOfService", "Reason", .form = OUTAGE },
+	{ "Cti", "Reason", .form = ERROR },
+	{ "Cti", "ErrorCode", .form = ERROR },
+	{ "DeviceUnregistered", "Reason", .form = UNREGISTERED },
+	{ "", "Reason", .form = TEXT },
+	{ "", "CallId", .form = TEXT },
+	{ "", "CCMVersion", .form = TEXT },
+	{ "", "ErrorMessageString", .form = TEXT },
+	{ "", "ExceptionString", .form = TEXT },
+	{ "", NULL, .form = NUMBER },
+};
+
+bool matcher_alarm_is_raised(enum alarm_id id)
+{
+	return raised[id] != NULL;
+}
+
+void matcher_check_alarm(lua_State *L, const char *name)
+{
+	enum alarm_id id = alarm_by_name(name);
+	struct sim_nearest near;
+	char like[64];
+
+	if (id != ALARM_IDS && raised[id])
+		return;
+	/* Phones have the Device alarms here. */
+	if (!strncmp(name, "EndPoint", 8))
+		snprintf(like, sizeof(like), "Device%.50s", name + 8);
+	else
+		snprintf(like, sizeof(like), "%.60s", name);
+	sim_nearest_begin(&near, like);
+	for (int i = 0; i < ALARM_IDS; i++)
+		sim_nearest_try(&near, raised[i] ? alarm_def((enum alarm_id)i)->name : NULL);
+	if (id == ALARM_IDS)
+		engine_blame(L, name, "there is no alarm '%s': a cluster's events are its alarms%s",
+			     name, sim_nearest_says(&near));
+	engine_blame(L, name, "Rehome never raises the alarm %s%s", name,
+		     id == ALARM_CallManagerFailure ? "; its peers raise SDLLinkOOS"
+						    : sim_nearest_says(&near));
+}
+
+/* Alarms carry CTI errors and out-of-service causes as decimal numbers. */
+static bool is_code(enum form form, const char *value, char *hint, size_t size)
+{
+	const ProtobufCEnumDescriptor *causes = &out_of_service_cause__descriptor;
+	uint32_t code = 0;
+
+	snprintf(hint, size, "; it is the decimal code of %s",
+		 form == ERROR ? "a CTI error" : "a cause");
+	for (size_t i = 0; form == ERROR ? cti_error_at(i, &code) == 0 : i < causes->n_values;
+	     i++) {
+		const char *name = form == ERROR ? cti_error_name(code) : causes->values[i].name;
+		char decimal[16];
+
+		snprintf(decimal, sizeof(decimal), "%d",
+			 form == ERROR ? (int32_t)code : causes->values[i].value);
+		if (!strcmp(decimal, value))
+			return true;
+		if (!strcmp(name, value))
+			snprintf(hint, size, "; did you mean its code, %s?", decimal);
+	}
+	return false;
+}
+
+static bool has_form(const struct parameter *p, const char *value, char *hint, size_t size)
+{
+	struct sim_nearest near;
+	int cause;
+
+	switch (p->form) {
+	case CHOICE:
+		snprintf(hint, size, "; it is one of %s", p->choices);
+		return matcher_in_list(p->choices, value, &near);
+	case NUMBER:
+		snprintf(hint, size, "; it is a whole number");
+		return matcher_is_tuple(value, 0, 1, UINT64_MAX);
+	case ADDRESS:
+		snprintf(hint, size, "; it is an address such as 127.1.0.9");
+		return matcher_is_tuple(value, '.', 4, UINT8_MAX);
+	case HANDLE:
+		snprintf(hint, size, "; it is a handle such as 1|7");
+		return matcher_is_tuple(value, '|', 2, UINT32_MAX);
+	case LINK_ID:
+		snprintf(hint, size, "; it has the form 1:100:2:100");
+		return matcher_is_tuple(value, ':', 4, UINT16_MAX);
+	case UNREGISTERED:
+		snprintf(hint, size, "%s", matcher_nearest_cause(&near, CAUSE_UNREG, value));
+		return cause_by_name(CAUSE_UNREG, value, &cause) == 0;
+	case ERROR:
+	case OUTAGE:
+		return is_code(p->form, value, hint, size);
+	default:
+		return true;
+	}
+}
+
+static void check_name(lua_State *L, const char *alarm, enum name_kind kind, const char *value)
+{
+	/* A spawned program can try any name, and the alarm about the failure quotes it. */
+	bool quoted = strstr(alarm, "Fail") && kind != NAME_NODE && kind != NAME_CLUSTER;
+
+	if (!(quoted && engine_of(L)->may_spawn) && (*value || kind != NAME_PARTITION))
+		names_check(L, kind, value);
+}
+
+void matcher_check_parameter(lua_State *L, const char *alarm, const char *name, const char *value)
+{
+	const struct parameter *p = parameters;
+	struct sim_nearest near;
+	char text[300];
+
+	snprintf(text, sizeof(text), "%s, AppID, ClusterID, NodeID", raised[alarm_by_name(alarm)]);
+	if (!matcher_in_list(text, name, &near))
+		engine_blame(L, name, "alarm %s has no parameter '%s'%s%s", alarm, name,
+			     *near.best ? sim_nearest_says(&near) : "; it has ",
+			     *near.best ? "" : text);
+	if (strstr(value, SIM_VALUE_ANY))
+		return;
+	while (p->name && (strcmp(p->name, name) != 0 || !strstr(alarm, p->alarm)))
+		p++;
+	if (p->form == NAME)
+		check_name(L, alarm, p->kind, value);
+	else if (p->form == NODE &&
+		 (strcmp(name, "RemoteNodeID") != 0 || strtol(value, NULL, 10) != SIM_NODE_PHONES))
+		matcher_check_node(L, value);
+	else if (!has_form(p, value, text, sizeof(text)))
+		engine_blame(L, value, "%s of %s is never \"%s\"%s", name, alarm, value, text);
+}

@@ -1,0 +1,93 @@
+/* The text of a scenario, as editors save it and as people paste it. */
+#include <errno.h>
+#include <lauxlib.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/data/blank.h"
+#include "sim/data/input.h"
+#include "sim/script/engine.h"
+#include "sim/script/transcript.h"
+
+#define SCENARIO_MAX (1u << 20)
+
+/* Lua counts CRLF and CR as one line break each, and so must error messages. */
+static size_t unify_line_ends(char *text, size_t n)
+{
+	size_t to = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (text[i] != '\r' || text[i + 1] != '\n')
+			text[to++] = text[i] == '\r' ? '\n' : text[i];
+	text[to] = '\0';
+	return to;
+}
+
+static bool compiles(const char *text, size_t n)
+{
+	lua_State *L = luaL_newstate();
+	bool ok;
+
+	if (!L)
+		abort();
+	ok = luaL_loadbufferx(L, text, n, "=", "t") == LUA_OK;
+	lua_close(L);
+	return ok;
+}
+
+char *source_read(struct engine *e, size_t *n)
+{
+	char *text = sim_input_file(e->path, SCENARIO_MAX, n);
+
+	if (!text) {
+		sim_fail(&e->err, SIM_USAGE, "%s: %s", e->path,
+			 errno == EFBIG ? "it is larger than 1 MiB" : strerror(errno));
+		return NULL;
+	}
+	if (!transcript_is(text)) {
+		*n = unify_line_ends(text, *n);
+		/* No-break spaces in the code show that the text was pasted, so those in its strings are
+		 * accidents too. A file that is valid Lua is left as it is. */
+		if (!compiles(text, *n))
+			*n = sim_blank_normalize(text, *n, SIM_SYNTAX_PLAIN);
+	}
+	e->lines_n = 1;
+	for (size_t i = 0; i < *n; i++)
+		e->lines_n += text[i] == '\n';
+	e->lines = calloc((size_t)e->lines_n + 1, sizeof(*e->lines));
+	if (!e->lines)
+		abort();
+	return text;
+}
+
+struct engine_line *engine_line_at(const struct engine *e, int line)
+{
+	return &e->lines[line > 0 && line <= e->lines_n ? line : 0];
+}
+
+const char *engine_plain_text(lua_State *L, int i)
+{
+	size_t n = 0;
+	const char *text = lua_type(L, i) == LUA_TSTRING ? lua_tolstring(L, i, &n) : NULL;
+	char *copy;
+
+	if (!text)
+		return "";
+	i = lua_absindex(L, i);
+	copy = lua_newuserdatauv(L, n + 1, 0);
+	memcpy(copy, text, n + 1);
+	sim_blank_normalize(copy, n, SIM_SYNTAX_PLAIN);
+	sim_blank_trim(copy);
+	lua_pushstring(L, copy);
+	lua_replace(L, i);
+	lua_pop(L, 1);
+	return lua_tostring(L, i);
+}
+
+const char *engine_push_number(lua_State *L, int i)
+{
+	int whole;
+	lua_Integer n = lua_tointegerx(L, i, &whole);
+
+	return whole ? lua_pushfstring(L, "%I", n) : lua_pushfstring(L, "%f", lua_tonumber(L, i));
+}

@@ -1,0 +1,144 @@
+/* Refused actions: found for every kind of actor, and judged by the rules in docs/scenarios.md. */
+#include <stdio.h>
+#include <string.h>
+
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+
+/* One line: a and b are SCCP phones, and s is a SIP phone. */
+#define CAST                                                                                       \
+	"local c = cluster [[ return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } }, "          \
+	"pools = { p = 'g' }, phones = { { 'SEPA', dn = '1001' }, { 'SEPB', dn = '1002' }, "       \
+	"{ 'SEPS', dn = '1003', sip = true, model = 7961 } } } ]] "                                \
+	"local a, b, s = c:phone 'SEPA', c:phone 'SEPB', c:phone 'SEPS' "
+#define TALKING CAST "a:call '1003' settle '9s' s:answer() settle '9s' "
+#define APP(options)                                                                               \
+	"local c = cluster 'three-nodes' local ivr = c:app('ivr', { ctimanagers = { 'ccm1' "       \
+	"}, " options "}) "
+#define DESK  "local c = cluster 'softphones' settle '9s' local d = c:app 'ada' "
+#define CHECK "never(c, 'SDLLinkOOS', within '1s')\n"
+
+static const struct {
+	const char *before, *action, *error;
+} refused[] = {
+	{ CAST, "a:answer()", "ILLEGAL_CALLSTATE" },
+	{ CAST, "s:answer()", "ILLEGAL_CALLSTATE" },
+	{ CAST, "a:call '1+2'", "INVALID_DTMFDIGITS" },
+	{ CAST, "a:pickup()", "OPERATION_NOT_ALLOWED" },
+	{ CAST, "s:pickup()", "OPERATION_NOT_ALLOWED" },
+	{ CAST, "a:forward '9999'", "CFWDALL_DESTN_INVALID" },
+	{ CAST "c:fill_disk()", "s:forward '1002'", "DB_ERROR" },
+	{ CAST "c:slow('phones', 'ccm1', '300ms')", "a:pickup()", "OPERATION_NOT_ALLOWED" },
+	{ CAST "c:lock_database()", "a:call('1002', { line = 2.0 })", "UNDEFINED_LINE" },
+	{ CAST "c:lock_database()", "s:call('1002#', { line = 2 })", "UNDEFINED_LINE" },
+	{ CAST "c:kill 'ccm1' settle '9s'", "a:offhook()", "DEVICE_OUT_OF_SERVICE" },
+	{ CAST "c:kill 'ccm1' c:kill 'phones'", "c:cut('ccm1', 'phones')", "NOT_DONE" },
+	{ TALKING, "a:park()", "CALL_PARK_NO_DN" },
+	{ TALKING, "s:park()", "CALL_PARK_NO_DN" },
+	{ TALKING, "a:join()", "ILLEGAL_CALLSTATE" },
+	{ TALKING, "s:dirtrfr()", "ILLEGAL_CALLSTATE" },
+	{ TALKING, "a:rmlstc()", "ILLEGAL_CALLSTATE" },
+	{ APP(""), "ivr:close 'CTIP_6001'", "DEVICE_NOT_OPEN" },
+	{ APP(""), "ivr:open 'SEP000000000008'", "ACCESS_TO_DEVICE_DENIED" },
+	{ APP("wait = false"), "ivr:open 'SEP000000000008'", "ACCESS_TO_DEVICE_DENIED" },
+	{ APP(""), "ivr:open('CTIP_6001', { dn = '7' })", "UNDEFINED_LINE" },
+	{ APP(""), "c:app('x', { password = 'x', ctimanagers = { 'ccm1' } })",
+	  "DIRECTORY_LOGIN_FAILED" },
+	{ DESK, "d:answer()", "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" },
+	{ DESK, "d:forward '9999'", "CFWDALL_DESTN_INVALID" },
+	{ APP("") "c:activate('ccm1', 'webdialer') settle '9s'",
+	  "c:app('ccm1:webdialer'):profile('nobody', 'x')", "AUTHENTICATION" },
+};
+
+START_TEST(a_refusal_on_the_last_line_fails_unless_it_is_expected)
+{
+	for (size_t i = 0; i < sizeof(refused) / sizeof(refused[0]); i++) {
+		char text[1000];
+		struct sim_run *run;
+
+		snprintf(text, sizeof(text), "%s\n%s", refused[i].before, refused[i].action);
+		run = scenario_run(text, 1);
+		ck_assert_msg(run->verdict == SIM_FAILED && run->refusals_n == 1, "%s: %s",
+			      refused[i].action, run->err.text);
+		ck_assert_int_eq(run->refusals[0].line, 2);
+		ck_assert_str_eq(run->refusals[0].error, refused[i].error);
+		scenario_done(run);
+		snprintf(text, sizeof(text), "strict() %s expect_refused(function() %s end, '%s')",
+			 refused[i].before, refused[i].action, refused[i].error);
+		scenario_passes(text);
+	}
+}
+END_TEST
+
+START_TEST(late_and_lost_actions_are_reported_at_their_line)
+{
+	scenario_ends(CAST "c:freeze 'phones'\na:offhook()", SIM_FAILED, 2, "never handled");
+	scenario_ends(CAST "c:lock_database()\ns:call('1002', { line = 2 })\nadvance '20s'",
+		      SIM_FAILED, 2, "UNDEFINED_LINE");
+	scenario_ends(CAST
+		      "\nc:at('ccm1:callmanager', 'StationOffHook', 'thaw phones')\na:offhook()",
+		      SIM_FAILED, 2, "NOT_DONE");
+	scenario_ends(
+		APP("") "ivr:open 'CTIP_6001'\nivr:open 'SEP000000000008'\nivr:open 'CTIP_6002'",
+		SIM_FAILED, 2, "ACCESS_TO_DEVICE_DENIED");
+}
+END_TEST
+
+START_TEST(other_checks_make_it_a_warning_except_in_strict_mode)
+{
+	struct sim_run *run = scenario_run(CAST "\nfor i = 1, 3 do a:answer() end\n" CHECK, 1);
+
+	ck_assert_int_eq(run->verdict, SIM_PASSED);
+	ck_assert_uint_eq(run->refusals_n, 1);
+	ck_assert_uint_eq(run->refusals[0].count, 3);
+	ck_assert_str_eq(run->refusals[0].action, "SEPA answer");
+	scenario_done(run);
+	scenario_ends("strict()" CAST "\na:answer()\n" CHECK, SIM_FAILED, 2, "strict mode");
+	scenario_passes("strict()" TALKING
+			"a:hold() settle '9s' a:resume() settle '9s' s:hangup()");
+	scenario_passes("strict()" CAST "a:call '9999' s:call '9999#'");
+	scenario_passes(CAST "a:answer() c:rest()");
+	scenario_passes(CAST "a:answer() if seen(c, 'SDLLinkOOS') > 0 then error 'down' end");
+	scenario_passes("-- Recorded in the console.\n" CAST "a:answer()");
+	scenario_passes("strict()" CAST "\n-- Recorded in the console, after that.\na:answer()");
+	scenario_passes("strict, beside = true, 1 function expect_refused() end " CAST
+			"expect_refused() a:answer()" CHECK);
+}
+END_TEST
+
+START_TEST(an_expected_refusal_must_happen_for_the_given_reason)
+{
+	scenario_ends(CAST "\nexpect_refused(function() a:offhook() end)", SIM_FAILED, 2,
+		      "it was not refused");
+	scenario_ends(CAST "\nexpect_refused(function() a:answer() end, 'DB_ERROR')", SIM_FAILED, 2,
+		      "the error was ILLEGAL_CALLSTATE");
+	scenario_ends(CAST "\nexpect_refused(function() end)", SIM_USAGE, 2, "no action");
+	scenario_refused(CAST "\nexpect_refused(function() end, 'DB_EROR')", 2, "'DB_ERROR'?");
+	scenario_refused(CAST "\nexpect_refused(a:answer())", 2, "function()");
+	scenario_passes(CAST "expect_refused(function() c:start 'phones' end, 'runs already')");
+	scenario_passes(CAST "expect_refused(function() a:offhook { line = 2 } end, 'no line 2')");
+	scenario_passes("strict()" CAST "parallel { function() advance '1s' b:offhook() end, "
+			"function() expect_refused(function() advance '2s' a:answer() end) end }");
+	scenario_passes("strict()" APP(
+		"") "ivr:open 'SEP000000000008'"
+		    "expect(ivr, 'Response', { result = 'ACCESS_TO_DEVICE_DENIED' }, within '1s')");
+	scenario_ends("strict()" APP("") "settle '9s'\nivr:open 'SEP000000000008'\n"
+					 "expect(ivr, 'Response', within '1s')",
+		      SIM_FAILED, 2, "strict mode");
+}
+END_TEST
+
+#define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(a_refusal_on_the_last_line_fails_unless_it_is_expected),
+		CASE(late_and_lost_actions_are_reported_at_their_line),
+		CASE(other_checks_make_it_a_warning_except_in_strict_mode),
+		CASE(an_expected_refusal_must_happen_for_the_given_reason),
+	};
+
+	return suite_main(argc, argv, "cluster/test_refusals", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}

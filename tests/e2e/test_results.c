@@ -1,0 +1,170 @@
+/* The results of `rehome run` as other programs read them: prove for TAP, libxml2 for JUnit. */
+#include <libxml/parser.h>
+#include <libxml/xpath.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "common/base/prng.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+
+#define WARNS	PHONES "never(c, 'SDLLinkOOS', within '1ms')\na:pickup()\n"
+#define CRASHES CLUSTER "c:spawn { name = 'mine', cmd = { 'sh', beside 'crash.sh' } }\n"
+
+static void set_up(void)
+{
+	rehome_set_up();
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	ck_assert_int_eq(mkdir("s", 0777), 0);
+}
+
+/* out/a/j.xml is well-formed, and the XPath expression is true in it. */
+static void junit_has(const char *expression)
+{
+	xmlDoc *doc = xmlReadFile("out/a/j.xml", NULL, XML_PARSE_NONET);
+	xmlXPathContext *context = xmlXPathNewContext(doc);
+	xmlXPathObject *result;
+
+	ck_assert_ptr_nonnull(doc);
+	result = xmlXPathEvalExpression((const xmlChar *)expression, context);
+	ck_assert_msg(result && xmlXPathCastToBoolean(result), "%s is false", expression);
+	xmlXPathFreeObject(result);
+	xmlXPathFreeContext(context);
+	xmlFreeDoc(doc);
+}
+
+/* prove parses the last output without an error, and prints that. */
+static void prove_says(const char *what)
+{
+	rehome_write("out.tap", rehome_output);
+	ck_assert_int_ne(system("prove --norc --exec cat out.tap >proved 2>&1"), -1);
+	ck_assert(!rehome_wrote("proved", "Parse errors"));
+	ck_assert_msg(rehome_wrote("proved", what), "prove does not say '%s'", what);
+}
+
+START_TEST(refusals_are_in_every_output_on_both_hosts)
+{
+	static const char line[] = "s/w.lua:4: refused: SEP000000000001 pickup";
+
+	rehome_write("s/w.lua", WARNS);
+	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml --summary out/b/s.md --report "
+				    "out/c/r --trace out/d/t"),
+			 0);
+	rehome_says(line);
+	junit_has("contains(//system-out, 's/w.lua:4: refused')");
+	ck_assert(rehome_wrote("out/b/s.md", line));
+	ck_assert(rehome_wrote("out/c/r/w-virtual-1/report.html", "w.lua:4</td>"));
+	ck_assert(rehome_wrote("out/d/t", "key refused"));
+	ck_assert_int_eq(rehome_run("run s --json --no-report"), 0);
+	rehome_says("\"refusals\":[{\"line\":4,");
+	ck_assert_int_eq(rehome_run("run s --strict --host=real --tap --no-report"), 1);
+	rehome_says(line);
+	rehome_says("--seed 1 --strict");
+}
+END_TEST
+
+START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
+{
+	rehome_write("s/w.lua", WARNS);
+	rehome_write("s/crash.lua", CRASHES);
+	rehome_write("s/lab.lua", "return { nodes = { 'ccm1' } }");
+	ck_assert_int_eq(rehome_run("run s --no-report --tap --junit out/a/j.xml"), 0);
+	rehome_says("s/crash.lua # SKIP what spawns");
+	prove_says("Result: PASS");
+	junit_has("/testsuite[@tests=3 and "
+		  "@skipped=2]/*[@name='s/lab.lua']/skipped[contains(@message, 'topology')]");
+	ck_assert_int_eq(rehome_run("run s/lab.lua"), 2);
+	rehome_write("s/x.lua", WARNS);
+	ck_assert_int_eq(rehome_run("run s --no-report --strict --until-fail --tap"), 1);
+	rehome_says("s/x.lua # SKIP the run stopped");
+	rehome_write("s/x.lua", "");
+	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml"), 2);
+	junit_has("count(//skipped) = 3 and //testcase[@name='s/x.lua']/error");
+}
+END_TEST
+
+START_TEST(tap_and_junit_are_valid_for_any_names_and_messages)
+{
+	static const char *const pieces[] = {
+		"\n",	   "\r",   " ",	   "\t",	   "...",	   "---",
+		" # SKIP", "\\",   "ok 1", "Bail out!",	   "<&\">",	   "\x01",
+		"\x85",	   "\xff", "\xc3", "\xef\xbf\xbe", "\xef\xbf\xbf", "\xed\xa0\x80",
+		": |"
+	};
+	struct prng random;
+
+	prng_key(&random, 1, "test", "results");
+	for (int i = 0; i < 20; i++) {
+		char noise[200], name[250], text[300];
+		int n = 0;
+
+		for (int k = 0; k < 15; k++)
+			n += sprintf(
+				noise + n, "%s",
+				pieces[prng_u64(&random) % (sizeof(pieces) / sizeof(pieces[0]))]);
+		snprintf(name, sizeof(name), "s/%d%s.lua", i, noise);
+		snprintf(text, sizeof(text), "assert(false, [[%s]])", noise);
+		rehome_write(name, text);
+	}
+	ck_assert_int_eq(rehome_run("run s --no-report --tap --junit out/a/j.xml"), 1);
+	prove_says("Failed 20/20 subtests");
+	ck_assert(!rehome_wrote("proved", "skipped"));
+	junit_has("count(//failure) = 20");
+}
+END_TEST
+
+START_TEST(outputs_do_not_overwrite_inputs_databases_or_each_other)
+{
+	static const char *const options[] = { "--junit", "--summary", "--trace" };
+
+	rehome_write("s/w.lua", WARNS);
+	ck_assert_int_eq(rehome_run("admin create x.db"), 0);
+	for (int i = 0; i < 3; i++) {
+		ck_assert_int_eq(rehome_run("run s %s ./s/w.lua", options[i]), 2);
+		ck_assert_int_eq(rehome_run("run s %s x.db", options[i]), 2);
+		ck_assert(!rehome_said("verdict"));
+	}
+	ck_assert(rehome_wrote("s/w.lua", WARNS) && rehome_wrote("x.db", "SQLite format 3"));
+	ck_assert_int_eq(rehome_run("run s --junit one --summary ./one"), 2);
+}
+END_TEST
+
+START_TEST(a_crash_shows_the_tail_and_a_log_that_exists)
+{
+	char path[PATH_MAX];
+
+	rehome_write("s/crash.lua", CRASHES "advance '1m'");
+	rehome_write("s/crash.sh", "seq -f 'line %g.' 30; exit 3");
+	ck_assert_int_eq(
+		rehome_run("run s --host=real --allow-spawn --report r --junit out/a/j.xml"), 1);
+	rehome_says("app:mine:\n  | line 11.\n");
+	rehome_says("  | line 30.\nfull log: r/crash-real-1/logs/app-mine.log\n");
+	junit_has("//failure[contains(., 'line 11.') and contains(., 'logs/app-mine.log')]");
+	ck_assert(rehome_wrote("r/crash-real-1/report.html", "line 11."));
+	ck_assert(rehome_wrote("r/crash-real-1/logs/app-mine.log", "line 1."));
+	ck_assert_int_eq(rehome_run("run s --host=real --allow-spawn --no-report"), 1);
+	rehome_says("full log: ");
+	ck_assert_int_eq(sscanf(strstr(rehome_output, "full log: "), "full log: %1000[^\n]", path),
+			 1);
+	ck_assert_int_eq(unlink(path), 0);
+}
+END_TEST
+
+#define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(refusals_are_in_every_output_on_both_hosts),
+		CASE(scenarios_that_do_not_run_are_skipped_with_the_reason),
+		CASE(tap_and_junit_are_valid_for_any_names_and_messages),
+		CASE(outputs_do_not_overwrite_inputs_databases_or_each_other),
+		CASE(a_crash_shows_the_tail_and_a_log_that_exists),
+	};
+
+	return suite_main(argc, argv, "e2e/test_results", cases, sizeof(cases) / sizeof(cases[0]));
+}
