@@ -366,13 +366,27 @@ static struct MHD_Daemon *listen_at(struct web *web, const struct sockaddr_in *h
 					{ MHD_OPTION_HTTPS_MEM_CERT, 0, web->certificate },
 					{ MHD_OPTION_END, 0, NULL } };
 
-	errno = 0;
 	return MHD_start_daemon(
 		flags, ntohs(here->sin_port), NULL, NULL, on_request, web, MHD_OPTION_SOCK_ADDR,
 		here, MHD_OPTION_NOTIFY_COMPLETED, on_completed, web, MHD_OPTION_CONNECTION_LIMIT,
 		(unsigned)CLIENTS_MAX, MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)CLIENT_S,
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)HEADERS_MAX, MHD_OPTION_ARRAY,
 		web->key ? tls : tls + 2, MHD_OPTION_END);
+}
+
+/* libmicrohttpd does not preserve errno, so the cause is found by repeating the bind. */
+static const char *listen_error(const struct sockaddr_in *here)
+{
+	const char *cause = "the HTTP library refuses";
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
+
+	if (fd < 0)
+		return strerror(errno);
+	setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+	if (bind(fd, (const struct sockaddr *)here, sizeof(*here)) < 0)
+		cause = strerror(errno);
+	close(fd);
+	return cause;
 }
 
 static int start(struct web *web, const struct web_options *o, struct sim_error *err)
@@ -390,7 +404,7 @@ static int start(struct web *web, const struct web_options *o, struct sim_error 
 	web->daemon = listen_at(web, &here);
 	if (!web->daemon)
 		return sim_fail(err, SIM_USAGE, "%s:%u cannot be listened at: %s", web->ip, o->port,
-				errno ? strerror(errno) : "the HTTP library refuses");
+				listen_error(&here));
 	info = MHD_get_daemon_info(web->daemon, MHD_DAEMON_INFO_BIND_PORT);
 	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", o->https ? "s" : "", web->ip,
 		 info ? info->port : o->port);
