@@ -20,6 +20,7 @@ enum {
 	KEY_RECORD,
 	KEY_KEYS,
 	KEY_SECURE_LINKS,
+	KEY_DEFINE,
 };
 
 static const struct argp_option options[] = {
@@ -36,6 +37,8 @@ static const struct argp_option options[] = {
 	{ "keys", KEY_KEYS, "DIR", 0, "Directory of keys (default: keys in that of the run)", 0 },
 	{ "secure-links", KEY_SECURE_LINKS, NULL, 0, "Encrypts the links: Cluster Security Mode",
 	  0 },
+	{ "define", KEY_DEFINE, "SERVICE/NAME=VALUE", 0,
+	  "Set a parameter; on a server, a value in the database takes precedence", 1 },
 	{ "control-fd", KEY_CONTROL, "N", 0, "Descriptor of the supervisor's channel", 1 },
 	{ "parent", KEY_PARENT, "PID", 0, "The supervisor; the program ends with it", 1 },
 	{ NULL, 0, NULL, 0, NULL, 0 },
@@ -97,6 +100,14 @@ static void set_name(struct sdl_real_options *o, struct argp_state *state, const
 			   sizeof(o->name_text) - 1, name);
 	snprintf(o->name_text, sizeof(o->name_text), "%s", name);
 	o->config.name = o->name_text;
+}
+
+static void define(struct sdl_real_options *o, struct argp_state *state, const char *text)
+{
+	char why[400];
+
+	if (param_set_read(&o->params, text, strlen(text), why, sizeof(why)))
+		argp_error(state, "--define: %s", why);
 }
 
 static bool is_server(const struct sdl_real_options *o)
@@ -173,6 +184,9 @@ static error_t parse_option(int key, char *arg, struct argp_state *state)
 		break;
 	case KEY_SECURE_LINKS:
 		o->secure_links = true;
+		break;
+	case KEY_DEFINE:
+		define(o, state, arg);
 		break;
 	case KEY_KEYS:
 		o->keys = arg;
