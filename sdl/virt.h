@@ -71,8 +71,8 @@ void sdl_virt_destroy(struct sdl_virt **virt);
 /* The spec is copied. */
 int sdl_virt_add(struct sdl_virt *v, const struct sdl_virt_program *spec);
 int sdl_virt_find(const struct sdl_virt *v, uint8_t node, uint16_t app); /* -1 = none */
-/* The lines that it keeps from its next start on. */
-void sdl_virt_links(struct sdl_virt *v, int program, const struct sdl_pid *peers, unsigned n);
+/* Replaces the specification before a restart; node and app must stay the same. */
+void sdl_virt_update(struct sdl_virt *v, int program, const struct sdl_virt_program *spec);
 enum sdl_virt_state sdl_virt_state(const struct sdl_virt *v, int program);
 /* NULL while it is down. */
 struct sdl_program *sdl_virt_running(struct sdl_virt *v, int program);

@@ -16,8 +16,6 @@
 #include "common/msg/address.h"
 #include "sdl/real/host.h"
 
-#define POLL_NS SECOND_NS
-
 struct job {
 	struct job *next;
 	const struct sdl_type *type;  /* of a request */
@@ -166,7 +164,7 @@ static void work(struct sdl_real *r, void *resource)
 			d->poked = false;
 			pthread_mutex_unlock(&d->lock);
 			look_for_changes(r, resource);
-			poll_at = in_ns(POLL_NS);
+			poll_at = in_ns(param_ns(r->config.params, PARAM_DATABASE_POLL_INTERVAL));
 			pthread_mutex_lock(&d->lock);
 		}
 	}

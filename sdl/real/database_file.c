@@ -135,7 +135,7 @@ static int fill(void *arg, const struct db_parameter *p)
 	enum param_id id = service ? param_by_name(service, p->name) : PARAM_IDS;
 	char why[256];
 
-	if (id != PARAM_IDS && (!p->node_id || p->node_id == f->node) &&
+	if (id != PARAM_IDS && p->value && (!p->node_id || p->node_id == f->node) &&
 	    param_set_parse(f->params, id, p->value, why, sizeof(why)))
 		fprintf(stderr, "%s: %s; the parameter keeps its former value\n", p->name, why);
 	return 0;

@@ -14,8 +14,8 @@ enum event_kind {
 	EVENT_LINE_DOWN,
 	EVENT_CONN_UP,
 	EVENT_CONN_FRAME,
-	EVENT_CONN_DOWN,
-	EVENT_POST, /* an envelope: answer, control, datagram */
+	EVENT_CONN_DOWN, /* bytes: why the key was refused, if it was */
+	EVENT_POST,	 /* an envelope: answer, control, datagram */
 };
 
 struct event {

@@ -164,11 +164,18 @@ void net_conn_open(void *w, uint32_t number, uint8_t node, const char *identity)
 	struct program *p = seat_program(w);
 	struct sdl_virt *v = p->virt;
 	int server = sdl_virt_find(v, node, SDL_APP_CTIMANAGER);
+	char why[200] = "";
 	struct conn *c;
 
-	if (server < 0 || !v->programs[server].running || !v->programs[server].spec.serve_cti ||
-	    (identity && !has_key(v, identity))) {
-		struct event *e = event_new(EVENT_CONN_DOWN, v->now + delay(v), NULL, 0);
+	if (identity && !has_key(v, identity))
+		snprintf(why, sizeof(why),
+			 "there is no key '%.63s'; in virtual time only the users of the topology "
+			 "have keys",
+			 identity);
+	if (*why || server < 0 || !v->programs[server].running ||
+	    !v->programs[server].spec.serve_cti) {
+		struct event *e = event_new(EVENT_CONN_DOWN, v->now + delay(v), why,
+					    *why ? strlen(why) + 1 : 0);
 
 		e->to = p->index;
 		e->life = p->life;
@@ -424,7 +431,10 @@ void net_deliver(struct sdl_virt *v, struct program *p, const struct event *e)
 		sdl_program_conn_frame(p->running, e->line, &peer, e->bytes, e->len);
 		break;
 	case EVENT_CONN_DOWN:
-		sdl_program_conn_down(p->running, e->line);
+		if (e->len)
+			sdl_program_conn_refused(p->running, e->line, (const char *)e->bytes);
+		else
+			sdl_program_conn_down(p->running, e->line);
 		c = conn_of(v, p, e->line);
 		if (c)
 			c->used = false;

@@ -60,15 +60,9 @@ int sdl_virt_add(struct sdl_virt *v, const struct sdl_virt_program *spec)
 	return v->programs_n++;
 }
 
-void sdl_virt_links(struct sdl_virt *v, int program, const struct sdl_pid *peers, unsigned n)
+void sdl_virt_update(struct sdl_virt *v, int program, const struct sdl_virt_program *spec)
 {
-	struct sdl_virt_program *spec = &v->programs[program].spec;
-
-	for (unsigned i = 0; i < n; i++) {
-		spec->links[i].node = peers[i].node;
-		spec->links[i].app = peers[i].app;
-	}
-	spec->links_n = n;
+	v->programs[program].spec = *spec;
 }
 
 int sdl_virt_find(const struct sdl_virt *v, uint8_t node, uint16_t app)

@@ -115,11 +115,23 @@ static void add_links(struct sim_host *host, const struct sim_program *p, struct
 		add(a, "--link=%u.%u", peers[i].node, peers[i].app);
 }
 
+static void add_params(const struct sim_host *host, const struct sim_program *p,
+		       struct arguments *a)
+{
+	char text[PARAM_IDS * (PARAM_TEXT_MAX + 128)], *rest = text;
+	struct param_set params;
+
+	sim_host_params(host, p->node, &params);
+	params.speed = 1; /* passed as --speed */
+	param_set_write(&params, text, sizeof(text));
+	for (const char *line; (line = strtok_r(rest, "\n", &rest));)
+		add(a, "--define=%s", line);
+}
+
 void arguments_of(struct sim_host *host, const char *folder, struct sim_program *p,
 		  struct arguments *a)
 {
 	const struct sim_host_options *o = &host->options;
-	struct param_set params;
 	char name[SIM_NAME_SIZE];
 
 	arguments_own_name(host, p, name);
@@ -135,8 +147,8 @@ void arguments_of(struct sim_host *host, const char *folder, struct sim_program 
 	add(a, "--parent=%d", (int)getpid());
 	if (o->record_size)
 		add(a, "--record-size=%zu", o->record_size);
-	sim_host_params(host, &params);
-	if (param_value(&params, PARAM_CLUSTER_SECURITY_MODE))
+	add_params(host, p, a);
+	if (host->secure_links)
 		add(a, "--secure-links");
 	add_links(host, p, a);
 	if (sim_host_app_of(host, p))

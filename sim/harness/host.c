@@ -8,6 +8,7 @@
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sdl/database.h"
 #include "sim/harness/topology.h"
 
 const char *sim_state_name(enum sim_state state)
@@ -37,6 +38,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 		   const struct sim_host_options *options)
 {
 	const struct sim_topology *t = options->topology;
+	struct param_set params;
 	bool phones = false;
 
 	assert(ops->start && ops->kill && ops->term && ops->freeze && ops->thaw && ops->post &&
@@ -60,6 +62,8 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	if (phones)
 		sim_host_declare(host, SIM_NODE_PHONES, SDL_APP_PHONES, "phones", "");
 	host->change = options->db ? db_last_change(options->db) : 0;
+	sim_host_params(host, 0, &params);
+	host->secure_links = param_value(&params, PARAM_CLUSTER_SECURITY_MODE);
 }
 
 void sim_host_free(struct sim_host *host)
@@ -235,17 +239,34 @@ unsigned sim_host_links(const struct sim_host *host, const struct sim_program *p
 	return n;
 }
 
-void sim_host_params(const struct sim_host *host, struct param_set *params)
+/* lock_database affects a program only after it has read its parameters. */
+static bool database_params(const struct sim_host *host, uint8_t node, struct param_set *params)
+{
+	struct db *db = host->options.db;
+	int rc;
+
+	if (host->damage & DB_LOCKED)
+		db_break(db, host->damage & ~(unsigned)DB_LOCKED);
+	rc = sdl_database_params(db, node, params, NULL);
+	if (host->damage & DB_LOCKED)
+		db_break(db, host->damage);
+	return rc == 0;
+}
+
+void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set *params)
 {
 	const struct sim_topology *t = host->options.topology;
+	bool from_database;
 
 	param_set_defaults(params);
 	params->speed = host->options.speed;
+	from_database = host->options.db && database_params(host, node, params);
 	for (size_t i = 0; i < t->parameters_n; i++) {
 		char why[200];
 		enum param_id id = param_by_name(NULL, t->parameters[i].name);
 
-		if (id != PARAM_IDS)
+		if (id != PARAM_IDS &&
+		    (!from_database || param_def(id)->service == PARAM_JTAPI_INI))
 			param_set_parse(params, id, t->parameters[i].value, why, sizeof(why));
 	}
 }

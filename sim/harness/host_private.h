@@ -130,6 +130,7 @@ struct sim_host {
 		uint32_t point;
 	} * met;
 	size_t met_n;
+	bool secure_links; /* fixed at cluster start: both ends of a link must agree */
 	bool standing;
 	unsigned damage;
 };
@@ -190,9 +191,9 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 void sim_host_ended(struct sim_host *host, struct sim_program *program, const char *how);
 void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim_state state);
 
-/* The parameters as the topology has them, with the speed; programs read the database's themselves.
- */
-void sim_host_params(const struct sim_host *host, struct param_set *params);
+/* The parameters for a program that starts on `node` now, on either host: the database's values for
+ * the cluster and that node, the topology's jtapi.ini values, and the speed. */
+void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set *params);
 
 /* Adds a log; its record may come later. */
 struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, const char *path,

@@ -12,6 +12,7 @@
 #include "sdl/database.h"
 #include "sdl/virt.h"
 #include "sim/app/kind.h"
+#include "sim/harness/arguments.h"
 #include "sim/harness/busy.h"
 #include "sim/harness/topology.h"
 #include "sim/phones.h"
@@ -24,11 +25,12 @@
 struct host_virtual {
 	struct sim_host host;
 	struct sdl_virt *virt;
-	struct param_set params;
+	const struct sim_topology *initial; /* before any administrative change */
 	struct maker {
 		struct host_virtual *v;
 		struct sim_program *program;
 		char name[SIM_NAME_SIZE];
+		struct param_set params;
 		struct sdl_database place;
 		struct cti_provider provider; /* of an application with callbacks of its own */
 		int index;		      /* in sdl/virt; -1 = not added yet */
@@ -165,10 +167,10 @@ static void resource_poll(void *arg, void *resource, struct sdl_answer *a)
 	sdl_database_tell(&m->place, resource, a);
 }
 
-static void add(struct host_virtual *v, struct sim_program *p)
+/* Runs before every start: names, links and parameters may have changed since the last one. */
+static void configure(struct host_virtual *v, struct sim_program *p)
 {
 	struct sim_host *host = &v->host;
-	const struct sim_topology *t = host->options.topology;
 	struct maker *m = &v->makers[p - host->programs];
 	const struct sim_app *app = sim_host_app_of(host, p);
 	struct sdl_pid peers[64];
@@ -179,9 +181,8 @@ static void add(struct host_virtual *v, struct sim_program *p)
 		.name = m->name,
 		.node = p->node,
 		.app = p->app,
-		.cluster_id = param_text(&v->params, PARAM_CLUSTER_ID),
 		.token = VIRTUAL_TOKEN,
-		.params = &v->params,
+		.params = &m->params,
 		.mutants = host->options.mutants,
 		.asked = host->options.asked,
 		.serve_cti = p->app == SDL_APP_CTIMANAGER,
@@ -204,17 +205,18 @@ static void add(struct host_virtual *v, struct sim_program *p)
 		app->shipped->resource(&spec.resource, app->settings);
 	m->v = v;
 	m->program = p;
-	if (p->node <= t->nodes_n && !app)
-		snprintf(m->name, sizeof(m->name), "%.60s", t->nodes[p->node - 1].name);
-	else
-		snprintf(m->name, sizeof(m->name), "%s",
-			 strncmp(p->name, "app:", 4) ? p->name : p->name + 4);
+	arguments_own_name(host, p, m->name);
+	sim_host_params(host, p->node, &m->params);
+	spec.cluster_id = param_text(&m->params, PARAM_CLUSTER_ID);
 	spec.links_n = sim_host_links(host, p, peers, 64);
 	for (unsigned i = 0; i < spec.links_n; i++) {
 		spec.links[i].node = peers[i].node;
 		spec.links[i].app = peers[i].app;
 	}
-	m->index = sdl_virt_add(v->virt, &spec);
+	if (m->index < 0)
+		m->index = sdl_virt_add(v->virt, &spec);
+	else
+		sdl_virt_update(v->virt, m->index, &spec);
 }
 
 static int virtual_start(struct sim_host *host, struct sim_program *p, struct sim_error *err)
@@ -222,14 +224,7 @@ static int virtual_start(struct sim_host *host, struct sim_program *p, struct si
 	struct host_virtual *v = virtual_of(host);
 	char why[300];
 
-	if (index_of(host, p) < 0) {
-		add(v, p);
-	} else { /* there may be others by now */
-		struct sdl_pid peers[64];
-		unsigned n = sim_host_links(host, p, peers, 64);
-
-		sdl_virt_links(v->virt, index_of(host, p), peers, n);
-	}
+	configure(v, p);
 	p->record = host->logs[0].record;
 	if (sdl_virt_start(v->virt, index_of(host, p), why, sizeof(why)) < 0)
 		return sim_fail(err, SIM_USAGE, "%s: %s", p->name, why);
@@ -506,7 +501,7 @@ static bool has_key(void *arg, const char *identity)
 {
 	const struct host_virtual *v = arg;
 
-	return sim_topology_user(v->host.options.topology, identity) != NULL;
+	return sim_topology_user(v->initial, identity) != NULL;
 }
 
 int sim_host_virtual(struct sim_host **host, const struct sim_host_options *options,
@@ -534,7 +529,7 @@ int sim_host_virtual(struct sim_host **host, const struct sim_host_options *opti
 	busy_begin(&v->busy, options->seed, options->busy_ns);
 	sim_host_init(&v->host, &virtual_ops, options);
 	v->host.options.cluster = VIRTUAL_C;
-	sim_host_params(&v->host, &v->params);
+	v->initial = options->topology;
 	sim_host_log(&v->host, sdl_virt_record(v->virt), "", "virtual");
 	*host = &v->host;
 	return 0;

@@ -1,0 +1,242 @@
+-- Every operation of `rehome admin` on every object type except keys, with its effect on a running cluster.
+-- test_config_parity runs this on both hosts and fails if an operation is missing.
+local c = cluster [[return {
+	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = "g" },
+	phones = { { "SEP000000000001", count = 5, dn = "1001" }, { "SEP000000000011", dn = "1011", model = 7970, sip = true } },
+	users = { all = { application = true, password = "all", groups = { "Standard CTI Enabled",
+		"Standard CTI Allow Control of All Devices" } } },
+	parameters = { ["Station Boot Time"] = 0, ["T302 Timer"] = 60000, ["Password Hash Memory"] = 8 },
+}]]
+local a, b, d = c:phone "SEP000000000001", c:phone "SEP000000000002", c:phone "SEP000000000003"
+local probe, sip = c:phone "SEP000000000004", c:phone "SEP000000000011"
+local app = c:app("all", { ctimanagers = { "ccm1" } })
+local m
+
+local function sees(who, event, fields)
+	return expect(who, event, fields or {}, within "20s", from(m))
+end
+
+local function state(phone, name)
+	sees(phone, "StationCallState", { state = name })
+end
+
+local function hang_up(phone, other)
+	m = mark()
+	phone:hangup()
+	state(phone, "OnHook")
+	if other then state(other, "OnHook") end
+end
+
+local function reachable(phone, number)
+	m = mark()
+	phone:call(number)
+	local function failed() return seen(phone, "StationStartTone", { tone = "ReorderTone" }, from(m)) > 0 end
+	eventually(function() return failed() or seen(phone, "StationCallState", { state = "RingOut" }, from(m)) > 0 end,
+		within "20s")
+	local result = not failed()
+	hang_up(phone)
+	return result
+end
+
+-- Changes take effect asynchronously but in order, so wait until a pattern added after them works.
+local marker = 9000
+local function admin(...)
+	local before = mark()
+	for _, line in ipairs { ... } do c:administer(line) end
+	marker = marker + 1
+	c:administer(("add translation %d --calledpartytransformationmask 1005"):format(marker))
+	for _ = 1, 500 do
+		advance "30ms"
+		if reachable(probe, tostring(marker)) then
+			m = before
+			return
+		end
+	end
+	error "the changes did not take effect"
+end
+
+local function rings(number, phone)
+	m = mark()
+	a:call(number)
+	state(phone, "RingIn")
+	hang_up(a, phone)
+end
+
+local function unreachable(number)
+	m = mark()
+	a:call(number)
+	sees(a, "StationStartTone", { tone = "ReorderTone" })
+	hang_up(a)
+end
+
+say "patterns and numbers"
+admin("add translation 2000 --calledpartytransformationmask 1002", "add routepattern 2001 --calledpartytransformationmask 1002",
+	"add number 2002 --cfadestination 1002")
+for n = 2000, 2002 do rings(tostring(n), b) end
+admin("change translation 2000 --calledpartytransformationmask 1003", "change routepattern 2001 --calledpartytransformationmask 1003",
+	"change number 2002 --cfadestination 1003")
+for n = 2000, 2002 do rings(tostring(n), d) end
+admin("remove translation 2000", "remove routepattern 2001", "remove number 2002")
+for n = 2000, 2002 do unreachable(tostring(n)) end
+
+say "partitions and search spaces"
+admin("add partition one", "add partition two", "add translation 3000/one --calledpartytransformationmask 1002",
+	"add translation 3000/two --calledpartytransformationmask 1003")
+unreachable "3000"
+admin("add searchspace s one,two", "change line SEP000000000001 1 --callingsearchspace_sharedlineappear s")
+rings("3000", b)
+admin("change partition two --name second", "change searchspace s --members second,one")
+rings("3000", d)
+admin("change line SEP000000000001 1 --callingsearchspace_sharedlineappear ''", "remove searchspace s",
+	"remove translation 3000/one", "remove partition one")
+unreachable "3000"
+
+say "pickup groups"
+local function pick_up(works)
+	m = mark()
+	a:call "1002"
+	state(b, "RingIn")
+	state(a, "RingOut")
+	d:pickup()
+	if works then state(d, "RingIn") else sees(d, "StationDisplayPromptStatus", { text = "No Call For Pickup" }) end
+	hang_up(a, works and d or b)
+end
+admin "add pickupgroup team 7900 --members 1003"
+pick_up(false)
+admin "change pickupgroup team --members 1002,1003"
+pick_up(true)
+admin("change pickupgroup team --members ''", "remove pickupgroup team", "add pickupgroup alone 7900 --members 1003")
+pick_up(false)
+
+say "park numbers"
+local function parks_at(number)
+	m = mark()
+	a:call "1002"
+	state(b, "RingIn")
+	b:answer()
+	state(b, "Connected")
+	state(a, "Connected")
+	b:park()
+	state(b, "OnHook")
+	d:call(number)
+	state(d, "Connected")
+	hang_up(a, d)
+end
+admin "add parknumber 7700 ccm1"
+parks_at "7700"
+admin "change parknumber 7700 --dnorpattern 7701"
+parks_at "7701"
+admin("add parknumber 7702 ccm1", "remove parknumber 7701")
+parks_at "7702"
+
+say "phones, lines and dial rules"
+admin "add phone SEP000000000021 --model 7960 --pool p"
+local new = c:phone "SEP000000000021"
+sees(new, "StationRegisterAck")
+admin "add line SEP000000000021 1 1021"
+sees(new, "StationRegisterAck")
+rings("1021", new)
+admin "remove line SEP000000000021 1"
+sees(new, "StationRegisterAck")
+unreachable "1021"
+admin "remove phone SEP000000000021"
+sees(new, "StationUnregisterAck")
+
+local function dials(digits, phone)
+	m = mark()
+	c:reset "SEP000000000011"
+	sees(sip, "SipRegisterOk", { expires_s = 120 })
+	sip:offhook()
+	sip:dial(digits)
+	state(phone, "RingIn")
+	sip:hangup()
+	state(phone, "OnHook")
+end
+-- 41 and 511 could continue, so only a dial rule completes them before the T302 timer.
+admin("add translation [45]! --calledpartytransformationmask 1002", "add dialrules r '4. 0'",
+	"change phone SEP000000000011 --dialrules r")
+dials("41", b)
+admin "change dialrules r --patterns '5.. 0'"
+dials("511", b)
+admin("change phone SEP000000000011 --dialrules ''", "remove dialrules r", "remove translation [45]!",
+	"add translation 5111 --calledpartytransformationmask 1003")
+dials("5111#", d)
+
+say "ports, route points, nodes, groups and pools"
+local devices = { "PORT", "POINT" }
+admin("add port PORT --pool p", "add line PORT 1 6001", "add routepoint POINT --pool p", "add line POINT 1 5000")
+for _, device in ipairs(devices) do
+	app:open(device)
+	sees(app, "LineInService", { device = device, node = "ccm1" })
+end
+local function register_at(node)
+	for _, device in ipairs(devices) do
+		c:reset(device)
+		sees(app, "LineInService", { device = device, node = node })
+	end
+end
+admin("add node ccm2", "add group h ccm2", "add devicepool q h", "change port PORT --pool q", "change routepoint POINT --pool q")
+register_at "ccm2"
+admin("change groupmember h ccm2 --priority 5", "add groupmember h ccm1 1")
+register_at "ccm1"
+admin "remove groupmember h ccm1"
+register_at "ccm2"
+admin "change devicepool q --callmanagergroup g"
+register_at "ccm1"
+admin("add group i ccm1", "change devicepool q --callmanagergroup i", "change group i --members ccm2,ccm1")
+register_at "ccm2"
+
+say "services"
+admin "change service ccm2 callmanager --isactive f"
+for _, device in ipairs(devices) do sees(app, "LineInService", { device = device, node = "ccm1" }) end
+admin("change node ccm2 --name second", "change service second callmanager --isactive t",
+	"change service second ctimanager --isactive t")
+sees(c, "CallManagerOnline", { NodeID = "second" })
+for _, device in ipairs(devices) do sees(app, "LineInService", { device = device, node = "second" }) end
+
+say "parameters"
+local logins = 0
+local function log_in(options, result)
+	logins = logins + 1
+	m = mark()
+	options.ctimanagers = { "second" }
+	local who = c:app("login" .. logins, options)
+	sees(who, "Response", { result = result or "SUCCESS" })
+	return who
+end
+local function grants(seconds)
+	c:restart "second:ctimanager"
+	sees(log_in { user = "all" }, "Response", { heartbeat_s = seconds })
+end
+local name = "ctimanager 'Application Heartbeat Minimum Interval'"
+admin("change parameter " .. name .. " --paramvalue 40", "add parameter " .. name .. " second 50")
+grants(50)
+admin("remove parameter " .. name .. " second")
+grants(40)
+
+say "users"
+admin("add enduser eve --password one", "add applicationuser bot --password one", "add usergroup staff",
+	"add membership eve staff")
+log_in({ user = "eve", password = "one" }, "DIRECTORY_LOGIN_NOT_ALLOWED")
+admin("change usergroup staff --name crew", "add membership eve 'Standard CTI Enabled'", "add membership bot 'Standard CTI Enabled'",
+	"change enduser eve --password two", "change applicationuser bot --password two")
+local eve = log_in { user = "eve", password = "two" }
+local bot = log_in { user = "bot", password = "two" }
+log_in({ user = "bot", password = "two", key = "bot" }, "USER_NOT_AUTH_FOR_SECURITY") -- an added user has no key
+admin "add controlled bot PORT"
+sees(bot, "ProviderDeviceConfigurationChanged", { device = "PORT", change = "CREATED" })
+admin "remove controlled bot PORT"
+sees(bot, "ProviderDeviceConfigurationChanged", { device = "PORT", change = "REMOVED" })
+admin("remove membership eve crew", "remove usergroup crew", "remove membership eve 'Standard CTI Enabled'",
+	"remove applicationuser bot")
+sees(eve, "ProviderClosed")
+sees(bot, "ProviderClosed")
+admin "remove enduser eve"
+log_in({ user = "eve", password = "two" }, "DIRECTORY_LOGIN_FAILED")
+
+say "removing devices and their node"
+local last = log_in { user = "all" }
+admin("remove line PORT 1", "remove port PORT", "remove line POINT 1", "remove routepoint POINT")
+for _, device in ipairs(devices) do sees(app, "DeviceClosed", { device = device }) end
+admin("remove devicepool q", "remove group h", "remove group i", "remove node second")
+sees(last, "ProviderOutOfService")
