@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/hash.h"
+
 enum { READY = 0, LOADING = 1 };
 
 static const struct sdl_state states[] = {
@@ -315,16 +317,47 @@ static void device_changed(void *arg, const char *device)
 		ask_device(self, device);
 }
 
+static size_t changed_bit(const char *name)
+{
+	return hash64(0, name, strlen(name)) % DA_CHANGED_BITS;
+}
+
+static void mark_changed(struct da *da, const char *name)
+{
+	size_t bit = changed_bit(name);
+
+	da->changed[bit / 8] |= (uint8_t)(1u << bit % 8);
+}
+
+static bool may_have_changed(const struct da *da, const char *name)
+{
+	size_t bit = changed_bit(name);
+
+	return da->changed[bit / 8] & 1u << bit % 8;
+}
+
+void da_check_config(struct sdl_process *self, const DaRegistration *d)
+{
+	const struct da *da = sdl_data(self);
+	bool stale = may_have_changed(da, d->device);
+
+	for (size_t i = 0; i < d->n_line && !stale; i++)
+		stale = may_have_changed(da, d->line[i]->dn);
+	if (stale)
+		device_changed(self, d->device);
+}
+
 /* A line's settings count from the next call on; what decides where a device registers waits for
  * its next registration (USR-07). One that has other lines now, or is there no longer, is sent away to
  * register anew as soon as no call is on it. */
 static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct da *da = sdl_data(self);
+	struct da *da = sdl_data(self);
 	const DbChangeNotify *change = sig->msg;
 
 	if (!change->name)
 		return sdl_state(self);
+	mark_changed(da, change->name);
 	if (strcmp(change->table, "devicenumplanmap") == 0 ||
 	    strcmp(change->table, "device") == 0) {
 		device_changed(self, change->name);

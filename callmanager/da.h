@@ -4,11 +4,19 @@
 
 #include "callmanager/registry.h"
 
+#define DA_CHANGED_BITS 8192
+
 struct da {
 	struct cm_registry *registry;
 	struct sdl_pid loader;
 	bool up[SDL_NODES_MAX + 1];
+	/* A bit per hash of the device names and numbers that were changed since the start. */
+	uint8_t changed[DA_CHANGED_BITS / 8];
 };
+
+/* A device registers with a configuration that was read earlier, so it can miss a change. Reads the
+ * configuration again if the device or one of its numbers may have been changed. */
+void da_check_config(struct sdl_process *self, const DaRegistration *d);
 
 /* To the Da of every other node that can be reached. */
 void da_tell_others(struct sdl_process *self, uint16_t number, const void *msg);

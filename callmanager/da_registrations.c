@@ -86,6 +86,7 @@ int da_on_register(struct sdl_process *self, const struct sdl_signal *sig)
 	all.n_registration = 1;
 	da_tell_others(self, SIG_DaRegisterInd, &all);
 	introduce(self, d);
+	da_check_config(self, d);
 	/* Somebody may have taken it elsewhere meanwhile. */
 	if (was_orphan || (d->has_orphan && d->orphan)) {
 		best = cm_registry_device(da->registry, d->device, 0);

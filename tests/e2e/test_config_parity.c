@@ -263,6 +263,14 @@ START_TEST(administrative_changes_have_the_same_effect_on_both_hosts)
 }
 END_TEST
 
+START_TEST(a_change_during_registration_is_not_lost)
+{
+	ck_assert_msg(rehome_run("run tests/e2e/changed-while-registering.lua --report %s/r",
+				 rehome_place) == 0,
+		      "%.3000s", rehome_output);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, rehome_set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -271,6 +279,7 @@ int main(int argc, char **argv)
 		CASE(every_parameter_reaches_every_program_on_the_virtual_host),
 		CASE(every_parameter_reaches_every_program_on_the_real_host),
 		SUITE_CASE(the_scenario_has_every_operation_on_every_object_type),
+		CASE(a_change_during_registration_is_not_lost),
 		CASE(administrative_changes_have_the_same_effect_on_both_hosts),
 	};
 
