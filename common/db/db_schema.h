@@ -10,7 +10,7 @@
 #include "common/db/db.h"
 
 struct db_version {
-	int number; /* PRAGMA user_version; consecutive */
+	int number; /* PRAGMA user_version */
 	/* db_fingerprint() of a new database of this version. A file that matches is known to be
 	 * complete, which saves building a reference database to compare it with. */
 	uint64_t fingerprint;

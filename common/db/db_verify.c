@@ -210,11 +210,14 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 	const int oldest = schema->versions[0].number, latest = db_schema_latest(schema);
 	int application = db_query_int(q, "PRAGMA application_id");
 	int version = db_query_int(q, "PRAGMA user_version");
+	struct db_schema applied = *schema;
 
 	if (!q->rc || q->rc == DB_ECORRUPT)
 		check_length(q, path);
 	if (q->rc)
 		return 0;
+	while (applied.n > 1 && db_schema_latest(&applied) > version)
+		applied.n--;
 	if (application != DB_APPLICATION_ID) {
 		q->rc = db_error_set(q->err, DB_ENOTDB,
 				     "'%s' is an SQLite database, but not one of Rehome.", path);
@@ -225,9 +228,8 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 			path, version, latest,
 			version > latest ? "a newer Rehome wrote it, so upgrade Rehome to open it"
 					 : "it predates the first release and cannot be upgraded");
-	} else if (db_fingerprint(q->db) != schema->versions[version - oldest].fingerprint) {
-		compare(q, path,
-			&(struct db_schema){ schema->versions, (size_t)(version - oldest) + 1 });
+	} else if (db_fingerprint(q->db) != applied.versions[applied.n - 1].fingerprint) {
+		compare(q, path, &applied);
 	}
 	return version;
 }

@@ -16,17 +16,18 @@
 	"SELECT g.pkid, g.name, m.priority FROM callmanagergroup AS g"                             \
 	" JOIN callmanagergroupmember AS m ON m.fkcallmanagergroup = g.pkid"
 
+/* High numbers, because db_change.c adds triggers by the numbers of the real versions. */
 static struct db_version versions[4] = {
-	[1] = { 3, 0,
+	[1] = { 1003, 0,
 		"CREATE TABLE typecolor (enum INTEGER PRIMARY KEY, name TEXT);"
 		"INSERT INTO typecolor VALUES (1, 'red');" },
 	/* This table has an index, triggers, and children with and without ON DELETE CASCADE. */
-	[2] = { 4, 0,
+	[2] = { 1004, 0,
 		"CREATE TABLE rehome_new_callmanagergroup (pkid TEXT NOT NULL PRIMARY KEY,"
 		" tkcolor INTEGER NOT NULL DEFAULT 1 REFERENCES typecolor(enum),"
 		" name TEXT NOT NULL CHECK (name <> 'forbidden'), tftpdefault TEXT,"
 		" versionstamp TEXT, resettoggle TEXT, tkreset INTEGER)" },
-	[3] = { 5, 0, NULL }, /* for steps that fail */
+	[3] = { 1005, 0, NULL }, /* for steps that fail */
 };
 static const struct db_schema old = { versions, 1 }, new = { versions, 3 };
 static char path[128], backup[160];
@@ -78,7 +79,7 @@ static void assert_old(const char *file)
 static void open_upgraded(const char *file, enum db_mode mode)
 {
 	OK(db_open_schema(&db, file, mode, &new, &err));
-	ck_assert_int_eq(db_fixture_int(db, "PRAGMA user_version"), 4);
+	ck_assert_int_eq(db_fixture_int(db, "PRAGMA user_version"), 1004);
 	ck_assert_int_eq(db_fixture_int(db, "PRAGMA foreign_keys"), 1);
 	ck_assert_uint_eq(db_fingerprint(db), versions[2].fingerprint);
 	ck_assert_uint_eq(db_fixture_hash_rows(db, MEMBERS), members);
@@ -165,7 +166,7 @@ START_TEST(a_failing_step_rolls_back_all_steps)
 		versions[3].sql = steps[i][0];
 		FAILS(db_open_schema(&db, path, DB_READ_WRITE, &(struct db_schema){ versions, 4 },
 				     &err));
-		SAYS("to version 5 (it is unchanged)");
+		SAYS("to version 1005 (it is unchanged)");
 		SAYS(steps[i][1]);
 		assert_old(path);
 		ck_assert_uint_eq(backups(), 0);
