@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "callmanager/key_refused.h"
 #include "common/base/cti_error.h"
 
 /* What a press needs to know. */
@@ -180,6 +181,13 @@ static uint32_t press_dial(const struct press *p)
 
 	if (wrong)
 		return wrong;
+	/* The phone sends the digits like a real one, and the CallManager discards them. */
+	if (call && (call->state == STATION_CALL_STATE_VALUE__RingOut ||
+		     call->state == STATION_CALL_STATE_VALUE__Busy ||
+		     call->state == STATION_CALL_STATE_VALUE__Congestion ||
+		     call->state == STATION_CALL_STATE_VALUE__InvalidNumber))
+		cm_key_refused(p->self, CTIERR_ILLEGAL_CALLSTATE,
+			       "the call is neither being dialed nor connected");
 	if (call)
 		dial_on(p->self, p->command->number, call);
 	else if (p->phone->lifted)

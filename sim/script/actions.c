@@ -327,8 +327,6 @@ static char *split_note(const struct sdl_record_entry *e, const char *prefix, co
 static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 {
 	ProtobufCMessage *m;
-	char error[400];
-	const char *why;
 
 	if (is_handled(e) && e->from.app == SDL_APP_PHONES) {
 		a->pending--;
@@ -337,8 +335,6 @@ static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 	}
 	if (!sdl_pid_equal(e->to, a->handler))
 		return;
-	if (e->kind == SDL_REC_INFO && (why = split_note(e, CM_KEY_REFUSED, " ", error)))
-		action_refuse(a, error, why);
 	/* A disconnect fails only if the call is ending anyway. */
 	if (!is_handled(e) || e->number == SIG_CtiLineCallDisconnectRes)
 		return;
@@ -390,11 +386,11 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 	struct actions *all = arg;
 	uint32_t number = tagged_action(all, e);
 	struct action *a = number ? actions_at(all, number) : NULL;
-	char fault[400];
+	char note[400];
 	const char *why;
 
-	if (e->kind == SDL_REC_FAULT && (why = split_note(e, "not_done ", ": ", fault))) {
-		number = get(all, named(FAULT, 0, fault));
+	if (e->kind == SDL_REC_FAULT && (why = split_note(e, "not_done ", ": ", note))) {
+		number = get(all, named(FAULT, 0, note));
 		if (number)
 			action_refuse(actions_at(all, number), ACTION_NOT_DONE, why);
 		return 0;
@@ -407,7 +403,9 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 		on_result(all, number, e);
 	if (!a || a->verb->subject != SIM_ON_PHONE)
 		return 0;
-	if (e->app == SDL_APP_CALLMANAGER)
+	if (e->kind == SDL_REC_INFO && (why = split_note(e, CM_KEY_REFUSED, " ", note)))
+		action_refuse(a, note, why);
+	else if (e->app == SDL_APP_CALLMANAGER)
 		in_callmanager(a, e);
 	else if (e->app == SDL_APP_PHONES && e->kind == SDL_REC_OUT)
 		a->pending += e->to.app == SDL_APP_CALLMANAGER;

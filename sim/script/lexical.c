@@ -339,8 +339,11 @@ static void check_event(struct lexer *l)
 	char own[SIM_NAME_SIZE + 8];
 	const char *name;
 
-	for (int i = 0; i < 4; i++)
+	for (int i = 0; i < 3; i++)
 		step(&ahead);
+	if (!is(&ahead.now, ","))
+		return;
+	step(&ahead);
 	name = ahead.now.text;
 	if (ahead.now.kind != TEXT || !ahead.now.whole || is(&ahead.next, "."))
 		return;

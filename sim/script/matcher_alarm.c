@@ -208,7 +208,8 @@ static void check_name(lua_State *L, const char *alarm, enum name_kind kind, con
 	/* A spawned program can try any name, and the alarm about the failure quotes it. */
 	bool quoted = strstr(alarm, "Fail") && kind != NAME_NODE && kind != NAME_CLUSTER;
 
-	if (!(quoted && engine_of(L)->may_spawn) && (*value || kind != NAME_PARTITION))
+	if (!(quoted && engine_of(L)->may_spawn) &&
+	    (*value || (kind != NAME_PARTITION && kind != NAME_USER)))
 		names_check(L, kind, value);
 }
 

@@ -77,7 +77,7 @@ void matcher_check_event(lua_State *L, const struct wanted *w, const struct want
 	if (application_receives(&w->actor, step->signal))
 		return;
 	sim_nearest_begin(&near, step->name);
-	for (uint16_t i = 1; i < SIGNAL_COUNT; i++)
+	for (uint16_t i = 1; i < (uint16_t)SIGNAL_COUNT; i++)
 		if (signal_def(i) && application_receives(&w->actor, i))
 			sim_nearest_try(&near, signal_def(i)->name);
 	engine_blame(L, step->name, "application %s never receives %s%s", w->actor.name, step->name,

@@ -75,6 +75,8 @@ START_TEST(names_may_be_added_later_or_be_unknown_on_purpose)
 			"c:app('x', { user = 'x y', password = 'x', ctimanagers = { 'ccm1' } })");
 	scenario_passes(CLUSTER "never(c, 'SDLLinkISV', { RemoteNodeID = 4 }, within '1s') "
 				"c:administer 'add node ccm4'");
+	scenario_passes(PHONES
+			"local by = { a = a } assert(seen(by['a'], 'StationCallState') == 0)");
 	scenario_passes(CALLED "assert(seen(b, 'SipInvite') + " RINGS " == 0)");
 	scenario_ends(CALLED "c:administer 'add port P9 --pool devices' settle '9s' if " RINGS
 			     " > 0 then\n"

@@ -33,6 +33,7 @@ static const struct {
 	{ CAST "c:lock_database()", "s:call('1002#', { line = 2 })", "UNDEFINED_LINE" },
 	{ CAST "c:kill 'ccm1' settle '9s'", "a:offhook()", "DEVICE_OUT_OF_SERVICE" },
 	{ CAST "c:kill 'ccm1' c:kill 'phones'", "c:cut('ccm1', 'phones')", "NOT_DONE" },
+	{ CAST "a:call '1002' settle '9s'", "a:dial '1'", "ILLEGAL_CALLSTATE" },
 	{ TALKING, "a:park()", "CALL_PARK_NO_DN" },
 	{ TALKING, "s:park()", "CALL_PARK_NO_DN" },
 	{ TALKING, "a:join()", "ILLEGAL_CALLSTATE" },
