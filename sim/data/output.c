@@ -66,6 +66,20 @@ void sim_output_protect(const char *path)
 	inputs = input;
 }
 
+bool sim_output_holds_input(const char *folder)
+{
+	char outer[PATH_MAX], inner[PATH_MAX];
+	size_t n;
+
+	if (!realpath(folder, outer))
+		return false;
+	n = strlen(outer);
+	for (const struct input *i = inputs; i; i = i->next)
+		if (realpath(i->path, inner) && strncmp(inner, outer, n) == 0 && inner[n] == '/')
+			return true;
+	return false;
+}
+
 void sim_output_unprotect_all(void)
 {
 	while (inputs) {

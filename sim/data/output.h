@@ -48,6 +48,8 @@ struct sim_output {
 
 /* Marks a file as an input of the current command. Standard input always is one. */
 void sim_output_protect(const char *path);
+/* Whether an input is in this folder or below it. */
+bool sim_output_holds_input(const char *folder);
 /* Forgets the inputs, at the end of a command. */
 void sim_output_unprotect_all(void);
 

@@ -12,6 +12,7 @@
 #include "common/db/db.h"
 #include "sdl/view/trace.h"
 #include "sim/data/json_text.h"
+#include "sim/data/output.h"
 #include "sim/harness/clauses.h"
 #include "sim/harness/host_private.h"
 #include "sim/harness/places.h"
@@ -45,6 +46,14 @@ static bool make_dir(struct engine *e)
 		snprintf(run->bundle, sizeof(run->bundle), "%s/%s-%s-%llu", run->options.report,
 			 run->title, run->options.real ? "real" : "virtual",
 			 (unsigned long long)run->options.seed);
+	}
+	/* The previous bundle is deleted, unless this run reads from it. */
+	while (sim_output_holds_input(run->bundle)) {
+		size_t n = strlen(run->bundle);
+
+		if (n + sizeof("-rerun") > sizeof(run->bundle))
+			return false;
+		memcpy(run->bundle + n, "-rerun", sizeof("-rerun"));
 	}
 	nftw(run->bundle, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 	return mkdir(run->bundle, 0777) == 0;

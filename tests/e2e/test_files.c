@@ -95,6 +95,14 @@ START_TEST(no_command_overwrites_its_input)
 }
 END_TEST
 
+START_TEST(a_scenario_survives_a_run_from_its_own_bundle)
+{
+	script("printf '> cluster three-nodes\\n> settle\\n' >scenario.lua\n"
+	       "rehome run scenario.lua; copy=rehome-report/scenario-virtual-1/scenario.lua\n"
+	       "rehome run $copy | grep scenario-virtual-1-rerun/; cmp scenario.lua $copy\n");
+}
+END_TEST
+
 START_TEST(output_keeps_links_and_modes_and_reaches_pipes)
 {
 	script("database; admin export phone >want\n"
@@ -212,6 +220,7 @@ int main(int argc, char **argv)
 		CASE(a_failed_write_leaves_the_old_file),
 		CASE(no_command_overwrites_a_database),
 		CASE(no_command_overwrites_its_input),
+		CASE(a_scenario_survives_a_run_from_its_own_bundle),
 		CASE(output_keeps_links_and_modes_and_reaches_pipes),
 		CASE(endless_lines_are_refused),
 		CASE(formulas_survive_export_and_import),
