@@ -21,6 +21,7 @@ return {
 	nodes = { "ccm1", "ccm2" },
 	groups = { devices = { "ccm1" } },
 	pools = { devices = "devices" },
+	parameters = { ProviderRetryInterval = 3600 }, -- the failed applications stay away
 	phones = { { "SEP000000000101", count = 7, dn = "1101" }, { "SEP000000000201", count = 7, dn = "1201" },
 		{ "SEP000000000301", count = 7, dn = "1301" }, { "SEP000000000401", count = 7, dn = "1401" },
 		{ "SEP000000000501", count = 7, dn = "1501" } },
@@ -113,7 +114,7 @@ never(apps[7], "ProviderOutOfService", within(scaled "6s"), from(m), clause "APF
 apps[7]:answer "CTIRP_5007"
 expect(phone(caller, 7), "StationCallState", { state = "Connected" }, within "3s", from(m), clause "APF-05")
 
-say "those without a backup stay without service; who opens the devices again has their calls"
+say "those without a backup wait for their retry; the application that opens the devices meanwhile gets their calls"
 m = mark()
 c:thaw "app:app4"
 c:heal("app:app5", "ccm2:ctimanager")

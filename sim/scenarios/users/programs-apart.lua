@@ -1,5 +1,5 @@
--- CTIManager and CallManager of a node are programs of their own: each lives on when the other one dies. Who has another CTIManager in
--- the list goes there, who has none is told so and stays without.
+-- CTIManager and CallManager of a node are programs of their own: each lives on when the other one dies. An application with a backup
+-- CTIManager moves there; one without is told so and returns when its CTIManager does.
 local c      = cluster "two-groups"
 local a      = c:phone "SEP000000000002" -- 1002, at ccm1
 local b      = c:phone "SEP000000000003" -- 1003, at ccm1
