@@ -108,7 +108,9 @@ static void read_password(struct cti_arguments *a, struct argp_state *state, con
 	else
 		fclose(f);
 	a->password[strcspn(a->password, "\r\n")] = '\0';
-	a->provider.password = a->password;
+	a->provider.password =
+		a->password +
+		(strncmp(a->password, "\xEF\xBB\xBF", 3) ? 0 : 3); /* skip a byte order mark */
 }
 
 /* A node's number, or its address, which tells the cluster too. Returns the length; 0 = neither. */

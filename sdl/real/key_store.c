@@ -21,9 +21,10 @@
 
 #include "sdl/real/host.h"
 
-#define PATH_SIZE 512
-#define KEY_LINE  (KEY_TEXT + 2) /* with what ends a line */
-#define DIR_MAX	  200
+#define PATH_SIZE      512
+#define KEY_BLANKS_MAX 1024
+#define KEY_LINE       (KEY_TEXT + 2) /* with what ends a line */
+#define DIR_MAX	       200
 
 static const char *const folders[] = { [SDL_KEY_USER] = "users", [SDL_KEY_NODE] = "nodes" };
 
@@ -46,12 +47,19 @@ static void path_of(char path[PATH_SIZE], const char *dir, enum sdl_key_kind kin
 }
 
 /* ---- reading --------------------------------------------------------------------------------- */
+/* A key is printable ASCII. Blanks, blank lines and a byte order mark around it are skipped. */
 static bool read_line(FILE *f, char *line, int size)
 {
-	if (!fgets(line, size, f))
-		return false;
-	line[strcspn(line, "\r\n")] = '\0';
-	return true;
+	int n = 0, c;
+
+	for (int i = 0; i < KEY_BLANKS_MAX + size && n < size - 1 && (c = getc(f)) != EOF; i++) {
+		if (c > ' ' && c <= '~')
+			line[n++] = (char)c;
+		else if (n)
+			break;
+	}
+	line[n] = '\0';
+	return n > 0;
 }
 
 int key_read_pair(const char *path, struct key_pair *pair)

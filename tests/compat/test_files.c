@@ -103,6 +103,10 @@ START_TEST(the_keys_and_the_stored_password_open_an_encrypted_connection)
 	DONE("start-app one --user ivr --password ivr --key %s/ivr.key --ctimanagers ccm1",
 	     rehome_place);
 	DONE("app one open CTIP_6001");
+	/* The same key after it has been pasted into an editor. */
+	released_sh("sed -i '1s/^/\xEF\xBB\xBF/; s/$/ \xC2\xA0\\r\\n/' ivr.key");
+	DONE("start-app two --user ivr --password ivr --key %s/ivr.key --ctimanagers ccm1",
+	     rehome_place);
 }
 END_TEST
 

@@ -136,7 +136,7 @@ START_TEST(a_password_comes_from_a_file_without_its_line_end)
 	struct sdl_real_options o;
 	int fd = mkstemp(path);
 
-	ck_assert_int_eq(write(fd, "secret\r\n", 8), 8);
+	ck_assert_int_eq(write(fd, "\xEF\xBB\xBFsecret\r\n", 11), 11);
 	close(fd);
 	snprintf(word, sizeof(word), "--password-file=%s", path);
 	parse(&a, &o, words);
