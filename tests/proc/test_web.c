@@ -317,8 +317,9 @@ START_TEST(a_body_is_taken_up_to_its_limit)
 	for (int over = 0; over < 2; over++) {
 		body[1000 + over] = '\0';
 		snprintf(words, sizeof(words),
-			 "POST /open HTTP/1.1\r\nContent-Length: %d\r\n" END "%s", 1000 + over,
-			 body);
+			 "POST /open HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n" END
+			 "%s",
+			 1000 + over, body);
 		request(words);
 		has(over ? "HTTP/1.1 413 " : "HTTP/1.1 200 ");
 		memset(body, 'a', sizeof(body));
@@ -326,13 +327,13 @@ START_TEST(a_body_is_taken_up_to_its_limit)
 	/* Without saying how long it is. */
 	body[1001] = '\0';
 	snprintf(words, sizeof(words),
-		 "POST /open HTTP/1.1\r\nTransfer-Encoding: chunked\r\n" END
+		 "POST /open HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n" END
 		 "3E9\r\n%s\r\n0\r\n\r\n",
 		 body);
 	request(words);
 	has("HTTP/1.1 413 ");
 	/* Nor ever ending. */
-	n = strlen("POST /open HTTP/1.1\r\nTransfer-Encoding: chunked\r\n" END);
+	n = strlen("POST /open HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n" END);
 	while (n + 1100 < sizeof(words))
 		n += (size_t)snprintf(words + n, sizeof(words) - n, "3E9\r\n%s\r\n", body);
 	request(words);
@@ -344,7 +345,7 @@ END_TEST
 START_TEST(an_answer_may_come_later_and_others_are_served_meanwhile)
 {
 	static char first[4000];
-	struct client c = { .words = "GET /wait HTTP/1.1\r\n" END,
+	struct client c = { .words = "GET /wait HTTP/1.1\r\nHost: localhost\r\n" END,
 			    .got = first,
 			    .size = sizeof(first) };
 
@@ -379,7 +380,7 @@ END_TEST
 START_TEST(who_waits_when_the_server_ends_is_let_go)
 {
 	static char first[4000];
-	struct client c = { .words = "GET /wait HTTP/1.1\r\n" END,
+	struct client c = { .words = "GET /wait HTTP/1.1\r\nHost: localhost\r\n" END,
 			    .got = first,
 			    .size = sizeof(first) };
 
@@ -397,7 +398,7 @@ END_TEST
 START_TEST(followers_are_told_what_their_channel_is_told)
 {
 	static char got[20000];
-	struct client c = { .words = "GET /events HTTP/1.1\r\n\r\n",
+	struct client c = { .words = "GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n",
 			    .until = "data: last\n\n",
 			    .got = got,
 			    .size = sizeof(got) };
@@ -421,7 +422,7 @@ END_TEST
 START_TEST(a_follower_who_does_not_read_holds_up_nobody_and_is_let_go)
 {
 	static char news[1 << 16];
-	const char *words = "GET /events HTTP/1.1\r\n\r\n";
+	const char *words = "GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n";
 	int fd = connected();
 	int told = 0;
 
