@@ -1,39 +1,52 @@
-# Scenarios on GitHub Actions: .github/workflows/scenarios.yml of a repository that has Rehome in it.
-# Four machines share the suite; each shows its JUnit and what failed, with a ladder, on the page of the run.
+# Runs your scenarios on GitHub Actions. Save this as .github/workflows/scenarios.yml in your repository.
+# Set the repository variable REHOME_URL to the git URL of Rehome, and optionally REHOME_REF to a tag, a branch or a
+# full commit hash. Results appear on the summary page of the run; JUnit files and reports are published as an artifact.
+# Add --allow-spawn if your scenarios start your own application.
 name: scenarios
 on:
   push:
   pull_request:
   workflow_dispatch:
 
+permissions:
+  contents: read
+
 jobs:
   scenarios:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4]
+        shard: [1] # [1, 2, 3, 4] divides a large suite among four machines
     env:
-      SHARD: ${{ matrix.shard }}/4
-      SCENARIOS: sim/scenarios
+      REHOME_URL: ${{ vars.REHOME_URL }}
+      REHOME_REF: ${{ vars.REHOME_REF }}
+      SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
+      SCENARIOS: scenarios
     steps:
       - uses: actions/checkout@v4
-      - name: Set up
-        run: scripts/setup --quiet
-      - name: Build
-        run: make -s -j"$(nproc)" all
+      - name: Install Rehome
+        id: install
+        run: |
+          cd "$(mktemp -d)"
+          git init -q
+          git fetch --depth 1 "${REHOME_URL:?set it to the git URL of Rehome}" "${REHOME_REF:-HEAD}"
+          git checkout -q FETCH_HEAD
+          scripts/setup --build
+          scripts/build
+          sudo make -s install
       - name: Virtual host
         run: |
-          build/rehome run "$SCENARIOS" --host=virtual --shard "$SHARD" -j "$(nproc)" --timeout 10m \
+          rehome run --strict "$SCENARIOS" --host=virtual --shard "$SHARD" -j "$(nproc)" --timeout 10m \
             --junit junit-virtual.xml --summary "$GITHUB_STEP_SUMMARY"
       - name: Real host
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         run: |
-          build/rehome run "$SCENARIOS" --host=real --speed 5 --shard "$SHARD" -j 4 --timeout 15m --retry-unknown 2 \
+          rehome run --strict "$SCENARIOS" --host=real --speed 5 --shard "$SHARD" -j 4 --timeout 15m --retry-unknown 2 \
             --junit junit-real.xml --summary "$GITHUB_STEP_SUMMARY"
-      - name: Keep what failed
-        if: ${{ failure() }}
+      - name: Publish JUnit and reports
+        if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v4
         with:
           name: rehome-report-${{ matrix.shard }}

@@ -1,25 +1,36 @@
-# Scenarios on GitLab CI: .gitlab-ci.yml of a repository that has Rehome in it.
-# Four jobs share the suite; merge requests show their JUnit, and what failed can be downloaded.
+# Runs your scenarios on GitLab CI. Save this as .gitlab-ci.yml in your repository.
+# Set the CI/CD variable REHOME_URL to the git URL of Rehome, and optionally REHOME_REF to a tag, a branch or a full
+# commit hash. Merge requests show the JUnit results; reports are published as artifacts.
+# Add --allow-spawn if your scenarios start your own application.
 default:
   image: debian:12
 
 variables:
-  SCENARIOS: sim/scenarios
+  SCENARIOS: scenarios
 
 scenarios:
   stage: test
-  parallel: 4
+  # "parallel: 4" divides a large suite among four jobs.
   timeout: 30 minutes
   before_script:
-    - scripts/setup --quiet
-    - make -s -j"$(nproc)" all
-  script:
-    # Both are run, whatever the first one comes to.
     - |
-      build/rehome run "$SCENARIOS" --host=virtual --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" -j "$(nproc)" --timeout 10m \
+      apt-get update -q
+      apt-get install -qy --no-install-recommends ca-certificates git
+      cd "$(mktemp -d)"
+      git init -q
+      git fetch --depth 1 "${REHOME_URL:?set it to the git URL of Rehome}" "${REHOME_REF:-HEAD}"
+      git checkout -q FETCH_HEAD
+      scripts/setup --build
+      scripts/build install
+      cd "$CI_PROJECT_DIR"
+  script:
+    - shard="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
+    # The real host runs even if the virtual host fails.
+    - |
+      rehome run --strict "$SCENARIOS" --host=virtual --shard "$shard" -j "$(nproc)" --timeout 10m \
         --junit junit-virtual.xml --summary summary.md || status=$?
     - |
-      build/rehome run "$SCENARIOS" --host=real --speed 5 --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL" -j 4 --timeout 15m \
+      rehome run --strict "$SCENARIOS" --host=real --speed 5 --shard "$shard" -j 4 --timeout 15m \
         --retry-unknown 2 --junit junit-real.xml --summary summary.md || status=$?
     - exit "${status:-0}"
   artifacts:

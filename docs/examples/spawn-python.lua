@@ -1,13 +1,13 @@
 -- An application under test in Python, answer.py beside this file: its CTIManager dies under it, and
 -- then it dies itself.
 --
--- rehome run docs/examples/spawn-python.lua --host=real --allow-spawn --narrate
+-- rehome run spawn-python.lua --host=real --allow-spawn --narrate
 
 local c = cluster "three-nodes"
 local a = c:phone "SEP000000000001"
 local app = c:spawn {
 	name = "answer",
-	cmd = { "python3", "docs/examples/answer.py", "rehome", "CTIP_6001", "6001" },
+	cmd = { "python3", beside "answer.py", "rehome", "CTIP_6001", "6001" },
 	user = "ivr",
 	ctimanagers = { "ccm1", "ccm2" },
 }

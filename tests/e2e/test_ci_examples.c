@@ -86,18 +86,15 @@ static void find_commands(void)
 	}
 }
 
-/* A checkout of the project with four scenarios, one of which may fail. */
+/* A user's repository with four scenarios, one of which may fail. */
 static void check_out(bool one_fails)
 {
 	static const char *const scenarios[] = { "first", "basic-call", "group-order",
 						 "kill-callmanager" };
-	char here[PATH_MAX], line[5 * PATH_MAX];
+	char line[5 * PATH_MAX];
 
-	ck_assert_ptr_nonnull(getcwd(here, sizeof(here)));
-	snprintf(line, sizeof(line),
-		 "mkdir %s/w %s/w/s && cd %s/w && ln -s %s/sim %s/docs %s/scripts . && "
-		 "ln -s \"$(dirname %s)\" build",
-		 rehome_place, rehome_place, rehome_place, here, here, here, rehome_program);
+	snprintf(line, sizeof(line), "mkdir -p %s/w/s %s/bin && ln -s %s %s/bin", rehome_place,
+		 rehome_place, rehome_program, rehome_place);
 	ck_assert_int_eq(system(line), 0);
 	for (size_t i = 0; i < 4; i++) {
 		snprintf(line, sizeof(line), "cp sim/scenarios/%s.lua %s/w/s/%zu-%s.lua",
@@ -124,7 +121,8 @@ static int shell(const char *command)
 	ck_assert_ptr_nonnull(f);
 	fputs(command, f);
 	fclose(f);
-	snprintf(line, sizeof(line), "cd %s/w && bash -e -o pipefail %s >%s/said 2>&1",
+	snprintf(line, sizeof(line),
+		 "cd %s/w && PATH=$PWD/../bin:$PATH bash -e -o pipefail %s >%s/said 2>&1",
 		 rehome_place, path, rehome_place);
 	status = system(line);
 	return WEXITSTATUS(status);
@@ -146,10 +144,10 @@ static bool in_file(const char *name, const char *what)
 	return strstr(held, what) != NULL;
 }
 
-/* What builds is there already: it must only exist. */
+/* The step that installs Rehome needs root and a network. The existing build is used instead. */
 static bool builds(const char *command)
 {
-	return !strncmp(command, "make ", 5);
+	return strstr(command, "scripts/build") != NULL;
 }
 
 START_TEST(both_pipelines_are_yaml)
@@ -178,18 +176,18 @@ START_TEST(each_step_for_github_does_what_it_says)
 
 	check_out(false);
 	read_example("github-actions.yml");
-	ck_assert_ptr_nonnull(strstr(text, "shard: [1, 2, 3, 4]"));
-	ck_assert_ptr_nonnull(strstr(text, "SHARD: ${{ matrix.shard }}/4"));
-	ck_assert_ptr_nonnull(strstr(text, "SCENARIOS: sim/scenarios\n"));
+	ck_assert_ptr_nonnull(strstr(text, "shard: [1]"));
+	ck_assert_ptr_nonnull(strstr(text, "SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}"));
+	ck_assert_ptr_nonnull(strstr(text, "SCENARIOS: scenarios\n"));
 	find_commands();
-	ck_assert_uint_eq(commands_n, 4);
+	ck_assert_uint_eq(commands_n, 3);
 	setenv("SHARD", "2/4", 1);
 	setenv("SCENARIOS", "s", 1);
 	setenv("GITHUB_STEP_SUMMARY", "summary.md", 1);
 	for (size_t i = 0; i < commands_n; i++) {
 		if (builds(commands[i]))
 			continue;
-		runs += strstr(commands[i], "rehome run") != NULL;
+		runs += strstr(commands[i], "rehome run --strict") != NULL;
 		ck_assert_msg(shell(commands[i]) == 0, "%s", commands[i]);
 	}
 	ck_assert_uint_eq(runs, 2);
@@ -209,7 +207,7 @@ START_TEST(a_failure_on_github_ends_the_step_and_is_drawn_in_the_summary)
 	setenv("SHARD", "1/4", 1);
 	setenv("SCENARIOS", "s", 1);
 	setenv("GITHUB_STEP_SUMMARY", "summary.md", 1);
-	ck_assert_int_eq(shell(commands[2]), 1);
+	ck_assert_int_eq(shell(commands[1]), 1);
 	ck_assert(in_file("w/junit-virtual.xml", "failures=\"1\""));
 	ck_assert(in_file("w/summary.md", "```mermaid\nsequenceDiagram\n"));
 	ck_assert(in_file("w/summary.md", "CMF-12: came: never alarms: SDLLinkOOS"));
@@ -222,7 +220,6 @@ START_TEST(each_line_for_gitlab_does_what_it_says_and_one_failure_is_the_job_s)
 
 	check_out(true);
 	read_example("gitlab-ci.yml");
-	ck_assert_ptr_nonnull(strstr(text, "parallel: 4"));
 	ck_assert_ptr_nonnull(strstr(text, "junit: junit-*.xml"));
 	find_commands();
 	ck_assert_uint_eq(commands_n, 5);
