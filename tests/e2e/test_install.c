@@ -27,7 +27,7 @@ static void must(const char *command)
 		      output);
 }
 
-static void install_all(void)
+static void set_up(void)
 {
 	const char *build = getenv("REHOME_BUILD");
 
@@ -36,6 +36,11 @@ static void install_all(void)
 	ck_assert_int_eq(setenv("D", dir, 1), 0);
 	unsetenv("MAKEFLAGS");
 	unsetenv("MAKELEVEL");
+}
+
+static void install_all(void)
+{
+	set_up();
 	/* Two at a time get into each other's way in the machine's own list of libraries. */
 	must("make -s B=\"$B\" PREFIX=\"$D\" LDCONFIG=: install 2>&1");
 	setenv("PKG_CONFIG_PATH", "", 1);
@@ -138,6 +143,96 @@ START_TEST(programs_link_with_what_pkg_config_says_shared_and_static)
 }
 END_TEST
 
+START_TEST(the_installed_manual_links_to_installed_files)
+{
+	must("cd $D/share/doc/rehome && grep -oh ']([^)#:]*[)#]' *.md | tr -d ']()#' | sort -u | "
+	     "xargs ls -d 2>&1 >/dev/null");
+	must("grep -q \"^rehome up .*$D/share/rehome/topologies/\" $D/share/doc/rehome/README.md");
+}
+END_TEST
+
+START_TEST(uninstall_removes_what_was_installed_and_nothing_else)
+{
+	must("umask 077 && make -s B=\"$B\" DESTDIR=\"$D/a b\" PREFIX='/R&D' LIBDIR='/R&D/lib64' "
+	     "install 2>&1");
+	must("find \"$D/a b\" ! -perm -o=r && grep -hE '^(prefix|libdir)' "
+	     "$D/*/*/lib64/pkgconfig/libcti.pc");
+	ck_assert_str_eq(output, "prefix=/R&D\nlibdir=${prefix}/lib64\n");
+	must("touch \"$D/a b/R&D/share/rehome/scenarios/mine.lua\"");
+	must("make -s B=$D/unbuilt DESTDIR=\"$D/a b\" PREFIX='/R&D' LIBDIR='/R&D/lib64' uninstall "
+	     "2>&1");
+	must("cd $D && find . ! -type d -o -path '*/rehome*'");
+	ck_assert_str_eq(output, "./a b/R&D/share/rehome\n./a b/R&D/share/rehome/scenarios\n"
+				 "./a b/R&D/share/rehome/scenarios/mine.lua\n");
+}
+END_TEST
+
+START_TEST(the_source_archive_is_complete_and_reproduces_itself_without_git)
+{
+	must("make -s B=$D dist 2>&1 && cd $D && tar xf rehome-*.tar.gz && cd rehome-*/ && "
+	     "test ! -e .git && make -n all tests 2>&1 >/dev/null && make -s dist 2>&1 && "
+	     "cmp build/*.tar.gz ../*.tar.gz");
+}
+END_TEST
+
+/* Packages the existing build; `make deb` differs only in compiling its own. */
+START_TEST(the_package_declares_its_libraries_and_runs_where_it_is_unpacked)
+{
+	if (access("/etc/debian_version", F_OK) != 0)
+		suite_skip("the package test needs Debian or Ubuntu");
+	must("VERSION=" REHOME_VERSION
+	     " SOURCE_DATE_EPOCH=1700000000 DPKG_DEB_COMPRESSOR_TYPE=none "
+	     "packaging/deb \"$B\" $D 2>&1");
+	must("dpkg-deb --field $D/rehome_*.deb Depends");
+	ck_assert_msg(strstr(output, "libzmq5") && strstr(output, "libsqlite3-0 (>= 3.4") &&
+			      !strstr(output, "-dev"),
+		      "%s", output);
+	must("cd $D && dpkg-deb -x rehome_*.deb root && mkdir run empty && cd empty && "
+	     "XDG_RUNTIME_DIR=$D/run ../root/usr/bin/rehome run --host=real --allow-spawn "
+	     "--retry-unknown 3 "
+	     "../root/usr/share/doc/rehome/examples/spawn-python.lua 2>&1");
+}
+END_TEST
+
+#define USER_FLAGS " CPPFLAGS=-DMINE CFLAGS=-fmine LDFLAGS=-Lmine "
+#define PLAN	   " make -n B=$D/b CC=mycc all tests "
+
+START_TEST(the_users_flags_are_added_to_every_command)
+{
+	unsetenv("WERROR");
+	must(USER_FLAGS PLAN "| grep ^mycc >$D/environment");
+	must(PLAN USER_FLAGS "| grep ^mycc | tee $D/plan | cmp - $D/environment");
+	must("! grep -e ' -c ' $D/plan | grep -v -e '-std=c11 .*/b/gen .*-DMINE .*-fmine'");
+	must("! grep -v -e ' -c ' $D/plan | grep -v -e '-fmine .*-Lmine'");
+	must("! grep -e -Werror $D/plan");
+	must(PLAN "WERROR=1 | grep -c -e -Werror");
+}
+END_TEST
+
+START_TEST(make_names_missing_libraries_before_it_compiles)
+{
+	must("! PKG_CONFIG_PATH= PKG_CONFIG_LIBDIR=$D make -s -j4 B=$D/b 2>&1");
+	ck_assert_msg(strstr(output, "Missing:\n  library libzmq") &&
+			      strstr(output, "scripts/setup"),
+		      "%s", output);
+	must("test ! -e $D/b/obj");
+}
+END_TEST
+
+START_TEST(page_tests_are_skipped_without_a_browser_except_in_ci)
+{
+	must("ln -s \"$(command -v rm)\" $D/rm");
+	setenv("REHOME_VERDICTS", dir, 1);
+	must("CI= REHOME_TEST_LOGS=$D/logs REHOME_TEST_UNDER=\"env PATH=$D\" scripts/run-tests "
+	     "\"$B\" e2e/test_report 2>&1");
+	ck_assert_msg(strstr(output, " skipped: page tests need Chromium or Google Chrome\n"), "%s",
+		      output);
+	must("grep -c '\"verdict\":\"skipped\"' $D/e2e-test_report.jsonl");
+	must("! CI=true PATH=$D \"$B\"/tests/e2e/test_report 2>&1");
+	ck_assert_msg(strstr(output, "CI=true allows no skipped test"), "%s", output);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -153,6 +248,19 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(the_header_stands_alone_in_c_and_in_cpp, install_all, remove_all),
 		SUITE_CASE_WITH(programs_link_with_what_pkg_config_says_shared_and_static,
 				install_all, remove_all),
+		SUITE_CASE_WITH(the_installed_manual_links_to_installed_files, install_all,
+				remove_all),
+		SUITE_CASE_WITH(uninstall_removes_what_was_installed_and_nothing_else, set_up,
+				remove_all),
+		SUITE_CASE_WITH(the_source_archive_is_complete_and_reproduces_itself_without_git,
+				set_up, remove_all),
+		SUITE_CASE_WITH(the_package_declares_its_libraries_and_runs_where_it_is_unpacked,
+				set_up, remove_all),
+		SUITE_CASE_WITH(the_users_flags_are_added_to_every_command, set_up, remove_all),
+		SUITE_CASE_WITH(make_names_missing_libraries_before_it_compiles, set_up,
+				remove_all),
+		SUITE_CASE_WITH(page_tests_are_skipped_without_a_browser_except_in_ci, set_up,
+				remove_all),
 	};
 	const char *build = getenv("REHOME_BUILD");
 
