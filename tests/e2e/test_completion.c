@@ -13,7 +13,7 @@ static char file[200];
 static void set_up(void)
 {
 	const char *build = getenv("REHOME_BUILD");
-	static char path[2000], full[1000];
+	static char path[2 * PATH_MAX], full[PATH_MAX];
 
 	rehome_set_up();
 	snprintf(file, sizeof(file), "%s/t.db", rehome_place);
