@@ -75,7 +75,7 @@ static int remove_one(const char *path, const struct stat *st, int kind, struct 
 	return 0;
 }
 
-static void remove_tree(const char *path)
+void sim_remove_tree(const char *path)
 {
 	nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }
@@ -167,7 +167,7 @@ static void sweep(const char *base_path)
 			continue;
 		snprintf(path, sizeof(path), "%s/%s", base_path, e->d_name);
 		if (strlen(path) < SIM_RUN_DIR_SIZE && !runs(path))
-			remove_tree(path);
+			sim_remove_tree(path);
 	}
 	if (dir)
 		closedir(dir);
@@ -310,7 +310,7 @@ int sim_run_dir_new(struct sim_run_dir *dir, const char *name, struct sim_error 
 void sim_run_dir_remove(struct sim_run_dir *dir)
 {
 	if (dir->path[0]) {
-		remove_tree(dir->path);
+		sim_remove_tree(dir->path);
 		drop_base(dir->path);
 	}
 	if (dir->lock >= 0)

@@ -39,5 +39,7 @@ int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_e
 int sim_run_dir_cluster(const char *path, struct sim_error *err);
 /* Whether the directory still has that file. Unmap a record that was pruned, to free its space. */
 bool sim_run_dir_has(const char *path, const char *name);
+/* Deletes a directory and its contents, without following symbolic links. */
+void sim_remove_tree(const char *path);
 
 #endif

@@ -21,7 +21,7 @@ void parity_repeat(struct sim_run *run, uint64_t mutants)
 }
 
 void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,
-		const char *const bundles[2])
+		const char *const bundles[2], enum series_retention retention)
 {
 	struct sim_run *virtual = calloc(1, sizeof(*virtual));
 	struct sim_run_options o = *options;
@@ -61,6 +61,8 @@ void parity_run(struct sim_run *run, const char *path, const struct sim_run_opti
 			 *run->bundle ? " and " : "", run->bundle);
 		parity_repeat(run, options->mutants);
 	}
+	if (run->verdict == SIM_PASSED)
+		series_retain(virtual, retention);
 	free(difference);
 	sim_run_free(virtual);
 	free(virtual);

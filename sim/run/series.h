@@ -50,11 +50,12 @@ struct series {
 	struct series_item *items;
 	size_t items_n;
 	unsigned jobs, rounds, retries;
-	bool until_fail;  /* no round after one with a failure; rounds 0: no end */
-	bool parity;	  /* on both hosts, and compared */
-	bool keep;	  /* the first failed cluster stays */
-	int64_t limit_ns; /* of all together; 0 = none */
-	bool list;	  /* only say what would run */
+	bool until_fail;   /* no round after one with a failure; rounds 0: no end */
+	bool parity;	   /* on both hosts, and compared */
+	bool full_bundles; /* passed runs keep their whole bundles */
+	bool keep;	   /* the first failed cluster stays */
+	int64_t limit_ns;  /* of all together; 0 = none */
+	bool list;	   /* only say what would run */
 
 	enum series_form form;
 	bool terminal; /* somebody watches: what runs is shown below what has been */
@@ -99,6 +100,15 @@ void series_reject(struct series *s);
 /* The exit status. */
 int series_run(struct series *s, const volatile sig_atomic_t *interrupted);
 
+/* ---- retention.c --------------------------------------------------------------------------- */
+
+enum series_retention { RETAIN_ALL, RETAIN_BRIEF, RETAIN_NOTHING };
+
+/* How much of its bundle the run with that number keeps if it passes. */
+enum series_retention series_retention(const struct series *s, size_t number);
+/* Deletes the rest. Does nothing unless the run has passed. */
+void series_retain(struct sim_run *run, enum series_retention retention);
+
 /* ---- job.c --------------------------------------------------------------------------------- */
 
 /* A page that a run writes while it goes on, for those who watch it. */
@@ -139,7 +149,7 @@ __attribute__((noreturn)) void worker_run(const struct series *s, const struct s
 /* Runs it on both hosts; it has failed if applications were told different things. bundles: in place of
  * options->bundle, of the virtual and of the real run; NULL = the usual ones. */
 void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,
-		const char *const bundles[2]);
+		const char *const bundles[2], enum series_retention retention);
 /* Writes run->repeat. */
 void parity_repeat(struct sim_run *run, uint64_t mutants);
 

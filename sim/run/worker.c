@@ -172,6 +172,7 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	struct sim_run *run = calloc(1, sizeof(*run));
 	struct sim_run_options o = s->options;
 	struct last last = { job->result.attempt <= s->retries, told };
+	const enum series_retention retention = series_retention(s, job->result.number);
 	char paths[2][1200];
 	const char *bundles[2];
 
@@ -191,9 +192,10 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 		o.over_arg = &last;
 	}
 	if (s->parity)
-		parity_run(run, job->result.item->path, &o, bundles);
+		parity_run(run, job->result.item->path, &o, bundles, retention);
 	else
 		sim_scenario_run(run, job->result.item->path, &o);
+	series_retain(run, retention);
 	if (run->verdict != SIM_USAGE && !run->options.mutants)
 		write_verdicts(run); /* with mutants it says nothing about the program */
 	fflush(stdout);

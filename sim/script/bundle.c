@@ -1,7 +1,6 @@
 /* What a run leaves behind: all that is needed to look at it, and to repeat it. */
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,15 +24,6 @@
  * FILE.rec`), as far as their rings go. */
 #define LINES_MAX 20000
 
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *ftw)
-{
-	(void)st;
-	(void)kind;
-	(void)ftw;
-	remove(path);
-	return 0;
-}
-
 static bool make_dir(struct engine *e)
 {
 	struct sim_run *run = e->run;
@@ -55,7 +45,7 @@ static bool make_dir(struct engine *e)
 			return false;
 		memcpy(run->bundle + n, "-rerun", sizeof("-rerun"));
 	}
-	nftw(run->bundle, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+	sim_remove_tree(run->bundle);
 	return mkdir(run->bundle, 0777) == 0;
 }
 

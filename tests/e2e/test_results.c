@@ -154,6 +154,21 @@ START_TEST(a_crash_shows_the_tail_and_a_log_that_exists)
 }
 END_TEST
 
+START_TEST(a_long_series_keeps_whole_bundles_only_of_runs_that_did_not_pass)
+{
+	rehome_write("s/good.lua", CLUSTER "never(c, 'SDLLinkOOS', within '1ms')\n");
+	rehome_write("s/bad.lua", CLUSTER "expect(c, 'SDLLinkOOS', within '1ms')\n");
+	ck_assert_int_eq(rehome_run("run s --repeat 6 --report r"), 1);
+	ck_assert_int_eq(access("r/bad-virtual-6/virtual.rec", F_OK), 0);
+	ck_assert_int_eq(access("r/good-virtual-6/virtual.rec", F_OK), -1);
+	ck_assert_int_eq(access("r/good-virtual-6/cluster.db", F_OK), -1);
+	ck_assert_int_eq(rehome_run("replay r/good-virtual-6"), 0);
+	ck_assert_int_eq(rehome_run("run s/good.lua --repeat 11 --report full --full-bundles"), 0);
+	ck_assert_int_eq(access("full/good-virtual-6/virtual.rec", F_OK), 0);
+	ck_assert_int_eq(rehome_run("compare r/good-virtual-6 full/good-virtual-6"), 0);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -163,6 +178,7 @@ int main(int argc, char **argv)
 		CASE(scenarios_that_do_not_run_are_skipped_with_the_reason),
 		CASE(tap_and_junit_are_valid_for_any_names_and_messages),
 		CASE(outputs_do_not_overwrite_inputs_databases_or_each_other),
+		CASE(a_long_series_keeps_whole_bundles_only_of_runs_that_did_not_pass),
 		CASE(a_crash_shows_the_tail_and_a_log_that_exists),
 	};
 

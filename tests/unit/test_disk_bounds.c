@@ -9,6 +9,7 @@
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/harness/host_private.h"
+#include "sim/run/series.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -116,6 +117,22 @@ START_TEST(a_log_of_two_writers_keeps_its_newest_lines_in_order)
 }
 END_TEST
 
+START_TEST(an_endless_repeat_stops_keeping_passed_bundles)
+{
+	static struct sim_run run = { .verdict = SIM_PASSED, .bundle = "b" };
+	const struct series endless = { .items_n = 1 }, suite = { .items_n = 900, .rounds = 1 };
+
+	ck_assert_int_eq(series_retention(&suite, 900), RETAIN_BRIEF);
+	ck_assert_int_eq(mkdir("b", 0777), 0);
+	rehome_write("b/report.html", "page");
+	series_retain(&run, series_retention(&endless, 250));
+	ck_assert(rehome_wrote("b/report.html", "page"));
+	series_retain(&run, series_retention(&endless, 251));
+	ck_assert_int_eq(access("b", F_OK), -1);
+	ck_assert_str_eq(run.bundle, "");
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -123,6 +140,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(the_size_is_flat_over_restarts_and_a_slow_reader_misses_nothing),
 		CASE(of_full_records_the_current_one_and_two_more_stay),
+		CASE(an_endless_repeat_stops_keeping_passed_bundles),
 		CASE(a_log_of_two_writers_keeps_its_newest_lines_in_order),
 	};
 
