@@ -1,9 +1,14 @@
 /* main.c - the program ctiapp on the real host. */
+#include <argp.h>
 #include <stdio.h>
 
 #include "ctimanager/client/program.h"
 #include "sdl/real.h"
 #include "sim/app.h"
+
+static const struct argp about = {
+	.doc = "A CTI application that scenarios and commands control."
+};
 
 int main(int argc, char **argv)
 {
@@ -14,7 +19,7 @@ int main(int argc, char **argv)
 	int status;
 
 	sdl_real_options_init(&o, SDL_APP_CTI, "app");
-	cti_parse(&arguments, &o, argc, argv, NULL, NULL);
+	cti_parse(&arguments, &o, argc, argv, &about, NULL);
 	if (!arguments.provider.user) {
 		fprintf(stderr, "%s: --user says who opens the provider; --help tells more\n",
 			argv[0]);
