@@ -186,7 +186,7 @@ START_TEST(what_nobody_asked_for_is_taken_in_the_midst_of_everything)
 	cluster_allow_unexpected(k.c);
 	until_moment(_i / MOMENTS / 2, _i % MOMENTS);
 	for (size_t i = 0; i < 3; i++)
-		stranger_says_all(k.c, ccm[i], somebody, _i / MOMENTS % 2);
+		stranger_says_all(k.c, ccm[i], somebody, (enum stranger_fields)(_i / MOMENTS % 2));
 	comes_to_rest(scenes[_i / MOMENTS / 2].name);
 }
 END_TEST
