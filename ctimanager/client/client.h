@@ -56,6 +56,7 @@ struct cti {
 	uint32_t last_seq;
 	struct {
 		bool taken;
+		bool unreachable;   /* the one member that CtiProvider writes */
 		struct sdl_pid pid; /* none: not created yet */
 	} providers[CTI_PROVIDERS_MAX];
 	struct cti_asked *asked;

@@ -203,6 +203,8 @@ static int try_next(struct sdl_process *self)
 	/* A first open that was refused wherever it was asked is answered now. */
 	if (p->open_seq && p->last_refusal)
 		return end(self, p->last_refusal);
+	if (p->open_seq)
+		cti_of(self)->providers[p->number - 1].unreachable = true;
 	return PROVIDER_RETRY | SDL_REENTER;
 }
 

@@ -116,11 +116,17 @@ int cti_provider_open_sized(struct cti *cti, const struct cti_provider *how, siz
 	result = ask(cti, m.provider, m.seq, SIG_ClientProviderOpen, &m);
 	if (result > 0) {
 		cti->providers[place].taken = true;
+		cti->providers[place].unreachable = false;
 		cti->providers[place].pid = (struct sdl_pid){ 0 };
 		if (provider)
 			*provider = place + 1;
 	}
 	return result;
+}
+
+bool cti_provider_is_unreachable(const struct cti *cti, int provider)
+{
+	return known(cti, (uint32_t)provider) && cti->providers[provider - 1].unreachable;
 }
 
 static int ask_provider(struct cti *cti, uint16_t signal, int provider)

@@ -114,8 +114,6 @@ static void end_in_order(sigset_t *waiting)
 
 /* Asked to end, it waits for answers as long as any come: that of ProviderOpen may be minutes away. */
 static const struct timespec patience = { .tv_sec = 2 };
-/* How often an unanswered ProviderOpen is checked. */
-static const struct timespec glance = { .tv_nsec = 250000000 };
 
 static int loop(struct bridge *b, struct input *in)
 {
@@ -126,9 +124,10 @@ static int loop(struct bridge *b, struct input *in)
 	while (cti_dispatch(b->cti)) {
 		struct pollfd fds[] = { { .fd = cti_fd(b->cti), .events = POLLIN },
 					{ .fd = in->over ? -1 : in->fd, .events = POLLIN } };
-		bool open = false, opening = bridge_report_unreachable(b);
+		bool open = false;
 		int ready;
 
+		bridge_report_unreachable(b);
 		unread = ferror(b->out) != 0;
 		in->over = in->over || told_to_end || unread;
 		for (int i = 1; i <= CTI_PROVIDERS_MAX; i++)
@@ -139,8 +138,8 @@ static int loop(struct bridge *b, struct input *in)
 			closing = close_all(b);
 			continue;
 		}
-		ready = ppoll(fds, 2, told_to_end ? &patience : opening ? &glance : NULL, &waiting);
-		quiet = told_to_end && ready == 0;
+		ready = ppoll(fds, 2, told_to_end ? &patience : NULL, &waiting);
+		quiet = ready == 0;
 		if (ready > 0 && fds[1].revents)
 			take_input(b, in);
 	}

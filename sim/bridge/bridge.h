@@ -31,10 +31,8 @@ struct bridge {
 	FILE *out;
 	unsigned long line;		       /* of the input */
 	bool providers[CTI_PROVIDERS_MAX + 1]; /* open, or being opened */
-	struct bridge_opening {
-		int64_t report_at_ms; /* 0: answered, or reported already */
-		uint8_t ctimanagers[CTI_CTIMANAGERS_MAX];
-	} opening[CTI_PROVIDERS_MAX + 1];
+	/* The CTIManagers of each ProviderOpen; emptied when it is reported as unreachable. */
+	uint8_t ctimanagers[CTI_PROVIDERS_MAX + 1][CTI_CTIMANAGERS_MAX];
 };
 
 /* ---- request.c: what an application asks ---------------------------------------------------- */
@@ -51,9 +49,8 @@ void bridge_handle_print(uint64_t handle, char text[BRIDGE_HANDLE_SIZE]);
 bool bridge_handle_read(const char *text, uint64_t *handle);
 
 /* ---- unreachable.c: a ProviderOpen that no CTIManager answers ------------------------------- */
-void bridge_opening_begin(struct bridge *b, int provider, const struct cti_provider *how);
-/* Reports each one that is overdue, once. Returns whether others are still waiting. */
-bool bridge_report_unreachable(struct bridge *b);
+/* Reports each one once. */
+void bridge_report_unreachable(struct bridge *b);
 
 /* ---- event.c: what it is told --------------------------------------------------------------- */
 void bridge_event(struct cti *cti, const struct cti_event *event);

@@ -85,10 +85,8 @@ static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
 	json_object_del(b->asked, seq);
 	put_text(o, "request", e->request);
 	put_text(o, "result", e->result ? cti_error_name(e->result) : "OK");
-	if (!strcmp(e->request, "ProviderOpen") && e->provider > 0) {
-		b->providers[e->provider] = !e->result;
-		b->opening[e->provider].report_at_ms = 0;
-	}
+	if (!strcmp(e->request, "ProviderOpen") && e->result && e->provider > 0)
+		b->providers[e->provider] = false;
 	if (e->result)
 		put_text(o, "text", e->text);
 	if (e->names_n) {

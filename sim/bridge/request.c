@@ -49,7 +49,7 @@ static int provider_open(struct bridge *b, const struct value *v)
 	seq = cti_provider_open(b->cti, &how, &provider);
 	if (seq > 0) {
 		b->providers[provider] = true;
-		bridge_opening_begin(b, provider, &how);
+		memcpy(b->ctimanagers[provider], how.ctimanagers, sizeof(how.ctimanagers));
 	}
 	return seq;
 }

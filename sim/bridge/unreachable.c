@@ -2,31 +2,14 @@
  * fails the request, because applications may be started before their CTIManagers. */
 #include "sim/bridge/bridge.h"
 
-#include <string.h>
-#include <time.h>
-
 #include "ctimanager/client/program.h"
 #include "sdl/view/text.h"
 #include "sim/data/json_text.h"
 #include "sim/harness/topology.h"
 
-static int64_t now_ms(void)
-{
-	struct timespec t;
-
-	clock_gettime(CLOCK_MONOTONIC, &t);
-	return (int64_t)t.tv_sec * 1000 + t.tv_nsec / 1000000;
-}
-
-void bridge_opening_begin(struct bridge *b, int provider, const struct cti_provider *how)
-{
-	b->opening[provider].report_at_ms = now_ms() + CTI_UNANSWERED_MS;
-	memcpy(b->opening[provider].ctimanagers, how->ctimanagers, sizeof(how->ctimanagers));
-}
-
 static void report(struct bridge *b, int provider)
 {
-	const uint8_t *nodes = b->opening[provider].ctimanagers;
+	const uint8_t *nodes = b->ctimanagers[provider];
 	char message[1000];
 	struct sdl_text text = sdl_text_in(message, sizeof(message));
 
@@ -44,18 +27,11 @@ static void report(struct bridge *b, int provider)
 	fprintf(stderr, "app-bridge: %s\n", message);
 }
 
-bool bridge_report_unreachable(struct bridge *b)
+void bridge_report_unreachable(struct bridge *b)
 {
-	bool waiting = false;
-
-	for (int i = 1; i <= CTI_PROVIDERS_MAX; i++) {
-		struct bridge_opening *o = &b->opening[i];
-
-		if (o->report_at_ms && o->report_at_ms <= now_ms()) {
-			o->report_at_ms = 0;
+	for (int i = 1; i <= CTI_PROVIDERS_MAX; i++)
+		if (b->ctimanagers[i][0] && cti_provider_is_unreachable(b->cti, i)) {
 			report(b, i);
+			b->ctimanagers[i][0] = 0;
 		}
-		waiting = waiting || o->report_at_ms;
-	}
-	return waiting;
 }

@@ -231,7 +231,7 @@ END_TEST
 
 START_TEST(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm)
 {
-	const char *argv[] = { "sh", "-c", "exec \"$0\" app-bridge <<'END'\n" OPEN "nonsense\nEND",
+	const char *argv[] = { "sh", "-c", "exec \"$0\" app-bridge <<'END'\n" OPEN "END",
 			       rehome_program, NULL };
 	struct child c;
 	int status;
@@ -240,7 +240,6 @@ START_TEST(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm)
 	done("kill ccm1:ctimanager");
 	done("kill ccm2:ctimanager");
 	c = spawn(argv);
-	wait_for(&c, "this is no JSON object");
 	wait_for(&c, "{\"event\":\"ProviderUnreachable\",\"provider\":1,\"text\":\"no CTIManager "
 		     "answers at ccm2, ccm1;");
 	ck_assert_int_eq(kill(c.pid, SIGTERM), 0);
