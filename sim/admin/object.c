@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 
 #include "sim/admin/sentence.h"
+#include "sim/data/blank.h"
 
 static int broken(struct db_error *err, const struct admin_object *o, const char *what)
 {
@@ -55,7 +56,7 @@ size_t admin_match_keys(const struct admin_object *o, size_t columns, struct sen
 	return n;
 }
 
-int admin_find(struct admin *a, struct admin_object *o, struct db_error *err)
+static int find_exactly(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const struct admin_kind *kind = o->kind;
 	struct sentence s;
@@ -90,6 +91,29 @@ int admin_find(struct admin *a, struct admin_object *o, struct db_error *err)
 		err, DB_ENOTFOUND,
 		"There is no %s '%.200s'; 'rehome admin list %s' shows which there are.",
 		kind->title, key, kind->name);
+}
+
+/* A stored name can have blanks at its ends, so the name as given comes first. */
+int admin_find(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	int rc = find_exactly(a, o, err);
+
+	for (size_t i = 0; rc == DB_ENOTFOUND && o->kind->columns[i].name; i++) {
+		const char *given = o->text[i];
+
+		if (!(o->kind->columns[i].how & ADMIN_KEY) || !given || given == o->trimmed ||
+		    strlen(given) >= sizeof(o->trimmed))
+			continue;
+		memcpy(o->trimmed, given, strlen(given) + 1);
+		sim_blank_trim(o->trimmed);
+		if (!strcmp(o->trimmed, given))
+			continue;
+		o->text[i] = o->trimmed;
+		rc = find_exactly(a, o, err);
+		if (rc)
+			o->text[i] = given;
+	}
+	return rc;
 }
 
 /* ---- the row ------------------------------------------------------------------------- */

@@ -43,6 +43,7 @@ struct admin_object {
 	bool adding;
 	/* Room for texts that are made here. */
 	char room[4][256];
+	char trimmed[256]; /* a key that was found without its outer blanks */
 };
 
 void admin_open(struct admin *a, struct db *db);
