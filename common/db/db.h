@@ -191,6 +191,8 @@ void db_template_destroy(struct db_template **t);
 int db_clone(struct db **out, struct db_template *t, struct db_error *err);
 /* A consistent copy of the whole database as the new file `path`; refuses a path that exists. */
 int db_copy_to(struct db *db, const char *path, struct db_error *err);
+/* Reads the whole file and fails with DB_ECORRUPT if a page is damaged. */
+int db_check_pages(struct db *db, struct db_error *err);
 
 /* One transaction around several writers: nothing is kept unless db_commit succeeds. Each writer
  * is all or nothing by itself, too; after its failure the transaction goes on. Not nestable. */

@@ -233,3 +233,16 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 	}
 	return version;
 }
+
+int db_check_pages(struct db *db, struct db_error *err)
+{
+	struct db_query q = { .db = db, .doing = "Checking the database", .err = err };
+	char *result = db_query_join(&q, "", "PRAGMA quick_check(1)");
+
+	/* Reports about pages begin with "***"; those about rows do not stop a cluster. */
+	if (!q.rc && result && *result == '*')
+		q.rc = db_error_set(err, DB_ECORRUPT,
+				    "The database is damaged; go back to a copy.");
+	sqlite3_free(result);
+	return q.rc;
+}

@@ -80,8 +80,11 @@ static struct db *database_of(struct supervisor *s, const char *file, struct sim
 		sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
 		return NULL;
 	}
-	if (db_open(&db, path, DB_READ_WRITE, &e) < 0)
+	if (db_open(&db, path, DB_READ_WRITE, &e) < 0 || db_check_pages(db, &e) < 0) {
 		sim_fail_db(err, file, &e);
+		if (db)
+			db_close(&db);
+	}
 	return db;
 }
 
