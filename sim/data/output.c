@@ -90,7 +90,7 @@ void sim_output_unprotect_all(void)
 	}
 }
 
-static bool is_database(const char *path)
+bool sim_is_database(const char *path)
 {
 	static const char magic[] = "SQLite format 3";
 	char head[sizeof(magic)];
@@ -118,7 +118,7 @@ static bool belongs_to_database(const char *path)
 			strcmp(suffix, "-journal") != 0))
 		return false;
 	snprintf(database, sizeof(database), "%.*s", (int)(suffix - path), path);
-	return is_database(database);
+	return sim_is_database(database);
 }
 
 /* ---- paths; these return 0 or an errno value ----------------------------------------- */
@@ -219,7 +219,7 @@ static int prepare(struct sim_output *out, const char *path, enum sim_output_mod
 		error = path[folder_length(path)] ? resolve(out) : EISDIR;
 	if (error)
 		return cannot_write(err, path, strerror(error));
-	if (is_database(out->target))
+	if (sim_is_database(out->target))
 		return cannot_write(err, path, "it is a database; name another file");
 	if (belongs_to_database(out->target))
 		return cannot_write(err, path, "it is part of a database; name another file");
@@ -263,6 +263,8 @@ int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mo
 		return -1;
 	if (out->direct || mode == SIM_OUTPUT_STREAM) {
 		out->file = out->direct ? open_special(path) : fopen(path, "we");
+		if (out->file && !out->direct)
+			sim_output_protect(path); /* it stays open, so nothing may replace it */
 		out->direct = true;
 		return out->file ? 0 : cannot_write(err, path, strerror(errno));
 	}

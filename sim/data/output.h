@@ -53,6 +53,9 @@ bool sim_output_holds_input(const char *folder);
 /* Forgets the inputs, at the end of a command. */
 void sim_output_unprotect_all(void);
 
+/* Whether the file begins as an SQLite database does. */
+bool sim_is_database(const char *path);
+
 /* Creates a folder and its parents. */
 int sim_output_folder(const char *path, struct sim_error *err);
 /* Does the checks of sim_output_open and creates the folders, but not the file. Call before long work. */

@@ -1,7 +1,9 @@
 /* The data of a page, back in columns and texts. */
 #include "sim/report/saved.h"
 
+#include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -113,6 +115,22 @@ static void read_rows(struct saved_report *r)
 	}
 }
 
+/* The whole bundle is an input, except for pictures and pages that were made from it earlier. */
+static void protect_bundle(const char *path)
+{
+	DIR *dir = opendir(path);
+	const struct dirent *e;
+	char file[PATH_MAX];
+
+	while (dir && (e = readdir(dir))) {
+		snprintf(file, sizeof(file), "%s/%s", path, e->d_name);
+		if (fnmatch("*.@(json|lua|rec|txt|log|mmd)", e->d_name, FNM_EXTMATCH) == 0)
+			sim_output_protect(file);
+	}
+	if (dir)
+		closedir(dir);
+}
+
 int saved_report_read(struct saved_report *r, const char *path, struct sim_error *err)
 {
 	char file[PATH_MAX];
@@ -123,6 +141,7 @@ int saved_report_read(struct saved_report *r, const char *path, struct sim_error
 	memset(r, 0, sizeof(*r));
 	snprintf(file, sizeof(file), "%s%s", path,
 		 stat(path, &st) == 0 && S_ISDIR(st.st_mode) ? "/report.html" : "");
+	protect_bundle(path);
 	page = read_all(file, err);
 	if (!page)
 		return -1;

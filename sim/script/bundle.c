@@ -1,4 +1,5 @@
 /* What a run leaves behind: all that is needed to look at it, and to repeat it. */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <jansson.h>
@@ -24,6 +25,31 @@
  * FILE.rec`), as far as their rings go. */
 #define LINES_MAX 20000
 
+/* Whether a user has put a database into a bundle, or has opened the bundle's own for writing. That
+ * switches it to write-ahead logging, which byte 18 of its header records. */
+static bool holds_users_database(const char *bundle)
+{
+	DIR *dir = opendir(bundle);
+	const struct dirent *entry;
+	bool found = false;
+
+	while (dir && !found && (entry = readdir(dir))) {
+		char path[PATH_MAX], write_version = 0;
+		int fd;
+
+		snprintf(path, sizeof(path), "%s/%s", bundle, entry->d_name);
+		if (!sim_is_database(path))
+			continue;
+		fd = open(path, O_RDONLY | O_CLOEXEC);
+		found = strcmp(entry->d_name, "cluster.db") != 0 ||
+			(pread(fd, &write_version, 1, 18) == 1 && write_version == 2);
+		close(fd);
+	}
+	if (dir)
+		closedir(dir);
+	return found;
+}
+
 static bool make_dir(struct engine *e)
 {
 	struct sim_run *run = e->run;
@@ -37,8 +63,8 @@ static bool make_dir(struct engine *e)
 			 run->title, run->options.real ? "real" : "virtual",
 			 (unsigned long long)run->options.seed);
 	}
-	/* The previous bundle is deleted, unless this run reads from it. */
-	while (sim_output_holds_input(run->bundle)) {
+	/* The previous bundle is deleted, unless that would lose a user's data. */
+	while (sim_output_holds_input(run->bundle) || holds_users_database(run->bundle)) {
 		size_t n = strlen(run->bundle);
 
 		if (n + sizeof("-rerun") > sizeof(run->bundle))

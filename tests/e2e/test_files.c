@@ -103,6 +103,30 @@ START_TEST(a_scenario_survives_a_run_from_its_own_bundle)
 }
 END_TEST
 
+START_TEST(a_bundle_with_users_data_is_not_replaced)
+{
+	script("printf '> cluster three-nodes\\n> settle\\n' >s.lua; b=rehome-report/s-virtual-1\n"
+	       "rehome run s.lua; rehome admin --database $b/cluster.db list phone\n"
+	       "rehome run s.lua | grep $b/\n"
+	       "refused input rehome compare $b $b --html $b/run.json\n"
+	       "rehome run s.lua --trace $b/t; test -s $b/t\n"
+	       "rehome admin create $b/mine.db; rehome run s.lua; rm $b/mine.db\n"
+	       "rehome admin --database $b/cluster.db add partition P; rehome run s.lua\n"
+	       "rehome admin --database $b/cluster.db show partition 'P '\n");
+}
+END_TEST
+
+START_TEST(up_refuses_a_database_with_a_damaged_page)
+{
+	script("database; page=$(python3 -c \"import sqlite3; "
+	       "print(*sqlite3.connect('x.db').execute("
+	       "'select rootpage from sqlite_master where name = ?', "
+	       "['devicenumplanmap']).fetchone())\")\n"
+	       "dd if=/dev/zero of=x.db bs=4096 seek=$((page - 1)) count=1 conv=notrunc\n"
+	       "rehome up --database x.db 2>&1 | grep damaged\n");
+}
+END_TEST
+
 START_TEST(output_keeps_links_and_modes_and_reaches_pipes)
 {
 	script("database; admin export phone >want\n"
@@ -221,6 +245,8 @@ int main(int argc, char **argv)
 		CASE(no_command_overwrites_a_database),
 		CASE(no_command_overwrites_its_input),
 		CASE(a_scenario_survives_a_run_from_its_own_bundle),
+		CASE(a_bundle_with_users_data_is_not_replaced),
+		CASE(up_refuses_a_database_with_a_damaged_page),
 		CASE(output_keeps_links_and_modes_and_reaches_pipes),
 		CASE(endless_lines_are_refused),
 		CASE(formulas_survive_export_and_import),
