@@ -117,13 +117,15 @@ static void press_consult(struct sdl_process *self, struct cm_station_call *call
 static void press_select(struct sdl_process *self, const struct cm_station *s,
 			 struct cm_station_call *call, const char *number)
 {
+	if (number && number[0])
+		call = NULL;
 	for (struct cm_station_call *c = s->calls; number && number[0] && c; c = c->next)
 		if (strcmp(c->outgoing ? c->called : c->calling, number) == 0)
 			call = c;
 	if (call)
 		call->selected = !call->selected;
 	else
-		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "there is no call to select");
+		cm_key_refused(self, CTIERR_ILLEGAL_CALLSTATE, "there is no such call to select");
 }
 
 #define SELECTED_MAX 64
