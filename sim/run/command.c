@@ -127,6 +127,22 @@ static int read_shard(const struct sim_command *c, struct series_choice *choice,
 	return 0;
 }
 
+/* In `--junit *.lua`, the shell makes the first scenario the value of the option. */
+static int read_output(const struct sim_command *c, const char *name, const char **path,
+		       struct sim_error *err)
+{
+	const char *dot;
+
+	*path = sim_command_value(c, name);
+	dot = *path ? strrchr(*path, '.') : NULL;
+	if (dot && (!strcasecmp(dot, ".lua") || !strcasecmp(dot, ".transcript")))
+		return sim_fail(err, SIM_USAGE,
+				"run: --%s %s could overwrite an input; name an output file that "
+				"does not end in %s",
+				name, *path, dot);
+	return 0;
+}
+
 static int read_series(const struct sim_command *c, struct series *s, struct sim_error *err)
 {
 	const char *limit = sim_command_value(c, "timeout");
@@ -136,9 +152,10 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 	s->keep = flag(c, "keep");
 	s->parity = flag(c, "parity");
 	s->list = flag(c, "list");
-	s->junit = sim_command_value(c, "junit");
-	s->summary = sim_command_value(c, "summary");
-	s->trace = sim_command_value(c, "trace");
+	if (read_output(c, "junit", &s->junit, err) < 0 ||
+	    read_output(c, "summary", &s->summary, err) < 0 ||
+	    read_output(c, "trace", &s->trace, err) < 0)
+		return -1;
 	s->limit_ns = limit ? sim_time_parse(limit) : 0;
 	if (limit && s->limit_ns < 1000000)
 		return sim_fail(err, SIM_USAGE, "run: --timeout %.40s: write 30s, 10m", limit);

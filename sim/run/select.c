@@ -50,7 +50,7 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 {
 	bool transcript = sim_scenario_is_transcript(run->path);
 
-	if (run->is_topology)
+	if (run->is_data)
 		return SIM_NOT_A_SCENARIO;
 	if (s->parity && (transcript || run->spawns || run->seeded))
 		return "--parity needs scenarios for both hosts: no transcripts, no seeds of their "
@@ -169,6 +169,29 @@ static void nothing(const struct series_choice *choice, size_t found, struct sim
 		 choice->clauses ? choice->clauses : "");
 }
 
+/* Each path that is missing or has no scenario becomes an item with an input error. */
+static void list_bad_paths(struct series *s, const char *const *paths, size_t paths_n)
+{
+	s->items = calloc(paths_n + 1, sizeof(*s->items));
+	if (!s->items)
+		abort();
+	for (size_t i = 0; i < paths_n; i++) {
+		struct sim_error err;
+		char **found = NULL;
+		size_t n = 0;
+
+		if (sim_scenarios_find(&paths[i], 1, &found, &n, &err) < 0)
+			s->items[s->items_n++] = (struct series_item){ .path = copy(paths[i]),
+								       .error = copy(err.text) };
+		for (size_t k = 0; k < n; k++) {
+			sim_output_protect(found[k]);
+			series_skip(s, found[k], "another path has no scenario");
+			free(found[k]);
+		}
+		free(found);
+	}
+}
+
 int series_select(struct series *s, const struct series_choice *choice, const char *const *paths,
 		  size_t paths_n, struct sim_error *err)
 {
@@ -176,8 +199,10 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 	size_t n = 0;
 	struct tally t = { 0 };
 
-	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0)
+	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0) {
+		list_bad_paths(s, paths, paths_n);
 		return -1;
+	}
 	s->items = calloc(n + 1, sizeof(*s->items));
 	if (!s->items)
 		abort();

@@ -249,17 +249,28 @@ static void refusals(const struct series_result *r, const char *by)
 	free(text);
 }
 
+/* Skips the first line of a failure if the list of refusals has shown it. */
+static const char *after_refusals(const struct series_result *r, const char *failure)
+{
+	char *list = show_refusals(r);
+	size_t n = strcspn(failure, "\n");
+	bool shown = n && memmem(list, strlen(list), failure, n);
+
+	free(list);
+	return shown ? failure + n + 1 : failure;
+}
+
 /* Of a run that was shown as it went on. */
 static void show_whole(const struct series *s, const struct series_result *r)
 {
+	refusals(r, "");
 	if (r->verdict != SIM_PASSED) {
 		char *failure = show_failure(r, s->terminal ? sim_wrap_columns() : 0);
 
 		fflush(stdout);
-		fputs(failure, stderr);
+		fputs(after_refusals(r, failure), stderr);
 		free(failure);
 	}
-	refusals(r, "");
 	show_times(r);
 	if (r->verdict != SIM_USAGE) {
 		where(r, "");
@@ -303,7 +314,7 @@ static void show_line(const struct series *s, const struct series_result *r)
 		indented(r->output, "    | ");
 	char *failure = show_failure(r, s->terminal ? sim_wrap_columns() : 0);
 
-	indented(failure, "    ");
+	indented(after_refusals(r, failure), "    ");
 	free(failure);
 	where(r, "    ");
 }
@@ -383,7 +394,7 @@ static void list_skips(const struct series *s)
 		for (size_t k = i; first == i && k < s->skips_n; k++)
 			n += s->skips[k].reason == s->skips[i].reason;
 		if (n)
-			printf("%zu left out: %s (%s%s)\n", n, s->skips[i].reason, s->skips[i].path,
+			printf("%zu skipped: %s (%s%s)\n", n, s->skips[i].reason, s->skips[i].path,
 			       n > 1 ? ", ..." : "");
 	}
 }

@@ -30,6 +30,7 @@ struct actions {
 	struct action *list;
 	uint32_t n, size;
 	struct link *links;
+	uint64_t outage_seq; /* of the last fault that can lose messages */
 };
 
 struct actions *actions_new(void)
@@ -100,9 +101,57 @@ void action_refuse(struct action *a, const char *error, const char *why)
 
 static void take_result(struct action *a, uint32_t result, const char *why)
 {
+	if (!*a->error)
+		a->aborted = result == CTIERR_PROVIDER_CLOSED ||
+			     result == CTIERR_CLUSTER_LINK_FAILURE || result == CTIERR_TIMEOUT ||
+			     result == CTIERR_PROTOCOL_TIMEOUT;
 	if (result)
 		action_refuse(a, cti_error_name(result),
 			      why && *why ? why : cti_error_text(result));
+}
+
+/* Commands are asynchronous, so the fault on the next line can take effect before them. */
+static void take_response(const struct actions *all, struct action *a, uint32_t result,
+			  const char *why)
+{
+	bool overtaken = !*a->error && a->fault_seq < all->outage_seq;
+
+	take_result(a, result, why);
+	if (overtaken &&
+	    (result == CTIERR_DEVICE_OUT_OF_SERVICE || result == CTIERR_LINE_OUT_OF_SERVICE ||
+	     result == CTIERR_PROVIDER_NOT_OPEN))
+		a->aborted = true;
+}
+
+const char *action_unanswered(const struct action *a)
+{
+	if (*a->error)
+		return NULL;
+	if (!a->delivered)
+		return "the command was never handled: its actor was frozen, killed or still "
+		       "registering";
+	/* WebDialer always responds, but a queued request's response has the tag of another action. */
+	if (a->pending <= 0 || (a->verb && a->verb->subject == SIM_ON_WEBDIALER))
+		return NULL;
+	if (!a->verb || a->verb->subject != SIM_ON_PHONE)
+		return "there was no response";
+	/* A phone can hang up without its CallManager. */
+	return a->arrived || !strcmp(a->verb->name, "hangup")
+		       ? NULL
+		       : "the key press never reached a CallManager";
+}
+
+/* Order decides rather than time, so that the result does not depend on the machine's load. */
+bool actions_cut_off(const struct actions *all, uint32_t number)
+{
+	const struct action *a = actions_at(all, number);
+
+	return a->fault_seq < all->outage_seq && (a->aborted || action_unanswered(a));
+}
+
+bool actions_lost(const struct actions *all, uint32_t number)
+{
+	return action_unanswered(actions_at(all, number)) && !actions_cut_off(all, number);
 }
 
 int64_t action_settles_at(const struct action *a, int64_t slack_ns)
@@ -152,13 +201,6 @@ static uint32_t get(const struct actions *all, struct key key)
 	return link ? link->action : 0;
 }
 
-/* The action is pending until the key is taken. */
-static void await(struct actions *all, struct key key, uint32_t action)
-{
-	put(all, key, action);
-	actions_at(all, action)->pending++;
-}
-
 static uint32_t take(struct actions *all, struct key key)
 {
 	struct link *link = find(all, key);
@@ -170,6 +212,14 @@ static uint32_t take(struct actions *all, struct key key)
 	HASH_DEL(all->links, link);
 	free(link);
 	return action;
+}
+
+/* The action is pending until the key is taken, or another action awaits it. */
+static void await(struct actions *all, struct key key, uint32_t action)
+{
+	take(all, key);
+	put(all, key, action);
+	actions_at(all, action)->pending++;
 }
 
 static struct key named(enum key_kind kind, uint8_t node, const char *name)
@@ -234,7 +284,7 @@ static uint32_t on_response(struct actions *all, const struct sdl_record_entry *
 	actions_at(all, owner)->active_ns = e->time_ns;
 	if (m->device_handle && !m->line_handle)
 		put(all, (struct key){ HANDLE, e->node, m->device_handle }, owner);
-	take_result(actions_at(all, owner), m->result, m->text);
+	take_response(all, actions_at(all, owner), m->result, m->text);
 	return m->result ? owner : 0;
 }
 
@@ -328,6 +378,7 @@ static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 {
 	ProtobufCMessage *m;
 
+	a->arrived = true;
 	if (is_handled(e) && e->from.app == SDL_APP_PHONES) {
 		a->pending--;
 		if (sdl_pid_none(a->handler))
@@ -356,7 +407,7 @@ static void on_result(struct actions *all, uint32_t number, const struct sdl_rec
 
 	if (m && !strcmp(r->verb, a->verb->name)) {
 		a->delivered = true;
-		take_result(a, r->result, r->text);
+		take_response(all, a, r->result, r->text);
 		/* The request is deferred while the provider is opening. */
 		if (!r->result && !strcmp(r->verb, "open"))
 			await(all, named(DEVICE, e->node, r->device), number);
@@ -381,6 +432,18 @@ static uint32_t tagged_action(struct actions *all, const struct sdl_record_entry
 	return number && number <= all->n && actions_at(all, number)->verb ? number : 0;
 }
 
+static bool is_outage(const struct sdl_record_entry *e)
+{
+	static const char *const faults[] = { "kill ", "term ",	     "freeze ", "crash ",
+					      "cut ",  "drop_link ", "remove " };
+	char note[400];
+
+	for (size_t i = 0; i < sizeof(faults) / sizeof(faults[0]); i++)
+		if (split_note(e, faults[i], "", note))
+			return true;
+	return false;
+}
+
 uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 {
 	struct actions *all = arg;
@@ -389,6 +452,8 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 	char note[400];
 	const char *why;
 
+	if (e->kind == SDL_REC_FAULT && e->from.app == SDL_APP_HARNESS && is_outage(e))
+		all->outage_seq = e->seq;
 	if (e->kind == SDL_REC_FAULT && (why = split_note(e, "not_done ", ": ", note))) {
 		number = get(all, named(FAULT, 0, note));
 		if (number)

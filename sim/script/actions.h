@@ -20,6 +20,7 @@ struct action {
 	char *text;		     /* "SEP000000000001 call 1002" */
 	const struct sim_verb *verb; /* NULL: the login of an application */
 	unsigned block;		     /* the expect_refused call that it is in; 0 = none */
+	uint64_t fault_seq;	     /* of the last fault record before the action */
 	bool expected;		     /* the scenario has checked for its refusal */
 
 	bool delivered; /* the actor has handled the command */
@@ -29,6 +30,8 @@ struct action {
 	/* private */
 	int pending; /* requests without a response, and keys on their way to a CallManager */
 	int64_t active_ns;
+	bool aborted;		/* the error is one that a later fault can explain */
+	bool arrived;		/* the key has reached a CallManager */
 	bool confirmed;		/* the CallManager has acted on the key */
 	bool reacting;		/* further requests are the application's reactions to events */
 	struct sdl_pid handler; /* the application, or the station process of the phone */
@@ -50,6 +53,12 @@ void actions_await_fault(struct actions *all, uint32_t number, const char *fault
 
 /* Only the first refusal of an action is kept. */
 void action_refuse(struct action *a, const char *error, const char *why);
+/* Explains why the action has no result so far; NULL if it has one or needs none. */
+const char *action_unanswered(const struct action *a);
+/* Did a later fault interrupt it? That is not a refusal. */
+bool actions_cut_off(const struct actions *all, uint32_t number);
+/* Is it unanswered for any other reason? */
+bool actions_lost(const struct actions *all, uint32_t number);
 /* When to stop waiting for a refusal, unless the log shows more activity. slack_ns is 0 on the
  * virtual host. */
 int64_t action_settles_at(const struct action *a, int64_t slack_ns);

@@ -151,6 +151,7 @@ static int every_again(lua_State *L, int status, lua_KContext ctx)
 	int64_t now = sim_host_now(engine_of(L)->host);
 
 	(void)status;
+	engine_of(L)->view.finishing = false;
 	/* A turn that took longer than the interval is not made up for. */
 	while (y->next_ns <= now)
 		y->next_ns += y->interval_ns;
@@ -222,6 +223,7 @@ static int on_again(lua_State *L, int status, lua_KContext ctx)
 	struct on *o = (struct on *)ctx;
 
 	(void)status;
+	engine_of(L)->view.finishing = false;
 	if (o->left && --o->left == 0)
 		return 0;
 	o->search.step = 0;

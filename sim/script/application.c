@@ -153,17 +153,18 @@ static int wait_app(lua_State *L, const struct sim_program *program)
 
 void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec)
 {
+	const unsigned kinds = NAME_DEVICE | NAME_NUMBER | NAME_PARTITION | NAME_USER;
 	char path[SIM_APP_PATH];
 	struct sim_error unread;
 	char *config = spec->config ? sim_app_file_find(spec->config, path, &unread) : NULL;
 
-	names_introduce(e, spec->user);
-	names_introduce(e, config);
+	names_introduce(e, NAME_USER, spec->user);
+	names_introduce_words(e, kinds, config);
 	free(config);
 	for (const char *const *word = spec->command; word && *word; word++)
-		names_introduce(e, *word);
+		names_introduce_words(e, kinds, *word);
 	for (const char *const *word = spec->environment; word && *word; word++)
-		names_introduce(e, *word);
+		names_introduce_words(e, kinds, *word);
 }
 
 /* options: the place of the table that may say wait = false. Returns the application. */

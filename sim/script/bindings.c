@@ -73,7 +73,7 @@ void engine_act(struct engine *e, const char *what, bool fault)
 
 void engine_passed(struct engine *e)
 {
-	e->view.acted = false;
+	e->view.acted = e->view.expecting = false;
 }
 
 /* ---- actors -------------------------------------------------------------------------- */
@@ -250,11 +250,7 @@ static int call_verb(lua_State *L)
 	    sim_admin_expect(call.args[0], e->topology, &err) < 0)
 		engine_raise_error(L, &err);
 	loops_step(L);
-	for (unsigned i = 0; i < sim_verb_args(verb); i++)
-		if (names_in_argument(verb, i)) {
-			names_introduce(e, call.args[i]);
-			engine_line_at(e, e->last_line)->introductions--;
-		}
+	names_before_action(e, &call);
 	e->run->checks = e->run->checks || verb->run == sim_do_rest;
 	if (e->mode == ENGINE_RUN)
 		perform(L, a, &call);

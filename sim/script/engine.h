@@ -24,6 +24,8 @@ struct engine_view {
 	size_t from;
 	int64_t from_ns;
 	bool acted;	     /* since time last passed */
+	bool expecting;	     /* it waits for something that must happen */
+	bool finishing;	     /* this turn of a handler keeps the scenario from ending */
 	unsigned block;	     /* the running expect_refused call; 0 = none */
 	uint64_t loop_steps; /* consecutive steps in an open loop, since loop_ns */
 	int64_t loop_ns;
@@ -70,6 +72,8 @@ struct engine {
 	bool may_spawn;		       /* c:spawn appears in the text */
 	bool may_administer;	       /* and c:administer */
 	struct engine_name *names;
+	bool names_incomplete; /* too many names, or the database was unreadable */
+	bool action_failed;    /* the verdict is about an earlier action */
 	struct actions *actions;
 	unsigned blocks;      /* expect_refused calls so far */
 	int64_t responses_ns; /* until then, an action may still be refused */

@@ -328,6 +328,7 @@ static int do_expect(lua_State *L)
 	x->until.pace.since_ns = x->wanted.from_ns;
 	/* Other actors may be in the way of looking in time. */
 	x->search.until_ns = e->run->options.real ? 0 : until;
+	e->view.expecting = true;
 	return engine_wait(L, found, x, until, expected);
 }
 
@@ -403,7 +404,9 @@ static bool holds(void *arg)
 	c->engine->looking = true;
 	c->raised = lua_pcall(c->L, 0, 1, 0) != LUA_OK;
 	c->engine->looking = false;
-	value = lua_toboolean(c->L, -1);
+	/* Lua treats 0 as true, but a condition such as seen(...) means "at least once". */
+	value = lua_type(c->L, -1) == LUA_TNUMBER ? lua_tonumber(c->L, -1) != 0
+						  : lua_toboolean(c->L, -1);
 	return c->raised || value == !c->always;
 }
 
@@ -499,6 +502,7 @@ static int condition(lua_State *L, bool always)
 	lua_xmove(L, c->L, 1);
 	now = sim_host_now(e->host);
 	engine_doing(e, j->line, "waits:", what);
+	e->view.expecting = !always;
 	return engine_wait(L, holds, c,
 			   always ? now + j->deadline_ns
 				  : until_begin(e, &c->until, now + j->deadline_ns),

@@ -8,6 +8,7 @@
 #include "sim/script/refusal.h"
 
 #define FIBERS_MAX 1000
+#define FINISH_MAX 100 /* expectations begun after the last line; a handler may loop forever */
 
 struct fiber {
 	struct fiber *next;   /* in the order in which they were made */
@@ -281,4 +282,35 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 	f->deadline_ns = deadline_ns;
 	f->waits = true;
 	return lua_yieldk(L, 0, (lua_KContext)arg, then);
+}
+
+struct finish {
+	const struct engine *e;
+	size_t judged_max;
+};
+
+static bool finished(void *arg)
+{
+	const struct finish *x = arg;
+	bool open = false;
+
+	for (struct fiber *f = x->e->fibers; f; f = f->next) {
+		if (f->ready && x->e->run->judged_n > x->judged_max)
+			f->view.finishing = false;
+		open = open || (!f->ended && f->view.finishing && f->view.expecting);
+	}
+	return !open;
+}
+
+int fibers_finish(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	struct finish x = { e, e->run->judged_n + FINISH_MAX };
+	struct drive d = { .e = e, .done = finished, .arg = &x };
+
+	for (struct fiber *f = e->fibers; f; f = f->next)
+		f->view.finishing = f->view.expecting;
+	if (!finished(&x))
+		drive(L, &d, FIBER_FOREVER);
+	return 0;
 }

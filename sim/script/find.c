@@ -93,6 +93,14 @@ static void keep_first(struct found *f)
 	free(files);
 }
 
+static int fail(struct found *f, const char *path, const char *why, struct sim_error *err)
+{
+	while (f->n)
+		free(f->paths[--f->n]);
+	free(f->paths);
+	return sim_fail(err, SIM_USAGE, "%s: %s", path, why);
+}
+
 int sim_scenarios_find(const char *const *paths, size_t paths_n, char ***found, size_t *n,
 		       struct sim_error *err)
 {
@@ -103,16 +111,15 @@ int sim_scenarios_find(const char *const *paths, size_t paths_n, char ***found, 
 		struct stat st;
 
 		if (stat(paths[i], &st) < 0)
-			return sim_fail(err, SIM_USAGE, "%s: %s", paths[i], strerror(errno));
+			return fail(&f, paths[i], strerror(errno), err);
 		if (!S_ISDIR(st.st_mode)) {
 			add(&f, paths[i]);
 			continue;
 		}
 		add_folder(&f, paths[i], 0);
 		if (f.n == before)
-			return sim_fail(err, SIM_USAGE,
-					"%s: there is no scenario in it (*.lua, *.transcript)",
-					paths[i]);
+			return fail(&f, paths[i],
+				    "there is no scenario in it (*.lua, *.transcript)", err);
 		qsort(f.paths + before, f.n - before, sizeof(*f.paths), by_name);
 	}
 	keep_first(&f);

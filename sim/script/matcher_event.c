@@ -49,21 +49,18 @@ static void check_phone_event(lua_State *L, const struct wanted *w, const struct
 	bool own = phone_receives(sip, step->signal), other = phone_receives(!sip, step->signal);
 	const char *examples =
 		sip ? "SipInvite, SipBye and PhoneTone" : "StationCallState and StationStartTone";
-	char key[SIM_NAME_SIZE + 1];
+	/* A helper for both protocols may count the events of both. */
+	unsigned queried = w->within_ns < 0 ? NAME_QUERIED : 0;
 
 	if (!own && !other)
 		engine_blame(L, step->name, "a phone never receives %s; %s has events such as %s",
 			     step->name, phone, examples);
-	/* A helper for both protocols may count the events of both. Its key must not be the phone's name,
-	 * which stands for a phone that the scenario adds or changes. */
-	snprintf(key, sizeof(key), "%s%s",
-		 w->within_ns < 0 && !names_introduced(e, phone) ? "?" : "", phone);
 	if (!own)
-		names_require(L, key, step->name,
+		names_require(L, queried | (sip ? NAME_SCCP : NAME_SIP), phone, step->name,
 			      "%s is %s phone and never receives %s; it has events such as %s",
 			      phone, sip ? "a SIP" : "an SCCP", step->name, examples);
-	else if (!other && *key == '?')
-		names_introduce(e, key);
+	else if (!other)
+		names_introduce(e, queried, phone);
 }
 
 void matcher_check_event(lua_State *L, const struct wanted *w, const struct wanted_step *step)

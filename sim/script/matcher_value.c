@@ -30,10 +30,11 @@ void matcher_check_node(lua_State *L, const char *value)
 	if (!matcher_is_tuple(value, 0, 1, SIM_TOPOLOGY_NODES) || !number)
 		engine_blame(L, value, "there is no node '%s' in %s%s", value, t->name,
 			     sim_nearest_node(&near, t, value));
-	/* "add node" or "remove node" introduces the word. */
+	/* In the check pass, any command with the word "node" may add that number. */
 	if (number > t->nodes_n)
-		names_require(L, "node", value, "there is no node %lu in %s, which has %zu", number,
-			      t->name, t->nodes_n);
+		names_require(L, NAME_NODE_ID, engine_of(L)->mode == ENGINE_CHECK ? "node" : value,
+			      value, "there is no node %lu in %s, which has %zu", number, t->name,
+			      t->nodes_n);
 }
 
 bool matcher_in_list(const char *list, const char *word, struct sim_nearest *near)

@@ -6,39 +6,59 @@
 #include <uthash.h>
 
 #include "common/base/param.h"
+#include "common/db/db.h"
 #include "sim/harness/nearest.h"
 
 #define NAME_MAX_BYTES 300 /* longer names are compared by this many bytes */
 #define NAMES_MAX      100000
 
 struct engine_name {
-	bool introduced;
-	bool literal;	     /* the culprit is written in the statement */
-	int line, statement; /* of the culprit, and where its statement starts */
+	unsigned introduced, required;	 /* kinds */
+	const struct engine_name *known; /* of a requirement: the entry that has introduced */
+	bool literal;			 /* the culprit is written in the statement */
+	int line, statement;		 /* of the culprit, and where its statement starts */
 	char culprit[64];
 	char *error;
 	UT_hash_handle hh;
 	char text[];
 };
 
-/* NULL when the table is full; names_resolve then reports nothing. */
-static struct engine_name *entry(struct engine *e, const char *text, size_t len)
+/* A name has one entry with required = 0, and one for each requirement. NULL when the table is full. */
+static struct engine_name *entry(struct engine *e, unsigned required, const char *word, size_t len)
 {
-	unsigned n = len < NAME_MAX_BYTES ? (unsigned)len : NAME_MAX_BYTES;
+	char text[NAME_MAX_BYTES + 16];
+	unsigned n = (unsigned)snprintf(text, sizeof(text), "%x %.*s", required,
+					len < NAME_MAX_BYTES ? (int)len : NAME_MAX_BYTES, word);
 	struct engine_name *name;
 
 	HASH_FIND(hh, e->names, text, n, name);
-	if (name || HASH_COUNT(e->names) == NAMES_MAX)
+	e->names_incomplete = e->names_incomplete || HASH_COUNT(e->names) == NAMES_MAX;
+	if (name || e->names_incomplete)
 		return name;
 	name = calloc(1, sizeof(*name) + n + 1);
 	if (!name)
 		abort();
+	name->required = required;
 	memcpy(name->text, text, n);
 	HASH_ADD_KEYPTR(hh, e->names, name->text, n, name);
 	return name;
 }
 
-void names_introduce(struct engine *e, const char *text)
+static void introduce(struct engine *e, unsigned kinds, const char *word, size_t len)
+{
+	struct engine_name *name = entry(e, 0, word, len);
+
+	if (name)
+		name->introduced |= kinds;
+}
+
+void names_introduce(struct engine *e, unsigned kinds, const char *name)
+{
+	if (name)
+		introduce(e, kinds, name, strlen(name));
+}
+
+void names_introduce_words(struct engine *e, unsigned kinds, const char *text)
 {
 	static const char *const separators[] = { "",	   "\"",	 "'",
 						  " \t\n", " \t\n\"',=", " \t\n\"',=/@:\\" };
@@ -46,20 +66,95 @@ void names_introduce(struct engine *e, const char *text)
 	for (size_t i = 0; text && i < sizeof(separators) / sizeof(separators[0]); i++)
 		for (const char *word = text; *word; word += strspn(word, separators[i])) {
 			size_t n = strcspn(word, separators[i]);
-			struct engine_name *name = entry(e, word, n);
 
-			if (name)
-				name->introduced = true;
+			introduce(e, kinds, word, n);
 			word += n;
 		}
 }
 
-bool names_introduced(const struct engine *e, const char *name)
+static int add_device(void *e, const struct db_device *d)
 {
-	const struct engine_name *found;
+	names_introduce(e, NAME_DEVICE | (d->protocol == DB_PROTOCOL_SIP ? NAME_SIP : NAME_SCCP),
+			d->name);
+	return 0;
+}
 
-	HASH_FIND(hh, e->names, name, (unsigned)strlen(name), found);
-	return found && found->introduced;
+static int add_number(void *e, const struct db_number *n)
+{
+	names_introduce(e, NAME_NUMBER, n->dn);
+	names_introduce(e, NAME_NUMBER, n->dn + (*n->dn == '\\'));
+	return 0;
+}
+
+static int add_user(void *e, const char *name)
+{
+	names_introduce(e, NAME_USER, name);
+	return 0;
+}
+
+static int add_partition(void *e, const char *name)
+{
+	names_introduce(e, NAME_PARTITION, name);
+	return 0;
+}
+
+static int add_cluster_id(void *e, const struct db_parameter *p)
+{
+	if (param_by_name(NULL, p->name) == PARAM_CLUSTER_ID)
+		names_introduce(e, NAME_CLUSTER, p->value);
+	return 0;
+}
+
+/* Introduces what the database holds now, if the scenario has changed it. */
+static void read_database(struct engine *e)
+{
+	struct db_node nodes[DB_NODES_MAX];
+	struct db_error err = { 0 };
+	int n;
+
+	if (!e->administered || e->names_incomplete)
+		return;
+	n = db_nodes(e->db, nodes, &err);
+	for (int i = 0; i < n; i++) {
+		char id[16];
+
+		snprintf(id, sizeof(id), "%d", nodes[i].node_id);
+		names_introduce(e, NAME_NODE, nodes[i].name);
+		names_introduce(e, NAME_NODE_ID, id);
+	}
+	if (n < 0 || db_each_device(e->db, add_device, e, &err) ||
+	    db_each_number(e->db, add_number, e, &err) ||
+	    db_each_name(e->db, DB_KIND_USER, add_user, e, &err) ||
+	    db_each_name(e->db, DB_KIND_PARTITION, add_partition, e, &err) ||
+	    db_each_parameter(e->db, add_cluster_id, e, &err))
+		e->names_incomplete = true;
+}
+
+static void before_administer(struct engine *e, const char *command)
+{
+	/* The check pass has no database, and a command that is to be refused never gets into it. */
+	if (e->mode == ENGINE_CHECK || e->view.block)
+		names_introduce_words(e, ~0U, command);
+	/* Any other command may remove a name before names_resolve reads it. */
+	if (strncmp(command, "add ", 4) != 0)
+		read_database(e);
+}
+
+void names_before_action(struct engine *e, const struct sim_call *call)
+{
+	const struct sim_verb *verb = call->verb;
+
+	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
+		if (!names_in_argument(verb, i))
+			continue;
+		engine_line_at(e, e->last_line)->introductions--;
+		if (verb->run == sim_do_administer)
+			before_administer(e, call->args[0]);
+		else if (!strcmp(verb->args[i].name, "user"))
+			names_introduce(e, NAME_USER, call->args[i]);
+		else
+			names_introduce_words(e, NAME_NUMBER | NAME_PARTITION, call->args[i]);
+	}
 }
 
 bool names_in_argument(const struct sim_verb *verb, unsigned i)
@@ -68,13 +163,16 @@ bool names_in_argument(const struct sim_verb *verb, unsigned i)
 	       (strstr(verb->name, "open") && !strcmp(verb->args[i].name, "dn"));
 }
 
-void names_require(lua_State *L, const char *name, const char *culprit, const char *format, ...)
+void names_require(lua_State *L, unsigned kinds, const char *name, const char *culprit,
+		   const char *format, ...)
 {
-	struct engine_name *held = entry(engine_of(L), name, strlen(name));
+	const struct engine_name *known = entry(engine_of(L), 0, name, strlen(name));
+	struct engine_name *held = entry(engine_of(L), kinds, name, strlen(name));
 	va_list ap;
 
-	if (!held || held->introduced || held->error)
+	if (!known || !held || known->introduced & kinds || held->error)
 		return;
+	held->known = known;
 	held->line = engine_culprit_line(L, culprit);
 	held->statement = engine_line(L);
 	held->literal = held->line > 0;
@@ -154,6 +252,8 @@ static const char *missing(const struct sim_topology *t, enum name_kind kind, co
 			return NULL;
 		sim_nearest_try(near, cluster_id(t));
 		break;
+	default:
+		break;
 	}
 	return sim_nearest_says(near);
 }
@@ -169,18 +269,19 @@ void names_check(lua_State *L, enum name_kind kind, const char *name)
 	if (hint && engine_topology(engine_of(L)) != t)
 		hint = missing(engine_topology(engine_of(L)), kind, name, &near);
 	if (hint)
-		names_require(L, name, name, "there is no %s '%.100s' in %s%s", kinds[kind], name,
-			      t->name, hint);
+		names_require(L, kind, name, name, "there is no %s '%.100s' in %s%s",
+			      kinds[ffs((int)kind) - 1], name, t->name, hint);
 }
 
 void names_resolve(struct engine *e)
 {
-	if (HASH_COUNT(e->names) == NAMES_MAX || (e->fatal && e->err.status != SIM_FAILED))
+	read_database(e);
+	if (e->names_incomplete || (e->fatal && e->err.status != SIM_FAILED))
 		return;
 	for (const struct engine_name *name = e->names; name; name = name->hh.next) {
 		/* A run that failed has not seen all names, but may have failed for lack of one. */
-		if (name->introduced || (e->polled && !name->literal) ||
-		    (e->fatal && name->statement != e->last_line))
+		if (!name->error || name->known->introduced & name->required ||
+		    (e->polled && !name->literal) || (e->fatal && name->statement != e->last_line))
 			continue;
 		engine_mistake(e, name->line, name->culprit, "%s", name->error);
 		e->run->blame = SIM_BLAME_NONE;

@@ -9,18 +9,35 @@
 
 #include "sim/script/engine.h"
 
-enum name_kind { NAME_DEVICE, NAME_NODE, NAME_USER, NAME_NUMBER, NAME_PARTITION, NAME_CLUSTER };
+/* Bits, so that they can be combined. */
+enum name_kind {
+	NAME_DEVICE = 1 << 0,
+	NAME_NODE = 1 << 1,
+	NAME_USER = 1 << 2,
+	NAME_NUMBER = 1 << 3,
+	NAME_PARTITION = 1 << 4,
+	NAME_CLUSTER = 1 << 5,
+	NAME_NODE_ID = 1 << 6,
+	NAME_SIP = 1 << 7, /* a device that uses this protocol */
+	NAME_SCCP = 1 << 8,
+	NAME_QUERIED = 1 << 9, /* a phone that seen() or on() asks for events of its own protocol */
+};
 
-/* Introduces text and each word in it. text may be NULL. */
-void names_introduce(struct engine *e, const char *text);
-bool names_introduced(const struct engine *e, const char *name);
+/* name may be NULL. */
+void names_introduce(struct engine *e, unsigned kinds, const char *name);
+/* The same for text and each word in it. */
+void names_introduce_words(struct engine *e, unsigned kinds, const char *text);
+/* Introduces the names in the arguments of an action that is about to be performed. */
+void names_before_action(struct engine *e, const struct sim_call *call);
 /* Can that argument introduce a name? */
 bool names_in_argument(const struct sim_verb *verb, unsigned i);
 /* Requires that the topology has the name, or that the scenario introduces it. */
 void names_check(lua_State *L, enum name_kind kind, const char *name);
-/* Holds back an error about culprit at the current line. It is dropped if name is introduced. */
-__attribute__((format(printf, 4, 5))) void
-names_require(lua_State *L, const char *name, const char *culprit, const char *format, ...);
+/* Holds back an error about culprit at the current line. It is dropped if name is introduced as one of
+ * kinds. */
+__attribute__((format(printf, 5, 6))) void names_require(lua_State *L, unsigned kinds,
+							 const char *name, const char *culprit,
+							 const char *format, ...);
 /* Reports the first error that is still held back. After a polling loop, the check pass leaves computed
  * names to the run. */
 void names_resolve(struct engine *e);

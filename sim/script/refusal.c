@@ -11,6 +11,7 @@
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
 
+#define STRICT_MODE  "strict mode"
 #define POLL_NS	     20000000LL
 #define DISTINCT_MAX 100 /* refusals after these are merged by line */
 
@@ -22,6 +23,7 @@ uint32_t refusals_track(lua_State *L, const struct sim_verb *verb, const char *t
 				       .text = (char *)(uintptr_t)text,
 				       .verb = verb,
 				       .block = e->view.block,
+				       .fault_seq = e->host->fault_seq,
 				       .delivered = !verb || verb->subject == SIM_ON_CLUSTER };
 
 	if (!verb || verb->subject != SIM_ON_CLUSTER)
@@ -80,6 +82,8 @@ static void judge_action(lua_State *L, const struct block *b, struct action *a)
 	char late[200];
 
 	a->expected = true;
+	if (action_unanswered(a))
+		action_refuse(a, ACTION_NOT_DONE, action_unanswered(a));
 	snprintf(j->text, sizeof(j->text), "%.110s is refused%s%.70s", a->text,
 		 *b->reason ? " with " : "", b->reason);
 	if (*a->error)
@@ -135,6 +139,7 @@ static int block_ran(lua_State *L, int status, lua_KContext ctx)
 	engine_doing(e, engine_line(L), "waits for", "a refusal");
 	b->deadline_ns = sim_host_now(e->host) + e->run->judged[b->judged].deadline_ns;
 	sim_host_pace_begin(e->host, &b->pace);
+	e->view.expecting = true;
 	return engine_wait(L, all_refused, b, b->deadline_ns, block_judged);
 }
 
@@ -222,15 +227,67 @@ void refusals_open(struct engine *e)
 
 /* ---- the end of the scenario --------------------------------------------------------- */
 
+/* The line of the comment that starts a console recording; 0 = there is none. */
+static int recording_line(const char *source)
+{
+	static const char comment[] = "-- Recorded in the console";
+	int line = 1;
+
+	for (; strncmp(source, comment, strlen(comment)) != 0; source++, line++)
+		if (!(source = strchr(source, '\n')))
+			return 0;
+	return line;
+}
+
+/* Why a refusal at that line fails the scenario; NULL = it does not. A recording repeats whatever the user
+ * tried, and does not inherit strict() from the scenario that it continues. */
+static const char *failure_rule(const struct engine *e, int line)
+{
+	const struct sim_run *run = e->run;
+	int recording = recording_line(e->source);
+	bool recorded = recording && line > recording;
+
+	if (run->options.strict || (e->strict_line && !(recorded && e->cluster_line < recording &&
+							e->strict_line < recording)))
+		return STRICT_MODE;
+	if (recorded || run->judged_n || run->asserts || run->checks)
+		return NULL;
+	return "a scenario that checks nothing else";
+}
+
+/* In strict mode, the line of a placed fault that has not been injected; otherwise 0. */
+static int unstruck_line(struct engine *e)
+{
+	char program[100], signal[100];
+	const char *rule;
+	int line = 0;
+
+	sim_host_unstruck(e->host, e->run->unstruck, sizeof(e->run->unstruck));
+	if (sscanf(e->run->unstruck, "%99s did not come to %99s", program, signal) != 2)
+		return 0;
+	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
+		const struct action *a = actions_at(e->actions, i);
+
+		if (a->verb && (a->verb->run == sim_do_at || a->verb->run == sim_do_crash_at) &&
+		    strstr(a->text, signal) && (!line || strstr(a->text, program)))
+			line = a->line;
+	}
+	rule = failure_rule(e, line);
+	return rule && !strcmp(rule, STRICT_MODE) ? line : 0;
+}
+
 static bool all_settled(struct engine *e, const struct sim_pace *pace)
 {
 	int64_t now = sim_host_now(e->host), slack = sim_host_slack(e->host, pace);
+	/* The last line may have removed the obstacle, so this wait counts from there. */
+	bool early = now < e->ended_ns + ACTION_RESPONSE_NS + slack;
 
 	sim_history_update(e->history);
 	for (uint32_t i = actions_count(e->actions); i > 0; i--)
-		if (action_settles_at(actions_at(e->actions, i), slack) > now)
+		if (action_settles_at(actions_at(e->actions, i), slack) > now ||
+		    (early && actions_lost(e->actions, i)))
 			return false;
-	return true;
+	return !early || !unstruck_line(e);
 }
 
 /* On a loaded machine, a silent program may only be waiting for a processor. */
@@ -242,6 +299,39 @@ static void let_programs_run(struct sim_host *host)
 	for (size_t i = 0; i < n && !sim_host_is_virtual(host); i++)
 		if (!sim_host_spawned(host, &programs[i]))
 			sim_host_ask(host, &programs[i]);
+}
+
+/* On an overloaded machine, what has not happened yet may only be late. */
+static void judge_missing(struct engine *e, const struct sim_pace *pace)
+{
+	char late[200];
+	bool overloaded = sim_host_overloaded(e->host, pace, late, sizeof(late));
+	int line = unstruck_line(e);
+
+	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
+		struct action *a = actions_at(e->actions, i);
+
+		if (!actions_lost(e->actions, i) || sim_history_lost(e->history, 0))
+			continue;
+		if (!overloaded)
+			action_refuse(a, ACTION_NOT_DONE, action_unanswered(a));
+		else if (!line && failure_rule(e, a->line))
+			line = a->line;
+	}
+	if (!line)
+		return;
+	e->fatal = e->action_failed = true;
+	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
+	if (overloaded)
+		sim_fail(&e->err, SIM_UNKNOWN,
+			 "%s:%d: the machine is overloaded (%s): the action was not carried out in "
+			 "time",
+			 e->path, line, late);
+	else
+		sim_fail(&e->err, SIM_FAILED,
+			 "%s:%d: the fault was never injected: %s\nThis is a failure in strict "
+			 "mode.",
+			 e->path, line, e->run->unstruck);
 }
 
 void refusals_await(struct engine *e)
@@ -258,12 +348,7 @@ void refusals_await(struct engine *e)
 		if (all_settled(e, &pace))
 			let_programs_run(e->host);
 	}
-	for (uint32_t i = 1; i <= actions_count(e->actions) && !sim_history_lost(e->history, 0);
-	     i++)
-		if (!actions_at(e->actions, i)->delivered)
-			action_refuse(actions_at(e->actions, i), ACTION_NOT_DONE,
-				      "the command was never handled: its actor was frozen, killed "
-				      "or still registering");
+	judge_missing(e, &pace);
 }
 
 static void list_refusal(struct sim_run *run, const struct action *a)
@@ -288,34 +373,6 @@ static void list_refusal(struct sim_run *run, const struct action *a)
 	run->refusals[run->refusals_n++] = now;
 }
 
-/* The line of the comment that starts a console recording; 0 = there is none. */
-static int recording_line(const char *source)
-{
-	static const char comment[] = "-- Recorded in the console";
-	int line = 1;
-
-	for (; strncmp(source, comment, strlen(comment)) != 0; source++, line++)
-		if (!(source = strchr(source, '\n')))
-			return 0;
-	return line;
-}
-
-/* Why a refusal at that line fails the scenario; NULL = it does not. A recording repeats whatever the user
- * tried, and does not inherit strict() from the scenario that it continues. */
-static const char *failure_rule(const struct engine *e, int line)
-{
-	const struct sim_run *run = e->run;
-	int recording = recording_line(e->source);
-	bool recorded = recording && line > recording;
-
-	if (run->options.strict || (e->strict_line && !(recorded && e->cluster_line < recording &&
-							e->strict_line < recording)))
-		return "strict mode";
-	if (recorded || run->judged_n || run->asserts || run->checks)
-		return NULL;
-	return "a scenario that checks nothing else";
-}
-
 void refusals_judge(struct engine *e)
 {
 	struct sim_run *run = e->run;
@@ -324,7 +381,7 @@ void refusals_judge(struct engine *e)
 	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
 		const struct action *a = actions_at(e->actions, i);
 
-		if (*a->error && !a->expected)
+		if (*a->error && !a->expected && !actions_cut_off(e->actions, i))
 			list_refusal(run, a);
 	}
 	for (size_t i = 0; i < run->refusals_n && !e->fatal; i++) {
@@ -334,10 +391,10 @@ void refusals_judge(struct engine *e)
 		if (!rule)
 			continue;
 		sim_fail(&e->err, SIM_FAILED,
-			 "%s:%d: %s was refused: %s: %s\nA refused action is a failure in %s. If "
+			 "%s:%d: refused: %s: %s: %s\nA refused action is a failure in %s. If "
 			 "it is intended, use expect_refused.",
 			 e->path, r->line, r->action, r->error, r->message, rule);
-		e->fatal = true;
+		e->fatal = e->action_failed = true;
 	}
 }
 

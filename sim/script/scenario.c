@@ -20,15 +20,14 @@ static void require_cluster(struct engine *e)
 {
 	if (e->topology || e->run->asserts)
 		return;
-	lua_pushliteral(e->L, "nodes");
-	e->run->is_topology = lua_istable(e->L, -2) && lua_rawget(e->L, -2) != LUA_TNIL;
-	if (e->run->is_topology && e->mode == ENGINE_CHECK)
+	e->run->is_data = lua_istable(e->L, -1);
+	if (e->run->is_data && e->mode == ENGINE_CHECK)
 		return;
 	e->fatal = true;
 	sim_fail(&e->err, SIM_USAGE, "%s:1: %s", e->path,
-		 e->run->is_topology ? SIM_NOT_A_SCENARIO
-				     : "this is not a scenario: it starts no cluster; 'rehome new "
-				       "scenario NAME' writes an example");
+		 e->run->is_data ? SIM_NOT_A_SCENARIO
+				 : "this is not a scenario: it starts no cluster; 'rehome new "
+				   "scenario NAME' writes an example");
 }
 
 static void end_check(struct engine *e)
@@ -103,6 +102,10 @@ static int execute(struct engine *e)
 		require_cluster(e);
 	if (e->mode == ENGINE_CHECK)
 		end_check(e);
+	if (e->history && !e->fatal) {
+		lua_pushcfunction(e->L, fibers_finish);
+		lua_pcall(e->L, 0, 0, 0);
+	}
 	fibers_end(e);
 	if (e->history)
 		judge_run(e);
@@ -292,6 +295,9 @@ static void looked_back(struct engine *e, bool bundle)
 	crash_log_collect(e);
 	if (run->verdict != SIM_PASSED && run->options.explain)
 		bundle_explain(e);
+	/* The run went on after the action, so its last records are about something else. */
+	if (e->action_failed && run->last)
+		*run->last = '\0';
 	bundle_write(e);
 	/* Time passes in it, which is no part of the run. */
 	if (run->options.saw && run->verdict == SIM_PASSED)
@@ -313,6 +319,7 @@ static void run_once(struct sim_run *run, bool bundle)
 	e->bundle = bundle;
 	run->verdict = SIM_PASSED;
 	run->blame = SIM_BLAME_NONE;
+	run->asserts = false;
 	run->ready_ns = run->budget_ns = 0;
 	if (execute(e) < 0) {
 		run->verdict = (enum sim_exit)e->err.status;

@@ -14,9 +14,8 @@
 #include "sim/harness/host.h"
 #include "sim/report/report.h"
 
-#define SIM_DOING_SIZE 200
-#define SIM_NOT_A_SCENARIO                                                                         \
-	"this is a topology, not a scenario; pass it to cluster or to 'rehome up'"
+#define SIM_DOING_SIZE	   200
+#define SIM_NOT_A_SCENARIO "this is a topology or other data file, not a scenario"
 
 struct sim_run;
 struct sim_run_dir;
@@ -124,7 +123,7 @@ struct sim_run {
 	bool spawns;	     /* it starts programs of this machine, and is for the real host */
 	bool asserts;	     /* it has verdicts of its own, by assert() */
 	bool checks;	     /* it can fail by error() or c:rest(), or is a lesson */
-	bool is_topology;    /* the check found a topology, which cannot be run */
+	bool is_data;	     /* the file only returns a table, so it cannot be run */
 	uint64_t loop_steps; /* that the check pass needed; see loops.h */
 	bool seeded;	     /* its seed is its own: it shows what happens by chance */
 	enum sim_exit verdict;

@@ -3,6 +3,7 @@
 #include <lauxlib.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "sim/data/blank.h"
 #include "sim/data/input.h"
@@ -23,22 +24,19 @@ static size_t unify_line_ends(char *text, size_t n)
 	return to;
 }
 
-static bool compiles(const char *text, size_t n)
-{
-	lua_State *L = luaL_newstate();
-	bool ok;
-
-	if (!L)
-		abort();
-	ok = luaL_loadbufferx(L, text, n, "=", "t") == LUA_OK;
-	lua_close(L);
-	return ok;
-}
-
 char *source_read(struct engine *e, size_t *n)
 {
-	char *text = sim_input_file(e->path, SCENARIO_MAX, n);
+	struct stat st;
+	char *text;
 
+	if (stat(e->path, &st) == 0 && !S_ISREG(st.st_mode) && !S_ISDIR(st.st_mode)) {
+		sim_fail(&e->err, SIM_USAGE,
+			 "%s: a scenario is read more than once, so it cannot come from a pipe or "
+			 "device; save it to a file",
+			 e->path);
+		return NULL;
+	}
+	text = sim_input_file(e->path, SCENARIO_MAX, n);
 	if (!text) {
 		sim_fail(&e->err, SIM_USAGE, "%s: %s", e->path,
 			 errno == EFBIG ? "it is larger than 1 MiB" : strerror(errno));
@@ -46,10 +44,7 @@ char *source_read(struct engine *e, size_t *n)
 	}
 	if (!transcript_is(text)) {
 		*n = unify_line_ends(text, *n);
-		/* No-break spaces in the code show that the text was pasted, so those in its strings are
-		 * accidents too. A file that is valid Lua is left as it is. */
-		if (!compiles(text, *n))
-			*n = sim_blank_normalize(text, *n, SIM_SYNTAX_PLAIN);
+		*n = sim_blank_normalize(text, *n, SIM_SYNTAX_LUA);
 	}
 	e->lines_n = 1;
 	for (size_t i = 0; i < *n; i++)

@@ -82,6 +82,14 @@ START_TEST(names_may_be_added_later_or_be_unknown_on_purpose)
 			     " > 0 then\n"
 			     "never(c, 'DeviceRegistered', { DeviceName = 'P8' }, within '1s') end",
 		      SIM_USAGE, 5, "'P9'?");
+	scenario_ends(CLUSTER "c:administer 'add line CTIP_6001 2 6010' seen(c, 'CtiLineOpened', { "
+			      "DirNum = '6010', DeviceName = '6010' })",
+		      SIM_USAGE, 2, "no device '6010'");
+	scenario_ends(CLUSTER
+		      "c:administer 'add node ccm4' seen(c, 'SDLLinkOOS', { RemoteNodeID = 9 })",
+		      SIM_USAGE, 2, "no node 9");
+	scenario_passes(CLUSTER "c:administer 'add port P9 --pool devices' c:administer 'remove "
+				"port P9' seen(c, 'DeviceRegistered', { DeviceName = 'P9' })");
 }
 END_TEST
 
@@ -207,7 +215,7 @@ END_TEST
 START_TEST(saved_and_pasted_files_are_read_like_clean_ones)
 {
 	scenario_passes("\xef\xbb\xbflocal" NBSP "c = cluster 'three-nodes'\r\nassert('x" NBSP
-			"y' == 'x y')\r\n");
+			"y' ~= 'x y')\r\n");
 	scenario_passes(CLUSTER "assert(#'" NBSP "' == 2) advance '1s" NBSP "' clause 'CMF-01" NBSP
 				"CMF-02'");
 	scenario_passes(PHONES

@@ -36,6 +36,15 @@ static const struct {
 	{ CAST "a:call '1002' settle '9s'", "a:dial '1'", "ILLEGAL_CALLSTATE" },
 	{ TALKING, "a:park()", "CALL_PARK_NO_DN" },
 	{ TALKING, "s:park()", "CALL_PARK_NO_DN" },
+	{ TALKING, "a:select '1002'", "ILLEGAL_CALLSTATE" },
+	{ TALKING, "s:select '1002'", "ILLEGAL_CALLSTATE" },
+	{ CAST "c:freeze 'ccm1'", "a:call '1002'", "NOT_DONE" },
+	{ CAST "c:freeze 'ccm1'", "s:call '1002#'", "NOT_DONE" },
+	{ CAST "c:freeze 'phones'", "a:offhook()", "NOT_DONE" },
+	{ TALKING "c:cut('phones', 'ccm1')", "a:hold()", "NOT_DONE" },
+	{ APP("") "c:freeze 'ccm1:ctimanager'", "ivr:open 'CTIP_6001'", "NOT_DONE" },
+	{ APP("") "c:kill 'ccm3'", "c:app('x', { user = 'ivr', ctimanagers = { 'ccm3' } })",
+	  "NOT_DONE" },
 	{ TALKING, "a:join()", "ILLEGAL_CALLSTATE" },
 	{ TALKING, "s:dirtrfr()", "ILLEGAL_CALLSTATE" },
 	{ TALKING, "a:rmlstc()", "ILLEGAL_CALLSTATE" },
@@ -129,6 +138,46 @@ START_TEST(an_expected_refusal_must_happen_for_the_given_reason)
 }
 END_TEST
 
+START_TEST(strict_mode_allows_interrupted_and_delayed_actions)
+{
+	scenario_passes(CAST "strict() a:call '1002' c:kill 'ccm1'");
+	scenario_passes(CAST "strict() c:freeze 'ccm1' a:call '1002' advance '1s' c:thaw 'ccm1'");
+	scenario_passes(APP("") "strict() ivr:open 'CTIP_6001' c:kill 'ccm1' advance '3s'");
+	scenario_passes(APP("") "strict() c:at('ccm1:ctimanager', 'CtiDeviceOpenDeviceRes', 'kill "
+				"ccm1:ctimanager') ivr:open 'CTIP_6001'");
+	scenario_passes(APP(
+		"") "strict() c:kill 'ccm3' local x = c:app('x', { user = 'ivr', ctimanagers = { "
+		    "'ccm3' } }) x:open 'CTIP_6001' c:start 'ccm3' expect(x, "
+		    "'ProviderInService', within '60s')");
+	scenario_ends(CAST "strict()\na:answer() advance '1s' c:kill 'ccm1'", SIM_FAILED, 2,
+		      "nothing rings");
+}
+END_TEST
+
+#define ON_RING	  CAST "a:call '1002' on(b, 'StationCallState', { state = 'RingIn' }, function()\n"
+#define CONNECTED "expect(a, 'StationCallState', { state = 'Connected' }, within '2s') "
+
+START_TEST(a_check_that_was_not_made_does_not_pass)
+{
+	scenario_ends(ON_RING CONNECTED "end) advance '1s'", SIM_FAILED, 2, "did not come");
+	scenario_passes(ON_RING CONNECTED "end) advance '1s' b:answer()");
+	scenario_passes(ON_RING "while true do " CONNECTED "end end) advance '1s' b:answer()");
+	scenario_ends(ON_RING CONNECTED
+		      "\nexpect(c, 'SDLLinkOOS', within '1s') end) advance '1s' b:answer()",
+		      SIM_FAILED, 3, "SDLLinkOOS");
+	scenario_ends(CAST "\neventually(function() return 0 end, within '1s')", SIM_FAILED, 2,
+		      "condition");
+	scenario_ends(CAST "\nalways(function() return 0 end, within '1s')", SIM_FAILED, 2,
+		      "condition");
+	scenario_passes(CAST "always(function() return 2 end, within '1s')");
+	scenario_ends(CAST "on(c, 'SDLLinkOOS', function() assert(false) end)\na:answer()",
+		      SIM_FAILED, 2, "checks nothing else");
+	scenario_ends(CAST
+		      "strict()\nc:at('ccm1:callmanager', 'StationOffHook', 'kill ccm1')\n" CHECK,
+		      SIM_FAILED, 2, "never injected");
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
 
 int main(int argc, char **argv)
@@ -137,6 +186,8 @@ int main(int argc, char **argv)
 		CASE(a_refusal_on_the_last_line_fails_unless_it_is_expected),
 		CASE(late_and_lost_actions_are_reported_at_their_line),
 		CASE(other_checks_make_it_a_warning_except_in_strict_mode),
+		CASE(strict_mode_allows_interrupted_and_delayed_actions),
+		CASE(a_check_that_was_not_made_does_not_pass),
 		CASE(an_expected_refusal_must_happen_for_the_given_reason),
 	};
 

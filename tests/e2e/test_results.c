@@ -61,6 +61,10 @@ START_TEST(refusals_are_in_every_output_on_both_hosts)
 	ck_assert(rehome_wrote("out/d/t", "key refused"));
 	ck_assert_int_eq(rehome_run("run s --json --no-report"), 0);
 	rehome_says("\"refusals\":[{\"line\":4,");
+	ck_assert_int_eq(rehome_run("run s --strict --no-report"), 1);
+	rehome_says(line);
+	ck_assert_ptr_null(strstr(strstr(rehome_output, line) + 1, line));
+	ck_assert_ptr_null(strstr(rehome_output, "last records"));
 	ck_assert_int_eq(rehome_run("run s --strict --host=real --tap --no-report"), 1);
 	rehome_says(line);
 	rehome_says("--seed 1 --strict");
@@ -71,7 +75,7 @@ START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 {
 	rehome_write("s/w.lua", WARNS);
 	rehome_write("s/crash.lua", CRASHES);
-	rehome_write("s/lab.lua", "return { nodes = { 'ccm1' } }");
+	rehome_write("s/lab.lua", "return { operator = '1001' }");
 	ck_assert_int_eq(rehome_run("run s --no-report --tap --junit out/a/j.xml"), 0);
 	rehome_says("s/crash.lua # SKIP what spawns");
 	prove_says("Result: PASS");
@@ -84,6 +88,13 @@ START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 	rehome_write("s/x.lua", "");
 	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml"), 2);
 	junit_has("count(//skipped) = 3 and //testcase[@name='s/x.lua']/error");
+	ck_assert_int_eq(rehome_run("run s/w.lua nope.lua --junit out/a/j.xml --tap"), 2);
+	rehome_says("not ok");
+	junit_has("count(//skipped) = 1 and //testcase[@name='nope.lua']/error");
+	ck_assert_int_eq(rehome_run("run --junit s/lab.lua s/w.lua"), 2);
+	ck_assert(rehome_wrote("s/lab.lua", "operator"));
+	ck_assert_int_eq(rehome_run("run /dev/null"), 2);
+	rehome_says("pipe or device");
 }
 END_TEST
 

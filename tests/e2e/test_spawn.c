@@ -150,7 +150,7 @@ START_TEST(without_leave_nothing_is_run_and_the_command_is_shown)
 	rehome_says("other.lua");
 	ck_assert(!rehome_said("leave.lua"));
 	ck_assert_int_eq(rehome_run("run %s --no-report", rehome_place), 0);
-	rehome_says("\n1 left out: what spawns programs of this machine is for the real host");
+	rehome_says("\n1 skipped: what spawns programs of this machine is for the real host");
 	snprintf(spawn, sizeof(spawn), "%s/touched", rehome_place);
 	ck_assert_int_ne(access(spawn, F_OK), 0);
 }
