@@ -263,8 +263,6 @@ int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mo
 		return -1;
 	if (out->direct || mode == SIM_OUTPUT_STREAM) {
 		out->file = out->direct ? open_special(path) : fopen(path, "we");
-		if (out->file && !out->direct)
-			sim_output_protect(path); /* it stays open, so nothing may replace it */
 		out->direct = true;
 		return out->file ? 0 : cannot_write(err, path, strerror(errno));
 	}

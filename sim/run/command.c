@@ -295,6 +295,8 @@ static int run(struct series *s, struct sim_error *err)
 	if (prepare_outputs(s, err) < 0 || can_hold_reports(s->options.report, err) < 0 ||
 	    (s->trace && sim_output_open(&trace, s->trace, SIM_OUTPUT_STREAM, err) < 0))
 		return err->status;
+	if (s->trace)
+		sim_output_protect(s->trace); /* a bundle that holds it must not be replaced */
 	s->options.trace = s->trace ? trace.file : NULL;
 	read_view(s);
 	status = series_run(s, &interrupted);
