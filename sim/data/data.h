@@ -15,9 +15,10 @@
 #ifndef SIM_DATA_DATA_H
 #define SIM_DATA_DATA_H
 
+#include <stdbool.h>
 #include <lua.h>
 
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 /* ---- memory.c: blocks that are given back together ----------------------------------- */
 struct sim_memory;

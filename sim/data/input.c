@@ -6,7 +6,7 @@
 
 #include "sim/data/blank.h"
 #include "sim/data/output.h"
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 #define REPLACEMENT 0xfffd
 

@@ -9,7 +9,7 @@
 #include "common/base/utf8.h"
 #include "sim/data/blank.h"
 #include "sim/data/input.h"
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 #define FILE_MAX_BYTES (16u << 20)
 #define EXACT_MAX      0x1p53 /* a larger double may have been rounded */

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 #define SYMLINKS_MAX 40
 

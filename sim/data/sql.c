@@ -7,7 +7,7 @@
 #include "common/sql/sql.h"
 #include "sim/data/blank.h"
 #include "sim/data/json_text.h"
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 struct result {
 	FILE *out;

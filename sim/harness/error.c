@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 int sim_fail(struct sim_error *err, enum sim_exit status, const char *format, ...)
 {

@@ -31,35 +31,12 @@
 
 #include "sdl/program.h"
 #include "sdl/record.h"
+#include "sim/base/error.h"
 
 struct cti_app;
 struct db;
-struct db_error;
 struct sim_host;
 struct sim_topology;
-
-/* Exit statuses. */
-enum sim_exit {
-	SIM_PASSED = 0,
-	SIM_FAILED = 1,
-	SIM_USAGE = 2,	 /* usage or input error: nothing was started */
-	SIM_UNKNOWN = 3, /* run, but not judgeable */
-};
-
-struct sim_error {
-	int status; /* enum sim_exit */
-	char text[3000];
-	char culprit[64]; /* the word that it is about, as it was given; "" = none in particular */
-};
-/* Fills *err; returns -1. */
-int sim_fail(struct sim_error *err, enum sim_exit status, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
-/* The same, with what the database said; `who` stands before it unless it is NULL. SIM_USAGE is what the
- * user can mend, SIM_FAILED what the machine has done. */
-int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e);
-/* The same for usage errors, and the word that it is about. */
-int sim_blame(struct sim_error *err, const char *culprit, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
 
 /* ---- programs ------------------------------------------------------------------------ */
 

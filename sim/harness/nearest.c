@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "common/msg/messages.h"
+#include "common/msg/signal.h"
 
 #define LENGTH_MAX 60
 

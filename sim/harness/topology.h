@@ -13,7 +13,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
+
+struct db;
 
 #define SIM_TOPOLOGY_NODES   20
 #define SIM_TOPOLOGY_MEMBERS 3

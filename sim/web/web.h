@@ -40,7 +40,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/harness/host.h"
+#include "sim/base/error.h"
 
 struct web;
 
