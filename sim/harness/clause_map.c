@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "sim/harness/clauses.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/harness/places.h"
 #include "sim/script/script.h"
 

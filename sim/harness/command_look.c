@@ -1,5 +1,5 @@
 /* Verbs that look into the files of a running cluster: sql, alarms, trace. */
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "sim/data/blank.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 
 static bool is_option(const char *word)
 {

@@ -5,7 +5,7 @@
 #include "sim/admin/admin.h"
 #include "sim/bridge/bridge.h"
 #include "sim/call/call.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/harness/table.h"
 
 #define USAGE_SHOWN 46

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sdl/view/text.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/harness/table.h"
 #include "sim/harness/wrap.h"
 

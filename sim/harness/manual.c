@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/admin/man.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 
 static void show_args(const struct sim_verb *verb)
 {

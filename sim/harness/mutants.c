@@ -1,6 +1,6 @@
 /* rehome mutants: the table of known-bad switches. */
 #include "common/base/mutant.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/harness/table.h"
 
 int sim_cmd_mutants(struct sim_command *command, struct sim_error *err)

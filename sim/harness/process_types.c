@@ -10,7 +10,7 @@
 #include "sdl/view/table.h"
 #include "sim/app.h"
 #include "sim/data/json_text.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/phones.h"
 
 /* The tables are const; the programs' own functions know which they have. */

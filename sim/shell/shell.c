@@ -14,6 +14,7 @@
 #include "sim/harness/run_dir.h"
 #include "sim/harness/table.h"
 #include "sim/shell/platform.h"
+#include "sim/cli/cli.h"
 
 /* ---- the shell's own commands ------------------------------------------------------------ */
 

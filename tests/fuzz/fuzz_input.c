@@ -5,7 +5,7 @@
 #include "common/base/utf8.h"
 #include "sim/data/blank.h"
 #include "sim/data/input.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "tests/fuzz/input.h"
 
 static size_t count_lines(const char *text)

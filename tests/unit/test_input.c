@@ -7,7 +7,7 @@
 #include "sim/admin/csv.h"
 #include "sim/data/blank.h"
 #include "sim/data/json_text.h"
-#include "sim/harness/command.h"
+#include "sim/cli/cli.h"
 #include "sim/harness/control.h"
 #include "tests/lib/suite.h"
 

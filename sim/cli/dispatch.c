@@ -1,0 +1,167 @@
+/* Runs a parsed command, in this process or in the supervisor of a running cluster. */
+#include "sim/cli/cli.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "sim/admin/admin.h"
+#include "sim/admin/completion.h"
+#include "sim/bench/bench.h"
+#include "sim/bridge/bridge.h"
+#include "sim/call/call.h"
+#include "sim/console/console.h"
+#include "sim/data/output.h"
+#include "sim/harness/control.h"
+#include "sim/harness/metrics.h"
+#include "sim/harness/run_dir.h"
+#include "sim/harness/supervisor.h"
+#include "sim/explore/explore.h"
+#include "sim/lesson/lesson.h"
+#include "sim/replay/replay.h"
+#include "sim/report/compare.h"
+#include "sim/report/picture.h"
+#include "sim/run/run.h"
+#include "sim/script/script.h"
+#include "sim/shell/shell.h"
+
+#define DOWN_MS 15000
+
+static int number(const struct sim_command *c, const char *name, int none)
+{
+	const char *text = sim_command_value(c, name);
+	unsigned long value = text ? strtoul(text, NULL, 10) : (unsigned long)none;
+
+	return value > 1000000 ? 1000000 : (int)value;
+}
+
+int sim_cmd_up(struct sim_command *command, struct sim_error *err)
+{
+	const char *name = sim_command_value(command, "topology");
+	const char *database = sim_command_value(command, "database");
+	char file[PATH_MAX];
+	struct sim_topology *topology = NULL;
+	struct sim_up up = { .cluster = command->cluster,
+			     .speed = number(command, "speed", 1),
+			     .foreground = sim_command_value(command, "foreground") != NULL };
+	int status;
+
+	if (database && (name || sim_command_value(command, "nodes")))
+		return sim_fail(err, SIM_USAGE,
+				"up: a database says what the cluster consists of; give one, or a "
+				"topology, or --nodes");
+	if (database && !realpath(database, file))
+		return sim_fail(err, SIM_USAGE, "up: %s: %s; 'rehome admin create FILE' makes one",
+				database, strerror(errno));
+	up.database = database ? file : NULL;
+	if (name && sim_command_value(command, "nodes"))
+		return sim_fail(
+			err, SIM_USAGE,
+			"up: a topology says how many nodes there are; give one or --nodes");
+	if (up.speed < 1 || up.speed > 1000)
+		return sim_fail(err, SIM_USAGE, "up: --speed is 1 to 1000");
+	if ((database ? sim_topology_read(&topology, file, err)
+	     : name   ? sim_topology_load(&topology, name, err)
+		      : sim_topology_generate(&topology, number(command, "nodes", 3), err)) < 0)
+		return err->status;
+	up.topology = topology;
+	status = sim_up(&up, err);
+	sim_topology_destroy(&topology);
+	return status;
+}
+
+static int find(const struct sim_command *c, char dir[SIM_RUN_DIR_SIZE], struct sim_error *err)
+{
+	return sim_run_dir_find(dir, c->cluster ? c->cluster : SIM_CLUSTER_DEFAULT, err);
+}
+
+/* The process that holds the lock of the directory is the supervisor: its end is the cluster's. */
+static void wait_end(int pidfd)
+{
+	struct pollfd p = { .fd = pidfd, .events = POLLIN };
+
+	poll(&p, 1, DOWN_MS);
+}
+
+int sim_cmd_down(struct sim_command *command, struct sim_error *err)
+{
+	char dir[SIM_RUN_DIR_SIZE];
+	int status, supervisor;
+
+	if (find(command, dir, err) < 0)
+		return err->status;
+	supervisor = sim_control_supervisor(dir, err);
+	if (supervisor < 0)
+		return err->status;
+	status = sim_control_ask(dir, command->verb, "", command->args, stdout, err);
+	if (status == 0) {
+		wait_end(supervisor);
+		if (access(dir, F_OK) == 0) {
+			sim_fail(err, SIM_UNKNOWN, "%s is still there after 15 s", dir);
+			status = SIM_UNKNOWN;
+		}
+	}
+	close(supervisor);
+	return status;
+}
+
+static int in_cluster(struct sim_command *command, struct sim_error *err)
+{
+	char dir[SIM_RUN_DIR_SIZE];
+
+	if (find(command, dir, err) < 0)
+		return err->status;
+	return sim_control_ask(dir, command->verb, command->subject, command->args, stdout, err);
+}
+
+int sim_command_run(struct sim_command *command, struct sim_error *err)
+{
+	static const struct {
+		const char *verb;
+		int (*run)(struct sim_command *command, struct sim_error *err);
+	} here[] = {
+		{ "up", sim_cmd_up },
+		{ "down", sim_cmd_down },
+		{ "sql", sim_cmd_sql },
+		{ "admin", sim_admin_command },
+		{ "completion", sim_completion_command },
+		{ "alarms", sim_cmd_alarms },
+		{ "trace", sim_cmd_trace },
+		{ "manual", sim_cmd_manual },
+		{ "clauses", sim_cmd_clauses },
+		{ "process", sim_cmd_process },
+		{ "mutants", sim_cmd_mutants },
+		{ "run", sim_run_command },
+		{ "new", sim_new_command },
+		{ "call", sim_call_command },
+		{ "bench", bench_command },
+		{ "explore", sim_explore_command },
+		{ "replay", sim_replay_command },
+		{ "shell", sim_shell_command },
+		{ "app-bridge", sim_bridge_command },
+		{ "lesson", sim_lesson_command },
+		{ "console", sim_console_command },
+		{ "ladder", sim_ladder_command },
+		{ "compare", sim_compare_command },
+	};
+
+	if (command->verb->where & SIM_HERE)
+		for (size_t i = 0; i < sizeof(here) / sizeof(here[0]); i++)
+			if (!strcmp(here[i].verb, command->verb->name)) {
+				int status = here[i].run(command, err);
+
+				sim_output_unprotect_all();
+				return status < 0 ? err->status : status;
+			}
+	if (!strcmp(command->verb->name, "metrics") && command->args[0]) {
+		int status = sim_metrics_listen(command, err);
+
+		return status < 0 ? err->status : status;
+	}
+	return in_cluster(command, err);
+}
