@@ -296,21 +296,19 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	}
 }
 
-int sim_do_rest(struct sim_call *call)
+int rest_check(struct sim_host *host, struct sim_error *err)
 {
-	struct watch *w = watch_new(call->host, NULL);
+	struct watch *w = watch_new(host, NULL);
 	const struct watch_breach *b = watch_breach(w);
 	int result = 0;
 
 	watch_look(w);
 	if (!b->broken && watch_suspects(w))
-		sim_host_until(call->host, look, w, sim_host_now(call->host) + SECOND_LOOK_NS);
+		sim_host_until(host, look, w, sim_host_now(host) + SECOND_LOOK_NS);
 	if (!b->broken)
-		rest_run(call->host, w,
-			 sim_host_now(call->host) +
-				 rest_bound(sim_host_options(call->host)->speed));
+		rest_run(host, w, sim_host_now(host) + rest_bound(sim_host_options(host)->speed));
 	if (b->broken)
-		result = sim_fail(call->err, SIM_FAILED, "%s: %s: %s", watch_rule_clause(b->rule),
+		result = sim_fail(err, SIM_FAILED, "%s: %s: %s", watch_rule_clause(b->rule),
 				  watch_rule_def(b->rule)->text, b->text);
 	watch_destroy(&w);
 	return result;

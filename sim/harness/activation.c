@@ -159,23 +159,22 @@ int sim_host_follow_services(struct sim_host *host, struct sim_error *err)
 	return 0;
 }
 
-int sim_do_activate(struct sim_call *call)
+int sim_host_activate(struct sim_host *host, const char *node, const char *service, bool active,
+		      struct sim_error *err)
 {
-	const bool active = !strcmp(call->verb->name, "activate");
-	struct db *db = sim_host_options(call->host)->db;
+	const char *verb = active ? "activate" : "deactivate";
+	struct db *db = sim_host_options(host)->db;
 	struct db_error e = { 0 };
 	size_t s = 0;
 
-	while (strcmp(services[s].name, call->args[1]) != 0)
+	while (strcmp(services[s].name, service) != 0)
 		s++; /* one of the verb's choices */
 	if (!db)
-		return sim_fail(call->err, SIM_USAGE,
-				"%s: this cluster has no database that is open here",
-				call->verb->name);
-	if (db_set_service(db, call->args[0], services[s].service, active, &e) < 0)
-		return sim_fail_db(call->err, call->verb->name, &e);
-	sim_host_note(call->host, "set service/%s/%s %s", call->args[0], services[s].name,
-		      active ? "on" : "off");
-	sim_host_poke(call->host);
-	return sim_host_follow(call->host, call->err);
+		return sim_fail(err, SIM_USAGE,
+				"%s: this cluster has no database that is open here", verb);
+	if (db_set_service(db, node, services[s].service, active, &e) < 0)
+		return sim_fail_db(err, verb, &e);
+	sim_host_note(host, "set service/%s/%s %s", node, services[s].name, active ? "on" : "off");
+	sim_host_poke(host);
+	return sim_host_follow(host, err);
 }

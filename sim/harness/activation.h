@@ -9,7 +9,7 @@
 #ifndef SIM_HARNESS_ACTIVATION_H
 #define SIM_HARNESS_ACTIVATION_H
 
-#include "sim/harness/verb.h"
+#include "sim/harness/host.h"
 
 /* Follows the database in all that is outside of the programs: nodes, services, phones (follow.c).
  * Waits until what was started is ready and what was ended has ended. */
@@ -17,7 +17,8 @@ int sim_host_follow(struct sim_host *host, struct sim_error *err);
 /* The services alone. */
 int sim_host_follow_services(struct sim_host *host, struct sim_error *err);
 
-/* Verbs. */
-int sim_do_activate(struct sim_call *call);
+/* Activates or deactivates a service: "callmanager", "ctimanager" or "webdialer". */
+int sim_host_activate(struct sim_host *host, const char *node, const char *service, bool active,
+		      struct sim_error *err);
 
 #endif

@@ -6,6 +6,7 @@
  * goes is in a copy, made when the first does. */
 #include "sim/harness/activation.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <uthash.h>

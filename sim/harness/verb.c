@@ -1,7 +1,5 @@
 #include "sim/harness/verb.h"
 
-#include "sim/harness/activation.h"
-
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>

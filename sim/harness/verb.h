@@ -172,6 +172,7 @@ int sim_do_cut(struct sim_call *call);
 int sim_do_heal(struct sim_call *call);
 int sim_do_slow(struct sim_call *call);
 int sim_do_restart(struct sim_call *call);
+int sim_do_rest(struct sim_call *call);
 int sim_do_at(struct sim_call *call); /* verb_fault.c */
 int sim_do_drop_link(struct sim_call *call);
 int sim_do_database(struct sim_call *call);
@@ -188,6 +189,7 @@ int sim_do_associate(struct sim_call *call);
 int sim_do_reset(struct sim_call *call);
 int sim_do_user_group(struct sim_call *call);
 int sim_do_administer(struct sim_call *call);
+int sim_do_activate(struct sim_call *call);
 int sim_do_phone(struct sim_call *call); /* verb_endpoint.c */
 int sim_do_app(struct sim_call *call);
 int sim_do_start_app(struct sim_call *call);
@@ -196,6 +198,5 @@ int sim_do_applications(struct sim_call *call); /* applications.c */
 int sim_do_why(struct sim_call *call);		/* why.c */
 int sim_do_metrics(struct sim_call *call);	/* metrics.c */
 int sim_do_platform(struct sim_call *call);	/* sim/shell/platform.c */
-int sim_do_rest(struct sim_call *call);		/* sim/explore/rest.c */
 
 #endif

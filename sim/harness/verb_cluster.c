@@ -6,6 +6,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/harness/activation.h"
+#include "sim/explore/rest.h"
 
 #define READY_NS 20000000000LL
 
@@ -196,6 +197,11 @@ int sim_do_term(struct sim_call *call)
 		return sim_fail(call->err, SIM_FAILED, "%s has not ended after 20 s",
 				call->args[0]);
 	return 0;
+}
+
+int sim_do_rest(struct sim_call *call)
+{
+	return rest_check(call->host, call->err);
 }
 
 /* ---- lines --------------------------------------------------------------------------- */

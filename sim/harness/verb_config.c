@@ -260,3 +260,9 @@ int sim_do_reset(struct sim_call *call)
 			return -1;
 	return 0;
 }
+
+int sim_do_activate(struct sim_call *call)
+{
+	return sim_host_activate(call->host, call->args[0], call->args[1],
+				 !strcmp(call->verb->name, "activate"), call->err);
+}

@@ -11,6 +11,7 @@
 #include "sim/harness/topology.h"
 #include "tests/lib/failure_bed_private.h"
 #include "tests/lib/suite.h"
+#include "sim/harness/verb.h"
 
 #define RECORD_SIZE (16u << 20)
 
