@@ -1,6 +1,7 @@
 #include "sim/harness/nearest.h"
 
 #include <ctype.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -75,47 +76,6 @@ const char *sim_nearest_says(struct sim_nearest *n)
 	if (*n->best)
 		snprintf(n->says, sizeof(n->says), "; did you mean '%s'?", n->best);
 	return n->says;
-}
-
-const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word)
-{
-	sim_nearest_begin(n, word);
-	for (size_t i = 0; i < t->nodes_n; i++)
-		sim_nearest_try(n, t->nodes[i].name);
-	return sim_nearest_says(n);
-}
-
-/* Who knows the number only means the device that has it. */
-static const char *device_of(const struct sim_topology *t, const char *dn)
-{
-	for (size_t i = 0; i < t->devices_n; i++)
-		for (size_t k = 0; k < t->devices[i].lines_n; k++)
-			if (!strcmp(t->devices[i].lines[k].dn, dn))
-				return t->devices[i].name;
-	return NULL;
-}
-
-const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology *t,
-			       const char *word)
-{
-	const char *numbered = device_of(t, word);
-
-	sim_nearest_begin(n, word);
-	if (numbered) {
-		snprintf(n->says, sizeof(n->says), "; that is the number of '%s'", numbered);
-		return n->says;
-	}
-	for (size_t i = 0; i < t->devices_n; i++)
-		sim_nearest_try(n, t->devices[i].name);
-	return sim_nearest_says(n);
-}
-
-const char *sim_nearest_user(struct sim_nearest *n, const struct sim_topology *t, const char *word)
-{
-	sim_nearest_begin(n, word);
-	for (size_t i = 0; i < t->users_n; i++)
-		sim_nearest_try(n, t->users[i].name);
-	return sim_nearest_says(n);
 }
 
 const char *sim_nearest_signal(struct sim_nearest *n, const char *word)

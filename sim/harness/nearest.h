@@ -5,8 +5,6 @@
 
 #include <stddef.h>
 
-#include "sim/harness/topology.h"
-
 struct sim_nearest {
 	char word[64];
 	char best[64];
@@ -21,11 +19,6 @@ void sim_nearest_try(struct sim_nearest *n, const char *name);
 const char *sim_nearest_says(struct sim_nearest *n);
 
 /* The same in one call, for names of one kind. */
-const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word);
-/* Of a number it says which device has it. */
-const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology *t,
-			       const char *word);
-const char *sim_nearest_user(struct sim_nearest *n, const struct sim_topology *t, const char *word);
 const char *sim_nearest_signal(struct sim_nearest *n, const char *word);
 const char *sim_nearest_of(struct sim_nearest *n, const char *words, const char *word);
 

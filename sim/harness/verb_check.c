@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 
 /* What a node may have running. */
 static const char *const services[] = { "callmanager", "ctimanager", "webdialer", NULL };

@@ -11,7 +11,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "sim/harness/door.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 #include "sim/script/history.h"
 
 #define READY_NS    20000000000LL

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 
 /* "in service since 12.1 s, at the CTIManager of ccm3" */
 static void put_provider(struct sdl_text *t, const struct sim_why *w, const struct sim_why_found *f,

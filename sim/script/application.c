@@ -12,7 +12,7 @@
 #include "sdl/view/fields.h"
 #include "sim/app/kind.h"
 #include "sim/data/data.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"

@@ -12,7 +12,7 @@
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/data/blank.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 #include "sim/harness/supervisor.h"
 #include "sim/harness/wrap.h"
 #include "sim/script/fiber.h"

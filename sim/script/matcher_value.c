@@ -5,7 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 #include "sim/script/names.h"
 
 bool matcher_is_tuple(const char *value, char separator, int parts, uint64_t max)

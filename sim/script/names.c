@@ -7,7 +7,7 @@
 
 #include "common/base/param.h"
 #include "common/db/db.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 
 #define NAME_MAX_BYTES 300 /* longer names are compared by this many bytes */
 #define NAMES_MAX      100000

@@ -11,7 +11,7 @@
 #include "sim/data/blank.h"
 #include "sim/data/output.h"
 #include "sim/harness/command.h"
-#include "sim/harness/nearest.h"
+#include "sim/topology/nearest.h"
 #include "sim/shell/words.h"
 
 #define LINE_MAX_SIZE 1000

@@ -1,0 +1,44 @@
+#include "sim/topology/nearest.h"
+
+#include <stdio.h>
+#include <string.h>
+
+const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word)
+{
+	sim_nearest_begin(n, word);
+	for (size_t i = 0; i < t->nodes_n; i++)
+		sim_nearest_try(n, t->nodes[i].name);
+	return sim_nearest_says(n);
+}
+
+static const char *device_of(const struct sim_topology *t, const char *dn)
+{
+	for (size_t i = 0; i < t->devices_n; i++)
+		for (size_t k = 0; k < t->devices[i].lines_n; k++)
+			if (!strcmp(t->devices[i].lines[k].dn, dn))
+				return t->devices[i].name;
+	return NULL;
+}
+
+const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology *t,
+			       const char *word)
+{
+	const char *numbered = device_of(t, word);
+
+	sim_nearest_begin(n, word);
+	if (numbered) {
+		snprintf(n->says, sizeof(n->says), "; that is the number of '%s'", numbered);
+		return n->says;
+	}
+	for (size_t i = 0; i < t->devices_n; i++)
+		sim_nearest_try(n, t->devices[i].name);
+	return sim_nearest_says(n);
+}
+
+const char *sim_nearest_user(struct sim_nearest *n, const struct sim_topology *t, const char *word)
+{
+	sim_nearest_begin(n, word);
+	for (size_t i = 0; i < t->users_n; i++)
+		sim_nearest_try(n, t->users[i].name);
+	return sim_nearest_says(n);
+}

@@ -1,0 +1,14 @@
+/* nearest.h - "did you mean" suggestions for the names in a topology. */
+#ifndef SIM_TOPOLOGY_NEAREST_H
+#define SIM_TOPOLOGY_NEAREST_H
+
+#include "sim/harness/nearest.h"
+#include "sim/harness/topology.h"
+
+const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word);
+/* For a directory number, names the device that has it. */
+const char *sim_nearest_device(struct sim_nearest *n, const struct sim_topology *t,
+			       const char *word);
+const char *sim_nearest_user(struct sim_nearest *n, const struct sim_topology *t, const char *word);
+
+#endif
