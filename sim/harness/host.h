@@ -32,6 +32,7 @@
 #include "sdl/program.h"
 #include "sdl/record.h"
 #include "sim/base/error.h"
+#include "sim/topology/app_spec.h"
 
 struct cti_app;
 struct db;
@@ -131,38 +132,6 @@ int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *er
 /* The application user of WebDialer, which is created on demand. */
 #define SIM_SERVICE_USER "WDSysUser"
 
-struct sim_app_spec {
-	const char *name;		/* "ivr": the program is app:ivr */
-	const char *user;		/* of the topology, or any */
-	const char *password;		/* NULL = the one that the topology gives the user */
-	const char *instance;		/* that it is, of its user (MGR-04); NULL = its name */
-	const char *const *ctimanagers; /* node names, primary first */
-	size_t ctimanagers_n;
-	int heartbeat_s; /* DesiredServerHeartbeatInterval; 0 = its default */
-	/* The key of the encrypted connection (GRP-06), named as the user whose it is; NULL = in the
-	 * clear. */
-	const char *key;
-	/* "JTAPI", "TAPI", "DIRECT" (MGR-11): an application that does what verbs tell it; or one that ships
-	 * with the cluster (sim/app/kind.h): "autoattendant" ... NULL = JTAPI. */
-	const char *kind;
-	const char *config; /* of a kind that ships: sim_app_file_find; NULL = none */
-	const char
-		*clock; /* what time it is there when it starts: "Sun 03:00"; NULL = the host's */
-	/* Virtual host: the application itself, borrowed while the host lives, in place of the one
-	 * that takes commands. On the real host it is a program of its own (cti_open, cti_main). */
-	const struct cti_app *callbacks;
-	/* Real host: the program itself and its arguments, NULL at the end; found like that of a shell.
-	 * It is told of the run by its environment (SDL_JOIN_... in sdl/real.h), to which environment
-	 * ("NAME=value", NULL at the end, or NULL) adds. Its user may be NULL. */
-	const char *const *command;
-	const char *const *environment;
-};
-/* Is there such a kind? And does its file say what it should? */
-int sim_app_kind_check(const char *kind, bool *shipped, struct sim_error *err);
-int sim_app_spec_check(const struct sim_app_spec *spec, struct sim_error *err);
-/* That of a topology; borrows from it. */
-struct sim_application;
-void sim_app_spec_of(const struct sim_application *app, struct sim_app_spec *spec);
 /* The kind that ships with the cluster, or NULL: no application, or one that does what verbs say. */
 const char *sim_host_app_kind(struct sim_host *host, const struct sim_program *program);
 /* The device at which such an application's user talks, or NULL. */

@@ -10,7 +10,6 @@
 #include "common/db/db.h"
 #include "sim/app/kind.h"
 #include "sim/harness/activation.h"
-#include "sim/harness/nearest.h"
 #include "sim/harness/topology.h"
 
 static char *copy(const char *text)
@@ -74,11 +73,9 @@ bool sim_host_spawned(const struct sim_host *host, const struct sim_program *pro
 	return app && app->command;
 }
 
-static const char *const interfaces[] = { "JTAPI", "TAPI", "DIRECT" };
-
 const char *sim_app_interface(const struct sim_app *app)
 {
-	return interfaces[app->kind];
+	return sim_app_interface_name(app->kind);
 }
 
 const char *sim_app_program_name(const struct sim_app *app)
@@ -101,71 +98,19 @@ const char *sim_host_app_device(struct sim_host *host, const struct sim_program 
 							   : NULL;
 }
 
-int sim_app_kind_check(const char *kind, bool *shipped, struct sim_error *err)
-{
-	struct sim_nearest near;
-
-	*shipped = false;
-	if (!kind)
-		return 0;
-	sim_nearest_begin(&near, kind);
-	for (int i = 0; i < 3; i++) {
-		if (!strcmp(interfaces[i], kind))
-			return 0;
-		sim_nearest_try(&near, interfaces[i]);
-	}
-	for (size_t i = 0; sim_app_kind_at(i); i++) {
-		*shipped = *shipped || !strcmp(sim_app_kind_at(i)->name, kind);
-		sim_nearest_try(&near, sim_app_kind_at(i)->name);
-	}
-	return *shipped ? 0
-			: sim_blame(err, kind, "there is no kind of application '%.40s'%s", kind,
-				    sim_nearest_says(&near));
-}
-
-/* What kind it is, and what its file says. */
 static int read_kind(const struct sim_app_spec *spec, struct sim_app *app, struct sim_error *err)
 {
-	char path[SIM_APP_PATH];
-	struct sim_app_file file;
-	bool shipped;
+	struct sim_app_setup setup;
+	int result = sim_app_spec_read(spec, &setup, err);
 
-	if (sim_app_kind_check(spec->kind, &shipped, err) < 0)
-		return -1;
-	for (int i = 0; !shipped && spec->kind && i < 3; i++)
-		app->kind = !strcmp(interfaces[i], spec->kind) ? i : app->kind;
-	if (!shipped)
-		return spec->config || spec->clock
-			       ? sim_fail(err, SIM_USAGE,
-					  "application %s: config and clock are for kinds that "
-					  "ship with the cluster, as autoattendant",
-					  spec->name)
-			       : 0;
-	if (spec->clock && sim_app_clock_parse(spec->clock) < 0)
-		return sim_blame(err, spec->clock,
-				 "clock \"%.40s\" is no time as \"18:30\" or \"Sun 03:00\"",
-				 spec->clock);
-	app->shipped = sim_app_kind(spec->kind);
+	app->kind = setup.kind;
+	app->shipped = setup.shipped;
+	app->memory = setup.memory;
+	app->settings = setup.settings;
+	app->config = setup.config;
 	app->clock = spec->clock ? copy(spec->clock) : NULL;
-	app->memory = sim_memory_new();
-	app->lasting = sim_memory_alloc(app->memory, app->shipped->lasting_size + 1);
-	app->config = sim_app_file_find(spec->config ? spec->config : "return {}", path, err);
-	if (!app->config)
-		return -1;
-	file = (struct sim_app_file){ .name = path, .text = app->config };
-	app->settings = sim_app_settings(app->shipped, app->memory, &file, err);
-	return app->settings ? 0 : -1;
-}
-
-int sim_app_spec_check(const struct sim_app_spec *spec, struct sim_error *err)
-{
-	struct sim_app *app = calloc(1, sizeof(*app));
-	int result;
-
-	if (!app)
-		abort();
-	result = read_kind(spec, app, err);
-	sim_app_free(app);
+	if (app->shipped)
+		app->lasting = sim_memory_alloc(app->memory, app->shipped->lasting_size + 1);
 	return result;
 }
 
@@ -344,19 +289,6 @@ int sim_host_service(struct sim_host *host, struct sim_program *p, const char *k
 }
 
 /* ---- those of the topology ------------------------------------------------------------ */
-
-void sim_app_spec_of(const struct sim_application *a, struct sim_app_spec *spec)
-{
-	*spec = (struct sim_app_spec){ .name = a->name,
-				       .user = a->user,
-				       .password = a->password,
-				       .ctimanagers = a->ctimanagers,
-				       .ctimanagers_n = a->ctimanagers_n,
-				       .kind = a->kind,
-				       .config = a->config,
-				       .clock = a->clock,
-				       .key = a->key };
-}
 
 static bool left_start(void *arg)
 {

@@ -1,5 +1,6 @@
 /* The applications of a topology: apps = { aa = { kind = "autoattendant", ... } }. */
 #include "sim/harness/topology_reader.h"
+#include "sim/topology/app_spec.h"
 
 #include <stdio.h>
 #include <stdlib.h>

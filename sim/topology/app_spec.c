@@ -1,0 +1,93 @@
+#include "sim/topology/app_spec.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/app/kind.h"
+#include "sim/harness/nearest.h"
+#include "sim/harness/topology.h"
+
+static const char *const interfaces[] = { "JTAPI", "TAPI", "DIRECT" };
+
+const char *sim_app_interface_name(int kind)
+{
+	return interfaces[kind];
+}
+
+static int sim_app_kind_check(const char *kind, bool *shipped, struct sim_error *err)
+{
+	struct sim_nearest near;
+
+	*shipped = false;
+	if (!kind)
+		return 0;
+	sim_nearest_begin(&near, kind);
+	for (int i = 0; i < 3; i++) {
+		if (!strcmp(interfaces[i], kind))
+			return 0;
+		sim_nearest_try(&near, interfaces[i]);
+	}
+	for (size_t i = 0; sim_app_kind_at(i); i++) {
+		*shipped = *shipped || !strcmp(sim_app_kind_at(i)->name, kind);
+		sim_nearest_try(&near, sim_app_kind_at(i)->name);
+	}
+	return *shipped ? 0
+			: sim_blame(err, kind, "there is no kind of application '%.40s'%s", kind,
+				    sim_nearest_says(&near));
+}
+
+int sim_app_spec_read(const struct sim_app_spec *spec, struct sim_app_setup *setup,
+		      struct sim_error *err)
+{
+	char path[SIM_APP_PATH];
+	struct sim_app_file file;
+	bool shipped;
+
+	*setup = (struct sim_app_setup){ 0 };
+	if (sim_app_kind_check(spec->kind, &shipped, err) < 0)
+		return -1;
+	for (int i = 0; !shipped && spec->kind && i < 3; i++)
+		setup->kind = !strcmp(interfaces[i], spec->kind) ? i : setup->kind;
+	if (!shipped)
+		return spec->config || spec->clock
+			       ? sim_fail(err, SIM_USAGE,
+					  "application %s: config and clock are for kinds that "
+					  "ship with the cluster, as autoattendant",
+					  spec->name)
+			       : 0;
+	if (spec->clock && sim_app_clock_parse(spec->clock) < 0)
+		return sim_blame(err, spec->clock,
+				 "clock \"%.40s\" is no time as \"18:30\" or \"Sun 03:00\"",
+				 spec->clock);
+	setup->shipped = sim_app_kind(spec->kind);
+	setup->memory = sim_memory_new();
+	setup->config = sim_app_file_find(spec->config ? spec->config : "return {}", path, err);
+	if (!setup->config)
+		return -1;
+	file = (struct sim_app_file){ .name = path, .text = setup->config };
+	setup->settings = sim_app_settings(setup->shipped, setup->memory, &file, err);
+	return setup->settings ? 0 : -1;
+}
+
+int sim_app_spec_check(const struct sim_app_spec *spec, struct sim_error *err)
+{
+	struct sim_app_setup setup;
+	int result = sim_app_spec_read(spec, &setup, err);
+
+	free(setup.config);
+	sim_memory_free(&setup.memory);
+	return result;
+}
+
+void sim_app_spec_of(const struct sim_application *app, struct sim_app_spec *spec)
+{
+	*spec = (struct sim_app_spec){ .name = app->name,
+				       .user = app->user,
+				       .password = app->password,
+				       .ctimanagers = app->ctimanagers,
+				       .ctimanagers_n = app->ctimanagers_n,
+				       .kind = app->kind,
+				       .config = app->config,
+				       .clock = app->clock,
+				       .key = app->key };
+}
