@@ -16,10 +16,15 @@
 
 #include <stdio.h>
 
-#include "sim/harness/command.h"
+#include "sim/base/error.h"
 
-/* The verb. Returns the exit status; *err has a text when it is not 0. */
-int sim_admin_command(struct sim_command *command, struct sim_error *err);
+/* Runs a command without arguments ("poke", "status") in the cluster whose run directory is dir.
+ * Returns its exit status. */
+typedef int sim_admin_ask(const char *dir, const char *verb, FILE *out, struct sim_error *err);
+
+/* Runs `rehome admin WORDS`. Returns the exit status; *err has a message unless that is 0. */
+int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_admin_ask *ask,
+		  struct sim_error *err);
 
 struct db;
 struct sim_topology;

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "sim/admin/checklist_private.h"
-#include "sim/harness/control.h"
 
 /* An application of the user, as the running cluster says. */
 struct running {
@@ -41,7 +40,6 @@ static void read_from_outside(const struct checklist *c, const char *line, struc
 static int ask(struct checklist *c, const char *verb, line_reader *read, struct running *found,
 	       struct db_error *e)
 {
-	const char *none[SIM_ARGS_MAX] = { 0 };
 	struct sim_error err = { 0 };
 	char *text = NULL, *save;
 	size_t size = 0;
@@ -50,7 +48,7 @@ static int ask(struct checklist *c, const char *verb, line_reader *read, struct 
 
 	if (!f)
 		abort();
-	status = sim_control_ask(c->w->dir, sim_verb(SIM_ON_CLUSTER, verb), "", none, f, &err);
+	status = c->w->ask(c->w->dir, verb, f, &err);
 	fclose(f);
 	for (char *line = strtok_r(text, "\n", &save); line && !status;
 	     line = strtok_r(NULL, "\n", &save))

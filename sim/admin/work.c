@@ -13,7 +13,6 @@
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
 #include "sim/admin/transfer.h"
-#include "sim/harness/control.h"
 #include "sim/harness/nearest.h"
 #include "sim/harness/run_dir.h"
 #include "sim/harness/topology.h"
@@ -295,9 +294,7 @@ static void close_database(struct work *w)
 /* What runs is told; one that cannot be told looks by itself within a second. */
 static int tell(struct work *w)
 {
-	const char *none[SIM_ARGS_MAX] = { 0 };
-
-	return sim_control_ask(w->dir, sim_verb(SIM_ON_CLUSTER, "poke"), "", none, w->out, w->err);
+	return w->ask(w->dir, "poke", w->out, w->err);
 }
 
 static int do_writing(struct work *w, struct db_error *e)
@@ -422,17 +419,19 @@ int sim_admin_expect(const char *line, struct sim_topology *topology, struct sim
 	return do_line(line, NULL, topology, err);
 }
 
-int sim_admin_command(struct sim_command *command, struct sim_error *err)
+int sim_admin_run(const char *cluster, const char *const *words, size_t n, sim_admin_ask *ask,
+		  struct sim_error *err)
 {
 	struct work *w = calloc(1, sizeof(*w));
 	int status;
 
 	if (!w)
 		abort();
-	w->cluster = command->cluster;
+	w->cluster = cluster;
+	w->ask = ask;
 	w->out = stdout;
 	w->err = err;
-	status = work_run(w, command->rest, command->rest_n);
+	status = work_run(w, words, n);
 	free(w);
 	return status;
 }

@@ -2,6 +2,7 @@
 #ifndef SIM_ADMIN_WORK_H
 #define SIM_ADMIN_WORK_H
 
+#include "sim/admin/admin.h"
 #include "sim/admin/object.h"
 #include "sim/harness/host.h"
 
@@ -19,6 +20,7 @@ struct work {
 	size_t added, changed; /* by an import */
 	char path[300];	       /* of the database */
 	char dir[100];	       /* of the running cluster; "" = stopped */
+	sim_admin_ask *ask;
 	struct db *db;
 	struct admin admin;
 	FILE *out;

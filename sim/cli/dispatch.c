@@ -119,6 +119,18 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	return sim_control_ask(dir, command->verb, command->subject, command->args, stdout, err);
 }
 
+static int ask_cluster(const char *dir, const char *verb, FILE *out, struct sim_error *err)
+{
+	const char *none[SIM_ARGS_MAX] = { 0 };
+
+	return sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, verb), "", none, out, err);
+}
+
+static int sim_admin_command(struct sim_command *command, struct sim_error *err)
+{
+	return sim_admin_run(command->cluster, command->rest, command->rest_n, ask_cluster, err);
+}
+
 int sim_command_run(struct sim_command *command, struct sim_error *err)
 {
 	static const struct {
