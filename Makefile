@@ -49,19 +49,21 @@ GEN_O := $(patsubst common/proto/%.proto,$B/gen/%.pb-c.o,$(PROTO))
 # The database's schema, as lines of a C string.
 SQL_INC := $(patsubst common/db/%.sql,$B/gen/%.sql.inc,$(wildcard common/db/*.sql))
 
+in_sim = $(wildcard $(addprefix sim/*/,$(1)) $(addprefix sim/*/*/,$(1)))
+
 # Pages, likewise: that of a run's report, and page/FOLDER/NAME of the others; and scenarios of the benchmarks.
 PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html sim/report/*.css \
             sim/report/*.js)) \
-            $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(wildcard sim/*/*.html \
-            sim/*/*.css sim/*/*.js sim/*/*.svg sim/*/*.wsdl sim/bench/*.lua)))
+            $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(call in_sim,*.html *.css *.js \
+            *.svg *.wsdl) $(wildcard sim/bench/*.lua)))
 
 # One archive per folder; includes point one way: common <- sdl <- {callmanager, ctimanager} <- sim.
 SRC_common      := $(wildcard common/*/*.c)
 SRC_sdl         := $(wildcard sdl/*/*.c)
-SRC_callmanager := $(filter-out %/main.c,$(wildcard callmanager/*.c))
+SRC_callmanager := $(filter-out %/main.c,$(wildcard callmanager/*.c callmanager/*/*.c))
 SRC_ctimanager  := $(filter-out %/main.c,$(wildcard ctimanager/*.c))
 SRC_cti         := $(wildcard ctimanager/client/*.c)
-SRC_sim         := $(filter-out %/main.c,$(wildcard sim/*/*.c))
+SRC_sim         := $(filter-out %/main.c,$(call in_sim,*.c))
 
 obj = $(patsubst %.c,$B/obj/%.o,$(1))
 LIB_common      := $B/librehome-common.a
