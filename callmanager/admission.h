@@ -6,7 +6,7 @@
 #ifndef CALLMANAGER_ADMISSION_H
 #define CALLMANAGER_ADMISSION_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 /* Is this node one of the device's group? */
 bool cm_admission_member(const struct sdl_process *self, const DeviceConfig *device);

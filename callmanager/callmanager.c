@@ -1,5 +1,5 @@
 /* The process types of the CallManager. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "sdl/link/link_admin.h"
 
 static const struct sdl_type *const types[] = {

@@ -1,6 +1,6 @@
 /* Cc: call control's own part of a start: from which number on this incarnation counts its calls.
  */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 enum { READY = 0 };
 

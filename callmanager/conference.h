@@ -2,7 +2,7 @@
 #ifndef CALLMANAGER_CONFERENCE_H
 #define CALLMANAGER_CONFERENCE_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 struct conference_party {
 	struct conference_party *next; /* in the order in which they came */

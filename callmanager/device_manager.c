@@ -1,7 +1,7 @@
 /* DeviceManager: starts the CallManager in the order of InitializationState, and then tells whoever
  * depends on it that it takes devices. */
-#include "callmanager/db_alarm.h"
-#include "callmanager/process.h"
+#include "callmanager/base/db_alarm.h"
+#include "callmanager/base/process.h"
 
 #include <string.h>
 

@@ -10,8 +10,8 @@
 #ifndef CALLMANAGER_FORWARDING_H
 #define CALLMANAGER_FORWARDING_H
 
-#include "callmanager/process.h"
-#include "callmanager/scope.h"
+#include "callmanager/base/process.h"
+#include "callmanager/base/scope.h"
 
 /* The field's Forward Maximum Hop Count. */
 #define CM_FORWARD_HOPS_MAX 12

@@ -6,7 +6,7 @@
  *      |                                                          |                        |
  *      +-------- one refuses, or is gone: all is as before -----> (end) <-- the legs have followed
  */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 #include <stdio.h>
 

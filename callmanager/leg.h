@@ -17,7 +17,7 @@
 #define CALLMANAGER_LEG_H
 
 #include "callmanager/forwarding.h"
-#include "callmanager/srtp.h"
+#include "callmanager/base/srtp.h"
 
 enum leg_state {
 	LEG_NULL = 0,

@@ -1,7 +1,7 @@
 /* main.c - a CallManager on the real host. */
 #include <stdio.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "common/msg/address.h"
 #include "sdl/database.h"
 #include "sdl/real.h"

@@ -1,8 +1,8 @@
 /* MediaResourceManager: the conference bridges that are registered at this node, and the
  * conferences that have one. Whoever wants something of a conference asks here, for a conference
  * may have ended meanwhile. */
-#include "callmanager/pids.h"
-#include "callmanager/process.h"
+#include "callmanager/base/pids.h"
+#include "callmanager/base/process.h"
 
 #include <stdio.h>
 

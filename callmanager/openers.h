@@ -6,8 +6,8 @@
 #ifndef CALLMANAGER_OPENERS_H
 #define CALLMANAGER_OPENERS_H
 
-#include "callmanager/pids.h"
-#include "callmanager/process.h"
+#include "callmanager/base/pids.h"
+#include "callmanager/base/process.h"
 
 #define CM_CODECS_MAX 8
 

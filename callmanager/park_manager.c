@@ -2,7 +2,7 @@
  * CTIManagers of them (GRP-02): each change as it comes, and all that is parked when a link comes into
  * service. */
 #include "callmanager/park_numbers.h"
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 #include <string.h>
 

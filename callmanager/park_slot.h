@@ -5,7 +5,7 @@
 #ifndef CALLMANAGER_PARK_SLOT_H
 #define CALLMANAGER_PARK_SLOT_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 enum {
 	SLOT_LOCKING = 0,

@@ -4,7 +4,7 @@
 #include <uthash.h>
 
 #include "callmanager/admission.h"
-#include "callmanager/db_alarm.h"
+#include "callmanager/base/db_alarm.h"
 
 struct door_phone {
 	UT_hash_handle hh;

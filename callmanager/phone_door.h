@@ -5,7 +5,7 @@
 #ifndef CALLMANAGER_PHONE_DOOR_H
 #define CALLMANAGER_PHONE_DOOR_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 struct cm_door_protocol {
 	const struct sdl_type *station; /* StationD, SIPStationD */

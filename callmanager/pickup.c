@@ -7,7 +7,7 @@
  *                           +-------- nothing rings ----------------------> (end)
  *
  * Of two who pick up at once, one is refused by the call itself, and looks for another one. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 #include <stdio.h>
 

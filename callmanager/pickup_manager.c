@@ -1,5 +1,5 @@
 /* PickupManager: knows which calls ring at this node in pickup groups, and is the door to them. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 #include <string.h>
 

@@ -18,7 +18,7 @@
 #define CALLMANAGER_REGISTRY_H
 
 #include "callmanager/forwarding.h"
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 struct cm_registry;
 

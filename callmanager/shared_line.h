@@ -5,7 +5,7 @@
 #ifndef CALLMANAGER_SHARED_LINE_H
 #define CALLMANAGER_SHARED_LINE_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 enum {
 	OFFERING = 0,

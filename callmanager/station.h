@@ -14,10 +14,10 @@
 #ifndef CALLMANAGER_STATION_H
 #define CALLMANAGER_STATION_H
 
-#include "callmanager/key_refused.h"
-#include "callmanager/pids.h"
-#include "callmanager/process.h"
-#include "callmanager/srtp.h"
+#include "callmanager/base/key_refused.h"
+#include "callmanager/base/pids.h"
+#include "callmanager/base/process.h"
+#include "callmanager/base/srtp.h"
 
 struct cm_station_line {
 	char *dn;

@@ -1,6 +1,6 @@
 /* Call forward all, set and cancelled by applications and users (USR-02): into the database first,
  * whose word counts for the whole cluster. */
-#include "callmanager/db_alarm.h"
+#include "callmanager/base/db_alarm.h"
 #include "callmanager/leg.h"
 #include "callmanager/registry.h"
 #include "callmanager/station.h"

@@ -6,7 +6,7 @@
  *      +----------- one refuses, or is gone: all is as before -----> (end) <--- both legs are over
  *
  * It needs to watch no node: the legs do, and one that ends says so. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 #include <stdio.h>
 

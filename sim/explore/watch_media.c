@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "callmanager/cti_station_d.h"
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"

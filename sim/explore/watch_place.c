@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 #include "sim/harness/process_types.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/base/dial_rule.h"
 #include "sdl/view/fields.h"
 

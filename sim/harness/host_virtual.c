@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "common/msg/address.h"
 #include "ctimanager/ctimanager.h"
 #include "sdl/database.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/app.h"
 #include "sim/phones.h"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/key_refused.h"
+#include "callmanager/base/key_refused.h"
 #include "common/base/cti_error.h"
 
 /* What a press needs to know. */

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "common/msg/messages.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/app.h"

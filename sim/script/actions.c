@@ -4,7 +4,7 @@
 #include <string.h>
 #include <uthash.h>
 
-#include "callmanager/key_refused.h"
+#include "callmanager/base/key_refused.h"
 #include "common/base/hash.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"

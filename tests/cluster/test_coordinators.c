@@ -1,6 +1,6 @@
 /* Processes that put calls together, asked or answered by somebody who has no say in it: they do
  * nothing for him, and what they were about is done as if he had not been there. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "tests/lib/cm_cluster.h"
 #include "tests/lib/moment.h"
 #include "tests/lib/stranger.h"

@@ -3,7 +3,7 @@
 #include "tests/lib/cm_moment.h"
 #include "tests/lib/suite.h"
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "sdl/core/core.h"
 #include "sdl/view/text.h"
 

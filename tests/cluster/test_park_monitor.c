@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/base/cause.h"
 #include "common/msg/address.h"
 

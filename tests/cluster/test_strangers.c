@@ -1,6 +1,6 @@
 /* What links may carry and nobody asked for: late, doubled, about what is not there. Calls and
  * devices do not mind, or end in order; nothing is left over. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "tests/lib/cm_cluster.h"
 #include "tests/lib/cti_fixture.h"
 #include "tests/lib/stranger.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "ctimanager/ctimanager.h"

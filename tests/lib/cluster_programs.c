@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/phones.h"
 #include "tests/lib/db_fault.h"

@@ -1,4 +1,4 @@
-#include "callmanager/pids.h"
+#include "callmanager/base/pids.h"
 
 #include "tests/lib/suite.h"
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/db/db_message.h"
 #include "common/msg/messages.h"
 #include "ctimanager/process.h"

@@ -1,5 +1,5 @@
 /* Db: what call processing asks the database. Runs in the host's database thread. */
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 #include "common/db/db_message.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #ifndef CALLMANAGER_DB_ALARM_H
 #define CALLMANAGER_DB_ALARM_H
 
-#include "callmanager/process.h"
+#include "callmanager/base/process.h"
 
 /* A good answer raises nothing. about: the device or number that was looked for, or NULL; text: the
  * database's sentence, or NULL. */

@@ -1,4 +1,4 @@
-#include "callmanager/srtp.h"
+#include "callmanager/base/srtp.h"
 
 static void draw(struct sdl_process *self, uint8_t *bytes, size_t n)
 {

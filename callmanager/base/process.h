@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#include "callmanager/callmanager.h"
+#include "callmanager/base/callmanager.h"
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"

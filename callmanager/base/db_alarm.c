@@ -1,4 +1,4 @@
-#include "callmanager/db_alarm.h"
+#include "callmanager/base/db_alarm.h"
 
 #include <stdio.h>
 
