@@ -1,8 +1,8 @@
 /* CTIRegistrar: where CTIManagers open devices. Makes a CTIStationD for a port or route point,
  * sends a late asker to where the device is registered, and remembers who wants to hear of a phone.
  */
-#include "callmanager/admission.h"
-#include "callmanager/registry.h"
+#include "callmanager/route/admission.h"
+#include "callmanager/route/registry.h"
 
 #include <stddef.h>
 #include <string.h>

@@ -16,7 +16,7 @@
 #ifndef CALLMANAGER_LEG_H
 #define CALLMANAGER_LEG_H
 
-#include "callmanager/forwarding.h"
+#include "callmanager/route/forwarding.h"
 #include "callmanager/base/srtp.h"
 
 enum leg_state {

@@ -1,6 +1,6 @@
 /* LineControl: one line of one device at its node. Lets calls in or not (busy trigger, maximum
  * calls, forwards) and makes a LineCdpc for each. */
-#include "callmanager/forwarding.h"
+#include "callmanager/route/forwarding.h"
 
 #include <string.h>
 

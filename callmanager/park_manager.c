@@ -1,7 +1,7 @@
 /* ParkManager: gives out the park numbers of its node, is the door to the calls parked there, and tells
  * CTIManagers of them (GRP-02): each change as it comes, and all that is parked when a link comes into
  * service. */
-#include "callmanager/park_numbers.h"
+#include "callmanager/route/park_numbers.h"
 #include "callmanager/base/process.h"
 
 #include <string.h>

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <uthash.h>
 
-#include "callmanager/admission.h"
+#include "callmanager/route/admission.h"
 #include "callmanager/base/db_alarm.h"
 
 struct door_phone {

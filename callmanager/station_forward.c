@@ -2,7 +2,7 @@
  * whose word counts for the whole cluster. */
 #include "callmanager/base/db_alarm.h"
 #include "callmanager/leg.h"
-#include "callmanager/registry.h"
+#include "callmanager/route/registry.h"
 #include "callmanager/station.h"
 
 #include <string.h>

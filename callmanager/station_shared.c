@@ -1,7 +1,7 @@
 /* What the devices of a shared line show each other: a call that is up at one of them is in use
  * remotely at the others, and can be resumed there while it is held. */
 #include "callmanager/phone.h"
-#include "callmanager/registry.h"
+#include "callmanager/route/registry.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 #include "tests/lib/cm_cluster.h"
 #include "tests/lib/suite.h"
 
-#include "callmanager/forwarding.h"
+#include "callmanager/route/forwarding.h"
 
 static struct cm_cluster k;
 

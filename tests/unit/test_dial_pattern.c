@@ -1,5 +1,5 @@
 /* The language of dial patterns, and the trie; and that the database takes just what they can read. */
-#include "callmanager/dial_pattern.h"
+#include "callmanager/route/dial_pattern.h"
 #include "common/base/prng.h"
 #include "common/db/db.h"
 #include "tests/lib/suite.h"

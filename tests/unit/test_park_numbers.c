@@ -1,4 +1,4 @@
-#include "callmanager/park_numbers.h"
+#include "callmanager/route/park_numbers.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

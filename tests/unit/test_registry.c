@@ -1,5 +1,5 @@
 /* What digit analysis knows: numbers, registrations, and which of several counts. */
-#include "callmanager/registry.h"
+#include "callmanager/route/registry.h"
 #include "common/db/db.h"
 #include "tests/lib/suite.h"
 

@@ -1,8 +1,8 @@
-#include "callmanager/admission.h"
+#include "callmanager/route/admission.h"
 
 #include <stdio.h>
 
-#include "callmanager/registry.h"
+#include "callmanager/route/registry.h"
 
 bool cm_admission_member(const struct sdl_process *self, const DeviceConfig *device)
 {

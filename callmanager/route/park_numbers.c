@@ -1,4 +1,4 @@
-#include "callmanager/park_numbers.h"
+#include "callmanager/route/park_numbers.h"
 
 #include <stdlib.h>
 #include <string.h>

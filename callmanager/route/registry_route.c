@@ -1,5 +1,5 @@
 /* Digit analysis: who is meant by digits, as far as the caller may know. */
-#include "callmanager/registry_private.h"
+#include "callmanager/route/registry_private.h"
 
 #include <stdio.h>
 #include <string.h>

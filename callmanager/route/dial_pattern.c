@@ -1,4 +1,4 @@
-#include "callmanager/dial_pattern.h"
+#include "callmanager/route/dial_pattern.h"
 
 #include <stdlib.h>
 #include <string.h>

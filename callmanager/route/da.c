@@ -1,7 +1,7 @@
 /* Da: digit analysis. Knows every configured number and every registered line of the cluster,
  * routes, and is the door of its node for calls from other nodes. */
-#include "callmanager/da.h"
-#include "callmanager/park_numbers.h"
+#include "callmanager/route/da.h"
+#include "callmanager/route/park_numbers.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* What the Da of all nodes tell each other: who is registered where, and what follows if two of them say
  * that they have a device. */
-#include "callmanager/da.h"
+#include "callmanager/route/da.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* The devices of the registry. A device has a place per node where it is registered, a place has its
  * lines, and each line hangs on its number too. Every node knows every device of the cluster, so a
  * place with its lines is one piece of memory. */
-#include "callmanager/registry_private.h"
+#include "callmanager/route/registry_private.h"
 
 #include <stddef.h>
 #include <stdlib.h>

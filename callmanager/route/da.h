@@ -2,7 +2,7 @@
 #ifndef CALLMANAGER_DA_H
 #define CALLMANAGER_DA_H
 
-#include "callmanager/registry.h"
+#include "callmanager/route/registry.h"
 
 #define DA_CHANGED_BITS 8192
 

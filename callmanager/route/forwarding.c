@@ -1,4 +1,4 @@
-#include "callmanager/forwarding.h"
+#include "callmanager/route/forwarding.h"
 
 static const char *set(const char *text)
 {

@@ -4,8 +4,8 @@
 #ifndef CALLMANAGER_REGISTRY_PRIVATE_H
 #define CALLMANAGER_REGISTRY_PRIVATE_H
 
-#include "callmanager/dial_pattern.h"
-#include "callmanager/registry.h"
+#include "callmanager/route/dial_pattern.h"
+#include "callmanager/route/registry.h"
 #include "common/base/roster.h"
 #include "common/db/db.h"
 

@@ -17,7 +17,7 @@
 #ifndef CALLMANAGER_REGISTRY_H
 #define CALLMANAGER_REGISTRY_H
 
-#include "callmanager/forwarding.h"
+#include "callmanager/route/forwarding.h"
 #include "callmanager/base/process.h"
 
 struct cm_registry;

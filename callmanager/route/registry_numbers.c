@@ -1,7 +1,7 @@
 /* The numbers of the registry: found by their digits, then by their partition. For "may more digits
  * come?" those of each partition are also kept sorted, and patterns in a trie; both are made anew
  * when that is asked after a change. */
-#include "callmanager/registry_private.h"
+#include "callmanager/route/registry_private.h"
 
 #include <stddef.h>
 #include <stdlib.h>
