@@ -1,7 +1,7 @@
 /* Call forward all, set and cancelled by applications and users (USR-02): into the database first,
  * whose word counts for the whole cluster. */
 #include "callmanager/base/db_alarm.h"
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 #include "callmanager/route/registry.h"
 #include "callmanager/station.h"
 

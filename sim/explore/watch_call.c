@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "callmanager/cti_station_d.h"
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 #include "sdl/view/fields.h"
 
 #define S(state) (1u << (state))

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 #define LOOK_NS INT64_C(5000000000)
 #define CALM_NS INT64_C(10000000000)

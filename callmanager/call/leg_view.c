@@ -1,5 +1,5 @@
 /* What a leg shows: to its device and the applications, to its line, to who asked. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 static void tell(struct sdl_process *self, CallIndKind kind, CtiCallState state, uint32_t cause)
 {

@@ -1,5 +1,5 @@
 /* How long a call, and a party's time on hold, may last: service parameters, each with its alarm. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 #include <stdio.h>
 

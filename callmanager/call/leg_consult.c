@@ -1,7 +1,7 @@
 /* Consult calls: a leg is held while its user talks to somebody else on a further leg of the line,
  * to transfer the one to the other, or to confer. The two know of each other, for the end of one is
  * the end of the consulting, and the loss of one that of both (CAL-03). */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 static struct leg_consult *consult_new(struct leg *leg)
 {

@@ -1,6 +1,6 @@
 /* The counters of calls. A call has two legs, or a leg and something else that rings or parks: one leg
  * stands for it, at first the caller's. That one also ends a call that lasts too long. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 static void active(struct sdl_process *self, bool is)
 {

@@ -1,7 +1,7 @@
 /* A caller who transfers the call while it rings: another one takes his place, who may be at any node. Who
  * answers is then connected with him as those are whom somebody transfers: both in the two steps in which
  * any leg gets another peer (call.proto). */
-#include "callmanager/shared_line.h"
+#include "callmanager/call/shared_line.h"
 
 /* ---- another caller ------------------------------------------------------------------------- */
 

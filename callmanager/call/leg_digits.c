@@ -1,5 +1,5 @@
 /* Digits: before a call, of the number that is dialled; in a call, tones for the other side. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 #include <string.h>
 

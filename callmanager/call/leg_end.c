@@ -1,6 +1,6 @@
 /* How a leg ends: by its user, by the other side, by the loss of a node, a device or an
  * application; and when it does not (CAL-02..05, APF-03). */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 int leg_clear(struct sdl_process *self, uint32_t cause)
 {

@@ -1,6 +1,6 @@
 /* A leg that is called: it rings, or is offered to an application, until somebody answers or nobody has
  * for too long. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 static void ring(struct sdl_process *self)
 {

@@ -15,7 +15,7 @@
  *
  * After a transfer the caller may be at any node, and who answers is joined with him in two steps
  * (shared_line_caller.c): ringing --one answers--> joining --both agree--> (end) */
-#include "callmanager/shared_line.h"
+#include "callmanager/call/shared_line.h"
 
 static const struct sdl_state states[] = {
 	[OFFERING] = { "offering", 0, PARAM_NONE,

@@ -1,6 +1,6 @@
 /* Call pickup as a leg sees it: the one that rings lets its caller go on to who picks the call up;
  * the picker's own is told to whom it belongs. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 void leg_pickup_rings(struct sdl_process *self)
 {

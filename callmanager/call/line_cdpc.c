@@ -1,5 +1,5 @@
 /* LineCdpc: a leg, one party's half of a call. See leg.h. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
  * and as one of those that stay (asked by its peer). call.proto has the steps. Until the commit
  * everything is as before; a node lost before it ends what it was about (CAL-03), one lost after it
  * does not matter if it is left out (CAL-02). */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 /* ---- the one that is left out --------------------------------------------------------------- */
 

@@ -1,6 +1,6 @@
 /* Set-up of a leg: from digits to the other leg, with forwards on the way, and redirects, which are
  * a set-up made anew by the leg that stays. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* Media of a leg: the device listens, tells the peer's leg where, and sends to where the peer
  * listens. */
-#include "callmanager/leg.h"
+#include "callmanager/call/leg.h"
 
 bool leg_media_established(const struct leg *leg)
 {
