@@ -1,6 +1,6 @@
 /* A parked party that transfers its call: another one takes its place, in the two steps in which any leg
  * gets another peer (call.proto). */
-#include "callmanager/park_slot.h"
+#include "callmanager/feature/park_slot.h"
 
 #include <stdio.h>
 

@@ -5,7 +5,7 @@
  * one is left that one is released. When nobody is left it ends.
  *
  *   ready --the last leg has ended--> ending --MediaResourceManager knows--> (end) */
-#include "callmanager/conference.h"
+#include "callmanager/feature/conference.h"
 
 #include <stdio.h>
 

@@ -12,7 +12,7 @@
  *
  * Nobody else is in the path: with this node the parked call ends (CAL-03), a third one does not
  * matter. */
-#include "callmanager/park_slot.h"
+#include "callmanager/feature/park_slot.h"
 
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* The bridge of a Conference: each leg's media is a port of it. */
-#include "callmanager/conference.h"
+#include "callmanager/feature/conference.h"
 
 static struct conference_party *party_at(const struct conference *c, uint32_t ci)
 {
