@@ -7,8 +7,8 @@
 #ifndef CALLMANAGER_CTI_STATION_D_H
 #define CALLMANAGER_CTI_STATION_D_H
 
-#include "callmanager/openers.h"
-#include "callmanager/station.h"
+#include "callmanager/station/openers.h"
+#include "callmanager/station/station.h"
 
 enum {
 	CTI_STATION_INITIAL = 0,

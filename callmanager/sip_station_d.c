@@ -70,7 +70,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CtiLineCallUnParkReq, cm_phone_on_initiate, 0 },
 	{ SDL_ANY, SIG_CtiLineCallHoldRes, sip_station_on_hold_res, 0 },
 	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sip_station_on_retrieve_res, 0 },
-#include "callmanager/phone_rows.def"
+#include "callmanager/station/phone_rows.def"
 };
 
 /* ---- registration --------------------------------------------------------------------------- */

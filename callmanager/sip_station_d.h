@@ -22,7 +22,7 @@
 #ifndef CALLMANAGER_SIP_STATION_D_H
 #define CALLMANAGER_SIP_STATION_D_H
 
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 
 /* Calls that the phone made have numbers above it. */
 #define SIP_PHONE_CALLS (UINT64_C(1) << 32)

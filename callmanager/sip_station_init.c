@@ -1,5 +1,5 @@
 /* SIPStationInit: the registrar for SIP phones: whom it admits, it makes a SIPStationD for. */
-#include "callmanager/phone_door.h"
+#include "callmanager/station/phone_door.h"
 
 enum { READY = 0 };
 

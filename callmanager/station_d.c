@@ -62,7 +62,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CtiLineCallUnParkReq, cm_phone_on_initiate, 0 },
 	{ SDL_ANY, SIG_CtiLineCallHoldRes, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CtiLineCallRetrieveRes, sdl_ignore, 0 },
-#include "callmanager/phone_rows.def"
+#include "callmanager/station/phone_rows.def"
 };
 
 /* ---- registration --------------------------------------------------------------------------- */

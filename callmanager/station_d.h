@@ -7,7 +7,7 @@
 #ifndef CALLMANAGER_STATION_D_H
 #define CALLMANAGER_STATION_D_H
 
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 
 struct station_d {
 	struct cm_phone phone;

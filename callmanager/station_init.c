@@ -1,5 +1,5 @@
 /* StationInit: the door for SCCP phones. */
-#include "callmanager/phone_door.h"
+#include "callmanager/station/phone_door.h"
 
 enum { READY = 0 };
 

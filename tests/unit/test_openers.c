@@ -1,5 +1,5 @@
 /* Who may terminate the media of a port or route point. */
-#include "callmanager/openers.h"
+#include "callmanager/station/openers.h"
 #include "tests/lib/suite.h"
 
 static struct cm_openers o;

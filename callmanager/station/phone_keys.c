@@ -1,6 +1,6 @@
 /* What a user does with calls, on phones of any protocol: each key is a request as an application
  * would make it. */
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -10,7 +10,7 @@
 #ifndef CALLMANAGER_PHONE_H
 #define CALLMANAGER_PHONE_H
 
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 enum {
 	STATION_INITIAL = 0,

@@ -1,5 +1,5 @@
 /* The way out of a device: its lines, digit analysis, its creators. */
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 #include <stdio.h>
 

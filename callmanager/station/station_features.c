@@ -1,6 +1,6 @@
 /* What several calls of a device are asked at once: the device looks whose they are and makes the
  * process that does it. */
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 
 /* The other call of a transfer, or NULL and why. */
 static struct cm_station_call *other_call(const struct cm_station *s,

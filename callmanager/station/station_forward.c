@@ -3,7 +3,7 @@
 #include "callmanager/base/db_alarm.h"
 #include "callmanager/call/leg.h"
 #include "callmanager/route/registry.h"
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 #include <string.h>
 

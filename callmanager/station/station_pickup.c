@@ -1,5 +1,5 @@
 /* Call pickup as a device sees it. */
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* What the devices of a shared line show each other: a call that is up at one of them is in use
  * remotely at the others, and can be resumed there while it is held. */
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 #include "callmanager/route/registry.h"
 
 #include <string.h>

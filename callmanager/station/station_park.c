@@ -1,6 +1,6 @@
 /* Call park as a device sees it: who may park, and where a parked call can be asked for. */
 #include "callmanager/route/park_numbers.h"
-#include "callmanager/station.h"
+#include "callmanager/station/station.h"
 
 void cm_station_park(struct sdl_process *self, const struct cm_station_call *call,
 		     struct sdl_pid asker, uint32_t async)

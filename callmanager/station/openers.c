@@ -1,4 +1,4 @@
-#include "callmanager/openers.h"
+#include "callmanager/station/openers.h"
 
 #include <string.h>
 

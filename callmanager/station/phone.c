@@ -1,4 +1,4 @@
-#include "callmanager/phone.h"
+#include "callmanager/station/phone.h"
 
 #include <stdio.h>
 

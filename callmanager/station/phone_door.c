@@ -1,4 +1,4 @@
-#include "callmanager/phone_door.h"
+#include "callmanager/station/phone_door.h"
 
 #include <string.h>
 #include <uthash.h>
