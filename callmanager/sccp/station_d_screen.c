@@ -1,5 +1,5 @@
 /* StationD: what a phone shows, plays and opens: the way from StationD to the phone. */
-#include "callmanager/station_d.h"
+#include "callmanager/sccp/station_d.h"
 
 /* ---- to the phone --------------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* StationD: what a user presses: the way from the phone to its lines and calls. */
-#include "callmanager/station_d.h"
+#include "callmanager/sccp/station_d.h"
 
 #include <string.h>
 

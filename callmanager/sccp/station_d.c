@@ -1,6 +1,6 @@
 /* StationD: one registered SCCP phone. Turns keys into requests to its lines and calls, and what
  * those say into lamps, tones and streams. */
-#include "callmanager/station_d.h"
+#include "callmanager/sccp/station_d.h"
 
 #include <string.h>
 
