@@ -1,7 +1,7 @@
 /* What a phone makes of a call that its CallManager has: looked at, not told. */
 #include "sim/explore/watch_private.h"
 
-#include "callmanager/sip_station_d.h"
+#include "callmanager/sip/sip_station_d.h"
 #include "sim/phone/sccp_phone.h"
 #include "sim/phone/sip_phone.h"
 

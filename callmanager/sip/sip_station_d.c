@@ -1,6 +1,6 @@
 /* SIPStationD: one registered SIP phone. Its calls are dialogs, which follow the legs; see
  * sip_station_d.h. */
-#include "callmanager/sip_station_d.h"
+#include "callmanager/sip/sip_station_d.h"
 
 #include <stdio.h>
 

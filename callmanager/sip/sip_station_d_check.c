@@ -1,5 +1,5 @@
 /* SIPStationD: makes the phone's dialogs agree with the legs. */
-#include "callmanager/sip_station_d.h"
+#include "callmanager/sip/sip_station_d.h"
 
 void sip_station_check(struct sdl_process *self)
 {

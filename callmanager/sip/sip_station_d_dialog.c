@@ -1,5 +1,5 @@
 /* SIPStationD: the phone's calls as SIP dialogs, and its requests. */
-#include "callmanager/sip_station_d.h"
+#include "callmanager/sip/sip_station_d.h"
 
 #include <stdio.h>
 #include <string.h>
