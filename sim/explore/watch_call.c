@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/cti_station_d.h"
+#include "callmanager/cti/cti_station_d.h"
 #include "callmanager/call/leg.h"
 #include "sdl/view/fields.h"
 

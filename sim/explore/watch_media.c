@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "callmanager/cti_station_d.h"
+#include "callmanager/cti/cti_station_d.h"
 #include "callmanager/base/process.h"
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"

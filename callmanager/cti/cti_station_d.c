@@ -1,7 +1,7 @@
 /* CTIStationD: one registered CTI port or route point. Applications are its user: what a phone
  * shows, they are told; what a user presses, they request. It goes when nobody has it open, and
  * moves when idle. */
-#include "callmanager/cti_station_d.h"
+#include "callmanager/cti/cti_station_d.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* CTIStationD: what applications ask of a port or route point, and the media of its calls. */
-#include "callmanager/cti_station_d.h"
+#include "callmanager/cti/cti_station_d.h"
 
 #include <string.h>
 
