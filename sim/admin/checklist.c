@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/admin/checklist_private.h"
-#include "sim/data/json_text.h"
-#include "sim/harness/table.h"
+#include "sim/base/json_text.h"
+#include "sim/base/table.h"
 
 static const char *const steps[] = {
 	"",

@@ -9,7 +9,7 @@
 #include "common/msg/messages.h"
 #include "sim/admin/node.h"
 #include "sim/admin/work.h"
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 #include "sim/harness/run_dir.h"
 #include "sim/script/script.h"
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "common/base/param.h"
-#include "sim/data/json_text.h"
-#include "sim/harness/table.h"
+#include "sim/base/json_text.h"
+#include "sim/base/table.h"
 
 #define TYPES_MAX 16
 

@@ -3,7 +3,7 @@
 
 #include "sim/admin/admin.h"
 #include "sim/admin/work.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 static const char *const types[] = {
 	[ADMIN_TEXT] = "text",	 [ADMIN_WHOLE] = "number", [ADMIN_FLAG] = "t|f",

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "sdl/real.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/host.h"
 
 struct listing {

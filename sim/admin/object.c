@@ -8,7 +8,7 @@
 #include <sqlite3.h>
 
 #include "sim/admin/sentence.h"
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 static int broken(struct db_error *err, const struct admin_object *o, const char *what)
 {

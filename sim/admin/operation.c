@@ -6,9 +6,9 @@
 
 #include "sim/admin/user.h"
 #include "sim/admin/work.h"
-#include "sim/data/json_text.h"
-#include "sim/data/output.h"
-#include "sim/harness/table.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
+#include "sim/base/table.h"
 #include "sim/harness/topology.h"
 
 int work_read_password(struct work *w, struct db_error *e)

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/admin/work.h"
-#include "sim/data/json_text.h"
-#include "sim/harness/table.h"
+#include "sim/base/json_text.h"
+#include "sim/base/table.h"
 
 #define CELL_MAX 60 /* bytes of a cell in a list; show has all */
 

@@ -8,9 +8,9 @@
 
 #include <sqlite3.h>
 
-#include "sim/admin/csv.h"
-#include "sim/data/blank.h"
-#include "sim/data/output.h"
+#include "sim/base/csv.h"
+#include "sim/base/blank.h"
+#include "sim/base/output.h"
 
 static int file_failed(struct db_error *e, const char *path)
 {

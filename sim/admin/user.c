@@ -7,7 +7,7 @@
 #include "common/base/phone_model.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/key.h"
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 
 #define PASSWORD_MAX 127
 

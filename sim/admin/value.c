@@ -9,8 +9,8 @@
 
 #include "common/base/utf8.h"
 #include "sim/admin/sentence.h"
-#include "sim/data/blank.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/blank.h"
+#include "sim/base/nearest.h"
 
 #define TEXT_MAX 128 /* bytes; what programs read has room for no more */
 

@@ -13,10 +13,10 @@
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
 #include "sim/admin/transfer.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/harness/run_dir.h"
 #include "sim/harness/topology.h"
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 const struct work_operation work_operations[] = {
 	{ .name = "add",

@@ -15,7 +15,7 @@
 #include "ctimanager/client/program.h"
 #include "sdl/real.h"
 #include "sim/app.h"
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 struct sim_app_kind {
 	const char

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/app/kind.h"
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 
 struct reading {
 	const struct sim_app_kind *kind;

@@ -9,7 +9,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #define NEWS	 "news"
 #define LOOK_MS	 50 /* how soon a change is seen */

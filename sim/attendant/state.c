@@ -7,7 +7,7 @@
 
 #include <utlist.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #define PAST_MAX 20
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
-#include "sim/harness/proc.h"
+#include "sim/base/proc.h"
 #include "sim/harness/supervisor.h"
 #include "sim/harness/topology.h"
 

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/json_text.h"
-#include "sim/harness/table.h"
+#include "sim/base/json_text.h"
+#include "sim/base/table.h"
 
 #define NOISE_MIN 0.10
 #define NOISE_MAX 3.0

@@ -8,7 +8,7 @@
 
 #include "common/db/db.h"
 #include "sim/bench/cluster.h"
-#include "sim/harness/proc.h"
+#include "sim/base/proc.h"
 
 extern char **environ;
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/topology.h"
 
 void bridge_put(struct bridge *b, json_t *object)

@@ -1,6 +1,6 @@
 /* What `rehome app-bridge --help` adds to the verb's own. */
 #include "sim/bridge/bridge.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 void bridge_help(FILE *out)
 {

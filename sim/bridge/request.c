@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
-#include "sim/data/json_text.h"
+#include "sim/base/blank.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/topology.h"
 
 #define ARGS_MAX 10

@@ -4,7 +4,7 @@
 
 #include "ctimanager/client/program.h"
 #include "sdl/view/text.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/topology.h"
 
 static void report(struct bridge *b, int provider)

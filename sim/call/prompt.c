@@ -11,11 +11,11 @@
 
 #include <editline/readline.h>
 
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/harness/control.h"
 #include "sim/harness/run_dir.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 #define WORDS_MAX  12
 #define LOOK_MS	   30	/* records are looked at that often */

@@ -16,7 +16,7 @@
 #include "sim/bridge/bridge.h"
 #include "sim/call/call.h"
 #include "sim/console/console.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/control.h"
 #include "sim/harness/metrics.h"
 #include "sim/harness/run_dir.h"

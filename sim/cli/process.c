@@ -5,7 +5,7 @@
 #include "common/msg/address.h"
 #include "sdl/view/table.h"
 #include "sim/cli/cli.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/process_types.h"
 
 static const uint16_t apps[] = { SDL_APP_CALLMANAGER, SDL_APP_CTIMANAGER, SDL_APP_PHONES,

@@ -11,7 +11,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/run_dir.h"
 
 #define BATCH_NS    40000000 /* how often a page is told; a picture of film */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/console/console_private.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/lesson/lesson.h"
 
 static void add(void *arg, const char *name, const struct student *s)

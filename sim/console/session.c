@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 #include "sim/harness/control.h"
 #include "sim/script/script.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/console/play.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/lesson/lesson.h"
 
 #define READING_NS 1000000000LL

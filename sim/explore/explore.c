@@ -12,9 +12,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/explore/explore_private.h"
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 
 #define PROGRESS_NS 10000000000LL
 #define LOOK_MS	    20

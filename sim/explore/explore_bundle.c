@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/explore/shrink.h"
 #include "sim/script/script.h"
 

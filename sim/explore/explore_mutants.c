@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 #define LOOK_MS	    50
 #define SEEDS_KEPT  10000

@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/data/input.h"
-#include "sim/data/json_text.h"
+#include "sim/base/input.h"
+#include "sim/base/json_text.h"
 #include "sim/explore/watch_private.h"
 
 static int by_value(const void *a, const void *b)

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/explore/rest.h"
 #include "sim/explore/watch_private.h"
 

@@ -5,7 +5,7 @@
 #include "common/msg/address.h"
 #include "sim/harness/door.h"
 #include "sim/harness/host_private.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 #include "sim/harness/topology.h"
 #include "sim/harness/verb.h"
 

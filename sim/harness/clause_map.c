@@ -11,9 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/clauses.h"
+#include "sim/base/clauses.h"
 #include "sim/cli/cli.h"
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 #include "sim/script/script.h"
 
 enum { VERDICT_NONE, VERDICT_PASSED, VERDICT_UNKNOWN, VERDICT_FAILED };

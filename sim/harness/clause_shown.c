@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/harness/clauses.h"
-#include "sim/harness/places.h"
+#include "sim/base/clauses.h"
+#include "sim/base/places.h"
 
 struct shown {
 	char *path;

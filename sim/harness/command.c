@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 #include "sim/harness/control.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 
 static int usage_of(const struct sim_verb *verb, struct sim_error *err, const char *what)
 {

@@ -11,12 +11,12 @@
 #include "common/log/alarm.h"
 #include "sdl/log_file.h"
 #include "sdl/view/trace.h"
-#include "sim/data/json_text.h"
-#include "sim/data/sql.h"
+#include "sim/base/json_text.h"
+#include "sim/base/sql.h"
 #include "sim/harness/control.h"
 #include "sim/harness/run_dir.h"
 #include "sim/harness/process_types.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 static int find(const struct sim_command *c, char dir[SIM_RUN_DIR_SIZE], struct sim_error *err)
 {

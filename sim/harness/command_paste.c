@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 #include "sim/cli/cli.h"
 
 static bool is_option(const char *word)

@@ -10,7 +10,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #define CLIENT_MS  2000 /* how long a client may take to say its line, or to read the answer */
 #define ANSWER_MAX (64u << 20)

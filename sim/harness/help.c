@@ -6,7 +6,7 @@
 #include "sim/bridge/bridge.h"
 #include "sim/call/call.h"
 #include "sim/cli/cli.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 #define USAGE_SHOWN 46
 

@@ -6,8 +6,8 @@
 
 #include "sdl/view/text.h"
 #include "sim/cli/cli.h"
-#include "sim/harness/table.h"
-#include "sim/harness/wrap.h"
+#include "sim/base/table.h"
+#include "sim/base/wrap.h"
 
 /* The names of its verbs alone. */
 static void name_verbs(struct sim_table *table, enum sim_subject subject)

@@ -1,7 +1,7 @@
 /* rehome mutants: the table of known-bad switches. */
 #include "common/base/mutant.h"
 #include "sim/cli/cli.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 int sim_cmd_mutants(struct sim_command *command, struct sim_error *err)
 {

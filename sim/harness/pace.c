@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/proc.h"
+#include "sim/base/proc.h"
 
 #define LEAST_NS   500000000LL	/* of slack, on any machine */
 #define READY_MAX  5000000000LL /* of that of the start that counts */

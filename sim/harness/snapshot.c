@@ -6,7 +6,7 @@
 #include <uthash.h>
 
 #include "common/msg/messages.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/door.h"
 #include "sim/harness/topology.h"
 

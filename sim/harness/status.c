@@ -8,7 +8,7 @@
 #include "sim/app/kind.h"
 #include "sim/harness/door.h"
 #include "sim/harness/snapshot.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 #define ANSWER_NS 2000000000LL
 

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/data/data.h"
-#include "sim/harness/places.h"
+#include "sim/base/data.h"
+#include "sim/base/places.h"
 
 static void *must(void *p)
 {

@@ -10,7 +10,7 @@
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
 #include "common/db/db.h"
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 __attribute__((format(printf, 5, 6))) static int wrong(const struct sim_topology *t,
 						       struct sim_error *err, const char *anchor,

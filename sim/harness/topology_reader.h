@@ -2,7 +2,7 @@
 #ifndef SIM_HARNESS_TOPOLOGY_READER_H
 #define SIM_HARNESS_TOPOLOGY_READER_H
 
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 #include "sim/harness/topology_private.h"
 
 struct loader {

@@ -5,7 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 /* Who acts in the examples: ivr, and two phones. */
 #define PHONE_A "SEP000000000001"

@@ -6,7 +6,7 @@
 
 #include "common/db/db.h"
 #include "common/msg/messages.h"
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
 

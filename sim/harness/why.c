@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 /* ---- telling ------------------------------------------------------------------------------ */
 

@@ -4,7 +4,7 @@
 
 #include "sdl/view/text.h"
 #include "sim/harness/door.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 #include "sim/harness/verb.h"
 
 #define SIM_WHY_ANSWER_NS 2000000000LL /* how long a program is waited for */

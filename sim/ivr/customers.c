@@ -8,9 +8,9 @@
 #include <sqlite3.h>
 
 #include "common/msg/messages.h"
-#include "sim/data/blank.h"
-#include "sim/data/data.h"
-#include "sim/harness/places.h"
+#include "sim/base/blank.h"
+#include "sim/base/data.h"
+#include "sim/base/places.h"
 
 #define COLUMNS_MAX 20
 #define BUSY_MS	    1000

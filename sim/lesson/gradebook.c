@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 
 #include "common/base/utf8.h"
-#include "sim/admin/csv.h"
-#include "sim/data/output.h"
+#include "sim/base/csv.h"
+#include "sim/base/output.h"
 #include "sim/lesson/lesson.h"
 
 enum column { NAME, LESSON, CLAUSE, QUESTION, GIVEN, RIGHT, POINTS, COLUMNS };

@@ -6,9 +6,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
-#include "sim/harness/places.h"
-#include "sim/harness/table.h"
+#include "sim/base/output.h"
+#include "sim/base/places.h"
+#include "sim/base/table.h"
 
 /* The lessons that come with the program. */
 static int find_all(char ***paths, size_t *n, struct sim_error *err)

@@ -8,7 +8,7 @@
 #ifndef SIM_LESSON_LESSON_H
 #define SIM_LESSON_LESSON_H
 
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 #include "sim/harness/command.h"
 #include "sim/script/script.h"
 

@@ -3,8 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/data/json_text.h"
-#include "sim/data/output.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
 #include "sim/lesson/lesson.h"
 
 void lesson_show(const struct student *s)

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 #include "sim/lesson/lesson.h"
 
 #define LINE_MAX_BYTES 1000

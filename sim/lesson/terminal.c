@@ -3,7 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 #include "sim/lesson/lesson.h"
 
 static void begun(struct student *s)

@@ -12,9 +12,9 @@
 
 #include "common/base/mutant.h"
 #include "sdl/view/trace.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/command.h"
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 #include "sim/replay/journal.h"
 #include "sim/replay/recorded.h"
 #include "sim/replay/step.h"

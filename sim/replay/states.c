@@ -5,7 +5,7 @@
 
 #include "common/msg/signal.h"
 #include "sdl/core/core.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 struct states {
 	const char *what; /* NULL = all */

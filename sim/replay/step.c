@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sdl/view/trace.h"
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/harness/process_types.h"
 #include "sim/harness/verb.h"
 

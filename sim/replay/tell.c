@@ -7,7 +7,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/trace.h"
 #include "sim/harness/process_types.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 #include "sim/report/failure.h"
 
 #define BEFORE	  8 /* entries that are shown */

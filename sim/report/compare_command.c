@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/command.h"
 #include "sim/report/compare.h"
 #include "sim/report/picture.h"

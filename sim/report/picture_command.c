@@ -6,7 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/command.h"
 #include "sim/report/picture.h"
 

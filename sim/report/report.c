@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/host.h"
 
 static const char page[] =

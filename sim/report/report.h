@@ -133,7 +133,7 @@ struct sim_report {
 			       first, then the oldest, and the page says so */
 };
 
-/* Replaces the file atomically (see sim/data/output.h). Returns 0, or -1 with a message in why. */
+/* Replaces the file atomically (see sim/base/output.h). Returns 0, or -1 with a message in why. */
 int sim_report_write(const struct sim_report *report, const char *path, char *why, size_t why_size);
 
 /* ---- for other pages ------------------------------------------------------------------- */

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 
 static const char begins[] = "<script type=\"application/json\" id=\"data\">";
 

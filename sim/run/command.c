@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/run/series.h"
 
 /* Whoever interrupts a run wants nothing left of it: programs and directories go first. */

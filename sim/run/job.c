@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
-#include "sim/data/json_text.h"
-#include "sim/data/output.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
 #include "sim/script/stack.h"
 
 #define OUTPUT_MAX (8u << 20) /* of what one run prints; the rest is passed over */

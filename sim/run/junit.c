@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "common/base/xml_text.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 
 static void first_line(FILE *f, const char *text)
 {

@@ -10,10 +10,10 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 #include "sim/harness/command.h"
 #include "sim/harness/control.h"
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 #define LOOK_MS 1000
 

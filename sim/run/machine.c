@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "common/base/utf8.h"
-#include "sim/data/blank.h"
-#include "sim/data/json_text.h"
+#include "sim/base/blank.h"
+#include "sim/base/json_text.h"
 
 static unsigned tap_n;
 

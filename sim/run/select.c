@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 
 static bool name_matches(const char *path, const char *pattern)
 {

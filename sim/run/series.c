@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #define LOOK_MS	 100	       /* what runs is shown that often */
 #define GRACE_NS 10000000000LL /* to end in order */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "common/base/shell_text.h"
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 
 #define RUNNING_MAX 8 /* lines of what runs */
 

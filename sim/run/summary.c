@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 
 #define SHOWN_MAX 10 /* failures with all that is known; such pages have an end */
 

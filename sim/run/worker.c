@@ -11,8 +11,8 @@
 
 #include "common/base/crash.h"
 #include "common/base/hash.h"
-#include "sim/data/json_text.h"
-#include "sim/data/output.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
 #include "sim/harness/run_dir.h"
 #include "sim/run/kept.h"
 

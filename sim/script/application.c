@@ -11,7 +11,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/app/kind.h"
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 #include "sim/topology/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"

@@ -11,10 +11,10 @@
 
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 #include "sim/topology/nearest.h"
 #include "sim/harness/supervisor.h"
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 #include "sim/script/fiber.h"
 #include "sim/script/home.h"
 #include "sim/script/loops.h"

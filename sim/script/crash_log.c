@@ -3,7 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/arguments.h"
 #include "sim/harness/host_private.h"
 #include "sim/script/engine.h"

@@ -10,9 +10,9 @@
 
 #include "common/log/alarm.h"
 #include "common/msg/messages.h"
-#include "sim/data/blank.h"
-#include "sim/harness/clauses.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/blank.h"
+#include "sim/base/clauses.h"
+#include "sim/base/nearest.h"
 #include "sim/script/names.h"
 
 #define NAMES_MAX 256

@@ -3,7 +3,7 @@
 #define SIM_SCRIPT_MATCHER_H
 
 #include "common/log/alarm.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/script/wanted.h"
 
 /* matcher_event.c: events of phones and applications. */

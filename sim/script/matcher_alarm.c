@@ -6,7 +6,7 @@
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
 #include "common/msg/messages.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/script/names.h"
 
 #define CONNECTION "CTIconnectionId, IPAddress"

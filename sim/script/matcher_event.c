@@ -8,7 +8,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/harness/process_types.h"
 #include "sim/phone/phone.h"
 #include "sim/script/names.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

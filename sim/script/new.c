@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 
 #include "common/base/shell_text.h"
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/command.h"
 #include "sim/script/script.h"
 

@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/harness/clauses.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/clauses.h"
+#include "sim/base/nearest.h"
 #include "sim/script/wanted.h"
 
 #define OPTION	 "rehome.option"

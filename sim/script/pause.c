@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 #include "sim/script/engine.h"
 
 void engine_ask(struct engine *e, const char *what)

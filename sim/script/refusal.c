@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 #include "sim/harness/host_private.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

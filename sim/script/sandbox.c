@@ -4,7 +4,7 @@
  * nothing prints an address, there is no bytecode, no finaliser and no weak table. Instructions,
  * memory and what C does for them are bounded, and no pcall swallows the end: what one call may do is
  * refused by its size, what many do is charged as if it were instructions. */
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/script/sandbox.h"
 
 #include <lauxlib.h>

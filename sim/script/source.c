@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/script/engine.h"
 #include "sim/script/transcript.h"
 

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/host.h"
 
 /* What addr2line says of "PATH(+0xOFFSET) [...]". */

@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 static json_t *ms(int64_t ns)
 {

@@ -8,11 +8,11 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/data/blank.h"
-#include "sim/data/output.h"
+#include "sim/base/blank.h"
+#include "sim/base/output.h"
 #include "sim/harness/command.h"
 #include "sim/topology/nearest.h"
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 #define LINE_MAX_SIZE 1000
 #define WORDS_MAX     32

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "common/log/alarm.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"
 #include "sim/script/option.h"

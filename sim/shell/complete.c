@@ -7,7 +7,7 @@
 #include "sim/admin/completion.h"
 #include "sim/shell/platform.h"
 #include "sim/shell/shell.h"
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 /* Words of phrases come first, and often; names, of which there may be many, come once. */
 #define PHRASES_MAX 100

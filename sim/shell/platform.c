@@ -7,8 +7,8 @@
 
 #include "common/db/db.h"
 #include "common/sql/sql.h"
-#include "sim/data/json_text.h"
-#include "sim/data/sql.h"
+#include "sim/base/json_text.h"
+#include "sim/base/sql.h"
 
 #define ANSWER_NS   2000000000LL
 #define NO_DATABASE "this cluster has no database that is open here"

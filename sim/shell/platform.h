@@ -15,7 +15,7 @@
 #include "sim/harness/door.h"
 #include "sim/harness/topology.h"
 #include "sim/harness/verb.h"
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 /* One command at work. */
 struct platform {

@@ -14,7 +14,7 @@
 
 #include <editline/readline.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 #define HISTORY_LINES 1000
 #define PATH_SIZE     512

@@ -8,11 +8,11 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/harness/control.h"
 #include "sim/harness/run_dir.h"
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 #include "sim/shell/platform.h"
 #include "sim/cli/cli.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/app/kind.h"
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/harness/topology.h"
 
 static const char *const interfaces[] = { "JTAPI", "TAPI", "DIRECT" };

@@ -2,7 +2,7 @@
 #ifndef SIM_TOPOLOGY_NEAREST_H
 #define SIM_TOPOLOGY_NEAREST_H
 
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 #include "sim/harness/topology.h"
 
 const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word);

@@ -7,7 +7,7 @@
 #ifndef SIM_VOICE_FILE_H
 #define SIM_VOICE_FILE_H
 
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 #define VOICE_TYPED_MAX 24 /* digits in a row */
 

@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 
 #include "sim/app/frame.h"
-#include "sim/data/json_text.h"
-#include "sim/data/output.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
 #include "sim/web/web.h"
 #include "sim/webdialer/secret.h"
 #include "sim/webdialer/session.h"

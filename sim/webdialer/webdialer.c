@@ -14,7 +14,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/base/hash.h"
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 #include "sim/webdialer/directory.h"
 #include "sim/webdialer/secret.h"
 

@@ -5,7 +5,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 #include "sim/harness/host.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"

@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "common/db/db.h"
-#include "sim/data/sql.h"
+#include "sim/base/sql.h"
 #include "sim/harness/host.h"
 
 static void done(const char *line)

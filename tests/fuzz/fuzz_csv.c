@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/admin/csv.h"
+#include "sim/base/csv.h"
 #include "tests/fuzz/input.h"
 
 /* The row, written and read, is the same. */

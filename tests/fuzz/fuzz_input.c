@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "common/base/utf8.h"
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/cli/cli.h"
 #include "tests/fuzz/input.h"
 

@@ -1,5 +1,5 @@
 /* Comma-separated values: what is read, what is refused, and that what is written is read again. */
-#include "sim/admin/csv.h"
+#include "sim/base/csv.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>

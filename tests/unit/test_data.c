@@ -1,5 +1,5 @@
 /* Files that are data: fields, errors with their lines, and tables written down again. */
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 #include "tests/lib/suite.h"
 
 #include <lauxlib.h>

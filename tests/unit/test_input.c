@@ -1,12 +1,12 @@
 /* Text as people save and paste it: lines, blanks, command lines, JSON arguments and CSV escapes. */
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/admin/csv.h"
-#include "sim/data/blank.h"
-#include "sim/data/json_text.h"
+#include "sim/base/csv.h"
+#include "sim/base/blank.h"
+#include "sim/base/json_text.h"
 #include "sim/cli/cli.h"
 #include "sim/harness/control.h"
 #include "tests/lib/suite.h"

@@ -7,7 +7,7 @@
 #include "common/base/shell_text.h"
 #include "common/base/utf8.h"
 #include "common/base/xml_text.h"
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 /* Bytes, and what stands for them in JSON and, but for marks, in XML. */
 static const struct {

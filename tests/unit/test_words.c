@@ -1,5 +1,5 @@
 /* A typed line as words, and what may come next. */
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 

@@ -1,5 +1,5 @@
 /* Fields of tables, and where in the file an error is. */
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 #include <lauxlib.h>
 #include <stdarg.h>

@@ -1,11 +1,11 @@
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
-#include "sim/data/output.h"
+#include "sim/base/blank.h"
+#include "sim/base/output.h"
 #include "sim/base/error.h"
 
 #define REPLACEMENT 0xfffd

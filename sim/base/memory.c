@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 struct block {
 	struct block *next;

@@ -1,5 +1,5 @@
 /* Output is collected in memory, so an interrupted command leaves no temporary file. */
-#include "sim/data/output.h"
+#include "sim/base/output.h"
 
 #include <errno.h>
 #include <fcntl.h>

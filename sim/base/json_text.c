@@ -1,4 +1,4 @@
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #include <errno.h>
 #include <math.h>
@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "common/base/utf8.h"
-#include "sim/data/blank.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/input.h"
 #include "sim/base/error.h"
 
 #define FILE_MAX_BYTES (16u << 20)

@@ -1,4 +1,4 @@
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 #include <stdbool.h>
 #include <stdlib.h>

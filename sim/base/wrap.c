@@ -1,4 +1,4 @@
-#include "sim/harness/wrap.h"
+#include "sim/base/wrap.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,12 +1,12 @@
-#include "sim/data/sql.h"
+#include "sim/base/sql.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #include "common/db/db.h"
 #include "common/sql/sql.h"
-#include "sim/data/blank.h"
-#include "sim/data/json_text.h"
+#include "sim/base/blank.h"
+#include "sim/base/json_text.h"
 #include "sim/base/error.h"
 
 struct result {

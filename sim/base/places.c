@@ -1,4 +1,4 @@
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 
 #include <limits.h>
 #include <stdio.h>

@@ -17,7 +17,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "sim/data/input.h"
+#include "sim/base/input.h"
 
 #define CSV_CELLS_MAX 64
 #define CSV_ROW_MAX   (1u << 20) /* bytes */

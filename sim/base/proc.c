@@ -1,4 +1,4 @@
-#include "sim/harness/proc.h"
+#include "sim/base/proc.h"
 
 #include <dirent.h>
 #include <stdio.h>

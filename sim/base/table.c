@@ -1,4 +1,4 @@
-#include "sim/harness/table.h"
+#include "sim/base/table.h"
 
 #include <ctype.h>
 #include <stdarg.h>
@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/json_text.h"
+#include "sim/base/json_text.h"
 
 #define COLUMNS_MAX 12
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/data.h"
+#include "sim/base/data.h"
 
 #define DEPTH_MAX 20
 #define NAMES_MAX 200

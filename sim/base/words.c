@@ -1,10 +1,10 @@
-#include "sim/shell/words.h"
+#include "sim/base/words.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 static bool is_blank(char c)
 {

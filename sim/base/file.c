@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
-#include "sim/data/data.h"
-#include "sim/data/input.h"
+#include "sim/base/blank.h"
+#include "sim/base/data.h"
+#include "sim/base/input.h"
 
 #define INSTRUCTIONS_MAX 20000000
 #define MEMORY_MAX	 (512u << 20)

@@ -1,9 +1,9 @@
-#include "sim/admin/csv.h"
+#include "sim/base/csv.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/data/blank.h"
+#include "sim/base/blank.h"
 
 /* This rule defines plain rows and must not change. */
 static bool needs_quotes(const char *text)

@@ -1,4 +1,4 @@
-#include "sim/harness/clauses.h"
+#include "sim/base/clauses.h"
 
 #include <ctype.h>
 #include <limits.h>
@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/places.h"
+#include "sim/base/places.h"
 
 static struct {
 	bool read;

@@ -1,4 +1,4 @@
-#include "sim/harness/nearest.h"
+#include "sim/base/nearest.h"
 
 #include <ctype.h>
 #include <stdbool.h>
