@@ -22,7 +22,7 @@
  *
  * Media (MED-01, MED-03): static devices get the program's address and a port of their own at open;
  * for dynamic ones DeviceCallOpenLogicalChannel is answered at once with a port per call. Streams
- * are those of sim/media.h and go on when the call's CallManager dies (CAL-05, CMF-14), until the
+ * are those of sim/media/media.h and go on when the call's CallManager dies (CAL-05, CMF-14), until the
  * other side's stream ends. A call that is still CONNECTED two seconds after the other side's stream
  * ended is disconnected (CAL-04).
  */

@@ -12,7 +12,7 @@
 #include "sim/app/commands.h"
 #include "sim/app/frame.h"
 #include "sim/app/streams.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define CAUSE_CALLMANAGER_DIED 508
 

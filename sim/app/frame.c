@@ -10,7 +10,7 @@
 #include <utlist.h>
 
 #include "common/base/cti_error.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define AGAIN_MS 10000 /* from a refusal to the next try */
 #define DAY_MS	 INT64_C(86400000)

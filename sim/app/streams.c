@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/app/frame.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define PORT_FIRST 20000
 #define PORT_LAST  65534

@@ -9,7 +9,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/harness/process_types.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 #include "sim/report/report.h"
 
 #define ROWS_MAX   40 /* of a batch that are told one by one */

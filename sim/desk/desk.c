@@ -9,7 +9,7 @@
 
 #include "common/base/cti_error.h"
 #include "sim/desk/command.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define REDIRECTED	 200 /* causes */
 #define CALLMANAGER_DIED 508

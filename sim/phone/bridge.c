@@ -17,7 +17,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/msg/messages.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 enum { UNPLUGGED = 0, READY = 1 };
 

@@ -1,7 +1,7 @@
 #include "sim/phones.h"
 
 #include "sdl/link/link_admin.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 #include "sim/phone/phone.h"
 
 static const struct sdl_type *const types[] = {

@@ -1,7 +1,7 @@
 /* What is written beside the voice. */
 #include "sim/phone/real_time_text.h"
 
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 void sim_phone_take_data(struct sdl_process *self, const ProtobufCBinaryData *data)
 {

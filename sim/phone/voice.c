@@ -1,6 +1,6 @@
 #include "sim/phone/voice.h"
 
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 uint32_t sim_voice_ip(const struct sdl_process *self)
 {

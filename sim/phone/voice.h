@@ -1,6 +1,6 @@
 /*
  * voice.h - the one voice path of a phone: which call has it, and what flows. For phones of any
- * protocol; the streams themselves are those of sim/media.h.
+ * protocol; the streams themselves are those of sim/media/media.h.
  */
 #ifndef SIM_PHONE_VOICE_H
 #define SIM_PHONE_VOICE_H

@@ -7,7 +7,7 @@
 #include "common/msg/messages.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/app.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 #include "sim/phones.h"
 
 static void *zeroed(size_t size)

@@ -9,7 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/app.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define CALL   (UINT64_C(1) << 32 | 17)
 #define DEVICE "CTIRP_5000"

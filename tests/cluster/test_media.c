@@ -2,7 +2,7 @@
 #include "tests/lib/desk.h"
 #include "tests/lib/suite.h"
 
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #define PORT   20000
 #define SENDER 30000

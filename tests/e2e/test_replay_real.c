@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "sdl/core/record_ring.h"
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 /* The run is made once; each case spoils a copy of what it left. */
 static char place[] = "/tmp/rehome-replay-XXXXXX";

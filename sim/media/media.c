@@ -8,7 +8,7 @@
  * One timer serves all streams. Numbers of a stream begin at (how often one was started) << 16, so
  * that a tick that was overtaken by a later start is known to be old.
  */
-#include "sim/media.h"
+#include "sim/media/media.h"
 
 #include <stdio.h>
 #include <stdlib.h>
