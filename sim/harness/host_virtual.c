@@ -15,7 +15,7 @@
 #include "sim/harness/arguments.h"
 #include "sim/harness/busy.h"
 #include "sim/harness/topology.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 #define RECORD_SIZE   (64u << 20)
 #define JITTER_NS     200000 /* as much as the latency, so that seeds differ in order */

@@ -8,7 +8,7 @@
 #include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
 #include "sim/app.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 /* The tables are const; the programs' own functions know which they have. */
 static const struct sdl_type *find(const struct sdl_config *config, uint8_t number)

@@ -1,6 +1,6 @@
 /* main.c - the program phones on the real host. */
 #include "sdl/real.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 static const struct argp about = { .doc = "Simulated telephones." };
 

@@ -6,7 +6,7 @@
 
 #include "common/msg/address.h"
 #include "sdl/sdl.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 enum {
 	PHONES_SCCP_PHONE = 10,

@@ -1,4 +1,4 @@
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 #include "sdl/link/link_admin.h"
 #include "sim/media/media.h"

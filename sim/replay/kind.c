@@ -8,7 +8,7 @@
 #include "ctimanager/ctimanager.h"
 #include "sim/app.h"
 #include "sim/media/media.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 static void *zeroed(size_t size)
 {

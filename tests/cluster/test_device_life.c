@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 
 static struct cm_cluster k;
 static struct db_error err;

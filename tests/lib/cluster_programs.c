@@ -6,7 +6,7 @@
 
 #include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 #include "tests/lib/db_fault.h"
 
 static void *context_of(size_t size)

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 #include "tests/lib/cluster_programs.h"
 #include "tests/lib/db_fault.h"
 #include "tests/lib/suite.h"

@@ -14,7 +14,7 @@
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/phones.h"
+#include "sim/phone/phones.h"
 #include "tests/lib/cluster.h"
 #include "tests/lib/fake_cm.h"
 #include "tests/lib/sip_station.h"
