@@ -1,5 +1,5 @@
 /* The simulated application: callbacks of libcti, and the harness's commands. */
-#include "sim/app.h"
+#include "sim/app/app.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #ifndef SIM_APP_COMMANDS_H
 #define SIM_APP_COMMANDS_H
 
-#include "sim/app.h"
+#include "sim/app/app.h"
 #include "sim/app/book.h"
 #include "sim/app/kind.h"
 #include "sim/app/streams.h"

@@ -14,7 +14,7 @@
 #include "common/msg/messages.h"
 #include "ctimanager/client/program.h"
 #include "sdl/real.h"
-#include "sim/app.h"
+#include "sim/app/app.h"
 #include "sim/base/data.h"
 
 struct sim_app_kind {

@@ -4,7 +4,7 @@
 
 #include "ctimanager/client/program.h"
 #include "sdl/real.h"
-#include "sim/app.h"
+#include "sim/app/app.h"
 
 static const struct argp about = {
 	.doc = "A CTI application that scenarios and commands control."

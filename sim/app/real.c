@@ -7,7 +7,7 @@
 #include "common/msg/address.h"
 #include "sdl/database.h"
 #include "sdl/real.h"
-#include "sim/app.h"
+#include "sim/app/app.h"
 #include "sim/app/frame.h"
 #include "sim/app/keep.h"
 

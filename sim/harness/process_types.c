@@ -7,7 +7,7 @@
 
 #include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
-#include "sim/app.h"
+#include "sim/app/app.h"
 #include "sim/phone/phones.h"
 
 /* The tables are const; the programs' own functions know which they have. */

@@ -11,7 +11,7 @@
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/app.h"
+#include "sim/app/app.h"
 
 #define PHONE "SEP000000000001"
 /* Where calls of the route point go: CFOF, CFNA. */
