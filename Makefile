@@ -77,7 +77,7 @@ TESTS := $(patsubst tests/%.c,$B/tests/%,$(wildcard tests/*/test_*.c))
 TESTLIB := $(call obj,$(filter-out $(wildcard tests/*/test_*.c tests/fuzz/*.c),$(wildcard tests/*/*.c)))
 # Targets of libFuzzer: tests/fuzz/fuzz_NAME.c; see scripts/fuzz.
 FUZZERS := $(patsubst tests/fuzz/%.c,$B/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
-# Applications that ship with the cluster: sim/NAME/main.c; see docs/applications.md.
+# Applications that ship with the cluster: sim/apps/NAME/main.c; see docs/applications.md.
 APPS := $(shell sed -n 's/^APP_KIND(\(.*\))$$/\1/p' sim/app/kind.def)
 PROGRAMS := $B/rehome $B/callmanager $B/ctimanager $B/phones $B/ctiapp $(APPS:%=$B/%)
 
@@ -116,7 +116,7 @@ $B/callmanager: $B/obj/callmanager/main.o $(LIB_callmanager) $(BASE)
 $B/ctimanager: $B/obj/ctimanager/main.o $(LIB_ctimanager) $(BASE)
 $B/phones: $B/obj/sim/phone/main.o $(LIB_sim) $(BASE)
 $B/ctiapp: $B/obj/sim/app/main.o $(LIB_sim) $(LIB_client) $(BASE)
-$(APPS:%=$B/%): $B/%: $B/obj/sim/%/main.o $(LIB_sim) $(LIB_client) $(BASE)
+$(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(LIB_sim) $(LIB_client) $(BASE)
 $B/webdialer: $(LIB_ctimanager)
 $B/webdialer: LIBS += $(HTTPLIBS) $(XMLLIBS)
 $B/rehome: $B/obj/sim/harness/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)

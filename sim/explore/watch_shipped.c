@@ -8,7 +8,7 @@
 
 #include "common/msg/address.h"
 #include "sim/app/kind.h"
-#include "sim/webdialer/webdialer.h"
+#include "sim/apps/webdialer/webdialer.h"
 
 #define USERS 8
 

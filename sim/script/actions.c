@@ -301,7 +301,7 @@ static uint32_t on_web_answer(struct actions *all, uint32_t tagged,
 {
 	static const char *const names[] = {
 #define RESULT(number, name, sentence) [number] = #name,
-#include "sim/webdialer/result.def"
+#include "sim/apps/webdialer/result.def"
 #undef RESULT
 	};
 	bool own = tagged && !strcmp(actions_at(all, tagged)->verb->name, m->verb);

@@ -152,7 +152,7 @@ static void check_reason(lua_State *L, const char *reason)
 #include "common/base/cti_error.def"
 #undef CTIERR
 #define RESULT(number, name, sentence) #name,
-#include "sim/webdialer/result.def"
+#include "sim/apps/webdialer/result.def"
 #undef RESULT
 	};
 	struct sim_nearest near;

@@ -9,10 +9,10 @@
 #include "sdl/core/record_ring.h"
 #include "sdl/link/frame.h"
 #include "sim/app/kind.h"
-#include "sim/desk/desk.h"
+#include "sim/apps/desk/desk.h"
 #include "sim/harness/host.h"
 #include "sim/harness/process_types.h"
-#include "sim/webdialer/webdialer.h"
+#include "sim/apps/webdialer/webdialer.h"
 #include "tests/lib/suite.h"
 
 #define RELEASED	"tests/compat/68d249a/numbers.txt"
@@ -122,7 +122,7 @@ static void list_tables(FILE *out)
 #define CTIERR(name, value, text) fprintf(out, "error %#x %s\n", (unsigned)(value), #name);
 #include "common/base/cti_error.def"
 #define RESULT(number, name, ...) fprintf(out, "webdialer %d %s\n", number, #name);
-#include "sim/webdialer/result.def"
+#include "sim/apps/webdialer/result.def"
 }
 
 /* clang-format off */

@@ -1,7 +1,7 @@
 /* What a page asks of the attendant's program: what is taken can be sent. */
 #include <stdlib.h>
 
-#include "sim/attendant/state.h"
+#include "sim/apps/attendant/state.h"
 #include "tests/fuzz/input.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

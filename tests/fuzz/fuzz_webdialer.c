@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/webdialer/secret.h"
-#include "sim/webdialer/session.h"
-#include "sim/webdialer/soap.h"
+#include "sim/apps/webdialer/secret.h"
+#include "sim/apps/webdialer/session.h"
+#include "sim/apps/webdialer/soap.h"
 #include "tests/fuzz/input.h"
 
 /* What was read comes back in answers, and must not break them. */

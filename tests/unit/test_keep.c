@@ -1,7 +1,7 @@
 /* The .keep files of applications: their layout, and files that cannot be used. */
 #include "sim/app/keep.h"
-#include "sim/attendant/attendant.h"
-#include "sim/softphone/softphone.h"
+#include "sim/apps/attendant/attendant.h"
+#include "sim/apps/softphone/softphone.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 

@@ -1,13 +1,13 @@
 /* What webdialer reads from programs and browsers: SOAP requests, sealed passwords, cookies. */
-#include "sim/webdialer/soap.h"
+#include "sim/apps/webdialer/soap.h"
 
 #include <libxml/parser.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/webdialer/secret.h"
-#include "sim/webdialer/session.h"
+#include "sim/apps/webdialer/secret.h"
+#include "sim/apps/webdialer/session.h"
 #include "tests/lib/suite.h"
 
 #define BODY(operation)                                                                            \

@@ -1,6 +1,6 @@
 /* The file of autoattendant and ivr: what it may say, and when somebody is there. */
 #include "sim/app/kind.h"
-#include "sim/voice/file.h"
+#include "sim/apps/voice/file.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>

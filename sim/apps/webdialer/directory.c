@@ -1,0 +1,115 @@
+/* WebdialerDirectory - looks users up, with their phones. Served outside the program: a password's hash is
+ * slow on purpose. */
+#include "sim/apps/webdialer/directory.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/phone_model.h"
+#include "common/db/db.h"
+#include "common/msg/messages.h"
+#include "sim/apps/webdialer/secret.h"
+#include "sim/apps/webdialer/webdialer.h"
+
+/* An answer has room for so many. */
+#define PHONES_MAX 100
+#define LINES_MAX  400
+
+/* One answer, with what it owns. */
+struct finding {
+	struct db *db;
+	WebdialerRecord record;
+	WebdialerPhone phones[PHONES_MAX];
+	WebdialerPhone *list[PHONES_MAX];
+	struct db_device devices[PHONES_MAX];
+	char *lines[LINES_MAX];
+	size_t lines_n;
+	char primary[DB_DN];
+};
+
+/* A line that no application may have is left out, and so is a phone without another. */
+static int add_phone(void *arg, const char *name)
+{
+	struct finding *f = arg;
+	size_t at = f->record.n_phones;
+	struct db_device *d = &f->devices[at];
+	WebdialerPhone *p = &f->phones[at];
+	const struct phone_model *model;
+	struct db_error err;
+
+	if (at == PHONES_MAX || db_device_by_name(f->db, name, d, &err))
+		return 0;
+	webdialer_phone__init(p);
+	p->lines = f->lines + f->lines_n;
+	for (size_t i = 0; i < d->n_lines && f->lines_n + p->n_lines < LINES_MAX; i++)
+		if (d->lines[i].allow_cti)
+			p->lines[p->n_lines++] = d->lines[i].dn;
+	if (d->device_class != DB_CLASS_PHONE || d->model == DB_MODEL_CTI_PORT || !d->allow_cti ||
+	    !p->n_lines) {
+		db_device_free(d);
+		return 0;
+	}
+	model = phone_model((uint32_t)d->model);
+	p->name = d->name;
+	p->description = d->description;
+	p->model = (char *)(uintptr_t)(model ? model->name : "");
+	f->lines_n += p->n_lines;
+	f->list[f->record.n_phones++] = p;
+	return 0;
+}
+
+static bool is_password(const struct db_user *user, const char *secret)
+{
+	char password[SECRET_MAX + 1];
+	bool is = secret_open(secret, password) && db_password_matches(user, password);
+
+	explicit_bzero(password, sizeof(password));
+	return is;
+}
+
+/* Who is unknown and who has another password get the same answer (USR-05). */
+static enum wd_result find(struct finding *f, const WebdialerQuery *q)
+{
+	struct db_error err;
+	struct db_user user;
+	int rc = f->db ? db_user_by_id(f->db, q->user, &user, &err) : DB_EMISSING;
+
+	if (rc == DB_ENOTFOUND)
+		return WD_AUTHENTICATION;
+	if (rc < 0)
+		return WD_DIRECTORY;
+	if (q->password && !is_password(&user, q->password))
+		return WD_AUTHENTICATION;
+	if (db_each_controlled(f->db, q->user, add_phone, f, &err) < 0 ||
+	    db_primary_line(f->db, q->user, f->primary, &err) < 0)
+		return WD_DIRECTORY;
+	return WD_SUCCESS;
+}
+
+static void serve(void *resource, const struct sdl_signal *request, struct sdl_answer *a)
+{
+	const WebdialerQuery *q = request->msg;
+	struct finding *f = calloc(1, sizeof(*f));
+
+	if (!f)
+		abort();
+	f->db = resource;
+	webdialer_record__init(&f->record);
+	f->record.request = q->request;
+	f->record.phones = f->list;
+	f->record.code = find(f, q);
+	if (!*f->primary && f->record.n_phones)
+		f->record.primary_line = f->phones[0].lines[0];
+	else
+		f->record.primary_line = f->primary;
+	sdl_answer(a, SIG_WebdialerRecord, &f->record);
+	for (size_t i = 0; i < f->record.n_phones; i++)
+		db_device_free(&f->devices[i]);
+	free(f);
+}
+
+const struct sdl_type wd_directory = {
+	.name = "WebdialerDirectory",
+	.number = WD_USERS,
+	.serve = serve,
+};

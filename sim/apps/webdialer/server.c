@@ -1,0 +1,392 @@
+/*
+ * The HTTPS server of webdialer, at its node's port 8443: the page for people, and the SOAP service for
+ * programs. Both only say what is wanted; the answer comes from the application, as for a verb.
+ */
+#include "sim/apps/webdialer/server.h"
+
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/app/frame.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
+#include "sim/web/web.h"
+#include "sim/apps/webdialer/secret.h"
+#include "sim/apps/webdialer/session.h"
+#include "sim/apps/webdialer/soap.h"
+#include "sim/apps/webdialer/webdialer.h"
+
+#define PORT	 8443
+#define SERVICE	 "/webdialer/services/WebdialerSoapService*" /* some clients add its version */
+#define BODY_MAX 16384
+#define TEXT_MAX 200 /* longer than any name; what does not fit is refused later */
+
+static const char page[] =
+#include "page/apps/webdialer/webdialer.html.inc"
+	;
+static const char style[] =
+#include "report.css.inc"
+#include "page/apps/webdialer/webdialer.css.inc"
+	;
+static const char script[] =
+#include "page/apps/webdialer/webdialer.js.inc"
+	;
+
+/* A browser or a program that waits for its answer. */
+struct waiting {
+	uint32_t number; /* AppCommand.desk */
+	uint64_t request;
+	enum { BY_PAGE, BY_LOGIN, BY_SOAP } from;
+	enum soap_operation operation; /* by SOAP */
+	UT_hash_handle hh;
+};
+
+struct server {
+	struct web *web;
+	struct sdl_real *real;
+	struct sessions *sessions;
+	struct waiting *waiting; /* by number */
+	uint32_t last_number;
+};
+
+/* ---- answers ----------------------------------------------------------------------------- */
+
+static void answer_json(struct server *s, uint64_t request, json_t *body, const char *cookie)
+{
+	char *text = json_dumps(body, JSON_COMPACT);
+	struct web_answer a = { .type = "application/json", .text = text };
+
+	if (!text)
+		abort();
+	if (cookie) {
+		a.headers[0].name = "Set-Cookie";
+		a.headers[0].value = cookie;
+	}
+	web_answer(s->web, request, &a);
+	free(text);
+	json_decref(body);
+}
+
+static json_t *phones_of(const WebdialerAnswer *m)
+{
+	json_t *phones = json_array();
+
+	for (size_t i = 0; i < m->n_phones; i++) {
+		const WebdialerPhone *p = m->phones[i];
+		json_t *lines = json_array();
+
+		for (size_t k = 0; k < p->n_lines; k++)
+			json_array_append_new(lines, json_string(p->lines[k]));
+		json_array_append_new(phones,
+				      json_pack("{s:s,s:o,s:s,s:o}", "name", p->name, "description",
+						sim_json_text(p->description), "model", p->model,
+						"lines", lines));
+	}
+	return phones;
+}
+
+#define XML "text/xml; charset=utf-8"
+
+/* text is freed. */
+static void answer_xml(struct server *s, uint64_t request, char *text, bool fault)
+{
+	web_answer(s->web, request,
+		   &(struct web_answer){ .status = fault ? 500 : 200, .type = XML, .text = text });
+	free(text);
+}
+
+static void answer_page(struct server *s, const struct waiting *w, const WebdialerAnswer *m)
+{
+	bool logs_in = w->from == BY_LOGIN && m->code == WD_SUCCESS;
+	char cookie[SESSION_COOKIE];
+	json_t *body = json_pack("{s:i,s:s}", "code", (int)m->code, "text", m->text);
+
+	if (m->code == WD_SUCCESS && !strcmp(m->verb, "profile")) {
+		json_object_set_new(body, "user", json_string(m->user));
+		json_object_set_new(body, "phones", phones_of(m));
+	}
+	if (logs_in)
+		wd_session_begin(s->sessions, m->user, sdl_real_now(), cookie);
+	answer_json(s, w->request, body, logs_in ? cookie : NULL);
+}
+
+static void on_answer(void *desk, const WebdialerAnswer *m)
+{
+	struct server *s = desk;
+	struct waiting *w;
+	bool fault = false;
+
+	HASH_FIND_INT(s->waiting, &m->desk, w);
+	if (!w)
+		return;
+	if (w->from == BY_SOAP) {
+		char *text = soap_answer(w->operation, m, &fault);
+
+		answer_xml(s, w->request, text, fault);
+	} else {
+		answer_page(s, w, m);
+	}
+	HASH_DEL(s->waiting, w);
+	free(w);
+}
+
+/* ---- what the page wants ------------------------------------------------------------------- */
+
+static struct waiting *pass_on(struct server *s, const struct web_request *request, AppCommand *m)
+{
+	struct waiting *w = calloc(1, sizeof(*w));
+
+	if (!w)
+		abort();
+	w->number = ++s->last_number;
+	w->request = request->id;
+	HASH_ADD_INT(s->waiting, number, w);
+	m->has_desk = true;
+	m->desk = w->number;
+	sim_app_do(s->real, m);
+	return w;
+}
+
+/* A field of the body; "" = it is not there. */
+static void read_text(const json_t *body, const char *name, char to[TEXT_MAX])
+{
+	const char *text = json_string_value(json_object_get(body, name));
+
+	snprintf(to, TEXT_MAX, "%s", text ? text : "");
+}
+
+static json_t *read_body(const struct web_request *request)
+{
+	json_t *body = sim_json_parse(request->body, request->body_n, JSON_REJECT_DUPLICATES, NULL);
+
+	if (!json_is_object(body)) {
+		json_decref(body);
+		web_say(request, 400, "That is no request of this page.");
+		return NULL;
+	}
+	return body;
+}
+
+/* No password is that long, so none of them is right. */
+static void seal(char password[TEXT_MAX], char sealed[SECRET_SEALED])
+{
+	secret_seal(strlen(password) <= SECRET_MAX ? password : "", sealed);
+	explicit_bzero(password, TEXT_MAX);
+}
+
+static void on_login(void *arg, const struct web_request *request)
+{
+	AppCommand m = APP_COMMAND__INIT;
+	char user[TEXT_MAX], sealed[SECRET_SEALED], password[TEXT_MAX];
+	json_t *body = read_body(request);
+
+	if (!body)
+		return;
+	read_text(body, "user", user);
+	read_text(body, "password", password);
+	json_decref(body);
+	seal(password, sealed);
+	m.verb = (char *)(uintptr_t) "profile";
+	m.user = user;
+	m.password = sealed;
+	pass_on(arg, request, &m)->from = BY_LOGIN;
+}
+
+static void on_logout(void *arg, const struct web_request *request)
+{
+	struct server *s = arg;
+	char cookie[SESSION_COOKIE];
+
+	wd_session_end(s->sessions, web_header(request, "Cookie"), cookie);
+	answer_json(s, request->id, json_pack("{s:i}", "code", 0), cookie);
+}
+
+/* For who is logged in; others are told to. */
+static void act(struct server *s, const struct web_request *request, const char *verb)
+{
+	const char *user =
+		wd_session_user(s->sessions, web_header(request, "Cookie"), sdl_real_now());
+	char destination[TEXT_MAX], device[TEXT_MAX], dn[TEXT_MAX];
+	AppCommand m = APP_COMMAND__INIT;
+	json_t *body = read_body(request);
+
+	if (!body)
+		return;
+	sim_json_token(body, "destination");
+	sim_json_token(body, "device");
+	sim_json_token(body, "dn");
+	read_text(body, "destination", destination);
+	read_text(body, "device", device);
+	read_text(body, "dn", dn);
+	json_decref(body);
+	if (!user) {
+		answer_json(s, request->id,
+			    json_pack("{s:i,s:s,s:b}", "code", WD_AUTHENTICATION, "text",
+				      "Please log in.", "login", 1),
+			    NULL);
+		return;
+	}
+	m.verb = (char *)(uintptr_t)verb;
+	m.user = (char *)(uintptr_t)user;
+	m.destination = destination;
+	m.device = device;
+	m.dn = dn;
+	pass_on(s, request, &m);
+}
+
+static void on_me(void *arg, const struct web_request *request)
+{
+	act(arg, request, "profile");
+}
+
+static void on_call(void *arg, const struct web_request *request)
+{
+	act(arg, request, "make_call");
+}
+
+static void on_end(void *arg, const struct web_request *request)
+{
+	act(arg, request, "end_call");
+}
+
+static void on_root(void *arg, const struct web_request *request)
+{
+	struct server *s = arg;
+
+	web_answer(s->web, request->id,
+		   &(struct web_answer){ .status = 302,
+					 .headers = { { "Location", "/webdialer/" } } });
+}
+
+/* ---- what programs want ------------------------------------------------------------------------ */
+
+static void on_soap(void *arg, const struct web_request *request)
+{
+	static const char *const verbs[SOAP_OPERATIONS] = {
+		[SOAP_MAKE_CALL] = "make_call", [SOAP_END_CALL] = "end_call"
+	};
+	AppCommand m = APP_COMMAND__INIT;
+	char sealed[SECRET_SEALED];
+	struct soap_call call;
+	struct waiting *w;
+	const char *why = soap_read(request->body, request->body_n, &call);
+
+	if (why) {
+		answer_xml(arg, request->id, soap_fault(why), true);
+		return;
+	}
+	seal(call.password, sealed);
+	m.verb = (char *)(uintptr_t)(verbs[call.operation] ? verbs[call.operation] : "profile");
+	m.user = call.operation == SOAP_IS_USER ? call.of : call.user;
+	m.password = call.operation == SOAP_IS_USER ? NULL : sealed;
+	m.party = call.of;
+	m.destination = call.destination;
+	m.device = call.device;
+	m.dn = strcmp(call.line, "0") != 0 ? call.line
+					   : NULL; /* clients say so for the first one */
+	w = pass_on(arg, request, &m);
+	w->from = BY_SOAP;
+	w->operation = call.operation;
+}
+
+/* With ?wsdl or without. */
+static void on_wsdl(void *arg, const struct web_request *request)
+{
+	struct server *s = arg;
+
+	answer_xml(s, request->id, soap_wsdl(web_address(s->web)), false);
+}
+
+#define HTML "text/html; charset=utf-8"
+static const struct web_route routes[] = {
+	{ "GET", "/", .handler = on_root },
+	{ "GET", "/webdialer", .handler = on_root },
+	{ "GET", "/webdialer/", .text = page, .type = HTML },
+	{ "GET", "/webdialer/Webdialer", .text = page, .type = HTML },
+	{ "GET", "/webdialer/webdialer.css", .text = style, .type = "text/css; charset=utf-8" },
+	{ "GET", "/webdialer/webdialer.js", .text = script,
+	  .type = "text/javascript; charset=utf-8" },
+	{ "POST", "/webdialer/login", .handler = on_login, .access = WEB_OPEN },
+	{ "POST", "/webdialer/logout", .handler = on_logout, .access = WEB_OPEN },
+	{ "POST", "/webdialer/me", .handler = on_me, .access = WEB_OPEN },
+	{ "POST", "/webdialer/call", .handler = on_call, .access = WEB_OPEN },
+	{ "POST", "/webdialer/end", .handler = on_end, .access = WEB_OPEN },
+	{ "GET", SERVICE, .handler = on_wsdl },
+	{ "POST", SERVICE, .handler = on_soap, .access = WEB_OPEN },
+	{ 0 }
+};
+
+/* ---- life ---------------------------------------------------------------------------------- */
+
+static void close_server(void *desk)
+{
+	struct server *s = desk;
+	struct waiting *w, *next;
+
+	web_destroy(&s->web);
+	wd_sessions_free(&s->sessions);
+	HASH_ITER (hh, s->waiting, w, next) {
+		HASH_DEL(s->waiting, w);
+		free(w);
+	}
+	free(s);
+}
+
+/* For clients that want to know whom they talk to: NAME.pem in the run's directory. */
+static void keep_certificate(const struct server *s, const char *dir, const char *name)
+{
+	char path[300];
+	struct sim_output out;
+	struct sim_error ignored;
+
+	snprintf(path, sizeof(path), "%s/%s.pem", dir, name);
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &ignored) < 0)
+		return;
+	fputs(web_certificate(s->web), out.file);
+	sim_output_commit(&out, &ignored);
+}
+
+static int open_server(struct sim_app *app, struct sdl_real *real)
+{
+	const struct sdl_config *config = sdl_program_config(sdl_real_program(real));
+	struct webdialer *wd = wd_of(app->cti);
+	struct server *s = calloc(1, sizeof(*s));
+	char address[20];
+	struct sim_error err;
+
+	if (!s)
+		abort();
+	snprintf(address, sizeof(address), "127.%u.0.%u", app->cluster, config->node);
+	secret_begin();
+	s->real = real;
+	s->sessions = wd_sessions_new();
+	if (web_new(&s->web,
+		    &(struct web_options){ .address = address,
+					   .port = PORT,
+					   .routes = routes,
+					   .arg = s,
+					   .body_max = BODY_MAX,
+					   .https = true },
+		    &err) < 0) {
+		fprintf(stderr, "%s: %s; see who has it with `ss -lntp`\n", config->name, err.text);
+		exit(SDL_EXIT_USAGE);
+	}
+	keep_certificate(s, sdl_real_run_dir(real), config->name);
+	wd->desk = s;
+	wd->answered = on_answer;
+	wd->close = close_server;
+	return web_fd(s->web);
+}
+
+static void on_ready(struct sim_app *app, struct sdl_real *real)
+{
+	struct server *s = wd_of(app->cti)->desk;
+
+	(void)real;
+	web_dispatch(s->web);
+}
+
+const struct sim_app_desk wd_server = { .open = open_server, .ready = on_ready };

@@ -1,7 +1,0 @@
-/* main.c - the program attendant on the real host. */
-#include "sim/attendant/attendant.h"
-
-int main(int argc, char **argv)
-{
-	return sim_app_main(&sim_attendant, &attendant_page, argc, argv);
-}
