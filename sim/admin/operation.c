@@ -9,7 +9,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/base/table.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 int work_read_password(struct work *w, struct db_error *e)
 {

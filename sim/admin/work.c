@@ -15,7 +15,7 @@
 #include "sim/admin/transfer.h"
 #include "sim/base/nearest.h"
 #include "sim/harness/run_dir.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/base/words.h"
 
 const struct work_operation work_operations[] = {

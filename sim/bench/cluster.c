@@ -7,7 +7,7 @@
 #include "common/db/db.h"
 #include "sim/base/proc.h"
 #include "sim/harness/supervisor.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define PATIENCE_NS INT64_C(120000000000)
 #define USER	    "bench"

@@ -13,7 +13,7 @@
 
 #include "sdl/real.h"
 #include "sim/harness/run_dir.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 /* What was read and is not a whole line yet. */
 struct input {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 void bridge_put(struct bridge *b, json_t *object)
 {

@@ -8,7 +8,7 @@
 
 #include "sim/base/blank.h"
 #include "sim/base/json_text.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define ARGS_MAX 10
 

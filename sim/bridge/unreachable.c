@@ -5,7 +5,7 @@
 #include "ctimanager/client/program.h"
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 static void report(struct bridge *b, int provider)
 {

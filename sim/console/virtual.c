@@ -11,7 +11,7 @@
 
 #include "common/db/db.h"
 #include "sim/harness/control.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define READY_NS       30000000000LL
 #define BUDGET_NS      25000000LL    /* of the machine's time, between two looks at the page */

@@ -13,7 +13,7 @@
 #define SIM_EXPLORE_WATCH_H
 
 #include "sim/harness/host.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 enum watch_rule {
 #define RULE(id, clause, text) WATCH_##id,

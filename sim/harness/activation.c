@@ -7,7 +7,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/harness/host_private.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define SETTLE_NS 20000000000LL
 

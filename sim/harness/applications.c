@@ -6,7 +6,7 @@
 #include "sim/harness/door.h"
 #include "sim/harness/host_private.h"
 #include "sim/base/table.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/harness/verb.h"
 
 #define ANSWER_NS 2000000000LL

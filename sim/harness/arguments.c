@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "sdl/real.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 __attribute__((format(printf, 2, 3))) static void add(struct arguments *a, const char *format, ...)
 {

@@ -15,7 +15,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/harness/host_private.h"
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 struct name {
 	char name[DB_NAME];

@@ -9,7 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/database.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 const char *sim_state_name(enum sim_state state)
 {

@@ -10,7 +10,7 @@
 #include "common/db/db.h"
 #include "sim/app/kind.h"
 #include "sim/harness/activation.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 static char *copy(const char *text)
 {

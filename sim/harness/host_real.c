@@ -17,7 +17,7 @@
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/harness/builds.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define LOOK_NS	   2000000   /* how often records are looked at while somebody waits for them */
 #define STOPS_NS   100000000 /* how often stops that nobody ordered are looked for */

@@ -14,7 +14,7 @@
 #include "sim/app/kind.h"
 #include "sim/harness/arguments.h"
 #include "sim/harness/busy.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/phone/phones.h"
 
 #define RECORD_SIZE   (64u << 20)

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/msg/address.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define RESTARTS_MAX 3
 

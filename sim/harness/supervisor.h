@@ -9,7 +9,7 @@
 #ifndef SIM_HARNESS_SUPERVISOR_H
 #define SIM_HARNESS_SUPERVISOR_H
 
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 struct sim_up {
 	const struct sim_topology *topology;

@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 #include "sim/harness/host.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 enum sim_subject {
 	SIM_ON_CLUSTER,

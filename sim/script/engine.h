@@ -6,7 +6,7 @@
 
 #include "common/base/prng.h"
 #include "sim/harness/run_dir.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/harness/verb.h"
 #include "sim/script/history.h"
 #include "sim/script/script.h"

@@ -5,7 +5,7 @@
 
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/script/history.h"
 
 struct homes {

@@ -13,7 +13,7 @@
 #define SIM_SHELL_PLATFORM_H
 
 #include "sim/harness/door.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "sim/harness/verb.h"
 #include "sim/base/words.h"
 

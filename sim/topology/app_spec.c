@@ -5,7 +5,7 @@
 
 #include "sim/app/kind.h"
 #include "sim/base/nearest.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 static const char *const interfaces[] = { "JTAPI", "TAPI", "DIRECT" };
 

@@ -3,7 +3,7 @@
 #define SIM_TOPOLOGY_NEAREST_H
 
 #include "sim/base/nearest.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 const char *sim_nearest_node(struct sim_nearest *n, const struct sim_topology *t, const char *word);
 /* For a directory number, names the device that has it. */

@@ -13,7 +13,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define N(a) (sizeof(a) / sizeof((a)[0]))
 #define P1   "SEP000000000001"

@@ -11,7 +11,7 @@
 #include "sdl/database.h"
 #include "sdl/link/link.h"
 #include "sdl/virt.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "tests/fuzz/input.h"
 
 #define MS_NS	  1000000LL

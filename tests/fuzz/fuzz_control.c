@@ -5,7 +5,7 @@
 #include "common/msg/messages.h"
 #include "sim/harness/control.h"
 #include "sim/harness/host_private.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "tests/fuzz/input.h"
 
 static int64_t now_ns;

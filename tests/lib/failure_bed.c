@@ -8,7 +8,7 @@
 #include "common/msg/messages.h"
 #include "sim/explore/rest.h"
 #include "sim/harness/door.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "tests/lib/failure_bed_private.h"
 #include "tests/lib/suite.h"
 #include "sim/harness/verb.h"

@@ -8,7 +8,7 @@
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 #define PATIENCE MS(8000)
 

@@ -1,4 +1,4 @@
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

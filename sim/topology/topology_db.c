@@ -1,5 +1,5 @@
 /* A topology becomes the rows of a database. */
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 #include <errno.h>
 #include <limits.h>

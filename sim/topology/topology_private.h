@@ -2,7 +2,7 @@
 #ifndef SIM_HARNESS_TOPOLOGY_PRIVATE_H
 #define SIM_HARNESS_TOPOLOGY_PRIVATE_H
 
-#include "sim/harness/topology.h"
+#include "sim/topology/topology.h"
 
 /* Memory that lives as long as the topology; zeroed. */
 void *sim_topology_alloc(struct sim_topology *topology, size_t size);

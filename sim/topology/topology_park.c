@@ -1,5 +1,5 @@
 /* Call park and pickup in a topology. */
-#include "sim/harness/topology_reader.h"
+#include "sim/topology/topology_reader.h"
 
 #include <lauxlib.h>
 

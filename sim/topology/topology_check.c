@@ -1,5 +1,5 @@
 /* What refers to what in a topology, before any program or database sees it. */
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 #include <stdarg.h>
 #include <stdio.h>

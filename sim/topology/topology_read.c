@@ -1,5 +1,5 @@
 /* The topology of a database: what rehome up --database starts is what administrators left there. */
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

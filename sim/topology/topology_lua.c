@@ -1,5 +1,5 @@
 /* Reads the Lua table of a topology. */
-#include "sim/harness/topology_reader.h"
+#include "sim/topology/topology_reader.h"
 
 #include <lauxlib.h>
 #include <stdio.h>

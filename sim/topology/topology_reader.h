@@ -3,7 +3,7 @@
 #define SIM_HARNESS_TOPOLOGY_READER_H
 
 #include "sim/base/data.h"
-#include "sim/harness/topology_private.h"
+#include "sim/topology/topology_private.h"
 
 struct loader {
 	struct sim_data d;

@@ -1,5 +1,5 @@
 /* The devices of a topology: phones, ports, route points. */
-#include "sim/harness/topology_reader.h"
+#include "sim/topology/topology_reader.h"
 
 #include <lauxlib.h>
 #include <ctype.h>

@@ -1,5 +1,5 @@
 /* The applications of a topology: apps = { aa = { kind = "autoattendant", ... } }. */
-#include "sim/harness/topology_reader.h"
+#include "sim/topology/topology_reader.h"
 #include "sim/topology/app_spec.h"
 
 #include <stdio.h>
