@@ -10,7 +10,7 @@
 #include "sim/admin/node.h"
 #include "sim/admin/work.h"
 #include "sim/base/places.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/script/script.h"
 
 static const char script[] =

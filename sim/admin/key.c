@@ -10,7 +10,7 @@
 
 #include "sdl/real.h"
 #include "sim/base/output.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 struct listing {
 	sqlite3_stmt *stmt;

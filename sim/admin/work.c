@@ -14,7 +14,7 @@
 #include "sim/admin/node.h"
 #include "sim/admin/transfer.h"
 #include "sim/base/nearest.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 #include "sim/base/words.h"
 

@@ -4,7 +4,7 @@
 
 #include "sim/admin/admin.h"
 #include "sim/admin/object.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 #define WORK_WORDS_MAX 8
 

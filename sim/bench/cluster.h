@@ -10,7 +10,7 @@
 #define SIM_BENCH_CLUSTER_H
 
 #include "sim/bench/load.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 struct bench_cluster_spec {
 	int nodes;

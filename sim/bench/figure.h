@@ -16,7 +16,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 #define BENCH_SAMPLES_MAX 32
 #define BENCH_FIGURES_MAX 256

@@ -13,7 +13,7 @@
 #define SIM_BENCH_LINK_H
 
 #include "sim/bench/bench.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 #define BENCH_MESSAGE_BYTES 100
 

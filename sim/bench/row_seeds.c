@@ -5,7 +5,7 @@
 #include "common/db/db.h"
 #include "sim/bench/bench.h"
 #include "sim/explore/trial.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 /* ---- databases ----------------------------------------------------------------------- */
 

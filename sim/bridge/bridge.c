@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "sdl/real.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 
 /* What was read and is not a whole line yet. */

@@ -14,7 +14,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/harness/control.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/base/table.h"
 
 #define WORDS_MAX  12

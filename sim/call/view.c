@@ -10,8 +10,8 @@
 #include "common/base/cause.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/process_types.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/process_types.h"
+#include "sim/host/run_dir.h"
 
 #define LINE_SIZE 300
 #define DAY_NS	  INT64_C(86400000000000)

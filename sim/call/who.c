@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 #define MODEL_CTI_PORT 72 /* typemodel; ports are of the class of phones */
 

@@ -19,7 +19,7 @@
 #include "sim/base/output.h"
 #include "sim/harness/control.h"
 #include "sim/harness/metrics.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/harness/supervisor.h"
 #include "sim/explore/explore.h"
 #include "sim/lesson/lesson.h"

@@ -6,7 +6,7 @@
 #include "sdl/view/table.h"
 #include "sim/cli/cli.h"
 #include "sim/base/json_text.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 
 static const uint16_t apps[] = { SDL_APP_CALLMANAGER, SDL_APP_CTIMANAGER, SDL_APP_PHONES,
 				 SDL_APP_CTI };

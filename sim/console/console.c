@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "sim/base/json_text.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 #define BATCH_NS    40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS 1000000000LL

@@ -8,7 +8,7 @@
 
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 #include "sim/media/media.h"
 #include "sim/report/report.h"
 

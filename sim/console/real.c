@@ -14,7 +14,7 @@
 #include <uthash.h>
 
 #include "sim/harness/control.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 #define LOOK_NS 200000000LL /* how often new records are looked for */
 

@@ -9,7 +9,7 @@
 
 #include "sim/console/news.h"
 #include "sim/console/story.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 struct stage;
 

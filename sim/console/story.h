@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 struct story;
 

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 
 #define APPS 4
 

@@ -6,8 +6,8 @@
 
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/harness/door.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/door.h"
+#include "sim/host/process_types.h"
 
 #define ROUND_NS       500000000LL
 #define SECOND_LOOK_NS 7000000000LL

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 #include "sim/explore/watch.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 /* Heals, thaws and starts whatever was struck, has all users hang up, and waits until all is as it
  * belongs (the REST_ rules), at most until then. What is not breaks the watch. */

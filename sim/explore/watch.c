@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "common/msg/address.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 
 static const struct watch_rule_def rules[] = {
 #define RULE(id, clause, text) { #id, clause, text },

@@ -12,7 +12,7 @@
 #ifndef SIM_EXPLORE_WATCH_H
 #define SIM_EXPLORE_WATCH_H
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "sim/topology/topology.h"
 
 enum watch_rule {

@@ -7,7 +7,7 @@
 #include "callmanager/base/process.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 
 /* CMF-18: later than this a CallManager knows what is registered at the others. */
 #define HEARD_OF_WITHIN_NS INT64_C(1000000000)

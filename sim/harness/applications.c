@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "common/msg/address.h"
-#include "sim/harness/door.h"
-#include "sim/harness/host_private.h"
+#include "sim/host/door.h"
+#include "sim/host/host_private.h"
 #include "sim/base/table.h"
 #include "sim/topology/topology.h"
 #include "sim/harness/verb.h"

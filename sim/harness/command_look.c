@@ -14,8 +14,8 @@
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
 #include "sim/harness/control.h"
-#include "sim/harness/run_dir.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/run_dir.h"
+#include "sim/host/process_types.h"
 #include "sim/base/table.h"
 
 static int find(const struct sim_command *c, char dir[SIM_RUN_DIR_SIZE], struct sim_error *err)

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 
 #define ANSWER_NS 2000000000LL
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/harness/control.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/web/web.h"
 
 /* The text as it is now; an error's sentence when there is none. */

@@ -7,7 +7,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/base/json_text.h"
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/topology/topology.h"
 
 #define ANSWER_NS 2000000000LL

@@ -16,7 +16,7 @@
 
 #include <stdio.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 /* programs_only: what the harness knows by itself; nobody is asked. On the virtual host looking changes
  * nothing and takes no time. */

@@ -6,7 +6,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/app/kind.h"
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/harness/snapshot.h"
 #include "sim/base/table.h"
 

@@ -13,11 +13,11 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
-#include "sim/harness/activation.h"
+#include "sim/host/activation.h"
 #include "sim/harness/control.h"
-#include "sim/harness/run_dir.h"
-#include "sim/script/history.h"
-#include "sim/script/home.h"
+#include "sim/host/run_dir.h"
+#include "sim/host/history.h"
+#include "sim/host/home.h"
 
 #define READY_NS 30000000000LL
 #define HOME_NS	 3000000000LL /* of phones, beside what this machine takes; some never register */

@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "sim/topology/topology.h"
 
 enum sim_subject {

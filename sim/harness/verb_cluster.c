@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
-#include "sim/harness/activation.h"
+#include "sim/host/activation.h"
 #include "sim/explore/rest.h"
 
 #define READY_NS 20000000000LL

@@ -10,7 +10,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/admin/admin.h"
-#include "sim/harness/activation.h"
+#include "sim/host/activation.h"
 
 static struct db *database(struct sim_call *call)
 {

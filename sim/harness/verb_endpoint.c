@@ -10,9 +10,9 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/topology/nearest.h"
-#include "sim/script/history.h"
+#include "sim/host/history.h"
 
 #define READY_NS    20000000000LL
 #define DOOR_NS	    2000000000LL

@@ -3,7 +3,7 @@
 #define SIM_HARNESS_WHY_PRIVATE_H
 
 #include "sdl/view/text.h"
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/base/table.h"
 #include "sim/harness/verb.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sdl/view/trace.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 
 static void *must(void *p)
 {

@@ -9,7 +9,7 @@
 #ifndef SIM_REPLAY_JOURNAL_H
 #define SIM_REPLAY_JOURNAL_H
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 struct journal_stop {
 	uint64_t signals; /* the number of the last one */

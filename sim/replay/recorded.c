@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/harness/host_private.h"
+#include "sim/host/host_private.h"
 
 #define RECORD_SIZE (64u << 20)
 #define HARNESS	    "harness.rec"

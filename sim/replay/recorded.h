@@ -9,7 +9,7 @@
 #define SIM_REPLAY_RECORDED_H
 
 #include "sdl/repeat.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "sim/replay/kind.h"
 
 struct recorded_start {

@@ -7,7 +7,7 @@
 #include "sdl/view/trace.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 #include "sim/harness/verb.h"
 
 #define LINE_MAX_   2048

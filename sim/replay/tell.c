@@ -6,7 +6,7 @@
 
 #include "sdl/view/fields.h"
 #include "sdl/view/trace.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 #include "sim/base/table.h"
 #include "sim/report/failure.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 static const char page[] =
 #include "report.html.inc"

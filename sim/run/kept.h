@@ -2,7 +2,7 @@
 #ifndef SIM_RUN_KEPT_H
 #define SIM_RUN_KEPT_H
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 /* Real host: this process outlives the one that started it, and serves the cluster in that run
  * directory as the supervisor of `rehome up` does, until `rehome down`. */

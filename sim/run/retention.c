@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 
 #define FULL_RUNS_MAX  10  /* a series of at most this many runs keeps everything */
 #define BRIEF_RUNS_MAX 250 /* repeats beyond this many runs keep nothing */

@@ -13,7 +13,7 @@
 #include "common/base/hash.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/run/kept.h"
 
 static volatile sig_atomic_t interrupted;

@@ -16,7 +16,7 @@
 #include "sim/harness/supervisor.h"
 #include "sim/base/wrap.h"
 #include "sim/script/fiber.h"
-#include "sim/script/home.h"
+#include "sim/host/home.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"
 #include "sim/script/option.h"

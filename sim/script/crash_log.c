@@ -4,8 +4,8 @@
 #include <unistd.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/arguments.h"
-#include "sim/harness/host_private.h"
+#include "sim/host/arguments.h"
+#include "sim/host/host_private.h"
 #include "sim/script/engine.h"
 #include "sim/script/stack.h"
 

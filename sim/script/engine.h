@@ -5,10 +5,10 @@
 #include <lua.h>
 
 #include "common/base/prng.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 #include "sim/harness/verb.h"
-#include "sim/script/history.h"
+#include "sim/host/history.h"
 #include "sim/script/script.h"
 
 enum engine_mode {

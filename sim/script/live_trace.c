@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "sdl/view/trace.h"
-#include "sim/harness/host_private.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/host_private.h"
+#include "sim/host/process_types.h"
 
 #define LINE_SIZE 4096
 

@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 struct live_trace;
 

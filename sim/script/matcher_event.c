@@ -9,7 +9,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/base/nearest.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 #include "sim/phone/phone.h"
 #include "sim/script/names.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
-#include "sim/harness/host_private.h"
+#include "sim/host/host_private.h"
 #include "sim/base/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"

@@ -11,7 +11,7 @@
 #include <jansson.h>
 #include <stdio.h>
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "sim/report/report.h"
 
 #define SIM_DOING_SIZE	   200

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 /* What addr2line says of "PATH(+0xOFFSET) [...]". */
 static void put_place(const char *line, FILE *to)

@@ -12,7 +12,7 @@
 #ifndef SIM_SHELL_PLATFORM_H
 #define SIM_SHELL_PLATFORM_H
 
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/topology/topology.h"
 #include "sim/harness/verb.h"
 #include "sim/base/words.h"

@@ -10,8 +10,8 @@
 #include "sdl/link/frame.h"
 #include "sim/app/kind.h"
 #include "sim/apps/desk/desk.h"
-#include "sim/harness/host.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/host.h"
+#include "sim/host/process_types.h"
 #include "sim/apps/webdialer/webdialer.h"
 #include "tests/lib/suite.h"
 

@@ -2,7 +2,7 @@
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/kind.h"
-#include "sim/harness/run_dir.h"
+#include "sim/host/run_dir.h"
 #include "sim/harness/supervisor.h"
 #include "sim/harness/verb.h"
 #include "tests/lib/rehome.h"

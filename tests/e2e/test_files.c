@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 

@@ -9,7 +9,7 @@
 
 #include "common/db/db.h"
 #include "sim/base/sql.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 static void done(const char *line)
 {

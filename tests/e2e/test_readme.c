@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sdl/program.h"
-#include "sim/harness/process_types.h"
+#include "sim/host/process_types.h"
 #include "sim/harness/verb.h"
 #include "tests/lib/suite.h"
 

@@ -18,7 +18,7 @@
 #include <jansson.h>
 #include <sqlite3.h>
 
-#include "sim/harness/arguments.h"
+#include "sim/host/arguments.h"
 
 static void tear_down(void)
 {

@@ -4,7 +4,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/harness/control.h"
-#include "sim/harness/host_private.h"
+#include "sim/host/host_private.h"
 #include "sim/topology/topology.h"
 #include "tests/fuzz/input.h"
 

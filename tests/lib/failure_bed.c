@@ -7,7 +7,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/explore/rest.h"
-#include "sim/harness/door.h"
+#include "sim/host/door.h"
 #include "sim/topology/topology.h"
 #include "tests/lib/failure_bed_private.h"
 #include "tests/lib/suite.h"

@@ -4,7 +4,7 @@
 #define TESTS_LIB_FAILURE_BED_PRIVATE_H
 
 #include "sim/explore/watch.h"
-#include "sim/script/history.h"
+#include "sim/host/history.h"
 #include "tests/lib/failure_bed.h"
 
 #define SECONDS(n) ((int64_t)(n)*1000000000)

@@ -13,7 +13,7 @@
 
 #include "common/base/cti_error.h"
 #include "ctimanager/client/cti.h"
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 
 #define MS(n)	   ((n)*INT64_C(1000000))
 #define FAR	   "SEP000000000011"

@@ -8,7 +8,7 @@
 #ifndef TESTS_LIB_VERBS_H
 #define TESTS_LIB_VERBS_H
 
-#include "sim/harness/host.h"
+#include "sim/host/host.h"
 #include "sim/harness/verb.h"
 
 struct verbs {

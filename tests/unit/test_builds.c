@@ -1,5 +1,5 @@
 /* Programs of another build beside this one. */
-#include "sim/harness/builds.h"
+#include "sim/host/builds.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -10,7 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/harness/host_private.h"
+#include "sim/host/host_private.h"
 
 static int64_t now_of(const struct sim_host *host)
 {

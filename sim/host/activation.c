@@ -1,0 +1,180 @@
+#include "sim/host/activation.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "common/db/db.h"
+#include "common/msg/address.h"
+#include "common/msg/messages.h"
+#include "sim/host/host_private.h"
+#include "sim/topology/topology.h"
+
+#define SETTLE_NS 20000000000LL
+
+static const struct {
+	enum db_service service;
+	uint16_t app;
+	const char *name;
+} services[] = {
+	{ DB_SERVICE_CALLMANAGER, SDL_APP_CALLMANAGER, "callmanager" },
+	{ DB_SERVICE_CTIMANAGER, SDL_APP_CTIMANAGER, "ctimanager" },
+	{ DB_SERVICE_WEBDIALER, SDL_APP_CTI, "webdialer" },
+};
+
+static void tell_peer(struct sim_host *host, const struct sim_program *peer, bool wanted);
+
+static int activate(struct sim_host *host, struct sim_program *p, uint8_t node, size_t service,
+		    struct sim_error *err)
+{
+	const struct sim_topology *t = host->options.topology;
+	char suffix[24];
+	bool is_new = !p || p->removed;
+
+	if (!p) {
+		snprintf(suffix, sizeof(suffix), ":%s", services[service].name);
+		p = sim_host_declare(host, node, services[service].app, t->nodes[node - 1].name,
+				     suffix);
+		if (!p)
+			return sim_fail(err, SIM_USAGE, "more than %d programs", SIM_PROGRAMS_MAX);
+		if (p->app == SDL_APP_CTI &&
+		    sim_host_service(host, p, services[service].name, err) < 0)
+			return -1;
+	} else if (!p->deactivated) {
+		return 0; /* it runs, or a fault has struck it */
+	}
+	p->deactivated = p->removed = false;
+	if (sim_host_start(host, p, err) < 0)
+		return -1;
+	if (is_new)
+		tell_peer(host, p, true);
+	if (is_new && p->app == SDL_APP_CALLMANAGER)
+		sim_host_plug_bridge(host, node);
+	return 0;
+}
+
+static int deactivate(struct sim_host *host, struct sim_program *p, struct sim_error *err)
+{
+	if (!p || p->deactivated)
+		return 0;
+	p->deactivated = true;
+	if (p->state == SIM_DOWN)
+		return 0;
+	/* One that is frozen cannot end in order. */
+	return p->state == SIM_FROZEN ? sim_host_kill(host, p, err) : sim_host_term(host, p, err);
+}
+
+static bool settled(void *arg)
+{
+	struct sim_host *host = arg;
+
+	for (size_t i = 0; i < host->programs_n; i++) {
+		const struct sim_program *p = &host->programs[i];
+
+		if ((p->state == SIM_STARTING && p->node < SIM_NODE_PHONES) ||
+		    (p->deactivated && p->state != SIM_DOWN))
+			return false;
+	}
+	return true;
+}
+
+/* Programs that run hear of one that they link to from now on, or no longer. */
+static void tell_peer(struct sim_host *host, const struct sim_program *peer, bool wanted)
+{
+	LinkPeer msg = LINK_PEER__INIT;
+
+	msg.node = peer->node;
+	msg.app = peer->app;
+	msg.wanted = wanted;
+	for (size_t i = 0; i < host->programs_n; i++) {
+		struct sim_program *p = &host->programs[i];
+		struct sim_error unread;
+
+		if (p != peer && (p->state == SIM_READY || p->state == SIM_FROZEN) &&
+		    (!wanted || sim_host_links_to(host, p, peer)))
+			sim_host_post(host, p, TYPE_LINK_ADMIN, SIG_LinkPeer, &msg, &unread);
+	}
+}
+
+/* Its node is no more. */
+static int retire(struct sim_host *host, struct sim_program *p, struct sim_error *err)
+{
+	if (p->removed)
+		return 0;
+	p->removed = true;
+	sim_host_note(host, "remove %s", p->name);
+	tell_peer(host, p, false);
+	return deactivate(host, p, err);
+}
+
+static int follow_node(struct sim_host *host, const struct db_node *node, struct sim_error *err)
+{
+	for (size_t s = 0; s < sizeof(services) / sizeof(services[0]); s++) {
+		const bool active = node->services & (1u << services[s].service);
+		struct sim_program *p =
+			sim_host_program_at(host, (uint8_t)node->node_id, services[s].app);
+
+		if ((active ? activate(host, p, (uint8_t)node->node_id, s, err)
+			    : deactivate(host, p, err)) < 0)
+			return -1;
+	}
+	return 0;
+}
+
+static bool has_node(const struct db_node *nodes, int n, int id)
+{
+	for (int i = 0; i < n; i++)
+		if (nodes[i].node_id == id)
+			return true;
+	return false;
+}
+
+int sim_host_follow_services(struct sim_host *host, struct sim_error *err)
+{
+	struct db_node nodes[DB_NODES_MAX];
+	struct db_error e = { 0 };
+	struct sim_program *broken;
+	enum sim_until until;
+	int n = db_nodes(host->options.db, nodes, &e);
+
+	if (n < 0)
+		return sim_fail_db(err, NULL, &e);
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].node < SIM_NODE_PHONES &&
+		    !has_node(nodes, n, host->programs[i].node) &&
+		    retire(host, &host->programs[i], err) < 0)
+			return -1;
+	for (int i = 0; i < n; i++)
+		if (follow_node(host, &nodes[i], err) < 0)
+			return -1;
+	if (settled(host))
+		return 0;
+	until = sim_host_until(host, settled, host, sim_host_now(host) + SETTLE_NS);
+	broken = sim_host_broken(host); /* a program that could not start is settled, too */
+	if (broken)
+		return sim_fail(err, SIM_FAILED, "%s did not start: %s", broken->name, broken->end);
+	if (until != SIM_DONE)
+		return sim_fail(err, SIM_FAILED,
+				"what was activated is not ready after 20 s; 'rehome status' shows "
+				"it");
+	return 0;
+}
+
+int sim_host_activate(struct sim_host *host, const char *node, const char *service, bool active,
+		      struct sim_error *err)
+{
+	const char *verb = active ? "activate" : "deactivate";
+	struct db *db = sim_host_options(host)->db;
+	struct db_error e = { 0 };
+	size_t s = 0;
+
+	while (strcmp(services[s].name, service) != 0)
+		s++; /* one of the verb's choices */
+	if (!db)
+		return sim_fail(err, SIM_USAGE,
+				"%s: this cluster has no database that is open here", verb);
+	if (db_set_service(db, node, services[s].service, active, &e) < 0)
+		return sim_fail_db(err, verb, &e);
+	sim_host_note(host, "set service/%s/%s %s", node, services[s].name, active ? "on" : "off");
+	sim_host_poke(host);
+	return sim_host_follow(host, err);
+}

@@ -1,0 +1,401 @@
+/* A running cluster follows its database: what administrators add is there, what they remove goes.
+ *
+ * The programs hear of changes by themselves (DbChangeNotify); here is what is outside of them: which
+ * nodes there are, and the hardware. A phone that is new is plugged in, one that was removed is unplugged
+ * once no call is on it. The topology that the cluster was started with stays as it was; what comes and
+ * goes is in a copy, made when the first does. */
+#include "sim/host/activation.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <uthash.h>
+
+#include "common/db/db.h"
+#include "common/msg/address.h"
+#include "common/msg/messages.h"
+#include "sim/host/host_private.h"
+#include "sim/topology/topology_private.h"
+
+struct name {
+	char name[DB_NAME];
+	UT_hash_handle hh;
+};
+
+/* What has changed since the last look. */
+struct changes {
+	int64_t last;
+	bool nodes, groups, users;
+	struct name *devices;
+};
+
+static void add_name(struct name **set, const char *text)
+{
+	struct name *n;
+
+	HASH_FIND_STR(*set, text, n);
+	if (n || !*text)
+		return;
+	n = calloc(1, sizeof(*n));
+	if (!n)
+		abort();
+	snprintf(n->name, sizeof(n->name), "%s", text);
+	HASH_ADD_STR(*set, name, n);
+}
+
+static void free_names(struct name **set)
+{
+	struct name *n, *next;
+
+	HASH_ITER (hh, *set, n, next) {
+		HASH_DEL(*set, n);
+		free(n);
+	}
+}
+
+static int collect(void *arg, const struct db_change *c)
+{
+	struct changes *all = arg;
+
+	all->last = c->id;
+	if (!strcmp(c->table, "processnode"))
+		all->nodes = true;
+	else if (!strncmp(c->table, "callmanagergroup", 16))
+		all->groups = true;
+	else if (!strcmp(c->table, "enduser") || !strcmp(c->table, "applicationuser"))
+		all->users = true;
+	else if (!strcmp(c->table, "device") || !strcmp(c->table, "devicenumplanmap"))
+		add_name(&all->devices, c->name);
+	return 0;
+}
+
+/* ---- the topology that changes -------------------------------------------------------- */
+
+static const struct sim_topology *topology_of(const struct sim_host *host)
+{
+	return host->options.topology;
+}
+
+/* The host's own, for changes; texts of the first one go on being used. */
+static struct sim_reading writing(struct sim_host *host, struct sim_error *err)
+{
+	const struct sim_topology *from = host->options.topology;
+	struct sim_topology *t = host->live;
+
+	if (!t) {
+		struct sim_memory *memory;
+
+		t = sim_topology_new();
+		memory = t->memory;
+		*t = *from;
+		t->memory = memory;
+		t->nodes = sim_topology_alloc(t, (from->nodes_n + 1) * sizeof(*t->nodes));
+		memcpy(t->nodes, from->nodes, from->nodes_n * sizeof(*t->nodes));
+		t->pools = sim_topology_alloc(t, (from->pools_n + 1) * sizeof(*t->pools));
+		memcpy(t->pools, from->pools, from->pools_n * sizeof(*t->pools));
+		t->devices = calloc(from->devices_n + 1, sizeof(*t->devices));
+		if (!t->devices)
+			abort();
+		memcpy(t->devices, from->devices, from->devices_n * sizeof(*t->devices));
+		host->live_room = from->devices_n + 1;
+		host->live = t;
+		host->options.topology = t;
+	}
+	return (struct sim_reading){
+		.t = t, .db = host->options.db, .room = host->live_room, .err = err
+	};
+}
+
+/* ---- phones ---------------------------------------------------------------------------- */
+
+/* Plugged in: at once, or with all others when their program is ready. */
+static int plug(struct sim_host *host, const struct sim_device *d, struct sim_error *err)
+{
+	struct sim_program *p = sim_host_program(host, "phones");
+
+	if (!p) {
+		p = sim_host_declare(host, SIM_NODE_PHONES, SDL_APP_PHONES, "phones", "");
+		if (!p)
+			return sim_fail(err, SIM_USAGE, "more than %d programs", SIM_PROGRAMS_MAX);
+		return sim_host_start(host, p, err);
+	}
+	if (!host->plug && (p->state == SIM_READY || p->state == SIM_FROZEN))
+		sim_host_plug(host, p, d);
+	return 0;
+}
+
+static void unplug(struct sim_host *host, const char *phone)
+{
+	struct sim_program *p = sim_host_program(host, "phones");
+	PhoneUnplug msg = PHONE_UNPLUG__INIT;
+	struct sim_error unread;
+
+	msg.phone = (char *)(uintptr_t)phone;
+	if (p && !host->plug && (p->state == SIM_READY || p->state == SIM_FROZEN))
+		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneUnplug, &msg, &unread);
+}
+
+/* ---- devices --------------------------------------------------------------------------- */
+
+/* Where a device is in the topology, by name. */
+struct place {
+	size_t at;
+	UT_hash_handle hh;
+	char name[];
+};
+
+static struct place *places_new(const struct sim_topology *t)
+{
+	struct place *places = NULL;
+
+	for (size_t i = 0; i < t->devices_n; i++) {
+		size_t n = strlen(t->devices[i].name);
+		struct place *p = calloc(1, sizeof(*p) + n + 1);
+
+		if (!p)
+			abort();
+		p->at = i;
+		memcpy(p->name, t->devices[i].name, n);
+		HASH_ADD_KEYPTR(hh, places, p->name, (unsigned)n, p);
+	}
+	return places;
+}
+
+static void places_free(struct place **places)
+{
+	struct place *p, *next;
+
+	HASH_ITER (hh, *places, p, next) {
+		HASH_DEL(*places, p);
+		free(p);
+	}
+}
+
+static bool same_hardware(const struct sim_device *a, const struct sim_device *b)
+{
+	return a->kind == b->kind && a->sip == b->sip && a->udp == b->udp &&
+	       (a->kind != SIM_PHONE || a->model == b->model);
+}
+
+/* A device that is new, or is another than it was. */
+static int came(struct sim_host *host, const struct db_device *d, const struct place *place,
+		struct sim_error *err)
+{
+	struct sim_reading r = writing(host, err);
+	struct sim_device now;
+	struct sim_device *to;
+
+	if (!sim_reading_device(&r, d, &now))
+		return 0;
+	if (place && host->live->devices[place->at].kind == SIM_PHONE)
+		unplug(host, now.name);
+	to = place ? &host->live->devices[place->at] : sim_reading_room(&r);
+	host->live_room = r.room;
+	*to = now;
+	if (!place)
+		host->live->devices_n++;
+	if (host->groups_stale || !sim_topology_group_of(host->live, to)) {
+		if (sim_reading_groups(&r) < 0)
+			return -1;
+		host->groups_stale = false;
+	}
+	return now.kind == SIM_PHONE ? plug(host, to, err) : 0;
+}
+
+/* Its entry goes with others at the end: places have to stay as they are. */
+static void went(struct sim_host *host, const struct place *place)
+{
+	struct sim_error unread;
+	struct sim_device *d;
+
+	writing(host, &unread);
+	d = &host->live->devices[place->at];
+	if (d->kind == SIM_PHONE)
+		unplug(host, d->name);
+	d->name = NULL;
+}
+
+static void close_gaps(struct sim_topology *t)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < t->devices_n; i++)
+		if (t->devices[i].name)
+			t->devices[kept++] = t->devices[i];
+	t->devices_n = kept;
+}
+
+static bool is_known(const struct sim_topology *t, const struct sim_device *now, size_t at)
+{
+	const struct sim_device *is = &t->devices[at];
+	struct sim_device as = *is;
+
+	/* Files call phones by the number on the box. */
+	as.model = sim_topology_model(is);
+	return same_hardware(&as, now);
+}
+
+/* The number that is shown for it is that of its first line. */
+static void follow_line(struct sim_host *host, const struct db_device *d, const struct place *place)
+{
+	const char *dn = d->n_lines ? d->lines[0].dn : "-";
+	struct sim_error unread;
+
+	if (strcmp(topology_of(host)->devices[place->at].lines[0].dn, dn) != 0) {
+		struct sim_reading r = writing(host, &unread);
+
+		sim_reading_line(&r, dn, &host->live->devices[place->at]);
+	}
+}
+
+static int follow_device(struct sim_host *host, const char *name, const struct place *place,
+			 struct sim_error *err)
+{
+	struct db_error e = { 0 };
+	struct db_device d;
+	int rc = db_device_by_name(host->options.db, name, &d, &e);
+
+	if (rc == DB_ENOTFOUND) {
+		if (place)
+			went(host, place);
+		return 0;
+	}
+	if (rc)
+		return sim_fail_db(err, NULL, &e);
+	if (place) {
+		const struct sim_device now = {
+			.kind = d.device_class == DB_CLASS_ROUTE_POINT ? SIM_ROUTE_POINT
+				: d.model == DB_MODEL_CTI_PORT	       ? SIM_PORT
+								       : SIM_PHONE,
+			.model = d.model,
+			.sip = d.protocol == DB_PROTOCOL_SIP,
+			.udp = d.transport == DB_TRANSPORT_UDP,
+		};
+
+		if (!is_known(topology_of(host), &now, place->at))
+			rc = came(host, &d, place, err);
+		else
+			follow_line(host, &d, place);
+	} else {
+		rc = came(host, &d, NULL, err);
+	}
+	db_device_free(&d);
+	return rc;
+}
+
+static int follow_devices(struct sim_host *host, const struct name *devices, struct sim_error *err)
+{
+	struct place *places = places_new(topology_of(host));
+	int rc = 0;
+
+	for (const struct name *n = devices; n && !rc; n = n->hh.next) {
+		struct place *place;
+
+		HASH_FIND_STR(places, n->name, place);
+		rc = follow_device(host, n->name, place, err);
+	}
+	places_free(&places);
+	if (host->live)
+		close_gaps(host->live);
+	return rc;
+}
+
+/* ---- nodes and users ------------------------------------------------------------------- */
+
+static void rename_programs(struct sim_host *host)
+{
+	const struct sim_topology *t = host->options.topology;
+
+	for (size_t i = 0; i < host->programs_n; i++) {
+		struct sim_program *p = &host->programs[i];
+		const char *colon = strchr(p->name, ':');
+		char name[SIM_NAME_SIZE];
+
+		if (p->node > t->nodes_n || !*t->nodes[p->node - 1].name || !colon)
+			continue;
+		snprintf(name, sizeof(name), "%.40s%.20s", t->nodes[p->node - 1].name, colon);
+		memcpy(p->name, name, sizeof(name));
+	}
+}
+
+static bool nodes_differ(const struct sim_topology *t, const struct db_node *nodes, int n)
+{
+	size_t known = 0;
+
+	for (size_t i = 0; i < t->nodes_n; i++)
+		known += *t->nodes[i].name != '\0';
+	if (known != (size_t)n)
+		return true;
+	for (int i = 0; i < n; i++)
+		if (sim_topology_node(t, nodes[i].name) != nodes[i].node_id)
+			return true;
+	return false;
+}
+
+/* Locked just now: SIM_UNKNOWN, for it is worth another look. */
+static int unreadable(const struct db_error *e, struct sim_error *err)
+{
+	return sim_fail(err, e->code == DB_ELOCKED ? SIM_UNKNOWN : SIM_FAILED, "%s", e->text);
+}
+
+static int follow_nodes(struct sim_host *host, struct sim_error *err)
+{
+	struct db_node nodes[DB_NODES_MAX];
+	struct db_error e = { 0 };
+	int n = db_nodes(host->options.db, nodes, &e);
+	struct sim_reading r;
+
+	if (n < 0)
+		return unreadable(&e, err);
+	if (!nodes_differ(topology_of(host), nodes, n))
+		return 0;
+	r = writing(host, err);
+	if (sim_reading_nodes(&r) < 0 || sim_reading_groups(&r) < 0)
+		return -1;
+	rename_programs(host);
+	return host->ops->grown ? host->ops->grown(host, err) : 0;
+}
+
+static int follow_users(struct sim_host *host, struct sim_error *err)
+{
+	struct sim_reading r = writing(host, err);
+
+	if (sim_reading_users(&r) < 0)
+		return -1;
+	return host->ops->grown ? host->ops->grown(host, err) : 0;
+}
+
+static int follow_objects(struct sim_host *host, struct sim_error *err)
+{
+	struct db *db = host->options.db;
+	struct changes changes = { .last = host->change };
+	struct db_error e = { 0 };
+	int64_t last = db_last_change(db);
+	int rc = 0;
+
+	if (last == host->change)
+		return 0;
+	/* The table of changes was emptied: what is in it now is all new. */
+	if (last >= 0 && last < host->change)
+		host->change = 0;
+	if (db_changes_since(db, host->change, collect, &changes, &e) < 0)
+		return unreadable(&e, err);
+	host->groups_stale = host->groups_stale || changes.groups;
+	if (changes.nodes)
+		rc = follow_nodes(host, err);
+	if (!rc && changes.users)
+		rc = follow_users(host, err);
+	if (!rc && changes.devices)
+		rc = follow_devices(host, changes.devices, err);
+	free_names(&changes.devices);
+	if (!rc)
+		host->change = changes.last;
+	return rc;
+}
+
+int sim_host_follow(struct sim_host *host, struct sim_error *err)
+{
+	if (!host->options.db)
+		return 0;
+	return follow_objects(host, err) < 0 ? -1 : sim_host_follow_services(host, err);
+}

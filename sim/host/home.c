@@ -1,0 +1,87 @@
+/* Phones at home. */
+#include "sim/host/home.h"
+
+#include <stdlib.h>
+
+#include "common/msg/messages.h"
+#include "sdl/view/fields.h"
+#include "sim/topology/topology.h"
+#include "sim/host/history.h"
+
+struct homes {
+	const struct sim_topology *topology;
+	struct sim_history *history;
+	size_t next; /* event */
+	bool *home;  /* by device */
+	size_t missing;
+};
+
+/* The number of the node where a phone belongs now; 0 = nowhere. */
+static int home_of(const struct sim_topology *t, const struct sim_device *d)
+{
+	const struct sim_group *g = sim_topology_group_of(t, d);
+
+	for (size_t i = 0; i < g->nodes_n; i++) {
+		int node = sim_topology_node(t, g->nodes[i]);
+
+		if (t->nodes[node - 1].callmanager)
+			return node;
+	}
+	return 0;
+}
+
+/* Where the phone is registered now, by what it was answered; 0 = nowhere. */
+static int registered_at(uint16_t number, const ProtobufCMessage *m)
+{
+	if (number == SIG_StationRegisterAck)
+		return (int)((const StationRegisterAck *)m)->node;
+	return ((const SipRegisterOk *)m)->expires_s ? (int)((const SipRegisterOk *)m)->node : 0;
+}
+
+static void registered(struct homes *h, const struct sim_event *event)
+{
+	const struct sim_device *d = sim_topology_device(h->topology, event->label);
+	ProtobufCMessage *m;
+	size_t i;
+
+	if (!d)
+		return;
+	i = (size_t)(d - h->topology->devices);
+	m = sdl_fields_unpack(event->number, event->bytes, event->len);
+	if (m && !h->home[i] && registered_at(event->number, m) == home_of(h->topology, d)) {
+		h->home[i] = true;
+		h->missing--;
+	}
+	sdl_fields_free(&m);
+}
+
+static bool all_home(void *arg)
+{
+	struct homes *h = arg;
+
+	sim_history_update(h->history);
+	for (; h->next < sim_history_n(h->history); h->next++) {
+		const struct sim_event *event = sim_history_at(h->history, h->next);
+
+		if (event->kind == SIM_EVENT_SIGNAL &&
+		    (event->number == SIG_StationRegisterAck || event->number == SIG_SipRegisterOk))
+			registered(h, event);
+	}
+	return h->missing == 0;
+}
+
+size_t sim_phones_home(struct sim_host *host, struct sim_history *history, int64_t deadline_ns)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	struct homes h = { .topology = t,
+			   .history = history,
+			   .home = calloc(t->devices_n + 1, sizeof(bool)) };
+
+	if (!h.home)
+		abort();
+	for (size_t i = 0; i < t->devices_n; i++)
+		h.missing += t->devices[i].kind == SIM_PHONE && home_of(t, &t->devices[i]) > 0;
+	sim_host_until(host, all_home, &h, deadline_ns);
+	free(h.home);
+	return h.missing;
+}

@@ -1,0 +1,489 @@
+#include "sim/host/host_private.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/db/db.h"
+#include "common/msg/address.h"
+#include "common/msg/messages.h"
+#include "sdl/database.h"
+#include "sim/topology/topology.h"
+
+const char *sim_state_name(enum sim_state state)
+{
+	static const char *const names[] = { "down", "starting", "ready", "frozen" };
+
+	return names[state];
+}
+
+/* ---- programs ------------------------------------------------------------------------ */
+
+struct sim_program *sim_host_declare(struct sim_host *host, uint8_t node, uint16_t app,
+				     const char *name, const char *suffix)
+{
+	struct sim_program *p;
+
+	if (host->programs_n == SIM_PROGRAMS_MAX)
+		return NULL;
+	p = &host->programs[host->programs_n++];
+	snprintf(p->name, sizeof(p->name), "%.48s%s", name, suffix);
+	p->node = node;
+	p->app = app;
+	return p;
+}
+
+void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
+		   const struct sim_host_options *options)
+{
+	const struct sim_topology *t = options->topology;
+	struct param_set params;
+	bool phones = false;
+
+	assert(ops->start && ops->kill && ops->term && ops->freeze && ops->thaw && ops->post &&
+	       ops->now && ops->turn && ops->poke && ops->alarms);
+	host->ops = ops;
+	host->options = *options;
+	if (host->options.speed < 1)
+		host->options.speed = 1;
+	for (size_t i = 0; i < t->nodes_n; i++) {
+		uint8_t node = (uint8_t)(i + 1);
+
+		if (t->nodes[i].callmanager)
+			sim_host_declare(host, node, SDL_APP_CALLMANAGER, t->nodes[i].name,
+					 ":callmanager");
+		if (t->nodes[i].ctimanager)
+			sim_host_declare(host, node, SDL_APP_CTIMANAGER, t->nodes[i].name,
+					 ":ctimanager");
+	}
+	for (size_t i = 0; i < t->devices_n; i++)
+		phones = phones || t->devices[i].kind == SIM_PHONE;
+	if (phones)
+		sim_host_declare(host, SIM_NODE_PHONES, SDL_APP_PHONES, "phones", "");
+	host->change = options->db ? db_last_change(options->db) : 0;
+	sim_host_params(host, 0, &params);
+	host->secure_links = param_value(&params, PARAM_CLUSTER_SECURITY_MODE);
+}
+
+void sim_host_free(struct sim_host *host)
+{
+	for (size_t i = 0; i < host->programs_n; i++)
+		sim_app_free(host->apps[i]);
+	for (size_t i = 0; i < host->logs_n; i++)
+		if (host->logs[i].record)
+			sdl_record_destroy(&host->logs[i].record);
+	free(host->logs);
+	sim_host_points_free(host);
+	sim_topology_destroy(&host->live);
+}
+
+void sim_host_destroy(struct sim_host **host)
+{
+	if (!*host)
+		return;
+	(*host)->ops->destroy(*host);
+	*host = NULL;
+}
+
+/* SIGKILL is the harness's own, for who does not listen. Shells tell a signal as a status above 128. */
+static bool ended_badly(const char *end, bool spawned)
+{
+	int number;
+
+	if (sscanf(end, "ended with status %d", &number) == 1)
+		return number != 0 && !(spawned && number == 128 + SIGTERM);
+	return sscanf(end, "killed by signal %d", &number) == 1 && number != SIGKILL &&
+	       number != SIGTERM;
+}
+
+bool sim_host_end(struct sim_host *host, char *how, size_t size)
+{
+	if (!host->ops->end)
+		return false;
+	host->ops->end(host);
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (ended_badly(host->programs[i].end,
+				sim_host_spawned(host, &host->programs[i]))) {
+			snprintf(how, size, "%s %s", host->programs[i].name, host->programs[i].end);
+			return true;
+		}
+	return false;
+}
+
+bool sim_host_is_virtual(const struct sim_host *host)
+{
+	return host->ops->is_virtual;
+}
+
+const struct sim_host_options *sim_host_options(const struct sim_host *host)
+{
+	return &host->options;
+}
+
+int64_t sim_host_now(const struct sim_host *host)
+{
+	return host->ops->now(host);
+}
+
+int sim_host_fd(const struct sim_host *host)
+{
+	return host->ops->fd ? host->ops->fd(host) : -1;
+}
+
+void sim_host_poke(struct sim_host *host)
+{
+	host->ops->poke(host);
+}
+
+struct sdl_program *sim_host_running(struct sim_host *host, const struct sim_program *program)
+{
+	return host->ops->running ? host->ops->running(host, program) : NULL;
+}
+
+uint64_t sim_host_trace_hash(const struct sim_host *host)
+{
+	return host->ops->hash ? host->ops->hash(host) : 0;
+}
+
+uint64_t sim_host_signals(const struct sim_host *host)
+{
+	return host->ops->signals ? host->ops->signals(host) : 0;
+}
+
+char *sim_host_alarms(struct sim_host *host)
+{
+	return host->ops->alarms(host);
+}
+
+struct sim_program *sim_host_programs(struct sim_host *host, size_t *n)
+{
+	*n = host->programs_n;
+	return host->programs;
+}
+
+void sim_app_full_name(const char *name, char *full, size_t size)
+{
+	snprintf(full, size, "%s%.59s", strchr(name, ':') ? "" : "app:", name);
+}
+
+struct sim_program *sim_host_program(struct sim_host *host, const char *name)
+{
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (!strcmp(host->programs[i].name, name))
+			return &host->programs[i];
+	return NULL;
+}
+
+struct sim_program *sim_host_program_at(struct sim_host *host, uint8_t node, uint16_t app)
+{
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].node == node && host->programs[i].app == app)
+			return &host->programs[i];
+	return NULL;
+}
+
+static int no_target(struct sim_host *host, const char *target, struct sim_error *err)
+{
+	char names[600] = "";
+	size_t n = 0;
+
+	for (size_t i = 0; i < host->programs_n && n < sizeof(names) - 80; i++) {
+		int more = host->programs[i].removed
+				   ? 0
+				   : snprintf(names + n, sizeof(names) - n, "%s%s", n ? ", " : "",
+					      host->programs[i].name);
+
+		n += more > 0 ? (size_t)more : 0;
+	}
+	return sim_fail(err, SIM_USAGE, "there is no '%s' in this cluster; it has %s", target,
+			names);
+}
+
+int sim_host_target(struct sim_host *host, const char *target,
+		    struct sim_program *found[SIM_PROGRAMS_MAX], struct sim_error *err)
+{
+	int node = sim_topology_node(host->options.topology, target);
+	int n = 0;
+
+	for (size_t i = 0; i < host->programs_n; i++) {
+		struct sim_program *p = &host->programs[i];
+
+		if (!p->removed && (!strcmp(p->name, target) || (node > 0 && p->node == node)))
+			found[n++] = p;
+	}
+	return n ? n : no_target(host, target, err);
+}
+
+bool sim_host_links_to(const struct sim_host *host, const struct sim_program *program,
+		       const struct sim_program *peer)
+{
+	(void)host;
+	if (program->app == SDL_APP_CTI || peer == program || peer->removed)
+		return false;
+	return peer->app == SDL_APP_CALLMANAGER ||
+	       (peer->app == SDL_APP_CTIMANAGER && program->app == SDL_APP_CALLMANAGER);
+}
+
+unsigned sim_host_links(const struct sim_host *host, const struct sim_program *program,
+			struct sdl_pid *peers, unsigned max)
+{
+	unsigned n = 0;
+
+	for (size_t i = 0; i < host->programs_n && n < max; i++) {
+		const struct sim_program *p = &host->programs[i];
+
+		if (sim_host_links_to(host, program, p))
+			peers[n++] = (struct sdl_pid){ .node = p->node, .app = p->app };
+	}
+	return n;
+}
+
+/* lock_database affects a program only after it has read its parameters. */
+static bool database_params(const struct sim_host *host, uint8_t node, struct param_set *params)
+{
+	struct db *db = host->options.db;
+	int rc;
+
+	if (host->damage & DB_LOCKED)
+		db_break(db, host->damage & ~(unsigned)DB_LOCKED);
+	rc = sdl_database_params(db, node, params, NULL);
+	if (host->damage & DB_LOCKED)
+		db_break(db, host->damage);
+	return rc == 0;
+}
+
+void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set *params)
+{
+	const struct sim_topology *t = host->options.topology;
+	bool from_database;
+
+	param_set_defaults(params);
+	params->speed = host->options.speed;
+	from_database = host->options.db && database_params(host, node, params);
+	for (size_t i = 0; i < t->parameters_n; i++) {
+		char why[200];
+		enum param_id id = param_by_name(NULL, t->parameters[i].name);
+
+		if (id != PARAM_IDS &&
+		    (!from_database || param_def(id)->service == PARAM_JTAPI_INI))
+			param_set_parse(params, id, t->parameters[i].value, why, sizeof(why));
+	}
+}
+
+/* ---- what programs say --------------------------------------------------------------- */
+
+void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim_state state)
+{
+	program->state = state;
+	program->since_ns = sim_host_now(host);
+}
+
+void sim_host_plug(struct sim_host *host, struct sim_program *program, const struct sim_device *d)
+{
+	const struct sim_topology *t = host->options.topology;
+	const struct sim_group *g = sim_topology_group_of(t, d);
+	uint32_t group[SIM_TOPOLOGY_MEMBERS];
+	struct sim_error err;
+	PhonePlug plug = PHONE_PLUG__INIT;
+
+	plug.phone = (char *)(uintptr_t)d->name;
+	plug.model = (uint32_t)d->model;
+	for (size_t i = 0; g && i < g->nodes_n; i++)
+		group[i] = (uint32_t)sim_topology_node(t, g->nodes[i]);
+	plug.group = group;
+	plug.n_group = g ? g->nodes_n : 0;
+	plug.has_sip = plug.has_enbloc = plug.has_udp = true;
+	plug.sip = d->sip;
+	plug.enbloc = d->enbloc;
+	plug.udp = d->udp;
+	sim_host_post(host, program, PHONES_PHONE_INIT, SIG_PhonePlug, &plug, &err);
+}
+
+/* Each CallManager has a software conference bridge. */
+static void plug_bridge(struct sim_host *host, struct sim_program *program, uint32_t node)
+{
+	char name[16];
+	struct sim_error err;
+	PhonePlug plug = PHONE_PLUG__INIT;
+
+	snprintf(name, sizeof(name), "CFB_%u", (unsigned)node);
+	plug.phone = name;
+	plug.model = 50;
+	plug.group = &node;
+	plug.n_group = 1;
+	sim_host_post(host, program, PHONES_PHONE_INIT, SIG_PhonePlug, &plug, &err);
+}
+
+/* Phones exist from when their program is ready and can read of them; not from within its own turn. */
+static void plug_phones(struct sim_host *host)
+{
+	const struct sim_topology *t = host->options.topology;
+	struct sim_program *p = sim_host_program(host, "phones");
+
+	if (p && p->state != SIM_READY)
+		return;
+	host->plug = false;
+	for (size_t i = 0; p && i < t->nodes_n; i++)
+		if (*t->nodes[i].name)
+			plug_bridge(host, p, (uint32_t)i + 1);
+	for (size_t i = 0; p && i < t->devices_n; i++)
+		if (t->devices[i].kind == SIM_PHONE)
+			sim_host_plug(host, p, &t->devices[i]);
+}
+
+void sim_host_plug_bridge(struct sim_host *host, uint8_t node)
+{
+	struct sim_program *p = sim_host_program(host, "phones");
+
+	if (p && !host->plug && (p->state == SIM_READY || p->state == SIM_FROZEN))
+		plug_bridge(host, p, node);
+}
+
+void sim_host_control(struct sim_host *host, struct sim_program *program,
+		      const struct sdl_envelope *e)
+{
+	if (e->number == SIG_Ready && !program->was_ready) {
+		program->was_ready = true;
+		if (program->state == SIM_STARTING) /* else frozen since it said so */
+			sim_host_state(host, program, SIM_READY);
+		host->plug = host->plug || program->app == SDL_APP_PHONES;
+	}
+	if (e->number == SIG_PointMet)
+		sim_host_point_met(host, program, e);
+	if (host->listener)
+		host->listener(host->listener_arg, program, e);
+}
+
+/* As a crash point does: on the virtual host, on the real one. */
+static bool killed_itself(const char *how)
+{
+	return !strcmp(how, "killed at a crash point") || !strncmp(how, "killed by signal 9 ", 19);
+}
+
+void sim_host_ended(struct sim_host *host, struct sim_program *program, const char *how)
+{
+	/* Somebody's program may have done what it was there for. */
+	if (sim_host_spawned(host, program) && !strcmp(how, "ended with status 0"))
+		program->ordered = true;
+	snprintf(program->end, sizeof(program->end), "%s", how);
+	program->pid = 0;
+	program->was_ready = false;
+	if (program->doomed && !program->ordered && killed_itself(how)) {
+		program->ordered = true;
+		sim_host_note(host, "crash %s", program->name);
+	}
+	sim_host_state(host, program, SIM_DOWN);
+	if (!program->ordered && !host->broken)
+		host->broken = program;
+	sim_host_died(host, program, how);
+}
+
+void sim_host_listen(struct sim_host *host, sim_listener *listener, void *arg)
+{
+	host->listener = listener;
+	host->listener_arg = arg;
+}
+
+struct sim_program *sim_host_broken(struct sim_host *host)
+{
+	struct sim_program *p = host->broken;
+
+	host->broken = NULL;
+	return p;
+}
+
+/* ---- time ---------------------------------------------------------------------------- */
+
+/* What was put off while programs were at work. */
+static void catch_up(struct sim_host *host)
+{
+	if (host->plug)
+		plug_phones(host);
+	if (host->restart)
+		sim_host_restart(host);
+	if (host->met_n)
+		sim_host_do_points(host);
+}
+
+enum sim_until sim_host_turn(struct sim_host *host, int64_t deadline_ns)
+{
+	catch_up(host);
+	return host->ops->turn(host, deadline_ns, false);
+}
+
+enum sim_until sim_host_until(struct sim_host *host, bool (*done)(void *arg), void *arg,
+			      int64_t deadline_ns)
+{
+	for (;;) {
+		enum sim_until turn;
+
+		catch_up(host);
+		if (done && done(arg))
+			return SIM_DONE;
+		if (host->options.interrupted && *host->options.interrupted)
+			return SIM_DEADLINE;
+		if (host->broken)
+			return SIM_BROKEN;
+		turn = host->ops->turn(host, deadline_ns, done != NULL);
+		if (turn == SIM_DONE && sim_host_now(host) < deadline_ns)
+			continue;
+		if (host->restart)
+			sim_host_restart(host);
+		if (done && done(arg))
+			return SIM_DONE;
+		return host->broken ? SIM_BROKEN : turn == SIM_AT_REST ? SIM_AT_REST : SIM_DEADLINE;
+	}
+}
+
+static bool all_ready(void *arg)
+{
+	struct sim_host *host = arg;
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].state == SIM_STARTING)
+			return false;
+	return true;
+}
+
+/* late: a program that is not ready, or NULL. */
+static int not_met(struct sim_host *host, const struct sim_program *late, struct sim_error *err)
+{
+	char names[200];
+
+	if (host->ops->differ && host->ops->differ(host, names, sizeof(names)))
+		return sim_fail(err, SIM_USAGE,
+				"%s: of another build than rehome, so they do not understand each "
+				"other; build or install all of them anew (make)",
+				names);
+	if (late)
+		return sim_fail(err, SIM_FAILED, "%s is not ready in time", late->name);
+	return sim_fail(err, SIM_FAILED, "the programs are ready, but have not all met in time");
+}
+
+int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)
+{
+	int64_t begun = sim_host_now(host);
+	struct sim_program *p;
+	enum sim_until until;
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (sim_host_start(host, &host->programs[i], err) < 0)
+			return -1;
+	until = sim_host_until(host, all_ready, host, deadline_ns);
+	if (until == SIM_DONE)
+		until = host->broken ? SIM_BROKEN : sim_host_meet(host, deadline_ns);
+	host->pace.ready_ns = sim_host_now(host) - begun;
+	if (until == SIM_DONE)
+		return sim_host_start_apps(host, deadline_ns, err);
+	if (until == SIM_BROKEN) {
+		p = sim_host_broken(host);
+		/* A program that refuses to start has said why, and says so by status 2. */
+		return sim_fail(err, strstr(p->end, "status 2") ? SIM_USAGE : SIM_FAILED,
+				"%s did not start: %s", p->name, p->end);
+	}
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].state == SIM_STARTING)
+			return not_met(host, &host->programs[i], err);
+	return not_met(host, NULL, err);
+}

@@ -1,0 +1,323 @@
+/* The applications of a host: programs that are declared while it runs. */
+#include "sim/host/host_private.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include "common/db/db.h"
+#include "sim/app/kind.h"
+#include "sim/host/activation.h"
+#include "sim/topology/topology.h"
+
+static char *copy(const char *text)
+{
+	char *c = strdup(text);
+
+	if (!c)
+		abort();
+	return c;
+}
+
+/* Ends with NULL, as the list does. */
+static char **copy_list(const char *const *list)
+{
+	size_t n = 0;
+	char **copies;
+
+	while (list && list[n])
+		n++;
+	copies = calloc(n + 1, sizeof(*copies));
+	if (!copies)
+		abort();
+	for (size_t i = 0; i < n; i++)
+		copies[i] = copy(list[i]);
+	return copies;
+}
+
+static void free_list(char **list)
+{
+	for (char **text = list; text && *text; text++)
+		free(*text);
+	free(list);
+}
+
+void sim_app_free(struct sim_app *app)
+{
+	if (!app)
+		return;
+	free_list(app->command);
+	free_list(app->environment);
+	free(app->user);
+	free(app->password);
+	free(app->name);
+	free(app->instance);
+	free(app->key);
+	free(app->config);
+	free(app->clock);
+	sim_memory_free(&app->memory);
+	free(app);
+}
+
+struct sim_app *sim_host_app_of(const struct sim_host *host, const struct sim_program *program)
+{
+	return host->apps[program - host->programs];
+}
+
+bool sim_host_spawned(const struct sim_host *host, const struct sim_program *program)
+{
+	const struct sim_app *app = sim_host_app_of(host, program);
+
+	return app && app->command;
+}
+
+const char *sim_app_interface(const struct sim_app *app)
+{
+	return sim_app_interface_name(app->kind);
+}
+
+const char *sim_app_program_name(const struct sim_app *app)
+{
+	return app->shipped ? app->shipped->name : "ctiapp";
+}
+
+const char *sim_host_app_kind(struct sim_host *host, const struct sim_program *program)
+{
+	const struct sim_app *app = sim_host_app_of(host, program);
+
+	return app && app->shipped ? app->shipped->name : NULL;
+}
+
+const char *sim_host_app_device(struct sim_host *host, const struct sim_program *program)
+{
+	const struct sim_app *app = sim_host_app_of(host, program);
+
+	return app && app->shipped && app->shipped->device ? app->shipped->device(app->settings)
+							   : NULL;
+}
+
+static int read_kind(const struct sim_app_spec *spec, struct sim_app *app, struct sim_error *err)
+{
+	struct sim_app_setup setup;
+	int result = sim_app_spec_read(spec, &setup, err);
+
+	app->kind = setup.kind;
+	app->shipped = setup.shipped;
+	app->memory = setup.memory;
+	app->settings = setup.settings;
+	app->config = setup.config;
+	app->clock = spec->clock ? copy(spec->clock) : NULL;
+	if (app->shipped)
+		app->lasting = sim_memory_alloc(app->memory, app->shipped->lasting_size + 1);
+	return result;
+}
+
+static int app_make(struct sim_host *host, const struct sim_app_spec *spec, struct sim_app *app,
+		    struct sim_error *err)
+{
+	const struct sim_topology *t = host->options.topology;
+	const struct sim_user *user = spec->user ? sim_topology_user(t, spec->user) : NULL;
+	const char *password = spec->password		? spec->password
+			       : user && user->password ? user->password
+							: NULL;
+
+	if (read_kind(spec, app, err) < 0)
+		return -1;
+	if (!password && spec->user)
+		return sim_fail(err, SIM_USAGE,
+				"application %s: the topology has no %s %s, so it needs a password",
+				spec->name, user ? "password of user" : "user", spec->user);
+	if (spec->ctimanagers_n < 1 || spec->ctimanagers_n > 10)
+		return sim_fail(err, SIM_USAGE,
+				"application %s has %zu CTIManagers: allowed are 1 to 10",
+				spec->name, spec->ctimanagers_n);
+	for (size_t i = 0; i < spec->ctimanagers_n; i++) {
+		int node = sim_topology_node(t, spec->ctimanagers[i]);
+
+		if (!node)
+			return sim_fail(err, SIM_USAGE, "application %s: there is no node %s",
+					spec->name, spec->ctimanagers[i]);
+		app->ctimanagers[app->ctimanagers_n++] = (uint8_t)node;
+	}
+	app->user = copy(spec->user ? spec->user : "");
+	app->password = copy(password ? password : "");
+	app->name = copy(spec->name);
+	app->instance = copy(spec->instance ? spec->instance : spec->name);
+	app->key = spec->key ? copy(spec->key) : NULL;
+	app->heartbeat_s = spec->heartbeat_s;
+	app->callbacks = spec->callbacks;
+	if (spec->command) {
+		app->command = copy_list(spec->command);
+		app->environment = copy_list(spec->environment);
+	}
+	return 0;
+}
+
+/* By a program of ours, or by an application that somebody else has started. */
+static bool taken(struct sim_host *host, uint8_t node)
+{
+	return sim_host_program_at(host, node, SDL_APP_CTI) ||
+	       (!sim_host_is_virtual(host) &&
+		sdl_real_taken((uint8_t)host->options.cluster, node, SDL_APP_CTI));
+}
+
+int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
+		 struct sim_program **program, struct sim_error *err)
+{
+	struct sim_program *p;
+	struct sim_app *app;
+	char name[SIM_NAME_SIZE];
+	uint8_t node = SIM_NODE_APP_FIRST;
+
+	snprintf(name, sizeof(name), "app:%.48s", spec->name);
+	if (!*spec->name || strpbrk(spec->name, " /:") || strlen(spec->name) > 40)
+		return sim_fail(err, SIM_USAGE, "'%s' cannot be the name of an application",
+				spec->name);
+	p = sim_host_program(host, name);
+	if (p && p->state != SIM_DOWN)
+		return sim_fail(err, SIM_USAGE,
+				"there is an application %s already: 'rehome kill %s' ends it",
+				spec->name, name);
+	if (spec->command && sim_host_is_virtual(host))
+		return sim_fail(err, SIM_USAGE,
+				"application %s: programs of this machine are for the real host",
+				spec->name);
+	if (spec->callbacks && !sim_host_is_virtual(host))
+		return sim_fail(err, SIM_USAGE,
+				"application %s: on the real host it is a program of its own",
+				spec->name);
+	app = calloc(1, sizeof(*app));
+	if (!app)
+		abort();
+	if (app_make(host, spec, app, err) < 0) {
+		sim_app_free(app);
+		return -1;
+	}
+	while (!p && node < SDL_NODE_OTHERS_MAX && taken(host, node))
+		node++;
+	/* One that has ended leaves its place to the next of that name. */
+	if (p)
+		sim_app_free(host->apps[p - host->programs]);
+	else
+		p = sim_host_declare(host, node, SDL_APP_CTI, name, "");
+	if (!p) {
+		sim_app_free(app);
+		return sim_fail(err, SIM_USAGE, "more than %d programs", SIM_PROGRAMS_MAX);
+	}
+	host->apps[p - host->programs] = app;
+	*program = p;
+	return sim_host_start(host, p, err);
+}
+
+/* ---- services of nodes ---------------------------------------------------------------- */
+
+static int broken(const struct db_error *e, struct sim_error *err)
+{
+	return sim_fail(err, SIM_FAILED, "user " SIM_SERVICE_USER ": %s", e->text);
+}
+
+/* The field's own application user, who may control all devices; an administrator may take that away. He
+ * has another password in each run, which nobody needs to know. */
+static int make_service_user(struct sim_host *host, struct sim_error *err)
+{
+	static const unsigned groups[] = { DB_GROUP_CTI_ENABLED, DB_GROUP_CONTROL_ALL };
+	char *password = host->service_password;
+	const struct db_user_spec spec = { .userid = SIM_SERVICE_USER,
+					   .application = true,
+					   .password = password };
+	struct db *db = host->options.db;
+	struct db_error e = { 0 };
+	struct db_user user;
+	uint64_t random[2] = { 0 };
+
+	if (*password)
+		return 0;
+	if (!sim_host_is_virtual(host) && getrandom(random, sizeof(random), 0) != sizeof(random))
+		return sim_fail(err, SIM_UNKNOWN, "no random numbers: %s", strerror(errno));
+	snprintf(password, sizeof(host->service_password), "%016llx%016llx",
+		 (unsigned long long)random[0], (unsigned long long)random[1]);
+	switch (db_user_by_id(db, SIM_SERVICE_USER, &user, &e)) {
+	case 0:
+		return db_set_password(db, SIM_SERVICE_USER, password, DB_COST_MINIMAL, &e)
+			       ? broken(&e, err)
+			       : 0;
+	case DB_ENOTFOUND:
+		break;
+	default:
+		return broken(&e, err);
+	}
+	if (db_add_user(db, &spec, &e))
+		return broken(&e, err);
+	for (size_t i = 0; i < sizeof(groups) / sizeof(groups[0]); i++)
+		if (db_join_group(db, SIM_SERVICE_USER, db_group_name(groups[i]), &e))
+			return broken(&e, err);
+	return 0;
+}
+
+int sim_host_service(struct sim_host *host, struct sim_program *p, const char *kind,
+		     struct sim_error *err)
+{
+	const struct sim_topology *t = host->options.topology;
+	const char *managers[10];
+	struct sim_app_spec spec = { .name = p->name,
+				     .user = SIM_SERVICE_USER,
+				     .password = host->service_password,
+				     .kind = kind,
+				     .ctimanagers = managers };
+	struct sim_app *app;
+
+	if (make_service_user(host, err) < 0)
+		return -1;
+	/* That of its own node first. */
+	for (size_t i = 0; i < t->nodes_n && spec.ctimanagers_n < 10; i++) {
+		size_t at = (p->node - 1u + i) % t->nodes_n;
+
+		if (t->nodes[at].ctimanager)
+			managers[spec.ctimanagers_n++] = t->nodes[at].name;
+	}
+	app = calloc(1, sizeof(*app));
+	if (!app)
+		abort();
+	if (app_make(host, &spec, app, err) < 0) {
+		sim_app_free(app);
+		return -1;
+	}
+	host->apps[p - host->programs] = app;
+	return 0;
+}
+
+/* ---- those of the topology ------------------------------------------------------------ */
+
+static bool left_start(void *arg)
+{
+	const struct sim_program *p = arg;
+
+	return p->state != SIM_STARTING;
+}
+
+int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)
+{
+	const struct sim_topology *t = host->options.topology;
+	bool services = false;
+
+	for (size_t i = 0; i < t->nodes_n; i++)
+		services = services || t->nodes[i].webdialer;
+	if (services && sim_host_follow_services(host, err) < 0)
+		return -1;
+	for (size_t i = 0; i < t->apps_n; i++) {
+		struct sim_app_spec spec;
+		struct sim_program *p;
+
+		sim_app_spec_of(&t->apps[i], &spec);
+		if (sim_host_app(host, &spec, &p, err) < 0)
+			return -1;
+		sim_host_until(host, left_start, p, deadline_ns);
+		if (p->state != SIM_READY) {
+			sim_host_broken(host);
+			return sim_fail(err, SIM_FAILED, "%s did not start: %s", p->name, p->end);
+		}
+	}
+	return 0;
+}

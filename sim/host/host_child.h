@@ -1,0 +1,53 @@
+/* host_child.h - a program of the real host: a process of the operating system, with its control channel.
+ * Only for host_real.c, whose operations most of these are (host.h says what each does).
+ */
+#ifndef SIM_HARNESS_HOST_CHILD_H
+#define SIM_HARNESS_HOST_CHILD_H
+
+#include <limits.h>
+
+#include "sim/host/host.h"
+#include "sim/host/spawned.h"
+
+struct host_child {
+	int pidfd;	 /* -1: it does not run */
+	int control;	 /* -1: nobody is there */
+	unsigned echoes; /* SDL_CONTROL_ECHO that came back */
+	bool joining;	 /* the control channel is somebody's who has not said hello */
+	struct spawned spawned;
+};
+
+struct host_real {
+	struct sim_host host;
+	int epoll;	   /* data.u64: index of the program * 2, + 1 for its control channel */
+	int64_t looked_ns; /* for stops */
+	struct host_child children[SIM_PROGRAMS_MAX];
+	char programs[PATH_MAX]; /* the folder they are in */
+};
+
+struct host_real *host_real_of(const struct sim_host *host);
+int64_t host_real_now(const struct sim_host *host);
+
+int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_error *err);
+int host_child_kill(struct sim_host *host, struct sim_program *p, struct sim_error *err);
+int host_child_term(struct sim_host *host, struct sim_program *p, struct sim_error *err);
+int host_child_freeze(struct sim_host *host, struct sim_program *p, struct sim_error *err);
+int host_child_thaw(struct sim_host *host, struct sim_program *p, struct sim_error *err);
+int host_child_post(struct sim_host *host, struct sim_program *p, const struct sdl_envelope *e,
+		    struct sim_error *err);
+void host_child_taken(struct sim_host *host, struct sim_program *p);
+void host_child_go_on(struct sim_host *host, struct sim_program *p);
+void host_child_damage(struct sim_host *host, struct sim_program *p, unsigned how);
+/* It looks into the database. */
+void host_child_poke(struct sim_host *host, const struct sim_program *p);
+
+/* Something came from its control channel, or, if not, its end did. */
+void host_child_happened(struct sim_host *host, struct sim_program *p, bool control);
+/* A stop that nobody ordered: somebody else's hand on the machine. */
+void host_child_look_for_stops(struct sim_host *host);
+/* Kills it where it still runs, and lets go of all that belongs to it. */
+void host_child_end(struct sim_host *host, struct sim_program *p);
+/* Sends the signal to it and to whatever it has started. */
+int host_child_strike(const struct sim_program *p, int number);
+
+#endif

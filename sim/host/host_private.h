@@ -1,0 +1,204 @@
+/* host_private.h - what the two hosts fill in, and what they share. */
+#ifndef SIM_HARNESS_HOST_PRIVATE_H
+#define SIM_HARNESS_HOST_PRIVATE_H
+
+#include "sim/host/host.h"
+
+/* The only times at which a program is waited for inside a fault: it was told by a signal of the
+ * operating system that cannot be refused. */
+#define SIM_STRIKE_NS 5000000000LL
+
+struct sim_host_ops { /* those that one host has not are NULL there */
+	bool is_virtual;
+	/* The program's state and `ordered` are set by the caller. */
+	int (*start)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	int (*kill)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	int (*term)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	int (*freeze)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	int (*thaw)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	int (*post)(struct sim_host *host, struct sim_program *program,
+		    const struct sdl_envelope *e, struct sim_error *err);
+	/* Virtual host: a LinkFault or CrashPoint is in force when the call returns. */
+	void (*line)(struct sim_host *host, struct sim_program *program,
+		     const struct LinkFault *fault);
+	void (*point)(struct sim_host *host, struct sim_program *program,
+		      const struct CrashPoint *point);
+	/* Real host: waits, not for ever, until the program has taken what was posted. */
+	void (*taken)(struct sim_host *host, struct sim_program *program);
+	/* Real host: a program that stands at a point may go on. */
+	void (*go_on)(struct sim_host *host, struct sim_program *program);
+	/* The database of that program; NULL: its programs share that of the harness. */
+	void (*damage)(struct sim_host *host, struct sim_program *program, unsigned how);
+	/* NULL: its programs have the machine's clock. */
+	void (*skew)(struct sim_host *host, struct sim_program *program, int32_t ppm);
+	int64_t (*now)(const struct sim_host *host);
+	/* Goes on until something happened (SIM_DONE) or the deadline has come; `watched`: somebody
+	 * looks at records, which grow without an event. */
+	enum sim_until (*turn)(struct sim_host *host, int64_t deadline_ns, bool watched);
+	int (*fd)(const struct sim_host *host);
+	void (*poke)(struct sim_host *host);
+	struct sdl_program *(*running)(struct sim_host *host, const struct sim_program *program);
+	uint64_t (*hash)(const struct sim_host *host);
+	uint64_t (*signals)(const struct sim_host *host);
+	char *(*alarms)(struct sim_host *host);
+	void (*end)(struct sim_host *host); /* NULL = destroy does it */
+	/* Names of programs that are of another build; false: none. */
+	bool (*differ)(struct sim_host *host, char *names, size_t size);
+	/* There are nodes or users that are new. */
+	int (*grown)(struct sim_host *host, struct sim_error *err);
+	void (*destroy)(struct sim_host *host);
+};
+
+/* An application as it was asked for; its texts are owned. */
+struct sim_app {
+	char *name;
+	char *user;
+	char *password;
+	char *instance;
+	char *key; /* NULL = in the clear */
+	uint8_t ctimanagers[10];
+	size_t ctimanagers_n;
+	int heartbeat_s;
+	int kind; /* enum cti_kind */
+	/* One that ships with the cluster; NULL: it takes commands. */
+	const struct sim_app_kind *shipped;
+	struct sim_memory *memory; /* of its settings */
+	const void *settings;
+	void *lasting;			 /* what outlives it on the virtual host */
+	char *config;			 /* the text of its file */
+	char *clock;			 /* NULL = the host's */
+	const struct cti_app *callbacks; /* borrowed; NULL = the one that takes commands */
+	char **command;			 /* a program of somebody's; NULL = one of ours */
+	char **environment;		 /* what it is told in addition */
+};
+
+/* One record; on the real host there is one for each incarnation of each program. */
+struct sim_log {
+	struct sdl_record *record; /* NULL: its file is not there yet */
+	char path[256];		   /* "": in memory */
+	char name[SIM_NAME_SIZE * 2];
+	const struct sim_program *program; /* its writer; NULL = the harness, or all */
+};
+
+struct sim_device;
+struct sim_app_kind;
+struct sim_memory;
+
+struct sim_host {
+	const struct sim_host_ops *ops;
+	struct sim_host_options options;
+	struct sim_program programs[SIM_PROGRAMS_MAX];
+	struct sim_app *apps[SIM_PROGRAMS_MAX]; /* of programs that are applications */
+	char service_password
+		[40]; /* of the user that services of nodes log in as; "" = not made yet */
+	size_t programs_n;
+	struct sim_log *logs; /* the first one is the harness's own, or the one that all share */
+	size_t logs_n;
+	struct sim_reader *readers;
+	struct sim_program *broken;
+	bool restart; /* a service is to be started again */
+	bool ending;  /* nothing is, any more */
+	struct pace {
+		int64_t ready_ns; /* how long it took until all programs were ready */
+		int64_t lag_ns;	 /* how much later than asked for the harness was woken, at worst */
+		int64_t late_ns; /* the last lag that was too much, and when it was */
+		int64_t late_at_ns;
+		struct lost { /* to all programs, and the harness, together: see pace.c */
+			int64_t waited_ns[SIM_PROGRAMS_MAX + 1]; /* when last looked at */
+			pid_t pids[SIM_PROGRAMS_MAX + 1];
+			int64_t looked_ns;	   /* when that was */
+			int64_t since_ns;	   /* of this second; 0: not looked at yet */
+			int64_t now_ns, before_ns; /* in this second, and the one before */
+			int64_t much_ns; /* the last time that it was too much, and when it was */
+			int64_t much_at_ns;
+		} lost;
+	} pace;
+	/* See follow.c: the topology as it is by now, NULL = as it was; up to where changes of the database
+	 * were followed. */
+	struct sim_topology *live;
+	size_t live_room;
+	bool groups_stale;
+	int64_t change;
+	bool plug; /* the phones program has become ready: its phones are to be plugged in */
+	sim_listener *listener;
+	void *listener_arg;
+	uint64_t fault_seq;
+	struct sim_point *points; /* point.c; a point's number is its place here and one */
+	size_t points_n;
+	struct sim_met { /* by programs that stand there until it is their turn */
+		struct sim_program *program;
+		uint32_t point;
+	} * met;
+	size_t met_n;
+	bool secure_links; /* fixed at cluster start: both ends of a link must agree */
+	bool standing;
+	unsigned damage;
+};
+
+/* Fills what both hosts share; declares the programs of the topology. */
+void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
+		   const struct sim_host_options *options);
+void sim_host_free(struct sim_host *host);
+/* A program that does not run yet; NULL: there are too many. */
+struct sim_program *sim_host_declare(struct sim_host *host, uint8_t node, uint16_t app,
+				     const char *name, const char *suffix);
+
+/* The programs that this one links to from its start. Returns how many. */
+unsigned sim_host_links(const struct sim_host *host, const struct sim_program *program,
+			struct sdl_pid *peers, unsigned max);
+bool sim_host_links_to(const struct sim_host *host, const struct sim_program *program,
+		       const struct sim_program *peer);
+/* The hardware of a phone, and the conference bridge of a node, into the program phones. */
+void sim_host_plug(struct sim_host *host, struct sim_program *phones, const struct sim_device *d);
+void sim_host_plug_bridge(struct sim_host *host, uint8_t node);
+/* The interface that it uses: "JTAPI", "TAPI", "DIRECT". */
+const char *sim_app_interface(const struct sim_app *app);
+/* Its program: "ctiapp", "autoattendant". */
+const char *sim_app_program_name(const struct sim_app *app);
+void sim_app_free(struct sim_app *app); /* may be NULL */
+struct sim_app *sim_host_app_of(const struct sim_host *host, const struct sim_program *program);
+/* Somebody's program (c:spawn): what it does, and when it ends, is its own affair. */
+bool sim_host_spawned(const struct sim_host *host, const struct sim_program *program);
+
+/* The program is a service of its node that is an application of that kind (webdialer). */
+int sim_host_service(struct sim_host *host, struct sim_program *program, const char *kind,
+		     struct sim_error *err);
+/* Starts the applications of the topology, and waits until they run. */
+int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
+
+/* Waits until all programs that link to each other have met. */
+enum sim_until sim_host_meet(struct sim_host *host, int64_t deadline_ns);
+
+/* point.c: what a program that stands there waits for; the same for all that have said so; PointMet. */
+void sim_host_do_point(struct sim_host *host, struct sim_program *program, uint32_t number);
+void sim_host_do_points(struct sim_host *host);
+void sim_host_point_met(struct sim_host *host, struct sim_program *program,
+			const struct sdl_envelope *e);
+void sim_host_points_free(struct sim_host *host);
+
+/* restart.c: it ended, and may have to be started again; those that have to be, are. */
+void sim_host_died(struct sim_host *host, struct sim_program *program, const char *how);
+void sim_host_restart(struct sim_host *host);
+
+/* The harness was woken so much later than it had asked for. */
+void sim_host_late(struct sim_host *host, int64_t late_ns);
+/* Real host, ten times a second: looks how long everybody waits for a processor. */
+void sim_host_pace_look(struct sim_host *host);
+
+/* What hosts report. */
+void sim_host_control(struct sim_host *host, struct sim_program *program,
+		      const struct sdl_envelope *e);
+void sim_host_ended(struct sim_host *host, struct sim_program *program, const char *how);
+void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim_state state);
+
+/* The parameters for a program that starts on `node` now, on either host: the database's values for
+ * the cluster and that node, the topology's jtapi.ini values, and the speed. */
+void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set *params);
+
+/* Adds a log; its record may come later. */
+struct sim_log *sim_host_log(struct sim_host *host, struct sdl_record *record, const char *path,
+			     const char *name);
+/* Shrinks the records of a program's earlier starts, and deletes the oldest beyond the limits. */
+void sim_host_prune_logs(struct sim_host *host, const struct sim_program *program);
+
+#endif

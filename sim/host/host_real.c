@@ -1,0 +1,231 @@
+/* The real host: one operating-system process per program, faults by the kernel's own means.
+ *
+ * Each program has a control channel (a socket of packets, descriptor 3 in the program): envelopes
+ * both ways, and its end is the end of the other side. A program's death is seen on its pidfd, at
+ * once. What is done to one program is in host_child.c. */
+#include "sim/host/host_child.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "sdl/log_file.h"
+#include "sdl/real.h"
+#include "sim/host/builds.h"
+#include "sim/topology/topology.h"
+
+#define LOOK_NS	   2000000   /* how often records are looked at while somebody waits for them */
+#define STOPS_NS   100000000 /* how often stops that nobody ordered are looked for */
+#define OWN_RECORD (1u << 20)
+
+struct host_real *host_real_of(const struct sim_host *host)
+{
+	return (struct host_real *)(uintptr_t)host;
+}
+
+int64_t host_real_now(const struct sim_host *host)
+{
+	struct timespec t;
+
+	(void)host;
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
+}
+
+static int timeout_ms(int64_t ns)
+{
+	if (ns <= 0)
+		return 0;
+	return ns > 1000000000 ? 1000 : (int)((ns + 999999) / 1000000);
+}
+
+static enum sim_until real_turn(struct sim_host *host, int64_t deadline_ns, bool watched)
+{
+	struct host_real *r = host_real_of(host);
+	struct epoll_event events[32];
+	int64_t now = host_real_now(host);
+	int64_t left = deadline_ns - now;
+	int timeout;
+	int n;
+
+	if (watched && left > LOOK_NS)
+		left = LOOK_NS;
+	timeout = timeout_ms(left);
+	n = epoll_wait(r->epoll, events, 32, timeout);
+	if (n == 0) {
+		sim_host_late(host, host_real_now(host) - now - timeout * 1000000LL);
+	}
+	for (int i = 0; i < n; i++)
+		host_child_happened(host, &host->programs[events[i].data.u64 / 2],
+				    events[i].data.u64 % 2);
+	if (host_real_now(host) - r->looked_ns > STOPS_NS) {
+		r->looked_ns = host_real_now(host);
+		host_child_look_for_stops(host);
+		sim_host_pace_look(host);
+	}
+	return n > 0 || watched || host_real_now(host) < deadline_ns ? SIM_DONE : SIM_DEADLINE;
+}
+
+static void real_poke(struct sim_host *host)
+{
+	/* One that has no room looks within a second by itself. */
+	for (size_t i = 0; i < host->programs_n; i++)
+		host_child_poke(host, &host->programs[i]);
+}
+
+static int real_fd(const struct sim_host *host)
+{
+	return host_real_of(host)->epoll;
+}
+
+static char *real_alarms(struct sim_host *host)
+{
+	char path[256];
+	char *text;
+
+	snprintf(path, sizeof(path), "%s/alarms.log", host->options.dir);
+	text = sdl_log_read(path);
+	if (!text)
+		text = strdup("");
+	if (!text)
+		abort();
+	return text;
+}
+
+static bool all_down(void *arg)
+{
+	struct sim_host *host = arg;
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].state != SIM_DOWN)
+			return false;
+	return true;
+}
+
+/* In order where a program still listens, by force where it does not. */
+static void end_all(struct sim_host *host)
+{
+	host->ending = true;
+	for (size_t i = 0; i < host->programs_n; i++) {
+		struct sim_program *p = &host->programs[i];
+
+		p->ordered = true;
+		if (p->pid > 0)
+			host_child_strike(p, p->state == SIM_FROZEN ? SIGKILL : SIGTERM);
+	}
+	host->broken = NULL;
+	sim_host_until(host, all_down, host, host_real_now(host) + SIM_STRIKE_NS / 2);
+	for (size_t i = 0; i < host->programs_n; i++)
+		host_child_end(host, &host->programs[i]);
+}
+
+static void real_destroy(struct sim_host *host)
+{
+	struct host_real *r = host_real_of(host);
+
+	host->listener = NULL;
+	end_all(host);
+	close(r->epoll);
+	sim_host_free(host);
+	free(r);
+}
+
+/* Of all nodes, and of the users whom the cluster comes up with (GRP-06); who is added later gets his
+ * from the administrator. A user whose name cannot be a key's has none. */
+static int make_keys(const struct sim_host_options *o, bool users, struct sim_error *err)
+{
+	const struct sim_topology *t = o->topology;
+	char dir[256], why[512];
+
+	snprintf(dir, sizeof(dir), "%s/keys", o->dir);
+	for (size_t i = 0; i < t->nodes_n; i++)
+		if (sdl_real_key_for_node(dir, (uint8_t)(i + 1), why, sizeof(why)))
+			return sim_fail(err, SIM_UNKNOWN, "%s", why);
+	if (sdl_real_key_for_node(dir, SIM_NODE_PHONES, why, sizeof(why)))
+		return sim_fail(err, SIM_UNKNOWN, "%s", why);
+	for (size_t i = 0; users && i < t->users_n; i++)
+		sdl_real_key_for_user(dir, t->users[i].name, why, sizeof(why));
+	return 0;
+}
+
+static bool real_differ(struct sim_host *host, char *names, size_t size)
+{
+	return sim_builds_differ(host_real_of(host)->programs, names, size);
+}
+
+static int real_grown(struct sim_host *host, struct sim_error *err)
+{
+	return make_keys(&host->options, false, err);
+}
+
+static const struct sim_host_ops real_ops = {
+	.start = host_child_start,
+	.kill = host_child_kill,
+	.term = host_child_term,
+	.freeze = host_child_freeze,
+	.thaw = host_child_thaw,
+	.post = host_child_post,
+	.taken = host_child_taken,
+	.go_on = host_child_go_on,
+	.damage = host_child_damage,
+	.now = host_real_now,
+	.turn = real_turn,
+	.fd = real_fd,
+	.poke = real_poke,
+	.alarms = real_alarms,
+	.end = end_all,
+	.differ = real_differ,
+	.grown = real_grown,
+	.destroy = real_destroy,
+};
+
+static int find_programs(struct host_real *r, struct sim_error *err)
+{
+	char path[PATH_MAX + 16];
+	ssize_t n;
+
+	if (r->host.options.programs) {
+		snprintf(r->programs, sizeof(r->programs), "%s", r->host.options.programs);
+	} else {
+		n = readlink("/proc/self/exe", r->programs, sizeof(r->programs) - 1);
+		r->programs[n > 0 ? n : 0] = '\0';
+		if (strrchr(r->programs, '/'))
+			*strrchr(r->programs, '/') = '\0';
+	}
+	snprintf(path, sizeof(path), "%s/callmanager", r->programs);
+	if (access(path, X_OK) < 0)
+		return sim_fail(err, SIM_USAGE, "%s: %s; the programs lie beside rehome", path,
+				strerror(errno));
+	return 0;
+}
+
+int sim_host_real(struct sim_host **host, const struct sim_host_options *options,
+		  struct sim_error *err)
+{
+	struct host_real *r = calloc(1, sizeof(*r));
+	char path[256];
+
+	*host = NULL;
+	if (!r)
+		abort();
+	for (size_t i = 0; i < SIM_PROGRAMS_MAX; i++)
+		r->children[i] =
+			(struct host_child){ .pidfd = -1, .control = -1, .spawned = SPAWNED_NONE };
+	r->epoll = epoll_create1(EPOLL_CLOEXEC);
+	sim_host_init(&r->host, &real_ops, options);
+	snprintf(path, sizeof(path), "%s/harness.rec", options->dir);
+	sim_host_log(&r->host, sdl_record_create(path, OWN_RECORD), path, "harness");
+	if (r->epoll < 0 || find_programs(r, err) < 0 || make_keys(options, true, err) < 0) {
+		if (r->epoll < 0)
+			sim_fail(err, SIM_UNKNOWN, "epoll: %s", strerror(errno));
+		real_destroy(&r->host);
+		return -1;
+	}
+	*host = &r->host;
+	return 0;
+}

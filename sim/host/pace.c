@@ -1,0 +1,138 @@
+/* How fast this machine is just now. The protocol's deadlines know nothing of it, so that a real run
+ * gives them what the machine was seen to take, and says so when it took too much. */
+#include "sim/host/host_private.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/proc.h"
+
+#define LEAST_NS   500000000LL	/* of slack, on any machine */
+#define READY_MAX  5000000000LL /* of that of the start that counts */
+#define LAG_MAX	   1000000000LL
+#define LAG_TIMES  10
+#define BUSY_TIMES 30 /* a deadline covers so many turns of programs, more or less */
+#define TOO_LATE                                                                                   \
+	300000000LL /* the harness was woken that much later, or a program that long kept */
+#define TOO_MUCH 4  /* waiting: a quarter of the time */
+#define SECOND	 1000000000LL
+#define RECENT	 (SECOND / 5) /* a look at the programs that is good enough */
+
+static int64_t least(int64_t a, int64_t b)
+{
+	return a < b ? a : b;
+}
+
+/* How long a program has been kept waiting, in all; 0: the machine does not say. */
+static int64_t waited(pid_t pid)
+{
+	return (int64_t)(sim_proc_waited_s(pid) * 1e9);
+}
+
+void sim_host_late(struct sim_host *host, int64_t late_ns)
+{
+	if (late_ns > host->pace.lag_ns)
+		host->pace.lag_ns = late_ns;
+	if (late_ns > TOO_LATE) {
+		host->pace.late_ns = late_ns;
+		host->pace.late_at_ns = sim_host_now(host);
+	}
+}
+
+/* What one program waits another waits too, if it waits for the first: along a chain of them it adds up,
+ * and timers of the protocol go on meanwhile. */
+void sim_host_pace_look(struct sim_host *host)
+{
+	struct lost *l = &host->pace.lost;
+	int64_t now = sim_host_now(host), lost;
+
+	if (now - l->since_ns >= SECOND) {
+		l->before_ns = now - l->since_ns < 2 * SECOND ? l->now_ns : 0;
+		l->now_ns = 0;
+		l->since_ns = now;
+	}
+	for (size_t i = 0; i <= host->programs_n; i++) {
+		pid_t pid = i < host->programs_n ? host->programs[i].pid : getpid();
+		int64_t ns = waited(pid);
+
+		if (pid == l->pids[i])
+			l->now_ns += ns - l->waited_ns[i];
+		l->pids[i] = pid;
+		l->waited_ns[i] = ns;
+	}
+	l->looked_ns = now;
+	lost = l->before_ns + l->now_ns;
+	if (lost > TOO_LATE && lost > (now - l->since_ns + SECOND) / TOO_MUCH) {
+		l->much_ns = lost;
+		l->much_at_ns = now;
+	}
+}
+
+void sim_host_pace_begin(struct sim_host *host, struct sim_pace *pace)
+{
+	const struct lost *l = &host->pace.lost;
+
+	memset(pace, 0, sizeof(*pace));
+	if (!sim_host_is_virtual(host) && sim_host_now(host) - l->looked_ns > RECENT)
+		sim_host_pace_look(host);
+	/* After the look: what it finds was before. */
+	pace->began_ns = pace->since_ns = sim_host_now(host);
+	if (sim_host_is_virtual(host))
+		return;
+	memcpy(pace->pids, l->pids, sizeof(pace->pids));
+	memcpy(pace->waited_ns, l->waited_ns, sizeof(pace->waited_ns));
+}
+
+/* The program that was kept waiting longest since then; 0 ns: none. */
+static int64_t kept_waiting(const struct sim_host *host, const struct sim_pace *pace,
+			    const char **name)
+{
+	int64_t worst = 0;
+
+	for (size_t i = 0; i < host->programs_n; i++) {
+		const struct sim_program *p = &host->programs[i];
+		bool same = p->pid > 0 && p->pid == pace->pids[i];
+		int64_t ns = waited(p->pid) - (same ? pace->waited_ns[i] : 0);
+
+		if (ns > worst) {
+			worst = ns;
+			*name = p->name;
+		}
+	}
+	return worst;
+}
+
+int64_t sim_host_slack(const struct sim_host *host, const struct sim_pace *pace)
+{
+	const char *name;
+
+	if (sim_host_is_virtual(host))
+		return BUSY_TIMES * host->options.busy_ns;
+	return LEAST_NS + 2 * least(host->pace.ready_ns, READY_MAX) +
+	       LAG_TIMES * least(host->pace.lag_ns, LAG_MAX) +
+	       (pace ? kept_waiting(host, pace, &name) : 0);
+}
+
+bool sim_host_overloaded(const struct sim_host *host, const struct sim_pace *pace, char *text,
+			 size_t size)
+{
+	const char *name = "";
+	int64_t kept;
+
+	if (sim_host_is_virtual(host))
+		return false;
+	kept = kept_waiting(host, pace, &name);
+	if (kept > TOO_LATE && kept > (sim_host_now(host) - pace->began_ns) / TOO_MUCH)
+		snprintf(text, size, "%s was ready to run for %lld ms and got no processor", name,
+			 (long long)(kept / 1000000));
+	else if (host->pace.late_at_ns > pace->since_ns)
+		snprintf(text, size, "the harness itself was %lld ms late",
+			 (long long)(host->pace.late_ns / 1000000));
+	else if (host->pace.lost.much_at_ns > pace->since_ns)
+		snprintf(text, size, "programs waited %lld ms for a processor within two seconds",
+			 (long long)(host->pace.lost.much_ns / 1000000));
+	else
+		return false;
+	return true;
+}

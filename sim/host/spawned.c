@@ -1,0 +1,278 @@
+#include "sim/host/spawned.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/random.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sdl/real.h"
+
+extern char **environ;
+
+/* ---- its environment ----------------------------------------------------------------- */
+
+struct variables {
+	char **list; /* ends with NULL */
+	size_t n;
+};
+
+static bool is_there(const struct variables *v, const char *variable)
+{
+	size_t n = strcspn(variable, "=") + 1;
+
+	for (size_t i = 0; i < v->n; i++)
+		if (!strncmp(v->list[i], variable, n))
+			return true;
+	return false;
+}
+
+/* Unless it was put before. */
+__attribute__((format(printf, 2, 3))) static void put(struct variables *v, const char *format, ...)
+{
+	char *variable;
+	va_list ap;
+
+	va_start(ap, format);
+	if (vasprintf(&variable, format, ap) < 0)
+		abort();
+	va_end(ap);
+	if (is_there(v, variable)) {
+		free(variable);
+		return;
+	}
+	v->list = realloc(v->list, (v->n + 2) * sizeof(*v->list));
+	if (!v->list)
+		abort();
+	v->list[v->n++] = variable;
+	v->list[v->n] = NULL;
+}
+
+static void free_variables(struct variables *v)
+{
+	for (size_t i = 0; i < v->n; i++)
+		free(v->list[i]);
+	free(v->list);
+}
+
+static void put_managers(struct variables *v, const struct sim_host *host,
+			 const struct sim_app *app)
+{
+	char list[200] = "";
+	size_t n = 0;
+
+	for (size_t i = 0; i < app->ctimanagers_n; i++)
+		n += (size_t)snprintf(list + n, sizeof(list) - n, "%s127.%d.0.%u", i ? "," : "",
+				      host->options.cluster, app->ctimanagers[i]);
+	put(v, "%s=%s", SDL_JOIN_CTIMANAGERS, list);
+}
+
+/* What the scenario says stands above all, and what is ours above what the harness has itself. */
+static void fill(struct variables *v, const struct spawned *s, const struct sim_host *host,
+		 const struct sim_program *p, const char *folder)
+{
+	const struct sim_app *app = sim_host_app_of(host, p);
+	const char *path = getenv("PATH");
+
+	for (char **own = app->environment; *own; own++)
+		put(v, "%s", *own);
+	put(v, "PATH=%s:%s", folder, path ? path : "/usr/bin:/bin");
+	put(v, "%s=%s", SDL_JOIN_NAME, app->name);
+	put(v, "%s=127.%d.0.%u", SDL_JOIN_ADDRESS, host->options.cluster, p->node);
+	put(v, "%s=%s", SDL_JOIN_RUN, host->options.dir);
+	put(v, "%s=%s", SDL_JOIN_TOKEN, s->token);
+	put(v, "%s=%d", SDL_JOIN_SPEED, host->options.speed);
+	put_managers(v, host, app);
+	if (*app->user) {
+		put(v, "%s=%s", SDL_JOIN_USER, app->user);
+		put(v, "%s=%s", SDL_JOIN_PASSWORD, app->password);
+	}
+	for (char **own = environ; *own; own++)
+		if (strncmp(*own, "REHOME_", 7) != 0)
+			put(v, "%s", *own);
+}
+
+/* ---- its processes ------------------------------------------------------------------- */
+
+/* In the new process: becomes the program, or tells why not. */
+static void become(char **argv, char **variables, pid_t parent, int log, int why)
+{
+	int null = open("/dev/null", O_RDONLY | O_CLOEXEC);
+	sigset_t none;
+
+	setpgid(0, 0);
+	prctl(PR_SET_PDEATHSIG, SIGKILL);
+	if (getppid() != parent)
+		_exit(SIM_UNKNOWN);
+	dup2(null, 0);
+	dup2(log, 1);
+	dup2(log, 2);
+	for (int number = 1; number < NSIG; number++)
+		signal(number, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+	environ = variables; /* its PATH is where the program is looked for */
+	execvp(argv[0], argv);
+	if (write(why, &errno, sizeof(errno)) < 0)
+		_exit(126);
+	_exit(127);
+}
+
+/* Has nothing but its end of the pipe, and waits for the other one: a byte says that there is nothing left
+ * to do, its end that the harness is gone. */
+static void guard(pid_t group, int pipe)
+{
+	sigset_t all;
+	char byte;
+	ssize_t n;
+
+	prctl(PR_SET_NAME, "rehome-guard");
+	setpgid(0, 0);
+	sigfillset(&all);
+	sigprocmask(SIG_SETMASK, &all, NULL);
+	dup2(pipe, 0);
+	closefrom(1);
+	while ((n = read(0, &byte, 1)) < 0 && errno == EINTR)
+		;
+	if (n == 0)
+		kill(-group, SIGKILL);
+	_exit(0);
+}
+
+static int start_guardian(struct spawned *s)
+{
+	int ends[2];
+
+	if (pipe2(ends, O_CLOEXEC) < 0)
+		return -1;
+	s->pipe = ends[1];
+	s->guardian = fork();
+	if (s->guardian == 0)
+		guard(s->group, ends[0]);
+	close(ends[0]);
+	return s->guardian < 0 ? -1 : 0;
+}
+
+static int start_program(struct spawned *s, char **argv, char **variables, int log)
+{
+	pid_t parent = getpid();
+	int why[2], error = 0;
+
+	if (pipe2(why, O_CLOEXEC) < 0)
+		return errno;
+	s->group = fork();
+	if (s->group == 0)
+		become(argv, variables, parent, log, why[1]);
+	if (s->group < 0) {
+		error = errno;
+		s->group = 0;
+	}
+	close(why[1]);
+	if (s->group) {
+		setpgid(s->group, s->group);
+		while (read(why[0], &error, sizeof(error)) < 0 && errno == EINTR)
+			;
+	}
+	close(why[0]);
+	return error;
+}
+
+static int listen_for(struct spawned *s, const struct sim_host *host, uint8_t node)
+{
+	struct sockaddr_un address;
+
+	s->listening = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	sdl_real_join_address(host->options.dir, node, &address);
+	unlink(address.sun_path);
+	if (s->listening < 0 ||
+	    bind(s->listening, (struct sockaddr *)&address, sizeof(address)) < 0)
+		return -1;
+	return listen(s->listening, 8);
+}
+
+static void make_token(struct spawned *s)
+{
+	uint8_t bytes[16];
+
+	while (getrandom(bytes, sizeof(bytes), 0) != sizeof(bytes))
+		;
+	for (size_t i = 0; i < sizeof(bytes); i++)
+		snprintf(s->token + 2 * i, 3, "%02x", bytes[i]);
+}
+
+int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *p,
+		  const char *folder, int log, struct sim_error *err)
+{
+	const struct sim_app *app = sim_host_app_of(host, p);
+	struct variables v = { 0 };
+	int error;
+
+	make_token(s);
+	if (listen_for(s, host, p->node) < 0) {
+		sim_fail(err, SIM_UNKNOWN, "%s: no socket where it could join: %s", p->name,
+			 strerror(errno));
+		spawned_end(s);
+		return -1;
+	}
+	fill(&v, s, host, p, folder);
+	error = start_program(s, app->command, v.list, log);
+	free_variables(&v);
+	if (!error && start_guardian(s) < 0)
+		error = errno;
+	p->pid = s->group;
+	if (!error)
+		return 0;
+	p->pid = 0;
+	spawned_end(s);
+	return sim_fail(err, SIM_USAGE, "%s: %s cannot be started: %s", p->name, app->command[0],
+			strerror(error));
+}
+
+/* ---- the library in it --------------------------------------------------------------- */
+
+int spawned_accept(const struct spawned *s)
+{
+	return accept4(s->listening, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+}
+
+uint64_t spawned_hello(const struct spawned *s, const void *packet, size_t len)
+{
+	char text[SDL_JOIN_HELLO_MAX + 1];
+	size_t n = strlen(s->token);
+
+	snprintf(text, sizeof(text), "%.*s", (int)(len < SDL_JOIN_HELLO_MAX ? len : 0),
+		 (const char *)packet);
+	return strncmp(text, s->token, n) != 0 || text[n] != ' ' ? 0 : strtoull(text + n, NULL, 10);
+}
+
+/* ---- its end ------------------------------------------------------------------------- */
+
+void spawned_end(struct spawned *s)
+{
+	siginfo_t info;
+
+	if (s->group > 0) {
+		kill(-s->group, SIGKILL);
+		while (waitid(P_PID, (id_t)s->group, &info, WEXITED) < 0 && errno == EINTR)
+			;
+	}
+	if (s->guardian > 0) {
+		if (write(s->pipe, "", 1) < 0)
+			kill(s->guardian, SIGKILL);
+		while (waitid(P_PID, (id_t)s->guardian, &info, WEXITED) < 0 && errno == EINTR)
+			;
+	}
+	if (s->pipe >= 0)
+		close(s->pipe);
+	if (s->listening >= 0)
+		close(s->listening);
+	*s = SPAWNED_NONE;
+}
