@@ -11,7 +11,7 @@
 
 #include "sim/base/input.h"
 #include "sim/base/json_text.h"
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 static int by_value(const void *a, const void *b)
 {

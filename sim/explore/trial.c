@@ -7,8 +7,8 @@
 
 #include "common/db/db.h"
 #include "sim/base/output.h"
-#include "sim/explore/rest.h"
-#include "sim/explore/watch_private.h"
+#include "sim/watch/rest.h"
+#include "sim/watch/watch_private.h"
 
 #define TRIAL_S	   120 /* by the clock on the wall; a life takes milliseconds */
 #define UP_NS	   30000000000LL

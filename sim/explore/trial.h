@@ -5,7 +5,7 @@
 #define SIM_EXPLORE_TRIAL_H
 
 #include "sim/explore/plan.h"
-#include "sim/explore/watch.h"
+#include "sim/watch/watch.h"
 
 #define TRIAL_RECORD_SIZE (16u << 20)
 

@@ -6,7 +6,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/host/activation.h"
-#include "sim/explore/rest.h"
+#include "sim/watch/rest.h"
 
 #define READY_NS 20000000000LL
 

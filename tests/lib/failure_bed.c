@@ -6,7 +6,7 @@
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/explore/rest.h"
+#include "sim/watch/rest.h"
 #include "sim/host/door.h"
 #include "sim/topology/topology.h"
 #include "tests/lib/failure_bed_private.h"

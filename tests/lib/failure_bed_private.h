@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_FAILURE_BED_PRIVATE_H
 #define TESTS_LIB_FAILURE_BED_PRIVATE_H
 
-#include "sim/explore/watch.h"
+#include "sim/watch/watch.h"
 #include "sim/host/history.h"
 #include "tests/lib/failure_bed.h"
 

@@ -1,6 +1,6 @@
 /* What applications are told because their user's groups allow it and they have asked for it: what is
  * parked, keys of streams. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* What CallManagers do with calls: looked at in the signals that legs and devices handle, each
  * handler's result being known before the next one begins. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* Connected legs, two by two, as they are and not as they say: looked at every few seconds. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdlib.h>
 #include <string.h>

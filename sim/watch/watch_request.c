@@ -1,6 +1,6 @@
 /* Requests that a CTIDeviceLineMgr has passed on: they are answered before their device is told to be out
  * of service. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* What a phone makes of a call that its CallManager has: looked at, not told. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include "callmanager/sip/sip_station_d.h"
 #include "sim/phone/sccp_phone.h"

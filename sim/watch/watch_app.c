@@ -1,5 +1,5 @@
 /* What applications ask, and what they are answered: the signals that CtiApplication handles. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <string.h>

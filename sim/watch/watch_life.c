@@ -1,5 +1,5 @@
 /* Who holds whom for alive: links, heartbeats. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdlib.h>
 #include <string.h>

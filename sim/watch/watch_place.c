@@ -1,5 +1,5 @@
 /* Where devices are: registered at CallManagers, and as phones are told. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <string.h>

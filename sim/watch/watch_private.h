@@ -3,7 +3,7 @@
 #ifndef SIM_EXPLORE_WATCH_PRIVATE_H
 #define SIM_EXPLORE_WATCH_PRIVATE_H
 
-#include "sim/explore/watch.h"
+#include "sim/watch/watch.h"
 
 #include "common/msg/messages.h"
 #include "sdl/program.h"

@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-#include "sim/explore/watch.h"
+#include "sim/watch/watch.h"
 #include "sim/host/host.h"
 
 /* Heals, thaws and starts whatever was struck, has all users hang up, and waits until all is as it

@@ -1,5 +1,5 @@
 /* In and out of service, as applications are told. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <string.h>
 

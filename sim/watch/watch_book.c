@@ -1,5 +1,5 @@
 /* The book of an application: which devices, lines and calls it has. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

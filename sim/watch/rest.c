@@ -1,4 +1,4 @@
-#include "sim/explore/rest.h"
+#include "sim/watch/rest.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

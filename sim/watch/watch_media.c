@@ -1,5 +1,5 @@
 /* Media of calls of ports and route points: which answer for them is taken. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Phones: what each would hear and say on its one voice path, and whether it keeps that when its
  * CallManager is lost. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdlib.h>
 #include <string.h>

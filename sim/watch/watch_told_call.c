@@ -1,5 +1,5 @@
 /* Calls, as applications are told. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <string.h>

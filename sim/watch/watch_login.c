@@ -1,5 +1,5 @@
 /* Who gets in: what an application has asked with, and what came of it. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <string.h>

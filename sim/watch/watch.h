@@ -17,7 +17,7 @@
 
 enum watch_rule {
 #define RULE(id, clause, text) WATCH_##id,
-#include "sim/explore/rule.def"
+#include "sim/watch/rule.def"
 #undef RULE
 	WATCH_RULES
 };

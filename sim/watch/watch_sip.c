@@ -1,5 +1,5 @@
 /* What SIP phones do: numbers are collected by the phone, tones played by it (DEV-06..11). */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <string.h>

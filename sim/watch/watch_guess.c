@@ -1,6 +1,6 @@
 /* Guessed passwords: how many logins of a user at an address fail at a CTIManager, as its CTIHandlers tell
  * CtiManager. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

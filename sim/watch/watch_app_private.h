@@ -3,7 +3,7 @@
 #ifndef SIM_EXPLORE_WATCH_APP_PRIVATE_H
 #define SIM_EXPLORE_WATCH_APP_PRIVATE_H
 
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #define WATCH_PROVIDERS 64
 

@@ -1,6 +1,6 @@
 /* Applications that ship with the cluster: what they tell their users, and whether they are ready for the next
  * one when all is well again. */
-#include "sim/explore/watch_app_private.h"
+#include "sim/watch/watch_app_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

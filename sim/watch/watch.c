@@ -1,5 +1,5 @@
 /* Programs, and the reading of the records. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -11,7 +11,7 @@
 
 static const struct watch_rule_def rules[] = {
 #define RULE(id, clause, text) { #id, clause, text },
-#include "sim/explore/rule.def"
+#include "sim/watch/rule.def"
 #undef RULE
 };
 

@@ -1,6 +1,6 @@
 /* The configuration as it was and is: the topology's, and what verbs have set since. Once an administrator
  * has changed something else, nobody knows what was in force before that, and the database what is. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>

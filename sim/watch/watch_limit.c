@@ -1,6 +1,6 @@
 /* Limits of devices: how many are open in each provider and at each CTIManager, as CTIHandlers tell
  * CtiManager, and which alarms are raised for that. */
-#include "sim/explore/watch_private.h"
+#include "sim/watch/watch_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>
