@@ -13,7 +13,7 @@
 
 #include <stdio.h>
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_completion_command(struct sim_command *command, struct sim_error *err);
 

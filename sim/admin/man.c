@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/admin/work.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 /* Text in roff: a dash is a dash, and nothing at a line's beginning is a request. */
 static void put(FILE *out, const char *text)

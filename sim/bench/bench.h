@@ -9,7 +9,7 @@
 #define SIM_BENCH_BENCH_H
 
 #include "sim/bench/figure.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 struct bench {
 	struct bench_report report;

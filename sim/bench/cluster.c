@@ -6,7 +6,7 @@
 
 #include "common/db/db.h"
 #include "sim/base/proc.h"
-#include "sim/harness/supervisor.h"
+#include "sim/verb/supervisor.h"
 #include "sim/topology/topology.h"
 
 #define PATIENCE_NS INT64_C(120000000000)

@@ -15,7 +15,7 @@
 #include <stdio.h>
 
 #include "ctimanager/client/cti.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_bridge_command(struct sim_command *command, struct sim_error *err);
 /* The requests and what each takes. */

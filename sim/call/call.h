@@ -9,7 +9,7 @@
 #ifndef SIM_CALL_CALL_H
 #define SIM_CALL_CALL_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_call_command(struct sim_command *command, struct sim_error *err);
 /* What the prompt understands, for its help and that of `rehome call --help`. */

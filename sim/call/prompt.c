@@ -13,7 +13,7 @@
 
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/base/table.h"
 

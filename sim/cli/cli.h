@@ -2,7 +2,7 @@
 #ifndef SIM_CLI_CLI_H
 #define SIM_CLI_CLI_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 /* Splits and trims arguments, in place, at pasted no-break spaces. Returns a new vector to free() and
  * updates *argc. Existing file names, passwords, descriptions and words after -- stay as they are. */

@@ -1,14 +1,14 @@
 /*
  * console.h - `rehome console`: the cluster as a living picture in a browser.
  *
- * The page gets a snapshot (sim/harness/snapshot.h) and then what happens (news.h), draws it, and sends
+ * The page gets a snapshot (sim/verb/snapshot.h) and then what happens (news.h), draws it, and sends
  * requests of the control socket's form back; each is shown and kept as the scenario's line that it stands
  * for (session.h). docs/console.md is for its users.
  */
 #ifndef SIM_CONSOLE_CONSOLE_H
 #define SIM_CONSOLE_CONSOLE_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_console_command(struct sim_command *command, struct sim_error *err);
 

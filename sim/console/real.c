@@ -13,7 +13,7 @@
 #include <unistd.h>
 #include <uthash.h>
 
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 
 #define LOOK_NS 200000000LL /* how often new records are looked for */

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/data.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/script/script.h"
 
 #define ACTS_MAX  10000

@@ -9,7 +9,7 @@
 
 #include <jansson.h>
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 struct session;
 

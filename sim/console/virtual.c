@@ -10,7 +10,7 @@
 #include <time.h>
 
 #include "common/db/db.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/topology/topology.h"
 
 #define READY_NS       30000000000LL

@@ -10,7 +10,7 @@
 #ifndef SIM_EXPLORE_EXPLORE_H
 #define SIM_EXPLORE_EXPLORE_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_explore_command(struct sim_command *command, struct sim_error *err);
 

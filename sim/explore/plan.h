@@ -5,7 +5,7 @@
 #ifndef SIM_EXPLORE_PLAN_H
 #define SIM_EXPLORE_PLAN_H
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define PLAN_APPS_MAX  3
 #define PLAN_STEPS_MAX 160

@@ -13,7 +13,7 @@
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/host/process_types.h"
 #include "sim/base/table.h"

@@ -1,9 +1,9 @@
 /* rehome metrics --listen PORT: the same text over HTTP, for this machine only. */
-#include "sim/harness/metrics.h"
+#include "sim/verb/metrics.h"
 
 #include <stdlib.h>
 
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/web/web.h"
 

@@ -9,7 +9,7 @@
 #define SIM_LESSON_LESSON_H
 
 #include "sim/base/input.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/script/script.h"
 
 int sim_lesson_command(struct sim_command *command, struct sim_error *err);

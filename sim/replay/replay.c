@@ -13,7 +13,7 @@
 #include "common/base/mutant.h"
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/base/places.h"
 #include "sim/replay/journal.h"
 #include "sim/replay/recorded.h"

@@ -8,7 +8,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/host/process_types.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define LINE_MAX_   2048
 #define TRACE_LINES 10

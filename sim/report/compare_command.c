@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/report/compare.h"
 #include "sim/report/picture.h"
 

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/output.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/report/picture.h"
 
 #define ROWS_MAX 40

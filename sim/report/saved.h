@@ -8,7 +8,7 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "sim/report/report_private.h"
 
 struct saved_program {

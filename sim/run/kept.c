@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "sim/base/input.h"
-#include "sim/harness/command.h"
-#include "sim/harness/control.h"
+#include "sim/verb/command.h"
+#include "sim/verb/control.h"
 #include "sim/base/words.h"
 
 #define LOOK_MS 1000

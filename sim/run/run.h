@@ -9,7 +9,7 @@
 #ifndef SIM_RUN_RUN_H
 #define SIM_RUN_RUN_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 int sim_run_command(struct sim_command *command, struct sim_error *err);
 

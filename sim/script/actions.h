@@ -7,7 +7,7 @@
 #ifndef SIM_SCRIPT_ACTIONS_H
 #define SIM_SCRIPT_ACTIONS_H
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 /* The error name of a refusal that has no CTI or WebDialer error code. */
 #define ACTION_NOT_DONE "NOT_DONE"

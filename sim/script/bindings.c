@@ -13,7 +13,7 @@
 #include "sim/admin/admin.h"
 #include "sim/base/blank.h"
 #include "sim/topology/nearest.h"
-#include "sim/harness/supervisor.h"
+#include "sim/verb/supervisor.h"
 #include "sim/base/wrap.h"
 #include "sim/script/fiber.h"
 #include "sim/host/home.h"

@@ -7,7 +7,7 @@
 #include "common/base/prng.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "sim/host/history.h"
 #include "sim/script/script.h"
 

@@ -7,7 +7,7 @@
 
 #include "common/base/shell_text.h"
 #include "sim/base/output.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/script/script.h"
 
 /* What of the topology it is written with; NULL = there is none. */

@@ -10,7 +10,7 @@
 #include "sdl/view/fields.h"
 #include "sim/base/blank.h"
 #include "sim/base/output.h"
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 #include "sim/topology/nearest.h"
 #include "sim/base/words.h"
 

@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "sim/admin/completion.h"
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 #include "sim/shell/shell.h"
 #include "sim/base/words.h"
 

@@ -10,10 +10,10 @@
 #include "common/db/db.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/base/table.h"
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 #include "sim/cli/cli.h"
 
 /* ---- the shell's own commands ------------------------------------------------------------ */

@@ -1,5 +1,5 @@
 /* The control socket's requests: whatever is asked, there is one answer, and nothing breaks. */
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "tests/lib/suite.h"
 
 #include <jansson.h>

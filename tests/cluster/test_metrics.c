@@ -1,6 +1,6 @@
 /* Counters and alarms of a cluster, as Prometheus reads them: the form of the text, and that each
  * number is the program's own. */
-#include "sim/harness/metrics.h"
+#include "sim/verb/metrics.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

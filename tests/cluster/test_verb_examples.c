@@ -1,5 +1,5 @@
 /* The examples of the table of verbs, run as they stand: as a scenario, and as a command line. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 

@@ -1,5 +1,5 @@
 /* The examples of verbs that the command itself does, run by a shell as they stand. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 

@@ -8,7 +8,7 @@
 
 #include "sdl/program.h"
 #include "sim/host/process_types.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "tests/lib/suite.h"
 
 static char *read_file(const char *path)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/topology.h"
 #include "tests/fuzz/input.h"

@@ -11,7 +11,7 @@
 #include "sim/topology/topology.h"
 #include "tests/lib/failure_bed_private.h"
 #include "tests/lib/suite.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define RECORD_SIZE (16u << 20)
 

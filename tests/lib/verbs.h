@@ -9,7 +9,7 @@
 #define TESTS_LIB_VERBS_H
 
 #include "sim/host/host.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 struct verbs {
 	struct sim_host *host;

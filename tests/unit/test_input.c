@@ -8,7 +8,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/json_text.h"
 #include "sim/cli/cli.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "tests/lib/suite.h"
 
 #define COUNT(array) ((int)(sizeof(array) / sizeof((array)[0])))

@@ -1,10 +1,10 @@
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 static struct sim_topology *topology;
 

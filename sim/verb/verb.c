@@ -1,4 +1,4 @@
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -20,23 +20,23 @@
 /* " autoattendant ivr": the kinds of applications that ship with the cluster. */
 #define APP_KIND(name) " " #name
 static const struct sim_verb verbs[] = {
-#include "sim/harness/verb_command.def"
-#include "sim/harness/verb_cluster.def"
-#include "sim/harness/verb_fault.def"
-#include "sim/harness/verb_phone.def"
-#include "sim/harness/verb_app.def"
-#include "sim/harness/verb_webdialer.def"
+#include "sim/verb/verb_command.def"
+#include "sim/verb/verb_cluster.def"
+#include "sim/verb/verb_fault.def"
+#include "sim/verb/verb_phone.def"
+#include "sim/verb/verb_app.def"
+#include "sim/verb/verb_webdialer.def"
 #define SUBJECT SIM_ON_SOFTPHONE
 #define WHO	"desk"
-#include "sim/harness/verb_desk.def"
+#include "sim/verb/verb_desk.def"
 #undef SUBJECT
 #undef WHO
 #define SUBJECT SIM_ON_ATTENDANT
 #define WHO	"reception"
-#include "sim/harness/verb_desk.def"
+#include "sim/verb/verb_desk.def"
 #undef SUBJECT
 #undef WHO
-#include "sim/harness/verb_attendant.def"
+#include "sim/verb/verb_attendant.def"
 };
 
 size_t sim_verbs(const struct sim_verb **table)

@@ -1,10 +1,10 @@
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/blank.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/base/nearest.h"
 
 static int usage_of(const struct sim_verb *verb, struct sim_error *err, const char *what)

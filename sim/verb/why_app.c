@@ -1,5 +1,5 @@
 /* rehome why APPLICATION, or the user of one that somebody else has started: its provider. */
-#include "sim/harness/why_private.h"
+#include "sim/verb/why_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 #ifndef SIM_HARNESS_COMMAND_H
 #define SIM_HARNESS_COMMAND_H
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 /* The arguments of a command line, sorted out by the verb's table. */
 struct sim_command {

@@ -1,4 +1,4 @@
-#include "sim/harness/supervisor.h"
+#include "sim/verb/supervisor.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -14,7 +14,7 @@
 
 #include "common/db/db.h"
 #include "sim/host/activation.h"
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/host/history.h"
 #include "sim/host/home.h"

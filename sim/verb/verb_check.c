@@ -1,5 +1,5 @@
 /* Are the arguments of a verb possible? Asked before anything is done. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <ctype.h>
 #include <stdlib.h>

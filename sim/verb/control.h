@@ -10,7 +10,7 @@
 #ifndef SIM_HARNESS_CONTROL_H
 #define SIM_HARNESS_CONTROL_H
 
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define SIM_CONTROL_MAX 65536
 

@@ -1,5 +1,5 @@
 /* Verbs of phones and applications: a control signal to the program that plays them. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* show risdb ...: what is registered on a node, as its RIS data collector would have it. Each table
  * is a head, lines of comma-separated values, and its total. The columns of phone and phoneextn are
  * those that scripts of the field look for; those of the others follow CISCO-CCM-MIB. */
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -19,7 +19,7 @@
 #ifndef SIM_HARNESS_METRICS_H
 #define SIM_HARNESS_METRICS_H
 
-#include "sim/harness/command.h"
+#include "sim/verb/command.h"
 
 #define SIM_METRIC_SIZE 96
 

@@ -1,4 +1,4 @@
-#include "sim/harness/metrics.h"
+#include "sim/verb/metrics.h"
 
 #include <ctype.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "sim/host/host_private.h"
 #include "sim/base/table.h"
 #include "sim/topology/topology.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define ANSWER_NS 2000000000LL
 

@@ -1,5 +1,5 @@
 /* rehome why CALL: both of its ends. */
-#include "sim/harness/why_private.h"
+#include "sim/verb/why_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/app/kind.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 static const struct sim_subject_def subjects[SIM_SUBJECTS] = {
 	[SIM_ON_CLUSTER] = { "cluster", "The cluster", NULL, NULL },

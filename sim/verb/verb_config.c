@@ -1,7 +1,7 @@
 /* Verbs that change the configuration of a running cluster, as an administrator does: written to
  * the database, from which programs hear of it (DbChangeNotify, USR-07). Each leaves a note "set
  * KEY VALUE" of what is in force from now on. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <stdlib.h>
 #include <string.h>

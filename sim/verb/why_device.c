@@ -1,5 +1,5 @@
 /* rehome why DEVICE: who has it, what it waits for, and its calls. */
-#include "sim/harness/why_private.h"
+#include "sim/verb/why_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* show status, show version, show network cluster. */
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

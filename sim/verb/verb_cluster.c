@@ -1,5 +1,5 @@
 /* Verbs that strike programs and the lines between them. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -197,6 +197,6 @@ int sim_do_status(struct sim_call *call);	/* status.c */
 int sim_do_applications(struct sim_call *call); /* applications.c */
 int sim_do_why(struct sim_call *call);		/* why.c */
 int sim_do_metrics(struct sim_call *call);	/* metrics.c */
-int sim_do_platform(struct sim_call *call);	/* sim/shell/platform.c */
+int sim_do_platform(struct sim_call *call);	/* sim/verb/platform.c */
 
 #endif

@@ -1,6 +1,6 @@
 /* rehome why: where a device, a call or an application's provider is, since when, and what it waits
  * for. Everything comes through the doors of the programs. */
-#include "sim/harness/why_private.h"
+#include "sim/verb/why_private.h"
 
 #include <stdarg.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "sim/harness/snapshot.h"
+#include "sim/verb/snapshot.h"
 
 #include <jansson.h>
 #include <stdlib.h>

@@ -1,11 +1,11 @@
 /* show perf ...: the counters of a node's programs, by class. */
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "sim/harness/metrics.h"
+#include "sim/verb/metrics.h"
 
 static const char *const classes[] = {
 	COUNTER_OF_CALLMANAGER,

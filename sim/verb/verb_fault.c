@@ -1,5 +1,5 @@
 /* Faults at a signal, and those that are not of programs. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* utils service ...: the programs of a node as its service manager lists them. */
-#include "sim/shell/platform.h"
+#include "sim/verb/platform.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* rehome status: everything in it comes through the doors of the programs. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -7,7 +7,7 @@
 #include "common/msg/messages.h"
 #include "sim/app/kind.h"
 #include "sim/host/door.h"
-#include "sim/harness/snapshot.h"
+#include "sim/verb/snapshot.h"
 #include "sim/base/table.h"
 
 #define ANSWER_NS 2000000000LL

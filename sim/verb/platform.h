@@ -14,7 +14,7 @@
 
 #include "sim/host/door.h"
 #include "sim/topology/topology.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 #include "sim/base/words.h"
 
 /* One command at work. */

@@ -5,7 +5,7 @@
 #include "sdl/view/text.h"
 #include "sim/host/door.h"
 #include "sim/base/table.h"
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #define SIM_WHY_ANSWER_NS 2000000000LL /* how long a program is waited for */
 #define SIM_WHY_TEXT_SIZE 400	       /* of a sentence */

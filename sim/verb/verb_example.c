@@ -1,5 +1,5 @@
 /* What the table says of a verb's arguments, and its example as a command line. */
-#include "sim/harness/verb.h"
+#include "sim/verb/verb.h"
 
 #include <ctype.h>
 #include <stdarg.h>

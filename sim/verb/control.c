@@ -1,4 +1,4 @@
-#include "sim/harness/control.h"
+#include "sim/verb/control.h"
 
 #include <errno.h>
 #include <jansson.h>
