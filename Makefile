@@ -55,7 +55,7 @@ in_sim = $(wildcard $(addprefix sim/*/,$(1)) $(addprefix sim/*/*/,$(1)))
 PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html sim/report/*.css \
             sim/report/*.js)) \
             $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(call in_sim,*.html *.css *.js \
-            *.svg *.wsdl) $(wildcard sim/bench/*.lua)))
+            *.svg *.wsdl) $(wildcard sim/tools/bench/*.lua)))
 
 # One archive per folder; includes point one way: common <- sdl <- {callmanager, ctimanager} <- sim.
 SRC_common      := $(wildcard common/*/*.c)

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "sim/admin/admin.h"
-#include "sim/bridge/bridge.h"
-#include "sim/call/call.h"
+#include "sim/tools/bridge/bridge.h"
+#include "sim/tools/call/call.h"
 #include "sim/cli/cli.h"
 #include "sim/base/table.h"
 

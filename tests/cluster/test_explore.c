@@ -1,6 +1,6 @@
 /* Exploration: a seed means the same life each time; a known mistake is found, and shrinks to a
  * scenario that fails in the same way. */
-#include "sim/explore/explore_private.h"
+#include "sim/tools/explore/explore_private.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
-#include "sim/explore/shrink.h"
+#include "sim/tools/explore/shrink.h"
 #include "sim/script/script.h"
 
 #define SEEDS 40

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "ctimanager/client/client.h"
-#include "sim/bridge/bridge.h"
+#include "sim/tools/bridge/bridge.h"
 #include "tests/fuzz/input.h"
 
 static void drop(void *arg, const struct sdl_envelope *e)

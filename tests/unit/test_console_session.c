@@ -1,5 +1,5 @@
 /* What was done in the console, as the scenario that does it again. */
-#include "sim/console/session.h"
+#include "sim/tools/console/session.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>

@@ -9,7 +9,7 @@
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/host/host_private.h"
-#include "sim/run/series.h"
+#include "sim/tools/run/series.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 

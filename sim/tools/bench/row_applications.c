@@ -1,0 +1,82 @@
+/* Applications that ship with the cluster, as their users feel them: a scenario's table of times. */
+#include "sim/tools/bench/bench.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/script/script.h"
+
+/* Plays the text on the real host, with `local N = n` before it; adds the times it tells, in ms. */
+static int play(const char *text, size_t n, struct bench_samples *ms, struct sim_error *err)
+{
+	const struct sim_run_options o = { .real = true, .seed = 1, .speed = 1, .quiet = true };
+	char path[] = "/tmp/rehome-bench-XXXXXX.lua";
+	int fd = mkstemps(path, 4);
+	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
+	struct sim_run *run = calloc(1, sizeof(*run));
+	int result = 0;
+
+	if (!run)
+		abort();
+	if (!f || fprintf(f, "local N = %zu\n%s", n, text) < 0 || fclose(f) != 0)
+		result = sim_fail(err, SIM_UNKNOWN, "bench: %s cannot be written", path);
+	if (result == 0)
+		sim_scenario_run(run, path, &o);
+	if (result == 0 && run->verdict != SIM_PASSED)
+		result = sim_fail(err, SIM_UNKNOWN, "bench: %s", run->err.text);
+	for (size_t i = 0; i < run->times_n; i++)
+		bench_sample(ms, (double)run->times[i].took_ns / 1e6);
+	unlink(path);
+	sim_run_free(run);
+	free(run);
+	return result;
+}
+
+/* ---- autoattendant --------------------------------------------------------------------- */
+
+#define CALLERS 1000
+
+static const char greetings[] =
+#include "page/tools/bench/callers.lua.inc"
+	;
+
+int bench_row_callers(struct bench *b, struct sim_error *err)
+{
+	size_t all = b->quick ? 50 : CALLERS;
+	struct bench_samples many = { 0 }, few = { 0 };
+	struct bench_figure *f;
+	char name[48];
+
+	for (unsigned i = 0; i < b->repeat; i++)
+		if (play(greetings, all / 10, &few, err) < 0 ||
+		    play(greetings, all, &many, err) < 0)
+			return -1;
+	for (unsigned i = 0; i < few.n; i++)
+		few.values[i] *= 10;
+	snprintf(name, sizeof(name), "callers.at-once.%zu", all);
+	f = bench_figure(&b->report, name, "ms", BENCH_LOWER, &many);
+	bench_yardstick(f, "ten times a tenth as many", &few);
+	return 0;
+}
+
+/* ---- webdialer --------------------------------------------------------------------------- */
+
+static const char clicks[] =
+#include "page/tools/bench/clicks.lua.inc"
+	;
+
+int bench_row_clicks(struct bench *b, struct sim_error *err)
+{
+	struct bench_samples ms = { 0 }, trip = { 0 };
+	struct bench_figure *f;
+
+	if (bench_round_trip(b, &trip, err) < 0 || play(clicks, b->quick ? 2 : 20, &ms, err) < 0)
+		return -1;
+	for (unsigned i = 0; i < trip.n; i++)
+		trip.values[i] /= 1000;
+	f = bench_figure(&b->report, "clicks.ring", "ms", BENCH_LOWER, &ms);
+	bench_yardstick(f, "one round trip over bare libzmq", &trip);
+	return 0;
+}

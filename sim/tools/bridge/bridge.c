@@ -1,0 +1,246 @@
+/* rehome app-bridge: the loop between lines of JSON and the library. */
+#include "sim/tools/bridge/bridge.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "sdl/real.h"
+#include "sim/host/run_dir.h"
+#include "sim/topology/topology.h"
+
+/* What was read and is not a whole line yet. */
+struct input {
+	int fd;
+	bool over;
+	bool too_long; /* the rest of this line is skipped */
+	size_t n;
+	char bytes[BRIDGE_LINE_MAX];
+};
+
+/* ---- input ---------------------------------------------------------------------------------- */
+
+static void take_line(struct bridge *b, struct input *in, size_t len)
+{
+	if (in->too_long)
+		in->too_long = false;
+	else
+		bridge_request(b, in->bytes, len);
+}
+
+/* Whole lines are done; what is left moves to the front. */
+static void take_lines(struct bridge *b, struct input *in)
+{
+	char *end;
+
+	while ((end = memchr(in->bytes, '\n', in->n))) {
+		size_t len = (size_t)(end - in->bytes);
+
+		take_line(b, in, len);
+		in->n -= len + 1;
+		memmove(in->bytes, end + 1, in->n);
+	}
+	if (in->n == sizeof(in->bytes)) {
+		if (!in->too_long)
+			bridge_request(b, in->bytes, in->n);
+		in->too_long = true;
+		in->n = 0;
+	}
+}
+
+static void take_input(struct bridge *b, struct input *in)
+{
+	ssize_t n;
+
+	/* take_lines always leaves room, but _FORTIFY_SOURCE=3 needs to see the bound. */
+	if (in->n >= sizeof(in->bytes))
+		abort();
+	n = read(in->fd, in->bytes + in->n, sizeof(in->bytes) - in->n);
+	if (n < 0 && (errno == EINTR || errno == EAGAIN))
+		return;
+	if (n > 0) {
+		in->n += (size_t)n;
+		take_lines(b, in);
+		return;
+	}
+	if (in->n)
+		take_line(b, in, in->n);
+	in->n = 0;
+	in->over = true;
+}
+
+/* ---- the end: what was asked is answered, then all that is open is closed in order ----------- */
+
+static bool close_all(struct bridge *b)
+{
+	bool any = false;
+
+	for (int i = 1; i <= CTI_PROVIDERS_MAX; i++)
+		if (b->providers[i]) {
+			cti_provider_close(b->cti, i);
+			any = true;
+		}
+	return any;
+}
+
+/* Asked to end, it ends as when its input does. */
+static volatile sig_atomic_t told_to_end;
+
+static void on_end(int number)
+{
+	told_to_end = number;
+}
+
+/* They come while it waits only. */
+static void end_in_order(sigset_t *waiting)
+{
+	const struct sigaction a = { .sa_handler = on_end };
+	sigset_t ends;
+
+	sigemptyset(&ends);
+	sigaddset(&ends, SIGTERM);
+	sigaddset(&ends, SIGINT);
+	sigprocmask(SIG_BLOCK, &ends, waiting);
+	sigaction(SIGTERM, &a, NULL);
+	sigaction(SIGINT, &a, NULL);
+	signal(SIGPIPE, SIG_IGN); /* told by the stream instead */
+}
+
+/* Asked to end, it waits for answers as long as any come: that of ProviderOpen may be minutes away. */
+static const struct timespec patience = { .tv_sec = 2 };
+
+static int loop(struct bridge *b, struct input *in)
+{
+	bool closing = false, quiet = false, unread;
+	sigset_t waiting;
+
+	end_in_order(&waiting);
+	while (cti_dispatch(b->cti)) {
+		struct pollfd fds[] = { { .fd = cti_fd(b->cti), .events = POLLIN },
+					{ .fd = in->over ? -1 : in->fd, .events = POLLIN } };
+		bool open = false;
+		int ready;
+
+		bridge_report_unreachable(b);
+		unread = ferror(b->out) != 0;
+		in->over = in->over || told_to_end || unread;
+		for (int i = 1; i <= CTI_PROVIDERS_MAX; i++)
+			open |= b->providers[i];
+		if (in->over && !open && !json_object_size(b->asked))
+			return SIM_PASSED;
+		if (in->over && !closing && (quiet || unread || !json_object_size(b->asked))) {
+			closing = close_all(b);
+			continue;
+		}
+		ready = ppoll(fds, 2, told_to_end ? &patience : NULL, &waiting);
+		quiet = ready == 0;
+		if (ready > 0 && fds[1].revents)
+			take_input(b, in);
+	}
+	return SIM_PASSED;
+}
+
+/* ---- where lines come from ------------------------------------------------------------------- */
+
+/* One client at a socket that only its owner may connect to. Returns its descriptor. */
+static int wait_for_client(const char *path, struct sim_error *err)
+{
+	struct sockaddr_un a = { .sun_family = AF_UNIX };
+	mode_t mask;
+	int listening, client = -1, failed;
+
+	if (strlen(path) >= sizeof(a.sun_path))
+		return sim_fail(err, SIM_USAGE,
+				"app-bridge: %s: a socket's path has at most %zu bytes", path,
+				sizeof(a.sun_path) - 1);
+	strcpy(a.sun_path, path);
+	listening = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	mask = umask(0177);
+	failed = listening < 0 || bind(listening, (struct sockaddr *)&a, sizeof(a)) < 0 ||
+		 listen(listening, 1) < 0;
+	umask(mask);
+	if (failed) {
+		sim_fail(err, SIM_USAGE, "app-bridge: %s: %s", path,
+			 errno == EADDRINUSE ? "is there already; remove it if no bridge waits "
+					       "there, or name another socket"
+					     : strerror(errno));
+	} else {
+		do
+			client = accept4(listening, NULL, NULL, SOCK_CLOEXEC);
+		while (client < 0 && errno == EINTR);
+		if (client < 0)
+			sim_fail(err, SIM_UNKNOWN, "app-bridge: %s: %s", path, strerror(errno));
+		unlink(path);
+	}
+	if (listening >= 0)
+		close(listening);
+	return client;
+}
+
+static int bridge(struct bridge *b, struct input *in, const char *dir, int cluster,
+		  struct sim_error *err)
+{
+	struct cti_app app = { .name = "app-bridge", .data = b, .on_event = bridge_event };
+	char keys[SIM_RUN_DIR_SIZE + 8], why[300];
+	struct cti_options options = { .cluster = (uint8_t)cluster, .keys = keys };
+	int result;
+
+	snprintf(keys, sizeof(keys), "%s/keys", dir);
+	b->cti = cti_open(&app, &options, why, sizeof(why));
+	if (!b->cti)
+		return sim_fail(err, SIM_UNKNOWN, "app-bridge: %s", why);
+	b->asked = json_object();
+	result = loop(b, in);
+	cti_close(&b->cti);
+	json_decref(b->asked);
+	return result;
+}
+
+/* Unless told: the run that has started the program which uses the bridge. */
+static int find_cluster(char dir[SIM_RUN_DIR_SIZE], const char *name, struct sim_error *err)
+{
+	const char *run = getenv(SDL_JOIN_RUN);
+
+	if (name || !run || strlen(run) >= SIM_RUN_DIR_SIZE)
+		return sim_run_dir_find(dir, name ? name : SIM_CLUSTER_DEFAULT, err);
+	strcpy(dir, run);
+	return 0;
+}
+
+int sim_bridge_command(struct sim_command *command, struct sim_error *err)
+{
+	const char *path = sim_command_value(command, "socket");
+	char dir[SIM_RUN_DIR_SIZE], db[SIM_RUN_DIR_SIZE + 16];
+	struct sim_topology *topology = NULL;
+	struct input *in = calloc(1, sizeof(*in));
+	struct bridge b = { .out = stdout };
+	int cluster, result;
+
+	if (!in)
+		abort();
+	in->fd = STDIN_FILENO;
+	result = find_cluster(dir, command->cluster, err);
+	cluster = result < 0 ? -1 : sim_run_dir_cluster(dir, err);
+	snprintf(db, sizeof(db), "%s/cluster.db", dir);
+	if (cluster > 0 && sim_topology_read(&topology, db, err) == 0) {
+		if (path) {
+			in->fd = wait_for_client(path, err);
+			b.out = in->fd < 0 ? NULL : fdopen(in->fd, "w");
+		}
+		b.topology = topology;
+		result = b.out ? bridge(&b, in, dir, cluster, err) : err->status;
+		if (path && b.out)
+			fclose(b.out);
+		sim_topology_destroy(&topology);
+	} else {
+		result = err->status;
+	}
+	free(in);
+	return result;
+}

@@ -1,0 +1,195 @@
+/* Events as lines of JSON. */
+#include "sim/tools/bridge/bridge.h"
+
+#include <string.h>
+
+#include "sim/base/json_text.h"
+#include "sim/topology/topology.h"
+
+void bridge_put(struct bridge *b, json_t *object)
+{
+	json_dumpf(object, b->out, JSON_COMPACT);
+	fputc('\n', b->out);
+	fflush(b->out);
+	json_decref(object);
+}
+
+static void put_text(json_t *o, const char *key, const char *text)
+{
+	if (text && *text)
+		json_object_set_new(o, key, sim_json_text(text));
+}
+
+static void put_number(json_t *o, const char *key, uint64_t value)
+{
+	if (value)
+		json_object_set_new(o, key, json_integer((json_int_t)value));
+}
+
+static void put_flag(json_t *o, const char *key, bool flag)
+{
+	if (flag)
+		json_object_set_new(o, key, json_true());
+}
+
+static json_t *handle_name(uint64_t handle)
+{
+	char text[BRIDGE_HANDLE_SIZE];
+
+	bridge_handle_print(handle, text);
+	return json_string(text);
+}
+
+static void put_handle(json_t *o, const char *key, uint64_t handle)
+{
+	if (handle)
+		json_object_set_new(o, key, handle_name(handle));
+}
+
+static void put_address(json_t *o, const char *key, uint32_t ip)
+{
+	if (ip)
+		json_object_set_new(o, key,
+				    json_sprintf("%u.%u.%u.%u", ip >> 24, ip >> 16 & 255,
+						 ip >> 8 & 255, ip & 255));
+}
+
+static void put_bytes(json_t *o, const char *key, const uint8_t *bytes, size_t n)
+{
+	char hex[2 * CTI_DATA_MAX + 1];
+
+	if (!bytes || n > CTI_DATA_MAX)
+		return;
+	for (size_t i = 0; i < n; i++)
+		snprintf(hex + 2 * i, 3, "%02x", bytes[i]);
+	json_object_set_new(o, key, json_stringn(hex, 2 * n));
+}
+
+static void put_node(const struct bridge *b, json_t *o, uint8_t node)
+{
+	if (node && b->topology && node <= b->topology->nodes_n)
+		put_text(o, "node", b->topology->nodes[node - 1].name);
+	else
+		put_number(o, "node", node);
+}
+
+static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
+{
+	char seq[24];
+	json_t *id;
+
+	snprintf(seq, sizeof(seq), "%d", e->seq);
+	id = json_object_get(b->asked, seq);
+	if (id && !json_is_null(id))
+		json_object_set(o, "id", id);
+	json_object_del(b->asked, seq);
+	put_text(o, "request", e->request);
+	put_text(o, "result", e->result ? cti_error_name(e->result) : "OK");
+	if (!strcmp(e->request, "ProviderOpen") && e->result && e->provider > 0)
+		b->providers[e->provider] = false;
+	if (e->result)
+		put_text(o, "text", e->text);
+	if (e->names_n) {
+		json_t *names = json_array();
+
+		for (size_t i = 0; i < e->names_n; i++)
+			json_array_append_new(names, sim_json_text(e->names[i]));
+		json_object_set_new(o, "names", names);
+		if (e->numbers) {
+			json_t *numbers = json_array();
+
+			for (size_t i = 0; i < e->names_n; i++)
+				json_array_append_new(numbers, sim_json_text(e->numbers[i]));
+			json_object_set_new(o, "numbers", numbers);
+		}
+	}
+	put_flag(o, "more", e->more);
+	put_number(o, "heartbeat_s", e->heartbeat_s);
+}
+
+static bool is_of_call(enum cti_event_kind kind)
+{
+	return kind == CTI_NEW_CALL || kind == CTI_EXISTING_CALL ||
+	       kind == CTI_CALL_STATE_CHANGED || kind == CTI_CALL_PARTY_INFO_CHANGED ||
+	       kind == CTI_GLOBAL_CALL_HANDLE_CHANGED;
+}
+
+static void put_call_of(json_t *o, const struct cti_event *e)
+{
+	put_text(o, "device", e->device);
+	put_text(o, "dn", e->dn);
+	put_text(o, "partition", e->partition);
+	put_handle(o, "device_handle", e->device_handle);
+	put_handle(o, "line_handle", e->line_handle);
+	put_handle(o, "call", e->call);
+	put_handle(o, "global_call", e->global_call);
+	if (is_of_call(e->kind))
+		put_text(o, "state", cti_call_state_name(e->state));
+	put_number(o, "call_cause", e->call_cause);
+	put_number(o, "reason", e->reason);
+	put_text(o, "calling", e->calling);
+	put_text(o, "called", e->called);
+	put_text(o, "original_called", e->original_called);
+	put_text(o, "last_redirecting", e->last_redirecting);
+	put_flag(o, "outgoing", e->outgoing);
+	if (e->others_n) {
+		json_t *others = json_array();
+
+		for (size_t i = 0; i < e->others_n; i++)
+			json_array_append_new(others, handle_name(e->others[i]));
+		json_object_set_new(o, "others", others);
+	}
+}
+
+static void put_media(json_t *o, const struct cti_event *e)
+{
+	put_address(o, "ip", e->ip);
+	put_number(o, "port", e->port);
+	put_number(o, "codec", e->codec);
+	put_flag(o, "encrypted", e->encrypted);
+	put_bytes(o, "key", e->key, e->key_n);
+	put_bytes(o, "salt", e->salt, e->salt_n);
+}
+
+static void put_rest(json_t *o, const struct cti_event *e)
+{
+	static const char *const changes[] = { "", "created", "removed" };
+	static const char *const parks[] = { "", "CALLPARK", "CALLUNPARK", "CALLPARKREMINDER" };
+
+	put_text(o, "change", changes[e->change]);
+	put_text(o, "park_status", parks[e->park_status]);
+	put_text(o, "parked", e->parked);
+	put_text(o, "parked_by", e->parked_by);
+	put_text(o, "retrieved_by", e->retrieved_by);
+	put_flag(o, "existing", e->existing);
+	put_text(o, "digits", e->digits);
+	put_text(o, "number", e->number);
+	put_bytes(o, "data", e->data, e->data_n);
+	put_number(o, "timer", e->timer);
+}
+
+void bridge_event(struct cti *cti, const struct cti_event *e)
+{
+	struct bridge *b = cti_data(cti);
+	json_t *o = json_object();
+
+	put_text(o, "event", e->name);
+	if (e->kind == CTI_RESPONSE) {
+		put_answer(b, o, e);
+	} else if (e->result) {
+		put_text(o, "result", cti_error_name(e->result));
+		put_text(o, "text", e->text);
+	}
+	put_number(o, "provider", (uint64_t)e->provider);
+	put_node(b, o, e->node);
+	put_flag(o, "no_backup", e->no_backup);
+	put_number(o, "capabilities", e->capabilities);
+	if (e->cause)
+		put_text(o, "cause", cti_out_of_service_cause_name(e->cause));
+	put_call_of(o, e);
+	put_media(o, e);
+	put_rest(o, e);
+	bridge_put(b, o);
+	if (e->kind == CTI_PROVIDER_CLOSED)
+		b->providers[e->provider] = false;
+}

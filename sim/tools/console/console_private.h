@@ -1,0 +1,46 @@
+/* console_private.h - the console's server, and what its files do for each other. */
+#ifndef SIM_CONSOLE_CONSOLE_PRIVATE_H
+#define SIM_CONSOLE_CONSOLE_PRIVATE_H
+
+#include "sim/tools/console/console.h"
+#include "sim/tools/console/session.h"
+#include "sim/tools/console/stage.h"
+#include "sim/web/web.h"
+
+#define CONSOLE_NEWS "news" /* the channel of all pages */
+
+/* A cluster that is shown, and what was done there. */
+struct scene {
+	struct stage *stage;
+	struct session *session;
+};
+
+struct console {
+	struct web *web;
+	struct news *news;
+	struct scene now;
+	struct scene home; /* to go back to from a lesson; empty while it is now */
+	int64_t programs_ns;
+	char time[100]; /* as it was told */
+	bool stale;	/* programs are not as they were told */
+	bool asking;	/* for them */
+	bool over;	/* the cluster is not there any more */
+};
+
+/* ---- console.c ------------------------------------------------------------------------------- */
+/* Another scene, or the same one anew: pages forget what they know, and are told all. */
+void console_show(struct console *console);
+void console_forget(struct scene *scene);
+/* The answer to a request of the page; takes the object. */
+void console_answer(struct console *console, uint64_t id, json_t *answer);
+void console_refuse(struct console *console, uint64_t id, const struct sim_error *err);
+
+/* ---- lessons.c: stories in the console ------------------------------------------------------------ */
+web_handler console_on_lessons; /* which there are */
+web_handler console_on_lesson;	/* {"name"}: takes one; without a name: goes home */
+web_handler console_on_answer;	/* {"answer"} */
+/* The story as it is, to one who has come, or to all (0); and to all, if it has gone on. */
+void console_tell_story(struct console *console, uint64_t follower);
+void console_follow_story(struct console *console);
+
+#endif

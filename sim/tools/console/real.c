@@ -1,0 +1,245 @@
+/* A cluster that runs: its records are followed as they are written, its supervisor is asked without
+ * waiting for it. */
+#include "sim/tools/console/stage.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+#include <time.h>
+#include <unistd.h>
+#include <uthash.h>
+
+#include "sim/verb/control.h"
+#include "sim/host/run_dir.h"
+
+#define LOOK_NS 200000000LL /* how often new records are looked for */
+
+struct source {
+	char *name;
+	struct sdl_record *record;
+	struct sdl_record_cursor cursor;
+	uint64_t lost;
+	UT_hash_handle hh;
+};
+
+struct asked {
+	int fd;
+	char *text;
+	size_t n, size;
+	stage_answer *done;
+	void *arg;
+	struct asked *next;
+};
+
+struct real {
+	struct stage stage;
+	char dir[SIM_RUN_DIR_SIZE];
+	int epoll;
+	struct asked *asked;
+	struct source *sources;
+	int64_t looked_ns;
+};
+
+static struct real *real_of(const struct stage *stage)
+{
+	return (struct real *)(uintptr_t)stage;
+}
+
+static void *must(void *p)
+{
+	if (!p)
+		abort();
+	return p;
+}
+
+static int64_t now_ns(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
+}
+
+/* ---- records ----------------------------------------------------------------------------- */
+
+static void drop_source(struct real *r, struct source *s)
+{
+	HASH_DEL(r->sources, s);
+	sdl_record_destroy(&s->record);
+	free(s->name);
+	free(s);
+}
+
+/* What was there before us is told by the cluster's state; of new programs all is news. */
+static void look_for_records(struct real *r, bool from_end)
+{
+	DIR *d = opendir(r->dir);
+	struct dirent *e;
+
+	while (d && (e = readdir(d))) {
+		char path[SIM_RUN_DIR_SIZE + 300];
+		size_t n = strlen(e->d_name);
+		struct sdl_record *record;
+		struct source *s;
+
+		HASH_FIND_STR(r->sources, e->d_name, s);
+		if (s || n < 5 || strcmp(e->d_name + n - 4, ".rec") != 0)
+			continue;
+		snprintf(path, sizeof(path), "%s/%s", r->dir, e->d_name);
+		record = sdl_record_attach(path);
+		if (!record)
+			continue; /* it is just being made */
+		s = must(calloc(1, sizeof(*s)));
+		s->record = record;
+		s->name = must(strdup(e->d_name));
+		s->cursor.at = from_end ? sdl_record_head(record) : 0;
+		HASH_ADD_KEYPTR(hh, r->sources, s->name, strlen(s->name), s);
+	}
+	if (d)
+		closedir(d);
+}
+
+static void real_read(struct stage *stage, struct news *news)
+{
+	struct real *r = real_of(stage);
+	const struct sdl_record_entry *e;
+	int64_t now = now_ns();
+	struct source *s, *next;
+
+	if (now - r->looked_ns > LOOK_NS) {
+		look_for_records(r, false);
+		r->looked_ns = now;
+	}
+	HASH_ITER (hh, r->sources, s, next) {
+		while ((e = sdl_record_next(s->record, &s->cursor)))
+			news_take(news, e);
+		if (s->cursor.lost != s->lost)
+			news_lose(news, s->cursor.lost - s->lost);
+		s->lost = s->cursor.lost;
+		if (r->looked_ns == now && !sim_run_dir_has(r->dir, s->name))
+			drop_source(r, s);
+	}
+	stage->now_ns = now;
+}
+
+/* ---- requests ---------------------------------------------------------------------------- */
+
+static void finish(struct real *r, struct asked *a, const char *answer)
+{
+	struct asked **at = &r->asked;
+
+	while (*at != a)
+		at = &(*at)->next;
+	*at = a->next;
+	close(a->fd);
+	a->done(a->arg, answer);
+	free(a->text);
+	free(a);
+}
+
+static void real_ask(struct stage *stage, const char *line, stage_answer *done, void *arg)
+{
+	struct real *r = real_of(stage);
+	struct sim_error err = { 0 };
+	struct asked *a;
+	struct epoll_event e = { .events = EPOLLIN };
+	int fd = sim_control_connect(r->dir, &err);
+	size_t n = strlen(line);
+
+	/* A request fits into the socket, so this does not wait. */
+	if (fd < 0 || n >= SIM_CONTROL_MAX || send(fd, line, n, MSG_NOSIGNAL) != (ssize_t)n ||
+	    send(fd, "\n", 1, MSG_NOSIGNAL) != 1) {
+		if (fd >= 0)
+			close(fd);
+		done(arg, "{\"status\":3,\"output\":\"\",\"error\":\"the cluster is not there any "
+			  "more\"}");
+		return;
+	}
+	a = must(calloc(1, sizeof(*a)));
+	a->fd = fd;
+	a->done = done;
+	a->arg = arg;
+	a->next = r->asked;
+	r->asked = a;
+	e.data.ptr = a;
+	epoll_ctl(r->epoll, EPOLL_CTL_ADD, fd, &e);
+}
+
+static void take(struct real *r, struct asked *a)
+{
+	ssize_t got;
+
+	if (a->size - a->n < 65536) {
+		a->size = a->size * 2 + 131072;
+		a->text = must(realloc(a->text, a->size));
+	}
+	got = recv(a->fd, a->text + a->n, a->size - a->n - 1, MSG_DONTWAIT);
+	if (got < 0 && (errno == EAGAIN || errno == EINTR))
+		return;
+	if (got > 0) {
+		a->n += (size_t)got;
+		return;
+	}
+	a->text[a->n] = '\0';
+	finish(r, a,
+	       a->n ? a->text
+		    : "{\"status\":3,\"output\":\"\",\"error\":\"the cluster has ended\"}");
+}
+
+static void real_dispatch(struct stage *stage)
+{
+	struct real *r = real_of(stage);
+	struct epoll_event e;
+
+	/* One at a time: an answer may lead to further requests. */
+	while (epoll_wait(r->epoll, &e, 1, 0) == 1)
+		take(r, e.data.ptr);
+}
+
+static int real_fd(const struct stage *stage)
+{
+	return real_of(stage)->epoll;
+}
+
+/* ---- life -------------------------------------------------------------------------------- */
+
+static void real_destroy(struct stage *stage)
+{
+	struct real *r = real_of(stage);
+	struct source *s, *next;
+
+	while (r->asked)
+		finish(r, r->asked,
+		       "{\"status\":3,\"output\":\"\",\"error\":\"the console has ended\"}");
+	HASH_ITER (hh, r->sources, s, next)
+		drop_source(r, s);
+	close(r->epoll);
+	free(r);
+}
+
+static const struct stage_ops real_ops = {
+	.read = real_read,
+	.ask = real_ask,
+	.fd = real_fd,
+	.dispatch = real_dispatch,
+	.destroy = real_destroy,
+};
+
+int stage_real(struct stage **stage, const char *cluster, struct sim_error *err)
+{
+	struct real *r = must(calloc(1, sizeof(*r)));
+
+	r->stage.ops = &real_ops;
+	if (sim_run_dir_find(r->dir, cluster, err) < 0) {
+		free(r);
+		return -1;
+	}
+	r->epoll = epoll_create1(EPOLL_CLOEXEC);
+	look_for_records(r, true);
+	*stage = &r->stage;
+	return 0;
+}

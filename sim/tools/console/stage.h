@@ -1,0 +1,53 @@
+/*
+ * stage.h - the cluster that the console shows, on either host.
+ *
+ * real.c is one that runs, seen through its records and its control socket, as any other client sees it;
+ * virtual.c is one that lives in this process, in virtual time.
+ */
+#ifndef SIM_CONSOLE_STAGE_H
+#define SIM_CONSOLE_STAGE_H
+
+#include "sim/tools/console/news.h"
+#include "sim/tools/console/story.h"
+#include "sim/host/host.h"
+
+struct stage;
+
+/* The answer to a request: {"status", "output", "error"} as control.h has it; valid during the call. */
+typedef void stage_answer(void *arg, const char *answer);
+
+struct stage_ops {
+	/* Puts in what has happened since. */
+	void (*read)(struct stage *stage, struct news *news);
+	/* A request of the control socket; answered at once or later. */
+	void (*ask)(struct stage *stage, const char *line, stage_answer *done, void *arg);
+	/* Becomes readable when dispatch has something to do; -1 = never. */
+	int (*fd)(const struct stage *stage);
+	void (*dispatch)(struct stage *stage);
+	/* "pause", "go", "step", "back", or how many times as fast as the clock; -1 with *err. NULL: time cannot
+	 * be held. */
+	int (*move)(struct stage *stage, const char *how, struct sim_error *err);
+	void (*destroy)(struct stage *stage);
+};
+
+struct stage {
+	const struct stage_ops *ops;
+	int64_t now_ns;
+	/* Virtual time. */
+	bool paused;
+	double speed;
+	size_t deeds; /* requests that are part of the run; fewer after a step back */
+	bool anew;    /* it was lived through again: what the page knows is not so any more */
+	struct story *story; /* the scenario that is played; NULL = none */
+};
+
+/* A running cluster by its name; -1 with *err. */
+int stage_real(struct stage **stage, const char *cluster, struct sim_error *err);
+/* One of its own in virtual time; topology NULL: three nodes. It tells all to news. */
+int stage_virtual(struct stage **stage, const char *topology, struct news *news,
+		  struct sim_error *err);
+/* That of a scenario, which acts until it is over; the story is the stage's from now on. */
+int stage_story(struct stage **stage, struct story **story, struct news *news,
+		struct sim_error *err);
+
+#endif

@@ -1,0 +1,249 @@
+#include "sim/tools/console/story.h"
+
+#include <jansson.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/tools/console/play.h"
+#include "sim/base/json_text.h"
+#include "sim/tools/lesson/lesson.h"
+
+#define READING_NS 1000000000LL
+#define LETTER_NS  30000000LL
+
+struct story {
+	char path[PATH_MAX];
+	struct play *play;
+	/* The student at the page. */
+	struct student student;
+	struct sim_lesson_taker taker;
+	const struct sim_question *asked; /* NULL: nothing is */
+	size_t heard[LESSON_QUESTIONS_MAX][SIM_CHOICES_MAX];
+	size_t heard_n;
+	char *told;    /* last */
+	size_t read_n; /* of what was said */
+};
+
+/* ---- where the student sits ------------------------------------------------------------------ */
+
+static void begun(struct student *s)
+{
+	(void)s;
+}
+
+static bool hear(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
+{
+	struct story *story = s->arg;
+
+	story->asked = q;
+	/* Also when the answer is known: a run that is lived through again has the same turns. */
+	while (play_stand(story->play) && s->n >= story->heard_n)
+		;
+	story->asked = NULL;
+	if (s->n >= story->heard_n)
+		return false;
+	memcpy(order, story->heard[s->n], sizeof(story->heard[0]));
+	return true;
+}
+
+static void revealed(struct student *s, const struct lesson_answer *a)
+{
+	(void)s;
+	(void)a;
+}
+
+static bool waits(const struct story *s)
+{
+	return s->asked && s->student.n >= s->heard_n;
+}
+
+int story_answer(struct story *s, const char *words, struct sim_error *err)
+{
+	size_t order[SIM_CHOICES_MAX] = { 0 };
+	char why[300];
+
+	if (!waits(s))
+		return sim_fail(err, SIM_USAGE, "nothing is asked now");
+	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
+		return sim_fail(err, SIM_USAGE, "%s", why);
+	memcpy(s->heard[s->heard_n++], order, sizeof(order));
+	return 0;
+}
+
+/* ---- life -------------------------------------------------------------------------------------- */
+
+int story_new(struct story **story, const char *name, bool lesson, struct sim_error *err)
+{
+	static const struct lesson_seat seat = { begun, hear, revealed };
+	struct story *s = calloc(1, sizeof(*s));
+
+	if (!s)
+		abort();
+	snprintf(s->path, sizeof(s->path), "%s", name);
+	s->student.seat = &seat;
+	s->student.arg = s;
+	lesson_taker(&s->student, &s->taker);
+	*story = s;
+	if (!lesson || lesson_find(name, s->path, err) == 0)
+		return 0;
+	story_destroy(story);
+	return -1;
+}
+
+static void end(struct story *s)
+{
+	play_destroy(&s->play);
+	lesson_forget(&s->student);
+}
+
+void story_destroy(struct story **story)
+{
+	if (!*story)
+		return;
+	end(*story);
+	free((*story)->told);
+	free(*story);
+	*story = NULL;
+}
+
+int story_begin(struct story *s, struct sim_error *err)
+{
+	const struct sim_run *run;
+
+	end(s);
+	s->read_n = 0;
+	s->play = play_new(s->path, &s->taker);
+	run = play_run(s->play);
+	if (play_turn(s->play) == PLAY_RUNS)
+		return 0;
+	if (run->err.text[0])
+		*err = run->err;
+	else
+		sim_fail(err, SIM_USAGE, "%s %s", s->path,
+			 s->asked ? "asks something before it has a cluster to be shown"
+				  : "has no cluster to be shown");
+	return -1;
+}
+
+struct sim_host *story_host(const struct story *s)
+{
+	return play_host(s->play);
+}
+
+bool story_turn(struct story *s)
+{
+	while (!waits(s) && !story_over(s))
+		if (play_turn(s->play) == PLAY_RUNS)
+			return true;
+	return false;
+}
+
+bool story_over(const struct story *s)
+{
+	return play_state(s->play) == PLAY_OVER;
+}
+
+int64_t story_ended_ns(const struct story *s)
+{
+	return play_ended_ns(s->play);
+}
+
+const char *story_waits(const struct story *s)
+{
+	return waits(s) ? "the lesson waits for an answer" : "";
+}
+
+const char *story_path(const struct story *s)
+{
+	return s->path;
+}
+
+int64_t story_reading_ns(struct story *s)
+{
+	const struct sim_run *run = play_run(s->play);
+	size_t letters = 0;
+
+	while (s->read_n < run->said_n)
+		letters += strlen(run->said[s->read_n++].text);
+	return letters ? READING_NS + (int64_t)letters * LETTER_NS : 0;
+}
+
+/* ---- what the page is told ----------------------------------------------------------------------- */
+
+static json_t *question(const struct sim_question *q)
+{
+	json_t *choices = json_array();
+
+	for (size_t i = 0; i < q->choices_n; i++)
+		json_array_append_new(choices, sim_json_text(q->choices[i]));
+	return json_pack("{s:o, s:b, s:o}", "text", sim_json_text(q->text), "order", q->order,
+			 "choices", choices);
+}
+
+static json_t *answers(const struct student *s)
+{
+	json_t *all = json_array();
+
+	for (size_t i = 0; i < s->n; i++) {
+		const struct lesson_answer *a = &s->answers[i];
+
+		json_array_append_new(
+			all, json_pack("{s:o, s:o, s:o, s:o, s:i}", "question",
+				       sim_json_text(a->question), "given", sim_json_text(a->given),
+				       "right", sim_json_text(a->right), "why",
+				       sim_json_text(a->why), "points", (int)a->points));
+	}
+	return all;
+}
+
+/* What was said and what was seen, as [ms, kind, text, clause]; the page puts them in order. */
+static json_t *events(const struct sim_run *run, int64_t now_ns)
+{
+	json_t *all = json_array();
+
+	for (size_t i = 0; i < run->said_n && run->said[i].at_ns <= now_ns; i++)
+		json_array_append_new(all,
+				      json_pack("[f, s, o, s]", (double)run->said[i].at_ns / 1e6,
+						"said", sim_json_text(run->said[i].text), ""));
+	for (size_t i = 0; i < run->judged_n; i++) {
+		const struct sim_judged *j = &run->judged[i];
+
+		if (*j->seen && j->at_ns <= now_ns)
+			json_array_append_new(
+				all, json_pack("[f, s, o, s]", (double)j->at_ns / 1e6,
+					       j->verdict == SIM_PASSED ? "seen" : "missed",
+					       sim_json_text(j->text), j->clause));
+	}
+	return all;
+}
+
+char *story_tell(struct story *s, int64_t now_ns, bool all)
+{
+	const struct sim_run *run = play_run(s->play);
+	const struct student *student = &s->student;
+	bool reached = !play_host(s->play) || sim_host_now(play_host(s->play)) <= now_ns;
+	bool over = reached && story_over(s);
+	json_t *o = json_pack(
+		"{s:o, s:o, s:o, s:o, s:o, s:o, s:i, s:i, s:b, s:i, s:o}", "name",
+		sim_json_text(run->title), "title", sim_json_text(student->title), "clause",
+		sim_json_text(student->clause), "text", sim_json_text(student->text), "answers",
+		answers(student), "events", events(run, now_ns), "points",
+		(int)lesson_points(student), "of", (int)student->n * 100, "over", over, "verdict",
+		over ? (int)run->verdict : 0, "error", sim_json_text(over ? run->err.text : ""));
+	char *text;
+
+	if (reached && waits(s))
+		json_object_set_new(o, "asks", question(s->asked));
+	text = json_dumps(o, JSON_COMPACT);
+	json_decref(o);
+	if (!text)
+		abort();
+	if (!all && s->told && !strcmp(text, s->told)) {
+		free(text);
+		return NULL;
+	}
+	free(s->told);
+	s->told = strdup(text);
+	return text;
+}

@@ -1,0 +1,122 @@
+/* Results as JSON lines. */
+#include "sim/tools/explore/explore_private.h"
+
+#include <errno.h>
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/input.h"
+#include "sim/base/json_text.h"
+#include "sim/watch/watch_private.h"
+
+static int by_value(const void *a, const void *b)
+{
+	uint64_t x = *(const uint64_t *)a;
+	uint64_t y = *(const uint64_t *)b;
+
+	return x < y ? -1 : x > y;
+}
+
+bool explore_known(const struct explore *x, uint64_t seed)
+{
+	return x->known_n && bsearch(&seed, x->known, x->known_n, sizeof(seed), by_value);
+}
+
+/* Seeds have 64 bits, numbers of JSON have not: they are texts. A line cut short is none. False if it is
+ * no result. */
+static bool take_line(struct explore *x, const char *line)
+{
+	json_t *o = sim_json_parse(line, strlen(line), 0, NULL);
+	const char *commit = json_string_value(json_object_get(o, "commit"));
+	const char *seed = json_string_value(json_object_get(o, "seed"));
+	const char *verdict = json_string_value(json_object_get(o, "verdict"));
+	uint64_t number = seed ? strtoull(seed, NULL, 10) : 0;
+	bool result;
+
+	if (commit && seed && !strcmp(commit, x->commit) && number >= x->first &&
+	    number <= x->last) {
+		x->known = watch_more(x->known, x->known_n, sizeof(*x->known));
+		x->known[x->known_n++] = number;
+		x->known_failed += verdict && !strcmp(verdict, "failed");
+	}
+	result = commit && seed;
+	json_decref(o);
+	return result;
+}
+
+int explore_resume(struct explore *x, const char *path, struct sim_error *err)
+{
+	FILE *f = fopen(path, "re");
+	struct stat st;
+	bool ours = true;
+	struct sim_input in = { .file = f, .name = path };
+	int got = 0;
+
+	if (!f && errno == ENOENT)
+		return 0;
+	if (!f)
+		return sim_fail(err, SIM_USAGE, "%s: %s", path, strerror(errno));
+	if (fstat(fileno(f), &st) ||
+	    !S_ISREG(st.st_mode)) { /* a terminal, a pipe: nothing to know */
+		fclose(f);
+		return 0;
+	}
+	while (ours && (got = sim_input_line(&in, err)) > 0) {
+		if (!*in.line)
+			continue;
+		ours = take_line(x, in.line) || in.allow_zeros;
+		in.allow_zeros = true; /* after the first result, skip lines that a crash damaged */
+	}
+	x->torn = fseek(f, -1, SEEK_END) == 0 && getc(f) != '\n';
+	sim_input_free(&in);
+	fclose(f);
+	if (got < 0)
+		return -1;
+	if (ours && in.encoding != SIM_BYTES)
+		return sim_fail(err, SIM_USAGE, "%s is UTF-16; save it as UTF-8", path);
+	if (!ours)
+		return sim_fail(err, SIM_USAGE,
+				"%s has something else in it than results; name another file, or "
+				"one that is not there yet",
+				path);
+	qsort(x->known, x->known_n, sizeof(*x->known), by_value);
+	return 0;
+}
+
+/* One write per line: several processes append to the same file. */
+void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, double ms)
+{
+	const struct watch_breach *b = &trial->breach;
+	char number[24], hash[20];
+	json_t *o;
+	char *text;
+	size_t n;
+
+	snprintf(number, sizeof(number), "%llu", (unsigned long long)seed);
+	snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)trial->hash);
+	o = json_pack("{s:s, s:s, s:s, s:f, s:I, s:s}", "commit", x->commit, "seed", number,
+		      "verdict", b->broken ? "failed" : "passed", "ms", ms, "signals",
+		      (json_int_t)trial->signals, "hash", hash);
+	if (o && b->broken) {
+		json_object_set_new(o, "rule", json_string(watch_rule_def(b->rule)->name));
+		json_object_set_new(o, "clause", json_string(watch_rule_def(b->rule)->clause));
+		json_object_set_new(o, "text", json_string_nocheck(b->text));
+		json_object_set_new(o, "at_ms", json_integer(b->at_ns / 1000000));
+	}
+	text = o ? json_dumps(o, JSON_COMPACT | JSON_PRESERVE_ORDER | JSON_REAL_PRECISION(6))
+		 : NULL;
+	n = text ? strlen(text) : 0;
+	if (text) {
+		text[n] = '\n'; /* in place of its end: it is not read as a text any more */
+		if (x->out >= 0 && write(x->out, text, n + 1) < 0) {
+			atomic_store(&x->shared->unwritten, errno);
+			atomic_store(&x->shared->stop, true);
+		}
+	}
+	free(text);
+	json_decref(o);
+}

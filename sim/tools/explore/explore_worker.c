@@ -1,0 +1,97 @@
+/* What a worker does with a seed. */
+#include "sim/tools/explore/explore_private.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+int64_t explore_now(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
+}
+
+struct watch_breach explore_death(int status)
+{
+	bool hung = WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+	struct watch_breach b = { .broken = true, .rule = hung ? WATCH_LIVELOCK : WATCH_CRASH };
+
+	snprintf(b.text, sizeof(b.text), "%s %d", WIFSIGNALED(status) ? "signal" : "exit status",
+		 WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
+	return b;
+}
+
+/* Draws, lives, writes the result; a breach leaves its bundle. */
+static void live(struct explore *x, struct explore_job *job, struct plan *plan)
+{
+	struct trial trial = { .plan = plan, .coverage = &x->shared->coverage };
+	uint64_t seed = atomic_load(&job->seed);
+	struct sim_error err = { 0 };
+	int64_t began = explore_now();
+
+	if (plan_draw(plan, seed, &err) < 0) {
+		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
+		snprintf(trial.breach.text, sizeof(trial.breach.text), "%.390s", err.text);
+	} else {
+		trial_run(&trial);
+	}
+	explore_write(x, seed, &trial, (double)(explore_now() - began) / 1e6);
+	atomic_fetch_add(&x->shared->signals, trial.signals);
+	atomic_fetch_add(&x->shared->done, 1);
+	if (!trial.breach.broken)
+		return;
+	atomic_fetch_add(&x->shared->broken, 1);
+	atomic_store(&job->doing, EXPLORE_LEAVES);
+	if (plan->topology)
+		explore_bundle(x, plan, &trial.breach);
+}
+
+static void inherit(struct explore *x, struct explore_job *job, struct plan *plan)
+{
+	struct watch_breach breach = explore_death(atomic_load(&job->status));
+	struct sim_error err = { 0 };
+
+	atomic_store(&job->doing, EXPLORE_LEAVES);
+	if (plan_draw(plan, atomic_load(&job->seed), &err) == 0)
+		explore_bundle(x, plan, &breach);
+}
+
+static void work(struct explore *x, struct explore_job *job,
+		 void (*how)(struct explore *x, struct explore_job *job, struct plan *plan))
+{
+	struct plan *plan = malloc(sizeof(*plan));
+
+	if (!plan)
+		abort();
+	how(x, job, plan);
+	plan_free(plan);
+	free(plan);
+	atomic_store(&job->doing, EXPLORE_NOTHING);
+}
+
+void explore_worker(struct explore *x, unsigned number)
+{
+	struct explore_shared *s = x->shared;
+	struct explore_job *job = &s->job[number];
+
+	if (atomic_load(&job->doing) == EXPLORE_INHERITS)
+		work(x, job, inherit);
+	while (!atomic_load(&s->stop)) {
+		uint64_t i = atomic_fetch_add(&s->next, 1);
+		uint64_t seed = x->first + i;
+
+		if (i > x->last - x->first)
+			break;
+		if (i % x->shards != x->shard - 1 || explore_known(x, seed))
+			continue;
+		atomic_store(&job->seed, seed);
+		atomic_store(&job->doing, EXPLORE_LIVES);
+		work(x, job, live);
+	}
+	_exit(0);
+}

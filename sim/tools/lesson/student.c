@@ -1,0 +1,214 @@
+/* Whoever takes a lesson: what he answers is read and graded. */
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/blank.h"
+#include "sim/tools/lesson/lesson.h"
+
+#define LINE_MAX_BYTES 1000
+
+static char *copy(const char *text)
+{
+	char *own = strdup(text);
+
+	if (!own)
+		abort();
+	return own;
+}
+
+/* ---- answers --------------------------------------------------------------------------------- */
+
+/* A number of the list, or the text itself; choices_n: neither. */
+static size_t choice(const struct sim_question *q, const char *word)
+{
+	char *end;
+	unsigned long n = strtoul(word, &end, 10);
+
+	if (isdigit((unsigned char)*word) && !*end && n >= 1 && n <= q->choices_n)
+		return n - 1;
+	for (size_t i = 0; i < q->choices_n; i++)
+		if (!strcasecmp(q->choices[i], word))
+			return i;
+	return q->choices_n;
+}
+
+static bool read_order(const struct sim_question *q, char *line, size_t order[SIM_CHOICES_MAX],
+		       char *why, size_t why_size)
+{
+	bool used[SIM_CHOICES_MAX] = { false };
+	size_t n = 0;
+	char *rest;
+
+	for (char *word = strtok_r(line, " ,;\t", &rest); word;
+	     word = strtok_r(NULL, " ,;\t", &rest)) {
+		size_t i = choice(q, word);
+
+		if (i == q->choices_n || used[i] || n == q->choices_n) {
+			snprintf(why, why_size, "'%s' is %s; write all numbers once, as \"2 1 3\"",
+				 word, i == q->choices_n ? "none of them" : "there twice");
+			return false;
+		}
+		used[i] = true;
+		order[n++] = i;
+	}
+	if (n < q->choices_n)
+		snprintf(why, why_size, "there are %zu to be put in order, and these are %zu",
+			 q->choices_n, n);
+	return n == q->choices_n;
+}
+
+bool lesson_read(const struct sim_question *q, const char *line, size_t order[SIM_CHOICES_MAX],
+		 char *why, size_t why_size)
+{
+	char words[LINE_MAX_BYTES];
+
+	snprintf(words, sizeof(words), "%s", line + sim_blank_span(line));
+	sim_blank_trim(words);
+	if (choice(q, words) == q->choices_n)
+		sim_blank_normalize(words, strlen(words), SIM_SYNTAX_PLAIN);
+	if (q->order)
+		return read_order(q, words, order, why, why_size);
+	order[0] = choice(q, words);
+	if (order[0] == q->choices_n)
+		snprintf(why, why_size, "'%.100s' is none of them; write its number, 1 to %zu",
+			 words, q->choices_n);
+	return order[0] < q->choices_n;
+}
+
+unsigned lesson_grade(const char *const *given, const char *const *right, size_t n)
+{
+	unsigned kept = 0;
+
+	if (n == 1)
+		return strcmp(given[0], right[0]) ? 0 : 100;
+	for (size_t i = 0; i + 1 < n; i++)
+		for (size_t k = 0; k + 1 < n; k++)
+			kept += !strcmp(given[i], right[k]) && !strcmp(given[i + 1], right[k + 1]);
+	return kept * 100 / (unsigned)(n - 1);
+}
+
+/* "a, b, c" */
+static char *join(const char *const *texts, size_t n)
+{
+	char *all = NULL;
+	size_t size = 0;
+	FILE *f = open_memstream(&all, &size);
+
+	if (!f)
+		abort();
+	for (size_t i = 0; i < n; i++)
+		fprintf(f, "%s%s", i ? ", " : "", texts[i]);
+	fclose(f);
+	return all;
+}
+
+/* ---- what the scenario calls ----------------------------------------------------------------- */
+
+static void begin(void *arg, const struct sim_lesson *lesson, bool check)
+{
+	struct student *s = arg;
+
+	free(s->title);
+	free(s->clause);
+	free(s->text);
+	s->title = copy(lesson->title);
+	s->clause = copy(lesson->clause);
+	s->text = copy(lesson->text);
+	if (!check && s->seat)
+		s->seat->begun(s);
+}
+
+static size_t question(void *arg, const struct sim_question *q)
+{
+	struct student *s = arg;
+	struct lesson_answer *a = &s->answers[s->n];
+	const char *given[SIM_CHOICES_MAX];
+	size_t order[SIM_CHOICES_MAX];
+	size_t n = q->order ? q->choices_n : 1;
+
+	if (s->n == LESSON_QUESTIONS_MAX)
+		return s->n;
+	a->question = copy(q->text);
+	a->choices_n = n;
+	a->order = q->order;
+	if (s->seat->hear(s, q, order)) {
+		for (size_t i = 0; i < n; i++)
+			given[i] = q->choices[order[i]];
+		a->given = join(given, n);
+	} else {
+		a->given = copy("");
+	}
+	return s->n++;
+}
+
+/* The texts of "a, b, c", cut in place. */
+static size_t cut(char *all, const char *texts[SIM_CHOICES_MAX])
+{
+	size_t n = 0;
+
+	while (*all && n < SIM_CHOICES_MAX) {
+		char *end = strstr(all, ", ");
+
+		texts[n++] = all;
+		if (!end)
+			break;
+		*end = '\0';
+		all = end + 2;
+	}
+	return n;
+}
+
+static void reveal(void *arg, size_t number, const char *const *answer, size_t n, const char *why)
+{
+	struct student *s = arg;
+	struct lesson_answer *a = &s->answers[number];
+	const char *given[SIM_CHOICES_MAX];
+	char *words;
+
+	if (number >= s->n)
+		return;
+	free(a->right);
+	a->right = join(answer, n);
+	words = copy(a->given);
+	if (!a->order)
+		a->points = strcmp(words, a->right) ? 0 : 100;
+	else
+		a->points = cut(words, given) == n ? lesson_grade(given, answer, n) : 0;
+	free(words);
+	free(a->why);
+	a->why = copy(why);
+	s->seat->revealed(s, a);
+}
+
+void lesson_taker(struct student *s, struct sim_lesson_taker *taker)
+{
+	*taker = (struct sim_lesson_taker){
+		.begin = begin, .ask = question, .reveal = reveal, .arg = s
+	};
+}
+
+unsigned lesson_points(const struct student *s)
+{
+	unsigned sum = 0;
+
+	for (size_t i = 0; i < s->n; i++)
+		sum += s->answers[i].points;
+	return sum;
+}
+
+void lesson_forget(struct student *s)
+{
+	for (size_t i = 0; i < s->n; i++) {
+		free(s->answers[i].question);
+		free(s->answers[i].given);
+		free(s->answers[i].right);
+		free(s->answers[i].why);
+		s->answers[i] = (struct lesson_answer){ 0 };
+	}
+	free(s->title);
+	free(s->clause);
+	free(s->text);
+	s->title = s->clause = s->text = NULL;
+	s->n = 0;
+}

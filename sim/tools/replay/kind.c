@@ -1,0 +1,100 @@
+#include "sim/tools/replay/kind.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "callmanager/base/callmanager.h"
+#include "common/msg/messages.h"
+#include "ctimanager/ctimanager.h"
+#include "sim/app/app.h"
+#include "sim/media/media.h"
+#include "sim/phone/phones.h"
+
+static void *zeroed(size_t size)
+{
+	void *p = calloc(1, size);
+
+	if (!p)
+		abort();
+	return p;
+}
+
+/* The provider that it opened first is that of its command line. */
+static ClientProviderOpen *first_opened(const struct sdl_record *recorded)
+{
+	struct sdl_record_cursor cursor = { 0 };
+	const struct sdl_record_entry *e;
+
+	while ((e = sdl_record_next(recorded, &cursor)))
+		if (e->kind == SDL_REC_SIGNAL && e->number == SIG_ClientProviderOpen)
+			return client_provider_open__unpack(NULL, e->payload_len, e->payload);
+	return NULL;
+}
+
+/* Applications of somebody's own have the library's processes, and no others. */
+static bool is_ours(const struct sdl_record *recorded)
+{
+	struct sdl_record_cursor cursor = { 0 };
+	const struct sdl_record_entry *e;
+
+	while ((e = sdl_record_next(recorded, &cursor)))
+		if (e->kind == SDL_REC_CREATED && e->to.type == sim_media.number)
+			return true;
+	return false;
+}
+
+static void make_app(struct kind *kind, struct sdl_config *config, uint8_t cluster,
+		     const struct sdl_record *recorded)
+{
+	ClientProviderOpen *m = first_opened(recorded);
+	struct sim_app_options o = { .cluster = cluster };
+
+	for (size_t i = 0; m && i < m->n_node && i < CTI_CTIMANAGERS_MAX; i++)
+		o.provider.ctimanagers[i] = (uint8_t)m->node[i];
+	o.provider.user = m ? m->user : "";
+	o.provider.password = m ? m->password : "";
+	o.provider.instance = m ? m->app_instance : "";
+	o.provider.kind = m ? (enum cti_kind)m->kind : CTI_JTAPI;
+	o.provider.heartbeat_s = m ? m->heartbeat_s : 0;
+	o.provider.key = m ? m->key : NULL;
+	kind->app = sim_app_new(&o);
+	sim_app_program(config, kind->app);
+	client_provider_open__free_unpacked(m, NULL);
+}
+
+int kind_make(struct kind *kind, struct sdl_config *config, uint8_t cluster,
+	      const struct sdl_record *recorded)
+{
+	struct phones_context *phones;
+
+	*kind = (struct kind){ 0 };
+	switch (config->app) {
+	case SDL_APP_CALLMANAGER:
+		kind->context = zeroed(sizeof(struct cm_context));
+		cm_program(config, kind->context);
+		return 0;
+	case SDL_APP_CTIMANAGER:
+		ctim_program(config);
+		return 0;
+	case SDL_APP_PHONES:
+		phones = kind->context = zeroed(sizeof(*phones));
+		phones->cluster = cluster;
+		phones_program(config, phones);
+		return 0;
+	case SDL_APP_CTI:
+		if (!is_ours(recorded))
+			return -1;
+		make_app(kind, config, cluster, recorded);
+		return 0;
+	default:
+		return -1;
+	}
+}
+
+void kind_free(struct kind *kind)
+{
+	if (kind->app)
+		sim_app_destroy(&kind->app);
+	free(kind->context);
+	*kind = (struct kind){ 0 };
+}

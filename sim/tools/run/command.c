@@ -1,0 +1,338 @@
+/* What was asked: options, and which exclude each other. */
+#include "sim/tools/run/run.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "common/base/mutant.h"
+#include "sim/base/output.h"
+#include "sim/tools/run/series.h"
+
+/* Whoever interrupts a run wants nothing left of it: programs and directories go first. */
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int number)
+{
+	interrupted = number;
+}
+
+static void interruptible(void)
+{
+	const struct sigaction a = { .sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND };
+
+	sigaction(SIGINT, &a, NULL);
+	sigaction(SIGTERM, &a, NULL);
+	sigaction(SIGHUP, &a, NULL);
+}
+
+static bool flag(const struct sim_command *c, const char *name)
+{
+	return sim_command_value(c, name) != NULL;
+}
+
+static void read_options(const struct sim_command *c, struct sim_run_options *o)
+{
+	const char *seed = sim_command_value(c, "seed");
+	const char *speed = sim_command_value(c, "speed");
+	const char *host = sim_command_value(c, "host");
+	const char *report = sim_command_value(c, "report");
+
+	o->real = host && !strcmp(host, "real");
+	o->seed = seed ? strtoull(seed, NULL, 10) : 1;
+	o->speed = speed ? (int)strtol(speed, NULL, 10) : 1;
+	o->report = report ? report : "rehome-report";
+	if (flag(c, "no-report"))
+		o->report = NULL;
+	o->narrate = flag(c, "narrate");
+	o->rewrite = flag(c, "rewrite");
+	o->step = flag(c, "step");
+	o->strict = flag(c, "strict");
+	o->strict_budgets = flag(c, "strict-budgets");
+	o->allow_spawn = flag(c, "allow-spawn");
+	o->real = o->real || flag(c, "parity");
+}
+
+static int read_mutants(const struct sim_command *c, struct sim_run_options *o,
+			struct sim_error *err)
+{
+	const char *names = sim_command_value(c, "mutant");
+	const char *unknown;
+
+	if (!names)
+		return 0;
+	if (o->real && !flag(c, "parity"))
+		return sim_fail(err, SIM_USAGE,
+				"run: --mutant is for the virtual host; add --host=virtual");
+	if (mutants_by_name(names, &o->mutants, &unknown) < 0)
+		return sim_fail(err, SIM_USAGE,
+				"run: there is no mutant '%.60s'; 'rehome mutants' lists them",
+				unknown);
+	return 0;
+}
+
+/* What changes how a run is looked at, and nothing of the run. */
+static int read_looks(const struct sim_command *c, struct sim_run_options *o, struct sim_error *err)
+{
+	const char *trace = sim_command_value(c, "trace");
+	const char *size = sim_command_value(c, "record-size");
+	const char *busy = sim_command_value(c, "busy");
+	int64_t busy_ns = busy ? sim_time_parse(busy) : 0;
+	unsigned long mib = size ? strtoul(size, NULL, 10) : 0;
+
+	if (sim_command_value(c, "report") && !o->report)
+		return sim_fail(err, SIM_USAGE, "run: --report and --no-report exclude each other");
+	if (o->real && trace)
+		return sim_fail(
+			err, SIM_USAGE,
+			"run: --trace is for the virtual host; of a real run, the bundle has "
+			"the traces, and 'rehome trace' shows them");
+	if (size && (mib < 1 || mib > 1024))
+		return sim_fail(err, SIM_USAGE, "run: --record-size is 1 to 1024 (MiB)");
+	o->record_size = mib << 20;
+	if (busy && (o->real || busy_ns < 1000000 || busy_ns > 1000000000))
+		return sim_fail(err, SIM_USAGE, "run: --busy is 1ms to 1s, on the virtual host");
+	o->busy_ms = (int)(busy_ns / 1000000);
+	return 0;
+}
+
+/* A count of at least 1; `none` where it was not given. */
+static int read_count(const struct sim_command *c, const char *name, unsigned none, unsigned max,
+		      unsigned *value, struct sim_error *err)
+{
+	const char *text = sim_command_value(c, name);
+	unsigned long n = text ? strtoul(text, NULL, 10) : none;
+
+	if (text && (n < 1 || n > max))
+		return sim_fail(err, SIM_USAGE, "run: --%s is 1 to %u", name, max);
+	*value = (unsigned)n;
+	return 0;
+}
+
+static int read_shard(const struct sim_command *c, struct series_choice *choice,
+		      struct sim_error *err)
+{
+	const char *text = sim_command_value(c, "shard");
+	char rest;
+
+	choice->shard = choice->shards = 1;
+	if (text && (sscanf(text, "%u/%u%c", &choice->shard, &choice->shards, &rest) != 2 ||
+		     choice->shard < 1 || choice->shard > choice->shards))
+		return sim_fail(err, SIM_USAGE, "run: --shard %.40s: write 1/4 .. 4/4", text);
+	return 0;
+}
+
+/* In `--junit *.lua`, the shell makes the first scenario the value of the option. */
+static int read_output(const struct sim_command *c, const char *name, const char **path,
+		       struct sim_error *err)
+{
+	const char *dot;
+
+	*path = sim_command_value(c, name);
+	dot = *path ? strrchr(*path, '.') : NULL;
+	if (dot && (!strcasecmp(dot, ".lua") || !strcasecmp(dot, ".transcript")))
+		return sim_fail(err, SIM_USAGE,
+				"run: --%s %s could overwrite an input; name an output file that "
+				"does not end in %s",
+				name, *path, dot);
+	return 0;
+}
+
+static int read_series(const struct sim_command *c, struct series *s, struct sim_error *err)
+{
+	const char *limit = sim_command_value(c, "timeout");
+
+	s->until_fail = flag(c, "until-fail");
+	s->full_bundles = flag(c, "full-bundles");
+	s->keep = flag(c, "keep");
+	s->parity = flag(c, "parity");
+	s->list = flag(c, "list");
+	if (read_output(c, "junit", &s->junit, err) < 0 ||
+	    read_output(c, "summary", &s->summary, err) < 0 ||
+	    read_output(c, "trace", &s->trace, err) < 0)
+		return -1;
+	s->limit_ns = limit ? sim_time_parse(limit) : 0;
+	if (limit && s->limit_ns < 1000000)
+		return sim_fail(err, SIM_USAGE, "run: --timeout %.40s: write 30s, 10m", limit);
+	if (flag(c, "tap") && flag(c, "json"))
+		return sim_fail(err, SIM_USAGE, "run: --tap and --json exclude each other");
+	s->form = flag(c, "tap") ? SERIES_TAP : flag(c, "json") ? SERIES_JSON : SERIES_LINES;
+	if (s->parity && (sim_command_value(c, "host") || s->keep || s->options.step))
+		return sim_fail(
+			err, SIM_USAGE,
+			"run: --parity runs on both hosts by itself: not with --host, --keep "
+			"or --step");
+	if (read_count(c, "jobs", 1, SERIES_JOBS_MAX, &s->jobs, err) < 0 ||
+	    read_count(c, "repeat", s->until_fail ? 0 : 1, 1000000, &s->rounds, err) < 0 ||
+	    read_count(c, "retry-unknown", 0, 100, &s->retries, err) < 0)
+		return -1;
+	if (s->options.step && (s->jobs > 1 || s->form != SERIES_LINES))
+		return sim_fail(err, SIM_USAGE,
+				"run: --step asks somebody: not with --jobs, --tap or --json");
+	if (s->keep && s->jobs > 1)
+		return sim_fail(err, SIM_USAGE, "run: --keep keeps one cluster: not with --jobs");
+	if (s->trace && s->jobs > 1)
+		return sim_fail(err, SIM_USAGE, "run: --trace is one file: not with --jobs");
+	return 0;
+}
+
+/* How it is shown, now that it is known how many there are. */
+static void read_view(struct series *s)
+{
+	const char *term = getenv("TERM");
+	bool one = s->items_n == 1 && s->rounds == 1;
+
+	s->terminal = s->form == SERIES_LINES && !job_talks(s) && isatty(1) && term &&
+		      strcmp(term, "dumb") != 0;
+	s->stream = s->form == SERIES_LINES && s->jobs == 1 &&
+		    (one || s->options.narrate || s->options.step);
+}
+
+/* A person is at the terminal: the prompt is theirs at once. */
+static void enter(const struct series *s)
+{
+	char rehome[PATH_MAX] = "rehome";
+	ssize_t n = readlink("/proc/self/exe", rehome, sizeof(rehome) - 1);
+
+	if (n > 0)
+		rehome[n] = '\0';
+	if (*s->kept && isatty(0) && isatty(1) && s->form == SERIES_LINES)
+		execl(rehome, "rehome", "--cluster", s->kept, "shell", (char *)NULL);
+}
+
+/* Two outputs in one regular file would overwrite each other. Their folders exist. */
+static bool same_output(const char *a, const char *b)
+{
+	const char *paths[2] = { a, b };
+	char resolved[2][2 * PATH_MAX], folder[PATH_MAX], real[PATH_MAX];
+	struct stat st;
+
+	if (!a || !b || !strncmp(a, "/dev/", 5) || (stat(a, &st) == 0 && !S_ISREG(st.st_mode)))
+		return false;
+	for (int i = 0; i < 2; i++) {
+		const char *name = basename(paths[i]);
+
+		if (realpath(paths[i], resolved[i]))
+			continue;
+		snprintf(folder, sizeof(folder), "%.*s.", (int)(name - paths[i]), paths[i]);
+		if (!realpath(folder, real))
+			return false;
+		snprintf(resolved[i], sizeof(resolved[i]), "%s/%s", real, name);
+	}
+	return !strcmp(resolved[0], resolved[1]);
+}
+
+/* Called after the scenarios were read, so that they are known as inputs, and before any of them runs. */
+static int prepare_outputs(const struct series *s, struct sim_error *err)
+{
+	const char *paths[] = { s->junit, s->summary, s->trace };
+
+	for (int i = 0; i < 3; i++) {
+		if (paths[i] && sim_output_prepare(paths[i], err) < 0)
+			return -1;
+		for (int k = 0; k < i; k++)
+			if (same_output(paths[k], paths[i]))
+				return sim_fail(
+					err, SIM_USAGE,
+					"run: %s is named for two outputs; give each its own file",
+					paths[i]);
+	}
+	return 0;
+}
+
+static int write_results(const struct series *s, struct sim_error *err)
+{
+	return (s->junit && junit_write(s, err) < 0) || (s->summary && summary_write(s, err) < 0)
+		       ? -1
+		       : 0;
+}
+
+/* Nothing can run. A pipeline still gets results, and not those of an earlier run. */
+static void reject(struct series *s)
+{
+	struct sim_error err;
+
+	if (s->list || (!s->items_n && !s->skips_n))
+		return;
+	series_reject(s);
+	if (prepare_outputs(s, &err) < 0 || write_results(s, &err) < 0)
+		fprintf(stderr, "rehome: %s\n", err.text);
+}
+
+static int can_hold_reports(const char *folder, struct sim_error *err)
+{
+	char inside[PATH_MAX];
+
+	if (!folder)
+		return 0;
+	snprintf(inside, sizeof(inside), "%s/.", folder);
+	if (sim_output_folder(folder, err) == 0 && access(inside, W_OK | X_OK) == 0)
+		return 0;
+	return sim_fail(err, SIM_USAGE,
+			"run: no reports can be written in %s: %s; --report names another folder, "
+			"--no-report does without",
+			folder, strerror(errno));
+}
+
+static int run(struct series *s, struct sim_error *err)
+{
+	struct sim_output trace;
+	int status;
+
+	if (s->list) {
+		for (size_t i = 0; i < s->items_n; i++)
+			if (s->form == SERIES_JSON)
+				json_listed(&s->items[i]);
+			else
+				puts(s->items[i].path);
+		return SIM_PASSED;
+	}
+	if (prepare_outputs(s, err) < 0 || can_hold_reports(s->options.report, err) < 0 ||
+	    (s->trace && sim_output_open(&trace, s->trace, SIM_OUTPUT_STREAM, err) < 0))
+		return err->status;
+	if (s->trace)
+		sim_output_protect(s->trace); /* a bundle that holds it must not be replaced */
+	s->options.trace = s->trace ? trace.file : NULL;
+	read_view(s);
+	status = series_run(s, &interrupted);
+	if ((s->trace && sim_output_commit(&trace, err) < 0) || write_results(s, err) < 0) {
+		err->status = SIM_UNKNOWN;
+		return SIM_UNKNOWN;
+	}
+	err->text[0] = '\0';
+	return status;
+}
+
+int sim_run_command(struct sim_command *command, struct sim_error *err)
+{
+	struct series s = { 0 };
+	struct series_choice choice = { .names = sim_command_value(command, "name"),
+					.clauses = sim_command_value(command, "clause") };
+	int status = -1;
+
+	read_options(command, &s.options);
+	if (s.options.speed < 1 || s.options.speed > 1000)
+		return sim_fail(err, SIM_USAGE, "run: --speed is 1 to 1000");
+	if (read_mutants(command, &s.options, err) < 0 || read_shard(command, &choice, err) < 0)
+		return -1;
+	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0) {
+		interruptible();
+		status = series_select(&s, &choice, command->rest, command->rest_n, err);
+		if (status == 0)
+			status = run(&s, err);
+		else
+			reject(&s);
+	}
+	series_forget(&s);
+	/* The shell, or whoever started the run, hears what ended it. */
+	if (interrupted)
+		raise(interrupted);
+	if (*s.kept)
+		enter(&s);
+	return status;
+}

@@ -1,0 +1,175 @@
+#include "sim/tools/run/kept.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include "sim/base/input.h"
+#include "sim/verb/command.h"
+#include "sim/verb/control.h"
+#include "sim/base/words.h"
+
+#define LOOK_MS 1000
+
+/* ---- real programs ------------------------------------------------------------------------- */
+
+void kept_detach(void)
+{
+	int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+
+	fflush(stdout);
+	fflush(stderr);
+	prctl(PR_SET_PDEATHSIG, 0);
+	setsid();
+	if (null >= 0) {
+		dup2(null, 0);
+		dup2(null, 1);
+		dup2(null, 2);
+		close(null);
+	}
+}
+
+void kept_serve(struct sim_host *host, const char *dir)
+{
+	const volatile sig_atomic_t *interrupted = sim_host_options(host)->interrupted;
+	struct sim_error err;
+	bool down = false;
+	int control = sim_control_listen(dir, &err);
+
+	while (control >= 0 && !down && !(interrupted && *interrupted)) {
+		struct pollfd fds[2] = {
+			{ .fd = control, .events = POLLIN },
+			{ .fd = sim_host_fd(host), .events = POLLIN },
+		};
+
+		if (poll(fds, 2, LOOK_MS) < 0 && errno != EINTR)
+			break;
+		sim_host_until(host, NULL, NULL, 0);
+		while (sim_host_broken(host))
+			;
+		if (fds[0].revents)
+			sim_control_serve(control, host, &down);
+	}
+	if (control >= 0)
+		close(control);
+}
+
+/* ---- virtual programs ------------------------------------------------------------------------ */
+
+static void show_time(const struct sim_host *host)
+{
+	int64_t ms = sim_host_now(host) / 1000000;
+
+	printf("%lld.%03lld s\n", (long long)(ms / 1000), (long long)(ms % 1000));
+}
+
+static int advance(struct sim_host *host, const char *time, struct sim_error *err)
+{
+	int64_t ns = time ? sim_time_parse(time) : -1;
+	struct sim_program *p;
+
+	if (ns < 0)
+		return sim_fail(err, SIM_USAGE, "advance: write a time as 500ms, 2s or 1m");
+	if (sim_host_until(host, NULL, NULL, sim_host_now(host) + ns) == SIM_BROKEN) {
+		p = sim_host_broken(host);
+		return sim_fail(err, SIM_FAILED, "%s %s, and nobody had ordered it", p->name,
+				p->end);
+	}
+	show_time(host);
+	return 0;
+}
+
+static int do_verb(struct sim_host *host, struct shell_words *words, struct sim_error *err)
+{
+	struct sim_command command;
+	struct sim_call call = { .host = host, .out = stdout, .watch = true, .err = err };
+	int result = sim_command_parse(&command, (int)words->n, words->word, err);
+
+	if (result == 0 && (!command.verb->run || !(command.verb->where & SIM_VIRTUAL)))
+		result = sim_fail(err, SIM_USAGE,
+				  "'%s' is not for virtual time; 'help' lists what is",
+				  command.verb->name);
+	if (result == 0) {
+		call.verb = command.verb;
+		call.subject = command.subject;
+		memcpy(call.args, command.args, sizeof(call.args));
+		result = sim_verb_check(call.verb, call.args, sim_host_options(host)->topology,
+					NULL, NULL, err);
+	}
+	if (result == 0)
+		result = sim_verb_run(&call);
+	free(command.rest);
+	return result;
+}
+
+static void help(void)
+{
+	const struct sim_verb *verbs;
+	size_t n = sim_verbs(&verbs);
+
+	puts("advance TIME lets time pass, quit ends. The verbs are those of rehome:");
+	for (size_t i = 0; i < n; i++) {
+		char usage[300];
+
+		if (!verbs[i].run || !(verbs[i].where & SIM_VIRTUAL) ||
+		    !(verbs[i].where & SIM_COMMAND))
+			continue;
+		sim_verb_usage(&verbs[i], usage, sizeof(usage));
+		printf("  %s\n", usage);
+	}
+}
+
+/* True: go on. */
+static bool do_line(struct sim_host *host, const char *line)
+{
+	struct shell_words words;
+	struct sim_error err = { 0 };
+	const char *why;
+	bool over;
+	int result = 0;
+
+	if (shell_words_read(&words, line, &why) < 0) {
+		printf("%s\n", why);
+		return true;
+	}
+	over = words.n == 1 && (!strcmp(words.word[0], "quit") || !strcmp(words.word[0], "q"));
+	if (words.n && !over) {
+		if (!strcmp(words.word[0], "help"))
+			help();
+		else if (!strcmp(words.word[0], "advance"))
+			result = advance(host, words.n > 1 ? words.word[1] : NULL, &err);
+		else
+			result = do_verb(host, &words, &err);
+	}
+	if (result < 0)
+		printf("%s\n", err.text);
+	shell_words_free(&words);
+	return !over;
+}
+
+void kept_prompt(struct sim_host *host)
+{
+	bool typing = isatty(0);
+	struct sim_input in = { .file = stdin, .name = "standard input" };
+	struct sim_error err;
+	int got;
+
+	printf("the cluster of the run stands still at ");
+	show_time(host);
+	puts("verbs act in it (status, kill ccm1), advance 2s lets time pass; help, quit");
+	do {
+		if (typing)
+			fputs("virtual> ", stdout);
+		fflush(stdout);
+		got = sim_input_line(&in, &err);
+	} while (got > 0 && do_line(host, in.line));
+	if (got < 0)
+		fprintf(stderr, "rehome: %s\n", err.text);
+	sim_input_free(&in);
+}

@@ -1,0 +1,69 @@
+/* One scenario on both hosts: what applications were told has to be the same. */
+#include "sim/tools/run/series.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/mutant.h"
+#include "common/base/shell_text.h"
+
+void parity_repeat(struct sim_run *run, uint64_t mutants)
+{
+	char path[600], names[80], speed[32] = "";
+
+	mutants_names(mutants, names, sizeof(names));
+	if (run->options.speed > 1)
+		snprintf(speed, sizeof(speed), " --speed %d", run->options.speed);
+	snprintf(run->repeat, sizeof(run->repeat), "rehome run %s --parity --seed %llu%s%s%s%s",
+		 shell_text(run->path, path, sizeof(path)), (unsigned long long)run->options.seed,
+		 speed, run->options.strict ? " --strict" : "", *names ? " --mutant " : "", names);
+}
+
+void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,
+		const char *const bundles[2], enum series_retention retention)
+{
+	struct sim_run *virtual = calloc(1, sizeof(*virtual));
+	struct sim_run_options o = *options;
+	char *difference;
+
+	if (!virtual)
+		abort();
+	o.saw = true;
+	o.real = false;
+	o.bundle = bundles[0];
+	/* A verb that strikes while something is under way strikes it at another place each time. Scenarios that
+	 * live on that are taken as they are. */
+	o.calm = true;
+	sim_scenario_run(virtual, path, &o);
+	if (virtual->verdict == SIM_FAILED) {
+		sim_run_free(virtual);
+		o.calm = false;
+		sim_scenario_run(virtual, path, &o);
+	}
+	if (virtual->verdict != SIM_PASSED) {
+		*run = *virtual;
+		free(virtual);
+		return;
+	}
+	o.real = o.quiet = true; /* the story has been told */
+	o.mutants = 0;
+	o.bundle = bundles[1];
+	sim_scenario_run(run, path, &o);
+	difference = run->verdict == SIM_PASSED ? sim_saw_differ(virtual->saw, run->saw) : NULL;
+	if (difference) {
+		run->verdict = o.calm ? SIM_FAILED : SIM_UNKNOWN;
+		run->blame = o.calm ? SIM_BLAME_PRODUCT : SIM_BLAME_HARNESS;
+		snprintf(run->err.text, sizeof(run->err.text), "%s: %s%s%s%s%s%s", path,
+			 o.calm ? ""
+				: "it acts while something is under way, so this may be chance: ",
+			 difference, *virtual->bundle ? "\nboth runs are in " : "", virtual->bundle,
+			 *run->bundle ? " and " : "", run->bundle);
+		parity_repeat(run, options->mutants);
+	}
+	if (run->verdict == SIM_PASSED)
+		series_retain(virtual, retention);
+	free(difference);
+	sim_run_free(virtual);
+	free(virtual);
+}

@@ -1,0 +1,239 @@
+/* Which scenarios run: checked, filtered, dealt out to shards like cards. */
+#include "sim/tools/run/series.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/output.h"
+
+static bool name_matches(const char *path, const char *pattern)
+{
+	return strpbrk(pattern, "*?[") ? fnmatch(pattern, path, 0) == 0
+				       : strstr(path, pattern) != NULL;
+}
+
+/* "CMF-06" is itself, "CMF" is every clause of the area. */
+static bool clause_matches(const struct sim_run *run, const char *wanted)
+{
+	size_t n = strlen(wanted);
+
+	for (size_t i = 0; i < run->judged_n; i++)
+		for (const char *id = run->judged[i].clause; *id;) {
+			if (!strncmp(id, wanted, n) && (!id[n] || strchr(" ,-", id[n])))
+				return true;
+			id += strcspn(id, " ,");
+			id += strspn(id, " ,");
+		}
+	return false;
+}
+
+/* Does one of the list match? */
+static bool any(const struct sim_run *run, const char *list, bool clause)
+{
+	char words[512];
+	char *rest = words;
+	char *word;
+
+	if (!list)
+		return true;
+	snprintf(words, sizeof(words), "%s", list);
+	while ((word = strsep(&rest, ",")))
+		if (*word && (clause ? clause_matches(run, word) : name_matches(run->path, word)))
+			return true;
+	return false;
+}
+
+/* Why it cannot run with these options; NULL = it can. Transcripts over real time would differ each time. */
+static const char *skip_reason(const struct series *s, const struct sim_run *run)
+{
+	bool transcript = sim_scenario_is_transcript(run->path);
+
+	if (run->is_data)
+		return SIM_NOT_A_SCENARIO;
+	if (s->parity && (transcript || run->spawns || run->seeded))
+		return "--parity needs scenarios for both hosts: no transcripts, no seeds of their "
+		       "own, and nothing that spawns programs";
+	if (s->options.real && transcript)
+		return "transcripts are for the virtual host; add --host=virtual";
+	if (!s->options.real && run->spawns)
+		return "what spawns programs of this machine is for the real host; add "
+		       "--host=real --allow-spawn";
+	return NULL;
+}
+
+static char *copy(const char *text)
+{
+	char *c = strdup(text);
+
+	if (!c)
+		abort();
+	return c;
+}
+
+void series_skip(struct series *s, const char *path, const char *reason)
+{
+	s->skips = realloc(s->skips, (s->skips_n + 1) * sizeof(*s->skips));
+	if (!s->skips)
+		abort();
+	s->skips[s->skips_n++] = (struct series_skip){ copy(path), reason };
+}
+
+/* Counts over all shards. */
+struct tally {
+	size_t chosen, skipped, invalid;
+};
+
+/* *err gets the first input error or, if there is none, the first reason to skip. */
+static void look(struct series *s, const char *path, const struct series_choice *choice,
+		 struct tally *t, struct sim_error *err)
+{
+	struct sim_run *run = calloc(1, sizeof(*run));
+
+	if (!run)
+		abort();
+	run->options.real = s->options.real && !sim_scenario_is_transcript(path);
+	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
+	sim_output_protect(path);
+	if (sim_scenario_check(run, path, &run->err) < 0) {
+		s->items[s->items_n++] =
+			(struct series_item){ .path = copy(path), .error = copy(run->err.text) };
+		if (!t->invalid++)
+			*err = run->err;
+	} else if (any(run, choice->names, false) && any(run, choice->clauses, true)) {
+		const char *reason = skip_reason(s, run);
+
+		if (reason && !t->skipped && !t->invalid)
+			sim_fail(err, SIM_USAGE, "%s: %s", path, reason);
+		if (reason && t->skipped++ % choice->shards == choice->shard - 1)
+			series_skip(s, path, reason);
+		if (!reason && t->chosen++ % choice->shards == choice->shard - 1)
+			s->items[s->items_n++].path = copy(path);
+	}
+	sim_run_free(run);
+	free(run);
+}
+
+static const char *title_of(const char *path, size_t *n)
+{
+	const char *slash = strrchr(path, '/');
+	const char *title = slash ? slash + 1 : path;
+	const char *dot = strrchr(title, '.');
+
+	*n = dot ? (size_t)(dot - title) : strlen(title);
+	return title;
+}
+
+static bool same_title(const char *a, const char *b)
+{
+	size_t n, m;
+	const char *x = title_of(a, &n);
+	const char *y = title_of(b, &m);
+
+	return n == m && !strncmp(x, y, n);
+}
+
+/* Scenarios of one name in several folders leave bundles that are named after the folders, too. */
+static void tell_apart(struct series *s, char *const *paths, size_t n)
+{
+	for (size_t i = 0; i < s->items_n; i++) {
+		struct series_item *item = &s->items[i];
+		size_t same = 0;
+		size_t len;
+		char *dot;
+
+		for (size_t k = 0; k < n; k++)
+			same += same_title(item->path, paths[k]);
+		if (same < 2)
+			continue;
+		title_of(item->path, &len);
+		item->bundle = strdup(item->path + strspn(item->path, "./"));
+		if (!item->bundle)
+			abort();
+		/* A transcript may lie beside a scenario of its name. */
+		dot = strrchr(item->bundle, '.');
+		if (dot)
+			*dot = strcmp(dot, ".lua") ? '-' : '\0';
+		for (char *c = item->bundle; *c; c++)
+			if (*c == '/')
+				*c = '-';
+	}
+}
+
+static void nothing(const struct series_choice *choice, size_t found, struct sim_error *err)
+{
+	sim_fail(err, SIM_USAGE, "run: none of %zu scenarios %s%s%s%s%s", found,
+		 choice->names ? "is called " : "", choice->names ? choice->names : "",
+		 choice->names && choice->clauses ? " and " : "", choice->clauses ? "asserts " : "",
+		 choice->clauses ? choice->clauses : "");
+}
+
+/* Each path that is missing or has no scenario becomes an item with an input error. */
+static void list_bad_paths(struct series *s, const char *const *paths, size_t paths_n)
+{
+	s->items = calloc(paths_n + 1, sizeof(*s->items));
+	if (!s->items)
+		abort();
+	for (size_t i = 0; i < paths_n; i++) {
+		struct sim_error err;
+		char **found = NULL;
+		size_t n = 0;
+
+		if (sim_scenarios_find(&paths[i], 1, &found, &n, &err) < 0)
+			s->items[s->items_n++] = (struct series_item){ .path = copy(paths[i]),
+								       .error = copy(err.text) };
+		for (size_t k = 0; k < n; k++) {
+			sim_output_protect(found[k]);
+			series_skip(s, found[k], "another path has no scenario");
+			free(found[k]);
+		}
+		free(found);
+	}
+}
+
+int series_select(struct series *s, const struct series_choice *choice, const char *const *paths,
+		  size_t paths_n, struct sim_error *err)
+{
+	char **found = NULL;
+	size_t n = 0;
+	struct tally t = { 0 };
+
+	if (sim_scenarios_find(paths, paths_n, &found, &n, err) < 0) {
+		list_bad_paths(s, paths, paths_n);
+		return -1;
+	}
+	s->items = calloc(n + 1, sizeof(*s->items));
+	if (!s->items)
+		abort();
+	for (size_t i = 0; i < n; i++)
+		look(s, found[i], choice, &t, err);
+	if (!t.invalid && !t.chosen && !t.skipped)
+		nothing(choice, n, err);
+	tell_apart(s, found, n);
+	for (size_t i = 0; i < n; i++)
+		free(found[i]);
+	free(found);
+	if (t.invalid || !t.chosen)
+		return -1;
+	*err = (struct sim_error){ 0 };
+	return 0;
+}
+
+void series_forget(struct series *s)
+{
+	for (size_t i = 0; i < s->items_n; i++) {
+		free(s->items[i].path);
+		free(s->items[i].error);
+		free(s->items[i].bundle);
+	}
+	free(s->items);
+	for (size_t i = 0; i < s->skips_n; i++)
+		free(s->skips[i].path);
+	free(s->skips);
+	for (size_t i = 0; i < s->results_n; i++) {
+		json_decref(s->results[i].told);
+		free(s->results[i].output);
+	}
+	free(s->results);
+}

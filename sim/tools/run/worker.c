@@ -1,0 +1,207 @@
+/* The process of one run: it runs the scenario and tells its result as one JSON object. */
+#include "sim/tools/run/series.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "common/base/crash.h"
+#include "common/base/hash.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
+#include "sim/host/run_dir.h"
+#include "sim/tools/run/kept.h"
+
+static volatile sig_atomic_t interrupted;
+
+static void on_interrupt(int number)
+{
+	interrupted = number;
+}
+
+static void interruptible(struct sim_run_options *o)
+{
+	static const int numbers[] = { SIGINT, SIGTERM, SIGHUP, SIGALRM };
+	const struct sigaction a = { .sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND };
+	sigset_t none;
+
+	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)
+		sigaction(numbers[i], &a, NULL);
+	o->interrupted = &interrupted;
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
+/* A line per clause that the scenario asserts, for the clause map. Others may be called the same: each has a
+ * file for its place. */
+static void write_verdicts(const struct sim_run *run)
+{
+	const char *dir = getenv("REHOME_VERDICTS");
+	char path[1024], place[PATH_MAX];
+	uint64_t key = hash64_text(0, realpath(run->path, place) ? place : run->path);
+	struct sim_output out;
+	struct sim_error unread;
+
+	if (!dir || !*dir) {
+		if (!run->options.report)
+			return;
+		dir = "rehome-report/verdicts";
+	}
+	snprintf(path, sizeof(path), "%s/scenario-%s-%016llx-%s.jsonl", dir, run->title,
+		 (unsigned long long)key, run->options.real ? "real" : "virtual");
+	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &unread) < 0)
+		return;
+	for (size_t i = 0; i < run->judged_n; i++) {
+		json_t *o;
+
+		if (!run->judged[i].clause[0])
+			continue;
+		o = json_pack("{s:o, s:s, s:s, s:s}", "scenario", sim_json_text(run->path),
+			      "clause", run->judged[i].clause, "host",
+			      run->options.real ? "real" : "virtual", "verdict",
+			      series_verdict(run->judged[i].verdict));
+		if (o)
+			json_dumpf(o, out.file, JSON_COMPACT);
+		fputc('\n', out.file);
+		json_decref(o);
+	}
+	sim_output_commit(&out, &unread);
+}
+
+/* ---- telling ------------------------------------------------------------------------------- */
+
+static json_t *ms(int64_t ns)
+{
+	return ns < 0 ? json_null() : json_real((double)(ns / 1000) / 1000.0);
+}
+
+static json_t *judged_of(const struct sim_run *run)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < run->judged_n; i++) {
+		const struct sim_judged *j = &run->judged[i];
+
+		json_array_append_new(
+			list, json_pack("{s:s, s:i, s:o, s:o, s:s, s:o}", "clause", j->clause,
+					"line", j->line, "text", sim_json_text(j->text), "seen",
+					sim_json_text(j->seen), "verdict",
+					series_verdict(j->verdict), "took_ms", ms(j->took_ns)));
+	}
+	return list;
+}
+
+static void tell(const struct sim_run *run, const char *kept, int to)
+{
+	json_t *o = json_object();
+	char hash[20];
+	FILE *f = fdopen(to, "w");
+
+	if (!f)
+		_exit(SIM_UNKNOWN);
+	snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)run->trace_hash);
+	json_object_set_new(o, "verdict", json_string(series_verdict(run->verdict)));
+	json_object_set_new(o, "class", json_string(sim_blame_name(run->blame)));
+	json_object_set_new(o, "why",
+			    sim_json_text(run->verdict == SIM_PASSED ? "" : run->err.text));
+	json_object_set_new(o, "bundle", sim_json_text(run->bundle));
+	json_object_set_new(o, "repeat", sim_json_text(run->repeat));
+	json_object_set_new(o, "hash", json_string(run->options.real ? "" : hash));
+	json_object_set_new(o, "times", sim_run_times(run));
+	json_object_set_new(o, "judged", judged_of(run));
+	json_object_set_new(o, "refusals", sim_run_refusals(run));
+	json_object_set_new(o, "log", sim_json_text(run->log ? run->log : ""));
+	json_object_set_new(o, "asserts", json_boolean(run->asserts));
+	json_object_set_new(o, "unstruck", sim_json_text(run->unstruck));
+	json_object_set_new(o, "last", sim_json_text(run->last ? run->last : ""));
+	json_object_set_new(o, "state", sim_json_text(run->state ? run->state : ""));
+	json_object_set_new(o, "ladder", sim_json_text(run->ladder ? run->ladder : ""));
+	json_object_set_new(o, "kept", sim_json_text(kept));
+	json_dumpf(o, f, JSON_COMPACT);
+	json_decref(o);
+	fclose(f);
+}
+
+/* ---- a cluster that stays -------------------------------------------------------------------- */
+
+struct last {
+	bool repeats; /* what is unknown runs again, with a cluster of its own */
+	int told;
+};
+
+static void stay(void *arg, struct sim_run *run, struct sim_host *host,
+		 const struct sim_run_dir *dir)
+{
+	struct last *last = arg;
+
+	if (run->verdict == SIM_PASSED || (run->verdict == SIM_UNKNOWN && last->repeats))
+		return;
+	interrupted = 0;
+	if (sim_host_is_virtual(host)) {
+		fflush(stdout);
+		fprintf(stderr, "%s\n", run->err.text);
+		kept_prompt(host);
+		return;
+	}
+	if (last->told < 0)
+		return;
+	kept_detach();
+	tell(run, dir->name, last->told);
+	last->told = -1;
+	kept_serve(host, dir->path);
+	/* Its verdict was told; what follows takes the cluster away. */
+}
+
+/* Scenarios of one name in several folders have bundles that tell them apart; NULL: it has its own. */
+static const char *name_bundle(const struct series_job *job, const struct sim_run_options *o,
+			       bool real, char *path, size_t size)
+{
+	if (!o->report || !job->result.item->bundle)
+		return NULL;
+	snprintf(path, size, "%s/%s-%s-%llu", o->report, job->result.item->bundle,
+		 real ? "real" : "virtual", (unsigned long long)o->seed);
+	return path;
+}
+
+void worker_run(const struct series *s, const struct series_job *job, int told)
+{
+	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run_options o = s->options;
+	struct last last = { job->result.attempt <= s->retries, told };
+	const enum series_retention retention = series_retention(s, job->result.number);
+	char paths[2][1200];
+	const char *bundles[2];
+
+	if (!run)
+		abort();
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	interruptible(&o);
+	crash_tell("rehome");
+	o.seed = job->result.seed;
+	o.doing = job->page->doing;
+	o.explain = true;
+	for (int real = 0; real < 2; real++)
+		bundles[real] = name_bundle(job, &o, real, paths[real], sizeof(paths[real]));
+	o.bundle = bundles[o.real];
+	if (s->keep) {
+		o.over = stay;
+		o.over_arg = &last;
+	}
+	if (s->parity)
+		parity_run(run, job->result.item->path, &o, bundles, retention);
+	else
+		sim_scenario_run(run, job->result.item->path, &o);
+	series_retain(run, retention);
+	if (run->verdict != SIM_USAGE && !run->options.mutants)
+		write_verdicts(run); /* with mutants it says nothing about the program */
+	fflush(stdout);
+	if (last.told >= 0)
+		tell(run, "", last.told);
+	sim_run_free(run);
+	free(run);
+	exit(0);
+}
