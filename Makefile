@@ -119,7 +119,7 @@ $B/ctiapp: $B/obj/sim/app/main.o $(LIB_sim) $(LIB_client) $(BASE)
 $(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(LIB_sim) $(LIB_client) $(BASE)
 $B/webdialer: $(LIB_ctimanager)
 $B/webdialer: LIBS += $(HTTPLIBS) $(XMLLIBS)
-$B/rehome: $B/obj/sim/harness/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
+$B/rehome: $B/obj/sim/cli/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 $B/rehome $B/attendant: LIBS += $(HTTPLIBS)
 $B/softphone: LIBS += $(CURSESLIBS)
 $(PROGRAMS):

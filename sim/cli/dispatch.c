@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "sim/admin/admin.h"
-#include "sim/admin/completion.h"
+#include "sim/cli/completion.h"
 #include "sim/tools/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/call/call.h"
@@ -28,7 +28,7 @@
 #include "sim/report/picture.h"
 #include "sim/tools/run/run.h"
 #include "sim/script/script.h"
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 
 #define DOWN_MS 15000
 

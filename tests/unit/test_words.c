@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 
 static void reads(const char *line, size_t n, const char *joined)
 {

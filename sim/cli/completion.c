@@ -1,5 +1,5 @@
 #include "sim/admin/key.h"
-#include "sim/admin/completion.h"
+#include "sim/cli/completion.h"
 
 #include <limits.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* The prompt at a terminal: line editing, history and completion by libedit. */
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 
 #include <errno.h>
 #include <locale.h>

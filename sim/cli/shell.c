@@ -1,4 +1,4 @@
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 
 #include <stdint.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* rehome manual: the verbs as Markdown, from their table. */
 #include <string.h>
 
-#include "sim/admin/man.h"
+#include "sim/cli/man.h"
 #include "sim/cli/cli.h"
 
 static void show_args(const struct sim_verb *verb)

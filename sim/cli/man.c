@@ -1,4 +1,4 @@
-#include "sim/admin/man.h"
+#include "sim/cli/man.h"
 
 #include <string.h>
 

@@ -4,9 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/admin/completion.h"
+#include "sim/cli/completion.h"
 #include "sim/verb/platform.h"
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 #include "sim/base/words.h"
 
 /* Words of phrases come first, and often; names, of which there may be many, come once. */

@@ -1,5 +1,5 @@
 /* The platform's pager: a screen at a time. */
-#include "sim/shell/shell.h"
+#include "sim/cli/shell.h"
 
 #include <stdio.h>
 #include <string.h>
