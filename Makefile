@@ -87,20 +87,29 @@ MAN := $(PROGRAMS:$B/%=$B/man/%.1)
 all: $(PROGRAMS) $B/libcti.a $B/libcti.so $(MAN) $B/completion/rehome
 tests: $(TESTS)
 
+# Only rehome and the tests contain mutants. libcti and the other programs link the archives in $B/plain,
+# for which each source that names a mutant is compiled a second time, without it.
+MUTATED := $(shell grep -l 'MUTANT_[A-Z]' $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) $(SRC_cti) $(SRC_sim))
+plain = $(1:$B/%=$B/plain/%)
+plain_obj = $(foreach f,$(1),$B/$(if $(filter $f,$(MUTATED)),plain/)obj/$(f:.c=.o))
+define archive
+$(1): $(call obj,$(2))
+$(call plain,$(1)): $(call plain_obj,$(2))
+endef
 $(LIB_common): $(call obj,$(SRC_common)) $(GEN_O)
-$(LIB_sdl): $(call obj,$(SRC_sdl))
-$(LIB_callmanager): $(call obj,$(SRC_callmanager))
-$(LIB_ctimanager): $(call obj,$(SRC_ctimanager))
-$(LIB_client): $(call obj,$(SRC_cti))
-$(LIB_sim): $(call obj,$(SRC_sim))
+$(foreach part,sdl callmanager ctimanager sim,$(eval $(call archive,$(LIB_$(part)),$(SRC_$(part)))))
+$(eval $(call archive,$(LIB_client),$(SRC_cti)))
+BASE := $(LIB_sdl) $(LIB_common)
+PLAIN_BASE := $(call plain,$(LIB_sdl)) $(LIB_common)
+
 # What applications link: the client and just what it needs of the runtime, as one object in which
 # only cti_ names are visible, so that no name of ours meets one of theirs.
-$B/obj/libcti.o: $(LIB_client) $(LIB_sdl) $(LIB_common)
+$B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	@mkdir -p $(@D)
-	$(LD) -r -o $@ --whole-archive $(LIB_client) --no-whole-archive --start-group $(LIB_sdl) $(LIB_common) --end-group
+	$(LD) -r -o $@ --whole-archive $< --no-whole-archive --start-group $(PLAIN_BASE) --end-group
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
-$(call obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O): NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
+$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O): NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
 $B/libcti.a: $B/obj/libcti.o
 $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
 	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)
@@ -111,13 +120,12 @@ $B/%.a:
 	@rm -f $@
 	$(AR) rcs $@ $(filter %.o,$^)
 
-BASE := $(LIB_sdl) $(LIB_common)
-$B/callmanager: $B/obj/callmanager/main.o $(LIB_callmanager) $(BASE)
-$B/ctimanager: $B/obj/ctimanager/main.o $(LIB_ctimanager) $(BASE)
-$B/phones: $B/obj/sim/phone/main.o $(LIB_sim) $(BASE)
-$B/ctiapp: $B/obj/sim/app/main.o $(LIB_sim) $(LIB_client) $(BASE)
-$(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(LIB_sim) $(LIB_client) $(BASE)
-$B/webdialer: $(LIB_ctimanager)
+$B/callmanager: $B/obj/callmanager/main.o $(call plain,$(LIB_callmanager)) $(PLAIN_BASE)
+$B/ctimanager: $B/obj/ctimanager/main.o $(call plain,$(LIB_ctimanager)) $(PLAIN_BASE)
+$B/phones: $B/obj/sim/phone/main.o $(call plain,$(LIB_sim)) $(PLAIN_BASE)
+$B/ctiapp: $B/obj/sim/app/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
+$(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
+$B/webdialer: $(call plain,$(LIB_ctimanager))
 $B/webdialer: LIBS += $(HTTPLIBS) $(XMLLIBS)
 $B/rehome: $B/obj/sim/cli/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 $B/rehome $B/attendant: LIBS += $(HTTPLIBS)
@@ -162,6 +170,9 @@ $(TESTLIB) $(TESTS:$B/%=$B/obj/%.o): | $B/requirements-tests
 $B/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+$B/plain/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
+	@mkdir -p $(@D)
+	$(CC) $(ALL_CFLAGS) -DREHOME_NO_MUTANTS -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
 	$(CC) -std=c11 $(OPT) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
@@ -222,5 +233,5 @@ dist:
 	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/dist $B/rehome-$(VERSION).tar.gz
 clean:
 	rm -rf $B build-asan build-fuzz
--include $(shell find $B/obj -name '*.d' 2>/dev/null)
+-include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
 .PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean

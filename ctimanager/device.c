@@ -199,6 +199,7 @@ struct member *ctim_device_best_member(struct device *d)
 	return NULL;
 }
 
+#ifndef REHOME_NO_MUTANTS /* for MUTANT_IGNORE_GROUP_ORDER */
 struct member *ctim_device_last_member(struct device *d)
 {
 	for (uint8_t i = d->members_n; i-- > 0;)
@@ -206,6 +207,7 @@ struct member *ctim_device_last_member(struct device *d)
 			return &d->members[i];
 	return NULL;
 }
+#endif
 
 /* ---- openers and lines ---------------------------------------------------------------------- */
 

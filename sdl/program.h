@@ -78,8 +78,8 @@ struct sdl_config {
 	const char *cluster_id;
 	const char *token; /* the cluster's secret; hellos with another are refused */
 	uint64_t seed;
-	uint64_t mutants; /* bits; only the virtual host sets any */
-	uint64_t *asked;  /* gets the bits of those that were asked for; may be NULL */
+	struct mutant_set mutants;	/* empty except in virtual time and replay */
+	struct mutant_set *asked;	/* gets those that were asked for; may be NULL */
 	const struct param_set *params; /* copied */
 	const struct sdl_type *const *types;
 	uint8_t types_n;

@@ -182,7 +182,11 @@ const struct param_set *sdl_params(const struct sdl_process *self);
 /* The program's own context as given at its creation: read by all, written by one process. */
 void *sdl_context(const struct sdl_process *self);
 /* Is that mistake to be made? See common/base/mutant.h. */
+#ifdef REHOME_NO_MUTANTS
+#define sdl_mutant(self, id) (false && (self))
+#else
 bool sdl_mutant(const struct sdl_process *self, enum mutant_id id);
+#endif
 /* The address of the singleton (instance 1) of a type of this very program. */
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type);
 /* Is the link to that program in service? True for the program itself. */

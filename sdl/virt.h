@@ -52,8 +52,8 @@ struct sdl_virt_program {
 	const char *cluster_id;
 	const char *token;
 	const struct param_set *params;
-	uint64_t mutants;
-	uint64_t *asked;
+	struct mutant_set mutants;
+	struct mutant_set *asked;
 	struct sdl_resource resource; /* opened at start, closed at the end */
 	struct {
 		uint8_t node;

@@ -1,13 +1,14 @@
 /* mutant: known-bad switches, from the one table mutant.def.
  *
  * A test that cannot fail proves nothing: each switch makes one mistake on purpose, in one line of
- * the code that would make it, and something has to find it. A program has the set of its switches
- * in its configuration, as bits; only the virtual host sets any, and a bit that is off costs a test
- * of that word. Asked with sdl_mutant(self, MUTANT_REHOME_DURING_CALL).
+ * the code that would make it, and something has to find it. Code asks with
+ * sdl_mutant(self, MUTANT_REHOME_DURING_CALL). Only virtual time and replay enable mutants. Both run inside
+ * `rehome`; libcti and all other programs are compiled with REHOME_NO_MUTANTS, which removes the switches.
  */
 #ifndef COMMON_BASE_MUTANT_H
 #define COMMON_BASE_MUTANT_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -31,14 +32,28 @@ struct mutant {
 
 const struct mutant *mutant(enum mutant_id id);
 
-static inline uint64_t mutant_bit(enum mutant_id id)
-{
-	return UINT64_C(1) << id;
-}
+/* All zero is the empty set. */
+struct mutant_set {
+	uint8_t bits[(MUTANTS + 7) / 8];
+};
 
-/* Names, separated by commas, to bits: 0, or -1 with *unknown at the first name that is none. */
-int mutants_by_name(const char *names, uint64_t *bits, const char **unknown);
-/* The way back, cut at size. */
-void mutants_names(uint64_t bits, char *names, size_t size);
+#define MUTANTS_NONE ((struct mutant_set){ { 0 } })
+
+struct mutant_set mutants_only(enum mutant_id id);
+void mutants_add(struct mutant_set *set, enum mutant_id id);
+bool mutants_has(const struct mutant_set *set, enum mutant_id id);
+bool mutants_any(const struct mutant_set *set);
+
+/* Adds comma-separated names to the set. Returns 0, or -1 with *unknown at the first unknown name. */
+int mutants_by_name(const char *names, struct mutant_set *set, const char **unknown);
+/* The names with commas, truncated at size. */
+#define MUTANTS_NAMES_SIZE (MUTANTS * 32)
+void mutants_names(struct mutant_set set, char *names, size_t size);
+
+/* Bundles store a set as a decimal number of any length, in which bit n is mutant n. */
+#define MUTANTS_DECIMAL_SIZE (3 * sizeof(struct mutant_set) + 1)
+void mutants_to_decimal(struct mutant_set set, char text[MUTANTS_DECIMAL_SIZE]);
+/* Returns -1 if text is not a number or includes a mutant that this build does not have. */
+int mutants_from_decimal(const char *text, struct mutant_set *set);
 
 #endif

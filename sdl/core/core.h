@@ -181,12 +181,7 @@ struct sdl_program {
 	uint8_t scratch[SDL_FRAME_MAX];
 };
 
-static inline bool program_mutant(const struct sdl_program *p, enum mutant_id id)
-{
-	if (p->config.asked)
-		*p->config.asked |= mutant_bit(id);
-	return p->config.mutants & mutant_bit(id);
-}
+bool program_mutant(const struct sdl_program *p, enum mutant_id id);
 
 /* Queues a copy for a process of this very program. session as in struct queued. */
 void program_enqueue(struct sdl_program *p, const struct sdl_envelope *e, uint64_t session);

@@ -73,11 +73,6 @@ void *sdl_context(const struct sdl_process *self)
 	return self->type->program->config.context;
 }
 
-bool sdl_mutant(const struct sdl_process *self, enum mutant_id id)
-{
-	return program_mutant(self->type->program, id);
-}
-
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type)
 {
 	return (struct sdl_pid){

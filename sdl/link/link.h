@@ -81,10 +81,11 @@ struct links {
 	uint8_t frame[SDL_FRAME_MAX]; /* for frames that are not collected */
 };
 
-static inline bool links_mutant(const struct links *l, enum mutant_id id)
-{
-	return program_mutant(l->program, id);
-}
+#ifdef REHOME_NO_MUTANTS
+#define links_mutant(l, id) (false && (l))
+#else
+#define links_mutant(l, id) program_mutant((l)->program, id)
+#endif
 
 struct links *links_new(struct sdl_program *p);
 void links_destroy(struct links **links);

@@ -217,7 +217,7 @@ static void fill_config(struct sdl_real *r)
 		c->cluster_id = param_text(c->params, PARAM_CLUSTER_ID);
 	if (!c->token)
 		c->token = "";
-	c->mutants = 0;
+	c->mutants = MUTANTS_NONE;
 	c->world = &r->world;
 	c->world_data = r;
 }

@@ -99,9 +99,9 @@ struct sim_host_options {
 	/* Bytes of the one ring, 0 = 64 MiB; on the real host of that of each program, 0 = 16 MiB. */
 	size_t record_size;
 	/* virtual host */
-	uint64_t mutants;
-	uint32_t events_max; /* at one instant; more are a livelock; 0 = sdl/virt.h has one */
-	uint64_t *asked;     /* gets the bits of the mutants that were asked for; may be NULL */
+	struct mutant_set mutants;
+	uint32_t events_max;	  /* at one instant; more are a livelock; 0 = sdl/virt.h has one */
+	struct mutant_set *asked; /* gets the mutants that were asked for; may be NULL */
 	const struct sim_watch *watch; /* borrowed while the host lives; NULL = nobody */
 	int64_t busy_ns; /* so long programs wait for a processor now and then; 0 = never */
 	/* real host */

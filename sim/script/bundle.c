@@ -169,7 +169,7 @@ static const char *verdict_name(enum sim_exit verdict)
 static void write_run(const struct engine *e, const char *commit)
 {
 	const struct sim_run *run = e->run;
-	char seed[32], hash[32], mutants[32];
+	char seed[32], hash[32], mutants[MUTANTS_DECIMAL_SIZE];
 	json_t *judged = json_array();
 	json_t *o;
 	FILE *f = open_in(e, "run.json");
@@ -184,7 +184,7 @@ static void write_run(const struct engine *e, const char *commit)
 						(json_int_t)run->judged[i].took_ns));
 	snprintf(seed, sizeof(seed), "%llu", (unsigned long long)run->options.seed);
 	snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)run->trace_hash);
-	snprintf(mutants, sizeof(mutants), "%llu", (unsigned long long)run->options.mutants);
+	mutants_to_decimal(run->options.mutants, mutants);
 	o = json_pack("{s:o, s:s, s:s, s:s, s:i, s:b, s:b, s:i, s:s, s:o, s:s, s:o, s:s, s:o, s:i, "
 		      "s:I, s:o}",
 		      "scenario", sim_json_text(run->path), "host",

@@ -240,7 +240,7 @@ int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *
 void sim_run_repeat(struct sim_run *run)
 {
 	const struct sim_run_options *o = &run->options;
-	char path[600], speed[32] = "", busy[32] = "", mutants[80] = "";
+	char path[600], speed[32] = "", busy[32] = "", mutants[MUTANTS_NAMES_SIZE] = "";
 
 	if (o->speed > 1)
 		snprintf(speed, sizeof(speed), " --speed %d", o->speed);

@@ -50,7 +50,7 @@ struct sim_run_options {
 	const struct sim_lesson_taker *lesson; /* NULL: nobody is asked */
 	bool real;
 	uint64_t seed;
-	uint64_t mutants; /* bits of common/base/mutant.h; virtual host only */
+	struct mutant_set mutants; /* virtual host only */
 	int speed;
 	const char *topology; /* a file in place of the one that the scenario names; NULL = none */
 	const struct sim_watch *watch; /* virtual host only; NULL = none */
@@ -146,7 +146,7 @@ struct sim_run {
 	size_t times_n;
 	struct sim_saw *saw; /* of a run that passed, if it was asked for; owned */
 	char bundle[600];    /* its directory, "" = none */
-	char repeat[800];    /* the line that repeats the run */
+	char repeat[800 + MUTANTS_NAMES_SIZE]; /* the line that repeats the run */
 	/* Of a run that did not pass, owned; NULL = not known: the last trace records of who is
 	 * concerned, where programs and devices are, the last signals as a Mermaid diagram. */
 	char *last, *state, *ladder;

@@ -89,7 +89,7 @@ START_TEST(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes)
 }
 END_TEST
 
-static bool fails(uint64_t seed, uint64_t mutants, struct watch_breach *breach)
+static bool fails(uint64_t seed, struct mutant_set mutants, struct watch_breach *breach)
 {
 	struct trial t = { .plan = &plan, .mutants = mutants };
 
@@ -102,7 +102,7 @@ static bool fails(uint64_t seed, uint64_t mutants, struct watch_breach *breach)
 }
 
 /* Its verdict on the virtual host. */
-static enum sim_exit run_scenario(const char *path, uint64_t mutants, uint64_t *hash)
+static enum sim_exit run_scenario(const char *path, struct mutant_set mutants, uint64_t *hash)
 {
 	const struct sim_run_options o = {
 		.seed = 1, .speed = 1, .mutants = mutants, .quiet = true
@@ -125,7 +125,7 @@ static enum sim_exit run_scenario(const char *path, uint64_t mutants, uint64_t *
 	return verdict;
 }
 
-#define MISTAKE mutant_bit(MUTANT_NO_OOS_BEFORE_IS)
+#define MISTAKE mutants_only(MUTANT_NO_OOS_BEFORE_IS)
 static char place[] = "/tmp/explore-XXXXXX";
 static char base[100], scenario[110], command[400];
 static size_t steps_n;
@@ -163,7 +163,7 @@ START_TEST(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails)
 	ck_assert_int_eq(run_scenario(scenario, MISTAKE, &hash), SIM_FAILED);
 	ck_assert_int_eq(run_scenario(scenario, MISTAKE, &second), SIM_FAILED);
 	ck_assert_uint_eq(hash, second);
-	ck_assert_int_eq(run_scenario(scenario, 0, &hash), SIM_PASSED);
+	ck_assert_int_eq(run_scenario(scenario, MUTANTS_NONE, &hash), SIM_PASSED);
 }
 END_TEST
 

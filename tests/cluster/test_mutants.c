@@ -3,6 +3,7 @@
 #include "common/base/mutant.h"
 #include "sim/cli/cli.h"
 #include "sim/script/script.h"
+#include "sim/tools/explore/trial.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>
@@ -74,7 +75,7 @@ START_TEST(each_mutant_breaks_its_clause_in_its_scenario)
 {
 	enum mutant_id id = (enum mutant_id)_i;
 	const struct sim_run_options o = {
-		.seed = 1, .speed = 1, .mutants = mutant_bit(id), .quiet = true
+		.seed = 1, .speed = 1, .mutants = mutants_only(id), .quiet = true
 	};
 	struct sim_run *r = calloc(1, sizeof(*r));
 	char path[200];
@@ -89,6 +90,46 @@ START_TEST(each_mutant_breaks_its_clause_in_its_scenario)
 		      mutant(id)->name, mutant(id)->clause, r->err.text);
 	sim_run_free(r);
 	free(r);
+}
+END_TEST
+
+static uint64_t known_seed(const char *name)
+{
+	FILE *f = fopen("tests/cluster/mutant-seeds.txt", "re");
+	size_t n = strlen(name);
+	uint64_t seed = 0;
+	char line[200];
+
+	ck_assert_ptr_nonnull(f);
+	while (fgets(line, sizeof(line), f))
+		if (!strncmp(line, name, n) && line[n] == ' ')
+			seed = strtoull(line + n, NULL, 10);
+	fclose(f);
+	ck_assert_msg(seed != 0, "%s has no known seed; run scripts/mutant-seeds", name);
+	return seed;
+}
+
+static bool seed_fails(uint64_t seed, struct mutant_set mutants)
+{
+	static struct plan plan;
+	struct trial trial = { .plan = &plan, .mutants = mutants };
+	struct sim_error err = { 0 };
+
+	ck_assert_msg(plan_draw(&plan, seed, &err) == 0, "%s", err.text);
+	trial_run(&trial);
+	plan_free(&plan);
+	return trial.breach.broken;
+}
+
+START_TEST(exploration_finds_each_mutant_with_its_known_seed)
+{
+	enum mutant_id id = (enum mutant_id)_i;
+	unsigned long long seed = known_seed(mutant(id)->name);
+
+	ck_assert_msg(!seed_fails(seed, MUTANTS_NONE), "seed %llu fails without a mutant", seed);
+	ck_assert_msg(seed_fails(seed, mutants_only(id)),
+		      "seed %llu no longer finds %s; run scripts/mutant-seeds", seed,
+		      mutant(id)->name);
 }
 END_TEST
 
@@ -164,6 +205,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(each_mutant_breaks_its_clause_in_its_scenario, 0, MUTANTS),
+		SUITE_LOOP(exploration_finds_each_mutant_with_its_known_seed, 0, MUTANTS),
 		SUITE_CASE(exploration_passes_if_it_finds_all_mutants_and_fails_if_not),
 		SUITE_CASE(only_the_virtual_host_makes_mistakes_and_only_those_it_knows),
 	};

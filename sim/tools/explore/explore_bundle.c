@@ -26,7 +26,8 @@ static int write_scenario(const struct plan *plan, const struct watch_breach *br
 }
 
 /* The breach as the plan has it now; who waits for what is told beside the bundle. */
-static struct watch_breach breach_of(const struct plan *plan, uint64_t mutants, const char *bundle)
+static struct watch_breach breach_of(const struct plan *plan, struct mutant_set mutants,
+				     const char *bundle)
 {
 	struct trial t = { .plan = plan, .mutants = mutants, .bundle = bundle };
 
@@ -34,7 +35,7 @@ static struct watch_breach breach_of(const struct plan *plan, uint64_t mutants, 
 	return t.breach;
 }
 
-static bool run_scenario(const struct plan *plan, uint64_t mutants, const char *path,
+static bool run_scenario(const struct plan *plan, struct mutant_set mutants, const char *path,
 			 const char *bundle, enum watch_rule rule)
 {
 	const struct sim_run_options o = { .seed = plan->seed,
@@ -61,7 +62,7 @@ static bool run_scenario(const struct plan *plan, uint64_t mutants, const char *
 	return fails;
 }
 
-bool explore_leave(struct plan *plan, const struct watch_breach *found, uint64_t mutants,
+bool explore_leave(struct plan *plan, const struct watch_breach *found, struct mutant_set mutants,
 		   bool shrink, const char *path)
 {
 	struct watch_breach breach = *found;
@@ -99,7 +100,7 @@ void explore_bundle(struct explore *x, struct plan *plan, const struct watch_bre
 	fflush(stdout);
 	snprintf(path, sizeof(path), "%.900s/%llu-%s", x->bundles, (unsigned long long)plan->seed,
 		 watch_rule_def(found->rule)->name);
-	if (explore_leave(plan, found, 0, shrink, path))
+	if (explore_leave(plan, found, MUTANTS_NONE, shrink, path))
 		printf("seed %llu: %zu of %zu steps are left in %s.lua\n",
 		       (unsigned long long)plan->seed, plan->steps_n, steps_n, path);
 	fflush(stdout);

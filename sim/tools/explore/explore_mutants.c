@@ -38,8 +38,8 @@ struct hunt {
 struct calm {
 	_Atomic pid_t by; /* the worker that does it, or has done */
 	_Atomic bool known;
-	bool broken;		/* without any, so no mutant can be found by it */
-	_Atomic uint64_t asked; /* the mutants that can break it */
+	bool broken;		 /* without any, so no mutant can be found by it */
+	struct mutant_set asked; /* the mutants that can break it; valid once known */
 };
 
 struct hunts {
@@ -70,12 +70,12 @@ static bool breaks(struct plan *plan, uint64_t seed, struct trial *trial)
 
 static void live_through(struct calm *calm, struct plan *plan, uint64_t seed)
 {
-	uint64_t asked = 0;
+	struct mutant_set asked = MUTANTS_NONE;
 	struct trial trial = { .asked = &asked };
 
 	calm->broken = breaks(plan, seed, &trial);
 	plan_free(plan);
-	atomic_store(&calm->asked, calm->broken ? 0 : asked);
+	calm->asked = calm->broken ? MUTANTS_NONE : asked;
 	atomic_store(&calm->known, true);
 }
 
@@ -89,7 +89,8 @@ static bool claim(struct calm *calm)
 
 /* The mutants whose place in the code that seed reaches; any other leaves it as it is. While another
  * worker finds out, this one goes ahead with those that will be needed next. */
-static uint64_t reached(struct hunts *all, struct plan *plan, uint64_t first, uint64_t seed)
+static struct mutant_set reached(struct hunts *all, struct plan *plan, uint64_t first,
+				 uint64_t seed)
 {
 	struct calm own = { .by = 0 };
 	struct calm *calm = seed - first < SEEDS_KEPT ? &all->calm[seed - first] : &own;
@@ -103,7 +104,7 @@ static uint64_t reached(struct hunts *all, struct plan *plan, uint64_t first, ui
 		else if (claim(&all->calm[ahead]))
 			live_through(&all->calm[ahead], plan, first + ahead);
 	}
-	return atomic_load(&calm->asked);
+	return calm->asked;
 }
 
 /* What is left of the seed in which it was found; the plan shrinks. */
@@ -115,7 +116,7 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 
 	snprintf(path, sizeof(path), "%.900s/%s", x->bundles, name);
 	h->untold = true;
-	h->untold = !explore_leave(plan, &h->breach, mutant_bit(h->id), true, path);
+	h->untold = !explore_leave(plan, &h->breach, mutants_only(h->id), true, path);
 	if (!h->untold)
 		printf("%s: %zu of %zu steps are left; again: rehome run --mutant %s %s.lua\n",
 		       name, plan->steps_n, steps_n, name, path);
@@ -131,11 +132,13 @@ static void hunt(const struct explore *x, struct hunts *all, struct hunt *h, uin
 	h->began_ns = explore_now();
 	atomic_store(&h->pid, getpid());
 	for (uint64_t seed = x->first; seed <= last && !h->found; seed++) {
-		struct trial bad = { .mutants = mutant_bit(h->id) };
+		struct trial bad = { .mutants = mutants_only(h->id) };
+		struct mutant_set asked;
 
 		h->seed = seed;
 		h->seeds++;
-		if (!(reached(all, plan, x->first, seed) & bad.mutants))
+		asked = reached(all, plan, x->first, seed);
+		if (!mutants_has(&asked, h->id))
 			continue;
 		h->found = breaks(plan, seed, &bad);
 		h->breach = bad.breach;
@@ -310,7 +313,7 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 {
 	struct hunts *all =
 		mmap(NULL, sizeof(*all), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-	uint64_t chosen = ~UINT64_C(0);
+	struct mutant_set chosen = MUTANTS_NONE;
 	const char *unknown;
 	int status;
 
@@ -321,7 +324,7 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 				"explore: there is no mutant '%.60s'; 'rehome mutants' lists them",
 				unknown);
 	for (unsigned id = 0; id < MUTANTS; id++)
-		if (chosen & mutant_bit((enum mutant_id)id))
+		if (!names || mutants_has(&chosen, (enum mutant_id)id))
 			all->hunts[all->n++].id = (enum mutant_id)id;
 	run(x, all, ranged);
 	status = report(x, all);

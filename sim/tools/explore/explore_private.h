@@ -63,7 +63,7 @@ struct watch_breach explore_death(int status);
 void explore_bundle(struct explore *x, struct plan *plan, const struct watch_breach *found);
 /* The scenario of that breach, as short as it gets (shrink: as it was), and the bundle of its run.
  * True if it fails with the same rule. */
-bool explore_leave(struct plan *plan, const struct watch_breach *found, uint64_t mutants,
+bool explore_leave(struct plan *plan, const struct watch_breach *found, struct mutant_set mutants,
 		   bool shrink, const char *path);
 
 /* explore_mutants.c */

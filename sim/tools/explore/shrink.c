@@ -157,14 +157,14 @@ static void shorter_waits(struct shrinking *s)
 			round_wait(s, i);
 }
 
-void shrink_failed(struct plan *plan, enum watch_rule rule, uint64_t mutants)
+void shrink_failed(struct plan *plan, enum watch_rule rule, struct mutant_set mutants)
 {
 	struct shrinking s = { .plan = plan, .rule = rule, .mutants = mutants };
 
 	without_failed(&s);
 }
 
-void shrink_plan(struct plan *plan, enum watch_rule rule, uint64_t mutants)
+void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set mutants)
 {
 	struct shrinking s = { .plan = plan, .rule = rule, .mutants = mutants };
 

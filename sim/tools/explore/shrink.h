@@ -11,9 +11,9 @@
 /* Leaves out of the plan all steps without which the same rule breaks, all of the cluster (applications,
  * nodes, devices, users, settings) likewise, and makes the waits that are left short and round, as
  * far as a bounded number of runs allows. */
-void shrink_plan(struct plan *plan, enum watch_rule rule, uint64_t mutants);
+void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set mutants);
 /* Leaves out what could not be done anyway: a scenario stops at it. */
-void shrink_failed(struct plan *plan, enum watch_rule rule, uint64_t mutants);
+void shrink_failed(struct plan *plan, enum watch_rule rule, struct mutant_set mutants);
 
 /* Writes the plan as a scenario that fails with that breach. */
 void shrink_write(const struct plan *plan, const struct watch_breach *breach, FILE *out);

@@ -7,7 +7,7 @@
 struct shrinking {
 	struct plan *plan;
 	enum watch_rule rule;
-	uint64_t mutants;
+	struct mutant_set mutants;
 	unsigned runs;
 };
 

@@ -14,8 +14,9 @@ struct trial {
 	const struct plan *plan;
 	bool *failed;			 /* per step: it could not be done; may be NULL */
 	struct watch_coverage *coverage; /* may be NULL */
-	uint64_t mutants;
-	uint64_t *asked; /* gets the mutants that would have changed anything; may be NULL */
+	struct mutant_set mutants;
+	struct mutant_set
+		*asked; /* gets the mutants that would have changed anything; may be NULL */
 	/* A directory that exists: pending.txt (who waits for what) goes there when a rule is
 	 * broken; NULL = nowhere. */
 	const char *bundle;

@@ -35,7 +35,7 @@ struct recorded {
 	size_t n;
 	struct recorded_start *first; /* that differed; NULL = none */
 	uint8_t cluster;
-	uint64_t mutants;
+	struct mutant_set mutants;
 	struct sdl_record *faults; /* the harness's own; NULL = it is not there */
 	struct sim_host *host;	   /* what the others see of it */
 };

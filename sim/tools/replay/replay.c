@@ -65,7 +65,6 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 	r->hash = strtoull(text_in(o, "trace_hash"), NULL, 16);
 	r->options = (struct sim_run_options){
 		.seed = strtoull(text_in(o, "seed"), NULL, 10),
-		.mutants = strtoull(text_in(o, "mutants"), NULL, 10),
 		.speed = (int)speed,
 		.busy_ms = (int)json_integer_value(json_object_get(o, "busy_ms")),
 		.calm = json_is_true(json_object_get(o, "calm")),
@@ -74,6 +73,11 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 		.topology = r->topology,
 		.quiet = true,
 	};
+	if (mutants_from_decimal(text_in(o, "mutants"), &r->options.mutants) < 0)
+		return sim_fail(err, SIM_USAGE,
+				"%s/run.json uses unknown mutants; replay it with the release that "
+				"wrote it",
+				dir);
 	return 0;
 }
 
@@ -232,15 +236,13 @@ static int replay_virtual(struct replay *r, bool step, struct sim_error *err)
 /* Mistakes that are made on purpose, beside those of the run itself. */
 static int add_mutants(struct replay *r, const char *names, struct sim_error *err)
 {
-	uint64_t bits = 0;
 	const char *unknown;
 
-	if (names && mutants_by_name(names, &bits, &unknown) < 0)
+	if (names && mutants_by_name(names, &r->options.mutants, &unknown) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"replay: there is no mutant '%.60s'; 'rehome mutants' lists them",
 				unknown);
-	r->options.mutants |= bits;
-	r->recorded.mutants = bits;
+	r->recorded.mutants = r->options.mutants;
 	return 0;
 }
 

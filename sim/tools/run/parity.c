@@ -8,9 +8,9 @@
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 
-void parity_repeat(struct sim_run *run, uint64_t mutants)
+void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 {
-	char path[600], names[80], speed[32] = "";
+	char path[600], names[MUTANTS_NAMES_SIZE], speed[32] = "";
 
 	mutants_names(mutants, names, sizeof(names));
 	if (run->options.speed > 1)
@@ -47,7 +47,7 @@ void parity_run(struct sim_run *run, const char *path, const struct sim_run_opti
 		return;
 	}
 	o.real = o.quiet = true; /* the story has been told */
-	o.mutants = 0;
+	o.mutants = MUTANTS_NONE;
 	o.bundle = bundles[1];
 	sim_scenario_run(run, path, &o);
 	difference = run->verdict == SIM_PASSED ? sim_saw_differ(virtual->saw, run->saw) : NULL;

@@ -151,7 +151,7 @@ __attribute__((noreturn)) void worker_run(const struct series *s, const struct s
 void parity_run(struct sim_run *run, const char *path, const struct sim_run_options *options,
 		const char *const bundles[2], enum series_retention retention);
 /* Writes run->repeat. */
-void parity_repeat(struct sim_run *run, uint64_t mutants);
+void parity_repeat(struct sim_run *run, struct mutant_set mutants);
 
 /* ---- show.c -------------------------------------------------------------------------------- */
 

@@ -196,7 +196,7 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	else
 		sim_scenario_run(run, job->result.item->path, &o);
 	series_retain(run, retention);
-	if (run->verdict != SIM_USAGE && !run->options.mutants)
+	if (run->verdict != SIM_USAGE && !mutants_any(&run->options.mutants))
 		write_verdicts(run); /* with mutants it says nothing about the program */
 	fflush(stdout);
 	if (last.told >= 0)
