@@ -42,6 +42,7 @@ int sim_host_start(struct sim_host *host, struct sim_program *program, struct si
 	program->restarts = 0;
 	program->was_ready = false;
 	program->end[0] = '\0';
+	program->fate = (struct sim_fate){ SIM_ALIVE, 0 };
 	program->incarnation++;
 	if (program->incarnation > 1)
 		sim_host_note(host, "start %s", program->name);

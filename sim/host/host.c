@@ -87,14 +87,11 @@ void sim_host_destroy(struct sim_host **host)
 }
 
 /* SIGKILL is the harness's own, for who does not listen. Shells tell a signal as a status above 128. */
-static bool ended_badly(const char *end, bool spawned)
+static bool ended_badly(struct sim_fate fate, bool spawned)
 {
-	int number;
-
-	if (sscanf(end, "ended with status %d", &number) == 1)
-		return number != 0 && !(spawned && number == 128 + SIGTERM);
-	return sscanf(end, "killed by signal %d", &number) == 1 && number != SIGKILL &&
-	       number != SIGTERM;
+	if (fate.how == SIM_EXITED)
+		return fate.number != 0 && !(spawned && fate.number == 128 + SIGTERM);
+	return fate.how == SIM_KILLED && fate.number != SIGKILL && fate.number != SIGTERM;
 }
 
 bool sim_host_end(struct sim_host *host, char *how, size_t size)
@@ -103,7 +100,7 @@ bool sim_host_end(struct sim_host *host, char *how, size_t size)
 		return false;
 	host->ops->end(host);
 	for (size_t i = 0; i < host->programs_n; i++)
-		if (ended_badly(host->programs[i].end,
+		if (ended_badly(host->programs[i].fate,
 				sim_host_spawned(host, &host->programs[i]))) {
 			snprintf(how, size, "%s %s", host->programs[i].name, host->programs[i].end);
 			return true;
@@ -355,28 +352,24 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 		host->listener(host->listener_arg, program, e);
 }
 
-/* As a crash point does: on the virtual host, on the real one. */
-static bool killed_itself(const char *how)
+void sim_host_ended(struct sim_host *host, struct sim_program *program, struct sim_fate fate,
+		    const char *how)
 {
-	return !strcmp(how, "killed at a crash point") || !strncmp(how, "killed by signal 9 ", 19);
-}
-
-void sim_host_ended(struct sim_host *host, struct sim_program *program, const char *how)
-{
+	program->fate = fate;
 	/* Somebody's program may have done what it was there for. */
-	if (sim_host_spawned(host, program) && !strcmp(how, "ended with status 0"))
+	if (sim_host_spawned(host, program) && sim_exited_with(program, 0))
 		program->ordered = true;
 	snprintf(program->end, sizeof(program->end), "%s", how);
 	program->pid = 0;
 	program->was_ready = false;
-	if (program->doomed && !program->ordered && killed_itself(how)) {
+	if (program->doomed && !program->ordered && sim_killed_by(program, SIGKILL)) {
 		program->ordered = true;
 		sim_host_note(host, "crash %s", program->name);
 	}
 	sim_host_state(host, program, SIM_DOWN);
 	if (!program->ordered && !host->broken)
 		host->broken = program;
-	sim_host_died(host, program, how);
+	sim_host_died(host, program);
 }
 
 void sim_host_listen(struct sim_host *host, sim_listener *listener, void *arg)
@@ -479,7 +472,7 @@ int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *er
 	if (until == SIM_BROKEN) {
 		p = sim_host_broken(host);
 		/* A program that refuses to start has said why, and says so by status 2. */
-		return sim_fail(err, strstr(p->end, "status 2") ? SIM_USAGE : SIM_FAILED,
+		return sim_fail(err, sim_exited_with(p, SIM_USAGE) ? SIM_USAGE : SIM_FAILED,
 				"%s did not start: %s", p->name, p->end);
 	}
 	for (size_t i = 0; i < host->programs_n; i++)

@@ -54,6 +54,13 @@ enum sim_state {
 	SIM_FROZEN,
 };
 
+/* Why a program no longer runs. Decide by this, not by the text in sim_program.end, which quotes the
+ * program's own output. */
+struct sim_fate {
+	enum { SIM_ALIVE, SIM_EXITED, SIM_KILLED, SIM_STOPPED, SIM_LIVELOCKED } how;
+	int number; /* the exit status or the signal */
+};
+
 struct sim_program {
 	char name[SIM_NAME_SIZE]; /* "ccm1:callmanager", "phones", "app:ivr" */
 	uint8_t node;
@@ -75,9 +82,20 @@ struct sim_program {
 	int32_t skew_ppm;
 	pid_t pid;     /* real host while it runs, else 0 */
 	char end[300]; /* how it ended: "killed by signal 9 (Killed)"; "" while it runs */
+	struct sim_fate fate;
 	struct sdl_record *record; /* of this incarnation; on the virtual host all share one */
 	char record_path[200];	   /* real host */
 };
+
+static inline bool sim_exited_with(const struct sim_program *program, int status)
+{
+	return program->fate.how == SIM_EXITED && program->fate.number == status;
+}
+
+static inline bool sim_killed_by(const struct sim_program *program, int signal)
+{
+	return program->fate.how == SIM_KILLED && program->fate.number == signal;
+}
 
 /* The name of a state: "down", "starting", "ready", "frozen". */
 const char *sim_state_name(enum sim_state state);

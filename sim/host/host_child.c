@@ -291,6 +291,7 @@ static bool reap(struct sim_host *host, struct sim_program *p, bool wait)
 	siginfo_t info = { 0 };
 	bool spawned = sim_host_spawned(host, p);
 	int how_to = WEXITED | (wait ? 0 : WNOHANG) | (spawned ? WNOWAIT : 0);
+	struct sim_fate fate;
 	char how[300];
 
 	if (p->pid <= 0)
@@ -307,7 +308,9 @@ static bool reap(struct sim_host *host, struct sim_program *p, bool wait)
 	else
 		forget(host_real_of(host), child_of(host, p));
 	describe(host, p, info.si_code, info.si_status, how, sizeof(how));
-	sim_host_ended(host, p, how);
+	fate.how = info.si_code == CLD_EXITED ? SIM_EXITED : SIM_KILLED;
+	fate.number = info.si_status;
+	sim_host_ended(host, p, fate, how);
 	return true;
 }
 
@@ -359,6 +362,7 @@ void host_child_look_for_stops(struct sim_host *host)
 		    waitid(P_PID, (id_t)p->pid, &info, WSTOPPED | WNOHANG) < 0 || !info.si_pid)
 			continue;
 		snprintf(p->end, sizeof(p->end), "was stopped by signal %d", info.si_status);
+		p->fate = (struct sim_fate){ SIM_STOPPED, info.si_status };
 		sim_host_state(host, p, SIM_FROZEN);
 		if (!host->broken)
 			host->broken = p;

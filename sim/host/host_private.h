@@ -177,7 +177,7 @@ void sim_host_point_met(struct sim_host *host, struct sim_program *program,
 void sim_host_points_free(struct sim_host *host);
 
 /* restart.c: it ended, and may have to be started again; those that have to be, are. */
-void sim_host_died(struct sim_host *host, struct sim_program *program, const char *how);
+void sim_host_died(struct sim_host *host, struct sim_program *program);
 void sim_host_restart(struct sim_host *host);
 
 /* The harness was woken so much later than it had asked for. */
@@ -188,7 +188,8 @@ void sim_host_pace_look(struct sim_host *host);
 /* What hosts report. */
 void sim_host_control(struct sim_host *host, struct sim_program *program,
 		      const struct sdl_envelope *e);
-void sim_host_ended(struct sim_host *host, struct sim_program *program, const char *how);
+void sim_host_ended(struct sim_host *host, struct sim_program *program, struct sim_fate fate,
+		    const char *how);
 void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim_state state);
 
 /* The parameters for a program that starts on `node` now, on either host: the database's values for

@@ -237,7 +237,8 @@ static int virtual_kill(struct sim_host *host, struct sim_program *p, struct sim
 	strike(host, p);
 	sdl_virt_kill(virtual_of(host)->virt, index_of(host, p));
 	if (p->state != SIM_DOWN)
-		sim_host_ended(host, p, "killed by signal 9 (Killed)");
+		sim_host_ended(host, p, (struct sim_fate){ SIM_KILLED, SIGKILL },
+			       "killed by signal 9 (Killed)");
 	return 0;
 }
 
@@ -323,13 +324,16 @@ static void on_ended(void *arg, int program, enum sdl_virt_end end, int status)
 
 	if (!p || p->state == SIM_DOWN)
 		return;
-	if (end == SDL_VIRT_HALTED)
+	if (end == SDL_VIRT_HALTED) {
 		snprintf(how, sizeof(how), "ended with status %d", status);
-	else
-		snprintf(how, sizeof(how), "%s",
-			 end == SDL_VIRT_CRASHED ? "killed at a crash point"
-						 : "is in a livelock: time does not go on for it");
-	sim_host_ended(&v->host, p, how);
+		sim_host_ended(&v->host, p, (struct sim_fate){ SIM_EXITED, status }, how);
+	} else if (end == SDL_VIRT_CRASHED) {
+		sim_host_ended(&v->host, p, (struct sim_fate){ SIM_KILLED, SIGKILL },
+			       "killed at a crash point");
+	} else {
+		sim_host_ended(&v->host, p, (struct sim_fate){ SIM_LIVELOCKED, 0 },
+			       "is in a livelock: time does not go on for it");
+	}
 }
 
 static void on_met(void *arg, int program, uint32_t point)

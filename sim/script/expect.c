@@ -97,7 +97,7 @@ void engine_broken(lua_State *L, enum sim_until until)
 	if (!p)
 		return;
 	/* SIGKILL and SIGSTOP come from somebody else on the machine. */
-	killed = strstr(p->end, "signal 9") || strstr(p->end, "was stopped");
+	killed = sim_killed_by(p, SIGKILL) || p->fate.how == SIM_STOPPED;
 	engine_of(L)->run->blame = killed ? SIM_BLAME_STRANGER : SIM_BLAME_PRODUCT;
 	engine_raise(L, killed ? SIM_UNKNOWN : SIM_FAILED, "%s %s, and nobody had ordered it",
 		     p->name, p->end);

@@ -44,7 +44,7 @@ static const char *state_of(const struct sim_program *program)
 		break;
 	}
 	/* A kill is a failure, whoever ordered it. */
-	return program->ordered && strncmp(program->end, "killed", 6) != 0
+	return program->ordered && program->fate.how != SIM_KILLED
 		       ? "[STOPPED]  Command Out of Service"
 		       : "[STOPPED]  Component is not running";
 }

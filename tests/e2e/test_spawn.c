@@ -82,6 +82,7 @@ static const struct {
 	{ "echo out of cheese; exit 4", "60s", 1,
 	  "app:x ended with status 4: out of cheese, and nobody had ordered it" },
 	{ "kill -KILL $$", "60s", 3, "class: stranger" },
+	{ "echo child was stopped by signal 9; exit 4", "60s", 1, "verdict: failed" },
 	{ "trap 'exit 143' TERM; sleep 999 & wait", "300ms", 0, "verdict: passed" },
 };
 
