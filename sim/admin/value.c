@@ -142,7 +142,7 @@ static int no_such(struct admin *a, const struct admin_reference_def *r, const c
 	sqlite3_reset(all);
 	return db_error_set(err, DB_ENOTFOUND, "There is no %s '%.150s'; %scorrect the name%s",
 			    r->what, name, given ? "" : "add it first, or ",
-			    *sim_nearest_says(&near) ? near.says : ".");
+			    *sim_nearest_hint(&near) ? near.says : ".");
 }
 
 int admin_refer(struct admin *a, enum admin_reference reference, const char *name, char *key,

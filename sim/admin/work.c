@@ -123,7 +123,7 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 	return db_error_set(e, DB_EINPUT,
 			    "A %s has no %s; 'rehome admin %s %s --help' shows what it has%s",
 			    w->kind->title, word, w->operation->name, w->kind->name,
-			    *sim_nearest_says(&near) ? near.says : ".");
+			    *sim_nearest_hint(&near) ? near.says : ".");
 }
 
 static int set_column(struct work *w, const char *name, size_t n, const char *value,
@@ -182,7 +182,7 @@ static int no_kind(const char *word, struct db_error *e)
 		sim_nearest_try(&near, admin_kind_at(i)->name);
 	return db_error_set(e, DB_EINPUT,
 			    "There is no kind '%.60s'; 'rehome admin kinds' lists them%s", word,
-			    *sim_nearest_says(&near) ? near.says : ".");
+			    *sim_nearest_hint(&near) ? near.says : ".");
 }
 
 static int take_word(struct work *w, const char *word, struct db_error *e)

@@ -6,8 +6,11 @@
 #include <string.h>
 
 #include "common/msg/signal.h"
+#include "sdl/view/text.h"
 
 #define LENGTH_MAX 60
+#define LIST_MAX   400 /* characters in a complete list */
+#define SAMPLE_MAX 120 /* characters in a shortened list */
 
 static size_t least(size_t a, size_t b)
 {
@@ -48,20 +51,41 @@ void sim_nearest_begin(struct sim_nearest *n, const char *word)
 {
 	size_t most;
 
-	*n = (struct sim_nearest){ .distance = 0 };
+	n->best[0] = n->says[0] = '\0';
+	n->names_n = n->tried = 0;
 	snprintf(n->word, sizeof(n->word), "%s", word);
 	/* A third of the letters may be wrong. */
 	most = strlen(n->word) / 3;
 	n->distance = (most < 1 ? 1 : most) + 1;
 }
 
+/* Keeps the names sorted, so that a message does not depend on the order of a hash table. */
+static void remember(struct sim_nearest *n, const char *name)
+{
+	size_t at = n->names_n;
+
+	while (at && strverscmp(name, n->names[at - 1]) < 0)
+		at--;
+	if (at && !strcmp(name, n->names[at - 1]))
+		return;
+	n->tried++;
+	if (at == SIM_NEAREST_NAMES || strlen(name) >= sizeof(n->names[0]))
+		return;
+	n->names_n = least(n->names_n + 1, SIM_NEAREST_NAMES);
+	memmove(n->names + at + 1, n->names + at, (n->names_n - at - 1) * sizeof(n->names[0]));
+	memcpy(n->names[at], name, strlen(name) + 1);
+}
+
 void sim_nearest_try(struct sim_nearest *n, const char *name)
 {
-	size_t d = name ? distance(n->word, name) : LENGTH_MAX;
-	size_t k = strlen(n->word);
+	size_t k = strlen(n->word), d;
 
+	if (!name || !*name)
+		return;
+	remember(n, name);
+	d = distance(n->word, name);
 	/* Its beginning alone is near enough, if nothing else is. */
-	if (name && k > 3 && !strncasecmp(name, n->word, k) && !*n->best)
+	if (k > 3 && !strncasecmp(name, n->word, k) && !*n->best)
 		d = least(d, n->distance - 1);
 	/* Of two that are as near, the first of the alphabet, in whichever order they are tried. */
 	if (d > n->distance || (d == n->distance && (!*n->best || strcmp(name, n->best) >= 0)))
@@ -70,12 +94,49 @@ void sim_nearest_try(struct sim_nearest *n, const char *name)
 	snprintf(n->best, sizeof(n->best), "%s", name);
 }
 
+static size_t names_within(const struct sim_nearest *n, size_t characters)
+{
+	size_t count = 0, used = 0;
+
+	while (count < n->names_n && used + strlen(n->names[count]) <= characters)
+		used += strlen(n->names[count++]) + 2;
+	return count;
+}
+
+static const char *end_with_hint(struct sim_nearest *n, struct sdl_text *text)
+{
+	if (*n->best)
+		sdl_text_put(text, "; did you mean '%s'?", n->best);
+	return n->says;
+}
+
+const char *sim_nearest_hint(struct sim_nearest *n)
+{
+	struct sdl_text text = sdl_text_in(n->says, sizeof(n->says));
+
+	return end_with_hint(n, &text);
+}
+
+const char *sim_nearest_listed_by(struct sim_nearest *n, const char *command)
+{
+	struct sdl_text text = sdl_text_in(n->says, sizeof(n->says));
+	bool complete = names_within(n, LIST_MAX) == n->tried;
+	size_t shown = complete ? n->tried : names_within(n, SAMPLE_MAX);
+
+	if (!complete && command) {
+		sdl_text_put(&text, "; '%.200s' lists them", command);
+		return end_with_hint(n, &text);
+	}
+	for (size_t i = 0; i < shown; i++)
+		sdl_text_put(&text, "%s%s", i ? ", " : "; valid choices: ", n->names[i]);
+	if (shown && !complete)
+		sdl_text_put(&text, " and %zu more", n->tried - shown);
+	return end_with_hint(n, &text);
+}
+
 const char *sim_nearest_says(struct sim_nearest *n)
 {
-	n->says[0] = '\0';
-	if (*n->best)
-		snprintf(n->says, sizeof(n->says), "; did you mean '%s'?", n->best);
-	return n->says;
+	return sim_nearest_listed_by(n, NULL);
 }
 
 const char *sim_nearest_signal(struct sim_nearest *n, const char *word)

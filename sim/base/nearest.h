@@ -1,24 +1,35 @@
-/* nearest.h - "did you mean": of all names that there are, the one most like a name that there is
- * not. */
+/* nearest.h - the end of an "unknown name" error: the valid choices and the most similar one. */
 #ifndef SIM_HARNESS_NEAREST_H
 #define SIM_HARNESS_NEAREST_H
 
 #include <stddef.h>
 
+#define SIM_NEAREST_NAMES 40
+
 struct sim_nearest {
 	char word[64];
 	char best[64];
-	size_t distance; /* of best: letters to change, add, leave out or swap */
-	char says[100];
+	size_t distance;		   /* of best: letters to change, add, leave out or swap */
+	char names[SIM_NEAREST_NAMES][64]; /* the first names in sort order */
+	size_t names_n, tried;
+	char says[600];
 };
 
 void sim_nearest_begin(struct sim_nearest *n, const char *word);
-/* NULL is none. */
+/* Adds a valid name. NULL and "" are ignored. */
 void sim_nearest_try(struct sim_nearest *n, const char *name);
-/* "; did you mean 'ccm1'?", or "" when nothing is like it. Lives as long as *n. */
-const char *sim_nearest_says(struct sim_nearest *n);
 
-/* The same in one call, for names of one kind. */
+/* The functions below return n->says, to be appended to a message. */
+
+/* "; valid choices: ccm1, ccm2; did you mean 'ccm1'?". Either part may be absent. A long list
+ * ends in "and 120 more". */
+const char *sim_nearest_says(struct sim_nearest *n);
+/* The same, but a long list is replaced by "; 'COMMAND' lists them". */
+const char *sim_nearest_listed_by(struct sim_nearest *n, const char *command);
+/* Only "; did you mean 'ccm1'?", or "": for a message that already covers the choices. */
+const char *sim_nearest_hint(struct sim_nearest *n);
+
+/* Begin, try and say in one call: for signal names, and for space-separated words. */
 const char *sim_nearest_signal(struct sim_nearest *n, const char *word);
 const char *sim_nearest_of(struct sim_nearest *n, const char *words, const char *word);
 

@@ -307,7 +307,7 @@ static void no_verb(lua_State *L, const struct actor *a, const char *key)
 						 used ? ", " : "", verbs[i].name);
 	engine_blame(L, key, "%c%s has no verb '%s'; its verbs are %s%s%s", tolower(who[0]),
 		     who + 1, key, a->kind == ACTOR_CLUSTER ? "app, phone, spawn, " : "", list,
-		     sim_nearest_says(&near));
+		     sim_nearest_hint(&near));
 }
 
 /* ---- c:phone; c:app and c:spawn are in application.c ---------------------------------- */

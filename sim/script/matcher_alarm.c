@@ -222,7 +222,7 @@ void matcher_check_parameter(lua_State *L, const char *alarm, const char *name, 
 	snprintf(text, sizeof(text), "%s, AppID, ClusterID, NodeID", raised[alarm_by_name(alarm)]);
 	if (!matcher_in_list(text, name, &near))
 		engine_blame(L, name, "alarm %s has no parameter '%s'%s%s", alarm, name,
-			     *near.best ? sim_nearest_says(&near) : "; it has ",
+			     *near.best ? sim_nearest_hint(&near) : "; it has ",
 			     *near.best ? "" : text);
 	if (strstr(value, SIM_VALUE_ANY))
 		return;

@@ -52,7 +52,7 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 		if (c->verb->args[k].use == SIM_OPTION)
 			sim_nearest_try(&near, c->verb->args[k].name);
 	snprintf(what, sizeof(what), "there is no option %.100s%s", argv[*i],
-		 sim_nearest_says(&near));
+		 sim_nearest_hint(&near));
 	return usage_of(c->verb, err, what);
 }
 
@@ -109,7 +109,7 @@ static int no_verb(enum sim_subject subject, const char *name, struct sim_error 
 	if (subject)
 		snprintf(help, sizeof(help), "rehome %s --help", sim_subject_def(subject)->word);
 	return sim_fail(err, SIM_USAGE, "there is no verb '%s'; %s lists them%s", name, help,
-			sim_nearest_says(&near));
+			sim_nearest_hint(&near));
 }
 
 /* VERB, or phone NAME VERB, app NAME VERB ... */

@@ -45,7 +45,7 @@ static const char *nearest_target(const char *text, const struct sim_topology *t
 			sim_nearest_try(near, name);
 		}
 	}
-	return sim_nearest_says(near);
+	return sim_nearest_hint(near);
 }
 
 static int no_target(const char *text, const struct sim_topology *t, struct sim_error *err)
