@@ -28,4 +28,11 @@ bool matcher_in_list(const char *list, const char *word, struct sim_nearest *nea
 const char *matcher_nearest_error(struct sim_nearest *near, const char *word);
 const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char *word);
 
+/* Whether some application (protocol 0), or a PHONE_SCCP or PHONE_SIP phone, receives the event. */
+bool matcher_receives(unsigned protocol, uint16_t signal);
+/* False for a field of the event's message that this event never sets. */
+bool matcher_event_sets(uint16_t signal, const char *field);
+/* The parameters that Rehome sets, separated by ", "; NULL if it never raises the alarm. */
+const char *matcher_alarm_parameters(enum alarm_id id);
+
 #endif

@@ -124,6 +124,11 @@ bool matcher_alarm_is_raised(enum alarm_id id)
 	return raised[id] != NULL;
 }
 
+const char *matcher_alarm_parameters(enum alarm_id id)
+{
+	return raised[id];
+}
+
 void matcher_check_alarm(lua_State *L, const char *name)
 {
 	enum alarm_id id = alarm_by_name(name);

@@ -5,6 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
+#include "common/base/phone_model.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -137,6 +138,17 @@ static const char *unset_fields(uint16_t signal)
 			       ? unset_jtapi_fields(signal_def(signal)->name)
 			       : "";
 	}
+}
+
+bool matcher_receives(unsigned protocol, uint16_t signal)
+{
+	return protocol ? phone_receives(protocol == PHONE_SIP, signal)
+			: application_receives(&(struct actor){ .spawned = true }, signal);
+}
+
+bool matcher_event_sets(uint16_t signal, const char *field)
+{
+	return !is_one_of(unset_fields(signal), field);
 }
 
 /* The last field of a valid path such as "line.2.dn". */
