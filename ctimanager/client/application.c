@@ -8,6 +8,7 @@
  */
 #include "ctimanager/client/client.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -412,4 +413,15 @@ void cti_program(struct sdl_config *config, struct cti *cti)
 	config->types_n = cti->types_n;
 	config->accept_type = 0;
 	config->context = &cti->context;
+}
+
+void cti_list_ctimanagers(const struct cti_provider *provider, const char *before, char *text,
+			  size_t size)
+{
+	size_t n = 0;
+
+	text[0] = '\0';
+	for (unsigned i = 0; i < CTI_CTIMANAGERS_MAX && provider->ctimanagers[i] && n < size; i++)
+		n += (size_t)snprintf(text + n, size - n, "%s%s%u", i ? ", " : "", before,
+				      provider->ctimanagers[i]);
 }

@@ -258,17 +258,6 @@ void cti_parse(struct cti_arguments *a, struct sdl_real_options *options, int ar
 
 /* ---- nobody answers -------------------------------------------------------------------------- */
 
-void cti_list_ctimanagers(const struct cti_provider *provider, const char *before, char *text,
-			  size_t size)
-{
-	size_t n = 0;
-
-	text[0] = '\0';
-	for (unsigned i = 0; i < CTI_CTIMANAGERS_MAX && provider->ctimanagers[i] && n < size; i++)
-		n += (size_t)snprintf(text + n, size - n, "%s%s%u", i ? ", " : "", before,
-				      provider->ctimanagers[i]);
-}
-
 static struct cti *cti_in(const struct sdl_real_options *options)
 {
 	const struct cti_context *context = options->config.context;

@@ -129,6 +129,7 @@ const void *sim_app_settings(const struct sim_app_kind *kind, struct sim_memory 
 #define SIM_APP_PATH 4096
 char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_error *err);
 
+/* ---- week.c -------------------------------------------------------------------------- */
 /* Of texts that begin with "Mon" .. "Sun": 0 .. 6. Of "18:30": minutes. "Sun 03:00", "18:30" (a Monday): as
  * sim_app_week_ms. All: -1 = it is none. */
 int sim_app_day_parse(const char *text);

@@ -1,4 +1,4 @@
-/* What an application's file says, read once; and times of the week. */
+/* What an application's file says, read once. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,35 +68,4 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 		}
 	}
 	return sim_data_file(path, "file of an application", err);
-}
-
-/* ---- time ---------------------------------------------------------------------------- */
-
-int sim_app_day_parse(const char *text)
-{
-	static const char days[] = "MonTueWedThuFriSatSun";
-
-	for (int day = 0; strlen(text) >= 3 && day < 7; day++)
-		if (!strncmp(text, days + day * 3, 3))
-			return day;
-	return -1;
-}
-
-int sim_app_minutes_parse(const char *text)
-{
-	unsigned hour, minute;
-	int len = 0;
-
-	if (sscanf(text, "%2u:%2u%n", &hour, &minute, &len) != 2 || text[len] || hour > 24 ||
-	    minute > 59 || hour * 60 + minute > 24 * 60)
-		return -1;
-	return (int)(hour * 60 + minute);
-}
-
-int64_t sim_app_clock_parse(const char *text)
-{
-	int day = sim_app_day_parse(text);
-	int minutes = sim_app_minutes_parse(day >= 0 ? text + 3 + (text[3] == ' ') : text);
-
-	return minutes < 0 ? -1 : ((day > 0 ? day : 0) * 24 * 60 + minutes) * INT64_C(60000);
 }

@@ -29,7 +29,7 @@ static void set_up(void)
 	ck_assert_ptr_nonnull(mkdtemp(dir));
 	ck_assert_int_eq(chdir(dir), 0);
 	ck_assert_int_eq(run("mkdir -p scripts docs build tests/unit build/tests/unit sdl/core "
-			     "callmanager && git init -q . 2>&1"),
+			     "callmanager sim/base sim/app sim/apps/ivr && git init -q . 2>&1"),
 			 0);
 	ck_assert_int_eq(setenv("ROOT", root, 1), 0);
 	ck_assert_int_eq(run("cp \"$ROOT\"/scripts/* scripts/ && cp \"$ROOT\"/.clang-format ."), 0);
@@ -63,6 +63,10 @@ static void compile(const char *path)
 		 (int)(strrchr(path, '/') - path), path, (int)(strlen(path) - 2), path, path);
 	ck_assert_msg(run(command) == 0, "%s", output);
 }
+
+/* Source of a function that calls another. */
+#define CALLS(caller, callee)                                                                      \
+	"int " callee "(void);\nint " caller "(void)\n{\n\treturn " callee "();\n}\n"
 
 static const struct {
 	const char *path;
@@ -111,6 +115,16 @@ static const struct {
 	  "behaviour keeps no writable data", "is writable (.bss)" },
 	{ "sdl/core/a.c", "const char *names[] = { \"a\" };\n", true,
 	  "behaviour keeps no writable data", "names is writable (.data" },
+	{ "sim/app/a.c", CALLS("f", "rand"), true, "behaviour reaches no clock",
+	  "sim/app/a.c: calls rand" },
+	{ "sim/apps/ivr/page.c", CALLS("f", "getpid"), true, "behaviour reaches no clock",
+	  "sim/apps/ivr/page.c: calls getpid" },
+	{ "sim/apps/ivr/a.c", CALLS("f", "sqlite3_step"), true, "behaviour reaches no clock",
+	  "sim/apps/ivr/a.c: calls sqlite3_step" },
+	{ "sim/app/a.c", "int n;\n", true, "behaviour keeps no writable data",
+	  "sim/app/a.o: n is writable" },
+	{ "sim/apps/ivr/a.c", "int n;\n", true, "behaviour keeps no writable data",
+	  "sim/apps/ivr/a.o: n is writable" },
 	{ "scripts/a", "#!/bin/bash\nif true\n", false, "scripts are well-formed", "scripts/a" },
 	{ "sdl/a.h", "int   a;\n", false, "sources are in the project's format", "sdl/a.h:1" },
 };
@@ -132,6 +146,42 @@ START_TEST(tidy_finds_each_breach_and_names_its_place)
 	snprintf(failed, sizeof(failed), "FAILED %s", breaches[_i].rule);
 	ck_assert_msg(strstr(output, failed) && strstr(output, breaches[_i].offence), "%s", output);
 	ck_assert_msg(strstr(output, ", 1 failed\n") != NULL, "%s", output);
+}
+END_TEST
+
+#define HOOK "const struct {\n\tint (*resource)(void);\n} kind = {\n\t.resource = front,\n};\n"
+
+static const struct {
+	const char *application;
+	const char *offence; /* NULL: tidy passes */
+} indirect[] = {
+	{ CALLS("f", "pure"), NULL },
+	{ CALLS("f", "front"), "sim/apps/ivr/a.c: calls front" },
+	{ CALLS("f", "outer"), "sim/base/inner.c: calls rand" },
+	{ CALLS("f", "count"), "sim/base/count.o: n is writable" },
+	{ CALLS("f", "front") HOOK, "sim/apps/ivr/a.c: calls front" },
+	{ "#include \"a.h\"\n" HOOK, NULL },
+};
+
+START_TEST(tidy_follows_calls_into_helpers_and_front_ends)
+{
+	const char *offence = indirect[_i].offence;
+	const char *const sources[][2] = {
+		{ "sim/app/real.c", CALLS("front", "rand") },
+		{ "sim/base/pure.c", CALLS("pure", "hash64") },
+		{ "sim/base/outer.c", CALLS("outer", "inner") },
+		{ "sim/base/inner.c", CALLS("inner", "rand") },
+		{ "sim/base/count.c", "int n;\n" CALLS("count", "pure") },
+		{ "sim/apps/ivr/a.c", indirect[_i].application },
+	};
+
+	write_file("sim/apps/ivr/a.h", "int front(void);\n");
+	for (size_t i = 0; i < sizeof(sources) / sizeof(sources[0]); i++) {
+		write_file(sources[i][0], sources[i][1]);
+		compile(sources[i][0]);
+	}
+	ck_assert_msg(run("scripts/tidy 2>&1") == (offence != NULL), "%s", output);
+	ck_assert_msg(!offence || strstr(output, offence), "%s", output);
 }
 END_TEST
 
@@ -375,6 +425,8 @@ int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
 		SUITE_LOOP(tidy_finds_each_breach_and_names_its_place, 0, BREACHES),
+		SUITE_LOOP(tidy_follows_calls_into_helpers_and_front_ends, 0,
+			   sizeof(indirect) / sizeof(indirect[0])),
 		SUITE_CASE(tidy_lets_good_sources_pass),
 		SUITE_CASE(
 			tidy_says_that_the_build_is_older_than_the_sources_and_blames_nothing_else),

@@ -53,15 +53,17 @@ static struct agent *next_agent(struct ivr *ivr, size_t group)
 /* "name: Ada Lovelace, order: 4711": what the agent sees. */
 static char *record_of(const struct caller *c)
 {
-	char *text = NULL;
-	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	size_t size = 1, n = 0;
+	char *text;
 
-	if (!out)
+	for (size_t i = 0; i < c->facts_n; i++)
+		size += strlen(c->facts[i].name) + strlen(c->facts[i].value) + strlen(", : ");
+	text = calloc(1, size);
+	if (!text)
 		abort();
 	for (size_t i = 0; i < c->facts_n; i++)
-		fprintf(out, "%s%s: %s", i ? ", " : "", c->facts[i].name, c->facts[i].value);
-	fclose(out);
+		n += (size_t)snprintf(text + n, size - n, "%s%s: %s", i ? ", " : "",
+				      c->facts[i].name, c->facts[i].value);
 	return text;
 }
 

@@ -10,13 +10,20 @@
 #ifndef SIM_IVR_CUSTOMERS_H
 #define SIM_IVR_CUSTOMERS_H
 
+#include <sqlite3.h>
+
 #include "sdl/program.h"
 
 enum { IVR_CUSTOMERS = 20 };
 
+struct customers {
+	sqlite3 *db;
+	sqlite3_stmt *by_number;
+};
+
 extern const struct sdl_type ivr_customers;
 
-/* file: a name below sim/applications, or a path; borrowed. */
-void ivr_customers_resource(struct sdl_resource *resource, const char *file);
+/* The resource hook of the IVR. settings is a struct voice_file and must outlive the resource. */
+void ivr_customers_resource(struct sdl_resource *resource, const void *settings);
 
 #endif

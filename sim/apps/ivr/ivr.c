@@ -92,14 +92,6 @@ static const char *left(const void *data)
 	return agents_left(data) ? agents_left(data) : voice_left(data);
 }
 
-static void resource(struct sdl_resource *to, const void *settings)
-{
-	const struct voice_file *file = settings;
-
-	if (file->customers)
-		ivr_customers_resource(to, file->customers);
-}
-
 static const struct sdl_type *const types[] = { &ivr_customers, NULL };
 static const struct cti_app callbacks = { .on_event = on_event };
 
@@ -120,5 +112,5 @@ const struct sim_app_kind sim_ivr = {
 	.left = left,
 	.types = types,
 	.other = on_other,
-	.resource = resource,
+	.resource = ivr_customers_resource,
 };

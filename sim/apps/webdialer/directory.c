@@ -58,17 +58,13 @@ static int add_phone(void *arg, const char *name)
 	return 0;
 }
 
-static bool is_password(const struct db_user *user, const char *secret)
+static bool is_password(const struct db_user *user, const char *password)
 {
-	char password[SECRET_MAX + 1];
-	bool is = secret_open(secret, password) && db_password_matches(user, password);
-
-	explicit_bzero(password, sizeof(password));
-	return is;
+	return password && strlen(password) <= SECRET_MAX && db_password_matches(user, password);
 }
 
 /* Who is unknown and who has another password get the same answer (USR-05). */
-static enum wd_result find(struct finding *f, const WebdialerQuery *q)
+static enum wd_result find(struct finding *f, const WebdialerQuery *q, const char *password)
 {
 	struct db_error err;
 	struct db_user user;
@@ -78,7 +74,7 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q)
 		return WD_AUTHENTICATION;
 	if (rc < 0)
 		return WD_DIRECTORY;
-	if (q->password && !is_password(&user, q->password))
+	if (q->password && !is_password(&user, password))
 		return WD_AUTHENTICATION;
 	if (db_each_controlled(f->db, q->user, add_phone, f, &err) < 0 ||
 	    db_primary_line(f->db, q->user, f->primary, &err) < 0)
@@ -86,9 +82,9 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q)
 	return WD_SUCCESS;
 }
 
-static void serve(void *resource, const struct sdl_signal *request, struct sdl_answer *a)
+void wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
+			 struct sdl_answer *a)
 {
-	const WebdialerQuery *q = request->msg;
 	struct finding *f = calloc(1, sizeof(*f));
 
 	if (!f)
@@ -97,7 +93,7 @@ static void serve(void *resource, const struct sdl_signal *request, struct sdl_a
 	webdialer_record__init(&f->record);
 	f->record.request = q->request;
 	f->record.phones = f->list;
-	f->record.code = find(f, q);
+	f->record.code = find(f, q, password);
 	if (!*f->primary && f->record.n_phones)
 		f->record.primary_line = f->phones[0].lines[0];
 	else
@@ -106,6 +102,13 @@ static void serve(void *resource, const struct sdl_signal *request, struct sdl_a
 	for (size_t i = 0; i < f->record.n_phones; i++)
 		db_device_free(&f->devices[i]);
 	free(f);
+}
+
+static void serve(void *resource, const struct sdl_signal *request, struct sdl_answer *a)
+{
+	const WebdialerQuery *q = request->msg;
+
+	wd_directory_answer(resource, q, q->password, a);
 }
 
 const struct sdl_type wd_directory = {

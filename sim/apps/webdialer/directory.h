@@ -6,10 +6,15 @@
 #ifndef SIM_WEBDIALER_DIRECTORY_H
 #define SIM_WEBDIALER_DIRECTORY_H
 
+#include "common/msg/messages.h"
 #include "sdl/program.h"
 
 enum { WD_USERS = 21 };
 
 extern const struct sdl_type wd_directory;
+
+/* Answers a query. password is the clear text of q->password, or NULL if it cannot be decrypted. */
+void wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
+			 struct sdl_answer *a);
 
 #endif

@@ -1,0 +1,108 @@
+/* Opens the customer database. The backend does this before it starts the IVR. */
+#include "sim/apps/ivr/customers.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/apps/voice/file.h"
+#include "sim/base/blank.h"
+#include "sim/base/data.h"
+#include "sim/base/places.h"
+
+#define BUSY_MS 1000
+
+static void close_customers(void *resource)
+{
+	struct customers *c = resource;
+
+	sqlite3_finalize(c->by_number);
+	sqlite3_close(c->db);
+	free(c);
+}
+
+static bool ends_in(const char *text, const char *end)
+{
+	size_t n = strlen(text), k = strlen(end);
+
+	return n >= k && !strcmp(text + n - k, end);
+}
+
+/* "customers": sim/applications/customers.sql. */
+static bool find(const char *file, char path[PATH_MAX])
+{
+	char below[PATH_MAX], installed[PATH_MAX];
+
+	snprintf(path, PATH_MAX, "%s", file);
+	if (strchr(file, '/') || strchr(file, '.'))
+		return true;
+	snprintf(below, sizeof(below), "sim/applications/%s.sql", file);
+	snprintf(installed, sizeof(installed), "applications/%s.sql", file);
+	return sim_place(path, PATH_MAX, below, installed);
+}
+
+static bool load(struct customers *c, const char *path, char *why, size_t why_size)
+{
+	struct sim_error err;
+	char *text, *message = NULL;
+	bool done;
+
+	if (!ends_in(path, ".sql")) {
+		done = sqlite3_open_v2(path, &c->db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK;
+		if (!done)
+			snprintf(why, why_size, "%s: %s", path, sqlite3_errmsg(c->db));
+		return done;
+	}
+	text = sim_data_file(path, "database of customers", &err);
+	if (!text) {
+		snprintf(why, why_size, "%s", err.text);
+		return false;
+	}
+	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_SQL);
+	done = sqlite3_open(":memory:", &c->db) == SQLITE_OK &&
+	       sqlite3_exec(c->db, text, NULL, NULL, &message) == SQLITE_OK;
+	if (!done)
+		snprintf(why, why_size, "%s: %s", path, message ? message : sqlite3_errmsg(c->db));
+	sqlite3_free(message);
+	free(text);
+	return done;
+}
+
+static void *open_customers(void *arg, char *why, size_t why_size)
+{
+	static const char sql[] =
+		"SELECT * FROM customer WHERE number = ?1 ORDER BY number LIMIT 1";
+	struct customers *c = calloc(1, sizeof(*c));
+	char path[PATH_MAX];
+
+	if (!c)
+		abort();
+	if (!find(arg, path)) {
+		snprintf(why, why_size,
+			 "customers = \"%s\": there is no sim/applications/%s.sql here or above; "
+			 "give "
+			 "its path",
+			 (const char *)arg, (const char *)arg);
+	} else if (load(c, path, why, why_size)) {
+		sqlite3_busy_timeout(c->db, BUSY_MS);
+		if (sqlite3_prepare_v2(c->db, sql, -1, &c->by_number, NULL) == SQLITE_OK)
+			return c;
+		snprintf(why, why_size,
+			 "%s: %s; it needs a table or view customer with a column number", path,
+			 sqlite3_errmsg(c->db));
+	}
+	close_customers(c);
+	return NULL;
+}
+
+void ivr_customers_resource(struct sdl_resource *resource, const void *settings)
+{
+	const char *file = ((const struct voice_file *)settings)->customers;
+
+	if (!file)
+		return;
+	*resource = (struct sdl_resource){ .open = open_customers,
+					   .close = close_customers,
+					   .arg = (void *)(uintptr_t)file };
+}
