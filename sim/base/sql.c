@@ -71,9 +71,12 @@ static void on_row(void *arg, const char *const *heads, const struct sql_cell *c
 static void on_changed(void *arg, int rows)
 {
 	struct result *r = arg;
+	json_t *count = json_pack("{s:i}", "rows", rows);
 
 	r->changed = true;
-	fprintf(r->out, "{\"rows\": %d}\n", rows);
+	json_dumpf(count, r->out, 0);
+	fputc('\n', r->out);
+	json_decref(count);
 }
 
 int sim_sql(struct db *db, const char *statement, bool json, FILE *out, struct sim_error *err)

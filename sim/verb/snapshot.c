@@ -21,6 +21,12 @@ struct place {
 	UT_hash_handle hh;
 };
 
+/* A call leg, keyed by the name under which its station lists it. */
+struct leg {
+	const char *gci; /* ends at a newline */
+	UT_hash_handle hh;
+};
+
 struct snapshot {
 	struct sim_host *host;
 	const struct sim_topology *topology;
@@ -28,6 +34,7 @@ struct snapshot {
 	size_t n;
 	struct sim_door doors[SIM_PROGRAMS_MAX];
 	struct place *places;
+	struct leg *legs;
 	FILE *out;
 };
 
@@ -48,11 +55,26 @@ static json_t *pid_text(struct sdl_pid p)
 	return json_sprintf("%u,%u,%u,%u", p.node, p.app, p.type, (unsigned)p.inst);
 }
 
+/* The snapshot is streamed, one array element per line. jansson encodes every key and value; only the
+ * enclosing brackets and commas are written here. */
+static void begin_object(struct snapshot *s, json_t *members)
+{
+	fputc('{', s->out);
+	json_dumpf(members, s->out, JSON_COMPACT | JSON_EMBED | JSON_REAL_PRECISION(15));
+	json_decref(members);
+}
+
 static void put(struct snapshot *s, size_t i, json_t *o)
 {
 	fputs(i ? ",\n" : "\n", s->out);
 	json_dumpf(o, s->out, JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(16));
 	json_decref(o);
+}
+
+static void begin_array(struct snapshot *s, const char *key)
+{
+	put(s, 1, json_string(key));
+	fputs(":[", s->out);
 }
 
 /* ---- asking ------------------------------------------------------------------------------ */
@@ -81,6 +103,28 @@ static bool is_place(const struct sim_door_process *p)
 	       !strcmp(p->type, "SipPhone");
 }
 
+static void add_leg(struct snapshot *s, const struct sim_door_process *p)
+{
+	const char *call = sim_door_fact(p, "call", 0), *gci = sim_door_fact(p, "gci", 0);
+	struct leg *leg;
+
+	if (!call || !gci)
+		return;
+	leg = calloc(1, sizeof(*leg));
+	if (!leg)
+		abort();
+	leg->gci = gci;
+	HASH_ADD_KEYPTR(hh, s->legs, call, strcspn(call, "\n"), leg);
+}
+
+static json_t *gci_of(const struct snapshot *s, const char *call)
+{
+	struct leg *leg;
+
+	HASH_FIND_STR(s->legs, call, leg);
+	return leg ? json_stringn(leg->gci, strcspn(leg->gci, "\n")) : text("");
+}
+
 static void find_places(struct snapshot *s)
 {
 	for (size_t i = 0; i < s->n; i++)
@@ -88,6 +132,8 @@ static void find_places(struct snapshot *s)
 			const struct sim_door_process *p = &s->doors[i].processes[k];
 			struct place *place, *first;
 
+			if (!strcmp(p->type, "LineCdpc"))
+				add_leg(s, p);
 			if (!is_place(p) || !*p->label)
 				continue;
 			place = calloc(1, sizeof(*place));
@@ -110,7 +156,12 @@ static void find_places(struct snapshot *s)
 static void forget_places(struct snapshot *s)
 {
 	struct place *p, *next;
+	struct leg *leg, *next_leg;
 
+	HASH_ITER (hh, s->legs, leg, next_leg) {
+		HASH_DEL(s->legs, leg);
+		free(leg);
+	}
 	HASH_ITER (hh, s->places, p, next) {
 		HASH_DEL(s->places, p);
 		while (p) {
@@ -132,13 +183,12 @@ static void put_head(struct snapshot *s)
 			  s->topology->path ? text(s->topology->path) : json_null(), "text",
 			  s->topology->source ? text(s->topology->source) : json_null());
 
-	fprintf(s->out, "{\"host\":\"%s\",\"now\":%.1f,\"address\":\"127.%d.0\",\"speed\":%d",
-		sim_host_is_virtual(s->host) ? "virtual" : "real",
-		(double)(sim_host_now(s->host) / 100000) / 10, o->cluster, o->speed);
-	fputs(",\"topology\":", s->out);
-	json_dumpf(topology, s->out, JSON_COMPACT);
-	json_decref(topology);
-	fputs(",\n\"nodes\":[", s->out);
+	begin_object(s, json_pack("{s:s, s:o, s:o, s:i, s:o}", "host",
+				  sim_host_is_virtual(s->host) ? "virtual" : "real", "now",
+				  ms(sim_host_now(s->host)), "address",
+				  json_sprintf("127.%d.0", o->cluster), "speed", o->speed,
+				  "topology", topology));
+	begin_array(s, "nodes");
 	for (size_t i = 0; i < s->topology->nodes_n; i++)
 		put(s, i, text(s->topology->nodes[i].name));
 	fputs("]", s->out);
@@ -148,7 +198,7 @@ static void put_programs(struct snapshot *s)
 {
 	size_t n = 0;
 
-	fputs(",\n\"programs\":[", s->out);
+	begin_array(s, "programs");
 	for (size_t i = 0; i < s->n; i++) {
 		const struct sim_program *p = &s->programs[i];
 
@@ -168,7 +218,7 @@ static void put_links(struct snapshot *s)
 {
 	size_t n = 0;
 
-	fputs(",\n\"links\":[", s->out);
+	begin_array(s, "links");
 	for (size_t i = 0; i < s->n; i++)
 		for (size_t k = 0; k < s->doors[i].links_n; k++) {
 			const struct sim_door_link *l = &s->doors[i].links[k];
@@ -190,7 +240,7 @@ static void put_links(struct snapshot *s)
 }
 
 /* Lines "call 1|17 CONNECTED 1002 1003" of what a station says of itself. */
-static json_t *calls_of(const char *about)
+static json_t *calls_of(const struct snapshot *s, const char *about)
 {
 	json_t *calls = json_array();
 
@@ -200,10 +250,11 @@ static json_t *calls_of(const char *about)
 
 		if (sscanf(line, "call %63s %63s %63s %63[^ \n]", word[0], word[1], word[2],
 			   word[3]) >= 3)
-			json_array_append_new(calls, json_pack("{s:o, s:o, s:o, s:o}", "call",
-							       text(word[0]), "state",
-							       text(word[1]), "line", text(word[2]),
-							       "party", text(word[3])));
+			json_array_append_new(calls,
+					      json_pack("{s:o, s:o, s:o, s:o, s:o}", "call",
+							text(word[0]), "state", text(word[1]),
+							"line", text(word[2]), "party",
+							text(word[3]), "gci", gci_of(s, word[0])));
 		line = end ? end + 1 : NULL;
 	}
 	return calls;
@@ -214,14 +265,14 @@ static json_t *place_of(const struct snapshot *s, const struct place *p)
 	return json_pack("{s:o, s:o, s:o, s:o}", "node",
 			 text(s->topology->nodes[p->program->node - 1].name), "process",
 			 pid_text(p->process->pid), "state", text(p->process->state), "calls",
-			 calls_of(p->process->about));
+			 calls_of(s, p->process->about));
 }
 
 static void put_devices(struct snapshot *s)
 {
 	static const char *const kinds[] = { "phone", "port", "route point" };
 
-	fputs(",\n\"devices\":[", s->out);
+	begin_array(s, "devices");
 	for (size_t i = 0; i < s->topology->devices_n; i++) {
 		const struct sim_device *d = &s->topology->devices[i];
 		json_t *at = json_array(), *phone = json_null();
@@ -247,7 +298,7 @@ static void put_providers(struct snapshot *s)
 {
 	size_t n = 0;
 
-	fputs(",\n\"providers\":[", s->out);
+	begin_array(s, "providers");
 	for (size_t i = 0; i < s->n; i++)
 		for (size_t k = 0; k < s->doors[i].processes_n; k++) {
 			const struct sim_door_process *p = &s->doors[i].processes[k];
@@ -279,7 +330,7 @@ void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
 	if (!programs_only)
 		put_head(s);
 	else
-		fprintf(out, "{\"now\":%.1f", (double)(sim_host_now(host) / 100000) / 10);
+		begin_object(s, json_pack("{s:o}", "now", ms(sim_host_now(host))));
 	put_programs(s);
 	if (!programs_only) {
 		find_places(s);
