@@ -9,6 +9,7 @@
 
 #define COLUMNS_USUAL 80
 #define COLUMNS_LEAST 20
+#define COLUMNS_HELP  100
 
 unsigned sim_wrap_columns(void)
 {
@@ -61,10 +62,8 @@ static void put_line(const char *line, size_t n, unsigned columns)
 	}
 }
 
-static void put(const char *text)
+static void put(const char *text, unsigned columns)
 {
-	unsigned columns = sim_wrap_columns();
-
 	while (*text) {
 		size_t n = strcspn(text, "\n");
 
@@ -85,11 +84,19 @@ void sim_wrap(const char *format, ...)
 		abort();
 	va_end(ap);
 	if (isatty(STDOUT_FILENO))
-		put(text);
+		put(text, sim_wrap_columns());
 	else
 		fputs(text, stdout);
 	fflush(stdout);
 	free(text);
+}
+
+void sim_wrap_help(const char *text)
+{
+	unsigned columns = isatty(STDOUT_FILENO) ? sim_wrap_columns() : COLUMNS_HELP;
+
+	put(text, columns < COLUMNS_HELP ? columns : COLUMNS_HELP);
+	fflush(stdout);
 }
 
 void sim_wrap_prose(const char *text)

@@ -7,6 +7,8 @@
 void sim_wrap(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* The same for paragraphs, whose lines are as long as the terminal lets them. */
 void sim_wrap_prose(const char *text);
+/* Like sim_wrap, but also wraps piped output, and never exceeds 100 columns. */
+void sim_wrap_help(const char *text);
 /* How wide the terminal is. */
 unsigned sim_wrap_columns(void);
 

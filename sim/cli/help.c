@@ -34,6 +34,20 @@ size_t sim_command_list(struct sim_table *table, enum sim_subject subject)
 	return listed;
 }
 
+static void sim_verb_explain(const struct sim_verb *verb, FILE *out)
+{
+	struct sim_table *t = sim_table_new();
+
+	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
+		const struct sim_arg *a = &verb->args[i];
+
+		sim_table_row(t, "  %s%s\t%s%s%s%s", a->use == SIM_OPTION ? "--" : "", a->name,
+			      a->help, a->choices ? " One of: " : "", a->choices ? a->choices : "",
+			      a->choices ? "." : "");
+	}
+	sim_table_print(&t, out);
+}
+
 /* rehome phone --help. */
 static int subject_help(enum sim_subject subject)
 {

@@ -6,6 +6,7 @@
 #include "sim/base/blank.h"
 #include "sim/verb/control.h"
 #include "sim/base/nearest.h"
+#include "sim/base/spelling.h"
 
 static int usage_of(const struct sim_verb *verb, struct sim_error *err, const char *what)
 {
@@ -29,8 +30,7 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 		const struct sim_arg *a = &c->verb->args[k];
 		bool flag = !cluster && a->type == SIM_ARG_FLAG;
 
-		if (!cluster && (a->use != SIM_OPTION || strlen(a->name) != n ||
-				 strncmp(a->name, text, n) != 0))
+		if (!cluster && (a->use != SIM_OPTION || !sim_spelling_equal_n(a->name, text, n)))
 			continue;
 		if (flag && value)
 			break;

@@ -11,6 +11,8 @@
 #include <unistd.h>
 
 #include "sim/base/json_text.h"
+#include "sim/base/nearest.h"
+#include "sim/base/spelling.h"
 
 #define CLIENT_MS  2000 /* how long a client may take to say its line, or to read the answer */
 #define ANSWER_MAX (64u << 20)
@@ -101,9 +103,9 @@ bool sim_control_is_token(const struct sim_arg *arg)
 }
 
 /* False if the value has the wrong type. */
-static bool read_arg(json_t *object, const struct sim_arg *arg, const char **text)
+static bool read_arg(json_t *object, const char *key, const struct sim_arg *arg, const char **text)
 {
-	const json_t *value = json_object_get(object, arg->name);
+	const json_t *value = json_object_get(object, key);
 
 	if (json_is_null(value))
 		return true;
@@ -112,9 +114,20 @@ static bool read_arg(json_t *object, const struct sim_arg *arg, const char **tex
 		return json_is_boolean(value);
 	}
 	if (!json_is_string(value) || sim_control_is_token(arg))
-		sim_json_token(object, arg->name);
-	*text = json_string_value(json_object_get(object, arg->name));
+		sim_json_token(object, key);
+	*text = json_string_value(json_object_get(object, key));
 	return *text != NULL;
+}
+
+static int no_argument(const struct sim_verb *verb, const char *key, struct sim_error *err)
+{
+	struct sim_nearest near;
+
+	sim_nearest_begin(&near, key);
+	for (unsigned i = 0; i < sim_verb_args(verb); i++)
+		sim_nearest_try(&near, verb->args[i].name);
+	return sim_fail(err, SIM_USAGE, "%s has no argument '%.60s'%s", verb->name, key,
+			sim_nearest_says(&near));
 }
 
 int sim_control_args(json_t *object, const struct sim_verb *verb, const char **args,
@@ -127,12 +140,11 @@ int sim_control_args(json_t *object, const struct sim_verb *verb, const char **a
 	{
 		unsigned i = 0;
 
-		while (i < sim_verb_args(verb) && strcmp(verb->args[i].name, key) != 0)
+		while (i < sim_verb_args(verb) && !sim_spelling_equal(verb->args[i].name, key))
 			i++;
 		if (i == sim_verb_args(verb))
-			return sim_fail(err, SIM_USAGE, "%s has no argument '%.60s'", verb->name,
-					key);
-		if (!read_arg(object, &verb->args[i], &args[i]))
+			return no_argument(verb, key, err);
+		if (!read_arg(object, key, &verb->args[i], &args[i]))
 			return sim_fail(err, SIM_USAGE, "%s: %s must be %s", verb->name, key,
 					verb->args[i].type == SIM_ARG_FLAG
 						? "true or false"

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/spelling.h"
+
 #define EVERYWHERE (SIM_BOTH | SIM_COMMAND | SIM_SCENARIO)
 
 /* An application's call of a device: the newest, unless the line or the other party says which. */
@@ -48,7 +50,7 @@ size_t sim_verbs(const struct sim_verb **table)
 const struct sim_verb *sim_verb(enum sim_subject subject, const char *name)
 {
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
-		if (verbs[i].subject == subject && !strcmp(verbs[i].name, name))
+		if (verbs[i].subject == subject && sim_spelling_equal(verbs[i].name, name))
 			return &verbs[i];
 	return NULL;
 }
@@ -60,6 +62,20 @@ unsigned sim_verb_args(const struct sim_verb *verb)
 	while (n < SIM_ARGS_MAX && verb->args[n].name)
 		n++;
 	return n;
+}
+
+int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n)
+{
+	for (unsigned i = 0; i < sim_verb_args(verb); i++)
+		if (verb->args[i].use == SIM_OPTION &&
+		    sim_spelling_equal_n(verb->args[i].name, text, n))
+			return (int)i;
+	return -1;
+}
+
+const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released)
+{
+	return call->patient ? plain : released;
 }
 
 int64_t sim_time_parse(const char *text)

@@ -56,6 +56,8 @@ enum sim_arg_type {
 	SIM_ARG_LESSON,
 	SIM_ARG_MUTANTS, /* several, with commas */
 	SIM_ARG_TEXT,
+	SIM_ARG_FILE,
+	SIM_ARG_DIRECTORY,
 	SIM_ARG_COUNT,	 /* whole number, 0 or more */
 	SIM_ARG_ORDINAL, /* which of several: 1 = the first, up to 1,000,000 */
 	SIM_ARG_TIME,	 /* 500ms, 2s, 1m; 0 needs no unit */
@@ -107,6 +109,19 @@ struct sim_call {
 	struct sim_error *err;
 };
 
+/* The sections of the help and the manual, for commands on the cluster. */
+enum sim_task {
+	SIM_TASK_NONE,
+	SIM_TASK_CLUSTER,
+	SIM_TASK_INSPECT,
+	SIM_TASK_FAULTS,
+	SIM_TASK_CALLS,
+	SIM_TASK_CONFIGURE,
+	SIM_TASK_TEST,
+	SIM_TASK_LEARN,
+	SIM_TASKS,
+};
+
 struct sim_verb {
 	const char *name;
 	enum sim_subject subject;
@@ -115,12 +130,20 @@ struct sim_verb {
 	const char *help;		   /* one sentence */
 	const char *example;		   /* in a scenario, or on the command line */
 	int (*run)(struct sim_call *call); /* NULL for SIM_HERE */
+	enum sim_task task;
+	const char *details; /* shown after the help sentence, except in lists; may be NULL */
 };
 
 /* The table; returns how many there are. */
 size_t sim_verbs(const struct sim_verb **verbs);
+/* Accepts both set-group and set_group. */
 const struct sim_verb *sim_verb(enum sim_subject subject, const char *name);
 unsigned sim_verb_args(const struct sim_verb *verb);
+/* The index of the option named by n bytes of text, in either spelling, or -1. */
+int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n);
+/* Transcripts and traces contain the errors of a running command, so they keep the released wording.
+ * Returns `plain` for a command typed at a running cluster, and `released` otherwise. */
+const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released);
 
 /* Are these arguments possible in this topology? app_known says whether a name is an application's.
  */
@@ -134,7 +157,7 @@ int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_topology *topology,
 		  bool (*app_known)(void *arg, const char *name), void *app_arg,
 		  struct sim_error *err);
-/* Finds the subject and does it. */
+/* Finds the subject and does it. Directory numbers given for devices are replaced in *call. */
 int sim_verb_run(struct sim_call *call);
 
 /* Nanoseconds of "500ms", "2s", "1m", "250us"; -1 if it is none. Only 0 may stand without a unit. */
@@ -157,8 +180,6 @@ void sim_verb_usage(const struct sim_verb *verb, char *buf, size_t size);
 /* The verb's example as a command line, without "rehome": "kill ccm1 callmanager". Verbs of
  * scenarios only have none: "". */
 void sim_verb_example(const struct sim_verb *verb, char *buf, size_t size); /* verb_example.c */
-/* The verb's arguments with their help, each as "  NAME  sentence". */
-void sim_verb_explain(const struct sim_verb *verb, FILE *out);
 
 /* ---- functions of the table, by file ------------------------------------------------- */
 int sim_do_poke(struct sim_call *call); /* verb_cluster.c */

@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
+#include "sim/base/spelling.h"
 #include "sim/topology/nearest.h"
+#include "sim/verb/device_number.h"
 
 /* What a node may have running. */
 static const char *const services[] = { "callmanager", "ctimanager", "webdialer", NULL };
@@ -67,12 +69,10 @@ static int no_target(const char *text, const struct sim_topology *t, struct sim_
 
 static bool chosen(const char *text, const char *choices)
 {
-	size_t n = strlen(text);
-
 	for (const char *c = choices; c && *c;) {
 		size_t k = strcspn(c, " ");
 
-		if (k == n && !strncmp(c, text, n))
+		if (sim_spelling_equal_n(text, c, k))
 			return true;
 		c += k + (c[k] == ' ');
 	}
@@ -110,6 +110,8 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 					 topology->name, sim_nearest_node(&near, topology, text));
 		return 0;
 	case SIM_ARG_DEVICE:
+		if (topology && sim_device_resolve(topology, NULL, &text, err) < 0)
+			return -1;
 		if (topology && !sim_topology_device(topology, text))
 			return sim_blame(err, text, "there is no device '%s' in %s%s", text,
 					 topology->name, sim_nearest_device(&near, topology, text));

@@ -13,6 +13,7 @@
 #include "sim/host/door.h"
 #include "sim/topology/nearest.h"
 #include "sim/host/history.h"
+#include "sim/verb/device_number.h"
 
 #define READY_NS    20000000000LL
 #define DOOR_NS	    2000000000LL
@@ -367,7 +368,6 @@ static int find_subject(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
 	const struct sim_device *d;
-	struct sim_nearest near;
 	char name[SIM_NAME_SIZE + 4];
 
 	if (call->verb->subject == SIM_ON_CLUSTER)
@@ -382,12 +382,37 @@ static int find_subject(struct sim_call *call)
 						call->subject, call->subject);
 	}
 	call->program = sim_host_program(call->host, "phones");
+	if (sim_phone_resolve(t, sim_host_options(call->host)->db, &call->subject, call->err) < 0)
+		return -1;
 	d = sim_topology_device(t, call->subject);
 	if (d ? d->kind != SIM_PHONE : !is_leaving(call))
-		return sim_fail(call->err, SIM_USAGE, "there is no phone '%s' in %s%s",
-				call->subject, t->name,
-				sim_nearest_device(&near, t, call->subject));
+		return sim_phone_unknown(t, call->subject, call->err);
 	return call->program ? 0 : sim_fail(call->err, SIM_USAGE, "there are no phones");
+}
+
+static int resolve_devices(struct sim_call *call)
+{
+	const struct sim_host_options *o = sim_host_options(call->host);
+
+	for (unsigned i = 0; i < sim_verb_args(call->verb); i++) {
+		const char **name = &call->args[i];
+		struct sim_nearest near;
+
+		if (call->verb->args[i].type != SIM_ARG_DEVICE || !*name)
+			continue;
+		if (sim_device_resolve(o->topology, o->db, name, call->err) < 0)
+			return -1;
+		if (sim_topology_device(o->topology, *name))
+			continue;
+		/* sim_verb_check would accept a number that only the topology still has. */
+		sim_nearest_begin(&near, *name);
+		for (size_t k = 0; k < o->topology->devices_n; k++)
+			sim_nearest_try(&near, o->topology->devices[k].name);
+		return sim_blame(call->err, *name, "%s: there is no device '%s' in %s%s",
+				 call->verb->name, *name, o->topology->name,
+				 sim_nearest_listed_by(&near, "rehome status"));
+	}
+	return 0;
 }
 
 int sim_verb_run(struct sim_call *call)
@@ -398,7 +423,7 @@ int sim_verb_run(struct sim_call *call)
 	if (!call->verb->run || !(call->verb->where & host))
 		return sim_fail(call->err, SIM_USAGE, "%s does not work on the %s host",
 				call->verb->name, host == SIM_REAL ? "real" : "virtual");
-	if (find_subject(call) < 0 ||
+	if (find_subject(call) < 0 || resolve_devices(call) < 0 ||
 	    sim_verb_check(call->verb, call->args, t, app_known, call->host, call->err) < 0)
 		return -1;
 	return call->verb->run(call);

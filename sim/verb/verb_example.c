@@ -113,17 +113,3 @@ void sim_verb_example(const struct sim_verb *verb, char *buf, size_t size)
 	put(&l, "%s", verb->name);
 	put_args(&l, verb, colon + 1 + strlen(verb->name));
 }
-
-void sim_verb_explain(const struct sim_verb *verb, FILE *out)
-{
-	struct sim_table *t = sim_table_new();
-
-	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		const struct sim_arg *a = &verb->args[i];
-
-		sim_table_row(t, "  %s%s\t%s%s%s%s", a->use == SIM_OPTION ? "--" : "", a->name,
-			      a->help, a->choices ? " One of: " : "", a->choices ? a->choices : "",
-			      a->choices ? "." : "");
-	}
-	sim_table_print(&t, out);
-}

@@ -7,6 +7,7 @@
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
+#include "sim/base/spelling.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
 
@@ -22,16 +23,6 @@ static int no_fault(const char *name, struct sim_error *err)
 			used += (size_t)snprintf(list + used, sizeof(list) - used, "%s%s",
 						 used ? ", " : "", verbs[i].name);
 	return sim_fail(err, SIM_USAGE, "'%.60s' is no fault; faults are %s", name, list);
-}
-
-static unsigned option_of(const struct sim_verb *verb, const char *name)
-{
-	unsigned k = 0;
-
-	while (k < sim_verb_args(verb) &&
-	       (verb->args[k].use != SIM_OPTION || strcmp(verb->args[k].name, name) != 0))
-		k++;
-	return k;
 }
 
 static unsigned next_word(const struct sim_words *w)
@@ -60,9 +51,10 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 		return no_fault(word ? word : "", err);
 	while ((word = strtok_r(NULL, " ", &rest))) {
 		bool option = !strncmp(word, "--", 2);
-		unsigned k = option ? option_of(w->verb, word + 2) : next_word(w);
+		int k = option ? sim_verb_option(w->verb, word + 2, strlen(word + 2))
+			       : (int)next_word(w);
 
-		if (k == sim_verb_args(w->verb))
+		if (k < 0 || k == (int)sim_verb_args(w->verb))
 			return sim_fail(err, SIM_USAGE, "%s: %s '%.60s'", w->verb->name,
 					option ? "there is no option" : "one word too many,", word);
 		w->args[k] = option ? "true" : word;
@@ -79,7 +71,7 @@ static enum sim_moment moment_of(const char *text)
 					     "after_handled" };
 	enum sim_moment m = SIM_AFTER_HANDLED;
 
-	while (m > SIM_BEFORE_SENT && strcmp(names[m], text) != 0)
+	while (m > SIM_BEFORE_SENT && !sim_spelling_equal(names[m], text))
 		m--;
 	return m;
 }

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/topology/nearest.h"
+#include "sim/verb/device_number.h"
 
 /* ---- telling ------------------------------------------------------------------------------ */
 
@@ -133,6 +135,33 @@ static struct sim_program *app_of(struct sim_why *w)
 	return sim_host_program(w->call->host, name);
 }
 
+static int unknown_name(const struct sim_why *w)
+{
+	const char *listed = "; rehome status and rehome applications list them";
+	struct sim_nearest near;
+
+	sim_nearest_device(&near, sim_host_options(w->call->host)->topology, w->name);
+	return sim_fail(w->call->err, SIM_USAGE,
+			"why: '%s' is %s device, application or call (2|17)%s%s", w->name,
+			sim_call_wording(w->call, "not a", "no"),
+			sim_call_wording(w->call, listed, *near.best ? "" : listed),
+			sim_nearest_hint(&near));
+}
+
+static int why_number(struct sim_why *w)
+{
+	const struct sim_host_options *o = sim_host_options(w->call->host);
+
+	if (sim_device_resolve(o->topology, o->db, &w->name, w->call->err) < 0)
+		return -1;
+	if (!sim_topology_device(o->topology, w->name))
+		return unknown_name(w);
+	for (size_t i = 0; i < w->n; i++)
+		sim_door_free(&w->doors[i]);
+	sim_why_ask_all(w, w->name);
+	return sim_why_device(w);
+}
+
 int sim_do_why(struct sim_call *call)
 {
 	struct sim_why *w = calloc(1, sizeof(*w));
@@ -154,7 +183,7 @@ int sim_do_why(struct sim_call *call)
 	else if (sim_why_known_device(w))
 		result = sim_why_device(w);
 	else
-		result = sim_why_user(w);
+		result = sim_why_user(w) ? 0 : why_number(w);
 	if (w->json && result == 0)
 		sim_json_print(call->out, json_incref(w->json));
 	json_decref(w->json);

@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/topology/nearest.h"
-
 /* "in service since 12.1 s, at the CTIManager of ccm3" */
 static void put_provider(struct sdl_text *t, const struct sim_why *w, const struct sim_why_found *f,
 			 uint8_t node)
@@ -92,13 +90,11 @@ static bool is_handler(const struct sim_why *w, const struct sim_why_found *f)
 	return sim_why_is_type(f, "CTIHandler");
 }
 
-int sim_why_user(struct sim_why *w)
+bool sim_why_user(struct sim_why *w)
 {
 	size_t i = 0, k = 0;
 	bool none = true;
 	struct sim_why_found f;
-	struct sim_nearest near;
-	const char *meant;
 
 	while (sim_why_next(w, is_handler, &i, &k, &f)) {
 		char text[SIM_WHY_TEXT_SIZE];
@@ -114,10 +110,5 @@ int sim_why_user(struct sim_why *w)
 			sim_why_say(w, "timers: %s", f.process->timers);
 		none = false;
 	}
-	if (!none)
-		return 0;
-	meant = sim_nearest_device(&near, sim_host_options(w->call->host)->topology, w->name);
-	return sim_fail(w->call->err, SIM_USAGE,
-			"why: '%s' is no device, application or call (2|17)%s", w->name,
-			*meant ? meant : "; rehome status and rehome applications list them");
+	return !none;
 }

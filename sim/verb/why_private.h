@@ -32,7 +32,8 @@ int sim_why_device(struct sim_why *w); /* why_device.c */
 bool sim_why_known_device(struct sim_why *w);
 int sim_why_call(struct sim_why *w);				 /* why_call.c */
 int sim_why_app(struct sim_why *w, struct sim_program *program); /* why_app.c */
-int sim_why_user(struct sim_why *w);
+/* False if no user of that name has a provider. */
+bool sim_why_user(struct sim_why *w);
 
 /* ---- telling: why.c ----------------------------------------------------------------------- */
 /* A sentence, with its line's end. */

@@ -77,9 +77,9 @@ START_TEST(why_says_what_has_no_member_left_and_what_nobody_knows)
 	done("kill app:ivr");
 	why_says("ivr", "app:ivr: down since");
 	ck_assert_int_eq(rehome_run("why nonsense"), 2);
-	rehome_says("'nonsense' is no device, application or call");
-	ck_assert_int_eq(rehome_run("why 1002"), 2);
-	rehome_says("; that is the number of 'SEP000000000002'");
+	rehome_says("'nonsense' is not a device, application or call");
+	ck_assert_int_eq(rehome_run("why 1002"), 0);
+	rehome_says("SEP000000000002: ");
 }
 END_TEST
 

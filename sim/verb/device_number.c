@@ -1,0 +1,101 @@
+#include "sim/verb/device_number.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "common/db/db.h"
+#include "sim/base/nearest.h"
+
+struct search {
+	const struct sim_topology *topology;
+	const char *number;
+	bool phones_only;
+	const struct sim_device *found;
+	struct sim_nearest matches;
+};
+
+static void add_match(struct search *s, const struct sim_device *device)
+{
+	if (!device || (s->phones_only && device->kind != SIM_PHONE))
+		return;
+	s->found = device;
+	sim_nearest_try(&s->matches, device->name);
+}
+
+/* CUCM stores the plus sign of an E.164 number as \+. */
+static bool same_number(const char *a, const char *b)
+{
+	return strcmp(a + (*a == '\\'), b + (*b == '\\')) == 0;
+}
+
+static int on_number(void *arg, const struct db_number *number)
+{
+	struct search *s = arg;
+
+	if (same_number(number->dn, s->number))
+		add_match(s, sim_topology_device(s->topology, number->device));
+	return 0;
+}
+
+static int resolve(const struct sim_topology *t, struct db *db, bool phones_only, const char **name,
+		   struct sim_error *err)
+{
+	struct search s = { .topology = t, .number = *name, .phones_only = phones_only };
+	struct db_error ignored;
+
+	/* "-" is the topology's placeholder for a device without a line. */
+	if (isalpha((unsigned char)**name) || **name == '-' || sim_topology_device(t, *name))
+		return 0;
+	sim_nearest_begin(&s.matches, "");
+	if (!db || db_each_number(db, on_number, &s, &ignored) < 0)
+		for (size_t i = 0; i < t->devices_n; i++)
+			for (size_t k = 0; k < t->devices[i].lines_n; k++)
+				if (same_number(t->devices[i].lines[k].dn, *name))
+					add_match(&s, &t->devices[i]);
+	if (s.matches.tried > 1)
+		return sim_blame(err, *name, "number %s is ambiguous, so give a device name%s",
+				 *name, sim_nearest_says(&s.matches));
+	if (s.found)
+		*name = s.found->name;
+	return 0;
+}
+
+int sim_device_resolve(const struct sim_topology *topology, struct db *db, const char **name,
+		       struct sim_error *err)
+{
+	return resolve(topology, db, false, name, err);
+}
+
+int sim_phone_resolve(const struct sim_topology *topology, struct db *db, const char **name,
+		      struct sim_error *err)
+{
+	return resolve(topology, db, true, name, err);
+}
+
+int sim_phone_unknown(const struct sim_topology *topology, const char *name, struct sim_error *err)
+{
+	const char *resolved = name;
+	const struct sim_device *other;
+	struct sim_nearest near;
+
+	sim_device_resolve(topology, NULL, &resolved, err);
+	other = sim_topology_device(topology, resolved);
+	if (other && other->kind != SIM_PHONE)
+		return sim_blame(err, name,
+				 "there is no phone '%s' in %s; %s is a CTI %s, which only an "
+				 "application can use",
+				 name, topology->name, other->name,
+				 other->kind == SIM_PORT ? "port" : "route point");
+	sim_nearest_begin(&near, name);
+	for (size_t i = 0; i < topology->devices_n; i++) {
+		const struct sim_device *d = &topology->devices[i];
+		const char *number = d->lines_n ? d->lines[0].dn : "";
+		bool by_number = isdigit((unsigned char)*name) && isdigit((unsigned char)*number) &&
+				 d != other;
+
+		if (d->kind == SIM_PHONE)
+			sim_nearest_try(&near, by_number ? number : d->name);
+	}
+	return sim_blame(err, name, "there is no phone '%s' in %s%s", name, topology->name,
+			 sim_nearest_says(&near));
+}

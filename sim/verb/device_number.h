@@ -1,0 +1,26 @@
+/* device_number.h - lets a directory number stand for the device that has it. */
+#ifndef SIM_VERB_DEVICE_NUMBER_H
+#define SIM_VERB_DEVICE_NUMBER_H
+
+#include "sim/base/error.h"
+#include "sim/topology/topology.h"
+
+struct db;
+
+/*
+ * If *name is not a device name but the number of exactly one device, replaces it with that device's
+ * name, which the topology owns. Returns -1 with *err if several devices have the number. An unknown
+ * name is left unchanged, for the caller to report.
+ *
+ * Numbers are read from db, so that changes to a running cluster are seen. The topology's lines are
+ * used if db is NULL or cannot be read.
+ */
+int sim_device_resolve(const struct sim_topology *topology, struct db *db, const char **name,
+		       struct sim_error *err);
+/* The same, ignoring CTI ports and route points. */
+int sim_phone_resolve(const struct sim_topology *topology, struct db *db, const char **name,
+		      struct sim_error *err);
+/* Reports that name is not a phone, with the valid choices. Returns -1. */
+int sim_phone_unknown(const struct sim_topology *topology, const char *name, struct sim_error *err);
+
+#endif
