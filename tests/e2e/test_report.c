@@ -37,7 +37,7 @@ START_TEST(a_run_that_passed_shows_its_verdicts_with_the_text_of_their_clauses)
 {
 	open_report_of("sim/scenarios/first.lua", 0);
 	ck_assert_str_eq(browser_ask(TEXT("#result")), "✔ passed");
-	browser_shows(TEXT("td.clause") ".startsWith('CMF-01 When a CM fails')");
+	browser_shows(TEXT("td.clause") ".startsWith('CMF-01 When a CallManager fails')");
 	/* Its link leads to a scenario that is there. */
 	browser_click("td.clause summary");
 	browser_click("td.clause a");
