@@ -17,7 +17,7 @@ START_TEST(an_open_device_takes_memory_with_small_sizes_too)
 }
 END_TEST
 
-/* Rows that take little time; of each line that the table has, the column `of` is not empty. */
+/* Rows that take little time; of each line that the table has, the column `compared with` is not empty. */
 START_TEST(each_figure_stands_beside_its_yardstick)
 {
 	const char *line;
@@ -26,7 +26,7 @@ START_TEST(each_figure_stands_beside_its_yardstick)
 	ck_assert_int_eq(rehome_run("bench virtual,growth,managers,idle,seeds --quick"), 0);
 	line = strstr(rehome_output, "figure ");
 	ck_assert_ptr_nonnull(line);
-	of = (size_t)(strstr(line, " of ") + 1 - line);
+	of = (size_t)(strstr(line, " compared with ") + 1 - line);
 	for (line = strchr(line, '\n') + 1; strncmp(line, "Medians", 7) != 0;
 	     line = strchr(line, '\n') + 1)
 		ck_assert_msg(line[of] != ' ', "%s", line);
@@ -50,9 +50,17 @@ START_TEST(a_run_that_has_other_figures_cannot_be_compared_with)
 }
 END_TEST
 
+START_TEST(an_unknown_benchmark_is_reported_with_the_valid_choices)
+{
+	ck_assert_int_eq(rehome_run("bench calls,x"), 2);
+	rehome_says("there is no benchmark 'x'; valid choices: signals, curve,");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
+		SUITE_CASE(an_unknown_benchmark_is_reported_with_the_valid_choices),
 		SUITE_CASE(an_open_device_takes_memory_with_small_sizes_too),
 		SUITE_CASE(each_figure_stands_beside_its_yardstick),
 		SUITE_CASE(a_run_that_has_other_figures_cannot_be_compared_with),

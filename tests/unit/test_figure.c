@@ -24,7 +24,7 @@ static void fill(struct bench_report *r, double machine)
 	bench_yardstick(bench_figure(r, "rate", "calls/s", BENCH_HIGHER, &high), "bare", &high);
 	bench_yardstick(bench_figure(r, "cost", "us", BENCH_LOWER, &low), "bare", &low);
 	bench_aim(bench_figure(r, "alone", "B", BENCH_LOWER, &wide), "2 048");
-	bench_yardstick_of(&r->figures[2], "others");
+	bench_yardstick_of(&r->figures[2], "over-8");
 }
 
 static char *compared(const struct bench_report *before, const struct bench_report *now,
@@ -86,7 +86,7 @@ START_TEST(the_table_shows_each_figure_beside_its_yardstick_and_how_far_samples_
 	ck_assert_ptr_nonnull(strstr(text, "bare"));
 	ck_assert_ptr_nonnull(strstr(text, "15.0 (10.0 - 20.0)"));
 	ck_assert_ptr_nonnull(strstr(text, "2 048"));
-	ck_assert_ptr_nonnull(strstr(text, "is the yardstick of others"));
+	ck_assert_ptr_nonnull(strstr(text, "(baseline for over-8)"));
 	ck_assert_ptr_null(strstr(text, "1 000 ("));
 	free(text);
 }
@@ -221,9 +221,31 @@ START_TEST(rows_have_names_that_a_list_can_hold)
 }
 END_TEST
 
+START_TEST(small_values_keep_three_significant_digits)
+{
+	static const struct {
+		double value;
+		const char *shown;
+	} rows[] = { { 1 / 3600.0, " 0.000278 " },
+		     { 0.0123, " 0.0123 " },
+		     { 0.123, " 0.123 " },
+		     { 4.5e-7, " 0.000000450 " } };
+	struct bench_samples one = { .values = { rows[_i].value }, .n = 1 };
+	struct bench_report r = { 0 };
+	char text[1000];
+	FILE *f = fmemopen(text, sizeof(text), "w");
+
+	bench_figure(&r, "small", "ms", BENCH_LOWER, &one);
+	bench_print(&r, f);
+	fclose(f);
+	ck_assert_msg(strstr(text, rows[_i].shown) != NULL, "%s", text);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_LOOP(small_values_keep_three_significant_digits, 0, 4),
 		SUITE_CASE(a_figure_is_the_median_of_its_samples),
 		SUITE_CASE(a_ratio_above_one_is_better_whichever_way_a_figure_counts),
 		SUITE_CASE(

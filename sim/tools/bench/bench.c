@@ -5,30 +5,31 @@
 #include <time.h>
 
 static const struct bench_row rows[] = {
-	{ "signals", "signals between two programs; round trips", bench_row_signals },
-	{ "curve", "the same over encrypted links", bench_row_curve },
-	{ "virtual", "signals a second of the virtual host", bench_row_virtual },
+	{ "signals", "throughput and round-trip time between two programs", bench_row_signals },
+	{ "curve", "throughput and round-trip time on encrypted links", bench_row_curve },
+	{ "virtual", "signal throughput of the simulation backend", bench_row_virtual },
 	{ "encoding", "packing and unpacking one signal", bench_row_encoding },
-	{ "calls", "completed calls a second through CTI", bench_row_calls },
-	{ "features", "completed transfers and conferences a second through CTI",
+	{ "calls", "completed calls per second through CTI", bench_row_calls },
+	{ "features", "completed transfers and conferences per second through CTI",
 	  bench_row_features },
-	{ "latency", "one call alone", bench_row_latency },
-	{ "opens", "device opens a second", bench_row_opens },
-	{ "managers", "device opens a second over one and over eight CTIManagers",
+	{ "latency", "setup time of a single call", bench_row_latency },
+	{ "opens", "device opens per second", bench_row_opens },
+	{ "managers", "device opens per second over one and over eight CTIManagers",
 	  bench_row_managers },
-	{ "provider", "from the connection to the open provider", bench_row_provider },
-	{ "recovery", "from the death of a CallManager to the last device", bench_row_recovery },
-	{ "failures", "what applications notice of failures, by device", bench_row_failures },
-	{ "growth", "cost per device at 1, 10 and 50 times as many", bench_row_growth },
-	{ "callers", "autoattendant: many callers at once, until the last is greeted",
+	{ "provider", "time to connect and log in", bench_row_provider },
+	{ "recovery", "total time until the last device is back after a CallManager is killed",
+	  bench_row_recovery },
+	{ "failures", "per-device delay (p50, p99) for each type of failure", bench_row_failures },
+	{ "growth", "cost per device at 1, 10 and 50 times the size", bench_row_growth },
+	{ "callers", "time for the auto attendant to greet many simultaneous callers",
 	  bench_row_callers },
-	{ "clicks", "webdialer: from a click to the first ring", bench_row_clicks },
-	{ "startup", "from nothing to a cluster that is ready", bench_row_startup },
-	{ "idle", "what a cluster costs that does nothing", bench_row_idle },
-	{ "memory", "per open device, call and link", bench_row_memory },
-	{ "hours", "virtual hours a second", bench_row_hours },
-	{ "database", "databases of the virtual host", bench_row_database },
-	{ "seeds", "lives of clusters, as exploration runs them", bench_row_seeds },
+	{ "clicks", "time from a WebDialer request to the first ring", bench_row_clicks },
+	{ "startup", "time to start a cluster", bench_row_startup },
+	{ "idle", "CPU use of an idle cluster", bench_row_idle },
+	{ "memory", "memory per open device, call and link", bench_row_memory },
+	{ "hours", "simulated hours per second", bench_row_hours },
+	{ "database", "time to create an in-memory database", bench_row_database },
+	{ "seeds", "seeded simulations, as run by 'rehome explore'", bench_row_seeds },
 };
 
 size_t bench_rows(const struct bench_row **table)
@@ -85,7 +86,8 @@ static int check_rows(const char *list, struct sim_error *err)
 		for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 			known = known || !strcmp(rows[i].name, name);
 		if (!known)
-			return sim_fail(err, SIM_USAGE, "bench: there is no row '%s'; rows are %s",
+			return sim_fail(err, SIM_USAGE,
+					"bench: there is no benchmark '%s'; valid choices: %s",
 					name, names);
 	}
 	return 0;
@@ -98,7 +100,7 @@ static int option(const struct sim_command *c, const char *name, size_t none, si
 
 	*value = text ? strtoull(text, NULL, 10) : none;
 	if (*value < 1 || *value > max)
-		return sim_fail(err, SIM_USAGE, "bench: --%s is 1 to %zu", name, max);
+		return sim_fail(err, SIM_USAGE, "bench: --%s must be from 1 to %zu", name, max);
 	return 0;
 }
 

@@ -138,7 +138,7 @@ int bench_cluster_provider_open(struct bench_cluster *c, int node, bool encrypte
 
 	c->providers_wanted = c->load.providers_n + 1;
 	if (cti_provider_open(c->load.cti, &p, provider) < 0)
-		return sim_fail(err, SIM_FAILED, "bench: the library takes no more providers");
+		return sim_fail(err, SIM_FAILED, "bench: too many providers");
 	return bench_cluster_until(c, providers_open, err);
 }
 
@@ -299,8 +299,8 @@ int bench_cluster_until(struct bench_cluster *c, bool (*done)(struct bench_clust
 				c->load.failures, c->load.failure);
 	if (result == 0)
 		return sim_fail(err, SIM_FAILED,
-				"bench: not done in time: %zu of %zu devices in service, %llu of "
-				"%llu calls completed",
+				"bench: timed out: %zu of %zu devices in service, %llu of %llu "
+				"calls completed",
 				c->load.in_service, c->load.ports_n,
 				(unsigned long long)c->load.completed,
 				(unsigned long long)c->load.calls_wanted);

@@ -114,6 +114,10 @@ static const char *number(double v, char *text, size_t size)
 		snprintf(text, size, "-");
 		return text;
 	}
+	if (v > 0 && v < 0.09995) {
+		snprintf(text, size, "%.*f", 2 - (int)floor(log10(v)), v);
+		return text;
+	}
 	if (v < 999.5) {
 		snprintf(text, size, "%.*f", v < 0.9995 ? 3 : v < 9.995 ? 2 : v < 99.95 ? 1 : 0, v);
 		return text;
@@ -140,11 +144,55 @@ static void show(const struct bench_quantity *q, char *text, size_t size)
 		snprintf(text, size, "%s", median);
 }
 
+/* The table's wording for a baseline or target. The stored strings cannot change: they are written
+ * to JSON, and --compare matches baselines by them. */
+static const char *label(const char *stored)
+{
+	static const char *const labels[][2] = {
+		{ "24 bare messages a second", "24 bare messages per second" },
+		{ "as cheap as in made-up clusters", "minimum-cost hash" },
+		{ "as many processes that do nothing", "starting empty processes" },
+		{ "as many signals alone", "its signals, without handlers" },
+		{ "half of the yardstick", "ratio 0.5 or more" },
+		{ "is the yardstick of 10x and 50x", "(baseline for 10x and 50x)" },
+		{ "is the yardstick of over-8", "(baseline for over-8)" },
+		{ "making it as a file", "creating a database file" },
+		{ "of cluster.db for each device", "database size per device" },
+		{ "sent from program to program", "signals between programs" },
+		{ "ten times a tenth as many", "10% of the callers, times 10" },
+		{ "the real host", "real time" },
+		{ "the same in the clear", "unencrypted" },
+		{ "the silence that a link allows", "link keepalive timeout" },
+	};
+
+	for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++)
+		if (!strcmp(labels[i][0], stored))
+			return labels[i][1];
+	return stored;
+}
+
+static void print_notes(const struct bench_report *report, FILE *out)
+{
+	static const char *const notes[][2] = {
+		{ "recovery.",
+		  "time from the kill (.detected: from detection) until the last device is back." },
+		{ "failures.",
+		  "percentiles of the per-device delay (.detected: time until detection)." },
+	};
+
+	for (size_t k = 0; k < sizeof(notes) / sizeof(notes[0]); k++)
+		for (size_t i = 0; i < report->n; i++)
+			if (!strncmp(report->figures[i].name, notes[k][0], strlen(notes[k][0]))) {
+				fprintf(out, "%s*: %s\n", notes[k][0], notes[k][1]);
+				break;
+			}
+}
+
 void bench_print(const struct bench_report *report, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
 
-	sim_table_row(t, "figure\tmeasured\tunit\tyardstick\tof\tratio\taim");
+	sim_table_row(t, "figure\tmeasured\tunit\tbaseline\tcompared with\tratio\ttarget");
 	for (size_t i = 0; i < report->n; i++) {
 		const struct bench_figure *f = &report->figures[i];
 		char value[140], yard[140] = "", ratio[40] = "", text[40];
@@ -156,12 +204,13 @@ void bench_print(const struct bench_report *report, FILE *out)
 			snprintf(ratio, sizeof(ratio), "%s",
 				 number(bench_ratio(f), text, sizeof(text)));
 		sim_table_row(t, "%s\t%s\t%s\t%s\t%s\t%s\t%s", f->name, value, f->unit, yard,
-			      f->yardstick, ratio, f->aim);
+			      label(f->yardstick), ratio, label(f->aim));
 	}
 	sim_table_print(&t, out);
-	fputs("Medians; (min - max) where they lie apart. A ratio above 1 is better than the "
-	      "yardstick.\n",
+	fputs("Medians, with (min - max) if the samples vary. A ratio above 1 is better than the "
+	      "baseline.\n",
 	      out);
+	print_notes(report, out);
 }
 
 /* ---- JSON ---------------------------------------------------------------------------- */
@@ -255,7 +304,7 @@ int bench_read(struct bench_report *report, const char *path, struct sim_error *
 		good = read_figure(&report->figures[report->n++], json_array_get(list, i));
 	json_decref(o);
 	if (!good)
-		return sim_fail(err, SIM_USAGE, "%s: these are not figures of rehome bench --json",
+		return sim_fail(err, SIM_USAGE, "%s: not the output of 'rehome bench --json'",
 				path);
 	return 0;
 }
@@ -314,7 +363,7 @@ size_t bench_compare(const struct bench_report *before, const struct bench_repor
 	struct sim_table *t = sim_table_new();
 	size_t worse = 0, common = 0;
 
-	sim_table_row(t, "figure\tbefore\tnow\tunit\ttimes as good\tnoise\t");
+	sim_table_row(t, "figure\tbefore\tnow\tunit\tspeedup\tnoise\t");
 	for (size_t i = 0; i < now->n; i++) {
 		const struct bench_figure *b = &now->figures[i];
 		const struct bench_figure *a = find(before, b->name);
@@ -334,12 +383,12 @@ size_t bench_compare(const struct bench_report *before, const struct bench_repor
 		show(&a->value, was, sizeof(was));
 		show(&b->value, is, sizeof(is));
 		sim_table_row(t, "%s\t%s\t%s\t%s\t%.2f%s\t%.0f %%\t%s", b->name, was, is, b->unit,
-			      times, by_ratio ? " (by yardstick)" : "", n * 100, verdict);
+			      times, by_ratio ? " (by ratio)" : "", n * 100, verdict);
 	}
 	sim_table_print(&t, out);
 	fprintf(out, "%zu figures compared, %zu slower beyond noise.%s\n", common, worse,
 		before->quick != now->quick
-			? " One of the runs is a quick one: sizes differ, noise is larger."
+			? " Only one run used --quick, so sizes differ and noise is higher."
 			: "");
 	return worse;
 }

@@ -163,7 +163,7 @@ int bench_link_zmq(const struct bench_traffic *traffic, const struct sim_run_dir
 	if (pid == 0)
 		bare_receiver(traffic, dir);
 	if (pid < 0)
-		return sim_fail(err, SIM_UNKNOWN, "bench: no child process");
+		return sim_fail(err, SIM_UNKNOWN, "bench: cannot start a child process");
 	good = bare_open(&b, dir, SENDER, RECEIVER) == 0 && bare_sender(&b, traffic, taken);
 	child_end(pid, &then, taken);
 	bare_close(&b);
@@ -356,7 +356,7 @@ int bench_link_sdl(const struct bench_traffic *traffic, const struct sim_run_dir
 	if (pid == 0)
 		_exit(sdl_real_run(&o));
 	if (pid < 0)
-		return sim_fail(err, SIM_UNKNOWN, "bench: no child process");
+		return sim_fail(err, SIM_UNKNOWN, "bench: cannot start a child process");
 	real = sdl_real_open(&o, why, sizeof(why));
 	if (!real) {
 		child_end(pid, &then, taken);

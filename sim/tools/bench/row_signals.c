@@ -332,7 +332,7 @@ int bench_row_encoding(struct bench *bench, struct sim_error *err)
 		double ns = encoding_ns(n, &bare);
 
 		if (!(ns > 0))
-			return sim_fail(err, SIM_UNKNOWN, "bench: the signal does not unpack");
+			return sim_fail(err, SIM_UNKNOWN, "bench: cannot decode the signal");
 		bench_sample(&cost, ns);
 		bench_sample(&copy, bare);
 	}
