@@ -83,6 +83,16 @@ START_TEST(what_is_wrong_with_a_request_is_said_by_its_line_and_the_rest_goes_on
 		  "registration has to be none static dynamic watch" },
 		{ "{\"request\":\"DeviceDataPassThrough\",\"device_handle\":\"1\",\"data\":\"0g\"}",
 		  "data has to be bytes in hexadecimal" },
+		{ "{\"request\":\"device-set-rtp-for-call\"}",
+		  "DeviceSetRTPForCall: call is missing" },
+		{ "{\"request\":\"line-call-unpark\",\"line-handle\":\"1\"}",
+		  "LineCallUnPark: number is missing" },
+		{ "{\"request\":\"line-close\",\"line-handle\":\"1\"}",
+		  "\"event\":\"Response\",\"request\":\"LineClose\"" },
+		{ "{\"request\":\"LineClose\",\"line-handle\":\"1\",\"line_handle\":\"2\"}",
+		  "line_handle is given twice" },
+		{ "{\"request\":\"line-\",\"id\":7}",
+		  "\"id\":7,\"text\":\"there is no such request" },
 	};
 	char input[4000] = "";
 	char line[20];
@@ -273,7 +283,7 @@ START_TEST(a_socket_serves_one_application_and_goes_with_it)
 	while (!strstr(line, "ProviderInService"));
 	ck_assert_int_ne(access(a.sun_path, F_OK), 0);
 	ck_assert_int_eq(rehome_run("app-bridge --socket %s", rehome_place), 2);
-	rehome_says("is there already; remove it if no bridge waits there");
+	rehome_says("already exists; remove it if no bridge is using it");
 	fclose(f);
 	ck_assert_int_eq(fgetc(c.out), EOF);
 	ck_assert_int_eq(waitpid(c.pid, &status, 0), c.pid);

@@ -50,12 +50,14 @@ END_TEST
 
 START_TEST(what_makes_no_sense_is_said_and_ends_nothing)
 {
-	static const char *const lines[] = { "there is no verb 'foo'; the verb 'help' lists them",
-					     "number is missing",
-					     "7777 is nobody",
-					     "6001 is no phone",
-					     "who?",
-					     NULL };
+	static const char *const lines[] = {
+		"there is no verb 'foo'; the verb 'help' lists them",
+		"number is missing",
+		"7777 is not a known number or device; 'who' lists the phones",
+		"6001 is not a phone",
+		"the phone is missing",
+		NULL
+	};
 
 	ck_assert_int_eq(rehome_typed("foo 1\ncall 1001\ncall 7777 1001\nanswer 6001\ncall\n"
 				      "who\nhelp\n",
@@ -64,9 +66,9 @@ START_TEST(what_makes_no_sense_is_said_and_ends_nothing)
 	for (size_t i = 0; i < 5; i++)
 		rehome_says(lines[i]);
 	rehome_says("6001    CTIP_6001");
-	rehome_says("hangup WHO");
+	rehome_says("hangup PHONE");
 	ck_assert_int_eq(rehome_run("call 1001"), 2);
-	rehome_says("say who calls whom");
+	rehome_says("the destination is missing");
 	ck_assert_int_eq(rehome_run("call --help"), 0);
 	rehome_says("At the prompt:");
 }
@@ -107,11 +109,27 @@ START_TEST(at_a_terminal_words_are_completed_and_changes_come_while_one_types)
 }
 END_TEST
 
+START_TEST(commands_are_accepted_and_completed_in_both_spellings)
+{
+	struct terminal t;
+
+	ck_assert_msg(rehome_typed("lock-database\nunlock_database\n", "call") == 0, "%s",
+		      rehome_output);
+	terminal_begin(&t, "call", "call> ");
+	terminal_type(&t, "lock-\t\n");
+	terminal_shows(&t, "database");
+	terminal_type(&t, "unlock_\t\n");
+	terminal_shows(&t, "database");
+	terminal_end(&t);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, rehome_set_up_cluster, rehome_tear_down)
 
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		CASE(commands_are_accepted_and_completed_in_both_spellings),
 		CASE(cal_01_a_call_is_placed_and_every_change_of_its_state_is_shown),
 		CASE(what_a_phone_shows_of_no_call_is_seen),
 		CASE(what_makes_no_sense_is_said_and_ends_nothing),

@@ -167,8 +167,8 @@ static int wait_for_client(const char *path, struct sim_error *err)
 	umask(mask);
 	if (failed) {
 		sim_fail(err, SIM_USAGE, "app-bridge: %s: %s", path,
-			 errno == EADDRINUSE ? "is there already; remove it if no bridge waits "
-					       "there, or name another socket"
+			 errno == EADDRINUSE ? "already exists; remove it if no bridge is using "
+					       "it, or choose another path"
 					     : strerror(errno));
 	} else {
 		do

@@ -2,6 +2,7 @@
 #include "sim/tools/bridge/bridge.h"
 
 #include <arpa/inet.h>
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -386,10 +387,24 @@ __attribute__((format(printf, 3, 4))) static void refuse(struct bridge *b, json_
 	bridge_put(b, o);
 }
 
+/* Accepts "line-open" for "LineOpen", and "device-handle" for "device_handle". */
+static bool is_spelling_of(const char *name, const char *given)
+{
+	if (!strchr(given, '-'))
+		return !strcmp(name, given);
+	for (size_t i = 0; name[i]; i++, given++) {
+		if (i && *given == '-' && isupper((unsigned char)name[i]))
+			given++;
+		if (*given != (name[i] == '_' ? '-' : tolower((unsigned char)name[i])))
+			return false;
+	}
+	return !*given;
+}
+
 static const struct request *find(const char *name)
 {
 	for (size_t i = 0; name && i < REQUESTS; i++)
-		if (!strcmp(requests[i].name, name))
+		if (is_spelling_of(requests[i].name, name))
 			return &requests[i];
 	return NULL;
 }
@@ -397,7 +412,7 @@ static const struct request *find(const char *name)
 static const struct arg *find_arg(const struct request *r, const char *key, size_t *at)
 {
 	for (*at = 0; *at < ARGS_MAX && r->args[*at].key; (*at)++)
-		if (!strcmp(r->args[*at].key, key))
+		if (is_spelling_of(r->args[*at].key, key))
 			return &r->args[*at];
 	return NULL;
 }
@@ -423,6 +438,10 @@ static bool read_values(struct bridge *b, json_t *line, const struct request *r,
 		}
 		if (json_is_null(json) && !arg->needed)
 			continue;
+		if (v[at].given) {
+			refuse(b, line, "%s: %s is given twice", r->name, arg->key);
+			return false;
+		}
 		if (!read_value(b, arg, json, &v[at])) {
 			refuse(b, line, "%s: %s has to be %s", r->name, key, form(arg));
 			return false;

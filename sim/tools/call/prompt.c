@@ -15,6 +15,7 @@
 #include "sim/base/input.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
+#include "sim/base/spelling.h"
 #include "sim/base/table.h"
 
 #define WORDS_MAX  12
@@ -65,16 +66,16 @@ void sim_call_help(FILE *out)
 		if (verbs[i].subject != SIM_ON_PHONE || !(verbs[i].where & SIM_COMMAND))
 			continue;
 		sim_verb_usage(&verbs[i], usage, sizeof(usage));
-		/* "phone NAME call NUMBER" is "call WHO NUMBER" here. */
-		sim_table_row(t, "  %s WHO%s\t%s", verbs[i].name,
+		/* "phone NAME call NUMBER" is "call PHONE NUMBER" here. */
+		sim_table_row(t, "  %s PHONE%s\t%s", sim_hyphenated(verbs[i].name).text,
 			      usage + strlen("phone NAME ") + strlen(verbs[i].name), verbs[i].help);
 	}
-	sim_table_row(t, "  app NAME VERB ...\tWhat an application does; rehome help lists it.");
-	sim_table_row(t, "  who\tWho can be called.");
-	sim_table_row(t, "  help, quit\tThis; the end. Calls go on.");
-	fputs("WHO is a phone, by name or number; a NUMBER may be the name of who has it.\n"
-	      "drop is hangup, retrieve is resume. Verbs of the cluster (status, kill ccm1) work, "
-	      "too.\n",
+	sim_table_row(t, "  app NAME COMMAND ...\tControl an application; see 'rehome help app'.");
+	sim_table_row(t, "  who\tList the numbers and devices.");
+	sim_table_row(t, "  help, quit\tShow this help; leave the prompt without ending calls.");
+	fputs("PHONE and NUMBER can each be a directory number or a device name.\n"
+	      "'drop' is an alias of 'hangup', and 'retrieve' of 'resume'.\n"
+	      "Cluster commands such as 'status' and 'kill ccm1' also work.\n",
 	      out);
 	sim_table_print(&t, out);
 }
@@ -171,9 +172,9 @@ static bool resolve(struct prompt *p, const struct sim_verb *verb, char **words,
 	char text[200];
 
 	if (!party || !party->phone) {
-		snprintf(text, sizeof(text), "%.60s is %s; 'who' lists all", words[1],
-			 party ? "no phone: its calls are an application's (app NAME ...)"
-			       : "nobody");
+		snprintf(text, sizeof(text), "%.60s is %s; 'who' lists the phones", words[1],
+			 party ? "not a phone (control it with 'app NAME ...')"
+			       : "not a known number or device");
 		complain(p, SIM_USAGE, text);
 		return false;
 	}
@@ -196,7 +197,9 @@ static void run(struct prompt *p, char **words, size_t n)
 	if (sim_command_parse(&command, (int)n, words, &err) < 0) {
 		complain(p, err.status, err.text);
 	} else if (command.verb->where & SIM_HERE) {
-		complain(p, SIM_USAGE, "that is for the command line: rehome VERB ...");
+		complain(p, SIM_USAGE,
+			 "this command is not available at the prompt; run 'rehome COMMAND' in a "
+			 "shell");
 	} else {
 		status = sim_control_ask(p->dir, command.verb, command.subject, command.args,
 					 stdout, &err);
@@ -217,7 +220,7 @@ static void do_words(struct prompt *p, char **words, size_t n)
 		return;
 	}
 	if (n < 2) {
-		complain(p, SIM_USAGE, "who? for example: call 1001 1002");
+		complain(p, SIM_USAGE, "the phone is missing; for example: call 1001 1002");
 		return;
 	}
 	if (!resolve(p, verb, words, n))
@@ -292,6 +295,8 @@ static char *complete(const char *text, int again, bool first)
 		at = 0;
 	while ((word = candidate(at_terminal, at, first))) {
 		at++;
+		if (first && *word && !strncmp(sim_hyphenated(word).text, text, strlen(text)))
+			return strdup(sim_hyphenated(word).text);
 		if (*word && !strncmp(word, text, strlen(text)))
 			return strdup(word);
 	}
@@ -378,7 +383,9 @@ int sim_call_command(struct sim_command *command, struct sim_error *err)
 	char line[200];
 
 	if (from && !to)
-		return sim_fail(err, SIM_USAGE, "call: say who calls whom: rehome call 1001 1002");
+		return sim_fail(
+			err, SIM_USAGE,
+			"call: the destination is missing; for example: rehome call 1001 1002");
 	if (sim_run_dir_find(p.dir, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT,
 			     err) < 0 ||
 	    call_who_read(&p.who, p.dir, err) < 0)
@@ -392,7 +399,7 @@ int sim_call_command(struct sim_command *command, struct sim_error *err)
 	}
 	if (p.typing && !watch && !status) {
 		if (!from)
-			puts("calls by hand; 'help' says how, 'quit' ends this");
+			puts("Type 'help' for a list of commands or 'quit' to leave.");
 		talk(&p);
 	} else if (!from) {
 		status = obey(&p, err);

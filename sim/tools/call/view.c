@@ -177,7 +177,7 @@ static void describe(const CtiCallNotify *call, bool with_parties, char *to, siz
 		n += (size_t)snprintf(to + n, size - n, "  %s %s", call->outgoing ? "to" : "from",
 				      other);
 	if (with_parties && *first && strcmp(first, text_of(call->called)) != 0 && n < size)
-		n += (size_t)snprintf(to + n, size - n, "  first called %s", first);
+		n += (size_t)snprintf(to + n, size - n, "  originally called %s", first);
 	if (call->has_reason && call->reason != FEATURE_REASON__NORMAL &&
 	    call->reason != FEATURE_REASON__REASON_NONE && n < size)
 		n += (size_t)snprintf(to + n, size - n, "  %s",
@@ -219,7 +219,7 @@ static void on_media(struct call_view *v, const struct sdl_record_entry *e, uint
 		snprintf(what, sizeof(what), "  streams to %u.%u.%u.%u:%u", to->ip >> 24,
 			 to->ip >> 16 & 255, to->ip >> 8 & 255, to->ip & 255, to->port);
 	else
-		snprintf(what, sizeof(what), "  streams no more");
+		snprintf(what, sizeof(what), "  stops streaming");
 	show(v, e->time_ns, leg->who, what);
 }
 
