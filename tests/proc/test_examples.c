@@ -125,12 +125,12 @@ static char *contents(const char *path)
 	return text;
 }
 
-START_TEST(the_readme_shows_this_very_program_in_at_most_40_lines)
+START_TEST(the_guide_shows_this_very_program_in_at_most_40_lines)
 {
 	static const char mark[] = "<!-- program: docs/examples/answer.c -->\n```c\n";
-	char *readme = contents("README.md");
+	char *guide = contents("docs/libcti.md");
 	char *program = contents("docs/examples/answer.c");
-	char *shown = strstr(readme, mark);
+	char *shown = strstr(guide, mark);
 	size_t lines = 0;
 
 	ck_assert_ptr_nonnull(shown);
@@ -142,7 +142,7 @@ START_TEST(the_readme_shows_this_very_program_in_at_most_40_lines)
 		lines += *p == '\n';
 	ck_assert_uint_le(lines, 40);
 	free(program);
-	free(readme);
+	free(guide);
 }
 END_TEST
 
@@ -184,7 +184,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_example_answers_calls_at_a_route_point_with_the_shared_library),
 		SUITE_CASE(the_example_answers_calls_at_a_route_point_with_the_static_library),
 		SUITE_CASE(the_example_with_a_loop_of_its_own_calls_what_it_reads),
-		SUITE_CASE(the_readme_shows_this_very_program_in_at_most_40_lines),
+		SUITE_CASE(the_guide_shows_this_very_program_in_at_most_40_lines),
 		SUITE_CASE(the_library_is_found_with_pkg_config_once_it_is_installed),
 #ifndef REHOME_COVERAGE /* which adds names of its own */
 		SUITE_CASE(the_shared_library_shows_cti_names_only),
