@@ -6,7 +6,7 @@
 #include "sdl/database.h"
 #include "sdl/real.h"
 
-static const struct argp about = { .doc = "The call-processing program of a node." };
+static const struct argp about = { .doc = "Process calls on one node of a Rehome cluster." };
 
 int main(int argc, char **argv)
 {

@@ -6,7 +6,9 @@
 #include "sdl/database.h"
 #include "sdl/real.h"
 
-static const struct argp about = { .doc = "The CTIManager of a node." };
+static const struct argp about = {
+	.doc = "Serve CTI applications on one node of a Rehome cluster."
+};
 
 int main(int argc, char **argv)
 {

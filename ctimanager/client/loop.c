@@ -86,16 +86,19 @@ bool cti_dispatch(struct cti *cti)
 enum { KEY_PASSWORD_FILE = 0x300, KEY_INSTANCE, KEY_HEARTBEAT, KEY_KIND, KEY_KEY };
 
 static const struct argp_option provider_options[] = {
-	{ "user", 'u', "NAME", 0, "Opens a provider as this user", 0 },
+	{ "user", 'u', "NAME", 0, "Log in to the CTIManager as this user", 0 },
 	{ "password", 'p', "TEXT", 0, "The user's password", 0 },
-	{ "password-file", KEY_PASSWORD_FILE, "FILE", 0, "The same, in the file's first line", 0 },
-	{ "ctimanagers", 'm', "N,...", 0, "Nodes of the CTIManagers, primary first (default: 1)",
-	  0 },
-	{ "instance", KEY_INSTANCE, "NAME", 0, "Tells several of this application apart", 0 },
-	{ "heartbeat", KEY_HEARTBEAT, "SECONDS", 0, "Heartbeat interval to ask for", 0 },
-	{ "kind", KEY_KIND, "KIND", 0, "JTAPI, TAPI or DIRECT (default: JTAPI)", 0 },
+	{ "password-file", KEY_PASSWORD_FILE, "FILE", 0,
+	  "Read the password from the first line of FILE", 0 },
+	{ "ctimanagers", 'm', "N,...", 0,
+	  "Node numbers or addresses of the CTIManagers, primary first (default: 1)", 0 },
+	{ "instance", KEY_INSTANCE, "NAME", 0,
+	  "Name that distinguishes applications of the same user", 0 },
+	{ "heartbeat", KEY_HEARTBEAT, "SECONDS", 0, "Heartbeat interval to request", 0 },
+	{ "kind", KEY_KIND, "KIND", 0,
+	  "Application type to declare: JTAPI, TAPI or DIRECT (default: JTAPI)", 0 },
 	{ "key", KEY_KEY, "KEY", 0,
-	  "Connects encrypted, with the key of that name, or with a '/' the one in that file", 0 },
+	  "Encrypt the connection; KEY is a key name or, if it contains '/', a key file", 0 },
 	{ NULL, 0, NULL, 0, NULL, 0 },
 };
 
@@ -156,7 +159,7 @@ static void read_kind(struct cti_arguments *a, struct argp_state *state, const c
 		a->provider.kind = (enum cti_kind)i;
 		return;
 	}
-	argp_error(state, "--kind is JTAPI, TAPI or DIRECT, not '%s'", text);
+	argp_error(state, "--kind must be JTAPI, TAPI or DIRECT, not '%s'", text);
 }
 
 static void read_heartbeat(struct cti_arguments *a, struct argp_state *state, const char *text)
@@ -198,8 +201,7 @@ static error_t parse_provider(int key, char *arg, struct argp_state *state)
 		if (!read_nodes(a, arg))
 			argp_error(state,
 				   "--ctimanagers takes up to %d nodes or addresses of one "
-				   "cluster, as 1,2 or "
-				   "127.1.0.1,127.1.0.2, not '%s'",
+				   "cluster, such as 1,2 or 127.1.0.1,127.1.0.2, not '%s'",
 				   CTI_CTIMANAGERS_MAX, arg);
 		break;
 	case KEY_INSTANCE:

@@ -284,8 +284,8 @@ void program_notify(struct sdl_program *p, struct sdl_pid to, struct sdl_pid fro
 static void illegal(const struct sdl_process *process, const struct sdl_row *row, int next)
 {
 	fprintf(stderr,
-		"%s(%u): the row of %s in state %s does not go to state %d; "
-		"add TO() to the row or mend the handler\n",
+		"%s(%u): the row of %s in state %s does not go to state %d; add TO() to the row or "
+		"fix the handler\n",
 		process->type->def->name, process->pid.inst, signal_def(row->signal)->name,
 		process->type->def->states[process->state].name, next);
 	abort();

@@ -113,7 +113,7 @@ static int port_listen(struct sdl_real *r, struct cti_port *port, int number, ch
 	if (number == SDL_PORT_CTI_SECURE && key_serve(r, port->router, "cti", why, why_size))
 		return -1;
 	if (monitor_open(r, &port->monitor, port->router)) {
-		snprintf(why, why_size, "no monitor of the CTI port: %s", zmq_strerror(errno));
+		snprintf(why, why_size, "cannot monitor the CTI port: %s", zmq_strerror(errno));
 		return -1;
 	}
 	if (socket_bind(port->router, address, why, why_size))
@@ -280,7 +280,7 @@ void conn_open(void *w, uint32_t number, uint8_t node, const char *identity)
 	    monitor_open(r, &c->monitor, c->dealer) ||
 	    real_watch(r, &c->source, socket_fd(c->dealer)) ||
 	    (!c->refused && zmq_connect(c->dealer, endpoint)))
-		real_fail(r, SDL_EXIT_FAILED, "no connection to the CTIManager of node %u: %s",
+		real_fail(r, SDL_EXIT_FAILED, "cannot connect to the CTIManager of node %u: %s",
 			  (unsigned)node, zmq_strerror(errno));
 }
 

@@ -35,7 +35,7 @@ int control_open(struct sdl_real *r, char *why, size_t why_size)
 		return 0;
 	if (getsockopt(fd, SOL_SOCKET, SO_TYPE, &type, &size) || type != SOCK_SEQPACKET) {
 		snprintf(why, why_size,
-			 "descriptor %d is no control channel (a SOCK_SEQPACKET socket)", fd);
+			 "descriptor %d is not a control channel (a SOCK_SEQPACKET socket)", fd);
 		return -1;
 	}
 	int room = 1024 * 1024;
@@ -159,8 +159,7 @@ static void take_packet(struct sdl_real *r, const uint8_t *bytes, size_t len)
 	}
 	if (envelope_read(&e, bytes, len) != (int64_t)len ||
 	    signal_def(e.number)->reach != REACH_CONTROL) {
-		fprintf(stderr, "%s: a packet of the control channel is no control signal\n",
-			r->config.name);
+		fprintf(stderr, "%s: invalid packet on the control channel\n", r->config.name);
 		return;
 	}
 	e.to.node = r->config.node;

@@ -110,8 +110,8 @@ static void serve(struct sdl_real *r, void *resource, const struct job *j)
 	ProtobufCMessage *msg = protobuf_c_message_unpack(def->message, NULL, q->len, q->bytes);
 
 	if (!msg) {
-		fprintf(stderr, "%s: a request %s to %s does not unpack\n", r->config.name,
-			def->name, j->type->name);
+		fprintf(stderr, "%s: cannot decode request %s to %s\n", r->config.name, def->name,
+			j->type->name);
 		return;
 	}
 	struct sdl_signal sig = {
@@ -222,7 +222,7 @@ int database_open(struct sdl_real *r, char *why, size_t why_size)
 		return 0;
 	int fd = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
 	if (fd < 0 || real_watch(r, &d->source, fd)) {
-		snprintf(why, why_size, "no eventfd: %s", strerror(errno));
+		snprintf(why, why_size, "cannot create an eventfd: %s", strerror(errno));
 		return -1;
 	}
 	pthread_condattr_init(&attr);
@@ -232,7 +232,7 @@ int database_open(struct sdl_real *r, char *why, size_t why_size)
 	pthread_condattr_destroy(&attr);
 	int error = start_thread(r);
 	if (error) {
-		snprintf(why, why_size, "no thread for the database: %s", strerror(error));
+		snprintf(why, why_size, "cannot start the database thread: %s", strerror(error));
 		return -1;
 	}
 	d->running = true;

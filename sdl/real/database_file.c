@@ -155,7 +155,8 @@ int sdl_database_of_run(struct sdl_real_options *o, struct sdl_database *place, 
 	char path[sizeof(place->path)];
 
 	if (!o->run_dir) {
-		snprintf(why, why_size, "no directory of a run with a database in it: give --run");
+		snprintf(why, why_size,
+			 "the database is in the run directory; specify it with --run");
 		return -1;
 	}
 	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, o->run_dir);

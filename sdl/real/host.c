@@ -159,12 +159,11 @@ static int media_wanted(struct sdl_real *r, uint8_t node, char *why, size_t why_
 	int error = node >= SDL_NODE_OTHERS_MIN ? media_open(r, node) : 0;
 
 	if (error)
-		snprintf(
-			why, why_size,
-			"127.%u.0.%u:%d (UDP): %s. See who has it with `ss -lunp`; end it, or take "
-			"another node or cluster number",
-			(unsigned)r->options->cluster, (unsigned)node, SDL_PORT_MEDIA,
-			error == EADDRINUSE ? "taken by another program" : strerror(error));
+		snprintf(why, why_size,
+			 "127.%u.0.%u:%d (UDP): %s. Find the program with `ss -lunp` and stop it, "
+			 "or use another node or cluster number",
+			 (unsigned)r->options->cluster, (unsigned)node, SDL_PORT_MEDIA,
+			 error == EADDRINUSE ? "taken by another program" : strerror(error));
 	return error;
 }
 
@@ -243,7 +242,8 @@ static int open_files(struct sdl_real *r, char *why, size_t why_size)
 			     sizeof(path));
 	r->record = sdl_record_create(path, o->record_size ? o->record_size : SDL_REAL_RECORD_SIZE);
 	if (!r->record) {
-		snprintf(why, why_size, "cannot make the record %.200s: %s", path, strerror(errno));
+		snprintf(why, why_size, "cannot create the event log %.200s: %s", path,
+			 strerror(errno));
 		return -1;
 	}
 	snprintf(path, sizeof(path), "%s/alarms.log", o->run_dir);

@@ -142,7 +142,8 @@ int key_serve(struct sdl_real *r, void *socket, const char *domain, char *why, s
 	      !zmq_setsockopt(socket, ZMQ_ZAP_DOMAIN, domain, strlen(domain));
 	explicit_bzero(&pair, sizeof(pair));
 	if (!set)
-		snprintf(why, why_size, "no key of node %u in %.300s: `rehome up` makes them",
+		snprintf(why, why_size,
+			 "no key for node %u in %.300s; `rehome up` creates the keys",
 			 (unsigned)r->config.node, *r->keys ? r->keys : "any directory of keys");
 	return set ? 0 : -1;
 }
@@ -158,7 +159,8 @@ int key_connect(struct sdl_real *r, void *socket, uint8_t node, const struct key
 	    !zmq_setsockopt(socket, ZMQ_CURVE_PUBLICKEY, own->public_key, KEY_SIZE) &&
 	    !zmq_setsockopt(socket, ZMQ_CURVE_SECRETKEY, own->secret_key, KEY_SIZE))
 		return 0;
-	snprintf(why, why_size, "this libzmq encrypts nothing: %s", zmq_strerror(zmq_errno()));
+	snprintf(why, why_size, "this libzmq does not support encryption: %s",
+		 zmq_strerror(zmq_errno()));
 	return -1;
 }
 

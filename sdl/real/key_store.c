@@ -147,7 +147,7 @@ int sdl_real_key_each(const char *dir, enum sdl_key_kind kind, sdl_key_visit *vi
 static int make_dir(const char *path, char *why, size_t why_size)
 {
 	return mkdir(path, 0700) && errno != EEXIST
-		       ? refuse(why, why_size, "cannot make the directory", path)
+		       ? refuse(why, why_size, "cannot create the directory", path)
 		       : 0;
 }
 
@@ -156,7 +156,7 @@ static int make_dirs(const char *dir, enum sdl_key_kind kind, char *why, size_t 
 	char path[PATH_SIZE];
 
 	if (strlen(dir) > DIR_MAX) {
-		snprintf(why, why_size, "the path of the directory of keys is longer than %d bytes",
+		snprintf(why, why_size, "the path of the key directory is longer than %d bytes",
 			 DIR_MAX);
 		return -1;
 	}
@@ -201,9 +201,7 @@ static int write_new(const char *path, const char *text, char *why, size_t why_s
 
 	if (fd < 0 && errno == EEXIST) {
 		snprintf(why, why_size,
-			 "%.300s is there already, and a key is never written over anything; name "
-			 "another "
-			 "file",
+			 "%.300s already exists and will not be overwritten; choose another file",
 			 path);
 		return -1;
 	}
@@ -227,7 +225,7 @@ static int make(struct made *m, char *why, size_t why_size)
 	char secret_key[KEY_TEXT];
 
 	if (zmq_curve_keypair(m->public_key, secret_key)) {
-		snprintf(why, why_size, "this libzmq makes no keys: it was built without CURVE");
+		snprintf(why, why_size, "cannot generate keys: libzmq was built without CURVE");
 		return -1;
 	}
 	snprintf(m->pair, sizeof(m->pair), "%s\n%s\n", m->public_key, secret_key);
@@ -307,7 +305,7 @@ int sdl_real_key_remove(const char *dir, enum sdl_key_kind kind, const char *nam
 	struct sdl_key old;
 
 	if (!sdl_real_key_look(dir, kind, name, &old)) {
-		snprintf(why, why_size, "there is no key of %.64s", name);
+		snprintf(why, why_size, "there is no key for %.64s", name);
 		return -1;
 	}
 	if (forget_public(dir, &old, why, why_size))

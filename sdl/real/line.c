@@ -121,10 +121,11 @@ static void try_line(struct sdl_real *r, struct line *l)
 	error = errno;
 	disconnect(r, l, 0);
 	if (error != EMFILE && error != ENFILE) {
-		real_fail(r, SDL_EXIT_FAILED, "no line to %s: %s", address, zmq_strerror(error));
+		real_fail(r, SDL_EXIT_FAILED, "cannot connect to %s: %s", address,
+			  zmq_strerror(error));
 		return;
 	}
-	fprintf(stderr, "%s: no line to %s: %s; it is tried again\n", r->config.name, address,
+	fprintf(stderr, "%s: cannot connect to %s: %s; trying again\n", r->config.name, address,
 		strerror(error));
 	r->lines.retry_at = sdl_real_now() + RETRY_NS;
 }

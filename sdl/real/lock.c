@@ -67,8 +67,7 @@ int lock_take(uint8_t cluster, uint8_t node, uint16_t app, char *why, size_t why
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
 	if (fd < 0) {
-		snprintf(why, why_size, "no socket to hold the place of this program: %s",
-			 strerror(errno));
+		snprintf(why, why_size, "cannot create the lock socket: %s", strerror(errno));
 		return -1;
 	}
 	if (!bind(fd, (struct sockaddr *)&name, len) && !listen(fd, 64))
@@ -77,8 +76,7 @@ int lock_take(uint8_t cluster, uint8_t node, uint16_t app, char *why, size_t why
 	int error = errno;
 	close(fd);
 	if (error != EADDRINUSE) {
-		snprintf(why, why_size, "cannot hold the place of this program: %s",
-			 strerror(error));
+		snprintf(why, why_size, "cannot bind the lock socket: %s", strerror(error));
 		return -1;
 	}
 	pid_t pid = holder(&name, len);
@@ -86,8 +84,7 @@ int lock_take(uint8_t cluster, uint8_t node, uint16_t app, char *why, size_t why
 			    (unsigned)cluster, app_name(app));
 	if (used > 0 && (size_t)used < why_size && pid > 0)
 		snprintf(why + used, why_size - (size_t)used,
-			 ", process %d; it is left alone. End it first, or take another node",
-			 (int)pid);
+			 ", process %d; stop it first, or use another node", (int)pid);
 	return -2;
 }
 

@@ -60,11 +60,10 @@ int socket_bind(void *socket, const char *address, char *why, size_t why_size)
 	if (!zmq_bind(socket, endpoint))
 		return 0;
 	if (errno == EADDRINUSE)
-		snprintf(
-			why, why_size,
-			"%s is taken by another program. See which with `ss -ltnp src %s`; end it, "
-			"or take another cluster number",
-			address, address);
+		snprintf(why, why_size,
+			 "%s is taken by another program. Find it with `ss -ltnp src %s` and stop "
+			 "it, or use another cluster number",
+			 address, address);
 	else
 		snprintf(why, why_size, "cannot listen at %s: %s", address, zmq_strerror(errno));
 	return -1;

@@ -24,23 +24,28 @@ enum {
 };
 
 static const struct argp_option options[] = {
-	{ "node", 'n', "N", 0, "This program's node: it lives on 127.C.0.N", 0 },
-	{ "cluster", 'c', "C", 0, "The cluster's number, 1 to 254", 0 },
-	{ "run", KEY_RUN, "DIR", 0, "Directory of the run: record, alarms, database", 0 },
-	{ "name", KEY_NAME, "NAME", 0, "Name in alarms and records", 0 },
-	{ "link", KEY_LINK, "NODE.APP,...", 0, "Programs to keep a link to, as 2.100 or 2.200", 0 },
-	{ "incarnation", KEY_INCARNATION, "N", 0, "Number of this start (default: the clock)", 0 },
-	{ "speed", KEY_SPEED, "N", 0, "Divides the long timers", 0 },
-	{ "token-file", KEY_TOKEN, "FILE", 0, "The cluster's secret, in its first line", 0 },
+	{ "node", 'n', "N", 0, "Node number; the program's address is 127.C.0.N", 0 },
+	{ "cluster", 'c', "C", 0, "Cluster number, 1 to 254", 0 },
+	{ "run", KEY_RUN, "DIR", 0,
+	  "Run directory, which holds the event logs, alarms and database", 0 },
+	{ "name", KEY_NAME, "NAME", 0, "Program name in alarms and event logs", 0 },
+	{ "link", KEY_LINK, "NODE.APP,...", 0,
+	  "Programs to link to: 2.100 is the CallManager of node 2, 2.200 its CTIManager", 0 },
+	{ "incarnation", KEY_INCARNATION, "N", 0,
+	  "Number that must increase with each restart (default: taken from the clock)", 0 },
+	{ "speed", KEY_SPEED, "N", 0, "Make long timers N times shorter", 0 },
+	{ "token-file", KEY_TOKEN, "FILE", 0,
+	  "Read the cluster's shared secret from the first line of FILE", 0 },
 	{ "cluster-id", KEY_CLUSTER_ID, "NAME", 0, "Cluster ID in alarms", 0 },
-	{ "record-size", KEY_RECORD, "BYTES", 0, "Size of the record", 0 },
-	{ "keys", KEY_KEYS, "DIR", 0, "Directory of keys (default: keys in that of the run)", 0 },
-	{ "secure-links", KEY_SECURE_LINKS, NULL, 0, "Encrypts the links: Cluster Security Mode",
+	{ "record-size", KEY_RECORD, "BYTES", 0, "Size of the event log", 0 },
+	{ "keys", KEY_KEYS, "DIR", 0, "Key directory (default: keys/ in the run directory)", 0 },
+	{ "secure-links", KEY_SECURE_LINKS, NULL, 0, "Encrypt links, as in Cluster Security Mode 1",
 	  0 },
 	{ "define", KEY_DEFINE, "SERVICE/NAME=VALUE", 0,
 	  "Set a parameter; on a server, a value in the database takes precedence", 1 },
-	{ "control-fd", KEY_CONTROL, "N", 0, "Descriptor of the supervisor's channel", 1 },
-	{ "parent", KEY_PARENT, "PID", 0, "The supervisor; the program ends with it", 1 },
+	{ "control-fd", KEY_CONTROL, "N", 0, "File descriptor of the supervisor's control channel",
+	  1 },
+	{ "parent", KEY_PARENT, "PID", 0, "Exit when this process, the supervisor, exits", 1 },
 	{ NULL, 0, NULL, 0, NULL, 0 },
 };
 
@@ -71,7 +76,7 @@ static void add_links(struct sdl_real_options *o, struct argp_state *state, cons
 
 		if (sscanf(text, "%3u%*1[.,]%5u%n", &node, &app, &len) < 2 || node < 1 ||
 		    node > 254 || app > UINT16_MAX || (text[len] && text[len] != ','))
-			argp_error(state, "--link takes NODE.APPLICATION, as 2.100, not '%s'",
+			argp_error(state, "--link takes NODE.APPLICATION, such as 2.100, not '%s'",
 				   text);
 		if (o->links_n == SDL_PEERS_MAX)
 			argp_error(state, "--link: more than %d programs", SDL_PEERS_MAX);
@@ -119,7 +124,7 @@ static bool is_server(const struct sdl_real_options *o)
 static void finish(struct sdl_real_options *o, struct argp_state *state)
 {
 	if (o->config.app != SDL_APP_CTI && (!o->cluster || !o->config.node))
-		argp_error(state, "--node and --cluster are needed");
+		argp_error(state, "--node and --cluster are required");
 	o->params.speed = o->speed;
 	if (!o->config.name) {
 		char prefix[sizeof(o->name_text)];

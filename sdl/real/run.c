@@ -85,7 +85,7 @@ int sdl_real_run(struct sdl_real_options *o)
 		return SDL_EXIT_USAGE;
 	}
 	if (watch_signals(r, &ends))
-		real_fail(r, SDL_EXIT_FAILED, "no signalfd: %s", strerror(errno));
+		real_fail(r, SDL_EXIT_FAILED, "cannot create a signalfd: %s", strerror(errno));
 	struct shrunk last = { 0 };
 	struct pollfd p[2] = { { .fd = r->epoll, .events = POLLIN },
 			       { .fd = -1, .events = POLLIN } };

@@ -18,7 +18,7 @@ int zap_open(struct sdl_real *r, char *why, size_t why_size)
 		r->zap.source.ready = true;
 		return 0;
 	}
-	snprintf(why, why_size, "no socket to authenticate connections: %s",
+	snprintf(why, why_size, "cannot create the authentication socket: %s",
 		 zmq_strerror(zmq_errno()));
 	return -1;
 }

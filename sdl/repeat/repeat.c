@@ -248,7 +248,7 @@ int sdl_repeat_begin(const struct sdl_record *recorded, struct sdl_repeat_beginn
 	e = sdl_record_next(recorded, &cursor);
 	if (!e || e->kind != SDL_REC_PARAMS) {
 		snprintf(why, why_size,
-			 "it does not tell the program's parameters: an older build wrote it");
+			 "it does not contain the program's parameters: an older build wrote it");
 		return -1;
 	}
 	return param_set_read(&b->params, (const char *)e->payload, e->payload_len, why, why_size);

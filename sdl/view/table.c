@@ -134,7 +134,7 @@ static void print_rows(const struct sdl_type *type, FILE *out)
 void sdl_table_matrix(const struct sdl_type *type, FILE *out)
 {
 	fprintf(out, "%s (type %u)%s\n", type->name, (unsigned)type->number,
-		type->serve ? ": served outside the program" : "");
+		type->serve ? ": runs in the database thread" : "");
 	if (type->serve)
 		return;
 	print_states(type, out);

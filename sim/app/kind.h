@@ -128,6 +128,10 @@ const void *sim_app_settings(const struct sim_app_kind *kind, struct sim_memory 
  * directory upwards or beside the programs, or the file of that path; and its name for errors. free(). */
 #define SIM_APP_PATH 4096
 char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_error *err);
+/* Finds a file of sim/applications by name. If there is none, *near holds the valid names. */
+struct sim_nearest;
+bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_PATH],
+		     struct sim_nearest *near);
 
 /* ---- week.c -------------------------------------------------------------------------- */
 /* Of texts that begin with "Mon" .. "Sun": 0 .. 6. Of "18:30": minutes. "Sun 03:00", "18:30" (a Monday): as

@@ -7,7 +7,7 @@
 #include "sim/app/app.h"
 
 static const struct argp about = {
-	.doc = "A CTI application that scenarios and commands control."
+	.doc = "Run a CTI application that is controlled by scenarios and rehome commands."
 };
 
 int main(int argc, char **argv)
@@ -21,8 +21,7 @@ int main(int argc, char **argv)
 	sdl_real_options_init(&o, SDL_APP_CTI, "app");
 	cti_parse(&arguments, &o, argc, argv, &about, NULL);
 	if (!arguments.provider.user) {
-		fprintf(stderr, "%s: --user says who opens the provider; --help tells more\n",
-			argv[0]);
+		fprintf(stderr, "%s: --user is required; see --help\n", argv[0]);
 		return SDL_EXIT_USAGE;
 	}
 	options.provider = arguments.provider;

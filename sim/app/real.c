@@ -53,11 +53,12 @@ static error_t parse(int key, char *arg, struct argp_state *state)
 		a->clock = arg;
 		if (sim_app_clock_parse(arg) < 0)
 			argp_error(state,
-				   "--clock takes a time as 18:30 or \"Sun 03:00\", not '%s'", arg);
+				   "--clock takes a time such as 18:30 or \"Sun 03:00\", not '%s'",
+				   arg);
 		break;
 	case ARGP_KEY_END:
 		if (a->config && *a->set)
-			argp_error(state, "--set is for those who give no --config");
+			argp_error(state, "--set and --config cannot be combined");
 		if (*a->set)
 			strcat(a->set, " }");
 		break;
@@ -69,12 +70,15 @@ static error_t parse(int key, char *arg, struct argp_state *state)
 
 static const struct argp_option options[] = {
 	{ "config", KEY_CONFIG, "FILE", 0,
-	  "What it does: a name below sim/applications, or a path; see docs/applications.md", 0 },
+	  "Configuration file: a path, or the name of a bundled one such as front-desk (see "
+	  "applications.md in the manual)",
+	  0 },
 	{ "set", KEY_SET, "KEY=VALUE", 0,
-	  "In place of a file: one field of it; may come several times", 0 },
-	{ "clock", KEY_CLOCK, "TIME", 0, "What time it is now, as 18:30 or \"Sun 03:00\"", 0 },
+	  "Set a configuration field instead of using --config; may be repeated", 0 },
+	{ "clock", KEY_CLOCK, "TIME", 0,
+	  "Start the application's clock at TIME, such as 18:30 or \"Sun 03:00\"", 0 },
 	{ "keep", KEY_KEEP, "FILE", 0,
-	  "Where it keeps what outlives it, as the history of a softphone (default: in the run "
+	  "File for state that survives a restart, such as the call history (default: in the run "
 	  "directory)",
 	  0 },
 	{ NULL, 0, NULL, 0, NULL, 0 },
@@ -169,8 +173,7 @@ int sim_app_main(const struct sim_app_kind *kind, const struct sim_app_desk *des
 	o.settings = read_config(kind, &a, memory, &err);
 	if (!arguments.provider.user || !o.settings) {
 		fprintf(stderr, "%s: %s\n", argv[0],
-			o.settings ? "--user says who opens the provider; --help tells more"
-				   : err.text);
+			o.settings ? "--user is required; see --help" : err.text);
 		sim_memory_free(&memory);
 		return SDL_EXIT_USAGE;
 	}

@@ -1,10 +1,12 @@
 /* What an application's file says, read once. */
+#include <dirent.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/app/kind.h"
+#include "sim/base/nearest.h"
 #include "sim/base/places.h"
 
 struct reading {
@@ -45,9 +47,36 @@ static char *copy(const char *text)
 	return own;
 }
 
+bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_PATH],
+		     struct sim_nearest *near)
+{
+	char below[PATH_MAX];
+	struct dirent *entry;
+	DIR *dir;
+
+	snprintf(below, sizeof(below), "sim/applications/%s%s", name, extension);
+	if (sim_place(path, SIM_APP_PATH, below, below + strlen("sim/")))
+		return true;
+	sim_nearest_begin(near, name);
+	if (!sim_place(below, sizeof(below), "sim/applications", "applications") ||
+	    !(dir = opendir(below)))
+		return false;
+	while ((entry = readdir(dir))) {
+		const char *dot = strrchr(entry->d_name, '.');
+
+		if (dot && !strcmp(dot, extension)) {
+			snprintf(below, sizeof(below), "%.*s", (int)(dot - entry->d_name),
+				 entry->d_name);
+			sim_nearest_try(near, below);
+		}
+	}
+	closedir(dir);
+	return false;
+}
+
 char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_error *err)
 {
-	char below[PATH_MAX], installed[PATH_MAX];
+	struct sim_nearest near;
 	size_t n = strlen(config);
 
 	snprintf(path, SIM_APP_PATH, "%s", config);
@@ -55,17 +84,13 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 		snprintf(path, SIM_APP_PATH, "config");
 		return copy(config);
 	}
-	if (!strchr(config, '/') && !(n > 4 && !strcmp(config + n - 4, ".lua"))) {
-		snprintf(below, sizeof(below), "sim/applications/%s.lua", config);
-		snprintf(installed, sizeof(installed), "applications/%s.lua", config);
-		if (!sim_place(path, SIM_APP_PATH, below, installed)) {
-			sim_blame(
-				err, config,
-				"config %s: there is no sim/applications/%s.lua here or above, nor "
-				"beside the programs; give its path",
-				config, config);
-			return NULL;
-		}
+	if (!strchr(config, '/') && !(n > 4 && !strcmp(config + n - 4, ".lua")) &&
+	    !sim_app_bundled(config, ".lua", path, &near)) {
+		sim_blame(err, config,
+			  "config %s: there is no such bundled configuration (a file name must end "
+			  "in .lua or contain a slash)%s",
+			  config, sim_nearest_says(&near));
+		return NULL;
 	}
-	return sim_data_file(path, "file of an application", err);
+	return sim_data_file(path, "configuration file", err);
 }

@@ -2,7 +2,7 @@
 #include "sdl/real.h"
 #include "sim/phone/phones.h"
 
-static const struct argp about = { .doc = "Simulated telephones." };
+static const struct argp about = { .doc = "Simulate the phones of a Rehome cluster." };
 
 int main(int argc, char **argv)
 {

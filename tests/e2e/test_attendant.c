@@ -68,7 +68,7 @@ START_TEST(app_05_a_caller_waits_is_taken_with_a_key_and_put_through_by_name)
 		0);
 	PHONE("2", "call 5000");
 	reads("#waiting .call", "Ada Lovelace 1002");
-	reads("#lines .busy", "Ada Lovelace 1002 busy, waits for you");
+	reads("#lines .busy", "Ada Lovelace 1002 busy, in your queue");
 	ck_assert_str_eq(browser_ask("document.title"), "(1) Attendant console");
 	browser_keep("attendant-waiting");
 	browser_press("t");
@@ -79,7 +79,7 @@ START_TEST(app_05_a_caller_waits_is_taken_with_a_key_and_put_through_by_name)
 	browser_shows("document.querySelectorAll('#lines .who').length === 1");
 	browser_keep("attendant-found");
 	browser_press("Enter");
-	reads("#lines .rings", "Ben Okri 1003 it rings, from Ada Lovelace");
+	reads("#lines .rings", "Ben Okri 1003 ringing, from Ada Lovelace");
 	rehome_press(3, "answer");
 	reads("#lines .busy", "Ben Okri 1003 busy, with Ada Lovelace");
 	reads("#calls", "No calls.");
@@ -106,8 +106,8 @@ START_TEST(app_05_a_colleague_is_asked_first_and_a_caller_held_and_parked_by_cli
 	reads("#calls .onhold", "Ada Lovelace 1002 on hold");
 	browser_press("h");
 	reads("#calls .connected", "Ada Lovelace 1002 connected");
-	browser_click("[aria-label=\"Ask Eve Curie first\"]");
-	reads("#calls .call", "Eve Curie 1006 rings there");
+	browser_click("[aria-label=\"Consult Eve Curie\"]");
+	reads("#calls .call", "Eve Curie 1006 ringing");
 	rehome_press(6, "answer");
 	reads("#calls .connected", "Eve Curie 1006 connected");
 	browser_keep("attendant-asked");
@@ -130,7 +130,7 @@ START_TEST(app_05_on_a_phone_who_waits_is_sent_on_without_being_taken)
 	PHONE("2", "call 5000");
 	reads("#waiting .call", "Ada Lovelace 1002");
 	browser_click("#waiting [data-key^=send]");
-	reads("#moving", "Where does Ada Lovelace 1002 go?");
+	reads("#moving", "Choose a destination for Ada Lovelace 1002.");
 	browser_keep("attendant-narrow");
 	ck_assert_str_eq(browser_ask("document.documentElement.scrollWidth <= innerWidth"), "true");
 	browser_press("Escape");
@@ -138,7 +138,7 @@ START_TEST(app_05_on_a_phone_who_waits_is_sent_on_without_being_taken)
 	browser_click("#waiting [data-key^=send]");
 	browser_type("1006");
 	browser_press("Enter");
-	reads("#lines .rings", "Eve Curie 1006 it rings, from Ada Lovelace");
+	reads("#lines .rings", "Eve Curie 1006 ringing, from Ada Lovelace");
 	reads("#said", "1002 is sent on");
 	ck_assert_str_eq(
 		browser_ask("document.getElementById('said').innerText.includes('nobody')"),
@@ -151,7 +151,7 @@ END_TEST
 START_TEST(app_08_the_page_says_that_its_program_is_gone_and_goes_on_with_the_next_one)
 {
 	ck_assert_int_eq(rehome_run("kill app:rita"), 0);
-	reads("#notice", "The console\\'s program does not answer; this page waits for it.");
+	reads("#notice", "The console is not responding; reconnecting.");
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('#service .r0').length"), "0");
 	browser_keep("attendant-gone");
 	ck_assert_int_eq(rehome_run("start app:rita"), 0);
@@ -165,7 +165,7 @@ START_TEST(app_08_the_page_says_that_its_program_is_gone_and_goes_on_with_the_ne
 	rehome_talk(2);
 	ck_assert_int_eq(rehome_run("kill ccm1:callmanager"), 0);
 	reads("#service .r1", "your phone is out of service");
-	reads("#calls .call", "You can go on talking. Hang up at the phone.");
+	reads("#calls .call", "You can keep talking. Hang up on the phone.");
 	browser_keep("attendant-voice-only");
 }
 END_TEST
@@ -173,19 +173,19 @@ END_TEST
 START_TEST(app_08_without_a_ctimanager_the_page_says_what_can_be_done_at_the_phone)
 {
 	PHONE("2", "call 1001");
-	reads("#calls .call", "Ada Lovelace 1002 calls");
+	reads("#calls .call", "Ada Lovelace 1002 incoming");
 	browser_press("a");
 	reads("#calls .connected", "Ada Lovelace 1002 connected");
 	browser_press("h");
 	reads("#calls .onhold", "Ada Lovelace 1002 on hold");
 	PHONE("3", "call 1001");
-	reads("#calls .accepted", "Ben Okri 1003 calls");
+	reads("#calls .accepted", "Ben Okri 1003 incoming");
 	ck_assert_int_eq(rehome_run("kill ccm1:ctimanager"), 0);
 	ck_assert_int_eq(rehome_run("kill ccm2:ctimanager"), 0);
-	reads("#service .r1", "no CTIManager: looking for one");
-	reads("#lines .unknown", "Eve Curie 1006 not known");
-	reads("#calls .onhold", "Take it back at the phone.");
-	reads("#calls .accepted", "Answer at the phone.");
+	reads("#service .r1", "no CTIManager: reconnecting");
+	reads("#lines .unknown", "Eve Curie 1006 unknown");
+	reads("#calls .onhold", "Resume the call on the phone.");
+	reads("#calls .accepted", "Answer on the phone.");
 }
 END_TEST
 
@@ -198,7 +198,7 @@ START_TEST(app_05_a_caller_who_was_given_a_name_meanwhile_is_called_by_it)
 	browser_press("/");
 	browser_type("özg");
 	browser_press("Enter");
-	reads("#notice", "Nobody is found by \"özg\".");
+	reads("#notice", "No matches for \"özg\".");
 	browser_press("Escape");
 	ck_assert_int_eq(
 		rehome_run("admin add enduser ozge --lastname Özgün --devices SEP000000000008"), 0);
@@ -286,11 +286,15 @@ START_TEST(who_has_not_the_token_does_nothing_and_bad_requests_are_told_why)
 	static const struct {
 		const char *body, *answer;
 	} bad[] = {
-		{ "take", "a request is {" },
-		{ "{\"verb\":\"forward\"}", "the console has no verb 'forward'" },
+		{ "take", "a request is a JSON object" },
+		{ "{\"verb\":\"forward\"}",
+		  "the console has no command 'forward'; valid choices: answer, call, find, "
+		  "hangup, hold, park, redirect, retrieve, take, transfer" },
 		{ "{\"verb\":\"take\",\"call\":\"x\"}", "take: there is no call 'x'" },
-		{ "{\"verb\":\"call\",\"to\":\"ada\"}", "call: a number has digits, * and #" },
-		{ "{\"verb\":\"call\",\"to\":\"\"}", "call: a number has digits, * and #" },
+		{ "{\"verb\":\"call\",\"to\":\"ada\"}",
+		  "call: a number has at most 50 characters: digits, *, # and +" },
+		{ "{\"verb\":\"call\",\"to\":\"\"}",
+		  "call: a number has at most 50 characters: digits, *, # and +" },
 	};
 	const char *token = strchr(address, '#') + 1;
 

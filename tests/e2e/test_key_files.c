@@ -143,7 +143,7 @@ START_TEST(secrets_are_written_to_their_file_alone_and_over_nothing)
 		 rehome_place);
 	ck_assert_int_ne(system(second), 0);
 	ck_assert_int_eq(rehome_run("admin change userkey ivr --file %s", key), 2);
-	rehome_says("is there already, and a key is never written over anything");
+	rehome_says("already exists and will not be overwritten");
 	ck_assert_int_eq(rehome_run("admin change userkey ivr --file /proc/ivr.key"), 2);
 	is_in("one", key); /* nothing was renewed */
 }

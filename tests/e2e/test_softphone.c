@@ -92,7 +92,7 @@ START_TEST(app_02_hanging_up_ends_the_call_in_which_one_talks)
 	terminal_draws(&t, "h retrieve");
 	terminal_type(&t, "t1004\n");
 	terminal_draws(&t, "it rings at 1004");
-	terminal_draws(&t, "connect both");
+	terminal_draws(&t, "complete transfer");
 	terminal_type(&t, "x");
 	terminal_draws(&t, "h retrieve");
 	terminal_type(&t, "h");

@@ -110,7 +110,7 @@ static const struct {
 	{ "--ctimanagers=127.1.0.1,127.2.0.2", "--ctimanagers takes up to" },
 	{ "--ctimanagers=1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,1",
 	  "--ctimanagers takes up to" },
-	{ "--kind=jtapi", "--kind is JTAPI, TAPI or DIRECT, not 'jtapi'" },
+	{ "--kind=jtapi", "--kind must be JTAPI, TAPI or DIRECT, not 'jtapi'" },
 	{ "--heartbeat=0", "--heartbeat takes 1 to 86400 seconds, not '0'" },
 	{ "--heartbeat=-5", "--heartbeat takes 1 to 86400 seconds, not '-5'" },
 	{ "--heartbeat=5s", "--heartbeat takes 1 to 86400 seconds, not '5s'" },

@@ -400,7 +400,7 @@ START_TEST(mistakes_on_the_command_line_are_named)
 	refused(&(struct peer_spec){ .node = 1, .app = 100, .links = "2" },
 		"--link takes NODE.APPLICATION");
 	refused(&(struct peer_spec){ .node = 1, .app = 100, .run_dir = "/nowhere" },
-		"cannot make the record /nowhere/");
+		"cannot create the event log /nowhere/");
 }
 END_TEST
 

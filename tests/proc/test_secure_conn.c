@@ -207,7 +207,7 @@ START_TEST(a_program_without_its_key_does_not_start_in_the_clear)
 				  .node = 4, .app = 100, .run_dir = run_dir, .secure_links = true },
 			  &pipe_fd);
 	ck_assert_int_ne(peer_end(&p, pipe_fd, text, sizeof(text)), 0);
-	ck_assert_msg(strstr(text, "no key of node 4") != NULL, "%s", text);
+	ck_assert_msg(strstr(text, "no key for node 4") != NULL, "%s", text);
 }
 END_TEST
 

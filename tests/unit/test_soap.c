@@ -46,10 +46,10 @@ END_TEST
 
 START_TEST(what_is_no_request_is_refused_with_a_sentence)
 {
-	ck_assert_str_eq(reads(""), "That is no SOAP request.");
-	ck_assert_str_eq(reads("{\"user\":\"ada\"}"), "That is no SOAP request.");
-	ck_assert_str_eq(reads("<Envelope><Body>"), "That is no SOAP request.");
-	ck_assert_str_eq(reads("<Envelope><Body/></Envelope>"), "That is no SOAP request.");
+	ck_assert_str_eq(reads(""), "This is not a SOAP request.");
+	ck_assert_str_eq(reads("{\"user\":\"ada\"}"), "This is not a SOAP request.");
+	ck_assert_str_eq(reads("<Envelope><Body>"), "This is not a SOAP request.");
+	ck_assert_str_eq(reads("<Envelope><Body/></Envelope>"), "This is not a SOAP request.");
 	ck_assert_ptr_nonnull(strstr(reads(BODY("<dropTables/>")), "no such operation"));
 	ck_assert_ptr_nonnull(strstr(reads(BODY("<makeCallSoap>" ADA "</makeCallSoap>")),
 				     "The destination is missing"));
@@ -70,7 +70,7 @@ START_TEST(a_document_declares_no_entities_and_reads_no_files)
 	for (size_t i = 0; i < 3; i++) {
 		snprintf(text, sizeof(text), "%s%s", declarations[i],
 			 BODY("<getPrimaryLine><in0><userID>&c;</userID></in0></getPrimaryLine>"));
-		ck_assert_str_eq(reads(text), "That is no SOAP request.");
+		ck_assert_str_eq(reads(text), "This is not a SOAP request.");
 		ck_assert_str_eq(call.user, "");
 	}
 }
@@ -84,7 +84,7 @@ START_TEST(a_document_that_is_too_deep_or_too_long_does_no_harm)
 	ck_assert_ptr_nonnull(text);
 	for (size_t i = 0; i < n; i++)
 		strcpy(text + i * 3, "<a>");
-	ck_assert_str_eq(reads(text), "That is no SOAP request.");
+	ck_assert_str_eq(reads(text), "This is not a SOAP request.");
 	sprintf(text, BODY("<isClusterUserSoap><in0>%01000d</in0></isClusterUserSoap>"), 7);
 	ck_assert_ptr_null(reads(text));
 	ck_assert_uint_eq(strlen(call.of), SOAP_TEXT - 1);

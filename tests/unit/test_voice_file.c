@@ -91,7 +91,7 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	says("autoattendant", "return { ports = { 'P1' } }", "route_point has to name a device");
 	says("autoattendant",
 	     BEGIN "menus = {\n w = { say = 'a',\n keys = { ['1'] = 'salse' } } } }",
-	     "desk.lua:3: menu w: 1: \"salse\" is no menu");
+	     "desk.lua:3: menu w: 1: \"salse\" is not a number or a known action");
 	says("autoattendant", BEGIN "menus = { w = { say = 'a', silence = 'operator' } } }",
 	     "there is no operator");
 	says("autoattendant", BEGIN "hours = { 'Mon-Fri 8-18' }, menus = { w = { say = 'a' } } }",
@@ -104,8 +104,9 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	     BEGIN "hours = { 'Mon 08:00-18:00' }, menus = { welcome = { say = 'a' } } }",
 	     "closed");
 	says("ivr", BEGIN "menus = { w = { say = 'a', collect = 'order' } } }",
-	     "next says what follows");
-	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }", "has nobody");
+	     "collect requires next");
+	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }",
+	     "group sales is empty");
 }
 END_TEST
 
@@ -123,9 +124,36 @@ START_TEST(app_03_ports_can_be_counted_up)
 }
 END_TEST
 
+START_TEST(an_unknown_name_is_reported_with_the_valid_choices)
+{
+	static const char *const rows[][2] = {
+		{ BEGIN "open = 'x', menus = { day = { say = 'a' }, night = { say = 'b' } } }",
+		  "no such menu; valid choices: day, night" },
+		{ BEGIN "hours = { 'Mon 08:00-18:00' }, menus = { day = { say = 'a' } } }",
+		  "no such menu; valid choices: day" },
+		{ BEGIN "agents = { sales = { 'P' } }, menus = { w = { say = 'a', silence = "
+			"'salse' } } }",
+		  "valid choices: again, hang up, operator, sales, w; did you mean 'sales'?" },
+	};
+	struct sdl_resource database;
+	char path[SIM_APP_PATH], why[300];
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
+		says("ivr", rows[i][0], rows[i][1]);
+	ck_assert_ptr_null(sim_app_file_find("x", path, &err));
+	ck_assert_msg(strstr(err.text, "valid choices: front-desk, hotline") != NULL, "%s",
+		      err.text);
+	sim_app_kind("ivr")->resource(&database, &(struct voice_file){ .customers = "x" });
+	ck_assert_ptr_null(database.open(database.arg, why, sizeof(why)));
+	ck_assert_msg(strstr(why, "valid choices: customers") != NULL, "%s", why);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(an_unknown_name_is_reported_with_the_valid_choices, set_up,
+				tear_down),
 		SUITE_CASE_WITH(app_03_the_files_that_ship_can_be_read, set_up, tear_down),
 		SUITE_CASE_WITH(app_03_business_hours_have_days_and_go_over_midnight, set_up,
 				tear_down),

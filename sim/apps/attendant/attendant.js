@@ -33,7 +33,7 @@ async function act(verb, call, to) {
 		else if (live)
 			notice('');
 	} catch (e) {
-		notice('The console does not answer. Your phone works as ever.');
+		notice('The console is not responding. Your phone still works.');
 	}
 }
 
@@ -67,7 +67,7 @@ function purpose(number) {
 	if (moving ? moving.number === number : c && !first && c.party === number)
 		return ''; // nobody is put through to himself
 	if (moving)
-		return moving.verb === 'redirect' ? 'send there' : 'ask';
+		return moving.verb === 'redirect' ? 'redirect' : 'consult';
 	if (first)
 		return other(first).party === number ? 'connect' : '';
 	return c ? 'put through' : 'call';
@@ -149,19 +149,19 @@ function waiting(c, i) {
 	return el('li', { class: 'call' + (there ? '' : ' unseen') }, el('b', {}, who), ' ', timer(c),
 		there ? el('span', { class: 'buttons' },
 			button('take' + c.id, 'Take', () => act('take', c.id), i === 0 && 'T', 'good', who),
-			button('send' + c.id, 'Send on …', () => move(c, 'redirect'), '', '', who)) : el('span', { class: 'dim' }, c.text));
+			button('send' + c.id, 'Redirect …', () => move(c, 'redirect'), '', '', who)) : el('span', { class: 'dim' }, c.text));
 }
 
-const ACTS = [['answer', 'Answer', 'A', 'good'], ['retrieve', 'Take back', 'H', 'good'], ['hold', 'Hold', 'H'],
-	['transfer', 'Ask first …'], ['redirect', 'Put through …'], ['park', 'Park', 'P'], ['hangup', 'Hang up', 'X', 'bad']];
+const ACTS = [['answer', 'Answer', 'A', 'good'], ['retrieve', 'Resume', 'H', 'good'], ['hold', 'Hold', 'H'],
+	['transfer', 'Consult …'], ['redirect', 'Put through …'], ['park', 'Park', 'P'], ['hangup', 'Hang up', 'X', 'bad']];
 
 // What can be done only there now, for a call that the console does not control.
-const AT_THE_PHONE = { OFFERING: 'Answer at the phone.', ACCEPTED: 'Answer at the phone.', ONHOLD: 'Take it back at the phone.' };
+const AT_THE_PHONE = { OFFERING: 'Answer on the phone.', ACCEPTED: 'Answer on the phone.', ONHOLD: 'Resume the call on the phone.' };
 
 function own(c) {
 	const consult = state.calls.find(o => o.consult === c.id), who = title(c.name, c.party), list = [];
 	if (c === asked())
-		list.push(button('connect' + c.id, 'Connect them', () => act('transfer', c.id), 'C', 'good'));
+		list.push(button('connect' + c.id, 'Complete transfer', () => act('transfer', c.id), 'C', 'good'));
 	for (const [verb, label, letter, kind] of ACTS) {
 		if (!may(c, verb) || (verb === 'redirect' || verb === 'transfer' || verb === 'park') && (c.consult || consult))
 			continue;
@@ -171,10 +171,10 @@ function own(c) {
 	return el('article', { class: 'call ' + c.state.toLowerCase(), 'aria-label': who + ', ' + c.text },
 		el('b', {}, who), ' ', el('span', { class: 'state' }, c.text), ' ', timer(c),
 		list.length ? el('span', { class: 'buttons' }, ...list) : el('p', { class: 'hint' },
-			AT_THE_PHONE[c.state] || 'You can go on talking. Hang up at the phone.'));
+			AT_THE_PHONE[c.state] || 'You can keep talking. Hang up on the phone.'));
 }
 
-const LAMPS = { idle: 'free', rings: 'it rings', busy: 'busy', out: 'out of service', unknown: 'not known' };
+const LAMPS = { idle: 'free', rings: 'ringing', busy: 'busy', out: 'out of service', unknown: 'unknown' };
 
 function somebody(key, name, number, lamp, words) {
 	const what = purpose(number), call = !moving && !asked() && present();
@@ -182,21 +182,21 @@ function somebody(key, name, number, lamp, words) {
 		onclick: () => choose(number) }, el('i', { class: 'lamp', 'aria-hidden': 'true' }),
 		el('span', { class: 'name' }, el('b', {}, name || number), ' ', name ? number : '', ' ', el('span', { class: 'state' }, words)), ' ',
 		what && el('span', { class: 'purpose' }, what)),
-		call && what && el('button', { type: 'button', class: 'ask', 'data-key': 'ask' + key, 'aria-label': 'Ask ' + (name || number) + ' first',
-			onclick: () => askFirst(call, number) }, 'ask first'));
+		call && what && el('button', { type: 'button', class: 'ask', 'data-key': 'ask' + key, 'aria-label': 'Consult ' + (name || number),
+			onclick: () => askFirst(call, number) }, 'consult'));
 }
 
 function withWhom(l) {
 	if (!l.party)
 		return '';
 	if (state.queue && l.party === state.queue.dn)
-		return ', waits for you';
+		return ', in your queue';
 	const who = state.phone && l.party === state.phone.dn ? 'you' : l.with || l.party;
 	return l.lamp === 'rings' ? ', from ' + who : ', with ' + who;
 }
 
 function colleague(l) {
-	const words = LAMPS[l.lamp] + withWhom(l) + (l.forward ? ', calls go to ' + l.forward : '');
+	const words = LAMPS[l.lamp] + withWhom(l) + (l.forward ? ', forwarded to ' + l.forward : '');
 	return somebody('line' + l.device + l.dn, l.name, l.dn, l.lamp, words);
 }
 
@@ -207,7 +207,7 @@ function people() {
 	const known = new Set([...state.lines, state.phone || {}].map(l => l.dn));
 	const found = text ? state.found.filter(([name, number]) =>
 		!known.has(number) && (name + ' ' + number).toLowerCase().includes(text)) : [];
-	fill('lines', lines.map(colleague), state.lines.length ? 'None of them.' : 'No lines are watched.');
+	fill('lines', lines.map(colleague), state.lines.length ? 'No matches.' : 'No lines are watched.');
 	fill('found', found.map(([name, number]) => somebody('found' + number, name, number, 'unknown', '')));
 	$('found-title').hidden = !found.length;
 	$('more').hidden = !found.length || !state.more;
@@ -222,7 +222,7 @@ function service() {
 	$('all').classList.toggle('before', !live);
 	$('service').replaceChildren(item(live, live ? 'live' : 'not connected'));
 	if (live)
-		$('service').append(cm ? item(true, 'CTIManager of node ' + cm) : item(false, 'no CTIManager: looking for one'),
+		$('service').append(cm ? item(true, 'CTIManager of node ' + cm) : item(false, 'no CTIManager: reconnecting'),
 			at('your phone', p), q === false ? '' : at('queue', q));
 	$('who').textContent = p ? title(p.name, p.dn) : state.device;
 	$('own').textContent = p ? p.dn : '';
@@ -239,8 +239,8 @@ function draw() {
 		moving = null;
 	$('moving').hidden = !moving;
 	if (moving)
-		$('moving').firstElementChild.textContent = (moving.verb === 'redirect' ? 'Where does ' + moving.party + ' go?' :
-			'Who is asked, while ' + moving.party + ' is on hold?') + ' Click a colleague, or type a number.';
+		$('moving').firstElementChild.textContent = (moving.verb === 'redirect' ? 'Choose a destination for ' + moving.party + '.' :
+			'Consult someone while ' + moving.party + ' is on hold.') + ' Click a colleague, or type a number.';
 	service();
 	fill('waiting', state.waiting.map(waiting), 'Nobody is waiting.');
 	$('waiting-n').textContent = state.waiting.length || '';
@@ -328,18 +328,18 @@ function chooseAwaited() {
 	if (awaited && first()) {
 		first().click();
 	} else if (awaited && state.sought === awaited.toLowerCase()) {
-		notice('Nobody is found by "' + awaited + '".');
+		notice('No matches for "' + awaited + '".');
 		awaited = '';
 	}
 }
 
 // ---- the stream --------------------------------------------------------------------------------
-const WHOLE = 'Open the whole address, with all that stands behind #: it is the key to this page. `rehome attendant NAME page` says it.';
+const WHOLE = 'Open the full address, including the access key after #. `rehome attendant NAME page` prints it.';
 
 function lost(refused) {
 	live = false;
-	notice(refused ? WHOLE : 'The console\'s program does not answer; this page waits for it. Your phone works as ever. ' +
-		'If the whole cluster was started anew, `rehome attendant NAME page` says the new address.');
+	notice(refused ? WHOLE : 'The console is not responding; reconnecting. Your phone still works. ' +
+		'If the cluster was restarted, `rehome attendant NAME page` prints the new address.');
 	if (state)
 		service();
 }

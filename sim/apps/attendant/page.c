@@ -79,7 +79,7 @@ static void on_events(void *arg, const struct web_request *request)
 static void on_do(void *arg, const struct web_request *request)
 {
 	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
-	char why[200];
+	char why[300];
 	AppCommand m;
 
 	(void)arg;
@@ -87,7 +87,7 @@ static void on_do(void *arg, const struct web_request *request)
 	sim_json_token(o, "call");
 	if (attendant_command(o, &m, why, sizeof(why))) {
 		sim_app_do(page.program, &m);
-		web_say(request, 202, "it is being done");
+		web_say(request, 202, "accepted");
 	} else {
 		web_say(request, 400, "%s", why);
 	}
@@ -134,7 +134,7 @@ static int open_page(struct sim_app *app, struct sdl_real *real)
 	page.program = real;
 	page.said = json_array();
 	if (serve(l, &err) < 0) {
-		fprintf(stderr, "attendant: there is no page: %s\n", err.text);
+		fprintf(stderr, "attendant: cannot serve the page: %s\n", err.text);
 		return -1;
 	}
 	snprintf(l->address, sizeof(l->address), "%s", web_address(page.web));

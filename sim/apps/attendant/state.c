@@ -8,6 +8,7 @@
 #include <utlist.h>
 
 #include "sim/base/json_text.h"
+#include "sim/base/nearest.h"
 
 #define PAST_MAX 20
 
@@ -37,7 +38,7 @@ static json_t *call(const struct attendant *a, const struct desk_call *c, int64_
 			json_array_append_new(may, json_string(sim_desk_act_name(act)));
 	return json_pack("{s:o, s:s, s:o, s:s, s:s, s:o, s:o, s:f}", "id", id(c->call), "party",
 			 c->party, "name", sim_json_text(name_of(a, c)), "text",
-			 sim_desk_call_text(c), "state", cti_call_state_name(c->state), "may", may,
+			 sim_desk_call_label(c), "state", cti_call_state_name(c->state), "may", may,
 			 "consult", id(sim_desk_call(&a->own, c->consult) ? c->consult : 0), "s",
 			 (double)(now_ms - since) / 1000);
 }
@@ -155,13 +156,20 @@ bool attendant_command(const json_t *request, AppCommand *m, char *why, size_t w
 
 	if (!verb) {
 		snprintf(why, why_size,
-			 "a request is { \"verb\": ..., \"call\": ..., \"to\": ... }");
+			 "a request is a JSON object with the string 'verb' and, optionally, "
+			 "'call' and 'to'");
 		return false;
 	}
 	while (i < VERBS && strcmp(verbs[i].verb, verb) != 0)
 		i++;
 	if (i == VERBS) {
-		snprintf(why, why_size, "the console has no verb '%.40s'", verb);
+		struct sim_nearest near;
+
+		sim_nearest_begin(&near, verb);
+		for (i = 0; i < VERBS; i++)
+			sim_nearest_try(&near, verbs[i].verb);
+		snprintf(why, why_size, "the console has no command '%.40s'%s", verb,
+			 sim_nearest_says(&near));
 		return false;
 	}
 	/* Without one it would be whichever is present. */
@@ -171,8 +179,9 @@ bool attendant_command(const json_t *request, AppCommand *m, char *why, size_t w
 	}
 	if (!suits(verbs[i].to, to)) {
 		snprintf(why, why_size,
-			 verbs[i].to == TEXT ? "%s: a name has %d bytes at most"
-					     : "%s: a number has digits, * and #, %d at most",
+			 verbs[i].to == TEXT
+				 ? "%s: a name has at most %d bytes"
+				 : "%s: a number has at most %d characters: digits, *, # and +",
 			 verb, CTI_DN_MAX);
 		return false;
 	}

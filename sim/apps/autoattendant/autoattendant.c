@@ -25,7 +25,7 @@ static const struct cti_app callbacks = { .on_event = voice_event };
 extern const struct sim_app_kind sim_autoattendant;
 const struct sim_app_kind sim_autoattendant = {
 	.name = "autoattendant",
-	.summary = "Answers calls; the caller hears a menu and picks whom he wants.",
+	.summary = "Answer calls with a menu and redirect callers to the extension they choose.",
 	.phones = "It answers at a CTI route point and CTI ports. Callers may have any phone that "
 		  "sends "
 		  "digits, and go to any number.",

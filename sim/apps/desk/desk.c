@@ -522,6 +522,17 @@ const char *sim_desk_call_text(const struct desk_call *call)
 	return call->state <= CTI_UNKNOWN_CALL_STATE ? states[call->state] : "unknown";
 }
 
+const char *sim_desk_call_label(const struct desk_call *call)
+{
+	bool controlled = call->care == DESK_CONTROLLED;
+
+	if (call->care == DESK_UNOBSERVED)
+		return "not monitored";
+	if (controlled && (call->state == CTI_OFFERING || call->state == CTI_ACCEPTED))
+		return "incoming";
+	return controlled && call->state == CTI_RINGBACK ? "ringing" : sim_desk_call_text(call);
+}
+
 const char *sim_desk_past_text(enum desk_past_kind kind)
 {
 	return kind == DESK_MISSED ? "missed" : kind == DESK_RECEIVED ? "received" : "placed";

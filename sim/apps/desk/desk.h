@@ -195,6 +195,8 @@ unsigned sim_desk_may(const struct desk_call *call);
 const char *sim_desk_act_name(enum desk_act act); /* the verb */
 /* "rings", "on hold", "connected; only hanging up works": for people. */
 const char *sim_desk_call_text(const struct desk_call *call);
+/* The state as shown on a screen. The text above is sent in events, where scenarios match it. */
+const char *sim_desk_call_label(const struct desk_call *call);
 const char *sim_desk_past_text(enum desk_past_kind kind);
 
 #endif

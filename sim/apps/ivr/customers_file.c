@@ -1,15 +1,15 @@
 /* Opens the customer database. The backend does this before it starts the IVR. */
 #include "sim/apps/ivr/customers.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/app/kind.h"
 #include "sim/apps/voice/file.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
-#include "sim/base/places.h"
+#include "sim/base/nearest.h"
 
 #define BUSY_MS 1000
 
@@ -29,19 +29,6 @@ static bool ends_in(const char *text, const char *end)
 	return n >= k && !strcmp(text + n - k, end);
 }
 
-/* "customers": sim/applications/customers.sql. */
-static bool find(const char *file, char path[PATH_MAX])
-{
-	char below[PATH_MAX], installed[PATH_MAX];
-
-	snprintf(path, PATH_MAX, "%s", file);
-	if (strchr(file, '/') || strchr(file, '.'))
-		return true;
-	snprintf(below, sizeof(below), "sim/applications/%s.sql", file);
-	snprintf(installed, sizeof(installed), "applications/%s.sql", file);
-	return sim_place(path, PATH_MAX, below, installed);
-}
-
 static bool load(struct customers *c, const char *path, char *why, size_t why_size)
 {
 	struct sim_error err;
@@ -54,7 +41,7 @@ static bool load(struct customers *c, const char *path, char *why, size_t why_si
 			snprintf(why, why_size, "%s: %s", path, sqlite3_errmsg(c->db));
 		return done;
 	}
-	text = sim_data_file(path, "database of customers", &err);
+	text = sim_data_file(path, "customer database", &err);
 	if (!text) {
 		snprintf(why, why_size, "%s", err.text);
 		return false;
@@ -74,22 +61,24 @@ static void *open_customers(void *arg, char *why, size_t why_size)
 	static const char sql[] =
 		"SELECT * FROM customer WHERE number = ?1 ORDER BY number LIMIT 1";
 	struct customers *c = calloc(1, sizeof(*c));
-	char path[PATH_MAX];
+	const char *file = arg;
+	struct sim_nearest near;
+	char path[SIM_APP_PATH];
 
 	if (!c)
 		abort();
-	if (!find(arg, path)) {
+	snprintf(path, sizeof(path), "%s", file);
+	if (!strpbrk(file, "/.") && !sim_app_bundled(file, ".sql", path, &near)) {
 		snprintf(why, why_size,
-			 "customers = \"%s\": there is no sim/applications/%s.sql here or above; "
-			 "give "
-			 "its path",
-			 (const char *)arg, (const char *)arg);
+			 "customers = \"%s\": there is no such bundled database (a file name must "
+			 "contain a dot or a slash)%s",
+			 file, sim_nearest_says(&near));
 	} else if (load(c, path, why, why_size)) {
 		sqlite3_busy_timeout(c->db, BUSY_MS);
 		if (sqlite3_prepare_v2(c->db, sql, -1, &c->by_number, NULL) == SQLITE_OK)
 			return c;
 		snprintf(why, why_size,
-			 "%s: %s; it needs a table or view customer with a column number", path,
+			 "%s: %s; it needs a table or view 'customer' with a column 'number'", path,
 			 sqlite3_errmsg(c->db));
 	}
 	close_customers(c);

@@ -98,8 +98,8 @@ static const struct cti_app callbacks = { .on_event = on_event };
 extern const struct sim_app_kind sim_ivr;
 const struct sim_app_kind sim_ivr = {
 	.name = "ivr",
-	.summary = "Asks callers for digits, looks them up, and routes them to agents, who see all "
-		   "of it.",
+	.summary = "Collect digits from callers, look up their customer records and route them to "
+		   "agents.",
 	.phones = "Agents may have any SCCP phone, and SIP phones of the models 7911, 7941, 7961, "
 		  "7970 and "
 		  "7971; over SIP by UDP they are shown no records. Callers may have any phone.",

@@ -138,7 +138,7 @@ static void draw_call(const struct terminal *t, const struct desk_call *c, int y
 		snprintf(time, sizeof(time), "%d:%02d", (int)(s / 60), (int)(s % 60));
 	put(y, 1, end, "%s", c->outgoing ? "to" : "from");
 	put(y, 6, 32, "%s", who(c->party, c->name, name, sizeof(name)));
-	put(y, 33, end, "%-17s %6s", sim_desk_call_text(c), time);
+	put(y, 33, end, "%-17s %6s", sim_desk_call_label(c), time);
 	if (t->desk->lines->next)
 		put(y, 59, end, "%s", c->line->dn);
 	if (t->call == c->call && y < LINES)
@@ -189,7 +189,7 @@ static void draw_list(const struct terminal *t, int y, int rows)
 	size_t first = at >= (size_t)rows ? at - (size_t)rows + 1 : 0;
 
 	if (!n)
-		put(y, 1, COLS, history ? "no calls yet" : "nobody by that name or number");
+		put(y, 1, COLS, history ? "no calls yet" : "no matches");
 	for (size_t i = first; i < n && i < first + (size_t)rows; i++, y++) {
 		if (history)
 			draw_past(&t->desk->past[i], y);
@@ -228,11 +228,11 @@ static void tell_keys(const struct terminal *t, char call[KEYS_TEXT], char line[
 		const struct desk_call *c = terminal_call(t, k->act);
 
 		if (c && sim_desk_may(c) & 1u << k->act)
-			n += (size_t)snprintf(call + n, KEYS_TEXT - n, "%s%c %s", n ? "  " : "",
-					      k->key,
-					      c->consult && k->act == DESK_TRANSFER ? "connect both"
-					      : c->consult && k->act == DESK_CONFERENCE ? "all talk"
-											: k->label);
+			n += (size_t)snprintf(
+				call + n, KEYS_TEXT - n, "%s%c %s", n ? "  " : "", k->key,
+				c->consult && k->act == DESK_TRANSFER	  ? "complete transfer"
+				: c->consult && k->act == DESK_CONFERENCE ? "complete conference"
+									  : k->label);
 	}
 	snprintf(line, KEYS_TEXT,
 		 "q quit  Tab lists  %s%sc call  / directory  g pickup  u unpark  v forward",
@@ -271,7 +271,7 @@ static void draw_asks(const struct terminal *t, int y)
 
 	put(y, 1, COLS, "%s%s %s", t->asks, strchr(t->asks, '?') ? "" : ":", t->typed);
 	end = getcurx(stdscr);
-	put(y, end + 3, COLS, "(Enter; Esc leaves it)");
+	put(y, end + 3, COLS, "(Enter confirms, Esc cancels)");
 	move(y, end);
 }
 
@@ -298,7 +298,7 @@ void screen_draw(const struct terminal *t)
 		snprintf(title, sizeof(title), "History");
 	if (said - list > 0) {
 		heading(list - 1, t->list != LIST_DIRECTORY ? title
-				  : t->desk->found_more	    ? "Directory   the first ones"
+				  : t->desk->found_more	    ? "Directory   first matches only"
 							    : "Directory");
 		draw_list(t, list, said - list);
 	}

@@ -35,7 +35,7 @@ const struct terminal_key terminal_keys[] = {
 	{ 't', "transfer", DESK_TRANSFER, "Transfer to" },
 	{ 'f', "conference", DESK_CONFERENCE, "Conference with" },
 	{ 'p', "park", DESK_PARK, NULL },
-	{ 's', "send on", DESK_REDIRECT, "Send on to" },
+	{ 's', "redirect", DESK_REDIRECT, "Redirect to" },
 	{ 'n', "note", DESK_NOTE, "Note" },
 	{ 'x', "hang up", DESK_HANGUP, NULL },
 	{ 0, NULL, DESK_ACTS, NULL },
@@ -274,9 +274,9 @@ static void on_key(int key)
 	} else if (key == 'g') {
 		command("pickup", NULL, 0);
 	} else if (key == 'v') {
-		ask("All calls go to (nothing: they come here)", "forward", "");
+		ask("Forward all calls to (empty: off)", "forward", "");
 	} else if (key == 'q') {
-		ask(screen.call ? "There are calls. Quit?" : "Quit?", "quit", "");
+		ask(screen.call ? "Calls are in progress. Quit?" : "Quit?", "quit", "");
 	} else {
 		on_call_key(key);
 	}

@@ -164,7 +164,7 @@ static json_t *read_body(const struct web_request *request)
 
 	if (!json_is_object(body)) {
 		json_decref(body);
-		web_say(request, 400, "That is no request of this page.");
+		web_say(request, 400, "The request must be a JSON object.");
 		return NULL;
 	}
 	return body;
@@ -371,7 +371,8 @@ static int open_server(struct sim_app *app, struct sdl_real *real)
 					   .body_max = BODY_MAX,
 					   .https = true },
 		    &err) < 0) {
-		fprintf(stderr, "%s: %s; see who has it with `ss -lntp`\n", config->name, err.text);
+		fprintf(stderr, "%s: %s; find the program that uses the port with `ss -lntp`\n",
+			config->name, err.text);
 		exit(SDL_EXIT_USAGE);
 	}
 	keep_certificate(s, sdl_real_run_dir(real), config->name);

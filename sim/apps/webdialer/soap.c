@@ -19,7 +19,7 @@ static const char wsdl[] =
 /* What a parameter of an operation is. */
 enum parameter { NONE, CREDENTIAL, DESTINATION, USER_PROFILE, USER };
 
-#define MISSING(what) "The " what " is missing; the service's WSDL has all parameters."
+#define MISSING(what) "The " what " is missing; the service's WSDL lists the parameters."
 static const char *const missing[] = {
 	[CREDENTIAL] = MISSING("Credential (userID, password)"),
 	[DESTINATION] = MISSING("destination"),
@@ -84,7 +84,7 @@ static const char *read_operation(const xmlNode *operation, struct soap_call *ca
 	while (o < SOAP_OPERATIONS && !is(operation, operations[o].name))
 		o++;
 	if (o == SOAP_OPERATIONS)
-		return "There is no such operation; the service's WSDL has them.";
+		return "There is no such operation; the service's WSDL lists them.";
 	call->operation = (enum soap_operation)o;
 	for (const enum parameter *p = operations[o].parameters; *p; p++) {
 		if (!parameter)
@@ -134,7 +134,7 @@ const char *soap_read(const char *body, size_t n, struct soap_call *call)
 	xmlDoc *doc = parse(body, n);
 	xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
 	xmlNode *part = is(root, "Envelope") ? first_element(root->children) : NULL;
-	const char *why = "That is no SOAP request.";
+	const char *why = "This is not a SOAP request.";
 
 	memset(call, 0, sizeof(*call));
 	while (part && !is(part, "Body"))

@@ -410,7 +410,7 @@ static const struct cti_app callbacks = { .on_event = on_event, .on_timer = on_t
 extern const struct sim_app_kind sim_webdialer;
 const struct sim_app_kind sim_webdialer = {
 	.name = "webdialer",
-	.summary = "Users of IP phones make and end calls from web pages and desktop programs.",
+	.summary = "Let users make and end calls on their phones from a web page or through SOAP.",
 	.phones = "Calls are made from SCCP phones, and from SIP phones of the models 7911, 7941, "
 		  "7961, "
 		  "7970 and 7971.",

@@ -18,7 +18,7 @@ async function ask(path, body) {
 			return { code: 8, text: await answer.text() };
 		return await answer.json();
 	} catch {
-		return { code: 6, text: "WebDialer does not answer now; please try again." };
+		return { code: 6, text: "WebDialer is not responding; please try again." };
 	}
 }
 
