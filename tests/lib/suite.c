@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/times.h>
+#include <unistd.h>
 
 #include "common/db/db.h"
 
@@ -168,6 +170,19 @@ static enum outcome outcome_of(TestResult **failures, int n)
 	return n ? SKIPPED : PASSED;
 }
 
+/* With REHOME_TEST_TIMES set, prints the processor and elapsed seconds of a case. */
+static void print_times(const char *case_name, clock_t began, const struct tms *before)
+{
+	double ticks = (double)sysconf(_SC_CLK_TCK);
+	struct tms now;
+	clock_t elapsed = times(&now) - began;
+	clock_t used = now.tms_cutime + now.tms_cstime - before->tms_cutime - before->tms_cstime;
+
+	if (getenv("REHOME_TEST_TIMES"))
+		printf("time %.2f %.2f %s\n", (double)used / ticks, (double)elapsed / ticks,
+		       case_name);
+}
+
 /* One Check runner per case, so that each result is on the screen before the next case starts. */
 static enum outcome run_case(const char *name, const struct suite_case *c)
 {
@@ -175,9 +190,12 @@ static enum outcome run_case(const char *name, const struct suite_case *c)
 	int failed;
 	TestResult **results;
 	enum outcome outcome;
+	struct tms before;
+	clock_t began = times(&before);
 
 	running = c;
 	srunner_run_all(runner, CK_SILENT);
+	print_times(c->name, began, &before);
 	failed = srunner_ntests_failed(runner);
 	results = srunner_failures(runner);
 	outcome = outcome_of(results, failed);
