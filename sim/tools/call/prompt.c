@@ -17,6 +17,7 @@
 #include "sim/host/run_dir.h"
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
+#include "sim/base/wrap.h"
 
 #define WORDS_MAX  12
 #define LOOK_MS	   30	/* records are looked at that often */
@@ -61,11 +62,14 @@ void sim_call_help(FILE *out)
 	struct sim_table *t = sim_table_new();
 
 	for (size_t i = 0; i < n; i++) {
-		char usage[300];
+		char usage[300], *options;
 
 		if (verbs[i].subject != SIM_ON_PHONE || !(verbs[i].where & SIM_COMMAND))
 			continue;
 		sim_verb_usage(&verbs[i], usage, sizeof(usage));
+		options = strstr(usage, " [--line");
+		if (options)
+			*options = '\0';
 		/* "phone NAME call NUMBER" is "call PHONE NUMBER" here. */
 		sim_table_row(t, "  %s PHONE%s\t%s", sim_hyphenated(verbs[i].name).text,
 			      usage + strlen("phone NAME ") + strlen(verbs[i].name), verbs[i].help);
@@ -74,10 +78,25 @@ void sim_call_help(FILE *out)
 	sim_table_row(t, "  who\tList the numbers and devices.");
 	sim_table_row(t, "  help, quit\tShow this help; leave the prompt without ending calls.");
 	fputs("PHONE and NUMBER can each be a directory number or a device name.\n"
+	      "Add --line N to choose a line of the phone (except with qrt).\n"
 	      "'drop' is an alias of 'hangup', and 'retrieve' of 'resume'.\n"
 	      "Cluster commands such as 'status' and 'kill ccm1' also work.\n",
 	      out);
 	sim_table_print(&t, out);
+}
+
+static void show_help(void)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		abort();
+	sim_call_help(out);
+	fclose(out);
+	sim_wrap_help(text);
+	free(text);
 }
 
 static void show_who(const struct prompt *p)
@@ -246,7 +265,7 @@ static void do_line(struct prompt *p, const char *line)
 	if (n && (!strcmp(words[0], "quit") || !strcmp(words[0], "exit")))
 		p->over = true;
 	else if (n && !strcmp(words[0], "help"))
-		sim_call_help(stdout);
+		show_help();
 	else if (n && !strcmp(words[0], "who"))
 		show_who(p);
 	else if (n)
