@@ -57,7 +57,8 @@ bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_
 	snprintf(below, sizeof(below), "sim/applications/%s%s", name, extension);
 	if (sim_place(path, SIM_APP_PATH, below, below + strlen("sim/")))
 		return true;
-	sim_nearest_begin(near, name);
+	sim_nearest_begin(near, "");
+	near->distance = 0; /* no "did you mean", which would break transcripts */
 	if (!sim_place(below, sizeof(below), "sim/applications", "applications") ||
 	    !(dir = opendir(below)))
 		return false;
@@ -87,10 +88,10 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 	if (!strchr(config, '/') && !(n > 4 && !strcmp(config + n - 4, ".lua")) &&
 	    !sim_app_bundled(config, ".lua", path, &near)) {
 		sim_blame(err, config,
-			  "config %s: there is no such bundled configuration (a file name must end "
-			  "in .lua or contain a slash)%s",
-			  config, sim_nearest_says(&near));
+			  "config %s: there is no sim/applications/%s.lua here or above, nor "
+			  "beside the programs; give its path%s",
+			  config, config, sim_nearest_says(&near));
 		return NULL;
 	}
-	return sim_data_file(path, "configuration file", err);
+	return sim_data_file(path, "file of an application", err);
 }

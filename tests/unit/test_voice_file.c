@@ -91,7 +91,7 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	says("autoattendant", "return { ports = { 'P1' } }", "route_point has to name a device");
 	says("autoattendant",
 	     BEGIN "menus = {\n w = { say = 'a',\n keys = { ['1'] = 'salse' } } } }",
-	     "desk.lua:3: menu w: 1: \"salse\" is not a number or a known action");
+	     "desk.lua:3: menu w: 1: \"salse\" is no menu");
 	says("autoattendant", BEGIN "menus = { w = { say = 'a', silence = 'operator' } } }",
 	     "there is no operator");
 	says("autoattendant", BEGIN "hours = { 'Mon-Fri 8-18' }, menus = { w = { say = 'a' } } }",
@@ -104,9 +104,8 @@ START_TEST(app_03_a_mistake_in_the_file_is_told_with_its_line)
 	     BEGIN "hours = { 'Mon 08:00-18:00' }, menus = { welcome = { say = 'a' } } }",
 	     "closed");
 	says("ivr", BEGIN "menus = { w = { say = 'a', collect = 'order' } } }",
-	     "collect requires next");
-	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }",
-	     "group sales is empty");
+	     "next says what follows");
+	says("ivr", BEGIN "agents = { sales = {} }, menus = { w = { say = 'a' } } }", "has nobody");
 }
 END_TEST
 
@@ -133,13 +132,15 @@ START_TEST(an_unknown_name_is_reported_with_the_valid_choices)
 		  "no such menu; valid choices: day" },
 		{ BEGIN "agents = { sales = { 'P' } }, menus = { w = { say = 'a', silence = "
 			"'salse' } } }",
-		  "valid choices: again, hang up, operator, sales, w; did you mean 'sales'?" },
+		  "valid choices: again, hang up, operator, sales, w" },
 	};
 	struct sdl_resource database;
 	char path[SIM_APP_PATH], why[300];
 
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		says("ivr", rows[i][0], rows[i][1]);
+		ck_assert_ptr_null(strstr(err.text, "did you mean")); /* would break transcripts */
+	}
 	ck_assert_ptr_null(sim_app_file_find("x", path, &err));
 	ck_assert_msg(strstr(err.text, "valid choices: front-desk, hotline") != NULL, "%s",
 		      err.text);

@@ -19,7 +19,7 @@ static const char *device(struct sim_data *d, const char *what, const char *name
 	if (!name || !*name)
 		data_stop(d, NULL, "%s has to name a device", what);
 	if (strlen(name) > CTI_DEVICE_MAX)
-		data_stop(d, name, "%s: a device name has at most %d characters", what,
+		data_stop(d, name, "%s: a device has a name of at most %d characters", what,
 			  CTI_DEVICE_MAX);
 	return name;
 }
@@ -36,7 +36,8 @@ static void read_counted(struct sim_data *d, struct voice_file *f, int count)
 	while (digits < n && digits < 9 && isdigit((unsigned char)first[n - digits - 1]))
 		digits++;
 	if (!digits)
-		data_stop(d, first, "ports: '%s' must end in a number to be used with count",
+		data_stop(d, first,
+			  "ports: '%s' does not end in a number, so it cannot be counted up",
 			  first);
 	f->ports_n = (size_t)count;
 	f->ports = sim_memory_alloc(d->memory, f->ports_n * sizeof(*f->ports));
@@ -57,8 +58,8 @@ static void read_ports(struct sim_data *d, struct voice_file *f)
 	lua_getfield(d->L, -1, "ports");
 	if (!lua_istable(d->L, -1) || !lua_rawlen(d->L, -1))
 		data_stop(d, "ports",
-			  "ports must list the CTI ports that serve callers: { \"CTIP_6001\", ... "
-			  "} or { \"CTIP_6001\", count = 4 }");
+			  "ports = { \"CTIP_6001\", ... } says at which CTI ports callers "
+			  "are served; { \"CTIP_6001\", count = 4 } counts them up");
 	count = data_number(d, "ports", "count", 0, 1, PORTS_MAX);
 	if (count) {
 		data_only(d, "ports", (const char *const[]){ "count", NULL }, 1);
@@ -146,9 +147,10 @@ static bool find_group(const struct voice_file *f, const char *name, size_t *ind
 	return false;
 }
 
-static void try_menus(struct sim_nearest *near, const struct voice_file *f, const char *name)
+static void try_menus(struct sim_nearest *near, const struct voice_file *f)
 {
-	sim_nearest_begin(near, name);
+	sim_nearest_begin(near, "");
+	near->distance = 0; /* no "did you mean", which would break transcripts */
 	for (size_t i = 0; i < f->menus_n; i++)
 		sim_nearest_try(near, f->menus[i].name);
 }
@@ -158,14 +160,17 @@ static _Noreturn void unknown_action(struct sim_data *d, const struct voice_file
 {
 	struct sim_nearest near;
 
-	try_menus(&near, f, text);
+	try_menus(&near, f);
 	for (size_t i = 0; i < f->groups_n; i++)
 		sim_nearest_try(&near, f->groups[i].name);
 	sim_nearest_try(&near, "again");
 	sim_nearest_try(&near, "hang up");
 	sim_nearest_try(&near, "operator");
-	data_stop(d, text, "%s: \"%s\" is not a number or a known action%s", what, text,
-		  sim_nearest_says(&near));
+	data_stop(d, text,
+		  "%s: \"%s\" is no menu%s, no number, and none of \"operator\", \"again\" and "
+		  "\"hang "
+		  "up\"%s",
+		  what, text, f->groups_n ? ", no group of agents" : "", sim_nearest_says(&near));
 }
 
 /* "again", "hang up", "operator", a number, the name of a menu or of a group of agents. */
@@ -185,7 +190,7 @@ static struct voice_action action_of(struct sim_data *d, const struct voice_file
 		a.number = f->operator;
 		if (!a.number)
 			data_stop(d, "operator",
-				  "%s: there is no operator; set operator = \"1001\"", what);
+				  "%s: there is no operator; say operator = \"1001\"", what);
 		return a;
 	}
 	if (*text && !text[strspn(text, "0123456789*#+")] && strlen(text) <= CTI_DN_MAX)
@@ -238,7 +243,8 @@ static void read_dial(struct sim_data *d, const char *what, struct voice_menu *m
 		if (!*m->dial[i] || m->dial[i][strspn(m->dial[i], "0123456789X")] ||
 		    strlen(m->dial[i]) > VOICE_TYPED_MAX)
 			data_stop(d, m->dial[i],
-				  "%s: dial takes patterns such as \"1XXX\" (X for any digit), not "
+				  "%s: dial lists what may be dialled as \"1XXX\", X for any "
+				  "digit, not "
 				  "\"%s\"",
 				  what, m->dial[i]);
 }
@@ -255,8 +261,7 @@ static void read_collect(struct sim_data *d, const struct voice_file *f, const c
 			  what);
 	m->digits = data_number(d, what, "digits", VOICE_TYPED_MAX, 1, VOICE_TYPED_MAX);
 	if (!data_text(d, what, "next"))
-		data_stop(d, "collect", "%s: collect requires next, the action after the digits",
-			  what);
+		data_stop(d, "collect", "%s: next says what follows the digits", what);
 	m->next = read_action(d, f, what, "next", "");
 }
 
@@ -276,7 +281,9 @@ static void read_menu(struct sim_data *d, struct voice_file *f, struct voice_men
 	lua_getfield(d->L, -1, "say");
 	if (lua_type(d->L, -1) != LUA_TSTRING || lua_rawlen(d->L, -1) > 500)
 		data_stop(d, m->name,
-			  "%s: say must be the prompt, a string of at most 500 characters", what);
+			  "%s: say = \"...\" is what the caller hears, 500 characters at "
+			  "most",
+			  what);
 	m->say = sim_memory_text(d->memory, lua_tostring(d->L, -1));
 	lua_pop(d->L, 1);
 	m->say_s = data_number(d, what, "seconds", 5, 0, 600);
@@ -297,8 +304,8 @@ static void read_menus(struct sim_data *d, struct voice_file *f, bool ivr)
 
 	if (!f->menus_n)
 		data_stop(d, "menus",
-			  "at least one menu is required: menus = { welcome = { say = \"...\", "
-			  "keys = { [\"1\"] = \"1003\" } } }");
+			  "menus = { welcome = { say = \"...\", keys = { [\"1\"] = \"1003\" } } "
+			  "} says what callers hear and may press");
 	f->menus = sim_memory_alloc(d->memory, f->menus_n * sizeof(*f->menus));
 	for (size_t i = 0; i < f->menus_n; i++)
 		f->menus[i].name = names[i];
@@ -322,7 +329,7 @@ static size_t menu_named(struct sim_data *d, const struct voice_file *f, const c
 	if (!find_menu(f, name, &index)) {
 		struct sim_nearest near;
 
-		try_menus(&near, f, name);
+		try_menus(&near, f);
 		data_stop(d, key, "%s = \"%s\": there is no such menu%s", key, name,
 			  sim_nearest_says(&near));
 	}
@@ -342,7 +349,7 @@ static void read_groups(struct sim_data *d, struct voice_file *f)
 		g->name = names[i];
 		g->phones = data_texts(d, "agents", names[i], &g->phones_n);
 		if (!g->phones_n)
-			data_stop(d, names[i], "agents: group %s is empty", names[i]);
+			data_stop(d, names[i], "agents: group %s has nobody", names[i]);
 		for (size_t k = 0; k < g->phones_n; k++)
 			device(d, "agents", g->phones[k]);
 	}
