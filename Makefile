@@ -56,6 +56,8 @@ PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html si
             sim/report/*.js)) \
             $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(call in_sim,*.html *.css *.js \
             *.svg *.wsdl) $(wildcard sim/tools/bench/*.lua)))
+# The pages that `rehome reference` prints.
+PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/%.md,topologies events codes parameters)))
 
 # One archive per folder; includes point one way: common <- sdl <- {callmanager, ctimanager} <- sim.
 SRC_common      := $(wildcard common/*/*.c)
@@ -185,6 +187,9 @@ $B/gen/%.inc: sim/report/% sim/report/embed.sed
 	@mkdir -p $(@D)
 	sed -f sim/report/embed.sed $< >$@
 $B/gen/page/%.inc: sim/% sim/report/embed.sed
+	@mkdir -p $(@D)
+	sed -f sim/report/embed.sed $< >$@
+$B/gen/page/docs/%.inc: docs/% sim/report/embed.sed
 	@mkdir -p $(@D)
 	sed -f sim/report/embed.sed $< >$@
 .PRECIOUS: $B/gen/%.pb-c.c $B/gen/%.pb-c.h
