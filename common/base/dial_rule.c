@@ -8,15 +8,15 @@ bool dial_rule_valid(const char *pattern, char *why, size_t size)
 	size_t n = strlen(pattern);
 
 	if (n == 0 || n > DIAL_PATTERN_MAX) {
-		snprintf(why, size, "a pattern has 1 to %d characters", DIAL_PATTERN_MAX);
+		snprintf(why, size, "a pattern must have 1 to %d characters", DIAL_PATTERN_MAX);
 		return false;
 	}
 	if (strspn(pattern, "0123456789#.*,") != n) {
-		snprintf(why, size, "a pattern has 0 to 9, #, and the signs . * and ,");
+		snprintf(why, size, "a pattern can contain only digits, '#', '.', '*' and ','");
 		return false;
 	}
 	if (pattern[0] == ',' || pattern[n - 1] == ',' || strstr(pattern, ",,")) {
-		snprintf(why, size, "the secondary dial tone comes between two keys");
+		snprintf(why, size, "a comma (secondary dial tone) must be between two keys");
 		return false;
 	}
 	return true;

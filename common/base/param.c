@@ -106,7 +106,7 @@ static int parse_text(struct param_set *set, enum param_id id, const char *text,
 	}
 	for (const char *s = text; *s; s++) {
 		if ((unsigned char)*s < ' ' || *s == 0x7f) {
-			snprintf(why, why_size, "%s holds a control character", defs[id].name);
+			snprintf(why, why_size, "%s contains a control character", defs[id].name);
 			return -1;
 		}
 	}
@@ -129,7 +129,7 @@ static int parse_bool(struct param_set *set, enum param_id id, const char *text,
 			}
 		}
 	}
-	snprintf(why, why_size, "%s is True or False, not '%.40s'", defs[id].name, text);
+	snprintf(why, why_size, "%s must be True or False, not '%.40s'", defs[id].name, text);
 	return -1;
 }
 
@@ -147,14 +147,15 @@ static int parse_number(struct param_set *set, enum param_id id, const char *tex
 	/* strtoll skips spaces and takes '+': a value is digits only, perhaps negative. */
 	if (end == text || *end || strspn(text, "-0123456789") != strlen(text)) {
 		snprintf(why, why_size,
-			 "%s is a whole number from %" PRId64 " to %" PRId64 "%s%s, not '%.40s'",
+			 "%s must be a whole number from %" PRId64 " to %" PRId64
+			 "%s%s, not '%.40s'",
 			 def->name, def->min, def->max, space, unit, text);
 		return -1;
 	}
 	if (errno == ERANGE || v < def->min || v > def->max) {
 		snprintf(why, why_size,
-			 "%s goes from %" PRId64 " to %" PRId64 "%s%s (default %" PRId64
-			 "); %.40s is outside",
+			 "%s must be from %" PRId64 " to %" PRId64 "%s%s (default %" PRId64
+			 "); %.40s is out of range",
 			 def->name, def->min, def->max, space, unit, def->value, text);
 		return -1;
 	}
@@ -233,7 +234,9 @@ static int read_line(struct param_set *set, char *line, char *why, size_t why_si
 	}
 	if (id != PARAM_IDS)
 		return param_set_parse(set, id, value, why, why_size);
-	snprintf(why, why_size, "there is no parameter '%.80s'", name ? name : line);
+	snprintf(why, why_size,
+		 "there is no parameter '%.80s'; 'rehome reference parameters' lists them",
+		 name ? name : line);
 	return -1;
 }
 

@@ -138,7 +138,8 @@ int db_forget_changes(struct db *db, struct db_error *err)
 {
 	static const struct db_fact none[DB_FACTS_MAX];
 
-	return db_exec(db, DB_S_FORGET, "") ? db_explain(db, err, "Forgetting changes", none) : 0;
+	return db_exec(db, DB_S_FORGET, "") ? db_explain(db, err, "Clearing the change log", none)
+					    : 0;
 }
 
 int64_t db_data_version(struct db *db)

@@ -38,7 +38,9 @@ static int find_number(struct db *db, const char *name, char pkid[DB_PKID], stru
 
 	length = slash ? (size_t)(slash - name) : strlen(name);
 	if (length >= sizeof(dn))
-		return db_error_set(err, DB_ENOTFOUND, "There is no number '%s'.", name);
+		return db_error_set(
+			err, DB_ENOTFOUND,
+			"There is no number '%s'; 'rehome admin list number' lists them.", name);
 	memcpy(dn, name, length);
 	dn[length] = 0;
 	rc = db_need_optional(db, DB_S_PARTITION_PKID, "partition", slash ? slash + 1 : NULL,
@@ -47,7 +49,9 @@ static int find_number(struct db *db, const char *name, char pkid[DB_PKID], stru
 		return rc;
 	stmt = db_bind(db, DB_S_NUMBER_PKID, "ss", dn, partition);
 	if (!db_row(stmt, &rc))
-		return db_error_set(err, DB_ENOTFOUND, "There is no number '%s'.", name);
+		return db_error_set(
+			err, DB_ENOTFOUND,
+			"There is no number '%s'; 'rehome admin list number' lists them.", name);
 	db_column(stmt, 0, pkid, DB_PKID);
 	sqlite3_reset(stmt);
 	return 0;

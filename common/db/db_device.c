@@ -46,8 +46,8 @@ static int find_references(struct db *db, const struct db_device_spec *spec,
 		return 0;
 	}
 	return db_error_set(err, DB_EINPUT,
-			    "Device '%s': there is no security profile for protocol "
-			    "%d over transport %d; SCCP goes over TCP or TLS.",
+			    "Device '%s': there is no security profile for protocol %d over "
+			    "transport %d; SCCP requires TCP or TLS.",
 			    spec->name, (int)spec->protocol, (int)spec->transport);
 }
 
@@ -61,14 +61,14 @@ static int check_device(struct db *db, const struct db_device_spec *spec, struct
 		return db_error_set(err, DB_EINPUT, "A device needs a name.");
 	stmt = db_bind(db, DB_S_MODEL_NAME, "i", spec->model);
 	if (!db_row(stmt, &rc))
-		return db_error_set(
-			err, DB_EINPUT,
-			"Device '%s': there is no model %d; table typemodel lists them.",
-			spec->name, spec->model);
+		return db_error_set(err, DB_EINPUT,
+				    "Device '%s': there is no model %d; 'rehome reference "
+				    "topologies' lists them.",
+				    spec->name, spec->model);
 	sqlite3_reset(stmt);
 	model = phone_model((uint32_t)spec->model);
 	if (model && spec->protocol == DB_PROTOCOL_SIP && !(model->protocols & PHONE_SIP))
-		return db_error_set(err, DB_EINPUT, "Device '%s': a %s does not speak SIP.",
+		return db_error_set(err, DB_EINPUT, "Device '%s': a %s does not support SIP.",
 				    spec->name, model->name);
 	if (spec->dial_rules && spec->protocol != DB_PROTOCOL_SIP)
 		return db_error_set(err, DB_EINPUT,
@@ -428,7 +428,7 @@ int db_add_pattern(struct db *db, const struct db_pattern_spec *spec, struct db_
 	int rc;
 
 	if (!spec->pattern || !*spec->pattern)
-		return db_error_set(err, DB_EINPUT, "A pattern needs its characters.");
+		return db_error_set(err, DB_EINPUT, "A pattern cannot be empty.");
 	if (spec->usage != DB_USAGE_ROUTE && spec->usage != DB_USAGE_TRANSLATION)
 		return db_error_set(err, DB_EINPUT,
 				    "Pattern '%s' is neither a route pattern (5) nor a translation "
@@ -468,7 +468,8 @@ static int find_forward(struct db *db, const char *dn, const char *partition, ch
 	}
 	if (rc)
 		return db_explain(db, err, "Reading a forward", facts);
-	return db_error_set(err, DB_ENOTFOUND, "There is no number '%s'.", dn);
+	return db_error_set(err, DB_ENOTFOUND,
+			    "There is no number '%s'; 'rehome admin list number' lists them.", dn);
 }
 
 int db_forward_all(struct db *db, const char *dn, const char *partition, char to[DB_DN],
@@ -530,7 +531,9 @@ int db_set_pickup_group(struct db *db, const char *dn, const char *partition, co
 	if (!rc && find_number(db, dn, partition_pkid, number))
 		rc = db_explain(db, err, "Setting a pickup group", facts);
 	if (!rc && !number[0])
-		rc = db_error_set(err, DB_ENOTFOUND, "There is no number '%s'.", dn);
+		rc = db_error_set(err, DB_ENOTFOUND,
+				  "There is no number '%s'; 'rehome admin list number' lists them.",
+				  dn);
 	db_pkid(db, pkid);
 	if (!rc &&
 	    (db_exec(db, DB_S_PICKUP_LEAVE, "s", number) ||

@@ -12,10 +12,10 @@ static int bad_rule(const char *name, const struct dial_rule *rule, struct db_er
 		return db_error_set(err, DB_EINPUT, "SIP dial rules '%s': pattern '%s': %s.", name,
 				    rule->pattern, why);
 	if (rule->timeout_s < -1 || rule->timeout_s > DIAL_TIMEOUT_MAX)
-		return db_error_set(err, DB_EINPUT,
-				    "SIP dial rules '%s': pattern '%s': a time-out is 0 to %d "
-				    "seconds.",
-				    name, rule->pattern, DIAL_TIMEOUT_MAX);
+		return db_error_set(
+			err, DB_EINPUT,
+			"SIP dial rules '%s': pattern '%s': the timeout must be 0 to %d seconds.",
+			name, rule->pattern, DIAL_TIMEOUT_MAX);
 	return 0;
 }
 

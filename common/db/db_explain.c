@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/db/db_wording.h"
+
 struct rule { /* see db_rule.def */
 	const char *key;
 	const char *reported;
@@ -112,7 +114,7 @@ static const struct cause causes[] = {
 	{ SQLITE_FULL, DB_EFULL, "there is no space left; nothing was changed; make room" },
 	{ SQLITE_READONLY, DB_EREADONLY, "the database is read-only" },
 	{ SQLITE_CANTOPEN, DB_EACCESS,
-	  "it cannot be opened; its folder must exist and be writable, for it holds the log too" },
+	  "it cannot be opened; its folder must exist and be writable for the write-ahead log" },
 	{ SQLITE_PERM, DB_EACCESS, "access is not permitted" },
 	{ SQLITE_NOTADB, DB_ENOTDB, "this is not a database" },
 	{ SQLITE_CORRUPT, DB_ECORRUPT, "the database is damaged; go back to a copy" },
@@ -120,6 +122,24 @@ static const struct cause causes[] = {
 	{ SQLITE_TOOBIG, DB_ELIMIT, "a value is too big" },
 	{ SQLITE_IOERR, DB_EIO, "the system failed to read or write the file" },
 };
+
+void db_use_released_wording(struct db *db)
+{
+	if (db)
+		db->released_wording = true;
+}
+
+static const char *wording(const struct db *db, const char *key, const char *current)
+{
+	static const char *const released[][2] = {
+#include "common/db/db_wording.def"
+	};
+
+	for (size_t i = 0; db->released_wording && i < sizeof(released) / sizeof(released[0]); i++)
+		if (!strcmp(released[i][0], key))
+			return released[i][1];
+	return current;
+}
 
 static int explain_constraint(struct db *db, struct db_error *err, const char *message,
 			      const struct db_fact facts[DB_FACTS_MAX])
@@ -129,14 +149,17 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 
 	if (rule) {
 		snprintf(err->key, sizeof(err->key), "%s", rule->key);
-		fill(err->text, sizeof(err->text) - 1, rule->sentence, facts);
+		fill(err->text, sizeof(err->text) - 1, wording(db, rule->key, rule->sentence),
+		     facts);
 		return DB_ECONSTRAINT;
 	}
 	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_FOREIGNKEY) {
 		snprintf(err->key, sizeof(err->key), "RH_REFERENCE");
-		snprintf(err->text + n, sizeof(err->text) - n,
-			 "rows refer to each other: what is in use cannot be removed, and what is "
-			 "referred to must exist; change the rows that refer to it first");
+		snprintf(err->text + n, sizeof(err->text) - n, "%s",
+			 wording(db, err->key,
+				 "foreign key violation: a row that is in use cannot be removed, "
+				 "and a referenced row must exist; change the referring rows "
+				 "first"));
 		return DB_EINUSE;
 	}
 	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_NOTNULL)

@@ -166,7 +166,7 @@ static int connect_file(struct db *db, const char *path, int flags, struct db_er
 
 int db_build(struct db **out, const struct db_schema *schema, struct db_error *err)
 {
-	struct db_query q = { db_new(), "Making the tables of a new database", err, 0 };
+	struct db_query q = { db_new(), "Creating the tables of a new database", err, 0 };
 
 	q.rc = connect_file(q.db, ":memory:", MEMORY_FLAGS, err);
 	if (!q.rc)
@@ -224,21 +224,21 @@ static int check_path(const char *path, enum db_mode mode, struct db_error *err)
 
 	if (stat(path, &st)) {
 		if (errno == ENOENT || errno == ENOTDIR)
-			return db_error_set(
-				err, DB_EMISSING,
-				"There is no database '%s'; `rehome admin create FILE` makes one.",
-				path);
+			return db_error_set(err, DB_EMISSING,
+					    "There is no database '%s'; `rehome admin create FILE` "
+					    "creates one.",
+					    path);
 		return db_error_set(err, DB_EACCESS, "Database '%s': %s.", path, strerror(errno));
 	}
 	if (!S_ISREG(st.st_mode))
 		return db_error_set(err, DB_ENOTDB, "'%s' is not a database: it is not a file.",
 				    path);
 	if (access(path, R_OK))
-		return db_error_set(err, DB_EACCESS, "Database '%s' may not be read: %s.", path,
+		return db_error_set(err, DB_EACCESS, "Database '%s' cannot be read: %s.", path,
 				    strerror(errno));
 	if (mode == DB_READ_WRITE && access(path, W_OK))
 		return db_error_set(err, errno == EROFS ? DB_EREADONLY : DB_EACCESS,
-				    "Database '%s' may not be written: %s.", path, strerror(errno));
+				    "Database '%s' cannot be written: %s.", path, strerror(errno));
 	return 0;
 }
 
@@ -444,8 +444,7 @@ int db_copy_to(struct db *db, const char *path, struct db_error *err)
 
 	if (access(path, F_OK) == 0)
 		return db_error_set(err, DB_EEXISTS,
-				    "'%s' is there already; remove it or choose another path.",
-				    path);
+				    "'%s' already exists; remove it or choose another path.", path);
 	snprintf(doing, sizeof(doing), "Copying the database to '%.200s'", path);
 	rc = sqlite3_prepare_v2(db->sq, "VACUUM INTO ?1", -1, &stmt, NULL);
 	if (!rc)
@@ -509,7 +508,7 @@ static int copy_fresh(struct db *db, const char *path, struct db_error *err)
 		sqlite3_backup_step(copying, -1);
 	/* What went wrong is the connection's last error from here on. */
 	if (!copying || sqlite3_backup_finish(copying)) {
-		snprintf(doing, sizeof(doing), "Making database '%.200s'", path);
+		snprintf(doing, sizeof(doing), "Creating database '%.200s'", path);
 		rc = db_explain(db, err, doing, none);
 	}
 	db_close(&source);
@@ -525,8 +524,7 @@ int db_create(struct db **out, const char *path, struct db_error *err)
 	fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
 	if (fd < 0 && errno == EEXIST)
 		return db_error_set(err, DB_EEXISTS,
-				    "'%s' is there already; remove it or choose another path.",
-				    path);
+				    "'%s' already exists; remove it or choose another path.", path);
 	if (fd >= 0)
 		close(fd);
 	db = db_new();

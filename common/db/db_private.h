@@ -19,9 +19,10 @@ struct db {
 	sqlite3_stmt *stmts[DB_S_COUNT]; /* prepared at first use */
 	struct prng prng;		 /* of pkids */
 	bool seeded;
-	bool own_transaction; /* the running writer began it */
-	unsigned broken;      /* see db_break */
-	bool bulk;	      /* between db_begin and db_commit or db_rollback */
+	bool own_transaction;  /* the running writer began it */
+	unsigned broken;       /* see db_break */
+	bool bulk;	       /* between db_begin and db_commit or db_rollback */
+	bool released_wording; /* see db_wording.h */
 };
 
 /* Binds one letter per argument: s text ("" and NULL become NULL), t text as it is, i int,

@@ -112,6 +112,28 @@ bool db_column_flag(sqlite3_stmt *stmt, int column)
 	return text && text[0] == 't';
 }
 
+static const char *listing_command(const char *kind)
+{
+	static const char *const commands[][2] = {
+		{ "CallManager group", "admin list group" },
+		{ "calling search space", "admin list searchspace" },
+		{ "device", "admin list device" },
+		{ "device pool", "admin list devicepool" },
+		{ "end user", "admin list enduser" },
+		{ "node", "admin list node" },
+		{ "partition", "admin list partition" },
+		{ "pickup group", "admin list pickupgroup" },
+		{ "set of SIP dial rules", "admin list dialrules" },
+		{ "user", "admin list enduser' or 'rehome admin list applicationuser" },
+		{ "user group", "admin list usergroup" },
+	};
+
+	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++)
+		if (!strcmp(commands[i][0], kind))
+			return commands[i][1];
+	return "reference topologies";
+}
+
 int db_need(struct db *db, enum db_stmt id, const char *kind, const char *name, char pkid[DB_PKID],
 	    struct db_error *err)
 {
@@ -130,8 +152,14 @@ int db_need(struct db *db, enum db_stmt id, const char *kind, const char *name, 
 	}
 	if (rc)
 		return db_explain(db, err, "Looking up a name", none);
-	return db_error_set(err, DB_ENOTFOUND,
-			    "There is no %s '%s'; add it first, or correct the name.", kind, name);
+	if (db->released_wording)
+		return db_error_set(err, DB_ENOTFOUND,
+				    "There is no %s '%s'; add it first, or correct the name.", kind,
+				    name);
+	return db_error_set(
+		err, DB_ENOTFOUND,
+		"There is no %s '%s'; add it first, or correct the name ('rehome %s' lists them).",
+		kind, name, listing_command(kind));
 }
 
 int db_need_optional(struct db *db, enum db_stmt id, const char *kind, const char *name,

@@ -220,7 +220,8 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 		applied.n--;
 	if (application != DB_APPLICATION_ID) {
 		q->rc = db_error_set(q->err, DB_ENOTDB,
-				     "'%s' is an SQLite database, but not one of Rehome.", path);
+				     "'%s' is an SQLite database, but not a Rehome database.",
+				     path);
 	} else if (version < oldest || version > latest) {
 		q->rc = db_error_set(
 			q->err, DB_EVERSION,
@@ -242,7 +243,7 @@ int db_check_pages(struct db *db, struct db_error *err)
 	/* Reports about pages begin with "***"; those about rows do not stop a cluster. */
 	if (!q.rc && result && *result == '*')
 		q.rc = db_error_set(err, DB_ECORRUPT,
-				    "The database is damaged; go back to a copy.");
+				    "The database is damaged; restore it from a backup.");
 	sqlite3_free(result);
 	return q.rc;
 }

@@ -102,10 +102,9 @@ static int sql_error(struct run *run, struct db_error *err)
 	int rc = sqlite3_errcode(run->sq);
 
 	if (rc == SQLITE_AUTH)
-		return db_error_set(
-			err, DB_ESQL,
-			"`run sql` reads and changes rows; it changes neither tables nor "
-			"settings, nor opens other files.");
+		return db_error_set(err, DB_ESQL,
+				    "`run sql` reads and changes rows; it changes neither tables "
+				    "nor settings, nor opens other files.");
 	if (rc != SQLITE_ERROR && rc != SQLITE_MISMATCH && rc != SQLITE_RANGE)
 		return db_last_error(run->db, "", err);
 	if ((name = after(message, "no such table: ")))
@@ -298,9 +297,9 @@ static int select_rows(struct run *run, sqlite3_stmt *stmt, struct db_error *err
 		}
 	}
 	if (!fits)
-		rc = db_error_set(err, DB_ELIMIT,
-				  "The result is larger than 64 MiB; ask for fewer rows "
-				  "or columns.");
+		rc = db_error_set(
+			err, DB_ELIMIT,
+			"The result is larger than 64 MiB; ask for fewer rows or columns.");
 	else if (rc != SQLITE_DONE)
 		rc = sql_error(run, err);
 	else
@@ -355,12 +354,12 @@ static int run_translated(struct run *run, const char *sql, struct db_error *err
 		rc = db_error_set(err, DB_ESQL, "The statement is empty.");
 	else if (!only_blank(run, tail))
 		rc = db_error_set(err, DB_ESQL,
-				  "One statement at a time; what follows the semicolon was "
-				  "not run, nor was the rest.");
+				  "One statement at a time; what follows the semicolon was not "
+				  "run, nor was the rest.");
 	else if (sqlite3_bind_parameter_count(stmt))
 		rc = db_error_set(err, DB_ESQL,
-				  "A syntax error has occurred. (A statement typed here has "
-				  "no parameters to fill.)");
+				  "A syntax error has occurred. (A statement typed here has no "
+				  "parameters to fill.)");
 	else if (sqlite3_column_count(stmt))
 		rc = select_rows(run, stmt, err);
 	else

@@ -119,7 +119,7 @@ static bool show(const struct checklist *c, FILE *out)
 	struct sim_table *t = sim_table_new();
 	bool missing = false;
 
-	sim_table_row(t, "CLAUSE\tSTEP\tSTATE\tWHAT TO DO");
+	sim_table_row(t, "REQUIREMENT\tSTEP\tSTATE\tDETAILS");
 	for (int step = 1; step <= 9; step++)
 		for (size_t i = 0; i < c->lines_n; i++) {
 			const struct check_line *l = &c->lines[i];
@@ -162,7 +162,9 @@ int work_checklist(struct work *w, struct db_error *e)
 	int rc;
 
 	if (w->words_n != 1)
-		return db_error_set(e, DB_EINPUT, "Whose application? checklist USER.");
+		return db_error_set(
+			e, DB_EINPUT,
+			"checklist needs the application's user: rehome admin checklist USER.");
 	c = calloc(1, sizeof(*c));
 	if (!c)
 		abort();

@@ -81,21 +81,19 @@ static void check_list(struct checklist *c, const char *list)
 			serving++;
 		else
 			check_say(c, 8, known ? CHECK_NOTE : CHECK_MISSING,
-				  known ? "the application's list names %s, where Cisco CTIManager "
-					  "is not "
+				  known ? "the application lists %s, where Cisco CTIManager is not "
 					  "activated"
-					: "the application's list names %s, and there is no such "
-					  "node",
+					: "the application lists %s, but there is no such node; "
+					  "'rehome admin list node' lists them",
 				  name);
 	}
 	if (!serving)
 		check_say(c, 8, CHECK_MISSING,
-			  "no CTIManager of the application's list (%s) is activated", list);
+			  "none of the application's CTIManagers (%s) is activated", list);
 	else if (serving == 1)
 		check_say(c, 8, CHECK_NOTE,
-			  "the application's list has one CTIManager that runs: when that fails, "
-			  "it is "
-			  "without service; give it another");
+			  "the application lists only one activated CTIManager and cannot fail "
+			  "over; add a second one");
 	if (!check_said(c, 8))
 		check_say(c, 8, CHECK_OK, "the application's CTIManagers are %s", list);
 }
@@ -104,11 +102,12 @@ static void check_run(struct checklist *c, const struct running *r)
 {
 	if (!*c->w->dir)
 		check_say(c, 9, CHECK_NOTE,
-			  "the cluster is stopped; once it runs, start the application and look "
-			  "again");
+			  "the cluster is stopped; start it and the application, then run the "
+			  "checklist again");
 	else if (!*r->name && *r->provider)
-		check_say(c, 9, CHECK_OK, "an application of %s has its provider open at %s",
-			  c->user, r->provider);
+		check_say(c, 9, CHECK_OK,
+			  "an application running as %s has its provider open at %s", c->user,
+			  r->provider);
 	else if (!*r->name)
 		check_say(c, 9, CHECK_MISSING,
 			  "no application runs as %s; rehome start-app NAME --user %s", c->user,
@@ -118,8 +117,8 @@ static void check_run(struct checklist *c, const struct running *r)
 			  r->state, r->name);
 	else if (!strcmp(r->provider, "-"))
 		check_say(c, 9, CHECK_MISSING,
-			  "application %s runs, but has no provider open; when the steps above are "
-			  "complete, restart it: rehome term app:%s, rehome start app:%s",
+			  "application %s is running but has no provider open; complete the steps "
+			  "above, then restart it: rehome term app:%s, rehome start app:%s",
 			  r->name, r->name, r->name);
 	else
 		check_say(c, 9, CHECK_OK, "application %s has its provider open at %s", r->name,
@@ -142,8 +141,8 @@ int check_application(struct checklist *c, struct db_error *e)
 		check_list(c, list);
 	else
 		check_say(c, 8, *c->w->dir && !*r.provider ? CHECK_MISSING : CHECK_NOTE,
-			  "give the application a list of CTIManagers, and say it here to have it "
-			  "checked: --ctimanagers A,B");
+			  "configure the application with a list of CTIManagers; to check the "
+			  "list, pass --ctimanagers A,B");
 	check_run(c, &r);
 	return 0;
 }

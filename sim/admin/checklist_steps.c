@@ -16,13 +16,11 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 	const int64_t accept = seconds(c, PARAM_NEW_CALL_ACCEPT_TIMER);
 
 	if (accept < dead_s)
-		check_say(
-			c, 1, CHECK_NOTE,
-			"CTI New Call Accept Timer (%lld s) is shorter than two heartbeat "
-			"intervals "
-			"(%lld s): calls offered to an application that has died go to forward no "
-			"answer, not to forward on failure",
-			(long long)accept, (long long)dead_s);
+		check_say(c, 1, CHECK_NOTE,
+			  "CTI New Call Accept Timer (%lld s) is shorter than two heartbeat "
+			  "intervals (%lld s): calls offered to a failed application use forward "
+			  "no answer instead of forward on failure",
+			  (long long)accept, (long long)dead_s);
 	for (size_t i = 0; i < c->devices_n; i++)
 		for (size_t k = 0; k < c->devices[i].n_lines; k++) {
 			const struct db_line *l = &c->devices[i].lines[k];
@@ -31,14 +29,12 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 					       : seconds(c, PARAM_FORWARD_NO_ANSWER_TIMER);
 
 			if (*l->forwards.cfof && ring < dead_s)
-				check_say(
-					c, 1, CHECK_NOTE,
-					"%s rings %lld s, less than two heartbeat intervals (%lld "
-					"s): its forward on failure is seldom reached; rehome "
-					"admin "
-					"change line %s %d --cfnaduration %lld",
-					l->dn, (long long)ring, (long long)dead_s,
-					c->devices[i].name, l->index, (long long)dead_s + 1);
+				check_say(c, 1, CHECK_NOTE,
+					  "%s rings for %lld s, less than two heartbeat intervals "
+					  "(%lld s), so forward on failure rarely applies; rehome "
+					  "admin change line %s %d --cfnaduration %lld",
+					  l->dn, (long long)ring, (long long)dead_s,
+					  c->devices[i].name, l->index, (long long)dead_s + 1);
 		}
 }
 
@@ -57,20 +53,18 @@ void check_parameters(struct checklist *c)
 			  "Interval' --paramvalue 5",
 			  (long long)least, (long long)most);
 	if (seconds(c, PARAM_H225_TCP_TIMER) <= seconds(c, PARAM_NEW_CALL_ACCEPT_TIMER))
-		check_say(
-			c, 1, CHECK_NOTE,
-			"CTI New Call Accept Timer is not below the H225 TCP Timer: gateways give "
-			"up before the application has to answer");
+		check_say(c, 1, CHECK_NOTE,
+			  "CTI New Call Accept Timer is not below the H225 TCP Timer: gateways can "
+			  "time out before the application answers");
 	if ((int64_t)c->devices_n > seconds(c, PARAM_MAX_DEVICES_PER_PROVIDER))
-		check_say(
-			c, 1, CHECK_NOTE,
-			"%zu Controlled Devices are more than Maximum Devices Per Provider (%lld): "
-			"an alarm will be raised",
-			c->devices_n, (long long)seconds(c, PARAM_MAX_DEVICES_PER_PROVIDER));
+		check_say(c, 1, CHECK_NOTE,
+			  "%zu Controlled Devices exceed Maximum Devices Per Provider (%lld): an "
+			  "alarm will be raised",
+			  c->devices_n, (long long)seconds(c, PARAM_MAX_DEVICES_PER_PROVIDER));
 	heartbeat = heartbeat < least ? least : heartbeat > most ? most : heartbeat;
 	check_ringing(c, 2 * heartbeat);
 	if (!check_said(c, 1))
-		check_say(c, 1, CHECK_OK, "service parameters fit together");
+		check_say(c, 1, CHECK_OK, "service parameters are consistent");
 }
 
 static bool is_super(const struct checklist *c)
@@ -101,7 +95,7 @@ void check_devices(struct checklist *c)
 
 		if (!d->allow_cti)
 			check_say(c, 2, CHECK_MISSING,
-				  "%s may not be controlled; rehome admin change %s %s "
+				  "%s does not allow CTI control; rehome admin change %s %s "
 				  "--allowcticontrolflag t",
 				  d->name, kind_of(d), d->name);
 		if (d->protocol == DB_PROTOCOL_SIP && (!m || !m->cti_over_sip))
@@ -113,7 +107,8 @@ void check_devices(struct checklist *c)
 	}
 	if (!check_said(c, 2))
 		check_say(c, 2, CHECK_OK, "%zu device%s can be controlled%s", c->devices_n,
-			  c->devices_n == 1 ? "" : "s", is_super(c) ? ", and all others" : "");
+			  c->devices_n == 1 ? "" : "s",
+			  is_super(c) ? ", as can all other devices" : "");
 }
 
 void check_numbers(struct checklist *c)
@@ -129,17 +124,17 @@ void check_numbers(struct checklist *c)
 				  d->name, d->name);
 		for (size_t k = 0; k < d->n_lines; k++, lines++)
 			if (!d->lines[k].allow_cti)
-				check_say(
-					c, 3, CHECK_MISSING,
-					"%s of %s may not be controlled; rehome admin change line "
-					"%s %d --allowcticontrolflag t",
-					d->lines[k].dn, d->name, d->name, d->lines[k].index);
+				check_say(c, 3, CHECK_MISSING,
+					  "%s on %s does not allow CTI control; rehome admin "
+					  "change line %s %d --allowcticontrolflag t",
+					  d->lines[k].dn, d->name, d->name, d->lines[k].index);
 	}
 	if (!check_said(c, 3) && lines)
 		check_say(c, 3, CHECK_OK, "%zu line%s", lines, lines == 1 ? "" : "s");
 	else if (!check_said(c, 3))
 		check_say(c, 3, is_super(c) ? CHECK_OK : CHECK_MISSING,
-			  is_super(c) ? "those of all devices" : "no device, so no number");
+			  is_super(c) ? "the lines of all devices"
+				      : "there are no devices whose numbers could be checked");
 }
 
 static const struct db_node *node_of(const struct checklist *c, int id)
@@ -170,8 +165,8 @@ static void check_group(struct checklist *c, const struct db_device *d)
 			  d->device_pool, g->name, g->name);
 	else if (serving == 1)
 		check_say(c, 4, CHECK_NOTE,
-			  "CallManager group %s has one member: when it fails, no other takes its "
-			  "devices",
+			  "CallManager group %s has only one active member, so its devices cannot "
+			  "fail over",
 			  g->name);
 }
 
@@ -188,8 +183,8 @@ void check_groups(struct checklist *c)
 	if (!check_said(c, 4))
 		check_say(c, 4, c->devices_n || is_super(c) ? CHECK_OK : CHECK_MISSING,
 			  c->devices_n || is_super(c)
-				  ? "each device has CallManagers to register at"
-				  : "no device, so no device pool");
+				  ? "every device has a CallManager to register with"
+				  : "there are no devices whose pools could be checked");
 }
 
 void check_user(struct checklist *c)
@@ -210,7 +205,7 @@ void check_user(struct checklist *c)
 			  "%s controls no device; rehome admin add controlled %s DEVICE", c->user,
 			  c->user);
 	if (!check_said(c, 5))
-		check_say(c, 5, CHECK_OK, "%s %s has a password and its Controlled Devices",
+		check_say(c, 5, CHECK_OK, "%s %s has a password and Controlled Devices",
 			  c->u.application ? "application user" : "end user", c->user);
 }
 
@@ -218,14 +213,13 @@ void check_user_groups(struct checklist *c)
 {
 	if (!(c->u.groups & DB_GROUP_CTI_ENABLED))
 		check_say(c, 6, CHECK_MISSING,
-			  "no provider is opened for %s; rehome admin add membership %s '%s'",
-			  c->user, c->user, db_group_name(DB_GROUP_CTI_ENABLED));
+			  "%s cannot open a provider; rehome admin add membership %s '%s'", c->user,
+			  c->user, db_group_name(DB_GROUP_CTI_ENABLED));
 	if (is_super(c) && !(c->u.groups & DB_GROUP_SECURE_CONNECTION))
-		check_say(
-			c, 6, CHECK_NOTE,
-			"%s controls all devices over a connection in the clear; rehome admin add "
-			"membership %s '%s'",
-			c->user, c->user, db_group_name(DB_GROUP_SECURE_CONNECTION));
+		check_say(c, 6, CHECK_NOTE,
+			  "%s can control all devices over an unencrypted connection; rehome admin "
+			  "add membership %s '%s'",
+			  c->user, c->user, db_group_name(DB_GROUP_SECURE_CONNECTION));
 	if (!check_said(c, 6))
 		check_say(c, 6, CHECK_OK, "%s is in %s", c->user,
 			  db_group_name(DB_GROUP_CTI_ENABLED));
@@ -249,8 +243,9 @@ void check_services(struct checklist *c)
 			  "ctimanager "
 			  "--isactive t");
 	if (ctimanagers == 1)
-		check_say(c, 7, CHECK_NOTE,
-			  "one node runs Cisco CTIManager: there is no backup for applications");
+		check_say(
+			c, 7, CHECK_NOTE,
+			"only one node runs Cisco CTIManager: there is no backup for applications");
 	if (!check_said(c, 7))
 		check_say(c, 7, CHECK_OK,
 			  "Cisco CTIManager runs on %d nodes, Cisco CallManager on %d", ctimanagers,

@@ -20,8 +20,8 @@ static int add_rule(struct admin *a, const struct admin_object *o, char *rule, i
 		timeout[strcspn(timeout, " ")] = '\0';
 		if (*timeout && strspn(timeout, "0123456789") != strlen(timeout))
 			return db_error_set(err, DB_EINPUT,
-					    "Dial rule '%s': '%s' is no number of seconds.", rule,
-					    timeout);
+					    "Dial rule '%s': '%s' is not a number of seconds.",
+					    rule, timeout);
 		texts[3] = *timeout ? timeout : NULL;
 	}
 	snprintf(order, sizeof(order), "%d", place);

@@ -3,58 +3,98 @@
 
 #include "sim/admin/admin.h"
 #include "sim/admin/work.h"
-#include "sim/base/table.h"
 
 static const char *const types[] = {
-	[ADMIN_TEXT] = "text",	 [ADMIN_WHOLE] = "number", [ADMIN_FLAG] = "t|f",
-	[ADMIN_REFERS] = "name", [ADMIN_LIST] = "a,b,...", [ADMIN_SECRET] = "text",
-	[ADMIN_SHOWN] = "shown",
+	[ADMIN_TEXT] = "TEXT",	       [ADMIN_WHOLE] = "NUMBER", [ADMIN_FLAG] = "t|f",
+	[ADMIN_REFERS] = "NAME",       [ADMIN_LIST] = "A,B,...", [ADMIN_SECRET] = "TEXT",
+	[ADMIN_SHOWN] = "(read-only)",
 };
+
+#define TERM_WIDTH 32
+
+/* Prints the left column of a row. The description of a long term goes on the next line. */
+static void term(FILE *out, const char *prefix, const char *name, const char *arguments)
+{
+	int n = fprintf(out, "  %s%s %s", prefix, name, arguments);
+
+	if (n > TERM_WIDTH) {
+		fputc('\n', out);
+		n = 0;
+	}
+	fprintf(out, "%*s", TERM_WIDTH + 2 - n, "");
+}
+
+static void help_of_column(const struct admin_column *c, FILE *out)
+{
+	bool is_short = !strncmp(c->name, "fk", 2) || !strncmp(c->name, "tk", 2);
+	char name[64];
+
+	snprintf(name, sizeof(name), "%s", c->name + (is_short ? 2 : 0));
+	for (char *at = name; (at = strchr(at, '_'));)
+		*at = '-';
+	term(out, c->type == ADMIN_SHOWN ? "" : "--", name, types[c->type]);
+	fprintf(out, "%s%s%s%s\n", c->help, c->preset ? "; default: " : "",
+		c->preset ? c->preset : "",
+		(c->how & (ADMIN_FIXED | ADMIN_KEY)) == ADMIN_FIXED ? "; cannot be changed later"
+								    : "");
+}
 
 static void help_of_kind(const struct admin_kind *kind, FILE *out)
 {
-	struct sim_table *t = sim_table_new();
 	char key[200];
 
+	fprintf(out, "%s: %s\n\n", kind->title, kind->help);
+	admin_key_usage(kind, false, key, sizeof(key));
+	fprintf(out, "usage: rehome admin show%s %s %s\n",
+		kind->can & ADMIN_CAN_REMOVE ? "|remove" : "", kind->name, key);
+	if (kind->can & ADMIN_CAN_CHANGE)
+		fprintf(out, "       rehome admin change %s %s --COLUMN VALUE...\n", kind->name,
+			key);
 	admin_key_usage(kind, true, key, sizeof(key));
-	fprintf(out, "%s: %s\n\nusage: rehome admin add|show|change|remove ... %s %s\n\n",
-		kind->title, kind->help, kind->name, key);
-	for (size_t i = 0; kind->columns[i].name; i++) {
-		const struct admin_column *c = &kind->columns[i];
-		bool is_short = !strncmp(c->name, "fk", 2) || !strncmp(c->name, "tk", 2);
+	if (kind->can & ADMIN_CAN_ADD)
+		fprintf(out, "       rehome admin add %s %s [--COLUMN VALUE]...\n", kind->name,
+			key);
+	fputs("\nColumns:\n", out);
+	for (const struct admin_column *c = kind->columns; c->name; c++)
+		help_of_column(c, out);
+	fputs("\n'rehome admin --help' lists the other operations and options.\n", out);
+}
 
-		sim_table_row(t, "  --%s\t%s\t%s%s%s", c->name + (is_short ? 2 : 0), types[c->type],
-			      c->help, c->preset ? "; preset: " : "", c->preset ? c->preset : "");
+static void overview(FILE *out)
+{
+	const struct admin_kind *kind;
+
+	fputs("usage: rehome admin OPERATION ... [--cluster NAME | --database FILE] [--json]\n\n"
+	      "Configure a running cluster or a database file.\n\nOperations:\n",
+	      out);
+	for (const struct work_operation *o = work_operations; o->name; o++) {
+		term(out, "", o->name, o->usage);
+		fprintf(out, "%s\n", o->help);
 	}
-	sim_table_print(&t, out);
+	fputs("\nOptions:\n", out);
+	for (const struct work_option *o = work_options; o->name; o++) {
+		term(out, "--", o->name, o->value ? o->value : "");
+		fprintf(out, "%s\n", o->help);
+	}
+	fputs("\nObject types and their keys ('rehome admin add TYPE --help' lists the columns):\n",
+	      out);
+	for (size_t i = 0; (kind = admin_kind_at(i)); i++) {
+		char key[200];
+
+		admin_key_usage(kind, false, key, sizeof(key));
+		term(out, "", kind->name, key);
+		fprintf(out, "%s\n", kind->help);
+	}
 }
 
 void sim_admin_help(const char *const *words, size_t n, FILE *out)
 {
-	struct sim_table *t;
+	const struct admin_kind *kind = NULL;
 
-	for (size_t i = 0; i < n; i++)
-		if (admin_kind(words[i])) {
-			help_of_kind(admin_kind(words[i]), out);
-			return;
-		}
-	fputs("usage: rehome admin OPERATION ... [--cluster NAME | --database FILE] [--json]\n\n"
-	      "Works on the database of a running cluster, or of a stopped one (--database FILE).\n"
-	      "\n",
-	      out);
-	t = sim_table_new();
-	for (size_t i = 0; work_operations[i].name; i++)
-		sim_table_row(t, "  %s %s\t%s", work_operations[i].name, work_operations[i].usage,
-			      work_operations[i].help);
-	sim_table_print(&t, out);
-	fputs("\nKinds of objects ('rehome admin add KIND --help' shows the columns):\n", out);
-	t = sim_table_new();
-	for (size_t i = 0; admin_kind_at(i); i++) {
-		char key[200];
-
-		admin_key_usage(admin_kind_at(i), false, key, sizeof(key));
-		sim_table_row(t, "  %s %s\t%s", admin_kind_at(i)->name, key,
-			      admin_kind_at(i)->help);
-	}
-	sim_table_print(&t, out);
+	for (size_t i = 0; i < n && !kind; i++)
+		kind = admin_kind(words[i]);
+	if (kind)
+		help_of_kind(kind, out);
+	else
+		overview(out);
 }

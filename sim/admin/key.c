@@ -61,15 +61,15 @@ int admin_key_directory(const struct admin *a, struct db_error *err)
 {
 	return *a->keys ? 0
 			: db_error_set(err, DB_EINPUT,
-				       "Where are the keys? A running cluster has them; --keys DIR "
-				       "names the directory of one that is stopped.");
+				       "The cluster is not running, so specify its key directory "
+				       "with --keys DIR.");
 }
 
 /* Programs look whose connections are to end. */
 static int done(struct admin *a, int rc, const char *why, struct db_error *err)
 {
 	a->keys_changed = !rc;
-	return rc ? db_error_set(err, DB_EINPUT, "No: %s.", why) : 0;
+	return rc ? db_error_set(err, DB_EINPUT, "Cannot update the keys: %s.", why) : 0;
 }
 
 /* ---- users --------------------------------------------------------------------------- */
@@ -86,8 +86,8 @@ static int user_exists(struct admin *a, const char *user, struct db_error *err)
 	if (rc || *found)
 		return rc;
 	return db_error_set(err, DB_ENOTFOUND,
-			    "There is no user '%s', so nobody could log in with that key; add the "
-			    "user first.",
+			    "There is no user '%s'; add the user first, or see 'rehome admin list "
+			    "enduser' and 'rehome admin list applicationuser'.",
 			    user);
 }
 
@@ -99,8 +99,8 @@ static int make(struct admin *a, const char *user, const char *file, struct db_e
 
 	if (!file || !*file)
 		return db_error_set(err, DB_EINPUT,
-				    "Where is the key of '%s' to be written? --file names a new "
-				    "file, which the application gets.",
+				    "The key of '%s' needs an output file; specify a new file with "
+				    "--file and give it to the application.",
 				    user);
 	if (access(file, F_OK) != 0 && sim_output_prepare(file, &refused) < 0)
 		return db_error_set(err, DB_EINPUT, "%.500s.", refused.text);
@@ -119,9 +119,8 @@ int admin_userkey_add(struct admin *a, struct admin_object *o, struct db_error *
 		return rc;
 	if (sdl_real_key_look(a->keys, SDL_KEY_USER, user, &key))
 		return db_error_set(err, DB_EEXISTS,
-				    "User '%s' has a key, of %.40s. 'rehome admin change userkey "
-				    "%s --file FILE' renews it: the old one is refused from then "
-				    "on.",
+				    "User '%s' already has a key (%.40s). 'rehome admin change "
+				    "userkey %s --file FILE' replaces it and revokes the old one.",
 				    user, key.public_key, user);
 	return make(a, user, admin_text(o, "file"), err);
 }
@@ -154,7 +153,7 @@ int admin_userkey_forget(struct admin *a, const char *user, struct db_error *err
 
 	if (!*a->keys || !sdl_real_key_look(a->keys, SDL_KEY_USER, user, &key))
 		return 0;
-	admin_warn(a, "the key of the former user %s is refused from now on", user);
+	admin_warn(a, "the key of the former user %s has been revoked", user);
 	return take_away(a, user, err);
 }
 
@@ -173,7 +172,8 @@ static int number_of(struct admin *a, const char *node, char number[8], struct d
 			  1, texts, number, 8, err);
 	if (rc || *number)
 		return rc;
-	return db_error_set(err, DB_ENOTFOUND, "There is no node '%s'.", node);
+	return db_error_set(err, DB_ENOTFOUND,
+			    "There is no node '%s'; 'rehome admin list node' lists them.", node);
 }
 
 int admin_nodekey_add(struct admin *a, struct admin_object *o, struct db_error *err)
@@ -186,15 +186,15 @@ int admin_nodekey_add(struct admin *a, struct admin_object *o, struct db_error *
 	if (rc)
 		return rc;
 	if (sdl_real_key_look(a->keys, SDL_KEY_NODE, number, &key))
-		return db_error_set(err, DB_EEXISTS,
-				    "Node '%s' has a key. To renew it, remove it and add it anew.",
-				    node);
+		return db_error_set(
+			err, DB_EEXISTS,
+			"Node '%s' already has a key. To renew it, remove it and add it again.",
+			node);
 	rc = sdl_real_key_make(a->keys, SDL_KEY_NODE, number, NULL, why, sizeof(why));
-	admin_warn(
-		a,
-		"programs of %s prove the new key from their next start on; until then who looks "
-		"for it connects in vain. nodes/%s.pub is what applications elsewhere need",
-		node, number);
+	admin_warn(a,
+		   "restart the programs of %s to use the new key; until then, clients that expect "
+		   "it cannot connect. Applications with their own key directory need nodes/%s.pub",
+		   node, number);
 	return done(a, rc, why, err);
 }
 

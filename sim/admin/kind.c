@@ -28,12 +28,24 @@ const struct admin_kind *admin_kind_at(size_t i)
 	return NULL;
 }
 
+bool admin_same_name(const char *name, const char *word, size_t length)
+{
+	for (size_t i = 0; i < length; i++) {
+		name += strspn(name, "-_");
+		if (i > 0 && (word[i] == '-' || word[i] == '_'))
+			continue;
+		if (*name++ != word[i])
+			return false;
+	}
+	return !*name;
+}
+
 const struct admin_kind *admin_kind(const char *name)
 {
 	const struct admin_kind *k;
 
 	for (size_t i = 0; (k = admin_kind_at(i)); i++)
-		if (!strcmp(k->name, name))
+		if (admin_same_name(k->name, name, strlen(name)))
 			return k;
 	return NULL;
 }
@@ -80,7 +92,7 @@ static int only(const struct admin_kind *kind, const char *name, size_t length,
 	return found;
 }
 
-int admin_column(const struct admin_kind *kind, const char *name, size_t length)
+static int find_column(const struct admin_kind *kind, const char *name, size_t length)
 {
 	int found;
 
@@ -98,6 +110,22 @@ int admin_column(const struct admin_kind *kind, const char *name, size_t length)
 			return (int)i;
 	found = only(kind, name, length, begins);
 	return found >= 0 ? found : only(kind, name, length, ends);
+}
+
+int admin_column(const struct admin_kind *kind, const char *name, size_t length)
+{
+	int found = find_column(kind, name, length);
+	char underscored[64];
+
+	if (found >= 0 || length > sizeof(underscored))
+		return found;
+	for (size_t i = 0; kind->columns[i].name; i++)
+		if (admin_same_name(kind->columns[i].name, name, length) ||
+		    admin_same_name(short_name(kind->columns[i].name), name, length))
+			return (int)i;
+	for (size_t i = 0; i < length; i++)
+		underscored[i] = name[i] == '-' ? '_' : name[i];
+	return find_column(kind, underscored, length);
 }
 
 void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size)

@@ -118,6 +118,8 @@ struct admin_kind {
 const struct admin_kind *admin_kind_at(size_t i);
 /* By name; NULL if there is none. */
 const struct admin_kind *admin_kind(const char *name);
+/* Compares a name with `length` bytes of user input, ignoring hyphens and underscores in both. */
+bool admin_same_name(const char *name, const char *word, size_t length);
 /* How many columns it has. */
 size_t admin_columns(const struct admin_kind *kind);
 /* The column of that name, with or without its fk or tk, or the only one that begins or ends so: its

@@ -4,7 +4,7 @@
 #define NAMED(called)                                                                              \
 	{                                                                                          \
 		.name = "name", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF, .place = 't',       \
-		.fact = called, .help = "its name"                                                 \
+		.fact = called, .help = "unique name"                                              \
 	}
 
 static const struct admin_column node_columns[] = {
@@ -15,15 +15,18 @@ static const struct admin_column node_columns[] = {
 	  .place = 'x',
 	  .fact = "number",
 	  .expression = "c.ctiid",
-	  .help = "its number, 1 to 20; the next free one" },
-	{ .name = "description", .how = ADMIN_BRIEF, .place = 't', .help = "for people" },
+	  .help = "node number, 1 to 20; by default the next free one" },
+	{ .name = "description",
+	  .how = ADMIN_BRIEF,
+	  .place = 't',
+	  .help = "free-form description" },
 	{ .name = "services",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
 	  .expression = "(SELECT group_concat(x, ', ') FROM (SELECT s.name AS x FROM"
 			" processnodeservice AS p JOIN typeservice AS s ON s.enum = p.tkservice"
 			" WHERE p.fkprocessnode = t.pkid AND p.isactive = 't' ORDER BY s.enum))",
-	  .help = "what is activated on it" },
+	  .help = "activated services" },
 	{ .name = NULL },
 };
 
@@ -36,7 +39,7 @@ static const struct admin_column service_columns[] = {
 	  .fact = "node",
 	  .expression = "p.name",
 	  .match = "p.pkid",
-	  .help = "the node" },
+	  .help = "node name" },
 	{ .name = "tkservice",
 	  .type = ADMIN_REFERS,
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
@@ -50,7 +53,7 @@ static const struct admin_column service_columns[] = {
 	  .how = ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .expression = "coalesce(t.isactive, 'f')",
-	  .help = "activated: it runs on the node" },
+	  .help = "whether the service is activated on the node" },
 	{ .name = NULL },
 };
 
@@ -69,7 +72,7 @@ static const struct admin_column group_columns[] = {
 	  .type = ADMIN_LIST,
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .list = &group_members,
-	  .help = "one to three nodes, the highest priority first: ccm1,ccm2" },
+	  .help = "one to three nodes in order of priority, such as ccm1,ccm2" },
 	{ .name = NULL },
 };
 
@@ -87,13 +90,13 @@ static const struct admin_column member_columns[] = {
 	  .place = 't',
 	  .reference = ADMIN_REF_CALLMANAGER,
 	  .fact = "node",
-	  .help = "the node" },
+	  .help = "node name" },
 	{ .name = "priority",
 	  .type = ADMIN_WHOLE,
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .fact = "priority",
-	  .help = "0 is the highest; no two members have the same" },
+	  .help = "priority, unique within the group; 0 is the highest" },
 	{ .name = NULL },
 };
 
@@ -105,7 +108,7 @@ static const struct admin_column pool_columns[] = {
 	  .place = 't',
 	  .reference = ADMIN_REF_GROUP,
 	  .fact = "group",
-	  .help = "CallManagers that may serve its devices" },
+	  .help = "CallManager group that the pool's devices register with" },
 	{ .name = "fkregion",
 	  .type = ADMIN_REFERS,
 	  .how = ADMIN_BRIEF,
@@ -135,12 +138,12 @@ static const struct admin_column parameter_columns[] = {
 	  .reference = ADMIN_REF_SERVICE,
 	  .expression = "s.name",
 	  .match = "s.enum",
-	  .help = "ctimanager, callmanager or 'Enterprise Wide'" },
+	  .help = "callmanager, ctimanager, 'Cisco WebDialer Web Service' or enterprise" },
 	{ .name = "paramname",
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
 	  .place = 'q',
 	  .fact = "parameter",
-	  .help = "its name on the administration page" },
+	  .help = "parameter name; see 'rehome reference parameters'" },
 	{ .name = "fkprocessnode",
 	  .type = ADMIN_REFERS,
 	  .how = ADMIN_KEY | ADMIN_BRIEF | ADMIN_FIXED,
@@ -150,23 +153,26 @@ static const struct admin_column parameter_columns[] = {
 	  .fact = "node",
 	  .expression = "p.name",
 	  .match = "p.pkid",
-	  .help = "the node it is set for; EnterpriseWideData: the whole cluster" },
+	  .help = "node that the value applies to; EnterpriseWideData means the whole cluster" },
 	{ .name = "paramvalue",
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .expression = "coalesce(t.paramvalue, q.preset)",
-	  .help = "its value" },
+	  .help = "parameter value" },
 	{ .name = "default",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
 	  .expression = "q.preset",
-	  .help = "its value when nobody sets it" },
+	  .help = "default value" },
 	{ .name = "range",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
 	  .expression = "q.range",
-	  .help = "what is allowed" },
-	{ .name = "about", .type = ADMIN_SHOWN, .expression = "q.about", .help = "what it is for" },
+	  .help = "allowed values" },
+	{ .name = "about",
+	  .type = ADMIN_SHOWN,
+	  .expression = "q.about",
+	  .help = "description of the parameter" },
 	{ .name = NULL },
 };
 
@@ -174,7 +180,7 @@ const struct admin_kind admin_cluster_kinds[] = {
 	{ .name = "node",
 	  .title = "node",
 	  .plural = "nodes",
-	  .help = "a server with its CallManager",
+	  .help = "a server in the cluster",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "processnode",
 	  .from = "processnode AS t JOIN callmanager AS c ON c.fkprocessnode = t.pkid",
@@ -186,10 +192,10 @@ const struct admin_kind admin_cluster_kinds[] = {
 	{ .name = "service",
 	  .title = "service",
 	  .plural = "services",
-	  .help = "what is activated on which node",
+	  .help = "the activation state of a service on a node",
 	  .can = ADMIN_CAN_LIST | ADMIN_CAN_CHANGE,
-	  .instead = "Each node has them all; 'change service NODE SERVICE --isactive f' (or t) "
-		     "says which are active.",
+	  .instead = "Every node has all services; activate or deactivate one with 'change service "
+		     "NODE SERVICE --isactive t' (or f).",
 	  .table = "processnodeservice",
 	  .from = "processnode AS p JOIN typeservice AS s ON s.enum IN (0, 1, 2, 12)"
 		  " LEFT JOIN processnodeservice AS t ON t.fkprocessnode = p.pkid AND"
@@ -202,7 +208,7 @@ const struct admin_kind admin_cluster_kinds[] = {
 	{ .name = "group",
 	  .title = "CallManager group",
 	  .plural = "CallManager groups",
-	  .help = "up to three CallManagers in order, for devices to register with",
+	  .help = "an ordered list of up to three CallManagers that devices register with",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "callmanagergroup",
 	  .from = "callmanagergroup AS t",
@@ -213,7 +219,7 @@ const struct admin_kind admin_cluster_kinds[] = {
 	{ .name = "groupmember",
 	  .title = "member of a CallManager group",
 	  .plural = "members of CallManager groups",
-	  .help = "one node in one group, with its priority",
+	  .help = "a node's membership and priority in a CallManager group",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "callmanagergroupmember",
 	  .from = "callmanagergroupmember AS t JOIN callmanagergroup AS g ON g.pkid ="
@@ -224,7 +230,7 @@ const struct admin_kind admin_cluster_kinds[] = {
 	{ .name = "devicepool",
 	  .title = "device pool",
 	  .plural = "device pools",
-	  .help = "what its devices have in common",
+	  .help = "settings shared by devices, including their CallManager group",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "devicepool",
 	  .from = "devicepool AS t",

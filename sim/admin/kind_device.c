@@ -16,32 +16,36 @@
 #define NAME                                                                                       \
 	{                                                                                          \
 		.name = "name", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF, .place = 't',       \
-		.fact = "device", .help = "1 to 128 letters, digits, dots, underscores and dashes" \
+		.fact = "device",                                                                  \
+		.help = "up to 128 letters, digits, dots, underscores and dashes (15 for a phone)" \
 	}
 /* What all devices have. */
 #define COMMON                                                                                     \
-	{ .name = "description", .how = ADMIN_BRIEF, .place = 't', .help = "for people" },         \
+	{ .name = "description",                                                                   \
+	  .how = ADMIN_BRIEF,                                                                      \
+	  .place = 't',                                                                            \
+	  .help = "free-form description" },                                                       \
 		{ .name = "fkdevicepool",                                                          \
 		  .type = ADMIN_REFERS,                                                            \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
 		  .reference = ADMIN_REF_POOL,                                                     \
-		  .help = "its group says which CallManagers may serve the device" },              \
+		  .help = "device pool, which selects the CallManager group" },                    \
 		{ .name = "fkcallingsearchspace",                                                  \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = 't',                                                                    \
 		  .reference = ADMIN_REF_CSS,                                                      \
-		  .help = "which partitions its calls reach" },                                    \
+		  .help = "calling search space of the device" },                                  \
 		{ .name = "fkenduser",                                                             \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = 't',                                                                    \
 		  .reference = ADMIN_REF_ENDUSER,                                                  \
-		  .help = "its owner" },                                                           \
+		  .help = "end user who owns the device" },                                        \
 		{ .name = "allowcticontrolflag",                                                   \
 		  .type = ADMIN_FLAG,                                                              \
 		  .place = 't',                                                                    \
 		  .preset = "t",                                                                   \
-		  .help = "applications may control it" },                                         \
+		  .help = "whether applications can control the device" },                         \
 		{ .name = "fklocation",                                                            \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = 't',                                                                    \
@@ -57,19 +61,19 @@
 	{                                                                                          \
 		.name = "fksecurityprofile", .type = ADMIN_REFERS, .place = 't',                   \
 		.reference = ADMIN_REF_PROFILE,                                                    \
-		.help = "says over which transport it is reached, and whether encrypted"           \
+		.help = "security profile, which selects the transport and encryption"             \
 	}
 #define ITS_LINES                                                                                  \
 	{                                                                                          \
 		.name = "lines", .type = ADMIN_SHOWN, .how = ADMIN_BRIEF, .expression = LINES,     \
-		.help = "its lines, each INDEX:NUMBER[/PARTITION]"                                 \
+		.help = "lines, as INDEX:NUMBER[/PARTITION]"                                       \
 	}
 #define MODEL(is)                                                                                  \
 	{                                                                                          \
 		.name = "tkmodel", .type = (is), .how = ADMIN_BRIEF | ADMIN_NEEDED, .place = 't',  \
 		.reference = ADMIN_REF_MODEL,                                                      \
 		.expression = "(SELECT name FROM typemodel WHERE enum = t.tkmodel)",               \
-		.help = "its name, its number on the case, or its number in typemodel"             \
+		.help = "model name ('Cisco 7960'), model number (7960) or typemodel value (7)"    \
 	}
 
 static const struct admin_column phone_columns[] = {
@@ -87,7 +91,7 @@ static const struct admin_column phone_columns[] = {
 	  .type = ADMIN_REFERS,
 	  .place = 't',
 	  .reference = ADMIN_REF_DIALRULES,
-	  .help = "of SIP phones: the numbers that it knows to be complete" },
+	  .help = "dial rules that tell a SIP phone when a number is complete" },
 	{ .name = "fkphonetemplate",
 	  .type = ADMIN_REFERS,
 	  .place = 't',
@@ -119,9 +123,10 @@ static int refuse_others(const struct admin_object *o, const char *model, struct
 
 	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++)
 		if (!strcmp(model, others[i].name) || atoi(model) == others[i].model)
-			return db_error_set(err, DB_EINPUT,
-					    "Phone '%s': a %s is not a phone; its kind is %s.",
-					    admin_text(o, "name"), others[i].name, others[i].kind);
+			return db_error_set(
+				err, DB_EINPUT,
+				"Phone '%s': a %s is not a phone; use the object type %s.",
+				admin_text(o, "name"), others[i].name, others[i].kind);
 	return 0;
 }
 
@@ -148,7 +153,7 @@ static int check_phone(struct admin *a, struct admin_object *o, struct db_error 
 	for (size_t i = 0; text && (model = phone_model_at(i)); i++)
 		if (sip && !strcmp(model->name, text) && !(model->protocols & PHONE_SIP))
 			return db_error_set(err, DB_EINPUT,
-					    "Phone '%s': a %s does not speak SIP; choose SCCP.",
+					    "Phone '%s': a %s does not support SIP; choose SCCP.",
 					    admin_text(o, "name"), model->name);
 	if (o->adding && !o->text[profile])
 		o->text[profile] = sip ? "Standard SIP Non-Secure Profile"
@@ -175,13 +180,13 @@ static const struct admin_column line_columns[] = {
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .fact = "index",
-	  .help = "which line of it, from 1" },
+	  .help = "position of the line on the device, starting at 1" },
 	{ .name = "dnorpattern",
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 'x',
 	  .fact = "dn",
 	  .expression = "n.dnorpattern",
-	  .help = "its directory number, which is made if it does not exist" },
+	  .help = "directory number; created if it does not exist" },
 	{ .name = "fkroutepartition",
 	  .type = ADMIN_REFERS,
 	  .how = ADMIN_WORD | ADMIN_BRIEF,
@@ -190,22 +195,25 @@ static const struct admin_column line_columns[] = {
 	  .fact = "partition",
 	  .expression = "(SELECT name FROM routepartition WHERE pkid = n.fkroutepartition)",
 	  .help = "the number's partition" },
-	{ .name = "display", .how = ADMIN_BRIEF, .place = 't', .help = "name shown to the called" },
-	{ .name = "label", .place = 't', .help = "name on the phone itself" },
+	{ .name = "display",
+	  .how = ADMIN_BRIEF,
+	  .place = 't',
+	  .help = "name shown to the called party" },
+	{ .name = "label", .place = 't', .help = "label shown on the phone" },
 	{ .name = "maxnumcalls",
 	  .type = ADMIN_WHOLE,
 	  .place = 't',
-	  .help = "most calls at a time: 1 to 200, on route points to 10000" },
+	  .help = "maximum simultaneous calls: 1 to 200, or up to 10000 on a route point" },
 	{ .name = "busytrigger",
 	  .type = ADMIN_WHOLE,
 	  .place = 't',
-	  .help = "from how many calls on it is busy: 1 to maxnumcalls" },
+	  .help = "number of calls at which the line is busy: 1 to maxnumcalls" },
 	{ .name = "e164mask", .place = 't', .help = "external phone number mask" },
 	{ .name = "tkringsetting",
 	  .type = ADMIN_REFERS,
 	  .place = 't',
 	  .reference = ADMIN_REF_RINGSETTING,
-	  .help = "how it rings" },
+	  .help = "ring setting" },
 	ADMIN_NUMBER_COLUMNS('n', "n", "c"),
 	{ .name = NULL },
 };
@@ -227,7 +235,7 @@ const struct admin_kind admin_device_kinds[] = {
 	{ .name = "port",
 	  .title = "CTI port",
 	  .plural = "CTI ports",
-	  .help = "a virtual phone, whose user is an application",
+	  .help = "a virtual phone operated by an application",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "device",
 	  .constant = "tkclass = 1, tkmodel = 72",
@@ -239,7 +247,7 @@ const struct admin_kind admin_device_kinds[] = {
 	{ .name = "routepoint",
 	  .title = "CTI route point",
 	  .plural = "CTI route points",
-	  .help = "receives many calls at once, for an application to direct them",
+	  .help = "a virtual device that receives many calls for an application to route",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "device",
 	  .constant = "tkclass = 10, tkmodel = 73",
@@ -251,9 +259,9 @@ const struct admin_kind admin_device_kinds[] = {
 	{ .name = "device",
 	  .title = "device",
 	  .plural = "devices",
-	  .help = "phones, ports and route points together",
+	  .help = "any phone, port or route point (read-only)",
 	  .can = ADMIN_CAN_LIST,
-	  .instead = "Say which it is: phone, port or routepoint.",
+	  .instead = "Use the object type phone, port or routepoint.",
 	  .table = "device",
 	  .from = "device AS t",
 	  .order = "t.name",

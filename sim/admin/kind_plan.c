@@ -6,7 +6,7 @@
 	{                                                                                          \
 		.name = "fkroutepartition", .type = ADMIN_REFERS, .how = ADMIN_KEY | ADMIN_BRIEF,  \
 		.place = 't', .reference = ADMIN_REF_PARTITION, .fact = "partition",               \
-		.help = "partition; on the command line behind a slash: 1000/Internal"             \
+		.help = "partition; can also follow the number, as in 1000/Internal"               \
 	}
 #define PATTERN(about)                                                                             \
 	{                                                                                          \
@@ -15,7 +15,8 @@
 	}
 #define DESCRIPTION                                                                                \
 	{                                                                                          \
-		.name = "description", .how = ADMIN_BRIEF, .place = 't', .help = "for people"      \
+		.name = "description", .how = ADMIN_BRIEF, .place = 't',                           \
+		.help = "free-form description"                                                    \
 	}
 #define NAMED(called, about)                                                                       \
 	{                                                                                          \
@@ -24,7 +25,7 @@
 	}
 
 static const struct admin_column number_columns[] = {
-	PATTERN("the digits"),
+	PATTERN("directory number"),
 	PARTITION,
 	DESCRIPTION,
 	{ .name = "devices",
@@ -33,18 +34,18 @@ static const struct admin_column number_columns[] = {
 	  .expression = "(SELECT group_concat(x, ' ') FROM (SELECT d.name || ':' || m.numplanindex"
 			" AS x FROM devicenumplanmap AS m JOIN device AS d ON d.pkid = m.fkdevice"
 			" WHERE m.fknumplan = t.pkid ORDER BY d.name))",
-	  .help = "where it is a line, each DEVICE:INDEX" },
+	  .help = "lines that use the number, as DEVICE:INDEX" },
 	{ .name = "pickupgroup",
 	  .type = ADMIN_SHOWN,
 	  .expression = "(SELECT g.name FROM pickupgrouplinemap AS m JOIN pickupgroup AS g"
 			" ON g.pkid = m.fkpickupgroup WHERE m.fknumplan_line = t.pkid)",
-	  .help = "pickup group that it belongs to" },
+	  .help = "pickup group that the number belongs to" },
 	ADMIN_NUMBER_COLUMNS('t', "t", "c"),
 	{ .name = NULL },
 };
 
 static const struct admin_column partition_columns[] = {
-	NAMED("partition", "its name"),
+	NAMED("partition", "unique name"),
 	DESCRIPTION,
 	{ .name = NULL },
 };
@@ -59,25 +60,25 @@ static const struct admin_list css_members = {
 	"partition",
 };
 static const struct admin_column css_columns[] = {
-	NAMED("css", "its name"),
+	NAMED("css", "unique name"),
 	DESCRIPTION,
 	{ .name = "members",
 	  .type = ADMIN_LIST,
 	  .how = ADMIN_WORD | ADMIN_BRIEF,
 	  .list = &css_members,
-	  .help = "its partitions, the closest first" },
+	  .help = "partitions in order of priority" },
 	{ .name = NULL },
 };
 
 static const struct admin_column park_columns[] = {
-	PATTERN("a number, or a range: 77XX"),
+	PATTERN("a number, or a range such as 77XX"),
 	PARTITION,
 	{ .name = "fkcallmanager",
 	  .type = ADMIN_REFERS,
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .reference = ADMIN_REF_CALLMANAGER,
-	  .help = "node whose CallManager parks there" },
+	  .help = "node whose CallManager uses this park number" },
 	DESCRIPTION,
 	{ .name = NULL },
 };
@@ -86,18 +87,18 @@ static const struct admin_list pickup_members = {
 	"pickupgrouplinemap", "fkpickupgroup", "fknumplan_line", ADMIN_REF_NUMBER, NULL, 0, "dn",
 };
 static const struct admin_column pickup_columns[] = {
-	NAMED("group", "its name"),
+	NAMED("group", "unique name"),
 	{ .name = "dnorpattern",
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 'n',
 	  .fact = "dn",
-	  .help = "its own number" },
+	  .help = "number of the pickup group" },
 	DESCRIPTION,
 	{ .name = "members",
 	  .type = ADMIN_LIST,
 	  .how = ADMIN_BRIEF,
 	  .list = &pickup_members,
-	  .help = "numbers whose ringing calls are picked up" },
+	  .help = "directory numbers in the group" },
 	{ .name = NULL },
 };
 
@@ -106,54 +107,56 @@ static const struct admin_column pickup_columns[] = {
 	  .type = ADMIN_FLAG,                                                                      \
 	  .how = ADMIN_BRIEF,                                                                      \
 	  .place = 't',                                                                            \
-	  .help = "calls of it are refused" },                                                     \
+	  .help = "whether matching calls are rejected" },                                         \
 		{ .name = "patternurgency",                                                        \
 		  .type = ADMIN_FLAG,                                                              \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
-		  .help = "matched, it waits for no more digits" },                                \
+		  .help = "whether a match is routed without waiting for more digits" },           \
 		{ .name = "fkdigitdiscardinstruction",                                             \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = 't',                                                                    \
 		  .reference = ADMIN_REF_DISCARD,                                                  \
-		  .help = "PreDot: digits before the dot go" },                                    \
+		  .help = "PreDot discards the digits before the dot" },                           \
 		{ .name = "calledpartytransformationmask",                                         \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
-		  .help = "mask of the called number" },                                           \
+		  .help = "mask applied to the called number" },                                   \
 		{ .name = "prefixdigitsout",                                                       \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
-		  .help = "digits put before it" },                                                \
+		  .help = "digits prepended to the called number" },                               \
 	{                                                                                          \
 		.name = "callingpartytransformationmask", .place = 't',                            \
-		.help = "mask of the calling number"                                               \
+		.help = "mask applied to the calling number"                                       \
 	}
 
 static const struct admin_column route_columns[] = {
-	PATTERN("0-9 * # +, X, [2-5], !, and a dot where discarding ends"),
+	PATTERN("pattern of 0-9 * # +, the wildcards X, [2-5] and !, and a dot after the digits to "
+		"discard"),
 	PARTITION,
 	DESCRIPTION,
 	DIALLED,
 	{ .name = NULL },
 };
 static const struct admin_column translation_columns[] = {
-	PATTERN("0-9 * # +, X, [2-5], !, and a dot where discarding ends"),
+	PATTERN("pattern of 0-9 * # +, the wildcards X, [2-5] and !, and a dot after the digits to "
+		"discard"),
 	PARTITION,
 	DESCRIPTION,
 	DIALLED,
-	ADMIN_NUMBER_CSS('t', "translation", "where the result is looked for"),
+	ADMIN_NUMBER_CSS('t', "translation", "calling search space for the translated number"),
 	{ .name = NULL },
 };
 
 static const struct admin_column dial_rules_columns[] = {
-	NAMED("rules", "its name"),
+	NAMED("rules", "unique name"),
 	DESCRIPTION,
 	{ .name = "tkdialpattern",
 	  .type = ADMIN_REFERS,
 	  .place = 't',
 	  .reference = ADMIN_REF_DIALPATTERN,
-	  .help = "kind of phones it is for" },
+	  .help = "phone family that the rules are written for" },
 	{ .name = "patterns",
 	  .type = ADMIN_TEXT,
 	  .how = ADMIN_WORD | ADMIN_BRIEF,
@@ -161,7 +164,8 @@ static const struct admin_column dial_rules_columns[] = {
 	  .expression = "(SELECT group_concat(x, '; ') FROM (SELECT r.pattern ||"
 			" coalesce(' ' || r.timeout, '') AS x FROM dialrulespattern AS r"
 			" WHERE r.fkdialrules = t.pkid ORDER BY r.sortorder))",
-	  .help = "in order: '8,..... 0; 9.........': each with seconds to wait, or none" },
+	  .help = "ordered patterns, each with an optional timeout in seconds: '8,..... 0; "
+		  "9.........'" },
 	{ .name = NULL },
 };
 
@@ -169,7 +173,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "number",
 	  .title = "directory number",
 	  .plural = "directory numbers",
-	  .help = "a number with its forwards, on devices or not yet",
+	  .help = "a directory number and its forwarding settings",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "numplan",
 	  .constant = "tkpatternusage = 2",
@@ -182,7 +186,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "partition",
 	  .title = "partition",
 	  .plural = "partitions",
-	  .help = "numbers that can be reached, or not, together",
+	  .help = "a set of numbers that the same callers can reach",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "routepartition",
 	  .from = "routepartition AS t",
@@ -192,7 +196,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "searchspace",
 	  .title = "calling search space",
 	  .plural = "calling search spaces",
-	  .help = "the partitions that callers may reach",
+	  .help = "an ordered list of the partitions that a caller can reach",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "callingsearchspace",
 	  .from = "callingsearchspace AS t",
@@ -202,7 +206,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "parknumber",
 	  .title = "call park number",
 	  .plural = "call park numbers",
-	  .help = "where a node's CallManager parks calls",
+	  .help = "a number or range at which a CallManager parks calls",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "numplan",
 	  .constant = "tkpatternusage = 0",
@@ -214,7 +218,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "pickupgroup",
 	  .title = "pickup group",
 	  .plural = "pickup groups",
-	  .help = "lines that take each other's ringing calls",
+	  .help = "lines that can answer each other's calls",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "pickupgroup",
 	  .from = "pickupgroup AS t JOIN numplan AS n ON n.pkid = t.fknumplan_pickup",
@@ -228,7 +232,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "routepattern",
 	  .title = "route pattern",
 	  .plural = "route patterns",
-	  .help = "numbers that lead elsewhere, or are blocked",
+	  .help = "a pattern that routes or blocks dialed numbers",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "numplan",
 	  .constant = "tkpatternusage = 5",
@@ -240,7 +244,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "translation",
 	  .title = "translation pattern",
 	  .plural = "translation patterns",
-	  .help = "numbers that are changed and looked for again",
+	  .help = "a pattern that rewrites a number, which is then analyzed again",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "numplan",
 	  .constant = "tkpatternusage = 3",
@@ -252,7 +256,7 @@ const struct admin_kind admin_plan_kinds[] = {
 	{ .name = "dialrules",
 	  .title = "set of SIP dial rules",
 	  .plural = "sets of SIP dial rules",
-	  .help = "how SIP phones know that a number is complete",
+	  .help = "patterns that tell SIP phones when a number is complete",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "dialrules",
 	  .from = "dialrules AS t",

@@ -34,12 +34,12 @@ static const struct admin_list group_roles = {
 	{ .name = "password",                                                                      \
 	  .type = ADMIN_SECRET,                                                                    \
 	  .place = 'x',                                                                            \
-	  .help = "kept as a hash; '-': read from standard input" },                               \
+	  .help = "password, stored as a hash; '-' reads it from standard input" },                \
 		{ .name = "usergroups",                                                            \
 		  .type = ADMIN_LIST,                                                              \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .list = &(groups),                                                               \
-		  .help = "what it may do: 'Standard CTI Enabled', ..." },                         \
+		  .help = "user groups, such as 'Standard CTI Enabled'" },                         \
 	{                                                                                          \
 		.name = "devices", .type = ADMIN_LIST, .how = ADMIN_BRIEF, .list = &(devices),     \
 		.help = "Controlled Devices"                                                       \
@@ -55,14 +55,14 @@ static const struct admin_column enduser_columns[] = {
 	{ .name = "lastname",
 	  .how = ADMIN_BRIEF,
 	  .place = 't',
-	  .help = "last name; the userid when none is given" },
+	  .help = "last name; by default the userid" },
 	{ .name = "department", .place = 't', .help = "department" },
 	{ .name = "telephonenumber", .place = 't', .help = "telephone number" },
-	{ .name = "mailid", .place = 't', .help = "mail address" },
+	{ .name = "mailid", .place = 't', .help = "email address" },
 	{ .name = "allowcticontrolflag",
 	  .type = ADMIN_FLAG,
 	  .place = 't',
-	  .help = "of the device profile he would log in with at a phone; no effect here" },
+	  .help = "whether the user's device profile allows CTI control; has no effect in Rehome" },
 	USER_LISTS(enduser_groups, enduser_devices),
 	{ .name = NULL },
 };
@@ -80,17 +80,17 @@ static const struct admin_column usergroup_columns[] = {
 	{ .name = "name",
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
-	  .help = "its name" },
+	  .help = "unique name" },
 	{ .name = "isstandard",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
 	  .expression = "t.isstandard",
-	  .help = "comes with the system, and stays" },
+	  .help = "whether the group is built in and cannot be removed" },
 	{ .name = "roles",
 	  .type = ADMIN_LIST,
 	  .how = ADMIN_BRIEF,
 	  .list = &group_roles,
-	  .help = "what its users may do" },
+	  .help = "roles of the group; stored, but they grant no permissions" },
 	{ .name = "users",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
@@ -99,7 +99,7 @@ static const struct admin_column usergroup_columns[] = {
 			" WHERE m.fkdirgroup = t.pkid UNION ALL SELECT u.name FROM"
 			" applicationuserdirgroupmap AS m JOIN applicationuser AS u ON u.pkid ="
 			" m.fkapplicationuser WHERE m.fkdirgroup = t.pkid ORDER BY 1))",
-	  .help = "who is in it" },
+	  .help = "members of the group" },
 	{ .name = NULL },
 };
 
@@ -114,7 +114,7 @@ static const struct admin_column membership_columns[] = {
 	{ .name = "dirgroup",
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
 	  .place = 't',
-	  .help = "user group: 'Standard CTI Enabled', ..." },
+	  .help = "user group, such as 'Standard CTI Enabled'" },
 	{ .name = NULL },
 };
 static const struct admin_column control_columns[] = {
@@ -123,7 +123,7 @@ static const struct admin_column control_columns[] = {
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
 	  .place = 't',
 	  .fact = "device",
-	  .help = "device in its Controlled Devices" },
+	  .help = "device that the user can control" },
 	{ .name = NULL },
 };
 
@@ -132,10 +132,10 @@ static const struct admin_column control_columns[] = {
 	  .type = ADMIN_SHOWN,                                                                     \
 	  .how = ADMIN_BRIEF,                                                                      \
 	  .expression = "t.publickey",                                                             \
-	  .help = "its public half" },                                                             \
+	  .help = "public key" },                                                                  \
 	{                                                                                          \
 		.name = "made", .type = ADMIN_SHOWN, .how = ADMIN_BRIEF, .expression = "t.made",   \
-		.help = "since when it is valid"                                                   \
+		.help = "creation time"                                                            \
 	}
 
 static const struct admin_column userkey_columns[] = {
@@ -143,9 +143,8 @@ static const struct admin_column userkey_columns[] = {
 	{ .name = "file",
 	  .type = ADMIN_SECRET,
 	  .place = 'x',
-	  .help = "a new file, of mode 0600, to which the key is written: what the application "
-		  "needs; the "
-		  "cluster keeps the public half" },
+	  .help = "new file (mode 0600) that receives the application's secret key; the cluster "
+		  "keeps the public key" },
 	KEY_SHOWN,
 	{ .name = NULL },
 };
@@ -154,7 +153,7 @@ static const struct admin_column nodekey_columns[] = {
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
 	  .place = 't',
 	  .fact = "node",
-	  .help = "the node that proves itself by it" },
+	  .help = "node that the key authenticates" },
 	KEY_SHOWN,
 	{ .name = NULL },
 };
@@ -163,7 +162,7 @@ const struct admin_kind admin_user_kinds[] = {
 	{ .name = "enduser",
 	  .title = "end user",
 	  .plural = "end users",
-	  .help = "a person who logs in",
+	  .help = "a person's account",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "enduser",
 	  .from = "enduser AS t",
@@ -175,7 +174,7 @@ const struct admin_kind admin_user_kinds[] = {
 	{ .name = "applicationuser",
 	  .title = "application user",
 	  .plural = "application users",
-	  .help = "an application that logs in",
+	  .help = "an application's account",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "applicationuser",
 	  .from = "applicationuser AS t",
@@ -187,7 +186,7 @@ const struct admin_kind admin_user_kinds[] = {
 	{ .name = "usergroup",
 	  .title = "user group",
 	  .plural = "user groups",
-	  .help = "what its users may do",
+	  .help = "a group of users; only the standard CTI groups grant permissions",
 	  .can = ADMIN_CAN_ALL,
 	  .table = "dirgroup",
 	  .from = "dirgroup AS t",
@@ -197,7 +196,7 @@ const struct admin_kind admin_user_kinds[] = {
 	{ .name = "membership",
 	  .title = "membership",
 	  .plural = "memberships in user groups",
-	  .help = "one user in one user group",
+	  .help = "a user's membership in a user group",
 	  .can = ADMIN_CAN_LIST | ADMIN_CAN_ADD | ADMIN_CAN_REMOVE,
 	  .from = "(SELECT m.pkid AS pkid, u.userid AS user, g.name AS dirgroup FROM"
 		  " enduserdirgroupmap AS m JOIN enduser AS u ON u.pkid = m.fkenduser JOIN dirgroup"
@@ -212,7 +211,7 @@ const struct admin_kind admin_user_kinds[] = {
 	{ .name = "controlled",
 	  .title = "controlled device",
 	  .plural = "Controlled Devices",
-	  .help = "one device that one user's applications control",
+	  .help = "a device that a user's applications can control",
 	  .can = ADMIN_CAN_LIST | ADMIN_CAN_ADD | ADMIN_CAN_REMOVE,
 	  .from = "(SELECT m.pkid AS pkid, u.userid AS user, d.name AS device FROM"
 		  " enduserdevicemap AS m JOIN enduser AS u ON u.pkid = m.fkenduser JOIN device AS"
@@ -227,8 +226,8 @@ const struct admin_kind admin_user_kinds[] = {
 	  .remove = admin_controlled_remove },
 	{ .name = "userkey",
 	  .title = "user's key",
-	  .plural = "keys of users",
-	  .help = "the key by which a user's applications connect encrypted",
+	  .plural = "user keys",
+	  .help = "the key that a user's applications need for encrypted connections",
 	  .can = ADMIN_CAN_ALL,
 	  .from = "(SELECT pkid, name AS user, publickey, made FROM temp.rehomekey WHERE NOT node) "
 		  "AS"
@@ -241,8 +240,8 @@ const struct admin_kind admin_user_kinds[] = {
 	  .remove = admin_userkey_remove },
 	{ .name = "nodekey",
 	  .title = "node's key",
-	  .plural = "keys of nodes",
-	  .help = "the key by which a node's programs prove what they are",
+	  .plural = "node keys",
+	  .help = "the key that authenticates a node's programs",
 	  .can = ADMIN_CAN_LIST | ADMIN_CAN_ADD | ADMIN_CAN_REMOVE,
 	  .from = "(SELECT k.pkid AS pkid, n.name AS node, k.publickey AS publickey, k.made AS made"
 		  " FROM temp.rehomekey AS k JOIN callmanager AS c ON c.ctiid = k.name + 0 JOIN"

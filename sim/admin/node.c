@@ -25,10 +25,9 @@ int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err
 			spec.node_id++;
 	}
 	if (spec.node_id < 1) /* the row of number 0 is the whole cluster's */
-		return db_error_set(
-			err, DB_EINPUT,
-			"Node '%s' cannot have the number '%s'; numbers go from 1 to %d.",
-			spec.name, number, DB_NODES_MAX);
+		return db_error_set(err, DB_EINPUT,
+				    "Node '%s' cannot have the number '%s'; the range is 1 to %d.",
+				    spec.name, number, DB_NODES_MAX);
 	return db_add_node(a->db, &spec, err);
 }
 
@@ -60,8 +59,8 @@ int admin_group_check(struct admin *a, struct admin_object *o, struct db_error *
 	(void)a;
 	if (!members || members[strspn(members, ", ")])
 		return 0;
-	return db_error_set(err, DB_EINPUT,
-			    "CallManager group '%s' would have no member, so no device of it could "
-			    "work; name one to three nodes.",
-			    admin_text(o, "name"));
+	return db_error_set(
+		err, DB_EINPUT,
+		"CallManager group '%s' would have no members; specify one to three nodes.",
+		admin_text(o, "name"));
 }

@@ -15,4 +15,8 @@ int admin_parameter_table(struct db *db, struct db_error *err);
 int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_parameter_remove(struct admin *a, struct admin_object *o, struct db_error *err);
 
+/* The allowed values of a parameter, such as "1 to 300 seconds". */
+struct param_def;
+void admin_parameter_range(const struct param_def *d, char *buf, size_t size);
+
 #endif

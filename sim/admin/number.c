@@ -17,13 +17,13 @@ static int make_number(struct admin *a, const struct admin_object *o, const char
 
 	db_pkid(a->db, pkid);
 	db_pkid(a->db, forward);
-	rc = admin_run(a, o, "Making the number of",
+	rc = admin_run(a, o, "Creating the number of",
 		       "INSERT INTO numplan (pkid, dnorpattern, fkroutepartition, tkpatternusage)"
 		       " VALUES (?1, ?2, ?3, ?4)",
 		       4, number, err);
 	if (rc)
 		return rc;
-	return admin_run(a, o, "Making the number of",
+	return admin_run(a, o, "Creating the number of",
 			 "INSERT INTO callforwarddynamic (pkid, fknumplan) VALUES (?1, ?2)", 2,
 			 forwards, err);
 }
@@ -75,8 +75,7 @@ int admin_line_before(struct admin *a, struct admin_object *o, struct db_error *
 				  pkid, o->link, sizeof(o->link), err);
 	if (!o->text[dn] || !*o->text[dn])
 		return db_error_set(err, DB_EINPUT,
-				    "A line's partition is changed with its number: give "
-				    "--dnorpattern too.");
+				    "To change a line's partition, specify --dnorpattern too.");
 	rc = find_number(a, o->text[dn], o->bound[partition], o->link, err);
 	if (!rc && !o->link[0])
 		rc = make_number(a, o, o->text[dn], o->bound[partition], "2", o->link, err);
@@ -96,7 +95,7 @@ static int store_forward_all(struct admin *a, struct admin_object *o, const char
 	if (rc || changed)
 		return rc;
 	db_pkid(a->db, forward);
-	rc = admin_run(a, o, "Making the forward of",
+	rc = admin_run(a, o, "Creating the forwarding settings of",
 		       "INSERT INTO callforwarddynamic (pkid, fknumplan) VALUES (?1, ?2)", 2, texts,
 		       err);
 	return rc ? rc
@@ -126,7 +125,7 @@ int admin_number_after(struct admin *a, struct admin_object *o, struct db_error 
 
 	if (o->adding) {
 		db_pkid(a->db, forward);
-		rc = admin_run(a, o, "Making the forward of",
+		rc = admin_run(a, o, "Creating the forwarding settings of",
 			       "INSERT INTO callforwarddynamic (pkid, fknumplan) VALUES (?1, ?2)",
 			       2, texts, err);
 	}

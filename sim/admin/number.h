@@ -16,41 +16,52 @@
 /* where: the place of table numplan, which `n` is called in kind.from; c: callforwarddynamic, whose
  * place is 'c'. */
 #define ADMIN_NUMBER_COLUMNS(where, n, c)                                                          \
-	{ .name = "cfadestination", .place = 'c', .help = "all calls are forwarded there" },       \
-		ADMIN_NUMBER_CSS('c', "cfa", "calling search space of that forward"),              \
-		ADMIN_FORWARD(where, "cfbdestination", "forward busy, of external calls"),         \
-		ADMIN_FORWARD(where, "cfbintdestination", "forward busy, of internal calls"),      \
-		ADMIN_FORWARD(where, "cfnadestination", "forward no answer, of external calls"),   \
+	{ .name = "cfadestination", .place = 'c', .help = "Call Forward All destination" },        \
+		ADMIN_NUMBER_CSS('c', "cfa", "calling search space for Call Forward All"),         \
+		ADMIN_FORWARD(where, "cfbdestination",                                             \
+			      "Call Forward Busy destination for external calls"),                 \
+		ADMIN_FORWARD(where, "cfbintdestination",                                          \
+			      "Call Forward Busy destination for internal calls"),                 \
+		ADMIN_FORWARD(where, "cfnadestination",                                            \
+			      "Call Forward No Answer destination for external calls"),            \
 		ADMIN_FORWARD(where, "cfnaintdestination",                                         \
-			      "forward no answer, of internal calls"),                             \
+			      "Call Forward No Answer destination for internal calls"),            \
 		{ .name = "cfnaduration",                                                          \
 		  .type = ADMIN_WHOLE,                                                             \
 		  .place = (where),                                                                \
-		  .help = "seconds of ringing before that; empty: Forward No Answer Timer" },      \
+		  .help = "no-answer ring duration in seconds; by default the Forward No Answer "  \
+			  "Timer" },                                                               \
 		ADMIN_FORWARD(where, "cfurdestination",                                            \
-			      "forward when not registered, of external calls"),                   \
+			      "Call Forward Unregistered destination for external calls"),         \
 		ADMIN_FORWARD(where, "cfurintdestination",                                         \
-			      "forward when not registered, of internal calls"),                   \
+			      "Call Forward Unregistered destination for internal calls"),         \
 		ADMIN_FORWARD(where, "devicefailuredn",                                            \
-			      "forward on failure (CFOF) of the application"),                     \
+			      "destination for calls when the application fails (CFOF)"),          \
 		ADMIN_NUMBER_CSS(where, "sharedlineappear", "calling search space of the line"),   \
-		ADMIN_NUMBER_CSS(where, "cfb", "of the forward busy, external"),                   \
-		ADMIN_NUMBER_CSS(where, "cfbint", "of the forward busy, internal"),                \
-		ADMIN_NUMBER_CSS(where, "cfna", "of the forward no answer, external"),             \
-		ADMIN_NUMBER_CSS(where, "cfnaint", "of the forward no answer, internal"),          \
-		ADMIN_NUMBER_CSS(where, "cfur", "of the forward unregistered, external"),          \
-		ADMIN_NUMBER_CSS(where, "cfurint", "of the forward unregistered, internal"),       \
-		ADMIN_NUMBER_CSS(where, "devicefailure", "of the forward on failure"),             \
+		ADMIN_NUMBER_CSS(where, "cfb", "search space for Call Forward Busy, external"),    \
+		ADMIN_NUMBER_CSS(where, "cfbint", "search space for Call Forward Busy, internal"), \
+		ADMIN_NUMBER_CSS(where, "cfna",                                                    \
+				 "search space for Call Forward No Answer, external"),             \
+		ADMIN_NUMBER_CSS(where, "cfnaint",                                                 \
+				 "search space for Call Forward No Answer, internal"),             \
+		ADMIN_NUMBER_CSS(where, "cfur",                                                    \
+				 "search space for Call Forward Unregistered, external"),          \
+		ADMIN_NUMBER_CSS(where, "cfurint",                                                 \
+				 "search space for Call Forward Unregistered, internal"),          \
+		ADMIN_NUMBER_CSS(where, "devicefailure",                                           \
+				 "search space for Call Forward on Failure"),                      \
 		{ .name = "tkautoanswer",                                                          \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = (where),                                                                \
 		  .reference = ADMIN_REF_AUTOANSWER,                                               \
-		  .help = "calls are answered by themselves: 0 not, 1 headset, 2 speakerphone" },  \
-		{ .name = "alertingname", .place = (where), .help = "name shown while it rings" }, \
+		  .help = "auto answer: 0 off, 1 headset, 2 speakerphone" },                       \
+		{ .name = "alertingname",                                                          \
+		  .place = (where),                                                                \
+		  .help = "name shown while the line rings" },                                     \
 	{                                                                                          \
 		.name = "allowcticontrolflag", .type = ADMIN_FLAG, .place = (where),               \
 		.expression = n ".allowcticontrolflag",                                            \
-		.help = "applications may open the number's lines"                                 \
+		.help = "whether applications can open lines with this number"                     \
 	}
 
 /* Functions of the kinds: a line makes its number if it must, and a number has its forwards. */

@@ -87,10 +87,9 @@ static int find_exactly(struct admin *a, struct admin_object *o, struct db_error
 	}
 	sqlite3_reset(stmt);
 	admin_key_text(o, key, sizeof(key));
-	return db_error_set(
-		err, DB_ENOTFOUND,
-		"There is no %s '%.200s'; 'rehome admin list %s' shows which there are.",
-		kind->title, key, kind->name);
+	return db_error_set(err, DB_ENOTFOUND,
+			    "There is no %s '%.200s'; 'rehome admin list %s' lists them.",
+			    kind->title, key, kind->name);
 }
 
 /* A stored name can have blanks at its ends, so the name as given comes first. */
@@ -204,7 +203,7 @@ static int complete(struct admin_object *o, struct db_error *err)
 			continue;
 		if (!strncmp(name, "fk", 2) || !strncmp(name, "tk", 2))
 			name += 2;
-		snprintf(what, sizeof(what), "%s is missing; give --%s (%.100s)", c->name, name,
+		snprintf(what, sizeof(what), "%s is missing; specify --%s (%.100s)", c->name, name,
 			 c->help);
 		return broken(err, o, what);
 	}
@@ -218,10 +217,10 @@ static int says_something(const struct admin_object *o, struct db_error *err)
 
 	for (size_t i = 0; o->kind->columns[i].name; i++) {
 		if (o->text[i] && !*o->text[i] && (o->kind->columns[i].how & name) == name)
-			return broken(err, o, "what it is known by cannot be taken away");
+			return broken(err, o, "a key column cannot be empty");
 		any = any || o->text[i];
 	}
-	return any ? 0 : broken(err, o, "nothing is said to be different");
+	return any ? 0 : broken(err, o, "no changes were specified");
 }
 
 /* What is set when an object is added may be said again, as tables do, but not be different. */
@@ -240,8 +239,8 @@ static int keeps_fixed(struct admin *a, struct admin_object *o, struct db_error 
 		sentence_begin(&s, "SELECT 1 FROM %s WHERE t.pkid = ?1 AND %c.%s IS ?2",
 			       o->kind->from, c->place, c->name);
 		rc = admin_look(a, s.text, 2, texts, same, sizeof(same), err);
-		snprintf(what, sizeof(what), "%s cannot be changed; remove it and add it anew",
-			 c->name);
+		snprintf(what, sizeof(what),
+			 "%s cannot be changed; remove the object and add it again", c->name);
 		if (!rc && !*same)
 			rc = broken(err, o, what);
 		o->text[i] = NULL;

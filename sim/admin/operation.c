@@ -55,7 +55,7 @@ int work_kinds(struct work *w, struct db_error *e)
 
 	(void)e;
 	if (t)
-		sim_table_row(t, "KIND\tNAMED BY\tWHAT IT IS");
+		sim_table_row(t, "TYPE\tKEY\tDESCRIPTION");
 	for (size_t i = 0; (k = admin_kind_at(i)); i++) {
 		char key[200];
 
@@ -81,11 +81,12 @@ int work_create(struct work *w, struct db_error *e)
 	int rc = 0;
 
 	if (w->words_n != 1)
-		return db_error_set(e, DB_EINPUT, "Which file is to be made? create FILE.");
+		return db_error_set(e, DB_EINPUT,
+				    "create needs one file name: rehome admin create FILE.");
 	if (access(path, F_OK) != 0 && sim_output_prepare(path, w->err) < 0)
 		return db_error_set(e, DB_EACCESS, "%.500s.", w->err->text);
 	if (w->topology && sim_topology_load(&topology, w->topology, w->err) < 0)
-		return db_error_set(e, DB_EINPUT, "%.500s", w->err->text);
+		return SIM_USAGE;
 	rc = db_create(&db, path, e);
 	if (!rc && topology && sim_topology_fill(topology, db, w->err) < 0) {
 		rc = db_error_set(e, DB_EINPUT, "%.500s", w->err->text);
@@ -94,8 +95,8 @@ int work_create(struct work *w, struct db_error *e)
 	db_close(&db);
 	sim_topology_destroy(&topology);
 	if (!rc && !w->json)
-		fprintf(w->out, "%s is made; 'rehome admin --database %s ...' works on it\n", path,
-			path);
+		fprintf(w->out, "%s: created; configure it with 'rehome admin --database %s ...'\n",
+			path, path);
 	if (!rc && w->json)
 		sim_json_print(w->out, json_pack("{s:s}", "database", path));
 	return rc;

@@ -104,18 +104,19 @@ static int choose(struct listing *l, struct db_error *e)
 		l->shown[i] = kind->columns[i].how & ADMIN_BRIEF;
 	if (list && !*list)
 		return db_error_set(e, DB_EINPUT,
-				    "Which columns? --columns A,B,...; 'rehome admin "
-				    "add %s --help' shows which a %s has.",
+				    "--columns needs a list such as A,B; 'rehome admin add %s "
+				    "--help' lists the %s columns.",
 				    kind->name, kind->title);
 	for (; list && *list; n++) {
 		size_t length = strcspn(list, ",");
 		int column = admin_column(kind, list, length);
 
 		if (column < 0 || n == 12)
-			return db_error_set(e, DB_EINPUT,
-					    "There is no column '%.*s' (twelve at most); 'rehome "
-					    "admin add %s --help' shows which a %s has.",
-					    (int)length, list, kind->name, kind->title);
+			return db_error_set(
+				e, DB_EINPUT,
+				"There is no column '%.*s', or more than 12 were given; 'rehome "
+				"admin add %s --help' lists the %s columns.",
+				(int)length, list, kind->name, kind->title);
 		l->shown[column] = true;
 		list += length + (list[length] == ',');
 	}
@@ -126,12 +127,11 @@ int work_list(struct work *w, struct db_error *e)
 {
 	struct listing l = { .w = w };
 	const char *glob = w->words_n ? w->words[0] : NULL;
-	int rc = w->words_n > 1
-			 ? db_error_set(e, DB_EINPUT,
-					"'%.60s' is one word too many; list takes one pattern, "
-					"in quotes: 'SEP*'.",
-					w->words[1])
-			 : choose(&l, e);
+	int rc = w->words_n > 1 ? db_error_set(e, DB_EINPUT,
+					       "Unexpected argument '%.60s'; list takes one quoted "
+					       "pattern, such as 'SEP*'.",
+					       w->words[1])
+				: choose(&l, e);
 
 	if (rc)
 		return rc;

@@ -14,7 +14,7 @@ static const enum db_service services[] = {
 	[PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
 };
 
-static void range_of(const struct param_def *d, char *buf, size_t size)
+void admin_parameter_range(const struct param_def *d, char *buf, size_t size)
 {
 	if (d->unit == PARAM_STRING)
 		snprintf(buf, size, "up to %d bytes", PARAM_TEXT_MAX);
@@ -40,7 +40,7 @@ static int fill(sqlite3 *sq, sqlite3_stmt *stmt)
 		if (d->service == PARAM_JTAPI_INI)
 			continue;
 		param_print(&set, (enum param_id)id, preset, sizeof(preset));
-		range_of(d, range, sizeof(range));
+		admin_parameter_range(d, range, sizeof(range));
 		sqlite3_reset(stmt);
 		sqlite3_bind_int(stmt, 1, (int)services[d->service]);
 		sqlite3_bind_int(stmt, 2, id);
@@ -113,10 +113,10 @@ int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error
 		return rc;
 	id = param_by_name(title, name);
 	if (id == PARAM_IDS)
-		return db_error_set(err, DB_ENOTFOUND,
-				    "%s has no parameter '%.100s'; 'rehome admin list parameter' "
-				    "shows which there are.",
-				    title, name);
+		return db_error_set(
+			err, DB_ENOTFOUND,
+			"%s has no parameter '%.100s'; 'rehome admin list parameter' lists them.",
+			title, name);
 	param_set_defaults(&set);
 	if (param_set_parse(&set, id, value ? value : "", why, sizeof(why)) < 0)
 		return db_error_set(err, DB_EINPUT, "%s", why);

@@ -66,8 +66,8 @@ static int bad_row(const struct import *im, struct db_error *e, const char *why)
 	struct db_error refused = *e;
 
 	return db_error_set(e, refused.code ? refused.code : DB_EINPUT,
-			    "Row %zu (line %zu): %s%s Nothing was imported.", im->row, im->csv.line,
-			    why ? why : refused.text, why ? "." : "");
+			    "Row %zu (line %zu): %.540s%s Nothing was imported.", im->row,
+			    im->csv.line, why ? why : refused.text, why ? "." : "");
 }
 
 static bool is_export_heading(const struct csv *csv, const struct admin_kind *kind)
@@ -87,8 +87,8 @@ static int read_heading(struct import *im, struct db_error *e)
 	int got = csv_read(&im->csv, &why);
 
 	if (got <= 0)
-		return db_error_set(e, DB_EINPUT, "The first row names the columns: %s.",
-				    got ? why : "there is none");
+		return db_error_set(e, DB_EINPUT, "The first row must name the columns: %s.",
+				    got ? why : "the file is empty");
 	im->n = im->csv.n;
 	im->csv.exact = is_export_heading(&im->csv, kind);
 	for (size_t i = 0; i < im->n; i++) {
@@ -96,15 +96,14 @@ static int read_heading(struct import *im, struct db_error *e)
 		int column = admin_column(kind, name, strlen(name));
 
 		if (column < 0)
-			return db_error_set(
-				e, DB_EINPUT,
-				"Column %zu: a %s has no '%.100s'; 'rehome admin export "
-				"%s' writes those that it has.",
-				i + 1, kind->title, name, kind->name);
+			return db_error_set(e, DB_EINPUT,
+					    "Column %zu: there is no %s column '%.100s'; 'rehome "
+					    "admin export %s' shows the valid columns.",
+					    i + 1, kind->title, name, kind->name);
 		for (size_t k = 0; k < i; k++)
 			if (im->columns[k] == column)
 				return db_error_set(e, DB_EINPUT,
-						    "Column %zu: '%.100s' is there twice.", i + 1,
+						    "Column %zu: '%.100s' appears twice.", i + 1,
 						    name);
 		im->columns[i] = kind->columns[column].type == ADMIN_SHOWN ? -1 : column;
 	}
@@ -220,8 +219,8 @@ static int take_rows(struct import *im, struct db_error *e)
 		if (got < 0)
 			return bad_row(im, e, why);
 		if (im->csv.n != im->n) {
-			snprintf(cells, sizeof(cells), "it has %zu cells, the first row has %zu",
-				 im->csv.n, im->n);
+			snprintf(cells, sizeof(cells),
+				 "it has %zu cells, but the first row has %zu", im->csv.n, im->n);
 			return bad_row(im, e, cells);
 		}
 		*e = (struct db_error){ 0 };
@@ -272,7 +271,7 @@ int work_import_open(struct work *w, struct db_error *e)
 	FILE *copy;
 
 	if (w->words_n > 1)
-		return db_error_set(e, DB_EINPUT, "'%.60s' is one word too many.", w->words[1]);
+		return db_error_set(e, DB_EINPUT, "Unexpected argument '%.60s'.", w->words[1]);
 	w->in = strcmp(path, "-") ? fopen(path, "re") : stdin;
 	if (!w->in || fstat(fileno(w->in), &is))
 		return file_failed(e, path);
@@ -339,11 +338,11 @@ int work_export(struct work *w, struct db_error *e)
 	int rc;
 
 	if (w->words_n > 1)
-		return db_error_set(e, DB_EINPUT, "'%.60s' is one word too many.", w->words[1]);
+		return db_error_set(e, DB_EINPUT, "Unexpected argument '%.60s'.", w->words[1]);
 	if (strpbrk(path, "*?"))
 		return db_error_set(e, DB_EINPUT,
-				    "'%.200s' is a pattern, and export writes all %s to a FILE; "
-				    "'rehome admin list %s' takes one.",
+				    "'%.200s' is a pattern, but export takes a file name and "
+				    "writes all %s; use 'rehome admin list %s' to filter.",
 				    path, w->kind->plural, w->kind->name);
 	if (!strcmp(path, "-"))
 		return write_table(w, w->out, path, e);

@@ -74,11 +74,10 @@ static int warn_of_device(struct admin *a, const char *user, const char *device,
 		return rc;
 	model = phone_model((uint32_t)atoi(number));
 	if (!model || !model->cti_over_sip)
-		admin_warn(
-			a,
-			"%s is a %s over SIP, which no application can control: when %s opens it "
-			"that is refused; over SCCP the same model works",
-			device, model ? model->name : "phone", user);
+		admin_warn(a,
+			   "%s is a %s over SIP, which no application can control, so %s cannot "
+			   "open it; the same model works over SCCP",
+			   device, model ? model->name : "phone", user);
 	return 0;
 }
 
@@ -88,11 +87,10 @@ static int warn_of_groups(struct admin *a, const char *user, struct db_error *er
 	int rc = db_user_by_id(a->db, user, &u, err);
 
 	if (!rc && (u.groups & DB_GROUP_CONTROL_ALL) && !(u.groups & DB_GROUP_SECURE_CONNECTION))
-		admin_warn(
-			a,
-			"%s may control all devices over a connection in the clear; put the user "
-			"into '%s' too",
-			user, db_group_name(DB_GROUP_SECURE_CONNECTION));
+		admin_warn(a,
+			   "%s can control all devices over an unencrypted connection; add the "
+			   "user to '%s' too",
+			   user, db_group_name(DB_GROUP_SECURE_CONNECTION));
 	return rc;
 }
 

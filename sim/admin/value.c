@@ -7,6 +7,7 @@
 
 #include <sqlite3.h>
 
+#include "common/base/phone_model.h"
 #include "common/base/utf8.h"
 #include "sim/admin/sentence.h"
 #include "sim/base/blank.h"
@@ -61,12 +62,13 @@ int admin_key(struct admin_object *o, const char *const *words, size_t n, bool a
 	admin_key_usage(o->kind, adding, usage, sizeof(usage));
 	if (used < n)
 		return db_error_set(err, DB_EINPUT,
-				    "'%.100s' is one word too many; a %s is named by: %s.",
+				    "Unexpected argument '%.100s'; specify the %s as: %s.",
 				    words[used], o->kind->title, usage);
 	for (size_t i = 0; c[i].name; i++)
 		if ((c[i].how & ADMIN_KEY) && (c[i].how & ADMIN_NEEDED) &&
 		    (!o->text[i] || !*o->text[i]))
-			return db_error_set(err, DB_EINPUT, "Which %s? It is named by: %s.",
+			return db_error_set(err, DB_EINPUT,
+					    "Missing argument; specify the %s as: %s.",
 					    o->kind->title, usage);
 	return 0;
 }
@@ -125,7 +127,19 @@ static int bind_flag(struct admin_object *o, size_t i, struct db_error *err)
 		if (!strcasecmp(o->text[i], no[k]))
 			strcpy(o->bound[i], "f");
 	}
-	return o->bound[i][0] ? 0 : wrong(o, i, "is neither t (yes) nor f (no)", err);
+	return o->bound[i][0] ? 0 : wrong(o, i, "must be t (yes) or f (no)", err);
+}
+
+static void list_choices(struct sim_nearest *near, const struct admin_reference_def *r)
+{
+	const char *title = r == admin_reference(ADMIN_REF_NUMBER) ? "directory number" : r->what;
+	char command[100] = "";
+
+	for (size_t i = 0; admin_kind_at(i); i++)
+		if (!strcmp(admin_kind_at(i)->title, title))
+			snprintf(command, sizeof(command), "rehome admin list %s",
+				 admin_kind_at(i)->name);
+	sim_nearest_listed_by(near, *command ? command : NULL);
 }
 
 /* Nothing has that name: what was meant. What is in a type table is given, and cannot be added. */
@@ -133,16 +147,20 @@ static int no_such(struct admin *a, const struct admin_reference_def *r, const c
 		   struct db_error *err)
 {
 	bool given = !strncmp(r->find, "SELECT enum", strlen("SELECT enum"));
-	sqlite3_stmt *all = admin_sql(a, r->all, 0, NULL, err);
+	bool model = r == admin_reference(ADMIN_REF_MODEL); /* typemodel has more than phones */
+	sqlite3_stmt *all = model ? NULL : admin_sql(a, r->all, 0, NULL, err);
 	struct sim_nearest near;
 
 	sim_nearest_begin(&near, name);
 	while (all && sqlite3_step(all) == SQLITE_ROW)
 		sim_nearest_try(&near, (const char *)sqlite3_column_text(all, 0));
 	sqlite3_reset(all);
-	return db_error_set(err, DB_ENOTFOUND, "There is no %s '%.150s'; %scorrect the name%s",
-			    r->what, name, given ? "" : "add it first, or ",
-			    *sim_nearest_hint(&near) ? near.says : ".");
+	for (size_t i = 0; model && phone_model_at(i); i++)
+		sim_nearest_try(&near, phone_model_at(i)->name);
+	list_choices(&near, r);
+	return db_error_set(err, DB_ENOTFOUND, "There is no %s '%.100s'%s%s%s", r->what, name,
+			    given ? "" : "; add it first, or correct the name", near.says,
+			    *near.best ? "" : ".");
 }
 
 int admin_refer(struct admin *a, enum admin_reference reference, const char *name, char *key,
@@ -173,21 +191,22 @@ static int bind_one(struct admin *a, struct admin_object *o, size_t i, struct db
 	o->bound[i][0] = '\0';
 	switch (o->kind->columns[i].type) {
 	case ADMIN_SHOWN:
-		return wrong(o, i, "is shown, not set", err);
+		return wrong(o, i, "is read-only", err);
 	case ADMIN_WHOLE:
 		if (*text && (!*digits || strspn(digits, "0123456789") != strlen(digits) ||
 			      strlen(digits) > 9))
 			return wrong(o, i, "is not a whole number", err);
 		return 0;
 	case ADMIN_FLAG:
-		return *text ? bind_flag(o, i, err) : wrong(o, i, "is neither t nor f", err);
+		return *text ? bind_flag(o, i, err) : wrong(o, i, "must be t or f", err);
 	case ADMIN_REFERS:
 		return *text ? admin_refer(a, o->kind->columns[i].reference, text, o->bound[i],
 					   sizeof(o->bound[i]), err)
 			     : 0;
 	case ADMIN_TEXT:
 		if (!is_text(text))
-			return wrong(o, i, "is not text in UTF-8, or has control characters", err);
+			return wrong(o, i, "is not valid UTF-8 or contains control characters",
+				     err);
 		if (strlen(text) > TEXT_MAX && o->kind->columns[i].place != 'x')
 			return wrong(o, i, "is longer than 128 bytes", err);
 		return 0;

@@ -24,68 +24,68 @@ const struct work_operation work_operations[] = {
 	  .can = ADMIN_CAN_ADD,
 	  .writes = true,
 	  .sets = true,
-	  .usage = "KIND KEY... [--COLUMN VALUE]...",
-	  .help = "Adds an object.",
+	  .usage = "TYPE KEY... [--COLUMN VALUE]...",
+	  .help = "Add an object.",
 	  .read = work_read_password,
 	  .run = work_add },
 	{ .name = "show",
 	  .can = ADMIN_CAN_LIST,
-	  .usage = "KIND KEY...",
-	  .help = "Shows an object with all its columns.",
+	  .usage = "TYPE KEY...",
+	  .help = "Show all columns of an object.",
 	  .run = work_show },
 	{ .name = "list",
 	  .can = ADMIN_CAN_LIST,
-	  .usage = "KIND [PATTERN] [--columns A,B,...]",
-	  .help = "Lists the objects of a kind; PATTERN ('SEP*') is compared with each name by "
-		  "which show finds an object.",
+	  .usage = "TYPE [PATTERN] [--columns A,B,...]",
+	  .help = "List objects, optionally only those with a key that matches PATTERN, such as "
+		  "'SEP*'.",
 	  .run = work_list },
 	{ .name = "change",
 	  .done = "changed",
 	  .can = ADMIN_CAN_CHANGE,
 	  .writes = true,
 	  .sets = true,
-	  .usage = "KIND KEY... --COLUMN VALUE...",
-	  .help = "Changes an object; an empty VALUE takes one away.",
+	  .usage = "TYPE KEY... --COLUMN VALUE...",
+	  .help = "Change an object. An empty VALUE clears the column.",
 	  .read = work_read_password,
 	  .run = work_change },
 	{ .name = "remove",
 	  .done = "removed",
 	  .can = ADMIN_CAN_REMOVE,
 	  .writes = true,
-	  .usage = "KIND KEY...",
-	  .help = "Removes an object that nothing uses.",
+	  .usage = "TYPE KEY...",
+	  .help = "Remove an object that is not in use.",
 	  .run = work_remove },
 	{ .name = "import",
 	  .done = "imported",
 	  .can = ADMIN_CAN_ADD | ADMIN_CAN_CHANGE,
 	  .writes = true,
-	  .usage = "KIND [FILE] [--update]",
-	  .help = "Adds all rows of a CSV file, or none; --update: changes those that exist.",
+	  .usage = "TYPE [FILE] [--update]",
+	  .help = "Import CSV from FILE or standard input, in one transaction.",
 	  .read = work_import_open,
 	  .run = work_import },
 	{ .name = "export",
 	  .can = ADMIN_CAN_LIST,
-	  .usage = "KIND [FILE]",
-	  .help = "Writes all objects of a kind as CSV, as import takes it.",
+	  .usage = "TYPE [FILE]",
+	  .help = "Export CSV to FILE or standard output.",
 	  .run = work_export },
 	{ .name = "depends",
 	  .can = ADMIN_CAN_LIST,
-	  .usage = "KIND KEY... [--details]",
-	  .help = "Shows its dependency records: how many objects use it, or which.",
+	  .usage = "TYPE KEY... [--details]",
+	  .help = "Show what uses an object (dependency records).",
 	  .run = work_depends },
 	{ .name = "checklist",
 	  .usage = "USER [--ctimanagers A,B]",
-	  .help = "What is complete and what is missing for an application of that user.",
+	  .help = "Check the configuration that USER's application needs.",
 	  .run = work_checklist },
 	{ .name = "kinds",
 	  .bare = true,
 	  .usage = "",
-	  .help = "Lists the kinds of objects.",
+	  .help = "List the object types.",
 	  .run = work_kinds },
 	{ .name = "create",
 	  .bare = true,
 	  .usage = "FILE [--topology NAME]",
-	  .help = "Makes a database for a cluster that does not run.",
+	  .help = "Create a database file.",
 	  .run = work_create },
 	{ .name = NULL },
 };
@@ -98,16 +98,25 @@ static int complain(struct work *w, const struct db_error *e)
 
 /* ---- words --------------------------------------------------------------------------- */
 
-static const struct {
-	const char *name;
-	size_t place; /* of its value in struct work */
-} options[] = {
-	{ "cluster", offsetof(struct work, cluster) },
-	{ "database", offsetof(struct work, database) },
-	{ "columns", offsetof(struct work, columns) },
-	{ "topology", offsetof(struct work, topology) },
-	{ "ctimanagers", offsetof(struct work, ctimanagers) },
-	{ "keys", offsetof(struct work, keys) },
+const struct work_option work_options[] = {
+	{ "cluster", "NAME", offsetof(struct work, cluster),
+	  "Use this running cluster instead of the default one." },
+	{ "database", "FILE", offsetof(struct work, database),
+	  "Use a database file instead of a running cluster." },
+	{ "keys", "DIR", offsetof(struct work, keys),
+	  "Use this key directory; userkey and nodekey need it with --database." },
+	{ "json", NULL, offsetof(struct work, json), "Print JSON." },
+	{ "columns", "A,B,...", offsetof(struct work, columns),
+	  "list: print these columns, at most 12." },
+	{ "update", NULL, offsetof(struct work, update),
+	  "import: update existing objects instead of rejecting them." },
+	{ "details", NULL, offsetof(struct work, details),
+	  "depends: list the objects instead of counting them." },
+	{ "ctimanagers", "A,B", offsetof(struct work, ctimanagers),
+	  "checklist: check this list of CTIManagers instead of the running application's." },
+	{ "topology", "NAME", offsetof(struct work, topology),
+	  "create: fill the database from a shipped topology or a topology file." },
+	{ 0 },
 };
 
 static int no_column(const struct work *w, const char *name, size_t n, struct db_error *e)
@@ -121,7 +130,7 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
 						      !strncmp(c->name, "tk", 2)));
 	return db_error_set(e, DB_EINPUT,
-			    "A %s has no %s; 'rehome admin %s %s --help' shows what it has%s",
+			    "There is no %s column '%s'; 'rehome admin %s %s --help' lists them%s",
 			    w->kind->title, word, w->operation->name, w->kind->name,
 			    *sim_nearest_hint(&near) ? near.says : ".");
 }
@@ -132,23 +141,14 @@ static int set_column(struct work *w, const char *name, size_t n, const char *va
 	int column = w->kind ? admin_column(w->kind, name, n) : -1;
 
 	if (!w->kind || !w->operation->sets)
-		return db_error_set(e, DB_EINPUT, "There is no option --%.*s here.", (int)n, name);
+		return db_error_set(
+			e, DB_EINPUT,
+			"There is no option --%.*s here; 'rehome admin --help' lists the options.",
+			(int)n, name);
 	if (column < 0)
 		return no_column(w, name, n, e);
 	w->object.text[column] = value;
 	return 0;
-}
-
-static bool take_flag(struct work *w, const char *name)
-{
-	bool *flag = !strcmp(name, "json")	? &w->json
-		     : !strcmp(name, "details") ? &w->details
-		     : !strcmp(name, "update")	? &w->update
-						: NULL;
-
-	if (flag)
-		*flag = true;
-	return flag;
 }
 
 /* "--name=value" or "--name value"; *i is its place among the words. */
@@ -158,19 +158,22 @@ static int take_option(struct work *w, const char *const *words, size_t n, size_
 	const char *name = words[*i] + 2;
 	size_t length = strcspn(name, "=");
 	const char *value = name[length] ? name + length + 1 : NULL;
+	const struct work_option *o = work_options;
+	const char *given = words[*i];
 
-	if (take_flag(w, name))
-		return 0;
-	if (!value && *i + 1 == n)
-		return db_error_set(e, DB_EINPUT, "%.100s needs a value.", words[*i]);
-	if (!value)
+	while (o->name && !admin_same_name(o->name, name, length))
+		o++;
+	if (o->name && !o->value) {
+		*(bool *)((char *)w + o->place) = true;
+		return value ? db_error_set(e, DB_EINPUT, "--%s takes no value.", o->name) : 0;
+	}
+	if (!value && *i + 1 < n)
 		value = words[++*i];
-	for (size_t k = 0; k < sizeof(options) / sizeof(options[0]); k++)
-		if (strlen(options[k].name) == length && !strncmp(options[k].name, name, length)) {
-			*(const char **)((char *)w + options[k].place) = value;
-			return 0;
-		}
-	return set_column(w, name, length, value, e);
+	if (o->name)
+		*(const char **)((char *)w + o->place) = value;
+	else if (set_column(w, name, length, value, e))
+		return e->code;
+	return value ? 0 : db_error_set(e, DB_EINPUT, "%.100s needs a value.", given);
 }
 
 static int no_kind(const char *word, struct db_error *e)
@@ -181,8 +184,19 @@ static int no_kind(const char *word, struct db_error *e)
 	for (size_t i = 0; admin_kind_at(i); i++)
 		sim_nearest_try(&near, admin_kind_at(i)->name);
 	return db_error_set(e, DB_EINPUT,
-			    "There is no kind '%.60s'; 'rehome admin kinds' lists them%s", word,
-			    *sim_nearest_hint(&near) ? near.says : ".");
+			    "There is no object type '%.60s'; 'rehome admin kinds' lists them%s",
+			    word, *sim_nearest_hint(&near) ? near.says : ".");
+}
+
+static int no_operation(const char *word, struct db_error *e)
+{
+	struct sim_nearest near;
+
+	sim_nearest_begin(&near, word);
+	for (size_t i = 0; work_operations[i].name; i++)
+		sim_nearest_try(&near, work_operations[i].name);
+	return db_error_set(e, DB_EINPUT, "There is no admin operation '%.60s'%s", word,
+			    sim_nearest_says(&near));
 }
 
 static int take_word(struct work *w, const char *word, struct db_error *e)
@@ -191,25 +205,21 @@ static int take_word(struct work *w, const char *word, struct db_error *e)
 		for (size_t i = 0; work_operations[i].name; i++)
 			if (!strcmp(work_operations[i].name, word))
 				w->operation = &work_operations[i];
-		return w->operation ? 0
-				    : db_error_set(e, DB_EINPUT,
-						   "admin does not know '%.60s'; 'rehome admin "
-						   "--help' shows what it does.",
-						   word);
+		return w->operation ? 0 : no_operation(word, e);
 	}
 	if (w->operation->can && !w->kind) {
 		w->kind = w->object.kind = admin_kind(word);
 		if (!w->kind)
 			return no_kind(word, e);
 		if (!(w->kind->can & w->operation->can))
-			return db_error_set(e, DB_EINPUT, "%s does not work for a %s.%s%s",
-					    w->operation->name, w->kind->title,
-					    w->kind->instead ? " " : "",
-					    w->kind->instead ? w->kind->instead : "");
+			return db_error_set(
+				e, DB_EINPUT, "%s is not supported for the object type '%s'.%s%s",
+				w->operation->name, w->kind->name, w->kind->instead ? " " : "",
+				w->kind->instead ? w->kind->instead : "");
 		return 0;
 	}
 	if (w->words_n == WORK_WORDS_MAX)
-		return db_error_set(e, DB_EINPUT, "'%.60s' is one word too many.", word);
+		return db_error_set(e, DB_EINPUT, "Unexpected argument '%.60s'.", word);
 	w->words[w->words_n++] = word;
 	return 0;
 }
@@ -229,16 +239,15 @@ static int take_words(struct work *w, const char *const *words, size_t n, struct
 			rc = take_word(w, words[i], e);
 	if (!rc && !w->operation)
 		return db_error_set(e, DB_EINPUT,
-				    "What is admin to do? 'rehome admin --help' shows what it "
-				    "does.");
+				    "admin needs an operation; 'rehome admin --help' lists them.");
 	if (!rc && w->database && w->cluster)
 		return db_error_set(e, DB_EINPUT,
-				    "--cluster %.80s means its database, and --database another "
-				    "file: say one of them.",
+				    "--cluster %.80s and --database select different databases; "
+				    "use only one of them.",
 				    w->cluster);
 	if (!rc && w->operation->can && !w->kind)
 		return db_error_set(e, DB_EINPUT,
-				    "%s what? 'rehome admin kinds' lists the kinds of objects.",
+				    "%s needs an object type; 'rehome admin kinds' lists them.",
 				    w->operation->name);
 	return rc;
 }
@@ -262,7 +271,7 @@ static int open_database(struct work *w, struct db_error *e)
 
 		if (sim_run_dir_find(w->dir, cluster, &err) < 0)
 			return db_error_set(e, DB_EMISSING,
-					    "%.400s; --database FILE works on one that is stopped.",
+					    "%.400s; use --database FILE for a stopped cluster.",
 					    err.text);
 		snprintf(w->path, sizeof(w->path), "%s/cluster.db", w->dir);
 	}
@@ -319,8 +328,10 @@ int work_run(struct work *w, const char *const *words, size_t n)
 
 	if (take_words(w, words, n, &e))
 		return complain(w, &e);
-	if (w->operation->bare)
-		return w->operation->run(w, &e) < 0 ? complain(w, &e) : 0;
+	if (w->operation->bare) {
+		status = w->operation->run(w, &e);
+		return status < 0 ? complain(w, &e) : status;
+	}
 	if (open_database(w, &e) || (w->operation->read && w->operation->read(w, &e))) {
 		close_database(w);
 		return complain(w, &e);
@@ -357,7 +368,7 @@ static int take_line(struct work *w, const char *line, struct shell_words *words
 	rc = take_words(w, (const char *const *)words->word, words->n, e);
 	if (!rc && !(w->operation->writes && w->kind && w->operation->run != work_import))
 		rc = db_error_set(e, DB_EINPUT,
-				  "A line of a scenario begins with add, change or remove.");
+				  "In a scenario, the operation must be add, change or remove.");
 	return rc;
 }
 

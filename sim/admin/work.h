@@ -46,6 +46,16 @@ struct work_operation {
 /* All of them; NULL name behind the last. */
 extern const struct work_operation work_operations[];
 
+/* An option other than a column. */
+struct work_option {
+	const char *name;
+	const char *value; /* its placeholder in the help; NULL for a flag */
+	size_t place;	   /* of its value in struct work */
+	const char *help;
+};
+/* Ends with an entry whose name is NULL. */
+extern const struct work_option work_options[];
+
 /* Takes the words apart, opens, does it, closes. The exit status. */
 int work_run(struct work *w, const char *const *words, size_t n);
 /* The key that the words say, into w->object. */

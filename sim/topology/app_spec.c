@@ -32,7 +32,7 @@ static int sim_app_kind_check(const char *kind, bool *shipped, struct sim_error 
 		sim_nearest_try(&near, sim_app_kind_at(i)->name);
 	}
 	return *shipped ? 0
-			: sim_blame(err, kind, "there is no kind of application '%.40s'%s", kind,
+			: sim_blame(err, kind, "there is no application type '%.40s'%s", kind,
 				    sim_nearest_says(&near));
 }
 

@@ -1,5 +1,6 @@
 #include "sim/topology/topology_private.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -8,7 +9,9 @@
 #include <unistd.h>
 
 #include "sim/base/data.h"
+#include "sim/base/nearest.h"
 #include "sim/base/places.h"
+#include "sim/topology/topology_field.h"
 
 static void *must(void *p)
 {
@@ -76,6 +79,43 @@ static const char *base_name(struct sim_topology *t, const char *path)
 	return memcpy(name, path, n);
 }
 
+void topology_each_shipped(void (*visit)(void *arg, const char *name), void *arg)
+{
+	char folder[PATH_MAX];
+	struct dirent **files = NULL;
+	int n = 0;
+
+	if (sim_place(folder, sizeof(folder), "sim/topologies", "topologies"))
+		n = scandir(folder, &files, NULL, alphasort);
+	for (int i = 0; i < n; i++) {
+		char *dot = strrchr(files[i]->d_name, '.');
+
+		if (dot && !strcmp(dot, ".lua")) {
+			*dot = '\0';
+			visit(arg, files[i]->d_name);
+		}
+		free(files[i]);
+	}
+	free(files);
+}
+
+static void try_name(void *near, const char *name)
+{
+	sim_nearest_try(near, name);
+}
+
+static int no_topology(const char *name, struct sim_error *err)
+{
+	struct sim_nearest near;
+
+	sim_nearest_begin(&near, name);
+	topology_each_shipped(try_name, &near);
+	return sim_fail(
+		err, SIM_USAGE,
+		"there is no topology '%s' (a file name must end in .lua or contain a slash)%s",
+		name, sim_nearest_says(&near));
+}
+
 int sim_topology_load(struct sim_topology **topology, const char *name, struct sim_error *err)
 {
 	char path[PATH_MAX];
@@ -84,10 +124,7 @@ int sim_topology_load(struct sim_topology **topology, const char *name, struct s
 
 	*topology = NULL;
 	if (!find(path, sizeof(path), name))
-		return sim_fail(err, SIM_USAGE,
-				"topology %s: there is no sim/topologies/%s.lua here or above, nor "
-				"beside the programs; give its path",
-				name, name);
+		return no_topology(name, err);
 	text = sim_data_file(path, "topology", err);
 	if (!text)
 		return -1;

@@ -1,6 +1,7 @@
 /* The applications of a topology: apps = { aa = { kind = "autoattendant", ... } }. */
 #include "sim/topology/topology_reader.h"
 #include "sim/topology/app_spec.h"
+#include "sim/topology/nearest.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,8 +21,7 @@ static const char *read_config(struct loader *l, const char *what)
 	text = sim_data_print(l->d.L, -1);
 	if (!text)
 		data_stop(&l->d, "config",
-			  "%s: config may hold texts, numbers, true, false and "
-			  "tables of them",
+			  "%s: config can contain only strings, numbers, booleans and tables",
 			  what);
 	config = sim_topology_text(l->t, text);
 	free(text);
@@ -31,6 +31,8 @@ static const char *read_config(struct loader *l, const char *what)
 
 static void read_managers(struct loader *l, const char *what, struct sim_application *a)
 {
+	struct sim_nearest near;
+
 	a->ctimanagers = data_texts(&l->d, what, "ctimanagers", &a->ctimanagers_n);
 	if (a->ctimanagers_n < 1 || a->ctimanagers_n > 10)
 		data_stop(&l->d, "ctimanagers",
@@ -39,14 +41,14 @@ static void read_managers(struct loader *l, const char *what, struct sim_applica
 			  what);
 	for (size_t i = 0; i < a->ctimanagers_n; i++)
 		if (!sim_topology_node(l->t, a->ctimanagers[i]))
-			data_stop(&l->d, a->ctimanagers[i], "%s: there is no node %s", what,
-				  a->ctimanagers[i]);
+			data_stop(&l->d, a->ctimanagers[i], "%s: there is no node %s%s", what,
+				  a->ctimanagers[i],
+				  sim_nearest_node(&near, l->t, a->ctimanagers[i]));
 }
 
 static void read_app(struct loader *l, struct sim_application *a)
 {
-	static const char *const fields[] = { "kind",	"user",	 "password", "ctimanagers",
-					      "config", "clock", "key",	     NULL };
+	struct sim_nearest near;
 	struct sim_app_spec spec;
 	struct sim_error err;
 	const struct sim_user *user;
@@ -55,7 +57,7 @@ static void read_app(struct loader *l, struct sim_application *a)
 	snprintf(what, sizeof(what), "application %s", a->name);
 	if (!lua_istable(l->d.L, -1))
 		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, a->name);
-	data_only(&l->d, what, fields, 0);
+	topology_only(l, what, "app", 0);
 	a->kind = data_text(&l->d, what, "kind");
 	a->user = data_text(&l->d, what, "user");
 	a->password = data_text(&l->d, what, "password");
@@ -65,7 +67,8 @@ static void read_app(struct loader *l, struct sim_application *a)
 	read_managers(l, what, a);
 	user = sim_topology_user(l->t, a->user);
 	if (!user && !a->password)
-		data_stop(&l->d, "user", "%s: there is no user %s", what, a->user);
+		data_stop(&l->d, "user", "%s: there is no user %s%s", what, a->user,
+			  sim_nearest_user(&near, l->t, a->user));
 	a->config = read_config(l, what);
 	sim_app_spec_of(a, &spec);
 	if (sim_app_spec_check(&spec, &err) < 0)

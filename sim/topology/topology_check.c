@@ -11,6 +11,7 @@
 #include "common/base/phone_model.h"
 #include "common/db/db.h"
 #include "sim/base/data.h"
+#include "sim/topology/nearest.h"
 
 __attribute__((format(printf, 5, 6))) static int wrong(const struct sim_topology *t,
 						       struct sim_error *err, const char *anchor,
@@ -26,6 +27,41 @@ __attribute__((format(printf, 5, 6))) static int wrong(const struct sim_topology
 			t->source ? sim_data_line(t->source, anchor, quoted) : 1, text);
 }
 
+/* An array whose elements start with their name. */
+struct named {
+	const char *what;
+	const void *items;
+	size_t n, size;
+};
+#define NAMED(what, array) ((struct named){ what, array, array##_n, sizeof(*(array)) })
+
+static const char *name_at(struct named list, size_t i)
+{
+	return *(const char *const *)((const char *)list.items + i * list.size);
+}
+
+/* Checks a name that `owner` refers to. */
+static int require(const struct sim_topology *t, const char *owner, struct named list,
+		   const char *name, struct sim_error *err)
+{
+	struct sim_nearest near;
+
+	for (size_t i = 0; i < list.n; i++)
+		if (!strcmp(name_at(list, i), name))
+			return 0;
+	sim_nearest_begin(&near, name);
+	for (size_t i = 0; i < list.n; i++)
+		sim_nearest_try(&near, name_at(list, i));
+	return wrong(t, err, owner, name, "%s: there is no %s %s%s", owner, list.what, name,
+		     list.n ? sim_nearest_says(&near) : "; the topology defines none");
+}
+
+static int optional(const struct sim_topology *t, const char *owner, struct named list,
+		    const char *name, struct sim_error *err)
+{
+	return name && *name ? require(t, owner, list, name, err) : 0;
+}
+
 static int check_nodes(const struct sim_topology *t, struct sim_error *err)
 {
 	for (size_t i = 0; i < t->nodes_n; i++) {
@@ -35,40 +71,48 @@ static int check_nodes(const struct sim_topology *t, struct sim_error *err)
 		    !strcmp(name, "phones") || !strcmp(name, "app"))
 			return wrong(
 				t, err, "nodes", name,
-				"'%s' cannot be the name of a node: at most 40 characters, without "
-				"colon, blank or slash, and neither 'phones' nor 'app'",
+				"'%s' cannot be the name of a node: use 1 to 40 characters and no "
+				"colon, space or slash; 'phones' and 'app' are reserved",
 				name);
 		for (size_t k = 0; k < i; k++)
 			if (!strcmp(t->nodes[k].name, name))
-				return wrong(t, err, "nodes", name, "node %s is there twice", name);
+				return wrong(t, err, "nodes", name, "node %s is defined twice",
+					     name);
 	}
 	return 0;
 }
 
 static int check_groups(const struct sim_topology *t, struct sim_error *err)
 {
+	struct sim_nearest near;
+
 	for (size_t i = 0; i < t->groups_n; i++) {
 		const struct sim_group *g = &t->groups[i];
 
 		for (size_t m = 0; m < g->nodes_n; m++) {
 			if (!sim_topology_node(t, g->nodes[m]))
 				return wrong(t, err, "groups", g->nodes[m],
-					     "group %s: there is no node %s", g->name, g->nodes[m]);
+					     "group %s: there is no node %s%s", g->name,
+					     g->nodes[m], sim_nearest_node(&near, t, g->nodes[m]));
 			for (size_t k = 0; k < m; k++)
 				if (!strcmp(g->nodes[k], g->nodes[m]))
 					return wrong(t, err, "groups", g->nodes[m],
-						     "group %s has %s twice", g->name, g->nodes[m]);
+						     "group %s lists %s twice", g->name,
+						     g->nodes[m]);
 		}
 	}
 	for (size_t i = 0; i < t->pools_n; i++) {
 		bool known = false;
 
+		sim_nearest_begin(&near, t->pools[i].group);
 		for (size_t g = 0; g < t->groups_n; g++)
 			known = known || !strcmp(t->groups[g].name, t->pools[i].group);
+		for (size_t g = 0; !known && g < t->groups_n; g++)
+			sim_nearest_try(&near, t->groups[g].name);
 		if (!known)
 			return wrong(t, err, "pools", t->pools[i].group,
-				     "pool %s: there is no group %s", t->pools[i].name,
-				     t->pools[i].group);
+				     "pool %s: there is no group %s%s", t->pools[i].name,
+				     t->pools[i].group, sim_nearest_says(&near));
 	}
 	return 0;
 }
@@ -81,26 +125,39 @@ static int by_name(const void *a, const void *b)
 	return strcmp((*x)->name, (*y)->name);
 }
 
+static int no_model(const struct sim_topology *t, const struct sim_device *d, struct sim_error *err)
+{
+	const struct phone_model *m;
+	struct sim_nearest near;
+
+	sim_nearest_begin(&near, "");
+	for (size_t i = 0; (m = phone_model_at(i)); i++) {
+		char choice[64];
+
+		if (m->box)
+			snprintf(choice, sizeof(choice), "%d", m->box);
+		else
+			snprintf(choice, sizeof(choice), "%d (%s)", m->number, m->name);
+		sim_nearest_try(&near, choice);
+	}
+	return wrong(t, err, d->name, NULL, "%s: there is no phone of model %d%s", d->name,
+		     d->model, sim_nearest_says(&near));
+}
+
 static int check_model(const struct sim_topology *t, const struct sim_device *d,
 		       struct sim_error *err)
 {
 	const struct phone_model *m = phone_model((uint32_t)d->model);
-	bool known = !d->dial_rules;
 
 	if (!m)
-		return wrong(t, err, d->name, NULL, "%s: there is no phone of model %d", d->name,
-			     d->model);
+		return no_model(t, d, err);
 	if (!(m->protocols & (d->sip ? PHONE_SIP : PHONE_SCCP)))
-		return wrong(t, err, d->name, NULL, "%s: a %s does not speak %s", d->name, m->name,
-			     d->sip ? "SIP" : "SCCP");
+		return wrong(t, err, d->name, NULL, "%s: a %s does not support %s", d->name,
+			     m->name, d->sip ? "SIP" : "SCCP");
 	if (d->lines_n > m->lines)
 		return wrong(t, err, d->name, NULL, "%s: a %s has room for %u lines, not %zu",
 			     d->name, m->name, (unsigned)m->lines, d->lines_n);
-	for (size_t i = 0; !known && i < t->dial_rules_n; i++)
-		known = !strcmp(t->dial_rules[i].name, d->dial_rules);
-	return known ? 0
-		     : wrong(t, err, d->name, d->dial_rules, "%s: there are no dial rules %s",
-			     d->name, d->dial_rules);
+	return 0;
 }
 
 static int check_dial_rules(const struct sim_topology *t, const struct sim_dial_rules *set,
@@ -110,7 +167,7 @@ static int check_dial_rules(const struct sim_topology *t, const struct sim_dial_
 
 	if (set->rules_n == 0 || set->rules_n > DIAL_RULES_MAX)
 		return wrong(t, err, "dial_rules", set->name,
-			     "dial rules %s: a set has 1 to %d patterns", set->name,
+			     "dial rules %s: a set must have 1 to %d patterns", set->name,
 			     DIAL_RULES_MAX);
 	for (size_t i = 0; i < set->rules_n; i++) {
 		const char *rule = set->rules[i];
@@ -123,39 +180,73 @@ static int check_dial_rules(const struct sim_topology *t, const struct sim_dial_
 				     set->name, rule, why);
 		if (!*time || strspn(time, "0123456789") != strlen(time) || strlen(time) > 3 ||
 		    atoi(time) > DIAL_TIMEOUT_MAX)
-			return wrong(
-				t, err, "dial_rules", rule,
-				"dial rules %s: '%s': after the pattern comes a time-out of 0 to "
-				"%d seconds, or nothing",
-				set->name, rule, DIAL_TIMEOUT_MAX);
+			return wrong(t, err, "dial_rules", rule,
+				     "dial rules %s: '%s': only a timeout of 0 to %d seconds can "
+				     "follow the pattern",
+				     set->name, rule, DIAL_TIMEOUT_MAX);
 	}
+	return 0;
+}
+
+static int check_line(const struct sim_topology *t, const char *device, const struct sim_line *line,
+		      struct sim_error *err)
+{
+	const char *spaces[] = { line->css,	 line->cfa_css,	 line->cfb_css,
+				 line->cfna_css, line->cfur_css, line->cfof_css };
+
+	if (line->partition &&
+	    require(t, device, NAMED("partition", t->partitions), line->partition, err) < 0)
+		return -1;
+	for (size_t i = 0; i < sizeof(spaces) / sizeof(spaces[0]); i++)
+		if (optional(t, device, NAMED("calling search space", t->spaces), spaces[i], err) <
+		    0)
+			return -1;
+	return optional(t, device, NAMED("pickup group", t->pickup_groups), line->pickup_group,
+			err);
+}
+
+static int check_dial_plan(const struct sim_topology *t, struct sim_error *err)
+{
+	static const char *const predot = "PreDot";
+	const struct named discards = { "discard instruction", &predot, 1, sizeof(predot) };
+	const struct named partitions = NAMED("partition", t->partitions);
+
+	for (size_t i = 0; i < t->spaces_n; i++)
+		for (size_t k = 0; k < t->spaces[i].partitions_n; k++)
+			if (require(t, t->spaces[i].name, partitions, t->spaces[i].partitions[k],
+				    err) < 0)
+				return -1;
+	for (size_t i = 0; i < t->patterns_n; i++) {
+		const struct sim_pattern *p = &t->patterns[i];
+
+		if (optional(t, p->pattern, partitions, p->partition, err) < 0 ||
+		    optional(t, p->pattern, discards, p->discard, err) < 0 ||
+		    optional(t, p->pattern, NAMED("calling search space", t->spaces), p->css, err) <
+			    0)
+			return -1;
+	}
+	for (size_t i = 0; i < t->park_numbers_n; i++)
+		if (optional(t, t->park_numbers[i].pattern, partitions,
+			     t->park_numbers[i].partition, err) < 0)
+			return -1;
 	return 0;
 }
 
 static int check_device(const struct sim_topology *t, const struct sim_device *d,
 			struct sim_error *err)
 {
-	bool known = false;
-
-	for (size_t p = 0; p < t->pools_n; p++)
-		known = known || !strcmp(t->pools[p].name, d->pool);
-	if (!known)
-		return wrong(t, err, d->name, d->pool, "%s: there is no pool %s", d->name, d->pool);
+	if (require(t, d->name, NAMED("pool", t->pools), d->pool, err) < 0 ||
+	    optional(t, d->name, NAMED("calling search space", t->spaces), d->css, err) < 0 ||
+	    optional(t, d->name, NAMED("set of dial rules", t->dial_rules), d->dial_rules, err) < 0)
+		return -1;
 	if (strlen(d->name) > 15)
-		return wrong(t, err, d->name, NULL, "%s: a device name has at most 15 characters",
-			     d->name);
+		return wrong(t, err, d->name, NULL,
+			     "%s: a device name can have at most 15 characters", d->name);
 	if (d->kind == SIM_PHONE && check_model(t, d, err) < 0)
 		return -1;
-	for (size_t i = 0; i < d->lines_n; i++) {
-		const char *p = d->lines[i].partition;
-
-		known = !p;
-		for (size_t k = 0; !known && k < t->partitions_n; k++)
-			known = !strcmp(t->partitions[k], p);
-		if (!known)
-			return wrong(t, err, d->name, p, "%s: there is no partition %s", d->name,
-				     p);
-	}
+	for (size_t i = 0; i < d->lines_n; i++)
+		if (check_line(t, d->name, &d->lines[i], err) < 0)
+			return -1;
 	return 0;
 }
 
@@ -178,7 +269,7 @@ static int check_devices(const struct sim_topology *t, struct sim_error *err)
 	qsort(sorted, t->devices_n, sizeof(*sorted), by_name);
 	for (size_t i = 1; i < t->devices_n && result == 0; i++)
 		if (!strcmp(sorted[i]->name, sorted[i - 1]->name))
-			result = wrong(t, err, NULL, sorted[i]->name, "device %s is there twice",
+			result = wrong(t, err, NULL, sorted[i]->name, "device %s is defined twice",
 				       sorted[i]->name);
 	free(sorted);
 	return result;
@@ -192,27 +283,47 @@ static bool user_group(const char *name)
 	return false;
 }
 
+static const char *nearest_user_group(struct sim_nearest *near, const char *name)
+{
+	sim_nearest_begin(near, name);
+	for (unsigned bit = 1; db_group_name(bit); bit <<= 1)
+		sim_nearest_try(near, db_group_name(bit));
+	return sim_nearest_says(near);
+}
+
+static const char *nearest_parameter(struct sim_nearest *near, const char *name)
+{
+	sim_nearest_begin(near, name);
+	for (int i = 0; i < PARAM_IDS; i++)
+		sim_nearest_try(near, param_def((enum param_id)i)->name);
+	return sim_nearest_listed_by(near, "rehome reference parameters");
+}
+
 static int check_users(const struct sim_topology *t, struct sim_error *err)
 {
+	struct sim_nearest near;
+
 	for (size_t i = 0; i < t->users_n; i++) {
 		const struct sim_user *u = &t->users[i];
 
 		for (size_t k = 0; k < u->groups_n; k++)
 			if (!user_group(u->groups[k]))
 				return wrong(t, err, u->name, u->groups[k],
-					     "user %s: there is no user group '%s'", u->name,
-					     u->groups[k]);
+					     "user %s: there is no user group '%s'%s", u->name,
+					     u->groups[k], nearest_user_group(&near, u->groups[k]));
 		for (size_t k = 0; k < u->devices_n; k++)
 			if (!sim_topology_device(t, u->devices[k]))
 				return wrong(t, err, u->name, u->devices[k],
-					     "user %s: there is no device %s", u->name,
-					     u->devices[k]);
+					     "user %s: there is no device %s%s", u->name,
+					     u->devices[k],
+					     sim_nearest_device(&near, t, u->devices[k]));
 	}
 	return 0;
 }
 
 static int check_parameters(const struct sim_topology *t, struct sim_error *err)
 {
+	struct sim_nearest near;
 	struct param_set set;
 
 	param_set_defaults(&set);
@@ -222,8 +333,8 @@ static int check_parameters(const struct sim_topology *t, struct sim_error *err)
 		char why[300];
 
 		if (id == PARAM_IDS)
-			return wrong(t, err, "parameters", p->name, "there is no parameter '%s'",
-				     p->name);
+			return wrong(t, err, "parameters", p->name, "there is no parameter '%s'%s",
+				     p->name, nearest_parameter(&near, p->name));
 		if (param_set_parse(&set, id, p->value, why, sizeof(why)) < 0)
 			return wrong(t, err, "parameters", p->name, "%s", why);
 	}
@@ -233,7 +344,8 @@ static int check_parameters(const struct sim_topology *t, struct sim_error *err)
 int sim_topology_check(const struct sim_topology *topology, struct sim_error *err)
 {
 	if (check_nodes(topology, err) < 0 || check_groups(topology, err) < 0 ||
-	    check_devices(topology, err) < 0 || check_users(topology, err) < 0)
+	    check_dial_plan(topology, err) < 0 || check_devices(topology, err) < 0 ||
+	    check_users(topology, err) < 0)
 		return -1;
 	return check_parameters(topology, err);
 }

@@ -7,15 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* clang-format off */
-#define LINE_FIELDS "dn", "partition", "display", "cfa", "cfb", "cfb_int", "cfna", "cfna_int",    \
-	"cfur", "cfur_int", "cfof", "css", "cfa_css", "cfb_css", "cfna_css", "cfur_css", "cfof_css", \
-	"auto_answer", "ring", "max_calls", "busy_trigger", "cti_restricted", "pickup_group", NULL
-static const char *const line_fields[] = { LINE_FIELDS };
-static const char *const device_fields[] = { "name", "count", "model", "sip", "enbloc", "pool",
-					     "device_css", "transport", "dial_rules", "encrypted", "lines",
-					     LINE_FIELDS };
-/* clang-format on */
+#include "sim/topology/topology_field.h"
 
 static int read_auto_answer(struct loader *l, const char *what)
 {
@@ -26,8 +18,8 @@ static int read_auto_answer(struct loader *l, const char *what)
 	if (!strcmp(how, "headset"))
 		return 1;
 	if (strcmp(how, "speaker"))
-		data_stop(&l->d, "auto_answer", "%s: auto_answer is \"speaker\" or \"headset\"",
-			  what);
+		data_stop(&l->d, "auto_answer",
+			  "%s: auto_answer must be \"speaker\" or \"headset\"", what);
 	return 2;
 }
 
@@ -54,22 +46,23 @@ static void read_line(struct loader *l, const char *what, struct sim_line *line)
 	line->cfur_css = data_text(&l->d, what, "cfur_css");
 	line->cfof_css = data_text(&l->d, what, "cfof_css");
 	line->auto_answer = read_auto_answer(l, what);
-	line->ring_s = data_number(&l->d, what, "ring", 0, 1, 300);
-	line->max_calls = data_number(&l->d, what, "max_calls", 0, 1, 10000);
-	line->busy_trigger = data_number(&l->d, what, "busy_trigger", 0, 1, 10000);
-	line->cti_restricted = data_flag(&l->d, what, "cti_restricted", false);
+	line->ring_s = topology_number(l, what, "line", "ring");
+	line->max_calls = topology_number(l, what, "line", "max_calls");
+	line->busy_trigger = topology_number(l, what, "line", "busy_trigger");
+	line->cti_restricted = topology_flag(l, what, "line", "cti_restricted");
 }
 
 /* It would count for none of them. */
 static void refuse_beside_lines(struct loader *l, const char *what)
 {
-	for (const char *const *f = line_fields; *f; f++) {
-		bool there = lua_getfield(l->d.L, -1, *f) != LUA_TNIL;
+	for (const struct topology_field *f = topology_fields; f->name; f++) {
+		bool there = lua_getfield(l->d.L, -1, f->name) != LUA_TNIL;
 
 		lua_pop(l->d.L, 1);
-		if (there && strcmp(*f, "cti_restricted") != 0) /* devices have that, too */
-			data_stop(&l->d, *f, "%s: %s belongs to a line: write it in lines", what,
-				  *f);
+		if (there && !topology_field("device", f->name))
+			data_stop(&l->d, f->name,
+				  "%s: %s is a line field; move it into an entry of lines", what,
+				  f->name);
 	}
 }
 
@@ -88,18 +81,18 @@ static void read_lines(struct loader *l, const char *what, struct sim_device *d)
 	refuse_beside_lines(l, what);
 	lua_pop(l->d.L, 1);
 	if (!lua_istable(l->d.L, -1))
-		data_stop(&l->d, "lines", "%s: lines has to be a list of tables", what);
+		data_stop(&l->d, "lines", "%s: lines must be a list of tables", what);
 	d->lines_n = lua_rawlen(l->d.L, -1);
 	if (d->lines_n < 1 || d->lines_n > SIM_TOPOLOGY_LINES)
-		data_stop(&l->d, "lines", "%s has %zu lines: allowed are 1 to %d", what, d->lines_n,
-			  SIM_TOPOLOGY_LINES);
+		data_stop(&l->d, "lines", "%s has %zu lines; it must have 1 to %d", what,
+			  d->lines_n, SIM_TOPOLOGY_LINES);
 	d->lines = sim_topology_alloc(l->t, d->lines_n * sizeof(*d->lines));
 	for (size_t i = 0; i < d->lines_n; i++) {
 		lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1);
 		if (!lua_istable(l->d.L, -1))
 			data_stop(&l->d, "lines", "%s: line %zu is a %s, not a table", what, i + 1,
 				  luaL_typename(l->d.L, -1));
-		data_only(&l->d, what, line_fields, 0);
+		topology_only(l, what, "line", 0);
 		read_line(l, what, &d->lines[i]);
 		lua_pop(l->d.L, 1);
 	}
@@ -130,8 +123,8 @@ static const char *counted(struct loader *l, const char *text, int by)
 	while (digits < n && digits < 9 && isdigit((unsigned char)text[n - digits - 1]))
 		digits++;
 	if (digits == 0)
-		data_stop(&l->d, text, "'%s' does not end in a number, so it cannot be counted up",
-			  text);
+		data_stop(&l->d, text,
+			  "'%s' does not end in a number, so count cannot increment it", text);
 	snprintf(out, sizeof(out), "%.*s%0*ld", (int)(n - digits), text, (int)digits,
 		 strtol(text + n - digits, NULL, 10) + by);
 	return sim_topology_text(l->t, out);
@@ -160,21 +153,22 @@ static bool read_udp(struct loader *l, const char *what)
 	if (!transport || !strcmp(transport, "tcp"))
 		return false;
 	if (strcmp(transport, "udp"))
-		data_stop(&l->d, "transport", "%s: transport is \"tcp\" or \"udp\"", what);
+		data_stop(&l->d, "transport", "%s: transport must be \"tcp\" or \"udp\"", what);
 	return true;
 }
 
 static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 {
-	static const int models[] = { [SIM_PHONE] = 7960, [SIM_PORT] = 0, [SIM_ROUTE_POINT] = 0 };
 	struct sim_device d = { .kind = kind };
 	const char *name;
 	size_t first = l->t->devices_n;
 	int count;
 
 	if (!lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s: each is a table { \"NAME\", dn = \"1001\" }", key);
-	data_only(&l->d, key, device_fields, 1);
+		data_stop(&l->d, key,
+			  "%s: each entry must be a table such as { \"NAME\", dn = \"1001\" }",
+			  key);
+	topology_only(l, key, "device", 1);
 	lua_rawgeti(l->d.L, -1, 1);
 	name = lua_type(l->d.L, -1) == LUA_TSTRING
 		       ? sim_topology_text(l->t, lua_tostring(l->d.L, -1))
@@ -184,24 +178,29 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if (!d.name || !*d.name)
 		data_stop(&l->d, key, "%s: a device needs a name", key);
 	l->d.anchor = d.name;
-	d.model = data_number(&l->d, d.name, "model", models[kind], 1, 100000);
-	d.sip = data_flag(&l->d, d.name, "sip", false);
+	d.model = topology_number(l, d.name, "device", "model");
+	if (kind != SIM_PHONE)
+		d.model = 0;
+	d.sip = topology_flag(l, d.name, "device", "sip");
 	d.udp = read_udp(l, d.name);
-	d.encrypted = data_flag(&l->d, d.name, "encrypted", false);
+	d.encrypted = topology_flag(l, d.name, "device", "encrypted");
 	if (d.encrypted && d.udp)
-		data_stop(&l->d, d.name, "%s: what is encrypted goes over TLS, not UDP", d.name);
+		data_stop(&l->d, d.name, "%s: an encrypted device uses TLS and cannot use UDP",
+			  d.name);
 	d.dial_rules = data_text(&l->d, d.name, "dial_rules");
 	if ((d.udp || d.dial_rules) && !d.sip)
 		data_stop(&l->d, d.name, "%s: transport and dial_rules are for SIP phones", d.name);
-	d.enbloc = data_flag(&l->d, d.name, "enbloc", false);
-	d.cti_restricted = data_flag(&l->d, d.name, "cti_restricted", false);
+	d.enbloc = topology_flag(l, d.name, "device", "enbloc");
+	d.cti_restricted = topology_flag(l, d.name, "device", "cti_restricted");
 	d.pool = data_text(&l->d, d.name, "pool");
 	d.css = data_text(&l->d, d.name, "device_css");
 	if (!d.pool && l->t->pools_n == 1)
 		d.pool = l->t->pools[0].name;
 	if (!d.pool)
-		data_stop(&l->d, NULL, "%s: a device needs a pool (USR-03)", d.name);
-	count = data_number(&l->d, d.name, "count", 1, 1, SIM_TOPOLOGY_DEVICES);
+		data_stop(&l->d, NULL,
+			  "%s: a device needs a pool (USR-03); set pool to a name from pools",
+			  d.name);
+	count = topology_number(l, d.name, "device", "count");
 	read_lines(l, d.name, &d);
 	*add_device(l) = d;
 	repeat(l, first, count);
@@ -212,7 +211,7 @@ void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key
 {
 	lua_getfield(l->d.L, -1, key);
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s has to be a list", key);
+		data_stop(&l->d, key, "%s must be a list", key);
 	for (lua_Integer i = 1; !lua_isnil(l->d.L, -1) && i <= (lua_Integer)lua_rawlen(l->d.L, -1);
 	     i++) {
 		lua_rawgeti(l->d.L, -1, i);

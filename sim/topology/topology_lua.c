@@ -8,8 +8,6 @@
 
 static void read_nodes(struct loader *l)
 {
-	static const char *const fields[] = { "callmanager", "ctimanager", "webdialer", NULL };
-
 	lua_getfield(l->d.L, -1, "nodes");
 	if (!lua_istable(l->d.L, -1) || lua_rawlen(l->d.L, -1) == 0)
 		data_stop(&l->d, "nodes", "a topology needs nodes = { \"ccm1\", ... }");
@@ -24,10 +22,10 @@ static void read_nodes(struct loader *l)
 		node->callmanager = node->ctimanager = true;
 		lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1);
 		if (lua_istable(l->d.L, -1)) {
-			data_only(&l->d, "a node", fields, 1);
-			node->callmanager = data_flag(&l->d, "a node", "callmanager", true);
-			node->ctimanager = data_flag(&l->d, "a node", "ctimanager", true);
-			node->webdialer = data_flag(&l->d, "a node", "webdialer", false);
+			topology_only(l, "a node", "node", 1);
+			node->callmanager = topology_flag(l, "a node", "node", "callmanager");
+			node->ctimanager = topology_flag(l, "a node", "node", "ctimanager");
+			node->webdialer = topology_flag(l, "a node", "node", "webdialer");
 			lua_rawgeti(l->d.L, -1, 1);
 			lua_remove(l->d.L, -2);
 		}
@@ -54,7 +52,7 @@ static void read_groups(struct loader *l)
 		lua_getfield(l->d.L, -1, g->name);
 		nodes = data_texts_here(&l->d, what, &g->nodes_n);
 		if (g->nodes_n < 1 || g->nodes_n > SIM_TOPOLOGY_MEMBERS)
-			data_stop(&l->d, NULL, "group %s has %zu members: allowed are 1 to %d",
+			data_stop(&l->d, NULL, "group %s has %zu members; it must have 1 to %d",
 				  g->name, g->nodes_n, SIM_TOPOLOGY_MEMBERS);
 		for (size_t m = 0; m < g->nodes_n; m++)
 			g->nodes[m] = nodes[m];
@@ -72,7 +70,7 @@ static void read_pools(struct loader *l)
 	for (size_t i = 0; i < l->t->pools_n; i++) {
 		lua_getfield(l->d.L, -1, names[i]);
 		if (lua_type(l->d.L, -1) != LUA_TSTRING)
-			data_stop(&l->d, names[i], "pool %s: write %s = \"its group\"", names[i],
+			data_stop(&l->d, names[i], "pool %s: write %s = \"GROUP\"", names[i],
 				  names[i]);
 		l->t->pools[i].name = names[i];
 		l->t->pools[i].group = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
@@ -96,8 +94,10 @@ static void read_parameters(struct loader *l)
 			l->t->parameters[i].value =
 				sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 		else
-			data_stop(&l->d, names[i], "parameter %s: its value is a %s", names[i],
-				  luaL_typename(l->d.L, -1));
+			data_stop(
+				&l->d, names[i],
+				"parameter %s must be a string, whole number or boolean, not a %s",
+				names[i], luaL_typename(l->d.L, -1));
 		lua_pop(l->d.L, 1);
 	}
 	lua_pop(l->d.L, 1);
@@ -105,8 +105,6 @@ static void read_parameters(struct loader *l)
 
 static void read_users(struct loader *l)
 {
-	static const char *const fields[] = { "application", "password", "groups",
-					      "devices",     "display",	 NULL };
 	const char **names = data_names(&l->d, "users", &l->t->users_n);
 
 	l->t->users = sim_topology_alloc(l->t, (l->t->users_n + 1) * sizeof(*l->t->users));
@@ -119,15 +117,16 @@ static void read_users(struct loader *l)
 		lua_getfield(l->d.L, -1, u->name);
 		if (!lua_istable(l->d.L, -1))
 			data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
-		data_only(&l->d, what, fields, 0);
-		u->application = data_flag(&l->d, what, "application", false);
+		topology_only(l, what, "user", 0);
+		u->application = topology_flag(l, what, "user", "application");
 		u->password = data_text(&l->d, what, "password");
 		if (!u->password)
 			data_stop(&l->d, NULL, "%s needs a password", what);
 		u->display = data_text(&l->d, what, "display");
 		if (u->display && u->application)
 			data_stop(&l->d, "display",
-				  "%s is an application: only persons have a display name", what);
+				  "%s is an application user; only end users have a display name",
+				  what);
 		u->groups = data_texts(&l->d, what, "groups", &u->groups_n);
 		u->devices = data_texts(&l->d, what, "devices", &u->devices_n);
 		lua_pop(l->d.L, 1);
@@ -169,16 +168,13 @@ static void read_dial_rules(struct loader *l)
 
 static void read_pattern(struct loader *l, const char *key, struct sim_pattern *p)
 {
-	static const char *const fields[] = { "partition", "discard",	   "mask",
-					      "prefix",	   "calling_mask", "css",
-					      "block",	   "urgent",	   NULL };
-
 	if (!lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s: each is a table { \"9.XXXX\", ... }", key);
-	data_only(&l->d, key, fields, 1);
+		data_stop(&l->d, key, "%s: each entry must be a table such as { \"9.XXXX\", ... }",
+			  key);
+	topology_only(l, key, "pattern", 1);
 	lua_rawgeti(l->d.L, -1, 1);
 	if (lua_type(l->d.L, -1) != LUA_TSTRING)
-		data_stop(&l->d, key, "%s: each begins with its pattern, a text", key);
+		data_stop(&l->d, key, "%s: each entry must start with a pattern in quotes", key);
 	p->pattern = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
 	p->partition = data_text(&l->d, p->pattern, "partition");
@@ -187,8 +183,8 @@ static void read_pattern(struct loader *l, const char *key, struct sim_pattern *
 	p->prefix = data_text(&l->d, p->pattern, "prefix");
 	p->calling_mask = data_text(&l->d, p->pattern, "calling_mask");
 	p->css = data_text(&l->d, p->pattern, "css");
-	p->block = data_flag(&l->d, p->pattern, "block", false);
-	p->urgent = data_flag(&l->d, p->pattern, "urgent", false);
+	p->block = topology_flag(l, p->pattern, "pattern", "block");
+	p->urgent = topology_flag(l, p->pattern, "pattern", "urgent");
 }
 
 static void read_patterns(struct loader *l, const char *key, bool route)
@@ -199,7 +195,7 @@ static void read_patterns(struct loader *l, const char *key, bool route)
 
 	lua_getfield(l->d.L, -1, key);
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, key, "%s has to be a list", key);
+		data_stop(&l->d, key, "%s must be a list", key);
 	n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
 	t->patterns = sim_topology_alloc(t, (t->patterns_n + n + 1) * sizeof(*t->patterns));
 	if (t->patterns_n)
@@ -217,16 +213,11 @@ static void read_patterns(struct loader *l, const char *key, bool route)
 
 static void read_topology(struct sim_data *d, void *arg)
 {
-	static const char *const fields[] = { "nodes",	       "groups",       "pools",
-					      "partitions",    "phones",       "route_points",
-					      "ports",	       "users",	       "parameters",
-					      "search_spaces", "translations", "route_patterns",
-					      "park_numbers",  "dial_rules",   "pickup_groups",
-					      "auto_restart",  "apps",	       NULL };
 	struct loader *l = arg;
 
-	data_only(d, "a topology", fields, 0);
-	l->t->auto_restart = data_flag(&l->d, "a topology", "auto_restart", false);
+	(void)d;
+	topology_only(l, "a topology", "topology", 0);
+	l->t->auto_restart = topology_flag(l, "a topology", "topology", "auto_restart");
 	read_nodes(l);
 	read_groups(l);
 	read_pools(l);
@@ -253,6 +244,12 @@ int sim_topology_parse(struct sim_topology **topology, const char *name, const c
 
 	l.d = (struct sim_data){ .memory = l.t->memory, .err = err, .name = name, .text = text };
 	result = sim_data_read(&l.d, read_topology, &l);
+	if (l.checking_fields) {
+		size_t n = strlen(err->text);
+
+		snprintf(err->text + n, sizeof(err->text) - n,
+			 " (see 'rehome reference topologies')");
+	}
 	if (result == 0) {
 		l.t->name = sim_topology_text(l.t, name);
 		l.t->path = l.t->name;

@@ -3,25 +3,30 @@
 
 #include <lauxlib.h>
 
+#include "sim/topology/nearest.h"
+
 static void read_park_number(struct loader *l, struct sim_park_number *p)
 {
-	static const char *const fields[] = { "node", "partition", NULL };
+	struct sim_nearest near;
 
 	if (!lua_istable(l->d.L, -1))
 		data_stop(&l->d, "park_numbers",
-			  "park_numbers: each is a table { \"77XX\", node = \"ccm1\" }");
-	data_only(&l->d, "park_numbers", fields, 1);
+			  "park_numbers: each entry must be a table such as { \"77XX\", node = "
+			  "\"ccm1\" }");
+	topology_only(l, "park_numbers", "park", 1);
 	lua_rawgeti(l->d.L, -1, 1);
 	if (lua_type(l->d.L, -1) != LUA_TSTRING)
 		data_stop(&l->d, "park_numbers",
-			  "park_numbers: each begins with its number or range, a text");
+			  "park_numbers: each entry must start with a number or range in quotes");
 	p->pattern = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
 	p->partition = data_text(&l->d, p->pattern, "partition");
 	p->node = data_text(&l->d, p->pattern, "node");
-	if (!p->node || !sim_topology_node(l->t, p->node))
-		data_stop(&l->d, p->pattern, "park number %s: there is no node %s", p->pattern,
-			  p->node ? p->node : "named");
+	if (!p->node)
+		data_stop(&l->d, p->pattern, "park number %s needs a node", p->pattern);
+	if (!sim_topology_node(l->t, p->node))
+		data_stop(&l->d, p->pattern, "park number %s: there is no node %s%s", p->pattern,
+			  p->node, sim_nearest_node(&near, l->t, p->node));
 }
 
 void topology_read_park_numbers(struct loader *l)
@@ -30,7 +35,7 @@ void topology_read_park_numbers(struct loader *l)
 
 	lua_getfield(l->d.L, -1, "park_numbers");
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, "park_numbers", "park_numbers has to be a list");
+		data_stop(&l->d, "park_numbers", "park_numbers must be a list");
 	t->park_numbers_n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
 	t->park_numbers = sim_topology_alloc(t, (t->park_numbers_n + 1) * sizeof(*t->park_numbers));
 	for (size_t i = 0; i < t->park_numbers_n; i++) {
@@ -43,16 +48,15 @@ void topology_read_park_numbers(struct loader *l)
 
 static void read_pickup_group(struct loader *l, struct sim_pickup_group *g)
 {
-	static const char *const fields[] = { "number", NULL };
-
 	if (!lua_istable(l->d.L, -1))
 		data_stop(&l->d, "pickup_groups",
-			  "pickup_groups: each is a table { \"sales\", number = \"7900\" }");
-	data_only(&l->d, "pickup_groups", fields, 1);
+			  "pickup_groups: each entry must be a table such as { \"sales\", number = "
+			  "\"7900\" }");
+	topology_only(l, "pickup_groups", "pickup", 1);
 	lua_rawgeti(l->d.L, -1, 1);
 	if (lua_type(l->d.L, -1) != LUA_TSTRING)
 		data_stop(&l->d, "pickup_groups",
-			  "pickup_groups: each begins with its name, a text");
+			  "pickup_groups: each entry must start with a name in quotes");
 	g->name = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
 	g->number = data_text(&l->d, g->name, "number");
@@ -66,7 +70,7 @@ void topology_read_pickup_groups(struct loader *l)
 
 	lua_getfield(l->d.L, -1, "pickup_groups");
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
-		data_stop(&l->d, "pickup_groups", "pickup_groups has to be a list");
+		data_stop(&l->d, "pickup_groups", "pickup_groups must be a list");
 	t->pickup_groups_n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
 	t->pickup_groups =
 		sim_topology_alloc(t, (t->pickup_groups_n + 1) * sizeof(*t->pickup_groups));

@@ -9,7 +9,13 @@ struct loader {
 	struct sim_data d;
 	struct sim_topology *t;
 	size_t devices_size;
+	bool checking_fields; /* still set if an unknown field stopped the reader */
 };
+
+/* topology_field.c: data_only, data_number and data_flag for a table of topology_field.def. */
+void topology_only(struct loader *l, const char *what, const char *table, int positions);
+int topology_number(struct loader *l, const char *what, const char *table, const char *name);
+bool topology_flag(struct loader *l, const char *what, const char *table, const char *name);
 
 /* topology_device.c: the list of devices in field `key`. */
 void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key);

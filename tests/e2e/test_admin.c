@@ -46,7 +46,7 @@ START_TEST(chk_02_a_phone_is_added_shown_changed_and_removed_on_a_stopped_cluste
 	DONE("remove line SEP000000000009 1");
 	DONE("remove phone SEP000000000009");
 	ck_assert_int_eq(ADMIN("show phone SEP000000000009"), 2);
-	rehome_says("There is no phone 'SEP000000000009'; 'rehome admin list phone' shows which");
+	rehome_says("There is no phone 'SEP000000000009'; 'rehome admin list phone' lists them");
 }
 END_TEST
 
@@ -148,7 +148,7 @@ START_TEST(dep_04_removal_of_what_is_in_use_lists_what_depends_on_it_and_is_refu
 	ck_assert_int_eq(ADMIN("remove node ccm1"), 2);
 	rehome_says("CallManager group  devices\n");
 	ck_assert_int_eq(ADMIN("remove usergroup 'Standard CTI Enabled'"), 2);
-	rehome_says("can be neither renamed nor removed");
+	rehome_says("cannot be renamed or removed");
 	ck_assert_int_eq(ADMIN("remove number 5000 --json"), 2);
 	rehome_says("\"name\": \"CTIRP_5000\"");
 }
@@ -158,7 +158,7 @@ START_TEST(grp_07_a_warning_goes_beside_what_was_done)
 {
 	database();
 	DONE("add membership ivr 'Standard CTI Allow Control of All Devices'");
-	rehome_says("warning: ivr may control all devices over a connection in the clear");
+	rehome_says("warning: ivr can control all devices over an unencrypted connection");
 	rehome_says("membership ivr Standard CTI Allow Control of All Devices: added");
 }
 END_TEST
@@ -223,33 +223,36 @@ START_TEST(a_password_comes_from_standard_input_and_is_kept_as_a_hash)
 END_TEST
 
 static const char *const misspelt[][2] = {
-	{ "", "What is admin to do?" },
-	{ "frob", "admin does not know 'frob'" },
-	{ "add", "add what?" },
-	{ "add toaster x", "There is no kind 'toaster'" },
-	{ "add phone X --modell 7960", "shows what it has; did you mean 'model'?" },
+	{ "", "admin needs an operation" },
+	{ "frob", "There is no admin operation 'frob'" },
+	{ "add", "add needs an object type" },
+	{ "add toaster x", "There is no object type 'toaster'" },
+	{ "add phone X --modell 7960", "lists them; did you mean 'model'?" },
 	{ "list phones", "'rehome admin kinds' lists them; did you mean 'phone'?" },
-	{ "add device x", "add does not work for a device. Say which it is: phone, port or" },
-	{ "remove service ccm1 ctimanager", "'change service NODE SERVICE --isactive f'" },
-	{ "add phone x --model 'CTI Port'", "a CTI Port is not a phone; its kind is port" },
-	{ "add phone x --model 73", "a CTI Route Point is not a phone; its kind is routepoint" },
-	{ "change phone SEP000000000001 --model 72", "its kind is port" },
-	{ "add phone x --colour red", "A phone has no colour" },
+	{ "add device x",
+	  "add is not supported for the object type 'device'. Use the object type phone, port or" },
+	{ "remove service ccm1 ctimanager", "'change service NODE SERVICE --isactive t' (or f)" },
+	{ "add phone x --model 'CTI Port'", "a CTI Port is not a phone; use the object type port" },
+	{ "add phone x --model 73",
+	  "a CTI Route Point is not a phone; use the object type routepoint" },
+	{ "change phone SEP000000000001 --model 72", "use the object type port" },
+	{ "add phone x --colour red", "There is no phone column 'colour'" },
 	{ "add phone x --model", "--model needs a value" },
 	{ "show phone x --model 7960", "There is no option --model here" },
-	{ "show phone", "Which phone? It is named by: NAME" },
+	{ "show phone", "Missing argument; specify the phone as: NAME" },
 	{ "list phone --columns name,colour", "There is no column 'colour'" },
-	{ "list phone --columns ''", "Which columns?" },
-	{ "list phone SEP000000000001 SEP000000000002", "'SEP000000000002' is one word too many" },
-	{ "list userkey", "Where are the keys?" },
-	{ "show nodekey ccm1", "Where are the keys?" },
+	{ "list phone --columns ''", "--columns needs a list" },
+	{ "list phone SEP000000000001 SEP000000000002", "Unexpected argument 'SEP000000000002'" },
+	{ "list userkey", "specify its key directory" },
+	{ "show nodekey ccm1", "specify its key directory" },
 	{ "list userkey --keys /nowhere", "--keys /nowhere: No such file or directory" },
-	{ "export phone 'SEP*1'", "'SEP*1' is a pattern, and export writes all phones to a FILE" },
+	{ "export phone 'SEP*1'",
+	  "'SEP*1' is a pattern, but export takes a file name and writes all phones" },
 	{ "import phone /", "/: Is a directory" },
 	{ "change number 1001 --cfb 'a b'", "number '1001' cannot forward there" },
-	{ "change phone SEP000000000001", "nothing is said to be different" },
-	{ "change phone SEP000000000001 --name ''", "what it is known by cannot be taken away" },
-	{ "add node ccm9 0", "Node 'ccm9' cannot have the number '0'; numbers go from 1 to 20" },
+	{ "change phone SEP000000000001", "no changes were specified" },
+	{ "change phone SEP000000000001 --name ''", "a key column cannot be empty" },
+	{ "add node ccm9 0", "Node 'ccm9' cannot have the number '0'; the range is 1 to 20" },
 };
 
 START_TEST(what_cannot_be_understood_is_refused_with_a_sentence)
@@ -264,11 +267,12 @@ START_TEST(without_a_cluster_and_without_a_file_it_is_said_how)
 {
 	ck_assert_int_eq(rehome_run("admin list phone"), 2);
 	rehome_says("there is no cluster 'rehome'; none runs");
-	rehome_says("--database FILE works on one that is stopped");
+	rehome_says("use --database FILE for a stopped cluster");
 	ck_assert_int_eq(rehome_run("admin --database /nowhere/t.db --cluster lab list phone"), 2);
-	rehome_says("say one of them");
+	rehome_says("use only one of them");
 	ck_assert_int_eq(rehome_run("admin --database /nowhere/t.db list phone"), 2);
-	rehome_says("There is no database '/nowhere/t.db'; `rehome admin create FILE` makes one.");
+	rehome_says(
+		"There is no database '/nowhere/t.db'; `rehome admin create FILE` creates one.");
 }
 END_TEST
 
@@ -306,7 +310,7 @@ START_TEST(a_read_only_database_is_shown_and_not_changed)
 	ck_assert_int_eq(chmod(file, 0400), 0);
 	if (geteuid() != 0) { /* nothing is read-only to root */
 		ck_assert_int_ne(ADMIN("add partition P9"), 0);
-		rehome_says("may not be written");
+		rehome_says("cannot be written");
 	}
 	DONE("list phone");
 }
@@ -372,7 +376,7 @@ START_TEST(the_verbs_that_do_the_same_warn_as_admin_does)
 	rehome_says("warning: SEP9 is a Cisco 7940 over SIP, which no application can control");
 	ck_assert_int_eq(rehome_run("join_group ivr 'Standard CTI Allow Control of All Devices'"),
 			 0);
-	rehome_says("warning: ivr may control all devices over a connection in the clear");
+	rehome_says("warning: ivr can control all devices over an unencrypted connection");
 	ck_assert_int_eq(rehome_run("set_line CTIP_6001 --line 1"), 2);
 	rehome_says("set_line: nothing is said to be different");
 	ck_assert_int_eq(rehome_run("reset --line 9999"), 2);

@@ -191,9 +191,9 @@ START_TEST(chk_08_the_ctimanagers_that_the_application_was_told_run)
 	DONE("change service ccm2 ctimanager --isactive t");
 	STATE("CHK-08", "ok");
 	rehome_run("admin %s checklist ivr --ctimanagers ccm1,ccm7", where);
-	rehome_says("names ccm7, and there is no such node");
+	rehome_says("lists ccm7, but there is no such node");
 	rehome_run("admin %s checklist ivr", where);
-	rehome_says("CHK-08  application set-up           note");
+	rehome_says("CHK-08       application set-up           note");
 }
 END_TEST
 
@@ -222,7 +222,7 @@ END_TEST
 START_TEST(a_checklist_is_of_one_user)
 {
 	ck_assert_int_eq(rehome_run("admin %s checklist", where), 2);
-	rehome_says("Whose application? checklist USER");
+	rehome_says("needs the application's user: rehome admin checklist USER");
 }
 END_TEST
 

@@ -57,18 +57,19 @@ END_TEST
 static const struct {
 	const char *rows, *says;
 } refused[] = {
-	{ "", "The first row names the columns: there is none" },
-	{ "name,colour\nX,red\n", "Column 2: a phone has no 'colour'" },
-	{ "name,model,model\n", "'model' is there twice" },
+	{ "", "The first row must name the columns: the file is empty" },
+	{ "name,colour\nX,red\n", "Column 2: there is no phone column 'colour'" },
+	{ "name,model,model\n", "'model' appears twice" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,7960\n",
-	  "Row 2 (line 3): it has 2 cells, the first row has 3. Nothing was imported" },
+	  "Row 2 (line 3): it has 2 cells, but the first row has 3. Nothing was imported" },
 	{ "name,model,devicepool\nSEP90,7960,devices\n\n\"SEP91\",7960,nope\n",
 	  "Row 2 (line 4): There is no device pool 'nope'" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,7960,\n",
-	  "Row 2 (line 3): Adding phone 'SEP91': device 'SEP91' names no device pool" },
+	  "Row 2 (line 3): Adding phone 'SEP91': device 'SEP91' has no device pool" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP90,7960,devices\n",
-	  "Row 2 (line 3): Adding phone 'SEP90': a device 'SEP90' exists already" },
-	{ "model,devicepool\n7960,devices\n", "Row 1 (line 2): Which phone?" },
+	  "Row 2 (line 3): Adding phone 'SEP90': a device 'SEP90' already exists" },
+	{ "model,devicepool\n7960,devices\n",
+	  "Row 1 (line 2): Missing argument; specify the phone" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,\"79\n",
 	  "Row 2 (line 3): its quotes do not end. Nothing was imported." },
 };
@@ -186,9 +187,9 @@ START_TEST(files_that_cannot_be_read_or_written_are_named)
 	ck_assert_int_eq(ADMIN("export phone /dev/full"), 1);
 	rehome_says("/dev/full: No space left on device");
 	ck_assert_int_eq(ADMIN("import phone a b"), 2);
-	rehome_says("'b' is one word too many");
+	rehome_says("Unexpected argument 'b'");
 	ck_assert_int_eq(ADMIN("import device"), 2);
-	rehome_says("import does not work for a device");
+	rehome_says("import is not supported for the object type 'device'");
 }
 END_TEST
 

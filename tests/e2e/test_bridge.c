@@ -234,7 +234,7 @@ START_TEST(chk_09_the_checklist_knows_an_application_from_outside)
 	c = spawn(argv);
 	wait_for(&c, "LineInService ccm1");
 	done("admin checklist ivr");
-	rehome_says("an application of ivr has its provider open at ccm3");
+	rehome_says("an application running as ivr has its provider open at ccm3");
 	end(&c);
 }
 END_TEST

@@ -102,7 +102,7 @@ START_TEST(grp_06_a_user_does_not_inherit_the_key_of_a_former_one_of_his_name)
 	DONE("admin add userkey acd --file %s", second);
 	DONE("admin remove applicationuser acd");
 	DONE("admin add applicationuser acd --password other --usergroups 'Standard CTI Enabled'");
-	rehome_says("warning: the key of the former user acd is refused from now on");
+	rehome_says("warning: the key of the former user acd has been revoked");
 	ck_assert_int_ne(rehome_run("start-app two --user acd --password other --key %s", second),
 			 0);
 	rehome_says("does not know this key");
@@ -152,7 +152,7 @@ END_TEST
 START_TEST(keys_are_for_users_that_there_are_and_once)
 {
 	ck_assert_int_eq(rehome_run("admin add userkey ivr --file %s", second), 2);
-	rehome_says("'rehome admin change userkey ivr --file FILE' renews it");
+	rehome_says("'rehome admin change userkey ivr --file FILE' replaces it");
 	ck_assert_int_eq(rehome_run("admin add userkey nobody --file %s", second), 2);
 	rehome_says("There is no user 'nobody'");
 	ck_assert_int_eq(rehome_run("admin change userkey ivr --file ''"), 2);
@@ -167,7 +167,7 @@ START_TEST(grp_06_a_nodes_key_is_renewed_with_its_programs)
 	ck_assert_int_eq(rehome_run("admin add nodekey ccm1"), 2);
 	DONE("admin remove nodekey ccm1");
 	DONE("admin add nodekey ccm1");
-	rehome_says("programs of ccm1 prove the new key from their next start on");
+	rehome_says("restart the programs of ccm1 to use the new key");
 	DONE("kill ccm1:ctimanager");
 	DONE("start ccm1:ctimanager");
 	DONE("start-app one --user ivr --key %s --ctimanagers ccm1", key);

@@ -294,7 +294,7 @@ START_TEST(a_database_that_is_none_or_of_another_version_is_refused_by_its_path)
 	ck_assert_int_eq(unlink(path), 0);
 	ck_assert_int_eq(sqlite3_open(path, &db), SQLITE_OK);
 	ck_assert_int_eq(sqlite3_exec(db, "CREATE TABLE letters (a)", NULL, NULL, NULL), SQLITE_OK);
-	database_refused("not one of Rehome");
+	database_refused("not a Rehome database");
 	ck_assert_int_eq(sqlite3_close(db), SQLITE_OK);
 	ck_assert_int_eq(unlink(path), 0);
 	copy_database(path);

@@ -265,48 +265,49 @@ static const struct {
 	int code;
 	const char *says;
 } refused[] = {
-	{ "phone SEP9 --model 7960", DB_ECONSTRAINT, "'SEP9' names no device pool; give it one" },
-	{ "phone SEP9 --pool P12", DB_EINPUT, "tkmodel is missing; give --model" },
+	{ "phone SEP9 --model 7960", DB_ECONSTRAINT, "'SEP9' has no device pool; specify one" },
+	{ "phone SEP9 --pool P12", DB_EINPUT, "tkmodel is missing; specify --model" },
 	{ "phone SEP9 --pool P12 --model 4711", DB_ENOTFOUND, "There is no model '4711'" },
 	{ "phone SEP9 --pool Q --model 7960", DB_ENOTFOUND, "There is no device pool 'Q'" },
 	{ "phone SEP9 --pool P12 --model 'Cisco 796'", DB_ENOTFOUND,
-	  "'Cisco 796'; correct the name; did you mean 'Cisco 7960'?" },
+	  "SCCP Phone; did you mean 'Cisco 7960'?" },
 	{ "membership ivr 'Standard CTI enabled'", DB_ENOTFOUND,
-	  "add it first, or correct the name; did you mean 'Standard CTI Enabled'?" },
+	  "Standard CTI Secure Connection; did you mean 'Standard CTI Enabled'?" },
 	{ "controlled ivr CTIP1", DB_ENOTFOUND, "; did you mean 'CTIP_1'?" },
 	{ "phone 'SEP 9' --pool P12 --model 7960", DB_ECONSTRAINT, "'SEP 9' is not allowed" },
 	{ "phone SEP9 --pool P12 --model 'Cisco 7920' --protocol SIP", DB_EINPUT,
-	  "does not speak SIP" },
+	  "does not support SIP" },
 	{ "phone SEP9 --pool P12 --model 7960 --dialrules D", DB_EINPUT, "SIP phones" },
 	{ "phone SEP9 --pool P12 --model 7960 --allowcticontrolflag maybe", DB_EINPUT,
-	  "neither t (yes) nor f (no)" },
-	{ "phone SEP9 --pool P12 --model 7960 --lines 1:1001", DB_EINPUT, "is shown, not set" },
+	  "must be t (yes) or f (no)" },
+	{ "phone SEP9 --pool P12 --model 7960 --lines 1:1001", DB_EINPUT, "is read-only" },
 	{ "phone SEP9 --pool P12 --model 7960 --description \xff", DB_EINPUT, "UTF-8" },
-	{ "number 1001/Internal", DB_ECONSTRAINT, "number '1001' exists already" },
+	{ "number 1001/Internal", DB_ECONSTRAINT, "number '1001' already exists" },
 	{ "number 1001/Nowhere", DB_ENOTFOUND, "There is no partition 'Nowhere'" },
 	{ "line CTIP_1 two 6002", DB_EINPUT, "'two' is not a whole number" },
-	{ "line CTIP_1 1 6002", DB_ECONSTRAINT, "line '1' of device 'CTIP_1' is taken already" },
+	{ "line CTIP_1 1 6002", DB_ECONSTRAINT, "line '1' of device 'CTIP_1' is already in use" },
 	{ "line CTIP_1 2 6001/Internal", DB_ECONSTRAINT,
-	  "number '6001' is on device 'CTIP_1' already" },
+	  "number '6001' is already on device 'CTIP_1'" },
 	{ "line CTIP_1 2 6002 --maxnumcalls 201", DB_ECONSTRAINT, "more than 200 calls" },
 	{ "line CTIP_1 2", DB_EINPUT, "dnorpattern is missing" },
-	{ "line CTIP_1", DB_EINPUT, "It is named by: DEVICE NUMPLANINDEX" },
+	{ "line CTIP_1", DB_EINPUT, "specify the line as: DEVICE NUMPLANINDEX" },
 	{ "groupmember G12 ccm3 1", DB_ECONSTRAINT, "cannot have the same priority '1'" },
-	{ "group G9 ccm1,ccm1", DB_ECONSTRAINT, "'ccm1' is a member of CallManager group 'G9'" },
+	{ "group G9 ccm1,ccm1", DB_ECONSTRAINT,
+	  "'ccm1' is already a member of CallManager group 'G9'" },
 	{ "group G9 ,", DB_EINPUT, "would have no member" },
 	{ "group G9", DB_EINPUT, "members is missing" },
-	{ "devicepool P9", DB_ECONSTRAINT, "names no CallManager group" },
-	{ "node ccm9 21", DB_ECONSTRAINT, "numbers go from 1 to 20" },
+	{ "devicepool P9", DB_ECONSTRAINT, "has no CallManager group" },
+	{ "node ccm9 21", DB_ECONSTRAINT, "the range is 1 to 20" },
 	{ "node ccm9 2", DB_ECONSTRAINT, "already" },
 	{ "parameter ctimanager 'Maximum Devices Per Node' 0", DB_EINPUT, "from 1 to" },
 	{ "parameter ctimanager 'T302 Timer' 5", DB_ENOTFOUND, "has no parameter 'T302 Timer'" },
-	{ "enduser ivr --password x", DB_ECONSTRAINT, "cannot both be named 'ivr'" },
+	{ "enduser ivr --password x", DB_ECONSTRAINT, "cannot share the login name 'ivr'" },
 	{ "enduser bob --password ''", DB_EINPUT, "needs a password" },
 	{ "enduser bob --usergroups Nobody", DB_ENOTFOUND, "There is no user group 'Nobody'" },
-	{ "routepattern 9.@", DB_ECONSTRAINT, "write the digits" },
+	{ "routepattern 9.@", DB_ECONSTRAINT, "use digits, X and !" },
 	{ "dialrules D '8,, 0'", DB_ECONSTRAINT, "single commas" },
-	{ "dialrules D '8... soon'", DB_EINPUT, "'soon' is no number of seconds" },
-	{ "partition a b", DB_EINPUT, "'b' is one word too many" },
+	{ "dialrules D '8... soon'", DB_EINPUT, "'soon' is not a number of seconds" },
+	{ "partition a b", DB_EINPUT, "Unexpected argument 'b'" },
 };
 
 START_TEST(usr_03_what_is_wrong_is_refused_with_what_to_do_and_nothing_is_kept)
@@ -324,10 +325,10 @@ START_TEST(a_fourth_member_is_refused_by_name)
 	OK(add("node ccm4"));
 	OK(add("groupmember G12 ccm3 2"));
 	FAILS(add("groupmember G12 ccm4 3"));
-	SAYS("group 'G12' has three members already, and more are not allowed; take one out before "
-	     "'ccm4' goes in");
+	SAYS("group 'G12' already has the maximum of three members; remove one before "
+	     "adding node 'ccm4'");
 	FAILS(change("group G12", "members", "ccm1,ccm2,ccm3,ccm4"));
-	SAYS("take one out before 'ccm4' goes in");
+	SAYS("remove one before adding node 'ccm4'");
 	has("group G12", "members=ccm1,ccm2,ccm3");
 }
 END_TEST
@@ -385,10 +386,10 @@ END_TEST
 START_TEST(what_is_fixed_is_not_changed)
 {
 	FAILS(change("line CTIP_1 1", "fkdevice", "CTIRP_5000"));
-	SAYS("fkdevice cannot be changed; remove it and add it anew");
+	SAYS("fkdevice cannot be changed; remove the object and add it again");
 	FAILS(change("phone SEP000000000001", "tkdeviceprotocol", "SIP"));
 	FAILS(change("line CTIP_1 1", "fkroutepartition", "Internal"));
-	SAYS("give --dnorpattern too");
+	SAYS("specify --dnorpattern too");
 }
 END_TEST
 

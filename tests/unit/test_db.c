@@ -78,7 +78,7 @@ START_TEST(a_group_keeps_its_order_and_names_each_node_once)
 	ck_assert_int_eq(g.members[1], 1);
 	group.nodes = twice;
 	ck_assert_int_eq(db_set_group(db, &group, &err), DB_ECONSTRAINT);
-	SAYS("node 'ccm1' is a member of CallManager group 'G12' already");
+	SAYS("node 'ccm1' is already a member of CallManager group 'G12'");
 	group.nodes = unknown;
 	group.n_nodes = 1;
 	ck_assert_int_eq(db_set_group(db, &group, &err), DB_ENOTFOUND);
@@ -157,7 +157,7 @@ START_TEST(grp_08_users_are_in_several_groups)
 	ck_assert_int_eq(db_join_group(db, "alice", "Standard Nonsense", &err), DB_ENOTFOUND);
 	SAYS("There is no user group 'Standard Nonsense'");
 	ck_assert_int_eq(db_add_user(db, &ivr, &err), DB_ECONSTRAINT);
-	SAYS("cannot both be named 'ivr'");
+	SAYS("cannot share the login name 'ivr'");
 	OK(db_set_password(db, "ivr", "new", DB_COST_STRONG, &err));
 	OK(db_user_by_id(db, "ivr", &u, &err));
 	ck_assert(db_password_matches(&u, "new"));
@@ -304,7 +304,7 @@ START_TEST(a_pattern_comes_back_with_what_it_does_to_the_digits)
 	ck_assert_str_eq(text, "0!  5 0 1 0    ;9.1XXX Internal 3 1 0 1 77 2XXX 5XXX CSS;");
 	spec.pattern = "0.@";
 	ck_assert_int_eq(db_add_pattern(db, &spec, &err), DB_ECONSTRAINT);
-	SAYS("pattern '0.@' has an @");
+	SAYS("pattern '0.@' contains @");
 	spec.pattern = "1";
 	spec.discard = "PreAt";
 	ck_assert_int_eq(db_add_pattern(db, &spec, &err), DB_ENOTFOUND);

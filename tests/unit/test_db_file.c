@@ -178,7 +178,7 @@ START_TEST(a_wrong_file_is_refused_with_its_reason)
 	ck_assert_int_eq(sqlite3_open(path, &sq), SQLITE_OK);
 	sqlite3_exec(sq, "CREATE TABLE t (a)", NULL, NULL, NULL);
 	ck_assert_int_eq(db_open(&file, path, DB_READ_WRITE, &err), DB_ENOTDB);
-	SAYS("not one of Rehome");
+	SAYS("not a Rehome database");
 	sqlite3_exec(sq, "PRAGMA application_id = 0x52656831; PRAGMA user_version = 99", NULL, NULL,
 		     NULL);
 	sqlite3_close(sq);
@@ -329,7 +329,7 @@ START_TEST(a_failed_writer_leaves_the_transaction_usable)
 	OK(db_begin(db, &err));
 	OK(db_add_partition(db, "A", &err));
 	ck_assert_int_eq(db_add_partition(db, "A", &err), DB_ECONSTRAINT);
-	SAYS("a partition 'A' exists already");
+	SAYS("a partition 'A' already exists");
 	OK(db_add_partition(db, "B", &err));
 	OK(db_commit(db, &err));
 	ck_assert_int_eq(db_add_partition(db, "B", &err), DB_ECONSTRAINT);

@@ -16,8 +16,8 @@ START_TEST(a_fourth_member_of_a_group_is_refused)
 	OK(db_add_node(db, &node, &err));
 	ck_assert_int_eq(db_add_group(db, &group, &err), DB_ECONSTRAINT);
 	ck_assert_str_eq(err.key, "RH_GROUP_FULL");
-	SAYS("CallManager group 'G4' has three members already");
-	SAYS("take one out before 'ccm4' goes in");
+	SAYS("CallManager group 'G4' already has the maximum of three members");
+	SAYS("remove one before adding node 'ccm4'");
 	/* All or nothing: not even the group is there. */
 	ck_assert_int_eq(db_group_by_name(db, "G4", &g, &err), DB_ENOTFOUND);
 }
@@ -121,7 +121,7 @@ START_TEST(usr_03_a_device_without_pool_is_refused)
 	struct db_device_spec lost = port;
 
 	ck_assert_int_eq(db_add_device(db, &port, &err), DB_ECONSTRAINT);
-	SAYS("device 'CTIP_2' names no device pool");
+	SAYS("device 'CTIP_2' has no device pool");
 	lost.device_pool = "P9";
 	ck_assert_int_eq(db_add_device(db, &lost, &err), DB_ENOTFOUND);
 	SAYS("There is no device pool 'P9'");
@@ -133,7 +133,7 @@ START_TEST(usr_03_a_device_without_pool_is_refused)
 	lost.protocol = DB_PROTOCOL_SCCP;
 	lost.transport = DB_TRANSPORT_UDP;
 	ck_assert_int_eq(db_add_device(db, &lost, &err), DB_EINPUT);
-	SAYS("SCCP goes over TCP or TLS");
+	SAYS("SCCP requires TCP or TLS");
 }
 END_TEST
 
@@ -143,7 +143,7 @@ START_TEST(a_line_is_taken_once_and_a_number_is_shared)
 	struct db_device d;
 
 	ck_assert_int_eq(db_add_line(db, "CTIP_1", &line, &err), DB_ECONSTRAINT);
-	SAYS("line '1' of device 'CTIP_1' is taken already");
+	SAYS("line '1' of device 'CTIP_1' is already in use");
 	line.index = 2;
 	OK(db_add_line(db, "CTIP_1", &line, &err));
 	/* The shared number keeps its forwards. */
@@ -154,7 +154,7 @@ START_TEST(a_line_is_taken_once_and_a_number_is_shared)
 	db_device_free(&d);
 	line.index = 3;
 	ck_assert_int_eq(db_add_line(db, "CTIP_1", &line, &err), DB_ECONSTRAINT);
-	SAYS("number '5000' is on device 'CTIP_1' already");
+	SAYS("number '5000' is already on device 'CTIP_1'");
 	line.dn = "12 3";
 	ck_assert_int_eq(db_add_line(db, "CTIP_1", &line, &err), DB_ECONSTRAINT);
 	SAYS("number '12 3' is not allowed");
@@ -227,11 +227,11 @@ START_TEST(wrong_nodes_are_refused)
 	struct db_node_spec node = { .name = "ccm1", .node_id = 9 };
 
 	ck_assert_int_eq(db_add_node(db, &node, &err), DB_ECONSTRAINT);
-	SAYS("a node 'ccm1' exists already");
+	SAYS("a node 'ccm1' already exists");
 	node.name = "ccm9";
 	node.node_id = 2;
 	ck_assert_int_eq(db_add_node(db, &node, &err), DB_ECONSTRAINT);
-	SAYS("another node has the number '2' already");
+	SAYS("node number '2' is already in use");
 	node.node_id = 21;
 	ck_assert_int_eq(db_add_node(db, &node, &err), DB_ECONSTRAINT);
 	SAYS("cannot have the number '21'");

@@ -76,8 +76,9 @@ START_TEST(a_value_outside_its_range_is_refused_with_the_range_and_changes_nothi
 	param_set_defaults(&set);
 	before = set;
 	ck_assert_int_eq(param_set_parse(&set, PARAM_T302_TIMER, "2999", why, sizeof(why)), -1);
-	ck_assert_str_eq(why,
-			 "T302 Timer goes from 3000 to 60000 ms (default 15000); 2999 is outside");
+	ck_assert_str_eq(
+		why,
+		"T302 Timer must be from 3000 to 60000 ms (default 15000); 2999 is out of range");
 	ck_assert_int_eq(
 		param_set_parse(&set, PARAM_T302_TIMER, "99999999999999999999", why, sizeof(why)),
 		-1);
@@ -97,8 +98,9 @@ START_TEST(what_is_no_number_is_refused_by_name)
 						 sizeof(why)),
 				 -1);
 	param_set_parse(&set, PARAM_NEW_CALL_ACCEPT_TIMER, "4s", why, sizeof(why));
-	ck_assert_str_eq(why, "CTI New Call Accept Timer is a whole number from 1 to 300 seconds, "
-			      "not '4s'");
+	ck_assert_str_eq(why,
+			 "CTI New Call Accept Timer must be a whole number from 1 to 300 seconds, "
+			 "not '4s'");
 	ck_assert_int_eq(param_value(&set, PARAM_NEW_CALL_ACCEPT_TIMER), 4);
 }
 END_TEST
@@ -117,7 +119,7 @@ START_TEST(truth_values_are_taken_as_the_pages_and_the_database_write_them)
 	ck_assert_str_eq(text, "True");
 	ck_assert_int_eq(
 		param_set_parse(&set, PARAM_ENABLE_DEPENDENCY_RECORDS, "2", why, sizeof(why)), -1);
-	ck_assert_str_eq(why, "Enable Dependency Records is True or False, not '2'");
+	ck_assert_str_eq(why, "Enable Dependency Records must be True or False, not '2'");
 }
 END_TEST
 
@@ -160,7 +162,8 @@ START_TEST(what_differs_from_the_defaults_is_written_and_read_again)
 
 	ck_assert_int_eq(param_set_read(&again, "Cisco CallManager/T3=1", 22, why, sizeof(why)),
 			 -1);
-	ck_assert_str_eq(why, "there is no parameter 'T3'");
+	ck_assert_str_eq(why,
+			 "there is no parameter 'T3'; 'rehome reference parameters' lists them");
 	ck_assert_int_eq(param_set_read(&again, "speed=0", 7, why, sizeof(why)), -1);
 	ck_assert_int_eq(param_set_read(&again, "x", 1, why, sizeof(why)), -1);
 }

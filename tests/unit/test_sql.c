@@ -224,11 +224,11 @@ START_TEST(constraints_speak_in_sentences_here_too)
 		"select g.pkid, c.pkid, 1 from callmanagergroup g, callmanager c "
 		"where g.name = 'Main' and c.name = 'CM_ccm1'",
 		DB_ECONSTRAINT, "cannot have the same priority");
-	refuses("update device set fkdevicepool = null", DB_ECONSTRAINT, "names no device pool");
+	refuses("update device set fkdevicepool = null", DB_ECONSTRAINT, "has no device pool");
 	refuses("delete from devicepool where name = 'HQ'", DB_EINUSE, "in use");
 	refuses("insert into numplan (dnorpattern, fkroutepartition) select '1001', pkid from "
 		"routepartition",
-		DB_ECONSTRAINT, "exists already in that partition");
+		DB_ECONSTRAINT, "already exists in that partition");
 	refuses("update device set allowcticontrolflag = 'yes'", DB_ECONSTRAINT, "'t' or 'f'");
 }
 END_TEST

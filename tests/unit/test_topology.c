@@ -123,11 +123,11 @@ static void phone_says(const char *fields, const char *more, const char *what)
 START_TEST(dev_02_a_phone_is_of_a_model_that_speaks_so_and_has_room)
 {
 	phone_says("model = 1234", "", "no phone of model 1234");
-	phone_says("model = 7920, sip = true", "", "a Cisco 7920 does not speak SIP");
+	phone_says("model = 7920, sip = true", "", "a Cisco 7920 does not support SIP");
 	phone_says("model = 7911, lines = { { dn = \"1\" }, { dn = \"2\" } }", "",
 		   "room for 1 line");
 	phone_says("cfna = \"1\", lines = { { dn = \"1\" }, { dn = \"2\" } }", "",
-		   "cfna belongs to a line: write it in lines");
+		   "cfna is a line field; move it into an entry of lines");
 	phone_says("transport = \"udp\"", "", "for SIP phones");
 	phone_says("sip = true, transport = \"tls\"", "", "\"tcp\" or \"udp\"");
 }
@@ -135,11 +135,11 @@ END_TEST
 
 START_TEST(dev_07_dial_rules_are_patterns_with_a_time)
 {
-	phone_says("sip = true, dial_rules = \"x\"", "", "no dial rules x");
+	phone_says("sip = true, dial_rules = \"x\"", "", "no set of dial rules x");
 	phone_says("dial_rules = \"x\"", "dial_rules = { x = { \"1\" } },", "for SIP phones");
-	phone_says("sip = true", "dial_rules = { x = { \"1a\" } },", "a pattern has");
-	phone_says("sip = true", "dial_rules = { x = { \"1. soon\" } },", "a time-out of 0 to");
-	phone_says("sip = true", "dial_rules = { x = { \"1. 121\" } },", "a time-out of 0 to");
+	phone_says("sip = true", "dial_rules = { x = { \"1a\" } },", "a pattern can contain only");
+	phone_says("sip = true", "dial_rules = { x = { \"1. soon\" } },", "a timeout of 0 to");
+	phone_says("sip = true", "dial_rules = { x = { \"1. 121\" } },", "a timeout of 0 to");
 	phone_says("sip = true", "dial_rules = { x = {} },", "1 to 64 patterns");
 }
 END_TEST
@@ -180,7 +180,7 @@ START_TEST(a_group_of_four_is_refused)
 {
 	says("return { nodes = {\"a\",\"b\",\"c\",\"d\"}, groups = { g = {\"a\",\"b\",\"c\",\"d\"} "
 	     "} }",
-	     "allowed are 1 to 3");
+	     "it must have 1 to 3");
 }
 END_TEST
 
@@ -220,14 +220,14 @@ static void says_of(const char *key, const char *what)
 
 START_TEST(park_numbers_belong_to_nodes_and_pickup_groups_have_numbers)
 {
-	says_of("park_numbers = 7", "park_numbers has to be a list");
-	says_of("park_numbers = { \"77XX\" }", "each is a table");
-	says_of("park_numbers = { { node = \"a\" } }", "each begins with its number");
-	says_of("park_numbers = { { \"77XX\" } }", "there is no node named");
+	says_of("park_numbers = 7", "park_numbers must be a list");
+	says_of("park_numbers = { \"77XX\" }", "each entry must be a table");
+	says_of("park_numbers = { { node = \"a\" } }", "each entry must start with a number");
+	says_of("park_numbers = { { \"77XX\" } }", "needs a node");
 	says_of("park_numbers = { { \"77XX\", node = \"b\" } }", "there is no node b");
 	says_of("park_numbers = { { \"77XX\", nodes = \"a\" } }", "nodes");
-	says_of("pickup_groups = { \"sales\" }", "each is a table");
-	says_of("pickup_groups = { { number = \"8900\" } }", "each begins with its name");
+	says_of("pickup_groups = { \"sales\" }", "each entry must be a table");
+	says_of("pickup_groups = { { number = \"8900\" } }", "each entry must start with a name");
 	says_of("pickup_groups = { { \"sales\" } }", "needs a number");
 }
 END_TEST

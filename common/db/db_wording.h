@@ -1,0 +1,11 @@
+/* db_wording.h - transcripts compare error messages exactly, so they get the wording of the first
+ * release. */
+#ifndef COMMON_DB_DB_WORDING_H
+#define COMMON_DB_DB_WORDING_H
+
+struct db;
+
+/* Applies to all later errors on this connection. Does nothing if db is NULL. */
+void db_use_released_wording(struct db *db);
+
+#endif
