@@ -1,0 +1,189 @@
+/* The reference pages are current and complete, and their examples load. */
+#include "sim/cli/reference.h"
+#include "tests/lib/suite.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/param.h"
+#include "common/base/phone_model.h"
+#include "common/db/db.h"
+#include "sim/base/data.h"
+#include "sim/script/matcher.h"
+#include "sim/topology/topology_field.h"
+
+#define COUNT(array) ((int)(sizeof(array) / sizeof((array)[0])))
+
+static const char *const topics[] = { "topologies", "events", "codes", "parameters" };
+
+static char *read_page(const char *topic)
+{
+	struct sim_error err;
+	char path[100], *page;
+
+	snprintf(path, sizeof(path), "docs/%s.md", topic);
+	page = sim_data_file(path, "page", &err);
+	ck_assert_msg(page, "%s", err.text);
+	return page;
+}
+
+static void has(const char *page, const char *before, const char *name, const char *after)
+{
+	char wanted[200];
+
+	snprintf(wanted, sizeof(wanted), "%s%s%s", before, name, after);
+	ck_assert_msg(strstr(page, wanted), "the reference lacks '%s'", wanted);
+}
+
+START_TEST(the_page_is_current_and_describes_every_row)
+{
+	char *page = read_page(topics[_i]), *fresh = reference_refresh(page);
+
+	ck_assert_msg(!strcmp(page, fresh), "run: make && build/rehome reference %s >docs/%s.md",
+		      topics[_i], topics[_i]);
+	ck_assert_msg(!strstr(page, REFERENCE_MISSING),
+		      "replace " REFERENCE_MISSING " in docs/%s.md", topics[_i]);
+	ck_assert_msg(!strstr(page, "---|\n\n"), "docs/%s.md has an empty table", topics[_i]);
+	free(page);
+	free(fresh);
+}
+END_TEST
+
+START_TEST(a_stale_table_is_corrected_and_keeps_its_meanings)
+{
+	char *fresh = reference_refresh("<!-- table: enumeration ParkStatus -->\n| old |\n"
+					"| `GONE` | 9 | Removed. |\n"
+					"| `CALLUNPARK` | 2 |  |\n"
+					"| `CALLPARK` | 7 | Kept. |\n\nProse.\n");
+
+	ck_assert_str_eq(fresh, "<!-- table: enumeration ParkStatus -->\n"
+				"| Name | Value | Meaning |\n|---|---|---|\n"
+				"| `CALLPARK` | 1 | Kept. |\n"
+				"| `CALLUNPARK` | 2 | (undocumented) |\n"
+				"| `CALLPARKREMINDER` | 3 | (undocumented) |\n\nProse.\n");
+	free(fresh);
+}
+END_TEST
+
+START_TEST(every_event_is_listed_with_its_fields_and_their_values)
+{
+	char *page = read_page("events"), *codes = read_page("codes"), name[150];
+
+	for (uint16_t s = 1; s < (uint16_t)SIGNAL_COUNT; s++) {
+		const char *event = signal_def(s)->name;
+		bool jtapi = !strncmp(event, "Jtapi", 5);
+
+		if (matcher_receives(0, s) || matcher_receives(PHONE_SCCP, s) ||
+		    matcher_receives(PHONE_SIP, s))
+			has(page, jtapi ? "| `jtapi." : "| `", jtapi ? event + 5 : event, "` |");
+	}
+	for (const char *at = page; (at = strstr(at, "table: events ")); at++) {
+		ck_assert_int_eq(sscanf(at, "table: events %149[^\n]", name), 1);
+		has(page, "table: fields ", name, "");
+	}
+	for (const char *at = page; (at = strstr(at, "` | [")); at++) {
+		ck_assert_int_eq(sscanf(at, "` | [%149[^]]", name), 1);
+		has(codes, "table: enumeration ", name, " -->");
+	}
+	free(page);
+	free(codes);
+}
+END_TEST
+
+START_TEST(every_topology_table_and_parameter_is_listed)
+{
+	char *topologies = read_page("topologies"), *parameters = read_page("parameters");
+
+	for (const struct topology_field *f = topology_fields; f->name; f++)
+		has(topologies, "table: topology ", f->table, " -->");
+	for (enum param_id id = 0; id < PARAM_IDS; id++)
+		has(parameters, "| `", param_def(id)->name, "` |");
+	free(topologies);
+	free(parameters);
+}
+END_TEST
+
+START_TEST(the_example_topologies_fill_a_database)
+{
+	char *page = read_page("topologies");
+	bool sip_and_two_groups = false;
+
+	for (char *at = page, *end; (at = strstr(at, "```lua\n")); at = end + 1) {
+		struct sim_topology *t;
+		struct sim_error err;
+		struct db *db;
+
+		at += strlen("```lua\n");
+		end = at + strcspn(at, "`");
+		*end = '\0';
+		ck_assert_msg(sim_topology_parse(&t, "example", at, &err) == 0, "%s", err.text);
+		ck_assert_int_eq(db_memory(&db, &(struct db_error){ 0 }), 0);
+		ck_assert_msg(sim_topology_fill(t, db, &err) == 0, "%s", err.text);
+		sip_and_two_groups |= t->groups_n == 2 && t->devices[0].sip;
+		db_close(&db);
+		sim_topology_destroy(&t);
+	}
+	ck_assert(sip_and_two_groups);
+	free(page);
+}
+END_TEST
+
+#define PHONE(fields) "phones = { { 'SEP1', dn = '1', " fields " } }"
+
+static const char *const unknown_names[][2] = {
+	{ "phone = {}", "route_points" },
+	{ PHONE("protocol = 'sip'"), "sip, " },
+	{ PHONE("protocol = 'sip'"), "rehome reference topologies" },
+	{ PHONE("model = 8845"), "7960, 7961" },
+	{ PHONE("pool = 'x'"), "choices: office" },
+	{ PHONE("partition = 'x'"), "choices: Staff" },
+	{ PHONE("device_css = 'x'"), "choices: Inside" },
+	{ PHONE("cfna_css = 'x'"), "choices: Inside" },
+	{ PHONE("pickup_group = 'x'"), "defines none" },
+	{ PHONE("sip = true, dial_rules = 'x'") ", dial_rules = { short = { '1' } }",
+	  "choices: short" },
+	{ "groups = { main = { 'x' } }", "choices: ccm1" },
+	{ "pools = { office = 'x' }", "choices: main" },
+	{ "search_spaces = { Inside = { 'x' } }", "choices: Staff" },
+	{ "translations = { { '1', css = 'x' } }", "choices: Inside" },
+	{ "route_patterns = { { '1', discard = 'x' } }", "choices: PreDot" },
+	{ "park_numbers = { { '7', node = 'x' } }", "choices: ccm1" },
+	{ "park_numbers = { { '7', node = 'ccm1', partition = 'x' } }", "choices: Staff" },
+	{ "users = { u = { password = 'p', groups = { 'x' } } }", "Standard CTI Enabled" },
+	{ PHONE("") ", users = { u = { password = 'p', devices = { 'x' } } }", "choices: SEP1" },
+	{ "apps = { ivr = { ctimanagers = { 'x' } } }", "choices: ccm1" },
+	{ "apps = { x = { ctimanagers = { 'ccm1' } } }", "choices: ivr" },
+	{ "apps = { ivr = { ctimanagers = { 'ccm1' }, kind = 'x' } }", "softphone" },
+	{ "parameters = { x = 1 }", "rehome reference parameters" },
+};
+
+START_TEST(an_unknown_name_in_a_topology_lists_the_choices)
+{
+	struct sim_topology *t;
+	struct sim_error err;
+	char text[600];
+
+	snprintf(text, sizeof(text),
+		 "return { nodes = { 'ccm1' }, groups = { main = { 'ccm1' } },"
+		 "pools = { office = 'main' }, users = { ivr = { password = 'p' } },"
+		 "partitions = { 'Staff' }, search_spaces = { Inside = { 'Staff' } }, %s }",
+		 unknown_names[_i][0]);
+	ck_assert_int_eq(sim_topology_parse(&t, "t.lua", text, &err), -1);
+	ck_assert_msg(strstr(err.text, unknown_names[_i][1]), "%s", err.text);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_LOOP(the_page_is_current_and_describes_every_row, 0, COUNT(topics)),
+		SUITE_CASE(a_stale_table_is_corrected_and_keeps_its_meanings),
+		SUITE_CASE(every_event_is_listed_with_its_fields_and_their_values),
+		SUITE_CASE(every_topology_table_and_parameter_is_listed),
+		SUITE_CASE(the_example_topologies_fill_a_database),
+		SUITE_LOOP(an_unknown_name_in_a_topology_lists_the_choices, 0,
+			   COUNT(unknown_names)),
+	};
+
+	return suite_main(argc, argv, "unit/test_reference", cases, COUNT(cases));
+}
