@@ -2,6 +2,7 @@
 # deb, dist, clean; see README.md and docs/install.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
+MAKEFLAGS += --no-builtin-rules
 B       ?= build
 CC      ?= gcc
 OPT     ?= -O2 -g1
@@ -154,10 +155,12 @@ $B/tests/librehome.so: $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_cli
 	@mkdir -p $(@D)
 	$(LINK) -shared -Wl,--no-undefined -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
 		$(TESTLIBS) $(LIBS)
+# gold links the test programs in half the time, but may not know the options in LDFLAGS.
+TEST_LD := $(if $(LDFLAGS),,$(shell $(CC) -fuse-ld=gold -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=gold))
 $B/tests/fixtures.a: $(TESTLIB)
 $(TESTS): $B/tests/%: $B/obj/tests/%.o $B/tests/fixtures.a $B/tests/librehome.so
 	@mkdir -p $(@D)
-	$(LINK) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
+	$(LINK) $(TEST_LD) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
 		$(TESTLIBS) $(LIBS)
 # Nobody waits for tests' own code, but for its compilation. _FORTIFY_SOURCE needs optimization.
 $B/obj/tests/%.o: OPT := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),-O2,-O0) -g
@@ -197,17 +200,18 @@ $B/gen/page/docs/%.inc: docs/% sim/report/embed.sed
 
 check: all tests
 	scripts/run-tests $B
-ASAN := B=build-asan OPT='-O1 -g' \
+ASAN := B=build-asan OPT='-Og -g1' \
         SAN='-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined'
-# Three times the work leaves no room for more at a time.
-asan:
+asan-build:
 	@scripts/build CC='$(CC)' $(ASAN) all tests
+# Three times the work leaves no room for more at a time.
+asan: asan-build
 	REHOME_TEST_JOBS=$${REHOME_TEST_JOBS:-$$(($$(nproc) + 1))} $(MAKE) $(ASAN) check
 # Fuzzers by libFuzzer, built beside the rest; scripts/fuzz runs them.
 fuzz:
-	$(MAKE) B=build-fuzz CC=clang OPT='-O1 -g' \
+	$(MAKE) B=build-fuzz CC=clang OPT='-O1 -g1' \
 		SAN='-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=undefined' fuzzers
-fuzzers: $(FUZZERS) $B/fuzz/seeds
+fuzzers: $(FUZZERS) $B/fuzz/seeds $B/rehome
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
 	$(LINK) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(HTTPLIBS) $(XMLLIBS)
@@ -239,4 +243,4 @@ dist:
 clean:
 	rm -rf $B build-asan build-fuzz
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all tests check asan valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean
+.PHONY: all tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean

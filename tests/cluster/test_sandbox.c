@@ -166,7 +166,7 @@ START_TEST(memory_ends_and_no_pcall_swallows_it_for_good)
 			 "not enough memory");
 	scenario_passes(
 		"local ok, why = pcall(function()\n"
-		"local t = {}\nfor i = 1, 1e9 do t[i] = (\"x\"):rep(1000000) .. i end end)\n"
+		"local t, s = {}, ('x'):rep(1000000)\nfor i = 1, 1e9 do t[i] = s .. i end end)\n"
 		"assert(not ok and why == 'not enough memory')");
 	/* What is given back and asked for again for ever. */
 	scenario_refused("local s = ('x'):rep(1000000)\n"

@@ -18,16 +18,18 @@
  * An apostrophe that guards a cell against spreadsheets is not part of the value. */
 static void has_the_exported_rows(const char *database)
 {
-	rehome_write("compare.py",
-		     "import csv, sys\n"
-		     "old, new = (list(csv.DictReader(open(p, encoding='utf-8-sig', newline='')))\n"
-		     "            for p in sys.argv[1:])\n"
-		     "assert old\n"
-		     "for row in old:\n"
-		     "    assert any(all(n[k] in (v, chr(39) + v) for k, v in row.items())\n"
-		     "               for n in new), row\n");
-	released_sh("for k in " KINDS "; do rehome admin --database %s export $k >now.csv; "
-		    "python3 -S compare.py exports/$k.csv now.csv; done",
+	rehome_write(
+		"compare.py",
+		"import csv, sys\n"
+		"for kind in sys.argv[1:]:\n"
+		"  old, new = (list(csv.DictReader(open(p, encoding='utf-8-sig', newline='')))\n"
+		"              for p in (f'exports/{kind}.csv', f'now-{kind}.csv'))\n"
+		"  assert old\n"
+		"  for row in old:\n"
+		"    assert any(all(n[k] in (v, chr(39) + v) for k, v in row.items())\n"
+		"               for n in new), row\n");
+	released_sh("for k in " KINDS "; do rehome admin --database %s export $k >now-$k.csv; "
+		    "done; python3 -S compare.py " KINDS,
 		    database);
 	DONE("admin --database %s show searchspace All --json", database);
 	rehome_says("\"=1+1\"");

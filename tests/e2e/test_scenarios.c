@@ -55,8 +55,8 @@ static void show(const json_t *run)
 	fflush(stdout);
 }
 
-/* Runs them with those options; what does not pass is shown, and told at the end. */
-static void all_pass(const char *options)
+/* Runs one in `share` of them with those options; what does not pass is shown, and told at the end. */
+static void all_pass(const char *options, int share)
 {
 	json_t *last = json_object(); /* the run of each scenario that counts */
 	char command[PATH_MAX + 300], *line = NULL;
@@ -67,8 +67,8 @@ static void all_pass(const char *options)
 	int status;
 
 	snprintf(command, sizeof(command),
-		 "%s run sim/scenarios sim/lessons --json --no-report %s 2>&1", rehome_program,
-		 options);
+		 "%s run sim/scenarios sim/lessons --json --no-report --shard 1/%d %s 2>&1",
+		 rehome_program, share, options);
 	f = popen(command, "re");
 	ck_assert_ptr_nonnull(f);
 	while (getline(&line, &size, f) > 0) {
@@ -87,13 +87,13 @@ static void all_pass(const char *options)
 	json_object_foreach(last, path, run) if (strcmp(text(run, "verdict"), "passed") != 0)
 		tell(run);
 	ck_assert_msg(status == 0 && !told_n, "%s\n\tAll that is known of them is above.", told);
-	ck_assert_uint_gt(json_object_size(last), 100);
+	ck_assert_uint_gt(json_object_size(last), (size_t)(100 / share));
 	json_decref(last);
 }
 
 START_TEST(scenarios_pass_on_the_virtual_host)
 {
-	all_pass("--host=virtual --jobs 2");
+	all_pass("--host=virtual --jobs 2", 1);
 }
 END_TEST
 
@@ -101,14 +101,15 @@ END_TEST
  * while on the real host, where timers are as short. */
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
-	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'");
+	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'", 1);
 }
 END_TEST
 
 /* What an overloaded machine left open is run again; what failed never is. */
 START_TEST(scenarios_pass_on_the_real_host_the_long_timers_five_times_as_fast)
 {
-	all_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME);
+	all_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME,
+		 suite_share("REHOME_TEST_REAL_SHARE"));
 }
 END_TEST
 

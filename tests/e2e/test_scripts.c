@@ -79,6 +79,9 @@ static const struct {
 	  "callmanager/a.h:1: includes ctimanager/b.h" },
 	{ "sdl/sdl.h", "#include \"callmanager/b.h\"\n", false, "includes point one way",
 	  "sdl/sdl.h:1: includes callmanager/b.h" },
+	{ "sim/base/a.h", "#include \"sim/host/host.h\"\n", false, "folders use only lower layers",
+	  "sim/base/a.h:1: includes sim/host/host.h" },
+	{ "sim/a.h", "int a(void);\n", false, "folders use only lower layers", "sim has no layer" },
 	{ "sdl/utils.h", "", false, "files are nouns of the field", "sdl/utils.h" },
 	{ "tests/unit/other.c", "", false, "files are nouns of the field", "tests/unit/other.c" },
 	{ "sdl/a.h",
@@ -182,6 +185,56 @@ START_TEST(tidy_follows_calls_into_helpers_and_front_ends)
 	}
 	ck_assert_msg(run("scripts/tidy 2>&1") == (offence != NULL), "%s", output);
 	ck_assert_msg(!offence || strstr(output, offence), "%s", output);
+}
+END_TEST
+
+START_TEST(layers_are_checked_by_symbols_too)
+{
+	write_file("sim/base/low.c", CALLS("low", "high"));
+	write_file("sim/app/high.c", CALLS("high", "low"));
+	compile("sim/base/low.c");
+	compile("sim/app/high.c");
+	ck_assert_int_eq(run("scripts/layers build 2>&1"), 1);
+	ck_assert_str_eq(output, "sim/base/low.c: uses high from sim/app/high.c\n");
+}
+END_TEST
+
+START_TEST(tidy_finds_mutant_code_outside_rehome)
+{
+	ck_assert_int_eq(run("echo 'void sdl_mutant(void) {}' | cc -shared -x c - -o build/rehome "
+			     "&& cp build/rehome build/libcti.so && scripts/tidy 2>&1"),
+			 1);
+	ck_assert_ptr_nonnull(strstr(output, "FAILED only rehome contains mutants"));
+	ck_assert_ptr_nonnull(strstr(output, "  build/libcti.so:"));
+	ck_assert_ptr_null(strstr(output, "  build/rehome:"));
+}
+END_TEST
+
+START_TEST(every_way_for_a_step_to_fail_is_counted)
+{
+	write_file("steps", "B=build; . scripts/steps\n"
+			    "one a A true\n"
+			    "one b B false\n"
+			    "many c C echo '5 passed, 2 failed'\n"
+			    "many d D true\n"
+			    "many e E sh -c 'echo 1 passed, 0 failed; exit 1'\n"
+			    "background f false; background g echo '3 passed, 0 failed'\n"
+			    "collect one f F; collect many g G\n"
+			    "required H false\n"
+			    "one i I true\n");
+	ck_assert_int_eq(run("bash -u steps 2>&1"), 1);
+	ck_assert_msg(strstr(output, "\n10 passed, 7 failed\n") != NULL, "%s", output);
+}
+END_TEST
+
+START_TEST(lint_needs_the_linter_of_each_language_and_no_types_in_tests)
+{
+	ck_assert_int_eq(run("touch a.js A.java a.py tests/a.py && scripts/lint --packages a.js "
+			     "A.java a.py"),
+			 0);
+	ck_assert_str_eq(output, "eslint\ndefault-jdk-headless\nflake8\nmypy\n");
+	ck_assert_int_eq(run("scripts/lint --packages tests/a.py"), 0);
+	ck_assert_str_eq(output, "flake8\n");
 }
 END_TEST
 
@@ -406,7 +459,7 @@ END_TEST
 /* All but those that are no commands; build gives other options to make. */
 static const char unknown_options[] =
 	"for s in scripts/*; do\n"
-	"	case $s in */usage | */coverage-known) continue ;; esac\n"
+	"	case $s in */usage | */steps | */coverage-known) continue ;; esac\n"
 	"	$s --help 2>&1 | head -n 1 | grep -q \"^${s#scripts/}[: ]\" || echo $s --help\n"
 	"	[ $s = scripts/build ] && continue\n"
 	"	said=$($s --nonsense 2>&1)\n"
@@ -428,6 +481,10 @@ int main(int argc, char **argv)
 		SUITE_LOOP(tidy_follows_calls_into_helpers_and_front_ends, 0,
 			   sizeof(indirect) / sizeof(indirect[0])),
 		SUITE_CASE(tidy_lets_good_sources_pass),
+		SUITE_CASE(layers_are_checked_by_symbols_too),
+		SUITE_CASE(tidy_finds_mutant_code_outside_rehome),
+		SUITE_CASE(every_way_for_a_step_to_fail_is_counted),
+		SUITE_CASE(lint_needs_the_linter_of_each_language_and_no_types_in_tests),
 		SUITE_CASE(
 			tidy_says_that_the_build_is_older_than_the_sources_and_blames_nothing_else),
 		SUITE_CASE(run_tests_sums_what_the_programs_say),

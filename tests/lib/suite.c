@@ -16,6 +16,8 @@
 /* Check cannot skip a case, so a skipped case fails with a message that has this prefix. */
 #define SKIP_PREFIX "suite_skip: "
 
+#define SWEEP_MIN 20
+
 enum outcome { PASSED, FAILED, SKIPPED, OUTCOMES };
 
 static const struct suite_case *running;
@@ -101,13 +103,21 @@ static void die_with_runner(void)
 #endif
 }
 
-/* Under a tool that makes a program fifty times as slow a loop lives through a share of its turns. */
-static int loop_share(void)
+int suite_share(const char *variable)
 {
-	const char *text = getenv("REHOME_TEST_SHARE");
+	const char *text = getenv(variable);
 	int share = text ? atoi(text) : 1;
 
 	return share > 1 ? share : 1;
+}
+
+/* Slow tools run a sample of each loop. Sweeps are the long loops of the virtual-time cluster tests. */
+static int loop_share(const char *name, const struct suite_case *c)
+{
+	bool sweep = !strncmp(name, "cluster/", 8) && c->loop_to - c->loop_from >= SWEEP_MIN;
+
+	return suite_share("REHOME_TEST_SHARE") *
+	       (sweep ? suite_share("REHOME_TEST_SWEEP_SHARE") : 1);
 }
 
 /* Most cases begin with a database, and it takes as long to make as all the rest of them. */
@@ -135,7 +145,7 @@ static SRunner *runner_of(const char *name, const struct suite_case *c)
 
 	tcase_set_timeout(tcase, 0);
 	if (c->loop_to > c->loop_from)
-		for (int i = c->loop_from; i < c->loop_to; i += loop_share())
+		for (int i = c->loop_from; i < c->loop_to; i += loop_share(name, c))
 			tcase_add_loop_test(tcase, c->test, i, i + 1);
 	else if (c->signal)
 		tcase_add_test_raise_signal(tcase, c->test, c->signal);

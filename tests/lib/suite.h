@@ -18,7 +18,7 @@
  * Arguments: --list prints the names; any other word runs only the cases that contain it.
  * When REHOME_VERDICTS names a directory, one file per program is written there, a JSON object
  * a line: {"test":...,"case":...,"clauses":[...],"verdict":"passed"|"failed"|"skipped"}.
- * REHOME_TEST_SHARE=N runs every Nth turn of a loop, for tools that make a program slow.
+ * docs/testing.md lists the other environment variables.
  */
 #ifndef TESTS_LIB_SUITE_H
 #define TESTS_LIB_SUITE_H
@@ -64,6 +64,9 @@ _Noreturn void suite_skip(const char *reason);
 /* From a constructor of a fixture: make is called once, before the cases get processes of their own, and
  * makes what each of them begins with. */
 void suite_once(void (*make)(void));
+
+/* The N of an environment variable that means "run every Nth"; 1 by default. */
+int suite_share(const char *variable);
 
 /* The most clauses that one case may name. */
 #define SUITE_CLAUSES_MAX 8
