@@ -120,12 +120,12 @@ static int read_cell(struct csv *csv, size_t *n, const char **why)
 		} else if (!quoted && (separates(csv, c) || c == '\n' || c == '\r' || c == EOF)) {
 			break;
 		} else if (!quoted && c == '"') {
-			*why = "a quote stands in the middle of a cell; put the whole cell in "
-			       "quotes and double those in it";
+			*why = "a quote appears in the middle of a cell; quote the whole cell and "
+			       "double the quotes inside it";
 			return -2;
 		}
 		if (c == EOF || !c) {
-			*why = c == EOF ? "its quotes do not end" : "it has a zero byte";
+			*why = c == EOF ? "a quote is not closed" : "it has a zero byte";
 			return -2;
 		}
 		put(csv, n, c);
@@ -134,7 +134,7 @@ static int read_cell(struct csv *csv, size_t *n, const char **why)
 	if (c == '\n' || c == '\r') {
 		c = end_line(csv, c);
 	} else if (!separates(csv, c) && c != EOF) {
-		*why = "there is something behind the quote that ends a cell";
+		*why = "there is text after a cell's closing quote";
 		return -2;
 	}
 	while (!quoted && *n > begin && csv->text[*n - 1] == ' ')

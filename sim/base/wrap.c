@@ -33,7 +33,7 @@ static unsigned letters(const char *text, size_t n)
 /* Columns are two blanks apart; what has no room there goes on further left. */
 static unsigned last_column(const char *line, unsigned columns)
 {
-	unsigned begin = 0;
+	unsigned begin = strncmp(line, "* ", 2) ? 0 : 2;
 
 	for (unsigned i = 2; i < columns / 2 && line[i - 1] && line[i] && line[i] != '\n'; i++)
 		if (line[i - 2] == ' ' && line[i - 1] == ' ')

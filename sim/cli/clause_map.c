@@ -255,11 +255,11 @@ static void print_text(const struct map *m)
 		       names[r->virtual_] ? names[r->virtual_] : "-", r->clause->text,
 		       strlen(r->clause->text) > 70 ? "..." : "");
 		if (best)
-			printf("        shown best by %s\n", best);
+			printf("        best example: %s\n", best);
 		print_list("scenario", r->scenarios);
 		print_list("test", r->tests);
 	}
-	printf("%zu clauses, %zu asserted by a scenario or a test\n", m->n, covered);
+	printf("%zu requirements, %zu checked by a scenario or a test\n", m->n, covered);
 }
 
 int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
@@ -270,7 +270,8 @@ int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
 
 	if (!m.n)
 		return sim_fail(err, SIM_USAGE,
-				"docs/clauses.md is neither here or above nor beside the programs");
+				"cannot find docs/clauses.md in this directory, its parents or the "
+				"installation");
 	m.rows = calloc(m.n, sizeof(*m.rows));
 	if (!m.rows)
 		abort();

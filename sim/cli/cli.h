@@ -8,12 +8,12 @@
  * updates *argc. Existing file names, passwords, descriptions and words after -- stay as they are. */
 char **sim_command_unpaste(int *argc, char **argv); /* command_paste.c */
 
-struct sim_table;
-/* A row for each verb of the command line about that subject; returns how many there are. */
-size_t sim_command_list(struct sim_table *table, enum sim_subject subject); /* help.c */
-/* What VERB --help, phone NAME VERB --help and phone --help tell; argv ends with --help. -1: there is no
- * such verb. */
-int sim_command_help(int argc, char **argv);
+/* help.c. Is this command line empty, or does it start with help, or end with --help or -h? */
+bool sim_command_wants_help(int argc, char **argv);
+/* Prints the help for such a line, or for a bare topic. Returns -1 with *err for an unknown command. */
+int sim_command_help(int argc, char **argv, struct sim_error *err);
+/* Writes the command names, one unwrapped line per task. */
+void sim_command_names(FILE *out);
 
 int sim_command_run(struct sim_command *command, struct sim_error *err);
 

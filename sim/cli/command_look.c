@@ -266,7 +266,7 @@ static int show(const char *dir, const char *name, bool json, struct sim_error *
 	record = sdl_record_attach(path);
 	if (!record)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path,
-				errno == EINVAL ? "is not a record" : strerror(errno));
+				errno == EINVAL ? "is not an event log" : strerror(errno));
 	trace = sdl_trace_new(&o);
 	if (json)
 		tell_entries(trace, record);
@@ -312,6 +312,7 @@ int sim_cmd_trace(struct sim_command *command, struct sim_error *err)
 	free(r.names);
 	if (result == 0 && program && !shown)
 		return sim_fail(err, SIM_USAGE,
-				"there is no record of '%s'; 'rehome trace' lists all", program);
+				"there is no event log for '%s'; 'rehome trace' lists them",
+				program);
 	return result;
 }

@@ -1,6 +1,7 @@
 #include "sim/admin/key.h"
 #include "sim/cli/completion.h"
 
+#include <ctype.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "sim/admin/node.h"
 #include "sim/admin/work.h"
 #include "sim/base/places.h"
+#include "sim/base/spelling.h"
 #include "sim/host/run_dir.h"
 #include "sim/script/script.h"
 
@@ -47,6 +49,12 @@ static void tell(const struct look *l, const char *word)
 
 	if (!strncmp(word, begin, strlen(begin)))
 		fprintf(l->out, "%.*s%s\n", (int)l->listed, l->begin, word);
+}
+
+/* Offers hyphens, unless the user has typed an underscore. */
+static struct sim_spelling spelled(const struct look *l, const char *name)
+{
+	return strchr(l->begin, '_') ? sim_underscored(name) : sim_hyphenated(name);
 }
 
 /* What is completed is the last of several names. */
@@ -107,7 +115,7 @@ static void tell_verbs(const struct look *l, enum sim_subject subject)
 
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & (SIM_COMMAND | SIM_HERE)))
-			tell(l, verbs[i].name);
+			tell(l, spelled(l, verbs[i].name).text);
 }
 
 static void tell_choices(const struct look *l, const char *choices)
@@ -117,7 +125,7 @@ static void tell_choices(const struct look *l, const char *choices)
 	for (size_t n; choices && *choices; choices += n + strspn(choices + n, " ")) {
 		n = strcspn(choices, " ");
 		snprintf(word, sizeof(word), "%.*s", (int)n, choices);
-		tell(l, word);
+		tell(l, spelled(l, word).text);
 	}
 }
 
@@ -217,6 +225,9 @@ static void tell_value(struct look *l, const struct sim_arg *a)
 	};
 
 	tell_choices(l, a->type == SIM_ARG_TARGET ? "phones" : a->choices);
+	if ((a->type == SIM_ARG_DEVICE || a->type == SIM_ARG_ANYBODY) &&
+	    isdigit((unsigned char)*l->begin))
+		tell_names(l, DB_KIND_NUMBER, tell_number);
 	if (a->type == SIM_ARG_SIGNAL)
 		tell_signals(l);
 	if (a->type == SIM_ARG_TOPOLOGY)
@@ -234,10 +245,9 @@ static void tell_value(struct look *l, const struct sim_arg *a)
 
 static const struct sim_arg *option_of(const struct sim_verb *verb, const char *word)
 {
-	for (unsigned i = 0; i < sim_verb_args(verb) && !strncmp(word, "--", 2); i++)
-		if (verb->args[i].use == SIM_OPTION && !strcmp(word + 2, verb->args[i].name))
-			return &verb->args[i];
-	return NULL;
+	int i = strncmp(word, "--", 2) ? -1 : sim_verb_option(verb, word + 2, strlen(word + 2));
+
+	return i < 0 ? NULL : &verb->args[i];
 }
 
 static void complete_verb(struct look *l, const struct sim_verb *verb, size_t from)
@@ -259,7 +269,7 @@ static void complete_verb(struct look *l, const struct sim_verb *verb, size_t fr
 		return;
 	for (unsigned k = 0; k < sim_verb_args(verb); k++)
 		if (verb->args[k].use == SIM_OPTION)
-			tell_option(l, verb->args[k].name);
+			tell_option(l, spelled(l, verb->args[k].name).text);
 		else if (place++ == given)
 			tell_value(l, &verb->args[k]);
 	tell_option(l, "help");
@@ -448,16 +458,17 @@ static void complete(struct look *l)
 	const struct sim_verb *verb;
 	enum sim_subject subject;
 
-	if (l->n == 0) {
+	if (l->n == 0 || (l->n == 1 && !strcmp(l->words[0], "help"))) {
 		tell_verbs(l, SIM_ON_CLUSTER);
-		tell_choices(l, "phone app help --cluster --version");
+		tell_choices(l, "phone app softphone attendant help --help --cluster --version");
 		return;
 	}
 	subject = sim_subject_named(l->words[0]);
 	if (!strcmp(l->words[0], "admin"))
 		complete_admin(l);
 	else if (subject && l->n == 1)
-		tell_names(l, subject == SIM_ON_PHONE ? DB_KIND_DEVICE : DB_KIND_USER, tell_name);
+		tell_value(l, &(struct sim_arg){ .type = subject == SIM_ON_PHONE ? SIM_ARG_DEVICE
+										 : SIM_ARG_USER });
 	else if (subject && l->n == 2)
 		tell_verbs(l, subject);
 	else if ((verb = sim_verb(subject, l->words[subject ? 2 : 0])))
@@ -501,5 +512,5 @@ int sim_completion_command(struct sim_command *command, struct sim_error *err)
 	}
 	return sim_fail(err, SIM_USAGE,
 			"completion: 'rehome completion bash' prints the script for bash; other "
-			"shells are not known");
+			"shells are not supported");
 }

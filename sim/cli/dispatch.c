@@ -28,7 +28,9 @@
 #include "sim/report/picture.h"
 #include "sim/tools/run/run.h"
 #include "sim/script/script.h"
+#include "sim/cli/reference.h"
 #include "sim/cli/shell.h"
+#include "sim/verb/usage.h"
 
 #define DOWN_MS 15000
 
@@ -53,18 +55,16 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 
 	if (database && (name || sim_command_value(command, "nodes")))
 		return sim_fail(err, SIM_USAGE,
-				"up: a database says what the cluster consists of; give one, or a "
-				"topology, or --nodes");
+				"up: --database cannot be combined with a topology or --nodes");
 	if (database && !realpath(database, file))
-		return sim_fail(err, SIM_USAGE, "up: %s: %s; 'rehome admin create FILE' makes one",
-				database, strerror(errno));
+		return sim_fail(err, SIM_USAGE,
+				"up: %s: %s; 'rehome admin create FILE' creates one", database,
+				strerror(errno));
 	up.database = database ? file : NULL;
 	if (name && sim_command_value(command, "nodes"))
-		return sim_fail(
-			err, SIM_USAGE,
-			"up: a topology says how many nodes there are; give one or --nodes");
+		return sim_fail(err, SIM_USAGE, "up: a topology cannot be combined with --nodes");
 	if (up.speed < 1 || up.speed > 1000)
-		return sim_fail(err, SIM_USAGE, "up: --speed is 1 to 1000");
+		return sim_fail(err, SIM_USAGE, "up: --speed must be 1 to 1000");
 	if ((database ? sim_topology_read(&topology, file, err)
 	     : name   ? sim_topology_load(&topology, name, err)
 		      : sim_topology_generate(&topology, number(command, "nodes", 3), err)) < 0)
@@ -102,7 +102,7 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 	if (status == 0) {
 		wait_end(supervisor);
 		if (access(dir, F_OK) == 0) {
-			sim_fail(err, SIM_UNKNOWN, "%s is still there after 15 s", dir);
+			sim_fail(err, SIM_UNKNOWN, "%s still exists after 15 s", dir);
 			status = SIM_UNKNOWN;
 		}
 	}
@@ -113,10 +113,14 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 static int in_cluster(struct sim_command *command, struct sim_error *err)
 {
 	char dir[SIM_RUN_DIR_SIZE];
+	int status;
 
 	if (find(command, dir, err) < 0)
 		return err->status;
-	return sim_control_ask(dir, command->verb, command->subject, command->args, stdout, err);
+	status = sim_control_ask(dir, command->verb, command->subject, command->args, stdout, err);
+	if (status)
+		sim_usage_hyphenate(command->verb, err);
+	return status;
 }
 
 static int ask_cluster(const char *dir, const char *verb, FILE *out, struct sim_error *err)
@@ -145,6 +149,7 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 		{ "alarms", sim_cmd_alarms },
 		{ "trace", sim_cmd_trace },
 		{ "manual", sim_cmd_manual },
+		{ "reference", sim_cmd_reference },
 		{ "clauses", sim_cmd_clauses },
 		{ "process", sim_cmd_process },
 		{ "mutants", sim_cmd_mutants },

@@ -1,99 +1,225 @@
-/* rehome VERB --help. */
+/* rehome --help, rehome phone --help and rehome COMMAND --help. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/admin/admin.h"
+#include "sim/base/spelling.h"
+#include "sim/base/table.h"
+#include "sim/base/wrap.h"
+#include "sim/cli/cli.h"
+#include "sim/cli/section.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/call/call.h"
-#include "sim/cli/cli.h"
-#include "sim/base/table.h"
+#include "sim/verb/usage.h"
 
-#define USAGE_SHOWN 46
+#define ROW "  %-15s  %s"
 
-size_t sim_command_list(struct sim_table *table, enum sim_subject subject)
+static bool is_listed_subject(const struct sim_section *s)
 {
-	const struct sim_verb *verbs;
-	size_t n = sim_verbs(&verbs), listed = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		char usage[300];
-
-		if (verbs[i].subject != subject || !(verbs[i].where & (SIM_COMMAND | SIM_HERE)))
-			continue;
-		sim_verb_usage(&verbs[i], usage, sizeof(usage));
-		if (strlen(usage) > USAGE_SHOWN) { /* whole options only */
-			char *cut = usage + USAGE_SHOWN;
-
-			while (cut > usage && (*cut != ' ' || cut[1] != '['))
-				cut--;
-			strcpy(cut > usage ? cut : usage + USAGE_SHOWN, " ...");
-		}
-		sim_table_row(table, "  %s\t%s", usage, verbs[i].help);
-		listed++;
-	}
-	return listed;
+	return s->subject && sim_on_command_line(sim_section_next(s, NULL));
 }
 
-static void sim_verb_explain(const struct sim_verb *verb, FILE *out)
+void sim_command_names(FILE *out)
 {
-	struct sim_table *t = sim_table_new();
+	for (const struct sim_section *s = sim_sections; s->task; s++) {
+		const char *separator = "";
 
-	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		const struct sim_arg *a = &verb->args[i];
-
-		sim_table_row(t, "  %s%s\t%s%s%s%s", a->use == SIM_OPTION ? "--" : "", a->name,
-			      a->help, a->choices ? " One of: " : "", a->choices ? a->choices : "",
-			      a->choices ? "." : "");
+		fprintf(out, "  %-32s  ", s->title);
+		for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v));)
+			if (sim_on_command_line(v)) {
+				fprintf(out, "%s%s", separator, sim_hyphenated(v->name).text);
+				separator = ", ";
+			}
+		for (const struct sim_section *on = s; s->task == SIM_TASK_CALLS && on->title; on++)
+			if (is_listed_subject(on))
+				fprintf(out, ", %s", sim_subject_def(on->subject)->word);
+		fputc('\n', out);
 	}
-	sim_table_print(&t, out);
 }
 
-/* rehome phone --help. */
-static int subject_help(enum sim_subject subject)
+static void list_subjects(FILE *out)
+{
+	for (const struct sim_section *s = sim_sections; s->title; s++) {
+		const char *word = sim_subject_def(s->subject)->word;
+
+		if (is_listed_subject(s))
+			fprintf(out, ROW "; see 'rehome help %s'.\n", word, s->title, word);
+	}
+}
+
+static void introduction(FILE *out)
+{
+	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n\n"
+	      "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n\n"
+	      "Getting started:\n"
+	      "  rehome up --nodes 3           Start a cluster with phones.\n"
+	      "  rehome phone 1002 call 1003   Place a call.\n"
+	      "  rehome kill ccm1:callmanager  Inject a fault.\n"
+	      "  rehome status                 See where the devices are registered now.\n"
+	      "  rehome console                Watch the cluster in a browser.\n"
+	      "  rehome down                   Stop the cluster.\n"
+	      "  rehome lesson 1               Learn how failover works.\n",
+	      out);
+}
+
+static void short_overview(FILE *out)
+{
+	introduction(out);
+	fputs("\nCommands:\n", out);
+	sim_command_names(out);
+	fputs("\nRun 'rehome help' for summaries, or 'rehome help COMMAND' for details.\n", out);
+}
+
+static void overview(FILE *out)
+{
+	introduction(out);
+	for (const struct sim_section *s = sim_sections; s->task; s++) {
+		fprintf(out, "\n%s:\n", s->title);
+		for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v));)
+			if (sim_on_command_line(v))
+				fprintf(out, ROW "\n", sim_hyphenated(v->name).text, v->help);
+		if (s->task == SIM_TASK_CALLS)
+			list_subjects(out);
+	}
+	fputs("\nGlobal options:\n", out);
+	for (const struct sim_global_option *o = sim_global_options; o->label; o++)
+		fprintf(out, ROW "\n", o->label, o->help);
+	fputc('\n', out);
+	for (const char *const *line = sim_conventions; *line; line++)
+		fprintf(out, "%s\n", *line);
+	fputs("Exit status: 0 passed, 1 failed, 2 usage or input error, 3 unknown.\n\n"
+	      "Run 'rehome help COMMAND' for a command's arguments, options and an example.\n",
+	      out);
+}
+
+static void subject_help(enum sim_subject subject, FILE *out)
 {
 	const char *word = sim_subject_def(subject)->word;
-	struct sim_table *t = sim_table_new();
-	size_t n = sim_command_list(t, subject);
+	const struct sim_section *s = sim_sections;
+	struct sim_table *table = sim_table_new();
 
-	if (n)
-		printf("usage: rehome %s NAME VERB ...; rehome %s NAME VERB --help tells more\n\n",
-		       word, word);
-	sim_table_print(&t, stdout);
-	return n ? 0 : -1;
+	while (s->subject != subject)
+		s++;
+	if (is_listed_subject(s))
+		fprintf(out, "usage: rehome %s NAME COMMAND [ARGUMENT ...]\n\n", word);
+	fprintf(out, "%s. %s\n\nCommands:\n", s->title, s->intro);
+	for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v));) {
+		char usage[SIM_USAGE_SIZE];
+
+		sim_usage_brief(v, usage, sizeof(usage));
+		sim_table_row(table, "  %s\t%s", sim_on_command_line(v) ? usage : v->name, v->help);
+	}
+	sim_table_print(&table, out);
+	fprintf(out, "\nRun 'rehome help %s COMMAND' for a command's options and an example.\n",
+		word);
 }
 
-int sim_command_help(int argc, char **argv)
+static void explain_arguments(const struct sim_verb *verb, bool options, FILE *out)
 {
-	enum sim_subject subject = sim_subject_named(argv[0]);
-	const struct sim_verb *verb;
-	char usage[1000], example[300];
+	const char *heading = options ? "\nOptions:\n" : "\nArguments:\n";
+	struct sim_table *table = sim_table_new();
 
-	if (subject && argc < 4)
-		return subject_help(subject);
-	verb = sim_verb(subject, argv[subject ? 2 : 0]);
-	if (!verb)
-		return -1;
-	if (verb->args[0].name && verb->args[0].type == SIM_ARG_REST) {
-		sim_admin_help((const char *const *)argv + 1, (size_t)argc - 1, stdout);
-		return 0;
+	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
+		char label[100], help[500];
+
+		if ((verb->args[i].use == SIM_OPTION) != options)
+			continue;
+		fputs(heading, out);
+		heading = "";
+		sim_arg_label(&verb->args[i], label, sizeof(label));
+		sim_arg_describe(&verb->args[i], help, sizeof(help));
+		sim_table_row(table, "  %s\t%s", label, help);
 	}
-	sim_verb_usage(verb, usage, sizeof(usage));
-	printf("usage: rehome %s\n\n%s\n", usage, verb->help);
-	if (sim_verb_args(verb)) {
-		putchar('\n');
-		sim_verb_explain(verb, stdout);
-	}
-	sim_verb_example(verb, example, sizeof(example));
+	sim_table_print(&table, out);
+}
+
+static void command_help(const struct sim_verb *verb, FILE *out)
+{
+	char usage[SIM_USAGE_SIZE], example[400];
+
+	sim_usage_wrapped(verb, "usage: rehome ", usage, sizeof(usage));
+	fprintf(out, "%s\n\n%s\n",
+		sim_on_command_line(verb) ? usage : "This command is for scenarios only.",
+		verb->help);
+	if (verb->details)
+		fprintf(out, "%s\n", verb->details);
+	for (const struct sim_section *s = sim_sections; s->title; s++)
+		if (s->subject == verb->subject && is_listed_subject(s))
+			fprintf(out, "\n%s\n", s->intro);
+	explain_arguments(verb, false, out);
+	explain_arguments(verb, true, out);
+	sim_shell_example(verb, example, sizeof(example));
 	if (*example)
-		printf("\nFor example: %s%s\n", strncmp(example, "source", 6) ? "rehome " : "",
-		       example);
+		fprintf(out, "\nExample:\n  %s\n", example);
 	if (verb->where & SIM_SCENARIO)
-		printf("In a scenario: %s\n", verb->example);
-	if (!strcmp(verb->name, "app-bridge"))
-		bridge_help(stdout);
-	if (!strcmp(verb->name, "call") && verb->subject == SIM_ON_CLUSTER) {
-		puts("\nAt the prompt:");
-		sim_call_help(stdout);
+		fprintf(out, "\nIn a scenario:\n  %s\n", verb->example);
+	if (verb == sim_verb(SIM_ON_CLUSTER, "app-bridge"))
+		bridge_help(out);
+	if (verb == sim_verb(SIM_ON_CLUSTER, "call")) {
+		fputs("\nAt the prompt:\n", out);
+		sim_call_help(out);
 	}
+	if (sim_on_command_line(verb))
+		fputs("\nRun 'rehome help' for the global options, such as --cluster.\n", out);
+}
+
+/* The topic is COMMAND ..., or SUBJECT [NAME] [COMMAND ...]. */
+static int topic_help(int n, char **topic, FILE *out, struct sim_error *err)
+{
+	enum sim_subject subject = sim_subject_named(topic[0]);
+	int last = n > 2 ? 2 : n - 1;
+	const char *name = topic[subject ? last : 0];
+	const struct sim_verb *verb = sim_verb(subject, name);
+
+	if (verb == sim_verb(SIM_ON_CLUSTER, "admin"))
+		sim_admin_help((const char *const *)topic + 1, (size_t)n - 1, out);
+	else if (verb)
+		command_help(verb, out);
+	else if (subject && n < 3)
+		subject_help(subject, out);
+	else
+		return sim_command_unknown(subject, name, err);
 	return 0;
+}
+
+/* After an option, -h may be that option's value. */
+static bool ends_with_help(int argc, char **argv)
+{
+	return argc > 0 &&
+	       (strcmp(argv[argc - 1], "--help") == 0 ||
+		(strcmp(argv[argc - 1], "-h") == 0 && (argc < 2 || *argv[argc - 2] != '-')));
+}
+
+static bool starts_with_help(int argc, char **argv)
+{
+	return argc > 0 && (strcmp(argv[0], "help") == 0 || ends_with_help(1, argv));
+}
+
+bool sim_command_wants_help(int argc, char **argv)
+{
+	return argc < 1 || starts_with_help(argc, argv) || ends_with_help(argc, argv);
+}
+
+int sim_command_help(int argc, char **argv, struct sim_error *err)
+{
+	int n = argc - ends_with_help(argc, argv), result = 0;
+	char *text;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		abort();
+	for (; starts_with_help(n, argv); n--)
+		argv++;
+	if (argc < 1)
+		short_overview(out);
+	else if (n == 0 || *argv[0] == '-')
+		overview(out);
+	else
+		result = topic_help(n, argv, out, err);
+	fclose(out);
+	sim_wrap_help(text);
+	free(text);
+	return result;
 }

@@ -47,7 +47,9 @@ int sim_metrics_listen(struct sim_command *command, struct sim_error *err)
 	struct web *web;
 
 	if (port > 65535)
-		return sim_fail(err, SIM_USAGE, "metrics: --listen is a port, 0 to 65535 (0: any)");
+		return sim_fail(
+			err, SIM_USAGE,
+			"metrics: --listen must be a port from 0 to 65535 (0 picks a free one)");
 	web_hold_signals();
 	if (web_new(&web,
 		    &(struct web_options){ .port = (uint16_t)port,

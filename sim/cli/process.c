@@ -106,7 +106,7 @@ int sim_cmd_process(struct sim_command *command, struct sim_error *err)
 	bool json = sim_command_value(command, "json") != NULL;
 
 	if (json && sim_command_value(command, "dot"))
-		return sim_fail(err, SIM_USAGE, "process: --dot and --json exclude each other");
+		return sim_fail(err, SIM_USAGE, "process: --dot and --json cannot be combined");
 	if (name && !type)
 		return sim_fail(err, SIM_USAGE,
 				"there is no process type '%s'; 'rehome process' lists them", name);
@@ -115,8 +115,7 @@ int sim_cmd_process(struct sim_command *command, struct sim_error *err)
 	else if (!type)
 		list_types();
 	else if (type->serve)
-		printf("%s is served by its program's database thread: it has no states\n",
-		       type->name);
+		printf("%s is a database-thread worker and has no states\n", type->name);
 	else if (sim_command_value(command, "dot"))
 		sdl_table_dot(type, stdout);
 	else

@@ -169,7 +169,7 @@ static void do_apart(struct shell *shell, const char *line)
 	if (interrupted)
 		putchar('\n');
 	else if (WIFSIGNALED(status))
-		fprintf(stderr, "that was ended by signal %d (%s)\n", WTERMSIG(status),
+		fprintf(stderr, "the command was terminated by signal %d (%s)\n", WTERMSIG(status),
 			strsignal(WTERMSIG(status)));
 }
 
@@ -186,7 +186,7 @@ void shell_talk(struct shell *shell)
 	stifle_history(HISTORY_LINES);
 	if (*path)
 		read_history(path);
-	puts("The administrator's prompt. 'help' lists what it knows, 'quit' ends it.");
+	puts("Rehome administration shell. Type 'help' for commands or 'quit' to exit.");
 	while (!shell->over) {
 		char *line;
 

@@ -12,9 +12,11 @@
 #include "sim/base/input.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
-#include "sim/base/table.h"
+#include "sim/base/wrap.h"
 #include "sim/verb/platform.h"
 #include "sim/cli/cli.h"
+
+#define HELP_COLUMN 36
 
 /* ---- the shell's own commands ------------------------------------------------------------ */
 
@@ -26,10 +28,10 @@ static const struct {
 	const char *name, *wants, *help;
 	own_run *run;
 } own[] = {
-	{ "run sql", "STATEMENT", "Runs an SQL statement on the cluster's database.", run_sql },
-	{ "node", "[NODE]", "Goes to another node, or says which one this is.", change_node },
-	{ "help", "", "Shows this.", show_help },
-	{ "quit", "", "Ends the shell; so does exit.", quit },
+	{ "run sql", "STATEMENT", "Run an SQL statement on the database.", run_sql },
+	{ "node", "[NODE]", "Switch nodes, or show the current node.", change_node },
+	{ "help", "[COMMAND]", "Show this list, or a rehome command's help.", show_help },
+	{ "quit", "", "Leave the shell (also: exit).", quit },
 	{ "exit", "", NULL, quit },
 };
 #define OWN (sizeof(own) / sizeof(own[0]))
@@ -53,38 +55,46 @@ static int quit(struct shell *shell, const struct shell_words *words, const char
 	return 0;
 }
 
+static void help_row(FILE *out, const char *name, const char *wants, const char *help)
+{
+	int used = fprintf(out, "  %s %s", name, wants);
+
+	if (used + 2 > HELP_COLUMN) {
+		fputc('\n', out);
+		used = 0;
+	}
+	fprintf(out, "%*s%s\n", HELP_COLUMN - used, "", help);
+}
+
 static int show_help(struct shell *shell, const struct shell_words *words, const char *line,
 		     struct sim_error *err)
 {
 	const struct platform_command *commands;
-	size_t n = platform_commands(&commands);
-	struct sim_table *t = sim_table_new();
-	const struct sim_verb *verbs;
+	size_t n = platform_commands(&commands), size;
+	char *text;
+	FILE *out;
 
 	(void)shell;
-	(void)words;
 	(void)line;
-	(void)err;
+	if (words->n > 1 &&
+	    (sim_verb(SIM_ON_CLUSTER, words->word[1]) || sim_subject_named(words->word[1])))
+		return sim_command_help((int)words->n - 1, (char **)(uintptr_t)(words->word + 1),
+					err);
+	out = open_memstream(&text, &size);
+	if (!out)
+		abort();
+	fputs("Shell commands:\n", out);
 	for (size_t i = 0; i < OWN; i++)
 		if (own[i].help)
-			sim_table_row(t, "  %s %s\t%s", own[i].name, own[i].wants, own[i].help);
+			help_row(out, own[i].name, own[i].wants, own[i].help);
+	fputs("\nPlatform commands (append 'page' to see one screen at a time):\n", out);
 	for (size_t i = 0; i < n; i++)
-		sim_table_row(t, "  %s %s\t%s", commands[i].phrase, commands[i].wants,
-			      commands[i].help);
-	sim_table_print(&t, stdout);
-	puts("\nand every verb of rehome; VERB --help tells more:");
-	n = sim_verbs(&verbs);
-	for (size_t i = 0, column = 0; i < n; i++) {
-		if (verbs[i].subject != SIM_ON_CLUSTER ||
-		    !(verbs[i].where & (SIM_COMMAND | SIM_HERE)))
-			continue;
-		if (column + strlen(verbs[i].name) > 76) {
-			putchar('\n');
-			column = 0;
-		}
-		column += (size_t)printf("  %s", verbs[i].name);
-	}
-	puts("  phone NAME VERB  app NAME VERB");
+		help_row(out, commands[i].phrase, commands[i].wants, commands[i].help);
+	fputs("\nRehome commands:\n", out);
+	sim_command_names(out);
+	fclose(out);
+	sim_wrap_help(text);
+	free(text);
 	return 0;
 }
 
@@ -147,7 +157,8 @@ static int find_node(const struct shell *shell, char node[SIM_NAME_SIZE], struct
 		snprintf(names + strlen(names), sizeof(names) - strlen(names), "%s%.40s",
 			 i ? ", " : "", nodes[i].name);
 	if (found < 0)
-		return sim_fail(err, SIM_USAGE, "there is no node '%.40s', but %s", node, names);
+		return sim_fail(err, SIM_USAGE, "there is no node '%.40s'; valid choices: %s", node,
+				names);
 	snprintf(node, SIM_NAME_SIZE, "%.63s", nodes[found].name);
 	return 0;
 }
@@ -218,7 +229,7 @@ static int do_verb(struct shell *shell, struct shell_words *words, struct sim_er
 	int status;
 
 	if (!strcmp(words->word[0], "shell")) {
-		sim_fail(err, SIM_USAGE, "this is the shell");
+		sim_fail(err, SIM_USAGE, "you are already in the shell");
 		return err->status;
 	}
 	if (sim_command_parse(&command, (int)words->n, words->word, err) < 0) {
@@ -239,14 +250,6 @@ static void drop_own_name(struct shell_words *words)
 		return;
 	words->n--;
 	memmove(words->word, words->word + 1, (words->n + 1) * sizeof(words->word[0]));
-}
-
-static int show_verb_help(const struct shell_words *words, struct sim_error *err)
-{
-	if (sim_command_help((int)words->n, (char **)(uintptr_t)words->word) == 0)
-		return 0;
-	sim_fail(err, SIM_USAGE, "there is no verb '%.60s'; 'help' lists them", words->word[0]);
-	return err->status;
 }
 
 static bool is_platform(const struct shell_words *words)
@@ -272,8 +275,8 @@ static int do_words(struct shell *shell, struct shell_words *words, const char *
 		return status;
 	}
 	drop_own_name(words);
-	if (words->n > 1 && !strcmp(words->word[words->n - 1], "--help"))
-		return show_verb_help(words, err);
+	if (sim_command_wants_help((int)words->n, words->word))
+		return sim_command_help((int)words->n, words->word, err) < 0 ? err->status : 0;
 	return do_verb(shell, words, err);
 }
 

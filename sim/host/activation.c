@@ -170,8 +170,7 @@ int sim_host_activate(struct sim_host *host, const char *node, const char *servi
 	while (strcmp(services[s].name, service) != 0)
 		s++; /* one of the verb's choices */
 	if (!db)
-		return sim_fail(err, SIM_USAGE,
-				"%s: this cluster has no database that is open here", verb);
+		return sim_fail(err, SIM_USAGE, "%s: the cluster's database is not open", verb);
 	if (db_set_service(db, node, services[s].service, active, &e) < 0)
 		return sim_fail_db(err, verb, &e);
 	sim_host_note(host, "set service/%s/%s %s", node, services[s].name, active ? "on" : "off");

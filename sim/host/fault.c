@@ -249,7 +249,7 @@ int sim_host_skew(struct sim_host *host, struct sim_program *program, int32_t pp
 {
 	if (!host->ops->skew)
 		return sim_fail(err, SIM_USAGE,
-				"programs of the real host have the machine's clock");
+				"clock skew needs the simulation backend (--host=virtual)");
 	sim_host_note(host, "skew %s %d ppm", program->name, (int)ppm);
 	program->skew_ppm = ppm;
 	host->ops->skew(host, program, ppm);

@@ -446,12 +446,13 @@ static int not_met(struct sim_host *host, const struct sim_program *late, struct
 
 	if (host->ops->differ && host->ops->differ(host, names, sizeof(names)))
 		return sim_fail(err, SIM_USAGE,
-				"%s: of another build than rehome, so they do not understand each "
-				"other; build or install all of them anew (make)",
+				"%s: not from the same build as rehome; rebuild or reinstall all "
+				"programs (make)",
 				names);
 	if (late)
-		return sim_fail(err, SIM_FAILED, "%s is not ready in time", late->name);
-	return sim_fail(err, SIM_FAILED, "the programs are ready, but have not all met in time");
+		return sim_fail(err, SIM_FAILED, "%s was not ready in time", late->name);
+	return sim_fail(err, SIM_FAILED,
+			"the programs are ready, but their links did not all come up in time");
 }
 
 int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)

@@ -182,11 +182,10 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 				spec->name, name);
 	if (spec->command && sim_host_is_virtual(host))
 		return sim_fail(err, SIM_USAGE,
-				"application %s: programs of this machine are for the real host",
-				spec->name);
+				"application %s: external programs need --host=real", spec->name);
 	if (spec->callbacks && !sim_host_is_virtual(host))
 		return sim_fail(err, SIM_USAGE,
-				"application %s: on the real host it is a program of its own",
+				"application %s: with --host=real it must be a separate program",
 				spec->name);
 	app = calloc(1, sizeof(*app));
 	if (!app)
@@ -235,7 +234,7 @@ static int make_service_user(struct sim_host *host, struct sim_error *err)
 	if (*password)
 		return 0;
 	if (!sim_host_is_virtual(host) && getrandom(random, sizeof(random), 0) != sizeof(random))
-		return sim_fail(err, SIM_UNKNOWN, "no random numbers: %s", strerror(errno));
+		return sim_fail(err, SIM_UNKNOWN, "cannot get random bytes: %s", strerror(errno));
 	snprintf(password, sizeof(host->service_password), "%016llx%016llx",
 		 (unsigned long long)random[0], (unsigned long long)random[1]);
 	switch (db_user_by_id(db, SIM_SERVICE_USER, &user, &e)) {

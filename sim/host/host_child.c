@@ -161,7 +161,8 @@ int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_er
 	/* Numbers above the one they are given in the program, so that none overwrites another. */
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, pair) < 0) {
 		close(log);
-		return sim_fail(err, SIM_UNKNOWN, "no control channel: %s", strerror(errno));
+		return sim_fail(err, SIM_UNKNOWN, "cannot create a control channel: %s",
+				strerror(errno));
 	}
 	result = spawn(host, p, pair[1], log, err);
 	close(log);
@@ -388,7 +389,7 @@ int host_child_post(struct sim_host *host, struct sim_program *p, const struct s
 
 	if (c->control < 0 && sim_host_spawned(host, p))
 		return sim_fail(err, SIM_USAGE,
-				"%s has not begun to speak CTI, by libcti or rehome app-bridge",
+				"%s has not connected through libcti or rehome app-bridge",
 				p->name);
 	if (c->control < 0)
 		return sim_fail(err, SIM_UNKNOWN, "%s has ended", p->name);
@@ -401,7 +402,8 @@ int host_child_post(struct sim_host *host, struct sim_program *p, const struct s
 			return sim_fail(err, SIM_UNKNOWN, "%s: %s", p->name, strerror(errno));
 		/* A frozen program reads nothing, and must not stop the harness. */
 		if (p->state == SIM_FROZEN || poll(&room, 1, POST_MS) == 0)
-			return sim_fail(err, SIM_UNKNOWN, "%s does not read its commands", p->name);
+			return sim_fail(err, SIM_UNKNOWN, "%s is not reading its commands",
+					p->name);
 	}
 	return 0;
 }

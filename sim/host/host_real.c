@@ -199,8 +199,10 @@ static int find_programs(struct host_real *r, struct sim_error *err)
 	}
 	snprintf(path, sizeof(path), "%s/callmanager", r->programs);
 	if (access(path, X_OK) < 0)
-		return sim_fail(err, SIM_USAGE, "%s: %s; the programs lie beside rehome", path,
-				strerror(errno));
+		return sim_fail(
+			err, SIM_USAGE,
+			"%s: %s; the server programs must be in the same directory as rehome", path,
+			strerror(errno));
 	return 0;
 }
 

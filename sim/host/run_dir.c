@@ -34,21 +34,19 @@ static int base(char path[SIM_RUN_DIR_SIZE], bool wanted, struct sim_error *err)
 		n = snprintf(path, SIM_RUN_DIR_SIZE, "%s/rehome-%u",
 			     tmp && *tmp == '/' ? tmp : "/tmp", (unsigned)geteuid());
 	if (n < 0 || n > SIM_RUN_DIR_SIZE - 34)
-		return sim_fail(
-			err, SIM_USAGE,
-			"%s is too long a name for the sockets in it: set %s to a shorter one",
-			theirs ? runtime : tmp, theirs ? "XDG_RUNTIME_DIR" : "TMPDIR");
+		return sim_fail(err, SIM_USAGE,
+				"%s is too long for a socket path; set %s to a shorter directory",
+				theirs ? runtime : tmp, theirs ? "XDG_RUNTIME_DIR" : "TMPDIR");
 	if (wanted && mkdir(path, 0700) < 0 && errno != EEXIST)
-		return sim_fail(err, SIM_USAGE, "%s cannot be made: %s", path, strerror(errno));
+		return sim_fail(err, SIM_USAGE, "cannot create %s: %s", path, strerror(errno));
 	if (lstat(path, &st) < 0 && errno == ENOENT)
 		return 0;
 	if (lstat(path, &st) < 0 || !S_ISDIR(st.st_mode) || st.st_uid != geteuid() ||
 	    (st.st_mode & 077) != 0)
-		return sim_fail(
-			err, SIM_USAGE,
-			"%s is not a directory of yours alone (mode 0700): remove it, or set "
-			"TMPDIR",
-			path);
+		return sim_fail(err, SIM_USAGE,
+				"%s is not a private directory (owned by you, mode 0700); remove "
+				"it, or set TMPDIR",
+				path);
 	return 0;
 }
 
@@ -58,11 +56,10 @@ static int name_check(const char *name, struct sim_error *err)
 
 	if (n < 1 || n > 30 || name[0] == '.' ||
 	    strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.") != n)
-		return sim_fail(
-			err, SIM_USAGE,
-			"'%s' cannot be the name of a cluster: at most 30 letters, digits, '-', "
-			"'_' and '.'",
-			name);
+		return sim_fail(err, SIM_USAGE,
+				"'%s' is not a valid cluster name: use at most 30 letters, digits, "
+				"'-', '_' and '.'",
+				name);
 	return 0;
 }
 
@@ -206,7 +203,7 @@ static int take_number(struct sim_run_dir *dir, bool alone, struct sim_error *er
 		if (fd >= 0)
 			close(fd);
 	}
-	return sim_fail(err, SIM_USAGE, "all %d numbers of clusters are taken on this machine",
+	return sim_fail(err, SIM_USAGE, "all %d cluster numbers are in use on this machine",
 			CLUSTERS_MAX);
 }
 
@@ -218,7 +215,7 @@ static int write_token(struct sim_run_dir *dir, struct sim_error *err)
 	int fd;
 
 	if (getrandom(bytes, sizeof(bytes), 0) != (ssize_t)sizeof(bytes))
-		return sim_fail(err, SIM_UNKNOWN, "no random numbers: %s", strerror(errno));
+		return sim_fail(err, SIM_UNKNOWN, "cannot get random bytes: %s", strerror(errno));
 	for (size_t i = 0; i < sizeof(bytes); i++)
 		snprintf(dir->token + 2 * i, 3, "%02x", bytes[i]);
 	snprintf(path, sizeof(path), "%s/token", dir->path);
@@ -258,7 +255,7 @@ int sim_run_dir_cluster(const char *path, struct sim_error *err)
 		fclose(f);
 	return cluster > 0
 		       ? cluster
-		       : sim_fail(err, SIM_UNKNOWN, "%s does not say the cluster's number", file);
+		       : sim_fail(err, SIM_UNKNOWN, "%s does not contain a cluster number", file);
 }
 
 static int make(struct sim_run_dir *dir, const char *base_path, const char *name,
@@ -273,8 +270,8 @@ static int make(struct sim_run_dir *dir, const char *base_path, const char *name
 		if (errno != EEXIST)
 			return sim_fail(err, SIM_USAGE, "%s: %s", dir->path, strerror(errno));
 		return sim_fail(err, SIM_USAGE,
-				"cluster %s is up already: 'rehome down --cluster %s' ends it, "
-				"--cluster NAME gives this one another name",
+				"cluster %s is up already; stop it with 'rehome down --cluster "
+				"%s', or choose another name with --cluster NAME",
 				dir->name, dir->name);
 	}
 	dir->lock = lock_dir(dir->path, O_CREAT);
@@ -347,7 +344,7 @@ int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_e
 	if (dir)
 		closedir(dir);
 	return sim_fail(err, SIM_USAGE, "there is no cluster '%s'; %s%s", name,
-			n ? "running: " : "none runs, 'rehome up' starts one", names);
+			n ? "running: " : "none is running; 'rehome up' starts one", names);
 }
 
 bool sim_run_dir_has(const char *path, const char *name)

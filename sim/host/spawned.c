@@ -217,7 +217,7 @@ int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *
 
 	make_token(s);
 	if (listen_for(s, host, p->node) < 0) {
-		sim_fail(err, SIM_UNKNOWN, "%s: no socket where it could join: %s", p->name,
+		sim_fail(err, SIM_UNKNOWN, "%s: cannot create its control socket: %s", p->name,
 			 strerror(errno));
 		spawned_end(s);
 		return -1;

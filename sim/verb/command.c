@@ -7,13 +7,12 @@
 #include "sim/verb/control.h"
 #include "sim/base/nearest.h"
 #include "sim/base/spelling.h"
+#include "sim/verb/usage.h"
 
 static int usage_of(const struct sim_verb *verb, struct sim_error *err, const char *what)
 {
-	char usage[1000];
-
-	sim_verb_usage(verb, usage, sizeof(usage));
-	return sim_fail(err, SIM_USAGE, "%s: %s; usage: rehome %s", verb->name, what, usage);
+	sim_fail(err, SIM_USAGE, "%s: %s", sim_hyphenated(verb->name).text, what);
+	return sim_usage_append(verb, "usage: rehome ", err);
 }
 
 /* "--name=value" or "--name value" or a flag; *i is the place in argv. */
@@ -32,8 +31,10 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 
 		if (!cluster && (a->use != SIM_OPTION || !sim_spelling_equal_n(a->name, text, n)))
 			continue;
-		if (flag && value)
-			break;
+		if (flag && value) {
+			snprintf(what, sizeof(what), "--%.*s does not take a value", (int)n, text);
+			return usage_of(c->verb, err, what);
+		}
 		if (!flag && !value && *i + 1 >= argc) {
 			snprintf(what, sizeof(what), "%.100s needs a value", argv[*i]);
 			return usage_of(c->verb, err, what);
@@ -50,7 +51,7 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 	sim_nearest_begin(&near, word);
 	for (unsigned k = 0; k < sim_verb_args(c->verb); k++)
 		if (c->verb->args[k].use == SIM_OPTION)
-			sim_nearest_try(&near, c->verb->args[k].name);
+			sim_nearest_try(&near, sim_hyphenated(c->verb->args[k].name).text);
 	snprintf(what, sizeof(what), "there is no option %.100s%s", argv[*i],
 		 sim_nearest_hint(&near));
 	return usage_of(c->verb, err, what);
@@ -59,16 +60,10 @@ static int parse_option(struct sim_command *c, int argc, char **argv, int *i, st
 /* -j4, as make has it, is short for --jobs=4; -c LINE, as shells have it, for --command=LINE. */
 static bool parse_short(struct sim_command *c, int argc, char **argv, int *i)
 {
-	static const struct {
-		const char *letter, *name;
-	} letters[] = { { "-j", "jobs" }, { "-c", "command" } };
+	for (unsigned k = 0; k < sim_verb_args(c->verb); k++) {
+		const char *letter = sim_arg_short(&c->verb->args[k]);
 
-	for (size_t l = 0; l < 2; l++) {
-		unsigned k = 0;
-
-		while (k < sim_verb_args(c->verb) && strcmp(c->verb->args[k].name, letters[l].name))
-			k++;
-		if (strncmp(argv[*i], letters[l].letter, 2) != 0 || k == sim_verb_args(c->verb) ||
+		if (!letter || strncmp(argv[*i], letter, 2) != 0 ||
 		    (!argv[*i][2] && *i + 1 >= argc))
 			continue;
 		c->args[k] = argv[*i][2] ? argv[*i] + 2 : argv[++*i];
@@ -91,24 +86,26 @@ static int parse_word(struct sim_command *c, char *word, struct sim_error *err)
 		c->rest[c->rest_n++] = word;
 		return 0;
 	}
-	snprintf(what, sizeof(what), "'%.100s' is one word too many", word);
+	snprintf(what, sizeof(what), "unexpected argument '%.100s'", word);
 	return usage_of(c->verb, err, what);
 }
 
-static int no_verb(enum sim_subject subject, const char *name, struct sim_error *err)
+int sim_command_unknown(enum sim_subject subject, const char *name, struct sim_error *err)
 {
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
-	char help[40] = "the verb 'help'";
+	char help[40] = "rehome --help";
 	struct sim_nearest near;
 
 	sim_nearest_begin(&near, name);
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & (SIM_COMMAND | SIM_HERE)))
-			sim_nearest_try(&near, verbs[i].name);
+			sim_nearest_try(&near, sim_hyphenated(verbs[i].name).text);
+	for (int s = SIM_ON_PHONE; !subject && s < SIM_SUBJECTS; s++)
+		sim_nearest_try(&near, sim_subject_def((enum sim_subject)s)->word);
 	if (subject)
 		snprintf(help, sizeof(help), "rehome %s --help", sim_subject_def(subject)->word);
-	return sim_fail(err, SIM_USAGE, "there is no verb '%s'; %s lists them%s", name, help,
+	return sim_fail(err, SIM_USAGE, "there is no command '%s'; %s lists them%s", name, help,
 			sim_nearest_hint(&near));
 }
 
@@ -120,13 +117,17 @@ static int parse_verb(struct sim_command *c, int argc, char **argv, int *next,
 
 	*next = subject ? 3 : 1;
 	if (subject && (argc < 3 || !strncmp(argv[1], "--", 2) || !strncmp(argv[2], "--", 2)))
-		return sim_fail(err, SIM_USAGE,
-				"usage: rehome %s NAME VERB ...; rehome %s --help lists the verbs",
-				argv[0], argv[0]);
+		return sim_fail(
+			err, SIM_USAGE,
+			"usage: rehome %s NAME COMMAND ...; rehome %s --help lists the commands",
+			argv[0], argv[0]);
 	c->subject = subject ? argv[1] : "";
 	c->verb = sim_verb(subject, argv[*next - 1]);
-	if (!c->verb || !(c->verb->where & (SIM_COMMAND | SIM_HERE)))
-		return no_verb(subject, argv[*next - 1], err);
+	if (!c->verb)
+		return sim_command_unknown(subject, argv[*next - 1], err);
+	if (!(c->verb->where & (SIM_COMMAND | SIM_HERE)))
+		return sim_fail(err, SIM_USAGE, "%s is for scenarios only, as in %s", c->verb->name,
+				c->verb->example);
 	return 0;
 }
 
@@ -169,7 +170,10 @@ int sim_command_parse(struct sim_command *command, int argc, char **argv, struct
 			return -1;
 	}
 	trim_values(command);
-	return sim_verb_check(command->verb, command->args, NULL, NULL, NULL, err);
+	if (sim_verb_check(command->verb, command->args, NULL, NULL, NULL, err) == 0)
+		return 0;
+	sim_usage_hyphenate(command->verb, err);
+	return -1;
 }
 
 const char *sim_command_value(const struct sim_command *command, const char *name)

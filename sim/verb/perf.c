@@ -99,8 +99,11 @@ static int show(struct platform *p, const char *class, const char *counter)
 	}
 	sim_door_free(&door);
 	if (!shown)
-		return sim_fail(p->call->err, SIM_USAGE, "Perf class (%s) has no counter '%.60s'",
-				class, counter);
+		return sim_fail(p->call->err, SIM_USAGE, "Perf class (%s) has no counter '%.60s'%s",
+				class, counter,
+				sim_call_wording(p->call,
+						 "; 'show perf list counters CLASS' lists them",
+						 ""));
 	return 0;
 }
 

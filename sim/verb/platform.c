@@ -11,34 +11,30 @@
 #include "sim/base/sql.h"
 
 #define ANSWER_NS   2000000000LL
-#define NO_DATABASE "this cluster has no database that is open here"
+#define NO_DATABASE "the cluster's database is not open"
 
 static const struct platform_command commands[] = {
-	{ "show network cluster", "", NULL, "Shows the nodes of the cluster.",
-	  platform_show_cluster },
-	{ "show perf list classes", "", NULL, "Shows the classes of counters.",
-	  platform_perf_classes },
-	{ "show perf list counters", "CLASS", platform_perf_choice,
-	  "Shows the counters of a class.", platform_perf_counters },
+	{ "show network cluster", "", NULL, "List the cluster's nodes.", platform_show_cluster },
+	{ "show perf list classes", "", NULL, "List the counter classes.", platform_perf_classes },
+	{ "show perf list counters", "CLASS", platform_perf_choice, "List the counters in a class.",
+	  platform_perf_counters },
 	{ "show perf query class", "CLASS", platform_perf_choice,
-	  "Shows the counters of a class with their values on this node.", platform_perf_query },
+	  "Show a class's counter values on this node.", platform_perf_query },
 	{ "show perf query counter", "CLASS COUNTER", platform_perf_choice,
-	  "Shows the value of one counter on this node.", platform_perf_counter },
-	{ "show risdb list", "", NULL, "Shows the tables of what is registered.",
-	  platform_risdb_list },
+	  "Show one counter's value on this node.", platform_perf_counter },
+	{ "show risdb list", "", NULL, "List the registration tables.", platform_risdb_list },
 	{ "show risdb query", "TABLE ...", platform_risdb_choice,
-	  "Shows what is registered on this node.", platform_risdb_query },
-	{ "show status", "", NULL, "Shows the node, its load and its memory.",
+	  "Show the registrations on this node.", platform_risdb_query },
+	{ "show status", "", NULL, "Show this node's uptime, load and memory.",
 	  platform_show_status },
-	{ "show version active", "", NULL, "Shows the version.", platform_show_version },
-	{ "utils service list", "", NULL, "Shows the services of this node.",
-	  platform_service_list },
+	{ "show version active", "", NULL, "Show the version.", platform_show_version },
+	{ "utils service list", "", NULL, "List this node's services.", platform_service_list },
 	{ "utils service restart", "SERVICE", platform_service_choice,
-	  "Ends a service of this node in order and starts it again.", platform_service_restart },
-	{ "utils service start", "SERVICE", platform_service_choice,
-	  "Starts a service of this node.", platform_service_start },
+	  "Restart a service gracefully.", platform_service_restart },
+	{ "utils service start", "SERVICE", platform_service_choice, "Start a service.",
+	  platform_service_start },
 	{ "utils service stop", "SERVICE", platform_service_choice,
-	  "Ends a service of this node in order.", platform_service_stop },
+	  "Shut a service down gracefully.", platform_service_stop },
 };
 #define COMMANDS (sizeof(commands) / sizeof(commands[0]))
 
@@ -60,8 +56,10 @@ const struct platform_command *platform_find(const struct shell_words *words)
 /* The platform's words for what it does not know. */
 static int unknown(struct platform *p, const char *line)
 {
-	return sim_fail(p->call->err, SIM_USAGE,
-			"Executed command unsuccessfully\nNo valid command entered: %.200s", line);
+	return sim_fail(
+		p->call->err, SIM_USAGE,
+		"Executed command unsuccessfully\nNo valid command entered: %.200s%s", line,
+		sim_call_wording(p->call, "\n'rehome shell -c help' lists the commands", ""));
 }
 
 static int run(struct platform *p, const char *line)

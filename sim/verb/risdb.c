@@ -317,8 +317,7 @@ int platform_risdb_query(struct platform *p)
 					"there is no table '%.40s'; 'show risdb list' shows them",
 					p->words->word[i]);
 	if (!database(&q))
-		return sim_fail(p->call->err, SIM_FAILED,
-				"this cluster has no database that is open here");
+		return sim_fail(p->call->err, SIM_FAILED, "the cluster's database is not open");
 	for (size_t i = p->first; i < p->words->n; i++) {
 		size_t t = table_of(p->words->word[i]);
 

@@ -7,7 +7,7 @@
  *			"kind", "device" }],	of an application that ships with the cluster; else null
  *	  "links": [{ "from", "to", "in_service", "since", "reason" }]	as "from" sees it
  *	  "devices": [{ "name", "kind", "number", "at": [{ "node", "process", "state",
- *			"calls": [{ "call", "state", "line", "party" }] }],
+ *			"calls": [{ "call", "state", "line", "party", "gci" }] }],
  *			"phone": { "process", "state" } }],	itself, as it may keep a call without CallManager
  *	  "providers": [{ "process", "user", "state" }] }
  */

@@ -10,9 +10,9 @@ static const struct sim_subject_def subjects[SIM_SUBJECTS] = {
 	[SIM_ON_APP] = { "app", "An application", "c:app(NAME, {...})", NULL },
 	[SIM_ON_SOFTPHONE] = { "softphone", "A softphone",
 			       "c:app(NAME, { kind = \"softphone\", ... })", "softphone" },
-	[SIM_ON_WEBDIALER] = { "webdialer", "A user of WebDialer", "c:app \"ccm1:webdialer\"",
+	[SIM_ON_WEBDIALER] = { "webdialer", "A WebDialer user", "c:app \"ccm1:webdialer\"",
 			       "webdialer" },
-	[SIM_ON_ATTENDANT] = { "attendant", "An attendant's console",
+	[SIM_ON_ATTENDANT] = { "attendant", "An attendant console",
 			       "c:app(NAME, { kind = \"attendant\", ... })", "attendant" },
 };
 

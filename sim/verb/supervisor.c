@@ -72,7 +72,7 @@ static struct db *database_of(struct supervisor *s, const char *file, struct sim
 	s->held = open(file, O_RDONLY | O_CLOEXEC);
 	if (s->held < 0 || flock(s->held, LOCK_EX | LOCK_NB) < 0) {
 		sim_fail(err, SIM_USAGE, "%s: %s", file,
-			 errno == EWOULDBLOCK ? "another cluster runs on it" : strerror(errno));
+			 errno == EWOULDBLOCK ? "another cluster is using it" : strerror(errno));
 		return NULL;
 	}
 	snprintf(path, sizeof(path), "%s/cluster.db", s->dir.path);
@@ -214,8 +214,7 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 	       up->cluster ? up->cluster : SIM_CLUSTER_DEFAULT, (long long)(r->ready_ns / 1000000),
 	       up->topology->nodes_n, r->programs, r->dir, r->cluster);
 	if (r->away)
-		printf("%zu phones are not registered yet; 'rehome why PHONE' says what one waits "
-		       "for\n",
+		printf("%zu phones are not registered yet; 'rehome why PHONE' shows the reason\n",
 		       r->away);
 	return 0;
 }
@@ -296,7 +295,7 @@ int sim_up(const struct sim_up *up, struct sim_error *err)
 	if (up->foreground)
 		return supervise(up, -1, err);
 	if (pipe2(pipe_fds, O_CLOEXEC) < 0 || (pid = fork()) < 0) {
-		sim_fail(err, SIM_UNKNOWN, "no new process: %s", strerror(errno));
+		sim_fail(err, SIM_UNKNOWN, "cannot start the supervisor: %s", strerror(errno));
 		return SIM_UNKNOWN;
 	}
 	if (pid == 0) {
@@ -312,7 +311,7 @@ int sim_up(const struct sim_up *up, struct sim_error *err)
 		int status = 0;
 
 		waitpid(pid, &status, 0);
-		sim_fail(err, SIM_FAILED, "the supervisor ended before the cluster was ready");
+		sim_fail(err, SIM_FAILED, "the supervisor exited before the cluster was ready");
 		close(pipe_fds[0]);
 		return SIM_FAILED;
 	}

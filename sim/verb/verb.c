@@ -8,16 +8,7 @@
 
 #define EVERYWHERE (SIM_BOTH | SIM_COMMAND | SIM_SCENARIO)
 
-/* An application's call of a device: the newest, unless the line or the other party says which. */
-#define DEVICE                                                                                     \
-	{                                                                                          \
-		"device", SIM_ARG_DEVICE, SIM_NEEDED, 0, "The device, by its name."                \
-	}
-#define WHICH_CALL                                                                                 \
-	{ "dn", SIM_ARG_DIGITS, SIM_OPTION, 0, "The line whose call is meant." },                  \
-	{                                                                                          \
-		"party", SIM_ARG_DIGITS, SIM_OPTION, 0, "The call with the party of that number."  \
-	}
+#include "sim/verb/verb_argument.def"
 
 /* " autoattendant ivr": the kinds of applications that ship with the cluster. */
 #define APP_KIND(name) " " #name
@@ -125,30 +116,4 @@ int32_t sim_rate_parse(const char *text)
 	if (*text == '-')
 		value = -value;
 	return value < -500000 || value > 1000000 ? INT32_MIN : (int32_t)value;
-}
-
-void sim_verb_usage(const struct sim_verb *verb, char *buf, size_t size)
-{
-	size_t n = (size_t)snprintf(buf, size, "%s%s%s",
-				    verb->subject ? sim_subject_def(verb->subject)->word : "",
-				    verb->subject ? " NAME " : "", verb->name);
-
-	for (unsigned i = 0; i < sim_verb_args(verb) && n < size; i++) {
-		const struct sim_arg *a = &verb->args[i];
-		char upper[40];
-		size_t k = 0;
-
-		for (; a->name[k] && k < sizeof(upper) - 1; k++)
-			upper[k] = (char)toupper((unsigned char)a->name[k]);
-		upper[k] = '\0';
-		if (a->use == SIM_NEEDED)
-			n += (size_t)snprintf(buf + n, size - n, " %s%s", upper,
-					      a->type == SIM_ARG_REST ? " ..." : "");
-		else if (a->use == SIM_OPTIONAL)
-			n += (size_t)snprintf(buf + n, size - n, " [%s]", upper);
-		else if (a->type == SIM_ARG_FLAG)
-			n += (size_t)snprintf(buf + n, size - n, " [--%s]", a->name);
-		else
-			n += (size_t)snprintf(buf + n, size - n, " [--%s %s]", a->name, upper);
-	}
 }

@@ -9,6 +9,7 @@
 #include "sim/base/spelling.h"
 #include "sim/topology/nearest.h"
 #include "sim/verb/device_number.h"
+#include "sim/verb/usage.h"
 
 /* What a node may have running. */
 static const char *const services[] = { "callmanager", "ctimanager", "webdialer", NULL };
@@ -60,11 +61,16 @@ static int no_target(const char *text, const struct sim_topology *t, struct sim_
 		if (*t->nodes[i].name)
 			n += (size_t)snprintf(names + n, sizeof(names) - n, "%s%.40s",
 					      n ? ", " : "", t->nodes[i].name);
-	return sim_blame(
-		err, text,
-		"there is no target '%s': nodes are %s; NODE:callmanager, NODE:ctimanager, "
-		"app:NAME and phones are others%s",
-		text, names, nearest_target(text, t, &near));
+	return sim_blame(err, text,
+			 "there is no target '%s': nodes are %s; other targets are "
+			 "NODE:callmanager, NODE:ctimanager, NODE:webdialer, app:NAME and phones%s",
+			 text, names, nearest_target(text, t, &near));
+}
+
+static const char *signal_hint(struct sim_nearest *near, const char *text)
+{
+	sim_nearest_signal(near, text);
+	return sim_nearest_hint(near);
 }
 
 static bool chosen(const char *text, const char *choices)
@@ -119,7 +125,8 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 	case SIM_ARG_DIGITS:
 		if (!*text || strlen(text) > 50 || strspn(text, "0123456789*#+") != strlen(text))
 			return sim_blame(err, text,
-					 "%s '%s' is not a number to dial: 1 to 50 of 0-9 * # +",
+					 "%s '%s' is not a number to dial: use 1 to 50 of the "
+					 "characters 0-9 * # +",
 					 arg->name, text);
 		return 0;
 	case SIM_ARG_COUNT:
@@ -131,10 +138,8 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 	case SIM_ARG_ORDINAL:
 		if (strspn(text, "0123456789") != strlen(text) ||
 		    strtoull(text, NULL, 10) - 1 >= 1000000)
-			return sim_blame(
-				err, text,
-				"%s '%s' is no place in a row: 1 is the first, 1000000 the last",
-				arg->name, text);
+			return sim_blame(err, text, "%s '%s' must be a number from 1 to 1000000",
+					 arg->name, text);
 		return 0;
 	case SIM_ARG_TIME:
 		if (sim_time_parse(text) < 0)
@@ -147,7 +152,7 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 				err, text,
 				"there is no signal '%s'; 'rehome process TYPE' shows those "
 				"that a process handles%s",
-				text, sim_nearest_signal(&near, text));
+				text, signal_hint(&near, text));
 		return 0;
 	case SIM_ARG_RATE:
 		if (sim_rate_parse(text) == INT32_MIN)
@@ -161,8 +166,7 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 		return fault_check(text, topology, app_known, app_arg, err);
 	case SIM_ARG_CHOICE:
 		if (!chosen(text, arg->choices))
-			return sim_blame(err, text, "%s '%s' is none of these: %s%s", arg->name,
-					 text, arg->choices,
+			return sim_blame(err, text, "%s '%s' is not valid%s", arg->name, text,
 					 sim_nearest_of(&near, arg->choices, text));
 		return 0;
 	default:
@@ -174,15 +178,13 @@ int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 		   const struct sim_topology *topology,
 		   bool (*app_known)(void *arg, const char *name), void *arg, struct sim_error *err)
 {
-	char usage[1000];
-
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		struct sim_error why = { 0 };
 
 		if (!args[i] && verb->args[i].use == SIM_NEEDED) {
-			sim_verb_usage(verb, usage, sizeof(usage));
-			return sim_blame(err, verb->name, "%s: %s is missing; usage: %s",
-					 verb->name, verb->args[i].name, usage);
+			sim_blame(err, verb->name, "%s: %s is missing", verb->name,
+				  verb->args[i].name);
+			return sim_usage_append(verb, "usage: ", err);
 		}
 		if (args[i] &&
 		    sim_arg_check(&verb->args[i], args[i], topology, app_known, arg, &why) < 0)

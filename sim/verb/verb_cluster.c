@@ -39,8 +39,11 @@ static int each(struct sim_call *call, strike *one, bool (*fit)(const struct sim
 		done++;
 	}
 	if (n > 0 && done == 0)
-		return sim_fail(call->err, SIM_USAGE, "%s %s: nothing there is in a state for it",
-				call->verb->name, call->args[0]);
+		return sim_fail(
+			call->err, SIM_USAGE, "%s %s: %s", call->verb->name, call->args[0],
+			sim_call_wording(call,
+					 "no program is in the required state; see 'rehome status'",
+					 "nothing there is in a state for it"));
 	return n < 0 ? -1 : 0;
 }
 
@@ -71,7 +74,8 @@ int sim_do_poke(struct sim_call *call)
 
 	sim_host_poke(call->host);
 	if (sim_host_follow(call->host, &unread) < 0)
-		fprintf(call->out, "not followed yet: %s\n", unread.text);
+		fprintf(call->out, "%s: %s\n",
+			sim_call_wording(call, "not applied yet", "not followed yet"), unread.text);
 	return 0;
 }
 
@@ -85,7 +89,9 @@ int sim_do_kill(struct sim_call *call)
 		if (n == 1 || runs(found[i]))
 			found[kept++] = found[i];
 	if (n > 0 && kept == 0)
-		return sim_fail(call->err, SIM_USAGE, "kill %s: nothing there runs", call->args[0]);
+		return sim_fail(
+			call->err, SIM_USAGE, "kill %s: %s", call->args[0],
+			sim_call_wording(call, "no program is running", "nothing there runs"));
 	return n < 0 ? -1 : sim_host_kill_all(call->host, found, kept, call->err);
 }
 

@@ -17,7 +17,7 @@ static struct db *database(struct sim_call *call)
 	struct db *db = sim_host_options(call->host)->db;
 
 	if (!db)
-		sim_fail(call->err, SIM_USAGE, "%s: this cluster has no database that is open here",
+		sim_fail(call->err, SIM_USAGE, "%s: the cluster's database is not open",
 			 call->verb->name);
 	return db;
 }
@@ -95,9 +95,11 @@ int sim_do_set_device(struct sim_call *call)
 	struct db_error e = { 0 };
 
 	if (!call->args[1] && !call->args[2])
-		return sim_fail(call->err, SIM_USAGE,
-				"set_device: nothing is said to be different; --pool others is an "
-				"example");
+		return sim_fail(
+			call->err, SIM_USAGE, "set_device: %s",
+			sim_call_wording(
+				call, "nothing to change; give --pool or --cti",
+				"nothing is said to be different; --pool others is an example"));
 	if (!db || written(call, change_device(call, db, &e), &e) < 0)
 		return -1;
 	if (call->args[1])
@@ -140,8 +142,10 @@ int sim_do_set_line(struct sim_call *call)
 		said = args[i] != NULL;
 	if (!said)
 		return sim_fail(
-			call->err, SIM_USAGE,
-			"set_line: nothing is said to be different; --cfa 1002 is an example");
+			call->err, SIM_USAGE, "set_line: %s",
+			sim_call_wording(
+				call, "nothing to change; give an option such as --cfa 1002",
+				"nothing is said to be different; --cfa 1002 is an example"));
 	if (args[8])
 		spec.index = whole(args[8]);
 	if (!db || written(call, db_change_line(db, args[0], &spec, &e), &e) < 0)
@@ -234,7 +238,10 @@ static int need_line(struct sim_call *call, const char *dn)
 	found = db_each_number(db, is_line, (void *)(uintptr_t)dn, &e);
 	if (found < 0)
 		return sim_fail_db(call->err, "reset", &e);
-	return found ? 0 : sim_fail(call->err, SIM_USAGE, "reset: no device has a line '%s'", dn);
+	return found ? 0
+		     : sim_fail(
+			       call->err, SIM_USAGE, "reset: no device has a line '%s'%s", dn,
+			       sim_call_wording(call, "; 'rehome admin list line' lists them", ""));
 }
 
 /* Told to all CallManagers: the one that has the device does it. */
@@ -245,7 +252,9 @@ int sim_do_reset(struct sim_call *call)
 	size_t n;
 
 	if (!call->args[0] == !call->args[1])
-		return sim_fail(call->err, SIM_USAGE, "reset: a device, or the number of a line");
+		return sim_fail(call->err, SIM_USAGE, "reset: %s",
+				sim_call_wording(call, "give either a device or --line NUMBER",
+						 "a device, or the number of a line"));
 	if (call->args[1] && need_line(call, call->args[1]) < 0)
 		return -1;
 	reset.device = (char *)(uintptr_t)call->args[0];

@@ -274,6 +274,26 @@ static size_t managers(const struct sim_topology *t, char *list, const char *nam
 	return n;
 }
 
+/* sim_host_app rejects the same names, in the words that transcripts match and without the choices. */
+static int check_names(const struct sim_call *call, const struct sim_app_spec *spec)
+{
+	const struct sim_topology *t = sim_host_options(call->host)->topology;
+	struct sim_nearest near;
+
+	if (!spec->password && !sim_topology_user(t, spec->user))
+		return sim_fail(call->err, SIM_USAGE,
+				"application %s: the topology has no user %s, so it needs a "
+				"password or another --user%s",
+				spec->name, spec->user, sim_nearest_user(&near, t, spec->user));
+	for (size_t i = 0; i < spec->ctimanagers_n; i++)
+		if (!sim_topology_node(t, spec->ctimanagers[i]))
+			return sim_fail(call->err, SIM_USAGE,
+					"application %s: there is no node %s%s", spec->name,
+					spec->ctimanagers[i],
+					sim_nearest_node(&near, t, spec->ctimanagers[i]));
+	return 0;
+}
+
 int sim_do_start_app(struct sim_call *call)
 {
 	const char *names[10];
@@ -294,22 +314,24 @@ int sim_do_start_app(struct sim_call *call)
 
 	if (spec.key && *spec.key != '/' && strchr(spec.key, '/')) {
 		free(own);
-		return sim_fail(call->err, SIM_USAGE,
-				"--key %s: a key file is named by its whole path, from '/' on",
-				spec.key);
+		return sim_fail(
+			call->err, SIM_USAGE, "--key %s: %s", spec.key,
+			sim_call_wording(call, "give a key name or an absolute path",
+					 "a key file is named by its whole path, from '/' on"));
 	}
 	if (spec.config && *spec.config != '/' && strchr(spec.config, '/')) {
 		free(own);
-		return sim_fail(
-			call->err, SIM_USAGE,
-			"--config %s: a file is named by its whole path, from '/' on, or by its "
-			"name below sim/applications",
-			spec.config);
+		return sim_fail(call->err, SIM_USAGE, "--config %s: %s", spec.config,
+				sim_call_wording(call, "give a built-in name or an absolute path",
+						 "a file is named by its whole path, from '/' on, "
+						 "or by its name below sim/applications"));
 	}
 	if (!spec.user)
 		spec.user = spec.name;
 	spec.ctimanagers_n = managers(sim_host_options(call->host)->topology, own, names);
-	result = sim_host_app(call->host, &spec, &p, call->err);
+	result = call->patient && check_names(call, &spec) < 0
+			 ? -1
+			 : sim_host_app(call->host, &spec, &p, call->err);
 	free(own);
 	if (result < 0)
 		return -1;
@@ -340,12 +362,14 @@ static int suits(struct sim_call *call)
 		return 0;
 	if (subject == SIM_SUBJECTS)
 		return sim_fail(
-			call->err, SIM_USAGE,
-			"application %s is of kind %s: it does what its file says, and has no "
-			"verbs",
-			call->subject, kind);
-	return sim_fail(call->err, SIM_USAGE, "write 'rehome %s %s VERB'",
-			sim_subject_def(subject)->word, call->subject);
+			call->err, SIM_USAGE, "application %s is of kind %s: %s", call->subject,
+			kind,
+			sim_call_wording(call,
+					 "it follows its configuration file and takes no commands",
+					 "it does what its file says, and has no verbs"));
+	return sim_fail(call->err, SIM_USAGE, "write 'rehome %s %s %s'",
+			sim_subject_def(subject)->word, call->subject,
+			sim_call_wording(call, "COMMAND", "VERB"));
 }
 
 /* A phone that was removed during a call is there until that has ended. */
@@ -375,11 +399,15 @@ static int find_subject(struct sim_call *call)
 	if (call->verb->subject != SIM_ON_PHONE) {
 		sim_app_full_name(call->subject, name, sizeof(name));
 		call->program = sim_host_program(call->host, name);
-		return call->program ? suits(call)
-				     : sim_fail(call->err, SIM_USAGE,
-						"there is no application '%s'; 'start-app %s' "
-						"starts one",
-						call->subject, call->subject);
+		return call->program
+			       ? suits(call)
+			       : sim_fail(call->err, SIM_USAGE,
+					  "there is no application '%s'; 'start-app %s' "
+					  "starts one%s",
+					  call->subject, call->subject,
+					  sim_call_wording(call,
+							   ", and 'rehome applications' lists them",
+							   ""));
 	}
 	call->program = sim_host_program(call->host, "phones");
 	if (sim_phone_resolve(t, sim_host_options(call->host)->db, &call->subject, call->err) < 0)
@@ -421,8 +449,8 @@ int sim_verb_run(struct sim_call *call)
 	unsigned host = sim_host_is_virtual(call->host) ? SIM_VIRTUAL : SIM_REAL;
 
 	if (!call->verb->run || !(call->verb->where & host))
-		return sim_fail(call->err, SIM_USAGE, "%s does not work on the %s host",
-				call->verb->name, host == SIM_REAL ? "real" : "virtual");
+		return sim_fail(call->err, SIM_USAGE, "%s does not work on the %s backend",
+				call->verb->name, host == SIM_REAL ? "real-time" : "simulation");
 	if (find_subject(call) < 0 || resolve_devices(call) < 0 ||
 	    sim_verb_check(call->verb, call->args, t, app_known, call->host, call->err) < 0)
 		return -1;

@@ -1,11 +1,11 @@
-/* What the table says of a verb's arguments, and its example as a command line. */
+/* A command's example as a command line. */
 #include "sim/verb/verb.h"
 
 #include <ctype.h>
 #include <stdarg.h>
 #include <string.h>
 
-#include "sim/base/table.h"
+#include "sim/base/spelling.h"
 
 /* Who acts in the examples: ivr, and two phones. */
 #define PHONE_A "SEP000000000001"
@@ -39,16 +39,9 @@ static void put_word(struct line *l, const char *word, size_t n)
 
 static const struct sim_arg *arg_of(const struct sim_verb *verb, const char *name, size_t n)
 {
-	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		const char *a = verb->args[i].name;
-		bool same = strlen(a) == n;
+	int i = sim_verb_option(verb, name, n);
 
-		for (size_t k = 0; same && k < n; k++)
-			same = a[k] == name[k] || (a[k] == '-' && name[k] == '_');
-		if (same)
-			return &verb->args[i];
-	}
-	return NULL;
+	return i < 0 ? NULL : &verb->args[i];
 }
 
 /* The value at *p: "text" or a bare word; *n = its length. Moves behind it. */
@@ -82,7 +75,7 @@ static void put_args(struct line *l, const struct sim_verb *verb, const char *p)
 		}
 		value = value_at(&p, &n);
 		if (option)
-			put(l, " --%s", option->name);
+			put(l, " --%s", sim_hyphenated(option->name).text);
 		if (option && option->type == SIM_ARG_FLAG)
 			continue;
 		put(l, " ");
@@ -110,6 +103,6 @@ void sim_verb_example(const struct sim_verb *verb, char *buf, size_t size)
 		 SIM_ON_CLUSTER) /* in examples an application's variable has its name */
 		put(&l, "%s %.*s ", sim_subject_def(verb->subject)->word,
 		    (int)(colon - verb->example), verb->example);
-	put(&l, "%s", verb->name);
+	put(&l, "%s", sim_hyphenated(verb->name).text);
 	put_args(&l, verb, colon + 1 + strlen(verb->name));
 }

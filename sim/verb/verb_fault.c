@@ -8,6 +8,7 @@
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/spelling.h"
+#include "sim/verb/usage.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
 
@@ -21,8 +22,9 @@ static int no_fault(const char *name, struct sim_error *err)
 	for (size_t i = 0; i < n && used < sizeof(list); i++)
 		if (verbs[i].where & SIM_FAULT)
 			used += (size_t)snprintf(list + used, sizeof(list) - used, "%s%s",
-						 used ? ", " : "", verbs[i].name);
-	return sim_fail(err, SIM_USAGE, "'%.60s' is no fault; faults are %s", name, list);
+						 used ? ", " : "",
+						 sim_hyphenated(verbs[i].name).text);
+	return sim_fail(err, SIM_USAGE, "'%.60s' is not a fault; valid choices: %s", name, list);
 }
 
 static unsigned next_word(const struct sim_words *w)
@@ -41,7 +43,7 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 
 	memset(w, 0, sizeof(*w));
 	if (strlen(text) >= sizeof(w->text))
-		return sim_fail(err, SIM_USAGE, "a fault is at most %zu letters long",
+		return sim_fail(err, SIM_USAGE, "a fault is at most %zu characters long",
 				sizeof(w->text) - 1);
 	strcpy(w->text, text);
 	sim_blank_normalize(w->text, strlen(w->text), SIM_SYNTAX_PLAIN);
@@ -54,9 +56,12 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 		int k = option ? sim_verb_option(w->verb, word + 2, strlen(word + 2))
 			       : (int)next_word(w);
 
-		if (k < 0 || k == (int)sim_verb_args(w->verb))
-			return sim_fail(err, SIM_USAGE, "%s: %s '%.60s'", w->verb->name,
-					option ? "there is no option" : "one word too many,", word);
+		if (k < 0 || k == (int)sim_verb_args(w->verb)) {
+			sim_fail(err, SIM_USAGE, "%s: %s '%.60s'",
+				 sim_hyphenated(w->verb->name).text,
+				 option ? "there is no option" : "unexpected argument", word);
+			return sim_usage_append(w->verb, "usage: ", err);
+		}
 		w->args[k] = option ? "true" : word;
 	}
 	return 0;
@@ -184,7 +189,11 @@ int sim_do_database(struct sim_call *call)
 	while (strcmp(kinds[i].verb, call->verb->name) != 0)
 		i++;
 	if (((now & kinds[i].bit) != 0) == kinds[i].begins)
-		return sim_fail(call->err, SIM_USAGE, "%s: it is so already", call->verb->name);
+		return sim_fail(call->err, SIM_USAGE, "%s: %s", call->verb->name,
+				sim_call_wording(call,
+						 kinds[i].begins ? "the fault is already active"
+								 : "the fault is not active",
+						 "it is so already"));
 	sim_host_damage(call->host, now ^ kinds[i].bit);
 	return 0;
 }

@@ -266,7 +266,7 @@ END_TEST
 START_TEST(without_a_cluster_and_without_a_file_it_is_said_how)
 {
 	ck_assert_int_eq(rehome_run("admin list phone"), 2);
-	rehome_says("there is no cluster 'rehome'; none runs");
+	rehome_says("there is no cluster 'rehome'; none is running");
 	rehome_says("use --database FILE for a stopped cluster");
 	ck_assert_int_eq(rehome_run("admin --database /nowhere/t.db --cluster lab list phone"), 2);
 	rehome_says("use only one of them");
@@ -378,7 +378,7 @@ START_TEST(the_verbs_that_do_the_same_warn_as_admin_does)
 			 0);
 	rehome_says("warning: ivr can control all devices over an unencrypted connection");
 	ck_assert_int_eq(rehome_run("set_line CTIP_6001 --line 1"), 2);
-	rehome_says("set_line: nothing is said to be different");
+	rehome_says("set-line: nothing to change");
 	ck_assert_int_eq(rehome_run("reset --line 9999"), 2);
 	rehome_says("reset: no device has a line '9999'");
 	ck_assert_int_eq(rehome_run("reset --line 6001"), 0);
@@ -502,7 +502,7 @@ START_TEST(a_cluster_runs_on_a_database_and_leaves_what_was_changed)
 	ck_assert_msg(rehome_run("up --database %s", file) == 0, "%s", rehome_output);
 	rehome_says("3 nodes, 6 programs");
 	ck_assert_int_eq(rehome_run("up --database %s --cluster two", file), 2);
-	rehome_says("another cluster runs on it");
+	rehome_says("another cluster is using it");
 	status_says("SEP000000000009  phone        1009    ccm1           registered");
 	ck_assert_int_eq(rehome_run("start-app ivr"), 2);
 	rehome_says("so it needs a password");
@@ -520,7 +520,7 @@ END_TEST
 START_TEST(a_database_that_no_cluster_can_run_on_is_refused)
 {
 	ck_assert_int_eq(rehome_run("up --database /nowhere/x.db"), 2);
-	rehome_says("'rehome admin create FILE' makes one");
+	rehome_says("'rehome admin create FILE' creates one");
 	ck_assert_int_eq(rehome_run("up --database x --nodes 3"), 2);
 	snprintf(file, sizeof(file), "%s/e.db", rehome_place);
 	ck_assert_int_eq(rehome_run("admin create %s", file), 0);

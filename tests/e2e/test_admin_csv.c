@@ -71,7 +71,7 @@ static const struct {
 	{ "model,devicepool\n7960,devices\n",
 	  "Row 1 (line 2): Missing argument; specify the phone" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,\"79\n",
-	  "Row 2 (line 3): its quotes do not end. Nothing was imported." },
+	  "Row 2 (line 3): a quote is not closed. Nothing was imported." },
 };
 
 START_TEST(an_import_is_all_or_nothing_and_names_the_row_that_is_bad)

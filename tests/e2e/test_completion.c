@@ -157,7 +157,7 @@ START_TEST(bash_completes_with_the_script)
 			 0);
 	rehome_says("-F _rehome rehome");
 	ck_assert_int_eq(rehome_run("completion fish"), 2);
-	rehome_says("other shells are not known");
+	rehome_says("other shells are not supported");
 }
 END_TEST
 

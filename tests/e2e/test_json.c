@@ -134,7 +134,7 @@ START_TEST(what_fails_says_why_and_prints_no_json)
 	ck_assert_int_eq(rehome_run("platform ccm1 'show nonsense' --json"), 2);
 	ck_assert_ptr_null(strpbrk(rehome_output, "[{"));
 	ck_assert_int_eq(rehome_run("process StationD --dot --json"), 2);
-	rehome_says("exclude each other");
+	rehome_says("cannot be combined");
 }
 END_TEST
 

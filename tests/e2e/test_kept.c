@@ -32,7 +32,7 @@ START_TEST(a_failed_virtual_cluster_is_kept_for_verbs_at_a_prompt)
 	rehome_says("ccm1:callmanager  down");
 	rehome_says("7.0");
 	rehome_says("advance: write a time as");
-	rehome_says("there is no verb 'frob'");
+	rehome_says("there is no command 'frob'");
 	rehome_says("ccm1:callmanager  ready");
 	rehome_says("verdict: failed");
 }

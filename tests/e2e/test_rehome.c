@@ -45,7 +45,7 @@ START_TEST(mgr_01_mgr_02_a_cluster_of_three_nodes_runs_three_programs_of_each_ki
 	snprintf(path, sizeof(path), "%s/rehome/rehome", rehome_place);
 	ck_assert_int_ne(access(path, F_OK), 0);
 	ck_assert_int_eq(rehome_run("status"), 2);
-	rehome_says("none runs");
+	rehome_says("none is running");
 }
 END_TEST
 
@@ -149,7 +149,7 @@ START_TEST(faults_from_the_command_line_do_what_they_say)
 	ck_assert_int_eq(rehome_run("kill ccm7"), 2);
 	rehome_says("there is no target 'ccm7'");
 	ck_assert_int_eq(rehome_run("explode ccm1"), 2);
-	rehome_says("there is no verb 'explode'");
+	rehome_says("there is no command 'explode'");
 	ck_assert_int_eq(rehome_run("alarms"), 0);
 	rehome_says("SDLLinkOOS");
 	ck_assert_int_eq(rehome_run("trace ccm2:callmanager"), 0);
@@ -166,7 +166,7 @@ END_TEST
 START_TEST(help_about_phones_or_applications_lists_their_verbs)
 {
 	ck_assert_int_eq(rehome_run("phone --help"), 0);
-	rehome_says("\n  phone NAME offhook [--line LINE]");
+	rehome_says("\n  phone NAME call NUMBER ");
 	ck_assert_int_eq(rehome_run("app ivr --help"), 0);
 	rehome_says("\n  app NAME open ");
 	ck_assert(!rehome_said("phone NAME"));
@@ -174,20 +174,20 @@ START_TEST(help_about_phones_or_applications_lists_their_verbs)
 	rehome_says("usage: rehome app NAME open ");
 	ck_assert_int_eq(rehome_run("app ivr nosuch --help"), 2);
 	ck_assert_int_eq(rehome_run("phone SEP000000000001 cal 1002"), 2);
-	rehome_says("no verb 'cal'; rehome phone --help lists them; did you mean 'call'?");
+	rehome_says("no command 'cal'; rehome phone --help lists them; did you mean 'call'?");
 	ck_assert_int_eq(rehome_run("%s", ""), 2);
-	rehome_says("\nTo begin with:\n  rehome up --nodes 3 ");
-	ck_assert(!rehome_said("Ends the cluster"));
+	rehome_says("\nGetting started:\n  rehome up --nodes 3 ");
+	ck_assert(!rehome_said("Shut down the cluster"));
 	ck_assert_int_eq(rehome_run("help"), 0);
-	rehome_says("Ends the cluster");
+	rehome_says("Shut down the cluster");
 	ck_assert_int_eq(rehome_run("help phone"), 0);
 	ck_assert(!rehome_said("app NAME"));
 	ck_assert_int_eq(rehome_run("help kill"), 0);
 	rehome_says("usage: rehome kill TARGET");
 	ck_assert_int_eq(rehome_run("help explode"), 2);
-	rehome_says("there is no verb 'explode'");
+	rehome_says("there is no command 'explode'");
 	ck_assert_int_eq(rehome_run("softphone ada --cluster other"), 2);
-	rehome_says("rehome softphone --help lists the verbs");
+	rehome_says("rehome softphone --help lists the commands");
 }
 END_TEST
 
@@ -200,7 +200,7 @@ START_TEST(a_database_fault_is_felt_by_verbs_and_not_by_sql_and_admin_as_the_hel
 	ck_assert_msg(rehome_run("up --nodes 1") == 0, "%s", rehome_output);
 	for (size_t i = 0; i < 2; i++) {
 		ck_assert_int_eq(rehome_run("%s --help", faults[i][0]), 0);
-		rehome_says("verbs that configure (set_line)");
+		rehome_says("configuration commands (set-line)");
 		rehome_says("rehome sql and rehome admin do not");
 		ck_assert_int_eq(rehome_run("%s", faults[i][0]), 0);
 		ck_assert_int_ne(rehome_run("set_line CTIP_6001 --cfna 1001"), 0);
@@ -476,7 +476,7 @@ START_TEST(input_errors_have_a_message_and_exit_status_2)
 	ck_assert_int_eq(rehome_run("up --nodes 99"), 2);
 	rehome_says("1 to 20");
 	ck_assert_int_eq(rehome_run("up --cluster a/b"), 2);
-	rehome_says("cannot be the name");
+	rehome_says("is not a valid cluster name");
 	ck_assert_int_eq(rehome_run("explore --seeds 1..2 --resume README.md"), 2);
 	rehome_says("something else in it than results");
 	ck_assert_int_eq(rehome_run("run /no/such.lua"), 2);
@@ -485,7 +485,7 @@ START_TEST(input_errors_have_a_message_and_exit_status_2)
 	ck_assert_int_eq(rehome_run("status --cluster nobody"), 2);
 	rehome_says("there is no cluster 'nobody'");
 	ck_assert_int_eq(rehome_run("run sim/scenarios --host=moon"), 2);
-	rehome_says("real virtual");
+	rehome_says("valid choices: real, virtual");
 	ck_assert_int_eq(rehome_run("up %s", rehome_place), 2);
 	rehome_says(rehome_place);
 }

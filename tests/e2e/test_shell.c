@@ -68,12 +68,12 @@ START_TEST(what_makes_no_sense_is_said_and_ends_nothing)
 {
 	static const char *const told[] = {
 		"Executed command unsuccessfully\nNo valid command entered: show foo\n",
-		"there is no verb 'foo'",
+		"there is no command 'foo'",
 		"The specified table (nosuch) is not in the database.",
 		"usage: run sql STATEMENT",
-		"there is no node 'ccm7', but ccm1, ccm2",
+		"there is no node 'ccm7'; valid choices: ccm1, ccm2",
 		"a quote is not closed",
-		"this is the shell",
+		"you are already in the shell",
 		"kill: target is missing",
 		"usage: rehome kill TARGET [PROGRAM]",
 		"ccm1\n",

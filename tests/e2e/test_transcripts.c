@@ -109,7 +109,7 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 		const char *content, *says;
 	} wrong[] = {
 		{ "> kill ccm1\n", "a.transcript:1: there is no cluster yet" },
-		{ "> cluster three-nods\n", "a.transcript:1: topology three-nods" },
+		{ "> cluster three-nods\n", "a.transcript:1: there is no topology 'three-nods'" },
 		{ "> cluster three-nodes\n> kil ccm1\n", "did you mean 'kill'?" },
 		{ "> cluster three-nodes\n\n> kill ccm9\n",
 		  "    3 | > kill ccm9\n      |        ^^^^" },
@@ -175,7 +175,7 @@ START_TEST(new_leaves_what_is_there_and_refuses_what_it_does_not_know)
 	rehome_says("File exists");
 	ck_assert_int_eq(rehome_run("new scenario %s/none --topology nowhere", rehome_place), 2);
 	ck_assert_int_eq(rehome_run("new poem %s/p", rehome_place), 2);
-	rehome_says("is none of these: scenario transcript");
+	rehome_says("valid choices: scenario, transcript");
 }
 END_TEST
 

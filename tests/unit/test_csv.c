@@ -75,9 +75,9 @@ END_TEST
 static const struct {
 	const char *text, *why;
 } bad[] = {
-	{ "a\"b\n", "a quote stands in the middle" },
-	{ "\"a\"b\n", "something behind the quote" },
-	{ "\"a,b\n", "its quotes do not end" },
+	{ "a\"b\n", "a quote appears in the middle" },
+	{ "\"a\"b\n", "text after a cell's closing quote" },
+	{ "\"a,b\n", "a quote is not closed" },
 };
 
 START_TEST(a_row_that_is_none_is_refused)

@@ -65,10 +65,10 @@ START_TEST(an_example_is_shown_as_a_scenario_and_as_a_command_line_have_it)
 	} lines[] = {
 		{ SIM_ON_CLUSTER, "kill", "kill ccm1 callmanager" },
 		{ SIM_ON_CLUSTER, "start", "start ccm1" },
-		{ SIM_ON_CLUSTER, "crash_at", "crash_at ccm1:callmanager CcSetupReq --nth 2" },
-		{ SIM_ON_CLUSTER, "set_line", "set_line CTIP_6001 --cfna 1001 --busy_trigger 1" },
+		{ SIM_ON_CLUSTER, "crash_at", "crash-at ccm1:callmanager CcSetupReq --nth 2" },
+		{ SIM_ON_CLUSTER, "set_line", "set-line CTIP_6001 --cfna 1001 --busy-trigger 1" },
 		{ SIM_ON_CLUSTER, "join_group",
-		  "join_group ivr 'Standard CTI Allow Control of All Devices'" },
+		  "join-group ivr 'Standard CTI Allow Control of All Devices'" },
 		{ SIM_ON_CLUSTER, "status", "status" },
 		{ SIM_ON_CLUSTER, "rest", "" },
 		{ SIM_ON_PHONE, "answer", "phone SEP000000000002 answer" },
@@ -157,7 +157,8 @@ START_TEST(arguments_that_cannot_be_are_refused_with_a_sentence)
 	ck_assert_int_eq(sim_verb_check(sim_verb(SIM_ON_CLUSTER, "kill"), choice, topology, NULL,
 					NULL, &err),
 			 -1);
-	ck_assert_ptr_nonnull(strstr(err.text, "program 'kernel' is none of these: callmanager "));
+	ck_assert_ptr_nonnull(
+		strstr(err.text, "program 'kernel' is not valid; valid choices: callmanager, "));
 	ck_assert_int_eq(sim_verb_check(sim_verb(SIM_ON_CLUSTER, "crash_at"), choice, topology,
 					NULL, NULL, &err),
 			 -1);
@@ -182,7 +183,7 @@ START_TEST(the_first_of_several_is_1)
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
 		args[0] = wrong[i];
 		ck_assert_int_eq(sim_verb_check(hold, args, topology, NULL, NULL, &err), -1);
-		ck_assert_ptr_nonnull(strstr(err.text, "is no place in a row: 1 is the first"));
+		ck_assert_ptr_nonnull(strstr(err.text, "must be a number from 1 to 1000000"));
 	}
 }
 END_TEST
@@ -208,15 +209,15 @@ START_TEST(a_fault_at_a_signal_is_a_verb_that_strikes_with_its_arguments)
 	};
 	static const struct {
 		const char *fault, *why;
-	} wrong[] = { { "", "'' is no fault; faults are kill" },
-		      { "fly ccm1", "'fly' is no fault" },
-		      { "status", "'status' is no fault" },
-		      { "set_group g1 ccm1", "'set_group' is no fault" },
-		      { "at ccm1 CcSetupReq kill", "'at' is no fault" },
+	} wrong[] = { { "", "'' is not a fault; valid choices: kill" },
+		      { "fly ccm1", "'fly' is not a fault" },
+		      { "status", "'status' is not a fault" },
+		      { "set_group g1 ccm1", "'set_group' is not a fault" },
+		      { "at ccm1 CcSetupReq kill", "'at' is not a fault" },
 		      { "kill", "target is missing" },
 		      { "kill ccm9", "there is no target 'ccm9'" },
-		      { "kill ccm1 kernel", "callmanager ctimanager" },
-		      { "kill ccm1 callmanager now", "one word too many, 'now'" },
+		      { "kill ccm1 kernel", "callmanager, ctimanager" },
+		      { "kill ccm1 callmanager now", "unexpected argument 'now'" },
 		      { "kill ccm1 --gently", "there is no option '--gently'" },
 		      { "cut ccm1", "b is missing" },
 		      { "cut ccm1 app:other", "there is no target" },
@@ -231,7 +232,7 @@ START_TEST(a_fault_at_a_signal_is_a_verb_that_strikes_with_its_arguments)
 			      wrong[i].fault, wrong_fault(wrong[i].fault));
 	memset(long_one, 'x', sizeof(long_one) - 1);
 	long_one[sizeof(long_one) - 1] = '\0';
-	ck_assert_ptr_nonnull(strstr(wrong_fault(long_one), "letters long"));
+	ck_assert_ptr_nonnull(strstr(wrong_fault(long_one), "characters long"));
 }
 END_TEST
 

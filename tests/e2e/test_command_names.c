@@ -1,0 +1,195 @@
+/* Names on the command line: both spellings, directory numbers, and unknown names. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/spelling.h"
+#include "sim/verb/control.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+#include "tests/lib/verbs.h"
+
+struct step {
+	const char *command;
+	int status;
+	const char *output;
+};
+
+static void run_steps(const struct step *step)
+{
+	for (; step->command; step++) {
+		ck_assert_msg(rehome_run("%s", step->command) == step->status, "%s: %s",
+			      step->command, rehome_output);
+		rehome_says(step->output);
+	}
+}
+
+START_TEST(every_command_and_option_has_both_spellings)
+{
+	struct sim_spelling (*spell)(const char *) = _i ? sim_hyphenated : sim_underscored;
+	const struct sim_verb *table;
+	size_t n = sim_verbs(&table);
+
+	for (const struct sim_verb *v = table; v < table + n; v++) {
+		ck_assert(sim_verb(v->subject, spell(v->name).text) == v);
+		for (unsigned i = 0; i < sim_verb_args(v); i++) {
+			struct sim_spelling name = spell(v->args[i].name);
+
+			ck_assert_int_eq(sim_verb_option(v, name.text, strlen(name.text)),
+					 v->args[i].use == SIM_OPTION ? (int)i : -1);
+		}
+	}
+}
+END_TEST
+
+START_TEST(both_spellings_work_on_a_running_cluster)
+{
+	static const struct step steps[] = {
+		{ "set-line 6001 --max-calls 77 --busy_trigger 1", 0, "" },
+		{ "sql 'select maxnumcalls from devicenumplanmap'", 0, "77" },
+		{ "set-line 6001 --max-calls x", 2,
+		  "set-line: max-calls 'x' is not a whole number" },
+		{ "start_app ivr", 0, "" },
+		{ "app ivr open 6001 --auto-accept", 0, "" },
+		{ "app ivr provider-close", 0, "" },
+		{ "at ccm1:callmanager CcSetupReq 'drop-link ccm1 ccm2 --one_way' --moment "
+		  "after-sent",
+		  0, "" },
+		{ "shell -c lock-database", 0, "" },
+		{ "lock_database", 2, "lock-database: the fault is already active" },
+		{ "why 1002", 0, "SEP000000000002: " },
+		{ "unlock-database", 0, "" },
+		{ "completion words set", 0, "set-group\n" },
+		{ "completion words set_", 0, "set_group\n" },
+		{ "completion words set-line 6001 --max", 0, "--max-calls\n" },
+		{ "completion words phone 10", 0, "1002\n" },
+		{ 0 },
+	};
+
+	run_steps(steps);
+}
+END_TEST
+
+START_TEST(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them)
+{
+	static const struct step steps[] = {
+		{ "set-gruop", 2, "rehome --help lists them; did you mean 'set-group'?" },
+		{ "phoen 1002 answer", 2, "did you mean 'phone'?" },
+		{ "status --zzz", 2, "[--json] [--programs]" },
+		{ "run x --host zzz", 2, "valid choices: real, virtual" },
+		{ "kill zzz", 2, "nodes are ccm1, ccm2;" },
+		{ "activate zzz webdialer", 2, "valid choices: ccm1, ccm2" },
+		{ "start-app ivr --ctimanagers zzz", 2, "valid choices: ccm1, ccm2" },
+		{ "start-app zzz", 2, "valid choices: " },
+		{ "reset zzz", 2, "valid choices: CTIP_6001, " },
+		{ "reset --line 9", 2, "'rehome admin list line' lists them" },
+		{ "phone zzz answer", 2, "valid choices: SEP000000000001, " },
+		{ "phone 77 answer", 2, "valid choices: 1001, 1002, " },
+		{ "phone 6001 answer", 2, "CTIP_6001 is a CTI port" },
+		{ "app zzz capabilities", 2, "'rehome applications' lists them" },
+		{ "why CTIP6001", 2, "list them; did you mean 'CTIP_6001'?" },
+		{ "at ccm1 zzz 'kill ccm1'", 2, "'rehome process TYPE'" },
+		{ "at ccm1 CcSetupReq zzz", 2, "drop-link, lock-database" },
+		{ "process zzz", 2, "'rehome process' lists them" },
+		{ "trace zzz", 2, "'rehome trace' lists them" },
+		{ "platform ccm1 zzz", 2, "'rehome shell -c help'" },
+		{ "platform ccm1 'show perf query counter \"Cisco CallManager\" zzz'", 2,
+		  "'show perf list counters CLASS'" },
+		{ "--cluster zzz status", 2, "running: rehome" },
+		{ 0 },
+	};
+
+	run_steps(steps);
+}
+END_TEST
+
+static void administer(const char *words)
+{
+	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "administer", "", words, NULL) == 0, "%s: %s", words,
+		      verbs.err.text);
+	verbs_advance(2);
+}
+
+static void stands_for(const char *number, const char *device)
+{
+	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "why", "", number, NULL) == 0, "%s", verbs.err.text);
+	verb_says(device);
+	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "reset", "", number, NULL), 0);
+}
+
+static void is_ambiguous(const char *number, const char *devices)
+{
+	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "offhook", number, NULL, NULL), -1);
+	ck_assert_ptr_nonnull(strstr(verbs.err.text, devices));
+	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "reset", "", number, NULL), -1);
+	ck_assert_ptr_nonnull(strstr(verbs.err.text, devices));
+}
+
+START_TEST(a_directory_number_stands_for_its_device)
+{
+	verbs_advance(2);
+	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "call", "1002", "1003", NULL), 0);
+	verbs_advance(2);
+	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "answer", "1003", NULL, NULL), 0);
+	verbs_advance(2);
+	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "why", "", "SEP000000000003", NULL), 0);
+	verb_says("CONNECTED");
+
+	administer("add phone SEP000000000099 --model 7960 --pool devices");
+	administer("add line SEP000000000099 1 1099");
+	administer("add line SEP000000000099 2 2099");
+	stands_for("1099", "SEP000000000099: ");
+	stands_for("2099", "SEP000000000099: ");
+	administer("add line SEP000000000099 3 1004");
+	is_ambiguous("1004", "valid choices: SEP000000000004, SEP000000000099");
+	administer("add partition lab");
+	administer("add line SEP000000000099 4 1005 --partition lab");
+	is_ambiguous("1005", "valid choices: SEP000000000005, SEP000000000099");
+	administer("add port 1006 --pool devices");
+	stands_for("1006", "1006: ");
+}
+END_TEST
+
+START_TEST(the_control_socket_accepts_hyphens)
+{
+	const char *request = "{\"verb\":\"set-line\",\"args\":{\"device\":6001,\"max-calls\":3,"
+			      "\"busy-trigger\":1}}";
+	bool down = false;
+	char *reply = sim_control_answer(request, strlen(request), verbs.host, &down);
+
+	ck_assert_msg(strstr(reply, "\"status\":0") != NULL, "%s", reply);
+	free(reply);
+}
+END_TEST
+
+START_TEST(transcripts_keep_the_released_wording_of_errors)
+{
+	rehome_write("errors.transcript", "> cluster three-nodes\n"
+					  "> unlock-database\n"
+					  "  error: unlock_database: it is so already\n"
+					  "> thaw ccm1\n"
+					  "  error: thaw ccm1: nothing there is in a state for it\n"
+					  "> why CTIP6001\n"
+					  "  error: why: 'CTIP6001' is no device, application or "
+					  "call (2|17); did you mean 'CTIP_6001'?\n");
+	ck_assert_msg(rehome_run("run %s/errors.transcript --no_report", rehome_place) == 0, "%s",
+		      rehome_output);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_LOOP(every_command_and_option_has_both_spellings, 0, 2),
+		SUITE_CASE_WITH(both_spellings_work_on_a_running_cluster, rehome_set_up_cluster,
+				rehome_tear_down),
+		SUITE_CASE_WITH(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them,
+				rehome_set_up_cluster, rehome_tear_down),
+		SUITE_CASE_WITH(a_directory_number_stands_for_its_device, verbs_up, verbs_down),
+		SUITE_CASE_WITH(the_control_socket_accepts_hyphens, verbs_up, verbs_down),
+		SUITE_CASE_WITH(transcripts_keep_the_released_wording_of_errors, rehome_set_up,
+				rehome_tear_down),
+	};
+
+	return suite_main(argc, argv, "e2e/test_command_names", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}

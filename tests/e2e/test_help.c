@@ -1,0 +1,121 @@
+/* The help is complete and fits 100 columns. */
+#include <string.h>
+
+#include "sim/base/spelling.h"
+#include "sim/cli/section.h"
+#include "sim/verb/usage.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+/* Checks the width of the output, then joins its lines so that wrapped text can be found. */
+static void fits(int status, const char *command, const char *suffix)
+{
+	char *to = rehome_output;
+	size_t column = 0;
+
+	ck_assert_msg(rehome_run("%s %s", command, suffix) == status, "%s %s: %s", command, suffix,
+		      rehome_output);
+	for (const char *from = rehome_output; *from; from++) {
+		column = *from == '\n' ? 0 : column + 1;
+		if (column > 100)
+			ck_abort_msg("%s %s: a line is too long at '%.40s'", command, suffix, from);
+		if (*from != '\n' && *from != ' ')
+			*to++ = *from;
+		else if (to > rehome_output && to[-1] != ' ')
+			*to++ = ' ';
+	}
+	*to = '\0';
+}
+
+START_TEST(every_form_of_help_fits)
+{
+	static const char *const rows[][2] = {
+		{ "-h", "Global options:" },
+		{ "help help", "Global options:" },
+		{ "--cluster=x --help", "Global options:" },
+		{ "help set_group", "usage: rehome set-group GROUP NODES" },
+		{ "run -h", "-j, --jobs N" },
+		{ "shell -h", "-c, --command" },
+		{ "help phone call", "usage: rehome phone NAME call NUMBER" },
+		{ "help admin", "usage: rehome admin" },
+		{ "admin add phone --help", "model" },
+		{ "shell -c help", "set-group" },
+		{ "shell -c 'help drop-link'", "usage: rehome drop-link" },
+		{ "manual", "# Command reference" },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		fits(0, rows[i][0], "");
+		rehome_says(rows[i][1]);
+	}
+	fits(2, "", "");
+	fits(2, "run", "");
+	rehome_says("[--mutant MUTANT]");
+}
+END_TEST
+
+START_TEST(every_command_is_listed_in_one_section_with_a_short_summary)
+{
+	const struct sim_verb *verbs;
+	size_t listed = 0;
+
+	for (const struct sim_section *s = sim_sections; s->title; s++) {
+		fits(0, s->subject ? sim_subject_def(s->subject)->word : "", "--help");
+		rehome_says(s->title);
+		for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v)); listed++) {
+			ck_assert_msg(strlen(v->help) <= 61, "%s: the summary is too long",
+				      v->name);
+			if (!sim_on_command_line(v))
+				continue;
+			rehome_says(sim_hyphenated(v->name).text);
+			rehome_says(v->help);
+		}
+	}
+	ck_assert_msg(listed == sim_verbs(&verbs), "a command on the cluster has no .task");
+}
+END_TEST
+
+static void explains_arguments(const struct sim_verb *verb)
+{
+	char command[200], label[100], row[600];
+
+	snprintf(command, sizeof(command), "%s%s%s",
+		 verb->subject ? sim_subject_def(verb->subject)->word : "",
+		 verb->subject ? " x " : "", sim_hyphenated(verb->name).text);
+	fits(0, command, "--help");
+	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
+		sim_arg_label(&verb->args[i], label, sizeof(label));
+		ck_assert_ptr_null(strchr(label, '_'));
+		snprintf(row, sizeof(row), " %s %s", label, verb->args[i].help);
+		rehome_says(row);
+	}
+	if (sim_on_command_line(verb) && verb->args[0].type != SIM_ARG_REST) {
+		fits(2, command, "--bogus");
+		sim_verb_usage(verb, row, sizeof(row));
+		rehome_says(row);
+	}
+}
+
+START_TEST(every_argument_is_explained_and_every_usage_error_fits)
+{
+	const struct sim_verb *verbs;
+	size_t n = sim_verbs(&verbs);
+
+	for (size_t i = 0; i < n; i++)
+		if (strcmp(verbs[i].name, "admin") != 0) /* it has its own tables */
+			explains_arguments(&verbs[i]);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(every_form_of_help_fits, rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(every_command_is_listed_in_one_section_with_a_short_summary,
+				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(every_argument_is_explained_and_every_usage_error_fits,
+				rehome_set_up, rehome_tear_down),
+	};
+
+	return suite_main(argc, argv, "e2e/test_help", cases, sizeof(cases) / sizeof(cases[0]));
+}
