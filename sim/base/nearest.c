@@ -64,7 +64,7 @@ static void remember(struct sim_nearest *n, const char *name)
 {
 	size_t at = n->names_n;
 
-	while (at && strverscmp(name, n->names[at - 1]) < 0)
+	while (at && strcmp(name, n->names[at - 1]) < 0)
 		at--;
 	if (at && !strcmp(name, n->names[at - 1]))
 		return;

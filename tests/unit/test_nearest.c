@@ -8,7 +8,7 @@
 START_TEST(a_short_list_is_complete_sorted_and_free_of_duplicates)
 {
 	static const char *const rows[][3] = {
-		{ "ccm10 ccm2 ccm1 ccm2", "zzz", "; valid choices: ccm1, ccm2, ccm10" },
+		{ "ccm10 ccm2 ccm1 ccm2", "zzz", "; valid choices: ccm1, ccm10, ccm2" },
 		{ "virtual real", "rael", "; valid choices: real, virtual; did you mean 'real'?" },
 		{ "", "x", "" },
 	};
