@@ -16,7 +16,7 @@ local rp    = "CTIRP_5000"
 local ports = { "CTIP_6001", "CTIP_6002", "CTIP_6003", "CTIP_6004" }
 local phone = "SEP000000000001"
 
-say "0. The stage: the application opens a route point, four ports and a phone."
+say "0. Setup: the application opens a route point, four ports and a phone."
 expect(ivr, "ProviderInService", { node = "ccm1" }, within "5s", clause "CTF-02")
 ivr:open(rp)
 for _, port in ipairs(ports) do
@@ -42,7 +42,7 @@ expect(desk, "StationCallState", { state = "Connected" }, within "5s", from(m), 
 expect(desk, "MediaStreamStarted", {}, within "5s", from(m), clause "MED-01")
 expect(ivr, "MediaStreamStarted", { device = "CTIP_6001" }, within "5s", from(m), clause "MED-01")
 
-say "2. The CallManager of ccm1 is killed. Its CTIManager, the application's primary, lives on (MGR-01)."
+say "2. The CallManager of ccm1 is killed. Its CTIManager, the application's primary, keeps running (MGR-01)."
 m = mark()
 c:kill("ccm1", "callmanager")
 local oos = expect(ivr, "DeviceOutOfService", { device = rp, cause = "CALLMANAGER_FAILURE" }, within "5s", from(m), clause "CMF-04")
@@ -59,7 +59,7 @@ for _, port in ipairs(ports) do
 end
 expect(ivr, "CallClosed", { device = "CTIP_6001" }, within "5s", from(m), clause "CAL-05")
 never(ivr, "ProviderOutOfService", {}, within "100ms", from(m), clause "CMF-04")
-say "   The media of the connected call go on; the phone is preserved, and control of it is refused."
+say "   The connected call is preserved: media keeps flowing, but the phone cannot be controlled."
 never(desk, "MediaStreamStopped", {}, within "2s", from(m), clause "CAL-02")
 never(desk, "StationRegisterAck", {}, within "100ms", from(m), clause "CMF-14")
 local asked = mark()
@@ -71,7 +71,7 @@ desk:hangup()
 expect(desk, "StationRegisterAck", { node = "ccm2" }, within "5s", from(up), clause "CMF-02")
 expect(ivr, "DeviceInService", { device = phone, node = "ccm2" }, within "5s", from(up), clause "CMF-02")
 
-say "3. An idle phone calls; the call is answered at the route point, with media of its own."
+say "3. An idle phone calls; the call is answered at the route point, with per-call media."
 m = mark()
 anna:call "5000"
 expect(ivr, "NewCall", { device = rp, calling = "1002" }, within "5s", from(m), clause "RTP-03")
@@ -79,7 +79,7 @@ ivr:answer(rp)
 expect(ivr, "DeviceCallOpenLogicalChannel", { device = rp }, within "5s", from(m), clause "MED-06")
 expect(ivr, "CallStateChanged", { device = rp, state = "CONNECTED" }, within "5s", from(m), clause "RTP-03")
 expect(anna, "MediaStreamStarted", {}, within "5s", from(m), clause "MED-03")
-say "   ccm1 returns: the idle ports rehome at once, the route point waits until its call has ended."
+say "   ccm1 returns: the idle ports rehome immediately; the route point waits until its call has ended."
 local back = mark()
 c:start("ccm1", "callmanager")
 for _, port in ipairs(ports) do
@@ -100,7 +100,7 @@ expect(desk, "StationRegisterAck", { node = "ccm1" }, within "60s", from(back), 
 expect(anna, "StationRegisterAck", { node = "ccm1" }, within "60s", from(back), clause "CMF-15")
 expect(ivr, "DeviceInService", { device = phone, node = "ccm1" }, within "10s", from(back), clause "CMF-15")
 
-say "4. A call is up, and the application's CTIManager is killed."
+say "4. The application's CTIManager is killed during a call."
 m = mark()
 anna:call "6002"
 expect(ivr, "NewCall", { device = "CTIP_6002", calling = "1002" }, within "10s", from(m), clause "PRT-01")
@@ -119,7 +119,7 @@ took("CTIManager kill to provider IS", m, is)
 for _, device in ipairs { rp, "CTIP_6001", "CTIP_6002", "CTIP_6003", "CTIP_6004", phone } do
 	expect(ivr, "DeviceInService", { device = device }, within "10s", from(m), clause "CTF-03")
 end
-say "   The call went on; it appears as a snapshot, and is held and retrieved through the backup."
+say "   The call survives. It is reported as a snapshot, and is held and retrieved through the backup."
 expect(ivr, "ExistingCall", { device = "CTIP_6002", state = "CONNECTED" }, within "10s", from(m), clause "CTF-03")
 never(anna, "MediaStreamStopped", {}, within "500ms", from(m), clause "CTF-07")
 ivr:hold "CTIP_6002"
@@ -129,7 +129,7 @@ expect(ivr, sequence {
 	{ "CallStateChanged", device = "CTIP_6002", state = "ONHOLD" },
 	{ "CallStateChanged", device = "CTIP_6002", state = "CONNECTED" },
 }, within "5s", from(m), clause "CTF-09")
-say "   The primary returns: the application stays. Then the backup is killed: it goes to the primary."
+say "   The primary returns, but the application stays with the backup until that is killed too."
 back = mark()
 c:start("ccm1", "ctimanager")
 never(ivr, "ProviderOutOfService", {}, within "3s", from(back), clause "CTF-05")
@@ -164,7 +164,7 @@ for _, p in ipairs { anna, ben, cfna, cfof } do
 	expect(p, "StationRegisterAck", { node = "ccm1" }, within "120s", from(m), clause "CMF-15")
 end
 
-say "6. The application is frozen for one heartbeat interval: nothing happens to a call it has accepted."
+say "6. The application is frozen for one heartbeat interval: its accepted call is not affected."
 m = mark()
 ben:call "5000"
 expect(ivr, "NewCall", { device = rp, calling = "1003" }, within "10s", from(m), clause "RTP-01")
@@ -175,7 +175,7 @@ c:freeze "app:ivr"
 never(cfof, "StationCallState", { state = "RingIn" }, within(scaled "11s"), after(frozen), clause "APF-06")
 c:thaw "app:ivr"
 never(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "11s"), from(m), clause "APF-06")
-say "   Frozen for more than two: the CTIManager closes it. The accepted call goes to CFOF, a new one to CFNA."
+say "   After two frozen intervals the CTIManager closes its provider. The accepted call is forwarded on failure (CFOF), and a new call is forwarded on no answer (CFNA)."
 m = mark()
 c:freeze "app:ivr"
 local rings = expect(cfof, "StationCallState", { state = "RingIn" }, within(scaled "31s"), from(m), clause "APF-03")
@@ -192,7 +192,7 @@ ben:hangup()
 anna:hangup()
 settle "20s"
 
-say "7. The application dies for good. An auto attendant takes its place, and at phone 1001 somebody has a softphone."
+say "7. The application is killed. An auto attendant replaces it, and a softphone controls phone 1001."
 c:kill "app:ivr"
 m = mark()
 local attendant = c:app("attendant", { kind = "autoattendant", user = "ivr", ctimanagers = { "ccm1", "ccm2" },
@@ -211,7 +211,7 @@ anna:dial "1001"
 shows "1002 calls 1001"
 soft:answer()
 shows "connected with 1002"
-say "   Its CTIManager is killed. The call goes on, and the softphone has it again."
+say "   Its CTIManager is killed. The call survives, and the softphone regains control of it."
 m = mark()
 c:kill("ccm1", "ctimanager")
 shows "the CTIManager of node 1 is lost; going to the next one"

@@ -55,7 +55,9 @@ static int parallel_done(lua_State *L, int status, lua_KContext ctx)
 	(void)ctx;
 	engine_broken(L, e->until);
 	if (e->until != SIM_DONE)
-		engine_raise(L, SIM_UNKNOWN, "parallel: what its actors wait for cannot come");
+		engine_raise(
+			L, SIM_UNKNOWN,
+			"parallel: its actors are waiting for something that can no longer happen");
 	engine_passed(e);
 	return 0;
 }
@@ -93,10 +95,10 @@ static int do_parallel(lua_State *L)
 		char title[64];
 
 		if (!lua_isfunction(L, -1) || p->n == ACTORS_MAX)
-			engine_raise(L, SIM_USAGE,
-				     "parallel: an actor is a function, and there are %d at most; "
-				     "this is a %s",
-				     ACTORS_MAX, luaL_typename(L, -1));
+			engine_raise(
+				L, SIM_USAGE,
+				"parallel: expected at most %d actors, each a function; got a %s",
+				ACTORS_MAX, luaL_typename(L, -1));
 		if (lua_type(L, -2) == LUA_TSTRING)
 			snprintf(title, sizeof(title), "actor %s", lua_tostring(L, -2));
 		else
@@ -109,7 +111,7 @@ static int do_parallel(lua_State *L)
 		}
 	}
 	if (!p->n)
-		engine_raise(L, SIM_USAGE, "parallel: there is no actor in it");
+		engine_raise(L, SIM_USAGE, "parallel: at least one actor is required");
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	return engine_wait(L, all_ended, p, FIBER_FOREVER, parallel_done);
@@ -183,7 +185,7 @@ static int do_every(lua_State *L)
 	char title[64];
 
 	if (ns < 1000000)
-		engine_raise(L, SIM_USAGE, "every: a millisecond is the shortest interval");
+		engine_raise(L, SIM_USAGE, "every: the interval must be at least one millisecond");
 	if (!lua_isfunction(L, 2))
 		engine_raise(L, SIM_USAGE, "every: write every(\"2s\", function() ... end)");
 	need_cluster(L, "every");
@@ -264,16 +266,15 @@ static int do_on(lua_State *L)
 
 	if (top < 3 || !lua_isfunction(L, top))
 		engine_raise(L, SIM_USAGE,
-			     "on: write on(who, \"Event\", { field = value }, function(event) ... "
-			     "end)");
+			     "on: write on(actor, \"Event\", { field = value }, function(event) "
+			     "... end)");
 	o = lua_newuserdatauv(L, sizeof(*o), 0);
 	wanted_read(L, top - 1, &o->wanted);
 	o->left = o->wanted.times_said ? o->wanted.times : 0;
 	o->wanted.times = 1;
 	if (o->wanted.within_ns >= 0)
 		engine_raise(L, SIM_USAGE,
-			     "on has no deadline: it goes on until its scope ends, or until "
-			     "stopped");
+			     "on has no deadline: it runs until its scope ends or it is stopped");
 	if (e->mode == ENGINE_CHECK) {
 		lua_pushvalue(L, top);
 		engine_push_event(L, SIZE_MAX, 0);
@@ -378,7 +379,7 @@ static int do_with_down(lua_State *L)
 	while (k < 3 && strcmp(ways[k][0], way) != 0)
 		k++;
 	if (k == 3)
-		engine_blame(L, way, "with_down: by is kill, term or freeze, not '%s'", way);
+		engine_blame(L, way, "with_down: by must be kill, term or freeze, not '%s'", way);
 	engine_check_target(L, way, lua_tostring(L, 1));
 	if (e->mode == ENGINE_CHECK) {
 		check_call(L, 0);

@@ -31,7 +31,7 @@ static size_t read_managers(lua_State *L, int options, const char *names[10])
 			     "an application needs ctimanagers = { \"ccm1\", ... }, primary first");
 	n = lua_rawlen(L, -1);
 	if (n < 1 || n > 10)
-		engine_raise(L, SIM_USAGE, "ctimanagers: allowed are 1 to 10, not %d", (int)n);
+		engine_raise(L, SIM_USAGE, "ctimanagers: expected 1 to 10 nodes, not %d", (int)n);
 	for (size_t i = 0; i < n; i++) {
 		lua_rawgeti(L, -1, (lua_Integer)i + 1);
 		names[i] = lua_type(L, -1) == LUA_TSTRING ? lua_tostring(L, -1) : "?";
@@ -52,7 +52,7 @@ const char *engine_option_text(lua_State *L, int options, const char *key)
 	if (lua_getfield(L, options, key) == LUA_TSTRING)
 		text = lua_tostring(L, -1);
 	else if (!lua_isnil(L, -1))
-		engine_raise(L, SIM_USAGE, "%s is a %s, not a text", key, luaL_typename(L, -1));
+		engine_raise(L, SIM_USAGE, "%s is a %s, not a string", key, luaL_typename(L, -1));
 	lua_pop(L, 1);
 	return text;
 }
@@ -84,8 +84,13 @@ static void add_name(lua_State *L, const char *name)
 {
 	struct engine *e = engine_of(L);
 
-	if (engine_app_known(e, name) || e->apps_n == ENGINE_APPS_MAX || strlen(name) > 40)
-		engine_blame(L, name, "application '%s': there is one already, or too many", name);
+	if (engine_app_known(e, name))
+		engine_blame(L, name, "application '%s' already exists", name);
+	if (e->apps_n == ENGINE_APPS_MAX)
+		engine_blame(L, name, "a scenario can have at most %d applications",
+			     ENGINE_APPS_MAX);
+	if (strlen(name) > 40)
+		engine_blame(L, name, "the application name '%s' is longer than 40 bytes", name);
 	snprintf(e->apps[e->apps_n++], SIM_NAME_SIZE, "%s", name);
 }
 
@@ -208,7 +213,7 @@ static const char *read_config(lua_State *L, int options)
 	text = sim_data_print(L, lua_gettop(L));
 	if (!text)
 		engine_blame(L, "config",
-			     "config may hold texts, numbers, true, false and tables of them");
+			     "config may contain only strings, numbers, booleans and tables");
 	lua_pushstring(L, text);
 	free(text);
 	return lua_tostring(L, -1);
@@ -244,8 +249,9 @@ static int app_of_topology(lua_State *L, const char *name)
 		return 1;
 	}
 	engine_blame(L, name,
-		     "%s has no application '%s'%s; one of the scenario's own is c:app(\"ivr\", { "
-		     "user = \"ivr\", ctimanagers = { \"ccm1\", \"ccm2\" } })",
+		     "%s has no application '%s'%s\n"
+		     "to start one, write c:app(\"ivr\", { user = \"ivr\", ctimanagers = { "
+		     "\"ccm1\", \"ccm2\" } })",
 		     t->name, name, sim_nearest_says(&near));
 }
 
@@ -278,14 +284,15 @@ int engine_new_app(lua_State *L)
 	heartbeat = engine_option_text(L, 3, "heartbeat");
 	spec.heartbeat_s = heartbeat ? (int)(sim_time_parse(heartbeat) / 1000000000) : 0;
 	if (heartbeat && spec.heartbeat_s < 1)
-		engine_blame(L, heartbeat, "heartbeat \"%s\" is not a time of a second or more",
+		engine_blame(L, heartbeat, "heartbeat \"%s\" must be a time of at least one second",
 			     heartbeat);
 	spec.ctimanagers_n = read_managers(L, 3, names);
 	if (!spec.user)
 		spec.user = spec.name;
 	if (!sim_topology_user(engine_topology(e), spec.user) && !spec.password)
 		engine_blame(L, spec.user,
-			     "there is no user '%s' in %s; with a password it may be tried%s",
+			     "there is no user '%s' in %s (give a password to attempt the login "
+			     "anyway)%s",
 			     spec.user, engine_topology(e)->name,
 			     sim_nearest_user(&near, engine_topology(e), spec.user));
 	add_name(L, spec.name);
@@ -327,7 +334,7 @@ static void read_command(lua_State *L, struct spawning *s)
 			     WORDS_MAX - 1);
 	for (lua_Integer i = 0; i < n; i++) {
 		if (lua_rawgeti(L, -1, i + 1) != LUA_TSTRING)
-			engine_raise(L, SIM_USAGE, "spawn: word %d of cmd is a %s, not a text",
+			engine_raise(L, SIM_USAGE, "spawn: element %d of cmd is a %s, not a string",
 				     (int)i + 1, luaL_typename(L, -1));
 		s->command[i] = lua_tostring(L, -1);
 		lua_pop(L, 1);
@@ -350,8 +357,10 @@ static void read_environment(lua_State *L, struct spawning *s)
 	for (lua_pushnil(L); lua_next(L, env); lua_pop(L, 1)) {
 		if (lua_type(L, -2) != LUA_TSTRING || lua_type(L, -1) != LUA_TSTRING ||
 		    strchr(lua_tostring(L, -2), '=') || n == VARIABLES_MAX)
-			engine_raise(L, SIM_USAGE, "spawn: env has names and texts, %d at most",
-				     VARIABLES_MAX);
+			engine_raise(
+				L, SIM_USAGE,
+				"spawn: env must map names to strings, with at most %d entries",
+				VARIABLES_MAX);
 		s->environment[n++] =
 			lua_pushfstring(L, "%s=%s", lua_tostring(L, -2), lua_tostring(L, -1));
 		lua_rawseti(L, env + 1, n);
@@ -395,10 +404,9 @@ static void may_spawn(lua_State *L, const struct spawning *s)
 	/* What follows depends on the program: there is nothing more to rehearse. */
 	if (!e->bundle)
 		engine_raise(L, SIM_PASSED, "the rehearsal ends here");
-	engine_blame(
-		L, "spawn",
-		"spawn runs a program of this machine, which does not live in virtual time: add "
-		"--host=real");
+	engine_blame(L, "spawn",
+		     "spawn runs an external program, which cannot run in virtual time: add "
+		     "--host=real");
 }
 
 /* beside "answer.py": the absolute path of that name in the scenario's folder. */
@@ -440,7 +448,8 @@ int engine_spawn(lua_State *L)
 	spec.password = engine_option_text(L, 2, "password");
 	if (spec.user && !spec.password && !sim_topology_user(engine_topology(e), spec.user))
 		engine_blame(L, spec.user,
-			     "there is no user '%s' in %s; with a password it may be tried%s",
+			     "there is no user '%s' in %s (give a password to attempt the login "
+			     "anyway)%s",
 			     spec.user, engine_topology(e)->name,
 			     sim_nearest_user(&near, engine_topology(e), spec.user));
 	if (lua_getfield(L, 2, "ctimanagers") == LUA_TNIL)

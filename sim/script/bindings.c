@@ -132,13 +132,13 @@ static unsigned option_of(lua_State *L, const struct sim_verb *verb, const char 
 
 	sim_nearest_begin(&near, key);
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		const char *name = verb->args[i].name;
-		size_t n = strlen(name);
-		bool same = n == strlen(key);
+		char name[SIM_NAME_SIZE];
 
-		for (size_t k = 0; same && k < n; k++)
-			same = name[k] == key[k] || (name[k] == '-' && key[k] == '_');
-		if (same)
+		/* A bare Lua key cannot contain a hyphen. */
+		snprintf(name, sizeof(name), "%s", verb->args[i].name);
+		for (char *hyphen = name; (hyphen = strchr(hyphen, '-'));)
+			*hyphen = '_';
+		if (!strcmp(key, name) || !strcmp(key, verb->args[i].name))
 			return i;
 		sim_nearest_try(&near, name);
 	}
@@ -156,7 +156,7 @@ static void read_options(lua_State *L, int table, const struct sim_verb *verb, c
 		at = option_of(L, verb, lua_tostring(L, -2));
 		args[at] = text_of(L, lua_absindex(L, -1));
 		if (!args[at] && !lua_isboolean(L, -1))
-			engine_blame(L, lua_tostring(L, -2), "%s: %s is a %s, not a text",
+			engine_blame(L, lua_tostring(L, -2), "%s: %s is a %s, not a string",
 				     verb->name, lua_tostring(L, -2), luaL_typename(L, -1));
 		/* The value, or the string made of it, stays on the stack below the key. */
 		luaL_checkstack(L, 8, verb->name);
@@ -173,8 +173,8 @@ static void read_args(lua_State *L, const struct sim_verb *verb, const char **ar
 	for (int i = 2; i <= top; i++) {
 		if (option_is_event(L, i))
 			engine_blame(L, verb->name,
-				     "%s: an event is no argument; write which of its fields is "
-				     "meant, as in event.device",
+				     "%s: an event cannot be an argument; pass one of its fields, "
+				     "such as event.device",
 				     verb->name);
 		if (lua_istable(L, i)) {
 			read_options(L, i, verb, args);
@@ -188,7 +188,7 @@ static void read_args(lua_State *L, const struct sim_verb *verb, const char **ar
 				     verb->example);
 		args[k] = text_of(L, i);
 		if (!args[k])
-			engine_blame(L, verb->name, "%s: %s is a %s, not a text; example: %s",
+			engine_blame(L, verb->name, "%s: %s is a %s, not a string; example: %s",
 				     verb->name, verb->args[k].name, luaL_typename(L, i),
 				     verb->example);
 		k++;
@@ -220,7 +220,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 				      ACTION_NOT_DONE, "it does not work on this host");
 		return;
 	}
-	engine_doing(e, engine_line(L), "does", what);
+	engine_doing(e, engine_line(L), "running", what);
 	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
 	call->subject = a->name;
 	call->action = refusals_track(L, verb, what);
@@ -280,34 +280,32 @@ static bool stands_alone(lua_State *L, const char *key)
 	return is;
 }
 
-static void no_verb(lua_State *L, const struct actor *a, const char *key)
+const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject subject,
+				   const char *word)
 {
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
+
+	sim_nearest_of(near, subject == SIM_ON_CLUSTER ? "app phone spawn" : "", word);
+	for (size_t i = 0; i < n; i++)
+		if (verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
+			sim_nearest_try(near, verbs[i].name);
+	return sim_nearest_listed_by(near, "rehome manual");
+}
+
+static void no_verb(lua_State *L, const struct actor *a, const char *key)
+{
 	const char *who;
-	char list[600] = "";
-	size_t used = 0;
 	struct sim_nearest near;
 
 	if (a->subject == SIM_SUBJECTS)
-		engine_blame(L, key, "%s does what its file says, and has no verbs", a->name);
+		engine_blame(L, key, "%s is driven by its configuration and has no commands",
+			     a->name);
 	if (stands_alone(L, key))
 		engine_blame(L, key, "write %s(...), with nothing before it", key);
 	who = sim_subject_def(a->subject)->title;
-	sim_nearest_begin(&near, key);
-	for (size_t i = 0; i < n; i++)
-		if (verbs[i].subject == a->subject && (verbs[i].where & SIM_SCENARIO))
-			sim_nearest_try(&near, verbs[i].name);
-	sim_nearest_try(&near, a->kind == ACTOR_CLUSTER ? "phone" : NULL);
-	sim_nearest_try(&near, a->kind == ACTOR_CLUSTER ? "spawn" : NULL);
-	sim_nearest_says(&near);
-	for (size_t i = 0; i < n && used < sizeof(list); i++)
-		if (verbs[i].subject == a->subject && (verbs[i].where & SIM_SCENARIO))
-			used += (size_t)snprintf(list + used, sizeof(list) - used, "%s%s",
-						 used ? ", " : "", verbs[i].name);
-	engine_blame(L, key, "%c%s has no verb '%s'; its verbs are %s%s%s", tolower(who[0]),
-		     who + 1, key, a->kind == ACTOR_CLUSTER ? "app, phone, spawn, " : "", list,
-		     sim_nearest_hint(&near));
+	engine_blame(L, key, "%c%s has no command '%s'%s", tolower(who[0]), who + 1, key,
+		     engine_nearest_command(&near, a->subject, key));
 }
 
 /* ---- c:phone; c:app and c:spawn are in application.c ---------------------------------- */
@@ -334,11 +332,10 @@ static int actor_index(lua_State *L)
 	const struct sim_verb *verb = sim_verb(a->subject, key);
 
 	if (a->spawned)
-		engine_blame(
-			L, key,
-			"%s is a program of its own and takes no verbs; it is struck as c:kill "
-			"\"app:%s\"",
-			a->name, a->name);
+		engine_blame(L, key,
+			     "%s is an external program and has no commands; inject faults through "
+			     "the cluster, as in c:kill \"app:%s\"",
+			     a->name, a->name);
 	if (a->kind == ACTOR_CLUSTER && !strcmp(key, "app")) {
 		lua_pushcfunction(L, engine_new_app);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "spawn")) {
@@ -375,7 +372,7 @@ static void make_database(lua_State *L, struct engine *e)
 		return;
 	}
 	if (db_memory(&e->db, &why) < 0)
-		engine_raise(L, SIM_UNKNOWN, "the database: %s", why.text);
+		engine_raise(L, SIM_UNKNOWN, "cannot create the database: %s", why.text);
 	db_seed(e->db, e->run->options.seed);
 	if (sim_topology_fill(e->topology, e->db, &e->err) < 0)
 		engine_raise(L, SIM_USAGE, "%.2000s", e->err.text);
@@ -419,7 +416,8 @@ static void wait_phones(lua_State *L, struct engine *e)
 
 	if (away)
 		engine_raise(L, SIM_FAILED,
-			     "%zu phones are not registered where they belong after 30 s (CMF-15)",
+			     "%zu phones have not registered with their primary CallManager after "
+			     "30 s (CMF-15)",
 			     away);
 }
 
@@ -466,7 +464,7 @@ static int new_cluster(lua_State *L)
 	if (e->run->options.topology)
 		name = e->run->options.topology;
 	if (e->topology)
-		engine_raise(L, SIM_USAGE, "a scenario has one cluster");
+		engine_raise(L, SIM_USAGE, "a scenario can have only one cluster");
 	if (load_topology(e, name) < 0)
 		engine_blame(L, name, "%.2000s", e->err.text);
 	for (size_t i = 0; i < e->topology->apps_n && e->apps_n < ENGINE_APPS_MAX; i++)
@@ -480,8 +478,7 @@ static int new_cluster(lua_State *L)
 	e->cluster_line = engine_line(L);
 	cluster_options(L, e);
 	if (e->mode == ENGINE_RUN) {
-		engine_doing(e, engine_line(L),
-			     "waits until the cluster is ready:", e->topology->name);
+		engine_doing(e, engine_line(L), "starting cluster", e->topology->name);
 		make_database(L, e);
 		make_host(L, e);
 		if (e->bundle)

@@ -374,7 +374,7 @@ static void write_page(struct engine *e, const char *commit)
 	page_fill(&p, e, commit);
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
 	if (sim_report_write(&p.report, path, why, sizeof(why)) < 0)
-		fprintf(stderr, "rehome: no report: %s\n", why);
+		fprintf(stderr, "rehome: cannot write the report: %s\n", why);
 	page_free(&p);
 }
 
@@ -399,7 +399,7 @@ void bundle_begin(struct engine *e)
 	if (!run->options.report && !run->options.bundle)
 		return;
 	if (!make_dir(e)) {
-		fprintf(stderr, "rehome: no bundle in %s: %s\n",
+		fprintf(stderr, "rehome: cannot write a bundle in %s: %s\n",
 			run->options.bundle ? run->options.bundle : run->options.report,
 			strerror(errno));
 		run->bundle[0] = '\0';
@@ -409,7 +409,7 @@ void bundle_begin(struct engine *e)
 	write_text(e, "topology.lua", e->topology->source ? e->topology->source : "");
 	sim_place_commit(commit, sizeof(commit));
 	run->verdict = SIM_UNKNOWN;
-	snprintf(run->err.text, sizeof(run->err.text), "the run did not come to its end");
+	snprintf(run->err.text, sizeof(run->err.text), "the run did not finish");
 	write_run(e, commit);
 	run->verdict = SIM_PASSED;
 	run->err.text[0] = '\0';
@@ -507,7 +507,7 @@ void bundle_end(struct engine *e)
 	if (sim_host_end(e->host, how, sizeof(how)) && run->verdict == SIM_PASSED) {
 		run->verdict = SIM_FAILED;
 		run->blame = SIM_BLAME_PRODUCT;
-		snprintf(run->err.text, sizeof(run->err.text), "%s: %s, when it was told to end",
+		snprintf(run->err.text, sizeof(run->err.text), "%s: %s (during shutdown)",
 			 run->path, how);
 		if (*run->bundle) {
 			sim_place_commit(commit, sizeof(commit));
@@ -518,7 +518,7 @@ void bundle_end(struct engine *e)
 	if (*run->bundle && run->options.real && stack_copy_logs(e->dir.path, logs)) {
 		size_t n = strlen(run->err.text);
 
-		snprintf(run->err.text + n, sizeof(run->err.text) - n, "\nthe stack is in %s",
+		snprintf(run->err.text + n, sizeof(run->err.text) - n, "\nthe stack trace is in %s",
 			 logs);
 	}
 }

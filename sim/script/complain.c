@@ -169,7 +169,7 @@ __attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit statu
 	/* What nobody waited for any more has not failed. */
 	if (e->run->options.interrupted && *e->run->options.interrupted) {
 		snprintf(ended, sizeof(ended), "%s%s%.300s",
-			 *e->run->options.interrupted == SIGALRM ? "the time of the run was over"
+			 *e->run->options.interrupted == SIGALRM ? "the run timed out"
 								 : "interrupted",
 			 e->run->options.doing ? "; " : "",
 			 e->run->options.doing ? e->run->options.doing : "");
@@ -320,8 +320,8 @@ void engine_lua_error(struct engine *e, const char *text, const char *title)
 		text += strspn(text, ": ");
 		quoted(text, word, sizeof(word));
 		if (find_near(e, line, text, word, &at))
-			advice = is_bare_number(&at) ? "; a number behind a name needs brackets"
-						     : "";
+			advice =
+				is_bare_number(&at) ? "; a numeric argument needs parentheses" : "";
 		else if (!find_in(e, line, word, &at))
 			whole_line(e, line, &at);
 		if (status == SIM_USAGE)

@@ -5,6 +5,7 @@
 #include <lua.h>
 
 #include "common/base/prng.h"
+#include "sim/base/nearest.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
@@ -161,12 +162,15 @@ void engine_check_target(lua_State *L, const char *verb, const char *target);
 /* By file. */
 void sandbox_open(struct engine *e); /* sandbox.c */
 lua_State *sandbox_state(struct engine *e);
-int sandbox_next(lua_State *L);	      /* next() by sorted keys */
-void actors_open(struct engine *e);   /* actors.c */
-void bindings_open(struct engine *e); /* bindings.c */
-void expect_open(struct engine *e);   /* expect.c */
-void narrate_open(struct engine *e);  /* narrate.c */
-void lesson_open(struct engine *e);   /* lesson.c */
+int sandbox_next(lua_State *L);	    /* next() by sorted keys */
+void actors_open(struct engine *e); /* actors.c */
+void bindings_open(struct engine *e);
+/* The commands that a scenario can call on a subject, for an error message; see nearest.h. */
+const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject subject,
+				   const char *word); /* bindings.c */
+void expect_open(struct engine *e);		      /* expect.c */
+void narrate_open(struct engine *e);		      /* narrate.c */
+void lesson_open(struct engine *e);		      /* lesson.c */
 
 /* An act is about to happen; fault: the user may be asked to wait. */
 void engine_act(struct engine *e, const char *what, bool fault);

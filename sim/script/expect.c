@@ -99,8 +99,7 @@ void engine_broken(lua_State *L, enum sim_until until)
 	/* SIGKILL and SIGSTOP come from somebody else on the machine. */
 	killed = sim_killed_by(p, SIGKILL) || p->fate.how == SIM_STOPPED;
 	engine_of(L)->run->blame = killed ? SIM_BLAME_STRANGER : SIM_BLAME_PRODUCT;
-	engine_raise(L, killed ? SIM_UNKNOWN : SIM_FAILED, "%s %s, and nobody had ordered it",
-		     p->name, p->end);
+	engine_raise(L, killed ? SIM_UNKNOWN : SIM_FAILED, "%s %s (unexpected)", p->name, p->end);
 }
 
 /* What is not there may have been. */
@@ -111,7 +110,9 @@ static void need_records(lua_State *L, size_t from)
 	if (!sim_history_lost(e->history, from))
 		return;
 	e->run->blame = SIM_BLAME_HARNESS;
-	engine_raise(L, SIM_UNKNOWN, "records were overwritten before they were read");
+	engine_raise(
+		L, SIM_UNKNOWN,
+		"event log entries were overwritten before they were read; increase --record-size");
 }
 
 /* pace: NULL where what came has come, however late the harness was. */
@@ -254,7 +255,7 @@ static struct expectation *begin(lua_State *L, const char *before)
 
 	wanted_read(L, n, &x->wanted);
 	if (x->wanted.within_ns < 0)
-		engine_raise(L, SIM_USAGE, "by when? A deadline is needed: within \"2s\"");
+		engine_raise(L, SIM_USAGE, "a deadline is required, such as within \"2s\"");
 	judge(L, &x->wanted, before);
 	x->judged = e->run->judged_n - 1;
 	if (e->mode == ENGINE_RUN)
@@ -276,7 +277,7 @@ static void ended(lua_State *L, struct expectation *x)
 
 	if (engine_of(L)->until != SIM_BROKEN)
 		return;
-	snprintf(j->seen, sizeof(j->seen), "a program ended");
+	snprintf(j->seen, sizeof(j->seen), "a program exited");
 	j->verdict = SIM_FAILED;
 	engine_broken(L, SIM_BROKEN);
 }
@@ -301,10 +302,10 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 	ended(L, x);
 	j = judged_of(L, x);
 	if (e->until != SIM_DONE)
-		miss(L, j, &x->search, "did not come: ", &x->until.pace);
+		miss(L, j, &x->search, "timed out waiting for ", &x->until.pace);
 	event = sim_history_at(e->history, x->search.last);
 	if (is_late(e, &x->until, event))
-		miss(L, j, &x->search, "came too late: ", &x->until.pace);
+		miss(L, j, &x->search, "arrived too late: ", &x->until.pace);
 	j->took_ns = engine_took(e, x->wanted.from_ns, event->time_ns);
 	sim_history_print(e->history, x->search.last, j->seen, sizeof(j->seen));
 	engine_show_judged(e, j);
@@ -323,7 +324,7 @@ static int do_expect(lua_State *L)
 		engine_push_event(L, SIZE_MAX, 0);
 		return 1;
 	}
-	engine_doing(e, engine_line(L), "waits for", judged_of(L, x)->text);
+	engine_doing(e, engine_line(L), "waiting for", judged_of(L, x)->text);
 	until = until_begin(e, &x->until, base(e, &x->wanted) + x->wanted.within_ns);
 	x->until.pace.since_ns = x->wanted.from_ns;
 	/* Other actors may be in the way of looking in time. */
@@ -342,10 +343,10 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 	ended(L, x);
 	j = judged_of(L, x);
 	if (e->until == SIM_DONE)
-		miss(L, j, &x->search, "came: ", NULL);
+		miss(L, j, &x->search, "unexpected event: ", NULL);
 	engine_interrupted(L);
 	need_records(L, x->wanted.from);
-	snprintf(j->seen, sizeof(j->seen), "it did not come");
+	snprintf(j->seen, sizeof(j->seen), "it did not occur");
 	engine_show_judged(e, j);
 	engine_passed(e);
 	return 0;
@@ -359,7 +360,7 @@ static int do_never(lua_State *L)
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	x->search.until_ns = base(e, &x->wanted) + x->wanted.within_ns;
-	engine_doing(e, engine_line(L), "sees to it:", judged_of(L, x)->text);
+	engine_doing(e, engine_line(L), "checking", judged_of(L, x)->text);
 	return engine_wait(L, found, x, x->search.until_ns, never_came);
 }
 
@@ -435,15 +436,15 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 		j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
 		e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
 		if (overloaded)
-			engine_raise(L, SIM_UNKNOWN,
-				     "the machine is overloaded (%s): the condition did not come "
-				     "to hold",
-				     late);
+			engine_raise(
+				L, SIM_UNKNOWN,
+				"the machine is overloaded (%s): the condition did not become true",
+				late);
 		engine_raise(L, SIM_FAILED, "%s%s%s: the condition %s", j->clause,
 			     *j->clause ? ": " : "", j->text,
-			     c->always ? "did not hold all the time" : "did not come to hold");
+			     c->always ? "did not stay true" : "did not become true");
 	}
-	snprintf(j->seen, sizeof(j->seen), "it held");
+	snprintf(j->seen, sizeof(j->seen), "the condition was true");
 	engine_show_judged(e, j);
 	engine_passed(e);
 	return 0;
@@ -462,12 +463,12 @@ static int64_t read_condition(lua_State *L, struct sim_judged *j, const char *wh
 			snprintf(j->clause, sizeof(j->clause), "%s", o->text);
 		else
 			engine_raise(L, SIM_USAGE,
-				     "%s: argument %d means nothing here; write %s(function() ... "
+				     "%s: argument %d is not valid here; write %s(function() ... "
 				     "end, within \"2s\")",
 				     what, i, what);
 	}
 	if (within < 0)
-		engine_raise(L, SIM_USAGE, "by when? A deadline is needed: within \"2s\"");
+		engine_raise(L, SIM_USAGE, "a deadline is required, such as within \"2s\"");
 	return within;
 }
 
@@ -480,7 +481,7 @@ static int condition(lua_State *L, bool always)
 	int64_t now;
 
 	if (!lua_isfunction(L, 1))
-		engine_raise(L, SIM_USAGE, "%s: a condition is a function, not a %s", what,
+		engine_raise(L, SIM_USAGE, "%s: the condition must be a function, not a %s", what,
 			     luaL_typename(L, 1));
 	if (!e->topology)
 		engine_raise(L, SIM_USAGE, "%s: there is no cluster yet", what);
@@ -501,7 +502,7 @@ static int condition(lua_State *L, bool always)
 	lua_pushvalue(L, 1);
 	lua_xmove(L, c->L, 1);
 	now = sim_host_now(e->host);
-	engine_doing(e, j->line, "waits:", what);
+	engine_doing(e, j->line, "checking", what);
 	e->view.expecting = !always;
 	return engine_wait(L, holds, c,
 			   always ? now + j->deadline_ns

@@ -75,7 +75,8 @@ struct fiber *fiber_new(lua_State *L, int args_n, const char *title)
 	*at = f;
 	f->ended = n >= FIBERS_MAX;
 	if (f->ended)
-		engine_raise(L, SIM_USAGE, "more than %d go on beside each other", FIBERS_MAX);
+		engine_raise(L, SIM_USAGE, "more than %d concurrent actors and handlers",
+			     FIBERS_MAX);
 	f->parent = e->current;
 	f->view = e->view;
 	f->view.block = 0;
@@ -156,7 +157,7 @@ static void resume(lua_State *L, struct fiber *f)
 		return;
 	}
 	if (status == LUA_YIELD)
-		failed(e, f, "what runs beside others cannot yield");
+		failed(e, f, "a concurrent actor or handler cannot yield");
 	else if (status != LUA_OK)
 		failed(e, f, engine_error_text(e, f->L));
 	fiber_stop(L, f);
@@ -261,9 +262,7 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 	struct fiber *f = e->current;
 
 	if (e->looking)
-		engine_raise(L, SIM_USAGE,
-			     "a condition is looked at while others wait: it cannot "
-			     "wait itself");
+		engine_raise(L, SIM_USAGE, "a condition of eventually or always cannot wait");
 	if (!f) {
 		/* The real host can sleep when nothing is waited for. */
 		fiber_done *look = done || sim_host_is_virtual(e->host) ? anybody : NULL;
@@ -273,10 +272,9 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 		return then(L, LUA_OK, (lua_KContext)arg);
 	}
 	if (L != f->L || !lua_isyieldable(L))
-		engine_raise(
-			L, SIM_USAGE,
-			"what runs beside others cannot wait in a coroutine of its own, nor in "
-			"a function that is called by sort or gsub");
+		engine_raise(L, SIM_USAGE,
+			     "a concurrent actor or handler cannot wait inside a coroutine or in a "
+			     "callback of sort or gsub");
 	f->done = done;
 	f->arg = arg;
 	f->deadline_ns = deadline_ns;

@@ -118,8 +118,8 @@ int sim_scenarios_find(const char *const *paths, size_t paths_n, char ***found, 
 		}
 		add_folder(&f, paths[i], 0);
 		if (f.n == before)
-			return fail(&f, paths[i],
-				    "there is no scenario in it (*.lua, *.transcript)", err);
+			return fail(&f, paths[i], "it contains no scenarios (*.lua, *.transcript)",
+				    err);
 		qsort(f.paths + before, f.n - before, sizeof(*f.paths), by_name);
 	}
 	keep_first(&f);

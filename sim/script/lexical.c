@@ -12,7 +12,7 @@
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/clauses.h"
-#include "sim/base/nearest.h"
+#include "sim/script/matcher.h"
 #include "sim/script/names.h"
 
 #define NAMES_MAX 256
@@ -240,19 +240,13 @@ static bool any_app(void *arg, const char *name)
 
 static void no_verb(struct lexer *l, int subject, const struct token *verb)
 {
-	const struct sim_verb *verbs;
-	size_t n = sim_verbs(&verbs);
 	struct sim_nearest near;
 
 	if (subject == SIM_ON_CLUSTER &&
 	    (is(verb, "app") || is(verb, "phone") || is(verb, "spawn")))
 		return;
-	sim_nearest_begin(&near, verb->text);
-	for (size_t i = 0; i < n; i++)
-		if ((int)verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
-			sim_nearest_try(&near, verbs[i].name);
-	engine_mistake(l->e, verb->line, verb->text, "there is no verb '%s'%s", verb->text,
-		       sim_nearest_says(&near));
+	engine_mistake(l->e, verb->line, verb->text, "there is no command '%s'%s", verb->text,
+		       engine_nearest_command(&near, (enum sim_subject)subject, verb->text));
 }
 
 /* The arguments that are written out, up to the first that is not: verb "x", verb("x", "y", z). */
@@ -352,7 +346,7 @@ static void check_event(struct lexer *l)
 	    (own[5] && signal_by_name(own) != SIG_NONE))
 		return;
 	engine_mistake(l->e, ahead.now.line, name, "there is no event '%s'%s", name,
-		       sim_nearest_signal(&near, name));
+		       matcher_nearest_event(&near, name));
 }
 
 static void check(struct lexer *l, bool of_table)

@@ -28,8 +28,7 @@ void live_trace_update(struct live_trace *live, struct sim_host *host)
 	while ((e = sdl_record_next(record, &live->cursor))) {
 		if (live->cursor.lost != live->lost)
 			fprintf(live->out,
-				"(%" PRIu64 " bytes are lost: more in one turn than the "
-				"record holds)\n",
+				"(%" PRIu64 " bytes lost: one step overflowed the event log)\n",
 				live->cursor.lost - live->lost);
 		live->lost = live->cursor.lost;
 		if (sdl_trace_line(live->trace, e, line, sizeof(line)) > 0)

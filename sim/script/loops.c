@@ -24,8 +24,8 @@ static bool in_open_loop(lua_State *L)
 static void give_up(lua_State *L)
 {
 	engine_raise(L, SIM_USAGE,
-		     "the scenario goes round in circles: this loop has not ended after %d steps; "
-		     "a longer one must be a for loop",
+		     "possible infinite loop: it has not ended after %d steps; use a for loop if "
+		     "you need more",
 		     STEPS_MAX);
 }
 
@@ -57,13 +57,12 @@ void loops_step(lua_State *L)
 		step_in_check(L, e);
 	else if (e->view.loop_steps > allowed + STEPS_MAX ||
 		 (e->view.loop_steps > allowed && now - e->view.loop_ns > minutes * 60000000000LL))
-		engine_raise(L, SIM_USAGE,
-			     "the scenario goes round in circles: this loop has not ended after "
-			     "%llu steps and %lld s; "
-			     "to wait with a deadline, use eventually(function() ... end, within "
-			     "\"10s\")",
-			     (unsigned long long)e->view.loop_steps,
-			     (long long)((now - e->view.loop_ns) / 1000000000));
+		engine_raise(
+			L, SIM_USAGE,
+			"possible infinite loop: it has not ended after %llu steps and %lld s; to "
+			"wait with a deadline, use eventually(function() ... end, within \"10s\")",
+			(unsigned long long)e->view.loop_steps,
+			(long long)((now - e->view.loop_ns) / 1000000000));
 }
 
 lua_Integer loops_guess(lua_State *L)

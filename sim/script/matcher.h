@@ -6,6 +6,10 @@
 #include "sim/base/nearest.h"
 #include "sim/script/wanted.h"
 
+/* The commands that errors name when there are too many choices to list. */
+#define MATCHER_LIST_EVENTS "rehome reference events"
+#define MATCHER_LIST_CODES  "rehome reference codes"
+
 /* matcher_event.c: events of phones and applications. */
 void matcher_check_event(lua_State *L, const struct wanted *w, const struct wanted_step *step);
 /* The Lua value is on top of the stack; value is its text. */
@@ -25,6 +29,7 @@ bool matcher_is_tuple(const char *value, char separator, int parts, uint64_t max
 /* Is word in a list that is separated by ", "? If not, *near (optional) has the closest one. */
 bool matcher_in_list(const char *list, const char *word, struct sim_nearest *near);
 /* Suggestions, as in nearest.h. */
+const char *matcher_nearest_event(struct sim_nearest *near, const char *word);
 const char *matcher_nearest_error(struct sim_nearest *near, const char *word);
 const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char *word);
 

@@ -147,10 +147,11 @@ void matcher_check_alarm(lua_State *L, const char *name)
 		sim_nearest_try(&near, raised[i] ? alarm_def((enum alarm_id)i)->name : NULL);
 	if (id == ALARM_IDS)
 		engine_blame(L, name, "there is no alarm '%s': a cluster's events are its alarms%s",
-			     name, sim_nearest_says(&near));
+			     name, sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
 	engine_blame(L, name, "Rehome never raises the alarm %s%s", name,
-		     id == ALARM_CallManagerFailure ? "; its peers raise SDLLinkOOS"
-						    : sim_nearest_says(&near));
+		     id == ALARM_CallManagerFailure
+			     ? "; its peers raise SDLLinkOOS"
+			     : sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
 }
 
 /* Alarms carry CTI errors and out-of-service causes as decimal numbers. */
@@ -159,7 +160,7 @@ static bool is_code(enum form form, const char *value, char *hint, size_t size)
 	const ProtobufCEnumDescriptor *causes = &out_of_service_cause__descriptor;
 	uint32_t code = 0;
 
-	snprintf(hint, size, "; it is the decimal code of %s",
+	snprintf(hint, size, "; it is the decimal code of %s; '" MATCHER_LIST_CODES "' lists them",
 		 form == ERROR ? "a CTI error" : "a cause");
 	for (size_t i = 0; form == ERROR ? cti_error_at(i, &code) == 0 : i < causes->n_values;
 	     i++) {
@@ -222,13 +223,12 @@ void matcher_check_parameter(lua_State *L, const char *alarm, const char *name, 
 {
 	const struct parameter *p = parameters;
 	struct sim_nearest near;
-	char text[300];
+	char text[sizeof(near.says)];
 
 	snprintf(text, sizeof(text), "%s, AppID, ClusterID, NodeID", raised[alarm_by_name(alarm)]);
 	if (!matcher_in_list(text, name, &near))
-		engine_blame(L, name, "alarm %s has no parameter '%s'%s%s", alarm, name,
-			     *near.best ? sim_nearest_hint(&near) : "; it has ",
-			     *near.best ? "" : text);
+		engine_blame(L, name, "alarm %s has no parameter '%s'%s", alarm, name,
+			     sim_nearest_says(&near));
 	if (strstr(value, SIM_VALUE_ANY))
 		return;
 	while (p->name && (strcmp(p->name, name) != 0 || !strstr(alarm, p->alarm)))

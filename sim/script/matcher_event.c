@@ -79,7 +79,7 @@ void matcher_check_event(lua_State *L, const struct wanted *w, const struct want
 		if (signal_def(i) && application_receives(&w->actor, i))
 			sim_nearest_try(&near, signal_def(i)->name);
 	engine_blame(L, step->name, "application %s never receives %s%s", w->actor.name, step->name,
-		     *near.best ? sim_nearest_says(&near)
+		     *near.best ? sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS)
 				: "; it has CTI events such as NewCall and CallStateChanged");
 }
 
@@ -179,7 +179,7 @@ static const char *nearest_value(const ProtobufCFieldDescriptor *f, const char *
 		sim_nearest_begin(near, value);
 		for (unsigned i = 0; i < names->n_values; i++)
 			sim_nearest_try(near, names->values[i].name);
-		return sim_nearest_says(near);
+		return sim_nearest_hint(near); /* sdl_field_accepts lists the values */
 	}
 	if (!strcmp(f->name, "cause"))
 		return matcher_nearest_cause(near, CAUSE_CALL, value);
@@ -277,9 +277,10 @@ void matcher_check_field(lua_State *L, const struct wanted *w, const struct want
 	if (!sdl_field_known(step->signal, field)) {
 		sim_nearest_begin(&near, field);
 		for (unsigned i = 0; sdl_field_at(step->signal, i); i++)
-			sim_nearest_try(&near, sdl_field_at(step->signal, i));
+			if (matcher_event_sets(step->signal, sdl_field_at(step->signal, i)))
+				sim_nearest_try(&near, sdl_field_at(step->signal, i));
 		engine_blame(L, field, "%s has no field '%s'%s", step->name, field,
-			     sim_nearest_says(&near));
+			     sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
 	}
 	f = leaf_of(step->signal, field);
 	if (!*value && f->label == PROTOBUF_C_LABEL_REQUIRED && !strchr(field, '.') &&
@@ -293,7 +294,7 @@ void matcher_check_field(lua_State *L, const struct wanted *w, const struct want
 		matcher_check_node(L, value);
 	if (!sdl_field_accepts(step->signal, field, value, why, sizeof(why)))
 		engine_blame(L, value, "%s: %s%s", step->name, why, nearest_value(f, value, &near));
-	if (is_one_of(unset_fields(step->signal), field))
+	if (!matcher_event_sets(step->signal, field))
 		engine_blame(L, field, "%s never has a value for '%s'; omit the field", step->name,
 			     field);
 	bad = bad_value(L, f, value);

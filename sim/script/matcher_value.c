@@ -5,6 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
+#include "common/base/phone_model.h"
 #include "sim/topology/nearest.h"
 #include "sim/script/names.h"
 
@@ -56,6 +57,25 @@ bool matcher_in_list(const char *list, const char *word, struct sim_nearest *nea
 	return false;
 }
 
+const char *matcher_nearest_event(struct sim_nearest *near, const char *word)
+{
+	sim_nearest_begin(near, word);
+	for (uint16_t i = 1; i < (uint16_t)SIGNAL_COUNT; i++) {
+		const struct signal_def *def = signal_def(i);
+		char name[64];
+
+		if (!def || !(matcher_receives(0, i) || matcher_receives(PHONE_SCCP, i) ||
+			      matcher_receives(PHONE_SIP, i)))
+			continue;
+		if (!strncmp(def->name, "Jtapi", 5))
+			snprintf(name, sizeof(name), "jtapi.%s", def->name + 5);
+		else
+			snprintf(name, sizeof(name), "%s", def->name);
+		sim_nearest_try(near, name);
+	}
+	return sim_nearest_listed_by(near, MATCHER_LIST_EVENTS);
+}
+
 const char *matcher_nearest_error(struct sim_nearest *near, const char *word)
 {
 	uint32_t error;
@@ -64,7 +84,7 @@ const char *matcher_nearest_error(struct sim_nearest *near, const char *word)
 			  cti_error_by_name(word, &error) == 0 ? cti_error_name(error) : word);
 	for (size_t i = 0; cti_error_at(i, &error) == 0; i++)
 		sim_nearest_try(near, cti_error_name(error));
-	return sim_nearest_says(near);
+	return sim_nearest_listed_by(near, MATCHER_LIST_CODES);
 }
 
 const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char *word)
@@ -77,5 +97,5 @@ const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char 
 	sim_nearest_begin(near, word);
 	for (size_t i = 0; (name = cause_at((enum cause_set)set, i, &value)); i++)
 		sim_nearest_try(near, name);
-	return sim_nearest_says(near);
+	return sim_nearest_listed_by(near, MATCHER_LIST_CODES);
 }

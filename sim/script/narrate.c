@@ -50,10 +50,11 @@ static int do_took(lua_State *L)
 	int64_t at, took;
 
 	if (!mark || mark->kind != OPTION_MARK || !lua_istable(L, 3))
-		engine_raise(L, SIM_USAGE,
-			     "took(\"what\", mark, event): an event is what expect gives");
+		engine_raise(
+			L, SIM_USAGE,
+			"write took(\"label\", mark, event), with an event returned by expect");
 	if (lua_gettop(L) > 3 && (!budget || budget->kind != OPTION_WITHIN))
-		engine_raise(L, SIM_USAGE, "took: its budget is written within \"3s\"");
+		engine_raise(L, SIM_USAGE, "took: write the budget as within \"3s\"");
 	lua_getfield(L, 3, "at");
 	at = lua_tointeger(L, -1);
 	took = engine_took(e, mark->ns, at);
@@ -84,7 +85,7 @@ static int do_budget(lua_State *L)
 	int64_t ns = engine_time(L, 1, "budget");
 
 	if (ns == 0)
-		engine_raise(L, SIM_USAGE, "budget: no run takes no time");
+		engine_raise(L, SIM_USAGE, "budget: the time must be greater than zero");
 	e->run->budget_ns = ns;
 	return 0;
 }
@@ -124,7 +125,7 @@ static int do_advance(lua_State *L)
 	need_host(L, e);
 	if (e->mode == ENGINE_CHECK)
 		return 0;
-	doing(L, "lets time pass:");
+	doing(L, "advancing");
 	return engine_wait(L, NULL, NULL, sim_host_now(e->host) + ns, passed);
 }
 
@@ -182,7 +183,7 @@ static int settled(lua_State *L, int status, lua_KContext ctx)
 	engine_interrupted(L);
 	if (e->until == SIM_DEADLINE && !is_quiet(q)) {
 		if (sim_host_now(e->host) >= q->end)
-			engine_raise(L, SIM_FAILED, "the cluster does not come to rest");
+			engine_raise(L, SIM_FAILED, "the cluster did not settle in time");
 		return engine_wait(L, is_quiet, q, next_look(q), settled);
 	}
 	return passed(L, status, ctx);
@@ -203,7 +204,7 @@ static int do_settle(lua_State *L)
 	now = sim_host_now(e->host);
 	q = lua_newuserdatauv(L, sizeof(*q), 0);
 	*q = (struct quiet){ .e = e, .since = now, .quiet_ns = QUIET_NS, .end = now + ns };
-	doing(L, "waits for rest:");
+	doing(L, "waiting for the cluster to settle:");
 	return engine_wait(L, is_quiet, q, next_look(q), settled);
 }
 

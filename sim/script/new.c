@@ -66,8 +66,8 @@ static void write_application(FILE *f, const struct sim_topology *t, const struc
 	if (group->nodes_n < 2)
 		return;
 	fprintf(f,
-		"\nsay \"The CallManager of %s is killed: the device goes to the next of its "
-		"group.\"\n"
+		"\n"
+		"say \"The CallManager of %s is killed, and the device fails over.\"\n"
 		"local m = mark()\n"
 		"c:kill(\"%s\", \"callmanager\")\n"
 		"expect(app, sequence {\n"
@@ -97,10 +97,11 @@ static void write_call(FILE *f, const struct cast *c)
 static void write_scenario(FILE *f, const struct sim_topology *t, const struct cast *c)
 {
 	fprintf(f,
-		"-- What is shown, and why.\n--\n"
-		"-- rehome run FILE --host=virtual --narrate; verbs are in docs/verbs.md, the rest "
-		"in "
-		"docs/scenarios.md.\n\nstrict() -- a refused action fails the scenario\n\n"
+		"-- Describe what this scenario tests.\n"
+		"--\n"
+		"-- Run it with `rehome run FILE --narrate`. See scenarios.md and verbs.md in the "
+		"manual.\n\n"
+		"strict() -- a refused action fails the scenario\n\n"
 		"local c = cluster \"%s\"\n",
 		c->topology);
 	if (c->caller && c->called)
@@ -116,9 +117,9 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 static void write_transcript(FILE *f, const struct cast *c)
 {
 	fprintf(f,
-		"# What is shown, and why. `rehome run --rewrite FILE` puts below each line what "
-		"comes "
-		"of it.\n> cluster %s\n",
+		"# Describe what this transcript tests. `rehome run --rewrite FILE` fills in the "
+		"expected output.\n"
+		"> cluster %s\n",
 		c->topology);
 	if (c->caller && c->called)
 		fprintf(f,

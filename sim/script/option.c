@@ -98,7 +98,7 @@ static int make_from(lua_State *L)
 	const struct option *mark = option_at(L, 1);
 
 	if (!mark || mark->kind != OPTION_MARK)
-		engine_raise(L, SIM_USAGE, "from: give a mark, made by mark()");
+		engine_raise(L, SIM_USAGE, "from: expected a mark returned by mark()");
 	return push_place(L, OPTION_FROM, mark->at, mark->ns);
 }
 
@@ -131,7 +131,7 @@ static int make_after(lua_State *L)
 		return push_place(L, OPTION_AFTER, mark->at, mark->ns);
 	if (!lua_istable(L, 1) || lua_rawgetp(L, 1, &place_key) != LUA_TNUMBER)
 		engine_raise(L, SIM_USAGE,
-			     "after: give an event, as expect returns it, or a mark, made by "
+			     "after: expected an event returned by expect, or a mark returned by "
 			     "mark()");
 	lua_getfield(L, 1, "at");
 	return push_place(L, OPTION_AFTER, (size_t)lua_tointeger(L, -2) + 1, lua_tointeger(L, -1));
@@ -142,7 +142,7 @@ static int make_times(lua_State *L)
 	lua_Integer n = lua_type(L, 1) == LUA_TNUMBER ? lua_tointeger(L, 1) : 0;
 
 	if (n < 1 || n > 1000000)
-		engine_raise(L, SIM_USAGE, "times: how often? 1 to 1000000");
+		engine_raise(L, SIM_USAGE, "times: the count must be 1 to 1000000");
 	push_option(L, OPTION_TIMES)->at = (size_t)n;
 	return 1;
 }
@@ -151,7 +151,7 @@ static int make_sequence(lua_State *L)
 {
 	if (!lua_istable(L, 1) || lua_rawlen(L, 1) < 1 || lua_rawlen(L, 1) > WANTED_STEPS)
 		engine_raise(L, SIM_USAGE,
-			     "sequence: a list of 1 to %d { \"Event\", field = value }",
+			     "sequence: expected a list of 1 to %d { \"Event\", field = value }",
 			     WANTED_STEPS);
 	lua_settop(L, 1);
 	for (lua_pushnil(L); lua_next(L, 1); lua_pop(L, 1))

@@ -10,8 +10,7 @@ void engine_ask(struct engine *e, const char *what)
 {
 	int64_t from_ns = sim_host_now(e->host);
 
-	sim_wrap("  next: %s. What will happen, and what will the application be told? (Enter) ",
-		 what);
+	sim_wrap("  next: %s. What will happen, and what will the application see? (Enter) ", what);
 	for (int c = getchar(); c != '\n' && c != EOF;)
 		c = getchar();
 	e->pauses = realloc(e->pauses, (e->pauses_n + 1) * sizeof(*e->pauses));

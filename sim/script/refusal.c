@@ -9,6 +9,7 @@
 #include "sim/base/nearest.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
+#include "sim/script/matcher.h"
 #include "sim/script/option.h"
 
 #define STRICT_MODE  "strict mode"
@@ -136,7 +137,7 @@ static int block_ran(lua_State *L, int status, lua_KContext ctx)
 		return lua_error(L);
 	if (e->mode == ENGINE_CHECK)
 		return 0;
-	engine_doing(e, engine_line(L), "waits for", "a refusal");
+	engine_doing(e, engine_line(L), "waiting for", "a refusal");
 	b->deadline_ns = sim_host_now(e->host) + e->run->judged[b->judged].deadline_ns;
 	sim_host_pace_begin(e->host, &b->pace);
 	e->view.expecting = true;
@@ -165,7 +166,8 @@ static void check_reason(lua_State *L, const char *reason)
 			return;
 		sim_nearest_try(&near, names[i]);
 	}
-	engine_blame(L, reason, "there is no error '%s'%s", reason, sim_nearest_says(&near));
+	engine_blame(L, reason, "there is no error '%s'%s", reason,
+		     sim_nearest_listed_by(&near, MATCHER_LIST_CODES));
 }
 
 /* expect_refused(function() ... end [, "ERROR"] [, within "2s"] [, clause "ID"]) */

@@ -34,8 +34,9 @@ static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 	}
 	e->allocated += size;
 	if (e->allocated > ALLOCATED_MAX && !e->fatal) {
-		sim_fail(&e->err, SIM_USAGE, "%s:1: not enough memory: %llu GiB in all", e->path,
-			 ALLOCATED_MAX >> 30);
+		sim_fail(&e->err, SIM_USAGE,
+			 "%s:1: not enough memory: a scenario may allocate %llu GiB in total",
+			 e->path, ALLOCATED_MAX >> 30);
 		e->fatal = true;
 	}
 	if (size > old && (e->memory + (size - old) > MEMORY_MAX || e->allocated > ALLOCATED_MAX))
@@ -56,8 +57,7 @@ static void count(lua_State *L, lua_Debug *ar)
 		lua_error(L);
 	engine_interrupted(L);
 	if (e->instructions > INSTRUCTIONS_MAX)
-		engine_raise(L, SIM_USAGE,
-			     "the scenario goes round in circles: more than %u instructions",
+		engine_raise(L, SIM_USAGE, "possible infinite loop: more than %u instructions",
 			     INSTRUCTIONS_MAX);
 }
 
@@ -68,8 +68,7 @@ void sandbox_charge(lua_State *L, double steps)
 
 	e->instructions += (uint64_t)steps;
 	if (e->instructions > INSTRUCTIONS_MAX)
-		engine_raise(L, SIM_USAGE,
-			     "the scenario goes round in circles: more than %u instructions",
+		engine_raise(L, SIM_USAGE, "possible infinite loop: more than %u instructions",
 			     INSTRUCTIONS_MAX);
 }
 
@@ -152,7 +151,8 @@ static int safe_format(lua_State *L)
 
 	for (const char *p = strchr(format, '%'); p; p = strchr(p + 1 + (p[1] == '%'), '%'))
 		if (p[1 + strspn(p + 1, "-+ #0123456789.")] == 'p')
-			return luaL_error(L, "format: %%p shows an address");
+			return luaL_error(L, "format: %%p is not allowed, because addresses are "
+					     "not deterministic");
 	lua_pushvalue(L, lua_upvalueindex(1));
 	for (int i = 1; i <= n; i++) {
 		if (lua_type(L, i) >= LUA_TTABLE)
@@ -175,8 +175,10 @@ static bool left_to_chance(lua_State *L, int key)
 
 static int refuse_key(lua_State *L)
 {
-	return luaL_error(L, "%s is not for scenarios: when it acts is left to chance",
-			  lua_tostring(L, 2));
+	return luaL_error(
+		L,
+		"%s is not allowed in scenarios, because garbage collection is not deterministic",
+		lua_tostring(L, 2));
 }
 
 /* rawset, and __newindex of metatables: they may not become weak later either. */
@@ -276,7 +278,7 @@ __attribute__((noreturn)) static void say_error(lua_State *L, int level)
 	if (lua_isstring(L, 1))
 		lua_pushvalue(L, 1);
 	else
-		lua_pushliteral(L, "an error without a text");
+		lua_pushliteral(L, "error without a message");
 	lua_concat(L, 2);
 	snprintf(e->asserted, sizeof(e->asserted), "%s", lua_tostring(L, -1));
 	/* Whoever catches a table gets it as it is. */
@@ -318,8 +320,8 @@ static int no_global(lua_State *L)
 		if (lua_type(L, -2) == LUA_TSTRING)
 			sim_nearest_try(&near, lua_tostring(L, -2));
 	engine_blame(L, name, "there is no '%s'%s", name,
-		     !strcmp(name, "sleep")   ? ": say what is waited for with expect, or settle"
-		     : !strcmp(name, "print") ? ": say does it"
+		     !strcmp(name, "sleep")   ? ": use expect, settle or advance to wait"
+		     : !strcmp(name, "print") ? ": use say"
 					      : sim_nearest_says(&near));
 }
 

@@ -38,7 +38,7 @@ int sandbox_pattern(lua_State *L)
 
 		if (n > 1000 || work > PATTERN_WORK_MAX)
 			return luaL_error(
-				L, "the pattern may take too long on a text of %d characters",
+				L, "the pattern may take too long on a string of %d characters",
 				(int)length);
 		sandbox_charge(L, work / 1000);
 	}
@@ -72,7 +72,7 @@ int sandbox_rep(lua_State *L)
 	luaL_checklstring(L, 1, &n);
 	luaL_optlstring(L, 3, "", &gap);
 	if (times > 0 && (n + gap) && (lua_Unsigned)times > TEXT_MAX / (n + gap))
-		return luaL_error(L, "rep: a text of more than %d MiB", TEXT_MAX >> 20);
+		return luaL_error(L, "rep: the string would exceed %d MiB", TEXT_MAX >> 20);
 	sandbox_charge(L, times > 0 ? (double)times / 10 : 0);
 	lua_pushvalue(L, lua_upvalueindex(1));
 	lua_insert(L, 1);
@@ -88,7 +88,7 @@ int sandbox_length(lua_State *L)
 	luaL_checktype(L, 1, LUA_TTABLE);
 	n = luaL_len(L, 1);
 	if (n > ELEMENTS_MAX)
-		return luaL_error(L, "a list of more than %d elements", ELEMENTS_MAX);
+		return luaL_error(L, "the list has more than %d elements", ELEMENTS_MAX);
 	sandbox_charge(L, (double)n);
 	lua_pushvalue(L, lua_upvalueindex(1));
 	lua_insert(L, 1);

@@ -125,7 +125,7 @@ static lua_Integer sorted_keys(lua_State *L)
 		if (rank(L, -2) == 3)
 			luaL_error(L, "keys that are tables or functions have no order");
 		if (++n > KEYS_MAX)
-			luaL_error(L, "a table of more than %d keys", KEYS_MAX);
+			luaL_error(L, "the table has more than %d keys", KEYS_MAX);
 		lua_pushvalue(L, -2);
 		lua_rawseti(L, -4, n);
 	}

@@ -100,7 +100,7 @@ static struct stream *call_stream(struct sim_saw *saw, const struct sim_event *e
 	sdl_field_text(m, "calling", calling, sizeof(calling));
 	sdl_field_text(m, "called", called, sizeof(called));
 	for (int k = 1; k == 1 || find(saw, key); k++)
-		snprintf(key, sizeof(key), "%s of %s, call %d from %s to %s", app, device, k,
+		snprintf(key, sizeof(key), "%s for %s, call %d from %s to %s", app, device, k,
 			 *calling ? calling : "?", *called ? called : "?");
 	s = stream(saw, event->to, key);
 	snprintf(s->device, sizeof(s->device), "%s", device);
@@ -119,7 +119,7 @@ static void sort(struct sim_saw *saw, const struct sim_event *event, const struc
 	sdl_field_text(m, "call_handle", call, sizeof(call));
 	sdl_field_text(m, "seq", seq, sizeof(seq));
 	if (*seq) {
-		snprintf(key, sizeof(key), "%s in answer to request %s", app, seq);
+		snprintf(key, sizeof(key), "%s in response to request %s", app, seq);
 		add(stream(saw, event->to, key), told);
 		return;
 	}
@@ -133,7 +133,7 @@ static void sort(struct sim_saw *saw, const struct sim_event *event, const struc
 		if (*saw->streams[i].call && !strcmp(saw->streams[i].device, device) &&
 		    sdl_pid_equal(saw->streams[i].app, event->to))
 			add(&saw->streams[i], told);
-	snprintf(key, sizeof(key), "%s%s%s", app, *device ? " of " : "", device);
+	snprintf(key, sizeof(key), "%s%s%s", app, *device ? " for " : "", device);
 	add(stream(saw, event->to, key), told);
 }
 
@@ -257,11 +257,10 @@ char *sim_saw_differ(struct sim_saw *virtual, struct sim_saw *real)
 			compare(virtual, real, NULL, &real->streams[i], &first);
 	if (first.stream &&
 	    asprintf(&text,
-		     "the hosts differ in what was told %s, from event %zu on\n  virtual:%s\n  "
-		     "real:   "
-		     "%s",
-		     first.stream->key, first.at + 1, first.a ? first.a->line : " nothing more",
-		     first.b ? first.b->line : " nothing more") < 0)
+		     "the backends differ in the events sent to %s, starting at event %zu\n  "
+		     "virtual:%s\n  real:   %s",
+		     first.stream->key, first.at + 1, first.a ? first.a->line : " no more events",
+		     first.b ? first.b->line : " no more events") < 0)
 		abort();
 	return text;
 }

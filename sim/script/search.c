@@ -133,7 +133,7 @@ void search_missing(const struct search *s, const char *nearest, char *buf, size
 	if (s->step == w->steps_n)
 		return;
 	if (w->times > 1)
-		n = snprintf(buf, size, "\nit came %u of %u times", s->count, w->times);
+		n = snprintf(buf, size, "\nit occurred %u of %u times", s->count, w->times);
 	if (w->steps_n == 1)
 		return;
 	wanted_print_step(w, s->step, step, sizeof(step));

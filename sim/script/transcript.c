@@ -151,7 +151,7 @@ static void check(lua_State *L, const struct sim_command *c)
 	struct sim_error err = { 0 };
 
 	if (!(c->verb->where & SIM_COMMAND) || !(c->verb->where & SIM_VIRTUAL))
-		engine_blame(L, c->verb->name, "%s is not for transcripts", c->verb->name);
+		engine_blame(L, c->verb->name, "%s cannot be used in a transcript", c->verb->name);
 	if (!e->topology)
 		engine_raise(L, SIM_USAGE,
 			     "there is no cluster yet: begin with > cluster three-nodes");
@@ -260,7 +260,7 @@ static void read_words(lua_State *L, const char *line, struct words *w)
 	}
 	shell_words_free(&words);
 	if (result < 0 || !w->n)
-		engine_raise(L, SIM_USAGE, "%s", result < 0 ? why : "> and nothing to do");
+		engine_raise(L, SIM_USAGE, "%s", result < 0 ? why : "expected a command after >");
 }
 
 /* false: it was done already, as a scenario does it. */
@@ -332,11 +332,10 @@ static void compare(lua_State *L, const char *line, const char *output)
 		size_t k = is ? line_length(want) : 0;
 
 		if (!is || !same_line(want, output))
-			engine_raise(
-				L, SIM_FAILED,
-				"something else came of it; --rewrite takes it over\nexpected: "
-				"%.*s\ncame:     %.*s",
-				(int)k, k ? want : "", (int)n, output);
+			engine_raise(L, SIM_FAILED,
+				     "the output differs; use --rewrite to accept it\nexpected: "
+				     "%.*s\nactual:   %.*s",
+				     (int)k, k ? want : "", (int)n, output);
 		want = next_nonblank_line(want);
 	}
 }

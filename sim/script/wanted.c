@@ -46,7 +46,7 @@ static void read_event(lua_State *L, struct wanted *w, const char *name)
 	if (step->signal == SIG_NONE)
 		engine_blame(L, name, "there is no event '%s'%s", name,
 			     alarm_by_name(name) != ALARM_IDS ? "; alarms are events of the cluster"
-							      : sim_nearest_signal(&near, name));
+							      : matcher_nearest_event(&near, name));
 }
 
 /* Its value is the number of a node, which a scenario writes by name. The alarms' NodeID is a name itself. */
@@ -87,7 +87,8 @@ static const char *value_of(lua_State *L, struct wanted *w, const char *field)
 		}
 		return keep(L, w, lua_tostring(L, -1));
 	default:
-		engine_raise(L, SIM_USAGE, "field %s is a %s", field, luaL_typename(L, -1));
+		engine_raise(L, SIM_USAGE, "field %s is a %s; expected a string, number or boolean",
+			     field, luaL_typename(L, -1));
 	}
 }
 
@@ -171,8 +172,7 @@ void wanted_read(lua_State *L, int n, struct wanted *w)
 	w->topology = engine_topology(e);
 	if (!actor_at(L, 1))
 		engine_raise(L, SIM_USAGE,
-			     "who? The first argument is a phone, an application or the "
-			     "cluster");
+			     "the first argument must be a phone, an application or the cluster");
 	w->actor = *actor_at(L, 1);
 	luaL_checkstack(L, 20, "expect");
 	for (int i = 2; i <= n; i++) {
@@ -190,12 +190,12 @@ void wanted_read(lua_State *L, int n, struct wanted *w)
 			lua_pop(L, 1);
 		} else {
 			engine_blame(L, lua_isnumber(L, i) ? lua_tostring(L, i) : "",
-				     "argument %d is a %s that means nothing here", i,
+				     "argument %d is a %s, which is not valid here", i,
 				     luaL_typename(L, i));
 		}
 	}
 	if (!w->steps_n)
-		engine_raise(L, SIM_USAGE, "which event?");
+		engine_raise(L, SIM_USAGE, "an event name is required");
 	for (unsigned i = 0; i < w->steps_n && w->actor.kind != ACTOR_CLUSTER; i++)
 		matcher_check_event(L, w, &w->steps[i]);
 	loops_step(L);

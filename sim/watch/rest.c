@@ -182,8 +182,9 @@ static bool calls_rest(struct sim_host *host, const struct watch *w, struct sim_
 	struct sdl_program *running = sim_host_running(host, p);
 
 	if (watch_legs(w, p->node))
-		return no(a, WATCH_REST_CALLS, "%s has %u legs, parked calls or features of calls",
-			  p->name, watch_legs(w, p->node));
+		return no(a, WATCH_REST_CALLS,
+			  "%s still has %u legs, parked calls or call features", p->name,
+			  watch_legs(w, p->node));
 	if (running && watch_call_left(running))
 		return no(a, WATCH_REST_CALLS, "%s has a %s left", p->name,
 			  watch_call_left(running));
@@ -202,8 +203,7 @@ static bool phones_rest(const struct sim_topology *t, const struct watch *w, str
 
 		if (d->kind == SIM_PHONE && !watch_phone_home(w, d))
 			return no(a, WATCH_REST_PHONES,
-				  "%s is registered at node %u, which is not the first of its "
-				  "group",
+				  "%s is registered at node %u, which is not first in its group",
 				  d->name, watch_phone_node(w, d));
 	}
 	return true;
@@ -236,12 +236,13 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 		return no(a, WATCH_REST_PLACES, "%s is registered at two CallManagers",
 			  watch_double(w));
 	if (watch_last_tick(w) && sim_host_now(host) - watch_last_tick(w) < QUIET_NS)
-		return no(a, WATCH_REST_MEDIA, "media still flow");
+		return no(a, WATCH_REST_MEDIA, "media is still flowing");
 	for (size_t i = 0; i < n; i++)
 		if ((p[i].app == SDL_APP_CTI || p[i].app == SDL_APP_PHONES) &&
 		    sim_host_running(host, &p[i]) &&
 		    watch_stream_left(sim_host_running(host, &p[i])))
-			return no(a, WATCH_REST_MEDIA, "%s still listens or sends", p[i].name);
+			return no(a, WATCH_REST_MEDIA, "%s is still sending or receiving media",
+				  p[i].name);
 	return true;
 }
 
@@ -284,7 +285,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		if (rests(host, w, &a))
 			return;
 		if (sim_host_now(host) >= deadline_ns) {
-			watch_break(w, a.rule, "at rest: %s", a.why);
+			watch_break(w, a.rule, "after recovery: %s", a.why);
 			return;
 		}
 		/* In a conference of preserved calls applications keep each other's alive. */
@@ -339,9 +340,9 @@ static void pending_of(struct sim_host *host, struct sim_program *p, FILE *out)
 
 		if (state && state->waits && !*state->waits)
 			continue;
-		fprintf(out, "%s: %s(%u) %s is %s since %lld ms; %s%s%s\n", p->name, d->type,
+		fprintf(out, "%s: %s(%u) %s has been %s since %lld ms; %s%s%s\n", p->name, d->type,
 			d->pid.inst, d->label, d->state, (long long)(d->since_ns / 1000000),
-			state && state->waits ? "waits for " : "",
+			state && state->waits ? "waiting for " : "",
 			state && state->waits ? state->waits : "", d->timers);
 	}
 	sim_door_free(&door);

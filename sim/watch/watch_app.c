@@ -152,11 +152,11 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 	if (own && i == a->requests_n)
 		return;
 	if (!watch_check(w, WATCH_ONE_ANSWER, i < a->requests_n,
-			 "%s: an answer to request %u, which was answered or never made", a->name,
-			 m->seq))
+			 "%s: response to request %u, which is not pending", a->name, m->seq))
 		return;
 	watch_check(w, WATCH_ANSWER_CODE, strcmp(cti_error_name(m->result), "UNKNOWN") != 0,
-		    "%s: request %u is answered with %x", a->name, m->seq, (unsigned)m->result);
+		    "%s: the response to request %u has undefined result %x", a->name, m->seq,
+		    (unsigned)m->result);
 	r = a->requests[i];
 	a->requests[i] = a->requests[--a->requests_n];
 	if (r.signal == SIG_ClientDeviceOpen)

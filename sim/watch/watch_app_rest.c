@@ -31,7 +31,8 @@ static bool device_rests(const struct watch *w, const struct watch_app *a,
 			 const struct app_device *d, char *why, size_t why_size)
 {
 	if (!d->device && d->open && !watch_there(w, d->name)) {
-		snprintf(why, why_size, "%s: %s is open, and was removed", a->name, d->name);
+		snprintf(why, why_size, "%s: %s is still open after it was removed", a->name,
+			 d->name);
 		return false;
 	}
 	if (d->service != IN_SERVICE) {
@@ -41,8 +42,8 @@ static bool device_rests(const struct watch *w, const struct watch_app *a,
 	}
 	if (d->device &&
 	    !watch_is_home(w, d->device, d->node, watch_registered(w, d->device, d->node))) {
-		snprintf(why, why_size, "%s: %s is at node %u, which is not its home", a->name,
-			 d->name, d->node);
+		snprintf(why, why_size, "%s: %s is at node %u, which is not first in its group",
+			 a->name, d->name, d->node);
 		return false;
 	}
 	for (size_t i = 0; i < d->lines_n; i++)
@@ -75,7 +76,7 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 		return false;
 	*rule = WATCH_REST_ANSWERS;
 	if (a->requests_n) {
-		snprintf(why, why_size, "%s: %s (%s) has no answer", a->name,
+		snprintf(why, why_size, "%s: %s (%s) has no response", a->name,
 			 signal_def(a->requests[0].signal)->name, a->requests[0].name);
 		return false;
 	}
@@ -95,15 +96,14 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 		}
 	*rule = WATCH_REST_CONTROL;
 	if (not_his(w, a)) {
-		snprintf(why, why_size, "%s: %s is open, and its user does not control it", a->name,
+		snprintf(why, why_size, "%s: %s is open, but its user does not control it", a->name,
 			 not_his(w, a)->name);
 		return false;
 	}
 	*rule = WATCH_REST_RIGHTS;
 	if (a->demoted) {
 		snprintf(why, why_size,
-			 "%s: its user may control all devices no longer, and it has not logged in "
-			 "anew",
+			 "%s: its user lost control of all devices, but it has not logged in again",
 			 a->name);
 		return false;
 	}

@@ -203,7 +203,7 @@ static void station_state(struct watch *w, struct station *s, uint8_t state)
 	for (size_t i = 0; i < c->legs_n; i++)
 		if (sdl_pid_equal(c->legs[i].device, s->pid))
 			watch_check(w, WATCH_REHOME_IDLE, c->legs[i].state == LEG_RELEASE_REQUEST,
-				    "node %u: a device leaves on %s, and has a leg in state %u",
+				    "node %u: a device leaves on %s while it has a leg in state %u",
 				    s->pid.node, signal_def(c->handling)->name, c->legs[i].state);
 }
 
@@ -281,7 +281,7 @@ static void app_lost(struct watch *w, const struct sdl_record_entry *e, struct w
 	if (s)
 		watch_check(w, WATCH_CALLS_GO_ON,
 			    s->state != CTI_STATION_OWNER_ALIVE || s->closed_ns == e->time_ns,
-			    "node %u: a call ends because a CTIManager has", e->node);
+			    "node %u: a call ended because a CTIManager failed", e->node);
 }
 
 static void routed(struct watch *w, const DaRes *m)
@@ -293,7 +293,7 @@ static void routed(struct watch *w, const DaRes *m)
 	if (l && !w->topology->partitions_n && d->kind != SIM_PHONE &&
 	    !watch_forwarded(w, d, l, "cfna", NULL, w->now_ns))
 		watch_check(w, WATCH_NOT_OPEN, m->result != DA_RESULT__DA_NONE,
-			    "%s is refused, and has a CFNA", m->digits);
+			    "a call to %s was rejected although it has a CFNA", m->digits);
 }
 
 /* It is called. */

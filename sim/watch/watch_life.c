@@ -192,8 +192,8 @@ static void came_in(struct watch *w, const struct sdl_record_entry *e)
 		return;
 	what = hash64(e->number, e->payload, e->payload_len);
 	watch_check(w, WATCH_LINK_OVER, came_in_time(k, what),
-		    "node %u application %u handles %s of node %u application %u, whose "
-		    "link is over",
+		    "node %u application %u handled %s from node %u application %u after the link "
+		    "closed",
 		    e->node, e->app, signal_def(e->number)->name, e->from.node, e->from.app);
 	if (k->up)
 		k->latest[k->next++ % LATEST] = what;
@@ -257,7 +257,8 @@ static void ends_on_timer(struct watch *w, enum watch_rule rule)
 
 	if (l->interval_ns)
 		watch_check(w, rule, l->may_end,
-			    "node %u: held dead after %lld ms of silence, the interval is %lld ms",
+			    "node %u: application declared dead after %lld ms of silence; the "
+			    "interval is %lld ms",
 			    l->running.node, (long long)(l->silence_ns / 1000000),
 			    (long long)(l->interval_ns / 1000000));
 }
@@ -270,7 +271,8 @@ static void handler_done(struct watch *w)
 
 	if (l->must_end)
 		watch_check(w, WATCH_APP_SILENT, false,
-			    "node %u: not held dead after %lld ms of silence, the interval is %lld",
+			    "node %u: application not declared dead after %lld ms of silence; the "
+			    "interval is %lld ms",
 			    l->running.node, (long long)(l->silence_ns / 1000000),
 			    (long long)(l->interval_ns / 1000000));
 	l->must_end = false;
@@ -318,7 +320,7 @@ static void ends(struct watch *w, const struct sdl_record_entry *e)
 	if (sdl_pid_equal(e->to, l->running) && l->handling == SIG_CtiHeartbeatTimer)
 		ends_on_timer(w, WATCH_APP_LIVES);
 	if (l->must_end)
-		watch_check(w, WATCH_APP_SILENT, true, "held dead");
+		watch_check(w, WATCH_APP_SILENT, true, "declared dead");
 	l->must_end = false;
 	h = hearer_of(l, e->to); /* may move the list */
 	*h = l->hearers[--l->hearers_n];

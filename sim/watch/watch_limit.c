@@ -87,7 +87,7 @@ static bool told_once(const struct counted *c)
 static void check(struct watch *w, const struct counted *c)
 {
 	watch_check(w, WATCH_ALARM_ONCE, told_once(c),
-		    "node %u: %u alarms, and the limit of devices of its %s was passed %u times",
+		    "node %u: %u alarms, but the device limit of its %s was exceeded %u times",
 		    c->of.node, c->alarms, c->of.type == CTIM_CTI_MANAGER ? "node" : "provider",
 		    c->passed);
 }
@@ -111,8 +111,7 @@ static void opens(struct watch *w, const struct sdl_record_entry *e, int64_t del
 	/* It was told in the same turn, or an earlier one. */
 	if (passes(c, delta, limit))
 		watch_check(w, WATCH_ALARM_ONCE, c->alarms >= c->passed,
-			    "node %u: a provider has passed its limit of %u devices, and there is "
-			    "no alarm",
+			    "node %u: a provider exceeded its limit of %u devices without an alarm",
 			    e->node, limit);
 	passes(counted_of(w->limits, e->to), delta,
 	       watch_parameter(w, "Maximum Devices Per Node", 800));
@@ -157,7 +156,7 @@ bool watch_alarms_rest(const struct watch *w, char *why, size_t why_size)
 
 		if (told_once(c))
 			continue;
-		snprintf(why, why_size, "node %u has raised %u alarms for %u passed limits",
+		snprintf(why, why_size, "node %u raised %u alarms for %u exceeded limits",
 			 c->of.node, c->alarms, c->passed);
 		return false;
 	}

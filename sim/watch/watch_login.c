@@ -43,13 +43,14 @@ void watch_login_taken(struct watch *w, struct watch_app *a, const ProviderEvent
 			    l->encrypted
 				    ? !l->another
 				    : watch_outside_user_group(w, l->user, SECURE_GROUP, w->now_ns),
-			    "%s got in %s", a->name,
+			    "%s logged in %s", a->name,
 			    l->encrypted ? "with another user's key"
-					 : "in the clear, and its user has to connect encrypted");
+					 : "unencrypted, but its user requires encryption");
 	watch_check(w, WATCH_LOGIN,
 		    l->right && watch_in_user_group(w, l->user, ENABLED_GROUP, w->now_ns),
-		    "%s got in %s", a->name,
-		    l->right ? "and its user is outside " ENABLED_GROUP : "with a wrong password");
+		    "%s logged in %s", a->name,
+		    l->right ? "although its user is not in " ENABLED_GROUP
+			     : "with a wrong password");
 }
 
 void watch_login_refused(struct watch *w, struct watch_app *a, const struct app_request *r,
@@ -65,7 +66,7 @@ void watch_login_refused(struct watch *w, struct watch_app *a, const struct app_
 	else if (result == CTIERR_CONNECTION_ON_INVALID_PORT)
 		due = l->user && secure(w) && !l->encrypted &&
 		      watch_in_user_group(w, l->user, SECURE_GROUP, r->asked_ns);
-	watch_check(w, WATCH_REFUSED, due, "%s is refused with %s, which it is not", a->name,
+	watch_check(w, WATCH_REFUSED, due, "%s was refused with %s, which does not apply", a->name,
 		    cti_error_name(result));
 }
 
@@ -120,7 +121,7 @@ bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum wa
 			continue;
 		*rule = WATCH_REST_ENABLED;
 		if (l->user && !watch_in_user_group_now(w, l->user, ENABLED_GROUP)) {
-			snprintf(why, why_size, "%s is in service, and its user is outside %s",
+			snprintf(why, why_size, "%s is in service, but its user is not in %s",
 				 a->name, ENABLED_GROUP);
 			return false;
 		}

@@ -97,7 +97,7 @@ static void station_says(struct watch *w, const struct sdl_record_entry *e,
 		return;
 	q = question_of(w->media, s->pid, s->asked_ci);
 	watch_check(w, WATCH_FIRST_RTP, !q->answered,
-		    "node %u: a second answer for media of call %u is taken", e->node, q->ci);
+		    "node %u: a second media response for call %u was accepted", e->node, q->ci);
 	q->answered = true;
 }
 

@@ -128,9 +128,10 @@ static enum watch_rule judge_phone(struct watch *w, const struct pair_leg *l)
 static void check(struct watch *w, enum watch_rule rule, const struct pair_leg *l, bool still)
 {
 	watch_check(w, rule, l->wrong != rule || !still,
-		    "node %u: a leg in state %d (%s%s%s%s) and its peer at node %u", l->pid.node,
-		    l->state, l->local_hold ? "holds, " : "", l->remote_hold ? "is held, " : "",
-		    l->listens ? "listens, " : "", l->sends ? "sends" : "silent", l->peer.node);
+		    "node %u: a leg in state %d (%s%s%s%s) disagrees with its peer at node %u",
+		    l->pid.node, l->state, l->local_hold ? "holds, " : "",
+		    l->remote_hold ? "is held, " : "", l->listens ? "receives, " : "",
+		    l->sends ? "sends" : "silent", l->peer.node);
 }
 
 static void look(struct watch *w)
@@ -159,15 +160,14 @@ static void look(struct watch *w)
 		check(w, WATCH_PAIRED, l, still);
 		check(w, WATCH_BOTH_HEAR, l, still);
 		if (l->phone)
-			watch_check(w, WATCH_PHONE_AGREES,
-				    l->phone_wrong == WATCH_RULES || !b ||
-					    b->phone_wrong != l->phone_wrong ||
-					    b->state != l->state,
-				    "node %u: a leg in state %d (%s%s%s%s), and its phone has it "
-				    "otherwise",
-				    l->pid.node, l->state, l->local_hold ? "holds, " : "",
-				    l->remote_hold ? "is held, " : "",
-				    l->listens ? "listens, " : "", l->sends ? "sends" : "silent");
+			watch_check(
+				w, WATCH_PHONE_AGREES,
+				l->phone_wrong == WATCH_RULES || !b ||
+					b->phone_wrong != l->phone_wrong || b->state != l->state,
+				"node %u: a leg in state %d (%s%s%s%s) disagrees with its phone",
+				l->pid.node, l->state, l->local_hold ? "holds, " : "",
+				l->remote_hold ? "is held, " : "", l->listens ? "receives, " : "",
+				l->sends ? "sends" : "silent");
 	}
 }
 

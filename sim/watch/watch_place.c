@@ -76,7 +76,7 @@ static void one_place(struct watch *w, const struct watch_station *s)
 static void of_group(struct watch *w, const struct watch_station *s)
 {
 	watch_check(w, WATCH_IS_GROUP, watch_in_group(w, s->device, s->pid.node, w->now_ns),
-		    "%s is registered at %s, which is not of its group", s->device->name,
+		    "%s is registered at %s, which is not in its group", s->device->name,
 		    w->topology->nodes[s->pid.node - 1].name);
 }
 

@@ -100,7 +100,8 @@ static void handler_is_told(struct watch *w, const struct sdl_record_entry *e)
 			*r = l->requests[--l->n];
 		} else if (e->number == SIG_DeviceOutOfService)
 			watch_check(w, WATCH_ANSWERED_OOS, !r->due,
-				    "node %u: out of service is told before request %u is answered",
+				    "node %u: out of service was reported before the response to "
+				    "request %u",
 				    e->node, r->seq);
 	}
 	sdl_fields_free(&m);

@@ -92,8 +92,8 @@ static void park_told(struct watch *w, struct watch_app *a, const LineParkStatus
 	watch_check(w, WATCH_PARK_ORDER,
 		    f->uncertain || (parks ? m->existing || !known : known != NULL),
 		    "%s: %s %s at node %u, where %s", a->name,
-		    parks ? "a call is parked at" : "no call is parked any more at", m->dn, m->node,
-		    known ? "one was" : "none was");
+		    parks ? "a call is parked at" : "a parked call left", m->dn, m->node,
+		    known ? "a call was already parked" : "no call was parked");
 	if (parks && !known) {
 		a->parked = watch_more(a->parked, a->parked_n, sizeof(*known));
 		known = &a->parked[a->parked_n++];
@@ -110,12 +110,13 @@ void watch_told_park(struct watch *w, struct watch_app *a, const LineParkStatusE
 	const struct app_filter *f = filter_of(a, (uint32_t)m->provider_id);
 
 	if (a->user)
-		watch_check(w, WATCH_PARK_RIGHT,
-			    watch_in_user_group(w, a->user, PARK_GROUP, w->now_ns),
-			    "%s is told of park number %s, and its user may not watch it", a->name,
-			    m->dn);
+		watch_check(
+			w, WATCH_PARK_RIGHT, watch_in_user_group(w, a->user, PARK_GROUP, w->now_ns),
+			"%s received an event for park number %s, which its user may not monitor",
+			a->name, m->dn);
 	watch_check(w, WATCH_ASKED, (f->asked & FILTER_PARK) != 0,
-		    "%s is told of park number %s, and has not asked", a->name, m->dn);
+		    "%s received an event for park number %s without requesting it", a->name,
+		    m->dn);
 	park_told(w, a, m);
 }
 
@@ -132,7 +133,6 @@ void watch_told_media(struct watch *w, const struct watch_app *a, const MediaEve
 		    !m->has_key ||
 			    ((asked & FILTER_KEYS) &&
 			     (!a->user || watch_in_user_group(w, a->user, KEYS_GROUP, w->now_ns))),
-		    "%s is told the key of a stream of %s, and its user may not have it, or it has "
-		    "not asked",
+		    "%s received an SRTP key for %s without permission or without requesting it",
 		    a->name, m->device);
 }

@@ -22,10 +22,10 @@ static void device_out(struct watch *w, struct watch_app *a, struct app_device *
 	watch_check(w, WATCH_OOS_CAUSE, legal_cause(cause), "%s: %s out of service with cause %d",
 		    a->name, d->name, cause);
 	watch_check(w, WATCH_OOS_ONCE, once(d->service, d->cause, cause),
-		    "%s: %s out of service %d while it is, with %d", a->name, d->name, cause,
-		    d->cause);
+		    "%s: %s out of service with cause %d, but it already was with cause %d",
+		    a->name, d->name, cause, d->cause);
 	watch_check(w, rehome ? WATCH_REHOME_IDLE : WATCH_OOS_ORDER, !c,
-		    "%s: %s out of service %d, and call %llx has not ended", a->name, d->name,
+		    "%s: %s out of service with cause %d before call %llx ended", a->name, d->name,
 		    cause, c ? (unsigned long long)c->handle : 0);
 	for (size_t i = 0; i < d->lines_n; i++)
 		watch_check(w, WATCH_OOS_ORDER, d->lines[i].service != IN_SERVICE,
@@ -37,13 +37,13 @@ static void device_out(struct watch *w, struct watch_app *a, struct app_device *
 
 static void device_in(struct watch *w, struct watch_app *a, struct app_device *d, uint32_t node)
 {
-	watch_check(w, WATCH_OOS_ONCE, d->service != IN_SERVICE, "%s: %s in service while it is",
-		    a->name, d->name);
+	watch_check(w, WATCH_OOS_ONCE, d->service != IN_SERVICE,
+		    "%s: duplicate in-service event for %s", a->name, d->name);
 	if (d->device)
 		watch_check(
 			w, WATCH_IS_GROUP,
 			watch_in_group(w, d->device, node, watch_registered(w, d->device, node)),
-			"%s: %s in service at node %u, which is not of its group", a->name, d->name,
+			"%s: %s in service at node %u, which is not in its group", a->name, d->name,
 			node);
 	d->service = IN_SERVICE;
 	d->node = node;
@@ -69,14 +69,15 @@ static void line_out(struct watch *w, struct watch_app *a, struct app_device *d,
 {
 	const struct app_call *c = watch_any_call(a, d->name, l->dn);
 
-	watch_check(w, WATCH_OOS_CAUSE, legal_cause(cause), "%s: line %s out of service with %d",
-		    a->name, l->dn, cause);
-	watch_check(w, WATCH_OOS_ONCE, once(l->service, l->cause, cause),
-		    "%s: line %s of %s out of service %d while it is, with %d", a->name, l->dn,
-		    d->name, cause, l->cause);
+	watch_check(w, WATCH_OOS_CAUSE, legal_cause(cause),
+		    "%s: line %s out of service with cause %d", a->name, l->dn, cause);
+	watch_check(
+		w, WATCH_OOS_ONCE, once(l->service, l->cause, cause),
+		"%s: line %s of %s out of service with cause %d, but it already was with cause %d",
+		a->name, l->dn, d->name, cause, l->cause);
 	watch_check(w, cause == 1002 ? WATCH_REHOME_IDLE : WATCH_OOS_ORDER, !c,
-		    "%s: line %s of %s out of service %d, and call %llx has not ended", a->name,
-		    l->dn, d->name, cause, c ? (unsigned long long)c->handle : 0);
+		    "%s: line %s of %s out of service with cause %d before call %llx ended",
+		    a->name, l->dn, d->name, cause, c ? (unsigned long long)c->handle : 0);
 	l->service = OUT_OF_SERVICE;
 	l->cause = cause;
 }
@@ -97,7 +98,8 @@ void watch_told_line(struct watch *w, struct watch_app *a, uint16_t signal, cons
 		watch_check(w, WATCH_IS_ORDER, d->service == IN_SERVICE,
 			    "%s: line %s in service before %s", a->name, l->dn, d->name);
 		watch_check(w, WATCH_OOS_ONCE, l->service != IN_SERVICE,
-			    "%s: line %s of %s in service while it is", a->name, l->dn, d->name);
+			    "%s: duplicate in-service event for line %s of %s", a->name, l->dn,
+			    d->name);
 		l->service = IN_SERVICE;
 	}
 }

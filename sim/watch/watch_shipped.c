@@ -82,7 +82,7 @@ static void answered(struct watch *w, struct watch_shipped *s, const WebdialerAn
 
 	if (m->code == WD_SUCCESS) {
 		watch_check(w, WATCH_WEB_LOGIN, u->right > 0,
-			    "%s was served, whose password is wrong: %s", m->user, m->text);
+			    "%s was served despite a wrong password: %s", m->user, m->text);
 		u->right -= u->right > 0;
 	}
 	u->asked -= u->asked > 0;
@@ -99,7 +99,7 @@ static void busy(struct watch *w, const struct watch_shipped *s)
 
 	if (s->calls && w->now_ns > s->called_ns && !w->split)
 		watch_check(w, WATCH_WEB_BUSY, s->calls <= most,
-			    "%u calls are being made at once, and %u may be", s->calls, most);
+			    "%u calls are being placed at once; the limit is %u", s->calls, most);
 }
 
 /* ---- what is shown ----------------------------------------------------------------------- */
@@ -129,7 +129,7 @@ void watch_shipped_told(struct watch *w, struct watch_app *a, uint16_t signal,
 		s->untold++;
 	else if (signal == SIG_ProviderInService)
 		watch_check(w, WATCH_TOLD, !s->untold,
-			    "%s has lost its CTIManager, and its user was not told", a->name);
+			    "%s lost its CTIManager without telling its user", a->name);
 	else if (signal == SIG_Shown)
 		shown(w, s, (const Shown *)m);
 	else if (signal == SIG_AppCommand)

@@ -102,7 +102,7 @@ void watch_sip_station(struct watch *w, const struct sdl_record_entry *e)
 		watch_check(w, WATCH_SIP_REORDER,
 			    call->state != CTI_CALL_STATE__REORDER &&
 				    call->state != CTI_CALL_STATE__BUSY,
-			    "%s: its call is kept for a tone", call->device);
+			    "%s: its call was not released for a failure tone", call->device);
 	}
 	sdl_fields_free(&m);
 }

@@ -93,9 +93,9 @@ static void compare(struct watch *w, struct watch_app *a, struct app_call *c, co
 	}
 	if (c->told < s->n)
 		watch_check(w, WATCH_SAME_STATES, s->states[c->told] == m->state,
-			    "%s: state %zu of call %llx on %s is %d, others were told %d", a->name,
-			    c->told, (unsigned long long)c->handle, c->device, (int)m->state,
-			    (int)s->states[c->told]);
+			    "%s: state %zu of call %llx on %s is %d, but other applications saw %d",
+			    a->name, c->told, (unsigned long long)c->handle, c->device,
+			    (int)m->state, (int)s->states[c->told]);
 	else
 		s->states[s->n++] = (uint8_t)m->state;
 	c->told++;
@@ -133,7 +133,7 @@ void watch_told_call(struct watch *w, struct watch_app *a, uint16_t signal, cons
 	if (!watch_check(w, WATCH_CALL_ONCE, first ? !c : c != NULL,
 			 "%s: %s for call %llx on %s, which %s", a->name, signal_def(signal)->name,
 			 (unsigned long long)m->call_handle, m->device,
-			 first ? "is there already" : "is not there"))
+			 first ? "already exists" : "does not exist"))
 		return;
 	if (first) {
 		c = begin_call(a, m, signal == SIG_NewCall);
@@ -154,7 +154,7 @@ void watch_unobserved(struct watch *w, struct watch_app *a, const CallObservatio
 	struct app_call *c = watch_call_of(a, m->call_handle);
 
 	if (watch_check(w, WATCH_CALL_ONCE, c != NULL,
-			"%s: the observation of call %llx ends, which is not there", a->name,
+			"%s: observation ended for unknown call %llx", a->name,
 			(unsigned long long)m->call_handle))
 		watch_drop_call(a, c);
 }

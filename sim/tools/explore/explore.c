@@ -33,7 +33,7 @@ static int read_seeds(struct explore *x, const char *text, struct sim_error *err
 	if (errno || end == text || *end || x->last < x->first || *text == '-')
 		return sim_fail(
 			err, SIM_USAGE,
-			"--seeds %s: write 1..1000, the smaller one first, each of 64 bits at most",
+			"--seeds %s: expected a 64-bit seed or an ascending range such as 1..1000",
 			text);
 	return 0;
 }
@@ -44,7 +44,8 @@ static int read_shard(struct explore *x, const char *text, struct sim_error *err
 	char rest;
 
 	if (sscanf(text, "%llu/%llu%c", &shard, &shards, &rest) != 2 || shard < 1 || shard > shards)
-		return sim_fail(err, SIM_USAGE, "--shard %s: write 1/4 .. 4/4", text);
+		return sim_fail(err, SIM_USAGE,
+				"--shard %s: expected I/N with I from 1 to N, such as 1/4", text);
 	x->shard = shard;
 	x->shards = shards;
 	return 0;
@@ -92,7 +93,8 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 		return -1;
 	x->jobs = jobs ? (unsigned)strtoul(jobs, NULL, 10) : 1;
 	if (x->jobs < 1 || x->jobs > EXPLORE_JOBS_MAX)
-		return sim_fail(err, SIM_USAGE, "--jobs %s: 1 to %d", jobs, EXPLORE_JOBS_MAX);
+		return sim_fail(err, SIM_USAGE, "--jobs %s: must be 1 to %d", jobs,
+				EXPLORE_JOBS_MAX);
 	x->time_ns = time ? sim_time_parse(time) : 0;
 	x->bundles = bundles ? bundles : "rehome-explore";
 	x->leaves = sim_command_value(c, "mutant") != NULL;
@@ -147,7 +149,7 @@ static bool look_after(struct explore *x, unsigned number, pid_t *pid)
 		died(x, job, status);
 		break;
 	default:
-		printf("seed %llu: its scenario is not as short as it could be: %s\n",
+		printf("seed %llu: its scenario could not be fully minimized: %s\n",
 		       (unsigned long long)atomic_load(&job->seed), explore_death(status).text);
 		atomic_store(&job->doing, EXPLORE_NOTHING);
 	}
@@ -204,15 +206,15 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	if (mutants && (x.time_ns || x.shards > 1 || sim_command_value(command, "resume")))
 		return sim_fail(
 			err, SIM_USAGE,
-			"explore: mutants are sought until they are found; --time, --shard and "
-			"--resume do not go with that");
+			"explore: --time, --shard and --resume cannot be used in a mutant search");
 	if (mutants)
 		return explore_mutants(&x, sim_command_value(command, "mutant"),
 				       sim_command_value(command, "seeds") != NULL, err);
 	x.shared = mmap(NULL, sizeof(*x.shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
 			-1, 0);
 	if (x.shared == MAP_FAILED)
-		return sim_fail(err, SIM_UNKNOWN, "no memory: %s", strerror(errno));
+		return sim_fail(err, SIM_UNKNOWN, "cannot allocate shared memory: %s",
+				strerror(errno));
 	signal(SIGINT, on_interrupt);
 	run(&x, began);
 	explore_report(&x, began, sim_command_value(command, "rows") != NULL);

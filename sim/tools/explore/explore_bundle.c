@@ -101,7 +101,7 @@ void explore_bundle(struct explore *x, struct plan *plan, const struct watch_bre
 	snprintf(path, sizeof(path), "%.900s/%llu-%s", x->bundles, (unsigned long long)plan->seed,
 		 watch_rule_def(found->rule)->name);
 	if (explore_leave(plan, found, MUTANTS_NONE, shrink, path))
-		printf("seed %llu: %zu of %zu steps are left in %s.lua\n",
+		printf("seed %llu: minimized to %zu of %zu steps in %s.lua\n",
 		       (unsigned long long)plan->seed, plan->steps_n, steps_n, path);
 	fflush(stdout);
 }

@@ -118,7 +118,8 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 	h->untold = true;
 	h->untold = !explore_leave(plan, &h->breach, mutants_only(h->id), true, path);
 	if (!h->untold)
-		printf("%s: %zu of %zu steps are left; again: rehome run --mutant %s %s.lua\n",
+		printf("%s: minimized to %zu of %zu steps; repeat with: rehome run --mutant %s "
+		       "%s.lua\n",
 		       name, plan->steps_n, steps_n, name, path);
 	fflush(stdout);
 }
@@ -318,7 +319,8 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 	int status;
 
 	if (all == MAP_FAILED)
-		return sim_fail(err, SIM_UNKNOWN, "no memory: %s", strerror(errno));
+		return sim_fail(err, SIM_UNKNOWN, "cannot allocate shared memory: %s",
+				strerror(errno));
 	if (names && mutants_by_name(names, &chosen, &unknown) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"explore: there is no mutant '%.60s'; 'rehome mutants' lists them",

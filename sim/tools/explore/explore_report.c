@@ -74,7 +74,7 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 	unsigned rows, taken;
 
 	count_rows(&s->coverage, &rows, &taken, false);
-	fprintf(stderr, "%s%llu seeds, %.1f/s, %llu failed, rules %u/%u, rows %u/%u%s",
+	fprintf(stderr, "%s%llu seeds, %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u%s",
 		isatty(2) ? "\r" : "", (unsigned long long)done, (double)done / seconds,
 		(unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
 		(unsigned)WATCH_RULES, taken, rows, isatty(2) ? "  " : "\n");
@@ -89,19 +89,19 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 
 	count_rows(&s->coverage, &all, &taken, false);
 	if (rows)
-		printf("\nrows never taken:\n");
+		printf("\ntransitions never taken:\n");
 	if (rows)
 		count_rows(&s->coverage, &all, &taken, true);
-	printf("\nrule             clause  put to the test\n");
+	printf("\ninvariant        clause  checks\n");
 	for (int i = 0; i < WATCH_RULES; i++)
 		printf("%-16s %-7s %llu\n", watch_rule_def((enum watch_rule)i)->name,
 		       watch_rule_def((enum watch_rule)i)->clause,
 		       (unsigned long long)s->coverage.reached[i]);
 	if (x->known_n)
-		printf("%zu seeds were done before, %zu of them failed\n", x->known_n,
+		printf("%zu seeds already have results, %zu of them failed\n", x->known_n,
 		       x->known_failed);
-	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed, %u of %u rows "
-	       "taken\n",
+	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed, %u of %u "
+	       "transitions taken\n",
 	       x->commit, (unsigned long long)done, seconds,
 	       (double)done / (seconds > 0 ? seconds : 1),
 	       (unsigned long long)atomic_load(&s->signals),

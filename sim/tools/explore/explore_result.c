@@ -80,8 +80,7 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE, "%s is UTF-16; save it as UTF-8", path);
 	if (!ours)
 		return sim_fail(err, SIM_USAGE,
-				"%s has something else in it than results; name another file, or "
-				"one that is not there yet",
+				"%s is not a results file; specify a results file or a new file",
 				path);
 	qsort(x->known, x->known_n, sizeof(*x->known), by_value);
 	return 0;

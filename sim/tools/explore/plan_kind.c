@@ -77,7 +77,7 @@ static const struct plan_kind kinds[] = {
 };
 /* clang-format on */
 
-_Static_assert(sizeof(kinds) / sizeof(kinds[0]) <= PLAN_KINDS_MAX, "more kinds than there is room");
+_Static_assert(sizeof(kinds) / sizeof(kinds[0]) <= PLAN_KINDS_MAX, "too many step types");
 
 size_t plan_kinds(const struct plan_kind **table)
 {

@@ -60,7 +60,7 @@ static int up(struct running *r, struct sim_error *err)
 	struct db_error why = { 0 };
 
 	if (db_memory(&r->db, &why) < 0)
-		return sim_fail(err, SIM_UNKNOWN, "the database: %s", why.text);
+		return sim_fail(err, SIM_UNKNOWN, "cannot create the database: %s", why.text);
 	db_seed(r->db, p->seed);
 	if (sim_topology_fill(p->topology, r->db, err) < 0)
 		return -1;
@@ -71,7 +71,9 @@ static int up(struct running *r, struct sim_error *err)
 	if (sim_host_up(r->host, UP_NS, err) < 0)
 		return -1;
 	if (sim_host_until(r->host, all_home, r, sim_host_now(r->host) + UP_NS) != SIM_DONE)
-		watch_break(r->watch, WATCH_UP, "not all phones are at home after 30 s");
+		watch_break(r->watch, WATCH_UP,
+			    "some phones have not registered with their primary CallManager after "
+			    "30 s");
 	return 0;
 }
 

@@ -86,7 +86,7 @@ static int add(struct recorded *r, const char *dir, const char *file, struct sim
 	s->record = sdl_record_attach(path);
 	if (!s->record)
 		return sim_fail(err, SIM_USAGE, "%s: %s", path,
-				errno == EINVAL ? "this is no record, or not all of one"
+				errno == EINVAL ? "the event log is invalid or truncated"
 						: strerror(errno));
 	r->n++;
 	s->broken = sdl_repeat_begin(s->record, &s->beginning, s->why, sizeof(s->why)) < 0;
@@ -142,8 +142,8 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 		free(files);
 	if (!result && !r->n)
 		return sim_fail(err, SIM_USAGE,
-				"%s has no records of programs (*.rec); a suite keeps those of "
-				"passed runs only with --full-bundles",
+				"%s has no event logs (*.rec); a suite keeps those of passed runs "
+				"only with --full-bundles",
 				dir);
 	return result;
 }
@@ -167,8 +167,9 @@ int recorded_open(struct recorded *r, const char *dir, struct sim_error *err)
 			continue;
 		s->program = declare(r->host, &s->beginning);
 		if (s->program == SIM_PROGRAMS_MAX)
-			return sim_fail(err, SIM_USAGE, "%s has records of more than %d programs",
-					dir, SIM_PROGRAMS_MAX);
+			return sim_fail(err, SIM_USAGE,
+					"%s has event logs of more than %d programs", dir,
+					SIM_PROGRAMS_MAX);
 		s->name = r->host->programs[s->program].name;
 	}
 	snprintf(path, sizeof(path), "%s/" HARNESS, dir);
@@ -205,8 +206,7 @@ static void make(struct recorded *r, struct recorded_start *s)
 			take_down(old);
 	s->begun = true;
 	if (kind_make(&s->kind, &config, r->cluster, s->record) < 0) {
-		snprintf(s->why, sizeof(s->why),
-			 "a program of somebody's own, which decides for itself");
+		snprintf(s->why, sizeof(s->why), "external program (c:spawn)");
 		return;
 	}
 	s->repeat = sdl_repeat_new(s->record, &s->beginning, &config, host_of(r->host)->record);

@@ -58,7 +58,7 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 	if (speed < 1 || speed > 1000 ||
 	    (r->real ? cluster < 1 || cluster > 254 : !*text_in(o, "trace_hash")))
 		return sim_fail(err, SIM_USAGE,
-				"%s/run.json tells no run, or one of an older build", dir);
+				"%s/run.json is invalid or was written by an older build", dir);
 	snprintf(r->name, sizeof(r->name), "%s", text_in(o, "scenario"));
 	snprintf(r->commit, sizeof(r->commit), "%s", text_in(o, "commit"));
 	snprintf(r->verdict, sizeof(r->verdict), "%s", text_in(o, "verdict"));
@@ -134,20 +134,20 @@ static void tell_commit(const struct replay *r)
 	if (*r->commit && strcmp(here, r->commit) != 0)
 		printf("recorded at commit %s, this is %s: %s\n", r->commit, here,
 		       r->real ? "the programs may have changed between them"
-			       : "a seed repeats its own commit only");
+			       : "a seed is reproducible only on the same commit");
 }
 
 static void tell_difference(const struct journal *j)
 {
 	if (!j->differs) {
-		puts(j->recorded ? "no signal differs that the bundle still has"
-				 : "the bundle has no record to compare with");
+		puts(j->recorded ? "the signals that remain in the bundle all match"
+				 : "the bundle has no event log to compare with");
 		return;
 	}
 	if (j->begins_later)
-		puts("the bundle has lost the first signals of its run; of those it has:");
+		puts("the first signals of the run are missing from the bundle; among the rest:");
 	printf("first difference: signal %" PRIu64 "\n  recorded: %s\n  now:      %s\n", j->differs,
-	       *j->was ? j->was : "the run was over", *j->is ? j->is : "the run is over");
+	       *j->was ? j->was : "end of run", *j->is ? j->is : "end of run");
 }
 
 /* Is it the same run? */
@@ -162,13 +162,13 @@ static bool tell(const struct replay *r)
 	if (run->verdict != SIM_PASSED)
 		printf("%s\n", run->err.text);
 	printf("verdict: %s%s%s\n", verdict_name(run->verdict),
-	       strcmp(verdict_name(run->verdict), r->verdict) ? ", recorded was " : ", as recorded",
+	       strcmp(verdict_name(run->verdict), r->verdict) ? ", recorded as " : ", as recorded",
 	       strcmp(verdict_name(run->verdict), r->verdict) ? r->verdict : "");
 	if (run->trace_hash == r->hash) {
 		printf("trace hash: %016" PRIx64 ", as recorded\n", r->hash);
 		return same;
 	}
-	printf("trace hash: %016" PRIx64 ", recorded was %016" PRIx64 "\n", run->trace_hash,
+	printf("trace hash: %016" PRIx64 ", recorded as %016" PRIx64 "\n", run->trace_hash,
 	       r->hash);
 	tell_difference(&r->journal);
 	tell_commit(r);
@@ -195,7 +195,7 @@ static int replay_real(struct replay *r, const char *dir, bool step, struct sim_
 	}
 	journal_begin(&r->journal, NULL, r->recorded.starts[0].beginning.time_ns, r->day_ns);
 	run_recorded(r, &watch);
-	printf("replay: %s, a run of the real host: %zu programs from their records, %zu fault%s\n",
+	printf("replay: %s, real-time run: %zu programs from their event logs, %zu fault%s\n",
 	       r->name, r->recorded.n, r->journal.faults_n, r->journal.faults_n == 1 ? "" : "s");
 	status = (int)tell_recorded(&r->recorded, r->day_ns, stdout);
 	if (status == SIM_FAILED)

@@ -93,7 +93,10 @@ static void where(struct step *s, const char *rest)
 static void states(struct step *s, const char *rest)
 {
 	if (!step_states(s->host, *rest ? rest : NULL, s->out))
-		fprintf(s->out, "there is no process of label, type or program '%s' now\n", rest);
+		fprintf(s->out,
+			"there is no process with label, type or program '%s' at this point; "
+			"'states' lists them\n",
+			rest);
 }
 
 /* ---- moves --------------------------------------------------------------------------- */
@@ -190,7 +193,7 @@ static void to_time(struct step *s, const char *rest)
 	int64_t at_ns = time_of(s->journal, rest);
 
 	if (at_ns < 0)
-		fprintf(s->out, "'%s' is no time here; write 1.5s or 10:00:01.500\n", rest);
+		fprintf(s->out, "'%s' is not a valid time; write 1.5s or 10:00:01.500\n", rest);
 	else
 		move(s, journal_at_time(s->journal, at_ns));
 }
@@ -218,16 +221,17 @@ static const struct {
 	void (*run)(struct step *s, const char *rest);
 	const char *help;
 } commands[] = {
-	{ "forward", forward, "[N]: on by N signals (1); an empty line does the same" },
-	{ "back", back, "[N]: back by N signals (1)" },
-	{ "fault", to_fault, "on to where the next fault is about to strike" },
-	{ "signal", to_signal, "N: to signal number N" },
-	{ "time", to_time, "T: to the last signal until 1.5s, or 10:00:01.500" },
-	{ "where", where, "the signal that was handled last, and what comes next" },
-	{ "states", states, "[LABEL|TYPE|PROGRAM]: processes with their states and timers" },
-	{ "trace", trace, "[N]: the last N lines of the trace (10)" },
-	{ "help", help, "this list" },
-	{ "quit", quit, "ends" },
+	{ "forward", forward, "[N]: go forward N signals (default 1, same as an empty line)" },
+	{ "back", back, "[N]: go back N signals (default 1)" },
+	{ "fault", to_fault, "go to just before the next fault" },
+	{ "signal", to_signal, "N: go to signal number N" },
+	{ "time", to_time, "T: go to the last signal at or before T (1.5s or 10:00:01.500)" },
+	{ "where", where, "show the last signal handled and what comes next" },
+	{ "states", states,
+	  "[LABEL|TYPE|PROGRAM]: show SDL processes with their states and timers" },
+	{ "trace", trace, "[N]: show the last N lines of the trace (default 10)" },
+	{ "help", help, "show this list" },
+	{ "quit", quit, "exit" },
 };
 #define COMMANDS (sizeof(commands) / sizeof(commands[0]))
 
@@ -255,7 +259,7 @@ static void obey(struct step *s, char *line)
 			commands[i].run(s, rest);
 			return;
 		}
-	fprintf(s->out, "there is no '%s'; 'help' lists what there is\n", line);
+	fprintf(s->out, "there is no command '%s'; 'help' lists them\n", line);
 }
 
 /* ---- a run --------------------------------------------------------------------------- */
@@ -307,14 +311,14 @@ int step_prompt(const struct journal *journal, step_run *run, void *arg, FILE *i
 
 	if (!journal->stops_n)
 		return 0;
-	fputs("Enter goes on by one signal, 'help' lists what else there is\n", out);
+	fputs("Press Enter to go forward one signal, or type 'help' for all commands.\n", out);
 	do {
 		s.at = 0;
 		s.cursor = (struct sdl_record_cursor){ 0 };
 		s.over = false;
 		run(arg, &watch);
 		if (!s.over)
-			fprintf(out, "the run is over before signal %llu: it is not repeatable\n",
+			fprintf(out, "the run ended before signal %llu: it is not reproducible\n",
 				(unsigned long long)s.goal);
 	} while (s.over && !s.quit);
 	fputc('\n', out);

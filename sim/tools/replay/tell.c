@@ -19,12 +19,11 @@
 static void put_start(struct sim_table *t, const struct recorded_start *s)
 {
 	if (*s->why)
-		sim_table_row(t, "%s\t\t\tnot repeated: %s", s->name, s->why);
+		sim_table_row(t, "%s\t\t\tnot replayed: %s", s->name, s->why);
 	else
 		sim_table_row(t, "%s\t%" PRIu64 "\t%" PRIu64 "\t%s", s->name,
 			      s->beginning.incarnation, s->signals,
-			      s->result == SDL_REPEAT_DIFFERS ? "as recorded, then not"
-							      : "as recorded");
+			      s->result == SDL_REPEAT_DIFFERS ? "differs" : "as recorded");
 }
 
 /* ---- the difference ------------------------------------------------------------------ */
@@ -33,16 +32,16 @@ static const char *what_differs(const struct sdl_record_entry *was,
 				const struct sdl_record_entry *is)
 {
 	if (!is)
-		return "it did not come";
+		return "the recorded entry did not occur";
 	if (was->kind != is->kind || was->number != is->number)
-		return "something else came";
+		return "a different entry occurred";
 	if (!sdl_pid_equal(was->to, is->to))
-		return "it is for another process";
+		return "the receiver differs";
 	if (!sdl_pid_equal(was->from, is->from))
-		return "it is from another process";
+		return "the sender differs";
 	if (was->state != is->state)
-		return "the process is in another state";
-	return "its content is another";
+		return "the process state differs";
+	return "the content differs";
 }
 
 /* Which fields say something else. */
@@ -151,9 +150,9 @@ enum sim_exit tell_recorded(const struct recorded *r, int64_t day_ns, FILE *out)
 		put_difference(r->first, day_ns, out);
 		return SIM_FAILED;
 	}
-	fprintf(out, "%" PRIu64 " signals: each as recorded, and all that it led to\n", signals);
+	fprintf(out, "%" PRIu64 " signals replayed, all as recorded\n", signals);
 	if (!left_out)
 		return SIM_PASSED;
-	fprintf(out, "%zu of %zu records could not be repeated\n", left_out, r->n);
+	fprintf(out, "%zu of %zu event logs could not be replayed\n", left_out, r->n);
 	return SIM_UNKNOWN;
 }

@@ -67,8 +67,7 @@ static int read_mutants(const struct sim_command *c, struct sim_run_options *o,
 	if (!names)
 		return 0;
 	if (o->real && !flag(c, "parity"))
-		return sim_fail(err, SIM_USAGE,
-				"run: --mutant is for the virtual host; add --host=virtual");
+		return sim_fail(err, SIM_USAGE, "run: --mutant requires --host=virtual");
 	if (mutants_by_name(names, &o->mutants, &unknown) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"run: there is no mutant '%.60s'; 'rehome mutants' lists them",
@@ -86,17 +85,18 @@ static int read_looks(const struct sim_command *c, struct sim_run_options *o, st
 	unsigned long mib = size ? strtoul(size, NULL, 10) : 0;
 
 	if (sim_command_value(c, "report") && !o->report)
-		return sim_fail(err, SIM_USAGE, "run: --report and --no-report exclude each other");
+		return sim_fail(err, SIM_USAGE,
+				"run: --report and --no-report cannot be used together");
 	if (o->real && trace)
-		return sim_fail(
-			err, SIM_USAGE,
-			"run: --trace is for the virtual host; of a real run, the bundle has "
-			"the traces, and 'rehome trace' shows them");
+		return sim_fail(err, SIM_USAGE,
+				"run: --trace requires --host=virtual; for a real-time run, see "
+				"the traces in the bundle or use 'rehome trace'");
 	if (size && (mib < 1 || mib > 1024))
-		return sim_fail(err, SIM_USAGE, "run: --record-size is 1 to 1024 (MiB)");
+		return sim_fail(err, SIM_USAGE, "run: --record-size must be 1 to 1024 (MiB)");
 	o->record_size = mib << 20;
 	if (busy && (o->real || busy_ns < 1000000 || busy_ns > 1000000000))
-		return sim_fail(err, SIM_USAGE, "run: --busy is 1ms to 1s, on the virtual host");
+		return sim_fail(err, SIM_USAGE,
+				"run: --busy must be 1ms to 1s and requires --host=virtual");
 	o->busy_ms = (int)(busy_ns / 1000000);
 	return 0;
 }
@@ -109,7 +109,7 @@ static int read_count(const struct sim_command *c, const char *name, unsigned no
 	unsigned long n = text ? strtoul(text, NULL, 10) : none;
 
 	if (text && (n < 1 || n > max))
-		return sim_fail(err, SIM_USAGE, "run: --%s is 1 to %u", name, max);
+		return sim_fail(err, SIM_USAGE, "run: --%s must be 1 to %u", name, max);
 	*value = (unsigned)n;
 	return 0;
 }
@@ -123,7 +123,9 @@ static int read_shard(const struct sim_command *c, struct series_choice *choice,
 	choice->shard = choice->shards = 1;
 	if (text && (sscanf(text, "%u/%u%c", &choice->shard, &choice->shards, &rest) != 2 ||
 		     choice->shard < 1 || choice->shard > choice->shards))
-		return sim_fail(err, SIM_USAGE, "run: --shard %.40s: write 1/4 .. 4/4", text);
+		return sim_fail(err, SIM_USAGE,
+				"run: --shard %.40s: expected I/N with I from 1 to N, such as 1/4",
+				text);
 	return 0;
 }
 
@@ -158,26 +160,29 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 		return -1;
 	s->limit_ns = limit ? sim_time_parse(limit) : 0;
 	if (limit && s->limit_ns < 1000000)
-		return sim_fail(err, SIM_USAGE, "run: --timeout %.40s: write 30s, 10m", limit);
+		return sim_fail(err, SIM_USAGE,
+				"run: --timeout %.40s: expected a time such as 30s or 10m", limit);
 	if (flag(c, "tap") && flag(c, "json"))
-		return sim_fail(err, SIM_USAGE, "run: --tap and --json exclude each other");
+		return sim_fail(err, SIM_USAGE, "run: --tap and --json cannot be used together");
 	s->form = flag(c, "tap") ? SERIES_TAP : flag(c, "json") ? SERIES_JSON : SERIES_LINES;
 	if (s->parity && (sim_command_value(c, "host") || s->keep || s->options.step))
-		return sim_fail(
-			err, SIM_USAGE,
-			"run: --parity runs on both hosts by itself: not with --host, --keep "
-			"or --step");
+		return sim_fail(err, SIM_USAGE,
+				"run: --parity runs on both backends and cannot be used with "
+				"--host, --keep or --step");
 	if (read_count(c, "jobs", 1, SERIES_JOBS_MAX, &s->jobs, err) < 0 ||
 	    read_count(c, "repeat", s->until_fail ? 0 : 1, 1000000, &s->rounds, err) < 0 ||
 	    read_count(c, "retry-unknown", 0, 100, &s->retries, err) < 0)
 		return -1;
 	if (s->options.step && (s->jobs > 1 || s->form != SERIES_LINES))
 		return sim_fail(err, SIM_USAGE,
-				"run: --step asks somebody: not with --jobs, --tap or --json");
+				"run: --step is interactive and cannot be used with --jobs, --tap "
+				"or --json");
 	if (s->keep && s->jobs > 1)
-		return sim_fail(err, SIM_USAGE, "run: --keep keeps one cluster: not with --jobs");
+		return sim_fail(err, SIM_USAGE,
+				"run: --keep keeps one cluster and cannot be used with --jobs");
 	if (s->trace && s->jobs > 1)
-		return sim_fail(err, SIM_USAGE, "run: --trace is one file: not with --jobs");
+		return sim_fail(err, SIM_USAGE,
+				"run: --trace writes one file and cannot be used with --jobs");
 	return 0;
 }
 
@@ -274,8 +279,8 @@ static int can_hold_reports(const char *folder, struct sim_error *err)
 	if (sim_output_folder(folder, err) == 0 && access(inside, W_OK | X_OK) == 0)
 		return 0;
 	return sim_fail(err, SIM_USAGE,
-			"run: no reports can be written in %s: %s; --report names another folder, "
-			"--no-report does without",
+			"run: cannot write reports in %s: %s; choose another folder with --report, "
+			"or use --no-report",
 			folder, strerror(errno));
 }
 
@@ -317,7 +322,7 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 
 	read_options(command, &s.options);
 	if (s.options.speed < 1 || s.options.speed > 1000)
-		return sim_fail(err, SIM_USAGE, "run: --speed is 1 to 1000");
+		return sim_fail(err, SIM_USAGE, "run: --speed must be 1 to 1000");
 	if (read_mutants(command, &s.options, err) < 0 || read_shard(command, &choice, err) < 0)
 		return -1;
 	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0) {

@@ -201,13 +201,14 @@ static void died(struct series *s, struct series_job *job, int status)
 	char why[300];
 
 	if (job->ended_ns)
-		snprintf(why, sizeof(why), "it did not end when it was told to, at: %.200s",
+		snprintf(why, sizeof(why),
+			 "the run did not respond to the request to stop, at: %.200s",
 			 job->page->doing);
 	else if (WIFSIGNALED(status))
 		snprintf(why, sizeof(why), "the run was killed by signal %d (%s), at: %.200s",
 			 WTERMSIG(status), strsignal(WTERMSIG(status)), job->page->doing);
 	else
-		snprintf(why, sizeof(why), "the run ended with status %d, at: %.200s",
+		snprintf(why, sizeof(why), "the run exited with status %d, at: %.200s",
 			 WEXITSTATUS(status), job->page->doing);
 	r->verdict = product && !job->ended_ns ? SIM_FAILED : SIM_UNKNOWN;
 	r->told = json_pack("{s:s, s:s, s:o, s:o}", "verdict", series_verdict(r->verdict), "class",

@@ -78,8 +78,7 @@ static int advance(struct sim_host *host, const char *time, struct sim_error *er
 		return sim_fail(err, SIM_USAGE, "advance: write a time as 500ms, 2s or 1m");
 	if (sim_host_until(host, NULL, NULL, sim_host_now(host) + ns) == SIM_BROKEN) {
 		p = sim_host_broken(host);
-		return sim_fail(err, SIM_FAILED, "%s %s, and nobody had ordered it", p->name,
-				p->end);
+		return sim_fail(err, SIM_FAILED, "%s %s (unexpected)", p->name, p->end);
 	}
 	show_time(host);
 	return 0;
@@ -92,9 +91,10 @@ static int do_verb(struct sim_host *host, struct shell_words *words, struct sim_
 	int result = sim_command_parse(&command, (int)words->n, words->word, err);
 
 	if (result == 0 && (!command.verb->run || !(command.verb->where & SIM_VIRTUAL)))
-		result = sim_fail(err, SIM_USAGE,
-				  "'%s' is not for virtual time; 'help' lists what is",
-				  command.verb->name);
+		result =
+			sim_fail(err, SIM_USAGE,
+				 "'%s' is not available in virtual time; 'help' lists the commands",
+				 command.verb->name);
 	if (result == 0) {
 		call.verb = command.verb;
 		call.subject = command.subject;
@@ -113,7 +113,8 @@ static void help(void)
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
 
-	puts("advance TIME lets time pass, quit ends. The verbs are those of rehome:");
+	puts("'advance TIME' advances the clock and 'quit' exits. These rehome commands also "
+	     "work:");
 	for (size_t i = 0; i < n; i++) {
 		char usage[300];
 
@@ -160,9 +161,9 @@ void kept_prompt(struct sim_host *host)
 	struct sim_error err;
 	int got;
 
-	printf("the cluster of the run stands still at ");
+	printf("the cluster is paused at ");
 	show_time(host);
-	puts("verbs act in it (status, kill ccm1), advance 2s lets time pass; help, quit");
+	puts("enter a command such as 'status', 'kill ccm1', 'advance 2s', 'help' or 'quit'");
 	do {
 		if (typing)
 			fputs("virtual> ", stdout);

@@ -93,7 +93,7 @@ void tap_result(const struct series_result *r)
 
 void tap_retried(const struct series_result *r)
 {
-	printf("# attempt %u is unknown and is repeated: ", r->attempt);
+	printf("# attempt %u is unknown and will be retried: ", r->attempt);
 	tap_name(r->item->path, r->seed);
 	putchar('\n');
 }

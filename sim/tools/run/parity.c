@@ -55,8 +55,7 @@ void parity_run(struct sim_run *run, const char *path, const struct sim_run_opti
 		run->verdict = o.calm ? SIM_FAILED : SIM_UNKNOWN;
 		run->blame = o.calm ? SIM_BLAME_PRODUCT : SIM_BLAME_HARNESS;
 		snprintf(run->err.text, sizeof(run->err.text), "%s: %s%s%s%s%s%s", path,
-			 o.calm ? ""
-				: "it acts while something is under way, so this may be chance: ",
+			 o.calm ? "" : "the scenario depends on timing, so this may be a race: ",
 			 difference, *virtual->bundle ? "\nboth runs are in " : "", virtual->bundle,
 			 *run->bundle ? " and " : "", run->bundle);
 		parity_repeat(run, options->mutants);

@@ -53,13 +53,12 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 	if (run->is_data)
 		return SIM_NOT_A_SCENARIO;
 	if (s->parity && (transcript || run->spawns || run->seeded))
-		return "--parity needs scenarios for both hosts: no transcripts, no seeds of their "
-		       "own, and nothing that spawns programs";
+		return "--parity cannot run transcripts, or scenarios that set a seed or use "
+		       "c:spawn";
 	if (s->options.real && transcript)
-		return "transcripts are for the virtual host; add --host=virtual";
+		return "transcripts require --host=virtual";
 	if (!s->options.real && run->spawns)
-		return "what spawns programs of this machine is for the real host; add "
-		       "--host=real --allow-spawn";
+		return "c:spawn requires --host=real --allow-spawn";
 	return NULL;
 }
 
@@ -164,7 +163,7 @@ static void tell_apart(struct series *s, char *const *paths, size_t n)
 static void nothing(const struct series_choice *choice, size_t found, struct sim_error *err)
 {
 	sim_fail(err, SIM_USAGE, "run: none of %zu scenarios %s%s%s%s%s", found,
-		 choice->names ? "is called " : "", choice->names ? choice->names : "",
+		 choice->names ? "matches " : "", choice->names ? choice->names : "",
 		 choice->names && choice->clauses ? " and " : "", choice->clauses ? "asserts " : "",
 		 choice->clauses ? choice->clauses : "");
 }

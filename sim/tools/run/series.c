@@ -88,7 +88,7 @@ static void begin(struct course *c, struct series_job *job)
 	job->result.output = NULL;
 	if (job_start(c->s, job) < 0) {
 		c->over = true;
-		c->left = "no process could be had";
+		c->left = "cannot start a worker process";
 		not_run(c, &job->result);
 		return;
 	}
@@ -157,7 +157,7 @@ static void look_at_clock(struct course *c)
 		end_all(c, SIGTERM);
 	if (s->limit_ns && now - s->began_ns >= s->limit_ns && !s->timed_out) {
 		s->timed_out = true;
-		c->left = "the time of all together was over";
+		c->left = "--timeout expired";
 		end_all(c, SIGALRM);
 	}
 	for (unsigned i = 0; i < s->jobs; i++)

@@ -57,9 +57,9 @@ static void show_counts(const struct series *s, unsigned columns, unsigned runni
 	if (s->rounds)
 		snprintf(of, sizeof(of), " of %zu", s->items_n * s->rounds);
 	snprintf(line, sizeof(line),
-		 "-- %s  %zu%s done: %u passed, %u failed, %u unknown; %u run%s", time,
+		 "-- %s  %zu%s done: %u passed, %u failed, %u unknown; %u running", time,
 		 s->results_n, of, s->count[SIM_PASSED], s->count[SIM_FAILED] + s->count[SIM_USAGE],
-		 s->count[SIM_UNKNOWN], running, running == 1 ? "s" : "");
+		 s->count[SIM_UNKNOWN], running);
 	status_line(columns, line);
 }
 
@@ -86,7 +86,7 @@ void show_status(const struct series *s, const struct series_job *jobs)
 		doing[sizeof(doing) - 1] = '\0';
 		snprintf(line, sizeof(line), "   %6.1f s  %s  %s",
 			 (double)(series_now() - job->began_ns) / 1e9, job->result.item->path,
-			 job->ended_ns ? "is being ended" : doing);
+			 job->ended_ns ? "stopping" : doing);
 		status_line(columns, line);
 		shown++;
 	}
@@ -119,11 +119,12 @@ char *show_failure(const struct series_result *r, unsigned columns)
 		abort();
 	fprintf(f, "%s\n%s", series_text(r, "why"), series_text(r, "log"));
 	if (r->verdict != SIM_USAGE) /* it is about the scenario */
-		section(f, "last records of the programs concerned:", series_text(r, "last"),
+		section(f,
+			"last event log entries of the programs involved:", series_text(r, "last"),
 			columns);
-	section(f, "how everything stood:", series_text(r, "state"), 0);
+	section(f, "cluster state:", series_text(r, "state"), 0);
 	if (*series_text(r, "crash"))
-		fprintf(f, "its last words: %s\n", series_text(r, "crash"));
+		fprintf(f, "crash output: %s\n", series_text(r, "crash"));
 	if (r->verdict == SIM_UNKNOWN && *series_text(r, "class"))
 		fprintf(f, "class: %s\n", series_text(r, "class"));
 	fclose(f);
@@ -149,9 +150,9 @@ char *show_remarks(const struct series_result *r)
 	if (!f)
 		abort();
 	if (expects_nothing(r))
-		fputs("it expects nothing: only its verbs could fail\n", f);
+		fputs("the scenario has no expectations; only its actions were checked\n", f);
 	if (*series_text(r, "unstruck"))
-		fprintf(f, "a fault never struck: %s\n", series_text(r, "unstruck"));
+		fprintf(f, "a fault was never injected: %s\n", series_text(r, "unstruck"));
 	fclose(f);
 	return text;
 }
@@ -412,7 +413,7 @@ void show_end(const struct series *s)
 			printf("%u passed, %u failed, %u unknown", s->count[SIM_PASSED],
 			       s->count[SIM_FAILED], s->count[SIM_UNKNOWN]);
 			if (s->count[SIM_USAGE])
-				printf(", %u refused", s->count[SIM_USAGE]);
+				printf(", %u invalid", s->count[SIM_USAGE]);
 			printf(" in %.1f s\n", (double)(series_now() - s->began_ns) / 1e9);
 		}
 		list_skips(s);

@@ -50,7 +50,7 @@ static void failure(FILE *f, const struct series_result *r)
 
 static void table(FILE *f, const struct series *s)
 {
-	fputs("\n| scenario | verdict | class | s | |\n|---|---|---|---:|---|\n", f);
+	fputs("\n| scenario | verdict | class | seconds | reason |\n|---|---|---|---:|---|\n", f);
 	for (size_t i = 0; i < s->results_n; i++) {
 		const struct series_result *r = &s->results[i];
 		const char *why = series_text(r, "why");
@@ -107,8 +107,8 @@ int summary_write(const struct series *s, struct sim_error *err)
 	if (sim_output_open(&out, s->summary, SIM_OUTPUT_APPEND, err) < 0)
 		return -1;
 	f = out.file;
-	fprintf(f, "## Rehome, %s host: %u passed, %u failed, %u unknown (%.1f s)\n",
-		s->options.real ? "real" : "virtual", s->count[SIM_PASSED],
+	fprintf(f, "## Rehome, %s backend: %u passed, %u failed, %u unknown (%.1f s)\n",
+		s->options.real ? "real-time" : "simulation", s->count[SIM_PASSED],
 		s->count[SIM_FAILED] + s->count[SIM_USAGE], s->count[SIM_UNKNOWN],
 		(double)(series_now() - s->began_ns) / 1e9);
 	if (bad)
@@ -120,6 +120,6 @@ int summary_write(const struct series *s, struct sim_error *err)
 			shown++;
 		}
 	if (bad > shown)
-		fprintf(f, "\n%u more are in the table alone.\n", bad - shown);
+		fprintf(f, "\n%u more are listed only in the table.\n", bad - shown);
 	return sim_output_commit(&out, err);
 }
