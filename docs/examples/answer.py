@@ -3,7 +3,7 @@
 
 usage: answer.py REHOME [--cluster NAME] DEVICE DN [CTIMANAGER...]
 
-In a scenario (c:spawn) the environment says which CTIManagers there are, and who it is.
+In a scenario (c:spawn) the CTIManagers and the login come from the environment.
 """
 import json
 import os

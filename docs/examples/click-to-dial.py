@@ -3,8 +3,8 @@
 
     click-to-dial.py ADDRESS CERTIFICATE USER PASSWORD NUMBER
 
-ADDRESS is that of WebDialer, as `rehome status` shows it; CERTIFICATE is the .pem file in the run's
-directory. The client makes itself from the description that the service gives: python3-zeep.
+ADDRESS is the WebDialer URL shown by `rehome status`. CERTIFICATE is the .pem file in the run
+directory. Requires python3-zeep, which generates the client from the service's WSDL.
 """
 import sys
 
@@ -14,18 +14,18 @@ import zeep
 address, certificate, user, password, number = sys.argv[1:]
 session = requests.Session()
 session.verify = certificate
-session.trust_env = False  # no proxy, and no other certificates
+session.trust_env = False  # ignore proxy and certificate settings in the environment
 client = zeep.Client(address + "services/WebdialerSoapService?wsdl", transport=zeep.Transport(session=session))
 webdialer = client.service
 credential = {"userID": user, "password": password}
 
 if not webdialer.isClusterUserSoap(user):
-    sys.exit(f"{user} is no user of this cluster")
+    sys.exit(f"{user} is not a user of this cluster")
 profile = webdialer.getProfileSoap(credential, user)
 if profile.responseCode != 0:
     sys.exit(f"{profile.responseCode}: {profile.description}")
 phone = profile.deviceInfoList[0]
-print(f"{user} has {phone.deviceName} with line {phone.lines[0]}, his number is {webdialer.getPrimaryLine(credential)}")
+print(f"{user} has {phone.deviceName} with line {phone.lines[0]}, primary line {webdialer.getPrimaryLine(credential)}")
 
 calls_from = {"user": user, "deviceName": phone.deviceName, "lineNumber": phone.lines[0]}
 made = webdialer.makeCallSoap(credential, number, calls_from)

@@ -1,7 +1,7 @@
 # Runs your scenarios on GitHub Actions. Save this as .github/workflows/scenarios.yml in your repository.
 # Set the repository variable REHOME_URL to the git URL of Rehome, and optionally REHOME_REF to a tag, a branch or a
 # full commit hash. Results appear on the summary page of the run; JUnit files and reports are published as an artifact.
-# Add --allow-spawn if your scenarios start your own application.
+# Add --allow-spawn if your scenarios start your own application. If they all do, remove the virtual-time step.
 name: scenarios
 on:
   push:
@@ -36,11 +36,11 @@ jobs:
           scripts/setup --build
           scripts/build
           sudo make -s install
-      - name: Virtual host
+      - name: Run in virtual time
         run: |
           rehome run --strict "$SCENARIOS" --host=virtual --shard "$SHARD" -j "$(nproc)" --timeout 10m \
             --junit junit-virtual.xml --summary "$GITHUB_STEP_SUMMARY"
-      - name: Real host
+      - name: Run in real time
         if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         run: |
           rehome run --strict "$SCENARIOS" --host=real --speed 5 --shard "$SHARD" -j 4 --timeout 15m --retry-unknown 2 \

@@ -1,7 +1,7 @@
 # Runs your scenarios on GitLab CI. Save this as .gitlab-ci.yml in your repository.
 # Set the CI/CD variable REHOME_URL to the git URL of Rehome, and optionally REHOME_REF to a tag, a branch or a full
 # commit hash. Merge requests show the JUnit results; reports are published as artifacts.
-# Add --allow-spawn if your scenarios start your own application.
+# Add --allow-spawn if your scenarios start your own application. If they all do, remove the virtual-time step.
 default:
   image: debian:12
 
@@ -25,7 +25,7 @@ scenarios:
       cd "$CI_PROJECT_DIR"
   script:
     - shard="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
-    # The real host runs even if the virtual host fails.
+    # The real-time step runs even if the virtual-time step fails.
     - |
       rehome run --strict "$SCENARIOS" --host=virtual --shard "$shard" -j "$(nproc)" --timeout 10m \
         --junit junit-virtual.xml --summary summary.md || status=$?

@@ -1,5 +1,5 @@
-/* Calls the numbers that it reads, a line each, from the port CTIP_6001: libcti in a loop of one's
- * own. usage: own_loop CLUSTER USER PASSWORD CTIMANAGER... */
+/* Uses libcti from an application's own poll loop. Reads one number per line and calls it from
+ * the port CTIP_6001. Usage: own_loop CLUSTER USER PASSWORD CTIMANAGER... */
 #include <cti.h>
 #include <poll.h>
 #include <stdio.h>
@@ -38,7 +38,7 @@ static void on_call_state_changed(struct cti *cti, const struct cti_event *e)
 	fflush(stdout);
 }
 
-/* What the loop does besides: here it reads a number. */
+/* The application's other work: read a number and call it. */
 static void on_input(struct cti *cti)
 {
 	char number[32];
@@ -71,7 +71,7 @@ int main(int argc, char **argv)
 		provider.ctimanagers[i - 4] = (uint8_t)atoi(argv[i]);
 	cti = cti_open(&app, &options, why, sizeof(why));
 	if (!cti || cti_provider_open(cti, &provider, NULL) < 0) {
-		fprintf(stderr, "%s\n", cti ? "not a provider" : why);
+		fprintf(stderr, "%s\n", cti ? "invalid provider settings" : why);
 		return 1;
 	}
 	while (cti_dispatch(cti)) {

@@ -1,5 +1,5 @@
--- An application under test in C, answer.c beside this file: it hangs, and is cut off. Built as its first
--- line says, it is found in PATH; its command line is empty, for libcti reads the environment.
+-- Tests answer.c by freezing it and cutting its connection. Build it as its first line shows, and
+-- put it in PATH. It needs no arguments, because libcti reads the environment.
 --
 -- PATH=.:$PATH rehome run spawn-c.lua --host=real --allow-spawn --speed 10 --narrate
 
@@ -8,13 +8,13 @@ local a = c:phone "SEP000000000001"
 local app = c:spawn { cmd = { "answer" }, user = "ivr", ctimanagers = { "ccm2", "ccm3" } }
 expect(app, "LineInService", { device = "CTIRP_5000" }, within "5s")
 
-say "It answers."
+say "The application answers a call."
 a:call "5000"
 expect(app, "CallStateChanged", { state = "CONNECTED" }, within "5s")
 a:hangup()
 expect(app, "CallClosed", within "5s")
 
-say "It hangs: after two heartbeat intervals its CTIManager holds it failed."
+say "It hangs: after two heartbeat intervals its CTIManager declares it dead."
 c:freeze "app:answer"
 expect(c, "CtiProviderCloseHeartbeatTimeout", { NodeID = "ccm2" }, within "70s")
 c:thaw "app:answer"
@@ -23,7 +23,7 @@ expect(app, sequence {
 	{ "LineInService", device = "CTIRP_5000" },
 }, within "10s")
 
-say "It is cut off from the CTIManager that it has now, and goes back to the first one."
+say "It is cut off from its current CTIManager and returns to the primary."
 c:cut("app:answer", "ccm3")
 expect(app, sequence {
 	{ "ProviderOutOfService" },

@@ -1,5 +1,4 @@
--- An application under test in Python, answer.py beside this file: its CTIManager dies under it, and
--- then it dies itself.
+-- Tests answer.py by killing first its CTIManager and then the application itself.
 --
 -- rehome run spawn-python.lua --host=real --allow-spawn --narrate
 
@@ -13,13 +12,13 @@ local app = c:spawn {
 }
 expect(app, "LineInService", { device = "CTIP_6001" }, within "5s")
 
-say "It answers."
+say "The application answers a call."
 a:call "6001"
 expect(app, "CallStateChanged", { state = "CONNECTED" }, within "5s")
 a:hangup()
 expect(app, "CallClosed", within "5s")
 
-say "Its CTIManager is killed: it goes to the next one of its list, and answers there."
+say "Its CTIManager is killed: it fails over to the backup and answers another call."
 c:kill "ccm1:ctimanager"
 expect(app, sequence {
 	{ "DeviceOutOfService", device = "CTIP_6001", cause = "CTIMANAGER_FAILURE" },
@@ -32,7 +31,7 @@ expect(app, "CallStateChanged", { state = "CONNECTED" }, within "5s")
 a:hangup()
 expect(app, "CallClosed", within "5s")
 
-say "It is killed itself, with the bridge that it has started, and started again."
+say "The application and its bridge are killed and restarted."
 c:kill "app:answer"
 expect(c, "CtiProviderClosed", { NodeID = "ccm2" }, within "5s")
 c:start "app:answer"
