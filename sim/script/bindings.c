@@ -12,7 +12,8 @@
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/base/blank.h"
-#include "sim/topology/nearest.h"
+#include "sim/base/spelling.h"
+#include "sim/verb/device_number.h"
 #include "sim/verb/supervisor.h"
 #include "sim/base/wrap.h"
 #include "sim/script/fiber.h"
@@ -132,15 +133,11 @@ static unsigned option_of(lua_State *L, const struct sim_verb *verb, const char 
 
 	sim_nearest_begin(&near, key);
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
-		char name[SIM_NAME_SIZE];
+		const char *name = verb->args[i].name;
 
-		/* A bare Lua key cannot contain a hyphen. */
-		snprintf(name, sizeof(name), "%s", verb->args[i].name);
-		for (char *hyphen = name; (hyphen = strchr(hyphen, '-'));)
-			*hyphen = '_';
-		if (!strcmp(key, name) || !strcmp(key, verb->args[i].name))
+		if (sim_spelling_equal(key, name))
 			return i;
-		sim_nearest_try(&near, name);
+		sim_nearest_try(&near, sim_underscored(name).text);
 	}
 	engine_blame(L, key, "%s has no option '%s'%s", verb->name, key, sim_nearest_says(&near));
 }
@@ -310,18 +307,26 @@ static void no_verb(lua_State *L, const struct actor *a, const char *key)
 
 /* ---- c:phone; c:app and c:spawn are in application.c ---------------------------------- */
 
-static int new_phone(lua_State *L)
+const char *engine_phone(lua_State *L, const char *name)
 {
 	struct engine *e = engine_of(L);
-	const char *name = luaL_checkstring(L, 2);
-	const struct sim_device *d = sim_topology_device(engine_topology(e), name);
-	struct sim_nearest near;
+	const struct sim_topology *t = engine_topology(e);
+	const struct sim_device *d;
+	struct sim_error err = { 0 };
 
-	if (!d || d->kind != SIM_PHONE)
-		engine_blame(L, name, "there is no phone '%s' in %s%s", name,
-			     engine_topology(e)->name,
-			     sim_nearest_device(&near, engine_topology(e), name));
-	engine_push_actor(L, ACTOR_PHONE, name);
+	if (sim_phone_resolve(t, e->db, &name, &err) < 0)
+		engine_raise_error(L, &err);
+	d = sim_topology_device(t, name);
+	if (!d || d->kind != SIM_PHONE) {
+		sim_phone_unknown(t, name, &err);
+		engine_raise_error(L, &err);
+	}
+	return name;
+}
+
+static int new_phone(lua_State *L)
+{
+	engine_push_actor(L, ACTOR_PHONE, engine_phone(L, luaL_checkstring(L, 2)));
 	return 1;
 }
 

@@ -165,6 +165,8 @@ lua_State *sandbox_state(struct engine *e);
 int sandbox_next(lua_State *L);	    /* next() by sorted keys */
 void actors_open(struct engine *e); /* actors.c */
 void bindings_open(struct engine *e);
+/* The name of the phone with that name or directory number; raises an input error if there is none. */
+const char *engine_phone(lua_State *L, const char *name);
 /* The commands that a scenario can call on a subject, for an error message; see nearest.h. */
 const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject subject,
 				   const char *word); /* bindings.c */

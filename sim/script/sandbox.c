@@ -4,7 +4,7 @@
  * nothing prints an address, there is no bytecode, no finaliser and no weak table. Instructions,
  * memory and what C does for them are bounded, and no pcall swallows the end: what one call may do is
  * refused by its size, what many do is charged as if it were instructions. */
-#include "sim/base/nearest.h"
+#include "sim/script/matcher.h"
 #include "sim/script/sandbox.h"
 
 #include <lauxlib.h>
@@ -310,19 +310,29 @@ static int safe_assert(lua_State *L)
 /* There is nothing of that name. */
 static int no_global(lua_State *L)
 {
+	static const char lua_own[] =
+		"assert, error, getmetatable, ipairs, next, pairs, pcall, rawequal, rawget, "
+		"rawlen, rawset, select, setmetatable, tonumber, tostring, type, warn, xpcall";
 	const char *name = lua_type(L, 2) == LUA_TSTRING ? lua_tostring(L, 2) : "?";
+	struct sim_nearest near, functions;
 
-	struct sim_nearest near;
-
+	if (!strcmp(name, "sleep"))
+		engine_blame(L, name, "there is no 'sleep': use expect, settle or advance to wait");
+	if (!strcmp(name, "print"))
+		engine_blame(L, name, "there is no 'print': use say");
+	/* Suggest any global, but list only the functions that Rehome adds. */
 	sim_nearest_begin(&near, name);
+	sim_nearest_begin(&functions, "");
 	lua_pushglobaltable(L);
-	for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1))
-		if (lua_type(L, -2) == LUA_TSTRING)
-			sim_nearest_try(&near, lua_tostring(L, -2));
-	engine_blame(L, name, "there is no '%s'%s", name,
-		     !strcmp(name, "sleep")   ? ": use expect, settle or advance to wait"
-		     : !strcmp(name, "print") ? ": use say"
-					      : sim_nearest_says(&near));
+	for (lua_pushnil(L); lua_next(L, -2); lua_pop(L, 1)) {
+		const char *key = lua_type(L, -2) == LUA_TSTRING ? lua_tostring(L, -2) : "";
+
+		sim_nearest_try(&near, key);
+		if (lua_iscfunction(L, -1) && !matcher_in_list(lua_own, key, NULL))
+			sim_nearest_try(&functions, key);
+	}
+	engine_blame(L, name, "there is no '%s'%s%s", name, sim_nearest_says(&functions),
+		     sim_nearest_hint(&near));
 }
 
 static void wrap(lua_State *L, const char *library, const char *name, lua_CFunction f)

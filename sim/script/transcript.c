@@ -11,7 +11,6 @@
 #include "sim/base/blank.h"
 #include "sim/base/output.h"
 #include "sim/verb/command.h"
-#include "sim/topology/nearest.h"
 #include "sim/base/words.h"
 
 #define LINE_MAX_SIZE 1000
@@ -133,16 +132,17 @@ static void remember_app(struct engine *e, const struct sim_command *c)
 static void check_subject(lua_State *L, const struct sim_command *c)
 {
 	struct engine *e = engine_of(L);
-	const struct sim_device *d = sim_topology_device(e->topology, c->subject);
 	struct sim_nearest near;
 
-	if (c->verb->subject == SIM_ON_PHONE && (!d || d->kind != SIM_PHONE))
-		engine_blame(L, c->subject, "there is no phone '%s' in %s%s", c->subject,
-			     e->topology->name, sim_nearest_device(&near, e->topology, c->subject));
-	if (c->verb->subject == SIM_ON_APP && !knows_app(e, c->subject))
-		engine_blame(L, c->subject,
-			     "there is no application '%s'; 'start-app %s' starts one", c->subject,
-			     c->subject);
+	if (c->verb->subject == SIM_ON_PHONE)
+		engine_phone(L, c->subject);
+	if (c->verb->subject != SIM_ON_APP || knows_app(e, c->subject))
+		return;
+	sim_nearest_begin(&near, c->subject);
+	for (size_t i = 0; i < e->apps_n; i++)
+		sim_nearest_try(&near, e->apps[i]);
+	engine_blame(L, c->subject, "there is no application '%s'; 'start-app %s' starts one%s",
+		     c->subject, c->subject, sim_nearest_says(&near));
 }
 
 static void check(lua_State *L, const struct sim_command *c)
