@@ -14,6 +14,7 @@
 #include "sim/verb/command.h"
 #include "sim/verb/control.h"
 #include "sim/base/words.h"
+#include "sim/base/wrap.h"
 
 #define LOOK_MS 1000
 
@@ -116,13 +117,14 @@ static void help(void)
 	puts("'advance TIME' advances the clock and 'quit' exits. These rehome commands also "
 	     "work:");
 	for (size_t i = 0; i < n; i++) {
-		char usage[300];
+		char usage[300], line[310];
 
 		if (!verbs[i].run || !(verbs[i].where & SIM_VIRTUAL) ||
 		    !(verbs[i].where & SIM_COMMAND))
 			continue;
 		sim_verb_usage(&verbs[i], usage, sizeof(usage));
-		printf("  %s\n", usage);
+		snprintf(line, sizeof(line), "  %s\n", usage);
+		sim_wrap_help(line);
 	}
 }
 
