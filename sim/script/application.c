@@ -296,7 +296,7 @@ int engine_new_app(lua_State *L)
 			     spec.user, engine_topology(e)->name,
 			     sim_nearest_user(&near, engine_topology(e), spec.user));
 	add_name(L, spec.name);
-	snprintf(what, sizeof(what), "application %s starts", spec.name);
+	snprintf(what, sizeof(what), "start application %s", spec.name);
 	return start(L, &spec, 3, what);
 }
 
@@ -460,6 +460,6 @@ int engine_spawn(lua_State *L)
 	spec.command = s->command;
 	spec.environment = s->environment;
 	add_name(L, spec.name);
-	snprintf(what, sizeof(what), "%s starts: %s", spec.name, s->line);
+	snprintf(what, sizeof(what), "start %s: %s", spec.name, s->line);
 	return start(L, &spec, 2, what);
 }

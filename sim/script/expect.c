@@ -343,7 +343,7 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 	ended(L, x);
 	j = judged_of(L, x);
 	if (e->until == SIM_DONE)
-		miss(L, j, &x->search, "unexpected event: ", NULL);
+		miss(L, j, &x->search, "violated: ", NULL);
 	engine_interrupted(L);
 	need_records(L, x->wanted.from);
 	snprintf(j->seen, sizeof(j->seen), "it did not occur");

@@ -162,8 +162,10 @@ static void tell_apart(struct series *s, char *const *paths, size_t n)
 
 static void nothing(const struct series_choice *choice, size_t found, struct sim_error *err)
 {
-	sim_fail(err, SIM_USAGE, "run: none of %zu scenarios %s%s%s%s%s", found,
-		 choice->names ? "matches " : "", choice->names ? choice->names : "",
+	sim_fail(err, SIM_USAGE,
+		 "run: none of %zu scenarios %s%s%s%s%s; --list without a filter shows the "
+		 "scenarios, and 'rehome clauses' their requirements",
+		 found, choice->names ? "matches " : "", choice->names ? choice->names : "",
 		 choice->names && choice->clauses ? " and " : "", choice->clauses ? "asserts " : "",
 		 choice->clauses ? choice->clauses : "");
 }
