@@ -39,7 +39,7 @@ START_TEST(one_actor_fails_all_stop_at_once_and_the_error_names_it)
 			     "expect(a, \"StationCallState\", { state = \"Busy\" }, within \"3s\", "
 			     "clause \"CAL-01\") end,\n"
 			     "function() advance \"1h\"; error 'never here' end }",
-		      SIM_FAILED, 5, "actor caller: CAL-01: did not come");
+		      SIM_FAILED, 5, "actor caller: CAL-01: timed out waiting for");
 	scenario_ends(PHONES "parallel { function() advance \"1s\"\nlocal x = nil + 1 end }",
 		      SIM_USAGE, 4, "actor 1: attempt to perform arithmetic");
 	scenario_ends(PHONES "pcall(parallel, { function() advance \"1s\"\nerror 'no' end })",
@@ -112,10 +112,10 @@ START_TEST(an_action_runs_whenever_its_event_is_seen)
 		      "on(ivr, \"NewCall\", function()\nivr:redirect(\"CTIRP_5000\", \"1002\")\n"
 		      "expect(b, \"StationCallState\", { state = \"Busy\" }, within \"1s\")\nend)\n"
 		      "a:call \"5000\"\nadvance \"5s\"",
-		      SIM_FAILED, 8, "on NewCall: did not come");
+		      SIM_FAILED, 8, "on NewCall: timed out waiting for");
 	scenario_refused(IVR "on(ivr, \"NewCal\", function() end)", 6, "no event");
 	scenario_refused(IVR "on(ivr, \"NewCall\", function(call) ivr:answr(call.device) end)", 6,
-			 "no verb 'answr'");
+			 "no command 'answr'");
 }
 END_TEST
 
@@ -170,12 +170,12 @@ START_TEST(after_counts_from_an_event_that_was_seen_or_a_mark)
 		      "advance \"3s\"\nivr:redirect(\"CTIRP_5000\", \"1002\")\n"
 		      "expect(b, \"StationCallState\", { state = \"RingIn\" }, after(new), within "
 		      "\"2s\")",
-		      SIM_FAILED, 10, "did not come");
+		      SIM_FAILED, 10, "timed out waiting for");
 	/* What comes later than that after the mark was not meant, however late one looks. */
 	scenario_passes(IVR "local m = mark()\nadvance \"900ms\"\na:call \"5000\"\n"
 			    "expect(ivr, \"NewCall\", within \"2s\")\n"
 			    "never(ivr, \"NewCall\", after(m), within \"500ms\")");
-	scenario_refused(IVR "after(1)", 6, "give an event");
+	scenario_refused(IVR "after(1)", 6, "expected an event");
 }
 END_TEST
 
@@ -184,9 +184,9 @@ START_TEST(what_goes_on_beside_others_cannot_wait_where_lua_cannot_be_left)
 	scenario_ends(PHONES
 		      "parallel { function()\ntable.sort({ 1, 2 }, function() advance \"1s\" "
 		      "end) end }",
-		      SIM_USAGE, 4, "actor 1: what runs beside others cannot wait");
+		      SIM_USAGE, 4, "actor 1: a concurrent actor or handler cannot wait");
 	scenario_ends(PHONES "eventually(function() advance \"1s\" end, within \"2s\")", SIM_USAGE,
-		      3, "cannot wait itself");
+		      3, "eventually or always cannot wait");
 	scenario_ends(PHONES "parallel { function() coroutine.yield() end }", SIM_USAGE, 1,
 		      "cannot yield");
 }
@@ -217,11 +217,12 @@ START_TEST(what_a_scenario_asserts_itself_is_a_verdict)
 	scenario_ends(CLUSTER "advance \"1s\"\nassert(1 == 2, 'one is not two')", SIM_FAILED, 3,
 		      "one is not two");
 	scenario_ends(CLUSTER "advance \"1s\"\nerror 'wrong'", SIM_FAILED, 3, "wrong");
-	scenario_ends(CLUSTER "advance \"1s\"\nerror()", SIM_FAILED, 3, "without a text");
-	scenario_ends(CLUSTER "advance \"1s\"\nerror { 7 }", SIM_FAILED, 3, "without a text");
-	scenario_ends(CLUSTER "advance \"1s\"\nassert(false, {})", SIM_FAILED, 3, "without a text");
+	scenario_ends(CLUSTER "advance \"1s\"\nerror()", SIM_FAILED, 3, "without a message");
+	scenario_ends(CLUSTER "advance \"1s\"\nerror { 7 }", SIM_FAILED, 3, "without a message");
+	scenario_ends(CLUSTER "advance \"1s\"\nassert(false, {})", SIM_FAILED, 3,
+		      "without a message");
 	scenario_ends(CLUSTER "parallel {\nfunction() error {} end }", SIM_FAILED, 3,
-		      "without a text");
+		      "without a message");
 	scenario_passes(CLUSTER "local ok, e = pcall(error, { 7 })\nassert(e[1] == 7)");
 	scenario_ends(PHONES "a:call \"1002\"\n"
 			     "local e = expect(b, \"StationCallState\", within \"2s\")\n"

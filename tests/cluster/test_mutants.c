@@ -148,7 +148,7 @@ static void refused(char *host, char *mutant_name, const char *what)
 
 START_TEST(only_the_virtual_host_makes_mistakes_and_only_those_it_knows)
 {
-	refused("--host=real", "phone-stays", "virtual host");
+	refused("--host=real", "phone-stays", "requires --host=virtual");
 	refused("--host=virtual", "phone-stays,fly", "no mutant 'fly'");
 }
 END_TEST

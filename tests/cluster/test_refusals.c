@@ -159,7 +159,8 @@ END_TEST
 
 START_TEST(a_check_that_was_not_made_does_not_pass)
 {
-	scenario_ends(ON_RING CONNECTED "end) advance '1s'", SIM_FAILED, 2, "did not come");
+	scenario_ends(ON_RING CONNECTED "end) advance '1s'", SIM_FAILED, 2,
+		      "timed out waiting for");
 	scenario_passes(ON_RING CONNECTED "end) advance '1s' b:answer()");
 	scenario_passes(ON_RING "while true do " CONNECTED "end end) advance '1s' b:answer()");
 	scenario_ends(ON_RING CONNECTED

@@ -117,16 +117,16 @@ END_TEST
 
 START_TEST(instructions_end_and_no_pcall_swallows_it)
 {
-	scenario_refused("while true do end", 1, "circles");
-	scenario_refused("pcall(function() while true do end end)\nsay \"no\"", 1, "circles");
-	scenario_refused("while true do pcall(error) end", 1, "circles");
+	scenario_refused("while true do end", 1, "infinite loop");
+	scenario_refused("pcall(function() while true do end end)\nsay \"no\"", 1, "infinite loop");
+	scenario_refused("while true do pcall(error) end", 1, "infinite loop");
 	scenario_refused("local t = coroutine.create(function() while true do end end)\n"
 			 "coroutine.resume(t)\nsay \"no\"",
-			 1, "circles");
+			 1, "infinite loop");
 	scenario_refused(
 		"local t = setmetatable({}, { __index = function(t, k) return t[k .. 'x'] end })\n"
 		"pcall(function() return t.a end)\nwhile true do end",
-		3, "circles");
+		3, "infinite loop");
 }
 END_TEST
 
@@ -139,7 +139,7 @@ START_TEST(patterns_are_bounded)
 	scenario_refused("local n = 60\n(('a'):rep(n)):match(('a?'):rep(n) .. ('a'):rep(n))", 2,
 			 "too long");
 	scenario_refused("while true do pcall(string.find, ('a'):rep(400), '.-.-b') end", 1,
-			 "circles");
+			 "infinite loop");
 	scenario_passes("local s = (\"a-\"):rep(5000)\nassert(s:find('-a', 1, true) == 2)\n"
 			"assert(('CTIRP_5000'):match('(%a+)_(%d+)') == 'CTIRP')\n"
 			"assert(('a,b,c'):gsub(',', ';') == 'a;b;c')");
@@ -152,11 +152,11 @@ START_TEST(what_c_does_in_one_call_is_bounded)
 	scenario_refused(
 		"local t = setmetatable({}, { __len = function() return 1e15 // 1 | 0 end })\n"
 		"table.insert(t, 1, 5)",
-		2, "a list of more than");
-	scenario_refused("local s = ('x'):rep(1 << 40)", 1, "rep: a text of more than");
+		2, "the list has more than");
+	scenario_refused("local s = ('x'):rep(1 << 40)", 1, "rep: the string would exceed");
 	scenario_refused("local t = {}\nfor i = 1, 900000 do t[i] = i end\n"
 			 "while true do pcall(table.insert, t, 1, 0) end",
-			 3, "circles");
+			 3, "infinite loop");
 }
 END_TEST
 

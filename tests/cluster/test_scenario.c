@@ -13,9 +13,9 @@ START_TEST(what_cannot_be_is_refused_with_file_and_line_before_anything_starts)
 	scenario_refused("cluster [[ return { nodes = { \"a\" }, node = 1 } ]]", 1,
 			 "no field 'node'");
 	scenario_refused(CLUSTER "c:kill \"ccm9\"", 2, "ccm9");
-	scenario_refused(CLUSTER "c:explode \"ccm1\"", 2, "the cluster has no verb 'explode'");
+	scenario_refused(CLUSTER "c:explode \"ccm1\"", 2, "the cluster has no command 'explode'");
 	scenario_refused(CLUSTER "c:app(\"ivr\", { ctimanagers = { \"ccm1\" } }):opn()", 2,
-			 ": an application has no verb 'opn'");
+			 ": an application has no command 'opn'");
 	scenario_refused(CLUSTER "\nc:phone \"SEP9\"", 3, "no phone 'SEP9'");
 	scenario_refused(CLUSTER "c:phone \"CTIRP_5000\"", 2, "no phone");
 	scenario_refused(PHONES "a:call \"x\"", 3, "not a number to dial");
@@ -57,17 +57,20 @@ START_TEST(a_mistake_is_shown_as_a_compiler_shows_it_with_what_was_meant)
 			 "within = \"1s\")\n"
 			 "      |                                                    ^");
 	scenario_refused(PHONES "a:call 1002", 3,
-			 "near '1002'; a number behind a name needs brackets\n");
+			 "near '1002'; a numeric argument needs parentheses\n");
 	scenario_refused("local q = nil\nq.x = 1", 2, "    2 | q.x = 1\n      | ^");
 	scenario_refused("expct()", 1, "did you mean 'expect'?");
-	scenario_refused("print 'x'", 1, "there is no 'print': say does it");
+	scenario_refused("print 'x'", 1, "there is no 'print': use say");
 	scenario_refused(PHONES "a:call(\"1002\", { lin = 2 })", 3, "did you mean 'line'?");
 	scenario_refused(PHONES
 			 "local e = expect(a, \"StationCallState\", within \"1s\")\nb:call(e)",
-			 4, "an event is no argument; write which of its fields is meant");
+			 4, "an event cannot be an argument; pass one of its fields");
 	scenario_refused(PHONES "a:call(\"1002\", \"1003\")", 3, "      |                ^^^^^^");
 	scenario_refused(CLUSTER "expect(c, \"SDLLinkOOS\", { NodeId = \"ccm2\" }, within \"1s\")",
-			 2, "has no parameter 'NodeId'; did you mean 'NodeID'?");
+			 2,
+			 "has no parameter 'NodeId'; valid choices: AppID, ClusterID, LinkID, "
+			 "LocalApplicationId, LocalNodeId, NodeID, RemoteApplicationId, "
+			 "RemoteNodeID; did you mean 'NodeID'?");
 	scenario_refused(PHONES "expect(a, \"StationCallState\", within \"1s\", clause \"CMF-1\")",
 			 3, "did you mean 'CMF-01'?");
 	scenario_refused(CLUSTER "c:app(\"ivr\", { ctimanager = { \"ccm1\" } })", 2,
@@ -76,7 +79,7 @@ START_TEST(a_mistake_is_shown_as_a_compiler_shows_it_with_what_was_meant)
 			 "write with_down(...), with nothing before it\n"
 			 "    2 | c:with_down(\"ccm2\", function() end)\n"
 			 "      |   ^^^^^^^^^");
-	scenario_refused(CLUSTER "c:phone \"1002\"", 2, "that is the number of 'SEP000000000002'");
+	scenario_refused(CLUSTER "c:phone \"6001\"", 2, "CTIP_6001 is a CTI port");
 }
 END_TEST
 
@@ -121,7 +124,8 @@ START_TEST(an_expectation_that_could_never_be_met_is_refused)
 	scenario_refused(PHONES
 			 "expect(a, \"StationRegisterAck\", { node = \"ccm9\" }, within \"1s\")",
 			 3, "no node 'ccm9'");
-	scenario_refused(PHONES "expect(nil, \"StationCallState\", within \"1s\")", 3, "who?");
+	scenario_refused(PHONES "expect(nil, \"StationCallState\", within \"1s\")", 3,
+			 "the first argument must be");
 	scenario_refused(PHONES "expect(a, \"StationCallState\", times(0), within \"1s\")", 3,
 			 "times");
 	scenario_refused(CLUSTER "expect(c, \"NoSuchAlarm\", within \"1s\")", 2, "no alarm");
@@ -150,7 +154,7 @@ START_TEST(cal_01_a_call_is_told_in_order_and_a_miss_shows_what_came_instead)
 			   "within \"3s\", clause \"CAL-01\")",
 			   1);
 	ck_assert_int_eq((int)run->verdict, SIM_FAILED);
-	ck_assert_ptr_nonnull(strstr(run->err.text, ":4: CAL-01: did not come"));
+	ck_assert_ptr_nonnull(strstr(run->err.text, ":4: CAL-01: timed out waiting for"));
 	ck_assert_ptr_nonnull(strstr(run->err.text, "state=RingOut"));
 	scenario_done(run);
 }
@@ -189,7 +193,7 @@ START_TEST(of_too_much_that_came_instead_the_latest_is_shown)
 		1);
 	const char *last = strrchr(run->err.text, '\n'); /* phones came to ccm2, this one at last */
 
-	ck_assert_ptr_nonnull(strstr(run->err.text, "\nit came 6 of 99 times\nlast events:\n"));
+	ck_assert_ptr_nonnull(strstr(run->err.text, "\nit occurred 6 of 99 times\nlast events:\n"));
 	ck_assert_msg(strstr(last, "DeviceName=SEP000000000001"), "%s", run->err.text);
 	scenario_done(run);
 }
@@ -203,7 +207,7 @@ START_TEST(never_fails_when_it_comes_and_passes_when_it_does_not)
 	run = scenario_run(PHONES "a:call \"1002\"\nnever(a, \"StationCallState\", within \"2s\")",
 			   1);
 	ck_assert_int_eq((int)run->verdict, SIM_FAILED);
-	ck_assert_ptr_nonnull(strstr(run->err.text, "came"));
+	ck_assert_ptr_nonnull(strstr(run->err.text, "violated"));
 	scenario_done(run);
 }
 END_TEST

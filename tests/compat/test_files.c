@@ -77,7 +77,7 @@ START_TEST(bundles_of_both_hosts_can_be_drawn_compared_and_replayed)
 		DONE("admin --database %s/cluster.db list port", bundles[i]);
 		rehome_says("CTIP_6001");
 		ck_assert_int_le(rehome_run("replay %s", bundles[i]), 1);
-		rehome_says(i ? "5 programs from their records, 1 fault"
+		rehome_says(i ? "5 programs from their event logs, 1 fault"
 			      : "verdict: passed, as recorded");
 	}
 }

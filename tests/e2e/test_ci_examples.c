@@ -194,8 +194,8 @@ START_TEST(each_step_for_github_does_what_it_says)
 	ck_assert(in_file("w/junit-virtual.xml", "tests=\"1\" failures=\"0\" errors=\"0\""));
 	ck_assert(in_file("w/junit-virtual.xml", "name=\"s/1-basic-call.lua\""));
 	ck_assert(in_file("w/junit-real.xml", "tests=\"1\" failures=\"0\" errors=\"0\""));
-	ck_assert(in_file("w/summary.md", "virtual host: 1 passed"));
-	ck_assert(in_file("w/summary.md", "real host: 1 passed"));
+	ck_assert(in_file("w/summary.md", "simulation backend: 1 passed"));
+	ck_assert(in_file("w/summary.md", "real-time backend: 1 passed"));
 }
 END_TEST
 
@@ -210,7 +210,7 @@ START_TEST(a_failure_on_github_ends_the_step_and_is_drawn_in_the_summary)
 	ck_assert_int_eq(shell(commands[1]), 1);
 	ck_assert(in_file("w/junit-virtual.xml", "failures=\"1\""));
 	ck_assert(in_file("w/summary.md", "```mermaid\nsequenceDiagram\n"));
-	ck_assert(in_file("w/summary.md", "CMF-12: came: never alarms: SDLLinkOOS"));
+	ck_assert(in_file("w/summary.md", "CMF-12: violated: never alarms: SDLLinkOOS"));
 }
 END_TEST
 
@@ -235,7 +235,7 @@ START_TEST(each_line_for_gitlab_does_what_it_says_and_one_failure_is_the_job_s)
 	ck_assert_int_eq(shell(script), 1);
 	ck_assert(in_file("w/junit-virtual.xml", "failures=\"1\""));
 	ck_assert(in_file("w/junit-real.xml", "tests=\"1\""));
-	ck_assert(in_file("w/summary.md", "real host: "));
+	ck_assert(in_file("w/summary.md", "real-time backend: "));
 }
 END_TEST
 

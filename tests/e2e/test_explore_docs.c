@@ -151,7 +151,8 @@ START_TEST(results_that_are_resumed_do_not_hide_what_had_failed)
 	/* The second is cut short, as by a full disk, and is lived through again. */
 	ck_assert_int_eq(shell("sed -i 's/passed/failed/' r.jsonl && truncate -s -9 r.jsonl"), 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1..2 --resume r.jsonl >said 2>&1"), 1);
-	ck_assert_int_eq(shell("grep -q '^1 seeds were done before, 1 of them failed' said"), 0);
+	ck_assert_int_eq(shell("grep -q '^1 seeds already have results, 1 of them failed' said"),
+			 0);
 	ck_assert_int_eq(shell("grep -q ': 1 seeds in .* 0 failed' said"), 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1..2 --resume r.jsonl >said 2>&1"), 1);
 	ck_assert_int_eq(shell("grep -q ': 0 seeds in' said"), 0);

@@ -28,7 +28,7 @@ START_TEST(a_failed_virtual_cluster_is_kept_for_verbs_at_a_prompt)
 	ck_assert_int_eq(
 		rehome_run("run %s/wrong.lua --keep --report %s/r", rehome_place, rehome_place), 1);
 	rehome_in = NULL;
-	rehome_says("the cluster of the run stands still at 5.0");
+	rehome_says("the cluster is paused at 5.0");
 	rehome_says("ccm1:callmanager  down");
 	rehome_says("7.0");
 	rehome_says("advance: write a time as");

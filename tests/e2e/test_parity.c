@@ -32,7 +32,7 @@ START_TEST(the_first_difference_is_shown_as_it_was_on_either_host)
 				    rehome_place, rehome_place),
 			 1);
 	rehome_tells((const char *const[]){
-		"the hosts differ in what was told ivr of CTIP_6001, from event ",
+		"the backends differ in the events sent to ivr for CTIP_6001, starting at event ",
 		"  virtual:", "DeviceInService", "node=2", "  real:", "OutOfService",
 		"cause=CALLMANAGER_FAILURE", "moves-virtual-1 and ", "moves-real-1",
 		"--parity --seed 1 --mutant no-oos-before-is", NULL });
@@ -42,9 +42,9 @@ END_TEST
 START_TEST(what_runs_on_one_host_only_cannot_be_compared)
 {
 	ck_assert_int_eq(rehome_run("run docs/examples --parity --name spawn"), 2);
-	rehome_says("--parity needs scenarios for both hosts");
+	rehome_says("--parity cannot run transcripts, or scenarios that");
 	ck_assert_int_eq(rehome_run("run sim/scenarios/first.lua --parity --host=real"), 2);
-	rehome_says("runs on both hosts by itself");
+	rehome_says("runs on both backends and cannot be used with");
 }
 END_TEST
 

@@ -478,7 +478,7 @@ START_TEST(input_errors_have_a_message_and_exit_status_2)
 	ck_assert_int_eq(rehome_run("up --cluster a/b"), 2);
 	rehome_says("is not a valid cluster name");
 	ck_assert_int_eq(rehome_run("explore --seeds 1..2 --resume README.md"), 2);
-	rehome_says("something else in it than results");
+	rehome_says("is not a results file");
 	ck_assert_int_eq(rehome_run("run /no/such.lua"), 2);
 	rehome_says("No such file");
 	ck_assert_int_eq(rehome_run("frob"), 2);

@@ -117,7 +117,7 @@ START_TEST(the_first_signal_that_differs_is_shown_as_it_was_and_as_it_is)
 	ck_assert_int_eq(shell("sed -i 's/\"seed\": \"1\"/\"seed\": \"2\"/' " BUNDLE "/run.json"),
 			 0);
 	ck_assert_int_eq(replay(NULL), 1);
-	says(", recorded was ");
+	says(", recorded as ");
 	says("first difference: signal ");
 	says("\n  recorded: 0");
 	says("\n  now:      0");
@@ -128,10 +128,10 @@ START_TEST(a_run_that_is_longer_or_shorter_than_the_recorded_one_differs_at_its_
 {
 	ck_assert_int_eq(shell("echo 'advance \"20s\"' >>" BUNDLE "/scenario.lua"), 0);
 	ck_assert_int_eq(replay(NULL), 1);
-	says("recorded: the run was over");
+	says("recorded: end of run");
 	ck_assert_int_eq(shell("sed -i '/^local back/,$d' " BUNDLE "/scenario.lua"), 0);
 	ck_assert_int_eq(replay(NULL), 1);
-	says("now:      the run is over");
+	says("now:      end of run");
 }
 END_TEST
 
@@ -153,13 +153,13 @@ START_TEST(what_cannot_be_repeated_is_refused_with_exit_status_2)
 		shell("sed -i 's/\"host\": \"virtual\"/\"host\": \"real\"/' " BUNDLE "/run.json"),
 		0);
 	ck_assert_int_eq(replay(NULL), 2);
-	says("has no records of programs (*.rec)");
+	says("has no event logs (*.rec)");
 	ck_assert_int_eq(shell("echo '{' >" BUNDLE "/run.json"), 0);
 	ck_assert_int_eq(replay(NULL), 2);
 	says("run.json:");
 	ck_assert_int_eq(shell("echo '{\"host\": \"virtual\"}' >" BUNDLE "/run.json"), 0);
 	ck_assert_int_eq(replay(NULL), 2);
-	says("tells no run");
+	says("run.json is invalid");
 }
 END_TEST
 
@@ -223,7 +223,7 @@ START_TEST(states_and_timers_of_processes_are_shown_by_label_type_and_program)
 	ck_assert_ptr_nonnull(strstr(type, " in "));
 	ck_assert_ptr_nonnull(strstr(program, "CTIHandler("));
 	ck_assert_ptr_null(strstr(program, "ccm1:callmanager"));
-	says("there is no process of label, type or program 'nobody' now");
+	says("there is no process with label, type or program 'nobody' at this point");
 	ck_assert_ptr_nonnull(strstr(trace, "|SdlSig"));
 	free(label);
 	free(type);
@@ -235,10 +235,10 @@ END_TEST
 START_TEST(the_prompt_says_what_it_does_not_understand_and_what_there_is)
 {
 	ck_assert_int_eq(replay("jump\\nforward x\\nsignal 0\\ntime soon\\nhelp\\n"), 0);
-	says("there is no 'jump'; 'help' lists what there is");
+	says("there is no command 'jump'; 'help' lists them");
 	says("'x' is not a number of signals");
 	says("'0' is not a number of signals");
-	says("'soon' is no time here; write 1.5s or 10:00:01.500");
+	says("'soon' is not a valid time; write 1.5s or 10:00:01.500");
 	says("states   [LABEL|TYPE|PROGRAM]");
 }
 END_TEST

@@ -175,11 +175,11 @@ static bool is_media_created(const struct sdl_record_entry *e)
 START_TEST(a_real_run_with_kills_restarts_and_calls_is_repeated_to_its_end)
 {
 	ck_assert_msg(replay("") == 0, "%s", output);
-	says("a run of the real host: 9 programs from their records, 3 faults\n");
+	says("real-time run: 9 programs from their event logs, 3 faults\n");
 	says("\nccm1:callmanager  2 ");
 	says("\napp:ivr ");
-	says(" signals: each as recorded, and all that it led to\n");
-	ck_assert_ptr_null(strstr(output, "then not"));
+	says(" signals replayed, all as recorded\n");
+	ck_assert_ptr_null(strstr(output, "differs"));
 }
 END_TEST
 
@@ -207,7 +207,7 @@ START_TEST(a_signal_that_was_another_is_shown_as_it_was_and_as_it_comes)
 	munmap(ring, size);
 	ck_assert_int_eq(replay(""), 1);
 	says("first difference: ccm1:callmanager, start 1, after ");
-	says(": it is for another process\n");
+	says(": the receiver differs\n");
 	says("\nrecorded: ");
 	says("\nnow: ");
 	says("|CcSetupReq |");
@@ -231,7 +231,7 @@ START_TEST(a_program_that_behaves_in_another_way_is_named_with_the_signal)
 {
 	ck_assert_int_eq(replay("--mutant ignore-group-order"), 1);
 	says("first difference: ccm1:ctimanager, start 1, after ");
-	says(": it is for another process\n");
+	says(": the receiver differs\n");
 	says("|CmOpenTurnReq |");
 	says("\nphones            1 ");
 	ck_assert_int_eq(replay("--mutant nobody"), 2);
@@ -249,7 +249,7 @@ START_TEST(a_real_run_is_stepped_through_as_a_virtual_one)
 			 0);
 	killed = strstr(output, "\nnext: kill ccm1:callmanager\n");
 	ck_assert_msg(killed != NULL, "%s", output);
-	says("there is no process of label, type or program 'ccm1:callmanager' now");
+	says("there is no process with label, type or program 'ccm1:callmanager' at this point");
 	again = strstr(killed + 1, "\nnext: kill ccm1:callmanager\n");
 	ck_assert_msg(again != NULL, "%s", output);
 	ck_assert_msg(strstr(again, "CTIStationD(1,100,") != NULL, "%s", output);
@@ -269,7 +269,7 @@ START_TEST(a_record_whose_ring_was_full_is_left_out_and_named)
 	says("phones.1.rec ");
 	says("bytes were overwritten");
 	says("--record-size");
-	says("1 of 9 records could not be repeated");
+	says("1 of 9 event logs could not be replayed");
 }
 END_TEST
 
@@ -281,8 +281,8 @@ START_TEST(an_application_of_somebodys_own_is_left_out_and_the_others_are_repeat
 	first(ring, is_media_created)->kind = SDL_REC_ALARM; /* the library alone has no media */
 	munmap(ring, size);
 	ck_assert_int_eq(replay(""), 0);
-	says("not repeated: a program of somebody's own");
-	says(" signals: each as recorded");
+	says("not replayed: external program (c:spawn)");
+	says(" signals replayed, all as recorded");
 }
 END_TEST
 
@@ -290,16 +290,16 @@ START_TEST(a_damaged_bundle_is_refused_with_the_file_that_is_broken)
 {
 	ck_assert_int_eq(shell("truncate -s 3000 \"$P/b/ccm2-callmanager.1.rec\""), 0);
 	ck_assert_int_eq(replay(""), 2);
-	says("/b/ccm2-callmanager.1.rec: this is no record, or not all of one");
+	says("/b/ccm2-callmanager.1.rec: the event log is invalid or truncated");
 	ck_assert_int_eq(shell("rm \"$P/b/ccm2-callmanager.1.rec\""), 0);
 	ck_assert_int_eq(replay(""), 2);
 	says("/b/ccm2-callmanager.1.rec is missing: the bundle is damaged");
 	ck_assert_int_eq(shell("rm \"$P\"/b/*.rec \"$P\"/b/*.txt"), 0);
 	ck_assert_int_eq(replay(""), 2);
-	says("/b has no records of programs (*.rec)");
+	says("/b has no event logs (*.rec)");
 	ck_assert_int_eq(shell("sed -i '/\"cluster\"/d' \"$P/b/run.json\""), 0);
 	ck_assert_int_eq(replay(""), 2);
-	says("run.json tells no run, or one of an older build");
+	says("run.json is invalid or was written by an older build");
 }
 END_TEST
 

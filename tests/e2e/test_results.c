@@ -64,7 +64,7 @@ START_TEST(refusals_are_in_every_output_on_both_hosts)
 	ck_assert_int_eq(rehome_run("run s --strict --no-report"), 1);
 	rehome_says(line);
 	ck_assert_ptr_null(strstr(strstr(rehome_output, line) + 1, line));
-	ck_assert_ptr_null(strstr(rehome_output, "last records"));
+	ck_assert_ptr_null(strstr(rehome_output, "last event log entries"));
 	ck_assert_int_eq(rehome_run("run s --strict --host=real --tap --no-report"), 1);
 	rehome_says(line);
 	rehome_says("--seed 1 --strict");
@@ -77,7 +77,7 @@ START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 	rehome_write("s/crash.lua", CRASHES);
 	rehome_write("s/lab.lua", "return { operator = '1001' }");
 	ck_assert_int_eq(rehome_run("run s --no-report --tap --junit out/a/j.xml"), 0);
-	rehome_says("s/crash.lua # SKIP what spawns");
+	rehome_says("s/crash.lua # SKIP c:spawn requires");
 	prove_says("Result: PASS");
 	junit_has("/testsuite[@tests=3 and "
 		  "@skipped=2]/*[@name='s/lab.lua']/skipped[contains(@message, 'topology')]");

@@ -79,7 +79,7 @@ START_TEST(a_mistake_that_only_the_run_finds_is_told_without_records_of_programs
 	ck_assert_int_eq(rehome_run("run %s/runs.lua --no-report", rehome_place), 2);
 	rehome_says("runs.lua:2: ccm1:callmanager runs already");
 	rehome_says("7 of 7 programs are ready");
-	ck_assert(!rehome_said("last records"));
+	ck_assert(!rehome_said("last event log entries"));
 }
 END_TEST
 
@@ -89,13 +89,13 @@ START_TEST(a_scenario_that_expects_nothing_passes_and_it_is_said)
 	ck_assert_msg(rehome_run("run %s/nothing.lua --report %s/r", rehome_place, rehome_place) ==
 			      0,
 		      "%s", rehome_output);
-	rehome_says("verdict: passed  (it expects nothing");
+	rehome_says("verdict: passed  (the scenario has no expectations");
 	rehome_write("asserts.lua", "local c = cluster 'three-nodes'\n"
 				    "assert(seen(c, 'SDLLinkOOS') == 0)\n");
 	ck_assert_int_eq(rehome_run("run %s/asserts.lua --no-report", rehome_place), 0);
-	ck_assert_ptr_null(strstr(rehome_output, "it expects nothing"));
+	ck_assert_ptr_null(strstr(rehome_output, "the scenario has no expectations"));
 	ck_assert_int_eq(rehome_run("run sim/scenarios/first.lua --report %s/r", rehome_place), 0);
-	ck_assert_ptr_null(strstr(rehome_output, "it expects nothing"));
+	ck_assert_ptr_null(strstr(rehome_output, "the scenario has no expectations"));
 }
 END_TEST
 
@@ -118,8 +118,8 @@ START_TEST(a_fault_that_never_struck_is_told_beside_the_verdict)
 			rehome_run("run %s/waits.lua --host=%s --retry-unknown 3 --report %s/r",
 				   rehome_place, hosts[i / 2], rehome_place) == 0,
 			"%s", rehome_output);
-		rehome_says("verdict: passed  (a fault never struck: ccm3:ctimanager did not come "
-			    "to CtiDeviceOpenDeviceRes)");
+		rehome_says("verdict: passed  (a fault was never injected: ccm3:ctimanager did not "
+			    "come to CtiDeviceOpenDeviceRes)");
 	}
 	rehome_write("waits.lua",
 		     "local c = cluster 'three-nodes'\n"
@@ -132,7 +132,7 @@ START_TEST(a_fault_that_never_struck_is_told_beside_the_verdict)
 					    "--report %s/r",
 					    hosts[i], rehome_place),
 				 0);
-		ck_assert_ptr_null(strstr(rehome_output, "never struck"));
+		ck_assert_ptr_null(strstr(rehome_output, "was never injected"));
 	}
 }
 END_TEST
@@ -181,7 +181,7 @@ START_TEST(what_came_too_late_after_an_event_does_not_pass_on_the_real_host_eith
 	status = rehome_run("run %s/late.lua --host=real --no-report", rehome_place);
 	/* Unknown on a machine that is overloaded. */
 	ck_assert_msg(status == 1 || status == 3, "status %d", status);
-	rehome_says("came too late: SEP000000000002: StationCallState");
+	rehome_says("arrived too late: SEP000000000002: StationCallState");
 }
 END_TEST
 
@@ -205,7 +205,7 @@ START_TEST(what_did_not_come_is_unknown_where_records_were_overwritten_unread)
 	rehome_write("lost.lua", text);
 	ck_assert_int_eq(rehome_run("run %s/lost.lua --no-report --record-size 1", rehome_place),
 			 3);
-	rehome_says("lost.lua:6: records were overwritten before they were read");
+	rehome_says("lost.lua:6: event log entries were overwritten before they were read");
 	ck_assert_int_eq(rehome_run("run %s/lost.lua --no-report", rehome_place), 1);
 }
 END_TEST
@@ -238,11 +238,11 @@ END_TEST
 START_TEST(ways_to_look_at_a_run_that_do_not_go_together_are_refused)
 {
 	static const char *const wrong[][2] = {
-		{ "--report r --no-report", "exclude each other" },
-		{ "--host=real --trace t.txt", "--trace is for the virtual host" },
-		{ "--host=real --trace t.txt", "--trace is for the virtual host" },
-		{ "--record-size 0", "--record-size is 1 to 1024" },
-		{ "--record-size 1025", "--record-size is 1 to 1024" },
+		{ "--report r --no-report", "cannot be used together" },
+		{ "--host=real --trace t.txt", "--trace requires --host=virtual" },
+		{ "--host=real --trace t.txt", "--trace requires --host=virtual" },
+		{ "--record-size 0", "--record-size must be 1 to 1024" },
+		{ "--record-size 1025", "--record-size must be 1 to 1024" },
 		{ "--trace /dev/null/t.txt", "Not a directory" },
 	};
 

@@ -70,8 +70,8 @@ START_TEST(a_folder_runs_with_a_line_for_each_and_all_that_is_known_of_a_failure
 {
 	ck_assert_int_eq(rehome_run("run %s/s -j 3 --report %s/r", rehome_place, rehome_place), 1);
 	rehome_says("2 passed, 1 failed, 0 unknown");
-	rehome_says(
-		"/s/wrong.lua:7: CMF-06: did not come: ivr: DeviceInService CTIRP_5000 at ccm3");
+	rehome_says("/s/wrong.lua:7: CMF-06: timed out waiting for ivr: DeviceInService CTIRP_5000 "
+		    "at ccm3");
 	rehome_says("    | ccm1 goes");		/* what it said by then */
 	rehome_says("|LineInService |running"); /* a record of the application's */
 	rehome_says("ccm1:callmanager: down for 5.0");
@@ -110,18 +110,18 @@ END_TEST
 START_TEST(what_cannot_be_chosen_is_refused)
 {
 	static const char *const wrong[][2] = {
-		{ "--name nobody", "none of 3 scenarios is called nobody" },
+		{ "--name nobody", "none of 3 scenarios matches nobody" },
 		{ "--clause APF-01", "asserts APF-01" },
-		{ "--shard 5/4", "write 1/4 .. 4/4" },
-		{ "--shard 0/4", "write 1/4 .. 4/4" },
-		{ "--shard 1/4x", "write 1/4 .. 4/4" },
-		{ "-j 0", "--jobs is 1 to" },
-		{ "--repeat 0", "--repeat is 1 to" },
-		{ "--retry-unknown 1000", "--retry-unknown is 1 to" },
+		{ "--shard 5/4", "expected I/N with I from 1 to N" },
+		{ "--shard 0/4", "expected I/N with I from 1 to N" },
+		{ "--shard 1/4x", "expected I/N with I from 1 to N" },
+		{ "-j 0", "--jobs must be 1 to" },
+		{ "--repeat 0", "--repeat must be 1 to" },
+		{ "--retry-unknown 1000", "--retry-unknown must be 1 to" },
 		{ "--timeout 0s", "--timeout 0s" },
-		{ "--tap --json", "exclude each other" },
-		{ "--step -j 2", "not with --jobs" },
-		{ "--keep -j 2", "not with --jobs" },
+		{ "--tap --json", "cannot be used together" },
+		{ "--step -j 2", "cannot be used with --jobs" },
+		{ "--keep -j 2", "cannot be used with --jobs" },
 	};
 
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
@@ -139,9 +139,9 @@ START_TEST(what_cannot_be_chosen_is_refused)
 	rehome_write("taken", "");
 	ck_assert_int_eq(
 		rehome_run("run %s/s --report %s/taken --name one", rehome_place, rehome_place), 2);
-	rehome_says("no reports can be written in ");
+	rehome_says("cannot write reports in ");
 	rehome_says(
-		"/taken: Not a directory; --report names another folder, --no-report does without");
+		"/taken: Not a directory; choose another folder with --report, or use --no-report");
 	ck_assert(!rehome_said("passed"));
 	ck_assert_int_eq(
 		rehome_run("run %s/s --no-report --junit /dev/full --name one", rehome_place), 3);
@@ -161,7 +161,7 @@ END_TEST
 
 START_TEST(that_a_fault_never_struck_is_in_every_form)
 {
-	const char *said = "a fault never struck: ccm3:ctimanager did not come to CcSetupReq";
+	const char *said = "a fault was never injected: ccm3:ctimanager did not come to CcSetupReq";
 
 	rehome_write("s/waits.lua", HEAD "c:at('ccm3:ctimanager', 'CcSetupReq', 'kill ccm3')\n");
 	ck_assert_int_eq(
@@ -228,7 +228,7 @@ START_TEST(a_summary_is_added_in_markdown_with_the_ladder_of_the_failure)
 		rehome_run("run %s/s --summary %s/summary.md --junit %s/j.xml --report %s/r",
 			   rehome_place, rehome_place, rehome_place, rehome_place),
 		1);
-	has("summary.md", "# Mine\n## Rehome, virtual host: 2 passed, 1 failed, 0 unknown");
+	has("summary.md", "# Mine\n## Rehome, simulation backend: 2 passed, 1 failed, 0 unknown");
 	has("summary.md", "```mermaid\nsequenceDiagram\n");
 	has("summary.md", "MISSED ");
 	has("summary.md", "FAULT kill ccm1:callmanager");
@@ -274,7 +274,7 @@ START_TEST(on_a_busy_machine_a_scenario_that_does_not_wait_fails_and_repeats)
 	*strchrnul(repeat, '\n') = '\0';
 	ck_assert_int_eq(rehome_run("%s --no-report", repeat), 1);
 	ck_assert_int_eq(rehome_run("run %s/s/one.lua --host=real --busy 100ms", rehome_place), 2);
-	rehome_says("--busy is 1ms to 1s, on the virtual host");
+	rehome_says("--busy must be 1ms to 1s and requires --host=virtual");
 }
 END_TEST
 
@@ -286,8 +286,8 @@ START_TEST(when_the_time_of_all_is_over_what_runs_is_unknown_and_says_what_it_wa
 				    "--host=real",
 				    rehome_place, rehome_place, rehome_place),
 			 3);
-	rehome_says("the time of the run was over; line ");
-	rehome_says("it was not run: the time of all together was over");
+	rehome_says("the run timed out; line ");
+	rehome_says("it was not run: --timeout expired");
 	rehome_says("0 passed, 0 failed, 4 unknown");
 	has("j.xml", "<error type=\"ended\"");
 }
@@ -299,8 +299,8 @@ START_TEST(a_run_that_only_lets_time_pass_is_unknown_too_when_its_time_is_over)
 	ck_assert_int_eq(rehome_run("run %s/long.lua --timeout 6s --report %s/r", rehome_place,
 				    rehome_place),
 			 3);
-	rehome_says("how everything stood:");
-	rehome_says("the time of the run was over; line 4: lets time pass: 100000m");
+	rehome_says("cluster state:");
+	rehome_says("the run timed out; line 4: advancing 100000m");
 	/* The bundle is that of any run. */
 	has("r/long-virtual-1/run.json", "\"verdict\": \"unknown\"");
 	has("r/long-virtual-1/state.txt", "8 of 8 programs are ready");
@@ -420,7 +420,7 @@ START_TEST(what_finds_no_process_to_run_in_is_unknown)
 	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
 	ck_assert_msg(WIFEXITED(status) && WEXITSTATUS(status) == 3, "status %x", (unsigned)status);
 	has("j.xml", "tests=\"3\" failures=\"0\" errors=\"3\"");
-	has("j.xml", "it was not run: no process could be had");
+	has("j.xml", "it was not run: cannot start a worker process");
 }
 END_TEST
 

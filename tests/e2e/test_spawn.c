@@ -80,7 +80,7 @@ static const struct {
 	const char *says;
 } ends[] = {
 	{ "echo out of cheese; exit 4", "60s", 1,
-	  "app:x ended with status 4: out of cheese, and nobody had ordered it" },
+	  "app:x ended with status 4: out of cheese (unexpected)" },
 	{ "kill -KILL $$", "60s", 3, "class: stranger" },
 	{ "echo child was stopped by signal 9; exit 4", "60s", 1, "verdict: failed" },
 	{ "trap 'exit 143' TERM; sleep 999 & wait", "300ms", 0, "verdict: passed" },
@@ -145,13 +145,13 @@ START_TEST(without_leave_nothing_is_run_and_the_command_is_shown)
 	rehome_says("--allow-spawn");
 	/* There are no such programs in virtual time, whatever is allowed. */
 	ck_assert_int_eq(rehome_run("run %s/leave.lua --allow-spawn", rehome_place), 2);
-	rehome_says("add --host=real --allow-spawn");
+	rehome_says("requires --host=real --allow-spawn");
 	rehome_write("other.lua", "cluster 'three-nodes'\n");
 	ck_assert_int_eq(rehome_run("run %s --list", rehome_place), 0);
 	rehome_says("other.lua");
 	ck_assert(!rehome_said("leave.lua"));
 	ck_assert_int_eq(rehome_run("run %s --no-report", rehome_place), 0);
-	rehome_says("\n1 skipped: what spawns programs of this machine is for the real host");
+	rehome_says("\n1 skipped: c:spawn requires --host=real");
 	snprintf(spawn, sizeof(spawn), "%s/touched", rehome_place);
 	ck_assert_int_ne(access(spawn, F_OK), 0);
 }
@@ -164,8 +164,8 @@ static const struct {
 	{ "cmd = 'x', comand = 'y'", "", "there is no option 'comand'" },
 	{ "cmd = 'x', user = 'ivt'", "", "there is no user 'ivt'" },
 	{ "cmd = 'x', ctimanagers = { 'ccm9' }", "", "there is no node 'ccm9'" },
-	{ "cmd = 'x', env = { A = 1 }", "", "env has names and texts" },
-	{ "name = 'x', cmd = 'x'", "x:open 'CTIP_6001'", "x is a program of its own" },
+	{ "cmd = 'x', env = { A = 1 }", "", "env must map names to strings" },
+	{ "name = 'x', cmd = 'x'", "x:open 'CTIP_6001'", "x is an external program" },
 	{ "name = 'x', cmd = 'x'", "c:kill 'app:y'", "there is no target 'app:y'" },
 	{ "cmd = { 'no-such-program' }", "", "no-such-program cannot be started: No such file" },
 };

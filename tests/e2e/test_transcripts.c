@@ -50,10 +50,10 @@ START_TEST(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on
 		 "> phone SEP000000000001 call 1002\n> settle\n  this is old\n"
 		 "> phone SEP000000000002 answer\n> advance 2s\n");
 	ck_assert_int_eq(run_it(""), 1);
-	rehome_says("a.transcript:5: something else came of it");
+	rehome_says("a.transcript:5: the output differs");
 	rehome_says("expected:   this is old");
 	ck_assert_int_eq(run_it("--rewrite"), 0);
-	ck_assert_ptr_null(strstr(rehome_output, "it expects nothing"));
+	ck_assert_ptr_null(strstr(rehome_output, "has no expectations"));
 	read_it();
 	ck_assert_ptr_eq(strstr(text, "# A call.\n> cluster three-nodes\n\n> phone"), text);
 	ck_assert_ptr_null(strstr(text, "this is old"));
@@ -68,13 +68,13 @@ START_TEST(what_comes_of_each_line_is_written_below_it_and_compared_from_then_on
 	rehome_says("expected: \n");
 	write_it("> cluster three-nodes\n  something\n");
 	ck_assert_int_eq(run_it(""), 1);
-	rehome_says("came:     \n");
+	rehome_says("actual:   \n");
 }
 END_TEST
 
 START_TEST(the_transcript_of_the_manual_passes_as_it_stands)
 {
-	FILE *f = fopen("docs/scenarios.md", "re");
+	FILE *f = fopen("docs/transcripts.md", "re");
 	FILE *to = fopen(path, "we");
 	char line[400];
 	bool in = false;
@@ -114,13 +114,12 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 		{ "> cluster three-nodes\n\n> kill ccm9\n",
 		  "    3 | > kill ccm9\n      |        ^^^^" },
 		{ "> cluster three-nodes\n> phone SEP9 call 1\n", "there is no phone 'SEP9'" },
-		{ "> cluster three-nodes\n> phone 1002 answer\n",
-		  "that is the number of 'SEP000000000002'" },
+		{ "> cluster three-nodes\n> phone 6001 answer\n", "CTIP_6001 is a CTI port" },
 		{ "> cluster three-nodes\n> app x close CTIP_6001\n",
 		  "there is no application 'x'" },
-		{ "> cluster three-nodes\n> up\n", "up is not for transcripts" },
+		{ "> cluster three-nodes\n> up\n", "up cannot be used in a transcript" },
 		{ "> cluster three-nodes\n> settle soon\n", "settle: write a time" },
-		{ "> cluster three-nodes\n>\n", "nothing to do" },
+		{ "> cluster three-nodes\n>\n", "expected a command" },
 		{ "> cluster three-nodes\n> phone 'SEP\n", "a.transcript:2: " },
 	};
 
@@ -132,7 +131,7 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 	}
 	write_it("> cluster three-nodes\n");
 	ck_assert_int_eq(rehome_run("run %s --host=real", path), 2);
-	rehome_says("transcripts are for the virtual host");
+	rehome_says("transcripts require --host=virtual");
 }
 END_TEST
 

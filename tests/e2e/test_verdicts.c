@@ -77,8 +77,8 @@ START_TEST(a_crash_that_nobody_ordered_is_failed_with_the_stack_in_the_bundle)
 	snprintf(junit, sizeof(junit), "--junit %s/j.xml", rehome_place);
 	ck_assert_int_eq(strike(crashes[_i], junit), 1);
 	says("ccm2:callmanager "); /* killed, or ended by a sanitizer */
-	says("and nobody had ordered it");
-	says("the stack is in ");
+	says("(unexpected)");
+	says("the stack trace is in ");
 	says("verdict: failed");
 	ck_assert(rehome_wrote(log, "its stack, innermost first") ||
 		  rehome_wrote(log, "Sanitizer"));

@@ -151,9 +151,8 @@ START_TEST(app_06_a_client_made_from_the_wsdl_makes_and_ends_a_call)
 	char search[400];
 
 	run_client("'" ADA "' 'love<lace' 1002");
-	rehome_says("has SEP000000000001 with line 1001, his number is 1001\n"
-		    "0: Calling 1002 from SEP000000000001, line 1001.\n"
-		    "0: The call has ended.\n");
+	rehome_says("has SEP000000000001 with line 1001, primary line 1001\n0: Calling 1002 from "
+		    "SEP000000000001, line 1001.\n0: The call has ended.\n");
 	run_client("'" ADA "' babbage 1002");
 	rehome_says("2: User or password is wrong.\n");
 	snprintf(search, sizeof(search), "! grep -rl 'love<lace' %s", run_dir);
