@@ -358,7 +358,7 @@ void sdl_trace_print(struct sdl_trace *trace, const struct sdl_record *record, F
 	char line[SDL_TRACE_LINE_MAX];
 
 	if (skip > 0)
-		fprintf(out, "(%" PRIu64 " older entries of the event log are not shown here)\n",
+		fprintf(out, "(%" PRIu64 " older entries of the record are not shown here)\n",
 			skip);
 	while ((e = sdl_record_next(record, &cursor)))
 		if (skip > 0)
