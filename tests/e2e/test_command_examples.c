@@ -71,16 +71,16 @@ static void serves(const char *verb)
 START_TEST(each_example_of_what_the_command_does_itself_runs)
 {
 	/* A cluster to look at first, and what a run has left before it is repeated. */
-	static const char *const first[] = { "up", "run" };
+	static const char *const first[] = { "up", "new", "run" };
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
 
-	for (size_t i = 0; i < 2; i++)
+	for (size_t i = 0; i < 3; i++)
 		runs(first[i]);
 	for (size_t i = 0; i < n; i++)
 		if ((verbs[i].where & SIM_HERE) && strcmp(verbs[i].name, "up") != 0 &&
 		    strcmp(verbs[i].name, "run") != 0 && strcmp(verbs[i].name, "down") != 0 &&
-		    strcmp(verbs[i].name, "console") != 0)
+		    strcmp(verbs[i].name, "new") != 0 && strcmp(verbs[i].name, "console") != 0)
 			runs(verbs[i].name);
 	serves("console");
 	runs("down");

@@ -129,7 +129,7 @@ START_TEST(what_cannot_be_chosen_is_refused)
 		rehome_says(wrong[i][1]);
 	}
 	ck_assert_int_eq(rehome_run("run"), 2);
-	rehome_says("scenario is missing; usage: run SCENARIO [");
+	rehome_says("scenario is missing\nusage: run SCENARIO [");
 	rehome_says(" [--mutant MUTANT]\n"); /* to its end */
 	ck_assert_int_eq(
 		rehome_run("run %s/s --no-report --junit /dev/null/j.xml --name one", rehome_place),
