@@ -157,7 +157,7 @@ int sim_control_args(json_t *object, const struct sim_verb *verb, const char **a
 static char *do_request(const json_t *request, struct sim_host *host, bool *down)
 {
 	struct sim_error err = { 0 };
-	struct sim_call call = { .host = host, .err = &err, .watch = true };
+	struct sim_call call = { .host = host, .err = &err, .watch = true, .interactive = true };
 	char *output = NULL;
 	char *text;
 	size_t size;

@@ -35,6 +35,7 @@ struct snapshot {
 	struct sim_door doors[SIM_PROGRAMS_MAX];
 	struct place *places;
 	struct leg *legs;
+	bool with_gci;
 	FILE *out;
 };
 
@@ -121,6 +122,8 @@ static json_t *gci_of(const struct snapshot *s, const char *call)
 {
 	struct leg *leg;
 
+	if (!s->with_gci)
+		return NULL;
 	HASH_FIND_STR(s->legs, call, leg);
 	return leg ? json_stringn(leg->gci, strcspn(leg->gci, "\n")) : text("");
 }
@@ -251,7 +254,7 @@ static json_t *calls_of(const struct snapshot *s, const char *about)
 		if (sscanf(line, "call %63s %63s %63s %63[^ \n]", word[0], word[1], word[2],
 			   word[3]) >= 3)
 			json_array_append_new(calls,
-					      json_pack("{s:o, s:o, s:o, s:o, s:o}", "call",
+					      json_pack("{s:o, s:o, s:o, s:o, s:o*}", "call",
 							text(word[0]), "state", text(word[1]),
 							"line", text(word[2]), "party",
 							text(word[3]), "gci", gci_of(s, word[0])));
@@ -313,7 +316,7 @@ static void put_providers(struct snapshot *s)
 	fputs("]", s->out);
 }
 
-void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
+void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci, FILE *out)
 {
 	struct snapshot *s = calloc(1, sizeof(*s));
 
@@ -321,6 +324,7 @@ void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out)
 		abort();
 	s->host = host;
 	s->out = out;
+	s->with_gci = with_gci;
 	s->topology = sim_host_options(host)->topology;
 	s->programs = sim_host_programs(host, &s->n);
 	for (size_t i = 0; i < s->n && !programs_only; i++)

@@ -19,7 +19,7 @@
 #include "sim/host/host.h"
 
 /* programs_only: what the harness knows by itself; nobody is asked. On the virtual host looking changes
- * nothing and takes no time. */
-void sim_snapshot_write(struct sim_host *host, bool programs_only, FILE *out);
+ * nothing and takes no time. with_gci is false for transcripts, whose output must not change. */
+void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci, FILE *out);
 
 #endif

@@ -214,7 +214,7 @@ int sim_do_status(struct sim_call *call)
 	struct look *l;
 
 	if (call->args[0] || call->args[1]) {
-		sim_snapshot_write(call->host, call->args[1] != NULL, call->out);
+		sim_snapshot_write(call->host, call->args[1] != NULL, call->interactive, call->out);
 		return 0;
 	}
 	l = calloc(1, sizeof(*l));

@@ -66,7 +66,7 @@ int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n)
 
 const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released)
 {
-	return call->patient ? plain : released;
+	return call->interactive ? plain : released;
 }
 
 int64_t sim_time_parse(const char *text)

@@ -329,7 +329,7 @@ int sim_do_start_app(struct sim_call *call)
 	if (!spec.user)
 		spec.user = spec.name;
 	spec.ctimanagers_n = managers(sim_host_options(call->host)->topology, own, names);
-	result = call->patient && check_names(call, &spec) < 0
+	result = call->interactive && check_names(call, &spec) < 0
 			 ? -1
 			 : sim_host_app(call->host, &spec, &p, call->err);
 	free(own);
