@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_wording.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -160,6 +161,17 @@ static void check(lua_State *L, const struct sim_command *c)
 		engine_raise_error(L, &err);
 }
 
+/* Omits the list of valid choices, so that adding a choice does not break a transcript. */
+static void put_error(FILE *out, const char *text)
+{
+	const char *list = strstr(text, "; valid choices: ");
+
+	if (list)
+		fprintf(out, "error: %.*s%s\n", (int)(list - text), text, strchrnul(list + 1, ';'));
+	else
+		fprintf(out, "error: %s\n", text);
+}
+
 static void run(struct engine *e, const struct sim_command *c, FILE *out)
 {
 	struct sim_error err = { 0 };
@@ -174,8 +186,9 @@ static void run(struct engine *e, const struct sim_command *c, FILE *out)
 	memcpy(call.args, c->args, sizeof(call.args));
 	snprintf(what, sizeof(what), "%s%s%s", c->subject, *c->subject ? " " : "", c->verb->name);
 	engine_act(e, what, c->verb->subject == SIM_ON_CLUSTER);
+	db_use_released_wording(e->db);
 	if (sim_verb_run(&call) < 0)
-		fprintf(out, "error: %s\n", err.text);
+		put_error(out, err.text);
 }
 
 /* What an application is told, and what reaches a phone's screen, ringer and loudspeaker. */
