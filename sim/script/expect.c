@@ -169,10 +169,11 @@ static int64_t until_begin(struct engine *e, struct until *u, int64_t protocol_n
 static int64_t until_later(struct engine *e, const struct until *u)
 {
 	const volatile sig_atomic_t *interrupted = e->run->options.interrupted;
-	int64_t at = u->protocol_ns + sim_host_slack(e->host, &u->pace);
+	int64_t at;
 
 	if (e->until != SIM_DEADLINE || (interrupted && *interrupted))
 		return 0;
+	at = u->protocol_ns + sim_host_slack(e->host, &u->pace);
 	return at > sim_host_now(e->host) ? at : 0;
 }
 
@@ -285,7 +286,8 @@ static void ended(lua_State *L, struct expectation *x)
 /* After an event of long ago it may have come too late, and still before anybody looked. */
 static bool is_late(const struct engine *e, const struct until *u, const struct sim_event *event)
 {
-	return event->time_ns > u->protocol_ns + sim_host_slack(e->host, &u->pace);
+	return event->time_ns > u->protocol_ns &&
+	       event->time_ns > u->protocol_ns + sim_host_slack(e->host, &u->pace);
 }
 
 static int expected(lua_State *L, int status, lua_KContext ctx)

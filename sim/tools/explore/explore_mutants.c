@@ -238,7 +238,7 @@ static void run(const struct explore *x, struct hunts *all, bool ranged)
 			}
 		for (unsigned i = 0; i < all->n; i++)
 			done += all->hunts[i].done;
-		if (done != told)
+		if (done != told && (isatty(2) || done >= told + 10))
 			fprintf(stderr, "%u of %u mutants\n", told = done, all->n);
 	}
 }
