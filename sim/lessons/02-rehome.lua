@@ -1,10 +1,12 @@
--- The better CallManager comes back: who goes home, and when.
+-- The primary CallManager returns.
 lesson {
-	title = "The better CallManager comes back",
+	title = "The primary CallManager returns",
 	clause = "CMF-08",
 	text = [[
-ccm1 is dead, and its two ports CTIP_6001 and CTIP_6002 are registered at ccm2. On CTIP_6001 a call is connected; CTIP_6002 is
-idle. The application is connected to the CTIManager of ccm3. The CallManager of ccm1, the first of the group, is about to be started.]],
+The CallManager on ccm1 is down, so the ports CTIP_6001 and CTIP_6002 are registered with ccm2.
+CTIP_6001 has a connected call, and CTIP_6002 is idle. The application is connected to the
+CTIManager on ccm3. The CallManager on ccm1, the first member of the group, is about to be
+started.]],
 }
 
 local c = cluster "two-groups"
@@ -20,12 +22,12 @@ expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s")
 ivr:answer "CTIP_6001"
 expect(anna, "MediaStreamStarted", within "3s")
 
-local home = ask("Which port goes back to ccm1 at once?",
+local home = ask("Which port returns to ccm1 immediately?",
 	{ "both", "CTIP_6001 only", "CTIP_6002 only", "neither: a port stays where it is" })
-local cause = ask("With which cause is the application told that a port goes out of service for that?",
+local cause = ask("Which cause does the application receive when a port goes out of service to move back?",
 	{ "CALLMANAGER_FAILURE", "REHOME_TO_HIGHER_PRIORITY_CM", "DEVICE_UNREGISTERED" })
-local busy = ask("When does CTIP_6001 go back?",
-	{ "at once, the call goes on", "at once, the call is dropped", "when its call has ended", "never" })
+local busy = ask("When does CTIP_6001 return to ccm1?",
+	{ "immediately, and the call continues", "immediately, and the call is dropped", "when its call has ended", "never" })
 
 local m = mark()
 c:start("ccm1", "callmanager")
@@ -42,7 +44,11 @@ expect(ivr, sequence {
 	{ "DeviceInService", device = "CTIP_6001", node = "ccm1" },
 }, within "10s", from(m), clause "CMF-08")
 
-reveal(home, "CTIP_6002 only", "A port rehomes when no call is on it, and a member of higher priority than its present CallManager is in service.")
-reveal(cause, "REHOME_TO_HIGHER_PRIORITY_CM", "Cause 1002: nothing has failed, the device moves on purpose.")
+reveal(home, "CTIP_6002 only",
+	"A port rehomes when it is idle and a higher-priority member of its group is in " ..
+	"service.")
+reveal(cause, "REHOME_TO_HIGHER_PRIORITY_CM",
+	"Cause 1002 indicates a planned move, not a failure.")
 reveal(busy, "when its call has ended",
-	"However long that takes. A route point that is never without a call never goes back, and keeps working where it is.")
+	"There is no time limit. A route point that always has a call never rehomes, and keeps " ..
+	"working on the backup.")

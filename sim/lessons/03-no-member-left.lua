@@ -1,10 +1,11 @@
--- All members of a group are gone.
+-- Every CallManager in the group fails.
 lesson {
-	title = "No CallManager of the group is left",
+	title = "Every CallManager in the group fails",
 	clause = "CMF-05",
 	text = [[
-The group of CTIP_6001 is ccm1, ccm2. The application is connected to the CTIManager of ccm3, where a CallManager runs, too. Those of
-ccm1 and ccm2 are about to be killed, one after the other.]],
+The CallManager group of CTIP_6001 is ccm1, ccm2. The application is connected to the CTIManager
+on ccm3, which also runs a CallManager. The CallManagers on ccm1 and ccm2 are about to be killed,
+one after the other.]],
 }
 
 local c = cluster "three-nodes"
@@ -12,10 +13,11 @@ local ivr = c:app("ivr", { ctimanagers = { "ccm3" } })
 ivr:open "CTIP_6001"
 expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 
-local where = ask("Where is CTIP_6001 registered when both are dead?", { "ccm1", "ccm2", "ccm3", "nowhere" })
-local closed = ask("Does the application have to open CTIP_6001 again when ccm2 comes back?",
-	{ "yes: it was closed", "no: it stays open, out of service, and comes back by itself" })
-local cause = ask("What is the cause that the application is told last?",
+local where = ask("Where is CTIP_6001 registered when both are down?",
+	{ "ccm1", "ccm2", "ccm3", "nowhere" })
+local closed = ask("Does the application have to reopen CTIP_6001 when ccm2 returns?",
+	{ "yes: it was closed", "no: it stays open and returns to service automatically" })
+local cause = ask("What is the last out-of-service cause that the application receives?",
 	{ "CALLMANAGER_FAILURE", "NOCALLMANAGER_AVAILABLE", "DEVICE_FAILURE" })
 
 c:kill("ccm1", "callmanager")
@@ -28,7 +30,12 @@ m = mark()
 c:start("ccm2", "callmanager")
 expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-10")
 
-reveal(where, "nowhere", "Only members of the device's own group may have it. ccm3 is none, however well it is.")
-reveal(closed, "no: it stays open, out of service, and comes back by itself",
-	"CTIManager waits until a member comes into service. It closes a device only when CallManagers that are there refuse it.")
-reveal(cause, "NOCALLMANAGER_AVAILABLE", "Cause 1003: the one that had it is dead, and no other member is in service.")
+reveal(where, "nowhere",
+	"A device can register only with a member of its own group. ccm3 is running, but it is " ..
+	"not a member.")
+reveal(closed, "no: it stays open and returns to service automatically",
+	"The device is out of service while CTIManager waits for a member of the group. " ..
+	"CTIManager closes a device only if running CallManagers reject it.")
+reveal(cause, "NOCALLMANAGER_AVAILABLE",
+	"Cause 1003 means that the device's CallManager has failed and no other member of the " ..
+	"group is in service.")

@@ -1,11 +1,12 @@
--- A phone is no port: it registers by itself.
+-- Phones fail over on their own.
 lesson {
-	title = "Phones move by themselves",
+	title = "Phones fail over on their own",
 	clause = "CMF-14",
 	text = [[
-Phone SEP000000000001 (1001) talks to SEP000000000002 (1002). Both are registered at ccm1, the first of their group; ccm2 is the
-second. The application is connected to the CTIManager of ccm3 and watches SEP000000000001. SEP000000000003 is idle. The
-CallManager of ccm1 is about to be killed.]],
+Phone SEP000000000001 (1001) is in a call with SEP000000000002 (1002). Both are registered with
+ccm1, the first member of their group; ccm2 is the second. SEP000000000003 is idle. The
+application is connected to the CTIManager on ccm3 and monitors SEP000000000001. The CallManager
+on ccm1 is about to be killed.]],
 }
 
 local c = cluster "three-nodes"
@@ -20,12 +21,12 @@ expect(ben, "StationCallState", { state = "RingIn" }, within "5s")
 ben:answer()
 expect(anna, "MediaStreamStarted", within "5s")
 
-local voice = ask("What becomes of the conversation?",
-	{ "it goes on", "it is cut, and both are put through again by ccm2", "it is cut" })
-local moved = ask("When does SEP000000000001 register at ccm2?",
-	{ "at once", "when its user has hung up", "when the CTIManager tells it to" })
-local other = ask("And SEP000000000003, which is idle?",
-	{ "at once", "when its user lifts the handset", "when ccm1 comes back" })
+local voice = ask("What happens to the call?",
+	{ "it continues", "it is dropped, and ccm2 reconnects the two phones", "it is disconnected" })
+local moved = ask("When does SEP000000000001 register with ccm2?",
+	{ "immediately", "when its user has hung up", "when the CTIManager tells it to" })
+local other = ask("When does the idle phone, SEP000000000003, register with ccm2?",
+	{ "immediately", "when its user lifts the handset", "when ccm1 comes back" })
 
 local m = mark()
 c:kill("ccm1", "callmanager")
@@ -37,6 +38,11 @@ anna:hangup()
 expect(anna, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), clause "CMF-14")
 expect(ivr, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, within "10s", from(m), clause "CMF-02")
 
-reveal(voice, "it goes on", "Voice goes from phone to phone and passes no CallManager. Nobody can hold or transfer that call any more; it can only be ended.")
-reveal(moved, "when its user has hung up", "A phone whose stream goes on registers nowhere, so that it has one master at a time. CTIManager opens it where it registers.")
-reveal(other, "at once", "Nothing keeps it: it registers at the next member of its group.")
+reveal(voice, "it continues",
+	"Media flows directly between the phones, so the call is preserved. The users can hang " ..
+	"up, but they can no longer hold or transfer it.")
+reveal(moved, "when its user has hung up",
+	"A phone does not register during a preserved call, so only one CallManager ever " ..
+	"controls the call. CTIManager reopens the phone wherever it registers.")
+reveal(other, "immediately",
+	"It has no call to preserve, so it registers with the next member of its group.")

@@ -1,10 +1,11 @@
--- A CTIManager dies: what the application loses, and what it does not.
+-- A CTIManager fails.
 lesson {
-	title = "A CTIManager dies",
+	title = "A CTIManager fails",
 	clause = "CTF-01",
 	text = [[
-The application is connected to the CTIManager of ccm1; its list says ccm1, ccm2. It has the port CTIP_6001 open, which is registered at the
-CallManager of ccm1 and has a connected call. The CTIManager of ccm1 is about to be killed, and only that.]],
+The application's CTIManager list is ccm1, ccm2, and it is connected to ccm1. It has opened the
+port CTIP_6001, which is registered with the CallManager on ccm1 and has a connected call. The
+CTIManager on ccm1 is about to be killed; the CallManager keeps running.]],
 }
 
 local c = cluster "three-nodes"
@@ -17,11 +18,12 @@ expect(ivr, "NewCall", { device = "CTIP_6001" }, within "5s")
 ivr:answer "CTIP_6001"
 expect(anna, "MediaStreamStarted", within "5s")
 
-local told = ask_order("What is the application told, in which order?",
+local told = ask_order("In which order does the application receive these events?",
 	{ "ProviderOutOfService", "CallObservationEnded", "DeviceOutOfService", "ProviderInService" })
-local where = ask("Where is CTIP_6001 registered afterwards?", { "ccm1", "ccm2", "nowhere" })
-local call = ask("What becomes of the call?",
-	{ "it ends", "it goes on, and the application never sees it again", "it goes on, and the application gets it back as an existing call" })
+local where = ask("Where is CTIP_6001 registered afterwards?",
+	{ "ccm1", "ccm2", "nowhere" })
+local call = ask("What happens to the call?",
+	{ "it ends", "it continues, but the application never sees it again", "it continues, and is reported to the application as an existing call" })
 
 local m = mark()
 c:kill("ccm1", "ctimanager")
@@ -36,7 +38,11 @@ expect(ivr, "ExistingCall", { device = "CTIP_6001", state = "CONNECTED" }, withi
 never(anna, "MediaStreamStopped", within "1s", from(m), clause "CTF-07")
 
 reveal(told, { "CallObservationEnded", "DeviceOutOfService", "ProviderOutOfService", "ProviderInService" },
-	"From the inside out: calls, devices, the provider. Then the provider is open at the next CTIManager of the list.")
-reveal(where, "ccm1", "Its CallManager is well: only who speaks for the device has changed.")
-reveal(call, "it goes on, and the application gets it back as an existing call",
-	"The CallManager keeps the devices of a lost CTIManager for a while (Owner Alive), so that calls survive until they are opened again.")
+	"The loss is reported for calls, then devices, then the provider. The provider then " ..
+	"reopens on the next CTIManager in the list.")
+reveal(where, "ccm1",
+	"Its CallManager has not failed. Only the CTIManager that controls the port has " ..
+	"changed.")
+reveal(call, "it continues, and is reported to the application as an existing call",
+	"CallManager keeps the devices of a failed CTIManager until the Owner Alive timer " ..
+	"expires, so their calls survive while the application reopens them.")

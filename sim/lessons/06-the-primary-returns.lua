@@ -1,10 +1,11 @@
--- The primary CTIManager returns: applications are no devices.
+-- The primary CTIManager returns.
 lesson {
 	title = "The primary CTIManager returns",
 	clause = "CTF-05",
 	text = [[
-The application's list says ccm1, ccm2. The CTIManager of ccm1 died, and the application is connected to that of ccm2. The CTIManager
-of ccm1 is about to be started; later that of ccm2 will be killed.]],
+The application's CTIManager list is ccm1, ccm2. The CTIManager on ccm1 has failed, and the
+application is connected to ccm2. The CTIManager on ccm1 is about to be started. Later, the one
+on ccm2 will be killed.]],
 }
 
 local c = cluster "three-nodes"
@@ -14,9 +15,9 @@ expect(ivr, "LineInService", { device = "CTIP_6001" }, within "5s")
 c:kill("ccm1", "ctimanager")
 expect(ivr, "ProviderInService", { node = "ccm2" }, within "10s")
 
-local back = ask("What does the application do when the primary is there again?",
-	{ "it goes back at once", "it goes back when it has no calls", "it stays where it is" })
-local second = ask("And when the CTIManager of ccm2 dies after that?",
+local back = ask("What does the application do when its primary CTIManager returns?",
+	{ "it goes back immediately", "it goes back when it has no calls", "it stays where it is" })
+local second = ask("What does it do when the CTIManager on ccm2 then fails?",
 	{ "it goes to ccm1", "it is out of service until ccm2 is back", "it is closed" })
 
 local m = mark()
@@ -26,5 +27,9 @@ m = mark()
 c:kill("ccm2", "ctimanager")
 expect(ivr, "ProviderInService", { node = "ccm1" }, within "10s", from(m), clause "CTF-06")
 
-reveal(back, "it stays where it is", "Devices rehome to better CallManagers, applications do not rehome to better CTIManagers: each move costs them their view of all calls.")
-reveal(second, "it goes to ccm1", "An application goes back to its primary when its backup fails, or when it is started again.")
+reveal(back, "it stays where it is",
+	"Unlike devices, applications do not rehome, because each move interrupts their view of " ..
+	"every call.")
+reveal(second, "it goes to ccm1",
+	"An application returns to its primary CTIManager when the backup fails or when the " ..
+	"application restarts.")

@@ -1,10 +1,11 @@
--- An application dies with calls at its route point.
+-- The application crashes.
 lesson {
-	title = "The application dies",
+	title = "The application crashes",
 	clause = "APF-03",
 	text = [[
-The route point CTIRP_5000 is configured with 1007 for Call Forward No Answer (CFNA) and 1008 for Call Forward On Failure (CFOF). The
-application has accepted a call of 1001, which rings there. The application is about to be killed; afterwards 1002 calls 5000.]],
+On the route point CTIRP_5000, Call Forward No Answer (CFNA) is 1007 and Call Forward On Failure
+(CFOF) is 1008. The application has accepted a call from 1001, which is still ringing. The
+application is about to be killed. Then 1002 will call 5000.]],
 }
 
 local c = cluster "three-nodes"
@@ -20,9 +21,10 @@ expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "5s")
 ivr:accept "CTIRP_5000"
 expect(anna, "StationCallState", { state = "RingOut" }, within "5s")
 
-local first = ask("Where does the call of 1001 go?", { "1007, the CFNA number", "1008, the CFOF number", "it is dropped", "it rings on" })
-local second = ask("Where does the call of 1002 go, which comes later?",
-	{ "1007, the CFNA number", "1008, the CFOF number", "it gets busy" })
+local first = ask("Where does the call from 1001 go?",
+	{ "1007, the CFNA number", "1008, the CFOF number", "it is dropped", "it keeps ringing" })
+local second = ask("Where does the later call from 1002 go?",
+	{ "1007, the CFNA number", "1008, the CFOF number", "the caller hears a busy tone" })
 
 local m = mark()
 c:kill "app:ivr"
@@ -31,5 +33,9 @@ m = mark()
 ben:call "5000"
 expect(cfna, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "APF-04")
 
-reveal(first, "1008, the CFOF number", "CFOF is for calls that were there, unterminated, when their application failed.")
-reveal(second, "1007, the CFNA number", "CFNA is for calls that come while nobody has the route point open, at once and without ringing.")
+reveal(first, "1008, the CFOF number",
+	"CFOF applies to calls that were waiting at the route point, without terminated media, " ..
+	"when the application failed.")
+reveal(second, "1007, the CFNA number",
+	"CFNA applies to calls that arrive while no application has the route point open. They " ..
+	"are forwarded immediately, without ringing.")

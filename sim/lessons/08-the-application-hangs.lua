@@ -1,10 +1,11 @@
--- A frozen application: how long until it counts as dead.
+-- The application hangs.
 lesson {
 	title = "The application hangs",
 	clause = "APF-02",
 	text = [[
-The application has asked for a heartbeat interval of 5 s. It has accepted a call at CTIRP_5000, whose Call Forward On Failure is 1008. Its
-process is about to be frozen: its connection stays open, and it says nothing.]],
+The application has requested a heartbeat interval of 5 s. It has accepted a call at CTIRP_5000,
+whose Call Forward On Failure number is 1008. The application is about to be frozen: its
+connection will stay open, but it will send nothing.]],
 }
 
 local c = cluster "three-nodes"
@@ -18,9 +19,12 @@ expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "5s")
 ivr:accept "CTIRP_5000"
 expect(anna, "StationCallState", { state = "RingOut" }, within "5s")
 
-local early = ask("What happens in the first 5 s?", { "nothing", "the call goes to 1008", "the provider is closed" })
-local when = ask("When does 1008 ring?", { "at once", "after 5 s", "after about 10 s", "never: the connection is there" })
-local how = ask("Compare a killed application: when did 1008 ring then?", { "at once", "after 5 s", "after about 10 s" })
+local early = ask("What happens in the first 5 s?",
+	{ "nothing", "the call goes to 1008", "the provider is closed" })
+local when = ask("When does 1008 ring?",
+	{ "immediately", "after 5 s", "after about 10 s", "never: the connection is still open" })
+local how = ask("When would 1008 ring if the application were killed instead?",
+	{ "immediately", "after 5 s", "after about 10 s" })
 
 local m = mark()
 c:freeze "app:ivr"
@@ -28,6 +32,11 @@ never(cfof, "StationCallState", { state = "RingIn" }, within(scaled "5s"), after
 expect(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "12s"), from(m), clause "APF-02")
 expect(cfof, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APF-03")
 
-reveal(early, "nothing", "One interval without a message is no failure.")
-reveal(when, "after about 10 s", "After two intervals without any message the CTIManager holds the application failed (alarm CtiProviderCloseHeartbeatTimeout).")
-reveal(how, "at once", "When a process dies its connection ends, and that is seen in milliseconds. Only silence needs a clock.")
+reveal(early, "nothing",
+	"One missed heartbeat does not count as a failure.")
+reveal(when, "after about 10 s",
+	"After two intervals without a message, CTIManager declares the application failed and " ..
+	"raises the alarm CtiProviderCloseHeartbeatTimeout.")
+reveal(how, "immediately",
+	"A killed program's connection closes, which is detected within milliseconds. Only a " ..
+	"hang requires a timeout.")

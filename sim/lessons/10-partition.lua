@@ -1,10 +1,11 @@
--- Two CallManagers that cannot hear each other, and both alive.
+-- The network is partitioned.
 lesson {
-	title = "The network is cut",
+	title = "The network is partitioned",
 	clause = "CMF-17",
 	text = [[
-CTIP_6001 has the group ccm1, ccm2 and is registered at ccm1. Two applications have it open, to watch and control: near is connected to
-the CTIManager of ccm1, far to that of ccm2. The network between the nodes ccm1 and ccm2 is about to be cut; all programs live.]],
+CTIP_6001 is registered with ccm1, and its group is ccm1, ccm2. Two applications have opened it
+for monitoring and control: 'near' is connected to the CTIManager on ccm1, and 'far' to the one
+on ccm2. The network between the two nodes is about to be cut. All programs keep running.]],
 }
 
 local c = cluster([[
@@ -26,9 +27,12 @@ expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5
 far:open("CTIP_6001", { media = "none" })
 expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 
-local sees = ask("Where is CTIP_6001 for the application far, when the cut has been noticed?", { "ccm1", "ccm2", "nowhere" })
-local two = ask("And for near?", { "ccm1", "ccm2", "nowhere" })
-local healed = ask("The cut is healed. Where is it then, for both?", { "ccm1", "ccm2", "each keeps its own" })
+local sees = ask("Once the partition is detected, where does 'far' see CTIP_6001 registered?",
+	{ "ccm1", "ccm2", "nowhere" })
+local two = ask("Where does 'near' see it registered?",
+	{ "ccm1", "ccm2", "nowhere" })
+local healed = ask("Where is the port registered after the partition heals?",
+	{ "ccm1", "ccm2", "each side keeps its own registration" })
 
 local m = mark()
 c:cut("ccm1", "ccm2")
@@ -39,6 +43,11 @@ m = mark()
 c:heal("ccm1", "ccm2")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "20s", from(m), clause "CMF-17")
 
-reveal(sees, "ccm2", "For ccm2's side ccm1 is as good as dead: nothing distinguishes a dead peer from one that cannot be heard.")
-reveal(two, "ccm1", "Its side reaches ccm1 as before. So the device is registered twice: the cluster prefers to serve on both sides.")
-reveal(healed, "ccm1", "The registration at the member of higher priority wins; the other is ended when no call is on it.")
+reveal(sees, "ccm2",
+	"ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.")
+reveal(two, "ccm1",
+	"Its CTIManager can still reach ccm1. The port is now registered twice: the cluster " ..
+	"favors availability over consistency.")
+reveal(healed, "ccm1",
+	"The registration on the higher-priority node wins. The other is removed once it has no " ..
+	"calls.")

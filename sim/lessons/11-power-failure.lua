@@ -1,10 +1,11 @@
--- A whole node at once.
+-- A node loses power.
 lesson {
 	title = "A node loses power",
 	clause = "CTF-08",
 	text = [[
-The application's list says ccm1, ccm2; it is connected to ccm1 and has CTIRP_5000 open, which is registered there, too. Both programs
-of ccm1, CallManager and CTIManager, are about to die at the same moment.]],
+The application's CTIManager list is ccm1, ccm2, and it is connected to ccm1. It has opened
+CTIRP_5000, which is also registered with ccm1. The CallManager and the CTIManager on ccm1 are
+about to be killed at the same time.]],
 }
 
 local c = cluster "three-nodes"
@@ -12,11 +13,11 @@ local ivr = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
 ivr:open "CTIRP_5000"
 expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
 
-local cause = ask("Both have failed. Which cause is the application told for its device?",
-	{ "CALLMANAGER_FAILURE", "CTIMANAGER_FAILURE", "first the one, then the other" })
-local told = ask_order("In which order?",
+local cause = ask("Which out-of-service cause does the application receive for the route point?",
+	{ "CALLMANAGER_FAILURE", "CTIMANAGER_FAILURE", "both, one after the other" })
+local told = ask_order("In which order does the application receive these events?",
 	{ "ProviderInService", "DeviceInService", "DeviceOutOfService", "ProviderOutOfService" })
-local returns = ask("ccm1 is started again. What goes back to it?",
+local returns = ask("ccm1 is restarted. What returns to it?",
 	{ "the application and the route point", "the route point only", "the application only", "nothing" })
 
 local m = mark()
@@ -33,7 +34,12 @@ c:start "ccm1"
 expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
 never(ivr, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
 
-reveal(cause, "CTIMANAGER_FAILURE", "The one who would have told of the CallManager's death died with it: the application sees the CTIManager's only.")
+reveal(cause, "CTIMANAGER_FAILURE",
+	"The CTIManager that would have reported the CallManager failure is also down, so the " ..
+	"application sees only the CTIManager failure.")
 reveal(told, { "DeviceOutOfService", "ProviderOutOfService", "ProviderInService", "DeviceInService" },
-	"The library reports what is lost, goes to the next CTIManager, and reopens there what was open: at the next CallManager of the group.")
-reveal(returns, "the route point only", "CallManagers have priorities that devices follow; CTIManagers have none that applications follow back.")
+	"libcti reports the loss, connects to the next CTIManager and reopens the route point, " ..
+	"which registers with the next CallManager in its group.")
+reveal(returns, "the route point only",
+	"Devices rehome to a higher-priority CallManager. Applications stay with their current " ..
+	"CTIManager.")

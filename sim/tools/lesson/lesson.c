@@ -4,8 +4,10 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/nearest.h"
 #include "sim/base/output.h"
 #include "sim/base/places.h"
 #include "sim/base/table.h"
@@ -18,7 +20,7 @@ static int find_all(char ***paths, size_t *n, struct sim_error *err)
 
 	if (!sim_place(dir, sizeof(dir), "sim/lessons", "lessons"))
 		return sim_fail(err, SIM_USAGE,
-				"lesson: the folder of lessons is not here; give a file");
+				"lesson: cannot find the built-in lessons; specify a lesson file");
 	return sim_scenarios_find(dirs, 1, paths, n, err);
 }
 
@@ -99,33 +101,48 @@ static int list(bool json, struct sim_error *err)
 	return result < 0 ? err->status : SIM_PASSED;
 }
 
+/* "01-callmanager-dies" is also called "1", "01" and "callmanager-dies". */
+static bool is_named(const char *lesson, const char *name)
+{
+	size_t digits;
+
+	lesson += strspn(lesson, "0");
+	name += strspn(name, "0");
+	digits = strspn(lesson, "0123456789");
+	if (!strcmp(lesson, name))
+		return true;
+	return digits && lesson[digits] == '-' &&
+	       ((strlen(name) == digits && !strncmp(lesson, name, digits)) ||
+		!strcmp(lesson + digits + 1, name));
+}
+
 int lesson_find(const char *name, char *path, struct sim_error *err)
 {
-	char dir[PATH_MAX - 100], names[1000] = "";
+	struct sim_nearest nearest;
+	struct stat file;
+	bool found = false;
 	char **paths;
-	size_t n, used = 0;
+	size_t n;
 
 	snprintf(path, PATH_MAX, "%s", name);
-	if (access(path, R_OK) == 0)
+	if (access(path, R_OK) == 0 && stat(path, &file) == 0 && !S_ISDIR(file.st_mode))
 		return 0;
-	if (!strchr(name, '/') && strlen(name) < 64 &&
-	    sim_place(dir, sizeof(dir), "sim/lessons", "lessons")) {
-		snprintf(path, PATH_MAX, "%s/%s.lua", dir, name);
-		if (access(path, R_OK) == 0)
-			return 0;
-	}
 	if (find_all(&paths, &n, err) < 0)
 		return -1;
-	for (size_t i = 0; i < n && used < sizeof(names); i++) {
+	sim_nearest_begin(&nearest, name);
+	for (size_t i = 0; i < n && !found; i++) {
 		char one[64];
 
 		name_of(paths[i], one);
-		used += (size_t)snprintf(names + used, sizeof(names) - used, "%s%s", i ? ", " : "",
-					 one);
+		sim_nearest_try(&nearest, one);
+		found = is_named(one, name);
+		if (found)
+			snprintf(path, PATH_MAX, "%s", paths[i]);
 	}
 	forget_paths(paths, n);
-	return sim_fail(err, SIM_USAGE,
-			"there is no lesson '%s', and no such file; lessons are: %s", name, names);
+	return found ? 0
+		     : sim_fail(err, SIM_USAGE, "there is no lesson '%s', and no such file%s", name,
+				sim_nearest_says(&nearest));
 }
 
 /* The scenario itself, and what it comes to. */
@@ -153,12 +170,13 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 		*err = run->err;
 	} else if (!s->n) {
 		result = sim_fail(err, SIM_USAGE,
-				  "%s asks nothing: it is a scenario, and no lesson", path);
+				  "%s has no questions; use 'rehome run' to run it as a scenario",
+				  path);
 		result = err->status;
 	} else {
 		lesson_show(s);
 		if (*run->bundle)
-			printf("what happened, signal by signal: %s/report.html\n", run->bundle);
+			printf("report: %s/report.html\n", run->bundle);
 		name_of(path, lesson);
 		if (export && lesson_export(s, export, name ? name : "", lesson, err) < 0)
 			result = SIM_UNKNOWN;

@@ -49,7 +49,7 @@ struct student {
 /* Each of sim/lessons, in order: its name, and the student who has looked at it. 0, or -1 with *err. */
 typedef void lesson_visit(void *arg, const char *name, const struct student *s);
 int lesson_each(lesson_visit *visit, void *arg, struct sim_error *err);
-/* A file, or one of ours by its name; path has PATH_MAX bytes. */
+/* A file, or one of ours by its name or number; path has PATH_MAX bytes. */
 int lesson_find(const char *name, char *path, struct sim_error *err);
 
 /* ---- terminal.c --------------------------------------------------------------------------------- */

@@ -13,7 +13,8 @@ void lesson_show(const struct student *s)
 
 	for (size_t i = 0; i < s->n; i++)
 		right += s->answers[i].points == 100;
-	printf("\n%zu of %zu right, %u of %zu points\n", right, s->n, lesson_points(s), s->n * 100);
+	printf("\n%zu of %zu correct, %u of %zu points\n", right, s->n, lesson_points(s),
+	       s->n * 100);
 }
 
 static void json(FILE *f, const struct student *s, const char *name, const char *lesson)
@@ -47,7 +48,7 @@ int lesson_can_export(const char *path, const char *name, struct sim_error *err)
 {
 	if (!ends_in(path, ".json") && !ends_in(path, ".csv"))
 		return sim_fail(err, SIM_USAGE,
-				"lesson: %s: results go to a file whose name ends in .csv or .json",
+				"lesson: %s: the --export file name must end in .csv or .json",
 				path);
 	if (sim_output_prepare(path, err) < 0)
 		return -1;

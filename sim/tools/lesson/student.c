@@ -19,6 +19,12 @@ static char *copy(const char *text)
 
 /* ---- answers --------------------------------------------------------------------------------- */
 
+static const struct {
+	const char *alias, *choice;
+} aliases[] = {
+#include "sim/tools/lesson/alias.def"
+};
+
 /* A number of the list, or the text itself; choices_n: neither. */
 static size_t choice(const struct sim_question *q, const char *word)
 {
@@ -30,6 +36,11 @@ static size_t choice(const struct sim_question *q, const char *word)
 	for (size_t i = 0; i < q->choices_n; i++)
 		if (!strcasecmp(q->choices[i], word))
 			return i;
+	for (size_t k = 0; k < sizeof(aliases) / sizeof(aliases[0]); k++)
+		for (size_t i = 0; i < q->choices_n; i++)
+			if (!strcasecmp(aliases[k].alias, word) &&
+			    !strcmp(aliases[k].choice, q->choices[i]))
+				return i;
 	return q->choices_n;
 }
 
@@ -45,16 +56,16 @@ static bool read_order(const struct sim_question *q, char *line, size_t order[SI
 		size_t i = choice(q, word);
 
 		if (i == q->choices_n || used[i] || n == q->choices_n) {
-			snprintf(why, why_size, "'%s' is %s; write all numbers once, as \"2 1 3\"",
-				 word, i == q->choices_n ? "none of them" : "there twice");
+			snprintf(why, why_size,
+				 "'%s' is %s; enter each number once, as in \"2 1 3\"", word,
+				 i == q->choices_n ? "not a choice" : "repeated");
 			return false;
 		}
 		used[i] = true;
 		order[n++] = i;
 	}
 	if (n < q->choices_n)
-		snprintf(why, why_size, "there are %zu to be put in order, and these are %zu",
-			 q->choices_n, n);
+		snprintf(why, why_size, "expected %zu numbers, got %zu", q->choices_n, n);
 	return n == q->choices_n;
 }
 
@@ -71,7 +82,7 @@ bool lesson_read(const struct sim_question *q, const char *line, size_t order[SI
 		return read_order(q, words, order, why, why_size);
 	order[0] = choice(q, words);
 	if (order[0] == q->choices_n)
-		snprintf(why, why_size, "'%.100s' is none of them; write its number, 1 to %zu",
+		snprintf(why, why_size, "'%.100s' is not a choice; enter a number from 1 to %zu",
 			 words, q->choices_n);
 	return order[0] < q->choices_n;
 }

@@ -67,9 +67,10 @@ static void revealed(struct student *s, const struct lesson_answer *a)
 
 	if (t->unreadable)
 		return;
-	sim_wrap("\n%s %s\n", a->points == 100 ? "= right:" : "= it is:", a->right);
+	sim_wrap("\n%s\n", a->question);
+	sim_wrap("%s %s\n", a->points == 100 ? "= correct:" : "= the correct answer is:", a->right);
 	if (a->points < 100)
-		sim_wrap("  you said: %s\n", *a->given ? a->given : "nothing");
+		sim_wrap("  your answer: %s\n", *a->given ? a->given : "none");
 	sim_wrap("  %s\n", a->why);
 }
 
