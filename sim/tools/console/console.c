@@ -2,7 +2,6 @@
 #include "sim/tools/console/console_private.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -13,6 +12,7 @@
 
 #include "sim/base/json_text.h"
 #include "sim/host/run_dir.h"
+#include "sim/tools/console/rows.h"
 
 #define BATCH_NS    40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS 1000000000LL
@@ -28,6 +28,7 @@ static const char script[] =
 #include "page/tools/console/model.js.inc"
 #include "page/tools/console/picture.js.inc"
 #include "page/tools/console/ladder.js.inc"
+#include "page/tools/console/calls.js.inc"
 #include "page/tools/console/phone.js.inc"
 #include "page/tools/console/lesson.js.inc"
 #include "page/tools/console/console.js.inc"
@@ -35,6 +36,46 @@ static const char script[] =
 
 static void tick(struct console *c);
 static void tell_time(struct console *c, uint64_t id);
+
+void console_send(struct console *c, uint64_t follower, const char *event, const char *text)
+{
+	if (follower)
+		web_tell_one(c->web, follower, event, text);
+	else
+		web_tell(c->web, CONSOLE_NEWS, event, text);
+}
+
+/* Takes the value. */
+static void send_json(struct console *c, uint64_t follower, const char *event, json_t *value)
+{
+	char *text = json_dumps(value, JSON_COMPACT | JSON_REAL_PRECISION(15));
+
+	if (!text)
+		abort();
+	console_send(c, follower, event, text);
+	free(text);
+	json_decref(value);
+}
+
+static void send_news(struct console *c)
+{
+	json_t *batch = news_tell(c->now.news, c->now.stage->now_ns);
+
+	if (batch && web_followers(c->web, CONSOLE_NEWS)) {
+		c->stale = c->stale || json_is_true(json_object_get(batch, "programs"));
+		send_json(c, 0, "news", batch);
+	} else {
+		json_decref(batch);
+	}
+}
+
+static void send_history(struct console *c, uint64_t follower)
+{
+	json_t *history = news_history(c->now.news);
+
+	json_object_set_new(history, "can_leave", json_boolean(c->home.stage));
+	send_json(c, follower, "history", history);
+}
 
 /* ---- a request whose answer is awaited ------------------------------------------------------ */
 
@@ -69,26 +110,39 @@ static void note_topology(struct console *c, const char *output)
 	json_decref(snapshot);
 }
 
-static void on_looked(void *arg, const char *answer)
+static void on_gone(void *arg, json_t *answer)
+{
+	struct console *c = arg;
+
+	send_json(c, 0, "gone", json_incref(answer));
+	c->over = true;
+}
+
+static void on_looked(void *arg, json_t *o)
 {
 	struct pending *p = arg;
 	struct console *c = p->console;
-	json_t *o = json_loads(answer, 0, NULL);
 	const char *output = json_string_value(json_object_get(o, "output"));
 	bool fine = json_integer_value(json_object_get(o, "status")) == 0 && output && *output;
-	const char *event = fine ? p->event : "gone";
 
 	if (!strcmp(p->event, "programs"))
 		c->asking = false;
 	else if (fine)
 		note_topology(c, output);
-	if (p->id)
-		web_tell_one(c->web, p->id, event, fine ? output : answer);
+	if (fine)
+		console_send(c, p->id, p->event, output);
 	else
-		web_tell(c->web, CONSOLE_NEWS, event, fine ? output : answer);
-	c->over = c->over || !fine;
-	json_decref(o);
+		on_gone(c, o);
 	free(p);
+}
+
+static void ask_status(struct console *c, const char *option, uint64_t follower, const char *event)
+{
+	json_t *request = json_pack("{s:s, s:{s:s}}", "verb", "status", "args", option, "true");
+
+	c->now.stage->ops->ask(c->now.stage, request, on_looked,
+			       pending_new(c, follower, event, NULL));
+	json_decref(request);
 }
 
 static void ask_programs(struct console *c)
@@ -98,15 +152,12 @@ static void ask_programs(struct console *c)
 	c->asking = true;
 	c->stale = false;
 	c->programs_ns = c->now.stage->now_ns;
-	c->now.stage->ops->ask(c->now.stage,
-			       "{\"verb\":\"status\",\"args\":{\"programs\":\"true\"}}", on_looked,
-			       pending_new(c, 0, "programs", NULL));
+	ask_status(c, "programs", 0, "programs");
 }
 
 static void ask_snapshot(struct console *c, uint64_t follower)
 {
-	c->now.stage->ops->ask(c->now.stage, "{\"verb\":\"status\",\"args\":{\"json\":\"true\"}}",
-			       on_looked, pending_new(c, follower, "snapshot", NULL));
+	ask_status(c, "json", follower, "snapshot");
 }
 
 /* ---- what the page asks ---------------------------------------------------------------------- */
@@ -115,10 +166,7 @@ static void tell_session(struct console *c, uint64_t id)
 {
 	char *text = session_json(c->now.session);
 
-	if (id)
-		web_tell_one(c->web, id, "session", text);
-	else
-		web_tell(c->web, CONSOLE_NEWS, "session", text);
+	console_send(c, id, "session", text);
 	free(text);
 }
 
@@ -126,12 +174,13 @@ static void on_events(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
 
+	send_news(c); /* the new page gets these rows with the history */
 	web_follow(request, CONSOLE_NEWS);
 	tell_session(c, request->id);
 	tell_time(c, request->id);
 	console_tell_story(c, request->id);
-	c->now.stage->ops->ask(c->now.stage, "{\"verb\":\"status\",\"args\":{\"json\":\"true\"}}",
-			       on_looked, pending_new(c, request->id, "snapshot", NULL));
+	send_history(c, request->id);
+	ask_snapshot(c, request->id);
 }
 
 void console_answer(struct console *c, uint64_t id, json_t *o)
@@ -147,20 +196,15 @@ void console_answer(struct console *c, uint64_t id, json_t *o)
 void console_refuse(struct console *c, uint64_t id, const struct sim_error *err)
 {
 	console_answer(c, id,
-		       json_pack("{s:i, s:s, s:s}", "status", err->status, "output", "", "error",
-				 err->text));
+		       json_pack("{s:i, s:s, s:o}", "status", err->status, "output", "", "error",
+				 sim_json_text(err->text)));
 }
 
-static void on_done(void *arg, const char *answer)
+static void on_done(void *arg, json_t *o)
 {
 	struct pending *p = arg;
-	json_t *o = json_loads(answer, 0, NULL);
+	bool fine = json_integer_value(json_object_get(o, "status")) == 0;
 
-	bool fine;
-
-	if (!o)
-		o = json_pack("{s:i, s:s}", "status", SIM_UNKNOWN, "error", "there is no answer");
-	fine = json_integer_value(json_object_get(o, "status")) == 0;
 	if (p->line)
 		session_end(p->session, p->number, p->console->now.stage->now_ns,
 			    p->console->now.stage->deeds, fine);
@@ -169,7 +213,7 @@ static void on_done(void *arg, const char *answer)
 		tell_session(p->console, 0);
 		p->console->stale = true;
 	}
-	console_answer(p->console, p->id, o);
+	console_answer(p->console, p->id, json_incref(o));
 	free(p->line);
 	free(p);
 }
@@ -180,18 +224,16 @@ static void on_do(void *arg, const struct web_request *request)
 	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	struct sim_error err = { 0 };
 	struct pending *p;
-	char *line, *text;
+	char *line;
 
 	if (session_line(o, &line, &err) < 0) {
 		console_refuse(c, request->id, &err);
 	} else {
-		text = json_dumps(o, JSON_COMPACT);
 		p = pending_new(c, request->id, NULL, line);
 		if (line)
 			p->number = session_begin(c->now.session, c->now.stage->now_ns, line,
 						  c->now.stage->paused);
-		c->now.stage->ops->ask(c->now.stage, text, on_done, p);
-		free(text);
+		c->now.stage->ops->ask(c->now.stage, o, on_done, p);
 	}
 	json_decref(o);
 }
@@ -223,19 +265,20 @@ static void on_save(void *arg, const struct web_request *request)
 
 static void tell_time(struct console *c, uint64_t id)
 {
-	char text[sizeof(c->time)];
+	const struct stage *stage = c->now.stage;
+	json_t *time;
 
-	if (!c->now.stage->ops->move)
+	if (!stage->ops->move)
 		return;
-	snprintf(text, sizeof(text), "{\"paused\":%s,\"speed\":%g,\"now\":%.3f}",
-		 c->now.stage->paused ? "true" : "false", c->now.stage->speed,
-		 (double)c->now.stage->now_ns / 1e6);
-	if (id)
-		web_tell_one(c->web, id, "time", text);
-	else if (strcmp(text, c->time) != 0)
-		web_tell(c->web, CONSOLE_NEWS, "time", text);
-	if (!id)
-		memcpy(c->time, text, sizeof(text));
+	time = json_pack("{s:b, s:f, s:o}", "paused", stage->paused, "speed", stage->speed, "now",
+			 rows_ms(stage->now_ns));
+	if (id || !json_equal(time, c->time))
+		send_json(c, id, "time", json_incref(time));
+	if (!id) {
+		json_decref(c->time);
+		c->time = json_incref(time);
+	}
+	json_decref(time);
 }
 
 static void on_time(void *arg, const struct web_request *request)
@@ -248,7 +291,7 @@ static void on_time(void *arg, const struct web_request *request)
 	if (how && !strcmp(how, "back"))
 		session_forget_alarms(c->now.session);
 	if (!c->now.stage->ops->move)
-		sim_fail(&err, SIM_USAGE, "real time passes by itself");
+		sim_fail(&err, SIM_USAGE, "time controls require --host=virtual");
 	else if (c->now.stage->ops->move(c->now.stage, how ? how : "", &err) == 0)
 		err.text[0] = '\0';
 	if (err.text[0])
@@ -288,18 +331,18 @@ static const struct web_route routes[] = {
 
 static void on_alarm(void *arg, const struct sdl_record_entry *e)
 {
-	struct console *c = arg;
-
-	session_alarm(c->now.session, e->time_ns, (const char *)e->payload, e->payload_len);
+	session_alarm(arg, e->time_ns, (const char *)e->payload, e->payload_len);
 }
 
 void console_show(struct console *c)
 {
-	free(news_tell(c->news, 0)); /* of another scene, or of what is not so any more */
+	json_decref(news_tell(c->now.news, 0)); /* the history and the snapshot cover it */
 	c->now.stage->anew = false;
 	c->stale = c->asking = false;
 	tell_session(c, 0);
-	web_tell(c->web, CONSOLE_NEWS, "anew", "{}");
+	send_json(c, 0, "anew", json_object());
+	send_history(c, 0);
+	json_object_clear(c->time);
 	console_tell_story(c, 0);
 	ask_snapshot(c, 0);
 	c->programs_ns = c->now.stage->now_ns; /* which may be earlier than it was */
@@ -307,22 +350,20 @@ void console_show(struct console *c)
 
 static void tick(struct console *c)
 {
-	char *text;
+	const struct stage *cluster = c->home.stage ? c->home.stage : c->now.stage;
 
+	if (cluster->ops->gone && cluster->ops->gone(cluster)) {
+		stage_refuse(on_gone, c, SIM_UNKNOWN, STAGE_GONE);
+		return;
+	}
 	if (c->now.stage->story && !web_followers(c->web, CONSOLE_NEWS))
 		return; /* it waits for somebody to look */
-	c->now.stage->ops->read(c->now.stage, c->news);
+	c->now.stage->ops->read(c->now.stage, c->now.news);
 	if (c->now.stage->anew) {
 		session_cut(c->now.session, c->now.stage->deeds);
 		console_show(c);
 	}
-	text = news_tell(c->news, c->now.stage->now_ns);
-	if (text && web_followers(c->web, CONSOLE_NEWS)) {
-		if (strstr(text, "\"programs\":true"))
-			c->stale = true;
-		web_tell(c->web, CONSOLE_NEWS, "news", text);
-	}
-	free(text);
+	send_news(c);
 	console_follow_story(c);
 	if (c->stale || c->now.stage->now_ns - c->programs_ns > PROGRAMS_NS)
 		ask_programs(c);
@@ -368,11 +409,13 @@ static void serve(struct console *c)
 
 static int play(struct console *c, const char *scenario, struct sim_error *err)
 {
+	/* Anything that does not look like a path may name a lesson. */
+	bool lesson = !strpbrk(scenario, "./");
 	struct story *story;
 
-	return story_new(&story, scenario, false, err) < 0
+	return story_new(&story, scenario, lesson, err) < 0
 		       ? -1
-		       : stage_story(&c->now.stage, &story, c->news, err);
+		       : stage_story(&c->now.stage, &story, c->now.news, err);
 }
 
 static int open_stage(struct console *c, struct sim_command *command, struct sim_error *err)
@@ -385,18 +428,25 @@ static int open_stage(struct console *c, struct sim_command *command, struct sim
 	if (scenario && (topology || (host && real)))
 		return sim_fail(
 			err, SIM_USAGE,
-			"console: --play shows the scenario's own cluster, in virtual time");
+			"console: --play cannot be combined with a topology or --host=real");
 	if (scenario)
 		return play(c, scenario, err);
 	if (!real)
-		return stage_virtual(&c->now.stage, topology, c->news, err);
+		return stage_virtual(&c->now.stage, topology, c->now.news, err);
 	if (topology)
-		return sim_fail(
-			err, SIM_USAGE,
-			"console: the running cluster has its topology; with --host=virtual "
-			"one can be chosen");
+		return sim_fail(err, SIM_USAGE,
+				"console: a topology requires --host=virtual; omit it to show the "
+				"running cluster");
 	return stage_real(&c->now.stage, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT,
-			  err);
+			  c->now.news, err);
+}
+
+struct scene console_scene(void)
+{
+	struct scene scene = { .session = session_new(), .news = news_new() };
+
+	news_alarms(scene.news, on_alarm, scene.session);
+	return scene;
 }
 
 void console_forget(struct scene *scene)
@@ -404,6 +454,7 @@ void console_forget(struct scene *scene)
 	if (scene->stage)
 		scene->stage->ops->destroy(scene->stage);
 	session_destroy(&scene->session);
+	news_destroy(&scene->news);
 	scene->stage = NULL;
 }
 
@@ -413,13 +464,13 @@ static void end(struct console *c)
 	console_forget(&c->now);
 	if (c->web)
 		web_destroy(&c->web);
-	news_destroy(&c->news);
+	json_decref(c->time);
 }
 
 int sim_console_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *port = sim_command_value(command, "port");
-	struct console c = { .news = news_new(), .now.session = session_new() };
+	struct console c = { .now = console_scene() };
 	struct web_options o = { .routes = routes, .arg = &c };
 	unsigned long number = port ? strtoul(port, NULL, 10) : 0;
 	int result = 0;
@@ -427,18 +478,18 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 	o.port = (uint16_t)number;
 	web_hold_signals();
 	if (number > 65535)
-		result = sim_fail(err, SIM_USAGE, "console: --port is 0 to 65535 (0: any)");
+		result = sim_fail(err, SIM_USAGE,
+				  "console: --port must be 0 to 65535 (0 selects a free port)");
 	else if (open_stage(&c, command, err) < 0 || web_new(&c.web, &o, err) < 0)
 		result = -1;
 	if (result == 0) {
-		news_alarms(c.news, on_alarm, &c);
 		printf("the console is at %s/#%s\n", web_address(c.web), web_token(c.web));
 		fflush(stdout);
 		ask_snapshot(&c,
 			     UINT64_MAX); /* for nobody: the topology, of which sessions speak */
 		serve(&c);
 		if (c.over)
-			fputs("rehome: the cluster has ended\n", stderr);
+			fputs("rehome: " STAGE_GONE "\n", stderr);
 	}
 	end(&c);
 	return result;

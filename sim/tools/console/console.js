@@ -1,7 +1,7 @@
 // What ties the page together: the stream of news, frames, menus and requests.
 const token = location.hash.slice(1);
 const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['links', 'Links'], ['alarms', 'Alarms'], ['lessons', 'Lessons']];
-const DEVICE_ROW = 26, CALLS_MAX = 50;
+const DEVICE_ROW = 26;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
 let tab = 'signals', frame = 0, paneDrawn = 0, paneTimer = 0;
 
@@ -12,7 +12,7 @@ async function post(path, body) {
 			body: JSON.stringify(body) });
 		return answer.ok ? await answer.json() : { status: 2, error: await answer.text() };
 	} catch (e) {
-		return { status: 3, error: 'the console does not answer' };
+		return { status: 3, error: 'the console is not responding' };
 	}
 }
 
@@ -73,22 +73,22 @@ function since(p) {
 function faults(target, states) {
 	const runs = states.some(s => s === 'ready' || s === 'starting');
 	return [
-		runs && action('Kill', 'at once, as by SIGKILL', () => act('kill', { target }), 'bad'),
-		runs && action('Freeze', 'it is silent, and its memory stays', () => act('freeze', { target }), 'cold'),
-		states.includes('frozen') && action('Thaw', 'it goes on', () => act('thaw', { target }), 'good'),
-		runs && action('End', 'in order', () => act('term', { target })),
-		states.includes('down') && action('Start', 'again', () => act('start', { target }), 'good'),
+		runs && action('Kill', 'stop immediately (SIGKILL)', () => act('kill', { target }), 'bad'),
+		runs && action('Freeze', 'suspend (SIGSTOP)', () => act('freeze', { target }), 'cold'),
+		states.includes('frozen') && action('Thaw', 'resume (SIGCONT)', () => act('thaw', { target }), 'good'),
+		runs && action('Shut down', 'stop gracefully (SIGTERM)', () => act('term', { target })),
+		states.includes('down') && action('Start', '', () => act('start', { target }), 'good'),
 	];
 }
 
 function nodeMenu(from, node) {
 	const name = model.nodes[node - 1], own = [...model.programs.values()].filter(p => p.node === node && p.active);
-	openMenu(from, name, 'The whole machine, with all its programs.', ...faults(name, own.map(p => p.state)));
+	openMenu(from, name, 'Applies to every program on this node.', ...faults(name, own.map(p => p.state)));
 }
 
 function cutButton(a, b, link) {
 	const cut = model.cuts.has([a, b].sort().join(' '));
-	return action(cut ? 'Heal' : 'Cut', (cut ? 'what was cut: ' : 'from ') + b + (link.up ? '' : ', out of service'),
+	return action(cut ? 'Heal' : 'Cut', 'link to ' + b + (link.up ? '' : ', out of service'),
 		() => act(cut ? 'heal' : 'cut', { a, b }), cut ? 'good' : '');
 }
 
@@ -96,24 +96,24 @@ function programMenu(from, key) {
 	const p = model.programs.get(key);
 	const links = [...model.links.values()].filter(l => l.from === key && model.programs.has(l.to));
 	const out = links.filter(l => !l.up).length;
-	openMenu(from, p.name, p.state + ' since ' + since(p) + (p.pid ? ', process ' + p.pid : '') + (p.end ? ', ' + p.end : '') +
+	openMenu(from, p.name, p.state + ' for ' + since(p) + (p.pid ? ', PID ' + p.pid : '') + (p.end ? ', ' + p.end : '') +
 		(links.length ? ', ' + plural(links.length, 'link') + (out ? ', ' + out + ' out of service' : '') : ''),
 		HANDS[p.kind] && p.state === 'ready' && useButton({ subject: p.kind, name: p.name.slice(4) }, p.device, p.name.slice(4)),
 		...faults(p.name, [p.state]),
-		links.length && el('details', {}, el('summary', {}, 'Cut it off from one other'),
+		links.length && el('details', {}, el('summary', {}, 'Cut or heal a link'),
 			...links.map(l => cutButton(p.name, programName(l.to), l))));
 }
 
-const useButton = (who, device, title) => action('Use it', 'with its keypad', () => takeInHand(who, device, title), 'good');
+const useButton = (who, device, title) => action('Open keypad', '', () => takeInHand(who, device, title), 'good');
 
 function deviceMenu(from, d) {
-	const at = d.node ? 'registered at ' + model.nodes[d.node - 1] : d.kind === 'phone' ? 'out of service' :
-		'not registered: no application has it open, or no CallManager of its group is there';
+	const at = d.node ? 'registered with ' + model.nodes[d.node - 1] : d.kind === 'phone' ? 'out of service' :
+		'not registered: no application has it open, or no CallManager in its group is available';
 	const number = el('input', { id: 'call-number', size: 8, value: callee(d), inputmode: 'tel', autocomplete: 'off' });
 	const why = el('pre', { hidden: true });
 	const who = { subject: 'phone', name: d.name }, phone = verb => () => act(verb, {}, who);
 	openMenu(from, d.number + '  ' + d.name, d.kind + ', ' + at + d.calls.map(c => '; ' + callWords(c)).join(''),
-		d.kind === 'phone' && rings(d.calls) && action('Answer', 'the call that rings', phone('answer'), 'good'),
+		d.kind === 'phone' && rings(d.calls) && action('Answer', '', phone('answer'), 'good'),
 		d.kind === 'phone' && d.calls.length > 0 && action('Hang up', '', phone('hangup'), 'bad'),
 		d.kind === 'phone' && talks(d.calls) && action('Hold', '', phone('hold')),
 		d.kind === 'phone' && holds(d.calls) && action('Resume', '', phone('resume')),
@@ -122,7 +122,7 @@ function deviceMenu(from, d) {
 			act('call', { number: number.value }, who);
 		} }, el('label', {}, 'Call ', number), ' ', el('button', { type: 'submit' }, 'Call')),
 		d.kind === 'phone' && useButton(who, d.name, 'Phone ' + d.number),
-		action('Why?', 'is it where it is', async () => {
+		action('Why?', 'explain its registration state', async () => {
 			const answer = await post('do', { verb: 'why', args: { name: d.name } });
 			why.hidden = false;
 			why.textContent = answer.output || answer.error;
@@ -153,7 +153,7 @@ function onTime(t) {
 	model.paused = t.paused;
 	$('time').hidden = false;
 	$('clock').textContent = clock(t.now);
-	$('pause').textContent = t.paused ? 'Go on' : 'Pause';
+	$('pause').textContent = t.paused ? 'Continue' : 'Pause';
 	if (document.activeElement !== $('speed'))
 		$('speed').value = t.speed;
 }
@@ -166,16 +166,6 @@ function startTime() {
 }
 
 // ---- the panes -------------------------------------------------------------------------------
-function drawCalls() {
-	const legs = model.devices.flatMap(d => d.calls.map(c => [d, c])), more = legs.length - CALLS_MAX;
-	$('pane-calls').replaceChildren(legs.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['line', 'device', 'state',
-		'other party', 'at'].map(t => el('th', {}, t)))), el('tbody', {}, ...legs.slice(0, CALLS_MAX).map(([d, c]) => el('tr', {},
-		el('td', {}, c.line), el('td', {}, d.name), el('td', {}, c.state), el('td', {}, c.party),
-		el('td', {}, d.node ? model.nodes[d.node - 1] : ''))))) :
-		el('p', { class: 'hint' }, 'Nobody is calling. Click a phone in the picture, and call somebody.'),
-		more > 0 ? el('p', { class: 'hint' }, 'and ' + more.toLocaleString('en') + ' more; Devices finds them by name or number.') : '');
-}
-
 function drawList() {
 	const box = $('device-list'), find = $('device-find').value.trim().toLowerCase();
 	const where = d => d.node ? model.nodes[d.node - 1] : d.kind === 'phone' ? 'out of service' : 'not registered';
@@ -208,13 +198,13 @@ function drawLinks() {
 			return el('td');
 		const up = (!link || link.up) && (!back || back.up), half = !up && ((link && link.up) || (back && back.up));
 		const cut = model.cuts.has([a.name, b.name].sort().join(' '));
-		const words = a.name + ' with ' + b.name + ': ' + (up ? 'in service' : half ? 'one side only' : 'out of service') +
+		const words = a.name + ' to ' + b.name + ': ' + (up ? 'in service' : half ? 'one side only' : 'out of service') +
 			(cut ? ', cut' : '');
 		return el('td', {}, el('button', { type: 'button', class: 'link-cell ' + (up ? 'up' : half ? 'half' : 'oos') + (cut ? ' cut' : ''),
 			title: words + '. Click to ' + (cut ? 'heal' : 'cut') + '.', 'aria-label': words,
 			onclick: () => act(cut ? 'heal' : 'cut', { a: a.name, b: b.name }) }, up ? '●' : half ? '◐' : '○'));
 	};
-	$('pane-links').replaceChildren(el('p', { class: 'hint' }, '● in service, ◐ one side only, ○ out of service. Click one to cut what connects the two, and again to heal it.'),
+	$('pane-links').replaceChildren(el('p', { class: 'hint' }, '● in service, ◐ one side only, ○ out of service. Click a link to cut or heal it.'),
 		el('div', { class: 'wide' }, el('table', { class: 'matrix' }, el('thead', {}, el('tr', {}, el('td'),
 			...programs.map(p => el('th', { scope: 'col' }, el('span', {}, p.name))))), el('tbody', {}, ...programs.map(a =>
 			el('tr', {}, el('th', { scope: 'row' }, a.name), ...programs.map(b => cell(a, b))))))));
@@ -222,11 +212,11 @@ function drawLinks() {
 
 function drawAlarms() {
 	const list = model.alarms.slice(-100).reverse();
-	$('pane-alarms').replaceChildren(list.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['time', 'alarm', 'about']
+	$('pane-alarms').replaceChildren(list.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['time', 'alarm', 'details']
 		.map(t => el('th', {}, t)))), el('tbody', {}, ...list.map(a => el('tr', { class: a.severity < 5 ? 'grave' : '' },
 		el('td', { class: 'time' }, clock(a.time)), el('td', {}, a.name), el('td', {}, a.text + ' ',
 			el('small', {}, a.fields.filter(f => !/^(AppID|ClusterID)=/.test(f)).join('  '))))))) :
-		el('p', { class: 'hint' }, 'None since this page was opened; `rehome alarms` shows the earlier ones.'));
+		el('p', { class: 'hint' }, 'No alarms.'));
 }
 
 function drawSession() {
@@ -234,7 +224,7 @@ function drawSession() {
 	$('session').replaceChildren(...model.session.slice(-200).map(([at, line]) => el('li', {},
 		el('time', {}, '+' + ((at - start) / 1000).toFixed(1) + ' s'), ' ', el('code', {}, line))));
 	if (!model.session.length)
-		$('session').append(el('li', { class: 'empty' }, 'Nothing yet.'));
+		$('session').append(el('li', { class: 'empty' }, 'No actions yet.'));
 	$('session').scrollTop = 1e9;
 	$('save').hidden = !model.session.length;
 }
@@ -269,8 +259,7 @@ function makeTabs() {
 function drawHead() {
 	const out = new Set([...model.links.values()].filter(l => !l.up && model.programs.has(l.to))
 		.map(l => [l.from, l.to].sort().join(' '))).size;
-	const calls = model.devices.reduce((n, d) => n + d.calls.length, 0);
-	const tally = { calls: calls || '', devices: model.devices.length.toLocaleString('en'), links: out ? out + ' out' : '',
+	const tally = { calls: listCalls().length || '', devices: model.devices.length.toLocaleString('en'), links: out ? out + ' out' : '',
 		alarms: model.alarms.filter(a => a.severity < 5).length || '' };
 	for (const [key, text] of Object.entries(tally)) {
 		const e = $('tab-' + key).lastChild;
@@ -331,7 +320,7 @@ function listen() {
 	const on = (name, does) => events.addEventListener(name, e => { does(JSON.parse(e.data)); draw(); });
 	events.onerror = () => {
 		live('not connected', false);
-		notice('The console does not answer: it has ended, as it does with its cluster. `rehome console` prints a new address.');
+		notice('Connection lost: the console or its cluster has shut down. Run "rehome console" and open the new address.');
 	};
 	on('snapshot', s => {
 		onSnapshot(s);
@@ -348,12 +337,14 @@ function listen() {
 		live('live', true);
 		notice('');
 	});
+	on('history', h => {
+		onHistory(h);
+		$('story-leave').hidden = !h.can_leave;
+	});
 	on('news', onNews);
 	on('time', onTime);
 	on('anew', () => { // lived through again: what comes next tells all
-		model.rows = [];
-		model.alarms = [];
-		model.rowsGone = 0;
+		model.time = null;
 		model.cuts.clear();
 		forgetStory();
 	});
@@ -362,8 +353,8 @@ function listen() {
 	on('session', s => { model.session = s; drawSession(); });
 	on('gone', g => {
 		events.close();
-		live('ended', false);
-		notice('The cluster has ended. `rehome up` starts another, `rehome console` shows it.');
+		live('shut down', false);
+		notice('The cluster has shut down. To start again, run "rehome up" and then "rehome console".');
 	});
 }
 
@@ -382,7 +373,7 @@ function start() {
 	$('save').addEventListener('submit', async e => {
 		e.preventDefault();
 		const answer = await post('save', { name: $('save-name').value });
-		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. Run it: ', el('code', {}, answer.output)]);
+		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
 	});
 	// By the second click of a double-click the next question may be there.
 	$('story-asks').addEventListener('click', e => { if (e.detail > 1) e.stopPropagation(); }, true);
@@ -391,8 +382,8 @@ function start() {
 	if (token) {
 		listen();
 	} else {
-		live('closed', false);
-		notice('Open the address that `rehome console` has printed, with all that stands behind #: it is the key to this page.');
+		live('no token', false);
+		notice('The access token is missing. Open the full address printed by "rehome console", including the part after #.');
 	}
 }
 start();

@@ -13,24 +13,28 @@
 struct scene {
 	struct stage *stage;
 	struct session *session;
+	struct news *news;
 };
 
 struct console {
 	struct web *web;
-	struct news *news;
 	struct scene now;
 	struct scene home; /* to go back to from a lesson; empty while it is now */
 	int64_t programs_ns;
-	char time[100]; /* as it was told */
-	bool stale;	/* programs are not as they were told */
-	bool asking;	/* for them */
-	bool over;	/* the cluster is not there any more */
+	json_t *time; /* as it was told */
+	bool stale;   /* programs are not as they were told */
+	bool asking;  /* for them */
+	bool over;    /* the cluster is not there any more */
 };
 
 /* ---- console.c ------------------------------------------------------------------------------- */
 /* Another scene, or the same one anew: pages forget what they know, and are told all. */
 void console_show(struct console *console);
+/* A scene without a stage yet. */
+struct scene console_scene(void);
 void console_forget(struct scene *scene);
+/* Sends an event to one page, or to all (0). */
+void console_send(struct console *console, uint64_t follower, const char *event, const char *text);
 /* The answer to a request of the page; takes the object. */
 void console_answer(struct console *console, uint64_t id, json_t *answer);
 void console_refuse(struct console *console, uint64_t id, const struct sim_error *err);

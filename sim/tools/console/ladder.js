@@ -1,6 +1,7 @@
 // The live ladder: a column for each program, a row for each signal. Only the rows in sight exist.
 const ROW = 22, TIME = 74;
 const ladder = { lanes: [], laneOf: new Map(), pool: [], shown: [], following: true, held: false, from: 0 };
+const SHORT_NAMES = { callmanager: 'CM', ctimanager: 'CTI' };
 const ORDER = { [APP.phones]: 0, [APP.callmanager]: 1, [APP.ctimanager]: 2, [APP.cti]: 3 };
 
 function makeLanes() {
@@ -17,7 +18,7 @@ function makeLanes() {
 	$('ladder-lanes').replaceChildren(...programs.map(p => {
 		const [a, b] = p.name.startsWith('app:') ? [p.name.slice(4), 'app'] : p.name.split(':');
 		const head = el('span', { title: p.name, class: p.node <= 20 ? nodeColour(p.node) : '' }, el('b', {}, a),
-			el('small', {}, b ? b.replace('manager', 'm.') : ''));
+			el('small', {}, ladder.area / programs.length < 62 && SHORT_NAMES[b] || b));
 		place(head, ladder.time + ladder.laneOf.get(p.key), ladder.area / programs.length);
 		return head;
 	}));
@@ -60,7 +61,7 @@ function fillRow(r, row, top) {
 	const a = ladder.laneOf.get(from), b = ladder.laneOf.get(to);
 	r.row = row;
 	r.box.style.transform = 'translateY(' + top + 'px)';
-	r.box.className = 'signal ' + kind + (name === 'SDLLinkOOS' ? ' oos' : '') + (b < a ? ' back' : '') + (a === b ? ' dot' : '');
+	r.box.className = 'signal ' + (kind === 'program' ? 'lifecycle' : kind) + (name === 'SDLLinkOOS' ? ' oos' : '') + (b < a ? ' back' : '') + (a === b ? ' dot' : '');
 	r.time.textContent = clock(time);
 	r.arrow.hidden = a === undefined || (kind !== 'signal' && kind !== 'unsent' && kind !== 'link' && kind !== 'program');
 	if (!r.arrow.hidden) {
@@ -70,7 +71,7 @@ function fillRow(r, row, top) {
 	}
 	r.name.textContent = kind === 'more' ? '' : kind === 'fault' ? text : kind === 'program' || kind === 'shown' ? programName(from) : name;
 	r.text.textContent = kind === 'more' ? text.toLocaleString('en') + ' more signals' : kind === 'fault' ? '' :
-		kind === 'program' ? name : kind === 'link' ? programName(from) + ' with ' + programName(to) + (text ? ': ' + text : '') :
+		kind === 'program' ? name : kind === 'link' ? programName(from) + ' to ' + programName(to) + (text ? ': ' + text : '') :
 		(kind === 'unsent' ? 'not sent ' : '') + (device ? device + ' ' : '') + text;
 	r.box.title = r.name.textContent + ' ' + r.text.textContent;
 }
@@ -102,8 +103,8 @@ function drawLadder() {
 		if (row)
 			fillRow(r, row, (first + i) * ROW);
 	}
-	$('ladder-count').textContent = ladder.held ? 'held still; the cluster goes on' : !rows.length ? model.rows.length ? 'none has that in it' :
-		'none yet: call somebody, or kill a program' : plural(rows.length, 'row') + (model.rowsGone ? ', older ones are gone' : '');
+	$('ladder-count').textContent = ladder.held ? 'updates stopped; the cluster is not paused' : !rows.length ? model.rows.length ? 'no matching rows' :
+		'no signals yet: place a call or kill a program' : plural(rows.length, 'row') + (model.rowsGone ? ' (older rows dropped)' : '');
 	[...$('ladder-lines').children].forEach((line, i) => {
 		const state = model.programs.get(ladder.lanes[i].key);
 		line.className = state ? state.state : 'down';

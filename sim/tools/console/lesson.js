@@ -12,16 +12,16 @@ async function drawLessons() {
 	const pane = $('pane-lessons');
 	if (pane.childElementCount)
 		return;
-	pane.append(el('p', { class: 'hint' }, 'Each sets a stage, asks what will happen, does it in virtual time before your eyes, and grades your answers. The cluster that is shown now waits, or goes on without you.'));
+	pane.append(el('p', { class: 'hint' }, 'A lesson asks you to predict the effect of a fault, injects it, and grades your answers. It runs on its own simulated cluster.'));
 	const answer = await (await fetch('lessons', { headers: { 'X-Rehome-Token': token } })).json();
 	if (answer.status) {
 		pane.replaceChildren(el('p', { class: 'hint' }, answer.error));
 		return;
 	}
-	pane.append(el('table', {}, el('thead', {}, el('tr', {}, ...['lesson', 'clause', ''].map(t => el('th', {}, t)))),
-		el('tbody', {}, ...answer.lessons.map(l => el('tr', {}, el('td', {}, l.title), el('td', {}, l.clause),
-			el('td', {}, el('button', { type: 'button', 'data-lesson': l.name, 'aria-label': 'Take: ' + l.title,
-				onclick: () => tell('lesson', { name: l.name }) }, 'Take')))))));
+	pane.append(el('table', {}, el('thead', {}, el('tr', {}, ...['', 'lesson', 'requirement', ''].map(t => el('th', {}, t)))),
+		el('tbody', {}, ...answer.lessons.map(l => el('tr', {}, el('td', {}, parseInt(l.name, 10) || ''), el('td', {}, l.title), el('td', {}, l.clause),
+			el('td', {}, el('button', { type: 'button', 'data-lesson': l.name, 'aria-label': 'Start: ' + l.title,
+				onclick: () => tell('lesson', { name: l.name }) }, 'Start')))))));
 }
 
 function choiceForm(q) {
@@ -31,9 +31,9 @@ function choiceForm(q) {
 			onclick: () => tell('answer', { answer: String(i + 1) }) }, c)));
 	// All are put in order by pressing one after another.
 	const order = [], list = el('ol', { 'aria-label': 'Your order' });
-	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { answer: order.join(' ') }) }, 'That is the order');
+	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { answer: order.join(' ') }) }, 'Submit');
 	const buttons = all.map(n => el('button', { type: 'button', onclick: () => { order.push(n); show(); } }, q.choices[n - 1]));
-	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Begin again');
+	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {
 		list.replaceChildren(...order.map(n => el('li', {}, q.choices[n - 1])));
 		buttons.forEach((b, i) => { b.disabled = order.includes(i + 1); });
@@ -46,8 +46,8 @@ function choiceForm(q) {
 }
 
 function answerRow(a) {
-	const said = 'You said: ' + (a.given || 'nothing') + '.';
-	const words = a.right === null ? said : a.points === 100 ? 'Right: ' + a.right + '.' : 'It is: ' + a.right + '. ' + said;
+	const said = 'Your answer: ' + (a.given || 'none') + '.';
+	const words = a.right === null ? said : a.points === 100 ? 'Correct: ' + a.right + '.' : 'The correct answer is: ' + a.right + '. ' + said;
 	return el('li', { class: a.right === null ? '' : a.points === 100 ? 'good' : 'bad' }, el('b', {}, a.question), ' ', words,
 		a.why ? el('span', {}, a.why) : null);
 }
@@ -56,9 +56,9 @@ function result(s) {
 	if (!s.over)
 		return null;
 	if (s.verdict)
-		return el('p', { class: 'bad' }, 'It did not come to its end: ' + s.error);
-	return el('p', {}, s.of ? el('b', {}, s.points + ' of ' + s.of + ' points. ') : 'It is over, and all was seen. ',
-		'The cluster stands: it is yours now.');
+		return el('p', { class: 'bad' }, 'The scenario did not finish: ' + s.error);
+	return el('p', {}, s.of ? el('b', {}, s.points + ' of ' + s.of + ' points. ') : 'The scenario passed. ',
+		'You can now control the cluster.');
 }
 
 // It may come before what tells how the clock is read.

@@ -28,13 +28,14 @@ void console_on_lessons(void *arg, const struct web_request *request)
 
 static int take(struct console *c, const char *name, struct sim_error *err)
 {
-	struct scene lesson = { 0 };
+	struct scene lesson = console_scene();
 	struct story *story;
 
 	if (story_new(&story, name, true, err) < 0 ||
-	    stage_story(&lesson.stage, &story, c->news, err) < 0)
+	    stage_story(&lesson.stage, &story, lesson.news, err) < 0) {
+		console_forget(&lesson);
 		return -1;
-	lesson.session = session_new();
+	}
 	if (c->home.stage)
 		console_forget(&c->now);
 	else
@@ -46,11 +47,11 @@ static int take(struct console *c, const char *name, struct sim_error *err)
 static int go_home(struct console *c, struct sim_error *err)
 {
 	if (!c->home.stage)
-		return sim_fail(err, SIM_USAGE, "no lesson is taken");
+		return sim_fail(err, SIM_USAGE, "no lesson is open");
 	console_forget(&c->now);
 	c->now = c->home;
 	c->home = (struct scene){ 0 };
-	c->now.stage->ops->read(c->now.stage, c->news); /* what happened there meanwhile */
+	c->now.stage->ops->read(c->now.stage, c->now.news); /* what happened there meanwhile */
 	return 0;
 }
 
@@ -58,9 +59,11 @@ void console_on_lesson(void *arg, const struct web_request *request)
 {
 	struct console *c = arg;
 	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
-	const char *name = json_string_value(json_object_get(o, "name"));
+	const char *name;
 	struct sim_error err = { 0 };
 
+	sim_json_token(o, "name");
+	name = json_string_value(json_object_get(o, "name"));
 	if ((name ? take(c, name, &err) : go_home(c, &err)) < 0) {
 		console_refuse(c, request->id, &err);
 	} else {
@@ -81,7 +84,7 @@ void console_on_answer(void *arg, const struct web_request *request)
 	sim_json_token(o, "answer");
 	answer = json_string_value(json_object_get(o, "answer"));
 	if (!story)
-		sim_fail(&err, SIM_USAGE, "no lesson is taken");
+		sim_fail(&err, SIM_USAGE, "no lesson is open");
 	if (err.status || story_answer(story, answer ? answer : "", &err) < 0)
 		console_refuse(c, request->id, &err);
 	else
@@ -95,10 +98,8 @@ static void tell(struct console *c, uint64_t follower, bool all)
 	struct story *story = c->now.stage->story;
 	char *text = story ? story_tell(story, c->now.stage->now_ns, all) : NULL;
 
-	if (text && follower)
-		web_tell_one(c->web, follower, "story", text);
-	else if (text)
-		web_tell(c->web, CONSOLE_NEWS, "story", text);
+	if (text)
+		console_send(c, follower, "story", text);
 	free(text);
 }
 

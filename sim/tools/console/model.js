@@ -14,6 +14,7 @@ const model = {
 	stations: new Map(),  // process: { name, state, calls: Map }; of a phone itself, too
 	providers: new Map(), // process: { name, state }
 	links: new Map(),     // "program>peer": { from, to, up, reason }
+	connected: new Map(), // device name: its most recent connected call leg
 	rows: [], rowsGone: 0, alarms: [], session: [], cuts: new Set(),
 };
 const changed = new Set(); // parts of the page that have to be drawn anew
@@ -28,10 +29,17 @@ function placeDevice(name) {
 		return;
 	let node = 0;
 	const calls = [];
-	for (const process of device.stations) {
+	// A frozen CallManager still lists the devices and calls that have moved on without it.
+	const frozen = process => !process.includes(`,${APP.phones},`) && model.programs.get(programOf(process))?.state === 'frozen';
+	const current = [...device.stations].filter(process => !frozen(process));
+	const left = current.some(process => {
+		const { state } = model.stations.get(process);
+		return process.includes(`,${APP.phones},`) ? state === 'preserved' : SERVING.has(state);
+	});
+	for (const process of left ? current : device.stations) {
 		const s = model.stations.get(process);
 		if (s.state === 'preserved') // the phone itself: no CallManager knows that call any more
-			calls.push({ call: process, state: 'CONNECTED (voice only)', line: device.number, party: '' });
+			calls.push({ line: device.number, party: '', ...model.connected.get(name), call: process, state: 'PRESERVED' });
 		else if (SERVING.has(s.state) && !process.includes(`,${APP.phones},`))
 			node = +process.split(',', 1)[0];
 		for (const [call, c] of s.calls)
@@ -65,12 +73,12 @@ function station(process, name, state) {
 	placeDevice(s.name);
 }
 
-function onCall([process, call, state, line, party]) {
+function onCall([process, call, state, line, party, gci]) {
 	const s = model.stations.get(process);
 	if (!s)
 		return;
 	if (state)
-		s.calls.set(call, { state, line, party });
+		s.calls.set(call, { state, line, party, gci });
 	else
 		s.calls.delete(call);
 	placeDevice(s.name);
@@ -159,13 +167,24 @@ function readAlarm(time, text) {
 		{ time, severity: 5, name: text, fields: [], text: '' };
 }
 
+function onConnected(calls) {
+	for (const [name, [, , , line, party, gci]] of Object.entries(calls))
+		model.connected.set(name, { line, party, gci });
+}
+
+// Earlier rows are only displayed: the snapshot that follows already reflects them.
+function onHistory(history) {
+	Object.assign(model, { ready: false, early: [], rows: [], alarms: [], rowsGone: history.more });
+	history.rows.forEach(addRow);
+	model.connected.clear();
+	onConnected(history.connected);
+}
+
 function onRow(row) {
-	const [time, kind, from, , name, device, text] = row;
+	const [, kind, from, , name, device, text] = row;
 	if (kind === 'shown') { // name: the number of an agent who sees it at his phone
 		const agent = name && model.devices.find(d => d.kind === 'phone' && d.number === name);
 		onShown(from, agent ? agent.name : device, text);
-		if (device)
-			return; // the signal to the phone is a row of its own
 	}
 	if (kind === 'program' && name === 'starts')
 		forget(from);
@@ -174,6 +193,13 @@ function onRow(row) {
 		if (m)
 			model.cuts[m[1] === 'cut' ? 'add' : 'delete']([m[2], m[3]].sort().join(' '));
 	}
+	addRow(row);
+}
+
+function addRow(row) {
+	const [time, kind, , , , device, text] = row;
+	if (kind === 'shown' && device)
+		return; // the signal to the phone is a row of its own
 	if (kind === 'alarm') {
 		model.alarms.push(readAlarm(time, text));
 		if (model.alarms.length > ALARMS_MAX)
@@ -193,6 +219,7 @@ function onNews(n) {
 	if (n.more)
 		model.rows.push([n.rows[0][0], 'more', '', '', '', '', n.more]);
 	(n.rows || []).forEach(onRow);
+	onConnected(n.connected || {});
 	(n.at || []).forEach(a => station(...a));
 	(n.providers || []).forEach(onProvider);
 	(n.calls || []).forEach(onCall);

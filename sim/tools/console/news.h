@@ -12,7 +12,8 @@
  *	  "at": [[process, device or null, state or null]]	a station; null state: it is no more;
  *							or a phone, when it begins or ends to be preserved
  *	  "providers": likewise, with users
- *	  "calls": [[process, call, state, line, party]]	of a station; state "": it is over
+ *	  "calls": [[process, call, state, line, party, gci]]	of a station; state "": it is over
+ *	  "connected": { device: call }		its most recent connected call, as in "calls"
  *	  "links": [[program, peer, in service, reason]]
  *	  "programs": true }				one has begun or ended, or was struck
  *
@@ -21,12 +22,16 @@
 #ifndef SIM_CONSOLE_NEWS_H
 #define SIM_CONSOLE_NEWS_H
 
+#include <jansson.h>
+
 #include "sdl/record.h"
 
 struct news;
 
 struct news *news_new(void);
 void news_destroy(struct news **news);
+/* Discards the current batch and the history. */
+void news_reset(struct news *news);
 
 /* Who is told of each alarm as well. */
 void news_alarms(struct news *news, void (*alarm)(void *arg, const struct sdl_record_entry *entry),
@@ -37,6 +42,9 @@ bool news_shows(const struct sdl_record_entry *entry);
 void news_take(struct news *news, const struct sdl_record_entry *entry);
 void news_lose(struct news *news, uint64_t bytes);
 /* The batch, allocated; NULL: nothing has happened. The next one is begun. */
-char *news_tell(struct news *news, int64_t now_ns);
+json_t *news_tell(struct news *news, int64_t now_ns);
+/* For a page that connects later: { "rows", "more", "connected" } over all batches so far,
+ * including the current one. The caller owns the result. */
+json_t *news_history(const struct news *news);
 
 #endif

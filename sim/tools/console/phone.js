@@ -27,18 +27,18 @@ function keysOf(hand) {
 		key('Hang up', 'hangup', calls => desk || calls.length), // an application may keep a call that no CallManager knows
 		key('Hold', 'hold', talks),
 		key('Resume', own.resume, holds),
-		key('Transfer', 'transfer', calls => talks(calls) || holds(calls), number, 'To the number; again, to connect the two'),
-		key('Conference', 'conference', calls => talks(calls) || holds(calls), number, 'With the number; again, so that all three talk'),
+		key('Transfer', 'transfer', calls => talks(calls) || holds(calls), number, 'Call the number; press again to complete the transfer'),
+		key('Conference', 'conference', calls => talks(calls) || holds(calls), number, 'Call the number; press again to start the conference'),
 		key('Park', 'park', talks),
-		key('Pick up', 'pickup', calls => !talks(calls), null, 'What rings at a colleague\'s'),
+		key('Pick up', 'pickup', calls => !talks(calls), null, 'Pick up a call that is ringing in your pickup group'),
 		...desk ? [
-			key('Send on', 'redirect', calls => calls.length, number, 'To the number, at once'),
-			key('Note', 'note', calls => calls.length, () => typed('text'), 'Keeps the text with the call, and in the history'),
+			key('Redirect', 'redirect', calls => calls.length, number, 'Redirect the call to the number'),
+			key('Note', 'note', calls => calls.length, () => typed('text'), 'Attach the text to the call and its history entry'),
 			key('Directory', 'search', () => true, () => hand.number.value.trim() ? { text: hand.number.value.trim() } : {},
-				'Whose name has that in it, or whose number begins so'),
+				'Search by part of a name or the start of a number'),
 			key('History', 'history', () => true),
 		] : [],
-		who.subject === 'attendant' && key('Take', 'take', () => true, null, 'Who has waited longest'),
+		who.subject === 'attendant' && key('Take', 'take', () => true, null, 'Take the call that has waited longest'),
 	].filter(k => k);
 }
 
@@ -66,8 +66,8 @@ function makeHand(hand) {
 	hand.calls = el('ul', { 'aria-label': 'Calls' });
 	hand.said = el('div', { class: 'said', role: 'log', 'aria-label': 'Display' });
 	hand.card = el('section', { class: 'hand', 'aria-label': hand.title, 'data-hand': who.name },
-		el('h3', {}, hand.title, ' ', hand.place, el('button', { type: 'button', class: 'close', 'aria-label': 'Put ' +
-			hand.title + ' away', onclick: () => putAway(who.name) }, '×')),
+		el('h3', {}, hand.title, ' ', hand.place, el('button', { type: 'button', class: 'close', 'aria-label': 'Close ' +
+			hand.title, onclick: () => putAway(who.name) }, '×')),
 		hand.calls, hand.said,
 		el('form', { onsubmit: e => {
 			e.preventDefault();
@@ -121,7 +121,7 @@ function drawHands() {
 	$('hands').hidden = !hands.size;
 	for (const hand of hands.values()) {
 		const d = model.byName.get(hand.device), calls = d ? d.calls : [];
-		const at = d && d.node ? 'at ' + model.nodes[d.node - 1] : 'out of service';
+		const at = d && d.node ? 'on ' + model.nodes[d.node - 1] : 'out of service';
 		const words = !d ? '' : hand.who.subject === 'phone' ? at : d.number + ' ' + at;
 		if (hand.place.textContent !== words)
 			hand.place.textContent = words;

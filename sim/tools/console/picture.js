@@ -26,7 +26,7 @@ function newCard(node, title, note) {
 	const card = { node, programs: el('div', { class: 'programs' }), groups: el('div', { class: 'devices' }),
 		count: el('span', { class: 'count' }) };
 	const name = node > 0 ? el('button', { type: 'button', class: 'node-name', 'aria-haspopup': 'dialog',
-		title: 'The whole machine', onclick: e => nodeMenu(e.currentTarget, node) }, title) : title;
+		title: 'Actions for the whole node', onclick: e => nodeMenu(e.currentTarget, node) }, title) : title;
 	card.box = el('section', { class: 'card ' + (node > 0 ? nodeColour(node) : 'plain'), 'aria-label': title },
 		el('h3', {}, name, ' ', el('small', {}, note || ''), card.count), card.programs, card.groups);
 	cards.set(node, card);
@@ -53,7 +53,7 @@ function programButton(p) {
 		.map(([, v]) => v.name);
 	p.button = p.button || el('button', { type: 'button', 'data-key': p.key, 'aria-haspopup': 'dialog',
 		onclick: e => programMenu(e.currentTarget, p.key) },
-		el('span', { class: 'rate', 'data-rate': p.key, title: 'signals a second' }),
+		el('span', { class: 'rate', 'data-rate': p.key, title: 'signals per second' }),
 		el('b', {}, p.name.replace(/^[^:]*:(?=callmanager|ctimanager)/, '')), ' ', el('span', { class: 'state' }), el('small'));
 	p.button.className = 'program ' + p.state + (p.active ? '' : ' inactive');
 	p.button.querySelector('.state').textContent = p.active ? STATE_WORDS[p.state] : 'not activated';
@@ -114,13 +114,14 @@ setInterval(() => {
 }, 1000);
 
 // ---- few devices -----------------------------------------------------------------------------
-const callClass = calls => !calls.length ? '' : calls.some(c => /CONNECTED/.test(c.state)) ? ' talks' :
+const callClass = calls => !calls.length ? '' : calls.some(c => /^(CONNECTED|PRESERVED)$/.test(c.state)) ? ' talks' :
 	calls.some(c => /HOLD/.test(c.state)) ? ' holds' : ' rings';
-const callWords = c => c.state.toLowerCase().replace('onhold', 'on hold') + (c.party ? ' with ' + c.party : '');
+const callState = c => c.state.toLowerCase().replace('onhold', 'on hold');
+const callWords = c => callState(c) + (c.party ? ' with ' + c.party : '');
 
 function chip(d) {
 	const lost = !d.node && d.kind === 'phone';
-	const words = d.name + ', ' + d.kind + ' ' + d.number + (d.node ? ' at ' + model.nodes[d.node - 1] :
+	const words = d.name + ', ' + d.kind + ' ' + d.number + (d.node ? ' on ' + model.nodes[d.node - 1] :
 		lost ? ', out of service' : ', not registered') + d.calls.map(c => ', ' + callWords(c)).join('');
 	d.chip = d.chip || el('button', { type: 'button', 'aria-haspopup': 'dialog', 'data-device': d.i,
 		onclick: e => deviceMenu(e.currentTarget, d) }, d.number || d.name);
@@ -132,8 +133,8 @@ function chip(d) {
 
 function drawNode(card) {
 	const there = model.devices.filter(d => d.node === card.node);
-	const words = !there.length ? card.node ? 'no devices' : 'none: every device has its place' :
-		!card.node && there.some(d => d.kind !== 'phone') ? 'Ports and route points come when an application opens them and a CallManager of their group is there.' : '';
+	const words = !there.length ? card.node ? 'no devices' : 'All devices are registered.' :
+		!card.node && there.some(d => d.kind !== 'phone') ? 'Ports and route points register when an application opens them and a CallManager in their group is up.' : '';
 	card.kinds = card.kinds || KINDS.map(([, title]) => el('div', { class: 'group', role: 'group', 'aria-label': title },
 		el('span', {}, title)));
 	card.note = card.note || el('p', { class: 'empty' });
@@ -233,6 +234,6 @@ function drawDevices(all) {
 		const n = counts.get(card.node) || 0;
 		card.count.textContent = card.node < 0 ? '' : plural(n, 'device');
 		if (card.map)
-			card.map.canvas.setAttribute('aria-label', plural(n, 'device') + ' here; the list below names them');
+			card.map.canvas.setAttribute('aria-label', plural(n, 'device') + '; the Devices tab lists them');
 	}
 }

@@ -4,11 +4,13 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 #include <uthash.h>
@@ -22,6 +24,7 @@ struct source {
 	char *name;
 	struct sdl_record *record;
 	struct sdl_record_cursor cursor;
+	const struct sdl_record_entry *entry; /* the next one, during a read */
 	uint64_t lost;
 	UT_hash_handle hh;
 };
@@ -38,6 +41,7 @@ struct asked {
 struct real {
 	struct stage stage;
 	char dir[SIM_RUN_DIR_SIZE];
+	int dir_fd; /* held open so that a new cluster of the same name gets another inode */
 	int epoll;
 	struct asked *asked;
 	struct source *sources;
@@ -74,8 +78,7 @@ static void drop_source(struct real *r, struct source *s)
 	free(s);
 }
 
-/* What was there before us is told by the cluster's state; of new programs all is news. */
-static void look_for_records(struct real *r, bool from_end)
+static void look_for_records(struct real *r)
 {
 	DIR *d = opendir(r->dir);
 	struct dirent *e;
@@ -96,27 +99,42 @@ static void look_for_records(struct real *r, bool from_end)
 		s = must(calloc(1, sizeof(*s)));
 		s->record = record;
 		s->name = must(strdup(e->d_name));
-		s->cursor.at = from_end ? sdl_record_head(record) : 0;
 		HASH_ADD_KEYPTR(hh, r->sources, s->name, strlen(s->name), s);
 	}
 	if (d)
 		closedir(d);
 }
 
+/* Merges the event logs by time: the ladder keeps the entries that it receives last. */
+static void read_sources(struct real *r, struct news *news)
+{
+	for (struct source *s = r->sources; s; s = s->hh.next)
+		s->entry = sdl_record_next(s->record, &s->cursor);
+	for (;;) {
+		struct source *oldest = NULL;
+
+		for (struct source *s = r->sources; s; s = s->hh.next)
+			if (s->entry && (!oldest || s->entry->time_ns < oldest->entry->time_ns))
+				oldest = s;
+		if (!oldest)
+			return;
+		news_take(news, oldest->entry);
+		oldest->entry = sdl_record_next(oldest->record, &oldest->cursor);
+	}
+}
+
 static void real_read(struct stage *stage, struct news *news)
 {
 	struct real *r = real_of(stage);
-	const struct sdl_record_entry *e;
 	int64_t now = now_ns();
 	struct source *s, *next;
 
 	if (now - r->looked_ns > LOOK_NS) {
-		look_for_records(r, false);
+		look_for_records(r);
 		r->looked_ns = now;
 	}
+	read_sources(r, news);
 	HASH_ITER (hh, r->sources, s, next) {
-		while ((e = sdl_record_next(s->record, &s->cursor)))
-			news_take(news, e);
 		if (s->cursor.lost != s->lost)
 			news_lose(news, s->cursor.lost - s->lost);
 		s->lost = s->cursor.lost;
@@ -128,7 +146,8 @@ static void real_read(struct stage *stage, struct news *news)
 
 /* ---- requests ---------------------------------------------------------------------------- */
 
-static void finish(struct real *r, struct asked *a, const char *answer)
+/* With error NULL, passes on the reply that was received. */
+static void finish(struct real *r, struct asked *a, const char *error)
 {
 	struct asked **at = &r->asked;
 
@@ -136,27 +155,34 @@ static void finish(struct real *r, struct asked *a, const char *answer)
 		at = &(*at)->next;
 	*at = a->next;
 	close(a->fd);
-	a->done(a->arg, answer);
+	if (error)
+		stage_refuse(a->done, a->arg, SIM_UNKNOWN, error);
+	else
+		stage_reply(a->done, a->arg, a->text);
 	free(a->text);
 	free(a);
 }
 
-static void real_ask(struct stage *stage, const char *line, stage_answer *done, void *arg)
+static void real_ask(struct stage *stage, const json_t *request, stage_answer *done, void *arg)
 {
 	struct real *r = real_of(stage);
 	struct sim_error err = { 0 };
 	struct asked *a;
 	struct epoll_event e = { .events = EPOLLIN };
 	int fd = sim_control_connect(r->dir, &err);
+	char *line = must(json_dumps(request, JSON_COMPACT));
 	size_t n = strlen(line);
-
 	/* A request fits into the socket, so this does not wait. */
-	if (fd < 0 || n >= SIM_CONTROL_MAX || send(fd, line, n, MSG_NOSIGNAL) != (ssize_t)n ||
-	    send(fd, "\n", 1, MSG_NOSIGNAL) != 1) {
+	bool sent = fd >= 0 && n < SIM_CONTROL_MAX &&
+		    send(fd, line, n, MSG_NOSIGNAL) == (ssize_t)n &&
+		    send(fd, "\n", 1, MSG_NOSIGNAL) == 1;
+
+	free(line);
+	if (!sent) {
 		if (fd >= 0)
 			close(fd);
-		done(arg, "{\"status\":3,\"output\":\"\",\"error\":\"the cluster is not there any "
-			  "more\"}");
+		stage_refuse(done, arg, SIM_UNKNOWN,
+			     n < SIM_CONTROL_MAX ? STAGE_GONE : "the request is too long");
 		return;
 	}
 	a = must(calloc(1, sizeof(*a)));
@@ -185,9 +211,7 @@ static void take(struct real *r, struct asked *a)
 		return;
 	}
 	a->text[a->n] = '\0';
-	finish(r, a,
-	       a->n ? a->text
-		    : "{\"status\":3,\"output\":\"\",\"error\":\"the cluster has ended\"}");
+	finish(r, a, a->n ? NULL : STAGE_GONE);
 }
 
 static void real_dispatch(struct stage *stage)
@@ -207,16 +231,28 @@ static int real_fd(const struct stage *stage)
 
 /* ---- life -------------------------------------------------------------------------------- */
 
+static bool real_gone(const struct stage *stage)
+{
+	const struct real *r = real_of(stage);
+	char dir[SIM_RUN_DIR_SIZE];
+	struct stat ours, found;
+	struct sim_error err;
+
+	return fstat(r->dir_fd, &ours) < 0 || stat(r->dir, &found) < 0 ||
+	       ours.st_ino != found.st_ino ||
+	       sim_run_dir_find(dir, strrchr(r->dir, '/') + 1, &err) < 0;
+}
+
 static void real_destroy(struct stage *stage)
 {
 	struct real *r = real_of(stage);
 	struct source *s, *next;
 
 	while (r->asked)
-		finish(r, r->asked,
-		       "{\"status\":3,\"output\":\"\",\"error\":\"the console has ended\"}");
+		finish(r, r->asked, "the console has shut down");
 	HASH_ITER (hh, r->sources, s, next)
 		drop_source(r, s);
+	close(r->dir_fd);
 	close(r->epoll);
 	free(r);
 }
@@ -226,10 +262,11 @@ static const struct stage_ops real_ops = {
 	.ask = real_ask,
 	.fd = real_fd,
 	.dispatch = real_dispatch,
+	.gone = real_gone,
 	.destroy = real_destroy,
 };
 
-int stage_real(struct stage **stage, const char *cluster, struct sim_error *err)
+int stage_real(struct stage **stage, const char *cluster, struct news *news, struct sim_error *err)
 {
 	struct real *r = must(calloc(1, sizeof(*r)));
 
@@ -239,7 +276,8 @@ int stage_real(struct stage **stage, const char *cluster, struct sim_error *err)
 		return -1;
 	}
 	r->epoll = epoll_create1(EPOLL_CLOEXEC);
-	look_for_records(r, true);
+	r->dir_fd = open(r->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	real_read(&r->stage, news);
 	*stage = &r->stage;
 	return 0;
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/nearest.h"
 #include "sim/base/data.h"
 #include "sim/verb/control.h"
 #include "sim/script/script.h"
@@ -144,6 +145,26 @@ static void put_subject(FILE *f, enum sim_subject subject, const char *whom)
 	putc(')', f);
 }
 
+static bool is_allowed(const struct sim_verb *verb)
+{
+	return (verb->where & SIM_COMMAND) &&
+	       ((verb->where & SIM_SCENARIO) || !strcmp(verb->name, "why"));
+}
+
+static int unknown_command(enum sim_subject subject, const char *name, struct sim_error *err)
+{
+	const struct sim_verb *verbs;
+	size_t n = sim_verbs(&verbs);
+	struct sim_nearest nearest;
+
+	sim_nearest_begin(&nearest, name);
+	for (size_t i = 0; i < n; i++)
+		if (sim_verb(subject, verbs[i].name) == &verbs[i] && is_allowed(&verbs[i]))
+			sim_nearest_try(&nearest, verbs[i].name);
+	return sim_fail(err, SIM_USAGE, "the console has no command '%.60s'%s", name,
+			sim_nearest_says(&nearest));
+}
+
 int session_line(const json_t *request, char **line, struct sim_error *err)
 {
 	const char *name = json_string_value(json_object_get(request, "verb"));
@@ -156,10 +177,8 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 	FILE *f;
 
 	*line = NULL;
-	if (!verb || !(verb->where & SIM_COMMAND) ||
-	    (!(verb->where & SIM_SCENARIO) && strcmp(verb->name, "why") != 0))
-		return sim_fail(err, SIM_USAGE, "the console has no verb '%.60s'",
-				name ? name : "");
+	if (!verb || !is_allowed(verb))
+		return unknown_command(subject, name ? name : "", err);
 	if (sim_control_args(json_object_get(request, "args"), verb, args, err) < 0 ||
 	    sim_verb_check(verb, args, NULL, NULL, NULL, err) < 0)
 		return -1;
@@ -373,7 +392,8 @@ static void put_found(FILE *f, const struct session *s)
 
 			if (s->acts[i].done && node && !was_done(s, i, opposites[k].does, node) &&
 			    !was_done(s, i, opposites[k].likewise, node))
-				fprintf(f, "%s%s -- it was found so\n", opposites[k].does, node);
+				fprintf(f, "%s%s -- state before recording began\n",
+					opposites[k].does, node);
 		}
 }
 
@@ -386,7 +406,8 @@ char *session_text(const struct session *s)
 	FILE *f = must(open_memstream(&text, &size));
 
 	if (s->before)
-		fprintf(f, "%s\n-- Recorded in the console, after that.", s->before);
+		fprintf(f, "%s\n-- Recorded in the console after the scenario finished.",
+			s->before);
 	else
 		put_cluster(f, s);
 	fputs("\n\n", f);
@@ -438,11 +459,10 @@ static int check_file(const char *path, struct sim_error *err)
 	if (rc == 0)
 		return 0;
 	unlink(path);
-	return sim_fail(
-		err, SIM_USAGE,
-		"what was done does not fit behind the scenario, in which the cluster is to be "
-		"called c: %s",
-		why.text);
+	return sim_fail(err, SIM_USAGE,
+			"cannot append the actions to the scenario (its cluster variable must be "
+			"named c): %s",
+			why.text);
 }
 
 int session_save(const struct session *s, const char *name, char *said, size_t size,
@@ -456,10 +476,12 @@ int session_save(const struct session *s, const char *name, char *said, size_t s
 	if (!n || n > NAME_SIZE || name[0] == '.' || name[0] == '-' ||
 	    strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.") != n)
 		return sim_fail(err, SIM_USAGE,
-				"a name has letters, digits, '-', '_' and '.', 64 at most");
+				"the name must be 1 to 64 letters, digits, '-', '_' or '.', and "
+				"must not start with '-' or '.'");
 	if (!s->text)
 		return sim_fail(err, SIM_USAGE,
-				"this cluster runs on a database, and a scenario needs a topology");
+				"cannot save a scenario: this cluster was started from a database, "
+				"not a topology");
 	text = session_text(s);
 	snprintf(path, sizeof(path), "%s.lua", name);
 	rc = write_file(path, text, err);

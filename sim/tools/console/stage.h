@@ -11,22 +11,48 @@
 #include "sim/tools/console/story.h"
 #include "sim/host/host.h"
 
+#define STAGE_GONE "the cluster has shut down"
+
 struct stage;
 
 /* The answer to a request: {"status", "output", "error"} as control.h has it; valid during the call. */
-typedef void stage_answer(void *arg, const char *answer);
+typedef void stage_answer(void *arg, json_t *answer);
+
+/* Answers a request with an error. */
+static inline void stage_refuse(stage_answer *done, void *arg, int status, const char *error)
+{
+	json_t *answer =
+		json_pack("{s:i, s:s, s:s}", "status", status, "output", "", "error", error);
+
+	done(arg, answer);
+	json_decref(answer);
+}
+
+/* Answers a request with a reply from the control socket. */
+static inline void stage_reply(stage_answer *done, void *arg, const char *text)
+{
+	json_t *answer = json_loads(text, 0, NULL);
+
+	if (answer)
+		done(arg, answer);
+	else
+		stage_refuse(done, arg, SIM_UNKNOWN, "the cluster did not reply");
+	json_decref(answer);
+}
 
 struct stage_ops {
 	/* Puts in what has happened since. */
 	void (*read)(struct stage *stage, struct news *news);
 	/* A request of the control socket; answered at once or later. */
-	void (*ask)(struct stage *stage, const char *line, stage_answer *done, void *arg);
+	void (*ask)(struct stage *stage, const json_t *request, stage_answer *done, void *arg);
 	/* Becomes readable when dispatch has something to do; -1 = never. */
 	int (*fd)(const struct stage *stage);
 	void (*dispatch)(struct stage *stage);
 	/* "pause", "go", "step", "back", or how many times as fast as the clock; -1 with *err. NULL: time cannot
 	 * be held. */
 	int (*move)(struct stage *stage, const char *how, struct sim_error *err);
+	/* Whether the cluster has shut down. NULL if it cannot. */
+	bool (*gone)(const struct stage *stage);
 	void (*destroy)(struct stage *stage);
 };
 
@@ -42,7 +68,7 @@ struct stage {
 };
 
 /* A running cluster by its name; -1 with *err. */
-int stage_real(struct stage **stage, const char *cluster, struct sim_error *err);
+int stage_real(struct stage **stage, const char *cluster, struct news *news, struct sim_error *err);
 /* One of its own in virtual time; topology NULL: three nodes. It tells all to news. */
 int stage_virtual(struct stage **stage, const char *topology, struct news *news,
 		  struct sim_error *err);

@@ -64,7 +64,7 @@ int story_answer(struct story *s, const char *words, struct sim_error *err)
 	char why[300];
 
 	if (!waits(s))
-		return sim_fail(err, SIM_USAGE, "nothing is asked now");
+		return sim_fail(err, SIM_USAGE, "no question is waiting for an answer");
 	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "%s", why);
 	memcpy(s->heard[s->heard_n++], order, sizeof(order));
@@ -121,8 +121,8 @@ int story_begin(struct story *s, struct sim_error *err)
 		*err = run->err;
 	else
 		sim_fail(err, SIM_USAGE, "%s %s", s->path,
-			 s->asked ? "asks something before it has a cluster to be shown"
-				  : "has no cluster to be shown");
+			 s->asked ? "must create its cluster before the first question"
+				  : "does not create a cluster");
 	return -1;
 }
 
@@ -151,7 +151,7 @@ int64_t story_ended_ns(const struct story *s)
 
 const char *story_waits(const struct story *s)
 {
-	return waits(s) ? "the lesson waits for an answer" : "";
+	return waits(s) ? "answer the question first" : "";
 }
 
 const char *story_path(const struct story *s)

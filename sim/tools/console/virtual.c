@@ -146,7 +146,7 @@ static int make_cluster(struct virtual *v, struct sim_error *err)
 	struct db_error why = { 0 };
 
 	if (db_memory(&v->db, &why) < 0)
-		return sim_fail(err, SIM_UNKNOWN, "the database: %s", why.text);
+		return sim_fail(err, SIM_UNKNOWN, "cannot create the database: %s", why.text);
 	db_seed(v->db, SEED);
 	if (sim_topology_fill(v->topology, v->db, err) < 0)
 		return -1;
@@ -162,6 +162,7 @@ static int begin_run(struct virtual *v, struct sim_error *err)
 		return -1;
 	if (v->stage.story)
 		v->host = story_host(v->stage.story);
+	news_reset(v->news);
 	v->reader = sim_reader_new(v->host);
 	v->turns = v->stops_n = 0;
 	v->unread = false;
@@ -191,25 +192,28 @@ static void keep(struct virtual *v, const char *request)
 	v->stage.deeds = v->deeds_n;
 }
 
-static void virtual_ask(struct stage *stage, const char *line, stage_answer *done, void *arg)
+static void virtual_ask(struct stage *stage, const json_t *request, stage_answer *done, void *arg)
 {
 	struct virtual *v = virtual_of(stage);
-	char *answer;
+	const char *verb = json_string_value(json_object_get(request, "verb"));
+	/* Of the verbs only this one changes nothing, not even the time. */
+	bool read_only = verb && !strcmp(verb, "status");
+	char *line, *answer;
 
-	if (acts(v) && !strstr(line, "\"verb\":\"status\"")) {
-		done(arg,
-		     "{\"status\":2,\"output\":\"\",\"error\":\"the scenario acts here; when it is "
-		     "over, you can\"}");
+	if (acts(v) && !read_only) {
+		stage_refuse(done, arg, SIM_USAGE,
+			     "the cluster is read-only until the scenario finishes");
 		return;
 	}
-	/* Of the verbs only this one changes nothing, not even the time. */
-	if (!strstr(line, "\"verb\":\"status\"")) {
+	line = must(json_dumps(request, JSON_COMPACT));
+	if (!read_only) {
 		catch_up(v);
 		keep(v, line);
 	}
 	answer = obey(v, line);
 	stage->now_ns = sim_host_now(v->host) - v->ahead_ns;
-	done(arg, answer);
+	stage_reply(done, arg, answer);
+	free(line);
 	free(answer);
 }
 
@@ -263,7 +267,7 @@ static int back(struct virtual *v, struct sim_error *err)
 	if (last && last->turns >= stop)
 		return again(v, last->turns, v->deeds_n - 1, last->at_ns, err);
 	if (!stop)
-		return sim_fail(err, SIM_USAGE, "this is where it begins");
+		return sim_fail(err, SIM_USAGE, "already at the start of the run");
 	return again(v, stop - 1, v->deeds_n, 0, err);
 }
 
@@ -292,7 +296,7 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 	if (!(speed >= 0.001 && speed <= 1000))
 		return sim_fail(
 			err, SIM_USAGE,
-			"time can pause, go, step, back, or go 0.001 to 1000 times as fast");
+			"time must be pause, go, step, back, or a speed from 0.001 to 1000");
 	stage->speed = speed;
 	return 0;
 }
