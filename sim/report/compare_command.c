@@ -76,7 +76,7 @@ static void cell(FILE *f, const char *tag, const char *text)
 
 static void page_verdicts(const struct comparison *c, FILE *f)
 {
-	fputs("<table><thead><tr><th>clause</th><th>expected</th><th>A</th><th>B</th></tr></"
+	fputs("<table><thead><tr><th>requirement</th><th>expected</th><th>A</th><th>B</th></tr></"
 	      "thead><tbody>\n",
 	      f);
 	for (size_t i = 0; i < verdicts_n(c); i++) {
@@ -134,21 +134,23 @@ static void write_page(const struct comparison *c, FILE *f)
 	}
 	fputs("<h2>First difference</h2>\n", f);
 	if (c->differ) {
-		fputs("<p>Marked in both ladders. Each begins a little earlier, with what was the "
-		      "same.</p>"
+		fputs("<p>The difference is marked in both ladders, after a few signals that the "
+		      "runs share.</p>"
 		      "<div class=\"runs\">\n",
 		      f);
 		for (int side = 0; side < 2; side++) {
 			fprintf(f,
 				"<figure style=\"margin:0\"><figcaption><b>%c</b>%s</figcaption>\n",
 				'A' + side,
-				c->first.rows[side] ? "" : ": nothing more came between these two");
+				c->first.rows[side]
+					? ""
+					: ": no further signals between these programs");
 			page_ladder(c, side, f);
 			fputs("</figure>\n", f);
 		}
 		fputs("</div>\n", f);
 	} else {
-		fputs("<p>None: programs told each other the same.</p>\n", f);
+		fputs("<p>None: the programs exchanged the same signals.</p>\n", f);
 	}
 	fputs("<h2>Verdicts</h2>\n", f);
 	page_verdicts(c, f);
@@ -170,7 +172,7 @@ static void print_difference(const struct comparison *c)
 			printf("  %c  %10.6f s  %s %s\n", 'A' + side, (double)row->at_ns / 1e9,
 			       row->name, row->text);
 		else
-			printf("  %c  nothing more came\n", 'A' + side);
+			printf("  %c  no further signals\n", 'A' + side);
 	}
 }
 
@@ -201,7 +203,7 @@ static int compare(struct comparison *c, const char *html, struct sim_error *err
 	if (c->differ)
 		print_difference(c);
 	else
-		puts("no difference: programs told each other the same");
+		puts("no difference: the programs exchanged the same signals");
 	if (html) {
 		if (sim_output_open(&out, html, SIM_OUTPUT_REPLACE, err) < 0)
 			return -1;

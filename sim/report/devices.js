@@ -50,7 +50,7 @@ function drawAxis() {
 	const { marks, digits } = ticks(width);
 	const picture = svg('svg', { width: names + width, height: AXIS_H });
 
-	picture.append(svg('text', { x: 6, y: AXIS_H - 8 }, 'time, s'));
+	picture.append(svg('text', { x: 6, y: AXIS_H - 8 }, 'time (s)'));
 	for (const t of marks) {
 		const x = names + place(t, width);
 		picture.append(svg('line', { class: 'tick', x1: x, x2: x, y1: AXIS_H - 5, y2: AXIS_H }),
@@ -71,9 +71,9 @@ function drawAxis() {
 
 function spanText(service, node, why) {
 	if (service === HELD)
-		return 'registered at ' + nodeName(node);
+		return 'registered with ' + nodeName(node);
 	if (service === IN)
-		return 'in service' + (node ? ' at ' + nodeName(node) : '');
+		return 'in service' + (node ? ' on ' + nodeName(node) : '');
 	return (service === OUT ? 'out of service' : 'closed') + (why ? ': ' + texts[why] : '');
 }
 
@@ -99,7 +99,7 @@ function drawSpan(picture, spans, i, y, h, width, who) {
 function drawDevice(d) {
 	const { names, width } = deviceSizes();
 	const picture = svg('svg', { width, height: d.height, role: 'img', 'aria-label': d.name });
-	const who = p => p < 0 ? 'CallManagers' : data.programs[p][2] === APP.phones ? 'phone itself' :
+	const who = p => p < 0 ? 'CallManagers' : data.programs[p][2] === APP.phones ? 'phone' :
 		programName(p);
 
 	d.tracks.forEach(([program, spans], k) => {
@@ -195,9 +195,9 @@ function zoomToFaults() {
 
 function deviceLegend() {
 	const item = (cls, text) => el('span', {}, el('i', { class: 'swatch ' + cls }), text);
-	$('device-legend').append(...data.nodes.map((n, i) => item(nodeClass(i + 1), 'at ' + n)),
+	$('device-legend').append(...data.nodes.map((n, i) => item(nodeClass(i + 1), 'on ' + n)),
 		item('out', 'out of service, with its cause'), item('closed', 'closed'),
-		el('span', {}, '\u21aa failed over'), el('span', {}, '\u21a9 rehomed to a higher priority'),
+		el('span', {}, '\u21aa failed over'), el('span', {}, '\u21a9 rehomed to a higher-priority node'),
 		el('span', { class: 'r1' }, '\u26a1 fault'), el('span', { class: 'r0' }, '\u21ba restored'));
 }
 

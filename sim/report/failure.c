@@ -157,9 +157,9 @@ static void span_text(FILE *f, struct report_model *m, const struct report_track
 	fprintf(f, "%s ", *between);
 	*between = ";";
 	if (t->program >= 0)
-		fprintf(f, "%s says ", report_text(&m->names, m->programs[t->program].name));
+		fprintf(f, "%s reports ", report_text(&m->names, m->programs[t->program].name));
 	if (s->to_ns >= 0)
-		fprintf(f, "nobody has it since %.3f s; it was at %s",
+		fprintf(f, "unregistered since %.3f s; last at %s",
 			(double)(s->to_ns - m->from_ns) / 1e9, node_name(m, s->node));
 	else
 		fprintf(f, "%s%s%s%s%s since %.3f s", names[s->service], s->node ? " at " : "",
@@ -210,7 +210,7 @@ static char *where_devices(struct report_model *m, const struct sim_report_conce
 			told++;
 		}
 	}
-	fprintf(f, "%zu devices, %zu of them registered nowhere\n", all, homeless);
+	fprintf(f, "%zu devices, %zu of them unregistered\n", all, homeless);
 	fclose(f);
 	return text;
 }

@@ -257,7 +257,7 @@ static void on_start(struct ladder *l, const struct sdl_record_entry *e)
 
 	p->starts++;
 	report_life_change(p, e->time_ns, REPORT_UP);
-	on_program(l, e, p->starts > 1 ? "starts again" : "starts");
+	on_program(l, e, p->starts > 1 ? "restarts" : "starts");
 	report_flights_forget(l->m, self, (struct sdl_pid){ 0 });
 	report_flights_forget(l->m, (struct sdl_pid){ 0 }, self);
 }
@@ -267,7 +267,7 @@ static void on_end(struct ladder *l, const struct sdl_record_entry *e)
 	char text[40];
 
 	report_life_change(report_program_of(l->m, e), e->time_ns, REPORT_DOWN);
-	snprintf(text, sizeof(text), "ends with status %u", e->number);
+	snprintf(text, sizeof(text), "exits with status %u", e->number);
 	on_program(l, e, text);
 }
 
@@ -346,10 +346,10 @@ static void on_entry(struct ladder *l, const struct sdl_record_entry *e)
 		signal_new(l, REPORT_NOT_SENT, e);
 		break;
 	case SDL_REC_UNEXPECTED:
-		on_discarded(l, e, "no row in this state");
+		on_discarded(l, e, "unexpected in this state");
 		break;
 	case SDL_REC_STALE:
-		on_discarded(l, e, "for a process that has ended, or from an older session");
+		on_discarded(l, e, "for a stopped SDL process, or from an earlier session");
 		break;
 	case SDL_REC_MALFORMED:
 		on_discarded(l, e, "malformed");

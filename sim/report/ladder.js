@@ -9,7 +9,7 @@ const view = {
 	chain: 0, selected: -1, printing: false,
 };
 const KIND_LABELS = {
-	keepalives: 'heartbeats and keepalives, folded', links: 'links, starts and ends',
+	keepalives: 'heartbeats and keepalives (collapsed)', links: 'links, program starts and exits',
 	alarms: 'alarms', inside: 'signals and decisions inside programs',
 };
 const PRINTED_MAX = 500, PHONE_LANES_MAX = 4;
@@ -304,22 +304,22 @@ function foldDetails(i, term) {
 function verdictDetails(i, term) {
 	const v = data.verdicts[rows.e[i]];
 	for (const id of clausesOf(v))
-		term('clause', clauseText(id));
-	term('seen', v[4]);
-	term('took', took(v[7]) + (v[6] ? ' of ' + took(v[6]) + ' allowed' : ''));
+		term('requirement', clauseText(id));
+	term('observed', v[4]);
+	term('duration', took(v[7]) + (v[6] ? ' of ' + took(v[6]) + ' allowed' : ''));
 	term('source', v[2] && v[2] + ':' + v[5]);
 }
 
 function signalDetails(i, term) {
 	term('from', processText(rows.f[i]));
 	term('to', processText(rows.o[i]));
-	term(rows.k[i] === DISCARDED ? 'why' : 'state', texts[rows.s[i]]);
+	term(rows.k[i] === DISCARDED ? 'reason' : 'state', texts[rows.s[i]]);
 	if (rows.l[i] > 0)
-		term('on its way', took(rows.l[i]));
+		term('latency', took(rows.l[i]));
 	term('fields', texts[rows.x[i]]);
 	term('device', texts[deviceOf(i)]);
 	term('call', texts[rows.c[i]]);
-	term('chain', texts[rows.g[i]] && texts[rows.g[i]] + ' (the process and trigger that it began with)');
+	term('chain', texts[rows.g[i]] && texts[rows.g[i]] + ' (the process and trigger that started it)');
 }
 
 function showDetail(i) {

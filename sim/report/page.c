@@ -4,186 +4,166 @@
 
 #include <inttypes.h>
 
+#include "sim/base/json_text.h"
+#include "sim/report/json.h"
+
+#define APPEND(array, ...)                                                                         \
+	append(array, (const int64_t[]){ __VA_ARGS__ },                                            \
+	       sizeof((int64_t[]){ __VA_ARGS__ }) / sizeof(int64_t))
+
+/* Returns the array. */
+static json_t *append(json_t *array, const int64_t *values, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		json_array_append_new(array, json_integer(values[i]));
+	return array;
+}
+
 static int64_t since(const struct report_model *m, int64_t at_ns)
 {
 	return at_ns - m->from_ns;
 }
 
-static void key_text(FILE *f, const char *key, const char *text)
+static json_t *text(const char *s)
 {
-	fprintf(f, "\"%s\":", key);
-	report_json_text(f, text);
-	fputs(",\n", f);
+	return sim_json_text(s ? s : "");
 }
 
-static void comma(FILE *f, size_t i)
-{
-	if (i)
-		putc(',', f);
-}
-
-static void head(FILE *f, const struct report_model *m)
+static void head(struct report_writer *w, const struct report_model *m)
 {
 	const struct sim_report *in = m->in;
 	const int64_t day_ns = INT64_C(86400000000000);
-	char number[32];
 
-	key_text(f, "title", in->title);
-	fprintf(f, "\"result\":%d,\n", (int)in->result);
-	key_text(f, "why", in->why);
-	key_text(f, "host", in->host);
-	snprintf(number, sizeof(number), "%" PRIu64, in->seed);
-	key_text(f, "seed", number);
-	key_text(f, "commit", in->commit);
-	snprintf(number, sizeof(number), "%016" PRIx64, in->trace_hash);
-	key_text(f, "hash", in->trace_hash ? number : "");
-	key_text(f, "topology", in->topology);
-	key_text(f, "repeat", in->repeat);
-	key_text(f, "unstruck", in->unstruck);
-	fprintf(f, "\"day\":%" PRId64 ",\"to\":%" PRId64 ",\"lost\":%" PRIu64 ",\"leftOut\":%zu,\n",
-		((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns, since(m, m->to_ns),
-		m->history.lost, m->left_out);
-	fputs("\"nodes\":[", f);
-	for (size_t i = 0; i < in->nodes_n; i++) {
-		comma(f, i);
-		report_json_text(f, in->nodes[i]);
-	}
-	fputs("],\n", f);
+	report_member(w, "title", text(in->title));
+	report_member(w, "result", json_integer(in->result));
+	report_member(w, "why", text(in->why));
+	report_member(w, "host", text(in->host));
+	report_member(w, "seed", json_sprintf("%" PRIu64, in->seed));
+	report_member(w, "commit", text(in->commit));
+	report_member(w, "hash",
+		      in->trace_hash ? json_sprintf("%016" PRIx64, in->trace_hash) : text(""));
+	report_member(w, "topology", text(in->topology));
+	report_member(w, "repeat", text(in->repeat));
+	report_member(w, "unstruck", text(in->unstruck));
+	report_member(w, "day",
+		      json_integer(((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns));
+	report_member(w, "to", json_integer(since(m, m->to_ns)));
+	report_member(w, "lost", json_integer((json_int_t)m->history.lost));
+	report_member(w, "leftOut", json_integer((json_int_t)m->left_out));
+	report_array(w, "nodes");
+	for (size_t i = 0; i < in->nodes_n; i++)
+		report_element(w, text(in->nodes[i]));
 }
 
-static void programs(FILE *f, const struct report_model *m)
+static void programs(struct report_writer *w, const struct report_model *m)
 {
-	fputs("\"programs\":[", f);
+	report_array(w, "programs");
 	for (size_t i = 0; i < m->programs_n; i++) {
 		const struct report_program *p = &m->programs[i];
+		json_t *changes = json_array();
 
-		comma(f, i);
-		fprintf(f, "[%u,%u,%u,[", p->name, p->node, p->app);
-		for (size_t k = 0; k < p->changes_n; k++) {
-			comma(f, k);
-			fprintf(f, "%" PRId64 ",%d", since(m, p->changes[k].at_ns),
-				(int)p->changes[k].life);
-		}
-		fputs("]]", f);
+		for (size_t k = 0; k < p->changes_n; k++)
+			APPEND(changes, since(m, p->changes[k].at_ns), p->changes[k].life);
+		report_element(w,
+			       json_pack("[i, i, i, o]", (int)p->name, p->node, p->app, changes));
 	}
-	fputs("],\n\"processes\":[", f);
+	report_array(w, "processes");
 	for (size_t i = 0; i < m->processes_n; i++) {
 		const struct report_process *p = m->process_at[i];
 		struct sdl_pid pid = sdl_pid_unpack(p->key.pid);
 
-		comma(f, i);
-		for (size_t k = 0; k < m->programs_n; k++)
+		for (uint32_t k = 0; k < m->programs_n; k++)
 			if (m->programs[k].node == pid.node && m->programs[k].app == pid.app)
-				fprintf(f, "[%zu,%u,%u,%u,%u]", k, pid.type, p->type, pid.inst,
-					(unsigned)p->key.label);
+				report_element(w, APPEND(json_array(), k, pid.type, p->type,
+							 pid.inst, (uint32_t)p->key.label));
 	}
-	fputs("],\n", f);
 }
 
-static void verdicts(FILE *f, const struct report_model *m)
+static void verdicts(struct report_writer *w, const struct report_model *m)
 {
-	fputs("\"verdicts\":[", f);
+	report_array(w, "verdicts");
 	for (size_t i = 0; i < m->in->verdicts_n; i++) {
 		const struct sim_report_verdict *v = &m->in->verdicts[i];
-		const char *texts[] = { v->clause, v->file, v->text, v->seen };
+		json_t *row = json_pack("[i, o, o, o, o]", (int)v->result, text(v->clause),
+					text(v->file), text(v->text), text(v->seen));
 
-		comma(f, i);
-		fprintf(f, "\n[%d,", (int)v->result);
-		for (size_t k = 0; k < sizeof(texts) / sizeof(texts[0]); k++) {
-			report_json_text(f, texts[k]);
-			putc(',', f);
-		}
-		fprintf(f, "%d,%" PRId64 ",%" PRId64 ",%" PRId64 "]", v->line, v->deadline_ns,
-			v->took_ns, since(m, v->at_ns));
+		report_element(
+			w, APPEND(row, v->line, v->deadline_ns, v->took_ns, since(m, v->at_ns)));
 	}
-	fputs("],\n\"clauses\":{", f);
+	json_t *clauses = json_object();
+
 	for (size_t i = 0; i < m->in->clauses_n; i++) {
 		const struct sim_report_clause *c = &m->in->clauses[i];
 
-		comma(f, i);
-		report_json_text(f, c->id);
-		fputs(":[", f);
-		report_json_text(f, c->text);
-		putc(',', f);
-		report_json_text(f, c->scenario);
-		putc(']', f);
+		json_object_set_new(clauses, c->id,
+				    json_pack("[o, o]", text(c->text), text(c->scenario)));
 	}
-	fputs("},\n\"times\":[", f);
-	for (size_t i = 0; i < m->in->times_n; i++) {
-		comma(f, i);
-		putc('[', f);
-		report_json_text(f, m->in->times[i].what);
-		fprintf(f, ",%" PRId64 "]", m->in->times[i].took_ns);
-	}
-	fputs("],\n", f);
+	report_member(w, "clauses", clauses);
+	report_array(w, "times");
+	for (size_t i = 0; i < m->in->times_n; i++)
+		report_element(w, json_pack("[o, I]", text(m->in->times[i].what),
+					    (json_int_t)m->in->times[i].took_ns));
 }
 
-static void numbers(FILE *f, const char *key, const uint8_t *n, size_t count)
+static json_t *numbers(const uint8_t *n, size_t count)
 {
-	fputs(key, f);
+	json_t *list = json_array();
+
 	for (size_t i = 0; i < count; i++)
-		fprintf(f, i ? ",%u" : "%u", n[i]);
-	putc(']', f);
+		APPEND(list, n[i]);
+	return list;
 }
 
-static void faults_and_folds(FILE *f, const struct report_model *m)
+static void faults_and_folds(struct report_writer *w, const struct report_model *m)
 {
-	fputs("\"faults\":[", f);
+	report_array(w, "faults");
 	for (size_t i = 0; i < m->faults_n; i++) {
 		const struct report_fault *fault = &m->faults[i];
 
-		comma(f, i);
-		fprintf(f, "[%u,", fault->verb);
-		numbers(f, "[", fault->a, fault->a_n);
-		numbers(f, ",[", fault->b, fault->b_n);
-		putc(']', f);
+		report_element(w, json_pack("[i, o, o]", fault->verb, numbers(fault->a, fault->a_n),
+					    numbers(fault->b, fault->b_n)));
 	}
-	fputs("],\n\"folds\":[", f);
+	report_array(w, "folds");
 	for (size_t i = 0; i < m->folds_n; i++) {
 		const struct report_fold *fold = &m->folds[i];
+		json_t *row = APPEND(json_array(), since(m, fold->to_ns));
 
-		comma(f, i);
-		fprintf(f, "[%" PRId64, since(m, fold->to_ns));
 		for (uint32_t k = 0; k < fold->parts_n; k++) {
 			const struct report_fold_part *p = &m->parts[fold->parts_at + k];
 
-			fprintf(f, ",%u,%u,%u,%u,%u", p->name, p->from, p->to, p->handled,
-				p->vanished);
+			APPEND(row, p->name, p->from, p->to, p->handled, p->vanished);
 		}
-		putc(']', f);
+		report_element(w, row);
 	}
-	fputs("],\n", f);
 }
 
-static void devices(FILE *f, const struct report_model *m)
+static json_t *track(const struct report_model *m, const struct report_track *t)
 {
-	fputs("\"devices\":[", f);
-	for (const struct report_device *d = m->devices; d; d = d->hh.next) {
-		fprintf(f, "%s\n[%u,%u,[", d == m->devices ? "" : ",", d->name, d->kind);
-		for (size_t i = 0; i < d->tracks_n; i++) {
-			const struct report_track *t = &d->tracks[i];
+	json_t *spans = json_array();
 
-			comma(f, i);
-			fprintf(f, "[%d,[", t->program);
-			for (size_t k = 0; k < t->n; k++) {
-				const struct report_span *s = &t->spans[k];
-				int64_t to = s->to_ns < 0 ? m->to_ns : s->to_ns;
+	for (size_t k = 0; k < t->n; k++) {
+		const struct report_span *s = &t->spans[k];
+		int64_t to = s->to_ns < 0 ? m->to_ns : s->to_ns;
 
-				comma(f, k);
-				fprintf(f, "%" PRId64 ",%" PRId64 ",%d,%u,%u", since(m, s->from_ns),
-					since(m, to), (int)s->service, s->node, s->why);
-			}
-			fputs("]]", f);
-		}
-		fputs("],[", f);
-		for (size_t i = 0; i < d->moves_n; i++) {
-			comma(f, i);
-			fprintf(f, "%" PRId64 ",%u,%u,%d", since(m, d->moves[i].at_ns),
-				d->moves[i].from, d->moves[i].to, d->moves[i].home);
-		}
-		fputs("]]", f);
+		APPEND(spans, since(m, s->from_ns), since(m, to), s->service, s->node, s->why);
 	}
-	fputs("],\n", f);
+	return json_pack("[i, o]", t->program, spans);
+}
+
+static void devices(struct report_writer *w, const struct report_model *m)
+{
+	report_array(w, "devices");
+	for (const struct report_device *d = m->devices; d; d = d->hh.next) {
+		json_t *tracks = json_array(), *moves = json_array();
+
+		for (size_t i = 0; i < d->tracks_n; i++)
+			json_array_append_new(tracks, track(m, &d->tracks[i]));
+		for (size_t i = 0; i < d->moves_n; i++)
+			APPEND(moves, since(m, d->moves[i].at_ns), d->moves[i].from, d->moves[i].to,
+			       d->moves[i].home);
+		report_element(
+			w, json_pack("[i, i, o, o]", (int)d->name, (int)d->kind, tracks, moves));
+	}
 }
 
 /* One column of the rows. Times are told as what they are later than the row before. */
@@ -222,33 +202,32 @@ static int64_t cell(const struct report_model *m, size_t i, enum column column)
 	return 0;
 }
 
-static void rows(FILE *f, const struct report_model *m)
+static void rows(struct report_writer *w, const struct report_model *m)
 {
 	static const char keys[] = "ktfonxsdcgle";
 
-	fputs("\"rows\":{", f);
+	report_object(w, "rows");
 	for (size_t c = 0; keys[c]; c++) {
-		fprintf(f, "%s\"%c\":[", c ? ",\n" : "", keys[c]);
+		report_array(w, (const char[]){ keys[c], '\0' });
 		for (size_t i = 0; i < m->rows_n; i++)
-			fprintf(f, i ? ",%" PRId64 : "%" PRId64, cell(m, i, (enum column)c));
-		putc(']', f);
+			report_element(w, json_integer(cell(m, i, (enum column)c)));
 	}
-	fputs("},\n", f);
+	report_object_end(w);
 }
 
 void report_json(FILE *f, const struct report_model *m)
 {
-	putc('{', f);
-	head(f, m);
-	programs(f, m);
-	verdicts(f, m);
-	faults_and_folds(f, m);
-	devices(f, m);
-	rows(f, m);
-	fputs("\"s\":[", f);
-	for (size_t i = 0; i < m->names.n; i++) {
-		comma(f, i);
-		report_json_text(f, m->names.at[i]->kept ? m->names.at[i]->text : "");
-	}
-	fputs("]}", f);
+	struct report_writer w = { .file = f };
+
+	report_object(&w, NULL);
+	head(&w, m);
+	programs(&w, m);
+	verdicts(&w, m);
+	faults_and_folds(&w, m);
+	devices(&w, m);
+	rows(&w, m);
+	report_array(&w, "s");
+	for (size_t i = 0; i < m->names.n; i++)
+		report_element(&w, text(m->names.at[i]->kept ? m->names.at[i]->text : ""));
+	report_object_end(&w);
 }

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/nearest.h"
 #include "sim/base/output.h"
 #include "sim/verb/command.h"
 #include "sim/report/picture.h"
@@ -42,10 +43,9 @@ static int convert(const struct picture *p, FILE *svg, FILE *png, struct sim_err
 	status = posix_spawnp(&pid, argv[0], &files, NULL, argv, environ);
 	posix_spawn_file_actions_destroy(&files);
 	if (status)
-		return sim_fail(
-			err, SIM_USAGE,
-			"for PNG there has to be rsvg-convert (Debian: librsvg2-bin); SVG needs "
-			"nothing");
+		return sim_fail(err, SIM_USAGE,
+				"--png requires rsvg-convert (Debian package librsvg2-bin); "
+				"install it or use --svg");
 	waitpid(pid, &status, 0);
 	return status ? sim_fail(err, SIM_USAGE, "rsvg-convert could not convert the picture") : 0;
 }
@@ -80,14 +80,34 @@ static int64_t time_of(struct sim_command *command, const char *name)
 }
 
 /* Faults and narration are in every picture, whatever is chosen. */
-static int check(const struct picture *p, const char *bundle, struct sim_error *err)
+static int check(const struct picture *p, const struct picture_choice *choice, const char *bundle,
+		 struct sim_error *err)
 {
 	for (size_t i = 0; i < p->rows_n; i++)
 		if (p->more || p->rows[i].row->kind <= REPORT_DISCARDED)
 			return 0;
-	if (p->device && !saved_is_device(p->run, p->device))
-		return sim_blame(err, p->device, "%s has no device '%s'", bundle, p->device);
-	return sim_fail(err, SIM_USAGE, "%s has no signal like that", bundle);
+	const struct {
+		const char *what, *name;
+		void (*list)(const struct saved_report *r, struct sim_nearest *nearest);
+	} filters[] = {
+		{ "device", choice->device, saved_list_devices },
+		{ "node", choice->node, saved_list_nodes },
+		{ "call", choice->call, saved_list_calls },
+	};
+
+	for (size_t i = 0; i < sizeof(filters) / sizeof(filters[0]); i++) {
+		const char *name = filters[i].name;
+		struct sim_nearest nearest;
+
+		if (!name)
+			continue;
+		sim_nearest_begin(&nearest, name);
+		filters[i].list(p->run, &nearest);
+		if (strcmp(nearest.best, name) != 0)
+			return sim_blame(err, name, "%s has no %s '%s'%s", bundle, filters[i].what,
+					 name, sim_nearest_says(&nearest));
+	}
+	return sim_fail(err, SIM_USAGE, "%s has no signal that matches the filters", bundle);
 }
 
 int sim_ladder_command(struct sim_command *command, struct sim_error *err)
@@ -107,14 +127,15 @@ int sim_ladder_command(struct sim_command *command, struct sim_error *err)
 	int result;
 
 	if (!svg && !png)
-		return sim_fail(err, SIM_USAGE, "say where to: --svg FILE, --png FILE or both");
+		return sim_fail(err, SIM_USAGE,
+				"no output file; use --svg FILE, --png FILE or both");
 	if (saved_report_read(&run, bundle, err) < 0)
 		return -1;
 	/* Where nothing is chosen, what people want to see begins with the first fault. */
 	if (!choice.device && !choice.call && !choice.node && !choice.from_ns && !choice.to_ns)
 		choice.after_fault = true;
 	picture_choose(&p, &run, &choice);
-	result = check(&p, bundle, err);
+	result = check(&p, &choice, bundle, err);
 	if (result == 0 && png)
 		result = sim_output_prepare(png, err);
 	if (result == 0 && svg)
@@ -122,9 +143,8 @@ int sim_ladder_command(struct sim_command *command, struct sim_error *err)
 	if (result == 0 && png)
 		result = write_png(&p, png, err);
 	if (result == 0 && p.more)
-		printf("%zu signals more than the picture has rows: --device, --node, --from and "
-		       "--to choose, "
-		       "--rows N allows more\n",
+		printf("%zu more signals did not fit; filter with --device, --node, --from and "
+		       "--to, or raise --rows\n",
 		       p.more);
 	picture_free(&p);
 	saved_report_free(&run);

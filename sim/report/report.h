@@ -137,8 +137,6 @@ struct sim_report {
 int sim_report_write(const struct sim_report *report, const char *path, char *why, size_t why_size);
 
 /* ---- for other pages ------------------------------------------------------------------- */
-/* A JSON string that is safe inside a script element too. */
-void report_json_text(FILE *f, const char *text);
 /* A signal that goes on for ever, and says nothing by itself. */
 bool report_is_keepalive(uint16_t number);
 

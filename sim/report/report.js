@@ -75,7 +75,7 @@ let goToTime = () => {};
 
 function timeButton(ns) {
 	const b = el('button', { type: 'button', class: 'link', title: clock(ns) +
-		' - show this place among the signals' }, seconds(ns));
+		' - show in the signal ladder' }, seconds(ns));
 	b.addEventListener('click', () => goToTime(ns));
 	return b;
 }
@@ -102,8 +102,8 @@ function showHead() {
 	fact('commit', data.commit);
 	fact('topology', data.topology);
 	fact('nodes', data.nodes.join(' '));
-	fact('began', clock(0));
-	fact('length', took(data.to));
+	fact('started', clock(0));
+	fact('duration', took(data.to));
 	fact('signals', signals.toLocaleString('en'));
 	fact('trace hash', data.hash);
 	$('counts').textContent = n[0] + ' passed, ' + n[1] + ' failed' +
@@ -114,12 +114,12 @@ function showHead() {
 	}
 	const warnings = [];
 	if (data.unstruck)
-		warnings.push('A fault never struck: ' + data.unstruck + '.');
+		warnings.push('A fault was never injected: ' + data.unstruck + '.');
 	if (data.lost)
-		warnings.push('The record was too small: its oldest ' + data.lost.toLocaleString('en') +
+		warnings.push('The event log was too small: its oldest ' + data.lost.toLocaleString('en') +
 			' bytes were overwritten before this page was written.');
 	if (data.leftOut)
-		warnings.push(data.leftOut.toLocaleString('en') + ' rows are left out: those inside ' +
+		warnings.push(data.leftOut.toLocaleString('en') + ' rows were omitted: signals within ' +
 			'programs first, then the oldest.');
 	$('warning').textContent = warnings.join(' ');
 	$('warning').hidden = !warnings.length;
@@ -143,7 +143,7 @@ function clauseCell(id) {
 		return el('div', {}, id);
 	const [text, scenario] = data.clauses[id];
 	return el('details', {}, el('summary', {}, el('b', {}, id), ' ', el('span', {}, text)),
-		scenario && el('p', {}, 'Shown best by ', el('a', { href: scenario },
+		scenario && el('p', {}, 'Example scenario: ', el('a', { href: scenario },
 			scenario.replace(/.*\/|\.lua$/g, '')), '.'));
 }
 
@@ -179,7 +179,7 @@ function showStory() {
 			body.push(storyRow(i));
 	}
 	if (!body.length)
-		body.push(el('tr', {}, el('td', { class: 'what', colspan: 6 }, 'Nothing.')));
+		body.push(el('tr', {}, el('td', { class: 'what', colspan: 6 }, 'No matching steps.')));
 	document.querySelector('#story-table tbody').replaceChildren(...body);
 }
 

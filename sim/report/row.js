@@ -97,7 +97,7 @@ function foldText(i) {
 			counts.set(fold[k], (counts.get(fold[k]) || 0) + fold[k + 3] + fold[k + 4]);
 		}
 	}
-	return [n + ' folded', [...counts].map(([name, c]) => texts[name] + ' ' + c).join(', ') +
+	return [n + ' collapsed', [...counts].map(([name, c]) => texts[name] + ' ' + c).join(', ') +
 		(to > rows.t[i] ? ', until ' + seconds(to) : '') + (lost ? ' - ' + lost + ' of them never handled' : ''), lost];
 }
 

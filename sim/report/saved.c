@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/base/nearest.h"
 #include "sim/base/output.h"
 
 static const char begins[] = "<script type=\"application/json\" id=\"data\">";
@@ -20,7 +21,7 @@ static char *read_all(const char *path, struct sim_error *err)
 	char *text;
 
 	if (!f || fstat(fileno(f), &st) < 0) {
-		sim_fail(err, SIM_USAGE, "%s: there is no report: %s", path, strerror(errno));
+		sim_fail(err, SIM_USAGE, "%s: cannot read the report: %s", path, strerror(errno));
 		if (f)
 			fclose(f);
 		return NULL;
@@ -154,7 +155,7 @@ int saved_report_read(struct saved_report *r, const char *path, struct sim_error
 	free(page);
 	if (!json_is_object(r->data) || !json_object_get(r->data, "rows")) {
 		saved_report_free(r);
-		return sim_fail(err, SIM_USAGE, "%s is no report of a run", file);
+		return sim_fail(err, SIM_USAGE, "%s is not a Rehome run report", file);
 	}
 	r->title = json_string_value(json_object_get(r->data, "title"));
 	read_programs(r);
@@ -201,4 +202,32 @@ bool saved_is_device(const struct saved_report *r, const char *name)
 		if (!strcmp(text_at(r, number(json_array_get(devices, i), 0)), name))
 			return true;
 	return false;
+}
+
+void saved_list_devices(const struct saved_report *r, struct sim_nearest *nearest)
+{
+	const json_t *devices = json_object_get(r->data, "devices");
+
+	for (size_t i = 0; i < json_array_size(devices); i++)
+		sim_nearest_try(nearest, text_at(r, number(json_array_get(devices, i), 0)));
+}
+
+void saved_list_nodes(const struct saved_report *r, struct sim_nearest *nearest)
+{
+	const json_t *nodes = json_object_get(r->data, "nodes");
+
+	for (size_t i = 0; i < json_array_size(nodes); i++)
+		sim_nearest_try(nearest, json_string_value(json_array_get(nodes, i)));
+}
+
+void saved_list_calls(const struct saved_report *r, struct sim_nearest *nearest)
+{
+	json_t *seen = json_object();
+
+	for (size_t i = 0; i < r->rows_n; i++) {
+		if (!json_object_get(seen, r->rows[i].call))
+			sim_nearest_try(nearest, r->rows[i].call);
+		json_object_set_new(seen, r->rows[i].call, json_true());
+	}
+	json_decref(seen);
 }

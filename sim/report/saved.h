@@ -45,6 +45,11 @@ void saved_report_free(struct saved_report *r);
 
 /* The name of a device that the run is about. */
 bool saved_is_device(const struct saved_report *r, const char *name);
+/* Offer every name in the report as a valid choice. */
+struct sim_nearest;
+void saved_list_devices(const struct saved_report *r, struct sim_nearest *nearest);
+void saved_list_nodes(const struct saved_report *r, struct sim_nearest *nearest);
+void saved_list_calls(const struct saved_report *r, struct sim_nearest *nearest);
 /* What a fault struck: the programs of its list 1, and of list 2 if it is about a line between. */
 size_t saved_struck(const struct saved_report *r, const struct saved_row *fault, int list,
 		    size_t programs[REPORT_STRUCK_MAX]);

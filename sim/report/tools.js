@@ -19,7 +19,7 @@ function makeTools() {
 	$('device-list').append(...deviceRows.slice(0, 2000).map(d => el('option', { value: d.name })));
 	$('lanes').append('Programs: ', ...data.programs.map((p, i) => checkbox(programName(i), true,
 		on => on ? view.hidden.delete(i) : view.hidden.add(i))));
-	$('kinds').append('Kinds: ', ...Object.entries(KIND_LABELS).map(([k, text]) =>
+	$('kinds').append('Row types: ', ...Object.entries(KIND_LABELS).map(([k, text]) =>
 		checkbox(text, view.kinds[k], on => view.kinds[k] = on)));
 }
 
@@ -30,25 +30,25 @@ function ladderLegend() {
 	const mark = (x, text, cls) => svg('text', { class: 'mark ' + (cls || ''), x, y: 15 }, text);
 	const lane = cls => sample(svg('line', { class: cls, x1: 35, x2: 35, y1: 0, y2: 20 }));
 	const items = [
-		[sample(line('a-phone'), head('a-phone')), 'between a phone and its CallManager (SCCP)'],
+		[sample(line('a-phone'), head('a-phone')), 'between a phone and its CallManager (SCCP or SIP)'],
 		[sample(line('a-cti'), head('a-cti')), 'between an application and its CTIManager'],
 		[sample(line('a-sdl'), head('a-sdl')), 'between the servers (SDL links)'],
-		[sample(line('a-bad gone', 35), mark(35, '\u2715')), 'sent, and never handled: it was under way ' +
-			'when the connection or the program ended, or the program is frozen'],
+		[sample(line('a-bad gone', 35), mark(35, '\u2715')), 'sent but never handled: it was in transit ' +
+			'when the connection closed or the receiver stopped or froze'],
 		[sample(line('a-bad gone', 24), mark(24, '\u2298')), 'not sent: the link was out of service'],
 		[sample(line('a-bad gone', 56), mark(58, '\u2715')), 'arrived and was discarded'],
 		[sample(line('a-sdl gone'), svg('circle', { class: 'a-sdl', cx: 10, cy: 10, r: 4 })),
-			'a link came into service, as the program at the dot knows it; red: went out of service'],
+			'a link came into service (red: went out of service), as seen by the program at the dot'],
 		[sample(svg('rect', { class: 'foldbar', x: 4, width: 60, y: 8, height: 4 })),
-			'heartbeats, keepalives and media ticks of a stretch of time, folded'],
-		[lane('lane-up'), 'the program runs'],
+			'heartbeats, keepalives and media ticks, collapsed into one row'],
+		[lane('lane-up'), 'the program is running'],
 		[lane('lane-down'), 'the program is down'],
 		[lane('lane-frozen'), 'the program is frozen'],
 		[sample(mark(20, '\u2715'), mark(50, '\u2744', 'cold')),
-			'where a fault struck: killed or ended; frozen'],
+			'injected fault: killed or shut down; frozen'],
 		[sample(mark(12, '\u2600', 'fine'), mark(35, '\u25b2', 'fine'), mark(58, '\u2713', 'fine')),
 			'thawed; started; healed'],
-		[sample(mark(20, '\u2702'), mark(50, '\u2248')), 'a line between two programs cut; slowed'],
+		[sample(mark(20, '\u2702'), mark(50, '\u2248')), 'link cut; link slowed'],
 	];
 	$('ladder-legend').append(...items.map(([image, text]) => el('li', {}, image, text)));
 }
@@ -77,7 +77,7 @@ function setPrinting(on) {
 	view.printing = deviceView.printing = on;
 	$('print-note').hidden = !on || view.shown.length <= PRINTED_MAX;
 	$('print-note').textContent = 'The first ' + PRINTED_MAX + ' of ' + view.shown.length +
-		' rows; the page itself has the others.';
+		' rows. Open the report in a browser to see the rest.';
 	drawDevices();
 	drawHead();
 	draw();

@@ -92,5 +92,7 @@ int web_certificate_make(const char *ip, char **certificate, char **key, struct 
 		gnutls_x509_crt_deinit(crt);
 	if (private_key)
 		gnutls_x509_privkey_deinit(private_key);
-	return rc < 0 ? sim_fail(err, SIM_UNKNOWN, "no certificate: %s", gnutls_strerror(rc)) : 0;
+	return rc < 0 ? sim_fail(err, SIM_UNKNOWN, "cannot create a certificate: %s",
+				 gnutls_strerror(rc))
+		      : 0;
 }

@@ -90,7 +90,8 @@ void web_answer(struct web *web, uint64_t id, const struct web_answer *a)
 	v->response = response_of(a);
 	if (!v->response) {
 		v->status = MHD_HTTP_INTERNAL_SERVER_ERROR;
-		v->response = response_of(&(struct web_answer){ .text = "No such header.\n" });
+		v->response =
+			response_of(&(struct web_answer){ .text = "Invalid response header.\n" });
 	}
 	web_resume(v);
 }
@@ -123,13 +124,13 @@ static void refuse(struct visit *v)
 		unsigned status;
 		const char *why;
 	} words[] = {
-		{ MHD_HTTP_FORBIDDEN, "This needs the token of the run: open the address that the "
-				      "command has printed.\n" },
-		{ MHD_HTTP_MISDIRECTED_REQUEST, "This server has no such name.\n" },
-		{ MHD_HTTP_NOT_FOUND, "There is no such page.\n" },
-		{ MHD_HTTP_METHOD_NOT_ALLOWED, "That cannot be done with this page.\n" },
-		{ MHD_HTTP_CONTENT_TOO_LARGE, "That is too much.\n" },
-		{ MHD_HTTP_GATEWAY_TIMEOUT, "There was no answer in time.\n" },
+		{ MHD_HTTP_FORBIDDEN, "Missing or invalid access token. Open the full address that "
+				      "the command printed.\n" },
+		{ MHD_HTTP_MISDIRECTED_REQUEST, "The Host header does not match this server.\n" },
+		{ MHD_HTTP_NOT_FOUND, "Page not found.\n" },
+		{ MHD_HTTP_METHOD_NOT_ALLOWED, "Method not allowed.\n" },
+		{ MHD_HTTP_CONTENT_TOO_LARGE, "The request is too large.\n" },
+		{ MHD_HTTP_GATEWAY_TIMEOUT, "The request timed out.\n" },
 	};
 	struct web_answer a = { .status = v->refused };
 
@@ -377,7 +378,7 @@ static struct MHD_Daemon *listen_at(struct web *web, const struct sockaddr_in *h
 /* libmicrohttpd does not preserve errno, so the cause is found by repeating the bind. */
 static const char *listen_error(const struct sockaddr_in *here)
 {
-	const char *cause = "the HTTP library refuses";
+	const char *cause = "the HTTP server failed to start";
 	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), on = 1;
 
 	if (fd < 0)
@@ -397,13 +398,13 @@ static int start(struct web *web, const struct web_options *o, struct sim_error 
 	snprintf(web->ip, sizeof(web->ip), "%s", o->address ? o->address : "127.0.0.1");
 	if (inet_pton(AF_INET, web->ip, &here.sin_addr) != 1 ||
 	    ntohl(here.sin_addr.s_addr) >> 24 != 127)
-		return sim_fail(err, SIM_USAGE,
-				"%s is not an address of this machine alone: 127.x.y.z", web->ip);
+		return sim_fail(err, SIM_USAGE, "%s is not a loopback address (127.0.0.0/8)",
+				web->ip);
 	if (o->https && web_certificate_make(web->ip, &web->certificate, &web->key, err) < 0)
 		return -1;
 	web->daemon = listen_at(web, &here);
 	if (!web->daemon)
-		return sim_fail(err, SIM_USAGE, "%s:%u cannot be listened at: %s", web->ip, o->port,
+		return sim_fail(err, SIM_USAGE, "cannot listen on %s:%u: %s", web->ip, o->port,
 				listen_error(&here));
 	info = MHD_get_daemon_info(web->daemon, MHD_DAEMON_INFO_BIND_PORT);
 	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", o->https ? "s" : "", web->ip,
