@@ -56,22 +56,15 @@ static void start(const char *program, int in, int out)
 	char home[80];
 	/* The sandbox needs rights that containers rarely give; the pages are our own. */
 	const char *argv[] = {
-		"chromium",
-		home,
-		"--headless",
-		"--remote-debugging-pipe",
-		"--no-sandbox",
-		"--disable-gpu",
-		"--disable-dev-shm-usage",
-		"--disable-background-networking",
-		"--disable-component-update",
-		"--disable-extensions",
-		"--disable-sync",
-		"--no-first-run",
-		"--no-default-browser-check",
-		"--ignore-certificate-errors",
+		"chromium", home, "--headless", "--remote-debugging-pipe", "--no-sandbox",
+		"--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
+		"--disable-component-update", "--disable-extensions", "--disable-sync",
+		"--no-first-run", "--no-default-browser-check", "--ignore-certificate-errors",
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
-		NULL
+		/* Without a GPU, an animation costs a software-rendered frame 60 times a second. */
+		"--force-prefers-reduced-motion", "--no-zygote",
+		/* One process starts faster than five. Only the headless shell works that way. */
+		strstr(program, "headless-shell") ? "--single-process" : NULL, NULL
 	};
 	int null = open("/dev/null", O_RDWR);
 
@@ -438,7 +431,7 @@ static void click(const char *element)
 	snprintf(script, sizeof(script),
 		 "await (async () => { const find = () => %s, e = find(), frame = () => new "
 		 "Promise(requestAnimationFrame);"
-		 "const middle = () => { const r = e.getBoundingClientRect();"
+		 "const middle = () => { const r = e.getClientRects()[0];"
 		 "return [r.x + r.width / 2, r.y + r.height / 2] };"
 		 "const guard = event => { if (!window.aim) return;"
 		 "const there = aim(); if (!there || !there.contains(event.target)) aim = () => "
