@@ -143,7 +143,7 @@ function clauseCell(id) {
 		return el('div', {}, id);
 	const [text, scenario] = data.clauses[id];
 	return el('details', {}, el('summary', {}, el('b', {}, id), ' ', el('span', {}, text)),
-		scenario && el('p', {}, 'Example scenario: ', el('a', { href: scenario },
+		scenario && el('p', {}, 'Example: ', el('a', { href: scenario },
 			scenario.replace(/.*\/|\.lua$/g, '')), '.'));
 }
 

@@ -80,7 +80,7 @@ START_TEST(who_has_not_the_address_changes_nothing)
 	post("/do", "00000000000000000000000000000000", KILL);
 	rehome_says("HTTP/1.1 403 ");
 	post("/do", token, "{\"verb\":\"down\"}");
-	rehome_says("the console has no verb 'down'");
+	rehome_says("the console has no command 'down'; valid choices: ");
 	post("/do", token, "{\"verb\":\"kill\",\"args\":{\"target\":\"ccm9\"}}");
 	rehome_says("there is no target 'ccm9'");
 	post("/do", token, "no JSON");
@@ -117,7 +117,7 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 	while (rehome_said("registered nowhere"));
 	rehome_says("c:phone(\\\"SEP000000000002\\\"):call(\\\"1003\\\")");
 	post("/save", token, "{\"name\":\"../out\"}");
-	rehome_says("a name has letters");
+	rehome_says("the name must be 1 to 64 letters");
 	post("/save", token, "{\"name\":\"mine\"}");
 	rehome_says("rehome run mine.lua --host=virtual");
 	post("/save", token, "{\"name\":\"mine\"}");
@@ -126,11 +126,27 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 }
 END_TEST
 
+enum { NO_LESSON, LESSON, PAUSED_LESSON, CLUSTER_REPLACED, ENDINGS };
+
 START_TEST(it_ends_with_its_cluster)
 {
 	int status;
 
+	if (_i != NO_LESSON) {
+		post("/lesson", token, _i == LESSON ? "{\"name\":1}" : "{\"name\":\"11\"}");
+		rehome_says("\"status\":0");
+	}
+	if (_i == PAUSED_LESSON) {
+		post("/time", token, "{\"time\":\"pause\"}");
+		follow("\"paused\":true");
+	}
+	if (_i == CLUSTER_REPLACED)
+		kill(console, SIGSTOP);
 	ck_assert_int_eq(rehome_run("down"), 0);
+	if (_i == CLUSTER_REPLACED) {
+		ck_assert_int_eq(rehome_run("up --nodes 1"), 0);
+		kill(console, SIGCONT);
+	}
 	ck_assert_int_eq(waitpid(console, &status, 0), console);
 	ck_assert(WIFEXITED(status) && WEXITSTATUS(status) == 0);
 	console = 0;
@@ -145,7 +161,8 @@ int main(int argc, char **argv)
 		CASE(who_has_not_the_address_changes_nothing),
 		CASE(the_stream_begins_with_all_there_is_and_goes_on_with_what_happens),
 		CASE(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host),
-		CASE(it_ends_with_its_cluster),
+		{ "it_ends_with_its_cluster", it_ends_with_its_cluster, set_up, tear_down,
+		  .loop_to = ENDINGS },
 	};
 
 	return suite_main(argc, argv, "e2e/test_console", cases, sizeof(cases) / sizeof(cases[0]));

@@ -77,21 +77,27 @@ static void tear_down(void)
 static void go_back_until(const char *script)
 {
 	for (int i = 0; i < 200 && strcmp(browser_ask(script), "true") != 0; i++) {
-		browser_ask("model.devices.left = true, await moveTime('back')");
+		browser_ask("model.devices.left = true, await "
+			    "Promise.all(Array(8).fill('back').map(moveTime))");
 		browser_shows("!model.devices.left");
 	}
 }
 
 /* As soon as there is a call for it: that may be on its way. */
-static void answer(const char *phone)
+static void press(const char *phone, const char *verb, const char *args)
 {
-	char script[200];
+	char script[300];
 
 	snprintf(script, sizeof(script),
-		 "(await post('do', { verb: 'answer', args: {}, subject: 'phone', name: '%s' }))"
+		 "(await post('do', { verb: '%s', args: { %s }, subject: 'phone', name: '%s' }))"
 		 ".status === 0",
-		 phone);
+		 verb, args, phone);
 	browser_shows(script);
+}
+
+static void answer(const char *phone)
+{
+	press(phone, "answer", "");
 }
 
 START_TEST(a_fault_by_keyboard_moves_the_phones_and_time_goes_step_by_step_and_back)
@@ -187,7 +193,7 @@ START_TEST(a_phone_in_hand_calls_and_its_keys_are_lines)
 {
 	open_console();
 	browser_click("[data-device=\"0\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_type("1002");
 	browser_press("Enter");
 	browser_shows(HAND(" ul") " === 'ringback with 1002'");
@@ -203,7 +209,7 @@ END_TEST
 static void lose_the_callmanager_of_a_call(void)
 {
 	browser_click("[data-device=\"1\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_type("1001");
 	browser_press("Enter");
 	browser_shows(HAND(" ul") " === 'ringback with 1001'");
@@ -213,13 +219,13 @@ static void lose_the_callmanager_of_a_call(void)
 	browser_shows("model.rows.filter(r => r[4] === 'StationStartMediaTransmission').length === "
 		      "2");
 	browser_ask("await act('kill', { target: 'ccm1:callmanager' })");
-	browser_shows(HAND(" ul") " === 'connected (voice only)'");
+	browser_shows(HAND(" ul") " === 'preserved with 1001'");
 	browser_keep("console-preserved");
 	browser_reload();
 	browser_shows("model.ready");
 	browser_click("[data-device=\"1\"]");
-	browser_click_button("Use it");
-	browser_shows(HAND(" ul") " === 'connected (voice only)'");
+	browser_click_button("Open keypad");
+	browser_shows(HAND(" ul") " === 'preserved with 1001'");
 	browser_click_button("Hang up");
 	browser_shows(HAND(" ul") " === 'no calls' && " DEVICES("2") " === 8");
 }
@@ -242,7 +248,7 @@ START_TEST(app_01_a_softphone_in_hand_shows_what_it_says_and_numbers_in_it_can_b
 {
 	open_virtual("softphones");
 	browser_click("[data-key=\"102,400\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_type("Cleo");
 	browser_click_button("Directory");
 	browser_shows(HAND(" .said") " === '1003 Cleo Marsh'");
@@ -302,7 +308,7 @@ START_TEST(app_03_who_calls_an_application_reads_what_it_says_to_him)
 {
 	open_virtual("front-desk");
 	browser_click("[data-device=\"1\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_type("5000");
 	browser_press("Enter");
 	browser_shows(HAND(" .said") ".startsWith('hears: Welcome. Dial an extension')");
@@ -313,7 +319,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 {
 	open_virtual("hotline");
 	browser_click("[data-device=\"1\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_type("5100");
 	browser_press("Enter");
 	browser_shows(HAND(" .said") ".includes('hears: Welcome to the hotline, Rosa Lindner.')");
@@ -321,7 +327,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 		    "'SEP000000000002' })");
 	browser_shows(HAND(" .said") ".includes('press 1')");
 	browser_click("[data-device=\"2\"]");
-	browser_click_button("Use it");
+	browser_click_button("Open keypad");
 	browser_ask("await act('dial', { number: '1' }, { subject: 'phone', name: "
 		    "'SEP000000000002' })");
 	browser_shows(TEXT("[data-hand=SEP000000000003] .said") ".startsWith('1003 sees: number: "
@@ -345,11 +351,11 @@ START_TEST(a_lesson_asks_strikes_and_grades_and_one_comes_home_from_it)
 	ck_assert_str_eq(browser_ask(STATE("1,100")), "ready");
 	for (int i = 0; i < 4; i++) /* the focus goes on to the next one by itself */
 		browser_press("Enter");
-	browser_shows("document.activeElement.textContent === 'That is the order'");
+	browser_shows("document.activeElement.textContent === 'Submit'");
 	browser_press("Enter");
 	browser_shows(STATE("1,100") " === 'down' && " DEVICES("2") " === 9");
 	browser_shows(TEXT("#story-result") ".startsWith('133 of 300 points.')");
-	browser_shows(TEXT("#story-answers li") ".endsWith('is no member.')");
+	browser_shows(TEXT("#story-answers li") ".endsWith('is not a member.')");
 	browser_click_button("Leave");
 	browser_shows(DEVICES("1") " === 8 && document.getElementById('story').hidden");
 }
@@ -382,7 +388,8 @@ START_TEST(a_scenario_is_played_and_what_is_done_after_it_runs_after_it)
 	open_with("--play", "story.lua");
 	browser_shows(TEXT("#story-text") " === 'It is killed.'");
 	browser_shows(STATE("1,100") " === 'down' && " DEVICES("2") " === 8");
-	browser_ask("await post('do', { verb: 'kill', args: { target: 'ccm3' } })");
+	browser_ask("await post('do', { verb: 'kill', args: { target: 'ccm3' }, x: { verb: "
+		    "'status' } })");
 	ck_assert_str_eq(browser_ask("model.session.length"), "0"); /* it acts, nobody else */
 	browser_click("#pause");
 	browser_shows("model.paused");
@@ -443,7 +450,7 @@ START_TEST(without_its_key_the_page_shows_and_does_nothing)
 	snprintf(address, sizeof(address), "%s", browser_ask("location.origin + '/'"));
 	browser_open("about:blank");
 	browser_open(address);
-	browser_shows(TEXT("#notice") ".includes('the key to this page')");
+	browser_shows(TEXT("#notice") ".includes('access token is missing')");
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('.program').length"), "0");
 	ck_assert_str_eq(browser_ask("(await fetch('do', { method: 'POST', body: '{\"verb\": "
 				     "\"kill\", \"args\": { \"target\": \"ccm1\" }}' })).status"),
@@ -467,7 +474,154 @@ START_TEST(the_running_cluster_is_shown_and_a_click_kills_a_program)
 	ck_assert_int_eq(rehome_run("status"), 0);
 	rehome_says("ccm1:callmanager  down");
 	ck_assert_int_eq(rehome_run("down"), 0);
-	browser_shows(TEXT("#notice") ".includes('has ended')");
+	browser_shows(TEXT("#notice") ".includes('has shut down')");
+}
+END_TEST
+
+/* 1001 to 1003 are on ccm1, the others on ccm2. Phones 6 and 7 share a line. */
+static const char offices[] = "return { nodes = { 'ccm1', 'ccm2' }, pools = { a = 'a', b = 'b' },\n"
+			      "  groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2' } }, phones = {\n"
+			      "  { 'SEP000000000001', count = 3, dn = '1001', pool = 'a' },\n"
+			      "  { 'SEP000000000004', count = 2, dn = '1004', pool = 'b' },\n"
+			      "  { 'SEP000000000006', dn = '1006', pool = 'b' },\n"
+			      "  { 'SEP000000000007', dn = '1006', pool = 'b' } } }\n";
+
+static const struct {
+	int phone; /* 0: a fault */
+	const char *verb, *args;
+	const char *calls; /* each leg is its phone and the first two letters of its state */
+} call_steps[] = {
+	{ 1, "call", "number: '1006'", "1: 1ri 6ac 7ac" },
+	{ 7, "answer", "", "1: 1co 7co" },
+	{ 7, "transfer", "number: '1002'", "2: 1co 7on, 2ac 7ri" },
+	{ 2, "answer", "", "2: 1co 7on, 2co 7co" },
+	{ 7, "transfer", "", "1: 1co 2co" },
+	{ 4, "call", "number: '1005'", "2: 1co 2co, 4ri 5ac" },
+	{ 5, "answer", "", "2: 1co 2co, 4co 5co" },
+	{ 4, "conference", "number: '1003'", "3: 1co 2co, 3ac 4ri, 4on 5co" },
+	{ 3, "answer", "", "3: 1co 2co, 3co 4co, 4on 5co" },
+	{ 4, "conference", "", "2: 1co 2co, 3co 4co 5co" },
+	{ 0, NULL, NULL, "2: 1pr 2pr, 3pr 4co 5co" },
+	{ 1, "hangup", "", "1: 3pr 4co 5co" },
+};
+
+static void shows_calls(const char *calls)
+{
+	char script[600];
+
+	snprintf(script, sizeof(script),
+		 "choose('calls'), drawNow(), $('tab-calls').lastChild.textContent + ': ' + "
+		 "[...$('pane-calls').querySelectorAll('tbody')].map(call => [...call.rows]"
+		 ".map(leg => /SEP0*(...)/.exec(leg.textContent)[1]).join(' '))"
+		 ".join(', ') === '%s'",
+		 calls);
+	browser_shows(script);
+}
+
+START_TEST(a_call_counts_once_however_many_legs_it_has)
+{
+	rehome_write("offices.lua", offices);
+	open_virtual("offices.lua");
+	for (size_t i = 0; i < sizeof(call_steps) / sizeof(call_steps[0]); i++) {
+		char phone[30];
+
+		snprintf(phone, sizeof(phone), "SEP%012d", call_steps[i].phone);
+		if (call_steps[i].phone) {
+			press(phone, call_steps[i].verb, call_steps[i].args);
+		} else {
+			/* Media starts within this much virtual time. */
+			browser_shows("model.now > (window.until ||= model.now + 50)");
+			browser_ask(
+				_i ? "await act('freeze', { target: 'ccm1' }), await moveTime('50')"
+				   : "await act('kill', { target: 'ccm1:callmanager' })");
+			shows_calls(call_steps[i].calls);
+			browser_reload();
+		}
+		shows_calls(call_steps[i].calls);
+	}
+}
+END_TEST
+
+/* Puts a ring on every device. Returns the pairs of devices and labels that then touch. */
+static const char touching[] =
+	"{ for (const e of document.querySelectorAll('.device')) e.className = 'device talks';"
+	"const boxes = [...document.querySelectorAll('.device, .group > span, .card .empty')]"
+	"  .map(e => [e.textContent, e.getBoundingClientRect(), Math.max(0,"
+	"    ...(getComputedStyle(e).boxShadow.match(/\\d+(?=px)/g) || []))]);"
+	"boxes.flatMap(([one, a, r], i) => boxes.slice(0, i).filter(([, b, s]) =>"
+	"  Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom)"
+	"  <= r + s).map(([other]) => one + '/' + other)).slice(0, 5).join() }";
+
+START_TEST(rings_never_touch_at_any_window_width)
+{
+	static const int widths[] = { 320, 721, 1024, 1920 };
+
+	/* 200 devices are the most that are drawn individually. */
+	rehome_write("full.lua",
+		     "return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1' } },\n"
+		     "  pools = { a = 'a' }, route_points = { { 'RP', dn = '5000' } },\n"
+		     "  phones = { { 'SEP000000000001', count = 150, dn = '1001' } },\n"
+		     "  ports = { { 'CTIP_6001', count = 49, dn = '6001' } } }\n");
+	open_with("--host=virtual", "full.lua");
+	browser_shows(DEVICES("1") " === 150");
+	for (size_t i = 0; i < sizeof(widths) / sizeof(widths[0]); i++) {
+		browser_size(widths[i], 400);
+		ck_assert_str_eq(browser_ask(touching), "");
+	}
+}
+END_TEST
+
+static void shows_the_failover_once(void)
+{
+	browser_shows("model.ready && !story && ladder.shown.filter(r => r[1] === 'fault' && "
+		      "r[6].startsWith('kill')).map(r => r[6]).join() === 'kill ccm1:callmanager'");
+	browser_shows("ladder.shown.some(r => r[2] === '2,100' && r[4] === 'StationRegisterAck')");
+	browser_shows("!!document.querySelector('.signal:not([hidden])') && "
+		      "model.alarms.some(a => a.name === 'SDLLinkOOS')");
+}
+
+static void reload_and_visit_a_lesson(void)
+{
+	shows_the_failover_once();
+	browser_reload();
+	shows_the_failover_once();
+	browser_ask("await tell('lesson', { name: '1' })");
+	browser_shows("!!story.asks && !ladder.shown.some(r => /^kill/.test(r[6]))");
+	browser_ask("await tell('lesson', {})");
+	shows_the_failover_once();
+}
+
+START_TEST(the_ladder_survives_a_reload_a_lesson_and_a_step_back)
+{
+	open_console();
+	browser_ask("await act('kill', { target: 'ccm1:callmanager' })");
+	browser_shows(DEVICES("2") " === 8");
+	reload_and_visit_a_lesson();
+	browser_ask("await moveTime('pause'), await act('freeze', { target: 'ccm3' })");
+	browser_shows("model.session.length === 2");
+	browser_ask("await moveTime('back')");
+	browser_shows("model.session.length === 1");
+	browser_shows("!ladder.shown.some(r => /^freeze/.test(r[6]))");
+	shows_the_failover_once();
+}
+END_TEST
+
+START_TEST(a_console_started_after_a_fault_shows_it_and_exits_during_a_lesson)
+{
+	rehome_press(1, "call 1002");
+	rehome_press(2, "answer");
+	rehome_talk(1);
+	rehome_talk(2);
+	ck_assert_int_eq(rehome_run("kill ccm1:callmanager"), 0);
+	open_with(NULL, NULL);
+	reload_and_visit_a_lesson();
+	shows_calls("1: 1pr 2pr");
+	ck_assert_str_eq(browser_ask("model.devices[0].calls[0].party"), "1002");
+	browser_ask("await tell('lesson', { name: '2' })");
+	ck_assert_int_eq(rehome_run("down"), 0);
+	browser_shows(TEXT("#notice") ".includes('has shut down')");
+	ck_assert_int_eq(waitpid(console, NULL, 0), console);
+	console = 0;
 }
 END_TEST
 
@@ -490,16 +644,20 @@ static const char busy[] =
 	"  n = n + 1\n"
 	"end)\n"
 	"for _ = 1, 100 do\n"
-	"  advance '4s'; c:kill 'ccm1:callmanager'; advance '4s'; c:start 'ccm1:callmanager'\n"
+	"  advance '1500ms'; c:kill 'ccm1:callmanager'; advance '1s'; c:start 'ccm1:callmanager'\n"
 	"end\n";
 
-/* Of two seconds. */
-static int frames(void)
+/* Counts the frames until that many phones of the first group are on that node. */
+static int frames_until_on(int node, int phones)
 {
-	return atoi(browser_ask(
-		"await (async () => { const from = performance.now(); let n = 0; "
-		"while (performance.now() < from + 2000) "
-		"{ await new Promise(done => requestAnimationFrame(done)); n++; } return n; })()"));
+	char script[300];
+
+	snprintf(script, sizeof(script),
+		 "await (async () => { let n = 0; "
+		 "for (; model.devices.slice(0, 3400).filter(d => d.node === %d).length < %d; n++) "
+		 "await new Promise(requestAnimationFrame); return n; })()",
+		 node, phones);
+	return atoi(browser_ask(script));
 }
 
 /* How many frames there are depends on what else the machine does; how much the page works for one does not. */
@@ -513,8 +671,8 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 	browser_shows("model.devices.length === 10000 && model.devices.some(d => d.calls.length)");
 	worked = browser_worked();
 	/* They see phones fail over and go home. */
-	for (int i = 0; i < 4; i++)
-		n += frames();
+	n += frames_until_on(2, 1700); /* then ccm2 is full */
+	n += frames_until_on(1, 3400);
 	worked = (browser_worked() - worked) / n * 1000;
 	printf("%.1f ms of work for a frame\n", worked);
 	ck_assert_double_gt(worked, 0);
@@ -546,6 +704,12 @@ int main(int argc, char **argv)
 		CASE(a_scenario_is_played_and_what_is_done_after_it_runs_after_it),
 		CASE(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it),
 		CASE(without_its_key_the_page_shows_and_does_nothing),
+		{ "a_call_counts_once_however_many_legs_it_has",
+		  a_call_counts_once_however_many_legs_it_has, set_up, tear_down, .loop_to = 2 },
+		CASE(rings_never_touch_at_any_window_width),
+		CASE(the_ladder_survives_a_reload_a_lesson_and_a_step_back),
+		SUITE_CASE_WITH(a_console_started_after_a_fault_shows_it_and_exits_during_a_lesson,
+				set_up_real, tear_down),
 		CASE(ten_thousand_devices_under_load_stay_fluid),
 		SUITE_CASE_WITH(the_running_cluster_is_shown_and_a_click_kills_a_program,
 				set_up_real, tear_down),

@@ -30,11 +30,58 @@ static int take(const char *options)
 START_TEST(lessons_are_listed_with_what_they_are_about)
 {
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_says("01-callmanager-dies           CMF-01  A CallManager dies\n");
+	rehome_says("01-callmanager-dies           CMF-01  A CallManager fails\n");
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
 	rehome_says(
-		"there is no lesson 'moon', and no such file; lessons are: 01-callmanager-dies,");
+		"there is no lesson 'moon', and no such file; valid choices: 01-callmanager-dies,");
+}
+END_TEST
+
+/* The correct answers, as release 68d249a worded them. */
+static const char *const released[][2] = {
+	{ "1", "ccm2\nit stays in service\n4 2 3 1\n" },
+	{ "02", "CTIP_6002 only\nREHOME_TO_HIGHER_PRIORITY_CM\nwhen its call has ended\n" },
+	{ "no-member-left", "nowhere\nno: it stays open, out of service, and comes back by "
+			    "itself\nNOCALLMANAGER_AVAILABLE\n" },
+	{ "04-phones-move-by-themselves", "it goes on\nwhen its user has hung up\nAt once\n" },
+	{ "5",
+	  "2 3 1 4\nccm1\nit goes on, and the application gets it back as an existing call\n" },
+	{ "6", "it stays where it is\nit goes to ccm1\n" },
+	{ "7", "1008, the CFOF number\n1007, the CFNA number\n" },
+	{ "08", "nothing\nafter about 10 s\nat once\n" },
+	{ "09", "after about 3 s\nCLUSTER_LINK_FAILURE, when the link is given up\nit throws it "
+		"away\nccm1\n" },
+	{ "10", "ccm2\nccm1\nccm1\n" },
+	{ "11", "CTIMANAGER_FAILURE\n3 4 1 2\nthe route point only\n" },
+};
+
+START_TEST(lessons_are_found_by_number_or_name_and_accept_released_answers)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	for (size_t i = 0; i < sizeof(released) / sizeof(released[0]); i++) {
+		answer(released[i][1]);
+		/* The report directory of the first lesson must not hide lesson 11. */
+		ck_assert_msg(
+			rehome_run("lesson %s --answers answers --export class.csv --report 11",
+				   released[i][0]) == 0,
+			"%s", rehome_output);
+	}
+	ck_assert(rehome_wrote("class.csv", ",01-callmanager-dies,"));
+	ck_assert(rehome_wrote("class.csv", ",11-power-failure,"));
+}
+END_TEST
+
+START_TEST(an_unknown_lesson_lists_the_lessons)
+{
+	static const char *const commands[] = { "lesson 0", "lesson 12", "lesson 1x",
+						"lesson 4294967297", "console --play 12" };
+
+	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
+		ck_assert_int_eq(rehome_run("%s", commands[i]), 2);
+		rehome_tells((const char *[]){ "there is no lesson", "01-callmanager-dies",
+					       "11-power-failure", NULL });
+	}
 }
 END_TEST
 
@@ -43,8 +90,8 @@ START_TEST(who_knows_it_all_passes)
 	answer("2\nit stays in service\n4 2 3 1\n");
 	ck_assert_int_eq(take(""), 0);
 	rehome_says("? Where will CTIP_6001 be registered afterwards?\n    1  ccm1\n");
-	rehome_says("= right: ccm2\n");
-	rehome_says("3 of 3 right, 300 of 300 points\n");
+	rehome_says("= correct: ccm2\n");
+	rehome_says("3 of 3 correct, 300 of 300 points\n");
 	rehome_says("/report.html");
 }
 END_TEST
@@ -65,9 +112,10 @@ START_TEST(no_word_is_broken_at_the_edge_of_a_terminal)
 	answer("2\nit stays in service\n4 2 3 1\n");
 	snprintf(report, sizeof(report), "%s/r", rehome_place);
 	terminal_start(&t, argv);
-	terminal_shows(&t, "two: ccm1 first, then\r\nccm2. The application ivr is connected to");
+	terminal_shows(
+		&t, "group of two:\r\nccm1 first, then ccm2. The application ivr is connected to");
 	terminal_shows(&t, "ivr: LineOutOfService CTIP_6001\r\n                           cause=");
-	terminal_shows(&t, "3 of 3 right");
+	terminal_shows(&t, "3 of 3 correct");
 	while (read(t.fd, t.shown, sizeof(t.shown)) > 0)
 		;
 	ck_assert_int_eq(waitpid(t.pid, NULL, 0), t.pid);
@@ -79,22 +127,23 @@ START_TEST(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points)
 {
 	answer("1\n2\n4,2,1,3\n");
 	ck_assert_int_eq(take(""), 1);
-	rehome_says("= it is: ccm2\n  you said: ccm1\n  CTIManager reopens a port");
-	rehome_says("1 of 3 right, 133 of 300 points\n");
+	rehome_says(
+		"= the correct answer is: ccm2\n  your answer: ccm1\n  CTIManager reopens a port");
+	rehome_says("1 of 3 correct, 133 of 300 points\n");
 	answer("2\n");
 	ck_assert_int_eq(take(""), 1);
 	rehome_says("(no answer)");
-	rehome_says("1 of 3 right, 100 of 300 points\n");
+	rehome_says("1 of 3 correct, 100 of 300 points\n");
 }
 END_TEST
 
 static const struct {
 	const char *answers, *says;
 } slips[] = {
-	{ "5\n", "answers:1: '5' is none of them; write its number, 1 to 4" },
-	{ "1\nmoon\n", "answers:2: 'moon' is none of them; write its number, 1 to 3" },
-	{ "1\n1\n1 2 3\n", "answers:3: there are 4 to be put in order, and these are 3" },
-	{ "1\n1\n1 2 3 3\n", "answers:3: '3' is there twice" },
+	{ "5\n", "answers:1: '5' is not a choice; enter a number from 1 to 4" },
+	{ "1\nmoon\n", "answers:2: 'moon' is not a choice; enter a number from 1 to 3" },
+	{ "1\n1\n1 2 3\n", "answers:3: expected 4 numbers, got 3" },
+	{ "1\n1\n1 2 3 3\n", "answers:3: '3' is repeated" },
 };
 
 START_TEST(an_answer_in_a_file_that_is_none_is_named_by_its_line)
@@ -133,7 +182,7 @@ START_TEST(a_class_is_one_csv_file_and_a_student_one_json_file)
 	ck_assert_int_eq(take(csv), 1);
 	snprintf(csv, sizeof(csv), "--export %s/ben.txt", rehome_place);
 	ck_assert_int_eq(take(csv), 2);
-	rehome_says("whose name ends in .csv or .json");
+	rehome_says("must end in .csv or .json");
 	ck_assert(!rehome_said("registered afterwards?")); /* before he has answered */
 }
 END_TEST
@@ -148,7 +197,7 @@ static const struct {
 	  "'three' is not among the answers of 'x'" },
 	{ "local q = ask_order('x', { 'a', 'b', 'c' })\nreveal(q, { 'a', 'b' }, '')\n",
 	  "has all its answers" },
-	{ "local c = cluster 'three-nodes'\n", "asks nothing" },
+	{ "local c = cluster 'three-nodes'\n", "has no questions" },
 };
 
 START_TEST(a_teachers_slip_is_told_with_its_line)
@@ -183,6 +232,8 @@ int main(int argc, char **argv)
 		CASE(an_answer_in_a_file_that_is_none_is_named_by_its_line),
 		CASE(a_teachers_slip_is_told_with_its_line),
 		CASE(lessons_are_listed_with_what_they_are_about),
+		CASE(lessons_are_found_by_number_or_name_and_accept_released_answers),
+		CASE(an_unknown_lesson_lists_the_lessons),
 		CASE(who_knows_it_all_passes),
 		CASE(no_word_is_broken_at_the_edge_of_a_terminal),
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),

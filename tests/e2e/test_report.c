@@ -202,25 +202,31 @@ START_TEST(what_cannot_be_drawn_is_said)
 {
 	ck_assert_int_eq(rehome_run("run sim/scenarios/first.lua --report %s/r", rehome_place), 0);
 	ck_assert_int_eq(rehome_run("ladder %s/r/first-virtual-1", rehome_place), 2);
-	rehome_says("say where to: --svg FILE, --png FILE or both");
+	rehome_says("no output file; use --svg FILE, --png FILE or both");
 	ck_assert_int_eq(rehome_run("ladder %s --svg %s/x.svg", rehome_place, rehome_place), 2);
-	rehome_says("/report.html: there is no report");
+	rehome_says("/report.html: cannot read the report");
 	ck_assert_int_eq(rehome_run("ladder README.md --svg %s/x.svg", rehome_place), 2);
-	rehome_says("README.md is no report of a run");
+	rehome_says("README.md is not a Rehome run report");
 	/* What was struck and said is not enough for a picture. */
-	ck_assert_int_eq(rehome_run("ladder %s/r/first-virtual-1 --device moon --svg %s/x.svg",
-				    rehome_place, rehome_place),
-			 2);
-	rehome_says("first-virtual-1 has no device 'moon'");
-	ck_assert_int_eq(rehome_run("ladder %s/r/first-virtual-1 --node ccm9 --svg %s/x.svg",
-				    rehome_place, rehome_place),
-			 2);
-	rehome_says("has no signal like that");
+	static const char *const filters[][2] = {
+		{ "--device moon",
+		  "first-virtual-1 has no device 'moon'; valid choices: CTIRP_5000" },
+		{ "--node ccm9", "has no node 'ccm9'; valid choices: ccm1, ccm2, ccm3" },
+		{ "--call 7", "has no call '7'" },
+		{ "--node ccm1 --from 1h", "has no signal that matches the filters" },
+	};
+
+	for (size_t i = 0; i < sizeof(filters) / sizeof(filters[0]); i++) {
+		ck_assert_int_eq(rehome_run("ladder %s/r/first-virtual-1 %s --svg %s/x.svg",
+					    rehome_place, filters[i][0], rehome_place),
+				 2);
+		rehome_says(filters[i][1]);
+	}
 	setenv("PATH", "/nowhere", 1);
 	ck_assert_int_eq(rehome_run("ladder %s/r/first-virtual-1 --png %s/x.png", rehome_place,
 				    rehome_place),
 			 2);
-	rehome_says("there has to be rsvg-convert (Debian: librsvg2-bin)");
+	rehome_says("--png requires rsvg-convert (Debian package librsvg2-bin)");
 }
 END_TEST
 
@@ -237,7 +243,7 @@ START_TEST(two_runs_are_compared_and_their_first_difference_is_marked)
 	ck_assert_int_eq(rehome_run("compare %s/good/first-virtual-1 %s/good/first-virtual-1",
 				    rehome_place, rehome_place),
 			 0);
-	rehome_says("no difference: programs told each other the same\n");
+	rehome_says("no difference: the programs exchanged the same signals\n");
 	ck_assert_int_eq(
 		rehome_run(
 			"compare %s/good/first-virtual-1 %s/bad/first-virtual-1 --html %s/x.html",

@@ -297,8 +297,7 @@ START_TEST(nothing_is_served_to_other_machines)
 
 	ck_assert_int_eq(web_new(&other, &o, &err), -1);
 	ck_assert_ptr_null(other);
-	ck_assert_msg(strstr(err.text, "0.0.0.0 is not an address of this machine alone"), "%s",
-		      err.text);
+	ck_assert_msg(strstr(err.text, "0.0.0.0 is not a loopback address"), "%s", err.text);
 	o.address = "127.0.0.1";
 	o.port = (uint16_t)atoi(strrchr(web_address(web), ':') + 1);
 	ck_assert_int_eq(web_new(&other, &o, &err), -1);

@@ -9,6 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/program.h"
+#include "sim/report/json.h"
 #include "tests/lib/suite.h"
 
 #define N(a)  (sizeof(a) / sizeof((a)[0]))
@@ -227,7 +228,7 @@ START_TEST(names_with_markup_in_them_are_shown_and_never_run)
 	ck_assert_ptr_null(strstr(page, "<b>CMF"));
 	ck_assert_ptr_nonnull(strstr(page, "<title>&#60;i&#62;&#38;&#39;&#34; - Rehome"));
 	ck_assert_ptr_nonnull(strstr(page, "\\u003c/script\\u003e\\u003cscript\\u003ealert(1)"));
-	ck_assert_ptr_nonnull(strstr(page, "a\\u0022b\\u005cc\\u000a\xef\xbf\xbd\\u2028"));
+	ck_assert_ptr_nonnull(strstr(page, "a\\\"b\\\\c\\n\xef\xbf\xbd\\u2028"));
 }
 END_TEST
 
@@ -380,13 +381,13 @@ START_TEST(cmf_17_after_a_partition_the_state_tells_who_has_the_device_still)
 	registered(MS(1120), cm2);
 	state_is(&report, "SEP000000000001: registered at ccm1 since 0.010 s; "
 			  "registered at ccm2 since 0.120 s\n"
-			  "1 devices, 0 of them registered nowhere\n");
+			  "1 devices, 0 of them unregistered\n");
 	unregistered(MS(1200), cm2);
 	state_is(&report, "SEP000000000001: registered at ccm1 since 0.010 s\n"
-			  "1 devices, 0 of them registered nowhere\n");
+			  "1 devices, 0 of them unregistered\n");
 	unregistered(MS(1300), cm);
-	state_is(&report, "SEP000000000001: nobody has it since 0.300 s; it was at ccm1\n"
-			  "1 devices, 1 of them registered nowhere\n");
+	state_is(&report, "SEP000000000001: unregistered since 0.300 s; last at ccm1\n"
+			  "1 devices, 1 of them unregistered\n");
 }
 END_TEST
 
@@ -555,9 +556,43 @@ START_TEST(a_place_that_cannot_be_written_is_named)
 }
 END_TEST
 
+START_TEST(streamed_json_of_any_length_round_trips_and_contains_no_markup)
+{
+	static const size_t lengths[] = { 0, 1, 255, 256, 257, 512, 513 };
+	static const char markup[] = "</script><!--&'\\<\"\x7f\u2028\u2029\u20ac";
+
+	for (size_t i = 0; i < N(lengths); i++) {
+		json_t *list = json_array(), *expected, *parsed;
+		char *written;
+		size_t size;
+		struct report_writer w = { .file = open_memstream(&written, &size) };
+
+		report_object(&w, NULL);
+		report_object(&w, "inner");
+		report_array(&w, markup);
+		for (size_t k = 0; k < lengths[i]; k++) {
+			json_array_append_new(list, json_sprintf("%zu%s", k, markup));
+			report_element(&w, json_incref(json_array_get(list, k)));
+		}
+		report_object_end(&w);
+		report_member(&w, "last", json_true());
+		report_object_end(&w);
+		fclose(w.file);
+		expected = json_pack("{s:{s:o}, s:b}", "inner", markup, list, "last", 1);
+		parsed = json_loads(written, 0, NULL);
+		ck_assert(json_equal(parsed, expected));
+		ck_assert(!strpbrk(written, "<>&'\x7f") && !strstr(written, "\xe2\x80"));
+		json_decref(parsed);
+		json_decref(expected);
+		free(written);
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE(streamed_json_of_any_length_round_trips_and_contains_no_markup),
 		SUITE_CASE_WITH(an_empty_run_makes_a_page_that_loads_nothing, setup, teardown),
 		SUITE_CASE_WITH(names_with_markup_in_them_are_shown_and_never_run, setup, teardown),
 		SUITE_CASE_WITH(a_signal_is_one_row_where_it_was_handled_and_tells_how_long_it_took,

@@ -406,8 +406,7 @@ char *session_text(const struct session *s)
 	FILE *f = must(open_memstream(&text, &size));
 
 	if (s->before)
-		fprintf(f, "%s\n-- Recorded in the console after the scenario finished.",
-			s->before);
+		fprintf(f, "%s\n-- Recorded in the console, after that.", s->before);
 	else
 		put_cluster(f, s);
 	fputs("\n\n", f);
