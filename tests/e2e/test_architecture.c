@@ -1,4 +1,4 @@
-/* docs/architecture.md shows what happens: its ladders are those of a run on each host, and the files
+/* docs/walkthrough.md shows what happens: its ladders are those of a run on each host, and the files
  * that it sends its reader to are there. */
 #include "tests/lib/suite.h"
 
@@ -39,14 +39,15 @@ END_TEST
 /* `folder/file.c`, as the walk names them. */
 START_TEST(the_files_that_the_page_names_are_there)
 {
-	FILE *f = fopen("docs/architecture.md", "r");
+	FILE *f =
+		popen("cat docs/architecture.md docs/walkthrough.md docs/call-processing.md", "r");
 	char *at, *end;
 	int n = 0;
 
 	ck_assert_ptr_nonnull(f);
 	output[fread(output, 1, sizeof(output) - 1, f)] = '\0';
 	ck_assert_int_ne(feof(f), 0);
-	fclose(f);
+	ck_assert_int_eq(pclose(f), 0);
 	for (at = output; (at = strchr(at, '`')); at = end + 1) {
 		end = strchr(at + 1, '`');
 		ck_assert_ptr_nonnull(end);
