@@ -1,0 +1,200 @@
+/* The manual: every page is listed, every link resolves, and the tutorials work when installed. */
+#include <ctype.h>
+#include <glob.h>
+#include <limits.h>
+#include <spawn.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+static glob_t tutorials;
+
+/* Runs a shell command in which $1 is the test's directory and $2 is `argument`. */
+static int shell(const char *command, const char *argument)
+{
+	const char *argv[] = { "sh", "-c", command, "sh", rehome_place, argument, NULL };
+	int status;
+	pid_t pid;
+
+	ck_assert_int_eq(posix_spawnp(&pid, "sh", NULL, NULL, (char *const *)argv, environ), 0);
+	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
+	ck_assert(WIFEXITED(status));
+	return WEXITSTATUS(status);
+}
+
+static void set_up(void)
+{
+	rehome_set_up();
+	unsetenv("MAKEFLAGS");
+	unsetenv("MAKELEVEL");
+}
+
+/* A page without its code blocks, starting with a newline. The caller frees it. */
+static char *read_prose(const char *path)
+{
+	char *text = NULL, *line = NULL;
+	size_t size = 0, capacity = 0;
+	FILE *in = fopen(path, "re");
+	FILE *out = open_memstream(&text, &size);
+	bool fenced = false;
+
+	ck_assert_msg(in && out, "cannot read %s", path);
+	fputc('\n', out);
+	while (getline(&line, &capacity, in) > 0) {
+		if (strncmp(line + strspn(line, " "), "```", 3) == 0)
+			fenced = !fenced;
+		else if (!fenced)
+			fputs(line, out);
+	}
+	free(line);
+	fclose(in);
+	fclose(out);
+	return text;
+}
+
+/* GitHub's rule for anchors: lower case, hyphens for spaces, and no other punctuation. */
+static bool heading_matches(const char *heading, const char *anchor)
+{
+	for (; *heading && *heading != '\n'; heading++) {
+		int c = *heading == ' ' ? '-' : tolower((unsigned char)*heading);
+
+		if ((isalnum(c) || c == '-' || c == '_') && c != *anchor++)
+			return false;
+	}
+	return *anchor == '\0';
+}
+
+static bool has_anchor(const char *page, const char *anchor)
+{
+	char *text = read_prose(page);
+	bool found = false;
+
+	for (const char *at = text; !found && (at = strstr(at, "\n#")); at++)
+		found = heading_matches(at + 1 + strspn(at + 1, "# "), anchor);
+	free(text);
+	return found;
+}
+
+static bool resolves(const char *page, const char *link)
+{
+	const char *anchor = strchrnul(link, '#');
+	char path[PATH_MAX];
+
+	if (strstr(link, "://"))
+		return true;
+	if (anchor == link)
+		return has_anchor(page, anchor + 1);
+	snprintf(path, sizeof(path), "%.*s%.*s", (int)(basename(page) - page), page,
+		 (int)(anchor - link), link);
+	return access(path, R_OK) == 0 && (!*anchor || has_anchor(path, anchor + 1));
+}
+
+/* Prints and counts the broken links in the pages that match the pattern. */
+static int broken_links(const char *pattern)
+{
+	int broken = 0;
+	glob_t pages;
+
+	ck_assert_int_eq(glob(pattern, GLOB_BRACE, NULL, &pages), 0);
+	for (char **page = pages.gl_pathv; *page; page++) {
+		char *text = read_prose(*page);
+		char link[256];
+
+		for (const char *at = text; (at = strstr(at, "](")); at++) {
+			if (sscanf(at, "](%255[^)]", link) == 1 && !resolves(*page, link)) {
+				fprintf(stderr, "%s: broken link: %s\n", *page, link);
+				broken++;
+			}
+		}
+		free(text);
+	}
+	globfree(&pages);
+	return broken;
+}
+
+START_TEST(the_readme_lists_every_page)
+{
+	char *readme = read_prose("README.md");
+	const char *table = strstr(readme, "\n## Documentation\n");
+	glob_t pages;
+
+	ck_assert_ptr_nonnull(table);
+	ck_assert_int_eq(glob("{CONTRIBUTING,docs/*}.md", GLOB_BRACE, NULL, &pages), 0);
+	for (char **page = pages.gl_pathv; *page; page++)
+		ck_assert_msg(strstr(table, *page), "README.md does not list %s", *page);
+	globfree(&pages);
+	free(readme);
+}
+END_TEST
+
+START_TEST(links_resolve_in_the_source_tree)
+{
+	ck_assert_int_eq(broken_links("{.,docs}/*.md"), 0);
+	ck_assert(!resolves("README.md", "docs/missing.md"));
+	ck_assert(!resolves("README.md", "docs/install.md#missing"));
+}
+END_TEST
+
+START_TEST(links_resolve_in_the_installed_manual)
+{
+	char pattern[PATH_MAX];
+
+	ck_assert_int_eq(
+		shell("make -s B=\"${REHOME_BUILD:-build}\" PREFIX=$1 LDCONFIG=: install", ""), 0);
+	snprintf(pattern, sizeof(pattern), "%s/share/doc/rehome/*.md", rehome_place);
+	ck_assert_int_eq(broken_links(pattern), 0);
+}
+END_TEST
+
+START_TEST(a_wrong_tutorial_fails)
+{
+	static const char *const pages[][2] = {
+		{ "```sh\nfalse\ntrue\n```\n", "page.md:1: exit status 1" },
+		{ "<!-- exit: 1 -->\n```sh\ntrue\n```\n", "page.md:2: exit status 0" },
+		{ "```sh\nseq 2\n```\n```text\n2\n1\n```\n", "page.md:4: the output lacks: 1" },
+		{ "```sh\necho a b\n```\n```text\nb ... a\n```\n", "lacks: b ... a" },
+		{ "<!-- wait -->\n```sh\ntrue\n```\n", "has no text block" },
+		{ "```\ntrue\n```\n", "has no sh block" },
+	};
+
+	for (size_t i = 0; i < sizeof(pages) / sizeof(pages[0]); i++) {
+		rehome_write("page.md", pages[i][0]);
+		ck_assert_int_eq(shell("tests/lib/follow-tutorial $1/page.md $1 >$1/out", ""), 1);
+		ck_assert_msg(rehome_wrote("out", pages[i][1]), "expected: %s", pages[i][1]);
+	}
+}
+END_TEST
+
+START_TEST(each_tutorial_works_from_an_installed_copy)
+{
+	const char *page = tutorials.gl_pathv[_i];
+
+	ck_assert_msg(shell("tests/lib/follow-tutorial $2", page) == 0, "%s failed", page);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	if (glob("docs/tutorial-*.md", 0, NULL, &tutorials) != 0) {
+		fputs("no tutorials found; run this test from the top of the source tree\n",
+		      stderr);
+		return 2;
+	}
+	struct suite_case cases[] = {
+		SUITE_CASE_WITH(each_tutorial_works_from_an_installed_copy, set_up,
+				rehome_tear_down),
+		SUITE_CASE_WITH(a_wrong_tutorial_fails, set_up, rehome_tear_down),
+		SUITE_CASE(the_readme_lists_every_page),
+		SUITE_CASE(links_resolve_in_the_source_tree),
+		SUITE_CASE_WITH(links_resolve_in_the_installed_manual, set_up, rehome_tear_down),
+	};
+
+	cases[0].loop_to = (int)tutorials.gl_pathc;
+	return suite_main(argc, argv, "e2e/test_manual", cases, sizeof(cases) / sizeof(cases[0]));
+}
