@@ -30,8 +30,9 @@ static int do_lesson(lua_State *L)
 	lesson.clause = field(L, "clause");
 	lesson.text = field(L, "text");
 	if (!lesson.title || !lesson.clause || !lesson.text)
-		engine_raise(L, SIM_USAGE,
-			     "lesson { title = \"...\", clause = \"CMF-01\", text = \"...\" }");
+		engine_raise(
+			L, SIM_USAGE,
+			"write lesson { title = \"...\", clause = \"CMF-01\", text = \"...\" }");
 	e->run->checks = true;
 	if (t)
 		t->begin(t->arg, &lesson, e->mode == ENGINE_CHECK);
@@ -44,15 +45,14 @@ static size_t read_list(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
 	size_t n = (size_t)luaL_len(L, i);
 
 	if (n < 2 || n > SIM_CHOICES_MAX)
-		engine_raise(L, SIM_USAGE, "a question has 2 to %d answers to choose from",
-			     SIM_CHOICES_MAX);
+		engine_raise(L, SIM_USAGE, "a question must have 2 to %d answers", SIM_CHOICES_MAX);
 	luaL_checkstack(L, (int)n, "a question");
 	for (size_t k = 0; k < n; k++) {
 		lua_geti(L, i, (lua_Integer)k + 1);
 		list[k] = luaL_checkstring(L, -1);
 		for (size_t j = 0; j < k; j++)
 			if (!strcmp(list[j], list[k]))
-				engine_blame(L, list[k], "'%s' is twice among the answers",
+				engine_blame(L, list[k], "'%s' appears twice among the answers",
 					     list[k]);
 	}
 	return n;
@@ -120,7 +120,7 @@ static int do_reveal(lua_State *L)
 			engine_blame(L, answer[i], "'%s' is not among the answers of '%s'",
 				     answer[i], q->is.text);
 	if (q->is.order && n != q->is.choices_n)
-		engine_raise(L, SIM_USAGE, "the right order of '%s' has all its answers",
+		engine_raise(L, SIM_USAGE, "the correct order for '%s' must include every answer",
 			     q->is.text);
 	if (t && e->mode == ENGINE_RUN)
 		t->reveal(t->arg, q->number, answer, n, why);

@@ -192,11 +192,11 @@ static const struct {
 } wrong[] = {
 	{ "lesson { title = 'x' }\n", "lesson { title =" },
 	{ "ask('x', { 'one' })\n", "2 to 12 answers" },
-	{ "ask('x', { 'one', 'one' })\n", "'one' is twice among the answers" },
+	{ "ask('x', { 'one', 'one' })\n", "'one' appears twice among the answers" },
 	{ "local q = ask('x', { 'one', 'two' })\nreveal(q, 'three', '')\n",
 	  "'three' is not among the answers of 'x'" },
 	{ "local q = ask_order('x', { 'a', 'b', 'c' })\nreveal(q, { 'a', 'b' }, '')\n",
-	  "has all its answers" },
+	  "must include every answer" },
 	{ "local c = cluster 'three-nodes'\n", "has no questions" },
 };
 
