@@ -99,7 +99,7 @@ function drawSpan(picture, spans, i, y, h, width, who) {
 function drawDevice(d) {
 	const { names, width } = deviceSizes();
 	const picture = svg('svg', { width, height: d.height, role: 'img', 'aria-label': d.name });
-	const who = p => p < 0 ? 'CallManagers' : data.programs[p][2] === APP.phones ? 'phone' :
+	const who = p => p < 0 ? 'CallManagers' : data.programs[p][2] === APP.phones ? 'phone itself' :
 		programName(p);
 
 	d.tracks.forEach(([program, spans], k) => {
@@ -117,7 +117,7 @@ function drawDevice(d) {
 		const [t, from, to, home] = d.moves.slice(i, i + 4);
 		const x = place(t, width);
 		if (x >= 0 && x <= width)
-			picture.append(svg('text', { class: 'move', x: Math.max(x - 6, 0), y: PAD + BAR_H - 4 },
+			picture.append(svg('text', { class: 'move', x: Math.max(x - 11, 0), y: PAD + BAR_H - 4 },
 				home ? '\u21a9' : '\u21aa', svg('title', {}, (home ? 'rehomed' : 'failed over') +
 				' from ' + nodeName(from) + ' to ' + nodeName(to) + ' at ' + seconds(t) + ' s')));
 	}

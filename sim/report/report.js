@@ -156,7 +156,7 @@ function verdictRow(i) {
 		el('td', { class: 'clause' }, clausesOf(data.verdicts[i]).map(clauseCell)),
 		el('td', { class: 'took' }, duration >= 0 ? took(duration) : result ? 'not seen' : '',
 			deadline ? ' (' + took(deadline) + ')' : null),
-		el('td', { class: 'source mono' }, file ? file + ':' + line : null));
+		el('td', { class: 'source mono', title: file }, file ? file.replace(/^\/.*\//, '') + ':' + line : null));
 }
 
 function storyRow(i) {
