@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/nearest.h"
+#include "sim/base/spelling.h"
 #include "sim/base/data.h"
 #include "sim/verb/control.h"
 #include "sim/script/script.h"
@@ -160,7 +161,7 @@ static int unknown_command(enum sim_subject subject, const char *name, struct si
 	sim_nearest_begin(&nearest, name);
 	for (size_t i = 0; i < n; i++)
 		if (sim_verb(subject, verbs[i].name) == &verbs[i] && is_allowed(&verbs[i]))
-			sim_nearest_try(&nearest, verbs[i].name);
+			sim_nearest_try(&nearest, sim_hyphenated(verbs[i].name).text);
 	return sim_fail(err, SIM_USAGE, "the console has no command '%.60s'%s", name,
 			sim_nearest_says(&nearest));
 }
