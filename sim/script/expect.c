@@ -25,7 +25,9 @@ struct sim_judged *engine_judge(struct engine *e, int line)
 	    engine_line_at(e, line)->judged)
 		run->judged_n--;
 	engine_line_at(e, line)->judged = true;
-	run->judged = realloc(run->judged, (run->judged_n + 1) * sizeof(*run->judged));
+	/* The array doubles whenever its length reaches a power of two. */
+	if (!(run->judged_n & (run->judged_n - 1)))
+		run->judged = realloc(run->judged, (2 * run->judged_n + 1) * sizeof(*run->judged));
 	if (!run->judged)
 		abort();
 	run->judged[run->judged_n] = (struct sim_judged){ .line = line, .took_ns = -1 };
