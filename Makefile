@@ -200,7 +200,7 @@ $B/gen/page/docs/%.inc: docs/% sim/report/embed.sed
 
 check: all tests
 	scripts/run-tests $B
-ASAN := B=build-asan OPT='-Og -g1' \
+ASAN := B=build-asan MUTATED= OPT='-Og -g1' \
         SAN='-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined'
 asan-build:
 	@scripts/build CC='$(CC)' $(ASAN) all tests

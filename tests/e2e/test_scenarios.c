@@ -101,7 +101,8 @@ END_TEST
  * while on the real host, where timers are as short. */
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
-	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'", 1);
+	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'",
+		 suite_share("REHOME_TEST_SWEEP_SHARE"));
 }
 END_TEST
 
