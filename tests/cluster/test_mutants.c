@@ -206,7 +206,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_LOOP(each_mutant_breaks_its_clause_in_its_scenario, 0, MUTANTS),
 		SUITE_LOOP(exploration_finds_each_mutant_with_its_known_seed, 0, MUTANTS),
-		SUITE_CASE(exploration_passes_if_it_finds_all_mutants_and_fails_if_not),
+		SUITE_STRESS(exploration_passes_if_it_finds_all_mutants_and_fails_if_not, NULL,
+			     NULL),
 		SUITE_CASE(only_the_virtual_host_makes_mistakes_and_only_those_it_knows),
 	};
 

@@ -191,7 +191,8 @@ int main(int argc, char **argv)
 		CASE(instructions_end_and_no_pcall_swallows_it),
 		CASE(patterns_are_bounded),
 		CASE(what_c_does_in_one_call_is_bounded),
-		CASE(memory_ends_and_no_pcall_swallows_it_for_good),
+		SUITE_STRESS(memory_ends_and_no_pcall_swallows_it_for_good, scenario_set_up,
+			     scenario_tear_down),
 	};
 
 	return suite_main(argc, argv, "cluster/test_sandbox", cases,

@@ -73,13 +73,17 @@ static void tear_down(void)
 #define DONE(line)     TEXT("#session") ".includes('" line "')"
 #define DEVICES(node)  "document.querySelectorAll('.c" node " .device').length"
 
-/* The devices are the last thing that the page is told of where it is then. */
+/* Each step back ends with a snapshot, which replaces model.devices. The page can lag behind the
+ * responses, so the script is evaluated only when no snapshot is due. */
 static void go_back_until(const char *script)
 {
+	browser_ask("window.due = 0, window.latest = model.devices, "
+		    "void Object.defineProperty(model, 'devices', "
+		    "{ get: () => latest, set: d => { latest = d; due-- } })");
 	for (int i = 0; i < 200 && strcmp(browser_ask(script), "true") != 0; i++) {
-		browser_ask("model.devices.left = true, await "
-			    "Promise.all(Array(8).fill('back').map(moveTime))");
-		browser_shows("!model.devices.left");
+		browser_ask("await Promise.all(Array(8).fill({ time: 'back' }).map("
+			    "async t => (await post('time', t)).status || due++))");
+		browser_shows("due <= 0");
 	}
 }
 
@@ -710,7 +714,7 @@ int main(int argc, char **argv)
 		CASE(the_ladder_survives_a_reload_a_lesson_and_a_step_back),
 		SUITE_CASE_WITH(a_console_started_after_a_fault_shows_it_and_exits_during_a_lesson,
 				set_up_real, tear_down),
-		CASE(ten_thousand_devices_under_load_stay_fluid),
+		SUITE_STRESS(ten_thousand_devices_under_load_stay_fluid, set_up, tear_down),
 		SUITE_CASE_WITH(the_running_cluster_is_shown_and_a_click_kills_a_program,
 				set_up_real, tear_down),
 	};

@@ -102,7 +102,7 @@ END_TEST
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
 	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'",
-		 suite_share("REHOME_TEST_SWEEP_SHARE"));
+		 suite_share("REHOME_TEST_REPEAT_SHARE"));
 }
 END_TEST
 
@@ -110,7 +110,7 @@ END_TEST
 START_TEST(scenarios_pass_on_the_real_host_the_long_timers_five_times_as_fast)
 {
 	all_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME,
-		 suite_share("REHOME_TEST_REAL_SHARE"));
+		 suite_share("REHOME_TEST_REPEAT_SHARE"));
 }
 END_TEST
 

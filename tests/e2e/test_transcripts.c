@@ -196,7 +196,7 @@ int main(int argc, char **argv)
 		CASE(the_transcript_of_the_manual_passes_as_it_stands),
 		CASE(what_a_verb_shows_and_refuses_is_part_of_it),
 		CASE(a_transcript_is_checked_before_anything_starts),
-		CASE(what_new_makes_runs_whatever_the_cluster),
+		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),
 		CASE(new_leaves_what_is_there_and_refuses_what_it_does_not_know),
 		CASE(what_new_makes_passes_on_real_programs),
 	};

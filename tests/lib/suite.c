@@ -235,6 +235,7 @@ static bool wanted(const char *case_name, int argc, char **argv)
 int suite_main(int argc, char **argv, const char *name, const struct suite_case *cases, size_t n)
 {
 	unsigned count[OUTCOMES] = { 0 };
+	const char *stress = getenv("REHOME_TEST_STRESS");
 	FILE *verdicts;
 
 	if (argc == 2 && strcmp(argv[1], "--list") == 0) {
@@ -252,6 +253,10 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 
 		if (!wanted(cases[i].name, argc, argv))
 			continue;
+		if (cases[i].stress && stress && !strcmp(stress, "0")) {
+			printf("deferred %s\n", cases[i].name);
+			continue;
+		}
 		outcome = run_case(name, &cases[i]);
 		write_verdict(verdicts, name, cases[i].name, outcome);
 		count[outcome]++;

@@ -24,6 +24,7 @@
 #define TESTS_LIB_SUITE_H
 
 #include <check.h>
+#include <stdbool.h>
 #include <stddef.h>
 
 struct suite_case {
@@ -34,6 +35,7 @@ struct suite_case {
 	int loop_from;		/* a loop case runs with _i = loop_from .. loop_to - 1 */
 	int loop_to;		/* 0: not a loop */
 	int signal;		/* the case passes if this signal ends it; 0: if it returns */
+	bool stress; /* takes seconds of processor time; left out with REHOME_TEST_STRESS=0 */
 };
 
 #define SUITE_CASE(t)                                                                              \
@@ -43,6 +45,10 @@ struct suite_case {
 #define SUITE_CASE_WITH(t, up, down)                                                               \
 	{                                                                                          \
 		.name = #t, .test = (t), .setup = (up), .teardown = (down)                         \
+	}
+#define SUITE_STRESS(t, up, down)                                                                  \
+	{                                                                                          \
+		.name = #t, .test = (t), .setup = (up), .teardown = (down), .stress = true         \
 	}
 #define SUITE_SIGNAL(t, up, down, number)                                                          \
 	{                                                                                          \

@@ -562,7 +562,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(errors_are_in_informix_words, up, down),
 		SUITE_CASE_WITH(constraints_speak_in_sentences_here_too, up, down),
 		SUITE_CASE_WITH(only_rows_can_be_reached, up, down),
-		SUITE_CASE_WITH(work_and_size_are_bounded, up, down),
+		SUITE_STRESS(work_and_size_are_bounded, up, down),
 		SUITE_CASE_WITH(no_statement_breaks_it, up, down),
 		SUITE_CASE_WITH(a_terminal_cannot_be_commanded, up, down),
 		{ .name = "a_published_query_returns_the_right_rows",
