@@ -139,7 +139,10 @@ static void list_choices(struct sim_nearest *near, const struct admin_reference_
 		if (!strcmp(admin_kind_at(i)->title, title))
 			snprintf(command, sizeof(command), "rehome admin list %s",
 				 admin_kind_at(i)->name);
-	sim_nearest_listed_by(near, *command ? command : NULL);
+	if (near->tried)
+		sim_nearest_listed_by(near, *command ? command : NULL);
+	else
+		snprintf(near->says, sizeof(near->says), " (the database has none)");
 }
 
 /* Nothing has that name: what was meant. What is in a type table is given, and cannot be added. */

@@ -17,10 +17,12 @@
 #include "sim/app/app.h"
 #include "sim/base/data.h"
 
+#define SIM_APP_SUPPORTED_PHONES "SCCP phones or SIP models 7911, 7941, 7961, 7970 or 7971."
+
 struct sim_app_kind {
 	const char
 		*name; /* "autoattendant": of its program, and `kind` in topologies and scenarios */
-	const char *summary; /* one sentence, for --help */
+	const char *summary; /* for --help; the part after \v follows the options */
 	const char *phones;  /* which phones it supports, one sentence (APP-09) */
 	/* on_event, then the one of the event; data and name are not looked at. */
 	const struct cti_app *callbacks;

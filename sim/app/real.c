@@ -153,8 +153,7 @@ static void desk_ready(void *arg, struct sdl_real *real)
 int sim_app_main(const struct sim_app_kind *kind, const struct sim_app_desk *desk, int argc,
 		 char **argv)
 {
-	char doc[1000];
-	struct argp argp = { .options = options, .parser = parse, .doc = doc };
+	struct argp argp = { .options = options, .parser = parse, .doc = kind->summary };
 	struct arguments a = { 0 };
 	struct cti_arguments arguments;
 	struct sim_app_options o = { .kind = kind, .week_ms = week_ms, .shown = print };
@@ -166,7 +165,6 @@ int sim_app_main(const struct sim_app_kind *kind, const struct sim_app_desk *des
 	char why[600];
 	int status;
 
-	snprintf(doc, sizeof(doc), "%s\v%s", kind->summary, kind->phones);
 	sdl_real_options_init(&real, SDL_APP_CTI, kind->name);
 	real.of_node = kind->of_node;
 	cti_parse(&arguments, &real, argc, argv, &argp, &a);

@@ -35,8 +35,9 @@ struct sim_data {
 	const char *text; /* what is read */
 	/* Where lines are looked for: another text that has the same words; NULL = text. */
 	const char *source;
-	const char *what;   /* it is: "a topology" */
-	const char *anchor; /* name of the element that is being read: its lines come after it */
+	const char *what;    /* it is: "a topology" */
+	const char *anchor;  /* name of the element that is being read: its lines come after it */
+	const char *section; /* if set, the anchor is looked for after this key first */
 	lua_State *L;
 	size_t used;
 };

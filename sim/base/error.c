@@ -51,3 +51,10 @@ int sim_blame(struct sim_error *err, const char *culprit, const char *format, ..
 	memcpy(err->culprit, word, sizeof(word));
 	return -1;
 }
+
+void sim_error_append(struct sim_error *err, const char *text)
+{
+	size_t used = strlen(err->text);
+
+	snprintf(err->text + used, sizeof(err->text) - used, "%s", text);
+}

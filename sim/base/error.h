@@ -27,5 +27,7 @@ int sim_fail_db(struct sim_error *err, const char *who, const struct db_error *e
 /* Reports a usage error caused by the word `culprit`. */
 int sim_blame(struct sim_error *err, const char *culprit, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Appends to the message, as far as it fits. */
+void sim_error_append(struct sim_error *err, const char *text);
 
 #endif

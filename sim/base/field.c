@@ -54,6 +54,17 @@ int sim_data_line(const char *source, const char *anchor, const char *quoted)
 	return line;
 }
 
+/* A name can occur in several sections: an application is often named after its user. */
+static int error_line(const struct sim_data *d, const char *quoted)
+{
+	const char *section = d->section && d->anchor ? place_of(d->source, d->section) : NULL;
+
+	if (!section || !strstr(section, d->anchor))
+		return sim_data_line(d->source, d->anchor, quoted);
+	return sim_data_line(d->source, NULL, d->section) - 1 +
+	       sim_data_line(section, d->anchor, quoted);
+}
+
 void data_stop(struct sim_data *d, const char *quoted, const char *format, ...)
 {
 	char text[800];
@@ -62,8 +73,7 @@ void data_stop(struct sim_data *d, const char *quoted, const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(text, sizeof(text), format, ap);
 	va_end(ap);
-	sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name,
-		 sim_data_line(d->source, d->anchor, quoted), text);
+	sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, error_line(d, quoted), text);
 	lua_pushnil(d->L);
 	lua_error(d->L);
 	abort();

@@ -2,6 +2,7 @@
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "common/db/db.h"
 #include "common/sql/sql.h"
@@ -94,4 +95,18 @@ int sim_sql(struct db *db, const char *statement, bool json, FILE *out, struct s
 	if (json && !r.changed)
 		fputs(r.rows ? "\n]\n" : "[]\n", out);
 	return 0;
+}
+
+void sim_sql_add_hint(struct sim_error *err)
+{
+	const char *hint = "";
+
+	if (strstr(err->text, "The specified table ("))
+		hint = "\nTo list the tables: rehome sql 'select tabname from systables'";
+	else if (strstr(err->text, ") not found in any table") ||
+		 strstr(err->text, " has no column named "))
+		hint = "\nTo list the columns: "
+		       "rehome sql 'select tabname, colname from systables natural join "
+		       "syscolumns'";
+	sim_error_append(err, hint);
 }

@@ -40,6 +40,8 @@ int sim_cmd_sql(struct sim_command *command, struct sim_error *err)
 		return sim_fail_db(err, path, &e);
 	before = db_last_change(db);
 	result = sim_sql(db, sim_command_value(command, "statement"), json, stdout, err);
+	if (result < 0)
+		sim_sql_add_hint(err);
 	changed = db_last_change(db) != before;
 	db_close(&db);
 	if (result == 0 && changed) {

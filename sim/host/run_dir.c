@@ -269,10 +269,11 @@ static int make(struct sim_run_dir *dir, const char *base_path, const char *name
 	if (mkdir(dir->path, 0700) < 0) {
 		if (errno != EEXIST)
 			return sim_fail(err, SIM_USAGE, "%s: %s", dir->path, strerror(errno));
-		return sim_fail(err, SIM_USAGE,
-				"cluster %s is up already; stop it with 'rehome down --cluster "
-				"%s', or choose another name with --cluster NAME",
-				dir->name, dir->name);
+		return sim_fail(
+			err, SIM_USAGE,
+			"cluster %s is already running; stop it with 'rehome down --cluster "
+			"%s', or choose another name with --cluster NAME",
+			dir->name, dir->name);
 	}
 	dir->lock = lock_dir(dir->path, O_CREAT);
 	if (dir->lock < 0)

@@ -227,7 +227,9 @@ void engine_blame(lua_State *L, const char *culprit, const char *format, ...)
 
 void engine_raise_error(lua_State *L, const struct sim_error *err)
 {
-	raise_at(L, (enum sim_exit)err->status, err->culprit, err->text);
+	struct sim_error copy = *err; /* err may be the engine's own, which raise_at overwrites */
+
+	raise_at(L, (enum sim_exit)copy.status, copy.culprit, copy.text);
 }
 
 void engine_mistake(struct engine *e, int line, const char *culprit, const char *format, ...)

@@ -320,7 +320,8 @@ static void check_word(struct lexer *l)
 		snprintf(id, sizeof(id), "%.*s", (int)n, p);
 		if (!sim_clause_known(id))
 			engine_mistake(l->e, t->line, id,
-				       "there is no clause '%s'; 'rehome clauses' lists them", id);
+				       "there is no requirement '%s'; 'rehome clauses' lists them",
+				       id);
 		p += n + strspn(p + n, " ");
 	}
 }

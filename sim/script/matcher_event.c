@@ -266,6 +266,15 @@ static void check_name(lua_State *L, const struct wanted *w, const char *field, 
 	}
 }
 
+static const char *valid_fields(uint16_t signal, const char *field, struct sim_nearest *near)
+{
+	sim_nearest_begin(near, field);
+	for (unsigned i = 0; sdl_field_at(signal, i); i++)
+		if (matcher_event_sets(signal, sdl_field_at(signal, i)))
+			sim_nearest_try(near, sdl_field_at(signal, i));
+	return sim_nearest_listed_by(near, MATCHER_LIST_EVENTS);
+}
+
 void matcher_check_field(lua_State *L, const struct wanted *w, const struct wanted_step *step,
 			 const char *field, const char *value)
 {
@@ -274,14 +283,9 @@ void matcher_check_field(lua_State *L, const struct wanted *w, const struct want
 	const char *bad;
 	char why[400] = "";
 
-	if (!sdl_field_known(step->signal, field)) {
-		sim_nearest_begin(&near, field);
-		for (unsigned i = 0; sdl_field_at(step->signal, i); i++)
-			if (matcher_event_sets(step->signal, sdl_field_at(step->signal, i)))
-				sim_nearest_try(&near, sdl_field_at(step->signal, i));
+	if (!sdl_field_known(step->signal, field))
 		engine_blame(L, field, "%s has no field '%s'%s", step->name, field,
-			     sim_nearest_listed_by(&near, MATCHER_LIST_EVENTS));
-	}
+			     valid_fields(step->signal, field, &near));
 	f = leaf_of(step->signal, field);
 	if (!*value && f->label == PROTOBUF_C_LABEL_REQUIRED && !strchr(field, '.') &&
 	    ((f->type != PROTOBUF_C_TYPE_STRING && f->type != PROTOBUF_C_TYPE_BYTES) ||
@@ -293,10 +297,10 @@ void matcher_check_field(lua_State *L, const struct wanted *w, const struct want
 	if (!strcmp(field, "node"))
 		matcher_check_node(L, value);
 	if (!sdl_field_accepts(step->signal, field, value, why, sizeof(why)))
-		engine_blame(L, value, "%s: %s%s", step->name, why, nearest_value(f, value, &near));
+		engine_blame(L, value, "%s%s", why, nearest_value(f, value, &near));
 	if (!matcher_event_sets(step->signal, field))
-		engine_blame(L, field, "%s never has a value for '%s'; omit the field", step->name,
-			     field);
+		engine_blame(L, field, "%s never has a value for '%s'; omit the field%s",
+			     step->name, field, valid_fields(step->signal, field, &near));
 	bad = bad_value(L, f, value);
 	if (bad)
 		engine_blame(L, value, "%s of %s is never \"%s\": %s", field, step->name, value,

@@ -169,7 +169,7 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 		 n > k && !strcmp(name + n - k, ending) ? "" : ending);
 	if (make(path, transcript, topology ? topology : "three-nodes", err) < 0)
 		return -1;
-	printf("%s; run it with: rehome run %s --host=virtual%s\n", path,
+	printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path,
 	       shell_text(path, word, sizeof(word)), transcript ? " --rewrite" : "");
 	return 0;
 }

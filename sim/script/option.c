@@ -48,7 +48,7 @@ static void no_clause(lua_State *L, const char *id)
 	sim_nearest_begin(&near, id);
 	for (size_t i = 0; i < n; i++)
 		sim_nearest_try(&near, clauses[i].id);
-	engine_blame(L, id, "there is no clause '%s'; 'rehome clauses' lists them%s", id,
+	engine_blame(L, id, "there is no requirement '%s'; 'rehome clauses' lists them%s", id,
 		     sim_nearest_hint(&near));
 }
 

@@ -128,7 +128,7 @@ static void read_sequence(lua_State *L, int i, struct wanted *w)
 		lua_rawgeti(L, i, k);
 		if (!lua_istable(L, -1) || lua_rawgeti(L, -1, 1) != LUA_TSTRING)
 			engine_raise(L, SIM_USAGE,
-				     "sequence: element %d has to be { \"Event\", field = value }",
+				     "sequence: element %d must be { \"Event\", field = value }",
 				     (int)k);
 		read_event(L, w, lua_tostring(L, -1));
 		lua_pop(L, 1);

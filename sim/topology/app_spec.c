@@ -69,11 +69,31 @@ int sim_app_spec_read(const struct sim_app_spec *spec, struct sim_app_setup *set
 	return setup->settings ? 0 : -1;
 }
 
+int sim_app_spec_check_options(const struct sim_app_spec *spec, struct sim_error *err)
+{
+	const char *config = spec->config;
+	char path[SIM_APP_PATH];
+	struct sim_nearest near;
+
+	if (spec->clock && sim_app_clock_parse(spec->clock) < 0)
+		return sim_blame(err, spec->clock,
+				 "clock '%.40s': expected a time such as 18:30 or 'Sun 03:00'",
+				 spec->clock);
+	if (config && !strpbrk(config, "/.") && strncmp(config, "return", 6) != 0 &&
+	    !sim_app_bundled(config, ".lua", path, &near))
+		return sim_blame(err, config, "there is no built-in configuration '%.60s'%s",
+				 config, sim_nearest_says(&near));
+	return 0;
+}
+
 int sim_app_spec_check(const struct sim_app_spec *spec, struct sim_error *err)
 {
 	struct sim_app_setup setup;
-	int result = sim_app_spec_read(spec, &setup, err);
+	int result;
 
+	if (sim_app_spec_check_options(spec, err) < 0)
+		return -1;
+	result = sim_app_spec_read(spec, &setup, err);
 	free(setup.config);
 	sim_memory_free(&setup.memory);
 	return result;

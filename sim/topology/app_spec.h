@@ -48,6 +48,8 @@ int sim_app_spec_read(const struct sim_app_spec *spec, struct sim_app_setup *set
 /* "JTAPI", "TAPI" or "DIRECT" for an enum cti_kind. */
 const char *sim_app_interface_name(int kind);
 int sim_app_spec_check(const struct sim_app_spec *spec, struct sim_error *err);
+/* Checks only the clock and the configuration's name, without reading the configuration. */
+int sim_app_spec_check_options(const struct sim_app_spec *spec, struct sim_error *err);
 /* That of a topology; borrows from it. */
 struct sim_application;
 void sim_app_spec_of(const struct sim_application *app, struct sim_app_spec *spec);

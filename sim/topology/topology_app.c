@@ -16,7 +16,7 @@ static const char *read_config(struct loader *l, const char *what)
 	lua_getfield(l->d.L, -1, "config");
 	if (!lua_istable(l->d.L, -1)) {
 		lua_pop(l->d.L, 1);
-		return data_text(&l->d, what, "config");
+		return topology_string(l, what, "config");
 	}
 	text = sim_data_print(l->d.L, -1);
 	if (!text)
@@ -58,11 +58,11 @@ static void read_app(struct loader *l, struct sim_application *a)
 	if (!lua_istable(l->d.L, -1))
 		data_stop(&l->d, NULL, "%s: write %s = { ... }", what, a->name);
 	topology_only(l, what, "app", 0);
-	a->kind = data_text(&l->d, what, "kind");
-	a->user = data_text(&l->d, what, "user");
-	a->password = data_text(&l->d, what, "password");
-	a->clock = data_text(&l->d, what, "clock");
-	a->key = data_text(&l->d, what, "key");
+	a->kind = topology_string(l, what, "kind");
+	a->user = topology_string(l, what, "user");
+	a->password = topology_string(l, what, "password");
+	a->clock = topology_string(l, what, "clock");
+	a->key = topology_string(l, what, "key");
 	a->user = a->user ? a->user : a->name;
 	read_managers(l, what, a);
 	user = sim_topology_user(l->t, a->user);
@@ -79,6 +79,7 @@ void topology_read_apps(struct loader *l)
 {
 	const char **names = data_names(&l->d, "apps", &l->t->apps_n);
 
+	l->d.section = "apps";
 	l->t->apps = sim_topology_alloc(l->t, (l->t->apps_n + 1) * sizeof(*l->t->apps));
 	for (size_t i = 0; i < l->t->apps_n; i++) {
 		l->d.anchor = l->t->apps[i].name = names[i];
@@ -86,6 +87,6 @@ void topology_read_apps(struct loader *l)
 		read_app(l, &l->t->apps[i]);
 		lua_pop(l->d.L, 1);
 	}
-	l->d.anchor = NULL;
+	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
 }

@@ -11,7 +11,7 @@
 
 static int read_auto_answer(struct loader *l, const char *what)
 {
-	const char *how = data_text(&l->d, what, "auto_answer");
+	const char *how = topology_string(l, what, "auto_answer");
 
 	if (!how)
 		return 0;
@@ -25,26 +25,26 @@ static int read_auto_answer(struct loader *l, const char *what)
 
 static void read_line(struct loader *l, const char *what, struct sim_line *line)
 {
-	line->dn = data_text(&l->d, what, "dn");
+	line->dn = topology_string(l, what, "dn");
 	if (!line->dn || !*line->dn)
 		data_stop(&l->d, NULL, "%s: a line needs a number (dn)", what);
-	line->partition = data_text(&l->d, what, "partition");
-	line->pickup_group = data_text(&l->d, what, "pickup_group");
-	line->display = data_text(&l->d, what, "display");
-	line->cfa = data_text(&l->d, what, "cfa");
-	line->cfb = data_text(&l->d, what, "cfb");
-	line->cfna = data_text(&l->d, what, "cfna");
-	line->cfof = data_text(&l->d, what, "cfof");
-	line->cfur = data_text(&l->d, what, "cfur");
-	line->cfb_int = data_text(&l->d, what, "cfb_int");
-	line->cfna_int = data_text(&l->d, what, "cfna_int");
-	line->cfur_int = data_text(&l->d, what, "cfur_int");
-	line->css = data_text(&l->d, what, "css");
-	line->cfa_css = data_text(&l->d, what, "cfa_css");
-	line->cfb_css = data_text(&l->d, what, "cfb_css");
-	line->cfna_css = data_text(&l->d, what, "cfna_css");
-	line->cfur_css = data_text(&l->d, what, "cfur_css");
-	line->cfof_css = data_text(&l->d, what, "cfof_css");
+	line->partition = topology_string(l, what, "partition");
+	line->pickup_group = topology_string(l, what, "pickup_group");
+	line->display = topology_string(l, what, "display");
+	line->cfa = topology_string(l, what, "cfa");
+	line->cfb = topology_string(l, what, "cfb");
+	line->cfna = topology_string(l, what, "cfna");
+	line->cfof = topology_string(l, what, "cfof");
+	line->cfur = topology_string(l, what, "cfur");
+	line->cfb_int = topology_string(l, what, "cfb_int");
+	line->cfna_int = topology_string(l, what, "cfna_int");
+	line->cfur_int = topology_string(l, what, "cfur_int");
+	line->css = topology_string(l, what, "css");
+	line->cfa_css = topology_string(l, what, "cfa_css");
+	line->cfb_css = topology_string(l, what, "cfb_css");
+	line->cfna_css = topology_string(l, what, "cfna_css");
+	line->cfur_css = topology_string(l, what, "cfur_css");
+	line->cfof_css = topology_string(l, what, "cfof_css");
 	line->auto_answer = read_auto_answer(l, what);
 	line->ring_s = topology_number(l, what, "line", "ring");
 	line->max_calls = topology_number(l, what, "line", "max_calls");
@@ -148,7 +148,7 @@ static void repeat(struct loader *l, size_t first, int count)
 
 static bool read_udp(struct loader *l, const char *what)
 {
-	const char *transport = data_text(&l->d, what, "transport");
+	const char *transport = topology_string(l, what, "transport");
 
 	if (!transport || !strcmp(transport, "tcp"))
 		return false;
@@ -174,7 +174,7 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 		       ? sim_topology_text(l->t, lua_tostring(l->d.L, -1))
 		       : NULL;
 	lua_pop(l->d.L, 1);
-	d.name = name ? name : data_text(&l->d, key, "name");
+	d.name = name ? name : topology_string(l, key, "name");
 	if (!d.name || !*d.name)
 		data_stop(&l->d, key, "%s: a device needs a name", key);
 	l->d.anchor = d.name;
@@ -187,13 +187,13 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if (d.encrypted && d.udp)
 		data_stop(&l->d, d.name, "%s: an encrypted device uses TLS and cannot use UDP",
 			  d.name);
-	d.dial_rules = data_text(&l->d, d.name, "dial_rules");
+	d.dial_rules = topology_string(l, d.name, "dial_rules");
 	if ((d.udp || d.dial_rules) && !d.sip)
 		data_stop(&l->d, d.name, "%s: transport and dial_rules are for SIP phones", d.name);
 	d.enbloc = topology_flag(l, d.name, "device", "enbloc");
 	d.cti_restricted = topology_flag(l, d.name, "device", "cti_restricted");
-	d.pool = data_text(&l->d, d.name, "pool");
-	d.css = data_text(&l->d, d.name, "device_css");
+	d.pool = topology_string(l, d.name, "pool");
+	d.css = topology_string(l, d.name, "device_css");
 	if (!d.pool && l->t->pools_n == 1)
 		d.pool = l->t->pools[0].name;
 	if (!d.pool)

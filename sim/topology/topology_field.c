@@ -46,8 +46,29 @@ void topology_only(struct loader *l, const char *what, const char *table, int po
 int topology_number(struct loader *l, const char *what, const char *table, const char *name)
 {
 	const struct topology_field *f = topology_field(table, name);
+	int type = lua_getfield(l->d.L, -1, name), whole;
+	lua_Integer n = lua_tointegerx(l->d.L, -1, &whole);
 
-	return data_number(&l->d, what, name, f->default_value, f->min, f->max);
+	lua_pop(l->d.L, 1);
+	if (type == LUA_TNIL)
+		return f->default_value;
+	if (type != LUA_TNUMBER)
+		data_stop(&l->d, name, "%s: %s must be an integer, not a %s", what, name,
+			  lua_typename(l->d.L, type));
+	if (!whole || n < f->min || n > f->max)
+		data_stop(&l->d, name, "%s: %s must be an integer from %s", what, name, f->limits);
+	return (int)n;
+}
+
+const char *topology_string(struct loader *l, const char *what, const char *name)
+{
+	int type = lua_getfield(l->d.L, -1, name);
+
+	if (type != LUA_TNIL && type != LUA_TSTRING && !lua_isinteger(l->d.L, -1))
+		data_stop(&l->d, name, "%s: %s must be a string, not a %s", what, name,
+			  lua_typename(l->d.L, type));
+	lua_pop(l->d.L, 1);
+	return data_text(&l->d, what, name);
 }
 
 bool topology_flag(struct loader *l, const char *what, const char *table, const char *name)

@@ -41,6 +41,7 @@ static void read_groups(struct loader *l)
 {
 	const char **names = data_names(&l->d, "groups", &l->t->groups_n);
 
+	l->d.section = "groups";
 	l->t->groups = sim_topology_alloc(l->t, (l->t->groups_n + 1) * sizeof(*l->t->groups));
 	for (size_t i = 0; i < l->t->groups_n; i++) {
 		struct sim_group *g = &l->t->groups[i];
@@ -58,7 +59,7 @@ static void read_groups(struct loader *l)
 			g->nodes[m] = nodes[m];
 		lua_pop(l->d.L, 1);
 	}
-	l->d.anchor = NULL;
+	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
 }
 
@@ -107,6 +108,7 @@ static void read_users(struct loader *l)
 {
 	const char **names = data_names(&l->d, "users", &l->t->users_n);
 
+	l->d.section = "users";
 	l->t->users = sim_topology_alloc(l->t, (l->t->users_n + 1) * sizeof(*l->t->users));
 	for (size_t i = 0; i < l->t->users_n; i++) {
 		struct sim_user *u = &l->t->users[i];
@@ -119,10 +121,10 @@ static void read_users(struct loader *l)
 			data_stop(&l->d, NULL, "%s: write %s = { ... }", what, u->name);
 		topology_only(l, what, "user", 0);
 		u->application = topology_flag(l, what, "user", "application");
-		u->password = data_text(&l->d, what, "password");
+		u->password = topology_string(l, what, "password");
 		if (!u->password)
 			data_stop(&l->d, NULL, "%s needs a password", what);
-		u->display = data_text(&l->d, what, "display");
+		u->display = topology_string(l, what, "display");
 		if (u->display && u->application)
 			data_stop(&l->d, "display",
 				  "%s is an application user; only end users have a display name",
@@ -131,7 +133,7 @@ static void read_users(struct loader *l)
 		u->devices = data_texts(&l->d, what, "devices", &u->devices_n);
 		lua_pop(l->d.L, 1);
 	}
-	l->d.anchor = NULL;
+	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
 }
 
@@ -177,12 +179,12 @@ static void read_pattern(struct loader *l, const char *key, struct sim_pattern *
 		data_stop(&l->d, key, "%s: each entry must start with a pattern in quotes", key);
 	p->pattern = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
-	p->partition = data_text(&l->d, p->pattern, "partition");
-	p->discard = data_text(&l->d, p->pattern, "discard");
-	p->called_mask = data_text(&l->d, p->pattern, "mask");
-	p->prefix = data_text(&l->d, p->pattern, "prefix");
-	p->calling_mask = data_text(&l->d, p->pattern, "calling_mask");
-	p->css = data_text(&l->d, p->pattern, "css");
+	p->partition = topology_string(l, p->pattern, "partition");
+	p->discard = topology_string(l, p->pattern, "discard");
+	p->called_mask = topology_string(l, p->pattern, "mask");
+	p->prefix = topology_string(l, p->pattern, "prefix");
+	p->calling_mask = topology_string(l, p->pattern, "calling_mask");
+	p->css = topology_string(l, p->pattern, "css");
 	p->block = topology_flag(l, p->pattern, "pattern", "block");
 	p->urgent = topology_flag(l, p->pattern, "pattern", "urgent");
 }

@@ -20,8 +20,8 @@ static void read_park_number(struct loader *l, struct sim_park_number *p)
 			  "park_numbers: each entry must start with a number or range in quotes");
 	p->pattern = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
-	p->partition = data_text(&l->d, p->pattern, "partition");
-	p->node = data_text(&l->d, p->pattern, "node");
+	p->partition = topology_string(l, p->pattern, "partition");
+	p->node = topology_string(l, p->pattern, "node");
 	if (!p->node)
 		data_stop(&l->d, p->pattern, "park number %s needs a node", p->pattern);
 	if (!sim_topology_node(l->t, p->node))
@@ -59,7 +59,7 @@ static void read_pickup_group(struct loader *l, struct sim_pickup_group *g)
 			  "pickup_groups: each entry must start with a name in quotes");
 	g->name = sim_topology_text(l->t, lua_tostring(l->d.L, -1));
 	lua_pop(l->d.L, 1);
-	g->number = data_text(&l->d, g->name, "number");
+	g->number = topology_string(l, g->name, "number");
 	if (!g->number)
 		data_stop(&l->d, g->name, "pickup group %s needs a number", g->name);
 }

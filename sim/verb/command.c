@@ -105,8 +105,8 @@ int sim_command_unknown(enum sim_subject subject, const char *name, struct sim_e
 		sim_nearest_try(&near, sim_subject_def((enum sim_subject)s)->word);
 	if (subject)
 		snprintf(help, sizeof(help), "rehome %s --help", sim_subject_def(subject)->word);
-	return sim_fail(err, SIM_USAGE, "there is no command '%s'; %s lists them%s", name, help,
-			sim_nearest_hint(&near));
+	return sim_fail(err, SIM_USAGE, "there is no %s '%s'; %s lists them%s",
+			*name == '-' ? "option" : "command", name, help, sim_nearest_hint(&near));
 }
 
 /* VERB, or phone NAME VERB, app NAME VERB ... */

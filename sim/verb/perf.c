@@ -42,7 +42,8 @@ static const char *class_of(struct platform *p, const char *name)
 		if (!strcasecmp(name, classes[i]))
 			return classes[i];
 	sim_fail(p->call->err, SIM_USAGE,
-		 "Perf class (%.60s) is not there; 'show perf list classes' shows them", name);
+		 "Perf class (%.60s) %s; 'show perf list classes' shows them", name,
+		 sim_call_wording(p->call, "does not exist", "is not there"));
 	return NULL;
 }
 

@@ -97,8 +97,11 @@ static int run_sql(struct sim_call *call, const char *statement)
 		return sim_fail(call->err, SIM_USAGE, "usage: run sql STATEMENT");
 	if (!db)
 		return sim_fail(call->err, SIM_FAILED, NO_DATABASE);
-	if (sim_sql(db, statement, call->args[2] != NULL, call->out, call->err) < 0)
+	if (sim_sql(db, statement, call->args[2] != NULL, call->out, call->err) < 0) {
+		if (call->interactive)
+			sim_sql_add_hint(call->err);
 		return -1;
+	}
 	sim_host_poke(call->host);
 	return 0;
 }

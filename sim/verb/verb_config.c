@@ -148,8 +148,11 @@ int sim_do_set_line(struct sim_call *call)
 				"nothing is said to be different; --cfa 1002 is an example"));
 	if (args[8])
 		spec.index = whole(args[8]);
-	if (!db || written(call, db_change_line(db, args[0], &spec, &e), &e) < 0)
+	if (!db || written(call, db_change_line(db, args[0], &spec, &e), &e) < 0) {
+		if (call->interactive && e.code == DB_ENOTFOUND)
+			sim_error_append(call->err, " 'rehome admin list line' lists the lines.");
 		return -1;
+	}
 	for (unsigned i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		if (args[1 + i])
 			sim_host_note(call->host, "set line/%s/%d/%s %s", args[0], spec.index,

@@ -291,7 +291,7 @@ static int check_names(const struct sim_call *call, const struct sim_app_spec *s
 					"application %s: there is no node %s%s", spec->name,
 					spec->ctimanagers[i],
 					sim_nearest_node(&near, t, spec->ctimanagers[i]));
-	return 0;
+	return sim_app_spec_check_options(spec, call->err);
 }
 
 int sim_do_start_app(struct sim_call *call)
@@ -443,16 +443,38 @@ static int resolve_devices(struct sim_call *call)
 	return 0;
 }
 
+/* Names the command that lists the valid choices, for errors whose source does not know them. */
+static void add_hint(const struct sim_call *call)
+{
+	struct sim_error *err = call->err;
+
+	if (!call->interactive)
+		return;
+	if (!strncmp(err->culprit, "app:", 4))
+		sim_error_append(err, "; 'rehome applications' lists the applications");
+	else if (strstr(err->text, ": UNDEFINED_LINE: "))
+		sim_error_append(err, "; 'rehome admin list line' lists the lines");
+	else if (!strcmp(call->verb->name, "auto") && strstr(err->text, ": INVALID_PARAMETER: "))
+		sim_error_append(err, "; 'rehome help app auto' lists the actions");
+}
+
 int sim_verb_run(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
 	unsigned host = sim_host_is_virtual(call->host) ? SIM_VIRTUAL : SIM_REAL;
+	int result;
 
 	if (!call->verb->run || !(call->verb->where & host))
 		return sim_fail(call->err, SIM_USAGE, "%s does not work on the %s backend",
 				call->verb->name, host == SIM_REAL ? "real-time" : "simulation");
-	if (find_subject(call) < 0 || resolve_devices(call) < 0 ||
-	    sim_verb_check(call->verb, call->args, t, app_known, call->host, call->err) < 0)
+	if (find_subject(call) < 0 || resolve_devices(call) < 0)
 		return -1;
-	return call->verb->run(call);
+	if (sim_verb_check(call->verb, call->args, t, app_known, call->host, call->err) < 0) {
+		add_hint(call);
+		return -1;
+	}
+	result = call->verb->run(call);
+	if (result < 0)
+		add_hint(call);
+	return result;
 }

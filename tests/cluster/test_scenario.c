@@ -19,6 +19,8 @@ START_TEST(what_cannot_be_is_refused_with_file_and_line_before_anything_starts)
 	scenario_refused(CLUSTER "\nc:phone \"SEP9\"", 3, "no phone 'SEP9'");
 	scenario_refused(CLUSTER "c:phone \"CTIRP_5000\"", 2, "no phone");
 	scenario_refused(PHONES "a:call \"x\"", 3, "not a number to dial");
+	scenario_refused(PHONES "c:app('ivr', { kind = 'x' })", 3,
+			 ": there is no application type 'x'");
 	scenario_refused(PHONES "a:call()", 3, "missing");
 	scenario_refused(CLUSTER "c:app(\"x\", { user = \"nobody\", ctimanagers = { \"ccm1\" } })",
 			 2, "no user 'nobody'");
@@ -98,7 +100,7 @@ START_TEST(what_is_written_out_is_checked_also_where_a_check_does_not_come_by)
 			 4, "did you mean 'StationCallState'?");
 	scenario_refused(PHONES "local function later() return within \"soon\" end", 3, "within");
 	scenario_refused(PHONES "local function later() return clause \"CMF-01 CMF-99\" end", 3,
-			 "no clause 'CMF-99'");
+			 "no requirement 'CMF-99'");
 	/* What is not plain is left to the run. */
 	scenario_passes(CLUSTER
 			"local t = { c = { kil = function() end } }\n"
@@ -120,7 +122,7 @@ START_TEST(an_expectation_that_could_never_be_met_is_refused)
 			 3, "Bsy");
 	scenario_refused(PHONES "expect(a, \"StationCallState\", within \"soon\")", 3, "within");
 	scenario_refused(PHONES "expect(a, \"StationCallState\", within \"1s\", clause \"CMF-99\")",
-			 3, "no clause 'CMF-99'");
+			 3, "no requirement 'CMF-99'");
 	scenario_refused(PHONES
 			 "expect(a, \"StationRegisterAck\", { node = \"ccm9\" }, within \"1s\")",
 			 3, "no node 'ccm9'");

@@ -8,6 +8,9 @@
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
+#define LIST_TABLES  "sql 'select tabname from systables'"
+#define LIST_COLUMNS "sql 'select tabname, colname from systables natural join syscolumns'"
+
 struct step {
 	const char *command;
 	int status;
@@ -94,6 +97,23 @@ START_TEST(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them)
 		{ "platform ccm1 zzz", 2, "'rehome shell -c help'" },
 		{ "platform ccm1 'show perf query counter \"Cisco CallManager\" zzz'", 2,
 		  "'show perf list counters CLASS'" },
+		{ "--zzz", 2, "there is no option '--zzz'; rehome --help lists them" },
+		{ "kill app:zzz", 2, "'rehome applications' lists" },
+		{ "sql 'select * from zzz'", 2, LIST_TABLES },
+		{ "platform ccm1 'run sql select * from zzz'", 2, LIST_TABLES },
+		{ LIST_TABLES, 0, "devicepool" },
+		{ "sql 'select zzz from device'", 2, LIST_COLUMNS },
+		{ "sql 'insert into device (zzz) values (1)'", 2, LIST_COLUMNS },
+		{ LIST_COLUMNS, 0, "fkdevicepool" },
+		{ "admin add line CTIP_6001 2 1/zzz", 2, "the database has none" },
+		{ "set-line 1001 --line 5 --cfa 1", 2, "'rehome admin list line'" },
+		{ "start-app ivr --kind ivr --config zzz", 2,
+		  "no built-in configuration 'zzz'; valid choices: front-desk" },
+		{ "start-app ivr --kind ivr --clock zzz", 2, "expected a time such as 18:30" },
+		{ "start-app ivr", 0, "" },
+		{ "app ivr open 5000", 0, "" },
+		{ "app ivr lineopen 5000 9", 1, "'rehome admin list line'" },
+		{ "app ivr auto zzz", 1, "'rehome help app auto'" },
 		{ "--cluster zzz status", 2, "running: rehome" },
 		{ 0 },
 	};
@@ -166,14 +186,17 @@ END_TEST
 
 START_TEST(transcripts_keep_the_released_wording_of_errors)
 {
-	rehome_write("errors.transcript", "> cluster three-nodes\n"
-					  "> unlock-database\n"
-					  "  error: unlock_database: it is so already\n"
-					  "> thaw ccm1\n"
-					  "  error: thaw ccm1: nothing there is in a state for it\n"
-					  "> why CTIP6001\n"
-					  "  error: why: 'CTIP6001' is no device, application or "
-					  "call (2|17); did you mean 'CTIP_6001'?\n");
+	rehome_write("errors.transcript",
+		     "> cluster three-nodes\n"
+		     "> unlock-database\n"
+		     "  error: unlock_database: it is so already\n"
+		     "> thaw ccm1\n"
+		     "  error: thaw ccm1: nothing there is in a state for it\n"
+		     "> platform ccm1 'run sql select * from zzz'\n"
+		     "  error: The specified table (zzz) is not in the database.\n"
+		     "> why CTIP6001\n"
+		     "  error: why: 'CTIP6001' is no device, application or "
+		     "call (2|17); did you mean 'CTIP_6001'?\n");
 	ck_assert_msg(rehome_run("run %s/errors.transcript --no_report", rehome_place) == 0, "%s",
 		      rehome_output);
 }

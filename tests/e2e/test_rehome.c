@@ -53,7 +53,7 @@ START_TEST(two_clusters_run_side_by_side)
 {
 	ck_assert_msg(rehome_run("up --nodes 1") == 0, "%s", rehome_output);
 	ck_assert_int_eq(rehome_run("up --nodes 1"), 2);
-	rehome_says("is up already");
+	rehome_says("is already running");
 	ck_assert_msg(rehome_run("up --nodes 1 --cluster two") == 0, "%s", rehome_output);
 	ck_assert_int_eq(rehome_run("down"), 0);
 	ck_assert_int_eq(rehome_run("--cluster two status"), 0);

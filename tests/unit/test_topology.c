@@ -87,6 +87,16 @@ START_TEST(what_is_no_topology_is_refused)
 
 	says("return 3", "has to return a table");
 	says("return {}", "needs nodes");
+	says("return { nodes = { 'a' }, phones = { { 'S1', dn = 1, pool = {} } } }",
+	     "S1: pool must be a string, not a table");
+	says("return { nodes = { 'a' }, phones = { { 'S1', dn = 1, model = 'x' } } }",
+	     "S1: model must be an integer, not a string");
+	says("return { nodes = { 'a' }, phones = { { 'S1', dn = 1, model = 1.5 } } }",
+	     "model must be an integer from 1 to 100000");
+	says("return { nodes = { 'a' },\nusers = { crm = { password = 'x' } },\napps = { crm = 1 } "
+	     "}",
+	     "t.lua:3: application crm");
+	says("return { nodes = { 'west1' },\ngroups = { west = {} } }", "t.lua:2: group west");
 	says("return { nodes = { \"a\", \"a\" } }", "twice");
 	says("return { nodes = { \"a\" }, colour = 3 }", "no field 'colour'");
 	says("return { nodes = { \"a:b\" } }", "cannot be the name");

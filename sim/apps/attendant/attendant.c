@@ -383,8 +383,11 @@ static const char *device_of(const void *settings)
 
 const struct sim_app_kind sim_attendant = {
 	.name = "attendant",
-	.summary = "Serve an attendant console that shows waiting callers and line status in a "
-		   "browser.",
+	.summary =
+		"Serve an attendant console that shows waiting callers and line status in a "
+		"browser.\v"
+		"The attendant's phone and the monitored phones must be " SIM_APP_SUPPORTED_PHONES
+		" Callers can use any phone.",
 	.phones = "An attendant answers at an SCCP phone, or a SIP phone of the models 7911, 7941, "
 		  "7961, 7970 and 7971; the same ones can be watched. Callers may have any phone.",
 	.callbacks = &callbacks,

@@ -25,7 +25,9 @@ static const struct cti_app callbacks = { .on_event = voice_event };
 extern const struct sim_app_kind sim_autoattendant;
 const struct sim_app_kind sim_autoattendant = {
 	.name = "autoattendant",
-	.summary = "Answer calls with a menu and redirect callers to the extension they choose.",
+	.summary = "Answer calls with a menu and redirect callers to the extension they choose.\v"
+		   "Calls are answered on a CTI route point and CTI ports, and can be redirected "
+		   "to any number. Callers can use any phone that sends DTMF.",
 	.phones = "It answers at a CTI route point and CTI ports. Callers may have any phone that "
 		  "sends "
 		  "digits, and go to any number.",

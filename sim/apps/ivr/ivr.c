@@ -99,7 +99,9 @@ extern const struct sim_app_kind sim_ivr;
 const struct sim_app_kind sim_ivr = {
 	.name = "ivr",
 	.summary = "Collect digits from callers, look up their customer records and route them to "
-		   "agents.",
+		   "agents.\v"
+		   "Agents need " SIM_APP_SUPPORTED_PHONES
+		   " SIP phones that use UDP cannot display records. Callers can use any phone.",
 	.phones = "Agents may have any SCCP phone, and SIP phones of the models 7911, 7941, 7961, "
 		  "7970 and "
 		  "7971; over SIP by UDP they are shown no records. Callers may have any phone.",

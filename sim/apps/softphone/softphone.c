@@ -96,8 +96,9 @@ static const struct cti_app callbacks = { .on_event = on_event };
 
 const struct sim_app_kind sim_softphone = {
 	.name = "softphone",
-	.summary =
-		"Run a softphone in the terminal, on its own CTI port or controlling a desk phone.",
+	.summary = "Run a softphone in the terminal, on its own CTI port or controlling a desk "
+		   "phone.\v"
+		   "Desk phones must be " SIM_APP_SUPPORTED_PHONES,
 	.phones =
 		"A softphone has a CTI port of its own, or controls an SCCP phone, or a SIP phone "
 		"of the models 7911, 7941, 7961, 7970 and 7971.",

@@ -410,7 +410,8 @@ static const struct cti_app callbacks = { .on_event = on_event, .on_timer = on_t
 extern const struct sim_app_kind sim_webdialer;
 const struct sim_app_kind sim_webdialer = {
 	.name = "webdialer",
-	.summary = "Let users make and end calls on their phones from a web page or through SOAP.",
+	.summary = "Let users make and end calls on their phones from a web page or through SOAP.\v"
+		   "Users need " SIM_APP_SUPPORTED_PHONES,
 	.phones = "Calls are made from SCCP phones, and from SIP phones of the models 7911, 7941, "
 		  "7961, "
 		  "7970 and 7971.",

@@ -164,7 +164,7 @@ static void nothing(const struct series_choice *choice, size_t found, struct sim
 {
 	sim_fail(err, SIM_USAGE,
 		 "run: none of %zu scenarios %s%s%s%s%s; --list without a filter shows the "
-		 "scenarios, and 'rehome clauses' their requirements",
+		 "scenarios, and 'rehome clauses' shows their requirements",
 		 found, choice->names ? "matches " : "", choice->names ? choice->names : "",
 		 choice->names && choice->clauses ? " and " : "", choice->clauses ? "asserts " : "",
 		 choice->clauses ? choice->clauses : "");
