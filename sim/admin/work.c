@@ -115,7 +115,7 @@ const struct work_option work_options[] = {
 	{ "ctimanagers", "A,B", offsetof(struct work, ctimanagers),
 	  "checklist: check this list of CTIManagers instead of the running application's." },
 	{ "topology", "NAME", offsetof(struct work, topology),
-	  "create: fill the database from a shipped topology or a topology file." },
+	  "create: fill the database from a built-in topology or a topology file." },
 	{ 0 },
 };
 

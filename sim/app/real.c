@@ -70,7 +70,7 @@ static error_t parse(int key, char *arg, struct argp_state *state)
 
 static const struct argp_option options[] = {
 	{ "config", KEY_CONFIG, "FILE", 0,
-	  "Configuration file: a path, or the name of a bundled one such as front-desk (see "
+	  "Configuration file: a path, or the name of a built-in one such as front-desk (see "
 	  "applications.md in the manual)",
 	  0 },
 	{ "set", KEY_SET, "KEY=VALUE", 0,

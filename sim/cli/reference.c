@@ -12,7 +12,7 @@ static const struct {
 } topics[] = {
 	{
 		"topologies",
-		"fields of a topology file, phone models, shipped topologies",
+		"fields of a topology file, phone models, built-in topologies",
 #include "page/docs/topologies.md.inc"
 	},
 	{
