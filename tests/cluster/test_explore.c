@@ -216,9 +216,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),
-		SUITE_CASE_WITH(a_shrunk_scenario_has_a_small_cluster_and_the_same_each_time, leave,
-				clear),
-		SUITE_CASE_WITH(the_waits_of_a_shrunk_scenario_are_short_and_round, leave, clear),
+		SUITE_STRESS(a_shrunk_scenario_has_a_small_cluster_and_the_same_each_time, leave,
+			     clear),
+		SUITE_STRESS(the_waits_of_a_shrunk_scenario_are_short_and_round, leave, clear),
 		SUITE_CASE_WITH(the_bundle_of_a_breach_is_repeated_with_the_same_trace, leave,
 				clear),
 	};

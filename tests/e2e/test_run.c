@@ -303,6 +303,7 @@ int main(int argc, char **argv)
 		CASE(what_came_too_late_after_an_event_does_not_pass_on_the_real_host_either),
 		{ .name = "what_did_not_come_is_unknown_where_records_were_overwritten_unread",
 		  .test = what_did_not_come_is_unknown_where_records_were_overwritten_unread,
+		  .stress = true,
 		  .setup = rehome_set_up,
 		  .teardown = rehome_tear_down,
 		  .loop_to = sizeof(absences) / sizeof(absences[0]) },

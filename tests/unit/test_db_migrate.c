@@ -331,7 +331,8 @@ int main(int argc, char **argv)
 		CASE(a_reader_sees_the_new_version_and_leaves_the_file_alone),
 		CASE(a_live_reader_sees_changes_after_the_upgrade),
 		CASE(an_unfinished_backup_prevents_the_upgrade),
-		CASE(a_kill_at_any_write_leaves_the_old_or_the_new_version),
+		SUITE_STRESS(a_kill_at_any_write_leaves_the_old_or_the_new_version, set_up,
+			     db_fixture_folder_down),
 		CASE(concurrent_openers_upgrade_once),
 	};
 
