@@ -68,17 +68,6 @@ void sim_why_put_since(struct sdl_text *t, const struct sim_why *w, int64_t sinc
 	sim_why_put_seconds(t, sim_host_now(w->call->host) - since_ns);
 }
 
-void sim_why_put_duration(struct sdl_text *t, const struct sim_why *w, int64_t since_ns)
-{
-	sdl_text_put(t, " %s ", sim_call_wording(w->call, "for", "since"));
-	sim_why_put_since(t, w, since_ns);
-}
-
-void sim_why_put_waiting(struct sdl_text *t, const struct sim_why *w, const char *what)
-{
-	sdl_text_put(t, "; %s for %s", sim_call_wording(w->call, "waiting", "waits"), what);
-}
-
 const char *sim_why_node_name(const struct sim_why *w, uint8_t node)
 {
 	const struct sim_topology *t = sim_host_options(w->call->host)->topology;

@@ -8,8 +8,8 @@
 static void put_provider(struct sdl_text *t, const struct sim_why *w, const struct sim_why_found *f,
 			 uint8_t node)
 {
-	sdl_text_put(t, "%s", f->process->state);
-	sim_why_put_duration(t, w, f->process->since_ns);
+	sdl_text_put(t, "%s since ", f->process->state);
+	sim_why_put_since(t, w, f->process->since_ns);
 	sdl_text_put(t, ", at the CTIManager of %s", sim_why_node_name(w, node));
 }
 
@@ -46,9 +46,9 @@ int sim_why_app(struct sim_why *w, struct sim_program *program)
 		char since[32];
 		struct sdl_text t = sdl_text_in(since, sizeof(since));
 
-		sim_why_put_duration(&t, w, program->since_ns);
-		sim_why_say(w, "%s: %s%s%s%s", program->name, sim_state_name(program->state), since,
-			    *program->end ? ", " : "", program->end);
+		sim_why_put_since(&t, w, program->since_ns);
+		sim_why_say(w, "%s: %s since %s%s%s", program->name, sim_state_name(program->state),
+			    since, *program->end ? ", " : "", program->end);
 		return 0;
 	}
 	if (sim_door_ask(w->call->host, program, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, 0, NULL,
@@ -66,7 +66,7 @@ int sim_why_app(struct sim_why *w, struct sim_program *program)
 			     (unsigned)strtoul(sim_door_fact(f.process, "devices", 0), NULL, 10),
 			     (unsigned)strtoul(sim_door_fact(f.process, "out", 0), NULL, 10));
 		if (f.process->waits)
-			sim_why_put_waiting(&t, w, f.process->waits);
+			sdl_text_put(&t, "; waits for %s", f.process->waits);
 		sim_why_put_refusal(&t, &f);
 		sim_why_say(w, "%s, provider of %.*s: %s", program->name,
 			    (int)strcspn(sim_door_fact(f.process, "user", 0), "\n"),
@@ -104,7 +104,7 @@ bool sim_why_user(struct sim_why *w)
 		sdl_text_put(&t, "; devices open: ");
 		sim_why_put_fact(&t, sim_door_fact(f.process, "devices", 0));
 		if (f.process->waits)
-			sim_why_put_waiting(&t, w, f.process->waits);
+			sdl_text_put(&t, "; waits for %s", f.process->waits);
 		sim_why_say(w, "provider of %s: %s", w->name, text);
 		if (*f.process->timers)
 			sim_why_say(w, "timers: %s", f.process->timers);

@@ -38,8 +38,8 @@ static bool put_places(struct sdl_text *t, const struct sim_why *w)
 	struct sim_why_found f;
 
 	while (sim_why_next(w, is_station, &i, &k, &f)) {
-		sdl_text_put(t, "%son %s", comma, sim_why_node_name(w, f.at->node));
-		sim_why_put_duration(t, w, f.process->born_ns);
+		sdl_text_put(t, "%son %s since ", comma, sim_why_node_name(w, f.at->node));
+		sim_why_put_since(t, w, f.process->born_ns);
 		comma = ", ";
 	}
 	return *comma != '\0';
@@ -70,12 +70,13 @@ static bool put_member(struct sdl_text *t, const struct sim_why *w,
 
 	sdl_text_put(t, "; %s ", sim_why_node_name(w, node));
 	if (!p || p->state != SIM_READY) {
-		sdl_text_put(t, "%s", p ? sim_state_name(p->state) : "gone");
-		sim_why_put_duration(t, w, p ? p->since_ns : 0);
+		sdl_text_put(t, "%s since ", p ? sim_state_name(p->state) : "gone");
+		sim_why_put_since(t, w, p ? p->since_ns : 0);
 	} else {
 		up = linked(w, seen_by->at, node, &since);
-		sdl_text_put(t, up ? "in service" : "not reached by %s", seen_by->at->name);
-		sim_why_put_duration(t, w, since > p->since_ns ? since : p->since_ns);
+		sdl_text_put(t, up ? "in service since " : "not reached by %s since ",
+			     seen_by->at->name);
+		sim_why_put_since(t, w, since > p->since_ns ? since : p->since_ns);
 	}
 	return up;
 }
@@ -133,19 +134,19 @@ static void put_waits(struct sdl_text *t, const struct sim_why *w, const struct 
 
 	if (!strcmp(state, "await_rehome") ||
 	    (better && !strcmp(state, "registered") && sim_door_fact(f->process, "busy", 0))) {
-		sim_why_put_waiting(t, w, "the end of ");
+		sdl_text_put(t, "; waits for the end of ");
 		put_calls(t, w);
 	} else if (!strcmp(state, "waiting")) {
-		sim_why_put_waiting(t, w, "a member of its group, or for the phone");
+		sdl_text_put(t, "; waits for a member of its group, or for the phone");
 		if (cause)
 			put_cause(t, atoi(cause));
 	} else if (!strcmp(state, "opening") || !strcmp(state, "lineState_opening")) {
 		sdl_text_put(t, "; is being opened at %s",
 			     sim_why_node_name(w, sim_why_node_fact(f->process, "candidate")));
 	} else if (!strcmp(state, "unregistered")) {
-		sim_why_put_waiting(t, w, "a CallManager of its group");
+		sdl_text_put(t, "; waits for a CallManager of its group");
 	} else if (f->process->waits) {
-		sim_why_put_waiting(t, w, f->process->waits);
+		sdl_text_put(t, "; waits for %s", f->process->waits);
 	}
 	sim_why_put_refusal(t, f);
 }
@@ -231,11 +232,9 @@ static void put_unregistered(struct sdl_text *t, const struct sim_why *w)
 				"opens it");
 		return;
 	}
-	sdl_text_put(t, "; %s is %s",
-		     sim_call_wording(w->call, "the phones program",
-				      "the program phones, in which it is,"),
+	sdl_text_put(t, "; the program phones, in which it is, is %s since ",
 		     phones ? sim_state_name(phones->state) : "gone");
-	sim_why_put_duration(t, w, phones ? phones->since_ns : 0);
+	sim_why_put_since(t, w, phones ? phones->since_ns : 0);
 }
 
 /* Its owner's CTIManager is lost, and its CallManager keeps it for a while. */
@@ -245,12 +244,12 @@ static bool is_kept(const struct sim_why *w, const struct sim_why_found *f)
 	return sim_why_is_type(f, "CTIStationD") && !strcmp(f->process->state, "owner_alive");
 }
 
-static void put_kept(struct sdl_text *t, const struct sim_why *w, const struct sim_why_found *f)
+static void put_kept(struct sdl_text *t, const struct sim_why_found *f)
 {
 	static const char timer[] = "OwnerAliveTimer ";
 	const char *left = strstr(f->process->timers, timer);
 
-	sim_why_put_waiting(t, w, "its owner, whose CTIManager is lost, for another ");
+	sdl_text_put(t, "; waits for its owner, whose CTIManager is lost, for another ");
 	sim_why_put_seconds(t, left ? strtoll(left + strlen(timer), NULL, 10) * 1000000 : 0);
 }
 
@@ -262,14 +261,13 @@ int sim_why_device(struct sim_why *w)
 	struct sim_why_found f;
 
 	if (!put_places(&t, w) && !put_silent(&t, w))
-		sdl_text_put(&t, "%s",
-			     sim_call_wording(w->call, "not registered", "registered nowhere"));
+		sdl_text_put(&t, "registered nowhere");
 	if (decider(w, &f)) {
 		bool better = put_better(&t, w, &f);
 
 		put_waits(&t, w, &f, better);
 	} else if (sim_why_next(w, is_kept, &i, &k, &f)) {
-		put_kept(&t, w, &f);
+		put_kept(&t, &f);
 	} else {
 		put_unregistered(&t, w);
 	}

@@ -46,9 +46,6 @@ void sim_why_put_fact(struct sdl_text *t, const char *value);
 void sim_why_put_refusal(struct sdl_text *t, const struct sim_why_found *f);
 void sim_why_put_seconds(struct sdl_text *t, int64_t ns);
 void sim_why_put_since(struct sdl_text *t, const struct sim_why *w, int64_t since_ns);
-/* Append " for 1.5 s" and "; waiting for WHAT". */
-void sim_why_put_duration(struct sdl_text *t, const struct sim_why *w, int64_t since_ns);
-void sim_why_put_waiting(struct sdl_text *t, const struct sim_why *w, const char *what);
 const char *sim_why_node_name(const struct sim_why *w, uint8_t node);
 
 /* ---- asking: why.c ------------------------------------------------------------------------ */

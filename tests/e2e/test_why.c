@@ -32,30 +32,30 @@ START_TEST(cmf_08_why_names_the_call_that_a_port_waits_for)
 
 	done("up three-nodes");
 	done("start-app ivr --ctimanagers ccm3,ccm1");
-	why_says("ivr", "app:ivr, provider of ivr: in service for");
+	why_says("ivr", "app:ivr, provider of ivr: in service since");
 	rehome_says("at the CTIManager of ccm3 (its list: ccm3, ccm1)");
-	why_says("CTIP_6001", "CTIP_6001: not registered; no application has it open");
+	why_says("CTIP_6001", "CTIP_6001: registered nowhere; no application has it open");
 	done("app ivr open CTIP_6001");
-	why_says("CTIP_6001", "CTIP_6001: on ccm1 for");
+	why_says("CTIP_6001", "CTIP_6001: on ccm1 since");
 	done("kill ccm1");
-	why_says("CTIP_6001", "CTIP_6001: on ccm2 for");
-	rehome_says("; ccm1 down for");
-	why_says("SEP000000000003", "SEP000000000003: on ccm2 for");
+	why_says("CTIP_6001", "CTIP_6001: on ccm2 since");
+	rehome_says("; ccm1 down since");
+	why_says("SEP000000000003", "SEP000000000003: on ccm2 since");
 	call_1003();
 	why_says("SEP000000000003", "ACCEPTED");
 	rehome_press(3, "answer");
 	why_says("SEP000000000003", "CONNECTED");
 	done("start ccm1");
-	why_says("CTIP_6001", "; waiting for the end of call 2|");
-	rehome_says("; ccm1 in service for");
+	why_says("CTIP_6001", "; waits for the end of call 2|");
+	rehome_says("; ccm1 in service since");
 	ck_assert_int_eq(sscanf(strstr(rehome_output, "call 2|") + 5, "%63[0-9|]", call), 1);
 	ck_assert_int_eq(rehome_run("why %s", call), 0);
 	rehome_says("CTIP_6001        6001  1003");
 	rehome_says("SEP000000000003  1003  6001");
-	why_says("SEP000000000003", "; waiting for the end of call 2|");
+	why_says("SEP000000000003", "; waits for the end of call 2|");
 	done("phone SEP000000000003 hangup");
-	why_says("CTIP_6001", "CTIP_6001: on ccm1 for");
-	why_says("SEP000000000003", "SEP000000000003: on ccm1 for");
+	why_says("CTIP_6001", "CTIP_6001: on ccm1 since");
+	why_says("SEP000000000003", "SEP000000000003: on ccm1 since");
 	ck_assert_int_eq(rehome_run("why %s", call), 2);
 	rehome_says("there is no call 2|");
 }
@@ -65,17 +65,17 @@ START_TEST(why_says_what_has_no_member_left_and_what_nobody_knows)
 {
 	done("up three-nodes");
 	done("start-app ivr --ctimanagers ccm3");
-	why_says("ivr", "in service for");
+	why_says("ivr", "in service since");
 	done("app ivr open CTIP_6001");
 	done("kill ccm1");
 	done("kill ccm2");
-	why_says("CTIP_6001", "CTIP_6001: not registered; ccm1 down for");
-	why_says("CTIP_6001", "; waiting for a member of its group");
-	why_says("SEP000000000001", "SEP000000000001: not registered; ccm1 down for");
+	why_says("CTIP_6001", "CTIP_6001: registered nowhere; ccm1 down since");
+	why_says("CTIP_6001", "; waits for a member of its group");
+	why_says("SEP000000000001", "SEP000000000001: registered nowhere; ccm1 down since");
 	done("kill ccm3");
 	why_says("ivr", "out of service: 1");
 	done("kill app:ivr");
-	why_says("ivr", "app:ivr: down for");
+	why_says("ivr", "app:ivr: down since");
 	ck_assert_int_eq(rehome_run("why nonsense"), 2);
 	rehome_says("'nonsense' is not a device, application or call");
 	ck_assert_int_eq(rehome_run("why 1002"), 0);
@@ -86,14 +86,14 @@ END_TEST
 START_TEST(cmf_15_why_knows_sip_phones_and_their_calls)
 {
 	done("up sip-phones");
-	why_says("SEP000000000001", "SEP000000000001: on ccm1 for");
+	why_says("SEP000000000001", "SEP000000000001: on ccm1 since");
 	rehome_says("SIPStationD");
 	done("phone SEP000000000001 call 1002");
 	why_says("SEP000000000001", "OTHER PARTY\n1|");
 	done("kill ccm1");
-	why_says("SEP000000000001", "; ccm1 down for");
+	why_says("SEP000000000001", "; ccm1 down since");
 	done("start ccm1");
-	why_says("SEP000000000001", "SEP000000000001: on ccm1 for");
+	why_says("SEP000000000001", "SEP000000000001: on ccm1 since");
 }
 END_TEST
 
