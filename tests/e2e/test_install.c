@@ -147,7 +147,7 @@ START_TEST(the_installed_manual_links_to_installed_files)
 {
 	must("cd $D/share/doc/rehome && grep -oh ']([^)#:]*[)#]' *.md | tr -d ']()#' | sort -u | "
 	     "xargs ls -d 2>&1 >/dev/null");
-	must("grep -q \"^cp .*$D/share/rehome/examples/\" $D/share/doc/rehome/tutorial-ci.md");
+	must("grep -q \"^sed .*$D/share/rehome/examples/\" $D/share/doc/rehome/tutorial-ci.md");
 }
 END_TEST
 
