@@ -162,6 +162,7 @@ struct device {
 			      device */
 	uint8_t target;	   /* node to rehome to; 0 = none */
 	bool vacant;	   /* a port that no application has registered */
+	bool vacating;	   /* it becomes vacant when the pending requests have been answered */
 	bool passive;	   /* as its CallManager was told */
 	bool stale;	   /* the configuration may have changed: ask before the next round */
 };
@@ -283,6 +284,8 @@ void ctim_device_run_changes(struct sdl_process *self, struct opener *o);
 void ctim_device_end_change(struct sdl_process *self, struct opener *o, uint32_t result);
 /* A vacant port is out of service for extended providers, and they get no events of its calls. */
 bool ctim_device_hidden(const struct device *d, const struct opener *o);
+/* The port stays in service until the pending requests of extended providers have been answered
+ * (CMF-04). Call this again with true after each answer while d->vacating is set. */
 void ctim_device_set_vacant(struct sdl_process *self, bool vacant);
 /* Whether it is a port that only extended providers have open. */
 bool ctim_device_is_passive(const struct device *d);

@@ -60,6 +60,7 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 	d->node = 0;
 	d->pid = (struct sdl_pid){ 0 };
 	d->target = 0;
+	d->vacating = false;
 	d->cause = cause;
 	ctim_device_tell_out_of_service(self);
 }

@@ -97,11 +97,25 @@ bool ctim_device_hidden(const struct device *d, const struct opener *o)
 	return d->vacant && o->extended;
 }
 
+static bool extended_request_is_pending(const struct device *d)
+{
+	for (const struct pending *p = d->pending; p; p = p->next) {
+		const struct opener *o = ctim_device_opener(d, p->opener);
+
+		if (p->kind == PENDING_CALL && o && o->extended)
+			return true;
+	}
+	return false;
+}
+
 void ctim_device_set_vacant(struct sdl_process *self, bool vacant)
 {
 	struct device *d = sdl_data(self);
 	bool tell = vacant != d->vacant && ctim_device_in_service(self);
 
+	d->vacating = tell && vacant && extended_request_is_pending(d);
+	if (d->vacating)
+		return;
 	/* Only the remote calls of shared lines can be left. */
 	for (const struct call *c = d->calls; c && tell && vacant; c = c->next) {
 		struct call ending = *c;

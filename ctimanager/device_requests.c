@@ -20,7 +20,10 @@ bool ctim_device_attached(const struct sdl_process *self)
 
 static bool serves(struct sdl_process *self, const struct opener *o)
 {
-	return ctim_device_in_service(self) && !ctim_device_hidden(sdl_data(self), o);
+	const struct device *d = sdl_data(self);
+
+	return ctim_device_in_service(self) && !ctim_device_hidden(d, o) &&
+	       !(d->vacating && o->extended);
 }
 
 /* ---- lines ---------------------------------------------------------------------------------- */
@@ -334,6 +337,8 @@ int ctim_device_on_res(struct sdl_process *self, const struct sdl_signal *sig)
 			   { "SeqNumber", ctim_decimal(answer.seq).text });
 	if (o)
 		sdl_send(self, o->handler, SIG_Response, &answer);
+	if (d->vacating)
+		ctim_device_set_vacant(self, true);
 	return sdl_state(self);
 }
 
@@ -360,6 +365,8 @@ int ctim_device_on_request_timer(struct sdl_process *self, const struct sdl_sign
 			ctim_device_respond(self, o, p->seq, CTIERR_TIMEOUT);
 		ctim_device_remove_pending(d, p);
 	}
+	if (d->vacating)
+		ctim_device_set_vacant(self, true);
 	return sdl_state(self);
 }
 

@@ -97,6 +97,30 @@ START_TEST(ctf_03_media_are_regained_within_a_second_of_their_release)
 }
 END_TEST
 
+/* The port becomes vacant while the watcher's request is on its way to the CallManager. */
+#define VACATING                                                                                   \
+	WATCHED "local two = c:app('two', { user = 'ivr', ctimanagers = { 'ccm1' } })\n"           \
+		"two:open(port) sees 'LineInService'\n"                                            \
+		"c:slow('ccm3:ctimanager', 'ccm1:callmanager', '200ms')\n"                         \
+		"two:close(port) advance '100ms' local m = mark() ivr:call(port, '1001')\n"
+
+START_TEST(cmf_04_a_vacant_port_answers_pending_requests_first)
+{
+	scenario_passes(VACATING "never(ivr, 'LineOutOfService', within '300ms', from(m))\n"
+				 "sees('Response', { result = 'RESOURCE_NOT_AVAILABLE' })\n"
+				 "sees 'LineOutOfService'");
+}
+END_TEST
+
+START_TEST(cmf_04_a_vacant_port_that_unregisters_fails_pending_requests_first)
+{
+	scenario_passes(VACATING "c:reset(port, { restart = true })\n"
+				 "never(ivr, 'LineOutOfService', within '150ms', from(m))\n"
+				 "sees('Response', { result = 'DEVICE_OUT_OF_SERVICE' })\n"
+				 "sees 'LineOutOfService'");
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
 
 int main(int argc, char **argv)
@@ -110,6 +134,8 @@ int main(int argc, char **argv)
 		CASE(ctf_07_a_watcher_keeps_its_call_while_the_owner_fails_over),
 		CASE(med_07_a_basic_provider_gets_the_calls_of_a_vacant_port),
 		CASE(ctf_03_media_are_regained_within_a_second_of_their_release),
+		CASE(cmf_04_a_vacant_port_answers_pending_requests_first),
+		CASE(cmf_04_a_vacant_port_that_unregisters_fails_pending_requests_first),
 	};
 
 	return suite_main(argc, argv, "cluster/test_device_register", cases,
