@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include "tests/lib/browser.h"
 #include "tests/lib/http.h"
@@ -26,9 +25,8 @@ static void set_up(void)
 				" pools = { devices = 'devices' },"
 				" phones = { { 'SEP000000000001', model = 7960, dn = '1001' } } }");
 	browser_begin();
-	ck_assert_msg(rehome_run("up --cluster lab --owner %d %s/lab.lua", (int)getpid(),
-				 rehome_place) == 0,
-		      "%s", rehome_output);
+	ck_assert_msg(rehome_run("up --cluster lab %s/lab.lua", rehome_place) == 0, "%s",
+		      rehome_output);
 }
 
 static void tear_down(void)

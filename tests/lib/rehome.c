@@ -300,7 +300,16 @@ int rehome_servers(void)
 
 void rehome_tear_down(void)
 {
-	rehome_run("down");
+	char path[300];
+	DIR *clusters;
+
+	snprintf(path, sizeof(path), "%s/rehome", rehome_place);
+	clusters = opendir(path);
+	for (const struct dirent *e; clusters && (e = readdir(clusters));)
+		if (e->d_name[0] != '.')
+			rehome_run("down --cluster '%s'", e->d_name);
+	if (clusters)
+		closedir(clusters);
 	nftw(rehome_place, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }
 
