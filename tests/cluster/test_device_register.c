@@ -2,13 +2,14 @@
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
-#define WATCHED                                                                                    \
-	PHONES "local port = 'CTIP_6001'\n"                                                        \
-	       "local ivr = c:app('ivr', { ctimanagers = { 'ccm3', 'ccm2' },\n"                    \
-	       "  extended = true })\n"                                                            \
-	       "local function sees(event, fields, limit)\n"                                       \
-	       "  expect(ivr, event, fields or {}, within(limit or '5s')) end\n"                   \
-	       "ivr:open(port, { media = 'watch' }) sees 'LineOutOfService'\n"
+#define WATCH                                                                                      \
+	"local port = 'CTIP_6001'\n"                                                               \
+	"local ivr = c:app('ivr', { ctimanagers = { 'ccm3', 'ccm2' },\n"                           \
+	"  extended = true })\n"                                                                   \
+	"local function sees(event, fields, limit)\n"                                              \
+	"  expect(ivr, event, fields or {}, within(limit or '5s')) end\n"                          \
+	"ivr:open(port, { media = 'watch' }) sees 'LineOutOfService'\n"
+#define WATCHED	   PHONES WATCH
 #define REGISTERED WATCHED "ivr:register(port) sees 'LineInService'\n"
 #define TALKS                                                                                      \
 	"a:call '6001' sees 'NewCall' ivr:answer(port)\n"                                          \
@@ -98,11 +99,12 @@ START_TEST(ctf_03_media_are_regained_within_a_second_of_their_release)
 END_TEST
 
 /* The port becomes vacant while the watcher's request is on its way to the CallManager. */
-#define VACATING                                                                                   \
-	WATCHED "local two = c:app('two', { user = 'ivr', ctimanagers = { 'ccm1' } })\n"           \
-		"two:open(port) sees 'LineInService'\n"                                            \
-		"c:slow('ccm3:ctimanager', 'ccm1:callmanager', '200ms')\n"                         \
-		"two:close(port) advance '100ms' local m = mark() ivr:call(port, '1001')\n"
+#define VACATE(delay)                                                                              \
+	"local two = c:app('two', { user = 'ivr', ctimanagers = { 'ccm1' } })\n"                   \
+	"two:open(port) sees 'LineInService'\n"                                                    \
+	"c:slow('ccm3:ctimanager', 'ccm1:callmanager', '" delay "')\n"                             \
+	"two:close(port) advance '100ms' local m = mark() ivr:call(port, '1001')\n"
+#define VACATING WATCHED VACATE("200ms")
 
 START_TEST(cmf_04_a_vacant_port_answers_pending_requests_first)
 {
@@ -121,6 +123,25 @@ START_TEST(cmf_04_a_vacant_port_that_unregisters_fails_pending_requests_first)
 }
 END_TEST
 
+START_TEST(cmf_04_a_vacant_port_refuses_new_requests_while_it_waits)
+{
+	scenario_passes(VACATING "advance '200ms' ivr:call(port, '1002')\n"
+				 "sees('Response', { result = 'LINE_OUT_OF_SERVICE' }, '10ms')\n"
+				 "sees('LineOutOfService', {}, '250ms')");
+}
+END_TEST
+
+/* At this speed a request times out after a second, before the CallManager's response arrives. */
+#define VACATING_SLOWLY "local c = cluster('three-nodes', { speed = 20 })\n" WATCH VACATE("700ms")
+
+START_TEST(cmf_04_a_vacant_port_goes_out_of_service_when_its_request_times_out)
+{
+	scenario_passes(VACATING_SLOWLY "never(ivr, 'LineOutOfService', within '900ms', from(m))\n"
+					"sees('Response', { result = 'TIMEOUT' })\n"
+					"sees('LineOutOfService', {}, '10ms')");
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
 
 int main(int argc, char **argv)
@@ -136,6 +157,8 @@ int main(int argc, char **argv)
 		CASE(ctf_03_media_are_regained_within_a_second_of_their_release),
 		CASE(cmf_04_a_vacant_port_answers_pending_requests_first),
 		CASE(cmf_04_a_vacant_port_that_unregisters_fails_pending_requests_first),
+		CASE(cmf_04_a_vacant_port_refuses_new_requests_while_it_waits),
+		CASE(cmf_04_a_vacant_port_goes_out_of_service_when_its_request_times_out),
 	};
 
 	return suite_main(argc, argv, "cluster/test_device_register", cases,
