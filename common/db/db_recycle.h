@@ -5,8 +5,9 @@
 struct db;
 
 /* Like db_close(), for a database from db_memory(). The next db_memory() may return the same
- * connection with the contents of a new database, which saves parsing the schema again. Do not use
- * it after changing SQLite's settings through db_sqlite(). */
+ * connection with the contents of a new database, which saves parsing the schema and the
+ * statements again. Temporary tables remain, but are empty. Do not use it after changing SQLite's
+ * settings through db_sqlite(). */
 void db_recycle(struct db **db);
 
 #endif

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/quick_text.h"
+
 static const char *const sql[DB_S_COUNT] = {
 #define X(id, text) [DB_S_##id] = text,
 	DB_STATEMENTS(X)
@@ -105,7 +107,7 @@ void db_column(sqlite3_stmt *stmt, int column, char *out, size_t size)
 {
 	const unsigned char *text = sqlite3_column_text(stmt, column);
 
-	snprintf(out, size, "%s", text ? (const char *)text : "");
+	text_copy(out, size, (const char *)text);
 }
 
 void db_column_number(sqlite3_stmt *stmt, int column, char *out)

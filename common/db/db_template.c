@@ -95,6 +95,18 @@ int db_memory(struct db **out, struct db_error *err)
 	return err->code;
 }
 
+/* Whether the connection has a statement that is not in its table. */
+static bool has_foreign_statement(struct db *db)
+{
+	int others = 0;
+
+	for (sqlite3_stmt *s = NULL; (s = sqlite3_next_stmt(db->sq, s));)
+		others++;
+	for (int id = 0; id < DB_S_COUNT; id++)
+		others -= db->stmts[id] != NULL;
+	return others > 0;
+}
+
 /* To SQLite this looks like a write by another process: it sees a different change counter and
  * drops its cached pages, but keeps the parsed schema because the schema cookie is the same. */
 static bool restore_image(struct db *db, const struct db_template *t)
@@ -105,11 +117,13 @@ static bool restore_image(struct db *db, const struct db_template *t)
 	unsigned char cookie[4];
 	char *drops;
 
-	if (!sqlite3_get_autocommit(db->sq) || sqlite3_next_stmt(db->sq, NULL))
+	if (!sqlite3_get_autocommit(db->sq) || has_foreign_statement(db))
 		return false;
+	/* Dropping a table would make SQLite prepare all statements again. */
 	drops = db_query_join(&q, ";",
-			      "SELECT printf('DROP %%s IF EXISTS temp.\"%%w\"', type, name) FROM "
-			      "temp.sqlite_schema WHERE sql NOT NULL");
+			      "SELECT iif(type = 'table', printf('DELETE FROM temp.\"%%w\"', name),"
+			      " printf('DROP %%s IF EXISTS temp.\"%%w\"', type, name)) FROM"
+			      " temp.sqlite_schema WHERE sql NOT NULL ORDER BY type = 'table'");
 	db_query_run(&q, "%s", drops);
 	sqlite3_free(drops);
 	sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
@@ -123,12 +137,17 @@ static bool restore_image(struct db *db, const struct db_template *t)
 
 void db_recycle(struct db **db)
 {
+	struct db blank = { 0 };
+
 	if (!*db)
 		return;
 	db_break(*db, 0);
-	for (int id = 0; id < DB_S_COUNT; id++)
-		sqlite3_finalize((*db)->stmts[id]);
-	**db = (struct db){ .sq = (*db)->sq };
+	blank.sq = (*db)->sq;
+	for (int id = 0; id < DB_S_COUNT; id++) {
+		blank.stmts[id] = (*db)->stmts[id];
+		sqlite3_reset(blank.stmts[id]);
+	}
+	**db = blank;
 	if (fresh && restore_image(*db, fresh))
 		*db = atomic_exchange(&fresh->ready, *db);
 	db_close(db);

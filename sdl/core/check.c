@@ -19,28 +19,15 @@ static bool has_row(const struct sdl_type *t, uint8_t state, uint16_t signal)
 	return false;
 }
 
-/* The index of rows counts signals in a byte. */
-static unsigned distinct_signals(const struct sdl_type *t)
-{
-	unsigned n = 0;
-
-	for (uint16_t i = 0; i < t->rows_n; i++) {
-		uint16_t j = 0;
-
-		while (t->rows[j].signal != t->rows[i].signal)
-			j++;
-		n += j == i;
-	}
-	return n;
-}
-
 static int check_rows(const struct sdl_type *t, char *why, size_t size)
 {
-	if (distinct_signals(t) > UINT8_MAX)
-		return breach(why, size, t, "rows for more than 255 signals", "");
+	uint32_t states_of[SIGNAL_COUNT] = { 0 }; /* as bits; the highest is SDL_ANY */
+	unsigned signals = 0;
+
 	for (uint16_t i = 0; i < t->rows_n; i++) {
 		const struct sdl_row *r = &t->rows[i];
 		const struct signal_def *s = signal_def(r->signal);
+		uint32_t state;
 
 		if (!s)
 			return breach(why, size, t, "a row without a signal", "");
@@ -48,9 +35,13 @@ static int check_rows(const struct sdl_type *t, char *why, size_t size)
 			return breach(why, size, t, "a row without a handler: ", s->name);
 		if (r->state != SDL_ANY && r->state >= t->states_n)
 			return breach(why, size, t, "a row for a state that is none: ", s->name);
-		for (uint16_t j = 0; j < i; j++)
-			if (t->rows[j].signal == r->signal && t->rows[j].state == r->state)
-				return breach(why, size, t, "two rows for one state and ", s->name);
+		state = 1u << (r->state == SDL_ANY ? SDL_STATES_MAX : r->state);
+		if (states_of[r->signal] & state)
+			return breach(why, size, t, "two rows for one state and ", s->name);
+		/* The index of rows counts signals in a byte. */
+		if (!states_of[r->signal] && ++signals > UINT8_MAX)
+			return breach(why, size, t, "rows for more than 255 signals", "");
+		states_of[r->signal] |= state;
 	}
 	return 0;
 }

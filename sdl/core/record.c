@@ -53,9 +53,11 @@ struct sdl_record *sdl_record_new(size_t size)
 	struct record_ring *ring;
 
 	size = record_ring_size(size);
-	ring = calloc(1, sizeof *ring + size); /* all of it may come to be saved */
+	/* Only the bytes that have been written are ever read or saved. */
+	ring = malloc(sizeof *ring + size);
 	if (!ring)
 		abort();
+	memset(ring, 0, sizeof *ring);
 	record_ring_init(ring, size);
 	return record_over(ring, 0);
 }
@@ -72,7 +74,7 @@ static void make_room(struct record_ring *ring, uint64_t head, size_t len)
 		tail += e->len;
 	}
 	atomic_store_explicit(&ring->tail, tail, memory_order_release);
-	atomic_thread_fence(memory_order_seq_cst);
+	atomic_thread_fence(memory_order_release);
 }
 
 static uint64_t chain(uint64_t hash, const struct sdl_record_entry *e, const void *payload)
@@ -109,6 +111,8 @@ void sdl_record_append(struct sdl_record *r, struct sdl_record_entry *entry, con
 	if (pad) { /* entries do not wrap: the rest of the ring is skipped */
 		struct sdl_record_entry skip = { .len = (uint32_t)pad, .kind = 0 };
 
+		if (!r->mapped)
+			memset(ring->bytes + at, 0, pad);
 		memcpy(ring->bytes + at, &skip, pad < sizeof skip ? 8 : sizeof skip);
 		head += pad;
 		at = 0;
