@@ -295,7 +295,8 @@ static int until(struct bench_cluster *c, bool (*done)(struct bench_cluster *), 
 
 bool bench_cluster_recovered(struct bench_cluster *c)
 {
-	return c->load.failures || (c->load.first_out_ns && c->load.in_service == c->load.wanted);
+	return c->load.failures ||
+	       (c->load.struck == c->load.wanted && c->load.in_service == c->load.wanted);
 }
 
 int bench_cluster_until(struct bench_cluster *c, bool (*done)(struct bench_cluster *cluster),

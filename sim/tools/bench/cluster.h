@@ -52,7 +52,7 @@ void bench_cluster_destroy(struct bench_cluster **cluster);
  * when the application was refused something. */
 int bench_cluster_until(struct bench_cluster *cluster, bool (*done)(struct bench_cluster *cluster),
 			struct sim_error *err);
-/* A condition for that: lines have gone out of service, and all are back. */
+/* A condition for that: all lines have gone out of service, and are back. */
 bool bench_cluster_recovered(struct bench_cluster *cluster);
 /* So long of its own time. */
 int bench_cluster_rest(struct bench_cluster *cluster, int64_t ns, struct sim_error *err);

@@ -61,13 +61,6 @@ static void tell(struct trouble *t, const char *what, const struct spread *s)
 	tell_one(t, what, "p99", &s->p99);
 }
 
-static bool all_back(struct bench_cluster *c)
-{
-	/* When they move one by one, all may be there while some have yet to go. */
-	return c->load.failures ||
-	       (c->load.struck == c->load.wanted && c->load.in_service == c->load.wanted);
-}
-
 static bool is_ready(struct bench_cluster *c)
 {
 	size_t n;
@@ -91,7 +84,7 @@ static int killed(struct trouble *t, struct sim_error *err)
 
 		bench_load_mark(&c->load);
 		if (sim_host_kill(c->host, t->callmanager, err) < 0 ||
-		    bench_cluster_until(c, all_back, err) < 0)
+		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 		take(t, &out, false, start);
 		take(t, &in, true, start);
@@ -99,7 +92,7 @@ static int killed(struct trouble *t, struct sim_error *err)
 		start = bench_now_ns();
 		if (sim_host_start(c->host, t->callmanager, err) < 0 ||
 		    bench_cluster_until(c, is_ready, err) < 0 ||
-		    bench_cluster_until(c, all_back, err) < 0)
+		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 		take(t, &home, true, start);
 	}
@@ -145,12 +138,14 @@ static int silent(struct trouble *t, const char *name,
 		int64_t start = bench_now_ns();
 
 		bench_load_mark(&c->load);
-		if (fault(t, true, err) < 0 || bench_cluster_until(c, all_back, err) < 0)
+		if (fault(t, true, err) < 0 ||
+		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 		bench_sample(&detected, (double)(c->load.first_out_ns - start) / 1e6);
 		take(t, &in, true, c->load.first_out_ns);
 		bench_load_mark(&c->load);
-		if (fault(t, false, err) < 0 || bench_cluster_until(c, all_back, err) < 0)
+		if (fault(t, false, err) < 0 ||
+		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 	}
 	bench_sample(&allowed, (double)param_def(PARAM_SDL_LINK_KEEPALIVE_TIMEOUT)->value);
@@ -176,7 +171,8 @@ static int ctimanager_killed(struct trouble *t, struct sim_error *err)
 		int64_t start = bench_now_ns();
 
 		bench_load_mark(&c->load);
-		if (sim_host_kill(c->host, p, err) < 0 || bench_cluster_until(c, all_back, err) < 0)
+		if (sim_host_kill(c->host, p, err) < 0 ||
+		    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
 			return -1;
 		take(t, &in, true, start);
 		if (sim_host_start(c->host, p, err) < 0 ||
