@@ -8,6 +8,9 @@
  * change. Opens go by turns, so that a CallManager that takes over thousands of devices has at most
  * OPENS_OUTSTANDING_MAX of them in its queue; a device keeps its turn until device and lines are
  * answered. A turn ends with the link too.
+ *
+ * The loss of the link is reported to that many devices at a time, so that the first ones are being
+ * reopened elsewhere while the others are still being told.
  */
 #include "ctimanager/process.h"
 
@@ -26,7 +29,7 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_watch_req, on_unwatch_req, on_link_in_service, on_ccm_in_service,
-	on_link_out_of_service, on_turn_req, on_turn_done;
+	on_link_out_of_service, on_tell_more, on_turn_req, on_turn_done;
 
 static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CmWatchReq, on_watch_req, 0 },
@@ -36,6 +39,7 @@ static const struct sdl_row rows[] = {
 	{ LINK_UP, SIG_SdlLinkOutOfService, on_link_out_of_service, TO(OUT_OF_SERVICE) },
 	{ IN_SERVICE, SIG_SdlLinkOutOfService, on_link_out_of_service, TO(OUT_OF_SERVICE) },
 	{ IN_SERVICE, SIG_CcmInService, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_CmTellMore, on_tell_more, 0 },
 	{ IN_SERVICE, SIG_CmOpenTurnReq, on_turn_req, 0 },
 	{ IN_SERVICE, SIG_CmOpenTurnDone, on_turn_done, 0 },
 	/* From devices that have not yet heard that the node is gone. */
@@ -69,6 +73,7 @@ struct cm_link {
 	size_t waiting_first, waiting_n, waiting_size;
 	uint32_t tickets;
 	int64_t held;
+	uint32_t untold; /* the first instance that has not been told of the loss; 0 = none */
 };
 
 static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service)
@@ -249,9 +254,30 @@ static int on_unwatch_req(struct sdl_process *self, const struct sdl_signal *sig
 	return sdl_state(self);
 }
 
+static void tell_loss(struct sdl_process *self, int64_t most)
+{
+	struct cm_link *l = sdl_data(self);
+	size_t i = l->untold ? place_of(l, l->untold) : l->watchers_n;
+
+	for (; i < l->watchers_n && most > 0; i++, most--)
+		if (l->watchers[i].turn != TURN_GONE)
+			tell(self, device_pid(self, &l->watchers[i]), false);
+	l->untold = i < l->watchers_n ? l->watchers[i].inst : 0;
+	if (l->untold)
+		sdl_send(self, sdl_self(self), SIG_CmTellMore, NULL);
+}
+
+static int on_tell_more(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	(void)sig;
+	tell_loss(self, param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX));
+	return sdl_state(self);
+}
+
 static int on_link_in_service(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
+	tell_loss(self, INT64_MAX); /* before anything arrives over the new link */
 	sdl_count(self, COUNTER_CCM_LINK_ACTIVE, 1);
 	return LINK_UP;
 }
@@ -272,16 +298,13 @@ static int on_link_out_of_service(struct sdl_process *self, const struct sdl_sig
 {
 	struct cm_link *l = sdl_data(self);
 
-	(void)sig;
 	sdl_count(self, COUNTER_CCM_LINK_ACTIVE, -1);
-	for (size_t i = 0; i < l->watchers_n; i++) {
-		struct watcher *w = &l->watchers[i];
-
-		if (w->turn == TURN_GONE)
-			continue;
-		end_turn(l, w);
-		if (sdl_state(self) == IN_SERVICE)
-			tell(self, device_pid(self, w), false);
+	for (size_t i = 0; i < l->watchers_n; i++)
+		if (l->watchers[i].turn != TURN_GONE)
+			end_turn(l, &l->watchers[i]);
+	if (sdl_state(self) == IN_SERVICE) {
+		l->untold = 1;
+		on_tell_more(self, sig);
 	}
 	return OUT_OF_SERVICE;
 }
