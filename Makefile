@@ -32,7 +32,7 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive sndfile samplerat
              $(patsubst -I%,-isystem%,$(call pkg,--cflags-only-I sofia-sip-ua))
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
-ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
+ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
              -DREHOME_VERSION='"$(VERSION)"' $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 # Only programs that use SIP or sound files load these; libcti does not.

@@ -1,13 +1,15 @@
 #include "ctimanager/alarm.h"
 
-#include <inttypes.h>
 #include <stdio.h>
+
+#include "common/base/quick_text.h"
 
 struct ctim_number ctim_decimal(int64_t value)
 {
 	struct ctim_number n;
 
-	snprintf(n.text, sizeof(n.text), "%" PRId64, value);
+	n.text[0] = '-';
+	text_decimal(n.text + (value < 0), value < 0 ? -(uint64_t)value : (uint64_t)value);
 	return n;
 }
 
@@ -19,8 +21,10 @@ struct ctim_number ctim_reason(uint32_t result)
 struct ctim_number ctim_handle_text(uint64_t handle)
 {
 	struct ctim_number n;
+	size_t at = text_decimal(n.text, handle >> 32);
 
-	snprintf(n.text, sizeof(n.text), "%u|%u", (unsigned)(handle >> 32), (unsigned)handle);
+	n.text[at] = '|';
+	text_decimal(n.text + at + 1, (uint32_t)handle);
 	return n;
 }
 

@@ -421,7 +421,7 @@ struct call *ctim_device_call(const struct device *d, uint32_t ci)
 
 static void take_text(char **to, const char *text)
 {
-	if (!text)
+	if (!text || (*to && !strcmp(*to, text)))
 		return;
 	free(*to);
 	*to = strdup(text);

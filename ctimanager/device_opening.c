@@ -37,12 +37,16 @@ void ctim_device_ask_open(struct sdl_process *self, const struct pending *p)
 {
 	struct device *d = sdl_data(self);
 	struct opener *o = ctim_device_opener(d, p->opener);
-	DeviceConfig *config = ctim_device_unpack_config(d);
-	CtiHandlerDeviceOpen *asked = o ? ctim_opener_unpack(o) : NULL;
+	const DeviceConfig *config =
+		sdl_unpack(self, &device_config__descriptor, d->config, d->config_len);
+	const CtiHandlerDeviceOpen *asked =
+		o ? sdl_unpack(self, &cti_handler_device_open__descriptor, o->request,
+			       o->request_len)
+		  : NULL;
 	CtiDeviceOpenDeviceReq req = CTI_DEVICE_OPEN_DEVICE_REQ__INIT;
 
 	req.async_response = p->async;
-	req.device = config;
+	req.device = (DeviceConfig *)config;
 	req.has_lost_node = d->lost != 0;
 	req.lost_node = d->lost;
 	req.has_passive = p->kind == PENDING_OPEN && d->kind == DEVICE_KIND__DEVICE_CTI_PORT;
@@ -66,9 +70,6 @@ void ctim_device_ask_open(struct sdl_process *self, const struct pending *p)
 			msg_carry(&o->changes->request, &req);
 	}
 	sdl_send(self, ctim_device_registrar(p->node), SIG_CtiDeviceOpenDeviceReq, &req);
-	device_config__free_unpacked(config, NULL);
-	if (asked)
-		cti_handler_device_open__free_unpacked(asked, NULL);
 }
 
 void ctim_device_send_open(struct sdl_process *self, uint8_t node, struct opener *o,

@@ -90,7 +90,9 @@ struct sdl_signal {
 	struct sdl_pid from;
 	uint16_t number; /* enum signal */
 	struct sdl_tag tag;
-	const void *msg; /* the unpacked message that the signal table names */
+	const void *msg;       /* the unpacked message that the signal table names */
+	const uint8_t *packed; /* as it arrived; sdl_forward() and sdl_relay() send these bytes */
+	uint32_t packed_len;
 };
 
 struct sdl_process;

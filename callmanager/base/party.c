@@ -2,22 +2,16 @@
 
 #include <string.h>
 
-static void copy(char *to, size_t size, const char *from)
-{
-	size_t n = from ? strnlen(from, size - 1) : 0;
-
-	if (n)
-		memcpy(to, from, n);
-	to[n] = '\0';
-}
+#include "common/base/quick_text.h"
 
 void cm_party_set(struct cm_party *party, const char *number, const CtiParty *line)
 {
-	copy(party->number, sizeof party->number, number);
-	copy(party->dn, sizeof party->dn, line ? line->dn : number);
-	copy(party->partition, sizeof party->partition, line ? line->partition : NULL);
-	copy(party->name, sizeof party->name, line ? line->name : NULL);
-	copy(party->alerting_name, sizeof party->alerting_name, line ? line->alerting_name : NULL);
+	text_copy(party->number, sizeof party->number, number);
+	text_copy(party->dn, sizeof party->dn, line ? line->dn : number);
+	text_copy(party->partition, sizeof party->partition, line ? line->partition : NULL);
+	text_copy(party->name, sizeof party->name, line ? line->name : NULL);
+	text_copy(party->alerting_name, sizeof party->alerting_name,
+		  line ? line->alerting_name : NULL);
 }
 
 void cm_party_set_line(struct cm_party *party, const char *number, const LineConfig *line,

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "common/base/hash.h"
+#include "common/base/quick_text.h"
 #include "common/log/pattern_note.h"
 
 enum { READY = 0, LOADING = 1 };
@@ -185,8 +186,8 @@ static struct cm_route route_park(struct sdl_process *self, const DaReq *req, st
 	route.result = DA_RESULT__DA_ROUTE;
 	route.cause = 0;
 	route.dn = req->digits;
-	snprintf(route.called, sizeof route.called, "%s", req->digits);
-	snprintf(route.calling, sizeof route.calling, "%s", req->calling ? req->calling : "");
+	text_copy(route.called, sizeof route.called, req->digits);
+	text_copy(route.calling, sizeof route.calling, req->calling);
 	return route;
 }
 

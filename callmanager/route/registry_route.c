@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/quick_text.h"
 #include "common/log/pattern_note.h"
 
 /* So many translations on the way: a circle of them ends. */
@@ -306,8 +307,8 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 		return (struct cm_route){ .result = DA_RESULT__DA_MORE };
 	if (!s.best)
 		return nowhere(CAUSE_CALL_UNALLOCATEDNUMBER);
-	snprintf(to.called, sizeof to.called, "%s", q->digits);
-	snprintf(to.calling, sizeof to.calling, "%s", q->calling ? q->calling : "");
+	text_copy(to.called, sizeof to.called, q->digits);
+	text_copy(to.calling, sizeof to.calling, q->calling);
 	if (!is_pattern(s.best)) {
 		found(&to, r, s.best, q->external);
 		return to;

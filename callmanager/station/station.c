@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "callmanager/station/appearance.h"
+#include "common/base/quick_text.h"
 #include "common/msg/call_details.h"
 #include "sdl/view/text.h"
 
@@ -16,7 +17,7 @@ static void *must(void *p)
 
 static void text(char to[CM_DN_SIZE], const char *from)
 {
-	snprintf(to, CM_DN_SIZE, "%s", from ? from : "");
+	text_copy(to, CM_DN_SIZE, from);
 }
 
 /* ---- the device ----------------------------------------------------------------------------- */

@@ -29,6 +29,18 @@ static uint64_t load(const unsigned char *p)
 	return le64toh(x);
 }
 
+/* The n bytes before `end`, padded with zeros; n is at most 8. `readable` bytes precede `end`. */
+static uint64_t load_last(const unsigned char *end, size_t n, size_t readable)
+{
+	uint64_t x = 0;
+
+	if (n && readable >= 8)
+		return load(end - 8) >> 8 * (8 - n);
+	for (size_t i = 1; i <= n; i++)
+		x = x << 8 | *(end - i);
+	return x;
+}
+
 /* The rotated state is kept beside the product, so that a factor of zero does not wipe it out. */
 static uint64_t absorb(uint64_t state, uint64_t low, uint64_t high)
 {
@@ -48,12 +60,10 @@ uint64_t hash64(uint64_t seed, const void *data, size_t len)
 
 	for (; left >= 16; left -= 16, p += 16)
 		state = absorb(state, load(p), load(p + 8));
-	if (left) {
-		unsigned char tail[16] = { 0 };
-
-		memcpy(tail, p, left);
-		state = absorb(state, load(tail), load(tail + 8));
-	}
+	if (left > 8)
+		state = absorb(state, load(p), load_last(p + left, left - 8, len));
+	else if (left)
+		state = absorb(state, load_last(p + left, left, len), 0);
 	return finish(state, len);
 }
 

@@ -62,9 +62,12 @@ size_t alarm_escape(char out[ALARM_VALUE_MAX], const char *value)
 {
 	static const char hex[] = "0123456789ABCDEF";
 	size_t at = 0;
-	size_t cut = 0; /* last place where "..." would still fit */
+	size_t cut; /* last place where "..." would still fit */
 
-	for (const char *s = value; *s; s++) {
+	for (; at + 3 < ALARM_VALUE_MAX && is_plain((unsigned char)value[at]); at++)
+		out[at] = value[at];
+	cut = at;
+	for (const char *s = value + at; *s; s++) {
 		unsigned char c = (unsigned char)*s;
 		size_t width = is_plain(c) ? 1 : 4;
 
@@ -96,33 +99,41 @@ static size_t write_param(char *out, const char *name, const char *value)
 	return at;
 }
 
-static bool has_param(const struct alarm_def *def, const char *name)
+/* Callers usually give the parameters in order, so the search begins at the likely place. */
+static size_t place_of(const struct alarm_def *def, const char *name, size_t likely)
 {
-	for (size_t i = 0; i < ALARM_PARAMS_MAX && def->params[i]; i++)
-		if (strcmp(def->params[i], name) == 0)
-			return true;
-	return false;
+	for (size_t i = 0; i < ALARM_PARAMS_MAX; i++) {
+		size_t place = (likely + i) % ALARM_PARAMS_MAX;
+
+		if (def->params[place] && strcmp(def->params[place], name) == 0)
+			return place;
+	}
+	abort();
 }
 
 size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct alarm_origin *origin,
 		    const struct alarm_param *params, size_t n)
 {
 	const struct alarm_def *def = alarm_def(id);
-	size_t at;
+	const char *values[ALARM_PARAMS_MAX] = { 0 };
+	size_t at = 0;
 
-	for (size_t i = 0; i < n; i++)
-		if (!has_param(def, params[i].name))
-			abort();
-	at = (size_t)snprintf(line, ALARM_LINE_MAX, "%%%s-%d-%s: %%",
-			      alarm_facility_name(def->facility), def->severity, def->name);
-	for (size_t p = 0; p < ALARM_PARAMS_MAX && def->params[p]; p++) {
-		for (size_t i = 0; i < n; i++) {
-			if (params[i].value && strcmp(params[i].name, def->params[p]) == 0) {
-				at += write_param(line + at, def->params[p], params[i].value);
-				break;
-			}
-		}
+	for (size_t i = 0; i < n; i++) {
+		size_t place = place_of(def, params[i].name, i);
+
+		if (!values[place])
+			values[place] = params[i].value;
 	}
+	line[at++] = '%';
+	at += write_text(line + at, alarm_facility_name(def->facility));
+	line[at++] = '-';
+	line[at++] = (char)('0' + def->severity);
+	line[at++] = '-';
+	at += write_text(line + at, def->name);
+	at += write_text(line + at, ": %");
+	for (size_t p = 0; p < ALARM_PARAMS_MAX; p++)
+		if (values[p])
+			at += write_param(line + at, def->params[p], values[p]);
 	at += write_param(line + at, "AppID", origin->app);
 	at += write_param(line + at, "ClusterID", origin->cluster);
 	at += write_param(line + at, "NodeID", origin->node);

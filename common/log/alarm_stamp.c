@@ -1,14 +1,14 @@
 #include "common/log/alarm_stamp.h"
 
-#include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
-size_t alarm_stamp(char out[ALARM_STAMPED_MAX], int64_t unix_ms, uint64_t sequence,
-		   const char *line)
+#include "common/base/quick_text.h"
+
+void alarm_time(char out[ALARM_TIME_SIZE], int64_t unix_ms)
 {
 	const time_t seconds = (time_t)(unix_ms / 1000);
 	struct tm utc = { 0 };
@@ -16,8 +16,28 @@ size_t alarm_stamp(char out[ALARM_STAMPED_MAX], int64_t unix_ms, uint64_t sequen
 
 	gmtime_r(&seconds, &utc);
 	at = strftime(out, ALARM_TIME_SIZE, "%Y-%m-%dT%H:%M:%S", &utc);
-	return at + (size_t)snprintf(out + at, ALARM_STAMPED_MAX - at, ".%03dZ %" PRIu64 " %.*s",
-				     (int)(unix_ms % 1000), sequence, ALARM_LINE_MAX - 1, line);
+	snprintf(out + at, ALARM_TIME_SIZE - at, ".%03uZ", (unsigned)((uint64_t)unix_ms % 1000));
+}
+
+size_t alarm_stamp_at(char out[ALARM_STAMPED_MAX], const char *time, uint64_t sequence,
+		      const char *line)
+{
+	size_t at = (size_t)(stpcpy(out, time) - out);
+
+	out[at++] = ' ';
+	at += text_decimal(out + at, sequence);
+	out[at++] = ' ';
+	text_copy(out + at, ALARM_LINE_MAX, line);
+	return at + strlen(out + at);
+}
+
+size_t alarm_stamp(char out[ALARM_STAMPED_MAX], int64_t unix_ms, uint64_t sequence,
+		   const char *line)
+{
+	char time[ALARM_TIME_SIZE];
+
+	alarm_time(time, unix_ms);
+	return alarm_stamp_at(out, time, sequence, line);
 }
 
 static bool begins_with_time(const char *text)

@@ -27,6 +27,10 @@ struct alarm_stamp {
  * one. */
 size_t alarm_stamp(char out[ALARM_STAMPED_MAX], int64_t unix_ms, uint64_t sequence,
 		   const char *line);
+/* The same in two steps, for many alarms with the same time. */
+void alarm_time(char out[ALARM_TIME_SIZE], int64_t unix_ms);
+size_t alarm_stamp_at(char out[ALARM_STAMPED_MAX], const char *time, uint64_t sequence,
+		      const char *line);
 
 /* Reads the stamp and returns the text after it, or all of the text if it has no valid stamp. */
 const char *alarm_unstamp(const char *stamped, struct alarm_stamp *stamp);

@@ -174,6 +174,7 @@ struct sdl_program {
 	struct stream streams[STREAMS_MAX];
 	uint8_t streams_n;
 	struct crash_point crash[CRASH_POINTS_MAX];
+	bool had_points; /* whether `crash` has ever been used */
 	int64_t started;
 	int64_t counters[COUNTER_COUNT];
 	uint64_t alarms[ALARM_IDS]; /* how often each was raised */
@@ -205,7 +206,11 @@ void program_alarm(struct sdl_program *p, enum alarm_id id, const struct alarm_p
 		   size_t n);
 /* Did a crash point come up? Counts it down; does not return to a living program if so. True: it was
  * a point at which the program stood while others acted. */
-bool program_crash_check(struct sdl_program *p, uint16_t signal, uint8_t when);
+bool program_meet_points(struct sdl_program *p, uint16_t signal, uint8_t when);
+static inline bool program_crash_check(struct sdl_program *p, uint16_t signal, uint8_t when)
+{
+	return p->had_points && program_meet_points(p, signal, when);
+}
 struct sdl_pid program_self(const struct sdl_program *p);
 /* sdl_program_each for the processes of one type. */
 void program_each_of(struct sdl_program *p, uint8_t type,

@@ -217,7 +217,7 @@ void program_alarm(struct sdl_program *p, enum alarm_id id, const struct alarm_p
 	p->config.world->alarm(p->config.world_data, line);
 }
 
-bool program_crash_check(struct sdl_program *p, uint16_t signal, uint8_t when)
+bool program_meet_points(struct sdl_program *p, uint16_t signal, uint8_t when)
 {
 	bool stood = false;
 
@@ -248,6 +248,7 @@ void sdl_program_point(struct sdl_program *p, const CrashPoint *point)
 			continue;
 		*c = (struct crash_point){ (uint16_t)point->signal, point->nth,
 					   (uint8_t)point->when, point->point };
+		p->had_points = true;
 		break;
 	}
 }
@@ -349,9 +350,12 @@ static bool deliver(struct sdl_program *p, const struct sdl_envelope *e, uint64_
 {
 	bool within = e->from.node == p->config.node && e->from.app == p->config.app;
 	struct sdl_process *process = process_find(p, e->to);
-	struct sdl_signal sig = {
-		.to = e->to, .from = e->from, .number = e->number, .tag = e->tag
-	};
+	struct sdl_signal sig = { .to = e->to,
+				  .from = e->from,
+				  .number = e->number,
+				  .tag = e->tag,
+				  .packed = e->bytes,
+				  .packed_len = e->len };
 	const struct sdl_row *row;
 
 	p->tag = e->tag;

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/quick_text.h"
 #include "sdl/link/link.h"
 
 /* ---- asks ---------------------------------------------------------------------------------- */
@@ -108,7 +109,7 @@ static struct sdl_tag tag_of(const struct sdl_process *self)
 	const char *label = sdl_process_label(self);
 
 	if (!tag.device[0] && label[0])
-		snprintf(tag.device, sizeof tag.device, "%.15s", label);
+		text_copy(tag.device, sizeof tag.device, label);
 	return tag;
 }
 
@@ -142,37 +143,43 @@ void program_route(struct sdl_program *p, const struct sdl_envelope *e)
 	program_crash_check(p, e->number, 1);
 }
 
-static void send_as(struct sdl_process *self, struct sdl_pid from, struct sdl_pid to,
-		    uint16_t number, const void *msg)
+static void send_packed(struct sdl_process *self, struct sdl_pid from, struct sdl_pid to,
+			uint16_t number, const uint8_t *bytes, uint32_t len)
 {
 	struct sdl_program *p = self->type->program;
-	struct sdl_envelope e = { .to = to, .from = from, .tag = tag_of(self), .number = number };
-	int64_t len = sdl_pack(number, msg, p->scratch, SDL_SIGNAL_MAX);
+	const struct sdl_envelope e = { .to = to,
+					.from = from,
+					.tag = tag_of(self),
+					.number = number,
+					.len = len,
+					.bytes = bytes };
 
-	if (len < 0 || sdl_pid_none(to)) {
-		program_note_text(p, SDL_REC_MALFORMED, self->pid,
-				  len < 0 ? "signal longer than a frame: not sent"
-					  : "signal to nobody: not sent");
-		return;
-	}
-	e.len = (uint32_t)len;
-	e.bytes = p->scratch;
-	program_route(p, &e);
+	if (sdl_pid_none(to))
+		program_note_text(p, SDL_REC_MALFORMED, self->pid, "signal to nobody: not sent");
+	else
+		program_route(p, &e);
 }
 
 void sdl_send(struct sdl_process *self, struct sdl_pid to, uint16_t number, const void *msg)
 {
-	send_as(self, self->pid, to, number, msg);
+	struct sdl_program *p = self->type->program;
+	int64_t len = sdl_pack(number, msg, p->scratch, SDL_SIGNAL_MAX);
+
+	if (len < 0)
+		program_note_text(p, SDL_REC_MALFORMED, self->pid,
+				  "signal longer than a frame: not sent");
+	else
+		send_packed(self, self->pid, to, number, p->scratch, (uint32_t)len);
 }
 
 void sdl_forward(struct sdl_process *self, struct sdl_pid to, const struct sdl_signal *sig)
 {
-	send_as(self, self->pid, to, sig->number, sig->msg);
+	send_packed(self, self->pid, to, sig->number, sig->packed, sig->packed_len);
 }
 
 void sdl_relay(struct sdl_process *self, struct sdl_pid to, const struct sdl_signal *sig)
 {
-	send_as(self, sig->from, to, sig->number, sig->msg);
+	send_packed(self, sig->from, to, sig->number, sig->packed, sig->packed_len);
 }
 
 void sdl_datagram(struct sdl_process *self, struct sdl_pid to, uint16_t number, const void *msg)
@@ -238,7 +245,7 @@ const char *sdl_label(struct sdl_process *self, const char *text)
 		self->label.longer = longer;
 	else
 		memmove(self->label.shorter, text, size);
-	snprintf(shown, sizeof shown, "%s", sdl_process_label(self));
+	text_copy(shown, sizeof shown, sdl_process_label(self));
 	program_note_text(self->type->program, SDL_REC_LABEL, self->pid, shown);
 	return sdl_process_label(self);
 }

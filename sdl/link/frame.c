@@ -1,24 +1,24 @@
 #include "sdl/link/frame.h"
 
+#include <endian.h>
 #include <string.h>
 
 #include "common/msg/released.h"
 
 static const uint8_t magic[4] = { 'R', 'H', 'F', '1' };
 
-static void put(uint8_t *out, uint64_t value, int bytes)
+static void put(uint8_t *out, uint64_t value, size_t bytes)
 {
-	for (int i = 0; i < bytes; i++)
-		out[i] = (uint8_t)(value >> 8 * i);
+	value = htole64(value);
+	memcpy(out, &value, bytes);
 }
 
-static uint64_t get(const uint8_t *in, int bytes)
+static uint64_t get(const uint8_t *in, size_t bytes)
 {
 	uint64_t value = 0;
 
-	for (int i = 0; i < bytes; i++)
-		value |= (uint64_t)in[i] << 8 * i;
-	return value;
+	memcpy(&value, in, bytes);
+	return le64toh(value);
 }
 
 const char *frame_error_text(int error)

@@ -155,8 +155,10 @@ static bool is_genuine(const struct frame *f, const char *identity)
 {
 	char expected[sizeof(SDL_NODE_IDENTITY) + 3];
 
+	if (!identity)
+		return true;
 	snprintf(expected, sizeof(expected), SDL_NODE_IDENTITY, (unsigned)f->node);
-	return !identity || !strcmp(identity, expected);
+	return !strcmp(identity, expected);
 }
 
 void sdl_program_frame(struct sdl_program *p, const char *identity, const void *frame, size_t len)

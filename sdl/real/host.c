@@ -23,10 +23,8 @@
 #include <unistd.h>
 #include <zmq.h>
 
-#include "common/log/alarm_stamp.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sdl/log_file.h"
 #include "sdl/real/host.h"
 
 #define STEPS_PER_TURN	       2000
@@ -88,26 +86,6 @@ struct sdl_pid real_self(const struct sdl_real *r, uint8_t type)
 }
 
 /* ---- the world of the program --------------------------------------------------------------- */
-static void raise_alarm(void *w, const char *line)
-{
-	struct sdl_real *r = w;
-	char text[ALARM_STAMPED_MAX];
-	struct timespec now;
-	size_t len;
-
-	if (r->alarms < 0)
-		return;
-	clock_gettime(CLOCK_REALTIME, &now);
-	len = alarm_stamp(text, (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000, r->alarms_n++,
-			  line);
-	text[len++] = '\n';
-	sdl_log_rotate(r->alarms, r->alarms_path);
-	/* One write: lines of several programs do not mix. */
-	if (write(r->alarms, text, len) < 0)
-		fprintf(stderr, "%s: cannot write alarms.log: %s\n", r->config.name,
-			strerror(errno));
-}
-
 static void halt(void *w, int status)
 {
 	struct sdl_real *r = w;
@@ -118,7 +96,7 @@ static void halt(void *w, int status)
 
 static void crash(void *w)
 {
-	(void)w;
+	alarms_flush(w);
 	kill(getpid(), SIGKILL);
 	for (;;)
 		pause();
@@ -138,7 +116,7 @@ static const struct sdl_world world = {
 	.socket_reset = raw_reset,
 	.serve = database_serve,
 	.control = control_send,
-	.alarm = raise_alarm,
+	.alarm = alarms_raise,
 	.halt = halt,
 	.crash = crash,
 	.hold = control_hold,
@@ -265,14 +243,7 @@ static int open_files(struct sdl_real *r, char *why, size_t why_size)
 			 strerror(errno));
 		return -1;
 	}
-	snprintf(path, sizeof(path), "%s/alarms.log", o->run_dir);
-	memcpy(r->alarms_path, path, sizeof(r->alarms_path));
-	r->alarms = sdl_log_open(path);
-	if (r->alarms < 0) {
-		snprintf(why, why_size, "cannot write %.200s: %s", path, strerror(errno));
-		return -1;
-	}
-	return 0;
+	return alarms_open(r, why, why_size);
 }
 
 /* Where there is no directory of keys there is no encrypted port either. */
@@ -323,7 +294,7 @@ struct sdl_real *sdl_real_open(struct sdl_real_options *o, char *why, size_t why
 	r->config = o->config;
 	r->config.cluster = o->cluster;
 	r->world = world;
-	r->epoll = r->alarms = -1;
+	r->epoll = r->alarms.fd = -1;
 	r->lock.fd = r->timer.fd = r->wakeup.fd = r->signals.fd = r->media.fd = -1;
 	r->control.source.fd = r->database.source.fd = -1;
 	r->sockets.source.fd = r->sockets.spare = -1;
@@ -371,8 +342,7 @@ void sdl_real_close(struct sdl_real **real)
 	close_source(r, &r->timer);
 	close_source(r, &r->lock);
 	sdl_record_destroy(&r->record);
-	if (r->alarms >= 0)
-		close(r->alarms);
+	alarms_close(r);
 	if (r->epoll >= 0)
 		close(r->epoll);
 	free(r);
@@ -478,6 +448,7 @@ static bool work(struct sdl_real *r)
 
 	while (!r->ended && steps < STEPS_PER_TURN && sdl_program_step(r->program))
 		steps++;
+	alarms_flush(r);
 	sdl_program_flush(r->program);
 	return steps == STEPS_PER_TURN;
 }

@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "common/log/alarm_stamp.h"
 #include "sdl/real.h"
 
 #define LINES_MAX   512
@@ -128,6 +129,17 @@ struct database {
 	struct source source;
 };
 
+struct alarms {
+	char path[4096];
+	int fd; /* -1 = none */
+	uint64_t raised;
+	unsigned in_turn; /* raised since the last flush */
+	char *buffer;
+	size_t len;
+	int64_t time_ms;
+	char time[ALARM_TIME_SIZE]; /* time_ms as text */
+};
+
 struct sdl_real {
 	struct sdl_real_options *options;
 	struct sdl_config config;
@@ -136,9 +148,7 @@ struct sdl_real {
 	struct sdl_program *program;
 	void *zmq;
 	int epoll;
-	char alarms_path[4096];
-	int alarms;	    /* -1 = none */
-	uint64_t alarms_n;  /* raised so far */
+	struct alarms alarms;
 	struct source lock; /* abstract socket, held for life */
 	struct source timer;
 	int64_t timer_at; /* armed for; INT64_MAX = not */
@@ -275,6 +285,13 @@ void database_answers(struct sdl_real *r);
 void database_poke(struct sdl_real *r);
 void database_damage(struct sdl_real *r, unsigned how);
 void database_close(struct sdl_real *r);
+
+/* ---- alarms.c ---- */
+int alarms_open(struct sdl_real *r, char *why, size_t why_size);
+void alarms_raise(void *w, const char *line);
+/* Call it at the end of a turn, and before the program pauses or crashes on purpose. */
+void alarms_flush(struct sdl_real *r);
+void alarms_close(struct sdl_real *r);
 
 /* ---- lock.c ---- */
 /* Takes the place of (cluster, node, application). The descriptor, -1 with a sentence in why, or

@@ -93,7 +93,7 @@ void action_refuse(struct action *a, const char *error, const char *why)
 {
 	if (*a->error)
 		return;
-	snprintf(a->error, sizeof(a->error), "%s", error);
+	snprintf(a->error, sizeof(a->error), "%.*s", (int)sizeof(a->error) - 1, error);
 	a->why = strdup(why);
 	if (!a->why)
 		abort();

@@ -50,7 +50,8 @@ const struct sim_topology *engine_names(const struct engine *e)
 void engine_doing(struct engine *e, int line, const char *what, const char *whom)
 {
 	if (e->run->options.doing)
-		snprintf(e->run->options.doing, SIM_DOING_SIZE, "line %d: %s %s", line, what, whom);
+		snprintf(e->run->options.doing, SIM_DOING_SIZE, "line %d: %.60s %.110s", line, what,
+			 whom);
 }
 
 void engine_act(struct engine *e, const char *what, bool fault)
