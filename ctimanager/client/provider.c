@@ -277,7 +277,7 @@ static int on_conn_up(struct sdl_process *self, const struct sdl_signal *sig)
 	ProviderOpen open = PROVIDER_OPEN__INIT;
 
 	(void)sig;
-	open.seq = ++p->pending.last_seq;
+	open.seq = p->own_seq = ++p->pending.last_seq;
 	open.version = PROTOCOL_VERSION;
 	open.user = p->user;
 	open.password = p->password;
@@ -327,7 +327,7 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 	struct provider *p = sdl_data(self);
 	ProviderEvent ev = PROVIDER_EVENT__INIT;
 
-	if (m->seq != p->pending.last_seq)
+	if (m->seq != p->own_seq)
 		return PROVIDER_OPENING;
 	if (m->result != CTIERR_SUCCESS) {
 		sdl_info(self, "CTIManager of node %u refuses: %s", p->nodes[p->current],
@@ -479,7 +479,7 @@ static int on_close(struct sdl_process *self, const struct sdl_signal *sig)
 	if (sdl_state(self) != PROVIDER_IN_SERVICE)
 		return end(self, CTIERR_SUCCESS);
 	sdl_timer_stop(self, SIG_ClientHeartbeatTimer);
-	close.seq = ++p->pending.last_seq;
+	close.seq = p->own_seq = ++p->pending.last_seq;
 	sdl_send(self, p->far, SIG_ProviderClose, &close);
 	return PROVIDER_CLOSING;
 }
@@ -490,8 +490,8 @@ static int on_close_response(struct sdl_process *self, const struct sdl_signal *
 	struct provider *p = sdl_data(self);
 
 	/* Whatever it says: nothing is left to be done. */
-	return m->seq == p->pending.last_seq ? end(self, CTIERR_SUCCESS)
-					     : cti_provider_on_response(self, sig);
+	return m->seq == p->own_seq ? end(self, CTIERR_SUCCESS)
+				    : cti_provider_on_response(self, sig);
 }
 
 static int on_close_timer(struct sdl_process *self, const struct sdl_signal *sig)

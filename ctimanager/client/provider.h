@@ -38,6 +38,7 @@ struct provider {
 
 	uint32_t open_seq;	/* the application waits for the answer; 0 = was given */
 	uint32_t close_seq;	/* the same of its close */
+	uint32_t own_seq;	/* on the wire, of the last ProviderOpen or ProviderClose */
 	uint32_t last_refusal;	/* of this round; 0 = nobody answered */
 	char refusal_text[384]; /* beyond what the code says; "" = nothing */
 	unsigned current;	/* index in nodes */
@@ -84,6 +85,9 @@ void cti_provider_fail_pending(struct sdl_process *self);
 void cti_provider_device_is_closed(struct sdl_process *self, struct cti_device *device,
 				   uint32_t reason);
 void cti_provider_line_is_closed(struct sdl_process *self, struct cti_line *line, uint32_t reason);
+/* These also answer the close requests that were waiting for a reopen. */
+void cti_provider_forget_device(struct sdl_process *self, struct cti_device *device);
+void cti_provider_forget_line(struct sdl_process *self, struct cti_line *line);
 void cti_provider_close_device(struct sdl_process *self, struct cti_device *device, uint32_t seq);
 void cti_provider_close_line(struct sdl_process *self, struct cti_line *line, uint32_t seq);
 

@@ -112,6 +112,26 @@ int cti_provider_on_line_event(struct sdl_process *self, const struct sdl_signal
 	return sdl_state(self);
 }
 
+void cti_provider_forget_line(struct sdl_process *self, struct cti_line *line)
+{
+	struct provider *p = sdl_data(self);
+
+	if (line->close_seq)
+		cti_provider_answer(self, line->close_seq, CTIERR_SUCCESS);
+	cti_opened_remove_line(&p->opened, line);
+}
+
+void cti_provider_forget_device(struct sdl_process *self, struct cti_device *device)
+{
+	struct provider *p = sdl_data(self);
+
+	while (device->lines)
+		cti_provider_forget_line(self, device->lines);
+	if (device->close_seq)
+		cti_provider_answer(self, device->close_seq, CTIERR_SUCCESS);
+	cti_opened_remove_device(&p->opened, device);
+}
+
 void cti_provider_line_is_closed(struct sdl_process *self, struct cti_line *line, uint32_t reason)
 {
 	struct provider *p = sdl_data(self);
@@ -124,7 +144,7 @@ void cti_provider_line_is_closed(struct sdl_process *self, struct cti_line *line
 	ev.reason = reason;
 	if (line->state != CTI_OPENING) /* else its answer says that it is not open */
 		cti_provider_tell(self, SIG_LineClosed, &ev);
-	cti_opened_remove_line(&p->opened, line);
+	cti_provider_forget_line(self, line);
 }
 
 void cti_provider_device_is_closed(struct sdl_process *self, struct cti_device *device,
@@ -140,7 +160,7 @@ void cti_provider_device_is_closed(struct sdl_process *self, struct cti_device *
 	ev.has_reason = true;
 	ev.reason = reason;
 	cti_provider_tell(self, SIG_DeviceClosed, &ev);
-	cti_opened_remove_device(&p->opened, device);
+	cti_provider_forget_device(self, device);
 }
 
 int cti_provider_on_device_closed(struct sdl_process *self, const struct sdl_signal *sig)
@@ -332,15 +352,11 @@ static void finish_closes(struct sdl_process *self)
 
 	HASH_ITER (hh, p->opened.devices, device, next_device) {
 		DL_FOREACH_SAFE (device->lines, line, next_line) {
-			if (!line->close_seq)
-				continue;
-			cti_provider_answer(self, line->close_seq, CTIERR_SUCCESS);
-			cti_opened_remove_line(&p->opened, line);
+			if (line->close_seq)
+				cti_provider_forget_line(self, line);
 		}
-		if (!device->close_seq)
-			continue;
-		cti_provider_answer(self, device->close_seq, CTIERR_SUCCESS);
-		cti_opened_remove_device(&p->opened, device);
+		if (device->close_seq)
+			cti_provider_forget_device(self, device);
 	}
 }
 
@@ -498,8 +514,7 @@ void cti_provider_reopened_device(struct sdl_process *self, struct cti_device *d
 			DL_FOREACH(device->lines, line)
 		reopen_line(self, line);
 	} else if (device->close_seq) {
-		cti_provider_answer(self, device->close_seq, CTIERR_SUCCESS);
-		cti_opened_remove_device(&p->opened, device);
+		cti_provider_forget_device(self, device);
 	} else if (ask_again(self, m->result, &device->retries)) {
 		device->state = CTI_LOST;
 	} else {
@@ -526,8 +541,7 @@ void cti_provider_reopened_line(struct sdl_process *self, struct cti_line *line,
 		if (close_seq)
 			cti_provider_close_line(self, line, close_seq);
 	} else if (line->close_seq) {
-		cti_provider_answer(self, line->close_seq, CTIERR_SUCCESS);
-		cti_opened_remove_line(&p->opened, line);
+		cti_provider_forget_line(self, line);
 	} else if (ask_again(self, m->result, &line->retries)) {
 		line->state = CTI_LOST;
 	} else {

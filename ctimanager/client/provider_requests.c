@@ -43,8 +43,9 @@ struct cti_pending *cti_provider_pending(struct sdl_process *self, uint16_t sign
 }
 
 /* The application was not answered an open, so there is nothing open. */
-static void forget_unopened(struct provider *p, const struct cti_pending *pending)
+static void forget_unopened(struct sdl_process *self, const struct cti_pending *pending)
 {
+	struct provider *p = sdl_data(self);
 	struct cti_device *device = cti_opened_device(&p->opened, pending->device);
 	struct cti_line *line = cti_opened_line(&p->opened, pending->line);
 
@@ -55,7 +56,7 @@ static void forget_unopened(struct provider *p, const struct cti_pending *pendin
 	else if (pending->signal == SIG_LineClose && line)
 		cti_opened_remove_line(&p->opened, line);
 	else if (pending->signal == SIG_DeviceClose && device)
-		cti_opened_remove_device(&p->opened, device);
+		cti_provider_forget_device(self, device);
 }
 
 /* A close whose answer came too late, or never: the application has been told of a time-out. */
@@ -81,7 +82,7 @@ void cti_provider_fail_pending(struct sdl_process *self)
 			pending->signal == SIG_LineClose || pending->signal == SIG_DeviceClose;
 
 		if (!closing || pending->seq)
-			forget_unopened(p, pending);
+			forget_unopened(self, pending);
 		else
 			closed_late(self, pending);
 		/* What was to be closed is not open any more: just what was asked for. */
@@ -119,7 +120,7 @@ int cti_provider_on_request_timer(struct sdl_process *self, const struct sdl_sig
 			continue;
 		}
 		if (signal == SIG_DeviceOpen || signal == SIG_LineOpen)
-			forget_unopened(p, pending);
+			forget_unopened(self, pending);
 		cti_pending_remove(&p->pending, pending);
 		cti_provider_answer(self, seq, none.result);
 	}
@@ -498,8 +499,10 @@ static bool makes_call(uint16_t request)
 }
 
 /* What a successful answer changes here; handles in it become those of the application. */
-static void take_answer(struct provider *p, const struct cti_pending *pending, Response *answer)
+static void take_answer(struct sdl_process *self, const struct cti_pending *pending,
+			Response *answer)
 {
+	struct provider *p = sdl_data(self);
 	struct cti_device *device = cti_opened_device(&p->opened, pending->device);
 	struct cti_line *line = cti_opened_line(&p->opened, pending->line);
 	bool ok = answer->result == CTIERR_SUCCESS;
@@ -514,7 +517,7 @@ static void take_answer(struct provider *p, const struct cti_pending *pending, R
 	else if (pending->signal == SIG_LineOpen && line && line->state == CTI_OPENING)
 		opened_line(p, line, answer);
 	else if (pending->signal == SIG_DeviceClose && device && ok)
-		cti_opened_remove_device(&p->opened, device);
+		cti_provider_forget_device(self, device);
 	else if (pending->signal == SIG_LineClose && line && ok)
 		cti_opened_remove_line(&p->opened, line);
 	else if (pending->signal == SIG_DeviceRegister && device && ok)
@@ -565,7 +568,7 @@ static void own_answer(struct sdl_process *self, struct cti_pending *found, cons
 		cti_provider_reopened_line(self, cti_opened_line(&p->opened, asked.line), m);
 		break;
 	case SIG_DeviceRegister: /* answered after its time-out */
-		take_answer(p, &asked, &(Response){ .result = m->result });
+		take_answer(self, &asked, &(Response){ .result = m->result });
 		break;
 	case SIG_ProviderGetDeviceInfo:
 		cti_provider_listed(self, m);
@@ -593,7 +596,7 @@ int cti_provider_on_response(struct sdl_process *self, const struct sdl_signal *
 		return sdl_state(self);
 	}
 	if (found->seq) {
-		take_answer(p, found, &answer);
+		take_answer(self, found, &answer);
 		answer.seq = found->seq;
 		cti_pending_remove(&p->pending, found);
 		cti_provider_tell(self, SIG_Response, &answer);
