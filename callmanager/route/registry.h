@@ -134,6 +134,8 @@ void cm_registry_each_partition(const struct cm_registry *r, const char *dn,
 /* Call forward all of a number is that now (NULL: none), looked for in that space (NULL: the line's). */
 void cm_registry_set_forward_all(struct cm_registry *r, const char *dn, const char *partition,
 				 const char *to, const char *css);
+/* Replaces the line's call forward all with the registry's, if that differs. The texts are borrowed. */
+void cm_registry_update_forward_all(const struct cm_registry *r, LineConfig *line);
 /* Its users have set it at this node; each that was set here since the start. */
 void cm_registry_mark_forward(struct cm_registry *r, const char *dn, const char *partition);
 void cm_registry_each_marked(const struct cm_registry *r,

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/same_text.h"
+
 static struct roster_key key_of_number(const void *row)
 {
 	const struct number *const *number = row;
@@ -286,6 +288,17 @@ void cm_registry_set_forward_all(struct cm_registry *r, const char *dn, const ch
 	free(n->forwards->cfa.to);
 	free(n->forwards->cfa.css);
 	n->forwards->cfa = forwarded(to, css);
+}
+
+void cm_registry_update_forward_all(const struct cm_registry *r, LineConfig *line)
+{
+	const struct number *n = registry_number(r, line->dn, line->partition);
+	struct forwarded cfa = n && n->forwards ? n->forwards->cfa : (struct forwarded){ 0 };
+
+	if (!n || !n->configured || same_text(line->cfa, cfa.to))
+		return;
+	line->cfa = cfa.to;
+	line->cfa_css = cfa.css;
 }
 
 void cm_registry_mark_forward(struct cm_registry *r, const char *dn, const char *partition)
