@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "callmanager/route/admission.h"
+#include "callmanager/route/registry.h"
 #include "common/base/same_text.h"
 
 static const struct sdl_state states[] = {
@@ -39,7 +40,7 @@ static const struct sdl_row rows[] = {
 	{ CTI_STATION_REGISTERED, SIG_CcConfigInd, on_config,
 	  TO(CTI_STATION_UNREGISTERING) | TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_OWNER_ALIVE, SIG_CtiDeviceOpenDeviceReq, on_open,
-	  TO(CTI_STATION_REGISTERED) },
+	  TO(CTI_STATION_REGISTERED) | TO(CTI_STATION_UNREGISTERING) | TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_OWNER_ALIVE, SIG_CtiDeviceRehomeReq, on_rehome,
 	  TO(CTI_STATION_UNREGISTERING) | TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_OWNER_ALIVE, SIG_DaDuplicateInd, on_duplicate,
@@ -147,6 +148,9 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	struct cti_station_d *d = sdl_data(self);
 	const CcCtiInit *init = sig->msg;
 
+	/* The CTIManager's copy of the configuration can be older than a user's last change. */
+	for (size_t i = 0; i < init->device->n_line; i++)
+		cm_registry_update_forward_all(cm_context(self)->registry, init->device->line[i]);
 	cm_station_setup(self, &d->station, init->device, init->generation);
 	d->vacant = d->station.kind == DEVICE_KIND__DEVICE_CTI_PORT;
 	cm_station_register(self, &d->station, false);
@@ -214,6 +218,8 @@ static void take_over_media(struct sdl_process *self, struct sdl_pid by)
 			cti_station_ask_where(self, call);
 }
 
+static int begin_move(struct sdl_process *self);
+
 static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -249,7 +255,8 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 		 * if that still counts (CMF-17). */
 		d->target = 0;
 		cm_station_register(self, s, false);
-		return CTI_STATION_REGISTERED;
+		/* A reset or a change of lines has waited while the device had no owner. */
+		return d->ordered && !s->calls ? begin_move(self) : CTI_STATION_REGISTERED;
 	}
 	return sdl_state(self);
 }
@@ -366,6 +373,15 @@ static int leave_idle(struct sdl_process *self)
 	return leave(self, OUT_OF_SERVICE_CAUSE__DEVICE_UNREGISTERED, d->ordered);
 }
 
+static int begin_move(struct sdl_process *self)
+{
+	struct cti_station_d *d = sdl_data(self);
+
+	if (cm_station_try_leave(self, &d->station) == CM_LEAVING)
+		return CTI_STATION_UNREGISTERING;
+	return leave_idle(self);
+}
+
 /* Only if there is no call; the lines, where calls come in, have the last word (CMF-08, CMF-16). */
 static int move_if_idle(struct sdl_process *self)
 {
@@ -377,11 +393,7 @@ static int move_if_idle(struct sdl_process *self)
 		cti_station_end_calls(self);
 		return leave_for_target(self, CAUSE_UNREG_FALLBACK_INITIATED);
 	}
-	if (d->station.calls)
-		return sdl_state(self);
-	if (cm_station_try_leave(self, &d->station) == CM_LEAVING)
-		return CTI_STATION_UNREGISTERING;
-	return leave_idle(self);
+	return d->station.calls ? sdl_state(self) : begin_move(self);
 }
 
 static int on_reset(struct sdl_process *self, const struct sdl_signal *sig)
