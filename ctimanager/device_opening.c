@@ -262,6 +262,10 @@ static int sent_elsewhere(struct sdl_process *self, uint8_t node, uint8_t other)
 	struct member *m = ctim_device_member(d, node);
 	const struct member *there = ctim_device_member(d, other);
 
+	/* CMF-11: the member that has refused a line still holds the device, at least until it has
+	 * handled our close. Asking again would repeat that forever. */
+	if (there && there->refused)
+		return ctim_device_refused(self, node, d->last_error);
 	if (there && out_of_reach(self, there) && d->lost != other) {
 		d->lost = other;
 		ctim_device_send_open(self, node, lead_opener(d), PENDING_OPEN);
