@@ -67,12 +67,12 @@ struct app_asked *sim_app_book_ask(struct app_book *book, int seq, struct app_de
 	return asked;
 }
 
-const char *sim_app_book_asked(const struct app_book *book, int seq)
+const struct app_asked *sim_app_book_asked(const struct app_book *book, int seq)
 {
 	struct app_asked *found;
 
 	HASH_FIND_INT(book->asked, &seq, found);
-	return found ? found->device->name : "";
+	return found;
 }
 
 bool sim_app_book_answered(struct app_book *book, int seq, struct app_asked *asked)

@@ -105,8 +105,8 @@ void sim_app_book_remove_device(struct app_book *book, struct app_device *device
 /* Notes what was asked under a sequence number; one that is none (an error) is not noted. */
 struct app_asked *sim_app_book_ask(struct app_book *book, int seq, struct app_device *device,
 				   struct app_line *line);
-/* The device that the request of that number is about; "" = it is not among them. */
-const char *sim_app_book_asked(const struct app_book *book, int seq);
+/* The request of that number; NULL = it is not among them. */
+const struct app_asked *sim_app_book_asked(const struct app_book *book, int seq);
 /* Takes it out: false when nothing was asked under that number, or its subject has gone. */
 bool sim_app_book_answered(struct app_book *book, int seq, struct app_asked *asked);
 /* dn NULL or "": the first one. */

@@ -180,11 +180,18 @@ static void on_event(struct cti *cti, const struct cti_event *e)
 	struct sim_app *app = sim_app_of(cti);
 	cti_callback *own = cti_event_callback(&sim_app_callbacks, e->kind);
 	struct cti_event answer = *e;
-	char device[CTI_DEVICE_MAX + 1] = "";
+	const struct app_asked *asked =
+		e->kind == CTI_RESPONSE ? sim_app_book_asked(&app->book, e->seq) : NULL;
+	char device[CTI_DEVICE_MAX + 1] = "", owner[CTI_DEVICE_MAX + 1], dn[CTI_DN_MAX + 1];
 
 	if (e->kind == CTI_RESPONSE && !strcmp(e->request, "DeviceOpen")) {
-		snprintf(device, sizeof(device), "%s", sim_app_book_asked(&app->book, e->seq));
+		snprintf(device, sizeof(device), "%s", asked ? asked->device->name : "");
 		answer.device = device; /* a refusal does not say whose it is */
+	} else if (asked && asked->line && !strcmp(e->request, "LineOpen")) {
+		snprintf(dn, sizeof(dn), "%s", asked->line->dn);
+		snprintf(owner, sizeof(owner), "%s", asked->device->name);
+		answer.device = owner;
+		answer.dn = dn;
 	}
 	if (sim_app_callbacks.on_event)
 		sim_app_callbacks.on_event(cti, e);

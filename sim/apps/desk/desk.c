@@ -174,6 +174,16 @@ void sim_desk_line_is_there(struct sim_desk *desk, struct cti *cti, const struct
 			over(desk, cti, c, 0);
 }
 
+/* The line is closed or cannot be opened, so no event will report the end of its calls. */
+static void line_gone(struct sim_desk *desk, struct cti *cti, const struct desk_line *line)
+{
+	struct desk_call *c, *next;
+
+	HASH_ITER (hh, desk->calls, c, next)
+		if (c->line == line)
+			over(desk, cti, c, 0);
+}
+
 static void on_line(struct sim_desk *desk, struct cti *cti, const struct cti_event *e)
 {
 	struct desk_line *line = add_line(desk, e);
@@ -184,6 +194,8 @@ static void on_line(struct sim_desk *desk, struct cti *cti, const struct cti_eve
 	line->cause = e->cause;
 	if (e->kind == CTI_LINE_OUT_OF_SERVICE && e->cause != CTI_CTIMANAGER_FAILURE)
 		calls_lost(desk, cti, line);
+	if (e->kind == CTI_LINE_CLOSED)
+		line_gone(desk, cti, line);
 	if (line->in_service)
 		sim_desk_asks(desk, cti_line_get_forward_info(cti, line->handle), DESK_FORWARDED,
 			      line->handle);
@@ -392,6 +404,8 @@ void sim_desk_event(struct sim_desk *desk, struct cti *cti, const struct cti_eve
 		if (!strcmp(e->request, "DeviceOpen") && e->result &&
 		    e->result != CTIERR_PROVIDER_CLOSED)
 			all_over(desk, cti, e->device);
+		if (!strcmp(e->request, "LineOpen") && e->result == CTIERR_LINE_RESTRICTED)
+			line_gone(desk, cti, line_of(desk, e));
 	} else if (e->kind == CTI_PROVIDER_IN_SERVICE || e->kind == CTI_PROVIDER_OUT_OF_SERVICE) {
 		desk->ctimanager = e->kind == CTI_PROVIDER_IN_SERVICE ? e->node : 0;
 		desk->provider = e->provider;
