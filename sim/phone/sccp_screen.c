@@ -107,6 +107,10 @@ void sim_sccp_show_call(struct sdl_process *self, const StationCallState *state)
 		remove_call(self, state->call_reference);
 		return;
 	}
+	/* An off hook that crossed the start of ringing has answered that call. */
+	if (call && call->state == STATION_CALL_STATE_VALUE__RingIn &&
+	    state->state == STATION_CALL_STATE_VALUE__Connected)
+		own = phone->lifted || phone->given_up;
 	if (!call)
 		call = add_call(phone, state->call_reference, state->line);
 	if (!call || call->state == CALL_RELEASING)
