@@ -10,7 +10,8 @@
 #include "sim/host/outside_cut.h"
 #include "sim/host/outside.h"
 #include "sim/host/process_types.h"
-#include "sim/watch/watch_outside.h"
+#include "sim/watch/proof.h"
+#include "sim/watch/watch_private.h"
 
 #define ROUND_NS       500000000LL
 #define SIP_ROUND_NS   5000000000LL /* while only the timers of SIP are left */
@@ -53,7 +54,13 @@ static void heal_all(struct sim_host *host, const struct watch *w)
 	}
 }
 
-static void thaw_and_start(struct sim_host *host)
+static bool stays_down(const struct watch *w, const struct sim_program *p)
+{
+	return p->deactivated || (w->partial && p->state == SIM_DOWN &&
+				  (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER));
+}
+
+static void thaw_and_start(struct sim_host *host, const struct watch *w)
 {
 	size_t n;
 	struct sim_program *p = sim_host_programs(host, &n);
@@ -66,7 +73,7 @@ static void thaw_and_start(struct sim_host *host)
 			sim_host_skew(host, &p[i], 0, &err);
 		if (p[i].state == SIM_FROZEN)
 			sim_host_thaw(host, &p[i], &err);
-		if (p[i].state == SIM_DOWN && !p[i].deactivated)
+		if (p[i].state == SIM_DOWN && !stays_down(w, &p[i]))
 			sim_host_start(host, &p[i], &err);
 	}
 }
@@ -239,7 +246,7 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 	struct sim_program *p = sim_host_programs(host, &n);
 
 	for (size_t i = 0; i < n; i++)
-		if (p[i].state != (p[i].deactivated ? SIM_DOWN : SIM_READY))
+		if (p[i].state != (stays_down(w, &p[i]) ? SIM_DOWN : SIM_READY))
 			return no(a, WATCH_REST_PROGRAMS, "%s is %s", p[i].name,
 				  sim_state_name(p[i].state));
 	for (size_t i = 0; i < n; i++)
@@ -267,7 +274,9 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 		    watch_stream_left(sim_host_running(host, &p[i])))
 			return no(a, WATCH_REST_MEDIA, "%s is still sending or receiving media",
 				  p[i].name);
-	return true;
+	if (w->strict && sim_host_now(host) < w->delayed_ns + ROUND_NS)
+		return no(a, WATCH_REST_PROGRAMS, "a link is still slow");
+	return !w->strict || watch_census(w, &a->rule, a->why, sizeof(a->why));
 }
 
 /* ---- the phase ----------------------------------------------------------------------- */
@@ -311,9 +320,12 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	struct answer a;
 
 	sim_host_forget_points(host);
-	thaw_and_start(host);
+	thaw_and_start(host, w);
 	watch_look(w);
 	heal_all(host, w);
+	/* A simulation does not poll for what a CallManager has written to the database. */
+	if (w->strict)
+		sim_host_poke(host);
 	deadline_ns += settle_outside(host, w);
 	for (;;) {
 		all_hang_up(host, w);
@@ -341,20 +353,24 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		    a.rule == WATCH_REST_CALLS)
 			drop_streams(host);
 		/* A program may have gone on to its end that was ordered before. */
-		thaw_and_start(host);
+		thaw_and_start(host, w);
 	}
 }
 
-int rest_check(struct sim_host *host, struct sim_error *err)
+int rest_check(struct sim_host *host, bool prove, struct sim_error *err)
 {
 	struct watch *w = watch_new(host, NULL);
 	const struct watch_breach *b = watch_breach(w);
 	int result = 0;
 
+	if (prove)
+		watch_be_strict(w);
 	watch_look(w);
-	if (!b->broken && watch_suspects(w))
+	if (!b->broken && !prove && watch_suspects(w))
 		sim_host_until(host, look, w, sim_host_now(host) + SECOND_LOOK_NS);
-	if (!b->broken)
+	if (!b->broken && prove)
+		proof_run(host, w);
+	else if (!b->broken)
 		rest_run(host, w, sim_host_now(host) + rest_bound(sim_host_options(host)->speed));
 	if (b->broken)
 		result = sim_fail(err, SIM_FAILED, "%s: %s: %s", watch_rule_clause(b->rule),

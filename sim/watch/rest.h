@@ -12,8 +12,9 @@
 /* Heals, thaws and starts whatever was struck, has all users hang up, and waits until all is as it
  * belongs (the REST_ rules), at most until then. What is not breaks the watch. */
 void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns);
-/* Checks the invariants over the run so far, then calls rest_run. Returns -1 on a violation. */
-int rest_check(struct sim_host *host, struct sim_error *err);
+/* Checks the invariants over the run so far, then calls rest_run, or proof_run with a strict watch.
+ * Returns -1 on a violation. */
+int rest_check(struct sim_host *host, bool prove, struct sim_error *err);
 /* The longest that this may take with the timers of that speed. */
 int64_t rest_bound(int speed);
 /* Who waits for what: program, process, state, label, timers. */

@@ -61,6 +61,8 @@ bool watch_check(struct watch *w, enum watch_rule rule, bool ok, const char *for
 {
 	va_list ap;
 
+	if (!w->strict && rule >= WATCH_TRUE_CAUSE && rule <= WATCH_WINDOW)
+		return true;
 	if (w->coverage)
 		__atomic_fetch_add(&w->coverage->reached[rule], 1, __ATOMIC_RELAXED);
 	if (ok)
@@ -85,11 +87,11 @@ const struct sdl_type *watch_type_of(struct watch *w, const struct sdl_record_en
 
 /* ---- programs ------------------------------------------------------------------------ */
 
-static struct watch_program *program_at(struct watch *w, uint8_t node, uint16_t app)
+static struct watch_program *program_at(const struct watch *w, uint8_t node, uint16_t app)
 {
 	for (size_t i = 0; i < w->programs_n; i++)
 		if (w->programs[i].node == node && w->programs[i].app == app)
-			return &w->programs[i];
+			return (struct watch_program *)&w->programs[i];
 	return NULL;
 }
 
@@ -106,10 +108,16 @@ static void gone(struct watch *w, uint8_t node, uint16_t app)
 
 	if (p && p->up && app == SDL_APP_CTI)
 		w->app_gone_ns = w->now_ns;
+	if (p && p->up) {
+		p->down_ns = w->now_ns;
+		w->ends++;
+	}
 	if (p)
-		p->up = false;
+		p->up = p->ending = false;
 	watch_life_gone(w->lives, node, app);
 	watch_outside_gone(&w->outside, node, app);
+	if (app == SDL_APP_CALLMANAGER)
+		watch_answer_gone(w, node, 0);
 	if (app == SDL_APP_CTIMANAGER)
 		watch_requests_gone(w->requests, node);
 	if (app == SDL_APP_PHONES)
@@ -159,6 +167,20 @@ int64_t watch_up_for(struct watch *w, uint8_t node, uint16_t app)
 	return p && p->up ? w->now_ns - p->up_ns : 0;
 }
 
+bool watch_steady(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns)
+{
+	const struct watch_program *p = program_at(w, (uint8_t)node, app);
+
+	return p && p->up && !p->ending && (p->up_ns <= since_ns || !p->down_ns);
+}
+
+bool watch_ran(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns)
+{
+	const struct watch_program *p = program_at(w, (uint8_t)node, app);
+
+	return p && (p->up || p->down_ns >= since_ns);
+}
+
 /* The harness names programs, the records number them. */
 static struct watch_program *program_named(struct watch *w, const char *name)
 {
@@ -179,11 +201,13 @@ static struct watch_program *program_named(struct watch *w, const char *name)
 
 static void struck(struct watch *w, const char *verb, const char *name)
 {
-	const struct watch_program *p = program_named(w, name);
+	struct watch_program *p = program_named(w, name);
 
 	if (!p)
 		return;
-	if (!strcmp(verb, "kill") || !strcmp(verb, "crash"))
+	if (!strcmp(verb, "term"))
+		p->ending = p->up;
+	else if (!strcmp(verb, "kill") || !strcmp(verb, "crash"))
 		gone(w, p->node, p->app);
 	else
 		watch_life_struck(w, verb, p->node, p->app);
@@ -225,10 +249,14 @@ static void line_struck(struct watch *w, const char *text)
 		snprintf(line->a, SIM_NAME_SIZE, "%s", a);
 		snprintf(line->b, SIM_NAME_SIZE, "%s", b);
 	}
-	if (!strcmp(verb, "slow"))
+	if (w->now_ns + line->delay_ms * INT64_C(1000000) > w->delayed_ns)
+		w->delayed_ns = w->now_ns + line->delay_ms * INT64_C(1000000);
+	if (!strcmp(verb, "slow")) {
 		line->slow = delay_ms > 0;
-	else
+		line->delay_ms = delay_ms;
+	} else {
 		line->cut = !strcmp(verb, "cut");
+	}
 	w->troubled_ns = w->now_ns;
 }
 
@@ -248,7 +276,7 @@ static void fault(struct watch *w, const struct sdl_record_entry *e)
 	if (!strcmp(verb, "administer"))
 		watch_config_administered(w, text);
 	if (!strcmp(verb, "kill") || !strcmp(verb, "crash") || !strcmp(verb, "freeze") ||
-	    !strcmp(verb, "thaw"))
+	    !strcmp(verb, "thaw") || !strcmp(verb, "term"))
 		struck(w, verb, a);
 	if (!strcmp(verb, "skew"))
 		skewed(w, a, b);
@@ -265,11 +293,16 @@ static void fault(struct watch *w, const struct sdl_record_entry *e)
 static void cover(struct watch *w, const struct sdl_record_entry *e)
 {
 	unsigned app = e->app / 100u - 1;
+	uint8_t *count, before;
 
 	if (!w->coverage || app > 3 || e->to.type >= WATCH_TYPES || e->state >= WATCH_STATES ||
 	    e->number >= SIGNAL_COUNT)
 		return;
-	w->coverage->rows[app][e->to.type][e->state][e->number] = 1;
+	count = &w->coverage->rows[app][e->to.type][e->state][e->number];
+	before = __atomic_load_n(count, __ATOMIC_RELAXED);
+	w->rare += before < WATCH_RARE;
+	if (before < UINT8_MAX)
+		__atomic_store_n(count, before + 1, __ATOMIC_RELAXED);
 }
 
 static const char *type_name(struct watch *w, const struct sdl_record_entry *e)
@@ -310,6 +343,7 @@ static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 	case SDL_REC_IN:
 	case SDL_REC_SAVED:
 		cover(w, e);
+		w->reset |= e->number == SIG_DeviceReset;
 		break;
 	case SDL_REC_UNEXPECTED:
 		watch_check(w, WATCH_UNEXPECTED, false,
@@ -339,6 +373,9 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	w->now_ns = e->time_ns;
 	common_entry(w, e);
 	watch_life_entry(w, e);
+	watch_timeout_entry(w, e);
+	if (w->proof)
+		watch_proof_entry(w, e);
 	watch_request_entry(w, e);
 	watch_voice_entry(w, e);
 	watch_outside_entry(w, e);
@@ -346,6 +383,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 		watch_call_entry(w, e);
 		watch_hunt_entry(w, e);
 		watch_media_entry(w, e);
+		watch_answer_entry(w, e);
 	}
 	if (e->app == SDL_APP_CALLMANAGER)
 		watch_station_entry(w, e);
@@ -375,6 +413,7 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 	w->coverage = coverage;
 	w->topology = sim_host_options(host)->topology;
 	w->places = calloc(w->topology->devices_n + 1, sizeof(*w->places));
+	w->uses = calloc(w->topology->devices_n + 1, sizeof(*w->uses));
 	w->reader = sim_reader_new(host);
 	w->calls = watch_calls_new();
 	w->lives = watch_lives_new();
@@ -384,9 +423,14 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 	w->pairs = watch_pairs_new();
 	w->limits = watch_limits_new();
 	w->guesses = watch_guesses_new();
-	if (!w->places)
+	if (!w->places || !w->uses)
 		abort();
 	return w;
+}
+
+void watch_be_strict(struct watch *w)
+{
+	w->strict = true;
 }
 
 void watch_destroy(struct watch **watch)
@@ -399,6 +443,7 @@ void watch_destroy(struct watch **watch)
 	watch_calls_free(w->calls);
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);
+	free(w->asked);
 	watch_voices_free(w->voices);
 	watch_media_free(w->media);
 	watch_pairs_free(w->pairs);
@@ -408,6 +453,7 @@ void watch_destroy(struct watch **watch)
 	sim_reader_destroy(&w->reader);
 	free(w->stations);
 	free(w->places);
+	free(w->uses);
 	free(w->lines);
 	free(w->stories);
 	watch_config_free(w);
@@ -418,6 +464,11 @@ void watch_destroy(struct watch **watch)
 const struct sim_topology *watch_topology(const struct watch *w)
 {
 	return w->topology;
+}
+
+unsigned watch_rare(const struct watch *w)
+{
+	return w->rare;
 }
 
 const struct watch_breach *watch_breach(const struct watch *w)

@@ -38,8 +38,9 @@ struct watch_breach {
 	char text[400];
 };
 
-/* Rows of process types that were taken: rows[app index][type][state][signal]. Zeroed memory of
- * the caller's, may be shared. */
+/* How often a signal was handled in a state, up to UINT8_MAX: rows[app index][type][state][signal].
+ * The caller provides zeroed memory, which may be shared. */
+#define WATCH_RARE   10 /* a lower count is rare */
 #define WATCH_TYPES  32
 #define WATCH_STATES 32
 struct watch_coverage {
@@ -52,8 +53,12 @@ struct watch;
 /* coverage may be NULL. */
 struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage);
 void watch_destroy(struct watch **watch);
+/* Adds the rules that `rest` of the first release did not check. Call it before the first look. */
+void watch_be_strict(struct watch *w);
 /* Takes what is new in the records. */
 void watch_look(struct watch *w);
+/* How many signals of this run were rare in the coverage when they were handled. */
+unsigned watch_rare(const struct watch *w);
 const struct watch_breach *watch_breach(const struct watch *w);
 /* Two connected legs do not fit together: another look, some seconds later, tells whether they ever will. */
 bool watch_suspects(const struct watch *w);

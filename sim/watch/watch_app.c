@@ -11,7 +11,51 @@
 
 /* ---- requests ------------------------------------------------------------------------ */
 
-static void take_request(const struct watch *w, struct watch_app *a, uint16_t signal,
+static void take_settings(struct app_request *r, const ProtobufCMessage *m)
+{
+	const DeviceRegister *registers = (const DeviceRegister *)m;
+
+	if (r->signal == SIG_DeviceRegister) {
+		r->registers = registers->has_registration;
+		r->media = (struct app_media){ registers->registration, registers->ip,
+					       registers->port };
+	} else if (r->signal == SIG_LineOpen) {
+		snprintf(r->name, sizeof(r->name), "%s", ((const LineOpen *)m)->dn);
+		r->auto_accept = ((const LineOpen *)m)->auto_accept;
+	} else if (r->signal == SIG_LineAutoAcceptChange) {
+		r->auto_accept = ((const LineAutoAcceptChange *)m)->auto_accept;
+	}
+}
+
+static struct app_line *line_by_handle(struct watch_app *a, uint64_t handle, struct app_device **d)
+{
+	for (*d = a->devices; *d < a->devices + a->devices_n; ++*d)
+		for (size_t k = 0; k < (*d)->lines_n; k++)
+			if ((*d)->lines[k].handle == handle)
+				return &(*d)->lines[k];
+	*d = NULL;
+	return NULL;
+}
+
+static void note_use(struct watch *w, struct watch_app *a, const struct app_request *r)
+{
+	struct app_device *d = r->signal == SIG_ClientDeviceOpen ? watch_device_named(a, r->name)
+			       : r->signal == SIG_LineOpen ? watch_device_by_handle(a, r->handle)
+							   : NULL;
+	struct watch_use *use;
+
+	if (r->signal == SIG_LineAutoAcceptChange)
+		line_by_handle(a, r->handle, &d);
+	if (!d || !d->device)
+		return;
+	use = &w->uses[d->device - w->topology->devices];
+	use->shared |= use->opener && use->opener != a->node;
+	use->opener = a->node;
+	use->auto_accept_on |= r->auto_accept;
+	use->auto_accept_off |= r->signal == SIG_LineAutoAcceptChange && !r->auto_accept;
+}
+
+static void take_request(struct watch *w, struct watch_app *a, uint16_t signal,
 			 const ProtobufCMessage *m)
 {
 	struct app_request r = { .signal = signal, .asked_ns = w->now_ns };
@@ -21,6 +65,8 @@ static void take_request(const struct watch *w, struct watch_app *a, uint16_t si
 	if (signal == SIG_ClientDeviceOpen) {
 		r.seq = open->open->seq;
 		r.registers = open->open->has_registration;
+		r.media = (struct app_media){ open->open->registration, open->open->ip,
+					      open->open->port };
 		snprintf(r.name, sizeof(r.name), "%s", open->open->device);
 	} else if (signal == SIG_ClientDeviceAcquire || signal == SIG_ClientDeviceDeAcquire) {
 		r.seq = ((const ClientDevice *)m)->device->seq;
@@ -41,9 +87,7 @@ static void take_request(const struct watch *w, struct watch_app *a, uint16_t si
 		    sdl_field_int(m, "line_handle", &handle) < 0)
 			sdl_field_int(m, "call_handle", &handle);
 		r.handle = (uint64_t)handle;
-		r.registers = signal == SIG_DeviceRegister && sdl_field_present(m, "registration");
-		if (signal == SIG_LineOpen)
-			snprintf(r.name, sizeof(r.name), "%s", ((const LineOpen *)m)->dn);
+		take_settings(&r, m);
 	}
 	if (signal == SIG_ClientProviderOpen) {
 		r.provider = ((const ClientProviderOpen *)m)->provider;
@@ -73,13 +117,16 @@ static void asked(struct watch *w, struct watch_app *a, uint16_t signal, const P
 		d->lines = watch_more(d->lines, d->lines_n, sizeof(*d->lines));
 		snprintf(d->lines[d->lines_n++].dn, sizeof(d->lines->dn), "%s", r->name);
 	}
+	if (r)
+		note_use(w, a, r);
 }
 
 /* Another open of the same name is under way. */
 static bool asked_twice(const struct watch_app *a, const struct app_request *r)
 {
 	for (size_t i = 0; i < a->requests_n; i++)
-		if (a->requests[i].signal == r->signal && !strcmp(a->requests[i].name, r->name))
+		if (a->requests[i].signal == r->signal && !strcmp(a->requests[i].name, r->name) &&
+		    (r->signal != SIG_LineOpen || a->requests[i].handle == r->handle))
 			return true;
 	return false;
 }
@@ -103,7 +150,7 @@ static void open_answered(struct watch *w, struct watch_app *a, const struct app
 	struct app_device *d = watch_device_named(a, r->name);
 
 	watch_check(w, WATCH_SOFT_LIMIT,
-		    m->result != CTIERR_RESOURCE_NOT_AVAILABLE &&
+		    (m->result != CTIERR_RESOURCE_NOT_AVAILABLE || watch_crowded(w)) &&
 			    m->result != CTIERR_MAXCALL_LIMIT_REACHED,
 		    "%s: the open of %s was refused: %s", a->name, r->name,
 		    cti_error_name(m->result));
@@ -116,6 +163,7 @@ static void open_answered(struct watch *w, struct watch_app *a, const struct app
 	} else if (!m->result) {
 		d->open = true;
 		d->registered = r->registers;
+		d->media = r->media;
 		d->handle = m->device_handle;
 	}
 }
@@ -126,6 +174,7 @@ static void register_answered(struct watch_app *a, const struct app_request *r, 
 
 	if (d && (!m->result || m->result == CTIERR_PROTOCOL_TIMEOUT)) {
 		d->registered = r->registers;
+		d->media = r->media;
 		d->uncertain = m->result != 0;
 	}
 }
@@ -142,17 +191,22 @@ static void line_open_answered(struct watch_app *a, const struct app_request *r,
 	} else if (!m->result) {
 		l->open = true;
 		l->handle = m->line_handle;
+		l->auto_accept = r->auto_accept;
 	}
 }
 
-static void line_close_answered(struct watch_app *a, const struct app_request *r)
+static void line_request_answered(struct watch_app *a, const struct app_request *r,
+				  const Response *m)
 {
-	for (size_t i = 0; i < a->devices_n; i++)
-		for (size_t k = 0; k < a->devices[i].lines_n; k++)
-			if (a->devices[i].lines[k].handle == r->handle) {
-				watch_drop_line(a, &a->devices[i], &a->devices[i].lines[k]);
-				return;
-			}
+	struct app_device *d;
+	struct app_line *l = line_by_handle(a, r->handle, &d);
+
+	if (l && r->signal == SIG_LineClose && !m->result)
+		watch_drop_line(a, d, l);
+	if (!l || r->signal != SIG_LineAutoAcceptChange || m->result == CTIERR_LINE_OUT_OF_SERVICE)
+		return;
+	l->auto_accept = r->auto_accept;
+	l->uncertain = m->result != 0;
 }
 
 /* own: the library's own answer to what a provider that ended may not have answered; it tells the
@@ -174,14 +228,22 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 		    (unsigned)m->result);
 	r = a->requests[i];
 	a->requests[i] = a->requests[--a->requests_n];
+	/* A SIP phone without a matching dial rule responds only when its dial timer expires. */
+	if (!w->split && r.signal != SIG_ClientProviderOpen && r.signal != SIG_LineCallInitiate)
+		watch_check(w, WATCH_NO_TIMEOUT,
+			    m->result != CTIERR_TIMEOUT && m->result != CTIERR_PROTOCOL_TIMEOUT,
+			    "%s: %s timed out", a->name, signal_def(r.signal)->name);
+	if (r.signal == SIG_ClientProviderClose)
+		watch_check(w, WATCH_ANSWER_CODE, m->result != CTIERR_PROVIDER_CLOSED,
+			    "%s: its provider ended without responding to the close", a->name);
 	if (r.signal == SIG_ClientDeviceOpen)
 		open_answered(w, a, &r, m);
 	else if (r.signal == SIG_DeviceRegister)
 		register_answered(a, &r, m);
 	else if (r.signal == SIG_LineOpen)
 		line_open_answered(a, &r, m);
-	else if (r.signal == SIG_LineClose && !m->result)
-		line_close_answered(a, &r);
+	else if (r.signal == SIG_LineClose || r.signal == SIG_LineAutoAcceptChange)
+		line_request_answered(a, &r, m);
 	else if (r.signal == SIG_DeviceClose && !m->result && watch_device_by_handle(a, r.handle))
 		watch_drop_device(a, watch_device_by_handle(a, r.handle));
 	else if (r.signal == SIG_ClientProviderOpen && m->result) {
@@ -200,6 +262,7 @@ static void told_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 {
 	uint64_t bit = UINT64_C(1) << m->provider_id % 64;
 
+	watch_cause_of_provider(w, a, signal, m);
 	a->in_service &= ~bit;
 	if (signal == SIG_ProviderInService) {
 		a->in_service |= bit;
@@ -263,6 +326,9 @@ static void handled(struct watch *w, struct watch_app *a, uint16_t signal,
 	case SIG_CallPartyInfoChanged:
 	case SIG_CallClosed:
 		watch_told_call(w, a, signal, (const CallEvent *)m);
+		break;
+	case SIG_ExistingCallCompleted:
+		watch_told_snapshot(a, (const ExistingCallCompleted *)m);
 		break;
 	case SIG_LineParkStatus:
 		watch_told_park(w, a, (const LineParkStatusEvent *)m);

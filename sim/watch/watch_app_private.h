@@ -7,14 +7,22 @@
 
 #define WATCH_PROVIDERS 64
 
-enum app_service { UNTOLD, IN_SERVICE, OUT_OF_SERVICE };
+enum app_service { UNTOLD, TOLD_IN_SERVICE, TOLD_OUT_OF_SERVICE };
 
 struct app_line {
 	char dn[52];
 	uint64_t handle;
 	enum app_service service;
 	int cause;
-	bool open; /* the open was answered */
+	bool open;	   /* the open was answered */
+	bool snapshot_due; /* it is in service, and ExistingCallCompleted has not come */
+	bool auto_accept;
+	bool uncertain; /* a change of auto_accept has failed, and may have taken effect */
+};
+
+struct app_media {
+	MediaRegistration type;
+	uint32_t ip, port;
 };
 
 struct app_device {
@@ -24,7 +32,9 @@ struct app_device {
 	bool open; /* the open was answered; until then what is told of it may come first */
 	bool closing;
 	bool registered;
-	bool uncertain; /* a DeviceRegister has timed out, and may have taken effect */
+	struct app_media media; /* if it is registered */
+	int64_t served_ns;	/* when it last came into service */
+	bool uncertain;		/* a DeviceRegister has timed out, and may have taken effect */
 	enum app_service service;
 	int cause;
 	uint32_t node;
@@ -38,13 +48,16 @@ struct app_request {
 	char name[52]; /* device or number */
 	uint64_t handle;
 	int64_t asked_ns;
-	bool registers;		   /* DeviceOpen, DeviceRegister */
+	bool registers; /* DeviceOpen, DeviceRegister */
+	struct app_media media;
+	bool auto_accept;	   /* LineOpen, LineAutoAcceptChange */
 	uint32_t provider, filter; /* ProviderChangeEventFilter */
 };
 
 /* What a provider has asked to be told of, beside what it has open. */
 struct app_filter {
 	uint32_t asked; /* at most that */
+	uint32_t granted;
 	bool uncertain; /* a change of it was not answered */
 };
 
@@ -53,9 +66,12 @@ struct app_login {
 	const struct sim_user *user; /* NULL: nobody */
 	bool right, wrong;	     /* password and user: after changes it may be either */
 	bool encrypted;
-	bool another;  /* user's key */
-	uint32_t list; /* nodes of its CTIManagers, as bits */
-	uint8_t node;  /* of the one that it was last in service at */
+	bool another;			   /* user's key */
+	uint32_t list;			   /* nodes of its CTIManagers, as bits */
+	uint8_t order[SIM_TOPOLOGY_NODES]; /* the same in order; 0 ends it */
+	uint8_t node;			   /* of the one that it was last in service at */
+	int64_t served_ns;		   /* when it last came into service */
+	int64_t lost_ns;		   /* when it was opened or last went out of service */
 };
 
 /* A call at a park number, as a provider was told. */
@@ -119,14 +135,24 @@ uint64_t watch_provider_of(const struct app_device *d);
 /* watch_service.c */
 void watch_told_device(struct watch *w, struct watch_app *a, uint16_t signal, const DeviceEvent *m);
 void watch_told_line(struct watch *w, struct watch_app *a, uint16_t signal, const LineEvent *m);
+void watch_told_snapshot(struct watch_app *a, const ExistingCallCompleted *m);
+/* watch_cause.c: call these before the book is updated. */
+void watch_cause_of_outage(struct watch *w, const struct watch_app *a, const struct app_device *d,
+			   int cause);
+void watch_cause_of_close(struct watch *w, const struct watch_app *a, const struct app_device *d,
+			  uint32_t reason);
+void watch_cause_of_provider(struct watch *w, struct watch_app *a, uint16_t signal,
+			     const ProviderEvent *m);
 /* watch_login.c */
-void watch_login_asked(const struct watch *w, struct watch_app *a, const ClientProviderOpen *m);
+void watch_login_asked(struct watch *w, struct watch_app *a, const ClientProviderOpen *m);
 void watch_login_taken(struct watch *w, struct watch_app *a, const ProviderEvent *m);
 void watch_login_refused(struct watch *w, struct watch_app *a, const struct app_request *r,
 			 uint32_t result);
 /* Is the device's provider out of service, and has to be? */
 bool watch_login_waits(const struct watch *w, const struct watch_app *a,
 		       const struct app_device *d);
+/* Whether it has no provider in service, and none of its CTIManagers is available. */
+bool watch_login_stranded(const struct watch *w, const struct watch_app *a);
 /* As watch_app_rests. */
 bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum watch_rule *rule,
 		       char *why, size_t why_size);

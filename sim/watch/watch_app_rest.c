@@ -43,7 +43,7 @@ static bool is_vacant(const struct watch *w, const struct app_device *d)
 			return false;
 		uncertain |= other->uncertain;
 	}
-	return !uncertain || d->service == OUT_OF_SERVICE;
+	return !uncertain || d->service == TOLD_OUT_OF_SERVICE;
 }
 
 static bool device_rests(const struct watch *w, const struct watch_app *a,
@@ -54,14 +54,29 @@ static bool device_rests(const struct watch *w, const struct watch_app *a,
 			 d->name);
 		return false;
 	}
+	if (w->partial && !d->device)
+		return true;
+	if (w->partial && !watch_has_member(w, d->device)) {
+		snprintf(why, why_size, "%s: %s has no CallManager, but its cause is %d", a->name,
+			 d->name, d->service == TOLD_OUT_OF_SERVICE ? d->cause : 0);
+		return d->service == TOLD_OUT_OF_SERVICE &&
+		       d->cause == OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE;
+	}
+	if (watch_crowded(w) && (!d->device || d->device->kind == SIM_PHONE)) {
+		snprintf(why, why_size, "%s: %s is not reported where it is registered", a->name,
+			 d->name);
+		return !d->device || d->device->outside ||
+		       watch_phone_node(w, d->device) ==
+			       (d->service == TOLD_IN_SERVICE ? d->node : 0);
+	}
 	if (a->extended && is_vacant(w, d)) {
-		if (d->service == OUT_OF_SERVICE)
+		if (d->service == TOLD_OUT_OF_SERVICE)
 			return true;
 		snprintf(why, why_size, "%s: %s is in service, but nobody has registered it",
 			 a->name, d->name);
 		return false;
 	}
-	if (d->service != IN_SERVICE) {
+	if (d->service != TOLD_IN_SERVICE) {
 		snprintf(why, why_size, "%s: %s is out of service, cause %d", a->name, d->name,
 			 d->cause);
 		return false;
@@ -73,7 +88,7 @@ static bool device_rests(const struct watch *w, const struct watch_app *a,
 		return false;
 	}
 	for (size_t i = 0; i < d->lines_n; i++)
-		if (d->lines[i].service != IN_SERVICE) {
+		if (d->lines[i].service != TOLD_IN_SERVICE) {
 			snprintf(why, why_size, "%s: line %s of %s is out of service, cause %d",
 				 a->name, d->lines[i].dn, d->name, d->lines[i].cause);
 			return false;
@@ -96,7 +111,7 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 {
 	const struct watch_app *a = watch_app_at(w, app_node);
 
-	if (!a)
+	if (!a || (w->partial && watch_login_stranded(w, a)))
 		return true;
 	if (!watch_login_rests(w, a, rule, why, why_size))
 		return false;

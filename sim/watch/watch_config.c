@@ -2,6 +2,7 @@
  * has changed something else, nobody knows what was in force before that, and the database what is. */
 #include "sim/watch/watch_private.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 /* A change is told within that, and what was under way goes on with what it has read. */
 #define SETTLE_NS 2000000000LL
 
+#define PLENTY	   10  /* devices beyond the topology's: those added later, and duplicates */
 #define VALUE_SIZE 400 /* the longest value is a list of three nodes */
 
 struct version {
@@ -57,10 +59,17 @@ void watch_config_set(struct watch *w, const char *text)
 void watch_config_administered(struct watch *w, const char *text)
 {
 	char verb[12] = "", kind[20] = "", name[40] = "", set[100];
+	const char *options = strstr(text, " --");
 	bool device, known;
 
 	sscanf(text, "administer %11s %19s %39s", verb, kind, name);
 	if (!strcmp(kind, "linegroup") || !strcmp(kind, "huntlist")) /* no setting here changes */
+		return;
+	if (!strcmp(kind, "line"))
+		watch_config_set(w, "set lines changed");
+	if (options && !strcmp(kind, "line") &&
+	    (!strcmp(options, " --allowcticontrolflag t") ||
+	     !strcmp(options, " --allowcticontrolflag f")))
 		return;
 	device = !strcmp(kind, "phone") || !strcmp(kind, "port") || !strcmp(kind, "routepoint");
 	known = !strcmp(verb, "add") || !strcmp(verb, "remove");
@@ -143,6 +152,20 @@ struct looking {
 	bool home; /* the first one that is activated; else any member */
 };
 
+bool watch_crowded(const struct watch *w)
+{
+	return watch_parameter(w, "Maximum Number of Registered Devices", UINT_MAX) <
+	       w->topology->devices_n + PLENTY;
+}
+
+bool watch_was_full(const struct watch *w, uint32_t node)
+{
+	struct sim_program *p = sim_host_program_at(w->host, (uint8_t)node, SDL_APP_CALLMANAGER);
+	const struct sdl_program *running = p ? sim_host_running(w->host, p) : NULL;
+
+	return running && sdl_program_alarms(running, ALARM_NumDevRegExceeded);
+}
+
 static bool in_members(const struct watch *w, void *arg, const char *members)
 {
 	const struct looking *l = arg;
@@ -155,7 +178,9 @@ static bool in_members(const struct watch *w, void *arg, const char *members)
 
 		if ((uint32_t)node == l->node)
 			return true;
-		if (l->home && node && w->topology->nodes[node - 1].callmanager)
+		if (l->home && node && w->topology->nodes[node - 1].callmanager &&
+		    (!w->partial || watch_ran(w, (uint32_t)node, SDL_APP_CALLMANAGER, INT64_MAX)) &&
+		    !watch_was_full(w, (uint32_t)node))
 			return false;
 	}
 	return false;
@@ -214,7 +239,8 @@ static bool in_database(const struct watch *w, const struct sim_device *d, const
 		return true;
 	for (int i = 0; i < now.group.n_members && !passed && !found; i++) {
 		found = (uint32_t)now.group.members[i] == l->node;
-		passed = l->home && runs(w, now.group.members[i], SDL_APP_CALLMANAGER);
+		passed = l->home && runs(w, now.group.members[i], SDL_APP_CALLMANAGER) &&
+			 !watch_was_full(w, (uint32_t)now.group.members[i]);
 	}
 	db_device_free(&now);
 	return found;
@@ -242,6 +268,23 @@ bool watch_is_home(const struct watch *w, const struct sim_device *d, uint32_t n
 	struct looking l = { .since_ns = watch_since(w, at_ns), .node = node, .home = true };
 
 	return looked(w, d, &l);
+}
+
+bool watch_has_member(const struct watch *w, const struct sim_device *d)
+{
+	for (uint32_t node = 1; node <= w->topology->nodes_n; node++)
+		if (watch_ran(w, node, SDL_APP_CALLMANAGER, INT64_MAX) &&
+		    watch_in_group(w, d, node, w->now_ns))
+			return true;
+	return false;
+}
+
+bool watch_regrouped(const struct watch *w)
+{
+	for (size_t i = 0; i < w->settings_n; i++)
+		if (!strncmp(w->settings[i].key, "group/", 6) || strstr(w->settings[i].key, "pool"))
+			return true;
+	return w->administered_ns != 0;
 }
 
 /* ---- users, lines -------------------------------------------------------------------- */
@@ -350,7 +393,8 @@ bool watch_forwarded(const struct watch *w, const struct sim_device *d, const st
 
 bool watch_serves(const struct watch *w, size_t node)
 {
-	return runs(w, (int)node, SDL_APP_CTIMANAGER);
+	return runs(w, (int)node, SDL_APP_CTIMANAGER) &&
+	       (!w->partial || watch_ran(w, (uint32_t)node, SDL_APP_CTIMANAGER, INT64_MAX));
 }
 
 struct wanted {

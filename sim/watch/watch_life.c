@@ -40,6 +40,7 @@ struct hearer {
 	struct sdl_pid pid;
 	int64_t interval_ns;
 	int64_t heard_ns; /* by its own clock */
+	int64_t sent_ns;  /* its last heartbeat or the login, likewise */
 };
 
 struct watch_lives {
@@ -55,6 +56,7 @@ struct watch_lives {
 	int64_t silence_ns; /* of a heartbeat timer */
 	int64_t interval_ns;
 	bool must_end, may_end; /* that timer */
+	bool told;		/* the handler has sent ProviderClosed */
 };
 
 struct watch_lives *watch_lives_new(void)
@@ -247,14 +249,36 @@ static void timer_fires(struct watch *w, const struct sdl_record_entry *e)
 	l->may_end = l->silence_ns + ROUNDED_NS >= 2 * h->interval_ns;
 	/* A CTIManager that stood still meanwhile listens once more. */
 	ran_ns = program_at(l, e->to.node, e->to.app)->runs_ns;
+	if (is_provider(e->to) && watch_own_ns(w, e->to, ran_ns) <= h->heard_ns)
+		watch_check(
+			w, WATCH_HEARTBEATS, l->silence_ns <= 3 * h->interval_ns,
+			"node %u: an application stays with a CTIManager after %lld ms of silence",
+			e->node, (long long)(l->silence_ns / 1000000));
 	l->must_end =
 		is_handler(e->to) && l->may_end && watch_own_ns(w, e->to, ran_ns) <= h->heard_ns;
+}
+
+static void heartbeat_sent(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct hearer *h = hearer_of(w->lives, e->from);
+	int64_t now_ns = watch_own_ns(w, e->from, e->time_ns), gap_ns = now_ns - h->sent_ns;
+
+	if (h->sent_ns && h->interval_ns)
+		watch_check(w, WATCH_HEARTBEATS,
+			    gap_ns >= h->interval_ns / 2 &&
+				    (w->split || gap_ns <= h->interval_ns + h->interval_ns / 10),
+			    "node %u: %s after %lld ms; the interval is %lld ms", e->node,
+			    signal_def(e->number)->name, (long long)(gap_ns / 1000000),
+			    (long long)(h->interval_ns / 1000000));
+	h->sent_ns = now_ns;
 }
 
 static void ends_on_timer(struct watch *w, enum watch_rule rule)
 {
 	const struct watch_lives *l = w->lives;
 
+	watch_check(w, WATCH_NO_TIMEOUT, w->split, "node %u: heartbeats have stopped",
+		    l->running.node);
 	if (l->interval_ns)
 		watch_check(w, rule, l->may_end,
 			    "node %u: application declared dead after %lld ms of silence; the "
@@ -286,6 +310,7 @@ static void begins(struct watch *w, const struct sdl_record_entry *e)
 	handler_done(w);
 	l->running = e->to;
 	l->handling = e->number;
+	l->told = false;
 	if (e->kind == SDL_REC_IN)
 		came_in(w, e);
 	if (e->kind == SDL_REC_IN && (is_handler(e->to) || is_provider(e->to)))
@@ -301,10 +326,12 @@ static void changes(struct watch *w, const struct sdl_record_entry *e)
 	struct watch_lives *l = w->lives;
 	bool own = sdl_pid_equal(e->to, l->running);
 
-	if (is_provider(e->to) && e->state == PROVIDER_IN_SERVICE)
-		hearer_of(l, e->to)->heard_ns = watch_own_ns(w, e->to, e->time_ns);
-	if (is_handler(e->to) && e->state == HANDLER_READY)
-		hearer_of(l, e->to)->heard_ns = watch_own_ns(w, e->to, e->time_ns);
+	if (is_provider(e->to) ? e->state == PROVIDER_IN_SERVICE
+			       : is_handler(e->to) && e->state == HANDLER_READY) {
+		struct hearer *h = hearer_of(l, e->to);
+
+		h->heard_ns = h->sent_ns = watch_own_ns(w, e->to, e->time_ns);
+	}
 	if (own && is_provider(e->to) && e->number == PROVIDER_IN_SERVICE &&
 	    l->handling == SIG_ClientHeartbeatTimer)
 		ends_on_timer(w, WATCH_APP_STAYS);
@@ -317,8 +344,12 @@ static void ends(struct watch *w, const struct sdl_record_entry *e)
 
 	if (!is_handler(e->to) && !is_provider(e->to))
 		return;
-	if (sdl_pid_equal(e->to, l->running) && l->handling == SIG_CtiHeartbeatTimer)
+	if (sdl_pid_equal(e->to, l->running) && l->handling == SIG_CtiHeartbeatTimer) {
 		ends_on_timer(w, WATCH_APP_LIVES);
+		watch_check(w, WATCH_HEARTBEATS, l->told,
+			    "node %u: a silent application was dropped without ProviderClosed",
+			    e->node);
+	}
 	if (l->must_end)
 		watch_check(w, WATCH_APP_SILENT, true, "declared dead");
 	l->must_end = false;
@@ -336,9 +367,15 @@ void watch_life_entry(struct watch *w, const struct sdl_record_entry *e)
 	case SDL_REC_IN:
 		begins(w, e);
 		break;
+	case SDL_REC_LOST:
+		w->lives->told |= e->number == SIG_ProviderClosed;
+		break;
 	case SDL_REC_OUT:
+		w->lives->told |= e->number == SIG_ProviderClosed;
 		if (e->number == SIG_Response && is_handler(e->from))
 			granted(w, e, e->from);
+		if (e->number == SIG_Heartbeat || e->number == SIG_ServerHeartbeat)
+			heartbeat_sent(w, e);
 		break;
 	case SDL_REC_LINK:
 		link_changed(w->lives, e);

@@ -14,7 +14,7 @@ static struct app_login *login_of(struct watch_app *a, uint32_t provider)
 	return &a->login[provider % WATCH_PROVIDERS];
 }
 
-void watch_login_asked(const struct watch *w, struct watch_app *a, const ClientProviderOpen *m)
+void watch_login_asked(struct watch *w, struct watch_app *a, const ClientProviderOpen *m)
 {
 	struct app_login *l = login_of(a, m->provider);
 
@@ -24,8 +24,12 @@ void watch_login_asked(const struct watch *w, struct watch_app *a, const ClientP
 	l->wrong = watch_password(w, l->user, m->password, false);
 	l->encrypted = m->key && *m->key;
 	l->another = l->encrypted && strcmp(m->key, m->user) != 0;
-	for (size_t i = 0; i < m->n_node; i++)
+	l->lost_ns = w->now_ns;
+	w->guessed |= l->wrong || l->another;
+	for (size_t i = 0; i < m->n_node && i < SIM_TOPOLOGY_NODES; i++) {
 		l->list |= 1u << m->node[i];
+		l->order[i] = (uint8_t)m->node[i];
+	}
 }
 
 static bool secure(const struct watch *w)
@@ -102,15 +106,19 @@ bool watch_login_waits(const struct watch *w, const struct watch_app *a, const s
 	return !(a->in_service & bit) && l->list && !has_place(w, l);
 }
 
+bool watch_login_stranded(const struct watch *w, const struct watch_app *a)
+{
+	for (size_t i = 0; i < WATCH_PROVIDERS && !a->in_service; i++)
+		if (a->login[i].list && has_place(w, &a->login[i]))
+			return false;
+	return !a->in_service;
+}
+
 bool watch_login_rests(const struct watch *w, const struct watch_app *a, enum watch_rule *rule,
 		       char *why, size_t why_size)
 {
-	bool waits = false;
-
 	*rule = WATCH_REST_PROVIDERS;
-	for (size_t i = 0; i < WATCH_PROVIDERS; i++)
-		waits = waits || (a->login[i].list && has_place(w, &a->login[i]));
-	if (a->provider_asked && !a->in_service && waits) {
+	if (a->provider_asked && !a->in_service && !watch_login_stranded(w, a)) {
 		snprintf(why, why_size, "%s: its provider is out of service", a->name);
 		return false;
 	}

@@ -226,6 +226,10 @@ bool watch_phone_home(const struct watch *w, const struct sim_device *phone)
 {
 	const struct watch_place *p = &w->places[phone - w->topology->devices];
 
+	if (w->partial && !watch_has_member(w, phone))
+		return !p->node;
+	if (watch_crowded(w)) /* a full CallManager turns a returning phone away without an alarm */
+		return true;
 	return p->node && watch_is_home(w, phone, p->node, p->since_ns);
 }
 

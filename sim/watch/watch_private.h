@@ -35,12 +35,21 @@ struct watch_place {
 	int64_t keyed_ns; /* when a number was last given to a SIP phone, a key or the whole */
 };
 
+/* What applications have ever asked of a device. */
+struct watch_use {
+	uint8_t opener; /* the node of the last one; 0 = none */
+	bool shared;	/* another one has asked for it too */
+	bool auto_accept_on, auto_accept_off;
+};
+
 struct watch_program {
 	uint8_t node;
 	uint16_t app;
 	char name[SIM_NAME_SIZE];
 	bool up;
-	int64_t up_ns; /* when it began */
+	bool ending;	 /* it has been told to shut down */
+	int64_t up_ns;	 /* when it began */
+	int64_t down_ns; /* when it last ended */
 	struct sdl_skew clock;
 };
 
@@ -48,6 +57,7 @@ struct watch_program {
 struct watch_line {
 	char a[SIM_NAME_SIZE], b[SIM_NAME_SIZE];
 	bool cut, slow;
+	int delay_ms;
 };
 
 /* States of a call as the first watcher was told them. */
@@ -62,6 +72,7 @@ struct watch {
 	const struct sim_topology *topology;
 	struct sim_reader *reader;
 	struct watch_coverage *coverage;
+	unsigned rare;
 	struct watch_breach breach;
 	int64_t now_ns; /* of the entry being looked at */
 	struct watch_program programs[SIM_PROGRAMS_MAX];
@@ -69,6 +80,13 @@ struct watch {
 	struct watch_station *stations;
 	size_t stations_n;
 	struct watch_place *places; /* by device of the topology */
+	struct watch_use *uses;	    /* likewise */
+	bool strict;
+	bool partial;		  /* servers that are down stay down while the cluster quiesces */
+	bool reset;		  /* an administrator has reset a device */
+	bool guessed;		  /* a wrong password may have been tried */
+	unsigned ends;		  /* of programs */
+	struct proof_call *proof; /* the call that proof.c is making, or NULL */
 	unsigned legs[SDL_NODES_MAX + 1];
 	int64_t last_tick;
 	int64_t app_gone_ns; /* when an application last ended; 0 = never */
@@ -76,6 +94,7 @@ struct watch {
 	bool split;	     /* a partition, a freeze or a delay was possible */
 	struct watch_line *lines;
 	size_t lines_n;
+	int64_t delayed_ns;  /* until then, frames may be held by a line that is no longer slow */
 	int64_t troubled_ns; /* when a line or a program was last as it should not be */
 	struct watch_setting *settings;
 	size_t settings_n;
@@ -84,6 +103,13 @@ struct watch {
 	struct watch_calls *calls;
 	struct watch_lives *lives;
 	struct watch_requests *requests;
+	struct watch_asked { /* a request that a CallManager has not yet responded to */
+		uint8_t node;
+		struct sdl_pid asker;
+		uint16_t signal;
+		int64_t id;
+	} * asked;
+	size_t asked_n;
 	struct watch_voices *voices;
 	struct watch_media *media;
 	struct watch_pairs *pairs;
@@ -134,7 +160,7 @@ bool watch_in_user_group_now(const struct watch *w, const struct sim_user *u, co
 /* Not all the time in it. */
 bool watch_outside_user_group(const struct watch *w, const struct sim_user *u, const char *group,
 			      int64_t at_ns);
-/* Is the CTIManager of that node activated? */
+/* Is the CTIManager of that node activated, and not left down? */
 bool watch_serves(const struct watch *w, size_t node);
 /* A service or enterprise parameter; none: as the topology does not set it. */
 unsigned watch_parameter(const struct watch *w, const char *name, unsigned none);
@@ -146,6 +172,27 @@ bool watch_forwarded(const struct watch *w, const struct sim_device *d, const st
 		     const char *forward, const char *dn, int64_t at_ns);
 /* How long a program has run by now; 0 = it does not. */
 int64_t watch_up_for(struct watch *w, uint8_t node, uint16_t app);
+
+/* Whether the program has run without interruption since then; whether it has run at all since. */
+bool watch_steady(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns);
+bool watch_ran(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns);
+/* Whether a group, a pool or the pool of a device may have changed. */
+bool watch_regrouped(const struct watch *w);
+/* Whether Maximum Number of Registered Devices can be reached; whether the CallManager has reached it
+ * since it started. A full CallManager is not a device's home. */
+bool watch_crowded(const struct watch *w);
+bool watch_was_full(const struct watch *w, uint32_t node);
+/* Whether a CallManager of the device's group is running. */
+bool watch_has_member(const struct watch *w, const struct sim_device *d);
+
+/* watch_timeout.c: entries of all programs. */
+void watch_timeout_entry(struct watch *w, const struct sdl_record_entry *e);
+
+/* census.c: compares what the programs hold at rest. Returns as watch_app_rests() does. */
+bool watch_census(const struct watch *w, enum watch_rule *rule, char *why, size_t why_size);
+
+/* proof.c: entries of phones and applications while w->proof is set. */
+void watch_proof_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* watch_app.c */
 void watch_app_start(struct watch *w, uint8_t node, const char *name);
@@ -215,6 +262,10 @@ void watch_media_node_gone(struct watch_media *c, uint8_t node);
 void watch_media_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* watch_request.c, watch_voice.c: entries of all programs. */
+/* watch_answer.c; ctimanager 0 means all */
+void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e);
+void watch_answer_gone(struct watch *w, uint8_t node, uint8_t ctimanager);
+
 struct watch_requests *watch_requests_new(void);
 void watch_requests_free(struct watch_requests *l);
 void watch_requests_gone(struct watch_requests *l, uint8_t node);

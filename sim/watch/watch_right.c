@@ -48,7 +48,7 @@ void watch_filter_answered(struct watch_app *a, const struct app_request *r, uin
 	if (result)
 		return;
 	f->uncertain = false;
-	f->asked = r->filter;
+	f->asked = f->granted = r->filter;
 	watch_parked_unknown(a, r->provider);
 }
 

@@ -11,7 +11,8 @@ static bool legal_cause(int cause)
 /* Out of service once, and again only when it becomes 1003 or 1006. */
 static bool once(enum app_service service, int before, int cause)
 {
-	return service != OUT_OF_SERVICE || (cause != before && (cause == 1003 || cause == 1006));
+	return service != TOLD_OUT_OF_SERVICE ||
+	       (cause != before && (cause == 1003 || cause == 1006));
 }
 
 static void device_out(struct watch *w, struct watch_app *a, struct app_device *d, int cause)
@@ -28,16 +29,17 @@ static void device_out(struct watch *w, struct watch_app *a, struct app_device *
 		    "%s: %s out of service with cause %d before call %llx ended", a->name, d->name,
 		    cause, c ? (unsigned long long)c->handle : 0);
 	for (size_t i = 0; i < d->lines_n; i++)
-		watch_check(w, WATCH_OOS_ORDER, d->lines[i].service != IN_SERVICE,
+		watch_check(w, WATCH_OOS_ORDER, d->lines[i].service != TOLD_IN_SERVICE,
 			    "%s: %s out of service before its line %s", a->name, d->name,
 			    d->lines[i].dn);
-	d->service = OUT_OF_SERVICE;
+	watch_cause_of_outage(w, a, d, cause);
+	d->service = TOLD_OUT_OF_SERVICE;
 	d->cause = cause;
 }
 
 static void device_in(struct watch *w, struct watch_app *a, struct app_device *d, uint32_t node)
 {
-	watch_check(w, WATCH_OOS_ONCE, d->service != IN_SERVICE,
+	watch_check(w, WATCH_OOS_ONCE, d->service != TOLD_IN_SERVICE,
 		    "%s: duplicate in-service event for %s", a->name, d->name);
 	if (d->device)
 		watch_check(
@@ -45,8 +47,9 @@ static void device_in(struct watch *w, struct watch_app *a, struct app_device *d
 			watch_in_group(w, d->device, node, watch_registered(w, d->device, node)),
 			"%s: %s in service at node %u, which is not in its group", a->name, d->name,
 			node);
-	d->service = IN_SERVICE;
+	d->service = TOLD_IN_SERVICE;
 	d->node = node;
+	d->served_ns = w->now_ns;
 }
 
 void watch_told_device(struct watch *w, struct watch_app *a, uint16_t signal, const DeviceEvent *m)
@@ -56,6 +59,10 @@ void watch_told_device(struct watch *w, struct watch_app *a, uint16_t signal, co
 	if (!watch_check(w, WATCH_OPEN_ONLY, d != NULL, "%s: %s for %s, which is not open", a->name,
 			 signal_def(signal)->name, m->device))
 		return;
+	watch_check(w, WATCH_EVENT_NAMES, !d->handle || m->device_handle == d->handle,
+		    "%s: %s for %s has another handle", a->name, signal_def(signal)->name, d->name);
+	if (signal == SIG_DeviceClosed)
+		watch_cause_of_close(w, a, d, m->reason);
 	if (signal == SIG_DeviceInService)
 		device_in(w, a, d, m->node);
 	else if (signal == SIG_DeviceOutOfService)
@@ -78,7 +85,7 @@ static void line_out(struct watch *w, struct watch_app *a, struct app_device *d,
 	watch_check(w, cause == 1002 ? WATCH_REHOME_IDLE : WATCH_OOS_ORDER, !c,
 		    "%s: line %s of %s out of service with cause %d before call %llx ended",
 		    a->name, l->dn, d->name, cause, c ? (unsigned long long)c->handle : 0);
-	l->service = OUT_OF_SERVICE;
+	l->service = TOLD_OUT_OF_SERVICE;
 	l->cause = cause;
 }
 
@@ -90,16 +97,31 @@ void watch_told_line(struct watch *w, struct watch_app *a, uint16_t signal, cons
 	if (!watch_check(w, WATCH_OPEN_ONLY, l != NULL, "%s: %s for %s of %s, which is not open",
 			 a->name, signal_def(signal)->name, m->dn, m->device))
 		return;
+	watch_check(w, WATCH_EVENT_NAMES,
+		    (!l->handle || m->line_handle == l->handle) &&
+			    (signal != SIG_LineInService || m->node == d->node),
+		    "%s: %s for %s of %s has another handle or node", a->name,
+		    signal_def(signal)->name, l->dn, d->name);
+	l->snapshot_due = signal == SIG_LineInService;
 	if (signal == SIG_LineOutOfService) {
 		line_out(w, a, d, l, (int)m->cause);
 	} else if (signal == SIG_LineClosed) {
+		watch_cause_of_close(w, a, d, m->reason);
 		watch_drop_line(a, d, l);
 	} else {
-		watch_check(w, WATCH_IS_ORDER, d->service == IN_SERVICE,
+		watch_check(w, WATCH_IS_ORDER, d->service == TOLD_IN_SERVICE,
 			    "%s: line %s in service before %s", a->name, l->dn, d->name);
-		watch_check(w, WATCH_OOS_ONCE, l->service != IN_SERVICE,
+		watch_check(w, WATCH_OOS_ONCE, l->service != TOLD_IN_SERVICE,
 			    "%s: duplicate in-service event for line %s of %s", a->name, l->dn,
 			    d->name);
-		l->service = IN_SERVICE;
+		l->service = TOLD_IN_SERVICE;
 	}
+}
+
+void watch_told_snapshot(struct watch_app *a, const ExistingCallCompleted *m)
+{
+	struct app_line *l = watch_line_named(watch_device_named(a, m->device), m->dn);
+
+	if (l && l->handle == m->line_handle)
+		l->snapshot_due = false;
 }

@@ -159,8 +159,14 @@ void watch_unobserved(struct watch *w, struct watch_app *a, const CallObservatio
 {
 	struct app_call *c = watch_call_of(a, m->call_handle);
 
-	if (watch_check(w, WATCH_CALL_ONCE, c != NULL,
-			"%s: observation ended for unknown call %llx", a->name,
-			(unsigned long long)m->call_handle))
-		watch_drop_call(a, c);
+	if (!watch_check(w, WATCH_CALL_ONCE, c != NULL,
+			 "%s: observation ended for unknown call %llx", a->name,
+			 (unsigned long long)m->call_handle))
+		return;
+	watch_check(w, WATCH_EVENT_NAMES,
+		    !strcmp(m->device, c->device) && !strcmp(m->dn, c->dn) &&
+			    m->cause == OUT_OF_SERVICE_CAUSE__CTIMANAGER_FAILURE,
+		    "%s: observation of a call on %s ended with another device, line or cause",
+		    a->name, c->device);
+	watch_drop_call(a, c);
 }

@@ -91,6 +91,51 @@ START_TEST(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes)
 }
 END_TEST
 
+START_TEST(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines)
+{
+	static const enum watch_rule rules[] = { WATCH_TRUE_CAUSE,    WATCH_EVENT_NAMES,
+						 WATCH_PROVIDER_LOST, WATCH_HEARTBEATS,
+						 WATCH_REST_OPENS,    WATCH_REST_SETTINGS,
+						 WATCH_PROOF_OFFERED, WATCH_PROOF_MEDIA };
+
+	for (uint64_t seed = 1; seed <= 10; seed++) {
+		struct trial t = { .plan = &plan, .coverage = &coverage };
+
+		draw(&plan, seed);
+		trial_run(&t);
+		plan_free(&plan);
+	}
+	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
+		ck_assert_msg(coverage.reached[rules[i]], "%s", watch_rule_def(rules[i])->name);
+}
+END_TEST
+
+static uint64_t hash_of_variation(uint64_t seed, bool vary)
+{
+	struct trial t = { .plan = &plan };
+	struct prng dice;
+
+	draw(&plan, seed);
+	prng_key(&dice, seed, "test", "variations");
+	for (int i = 0; vary && i < 3; i++)
+		plan_vary(&plan, plan.steps_n / 2 + 1, &dice);
+	trial_run(&t);
+	ck_assert_msg(!t.breach.broken, "seed %llu: %s", (unsigned long long)seed, t.breach.text);
+	plan_free(&plan);
+	return t.hash;
+}
+
+START_TEST(a_variation_of_a_seed_is_another_run_and_is_reproducible)
+{
+	for (uint64_t seed = 1; seed <= 4; seed++) {
+		uint64_t varied = hash_of_variation(seed, true);
+
+		ck_assert_uint_eq(hash_of_variation(seed, true), varied);
+		ck_assert_uint_ne(hash_of_variation(seed, false), varied);
+	}
+}
+END_TEST
+
 static bool fails(uint64_t seed, struct mutant_set mutants, struct watch_breach *breach)
 {
 	struct trial t = { .plan = &plan, .mutants = mutants };
@@ -216,6 +261,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(a_seed_is_the_same_life_each_time_looked_at_or_not),
 		SUITE_CASE(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes),
+		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
+		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),
 		SUITE_STRESS(a_shrunk_scenario_has_a_small_cluster_and_the_same_each_time, leave,

@@ -99,6 +99,7 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 	x->bundles = bundles ? bundles : "rehome-explore";
 	x->leaves = sim_command_value(c, "mutant") != NULL;
 	x->outside_only = sim_command_value(c, "outside") != NULL;
+	x->steer = sim_command_value(c, "steer") != NULL;
 	sim_place_commit(x->commit, sizeof(x->commit));
 	return open_results(x, c, err);
 }
@@ -208,9 +209,9 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(
 			err, SIM_USAGE,
 			"explore: --time, --shard and --resume cannot be used in a mutant search");
-	if (mutants && x.outside_only)
-		return sim_fail(err, SIM_USAGE,
-				"explore: --outside cannot be used in a mutant search");
+	if (mutants && (x.outside_only || x.steer))
+		return sim_fail(err, SIM_USAGE, "explore: --%s cannot be used in a mutant search",
+				x.steer ? "steer" : "outside");
 	if (mutants)
 		return explore_mutants(&x, sim_command_value(command, "mutant"),
 				       sim_command_value(command, "seeds") != NULL, err);

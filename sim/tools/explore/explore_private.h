@@ -17,7 +17,7 @@ enum explore_doing { EXPLORE_NOTHING, EXPLORE_LIVES, EXPLORE_LEAVES, EXPLORE_INH
 /* Lies in shared memory. */
 struct explore_shared {
 	_Atomic uint64_t next; /* seed not taken yet, counted from the first */
-	_Atomic uint64_t done, broken, signals;
+	_Atomic uint64_t done, broken, signals, variations;
 	_Atomic bool stop;
 	_Atomic int unwritten; /* why a result could not be written, an errno; 0 = all were */
 	_Atomic unsigned shrunk[WATCH_RULES];
@@ -25,6 +25,8 @@ struct explore_shared {
 		_Atomic enum explore_doing doing;
 		_Atomic uint64_t seed;
 		_Atomic int status; /* with which its process died of that seed */
+		size_t varied_n;    /* the steps of the variation that is running; 0 = none */
+		struct plan_step varied[PLAN_STEPS_MAX];
 	} job[EXPLORE_JOBS_MAX];
 	struct watch_coverage coverage;
 };
@@ -41,6 +43,7 @@ struct explore {
 	uint64_t *known; /* seeds done before, sorted */
 	size_t known_n, known_failed;
 	bool outside_only;
+	bool steer;
 	bool torn; /* the last line of the results has no end */
 	struct explore_shared *shared;
 };

@@ -18,51 +18,60 @@ static unsigned rules_reached(const struct watch_coverage *c)
 	return n;
 }
 
-/* A row for every state counts when it was taken in one for which the signal has no row of its
- * own. */
-static bool row_taken(const struct watch_coverage *c, unsigned app, const struct sdl_type *type,
-		      const struct sdl_row *row)
+/* A row for all states counts in those for which the signal has no row of its own. */
+static unsigned times_taken(const struct watch_coverage *c, unsigned app,
+			    const struct sdl_type *type, const struct sdl_row *row)
 {
-	for (uint8_t state = 0; state < type->states_n && state < WATCH_STATES; state++) {
-		bool own = row->state == state;
+	unsigned n = 0;
 
-		if (row->state == SDL_ANY) {
-			own = true;
-			for (uint16_t i = 0; i < type->rows_n; i++)
-				own = own && !(type->rows[i].state == state &&
-					       type->rows[i].signal == row->signal);
-		}
-		if (own && c->rows[app][type->number][state][row->signal])
-			return true;
+	for (uint8_t state = 0; state < type->states_n && state < WATCH_STATES; state++) {
+		bool own = row->state == state || row->state == SDL_ANY;
+
+		for (uint16_t i = 0; own && row->state == SDL_ANY && i < type->rows_n; i++)
+			own = type->rows[i].state != state || type->rows[i].signal != row->signal;
+		if (own)
+			n += c->rows[app][type->number][state][row->signal];
 	}
-	return false;
+	return n;
 }
 
-static void count_rows(const struct watch_coverage *c, unsigned *rows, unsigned *taken, bool show)
-{
-	static const char *const names[APPS] = { "callmanager", "ctimanager", "phones",
-						 "application" };
+enum listing { LIST_NOTHING, LIST_NEVER, LIST_RARE, LIST_PROCESSES };
 
+static const char *const programs[APPS] = { "callmanager", "ctimanager", "phones", "application" };
+
+/* Returns how many of the type's rows were taken. */
+static unsigned count_type(const struct watch_coverage *c, unsigned app,
+			   const struct sdl_type *type, enum listing listing)
+{
+	unsigned taken = 0;
+
+	for (const struct sdl_row *row = type->rows; row < type->rows + type->rows_n; row++) {
+		unsigned n = times_taken(c, app, type, row);
+
+		taken += n > 0;
+		if (listing == (n ? LIST_RARE : LIST_NEVER) && n < WATCH_RARE)
+			printf("  %-12s %-18s %-24s %s\n", programs[app], type->name,
+			       row->state == SDL_ANY ? "*" : type->states[row->state].name,
+			       signal_def(row->signal)->name);
+	}
+	if (listing == LIST_PROCESSES)
+		printf("  %-12s %-18s %3u of %u\n", programs[app], type->name, taken, type->rows_n);
+	return taken;
+}
+
+static void count_rows(const struct watch_coverage *c, unsigned *rows, unsigned *taken,
+		       enum listing listing)
+{
 	*rows = *taken = 0;
 	for (unsigned app = 0; app < APPS; app++)
 		for (uint8_t number = 0; number < WATCH_TYPES; number++) {
 			const struct sdl_type *type =
 				sim_type_of(NULL, (uint16_t)((app + 1) * 100), number);
 
-			for (uint16_t i = 0; type && !type->serve && i < type->rows_n; i++) {
-				const struct sdl_row *row = &type->rows[i];
-
-				++*rows;
-				if (row_taken(c, app, type, row)) {
-					++*taken;
-				} else if (show) {
-					printf("  %-12s %-18s %-24s %s\n", names[app], type->name,
-					       row->state == SDL_ANY
-						       ? "*"
-						       : type->states[row->state].name,
-					       signal_def(row->signal)->name);
-				}
-			}
+			if (!type || type->serve)
+				continue;
+			*rows += type->rows_n;
+			*taken += count_type(c, app, type, listing);
 		}
 }
 
@@ -73,7 +82,7 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 	uint64_t done = atomic_load(&s->done);
 	unsigned rows, taken;
 
-	count_rows(&s->coverage, &rows, &taken, false);
+	count_rows(&s->coverage, &rows, &taken, LIST_NOTHING);
 	fprintf(stderr, "%s%llu seeds, %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u%s",
 		isatty(2) ? "\r" : "", (unsigned long long)done, (double)done / seconds,
 		(unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
@@ -87,16 +96,22 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 	uint64_t done = atomic_load(&s->done);
 	unsigned all, taken;
 
-	count_rows(&s->coverage, &all, &taken, false);
-	if (rows)
+	if (rows) {
 		printf("\ntransitions never taken:\n");
-	if (rows)
-		count_rows(&s->coverage, &all, &taken, true);
+		count_rows(&s->coverage, &all, &taken, LIST_NEVER);
+		printf("\ntransitions taken fewer than %d times:\n", WATCH_RARE);
+		count_rows(&s->coverage, &all, &taken, LIST_RARE);
+		printf("\ntransitions taken, by process:\n");
+	}
+	count_rows(&s->coverage, &all, &taken, rows ? LIST_PROCESSES : LIST_NOTHING);
 	printf("\ninvariant        clause  checks\n");
 	for (int i = 0; i < WATCH_RULES; i++)
 		printf("%-16s %-7s %llu\n", watch_rule_def((enum watch_rule)i)->name,
 		       watch_rule_def((enum watch_rule)i)->clause,
 		       (unsigned long long)s->coverage.reached[i]);
+	if (x->steer)
+		printf("%llu variations of seeds that took rare transitions\n",
+		       (unsigned long long)atomic_load(&s->variations));
 	if (x->known_n)
 		printf("%zu seeds already have results, %zu of them failed\n", x->known_n,
 		       x->known_failed);

@@ -4,9 +4,14 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+
+#define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
+#define STEER_PATIENCE 8   /* variations in a row without a rare transition */
+#define STEER_MAX      100 /* variations of one seed */
 
 int64_t explore_now(void)
 {
@@ -26,6 +31,41 @@ struct watch_breach explore_death(int status)
 	return b;
 }
 
+/* Runs variations of the plan, and continues from each that takes a rare transition. If one fails, it
+ * replaces the plan and its breach replaces that of the trial. */
+static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
+		  struct trial *trial)
+{
+	struct plan *varied = malloc(sizeof(*varied));
+	size_t after = trial->rare_after;
+	struct prng dice;
+
+	if (!varied)
+		abort();
+	prng_key(&dice, plan->seed, "explore", "variations");
+	for (unsigned n = 0, dull = 0; n < STEER_MAX && dull < STEER_PATIENCE; n++, dull++) {
+		struct trial t = { .plan = varied, .coverage = trial->coverage };
+
+		*varied = *plan;
+		plan_vary(varied, after, &dice);
+		memcpy(job->varied, varied->steps, sizeof(job->varied));
+		job->varied_n = varied->steps_n;
+		trial_run(&t);
+		atomic_fetch_add(&x->shared->variations, 1);
+		if (t.breach.broken || t.rare_after)
+			*plan = *varied;
+		if (t.rare_after) {
+			after = t.rare_after;
+			dull = 0;
+		}
+		trial->breach = t.breach;
+		if (t.breach.broken || atomic_load(&x->shared->stop))
+			break;
+	}
+	job->varied_n = 0;
+	free(varied);
+}
+
 /* Draws, lives, writes the result; a breach leaves its bundle. */
 static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 {
@@ -40,6 +80,9 @@ static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 	} else {
 		trial_run(&trial);
 	}
+	if (x->steer && !trial.breach.broken && trial.rare_after &&
+	    atomic_load(&x->shared->done) >= STEER_AFTER)
+		steer(x, job, plan, &trial);
 	explore_write(x, seed, &trial, (double)(explore_now() - began) / 1e6);
 	atomic_fetch_add(&x->shared->signals, trial.signals);
 	atomic_fetch_add(&x->shared->done, 1);
@@ -57,8 +100,14 @@ static void inherit(struct explore *x, struct explore_job *job, struct plan *pla
 	struct sim_error err = { 0 };
 
 	atomic_store(&job->doing, EXPLORE_LEAVES);
-	if (plan_draw(plan, atomic_load(&job->seed), &err) == 0)
-		explore_bundle(x, plan, &breach);
+	if (plan_draw(plan, atomic_load(&job->seed), &err) < 0)
+		return;
+	if (job->varied_n) {
+		memcpy(plan->steps, job->varied, sizeof(plan->steps));
+		plan->steps_n = job->varied_n;
+		job->varied_n = 0;
+	}
+	explore_bundle(x, plan, &breach);
 }
 
 static void work(struct explore *x, struct explore_job *job,

@@ -59,13 +59,13 @@ void plan_number(const struct plan_drawn *d, struct prng *dice, char *dn, size_t
 
 static void draw_apps(struct plan_drawn *d)
 {
-	static const unsigned counts[] = { 10, 50, 30, 10 };
+	static const unsigned counts[] = { 10, 50, 30, 10 }, sharing[] = { 0, 15, 45, 40 };
 	struct plan *p = d->plan;
 	struct prng dice, extended;
 
 	prng_key(&dice, p->seed, "explore", "applications");
 	prng_key(&extended, p->seed, "explore", "extended providers");
-	p->apps_n = plan_weighted(&dice, counts, 4);
+	p->apps_n = plan_weighted(&dice, d->redundant ? sharing : counts, 4);
 	for (size_t i = 0; i < p->apps_n; i++) {
 		struct plan_app *a = &p->apps[i];
 		unsigned first = plan_roll(&dice, d->nodes);
@@ -73,6 +73,8 @@ static void draw_apps(struct plan_drawn *d)
 		snprintf(a->name, sizeof(a->name), "app%u", (unsigned)(i + 1) % 1000);
 		snprintf(a->user, sizeof(a->user), "user%u", 1 + plan_roll(&dice, d->users));
 		a->managers_n = 1 + plan_roll(&dice, d->nodes);
+		if (d->redundant && a->managers_n == 1 && plan_chance(&dice, 70))
+			a->managers_n = 2;
 		for (size_t k = 0; k < a->managers_n; k++)
 			snprintf(a->managers[k], sizeof(a->managers[k]), "ccm%u",
 				 1 + (first + (unsigned)k) % d->nodes);
@@ -94,6 +96,11 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	plan->seed = seed;
 	prng_key(&dice, seed, "explore", "speed");
 	plan->speed = speeds[plan_roll(&dice, 5)];
+	plan_shipped(&d);
+	prng_key(&dice, seed, "explore", "focus");
+	d.redundant = plan_chance(&dice, d.shipped ? 50 : 70) && !plan_seed_has_outside(seed);
+	d.crashes_only = plan_chance(&dice, d.redundant ? 50 : 20);
+	d.unchanged = plan_chance(&dice, d.crashes_only ? 60 : 20);
 	if (plan_cluster(&d, err) < 0)
 		return -1;
 	draw_apps(&d);

@@ -5,6 +5,7 @@
 #ifndef SIM_EXPLORE_PLAN_H
 #define SIM_EXPLORE_PLAN_H
 
+#include "common/base/prng.h"
 #include "sim/verb/verb.h"
 
 #define PLAN_APPS_MAX  3
@@ -44,6 +45,9 @@ struct plan {
 
 /* 0, or -1 with what is wrong with the cluster that was drawn: a mistake here. */
 int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err);
+/* Changes a few of the steps shortly before that many are done: their waits and order, and which
+ * other steps of the plan come between them. */
+void plan_vary(struct plan *plan, size_t after, struct prng *dice);
 void plan_free(struct plan *plan);
 /* Whether the cluster of that seed has outside phones. */
 bool plan_seed_has_outside(uint64_t seed);

@@ -29,11 +29,14 @@ static void draw_device(struct plan_steps *s, const struct plan_app *a, char *de
 static void add_open(struct plan_steps *s, const struct plan_app *a, const char *device)
 {
 	static const char *const media[] = { "", "", "", "static", "dynamic", "none", "watch" };
-	bool accept = plan_chance(&s->dice, 15);
+	bool accept = plan_chance(&s->dice, 25);
 	bool phone = !strncmp(device, "SEP", 3);
+	const char *how = media[plan_roll(&s->dice, sizeof(media) / sizeof(media[0]))];
 
-	plan_add(s, SIM_ON_APP, a->name, "open", device, "",
-		 phone ? "" : media[plan_roll(&s->dice, sizeof(media) / sizeof(media[0]))],
+	/* Only this can be shared by several applications. */
+	if (s->d->redundant && plan_chance(&s->dice, 35))
+		how = "dynamic";
+	plan_add(s, SIM_ON_APP, a->name, "open", device, "", phone ? "" : how,
 		 accept && !phone ? "true" : "", NULL);
 }
 
@@ -121,19 +124,62 @@ void plan_app_open(struct plan_steps *s)
 	add_open(s, a.app, a.device);
 }
 
-void plan_app_register(struct plan_steps *s)
+static void add_register(struct plan_steps *s, const struct plan_app *a, const char *device)
 {
 	static const char *const media[] = { "", "static", "dynamic", "none" };
+
+	if (plan_chance(&s->dice, 40))
+		plan_add(s, SIM_ON_APP, a->name, "unregister", device, NULL);
+	else
+		plan_add(s, SIM_ON_APP, a->name, "register", device, media[plan_roll(&s->dice, 4)],
+			 NULL);
+}
+
+void plan_app_register(struct plan_steps *s)
+{
 	struct plan_asked a = plan_draw_asked(s);
 
 	/* Mostly a port or route point. */
 	for (int i = 0; i < 3 && !strncmp(a.device, "SEP", 3); i++)
 		draw_device(s, a.app, a.device, sizeof(a.device));
-	if (plan_chance(&s->dice, 40))
-		plan_add(s, SIM_ON_APP, a.app->name, "unregister", a.device, NULL);
-	else
-		plan_add(s, SIM_ON_APP, a.app->name, "register", a.device,
-			 media[plan_roll(&s->dice, 4)], NULL);
+	add_register(s, a.app, a.device);
+}
+
+static void add_line_request(struct plan_steps *s, const struct plan_app *a, const char *device,
+			     const char *verb)
+{
+	unsigned line = plan_draw_line(s, device);
+	const struct sim_device *d = sim_topology_device(s->d->plan->topology, device);
+
+	if (d)
+		plan_add(s, SIM_ON_APP, a->name, verb, device, d->lines[line - 1].dn, NULL);
+}
+
+void plan_app_configures(struct plan_steps *s, const struct plan_app *a, const char *device)
+{
+	static const unsigned weights[] = { 6, 5, 3, 2, 2, 2 };
+
+	switch (plan_weighted(&s->dice, weights, sizeof(weights) / sizeof(weights[0]))) {
+	case 0:
+		add_open(s, a, device);
+		break;
+	case 1:
+		plan_add(s, SIM_ON_APP, a->name, "close", device, NULL);
+		break;
+	case 2:
+		add_register(s, a, device);
+		break;
+	case 3:
+		add_line_request(s, a, device, "lineopen");
+		break;
+	case 4:
+		add_line_request(s, a, device, "lineclose");
+		break;
+	default:
+		plan_add(s, SIM_ON_APP, a->name, "autoaccept", device,
+			 plan_chance(&s->dice, 60) ? "on" : "off", NULL);
+		break;
+	}
 }
 
 void plan_app_auto(struct plan_steps *s)
@@ -182,11 +228,7 @@ void plan_app_line(struct plan_steps *s)
 	struct plan_asked a = plan_draw_asked(s);
 	const char *verb = plan_chance(&s->dice, 50) ? "lineclose" : "lineopen";
 
-	unsigned line = plan_draw_line(s, a.device);
-	const struct sim_device *d = sim_topology_device(s->d->plan->topology, a.device);
-
-	if (d)
-		plan_add(s, SIM_ON_APP, a.app->name, verb, a.device, d->lines[line - 1].dn, NULL);
+	add_line_request(s, a.app, a.device, verb);
 }
 
 void plan_app_provider(struct plan_steps *s)
@@ -200,6 +242,10 @@ void plan_app_provider(struct plan_steps *s)
 	plan_add(s, SIM_ON_APP, a.app->name, verb, NULL);
 	if (!closes)
 		plan_add(s, SIM_ON_APP, a.app->name, "devices", NULL);
+	if (!closes || plan_chance(&s->dice, 30))
+		return;
+	plan_add(s, SIM_ON_APP, a.app->name, "provider_open", NULL);
+	plan_app_begin(s, a.app);
 }
 
 /* What its user may not, is refused. */

@@ -12,6 +12,8 @@ void plan_members(const struct plan_drawn *d, struct prng *dice, char *nodes, si
 	unsigned n = 1 + plan_roll(dice, most);
 	size_t used = 0;
 
+	if (d->redundant && n < most && plan_chance(dice, 70))
+		n++;
 	for (unsigned i = 0; i < d->nodes; i++)
 		order[i] = i + 1;
 	for (unsigned i = 0; i < n && used < size; i++) {
@@ -114,7 +116,7 @@ static void write_device(struct plan_drawn *d, FILE *f, const char *name, unsign
 		fprintf(f, ", encrypted = true");
 	fprintf(f, " },\n");
 	for (unsigned u = 0; u < d->users; u++)
-		if (plan_chance(&d->dice, phone ? 50 : 80))
+		if (plan_chance(&d->dice, (phone ? 50u : 80u) + (d->redundant ? 15 : 0)))
 			snprintf(d->user_devices[u][d->user_devices_n[u]++], 20, "%s", name);
 }
 
@@ -227,6 +229,12 @@ static void write_parameters(struct plan_drawn *d, FILE *f)
 			1 + plan_roll(&d->dice, 3));
 	if (plan_chance(&d->dice, 20))
 		fprintf(f, "\t\t[\"Owner Alive Timer\"] = %u,\n", 5 + plan_roll(&d->dice, 115));
+	if (plan_chance(&d->dice, 50))
+		fprintf(f, "\t\t[\"Maximum Outstanding Opens Per CallManager\"] = %u,\n",
+			1 + plan_roll(&d->dice, 2));
+	if (d->redundant && !d->shipped && plan_chance(&d->dice, 25))
+		fprintf(f, "\t\t[\"Maximum Number of Registered Devices\"] = %u,\n",
+			d->phones + plan_roll(&d->dice, 2));
 	write_park_parameters(d, f);
 	plan_security_parameters(d, f);
 	fprintf(f, "\t},\n");
@@ -247,9 +255,14 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	d->ports = plan_roll(&d->dice, 4);
 	d->points = plan_roll(&d->dice, 3);
 	d->users = 1 + plan_roll(&d->dice, 2);
+	if (d->redundant) {
+		d->nodes = 2 + plan_roll(&d->dice, 3);
+		d->phones = 2 + plan_roll(&d->dice, 2);
+		d->ports = 1 + plan_roll(&d->dice, 2);
+		d->points = 1;
+	}
 	plan_dialing(d);
 	plan_security(d);
-	plan_shipped(d);
 	plan_hunting(d);
 	plan_outside(d);
 	fprintf(f, "return {\n\tnodes = {");

@@ -77,6 +77,22 @@ void plan_set_line(struct plan_steps *s)
 		 value[4], value[5], value[6], NULL);
 }
 
+/* A line is restricted or allowed again, or the second line is removed or added. */
+void plan_change_line(struct plan_steps *s, const struct sim_device *d)
+{
+	unsigned line = plan_draw_line(s, d->name), what = plan_roll(&s->dice, 10);
+	char words[PLAN_ARG_SIZE];
+
+	if (what < 6 || d->lines_n < 2)
+		snprintf(words, sizeof(words), "change line %s %u --allowcticontrolflag %c",
+			 d->name, line, plan_chance(&s->dice, 60) ? 'f' : 't');
+	else if (what < 9)
+		snprintf(words, sizeof(words), "remove line %s 2", d->name);
+	else
+		snprintf(words, sizeof(words), "add line %s 2 %s", d->name, d->lines[1].dn);
+	plan_add(s, SIM_ON_CLUSTER, "", "administer", words, NULL);
+}
+
 void plan_reset(struct plan_steps *s)
 {
 	const struct sim_device *d = any_device(s);

@@ -67,11 +67,13 @@ static bool draw_fault(struct plan_steps *s, char *text, size_t size)
 {
 	static const char *const on_one[] = { "kill", "term", "freeze", "restart" };
 	static const char *const on_two[] = { "cut", "drop_link" };
-	unsigned kind = plan_roll(&s->dice, 8);
+	unsigned kind = plan_roll(&s->dice, s->d->crashes_only ? 4 : 8);
 	unsigned a = plan_roll(&s->dice, s->servers_n);
 	unsigned b = plan_roll(&s->dice, s->servers_n + 1);
 	bool one_way = plan_chance(&s->dice, 40);
 
+	if (kind == 2 && s->d->crashes_only)
+		kind = 0;
 	if (kind < 4) {
 		if (s->programs[a].down || s->programs[a].frozen)
 			return false;

@@ -20,7 +20,7 @@ void plan_dialing(struct plan_drawn *d)
 	d->auto_answer = plan_chance(&dice, 20);
 	d->line_dice = stream(d, "lines");
 	dice = stream(d, "second lines");
-	d->seconds = plan_chance(&dice, 30);
+	d->seconds = plan_chance(&dice, d->redundant ? 50 : 30);
 	d->second_dice = dice;
 }
 

@@ -4,12 +4,17 @@
 #include <stdio.h>
 #include <string.h>
 
-static void strike(struct plan_steps *s, unsigned i, const char *verb)
+void plan_strike(struct plan_steps *s, unsigned i, const char *verb)
 {
+	size_t app = i - s->servers_n - 1;
+
 	s->programs[i].down = !strcmp(verb, "kill") || !strcmp(verb, "term");
 	s->programs[i].frozen = !strcmp(verb, "freeze");
 	s->programs[i].doomed = false;
 	plan_add(s, SIM_ON_CLUSTER, "", verb, s->programs[i].name, NULL);
+	if (!strcmp(verb, "start") && i > s->servers_n && app < s->d->plan->apps_n &&
+	    plan_chance(&s->dice, 80))
+		plan_app_begin(s, &s->d->plan->apps[app]);
 }
 
 static void add_strike(struct plan_steps *s, unsigned from, unsigned to, const char *verb)
@@ -18,7 +23,7 @@ static void add_strike(struct plan_steps *s, unsigned from, unsigned to, const c
 
 	if (s->programs[i].down || s->programs[i].frozen)
 		return;
-	strike(s, i, verb);
+	plan_strike(s, i, verb);
 }
 
 /* Both programs of a node at once, as by a power failure. */
@@ -28,9 +33,24 @@ static void add_power(struct plan_steps *s)
 
 	if (s->programs[2 * node].down || s->programs[2 * node + 1].down)
 		return;
-	strike(s, 2 * node, "kill");
-	strike(s, 2 * node + 1, "kill");
-	s->d->plan->steps[s->d->plan->steps_n - 1].after_ns = 0;
+	plan_strike(s, 2 * node, "kill");
+	plan_strike(s, 2 * node + 1, "kill");
+	plan_wait(s, 0);
+}
+
+void plan_impair(struct plan_steps *s, unsigned a, unsigned b, const char *delay)
+{
+	if (a == b || s->lines_n == PLAN_STEPS_MAX)
+		return;
+	s->lines[s->lines_n].a = a;
+	s->lines[s->lines_n].b = b;
+	s->lines[s->lines_n++].slow = delay != NULL;
+	if (delay)
+		plan_add(s, SIM_ON_CLUSTER, "", "slow", s->programs[a].name, s->programs[b].name,
+			 delay, NULL);
+	else
+		plan_add(s, SIM_ON_CLUSTER, "", "cut", s->programs[a].name, s->programs[b].name,
+			 plan_chance(&s->dice, 30) ? "true" : "", NULL);
 }
 
 static void add_line(struct plan_steps *s, bool slow)
@@ -39,18 +59,8 @@ static void add_line(struct plan_steps *s, bool slow)
 	unsigned b = plan_roll(&s->dice, s->servers_n + 1); /* the phones are the next one */
 	char delay[20];
 
-	if (a == b || s->lines_n == PLAN_STEPS_MAX)
-		return;
-	s->lines[s->lines_n].a = a;
-	s->lines[s->lines_n].b = b;
-	s->lines[s->lines_n++].slow = slow;
 	snprintf(delay, sizeof(delay), "%ums", 1 + plan_roll(&s->dice, 2000));
-	if (slow)
-		plan_add(s, SIM_ON_CLUSTER, "", "slow", s->programs[a].name, s->programs[b].name,
-			 delay, NULL);
-	else
-		plan_add(s, SIM_ON_CLUSTER, "", "cut", s->programs[a].name, s->programs[b].name,
-			 plan_chance(&s->dice, 30) ? "true" : "", NULL);
+	plan_impair(s, a, b, slow ? delay : NULL);
 }
 
 /* An application and a CTIManager; that it is one of its list is likely. */
@@ -58,19 +68,10 @@ void plan_fault_cut_app(struct plan_steps *s)
 {
 	unsigned app = plan_roll(&s->dice, (unsigned)s->d->plan->apps_n);
 	const struct plan_app *a = &s->d->plan->apps[app];
-	unsigned at = plan_roll(&s->dice, (unsigned)a->managers_n);
-	char manager[40];
+	const char *manager = a->managers[plan_roll(&s->dice, (unsigned)a->managers_n)];
+	unsigned node = (unsigned)sim_topology_node(s->d->plan->topology, manager);
 
-	if (s->lines_n == PLAN_STEPS_MAX)
-		return;
-	snprintf(manager, sizeof(manager), "%s:ctimanager", a->managers[at]);
-	s->lines[s->lines_n].a = s->servers_n + 1 + app;
-	for (unsigned i = 0; i < s->servers_n; i++)
-		if (!strcmp(s->programs[i].name, manager))
-			s->lines[s->lines_n].b = i;
-	s->lines[s->lines_n++].slow = false;
-	plan_add(s, SIM_ON_CLUSTER, "", "cut", s->programs[s->servers_n + 1 + app].name, manager,
-		 plan_chance(&s->dice, 30) ? "true" : "", NULL);
+	plan_impair(s, s->servers_n + 1 + app, 2 * node - 1, NULL);
 }
 
 static void mend_line(struct plan_steps *s)
@@ -105,7 +106,7 @@ void plan_fault_recover(struct plan_steps *s)
 
 		if (!s->programs[i].down && !s->programs[i].frozen && !s->programs[i].doomed)
 			continue;
-		strike(s, i, s->programs[i].frozen ? "thaw" : "start");
+		plan_strike(s, i, s->programs[i].frozen ? "thaw" : "start");
 		return;
 	}
 }
@@ -113,9 +114,9 @@ void plan_fault_recover(struct plan_steps *s)
 static void strike_app(struct plan_steps *s, unsigned from, unsigned to)
 {
 	add_strike(s, from, to,
-		   plan_chance(&s->dice, 50)   ? "kill"
-		   : plan_chance(&s->dice, 50) ? "term"
-					       : "freeze");
+		   plan_chance(&s->dice, 50)			     ? "kill"
+		   : plan_chance(&s->dice, 50) || s->d->crashes_only ? "term"
+								     : "freeze");
 }
 
 void plan_fault_app(struct plan_steps *s)

@@ -52,6 +52,9 @@ void plan_phone_parks(struct plan_steps *s)
 	for (unsigned i = 0; i < 3; i++)
 		phone_name(phone[i], (n + i) % s->d->phones);
 	snprintf(dn, sizeof(dn), "%u", 1001 + (n + 1) % s->d->phones);
+	for (size_t i = 0; i < s->d->plan->apps_n; i++)
+		if (plan_chance(&s->dice, 30))
+			plan_add(s, SIM_ON_APP, s->d->plan->apps[i].name, "filter", "park", NULL);
 	plan_add(s, SIM_ON_PHONE, phone[0], "call", dn, NULL);
 	plan_add(s, SIM_ON_PHONE, phone[1], "answer", NULL);
 	plan_add(s, SIM_ON_PHONE, phone[1], "park", NULL);

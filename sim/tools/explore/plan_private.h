@@ -14,6 +14,9 @@
 struct plan_drawn {
 	struct plan *plan;
 	struct prng dice;
+	bool redundant;	   /* the seed concentrates on failover; see plan_episode.c */
+	bool crashes_only; /* nothing is frozen, cut or slow, so causes and timers can be checked */
+	bool unchanged;	   /* no administrator acts */
 	unsigned nodes, phones, ports, points, users;
 	char user_devices[2][24][20];
 	unsigned user_devices_n[2];
@@ -62,6 +65,7 @@ enum plan_class {
 	PLAN_WORK,
 	PLAN_CHANGE,   /* of the configuration: half of the seeds have any one kind */
 	PLAN_FAULT,    /* calm seeds have none, others not all kinds */
+	PLAN_DELAY,    /* a fault that delays signals; see crashes_only */
 	PLAN_RECOVERY, /* from faults */
 };
 
@@ -151,6 +155,9 @@ void plan_steps(struct plan_drawn *d);
 void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, const char *verb,
 	      ...);
 
+/* Sets the wait before the step that was added last. */
+void plan_wait(struct plan_steps *s, int64_t ns);
+
 /* ---- kinds of steps ------------------------------------------------------------------ */
 typedef void plan_act(struct plan_steps *s);
 /* plan_phone.c: a phone's user */
@@ -184,6 +191,11 @@ bool plan_has_shared_line(const struct plan_steps *s);
 bool plan_has_apps(const struct plan_steps *s);
 /* Most open what they may open at once. */
 void plan_app_begin(struct plan_steps *s, const struct plan_app *a);
+/* One of the requests that open, close or configure a device, by that application. */
+void plan_app_configures(struct plan_steps *s, const struct plan_app *a, const char *device);
+/* plan_episode.c */
+plan_act plan_episode;
+bool plan_is_redundant(const struct plan_steps *s);
 /* plan_shipped.c */
 plan_act plan_shipped_called, plan_shipped_used, plan_desk_interrupted;
 void plan_shipped_called_by(struct plan_steps *s, const char *phone);
@@ -196,6 +208,7 @@ plan_act plan_outside_key, plan_outside_call, plan_outside_app, plan_outside_pre
 /* plan_config.c: an administrator */
 plan_act plan_set_group, plan_set_pool, plan_set_device_pool, plan_set_cti, plan_set_line,
 	plan_associate, plan_user_group, plan_reset, plan_activation;
+void plan_change_line(struct plan_steps *s, const struct sim_device *d);
 /* plan_spare.c */
 plan_act plan_administer;
 /* Now and then, where there are any: one of them, and its number. */
@@ -204,6 +217,10 @@ bool plan_spare(struct plan_steps *s, bool phone, const char **name, const char 
 plan_act plan_fault_app, plan_fault_shipped, plan_fault_kill, plan_fault_term, plan_fault_freeze,
 	plan_fault_cut, plan_fault_cut_app, plan_fault_slow, plan_fault_crash, plan_fault_recover,
 	plan_fault_drop;
+/* Kills, shuts down, freezes, thaws or starts the program with that place in the list. */
+void plan_strike(struct plan_steps *s, unsigned program, const char *verb);
+/* Cuts or slows the link between two programs, and notes it for plan_fault_recover(). */
+void plan_impair(struct plan_steps *s, unsigned a, unsigned b, const char *delay);
 /* plan_damage.c: what surrounds programs */
 plan_act plan_fault_at, plan_fault_restart, plan_fault_database, plan_fault_skew;
 /* One of these is mended; false: nothing was wrong. */

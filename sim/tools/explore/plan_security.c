@@ -74,8 +74,10 @@ void plan_security_app(const struct plan_drawn *d, size_t app)
 	own = plan_roll(&dice, 100);
 	other = plan_roll(&dice, 100);
 	which = plan_roll(&dice, 3);
-	if (own < (d->secure && d->guarded[a->user[4] - '1'] ? 80 : 30))
+	if (own < (d->secure && d->guarded[a->user[4] - '1'] ? (d->redundant ? 100u : 80u) : 30u))
 		memcpy(a->key, a->user, sizeof(a->key));
+	if (d->redundant)
+		return;
 	if (other < 8)
 		snprintf(a->key, sizeof(a->key), "%s", keys[which]);
 	a->wrong_password = plan_chance(&dice, 4);

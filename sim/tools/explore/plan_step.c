@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MS_NS 1000000LL
+#define MS_NS	       1000000LL
+#define EPISODE_WEIGHT 120 /* all other kinds together have about 500 */
 
 void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, const char *verb,
 	      ...)
@@ -45,6 +46,14 @@ void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, c
 	}
 }
 
+void plan_wait(struct plan_steps *s, int64_t ns)
+{
+	struct plan *p = s->d->plan;
+
+	if (p->steps_n)
+		p->steps[p->steps_n - 1].after_ns = ns;
+}
+
 static void name_programs(struct plan_steps *s)
 {
 	struct plan_drawn *d = s->d;
@@ -64,16 +73,18 @@ static void name_programs(struct plan_steps *s)
 /* Swarm: each seed has its own kinds of steps at its own rates. */
 static void draw_weights(struct plan_steps *s, unsigned *weights)
 {
-	static const unsigned off_percent[] = {
-		[PLAN_WORK] = 15, [PLAN_CHANGE] = 50, [PLAN_FAULT] = 45, [PLAN_RECOVERY] = 15
-	};
+	static const unsigned off_percent[] = { [PLAN_WORK] = 15,
+						[PLAN_CHANGE] = 50,
+						[PLAN_FAULT] = 45,
+						[PLAN_DELAY] = 45,
+						[PLAN_RECOVERY] = 15 };
 	const struct plan_kind *kinds;
 	size_t n = plan_kinds(&kinds);
 	struct prng dice;
 	bool calm;
 
 	prng_key(&dice, s->d->plan->seed, "explore", "swarm");
-	calm = plan_chance(&dice, 15);
+	calm = plan_chance(&dice, 15) && !s->d->redundant;
 	for (size_t i = 0; i < n; i++) {
 		/* By its name, so that one more kind leaves the others as they are. */
 		struct prng own;
@@ -84,6 +95,8 @@ static void draw_weights(struct plan_steps *s, unsigned *weights)
 		off = plan_chance(&own, off_percent[kinds[i].class]);
 		times = 1 + plan_roll(&own, 4);
 		off = off || (calm && kinds[i].class >= PLAN_FAULT);
+		off = off || (s->d->crashes_only && kinds[i].class == PLAN_DELAY);
+		off = off || (s->d->unchanged && kinds[i].class == PLAN_CHANGE);
 		/* Other seeds are as they would be without these kinds. */
 		off = off || (kinds[i].possible == plan_has_shipped && !plan_has_shipped(s));
 		off = off || (kinds[i].possible == plan_has_desk && !plan_has_desk(s));
@@ -92,6 +105,8 @@ static void draw_weights(struct plan_steps *s, unsigned *weights)
 		weights[i] = off ? 0 : kinds[i].weight * times;
 		if (kinds[i].class == PLAN_RECOVERY && !calm)
 			weights[i] += 8;
+		if (kinds[i].act == plan_episode)
+			weights[i] = s->d->redundant ? EPISODE_WEIGHT * times : 0;
 	}
 	weights[0] += 1; /* never all of them are zero */
 	s->hurry = plan_roll(&dice, 3);
@@ -111,7 +126,7 @@ void plan_steps(struct plan_drawn *d)
 	for (size_t i = 0; i < d->plan->apps_n; i++)
 		plan_app_begin(&s, &d->plan->apps[i]);
 	plan_outside_begin(&s);
-	n = 10 + plan_roll(&s.dice, 90);
+	n = d->redundant ? 5 + plan_roll(&s.dice, 35) : 10 + plan_roll(&s.dice, 90);
 	for (unsigned i = 0; i < n; i++) {
 		if (i == n / 2)
 			plan_security_guesses(&s);

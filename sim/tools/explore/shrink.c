@@ -276,5 +276,5 @@ void shrink_write(const struct plan *plan, const struct watch_breach *breach, FI
 		write_step(out, &plan->steps[i]);
 	}
 	write_time(out, plan->rest_ns);
-	fprintf(out, "c:rest()\n");
+	fprintf(out, "c:rest({ prove = true })\n");
 }

@@ -8,6 +8,7 @@
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/base/output.h"
+#include "sim/watch/proof.h"
 #include "sim/watch/rest.h"
 #include "sim/watch/watch_private.h"
 
@@ -69,6 +70,7 @@ static int up(struct running *r, struct sim_error *err)
 	if (sim_host_virtual(&r->host, &o, err) < 0)
 		return -1;
 	r->watch = watch_new(r->host, r->trial->coverage);
+	watch_be_strict(r->watch);
 	if (sim_host_up(r->host, UP_NS, err) < 0)
 		return -1;
 	if (sim_host_until(r->host, all_home, r, sim_host_now(r->host) + UP_NS) != SIM_DONE)
@@ -141,15 +143,19 @@ static bool pass(struct running *r, int64_t ns)
 static void live(struct running *r)
 {
 	const struct plan *p = r->trial->plan;
+	unsigned rare = watch_rare(r->watch);
 
 	for (size_t i = 0; i < p->steps_n; i++) {
 		if (!pass(r, p->steps[i].after_ns))
 			return;
 		act(r, i);
+		if (watch_rare(r->watch) > rare)
+			r->trial->rare_after = i + 1;
+		rare = watch_rare(r->watch);
 	}
 	if (p->rest_ns && !pass(r, p->rest_ns))
 		return;
-	rest_run(r->host, r->watch, sim_host_now(r->host) + rest_bound(p->speed));
+	proof_run(r->host, r->watch);
 }
 
 static void leave_pending(struct running *r)
@@ -170,7 +176,7 @@ static void leave_pending(struct running *r)
 /* Rules of a whole life, which this one has kept. */
 static void count_whole(struct watch *watch)
 {
-	for (int rule = WATCH_UNEXPECTED; rule < WATCH_RULES; rule++)
+	for (int rule = WATCH_UNEXPECTED; rule < WATCH_PROOF_OFFERED; rule++)
 		watch_check(watch, (enum watch_rule)rule, true, "kept");
 }
 
@@ -181,6 +187,7 @@ void trial_run(struct trial *trial)
 	bool begun;
 
 	alarm(TRIAL_S);
+	trial->rare_after = 0;
 	begun = up(&r, &err) == 0 && start_apps(&r, &err) == 0;
 	memset(&trial->breach, 0, sizeof(trial->breach));
 	if (begun)

@@ -25,6 +25,7 @@ struct trial {
 	uint64_t hash;
 	uint64_t signals;
 	int64_t virtual_ns;
+	size_t rare_after; /* the number of steps done when a rare transition was last taken; 0 = none */
 };
 
 /* What takes two minutes hangs: SIGALRM ends the process. */
