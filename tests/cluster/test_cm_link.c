@@ -104,6 +104,31 @@ START_TEST(who_has_its_turn_or_waits_for_it_does_not_get_a_second_one)
 }
 END_TEST
 
+START_TEST(a_loss_is_reported_in_batches_and_once_to_each_device)
+{
+	char text[48];
+
+	for (unsigned i = 0; i < PORTS; i++)
+		post_open(i);
+	cluster_advance(fx->c, SECONDS(1));
+	app_forget(0);
+	cluster_mark(fx->c);
+	cluster_kill(fx->c, "ccm1");
+	cluster_advance(fx->c, SECONDS(1));
+	ck_assert_uint_eq(cluster_count_signal(fx->c, "cti1", "CM 1", SIG_CmTellMore, NULL, NULL),
+			  PORTS - 1);
+	for (unsigned i = 0; i < PORTS; i++) {
+		const char *out;
+
+		snprintf(text, sizeof(text), "DeviceOutOfService CTIP_M%u ", i);
+		ck_assert_uint_eq(app_count(0, text), 1);
+		out = strstr(fx->app[0].log, text);
+		snprintf(text, sizeof(text), "DeviceInService CTIP_M%u 2\n", i);
+		ck_assert_ptr_nonnull(strstr(out, text));
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -112,6 +137,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(who_does_not_watch_a_callmanager_gets_no_turn_there, up,
 				cti_fixture_down),
 		SUITE_CASE_WITH(who_has_its_turn_or_waits_for_it_does_not_get_a_second_one, up,
+				cti_fixture_down),
+		SUITE_CASE_WITH(a_loss_is_reported_in_batches_and_once_to_each_device, up,
 				cti_fixture_down),
 	};
 
