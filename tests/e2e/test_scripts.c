@@ -501,6 +501,19 @@ START_TEST(scripts_show_what_they_do_and_refuse_options_that_they_do_not_have)
 }
 END_TEST
 
+/* The scope and the list of equivalent mutations name code, so both can go out of date. */
+START_TEST(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent)
+{
+	ck_assert_int_eq(run("\"$ROOT\"/scripts/mutate --list >list"), 0);
+	ck_assert_int_eq(
+		run("sed -n 's/^    \"\\(.*\\.c\\)\":.*/\\1/p' scripts/mutate | sort >scope && "
+		    "test -s scope && cut -d' ' -f1 list | sort -u | cmp - scope"),
+		0);
+	run("grep '^[a-z]' \"$ROOT\"/tests/equivalent-mutations.txt | grep -vxFf list");
+	ck_assert_str_eq(output, "");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
@@ -524,6 +537,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_without_root_says_what_root_has_to_type),
 		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
 		SUITE_CASE(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci),
+		SUITE_CASE(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent),
 		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
 		SUITE_CASE(lint_selects_new_files_with_and_without_git),
 		SUITE_LOOP(setup_tells_why_packages_cannot_be_installed, 0,
