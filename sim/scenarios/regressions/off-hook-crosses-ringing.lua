@@ -20,7 +20,11 @@ for _, first in ipairs { a, b } do
 	first:hangup()
 	advance "10ms"
 	c:thaw "ccm1:callmanager"
-	advance "1s"
+	advance "500ms"
+	-- In real time the two calls may cross differently, and then one is still active.
+	a:hangup()
+	b:hangup()
+	advance "500ms"
 
 	local m = mark()
 	b:call "1001"
