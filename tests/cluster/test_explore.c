@@ -256,6 +256,16 @@ START_TEST(the_bundle_of_a_breach_is_repeated_with_the_same_trace)
 }
 END_TEST
 
+START_TEST(the_scenarios_of_fixed_bugs_pass)
+{
+	const char *build = getenv("REHOME_BUILD");
+
+	snprintf(command, sizeof(command), "%s/rehome run tests/cluster/explored --no-report >&2",
+		 build ? build : "build");
+	ck_assert_int_eq(system(command), 0);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -263,6 +273,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes),
 		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
 		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
+		SUITE_CASE(the_scenarios_of_fixed_bugs_pass),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),
 		SUITE_STRESS(a_shrunk_scenario_has_a_small_cluster_and_the_same_each_time, leave,
