@@ -85,8 +85,10 @@ static bool has_rival(const struct proof_call *c)
 {
 	const struct sim_topology *t = c->watch->topology;
 
-	for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
-		for (const struct sim_line *l = d->lines; l < d->lines + d->lines_n; l++) {
+	for (size_t i = 0; i < t->devices_n; i++)
+		for (size_t k = 0; k < t->devices[i].lines_n; k++) {
+			const struct sim_device *d = &t->devices[i];
+			const struct sim_line *l = &d->lines[k];
 			struct watch_app *a = c->watch->apps;
 
 			if (strcmp(l->dn, c->dn) != 0)

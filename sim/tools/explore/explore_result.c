@@ -82,7 +82,8 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE,
 				"%s is not a results file; specify a results file or a new file",
 				path);
-	qsort(x->known, x->known_n, sizeof(*x->known), by_value);
+	if (x->known_n)
+		qsort(x->known, x->known_n, sizeof(*x->known), by_value);
 	return 0;
 }
 
