@@ -86,6 +86,8 @@ void sdl_virt_kill(struct sdl_virt *v, int program);
 void sdl_virt_term(struct sdl_virt *v, int program);   /* SIGTERM: it ends in order */
 void sdl_virt_freeze(struct sdl_virt *v, int program); /* SIGSTOP */
 void sdl_virt_thaw(struct sdl_virt *v, int program);   /* SIGCONT */
+/* Before a thaw: queues all that has arrived. Otherwise each arrival is handled in a turn of its own. */
+void sdl_virt_read_ahead(struct sdl_virt *v, int program);
 /* Its clock, now and after each start, goes faster by so many millionths (sdl_program_skew). */
 void sdl_virt_skew(struct sdl_virt *v, int program, int32_t ppm);
 /* What happens to the datagrams of raw sockets from now on, in percent. A late one is delayed by up to

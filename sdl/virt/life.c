@@ -340,6 +340,37 @@ void sdl_virt_freeze(struct sdl_virt *v, int program)
 	touch(v, program);
 }
 
+/* Delivers the oldest deferred event, unless it has been lost meanwhile. */
+static bool deliver_deferred(struct sdl_virt *v, struct program *p)
+{
+	struct event *e = p->inbox;
+	bool comes;
+
+	p->inbox = e->next;
+	if (!p->inbox)
+		p->inbox_last = NULL;
+	comes = net_still_comes(v, e);
+	if (comes) {
+		p->inside = true;
+		net_deliver(v, p, e);
+	}
+	free(e);
+	return comes;
+}
+
+void sdl_virt_read_ahead(struct sdl_virt *v, int program)
+{
+	struct program *p = &v->programs[program];
+
+	if (!p->running || !p->frozen || p->inside)
+		return;
+	p->inside = true;
+	sdl_program_wake(p->running, v->now);
+	while (p->inbox)
+		deliver_deferred(v, p);
+	p->inside = false;
+}
+
 /* Timers first, then what has waited: a program that slept too long distrusts its links. */
 void sdl_virt_thaw(struct sdl_virt *v, int program)
 {
@@ -357,19 +388,9 @@ void sdl_virt_thaw(struct sdl_virt *v, int program)
 	}
 	if (p->running && !p->frozen)
 		turn(v, p);
-	while (p->running && !p->frozen && p->inbox) {
-		struct event *e = p->inbox;
-
-		p->inbox = e->next;
-		if (!p->inbox)
-			p->inbox_last = NULL;
-		if (net_still_comes(v, e)) {
-			p->inside = true;
-			net_deliver(v, p, e);
+	while (p->running && !p->frozen && p->inbox)
+		if (deliver_deferred(v, p))
 			turn(v, p);
-		}
-		free(e);
-	}
 }
 
 void sdl_virt_skew(struct sdl_virt *v, int program, int32_t ppm)

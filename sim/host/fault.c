@@ -124,13 +124,26 @@ int sim_host_freeze(struct sim_host *host, struct sim_program *program, struct s
 	return 0;
 }
 
-int sim_host_thaw(struct sim_host *host, struct sim_program *program, struct sim_error *err)
+static int thaw(struct sim_host *host, struct sim_program *program, bool batch,
+		struct sim_error *err)
 {
 	if (program->state != SIM_FROZEN)
 		return sim_fail(err, SIM_USAGE, "%s is not frozen", program->name);
 	sim_host_note(host, "thaw %s", program->name);
 	sim_host_state(host, program, program->was_ready ? SIM_READY : SIM_STARTING);
+	if (batch && host->ops->read_ahead)
+		host->ops->read_ahead(host, program);
 	return host->ops->thaw(host, program, err);
+}
+
+int sim_host_thaw(struct sim_host *host, struct sim_program *program, struct sim_error *err)
+{
+	return thaw(host, program, false, err);
+}
+
+int sim_host_thaw_batch(struct sim_host *host, struct sim_program *program, struct sim_error *err)
+{
+	return thaw(host, program, true, err);
 }
 
 int sim_host_post(struct sim_host *host, struct sim_program *program, uint8_t type, uint16_t number,

@@ -198,6 +198,8 @@ int sim_host_kill_all(struct sim_host *host, struct sim_program *const *programs
 int sim_host_term(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 int sim_host_freeze(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 int sim_host_thaw(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+/* The program queues everything that has arrived before it handles any of it, as real ones do. */
+int sim_host_thaw_batch(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 enum sim_moment {
 	SIM_BEFORE_SENT = 0,
 	SIM_AFTER_SENT = 1,

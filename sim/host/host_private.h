@@ -21,6 +21,8 @@ struct sim_host_ops { /* those that one host has not are NULL there */
 	int (*term)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 	int (*freeze)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 	int (*thaw)(struct sim_host *host, struct sim_program *program, struct sim_error *err);
+	/* Optional: puts what has arrived for a frozen program into its queues. */
+	void (*read_ahead)(struct sim_host *host, struct sim_program *program);
 	int (*post)(struct sim_host *host, struct sim_program *program,
 		    const struct sdl_envelope *e, struct sim_error *err);
 	/* Virtual host: a LinkFault or CrashPoint is in force when the call returns. */

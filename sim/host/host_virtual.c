@@ -271,6 +271,11 @@ static int virtual_thaw(struct sim_host *host, struct sim_program *p, struct sim
 	return 0;
 }
 
+static void virtual_read_ahead(struct sim_host *host, struct sim_program *p)
+{
+	sdl_virt_read_ahead(virtual_of(host)->virt, index_of(host, p));
+}
+
 static int virtual_post(struct sim_host *host, struct sim_program *p, const struct sdl_envelope *e,
 			struct sim_error *err)
 {
@@ -503,6 +508,7 @@ static const struct sim_host_ops virtual_ops = {
 	.term = virtual_term,
 	.freeze = virtual_freeze,
 	.thaw = virtual_thaw,
+	.read_ahead = virtual_read_ahead,
 	.post = virtual_post,
 	.line = virtual_line,
 	.point = virtual_point,

@@ -121,7 +121,7 @@ int sim_do_freeze(struct sim_call *call)
 
 int sim_do_thaw(struct sim_call *call)
 {
-	return each(call, sim_host_thaw, frozen);
+	return each(call, call->args[2] ? sim_host_thaw_batch : sim_host_thaw, frozen);
 }
 
 /* ---- verbs that wait for what they began --------------------------------------------- */
