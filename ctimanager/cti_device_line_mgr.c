@@ -194,7 +194,7 @@ static int member_down(struct sdl_process *self, struct member *m)
 
 	m->turn = TURN_NONE;
 	m->phone = 0;
-	m->interest = m->refused = m->elsewhere = m->no_rehome = false;
+	m->interest = m->may_have = m->refused = m->elsewhere = m->no_rehome = false;
 	ctim_device_forget_opens(d, m->node);
 	if (ctim_device_attached(self) && d->node == m->node) {
 		d->lost = m->node;

@@ -357,6 +357,9 @@ static int on_device_open(struct sdl_process *self, const struct sdl_signal *sig
 	const char *name = open->name ? open->name : open->open->device;
 	struct device *d = device_of(m, name);
 
+	/* An open that an ending CTIDeviceLineMgr has returned can arrive after its handler's release. */
+	if (!roster_find(&by_pid, &m->handlers, &sig->from, sizeof(sig->from)))
+		return READY;
 	if (!d) {
 		d = device_new(name);
 		d->pid = sdl_create(self, &ctim_cti_device_line_mgr);

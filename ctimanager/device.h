@@ -138,6 +138,7 @@ struct member {
 	uint64_t phone; /* a phone: its process there, as the member told last; 0 = not there */
 	bool closing;	/* a close is not answered yet */
 	uint8_t turn;	/* enum member_turn */
+	bool may_have;	/* an open was on its way there when the device left, and may succeed */
 };
 
 /* Ordered by size: there are tens of thousands. */

@@ -34,6 +34,7 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 		       uint32_t call_cause)
 {
 	struct device *d = sdl_data(self);
+	struct member *m = ctim_device_member(d, d->node);
 	struct pending *p, *next;
 
 	DL_FOREACH_SAFE (d->pending, p, next) {
@@ -43,6 +44,8 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 			continue;
 		if (p->kind == PENDING_CALL && o && !sdl_mutant(self, MUTANT_REQUESTS_FORGOTTEN))
 			ctim_device_respond(self, o, p->seq, request_error);
+		if (m && p->kind == PENDING_JOIN)
+			m->may_have = true;
 		ctim_device_remove_pending(d, p);
 	}
 	for (struct opener *o = d->openers; o; o = o->next) {
@@ -55,8 +58,7 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 	ctim_device_end_calls(self, call_cause);
 	for (struct line *l = d->lines; l; l = l->next)
 		l->state = LINE_CLOSED;
-	ctim_device_end_turn(self, ctim_device_member(d, d->node));
-	ctim_device_forget_opens(d, d->node);
+	ctim_device_end_turn(self, m);
 	d->node = 0;
 	d->pid = (struct sdl_pid){ 0 };
 	d->target = 0;
@@ -199,7 +201,7 @@ static int say_idle(struct sdl_process *self)
 
 static bool knows_of_it(const struct device *d, const struct member *m)
 {
-	if (m->node == d->node || m->interest)
+	if (m->node == d->node || m->interest || m->may_have)
 		return true;
 	for (const struct pending *p = d->pending; p; p = p->next)
 		if (p->node == m->node)

@@ -23,8 +23,8 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_config, on_initiate_gone, on_init, on_open, on_open_again, on_close,
-	on_closed, on_close_leaving, on_rehome, on_duplicate, on_owner_lost, on_reset, on_locked,
-	on_line_left, on_da_left, on_gone, on_link_down, on_link_up, on_call;
+	on_closed, on_open_leaving, on_close_leaving, on_rehome, on_duplicate, on_owner_lost,
+	on_reset, on_locked, on_line_left, on_da_left, on_gone, on_link_down, on_link_up, on_call;
 
 static const struct sdl_row rows[] = {
 	{ CTI_STATION_INITIAL, SIG_CcCtiInit, on_init, TO(CTI_STATION_REGISTERED) },
@@ -56,7 +56,7 @@ static const struct sdl_row rows[] = {
 	{ CTI_STATION_UNREGISTERING, SIG_CtiLineCallUnParkReq, sdl_save, 0 },
 	{ CTI_STATION_LEAVING, SIG_CcLineCloseRes, on_line_left, TO(CTI_STATION_GONE) },
 	{ CTI_STATION_LEAVING, SIG_DaUnregisterRes, on_da_left, TO(CTI_STATION_GONE) },
-	{ CTI_STATION_LEAVING, SIG_CtiDeviceOpenDeviceReq, sdl_save, 0 },
+	{ CTI_STATION_LEAVING, SIG_CtiDeviceOpenDeviceReq, on_open_leaving, 0 },
 	{ CTI_STATION_LEAVING, SIG_CtiDeviceCloseDeviceReq, on_close_leaving, 0 },
 	{ CTI_STATION_GONE, SIG_CtiDeviceOpenDeviceReq, on_open_again, 0 },
 	{ CTI_STATION_GONE, SIG_CtiDeviceCloseDeviceReq, on_open_again, 0 },
@@ -318,12 +318,23 @@ static int on_closed(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-/* Who does not have it open closes what he has asked for meanwhile, which waits. */
+static int on_open_leaving(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct cti_station_d *d = sdl_data(self);
+
+	(void)sig;
+	d->open_saved = true;
+	return SDL_SAVE;
+}
+
+/* A close must not overtake a saved open, which would then register the device for nobody. */
 static int on_close_leaving(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct cti_station_d *d = sdl_data(self);
 
-	return cm_pids_has(&d->openers.pids, sig->from) ? on_closed(self, sig) : SDL_SAVE;
+	if (d->open_saved || !cm_pids_has(&d->openers.pids, sig->from))
+		return SDL_SAVE;
+	return on_closed(self, sig);
 }
 
 static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)

@@ -27,6 +27,7 @@ struct cti_station_d {
 	int ordered; /* to register anew when idle: enum cause of UNREG; 0 = nobody has said so */
 	OutOfServiceCause cause;
 	bool vacant;
+	bool open_saved; /* while it is leaving */
 };
 
 /* Forwards the calls that are waiting and releases the others (APF-03). */
