@@ -24,7 +24,8 @@ static void check_watchers(struct census *c, struct sdl_process *station)
 {
 	const struct cm_station *s = sdl_data(station);
 
-	for (const struct cm_station_line *l = s->lines; l < s->lines + s->lines_n; l++) {
+	for (size_t i = 0; i < s->lines_n; i++) {
+		const struct cm_station_line *l = &s->lines[i];
 		struct sdl_process *mgr;
 		size_t n = 0, known = 0;
 
@@ -115,8 +116,8 @@ static void check_known(struct census *c, struct sdl_process *station)
 	}
 }
 
-static void check_no_stale_entry(struct census *c, const struct sim_program *p,
-				 const struct cm_registry *registry)
+static void check_registry(struct census *c, const struct sim_program *p,
+			   const struct cm_registry *registry)
 {
 	const struct sim_topology *t = c->watch->topology;
 
@@ -129,6 +130,11 @@ static void check_no_stale_entry(struct census *c, const struct sim_program *p,
 				      census_find(c, is->device_pid) != NULL,
 				      "%s believes that %s is registered at node %u", p->name,
 				      is->device, is->node);
+		if (sim_device_simulated(&t->devices[i]) &&
+		    watch_phone_node(c->watch, &t->devices[i]) == p->node)
+			census_expect(c, WATCH_REST_PHONES, is && is->node == p->node,
+				      "%s believes that it is registered with %s",
+				      t->devices[i].name, p->name);
 	}
 }
 
@@ -175,7 +181,7 @@ void census_callmanager(struct census *c, const struct sim_program *p)
 	phones += check_stations(c, p, CM_SIP_STATION_D, &lines);
 	for (size_t at = 0; census_next(c, &at, p->node, p->app, CM_LINE_CONTROL);)
 		controls++;
-	check_no_stale_entry(c, p, context->registry);
+	check_registry(c, p, context->registry);
 	census_count(c, p, COUNTER_REGISTERED_HARDWARE_PHONES, phones);
 	census_count(c, p, COUNTER_REGISTERED_OTHER_STATION_DEVICES, others);
 	census_expect(c, WATCH_REST_COUNTERS,

@@ -431,6 +431,8 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 void watch_be_strict(struct watch *w)
 {
 	w->strict = true;
+	/* --busy delays every program at random. */
+	w->split |= sim_host_options(w->host)->busy_ns > 0;
 }
 
 void watch_destroy(struct watch **watch)

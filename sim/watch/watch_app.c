@@ -233,7 +233,8 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 		watch_check(w, WATCH_NO_TIMEOUT,
 			    m->result != CTIERR_TIMEOUT && m->result != CTIERR_PROTOCOL_TIMEOUT,
 			    "%s: %s timed out", a->name, signal_def(r.signal)->name);
-	if (r.signal == SIG_ClientProviderClose)
+	/* After a freeze, a second close can reach the library before the first has been handled. */
+	if (r.signal == SIG_ClientProviderClose && !w->split)
 		watch_check(w, WATCH_ANSWER_CODE, m->result != CTIERR_PROVIDER_CLOSED,
 			    "%s: its provider ended without responding to the close", a->name);
 	if (r.signal == SIG_ClientDeviceOpen)

@@ -78,6 +78,7 @@ struct app_login {
 struct app_parked {
 	uint32_t provider, node;
 	char dn[52];
+	bool doubtful; /* the filter has changed since, so the call may have left unreported */
 };
 
 struct app_call {

@@ -130,7 +130,8 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 	}
 	*rule = WATCH_REST_PARK;
 	for (size_t i = 0; i < a->parked_n; i++)
-		if (!a->filter[a->parked[i].provider % WATCH_PROVIDERS].uncertain) {
+		if (!a->parked[i].doubtful &&
+		    !a->filter[a->parked[i].provider % WATCH_PROVIDERS].uncertain) {
 			snprintf(why, why_size, "%s: a call is parked at %s of node %u", a->name,
 				 a->parked[i].dn, a->parked[i].node);
 			return false;

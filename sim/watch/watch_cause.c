@@ -95,8 +95,14 @@ void watch_cause_of_close(struct watch *w, const struct watch_app *a, const stru
 	watch_check(w, WATCH_CLOSED_WHY, reason != CTIERR_SUCCESS || w->split,
 		    "%s: %s or its line was closed without a reason", a->name, d->name);
 	if (reason == CTIERR_RESOURCE_NOT_AVAILABLE && d->device) {
+		/* A rehome ends unreported for the observer of a port without an owner, and when the
+		 * provider fails over. */
+		bool rehoming = d->cause == CAUSE(REHOME_TO_HIGHER_PRIORITY_CM) &&
+				(d->registered || !a->extended) &&
+				!a->login[__builtin_ctzll(watch_provider_of(d))].lost_ns;
+
 		watch_check(w, WATCH_CLOSED_WHY,
-			    watch_crowded(w) && d->cause != CAUSE(REHOME_TO_HIGHER_PRIORITY_CM) &&
+			    watch_crowded(w) && !rehoming &&
 				    (!is_plain(w) || !some_member(w, d->device, 0, has_had_room)),
 			    "%s: %s was closed before all members had refused it", a->name,
 			    d->name);
@@ -122,13 +128,16 @@ static void provider_lost(struct watch *w, const struct watch_app *a, const stru
 		    (a->in_service & bit) && m->node == l->node &&
 			    m->cause == CAUSE(CTIMANAGER_FAILURE),
 		    "%s: ProviderOutOfService is repeated or has another node or cause", a->name);
-	for (const struct app_device *d = a->devices; d < a->devices + a->devices_n; d++)
+	for (size_t i = 0; i < a->devices_n; i++) {
+		const struct app_device *d = &a->devices[i];
+
 		if (d->handle && watch_provider_of(d) == bit)
 			watch_check(w, WATCH_PROVIDER_LOST,
 				    d->service == TOLD_OUT_OF_SERVICE &&
 					    !watch_any_call(a, d->name, NULL),
 				    "%s: its provider went out of service before %s", a->name,
 				    d->name);
+	}
 	if (!is_plain(w))
 		return;
 	watch_check(w, WATCH_TRUE_CAUSE,

@@ -107,6 +107,18 @@ static void handler_is_told(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
+/* CTIHandler itself responds to a request that has followed the close of its device. */
+static void handler_responds(struct watch_requests *l, const struct sdl_record_entry *e)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+
+	for (size_t i = l->n; m && i > 0; i--)
+		if (sdl_pid_equal(l->requests[i - 1].handler, e->from) &&
+		    l->requests[i - 1].seq == ((const Response *)m)->seq)
+			l->requests[i - 1] = l->requests[--l->n];
+	sdl_fields_free(&m);
+}
+
 static void mgr_state(struct watch_requests *l, const struct sdl_record_entry *e)
 {
 	bool was = e->number == IN_SERVICE || e->number == AWAIT_REHOME;
@@ -121,6 +133,8 @@ void watch_request_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	if (e->kind == SDL_REC_STATE && is_mgr(e->to))
 		mgr_state(w->requests, e);
+	if (e->kind == SDL_REC_OUT && e->number == SIG_Response && w->requests->n)
+		handler_responds(w->requests, e);
 	if (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN)
 		return;
 	if (is_mgr(e->to))

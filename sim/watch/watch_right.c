@@ -49,7 +49,8 @@ void watch_filter_answered(struct watch_app *a, const struct app_request *r, uin
 		return;
 	f->uncertain = false;
 	f->asked = f->granted = r->filter;
-	watch_parked_unknown(a, r->provider);
+	for (size_t i = 0; i < a->parked_n; i++)
+		a->parked[i].doubtful |= a->parked[i].provider == r->provider;
 }
 
 /* Who may control all devices no longer has to log in anew. */
@@ -90,7 +91,8 @@ static void park_told(struct watch *w, struct watch_app *a, const LineParkStatus
 	bool parks = m->status == PARK_STATUS__CALLPARK;
 
 	watch_check(w, WATCH_PARK_ORDER,
-		    f->uncertain || (parks ? m->existing || !known : known != NULL),
+		    f->uncertain ||
+			    (parks ? m->existing || !known || known->doubtful : known != NULL),
 		    "%s: %s %s at node %u, where %s", a->name,
 		    parks ? "a call is parked at" : "a parked call left", m->dn, m->node,
 		    known ? "a call was already parked" : "no call was parked");
@@ -103,6 +105,8 @@ static void park_told(struct watch *w, struct watch_app *a, const LineParkStatus
 	} else if (!parks && known) {
 		*known = a->parked[--a->parked_n];
 	}
+	if (parks)
+		known->doubtful = false;
 }
 
 void watch_told_park(struct watch *w, struct watch_app *a, const LineParkStatusEvent *m)

@@ -266,6 +266,18 @@ START_TEST(the_scenarios_of_fixed_bugs_pass)
 }
 END_TEST
 
+START_TEST(the_proof_allows_late_heartbeats_on_a_busy_machine)
+{
+	const char *build = getenv("REHOME_BUILD");
+
+	snprintf(command, sizeof(command),
+		 "%s/rehome run tests/cluster/explored/forward-cancelled-before-failover.lua "
+		 "--busy 100ms --no-report >&2",
+		 build ? build : "build");
+	ck_assert_int_eq(system(command), 0);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -274,6 +286,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
 		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
 		SUITE_CASE(the_scenarios_of_fixed_bugs_pass),
+		SUITE_CASE(the_proof_allows_late_heartbeats_on_a_busy_machine),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),
 		SUITE_STRESS(a_shrunk_scenario_has_a_small_cluster_and_the_same_each_time, leave,

@@ -26,7 +26,7 @@ static void draw_device(struct plan_steps *s, const struct plan_app *a, char *de
 			 t->devices[plan_roll(&s->dice, (unsigned)t->devices_n)].name);
 }
 
-static void add_open(struct plan_steps *s, const struct plan_app *a, const char *device)
+void plan_app_opens(struct plan_steps *s, const struct plan_app *a, const char *device)
 {
 	static const char *const media[] = { "", "", "", "static", "dynamic", "none", "watch" };
 	bool accept = plan_chance(&s->dice, 25);
@@ -112,7 +112,7 @@ void plan_app_begin(struct plan_steps *s, const struct plan_app *a)
 
 	for (size_t k = 0; k < u->devices_n; k++)
 		if (plan_chance(&s->dice, 70))
-			add_open(s, a, u->devices[k]);
+			plan_app_opens(s, a, u->devices[k]);
 	if (plan_chance(&s->dice, 50))
 		add_auto(s, a, "SEP");
 }
@@ -121,7 +121,7 @@ void plan_app_open(struct plan_steps *s)
 {
 	struct plan_asked a = plan_draw_asked(s);
 
-	add_open(s, a.app, a.device);
+	plan_app_opens(s, a.app, a.device);
 }
 
 static void add_register(struct plan_steps *s, const struct plan_app *a, const char *device)
@@ -161,7 +161,7 @@ void plan_app_configures(struct plan_steps *s, const struct plan_app *a, const c
 
 	switch (plan_weighted(&s->dice, weights, sizeof(weights) / sizeof(weights[0]))) {
 	case 0:
-		add_open(s, a, device);
+		plan_app_opens(s, a, device);
 		break;
 	case 1:
 		plan_add(s, SIM_ON_APP, a->name, "close", device, NULL);

@@ -141,6 +141,7 @@ static void reconfigure(const struct episode *e)
 {
 	const char *name = e->device->name;
 	unsigned what = roll(e, 12);
+	const char *user = any_app(e)->user;
 	char nodes[32];
 
 	plan_members(e->s->d, &e->s->dice, nodes, sizeof(nodes));
@@ -150,8 +151,8 @@ static void reconfigure(const struct episode *e)
 		plan_add(e->s, SIM_ON_CLUSTER, "", "set_device", name, "",
 			 chance(e, 50) ? "restricted" : "allowed", NULL);
 	else if (what < 6)
-		plan_add(e->s, SIM_ON_CLUSTER, "", chance(e, 60) ? "dissociate" : "associate",
-			 any_app(e)->user, name, NULL);
+		plan_add(e->s, SIM_ON_CLUSTER, "", chance(e, 60) ? "dissociate" : "associate", user,
+			 name, NULL);
 	else if (what < 10)
 		plan_change_line(e->s, e->device);
 	else
@@ -308,8 +309,48 @@ static void backlog(struct episode *e)
 	if (chance(e, 50) && !start_member(e) && !e->s->d->unchanged)
 		reconfigure(e);
 	meanwhile(e, 15);
-	plan_add(e->s, SIM_ON_CLUSTER, "", "thaw", e->s->programs[program].name, NULL);
+	plan_add(e->s, SIM_ON_CLUSTER, "", "thaw", e->s->programs[program].name, "", "true", NULL);
 	e->scale_ns = 300000;
+	hurry(e, first);
+}
+
+static void close_everywhere(const struct episode *e)
+{
+	const struct plan *p = e->s->d->plan;
+
+	for (size_t i = 0; i < p->apps_n; i++)
+		plan_add(e->s, SIM_ON_APP, p->apps[i].name, "close", e->device->name, NULL);
+}
+
+/* A program pauses in the middle of giving up the device. Requests then arrive between two of its
+ * internal signals, as they can on a real machine. */
+static void interruption(struct episode *e)
+{
+	static const char *const callmanager[] = { "CcLineCloseReq", "CcLineCloseRes",
+						   "DaUnregisterReq", "DaUnregisterRes" };
+	static const char *const ctimanager[] = { "CtiDeviceCloseDeviceRes",
+						  "CtiDeviceUnregisterNotify", "DeviceClose" };
+	bool member = chance(e, 75);
+	unsigned program = member ? a_member(e) : a_ctimanager(e);
+	const char *name = e->s->programs[program].name;
+	const char *signal = member ? callmanager[roll(e, 4)] : ctimanager[roll(e, 3)];
+	char fault[PLAN_ARG_SIZE];
+	size_t first;
+
+	if (!runs(e, program))
+		return;
+	if (chance(e, 70))
+		plan_app_opens(e->s, e->app, e->device->name);
+	snprintf(fault, sizeof(fault), "freeze %s", name);
+	plan_add(e->s, SIM_ON_CLUSTER, "", "at", name, signal, fault, "1", "before_handled", NULL);
+	first = e->s->d->plan->steps_n;
+	if (chance(e, 40))
+		close_everywhere(e);
+	else if (!start_member(e))
+		plan_add(e->s, SIM_ON_CLUSTER, "", "reset", e->device->name, NULL);
+	meanwhile(e, 5);
+	plan_add(e->s, SIM_ON_CLUSTER, "", "thaw", name, "", "true", NULL);
+	e->scale_ns = 2 * MS_NS;
 	hurry(e, first);
 }
 
@@ -317,7 +358,7 @@ void plan_episode(struct plan_steps *s)
 {
 	struct plan *p = s->d->plan;
 	struct episode e = { .s = s, .scale_ns = 30000 };
-	unsigned kind = roll(&e, s->d->crashes_only ? 7 : 10);
+	unsigned kind = roll(&e, s->d->crashes_only ? 7 : 14);
 	size_t n;
 
 	e.app = &p->apps[roll(&e, p->apps_n)];
@@ -334,8 +375,10 @@ void plan_episode(struct plan_steps *s)
 		any_trigger(&e);
 	else if (kind < 7)
 		reopening(&e);
-	else
+	else if (kind < 10)
 		backlog(&e);
+	else
+		interruption(&e);
 	n = p->steps_n;
 	if (!s->d->crashes_only && chance(&e, 35))
 		plan_fault_recover(s);

@@ -11,7 +11,10 @@ void plan_strike(struct plan_steps *s, unsigned i, const char *verb)
 	s->programs[i].down = !strcmp(verb, "kill") || !strcmp(verb, "term");
 	s->programs[i].frozen = !strcmp(verb, "freeze");
 	s->programs[i].doomed = false;
-	plan_add(s, SIM_ON_CLUSTER, "", verb, s->programs[i].name, NULL);
+	if (!strcmp(verb, "thaw") && plan_chance(&s->dice, 60))
+		plan_add(s, SIM_ON_CLUSTER, "", verb, s->programs[i].name, "", "true", NULL);
+	else
+		plan_add(s, SIM_ON_CLUSTER, "", verb, s->programs[i].name, NULL);
 	if (!strcmp(verb, "start") && i > s->servers_n && app < s->d->plan->apps_n &&
 	    plan_chance(&s->dice, 80))
 		plan_app_begin(s, &s->d->plan->apps[app]);

@@ -191,6 +191,8 @@ bool plan_has_shared_line(const struct plan_steps *s);
 bool plan_has_apps(const struct plan_steps *s);
 /* Most open what they may open at once. */
 void plan_app_begin(struct plan_steps *s, const struct plan_app *a);
+/* That application opens the device, with any kind of media. */
+void plan_app_opens(struct plan_steps *s, const struct plan_app *a, const char *device);
 /* One of the requests that open, close or configure a device, by that application. */
 void plan_app_configures(struct plan_steps *s, const struct plan_app *a, const char *device);
 /* plan_episode.c */
