@@ -359,9 +359,13 @@ static void adopt(struct sdl_process *self, const DeviceConfig *config)
 	for (uint8_t i = 0; i < d->members_n; i++)
 		if (d->members_n != old_n || d->members[i].node != old[i].node)
 			forget_interest(d);
-	for (uint8_t i = 0; i < old_n; i++)
-		if (!ctim_device_member(d, old[i].node) && !sdl_pid_none(old[i].link))
+	for (uint8_t i = 0; i < old_n; i++) {
+		if (ctim_device_member(d, old[i].node))
+			continue;
+		ctim_device_forget_opens(d, old[i].node);
+		if (!sdl_pid_none(old[i].link))
 			sdl_send(self, old[i].link, SIG_CmUnwatchReq, NULL);
+	}
 	watch_members(self);
 }
 

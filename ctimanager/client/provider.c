@@ -62,6 +62,7 @@ static const struct sdl_row rows[] = {
 	  TO(PROVIDER_CONNECTING) | TO(PROVIDER_RETRY) },
 	{ PROVIDER_CLOSING, SIG_Response, on_close_response, TO_STOP },
 	{ PROVIDER_CLOSING, SIG_ClientCloseTimer, on_close_timer, TO_STOP },
+	{ SDL_ANY, SIG_SdlConnUp, sdl_ignore, 0 }, /* of a connection that has timed out */
 	{ SDL_ANY, SIG_SdlConnDown, on_conn_down, TO_ANY },
 	{ SDL_ANY, SIG_ClientOpenTimer, on_open_timer, TO_STOP },
 	{ PROVIDER_IN_SERVICE, SIG_ClientHeartbeatTimer, on_heartbeat_timer, TO_ANY },
@@ -276,7 +277,8 @@ static int on_conn_up(struct sdl_process *self, const struct sdl_signal *sig)
 	struct provider *p = sdl_data(self);
 	ProviderOpen open = PROVIDER_OPEN__INIT;
 
-	(void)sig;
+	if (!sdl_pid_equal(sig->from, p->far))
+		return PROVIDER_CONNECTING;
 	open.seq = p->own_seq = ++p->pending.last_seq;
 	open.version = PROTOCOL_VERSION;
 	open.user = p->user;

@@ -125,6 +125,7 @@ void cti_provider_forget_device(struct sdl_process *self, struct cti_device *dev
 {
 	struct provider *p = sdl_data(self);
 
+	cti_provider_resume_registers(self, device, CTIERR_DEVICE_NOT_OPEN);
 	while (device->lines)
 		cti_provider_forget_line(self, device->lines);
 	if (device->close_seq)

@@ -270,7 +270,7 @@ int cti_provider_on_device_close(struct sdl_process *self, const struct sdl_sign
 	} else if (device->state == CTI_OPEN) {
 		cti_provider_close_device(self, device, m->seq);
 	} else if (device->state == CTI_LOST) {
-		cti_opened_remove_device(&p->opened, device);
+		cti_provider_forget_device(self, device);
 		cti_provider_answer(self, m->seq, CTIERR_SUCCESS);
 	} else if (!device->close_seq) {
 		device->close_seq = m->seq; /* done when it is reopened */
