@@ -63,6 +63,9 @@ static void check_openers(struct census *c, struct sdl_process *station)
 	const struct cti_station_d *d = sdl_data(station);
 	const char *name = d->station.name;
 	size_t openers = 0, registrants = 0, passive = 0;
+	/* The cancellation of a rehome to a failed CallManager is lost with a link. */
+	bool moves = d->target && (!c->watch->split ||
+				   watch_ran(c->watch, d->target, SDL_APP_CALLMANAGER, INT64_MAX));
 	struct sdl_process *mgr;
 
 	for (size_t at = 0; (mgr = next_opener(c, &at, sdl_self(station))); openers++) {
@@ -88,7 +91,7 @@ static void check_openers(struct census *c, struct sdl_process *station)
 		d->openers.pids.n == openers && !registrants && d->openers.passive.n == passive,
 		"%s has a stale opener or registration at node %u", name, sdl_self(station).node);
 	census_expect(c, WATCH_REST_OPENS,
-		      openers ? sdl_state(station) == CTI_STATION_REGISTERED && !d->target &&
+		      openers ? sdl_state(station) == CTI_STATION_REGISTERED && !moves &&
 					!d->ordered
 			      : sdl_state(station) == CTI_STATION_OWNER_ALIVE,
 		      "%s is %s at node %u with %zu openers and has not settled", name,

@@ -186,6 +186,40 @@ static void all_hang_up(struct sim_host *host, const struct watch *w)
 		}
 }
 
+/* Applications can pass a call around forever, through phones that ring and forward it. */
+static void all_answer(struct sim_host *host)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+
+	for (size_t i = 0; i < t->devices_n; i++)
+		if (sim_device_simulated(&t->devices[i]))
+			press(host, t->devices[i].name, "answer");
+}
+
+static void kill_application(void *arg, const char *device, const char *dn)
+{
+	struct dropping *d = arg;
+	struct sim_error err;
+
+	(void)device;
+	(void)dn;
+	if (d->program->state == SIM_READY)
+		sim_host_kill(d->host, d->program, &err);
+}
+
+/* A restricted line cannot be opened again, so a preserved call on it lasts while its device is open. */
+static void kill_those_with_closed_lines(struct sim_host *host, const struct watch *w)
+{
+	size_t n;
+	struct sim_program *p = sim_host_programs(host, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (p[i].app == SDL_APP_CTI)
+			watch_each_closed_line(
+				w, p[i].node, kill_application,
+				&(struct dropping){ .host = host, .program = &p[i] });
+}
+
 /* ---- is everything as it belongs? ---------------------------------------------------- */
 
 struct answer {
@@ -317,6 +351,7 @@ static int64_t settle_outside(struct sim_host *host, struct watch *w)
 void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 {
 	int64_t began_ns = sim_host_now(host), round_ns = ROUND_NS;
+	bool killed = false;
 	struct answer a;
 
 	sim_host_forget_points(host);
@@ -352,6 +387,13 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		if (a.rule == WATCH_REST_MEDIA || a.rule == WATCH_REST_SERVED ||
 		    a.rule == WATCH_REST_CALLS)
 			drop_streams(host);
+		if (w->strict && a.rule == WATCH_REST_CALLS &&
+		    sim_host_now(host) > began_ns + (deadline_ns - began_ns) / 2) {
+			all_answer(host);
+			if (!killed)
+				kill_those_with_closed_lines(host, w);
+			killed = true;
+		}
 		/* A program may have gone on to its end that was ordered before. */
 		thaw_and_start(host, w);
 	}

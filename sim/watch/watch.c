@@ -343,6 +343,8 @@ static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 	case SDL_REC_IN:
 	case SDL_REC_SAVED:
 		cover(w, e);
+		if (e->number == SIG_DeviceRegister)
+			w->register_ns = w->now_ns;
 		w->reset |= e->number == SIG_DeviceReset;
 		break;
 	case SDL_REC_UNEXPECTED:
