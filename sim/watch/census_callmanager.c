@@ -6,6 +6,7 @@
 #include "callmanager/cti/cti_station_d.h"
 #include "callmanager/route/registry.h"
 #include "callmanager/station/phone.h"
+#include "common/db/db.h"
 #include "ctimanager/device.h"
 #include "ctimanager/process.h"
 
@@ -119,6 +120,27 @@ static void check_known(struct census *c, struct sdl_process *station)
 	}
 }
 
+/* Resets and changes of lines wait for the end of calls, so at rest they have been carried out. */
+static void check_current(struct census *c, struct sdl_process *station)
+{
+	const struct watch *w = c->watch;
+	const struct cm_station *s = sdl_data(station);
+	struct db_device now;
+	struct db_error ignored;
+
+	for (size_t i = 0; i < w->stations_n; i++)
+		if (w->stations[i].reset && sdl_pid_equal(w->stations[i].pid, sdl_self(station)))
+			census_expect(c, WATCH_REST_SETTINGS, false, "%s has ignored a reset",
+				      s->name);
+	if (!w->settings_n ||
+	    db_device_by_name(sim_host_options(w->host)->db, s->name, &now, &ignored))
+		return;
+	census_expect(c, WATCH_REST_SETTINGS, now.n_lines == s->lines_n,
+		      "%s is registered with %zu lines, but has %zu", s->name, (size_t)s->lines_n,
+		      (size_t)now.n_lines);
+	db_device_free(&now);
+}
+
 static void check_registry(struct census *c, const struct sim_program *p,
 			   const struct cm_registry *registry)
 {
@@ -152,6 +174,8 @@ static size_t check_stations(struct census *c, const struct sim_program *p, uint
 		const struct cm_station *s = sdl_data(station);
 
 		*lines += s->lines_n;
+		if (type == CM_CTI_STATION_D && sdl_state(station) == CTI_STATION_REGISTERED)
+			check_current(c, station);
 		if (type == CM_CTI_STATION_D)
 			check_openers(c, station);
 		else

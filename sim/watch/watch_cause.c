@@ -173,5 +173,9 @@ void watch_cause_of_provider(struct watch *w, struct watch_app *a, uint16_t sign
 	} else if (signal == SIG_ProviderInService) {
 		provider_found(w, a, l, m);
 		l->served_ns = w->now_ns;
+	} else if (signal == SIG_ProviderClosed) {
+		watch_check(w, WATCH_PROVIDER_LOST, m->reason != CTIERR_TIMEOUT,
+			    "%s: its provider ended after a timeout instead of failing over",
+			    a->name);
 	}
 }

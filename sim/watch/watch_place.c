@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "callmanager/base/process.h"
+#include "callmanager/cti/cti_station_d.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 #include "sim/host/process_types.h"
@@ -51,6 +52,16 @@ static void station_labelled(struct watch *w, const struct sdl_record_entry *e)
 	snprintf(name, sizeof(name), "%.*s", (int)e->payload_len, (const char *)e->payload);
 	if (s)
 		s->device = sim_topology_device(w->topology, name);
+}
+
+static void station_reset(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_station *s = station_of(w, e->to);
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+
+	if (s && m && !((const DeviceReset *)m)->dn)
+		s->reset = true;
+	sdl_fields_free(&m);
 }
 
 static void one_place(struct watch *w, const struct watch_station *s)
@@ -133,6 +144,11 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 		w->legs[e->node] -= leg && w->legs[e->node] > 0;
 		if (is_station(e))
 			station_stopped(w, e);
+		break;
+	case SDL_REC_SIGNAL:
+		if (e->number == SIG_CcResetInd && e->to.type == CM_CTI_STATION_D &&
+		    e->state == CTI_STATION_REGISTERED)
+			station_reset(w, e);
 		break;
 	case SDL_REC_LABEL:
 		if (is_station(e))

@@ -25,6 +25,7 @@ struct watch_station {
 	bool serves;			 /* in a state in which calls are offered to it */
 	bool leaves;			 /* is about to, if it is idle */
 	int64_t since_ns;		 /* it is registered */
+	bool reset; /* a port or route point that has been told to register again */
 };
 
 struct watch_place {
