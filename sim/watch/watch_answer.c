@@ -13,6 +13,12 @@ static bool is_request(const struct sdl_record_entry *e)
 	return e->number == SIG_CtiLineOpenLineReq || e->number == SIG_CtiLineCallInitiateReq;
 }
 
+/* It was noted at CTIRegistrar, and forgotten if its link has failed since. */
+static bool is_relayed_open(const struct sdl_record_entry *e)
+{
+	return e->number == SIG_CtiDeviceOpenDeviceReq && e->to.type == CM_CTI_STATION_D;
+}
+
 static bool is_response(uint16_t signal)
 {
 	return signal == SIG_CtiDeviceOpenDeviceRes || signal == SIG_CtiDeviceCloseDeviceRes ||
@@ -56,7 +62,7 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 		forget(w, read_asked(e, e->to));
 	} else if (e->kind == SDL_REC_STALE && is_request(e)) {
 		forget(w, read_asked(e, e->from)); /* the device is gone, which is reported */
-	} else if (e->kind == SDL_REC_IN && is_request(e)) {
+	} else if (e->kind == SDL_REC_IN && is_request(e) && !is_relayed_open(e)) {
 		asked = read_asked(e, e->from);
 		forget(w, asked); /* a relayed request is logged again */
 		w->asked = watch_more(w->asked, w->asked_n, sizeof(*w->asked));
