@@ -212,6 +212,7 @@ static uint32_t press_call(const struct press *p)
 		return refuse(p, CTIERR_CALL_ALREADY_EXISTS,
 			      "a call is active: hold it or hang up first");
 	p->phone->lifted = true;
+	p->phone->unsure = false;
 	if (p->phone->enbloc) {
 		send_enbloc(p->self, p->command->number, p->command->line);
 		return CTIERR_SUCCESS;
@@ -233,7 +234,7 @@ static uint32_t press_hang_up(const struct press *p)
 	if (waiting && waiting->remote)
 		waiting = NULL; /* somebody else's */
 	if (call || p->phone->lifted) {
-		if (!call)
+		if (!call && !p->phone->unsure)
 			p->phone->given_up++;
 		send_hook(p, SIG_StationOnHook, call);
 	} else if (waiting) {

@@ -16,6 +16,7 @@ struct sccp_call {
 	uint8_t line;
 	uint8_t state; /* StationCallStateValue, or CALL_RELEASING */
 	bool remote;   /* of another phone of the line */
+	bool crossed;  /* began to ring while an off hook was on its way, which may answer it */
 };
 
 struct sccp_phone {
@@ -26,6 +27,7 @@ struct sccp_phone {
 	uint8_t calls_size;
 	bool lifted;	  /* off hook was sent and no call has come of it yet */
 	uint8_t given_up; /* such calls that were hung up before they came */
+	bool unsure;	  /* lifted, but the off hook may have answered a call that has ended */
 	bool ringing;	  /* the ringer */
 	uint8_t tone;	  /* StationTone */
 	char *prompt;	  /* what the display says, NULL: nothing; owned */

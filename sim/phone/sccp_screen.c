@@ -104,6 +104,11 @@ void sim_sccp_show_call(struct sdl_process *self, const StationCallState *state)
 	bool own = !call && !rings && !remote; /* what came of going off hook */
 
 	if (state->state == STATION_CALL_STATE_VALUE__OnHook) {
+		/* The CallManager sends nothing else if the call ends while it is being answered. */
+		if (call && call->crossed && phone->given_up)
+			phone->given_up--;
+		else if (call && call->crossed)
+			phone->unsure = phone->lifted;
 		remove_call(self, state->call_reference);
 		return;
 	}
@@ -115,6 +120,8 @@ void sim_sccp_show_call(struct sdl_process *self, const StationCallState *state)
 		call = add_call(phone, state->call_reference, state->line);
 	if (!call || call->state == CALL_RELEASING)
 		return;
+	call->crossed = state->state == STATION_CALL_STATE_VALUE__RingIn &&
+			(call->state ? call->crossed : phone->lifted || phone->given_up);
 	call->state = (uint8_t)state->state;
 	call->remote = call->remote || remote;
 	if (!own)
