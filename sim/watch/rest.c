@@ -196,28 +196,17 @@ static void all_answer(struct sim_host *host)
 			press(host, t->devices[i].name, "answer");
 }
 
-static void kill_application(void *arg, const char *device, const char *dn)
-{
-	struct dropping *d = arg;
-	struct sim_error err;
-
-	(void)device;
-	(void)dn;
-	if (d->program->state == SIM_READY)
-		sim_host_kill(d->host, d->program, &err);
-}
-
 /* A restricted line cannot be opened again, so a preserved call on it lasts while its device is open. */
-static void kill_those_with_closed_lines(struct sim_host *host, const struct watch *w)
+static void kill_those_with_barred_lines(struct sim_host *host, const struct watch *w)
 {
 	size_t n;
 	struct sim_program *p = sim_host_programs(host, &n);
+	struct sim_error err;
 
 	for (size_t i = 0; i < n; i++)
-		if (p[i].app == SDL_APP_CTI)
-			watch_each_closed_line(
-				w, p[i].node, kill_application,
-				&(struct dropping){ .host = host, .program = &p[i] });
+		if (p[i].app == SDL_APP_CTI && p[i].state == SIM_READY &&
+		    watch_has_barred_line(w, p[i].node))
+			sim_host_kill(host, &p[i], &err);
 }
 
 /* ---- is everything as it belongs? ---------------------------------------------------- */
@@ -391,7 +380,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 		    sim_host_now(host) > began_ns + (deadline_ns - began_ns) / 2) {
 			all_answer(host);
 			if (!killed)
-				kill_those_with_closed_lines(host, w);
+				kill_those_with_barred_lines(host, w);
 			killed = true;
 		}
 		/* A program may have gone on to its end that was ordered before. */

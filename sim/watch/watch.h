@@ -97,6 +97,8 @@ void watch_each_call(const struct watch *w, uint8_t app_node,
 /* Lines that are not open, of devices that are. */
 void watch_each_closed_line(const struct watch *w, uint8_t app_node,
 			    void (*line)(void *arg, const char *device, const char *dn), void *arg);
+/* Whether the application holds a device with a restricted or removed line that it tried to open. */
+bool watch_has_barred_line(const struct watch *w, uint8_t app_node);
 /* Has an alarm been raised for each limit of devices that was passed, and no other? If not: a sentence. */
 bool watch_alarms_rest(const struct watch *w, char *why, size_t why_size);
 /* Is everything of the application as it should be at rest? If not: which rule is broken, and a

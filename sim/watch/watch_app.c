@@ -40,8 +40,9 @@ static struct app_line *line_by_handle(struct watch_app *a, uint64_t handle, str
 static void note_use(struct watch *w, struct watch_app *a, const struct app_request *r)
 {
 	struct app_device *d = r->signal == SIG_ClientDeviceOpen ? watch_device_named(a, r->name)
-			       : r->signal == SIG_LineOpen ? watch_device_by_handle(a, r->handle)
-							   : NULL;
+			       : r->signal == SIG_LineOpen || r->signal == SIG_DeviceRegister
+				       ? watch_device_by_handle(a, r->handle)
+				       : NULL;
 	struct watch_use *use;
 
 	if (r->signal == SIG_LineAutoAcceptChange)
@@ -51,6 +52,7 @@ static void note_use(struct watch *w, struct watch_app *a, const struct app_requ
 	use = &w->uses[d->device - w->topology->devices];
 	use->shared |= use->opener && use->opener != a->node;
 	use->opener = a->node;
+	use->register_asked |= r->signal == SIG_DeviceRegister;
 	use->auto_accept_on |= r->auto_accept;
 	use->auto_accept_off |= r->signal == SIG_LineAutoAcceptChange && !r->auto_accept;
 }
@@ -186,6 +188,7 @@ static void line_open_answered(struct watch_app *a, const struct app_request *r,
 
 	if (!l)
 		return;
+	d->line_barred |= m->result == CTIERR_LINE_RESTRICTED || m->result == CTIERR_UNDEFINED_LINE;
 	if (m->result && !l->open && !asked_twice(a, r)) {
 		watch_drop_line(a, d, l);
 	} else if (!m->result) {

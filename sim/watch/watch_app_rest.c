@@ -27,6 +27,16 @@ void watch_each_closed_line(const struct watch *w, uint8_t app_node,
 	}
 }
 
+bool watch_has_barred_line(const struct watch *w, uint8_t app_node)
+{
+	const struct watch_app *a = watch_app_at(w, app_node);
+
+	for (size_t i = 0; a && i < a->devices_n; i++)
+		if (a->devices[i].line_barred)
+			return true;
+	return false;
+}
+
 /* MED-07: whether an extended provider must see the device as a port that nobody has registered. */
 static bool is_vacant(const struct watch *w, const struct app_device *d)
 {

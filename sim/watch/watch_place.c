@@ -70,7 +70,8 @@ static void one_place(struct watch *w, const struct watch_station *s)
 	unsigned late = w->app_gone_ns && w->now_ns - w->app_gone_ns < HEARD_OF_WITHIN_NS;
 
 	/* A registration that crosses a rehome recreates the device at its old place for a moment. */
-	late += w->register_ns && w->now_ns - w->register_ns < HEARD_OF_WITHIN_NS;
+	late += w->uses[s->device - w->topology->devices].register_asked &&
+		w->now_ns - w->register_ns < HEARD_OF_WITHIN_NS;
 	for (size_t i = 0; i < w->stations_n; i++) {
 		const struct watch_station *o = &w->stations[i];
 

@@ -41,6 +41,7 @@ struct watch_use {
 	uint8_t opener; /* the node of the last one; 0 = none */
 	bool shared;	/* another one has asked for it too */
 	bool auto_accept_on, auto_accept_off;
+	bool register_asked; /* with DeviceRegister */
 };
 
 struct watch_program {
