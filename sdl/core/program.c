@@ -572,10 +572,13 @@ void program_each_of(struct sdl_program *p, uint8_t type,
 {
 	const struct type_index *t = p->types[type];
 
-	for (uint32_t page = 0; t && page < t->pages_n; page++)
-		for (uint32_t j = 0; t->pages[page] && j < PROCESSES_PER_PAGE; j++)
+	for (uint32_t page = 0; t && page < t->pages_n; page++) {
+		uint32_t last = t->created - page * PROCESSES_PER_PAGE;
+
+		for (uint32_t j = 0; t->pages[page] && j < PROCESSES_PER_PAGE && j <= last; j++)
 			if (t->pages[page]->process[j])
 				visit(arg, t->pages[page]->process[j]);
+	}
 }
 
 void sdl_program_each(struct sdl_program *p, void (*visit)(void *arg, struct sdl_process *process),
