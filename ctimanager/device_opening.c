@@ -168,6 +168,28 @@ static bool somebody_is(const struct device *d, bool elsewhere)
 	return false;
 }
 
+/* Whom a program that has just started has not met yet may be there all the same. */
+static bool out_of_reach(const struct sdl_process *self, const struct member *m)
+{
+	int64_t age = sdl_now(self) - sdl_began(self);
+
+	return !m->in_service &&
+	       (m->met || age >= param_ns(sdl_params(self), PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
+}
+
+/* The members that were asked are full, but the first link to another may be about to come up. */
+static bool may_find_room(struct sdl_process *self)
+{
+	const struct device *d = sdl_data(self);
+
+	if (d->last_error != CTIERR_RESOURCE_NOT_AVAILABLE)
+		return false;
+	for (uint8_t i = 0; i < d->members_n; i++)
+		if (!d->members[i].in_service && !out_of_reach(self, &d->members[i]))
+			return true;
+	return false;
+}
+
 /* Asks the best member that has not answered yet in this round. */
 int ctim_device_seek(struct sdl_process *self)
 {
@@ -193,6 +215,11 @@ int ctim_device_seek(struct sdl_process *self)
 		sdl_timer_start_param(self, SIG_CtiDeviceRetryTimer, PARAM_STATION_RETRY_INTERVAL);
 		return ctim_device_wait(self, d->cause ? d->cause
 						       : OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE);
+	}
+	if (may_find_room(self)) {
+		sdl_timer_start_param(self, SIG_CtiDeviceRetryTimer, PARAM_STATION_RETRY_INTERVAL);
+		return ctim_device_wait(
+			self, d->cause ? d->cause : OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE);
 	}
 	if (somebody_is(d, false))
 		return ctim_device_give_up(self);
@@ -243,15 +270,6 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
 	}
 	sdl_info(self, "node %u refuses: %s", node, cti_error_name(error));
 	return ctim_device_seek(self);
-}
-
-/* Whom a program that has just started has not met yet may be there all the same. */
-static bool out_of_reach(const struct sdl_process *self, const struct member *m)
-{
-	int64_t age = sdl_now(self) - sdl_began(self);
-
-	return !m->in_service &&
-	       (m->met || age >= param_ns(sdl_params(self), PARAM_SDL_LINK_KEEPALIVE_TIMEOUT));
 }
 
 /* Registered at another member: that one is asked. One that we cannot reach does not count, and the
