@@ -256,7 +256,10 @@ static int call_verb(lua_State *L)
 	call.patient = returns_peer;
 	loops_step(L);
 	names_before_action(e, &call);
-	e->run->checks = e->run->checks || verb->run == sim_do_rest;
+	if (verb->run == sim_do_rest) {
+		e->run->checks = true;
+		e->run->asserts |= !e->run->options.real;
+	}
 	if (e->mode == ENGINE_RUN)
 		perform(L, a, &call);
 	if (returns_peer)

@@ -94,6 +94,9 @@ START_TEST(a_scenario_that_expects_nothing_passes_and_it_is_said)
 				    "assert(seen(c, 'SDLLinkOOS') == 0)\n");
 	ck_assert_int_eq(rehome_run("run %s/asserts.lua --no-report", rehome_place), 0);
 	ck_assert_ptr_null(strstr(rehome_output, "the scenario has no expectations"));
+	rehome_write("rests.lua", "local c = cluster 'three-nodes'\nc:rest()\n");
+	ck_assert_int_eq(rehome_run("run %s/rests.lua --no-report", rehome_place), 0);
+	ck_assert_ptr_null(strstr(rehome_output, "the scenario has no expectations"));
 	ck_assert_int_eq(rehome_run("run sim/scenarios/first.lua --report %s/r", rehome_place), 0);
 	ck_assert_ptr_null(strstr(rehome_output, "the scenario has no expectations"));
 }
