@@ -504,7 +504,7 @@ END_TEST
 /* The scope and the list of equivalent mutations name code, so both can go out of date. */
 START_TEST(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent)
 {
-	ck_assert_int_eq(run("\"$ROOT\"/scripts/mutate --list >list"), 0);
+	ck_assert_int_eq(run("\"$ROOT\"/scripts/mutate --list | sed 's/:[0-9]* / /' >list"), 0);
 	ck_assert_int_eq(
 		run("sed -n 's/^    \"\\(.*\\.c\\)\":.*/\\1/p' scripts/mutate | sort >scope && "
 		    "test -s scope && cut -d' ' -f1 list | sort -u | cmp - scope"),
