@@ -292,6 +292,28 @@ START_TEST(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm)
 }
 END_TEST
 
+START_TEST(with_keepalive_it_exits_quietly_when_nobody_reads)
+{
+	/* A FIFO whose only reader has been closed is a broken pipe from the start. */
+	const char *argv[] = { "sh",
+			       "-c",
+			       "mkfifo \"$1/out\"; exec 3<>\"$1/out\" 4>\"$1/out\" 3<&-; "
+			       "echo nonsense | \"$0\" app-bridge --keepalive 10s 2>&1 >&4",
+			       rehome_program,
+			       rehome_place,
+			       NULL };
+	struct child c;
+	int status;
+
+	done("up three-nodes");
+	c = spawn(argv);
+	ck_assert_int_eq(fgetc(c.out), EOF);
+	ck_assert_int_eq(waitpid(c.pid, &status, 0), c.pid);
+	ck_assert_int_eq(status, 0);
+	fclose(c.out);
+}
+END_TEST
+
 START_TEST(a_socket_serves_one_application_and_goes_with_it)
 {
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
@@ -337,6 +359,7 @@ int main(int argc, char **argv)
 		CASE(why_knows_an_application_from_outside_by_its_user),
 		CASE(chk_09_the_checklist_knows_an_application_from_outside),
 		CASE(unreachable_ctimanagers_are_reported_and_not_awaited_after_sigterm),
+		CASE(with_keepalive_it_exits_quietly_when_nobody_reads),
 		CASE(a_socket_serves_one_application_and_goes_with_it),
 	};
 

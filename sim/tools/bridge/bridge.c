@@ -145,8 +145,11 @@ static int loop(struct bridge *b, struct input *in)
 
 		bridge_report_unreachable(b);
 		unread = fflush(b->out) != 0 || ferror(b->out) != 0;
-		if (in->keepalive_ns && !told_to_end && (in->over || unread))
-			return SIM_PASSED; /* the application has died (APF-05) */
+		if (in->keepalive_ns && !told_to_end && (in->over || unread)) {
+			/* The application has died (APF-05). An error here would hide its own. */
+			clearerr(b->out);
+			return SIM_PASSED;
+		}
 		in->over = in->over || told_to_end || unread;
 		for (int i = 1; i <= CTI_PROVIDERS_MAX; i++)
 			open |= b->providers[i];
