@@ -62,7 +62,7 @@ static bool is_true(const struct watch *w, const struct watch_app *a, const stru
 	case CAUSE(CALLMANAGER_FAILURE):
 		return !watch_steady(w, d->node, SDL_APP_CALLMANAGER, since_ns) || phone_gone;
 	case CAUSE(NOCALLMANAGER_AVAILABLE):
-		return fresh || !some_member(w, d->device, 0, watch_steady);
+		return fresh || !some_member(w, d->device, 0, has_had_room);
 	case CAUSE(REHOME_TO_HIGHER_PRIORITY_CM):
 		return some_member(w, d->device, d->node, watch_ran);
 	case CAUSE(DEVICE_FAILURE):
