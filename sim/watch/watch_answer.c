@@ -13,10 +13,10 @@ static bool is_request(const struct sdl_record_entry *e)
 	return e->number == SIG_CtiLineOpenLineReq || e->number == SIG_CtiLineCallInitiateReq;
 }
 
-/* It was noted at CTIRegistrar, and forgotten if its link has failed since. */
-static bool is_relayed_open(const struct sdl_record_entry *e)
+/* A request that is saved or relayed can be handled after its link has failed. */
+static bool is_orphan(const struct watch *w, const struct sdl_record_entry *e)
 {
-	return e->number == SIG_CtiDeviceOpenDeviceReq && e->to.type == CM_CTI_STATION_D;
+	return e->from.app == SDL_APP_CTIMANAGER && w->unlinked[e->node][e->from.node];
 }
 
 static bool is_response(uint16_t signal)
@@ -56,13 +56,15 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	struct watch_asked asked;
 
-	if (e->kind == SDL_REC_LINK && e->to.app == SDL_APP_CTIMANAGER) {
+	if (e->kind == SDL_REC_LINK && e->app == SDL_APP_CALLMANAGER &&
+	    e->to.app == SDL_APP_CTIMANAGER) {
 		watch_answer_gone(w, e->node, e->to.node);
+		w->unlinked[e->node][e->to.node] = !e->state;
 	} else if ((e->kind == SDL_REC_OUT || e->kind == SDL_REC_LOST) && is_response(e->number)) {
 		forget(w, read_asked(e, e->to));
 	} else if (e->kind == SDL_REC_STALE && is_request(e)) {
 		forget(w, read_asked(e, e->from)); /* the device is gone, which is reported */
-	} else if (e->kind == SDL_REC_IN && is_request(e) && !is_relayed_open(e)) {
+	} else if (e->kind == SDL_REC_IN && is_request(e) && !is_orphan(w, e)) {
 		asked = read_asked(e, e->from);
 		forget(w, asked); /* a relayed request is logged again */
 		w->asked = watch_more(w->asked, w->asked_n, sizeof(*w->asked));

@@ -113,6 +113,7 @@ struct watch {
 		int64_t id;
 	} * asked;
 	size_t asked_n;
+	bool unlinked[SDL_NODES_MAX + 1][SDL_NODES_MAX + 1]; /* by CallManager, then CTIManager */
 	struct watch_voices *voices;
 	struct watch_media *media;
 	struct watch_pairs *pairs;
