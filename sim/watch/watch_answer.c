@@ -56,8 +56,7 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	struct watch_asked asked;
 
-	if (e->kind == SDL_REC_LINK && e->app == SDL_APP_CALLMANAGER &&
-	    e->to.app == SDL_APP_CTIMANAGER) {
+	if (e->kind == SDL_REC_LINK && e->to.app == SDL_APP_CTIMANAGER) {
 		watch_answer_gone(w, e->node, e->to.node);
 		w->unlinked[e->node][e->to.node] = !e->state;
 	} else if ((e->kind == SDL_REC_OUT || e->kind == SDL_REC_LOST) && is_response(e->number)) {

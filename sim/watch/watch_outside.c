@@ -65,6 +65,7 @@ static void on_fault(struct watch *w, const struct sdl_record_entry *e)
 	char text[SIM_NOTE_SIZE];
 
 	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
+	o->noisy |= !strncmp(text, "noise ", 6) && strpbrk(text, "123456789");
 	if (!strncmp(text, "start ", 6) || !strncmp(text, "noise ", 6))
 		return;
 	if (strncmp(text, "kill ", 5) != 0 || !strstr(text, ":callmanager")) {

@@ -31,6 +31,7 @@ struct watch_outside {
 	size_t transactions_n;
 	int64_t acted_ns; /* when a user, an application or a fault last did something */
 	bool vanished;	  /* a peer has forgotten its calls without a BYE */
+	bool noisy;	  /* datagrams may have been lost or delayed */
 
 	/* From inspecting the processes. */
 	struct outside_suspect {

@@ -163,7 +163,8 @@ static void look(struct watch *w)
 	size_t n;
 	struct sim_program *programs = sim_host_programs(w->host, &n);
 
-	p->acks_lost = watch_outside_may_lose_bye(w);
+	/* With noise, an INVITE can arrive after its sender has given up. */
+	p->acks_lost = watch_outside_may_lose_bye(w) || w->outside.noisy;
 	for (size_t i = 0; i < n; i++) {
 		struct sdl_program *running = sim_host_running(w->host, &programs[i]);
 
