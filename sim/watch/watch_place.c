@@ -64,6 +64,16 @@ static void station_reset(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
+static void station_answered_line(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_station *s = station_of(w, e->from);
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+
+	if (s && m && ((const CtiLineOpenLineRes *)m)->result)
+		s->refused_ns = w->now_ns;
+	sdl_fields_free(&m);
+}
+
 static void one_place(struct watch *w, const struct watch_station *s)
 {
 	/* The CTIManager of an application that has just ended may already have asked for the device. */
@@ -76,6 +86,10 @@ static void one_place(struct watch *w, const struct watch_station *s)
 		const struct watch_station *o = &w->stations[i];
 
 		if (o == s || o->device != s->device || !o->serves)
+			continue;
+		/* CMF-11: the close at a member that refuses a line and the open at the next are sent
+		 * together. */
+		if (o->refused_ns && w->now_ns - o->refused_ns < HEARD_OF_WITHIN_NS)
 			continue;
 		/* Two CTIManagers may ask two members before these have heard of each other's: one that
 		 * has just registered it, or a member that has just begun. */
@@ -150,6 +164,10 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 		if (e->number == SIG_CcResetInd && e->to.type == CM_CTI_STATION_D &&
 		    e->state == CTI_STATION_REGISTERED)
 			station_reset(w, e);
+		break;
+	case SDL_REC_OUT:
+		if (e->number == SIG_CtiLineOpenLineRes && e->from.type == CM_CTI_STATION_D)
+			station_answered_line(w, e);
 		break;
 	case SDL_REC_LABEL:
 		if (is_station(e))

@@ -25,7 +25,8 @@ struct watch_station {
 	bool serves;			 /* in a state in which calls are offered to it */
 	bool leaves;			 /* is about to, if it is idle */
 	int64_t since_ns;		 /* it is registered */
-	bool reset; /* a port or route point that has been told to register again */
+	bool reset;	    /* a port or route point that has been told to register again */
+	int64_t refused_ns; /* when it last refused to open a line; 0 = never */
 };
 
 struct watch_place {
