@@ -19,6 +19,8 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_CcParkLoadReq, on_load, TO(LOADING) },
 	{ LOADING, SIG_CcParkLoadReq, sdl_save, 0 },
 	{ LOADING, SIG_DbParkNumbersRes, on_numbers, TO(READY) },
+	{ READY, SIG_DbRetryTimer, on_load, TO(LOADING) },
+	{ LOADING, SIG_DbRetryTimer, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcParkNumberReq, on_reserve, 0 },
 	{ SDL_ANY, SIG_CcParkOverInd, on_over, 0 },
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
@@ -81,8 +83,10 @@ static int on_numbers(struct sdl_process *self, const struct sdl_signal *sig)
 	struct park_manager *m = sdl_data(self);
 	const DbParkNumbersRes *res = sig->msg;
 
-	if (res->result != DB_RESULT__DB_OK) /* what is known stays */
+	if (res->result != DB_RESULT__DB_OK) { /* what is known stays */
+		sdl_timer_start_param(self, SIG_DbRetryTimer, PARAM_DATABASE_POLL_INTERVAL);
 		return READY;
+	}
 	cm_park_numbers_begin(m->numbers);
 	for (size_t i = 0; i < res->n_number; i++)
 		if (!cm_park_numbers_add(m->numbers, res->number[i]->pattern,

@@ -39,6 +39,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DbForwardRes, on_forward, 0 },
 	{ SDL_ANY, SIG_DbChangeNotify, on_change, 0 },
 	{ SDL_ANY, SIG_DbDeviceRes, on_device, 0 },
+	{ SDL_ANY, SIG_DbRetryTimer, da_on_retry, 0 },
 	{ SDL_ANY, SIG_SdlLinkInService, da_on_link_up, 0 },
 	{ SDL_ANY, SIG_SdlLinkOutOfService, da_on_link_down, 0 },
 };
@@ -61,6 +62,7 @@ static void stop(struct sdl_process *self)
 	struct da *da = sdl_data(self);
 
 	da_load_discard(da);
+	da_unread_discard(da);
 	cm_context(self)->registry = NULL;
 	cm_registry_destroy(&da->registry);
 	cm_hunt_plan_destroy(&cm_context(self)->hunt_plan);
@@ -260,7 +262,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 /* ---- forwards ------------------------------------------------------------------------------- */
 
 /* What it is now the database says: who was written last wins, whoever is heard last. */
-static void ask_forward(void *arg, const char *dn, const char *partition)
+void da_ask_forward(void *arg, const char *dn, const char *partition)
 {
 	struct sdl_process *self = arg;
 	DbForwardReq req = DB_FORWARD_REQ__INIT;
@@ -310,7 +312,7 @@ static int on_forwarded(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DaForward *ind = sig->msg;
 
-	ask_forward(self, ind->dn, ind->partition);
+	da_ask_forward(self, ind->dn, ind->partition);
 	return sdl_state(self);
 }
 
@@ -319,6 +321,7 @@ static int on_forward(struct sdl_process *self, const struct sdl_signal *sig)
 	const DbForwardRes *res = sig->msg;
 	DaForward f = DA_FORWARD__INIT;
 
+	da_unread_keep(self, res->result, true, res->dn, res->partition);
 	if (res->result != DB_RESULT__DB_OK)
 		return sdl_state(self);
 	f.dn = res->dn;
@@ -340,7 +343,7 @@ static void ask_device(struct sdl_process *self, const char *device)
 }
 
 /* A table of lines that is imported tells of the same device thousands of times. */
-static void device_changed(void *arg, const char *device)
+void da_device_changed(void *arg, const char *device)
 {
 	struct sdl_process *self = arg;
 	const struct da *da = sdl_data(self);
@@ -376,7 +379,7 @@ void da_check_config(struct sdl_process *self, const DaRegistration *d)
 	for (size_t i = 0; i < d->n_line && !stale; i++)
 		stale = may_have_changed(da, d->line[i]->dn);
 	if (stale)
-		device_changed(self, d->device);
+		da_device_changed(self, d->device);
 }
 
 /* A line's settings count from the next call on; what decides where a device registers waits for
@@ -392,12 +395,12 @@ static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 	mark_changed(da, change->name);
 	if (strcmp(change->table, "devicenumplanmap") == 0 ||
 	    strcmp(change->table, "device") == 0) {
-		device_changed(self, change->name);
+		da_device_changed(self, change->name);
 	} else if (strcmp(change->table, "callforwarddynamic") == 0) {
-		cm_registry_each_partition(da->registry, change->name, ask_forward, self);
+		cm_registry_each_partition(da->registry, change->name, da_ask_forward, self);
 	} else if (strcmp(change->table, "numplan") == 0 ||
 		   strcmp(change->table, "pickupgrouplinemap") == 0) {
-		cm_registry_each_here(da->registry, change->name, device_changed, self);
+		cm_registry_each_here(da->registry, change->name, da_device_changed, self);
 	}
 	return sdl_state(self);
 }
@@ -416,6 +419,7 @@ static int on_device(struct sdl_process *self, const struct sdl_signal *sig)
 		ask_device(self, res->name);
 		return sdl_state(self);
 	}
+	da_unread_keep(self, res->result, false, res->name, NULL);
 	ind.device = res->device;
 	/* Sent away to register anew, one that has been removed finds that nobody takes it. */
 	if (res->result == DB_RESULT__DB_NOT_FOUND)

@@ -9,7 +9,8 @@
 struct da {
 	struct cm_registry *registry;
 	struct sdl_pid loader;
-	struct da_page *pages; /* of the load in progress */
+	struct da_page *pages;	  /* of the load in progress */
+	struct da_unread *unread; /* changes to read again */
 	bool up[SDL_NODES_MAX + 1];
 	/* A bit per hash of the device names and numbers that were changed since the start. */
 	uint8_t changed[DA_CHANGED_BITS / 8];
@@ -19,6 +20,10 @@ struct da {
  * configuration again if the device or one of its numbers may have been changed. */
 void da_check_config(struct sdl_process *self, const DaRegistration *d);
 
+/* These start reading a device or a Call Forward All from the database. arg is the Da process. */
+void da_device_changed(void *arg, const char *device);
+void da_ask_forward(void *arg, const char *dn, const char *partition);
+
 /* To the Da of every other node that can be reached. */
 void da_tell_others(struct sdl_process *self, uint16_t number, const void *msg);
 
@@ -27,6 +32,13 @@ void da_load_keep(struct da *da, const DbNumbersRes *page);
 /* Replaces the dial plan with the kept pages and the last one. */
 void da_load_apply(struct sdl_process *self, const DbNumbersRes *last);
 void da_load_discard(struct da *da);
+
+/* ---- failed reads (da_unread.c) -------------------------------------------------------------- */
+/* If result is a temporary failure, reads the device, or the number's Call Forward All, again later. */
+void da_unread_keep(struct sdl_process *self, DbResult result, bool forward, const char *name,
+		    const char *partition);
+void da_unread_discard(struct da *da);
+sdl_handler da_on_retry;
 
 /* ---- registrations (da_registrations.c) ------------------------------------------------------ */
 sdl_handler da_on_register, da_on_registered, da_on_unregister, da_on_unregistered, da_on_link_up,
