@@ -264,6 +264,9 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
 	struct member *m = ctim_device_member(d, node);
 
 	d->last_error = error;
+	/* Members that sent us here are asked again, or we would wait for them forever. */
+	for (uint8_t i = 0; i < d->members_n; i++)
+		d->members[i].elsewhere = false;
 	if (m) {
 		m->refused = m->no_rehome = true;
 		ctim_device_end_turn(self, m);

@@ -59,6 +59,19 @@ static bool watches(const struct leg *leg, uint8_t node)
 	return leg->watched == node || leg->watched_target == node || leg->watched_new == node;
 }
 
+/* The loss of a link can overtake a signal from that node that is relayed to this leg. */
+static void begin_watch(struct sdl_process *self, uint8_t node)
+{
+	SdlLinkStatus lost = SDL_LINK_STATUS__INIT;
+
+	sdl_watch(self, node, SDL_APP_CALLMANAGER);
+	if (sdl_link_up(self, node, SDL_APP_CALLMANAGER))
+		return;
+	lost.node = node;
+	lost.app = SDL_APP_CALLMANAGER;
+	sdl_send(self, sdl_self(self), SIG_SdlLinkOutOfService, &lost);
+}
+
 /* Three nodes can matter: the peer's, the one that a set-up is under way to, and that of who is to
  * be the peer. */
 static void watch(struct sdl_process *self, uint8_t *slot, uint8_t node)
@@ -71,7 +84,7 @@ static void watch(struct sdl_process *self, uint8_t *slot, uint8_t node)
 	if (node == before)
 		return;
 	if (node && !watches(leg, node))
-		sdl_watch(self, node, SDL_APP_CALLMANAGER);
+		begin_watch(self, node);
 	*slot = node;
 	if (before && !watches(leg, before))
 		sdl_unwatch(self, before, SDL_APP_CALLMANAGER);
