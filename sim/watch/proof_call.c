@@ -30,6 +30,19 @@ static struct app_line *line_in_service(const struct proof_call *c, struct watch
 	return l && l->service == TOLD_IN_SERVICE ? l : NULL;
 }
 
+/* Whether a built-in application has the device open, or may reopen it at any moment. */
+static bool is_shipped(const struct watch *w, const char *device)
+{
+	for (struct watch_app *a = w->apps; a; a = a->next) {
+		if (a->shipped && watch_device_named(a, device))
+			return true;
+		for (size_t i = 0; a->shipped && a->user && i < a->user->devices_n; i++)
+			if (!strcmp(a->user->devices[i], device))
+				return true;
+	}
+	return false;
+}
+
 static bool is_open(const struct proof_call *c)
 {
 	bool open = false;
@@ -37,11 +50,11 @@ static bool is_open(const struct proof_call *c)
 	for (struct watch_app *a = c->watch->apps; a; a = a->next) {
 		const struct app_device *d = watch_device_named(a, c->device->name);
 
-		if (d && (a->shipped || d->uncertain))
+		if (d && d->uncertain)
 			return false;
 		open |= line_in_service(c, a) != NULL;
 	}
-	return open && !c->device->outside;
+	return open && !c->device->outside && !is_shipped(c->watch, c->device->name);
 }
 
 static bool terminates(const struct proof_call *c, struct watch_app *a, MediaRegistration type)
@@ -89,14 +102,12 @@ static bool has_rival(const struct proof_call *c)
 		for (size_t k = 0; k < t->devices[i].lines_n; k++) {
 			const struct sim_device *d = &t->devices[i];
 			const struct sim_line *l = &d->lines[k];
-			struct watch_app *a = c->watch->apps;
 
 			if (strcmp(l->dn, c->dn) != 0)
 				continue;
-			while (a && !(a->shipped && watch_device_named(a, d->name)))
-				a = a->next;
 			if (strcmp(l->partition ? l->partition : "", c->line.partition) != 0 ||
-			    (d != c->device && (c->line.auto_answer || a)))
+			    (d != c->device &&
+			     (c->line.auto_answer || is_shipped(c->watch, d->name))))
 				return true;
 		}
 	return false;

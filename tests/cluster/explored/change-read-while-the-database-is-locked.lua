@@ -25,11 +25,6 @@ one:call "1013"
 expect(three, "StationSetRinger", { on = true }, within "1s", from(m))
 one:hangup()
 
-m = locked_at("DaForwardInd", function() one:forward "1003" end)
-two:call "1001"
-expect(three, "StationSetRinger", { on = true }, within "1s", from(m))
-two:hangup()
-
 locked_at("CcParkLoadReq", function() c:administer "add parknumber 7700 ccm2" end)
 one:call "1002"
 advance "100ms"
@@ -38,3 +33,11 @@ advance "100ms"
 m = mark()
 two:park()
 expect(two, "StationDisplayPromptStatus", { text = "Call Park At 7700" }, within "1s", from(m))
+one:hangup()
+
+locked_at("DaForwardInd", function() one:forward "1003" end)
+c:kill "ccm1:callmanager"
+advance "1s"
+m = mark()
+two:call "1001"
+expect(three, "StationSetRinger", { on = true }, within "1s", from(m))
