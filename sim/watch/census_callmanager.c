@@ -59,13 +59,21 @@ static bool has_registrant(const struct cti_station_d *d, struct sdl_pid mgr,
 	return same;
 }
 
+/* The cancellation of a rehome to a failed CallManager is lost with a link or its CTIManager. */
+static bool may_lose_cancel(const struct watch *w)
+{
+	for (size_t i = 0; i < w->programs_n; i++)
+		if (w->programs[i].app == SDL_APP_CTIMANAGER && w->programs[i].down_ns)
+			return true;
+	return w->split;
+}
+
 static void check_openers(struct census *c, struct sdl_process *station)
 {
 	const struct cti_station_d *d = sdl_data(station);
 	const char *name = d->station.name;
 	size_t openers = 0, registrants = 0, passive = 0;
-	/* The cancellation of a rehome to a failed CallManager is lost with a link. */
-	bool moves = d->target && (!c->watch->split ||
+	bool moves = d->target && (!may_lose_cancel(c->watch) ||
 				   watch_ran(c->watch, d->target, SDL_APP_CALLMANAGER, INT64_MAX));
 	struct sdl_process *mgr;
 
