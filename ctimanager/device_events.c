@@ -492,7 +492,8 @@ void ctim_device_end_calls(struct sdl_process *self, uint32_t cause)
 
 		end.has_cause = true;
 		end.cause = cause;
-		if (d->calls->line->state == LINE_OPEN &&
+		/* Openers hear of a line's calls only when the whole device is in service. */
+		if (ctim_device_in_service(self) && d->calls->line->state == LINE_OPEN &&
 		    !sdl_mutant(self, MUTANT_CALLS_WITHOUT_END))
 			ctim_device_tell_call_end(self, TO_ALL, d->calls, &end);
 		ctim_device_remove_call(d, d->calls);
