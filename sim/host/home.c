@@ -120,7 +120,7 @@ size_t sim_phones_home(struct sim_host *host, struct sim_history *history, int64
 
 	if (!h.home)
 		abort();
-	for (const struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
+	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
 		if (sim_device_simulated(d) && home_of(t, d) > 0) {
 			roster_add(&devices, &h.by_name, (const void *)&d);
 			expected[home_of(t, d)]++;

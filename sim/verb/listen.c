@@ -181,7 +181,7 @@ static void replace_digest(struct sim_topology *t, const char *user, FILE *out)
 {
 	const char *password = random_password(t);
 
-	for (struct sim_device *d = t->devices; d < t->devices + t->devices_n; d++)
+	for (struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
 		if (d->digest_password && !strcasecmp(d->digest_user, user))
 			d->digest_password = password;
 	fprintf(out, "the digest password of %s is %s\n", user, password);

@@ -103,7 +103,7 @@ static void show_phones(const struct sim_topology *topology, const json_t *by_de
 	struct sim_table *t = NULL;
 
 	for (const struct sim_device *d = topology->devices;
-	     d < topology->devices + topology->devices_n; d++) {
+	     d && d < topology->devices + topology->devices_n; d++) {
 		const json_t *bindings = json_object_get(by_device, d->name);
 
 		if (!d->outside)

@@ -29,7 +29,7 @@ static void take_settings(struct app_request *r, const ProtobufCMessage *m)
 
 static struct app_line *line_by_handle(struct watch_app *a, uint64_t handle, struct app_device **d)
 {
-	for (*d = a->devices; *d < a->devices + a->devices_n; ++*d)
+	for (*d = a->devices; *d && *d < a->devices + a->devices_n; ++*d)
 		for (size_t k = 0; k < (*d)->lines_n; k++)
 			if ((*d)->lines[k].handle == handle)
 				return &(*d)->lines[k];

@@ -68,7 +68,7 @@ static void plug_phones(struct audit_cluster *c)
 	struct sim_program *phones = sim_host_program(c->host, "phones");
 	const struct audit *a = c->audit;
 
-	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
+	for (const struct audit_device *d = a->devices; d && d < a->devices + a->devices_n; d++)
 		if (phones && d->is->kind == SIM_PHONE && !d->excluded)
 			sim_host_plug(c->host, phones, d->is);
 }

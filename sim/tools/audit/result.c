@@ -317,7 +317,7 @@ static void describe_configuration(struct audit *a, json_t *result)
 						      integer(app->devices_n), "ctimanagers",
 						      audit_app_ctimanagers(a, app),
 						      "ctimanagers_from", sources[app->source]));
-	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
+	for (const struct audit_device *d = a->devices; d && d < a->devices + a->devices_n; d++)
 		if (d->excluded)
 			json_array_append_new(excluded, json_pack("{s:O, s:s}", "device", d->name,
 								  "reason", d->excluded));
