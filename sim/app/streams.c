@@ -50,12 +50,14 @@ static uint32_t port_of(struct app_streams *s, const struct app_book *book, stru
 
 /* A device with one port for all its calls begins the next one there: what was left of the one before is no
  * more. */
-static void take_port(struct app_book *book, const struct app_call *taker)
+static void take_port(struct app_book *book, struct cti *cti, const struct app_call *taker)
 {
 	struct app_call *call, *next;
 
 	HASH_ITER (hh, book->calls, call, next)
 		if (call != taker && call->ended && call->port == taker->port) {
+			if (call->transmitting && !taker->transmitting)
+				sim_media_stop_transmitting(cti_process(cti), call->port);
 			call->receiving = call->transmitting = false;
 			forget(book, call);
 		}
@@ -81,7 +83,7 @@ void sim_app_streams_event(struct app_streams *s, struct app_book *book, struct 
 	own.port = port_of(s, book, call);
 	switch (e->kind) {
 	case CTI_START_RECEPTION:
-		take_port(book, call);
+		take_port(book, cti, call);
 		call->receiving = true;
 		call->drop_at_ms = 0;
 		call->silent = false;
