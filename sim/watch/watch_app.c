@@ -161,7 +161,7 @@ static void open_answered(struct watch *w, struct watch_app *a, const struct app
 	if (!d)
 		return;
 	if (m->result && !d->open && !asked_twice(a, r)) {
-		watch_drop_device(a, d);
+		watch_drop_device(w, a, d);
 	} else if (!m->result) {
 		d->open = true;
 		d->registered = r->registers;
@@ -249,7 +249,7 @@ static void answered(struct watch *w, struct watch_app *a, const Response *m, bo
 	else if (r.signal == SIG_LineClose || r.signal == SIG_LineAutoAcceptChange)
 		line_request_answered(a, &r, m);
 	else if (r.signal == SIG_DeviceClose && !m->result && watch_device_by_handle(a, r.handle))
-		watch_drop_device(a, watch_device_by_handle(a, r.handle));
+		watch_drop_device(w, a, watch_device_by_handle(a, r.handle));
 	else if (r.signal == SIG_ClientProviderOpen && m->result) {
 		a->provider_asked = false;
 		watch_login_refused(w, a, &r, m->result);
@@ -282,7 +282,7 @@ static void told_provider(struct watch *w, struct watch_app *a, uint16_t signal,
 	a->provider_asked = a->in_service != 0;
 	for (size_t i = a->devices_n; i > 0; i--)
 		if (!a->devices[i - 1].handle || watch_provider_of(&a->devices[i - 1]) == bit)
-			watch_drop_device(a, &a->devices[i - 1]);
+			watch_drop_device(w, a, &a->devices[i - 1]);
 }
 
 static void handled(struct watch *w, struct watch_app *a, uint16_t signal,

@@ -127,7 +127,7 @@ struct app_call *watch_call_of(struct watch_app *a, uint64_t handle);
 const struct app_call *watch_any_call(const struct watch_app *a, const char *device,
 				      const char *dn);
 /* With all that is on them. The last one of the list takes the place. */
-void watch_drop_device(struct watch_app *a, struct app_device *d);
+void watch_drop_device(struct watch *w, struct watch_app *a, struct app_device *d);
 void watch_drop_line(struct watch_app *a, struct app_device *d, struct app_line *l);
 void watch_drop_call(struct watch_app *a, struct app_call *c);
 /* The provider that it was opened with, as a bit. */

@@ -107,8 +107,10 @@ static void drop_calls(struct watch_app *a, const char *device, const char *dn)
 			watch_drop_call(a, &a->calls[i - 1]);
 }
 
-void watch_drop_device(struct watch_app *a, struct app_device *d)
+void watch_drop_device(struct watch *w, struct watch_app *a, struct app_device *d)
 {
+	if (d->device)
+		w->uses[d->device - w->topology->devices].closed_ns = w->now_ns;
 	drop_calls(a, d->name, NULL);
 	free(d->lines);
 	*d = a->devices[--a->devices_n];

@@ -4,6 +4,7 @@
 #include "sim/watch/watch_app_private.h"
 
 #include "common/base/cti_error.h"
+#include "common/base/param.h"
 #include "ctimanager/device.h"
 
 #define NOTICED_NS 1000000000LL /* within this time, all programs know of a start or an end */
@@ -43,15 +44,29 @@ static bool has_had_room(const struct watch *w, uint32_t node, uint16_t app, int
 	return watch_steady(w, node, app, since_ns) && !watch_was_full(w, node);
 }
 
+static bool started_within(const struct watch *w, uint8_t ctimanager, int64_t ns)
+{
+	return w->now_ns < ns || !watch_steady(w, ctimanager, SDL_APP_CTIMANAGER, w->now_ns - ns);
+}
+
+/* After its start, a CTIManager that finds only full members waits for those it has not reached. */
+static bool lacks_members(const struct watch *w, uint8_t ctimanager, const struct sim_device *d)
+{
+	int64_t reached_ns = param_def(PARAM_SDL_LINK_KEEPALIVE_TIMEOUT)->value * 1000000LL;
+
+	if (started_within(w, ctimanager, NOTICED_NS))
+		return true;
+	if (started_within(w, ctimanager, reached_ns + NOTICED_NS))
+		return !some_member(w, d, 0, has_had_room);
+	return !some_member(w, d, 0, watch_steady);
+}
+
 static bool is_true(const struct watch *w, const struct watch_app *a, const struct app_device *d,
 		    int cause)
 {
 	int64_t since_ns = d->served_ns - NOTICED_NS;
 	bool phone = d->device->kind == SIM_PHONE;
 	bool phone_gone = phone && !watch_steady(w, SIM_NODE_PHONES, SDL_APP_PHONES, since_ns);
-	bool fresh =
-		!watch_steady(w, ctimanager_of(a, d), SDL_APP_CTIMANAGER, w->now_ns - NOTICED_NS) ||
-		w->now_ns < NOTICED_NS;
 
 	if (cause == CAUSE(REHOMING_FAILURE))
 		return watch_crowded(w);
@@ -62,7 +77,7 @@ static bool is_true(const struct watch *w, const struct watch_app *a, const stru
 	case CAUSE(CALLMANAGER_FAILURE):
 		return !watch_steady(w, d->node, SDL_APP_CALLMANAGER, since_ns) || phone_gone;
 	case CAUSE(NOCALLMANAGER_AVAILABLE):
-		return fresh || !some_member(w, d->device, 0, has_had_room);
+		return lacks_members(w, ctimanager_of(a, d), d->device);
 	case CAUSE(REHOME_TO_HIGHER_PRIORITY_CM):
 		return some_member(w, d->device, d->node, watch_ran);
 	case CAUSE(DEVICE_FAILURE):

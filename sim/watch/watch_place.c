@@ -74,14 +74,20 @@ static void station_answered_line(struct watch *w, const struct sdl_record_entry
 	sdl_fields_free(&m);
 }
 
+static bool is_recent(const struct watch *w, int64_t at_ns)
+{
+	return at_ns && w->now_ns - at_ns < HEARD_OF_WITHIN_NS;
+}
+
 static void one_place(struct watch *w, const struct watch_station *s)
 {
-	/* The CTIManager of an application that has just ended may already have asked for the device. */
-	unsigned late = w->app_gone_ns && w->now_ns - w->app_gone_ns < HEARD_OF_WITHIN_NS;
+	const struct watch_use *use = &w->uses[s->device - w->topology->devices];
+	/* The CTIManager of an application that has just ended, or has just closed the device, may already
+	 * have asked for it. */
+	unsigned late = is_recent(w, w->app_gone_ns) || is_recent(w, use->closed_ns);
 
 	/* A registration that crosses a rehome recreates the device at its old place for a moment. */
-	late += w->uses[s->device - w->topology->devices].register_asked &&
-		w->now_ns - w->register_ns < HEARD_OF_WITHIN_NS;
+	late += use->register_asked && is_recent(w, w->register_ns);
 	for (size_t i = 0; i < w->stations_n; i++) {
 		const struct watch_station *o = &w->stations[i];
 
@@ -89,7 +95,7 @@ static void one_place(struct watch *w, const struct watch_station *s)
 			continue;
 		/* CMF-11: the close at a member that refuses a line and the open at the next are sent
 		 * together. */
-		if (o->refused_ns && w->now_ns - o->refused_ns < HEARD_OF_WITHIN_NS)
+		if (is_recent(w, o->refused_ns))
 			continue;
 		/* Two CTIManagers may ask two members before these have heard of each other's: one that
 		 * has just registered it, or a member that has just begun. */

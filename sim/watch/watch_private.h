@@ -43,6 +43,7 @@ struct watch_use {
 	bool shared;	/* another one has asked for it too */
 	bool auto_accept_on, auto_accept_off;
 	bool register_asked; /* with DeviceRegister */
+	int64_t closed_ns;   /* when one of them last gave it up or lost it; 0 = never */
 };
 
 struct watch_program {

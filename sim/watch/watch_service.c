@@ -68,7 +68,7 @@ void watch_told_device(struct watch *w, struct watch_app *a, uint16_t signal, co
 	else if (signal == SIG_DeviceOutOfService)
 		device_out(w, a, d, (int)m->cause);
 	else
-		watch_drop_device(a, d);
+		watch_drop_device(w, a, d);
 }
 
 static void line_out(struct watch *w, struct watch_app *a, struct app_device *d, struct app_line *l,
