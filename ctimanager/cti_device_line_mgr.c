@@ -161,6 +161,7 @@ static int member_up(struct sdl_process *self, struct member *m)
 	struct device *d = sdl_data(self);
 
 	m->no_rehome = m->refused = m->elsewhere = false;
+	m->newer = true;
 	if (d->lost == m->node)
 		d->lost = 0;
 	switch (sdl_state(self)) {
@@ -318,9 +319,12 @@ static int on_unregister_notify(struct sdl_process *self, const struct sdl_signa
 static int on_config_changed(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct device *d = sdl_data(self);
+	bool was_stale = d->stale;
 
 	(void)sig;
 	d->stale = true;
+	if (!was_stale && ctim_device_attached(self))
+		ctim_device_report_stale(self);
 	/* It is registered nowhere, and waits for what may not be its group any more. */
 	return sdl_state(self) == WAITING ? ctim_device_seek_anew(self) : sdl_state(self);
 }

@@ -139,6 +139,7 @@ struct member {
 	bool closing;	/* a close is not answered yet */
 	uint8_t turn;	/* enum member_turn */
 	bool may_have;	/* an open was on its way there when the device left, and may succeed */
+	bool newer;	/* it has come into service since the configuration was read */
 };
 
 /* Ordered by size: there are tens of thousands. */
@@ -270,6 +271,8 @@ sdl_handler ctim_device_on_retry, ctim_device_on_open_turn, ctim_device_on_open_
 /* ---- into service (device_arriving.c) ------------------------------------------------------- */
 /* The device is at node: further media and the lines follow, then service. */
 int ctim_device_attach(struct sdl_process *self, uint8_t node, uint64_t pid);
+/* Asks the device's CallManager to read its configuration, if it may have missed a change. */
+void ctim_device_report_stale(struct sdl_process *self);
 /* The device is in service: the opener is answered and told, or its media follow. */
 void ctim_device_settle_opener(struct sdl_process *self, struct opener *o);
 /* After each answer on the way into service. */

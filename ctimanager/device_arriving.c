@@ -12,6 +12,22 @@ static int enter_service(struct sdl_process *self);
 /* ---- into service --------------------------------------------------------------------------- */
 
 /* The device is at node: the other media and the lines follow. */
+/* A CallManager is notified only of changes made after its start, and takes the configuration of a
+ * port or route point from the open. */
+void ctim_device_report_stale(struct sdl_process *self)
+{
+	struct device *d = sdl_data(self);
+	const struct member *m = ctim_device_member(d, d->node);
+	struct sdl_pid da = ctim_device_registrar(d->node);
+	DbDeviceReq ind = DB_DEVICE_REQ__INIT;
+
+	if (!d->stale || !m || !m->newer || ctim_device_is_phone(d))
+		return;
+	da.type = CM_DA;
+	ind.name = d->name;
+	sdl_send(self, da, SIG_DaCheckDeviceInd, &ind);
+}
+
 int ctim_device_attach(struct sdl_process *self, uint8_t node, uint64_t pid)
 {
 	struct device *d = sdl_data(self);
@@ -20,6 +36,7 @@ int ctim_device_attach(struct sdl_process *self, uint8_t node, uint64_t pid)
 	d->pid = sdl_pid_unpack(pid);
 	d->candidate = 0;
 	d->target = 0;
+	ctim_device_report_stale(self);
 	for (struct opener *o = d->openers; o; o = o->next)
 		if (o->state != OPENER_LOOKUP && o->has_registration && !o->registered &&
 		    !o->registering && !ctim_device_is_phone(d))

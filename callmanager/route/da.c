@@ -21,7 +21,7 @@ static const struct sdl_state states[] = {
 };
 
 static sdl_handler on_load, on_numbers, on_digits, on_setup, on_change, on_device, on_forward_set,
-	on_forwarded, on_forward;
+	on_forwarded, on_forward, on_check_device;
 
 static const struct sdl_row rows[] = {
 	{ READY, SIG_DaLoadReq, on_load, TO(LOADING) },
@@ -38,6 +38,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DaForwardInd, on_forwarded, 0 },
 	{ SDL_ANY, SIG_DbForwardRes, on_forward, 0 },
 	{ SDL_ANY, SIG_DbChangeNotify, on_change, 0 },
+	{ SDL_ANY, SIG_DaCheckDeviceInd, on_check_device, 0 },
 	{ SDL_ANY, SIG_DbDeviceRes, on_device, 0 },
 	{ SDL_ANY, SIG_DbRetryTimer, da_on_retry, 0 },
 	{ SDL_ANY, SIG_SdlLinkInService, da_on_link_up, 0 },
@@ -402,6 +403,15 @@ static int on_change(struct sdl_process *self, const struct sdl_signal *sig)
 		   strcmp(change->table, "pickupgrouplinemap") == 0) {
 		cm_registry_each_here(da->registry, change->name, da_device_changed, self);
 	}
+	return sdl_state(self);
+}
+
+/* A CTIManager reports a change that may have been made before this program started. */
+static int on_check_device(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const DbDeviceReq *ind = sig->msg;
+
+	da_device_changed(self, ind->name);
 	return sdl_state(self);
 }
 
