@@ -52,6 +52,7 @@ struct line_control {
 	uint32_t init_len;
 	uint32_t used[LEG_USE__LEG_ENDED]; /* legs that are active, held */
 	bool closing;			   /* the device waits for the last leg */
+	bool kept;			   /* a leg has kept a port or route point from moving */
 };
 
 static void stop(struct sdl_process *self)
@@ -358,6 +359,11 @@ static int on_leg_use(struct sdl_process *self, const struct sdl_signal *sig)
 		line->closing = false;
 		answer_close(self, true);
 	}
+	/* A leg can end before it has reported its call, so the device may not know of it. */
+	if (line->kept && calls(line) == 0) {
+		line->kept = false;
+		sdl_send(self, line->device, SIG_CcLineIdleInd, NULL);
+	}
 	return sdl_state(self);
 }
 
@@ -367,6 +373,7 @@ static int on_close(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcLineClose *req = sig->msg;
 
 	if (req->if_idle) {
+		line->kept = calls(line) > 0 && line->device.type == CM_CTI_STATION_D;
 		answer_close(self, calls(line) == 0);
 		return calls(line) == 0 ? LOCKED : sdl_state(self);
 	}

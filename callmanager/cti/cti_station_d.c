@@ -24,7 +24,8 @@ static const struct sdl_state states[] = {
 
 static sdl_handler on_config, on_initiate_gone, on_init, on_open, on_open_again, on_close,
 	on_closed, on_open_leaving, on_close_leaving, on_rehome, on_duplicate, on_owner_lost,
-	on_reset, on_locked, on_line_left, on_da_left, on_gone, on_link_down, on_link_up, on_call;
+	on_reset, on_locked, on_line_left, on_da_left, on_gone, on_link_down, on_link_up, on_call,
+	on_line_idle;
 
 static const struct sdl_row rows[] = {
 	{ CTI_STATION_INITIAL, SIG_CcCtiInit, on_init, TO(CTI_STATION_REGISTERED) },
@@ -76,6 +77,8 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_SdlLinkInService, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcConfigInd, on_config, 0 },
 	{ SDL_ANY, SIG_CcCallInd, on_call,
+	  TO(CTI_STATION_UNREGISTERING) | TO(CTI_STATION_LEAVING) },
+	{ SDL_ANY, SIG_CcLineIdleInd, on_line_idle,
 	  TO(CTI_STATION_UNREGISTERING) | TO(CTI_STATION_LEAVING) },
 	{ SDL_ANY, SIG_CcMediaOpenReq, cti_station_on_media_open, 0 },
 	{ SDL_ANY, SIG_CcMediaCloseReq, cti_station_on_media_close, 0 },
@@ -407,6 +410,16 @@ static int move_if_idle(struct sdl_process *self)
 	return d->station.calls ? sdl_state(self) : begin_move(self);
 }
 
+static int on_line_idle(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	int state = sdl_state(self);
+
+	(void)sig;
+	return state == CTI_STATION_REGISTERED || state == CTI_STATION_OWNER_ALIVE
+		       ? move_if_idle(self)
+		       : state;
+}
+
 static int on_reset(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_station_d *d = sdl_data(self);
@@ -557,9 +570,7 @@ static int on_call(struct sdl_process *self, const struct sdl_signal *sig)
 	if (ind->kind == CALL_IND_KIND__CALL_CLOSED) {
 		cm_station_call_end(self, &d->station, call);
 		cti_station_update(self);
-		return state == CTI_STATION_REGISTERED || state == CTI_STATION_OWNER_ALIVE
-			       ? move_if_idle(self)
-			       : state;
+		return on_line_idle(self, sig);
 	}
 	if (ind->kind != CALL_IND_KIND__CALL_NEW)
 		return state;
