@@ -30,6 +30,7 @@ struct peer_call *peer_call_numbered(struct peer *peer, uint32_t serial)
 static void show(struct sdl_process *self, struct peer_call *call, OutsideCall__State state,
 		 uint32_t status)
 {
+	const struct peer *peer = sdl_data(self);
 	OutsideCall event = OUTSIDE_CALL__INIT;
 
 	if (call->shown_state == (int)state)
@@ -41,6 +42,8 @@ static void show(struct sdl_process *self, struct peer_call *call, OutsideCall__
 	event.called = *call->called ? call->called : NULL;
 	event.has_status = status != 0;
 	event.status = status;
+	event.other_calls = peer->calls_n - 1;
+	event.has_other_calls = event.other_calls != 0;
 	sdl_send(self, sdl_self(self), SIG_OutsideCall, &event);
 }
 

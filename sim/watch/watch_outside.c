@@ -112,14 +112,11 @@ static void on_call(struct watch *w, struct outside_listener *l, const OutsideCa
 	bool ends = m->state == OUTSIDE_CALL__STATE__Ended && !m->has_status;
 
 	/* With several calls, the event may be about a held one with the same party. */
-	if (l->must_hear && l->calls == 1 &&
+	if (l->must_hear && !m->other_calls &&
 	    (ends || m->state == OUTSIDE_CALL__STATE__RemoteHold) && !strcmp(m->party, l->party))
 		watch_check(w, WATCH_AUDIO_KEPT, false,
 			    "%s loses its call with %s after a CallManager is killed", l->name,
 			    l->party);
-	l->calls +=
-		m->state == OUTSIDE_CALL__STATE__Calling || m->state == OUTSIDE_CALL__STATE__RingIn;
-	l->calls -= m->state == OUTSIDE_CALL__STATE__Ended && l->calls;
 	snprintf(l->party, sizeof(l->party), "%s", connected ? m->party : "");
 	l->must_hear = false;
 	if (!connected)

@@ -19,7 +19,6 @@ struct watch_outside {
 		char party[64];		       /* of its connected call; "": none */
 		uint32_t port;		       /* at which it hears a phone; 0: none */
 		struct outside_legs forgotten; /* when it last started or was unplugged */
-		unsigned calls;
 		bool unplugged;
 		bool must_hear; /* a CallManager has died since, and nothing else has happened */
 	} listeners[OUTSIDE_PEERS_MAX];
