@@ -11,7 +11,6 @@ static int enter_service(struct sdl_process *self);
 
 /* ---- into service --------------------------------------------------------------------------- */
 
-/* The device is at node: the other media and the lines follow. */
 /* A CallManager is notified only of changes made after its start, and takes the configuration of a
  * port or route point from the open. */
 void ctim_device_report_stale(struct sdl_process *self)
@@ -28,6 +27,7 @@ void ctim_device_report_stale(struct sdl_process *self)
 	sdl_send(self, da, SIG_DaCheckDeviceInd, &ind);
 }
 
+/* The device is at node: the other media and the lines follow. */
 int ctim_device_attach(struct sdl_process *self, uint8_t node, uint64_t pid)
 {
 	struct device *d = sdl_data(self);
