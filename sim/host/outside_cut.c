@@ -106,6 +106,14 @@ int sim_host_heal_outside(struct sim_host *host, struct sim_program *program, co
 	return 0;
 }
 
+bool sim_host_has_outside_cut(const struct sim_host *host)
+{
+	for (size_t i = 0; i < SIM_OUTSIDE_CUTS_MAX; i++)
+		if (in_force(&host->outside_cuts[i]))
+			return true;
+	return false;
+}
+
 bool sim_host_is_cut_outside(const struct sim_host *host, const struct sim_program *program,
 			     const char *name)
 {

@@ -61,9 +61,10 @@ void engine_act(struct engine *e, const char *what, bool fault)
 	/* Who acts beside others would hold them up. */
 	if (e->run->options.calm && !fibers_run(e))
 		engine_rest(e, CALM_NS, CALM_MOST_NS);
-	if (fault && e->run->options.step) {
+	if (fault && e->run->options.step && engine_may_ask(e)) {
 		engine_ask(e, what);
-	} else if (e->run->options.narrate && !e->run->options.quiet) {
+	} else if ((fault && e->run->options.step) ||
+		   (e->run->options.narrate && !e->run->options.quiet)) {
 		sim_wrap("  do      %s\n", what);
 	}
 	if (e->view.acted)

@@ -182,7 +182,9 @@ void engine_act(struct engine *e, const char *what, bool fault);
 /* Time is about to pass. */
 void engine_passed(struct engine *e);
 
-/* pause.c: asks the user what will happen, and waits for Enter. */
+/* pause.c: whether --step can wait now without changing the outcome. */
+bool engine_may_ask(const struct engine *e);
+/* Asks the user what will happen, and waits for Enter. */
 void engine_ask(struct engine *e, const char *what);
 /* From then to then, without the user's pauses. */
 int64_t engine_took(const struct engine *e, int64_t from_ns, int64_t to_ns);

@@ -489,6 +489,47 @@ START_TEST(a_verdict_counts_for_its_clause_as_long_as_its_scenario_is_there)
 }
 END_TEST
 
+/* Runs with --step; actions during a fault or a ringing call must have that prefix. */
+static void step_through_faults(const char *host, const char *prefix)
+{
+	static const char *const timed[] = { "thaw", "heal ccm2 ccm3", "heal ccm2 outside",
+					     "unlock_database", "term" };
+	char words[400], line[100];
+
+	rehome_write("step.lua",
+		     "local c = cluster 'three-nodes'\n"
+		     "c:freeze 'ccm3:ctimanager' c:thaw 'ccm3:ctimanager'\n"
+		     "c:cut('ccm2', 'ccm3') c:heal('ccm2', 'ccm3')\n"
+		     "c:cut('ccm2', 'outside') c:heal('ccm2', 'outside')\n"
+		     "c:lock_database() c:unlock_database()\n"
+		     "c:kill 'ccm3:ctimanager'\n"
+		     "local a = c:phone 'SEP000000000001'\n"
+		     "a:call '1002'\n"
+		     "expect(a, 'StationCallState', { state = 'RingOut' }, within '30s')\n"
+		     "c:term 'ccm2:ctimanager'\n");
+	snprintf(words, sizeof(words), "run %s/step.lua --step --no-report --host=%s", rehome_place,
+		 host);
+	ck_assert_int_eq(rehome_typed("", words), 0);
+	for (size_t i = 0; i < sizeof(timed) / sizeof(timed[0]); i++) {
+		snprintf(line, sizeof(line), "%s%s", prefix, timed[i]);
+		rehome_says(line);
+	}
+	rehome_says("next: freeze");
+	rehome_says("next: kill");
+}
+
+START_TEST(step_waits_before_every_fault_in_virtual_time)
+{
+	step_through_faults("virtual", "next: ");
+}
+END_TEST
+
+START_TEST(step_does_not_prolong_a_fault_in_real_time)
+{
+	step_through_faults("real", "do      ");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -496,6 +537,8 @@ int main(int argc, char **argv)
 		CASE(a_folder_runs_with_a_line_for_each_and_all_that_is_known_of_a_failure),
 		CASE(names_clauses_and_shards_choose_what_runs),
 		CASE(what_cannot_be_chosen_is_refused),
+		CASE(step_waits_before_every_fault_in_virtual_time),
+		CASE(step_does_not_prolong_a_fault_in_real_time),
 		CASE(runs_are_told_as_tap),
 		CASE(that_a_fault_never_struck_is_in_every_form),
 		CASE(runs_are_told_as_json_a_line_each),
