@@ -174,24 +174,27 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 	free(all.rows);
 }
 
-/* What is nobody's number may be a park number, or become one. */
-static struct cm_route route_park(struct sdl_process *self, const DaReq *req, struct cm_route route)
+/* What is nobody's number may be a park number, or become one: as dialed, or as patterns left it. */
+static void route_park(struct sdl_process *self, const DaReq *req, struct cm_route *route)
 {
 	const struct cm_park_numbers *park = cm_context(self)->park_numbers;
 
-	if (route.result != DA_RESULT__DA_NONE || route.cause != CAUSE_CALL_UNALLOCATEDNUMBER)
-		return route;
-	if (!req->complete && cm_park_numbers_longer(park, req->digits))
-		return (struct cm_route){ .result = DA_RESULT__DA_MORE };
-	route.node = cm_park_numbers_node(park, req->digits);
-	if (!route.node)
-		return route;
-	route.result = DA_RESULT__DA_ROUTE;
-	route.cause = 0;
-	route.dn = req->digits;
-	text_copy(route.called, sizeof route.called, req->digits);
-	text_copy(route.calling, sizeof route.calling, req->calling);
-	return route;
+	if (route->result != DA_RESULT__DA_NONE || route->cause != CAUSE_CALL_UNALLOCATEDNUMBER)
+		return;
+	if (!req->complete && cm_park_numbers_longer(park, req->digits)) {
+		*route = (struct cm_route){ .result = DA_RESULT__DA_MORE };
+		return;
+	}
+	if (cm_park_numbers_node(park, req->digits)) {
+		text_copy(route->called, sizeof route->called, req->digits);
+		text_copy(route->calling, sizeof route->calling, req->calling);
+	}
+	route->node = cm_park_numbers_node(park, route->called);
+	if (!route->node)
+		return;
+	route->result = DA_RESULT__DA_ROUTE;
+	route->cause = 0;
+	route->dn = route->called;
 }
 
 static void note_step(void *self, const struct cm_pattern_step *s)
@@ -211,8 +214,9 @@ static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 				    .external = req->external,
 				    .step = note_step,
 				    .arg = self };
-	struct cm_route route = route_park(self, req, cm_registry_route(da->registry, &q));
+	struct cm_route route = cm_registry_route(da->registry, &q);
 
+	route_park(self, req, &route);
 	if (route.result == DA_RESULT__DA_FORWARD && sdl_mutant(self, MUTANT_NO_CFNA_WHEN_CLOSED))
 		route = (struct cm_route){ .result = DA_RESULT__DA_NONE,
 					   .cause = CAUSE_CALL_UNALLOCATEDNUMBER };

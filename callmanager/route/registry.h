@@ -64,7 +64,7 @@ struct cm_route {
 	HuntPilotConfig *hunt;	      /* HUNT */
 	const PatternConfig *pattern; /* TRUNK */
 	/* All but MORE and NONE: the number found, and what the digits and the calling number have
-	 * become on the way. */
+	 * become on the way. An unallocated number has the last two. */
 	const char *dn, *partition;
 	char called[CM_DN_SIZE], calling[CM_DN_SIZE];
 };

@@ -305,10 +305,12 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 	more = search(&s, r, q->digits);
 	if (!q->complete && more && !(s.best && urgent(s.best)))
 		return (struct cm_route){ .result = DA_RESULT__DA_MORE };
-	if (!s.best)
-		return nowhere(CAUSE_CALL_UNALLOCATEDNUMBER);
 	text_copy(to.called, sizeof to.called, q->digits);
 	text_copy(to.calling, sizeof to.calling, q->calling);
+	if (!s.best) {
+		to.cause = CAUSE_CALL_UNALLOCATEDNUMBER;
+		return to;
+	}
 	if (!is_pattern(s.best)) {
 		found(&to, r, s.best, q->external);
 		return to;
