@@ -145,7 +145,9 @@ static const char *wording(const struct db *db, const char *key, const char *cur
 static int explain_constraint(struct db *db, struct db_error *err, const char *message,
 			      const struct db_fact facts[DB_FACTS_MAX])
 {
-	const struct rule *rule = rule_of(message);
+	/* SQLite names a column in the same way for a missing value and for a duplicate. */
+	const bool missing = sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_NOTNULL;
+	const struct rule *rule = missing ? NULL : rule_of(message);
 	size_t n = strlen(err->text);
 
 	if (rule) {
@@ -164,7 +166,7 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 				 "first"));
 		return DB_EINUSE;
 	}
-	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_NOTNULL)
+	if (missing)
 		snprintf(err->text + n, sizeof(err->text) - n, "%s needs a value",
 			 strrchr(message, ' ') ? strrchr(message, ' ') + 1 : message);
 	else

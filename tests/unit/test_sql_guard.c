@@ -229,6 +229,14 @@ START_TEST(refused_statements_get_informix_codes_and_change_nothing)
 }
 END_TEST
 
+START_TEST(a_missing_name_is_not_reported_as_a_duplicate)
+{
+	fails(update, "insert into routepartition (description) values ('x')", -391);
+	ck_assert_msg(strstr(err.text, "routepartition.name needs a value") != NULL, "%s",
+		      err.text);
+}
+END_TEST
+
 /* ---- secrecy -------------------------------------------------------------------------------- */
 
 static const char *const sources[] = {
@@ -398,6 +406,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(queries_get_the_names_and_strings_of_informix, set_up, tear_down),
 		SUITE_CASE_WITH(the_other_columns_of_credential_can_be_read, set_up, tear_down),
+		SUITE_CASE_WITH(a_missing_name_is_not_reported_as_a_duplicate, set_up, tear_down),
 		SUITE_CASE_WITH(refused_statements_get_informix_codes_and_change_nothing, set_up,
 				tear_down),
 		SUITE_LOOP(no_result_depends_on_a_password_hash, 0, 2),
