@@ -142,6 +142,7 @@ const char *sim_app_settings_folder(const struct sim_app_kind *kind, const void 
  * directory upwards or beside the programs, or the file of that path; and its name for errors. free(). */
 #define SIM_APP_PATH 4096
 char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_error *err);
+bool sim_app_config_is_path(const char *config);
 /* Finds a file of sim/applications by name. If there is none, *near holds the valid names. */
 struct sim_nearest;
 bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_PATH],

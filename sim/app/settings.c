@@ -119,18 +119,24 @@ bool sim_app_bundled(const char *name, const char *extension, char path[SIM_APP_
 	return false;
 }
 
+bool sim_app_config_is_path(const char *config)
+{
+	size_t n = strlen(config);
+
+	return strncmp(config, "return", 6) != 0 &&
+	       (strchr(config, '/') || (n > 4 && !strcmp(config + n - 4, ".lua")));
+}
+
 char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_error *err)
 {
 	struct sim_nearest near;
-	size_t n = strlen(config);
 
 	snprintf(path, SIM_APP_PATH, "%s", config);
 	if (!strncmp(config, "return", 6)) {
 		snprintf(path, SIM_APP_PATH, INLINE_NAME);
 		return copy(config);
 	}
-	if (!strchr(config, '/') && !(n > 4 && !strcmp(config + n - 4, ".lua")) &&
-	    !sim_app_bundled(config, ".lua", path, &near)) {
+	if (!sim_app_config_is_path(config) && !sim_app_bundled(config, ".lua", path, &near)) {
 		sim_blame(err, config,
 			  "config %s: there is no sim/applications/%s.lua here or above, nor "
 			  "beside the programs; give its path%s",

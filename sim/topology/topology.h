@@ -212,6 +212,8 @@ int sim_topology_read(struct sim_topology **topology, const char *path, struct s
 /* The same, but a file of an older version is not upgraded. */
 int sim_topology_read_only(struct sim_topology **topology, const char *path, struct sim_error *err);
 void sim_topology_destroy(struct sim_topology **topology);
+/* Makes the config paths of applications absolute, for a process that leaves its working directory. */
+void sim_topology_anchor_configs(struct sim_topology *topology);
 
 /* Writes all of it into an empty database, in one transaction. */
 int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err);

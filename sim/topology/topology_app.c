@@ -1,5 +1,7 @@
 /* The applications of a topology: apps = { aa = { kind = "autoattendant", ... } }. */
 #include "sim/topology/topology_reader.h"
+#include "sim/app/kind.h"
+#include "sim/base/places.h"
 #include "sim/topology/app_spec.h"
 #include "sim/topology/nearest.h"
 
@@ -89,4 +91,17 @@ void topology_read_apps(struct loader *l)
 	}
 	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
+}
+
+void sim_topology_anchor_configs(struct sim_topology *topology)
+{
+	char path[SIM_APP_PATH];
+
+	for (size_t i = 0; i < topology->apps_n; i++) {
+		struct sim_application *a = &topology->apps[i];
+
+		if (a->config && sim_app_config_is_path(a->config) &&
+		    sim_place_absolute(path, sizeof(path), a->config))
+			a->config = sim_topology_text(topology, path);
+	}
 }

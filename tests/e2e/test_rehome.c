@@ -533,11 +533,28 @@ END_TEST
 
 #define CASE(t) SUITE_CASE_WITH(t, rehome_set_up, tear_down)
 
+START_TEST(up_finds_the_config_of_an_application_by_a_relative_path)
+{
+	rehome_write("desk.lua", "return { phone = 'SEP000000000001' }");
+	rehome_write("t.lua",
+		     "return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },\n"
+		     "phones = { { 'SEP000000000001', dn = '1001' } },\n"
+		     "users = { u = { password = 'secret', groups = { 'Standard CTI Enabled' },\n"
+		     "  devices = { 'SEP000000000001' } } },\n"
+		     "apps = { desk = { kind = 'softphone', user = 'u', ctimanagers = { 'a' },\n"
+		     "  config = 'desk.lua' } } }\n");
+	rehome_script("", "$program up ./t.lua\n");
+	ck_assert_int_eq(rehome_run("status"), 0);
+	rehome_says("app:desk");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(mgr_01_mgr_02_a_cluster_of_three_nodes_runs_three_programs_of_each_kind_and_leaves_none),
 		CASE(two_clusters_run_side_by_side),
+		CASE(up_finds_the_config_of_an_application_by_a_relative_path),
 		CASE(a_killed_supervisor_leaves_no_program_and_the_next_up_removes_its_directory),
 		CASE(a_number_of_a_cluster_is_taken_until_its_last_program_has_ended),
 		CASE(faults_from_the_command_line_do_what_they_say),
