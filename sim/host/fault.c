@@ -43,6 +43,7 @@ int sim_host_start(struct sim_host *host, struct sim_program *program, struct si
 				"%s is not activated on its node: 'rehome activate' does that",
 				program->name);
 	program->ordered = program->ending = program->doomed = program->unplugged = false;
+	program->stopping = false;
 	program->restarts = 0;
 	program->shares_port =
 		program->app == SDL_APP_CTI && management && !management->deactivated;
@@ -81,6 +82,7 @@ int sim_host_kill(struct sim_host *host, struct sim_program *program, struct sim
 	if (program->state == SIM_DOWN)
 		return is_down(program, err);
 	program->ordered = true;
+	program->stopping = false;
 	sim_host_note(host, "kill %s", program->name);
 	return host->ops->kill(host, program, err);
 }
@@ -106,7 +108,7 @@ int sim_host_term(struct sim_host *host, struct sim_program *program, struct sim
 		return is_down(program, err);
 	if (program->state == SIM_FROZEN)
 		return sim_fail(err, SIM_USAGE, "%s is frozen: thaw or kill it", program->name);
-	program->ordered = true;
+	program->ordered = program->stopping = true;
 	sim_host_note(host, "term %s", program->name);
 	return host->ops->term(host, program, err);
 }

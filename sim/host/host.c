@@ -402,7 +402,8 @@ void sim_host_ended(struct sim_host *host, struct sim_program *program, struct s
 	snprintf(program->end, sizeof(program->end), "%s", how);
 	program->pid = 0;
 	program->was_ready = false;
-	if (program->doomed && !program->ordered && sim_killed_by(program, SIGKILL)) {
+	if (program->doomed && (!program->ordered || program->stopping) &&
+	    sim_killed_by(program, SIGKILL)) {
 		program->ordered = true;
 		sim_host_note(host, "crash %s", program->name);
 	}

@@ -71,6 +71,7 @@ struct sim_program {
 	enum sim_state state;
 	bool was_ready;	      /* what it is when thawed */
 	bool ordered;	      /* its present or coming end was ordered by a verb */
+	bool stopping;	      /* that verb was term, so a SIGKILL is not what was ordered */
 	bool ending;	      /* it speaks no more: its end will be known in a moment */
 	bool doomed;	      /* it has a crash point: SIGKILL may come from itself */
 	uint16_t doomed_at;   /* the signal of that point */
