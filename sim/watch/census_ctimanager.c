@@ -76,8 +76,8 @@ static void check_device(struct census *c, const struct sim_program *p, struct s
 			      m->node);
 	for (const struct line *l = d->lines; l; l = l->next)
 		census_expect(c, WATCH_REST_OPENS, l->state == (d->node ? LINE_OPEN : LINE_CLOSED),
-			      "%s: line %s of %s is in state %u", p->name, l->dn, d->name,
-			      l->state);
+			      "%s: line %s of %s is not %s", p->name, l->dn, d->name,
+			      d->node ? "open" : "closed");
 }
 
 void census_ctimanager(struct census *c, const struct sim_program *p)

@@ -13,15 +13,14 @@
 #include "sim/watch/proof.h"
 #include "sim/watch/watch_private.h"
 
-#define ROUND_NS       500000000LL
-#define SIP_ROUND_NS   5000000000LL /* while only the timers of SIP are left */
-#define SECOND_LOOK_NS 7000000000LL
-#define QUIET_NS       2000000000LL /* four intervals of media ticks */
-#define DOOR_NS	       1000000000LL
-#define TIMERS_NS      600000000000LL  /* the sum of those that may run one after the other */
-#define SIP_NS	       300000000000LL  /* a registration expires, then transactions do */
-#define SESSION_NS     1800000000000LL /* Session-Expires */
-#define FIXED_NS       60000000000LL   /* links, ticks */
+#define ROUND_NS     500000000LL
+#define SIP_ROUND_NS 5000000000LL /* while only the timers of SIP are left */
+#define QUIET_NS     2000000000LL /* four intervals of media ticks */
+#define DOOR_NS	     1000000000LL
+#define TIMERS_NS    600000000000LL  /* the sum of those that may run one after the other */
+#define SIP_NS	     300000000000LL  /* a registration expires, then transactions do */
+#define SESSION_NS   1800000000000LL /* Session-Expires */
+#define FIXED_NS     60000000000LL   /* links, ticks */
 
 int64_t rest_bound(int speed)
 {
@@ -397,8 +396,8 @@ int rest_check(struct sim_host *host, bool prove, struct sim_error *err)
 	if (prove)
 		watch_be_strict(w);
 	watch_look(w);
-	if (!b->broken && !prove && watch_suspects(w))
-		sim_host_until(host, look, w, sim_host_now(host) + SECOND_LOOK_NS);
+	if (!b->broken && !prove && watch_suspects_ns(w))
+		sim_host_until(host, look, w, sim_host_now(host) + watch_suspects_ns(w));
 	if (!b->broken && prove)
 		proof_run(host, w);
 	else if (!b->broken)

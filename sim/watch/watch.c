@@ -74,15 +74,27 @@ bool watch_check(struct watch *w, enum watch_rule rule, bool ok, const char *for
 }
 
 /* Looked up once: the tables of the programs are made anew each time they are asked for. */
+static const struct sdl_type *type_of(struct watch *w, uint16_t application, uint8_t type)
+{
+	unsigned app = application / 100u - 1;
+
+	if (app > 3 || type >= WATCH_TYPES)
+		return NULL;
+	if (!w->types[app][type])
+		w->types[app][type] = sim_type_of(NULL, application, type);
+	return w->types[app][type];
+}
+
 const struct sdl_type *watch_type_of(struct watch *w, const struct sdl_record_entry *e)
 {
-	unsigned app = e->app / 100u - 1;
+	return type_of(w, e->app, e->to.type);
+}
 
-	if (app > 3 || e->to.type >= WATCH_TYPES)
-		return NULL;
-	if (!w->types[app][e->to.type])
-		w->types[app][e->to.type] = sim_type_of(NULL, e->app, e->to.type);
-	return w->types[app][e->to.type];
+const char *watch_state_name(struct watch *w, struct sdl_pid pid, int state)
+{
+	const struct sdl_type *type = type_of(w, pid.app, pid.type);
+
+	return type && state >= 0 && state < type->states_n ? type->states[state].name : "unknown";
 }
 
 /* ---- programs ------------------------------------------------------------------------ */

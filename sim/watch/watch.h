@@ -60,8 +60,8 @@ void watch_look(struct watch *w);
 /* How many signals of this run were rare in the coverage when they were handled. */
 unsigned watch_rare(const struct watch *w);
 const struct watch_breach *watch_breach(const struct watch *w);
-/* Two connected legs do not fit together: another look, some seconds later, tells whether they ever will. */
-bool watch_suspects(const struct watch *w);
+/* How long to keep looking to decide whether legs that disagree or ring are at fault; 0 if none do. */
+int64_t watch_suspects_ns(const struct watch *w);
 /* Only the first one is kept. */
 void watch_break(struct watch *w, enum watch_rule rule, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

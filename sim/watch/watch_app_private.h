@@ -126,6 +126,7 @@ struct app_call *watch_call_of(struct watch_app *a, uint64_t handle);
 /* dn NULL: on any line. */
 const struct app_call *watch_any_call(const struct watch_app *a, const char *device,
 				      const char *dn);
+const char *watch_call_state_name(CtiCallState state);
 /* With all that is on them. The last one of the list takes the place. */
 void watch_drop_device(struct watch *w, struct watch_app *a, struct app_device *d);
 void watch_drop_line(struct watch_app *a, struct app_device *d, struct app_line *l);

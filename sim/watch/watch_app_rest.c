@@ -133,9 +133,9 @@ bool watch_app_rests(const struct watch *w, uint8_t app_node, enum watch_rule *r
 	}
 	*rule = WATCH_REST_CALLS;
 	if (a->calls_n) {
-		snprintf(why, why_size, "%s: call %llx on %s, state %d", a->name,
+		snprintf(why, why_size, "%s: call %llx on %s is %s", a->name,
 			 (unsigned long long)a->calls[0].handle, a->calls[0].device,
-			 (int)a->calls[0].state);
+			 watch_call_state_name(a->calls[0].state));
 		return false;
 	}
 	*rule = WATCH_REST_PARK;

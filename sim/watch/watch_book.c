@@ -143,3 +143,11 @@ uint64_t watch_provider_of(const struct app_device *d)
 {
 	return UINT64_C(1) << ((d->handle >> 56) + 1) % 64;
 }
+
+const char *watch_call_state_name(CtiCallState state)
+{
+	const ProtobufCEnumValue *value =
+		protobuf_c_enum_descriptor_get_value(&cti_call_state__descriptor, (int)state);
+
+	return value ? value->name : "unknown";
+}

@@ -127,8 +127,8 @@ static void handler_done(struct watch *w)
 
 	if (leg || s)
 		watch_check(w, c->due_rule, c->due_states & S(leg ? leg->state : s->state),
-			    "a %s of node %u is in state %u after %s", leg ? "leg" : "device",
-			    c->due.node, leg ? leg->state : s->state,
+			    "a %s of node %u is in state %s after %s", leg ? "leg" : "device",
+			    c->due.node, watch_state_name(w, c->due, leg ? leg->state : s->state),
 			    signal_def(c->handling)->name);
 	c->due = (struct sdl_pid){ 0 };
 }
@@ -204,8 +204,9 @@ static void station_state(struct watch *w, struct station *s, uint8_t state)
 	for (size_t i = 0; i < c->legs_n; i++)
 		if (sdl_pid_equal(c->legs[i].device, s->pid))
 			watch_check(w, WATCH_REHOME_IDLE, c->legs[i].state == LEG_RELEASE_REQUEST,
-				    "node %u: a device leaves on %s while it has a leg in state %u",
-				    s->pid.node, signal_def(c->handling)->name, c->legs[i].state);
+				    "node %u: a device leaves on %s while it has a leg in state %s",
+				    s->pid.node, signal_def(c->handling)->name,
+				    watch_state_name(w, c->legs[i].pid, c->legs[i].state));
 }
 
 static void state(struct watch *w, const struct sdl_record_entry *e)

@@ -93,6 +93,7 @@ void watch_hunt_look(struct watch *w, struct watch_hunts *last, int64_t period_n
 		if (programs[i].app == SDL_APP_CALLMANAGER && running)
 			sdl_program_each(running, take, &s);
 	}
+	s.now.timeout_ns = longest_rna_ns(w->topology, s.speed);
 	for (size_t i = 0; i < s.now.ringing_n; i++) {
 		struct watch_member *m = &s.now.ringing[i];
 
@@ -102,9 +103,7 @@ void watch_hunt_look(struct watch *w, struct watch_hunts *last, int64_t period_n
 		m->orphaned = is_offered(&s, m->leg) ? 0 : m->orphaned + 1;
 		/* A period of slack covers clock skew and disturbances between two looks. */
 		watch_check(w, WATCH_HUNT_RINGS,
-			    m->orphaned < 2 &&
-				    m->looks * period_ns <=
-					    longest_rna_ns(w->topology, s.speed) + period_ns,
+			    m->orphaned < 2 && m->looks * period_ns <= s.now.timeout_ns + period_ns,
 			    "node %u: a member has been ringing for %u s, %s", m->leg.node,
 			    (unsigned)(m->looks * period_ns / 1000000000),
 			    m->orphaned ? "although its hunt has moved on" : "past its timeout");

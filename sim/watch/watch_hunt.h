@@ -15,6 +15,7 @@ struct watch_member {
 struct watch_hunts {
 	struct watch_member *ringing;
 	size_t ringing_n;
+	int64_t timeout_ns; /* the longest that a member may ring */
 };
 
 /* Takes an entry of a CallManager. */

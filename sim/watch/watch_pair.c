@@ -7,8 +7,9 @@
 #include "callmanager/call/leg.h"
 #include "sim/watch/watch_hunt.h"
 
-#define LOOK_NS INT64_C(5000000000)
-#define CALM_NS INT64_C(10000000000)
+#define LOOK_NS	       INT64_C(5000000000)
+#define SECOND_LOOK_NS INT64_C(7000000000)
+#define CALM_NS	       INT64_C(10000000000)
 
 /* One wrong at two looks is wrong: everything between two legs takes less than that, unless links are
  * cut or slow, or programs frozen, or were so until just now. */
@@ -151,10 +152,10 @@ static enum watch_rule judge_phone(struct watch *w, const struct pair_leg *l)
 static void check(struct watch *w, enum watch_rule rule, const struct pair_leg *l, bool still)
 {
 	watch_check(w, rule, l->wrong != rule || !still,
-		    "node %u: a leg in state %d (%s%s%s%s) disagrees with its peer at node %u",
-		    l->pid.node, l->state, l->local_hold ? "holds, " : "",
-		    l->remote_hold ? "is held, " : "", l->listens ? "receives, " : "",
-		    l->sends ? "sends" : "silent", l->peer.node);
+		    "node %u: a leg in state %s (%s%s%s%s) disagrees with its peer at node %u",
+		    l->pid.node, watch_state_name(w, l->pid, l->state),
+		    l->local_hold ? "holds, " : "", l->remote_hold ? "is held, " : "",
+		    l->listens ? "receives, " : "", l->sends ? "sends" : "silent", l->peer.node);
 }
 
 static void look(struct watch *w)
@@ -190,10 +191,10 @@ static void look(struct watch *w)
 				w, WATCH_PHONE_AGREES,
 				l->phone_wrong == WATCH_RULES || !b ||
 					b->phone_wrong != l->phone_wrong || b->state != l->state,
-				"node %u: a leg in state %d (%s%s%s%s) disagrees with its phone",
-				l->pid.node, l->state, l->local_hold ? "holds, " : "",
-				l->remote_hold ? "is held, " : "", l->listens ? "receives, " : "",
-				l->sends ? "sends" : "silent");
+				"node %u: a leg in state %s (%s%s%s%s) disagrees with its phone",
+				l->pid.node, watch_state_name(w, l->pid, l->state),
+				l->local_hold ? "holds, " : "", l->remote_hold ? "is held, " : "",
+				l->listens ? "receives, " : "", l->sends ? "sends" : "silent");
 	}
 }
 
@@ -236,16 +237,15 @@ void watch_pairs_look(struct watch *w)
 	watch_hunt_look(w, &p->hunts, LOOK_NS);
 }
 
-bool watch_suspects(const struct watch *w)
+int64_t watch_suspects_ns(const struct watch *w)
 {
+	if (w->pairs->hunts.ringing_n)
+		return w->pairs->hunts.timeout_ns + LOOK_NS + SECOND_LOOK_NS;
 	for (size_t i = 0; i < w->pairs->legs_n; i++)
 		if (w->pairs->legs[i].wrong != WATCH_RULES ||
 		    w->pairs->legs[i].phone_wrong != WATCH_RULES)
-			return true;
-	for (size_t i = 0; i < w->pairs->hunts.ringing_n; i++)
-		if (w->pairs->hunts.ringing[i].orphaned)
-			return true;
-	return w->pairs->shared.looks > 0;
+			return SECOND_LOOK_NS;
+	return w->pairs->shared.looks > 0 ? SECOND_LOOK_NS : 0;
 }
 
 /* ---- at rest ------------------------------------------------------------------------- */

@@ -136,6 +136,7 @@ bool watch_check(struct watch *w, enum watch_rule rule, bool ok, const char *for
 int64_t watch_own_ns(struct watch *w, struct sdl_pid pid, int64_t ns);
 /* Of the process that the entry is about; NULL: of no program that is known. */
 const struct sdl_type *watch_type_of(struct watch *w, const struct sdl_record_entry *e);
+const char *watch_state_name(struct watch *w, struct sdl_pid pid, int state);
 
 /* Since when it has been registered there; now, if it is not. */
 int64_t watch_registered(const struct watch *w, const struct sim_device *d, uint32_t node);

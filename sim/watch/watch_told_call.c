@@ -142,8 +142,9 @@ void watch_told_call(struct watch *w, struct watch_app *a, uint16_t signal, cons
 	} else if (m->has_state && signal != SIG_CallPartyInfoChanged) {
 		watch_check(w, WATCH_CALL_ORDER,
 			    may_follow(c->state, m->state) || (m->remote && !c->remote),
-			    "%s: call %llx on %s goes from state %d to %d", a->name,
-			    (unsigned long long)c->handle, c->device, (int)c->state, (int)m->state);
+			    "%s: call %llx on %s goes from %s to %s", a->name,
+			    (unsigned long long)c->handle, c->device,
+			    watch_call_state_name(c->state), watch_call_state_name(m->state));
 		c->state = m->state;
 	}
 	c->remote = m->remote;

@@ -203,6 +203,24 @@ START_TEST(exploration_passes_if_it_finds_all_mutants_and_fails_if_not)
 }
 END_TEST
 
+/* Their violations show only if a state lasts, so the saved scenario must give it the time. */
+START_TEST(the_scenario_of_a_lasting_violation_reproduces_it)
+{
+	char *names[] = { "retrieved-in-silence", "hunt-rings-on" };
+	char seed[24], line[400];
+
+	ck_assert_ptr_nonnull(mkdtemp(place));
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		snprintf(seed, sizeof(seed), "%llu", (unsigned long long)known_seed(names[i]));
+		ck_assert_int_eq(explore(names[i], seed), SIM_PASSED);
+		snprintf(line, sizeof(line), "%s/%s.lua", place, names[i]);
+		ck_assert_int_eq(run_with(line, names[i]), SIM_FAILED);
+	}
+	snprintf(line, sizeof(line), "rm -r %s", place);
+	ck_assert_int_eq(system(line), 0);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -211,6 +229,7 @@ int main(int argc, char **argv)
 		SUITE_STRESS(exploration_passes_if_it_finds_all_mutants_and_fails_if_not, NULL,
 			     NULL),
 		SUITE_CASE(only_the_virtual_host_makes_mistakes_and_only_those_it_knows),
+		SUITE_CASE(the_scenario_of_a_lasting_violation_reproduces_it),
 	};
 
 	return suite_main(argc, argv, "cluster/test_mutants", cases,

@@ -9,7 +9,7 @@
 #include "sim/tools/explore/shrink.h"
 #include "sim/script/script.h"
 
-static int write_scenario(const struct plan *plan, const struct watch_breach *breach,
+static int write_scenario(const struct plan *plan, const struct watch_breach *breach, bool prove,
 			  const char *path)
 {
 	struct sim_output out;
@@ -17,7 +17,7 @@ static int write_scenario(const struct plan *plan, const struct watch_breach *br
 	int result = sim_output_open(&out, path, SIM_OUTPUT_REWRITE, &err);
 
 	if (result == 0) {
-		shrink_write(plan, breach, out.file);
+		shrink_write(plan, breach, prove, out.file);
 		result = sim_output_commit(&out, &err);
 	}
 	if (result < 0)
@@ -36,7 +36,7 @@ static struct watch_breach breach_of(const struct plan *plan, struct mutant_set 
 }
 
 static bool run_scenario(const struct plan *plan, struct mutant_set mutants, const char *path,
-			 const char *bundle, enum watch_rule rule)
+			 const char *bundle, enum watch_rule rule, bool complain)
 {
 	const struct sim_run_options o = { .seed = plan->seed,
 					   .speed = plan->speed,
@@ -53,7 +53,7 @@ static bool run_scenario(const struct plan *plan, struct mutant_set mutants, con
 	/* What does not come up is told by the scenario in its own words. */
 	fails = run->verdict == SIM_FAILED &&
 		(rule == WATCH_UP || strstr(run->err.text, watch_rule_clause(rule)));
-	if (!fails)
+	if (!fails && complain)
 		printf("seed %llu: the scenario %s does not fail with %s: %s\n",
 		       (unsigned long long)plan->seed, path, watch_rule_clause(rule),
 		       *run->err.text ? run->err.text : "it passes");
@@ -71,7 +71,7 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 
 	/* It is there before it is shrunk, so that a breach is never without one. */
 	snprintf(scenario, sizeof(scenario), "%.1000s.lua", path);
-	if (write_scenario(plan, &breach, scenario) < 0)
+	if (write_scenario(plan, &breach, true, scenario) < 0)
 		return false;
 	if (found->rule == WATCH_LIVELOCK) /* each try would take minutes */
 		return true;
@@ -80,11 +80,15 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 	else
 		shrink_failed(plan, found->rule, mutants);
 	if (found->rule == WATCH_CRASH) /* so it does the process that runs the scenario */
-		return write_scenario(plan, &breach, scenario) == 0;
+		return write_scenario(plan, &breach, true, scenario) == 0;
 	breach = breach_of(plan, mutants, NULL);
-	if (!breach.broken || write_scenario(plan, &breach, scenario) < 0)
+	if (!breach.broken || write_scenario(plan, &breach, true, scenario) < 0)
 		return false;
-	fails = run_scenario(plan, mutants, scenario, path, breach.rule);
+	/* A scenario is checked only from its c:rest on. Legs that disagree must do so in two successive
+	 * checks, and only the plain c:rest waits for the second before it ends the calls. */
+	fails = run_scenario(plan, mutants, scenario, path, breach.rule, false) ||
+		(write_scenario(plan, &breach, false, scenario) == 0 &&
+		 run_scenario(plan, mutants, scenario, path, breach.rule, true));
 	breach_of(plan, mutants, path);
 	return fails;
 }

@@ -261,7 +261,7 @@ static void write_step(FILE *out, const struct plan_step *s)
 	write_args(out, s);
 }
 
-void shrink_write(const struct plan *plan, const struct watch_breach *breach, FILE *out)
+void shrink_write(const struct plan *plan, const struct watch_breach *breach, bool prove, FILE *out)
 {
 	fprintf(out, "-- %s: %s.\n-- Found by exploration, seed %llu: %s.\n",
 		watch_rule_clause(breach->rule), watch_rule_def(breach->rule)->text,
@@ -276,5 +276,5 @@ void shrink_write(const struct plan *plan, const struct watch_breach *breach, FI
 		write_step(out, &plan->steps[i]);
 	}
 	write_time(out, plan->rest_ns);
-	fprintf(out, "c:rest({ prove = true })\n");
+	fputs(prove ? "c:rest({ prove = true })\n" : "c:rest()\n", out);
 }

@@ -15,7 +15,8 @@ void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set muta
 /* Leaves out what could not be done anyway: a scenario stops at it. */
 void shrink_failed(struct plan *plan, enum watch_rule rule, struct mutant_set mutants);
 
-/* Writes the plan as a scenario that fails with that breach. */
-void shrink_write(const struct plan *plan, const struct watch_breach *breach, FILE *out);
+/* Writes the plan as a scenario that fails with that breach. `prove` is the option of its c:rest. */
+void shrink_write(const struct plan *plan, const struct watch_breach *breach, bool prove,
+		  FILE *out);
 
 #endif
