@@ -159,12 +159,41 @@ START_TEST(results_that_are_resumed_do_not_hide_what_had_failed)
 }
 END_TEST
 
+START_TEST(resume_counts_each_seed_once_and_reports_what_it_ignores)
+{
+	ck_assert_int_eq(shell("rehome explore --seeds 1 --resume r.jsonl 2>&1 | "
+			       "grep -q '^r.jsonl has no earlier results'"),
+			 0);
+	ck_assert_int_eq(shell("sed -i 's/passed/failed/' r.jsonl && cat r.jsonl r.jsonl >m && "
+			       "sed 's/\"commit\":\"/&x/' r.jsonl >>m"),
+			 0);
+	ck_assert_int_eq(shell("rehome explore --seeds 1 --resume m >said 2>&1"), 1);
+	ck_assert_int_eq(shell("grep -q '^1 seeds already have results, 1 of them failed' said && "
+			       "grep -q '^seed 1 failed earlier' said && "
+			       "grep -q 'other commits ignored: 1$' said"),
+			 0);
+}
+END_TEST
+
+START_TEST(an_interrupted_run_says_so)
+{
+	ck_assert_int_eq(shell("rehome explore --time 10m --out r.jsonl >said 2>&1 & "
+			       "until [ -s r.jsonl ]; do kill -0 $! || exit 9; sleep 0.05; done; "
+			       "kill -INT $!; wait $!"),
+			 0);
+	ck_assert_int_eq(shell("grep -q '^interrupted: ' said"), 0);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(gnu_parallel_spreads_the_seeds_over_processes, set_up, tear_down),
 		SUITE_CASE_WITH(a_task_of_a_job_array_does_its_share_and_goes_on_where_it_ended,
 				set_up, tear_down),
+		SUITE_CASE_WITH(resume_counts_each_seed_once_and_reports_what_it_ignores, set_up,
+				tear_down),
+		SUITE_CASE_WITH(an_interrupted_run_says_so, set_up, tear_down),
 		SUITE_CASE_WITH(the_shards_of_a_ci_matrix_are_all_seeds, set_up, tear_down),
 		SUITE_CASE_WITH(results_name_the_commit_of_the_program_wherever_it_is_run, set_up,
 				tear_down),

@@ -16,8 +16,7 @@
 #include "sim/tools/explore/explore_private.h"
 #include "sim/base/places.h"
 
-#define PROGRESS_NS 10000000000LL
-#define LOOK_MS	    20
+#define LOOK_MS 20
 
 /* ---- what was asked ------------------------------------------------------------------ */
 
@@ -59,6 +58,7 @@ static int open_results(struct explore *x, const struct sim_command *c, struct s
 	bool torn;
 
 	x->out = -1;
+	x->resumed = resume;
 	if (resume && explore_resume(x, resume, err) < 0)
 		return -1;
 	if (!out)
@@ -71,6 +71,7 @@ static int open_results(struct explore *x, const struct sim_command *c, struct s
 	    explore_resume(&unasked, out, err) < 0) /* results go behind results only */
 		return -1;
 	free(unasked.known);
+	free(unasked.failed);
 	torn = out == resume ? x->torn : unasked.torn;
 	x->out = open(out, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
 	if (x->out < 0 || (torn && write(x->out, "\n", 1) < 0))
@@ -183,10 +184,8 @@ static void run(struct explore *x, int64_t began)
 		poll(NULL, 0, LOOK_MS);
 		if (interrupts || (x->time_ns && now - began >= x->time_ns))
 			atomic_store(&x->shared->stop, true);
-		if (now - told >= (isatty(2) ? 1000000000LL : PROGRESS_NS)) {
-			told = now;
+		if (explore_progress_due(&told))
 			explore_progress(x, began);
-		}
 		for (unsigned i = 0; i < x->jobs; i++)
 			if (pids[i] > 0 && !look_after(x, i, &pids[i])) {
 				pids[i] = 0;
@@ -222,6 +221,7 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 				strerror(errno));
 	signal(SIGINT, on_interrupt);
 	run(&x, began);
+	x.interrupted = interrupts > 0;
 	explore_report(&x, began, sim_command_value(command, "rows") != NULL);
 	status = atomic_load(&x.shared->broken) || x.known_failed ? SIM_FAILED : SIM_PASSED;
 	if (atomic_load(&x.shared->unwritten))
@@ -229,6 +229,7 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 				  strerror(atomic_load(&x.shared->unwritten)));
 	munmap(x.shared, sizeof(*x.shared));
 	free(x.known);
+	free(x.failed);
 	if (x.out >= 0)
 		close(x.out);
 	return status;

@@ -218,29 +218,42 @@ static bool look_after(const struct explore *x, struct hunts *all, bool ranged, 
 	return *pid > 0;
 }
 
+/* On a terminal, the cursor returns to the start of the line, so other output replaces it. */
+static void show_progress(const struct hunts *all)
+{
+	unsigned long long seeds = 0;
+	unsigned done = 0;
+
+	for (unsigned i = 0; i < all->n; i++) {
+		done += all->hunts[i].done;
+		seeds += all->hunts[i].seeds;
+	}
+	fprintf(stderr, "%u of %u mutants, %llu seeds tried%s", done, all->n, seeds,
+		isatty(2) ? "\r" : "\n");
+}
+
 static void run(const struct explore *x, struct hunts *all, bool ranged)
 {
 	pid_t pids[EXPLORE_JOBS_MAX] = { 0 };
-	unsigned left = 0, told = 0;
+	int64_t told_ns = explore_now();
+	unsigned left = 0;
 
 	for (unsigned i = 0; i < x->jobs && i < all->n; i++) {
 		pids[i] = spawn(x, all, ranged);
 		left += pids[i] > 0;
 	}
 	while (left) {
-		unsigned done = 0;
-
 		poll(NULL, 0, LOOK_MS);
 		for (unsigned i = 0; i < x->jobs; i++)
 			if (pids[i] > 0 && !look_after(x, all, ranged, &pids[i])) {
 				pids[i] = 0;
 				left--;
 			}
-		for (unsigned i = 0; i < all->n; i++)
-			done += all->hunts[i].done;
-		if (done != told && (isatty(2) || done >= told + 10))
-			fprintf(stderr, "%u of %u mutants\n", told = done, all->n);
+		if (explore_progress_due(&told_ns))
+			show_progress(all);
 	}
+	if (isatty(2))
+		fputs("\033[K", stderr);
 }
 
 /* ---- results ------------------------------------------------------------------------- */
@@ -298,10 +311,11 @@ static int report(const struct explore *x, const struct hunts *all)
 		lost += !h->found;
 		untold += h->untold;
 		write_line(x, h);
-		sim_table_row(t, "%s\t%s\t%llu\t%.2f\t%s%s%.90s", m->name, m->clause,
+		sim_table_row(t, "%s\t%s\t%llu\t%.2f\t%s%s%.90s%s", m->name, m->clause,
 			      (unsigned long long)h->seeds, (double)h->took_ns / 1e9,
 			      h->found ? watch_rule_clause(h->breach.rule) : "NOT FOUND",
-			      h->found ? ": " : "", h->found ? h->breach.text : "");
+			      h->found ? ": " : "", h->found ? h->breach.text : "",
+			      h->found && strlen(h->breach.text) > 90 ? "..." : "");
 	}
 	sim_table_print(&t, stdout);
 	broken = report_calm(x, all);

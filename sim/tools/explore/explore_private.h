@@ -40,8 +40,11 @@ struct explore {
 	const char *bundles;
 	bool leaves; /* mutants, too, leave the scenario of what they broke */
 	char commit[80];
-	uint64_t *known; /* seeds done before, sorted */
+	uint64_t *known, *failed; /* seeds done before, and those of them that failed; sorted */
 	size_t known_n, known_failed;
+	const char *resumed; /* the file that they come from, or NULL */
+	size_t foreign_n;    /* its results of other commits */
+	bool interrupted;
 	bool outside_only;
 	bool steer;
 	bool torn; /* the last line of the results has no end */
@@ -77,6 +80,8 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 int explore_mutants(const struct explore *x, const char *names, bool ranged, struct sim_error *err);
 
 /* explore_report.c */
+/* True once a second on a terminal, otherwise every ten seconds. */
+bool explore_progress_due(int64_t *shown_ns);
 void explore_progress(const struct explore *x, int64_t began_ns);
 void explore_report(const struct explore *x, int64_t began_ns, bool rows);
 

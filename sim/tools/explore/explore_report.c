@@ -7,7 +7,8 @@
 
 #include "sim/host/process_types.h"
 
-#define APPS 4
+#define APPS	     4
+#define FAILED_NAMED 10
 
 static unsigned rules_reached(const struct watch_coverage *c)
 {
@@ -75,6 +76,16 @@ static void count_rows(const struct watch_coverage *c, unsigned *rows, unsigned 
 		}
 }
 
+bool explore_progress_due(int64_t *shown_ns)
+{
+	int64_t now = explore_now();
+
+	if (now - *shown_ns < (isatty(2) ? 1 : 10) * 1000000000LL)
+		return false;
+	*shown_ns = now;
+	return true;
+}
+
 void explore_progress(const struct explore *x, int64_t began_ns)
 {
 	const struct explore_shared *s = x->shared;
@@ -87,6 +98,19 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 		isatty(2) ? "\r" : "", (unsigned long long)done, (double)done / seconds,
 		(unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
 		(unsigned)WATCH_RULES, taken, rows, isatty(2) ? "  " : "\n");
+}
+
+static void report_resumed(const struct explore *x)
+{
+	if (x->foreign_n)
+		printf("%s: results of other commits ignored: %zu\n", x->resumed, x->foreign_n);
+	if (!x->known_n) {
+		printf("%s has no earlier results for these seeds and this commit\n", x->resumed);
+		return;
+	}
+	printf("%zu seeds already have results, %zu of them failed\n", x->known_n, x->known_failed);
+	for (size_t i = 0; i < x->known_failed && i < FAILED_NAMED; i++)
+		printf("seed %llu failed earlier\n", (unsigned long long)x->failed[i]);
 }
 
 void explore_report(const struct explore *x, int64_t began_ns, bool rows)
@@ -112,9 +136,10 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 	if (x->steer)
 		printf("%llu variations of seeds that took rare transitions\n",
 		       (unsigned long long)atomic_load(&s->variations));
-	if (x->known_n)
-		printf("%zu seeds already have results, %zu of them failed\n", x->known_n,
-		       x->known_failed);
+	if (x->resumed)
+		report_resumed(x);
+	if (x->interrupted)
+		printf("interrupted: the remaining seeds were not run\n");
 	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed, %u of %u "
 	       "transitions taken\n",
 	       x->commit, (unsigned long long)done, seconds,

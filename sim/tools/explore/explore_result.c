@@ -21,6 +21,19 @@ static int by_value(const void *a, const void *b)
 	return x < y ? -1 : x > y;
 }
 
+/* Merged files can repeat a seed. Returns how many are left. */
+static size_t sort_unique(uint64_t *seeds, size_t n)
+{
+	size_t kept = 0;
+
+	if (n)
+		qsort(seeds, n, sizeof(*seeds), by_value);
+	for (size_t i = 0; i < n; i++)
+		if (!kept || seeds[kept - 1] != seeds[i])
+			seeds[kept++] = seeds[i];
+	return kept;
+}
+
 bool explore_known(const struct explore *x, uint64_t seed)
 {
 	return x->known_n && bsearch(&seed, x->known, x->known_n, sizeof(seed), by_value);
@@ -41,8 +54,12 @@ static bool take_line(struct explore *x, const char *line)
 	    number <= x->last) {
 		x->known = watch_more(x->known, x->known_n, sizeof(*x->known));
 		x->known[x->known_n++] = number;
-		x->known_failed += verdict && !strcmp(verdict, "failed");
+		if (verdict && !strcmp(verdict, "failed")) {
+			x->failed = watch_more(x->failed, x->known_failed, sizeof(*x->failed));
+			x->failed[x->known_failed++] = number;
+		}
 	}
+	x->foreign_n += commit && seed && strcmp(commit, x->commit) != 0;
 	result = commit && seed;
 	json_decref(o);
 	return result;
@@ -82,8 +99,8 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE,
 				"%s is not a results file; specify a results file or a new file",
 				path);
-	if (x->known_n)
-		qsort(x->known, x->known_n, sizeof(*x->known), by_value);
+	x->known_n = sort_unique(x->known, x->known_n);
+	x->known_failed = sort_unique(x->failed, x->known_failed);
 	return 0;
 }
 
