@@ -514,6 +514,57 @@ START_TEST(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent
 }
 END_TEST
 
+static const struct {
+	const char *options, *message;
+	int status;
+} bad_mutate[] = {
+	{ "--seeds 1-10", "an ascending range such as 1..1000", 2 },
+	{ "--seeds 10..1", "an ascending range such as 1..1000", 2 },
+	{ "--seeds 18446744073709551616", "expected a 64-bit seed", 2 },
+	{ "--seeds none", "checks nothing without --suite", 2 },
+	{ "--jobs 0", "--jobs: expected a positive number", 2 },
+	{ "--count 0", "--count: expected a positive number", 2 },
+	{ "--count -1", "--count: expected a positive number", 2 },
+	{ "--only $(\"$M\" --list | sed 's/ .*//; q') x.c:1", "there is no mutation at x.c:1;", 1 },
+};
+
+START_TEST(mutate_rejects_bad_options_before_it_builds)
+{
+	char command[200];
+
+	snprintf(command, sizeof(command), "M=\"$ROOT\"/scripts/mutate; \"$M\" --list %s 2>&1",
+		 bad_mutate[_i].options);
+	ck_assert_int_eq(run(command), bad_mutate[_i].status);
+	ck_assert_msg(strstr(output, bad_mutate[_i].message) != NULL, "%s", output);
+}
+END_TEST
+
+/* Runs the script with a build that always succeeds, and a stub for rehome. */
+static const char stubbed_mutate[] =
+	"import runpy\n"
+	"m = runpy.run_path('scripts/mutate')['main'].__globals__\n"
+	"verdicts = iter(['invalid', 'survived'])\n"
+	"sample = [m['Mutation']('a.c', 'f', n, 0, 0, '', 'drop') for n in (1, 2)]\n"
+	"m.update(mutations=lambda _: sample, judge=lambda *_: (next(verdicts), ''))\n"
+	"m['Scratch'].make = lambda *_: True\n"
+	"m['main']()\n";
+
+START_TEST(mutate_reports_only_what_it_ran_and_shows_the_errors_of_explore)
+{
+	write_file("stubbed.py", stubbed_mutate);
+	write_file("build/rehome", "#!/bin/sh\n[ $3 = 1..2000 ] || { echo why >&2; exit 2; }\n");
+	ck_assert_int_eq(chmod("build/rehome", 0755), 0);
+	ck_assert_int_eq(run("python3 stubbed.py --only a.c:1 a.c:2 2>/dev/null"), 0);
+	ck_assert_str_eq(output, "  1 of 1 survived   a.c:2 f: drop\n"
+				 "1 mutation, 0 equivalent; of the others, exploration detects 0 "
+				 "(0%), and 1 survives\n");
+	ck_assert_int_eq(run("python3 stubbed.py --seeds none --suite 2>&1"), 0);
+	ck_assert_msg(strstr(output, "others, the tests detect 0 (0%), and") != NULL, "%s", output);
+	ck_assert_int_eq(run("python3 stubbed.py --seeds 7 2>&1"), 1);
+	ck_assert_msg(strstr(output, "exit status 2\nwhy\n") != NULL, "%s", output);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
@@ -538,6 +589,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
 		SUITE_CASE(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci),
 		SUITE_CASE(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent),
+		SUITE_LOOP(mutate_rejects_bad_options_before_it_builds, 0,
+			   sizeof(bad_mutate) / sizeof(bad_mutate[0])),
+		SUITE_CASE(mutate_reports_only_what_it_ran_and_shows_the_errors_of_explore),
 		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
 		SUITE_CASE(lint_selects_new_files_with_and_without_git),
 		SUITE_LOOP(setup_tells_why_packages_cannot_be_installed, 0,
