@@ -163,6 +163,44 @@ START_TEST(what_cannot_be_repeated_is_refused_with_exit_status_2)
 }
 END_TEST
 
+START_TEST(a_damaged_event_log_is_refused_and_a_bundle_saved_without_one_says_so)
+{
+	ck_assert_int_eq(shell("dd if=/dev/zero of=" BUNDLE "/virtual.rec bs=4096 seek=8 count=1 "
+			       "conv=notrunc 2>&1"),
+			 0);
+	ck_assert_int_eq(replay(NULL), 2);
+	says("virtual.rec is damaged: the trace hash matches, but signal ");
+	ck_assert_int_eq(shell("truncate -s 3000 " BUNDLE "/virtual.rec"), 0);
+	ck_assert_int_eq(replay(NULL), 2);
+	says("virtual.rec: the event log is invalid or truncated");
+	ck_assert_int_eq(shell("rm " BUNDLE "/virtual.rec"), 0);
+	ck_assert_int_eq(replay(NULL), 2);
+	says("virtual.rec is missing: the bundle is damaged");
+	ck_assert_int_eq(shell("rm " BUNDLE "/virtual.txt"), 0);
+	ck_assert_int_eq(replay(NULL), 0);
+	says("only the verdict and the trace hash were compared");
+}
+END_TEST
+
+START_TEST(an_argument_that_is_not_a_bundle_is_answered_with_what_to_give_instead)
+{
+	static const char *const cases[][2] = {
+		{ "r", "bundles; to replay one of them, use: rehome replay " BUNDLE "\n" },
+		{ "r/", "bundles; to replay one of them, use: rehome replay " BUNDLE "\n" },
+		{ BUNDLE ".lua", "to replay its bundle, use: rehome replay " BUNDLE "\n" },
+		{ BUNDLE "/scenario.lua", "which 'rehome run' runs; replay needs a bundle" },
+		{ BUNDLE "/virtual.rec", "is a file; replay needs a bundle" },
+		{ "empty", "is a directory without run.json; replay needs a bundle" },
+	};
+
+	ck_assert_int_eq(shell("mkdir empty && touch " BUNDLE ".lua"), 0);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		ck_assert_int_eq(shell("\"$R\" replay %s 2>&1", cases[i][0]), 2);
+		says(cases[i][1]);
+	}
+}
+END_TEST
+
 START_TEST(a_run_is_stepped_through_to_the_faults_and_back_and_is_the_same_each_time)
 {
 	char *before, *killed, *again, *signal;
@@ -254,6 +292,8 @@ int main(int argc, char **argv)
 		CASE(a_run_that_is_longer_or_shorter_than_the_recorded_one_differs_at_its_end),
 		CASE(another_commit_than_the_recorded_one_is_named_when_the_traces_differ),
 		CASE(what_cannot_be_repeated_is_refused_with_exit_status_2),
+		CASE(a_damaged_event_log_is_refused_and_a_bundle_saved_without_one_says_so),
+		CASE(an_argument_that_is_not_a_bundle_is_answered_with_what_to_give_instead),
 		CASE(a_run_is_stepped_through_to_the_faults_and_back_and_is_the_same_each_time),
 		CASE(states_and_timers_of_processes_are_shown_by_label_type_and_program),
 		CASE(the_prompt_says_what_it_does_not_understand_and_what_there_is),

@@ -288,6 +288,9 @@ END_TEST
 
 START_TEST(a_damaged_bundle_is_refused_with_the_file_that_is_broken)
 {
+	ck_assert_int_eq(shell("truncate -s 3000 \"$P/b/harness.rec\""), 0);
+	ck_assert_int_eq(replay(""), 2);
+	says("/b/harness.rec: the event log is invalid or truncated");
 	ck_assert_int_eq(shell("truncate -s 3000 \"$P/b/ccm2-callmanager.1.rec\""), 0);
 	ck_assert_int_eq(replay(""), 2);
 	says("/b/ccm2-callmanager.1.rec: the event log is invalid or truncated");

@@ -58,7 +58,7 @@ static void compare(struct journal *j, const struct sdl_record *record,
 	if (!j->begun) {
 		j->begun = true;
 		next_recorded(j);
-		j->begins_later = j->then_cursor.lost > 0;
+		j->begins_later = j->then && j->then_cursor.lost > 0;
 	}
 	/* Entries that are the same lie at the same places. */
 	if (j->begins_later && j->cursor.at < j->then_cursor.at)

@@ -71,21 +71,30 @@ static size_t declare(struct sim_host *host, const struct sdl_repeat_beginning *
 
 /* ---- the bundle ---------------------------------------------------------------------- */
 
+static int attach(struct sdl_record **record, const char *dir, const char *file,
+		  struct sim_error *err)
+{
+	char path[4096];
+
+	snprintf(path, sizeof(path), "%s/%s", dir, file);
+	*record = sdl_record_attach(path);
+	if (*record)
+		return 0;
+	return sim_fail(err, SIM_USAGE, "%s: %s", path,
+			errno == EINVAL ? "the event log is invalid or truncated"
+					: strerror(errno));
+}
+
 static int add(struct recorded *r, const char *dir, const char *file, struct sim_error *err)
 {
 	struct recorded_start *s;
-	char path[4096];
 
 	r->starts = must(realloc(r->starts, (r->n + 1) * sizeof(*r->starts)));
 	s = &r->starts[r->n];
 	*s = (struct recorded_start){ 0 };
 	snprintf(s->file, sizeof(s->file), "%.199s", file);
-	snprintf(path, sizeof(path), "%s/%s", dir, file);
-	s->record = sdl_record_attach(path);
-	if (!s->record)
-		return sim_fail(err, SIM_USAGE, "%s: %s", path,
-				errno == EINVAL ? "the event log is invalid or truncated"
-						: strerror(errno));
+	if (attach(&s->record, dir, file, err) < 0)
+		return -1;
 	r->n++;
 	s->broken = sdl_repeat_begin(s->record, &s->beginning, s->why, sizeof(s->why)) < 0;
 	return 0;
@@ -110,6 +119,19 @@ static int look_for(const char *dir, const char *trace, struct sim_error *err)
 	return access(path, F_OK) == 0
 		       ? 0
 		       : sim_fail(err, SIM_USAGE, "%s is missing: the bundle is damaged", path);
+}
+
+int recorded_attach(struct sdl_record **record, const char *dir, const char *file,
+		    struct sim_error *err)
+{
+	char path[4096];
+
+	*record = NULL;
+	snprintf(path, sizeof(path), "%s/%s", dir, file);
+	if (access(path, F_OK) == 0)
+		return attach(record, dir, file, err);
+	snprintf(path, sizeof(path), "%s/%.*s.txt", dir, (int)strlen(file) - 4, file);
+	return access(path, F_OK) == 0 ? look_for(dir, file, err) : 0;
 }
 
 static bool is_trace(const char *name)
@@ -149,7 +171,6 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 int recorded_open(struct recorded *r, const char *dir, struct sim_error *err)
 {
 	struct host *h = must(calloc(1, sizeof(*h)));
-	char path[4096];
 
 	h->host.ops = &ops;
 	h->recorded = r;
@@ -170,9 +191,7 @@ int recorded_open(struct recorded *r, const char *dir, struct sim_error *err)
 					SIM_PROGRAMS_MAX);
 		s->name = r->host->programs[s->program].name;
 	}
-	snprintf(path, sizeof(path), "%s/" HARNESS, dir);
-	r->faults = sdl_record_attach(path);
-	return 0;
+	return recorded_attach(&r->faults, dir, HARNESS, err);
 }
 
 /* ---- a run --------------------------------------------------------------------------- */

@@ -40,6 +40,10 @@ struct recorded {
 	struct sim_host *host;	   /* what the others see of it */
 };
 
+/* Opens the event log `file` (NAME.rec) of a bundle. *record is NULL if the bundle was saved without
+ * it. 0, or -1 if it is damaged or lost. */
+int recorded_attach(struct sdl_record **record, const char *dir, const char *file,
+		    struct sim_error *err);
 /* Opens the records of a bundle. 0, or -1: there are none, or one is damaged. */
 int recorded_open(struct recorded *r, const char *dir, struct sim_error *err);
 void recorded_close(struct recorded *r);

@@ -2,6 +2,7 @@
 #include "sim/tools/replay/replay.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <inttypes.h>
 #include <jansson.h>
 #include <limits.h>
@@ -21,11 +22,12 @@
 #include "sim/tools/replay/tell.h"
 #include "sim/script/script.h"
 
+#define EVENT_LOG "virtual.rec"
+
 struct replay {
 	bool real;
 	char scenario[PATH_MAX];
 	char topology[PATH_MAX];
-	char record[PATH_MAX];
 	char name[512]; /* the scenario's path when it was run */
 	char commit[64];
 	char verdict[16];
@@ -81,6 +83,40 @@ static int read_run(struct replay *r, const char *dir, const json_t *o, struct s
 	return 0;
 }
 
+/* Explains why dir/run.json cannot be read, and names a bundle nearby if there is one. */
+static int no_bundle(const char *dir, int error, struct sim_error *err)
+{
+	const char *suffix = strrchr(dir, '.');
+	bool scenario = error == ENOTDIR && suffix && !strcmp(suffix, ".lua");
+	const char *what = scenario	      ? "a scenario, which 'rehome run' runs"
+			   : error == ENOTDIR ? "a file"
+					      : "a directory without run.json";
+	char pattern[PATH_MAX];
+	glob_t found;
+	int n = (int)strlen(dir);
+
+	if (access(dir, F_OK) < 0 || (error != ENOENT && error != ENOTDIR))
+		return sim_fail(err, SIM_USAGE, "%s: there is no bundle: %s", dir, strerror(error));
+	/* explore saves the bundle NAME beside NAME.lua. */
+	if (scenario)
+		snprintf(pattern, sizeof(pattern), "%.*s/run.json", n - 4, dir);
+	else
+		snprintf(pattern, sizeof(pattern), "%.*s/*/run.json", n - (dir[n - 1] == '/'), dir);
+	if (glob(pattern, 0, NULL, &found) == 0) {
+		*strrchr(found.gl_pathv[0], '/') = '\0';
+		sim_fail(err, SIM_USAGE, "%s is %s; to replay %s, use: rehome replay %s", dir,
+			 scenario ? what : "a directory of bundles",
+			 scenario ? "its bundle" : "one of them", found.gl_pathv[0]);
+	} else {
+		sim_fail(err, SIM_USAGE,
+			 "%s is %s; replay needs a bundle directory, such as "
+			 "rehome-report/NAME-virtual-1",
+			 dir, what);
+	}
+	globfree(&found);
+	return -1;
+}
+
 static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 {
 	char path[PATH_MAX];
@@ -90,9 +126,8 @@ static int read_bundle(struct replay *r, const char *dir, struct sim_error *err)
 	snprintf(path, sizeof(path), "%s/run.json", dir);
 	snprintf(r->scenario, sizeof(r->scenario), "%s/scenario.lua", dir);
 	snprintf(r->topology, sizeof(r->topology), "%s/topology.lua", dir);
-	snprintf(r->record, sizeof(r->record), "%s/virtual.rec", dir);
 	if (access(path, R_OK) < 0)
-		return sim_fail(err, SIM_USAGE, "%s: there is no bundle: %s", dir, strerror(errno));
+		return no_bundle(dir, errno, err);
 	o = sim_json_file(path, err);
 	if (!o)
 		return -1;
@@ -166,6 +201,9 @@ static bool tell(const struct replay *r)
 	       strcmp(verdict_name(run->verdict), r->verdict) ? r->verdict : "");
 	if (run->trace_hash == r->hash) {
 		printf("trace hash: %016" PRIx64 ", as recorded\n", r->hash);
+		if (!r->journal.recorded)
+			puts("the bundle has no event log; only the verdict and the trace hash "
+			     "were compared");
 		return same;
 	}
 	printf("trace hash: %016" PRIx64 ", recorded as %016" PRIx64 "\n", run->trace_hash,
@@ -209,17 +247,26 @@ static int replay_real(struct replay *r, const char *dir, bool step, struct sim_
 
 /* ---- a virtual one ------------------------------------------------------------------- */
 
-static int replay_virtual(struct replay *r, bool step, struct sim_error *err)
+static int replay_virtual(struct replay *r, const char *dir, bool step, struct sim_error *err)
 {
 	const struct sim_watch watch = { stepped, &r->journal };
-	struct sdl_record *recorded = sdl_record_attach(r->record);
+	struct sdl_record *recorded;
 	int status;
 
+	if (recorded_attach(&recorded, dir, EVENT_LOG, err) < 0)
+		return err->status;
 	journal_begin(&r->journal, recorded, 0, SDL_TRACE_VIRTUAL_DAY_NS);
 	run_again(r, &watch);
 	journal_end(&r->journal);
 	if (r->run.verdict == SIM_USAGE && !r->journal.signals) {
 		*err = r->run.err;
+		status = SIM_USAGE;
+	} else if (r->run.trace_hash == r->hash && r->journal.differs && !r->journal.begins_later) {
+		/* A log that has overflowed may be aligned differently, so it proves nothing. */
+		sim_fail(err, SIM_USAGE,
+			 "%s/" EVENT_LOG " is damaged: the trace hash matches, but signal %" PRIu64
+			 " of the event log does not",
+			 dir, r->journal.differs);
 		status = SIM_USAGE;
 	} else {
 		status = tell(r) ? SIM_PASSED : SIM_FAILED;
@@ -259,7 +306,8 @@ int sim_replay_command(struct sim_command *command, struct sim_error *err)
 	    add_mutants(r, sim_command_value(command, "mutant"), err) < 0)
 		status = err->status;
 	else
-		status = r->real ? replay_real(r, dir, step, err) : replay_virtual(r, step, err);
+		status = r->real ? replay_real(r, dir, step, err)
+				 : replay_virtual(r, dir, step, err);
 	free(r);
 	return status;
 }
