@@ -46,7 +46,28 @@ START_TEST(a_run_that_has_other_figures_cannot_be_compared_with)
 	rehome_says("encoding.call-event");
 	rehome_says("nothing could be compared");
 	ck_assert_int_eq(rehome_run("bench virtual --quick --compare %s", earlier), 0);
-	rehome_says("1 figures compared, 0 slower");
+	rehome_says("1 figure compared, 0 slower");
+	rehome_says("on an idle machine, with --repeat 3 or more");
+}
+END_TEST
+
+START_TEST(a_progress_label_is_a_whole_line_and_names_no_size)
+{
+	ck_assert_int_eq(rehome_run("bench import --quick"), 0);
+	rehome_says("8 nodes ...\n  done in ");
+	ck_assert(!rehome_said("40,000"));
+}
+END_TEST
+
+/* The stub for javac kills the benchmark while its temporary files exist. */
+START_TEST(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run)
+{
+	rehome_script("",
+		      "mkdir bin tmp; export TMPDIR=$PWD/tmp\n"
+		      "printf '#!/bin/sh\\nkill -KILL $PPID\\n' >bin/javac; chmod +x bin/javac\n"
+		      "PATH=$PWD/bin:$PATH \"$program\" bench jtapi --quick || true\n"
+		      "\"$program\" bench callers --quick\n"
+		      "test -z \"$(find . -name JtapiLoad.java)\"\n");
 }
 END_TEST
 
@@ -79,6 +100,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(an_unknown_benchmark_is_reported_with_the_valid_choices),
 		SUITE_CASE(an_open_device_takes_memory_with_small_sizes_too),
 		SUITE_CASE(each_figure_stands_beside_its_yardstick),
+		SUITE_CASE(a_progress_label_is_a_whole_line_and_names_no_size),
+		SUITE_CASE(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run),
 		SUITE_CASE(sip_calls_are_measured_beside_kamailio),
 		SUITE_CASE(a_run_that_has_other_figures_cannot_be_compared_with),
 	};

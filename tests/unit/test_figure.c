@@ -169,6 +169,14 @@ START_TEST(what_became_slower_beyond_noise_is_named)
 	ck_assert_uint_eq(worse, 1);
 	ck_assert_ptr_nonnull(strstr(text, "slower\n"));
 	ck_assert_ptr_nonnull(strstr(text, "faster\n"));
+	ck_assert_ptr_nonnull(strstr(text, "1 slower beyond noise: rate.\n"));
+	ck_assert_ptr_null(strstr(text, "idle machine"));
+	free(text);
+	now.figures[2].value.median = 100;
+	before.figures[2].value.n = 1;
+	text = compared(&before, &now, &worse);
+	ck_assert_ptr_nonnull(strstr(text, "2 slower beyond noise: rate, alone.\n"));
+	ck_assert_ptr_nonnull(strstr(text, "idle machine"));
 	free(text);
 }
 END_TEST

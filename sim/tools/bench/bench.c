@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 static const struct bench_row rows[] = {
 	{ "signals", "throughput and round-trip time between two programs", bench_row_signals },
@@ -31,12 +32,11 @@ static const struct bench_row rows[] = {
 	{ "memory", "memory per open device, call and link", bench_row_memory },
 	{ "hours", "simulated hours per second", bench_row_hours },
 	{ "database", "time to create an in-memory database", bench_row_database },
-	{ "import", "time to import an export of 40,000 devices on 8 nodes", bench_row_import },
+	{ "import", "time to import the export of a cluster with 8 nodes", bench_row_import },
 	{ "audit", "time and memory to audit the single failures of that cluster",
 	  bench_row_audit },
-	{ "axl", "rate of getPhone over HTTPS, with 4,000 and 40,000 devices", bench_row_axl },
-	{ "pages", "administration pages that list and find among 40,000 devices",
-	  bench_row_pages },
+	{ "axl", "rate of getPhone over HTTPS, in a small and a large cluster", bench_row_axl },
+	{ "pages", "administration pages that list and find devices", bench_row_pages },
 	{ "seeds", "seeded simulations, as run by 'rehome explore'", bench_row_seeds },
 };
 
@@ -44,6 +44,14 @@ size_t bench_rows(const struct bench_row **table)
 {
 	*table = rows;
 	return sizeof(rows) / sizeof(rows[0]);
+}
+
+int bench_scratch_dir(struct sim_run_dir *dir, struct sim_error *err)
+{
+	char name[sizeof(dir->name)];
+
+	snprintf(name, sizeof(name), "bench-%d", (int)getpid());
+	return sim_run_dir_new(dir, name, err);
 }
 
 static int64_t clock_ns(clockid_t clock)
@@ -120,18 +128,17 @@ static int run_rows(struct bench *b, const char *list, struct sim_error *err)
 
 		if (!chosen(list, rows[i].name))
 			continue;
-		fprintf(stderr, "bench: %s: %s ...", rows[i].name, rows[i].help);
+		/* A whole line, because imports and audits show their own progress after it. */
+		fprintf(stderr, "bench: %s: %s ...\n", rows[i].name, rows[i].help);
 		result = rows[i].run(b, err);
 		if (result == BENCH_SKIPPED && !list) {
-			fprintf(stderr, " skipped: %s\n", err->text);
+			fprintf(stderr, "  skipped: %s\n", err->text);
 			*err = (struct sim_error){ 0 };
 			continue;
 		}
-		if (result != 0) {
-			fputc('\n', stderr);
+		if (result != 0)
 			return -1;
-		}
-		fprintf(stderr, " %.1f s\n", (double)(bench_now_ns() - start) / 1e9);
+		fprintf(stderr, "  done in %.1f s\n", (double)(bench_now_ns() - start) / 1e9);
 	}
 	return 0;
 }

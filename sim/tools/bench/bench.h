@@ -8,6 +8,7 @@
 #ifndef SIM_BENCH_BENCH_H
 #define SIM_BENCH_BENCH_H
 
+#include "sim/host/run_dir.h"
 #include "sim/tools/bench/figure.h"
 #include "sim/verb/command.h"
 
@@ -30,6 +31,10 @@ struct bench_row {
 
 /* The rows in the order of the table; returns how many. */
 size_t bench_rows(const struct bench_row **rows);
+
+/* A temporary directory that can exist beside the cluster of a row. If the benchmark is interrupted,
+ * the next start of a cluster removes it. Otherwise call sim_run_dir_remove(). */
+int bench_scratch_dir(struct sim_run_dir *dir, struct sim_error *err);
 
 /* Wall clock. */
 int64_t bench_now_ns(void);

@@ -361,7 +361,9 @@ bool bench_comparable(const struct bench_report *before, const struct bench_repo
 size_t bench_compare(const struct bench_report *before, const struct bench_report *now, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
+	const char *slower[BENCH_FIGURES_MAX];
 	size_t worse = 0, common = 0;
+	bool few_samples = false;
 
 	sim_table_row(t, "figure\tbefore\tnow\tunit\tspeedup\tnoise\t");
 	for (size_t i = 0; i < now->n; i++) {
@@ -376,19 +378,29 @@ size_t bench_compare(const struct bench_report *before, const struct bench_repor
 							  : "";
 		char was[140], is[140];
 
-		if (!(times > 0))
+		if (!a || !(times > 0))
 			continue;
 		common++;
-		worse += *verdict == 's';
+		if (*verdict == 's')
+			slower[worse++] = b->name;
+		few_samples |= a->value.n < KNOWN_SAMPLES || b->value.n < KNOWN_SAMPLES;
 		show(&a->value, was, sizeof(was));
 		show(&b->value, is, sizeof(is));
 		sim_table_row(t, "%s\t%s\t%s\t%s\t%.2f%s\t%.0f %%\t%s", b->name, was, is, b->unit,
 			      times, by_ratio ? " (by ratio)" : "", n * 100, verdict);
 	}
 	sim_table_print(&t, out);
-	fprintf(out, "%zu figures compared, %zu slower beyond noise.%s\n", common, worse,
-		before->quick != now->quick
-			? " Only one run used --quick, so sizes differ and noise is higher."
-			: "");
+	fprintf(out, "%zu figure%s compared, %zu slower beyond noise", common,
+		common == 1 ? "" : "s", worse);
+	for (size_t i = 0; i < worse; i++)
+		fprintf(out, "%s %s", i ? "," : ":", slower[i]);
+	fputs(".\n", out);
+	if (before->quick != now->quick)
+		fputs("Only one run used --quick, so sizes differ and noise is higher.\n", out);
+	if (few_samples)
+		fprintf(out,
+			"Some figures have too few samples to tell a change from noise.\n"
+			"Make both runs on an idle machine, with --repeat %d or more.\n",
+			KNOWN_SAMPLES);
 	return worse;
 }

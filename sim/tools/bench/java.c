@@ -45,7 +45,6 @@ int bench_java_compile(struct bench_java *java, struct sim_error *err)
 {
 	char path[PATH_MAX + 20];
 	char *argv[] = { "javac", "-cp", java->classpath, path, NULL };
-	const char *tmp = getenv("TMPDIR");
 	size_t n;
 	int status;
 	pid_t pid;
@@ -56,10 +55,11 @@ int bench_java_compile(struct bench_java *java, struct sim_error *err)
 		sim_fail(err, SIM_USAGE, "jtapi.jar is not built; run 'make jtapi'");
 		return BENCH_SKIPPED;
 	}
-	snprintf(path, sizeof(path), "%s/rehome-bench-XXXXXX", tmp && *tmp == '/' ? tmp : "/tmp");
-	if (!mkdtemp(path) || !realpath(path, java->classes))
-		return sim_fail(err, SIM_UNKNOWN, "bench: %s: %s", path, strerror(errno));
-	snprintf(path, sizeof(path), "%s/JtapiLoad.java", java->classes);
+	if (bench_scratch_dir(&java->classes, err) < 0) {
+		*java->classes.path = '\0';
+		return -1;
+	}
+	snprintf(path, sizeof(path), "%s/JtapiLoad.java", java->classes.path);
 	if (!write_source(path))
 		return sim_fail(err, SIM_UNKNOWN, "bench: %s: %s", path, strerror(errno));
 	if (posix_spawnp(&pid, argv[0], NULL, NULL, argv, environ) != 0) {
@@ -70,14 +70,14 @@ int bench_java_compile(struct bench_java *java, struct sim_error *err)
 		return sim_fail(err, SIM_UNKNOWN, "bench: cannot compile against %s",
 				java->classpath);
 	n = strlen(java->classpath);
-	snprintf(java->classpath + n, sizeof(java->classpath) - n, ":%s", java->classes);
+	snprintf(java->classpath + n, sizeof(java->classpath) - n, ":%s", java->classes.path);
 	return 0;
 }
 
 void bench_java_remove(struct bench_java *java)
 {
-	if (*java->classes)
-		sim_remove_tree(java->classes);
+	if (*java->classes.path)
+		sim_run_dir_remove(&java->classes);
 }
 
 int bench_java_start(struct bench_java *java, struct bench_cluster *cluster, struct sim_error *err)

@@ -4,11 +4,12 @@
 
 #include <limits.h>
 
+#include "sim/host/run_dir.h"
 #include "sim/tools/bench/cluster.h"
 
 struct bench_java {
-	char programs[PATH_MAX]; /* the directory of rehome */
-	char classes[PATH_MAX];	 /* a temporary directory, or "" */
+	char programs[PATH_MAX];    /* the directory of rehome */
+	struct sim_run_dir classes; /* its path is "" until it is created */
 	char classpath[2 * PATH_MAX + 50];
 	pid_t pid;  /* 0 = not running */
 	int socket; /* its standard input and output */

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/script/script.h"
 
@@ -12,14 +11,19 @@
 static int play(const char *text, size_t n, struct bench_samples *ms, struct sim_error *err)
 {
 	const struct sim_run_options o = { .real = true, .seed = 1, .speed = 1, .quiet = true };
-	char path[] = "/tmp/rehome-bench-XXXXXX.lua";
-	int fd = mkstemps(path, 4);
-	FILE *f = fd < 0 ? NULL : fdopen(fd, "w");
-	struct sim_run *run = calloc(1, sizeof(*run));
+	char path[SIM_RUN_DIR_SIZE + 20];
+	struct sim_run_dir dir;
+	struct sim_run *run;
 	int result = 0;
+	FILE *f;
 
+	if (bench_scratch_dir(&dir, err) < 0)
+		return -1;
+	run = calloc(1, sizeof(*run));
 	if (!run)
 		abort();
+	snprintf(path, sizeof(path), "%s/bench.lua", dir.path);
+	f = fopen(path, "we");
 	if (!f || fprintf(f, "local N = %zu\n%s", n, text) < 0 || fclose(f) != 0)
 		result = sim_fail(err, SIM_UNKNOWN, "bench: %s cannot be written", path);
 	if (result == 0)
@@ -28,7 +32,7 @@ static int play(const char *text, size_t n, struct bench_samples *ms, struct sim
 		result = sim_fail(err, SIM_UNKNOWN, "bench: %s", run->err.text);
 	for (size_t i = 0; i < run->times_n; i++)
 		bench_sample(ms, (double)run->times[i].took_ns / 1e6);
-	unlink(path);
+	sim_run_dir_remove(&dir);
 	sim_run_free(run);
 	free(run);
 	return result;
