@@ -207,6 +207,7 @@ int leg_on_media_restart(struct sdl_process *self, const struct sdl_signal *sig)
 		return leg_retrieve(self);
 	if (leg->stays_held) {
 		leg->stays_held = false;
+		sdl_timer_stop(self, SIG_MaxHoldDurationTimer);
 		leg_use(self, LEG_USE__LEG_ACTIVE);
 		leg_tell_held(self);
 	}

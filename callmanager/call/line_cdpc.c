@@ -422,6 +422,9 @@ int leg_connected(struct sdl_process *self)
 	leg->hops = 0;
 	leg_media_set_offer(leg, NULL);
 	leg->calling.alerting_name[0] = leg->called.alerting_name[0] = '\0';
+	/* It was transferred on hold and resumed while the new peer rang, which does not know yet. */
+	if (leg->media.local_hold && !leg->stays_held)
+		return leg_retrieve(self);
 	leg_tell(self, CTI_CALL_STATE__CONNECTED, 0);
 	if (!leg->stays_held) {
 		leg_media_start(self);
