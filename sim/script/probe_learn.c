@@ -176,7 +176,11 @@ static void learn_call(struct probe *p)
 	check_handled(p);
 	p->actions = essential(call->done);
 	if (p->actions) {
-		p->reacts_ns = call->first_action_ns - call->offered_ns;
+		/* A busy machine must not make the application look slow: see await_request. */
+		int64_t own_ns = call->first_action_ns - call->offered_ns -
+				 sim_host_stalled(p->e->host, &p->pace);
+
+		p->reacts_ns = own_ns > 0 ? own_ns : 0;
 		p->takes_ns = call->last_action_ns - call->offered_ns;
 	}
 	if (call->connected_ns)
@@ -200,6 +204,9 @@ static void confirm_call(struct probe *p)
 			   p->number,
 			   p->actions ? probe_actions_text(p->actions, first) : "monitor");
 	p->actions &= call->done;
+	/* The first call's time may have been reduced too much. This one needs no warm-up. */
+	if (p->actions && call->first_action_ns - call->offered_ns > p->reacts_ns)
+		p->reacts_ns = call->first_action_ns - call->offered_ns;
 }
 
 /* ---- the findings -------------------------------------------------------------------- */
