@@ -234,12 +234,24 @@ void voice_go(struct cti *cti, struct caller *c, const char *number)
 		cti_timer_stop(cti, c->timer);
 }
 
+/* Sends the caller back to the route point. Its number is unknown until its line has been in service. */
+static void start_over(struct cti *cti, struct caller *c)
+{
+	const struct voice *v = voice_of(cti);
+
+	if (*v->dn) {
+		voice_go(cti, c, v->dn);
+		return;
+	}
+	sim_app_show(cti, NULL, "%s is disconnected: the route point is not open", c->number);
+	c->state = CALLER_ANSWERED; /* so that found_again repeats this after a failover */
+	cti_call_disconnect(cti, c->call);
+}
+
 /* His port was closed and is open again: he hears nothing any more. So he begins anew, as if he had called. */
 static void left_over(struct cti *cti, struct voice_port *port, const struct cti_event *e)
 {
-	struct voice *v = voice_of(cti);
-
-	voice_go(cti, take(v, port, e), v->dn);
+	start_over(cti, take(voice_of(cti), port, e));
 }
 
 /* ---- what came of it ----------------------------------------------------------------- */
@@ -322,8 +334,7 @@ static void found_again(struct cti *cti, struct caller *c, bool offered)
 	else if (c->state == CALLER_ANSWERED && offered)
 		cti_call_answer(cti, c->call);
 	else if (c->state == CALLER_ANSWERED)
-		voice_go(cti, c,
-			 voice_of(cti)->dn); /* as left_over: we do not know where he listens */
+		start_over(cti, c); /* as left_over: we do not know where he listens */
 }
 
 /* ---- events -------------------------------------------------------------------------- */
