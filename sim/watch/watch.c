@@ -118,8 +118,10 @@ static void gone(struct watch *w, uint8_t node, uint16_t app)
 	struct watch_program *p = program_at(w, node, app);
 	size_t n = 0;
 
-	if (p && p->up && app == SDL_APP_CTI)
-		w->app_gone_ns = w->now_ns;
+	if (p && p->up && app == SDL_APP_CTI) {
+		w->app_gone_ns[1] = w->app_gone_ns[0];
+		w->app_gone_ns[0] = w->now_ns;
+	}
 	if (p && p->up) {
 		p->down_ns = w->now_ns;
 		w->ends++;

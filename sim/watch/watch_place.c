@@ -84,8 +84,9 @@ static void one_place(struct watch *w, const struct watch_station *s)
 	const struct watch_use *use = &w->uses[s->device - w->topology->devices];
 	/* The CTIManager of an application that has just ended, or has just closed the device, may already
 	 * have asked for it. */
-	unsigned late = is_recent(w, w->app_gone_ns) || is_recent(w, use->closed_ns);
+	unsigned late = is_recent(w, w->app_gone_ns[0]) || is_recent(w, use->closed_ns);
 
+	late += is_recent(w, w->app_gone_ns[1]);
 	/* A registration that crosses a rehome recreates the device at its old place for a moment. */
 	late += use->register_asked && is_recent(w, w->register_ns);
 	for (size_t i = 0; i < w->stations_n; i++) {

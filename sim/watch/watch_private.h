@@ -93,10 +93,10 @@ struct watch {
 	struct proof_call *proof; /* the call that proof.c is making, or NULL */
 	unsigned legs[SDL_NODES_MAX + 1];
 	int64_t last_tick;
-	int64_t register_ns; /* of the last DeviceRegister; 0 = never */
-	int64_t app_gone_ns; /* when an application last ended; 0 = never */
-	uint32_t reborn;     /* CallManagers that have ended once, by node, as bits */
-	bool split;	     /* a partition, a freeze or a delay was possible */
+	int64_t register_ns;	/* of the last DeviceRegister; 0 = never */
+	int64_t app_gone_ns[2]; /* when the last two applications ended, latest first; 0 = never */
+	uint32_t reborn;	/* CallManagers that have ended once, by node, as bits */
+	bool split;		/* a partition, a freeze or a delay was possible */
 	struct watch_line *lines;
 	size_t lines_n;
 	int64_t delayed_ns;  /* until then, frames may be held by a line that is no longer slow */
