@@ -77,13 +77,20 @@ struct cti_line *cti_opened_line(const struct cti_opened *o, uint32_t id)
 	return line;
 }
 
-struct cti_line *cti_opened_line_of(const struct cti_device *device, uint64_t wire, const char *dn)
+struct cti_line *cti_opened_line_of(const struct cti_device *device, uint64_t wire)
 {
 	struct cti_line *line;
 
 	DL_FOREACH(device->lines, line)
-	if (wire && line->wire == wire)
+	if (line->state == CTI_OPEN && line->wire == wire)
 		return line;
+	return NULL;
+}
+
+struct cti_line *cti_opened_line_numbered(const struct cti_device *device, const char *dn)
+{
+	struct cti_line *line;
+
 	DL_FOREACH(device->lines, line)
 	if (!strcmp(line->dn, dn))
 		return line;

@@ -94,8 +94,10 @@ void cti_opened_remove_device(struct cti_opened *o, struct cti_device *device);
 struct cti_line *cti_opened_add_line(struct cti_opened *o, struct cti_device *device,
 				     const char *dn);
 struct cti_line *cti_opened_line(const struct cti_opened *o, uint32_t id);
-/* The line of a device that the CTIManager calls `wire`, or else the first one with that number. */
-struct cti_line *cti_opened_line_of(const struct cti_device *device, uint64_t wire, const char *dn);
+/* The open line of a device whose handle at the CTIManager is `wire`. */
+struct cti_line *cti_opened_line_of(const struct cti_device *device, uint64_t wire);
+/* The first line of a device with that number, in any state. */
+struct cti_line *cti_opened_line_numbered(const struct cti_device *device, const char *dn);
 /* With its calls. */
 void cti_opened_remove_line(struct cti_opened *o, struct cti_line *line);
 

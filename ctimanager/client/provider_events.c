@@ -2,6 +2,7 @@
 #include "ctimanager/client/provider.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include <utlist.h>
 
@@ -28,22 +29,33 @@ static uint64_t line_handle(const struct provider *p, const struct cti_line *lin
 	return cti_handle(p->number, line->id);
 }
 
-/* Of an event; none: closed meanwhile, or opened too late and about to be closed again: the event
- * means nothing. */
+/* The subject of an event, or NULL if the event must be ignored. An open that is answered after its
+ * timeout is undone, and its events may arrive while the same device or line is being opened again.
+ * The events of the new open follow its response. Lines also need their handle, because a device can
+ * have the same number in several partitions. */
 static struct cti_device *device_of(const struct provider *p, const char *name)
 {
 	struct cti_device *d = cti_opened_device_named(&p->opened, name);
 
-	return d && d->state != CTI_LOST && d->state != CTI_REOPENING ? d : NULL;
+	return d && d->state == CTI_OPEN ? d : NULL;
 }
 
-static struct cti_line *line_of(const struct provider *p, const char *device, uint64_t wire,
-				const char *dn)
+static struct cti_line *line_of(const struct provider *p, const char *device, uint64_t wire)
 {
-	struct cti_device *d = device_of(p, device);
-	struct cti_line *line = d ? cti_opened_line_of(d, wire, dn) : NULL;
+	const struct cti_device *d = device_of(p, device);
 
-	return line && line->state != CTI_LOST ? line : NULL;
+	return d ? cti_opened_line_of(d, wire) : NULL;
+}
+
+/* Media and DTMF events carry no line handle, and a media event may omit the number. */
+static bool has_open_line(const struct provider *p, const char *device, const char *dn)
+{
+	const struct cti_device *d = device_of(p, device);
+
+	for (const struct cti_line *line = d ? d->lines : NULL; line; line = line->next)
+		if (line->state == CTI_OPEN && (!dn || !strcmp(line->dn, dn)))
+			return true;
+	return false;
 }
 
 /* ---- of the provider ------------------------------------------------------------------------ */
@@ -71,8 +83,6 @@ int cti_provider_on_park_status(struct sdl_process *self, const struct sdl_signa
 }
 
 /* ---- events -------------------------------------------------------------------------------- */
-/* What is told of an open comes after its answer: of one whose answer came too late, and which is
- * being undone, nothing is passed on. */
 int cti_provider_on_device_event(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const DeviceEvent *m = sig->msg;
@@ -81,7 +91,7 @@ int cti_provider_on_device_event(struct sdl_process *self, const struct sdl_sign
 	DeviceEvent ev = *m;
 
 	cti_provider_heard(p);
-	if (!device || device->state != CTI_OPEN)
+	if (!device)
 		return sdl_state(self);
 	if (sig->number == SIG_DeviceInService ? !cti_service_in(&device->service)
 					       : !cti_service_out(&device->service, (int)m->cause))
@@ -95,11 +105,11 @@ int cti_provider_on_line_event(struct sdl_process *self, const struct sdl_signal
 {
 	const LineEvent *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_line *line = line_of(p, m->device, m->line_handle, m->dn);
+	struct cti_line *line = line_of(p, m->device, m->line_handle);
 	LineEvent ev = *m;
 
 	cti_provider_heard(p);
-	if (!line || line->state != CTI_OPEN)
+	if (!line)
 		return sdl_state(self);
 	if (sig->number == SIG_LineInService ? !cti_service_in(&line->service)
 					     : !cti_service_out(&line->service, (int)m->cause))
@@ -180,10 +190,10 @@ int cti_provider_on_line_closed(struct sdl_process *self, const struct sdl_signa
 {
 	const LineEvent *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_line *line = line_of(p, m->device, m->line_handle, m->dn);
+	struct cti_line *line = line_of(p, m->device, m->line_handle);
 
 	cti_provider_heard(p);
-	if (line && line->state != CTI_OPENING)
+	if (line)
 		cti_provider_line_is_closed(self, line, m->reason);
 	return sdl_state(self);
 }
@@ -192,7 +202,7 @@ int cti_provider_on_call_event(struct sdl_process *self, const struct sdl_signal
 {
 	const CallEvent *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_line *line = line_of(p, m->device, m->line_handle, m->dn);
+	struct cti_line *line = line_of(p, m->device, m->line_handle);
 	CallEvent ev = *m;
 
 	cti_provider_heard(p);
@@ -213,7 +223,7 @@ int cti_provider_on_existing_completed(struct sdl_process *self, const struct sd
 {
 	const ExistingCallCompleted *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_line *line = line_of(p, m->device, m->line_handle, m->dn);
+	struct cti_line *line = line_of(p, m->device, m->line_handle);
 	ExistingCallCompleted ev = *m;
 
 	cti_provider_heard(p);
@@ -229,7 +239,7 @@ static uint64_t handle_of(const struct provider *p, const struct sdl_signal *sig
 {
 	const struct cti_event_head *m = sig->msg;
 	const LineForwardEvent *of_line = sig->msg; /* as all of lines: handle, device, dn */
-	const MediaEvent *of_call = sig->msg;	    /* as all of calls: handle, device */
+	const MediaEvent *of_call = sig->msg;	    /* as all of calls: handle, device, dn */
 	const DeviceDataEvent *of_device = sig->msg;
 	const struct cti_device *device;
 	const struct cti_line *line;
@@ -237,12 +247,14 @@ static uint64_t handle_of(const struct provider *p, const struct sdl_signal *sig
 	switch (msg_cti_event_told(sig->number)->subject) {
 	case CTI_SUBJECT_DEVICE:
 		device = device_of(p, of_device->device);
-		return device && device->state == CTI_OPEN ? device_handle(p, device) : 0;
+		return device ? device_handle(p, device) : 0;
 	case CTI_SUBJECT_LINE:
-		line = line_of(p, of_line->device, m->handle, of_line->dn);
-		return line && line->state == CTI_OPEN ? line_handle(p, line) : 0;
+		line = line_of(p, of_line->device, m->handle);
+		return line ? line_handle(p, line) : 0;
 	default:
-		return device_of(p, of_call->device) ? cti_handle(p->number, m->handle) : 0;
+		return has_open_line(p, of_call->device, of_call->dn)
+			       ? cti_handle(p->number, m->handle)
+			       : 0;
 	}
 }
 

@@ -310,7 +310,7 @@ int cti_provider_on_line_open(struct sdl_process *self, const struct sdl_signal 
 		cti_provider_answer(self, m->seq, CTIERR_DEVICE_OUT_OF_SERVICE);
 		return sdl_state(self);
 	}
-	if (cti_opened_line_of(device, 0, m->dn) &&
+	if (cti_opened_line_numbered(device, m->dn) &&
 	    (!device->repeats || is_reopened(device, m->dn))) {
 		cti_provider_answer(self, m->seq, CTIERR_LINE_ALREADY_OPENED);
 		return sdl_state(self);
@@ -562,6 +562,8 @@ static void own_answer(struct sdl_process *self, struct cti_pending *found, cons
 	cti_pending_remove(&p->pending, found);
 	switch (asked.signal) {
 	case SIG_DeviceOpen:
+		if (!cti_opened_device(&p->opened, asked.device))
+			undo_late_open(self, m); /* the application was told that it is closed */
 		cti_provider_reopened_device(self, cti_opened_device(&p->opened, asked.device), m);
 		break;
 	case SIG_LineOpen:

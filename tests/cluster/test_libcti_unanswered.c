@@ -115,6 +115,76 @@ START_TEST(what_opens_after_the_application_was_told_of_a_timeout_is_closed_agai
 }
 END_TEST
 
+/* Sends events for line 5001 under the given handle, and optionally events that libcti finds by name.
+ * Returns how many the application received. */
+static size_t events_delivered(uint64_t line_handle, bool by_name_too)
+{
+	CallEvent call = CALL_EVENT__INIT;
+	ExistingCallCompleted completed = EXISTING_CALL_COMPLETED__INIT;
+	MediaEvent stream = MEDIA_EVENT__INIT;
+	LineEvent line = LINE_EVENT__INIT;
+	DeviceEvent device = DEVICE_EVENT__INIT;
+	size_t before = ivr.told_n;
+
+	call.call_handle = stream.call_handle = IVR_CALL;
+	call.line_handle = completed.line_handle = line.line_handle = line_handle;
+	call.device = completed.device = line.device = stream.device = (char *)"CTIRP_5000";
+	call.dn = completed.dn = line.dn = stream.dn = (char *)"5001";
+	device.device = (char *)"CTIP_1";
+	cluster_post(ivr.c, "ctim1", CTIM_CTI_MANAGER, SIG_CallStateChanged, &call);
+	cluster_post(ivr.c, "ctim1", CTIM_CTI_MANAGER, SIG_ExistingCallCompleted, &completed);
+	if (by_name_too) {
+		cluster_post(ivr.c, "ctim1", CTIM_CTI_MANAGER, SIG_StartReception, &stream);
+		cluster_post(ivr.c, "ctim1", CTIM_CTI_MANAGER, SIG_DeviceClosed, &device);
+	}
+	cluster_post(ivr.c, "ctim1", CTIM_CTI_MANAGER, SIG_LineClosed, &line);
+	cluster_advance(ivr.c, MS(100));
+	return ivr.told_n - before;
+}
+
+START_TEST(events_of_an_open_that_timed_out_do_not_reach_the_next_open)
+{
+	struct fake_ctimanager *fake = &ivr.fakes[0];
+	uint64_t old_line;
+
+	fake->mute = true;
+	ivr_make(open_another_line);
+	ivr_make(open_another_device);
+	old_line = fake->line_handle;
+	cluster_advance(ivr.c, REQUEST_TIMEOUT);
+	ck_assert_uint_eq(ivr_answer(ivr.seq[5]), CTIERR_PROTOCOL_TIMEOUT);
+	ck_assert_uint_eq(events_delivered(old_line, true), 0);
+
+	fake->mute = false;
+	fake->late = true;
+	ivr_make(open_another_line);
+	ivr_make(open_another_device);
+	ck_assert_uint_eq(events_delivered(old_line, true), 0);
+
+	fake->late = false;
+	cluster_advance(ivr.c, SECONDS(10));
+	ck_assert_uint_eq(ivr_answer(ivr.seq[5]), CTIERR_SUCCESS);
+	ck_assert_uint_eq(ivr_answer(ivr.seq[6]), CTIERR_SUCCESS);
+	ck_assert_uint_eq(events_delivered(old_line, false), 0);
+	ck_assert_uint_eq(events_delivered(fake->line_handle, true), 5);
+}
+END_TEST
+
+START_TEST(a_device_that_is_reopened_after_it_was_reported_closed_is_closed_again)
+{
+	DeviceEvent closed = DEVICE_EVENT__INIT;
+
+	ivr.fakes[1].late = true;
+	cluster_kill(ivr.c, "ctim1");
+	ck_assert(ivr_asks("ctim2", SIG_DeviceOpen, SECONDS(5)));
+	closed.device = (char *)"CTIRP_5000";
+	cluster_post(ivr.c, "ctim2", CTIM_CTI_MANAGER, SIG_DeviceClosed, &closed);
+	ck_assert(ivr_until(SIG_DeviceClosed, SECONDS(1)));
+	ivr.fakes[1].late = false;
+	ck_assert(ivr_asks("ctim2", SIG_DeviceClose, SECONDS(10)));
+}
+END_TEST
+
 START_TEST(ctf_03_what_is_closed_while_it_is_opened_again_is_closed_though_that_ctimanager_dies_too)
 {
 	cluster_kill(ivr.c, "ctim1");
@@ -197,6 +267,8 @@ int main(int argc, char **argv)
 		CASE(ctf_03_what_was_to_be_closed_when_its_ctimanager_died_is_not_opened_again),
 		CASE(ctf_03_a_close_that_timed_out_is_done_when_its_ctimanager_dies),
 		CASE(what_opens_after_the_application_was_told_of_a_timeout_is_closed_again),
+		CASE(events_of_an_open_that_timed_out_do_not_reach_the_next_open),
+		CASE(a_device_that_is_reopened_after_it_was_reported_closed_is_closed_again),
 		CASE(ctf_03_what_is_closed_while_it_is_opened_again_is_closed_though_that_ctimanager_dies_too),
 		CASE(cmf_10_a_device_without_a_callmanager_is_asked_for_as_long_as_it_takes),
 		CASE(ctf_03_a_device_closed_while_its_line_is_opened_again_is_closed_with_it),

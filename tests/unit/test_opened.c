@@ -25,7 +25,7 @@ START_TEST(what_is_opened_is_found_by_number_and_name_in_the_order_of_opening)
 }
 END_TEST
 
-START_TEST(a_line_is_known_by_its_handle_before_its_number)
+START_TEST(a_line_is_known_by_its_handle_only_while_it_is_open)
 {
 	struct cti_opened o = { 0 };
 	struct cti_device *d = cti_opened_add_device(&o, "SEP000000000001");
@@ -34,9 +34,12 @@ START_TEST(a_line_is_known_by_its_handle_before_its_number)
 
 	one->wire = 5;
 	two->wire = 6;
-	ck_assert_ptr_eq(cti_opened_line_of(d, 6, "1001"), two);
-	ck_assert_ptr_eq(cti_opened_line_of(d, 7, "1001"), one);
-	ck_assert_ptr_null(cti_opened_line_of(d, 7, "1002"));
+	two->state = CTI_OPEN;
+	ck_assert_ptr_eq(cti_opened_line_of(d, 6), two);
+	ck_assert_ptr_null(cti_opened_line_of(d, 5));
+	ck_assert_ptr_null(cti_opened_line_of(d, 7));
+	ck_assert_ptr_eq(cti_opened_line_numbered(d, "1001"), one);
+	ck_assert_ptr_null(cti_opened_line_numbered(d, "1002"));
 	cti_opened_clear(&o);
 }
 END_TEST
@@ -104,7 +107,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(what_is_opened_is_found_by_number_and_name_in_the_order_of_opening),
-		SUITE_CASE(a_line_is_known_by_its_handle_before_its_number),
+		SUITE_CASE(a_line_is_known_by_its_handle_only_while_it_is_open),
 		SUITE_CASE(calls_go_with_their_line),
 		SUITE_CASE(
 			cmf_06_one_out_of_service_is_told_until_in_service_and_1003_and_1006_once_more),
