@@ -195,6 +195,13 @@ bool watch_ran(const struct watch *w, uint32_t node, uint16_t app, int64_t since
 	return p && (p->up || p->down_ns >= since_ns);
 }
 
+bool watch_same_instant(const struct watch *w, uint8_t node, uint16_t app, int64_t then_ns)
+{
+	const struct watch_program *p = program_at(w, node, app);
+
+	return then_ns == w->now_ns || (p && p->frozen_ns <= then_ns && p->thawed_ns == w->now_ns);
+}
+
 /* The harness names programs, the records number them. */
 static struct watch_program *program_named(struct watch *w, const char *name)
 {
@@ -219,6 +226,10 @@ static void struck(struct watch *w, const char *verb, const char *name)
 
 	if (!p)
 		return;
+	if (!strcmp(verb, "freeze") && p->thawed_ns != w->now_ns)
+		p->frozen_ns = w->now_ns;
+	if (!strcmp(verb, "thaw"))
+		p->thawed_ns = w->now_ns;
 	if (!strcmp(verb, "term"))
 		p->ending = p->up;
 	else if (!strcmp(verb, "kill") || !strcmp(verb, "crash"))

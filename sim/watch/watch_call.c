@@ -291,8 +291,8 @@ static void app_lost(struct watch *w, const struct sdl_record_entry *e, struct w
 	/* A close causes it at once or, if the CallManager froze in between, at the thaw. */
 	if (s)
 		watch_check(w, WATCH_CALLS_GO_ON,
-			    s->state != CTI_STATION_OWNER_ALIVE || s->closed_ns == e->time_ns ||
-				    (s->closed_ns && w->troubled_ns == e->time_ns),
+			    s->state != CTI_STATION_OWNER_ALIVE ||
+				    watch_same_instant(w, e->node, e->app, s->closed_ns),
 			    "node %u: a call ended because a CTIManager failed", e->node);
 }
 

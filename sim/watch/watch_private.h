@@ -51,9 +51,10 @@ struct watch_program {
 	uint16_t app;
 	char name[SIM_NAME_SIZE];
 	bool up;
-	bool ending;	 /* it has been told to shut down */
-	int64_t up_ns;	 /* when it began */
-	int64_t down_ns; /* when it last ended */
+	bool ending;		      /* it has been told to shut down */
+	int64_t up_ns;		      /* when it began */
+	int64_t down_ns;	      /* when it last ended */
+	int64_t frozen_ns, thawed_ns; /* of its last freeze, or series of them without a gap */
 	struct sdl_skew clock;
 };
 
@@ -183,6 +184,8 @@ int64_t watch_up_for(struct watch *w, uint8_t node, uint16_t app);
 /* Whether the program has run without interruption since then; whether it has run at all since. */
 bool watch_steady(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns);
 bool watch_ran(const struct watch *w, uint32_t node, uint16_t app, int64_t since_ns);
+/* Whether no time has passed for the program since then, apart from a freeze. */
+bool watch_same_instant(const struct watch *w, uint8_t node, uint16_t app, int64_t then_ns);
 /* Whether a group, a pool or the pool of a device may have changed. */
 bool watch_regrouped(const struct watch *w);
 /* Whether Maximum Number of Registered Devices can be reached; whether the CallManager has reached it
