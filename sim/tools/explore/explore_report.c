@@ -86,6 +86,17 @@ bool explore_progress_due(int64_t *shown_ns)
 	return true;
 }
 
+/* The run ends with its range or its time limit, whichever comes first. */
+static double percent_done(const struct explore *x, double seconds)
+{
+	double part = (double)atomic_load(&x->shared->next) / ((double)(x->last - x->first) + 1);
+	double of_time = x->time_ns ? seconds * 1e9 / (double)x->time_ns : 0;
+
+	if (of_time > part)
+		part = of_time;
+	return part < 0.99 ? 100 * part : 99;
+}
+
 void explore_progress(const struct explore *x, int64_t began_ns)
 {
 	const struct explore_shared *s = x->shared;
@@ -94,10 +105,12 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 	unsigned rows, taken;
 
 	count_rows(&s->coverage, &rows, &taken, LIST_NOTHING);
-	fprintf(stderr, "%s%llu seeds, %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u%s",
-		isatty(2) ? "\r" : "", (unsigned long long)done, (double)done / seconds,
-		(unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
-		(unsigned)WATCH_RULES, taken, rows, isatty(2) ? "  " : "\n");
+	fprintf(stderr,
+		"%s%llu seeds (%.0f%%), %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u%s",
+		isatty(2) ? "\r" : "", (unsigned long long)done, percent_done(x, seconds),
+		(double)done / seconds, (unsigned long long)atomic_load(&s->broken),
+		rules_reached(&s->coverage), (unsigned)WATCH_RULES, taken, rows,
+		isatty(2) ? "  " : "\n");
 }
 
 static void report_resumed(const struct explore *x)
