@@ -86,8 +86,10 @@ void ctim_device_send_open(struct sdl_process *self, uint8_t node, struct opener
 /* A new round: everybody in service may be asked again. */
 void ctim_device_begin_round(struct device *d)
 {
-	for (uint8_t i = 0; i < d->members_n; i++)
+	for (uint8_t i = 0; i < d->members_n; i++) {
 		d->members[i].refused = d->members[i].elsewhere = false;
+		d->members[i].retried = false;
+	}
 	d->last_error = CTIERR_SUCCESS;
 }
 
@@ -269,6 +271,7 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
 		d->members[i].elsewhere = false;
 	if (m) {
 		m->refused = m->no_rehome = true;
+		m->full = error == CTIERR_RESOURCE_NOT_AVAILABLE;
 		ctim_device_end_turn(self, m);
 	}
 	sdl_info(self, "node %u refuses: %s", node, cti_error_name(error));
@@ -281,8 +284,14 @@ static int sent_elsewhere(struct sdl_process *self, uint8_t node, uint8_t other)
 {
 	struct device *d = sdl_data(self);
 	struct member *m = ctim_device_member(d, node);
-	const struct member *there = ctim_device_member(d, other);
+	struct member *there = ctim_device_member(d, other);
 
+	/* Another CTIManager may have found room there since. Ask once more, but not again: `node` may
+	 * be out of date. */
+	if (there && there->refused && there->full && !there->retried) {
+		there->refused = false;
+		there->retried = true;
+	}
 	/* CMF-11: the member that has refused a line still holds the device, at least until it has
 	 * handled our close. Asking again would repeat that forever. */
 	if (there && there->refused)
