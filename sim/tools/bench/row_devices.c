@@ -91,7 +91,6 @@ int bench_row_opens(struct bench *bench, struct sim_error *err)
 struct recovery {
 	struct bench_samples whole;    /* ms, from the kill to the last device in service */
 	struct bench_samples detected; /* ms, from the first device out of service */
-	struct bench_samples opened;   /* us per device: the opening before */
 };
 
 /* Devices come home when their CallManager is back; that the whole cluster has met again is what
@@ -124,10 +123,8 @@ static int strike(struct bench_cluster *c, struct recovery *r, struct sim_error 
 static int recover(struct bench *b, bool real, size_t n, struct recovery *r, struct sim_error *err)
 {
 	struct bench_cluster *c = cluster(real, n, err);
-	int64_t start = clock_of(real);
 	int result = c ? bench_cluster_open(c, 0, n, err) : -1;
 
-	bench_sample(&r->opened, (double)(clock_of(real) - start) / (double)n / 1e3);
 	for (unsigned i = 0; i < b->repeat && result == 0; i++)
 		result = strike(c, r, err);
 	if (c)
@@ -193,21 +190,59 @@ static void grown(struct bench *b, const char *what, unsigned times,
 	bench_aim(f, times == 50 ? "ratio 0.77 or more" : "");
 }
 
+struct size {
+	unsigned times;
+	size_t n;
+	struct bench_cluster *cluster;
+	struct bench_samples opened, recovered; /* us per device */
+};
+
+static int open_size(struct size *s, struct sim_error *err)
+{
+	int64_t start;
+
+	s->cluster = cluster(false, s->n, err);
+	start = bench_cpu_ns();
+	if (!s->cluster || bench_cluster_open(s->cluster, 0, s->n, err) < 0)
+		return -1;
+	bench_sample(&s->opened, (double)(bench_cpu_ns() - start) / (double)s->n / 1e3);
+	return 0;
+}
+
+/* The first of two recoveries refills the CPU caches, which the other sizes have used. */
+static int recover_size(struct size *s, struct sim_error *err)
+{
+	struct recovery r = { 0 };
+
+	for (int i = 0; i < 2; i++)
+		if (strike(s->cluster, &r, err) < 0)
+			return -1;
+	bench_sample(&s->recovered, r.whole.values[1] * 1e3 / (double)s->n);
+	return 0;
+}
+
+/* The sizes take turns, so that a change in the speed of the machine affects all of them. */
 int bench_row_growth(struct bench *bench, struct sim_error *err)
 {
-	static const unsigned times[] = { 1, 10, 50 };
-	struct recovery at[3] = { 0 };
-	struct bench_samples cost[3] = { 0 };
+	struct size sizes[] = { { .times = 1 }, { .times = 10 }, { .times = 50 } };
+	const size_t n = sizeof(sizes) / sizeof(sizes[0]);
+	int result = 0;
 
-	for (size_t i = 0; i < 3; i++) {
-		size_t n = bench->devices_max / 50 * times[i];
-
-		if (recover(bench, false, n, &at[i], err) < 0)
-			return -1;
-		for (unsigned k = 0; k < at[i].whole.n; k++)
-			bench_sample(&cost[i], at[i].whole.values[k] * 1e3 / (double)n);
-		grown(bench, "recovery", times[i], &cost[i], &cost[0]);
-		grown(bench, "open", times[i], &at[i].opened, &at[0].opened);
+	for (size_t i = 0; i < n && result == 0; i++) {
+		sizes[i].n = bench->devices_max / 50 * sizes[i].times;
+		result = open_size(&sizes[i], err);
 	}
-	return 0;
+	for (size_t turn = 0; turn < n * bench->repeat && result == 0; turn++)
+		result = recover_size(&sizes[turn % n], err);
+	for (size_t i = 0; i < n; i++) {
+		struct size *s = &sizes[i];
+
+		if (result == 0) {
+			grown(bench, "recovery", s->times, &s->recovered, &sizes[0].recovered);
+			grown(bench, "open", s->times, &s->opened, &sizes[0].opened);
+		}
+		if (s->cluster)
+			bench_cluster_destroy(&s->cluster);
+	}
+	return result;
 }
