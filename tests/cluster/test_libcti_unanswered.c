@@ -236,6 +236,39 @@ START_TEST(ctf_03_a_device_closed_while_its_line_is_opened_again_is_closed_with_
 }
 END_TEST
 
+static void open_in_partition(struct cti *from)
+{
+	ivr.seq[0] = cti_line_open_in(from, ivr.device, "5001", "Sales", false);
+}
+
+START_TEST(ctf_03_a_line_is_reopened_in_its_partition)
+{
+	ivr_make(open_in_partition);
+	ck_assert_uint_eq(ivr_answer(ivr.seq[0]), CTIERR_SUCCESS);
+	cluster_kill(ivr.c, "ctim1");
+	cluster_advance(ivr.c, SECONDS(5));
+	ck_assert_uint_eq(ivr.fakes[1].lines, 2);
+	ck_assert_str_eq(ivr.fakes[1].partition, "Sales");
+}
+END_TEST
+
+START_TEST(ctf_10_each_failover_gives_a_line_all_of_its_retries)
+{
+	for (unsigned i = 0; i < 2; i++) {
+		ivr.fakes[i].refuse_line_with = CTIERR_TEMPORARY_FAILURE;
+		ivr.fakes[i].refuse_line_times = 6;
+	}
+	cluster_kill(ivr.c, "ctim1");
+	ck_assert(ivr_until(SIG_LineInService, SECONDS(100)));
+	cluster_advance(ivr.c, SECONDS(1));
+	cluster_start(ivr.c, "ctim1");
+	cluster_kill(ivr.c, "ctim2");
+	cluster_advance(ivr.c, SECONDS(100));
+	ck_assert_uint_eq(ivr_count(CTI_LINE_CLOSED), 0);
+	ck_assert_uint_eq(ivr_count(CTI_LINE_IN_SERVICE), 3);
+}
+END_TEST
+
 static void close_provider(struct cti *from)
 {
 	ivr.seq[0] = cti_provider_close(from, 1);
@@ -272,6 +305,8 @@ int main(int argc, char **argv)
 		CASE(ctf_03_what_is_closed_while_it_is_opened_again_is_closed_though_that_ctimanager_dies_too),
 		CASE(cmf_10_a_device_without_a_callmanager_is_asked_for_as_long_as_it_takes),
 		CASE(ctf_03_a_device_closed_while_its_line_is_opened_again_is_closed_with_it),
+		CASE(ctf_03_a_line_is_reopened_in_its_partition),
+		CASE(ctf_10_each_failover_gives_a_line_all_of_its_retries),
 		CASE(a_closing_provider_asks_for_no_device_again),
 	};
 

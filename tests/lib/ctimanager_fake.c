@@ -1,5 +1,6 @@
 #include "tests/lib/ctimanager_fake.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "common/msg/address.h"
@@ -309,6 +310,8 @@ static int on_line_open(struct sdl_process *self, const struct sdl_signal *sig)
 	r.has_line_handle = true;
 	r.line_handle = ++f->lines + 2000;
 	f->line_handle = r.line_handle;
+	snprintf(f->partition, sizeof(f->partition), "%s", m->partition ? m->partition : "");
+	r.partition = *f->partition ? f->partition : NULL;
 	respond(self, &r);
 	ev.line_handle = r.line_handle;
 	ev.device = (char *)"CTIRP_5000";

@@ -33,6 +33,7 @@ struct fake_ctimanager {
 	uint64_t last_call;	/* of the last call request */
 	uint64_t device_handle; /* the last that it gave */
 	uint64_t line_handle;
+	char partition[32]; /* of the last LineOpen */
 	struct sdl_pid far;
 };
 
