@@ -84,7 +84,12 @@ class RandomCallsTest extends CallFixture {
         requests.clear();
         log = null;
         cluster.advance(Update.PATIENCE_MS);
-        System.gc();
+        // Other threads may still be finishing, so wait for the calls to become unreachable.
+        long deadline = System.nanoTime() + 10_000_000_000L;
+        do {
+            System.gc();
+        } while (calls.stream().anyMatch(call -> call.get() != null)
+                && System.nanoTime() - deadline < 0);
         calls.forEach(call -> assertNull(call.get(), "retained"));
     }
 
