@@ -9,7 +9,7 @@ OPT     ?= -O2 -g1
 PREFIX  ?= /usr/local
 LIBDIR  ?= $(PREFIX)/lib
 DESTDIR ?=
-VERSION := 0.1.0
+VERSION := 0.2.0
 # Of libcti; changes when programs must be built again.
 SOVERSION := 0
 OBJCOPY ?= objcopy
@@ -33,7 +33,7 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive sndfile samplerat
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
-             -DREHOME_VERSION='"$(VERSION)"' $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO)
+             $(VERSION_FLAG) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 # Only programs that use SIP or sound files load these; libcti does not.
 ASNEEDEDLIBS := -Wl,--push-state,--as-needed $(call pkg,--libs sofia-sip-ua sndfile samplerate) -Wl,--pop-state
@@ -178,6 +178,15 @@ $B/requirements $B/requirements-tests:
 		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/install.md."; exit 1; } >&2
 	@mkdir -p $(@D) && touch $@
 $(TESTLIB) $(TESTS:$B/%=$B/obj/%.o): | $B/requirements-tests
+
+# Only the sources that name REHOME_VERSION are compiled with it, and again when it changes.
+VERSIONED := $(shell grep -rlw --include='*.c' REHOME_VERSION common sdl callmanager ctimanager sim tests)
+VERSIONED_O := $(call obj,$(VERSIONED)) $(call plain,$(call obj,$(VERSIONED)))
+$(VERSIONED_O) lint-flags: VERSION_FLAG := -DREHOME_VERSION='"$(VERSION)"'
+$(VERSIONED_O): $B/version
+$B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-version)
+	@mkdir -p $(@D) && echo $(VERSION) >$@
+.PHONY: new-version
 
 $B/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
 	@mkdir -p $(@D)
