@@ -1,4 +1,4 @@
-/* change.h - listChange. See docs/axl-sql.md. */
+/* change.h - listChange. See docs/axl.md. */
 #ifndef SIM_MANAGE_AXL_CHANGE_H
 #define SIM_MANAGE_AXL_CHANGE_H
 

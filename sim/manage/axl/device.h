@@ -1,4 +1,4 @@
-/* device.h - doDeviceReset, and the reset, restart and apply operations. See docs/axl-sql.md. */
+/* device.h - doDeviceReset, and the reset, restart and apply operations. See docs/axl.md. */
 #ifndef SIM_MANAGE_AXL_DEVICE_H
 #define SIM_MANAGE_AXL_DEVICE_H
 

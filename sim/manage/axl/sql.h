@@ -1,4 +1,4 @@
-/* sql.h - executeSQLQuery and executeSQLUpdate. See docs/axl-sql.md. */
+/* sql.h - executeSQLQuery and executeSQLUpdate. See docs/axl.md. */
 #ifndef SIM_MANAGE_AXL_SQL_H
 #define SIM_MANAGE_AXL_SQL_H
 

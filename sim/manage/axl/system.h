@@ -1,4 +1,4 @@
-/* system.h - getCCMVersion, getOSVersion and doAuthenticateUser. See docs/axl-sql.md. */
+/* system.h - getCCMVersion, getOSVersion and doAuthenticateUser. See docs/axl.md. */
 #ifndef SIM_MANAGE_AXL_SYSTEM_H
 #define SIM_MANAGE_AXL_SYSTEM_H
 
