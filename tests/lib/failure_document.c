@@ -24,7 +24,7 @@ static const char intro[] =
 	"monitors each line, and terminates the media of a port or route point.\n"
 	"\n"
 	"A cell lists the affected parties and their [outcomes](#outcomes). A dash means that\n"
-	"the fault does not apply.\n";
+	"the fault does not apply. Semicolons separate sets of devices with the same outcomes.\n";
 
 static const char node_failures[] =
 	"## A CallManager fails\n"
@@ -107,17 +107,27 @@ static void cell(FILE *out, const struct failure_row *row, const char *fates)
 		fputs(failure_fate('=')->word, out);
 }
 
-static void line(FILE *out, const struct failure_row *row, const char *section)
+static void devices(FILE *out, const struct failure_row *row)
 {
 	const char *comma = "";
 
-	fprintf(out, "| %s | ", row->state);
 	for (int p = 0; p < D; p++) {
-		if (row->kinds[p])
+		if (row->kinds[p]) {
 			fprintf(out, "%s%s", comma, kinds[row->kinds[p]]);
-		if (row->kinds[p])
 			comma = ", ";
+		}
 	}
+}
+
+/* Returns the row's cells in a section. The caller frees them. */
+static char *cells(const struct failure_row *row, const char *section)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		abort();
 	for (int f = 0; f < FAULTS; f++) {
 		const char *frozen = f >= NODE_A && f <= NODE_C ? row->frozen[f - NODE_A] : NULL;
 
@@ -133,7 +143,33 @@ static void line(FILE *out, const struct failure_row *row, const char *section)
 			cell(out, row, frozen);
 		}
 	}
-	fputs(" |\n", out);
+	fclose(out);
+	return text;
+}
+
+/* Consecutive rows with the same state and outcomes share a line. */
+static void lines(FILE *out, const char *section)
+{
+	char *previous = NULL;
+
+	for (size_t i = 0; i < failure_rows_n; i++) {
+		const struct failure_row *row = &failure_rows[i];
+		char *text = cells(row, section);
+
+		if (previous && !strcmp(row->state, row[-1].state) && !strcmp(text, previous)) {
+			fputs("; ", out);
+		} else {
+			if (previous)
+				fprintf(out, "%s |\n", previous);
+			fprintf(out, "| %s | ", row->state);
+		}
+		devices(out, row);
+		free(previous);
+		previous = text;
+	}
+	if (previous)
+		fprintf(out, "%s |\n", previous);
+	free(previous);
 }
 
 static void table(FILE *out, const char *section)
@@ -147,8 +183,7 @@ static void table(FILE *out, const char *section)
 		if (section_of[f] == section)
 			fputs("---|", out);
 	fputc('\n', out);
-	for (size_t i = 0; i < failure_rows_n; i++)
-		line(out, &failure_rows[i], section);
+	lines(out, section);
 }
 
 static void explain(FILE *out, const struct fate *f)
