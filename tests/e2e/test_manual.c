@@ -119,18 +119,31 @@ static int broken_links(const char *pattern)
 	return broken;
 }
 
-START_TEST(the_readme_lists_every_page)
+START_TEST(the_index_lists_every_page)
 {
 	char *readme = read_prose("README.md");
-	const char *table = strstr(readme, "\n## Documentation\n");
+	char *index = read_prose("docs/README.md");
+	char link[PATH_MAX];
 	glob_t pages;
 
-	ck_assert_ptr_nonnull(table);
-	ck_assert_int_eq(glob("{CONTRIBUTING,docs/*}.md", GLOB_BRACE, NULL, &pages), 0);
-	for (char **page = pages.gl_pathv; *page; page++)
-		ck_assert_msg(strstr(table, *page), "README.md does not list %s", *page);
+	ck_assert_ptr_nonnull(strstr(readme, "](docs/README.md)"));
+	ck_assert_ptr_nonnull(strstr(index, "](../CONTRIBUTING.md)"));
+	ck_assert_int_eq(glob("docs/*.md", 0, NULL, &pages), 0);
+	for (char **page = pages.gl_pathv; *page; page++) {
+		snprintf(link, sizeof(link), "](%s)", basename(*page));
+		ck_assert_msg(!strcmp(*page, "docs/README.md") || strstr(index, link),
+			      "docs/README.md does not list %s", *page);
+	}
 	globfree(&pages);
+	free(index);
 	free(readme);
+}
+END_TEST
+
+START_TEST(the_compatibility_page_is_short)
+{
+	ck_assert_msg(shell("test $(wc -l <docs/compatibility.md) -lt 150", "") == 0,
+		      "keep docs/compatibility.md under 150 lines; move rules to reference pages");
 }
 END_TEST
 
@@ -150,6 +163,8 @@ START_TEST(links_resolve_in_the_installed_manual)
 		shell("make -s B=\"${REHOME_BUILD:-build}\" PREFIX=$1 LDCONFIG=: install", ""), 0);
 	snprintf(pattern, sizeof(pattern), "%s/share/doc/rehome/*.md", rehome_place);
 	ck_assert_int_eq(broken_links(pattern), 0);
+	ck_assert(rehome_wrote("share/doc/rehome/README.md", "](index.md)"));
+	ck_assert(rehome_wrote("share/doc/rehome/index.md", "](README.md)"));
 }
 END_TEST
 
@@ -197,7 +212,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(each_tutorial_works_from_an_installed_copy, set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(a_wrong_tutorial_fails, set_up, rehome_tear_down),
-		SUITE_CASE(the_readme_lists_every_page),
+		SUITE_CASE(the_index_lists_every_page),
+		SUITE_CASE(the_compatibility_page_is_short),
 		SUITE_CASE(links_resolve_in_the_source_tree),
 		SUITE_CASE_WITH(links_resolve_in_the_installed_manual, set_up, rehome_tear_down),
 	};
