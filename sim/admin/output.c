@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/admin/bat.h"
+#include "sim/admin/bat/bat.h"
 #include "sim/admin/work.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"

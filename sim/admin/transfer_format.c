@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/admin/bat.h"
+#include "sim/admin/bat/bat.h"
 #include "sim/base/csv.h"
 #include "sim/base/sheet.h"
 

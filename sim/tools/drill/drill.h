@@ -1,7 +1,7 @@
 /*
  * drill.h - `rehome drill`: tests the failover of any application without a hand-written scenario.
  *
- * matrix.c lists the rows, scenario.c writes each as a scenario around probe() (sim/script/probe.h),
+ * matrix.c lists the rows, scenario.c writes each as a scenario around probe() (sim/script/probe/probe.h),
  * and schedule.c runs them with the runner of `rehome run`. result.c derives what table.c, page.c and
  * the JSON and JUnit output show. command.c reads the options. See docs/drill.md.
  */

@@ -3,7 +3,7 @@
 #ifndef SIM_TOOLS_IMPORT_SOURCE_H
 #define SIM_TOOLS_IMPORT_SOURCE_H
 
-#include "sim/admin/bat.h"
+#include "sim/admin/bat/bat.h"
 
 #define IMPORT_BYTES_MAX (512u << 20) /* of all files together, uncompressed */
 #define IMPORT_FILES_MAX 2000	      /* including folders */

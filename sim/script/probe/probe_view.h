@@ -4,8 +4,8 @@
  * The view covers all libraries and providers of the application, one probe call at a time, and the
  * phones. It only records; probe.h judges. Times are those of the host's clock, and 0 means never.
  */
-#ifndef SIM_SCRIPT_PROBE_VIEW_H
-#define SIM_SCRIPT_PROBE_VIEW_H
+#ifndef SIM_SCRIPT_PROBE_PROBE_VIEW_H
+#define SIM_SCRIPT_PROBE_PROBE_VIEW_H
 
 #include <uthash.h>
 

@@ -1,5 +1,5 @@
 /* Probe calls: placing them, and judging what the application does with them. */
-#include "sim/script/probe.h"
+#include "sim/script/probe/probe.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Imports SIP profiles, SIP trunks, route groups and route lists. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 #include <strings.h>

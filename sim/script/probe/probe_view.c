@@ -1,4 +1,4 @@
-#include "sim/script/probe_view.h"
+#include "sim/script/probe/probe_view.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* Resolves the names that BAT rows refer to. As in CUCM, case does not matter. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Turns the cells of BAT rows into an object, writes it, and traces errors back to a cell. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The summary of a BAT import, as JSON and as text. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <ctype.h>
 #include <string.h>

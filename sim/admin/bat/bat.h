@@ -13,8 +13,8 @@
  * and is not an error. Functions return 0, or a code of DB_CODES with a message that names the file,
  * row and column. See docs/import.md.
  */
-#ifndef SIM_ADMIN_BAT_H
-#define SIM_ADMIN_BAT_H
+#ifndef SIM_ADMIN_BAT_BAT_H
+#define SIM_ADMIN_BAT_BAT_H
 
 #include <jansson.h>
 #include <stdbool.h>

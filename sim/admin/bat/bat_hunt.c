@@ -1,5 +1,5 @@
 /* Imports line groups, hunt lists and hunt pilots. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The Lua interface of probe(), and what its steps share. */
-#include "sim/script/probe.h"
+#include "sim/script/probe/probe.h"
 
 #include <lauxlib.h>
 #include <stdarg.h>

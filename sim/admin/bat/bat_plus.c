@@ -1,6 +1,6 @@
 /* Finds the forwards and masks whose leading + a spreadsheet has removed. It treats +1408 as a
  * number, but leaves the directory number \+1408 alone. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Imports phones, CTI ports and CTI route points. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <ctype.h>
 #include <string.h>

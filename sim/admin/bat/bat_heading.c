@@ -1,5 +1,5 @@
 /* Recognizes the file names and headings of a BAT export. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <ctype.h>
 #include <pthread.h>
@@ -10,7 +10,7 @@
 const struct bat_column bat_columns[BAT_FIELDS] = {
 #define BAT_COLUMN(id, files, part, type, target, headings)                                        \
 	{ files, BAT_PART_##part, BAT_TYPE_##type, target, headings },
-#include "sim/admin/bat_column.def"
+#include "sim/admin/bat/bat_column.def"
 #undef BAT_COLUMN
 };
 
@@ -18,7 +18,7 @@ static const struct {
 	const char *kind, *names, *signatures;
 } files[BAT_FILES] = {
 #define BAT_FILE(id, kind, names, signatures) { kind, names, signatures },
-#include "sim/admin/bat_file.def"
+#include "sim/admin/bat/bat_file.def"
 #undef BAT_FILE
 };
 

@@ -1,6 +1,6 @@
 /* Imports directory numbers and lines. A number's settings are repeated in the row of each device
  * that has it, and in directorynumber.csv; the first value of each column is used. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* Imports end users and application users. Devices refer to their owners, so users are written
  * before devices, and their groups and controlled devices afterwards. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Reads a BAT file, and keeps the cells that the import uses. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <errno.h>
 #include <stdlib.h>

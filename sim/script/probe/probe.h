@@ -6,11 +6,11 @@
  * Steps run in the scenario's main function and let time pass with probe_tick. A step that fails does
  * not return. The findings go to run->probe.
  */
-#ifndef SIM_SCRIPT_PROBE_H
-#define SIM_SCRIPT_PROBE_H
+#ifndef SIM_SCRIPT_PROBE_PROBE_H
+#define SIM_SCRIPT_PROBE_PROBE_H
 
 #include "sim/script/engine.h"
-#include "sim/script/probe_view.h"
+#include "sim/script/probe/probe_view.h"
 
 #define PROBE_SECOND INT64_C(1000000000)
 /* The time that an application gets to process an event. */

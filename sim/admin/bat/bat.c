@@ -1,5 +1,5 @@
 /* The lifecycle of a BAT import, and the order in which it writes. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <stdlib.h>
 #include <string.h>

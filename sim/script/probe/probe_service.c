@@ -1,5 +1,5 @@
 /* Whether the application's providers and lines are in service, and the likely cause if they are not. */
-#include "sim/script/probe.h"
+#include "sim/script/probe/probe.h"
 
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"

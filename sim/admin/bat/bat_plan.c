@@ -1,5 +1,5 @@
 /* Imports partitions, calling search spaces, pickup groups, park numbers and patterns. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,10 +1,10 @@
 /* bat_private.h - what the parts of the BAT import share. */
-#ifndef SIM_ADMIN_BAT_PRIVATE_H
-#define SIM_ADMIN_BAT_PRIVATE_H
+#ifndef SIM_ADMIN_BAT_BAT_PRIVATE_H
+#define SIM_ADMIN_BAT_BAT_PRIVATE_H
 
 #include <stdint.h>
 
-#include "sim/admin/bat.h"
+#include "sim/admin/bat/bat.h"
 #include "sim/base/data.h"
 
 #define BAT_KEY_SIZE  128
@@ -15,14 +15,14 @@
 
 enum bat_file {
 #define BAT_FILE(id, kind, names, signatures) BAT_##id,
-#include "sim/admin/bat_file.def"
+#include "sim/admin/bat/bat_file.def"
 #undef BAT_FILE
 	BAT_FILES, /* also: a file that is not imported */
 };
 
 enum bat_field {
 #define BAT_COLUMN(id, files, part, type, target, headings) BAT_F_##id,
-#include "sim/admin/bat_column.def"
+#include "sim/admin/bat/bat_column.def"
 #undef BAT_COLUMN
 	BAT_FIELDS, /* also: a column that is not read */
 };

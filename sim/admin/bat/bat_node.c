@@ -1,5 +1,5 @@
 /* Reconciles the servers of an export with nodes that were imported under another name. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,5 +1,5 @@
 /* The cells of a BAT row: their values, and how they are found and named in messages. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <ctype.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* Finds a caller, and learns what the application opens and does while the cluster is healthy. */
-#include "sim/script/probe.h"
+#include "sim/script/probe/probe.h"
 
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* Imports nodes, CallManager groups, device pools and service parameters. */
-#include "sim/admin/bat_private.h"
+#include "sim/admin/bat/bat_private.h"
 
 #include <string.h>
 #include <strings.h>
