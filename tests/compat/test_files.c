@@ -1,4 +1,4 @@
-/* The files that release 68d249a wrote open whole. */
+/* The files that the releases wrote open whole. */
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,8 +11,23 @@
 /* In an order in which they can be imported. */
 #define KINDS                                                                                      \
 	"node service group devicepool partition searchspace dialrules number pickupgroup phone "  \
-	"port routepoint line parknumber routepattern translation groupmember parameter "          \
-	"usergroup enduser applicationuser membership controlled"
+	"port routepoint line linegroup huntlist huntpilot sipprofile siptrunk routegroup "        \
+	"routelist parknumber routepattern translation groupmember parameter usergroup enduser "   \
+	"applicationuser membership controlled"
+/* Runs a shell command with $k set to each kind that the release exported. */
+#define EACH_KIND(command) "for k in " KINDS "; do [ ! -f exports/$k.csv ] || " command "; done; "
+
+/* What is known about the bundles of each release. */
+static const struct {
+	size_t event_logs;
+	const char *additions; /* a sed script that removes what traces have gained since */
+	const char *device, *device_in_lower_case, *signal;
+	const char *replayed;
+} stories[RELEASES] = {
+	{ 7, "/^\\||AppInfo  \\|(Digit analysis|\\|)/d; s/CI=[0-9]+ (GCI=[0-9@]+ )?//", "CTIP_6001",
+	  "ctip_6001", "DeviceOutOfService", "5 programs from their event logs, 1 fault" },
+	{ 9, "", "SEPC", "sepc", "SipInvite", "7 programs from their event logs, 1 fault" },
+};
 
 /* Every row of the released exports is in the database, which may have gained rows and columns.
  * An apostrophe that guards a cell against spreadsheets is not part of the value. */
@@ -20,17 +35,18 @@ static void has_the_exported_rows(const char *database)
 {
 	rehome_write(
 		"compare.py",
-		"import csv, sys\n"
-		"for kind in sys.argv[1:]:\n"
+		"import csv, os\n"
+		"for name in os.listdir('exports'):\n"
 		"  old, new = (list(csv.DictReader(open(p, encoding='utf-8-sig', newline='')))\n"
-		"              for p in (f'exports/{kind}.csv', f'now-{kind}.csv'))\n"
+		"              for p in (f'exports/{name}', f'now-{name}'))\n"
 		"  assert old\n"
 		"  for row in old:\n"
 		"    assert any(all(n[k] in (v, chr(39) + v) for k, v in row.items())\n"
 		"               for n in new), row\n");
-	released_sh("for k in " KINDS "; do rehome admin --database %s export $k >now-$k.csv; "
-		    "done; python3 -S compare.py " KINDS,
-		    database);
+	released_sh(
+		EACH_KIND(
+			"rehome admin --database %s export $k >now-$k.csv") "python3 -S compare.py",
+		database);
 	DONE("admin --database %s show searchspace All --json", database);
 	rehome_says("\"=1+1\"");
 	DONE("admin --database %s show routepattern 9.!/Intern --json", database);
@@ -39,30 +55,42 @@ static void has_the_exported_rows(const char *database)
 
 START_TEST(the_database_has_all_its_objects)
 {
+	released_enter(released_commits[_i]);
+	/* Reading upgrades a copy in memory. Writing upgrades the file, once for all exports. */
+	DONE("admin --database cluster.db show searchspace All");
+	rehome_says("=1+1");
+	DONE("admin --database cluster.db add partition Added");
 	has_the_exported_rows("cluster.db");
 }
 END_TEST
 
 START_TEST(the_exports_import_unchanged)
 {
+	released_enter(released_commits[_i]);
 	DONE("admin create new.db");
-	released_sh("for k in " KINDS "; do "
-		    "rehome admin --database new.db import $k exports/$k.csv --update >log; done");
+	if (_i) {
+		/* Locations have no export, and phones and their owners refer to each other. */
+		DONE("sql --database new.db \"INSERT INTO location (name) VALUES ('Branch')\"");
+		released_sh("cut -d, -f1 exports/enduser.csv | rehome admin --database new.db "
+			    "import enduser >log");
+	}
+	released_sh(
+		EACH_KIND("rehome admin --database new.db import $k exports/$k.csv --update >log"));
 	has_the_exported_rows("new.db");
 }
 END_TEST
 
 START_TEST(each_record_gives_the_trace_that_the_release_wrote)
 {
-	static const char without_additions[] =
-		"/^\\||AppInfo  \\|(Digit analysis|\\|)/d; s/CI=[0-9]+ (GCI=[0-9@]+ )?//";
 	glob_t found;
 
+	released_enter(released_commits[_i]);
+	released_sh("tar -xmf bundles.tar.*");
 	ck_assert_int_eq(glob("story-*/*.rec", 0, NULL, &found), 0);
-	ck_assert_uint_eq(found.gl_pathc, 7);
+	ck_assert_uint_eq(found.gl_pathc, stories[_i].event_logs);
 	for (size_t i = 0; i < found.gl_pathc; i++)
 		released_sh("f=%s; TZ=EST5 rehome trace $f | sed -E '%s' | diff ${f%%.rec}.txt -",
-			    found.gl_pathv[i], without_additions);
+			    found.gl_pathv[i], stories[_i].additions);
 	released_sh("for f in story-real-1/*.rec; do rehome trace $f; done >trace; "
 		    "grep -q ' CI=[0-9]' trace; grep -q 'Digit analysis: match' trace");
 	globfree(&found);
@@ -74,16 +102,18 @@ START_TEST(bundles_of_both_hosts_can_be_drawn_compared_and_replayed)
 {
 	static const char *const bundles[] = { "story-virtual-1", "story-real-1" };
 
+	released_enter(released_commits[_i]);
+	released_sh("tar -xmf bundles.tar.*");
 	for (size_t i = 0; i < 2; i++) {
-		DONE("ladder %s --device CTIP_6001 --svg ladder.svg", bundles[i]);
-		DONE("ladder %s --device ctip_6001 --svg ladder.svg", bundles[i]);
-		ck_assert(rehome_wrote("ladder.svg", "DeviceOutOfService"));
+		DONE("ladder %s --device %s --svg ladder.svg", bundles[i], stories[_i].device);
+		DONE("ladder %s --device %s --svg ladder.svg", bundles[i],
+		     stories[_i].device_in_lower_case);
+		ck_assert(rehome_wrote("ladder.svg", stories[_i].signal));
 		DONE("compare %s %s", bundles[i], bundles[i]);
-		DONE("admin --database %s/cluster.db list port", bundles[i]);
-		rehome_says("CTIP_6001");
+		DONE("admin --database %s/cluster.db list device", bundles[i]);
+		rehome_says(stories[_i].device);
 		ck_assert_int_le(rehome_run("replay %s", bundles[i]), 1);
-		rehome_says(i ? "5 programs from their event logs, 1 fault"
-			      : "verdict: passed, as recorded");
+		rehome_says(i ? stories[_i].replayed : "verdict: passed, as recorded");
 	}
 }
 END_TEST
@@ -98,8 +128,27 @@ END_TEST
 
 START_TEST(a_transcript_passes)
 {
-	DONE("run route-point.transcript");
-	DONE("run shared-line.transcript");
+	released_enter(released_commits[_i]);
+	released_sh("rehome run *.transcript --no-report >log || { cat log; false; }");
+}
+END_TEST
+
+/* Such a scenario states what should happen, so it fails at its last check and nowhere else. */
+START_TEST(a_saved_audit_scenario_shows_its_finding)
+{
+	released_enter("8c779bb5");
+	ck_assert_int_eq(rehome_run("run audit --no-report"), 1);
+	rehome_says("audit/finding-1.lua:28: MGR-09:");
+	rehome_says("audit/finding-2.lua:25: CTF-01:");
+	rehome_says("0 passed, 2 failed, 0 unknown");
+}
+END_TEST
+
+START_TEST(axl_returns_the_objects_that_were_added_through_it)
+{
+	released_enter(released_commits[_i]);
+	DONE("up --database cluster.db --management");
+	released_sh("eval \"$(rehome env)\"; python3 -S \"$SOURCE\"/tests/compat/axl.py axl.txt");
 }
 END_TEST
 
@@ -112,7 +161,7 @@ END_TEST
 START_TEST(the_keys_and_the_stored_password_open_an_encrypted_connection)
 {
 	released_up();
-	released_sh("cp -R keys rehome/*/");
+	released_sh("tar -xmf keys.tar.gz; cp -R keys rehome/*/");
 	DONE("restart ccm1:ctimanager");
 	DONE("start-app one --user ivr --password ivr --key %s/ivr.key --ctimanagers ccm1",
 	     rehome_place);
@@ -129,12 +178,15 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		CASE(the_database_has_all_its_objects),
-		CASE(the_exports_import_unchanged),
-		CASE(each_record_gives_the_trace_that_the_release_wrote),
-		CASE(bundles_of_both_hosts_can_be_drawn_compared_and_replayed),
+		RELEASED_CASE(the_database_has_all_its_objects, 0),
+		RELEASED_CASE(the_exports_import_unchanged, 0),
+		RELEASED_CASE(each_record_gives_the_trace_that_the_release_wrote, 0),
+		RELEASED_CASE(bundles_of_both_hosts_can_be_drawn_compared_and_replayed, 0),
 		CASE(a_lesson_is_graded_and_appended_to_the_released_grades),
-		CASE(a_transcript_passes),
+		RELEASED_CASE(a_transcript_passes, 0),
+		SUITE_CASE_WITH(a_saved_audit_scenario_shows_its_finding, rehome_set_up,
+				rehome_tear_down),
+		RELEASED_CASE(axl_returns_the_objects_that_were_added_through_it, 1),
 		SUITE_CASE_WITH(transcripts_keep_their_event_order, rehome_set_up,
 				rehome_tear_down),
 		CASE(the_keys_and_the_stored_password_open_an_encrypted_connection),

@@ -13,9 +13,9 @@
 #include "sim/host/host.h"
 #include "sim/host/process_types.h"
 #include "sim/apps/webdialer/webdialer.h"
+#include "tests/lib/released.h"
 #include "tests/lib/suite.h"
 
-#define RELEASED	"tests/compat/68d249a/numbers.txt"
 #define DESCRIPTORS_MAX 4096
 
 struct listing {
@@ -163,18 +163,20 @@ static void list_all(FILE *out)
 
 START_TEST(released_numbers_keep_their_meaning)
 {
-	FILE *released = fopen(RELEASED, "re");
-	char *now = NULL, line[300] = "\n";
+	FILE *released;
+	char *now = NULL, path[100], line[300] = "\n";
 	size_t size, n = 0;
 	FILE *out = open_memstream(&now, &size);
 
+	snprintf(path, sizeof(path), "tests/compat/%s/numbers.txt", released_commits[_i]);
+	released = fopen(path, "re");
 	ck_assert_ptr_nonnull(released);
 	fputc('\n', out);
 	list_all(out);
 	fclose(out);
 	for (; fgets(line + 1, sizeof(line) - 1, released); n++)
 		ck_assert_msg(strstr(now, line),
-			      "%s:%zu no longer holds:%sSee docs/compatibility.md", RELEASED, n + 1,
+			      "%s:%zu no longer holds:%sSee docs/compatibility.md", path, n + 1,
 			      line);
 	ck_assert_uint_gt(n, 2000);
 	fclose(released);
@@ -199,7 +201,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_CASE(released_numbers_keep_their_meaning),
+		SUITE_LOOP(released_numbers_keep_their_meaning, 0, RELEASES),
 		SUITE_CASE(no_number_is_used_twice),
 	};
 

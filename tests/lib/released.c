@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+const char *const released_commits[RELEASES] = { "68d249a", "8c779bb5" };
+
 void released_sh(const char *format, ...)
 {
 	char command[2000], script[PATH_MAX + sizeof(command) + 100];
@@ -20,12 +22,23 @@ void released_sh(const char *format, ...)
 	ck_assert_msg(system(script) == 0, "%s", command);
 }
 
+void released_enter(const char *release)
+{
+	char source[PATH_MAX];
+
+	ck_assert_ptr_nonnull(getcwd(source, sizeof(source)));
+	setenv("SOURCE", source, 1);
+	setenv("PYTHONDONTWRITEBYTECODE", "1", 1);
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	released_sh(
+		"cp -R \"$SOURCE\"/tests/compat/%s/. .; [ -f cluster.db ] || xz -d cluster.db.xz",
+		release);
+}
+
 void released_set_up(void)
 {
 	rehome_set_up();
-	released_sh("cp -R tests/compat/68d249a/. %s", rehome_place);
-	ck_assert_int_eq(chdir(rehome_place), 0);
-	released_sh("tar -xmzf bundles.tar.gz; tar -xmzf keys.tar.gz");
+	released_enter(released_commits[0]);
 }
 
 unsigned released_up(void)

@@ -1,11 +1,25 @@
-/* released.h - a fixture for tests of the files that release 68d249a wrote. */
+/* released.h - a fixture for tests of the files that the releases wrote. */
 #ifndef TESTS_LIB_RELEASED_H
 #define TESTS_LIB_RELEASED_H
 
 #include "tests/lib/rehome.h"
 
-/* Like rehome_set_up(); also copies and unpacks the release's files into the test's directory and
- * makes that the working directory. */
+#define RELEASES 2
+
+/* The folders of tests/compat, oldest first. */
+extern const char *const released_commits[RELEASES];
+
+/* A case that runs with each index of released_commits in _i, from the release `first` on. */
+#define RELEASED_CASE(t, first)                                                                    \
+	{                                                                                          \
+		.name = #t, .test = (t), .setup = rehome_set_up, .teardown = rehome_tear_down,     \
+		.loop_from = (first), .loop_to = RELEASES                                          \
+	}
+
+/* After rehome_set_up(): copies a release's files into the test's directory and makes that the
+ * working directory. Archives stay packed. $SOURCE becomes the root of the source tree. */
+void released_enter(const char *release);
+/* rehome_set_up(), then released_enter() of the first release. */
 void released_set_up(void);
 /* Starts a cluster on the released database. Returns c of its addresses, 127.c.0.n. */
 unsigned released_up(void);
