@@ -42,13 +42,13 @@ expect(desk, "StationCallState", { state = "Connected" }, within "5s", from(m), 
 expect(desk, "MediaStreamStarted", {}, within "5s", from(m), clause "MED-01")
 expect(ivr, "MediaStreamStarted", { device = "CTIP_6001" }, within "5s", from(m), clause "MED-01")
 
-say "2. The CallManager of ccm1 is killed. Its CTIManager, the application's primary, keeps running (MGR-01)."
+say "2. The CallManager of ccm1 is killed. Its CTIManager, the application's primary, keeps running."
 m = mark()
 c:kill("ccm1", "callmanager")
 local oos = expect(ivr, "DeviceOutOfService", { device = rp, cause = "CALLMANAGER_FAILURE" }, within "5s", from(m), clause "CMF-04")
-took("kill to OOS", m, oos)
+took("kill to out of service", m, oos)
 local is = expect(ivr, "DeviceInService", { device = rp, node = "ccm2" }, within "5s", from(m), clause "CMF-01")
-took("kill to IS", m, is)
+took("kill to in service", m, is)
 for _, port in ipairs(ports) do
 	expect(ivr, sequence {
 		{ "LineOutOfService",   device = port, cause = "CALLMANAGER_FAILURE" },
@@ -95,7 +95,7 @@ is = expect(ivr, sequence {
 	{ "DeviceOutOfService", device = rp, cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService",    device = rp, node = "ccm1" },
 }, within "5s", from(idle), clause "CMF-08")
-took("idle to rehome", idle, is)
+took("hang-up to rehome", idle, is)
 expect(desk, "StationRegisterAck", { node = "ccm1" }, within "60s", from(back), clause "CMF-15")
 expect(anna, "StationRegisterAck", { node = "ccm1" }, within "60s", from(back), clause "CMF-15")
 expect(ivr, "DeviceInService", { device = phone, node = "ccm1" }, within "10s", from(back), clause "CMF-15")
@@ -115,7 +115,7 @@ expect(ivr, sequence {
 	{ "ProviderOutOfService" },
 }, within "10s", from(m), clause "CTF-01")
 is = expect(ivr, "ProviderInService", { node = "ccm2" }, within "10s", from(m), clause "CTF-02")
-took("CTIManager kill to provider IS", m, is)
+took("CTIManager kill to in service", m, is)
 for _, device in ipairs { rp, "CTIP_6001", "CTIP_6002", "CTIP_6003", "CTIP_6004", phone } do
 	expect(ivr, "DeviceInService", { device = device }, within "10s", from(m), clause "CTF-03")
 end
@@ -155,7 +155,7 @@ never(ivr, "DeviceClosed", {}, within "1s", from(m), clause "CMF-10")
 m = mark()
 c:start("ccm1", "callmanager")
 is = expect(ivr, "DeviceInService", { device = rp, node = "ccm1" }, within "10s", from(m), clause "CMF-10")
-took("group back to IS", m, is)
+took("CallManager start to in service", m, is)
 for _, port in ipairs(ports) do
 	expect(ivr, "DeviceInService", { device = port, node = "ccm1" }, within "10s", from(m), clause "CMF-10")
 end
@@ -164,7 +164,7 @@ for _, p in ipairs { anna, ben, cfna, cfof } do
 	expect(p, "StationRegisterAck", { node = "ccm1" }, within "120s", from(m), clause "CMF-15")
 end
 
-say "6. The application is frozen for one heartbeat interval: its accepted call is not affected."
+say "6. The application is frozen for one heartbeat interval: the call that it accepted is not affected."
 m = mark()
 ben:call "5000"
 expect(ivr, "NewCall", { device = rp, calling = "1003" }, within "10s", from(m), clause "RTP-01")
@@ -175,11 +175,11 @@ c:freeze "app:ivr"
 never(cfof, "StationCallState", { state = "RingIn" }, within(scaled "11s"), after(frozen), clause "APF-06")
 c:thaw "app:ivr"
 never(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "11s"), from(m), clause "APF-06")
-say "   After two frozen intervals the CTIManager closes its provider. The accepted call is forwarded on failure (CFOF), and a new call is forwarded on no answer (CFNA)."
+say "   After two intervals without a heartbeat, the CTIManager closes its provider. The accepted call is forwarded on failure (CFOF), and a new call is forwarded on no answer (CFNA)."
 m = mark()
 c:freeze "app:ivr"
 local rings = expect(cfof, "StationCallState", { state = "RingIn" }, within(scaled "31s"), from(m), clause "APF-03")
-took("freeze to CFOF", m, rings)
+took("freeze to forward on failure", m, rings)
 expect(c, "CtiProviderCloseHeartbeatTimeout", {}, within "2s", from(m), clause "APF-02")
 cfof:answer()
 expect(ben, "StationCallState", { state = "Connected" }, within "5s", from(m), clause "APF-03")

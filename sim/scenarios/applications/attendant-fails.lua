@@ -22,7 +22,7 @@ rita:take()
 shows("connected with 1002", m)
 waits(ben, "1003")
 
-say "her CTIManager dies: she goes on talking, and who waits can be taken"
+say "The attendant's CTIManager fails: her call continues, and she can still answer queued calls."
 m = mark()
 c:kill("ccm1", "ctimanager")
 shows("the CTIManager of node 1 is lost; going to the next one", m)
@@ -34,7 +34,7 @@ shows("connected with 1003", m)
 shows("on hold: 1002", m)
 rita:hangup()
 
-say "the queue's CallManager dies: who waits is told so, and the next one waits at another"
+say "The queue's CallManager fails: the queued caller is notified, and the next call is queued on another node."
 waits(eve, "1006")
 m = mark()
 c:kill("ccm2", "callmanager")
@@ -44,7 +44,7 @@ shows("CTIRP_5000 is in service at node 1", m)
 eve:hangup()
 waits(eve, "1006")
 
-say "her phone's CallManager dies: she goes on talking"
+say "The CallManager of the attendant's phone fails: her call continues."
 m = mark()
 rita:retrieve()
 shows("connected with 1002", m)
@@ -58,7 +58,7 @@ shows("CTIRP_5000 is in service at node 2", m)
 phone:hangup()
 shows("SEP000000000001 is in service at node 2", m)
 
-say "her console dies: who calls then rings at her phone, and she finds that call when it is back"
+say "The console fails: new calls ring at the attendant's phone, and the console shows them after a restart."
 m = mark()
 c:kill "app:rita"
 ben:call "5000"
@@ -73,7 +73,7 @@ m = mark()
 rita:history()
 eventually(function() return seen(rita, "Shown", from(m)) > 1 end, within "5s", clause "APP-08") -- and those from before
 
-say "no CTIManager is left: whether her colleagues are free is not known"
+say "No CTIManager is left: the console cannot tell which colleagues are free."
 m = mark()
 c:kill("ccm2", "ctimanager")
 shows("nothing is known of the 6 phones that are watched", m)

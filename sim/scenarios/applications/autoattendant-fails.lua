@@ -42,7 +42,7 @@ local m = mark()
 a:call "5000"
 is_asked(a, m)
 
-say "its CTIManager dies: the caller is asked again, and goes on"
+say "The auto attendant's CTIManager fails: the caller hears the prompt again and continues."
 m = mark()
 c:kill("ccm1", "ctimanager")
 shows("the CTIManager of node 1 is lost; going to the next one", "5s", m)
@@ -50,7 +50,7 @@ shows("connected to the CTIManager of node 2", "10s", m)
 is_asked(a, m)
 reaches(a, b, "1003")
 
-say "the CallManager of its devices dies: the caller is told to call again"
+say "The CallManager of its devices fails: the caller is asked to call again."
 m = mark()
 a:call "5000"
 is_asked(a, m)
@@ -66,7 +66,7 @@ m = mark()
 a:call "5000"
 is_asked(a, m)
 
-say "it dies itself: until it is there again the operator takes the calls"
+say "The auto attendant fails: the operator takes the calls until it restarts."
 c:kill "app:aa"
 a:hangup()
 m = mark()

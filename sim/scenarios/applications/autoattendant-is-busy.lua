@@ -30,7 +30,7 @@ for i = 1, callers do
 	local heard = expect(c:phone(("SEP%012d"):format(i)), "MediaHeard", within "10s", from(m), clause "APP-03")
 	latest = latest and latest.at > heard.at and latest or heard
 end
-took("the first call to the last greeting", m, latest)
+took("first call to last greeting", m, latest)
 local last = c:phone(("SEP%012d"):format(callers + 1))
 last:call "5000"
 expect(aa, "Shown", { text = (1001 + callers) .. " waits: no port is free" }, within "5s", clause "APP-03")

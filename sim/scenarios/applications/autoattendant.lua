@@ -38,13 +38,13 @@ local function talks_with(phone, other, number)
 	expect(other, "StationCallState", { state = "OnHook" }, within "5s")
 end
 
-say "by extension"
+say "A caller dials an extension."
 a:call "5000"
 hears(a, menus.welcome.say)
 a:dial "1003"
 talks_with(a, sales, "1003")
 
-say "by key, after another menu"
+say "A caller visits another menu, then presses a menu key."
 a:call "5000"
 hears(a, menus.welcome.say)
 a:dial "2"
@@ -53,16 +53,16 @@ hears(a, menus.welcome.say)
 a:dial "1"
 talks_with(a, sales, "1003")
 
-say "nobody has that number"
+say "A caller dials an unassigned number."
 a:call "5000"
 hears(a, menus.welcome.say)
 a:dial "1999"
 hears(a, "That number cannot be reached. " .. menus.welcome.say)
 
-say "whoever says nothing is taken care of"
+say "A caller enters nothing and gets the default action."
 talks_with(a, b, "1004")
 
-say "after hours"
+say "A call arrives after hours."
 c:kill "app:aa"
 local night = c:app("night", {
 	kind = "autoattendant", user = "ivr", ctimanagers = { "ccm2" }, config = file, clock = "Sat 10:00",

@@ -27,7 +27,7 @@ expect(ivr, "Shown", { text = "1 of 1 ports are in service" }, within "5s")
 expect(ivr, "LineInService", { device = "SEP000000000001" }, within "5s")
 c:slow("app:hotline", "ccm1:ctimanager", "100ms")
 
-say "one hangs up as he is sent to the port: the next one gets it"
+say "A caller hangs up during the redirect to a port: the next caller gets that port."
 local m = mark()
 rash:call "5100"
 expect(ivr, "CallRedirect", within "5s", from(m))
@@ -36,7 +36,7 @@ m = mark()
 patient:call "5100"
 is_asked(patient, m)
 
-say "one hangs up as he is sent to the agent, who sees the record of the next one"
+say "A caller hangs up during the redirect to an agent: the agent sees the next caller's record."
 patient:dial "1"
 expect(ivr, "Shown", { text = "1003 goes to 1001" }, within "5s", from(m))
 patient:hangup()

@@ -40,7 +40,7 @@ end
 expect(ivr, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
 expect(ivr, "LineInService", { device = "SEP000000000004" }, within "5s")
 
-say "its CTIManager dies: the caller is asked again, and gets his agent"
+say "The IVR's CTIManager fails: the caller hears the prompt again and reaches an agent."
 local m = mark()
 a:call "5100"
 is_asked(a, m)
@@ -52,7 +52,7 @@ is_asked(a, m)
 a:dial "47"
 agent_talks_with("47", m)
 
-say "the next one waits for the agent; the CallManager of the ports dies, and he has to call again"
+say "The CallManager of the ports fails while the next caller is queued: that caller must call again."
 m = mark()
 b:call "5100"
 is_asked(b, m)
@@ -74,7 +74,7 @@ a:hangup()
 agent_talks_with("42", m)
 agent:hangup()
 
-say "it dies itself, and serves callers again when it is back"
+say "The IVR fails, and serves callers again after a restart."
 c:kill "app:hotline"
 m = mark()
 c:start "app:hotline"

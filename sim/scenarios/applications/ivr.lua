@@ -24,7 +24,7 @@ local function asks(phone, name, order, topic)
 	return m
 end
 
-say "a customer with a repair: only 1004 does those"
+say "A customer calls about a repair, which only 1004 handles."
 local m = asks(rosa, "Rosa Lindner", "4711", "2")
 local record = "number: 1002, name: Rosa Lindner, company: Lindner Mills, level: gold, since: 2011, order: 4711"
 expect(second, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-04")
@@ -33,7 +33,7 @@ expect(second, "StationUserToDeviceData", { data = hex(record) }, within "5s", f
 second:answer()
 expect(second, "MediaStreamStarted", within "5s", from(m))
 
-say "the next one with a repair waits until 1004 is free"
+say "The next repair call waits until 1004 is free."
 m = asks(mei, "Mei Sandoval", "42", "2")
 expect(mei, "MediaHeard", { said = "All our agents are busy. Please hold the line." }, within "5s", from(m), clause "APP-04")
 never(first, "StationCallState", { state = "RingIn" }, within "1s", from(m), clause "APP-04")
@@ -43,7 +43,7 @@ second:answer()
 expect(mei, "MediaStreamStarted", within "5s", from(m))
 mei:hangup()
 
-say "a number of six digits is complete; the hash key behind it is no wrong one"
+say "An order number is complete after six digits; a trailing # is not an error."
 expect(mei, "StationCallState", { state = "OnHook" }, within "5s", from(m))
 m = asks(mei, "Mei Sandoval", "123456", "1")
 expect(first, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-04")

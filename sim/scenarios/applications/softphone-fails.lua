@@ -22,7 +22,7 @@ expect(ben, "LineInService", { node = "ccm1" }, within "10s")
 talk(ada, cleo, "1003")
 talk(ben, dan, "1004")
 
-say "the CTIManagers die, one after the other: the calls go on, and are found again"
+say "The CTIManagers fail in turn: the calls continue, and the softphones recover them."
 local m = mark()
 c:kill("ccm1", "ctimanager")
 shows(ada, "the CTIManager of node 1 is lost; going to the next one", m)
@@ -43,7 +43,7 @@ shows(ben, "connected with 1004", m)
 expect(dan, "MediaStreamStarted", within "5s", from(m))
 settle "5s"
 
-say "their CallManager dies: they go on talking, and hang up, Ada here, Ben at his phone"
+say "Their CallManager fails: the calls continue until Ada hangs up in the softphone and Ben on his phone."
 m = mark()
 c:kill("ccm1", "callmanager")
 shows(ada, "the CallManager of the call with 1003 has failed: you can go on talking, and hang up", m)
@@ -57,7 +57,7 @@ c:phone "SEP000000000002":hangup()
 shows(ben, "SEP000000000002 is in service at node 2", m)
 shows(ben, "the call with 1004 is over", m)
 
-say "the CallManager of the other side dies: all that works is hanging up"
+say "The other party's CallManager fails: hanging up is the only operation that still works."
 talk(ben, eve, "2001")
 settle "5s" -- a call whose set-up is not over is not kept
 m = mark()
@@ -69,7 +69,7 @@ shows(ben, "hold: the request cannot be carried out in this state; if the other 
 ben:hangup()
 expect(eve, "MediaStreamStopped", within "5s", from(m), clause "APP-08")
 
-say "the softphones die: Ben finds his call again, Ada calls anew"
+say "The softphones fail and restart: Ben recovers his call, and Ada calls again."
 talk(ada, cleo, "1003")
 talk(ben, dan, "1004")
 m = mark()

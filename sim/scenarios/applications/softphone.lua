@@ -18,7 +18,7 @@ local m
 for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
 	local desk, number = case[1], case[2]
 
-	say(i == 1 and "a device of its own" or "in tandem with a desk phone")
+	say(i == 1 and "The softphone has its own device." or "The softphone controls a desk phone.")
 	m = mark()
 	cleo:call(number)
 	shows(desk, "1003 calls " .. number, m)
@@ -95,7 +95,7 @@ for i, case in ipairs { { ada, "6001" }, { ben, "1002" } } do
 	shows(desk, "the call with 1004 is over", m)
 end
 
-say "a shared note"
+say "Two users share a note."
 m = mark()
 ada:call "6002"
 shows(fay, "6001 calls 6002", m)
@@ -110,7 +110,7 @@ ada:history()
 local latest = expect(ada, "Shown", within "5s", from(m), clause "APP-01")
 assert(latest.text:find "^placed: 6002 Fay Arnault, .* order 4711$", latest.text)
 
-say "a shared note, where a desk phone has the voice: by way of that phone"
+say "A note is shared through the desk phone that carries the audio."
 m = mark()
 ada:call "1002"
 shows(ben, "6001 calls 1002", m)
@@ -125,7 +125,7 @@ shows(ben, "6001 notes: paid", m)
 ada:hangup()
 shows(ben, "the call with 6001 is over", m)
 
-say "somebody whose number is written as people write it"
+say "Ada calls a user whose directory number contains punctuation."
 c:administer "change enduser eve --telephonenumber 555-2001"
 m = mark()
 ada:call "Eve"

@@ -41,20 +41,20 @@ end
 expect(web, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
 calls_bob()
 
-say "its CTIManager dies: the call goes on, and is ended by way of the next one"
+say "WebDialer's CTIManager fails: the call continues, and is ended through the backup."
 local m = mark()
 c:kill "ccm1:ctimanager"
 shows("connected to the CTIManager of node 2", "10s", m)
 ends_it()
 
-say "the next one dies as it is to make a call"
+say "The backup fails while a call is being placed."
 m = mark()
 c:crash_at("ccm2:ctimanager", "LineCallInitiate")
 has_to_wait()
 shows("connected to the CTIManager of node 3", "10s", m)
 calls_bob()
 
-say "the CallManager of the phones dies"
+say "The CallManager of the phones fails."
 c:kill "ccm3:callmanager"
 has_to_wait()
 bob:hangup()
@@ -65,7 +65,7 @@ for _, phone in ipairs { ada, bob } do
 end
 calls_bob()
 
-say "it dies itself; when it is back, it ends the call that it has made before"
+say "WebDialer fails. After a restart, it ends the call that it placed earlier."
 c:kill "ccm1:webdialer"
 m = mark()
 c:start "ccm1:webdialer"

@@ -23,7 +23,7 @@ end
 
 expect(web, "Shown", { text = "connected to the CTIManager of node 1" }, within "5s")
 
-say "Ada clicks at a number"
+say "Ada clicks a number."
 local m = mark()
 web:make_call("ada", "lovelace", "10 02")
 expect(bob, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APP-06")
@@ -31,7 +31,7 @@ is_told("ada", 0, "Calling 1002 from SEP000000000001, line 1001.", m)
 bob:answer()
 expect(ada, "MediaStreamStarted", within "5s", from(m), clause "APP-06")
 
-say "and ends the call"
+say "She ends the call."
 m = mark()
 web:end_call("ada", "lovelace")
 is_told("ada", 0, "The call has ended.", m)
@@ -40,7 +40,7 @@ m = mark()
 web:end_call("ada", "lovelace")
 is_told("ada", 1, "There is no call to end on SEP000000000001.", m)
 
-say "who cannot be served is told why"
+say "A rejected request reports the reason."
 m = mark()
 web:make_call("ada", "babbage", "1002")
 is_told("ada", 2, "User or password is wrong.", m)
@@ -51,7 +51,7 @@ is_told("ada", 7, "4711 cannot be reached.", m)
 web:make_call("ada", "lovelace", "bob")
 is_told("ada", 7, "That is no number to call: digits, * # and + are.", m)
 
-say "one call can be made at a time here: while the first one is, a second one is refused"
+say "Only one call can be set up at a time here, so a concurrent request is rejected."
 m = mark()
 c:freeze("ccm1", "ctimanager")
 web:make_call("ada", "lovelace", "1003")
@@ -60,7 +60,7 @@ is_told("carl", 9, "Too many calls are being made at once; please try again.", m
 c:thaw("ccm1", "ctimanager")
 is_told("ada", 0, "Calling 1003 from SEP000000000001, line 1001.", m)
 
-say "who guesses has to wait, and so does who is right after that"
+say "Wrong passwords cause a delay, which also applies to a correct password afterward."
 m = mark()
 for _ = 1, 5 do
 	web:profile("carl", "euler")
@@ -70,19 +70,19 @@ is_told("carl", 2, "Too many wrong passwords; please try again in a minute.", m)
 web:profile("ada", "lovelace")
 is_told("ada", 0, "Done.", m)
 
-say "nobody calls on behalf of others"
+say "A user cannot place calls on behalf of another."
 m = mark()
 web:make_call("ada", "lovelace", "1002", { party = "carl" })
 is_told("ada", 3, "This user may not make calls for others.", m)
 
-say "the directory of users cannot be read"
+say "The user directory cannot be read."
 m = mark()
 c:lock_database()
 web:make_call("ada", "lovelace", "1002")
 is_told("ada", 4, "The directory of users cannot be read now.", m)
 c:unlock_database()
 
-say "the service's own user may control phones no longer: its administrator has to look"
+say "The service's own user loses the right to control phones, which an administrator must fix."
 m = mark()
 c:leave_group("WDSysUser", "Standard CTI Allow Control of All Devices")
 expect(web, "ProviderInService", within "20s", from(m))

@@ -23,7 +23,7 @@ a:hangup()
 b:hangup()
 expect(cfna, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
-say "Each of the four requests stops it."
+say "Each of the four requests stops the accept timer."
 for _, request in ipairs { "accept", "answer", "redirect", "drop" } do
 	m = mark()
 	a:call "5001"
@@ -40,7 +40,7 @@ for _, request in ipairs { "accept", "answer", "redirect", "drop" } do
 	settle "3s"
 end
 
-say "A port that accepts by itself rings at once, and for as long as it rings."
+say "A port with auto-accept rings immediately, and the accept timer does not end the call."
 m = mark()
 a:call "6001"
 expect(ivr, "CallStateChanged", { device = "CTIP_6001", state = "ACCEPTED" }, within "3s", from(m), clause "USR-02")
@@ -49,7 +49,7 @@ never(ivr, "CallClosed", { device = "CTIP_6001" }, within(scaled "6s"), from(m),
 a:hangup()
 expect(a, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
-say "Until it is told not to."
+say "Auto-accept is turned off again."
 m = mark()
 ivr:autoaccept("CTIP_6001", "off")
 expect(ivr, "Response", { result = "SUCCESS" }, within "3s", from(m), clause "USR-02")

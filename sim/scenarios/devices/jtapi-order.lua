@@ -56,7 +56,7 @@ eventually(function()
 	return seen(ivr, "jtapi.CallActiveEv", from(m)) == 1 and seen(ivr, "jtapi.ConnCreatedEv", from(m)) == 2
 end, within "100ms", clause "CAL-01")
 
-say "An application that observes the callee alone knows the caller's connection, and no terminal connection of it."
+say "An application that observes only the callee sees the caller's connection, but not its terminal connection."
 local acd = c:app("acd", { ctimanagers = { "ccm2" } })
 acd:open "CTIRP_5000"
 expect(acd, "LineInService", { dn = "5000" }, within "2s")

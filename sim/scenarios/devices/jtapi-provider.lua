@@ -15,7 +15,7 @@ for _, device in ipairs { "CTIP_6001", "SEP000000000001" } do
 	}, within "3s", from(m), clause "MGR-11")
 end
 
-say "A CallManager dies: addresses, then terminals, 1001; the provider stays."
+say "A CallManager fails: addresses, then terminals go out of service with cause 1001. The provider stays in service."
 m = mark()
 c:kill("ccm1", "callmanager")
 expect(ivr, sequence {
@@ -36,7 +36,7 @@ for _, device in ipairs { "CTIP_6001", "SEP000000000001" } do
 end
 settle "3s" -- until ccm3 knows where 6001 is, too
 
-say "The CTIManager dies during a call: observation ends, addresses and terminals 1007, the provider; and the call is found again."
+say "The CTIManager fails during a call: observation ends, addresses and terminals go out of service with cause 1007, then the provider. The call is recovered."
 m = mark()
 b:call "6001"
 expect(ivr, "NewCall", { device = "CTIP_6001" }, within "10s", from(m))
@@ -58,7 +58,7 @@ expect(ivr, sequence {
 b:hangup()
 expect(ivr, "jtapi.CallInvalidEv", within "3s", from(m), clause "CAL-01")
 
-say "Devices and rights that are given and taken."
+say "Devices and permissions are granted and revoked."
 m = mark()
 c:dissociate("ivr", "CTIP_6001")
 expect(ivr, "jtapi.CiscoTermRemovedEv", { terminal = "CTIP_6001" }, within "5s", from(m), clause "USR-04")
@@ -70,7 +70,7 @@ c:join_group("ivr", "Standard CTI Allow Control of All Devices")
 expect(ivr, "jtapi.CiscoProviderCapabilityChangedEv", { capabilities = 16 }, within "5s", from(m), clause "GRP-04 USR-04")
 never(ivr, "jtapi.ProvOutOfServiceEv", within "100ms", from(m), clause "GRP-04")
 
-say "Parked, and retrieved."
+say "A call is parked and retrieved."
 watch:filter "park"
 m = mark()
 b:call "1001"

@@ -28,14 +28,14 @@ expect(d, "StationCallState", { state = "Busy" }, within "3s", from(m), clause "
 d:hangup()
 expect(d, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
-say "The other line is free as soon as its caller has gone."
+say "The other line is free as soon as its caller hangs up."
 m = mark()
 b:hangup()
 expect(ivr, "CallClosed", { device = "CTIP_6100", dn = "6101" }, within "3s", from(m))
 d:call "6101"
 expect(d, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-03")
 
-say "A port is configured as a phone is: its forwards work as a phone's."
+say "Call forwarding works on a port as it does on a phone."
 m = mark()
 b:call "6200"
 expect(b, "StationCallState", { state = "Connected" }, within "3s", from(m), clause "PRT-02")

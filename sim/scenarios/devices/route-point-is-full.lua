@@ -31,7 +31,7 @@ for _, number in ipairs { "5100", "5200" } do
 	end
 	never(ivr, "NewCall", within "500ms", from(m), clause "RTP-10")
 
-	say "When one of them has hung up there is room again."
+	say "After one caller hangs up, the route point accepts a call again."
 	d:hangup()
 	m = mark()
 	a:hangup()

@@ -21,7 +21,7 @@ expect(ivr, "NewCall", { dn = "5000", calling = "1001" }, within "3s", from(m), 
 expect(ivr, "NewCall", { dn = "5001", calling = "1002" }, within "3s", from(m), clause "RTP-01")
 expect(ivr, "NewCall", { dn = "5000", calling = "2001" }, within "3s", from(m), clause "RTP-01")
 
-say "Three calls are answered, and all of them are heard."
+say "Three calls are answered, and each has audio."
 ivr:answer("CTIRP_5000", { party = "1001" })
 ivr:answer("CTIRP_5000", { dn = "5001" })
 ivr:answer("CTIRP_5000", { party = "2001" })
@@ -30,7 +30,7 @@ for _, caller in ipairs { a, b, d } do
 	expect(caller, "MediaStreamStarted", within "3s", from(m), clause "RTP-04")
 end
 
-say "One of them is held and taken back; the others do not notice."
+say "One call is held and retrieved; the others are not affected."
 m = mark()
 ivr:hold("CTIRP_5000", { party = "1001" })
 expect(ivr, "CallStateChanged", { state = "ONHOLD", calling = "1001" }, within "2s", from(m), clause "RTP-06")
@@ -40,7 +40,7 @@ expect(ivr, "CallStateChanged", { state = "CONNECTED", calling = "1001" }, withi
 expect(a, "MediaStreamStarted", within "3s", from(m), clause "RTP-07")
 never(b, "StationStopMediaTransmission", within "500ms", from(m), clause "RTP-06")
 
-say "They are sent on: to a phone of the other side, to a port, to a number that there is not."
+say "The calls are redirected: to a phone on the other node, to a port, and to an unassigned number."
 m = mark()
 ivr:redirect("CTIRP_5000", "2002", { party = "1001" })
 expect(e, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "RTP-05")
@@ -52,7 +52,7 @@ ivr:redirect("CTIRP_5000", "9999", { party = "2001" })
 expect(ivr, "Response", { result = "REDIRECT_CALL_UNKNOWN_DESTINATION" }, within "3s", from(m), clause "RTP-05")
 never(d, "StationCallState", { state = "OnHook" }, within "500ms", from(m), clause "RTP-05")
 
-say "It calls out, while the call that could not be sent on goes on; then both are dropped."
+say "The route point places a call while the call whose redirect failed continues; then both are dropped."
 m = mark()
 ivr:call("CTIRP_5000", "1003", { dn = "5001" })
 expect(ivr, "CallStateChanged", { dn = "5001", state = "RINGBACK" }, within "3s", from(m), clause "RTP-04")

@@ -33,7 +33,7 @@ local function hang_up(...)
 	settle "5s"
 end
 
-say "Blindly: to nobody it is refused, to Cleo it goes."
+say "A blind transfer to an unassigned number is rejected; one to Cleo succeeds."
 called()
 m = mark()
 ivr:transfer(desk, "999")
@@ -47,7 +47,7 @@ cleo:answer()
 expect(bert, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 hang_up(bert)
 
-say "After having asked the port: its call becomes part of the other one."
+say "A transfer after consulting the port: its call is merged into the other call."
 called()
 m = mark()
 ivr:complete(desk)
@@ -74,7 +74,7 @@ m = mark()
 hang_up(bert)
 expect(ivr, "CallClosed", { device = "CTIP_7001" }, within "3s", from(m), clause "CAL-01")
 
-say "A conference of three, which the application's own party leaves."
+say "The application's party leaves a three-party conference."
 called()
 m = mark()
 ivr:conference(desk, "2001")

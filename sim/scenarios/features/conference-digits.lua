@@ -15,7 +15,7 @@ bert:answer()
 expect(cleo, "MediaStreamStarted", within "3s", from(m))
 settle "3s"
 
-say "Bert takes the port in."
+say "Bert adds the port to a conference."
 m = mark()
 bert:conference "7001"
 expect(ivr, "NewCall", { device = "CTIP_7001" }, within "3s", from(m), clause "CAL-01")
@@ -47,7 +47,7 @@ cleo:resume()
 expect(cleo, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 settle "3s"
 
-say "Bert has the port leave, and talks to Cleo."
+say "Bert removes the port and talks to Cleo."
 m = mark()
 bert:rmlstc()
 expect(ivr, "CallStateChanged", { device = "CTIP_7001", state = "IDLE" }, within "3s", from(m), clause "CAL-01")

@@ -26,7 +26,7 @@ local function ask(b, number, who)
 	settle "3s"
 end
 
-say "Bert, called by Anna, takes Cleo in."
+say "Anna calls Bert, who adds Cleo to a conference."
 talk(anna, "1002", bert)
 ask(bert, "2001", cleo)
 local m = mark()
@@ -37,7 +37,7 @@ end
 expect(anna, "StationCallInfo", { called_party = "Conference" }, within "2s", from(m), clause "CAL-01")
 settle "3s"
 
-say "Carl makes four, and Dora would make five."
+say "Carl joins as the fourth party; Dora would be the fifth."
 ask(bert, "1003", carl)
 m = mark()
 bert:conference()
@@ -54,7 +54,7 @@ m = mark()
 bert:resume()
 expect(bert, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 
-say "The last one is removed, and one leaves: the other two need no bridge."
+say "The last party is removed and another leaves: the remaining two need no bridge."
 m = mark()
 bert:rmlstc()
 expect(carl, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
@@ -68,7 +68,7 @@ m = mark()
 anna:hangup()
 expect(cleo, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
 
-say "Dora at ccm2 confers with Anna and Bert at ccm1, and her node dies."
+say "Dora on ccm2 starts a conference with Anna and Bert on ccm1, and her node fails."
 talk(anna, "2002", dora)
 ask(dora, "1002", bert)
 m = mark()

@@ -33,7 +33,7 @@ end
 expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), times(2), clause "CAL-01")
 settle "3s"
 
-say "Anna would add somebody: it is not her conference."
+say "Anna tries to add a party, but she is not the conference controller."
 m = mark()
 anna:hold()
 expect(anna, "StationCallState", { state = "Hold" }, within "2s", from(m), clause "CAL-01")
@@ -41,7 +41,7 @@ never(carl, "MediaStreamStopped", within "2s", from(m), clause "CAL-01")
 anna:resume()
 expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 
-say "Two leave at once, and the two that are left hear each other."
+say "Two parties leave at the same time, and the remaining two hear each other."
 m = mark()
 anna:hangup()
 cleo:hangup()

@@ -25,7 +25,7 @@ local function ask(b, number, a)
 	settle "3s"
 end
 
-say "Cleo and Dora are at ccm2, and Cleo is asked by Bert."
+say "Cleo and Dora are on ccm2, and Bert consults Cleo."
 talk(anna, "1002", bert)
 ask(bert, "2001", cleo)
 local m = mark()
@@ -35,7 +35,7 @@ expect(anna, "StationCallState", { state = "OnHook" }, within "3s", from(m), cla
 expect(cleo, "MediaStreamStopped", within "5s", from(m), clause "CAL-03")
 expect(cleo, "StationRegisterAck", { node = "ccm3" }, within "10s", from(m), clause "CAL-03")
 
-say "With everybody back, the node of the one who asks dies: that is the end for all three."
+say "After recovery, the node of the consulting party fails, which ends the calls of all three."
 m = mark()
 c:start("ccm2", "callmanager")
 expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))
@@ -48,7 +48,7 @@ c:kill("ccm2", "callmanager")
 expect(anna, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-03")
 expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-03")
 
-say "After the transfer its node does not matter."
+say "After the transfer, the call no longer depends on the transferring party's node."
 m = mark()
 c:start("ccm2", "callmanager")
 expect(cleo, "StationRegisterAck", { node = "ccm2" }, within "60s", from(m))

@@ -15,7 +15,7 @@ local function talk(a, number, b)
 	expect(b, "MediaStreamStarted", within "3s", from(m))
 end
 
-say "Bert is called by Anna, asks Cleo, and connects the two."
+say "Anna calls Bert, who consults Cleo and transfers the call to her."
 talk(anna, "1002", bert)
 local m = mark()
 bert:transfer "2001"
@@ -32,7 +32,7 @@ expect(anna, "StationCallInfo", { called_party = "2001" }, within "2s", from(m),
 expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 expect(cleo, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 
-say "A third node is not in the path: it may go."
+say "A third node is not in the call path, so its failure has no effect."
 c:kill("ccm3", "callmanager")
 never(anna, "MediaStreamStopped", within "2s", clause "CAL-02")
 m = mark()
@@ -40,7 +40,7 @@ cleo:hangup()
 expect(anna, "StationCallState", { state = "OnHook" }, within "2s", from(m), clause "CAL-01")
 c:start("ccm3", "callmanager")
 
-say "A transfer before the number is dialled is refused: the held call is there still."
+say "A transfer before dialing is rejected, and the first call stays on hold."
 talk(anna, "1002", bert)
 m = mark()
 bert:transfer()
@@ -54,7 +54,7 @@ bert:resume()
 expect(bert, "StationCallState", { state = "Connected" }, within "2s", from(m), clause "CAL-01")
 expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 
-say "Transferred to a phone that rings, Anna hears it ring."
+say "Anna is transferred to a ringing phone and hears ringback."
 m = mark()
 bert:transfer "2001"
 expect(cleo, "StationCallState", { state = "RingIn" }, within "2s", from(m), clause "CAL-01")
@@ -65,7 +65,7 @@ cleo:answer()
 expect(anna, "MediaStreamStarted", within "3s", from(m), clause "CAL-01")
 settle "3s"
 
-say "Two calls of Carl's are transferred directly."
+say "Carl connects two of his calls with a direct transfer."
 m = mark()
 anna:hangup()
 expect(cleo, "StationCallState", { state = "OnHook" }, within "2s", from(m))

@@ -9,14 +9,14 @@ local ivr  = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
 ivr:open "CTIRP_5000"
 expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
 
-say "An application that redirects each call to 1003, whatever else happens."
+say "The application redirects every call to 1003 in the background."
 local redirected = 0
 local service = on(ivr, "NewCall", { device = "CTIRP_5000" }, function(call)
 	redirected = redirected + 1
 	ivr:redirect(call.device, "1003")
 end)
 
-say "Anna calls it, Ben answers what rings, and ccm3, where none of them is, fails meanwhile."
+say "Anna calls it and Ben answers, while ccm3, which none of them uses, fails."
 parallel {
 	anna = function()
 		local m = mark()
@@ -41,7 +41,7 @@ parallel {
 assert(redirected == 1, "redirected " .. redirected .. " times")
 service:stop()
 
-say "Eve takes the handset off every half second while the first node of the group is down."
+say "Eve goes off hook every half second while the first node of the group is down."
 local m = mark()
 do
 	local beat <close> = every("500ms", function()

@@ -23,7 +23,7 @@ m = mark()
 ivr:setrtp "CTIRP_5000"
 expect(ivr, "Response", { result = "OPERATION_NOT_AVAILABLE_IN_CURRENT_STATE" }, within "2s", from(m), clause "MED-08")
 
-say "Held and taken back: it is asked about anew."
+say "The call is held and retrieved: the application is asked for a media address again."
 m = mark()
 ivr:hold "CTIRP_5000"
 expect(ivr, "StopTransmission", within "3s", from(m), clause "MED-03")
@@ -39,7 +39,7 @@ expect(ivr, "StopReception", within "3s", from(m), clause "MED-03")
 expect(ivr, "StopTransmission", within "3s", from(m), clause "MED-03")
 expect(ivr, "CallClosed", within "3s", from(m))
 
-say "An answer that never comes costs the call, and nothing but the call."
+say "If the application never gives an address, only that call is lost."
 m = mark()
 a:call "5000"
 expect(ivr, "NewCall", within "3s", from(m))

@@ -29,7 +29,7 @@ m = mark()
 a:hangup()
 expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 
-say "To a device that is not encrypted, and to one of an application that is."
+say "Calls go to an unencrypted device and to an application's encrypted device."
 m = mark()
 b:call "1001"
 expect(open, "StationCallState", { state = "RingIn" }, within "3s", from(m))

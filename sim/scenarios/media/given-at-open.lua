@@ -26,7 +26,7 @@ for _, device in ipairs { "CTIP_6001", "CTIP_6002", "CTIP_6200", "CTIRP_5000" } 
 end
 
 local first, again = call("CTIP_6001", "6001", clause "MED-01"), call("CTIP_6001", "6001", clause "MED-01")
-assert(first.port == again.port, "static media are where they were")
+assert(first.port == again.port, "the static media port must not change")
 never(ivr, "DeviceCallOpenLogicalChannel", { device = "CTIP_6001" }, within "100ms", clause "MED-01")
 first, again = call("CTIP_6002", "6002", clause "MED-04"), call("CTIP_6002", "6002", clause "MED-04")
 assert(first.port == again.port, "the port was given at open")

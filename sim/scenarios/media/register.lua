@@ -8,7 +8,7 @@ local two = c:app("two", { user = "ivr", ctimanagers = { "ccm2" }, extended = tr
 local caller, cfna, cfof = c:phone "1001", c:phone "1007", c:phone "1008"
 local port, vacant = "CTIP_6001", { device = "CTIP_6001", cause = "DEVICE_UNREGISTERED" }
 
-say "A port that is only watched is out of service, and its calls are forwarded at once. A route point is in service."
+say "A port that is only monitored is out of service, and its calls are forwarded immediately. A route point is in service."
 local m = mark()
 for _, app in ipairs { ivr, two } do
 	app:open(port, { media = "watch" })
@@ -41,7 +41,7 @@ for _, app in ipairs { ivr, two } do
 	expect(app, "DeviceOutOfService", vacant, within "2s", after(closed), clause "MED-07")
 end
 
-say "Now the other one can register it. When that one dies, an offered call is forwarded on failure."
+say "Now the other application can register it. When that application fails, an offered call is forwarded on failure."
 m = mark()
 two:register(port, { media = "dynamic" })
 expect(ivr, "LineInService", { dn = "6001" }, within "2s", from(m), clause "MED-07")

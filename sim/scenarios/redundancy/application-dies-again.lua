@@ -30,7 +30,7 @@ for _, device in ipairs(devices) do
 end
 open(other, "CTIRP_5000")
 
-say "it dies, with a call that rings at each device"
+say "The application is killed while a call rings at each device."
 local m = mark()
 for i, device in ipairs(devices) do
 	phone(i):call(device:sub(-4))
@@ -53,7 +53,7 @@ for _, target in ipairs { on_failure, no_answer } do
 end
 
 for _, at in ipairs { "NewCall", "DeviceCallOpenLogicalChannel" } do
-	say("it is started again, and dies as it is told of " .. at)
+	say("The application restarts, and is killed when it receives " .. at)
 	c:start "app:ivr"
 	open(ivr, "CTIP_6001")
 	ivr:auto "answer"
@@ -69,7 +69,7 @@ for _, at in ipairs { "NewCall", "DeviceCallOpenLogicalChannel" } do
 	expect(no_answer, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 end
 
-say "it stays"
+say "The application restarts and keeps running."
 c:start "app:ivr"
 open(ivr, "CTIP_6001")
 m = mark()

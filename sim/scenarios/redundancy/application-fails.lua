@@ -2,12 +2,12 @@
 -- two heartbeat intervals: it goes to Call Forward On Failure, later calls to Call Forward No Answer. A connected call whose media
 -- it terminated is released; one on a phone that it merely controls goes on. An application that is only slow lives.
 local ways = {
-	{ "dies",                 function(a, c) c:kill(a) end },
-	{ "ends in order",        function(a, c) c:term(a) end },
+	{ "is killed",            function(a, c) c:kill(a) end },
+	{ "exits gracefully",     function(a, c) c:term(a) end },
 	{ "loses its connection", function(a, c) c:drop_link(a, "ccm2:ctimanager") end },
 	{ "freezes",              function(a, c) c:freeze(a) end, silent = true },
 	{ "is cut off",           function(a, c) c:cut(a, "ccm2:ctimanager") end, silent = true },
-	{ "is heard by nobody",   function(a, c) c:cut(a, "ccm2:ctimanager", { one_way = true }) end, silent = true },
+	{ "cannot send",          function(a, c) c:cut(a, "ccm2:ctimanager", { one_way = true }) end, silent = true },
 	{ "is slow",              function(a, c) c:slow(a, "ccm2:ctimanager", "300ms") end, lives = true },
 }
 local points, ports, devices = "", "", ""
@@ -67,7 +67,7 @@ end
 local failed = mark()
 m = failed
 for i, way in ipairs(ways) do
-	say("application " .. i .. " " .. way[1])
+	say("Application " .. i .. " " .. way[1])
 	way[2]("app:app" .. i, c)
 end
 for i, way in ipairs(ways) do
@@ -89,7 +89,7 @@ eventually(function()
 	return closed_for_silence() == 3 or (closed_for_silence() == 2 and missed_it_first() == 1)
 end, within "2s", clause "APF-02")
 
-say "calls on phones that they controlled go on, new calls to what was theirs go to CFNA"
+say "Calls on the phones that they controlled continue. New calls to their ports and route points go to CFNA."
 for i, way in ipairs(ways) do
 	never(phone(watched, i), "MediaStreamStopped", within "10ms", from(m), clause "APF-03")
 	if not way.lives then
@@ -109,12 +109,12 @@ for i, way in ipairs(ways) do
 	end
 end
 
-say "the slow one lives, and has its calls"
+say "The slow application stays connected and keeps its calls."
 never(apps[7], "ProviderOutOfService", within(scaled "6s"), from(m), clause "APF-05 APF-06")
 apps[7]:answer "CTIRP_5007"
 expect(phone(caller, 7), "StationCallState", { state = "Connected" }, within "3s", from(m), clause "APF-05")
 
-say "those without a backup wait for their retry; the application that opens the devices meanwhile gets their calls"
+say "Applications without a backup wait to retry. Another application opens their devices and receives their calls."
 m = mark()
 c:thaw "app:app4"
 c:heal("app:app5", "ccm2:ctimanager")

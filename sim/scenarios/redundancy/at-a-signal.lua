@@ -6,7 +6,7 @@ local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm3", "ccm2" } })
 ivr:open "CTIRP_5000"
 expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "2s", clause "CMF-01")
 
-say "the next member dies as it is asked: no other is left"
+say "The next CallManager fails during the open request, and no other is left."
 local m = mark()
 c:at("ccm3:ctimanager", "CtiDeviceOpenDeviceReq", "kill ccm2:callmanager", { moment = "before_sent" })
 c:kill("ccm1", "callmanager")
@@ -15,7 +15,7 @@ expect(ivr, sequence { { "DeviceOutOfService", cause = "CALLMANAGER_FAILURE" },
 c:start "ccm2:callmanager"
 expect(ivr, "DeviceInService", { node = "ccm2" }, within "5s", from(m), clause "CMF-10")
 
-say "the CTIManager is frozen as it hears that the better member is back: it comes to that when it wakes"
+say "The CTIManager is frozen as it learns that the primary CallManager is back, and handles that when it resumes."
 local back = mark()
 m = back
 c:at("ccm3:ctimanager", "CcmInService", "freeze ccm3:ctimanager")
@@ -25,7 +25,7 @@ c:thaw "ccm3:ctimanager"
 expect(ivr, sequence { { "DeviceOutOfService", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
                        { "DeviceInService", node = "ccm1" } }, within "5s", from(m), clause "CMF-07")
 
-say "links that break are made anew, and what was in service there comes back"
+say "Broken links reconnect, and their devices return to service."
 m = mark()
 c:drop_link("ccm1:callmanager", "ccm3:ctimanager")
 expect(ivr, sequence { { "DeviceOutOfService" }, { "DeviceInService" }, { "LineInService", node = "ccm1" } },
@@ -35,7 +35,7 @@ c:drop_link("app:ivr", "ccm3:ctimanager")
 expect(ivr, sequence { { "DeviceOutOfService", cause = "CTIMANAGER_FAILURE" }, { "ProviderOutOfService" },
                        { "ProviderInService", node = "ccm2" }, { "DeviceInService" } }, within "5s", from(m), clause "CTF-01")
 
-say "a slow line between application and CTIManager delays what is told, and no more"
+say "A slow connection between the application and the CTIManager only delays the messages."
 expect(c:phone "SEP000000000001", "StationRegisterAck", { node = "ccm1" }, within "10s", from(back), clause "CMF-15")
 eventually(function() return seen(ivr, "LineInService", { node = "ccm1" }, from(m)) > 0 end, within "5s", clause "CTF-03")
 c:slow("app:ivr", "ccm2:ctimanager", "300ms")
@@ -46,7 +46,7 @@ assert(call.took >= 250, "it came after " .. call.took .. " ms")
 c:slow("app:ivr", "ccm2:ctimanager", "0")
 c:phone "SEP000000000001":hangup()
 
-say "a node that finds the database locked serves nobody; the others go on"
+say "A node that finds the database locked serves no devices; the other nodes continue."
 expect(ivr, "CallClosed", within "2s", from(m))
 m = mark()
 c:lock_database()

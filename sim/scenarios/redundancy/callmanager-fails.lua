@@ -133,9 +133,9 @@ end
 local cm = "ccm1:callmanager"
 local ways = {
 	{ "killed, with calls", calls = true, function() c:kill(cm) end },
-	{ "ended in order, with calls", calls = true, function() c:term(cm) end },
+	{ "shut down gracefully, with calls", calls = true, function() c:term(cm) end },
 	{ "killed with its whole node", function() c:kill "ccm1" end, back = "ccm1" },
-	{ "killed and started again at once", quick = true, function() c:restart(cm) end },
+	{ "killed and restarted immediately", quick = true, function() c:restart(cm) end },
 	{ "killed twice, the second time as soon as it is back", quick = true, function() c:restart(cm); c:restart(cm) end },
 	{ "killed again while it starts", function() c:restart(cm, { no_wait = true }); c:kill(cm) end, twice = true },
 	{ "killed by itself as it hears of a call", function()
@@ -145,7 +145,7 @@ local ways = {
 	end },
 }
 for _, way in ipairs(ways) do
-	say("the CallManager is " .. way[1])
+	say("The CallManager is " .. way[1])
 	if way.calls then
 		begin_calls()
 	end

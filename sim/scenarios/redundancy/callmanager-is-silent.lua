@@ -55,8 +55,8 @@ end
 local ways = {
 	{ "frozen",                       function() c:freeze "ccm1:callmanager" end, function() c:thaw "ccm1:callmanager" end },
 	{ "cut off",                      function() cut("ccm2") end,                 function() heal "ccm2" end },
-	{ "cut off, and hears all",       function() cut("ccm3", true) end,           function() heal "ccm3" end },
-	{ "cut off, and is heard by all", function() cut("ccm4", nil, true) end,      function() heal "ccm4" end },
+	{ "unable to send",               function() cut("ccm3", true) end,           function() heal "ccm3" end },
+	{ "unable to receive",            function() cut("ccm4", nil, true) end,      function() heal "ccm4" end },
 }
 local function devices(i)
 	return { "CTIP_600" .. i, "CTIRP_500" .. i, "SEP00000000000" .. i }
@@ -114,7 +114,7 @@ end
 never(ivr, "ProviderOutOfService", within "100ms", from(m), clause "CMF-04")
 never(ivr, "DeviceOutOfService", { device = "CTIP_6006" }, within "10ms", from(m), clause "CMF-12 CMF-13")
 
-say "new calls find the new places"
+say "New calls reach the devices on their new nodes."
 m = mark()
 for i in ipairs(ways) do
 	c:phone("SEP00000000000" .. i):call("500" .. i)
@@ -123,7 +123,7 @@ for i in ipairs(ways) do
 	expect(c:phone("SEP00000000000" .. i), "MediaStreamStarted", within "3s", from(m), clause "CMF-17")
 end
 
-say "all of them wake, or are healed: ports come home, route points and phones have calls and stay until these have ended"
+say "All nodes resume or reconnect: the ports rehome, and route points and phones stay until their calls end."
 m = mark()
 for _, way in ipairs(ways) do
 	way[3]()

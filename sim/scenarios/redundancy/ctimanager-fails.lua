@@ -30,14 +30,14 @@ end
 local here, there = "ccm1", "ccm2"
 local ways = {
 	{ "killed", function(n) c:kill(n, "ctimanager") end, function(n) c:start(n, "ctimanager") end },
-	{ "ended in order", function(n) c:term(n, "ctimanager") end, function(n) c:start(n, "ctimanager") end },
-	{ "killed and started again at once", function(n) c:restart(n, "ctimanager") end },
-	{ "killed by itself as it is asked something", function(n)
+	{ "shut down gracefully", function(n) c:term(n, "ctimanager") end, function(n) c:start(n, "ctimanager") end },
+	{ "killed and restarted immediately", function(n) c:restart(n, "ctimanager") end },
+	{ "killed when it receives a request", function(n)
 		c:crash_at(n .. ":ctimanager", "CallHold")
 		ivr:hold "CTIP_6001"
 	end, function(n) c:start(n, "ctimanager") end },
 	{ "frozen", function(n) c:freeze(n, "ctimanager") end, function(n) c:thaw(n, "ctimanager") end },
-	{ "not reached any more: the connection breaks", function(n) c:drop_link("app:ivr", n .. ":ctimanager") end, ends = true },
+	{ "disconnected from the application", function(n) c:drop_link("app:ivr", n .. ":ctimanager") end, ends = true },
 	{ "cut off", function(n) c:cut("app:ivr", n .. ":ctimanager") end, function(n) c:heal("app:ivr", n .. ":ctimanager") end,
 	  ends = true },
 	{ "cut off in one direction", function(n) c:cut(n .. ":ctimanager", "app:ivr", { one_way = true }) end,
@@ -46,7 +46,7 @@ local ways = {
 }
 
 for _, way in ipairs(ways) do
-	say("the CTIManager is " .. way[1])
+	say("The CTIManager is " .. way[1])
 	settle "10s"
 	local m = mark()
 	anna:call "6001"
@@ -110,7 +110,7 @@ for _, way in ipairs(ways) do
 	here, there = there, here
 end
 
-say "a device that may be opened no longer is closed, one that came meanwhile is announced"
+say "A device that the user may no longer open is closed, and a device that was added meanwhile is announced."
 m = mark()
 c:at("app:ivr", "ProviderOutOfService", "freeze app:ivr", { moment = "after_handled" })
 c:kill(here, "ctimanager")
@@ -124,7 +124,7 @@ expect(ivr, "ProviderDeviceConfigurationChanged", { device = "SEP000000000003" }
 expect(ivr, "LineInService", { device = "CTIP_6001" }, within "10s", from(m), clause "CTF-10")
 c:start(here, "ctimanager")
 
-say "all of them fail: round the list, until one is back"
+say "All CTIManagers fail: the application cycles through its list until one is back."
 here, there = there, here
 m = mark()
 bert:call "5000"

@@ -65,21 +65,21 @@ local function home_is_full_again()
 	is_full(m, 1)
 end
 
-say "opened: two refuse, the third takes them"
+say "The devices are opened: two CallManagers reject them, and the third accepts them."
 fill(1)
 fill(2)
 local m = mark()
 open "ccm3"
 expect(c, "NumDevRegExceeded", { NodeID = "ccm1" }, within "1s", from(m), clause "CMF-11")
 
-say "their CallManager dies: the best one that is left refuses, the next one takes them"
+say "Their CallManager fails: the best remaining one rejects them, and the next accepts them."
 make_room(2)
 m = mark()
 c:kill "ccm3:callmanager"
 arrive(m, "ccm2", "CALLMANAGER_FAILURE")
 c:start "ccm3:callmanager"
 
-say "on their way home: it refuses, and they go back"
+say "The devices try to rehome: the CallManager rejects them, and they move back."
 home_is_full_again()
 m = mark()
 for device in pairs(devices) do
@@ -105,7 +105,7 @@ local function nobody_tries_again()
 	open "ccm2"
 end
 
-say "on its way home: it refuses, and where the port came from has died meanwhile; the route point was there still"
+say "The port is rejected while rehoming, and its previous CallManager has failed with the route point still on it."
 fill(3)
 home_is_full_again()
 m = mark()
@@ -115,7 +115,7 @@ closed(m, "CTIP_6001", "REHOME_TO_HIGHER_PRIORITY_CM", "REHOMING_FAILURE")
 closed(m, "CTIRP_5000", "CALLMANAGER_FAILURE")
 nobody_tries_again()
 
-say "their CallManager dies, and all others refuse"
+say "Their CallManager fails, and all others reject them."
 m = mark()
 c:kill "ccm2:callmanager"
 for device in pairs(devices) do

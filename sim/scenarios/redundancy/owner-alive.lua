@@ -52,7 +52,7 @@ for _, of in ipairs { backed, alone } do
 	end
 end
 
-say "the CTIManager of both dies"
+say "The CTIManager of both applications fails."
 local lost = mark()
 c:kill "ccm1:ctimanager"
 expect(alone.app, "ProviderOutOfService", { no_backup = "true" }, within "3s", from(lost), clause "MGR-06")
@@ -64,7 +64,7 @@ for i = 1, 6 do
 	never(phone(i), "StationCallState", { state = "OnHook" }, within "10ms", from(lost), clause "CTF-07 CTF-09")
 end
 
-say "nobody opens the devices of the second one again"
+say "The second application's devices are not reopened."
 for _, device in ipairs(alone) do
 	expect(c, "DeviceUnregistered", { DeviceName = device[1], Reason = "deviceNoResponse" }, within(scaled "17s"), from(lost),
 		clause "CTF-09")
@@ -77,7 +77,7 @@ phone(6):call "5100"
 expect(no_answer, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "APF-04")
 phone(6):hangup()
 
-say "the calls of the first one are as they were, and controlled"
+say "The first application's calls are unchanged, and it controls them again."
 for i = 1, 3 do
 	never(phone(i), "StationCallState", { state = "OnHook" }, within "10ms", from(lost), clause "CTF-09")
 end
@@ -89,7 +89,7 @@ for i, state in ipairs { "Connected", "Connected", "OnHook" } do
 	expect(phone(i), "StationCallState", { state = state }, within "3s", from(m), clause "CTF-09")
 end
 
-say "the second one is started anew, with its CTIManager: its devices are open again, without calls"
+say "The second application restarts with its CTIManager: its devices are open again, without calls."
 c:start "ccm1:ctimanager"
 m = mark()
 c:restart "app:alone"

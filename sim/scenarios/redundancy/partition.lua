@@ -37,7 +37,7 @@ for _, device in ipairs { "CTIRP_5000", "CTIP_6001" } do
 end
 never(west, "DeviceOutOfService", within "200ms", from(m), clause "CMF-17")
 
-say "calls of each half come to its own application"
+say "On each side of the partition, calls reach that side's application."
 m = mark()
 anna:call "5000"
 expect(west, "NewCall", { device = "CTIRP_5000", calling = "1001" }, within "3s", from(m), clause "CMF-17")
@@ -50,13 +50,13 @@ never(east, "NewCall", { calling = "1001" }, within "100ms", from(m), clause "CM
 expect(anna, "MediaStreamStarted", within "3s", from(m))
 expect(bert, "MediaStreamStarted", within "3s", from(m))
 
-say "each half has its own registration of a port that only it opens"
+say "Each side registers the port that only it opens."
 east:open "CTIP_6002"
 expect(east, "LineInService", { device = "CTIP_6002", node = "ccm2" }, within "5s", from(m), clause "CMF-17")
 west:open "CTIP_6002"
 expect(west, "LineInService", { device = "CTIP_6002", node = "ccm1" }, within "5s", from(m), clause "CMF-17")
 
-say "they meet again"
+say "The partition heals."
 local healed = mark()
 m = healed
 c:heal("ccm1", "ccm2")
@@ -67,14 +67,14 @@ never(anna, "MediaStreamStopped", within "50ms", from(m), clause "CMF-17")
 never(bert, "MediaStreamStopped", within "50ms", from(m), clause "CMF-17")
 never(bert, "StationCallState", { state = "OnHook" }, within "50ms", from(m), clause "CMF-17")
 
-say "new calls go to the registration that is left"
+say "New calls go to the surviving registration."
 m = mark()
 cleo:call "5000"
 expect(west, "NewCall", { device = "CTIRP_5000", calling = "1003" }, within "3s", from(m), clause "CMF-17")
 never(bert, "StationCallState", { state = "OnHook" }, within "50ms", from(m), clause "CMF-17")
 cleo:hangup()
 
-say "the other ends with its last call"
+say "The other registration is removed when its last call ends."
 m = mark()
 bert:hangup()
 expect(east, sequence { { "CallClosed",         device = "CTIRP_5000" },
@@ -83,6 +83,6 @@ expect(east, sequence { { "CallClosed",         device = "CTIRP_5000" },
 never(west, "CallClosed", { calling = "1001" }, within "50ms", from(m), clause "CMF-17")
 anna:hangup()
 
-say "of two who terminated the port's media, one in each half, one is closed: who comes to the other's CallManager, later"
+say "Each side had an application that terminated the port's media. The one that moves to the other's CallManager loses the port."
 expect(east, "DeviceClosed", { device = "CTIP_6002" }, within "8s", from(healed), clause "CMF-17")
 never(west, "DeviceClosed", within "50ms", from(healed), clause "CMF-17")

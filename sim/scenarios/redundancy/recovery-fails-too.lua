@@ -29,22 +29,22 @@ end
 
 -- Where who meets which signal, what strikes there; down: what is then down beside ccm1; at: where devices are in the end.
 local cases = {
-	{ "the next member dies as it is asked", cti, "CtiDeviceOpenDeviceReq", "kill " .. second, { moment = "before_sent" } },
-	{ "the next member dies as it hears the question", second, "CtiDeviceOpenDeviceReq", "kill " .. second },
-	{ "the next member dies when it has answered", second, "CtiDeviceOpenDeviceRes", "kill " .. second, { moment = "after_sent" } },
-	{ "the next member dies with its third device", second, "CtiDeviceOpenDeviceReq", "kill " .. second, { nth = 3 } },
-	{ "the next member dies as its lines are opened", second, "CtiLineOpenLineReq", "kill " .. second },
-	{ "the next member dies when it has opened a line", cti, "CtiLineOpenLineRes", "kill " .. second },
-	{ "the next member dies as numbers are made known", "ccm3:callmanager", "DaRegisterInd", "kill " .. second },
-	{ "the next member ends in order as it is asked", cti, "CtiDeviceOpenDeviceReq", "term " .. second, { moment = "before_sent" } },
-	{ "the link to the next member breaks as it answers", cti, "CtiDeviceOpenDeviceRes", "drop_link ccm4:ctimanager " .. second,
+	{ "the next CallManager fails as the open request is sent", cti, "CtiDeviceOpenDeviceReq", "kill " .. second, { moment = "before_sent" } },
+	{ "the next CallManager fails when it receives the request", second, "CtiDeviceOpenDeviceReq", "kill " .. second },
+	{ "the next CallManager fails after it responds", second, "CtiDeviceOpenDeviceRes", "kill " .. second, { moment = "after_sent" } },
+	{ "the next CallManager fails at its third device", second, "CtiDeviceOpenDeviceReq", "kill " .. second, { nth = 3 } },
+	{ "the next CallManager fails while lines are opened", second, "CtiLineOpenLineReq", "kill " .. second },
+	{ "the next CallManager fails after it opens a line", cti, "CtiLineOpenLineRes", "kill " .. second },
+	{ "the next CallManager fails while it announces numbers", "ccm3:callmanager", "DaRegisterInd", "kill " .. second },
+	{ "the next CallManager shuts down as the request is sent", cti, "CtiDeviceOpenDeviceReq", "term " .. second, { moment = "before_sent" } },
+	{ "the link to the next CallManager breaks as it responds", cti, "CtiDeviceOpenDeviceRes", "drop_link ccm4:ctimanager " .. second,
 	  link = true },
-	{ "the line to the next member is slow", cti, "CmOpenTurn", "slow ccm4:ctimanager " .. second .. " 200ms", slow = true },
-	{ "the database is locked meanwhile", cti, "SdlLinkOutOfService", "lock_database", database = true },
-	{ "the disk is full meanwhile", cti, "SdlLinkOutOfService", "fill_disk", disk = true },
-	{ "the CTIManager dies as it opens the first device", cti, "CtiDeviceOpenDeviceRes", "kill " .. cti, ctimanager = true },
-	{ "the CTIManager is started anew as it hears of the failure", cti, "SdlLinkOutOfService", "restart " .. cti, again = true },
-	{ "the failed one is back as the next member dies", cti, "CtiDeviceOpenDeviceRes", "start " .. first, back = true },
+	{ "the link to the next CallManager is slow", cti, "CmOpenTurn", "slow ccm4:ctimanager " .. second .. " 200ms", slow = true },
+	{ "the database is locked during the failover", cti, "SdlLinkOutOfService", "lock_database", database = true },
+	{ "the disk is full during the failover", cti, "SdlLinkOutOfService", "fill_disk", disk = true },
+	{ "the CTIManager fails as it opens the first device", cti, "CtiDeviceOpenDeviceRes", "kill " .. cti, ctimanager = true },
+	{ "the CTIManager restarts when it detects the failure", cti, "SdlLinkOutOfService", "restart " .. cti, again = true },
+	{ "the failed CallManager returns as the next one fails", cti, "CtiDeviceOpenDeviceRes", "start " .. first, back = true },
 }
 
 local function arrives(m, device, node, why)

@@ -38,7 +38,7 @@ for _, device in ipairs { "CTIRP_5000", "CTIRP_5001", "CTIP_6001" } do
 	in_service(m, device, "ccm1", "CMF-01")
 end
 
-say "a route point that is never idle never goes home"
+say "A route point that is never idle never rehomes."
 m = mark()
 c:kill(home)
 in_service(m, "CTIRP_5000", "ccm2", "CMF-01")
@@ -69,7 +69,7 @@ bert:hangup()
 rehomes(m, "CTIRP_5000")
 phones_home(back)
 
-say "a call that comes between two CallManagers goes to CFNA or is offered there, once"
+say "A call that arrives during rehoming either goes to CFNA or is offered once."
 m = mark()
 c:kill(home)
 for _, device in ipairs { "CTIRP_5000", "CTIRP_5001", "CTIP_6001" } do
@@ -96,7 +96,7 @@ end, within "3s", clause "CMF-16 APF-04")
 anna:hangup()
 settle "10s"
 
-say "the home dies as devices are opened there: back to the best member that is left"
+say "The primary fails while devices are rehoming to it: they move to the best remaining CallManager."
 local function leave_home()
 	local m = mark()
 	c:kill(home)
@@ -117,7 +117,7 @@ for _, device in ipairs { "CTIRP_5000", "CTIRP_5001", "CTIP_6001" } do
 end
 never(ivr, "DeviceOutOfService", { cause = "REHOMING_FAILURE" }, within "50ms", from(m), clause "CMF-16")
 
-say "and with it the member that they came from: nobody is left"
+say "Their previous CallManager fails too, so none is left."
 m = mark()
 c:at(cti, "CtiDeviceOpenDeviceReq", "kill " .. home, { moment = "before_sent" })
 c:at(cti, "CtiDeviceOpenDeviceReq", "kill ccm2:callmanager", { moment = "before_sent" })
@@ -125,7 +125,7 @@ c:start(home)
 expect(ivr, sequence { { "DeviceOutOfService", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
                        { "DeviceOutOfService", cause = "NOCALLMANAGER_AVAILABLE" } }, within "5s", from(m), clause "CMF-05 CMF-16")
 
-say "who may be controlled no longer while nobody is left is closed, and is not tried again until it is opened anew"
+say "A device that the user loses control of during the outage is closed, and is not retried until it is opened again."
 m = mark()
 c:set_device("CTIP_6001", { cti = "restricted" })
 c:start(home)

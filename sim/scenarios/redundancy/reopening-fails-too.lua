@@ -61,14 +61,14 @@ end
 -- The primary is the first that is asked. Which signal it meets, and what strikes there; then the other one is left. frozen,
 -- lives: what the primary is afterwards, if not down.
 local cases = {
-	{ "the next one dies as it is asked for a login",       "ProviderOpen", "kill " .. primary },
-	{ "the next one dies when it has granted the login",    "ProviderOpenCompleted", "kill " .. primary, { moment = "after_sent" } },
-	{ "the next one dies as it opens the first device",     "DeviceOpen",   "kill " .. primary },
-	{ "the next one dies when it has told of a call",       "ExistingCall", "kill " .. primary, { moment = "after_sent" } },
-	{ "the failed one is back before the next one dies",    "DeviceOpen",   "freeze " .. primary, back = true },
-	{ "the next one ends in order as it opens a line",      "LineOpen",     "term " .. primary },
-	{ "the next one is frozen as it opens the last device", "DeviceOpen",   "freeze " .. primary, { nth = 3 }, frozen = true },
-	{ "the next one is started anew as it opens a device",  "DeviceOpen",   "restart " .. primary, lives = true },
+	{ "the next CTIManager fails during the login",         "ProviderOpen", "kill " .. primary },
+	{ "the next CTIManager fails after the login",          "ProviderOpenCompleted", "kill " .. primary, { moment = "after_sent" } },
+	{ "the next CTIManager fails at the first device",      "DeviceOpen",   "kill " .. primary },
+	{ "the next CTIManager fails after reporting a call",   "ExistingCall", "kill " .. primary, { moment = "after_sent" } },
+	{ "the failed CTIManager returns, then the next fails", "DeviceOpen",   "freeze " .. primary, back = true },
+	{ "the next CTIManager shuts down as it opens a line",  "LineOpen",     "term " .. primary },
+	{ "the next CTIManager freezes at the last device",     "DeviceOpen",   "freeze " .. primary, { nth = 3 }, frozen = true },
+	{ "the next CTIManager restarts as it opens a device",  "DeviceOpen",   "restart " .. primary, lives = true },
 }
 local here, other = "ccm2", "ccm3"
 m = mark()

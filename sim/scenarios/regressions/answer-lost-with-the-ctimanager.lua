@@ -26,8 +26,8 @@ local function is_asked_after(caller, ctimanager, signal)
 end
 
 expect(aa, "Shown", { text = "2 of 2 ports are in service" }, within "5s")
-say "before he is answered"
+say "The CTIManager fails before the call is answered."
 is_asked_after(a, "ccm1:ctimanager", "CallAnswer")
 c:start "ccm1:ctimanager"
-say "before the application knows where he listens"
+say "The CTIManager fails before the application learns the caller's media address."
 is_asked_after(b, "ccm2:ctimanager", "StartTransmission")

@@ -60,7 +60,7 @@ local function over(m)
 	advance "1s"
 end
 
-say "Carl sends Anna on to Dora, whose phone rings."
+say "Carl redirects Anna to Dora, whose phone rings."
 talk()
 local m = mark()
 local answered = answers_while(function() app:transfer("SEP000000000003", "1004") end)
@@ -68,6 +68,6 @@ expect(dora, "StationCallState", { state = "RingIn" }, within "5s", from(m))
 dora:answer()
 over(answered)
 
-say "Anna's application wants to send Carl on, to a number that nobody has."
+say "Anna's application tries to redirect Carl to an unassigned number."
 talk()
 over(answers_while(function() app:redirect("SEP000000000001", "777") end))

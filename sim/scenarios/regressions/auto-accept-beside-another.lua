@@ -29,7 +29,7 @@ called "ACCEPTED"
 open(last, { media = "watch" })
 called "ACCEPTED"
 
-say "Who has it alone, and did not ask for it, accepts by himself."
+say "An application that is the only one left and did not request auto-accept must accept calls itself."
 for _, app in ipairs { first, last, ivr } do
 	local m = mark()
 	app:close "CTIRP_5000"

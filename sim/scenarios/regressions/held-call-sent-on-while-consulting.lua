@@ -49,7 +49,7 @@ local function begin()
 	expect(carl, "StationCallState", { state = "RingIn" }, within "3s", from(m), clause "CAL-01")
 end
 
-say "Cleo speaks with Carl, who parks and retrieves the call, and Bert is asked still when the node of Carl dies."
+say "Cleo talks to Carl, who parks and retrieves the call. Bert is still being consulted when Carl's node fails."
 begin()
 local m = mark()
 carl:answer()
@@ -73,7 +73,7 @@ c:start("ccm3", "callmanager")
 expect(carl, "StationRegisterAck", { node = "ccm3" }, within "60s", from(m))
 settle "5s"
 
-say "Bert is of no help. Carl answers; Cleo goes on with the held call, and they speak until the node of Cleo dies."
+say "The consultation with Bert ends. Carl answers, Cleo resumes the held call, and they talk until Cleo's node fails."
 begin()
 m = mark()
 bert:hangup()

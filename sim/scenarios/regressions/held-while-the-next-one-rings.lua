@@ -42,7 +42,7 @@ never(dora, "StationCallState", within "1s", from(m), clause "CAL-01")
 anna:hangup()
 expect(dora, "StationCallState", { state = "OnHook" }, within "2s", from(m))
 
-say "She is sent on first, and then answers another call."
+say "She is redirected first, and then answers another call."
 talk(anna, "1002", bert)
 m = sent_on(bert, "2002", dora)
 expect(anna, "StationStartTone", { tone = "AlertingTone" }, within "2s", from(m))

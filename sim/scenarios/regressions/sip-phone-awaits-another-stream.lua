@@ -32,7 +32,7 @@ carl:answer()
 expect(bert, "MediaStreamStarted", within "3s", from(m))
 expect(carl, "MediaStreamStarted", within "3s", from(m))
 
-say "Anna's CallManager is slow to tell her where to send, and Carl's dies before her voice is there."
+say "Anna's CallManager is slow to give her the media address, and Carl's fails before her audio arrives."
 c:slow("ccm2:callmanager", "phones", "700ms")
 m = mark()
 bert:transfer()

@@ -27,7 +27,7 @@ m = mark()
 bert:call "1001"
 expect(carl, "SipInvite", { from = "2002" }, within "3s", from(m))
 
-say "Anna is slow to hear that Carl has hung up, and Bert to hear that Carl has answered."
+say "Anna learns late that Carl has hung up, and Bert learns late that Carl has answered."
 c:slow("ccm2:callmanager", "phones", "700ms")
 m = mark()
 carl:hangup()

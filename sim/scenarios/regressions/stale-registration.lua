@@ -7,7 +7,7 @@ local port = { device = "CTIP_6001" }
 ivr:open "CTIP_6001"
 expect(ivr, "LineInService", port, within "2s")
 
-say "The application notices the death of its CTIManager first."
+say "The application is the first to detect that its CTIManager has failed."
 local m = mark()
 c:freeze("ccm3", "ctimanager") -- holds its links open for a moment
 c:drop_link("app:ivr", "ccm3:ctimanager", { one_way = true })
@@ -16,7 +16,7 @@ advance "200ms"
 c:kill("ccm3", "ctimanager")
 expect(ivr, "LineInService", port, within "1s", from(m), clause "CTF-03")
 
-say "Its successor opens the port through another CTIManager while the close is still on its way."
+say "Its successor opens the port through another CTIManager while the close is still in transit."
 c:slow("ccm2:ctimanager", "ccm1:callmanager", "300ms")
 m = mark()
 c:kill "app:ivr"

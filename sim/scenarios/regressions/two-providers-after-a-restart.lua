@@ -28,4 +28,4 @@ m = mark()
 c:start "ccm3"
 advance "20s"
 local n = seen(one, "DeviceInService", from(m)) + seen(two, "DeviceInService", from(m))
-assert(n == 1, "MGR-04: one of them has it, not " .. n)
+assert(n == 1, "MGR-04: exactly one provider must have the device, not " .. n)

@@ -39,7 +39,7 @@ for _, user in ipairs { "sccp", "sip" } do
 end
 call("sip", "1002", 0, "Calling 1002 from SEP000000000001, line 1001.")
 
-say "the failure of the caller's own phone is not blamed on the destination"
+say "A failure of the caller's own phone is not reported as a failure of the destination."
 local ivr = c:app("ivr", { user = "ivr", ctimanagers = { "ccm1" } })
 ivr:open "CTIP_6001"
 expect(ivr, "LineInService", within "5s")

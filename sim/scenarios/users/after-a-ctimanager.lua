@@ -20,7 +20,7 @@ for _, device in ipairs { "SEP000000000002", "SEP000000000004", "CTIP_6001", "CT
 	expect(ivr, "LineInService", { device = device }, within "5s", from(m), clause "SUP-01")
 end
 
-say "The CTIManager dies: the next one has all of it again, and there is no news."
+say "The CTIManager fails: the backup restores everything and reports no changes."
 m = mark()
 c:kill("ccm2", "ctimanager")
 expect(ivr, "ProviderInService", { node = "ccm3" }, within "10s", from(m), clause "CTF-02")
@@ -40,7 +40,7 @@ expect(ivr, sequence {
 	{ "DeviceClosed", device = "SEP000000000002" },
 }, within "5s", from(m), clause "SUP-02 CTF-10")
 
-say "While there is none: devices are given and taken, and one is restricted that was acquired."
+say "While no CTIManager is running, devices are added and removed, and an acquired device is restricted."
 m = mark()
 c:kill("ccm3", "ctimanager")
 expect(ivr, "ProviderOutOfService", within "5s", from(m))
@@ -59,7 +59,7 @@ expect(ivr, sequence {
 expect(ivr, "LineInService", { device = "CTIP_6001" }, within "10s", from(m), clause "CTF-03")
 never(ivr, "ProviderDeviceConfigurationChanged", { device = "SEP000000000003" }, within "500ms", from(m), clause "CTF-10")
 
-say "The same, and the control of all devices is taken away, and a device of his own."
+say "In another outage, the user loses control of all devices and one controlled device."
 m = mark()
 c:kill("ccm3", "ctimanager")
 expect(ivr, "ProviderOutOfService", within "5s", from(m))

@@ -16,7 +16,7 @@ local function address(app, event, dn, m, ...)
 	expect(app, "jtapi.CiscoAddr" .. event .. "Ev", { address = dn }, within "60s", from(m), ...)
 end
 
-say "Devices are acquired, gained and lost."
+say "Devices are acquired, added and removed."
 local m = mark()
 ivr:acquire "SEP000000000002"
 expect(ivr, "Response", { ["info.1.line.1.dn"] = "1002" }, within "2s", from(m), clause "SUP-02")
@@ -33,7 +33,7 @@ c:administer "add line SEP000000000002 2 1102"
 address(ivr, "Created", "1101", m, clause "USR-04")
 address(ivr, "Created", "1102", m, clause "SUP-02")
 
-say "The same while the CTIManager is down."
+say "The same changes are made while the CTIManager is down."
 m = mark()
 c:kill("ccm3", "ctimanager")
 c:administer "add line SEP000000000001 3 1201"

@@ -29,7 +29,7 @@ for _, app in ipairs(poor) do
 	answered(app, { result = "SUCCESS", capabilities = 0 }, m, clause "GRP-08")
 end
 
-say "Control of all devices."
+say "The permission to control all devices."
 for i, app in ipairs(rich) do
 	local m = mark()
 	app:acquire "CTIP_6002"
@@ -46,7 +46,7 @@ for i, app in ipairs(poor) do
 	answered(app, { result = "ACCESS_TO_DEVICE_DENIED" }, m, clause "GRP-08 USR-01")
 end
 
-say "Another calling number."
+say "The permission to modify the calling number."
 local port = c:app("port", { user = "rosie", ctimanagers = { "ccm1" } })
 port:open "CTIP_6001"
 expect(port, "LineInService", { device = "CTIP_6001" }, within "3s")
@@ -72,7 +72,7 @@ for _, app in ipairs { paula, robot, peter, rosie } do
 	answered(app, { result = "SUCCESS" }, m)
 end
 
-say "Park numbers and keys: who may and asks; who may and does not; who may not."
+say "Park monitoring and key material: permitted and requested, permitted but not requested, and not permitted."
 for _, app in ipairs(rich) do
 	local m = mark()
 	app:filter "both"

@@ -31,7 +31,7 @@ local function untold(alarm, m, ...)
 	never(c, alarm, within "300ms", from(m), ...)
 end
 
-say "Three connections are one CTIManager's; the fourth is rejected, or goes to the next of its list."
+say "A CTIManager accepts three connections; the fourth is rejected or goes to the next CTIManager in its list."
 untold("CtiMaxConnectionReached", start)
 local m = mark()
 local late = c:app("late", { user = "ivr", ctimanagers = { "ccm1" } })
@@ -44,7 +44,7 @@ for _, app in ipairs { ivr, paula, third } do
 	never(app, "ProviderOutOfService", within "1ms", from(m))
 end
 
-say "One that ends, in order or not, makes room for one."
+say "A connection that closes, gracefully or not, makes room for another."
 m = mark()
 third:provider_close()
 expect(third, "ProviderClosed", within "3s", from(m))
@@ -62,7 +62,7 @@ third:provider_open()
 expect(third, "ProviderInService", within "5s", from(m))
 untold("CtiMaxConnectionReached", m)
 
-say "Three devices are a provider's: the fourth raises the alarm, the fifth does not."
+say "A provider's limit is three devices: the fourth raises the alarm, and the fifth does not raise it again."
 m = mark()
 for i = 1, 3 do
 	opens(ivr, i)
@@ -74,14 +74,14 @@ m = opens(ivr, 5)
 untold("MaxDevicesPerProviderExceeded", m, clause "MGR-09")
 untold("MaxDevicesPerNodeExceeded", start, clause "MGR-08")
 
-say "Five are the CTIManager's, whoever has them open, the same device twice among them."
+say "The CTIManager's limit is five devices over all providers; a device that is opened twice counts twice."
 m = opens(paula, 1)
 told("MaxDevicesPerNodeExceeded", m, clause "MGR-08 MGR-09")
 untold("MaxDevicesPerProviderExceeded", m, clause "MGR-07")
 m = opens(paula, 2)
 untold("MaxDevicesPerNodeExceeded", m, clause "MGR-09")
 
-say "Back at the limit, not above it, the alarm is armed again."
+say "The alarm is rearmed when the count falls back to the limit."
 closes(ivr, 5)
 m = opens(ivr, 5)
 untold("MaxDevicesPerProviderExceeded", m, clause "MGR-09")
@@ -92,7 +92,7 @@ m = opens(ivr, 4)
 told("MaxDevicesPerProviderExceeded", m, clause "MGR-07 MGR-09")
 told("MaxDevicesPerNodeExceeded", m, clause "MGR-08 MGR-09")
 
-say "The devices of a person who is gone do not count."
+say "The devices of an application that has exited do not count."
 m = mark()
 c:kill "app:paula"
 expect(c, "ApplicationConnectionDropped", within "5s", from(m))

@@ -21,7 +21,7 @@ for _, app in ipairs { other, backed, alone } do
 	end
 end
 
-say "The CallManager dies: its CTIManager serves on, and devices elsewhere notice nothing."
+say "The CallManager fails: its CTIManager keeps running, and devices on other nodes are not affected."
 local m = mark()
 c:kill("ccm1", "callmanager")
 for _, app in ipairs { backed, alone } do
@@ -37,7 +37,7 @@ end
 expect(a, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
 expect(b, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
 
-say "The CTIManager dies: its CallManager serves on, whoever is at another CTIManager has its devices there as before."
+say "The CTIManager fails: its CallManager keeps running, and applications on other CTIManagers keep their devices."
 m = mark()
 a:call "1003"
 expect(b, "StationCallState", { state = "RingIn" }, within "3s", from(m))
@@ -55,7 +55,7 @@ expect(b, "StationCallState", { state = "OnHook" }, within "3s", from(m))
 called(other, mark(), clause "MGR-01")
 called(backed, mark(), clause "MGR-01 CTF-03")
 
-say "It comes back: the application without a backup returns to it, the other one stays where it is."
+say "The CTIManager restarts: the application without a backup returns to it, and the other stays where it is."
 m = mark()
 c:start("ccm1", "ctimanager")
 expect(alone, "ProviderInService", { node = "ccm1" }, within "70s", from(m), clause "MGR-06")

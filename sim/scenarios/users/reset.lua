@@ -20,7 +20,7 @@ for _, device in ipairs { POINT, PORT, PHONE } do
 	expect(ivr, "LineInService", { device = device }, within "5s")
 end
 
-say "Idle: at once, with an alarm that says what was ordered and one that says that it was done. The others notice nothing."
+say "An idle device resets immediately, with one alarm for the request and one for its completion. Other devices are not affected."
 for verb, words in pairs { reset = { "DeviceResetInitiated", "callManagerReset" }, restart = { "DeviceRestartInitiated", "callManagerRestart" } } do
 	for _, device in ipairs { POINT, PORT, PHONE } do
 		local m = mark()
@@ -43,7 +43,7 @@ for verb, words in pairs { reset = { "DeviceResetInitiated", "callManagerReset" 
 	end
 end
 
-say "With a call: after it."
+say "A device with a call resets when the call ends."
 for _, device in ipairs { PORT, PHONE } do
 	local m = mark()
 	b:call(lines[device])
@@ -62,7 +62,7 @@ for _, device in ipairs { PORT, PHONE } do
 	comes_back(device, over)
 end
 
-say "What was changed counts from then on: the group's order."
+say "A change to the group's order takes effect at the reset."
 local m = mark()
 c:set_group("devices", "ccm2,ccm1")
 never(ivr, "DeviceOutOfService", within "500ms", from(m), clause "USR-07")

@@ -27,7 +27,7 @@ local function closes(app, device)
 	expect(app, "Response", { result = "SUCCESS" }, within "3s", from(m))
 end
 
-say "Devices of both CallManagers, through each CTIManager."
+say "Each CTIManager can open the devices of both CallManagers."
 for i = 1, 3 do
 	local m = mark()
 	opens(ivr[i], "CTIP_7001", "watch", clause "MGR-03 MGR-05")
@@ -36,7 +36,7 @@ for i = 1, 3 do
 	expect(ivr[i], "DeviceInService", { device = "SEP000000000001", node = "ccm1" }, within "3s", from(m), clause "MGR-05")
 end
 
-say "Static media: once, and no other kind beside it. To watch and to control is free."
+say "Static media can be registered only once and excludes other media types. Monitoring and control are not limited."
 opens(ivr[1], "CTIP_6001", "static", clause "MGR-04")
 refused(ivr[2], "CTIP_6001", "static", "STATIC")
 refused(ivr[3], "CTIP_6001", "dynamic", "STATIC")
@@ -54,13 +54,13 @@ a:hangup()
 expect(ivr[2], "CallClosed", { device = "CTIP_6001" }, within "3s", from(m))
 closes(ivr[2], "CTIP_6001")
 
-say "Dynamic media: another application with the same capabilities may, the same application through another CTIManager may not."
+say "Dynamic media can be shared by another application with the same capabilities, but not by the same application through another CTIManager."
 opens(ivr[1], "CTIRP_5000", "dynamic", clause "MGR-04")
 opens(acd, "CTIRP_5000", "dynamic", clause "MED-05")
 refused(ivr[2], "CTIRP_5000", "dynamic", "DYNAMIC")
 refused(ivr[3], "CTIRP_5000", "dynamic", "DYNAMIC")
 
-say "Free again: when the first one closes it, when its provider is closed, when its program dies, when its CTIManager does."
+say "The media is released when the first application closes the device or its provider, or when it or its CTIManager fails."
 closes(ivr[1], "CTIP_6001")
 opens(ivr[2], "CTIP_6001", "static", clause "MGR-04")
 closes(ivr[1], "CTIRP_5000")

@@ -14,7 +14,7 @@ end
 ivr:open "CTIP_6001"
 expect(ivr, "LineInService", { device = "CTIP_6001" }, within "5s")
 
-say "None of them is its user's own."
+say "None of the devices is in the user's Controlled Devices."
 local m = mark()
 for device, node in pairs { SEP000000000001 = "ccm1", SEP000000000012 = "ccm2", SEP000000000021 = "ccm3", SEP000000000031 = "ccm2" } do
 	all:open(device)
@@ -26,7 +26,7 @@ for device, node in pairs { CTIP_6001 = "ccm1", CTIP_6002 = "ccm1", CTIP_7001 = 
 end
 refused(ivr, "SEP000000000012", "ACCESS_TO_DEVICE_DENIED", clause "SUP-01 USR-01")
 
-say "It controls them: a phone calls, a port that somebody else has open is watched."
+say "The application controls them: it places a call from a phone and monitors a port that another application has open."
 m = mark()
 all:call("SEP000000000021", "6001")
 for _, app in ipairs { all, ivr } do
@@ -35,7 +35,7 @@ end
 all:drop "SEP000000000021"
 expect(all, "CallClosed", { device = "CTIP_6001" }, within "3s", from(m))
 
-say "What becomes of a device is told."
+say "The application is notified of changes to a device."
 m = mark()
 c:kill("ccm1", "callmanager")
 expect(all, sequence { { "DeviceOutOfService", device = "CTIP_6001", cause = "CALLMANAGER_FAILURE" }, { "DeviceInService", device = "CTIP_6001", node = "ccm2" } },
@@ -43,7 +43,7 @@ expect(all, sequence { { "DeviceOutOfService", device = "CTIP_6001", cause = "CA
 c:start("ccm1", "callmanager")
 expect(all, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "60s", from(m), clause "SUP-03")
 
-say "Restricted from CTI is restricted for all."
+say "A device that is restricted from CTI is restricted for every user."
 c:set_device("SEP000000000002", { cti = "restricted" })
 refused(all, "SEP000000000002", "DEVICE_RESTRICTED", clause "SUP-04 USR-06")
 m = mark()
