@@ -88,7 +88,7 @@ START_TEST(sip_calls_are_measured_beside_kamailio)
 		return;
 	}
 	ck_assert_msg(status == 0, "%s", rehome_output);
-	rehome_says("Kamailio, stateful with dialogs");
+	rehome_says("stateful Kamailio, TLSF allocator");
 	rehome_says("sip.memory.200");
 	rehome_says("sip.registration");
 }

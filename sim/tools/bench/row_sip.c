@@ -68,7 +68,7 @@ static int cpu(struct run *r, struct sim_error *err)
 		if (round_of_calls(r, &ours, &theirs, err) < 0)
 			return -1;
 	f = bench_figure(&r->bench->report, "sip.call", "us", BENCH_LOWER, &ours);
-	bench_yardstick(f, "Kamailio, stateful with dialogs", &theirs);
+	bench_yardstick(f, "stateful Kamailio, TLSF allocator", &theirs);
 	bench_aim(f, r->bench->quick ? "" : "ratio 1 or more");
 	return 0;
 }

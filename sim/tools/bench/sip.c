@@ -188,9 +188,10 @@ pid_t bench_sip_kamailio(struct bench_cluster *c, struct sim_error *err)
 
 	if (write_file(c, "kamailio.cfg", kamailio_cfg, err) < 0)
 		return -1;
+	/* With its default allocator, Kamailio needs far more CPU time per call than with TLSF. */
 	pid = spawn(c, "kamailio.log", err,
-		    "kamailio -DD -E -f kamailio.cfg -Y . -m 512 -b 4000000 -l udp:127.%d.0.%d:%d "
-		    "-A CALLEE=\"sip:127.%d.0.%d:%d\"",
+		    "kamailio -DD -E -f kamailio.cfg -Y . -x tlsf -X tlsf -m 512 -b 4000000 "
+		    "-l udp:127.%d.0.%d:%d -A CALLEE=\"sip:127.%d.0.%d:%d\"",
 		    c->dir.cluster, BENCH_SIP_KAMAILIO, PORT, c->dir.cluster, BENCH_SIP_CALLEE,
 		    PORT);
 	return await_server(c, pid, BENCH_SIP_KAMAILIO, "kamailio.log", "Kamailio did not start",
