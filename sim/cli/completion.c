@@ -469,6 +469,7 @@ static void complete(struct look *l)
 	if (l->n == 0 || (l->n == 1 && !strcmp(l->words[0], "help"))) {
 		tell_verbs(l, SIM_ON_CLUSTER);
 		tell_choices(l, "phone app softphone attendant help --help --cluster --version");
+		tell_choices(l, l->n ? "--all" : "");
 		return;
 	}
 	subject = sim_subject_named(l->words[0]);

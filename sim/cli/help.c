@@ -1,4 +1,4 @@
-/* rehome --help, rehome phone --help and rehome COMMAND --help. */
+/* rehome --help, rehome help --all, rehome phone --help and rehome COMMAND --help. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,37 +38,49 @@ void sim_command_names(FILE *out)
 	}
 }
 
-static void list_subjects(FILE *out)
+static bool has_everyday_command(const struct sim_section *s)
 {
+	for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v));)
+		if (v->everyday)
+			return true;
+	return false;
+}
+
+static void list_commands(const struct sim_section *task, bool all, FILE *out)
+{
+	for (const struct sim_verb *v = NULL; (v = sim_section_next(task, v));)
+		if (sim_on_command_line(v) && (all || v->everyday))
+			fprintf(out, ROW "\n", sim_hyphenated(v->name).text, v->help);
+	if (task->task != SIM_TASK_CALLS)
+		return;
 	for (const struct sim_section *s = sim_sections; s->title; s++) {
 		const char *word = sim_subject_def(s->subject)->word;
 
-		if (is_listed_subject(s))
+		if (is_listed_subject(s) && (all || has_everyday_command(s)))
 			fprintf(out, ROW "; see 'rehome help %s'.\n", word, s->title, word);
 	}
 }
 
 static void introduction(FILE *out)
 {
-	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n\n"
+	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n"
 	      "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n\n"
 	      "Getting started:\n"
 	      "  rehome up --nodes 3           Start a cluster with phones.\n"
 	      "  rehome phone 1002 call 1003   Place a call.\n"
-	      "  rehome kill ccm1:callmanager  Inject a fault.\n"
-	      "  rehome status                 See where the devices are registered now.\n"
-	      "  rehome console                Watch the cluster in a browser.\n"
-	      "  rehome down                   Stop the cluster.\n"
-	      "  rehome lesson 1               Learn how failover works.\n",
+	      "  rehome kill ccm1:callmanager  Inject a fault.\n",
 	      out);
 }
 
+/* Fits a terminal of 80 by 24, together with the next prompt. */
 static void short_overview(FILE *out)
 {
 	introduction(out);
-	fputs("\nCommands:\n", out);
-	sim_command_names(out);
-	fputs("\nRun 'rehome help' for summaries, or 'rehome help COMMAND' for details.\n", out);
+	fputs("\nEveryday commands:\n", out);
+	for (const struct sim_section *s = sim_sections; s->task; s++)
+		list_commands(s, false, out);
+	fputs("\nRun 'rehome help --all' for all commands, or 'rehome help COMMAND' for details.\n",
+	      out);
 }
 
 static void overview(FILE *out)
@@ -76,11 +88,7 @@ static void overview(FILE *out)
 	introduction(out);
 	for (const struct sim_section *s = sim_sections; s->task; s++) {
 		fprintf(out, "\n%s:\n", s->title);
-		for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v));)
-			if (sim_on_command_line(v))
-				fprintf(out, ROW "\n", sim_hyphenated(v->name).text, v->help);
-		if (s->task == SIM_TASK_CALLS)
-			list_subjects(out);
+		list_commands(s, true, out);
 	}
 	fputs("\nGlobal options:\n", out);
 	for (const struct sim_global_option *o = sim_global_options; o->label; o++)
@@ -161,7 +169,8 @@ static void command_help(const struct sim_verb *verb, FILE *out)
 		sim_call_help(out);
 	}
 	if (sim_on_command_line(verb))
-		fputs("\nRun 'rehome help' for the global options, such as --cluster.\n", out);
+		fputs("\nRun 'rehome help --all' for the global options, such as --cluster.\n",
+		      out);
 }
 
 /* The topic is COMMAND ..., or SUBJECT [NAME] [COMMAND ...]. */
@@ -215,10 +224,10 @@ int sim_command_help(int argc, char **argv, struct sim_error *err)
 		abort();
 	for (; starts_with_help(n, argv); n--)
 		argv++;
-	if (argc < 1)
-		short_overview(out);
-	else if (n == 0 || *argv[0] == '-')
+	if (n > 0 && strcmp(argv[0], "--all") == 0)
 		overview(out);
+	else if (n == 0 || *argv[0] == '-')
+		short_overview(out);
 	else
 		result = topic_help(n, argv, out, err);
 	fclose(out);

@@ -112,7 +112,7 @@ int sim_command_unknown(enum sim_subject subject, const char *name, struct sim_e
 {
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
-	char help[40] = "rehome --help";
+	char help[40] = "rehome help --all";
 	struct sim_nearest near;
 
 	sim_nearest_begin(&near, name);

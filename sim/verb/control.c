@@ -75,7 +75,8 @@ static const struct sim_verb *verb_of(const json_t *request, struct sim_error *e
 	if (name)
 		verb = sim_verb(sim_subject_named(on ? on : ""), name);
 	if (!verb)
-		sim_fail(err, SIM_USAGE, "there is no command '%.60s'; rehome --help lists them",
+		sim_fail(err, SIM_USAGE,
+			 "there is no command '%.60s'; rehome help --all lists them",
 			 name ? name : "");
 	return verb;
 }

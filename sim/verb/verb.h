@@ -136,6 +136,7 @@ struct sim_verb {
 	int (*run)(struct sim_call *call); /* NULL for SIM_HERE */
 	enum sim_task task;
 	const char *details; /* shown after the help sentence, except in lists; may be NULL */
+	bool everyday;	     /* listed by `rehome --help`, or its subject is */
 };
 
 /* The table; returns how many there are. */

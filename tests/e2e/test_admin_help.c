@@ -26,7 +26,7 @@ START_TEST(help_explains_every_option_within_100_columns)
 	}
 	fits_100_columns();
 	for (size_t i = 0; admin_kind_at(i); i++) {
-		ck_assert_int_eq(rehome_run("admin add %s --help", admin_kind_at(i)->name), 0);
+		ck_assert_int_eq(rehome_here("admin add %s --help", admin_kind_at(i)->name), 0);
 		rehome_says("Columns:");
 		fits_100_columns();
 	}
@@ -70,7 +70,7 @@ START_TEST(spellings_are_accepted_and_unknown_names_list_the_choices)
 			 0);
 	for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++) {
 		int status =
-			rehome_run("admin --database %s/t.db %s", rehome_place, steps[i].command);
+			rehome_here("admin --database %s/t.db %s", rehome_place, steps[i].command);
 
 		ck_assert_msg(status == steps[i].status, "%s: %s", steps[i].command, rehome_output);
 		rehome_says(steps[i].output);

@@ -51,7 +51,7 @@ END_TEST
 START_TEST(what_makes_no_sense_is_said_and_ends_nothing)
 {
 	static const char *const lines[] = {
-		"there is no command 'foo'; rehome --help lists them",
+		"there is no command 'foo'; rehome help --all lists them",
 		"number is missing",
 		"7777 is not a known number or device; 'who' lists the phones",
 		"6001 is not a phone",

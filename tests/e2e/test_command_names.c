@@ -20,8 +20,10 @@ struct step {
 static void run_steps(const struct step *step)
 {
 	for (; step->command; step++) {
-		ck_assert_msg(rehome_run("%s", step->command) == step->status, "%s: %s",
-			      step->command, rehome_output);
+		int status = *step->command == '-' ? rehome_run("%s", step->command)
+						   : rehome_here("%s", step->command);
+
+		ck_assert_msg(status == step->status, "%s: %s", step->command, rehome_output);
 		rehome_says(step->output);
 	}
 }
@@ -75,7 +77,7 @@ END_TEST
 START_TEST(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them)
 {
 	static const struct step steps[] = {
-		{ "set-gruop", 2, "rehome --help lists them; did you mean 'set-group'?" },
+		{ "set-gruop", 2, "rehome help --all lists them; did you mean 'set-group'?" },
 		{ "phoen 1002 answer", 2, "did you mean 'phone'?" },
 		{ "status --zzz", 2, "[--json] [--programs]" },
 		{ "run x --host zzz", 2, "valid choices: real, virtual" },
@@ -97,7 +99,7 @@ START_TEST(an_unknown_name_comes_with_the_choices_or_a_command_that_lists_them)
 		{ "platform ccm1 zzz", 2, "'rehome shell -c help'" },
 		{ "platform ccm1 'show perf query counter \"Cisco CallManager\" zzz'", 2,
 		  "'show perf list counters CLASS'" },
-		{ "--zzz", 2, "there is no option '--zzz'; rehome --help lists them" },
+		{ "--zzz", 2, "there is no option '--zzz'; rehome help --all lists them" },
 		{ "kill app:zzz", 2, "'rehome applications' lists" },
 		{ "sql 'select * from zzz'", 2, LIST_TABLES },
 		{ "platform ccm1 'run sql select * from zzz'", 2, LIST_TABLES },

@@ -17,7 +17,7 @@ static void set_up(void)
 
 	rehome_set_up();
 	snprintf(file, sizeof(file), "%s/t.db", rehome_place);
-	ck_assert_int_eq(rehome_run("admin create %s --topology three-nodes", file), 0);
+	ck_assert_int_eq(rehome_here("admin create %s --topology three-nodes", file), 0);
 	ck_assert_ptr_nonnull(realpath(build ? build : "build", full));
 	setenv("B", full, 1);
 	setenv("F", file, 1);
@@ -30,6 +30,7 @@ static const struct {
 	const char *words, *has, *has_not;
 } lines[] = {
 	{ "''", "up\n", "set_group2" },
+	{ "help --a", "--all\n", "admin" },
 	{ "ad", "admin\n", "up\n" },
 	{ "explore --s", "--seeds\n", "--jobs" },
 	{ "run --host ''", "virtual\n", "--seed" },
@@ -92,10 +93,10 @@ START_TEST(arguments_of_verbs_are_names_of_the_running_cluster)
 {
 	ck_assert_int_eq(rehome_run("up three-nodes"), 0);
 	for (size_t i = 0; i < sizeof(named) / sizeof(named[0]); i++) {
-		ck_assert_int_eq(rehome_run("completion words %s", named[i][0]), 0);
+		ck_assert_int_eq(rehome_here("completion words %s", named[i][0]), 0);
 		rehome_says(named[i][1]);
 	}
-	ck_assert_int_eq(rehome_run("completion words why --cluster ''"), 0);
+	ck_assert_int_eq(rehome_here("completion words why --cluster ''"), 0);
 	ck_assert_str_eq(rehome_output, "");
 }
 END_TEST
@@ -107,7 +108,7 @@ START_TEST(numbers_to_dial_are_neither_patterns_nor_with_a_partition)
 	ck_assert_int_eq(rehome_run("admin add number 7701/Internal"), 0);
 	ck_assert_int_eq(rehome_run("admin add translation 77.!/Internal"), 0);
 	ck_assert_int_eq(rehome_run("admin add translation 770X"), 0);
-	ck_assert_int_eq(rehome_run("completion words set_line CTIP_6001 --cfa 77"), 0);
+	ck_assert_int_eq(rehome_here("completion words set_line CTIP_6001 --cfa 77"), 0);
 	ck_assert_str_eq(rehome_output, "7701\n");
 }
 END_TEST
@@ -122,7 +123,7 @@ START_TEST(what_may_follow_is_told_from_the_tables_and_the_database)
 			 lines[_i].words, file, at + 2);
 	else
 		snprintf(words, sizeof(words), "%s", lines[_i].words);
-	ck_assert_int_eq(rehome_run("completion words %s", words), 0);
+	ck_assert_int_eq(rehome_here("completion words %s", words), 0);
 	rehome_says(lines[_i].has);
 	ck_assert_msg(!strstr(rehome_output, lines[_i].has_not), "%s", rehome_output);
 }

@@ -1,4 +1,4 @@
-/* The help is complete and fits 100 columns. */
+/* The help is complete and fits 100 columns; the everyday commands fit one screen. */
 #include <string.h>
 
 #include "sim/base/spelling.h"
@@ -7,13 +7,15 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
+typedef __attribute__((format(printf, 1, 2))) int runner(const char *format, ...);
+
 /* Checks the width of the output, then joins its lines so that wrapped text can be found. */
-static void fits(int status, const char *command, const char *suffix)
+static void fits(runner *run, int status, const char *command, const char *suffix)
 {
 	char *to = rehome_output;
 	size_t column = 0;
 
-	ck_assert_msg(rehome_run("%s %s", command, suffix) == status, "%s %s: %s", command, suffix,
+	ck_assert_msg(run("%s %s", command, suffix) == status, "%s %s: %s", command, suffix,
 		      rehome_output);
 	for (const char *from = rehome_output; *from; from++) {
 		column = *from == '\n' ? 0 : column + 1;
@@ -30,9 +32,10 @@ static void fits(int status, const char *command, const char *suffix)
 START_TEST(every_form_of_help_fits)
 {
 	static const char *const rows[][2] = {
-		{ "-h", "Global options:" },
-		{ "help help", "Global options:" },
-		{ "--cluster=x --help", "Global options:" },
+		{ "help --all", "Global options:" },
+		{ "--help --all", "Global options:" },
+		{ "--cluster=x --all --help", "Global options:" },
+		{ "help help", "Everyday commands:" },
 		{ "help set_group", "usage: rehome set-group GROUP NODES" },
 		{ "run -h", "-j, --jobs N" },
 		{ "shell -h", "-c, --command" },
@@ -45,12 +48,34 @@ START_TEST(every_form_of_help_fits)
 	};
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-		fits(0, rows[i][0], "");
+		fits(rehome_run, 0, rows[i][0], "");
 		rehome_says(rows[i][1]);
 	}
-	fits(2, "", "");
-	fits(2, "run", "");
+	fits(rehome_run, 2, "", "");
+	fits(rehome_run, 2, "run", "");
 	rehome_says("[--mutant MUTANT]");
+}
+END_TEST
+
+START_TEST(the_everyday_commands_fit_one_screen)
+{
+	static const char *const forms[] = { "", "help", "-h", "--cluster=x --help" };
+	const struct sim_verb *verbs;
+	size_t n = sim_verbs(&verbs), lines = 0;
+
+	ck_assert_int_eq(rehome_run("%s", forms[_i]), *forms[_i] ? 0 : 2);
+	for (const char *at = rehome_output; *at; at = strchr(at, '\n') + 1, lines++)
+		ck_assert_msg(strcspn(at, "\n") <= 80, "too wide: %.80s", at);
+	ck_assert_uint_lt(lines, 24);
+	rehome_tells((const char *const[]){ "\n  up ", "\n  phone ", "\n  console ", "\n  lesson ",
+					    "'rehome help --all'", NULL });
+	for (const struct sim_verb *v = verbs; v < verbs + n; v++) {
+		char row[100];
+
+		snprintf(row, sizeof(row), "\n  %s ", sim_hyphenated(v->name).text);
+		if (v->subject == SIM_ON_CLUSTER)
+			ck_assert_msg(rehome_said(row) == v->everyday, "%s", v->name);
+	}
 }
 END_TEST
 
@@ -60,7 +85,8 @@ START_TEST(every_command_is_listed_in_one_section_with_a_short_summary)
 	size_t listed = 0;
 
 	for (const struct sim_section *s = sim_sections; s->title; s++) {
-		fits(0, s->subject ? sim_subject_def(s->subject)->word : "", "--help");
+		fits(rehome_here, 0, "help",
+		     s->subject ? sim_subject_def(s->subject)->word : "--all");
 		rehome_says(s->title);
 		for (const struct sim_verb *v = NULL; (v = sim_section_next(s, v)); listed++) {
 			ck_assert_msg(strlen(v->help) <= 61, "%s: the summary is too long",
@@ -82,7 +108,7 @@ static void explains_arguments(const struct sim_verb *verb)
 	snprintf(command, sizeof(command), "%s%s%s",
 		 verb->subject ? sim_subject_def(verb->subject)->word : "",
 		 verb->subject ? " x " : "", sim_hyphenated(verb->name).text);
-	fits(0, command, "--help");
+	fits(rehome_here, 0, command, "--help");
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		sim_arg_label(&verb->args[i], label, sizeof(label));
 		ck_assert_ptr_null(strchr(label, '_'));
@@ -90,7 +116,7 @@ static void explains_arguments(const struct sim_verb *verb)
 		rehome_says(row);
 	}
 	if (sim_on_command_line(verb) && verb->args[0].type != SIM_ARG_REST) {
-		fits(2, command, "--bogus");
+		fits(rehome_here, 2, command, "--bogus");
 		sim_verb_usage(verb, row, sizeof(row));
 		rehome_says(row);
 	}
@@ -109,7 +135,9 @@ END_TEST
 
 int main(int argc, char **argv)
 {
-	const struct suite_case cases[] = {
+	struct suite_case cases[] = {
+		SUITE_CASE_WITH(the_everyday_commands_fit_one_screen, rehome_set_up,
+				rehome_tear_down),
 		SUITE_CASE_WITH(every_form_of_help_fits, rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(every_command_is_listed_in_one_section_with_a_short_summary,
 				rehome_set_up, rehome_tear_down),
@@ -117,5 +145,6 @@ int main(int argc, char **argv)
 				rehome_set_up, rehome_tear_down),
 	};
 
+	cases[0].loop_to = 4;
 	return suite_main(argc, argv, "e2e/test_help", cases, sizeof(cases) / sizeof(cases[0]));
 }

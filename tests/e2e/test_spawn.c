@@ -119,7 +119,7 @@ START_TEST(the_program_is_told_of_the_run_by_its_environment)
 	char spawn[300];
 
 	snprintf(spawn, sizeof(spawn),
-		 "name = 'env', cmd = { 'sh', '-c', 'env; rehome --help' }, user = 'ivr', "
+		 "name = 'env', cmd = { 'sh', '-c', 'env; rehome help --all' }, user = 'ivr', "
 		 "ctimanagers = { 'ccm2', 'ccm1' }, env = { MINE = 'a b', REHOME_SPEED = '7' }");
 	write_scenario("env", spawn, "");
 	ck_assert_msg(rehome_run(SPAWN, rehome_place, "env", rehome_place) == 0, "%.4000s",

@@ -24,8 +24,7 @@ static int remove_one(const char *path, const struct stat *st, int kind, struct 
 	return remove(path);
 }
 
-/* The words of a line, cut in place. */
-static void cut(char *line, char *argv[40])
+int rehome_split(char *line, char *argv[40])
 {
 	int argc = 1;
 
@@ -40,6 +39,7 @@ static void cut(char *line, char *argv[40])
 		p += strspn(p, " ");
 	}
 	argv[argc] = NULL;
+	return argc;
 }
 
 static void child(char **argv, int to)
@@ -67,7 +67,7 @@ int rehome_run(const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(line, sizeof(line), format, ap);
 	va_end(ap);
-	cut(line, argv);
+	rehome_split(line, argv);
 	ck_assert_int_eq(pipe2(fds, O_CLOEXEC), 0);
 	pid = fork();
 	if (pid == 0)

@@ -22,7 +22,12 @@ void rehome_set_up_cluster(void);
 
 /* Runs rehome with the words of a line; '...' and "..." keep blanks. Returns its exit status. */
 __attribute__((format(printf, 1, 2))) int rehome_run(const char *format, ...);
-/* Likewise, with those lines typed into it. */
+/* Like rehome_run, but in this process, which is much cheaper. For help, usage errors and short
+ * commands; the options before the command, such as --cluster, need rehome_run. */
+__attribute__((format(printf, 1, 2))) int rehome_here(const char *format, ...); /* rehome_here.c */
+/* Splits a line in place into argv[1] and following. Returns argc. */
+int rehome_split(char *line, char *argv[40]);
+/* Like rehome_run, with those lines typed into it. */
 int rehome_typed(const char *lines, const char *words);
 /* Presses a key of phone SEP00..., as soon as it can be: a call for it, or the end of the one before, may be on
  * its way. */
