@@ -140,6 +140,44 @@ START_TEST(the_index_lists_every_page)
 }
 END_TEST
 
+/* A hash is a word of 7 to 40 hexadecimal digits, with both a letter and a digit. */
+static bool has_commit_hash(const char *text)
+{
+	for (const char *at = text; *at;) {
+		size_t n = strspn(at, "0123456789abcdef");
+
+		if (n >= 7 && n <= 40 && !isalnum((unsigned char)at[n]) &&
+		    strspn(at, "0123456789") < n && strspn(at, "abcdef") < n)
+			return true;
+		while (isalnum((unsigned char)*at))
+			at++;
+		if (*at)
+			at++;
+	}
+	return false;
+}
+
+START_TEST(only_the_compatibility_page_names_commits)
+{
+	glob_t pages;
+
+	ck_assert(has_commit_hash("since `68d249a`."));
+	ck_assert(!has_commit_hash("defaced 14085551500 SEP00005e005320"));
+	ck_assert_int_eq(glob("{README,docs/*}.md", GLOB_BRACE, NULL, &pages), 0);
+	for (char **page = pages.gl_pathv; *page; page++) {
+		char *text = read_prose(*page);
+
+		/* testing.md is for contributors, and names the directories of tests/compat. */
+		if (strcmp(*page, "docs/compatibility.md") != 0 &&
+		    strcmp(*page, "docs/testing.md") != 0)
+			ck_assert_msg(!has_commit_hash(text), "%s names a commit; give the version",
+				      *page);
+		free(text);
+	}
+	globfree(&pages);
+}
+END_TEST
+
 START_TEST(the_compatibility_page_is_short)
 {
 	ck_assert_msg(shell("test $(wc -l <docs/compatibility.md) -lt 150", "") == 0,
@@ -213,6 +251,7 @@ int main(int argc, char **argv)
 				rehome_tear_down),
 		SUITE_CASE_WITH(a_wrong_tutorial_fails, set_up, rehome_tear_down),
 		SUITE_CASE(the_index_lists_every_page),
+		SUITE_CASE(only_the_compatibility_page_names_commits),
 		SUITE_CASE(the_compatibility_page_is_short),
 		SUITE_CASE(links_resolve_in_the_source_tree),
 		SUITE_CASE_WITH(links_resolve_in_the_installed_manual, set_up, rehome_tear_down),
