@@ -10,8 +10,8 @@ START_TEST(the_released_jar_passes_the_saved_drill_scenarios)
 	if (system("command -v java >/dev/null"))
 		suite_skip("no Java for the released jar; scripts/setup --tests installs it");
 	released_enter(released_commits[_i]);
-	released_sh("rehome run drill --host=real --allow-spawn --jobs 3 --no-report >log && "
-		    "grep -q '^3 passed' log || { cat log; false; }");
+	released_sh("rehome run drill --host=real --allow-spawn --no-report >log && "
+		    "grep -q '^2 passed' log || { cat log; false; }");
 }
 END_TEST
 

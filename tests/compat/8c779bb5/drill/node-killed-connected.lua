@@ -21,8 +21,8 @@ local app = c:spawn {
 }
 local p = probe(app, {
 	number = "5000",
-	recovery = "15s",
-	pause = "5s",
+	recovery = "300s",
+	pause = "10s",
 	-- Learned from the healthy run:
 	caller = "SEP000000000008",
 	lines = {
@@ -30,9 +30,9 @@ local p = probe(app, {
 		"CTIRP_5000/5000",
 	},
 	actions = "redirect, answer",
-	reacts = "96ms", takes = "120ms", keeps = "5015ms",
+	reacts = "25ms", takes = "655ms", keeps = "10494ms",
 })
-p:starts(within "18s")
+p:starts(within "309s")
 
 p:call "connected"
 

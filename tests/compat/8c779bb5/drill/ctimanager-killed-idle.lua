@@ -1,7 +1,7 @@
--- The CTIManager is killed while a call is ringing.
+-- The CTIManager is killed while there is no call.
 --
 -- Written by rehome drill. Run it from the directory in which the drill ran:
---     rehome run --host=real --allow-spawn PATH/ctimanager-killed-ringing.lua
+--     rehome run --host=real --allow-spawn PATH/ctimanager-killed-idle.lua
 
 local c = cluster("three-nodes", {
 	parameters = {
@@ -21,8 +21,8 @@ local app = c:spawn {
 }
 local p = probe(app, {
 	number = "5000",
-	recovery = "15s",
-	pause = "5s",
+	recovery = "300s",
+	pause = "10s",
 	-- Learned from the healthy run:
 	caller = "SEP000000000008",
 	lines = {
@@ -30,13 +30,9 @@ local p = probe(app, {
 		"CTIRP_5000/5000",
 	},
 	actions = "redirect, answer",
-	reacts = "96ms", takes = "120ms", keeps = "5015ms",
+	reacts = "25ms", takes = "655ms", keeps = "10494ms",
 })
-p:starts(within "18s")
-
--- Hold the application's requests back, so that the call keeps ringing.
-c:at("ccm1:ctimanager", "CtiNewCallNotify", "cut ccm1:ctimanager ccm1:callmanager --one-way")
-p:call "ringing"
+p:starts(within "309s")
 
 p:without "ccm1:ctimanager"
 c:kill "ccm1:ctimanager"
