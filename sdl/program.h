@@ -75,6 +75,8 @@ struct sdl_world {
 	bool (*hold)(void *w, uint32_t point);
 	/* NULL, or: what counts in place of that draw. For a program that is repeated. */
 	uint64_t (*draw)(void *w, uint64_t drawn, uint64_t below);
+	/* Optional. True if the frame must not postpone a heartbeat; see sdl_virt_options. */
+	bool (*is_untimed)(void *w, const void *frame, size_t len);
 };
 
 struct sdl_config {

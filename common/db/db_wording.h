@@ -1,5 +1,5 @@
-/* db_wording.h - transcripts compare error messages exactly, so they get the wording of the first
- * release. */
+/* db_wording.h - transcripts compare error messages exactly, so those of format 1 get the wording of
+ * the first release. */
 #ifndef COMMON_DB_DB_WORDING_H
 #define COMMON_DB_DB_WORDING_H
 

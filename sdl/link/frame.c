@@ -3,8 +3,6 @@
 #include <endian.h>
 #include <string.h>
 
-#include "common/msg/released.h"
-
 static const uint8_t magic[4] = { 'R', 'H', 'F', '1' };
 
 static void put(uint8_t *out, uint64_t value, size_t bytes)
@@ -155,22 +153,4 @@ int64_t envelope_read(struct sdl_envelope *e, const uint8_t *bytes, size_t len)
 	e->tag.device[sizeof e->tag.device - 1] = 0;
 	e->bytes = bytes + ENVELOPE_HEADER;
 	return ENVELOPE_HEADER + (int64_t)e->len;
-}
-
-bool frame_has_only_new_signals(const void *frame, size_t len)
-{
-	struct sdl_envelope e;
-	struct frame f;
-	size_t at = 0;
-
-	if (frame_read(&f, frame, len) != FRAME_OK || f.kind != FRAME_DATA)
-		return false;
-	while (at < f.body_len) {
-		int64_t n = envelope_read(&e, f.body + at, f.body_len - at);
-
-		if (n < 0 || !msg_is_new(e.number, e.bytes, e.len))
-			return false;
-		at += (size_t)n;
-	}
-	return true;
 }

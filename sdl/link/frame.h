@@ -65,9 +65,4 @@ size_t envelope_write(uint8_t *out, const struct sdl_envelope *e);
  * signal may be, or a number that is no signal. */
 int64_t envelope_read(struct sdl_envelope *e, const uint8_t *bytes, size_t len);
 
-/* Whether the first release would not have sent this frame. Such a frame does not postpone a
- * heartbeat and has no jitter in virtual time, so that events keep the order that existing
- * transcripts expect. */
-bool frame_has_only_new_signals(const void *frame, size_t len);
-
 #endif

@@ -126,6 +126,7 @@ static const struct sdl_world world = {
 	.conn_close = net_conn_close,
 	.conn_send = net_conn_send,
 	.datagram = net_datagram,
+	.is_untimed = net_is_untimed,
 	.socket_open = net_socket_open,
 	.socket_send = net_socket_send,
 	.socket_close = net_socket_close,

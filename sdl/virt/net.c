@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/msg/released.h"
 #include "sdl/link/frame.h"
 
 #define RECONNECT_NS 10000000
@@ -30,7 +29,7 @@ static int64_t arrival(struct sdl_virt *v, int64_t *last)
 	return at;
 }
 
-/* A draw for a new signal would change the delays of all later ones. */
+/* A draw for an untimed signal would change the delays of all later ones. */
 static int64_t arrival_without_jitter(const struct sdl_virt *v, int64_t *last)
 {
 	if (*last < v->now + v->options.latency_ns)
@@ -38,10 +37,38 @@ static int64_t arrival_without_jitter(const struct sdl_virt *v, int64_t *last)
 	return *last;
 }
 
+static bool is_untimed(const struct sdl_virt *v, const struct sdl_envelope *e)
+{
+	return v->options.is_untimed && v->options.is_untimed(v->options.arg, e);
+}
+
+static bool frame_is_untimed(const struct sdl_virt *v, const void *frame, size_t len)
+{
+	struct sdl_envelope e;
+	struct frame f;
+	size_t at = 0;
+
+	if (!v->options.is_untimed || frame_read(&f, frame, len) != FRAME_OK ||
+	    f.kind != FRAME_DATA)
+		return false;
+	while (at < f.body_len) {
+		int64_t n = envelope_read(&e, f.body + at, f.body_len - at);
+
+		if (n < 0 || !is_untimed(v, &e))
+			return false;
+		at += (size_t)n;
+	}
+	return true;
+}
+
+bool net_is_untimed(void *w, const void *frame, size_t len)
+{
+	return frame_is_untimed(seat_program(w)->virt, frame, len);
+}
+
 static int64_t frame_arrival(struct sdl_virt *v, int64_t *last, const void *frame, size_t len)
 {
-	return frame_has_only_new_signals(frame, len) ? arrival_without_jitter(v, last)
-						      : arrival(v, last);
+	return frame_is_untimed(v, frame, len) ? arrival_without_jitter(v, last) : arrival(v, last);
 }
 
 /* A moment between now and the last arrival, after which nothing of a dead program arrives. */
@@ -272,9 +299,7 @@ static void post_at(struct sdl_virt *v, struct program *p, const struct sdl_enve
 
 void post_later(struct sdl_virt *v, struct program *p, const struct sdl_envelope *e, int64_t *until)
 {
-	bool is_new = msg_is_new(e->number, e->bytes, e->len);
-
-	post_at(v, p, e, is_new ? arrival_without_jitter(v, until) : arrival(v, until));
+	post_at(v, p, e, is_untimed(v, e) ? arrival_without_jitter(v, until) : arrival(v, until));
 }
 
 void net_datagram(void *w, const struct sdl_envelope *e)

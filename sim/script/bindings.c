@@ -397,6 +397,7 @@ static void make_host(lua_State *L, struct engine *e)
 		.record_size = e->run->options.record_size,
 		.watch = e->run->options.watch,
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
+		.timing = e->run->options.timing,
 		.dir = e->dir.path,
 		.cluster = e->dir.cluster,
 		.number = e->dir.number,

@@ -138,13 +138,24 @@ struct quiet {
 	int64_t end;	  /* until then it has to come */
 };
 
+/* Audio and outside peers can stay active for as long as a call or a registration lasts. */
+static bool is_background(const char *signal)
+{
+	static const char *const prefixes[] = { "Rtp", "Sound", "Socket", "SipWire", "Outside" };
+
+	for (size_t i = 0; i < sizeof(prefixes) / sizeof(prefixes[0]); i++)
+		if (!strncmp(signal, prefixes[i], strlen(prefixes[i])))
+			return true;
+	return false;
+}
+
 /* Timers, heartbeats and keepalives go on for ever; they say nothing, so they have no fields. */
-static bool is_news(const struct sim_event *event)
+static bool is_news(const struct engine *e, const struct sim_event *event)
 {
 	if (event->kind != SIM_EVENT_SIGNAL)
 		return event->kind != SIM_EVENT_JTAPI; /* which only repeats a signal */
-	/* These accompany other events. Counting them would shift the times of existing transcripts. */
-	if (msg_is_new(event->number, event->bytes, event->len))
+	if (msg_is_untimed(e->run->options.timing, event->number, event->bytes, event->len) ||
+	    is_background(signal_def(event->number)->name))
 		return false;
 	return signal_def(event->number)->message != &empty__descriptor;
 }
@@ -157,7 +168,7 @@ static bool is_quiet(void *arg)
 
 	sim_history_update(h);
 	for (; q->n < sim_history_n(h); q->n++)
-		if (is_news(sim_history_at(h, q->n)))
+		if (is_news(q->e, sim_history_at(h, q->n)))
 			q->since = now;
 	return now - q->since >= q->quiet_ns;
 }

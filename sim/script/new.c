@@ -120,8 +120,8 @@ static void write_transcript(FILE *f, const struct cast *c)
 	fprintf(f,
 		"# Describe what this transcript tests. `rehome run --rewrite FILE` fills in the "
 		"expected output.\n"
-		"> cluster %s\n",
-		c->topology);
+		"> format %d\n> cluster %s\n",
+		MSG_TIMING_LATEST, c->topology);
 	if (c->caller && c->called)
 		fprintf(f,
 			"> phone %s call %s\n> settle 10s\n> phone %s answer\n> settle 10s\n"

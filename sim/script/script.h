@@ -51,6 +51,7 @@ struct sim_run_options {
 	bool real;
 	uint64_t seed;
 	struct mutant_set mutants; /* virtual host only */
+	enum msg_timing timing;	   /* a transcript sets it to its format */
 	int speed;
 	const char *topology; /* a file in place of the one that the scenario names; NULL = none */
 	const struct sim_watch *watch; /* virtual host only; NULL = none */

@@ -22,6 +22,7 @@ struct transcript {
 	char **outputs; /* by line of the file; NULL = nothing is done there */
 	size_t n;
 	size_t next; /* event of the history that was not told yet */
+	bool begun;  /* a command has been read */
 };
 
 bool transcript_is(const char *text)
@@ -105,6 +106,12 @@ char *transcript_scenario(const char *text)
 
 /* ---- doing a line -------------------------------------------------------------------- */
 
+/* Format 1 also keeps the first release's wording, events and fields. */
+static bool is_format_1(const struct engine *e)
+{
+	return e->run->options.timing == MSG_TIMING_FORMAT_1;
+}
+
 static const char *line_at(const struct engine *e, size_t number)
 {
 	const char *line = e->source;
@@ -180,13 +187,15 @@ static void run(struct engine *e, const struct sim_command *c, FILE *out)
 				 .subject = c->subject,
 				 .out = out,
 				 .watch = true,
+				 .interactive = !is_format_1(e),
 				 .err = &err };
 	char what[200];
 
 	memcpy(call.args, c->args, sizeof(call.args));
 	snprintf(what, sizeof(what), "%s%s%s", c->subject, *c->subject ? " " : "", c->verb->name);
 	engine_act(e, what, c->verb->subject == SIM_ON_CLUSTER);
-	db_use_released_wording(e->db);
+	if (is_format_1(e))
+		db_use_released_wording(e->db);
 	if (sim_verb_run(&call) < 0)
 		put_error(out, err.text);
 }
@@ -199,8 +208,10 @@ static bool is_told(const struct engine *e, const struct sim_event *event)
 
 	if (event->kind != SIM_EVENT_SIGNAL || def->message == &empty__descriptor)
 		return false;
-	if (event->number == SIG_RemoteCall || event->number == SIG_SipRemoteHold)
-		return false; /* existing transcripts do not expect them */
+	if (is_format_1(e) ? event->number == SIG_RemoteCall || event->number == SIG_SipRemoteHold
+			   : msg_is_untimed(e->run->options.timing, event->number, event->bytes,
+					    event->len))
+		return false; /* added after the transcript's format */
 	if (event->to.app == SDL_APP_CTI)
 		return event->to.type == APP_CTI_APPLICATION &&
 		       (def->reach == REACH_CTI_EVENT || !strncmp(def->name, "MediaStream", 11));
@@ -226,26 +237,33 @@ void transcript_field(void *arg, const char *field, const char *text)
 }
 
 struct shown {
+	enum msg_timing format;
 	const ProtobufCMessageDescriptor *type;
 	FILE *out;
 };
 
-/* Omits fields added since the first release, so that existing transcripts still match. */
+/* Omits fields added after the transcript's format. When an event gains a field, it needs a row with
+ * its previous last field, for the latest format. A row also applies to all earlier formats. */
 static void put_released_field(void *arg, const char *field, const char *text)
 {
 	static const struct {
 		const ProtobufCMessageDescriptor *type;
 		uint32_t last_id;
+		enum msg_timing format;
 	} released[] = {
-		{ &response__descriptor, 15 },	 { &provider_device_event__descriptor, 3 },
-		{ &call_event__descriptor, 13 }, { &station_device_data__descriptor, 1 },
-		{ &sip_notify__descriptor, 7 },	 { &sip_register_ok__descriptor, 6 },
+		{ &response__descriptor, 15, MSG_TIMING_FORMAT_1 },
+		{ &provider_device_event__descriptor, 3, MSG_TIMING_FORMAT_1 },
+		{ &call_event__descriptor, 13, MSG_TIMING_FORMAT_1 },
+		{ &station_device_data__descriptor, 1, MSG_TIMING_FORMAT_1 },
+		{ &sip_notify__descriptor, 7, MSG_TIMING_FORMAT_1 },
+		{ &sip_register_ok__descriptor, 6, MSG_TIMING_FORMAT_1 },
 	};
 	const struct shown *s = arg;
 	uint32_t id = protobuf_c_message_descriptor_get_field_by_name(s->type, field)->id;
 
 	for (size_t i = 0; i < sizeof(released) / sizeof(released[0]); i++)
-		if (released[i].type == s->type && id > released[i].last_id)
+		if (released[i].type == s->type && s->format <= released[i].format &&
+		    id > released[i].last_id)
 			return;
 	transcript_field(s->out, field, text);
 }
@@ -265,8 +283,9 @@ static void tell_events(struct engine *e, struct transcript *t, FILE *out)
 			signal_def(event->number)->name);
 		m = sdl_fields_unpack(event->number, event->bytes, event->len);
 		if (m)
-			sdl_fields_each(m, put_released_field,
-					&(struct shown){ m->descriptor, out });
+			sdl_fields_each(
+				m, put_released_field,
+				&(struct shown){ e->run->options.timing, m->descriptor, out });
 		sdl_fields_free(&m);
 		fputc('\n', out);
 	}
@@ -304,12 +323,38 @@ static void read_words(lua_State *L, const char *line, struct words *w)
 		engine_raise(L, SIM_USAGE, "%s", result < 0 ? why : "expected a command after >");
 }
 
+/* `> format N` is an error in releases without formats, so no older file can contain it. */
+static void read_format(lua_State *L, const struct words *w)
+{
+	struct engine *e = engine_of(L);
+	const char *number = w->n == 2 ? w->word[1] : "";
+	long format = number[strspn(number, "0123456789")] ? 0 : strtol(number, NULL, 10);
+
+	if (e->transcript->begun)
+		engine_blame(L, "format", "format must be the first command, and appear only once");
+	if (format < MSG_TIMING_FORMAT_1)
+		engine_blame(L, *number ? number : "format",
+			     "format needs one number from 1 to %d, as in '> format %d'",
+			     MSG_TIMING_LATEST, MSG_TIMING_LATEST);
+	if (format > MSG_TIMING_LATEST)
+		engine_blame(
+			L, number,
+			"this transcript has format %s, but this release reads formats 1 to %d; "
+			"run it with a newer Rehome",
+			number, MSG_TIMING_LATEST);
+	e->run->options.timing = (enum msg_timing)format;
+}
+
 /* false: it was done already, as a scenario does it. */
 static bool read_command(lua_State *L, struct words *w, struct sim_command *c)
 {
 	struct sim_error err = { 0 };
 	int result;
 
+	if (!strcmp(w->word[0], "format")) {
+		read_format(L, w);
+		return false;
+	}
 	if (!strcmp(w->word[0], "cluster") || !strcmp(w->word[0], "settle") ||
 	    !strcmp(w->word[0], "advance"))
 		return false;
@@ -433,6 +478,7 @@ static int do_transcript(lua_State *L)
 		return 0;
 	read_words(L, line, &words);
 	has = read_command(L, &words, &c);
+	t->begun = true;
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	out = open_memstream(&output, &size);
@@ -445,7 +491,8 @@ static int do_transcript(lua_State *L)
 		sim_history_update(e->history);
 		t->next = sim_history_n(e->history);
 	}
-	tell_events(e, t, out);
+	if (e->history)
+		tell_events(e, t, out);
 	fclose(out);
 	t->outputs[number - 1] = indented(output);
 	free(output);
@@ -466,6 +513,7 @@ void transcript_open(struct engine *e)
 	if (!t->outputs)
 		abort();
 	e->transcript = t;
+	e->run->options.timing = MSG_TIMING_FORMAT_1; /* unless it states another */
 	lua_register(e->L, "transcript", do_transcript);
 }
 

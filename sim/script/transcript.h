@@ -2,6 +2,7 @@
  * transcript.h - a command line a line, and below each what comes of it.
  *
  *	# A phone calls another.
+ *	> format 2
  *	> cluster three-nodes
  *	> phone SEP000000000001 call 1002
  *	> settle 10s
@@ -11,6 +12,8 @@
  * advance as in scenarios. Indented lines are what is expected of the line above them: what the verb
  * says, and what phones, applications and alarms told until it was done. The rest is remarks. A
  * transcript runs as a scenario that has a line for each of its lines; virtual host only.
+ *
+ * The format, 1 by default, becomes the timing of the run (common/msg/released.h).
  */
 #ifndef SIM_SCRIPT_TRANSCRIPT_H
 #define SIM_SCRIPT_TRANSCRIPT_H

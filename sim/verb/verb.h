@@ -106,7 +106,7 @@ struct sim_call {
 	FILE *out;			/* what is shown to the user */
 	bool watch; /* somebody waits for what comes of it: tell it (command line) */
 	bool patient; /* and for what an application is answered, too: not in transcripts or consoles */
-	bool interactive; /* from the command line or the console, not a scenario or transcript */
+	bool interactive; /* as on the command line: not in a scenario or a format 1 transcript */
 	uint32_t action;  /* of a scenario: see sim_host_post_action; 0 = none */
 	const char
 		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
@@ -146,7 +146,7 @@ const struct sim_verb *sim_verb(enum sim_subject subject, const char *name);
 unsigned sim_verb_args(const struct sim_verb *verb);
 /* The index of the option named by n bytes of text, in either spelling, or -1. */
 int sim_verb_option(const struct sim_verb *verb, const char *text, size_t n);
-/* Transcripts and traces contain the errors of a running command, so they keep the released wording.
+/* Scenarios and format 1 transcripts can match errors, so they keep the first release's wording.
  * Returns `plain` for an interactive call, and `released` otherwise. */
 const char *sim_call_wording(const struct sim_call *call, const char *plain, const char *released);
 

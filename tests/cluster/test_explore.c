@@ -3,6 +3,7 @@
 #include "sim/tools/explore/explore_private.h"
 #include "tests/lib/suite.h"
 
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -266,6 +267,25 @@ START_TEST(the_scenarios_of_fixed_bugs_pass)
 }
 END_TEST
 
+/* Many of them need the order of events that their seed gave under this timing. */
+START_TEST(the_scenarios_of_fixed_bugs_pass_with_the_timing_of_format_1)
+{
+	const struct sim_run_options o = {
+		.seed = 1, .speed = 1, .timing = MSG_TIMING_FORMAT_1, .quiet = true
+	};
+	static struct sim_run run;
+	glob_t found;
+
+	ck_assert_int_eq(glob("tests/cluster/explored/*.lua", 0, NULL, &found), 0);
+	for (size_t i = 0; i < found.gl_pathc; i++) {
+		sim_scenario_run(&run, found.gl_pathv[i], &o);
+		ck_assert_msg(run.verdict == SIM_PASSED, "%s", run.err.text);
+		sim_run_free(&run);
+	}
+	globfree(&found);
+}
+END_TEST
+
 START_TEST(the_proof_allows_late_heartbeats_on_a_busy_machine)
 {
 	const char *build = getenv("REHOME_BUILD");
@@ -286,6 +306,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
 		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
 		SUITE_CASE(the_scenarios_of_fixed_bugs_pass),
+		SUITE_CASE(the_scenarios_of_fixed_bugs_pass_with_the_timing_of_format_1),
 		SUITE_CASE(the_proof_allows_late_heartbeats_on_a_busy_machine),
 		SUITE_CASE_WITH(a_known_mistake_is_found_and_shrinks_to_a_scenario_that_fails,
 				leave, clear),

@@ -121,6 +121,15 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 		{ "> cluster three-nodes\n> settle soon\n", "settle: write a time" },
 		{ "> cluster three-nodes\n>\n", "expected a command" },
 		{ "> cluster three-nodes\n> phone 'SEP\n", "a.transcript:2: " },
+		{ "> format 99\n> cluster three-nodes\n",
+		  "a.transcript:1: this transcript has format 99, but this release reads formats 1 "
+		  "to" },
+		{ "> format\n", "a.transcript:1: format needs one number" },
+		{ "> format 0\n", "format needs one number" },
+		{ "> format 2.1\n", "format needs one number" },
+		{ "> format 2 2\n", "format needs one number" },
+		{ "> format 2\n> format 2\n", "a.transcript:2: format must be the first command" },
+		{ "> cluster three-nodes\n> format 2\n", "format must be the first command" },
 	};
 
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
@@ -132,6 +141,37 @@ START_TEST(a_transcript_is_checked_before_anything_starts)
 	write_it("> cluster three-nodes\n");
 	ck_assert_int_eq(rehome_run("run %s --host=real", path), 2);
 	rehome_says("transcripts require --host=virtual");
+}
+END_TEST
+
+#define STORY "> cluster three-nodes\n> set-line CTIP_6001\n> set-group x ccm1\n"
+
+START_TEST(the_format_is_1_by_default_and_rewrite_does_not_change_it)
+{
+	static const char *const heads[] = { "# format 2\n", "> format 1\n", "> format 2\n" };
+
+	for (size_t i = 0; i < 3; i++) {
+		char *content;
+
+		ck_assert_int_gt(asprintf(&content, "%s" STORY, heads[i]), 0);
+		write_it(content);
+		ck_assert_int_eq(run_it("--rewrite"), 0);
+		ck_assert_mem_eq(read_it(), content, strlen(heads[i]) + strlen("> cluster"));
+		ck_assert_ptr_nonnull(
+			strstr(text, i < 2 ? "nothing is said" : "nothing to change"));
+		ck_assert_ptr_nonnull(strstr(text, i < 2 ? "the name.\n" : "the name ('rehome "));
+		ck_assert_int_eq(run_it(""), 0);
+		free(content);
+	}
+}
+END_TEST
+
+START_TEST(the_format_is_read_with_a_byte_order_mark_crlf_and_blanks_and_is_kept_in_the_bundle)
+{
+	write_it("\xef\xbb\xbf>  format\t2 \t\r\n> cluster three-nodes\r\n");
+	ck_assert_int_eq(rehome_run("run %s --report %s/r", path, rehome_place), 0);
+	ck_assert(rehome_wrote("r/a-virtual-1/run.json", "\"timing\": 2"));
+	ck_assert_int_eq(rehome_run("replay %s/r/a-virtual-1", rehome_place), 0);
 }
 END_TEST
 
@@ -178,6 +218,13 @@ START_TEST(new_leaves_what_is_there_and_refuses_what_it_does_not_know)
 }
 END_TEST
 
+START_TEST(a_new_transcript_states_the_latest_format)
+{
+	ck_assert_int_eq(rehome_run("new transcript %s/a", rehome_place), 0);
+	ck_assert_ptr_nonnull(strstr(read_it(), "\n> format 2\n> cluster three-nodes\n"));
+}
+END_TEST
+
 START_TEST(what_new_makes_passes_on_real_programs)
 {
 	ck_assert_int_eq(rehome_run("new scenario %s/real", rehome_place), 0);
@@ -196,6 +243,9 @@ int main(int argc, char **argv)
 		CASE(the_transcript_of_the_manual_passes_as_it_stands),
 		CASE(what_a_verb_shows_and_refuses_is_part_of_it),
 		CASE(a_transcript_is_checked_before_anything_starts),
+		CASE(the_format_is_1_by_default_and_rewrite_does_not_change_it),
+		CASE(the_format_is_read_with_a_byte_order_mark_crlf_and_blanks_and_is_kept_in_the_bundle),
+		CASE(a_new_transcript_states_the_latest_format),
 		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),
 		CASE(new_leaves_what_is_there_and_refuses_what_it_does_not_know),
 		CASE(what_new_makes_passes_on_real_programs),

@@ -203,6 +203,8 @@ void trial_run(struct trial *trial)
 		trial->signals = sim_host_signals(r.host);
 		if (trial->breach.broken && trial->bundle)
 			leave_pending(&r);
+		if (trial->over)
+			trial->over(r.host);
 	} else {
 		trial->breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
 		snprintf(trial->breach.text, sizeof(trial->breach.text), "%.390s", err.text);

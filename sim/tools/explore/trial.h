@@ -20,6 +20,8 @@ struct trial {
 	/* A directory that exists: pending.txt (who waits for what) goes there when a rule is
 	 * broken; NULL = nowhere. */
 	const char *bundle;
+	/* Called at the end, while the cluster still exists; may be NULL. */
+	void (*over)(struct sim_host *host);
 	/* came of it */
 	struct watch_breach breach;
 	uint64_t hash;
