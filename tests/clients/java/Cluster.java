@@ -140,6 +140,11 @@ final class Cluster implements AfterEachCallback, AutoCloseable {
         return step(() -> ask("scenario-events"));
     }
 
+    /** The same, each preceded by the ID of its call. */
+    List<String> scenarioEventsWithCalls() {
+        return step(() -> ask("scenario-events calls"));
+    }
+
     /** Returns the request lines that the jar has sent since the last call. */
     List<String> requests() {
         return step(() -> {

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random requests, key presses and faults, with a changing set of observed terminals. CallLog
- * checks the events. REHOME_TEST_SEED is the first seed, and REHOME_TEST_SEEDS their number.
+ * checks the events, and ScenarioModel compares the calls with those that a scenario would see.
+ * REHOME_TEST_SEED is the first seed, and REHOME_TEST_SEEDS their number.
  */
 class RandomCallsTest extends CallFixture {
     private static final String[] PHONES = {"A", "B", "C", "D", "S", "X", "Y"};
@@ -43,6 +44,7 @@ class RandomCallsTest extends CallFixture {
 
     private final List<Future<?>> requests = new ArrayList<>();
     private final List<WeakReference<Call>> calls = new CopyOnWriteArrayList<>();
+    private ScenarioModel scenarioModel;
     private Random random;
     private String observed;
     private boolean faulted;
@@ -69,6 +71,7 @@ class RandomCallsTest extends CallFixture {
         random = new Random(new Random(seed).nextLong());
         log.on(CallActiveEv.class, event -> calls.add(new WeakReference<>(event.getCall())));
         CiscoProvider witness = cluster.provider("ccm3;login=app;passwd=app");
+        scenarioModel = new ScenarioModel(cluster);
         registerPort();
         observeSome();
         for (int step = 1; step <= STEPS; step++) {
@@ -76,6 +79,7 @@ class RandomCallsTest extends CallFixture {
             if (step % 20 == 0) {
                 quiesce();
                 compareWith(witness);
+                scenarioModel.compareWith(provider);
             }
         }
         observe(String.join("", TERMINALS));
@@ -102,6 +106,7 @@ class RandomCallsTest extends CallFixture {
         observed = "PR" + Stream.of(PHONES).filter(name -> random.nextInt(4) > 0)
                 .collect(Collectors.joining());
         observe(observed);
+        scenarioModel.onlyOpen(observed);
     }
 
     private void step(boolean faults) throws Exception {

@@ -169,10 +169,13 @@ static int do_advance(const char *ms, struct sim_call *call)
 	return run_for(*ms ? strtoll(ms, NULL, 10) * MS : QUIET_NS, call->err);
 }
 
-static void print_scenario_event(const struct sim_event *event, FILE *out)
+static void print_scenario_event(const struct sim_event *event, bool with_call, FILE *out)
 {
 	JtapiEvent *e = jtapi_event__unpack(NULL, event->len, event->bytes);
 
+	if (with_call)
+		fprintf(out, "%u/%u ", (uint32_t)e->global_call_handle,
+			(uint32_t)(e->global_call_handle >> 32));
 	fputs(signal_def(event->number)->name + strlen("Jtapi"), out);
 	if (e->address && *e->address)
 		fprintf(out, " %s", e->address);
@@ -182,16 +185,16 @@ static void print_scenario_event(const struct sim_event *event, FILE *out)
 	jtapi_event__free_unpacked(e, NULL);
 }
 
-/* scenario-events: prints the jtapi.* events of scenarios since the last time. */
+/* scenario-events [calls]: prints the first application's jtapi.* events since the last time. With
+ * "calls", each begins with the ID of its call. */
 static int do_scenario_events(const char *args, struct sim_call *call)
 {
-	(void)args;
 	sim_history_update(cluster.history);
 	while (cluster.history_read < sim_history_n(cluster.history)) {
 		const struct sim_event *e = sim_history_at(cluster.history, cluster.history_read++);
 
-		if (e->kind == SIM_EVENT_JTAPI)
-			print_scenario_event(e, call->out);
+		if (e->kind == SIM_EVENT_JTAPI && e->to.node == cluster.apps[0].program->node)
+			print_scenario_event(e, *args != '\0', call->out);
 	}
 	return 0;
 }
