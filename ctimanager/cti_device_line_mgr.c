@@ -86,11 +86,11 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CtiExistingCallNotify, ctim_device_on_existing_call, 0 },
 	{ SDL_ANY, SIG_CtiCallMembersNotify, ctim_device_on_call_notify, 0 },
 	{ SDL_ANY, SIG_CtiRemoteCallNotify, ctim_device_on_remote_call, 0 },
-#define CTI_CALL_EVENT(event, callmanager)                                                         \
-	{ SDL_ANY, SIG_##callmanager, ctim_device_on_call_notify, 0 },
-#define CTI_EVENT(event, callmanager, subject)                                                     \
-	{ SDL_ANY, SIG_##callmanager, ctim_device_on_notify, 0 },
-#include "common/msg/cti_relay.def"
+#define CTI_CALL_EVENT(signal, kind, callback, notify, ...)                                        \
+	{ SDL_ANY, SIG_##notify, ctim_device_on_call_notify, 0 },
+#define CTI_RELAYED_EVENT(signal, kind, callback, notify, ...)                                     \
+	{ SDL_ANY, SIG_##notify, ctim_device_on_notify, 0 },
+#include "common/msg/cti_event.def"
 
 	/* Nobody has it open any more. */
 	{ CLOSING, SIG_CtiHandlerDeviceOpen, sdl_save, 0 },

@@ -101,9 +101,9 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_ExistingCall, ctim_handler_on_call_event, 0 },
 	{ READY, SIG_RemoteCall, ctim_handler_on_call_event, 0 },
 	{ READY, SIG_ExistingCallCompleted, ctim_handler_on_event, 0 },
-#define CTI_CALL_EVENT(event, callmanager)     { READY, SIG_##event, ctim_handler_on_call_event, 0 },
-#define CTI_EVENT(event, callmanager, subject) { READY, SIG_##event, ctim_handler_on_event, 0 },
-#include "common/msg/cti_relay.def"
+#define CTI_CALL_EVENT(signal, ...)    { READY, SIG_##signal, ctim_handler_on_call_event, 0 },
+#define CTI_RELAYED_EVENT(signal, ...) { READY, SIG_##signal, ctim_handler_on_event, 0 },
+#include "common/msg/cti_event.def"
 
 	/* Before and without a provider. */
 	{ SDL_ANY, SIG_ProviderOpen, ctim_handler_on_open_again, 0 },

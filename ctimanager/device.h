@@ -12,6 +12,7 @@
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
 #include "common/msg/call_details.h"
+#include "common/msg/cti_relay.h"
 #include "common/msg/messages.h"
 #include "sdl/sdl.h"
 
@@ -358,12 +359,11 @@ void ctim_device_tell_line_out_of_service(struct sdl_process *self, const struct
 void ctim_device_tell_closed(struct sdl_process *self, struct opener *o, uint32_t reason);
 void ctim_device_tell_line_closed(struct sdl_process *self, struct opener *o, struct line_user *u,
 				  uint32_t reason);
-enum audience { TO_ALL, TO_EXTENDED, TO_BASIC /* the providers that are not extended */ };
 /* An event of a call to those who have its line open and in service. */
-void ctim_device_tell_call(struct sdl_process *self, enum audience audience, uint16_t event,
+void ctim_device_tell_call(struct sdl_process *self, enum cti_audience audience, uint16_t event,
 			   const struct call *c, const CtiCallNotify *notify);
 /* DISCONNECTED, IDLE and CallClosed, as far as they have not been sent. */
-void ctim_device_tell_call_end(struct sdl_process *self, enum audience audience, struct call *c,
+void ctim_device_tell_call_end(struct sdl_process *self, enum cti_audience audience, struct call *c,
 			       const CtiCallNotify *end);
 /* An event that changes nothing here: to all who have its line open and in service; of a device
  * without line: to all who have it open. */

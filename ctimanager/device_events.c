@@ -146,6 +146,24 @@ static void send_event(struct sdl_process *self, const struct opener *o, uint16_
 		*device = configured;
 }
 
+/* Decides what each kind of provider gets of an event: extended, basic, or basic with RemoteCall.
+ * Only extended providers get a call of another device of a shared line as ordinary events. */
+static void send_to_audience(struct sdl_process *self, const struct opener *o,
+			     enum cti_audience audience, uint16_t event, void *msg)
+{
+	CallEvent *call = signal_def(event)->message == &call_event__descriptor ? msg : NULL;
+
+	if (audience == (o->extended ? CTI_TO_BASIC : CTI_TO_EXTENDED))
+		return;
+	/* A call ends for basic providers alone when another device of the line takes it. */
+	if (call && o->remote_calls && audience == CTI_TO_BASIC && event != SIG_NewCall)
+		call->has_taken = call->taken = true;
+	if (o->extended || !call || !call->remote)
+		send_event(self, o, event, msg);
+	else if (o->remote_calls && event != SIG_CallClosed)
+		send_event(self, o, SIG_RemoteCall, msg);
+}
+
 /* Why the device is out of service for this opener; CAUSE_NONE if it is not. */
 static OutOfServiceCause cause_for(const struct device *d, const struct opener *o)
 {
@@ -219,14 +237,11 @@ static CallEvent call_event(const struct device *d, const struct call *c,
 	return e;
 }
 
-static void send_call(struct sdl_process *self, uint16_t event, CallEvent e, const struct opener *o,
-		      const struct line_user *u)
+static void send_call(struct sdl_process *self, enum cti_audience audience, uint16_t event,
+		      CallEvent e, const struct opener *o, const struct line_user *u)
 {
 	e.line_handle = u->handle;
-	if (!e.remote || o->extended)
-		send_event(self, o, event, &e);
-	else if (o->remote_calls && event != SIG_CallClosed)
-		send_event(self, o, SIG_RemoteCall, &e);
+	send_to_audience(self, o, audience, event, &e);
 }
 
 void ctim_device_tell_snapshot(struct sdl_process *self, const struct opener *o,
@@ -237,14 +252,14 @@ void ctim_device_tell_snapshot(struct sdl_process *self, const struct opener *o,
 
 	for (const struct call *c = d->calls; c; c = c->next)
 		if (c->line == u->line && !c->fresh)
-			send_call(self, SIG_ExistingCall, call_event(d, c, NULL), o, u);
+			send_call(self, CTI_TO_ALL, SIG_ExistingCall, call_event(d, c, NULL), o, u);
 	completed.line_handle = u->handle;
 	completed.device = d->name;
 	completed.dn = u->line->dn;
 	send_event(self, o, SIG_ExistingCallCompleted, &completed);
 	for (const struct call *c = d->calls; c; c = c->next)
 		if (c->line == u->line && c->fresh)
-			send_call(self, SIG_NewCall, call_event(d, c, NULL), o, u);
+			send_call(self, CTI_TO_ALL, SIG_NewCall, call_event(d, c, NULL), o, u);
 }
 
 void ctim_device_tell_line_in_service(struct sdl_process *self, struct opener *o,
@@ -357,22 +372,17 @@ void ctim_device_tell_closed(struct sdl_process *self, struct opener *o, uint32_
 
 /* ---- calls ----------------------------------------------------------------------------------- */
 
-void ctim_device_tell_call(struct sdl_process *self, enum audience audience, uint16_t event,
+void ctim_device_tell_call(struct sdl_process *self, enum cti_audience audience, uint16_t event,
 			   const struct call *c, const CtiCallNotify *notify)
 {
 	const struct device *d = sdl_data(self);
 	CallEvent e = call_event(d, c, notify);
-	/* A call ends for basic providers alone when another device of the line takes it. */
-	bool taken = audience == TO_BASIC && event != SIG_NewCall;
 
 	for (const struct opener *o = d->openers; o; o = o->next) {
 		const struct line_user *u = ctim_opener_line_of(o, c->line);
 
-		if (audience == (o->extended ? TO_BASIC : TO_EXTENDED))
-			continue;
-		e.has_taken = e.taken = taken && o->remote_calls;
 		if (o->state == OPENER_OPEN && u && u->answered && !ctim_device_hidden(d, o))
-			send_call(self, event, e, o, u);
+			send_call(self, audience, event, e, o, u);
 	}
 }
 
@@ -438,7 +448,7 @@ static void tell_of_line(struct sdl_process *self, const struct cti_relay *as,
 		e->head.handle = as->subject == CTI_SUBJECT_LINE
 					 ? u->handle
 					 : ctim_device_call_handle(d, notify->ci);
-		send_event(self, o, as->application, e);
+		send_to_audience(self, o, as->audience, as->application, e);
 	}
 }
 
@@ -459,14 +469,14 @@ void ctim_device_tell(struct sdl_process *self, const struct sdl_signal *notify)
 		for (const struct opener *o = d->openers; o; o = o->next) {
 			e.head.handle = o->handle;
 			if (o->state == OPENER_OPEN)
-				send_event(self, o, as->application, &e);
+				send_to_audience(self, o, as->audience, as->application, &e);
 		}
 	free(others);
 }
 
 /* The states that a CallManager would have told, whatever part of them was: another CTIManager may
  * have heard them from it (CAL-06). */
-void ctim_device_tell_call_end(struct sdl_process *self, enum audience audience, struct call *c,
+void ctim_device_tell_call_end(struct sdl_process *self, enum cti_audience audience, struct call *c,
 			       const CtiCallNotify *end)
 {
 	bool connected =
@@ -495,7 +505,7 @@ void ctim_device_end_calls(struct sdl_process *self, uint32_t cause)
 		/* Openers hear of a line's calls only when the whole device is in service. */
 		if (ctim_device_in_service(self) && d->calls->line->state == LINE_OPEN &&
 		    !sdl_mutant(self, MUTANT_CALLS_WITHOUT_END))
-			ctim_device_tell_call_end(self, TO_ALL, d->calls, &end);
+			ctim_device_tell_call_end(self, CTI_TO_ALL, d->calls, &end);
 		ctim_device_remove_call(d, d->calls);
 	}
 }

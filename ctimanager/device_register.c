@@ -121,7 +121,7 @@ void ctim_device_set_vacant(struct sdl_process *self, bool vacant)
 		struct call ending = *c;
 
 		if (c->line->state == LINE_OPEN)
-			ctim_device_tell_call_end(self, TO_EXTENDED, &ending, NULL);
+			ctim_device_tell_call_end(self, CTI_TO_EXTENDED, &ending, NULL);
 	}
 	d->vacant = vacant;
 	for (struct opener *o = d->openers; o && tell; o = o->next)

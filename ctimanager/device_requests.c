@@ -410,13 +410,14 @@ static void tell_own_call(struct sdl_process *self, const struct sdl_signal *sig
 			  const struct call *c, bool was_remote)
 {
 	if (was_remote) {
-		ctim_device_tell_call(self, TO_EXTENDED, SIG_CallStateChanged, c, sig->msg);
-		ctim_device_tell_call(self, TO_BASIC, SIG_NewCall, c, sig->msg);
+		ctim_device_tell_call(self, CTI_TO_EXTENDED, SIG_CallStateChanged, c, sig->msg);
+		ctim_device_tell_call(self, CTI_TO_BASIC, SIG_NewCall, c, sig->msg);
 	} else if (sig->number == SIG_CtiCallMembersNotify) {
-		ctim_device_tell_call(self, TO_EXTENDED, SIG_CallPartyInfoChanged, c, sig->msg);
+		ctim_device_tell_call(self, CTI_TO_EXTENDED, SIG_CallPartyInfoChanged, c, sig->msg);
 	} else {
-		ctim_device_tell_call(self, TO_ALL, msg_cti_event(sig->number)->application, c,
-				      sig->msg);
+		const struct cti_relay *as = msg_cti_event(sig->number);
+
+		ctim_device_tell_call(self, as->audience, as->application, c, sig->msg);
 	}
 }
 
@@ -469,7 +470,7 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 		return sdl_state(self);
 	if (c && (ended || !c->remote) && is_watched(self, c)) {
 		c->reason = now.reason;
-		ctim_device_tell_call_end(self, ended ? TO_ALL : TO_BASIC, c, &now);
+		ctim_device_tell_call_end(self, ended ? CTI_TO_ALL : CTI_TO_BASIC, c, &now);
 		now.cause = 0; /* it was the cause of that end */
 	}
 	if (ended) {
@@ -481,7 +482,7 @@ int ctim_device_on_remote_call(struct sdl_process *self, const struct sdl_signal
 		return sdl_state(self);
 	c->remote = true;
 	if (is_watched(self, c))
-		ctim_device_tell_call(self, TO_ALL, event, c, &now);
+		ctim_device_tell_call(self, CTI_TO_ALL, event, c, &now);
 	return sdl_state(self);
 }
 

@@ -5,16 +5,16 @@
 
 static const struct cti_relay requests[] = {
 #define CTI_REQUEST(application, callmanager, subject)                                             \
-	{ SIG_##application, SIG_##callmanager##Req, CTI_SUBJECT_##subject },
+	{ SIG_##application, SIG_##callmanager##Req, CTI_SUBJECT_##subject, CTI_TO_ALL },
 #include "common/msg/cti_relay.def"
 };
 
 static const struct cti_relay events[] = {
-#define CTI_CALL_EVENT(application, callmanager)                                                   \
-	{ SIG_##application, SIG_##callmanager, CTI_SUBJECT_CALL },
-#define CTI_EVENT(application, callmanager, subject)                                               \
-	{ SIG_##application, SIG_##callmanager, CTI_SUBJECT_##subject },
-#include "common/msg/cti_relay.def"
+#define CTI_CALL_EVENT(signal, kind, callback, notify, audience, ...)                              \
+	{ SIG_##signal, SIG_##notify, CTI_SUBJECT_CALL, CTI_TO_##audience },
+#define CTI_RELAYED_EVENT(signal, kind, callback, notify, subject, audience, ...)                  \
+	{ SIG_##signal, SIG_##notify, CTI_SUBJECT_##subject, CTI_TO_##audience },
+#include "common/msg/cti_event.def"
 };
 
 const struct cti_relay *msg_cti_request(uint16_t application)

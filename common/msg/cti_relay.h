@@ -1,13 +1,13 @@
 /*
  * cti_relay.h - the requests and events that CTIManager passes on between applications and
- * CallManagers, listed once in cti_relay.def.
+ * CallManagers, listed in cti_relay.def and cti_event.def.
  *
  * A request begins with its number and a handle; for the CallManager they become async_response and
  * the ci of the call, or dn and partition of the line, or nothing (the device is whom it is sent
  * to). An event begins with a handle. All else has the same name on both sides, and is carried over
  * as it is, but handles of further calls, which become their ci.
  *
- * The rows of processes for them are made from the .def, too.
+ * The rows of processes for them are made from these tables, too.
  */
 #ifndef COMMON_MSG_CTI_RELAY_H
 #define COMMON_MSG_CTI_RELAY_H
@@ -19,12 +19,15 @@
 #include "common/msg/signal.h"
 
 enum cti_subject { CTI_SUBJECT_CALL, CTI_SUBJECT_LINE, CTI_SUBJECT_DEVICE };
+/* The providers that get an event. A basic provider is one that is not extended. */
+enum cti_audience { CTI_TO_ALL, CTI_TO_EXTENDED, CTI_TO_BASIC };
 
 /* A pair of signals: the application's and the CallManager's (a request: its Req). */
 struct cti_relay {
 	uint16_t application;
 	uint16_t callmanager;
-	uint8_t subject; /* enum cti_subject */
+	uint8_t subject;  /* enum cti_subject */
+	uint8_t audience; /* of an event: enum cti_audience */
 };
 
 /* NULL: there is no such request. */
@@ -64,12 +67,9 @@ union cti_request_body {
 union cti_event_body {
 	struct cti_event_head head;
 	ProtobufCMessage base;
-	CallEvent call;
+	CallEvent call; /* the largest */
 	MediaEvent media;
-	DtmfEvent dtmf;
-	LineForwardEvent forward;
 	LineFeatureEvent feature;
-	DeviceDataEvent data;
 };
 /* Room for any request to a CallManager. */
 union cti_cm_request_body {

@@ -20,7 +20,7 @@ enum { STARTING = 0, RUNNING = 1 };
 
 static sdl_handler on_start, on_provider_open, on_provider_request, on_get_device_info,
 	on_get_directory, on_acquire, on_change_filter, on_device_open, on_request, on_response,
-	on_event, on_provider_closed, on_other;
+	on_event, on_other;
 
 static const struct sdl_state states[] = {
 	[STARTING] = { .name = "starting", .waits = "ClientStart, which it sends itself" },
@@ -47,25 +47,8 @@ static const struct sdl_row rows[] = {
 #include "common/msg/cti_relay.def"
 	/* answers and events: of a CtiProvider */
 	{ RUNNING, SIG_Response, on_response, 0 },
-	{ RUNNING, SIG_ProviderOpenCompleted, on_event, 0 },
-	{ RUNNING, SIG_ProviderInService, on_event, 0 },
-	{ RUNNING, SIG_ProviderOutOfService, on_event, 0 },
-	{ RUNNING, SIG_ProviderClosed, on_provider_closed, 0 },
-	{ RUNNING, SIG_ProviderDeviceConfigurationChanged, on_event, 0 },
-	{ RUNNING, SIG_ProviderUserChanged, on_event, 0 },
-	{ RUNNING, SIG_LineParkStatus, on_event, 0 },
-	{ RUNNING, SIG_DeviceInService, on_event, 0 },
-	{ RUNNING, SIG_DeviceOutOfService, on_event, 0 },
-	{ RUNNING, SIG_DeviceClosed, on_event, 0 },
-	{ RUNNING, SIG_LineInService, on_event, 0 },
-	{ RUNNING, SIG_LineOutOfService, on_event, 0 },
-	{ RUNNING, SIG_LineClosed, on_event, 0 },
-	{ RUNNING, SIG_ExistingCall, on_event, 0 },
-	{ RUNNING, SIG_ExistingCallCompleted, on_event, 0 },
-	{ RUNNING, SIG_CallObservationEnded, on_event, 0 },
-#define CTI_CALL_EVENT(event, callmanager)     { RUNNING, SIG_##event, on_event, 0 },
-#define CTI_EVENT(event, callmanager, subject) { RUNNING, SIG_##event, on_event, 0 },
-#include "common/msg/cti_relay.def"
+#define CTI_EVENT(signal, ...) { RUNNING, SIG_##signal, on_event, 0 },
+#include "common/msg/cti_event.def"
 	{ RUNNING, SIG_ClientTimer, cti_on_timer, 0 },
 	/* of the harness and of media: for applications that know them */
 	{ STARTING, SIG_AppCommand, sdl_save, 0 },
@@ -282,25 +265,14 @@ static int on_event(struct sdl_process *self, const struct sdl_signal *sig)
 	cti_event_fill(&e, sig->number, sig->msg);
 	cti_event_members(&e, sig->msg, &members);
 	e.provider = number_of(cti, sig->from);
+	/* Its number is free again before the callback, which may open a new one. */
+	if (e.provider && e.kind == CTI_PROVIDER_CLOSED) {
+		cti->providers[e.provider - 1].taken = false;
+		answer_for(cti, e.provider);
+	}
 	if (e.provider)
 		cti_deliver(cti, &e);
 	cti_event_free(&e);
-	return cti_leave(cti);
-}
-
-/* Its number is free again before the callback, which may open a new one. */
-static int on_provider_closed(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	struct cti *cti = cti_enter(self);
-	struct cti_event e = { 0 };
-
-	cti_event_fill(&e, sig->number, sig->msg);
-	e.provider = number_of(cti, sig->from);
-	if (e.provider) {
-		cti->providers[e.provider - 1].taken = false;
-		answer_for(cti, e.provider);
-		cti_deliver(cti, &e);
-	}
 	return cti_leave(cti);
 }
 

@@ -2,6 +2,7 @@
 #include "ctimanager/client/client.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "common/base/cti_error.h"
 #include "common/msg/messages.h"
@@ -16,59 +17,54 @@ _Static_assert((int)CTI_CALLPARKREMINDER == PARK_STATUS__CALLPARKREMINDER, "what
 _Static_assert((int)CTI_DEVICE_REMOVED == DEVICE_CHANGE__REMOVED, "changes of devices");
 _Static_assert((int)CTI_DIRECT == PROVIDER_KIND__DIRECT, "kinds of application");
 
-#define KIND(signal, member)                                                                       \
-	{                                                                                          \
-		SIG_##signal, #signal, offsetof(struct cti_app, member)                            \
-	}
-#define KIND_WITHOUT(signal)                                                                       \
-	{                                                                                          \
-		SIG_##signal, #signal, 0                                                           \
-	}
+#define MEMBER(name)   offsetof(struct cti_event, name)
+#define CALLBACK(name) offsetof(struct cti_app, name)
 
 static const struct {
 	uint16_t signal;
 	const char *name;
-	size_t callback; /* offset in struct cti_app, 0 = none of its own */
+	size_t callback;
 } kinds[CTI_EVENT_KINDS] = {
-	[CTI_RESPONSE] = KIND(Response, on_response),
-	[CTI_PROVIDER_OPEN_COMPLETED] = KIND(ProviderOpenCompleted, on_provider_open_completed),
-	[CTI_PROVIDER_IN_SERVICE] = KIND(ProviderInService, on_provider_in_service),
-	[CTI_PROVIDER_OUT_OF_SERVICE] = KIND(ProviderOutOfService, on_provider_out_of_service),
-	[CTI_PROVIDER_CLOSED] = KIND(ProviderClosed, on_provider_closed),
-	[CTI_DEVICE_IN_SERVICE] = KIND(DeviceInService, on_device_in_service),
-	[CTI_DEVICE_OUT_OF_SERVICE] = KIND(DeviceOutOfService, on_device_out_of_service),
-	[CTI_DEVICE_CLOSED] = KIND(DeviceClosed, on_device_closed),
-	[CTI_LINE_IN_SERVICE] = KIND(LineInService, on_line_in_service),
-	[CTI_LINE_OUT_OF_SERVICE] = KIND(LineOutOfService, on_line_out_of_service),
-	[CTI_LINE_CLOSED] = KIND(LineClosed, on_line_closed),
-	[CTI_NEW_CALL] = KIND(NewCall, on_new_call),
-	[CTI_EXISTING_CALL] = KIND(ExistingCall, on_existing_call),
-	[CTI_EXISTING_CALL_COMPLETED] = KIND_WITHOUT(ExistingCallCompleted),
-	[CTI_CALL_STATE_CHANGED] = KIND(CallStateChanged, on_call_state_changed),
-	[CTI_CALL_PARTY_INFO_CHANGED] = KIND(CallPartyInfoChanged, on_call_party_info_changed),
-	[CTI_GLOBAL_CALL_HANDLE_CHANGED] = KIND_WITHOUT(GlobalCallHandleChanged),
-	[CTI_CALL_CLOSED] = KIND(CallClosed, on_call_closed),
-	[CTI_CALL_OBSERVATION_ENDED] = KIND(CallObservationEnded, on_call_observation_ended),
-	[CTI_DEVICE_CALL_OPEN_LOGICAL_CHANNEL] =
-		KIND(DeviceCallOpenLogicalChannel, on_open_logical_channel),
-	[CTI_START_RECEPTION] = KIND(StartReception, on_start_reception),
-	[CTI_STOP_RECEPTION] = KIND(StopReception, on_stop_reception),
-	[CTI_START_TRANSMISSION] = KIND(StartTransmission, on_start_transmission),
-	[CTI_STOP_TRANSMISSION] = KIND(StopTransmission, on_stop_transmission),
-	[CTI_DTMF] = KIND(Dtmf, on_dtmf),
-	[CTI_LINE_FORWARD] = KIND(LineForward, on_line_forward),
-	[CTI_LINE_TRANSFER_STARTED] = KIND_WITHOUT(LineTransferStarted),
-	[CTI_LINE_TRANSFER_ENDED] = KIND_WITHOUT(LineTransferEnded),
-	[CTI_LINE_CONFERENCE_STARTED] = KIND_WITHOUT(LineConferenceStarted),
-	[CTI_LINE_CONFERENCE_ENDED] = KIND_WITHOUT(LineConferenceEnded),
-	[CTI_DEVICE_DATA_PASS_THROUGH] =
-		KIND(DeviceDataPassThroughEvent, on_device_data_pass_through),
-	[CTI_PROVIDER_DEVICE_CONFIGURATION_CHANGED] =
-		KIND(ProviderDeviceConfigurationChanged, on_provider_device_changed),
-	[CTI_PROVIDER_USER_CHANGED] = KIND(ProviderUserChanged, on_provider_user_changed),
-	[CTI_LINE_PARK_STATUS] = KIND(LineParkStatus, on_line_park_status),
-	[CTI_TIMER] = { SIG_ClientTimer, "Timer", offsetof(struct cti_app, on_timer) },
+	[CTI_RESPONSE] = { SIG_Response, "Response", CALLBACK(on_response) },
+	[CTI_TIMER] = { SIG_ClientTimer, "Timer", CALLBACK(on_timer) },
+#define CTI_EVENT(signal, kind, callback, ...)                                                     \
+	[CTI_##kind] = { SIG_##signal, #signal, CALLBACK(callback) },
+#include "common/msg/cti_event.def"
 };
+
+/* The protobuf type of each field type of cti_event.def. */
+enum {
+	WIRE_text = PROTOBUF_C_TYPE_STRING,
+	WIRE_flag = PROTOBUF_C_TYPE_BOOL,
+	WIRE_bytes = PROTOBUF_C_TYPE_BYTES,
+	WIRE_number = PROTOBUF_C_TYPE_UINT32,
+	WIRE_node = WIRE_number,
+	WIRE_address = WIRE_number,
+	WIRE_handle = PROTOBUF_C_TYPE_UINT64,
+	WIRE_calls = WIRE_handle,
+	WIRE_code = PROTOBUF_C_TYPE_ENUM,
+	WIRE_cause = WIRE_code,
+	WIRE_state = WIRE_code,
+	WIRE_change = WIRE_code,
+	WIRE_park_status = WIRE_code,
+	WIRE_parties = PROTOBUF_C_TYPE_MESSAGE,
+	WIRE_devices = WIRE_parties,
+};
+
+static const struct field {
+	const char *name; /* in messages */
+	ProtobufCType type;
+	size_t member, size;
+	size_t length; /* the member with a list's length; 0 if it is no list */
+} fields[] = {
+#define CTI_FIELD_AS(type, key, member, name)                                                      \
+	{ #name, (int)WIRE_##type, MEMBER(member), sizeof((struct cti_event){ 0 }.member), 0 },
+#define CTI_LIST(type, member, name)                                                               \
+	{ #name, (int)WIRE_##type, MEMBER(member), sizeof(void *), MEMBER(member##_n) },
+#include "common/msg/cti_event.def"
+};
+
+#define FIELDS_END (fields + sizeof(fields) / sizeof(fields[0]))
 
 const char *cti_event_name(enum cti_event_kind kind)
 {
@@ -94,7 +90,7 @@ const char *cti_out_of_service_cause_name(int cause)
 
 cti_callback *cti_event_callback(const struct cti_app *app, enum cti_event_kind kind)
 {
-	if (!kinds[kind].callback)
+	if (kinds[kind].callback == CALLBACK(on_event))
 		return NULL;
 	return *(cti_callback *const *)(const void *)((const char *)app + kinds[kind].callback);
 }
@@ -140,11 +136,7 @@ static void fill_response(struct cti_event *e, const Response *m)
 {
 	set_result(e, m->result, m->text);
 	e->seq = (int)m->seq;
-	e->device_handle = m->device_handle;
-	e->line_handle = m->line_handle;
-	e->call = m->call_handle;
 	e->heartbeat_s = m->heartbeat_s;
-	e->capabilities = m->capabilities;
 	e->names = (const char *const *)(m->n_device ? m->device : m->dn);
 	e->names_n = m->n_device ? m->n_device : m->n_dn;
 	if (m->n_person && m->n_person == m->n_dn) {
@@ -153,69 +145,6 @@ static void fill_response(struct cti_event *e, const Response *m)
 	}
 	e->more = m->more;
 	cti_event_set_devices(e, m->info, m->n_info);
-	e->data = m->data.data;
-	e->data_n = m->data.len;
-	e->number = text(m->number);
-	e->partition = text(m->partition);
-}
-
-static void fill_provider(struct cti_event *e, const ProviderEvent *m)
-{
-	if (e->kind == CTI_PROVIDER_CLOSED)
-		set_result(e, m->reason, NULL);
-	e->node = (uint8_t)m->node;
-	e->cause = (int)m->cause;
-	e->no_backup = m->no_backup;
-}
-
-static void fill_device(struct cti_event *e, const DeviceEvent *m)
-{
-	if (e->kind == CTI_DEVICE_CLOSED)
-		set_result(e, m->reason, NULL);
-	e->device = m->device;
-	e->device_handle = m->device_handle;
-	e->node = (uint8_t)m->node;
-	e->cause = (int)m->cause;
-}
-
-static void fill_line(struct cti_event *e, const LineEvent *m)
-{
-	if (e->kind == CTI_LINE_CLOSED)
-		set_result(e, m->reason, NULL);
-	e->device = m->device;
-	e->dn = m->dn;
-	e->line_handle = m->line_handle;
-	e->node = (uint8_t)m->node;
-	e->cause = (int)m->cause;
-}
-
-static void fill_call(struct cti_event *e, const CallEvent *m)
-{
-	e->device = m->device;
-	e->dn = m->dn;
-	e->line_handle = m->line_handle;
-	e->call = m->call_handle;
-	e->global_call = m->global_call_handle;
-	e->state = m->has_state ? (enum cti_call_state)m->state : CTI_UNKNOWN_CALL_STATE;
-	e->call_cause = m->cause;
-	e->reason = (uint32_t)m->reason;
-	e->calling = text(m->calling);
-	e->called = text(m->called);
-	e->original_called = text(m->original_called);
-	e->last_redirecting = text(m->last_redirecting);
-	e->outgoing = m->outgoing;
-	e->calling_name = text(m->calling_name);
-	e->called_name = text(m->called_name);
-	e->original_called_name = text(m->original_called_name);
-	e->last_redirecting_name = text(m->last_redirecting_name);
-	e->calling_partition = text(m->calling_partition);
-	e->called_partition = text(m->called_partition);
-	e->original_called_partition = text(m->original_called_partition);
-	e->last_redirecting_partition = text(m->last_redirecting_partition);
-	e->calling_line = text(m->calling_line);
-	e->called_line = text(m->called_line);
-	e->consult_of = m->consult_of;
-	e->remote = m->remote;
 }
 
 void cti_event_members(struct cti_event *e, const ProtobufCMessage *msg,
@@ -235,144 +164,85 @@ void cti_event_members(struct cti_event *e, const ProtobufCMessage *msg,
 	}
 }
 
-static void fill_media(struct cti_event *e, const MediaEvent *m)
+static bool is_present(const char *msg, const ProtobufCFieldDescriptor *f)
 {
-	e->device = m->device;
-	e->dn = text(m->dn);
-	e->call = m->call_handle;
-	e->ip = m->ip;
-	e->port = m->port;
-	e->codec = m->codec;
-	e->encrypted = m->encrypted;
-	e->outside = m->rtp;
-	e->event_payload = m->event_payload;
-	e->key = m->has_key ? m->key.data : NULL;
-	e->key_n = m->has_key ? m->key.len : 0;
-	e->salt = m->has_salt ? m->salt.data : NULL;
-	e->salt_n = m->has_salt ? m->salt.len : 0;
+	const void *quantifier = msg + f->quantifier_offset;
+
+	if (f->label == PROTOBUF_C_LABEL_REPEATED)
+		return *(const size_t *)quantifier != 0;
+	if (f->type == PROTOBUF_C_TYPE_STRING || f->type == PROTOBUF_C_TYPE_MESSAGE)
+		return *(void *const *)(const void *)(msg + f->offset) != NULL;
+	return f->label == PROTOBUF_C_LABEL_REQUIRED || *(const protobuf_c_boolean *)quantifier;
 }
 
-static void fill_feature(struct cti_event *e, const LineFeatureEvent *m)
+static const struct field *field_for(const ProtobufCFieldDescriptor *f)
 {
-	if (m->has_result)
-		set_result(e, m->result, NULL);
-	e->device = m->device;
-	e->dn = m->dn;
-	e->line_handle = m->line_handle;
-	e->call = m->call_handle;
-	e->others = m->other_call_handle;
-	e->others_n = m->n_other_call_handle;
+	bool list = f->label == PROTOBUF_C_LABEL_REPEATED || f->type == PROTOBUF_C_TYPE_BYTES;
+
+	for (const struct field *to = fields; to < FIELDS_END; to++)
+		if (to->type == f->type && *to->name == *f->name && list == (to->length != 0) &&
+		    strcmp(to->name, f->name) == 0)
+			return to;
+	return NULL;
 }
 
-static void fill_rest(struct cti_event *e, const void *msg)
+static void copy_field(char *e, const char *msg, const ProtobufCFieldDescriptor *f)
 {
-	const DtmfEvent *dtmf = msg;
-	const LineForwardEvent *forward = msg;
-	const DeviceDataEvent *data = msg;
+	const struct field *to = field_for(f);
+	const void *value = msg + f->offset, *length = msg + f->quantifier_offset;
+	const ProtobufCBinaryData *bytes = value;
 
-	switch (e->kind) {
-	case CTI_DTMF:
-		e->device = dtmf->device;
-		e->dn = dtmf->dn;
-		e->call = dtmf->call_handle;
-		e->digits = dtmf->digits;
-		break;
-	case CTI_LINE_FORWARD:
-		e->device = forward->device;
-		e->dn = forward->dn;
-		e->line_handle = forward->line_handle;
-		e->number = text(forward->number);
-		break;
-	case CTI_DEVICE_DATA_PASS_THROUGH:
-		e->device = data->device;
-		e->device_handle = data->device_handle;
-		e->data = data->data.data;
-		e->data_n = data->data.len;
-		break;
-	default:
-		fill_feature(e, msg);
-		break;
-	}
-}
-
-/* What the user may. */
-static void fill_user(struct cti_event *e, const void *msg)
-{
-	const ProviderDeviceEvent *device = msg;
-	const ProviderUserEvent *user = msg;
-
-	if (e->kind == CTI_PROVIDER_USER_CHANGED) {
-		e->capabilities = user->capabilities;
+	if (!to || f->type == PROTOBUF_C_TYPE_MESSAGE)
 		return;
+	if (f->type == PROTOBUF_C_TYPE_BYTES) {
+		value = &bytes->data;
+		length = &bytes->len;
 	}
-	e->device = device->device;
-	e->change = (enum cti_device_change)device->change;
-	cti_event_set_devices(e, &device->info, device->info ? 1 : 0);
+	if (to->size == 1) /* a flag or a node, which messages hold in 32 bits */
+		e[to->member] = (char)*(const uint32_t *)value;
+	else
+		memcpy(e + to->member, value, to->size);
+	if (to->length)
+		memcpy(e + to->length, length, sizeof(size_t));
 }
 
-static void fill_park(struct cti_event *e, const LineParkStatusEvent *m)
+/* Results and nested messages need more than a copy. */
+static void convert_fields(struct cti_event *e, const void *msg)
 {
-	e->dn = m->dn;
-	e->node = (uint8_t)m->node;
-	e->park_status = (enum cti_park_status)m->status;
-	e->global_call = m->global_call_handle;
-	e->parked = text(m->parked);
-	e->parked_by = text(m->parked_by);
-	e->retrieved_by = text(m->retrieved_by);
-	e->call_cause = m->cause;
-	e->existing = m->existing;
-}
+	const LineFeatureEvent *feature = msg;
+	const ProviderDeviceEvent *changed = msg;
 
-static void fill_others(struct cti_event *e, const void *msg)
-{
-	const ExistingCallCompleted *completed = msg;
-	const CallObservationEnded *ended = msg;
-
-	if (e->kind == CTI_EXISTING_CALL_COMPLETED) {
-		e->device = completed->device;
-		e->dn = completed->dn;
-		e->line_handle = completed->line_handle;
-	} else if (e->kind == CTI_CALL_OBSERVATION_ENDED) {
-		e->device = ended->device;
-		e->dn = ended->dn;
-		e->call = ended->call_handle;
-		e->cause = (int)ended->cause;
-	}
+	if (e->kind == CTI_RESPONSE)
+		fill_response(e, msg);
+	else if (e->kind == CTI_PROVIDER_CLOSED)
+		set_result(e, ((const ProviderEvent *)msg)->reason, NULL);
+	else if (e->kind == CTI_DEVICE_CLOSED)
+		set_result(e, ((const DeviceEvent *)msg)->reason, NULL);
+	else if (e->kind == CTI_LINE_CLOSED)
+		set_result(e, ((const LineEvent *)msg)->reason, NULL);
+	else if (e->kind == CTI_PROVIDER_DEVICE_CONFIGURATION_CHANGED)
+		cti_event_set_devices(e, &changed->info, changed->info ? 1 : 0);
+	else if (feature->base.descriptor == &line_feature_event__descriptor && feature->has_result)
+		set_result(e, feature->result, NULL);
 }
 
 void cti_event_fill(struct cti_event *e, uint16_t signal, const void *msg)
 {
-	e->request = e->text = e->device = e->dn = e->partition = "";
-	e->calling = e->called = e->original_called = e->last_redirecting = "";
-	e->calling_name = e->called_name = e->original_called_name = e->last_redirecting_name = "";
-	e->calling_partition = e->called_partition = e->calling_line = e->called_line = "";
-	e->original_called_partition = e->last_redirecting_partition = "";
-	e->digits = e->number = e->parked = e->parked_by = e->retrieved_by = "";
-	e->state = CTI_UNKNOWN_CALL_STATE;
+	const ProtobufCMessageDescriptor *message = signal_def(signal)->message;
+
 	for (int i = 0; i < CTI_EVENT_KINDS; i++)
 		if (kinds[i].signal == signal)
 			e->kind = (enum cti_event_kind)i;
 	e->name = kinds[e->kind].name;
-	if (e->kind == CTI_RESPONSE)
-		fill_response(e, msg);
-	else if (e->kind <= CTI_PROVIDER_CLOSED)
-		fill_provider(e, msg);
-	else if (e->kind <= CTI_DEVICE_CLOSED)
-		fill_device(e, msg);
-	else if (e->kind <= CTI_LINE_CLOSED)
-		fill_line(e, msg);
-	else if (e->kind == CTI_EXISTING_CALL_COMPLETED || e->kind == CTI_CALL_OBSERVATION_ENDED)
-		fill_others(e, msg);
-	else if (e->kind <= CTI_CALL_CLOSED)
-		fill_call(e, msg);
-	else if (e->kind <= CTI_STOP_TRANSMISSION)
-		fill_media(e, msg);
-	else if (e->kind <= CTI_DEVICE_DATA_PASS_THROUGH)
-		fill_rest(e, msg);
-	else if (e->kind <= CTI_PROVIDER_USER_CHANGED)
-		fill_user(e, msg);
-	else if (e->kind == CTI_LINE_PARK_STATUS)
-		fill_park(e, msg);
+	e->request = e->text = "";
+	e->state = CTI_UNKNOWN_CALL_STATE;
+	for (const struct field *to = fields; to < FIELDS_END; to++)
+		if (to->type == PROTOBUF_C_TYPE_STRING)
+			*(const char **)(void *)((char *)e + to->member) = "";
+	for (unsigned i = 0; i < message->n_fields; i++)
+		if (is_present(msg, &message->fields[i]))
+			copy_field((char *)e, msg, &message->fields[i]);
+	convert_fields(e, msg);
 }
 
 void cti_event_free(struct cti_event *e)

@@ -102,9 +102,9 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_ExistingCall, cti_provider_on_call_event, 0 },
 	{ SDL_ANY, SIG_RemoteCall, cti_provider_on_call_event, 0 },
 	{ SDL_ANY, SIG_ExistingCallCompleted, cti_provider_on_existing_completed, 0 },
-#define CTI_CALL_EVENT(event, callmanager)     { SDL_ANY, SIG_##event, cti_provider_on_call_event, 0 },
-#define CTI_EVENT(event, callmanager, subject) { SDL_ANY, SIG_##event, cti_provider_on_event, 0 },
-#include "common/msg/cti_relay.def"
+#define CTI_CALL_EVENT(signal, ...)    { SDL_ANY, SIG_##signal, cti_provider_on_call_event, 0 },
+#define CTI_RELAYED_EVENT(signal, ...) { SDL_ANY, SIG_##signal, cti_provider_on_event, 0 },
+#include "common/msg/cti_event.def"
 	{ SDL_ANY, SIG_ClientReopenTimer, cti_provider_on_reopen_timer, 0 },
 };
 

@@ -162,24 +162,15 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_CtiLineAutoAcceptChangeRes, sdl_ignore, 0 },
 	{ READY, SIG_CtiDeviceDataPassThroughRes, sdl_ignore, 0 },
 	{ READY, SIG_CtiGlobalCallHandleChangedNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiDTMFNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiLineForwardNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiLineTransferStartedNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiLineTransferEndedNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiLineConferenceStartedNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiLineConferenceEndedNotify, sdl_ignore, 0 },
 	{ READY, SIG_CtiPortVacantNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiDeviceDataPassThroughNotify, sdl_ignore, 0 },
 	{ READY, SIG_CtiDeviceSetRTPForCallRes, sdl_ignore, 0 },
 	{ READY, SIG_CtiCallStateNotify, sdl_ignore, 0 },
 	{ READY, SIG_CtiCallPartyInfoNotify, sdl_ignore, 0 },
 	{ READY, SIG_CtiCallClosedNotify, sdl_ignore, 0 },
 	{ READY, SIG_CtiExistingCallCompletedNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiOpenLogicalChannelNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiStartReceptionNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiStopReceptionNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiStartTransmissionNotify, sdl_ignore, 0 },
-	{ READY, SIG_CtiStopTransmissionNotify, sdl_ignore, 0 },
+#define CTI_RELAYED_EVENT(signal, kind, callback, notify, ...)                                     \
+	{ READY, SIG_##notify, sdl_ignore, 0 },
+#include "common/msg/cti_event.def"
 	{ READY, SIG_CcmInService, sdl_ignore, 0 },
 };
 

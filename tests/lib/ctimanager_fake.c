@@ -46,18 +46,10 @@ static const struct sdl_row rows[] = {
 	{ RUNNING, SIG_LineInService, on_event, 0 },
 	{ RUNNING, SIG_LineClosed, on_event, 0 },
 	{ RUNNING, SIG_LineOutOfService, on_event, 0 },
-	{ RUNNING, SIG_NewCall, on_event, 0 },
 	{ RUNNING, SIG_ExistingCallCompleted, on_event, 0 },
-	{ RUNNING, SIG_CallStateChanged, on_event, 0 },
-	{ RUNNING, SIG_CallClosed, on_event, 0 },
-	{ RUNNING, SIG_DeviceCallOpenLogicalChannel, on_event, 0 },
-	{ RUNNING, SIG_StartReception, on_event, 0 },
-	{ RUNNING, SIG_StartTransmission, on_event, 0 },
-	{ RUNNING, SIG_StopReception, on_event, 0 },
-	{ RUNNING, SIG_StopTransmission, on_event, 0 },
-	{ RUNNING, SIG_Dtmf, on_event, 0 },
-	{ RUNNING, SIG_LineForward, on_event, 0 },
-	{ RUNNING, SIG_DeviceDataPassThroughEvent, on_event, 0 },
+#define CTI_CALL_EVENT(signal, ...) { RUNNING, SIG_##signal, on_event, 0 },
+#define CTI_RELAYED_EVENT	    CTI_CALL_EVENT
+#include "common/msg/cti_event.def"
 	{ RUNNING, SIG_LineParkStatus, on_event, 0 },
 };
 

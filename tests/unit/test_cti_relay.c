@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/msg/cti_relay.h"
+#include "ctimanager/client/client.h"
 
 static const char *const requests[] = {
 #define CTI_REQUEST(request, callmanager, subject) #request,
@@ -13,9 +14,9 @@ static const char *const requests[] = {
 };
 
 static const char *const notifies[] = {
-#define CTI_CALL_EVENT(event, callmanager)     #callmanager,
-#define CTI_EVENT(event, callmanager, subject) #callmanager,
-#include "common/msg/cti_relay.def"
+#define CTI_CALL_EVENT(signal, kind, callback, notify, ...) #notify,
+#define CTI_RELAYED_EVENT				    CTI_CALL_EVENT
+#include "common/msg/cti_event.def"
 };
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
@@ -113,6 +114,52 @@ START_TEST(events_begin_with_a_handle_and_carry_all_that_was_notified)
 }
 END_TEST
 
+static void set_field(char *msg, const ProtobufCFieldDescriptor *f)
+{
+	static uint64_t list[1];
+	void *value = msg + f->offset, *quantifier = msg + f->quantifier_offset;
+
+	if (f->label == PROTOBUF_C_LABEL_REPEATED) {
+		*(void **)value = list;
+		*(size_t *)quantifier = 1;
+		return;
+	}
+	if (f->type == PROTOBUF_C_TYPE_STRING)
+		*(const char **)value = "text";
+	else if (f->type == PROTOBUF_C_TYPE_BYTES)
+		*(ProtobufCBinaryData *)value = (ProtobufCBinaryData){ 1, (uint8_t *)list };
+	else
+		*(uint32_t *)value = 1;
+	if (f->quantifier_offset)
+		*(protobuf_c_boolean *)quantifier = true;
+}
+
+START_TEST(each_field_of_an_event_reaches_the_application)
+{
+	uint16_t signal = msg_cti_event(signal_by_name(notifies[_i]))->application;
+
+	for (unsigned k = 0; k < of(signal)->n_fields; k++) {
+		const ProtobufCFieldDescriptor *f = &of(signal)->fields[k];
+		union {
+			struct cti_event event;
+			char bytes[sizeof(struct cti_event)];
+		} without = { .bytes = "" }, with = { .bytes = "" };
+		union cti_event_body msg;
+
+		/* cti_event_members() adds the first; only the built-in application reads the other. */
+		if (!strcmp(f->name, "members") || !strcmp(f->name, "taken"))
+			continue;
+		msg_cti_init(signal, &msg);
+		cti_event_fill(&without.event, signal, &msg);
+		set_field((char *)&msg, f);
+		cti_event_fill(&with.event, signal, &msg);
+		ck_assert_msg(memcmp(with.bytes, without.bytes, sizeof(with.bytes)) != 0,
+			      "cti_event.def has no field of that name and type: %s.%s",
+			      of(signal)->name, f->name);
+	}
+}
+END_TEST
+
 START_TEST(what_both_sides_name_alike_is_carried_over)
 {
 	CallRedirect redirect = CALL_REDIRECT__INIT;
@@ -153,6 +200,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(requests_begin_as_those_who_pass_them_on_take_for_granted),
 		SUITE_CASE(events_begin_with_a_handle_and_carry_all_that_was_notified),
+		SUITE_LOOP(each_field_of_an_event_reaches_the_application, 0, N(notifies)),
 		SUITE_CASE(what_both_sides_name_alike_is_carried_over),
 	};
 

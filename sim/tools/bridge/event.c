@@ -6,6 +6,8 @@
 #include "sim/base/json_text.h"
 #include "sim/topology/topology.h"
 
+#define NO_STATE ((enum cti_call_state)(-1))
+
 void bridge_put(struct bridge *b, json_t *object)
 {
 	char line[4096];
@@ -74,12 +76,76 @@ static void put_bytes(json_t *o, const char *key, const uint8_t *bytes, size_t n
 	json_object_set_new_nocheck(o, key, json_stringn(hex, 2 * n));
 }
 
-static void put_node(const struct bridge *b, json_t *o, uint8_t node)
+/* A number that is an enum in its message. */
+#define put_code put_number
+/* put_event() replaces the number if the node has a name. */
+#define put_node put_number
+
+static void put_cause(json_t *o, const char *key, int cause)
 {
-	if (node && b->topology && node <= b->topology->nodes_n)
-		put_text(o, "node", b->topology->nodes[node - 1].name);
-	else
-		put_number(o, "node", node);
+	if (cause)
+		put_text(o, key, cti_out_of_service_cause_name(cause));
+}
+
+static void put_state(json_t *o, const char *key, enum cti_call_state state)
+{
+	if (state != NO_STATE)
+		put_text(o, key, cti_call_state_name(state));
+}
+
+static void put_change(json_t *o, const char *key, enum cti_device_change change)
+{
+	static const char *const names[] = { "", "created", "removed", "changed" };
+
+	put_text(o, key, names[change]);
+}
+
+static void put_park_status(json_t *o, const char *key, enum cti_park_status status)
+{
+	static const char *const names[] = { "", "CALLPARK", "CALLUNPARK", "CALLPARKREMINDER" };
+
+	put_text(o, key, names[status]);
+}
+
+/* Returns the new array; an empty one is omitted. */
+static json_t *put_array(json_t *o, const char *key, size_t n)
+{
+	json_t *array = n ? json_array() : NULL;
+
+	if (array)
+		json_object_set_new_nocheck(o, key, array);
+	return array;
+}
+
+static void put_texts(json_t *o, const char *key, const char *const *texts, size_t n)
+{
+	json_t *array = put_array(o, key, n);
+
+	for (size_t i = 0; i < n; i++)
+		json_array_append_new(array, sim_json_text(texts[i]));
+}
+
+static void put_calls(json_t *o, const char *key, const uint64_t *calls, size_t n)
+{
+	json_t *array = put_array(o, key, n);
+
+	for (size_t i = 0; i < n; i++)
+		json_array_append_new(array, handle_name(calls[i]));
+}
+
+static void put_parties(json_t *o, const char *key, const struct cti_party *const *parties,
+			size_t n)
+{
+	json_t *array = put_array(o, key, n);
+
+	for (size_t i = 0; i < n; i++) {
+		json_t *party = json_object();
+
+		put_text(party, "dn", parties[i]->dn);
+		put_text(party, "partition", parties[i]->partition);
+		put_text(party, "name", parties[i]->name);
+		json_array_append_new(array, party);
+	}
 }
 
 static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
@@ -98,98 +164,10 @@ static void put_answer(struct bridge *b, json_t *o, const struct cti_event *e)
 		b->providers[e->provider] = false;
 	if (e->result)
 		put_text(o, "text", e->text);
-	if (e->names_n) {
-		json_t *names = json_array();
-
-		for (size_t i = 0; i < e->names_n; i++)
-			json_array_append_new(names, sim_json_text(e->names[i]));
-		json_object_set_new(o, "names", names);
-		if (e->numbers) {
-			json_t *numbers = json_array();
-
-			for (size_t i = 0; i < e->names_n; i++)
-				json_array_append_new(numbers, sim_json_text(e->numbers[i]));
-			json_object_set_new(o, "numbers", numbers);
-		}
-	}
+	put_texts(o, "names", e->names, e->names_n);
+	put_texts(o, "numbers", e->numbers, e->numbers ? e->names_n : 0);
 	put_flag(o, "more", e->more);
 	put_number(o, "heartbeat_s", e->heartbeat_s);
-}
-
-static bool is_of_call(enum cti_event_kind kind)
-{
-	return kind == CTI_NEW_CALL || kind == CTI_EXISTING_CALL ||
-	       kind == CTI_CALL_STATE_CHANGED || kind == CTI_CALL_PARTY_INFO_CHANGED ||
-	       kind == CTI_GLOBAL_CALL_HANDLE_CHANGED;
-}
-
-static void put_call_of(json_t *o, const struct cti_event *e)
-{
-	put_text(o, "device", e->device);
-	put_text(o, "dn", e->dn);
-	put_text(o, "partition", e->partition);
-	put_handle(o, "device_handle", e->device_handle);
-	put_handle(o, "line_handle", e->line_handle);
-	put_handle(o, "call", e->call);
-	put_handle(o, "global_call", e->global_call);
-	if (is_of_call(e->kind))
-		put_text(o, "state", cti_call_state_name(e->state));
-	put_number(o, "call_cause", e->call_cause);
-	put_number(o, "reason", e->reason);
-	put_text(o, "calling", e->calling);
-	put_text(o, "called", e->called);
-	put_text(o, "original_called", e->original_called);
-	put_text(o, "last_redirecting", e->last_redirecting);
-	put_flag(o, "outgoing", e->outgoing);
-	put_flag(o, "remote", e->remote);
-	put_handle(o, "consult_of", e->consult_of);
-	if (e->others_n) {
-		json_t *others = json_array();
-
-		for (size_t i = 0; i < e->others_n; i++)
-			json_array_append_new(others, handle_name(e->others[i]));
-		json_object_set_new(o, "others", others);
-	}
-}
-
-static void put_parties(json_t *o, const struct cti_event *e)
-{
-	json_t *members;
-
-	put_text(o, "calling_name", e->calling_name);
-	put_text(o, "called_name", e->called_name);
-	put_text(o, "original_called_name", e->original_called_name);
-	put_text(o, "last_redirecting_name", e->last_redirecting_name);
-	put_text(o, "calling_partition", e->calling_partition);
-	put_text(o, "called_partition", e->called_partition);
-	put_text(o, "original_called_partition", e->original_called_partition);
-	put_text(o, "last_redirecting_partition", e->last_redirecting_partition);
-	put_text(o, "calling_line", e->calling_line);
-	put_text(o, "called_line", e->called_line);
-	if (!e->members_n)
-		return;
-	members = json_array();
-	for (size_t i = 0; i < e->members_n; i++) {
-		json_t *member = json_object();
-
-		put_text(member, "dn", e->members[i]->dn);
-		put_text(member, "partition", e->members[i]->partition);
-		put_text(member, "name", e->members[i]->name);
-		json_array_append_new(members, member);
-	}
-	json_object_set_new(o, "members", members);
-}
-
-static void put_media(json_t *o, const struct cti_event *e)
-{
-	put_address(o, "ip", e->ip);
-	put_number(o, "port", e->port);
-	put_number(o, "codec", e->codec);
-	put_flag(o, "encrypted", e->encrypted);
-	put_flag(o, "rtp", e->outside);
-	put_number(o, "event_payload", e->event_payload);
-	put_bytes(o, "key", e->key, e->key_n);
-	put_bytes(o, "salt", e->salt, e->salt_n);
 }
 
 static json_t *describe_device(const struct cti_device_info *device)
@@ -224,33 +202,13 @@ static json_t *describe_device(const struct cti_device_info *device)
 	return o;
 }
 
-static void put_devices(json_t *o, const struct cti_event *e)
+static void put_devices(json_t *o, const char *key, const struct cti_device_info *const *devices,
+			size_t n)
 {
-	json_t *devices;
+	json_t *array = put_array(o, key, n);
 
-	if (!e->devices_n)
-		return;
-	devices = json_array();
-	for (size_t i = 0; i < e->devices_n; i++)
-		json_array_append_new(devices, describe_device(e->devices[i]));
-	json_object_set_new(o, "devices", devices);
-}
-
-static void put_rest(json_t *o, const struct cti_event *e)
-{
-	static const char *const changes[] = { "", "created", "removed", "changed" };
-	static const char *const parks[] = { "", "CALLPARK", "CALLUNPARK", "CALLPARKREMINDER" };
-
-	put_text(o, "change", changes[e->change]);
-	put_text(o, "park_status", parks[e->park_status]);
-	put_text(o, "parked", e->parked);
-	put_text(o, "parked_by", e->parked_by);
-	put_text(o, "retrieved_by", e->retrieved_by);
-	put_flag(o, "existing", e->existing);
-	put_text(o, "digits", e->digits);
-	put_text(o, "number", e->number);
-	put_bytes(o, "data", e->data, e->data_n);
-	put_number(o, "timer", e->timer);
+	for (size_t i = 0; i < n; i++)
+		json_array_append_new(array, describe_device(devices[i]));
 }
 
 static void put_event(struct bridge *b, const struct cti_event *e)
@@ -265,16 +223,11 @@ static void put_event(struct bridge *b, const struct cti_event *e)
 		put_text(o, "text", e->text);
 	}
 	put_number(o, "provider", (uint64_t)e->provider);
-	put_node(b, o, e->node);
-	put_flag(o, "no_backup", e->no_backup);
-	put_number(o, "capabilities", e->capabilities);
-	if (e->cause)
-		put_text(o, "cause", cti_out_of_service_cause_name(e->cause));
-	put_call_of(o, e);
-	put_parties(o, e);
-	put_media(o, e);
-	put_rest(o, e);
-	put_devices(o, e);
+#define CTI_FIELD_AS(type, key, member, field) put_##type(o, #key, e->member);
+#define CTI_LIST(type, member, field)	       put_##type(o, #member, e->member, e->member##_n);
+#include "common/msg/cti_event.def"
+	if (e->node && b->topology && e->node <= b->topology->nodes_n)
+		put_text(o, "node", b->topology->nodes[e->node - 1].name);
 	bridge_put(b, o);
 }
 
@@ -291,9 +244,16 @@ static void abbreviate(struct cti_event *e)
 
 void bridge_event(struct cti *cti, const struct cti_event *e)
 {
+	static const bool has_state[CTI_EVENT_KINDS] = {
+		[CTI_EXISTING_CALL] = true,
+#define CTI_CALL_EVENT(signal, kind, ...) [CTI_##kind] = CTI_##kind != CTI_CALL_CLOSED,
+#include "common/msg/cti_event.def"
+	};
 	struct bridge *b = cti_data(cti);
 	struct cti_event shown = *e;
 
+	if (!has_state[e->kind])
+		shown.state = NO_STATE;
 	if (e->kind != CTI_RESPONSE && b->brief[e->provider])
 		abbreviate(&shown);
 	put_event(b, &shown);

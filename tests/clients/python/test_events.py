@@ -3,6 +3,8 @@ import json
 import random
 import re
 import socket
+import subprocess
+import sys
 from typing import get_args
 
 import pytest
@@ -88,8 +90,9 @@ def test_a_silent_or_garbled_bridge_is_an_error(source):
 
 
 def test_events_and_codes_are_those_of_libcti(root):
-    table = (root / "ctimanager/client/event.c").read_text()
-    names = set(re.findall(r"KIND(?:_WITHOUT)?\(([A-Z]\w+)", table)) - {"Response"}
+    subprocess.run([sys.executable, root / "scripts/python-events", "--check"], check=True)
+    table = (root / "common/msg/cti_event.def").read_text()
+    names = set(re.findall(r"^CTI_\w*EVENT\((\w+)", table, re.M))
     assert names == {name for name, kind in EVENTS.items() if not kind.__subclasses__()}
     header = (root / "ctimanager/client/cti.h").read_text()
     for enum, literal in (("cti_call_state", ev.CallState), ("cti_out_of_service_cause", ev.Cause)):

@@ -60,22 +60,6 @@ class Event:
 
 
 @dataclass(repr=False)
-class _WithNode(Event):
-    node: str
-
-
-@dataclass(repr=False)
-class _WithCause(Event):
-    cause: Cause
-
-
-@dataclass(repr=False)
-class _WithResult(Event):
-    result: str
-    text: str
-
-
-@dataclass(repr=False)
 class DeviceEvent(Event):
     """Any event of a device, its lines or their calls."""
     device: str
@@ -134,28 +118,42 @@ class MediaEvent(CallEvent):
 
 
 @dataclass(repr=False)
-class FeatureEvent(_WithResult, CallEvent):
+class FeatureEvent(CallEvent):
     """The start or end of a transfer or conference. `result` is empty unless it failed."""
+    result: str
+    text: str
     others: list[Call]
 
 
-class ProviderOpenCompleted(_WithNode):
-    """The first login succeeded."""
-
-
-class ProviderInService(_WithNode):
-    """The provider is ready at the CTIManager on `node`."""
+# scripts/python-events generates the rest of this file from common/msg/cti_event.def.
 
 
 @dataclass(repr=False)
-class ProviderOutOfService(_WithCause, _WithNode):
+class ProviderOpenCompleted(Event):
+    """The first login succeeded."""
+    node: str
+
+
+@dataclass(repr=False)
+class ProviderInService(Event):
+    """The provider is ready at the CTIManager on `node`."""
+    node: str
+
+
+@dataclass(repr=False)
+class ProviderOutOfService(Event):
     """The CTIManager was lost. The bridge tries the next one."""
+    node: str
+    cause: Cause
     no_backup: bool
 
 
 @dataclass(repr=False)
-class ProviderClosed(_WithResult, _WithNode):
+class ProviderClosed(Event):
     """The provider has ended. No events follow."""
+    node: str
+    result: str
+    text: str
 
 
 @dataclass(repr=False)
@@ -173,50 +171,9 @@ class ProviderUserChanged(Event):
 
 
 @dataclass(repr=False)
-class DeviceInService(_WithNode, DeviceEvent):
-    """The device is registered with the CallManager on `node`."""
-
-
-@dataclass(repr=False)
-class DeviceOutOfService(_WithCause, DeviceEvent):
-    """The device is unavailable, but stays open."""
-
-
-@dataclass(repr=False)
-class DeviceClosed(_WithResult, DeviceEvent):
-    """The cluster closed the device. The application must open it again."""
-
-
-@dataclass(repr=False)
-class DeviceDataPassThroughEvent(DeviceEvent):
-    """The phone sent data."""
-    data: bytes
-
-
-@dataclass(repr=False)
-class LineInService(_WithNode, LineEvent):
-    """The line can be controlled."""
-
-
-@dataclass(repr=False)
-class LineOutOfService(_WithCause, LineEvent):
-    """The line is unavailable, but stays open."""
-
-
-@dataclass(repr=False)
-class LineClosed(_WithResult, LineEvent):
-    """The cluster closed the line."""
-
-
-@dataclass(repr=False)
-class LineForward(LineEvent):
-    """Call Forward All changed."""
-    number: str
-
-
-@dataclass(repr=False)
-class LineParkStatus(_WithNode):
+class LineParkStatus(Event):
     """A call entered or left the park number `dn`."""
+    node: str
     dn: str
     park_status: Literal["CALLPARK", "CALLUNPARK", "CALLPARKREMINDER"]
     global_call: str
@@ -227,8 +184,42 @@ class LineParkStatus(_WithNode):
     existing: bool
 
 
-class NewCall(CallInfo):
-    """An incoming or outgoing call appeared."""
+@dataclass(repr=False)
+class DeviceInService(DeviceEvent):
+    """The device is registered with the CallManager on `node`."""
+    node: str
+
+
+@dataclass(repr=False)
+class DeviceOutOfService(DeviceEvent):
+    """The device is unavailable, but stays open."""
+    cause: Cause
+
+
+@dataclass(repr=False)
+class DeviceClosed(DeviceEvent):
+    """The cluster closed the device. The application must open it again."""
+    result: str
+    text: str
+
+
+@dataclass(repr=False)
+class LineInService(LineEvent):
+    """The line can be controlled."""
+    node: str
+
+
+@dataclass(repr=False)
+class LineOutOfService(LineEvent):
+    """The line is unavailable, but stays open."""
+    cause: Cause
+
+
+@dataclass(repr=False)
+class LineClosed(LineEvent):
+    """The cluster closed the line."""
+    result: str
+    text: str
 
 
 class ExistingCall(CallInfo):
@@ -237,6 +228,16 @@ class ExistingCall(CallInfo):
 
 class ExistingCallCompleted(LineEvent):
     """All existing calls have been reported."""
+
+
+@dataclass(repr=False)
+class CallObservationEnded(CallEvent):
+    """The CTIManager was lost. The call continues unobserved."""
+    cause: Cause
+
+
+class NewCall(CallInfo):
+    """An incoming or outgoing call appeared."""
 
 
 class CallStateChanged(CallInfo):
@@ -253,17 +254,6 @@ class GlobalCallHandleChanged(CallInfo):
 
 class CallClosed(CallInfo):
     """The call is over."""
-
-
-@dataclass(repr=False)
-class CallObservationEnded(_WithCause, CallEvent):
-    """The CTIManager was lost. The call continues unobserved."""
-
-
-@dataclass(repr=False)
-class Dtmf(CallEvent):
-    """The other party sent digits."""
-    digits: str
 
 
 class DeviceCallOpenLogicalChannel(MediaEvent):
@@ -286,6 +276,18 @@ class StopTransmission(MediaEvent):
     """The device stops sending."""
 
 
+@dataclass(repr=False)
+class Dtmf(CallEvent):
+    """The other party sent digits."""
+    digits: str
+
+
+@dataclass(repr=False)
+class LineForward(LineEvent):
+    """Call Forward All changed."""
+    number: str
+
+
 class LineTransferStarted(FeatureEvent):
     """A transfer started."""
 
@@ -300,3 +302,9 @@ class LineConferenceStarted(FeatureEvent):
 
 class LineConferenceEnded(FeatureEvent):
     """Merging the calls succeeded or failed."""
+
+
+@dataclass(repr=False)
+class DeviceDataPassThroughEvent(DeviceEvent):
+    """The phone sent data."""
+    data: bytes
