@@ -103,7 +103,16 @@ define archive
 $(1): $(call obj,$(2))
 $(call plain,$(1)): $(call plain_obj,$(2))
 endef
-$(LIB_common): $(call obj,$(SRC_common)) $(GEN_O)
+$(LIB_common): $(call obj,$(SRC_common)) $(GEN_O) $B/gen/db_fresh.o
+# The image of a new database; see common/db/db_fresh.h.
+$B/image/common.a: $(call obj,$(SRC_common)) $(GEN_O)
+$B/image/generate: $B/obj/common/db/image/main.o $B/image/common.a
+	$(LINK) -o $@ $^ -Wl,--as-needed $(LIBS)
+$B/gen/db_fresh.c: $B/image/generate
+	$< >$@.new
+	@mv $@.new $@
+$B/gen/db_fresh.o: $B/gen/db_fresh.c
+	$(CC) -std=c11 -I. $(CPPFLAGS) $(CFLAGS) -fPIC $(if $(findstring -flto,$(CC) $(CFLAGS)),-fno-lto) -c -o $@ $<
 $(foreach part,sdl callmanager ctimanager sim,$(eval $(call archive,$(LIB_$(part)),$(SRC_$(part)))))
 $(eval $(call archive,$(LIB_client),$(SRC_cti)))
 BASE := $(LIB_sdl) $(LIB_common)

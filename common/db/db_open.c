@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/utf8.h"
+#include "common/db/db_fresh.h"
 #include "common/db/db_snapshot.h"
 
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
@@ -446,6 +447,33 @@ int db_open_scratch(struct db **out, const char *path, struct db_error *err)
 	return db_open_image(out, image, size, SQLITE_DESERIALIZE_RESIZEABLE, err);
 }
 
+/* Copies all pages into the empty file of `db`. */
+static int copy_pages(struct db *db, sqlite3 *source, const char *doing, struct db_error *err)
+{
+	sqlite3_backup *copying;
+
+	/* Half of one is of no use, so nothing has to last before it is whole. */
+	sqlite3_exec(db->sq, "PRAGMA synchronous = 0", NULL, NULL, NULL);
+	copying = sqlite3_backup_init(db->sq, "main", source, "main");
+	if (copying)
+		sqlite3_backup_step(copying, -1);
+	/* What went wrong is the connection's last error from here on. */
+	return !copying || sqlite3_backup_finish(copying) ? db_last_error(db, doing, err) : 0;
+}
+
+static int copy_memory(struct db *source, const char *path, const char *doing, struct db_error *err)
+{
+	struct db *db = db_new();
+	int rc = sqlite3_open_v2(path, &db->sq, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, NULL)
+			 ? db_last_error(db, doing, err)
+			 : copy_pages(db, source->sq, doing, err);
+
+	db_close(&db);
+	if (rc)
+		unlink(path);
+	return rc;
+}
+
 int db_copy_to(struct db *db, const char *path, struct db_error *err)
 {
 	static const struct db_fact none[DB_FACTS_MAX];
@@ -457,6 +485,9 @@ int db_copy_to(struct db *db, const char *path, struct db_error *err)
 		return db_error_set(err, DB_EEXISTS,
 				    "'%s' already exists; remove it or choose another path.", path);
 	snprintf(doing, sizeof(doing), "Copying the database to '%.200s'", path);
+	/* VACUUM is slower, but a file's pages would leave the copy in WAL mode. */
+	if (sqlite3_get_autocommit(db->sq) && pragma_is(db->sq, "PRAGMA journal_mode", "memory"))
+		return copy_memory(db, path, doing, err);
 	rc = sqlite3_prepare_v2(db->sq, "VACUUM INTO ?1", -1, &stmt, NULL);
 	if (!rc)
 		rc = sqlite3_bind_text(stmt, 1, path, -1, SQLITE_STATIC);
@@ -470,27 +501,22 @@ int db_copy_to(struct db *db, const char *path, struct db_error *err)
 	return rc;
 }
 
+/* The source is a bare connection, because the settings of db_memory() would parse the schema. */
 static int copy_fresh(struct db *db, const char *path, struct db_error *err)
 {
-	static const struct db_fact none[DB_FACTS_MAX];
-	sqlite3_backup *copying;
-	struct db *source;
+	size_t size;
+	unsigned char *image = (unsigned char *)db_fresh_image(&size);
+	sqlite3 *source;
 	char doing[256];
-	int rc = db_memory(&source, err);
+	int rc;
 
-	if (rc)
-		return rc;
-	/* Half of one is of no use, so nothing has to last before it is whole. */
-	sqlite3_exec(db->sq, "PRAGMA synchronous = 0", NULL, NULL, NULL);
-	copying = sqlite3_backup_init(db->sq, "main", source->sq, "main");
-	if (copying)
-		sqlite3_backup_step(copying, -1);
-	/* What went wrong is the connection's last error from here on. */
-	if (!copying || sqlite3_backup_finish(copying)) {
-		snprintf(doing, sizeof(doing), "Creating database '%.200s'", path);
-		rc = db_explain(db, err, doing, none);
-	}
-	db_close(&source);
+	if (sqlite3_open_v2(":memory:", &source, MEMORY_FLAGS, NULL) ||
+	    sqlite3_deserialize(source, "main", image, (sqlite3_int64)size, (sqlite3_int64)size,
+				SQLITE_DESERIALIZE_READONLY))
+		abort();
+	snprintf(doing, sizeof(doing), "Creating database '%.200s'", path);
+	rc = copy_pages(db, source, doing, err);
+	sqlite3_close(source);
 	return rc;
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_fresh.h"
 #include "common/db/db_recycle.h"
 
 struct db_template {
@@ -65,34 +66,44 @@ int db_clone(struct db **out, struct db_template *t, struct db_error *err)
 
 /* ---- new ones ------------------------------------------------------------------------------- */
 
-/* The tables and standard rows, made once in a process: making them takes ten times as long as
- * copying them. Never changed afterwards. */
 static pthread_once_t fresh_once = PTHREAD_ONCE_INIT;
-static struct db_template *fresh;
-static struct db_error not_fresh;
+static struct db_template fresh;
 
-static void make_fresh(void)
+static void expand_fresh(void)
 {
-	struct db *db;
+	const char *bytes = db_fresh.bytes;
 
-	if (!db_build(&db, &db_current_schema, &not_fresh))
-		fresh = db_template_new(db);
-	db_close(&db);
+	fresh.size = db_fresh.size;
+	fresh.image = calloc(1, fresh.size);
+	if (!fresh.image)
+		abort();
+	for (const struct db_fresh_run *r = db_fresh.runs; r < db_fresh.runs + db_fresh.runs_n;
+	     r++) {
+		memcpy(fresh.image + r->offset, bytes, r->length);
+		bytes += r->length;
+	}
+}
+
+const unsigned char *db_fresh_image(size_t *size)
+{
+	pthread_once(&fresh_once, expand_fresh);
+	*size = fresh.size;
+	return fresh.image;
 }
 
 void db_preload(void)
 {
-	pthread_once(&fresh_once, make_fresh);
+	struct db *db;
+
+	if (!db_memory(&db, NULL))
+		db = atomic_exchange(&fresh.ready, db);
+	db_close(&db);
 }
 
 int db_memory(struct db **out, struct db_error *err)
 {
-	db_preload();
-	if (fresh)
-		return db_clone(out, fresh, err);
-	*out = NULL;
-	*err = not_fresh;
-	return err->code;
+	pthread_once(&fresh_once, expand_fresh);
+	return db_clone(out, &fresh, err);
 }
 
 /* Whether the connection has a statement that is not in its table. */
@@ -148,7 +159,7 @@ void db_recycle(struct db **db)
 		sqlite3_reset(blank.stmts[id]);
 	}
 	**db = blank;
-	if (fresh && restore_image(*db, fresh))
-		*db = atomic_exchange(&fresh->ready, *db);
+	if (fresh.image && restore_image(*db, &fresh))
+		*db = atomic_exchange(&fresh.ready, *db);
 	db_close(db);
 }

@@ -49,6 +49,24 @@ START_TEST(a_change_of_schema_or_stock_rows_needs_a_new_version)
 }
 END_TEST
 
+START_TEST(the_embedded_image_equals_the_result_of_all_migrations)
+{
+	static const char schema[] = "SELECT rowid, * FROM sqlite_schema";
+	static const char header[] = "SELECT * FROM pragma_user_version, pragma_application_id";
+	struct db *built;
+
+	OK(db_build(&built, &db_current_schema, &err));
+	snprintf(path, sizeof(path), "%s/new.db", folder);
+	OK(_i ? db_create(&db, path, &err) : db_memory(&db, &err));
+	OK(db_check_pages(db, &err));
+	ck_assert_uint_eq(db_fixture_hash_rows(db, schema), db_fixture_hash_rows(built, schema));
+	ck_assert_uint_eq(db_fixture_hash_rows(db, header), db_fixture_hash_rows(built, header));
+	ck_assert_uint_eq(db_fixture_hash(db), db_fixture_hash(built));
+	db_close(&db);
+	db_close(&built);
+}
+END_TEST
+
 START_TEST(the_released_database_upgrades_to_the_schema_and_stock_rows_of_a_new_one)
 {
 	sqlite3_stmt *checks;
@@ -162,6 +180,9 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(a_change_of_schema_or_stock_rows_needs_a_new_version),
+		{ "the_embedded_image_equals_the_result_of_all_migrations",
+		  the_embedded_image_equals_the_result_of_all_migrations, set_up,
+		  db_fixture_folder_down, .loop_to = 2 },
 		CASE(the_released_database_upgrades_to_the_schema_and_stock_rows_of_a_new_one),
 		CASE(an_incomplete_database_is_refused_with_the_missing_part),
 		CASE(a_truncated_database_is_refused),
