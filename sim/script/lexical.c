@@ -27,17 +27,22 @@ struct token {
 	int line;
 };
 
+/* Variables that are actors for all that is written. */
+struct actors {
+	struct {
+		char name[SIM_NAME_SIZE];
+		int subject; /* enum sim_subject; -1: several things */
+	} at[NAMES_MAX];
+	size_t n;
+};
+
+/* Copied to look ahead, so keep it small. */
 struct lexer {
 	struct engine *e;
 	const char *p;
 	int line;
 	struct token now, next, third;
-	/* Variables that are actors for all that is written. */
-	struct {
-		char name[SIM_NAME_SIZE];
-		int subject; /* enum sim_subject; -1: several things */
-	} actors[NAMES_MAX];
-	size_t actors_n;
+	struct actors *actors;
 };
 
 /* ---- tokens -------------------------------------------------------------------------- */
@@ -150,14 +155,14 @@ static bool is(const struct token *t, const char *what)
 
 static int *subject_of(struct lexer *l, const char *name, bool make)
 {
-	for (size_t i = 0; i < l->actors_n; i++)
-		if (!strcmp(l->actors[i].name, name))
-			return &l->actors[i].subject;
-	if (!make || l->actors_n == NAMES_MAX)
+	for (size_t i = 0; i < l->actors->n; i++)
+		if (!strcmp(l->actors->at[i].name, name))
+			return &l->actors->at[i].subject;
+	if (!make || l->actors->n == NAMES_MAX)
 		return NULL;
-	snprintf(l->actors[l->actors_n].name, SIM_NAME_SIZE, "%s", name);
-	l->actors[l->actors_n].subject = -2;
-	return &l->actors[l->actors_n++].subject;
+	snprintf(l->actors->at[l->actors->n].name, SIM_NAME_SIZE, "%s", name);
+	l->actors->at[l->actors->n].subject = -2;
+	return &l->actors->at[l->actors->n++].subject;
 }
 
 /* One name that means two things means nothing here. */
@@ -367,10 +372,10 @@ static void check(struct lexer *l, bool of_table)
 
 void lexical_check(struct engine *e)
 {
-	struct lexer *l = calloc(1, sizeof(*l));
+	struct lexer *l = &(struct lexer){ .actors = calloc(1, sizeof(struct actors)) };
 	bool of_table = false;
 
-	if (!l)
+	if (!l->actors)
 		abort();
 	for (begin(l, e); l->now.kind != END; step(l))
 		learn(l);
@@ -378,7 +383,7 @@ void lexical_check(struct engine *e)
 		check(l, of_table);
 		of_table = is(&l->now, ".") || is(&l->now, ":");
 	}
-	free(l);
+	free(l->actors);
 }
 
 /* ---- survey -------------------------------------------------------------------------- */
