@@ -62,7 +62,7 @@ static uint64_t hash_sql(uint64_t hash, const char *sql)
 	return hash;
 }
 
-uint64_t db_fingerprint(struct db *db)
+static uint64_t fingerprint(struct db *db, bool with_rows)
 {
 	struct db_query q = { .db = db, .doing = "" };
 	sqlite3_stmt *objects = db_query_rows(&q, "SELECT type, name, sql" OBJECTS);
@@ -73,12 +73,18 @@ uint64_t db_fingerprint(struct db *db)
 		struct stock stock;
 
 		sum += hash;
-		if (!stock_of(db_query_text(objects, 0), db_query_text(objects, 1), &stock))
+		if (!with_rows ||
+		    !stock_of(db_query_text(objects, 0), db_query_text(objects, 1), &stock))
 			continue;
 		for (sqlite3_stmt *rows = stock_rows(&q, &stock); db_query_next(&q, rows);)
 			sum += hash_sql(hash, db_query_text(rows, 0));
 	}
 	return q.rc ? 0 : sum;
+}
+
+uint64_t db_fingerprint(struct db *db)
+{
+	return fingerprint(db, true);
 }
 
 struct comparison {
@@ -171,8 +177,12 @@ static void compare(struct db_query *q, const char *path, const struct db_schema
 	sqlite3_stmt *objects;
 	struct stock stock;
 
-	c.reference.rc = db_build(&c.reference.db, schema, q->err);
-	compare_objects(&c);
+	if (schema->versions == db_current_schema.versions && schema->n == db_current_schema.n)
+		c.reference.rc = db_memory(&c.reference.db, q->err);
+	else
+		c.reference.rc = db_build(&c.reference.db, schema, q->err);
+	if (!c.reference.rc && fingerprint(q->db, false) != fingerprint(c.reference.db, false))
+		compare_objects(&c);
 	objects = db_query_rows(&c.reference, "SELECT type, name" OBJECTS " ORDER BY name");
 	while (db_query_next(&c.reference, objects))
 		if (stock_of(db_query_text(objects, 0), db_query_text(objects, 1), &stock))
