@@ -33,7 +33,7 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive sndfile samplerat
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
-             $(VERSION_FLAG) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO)
+             $(VERSION_FLAG) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 # Only programs that use SIP or sound files load these; libcti does not.
 ASNEEDEDLIBS := -Wl,--push-state,--as-needed $(call pkg,--libs sofia-sip-ua sndfile samplerate) -Wl,--pop-state
@@ -112,7 +112,7 @@ $B/gen/db_fresh.c: $B/image/generate
 	$< >$@.new
 	@mv $@.new $@
 $B/gen/db_fresh.o: $B/gen/db_fresh.c
-	$(CC) -std=c11 -I. $(CPPFLAGS) $(CFLAGS) -fPIC $(if $(findstring -flto,$(CC) $(CFLAGS)),-fno-lto) -c -o $@ $<
+	$(CC) $(ALL_CFLAGS) -c -o $@ $<
 $(foreach part,sdl callmanager ctimanager sim,$(eval $(call archive,$(LIB_$(part)),$(SRC_$(part)))))
 $(eval $(call archive,$(LIB_client),$(SRC_cti)))
 BASE := $(LIB_sdl) $(LIB_common)
@@ -125,7 +125,7 @@ $B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	$(LD) -r -o $@ --whole-archive $< --no-whole-archive --start-group $(PLAIN_BASE) --end-group
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
-$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O): NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
+$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
 $B/libcti.a: $B/obj/libcti.o
 $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
 	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)
@@ -166,20 +166,21 @@ $B/completion/rehome: $B/rehome
 	@mv $@.new $@
 
 # The whole product, linked and looked through for what is missing once; a test is its own object, the
-# fixtures that it uses, and this.
+# fixtures that it uses, and this. With -z now, symbols are bound once and not in each case's process.
 $B/tests/librehome.so: $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
-	$(LINK) -shared -Wl,--no-undefined -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
+	$(LINK) -shared -Wl,--no-undefined,-z,now -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
 		$(TESTLIBS) $(LIBS)
 # gold links the test programs in half the time, but may not know the options in LDFLAGS.
-TEST_LD := $(if $(LDFLAGS),,$(shell $(CC) -fuse-ld=gold -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=gold))
+TEST_LD := $(shell $(CC) -fuse-ld=gold $(LDFLAGS) -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=gold)
 $B/tests/fixtures.a: $(TESTLIB)
 $(TESTS): $B/tests/%: $B/obj/tests/%.o $B/tests/fixtures.a $B/tests/librehome.so
 	@mkdir -p $(@D)
 	$(LINK) $(TEST_LD) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
 		$(TESTLIBS) $(LIBS)
 # Nobody waits for tests' own code, but for its compilation. _FORTIFY_SOURCE needs optimization.
-$B/obj/tests/%.o: OPT := $(if $(findstring _FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),-O2,-O0) -g
+$B/obj/tests/%.o: OPT := -O0 -g
+$B/obj/tests/%.o: NO_FORTIFY := -U_FORTIFY_SOURCE
 
 $B/requirements $B/requirements-tests:
 	@missing=$$(scripts/requirements $(if $(filter %-tests,$@),--tests)) || { \

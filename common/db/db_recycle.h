@@ -3,11 +3,16 @@
 #define COMMON_DB_DB_RECYCLE_H
 
 struct db;
+struct db_template;
 
 /* Like db_close(), for a database from db_memory(). The next db_memory() may return the same
  * connection with the contents of a new database, which saves parsing the schema and the
  * statements again. Temporary tables remain, but are empty. Do not use it after changing SQLite's
  * settings through db_sqlite(). */
 void db_recycle(struct db **db);
+
+/* Prepares all statements of the template's next clone, or of the next db_memory() if `t` is NULL.
+ * This pays off in a process that is about to fork many children, which each use that clone. */
+void db_template_prepare(struct db_template *t);
 
 #endif

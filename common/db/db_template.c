@@ -100,6 +100,18 @@ void db_preload(void)
 	db_close(&db);
 }
 
+void db_template_prepare(struct db_template *t)
+{
+	struct db *db;
+
+	if (t ? db_clone(&db, t, NULL) : db_memory(&db, NULL))
+		return;
+	for (int id = 0; id < DB_S_COUNT; id++)
+		db_bind(db, (enum db_stmt)id, "");
+	db = atomic_exchange(t ? &t->ready : &fresh.ready, db);
+	db_close(&db);
+}
+
 int db_memory(struct db **out, struct db_error *err)
 {
 	pthread_once(&fresh_once, expand_fresh);

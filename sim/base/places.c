@@ -1,6 +1,7 @@
 #include "sim/base/places.h"
 
 #include <limits.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -73,39 +74,43 @@ void sim_place_link(char *link, size_t size, const char *folder, const char *pat
 	snprintf(link + n, n < size ? size - n : 0, "%s", to + same);
 }
 
-static void ask_git(const char *question, char *answer, size_t size)
+static char tree_commit[32] = "v" REHOME_VERSION;
+
+/* git prints headers that begin with '#', and then a line for each changed file. */
+static void ask_git(void)
 {
-	char dir[PATH_MAX], command[sizeof(dir) + 120];
+	char dir[PATH_MAX], line[sizeof(dir) + 120], hash[13] = "";
+	bool changed = false;
 	FILE *f = NULL;
 
-	answer[0] = '\0';
 	sim_place_programs(dir, sizeof(dir));
 	/* A repository that contains an installation is the user's, not Rehome's. */
-	if (there(command, sizeof(command), dir, "../share/rehome"))
+	if (there(line, sizeof(line), dir, "../share/rehome"))
 		return;
-	snprintf(command, sizeof(command), "git -C '%s' %s 2>/dev/null", dir, question);
+	snprintf(line, sizeof(line),
+		 "exec git -C '%s' status --porcelain=v2 --branch -uno 2>/dev/null", dir);
 	if (*dir && !strchr(dir, '\''))
-		f = popen(command, "re");
+		f = popen(line, "re");
 	if (!f)
 		return;
-	if (!fgets(answer, (int)size, f))
-		answer[0] = '\0';
+	while (fgets(line, sizeof(line), f))
+		if (sscanf(line, "# branch.oid %12[0-9a-f]", hash) != 1)
+			changed |= *line != '#';
 	pclose(f);
-	answer[strcspn(answer, "\n")] = '\0';
+	snprintf(tree_commit, sizeof(tree_commit), "%s%s", *hash ? hash : "v" REHOME_VERSION,
+		 changed ? "+" : "");
 }
 
 void sim_place_commit(char *commit, size_t size)
 {
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	const char *said = getenv("REHOME_COMMIT");
-	char hash[60], changed[60];
 
-	if (said && *said) {
-		snprintf(commit, size, "%s", said);
-		return;
+	if (!said || !*said) {
+		pthread_once(&once, ask_git);
+		said = tree_commit;
 	}
-	ask_git("rev-parse --short=12 HEAD", hash, sizeof(hash));
-	ask_git("status --porcelain -uno", changed, sizeof(changed));
-	snprintf(commit, size, "%s%s", *hash ? hash : "v" REHOME_VERSION, *changed ? "+" : "");
+	snprintf(commit, size, "%s", said);
 }
 
 bool sim_place_absolute(char *path, size_t size, const char *name)

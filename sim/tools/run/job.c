@@ -14,11 +14,14 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/base/places.h"
 #include "sim/script/stack.h"
 
-#define OUTPUT_MAX (8u << 20) /* of what one run prints; the rest is passed over */
+#define OUTPUT_MAX    (8u << 20) /* of what one run prints; the rest is passed over */
+#define PREPARED_FROM 8 /* runs; for fewer, preparing all statements costs more than it saves */
 
 static struct series_page *page_new(void)
 {
@@ -50,6 +53,19 @@ bool job_talks(const struct series *s)
 	return s->options.step || (s->keep && !s->options.real);
 }
 
+/* Work that each worker would otherwise repeat. */
+static void preload(const struct series *s)
+{
+	char commit[64];
+
+	if (!s->rounds || s->items_n * s->rounds >= PREPARED_FROM)
+		db_template_prepare(NULL);
+	else
+		db_preload();
+	if (s->options.report)
+		sim_place_commit(commit, sizeof(commit));
+}
+
 int job_start(struct series *s, struct series_job *job)
 {
 	int told[2], output[2] = { -1, -1 };
@@ -66,7 +82,7 @@ int job_start(struct series *s, struct series_job *job)
 		abort();
 	fflush(stdout);
 	fflush(stderr);
-	db_preload(); /* once for all */
+	preload(s);
 	job->began_ns = series_now();
 	/* An order to end that comes before the worker can hear it waits for it. */
 	sigfillset(&all);
