@@ -24,7 +24,7 @@
 #define FAR "CTIP_6002" /* a port whose first CallManager is that of the other node */
 
 static struct cluster *c;
-static struct db_template *template;
+static struct db *database;
 static struct sim_app *app;
 
 /* ---- the database -------------------------------------------------------------------------- */
@@ -87,8 +87,7 @@ static void make_database(void)
 	add_device(db, PORT, DB_MODEL_CTI_PORT, "6001");
 	add_device(db, FAR, DB_MODEL_CTI_PORT, "6002");
 	OK(db_commit(db, &err));
-	template = db_template_new(db);
-	db_close(&db);
+	database = db;
 }
 
 /* ---- the programs -------------------------------------------------------------------------- */
@@ -124,7 +123,7 @@ static void add_node(uint8_t n)
 		.name = ccms[n],
 		.node = n,
 		.app = SDL_APP_CALLMANAGER,
-		.resource = cluster_database(template),
+		.resource = cluster_database(database),
 		.links = { { (uint8_t)(3 - n), SDL_APP_CALLMANAGER },
 			   { 1, SDL_APP_CTIMANAGER },
 			   { 2, SDL_APP_CTIMANAGER } },
@@ -135,7 +134,7 @@ static void add_node(uint8_t n)
 		.name = ctims[n],
 		.node = n,
 		.app = SDL_APP_CTIMANAGER,
-		.resource = cluster_database(template),
+		.resource = cluster_database(database),
 		.links = { { 1, SDL_APP_CALLMANAGER }, { 2, SDL_APP_CALLMANAGER } },
 		.links_n = 2,
 		.serve_cti = true,
@@ -305,7 +304,7 @@ static void up(void)
 static void down(void)
 {
 	cluster_destroy(&c);
-	db_template_destroy(&template);
+	db_close(&database);
 }
 
 /* The phone has called the route point, and the port has answered. */

@@ -30,7 +30,7 @@ static const char topology_text[] =
 	"}\n";
 
 static struct cluster *c;
-static struct db_template *template;
+static struct db *database;
 
 /* ---- the cluster --------------------------------------------------------------------------- */
 static void fill_database(void)
@@ -44,8 +44,7 @@ static void fill_database(void)
 		      error.text);
 	ck_assert_msg(db_memory(&db, &err) == 0, "%s", err.text);
 	ck_assert_msg(sim_topology_fill(topology, db, &error) == 0, "%s", error.text);
-	template = db_template_new(db);
-	db_close(&db);
+	database = db;
 	sim_topology_destroy(&topology);
 }
 
@@ -86,7 +85,7 @@ static void up(void)
 						 .name = names[node],
 						 .node = node,
 						 .app = SDL_APP_CALLMANAGER,
-						 .resource = cluster_database(template) };
+						 .resource = cluster_database(database) };
 
 		for (uint8_t other = 1; other <= 3; other++)
 			if (other != node)
@@ -110,7 +109,7 @@ static void up(void)
 static void down(void)
 {
 	cluster_destroy(&c);
-	db_template_destroy(&template);
+	db_close(&database);
 }
 
 /* ---- hands and eyes ------------------------------------------------------------------------ */

@@ -38,11 +38,16 @@ static void set_up(void)
 	unsetenv("MAKELEVEL");
 }
 
+/* One installation serves all cases. Each gets a tree of hard links to it, so a case may add and
+ * remove files, but must not write to an installed one. */
 static void install_all(void)
 {
 	set_up();
 	/* Two at a time get into each other's way in the machine's own list of libraries. */
-	must("make -s B=\"$B\" PREFIX=\"$D\" LDCONFIG=: install 2>&1");
+	must("test -e \"$ONCE/done\" || { make -s B=\"$B\" PREFIX=\"$ONCE/prefix\" LDCONFIG=: "
+	     "install "
+	     "2>&1 && touch \"$ONCE/done\"; }");
+	must("cp -al \"$ONCE/prefix/.\" \"$D\" 2>&1");
 	setenv("PKG_CONFIG_PATH", "", 1);
 	must("printf '#include <cti.h>\\nint main(void)\\n{\\n\\treturn 0;\\n}\\n' >$D/app.c");
 }
@@ -147,7 +152,8 @@ START_TEST(the_installed_manual_links_to_installed_files)
 {
 	must("cd $D/share/doc/rehome && grep -oh ']([^)#:]*[)#]' *.md | tr -d ']()#' | sort -u | "
 	     "xargs ls -d 2>&1 >/dev/null");
-	must("grep -q \"^sed .*$D/share/rehome/examples/\" $D/share/doc/rehome/tutorial-ci.md");
+	must("grep -q \"^sed .*$ONCE/prefix/share/rehome/examples/\" "
+	     "$D/share/doc/rehome/tutorial-ci.md");
 }
 END_TEST
 
@@ -251,8 +257,8 @@ int main(int argc, char **argv)
 				remove_all),
 		SUITE_CASE_WITH(what_is_installed_runs_far_from_the_sources, install_all,
 				remove_all),
-		SUITE_CASE_WITH(the_readmes_program_is_built_with_what_a_package_would_hold,
-				install_all, remove_all),
+		SUITE_CASE_WITH(the_readmes_program_is_built_with_what_a_package_would_hold, set_up,
+				remove_all),
 		SUITE_CASE_WITH(an_application_can_be_built_with_the_address_sanitizer, install_all,
 				remove_all),
 		SUITE_CASE_WITH(the_libraries_show_no_name_but_their_own, install_all, remove_all),
@@ -276,9 +282,13 @@ int main(int argc, char **argv)
 				remove_all),
 	};
 	const char *build = getenv("REHOME_BUILD");
-
 	/* Sanitized libraries are for our own tests; nobody installs them. */
-	if (build && strstr(build, "asan"))
-		return suite_main(argc, argv, "e2e/test_install", cases, 1);
-	return suite_main(argc, argv, "e2e/test_install", cases, sizeof(cases) / sizeof(cases[0]));
+	const size_t n = build && strstr(build, "asan") ? 1 : sizeof(cases) / sizeof(cases[0]);
+	char once[] = "/tmp/rehome-installed-XXXXXX";
+	int status;
+
+	if (!mkdtemp(once) || setenv("ONCE", once, 1))
+		return 2;
+	status = suite_main(argc, argv, "e2e/test_install", cases, n);
+	return system("rm -rf \"$ONCE\"") ? 2 : status;
 }

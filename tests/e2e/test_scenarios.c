@@ -67,8 +67,8 @@ static void all_pass(const char *options, int share)
 	int status;
 
 	snprintf(command, sizeof(command),
-		 "%s run sim/scenarios sim/lessons --json --no-report --shard 1/%d %s 2>&1",
-		 rehome_program, share, options);
+		 "%s run sim/scenarios sim/lessons --json --no-report --shard %d/%d %s 2>&1",
+		 rehome_program, 1 + suite_offset(share), share, options);
 	f = popen(command, "re");
 	ck_assert_ptr_nonnull(f);
 	while (getline(&line, &size, f) > 0) {

@@ -42,25 +42,18 @@ void cluster_free_context(void *arg, void *context)
 	free(context);
 }
 
-static void *open_copy(void *arg, char *why, size_t why_size)
+static void *open_shared(void *arg, char *why, size_t why_size)
 {
-	struct db_error err;
-	struct db *db;
-
-	if (db_clone(&db, arg, &err) == 0)
-		return db;
-	snprintf(why, why_size, "%s", err.text);
-	return NULL;
+	(void)why, (void)why_size;
+	return arg;
 }
 
-static void close_copy(void *resource)
+static void close_shared(void *resource)
 {
-	struct db *db = resource;
-
-	db_close(&db);
+	(void)resource;
 }
 
-struct sdl_resource cluster_database(struct db_template *template)
+struct sdl_resource cluster_database(struct db *db)
 {
-	return (struct sdl_resource){ .open = open_copy, .close = close_copy, .arg = template };
+	return (struct sdl_resource){ .open = open_shared, .close = close_shared, .arg = db };
 }

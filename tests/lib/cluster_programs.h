@@ -11,7 +11,7 @@ void cluster_make_ctimanager(void *arg, struct sdl_config *config);
 void cluster_make_phones(void *arg, struct sdl_config *config);
 void cluster_free_context(void *arg, void *context);
 
-/* .resource: a copy of the template, which has to outlive the program. */
-struct sdl_resource cluster_database(struct db_template *template);
+/* .resource: a database that programs share, and that has to outlive them. */
+struct sdl_resource cluster_database(struct db *db);
 
 #endif

@@ -83,6 +83,7 @@ static void fill_once(void)
 	db_seed(db, 1);
 	fill(db);
 	filled = db_template_new(db);
+	suite_prepare(filled);
 	db_close(&db);
 }
 

@@ -12,7 +12,7 @@
 #include "tests/lib/db_fault.h"
 
 struct cti_fixture *fx;
-static struct db_template *template;
+static struct db *database;
 static bool real_ccm;
 static uint64_t seed = 1;
 
@@ -146,8 +146,7 @@ static void make_database(unsigned ports)
 	add_user(db, "nobody", NULL, NULL);
 	add_devices(db, ports);
 	OK(db_commit(db, &err));
-	template = db_template_new(db);
-	db_close(&db);
+	database = db;
 }
 
 static const char *const ccm_names[] = { NULL, "ccm1", "ccm2", "ccm3" };
@@ -162,7 +161,7 @@ static void add_programs(void)
 			.name = ctim_names[n],
 			.node = n,
 			.app = SDL_APP_CTIMANAGER,
-			.resource = cluster_database(template),
+			.resource = cluster_database(database),
 			.links = { { 1, SDL_APP_CALLMANAGER },
 				   { 2, SDL_APP_CALLMANAGER },
 				   { 3, SDL_APP_CALLMANAGER } },
@@ -184,7 +183,7 @@ static void add_programs(void)
 		if (real_ccm) {
 			ccm.make = cluster_make_callmanager;
 			ccm.unmake = cluster_free_context;
-			ccm.resource = cluster_database(template);
+			ccm.resource = cluster_database(database);
 			for (uint8_t peer = 1; peer <= 3; peer++) {
 				if (peer == n)
 					continue;
@@ -256,7 +255,7 @@ void cti_fixture_up_real(void)
 void cti_fixture_down(void)
 {
 	cluster_destroy(&fx->c);
-	db_template_destroy(&template);
+	db_close(&database);
 	free(fx);
 	fx = NULL;
 	real_ccm = false;

@@ -277,6 +277,7 @@ static void fill_once(void)
 	db_seed(db, 1);
 	ck_assert_msg(sim_topology_fill(topology, db, &err) == 0, "%s", err.text);
 	filled = db_template_new(db);
+	suite_prepare(filled);
 	db_close(&db);
 }
 

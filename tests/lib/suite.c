@@ -12,11 +12,13 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 
 /* Check cannot skip a case, so a skipped case fails with a message that has this prefix. */
 #define SKIP_PREFIX "suite_skip: "
 
-#define SWEEP_MIN 20
+#define SWEEP_MIN     20
+#define PREPARED_FROM 12
 
 enum outcome { PASSED, FAILED, SKIPPED, OUTCOMES };
 
@@ -111,6 +113,13 @@ int suite_share(const char *variable)
 	return share > 1 ? share : 1;
 }
 
+int suite_offset(int share)
+{
+	const char *text = getenv("REHOME_TEST_OFFSET");
+
+	return text ? (int)(strtoul(text, NULL, 10) % (unsigned long)share) : 0;
+}
+
 /* Slow tools run a sample of each loop. Sweeps are the long loops of the virtual-time cluster tests. */
 static int loop_share(const char *name, const struct suite_case *c)
 {
@@ -120,8 +129,22 @@ static int loop_share(const char *name, const struct suite_case *c)
 	       (sweep ? suite_share("REHOME_TEST_SWEEP_SHARE") : 1);
 }
 
-/* Most cases begin with a database, and it takes as long to make as all the rest of them. */
-static void (*once[4])(void) = { db_preload };
+static int processes_n; /* that this run of the program will fork for its cases */
+
+void suite_prepare(struct db_template *template)
+{
+	if (processes_n >= PREPARED_FROM)
+		db_template_prepare(template);
+}
+
+/* Most cases begin with a database, and it takes as long to open as all the rest of them. */
+static void prepare_new_database(void)
+{
+	db_preload();
+	suite_prepare(NULL);
+}
+
+static void (*once[4])(void) = { prepare_new_database };
 static size_t once_n = 1;
 
 void suite_once(void (*make)(void))
@@ -141,11 +164,13 @@ static SRunner *runner_of(const char *name, const struct suite_case *c)
 {
 	Suite *suite = suite_create(name);
 	TCase *tcase = tcase_create(c->name);
+	const int share = loop_share(name, c), turns = c->loop_to - c->loop_from;
 	SRunner *runner;
 
 	tcase_set_timeout(tcase, 0);
-	if (c->loop_to > c->loop_from)
-		for (int i = c->loop_from; i < c->loop_to; i += loop_share(name, c))
+	if (turns > 0)
+		for (int i = c->loop_from + suite_offset(share < turns ? share : turns);
+		     i < c->loop_to; i += share)
 			tcase_add_loop_test(tcase, c->test, i, i + 1);
 	else if (c->signal)
 		tcase_add_test_raise_signal(tcase, c->test, c->signal);
@@ -248,6 +273,11 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 		return 2;
 	}
 	verdicts = open_verdicts(name);
+	/* End-to-end tests use their databases in other programs. */
+	for (size_t i = 0; i < n && strncmp(name, "e2e/", 4) != 0; i++)
+		if (wanted(cases[i].name, argc, argv))
+			processes_n += 1 + (cases[i].loop_to - cases[i].loop_from) /
+						   loop_share(name, &cases[i]);
 	for (size_t i = 0; i < n; i++) {
 		enum outcome outcome;
 

@@ -70,9 +70,14 @@ _Noreturn void suite_skip(const char *reason);
 /* From a constructor of a fixture: make is called once, before the cases get processes of their own, and
  * makes what each of them begins with. */
 void suite_once(void (*make)(void));
+/* From such a function: prepares the statements of the template's clone, if enough cases follow. */
+struct db_template;
+void suite_prepare(struct db_template *template);
 
 /* The N of an environment variable that means "run every Nth"; 1 by default. */
 int suite_share(const char *variable);
+/* Where such a sample begins, from 0 to share - 1. REHOME_TEST_OFFSET rotates it. */
+int suite_offset(int share);
 
 /* The most clauses that one case may name. */
 #define SUITE_CLAUSES_MAX 8
