@@ -24,6 +24,12 @@ endif
 # WERROR=1 is for development and CI: a newer compiler's warnings must not stop a user's build.
 WARN := -Wall -Wextra -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla \
         -Wformat=2 $(if $(filter 1,$(WERROR)),-Werror)
+# HARDEN=1 adds the flags with which distributions build their packages.
+ifeq ($(HARDEN),1)
+override CPPFLAGS += -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=3
+override CFLAGS += -fstack-protector-strong -fstack-clash-protection
+override LDFLAGS += -Wl,--as-needed,-z,relro,-z,now
+endif
 # Silent, because the rule for $B/requirements reports what is missing.
 pkg = $(shell $(PKG_CONFIG) $(1) 2>/dev/null)
 PKGS := libzmq libprotobuf-c sqlite3 $(LUA_PKG) jansson libsodium libedit
@@ -237,8 +243,9 @@ asan-build:
 asan: asan-build
 	REHOME_TEST_JOBS=$${REHOME_TEST_JOBS:-$$(($$(nproc) + 1))} $(MAKE) $(ASAN) check
 # Fuzzers by libFuzzer, built beside the rest; scripts/fuzz runs them.
+FUZZ_OPT ?= -O1
 fuzz:
-	$(MAKE) B=build-fuzz CC=clang OPT='-O1 -g1' \
+	$(MAKE) B=build-fuzz CC=clang OPT='$(FUZZ_OPT) -g1' \
 		SAN='-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=undefined' fuzzers
 fuzzers: $(FUZZERS) $B/fuzz/seeds $B/rehome
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)

@@ -40,8 +40,9 @@ final class ParserFuzzer {
         long seconds = Long.parseLong(options.getOrDefault("-max_total_time", "0"));
         Random random = seed == 0 ? new Random() : new Random(seed);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        long count = Long.parseLong(options.getOrDefault("-runs", "0"));
         long runs = 0;
-        for (; end - System.nanoTime() > 0; runs++) {
+        for (; runs < count || end - System.nanoTime() > 0; runs++) {
             byte[] input = generate(random);
             try {
                 check(input);
