@@ -13,6 +13,7 @@ VERSION := 0.2.0
 # Of libcti; changes when programs must be built again.
 SOVERSION := 0
 OBJCOPY ?= objcopy
+READELF ?= readelf
 # `make install` as root tells the dynamic linker of libcti; LDCONFIG=: where it need not know.
 LDCONFIG ?= ldconfig
 PKG_CONFIG ?= pkg-config
@@ -41,15 +42,12 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive sndfile samplerat
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
              $(VERSION_FLAG) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
-# Only programs that use SIP or sound files load these; libcti does not.
-ASNEEDEDLIBS := -Wl,--push-state,--as-needed $(call pkg,--libs sofia-sip-ua sndfile samplerate) -Wl,--pop-state
-LIBS := $(call pkg,--libs $(PKGS)) $(ASNEEDEDLIBS) -pthread -lm $(LDLIBS)
-# Only what serves pages loads it.
-HTTPLIBS := $(call pkg,--libs libmicrohttpd gnutls)
+LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
+# Loaded on first use; see common/library/library.h.
+LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libarchive
 XMLLIBS  := $(call pkg,--libs libxml-2.0)
-ARCHIVELIBS := $(call pkg,--libs libarchive)
 CURSESLIBS := $(call pkg,--libs ncursesw)
-TESTLIBS := $(HTTPLIBS) $(XMLLIBS) $(ARCHIVELIBS) $(CURSESLIBS) $(call pkg,--libs check)
+TESTLIBS := $(XMLLIBS) $(CURSESLIBS) $(call pkg,--libs check)
 export VERSION
 
 # Generated from the messages in common/proto.
@@ -69,6 +67,7 @@ PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html si
             *.svg *.wsdl) $(wildcard $(addprefix sim/tools/bench/*.,lua java xml cfg))))
 # The pages that `rehome reference` prints.
 PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/%.md,topologies events codes parameters)))
+GENERATED = $(GEN_H) $(SQL_INC) $(PAGE_INC) $B/gen/sonames.h
 
 # One archive per folder; includes point one way: common <- sdl <- {callmanager, ctimanager} <- sim.
 SRC_common      := $(wildcard common/*/*.c)
@@ -113,7 +112,7 @@ $(LIB_common): $(call obj,$(SRC_common)) $(GEN_O) $B/gen/db_fresh.o
 # The image of a new database; see common/db/db_fresh.h.
 $B/image/common.a: $(call obj,$(SRC_common)) $(GEN_O)
 $B/image/generate: $B/obj/common/db/image/main.o $B/image/common.a
-	$(LINK) -o $@ $^ -Wl,--as-needed $(LIBS)
+	$(LINK) -o $@ $^ $(LIBS)
 $B/gen/db_fresh.c: $B/image/generate
 	$< >$@.new
 	@mv $@.new $@
@@ -148,12 +147,10 @@ $B/phones: $B/obj/sim/phone/main.o $(call plain,$(LIB_sim) $(LIB_callmanager)) $
 $B/ctiapp: $B/obj/sim/app/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
 $(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
 $B/webdialer: $(call plain,$(LIB_ctimanager))
-$B/webdialer $B/management: LIBS += $(HTTPLIBS) $(XMLLIBS)
+$B/webdialer $B/management: LIBS += $(XMLLIBS)
 $B/management: $B/obj/sim/manage/main.o $(call plain,$(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client)) $(PLAIN_BASE)
 $B/rehome: $B/obj/sim/cli/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
-$B/rehome $B/attendant: LIBS += $(HTTPLIBS)
 $B/rehome $B/phones: LIBS += $(XMLLIBS)
-$B/rehome: LIBS += $(ARCHIVELIBS)
 $B/softphone: LIBS += $(CURSESLIBS)
 $(PROGRAMS):
 	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
@@ -180,6 +177,7 @@ $B/tests/librehome.so: $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_cli
 # gold links the test programs in half the time, but may not know the options in LDFLAGS.
 TEST_LD := $(shell $(CC) -fuse-ld=gold $(LDFLAGS) -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=gold)
 $B/tests/fixtures.a: $(TESTLIB)
+$B/tests/proc/test_web: private TESTLIBS += $(call pkg,--libs gnutls)
 $(TESTS): $B/tests/%: $B/obj/tests/%.o $B/tests/fixtures.a $B/tests/librehome.so
 	@mkdir -p $(@D)
 	$(LINK) $(TEST_LD) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
@@ -204,10 +202,10 @@ $B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-v
 	@mkdir -p $(@D) && echo $(VERSION) >$@
 .PHONY: new-version
 
-$B/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
+$B/obj/%.o: %.c | $(GENERATED)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
-$B/plain/obj/%.o: %.c | $(GEN_H) $(SQL_INC) $(PAGE_INC)
+$B/plain/obj/%.o: %.c | $(GENERATED)
 	@mkdir -p $(@D)
 	$(CC) $(ALL_CFLAGS) -DREHOME_NO_MUTANTS -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
@@ -215,6 +213,13 @@ $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
 	@mkdir -p $(@D)
 	$(PROTOC) --proto_path=common/proto --c_out=$B/gen $<
+# An empty library that needs those of LAZY_PKGS. It gives their names, and the package its dependencies.
+$B/gen/lazy.so: | $B/requirements
+	@mkdir -p $(@D)
+	$(CC) -shared $(CFLAGS) $(LDFLAGS) -o $@ -Wl,--no-as-needed $(call pkg,--libs $(LAZY_PKGS))
+$B/gen/sonames.h: $B/gen/lazy.so
+	LC_ALL=C $(READELF) -d $< | awk -F '[][]' '/NEEDED/ { name = $$2; gsub(/^lib|\.so.*/, "", name); \
+		gsub(/[^a-z0-9]/, "_", name); printf "#define SONAME_%s \"%s\"\n", name, $$2 }' >$@
 $B/gen/%.sql.inc: common/db/%.sql common/db/expand.sed
 	@mkdir -p $(@D)
 	sed -f common/db/expand.sed $< >$@
@@ -250,8 +255,7 @@ fuzz:
 fuzzers: $(FUZZERS) $B/fuzz/seeds $B/rehome
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
-	$(LINK) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(HTTPLIBS) $(XMLLIBS) \
-		$(ARCHIVELIBS)
+	$(LINK) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(XMLLIBS)
 $B/fuzz/seeds: $B/obj/tests/fuzz/seeds.o $(BASE)
 	@mkdir -p $(@D)
 	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
@@ -260,7 +264,7 @@ fuzz-nightly: # half an hour each
 valgrind:
 	scripts/valgrind
 # For scripts/lint: generates the headers and prints the compiler's options, one per line.
-lint-flags: $(GEN_H) $(SQL_INC) $(PAGE_INC)
+lint-flags: $(GENERATED)
 	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
 
 # Some shells pass PREFIX=~/dir on unexpanded.

@@ -5,12 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include <sofia-sip/msg_parser.h>
-#include <sofia-sip/sip_header.h>
-#include <sofia-sip/sip_parser.h>
-#include <sofia-sip/sip_protos.h>
-#include <sofia-sip/su_md5.h>
-
+#include "common/library/sofia.h"
 #include "common/sip/scan.h"
 
 /* Stack memory for the parameter arrays of sofia-sip, which falls back to the heap. */
@@ -279,7 +274,8 @@ WireDigest *sip_syntax_digest(struct sip_arena *arena, char *text)
 	const char *stale;
 	bool valid;
 
-	sip_authorization_init(header.sh_authorization);
+	(void)SIP_HEADER_INIT(header.sh_authorization, sip_authorization_class,
+			      sizeof(sip_authorization_t));
 	valid = msg_auth_d(home, (msg_header_t *)&header, text, (isize_t)strlen(text)) >= 0 &&
 		keep_params(header.sh_authorization->au_params, &value);
 	su_home_deinit(home);

@@ -3,8 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include <sofia-sip/sdp.h>
-
+#include "common/library/sofia.h"
 #include "common/sip/scan.h"
 #include "common/sip/syntax.h"
 

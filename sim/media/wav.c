@@ -3,14 +3,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <math.h>
-#include <samplerate.h>
-#include <sndfile.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/library/sound.h"
 #include "common/rtp/g711.h"
 
 enum { RATE_MIN_HZ = 1000, RATE_MAX_HZ = 384000, BLOCK = 16384 };

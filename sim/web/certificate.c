@@ -4,7 +4,6 @@
 
 #include <arpa/inet.h>
 #include <fcntl.h>
-#include <gnutls/x509.h>
 #include <limits.h>
 #include <sodium.h>
 #include <stdio.h>
@@ -13,6 +12,8 @@
 #include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "common/library/tls.h"
 
 #define DAY_S	   86400
 #define VALID_DAYS 365

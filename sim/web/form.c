@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <microhttpd.h>
+#include "common/library/http.h"
 
 #define UNRESERVED "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~"
 #define ZERO_BYTE  "The request contains a zero byte."

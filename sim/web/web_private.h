@@ -2,10 +2,10 @@
 #ifndef SIM_WEB_WEB_PRIVATE_H
 #define SIM_WEB_WEB_PRIVATE_H
 
-#include <microhttpd.h>
 #include <stdatomic.h>
 #include <uthash.h>
 
+#include "common/library/http.h"
 #include "sim/web/web.h"
 
 #define WEB_CLIENTS_MAX 200

@@ -1,12 +1,13 @@
 #include "sim/tools/bench/https.h"
 
 #include <arpa/inet.h>
-#include <gnutls/gnutls.h>
 #include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+
+#include "common/library/tls.h"
 
 struct bench_https {
 	int fd;

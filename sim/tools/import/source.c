@@ -1,7 +1,5 @@
 #include "sim/tools/import/source.h"
 
-#include <archive.h>
-#include <archive_entry.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -11,6 +9,8 @@
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "common/library/archive.h"
 
 #define BLOCK_SIZE	 65536
 #define TAR_BLOCK_SIZE	 512
