@@ -158,7 +158,7 @@ static bool restore_image(struct db *db, const struct db_template *t)
 	       !sqlite3_db_release_memory(db->sq);
 }
 
-void db_recycle(struct db **db)
+void db_template_recycle(struct db_template *t, struct db **db)
 {
 	struct db blank = { 0 };
 
@@ -171,7 +171,12 @@ void db_recycle(struct db **db)
 		sqlite3_reset(blank.stmts[id]);
 	}
 	**db = blank;
-	if (fresh.image && restore_image(*db, &fresh))
-		*db = atomic_exchange(&fresh.ready, *db);
+	if (t->image && restore_image(*db, t))
+		*db = atomic_exchange(&t->ready, *db);
 	db_close(db);
+}
+
+void db_recycle(struct db **db)
+{
+	db_template_recycle(&fresh, db);
 }

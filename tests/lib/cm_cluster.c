@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_recycle.h"
 #include "sim/phone/phones.h"
 #include "tests/lib/cluster_programs.h"
 #include "tests/lib/db_fault.h"
@@ -225,7 +226,7 @@ void cm_cluster_down(struct cm_cluster *k)
 		if (cluster_is_up(k->c, ccm[node]))
 			nothing_left(k, node);
 	cluster_destroy(&k->c);
-	db_close(&k->db);
+	db_template_recycle(filled, &k->db);
 }
 
 /* ---- waiting ------------------------------------------------------------------------------- */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/topology/topology.h"
@@ -163,7 +164,7 @@ void cluster_up_with(const char *text)
 void cluster_down(void)
 {
 	sim_host_destroy(&host);
-	db_close(&db);
+	db_recycle(&db);
 	sim_topology_destroy(&topology);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 
 struct verbs verbs;
 
@@ -41,7 +42,7 @@ void verbs_up_as(const char *source)
 void verbs_down(void)
 {
 	sim_host_destroy(&verbs.host);
-	db_close(&db);
+	db_recycle(&db);
 	sim_topology_destroy(&topology);
 	free(verbs.text);
 }
