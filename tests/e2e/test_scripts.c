@@ -224,6 +224,70 @@ START_TEST(every_way_for_a_step_to_fail_is_counted)
 			    "one i I true\n");
 	ck_assert_int_eq(run("bash -u steps 2>&1"), 1);
 	ck_assert_msg(strstr(output, "\n10 passed, 7 failed\n") != NULL, "%s", output);
+	ck_assert_int_eq(
+		run("bash -u steps | sed -n '/^== CPU/,/^== fin/s/^ *[0-9]*  //p' | xargs"), 0);
+	ck_assert_str_eq(output, "A B C D E F G H\n");
+}
+END_TEST
+
+#define COMMIT "git add -A && git -c user.name=t -c user.email=t@example.org commit -qm t"
+
+START_TEST(the_offset_of_samples_follows_from_the_commit)
+{
+	write_file("steps", "unset REHOME_TEST_OFFSET; . scripts/steps; rotate_samples\n");
+	ck_assert_int_eq(run(COMMIT
+			     " && bash -u steps >build/out && "
+			     "printf 'samples: REHOME_TEST_OFFSET=%d\\n' 0x$(git rev-parse HEAD | "
+			     "cut -c1-6) | cmp - build/out"),
+			 0);
+}
+END_TEST
+
+/* What changes after the recorded commit, and the files that the analyzer must then read. */
+static const char *const analyses[][2] = {
+	{ "true", "" },
+	{ "echo >>sdl/other.c; touch sdl/new.c", "sdl/new.c sdl/other.c" },
+	{ "echo >>sdl/inner.def", "sdl/a.c sdl/a.h" },
+	{ "echo >>sdl/base.proto", "sdl/other.c" },
+	{ "echo >>sdl/page.html; " COMMIT, "sdl/a.c" },
+	{ "echo >>.clang-tidy", "sdl/a.c sdl/a.h sdl/other.c" },
+	{ "echo 'F = -DX' >>Makefile", "sdl/a.c sdl/a.h sdl/other.c" },
+	{ "sed -i s/14/15/ bin/clang-tidy", "sdl/a.c sdl/a.h sdl/other.c" },
+	{ "rm -rf .git", "sdl/a.c sdl/a.h sdl/other.c" },
+};
+
+START_TEST(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_form)
+{
+	write_file("sdl/a.c", "#include \"sdl/a.h\"\n#include \"page/page.html.inc\"\n");
+	write_file("sdl/a.h", "#include \"sdl/inner.def\"\n");
+	write_file("sdl/other.c", "#include \"call.pb-c.h\"\n");
+	write_file("sdl/call.proto", "import \"base.proto\";\n");
+	write_file("Makefile", "lint-flags:\n\t@echo -I.\n");
+	write_file(".gitignore", "/build/\n/bin/\n");
+	write_file(".lint-analyzed", "none 0\n");
+	ck_assert_int_eq(
+		run("mkdir bin && touch sdl/inner.def sdl/base.proto sdl/page.html .clang-tidy"
+		    " && ls scripts/* >.lint-exempt && " COMMIT),
+		0);
+	write_file("bin/clang-tidy",
+		   "#!/bin/sh\ncase $1$2 in --version) echo LLVM version 14.0 ;;\n"
+		   "*--checks=) echo $3 >>build/analyzed ;; esac\n");
+	ck_assert_int_eq(run("chmod +x bin/* && PATH=$PWD/bin:$PATH scripts/lint --record"), 0);
+	ck_assert_int_eq(run(analyses[_i][0]), 0);
+	ck_assert_int_eq(run(": >build/analyzed && PATH=$PWD/bin:$PATH scripts/lint >/dev/null && "
+			     "sort build/analyzed | xargs echo -n"),
+			 0);
+	ck_assert_str_eq(output, analyses[_i][1]);
+}
+END_TEST
+
+START_TEST(tidy_needs_its_version_of_clang_format_in_ci)
+{
+	ck_assert_int_eq(run("mkdir bin && ln -s /bin/false bin/clang-format"), 0);
+	ck_assert_int_eq(run("CI= PATH=$PWD/bin:$PATH scripts/tidy 2>&1"), 0);
+	ck_assert_ptr_nonnull(strstr(output, "format not checked"));
+	ck_assert_int_eq(run("CI=true PATH=$PWD/bin:$PATH scripts/tidy 2>&1"), 1);
+	ck_assert_ptr_nonnull(strstr(output, "clang-format 14 is not installed"));
 }
 END_TEST
 
@@ -575,6 +639,10 @@ int main(int argc, char **argv)
 		SUITE_CASE(layers_are_checked_by_symbols_too),
 		SUITE_CASE(tidy_finds_mutant_code_outside_rehome),
 		SUITE_CASE(every_way_for_a_step_to_fail_is_counted),
+		SUITE_CASE(the_offset_of_samples_follows_from_the_commit),
+		SUITE_LOOP(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_form,
+			   0, sizeof(analyses) / sizeof(analyses[0])),
+		SUITE_CASE(tidy_needs_its_version_of_clang_format_in_ci),
 		SUITE_CASE(lint_needs_the_linter_of_each_language_and_no_types_in_tests),
 		SUITE_CASE(
 			tidy_says_that_the_build_is_older_than_the_sources_and_blames_nothing_else),
