@@ -7,6 +7,7 @@
 #include "common/base/shell_text.h"
 #include "common/base/utf8.h"
 #include "common/base/xml_text.h"
+#include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 
 /* Bytes, and what stands for them in JSON and, but for marks, in XML. */
@@ -66,11 +67,27 @@ START_TEST(capitals_of_other_alphabets_become_small_letters)
 }
 END_TEST
 
+#define MIXED "%s=%u,%u%s; 100%% of %02x %s", "node", 0U, 4294967295U, "", 7U, "end"
+
+START_TEST(formatted_text_is_cut_and_counted_as_by_snprintf)
+{
+	for (size_t size = 0; size < 50; size++) {
+		char ours[50] = "", theirs[50] = "";
+		struct sdl_text t = sdl_text_in(ours, size);
+
+		sdl_text_put(&t, MIXED);
+		ck_assert_int_eq((int)t.wanted, snprintf(theirs, size, MIXED));
+		ck_assert_mem_eq(ours, theirs, sizeof(ours));
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(bytes_that_are_no_letter_are_shown_as_such, 0,
 			   sizeof texts / sizeof *texts),
+		SUITE_CASE(formatted_text_is_cut_and_counted_as_by_snprintf),
 		SUITE_CASE(a_text_is_one_word_of_a_shell),
 		SUITE_CASE(capitals_of_other_alphabets_become_small_letters),
 	};
