@@ -138,13 +138,13 @@ static struct effect effect_of(uint16_t signal, bool format_1)
 
 START_TEST(every_link_signal_gets_jitter_and_postpones_a_heartbeat)
 {
-	for (uint16_t signal = 1; signal < SIGNAL_COUNT; signal++) {
-		const struct signal_def *def = signal_def(signal);
+	for (unsigned signal = 1; signal < SIGNAL_COUNT; signal++) {
+		const struct signal_def *def = signal_def((uint16_t)signal);
 		struct effect effect;
 
 		if (def->reach != REACH_LINK)
 			continue;
-		effect = effect_of(signal, false);
+		effect = effect_of((uint16_t)signal, false);
 		ck_assert_msg(effect.jittered, "%s got no jitter", def->name);
 		ck_assert_msg(effect.postponed_heartbeat, "%s postponed no heartbeat", def->name);
 	}
