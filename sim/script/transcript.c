@@ -200,6 +200,16 @@ static void run(struct engine *e, const struct sim_command *c, FILE *out)
 		put_error(out, err.text);
 }
 
+/* Format 1 was in use until format 2 came, and shows all events added until then except two. */
+static bool is_newer_than_format(const struct engine *e, const struct sim_event *event)
+{
+	if (is_format_1(e) &&
+	    (event->number == SIG_RemoteCall || event->number == SIG_SipRemoteHold))
+		return true;
+	return msg_is_untimed(is_format_1(e) ? MSG_TIMING_FORMAT_2 : e->run->options.timing,
+			      event->number, event->bytes, event->len);
+}
+
 /* What an application is told, and what reaches a phone's screen, ringer and loudspeaker. */
 static bool is_told(const struct engine *e, const struct sim_event *event)
 {
@@ -208,10 +218,8 @@ static bool is_told(const struct engine *e, const struct sim_event *event)
 
 	if (event->kind != SIM_EVENT_SIGNAL || def->message == &empty__descriptor)
 		return false;
-	if (is_format_1(e) ? event->number == SIG_RemoteCall || event->number == SIG_SipRemoteHold
-			   : msg_is_untimed(e->run->options.timing, event->number, event->bytes,
-					    event->len))
-		return false; /* added after the transcript's format */
+	if (is_newer_than_format(e, event))
+		return false;
 	if (event->to.app == SDL_APP_CTI)
 		return event->to.type == APP_CTI_APPLICATION &&
 		       (def->reach == REACH_CTI_EVENT || !strncmp(def->name, "MediaStream", 11));
