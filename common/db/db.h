@@ -232,20 +232,16 @@ struct db_group_spec {
 int db_add_group(struct db *db, const struct db_group_spec *spec, struct db_error *err);
 /* Replaces the members. */
 int db_set_group(struct db *db, const struct db_group_spec *spec, struct db_error *err);
-int db_remove_group(struct db *db, const char *name, struct db_error *err);
 
 /* Also moves the pool `name` to another group if it is there already. */
 int db_add_device_pool(struct db *db, const char *name, const char *group, struct db_error *err);
 /* The same for one that there is; else DB_ENOTFOUND. */
 int db_change_device_pool(struct db *db, const char *name, const char *group, struct db_error *err);
-int db_remove_device_pool(struct db *db, const char *name, struct db_error *err);
 
 int db_add_partition(struct db *db, const char *name, struct db_error *err);
-int db_remove_partition(struct db *db, const char *name, struct db_error *err);
 /* A calling search space over `partitions` in order. */
 int db_add_search_space(struct db *db, const char *name, const char *const *partitions, size_t n,
 			struct db_error *err);
-int db_remove_search_space(struct db *db, const char *name, struct db_error *err);
 
 /* A set of SIP dial rules, in order. */
 int db_add_dial_rules(struct db *db, const char *name, const struct dial_rule *rules, size_t n,
@@ -266,8 +262,6 @@ struct db_device_spec {
 int db_add_device(struct db *db, const struct db_device_spec *spec, struct db_error *err);
 /* Changes pool, search space, owner, description, transport and restriction to the spec's. */
 int db_change_device(struct db *db, const struct db_device_spec *spec, struct db_error *err);
-/* Refused (DB_EINUSE) while numbers or users depend on it, naming them (DEP-04). */
-int db_remove_device(struct db *db, const char *name, struct db_error *err);
 
 struct db_line_spec {
 	int index; /* 1 = first line */
@@ -289,6 +283,8 @@ struct db_line_spec {
 	int auto_answer;     /* typeautoanswer: 1 headset, 2 speakerphone; 0 as above; -1 = off */
 	bool cti_restricted; /* the number's allowcticontrolflag = 'f' */
 };
+/* Replaces each limit that is 0 with its default on a device of that class. */
+void db_line_limits(enum db_class device_class, int *max_calls, int *busy_trigger);
 /* Puts the number on the device, making the number first if it does not exist. */
 int db_add_line(struct db *db, const char *device, const struct db_line_spec *spec,
 		struct db_error *err);
@@ -303,8 +299,6 @@ int db_set_forward_all(struct db *db, const char *dn, const char *partition, con
 		       struct db_error *err);
 /* Takes the line off the device; the number stays in the number plan. */
 int db_remove_line(struct db *db, const char *device, int index, struct db_error *err);
-/* Removes a number that no device carries. */
-int db_remove_number(struct db *db, const char *dn, const char *partition, struct db_error *err);
 /* A call park number or range ("8XXX") of one node. */
 int db_add_park_number(struct db *db, const char *pattern, const char *partition, const char *node,
 		       struct db_error *err);
@@ -343,7 +337,6 @@ struct db_user_spec {
 	bool no_login; /* password is ignored, and the user cannot log in */
 };
 int db_add_user(struct db *db, const struct db_user_spec *spec, struct db_error *err);
-int db_remove_user(struct db *db, const char *userid, struct db_error *err);
 int db_set_password(struct db *db, const char *userid, const char *password, enum db_cost cost,
 		    struct db_error *err);
 /* User groups by name ("Standard CTI Enabled"); both directions may be repeated. */

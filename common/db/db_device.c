@@ -276,22 +276,22 @@ static int device_class(struct db *db, const char *pkid)
 	return found;
 }
 
-/* Fills in what the spec leaves to us. */
-static void limits(const struct db_line_spec *spec, int class, int *max_calls, int *busy_trigger)
+void db_line_limits(enum db_class device_class, int *max_calls, int *busy_trigger)
 {
-	bool route_point = class == DB_CLASS_ROUTE_POINT;
+	const bool route_point = device_class == DB_CLASS_ROUTE_POINT;
+	const int usual = route_point ? 4500 : 2;
 
-	*max_calls = spec->max_calls ? spec->max_calls : route_point ? 5000 : 4;
-	*busy_trigger = spec->busy_trigger ? spec->busy_trigger : route_point ? 4500 : 2;
-	if (!spec->busy_trigger && *busy_trigger > *max_calls)
-		*busy_trigger = *max_calls;
+	if (!*max_calls)
+		*max_calls = route_point ? 5000 : 4;
+	if (!*busy_trigger)
+		*busy_trigger = usual > *max_calls ? *max_calls : usual;
 }
 
 int db_add_line(struct db *db, const char *device, const struct db_line_spec *spec,
 		struct db_error *err)
 {
 	char dev[DB_PKID], number[DB_PKID], pkid[DB_PKID];
-	int max_calls, busy_trigger;
+	int max_calls = spec->max_calls, busy_trigger = spec->busy_trigger;
 	int rc = db_write_begin(db, err);
 
 	if (rc)
@@ -300,7 +300,7 @@ int db_add_line(struct db *db, const char *device, const struct db_line_spec *sp
 	if (!rc)
 		rc = number_of(db, device, spec, false, number, err);
 	if (!rc) {
-		limits(spec, device_class(db, dev), &max_calls, &busy_trigger);
+		db_line_limits((enum db_class)device_class(db, dev), &max_calls, &busy_trigger);
 		db_pkid(db, pkid);
 		if (db_exec(db, DB_S_LINE_ADD, "ssisiiss", pkid, dev, spec->index, number,
 			    max_calls, busy_trigger, spec->display, spec->label))
@@ -367,31 +367,6 @@ int db_remove_line(struct db *db, const char *device, int index, struct db_error
 		sqlite3_reset(stmt);
 		if (db_exec(db, DB_S_LINE_REMOVE, "s", line))
 			rc = device_failed(db, err, "Removing a line of device", device);
-	}
-	return db_write_end(db, rc, err);
-}
-
-int db_remove_number(struct db *db, const char *dn, const char *partition, struct db_error *err)
-{
-	char pkid[DB_PKID], partition_pkid[DB_PKID], name[DB_DN + DB_NAME + 1];
-	const struct db_fact facts[DB_FACTS_MAX] = { { "dn", dn }, { "partition", partition } };
-	int rc = db_write_begin(db, err);
-
-	if (rc)
-		return rc;
-	rc = db_need_optional(db, DB_S_PARTITION_PKID, "partition", partition, partition_pkid, err);
-	if (!rc && find_number(db, dn, partition_pkid, pkid))
-		rc = db_explain(db, err, "Removing a number", facts);
-	if (!rc && !pkid[0])
-		rc = db_error_set(err, DB_ENOTFOUND, "There is no number '%s' in %s%s%s.", dn,
-				  partition ? "partition '" : "no partition",
-				  partition ? partition : "", partition ? "'" : "");
-	if (!rc && db_exec(db, DB_S_NUMBER_REMOVE, "s", pkid)) {
-		rc = db_explain(db, err, "Removing a number", facts);
-		snprintf(name, sizeof(name), "%s%s%s", dn, partition ? "/" : "",
-			 partition ? partition : "");
-		if (rc == DB_EINUSE)
-			rc = db_in_use(db, DB_KIND_NUMBER, name, err);
 	}
 	return db_write_end(db, rc, err);
 }

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/node_name.h"
+#include "common/db/db_field.h"
 #include "common/db/db_wording.h"
 
 struct rule { /* see db_rule.def */
@@ -92,16 +93,19 @@ static void fill(char *out, size_t size, const char *sentence,
 	out[n] = 0;
 }
 
-static const struct rule *rule_of(const char *message)
+/* The key is NULL if there is no such rule. */
+static struct rule rule_of(const char *message)
 {
 	const char *broken = strstr(message, "constraint failed: ");
+	const struct admin_column *field;
 
 	broken = broken ? broken + strlen("constraint failed: ") : message;
 	for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++)
 		if (!strcmp(broken, rules[i].key) ||
 		    (rules[i].reported && !strcmp(broken, rules[i].reported)))
-			return &rules[i];
-	return NULL;
+			return rules[i];
+	field = db_column_of_rule(broken);
+	return field ? (struct rule){ field->rule, NULL, field->refusal } : (struct rule){ 0 };
 }
 
 struct cause {
@@ -147,15 +151,14 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 {
 	/* SQLite names a column in the same way for a missing value and for a duplicate. */
 	const bool missing = sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_NOTNULL;
-	const struct rule *rule = missing ? NULL : rule_of(message);
+	const struct rule rule = rule_of(message);
 	size_t n = strlen(err->text);
 
-	if (rule) {
-		snprintf(err->key, sizeof(err->key), "%s", rule->key);
-		fill(err->text, sizeof(err->text) - 1, wording(db, rule->key, rule->sentence),
-		     facts);
+	if (rule.key && !missing) {
+		snprintf(err->key, sizeof(err->key), "%s", rule.key);
+		fill(err->text, sizeof(err->text) - 1, wording(db, rule.key, rule.sentence), facts);
 		/* That rule stands in for foreign keys. */
-		return strcmp(rule->key, "RH_ROUTE_IN_USE") ? DB_ECONSTRAINT : DB_EINUSE;
+		return strcmp(rule.key, "RH_ROUTE_IN_USE") ? DB_ECONSTRAINT : DB_EINUSE;
 	}
 	if (sqlite3_extended_errcode(db->sq) == SQLITE_CONSTRAINT_FOREIGNKEY) {
 		snprintf(err->key, sizeof(err->key), "RH_REFERENCE");

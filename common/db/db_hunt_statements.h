@@ -24,52 +24,14 @@
 	X(USES_HUNT_LIST,                                                                          \
 	  "SELECT 'hunt pilot', n.dnorpattern || coalesce('/' || r.name, '')" DB_HUNT_PILOT_ROWS   \
 	  " WHERE d.pkid = ?1 ORDER BY 2")                                                         \
-	X(LINE_GROUP_ADD, "INSERT INTO linegroup (pkid, name, tkdistributealgorithm,"              \
-			  " rnareversiontimeout, tkhuntalgorithm_noanswer, tkhuntalgorithm_busy,"  \
-			  " tkhuntalgorithm_notavailable) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)")    \
-	X(LINE_GROUP_MEMBER_ADD, "INSERT INTO linegroupnumplanmap (pkid, fklinegroup, fknumplan,"  \
-				 " lineselectionorder) VALUES (?1, ?2, ?3, ?4)")                   \
-	X(HUNT_LIST_ADD, "INSERT INTO device (pkid, name, tkclass, tkmodel, fkcallmanagergroup,"   \
-			 " routelistenabled) VALUES (?1, ?2, 7, 90, ?3, ?4)")                      \
-	X(HUNT_LIST_MEMBER_ADD, "INSERT INTO routelist (pkid, fkdevice, fklinegroup,"              \
-				" selectionorder) VALUES (?1, ?2, ?3, ?4)")                        \
-	X(HUNT_PILOT_ADD, "INSERT INTO numplan (pkid, dnorpattern, fkroutepartition,"              \
-			  " tkpatternusage, alertingname, cfnadestination,"                        \
-			  " fkcallingsearchspace_cfna, cfbdestination, fkcallingsearchspace_cfb,"  \
-			  " cfnaduration, patternurgency, blockenable)"                            \
-			  " VALUES (?1, ?2, ?3, 7, ?4, ?5, ?6, ?7, ?8, nullif(?9, 0), ?10, ?11)")  \
-	X(HUNT_PILOT_MAP, DB_HUNT_PILOT_MAP)                                                       \
-	X(LINE_GROUPS, "SELECT pkid, name, tkdistributealgorithm, rnareversiontimeout,"            \
-		       " tkhuntalgorithm_noanswer, tkhuntalgorithm_busy,"                          \
-		       " tkhuntalgorithm_notavailable FROM linegroup ORDER BY name")               \
-	X(LINE_GROUP_MEMBERS, "SELECT n.dnorpattern || coalesce('/' || r.name, '')"                \
-			      " FROM linegroupnumplanmap AS m JOIN numplan AS n"                   \
-			      " ON n.pkid = m.fknumplan LEFT JOIN routepartition AS r"             \
-			      " ON r.pkid = n.fkroutepartition WHERE m.fklinegroup = ?1"           \
-			      " AND n.tkpatternusage = 2 ORDER BY m.lineselectionorder, 1")        \
-	X(HUNT_LISTS, "SELECT d.pkid, d.name, g.name, d.routelistenabled" DB_HUNT_LIST_ROWS        \
-		      " WHERE d.tkclass = 7 AND d.tkproduct IS NOT 100090 ORDER BY d.name")        \
-	X(HUNT_LIST_NODES, "SELECT g.name, c.ctiid" DB_HUNT_LIST_ROWS                              \
+	X(HUNT_LIST_NODES, "SELECT c.ctiid" DB_HUNT_LIST_ROWS                                      \
 			   " JOIN callmanagergroupmember AS m ON m.fkcallmanagergroup = g.pkid"    \
 			   " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                    \
 			   " WHERE d.name = ?1 ORDER BY m.priority")                               \
-	X(HUNT_LIST_MEMBERS, "SELECT g.name FROM routelist AS l JOIN linegroup AS g"               \
-			     " ON g.pkid = l.fklinegroup WHERE l.fkdevice = ?1"                    \
-			     " ORDER BY l.selectionorder, 1")                                      \
-	X(HUNT_PILOTS, "SELECT n.dnorpattern, r.name, d.name, n.alertingname,"                     \
-		       " coalesce(n.cfnaintdestination, n.cfnadestination),"                       \
-		       " (SELECT name FROM callingsearchspace WHERE pkid ="                        \
-		       " coalesce(n.fkcallingsearchspace_cfnaint, n.fkcallingsearchspace_cfna)),"  \
-		       " coalesce(n.cfbintdestination, n.cfbdestination),"                         \
-		       " (SELECT name FROM callingsearchspace WHERE pkid ="                        \
-		       " coalesce(n.fkcallingsearchspace_cfbint, n.fkcallingsearchspace_cfb)),"    \
-		       " n.cfnaduration, n.patternurgency, n.blockenable" DB_HUNT_PILOT_ROWS       \
-		       " WHERE n.tkpatternusage = 7 AND d.tkclass = 7 ORDER BY 1, 2")
-
-/* Maps pilot ?3 to hunt list ?2, after the list's other pilots. */
-#define DB_HUNT_PILOT_MAP                                                                          \
-	"INSERT INTO devicenumplanmap (pkid, fkdevice, fknumplan, numplanindex)"                   \
-	" SELECT ?1, ?2, ?3, coalesce(max(numplanindex), 0) + 1 FROM devicenumplanmap"             \
-	" WHERE fkdevice = ?2"
+	/* Maps pilot ?3 to hunt list ?2, after the list's other pilots. */                        \
+	X(HUNT_PILOT_MAP,                                                                          \
+	  "INSERT INTO devicenumplanmap (pkid, fkdevice, fknumplan, numplanindex)"                 \
+	  " SELECT ?1, ?2, ?3, coalesce(max(numplanindex), 0) + 1 FROM devicenumplanmap"           \
+	  " WHERE fkdevice = ?2")
 
 #endif

@@ -25,6 +25,9 @@ struct db {
 	bool released_wording; /* see db_wording.h */
 };
 
+/* The id of a statement whose text is built at run time; it is prepared once for each text. Consumes
+ * `built`. Bind it before the next call. */
+enum db_stmt db_prepare(struct db *db, sqlite3_str *built);
 /* Binds one letter per argument: s text ("" and NULL become NULL), t text as it is, n the same
  * without the backslash of a leading \+, i int, l int64_t. The statement is reset first. NULL: it
  * could not be prepared (see sqlite3_errcode). */
@@ -40,11 +43,6 @@ void db_column(sqlite3_stmt *stmt, int column, char *out, size_t size);
 void db_column_number(sqlite3_stmt *stmt, int column, char *out);
 bool db_column_flag(sqlite3_stmt *stmt, int column);
 const char *db_column_text(sqlite3_stmt *stmt, int column); /* NULL if it is empty */
-/* Collects the names that belong to the current row of `owner`, whose first column is its pkid.
- * Free them even after an error. */
-int db_read_names(struct db *db, enum db_stmt id, sqlite3_stmt *owner, const char ***names,
-		  size_t *n);
-void db_free_names(const char **names, size_t n);
 
 /* Makes the sentence for the connection's last failure: "<doing>: <why and what to do>". Returns
  * the code. Call it before anything else runs on the connection. */

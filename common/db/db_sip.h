@@ -1,6 +1,6 @@
-/* db_sip: writes and reads digest users, SIP trunks, route groups and route lists.
+/* db_sip: writes and reads digest users and SIP trunks.
  *
- * The conventions are those of db_hunt.h. A phone is an outside phone if it uses SIP without TLS
+ * The conventions are those of db_record.h. A phone is an outside phone if it uses SIP without TLS
  * and has a digest user who has digest credentials; see struct db_device.
  */
 #ifndef COMMON_DB_DB_SIP_H
@@ -74,24 +74,7 @@ struct db_trunk {
 	struct db_ping ping; /* if enabled, the writer adds a SIP profile with the trunk's name */
 };
 
-struct db_route_group {
-	const char *name;
-	enum db_distribution algorithm; /* DB_TOP_DOWN or DB_CIRCULAR */
-	const char **trunks;		/* in order */
-	size_t trunks_n;
-};
-
-struct db_route_list {
-	const char *name;
-	const char *group; /* CallManager group */
-	bool disabled, all_nodes;
-	const char **route_groups; /* in order */
-	size_t route_groups_n;
-};
-
 int db_add_trunk(struct db *db, const struct db_trunk *trunk, struct db_error *err);
-int db_add_route_group(struct db *db, const struct db_route_group *group, struct db_error *err);
-int db_add_route_list(struct db *db, const struct db_route_list *list, struct db_error *err);
 /* Replaces the destinations of the trunk with that pkid. */
 int db_set_destinations(struct db *db, const char *trunk_pkid, const struct db_destination *list,
 			size_t n, struct db_error *err);
@@ -100,9 +83,5 @@ int db_set_route(struct db *db, const char *pattern_pkid, const char *target, st
 
 int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t), void *arg,
 		  struct db_error *err);
-int db_each_route_group(struct db *db, int (*each)(void *arg, const struct db_route_group *g),
-			void *arg, struct db_error *err);
-int db_each_route_list(struct db *db, int (*each)(void *arg, const struct db_route_list *l),
-		       void *arg, struct db_error *err);
 
 #endif

@@ -43,22 +43,22 @@ static int send_trunk(void *arg, const struct db_trunk *row)
 	return db_page_send(arg, &page);
 }
 
-static int send_route_group(void *arg, const struct db_route_group *row)
+static int send_route_group(void *arg, const void *record)
 {
+	const struct db_route_group *row = record;
 	DbNumbersRes page = DB_NUMBERS_RES__INIT;
 	RouteGroupConfig g = ROUTE_GROUP_CONFIG__INIT, *one = &g;
 
-	g.name = (char *)row->name;
+	db_page_copy(&g.base, DB_RECORD_ROUTE_GROUP, row);
 	g.circular = row->algorithm == DB_CIRCULAR;
-	g.trunk = (char **)row->trunks;
-	g.n_trunk = row->trunks_n;
 	page.route_group = &one;
 	page.n_route_group = 1;
 	return db_page_send(arg, &page);
 }
 
-static int send_route_list(void *arg, const struct db_route_list *row)
+static int send_route_list(void *arg, const void *record)
 {
+	const struct db_route_list *row = record;
 	const struct db_pager *s = arg;
 	DbNumbersRes page = DB_NUMBERS_RES__INIT;
 	RouteListConfig l = ROUTE_LIST_CONFIG__INIT, *one = &l;
@@ -68,13 +68,9 @@ static int send_route_list(void *arg, const struct db_route_list *row)
 
 	if (rc)
 		return rc;
-	l.name = (char *)row->name;
-	l.route_group = (char **)row->route_groups;
-	l.n_route_group = row->route_groups_n;
+	db_page_copy(&l.base, DB_RECORD_ROUTE_LIST, row);
 	l.node = nodes;
 	l.n_node = db_page_nodes(nodes, &group);
-	l.all_nodes = row->all_nodes;
-	l.enabled = !row->disabled;
 	page.route_list = &one;
 	page.n_route_list = 1;
 	return db_page_send(s, &page);
@@ -121,6 +117,6 @@ int db_each_sip_page(struct db *db, void (*each)(void *arg, const DbNumbersRes *
 	if (!rc)
 		rc = db_each_trunk(db, send_trunk, &s, err);
 	if (!rc)
-		rc = db_each_route_group(db, send_route_group, &s, err);
-	return rc ? rc : db_each_route_list(db, send_route_list, &s, err);
+		rc = db_each_record(db, DB_RECORD_ROUTE_GROUP, send_route_group, &s, err);
+	return rc ? rc : db_each_record(db, DB_RECORD_ROUTE_LIST, send_route_list, &s, err);
 }

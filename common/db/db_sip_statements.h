@@ -76,15 +76,6 @@
 	X(DESTINATION_ADD, "INSERT INTO siptrunkdestination (pkid, fksipdevice, address, port,"    \
 			   " sortorder) VALUES (?1, ?2, ?3, ?4, ?5)")                              \
 	X(SIP_DEVICE_TOUCH, "UPDATE sipdevice SET fkdevice = fkdevice WHERE pkid = ?1")            \
-	X(ROUTE_GROUP_ADD,                                                                         \
-	  "INSERT INTO routegroup (pkid, name, tkdistributealgorithm) VALUES (?1, ?2, ?3)")        \
-	X(ROUTE_GROUP_MEMBER_ADD, "INSERT INTO routegroupdevicemap (pkid, fkroutegroup, fkdevice," \
-				  " deviceselectionorder, deviceport) VALUES (?1, ?2, ?3, ?4, 0)") \
-	X(ROUTE_LIST_ADD, "INSERT INTO device (pkid, name, tkclass, tkmodel, tkproduct,"           \
-			  " fkcallmanagergroup, routelistenabled, runonallnodes)"                  \
-			  " VALUES (?1, ?2, 7, 90, 100090, ?3, ?4, ?5)")                           \
-	X(ROUTE_LIST_MEMBER_ADD, "INSERT INTO routelist (pkid, fkdevice, fkroutegroup,"            \
-				 " selectionorder) VALUES (?1, ?2, ?3, ?4)")                       \
 	X(ROUTE_REMOVE, "DELETE FROM devicenumplanmap WHERE fknumplan = ?1")                       \
 	X(TRUNKS,                                                                                  \
 	  "SELECT d.pkid, d.name, d.description, p.name, g.name, d.runonallnodes, s.tktransport,"  \
@@ -103,18 +94,6 @@
 			" JOIN siptrunkdestination AS t ON t.fksipdevice = x.pkid"                 \
 			" WHERE x.fkdevice = ?1 AND t.address <> ''"                               \
 			" AND coalesce(t.port, 5060) BETWEEN 1 AND 65535"                          \
-			" ORDER BY t.sortorder, 1, 2 LIMIT 16")                                    \
-	X(ROUTE_GROUPS, "SELECT pkid, name, tkdistributealgorithm FROM routegroup"                 \
-			" WHERE length(name) <= 128 ORDER BY name, pkid")                          \
-	X(ROUTE_GROUP_MEMBERS,                                                                     \
-	  "SELECT d.name FROM routegroupdevicemap AS m JOIN device AS d ON d.pkid = m.fkdevice"    \
-	  " WHERE m.fkroutegroup = ?1 AND d.tkclass = 18 AND d.tkmodel = 131"                      \
-	  " ORDER BY m.deviceselectionorder, 1 LIMIT 100")                                         \
-	X(ROUTE_LISTS,                                                                             \
-	  "SELECT d.pkid, d.name, g.name, d.routelistenabled, d.runonallnodes" DB_HUNT_LIST_ROWS   \
-	  " WHERE d.tkclass = 7 AND d.tkproduct = 100090 ORDER BY +d.name")                        \
-	X(ROUTE_LIST_MEMBERS, "SELECT g.name FROM routelist AS l JOIN routegroup AS g"             \
-			      " ON g.pkid = l.fkroutegroup WHERE l.fkdevice = ?1"                  \
-			      " AND length(g.name) <= 128 ORDER BY l.selectionorder, 1 LIMIT 100")
+			" ORDER BY t.sortorder, 1, 2 LIMIT 16")
 
 #endif

@@ -15,10 +15,33 @@ static const char *const sql[DB_S_COUNT] = {
 
 static sqlite3_stmt *prepared(struct db *db, enum db_stmt id)
 {
-	if (!db->stmts[id])
+	if (!db->stmts[id] && sql[id])
 		sqlite3_prepare_v3(db->sq, sql[id], -1, SQLITE_PREPARE_PERSISTENT, &db->stmts[id],
 				   NULL);
 	return db->stmts[id];
+}
+
+/* When all places are taken, the last one that is not running gets the new statement. */
+enum db_stmt db_prepare(struct db *db, sqlite3_str *built)
+{
+	char *text = sqlite3_str_finish(built);
+	int id = DB_S_BUILT;
+
+	if (!text)
+		abort();
+	while (id < DB_S_COUNT && db->stmts[id] && strcmp(sqlite3_sql(db->stmts[id]), text) != 0)
+		id++;
+	if (id == DB_S_COUNT) {
+		while (sqlite3_stmt_busy(db->stmts[--id]))
+			;
+		sqlite3_finalize(db->stmts[id]);
+		db->stmts[id] = NULL;
+	}
+	if (!db->stmts[id])
+		sqlite3_prepare_v3(db->sq, text, -1, SQLITE_PREPARE_PERSISTENT, &db->stmts[id],
+				   NULL);
+	sqlite3_free(text);
+	return (enum db_stmt)id;
 }
 
 static void bind_text(sqlite3_stmt *stmt, int i, const char *text)
@@ -108,6 +131,13 @@ void db_column(sqlite3_stmt *stmt, int column, char *out, size_t size)
 	const unsigned char *text = sqlite3_column_text(stmt, column);
 
 	text_copy(out, size, (const char *)text);
+}
+
+const char *db_column_text(sqlite3_stmt *stmt, int column)
+{
+	const char *value = (const char *)sqlite3_column_text(stmt, column);
+
+	return value && *value ? value : NULL;
 }
 
 void db_column_number(sqlite3_stmt *stmt, int column, char *out)

@@ -88,7 +88,6 @@
 		       " ON CONFLICT (fkprocessnode, tkservice)"                                   \
 		       " DO UPDATE SET isactive = excluded.isactive")                              \
 	X(GROUP_ADD, "INSERT INTO callmanagergroup (pkid, name) VALUES (?1, ?2)")                  \
-	X(GROUP_REMOVE, "DELETE FROM callmanagergroup WHERE pkid = ?1")                            \
 	X(MEMBER_ADD, "INSERT INTO callmanagergroupmember (pkid, fkcallmanagergroup,"              \
 		      " fkcallmanager, priority) VALUES (?1, ?2, ?3, ?4)")                         \
 	X(MEMBERS_REMOVE, "DELETE FROM callmanagergroupmember WHERE fkcallmanagergroup = ?1")      \
@@ -98,18 +97,14 @@
 		    " '9ec4850a-7748-11d3-bdf0-00108302ead1', ?3, 64)"                             \
 		    " ON CONFLICT (name) DO UPDATE"                                                \
 		    " SET fkcallmanagergroup = excluded.fkcallmanagergroup")                       \
-	X(POOL_REMOVE, "DELETE FROM devicepool WHERE pkid = ?1")                                   \
 	/* number plan */                                                                          \
 	X(PARTITION_ADD, "INSERT INTO routepartition (pkid, name) VALUES (?1, ?2)")                \
-	X(PARTITION_REMOVE, "DELETE FROM routepartition WHERE pkid = ?1")                          \
 	X(CSS_ADD, "INSERT INTO callingsearchspace (pkid, name) VALUES (?1, ?2)")                  \
-	X(CSS_REMOVE, "DELETE FROM callingsearchspace WHERE pkid = ?1")                            \
 	X(CSS_MEMBER_ADD, "INSERT INTO callingsearchspacemember (pkid, fkcallingsearchspace,"      \
 			  " fkroutepartition, sortorder) VALUES (?1, ?2, ?3, ?4)")                 \
 	X(NUMBER_ADD, "INSERT INTO numplan (pkid, dnorpattern, fkroutepartition,"                  \
 		      " tkpatternusage, fkcallmanager) VALUES (?1, ?2, ?3, ?4, ?5)")               \
 	X(NUMBER_FORWARD_ADD, "INSERT INTO callforwarddynamic (pkid, fknumplan) VALUES (?1, ?2)")  \
-	X(NUMBER_REMOVE, "DELETE FROM numplan WHERE pkid = ?1")                                    \
 	X(NUMBER_SET, "UPDATE numplan SET"                                                         \
 		      " cfbdestination = nullif(coalesce(?2, cfbdestination), ''),"                \
 		      " cfbintdestination = nullif(coalesce(?3, cfbintdestination), ''),"          \
@@ -173,7 +168,6 @@
 	X(DEVICE_CHANGE, "UPDATE device SET description = ?2, fkdevicepool = ?3,"                  \
 			 " fkcallingsearchspace = ?4, fkenduser = ?5, fksecurityprofile = ?6,"     \
 			 " allowcticontrolflag = ?7, fkdialrules = ?8 WHERE pkid = ?1")            \
-	X(DEVICE_REMOVE, "DELETE FROM device WHERE pkid = ?1")                                     \
 	X(LINE_ADD, "INSERT INTO devicenumplanmap (pkid, fkdevice, numplanindex, fknumplan,"       \
 		    " maxnumcalls, busytrigger, display, displayascii, label, labelascii)"         \
 		    " VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?7, ?8, ?8)")                            \
@@ -188,8 +182,6 @@
 	X(ENDUSER_ADD, "INSERT INTO enduser (pkid, userid, lastname, displayname)"                 \
 		       " VALUES (?1, ?2, ?3, ?4)")                                                 \
 	X(APPUSER_ADD, "INSERT INTO applicationuser (pkid, name) VALUES (?1, ?2)")                 \
-	X(ENDUSER_REMOVE, "DELETE FROM enduser WHERE pkid = ?1")                                   \
-	X(APPUSER_REMOVE, "DELETE FROM applicationuser WHERE pkid = ?1")                           \
 	X(CREDENTIAL_SET, "INSERT INTO credential (pkid, fkenduser, fkapplicationuser,"            \
 			  " tkcredential, credentials) VALUES (?1, ?2, ?3, 3, ?4)"                 \
 			  " ON CONFLICT (coalesce(fkenduser, fkapplicationuser), tkcredential)"    \
@@ -460,7 +452,8 @@ enum db_stmt {
 #define X(id, sql) DB_S_##id,
 	DB_STATEMENTS(X)
 #undef X
-		DB_S_COUNT
+		DB_S_BUILT, /* the first of those that db_prepare keeps */
+	DB_S_COUNT = DB_S_BUILT + 96
 };
 
 #endif

@@ -1,4 +1,4 @@
-/* SIP trunks, route groups and route lists. */
+/* SIP trunks, and the destinations of route patterns. */
 #include "common/db/db_sip.h"
 
 #include <stdio.h>
@@ -164,68 +164,6 @@ int db_add_trunk(struct db *db, const struct db_trunk *trunk, struct db_error *e
 	return db_write_end(db, rc, err);
 }
 
-struct members {
-	enum db_stmt lookup, add;
-	const char *kind, *doing;
-	const char **names;
-	size_t n;
-};
-
-static int add_members(struct db *db, const char *owner, struct members m, struct db_error *err)
-{
-	int rc = 0;
-
-	for (size_t i = 0; i < m.n && !rc; i++) {
-		const struct db_fact facts[DB_FACTS_MAX] = { { "member", m.names[i] } };
-		char pkid[DB_PKID], member[DB_PKID];
-
-		rc = db_need(db, m.lookup, m.kind, m.names[i], member, err);
-		db_pkid(db, pkid);
-		if (!rc && db_exec(db, m.add, "sssi", pkid, owner, member, (int)i + 1))
-			rc = db_explain(db, err, m.doing, facts);
-	}
-	return rc;
-}
-
-int db_add_route_group(struct db *db, const struct db_route_group *group, struct db_error *err)
-{
-	const struct db_fact facts[DB_FACTS_MAX] = { { "group", group->name } };
-	const struct members m = { DB_S_TRUNK_PKID, DB_S_ROUTE_GROUP_MEMBER_ADD,
-				   "SIP trunk",	    "Adding a route group",
-				   group->trunks,   group->trunks_n };
-	char pkid[DB_PKID];
-	int rc = db_write_begin(db, err);
-
-	if (rc)
-		return rc;
-	db_pkid(db, pkid);
-	rc = db_exec(db, DB_S_ROUTE_GROUP_ADD, "sti", pkid, group->name, (int)group->algorithm)
-		     ? db_explain(db, err, m.doing, facts)
-		     : add_members(db, pkid, m, err);
-	return db_write_end(db, rc, err);
-}
-
-int db_add_route_list(struct db *db, const struct db_route_list *list, struct db_error *err)
-{
-	const struct db_fact facts[DB_FACTS_MAX] = { { "device", list->name } };
-	const struct members m = { DB_S_ROUTE_GROUP_PKID, DB_S_ROUTE_LIST_MEMBER_ADD,
-				   "route group",	  "Adding a route list",
-				   list->route_groups,	  list->route_groups_n };
-	char pkid[DB_PKID], group[DB_PKID];
-	int rc = db_write_begin(db, err);
-
-	if (rc)
-		return rc;
-	rc = db_need(db, DB_S_GROUP_PKID, "CallManager group", list->group, group, err);
-	db_pkid(db, pkid);
-	if (!rc && db_exec(db, DB_S_ROUTE_LIST_ADD, "stsss", pkid, list->name, group,
-			   flag(!list->disabled), flag(list->all_nodes)))
-		rc = db_explain(db, err, m.doing, facts);
-	if (!rc)
-		rc = add_members(db, pkid, m, err);
-	return db_write_end(db, rc, err);
-}
-
 int db_set_route(struct db *db, const char *pattern_pkid, const char *target, struct db_error *err)
 {
 	const struct db_fact facts[DB_FACTS_MAX] = { { "device", target } };
@@ -294,56 +232,6 @@ int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t
 			rc = unreadable(db, err);
 		if (!rc)
 			rc = each(arg, &t);
-		if (rc) {
-			sqlite3_reset(stmt);
-			return rc;
-		}
-	}
-	return rc ? unreadable(db, err) : 0;
-}
-
-int db_each_route_group(struct db *db, int (*each)(void *arg, const struct db_route_group *g),
-			void *arg, struct db_error *err)
-{
-	sqlite3_stmt *stmt = db_bind(db, DB_S_ROUTE_GROUPS, "");
-	int rc;
-
-	while (db_row(stmt, &rc)) {
-		struct db_route_group g = {
-			.name = db_query_text(stmt, 1),
-			.algorithm = sqlite3_column_int(stmt, 2) == DB_TOP_DOWN ? DB_TOP_DOWN
-										: DB_CIRCULAR,
-		};
-
-		rc = db_read_names(db, DB_S_ROUTE_GROUP_MEMBERS, stmt, &g.trunks, &g.trunks_n)
-			     ? unreadable(db, err)
-			     : each(arg, &g);
-		db_free_names(g.trunks, g.trunks_n);
-		if (rc) {
-			sqlite3_reset(stmt);
-			return rc;
-		}
-	}
-	return rc ? unreadable(db, err) : 0;
-}
-
-int db_each_route_list(struct db *db, int (*each)(void *arg, const struct db_route_list *l),
-		       void *arg, struct db_error *err)
-{
-	sqlite3_stmt *stmt = db_bind(db, DB_S_ROUTE_LISTS, "");
-	int rc;
-
-	while (db_row(stmt, &rc)) {
-		struct db_route_list l = { .name = db_column_text(stmt, 1),
-					   .group = db_column_text(stmt, 2),
-					   .disabled = !db_column_flag(stmt, 3),
-					   .all_nodes = db_column_flag(stmt, 4) };
-
-		rc = db_read_names(db, DB_S_ROUTE_LIST_MEMBERS, stmt, &l.route_groups,
-				   &l.route_groups_n)
-			     ? unreadable(db, err)
-			     : each(arg, &l);
-		db_free_names(l.route_groups, l.route_groups_n);
 		if (rc) {
 			sqlite3_reset(stmt);
 			return rc;

@@ -216,24 +216,6 @@ int db_add_user(struct db *db, const struct db_user_spec *spec, struct db_error 
 	return db_write_end(db, rc, err);
 }
 
-int db_remove_user(struct db *db, const char *userid, struct db_error *err)
-{
-	char pkid[DB_PKID];
-	bool application;
-	int rc = db_write_begin(db, err);
-
-	if (rc)
-		return rc;
-	rc = db_find_user(db, userid, pkid, &application, err);
-	if (!rc &&
-	    db_exec(db, application ? DB_S_APPUSER_REMOVE : DB_S_ENDUSER_REMOVE, "s", pkid)) {
-		rc = user_failed(db, err, "Removing user", userid, NULL);
-		if (rc == DB_EINUSE)
-			rc = db_in_use(db, DB_KIND_USER, userid, err);
-	}
-	return db_write_end(db, rc, err);
-}
-
 int db_set_password(struct db *db, const char *userid, const char *password, enum db_cost cost,
 		    struct db_error *err)
 {

@@ -4,18 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-static const struct admin_reference_def references[] = {
-	[ADMIN_REF_NONE] = { "nothing", "", "", "" },
-#define REFERENCE(id, what, find, name, all) [ADMIN_REF_##id] = { what, find, name, all },
-#include "sim/admin/reference.def"
-#undef REFERENCE
-};
-
-const struct admin_reference_def *admin_reference(enum admin_reference reference)
-{
-	return &references[reference];
-}
-
 const struct admin_kind *admin_kind_at(size_t i)
 {
 	static const struct admin_kind *const tables[] = { admin_device_kinds, admin_plan_kinds,

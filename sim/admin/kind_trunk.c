@@ -1,4 +1,4 @@
-/* SIP trunks and their profiles, route groups and route lists. */
+/* SIP trunks and their profiles. */
 #include "sim/admin/trunk.h"
 
 #define NAME(called, about)                                                                        \
@@ -10,11 +10,6 @@
 	{                                                                                          \
 		.name = "description", .how = ADMIN_BRIEF, .place = 't',                           \
 		.help = "free-form description"                                                    \
-	}
-#define ALL_NODES                                                                                  \
-	{                                                                                          \
-		.name = "runonallnodes", .type = ADMIN_FLAG, .place = 't',                         \
-		.help = "whether it runs on all CallManagers, not only on those of its group"      \
 	}
 #define WHOLE(column, about)                                                                       \
 	{                                                                                          \
@@ -30,7 +25,10 @@ static const struct admin_column trunk_columns[] = {
 	  .place = 't',
 	  .reference = ADMIN_REF_POOL,
 	  .help = "device pool; the trunk runs on the nodes of its CallManager group" },
-	ALL_NODES,
+	{ .name = "runonallnodes",
+	  .type = ADMIN_FLAG,
+	  .place = 't',
+	  .help = "whether it runs on all CallManagers, not only on those of its group" },
 	{ .name = "destinations",
 	  .how = ADMIN_WORD | ADMIN_BRIEF,
 	  .place = 'x',
@@ -86,64 +84,6 @@ static const struct admin_column profile_columns[] = {
 	{ .name = NULL },
 };
 
-static const struct admin_list group_members = {
-	.table = "routegroupdevicemap",
-	.link = "fkroutegroup",
-	.column = "fkdevice",
-	.reference = ADMIN_REF_TRUNK,
-	.order = "deviceselectionorder",
-	.first = 1,
-	.fact = "member",
-};
-static const struct admin_column group_columns[] = {
-	NAME("group", "up to 50 letters, digits, spaces, dots, underscores and dashes"),
-	{ .name = "tkdistributealgorithm",
-	  .type = ADMIN_REFERS,
-	  .how = ADMIN_BRIEF,
-	  .place = 't',
-	  .reference = ADMIN_REF_ROUTEALGORITHM,
-	  .preset = "Circular",
-	  .help = "Top Down or Circular (default)" },
-	{ .name = "members",
-	  .type = ADMIN_LIST,
-	  .how = ADMIN_WORD | ADMIN_BRIEF,
-	  .list = &group_members,
-	  .help = "SIP trunks in order" },
-	{ .name = NULL },
-};
-
-static const struct admin_list list_members = {
-	.table = "routelist",
-	.link = "fkdevice",
-	.column = "fkroutegroup",
-	.reference = ADMIN_REF_ROUTEGROUP,
-	.order = "selectionorder",
-	.first = 1,
-	.fact = "member",
-};
-static const struct admin_column list_columns[] = {
-	NAME("device",
-	     "letters, digits, spaces, dots, underscores and dashes; unique among devices"),
-	{ .name = "fkcallmanagergroup",
-	  .type = ADMIN_REFERS,
-	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
-	  .place = 't',
-	  .reference = ADMIN_REF_GROUP,
-	  .help = "CallManager group that the route list runs on" },
-	DESCRIPTION,
-	{ .name = "routelistenabled",
-	  .type = ADMIN_FLAG,
-	  .place = 't',
-	  .help = "whether the route list takes calls" },
-	ALL_NODES,
-	{ .name = "members",
-	  .type = ADMIN_LIST,
-	  .how = ADMIN_WORD | ADMIN_BRIEF,
-	  .list = &list_members,
-	  .help = "route groups in order" },
-	{ .name = NULL },
-};
-
 const struct admin_kind admin_trunk_kinds[] = {
 	{ .name = "siptrunk",
 	  .title = "SIP trunk",
@@ -170,31 +110,5 @@ const struct admin_kind admin_trunk_kinds[] = {
 	  .order = "t.name",
 	  .columns = profile_columns,
 	  .depends = DB_KIND_SIP_PROFILE },
-	{ .name = NULL },
-};
-
-const struct admin_kind admin_route_kinds[] = {
-	{ .name = "routegroup",
-	  .title = "route group",
-	  .plural = "route groups",
-	  .help = "SIP trunks that share outbound calls",
-	  .can = ADMIN_CAN_ALL,
-	  .table = "routegroup",
-	  .from = "routegroup AS t",
-	  .order = "t.name",
-	  .columns = group_columns,
-	  .depends = DB_KIND_ROUTE_GROUP },
-	{ .name = "routelist",
-	  .title = "route list",
-	  .plural = "route lists",
-	  .help = "route groups that are tried in order",
-	  .can = ADMIN_CAN_ALL,
-	  .table = "device",
-	  .constant = "tkclass = 7, tkmodel = 90, tkproduct = 100090",
-	  .from = "device AS t",
-	  .where = "t.tkclass = 7 AND t.tkproduct = 100090",
-	  .order = "t.name",
-	  .columns = list_columns,
-	  .depends = DB_KIND_ROUTE_LIST },
 	{ .name = NULL },
 };

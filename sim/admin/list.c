@@ -1,6 +1,7 @@
 /* Lists of an object, members and the like: rows of another table, written anew as a whole. */
 #include "sim/admin/object.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,21 +10,12 @@
 static int add_member(struct admin *a, const struct admin_object *o, const struct admin_list *list,
 		      const char *name, int place, struct db_error *err)
 {
-	char pkid[DB_PKID], own[DB_PKID], order[16];
-	const char *texts[4] = { own, o->pkid, pkid, order };
-	struct sentence s;
-	int rc;
+	char pkid[DB_PKID];
+	int rc = admin_refer(a, list->reference, name, pkid, sizeof(pkid), err);
 
-	rc = admin_refer(a, list->reference, name, pkid, sizeof(pkid), err);
-	if (rc)
-		return rc;
-	db_pkid(a->db, own);
-	snprintf(order, sizeof(order), "%d", place);
-	sentence_begin(&s, "INSERT INTO %s (pkid, %s, %s%s%s) VALUES (?1, ?2, ?3%s)", list->table,
-		       list->link, list->column, list->order ? ", " : "",
-		       list->order ? list->order : "", list->order ? ", ?4" : "");
 	a->member = (struct db_fact){ list->fact, name };
-	rc = admin_run(a, o, "Setting the members of", s.text, list->order ? 4 : 3, texts, err);
+	if (!rc && db_insert_member(a->db, list, NULL, o->pkid, pkid, place))
+		rc = admin_refused(a, o, "Setting the members of", err);
 	a->member = (struct db_fact){ 0 };
 	return rc;
 }
@@ -34,7 +26,7 @@ static int store(struct admin *a, const struct admin_object *o, const struct adm
 	const char *pkid[1] = { o->pkid };
 	char *names = strdup(text);
 	struct sentence s;
-	int place = list->first;
+	int place = 0;
 	int rc;
 
 	if (!names)
@@ -56,6 +48,27 @@ static int store(struct admin *a, const struct admin_object *o, const struct adm
 	return rc;
 }
 
+int admin_unmap(struct admin *a, const struct admin_object *o, const char *doing,
+		struct db_error *err)
+{
+	return admin_run(a, o, doing, "DELETE FROM devicenumplanmap WHERE fknumplan = ?1", 1,
+			 (const char *[]){ o->pkid }, err);
+}
+
+static int map(struct admin *a, const struct admin_object *o, size_t i, struct db_error *err)
+{
+	const char *doing = o->adding ? "Adding" : "Changing", *title = o->kind->title;
+	int rc;
+
+	if (!*o->text[i])
+		return db_error_set(err, DB_EINPUT, "%c%s '%s' %s.", toupper(*title), title + 1,
+				    admin_text(o, "dnorpattern"), o->kind->columns[i].refusal);
+	rc = admin_unmap(a, o, doing, err);
+	if (!rc && db_insert_map(a->db, o->bound[i], o->pkid))
+		rc = admin_refused(a, o, doing, err);
+	return rc;
+}
+
 int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_error *err)
 {
 	int rc = 0;
@@ -63,5 +76,7 @@ int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_e
 	for (size_t i = 0; o->kind->columns[i].name && !rc; i++)
 		if (o->text[i] && o->kind->columns[i].type == ADMIN_LIST)
 			rc = store(a, o, o->kind->columns[i].list, o->text[i], err);
+		else if (o->text[i] && o->kind->columns[i].mapped)
+			rc = map(a, o, i, err);
 	return rc;
 }

@@ -2,6 +2,7 @@
  * own; pickup groups have a number. */
 #include "sim/admin/number.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -44,27 +45,29 @@ static int find_number(struct admin *a, const char *dn, const char *partition, c
 		2, texts, pkid, DB_PKID, err);
 }
 
-/* Route points take many calls; a busy trigger is never above the maximum. */
+static void set_default(struct admin_object *o, int column, int value)
+{
+	if (o->text[column] && *o->text[column])
+		return;
+	snprintf(o->bound[column], sizeof(o->bound[column]), "%d", value);
+	o->text[column] = o->bound[column];
+}
+
 static int set_limits(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const int max = admin_column(o->kind, "maxnumcalls", 11);
 	const int busy = admin_column(o->kind, "busytrigger", 11);
 	const char *device = admin_text(o, "fkdevice");
 	char class[16];
-	bool route_point;
+	int max_calls = o->text[max] ? (int)strtol(o->text[max], NULL, 10) : 0, busy_trigger = 0;
 	int rc = admin_look(a, "SELECT tkclass FROM device WHERE name = " DB_DEVICE_SPELLING("?1"),
 			    1, &device, class, sizeof(class), err);
 
 	if (rc)
 		return rc;
-	route_point = !strcmp(class, "10");
-	if (!o->text[max] || !*o->text[max])
-		o->text[max] = route_point ? "5000" : "4";
-	if (!o->text[busy] || !*o->text[busy]) {
-		const char *usual = route_point ? "4500" : "2";
-
-		o->text[busy] = atoi(usual) > atoi(o->text[max]) ? o->text[max] : usual;
-	}
+	db_line_limits((enum db_class)strtol(class, NULL, 10), &max_calls, &busy_trigger);
+	set_default(o, max, max_calls);
+	set_default(o, busy, busy_trigger);
 	return 0;
 }
 

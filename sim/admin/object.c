@@ -25,7 +25,7 @@ static int broken(struct db_error *err, const struct admin_object *o, const char
 /* Columns that hold digits to dial, as opposed to a pattern. */
 static bool holds_digits(const struct admin_column *c)
 {
-	return strstr(c->name, "destination") || strstr(c->name, "mask") ||
+	return c->digits || strstr(c->name, "destination") || strstr(c->name, "mask") ||
 	       !strcmp(c->name, "prefixdigitsout") || !strcmp(c->name, "prefixdn") ||
 	       !strcmp(c->name, "devicefailuredn");
 }
@@ -184,47 +184,21 @@ int admin_store(struct admin *a, const struct admin_object *o, char place, const
 	return rc;
 }
 
-/* "tkclass = 1, tkmodel = 72" as columns, then as values. */
-static void add_constants(struct sentence *s, const char *constant, bool values)
-{
-	for (const char *c = constant; c && *c;) {
-		size_t name = strcspn(c, " "), all = strcspn(c, ",");
-
-		if (values)
-			sentence_add(s, ", %.*s", (int)(all - name - 3), c + name + 3);
-		else
-			sentence_add(s, ", %.*s", (int)name, c);
-		c += all;
-		c += strspn(c, ", ");
-	}
-}
-
 int admin_insert(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const struct admin_kind *kind = o->kind;
-	const char *texts[ADMIN_COLUMNS_MAX + 2] = { o->pkid };
-	struct sentence s;
-	size_t n = 1;
+	struct db_value values[ADMIN_COLUMNS_MAX + 1];
+	size_t n = 0;
 
-	db_pkid(a->db, o->pkid);
-	sentence_begin(&s, "INSERT INTO %s (pkid", kind->table);
-	add_constants(&s, kind->constant, false);
-	if (kind->link && o->link[0]) {
-		sentence_add(&s, ", %s", kind->link);
-		texts[n++] = o->link;
-	}
+	if (kind->link && o->link[0])
+		values[n++] = (struct db_value){ kind->link, o->link };
 	for (size_t i = 0; kind->columns[i].name; i++)
 		if (o->text[i] && kind->columns[i].place == 't' && is_row(&kind->columns[i]) &&
-		    bound(o, i)) {
-			sentence_add(&s, ", %s", kind->columns[i].name);
-			texts[n++] = bound(o, i);
-		}
-	sentence_add(&s, ") VALUES (?1");
-	add_constants(&s, kind->constant, true);
-	for (size_t i = 2; i <= n; i++)
-		sentence_add(&s, ", ?%zu", i);
-	sentence_add(&s, ")");
-	return admin_run(a, o, "Adding", s.text, n, texts, err);
+		    bound(o, i))
+			values[n++] = (struct db_value){ kind->columns[i].name, bound(o, i) };
+	return db_insert(a->db, kind->table, kind->constant, values, n, o->pkid)
+		       ? admin_refused(a, o, "Adding", err)
+		       : 0;
 }
 
 /* ---- operations ---------------------------------------------------------------------- */
@@ -355,6 +329,9 @@ int admin_remove(struct admin *a, struct admin_object *o, struct db_error *err)
 		rc = admin_find(a, o, err);
 	if (!rc)
 		rc = admin_placeholder_update(a, o, NULL, err);
+	for (const struct admin_column *c = kind->columns; c->name && !rc; c++)
+		if (c->mapped)
+			rc = admin_unmap(a, o, "Removing", err);
 	if (rc)
 		return rc;
 	if (kind->remove)

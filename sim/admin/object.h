@@ -95,8 +95,6 @@ int admin_read(struct admin *a, struct admin_object *o, admin_each *each, void *
 
 /* ---- for kinds with functions of their own --------------------------------------------- */
 
-/* Binds the empty string; any other "" binds NULL. */
-extern const char admin_empty[];
 /* A statement with texts bound to ?1 ... (NULL = NULL); prepared once for each sql. The statement is
  * reset by the next use. NULL with *err. */
 struct sqlite3_stmt *admin_sql(struct admin *a, const char *sql, size_t n, const char *const *texts,
@@ -104,6 +102,9 @@ struct sqlite3_stmt *admin_sql(struct admin *a, const char *sql, size_t n, const
 /* Runs one without rows; refusals become sentences with the object's values: "<doing> KIND 'KEY'". */
 int admin_run(struct admin *a, const struct admin_object *o, const char *doing, const char *sql,
 	      size_t n, const char *const *texts, struct db_error *err);
+/* The same message after a write of common/db has failed. Returns the code. */
+int admin_refused(struct admin *a, const struct admin_object *o, const char *doing,
+		  struct db_error *err);
 /* The first column of the first row, or "" if there is none. */
 int admin_look(struct admin *a, const char *sql, size_t n, const char *const *texts, char *out,
 	       size_t size, struct db_error *err);
@@ -124,5 +125,8 @@ int admin_store(struct admin *a, const struct admin_object *o, char place, const
 		const char *link, const char *pkid, int *changed, struct db_error *err);
 /* Rewrites the object's lists that are given. */
 int admin_store_lists(struct admin *a, const struct admin_object *o, struct db_error *err);
+/* Takes a number off the device of its mapped column. */
+int admin_unmap(struct admin *a, const struct admin_object *o, const char *doing,
+		struct db_error *err);
 
 #endif

@@ -12,8 +12,6 @@ struct admin_statement {
 	sqlite3_stmt *stmt;
 };
 
-const char admin_empty[] = "";
-
 void admin_open(struct admin *a, struct db *db)
 {
 	*a = (struct admin){ .db = db };
@@ -107,12 +105,22 @@ static void facts_of(const struct admin *a, const struct admin_object *o, bool a
 	}
 }
 
+int admin_refused(struct admin *a, const struct admin_object *o, const char *doing,
+		  struct db_error *err)
+{
+	struct db_fact facts[DB_FACTS_MAX];
+	char key[300], what[400];
+
+	facts_of(a, o, !strcmp(doing, "Adding"), facts);
+	admin_key_text(o, key, sizeof(key));
+	snprintf(what, sizeof(what), "%s %s '%.200s'", doing, o->kind->title, key);
+	return db_last_error_about(a->db, what, facts, err);
+}
+
 int admin_run(struct admin *a, const struct admin_object *o, const char *doing, const char *sql,
 	      size_t n, const char *const *texts, struct db_error *err)
 {
 	sqlite3_stmt *stmt = admin_sql(a, sql, n, texts, err);
-	struct db_fact facts[DB_FACTS_MAX];
-	char key[300], what[400];
 	int rc;
 
 	if (!stmt)
@@ -120,14 +128,7 @@ int admin_run(struct admin *a, const struct admin_object *o, const char *doing, 
 	do
 		rc = sqlite3_step(stmt);
 	while (rc == SQLITE_ROW);
-	if (rc == SQLITE_DONE) {
-		sqlite3_reset(stmt);
-		return 0;
-	}
-	facts_of(a, o, !strcmp(doing, "Adding"), facts);
-	admin_key_text(o, key, sizeof(key));
-	snprintf(what, sizeof(what), "%s %s '%.200s'", doing, o->kind->title, key);
-	rc = db_last_error_about(a->db, what, facts, err);
+	rc = rc == SQLITE_DONE ? 0 : admin_refused(a, o, doing, err);
 	sqlite3_reset(stmt);
 	return rc;
 }

@@ -69,15 +69,24 @@ static bool first_time(struct seen *seen, const char *name)
 
 /* ---- topologies and parameters ---- */
 
+static void topology_row(void *table, const struct topology_field *f)
+{
+	struct reference_table *t = table;
+	char start[NAME_SIZE + 10];
+
+	if (strcmp(f->table, t->arguments) != 0)
+		return;
+	fprintf(t->out, "| `%s` | %s | %s | %s", f->name, f->type, f->default_text, f->limits);
+	snprintf(start, sizeof(start), "\n| `%s` |", f->name);
+	if (f->help && !strstr(t->old_rows, start))
+		fprintf(t->out, " | %c%s. |\n", toupper(*f->help), f->help + 1);
+	else
+		meaning(t, f->name);
+}
+
 static void topology(struct reference_table *t)
 {
-	for (const struct topology_field *f = topology_fields; f->name; f++) {
-		if (strcmp(f->table, t->arguments) != 0)
-			continue;
-		fprintf(t->out, "| `%s` | %s | %s | %s", f->name, f->type, f->default_text,
-			f->limits);
-		meaning(t, f->name);
-	}
+	topology_each_field(topology_row, t);
 }
 
 static void models(struct reference_table *t)

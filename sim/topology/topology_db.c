@@ -9,7 +9,7 @@
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
 #include "common/db/db_name.h"
-#include "sim/topology/topology_hunt.h"
+#include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
 static int broken(const struct sim_topology *t, const struct db_error *e, struct sim_error *err)
@@ -261,7 +261,7 @@ int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct
 	if (fill_nodes(topology, db, &e) < 0 || fill_dial_plan(topology, db, &e, &line) < 0 ||
 	    fill_devices(topology, db, &e) < 0 || fill_users(topology, db, &e) < 0 ||
 	    topology_fill_digest_users(topology, db, &e) < 0 ||
-	    topology_fill_hunting(topology, db, &e, &line) < 0 ||
+	    topology_fill_records(topology, TOPOLOGY_AFTER_DEVICES, db, &e, &line) < 0 ||
 	    fill_parameters(topology, db, &e) < 0) {
 		db_rollback(db);
 		if (line)

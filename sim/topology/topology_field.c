@@ -3,14 +3,14 @@
 #include <string.h>
 
 #include "common/base/dial_rule.h"
-#include "sim/topology/topology_reader.h"
+#include "sim/topology/topology_record.h"
 
 #define QUOTE(x) #x
 #define TEXT(x)	 QUOTE(x)
 
 const struct topology_field topology_fields[] = {
-#define FIELD(table, name, type, text, limits) { table, name, type, text, limits, 0, 0, 0 },
-#define FLAG(table, name, value)	       { table, name, "boolean", "`" #value "`", "", value, 0, 1 },
+#define FIELD(table, name, type, text, limits) { table, name, type, text, limits, 0, 0, 0, NULL },
+#define FLAG(table, name, value)	       { table, name, "boolean", "`" #value "`", "", value, 0, 1, NULL },
 #define NUMBER(table, name, value, min, max)                                                       \
 	{ table,                                                                                   \
 	  name,                                                                                    \
@@ -21,7 +21,8 @@ const struct topology_field topology_fields[] = {
 	  TEXT(min) " to " TEXT(max),                                                              \
 	  value,                                                                                   \
 	  min,                                                                                     \
-	  max },
+	  max,                                                                                     \
+	  NULL },
 #include "sim/topology/topology_field.def"
 	{ 0 },
 };
@@ -34,37 +35,65 @@ const struct topology_field *topology_field(const char *table, const char *name)
 	return NULL;
 }
 
-void topology_only(struct loader *l, const char *what, const char *table, int positions)
+void topology_each_field(topology_visit *visit, void *arg)
 {
+	for (const struct topology_field *f = topology_fields; f->name; f++)
+		visit(arg, f);
+	topology_each_record_field(visit, arg);
+}
+
+struct allowed {
+	const char *table;
 	const char *names[sizeof(topology_fields) / sizeof(topology_fields[0])];
-	bool device = !strcmp(table, "device");
-	size_t n = 0;
+	size_t n;
+};
+
+static void allow(void *arg, const struct topology_field *f)
+{
+	struct allowed *a = arg;
 
 	/* A device with one line holds that line's fields itself. Both have cti_restricted. */
+	if (!strcmp(f->table, a->table) ||
+	    (!strcmp(f->table, "line") && !strcmp(a->table, "device") &&
+	     strcmp(f->name, "cti_restricted") != 0))
+		a->names[a->n++] = f->name;
+}
+
+void topology_only(struct loader *l, const char *what, const char *table, int positions)
+{
+	struct allowed a = { .table = table };
+
 	for (const struct topology_field *f = topology_fields; f->name; f++)
-		if (!strcmp(f->table, table) ||
-		    (device && !strcmp(f->table, "line") && strcmp(f->name, "cti_restricted") != 0))
-			names[n++] = f->name;
-	names[n] = NULL;
+		allow(&a, f);
+	if (!a.n)
+		topology_each_record_field(allow, &a);
 	l->checking_fields = true;
-	data_only(&l->d, what, names, positions);
+	data_only(&l->d, what, a.names, positions);
 	l->checking_fields = false;
 }
 
 int topology_number(struct loader *l, const char *what, const char *table, const char *name)
 {
 	const struct topology_field *f = topology_field(table, name);
+
+	return topology_integer(l, what, name, f->default_value, f->min, f->max);
+}
+
+int topology_integer(struct loader *l, const char *what, const char *name, int none, int min,
+		     int max)
+{
 	int type = lua_getfield(l->d.L, -1, name), whole;
 	lua_Integer n = lua_tointegerx(l->d.L, -1, &whole);
 
 	lua_pop(l->d.L, 1);
 	if (type == LUA_TNIL)
-		return f->default_value;
+		return none;
 	if (type != LUA_TNUMBER)
 		data_stop(&l->d, name, "%s: %s must be an integer, not a %s", what, name,
 			  lua_typename(l->d.L, type));
-	if (!whole || n < f->min || n > f->max)
-		data_stop(&l->d, name, "%s: %s must be an integer from %s", what, name, f->limits);
+	if (!whole || n < min || n > max)
+		data_stop(&l->d, name, "%s: %s must be an integer from %d to %d", what, name, min,
+			  max);
 	return (int)n;
 }
 

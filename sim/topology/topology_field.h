@@ -6,10 +6,15 @@ struct topology_field {
 	const char *table, *name;
 	const char *type, *default_text, *limits; /* as the reference shows them */
 	int default_value, min, max;		  /* of a number or flag */
+	const char *help;			  /* stands in for a missing description, or NULL */
 };
 
-/* Ends with an entry whose name is NULL. */
+/* The fields of topology_field.def. Ends with an entry whose name is NULL. */
 extern const struct topology_field topology_fields[];
+
+/* Visits those and the fields of records. Only the table and name outlast the call. */
+typedef void topology_visit(void *arg, const struct topology_field *f);
+void topology_each_field(topology_visit *visit, void *arg);
 
 /* NULL if the table has no such field. */
 const struct topology_field *topology_field(const char *table, const char *name);

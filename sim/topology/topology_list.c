@@ -33,7 +33,7 @@ const char *topology_reference(struct loader *l, const char *owner, const char *
 }
 
 void *topology_read_list(struct loader *l, const char *key, const char *table, size_t size,
-			 size_t *n, void (*read)(struct loader *l, const char *name, void *element))
+			 size_t *n, topology_read_entry *read, const void *arg)
 {
 	lua_State *L = l->d.L;
 	char *elements;
@@ -58,7 +58,7 @@ void *topology_read_list(struct loader *l, const char *key, const char *table, s
 		l->d.anchor = sim_topology_text(l->t, lua_tostring(L, -1));
 		lua_pop(L, 1);
 		topology_only(l, l->d.anchor, table, 1);
-		read(l, l->d.anchor, elements + i * size);
+		read(l, l->d.anchor, elements + i * size, arg);
 		lua_pop(L, 1);
 	}
 	l->d.anchor = l->d.section = NULL;
@@ -131,15 +131,4 @@ const char **topology_kept_list(struct sim_topology *t, const char **names, size
 	for (size_t i = 0; i < n; i++)
 		copy[i] = topology_kept(t, names[i]);
 	return copy;
-}
-
-const char *topology_list_group(struct loader *l, const char *name)
-{
-	const struct sim_topology *t = l->t;
-	const char *group =
-		REFERENCE(l, name, "group", topology_string(l, name, "group"), t->groups);
-
-	if (!group && t->groups_n != 1)
-		data_stop(&l->d, NULL, "%s needs a group: the CallManagers that it runs on", name);
-	return group ? group : t->groups[0].name;
 }

@@ -10,12 +10,11 @@ const char *topology_reference(struct loader *l, const char *owner, const char *
 #define REFERENCE(l, owner, what, name, array)                                                     \
 	topology_reference(l, owner, what, name, array, array##_n, sizeof(*(array)))
 
+typedef void topology_read_entry(struct loader *l, const char *name, void *element,
+				 const void *arg);
 /* Reads the list in field `key`, whose entries have the fields of `table`. */
 void *topology_read_list(struct loader *l, const char *key, const char *table, size_t size,
-			 size_t *n,
-			 void (*read)(struct loader *l, const char *name, void *element));
-/* The CallManager group of a hunt list or route list; by default, the only one. */
-const char *topology_list_group(struct loader *l, const char *name);
+			 size_t *n, topology_read_entry *read, const void *arg);
 
 /* The line of element i of the list in field `key`, or of that field if the name is computed. */
 int topology_entry_line(const char *source, const char *key, const void *items, size_t i,

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/topology/topology_hunt.h"
+#include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
 static void read_nodes(struct loader *l)
@@ -245,7 +245,7 @@ static void read_topology(struct sim_data *d, void *arg)
 	topology_read_devices(l, SIM_PHONE, "phones");
 	topology_read_devices(l, SIM_ROUTE_POINT, "route_points");
 	topology_read_devices(l, SIM_PORT, "ports");
-	topology_read_hunting(l);
+	topology_read_records(l, TOPOLOGY_AFTER_DEVICES);
 	read_users(l);
 	topology_read_apps(l);
 	read_parameters(l);

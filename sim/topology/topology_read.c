@@ -7,7 +7,7 @@
 
 #include "common/base/phone_model.h"
 #include "common/db/db_snapshot.h"
-#include "sim/topology/topology_hunt.h"
+#include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
 static const char *kept(struct sim_reading *r, const char *text)
@@ -268,7 +268,7 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		result = read_devices(&r);
 	if (result == 0)
 		result = sim_reading_users(&r);
-	if (result == 0 && topology_load_hunting(r.t, r.db, &e))
+	if (result == 0 && topology_load_records(r.t, TOPOLOGY_AFTER_DEVICES, r.db, &e))
 		result = broken(&r, &e);
 	if (result == 0)
 		result = sim_reading_trunks(&r);

@@ -15,6 +15,8 @@ struct loader {
 /* topology_field.c: data_only, data_number and data_flag for a table of topology_field.def. */
 void topology_only(struct loader *l, const char *what, const char *table, int positions);
 int topology_number(struct loader *l, const char *what, const char *table, const char *name);
+int topology_integer(struct loader *l, const char *what, const char *name, int none, int min,
+		     int max);
 const char *topology_string(struct loader *l, const char *what, const char *name);
 bool topology_flag(struct loader *l, const char *what, const char *table, const char *name);
 

@@ -5,6 +5,7 @@
 
 #include "common/sip/digest.h"
 #include "sim/topology/topology_list.h"
+#include "sim/topology/topology_record.h"
 
 /* ---- from Lua ------------------------------------------------------------------------------- */
 
@@ -26,13 +27,14 @@ static void read_destinations(struct loader *l, struct db_trunk *trunk)
 	}
 }
 
-static void read_trunk(struct loader *l, const char *name, void *element)
+static void read_trunk(struct loader *l, const char *name, void *element, const void *arg)
 {
 	const struct sim_topology *t = l->t;
 	struct db_trunk *trunk = element;
 	const int digits = topology_number(l, name, "sip_trunk", "significant_digits");
 	struct db_error e;
 
+	(void)arg;
 	if (db_check_trunk_name(name, &e))
 		data_stop(&l->d, name, "%s", e.text);
 	trunk->name = name;
@@ -57,45 +59,13 @@ static void read_trunk(struct loader *l, const char *name, void *element)
 	};
 }
 
-static void read_route_group(struct loader *l, const char *name, void *element)
-{
-	const char *algorithm = topology_string(l, name, "algorithm");
-	struct db_route_group *g = element;
-
-	g->name = name;
-	g->algorithm = algorithm && !strcmp(algorithm, "top_down") ? DB_TOP_DOWN : DB_CIRCULAR;
-	if (algorithm && g->algorithm == DB_CIRCULAR && strcmp(algorithm, "circular") != 0)
-		data_stop(&l->d, algorithm, "%s: algorithm must be \"top_down\" or \"circular\"",
-			  name);
-	g->trunks = data_texts(&l->d, name, "trunks", &g->trunks_n);
-	for (size_t i = 0; i < g->trunks_n; i++)
-		REFERENCE(l, name, "SIP trunk", g->trunks[i], l->t->sip_trunks);
-}
-
-static void read_route_list(struct loader *l, const char *name, void *element)
-{
-	struct db_route_list *list = element;
-
-	list->name = name;
-	list->group = topology_list_group(l, name);
-	list->disabled = !topology_flag(l, name, "route_list", "enabled");
-	list->all_nodes = topology_flag(l, name, "route_list", "all_nodes");
-	list->route_groups = data_texts(&l->d, name, "route_groups", &list->route_groups_n);
-	for (size_t i = 0; i < list->route_groups_n; i++)
-		REFERENCE(l, name, "route group", list->route_groups[i], l->t->route_groups);
-}
-
 void topology_read_trunks(struct loader *l)
 {
 	struct sim_topology *t = l->t;
 
 	t->sip_trunks = topology_read_list(l, "sip_trunks", "sip_trunk", sizeof(*t->sip_trunks),
-					   &t->sip_trunks_n, read_trunk);
-	t->route_groups =
-		topology_read_list(l, "route_groups", "route_group", sizeof(*t->route_groups),
-				   &t->route_groups_n, read_route_group);
-	t->route_lists = topology_read_list(l, "route_lists", "route_list", sizeof(*t->route_lists),
-					    &t->route_lists_n, read_route_list);
+					   &t->sip_trunks_n, read_trunk, NULL);
+	topology_read_records(l, TOPOLOGY_AFTER_TRUNKS);
 }
 
 void topology_read_route(struct loader *l, const char *what, struct sim_pattern *p)
@@ -141,13 +111,7 @@ int topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_
 	for (size_t i = 0; i < t->sip_trunks_n && !rc; i++)
 		if ((rc = db_add_trunk(db, &t->sip_trunks[i], e)))
 			*line = ENTRY_LINE(t, sip_trunks, i);
-	for (size_t i = 0; i < t->route_groups_n && !rc; i++)
-		if ((rc = db_add_route_group(db, &t->route_groups[i], e)))
-			*line = ENTRY_LINE(t, route_groups, i);
-	for (size_t i = 0; i < t->route_lists_n && !rc; i++)
-		if ((rc = db_add_route_list(db, &t->route_lists[i], e)))
-			*line = ENTRY_LINE(t, route_lists, i);
-	return rc;
+	return rc ? rc : topology_fill_records(t, TOPOLOGY_AFTER_TRUNKS, db, e, line);
 }
 
 static int fill_digest_user(const struct sim_device *d, struct db *db, struct db_error *e)
@@ -197,40 +161,13 @@ static int keep_trunk(void *arg, const struct db_trunk *row)
 	return 0;
 }
 
-static int keep_route_group(void *arg, const struct db_route_group *row)
-{
-	struct sim_topology *t = arg;
-	struct db_route_group g = *row;
-
-	g.name = topology_kept(t, g.name);
-	g.trunks = topology_kept_list(t, g.trunks, g.trunks_n);
-	t->route_groups = topology_grown(t, t->route_groups, t->route_groups_n, sizeof(g));
-	t->route_groups[t->route_groups_n++] = g;
-	return 0;
-}
-
-static int keep_route_list(void *arg, const struct db_route_list *row)
-{
-	struct sim_topology *t = arg;
-	struct db_route_list list = *row;
-
-	list.name = topology_kept(t, list.name);
-	list.group = topology_kept(t, list.group);
-	list.route_groups = topology_kept_list(t, list.route_groups, list.route_groups_n);
-	t->route_lists = topology_grown(t, t->route_lists, t->route_lists_n, sizeof(list));
-	t->route_lists[t->route_lists_n++] = list;
-	return 0;
-}
-
 int topology_load_trunks(struct sim_topology *t, struct db *db, struct db_error *e)
 {
 	int rc;
 
-	t->sip_trunks_n = t->route_groups_n = t->route_lists_n = 0;
+	t->sip_trunks_n = 0;
 	rc = db_each_trunk(db, keep_trunk, t, e);
-	if (!rc)
-		rc = db_each_route_group(db, keep_route_group, t, e);
-	return rc ? rc : db_each_route_list(db, keep_route_list, t, e);
+	return rc ? rc : topology_load_records(t, TOPOLOGY_AFTER_TRUNKS, db, e);
 }
 
 void topology_expect_trunk(struct sim_topology *t, const char *name)

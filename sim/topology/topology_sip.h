@@ -12,7 +12,7 @@ void topology_read_route(struct loader *l, const char *what, struct sim_pattern 
 /* Reads the digest fields of the device on top of the Lua stack. */
 void topology_read_digest(struct loader *l, struct sim_device *d);
 
-/* These return 0 or one of DB_CODES. *line is set as by topology_fill_hunting(). */
+/* These return 0 or one of DB_CODES. *line is set as by topology_fill_records(). */
 int topology_fill_trunks(const struct sim_topology *t, struct db *db, struct db_error *e,
 			 int *line);
 /* Call it after the devices and users have been written. */

@@ -176,7 +176,7 @@ json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_
 		json_decref(trunk);
 	}
 	free((void *)members);
-	if (list->disabled)
+	if (!list->enabled)
 		reason = "it is disabled";
 	else if (!json_array_size(nodes))
 		reason = "no CallManager of its group is running";

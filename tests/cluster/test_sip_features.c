@@ -27,19 +27,21 @@ static void up_configured(void)
 					     .not_available = DB_HUNT_NEXT_MEMBER,
 					     .members = members,
 					     .members_n = 2 };
-	const struct db_hunt_list list = {
-		.name = "desk", .group = "G12", .line_groups = groups, .line_groups_n = 1
-	};
+	const struct db_hunt_list list = { .name = "desk",
+					   .group = "G12",
+					   .enabled = true,
+					   .line_groups = groups,
+					   .line_groups_n = 1 };
 	struct db_error err = { 0 };
 
 	agents_make();
 	cm_forward(&lab, agent_device(Y), &forwards);
 	OK(db_add_line(lab.db, agent_device(Z), &(struct db_line_spec){ .index = 2, .dn = "1003" },
 		       &err));
-	OK(db_add_line_group(lab.db, &group, &err));
-	OK(db_add_hunt_list(lab.db, &list, &err));
-	OK(db_add_hunt_pilot(
-		lab.db, &(struct db_hunt_pilot){ .pattern = "7000", .hunt_list = "desk" }, &err));
+	OK(db_add_record(lab.db, DB_RECORD_LINE_GROUP, &group, &err));
+	OK(db_add_record(lab.db, DB_RECORD_HUNT_LIST, &list, &err));
+	OK(db_add_record(lab.db, DB_RECORD_HUNT_PILOT,
+			 &(struct db_hunt_pilot){ .pattern = "7000", .hunt_list = "desk" }, &err));
 	agents_start();
 }
 

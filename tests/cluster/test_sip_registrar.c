@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tests/lib/db_admin.h"
+
 #define UDP_PEER(host) reg_peer(host, SIP_PEER_UDP)
 #define DESK(dn)       .number = (dn), .user = "desk"
 
@@ -437,7 +439,7 @@ START_TEST(the_port_is_open_only_while_there_are_outside_phones)
 
 	REGISTER_GETS(200, p, 0);
 	REG_CONFIGURE(db_remove_line(reg.db, BASIC, 1, &err) ||
-		      db_remove_device(reg.db, BASIC, &err));
+		      db_admin(reg.db, "remove phone " BASIC, &err));
 	ck_assert_uint_eq(reg_stations(1), 0);
 	REGISTER_GETS(404, p, 0);
 	REG_CONFIGURE(db_set_digest_password(reg.db, "cisco", NULL, &err));

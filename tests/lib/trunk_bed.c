@@ -72,7 +72,7 @@ void trunk_add_group(const char *name, enum db_distribution algorithm, const cha
 	const struct db_route_group group = { name, algorithm, members,
 					      split(trunks, copy, members) };
 
-	TRUNK_DB(db_add_route_group(k->db, &group, &err));
+	TRUNK_DB(db_add_record(k->db, DB_RECORD_ROUTE_GROUP, &group, &err));
 }
 
 void trunk_add_list(const char *name, const char *groups)
@@ -81,10 +81,11 @@ void trunk_add_list(const char *name, const char *groups)
 	char copy[TEXT_SIZE];
 	const struct db_route_list list = { .name = name,
 					    .group = "G12",
+					    .enabled = true,
 					    .route_groups = members,
 					    .route_groups_n = split(groups, copy, members) };
 
-	TRUNK_DB(db_add_route_list(k->db, &list, &err));
+	TRUNK_DB(db_add_record(k->db, DB_RECORD_ROUTE_LIST, &list, &err));
 }
 
 void trunk_route(const char *target)

@@ -1,4 +1,5 @@
 /* The database: what it stores and gives back. */
+#include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -114,8 +115,9 @@ START_TEST(a_line_is_changed_and_removed)
 	OK(db_remove_line(db, "CTIRP_5000", 1, &err));
 	ck_assert_int_eq(db_remove_line(db, "CTIRP_5000", 1, &err), DB_ENOTFOUND);
 	SAYS("has no line 1");
-	OK(db_remove_number(db, "5000", "Internal", &err));
-	ck_assert_int_eq(db_remove_number(db, "5000", "Internal", &err), DB_ENOTFOUND);
+	OK(db_admin(db, "remove number 5000/Internal", &err));
+	FAILS(db_admin(db, "remove number 5000/Internal", &err));
+	SAYS("There is no");
 }
 END_TEST
 
@@ -334,8 +336,9 @@ START_TEST(a_line_comes_back_with_its_calling_search_spaces)
 	line.css = "none";
 	ck_assert_int_eq(db_change_line(db, "CTIP_1", &line, &err), DB_ENOTFOUND);
 	SAYS("no calling search space 'none'");
-	ck_assert_int_eq(db_remove_search_space(db, "A", &err), DB_EINUSE);
-	SAYS("number '6001'");
+	FAILS(db_admin(db, "remove searchspace A", &err));
+	SAYS("is in use");
+	SAYS("6001");
 }
 END_TEST
 
@@ -349,10 +352,11 @@ START_TEST(a_search_space_reaches_its_partitions_in_order)
 	OK(db_each_reachable(db, "CSS", add_name, &names, &err));
 	ck_assert_str_eq(names.text, "Second;Internal;");
 	ck_assert_int_eq(db_add_search_space(db, "CSS2", bad, 1, &err), DB_ENOTFOUND);
-	ck_assert_int_eq(db_remove_partition(db, "Second", &err), DB_EINUSE);
-	SAYS("calling search space 'CSS'");
-	OK(db_remove_search_space(db, "CSS", &err));
-	OK(db_remove_partition(db, "Second", &err));
+	FAILS(db_admin(db, "remove partition Second", &err));
+	SAYS("is in use");
+	SAYS("CSS");
+	OK(db_admin(db, "remove searchspace CSS", &err));
+	OK(db_admin(db, "remove partition Second", &err));
 }
 END_TEST
 

@@ -1,5 +1,6 @@
 /* The database as a file: copies, changes by others, damage, locks, a full disk. */
 #include "common/db/db_snapshot.h"
+#include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -121,7 +122,8 @@ START_TEST(clones_are_equal_and_independent)
 	ck_assert_uint_eq(d.n_lines, 1);
 	ck_assert_str_eq(d.pkid, pkid);
 	db_device_free(&d);
-	ck_assert_int_eq(db_remove_device_pool(two, "P12", &err), DB_EINUSE);
+	FAILS(db_admin(two, "remove devicepool P12", &err));
+	SAYS("is in use");
 	db_close(&one);
 	db_close(&two);
 }

@@ -1,4 +1,5 @@
 /* What version 3 of the schema does to the numbers and patterns of a version 2 database. */
+#include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -47,7 +48,7 @@ START_TEST(both_spellings_of_a_number_survive_and_can_be_changed_separately)
 	OK(db_set_forward_all(db, "\\+1408", NULL, "\\+1409", &err));
 	OK(db_forward_all(db, "+1408", NULL, to, css, &err));
 	ck_assert_str_eq(to, "");
-	OK(db_remove_number(db, "+1408", NULL, &err));
+	OK(db_admin(db, "remove number +1408", &err));
 	OK(db_forward_all(db, "+1408", NULL, to, css, &err));
 	ck_assert_str_eq(to, "+1409");
 	ck_assert_int_eq(run("INSERT INTO numplan (dnorpattern) VALUES ('\\+1409')"),

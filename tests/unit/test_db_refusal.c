@@ -1,4 +1,5 @@
 /* What the database refuses, and how it says so. */
+#include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -200,26 +201,31 @@ START_TEST(dep_01_dep_02_dependents_are_listed)
 }
 END_TEST
 
+static void in_use(const char *line, const char *by)
+{
+	FAILS(db_admin(db, line, &err));
+	SAYS("is in use");
+	SAYS(by);
+}
+
 START_TEST(dep_04_what_is_in_use_is_not_removed)
 {
-	ck_assert_int_eq(db_remove_device_pool(db, "P12", &err), DB_EINUSE);
-	SAYS("The device pool 'P12' is in use by device 'CTIP_1', device 'CTIRP_5000', device "
-	     "'SEP000000000001'; change or remove those first");
-	ck_assert_int_eq(db_remove_group(db, "G12", &err), DB_EINUSE);
-	SAYS("device pool 'P12'");
+	in_use("remove devicepool P12", "CTIP_1");
+	SAYS("CTIRP_5000");
+	SAYS("SEP000000000001");
+	SAYS("change or remove those first");
+	in_use("remove group G12", "P12");
 	ck_assert_int_eq(db_remove_node(db, "ccm1", &err), DB_EINUSE);
-	SAYS("CallManager group 'G12'");
-	ck_assert_int_eq(db_remove_device(db, "CTIRP_5000", &err), DB_EINUSE);
-	SAYS("application user 'ivr', directory number '5000/Internal'");
-	ck_assert_int_eq(db_remove_partition(db, "Internal", &err), DB_EINUSE);
-	SAYS("number '1001'");
-	ck_assert_int_eq(db_remove_number(db, "5000", "Internal", &err), DB_EINUSE);
-	SAYS("device 'CTIRP_5000'");
+	SAYS("The node 'ccm1' is in use by CallManager group 'G12'");
+	in_use("remove routepoint CTIRP_5000", "ivr");
+	SAYS("5000/Internal");
+	in_use("remove partition Internal", "1001");
+	in_use("remove number 5000/Internal", "CTIRP_5000");
 	OK(db_dissociate(db, "ivr", "CTIRP_5000", &err));
 	OK(db_remove_line(db, "CTIRP_5000", 1, &err));
-	OK(db_remove_device(db, "CTIRP_5000", &err));
+	OK(db_admin(db, "remove routepoint CTIRP_5000", &err));
 	OK(db_remove_node(db, "ccm3", &err));
-	OK(db_remove_user(db, "alice", &err));
+	OK(db_admin(db, "remove enduser alice", &err));
 }
 END_TEST
 

@@ -7,6 +7,7 @@
 
 #include "sim/admin/object.h"
 #include "sim/topology/topology.h"
+#include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -113,7 +114,7 @@ START_TEST(hnt_01_a_topology_comes_back_from_its_database)
 	ck_assert_str_eq(t->line_groups[1].members[1], "\\+1002/In");
 	ck_assert_str_eq(t->hunt_lists[0].group, "g");
 	ck_assert_str_eq(t->hunt_lists[0].line_groups[0], "Z z");
-	ck_assert(t->hunt_lists[0].disabled);
+	ck_assert(!t->hunt_lists[0].enabled);
 	ck_assert_str_eq(t->hunt_pilots[0].hunt_list, "Sales list");
 	ck_assert_str_eq(t->hunt_pilots[0].cfb, "+1002");
 	ck_assert_ptr_null(t->hunt_pilots[0].cfb_css);
@@ -138,7 +139,8 @@ START_TEST(hnt_01_admin_shows_them_and_not_as_phones_or_lines)
 	ck_assert_str_eq(listed("line", true), "SEP1;SEP2;");
 	ck_assert_str_eq(listed("number", true), "1001;\\+1002;");
 	ck_assert_int_eq(db_device_by_name(db, "Sales list", &device, &err), DB_ENOTFOUND);
-	ck_assert_int_eq(db_remove_device(db, "Sales list", &err), DB_ENOTFOUND);
+	FAILS(db_admin(db, "remove phone 'Sales list'", &err));
+	SAYS("There is no");
 }
 END_TEST
 

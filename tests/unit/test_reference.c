@@ -90,12 +90,16 @@ START_TEST(every_event_is_listed_with_its_fields_and_their_values)
 }
 END_TEST
 
+static void has_table(void *page, const struct topology_field *f)
+{
+	has(page, "table: topology ", f->table, " -->");
+}
+
 START_TEST(every_topology_table_and_parameter_is_listed)
 {
 	char *topologies = read_page("topologies"), *parameters = read_page("parameters");
 
-	for (const struct topology_field *f = topology_fields; f->name; f++)
-		has(topologies, "table: topology ", f->table, " -->");
+	topology_each_field(has_table, topologies);
 	for (enum param_id id = 0; id < PARAM_IDS; id++)
 		has(parameters, "| `", param_def(id)->name, "` |");
 	free(topologies);

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define IN(file) (1u << BAT_##file)
-const struct bat_column bat_columns[BAT_FIELDS] = {
+struct bat_column bat_columns[BAT_FIELDS] = {
 #define BAT_COLUMN(id, files, part, type, target, headings)                                        \
 	{ files, BAT_PART_##part, BAT_TYPE_##type, target, headings },
 #include "sim/admin/bat/bat_column.def"
@@ -95,9 +95,36 @@ static void add_heading_key(enum bat_field field, const char *text, size_t n)
 	snprintf(keys + used, sizeof(heading_keys[0]) - used, "%s%s|", used ? "" : "|", key);
 }
 
+static enum bat_type type_of(const struct admin_column *c)
+{
+	if (c->type == ADMIN_FLAG)
+		return BAT_TYPE_FLAG;
+	if (c->type == ADMIN_WHOLE)
+		return BAT_TYPE_DIGITS;
+	if (c->digits)
+		return BAT_TYPE_DESTINATION;
+	return c->reference && !c->words ? BAT_TYPE_NAME : BAT_TYPE_TEXT;
+}
+
+static void add_record_columns(void)
+{
+	enum bat_field f = BAT_F_RECORDS;
+
+	for (enum bat_file file = 0; file < BAT_FILES; file++)
+		for (const struct admin_column *c = bat_kind(file)->columns; c->name; c++) {
+			if (f == BAT_FIELDS - 1)
+				abort();
+			if (c->heading)
+				bat_columns[f++] =
+					(struct bat_column){ 1u << file, BAT_PART_ONE, type_of(c),
+							     c->name, c->heading };
+		}
+}
+
 static void make_heading_keys(void)
 {
-	for (enum bat_field f = 0; f < BAT_FIELDS; f++) {
+	add_record_columns();
+	for (enum bat_field f = 0; bat_columns[f].files; f++) {
 		const struct bat_column *c = &bat_columns[f];
 
 		for (const char *h = c->headings; *h; h += strcspn(h, "|"), h += *h == '|')
@@ -132,7 +159,7 @@ enum bat_field bat_field_of(enum bat_file file, const char *heading, uint32_t *i
 	pthread_once(&heading_keys_once, make_heading_keys);
 	bat_key(heading, bat_heading_split(heading, index), key);
 	snprintf(wanted, sizeof(wanted), "|%s|", key);
-	for (enum bat_field f = 0; *key && f < BAT_FIELDS; f++) {
+	for (enum bat_field f = 0; *key && bat_columns[f].files; f++) {
 		const bool single = bat_columns[f].part <= BAT_PART_ONE;
 
 		if (!(bat_columns[f].files & 1u << file) || (single && *index) ||
@@ -171,6 +198,7 @@ bool bat_is_optional(enum bat_file file)
 
 void bat_print_headings(FILE *out)
 {
+	pthread_once(&heading_keys_once, make_heading_keys);
 	fputs("Each line is a column: | separates alternatives, and N is a number from 1.\n"
 	      "A file needs a column that is marked with *.\n",
 	      out);

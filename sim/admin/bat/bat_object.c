@@ -119,8 +119,6 @@ static int culprit(struct bat *bat, const struct bat_draft *d, const struct db_e
 		{ "RH_MAX_CALLS", "maxnumcalls" },
 		{ "RH_CALLS_ON_PHONE", "maxnumcalls" },
 		{ "RH_RING_DURATION", "cfnaduration" },
-		{ "RH_HUNT_TIMER", "cfnaduration" },
-		{ "RH_RNA", "rnareversiontimeout" },
 		{ "RH_MASK", "calledpartytransformationmask" },
 		{ "RH_PREFIX_DIGITS", "prefixdigitsout" },
 		{ "RH_DEVICE_WITHOUT_POOL", "fkdevicepool" },
@@ -128,6 +126,8 @@ static int culprit(struct bat *bat, const struct bat_draft *d, const struct db_e
 		{ "RH_GROUP_FULL", "members" },
 	};
 	const struct admin_kind *kind = d->object.kind;
+	const struct admin_column *field = db_column_of_rule(e->key);
+	const int broken = field ? column_of(kind, field->name) : -1;
 
 	for (int i = 0; kind->columns[i].name; i++) {
 		struct admin_object alone = { .kind = kind };
@@ -146,7 +146,7 @@ static int culprit(struct bat *bat, const struct bat_draft *d, const struct db_e
 		    d->at[column].row)
 			return column;
 	}
-	return 0;
+	return broken >= 0 && d->at[broken].row ? broken : 0;
 }
 
 static int check_needed(const struct bat_draft *d, bool adding, struct db_error *e)

@@ -24,7 +24,8 @@ enum bat_field {
 #define BAT_COLUMN(id, files, part, type, target, headings) BAT_F_##id,
 #include "sim/admin/bat/bat_column.def"
 #undef BAT_COLUMN
-	BAT_FIELDS, /* also: a column that is not read */
+	BAT_F_RECORDS,			  /* the first of those that common/db/db_field.def gives */
+	BAT_FIELDS = BAT_F_RECORDS + 128, /* also: a column that is not read */
 };
 
 enum bat_part { BAT_PART_KEY, BAT_PART_ONE, BAT_PART_LIST, BAT_PART_LINE, BAT_PART_NUMBER };
@@ -48,7 +49,8 @@ struct bat_column {
 	const char *target;
 	const char *headings;
 };
-extern const struct bat_column bat_columns[BAT_FIELDS];
+/* Complete after the first call of bat_field_of. Unused entries, such as the last, have no files. */
+extern struct bat_column bat_columns[BAT_FIELDS];
 
 /* Reduces a name to lowercase letters and digits, and removes variations such as "Cisco Unified". */
 void bat_key(const char *text, size_t n, char key[BAT_KEY_SIZE]);

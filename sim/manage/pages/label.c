@@ -50,7 +50,7 @@ static const char *title_case(struct page *p, const char *text)
 struct label label_of_column(struct page *p, const struct admin_kind *kind, size_t column)
 {
 	const struct admin_column *c = &kind->columns[column];
-	struct label label = { 0 };
+	struct label label = { c->label, c->section, c->hint };
 
 	for (size_t i = 0; i < PAGE_COUNT(labels) && !label.text; i++)
 		if (!strcmp(labels[i].column, c->name) &&

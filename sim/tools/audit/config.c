@@ -337,7 +337,7 @@ static void read_pilots(struct audit *a)
 		for (size_t k = 0; n.hunt_list && n.hunt_list->group && k < t->groups_n; k++)
 			if (!strcmp(t->groups[k].name, n.hunt_list->group))
 				n.group = &t->groups[k];
-		if (!n.group || p->block || n.hunt_list->disabled)
+		if (!n.group || p->block || !n.hunt_list->enabled)
 			continue;
 		n.caller = partition_index(a, n.partition);
 		a->numbers[a->numbers_n + a->pilots_n++] = n;

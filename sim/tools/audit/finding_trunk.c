@@ -81,7 +81,7 @@ static bool depends_on(struct audit *a, const struct db_route_list *list,
 		    !takes_down(a, sim_trunk_nodes(a->topology, trunks[i]), f))
 			return false;
 	}
-	return member && !list->disabled;
+	return member && list->enabled;
 }
 
 static void mention_lists(struct audit *a, const struct db_trunk *trunk,
@@ -173,7 +173,7 @@ static void check_list(struct audit *a, const struct db_route_list *list)
 		a, a->topology->sip_trunks_n, sizeof(*trunks));
 	struct audit_finding *finding;
 
-	if (list->disabled) {
+	if (!list->enabled) {
 		finding = add(a, AUDIT_NOTE, "route-list-disabled", list->name);
 		finding->summary = audit_format(
 			a, "Route list %s is disabled, so calls through it fail.", list->name);

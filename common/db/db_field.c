@@ -1,0 +1,145 @@
+/* The kinds that are records, with the columns of db_field.def. */
+#include "common/db/db_field.h"
+
+#include <string.h>
+
+#include "common/db/db_sip.h"
+
+/* ---- shorthands for the rows ---------------------------------------------------------------- */
+
+#define IS_TEXT	   .place = 't', .type = ADMIN_TEXT
+#define IS_DIGITS  .place = 't', .type = ADMIN_TEXT, .digits = true, .limits = "50 digits"
+#define IS_REFERS  .place = 't', .type = ADMIN_REFERS
+#define IS_KEYWORD .place = 't', .type = ADMIN_REFERS
+#define IS_WHOLE   .place = 't', .type = ADMIN_WHOLE
+#define IS_FLAG	   .place = 't', .type = ADMIN_FLAG
+#define IS_LIST	   .type = ADMIN_LIST, .how = ADMIN_WORD | ADMIN_BRIEF
+#define IS_MAPPED                                                                                  \
+	.place = 'x', .type = ADMIN_REFERS, .mapped = true,                                        \
+	.expression = "(SELECT d.name FROM devicenumplanmap AS m JOIN device AS d"                 \
+		      " ON d.pkid = m.fkdevice WHERE m.fknumplan = t.pkid)"
+
+#define WORDS(...) .words = ((const char *const[]){ __VA_ARGS__, NULL })
+#define RANGE(about, least, most, usual)                                                           \
+	.min = (least), .max = (most), .initial = (usual),                                         \
+	.help = about ": " #least " to " #most ", by default " #usual
+#define MEMBERS(table, link, column, reference, order, first, fact)                                \
+	.list = (&(const struct admin_list){ table, link, column, ADMIN_REF_##reference, order,    \
+					     first, fact, NULL })
+#define NAME(called, about)                                                                        \
+	"name", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF, .fact = (called), .help = (about)
+#define DESCRIPTION "description", .how = ADMIN_BRIEF, .help = "free-form description"
+
+#define GROUP_NAME	  "up to 50 letters, digits, spaces, dots, underscores and dashes"
+#define LIST_NAME	  "letters, digits, spaces, dots, underscores and dashes; unique among devices"
+#define ALGORITHM_HEADING "TYPE DISTRIBUTION ALGORITHM|DISTRIBUTION ALGORITHM"
+#define FORWARDING	  "Call Forward Settings"
+
+#define HUNT_OPTION(member)                                                                        \
+	.reference = ADMIN_REF_HUNTOPTION, .initial = DB_HUNT_NEXT_MEMBER,                         \
+	WORDS("next_member", "this_group", "next_group", "stop"), .section = "Hunt Options",       \
+	.help = "if a member " member ": next-member (default), this-group, next-group or stop",   \
+	.hint = "what happens if a member " member
+/* A row that was added to a version 2 database has a device pool instead of a group. */
+#define GROUP_OF_LIST                                                                              \
+	"(SELECT name FROM callmanagergroup WHERE pkid = coalesce(t.fkcallmanagergroup,"           \
+	" (SELECT fkcallmanagergroup FROM devicepool WHERE pkid = t.fkdevicepool)))"
+#define LIST_GROUP(list)                                                                           \
+	"fkcallmanagergroup", .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,                      \
+			      .reference = ADMIN_REF_GROUP, .read = GROUP_OF_LIST, .key = "group", \
+			      .help = "CallManager group that the " list " runs on"
+#define LIST_ENABLED(list)                                                                         \
+	"routelistenabled",                                                                        \
+		.initial = true, .key = "enabled", .help = "whether the " list " takes calls",     \
+		.heading =                                                                         \
+			"ROUTE LIST ENABLED|ENABLE THIS HUNT LIST|ENABLE THIS ROUTE LIST|ENABLED"
+/* The forward for internal calls comes first. */
+#define FORWARD(id, title)                                                                         \
+	id "destination", .read = "coalesce(t." id "intdestination, t." id "destination)",         \
+			  .key = (id), .label = (title), .section = FORWARDING,                    \
+			  .help = title " destination"
+#define FORWARD_CSS(id, title)                                                                     \
+	"fkcallingsearchspace_" id,                                                                \
+		.reference = ADMIN_REF_CSS,                                                        \
+		.read = "(SELECT name FROM callingsearchspace WHERE pkid = coalesce("              \
+			"t.fkcallingsearchspace_" id "int, t.fkcallingsearchspace_" id "))",       \
+		.key = id "_css", .label = title " CSS", .section = FORWARDING,                    \
+		.help = "search space for " title
+
+/* clang-format off */
+#define DB_RECORD(record) static const struct admin_column record##_columns[] = {
+#define DB_FIELD(record, type, id, ...)                                                            \
+	{ .name = __VA_ARGS__, IS_##type, .member = #id, .offset = offsetof(struct db_##record, id) },
+#define DB_END { .name = NULL } };
+/* clang-format on */
+#include "common/db/db_field.def"
+
+/* ---- the kinds ------------------------------------------------------------------------------ */
+
+#define RECORD(record, own)                                                                        \
+	.can = ADMIN_CAN_ALL, .table = (own), .from = own " AS t", .columns = record##_columns,    \
+	.size = sizeof(struct db_##record)
+
+const struct admin_kind admin_hunt_kinds[] = {
+	{ RECORD(line_group, "linegroup"), .name = "linegroup", .title = "line group",
+	  .plural = "line groups", .order = "t.name", .depends = DB_KIND_LINE_GROUP,
+	  .help = "directory numbers that share hunted calls, and the order in which they ring" },
+	{ RECORD(hunt_list, "device"), .name = "huntlist", .title = "hunt list",
+	  .plural = "hunt lists", .order = "t.name", .depends = DB_KIND_HUNT_LIST,
+	  .constant = "tkclass = 7, tkmodel = 90",
+	  .where = "t.tkclass = 7 AND t.tkproduct IS NOT 100090",
+	  .usable = GROUP_OF_LIST " IS NOT NULL", .help = "line groups that are tried in order" },
+	{ RECORD(hunt_pilot, "numplan"), .name = "huntpilot", .title = "hunt pilot",
+	  .plural = "hunt pilots", .order = "t.dnorpattern, 2", .depends = DB_KIND_NUMBER,
+	  .constant = "tkpatternusage = 7", .where = "t.tkpatternusage = 7",
+	  .usable = "(SELECT d.tkclass FROM devicenumplanmap AS m JOIN device AS d"
+		    " ON d.pkid = m.fkdevice WHERE m.fknumplan = t.pkid) = 7",
+	  .help = "a number or pattern whose calls go to a hunt list" },
+	{ .name = NULL },
+};
+
+const struct admin_kind admin_route_kinds[] = {
+	{ RECORD(route_group, "routegroup"), .name = "routegroup", .title = "route group",
+	  .plural = "route groups", .order = "t.name", .depends = DB_KIND_ROUTE_GROUP,
+	  .usable = "length(t.name) <= 128", .help = "SIP trunks that share outbound calls" },
+	{ RECORD(route_list, "device"), .name = "routelist", .title = "route list",
+	  .plural = "route lists", .order = "t.name", .depends = DB_KIND_ROUTE_LIST,
+	  .constant = "tkclass = 7, tkmodel = 90, tkproduct = 100090",
+	  .where = "t.tkclass = 7 AND t.tkproduct = 100090", .usable = GROUP_OF_LIST " IS NOT NULL",
+	  .help = "route groups that are tried in order" },
+	{ .name = NULL },
+};
+
+const struct admin_kind *db_record_kind(enum db_record type)
+{
+	static const struct admin_kind *const kinds[DB_RECORDS] = {
+		[DB_RECORD_LINE_GROUP] = &admin_hunt_kinds[0],
+		[DB_RECORD_HUNT_LIST] = &admin_hunt_kinds[1],
+		[DB_RECORD_HUNT_PILOT] = &admin_hunt_kinds[2],
+		[DB_RECORD_ROUTE_GROUP] = &admin_route_kinds[0],
+		[DB_RECORD_ROUTE_LIST] = &admin_route_kinds[1],
+	};
+
+	return kinds[type];
+}
+
+const struct admin_column *db_column_of_rule(const char *rule)
+{
+	for (enum db_record type = 0; type < DB_RECORDS; type++)
+		for (const struct admin_column *c = db_record_kind(type)->columns; c->name; c++)
+			if (c->rule && strcmp(c->rule, rule) == 0)
+				return c;
+	return NULL;
+}
+
+const struct admin_reference_def *admin_reference(enum admin_reference reference)
+{
+	static const struct admin_reference_def references[] = {
+		[ADMIN_REF_NONE] = { "nothing", "", "", "" },
+#define REFERENCE(id, what, find, name, all) [ADMIN_REF_##id] = { what, find, name, all },
+#include "common/db/db_reference.def"
+#undef REFERENCE
+	};
+
+	return &references[reference];
+}

@@ -1,0 +1,307 @@
+/* Records in a topology. References are checked here, where an error can suggest a name. Other
+ * rules are the database's, as for rehome admin. */
+#include "sim/topology/topology_record.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/db/db_field.h"
+#include "common/db/db_sip.h"
+#include "sim/topology/topology_list.h"
+
+#define TEXT_SIZE 200
+
+static const struct list {
+	const char *key;   /* in the file */
+	const char *table; /* of its entries' fields, in the reference */
+	size_t items, n;   /* offsets in struct sim_topology */
+	enum topology_stage stage;
+} lists[DB_RECORDS] = {
+#define LIST(table, stage)                                                                         \
+	{                                                                                          \
+#table "s", #table, offsetof(struct sim_topology, table##s),                       \
+			offsetof(struct sim_topology, table##s_n), TOPOLOGY_AFTER_##stage          \
+	}
+	[DB_RECORD_LINE_GROUP] = LIST(line_group, DEVICES),
+	[DB_RECORD_HUNT_LIST] = LIST(hunt_list, DEVICES),
+	[DB_RECORD_HUNT_PILOT] = LIST(hunt_pilot, DEVICES),
+	[DB_RECORD_ROUTE_GROUP] = LIST(route_group, TRUNKS),
+	[DB_RECORD_ROUTE_LIST] = LIST(route_list, TRUNKS),
+};
+
+struct array {
+	char *items;
+	size_t n;
+};
+
+static struct array array_of(const struct sim_topology *t, enum db_record type)
+{
+	struct array a;
+
+	memcpy(&a.items, (const char *)t + lists[type].items, sizeof(a.items));
+	memcpy(&a.n, (const char *)t + lists[type].n, sizeof(a.n));
+	return a;
+}
+
+static void set_array(struct sim_topology *t, enum db_record type, struct array a)
+{
+	memcpy((char *)t + lists[type].items, &a.items, sizeof(a.items));
+	memcpy((char *)t + lists[type].n, &a.n, sizeof(a.n));
+}
+
+/* ---- the fields ----------------------------------------------------------------------------- */
+
+/* The column's keywords, each between `open` and `close`, with `last` before the last one. */
+static const char *keywords(const struct admin_column *c, const char *open, const char *close,
+			    const char *last, char text[TEXT_SIZE])
+{
+	*text = '\0';
+	for (const char *const *word = c->words; *word; word++) {
+		const size_t n = strlen(text);
+
+		snprintf(text + n, TEXT_SIZE - n, "%s%s%s%s",
+			 !n	   ? ""
+			 : word[1] ? ", "
+				   : last,
+			 open, *word, close);
+	}
+	return text;
+}
+
+static void describe(const struct admin_column *c, const char *table, topology_visit *visit,
+		     void *arg)
+{
+	char initial[TEXT_SIZE] = "none", limits[TEXT_SIZE] = "";
+	struct topology_field f = { .table = table,
+				    .name = c->key,
+				    .type = c->list ? "list of strings" : "string",
+				    .default_text = initial,
+				    .limits = c->limits ? c->limits : limits,
+				    .help = c->help };
+
+	if (c->words) {
+		snprintf(initial, sizeof(initial), "`\"%s\"`", c->words[c->initial - 1]);
+		keywords(c, "`\"", "\"`", ", ", limits);
+	} else if (c->type == ADMIN_WHOLE) {
+		f.type = "integer";
+		snprintf(initial, sizeof(initial), "%d", c->initial);
+		snprintf(limits, sizeof(limits), "%d to %d", c->min, c->max);
+		f.default_text = c->initial < c->min ? "automatic" : initial;
+	} else if (c->type == ADMIN_FLAG) {
+		f.type = "boolean";
+		f.default_text = c->initial ? "`true`" : "`false`";
+	} else if (c->how & ADMIN_NEEDED) {
+		f.default_text = c->reference == ADMIN_REF_GROUP ? "the only group" : "required";
+	}
+	visit(arg, &f);
+}
+
+/* Lists come first, then needed fields. */
+void topology_each_record_field(topology_visit *visit, void *arg)
+{
+	for (enum db_record type = 0; type < DB_RECORDS; type++)
+		for (int rank = 0; rank < 3; rank++)
+			for (const struct admin_column *c = db_record_kind(type)->columns; c->name;
+			     c++)
+				if (c->key && rank == (c->list ? 0 : c->how & ADMIN_NEEDED ? 1 : 2))
+					describe(c, lists[type].table, visit, arg);
+}
+
+/* ---- from Lua ------------------------------------------------------------------------------- */
+
+static bool is_line(const struct sim_line *line, const char *number)
+{
+	const char *dn = line->dn + (*line->dn == '\\');
+	size_t n = strlen(dn);
+
+	number += *number == '\\';
+	if (strncmp(number, dn, n) != 0)
+		return false;
+	if (!line->partition || !*line->partition)
+		return !number[n];
+	return number[n] == '/' && !strcmp(number + n + 1, line->partition);
+}
+
+static const char *check_number(struct loader *l, const char *owner, const char *number)
+{
+	for (size_t i = 0; i < l->t->devices_n; i++)
+		for (size_t k = 0; k < l->t->devices[i].lines_n; k++)
+			if (is_line(&l->t->devices[i].lines[k], number))
+				return number;
+	data_stop(&l->d, number,
+		  "%s: no device has the line %s; write a number that is in a partition as "
+		  "NUMBER/PARTITION",
+		  owner, number);
+}
+
+/* Returns the name, or NULL if it is empty. */
+static const char *check_reference(struct loader *l, const char *owner,
+				   enum admin_reference reference, const char *name)
+{
+	const struct sim_topology *t = l->t;
+	const char *what = admin_reference(reference)->what;
+
+	switch (reference) {
+	case ADMIN_REF_NUMBER:
+		return check_number(l, owner, name);
+	case ADMIN_REF_GROUP:
+		return REFERENCE(l, owner, "group", name, t->groups);
+	case ADMIN_REF_PARTITION:
+		return REFERENCE(l, owner, what, name, t->partitions);
+	case ADMIN_REF_CSS:
+		return REFERENCE(l, owner, what, name, t->spaces);
+	case ADMIN_REF_TRUNK:
+		return REFERENCE(l, owner, what, name, t->sip_trunks);
+	case ADMIN_REF_ROUTEGROUP:
+		return REFERENCE(l, owner, what, name, t->route_groups);
+	case ADMIN_REF_LINEGROUP:
+		return REFERENCE(l, owner, what, name, t->line_groups);
+	case ADMIN_REF_HUNTLIST:
+		return REFERENCE(l, owner, what, name, t->hunt_lists);
+	default:
+		return name; /* the database checks it */
+	}
+}
+
+static int read_keyword(struct loader *l, const char *owner, const struct admin_column *c)
+{
+	const char *word = topology_string(l, owner, c->key);
+	char text[TEXT_SIZE];
+
+	for (int i = 0; word && c->words[i]; i++)
+		if (!strcmp(word, c->words[i]))
+			return i + 1;
+	if (word)
+		data_stop(&l->d, word, "%s: %s must be %s", owner, c->key,
+			  keywords(c, "\"", "\"", " or ", text));
+	return c->initial;
+}
+
+static const char *read_text(struct loader *l, const struct admin_kind *kind, const char *owner,
+			     const struct admin_column *c)
+{
+	const char *text =
+		check_reference(l, owner, c->reference, topology_string(l, owner, c->key));
+
+	if (text || !(c->how & ADMIN_NEEDED))
+		return text;
+	if (c->reference != ADMIN_REF_GROUP)
+		data_stop(&l->d, NULL, "%s %s needs a %s", kind->title, owner, c->key);
+	if (l->t->groups_n != 1)
+		data_stop(&l->d, NULL, "%s needs a group: the CallManagers that it runs on", owner);
+	return l->t->groups[0].name;
+}
+
+static struct db_names read_members(struct loader *l, const struct admin_kind *kind,
+				    const char *owner, const struct admin_column *c)
+{
+	struct db_names members;
+
+	members.names = data_texts(&l->d, owner, c->key, &members.n);
+	/* Finding a number takes long. The database refuses other lists that are too long. */
+	if (c->list->reference == ADMIN_REF_NUMBER && members.n > (size_t)c->max)
+		data_stop(&l->d, NULL, "%s has %zu members; a %s can have at most %d", owner,
+			  members.n, kind->title, c->max);
+	for (size_t i = 0; i < members.n; i++)
+		check_reference(l, owner, c->list->reference, members.names[i]);
+	return members;
+}
+
+static void read_record(struct loader *l, const char *name, void *record, const void *arg)
+{
+	const struct admin_kind *kind = arg;
+
+	*DB_SET(const char *, record, kind->columns) = name;
+	for (const struct admin_column *c = kind->columns; c->name; c++) {
+		if (!c->key)
+			continue;
+		if (c->list)
+			*DB_SET(struct db_names, record, c) = read_members(l, kind, name, c);
+		else if (c->words)
+			*DB_SET(int, record, c) = read_keyword(l, name, c);
+		else if (c->type == ADMIN_WHOLE)
+			*DB_SET(int, record, c) =
+				topology_integer(l, name, c->key, c->initial, c->min, c->max);
+		else if (c->type == ADMIN_FLAG)
+			*DB_SET(bool, record, c) = data_flag(&l->d, name, c->key, c->initial);
+		else
+			*DB_SET(const char *, record, c) = read_text(l, kind, name, c);
+	}
+}
+
+void topology_read_records(struct loader *l, enum topology_stage stage)
+{
+	for (enum db_record type = 0; type < DB_RECORDS; type++) {
+		const struct admin_kind *kind = db_record_kind(type);
+		struct array a;
+
+		if (lists[type].stage != stage)
+			continue;
+		a.items = topology_read_list(l, lists[type].key, lists[type].table, kind->size,
+					     &a.n, read_record, kind);
+		set_array(l->t, type, a);
+	}
+}
+
+/* ---- to and from the database --------------------------------------------------------------- */
+
+int topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
+			  struct db_error *e, int *line)
+{
+	int rc = 0;
+
+	for (enum db_record type = 0; type < DB_RECORDS; type++) {
+		const size_t size = db_record_kind(type)->size;
+		const struct array a = array_of(t, type);
+
+		for (size_t i = 0; lists[type].stage == stage && i < a.n && !rc; i++)
+			if ((rc = db_add_record(db, type, a.items + i * size, e)))
+				*line = topology_entry_line(t->source, lists[type].key, a.items, i,
+							    size);
+	}
+	return rc;
+}
+
+struct keeper {
+	struct sim_topology *t;
+	const struct admin_kind *kind;
+	struct array kept;
+};
+
+static int keep_record(void *arg, const void *row)
+{
+	struct keeper *k = arg;
+	const size_t size = k->kind->size;
+	void *record;
+
+	k->kept.items = topology_grown(k->t, k->kept.items, k->kept.n, size);
+	record = memcpy(k->kept.items + k->kept.n++ * size, row, size);
+	for (const struct admin_column *c = k->kind->columns; c->name; c++) {
+		if (c->list) {
+			struct db_names *members = DB_SET(struct db_names, record, c);
+
+			members->names = topology_kept_list(k->t, members->names, members->n);
+		} else if (c->type != ADMIN_FLAG && !db_holds_int(c)) {
+			*DB_SET(const char *, record, c) =
+				topology_kept(k->t, *DB_GET(const char *, row, c));
+		}
+	}
+	return 0;
+}
+
+int topology_load_records(struct sim_topology *t, enum topology_stage stage, struct db *db,
+			  struct db_error *e)
+{
+	int rc = 0;
+
+	for (enum db_record type = 0; type < DB_RECORDS && !rc; type++) {
+		struct keeper k = { t, db_record_kind(type), { NULL, 0 } };
+
+		if (lists[type].stage != stage)
+			continue;
+		rc = db_each_record(db, type, keep_record, &k, e);
+		set_array(t, type, k.kept);
+	}
+	return rc;
+}

@@ -1,0 +1,26 @@
+/* topology_record.h - the lists of a topology whose entries are records (common/db/db_record.h). */
+#ifndef SIM_TOPOLOGY_TOPOLOGY_RECORD_H
+#define SIM_TOPOLOGY_TOPOLOGY_RECORD_H
+
+#include "sim/topology/topology_field.h"
+#include "sim/topology/topology_reader.h"
+
+/* A list can refer only to what has been read and written before its stage. */
+enum topology_stage {
+	TOPOLOGY_AFTER_TRUNKS, /* and before patterns */
+	TOPOLOGY_AFTER_DEVICES,
+};
+
+/* Reads the lists from the Lua table. */
+void topology_read_records(struct loader *l, enum topology_stage stage);
+/* Returns 0 or one of DB_CODES. On failure, sets *line to that of the refused entry in the
+ * topology's source, or to 0. */
+int topology_fill_records(const struct sim_topology *t, enum topology_stage stage, struct db *db,
+			  struct db_error *e, int *line);
+/* Replaces the lists with those of the database. Returns 0 or one of DB_CODES. */
+int topology_load_records(struct sim_topology *t, enum topology_stage stage, struct db *db,
+			  struct db_error *e);
+/* The part of topology_each_field() for these lists. */
+void topology_each_record_field(topology_visit *visit, void *arg);
+
+#endif
