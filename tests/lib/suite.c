@@ -20,6 +20,14 @@
 #define SWEEP_MIN     20
 #define PREPARED_FROM 12
 
+/* The leak check of each case scans all that the case has inherited, which costs more than opening
+ * a database does. */
+#ifdef __SANITIZE_ADDRESS__
+#define PRELOAD false
+#else
+#define PRELOAD true
+#endif
+
 enum outcome { PASSED, FAILED, SKIPPED, OUTCOMES };
 
 static const struct suite_case *running;
@@ -133,14 +141,15 @@ static int processes_n; /* that this run of the program will fork for its cases 
 
 void suite_prepare(struct db_template *template)
 {
-	if (processes_n >= PREPARED_FROM)
+	if (PRELOAD && processes_n >= PREPARED_FROM)
 		db_template_prepare(template);
 }
 
 /* Most cases begin with a database, and it takes as long to open as all the rest of them. */
 static void prepare_new_database(void)
 {
-	db_preload();
+	if (PRELOAD)
+		db_preload();
 	suite_prepare(NULL);
 }
 
@@ -257,10 +266,31 @@ static bool wanted(const char *case_name, int argc, char **argv)
 	return false;
 }
 
+static bool deferred(const struct suite_case *c)
+{
+	const char *stress = getenv("REHOME_TEST_STRESS");
+
+	return c->stress && stress && !strcmp(stress, "0");
+}
+
+/* Whether a case is in the sample of an end-to-end program. The sample is never empty. */
+static bool in_sample(const struct suite_case *cases, size_t n, size_t index)
+{
+	int share = suite_share("REHOME_TEST_E2E_SHARE"), before = 0, total = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		total += !deferred(&cases[i]);
+		before += i < index && !deferred(&cases[i]);
+	}
+	if (share > total)
+		share = total;
+	return share < 2 || before % share == suite_offset(share);
+}
+
 int suite_main(int argc, char **argv, const char *name, const struct suite_case *cases, size_t n)
 {
 	unsigned count[OUTCOMES] = { 0 };
-	const char *stress = getenv("REHOME_TEST_STRESS");
+	const bool e2e = !strncmp(name, "e2e/", 4);
 	FILE *verdicts;
 
 	if (argc == 2 && strcmp(argv[1], "--list") == 0) {
@@ -274,7 +304,7 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 	}
 	verdicts = open_verdicts(name);
 	/* End-to-end tests use their databases in other programs. */
-	for (size_t i = 0; i < n && strncmp(name, "e2e/", 4) != 0; i++)
+	for (size_t i = 0; i < n && !e2e; i++)
 		if (wanted(cases[i].name, argc, argv))
 			processes_n += 1 + (cases[i].loop_to - cases[i].loop_from) /
 						   loop_share(name, &cases[i]);
@@ -283,8 +313,12 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 
 		if (!wanted(cases[i].name, argc, argv))
 			continue;
-		if (cases[i].stress && stress && !strcmp(stress, "0")) {
+		if (deferred(&cases[i])) {
 			printf("deferred %s\n", cases[i].name);
+			continue;
+		}
+		if (e2e && argc < 2 && !in_sample(cases, n, i)) {
+			printf("unsampled %s\n", cases[i].name);
 			continue;
 		}
 		outcome = run_case(name, &cases[i]);
