@@ -15,6 +15,7 @@
 #define PAGES_MAX 2000
 
 static char folder[] = "/tmp/rehome-pages-XXXXXX", twin[64];
+static struct db *twin_reader;
 
 /* A copy of the database receives the commands that the pages show. */
 static void set_up(void)
@@ -36,6 +37,7 @@ static void set_up(void)
 		"add routelist PSTN devices Carriers",
 		"change parameter enterprise 'Enable Dependency Records' --paramvalue True",
 	};
+	struct db_error e = { 0 };
 	char sql[100];
 
 	pages_begin("examples");
@@ -45,6 +47,7 @@ static void set_up(void)
 	snprintf(twin, sizeof(twin), "%s/twin.db", folder);
 	snprintf(sql, sizeof(sql), "VACUUM INTO '%s'", twin);
 	ck_assert_int_eq(sqlite3_exec(db_sqlite(pages_cluster->db), sql, NULL, NULL, NULL), 0);
+	ck_assert_msg(db_open(&twin_reader, twin, DB_READ_ONLY, &e) == 0, "%s", e.text);
 }
 
 static void tear_down(void)
@@ -52,6 +55,7 @@ static void tear_down(void)
 	char path[80];
 
 	pages_end();
+	db_close(&twin_reader);
 	for (int i = 0; i < 3; i++) {
 		snprintf(path, sizeof(path), "%s%s", twin,
 			 (const char *[]){ "", "-wal", "-shm" }[i]);
@@ -117,21 +121,17 @@ static void run_command(const char *command)
 static void expect_same_as_commands(void)
 {
 	char *commands = strdup(pages_xpath("//*[@id = 'command']")), *rest, *ours, *theirs;
-	struct db_error e = { 0 };
-	struct db *db;
 	size_t at = 0;
 
 	for (char *line = strtok_r(commands, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
 		run_command(line);
-	ck_assert_msg(db_open(&db, twin, DB_READ_ONLY, &e) == 0, "%s", e.text);
 	ours = contents(pages_cluster->db);
-	theirs = contents(db);
+	theirs = contents(twin_reader);
 	while (ours[at] && ours[at] == theirs[at])
 		at++;
 	at = ours[at] == theirs[at] ? at : at < 60 ? 0 : at - 60;
 	ck_assert_msg(!strcmp(ours, theirs), "after %s:\npages: %.200s\ncommand: %.200s", commands,
 		      ours + at, theirs + at);
-	db_close(&db);
 	free(commands);
 	free(ours);
 	free(theirs);
