@@ -170,9 +170,10 @@ $B/completion/rehome: $B/rehome
 
 # The whole product, linked and looked through for what is missing once; a test is its own object, the
 # fixtures that it uses, and this. With -z now, symbols are bound once and not in each case's process.
+NO_UNDEFINED := -Wl,--no-undefined
 $B/tests/librehome.so: $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
-	$(LINK) -shared -Wl,--no-undefined,-z,now -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
+	$(LINK) -shared $(NO_UNDEFINED) -Wl,-z,now -o $@ -Wl,--whole-archive $^ -Wl,--no-whole-archive \
 		$(TESTLIBS) $(LIBS)
 # gold links the test programs in half the time, but may not know the options in LDFLAGS.
 TEST_LD := $(shell $(CC) -fuse-ld=gold $(LDFLAGS) -Wl,--version >/dev/null 2>&1 && echo -fuse-ld=gold)
@@ -240,18 +241,28 @@ include ctimanager/client/java/jtapi.mk
 check: all tests
 	scripts/run-tests $B
 include tests/clients/clients.mk
-ASAN := B=build-asan MUTATED= OPT='-Og -g1' \
-        SAN='-fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined'
+# With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
+# It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
+# pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
+ifdef SANITIZED
+ASAN := B=$(SANITIZED) CC=clang MUTATED= TEST_LD= NO_UNDEFINED= OPT='-O0 -g1' \
+        SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
+        -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls'
+FUZZ := $(ASAN)
+else
+ASAN := B=build-asan CC='$(CC)' MUTATED= OPT='-Og -g1' \
+        SAN='-DREHOME_SANITIZED -fsanitize=address,undefined -fno-omit-frame-pointer -fno-sanitize-recover=undefined'
+FUZZ := B=build-fuzz CC=clang OPT='-O1 -g1' \
+        SAN='-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=undefined'
+endif
 asan-build:
-	@scripts/build CC='$(CC)' $(ASAN) all tests
+	@scripts/build $(ASAN) all tests
 # Three times the work leaves no room for more at a time.
 asan: asan-build
 	REHOME_TEST_JOBS=$${REHOME_TEST_JOBS:-$$(($$(nproc) + 1))} $(MAKE) $(ASAN) check
 # Fuzzers by libFuzzer, built beside the rest; scripts/fuzz runs them.
-FUZZ_OPT ?= -O1
 fuzz:
-	$(MAKE) B=build-fuzz CC=clang OPT='$(FUZZ_OPT) -g1' \
-		SAN='-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=undefined' fuzzers
+	$(MAKE) $(FUZZ) fuzzers
 fuzzers: $(FUZZERS) $B/fuzz/seeds $B/rehome
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(BASE)
 	@mkdir -p $(@D)
@@ -283,6 +294,6 @@ deb:
 dist:
 	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/dist $B/rehome-$(VERSION).tar.gz
 clean:
-	rm -rf $B build-asan build-fuzz
+	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
 .PHONY: all tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean

@@ -284,9 +284,12 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(only_the_java_tests_need_a_jdk_and_they_skip_except_in_ci, set_up,
 				remove_all),
 	};
-	const char *build = getenv("REHOME_BUILD");
+#ifdef REHOME_SANITIZED
 	/* Sanitized libraries are for our own tests; nobody installs them. */
-	const size_t n = build && strstr(build, "asan") ? 1 : sizeof(cases) / sizeof(cases[0]);
+	const size_t n = 1;
+#else
+	const size_t n = sizeof(cases) / sizeof(cases[0]);
+#endif
 	char once[] = "/tmp/rehome-installed-XXXXXX";
 	int status;
 

@@ -11,7 +11,7 @@
 #include "tests/lib/rehome.h"
 
 /* On the real host at a time. Their programs do little; with sanitizers it is three times as much. */
-#if defined(__SANITIZE_ADDRESS__)
+#if defined(REHOME_SANITIZED)
 #define AT_A_TIME "4"
 #else
 #define AT_A_TIME "8"

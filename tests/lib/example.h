@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#if defined(__SANITIZE_ADDRESS__)
+#if defined(REHOME_SANITIZED)
 #define EXAMPLE_SANITIZERS "-fsanitize=address,undefined"
 #elif defined(REHOME_COVERAGE)
 #define EXAMPLE_SANITIZERS "--coverage"

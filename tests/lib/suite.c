@@ -22,7 +22,7 @@
 
 /* The leak check of each case scans all that the case has inherited, which costs more than opening
  * a database does. */
-#ifdef __SANITIZE_ADDRESS__
+#ifdef REHOME_SANITIZED
 #define PRELOAD false
 #else
 #define PRELOAD true

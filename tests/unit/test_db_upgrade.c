@@ -161,8 +161,8 @@ START_TEST(any_new_name_can_belong_to_an_object_of_a_user)
 	static const char *const kinds[] = {
 		"CREATE TABLE \"%w\" (a)",
 		"CREATE INDEX [%w] ON mine (a)",
-		"CREATE VIEW %w AS SELECT 1; CREATE TRIGGER on_%w INSTEAD OF INSERT ON %w"
-		" BEGIN SELECT 1; END",
+		("CREATE VIEW %w AS SELECT 1; CREATE TRIGGER on_%w INSTEAD OF INSERT ON %w"
+		 " BEGIN SELECT 1; END"),
 		"CREATE TRIGGER %w AFTER INSERT ON mine BEGIN SELECT 1; END",
 	};
 	sqlite3_str *script = sqlite3_str_new(NULL);

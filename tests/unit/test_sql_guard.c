@@ -261,8 +261,8 @@ static const char *const statements[] = {
 	"select hex(max(credentials)) from @",
 	"select 1 + credentials from @",
 	"select (select max(credentials) from @) from enduser",
-	"update enduser set title = 'x' where exists (select 1 from @ where credentials > "
-	"'$argon2$p')",
+	("update enduser set title = 'x' where exists (select 1 from @ where credentials > "
+	 "'$argon2$p')"),
 	"update enduser set title = (select max(credentials) from @)",
 	"update enduser set title = credentials from @",
 	"insert into notes select * from @",
