@@ -325,6 +325,8 @@ void sim_host_pace_begin(struct sim_host *host, struct sim_pace *pace);
  * long the programs took to start, how late the harness was woken at worst, and how long programs
  * have been ready to run without a processor since then (pace; NULL: without that). */
 int64_t sim_host_slack(const struct sim_host *host, const struct sim_pace *pace);
+/* Real host: the part of that slack that is due to the machine's load. */
+int64_t sim_host_delay(const struct sim_host *host, const struct sim_pace *pace);
 /* The longest time that one program, or the harness, has waited for a processor since then. */
 int64_t sim_host_stalled(const struct sim_host *host, const struct sim_pace *pace);
 /* Programs or harness have been kept waiting so long since then that a deadline which was missed

@@ -120,15 +120,19 @@ static int64_t kept_waiting(const struct sim_host *host, const struct sim_pace *
 	return worst;
 }
 
-int64_t sim_host_slack(const struct sim_host *host, const struct sim_pace *pace)
+int64_t sim_host_delay(const struct sim_host *host, const struct sim_pace *pace)
 {
 	const char *name;
 
+	return LAG_TIMES * least(host->pace.lag_ns, LAG_MAX) +
+	       (pace ? kept_waiting(host, pace, &name) : 0);
+}
+
+int64_t sim_host_slack(const struct sim_host *host, const struct sim_pace *pace)
+{
 	if (sim_host_is_virtual(host))
 		return BUSY_TIMES * host->options.busy_ns;
-	return LEAST_NS + 2 * least(host->pace.ready_ns, READY_MAX) +
-	       LAG_TIMES * least(host->pace.lag_ns, LAG_MAX) +
-	       (pace ? kept_waiting(host, pace, &name) : 0);
+	return LEAST_NS + 2 * least(host->pace.ready_ns, READY_MAX) + sim_host_delay(host, pace);
 }
 
 /* Servers wake up constantly to retry a dead peer. Most of those waits delay nothing, so only a part

@@ -139,6 +139,26 @@ static void refusals(FILE *f, const struct sim_report *in)
 	fputs("</tbody></table></section>\n", f);
 }
 
+static void warnings(FILE *f, const struct sim_report *in)
+{
+	if (!in->warnings_n)
+		return;
+	fputs("<section id=\"warnings\"><h2>Warnings</h2><table><thead><tr><th>source</th>"
+	      "<th>severity</th><th>message</th></tr></thead><tbody>\n",
+	      f);
+	for (size_t i = 0; i < in->warnings_n; i++) {
+		const struct sim_report_warning *w = &in->warnings[i];
+
+		fputs("<tr><td class=\"mono\">", f);
+		report_html_text(f, w->file);
+		fprintf(f, ":%d</td>%s</td><td>", w->line,
+			w->note ? "<td>note" : "<td class=\"r1\">warning");
+		report_html_text(f, w->message);
+		fputs("</td></tr>\n", f);
+	}
+	fputs("</tbody></table></section>\n", f);
+}
+
 static void crash(FILE *f, const struct sim_report *in)
 {
 	if (!in->log || !*in->log)
@@ -158,6 +178,7 @@ static void fill(FILE *f, const char *place, size_t len, const struct report_mod
 		plain(f, m->in);
 	} else if (!strncmp(place, "PROBLEMS", len)) {
 		refusals(f, m->in);
+		warnings(f, m->in);
 		crash(f, m->in);
 	} else if (!strncmp(place, "DATA", len)) {
 		report_json(f, m);

@@ -66,6 +66,15 @@ struct sim_report_refusal {
 	char message[400];
 };
 
+/* A line of the scenario that proved nothing, or less than it seems to. */
+struct sim_report_warning {
+	const char *file;
+	int line;
+	const char *code; /* "not-reached" */
+	bool note;	  /* it does not fail a strict run */
+	char message[300];
+};
+
 /* A clause that a verdict names. */
 struct sim_report_clause {
 	const char *id;
@@ -105,6 +114,8 @@ struct sim_report {
 		unstruck; /* where a fault waited in vain, as sim_host_unstruck tells it; "" = none */
 	const struct sim_report_refusal *refusals;
 	size_t refusals_n;
+	const struct sim_report_warning *warnings;
+	size_t warnings_n;
 	const char *log; /* output of crashed applications; may be NULL */
 
 	const struct sim_report_program *programs;

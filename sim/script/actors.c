@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
@@ -127,8 +128,10 @@ static int going_stop(lua_State *L)
 {
 	struct going *g = luaL_checkudata(L, 1, GOING);
 
+	engine_of(L)->stopping = true;
 	if (g->fiber)
 		fiber_stop(L, g->fiber);
+	engine_of(L)->stopping = false;
 	return 0;
 }
 
@@ -142,6 +145,7 @@ static void push_going(lua_State *L, struct fiber *fiber)
 
 struct every {
 	int64_t interval_ns, next_ns;
+	struct account_handler *account;
 };
 
 static int every_turn(lua_State *L, int status, lua_KContext ctx);
@@ -165,6 +169,7 @@ static int every_turn(lua_State *L, int status, lua_KContext ctx)
 	(void)status;
 	engine_passed(engine_of(L));
 	engine_of(L)->view.loop_steps = 0;
+	account_handled(engine_of(L), ((struct every *)ctx)->account);
 	lua_pushvalue(L, 1);
 	lua_callk(L, 0, 0, ctx, every_again);
 	return every_again(L, LUA_OK, ctx);
@@ -199,7 +204,9 @@ static int do_every(lua_State *L)
 	lua_pushcfunction(L, every_run);
 	lua_pushvalue(L, 2);
 	y = lua_newuserdatauv(L, sizeof(*y), 0);
-	*y = (struct every){ .interval_ns = ns, .next_ns = sim_host_now(e->host) + ns };
+	*y = (struct every){ .interval_ns = ns,
+			     .next_ns = sim_host_now(e->host) + ns,
+			     .account = account_handler(L, 2, NULL) };
 	push_going(L, fiber_new(L, 2, title));
 	return 1;
 }
@@ -208,6 +215,7 @@ struct on {
 	struct wanted wanted;
 	struct search search;
 	unsigned left; /* 0 = for ever */
+	struct account_handler *account;
 };
 
 static bool on_seen(void *arg)
@@ -243,6 +251,7 @@ static int on_turn(lua_State *L, int status, lua_KContext ctx)
 		return 0;
 	engine_passed(e);
 	e->view.loop_steps = 0;
+	account_handled(e, o->account);
 	lua_pushvalue(L, 1);
 	engine_push_event(L, o->search.last, o->wanted.from_ns);
 	lua_callk(L, 1, 0, ctx, on_again);
@@ -288,6 +297,8 @@ static int do_on(lua_State *L)
 		o->wanted.from_ns = sim_host_now(e->host);
 	}
 	search_begin(&o->search, e, &o->wanted);
+	account_called(L, "on", &o->wanted);
+	o->account = account_handler(L, top, &o->wanted);
 	snprintf(title, sizeof(title), "on %.50s", o->wanted.steps[0].name);
 	lua_pushcfunction(L, on_run);
 	lua_pushvalue(L, top);

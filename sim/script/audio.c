@@ -8,6 +8,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "common/rtp/tone.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
@@ -188,6 +189,7 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 	snprintf(j->seen, sizeof(j->seen), "%s", x->report);
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
 		miss(L, x, j);
+	account_late(L, now - POLL_NS - x->deadline_ns, &x->pace);
 	j->took_ns = engine_took(e, x->began_ns, now);
 	engine_show_judged(e, j);
 	engine_push_event(L, x->last, x->began_ns);
@@ -236,6 +238,7 @@ static int do_expect_audio(lua_State *L)
 	snprintf(x->phone, sizeof(x->phone), "%s", actor->name);
 	read_arguments(L, n, x, j);
 	describe_wanted(x, j);
+	account_called(L, "expect_audio", NULL);
 	if (e->mode == ENGINE_CHECK) {
 		engine_push_event(L, SIZE_MAX, 0);
 		return 1;

@@ -17,6 +17,7 @@
 #include "sim/verb/outside.h"
 #include "sim/base/output.h"
 #include "sim/base/wrap.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/host/home.h"
 #include "sim/script/loops.h"
@@ -77,7 +78,7 @@ void engine_act(struct engine *e, const char *what, bool fault)
 
 void engine_passed(struct engine *e)
 {
-	e->view.acted = e->view.expecting = false;
+	e->view.acted = e->view.expecting = e->view.watching = false;
 }
 
 /* ---- actors -------------------------------------------------------------------------- */
@@ -222,6 +223,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	}
 	engine_doing(e, engine_line(L), "running", what);
 	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
+	account_acted(L, a, call);
 	call->subject = a->name;
 	call->action = refusals_track(L, verb, what);
 	e->administered = e->administered || verb->run == sim_do_administer;

@@ -202,6 +202,7 @@ static void write_run(const struct engine *e, const char *commit)
 	json_object_set_new(o, "strict", json_boolean(run->options.strict));
 	json_object_set_new(o, "timing", json_integer(run->options.timing));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
+	json_object_set_new(o, "warnings", sim_run_warnings(run));
 	if (f) {
 		if (o)
 			json_dumpf(o, f, JSON_INDENT(1));
@@ -343,6 +344,8 @@ static void page_fill(struct page *p, struct engine *e, const char *commit)
 					.unstruck = run->unstruck,
 					.refusals = run->refusals,
 					.refusals_n = run->refusals_n,
+					.warnings = run->warnings,
+					.warnings_n = run->warnings_n,
 					.log = run->log,
 					.from_ns = sim_history_start(e->history),
 					.type_of = sim_type_of,

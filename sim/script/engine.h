@@ -26,6 +26,8 @@ struct engine_view {
 	int64_t from_ns;
 	bool acted;	     /* since time last passed */
 	bool expecting;	     /* it waits for something that must happen */
+	bool watching;	     /* it waits in never or always */
+	size_t judged;	     /* its latest check, in run->judged */
 	bool finishing;	     /* this turn of a handler keeps the scenario from ending */
 	unsigned block;	     /* the running expect_refused call; 0 = none */
 	uint64_t loop_steps; /* consecutive steps in an open loop, since loop_ns */
@@ -78,10 +80,13 @@ struct engine {
 	bool names_incomplete; /* too many names, or the database was unreadable */
 	bool action_failed;    /* the verdict is about an earlier action */
 	struct actions *actions;
-	unsigned blocks;      /* expect_refused calls so far */
-	int64_t responses_ns; /* until then, an action may still be refused */
-	int64_t ended_ns;     /* when the last line had run */
-	bool complete;	      /* it was executed to its end */
+	struct account *account; /* NULL in a check and for a transcript */
+	uint64_t queries;	 /* calls of seen so far */
+	bool stopping;		 /* a handler is being stopped on purpose */
+	unsigned blocks;	 /* expect_refused calls so far */
+	int64_t responses_ns;	 /* until then, an action may still be refused */
+	int64_t ended_ns;	 /* when the last line had run */
+	bool complete;		 /* it was executed to its end */
 
 	struct engine_view view;
 	struct engine_pause *pauses;
@@ -156,7 +161,7 @@ void engine_lua_error(struct engine *e, const char *text, const char *title);
 void engine_broken(lua_State *L, enum sim_until until);
 /* The time that the argument at i says; raises what is wrong with it. */
 int64_t engine_time(lua_State *L, int i, const char *what);
-/* Pushes event i of the history as a table; SIZE_MAX: in a check, one that has every field. */
+/* event_table.c: pushes event i of the history as a table; SIZE_MAX: in a check, one that has every field. */
 void engine_push_event(lua_State *L, size_t i, int64_t from_ns);
 /* Raises what is wrong with a target for that verb. */
 void engine_check_target(lua_State *L, const char *verb, const char *target);

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sdl/view/fields.h"
 #include "sim/base/wrap.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
@@ -31,6 +31,7 @@ struct sim_judged *engine_judge(struct engine *e, int line)
 	if (!run->judged)
 		abort();
 	run->judged[run->judged_n] = (struct sim_judged){ .line = line, .took_ns = -1 };
+	e->view.judged = run->judged_n;
 	return &run->judged[run->judged_n++];
 }
 
@@ -179,55 +180,6 @@ static int64_t until_later(struct engine *e, const struct until *u)
 	return at > sim_host_now(e->host) ? at : 0;
 }
 
-/* ---- results ------------------------------------------------------------------------- */
-
-static void set_field(void *arg, const char *field, const char *text)
-{
-	lua_State *L = arg;
-
-	lua_pushstring(L, text);
-	lua_setfield(L, -2, field);
-}
-
-/* What is not known before the run is any value. */
-static int anything(lua_State *L)
-{
-	loops_guess(L);
-	lua_pushliteral(L, SIM_VALUE_ANY);
-	return 1;
-}
-
-/* The event as a table: its fields, name, at (ns of the host's clock), took (ms since the mark). */
-void engine_push_event(lua_State *L, size_t i, int64_t from_ns)
-{
-	struct engine *e = engine_of(L);
-	const struct sim_event *event = i == SIZE_MAX ? NULL : sim_history_at(e->history, i);
-	const struct signal_def *def = event ? signal_def(event->number) : NULL;
-
-	lua_newtable(L);
-	if (event && event->kind != SIM_EVENT_ALARM) {
-		ProtobufCMessage *m = sdl_fields_unpack(event->number, event->bytes, event->len);
-
-		if (m)
-			sdl_fields_each(m, set_field, L);
-		sdl_fields_free(&m);
-	}
-	if (!event) {
-		e->guessed = true;
-		lua_newtable(L);
-		lua_pushcfunction(L, anything);
-		lua_setfield(L, -2, "__index");
-		lua_setmetatable(L, -2);
-	}
-	option_place(L, event ? i : 0);
-	lua_pushstring(L, def ? def->name : "");
-	lua_setfield(L, -2, "name");
-	lua_pushinteger(L, event ? event->time_ns : 0);
-	lua_setfield(L, -2, "at");
-	lua_pushinteger(L, event ? engine_took(e, from_ns, event->time_ns) / 1000000 : 0);
-	lua_setfield(L, -2, "took");
-}
-
 /* ---- the functions -------------------------------------------------------------------------- */
 
 /* An expectation that is waited for: it lives on the stack of who waits. */
@@ -250,7 +202,7 @@ static struct sim_judged *judged_of(lua_State *L, const struct expectation *x)
 	return &engine_of(L)->run->judged[x->judged];
 }
 
-static struct expectation *begin(lua_State *L, const char *before)
+static struct expectation *begin(lua_State *L, const char *function, const char *before)
 {
 	struct engine *e = engine_of(L);
 	int n = lua_gettop(L);
@@ -259,6 +211,7 @@ static struct expectation *begin(lua_State *L, const char *before)
 	wanted_read(L, n, &x->wanted);
 	if (x->wanted.within_ns < 0)
 		engine_raise(L, SIM_USAGE, "a deadline is required, such as within \"2s\"");
+	account_called(L, function, &x->wanted);
 	judge(L, &x->wanted, before);
 	x->judged = e->run->judged_n - 1;
 	if (e->mode == ENGINE_RUN)
@@ -310,6 +263,8 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 	event = sim_history_at(e->history, x->search.last);
 	if (is_late(e, &x->until, event))
 		miss(L, j, &x->search, "arrived too late: ", &x->until.pace);
+	account_late(L, event->time_ns - x->until.protocol_ns, &x->until.pace);
+	account_found(L, &x->wanted, x->search.last);
 	j->took_ns = engine_took(e, x->wanted.from_ns, event->time_ns);
 	sim_history_print(e->history, x->search.last, j->seen, sizeof(j->seen));
 	engine_show_judged(e, j);
@@ -321,7 +276,7 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 static int do_expect(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct expectation *x = begin(L, "");
+	struct expectation *x = begin(L, "expect", "");
 	int64_t until;
 
 	if (e->mode == ENGINE_CHECK) {
@@ -350,6 +305,7 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 		miss(L, j, &x->search, "violated: ", NULL);
 	engine_interrupted(L);
 	need_records(L, x->wanted.from);
+	account_absent(L, &x->wanted, x->search.until_ns);
 	snprintf(j->seen, sizeof(j->seen), "it did not occur");
 	engine_show_judged(e, j);
 	engine_passed(e);
@@ -359,12 +315,13 @@ static int never_came(lua_State *L, int status, lua_KContext ctx)
 static int do_never(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct expectation *x = begin(L, "never ");
+	struct expectation *x = begin(L, "never", "never ");
 
 	if (e->mode == ENGINE_CHECK)
 		return 0;
 	x->search.until_ns = base(e, &x->wanted) + x->wanted.within_ns;
 	engine_doing(e, engine_line(L), "checking", judged_of(L, x)->text);
+	e->view.watching = true;
 	return engine_wait(L, found, x, x->search.until_ns, never_came);
 }
 
@@ -384,6 +341,8 @@ static int do_seen(lua_State *L)
 	while (search_look(&s))
 		s.step = 0;
 	need_records(L, w.from);
+	account_called(L, "seen", &w);
+	account_counted(L, &w, s.count);
 	lua_pushinteger(L, s.count);
 	return 1;
 }
@@ -395,6 +354,7 @@ struct condition {
 	lua_State *L; /* a thread of its own: who waits is suspended */
 	bool always;  /* the value that ends the wait is false */
 	bool raised;
+	bool may_change; /* it has called seen, or something else has run meanwhile */
 	struct until until;
 	size_t judged;
 };
@@ -402,6 +362,7 @@ struct condition {
 static bool holds(void *arg)
 {
 	struct condition *c = arg;
+	uint64_t queries = c->engine->queries;
 	bool value;
 
 	lua_settop(c->L, 1);
@@ -409,6 +370,7 @@ static bool holds(void *arg)
 	c->engine->looking = true;
 	c->raised = lua_pcall(c->L, 0, 1, 0) != LUA_OK;
 	c->engine->looking = false;
+	c->may_change = c->may_change || c->engine->queries != queries || fibers_run(c->engine);
 	/* Lua treats 0 as true, but a condition such as seen(...) means "at least once". */
 	value = lua_type(c->L, -1) == LUA_TNUMBER ? lua_tonumber(c->L, -1) != 0
 						  : lua_toboolean(c->L, -1);
@@ -448,6 +410,10 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 			     *j->clause ? ": " : "", j->text,
 			     c->always ? "did not stay true" : "did not become true");
 	}
+	if (!c->always)
+		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
+	else if (!c->may_change)
+		account_constant(L, j->deadline_ns);
 	snprintf(j->seen, sizeof(j->seen), "the condition was true");
 	engine_show_judged(e, j);
 	engine_passed(e);
@@ -493,6 +459,7 @@ static int condition(lua_State *L, bool always)
 	j = engine_judge(e, engine_line(L));
 	snprintf(j->text, sizeof(j->text), "%s", what);
 	j->deadline_ns = read_condition(L, j, what);
+	account_called(L, what, NULL);
 	if (e->mode == ENGINE_CHECK) {
 		lua_pushvalue(L, 1);
 		if (lua_pcall(L, 0, 0, 0) != LUA_OK && e->fatal)
@@ -508,6 +475,7 @@ static int condition(lua_State *L, bool always)
 	now = sim_host_now(e->host);
 	engine_doing(e, j->line, "checking", what);
 	e->view.expecting = !always;
+	e->view.watching = always;
 	return engine_wait(L, holds, c,
 			   always ? now + j->deadline_ns
 				  : until_begin(e, &c->until, now + j->deadline_ns),

@@ -5,10 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/script/account/account.h"
 #include "sim/script/refusal.h"
 
 #define FIBERS_MAX 1000
 #define FINISH_MAX 100 /* expectations begun after the last line; a handler may loop forever */
+/* The longest that a handler's never or always may go on after the last line. */
+#define WATCH_VIRTUAL_NS 3600000000000LL
+#define WATCH_REAL_NS	 120000000000LL
 
 struct fiber {
 	struct fiber *next;   /* in the order in which they were made */
@@ -110,6 +114,8 @@ void fiber_stop(lua_State *L, struct fiber *f)
 		f->stopped = true;
 		return;
 	}
+	if (f->waits && (f->view.expecting || f->view.watching))
+		account_cut(e, f->view.judged, e->stopping || f->stopped);
 	/* What is to be closed in it is closed. */
 	f->ended = true;
 	lua_resetthread(f->L);
@@ -285,7 +291,13 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 struct finish {
 	const struct engine *e;
 	size_t judged_max;
+	int64_t watch_max_ns;
 };
+
+static bool is_checking(const struct finish *x, const struct fiber *f)
+{
+	return f->view.expecting || (f->view.watching && f->deadline_ns <= x->watch_max_ns);
+}
 
 static bool finished(void *arg)
 {
@@ -295,7 +307,7 @@ static bool finished(void *arg)
 	for (struct fiber *f = x->e->fibers; f; f = f->next) {
 		if (f->ready && x->e->run->judged_n > x->judged_max)
 			f->view.finishing = false;
-		open = open || (!f->ended && f->view.finishing && f->view.expecting);
+		open = open || (!f->ended && f->view.finishing && is_checking(x, f));
 	}
 	return !open;
 }
@@ -303,11 +315,13 @@ static bool finished(void *arg)
 int fibers_finish(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	struct finish x = { e, e->run->judged_n + FINISH_MAX };
+	struct finish x = { e, e->run->judged_n + FINISH_MAX,
+			    sim_host_now(e->host) +
+				    (e->run->options.real ? WATCH_REAL_NS : WATCH_VIRTUAL_NS) };
 	struct drive d = { .e = e, .done = finished, .arg = &x };
 
 	for (struct fiber *f = e->fibers; f; f = f->next)
-		f->view.finishing = f->view.expecting;
+		f->view.finishing = is_checking(&x, f);
 	if (!finished(&x))
 		drive(L, &d, FIBER_FOREVER);
 	return 0;

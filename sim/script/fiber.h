@@ -37,7 +37,7 @@ void fibers_end(struct engine *e);
 /* Something goes on beside the scenario. */
 bool fibers_run(const struct engine *e);
 
-/* A Lua function for the end of the scenario: runs until handlers have no expectation left open. */
+/* A Lua function for the end of the scenario: runs until handlers have no check left open. */
 int fibers_finish(lua_State *L);
 
 #endif

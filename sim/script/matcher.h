@@ -35,6 +35,8 @@ const char *matcher_nearest_cause(struct sim_nearest *near, int set, const char 
 
 /* Whether some application (protocol 0), or a PHONE_SCCP or PHONE_SIP phone, receives the event. */
 bool matcher_receives(unsigned protocol, uint16_t signal);
+/* Whether the field holds the number of a party. */
+bool matcher_is_party(const char *field);
 /* False for a field of the event's message that this event never sets. */
 bool matcher_event_sets(uint16_t signal, const char *field);
 /* The parameters that Rehome sets, separated by ", "; NULL if it never raises the alarm. */

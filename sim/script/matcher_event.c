@@ -246,20 +246,26 @@ static const char *bad_number(const ProtobufCFieldDescriptor *f, const char *val
 	return NULL;
 }
 
-static const char *bad_value(lua_State *L, const ProtobufCFieldDescriptor *f, const char *value)
+bool matcher_is_party(const char *field)
 {
 	static const char parties[] =
 		"calling, called, original_called, last_redirecting, calling_party, called_party, "
 		"original_called_party, last_redirecting_party, address, parked, parked_by, "
-		"retrieved_by, digits";
+		"retrieved_by";
 
+	return is_one_of(parties, field);
+}
+
+static const char *bad_value(lua_State *L, const ProtobufCFieldDescriptor *f, const char *value)
+{
 	switch (f->type) {
 	case PROTOBUF_C_TYPE_STRING:
 		if (!strcmp(f->name, "password"))
 			return "passwords cannot be matched";
 		if (lua_isboolean(L, -1))
 			return "it is a string; \"\" matches an absent field";
-		if (is_one_of(parties, f->name) && strcmp(value, "Conference") != 0 &&
+		if ((matcher_is_party(f->name) || !strcmp(f->name, "digits")) &&
+		    strcmp(value, "Conference") != 0 &&
 		    value[strspn(value, "0123456789*#+ABCD\\X!?.[]^-")])
 			return "it is a phone number or \"Conference\"";
 		return NULL;

@@ -194,8 +194,7 @@ void names_require(lua_State *L, unsigned kinds, const char *name, const char *c
 	va_end(ap);
 }
 
-/* A pattern with wildcards is taken to match every number that begins like it. */
-static bool number_fits(const char *pattern, const char *number)
+bool names_number_fits(const char *pattern, const char *number)
 {
 	size_t fixed;
 
@@ -210,19 +209,24 @@ static bool number_fits(const char *pattern, const char *number)
 static bool has_number(const struct sim_topology *t, const char *number, struct sim_nearest *near)
 {
 	for (size_t i = 0; i < t->park_numbers_n; i++)
-		if (number_fits(t->park_numbers[i].pattern, number))
+		if (names_number_fits(t->park_numbers[i].pattern, number))
 			return true;
 	for (size_t i = 0; i < t->hunt_pilots_n; i++)
-		if (number_fits(t->hunt_pilots[i].pattern, number))
+		if (names_number_fits(t->hunt_pilots[i].pattern, number))
 			return true;
 	for (size_t i = 0; i < t->devices_n; i++)
 		for (size_t k = 0; k < t->devices[i].lines_n; k++) {
-			if (number_fits(t->devices[i].lines[k].dn, number))
+			if (names_number_fits(t->devices[i].lines[k].dn, number))
 				return true;
 			if (near)
 				sim_nearest_try(near, t->devices[i].lines[k].dn);
 		}
 	return false;
+}
+
+bool names_has_number(const struct sim_topology *t, const char *number)
+{
+	return has_number(t, number, NULL);
 }
 
 static const char *cluster_id(const struct sim_topology *t)

@@ -43,4 +43,9 @@ __attribute__((format(printf, 5, 6))) void names_require(lua_State *L, unsigned 
 void names_resolve(struct engine *e);
 void names_free(struct engine *e);
 
+/* A pattern with wildcards is taken to match every number that begins like it. */
+bool names_number_fits(const char *pattern, const char *number);
+/* Is it a directory number, a park number or a hunt pilot? */
+bool names_has_number(const struct sim_topology *t, const char *number);
+
 #endif

@@ -7,6 +7,7 @@
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/base/nearest.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"
@@ -141,6 +142,7 @@ static int block_ran(lua_State *L, int status, lua_KContext ctx)
 	b->deadline_ns = sim_host_now(e->host) + e->run->judged[b->judged].deadline_ns;
 	sim_host_pace_begin(e->host, &b->pace);
 	e->view.expecting = true;
+	e->view.judged = b->judged;
 	return engine_wait(L, all_refused, b, b->deadline_ns, block_judged);
 }
 
@@ -206,6 +208,7 @@ static int do_expect_refused(lua_State *L)
 	if (!e->topology)
 		engine_raise(L, SIM_USAGE, "expect_refused: there is no cluster yet");
 	check_reason(L, b->reason);
+	account_called(L, "expect_refused", NULL);
 	loops_step(L);
 	e->view.block = b->number;
 	lua_pushvalue(L, 1);
@@ -257,11 +260,17 @@ static const char *failure_rule(const struct engine *e, int line)
 	return "a scenario that checks nothing else";
 }
 
+bool refusals_strict(const struct engine *e, int line)
+{
+	const char *rule = failure_rule(e, line);
+
+	return rule && !strcmp(rule, STRICT_MODE);
+}
+
 /* In strict mode, the line of a placed fault that has not been injected; otherwise 0. */
 static int unstruck_line(struct engine *e)
 {
 	char program[128], signal[100];
-	const char *rule;
 	int line = 0;
 
 	sim_host_unstruck(e->host, e->run->unstruck, sizeof(e->run->unstruck));
@@ -274,8 +283,7 @@ static int unstruck_line(struct engine *e)
 		    strstr(a->text, signal) && (!line || strstr(a->text, program)))
 			line = a->line;
 	}
-	rule = failure_rule(e, line);
-	return rule && !strcmp(rule, STRICT_MODE) ? line : 0;
+	return refusals_strict(e, line) ? line : 0;
 }
 
 static bool all_settled(struct engine *e, const struct sim_pace *pace)

@@ -16,5 +16,7 @@ void refusals_poll(struct engine *e);
 void refusals_await(struct engine *e);
 /* Lists the unexpected refusals in the run, and fails the scenario if they must fail it. */
 void refusals_judge(struct engine *e);
+/* Does strict mode apply to that line? */
+bool refusals_strict(const struct engine *e, int line);
 
 #endif

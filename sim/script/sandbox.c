@@ -4,6 +4,7 @@
  * nothing prints an address, there is no bytecode, no finaliser and no weak table. Instructions,
  * memory and what C does for them are bounded, and no pcall swallows the end: what one call may do is
  * refused by its size, what many do is charged as if it were instructions. */
+#include "sim/script/account/account.h"
 #include "sim/script/matcher.h"
 #include "sim/script/sandbox.h"
 
@@ -298,8 +299,9 @@ static int safe_assert(lua_State *L)
 {
 	luaL_checkany(L, 1);
 	engine_of(L)->run->asserts = true;
+	account_called(L, "assert", NULL);
 	/* A check knows no results. */
-	if (lua_toboolean(L, 1) || engine_of(L)->mode == ENGINE_CHECK)
+	if ((lua_toboolean(L, 1) && !account_asserted(L)) || engine_of(L)->mode == ENGINE_CHECK)
 		return lua_gettop(L);
 	lua_remove(L, 1);
 	if (lua_gettop(L) == 0)

@@ -7,6 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/loops.h"
@@ -65,6 +66,7 @@ static void judge_run(struct engine *e)
 		lua_pcall(e->L, 0, 0, 0);
 	}
 	refusals_judge(e);
+	account_judge(e);
 }
 
 static int execute(struct engine *e)
@@ -92,10 +94,12 @@ static int execute(struct engine *e)
 	actors_open(e);
 	refusals_open(e);
 	probe_open(e);
-	if (code)
+	if (code) {
 		transcript_open(e);
-	else
+	} else {
 		lexical_survey(e);
+		account_begin(e);
+	}
 	e->complete = luaL_loadbufferx(e->L, code ? code : text, n, chunk, "t") == LUA_OK &&
 		      lua_pcall(e->L, 0, 1, 0) == LUA_OK;
 	if (!e->complete)
@@ -114,6 +118,7 @@ static int execute(struct engine *e)
 	if (code && !e->fatal && e->mode == ENGINE_RUN && e->run->options.rewrite)
 		e->fatal = transcript_rewrite(e) < 0;
 	transcript_end(e);
+	account_free(e);
 	e->source = NULL;
 	free(code);
 	free(text);
@@ -187,6 +192,9 @@ static void forget(struct sim_run *run)
 	free(run->refusals);
 	run->refusals = NULL;
 	run->refusals_n = 0;
+	free(run->warnings);
+	run->warnings = NULL;
+	run->warnings_n = 0;
 	json_decref(run->probe);
 	run->probe = NULL;
 	free(run->log);
@@ -365,6 +373,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		sim_run_repeat(run);
 		if (run->verdict == SIM_USAGE || run->blame == SIM_BLAME_ENDED)
 			return;
+		run->rehearsed = run->verdict == SIM_PASSED && !run->spawns;
 		memset(&run->err, 0, sizeof(run->err));
 		run->trace_hash = 0;
 	}

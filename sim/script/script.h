@@ -140,8 +140,11 @@ struct sim_run {
 	size_t judged_n;
 	struct sim_report_refusal *refusals; /* that the scenario did not expect */
 	size_t refusals_n;
-	char *log;     /* last output and log path of crashed applications; may be NULL */
-	json_t *probe; /* the findings of probe(); may be NULL */
+	struct sim_report_warning *warnings; /* by line */
+	size_t warnings_n;
+	bool rehearsed; /* real host: all of it has passed in virtual time */
+	char *log;	/* last output and log path of crashed applications; may be NULL */
+	json_t *probe;	/* the findings of probe(); may be NULL */
 	struct sim_told *said;
 	size_t said_n;
 	struct sim_told *times;
@@ -170,6 +173,8 @@ void sim_saw_destroy(struct sim_saw **saw);
 
 /* run->refusals as a JSON array, which the caller owns. */
 json_t *sim_run_refusals(const struct sim_run *run);
+/* The same for run->warnings. */
+json_t *sim_run_warnings(const struct sim_run *run);
 /* What times.json holds; the caller's. */
 json_t *sim_run_times(const struct sim_run *run);
 /* Something took longer than its budget: what, and how long. */

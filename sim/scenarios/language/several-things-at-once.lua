@@ -54,6 +54,7 @@ do
 			{ "DeviceOutOfService", device = "CTIRP_5000", cause = "CALLMANAGER_FAILURE" },
 			{ "DeviceInService",    device = "CTIRP_5000", node = "ccm2" },
 		}, within "10s", from(m), clause "CMF-06")
+		advance "2s"
 	end)
 	expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
 end

@@ -20,7 +20,7 @@ static void first_line(FILE *f, const char *text)
 static void output(FILE *f, const struct series_result *r)
 {
 	const char *bundle = r->verdict == SIM_PASSED ? "" : series_text(r, "bundle");
-	char *remarks = show_remarks(r), *refusals = show_refusals(r);
+	char *remarks = show_remarks(r), *refusals = show_problems(r);
 
 	if (*bundle || *remarks || *refusals) {
 		fputs("\n    <system-out>", f);

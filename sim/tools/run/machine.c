@@ -71,6 +71,7 @@ void tap_begin(void)
 void tap_result(const struct series_result *r)
 {
 	char *failure, *remarks = show_remarks(r), *refusals = show_refusals(r);
+	char *warnings = show_warnings(r);
 
 	printf("%sok %u - ", r->verdict == SIM_PASSED ? "" : "not ", ++tap_n);
 	tap_name(r->item->path, r->seed);
@@ -86,6 +87,8 @@ void tap_result(const struct series_result *r)
 	}
 	yaml_block("refusals", refusals);
 	free(refusals);
+	yaml_block("warnings", warnings);
+	free(warnings);
 	yaml_block("remarks", remarks);
 	free(remarks);
 	puts("  ...");

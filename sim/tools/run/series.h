@@ -203,6 +203,9 @@ char *show_failure(const struct series_result *r, unsigned columns);
 char *show_remarks(const struct series_result *r);
 /* Its refused actions, one "file:line: ..." per line. Owned by the caller. */
 char *show_refusals(const struct series_result *r);
+/* The same for its warnings and notes, and for both lists. */
+char *show_warnings(const struct series_result *r);
+char *show_problems(const struct series_result *r);
 
 /* ---- machine.c ----------------------------------------------------------------------------- */
 

@@ -143,8 +143,21 @@ static bool expects_nothing(const struct series_result *r)
 	       !sim_scenario_is_transcript(r->item->path);
 }
 
+static unsigned count_warnings(const struct series_result *r)
+{
+	const json_t *list = json_object_get(r->told, "warnings");
+	unsigned n = 0;
+
+	for (size_t i = 0; i < json_array_size(list); i++)
+		n += !strcmp(
+			json_string_value(json_object_get(json_array_get(list, i), "severity")),
+			"warning");
+	return n;
+}
+
 char *show_remarks(const struct series_result *r)
 {
+	const unsigned warnings = count_warnings(r);
 	char *text = NULL;
 	size_t n;
 	FILE *f = open_memstream(&text, &n);
@@ -153,6 +166,8 @@ char *show_remarks(const struct series_result *r)
 		abort();
 	if (expects_nothing(r))
 		fputs("the scenario has no expectations; only its actions were checked\n", f);
+	if (r->verdict == SIM_PASSED && warnings)
+		fprintf(f, "%u warning%s\n", warnings, warnings > 1 ? "s" : "");
 	if (*series_text(r, "unstruck"))
 		fprintf(f, "a fault was never injected: %s\n", series_text(r, "unstruck"));
 	fclose(f);
@@ -183,6 +198,38 @@ char *show_refusals(const struct series_result *r)
 		fputc('\n', f);
 	}
 	fclose(f);
+	return text;
+}
+
+char *show_warnings(const struct series_result *r)
+{
+	const json_t *list = json_object_get(r->told, "warnings");
+	char *text = NULL;
+	size_t n;
+	FILE *f = open_memstream(&text, &n);
+
+	if (!f)
+		abort();
+	for (size_t i = 0; i < json_array_size(list); i++) {
+		const char *severity, *message;
+		int line;
+
+		if (!json_unpack(json_array_get(list, i), "{s:i, s:s, s:s}", "line", &line,
+				 "severity", &severity, "message", &message))
+			fprintf(f, "%s:%d: %s: %s\n", r->item->path, line, severity, message);
+	}
+	fclose(f);
+	return text;
+}
+
+char *show_problems(const struct series_result *r)
+{
+	char *refusals = show_refusals(r), *warnings = show_warnings(r), *text;
+
+	if (asprintf(&text, "%s%s", refusals, warnings) < 0)
+		abort();
+	free(warnings);
+	free(refusals);
 	return text;
 }
 
@@ -246,16 +293,16 @@ static void remarks(const struct series_result *r)
 
 static void refusals(const struct series_result *r, const char *by)
 {
-	char *text = show_refusals(r);
+	char *text = show_problems(r);
 
 	indented(text, by);
 	free(text);
 }
 
-/* Skips the first line of a failure if the list of refusals has shown it. */
+/* Skips the first line of a failure if the list of refusals and warnings has shown it. */
 static const char *after_refusals(const struct series_result *r, const char *failure)
 {
-	char *list = show_refusals(r);
+	char *list = show_problems(r);
 	size_t n = strcspn(failure, "\n");
 	bool shown = n && memmem(list, strlen(list), failure, n);
 

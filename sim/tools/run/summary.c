@@ -85,7 +85,7 @@ static void remarks(FILE *f, const struct series *s)
 {
 	for (size_t i = 0; i < s->results_n; i++) {
 		char *text = show_remarks(&s->results[i]),
-		     *refusals = show_refusals(&s->results[i]);
+		     *refusals = show_problems(&s->results[i]);
 
 		items(f, s->results[i].item->path, ": ", text);
 		items(f, "", "", refusals);

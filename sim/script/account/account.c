@@ -1,0 +1,378 @@
+#include <lauxlib.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/e164.h"
+#include "sim/script/account/private.h"
+#include "sim/script/actions.h"
+#include "sim/script/fiber.h"
+
+#define FACTS_MAX 20000
+#define MS_NS	  1000000
+/* With a shorter window, always is a way to write assert. */
+#define INSTANT_NS (100 * MS_NS)
+
+void account_begin(struct engine *e)
+{
+	if (e->mode != ENGINE_RUN)
+		return;
+	e->account = calloc(1, sizeof(*e->account));
+	if (!e->account || !(e->account->lines = calloc((size_t)e->lines_n + 1, 1)))
+		abort();
+	sites_survey(e);
+}
+
+void account_free(struct engine *e)
+{
+	struct account *a = e->account;
+	struct fact *f;
+
+	if (!a)
+		return;
+	f = a->facts;
+	HASH_CLEAR(hh, a->facts);
+	for (struct fact *next; f; f = next) {
+		next = f->hh.next;
+		free(f->subject);
+		free(f);
+	}
+	for (struct account_handler *h = a->handlers, *next; h; h = next) {
+		next = h->next;
+		free(h);
+	}
+	for (size_t i = 0; i < a->sites_n; i++)
+		free(a->sites[i].keys);
+	free(a->sites);
+	free(a->branches);
+	free(a->functions);
+	free(a->lines);
+	free(a);
+	e->account = NULL;
+}
+
+struct fact *account_fact(struct account *a, enum fact_kind kind, bool make, const char *format,
+			  ...)
+{
+	char key[600] = { (char)('A' + kind) };
+	struct fact *f;
+	va_list ap;
+	unsigned n;
+
+	va_start(ap, format);
+	vsnprintf(key + 1, sizeof(key) - 1, format, ap);
+	va_end(ap);
+	n = (unsigned)strlen(key);
+	HASH_FIND(hh, a->facts, key, n, f);
+	/* A long run finds many events, and they must leave room for the other kinds. */
+	if (f || !make || HASH_COUNT(a->facts) >= FACTS_MAX / (kind == FACT_FOUND ? 2 : 1))
+		return f;
+	f = calloc(1, sizeof(*f) + n + 1);
+	if (!f)
+		abort();
+	f->kind = kind;
+	memcpy(f->key, key, n);
+	HASH_ADD_KEYPTR(hh, a->facts, f->key, n, f);
+	return f;
+}
+
+static struct site *site_here(lua_State *L, const char *function)
+{
+	const struct account *a = engine_of(L)->account;
+
+	return a ? site_at(a, engine_line(L), function) : NULL;
+}
+
+/* ---- calls of checks ----------------------------------------------------------------- */
+
+void account_called(lua_State *L, const char *function, const struct wanted *w)
+{
+	struct site *site = site_here(L, function);
+
+	if (!site)
+		return;
+	site->called = true;
+	for (size_t i = 0; w && !site->shared && i < site->keys_n; i++) {
+		struct site_key *key = &site->keys[i];
+		unsigned present = 0;
+
+		for (const struct wanted_step *s = w->steps; s < w->steps + w->steps_n; s++)
+			for (unsigned k = 0; k < s->fields_n; k++)
+				present += !strcmp(s->fields[k], key->name);
+		if (present < key->written)
+			key->nil++;
+		else
+			key->set++;
+	}
+}
+
+bool account_asserted(lua_State *L)
+{
+	const struct site *site = site_here(L, "assert");
+	bool zero = lua_type(L, 1) == LUA_TNUMBER && lua_tonumber(L, 1) == 0;
+
+	if (!site || site->guard)
+		return false;
+	if (zero && site->of_count)
+		return true;
+	if (zero)
+		warning_add(engine_of(L), WARNING, site->line, "count-as-truth",
+			    "assert accepts the number 0, which is true in Lua; compare it, as in "
+			    "n > 0");
+	else if (lua_isfunction(L, 1) || (lua_type(L, 1) == LUA_TSTRING && lua_isboolean(L, 2)))
+		warning_add(engine_of(L), WARNING, site->line, "constant-condition",
+			    "assert accepts any %s; its first argument must be the condition",
+			    luaL_typename(L, 1));
+	return false;
+}
+
+/* The scenario has looked at what the actor received. */
+static void observe(struct account *a, const struct actor *actor)
+{
+	struct fact *f =
+		a->calls_open ? account_fact(a, FACT_CALL, false, "%s", actor->name) : NULL;
+
+	if (f && !f->settled) {
+		f->settled = true;
+		a->calls_open--;
+	}
+}
+
+static struct fact *absent(lua_State *L, const struct wanted *w)
+{
+	struct engine *e = engine_of(L);
+	int line = engine_line(L);
+	char text[500];
+	struct fact *f;
+
+	wanted_print(w, text, sizeof(text));
+	f = account_fact(e->account, FACT_ABSENT, true, "%d %s", line, text);
+	if (!f)
+		return NULL;
+	if (!f->subject) {
+		f->subject = malloc(sizeof(*f->subject));
+		if (!f->subject)
+			abort();
+		subject_read(e, w, f->subject);
+		snprintf(f->what, sizeof(f->what), "%s",
+			 w->steps_n > 1 ? "the sequence" : w->steps[0].name);
+		f->line = line;
+		f->down = true;
+	}
+	f->until = SIZE_MAX;
+	f->actions = UINT32_MAX;
+	return f;
+}
+
+void account_counted(lua_State *L, const struct wanted *w, unsigned count)
+{
+	struct engine *e = engine_of(L);
+	const struct site *site = site_here(L, "seen");
+	struct fact *f;
+
+	e->queries++;
+	if (!e->account)
+		return;
+	if (!count && site && site->truth)
+		warning_add(e, WARNING, site->line, "count-as-truth",
+			    "seen returned 0, which is true in Lua; write seen(...) > 0");
+	if (count)
+		observe(e->account, &w->actor);
+	f = absent(L, w);
+	if (f)
+		f->settled = f->settled || count;
+}
+
+/* Has the scenario, after action number last, injected a fault or repeated a command that it had
+ * given since from_ns? Then it waits for the effect of that. */
+static bool acted_again(const struct engine *e, uint32_t last, int64_t from_ns)
+{
+	for (uint32_t i = actions_count(e->actions); i > last; i--) {
+		const struct sim_verb *verb = actions_at(e->actions, i)->verb;
+
+		if (!verb || verb->subject == SIM_ON_CLUSTER)
+			return true;
+		for (uint32_t k = last; k > 0 && actions_at(e->actions, k)->at_ns >= from_ns; k--)
+			if (actions_at(e->actions, k)->verb == verb)
+				return true;
+	}
+	return false;
+}
+
+void account_found(lua_State *L, const struct wanted *w, size_t event)
+{
+	struct engine *e = engine_of(L);
+	uint32_t actions = actions_count(e->actions);
+	char text[500];
+	struct fact *f;
+
+	if (!e->account)
+		return;
+	observe(e->account, &w->actor);
+	wanted_print(w, text, sizeof(text));
+	f = account_fact(e->account, FACT_FOUND, true, "%zu %u %s %s", event, w->times,
+			 fiber_title(e), text);
+	if (!f)
+		return;
+	if (f->line && !e->current &&
+	    (f->actions == actions ? f->judged + 1 == e->view.judged
+				   : acted_again(e, f->actions, w->from_ns)))
+		warning_add(e, WARNING, engine_line(L), "repeated-event",
+			    "expect found the same event as it did at line %d; to wait for "
+			    "another, use after(event) or times(n)",
+			    f->line);
+	f->line = engine_line(L);
+	f->actions = actions;
+	f->judged = e->view.judged;
+}
+
+void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
+{
+	struct engine *e = engine_of(L);
+	struct fact *f = e->account ? absent(L, w) : NULL;
+
+	if (!f)
+		return;
+	f->until = sim_history_n(e->history);
+	f->actions = actions_count(e->actions);
+	f->subject->from_ns = w->from_ns;
+	f->down = f->down && subject_is_down(e, f->subject);
+	if (!w->within_ns && until_ns <= w->from_ns)
+		warning_add(e, WARNING, f->line, "empty-window",
+			    "never has checked a time span of zero length");
+	for (f = e->account->facts; f && e->account->calls_open; f = f->hh.next)
+		f->relied = true;
+}
+
+void account_constant(lua_State *L, int64_t window_ns)
+{
+	if (engine_of(L)->account && window_ns >= INSTANT_NS)
+		warning_add(engine_of(L), WARNING, engine_line(L), "constant-condition",
+			    "the condition of always cannot change; call seen inside the function");
+}
+
+void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace)
+{
+	struct engine *e = engine_of(L);
+	char why[200];
+	bool machine;
+
+	if (!e->account || !e->run->options.real || late_ns < MS_NS)
+		return;
+	machine = late_ns <= sim_host_delay(e->host, pace) ||
+		  sim_host_overloaded(e->host, pace, why, sizeof(why));
+	if (!machine || !e->run->rehearsed)
+		warning_add(e, machine || e->run->rehearsed ? NOTE : WARNING, engine_line(L),
+			    "late",
+			    "the deadline was missed by %lld ms, and met only through the slack "
+			    "for real time%s",
+			    (long long)(late_ns / MS_NS),
+			    machine		? "; the machine's load may be the cause"
+			    : e->run->rehearsed ? "; virtual time meets it"
+						: "");
+}
+
+void account_cut(struct engine *e, size_t judged, bool on_purpose)
+{
+	struct sim_judged *j = &e->run->judged[judged];
+
+	if (!e->account || e->fatal || *j->seen)
+		return;
+	j->verdict = SIM_UNKNOWN;
+	snprintf(j->seen, sizeof(j->seen), "its handler %s first",
+		 on_purpose ? "was stopped" : "ended");
+	e->account->lines[j->line <= e->lines_n ? j->line : 0] |=
+		on_purpose ? LINE_STOPPED : LINE_DROPPED;
+}
+
+void account_field(lua_State *L, const char *event, const char *field, bool own)
+{
+	struct account *a = engine_of(L)->account;
+	int line = engine_line(L);
+	struct fact *f;
+
+	if (!a)
+		return;
+	f = own ? account_fact(a, FACT_OWN, true, "%s", field)
+		: account_fact(a, FACT_FIELD, true, "%d %s", line, field);
+	if (!f)
+		return;
+	f->line = line;
+	snprintf(f->who, sizeof(f->who), "%s", event);
+	snprintf(f->what, sizeof(f->what), "%s", field);
+}
+
+/* Digits may follow, or a number sign may have ended them. */
+static bool may_be_dialed(const struct engine *e, const char *number)
+{
+	const struct sim_topology *t = engine_topology(e);
+	char digits[SITE_KEY_SIZE];
+
+	snprintf(digits, sizeof(digits), "%.*s", (int)strcspn(number + 1, "#") + 1, number);
+	for (size_t i = 0; i < t->devices_n; i++)
+		for (size_t k = 0; k < t->devices[i].lines_n; k++)
+			if (!strncmp(t->devices[i].lines[k].dn, digits, strlen(digits)))
+				return true;
+	return subject_number_exists(e, digits) || subject_number_exists(e, number);
+}
+
+void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call)
+{
+	struct engine *e = engine_of(L);
+	const char *number = call->args[actor->subject == SIM_ON_APP];
+	struct fact *f;
+
+	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
+	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number ||
+	    !*number || may_be_dialed(e, e164_plain(number)))
+		return;
+	f = account_fact(e->account, FACT_CALL, true, "%s", actor->name);
+	if (!f || (f->line && !f->settled))
+		return;
+	e->account->calls_open++;
+	f->settled = f->relied = false;
+	f->line = engine_line(L);
+	snprintf(f->who, sizeof(f->who), "%s", actor->name);
+	snprintf(f->what, sizeof(f->what), "%s", number);
+}
+
+/* ---- handlers ------------------------------------------------------------------------ */
+
+struct account_handler *account_handler(lua_State *L, int function, const struct wanted *w)
+{
+	struct account *a = engine_of(L)->account;
+	struct fact *f = a && w ? absent(L, w) : NULL;
+	int line = engine_line(L);
+	struct account_handler *h;
+	lua_Debug ar;
+
+	if (!a)
+		return NULL;
+	for (h = a->handlers; h; h = h->next)
+		if (h->line == line && h->absent == f)
+			return h;
+	lua_pushvalue(L, function);
+	lua_getinfo(L, ">S", &ar);
+	h = malloc(sizeof(*h));
+	if (!h)
+		abort();
+	*h = (struct account_handler){ .next = a->handlers,
+				       .line = line,
+				       .first = ar.linedefined,
+				       .last = ar.lastlinedefined,
+				       .every = !w,
+				       .absent = f };
+	a->handlers = h;
+	return h;
+}
+
+void account_handled(struct engine *e, struct account_handler *h)
+{
+	if (!h)
+		return;
+	h->ran = true;
+	if (h->absent) {
+		h->absent->settled = true;
+		observe(e->account, &h->absent->subject->actor);
+	}
+}

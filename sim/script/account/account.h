@@ -1,0 +1,46 @@
+/*
+ * account.h - finds the checks and handlers of a scenario that proved nothing.
+ *
+ * The language's functions report here what they did. At the end of a run that has passed so far,
+ * account_judge compares that with the scenario's text and fills run->warnings. docs/scenarios.md
+ * lists the rules. Every function does nothing in the check pass and for a transcript.
+ */
+#ifndef SIM_SCRIPT_ACCOUNT_ACCOUNT_H
+#define SIM_SCRIPT_ACCOUNT_ACCOUNT_H
+
+#include "sim/script/wanted.h"
+
+/* Reads e->source. */
+void account_begin(struct engine *e);
+/* In strict mode, the first warning fails the run. */
+void account_judge(struct engine *e);
+void account_free(struct engine *e);
+
+/* The scenario has called that function. w is its matcher, or NULL. */
+void account_called(lua_State *L, const char *function, const struct wanted *w);
+/* The first argument of assert is at the bottom of the stack, and Lua takes it for true. Returns
+ * whether it is a count of seen that is 0. */
+bool account_asserted(lua_State *L);
+/* seen returns that count. */
+void account_counted(lua_State *L, const struct wanted *w, unsigned count);
+/* expect has found that event of the history. */
+void account_found(lua_State *L, const struct wanted *w, size_t event);
+/* never has reached the end of its window, at until_ns. */
+void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns);
+/* always has held, and nothing that its condition reads could have changed. */
+void account_constant(lua_State *L, int64_t window_ns);
+/* The current check was met late_ns after its deadline, which may be negative. */
+void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
+/* A handler has ended in the middle of run->judged[judged]; on_purpose: by stop(). */
+void account_cut(struct engine *e, size_t judged, bool on_purpose);
+/* The scenario has read a field that the event never has, or (own) has stored one in it. */
+void account_field(lua_State *L, const char *event, const char *field, bool own);
+/* The actor performs an action. */
+void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call);
+
+/* on (with its matcher) or every (NULL) has installed the function at that stack index. */
+struct account_handler;
+struct account_handler *account_handler(lua_State *L, int function, const struct wanted *w);
+void account_handled(struct engine *e, struct account_handler *handler);
+
+#endif

@@ -1,0 +1,181 @@
+/* The end of a run: compares what the scenario did with what its text has. */
+#include <string.h>
+
+#include "sdl/view/fields.h"
+#include "sim/script/account/private.h"
+
+/* ---- checks that did not run --------------------------------------------------------- */
+
+static void mark_branches(const struct account *a)
+{
+	for (size_t i = 0; i < a->sites_n; i++)
+		for (size_t b = a->sites[i].branch;
+		     b && a->sites[i].is_check && a->sites[i].called && !a->branches[b].checked;
+		     b = a->branches[b].parent)
+			a->branches[b].checked = a->branches[a->branches[b].statement].any_checked =
+				true;
+}
+
+/* Has another branch of an if statement around it made a check in its place? */
+static bool has_alternative(const struct account *a, const struct site *site)
+{
+	for (size_t b = site->branch; b && !a->branches[b].checked; b = a->branches[b].parent)
+		if (a->branches[a->branches[b].statement].any_checked)
+			return true;
+	return false;
+}
+
+static bool line_ran(const struct account *a, int line)
+{
+	for (const struct account_handler *h = a->handlers; h; h = h->next)
+		if (h->line == line && h->ran)
+			return true;
+	return false;
+}
+
+static const struct account_handler *idle_handler(const struct account *a, int line)
+{
+	for (const struct account_handler *h = a->handlers; h; h = h->next)
+		if (h->first <= line && line <= h->last && !line_ran(a, h->line))
+			return h;
+	return NULL;
+}
+
+/* Scenarios cannot load files, so several may begin with the same helper functions and use only
+ * some of them. A helper takes parameters. */
+static bool is_spare_helper(const struct account *a, const struct function *f)
+{
+	for (size_t i = 0; i < a->functions_n && f->has_parameters && !f->used; i++)
+		if (a->functions[i].has_parameters && a->functions[i].used)
+			return true;
+	return false;
+}
+
+static void judge_reached(struct engine *e, const struct site *site)
+{
+	const struct function *f = &e->account->functions[site->function];
+	const struct account_handler *h;
+
+	if (!site->is_check || site->called || site->guard || has_alternative(e->account, site))
+		return;
+	h = idle_handler(e->account, site->line);
+	if (h)
+		warning_add(e, WARNING, site->line, "not-reached",
+			    "%s was never reached, because the handler at line %d never ran",
+			    site->name, h->line);
+	else if (!f->used)
+		warning_add(e, is_spare_helper(e->account, f) ? NOTE : WARNING, site->line,
+			    "not-reached",
+			    "%s was never reached, because its function is not called", site->name);
+	else
+		warning_add(e, WARNING, site->line, "not-reached", "%s was never reached",
+			    site->name);
+}
+
+static void judge_handler(struct engine *e, const struct account_handler *h)
+{
+	unsigned flags = 0;
+
+	for (int line = h->first; line > 0 && line <= h->last && line <= e->lines_n; line++)
+		flags |= e->account->lines[line];
+	/* A handler that only counts, or raises an error, is a way to write never. */
+	if (line_ran(e->account, h->line) || !(h->every || (flags & LINE_ACTS)))
+		return;
+	warning_add(e, flags & LINE_FAULTS ? WARNING : NOTE, h->line, "idle-handler",
+		    "the handler never ran%s",
+		    flags & LINE_FAULTS ? ", so its fault was not injected" : "");
+}
+
+/* ---- checks that ran ----------------------------------------------------------------- */
+
+static void judge_decided(struct engine *e)
+{
+	const uint8_t *lines = e->account->lines;
+
+	for (size_t i = 0; i < e->run->judged_n; i++)
+		if (e->run->judged[i].verdict == SIM_PASSED && e->run->judged[i].line <= e->lines_n)
+			e->account->lines[e->run->judged[i].line] |= LINE_DECIDED;
+	for (int line = 1; line <= e->lines_n; line++) {
+		bool decided = lines[line] & LINE_DECIDED;
+
+		if (lines[line] & LINE_DROPPED)
+			warning_add(e, decided ? NOTE : WARNING, line, "not-decided",
+				    "the %scheck was not decided, because its handler ended first",
+				    decided ? "last " : "");
+		else if ((lines[line] & LINE_STOPPED) && !decided)
+			warning_add(e, NOTE, line, "not-decided",
+				    "the check was not decided, because its handler was stopped");
+	}
+}
+
+static void judge_keys(struct engine *e, const struct site *site)
+{
+	for (size_t i = 0; i < site->keys_n; i++) {
+		const struct site_key *key = &site->keys[i];
+
+		if (key->nil && !(key->optional && key->set))
+			warning_add(e, key->optional || key->set ? NOTE : WARNING, site->line,
+				    "nil-value", "%s is %snil, so the matcher accepts any %s",
+				    key->name, key->set ? "sometimes " : "", key->name);
+	}
+}
+
+static bool any_event_has(const char *field)
+{
+	for (uint16_t i = 1; i < (uint16_t)SIGNAL_COUNT; i++)
+		if (signal_def(i) && sdl_field_known(i, field))
+			return true;
+	return false;
+}
+
+static void judge_fact(struct engine *e, struct fact *f)
+{
+	struct account *a = e->account;
+
+	if (f->settled)
+		return;
+	if (f->kind == FACT_ABSENT) {
+		if (f->until == SIZE_MAX)
+			f->down = subject_is_down(e, f->subject);
+		subject_judge(e, f);
+	} else if (f->kind == FACT_CALL) {
+		warning_add(e, f->relied ? WARNING : NOTE, f->line, "unknown-number",
+			    "the number %s is not in the dial plan, and nothing checks what became "
+			    "of the call at %s",
+			    f->what, f->who);
+	} else if (f->kind == FACT_NODE && sim_topology_node(engine_topology(e), f->what)) {
+		warning_add(e, WARNING, f->line, "node-name",
+			    "the node of an event is a number, so it never equals \"%s\"; put node "
+			    "= \"%s\" in the matcher",
+			    f->what, f->what);
+	} else if (f->kind == FACT_FIELD && !account_fact(a, FACT_OWN, false, "%s", f->what) &&
+		   !(account_fact(a, FACT_PRESENCE, false, "%d %s", f->line, f->what) &&
+		     any_event_has(f->what))) {
+		warning_add(e, WARNING, f->line, "missing-field",
+			    "%s never has the field '%s', so its value is nil; 'rehome reference "
+			    "events' lists the fields",
+			    f->who, f->what);
+	}
+}
+
+void account_judge(struct engine *e)
+{
+	const struct account *a = e->account;
+
+	if (!a)
+		return;
+	for (size_t i = 0; i < a->sites_n; i++)
+		judge_keys(e, &a->sites[i]);
+	/* A run that ended early has not reached the rest for that reason. */
+	if (e->fatal)
+		return;
+	mark_branches(a);
+	for (size_t i = 0; i < a->sites_n; i++)
+		judge_reached(e, &a->sites[i]);
+	for (const struct account_handler *h = a->handlers; h; h = h->next)
+		judge_handler(e, h);
+	judge_decided(e);
+	for (struct fact *f = a->facts; f; f = f->hh.next)
+		judge_fact(e, f);
+	warnings_judge(e);
+}

@@ -1,0 +1,143 @@
+/* private.h - what the files of this folder share. */
+#ifndef SIM_SCRIPT_ACCOUNT_PRIVATE_H
+#define SIM_SCRIPT_ACCOUNT_PRIVATE_H
+
+#include <uthash.h>
+
+#include "sim/script/account/account.h"
+
+#define SITE_NAME_SIZE 16
+#define SITE_KEY_SIZE  48
+
+/* A field that is written in a matcher. */
+struct site_key {
+	char name[SITE_KEY_SIZE];
+	unsigned written;  /* in how many events of the sequence */
+	bool optional;	   /* its value is a parameter of a function, or ends with "or nil" */
+	unsigned nil, set; /* calls without and with a value */
+};
+
+/* A call of a check, a handler or seen in the scenario's text. */
+struct site {
+	char name[SITE_NAME_SIZE];
+	int line;
+	size_t branch;	 /* the innermost one that contains it; 0 = none */
+	size_t function; /* the same for named functions */
+	bool is_check;
+	bool shared;   /* its line has another call of that function */
+	bool truth;    /* seen: the count is used as true or false */
+	bool of_count; /* assert: its argument is a count of seen */
+	bool guard;    /* assert: it only guards against nil */
+	struct site_key *keys;
+	size_t keys_n;
+	bool called;
+};
+
+/* A branch of an if statement. The code after a branch that returns is one too. */
+struct branch {
+	size_t statement; /* its first branch */
+	size_t parent;
+	bool checked;	  /* a check in it has run */
+	bool any_checked; /* of a first branch: one in any branch of the statement has */
+};
+
+/* A function that has a name. */
+struct function {
+	bool has_parameters;
+	bool used; /* it is named outside of functions that are not used themselves */
+};
+
+enum line_flag {
+	LINE_ACTS = 1,	 /* it has a command of a phone or an application */
+	LINE_FAULTS = 2, /* or of the cluster */
+	LINE_NOWARN = 4,
+	LINE_DECIDED = 8,  /* a check on it has passed */
+	LINE_STOPPED = 16, /* one was cancelled by stop() */
+	LINE_DROPPED = 32, /* one ended with the scope of its handler */
+};
+
+/* What a matcher needs in order to match. */
+struct subject {
+	struct actor actor;
+	struct subject_step {
+		uint16_t signal;
+		bool ends_call;
+		char device[SIM_NAME_SIZE], dn[SITE_KEY_SIZE];
+		char number[SITE_KEY_SIZE]; /* a party that the topology does not have */
+	} steps[WANTED_STEPS];
+	unsigned steps_n;
+	int64_t from_ns;
+};
+
+/* Anything that is remembered by a key. Each kind uses the members that it needs. */
+enum fact_kind {
+	FACT_ABSENT,   /* a matcher of never, seen or on, by line and text */
+	FACT_FOUND,    /* an event that expect has found, by matcher */
+	FACT_PRESENCE, /* a line tests whether a field is present */
+	FACT_FIELD,    /* a line has read a field that the event cannot have */
+	FACT_OWN,      /* the scenario stores a field of its own in events */
+	FACT_NODE,     /* a line compares the node of an event with a name */
+	FACT_CALL,     /* a call to a number that does not exist */
+};
+
+struct fact {
+	enum fact_kind kind;
+	int line;
+	bool settled; /* it needs no warning */
+	bool relied;  /* FACT_CALL: a never has passed since */
+	bool down;    /* FACT_ABSENT: the actor did not run during any window */
+	size_t until; /* FACT_ABSENT: the end of the last window in the history; SIZE_MAX = open */
+	uint32_t actions; /* at that time */
+	size_t judged;	  /* FACT_FOUND: the expectation */
+	struct subject *subject;
+	char what[SIM_NAME_SIZE], who[SIM_NAME_SIZE];
+	UT_hash_handle hh;
+	char key[];
+};
+
+struct account_handler {
+	struct account_handler *next;
+	int line, first, last; /* of the call, and of its function */
+	bool every, ran;
+	struct fact *absent; /* may be NULL */
+};
+
+struct account {
+	struct site *sites; /* in the order of the text */
+	size_t sites_n;
+	struct branch *branches; /* from 1 */
+	size_t branches_n;
+	struct function *functions; /* from 1 */
+	size_t functions_n;
+	uint8_t *lines; /* enum line_flag, by line */
+	struct fact *facts;
+	struct account_handler *handlers; /* one for each line and matcher */
+	unsigned calls_open;		  /* FACT_CALL that are not settled */
+};
+
+/* account.c. With make, a missing fact is added, unless there are too many. May return NULL. */
+__attribute__((format(printf, 4, 5))) struct fact *
+account_fact(struct account *a, enum fact_kind kind, bool make, const char *format, ...);
+
+/* sites.c */
+void sites_survey(struct engine *e);
+/* The first call of that function on that line; NULL = none. */
+struct site *site_at(const struct account *a, int line, const char *name);
+
+/* subject.c */
+void subject_read(struct engine *e, const struct wanted *w, struct subject *s);
+/* Has the actor's program been down or frozen since the matcher's mark? */
+bool subject_is_down(const struct engine *e, const struct subject *s);
+/* Warns if the matcher of a FACT_ABSENT could not have matched. */
+void subject_judge(struct engine *e, const struct fact *f);
+/* Does the topology have the number, or a pattern or mask that may stand for it? */
+bool subject_number_exists(const struct engine *e, const char *number);
+
+/* warning.c. A note never fails a run. Each line gets one warning or note for each code. */
+enum severity { NOTE, WARNING };
+__attribute__((format(printf, 5, 6))) void warning_add(struct engine *e, enum severity severity,
+						       int line, const char *code,
+						       const char *format, ...);
+void warnings_judge(struct engine *e);
+
+#endif

@@ -1,0 +1,267 @@
+/* Could the actor have received what a matcher describes? If not, its absence proves nothing. */
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "common/base/e164.h"
+#include "common/msg/messages.h"
+#include "sdl/view/fields.h"
+#include "sim/script/account/private.h"
+#include "sim/script/actions.h"
+#include "sim/script/matcher.h"
+#include "sim/script/names.h"
+#include "sim/script/search.h"
+
+#define CODE	"impossible-event"
+#define KILL_NS 100000000 /* until the harness has seen the end of a real process */
+
+/* ---- kinds of events ----------------------------------------------------------------- */
+
+static const char *name_of(uint16_t signal)
+{
+	return signal_def(signal)->name;
+}
+
+static bool is_jtapi(uint16_t signal)
+{
+	return signal_def(signal)->message == &jtapi_event__descriptor;
+}
+
+static bool is_about_call(uint16_t signal)
+{
+	if (is_jtapi(signal))
+		return !strstr(name_of(signal), "Prov") &&
+		       matcher_event_sets(signal, "global_call_handle");
+	return signal == SIG_OutsideCall ||
+	       (signal != SIG_Response &&
+		(sdl_field_known(signal, "call_handle") || sdl_field_known(signal, "call_id") ||
+		 sdl_field_known(signal, "call_reference")));
+}
+
+/* An application gets it only for a device that it has opened. */
+static bool needs_device(uint16_t signal)
+{
+	if (is_jtapi(signal))
+		return is_about_call(signal) ||
+		       (strstr(name_of(signal), "ServiceEv") && !strstr(name_of(signal), "Prov"));
+	return signal != SIG_Response &&
+	       (is_about_call(signal) || sdl_field_known(signal, "device_handle") ||
+		sdl_field_known(signal, "line_handle") || !strncmp(name_of(signal), "Media", 5));
+}
+
+static bool needs_provider(uint16_t signal)
+{
+	return strstr(name_of(signal), "Prov") && !strstr(name_of(signal), "InService") &&
+	       signal != SIG_ProviderOpenCompleted && signal != SIG_ProviderClosed &&
+	       !strstr(name_of(signal), "Shutdown");
+}
+
+static bool ends_call(const struct wanted_step *step)
+{
+	static const char *const parts[] = { "CallClosed",   "CallInvalid", "ObservationEnded",
+					     "Disconnected", "Dropped",	    "Stop",
+					     "CloseReceive", "SipBye" };
+
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
+		if (strstr(step->name, parts[i]))
+			return true;
+	return matcher_in_list("DISCONNECTED, IDLE, OnHook", wanted_field(step, "state"), NULL);
+}
+
+/* ---- numbers ------------------------------------------------------------------------- */
+
+static bool begins(const char *text, const char *beginning)
+{
+	return text && beginning && *beginning && !strncmp(text, beginning, strlen(beginning));
+}
+
+bool subject_number_exists(const struct engine *e, const char *number)
+{
+	const struct sim_topology *t = engine_topology(e);
+
+	if (names_has_number(t, number) || names_has_number(e->topology, number))
+		return true;
+	for (size_t i = 0; i < t->pickup_groups_n; i++)
+		if (!strcmp(t->pickup_groups[i].number, number))
+			return true;
+	for (size_t i = 0; i < t->patterns_n; i++) {
+		const struct sim_pattern *p = &t->patterns[i];
+
+		if (!*p->pattern || names_number_fits(p->pattern, number) ||
+		    begins(number, p->prefix) ||
+		    (p->called_mask && names_number_fits(p->called_mask, number)) ||
+		    (p->calling_mask && names_number_fits(p->calling_mask, number)))
+			return true;
+	}
+	return false;
+}
+
+/* Has an action or an event of the run mentioned it? */
+static bool was_used(const struct engine *e, const char *number)
+{
+	size_t n = strlen(number);
+
+	for (uint32_t i = 1; i <= actions_count(e->actions); i++)
+		if (strstr(actions_at(e->actions, i)->text, number))
+			return true;
+	for (size_t i = 0; i < sim_history_n(e->history); i++) {
+		const struct sim_event *event = sim_history_at(e->history, i);
+
+		if (event->len && memmem(event->bytes, event->len, number, n))
+			return true;
+	}
+	return false;
+}
+
+void subject_read(struct engine *e, const struct wanted *w, struct subject *s)
+{
+	*s = (struct subject){ .actor = w->actor, .from_ns = w->from_ns };
+	for (unsigned i = 0; i < w->steps_n && w->actor.kind != ACTOR_CLUSTER; i++) {
+		const struct wanted_step *step = &w->steps[i];
+		struct subject_step *to = &s->steps[s->steps_n++];
+		/* In a JTAPI call event, they may be those of the other party. */
+		bool own = is_jtapi(step->signal) && !is_about_call(step->signal);
+
+		to->signal = step->signal;
+		to->ends_call = ends_call(step);
+		snprintf(to->device, sizeof(to->device), "%s",
+			 wanted_field(step, own ? "terminal" : "device"));
+		snprintf(to->dn, sizeof(to->dn), "%s", wanted_field(step, own ? "address" : "dn"));
+		for (unsigned k = 0; k < step->fields_n; k++)
+			if (matcher_is_party(step->fields[k]) && *step->values[k] &&
+			    !step->values[k][strspn(step->values[k], "0123456789+")] &&
+			    !subject_number_exists(e, step->values[k]))
+				snprintf(to->number, sizeof(to->number), "%s", step->values[k]);
+	}
+}
+
+/* ---- what the actor has received ----------------------------------------------------- */
+
+bool subject_is_down(const struct engine *e, const struct subject *s)
+{
+	char name[SIM_NAME_SIZE + 4] = "phones";
+	const struct sim_program *p;
+
+	if (s->actor.kind == ACTOR_CLUSTER)
+		return false;
+	if (s->actor.kind == ACTOR_APP)
+		sim_app_full_name(s->actor.name, name, sizeof(name));
+	p = sim_host_program(e->host, name);
+	/* The action that set the mark may be the one that killed it. */
+	return p && p->state == SIM_DOWN &&
+	       p->since_ns <= s->from_ns + (e->run->options.real ? KILL_NS : 0);
+}
+
+struct received {
+	bool anything, provider, call, device, line;
+};
+
+static bool names(const ProtobufCMessage *m, const char *field, const char *wanted)
+{
+	char text[SDL_FIELD_TEXT_MAX];
+
+	return !*wanted || (sdl_field_text(m, field, text, sizeof(text)) > 0 &&
+			    !strcasecmp(e164_plain(text), wanted));
+}
+
+static struct received look_back(struct engine *e, const struct fact *f,
+				 const struct subject_step *step)
+{
+	struct wanted *w = calloc(1, sizeof(*w));
+	struct received r = { 0 };
+	struct search search;
+
+	if (!w)
+		abort();
+	w->actor = f->subject->actor;
+	search_begin(&search, e, w);
+	for (size_t i = 0; i < sim_history_n(e->history) && i < f->until; i++) {
+		const struct sim_event *event = sim_history_at(e->history, i);
+		ProtobufCMessage *m;
+
+		if (event->kind != SIM_EVENT_SIGNAL || !search_actor(&search, event))
+			continue;
+		r.anything = true;
+		r.provider = r.provider || event->number == SIG_ProviderOpenCompleted;
+		r.call = r.call || is_about_call(event->number);
+		if (r.line || w->actor.kind != ACTOR_APP || !needs_device(event->number))
+			continue;
+		m = sdl_fields_unpack(event->number, event->bytes, event->len);
+		if (m && names(m, "device", step->device)) {
+			r.device = true;
+			r.line = names(m, "dn", step->dn);
+		}
+		sdl_fields_free(&m);
+	}
+	free(w);
+	return r;
+}
+
+/* An open that was refused, or never answered, is what such a scenario tests. */
+static bool tried_to_open(const struct engine *e, const struct fact *f, const char *what)
+{
+	const char *actor = f->subject->actor.name;
+
+	for (uint32_t i = 1; i <= actions_count(e->actions) && i <= f->actions; i++) {
+		const struct action *a = actions_at(e->actions, i);
+
+		if (a->verb && matcher_in_list("open, register, lineopen", a->verb->name, NULL) &&
+		    begins(a->text, actor) && a->text[strlen(actor)] == ' ' &&
+		    strcasestr(a->text, what))
+			return true;
+	}
+	return false;
+}
+
+static void judge_application(struct engine *e, const struct fact *f,
+			      const struct subject_step *step, const struct received *r)
+{
+	const struct actor *app = &f->subject->actor;
+	/* What an application opens on its own is a result of the test. */
+	bool may_open = (app->spawned || app->subject != SIM_ON_APP) &&
+			strstr(name_of(step->signal), "InService");
+
+	if (needs_provider(step->signal) && !r->provider)
+		warning_add(e, WARNING, f->line, CODE,
+			    "%s cannot occur, because %s has not logged in", f->what, app->name);
+	if (!needs_device(step->signal) || r->line || may_open)
+		return;
+	if (!r->device && !tried_to_open(e, f, step->device))
+		warning_add(e, WARNING, f->line, CODE,
+			    "%s cannot occur, because %s has not opened %s", f->what, app->name,
+			    *step->device ? step->device : "a device");
+	else if (r->device && !tried_to_open(e, f, step->dn))
+		warning_add(e, WARNING, f->line, CODE,
+			    "%s cannot occur, because %s has not opened line %s", f->what,
+			    app->name, step->dn);
+}
+
+void subject_judge(struct engine *e, const struct fact *f)
+{
+	const struct subject *s = f->subject;
+
+	if (f->down)
+		warning_add(e, WARNING, f->line, CODE, "%s cannot occur, because %s is not running",
+			    f->what, s->actor.name);
+	for (unsigned i = 0; i < s->steps_n && !sim_history_lost(e->history, 0); i++) {
+		const struct subject_step *step = &s->steps[i];
+		struct received r = look_back(e, f, step);
+
+		if (s->actor.kind == ACTOR_APP)
+			judge_application(e, f, step, &r);
+		else if (!r.anything)
+			warning_add(e, WARNING, f->line, CODE,
+				    "%s cannot occur, because %s has not been started", f->what,
+				    s->actor.name);
+		if (step->ends_call && !r.call && !i)
+			warning_add(e, WARNING, f->line, CODE,
+				    "%s cannot occur, because %s has had no call", f->what,
+				    s->actor.name);
+		/* A pattern that an administrator has added and removed again is not known here. */
+		if (*step->number && !was_used(e, step->number))
+			warning_add(
+				e, e->administered ? NOTE : WARNING, f->line, "unknown-number",
+				"the number %s is not in the dial plan, and no call has used it",
+				step->number);
+	}
+}
