@@ -6,21 +6,22 @@
 
 /* ---- checks that did not run --------------------------------------------------------- */
 
-static void mark_branches(const struct account *a)
+static void mark_checked(const struct account *a, const struct site *site)
 {
-	for (size_t i = 0; i < a->sites_n; i++)
-		for (size_t b = a->sites[i].branch;
-		     b && a->sites[i].is_check && a->sites[i].called && !a->branches[b].checked;
-		     b = a->branches[b].parent)
-			a->branches[b].checked = a->branches[a->branches[b].statement].any_checked =
-				true;
+	if (!site->is_check || !site->called)
+		return;
+	a->functions[site->function].checked = true;
+	for (size_t b = site->branch; b && !a->branches[b].checked; b = a->branches[b].parent)
+		a->branches[b].checked = a->branches[a->branches[b].statement].any_checked = true;
 }
 
-/* Has another branch of an if statement around it made a check in its place? */
+/* Has another branch of an if statement around it made a check in its place? Or did an argument
+ * switch it off in a function that has made other checks? */
 static bool has_alternative(const struct account *a, const struct site *site)
 {
 	for (size_t b = site->branch; b && !a->branches[b].checked; b = a->branches[b].parent)
-		if (a->branches[a->branches[b].statement].any_checked)
+		if (a->branches[a->branches[b].statement].any_checked ||
+		    (a->branches[b].optional && a->functions[site->function].checked))
 			return true;
 	return false;
 }
@@ -169,7 +170,8 @@ void account_judge(struct engine *e)
 	/* A run that ended early has not reached the rest for that reason. */
 	if (e->fatal)
 		return;
-	mark_branches(a);
+	for (size_t i = 0; i < a->sites_n; i++)
+		mark_checked(a, &a->sites[i]);
 	for (size_t i = 0; i < a->sites_n; i++)
 		judge_reached(e, &a->sites[i]);
 	for (const struct account_handler *h = a->handlers; h; h = h->next)

@@ -37,6 +37,7 @@ struct site {
 struct branch {
 	size_t statement; /* its first branch */
 	size_t parent;
+	bool optional;	  /* its condition tests an argument of a named function */
 	bool checked;	  /* a check in it has run */
 	bool any_checked; /* of a first branch: one in any branch of the statement has */
 };
@@ -44,7 +45,8 @@ struct branch {
 /* A function that has a name. */
 struct function {
 	bool has_parameters;
-	bool used; /* it is named outside of functions that are not used themselves */
+	bool checked; /* a check in it has run */
+	bool used;    /* it is named outside of functions that are not used themselves */
 };
 
 enum line_flag {

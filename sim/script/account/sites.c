@@ -19,6 +19,7 @@ struct block {
 	size_t statement; /* 0 = it is not an if statement */
 	size_t function;  /* the innermost one that has a name */
 	bool returns, has_else;
+	bool optional; /* see struct branch */
 };
 
 struct variable {
@@ -155,6 +156,7 @@ static void follow_blocks(struct survey *s)
 		b->branch = add_branch(s->a, b->statement, b[-1].branch);
 		b->statement = s->a->branches[b->branch].statement;
 		b->has_else = token_is(t, "else");
+		s->a->branches[b->branch].optional = b->optional;
 	} else if (is_one_of(t, "return, goto, break")) {
 		b->returns = true;
 	} else if (is_one_of(t, "end, until") && s->depth > 0) {
@@ -384,6 +386,12 @@ static void follow_name(struct survey *s)
 	} else if (token_is(t, "not") && token_is(&s->l.third, ".")) {
 		lexer_step(&after);
 		account_fact(s->a, FACT_PRESENCE, true, "%d %s", t->line, after.next.text);
+	} else if (v && v->kind == PARAMETER) {
+		struct block *b = &s->blocks[s->depth];
+
+		/* Before the first "then", an if statement has no branch. */
+		b->optional =
+			b->optional || (b->function && !b->statement && !token_is(&after.now, "."));
 	} else if (v && v->kind == FUNCTION) {
 		s->uses = grow(s->uses, s->uses_n, sizeof(*s->uses));
 		s->uses[s->uses_n++] = (struct use){ v->index, s->blocks[s->depth].function };
