@@ -239,6 +239,14 @@ int sim_output_prepare(const char *path, struct sim_error *err)
 	return prepare(&out, path, SIM_OUTPUT_REPLACE, err);
 }
 
+bool sim_output_is_direct(const char *path)
+{
+	struct sim_output out;
+	struct sim_error unread;
+
+	return prepare(&out, path, SIM_OUTPUT_REPLACE, &unread) == 0 && out.direct;
+}
+
 /* Standard output and error are duplicated: reopened, they would have a second file offset. */
 static FILE *open_special(const char *path)
 {

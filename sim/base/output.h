@@ -60,6 +60,8 @@ bool sim_is_database(const char *path);
 int sim_output_folder(const char *path, struct sim_error *err);
 /* Does the checks of sim_output_open and creates the folders, but not the file. Call before long work. */
 int sim_output_prepare(const char *path, struct sim_error *err);
+/* Whether the path is a pipe, a device or a descriptor, which cannot be replaced. */
+bool sim_output_is_direct(const char *path);
 
 /* Borrows path. After success, call either commit or discard. */
 int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mode mode,

@@ -16,6 +16,11 @@ int sim_command_help(int argc, char **argv, struct sim_error *err);
 void sim_command_names(FILE *out);
 
 int sim_command_run(struct sim_command *command, struct sim_error *err);
+/* jobs.c. Calls run, as a job if the command is one. Without run, the command line was invalid and
+ * *err says why: only the results of an earlier job are invalidated. */
+int sim_command_as_job(struct sim_command *command,
+		       int (*run)(struct sim_command *command, struct sim_error *err),
+		       struct sim_error *err);
 
 /* By file. */
 int sim_cmd_up(struct sim_command *command, struct sim_error *err);  /* dispatch.c */

@@ -243,10 +243,10 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 	if (command->verb->where & SIM_HERE)
 		for (size_t i = 0; i < sizeof(here) / sizeof(here[0]); i++)
 			if (!strcmp(here[i].verb, command->verb->name)) {
-				int status = here[i].run(command, err);
+				int status = sim_command_as_job(command, here[i].run, err);
 
 				sim_output_unprotect_all();
-				return status < 0 ? err->status : status;
+				return status;
 			}
 	if (!strcmp(command->verb->name, "metrics") && command->args[0]) {
 		int status = sim_metrics_listen(command, err);

@@ -233,8 +233,9 @@ static int do_verb(struct shell *shell, struct shell_words *words, struct sim_er
 		return err->status;
 	}
 	if (sim_command_parse(&command, (int)words->n, words->word, err) < 0) {
+		status = sim_command_as_job(&command, NULL, err);
 		free(command.rest);
-		return err->status;
+		return status;
 	}
 	if (!command.cluster)
 		command.cluster = shell->cluster;

@@ -158,7 +158,8 @@ static void trim_values(struct sim_command *c)
 
 int sim_command_parse(struct sim_command *command, int argc, char **argv, struct sim_error *err)
 {
-	bool words_only = false;
+	bool words_only = false, invalid = false;
+	struct sim_error later;
 	int i;
 
 	memset(command, 0, sizeof(*command));
@@ -174,6 +175,7 @@ int sim_command_parse(struct sim_command *command, int argc, char **argv, struct
 			command->rest[command->rest_n++] = argv[i];
 	}
 	for (; i < argc; i++) {
+		struct sim_error *first = invalid ? &later : err;
 		int result;
 
 		if (!words_only && !strcmp(argv[i], "--")) {
@@ -185,11 +187,12 @@ int sim_command_parse(struct sim_command *command, int argc, char **argv, struct
 		if (!words_only && parse_short(command, argc, argv, &i))
 			continue;
 		result = !words_only && !strncmp(argv[i], "--", 2)
-				 ? parse_option(command, argc, argv, &i, err)
-				 : parse_word(command, argv[i], err);
-		if (result < 0)
-			return -1;
+				 ? parse_option(command, argc, argv, &i, first)
+				 : parse_word(command, argv[i], first);
+		invalid = invalid || result < 0;
 	}
+	if (invalid)
+		return -1;
 	trim_values(command);
 	if (sim_verb_check(command->verb, command->args, NULL, NULL, NULL, err) == 0)
 		return 0;

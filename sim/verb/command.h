@@ -17,7 +17,7 @@ struct sim_command {
 };
 
 /* argv[0] is the verb. 0, or -1 with what is wrong. Borrows argv, and trims its
- * names and numbers in place; the caller frees rest. */
+ * names and numbers in place; the caller frees rest. After an error, the valid options are still set. */
 int sim_command_parse(struct sim_command *command, int argc, char **argv, struct sim_error *err);
 /* Reports that the subject has no command of that name. Returns -1. */
 int sim_command_unknown(enum sim_subject subject, const char *name, struct sim_error *err);

@@ -180,7 +180,7 @@ START_TEST(an_interrupted_run_says_so)
 	ck_assert_int_eq(shell("rehome explore --time 10m --out r.jsonl >said 2>&1 & "
 			       "until [ -s r.jsonl ]; do kill -0 $! || exit 9; sleep 0.05; done; "
 			       "kill -INT $!; wait $!"),
-			 0);
+			 130);
 	ck_assert_int_eq(shell("grep -q '^interrupted: ' said"), 0);
 }
 END_TEST

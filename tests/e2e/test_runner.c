@@ -101,9 +101,6 @@ START_TEST(names_clauses_and_shards_choose_what_runs)
 	ck_assert_int_eq(rehome_run("run %s/s --list --shard 2/2", rehome_place), 0);
 	rehome_says("/s/two.lua");
 	ck_assert(!rehome_said("one.lua"));
-	/* A machine for which nothing is left has nothing against it. */
-	ck_assert_int_eq(rehome_run("run %s/s --shard 4/4", rehome_place), 0);
-	rehome_says("0 passed, 0 failed, 0 unknown");
 }
 END_TEST
 
@@ -112,6 +109,7 @@ START_TEST(what_cannot_be_chosen_is_refused)
 	static const char *const wrong[][2] = {
 		{ "--name nobody", "none of 3 scenarios matches nobody" },
 		{ "--clause APF-01", "asserts APF-01" },
+		{ "--shard 4/4", "--shard 4/4 has no scenario to run" },
 		{ "--shard 5/4", "expected I/N with I from 1 to N" },
 		{ "--shard 0/4", "expected I/N with I from 1 to N" },
 		{ "--shard 1/4x", "expected I/N with I from 1 to N" },

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sdl/database.h"
+#include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
@@ -111,45 +112,65 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	return 0;
 }
 
-static int run(struct audit *a, const struct sim_command *c, struct sim_error *err)
+/* An audit without devices would find that none of them loses service. */
+static int count_devices(const struct audit *a, struct sim_error *err)
 {
-	const char *report = sim_command_value(c, "report");
-	const char *directory = audit_format(a, "%s/audit", report ? report : "rehome-report");
-	const char *page = sim_command_value(c, "no-report")
-				   ? NULL
-				   : audit_format(a, "%s/index.html", directory);
+	size_t n = 0;
+
+	for (size_t i = 0; i < a->devices_n; i++)
+		n += !a->devices[i].excluded;
+	sim_job_checked(n);
+	if (n)
+		return 0;
+	return sim_fail(err, SIM_USAGE,
+			"audit: %s has no device that can register, so there is nothing to audit; "
+			"add or import phones, CTI ports or route points",
+			a->cluster ? a->cluster : a->source);
+}
+
+/* directory is "" with --no-report. */
+static int run(struct audit *a, const struct sim_command *c, const char *directory,
+	       struct sim_error *err)
+{
+	const char *page = *directory ? audit_format(a, "%s/index.html", directory) : NULL;
+	bool unwritten;
 	json_t *result;
 
-	if ((page && sim_output_prepare(page, err) < 0) || audit_run(a, err) < 0)
+	if ((page && sim_job_expect(page, SIM_JOB_PAGE, err) < 0) || audit_run(a, err) < 0)
 		return -1;
 	audit_find(a);
-	if (page && audit_write_scenarios(a, directory, err) < 0)
-		return -1;
+	unwritten = page && audit_write_scenarios(a, directory, err) < 0;
 	result = audit_result(a);
 	json_object_set_new(result, "report", sim_json_text(page));
-	if (page && audit_write_page(result, page, err) < 0) {
-		json_decref(result);
-		return -1;
+	if (page && (unwritten || audit_write_page(result, page, err) < 0)) {
+		unwritten = true;
+		json_object_set_new(result, "report", sim_json_text(NULL));
 	}
 	if (sim_command_value(c, "json"))
 		sim_json_print(stdout, json_incref(result));
 	else
 		audit_show(result, sim_command_value(c, "brief") != NULL);
 	json_decref(result);
-	return audit_failed(a) ? SIM_FAILED : SIM_PASSED;
+	return unwritten ? SIM_UNKNOWN : audit_failed(a) ? SIM_FAILED : SIM_PASSED;
 }
 
 int audit_command(struct sim_command *command, struct sim_error *err)
 {
 	struct audit a = { .progress = isatty(STDERR_FILENO) };
 	char database[SIM_RUN_DIR_SIZE + sizeof(SDL_DATABASE_FILE) + 1];
+	const char *report = sim_command_value(command, "report");
+	char directory[PATH_MAX] = "";
 	int status = -1;
 
 	if (series_read_count(command, "jobs", audit_default_jobs(), SERIES_JOBS_MAX, &a.jobs,
 			      err) == 0 &&
 	    read_source(&a, command, database, sizeof(database), err) == 0 &&
-	    audit_read(&a, err) == 0 && read_options(&a, command, err) == 0)
-		status = run(&a, command, err);
+	    audit_read(&a, err) == 0 && read_options(&a, command, err) == 0 &&
+	    count_devices(&a, err) == 0 &&
+	    (sim_command_value(command, "no-report") ||
+	     sim_job_folder(report ? report : "rehome-report", "audit", directory,
+			    sizeof(directory), err) == 0))
+		status = run(&a, command, directory, err);
 	/* Status 1 is the verdict, never an error. */
 	if (status < 0 && err->status == SIM_FAILED)
 		err->status = SIM_UNKNOWN;

@@ -5,6 +5,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/job.h"
+
 static const struct bench_row rows[] = {
 	{ "signals", "throughput and round-trip time between two programs", bench_row_signals },
 	{ "curve", "throughput and round-trip time on encrypted links", bench_row_curve },
@@ -94,6 +96,9 @@ static int check_rows(const char *list, struct sim_error *err)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
 		n += (size_t)snprintf(names + n, sizeof(names) - n, "%s%s", i ? ", " : "",
 				      rows[i].name);
+	if (list && !*list)
+		return sim_fail(err, SIM_USAGE,
+				"bench: the list of benchmarks is empty; valid choices: %s", names);
 	for (const char *at = list; at && *at;
 	     at += strcspn(at, ",") + (at[strcspn(at, ",")] != 0)) {
 		char name[40];
@@ -121,7 +126,33 @@ static int option(const struct sim_command *c, const char *name, size_t none, si
 	return 0;
 }
 
-static int run_rows(struct bench *b, const char *list, struct sim_error *err)
+static int print_figures(const struct bench *b, bool json, FILE *out, struct sim_error *err)
+{
+	if (json)
+		return bench_write(&b->report, out, err);
+	bench_print(&b->report, out);
+	return 0;
+}
+
+/* A benchmark cannot stop in the middle, so the text has to be ready before a signal comes. */
+static void keep_finished(const struct bench *b, bool json)
+{
+	struct sim_error unread;
+	char *text;
+	size_t size;
+	FILE *out = open_memstream(&text, &size);
+
+	if (!out)
+		abort();
+	print_figures(b, json, out, &unread);
+	if (!json)
+		fputs("interrupted: the remaining benchmarks were not run\n", out);
+	fclose(out);
+	sim_job_partial_output(text);
+	free(text);
+}
+
+static int run_rows(struct bench *b, const char *list, bool json, struct sim_error *err)
 {
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		int64_t start = bench_now_ns();
@@ -139,6 +170,7 @@ static int run_rows(struct bench *b, const char *list, struct sim_error *err)
 		}
 		if (result != 0)
 			return -1;
+		keep_finished(b, json);
 		fprintf(stderr, "  done in %.1f s\n", (double)(bench_now_ns() - start) / 1e9);
 	}
 	return 0;
@@ -147,9 +179,9 @@ static int run_rows(struct bench *b, const char *list, struct sim_error *err)
 static int tell(const struct bench *b, const struct bench_report *before, bool json,
 		struct sim_error *err)
 {
-	if (!json)
-		bench_print(&b->report, stdout);
-	else if (bench_write(&b->report, stdout, err) < 0)
+	sim_job_partial_output(NULL);
+	sim_job_checked(b->report.n);
+	if (print_figures(b, json, stdout, err) < 0)
 		return -1;
 	if (!before)
 		return 0;
@@ -166,6 +198,7 @@ int bench_command(struct sim_command *command, struct sim_error *err)
 	struct bench_report *before = NULL;
 	const char *list = sim_command_value(command, "rows");
 	const char *earlier = sim_command_value(command, "compare");
+	const bool json = sim_command_value(command, "json") != NULL;
 	size_t repeat;
 	int result = -1;
 
@@ -177,9 +210,9 @@ int bench_command(struct sim_command *command, struct sim_error *err)
 	    option(command, "devices", b->quick ? 500 : 50000, 100000, &b->devices_max, err) == 0 &&
 	    (!before || bench_read(before, earlier, err) == 0)) {
 		b->repeat = (unsigned)repeat;
-		result = run_rows(b, list, err);
+		result = run_rows(b, list, json, err);
 		if (result == 0)
-			result = tell(b, before, sim_command_value(command, "json") != NULL, err);
+			result = tell(b, before, json, err);
 	}
 	free(before);
 	free(b);

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/e164.h"
+#include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/topology/nearest.h"
@@ -160,7 +161,7 @@ static int conclude(struct drill *d, const char *page, const char *junit, struct
 
 static int run(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
-	const volatile sig_atomic_t *interrupted = series_interruptible();
+	const volatile sig_atomic_t *interrupted = sim_job_signal;
 	char page[sizeof(d->report) + 16];
 	const char *junit;
 	int lock, status;
@@ -173,9 +174,9 @@ static int run(struct drill *d, const struct sim_command *c, struct sim_error *e
 	if (lock < 0)
 		return -1;
 	unlink(page); /* it must not outlive the reports that it links to */
+	sim_job_interruptible();
 	status = drill_run(d, interrupted, err);
-	if (*interrupted)
-		raise(*interrupted);
+	sim_job_checked(drill_count(d, "passed"));
 	if (status == 0)
 		status = conclude(d, page, junit, err);
 	close(lock);

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/job.h"
 #include "sim/base/output.h"
 #include "sim/tools/explore/explore_private.h"
 #include "sim/base/places.h"
@@ -118,7 +119,6 @@ static pid_t spawn(struct explore *x, unsigned job)
 	if (pid != 0)
 		return pid;
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
-	signal(SIGINT, SIG_IGN); /* the seed in hand is finished; then it is told to stop */
 	if (getppid() == parent)
 		explore_worker(x, job);
 	_exit(0);
@@ -160,12 +160,14 @@ static bool look_after(struct explore *x, unsigned number, pid_t *pid)
 	return *pid > 0;
 }
 
-static volatile sig_atomic_t interrupts;
-
-static void on_interrupt(int number)
+void explore_pass_on_signal(const pid_t *pids, unsigned n, bool *sent)
 {
-	if (++interrupts > 2) /* who insists does not want to wait for the seeds in hand */
-		signal(number, SIG_DFL);
+	if (*sent || !*sim_job_signal)
+		return;
+	for (unsigned i = 0; i < n; i++)
+		if (pids[i] > 0)
+			kill(pids[i], SIGTERM);
+	*sent = true;
 }
 
 static void run(struct explore *x, int64_t began)
@@ -173,6 +175,7 @@ static void run(struct explore *x, int64_t began)
 	pid_t pids[EXPLORE_JOBS_MAX] = { 0 };
 	int64_t told = began;
 	unsigned left = 0;
+	bool sent = false;
 
 	for (unsigned i = 0; i < x->jobs; i++) {
 		pids[i] = spawn(x, i);
@@ -182,7 +185,8 @@ static void run(struct explore *x, int64_t began)
 		int64_t now = explore_now();
 
 		poll(NULL, 0, LOOK_MS);
-		if (interrupts || (x->time_ns && now - began >= x->time_ns))
+		explore_pass_on_signal(pids, x->jobs, &sent);
+		if (x->time_ns && now - began >= x->time_ns)
 			atomic_store(&x->shared->stop, true);
 		if (explore_progress_due(&told))
 			explore_progress(x, began);
@@ -192,6 +196,34 @@ static void run(struct explore *x, int64_t began)
 				left--;
 			}
 	}
+}
+
+static int status_of(const struct explore *x, struct sim_error *err)
+{
+	const struct explore_shared *s = x->shared;
+	bool exhausted = atomic_load(&s->next) > x->last - x->first;
+	uint64_t checked = atomic_load(&s->done) + atomic_load(&s->resumed);
+
+	sim_job_checked(checked);
+	if (atomic_load(&s->unwritten))
+		return sim_fail(err, SIM_UNKNOWN, "the results cannot be written: %s",
+				strerror(atomic_load(&s->unwritten)));
+	if (atomic_load(&s->broken) || x->known_failed)
+		return SIM_FAILED;
+	if (*sim_job_signal)
+		return SIM_UNKNOWN;
+	if (!exhausted && !atomic_load(&s->stop))
+		return sim_fail(
+			err, SIM_UNKNOWN,
+			"explore: not all seeds were run, because the worker processes were "
+			"stopped or could not be started");
+	if (!checked && exhausted)
+		return sim_fail(err, SIM_USAGE,
+				"explore: --%s selects none of the seeds %llu..%llu; give a larger "
+				"range with --seeds",
+				x->outside_only ? "outside" : "shard", (unsigned long long)x->first,
+				(unsigned long long)x->last);
+	return SIM_PASSED;
 }
 
 int sim_explore_command(struct sim_command *command, struct sim_error *err)
@@ -211,6 +243,7 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	if (mutants && (x.outside_only || x.steer))
 		return sim_fail(err, SIM_USAGE, "explore: --%s cannot be used in a mutant search",
 				x.steer ? "steer" : "outside");
+	sim_job_interruptible();
 	if (mutants)
 		return explore_mutants(&x, sim_command_value(command, "mutant"),
 				       sim_command_value(command, "seeds") != NULL, err);
@@ -219,14 +252,9 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	if (x.shared == MAP_FAILED)
 		return sim_fail(err, SIM_UNKNOWN, "cannot allocate shared memory: %s",
 				strerror(errno));
-	signal(SIGINT, on_interrupt);
 	run(&x, began);
-	x.interrupted = interrupts > 0;
 	explore_report(&x, began, sim_command_value(command, "rows") != NULL);
-	status = atomic_load(&x.shared->broken) || x.known_failed ? SIM_FAILED : SIM_PASSED;
-	if (atomic_load(&x.shared->unwritten))
-		status = sim_fail(err, SIM_UNKNOWN, "the results cannot be written: %s",
-				  strerror(atomic_load(&x.shared->unwritten)));
+	status = status_of(&x, err);
 	munmap(x.shared, sizeof(*x.shared));
 	free(x.known);
 	free(x.failed);

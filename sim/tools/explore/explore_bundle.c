@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/job.h"
 #include "sim/base/output.h"
 #include "sim/tools/explore/shrink.h"
 #include "sim/script/script.h"
@@ -93,17 +94,26 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 	return fails;
 }
 
+void explore_path(const struct explore *x, const char *name, char *path, size_t size)
+{
+	struct sim_error err;
+
+	if (sim_job_folder(x->bundles, name, path, size, &err) < 0)
+		snprintf(path, size, "%.900s/%s", x->bundles, name); /* writing it says why */
+}
+
 void explore_bundle(struct explore *x, struct plan *plan, const struct watch_breach *found)
 {
 	bool shrink = atomic_fetch_add(&x->shared->shrunk[found->rule], 1) < EXPLORE_SHRUNK_MAX;
 	size_t steps_n = plan->steps_n;
-	char path[1000];
+	char name[80], path[1000];
 
 	printf("\nseed %llu: %s: %s\n", (unsigned long long)plan->seed,
 	       watch_rule_clause(found->rule), found->text);
 	fflush(stdout);
-	snprintf(path, sizeof(path), "%.900s/%llu-%s", x->bundles, (unsigned long long)plan->seed,
+	snprintf(name, sizeof(name), "%llu-%s", (unsigned long long)plan->seed,
 		 watch_rule_def(found->rule)->name);
+	explore_path(x, name, path, sizeof(path));
 	if (explore_leave(plan, found, MUTANTS_NONE, shrink, path))
 		printf("seed %llu: minimized to %zu of %zu steps in %s.lua\n",
 		       (unsigned long long)plan->seed, plan->steps_n, steps_n, path);

@@ -15,6 +15,8 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
+#include "sim/base/job.h"
+#include "sim/base/json_text.h"
 #include "sim/base/table.h"
 
 #define LOOK_MS	    50
@@ -26,6 +28,7 @@ struct hunt {
 	enum mutant_id id;
 	bool done;
 	bool found;
+	bool stopped;		   /* before its last seed */
 	bool untold;		   /* no scenario shows it */
 	uint64_t seeds;		   /* tried */
 	uint64_t seed;		   /* the last of them */
@@ -114,7 +117,7 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 	size_t steps_n = plan->steps_n;
 	char path[1000];
 
-	snprintf(path, sizeof(path), "%.900s/%s", x->bundles, name);
+	explore_path(x, name, path, sizeof(path));
 	h->untold = true;
 	h->untold = !explore_leave(plan, &h->breach, mutants_only(h->id), true, path);
 	if (!h->untold)
@@ -136,6 +139,9 @@ static void hunt(const struct explore *x, struct hunts *all, struct hunt *h, uin
 		struct trial bad = { .mutants = mutants_only(h->id) };
 		struct mutant_set asked;
 
+		h->stopped = *sim_job_signal;
+		if (h->stopped)
+			break;
 		h->seed = seed;
 		h->seeds++;
 		asked = reached(all, plan, x->first, seed);
@@ -167,14 +173,15 @@ static pid_t spawn(const struct explore *x, struct hunts *all, bool ranged)
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	if (getppid() != parent)
 		_exit(0);
-	for (;;) {
+	while (!*sim_job_signal) {
 		unsigned i = atomic_fetch_add(&all->next, 1);
 		struct hunt *h = &all->hunts[i];
 
 		if (i >= all->n)
-			_exit(0);
+			break;
 		hunt(x, all, h, ranged ? x->last : x->first + mutant(h->id)->seeds - 1);
 	}
+	_exit(0);
 }
 
 static struct hunt *hunt_of(struct hunts *all, pid_t pid)
@@ -210,10 +217,11 @@ static bool look_after(const struct explore *x, struct hunts *all, bool ranged, 
 	h = hunt_of(all, *pid);
 	if (!h)
 		return false;
-	/* A worker that a mutant has killed has found it. */
+	/* A worker that a mutant has killed has found it. No mutant sends SIGKILL. */
+	h->stopped = !h->found && WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL;
 	if (!h->found)
 		h->breach = explore_death(status);
-	end(h, !died_calmly(all, *pid));
+	end(h, !died_calmly(all, *pid) && !h->stopped);
 	*pid = spawn(x, all, ranged);
 	return *pid > 0;
 }
@@ -237,6 +245,7 @@ static void run(const struct explore *x, struct hunts *all, bool ranged)
 	pid_t pids[EXPLORE_JOBS_MAX] = { 0 };
 	int64_t told_ns = explore_now();
 	unsigned left = 0;
+	bool sent = false;
 
 	for (unsigned i = 0; i < x->jobs && i < all->n; i++) {
 		pids[i] = spawn(x, all, ranged);
@@ -244,6 +253,7 @@ static void run(const struct explore *x, struct hunts *all, bool ranged)
 	}
 	while (left) {
 		poll(NULL, 0, LOOK_MS);
+		explore_pass_on_signal(pids, x->jobs, &sent);
 		for (unsigned i = 0; i < x->jobs; i++)
 			if (pids[i] > 0 && !look_after(x, all, ranged, &pids[i])) {
 				pids[i] = 0;
@@ -258,25 +268,20 @@ static void run(const struct explore *x, struct hunts *all, bool ranged)
 
 /* ---- results ------------------------------------------------------------------------- */
 
-static void write_line(const struct explore *x, const struct hunt *h)
+static int write_line(const struct explore *x, const struct hunt *h)
 {
 	const struct mutant *m = mutant(h->id);
 	char seed[24];
 	json_t *o;
-	char *text;
 
 	snprintf(seed, sizeof(seed), "%llu", (unsigned long long)h->seed);
-	o = json_pack("{s:s, s:s, s:s, s:b, s:I, s:s, s:f, s:s, s:s}", "commit", x->commit,
+	o = json_pack("{s:s, s:s, s:s, s:b, s:I, s:s, s:f, s:s, s:o}", "commit", x->commit,
 		      "mutant", m->name, "clause", m->clause, "found", h->found, "seeds",
 		      (json_int_t)h->seeds, "seed", h->found ? seed : "", "seconds",
 		      (double)h->took_ns / 1e9, "rule",
-		      h->found ? watch_rule_def(h->breach.rule)->name : "", "text", h->breach.text);
-	text = o ? json_dumps(o, JSON_COMPACT | JSON_PRESERVE_ORDER | JSON_REAL_PRECISION(6))
-		 : NULL;
-	if (text && x->out >= 0 && dprintf(x->out, "%s\n", text) < 0)
-		perror("rehome explore: results");
-	free(text);
-	json_decref(o);
+		      h->found ? watch_rule_def(h->breach.rule)->name : "", "text",
+		      sim_json_text(h->breach.text));
+	return explore_append(x, o);
 }
 
 /* What fails without any mutant is no less a find. */
@@ -298,19 +303,24 @@ static unsigned report_calm(const struct explore *x, const struct hunts *all)
 	return broken;
 }
 
-static int report(const struct explore *x, const struct hunts *all)
+static int report(const struct explore *x, const struct hunts *all, struct sim_error *err)
 {
 	struct sim_table *t = sim_table_new();
-	unsigned lost = 0, untold = 0, broken;
+	unsigned found = 0, lost = 0, untold = 0, broken;
+	int unwritten = 0;
 
 	sim_table_row(t, "mutant\tclause\tseeds\tseconds\tfound by");
 	for (unsigned i = 0; i < all->n; i++) {
 		const struct hunt *h = &all->hunts[i];
 		const struct mutant *m = mutant(h->id);
 
+		if (!h->done || h->stopped)
+			continue;
+		found += h->found;
 		lost += !h->found;
 		untold += h->untold;
-		write_line(x, h);
+		if (!unwritten)
+			unwritten = write_line(x, h);
 		sim_table_row(t, "%s\t%s\t%llu\t%.2f\t%s%s%.90s%s", m->name, m->clause,
 			      (unsigned long long)h->seeds, (double)h->took_ns / 1e9,
 			      h->found ? watch_rule_clause(h->breach.rule) : "NOT FOUND",
@@ -319,9 +329,15 @@ static int report(const struct explore *x, const struct hunts *all)
 	}
 	sim_table_print(&t, stdout);
 	broken = report_calm(x, all);
-	printf("commit %s: %u mutants, %u found, %u not found\n", x->commit, all->n, all->n - lost,
-	       lost);
-	return lost || untold || broken ? SIM_FAILED : SIM_PASSED;
+	if (found + lost < all->n)
+		printf("interrupted: the search for %u of the mutants did not finish\n",
+		       all->n - found - lost);
+	printf("commit %s: %u mutants, %u found, %u not found\n", x->commit, all->n, found, lost);
+	sim_job_checked(found);
+	if (unwritten)
+		return sim_fail(err, SIM_UNKNOWN, "the results cannot be written: %s",
+				strerror(unwritten));
+	return lost || untold || broken ? SIM_FAILED : found < all->n ? SIM_UNKNOWN : SIM_PASSED;
 }
 
 int explore_mutants(const struct explore *x, const char *names, bool ranged, struct sim_error *err)
@@ -343,7 +359,7 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 		if (!names || mutants_has(&chosen, (enum mutant_id)id))
 			all->hunts[all->n++].id = (enum mutant_id)id;
 	run(x, all, ranged);
-	status = report(x, all);
+	status = report(x, all, err);
 	munmap(all, sizeof(*all));
 	return status;
 }

@@ -2,7 +2,9 @@
 #ifndef SIM_EXPLORE_EXPLORE_PRIVATE_H
 #define SIM_EXPLORE_EXPLORE_PRIVATE_H
 
+#include <jansson.h>
 #include <stdatomic.h>
+#include <sys/types.h>
 
 #include "sim/tools/explore/trial.h"
 
@@ -18,6 +20,7 @@ enum explore_doing { EXPLORE_NOTHING, EXPLORE_LIVES, EXPLORE_LEAVES, EXPLORE_INH
 struct explore_shared {
 	_Atomic uint64_t next; /* seed not taken yet, counted from the first */
 	_Atomic uint64_t done, broken, signals, variations;
+	_Atomic uint64_t resumed; /* selected seeds that already had a result */
 	_Atomic bool stop;
 	_Atomic int unwritten; /* why a result could not be written, an errno; 0 = all were */
 	_Atomic unsigned shrunk[WATCH_RULES];
@@ -44,14 +47,19 @@ struct explore {
 	size_t known_n, known_failed;
 	const char *resumed; /* the file that they come from, or NULL */
 	size_t foreign_n;    /* its results of other commits */
-	bool interrupted;
 	bool outside_only;
 	bool steer;
 	bool torn; /* the last line of the results has no end */
 	struct explore_shared *shared;
 };
 
+/* explore.c */
+/* After an interruption, tells the workers once to finish their current seeds. */
+void explore_pass_on_signal(const pid_t *pids, unsigned n, bool *sent);
+
 /* explore_result.c */
+/* Appends one line to the results, if there are any, and frees it. Returns 0 or an errno value. */
+int explore_append(const struct explore *x, json_t *line);
 /* 0, or -1: there are no results to resume, or they cannot be read. */
 int explore_resume(struct explore *x, const char *path, struct sim_error *err);
 bool explore_known(const struct explore *x, uint64_t seed);
@@ -65,6 +73,8 @@ void explore_worker(struct explore *x, unsigned job);
 struct watch_breach explore_death(int status);
 
 /* explore_bundle.c */
+/* Reserves the name in x->bundles. */
+void explore_path(const struct explore *x, const char *name, char *path, size_t size);
 /* Tells of the breach and leaves what is needed to see it again: SEED-RULE.lua and the bundle
  * SEED-RULE of its run, below x->bundles. The plan shrinks. */
 void explore_bundle(struct explore *x, struct plan *plan, const struct watch_breach *found);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/job.h"
 #include "sim/host/process_types.h"
 
 #define APPS	     4
@@ -151,7 +152,7 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 		       (unsigned long long)atomic_load(&s->variations));
 	if (x->resumed)
 		report_resumed(x);
-	if (x->interrupted)
+	if (*sim_job_signal)
 		printf("interrupted: the remaining seeds were not run\n");
 	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed, %u of %u "
 	       "transitions taken\n",

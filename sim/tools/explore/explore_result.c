@@ -105,13 +105,34 @@ int explore_resume(struct explore *x, const char *path, struct sim_error *err)
 }
 
 /* One write per line: several processes append to the same file. */
+int explore_append(const struct explore *x, json_t *line)
+{
+	char *text = json_dumps(line, JSON_COMPACT | JSON_PRESERVE_ORDER | JSON_REAL_PRECISION(6));
+	size_t n = text ? strlen(text) + 1 : 0;
+	int error = text ? 0 : EINVAL;
+
+	if (text)
+		text[n - 1] = '\n';
+	/* A full disk first takes part of the line, and refuses only the next write. */
+	for (size_t done = 0; x->out >= 0 && done < n && !error;) {
+		ssize_t written = write(x->out, text + done, n - done);
+
+		if (written >= 0)
+			done += (size_t)written;
+		else if (errno != EINTR)
+			error = errno;
+	}
+	free(text);
+	json_decref(line);
+	return x->out >= 0 ? error : 0;
+}
+
 void explore_write(const struct explore *x, uint64_t seed, const struct trial *trial, double ms)
 {
 	const struct watch_breach *b = &trial->breach;
 	char number[24], hash[20];
 	json_t *o;
-	char *text;
-	size_t n;
+	int error;
 
 	snprintf(number, sizeof(number), "%llu", (unsigned long long)seed);
 	snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)trial->hash);
@@ -121,19 +142,12 @@ void explore_write(const struct explore *x, uint64_t seed, const struct trial *t
 	if (o && b->broken) {
 		json_object_set_new(o, "rule", json_string(watch_rule_def(b->rule)->name));
 		json_object_set_new(o, "clause", json_string(watch_rule_def(b->rule)->clause));
-		json_object_set_new(o, "text", json_string_nocheck(b->text));
+		json_object_set_new(o, "text", sim_json_text(b->text));
 		json_object_set_new(o, "at_ms", json_integer(b->at_ns / 1000000));
 	}
-	text = o ? json_dumps(o, JSON_COMPACT | JSON_PRESERVE_ORDER | JSON_REAL_PRECISION(6))
-		 : NULL;
-	n = text ? strlen(text) : 0;
-	if (text) {
-		text[n] = '\n'; /* in place of its end: it is not read as a text any more */
-		if (x->out >= 0 && write(x->out, text, n + 1) < 0) {
-			atomic_store(&x->shared->unwritten, errno);
-			atomic_store(&x->shared->stop, true);
-		}
+	error = explore_append(x, o);
+	if (error) {
+		atomic_store(&x->shared->unwritten, error);
+		atomic_store(&x->shared->stop, true);
 	}
-	free(text);
-	json_decref(o);
 }

@@ -9,6 +9,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/base/job.h"
+
 #define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
 #define STEER_PATIENCE 8   /* variations in a row without a rare transition */
 #define STEER_MAX      100 /* variations of one seed */
@@ -59,7 +61,7 @@ static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 			dull = 0;
 		}
 		trial->breach = t.breach;
-		if (t.breach.broken || atomic_load(&x->shared->stop))
+		if (t.breach.broken || atomic_load(&x->shared->stop) || *sim_job_signal)
 			break;
 	}
 	job->varied_n = 0;
@@ -130,15 +132,19 @@ void explore_worker(struct explore *x, unsigned number)
 
 	if (atomic_load(&job->doing) == EXPLORE_INHERITS)
 		work(x, job, inherit);
-	while (!atomic_load(&s->stop)) {
+	while (!atomic_load(&s->stop) && !*sim_job_signal) {
 		uint64_t i = atomic_fetch_add(&s->next, 1);
 		uint64_t seed = x->first + i;
 
 		if (i > x->last - x->first)
 			break;
-		if (i % x->shards != x->shard - 1 || explore_known(x, seed) ||
+		if (i % x->shards != x->shard - 1 ||
 		    (x->outside_only && !plan_seed_has_outside(seed)))
 			continue;
+		if (explore_known(x, seed)) {
+			atomic_fetch_add(&s->resumed, 1);
+			continue;
+		}
 		atomic_store(&job->seed, seed);
 		atomic_store(&job->doing, EXPLORE_LIVES);
 		work(x, job, live);

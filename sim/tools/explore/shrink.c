@@ -8,6 +8,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/job.h"
+
 #define STEP_RUNS 400
 #define WAIT_RUNS 300
 #define LONG_LIFE 20000 /* signals */
@@ -32,6 +34,8 @@ bool shrink_still_fails(struct shrinking *s, const struct plan *plan, bool *fail
 	struct trial t = { .plan = plan, .failed = failed, .mutants = s->mutants };
 
 	s->runs++;
+	if (*sim_job_signal && !failed) /* keep the shortest plan so far */
+		return false;
 	if (s->rule == WATCH_CRASH)
 		return kills(&t);
 	trial_run(&t);

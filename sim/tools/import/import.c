@@ -11,6 +11,7 @@
 
 #include "common/db/db_schema.h"
 #include "common/db/db_snapshot.h"
+#include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/tools/import/source.h"
@@ -223,6 +224,7 @@ int import_command(struct sim_command *command, struct sim_error *err)
 	if (import_export(sim_command_value(command, "export"), database,
 			  sim_command_value(command, "dry-run") != NULL, &report, err) < 0)
 		return -1;
+	sim_job_checked(json_array_size(json_object_get(report, "objects")));
 	if (sim_command_value(command, "json")) {
 		sim_json_print(stdout, report);
 		return 0;

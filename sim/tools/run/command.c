@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <limits.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,26 +10,9 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
+#include "sim/base/job.h"
 #include "sim/base/output.h"
 #include "sim/tools/run/series.h"
-
-/* Whoever interrupts a run wants nothing left of it: programs and directories go first. */
-static volatile sig_atomic_t interrupted;
-
-static void on_interrupt(int number)
-{
-	interrupted = number;
-}
-
-const volatile sig_atomic_t *series_interruptible(void)
-{
-	const struct sigaction a = { .sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND };
-
-	sigaction(SIGINT, &a, NULL);
-	sigaction(SIGTERM, &a, NULL);
-	sigaction(SIGHUP, &a, NULL);
-	return &interrupted;
-}
 
 bool series_on_terminal(void)
 {
@@ -254,25 +236,28 @@ static int prepare_outputs(const struct series *s, struct sim_error *err)
 					"run: %s is named for two outputs; give each its own file",
 					paths[i]);
 	}
-	return 0;
+	return s->junit ? sim_job_expect(s->junit, SIM_JOB_JUNIT, err) : 0;
 }
 
+/* One that fails does not keep the others from being written. */
 static int write_results(const struct series *s, struct sim_error *err)
 {
-	return (s->junit && junit_write(s, err) < 0) || (s->summary && summary_write(s, err) < 0)
-		       ? -1
-		       : 0;
+	int junit = s->junit ? junit_write(s, err) : 0;
+
+	return s->summary && summary_write(s, err) < 0 ? -1 : junit;
 }
 
 /* Nothing can run. A pipeline still gets results, and not those of an earlier run. */
 static void reject(struct series *s)
 {
+	bool any = s->items_n || s->skips_n;
 	struct sim_error err;
 
-	if (s->list || (!s->items_n && !s->skips_n))
+	if (s->list)
 		return;
-	series_reject(s);
-	if (prepare_outputs(s, &err) < 0 || write_results(s, &err) < 0)
+	if (any)
+		series_reject(s);
+	if (prepare_outputs(s, &err) < 0 || (any && write_results(s, &err) < 0))
 		fprintf(stderr, "rehome: %s\n", err.text);
 }
 
@@ -294,6 +279,7 @@ static int can_hold_reports(const char *folder, struct sim_error *err)
 static int run(struct series *s, struct sim_error *err)
 {
 	struct sim_output trace;
+	bool unwritten;
 	int status;
 
 	if (s->list) {
@@ -311,8 +297,10 @@ static int run(struct series *s, struct sim_error *err)
 		sim_output_protect(s->trace); /* a bundle that holds it must not be replaced */
 	s->options.trace = s->trace ? trace.file : NULL;
 	read_view(s);
-	status = series_run(s, &interrupted);
-	if ((s->trace && sim_output_commit(&trace, err) < 0) || write_results(s, err) < 0) {
+	status = series_run(s, sim_job_signal);
+	sim_job_checked(s->results_n);
+	unwritten = s->trace && sim_output_commit(&trace, err) < 0;
+	if (write_results(s, err) < 0 || unwritten) {
 		err->status = SIM_UNKNOWN;
 		return SIM_UNKNOWN;
 	}
@@ -333,7 +321,7 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 	if (read_mutants(command, &s.options, err) < 0 || read_shard(command, &choice, err) < 0)
 		return -1;
 	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0) {
-		series_interruptible();
+		sim_job_interruptible();
 		status = series_select(&s, &choice, command->rest, command->rest_n, err);
 		if (status == 0)
 			status = run(&s, err);
@@ -341,10 +329,7 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 			reject(&s);
 	}
 	series_forget(&s);
-	/* The shell, or whoever started the run, hears what ended it. */
-	if (interrupted)
-		raise(interrupted);
-	if (*s.kept)
+	if (*s.kept && !*sim_job_signal)
 		enter(&s);
 	return status;
 }

@@ -218,6 +218,11 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 	free(found);
 	if (t.invalid || !t.chosen)
 		return -1;
+	if (!s->items_n && !s->list)
+		return sim_fail(err, SIM_USAGE,
+				"run: --shard %u/%u has no scenario to run; use at most as many "
+				"shards as scenarios (%zu)",
+				choice->shard, choice->shards, t.chosen);
 	*err = (struct sim_error){ 0 };
 	return 0;
 }

@@ -99,8 +99,6 @@ const char *series_verdict(enum sim_exit verdict);
 
 /* ---- command.c ----------------------------------------------------------------------------- */
 
-/* Catches the signals that end a command. The variable receives the number of the signal. */
-const volatile sig_atomic_t *series_interruptible(void);
 /* Whether standard output can show a status area. */
 bool series_on_terminal(void);
 /* Read and check an option. */
