@@ -412,8 +412,8 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	}
 	if (!c->always)
 		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
-	else if (!c->may_change)
-		account_constant(L, j->deadline_ns);
+	account_condition(L, lua_isfunction(c->L, -1),
+			  c->always && !c->may_change ? j->deadline_ns : 0);
 	snprintf(j->seen, sizeof(j->seen), "the condition was true");
 	engine_show_judged(e, j);
 	engine_passed(e);

@@ -301,7 +301,7 @@ static int safe_assert(lua_State *L)
 	engine_of(L)->run->asserts = true;
 	account_called(L, "assert", NULL);
 	/* A check knows no results. */
-	if ((lua_toboolean(L, 1) && !account_asserted(L)) || engine_of(L)->mode == ENGINE_CHECK)
+	if ((!account_asserted(L) && lua_toboolean(L, 1)) || engine_of(L)->mode == ENGINE_CHECK)
 		return lua_gettop(L);
 	lua_remove(L, 1);
 	if (lua_gettop(L) == 0)

@@ -113,6 +113,8 @@ bool account_asserted(lua_State *L)
 
 	if (!site || site->guard)
 		return false;
+	if (!lua_toboolean(L, 1) && engine_of(L)->account->ignores_errors)
+		account_fact(engine_of(L)->account, FACT_FAILED, true, "%d", site->line);
 	if (zero && site->of_count)
 		return true;
 	if (zero)
@@ -138,7 +140,14 @@ static void observe(struct account *a, const struct actor *actor)
 	}
 }
 
-static struct fact *absent(lua_State *L, const struct wanted *w)
+/* A check has passed because something did not happen. */
+static void rely(struct account *a)
+{
+	for (struct fact *f = a->facts; f && a->calls_open; f = f->hh.next)
+		f->relied = true;
+}
+
+static struct fact *absent(lua_State *L, const struct wanted *w, bool instant)
 {
 	struct engine *e = engine_of(L);
 	int line = engine_line(L);
@@ -157,8 +166,9 @@ static struct fact *absent(lua_State *L, const struct wanted *w)
 		snprintf(f->what, sizeof(f->what), "%s",
 			 w->steps_n > 1 ? "the sequence" : w->steps[0].name);
 		f->line = line;
-		f->down = true;
+		f->down = f->instant = true;
 	}
+	f->instant = f->instant && instant;
 	f->until = SIZE_MAX;
 	f->actions = UINT32_MAX;
 	return f;
@@ -175,10 +185,17 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count)
 		return;
 	if (!count && site && site->truth)
 		warning_add(e, WARNING, site->line, "count-as-truth",
-			    "seen returned 0, which is true in Lua; write seen(...) > 0");
+			    "seen returned 0, which this condition takes for true; write seen(...) "
+			    "> 0");
+	if (site && site->unused)
+		warning_add(e, WARNING, site->line, "unused-result",
+			    "seen only counts, and its result is not used; did you mean expect?");
 	if (count)
 		observe(e->account, &w->actor);
-	f = absent(L, w);
+	else if (site_here(L, "assert"))
+		rely(e->account);
+	f = absent(L, w,
+		   site_here(L, "assert") && e->view.acted && w->from_ns == sim_host_now(e->host));
 	if (f)
 		f->settled = f->settled || count;
 }
@@ -229,7 +246,7 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 {
 	struct engine *e = engine_of(L);
-	struct fact *f = e->account ? absent(L, w) : NULL;
+	struct fact *f = e->account ? absent(L, w, false) : NULL;
 
 	if (!f)
 		return;
@@ -240,13 +257,15 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	if (!w->within_ns && until_ns <= w->from_ns)
 		warning_add(e, WARNING, f->line, "empty-window",
 			    "never has checked a time span of zero length");
-	for (f = e->account->facts; f && e->account->calls_open; f = f->hh.next)
-		f->relied = true;
+	rely(e->account);
 }
 
-void account_constant(lua_State *L, int64_t window_ns)
+void account_condition(lua_State *L, bool is_function, int64_t constant_ns)
 {
-	if (engine_of(L)->account && window_ns >= INSTANT_NS)
+	if (engine_of(L)->account && is_function)
+		warning_add(engine_of(L), WARNING, engine_line(L), "constant-condition",
+			    "the condition returns a function, which is always true; call it");
+	else if (engine_of(L)->account && constant_ns >= INSTANT_NS)
 		warning_add(engine_of(L), WARNING, engine_line(L), "constant-condition",
 			    "the condition of always cannot change; call seen inside the function");
 }
@@ -341,7 +360,7 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 struct account_handler *account_handler(lua_State *L, int function, const struct wanted *w)
 {
 	struct account *a = engine_of(L)->account;
-	struct fact *f = a && w ? absent(L, w) : NULL;
+	struct fact *f = a && w ? absent(L, w, false) : NULL;
 	int line = engine_line(L);
 	struct account_handler *h;
 	lua_Debug ar;
@@ -361,6 +380,7 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 				       .first = ar.linedefined,
 				       .last = ar.lastlinedefined,
 				       .every = !w,
+				       .since_ns = sim_host_now(engine_of(L)->host),
 				       .absent = f };
 	a->handlers = h;
 	return h;

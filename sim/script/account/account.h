@@ -18,8 +18,8 @@ void account_free(struct engine *e);
 
 /* The scenario has called that function. w is its matcher, or NULL. */
 void account_called(lua_State *L, const char *function, const struct wanted *w);
-/* The first argument of assert is at the bottom of the stack, and Lua takes it for true. Returns
- * whether it is a count of seen that is 0. */
+/* The first argument of assert is at the bottom of the stack. Returns whether
+ * it is a count of seen that is 0. */
 bool account_asserted(lua_State *L);
 /* seen returns that count. */
 void account_counted(lua_State *L, const struct wanted *w, unsigned count);
@@ -27,8 +27,9 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count);
 void account_found(lua_State *L, const struct wanted *w, size_t event);
 /* never has reached the end of its window, at until_ns. */
 void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns);
-/* always has held, and nothing that its condition reads could have changed. */
-void account_constant(lua_State *L, int64_t window_ns);
+/* eventually or always has passed. is_function: that was the type of its condition's value.
+ * constant_ns: always has waited that long although its condition could not change. */
+void account_condition(lua_State *L, bool is_function, int64_t constant_ns);
 /* The current check was met late_ns after its deadline, which may be negative. */
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
 /* A handler has ended in the middle of run->judged[judged]; on_purpose: by stop(). */

@@ -46,8 +46,8 @@ static const struct account_handler *idle_handler(const struct account *a, int l
  * some of them. A helper takes parameters. */
 static bool is_spare_helper(const struct account *a, const struct function *f)
 {
-	for (size_t i = 0; i < a->functions_n && f->has_parameters && !f->used; i++)
-		if (a->functions[i].has_parameters && a->functions[i].used)
+	for (size_t i = 0; i < a->functions_n && f->parameters && !f->used; i++)
+		if (a->functions[i].parameters && a->functions[i].used)
 			return true;
 	return false;
 }
@@ -57,6 +57,9 @@ static void judge_reached(struct engine *e, const struct site *site)
 	const struct function *f = &e->account->functions[site->function];
 	const struct account_handler *h;
 
+	if (account_fact(e->account, FACT_FAILED, false, "%d", site->line))
+		warning_add(e, WARNING, site->line, "unused-result",
+			    "assert failed, but the error was caught and ignored");
 	if (!site->is_check || site->called || site->guard || has_alternative(e->account, site))
 		return;
 	h = idle_handler(e->account, site->line);
@@ -79,12 +82,17 @@ static void judge_handler(struct engine *e, const struct account_handler *h)
 
 	for (int line = h->first; line > 0 && line <= h->last && line <= e->lines_n; line++)
 		flags |= e->account->lines[line];
-	/* A handler that only counts, or raises an error, is a way to write never. */
-	if (line_ran(e->account, h->line) || !(h->every || (flags & LINE_ACTS)))
+	if (line_ran(e->account, h->line))
 		return;
-	warning_add(e, flags & LINE_FAULTS ? WARNING : NOTE, h->line, "idle-handler",
-		    "the handler never ran%s",
-		    flags & LINE_FAULTS ? ", so its fault was not injected" : "");
+	if (h->since_ns == e->ended_ns)
+		warning_add(e, WARNING, h->line, "idle-handler",
+			    "the handler never ran, because the scenario does not wait after this "
+			    "line");
+	/* A handler that only counts, or raises an error, is a way to write never. */
+	else if (h->every || (flags & LINE_ACTS))
+		warning_add(e, flags & LINE_FAULTS ? WARNING : NOTE, h->line, "idle-handler",
+			    "the handler never ran%s",
+			    flags & LINE_FAULTS ? ", so its fault was not injected" : "");
 }
 
 /* ---- checks that ran ----------------------------------------------------------------- */
@@ -113,11 +121,14 @@ static void judge_keys(struct engine *e, const struct site *site)
 {
 	for (size_t i = 0; i < site->keys_n; i++) {
 		const struct site_key *key = &site->keys[i];
+		bool optional = key->optional ||
+				(key->function && e->account->functions[key->function].omits);
 
-		if (key->nil && !(key->optional && key->set))
-			warning_add(e, key->optional || key->set ? NOTE : WARNING, site->line,
-				    "nil-value", "%s is %snil, so the matcher accepts any %s",
-				    key->name, key->set ? "sometimes " : "", key->name);
+		if (key->nil && !(optional && key->set))
+			warning_add(e, optional || (key->set && !key->function) ? NOTE : WARNING,
+				    site->line, "nil-value",
+				    "%s is %snil, so the matcher accepts any %s", key->name,
+				    key->set ? "sometimes " : "", key->name);
 	}
 }
 
@@ -139,6 +150,11 @@ static void judge_fact(struct engine *e, struct fact *f)
 		if (f->until == SIZE_MAX)
 			f->down = subject_is_down(e, f->subject);
 		subject_judge(e, f);
+		if (f->instant)
+			warning_add(e, WARNING, f->line, "empty-window",
+				    "no time has passed since the action, so seen has nothing to "
+				    "count; "
+				    "use never, or wait first");
 	} else if (f->kind == FACT_CALL) {
 		warning_add(e, f->relied ? WARNING : NOTE, f->line, "unknown-number",
 			    "the number %s is not in the dial plan, and nothing checks what became "

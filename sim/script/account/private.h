@@ -13,7 +13,8 @@
 struct site_key {
 	char name[SITE_KEY_SIZE];
 	unsigned written;  /* in how many events of the sequence */
-	bool optional;	   /* its value is a parameter of a function, or ends with "or nil" */
+	bool optional;	   /* its value ends with "or nil", or is from a function without a name */
+	size_t function;   /* its value is from a parameter of this named function */
 	unsigned nil, set; /* calls without and with a value */
 };
 
@@ -26,6 +27,7 @@ struct site {
 	bool is_check;
 	bool shared;   /* its line has another call of that function */
 	bool truth;    /* seen: the count is used as true or false */
+	bool unused;   /* seen: the count is discarded */
 	bool of_count; /* assert: its argument is a count of seen */
 	bool guard;    /* assert: it only guards against nil */
 	struct site_key *keys;
@@ -44,7 +46,9 @@ struct branch {
 
 /* A function that has a name. */
 struct function {
-	bool has_parameters;
+	unsigned parameters;
+	size_t count; /* it returns the count of sites[count - 1]; 0 = it does not */
+	bool omits;   /* a call leaves out an argument, or is not known */
 	bool checked; /* a check in it has run */
 	bool used;    /* it is named outside of functions that are not used themselves */
 };
@@ -68,6 +72,7 @@ struct subject {
 		char number[SITE_KEY_SIZE]; /* a party that the topology does not have */
 	} steps[WANTED_STEPS];
 	unsigned steps_n;
+	char node[SIM_NAME_SIZE]; /* that would raise the alarm */
 	int64_t from_ns;
 };
 
@@ -79,6 +84,7 @@ enum fact_kind {
 	FACT_FIELD,    /* a line has read a field that the event cannot have */
 	FACT_OWN,      /* the scenario stores a field of its own in events */
 	FACT_NODE,     /* a line compares the node of an event with a name */
+	FACT_FAILED,   /* an assert has failed, by line */
 	FACT_CALL,     /* a call to a number that does not exist */
 };
 
@@ -87,6 +93,7 @@ struct fact {
 	int line;
 	bool settled; /* it needs no warning */
 	bool relied;  /* FACT_CALL: a never has passed since */
+	bool instant; /* FACT_ABSENT: it was only asserted directly after an action */
 	bool down;    /* FACT_ABSENT: the actor did not run during any window */
 	size_t until; /* FACT_ABSENT: the end of the last window in the history; SIZE_MAX = open */
 	uint32_t actions; /* at that time */
@@ -101,6 +108,7 @@ struct account_handler {
 	struct account_handler *next;
 	int line, first, last; /* of the call, and of its function */
 	bool every, ran;
+	int64_t since_ns;
 	struct fact *absent; /* may be NULL */
 };
 
@@ -114,6 +122,7 @@ struct account {
 	uint8_t *lines; /* enum line_flag, by line */
 	struct fact *facts;
 	struct account_handler *handlers; /* one for each line and matcher */
+	bool ignores_errors;		  /* the result of a pcall is discarded */
 	unsigned calls_open;		  /* FACT_CALL that are not settled */
 };
 

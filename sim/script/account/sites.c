@@ -1,80 +1,10 @@
-/* What a scenario's text says about its checks: where they are, and how they are written. */
+/* What a scenario's text says about its checks: where they are, and what leads to them. */
 #include <ctype.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "sim/script/account/private.h"
-#include "sim/script/lexer.h"
-#include "sim/script/matcher.h"
-
-#define BLOCKS_MAX    256 /* more than Lua can nest */
-#define VARIABLES_MAX 256
-#define AHEAD_MAX     2000 /* tokens of one call */
+#include "sim/script/account/survey.h"
 
 #define CHECKS	 "expect, never, always, eventually, assert, expect_refused, expect_audio"
 #define MATCHING "expect, never, seen, on"
-
-struct block {
-	size_t branch;	  /* that is open now */
-	size_t statement; /* 0 = it is not an if statement */
-	size_t function;  /* the innermost one that has a name */
-	bool returns, has_else;
-	bool optional; /* see struct branch */
-};
-
-struct variable {
-	char name[SITE_KEY_SIZE];
-	enum { PLAIN, PARAMETER, TABLE, COUNT, FUNCTION } kind;
-	int depth;
-	const char *table; /* TABLE: the text of its constructor */
-	size_t index;	   /* COUNT: the site of seen; FUNCTION: the function */
-};
-
-struct survey {
-	struct account *a;
-	struct lexer l;
-	struct token before, earlier; /* the two tokens in front of l.now */
-	struct block blocks[BLOCKS_MAX];
-	int depth;
-	struct variable variables[VARIABLES_MAX];
-	size_t variables_n;
-	struct use {
-		size_t function, from;
-	} * uses;
-	size_t uses_n;
-};
-
-static bool is_one_of(const struct token *t, const char *list)
-{
-	return t->kind == NAME && matcher_in_list(list, t->text, NULL);
-}
-
-static bool is_sign(const struct token *t, const char *signs)
-{
-	return t->kind == OTHER && *t->text && strchr(signs, *t->text);
-}
-
-/* An operator that takes a number. */
-static bool computes(const struct token *t)
-{
-	return is_sign(t, "=~<>+-*/%^.&|");
-}
-
-/* Is the token after l->now a single "="? */
-static bool assigns(const struct lexer *l)
-{
-	return token_is(&l->next, "=") && !token_is(&l->third, "=");
-}
-
-/* Makes room for one more element. The array doubles at each power of two. */
-static void *grow(void *array, size_t n, size_t size)
-{
-	if (!(n & (n - 1)))
-		array = realloc(array, (2 * n + 1) * size);
-	if (!array)
-		abort();
-	return array;
-}
 
 /* ---- blocks and variables ------------------------------------------------------------ */
 
@@ -85,14 +15,6 @@ static size_t add_branch(struct account *a, size_t statement, size_t parent)
 		(struct branch){ .statement = statement ? statement : a->branches_n,
 				 .parent = parent };
 	return a->branches_n++;
-}
-
-static struct variable *variable(struct survey *s, const struct token *t)
-{
-	for (size_t i = s->variables_n; t->kind == NAME && i-- > 0;)
-		if (!strcmp(s->variables[i].name, t->text))
-			return &s->variables[i];
-	return NULL;
 }
 
 static void declare(struct survey *s, const struct token *t, struct variable v)
@@ -117,18 +39,20 @@ static void declare_function(struct survey *s)
 
 	if (ahead.next.kind == NAME && token_is(&ahead.third, "(")) {
 		function = s->blocks[s->depth].function = add_function(s->a);
+		s->blocks[s->depth].defines = true;
 		declare(s, &ahead.next,
 			(struct variable){
 				.kind = FUNCTION, .depth = s->depth - 1, .index = function });
 	}
 	for (int i = 0; i < 10 && !token_is(&ahead.now, "("); i++)
 		lexer_step(&ahead);
-	if (function)
-		s->a->functions[function].has_parameters = !token_is(&ahead.next, ")");
 	for (int i = 0; i < 100 && !token_is(&ahead.now, ")"); i++, lexer_step(&ahead))
-		if (ahead.now.kind == NAME)
+		if (ahead.now.kind == NAME) {
+			s->a->functions[function].parameters += function != 0;
 			declare(s, &ahead.now,
-				(struct variable){ .kind = PARAMETER, .depth = s->depth });
+				(struct variable){
+					.kind = PARAMETER, .depth = s->depth, .index = function });
+		}
 }
 
 static void end_block(struct survey *s)
@@ -171,134 +95,6 @@ static void follow_blocks(struct survey *s)
 	}
 }
 
-/* ---- matchers ------------------------------------------------------------------------ */
-
-static int nesting(const struct token *t)
-{
-	return is_sign(t, "({[") - is_sign(t, ")}]");
-}
-
-static struct site_key *add_key(struct site *site, const char *name)
-{
-	for (size_t i = 0; i < site->keys_n; i++)
-		if (!strcmp(site->keys[i].name, name))
-			return &site->keys[i];
-	site->keys = grow(site->keys, site->keys_n, sizeof(*site->keys));
-	site->keys[site->keys_n] = (struct site_key){ 0 };
-	snprintf(site->keys[site->keys_n].name, SITE_KEY_SIZE, "%.47s", name);
-	return &site->keys[site->keys_n++];
-}
-
-/* Reads the keys of the table at l.now, and of the tables that are its elements. */
-static void read_keys(struct survey *s, struct lexer l, struct site *site)
-{
-	struct site_key *key = NULL; /* whose value is being read */
-	int depth = 0, key_depth = 0;
-
-	for (int i = 0; i < AHEAD_MAX && l.now.kind != END; i++) {
-		const struct variable *v = variable(s, &l.now);
-
-		depth += nesting(&l.now);
-		if (depth <= 0 || site->keys_n == WANTED_STEPS * WANTED_FIELDS)
-			return;
-		if (key && (depth < key_depth || (depth == key_depth && is_sign(&l.now, ",;")))) {
-			key = NULL;
-		} else if (key) {
-			key->optional = key->optional || (v && v->kind == PARAMETER) ||
-					(token_is(&l.now, "or") && token_is(&l.next, "nil"));
-		} else if ((l.now.kind == NAME && assigns(&l)) ||
-			   (l.now.kind == TEXT && token_is(&l.next, "]") &&
-			    token_is(&l.third, "="))) {
-			key = add_key(site, l.now.text);
-			key->written++;
-			key_depth = depth - (l.now.kind == TEXT);
-		} else if (is_one_of(&l.now, "and, or") || token_is(&l.now, "function")) {
-			site->keys_n = 0; /* the elements are computed */
-			return;
-		}
-		lexer_step(&l);
-	}
-}
-
-/* l.now is the first token of an argument. */
-static void read_argument(struct survey *s, struct lexer l, struct site *site)
-{
-	const struct variable *v = variable(s, &l.now);
-
-	if (token_is(&l.now, "sequence")) {
-		lexer_step(&l);
-		if (token_is(&l.now, "("))
-			lexer_step(&l);
-	} else if (v && v->kind == TABLE && is_sign(&l.next, ",)")) {
-		l.p = v->table;
-		for (int i = 0; i < 3; i++)
-			lexer_step(&l);
-	}
-	if (token_is(&l.now, "{"))
-		read_keys(s, l, site);
-}
-
-/* Returns a lexer at the token after the call. With a site, reads the keys of its matcher. */
-static struct lexer read_call(struct survey *s, struct lexer l, struct site *site)
-{
-	int depth = 0;
-
-	lexer_step(&l);
-	for (int i = 0; i < AHEAD_MAX && l.now.kind != END; i++) {
-		bool argument = depth == 1 && token_is(&l.now, ",");
-
-		depth += nesting(&l.now);
-		if (token_is(&l.now, "function"))
-			site = NULL;
-		lexer_step(&l);
-		if (depth <= 0)
-			break;
-		if (argument && site)
-			read_argument(s, l, site);
-	}
-	return l;
-}
-
-/* ---- counts -------------------------------------------------------------------------- */
-
-/* Is the value between s->before and after.now taken for true or false? */
-static bool is_truth(const struct survey *s, const struct lexer *after)
-{
-	const struct token *t = &after->now;
-
-	if (token_is(&s->before, "not"))
-		return true;
-	if (computes(t) || (computes(&s->before) && !token_is(&s->before, "=")) ||
-	    (token_is(&s->before, "=") && computes(&s->earlier)))
-		return false;
-	/* "x and seen(...) or 0" selects a number. */
-	if (token_is(t, "or"))
-		return !token_is(&s->before, "and") && !isdigit((unsigned char)*after->next.at);
-	return is_one_of(t, "and, then") || is_one_of(&s->before, "while, until");
-}
-
-static bool is_asserted(const struct survey *s, const struct lexer *after)
-{
-	return token_is(&s->earlier, "assert") && token_is(&s->before, "(") &&
-	       is_sign(&after->now, ",)");
-}
-
-/* The value that ends before after->now is the count of that call of seen. */
-static void follow_count(struct survey *s, size_t seen, const struct lexer *after)
-{
-	struct site *asserts = site_at(s->a, s->earlier.line, "assert");
-	struct variable *v = variable(s, &s->earlier);
-
-	s->a->sites[seen].truth = s->a->sites[seen].truth || is_truth(s, after);
-	if (asserts && is_asserted(s, after))
-		asserts->of_count = true;
-	if (v && v->kind == PLAIN && token_is(&s->before, "=") && !computes(&after->now) &&
-	    !is_one_of(&after->now, "and, or")) {
-		v->kind = COUNT;
-		v->index = seen;
-	}
-}
-
 /* ---- sites --------------------------------------------------------------------------- */
 
 struct site *site_at(const struct account *a, int line, const char *name)
@@ -317,6 +113,13 @@ struct site *site_at(const struct account *a, int line, const char *name)
 		if (!strcmp(a->sites[low].name, name))
 			return &a->sites[low];
 	return NULL;
+}
+
+/* Does a statement begin after that token? Then the result of a call is discarded. */
+static bool ends_statement(const struct token *t)
+{
+	return !computes(t) && !is_sign(t, "({[,#") &&
+	       !is_one_of(t, "return, not, and, or, if, elseif, while, until, in");
 }
 
 static void add_site(struct survey *s)
@@ -345,9 +148,11 @@ static void add_site(struct survey *s)
 	site->is_check = is_one_of(t, CHECKS);
 	if (!is_one_of(t, MATCHING))
 		return;
-	after = read_call(s, s->l, site->shared ? NULL : site);
-	if (token_is(t, "seen"))
-		follow_count(s, (size_t)(site - a->sites), &after);
+	after = survey_call(s, s->l, site->shared ? NULL : site);
+	if (!token_is(t, "seen"))
+		return;
+	site->unused = !site->shared && ends_statement(&s->before);
+	survey_count(s, (size_t)(site - a->sites), &after);
 }
 
 /* l.now is the name in x.name. */
@@ -395,10 +200,15 @@ static void follow_name(struct survey *s)
 	} else if (v && v->kind == FUNCTION) {
 		s->uses = grow(s->uses, s->uses_n, sizeof(*s->uses));
 		s->uses[s->uses_n++] = (struct use){ v->index, s->blocks[s->depth].function };
+		if (!token_is(&s->before, "function"))
+			survey_use(s, &s->a->functions[v->index]);
 	} else if (v && v->kind == COUNT && assigns(&s->l)) {
 		v->kind = PLAIN;
 	} else if (v && v->kind == COUNT) {
-		follow_count(s, v->index, &after);
+		survey_count(s, v->index, &after);
+	} else if (is_one_of(t, "pcall, xpcall") ||
+		   (token_is(t, "coroutine") && token_is(&s->l.third, "resume"))) {
+		s->a->ignores_errors = s->a->ignores_errors || ends_statement(&s->before);
 	} else if (!v && token_is(&s->l.next, "(") && is_one_of(t, CHECKS ", " MATCHING)) {
 		add_site(s);
 	}

@@ -1,4 +1,5 @@
 /* Could the actor have received what a matcher describes? If not, its absence proves nothing. */
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -96,18 +97,33 @@ bool subject_number_exists(const struct engine *e, const char *number)
 	return false;
 }
 
+/* Is the number in that text or message, and not only as a part of a longer one? */
+static bool mentions(const void *bytes, size_t size, const char *number)
+{
+	const unsigned char *begin = bytes, *end = begin + size;
+	size_t n = strlen(number);
+
+	for (const unsigned char *p = begin; (p = memmem(p, (size_t)(end - p), number, n)); p++) {
+		unsigned before = p > begin ? p[-1] : 0, after = p + n < end ? p[n] : 0;
+
+		/* In a message, a string follows its length, and the next tag may be a digit. */
+		if (before == n || (!isdigit(before) && !isdigit(after)))
+			return true;
+	}
+	return false;
+}
+
 /* Has an action or an event of the run mentioned it? */
 static bool was_used(const struct engine *e, const char *number)
 {
-	size_t n = strlen(number);
-
 	for (uint32_t i = 1; i <= actions_count(e->actions); i++)
-		if (strstr(actions_at(e->actions, i)->text, number))
+		if (mentions(actions_at(e->actions, i)->text,
+			     strlen(actions_at(e->actions, i)->text), number))
 			return true;
 	for (size_t i = 0; i < sim_history_n(e->history); i++) {
 		const struct sim_event *event = sim_history_at(e->history, i);
 
-		if (event->len && memmem(event->bytes, event->len, number, n))
+		if (event->len && mentions(event->bytes, event->len, number))
 			return true;
 	}
 	return false;
@@ -116,6 +132,8 @@ static bool was_used(const struct engine *e, const char *number)
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s)
 {
 	*s = (struct subject){ .actor = w->actor, .from_ns = w->from_ns };
+	if (w->actor.kind == ACTOR_CLUSTER)
+		snprintf(s->node, sizeof(s->node), "%s", wanted_field(w->steps, "NodeID"));
 	for (unsigned i = 0; i < w->steps_n && w->actor.kind != ACTOR_CLUSTER; i++) {
 		const struct wanted_step *step = &w->steps[i];
 		struct subject_step *to = &s->steps[s->steps_n++];
@@ -137,19 +155,29 @@ void subject_read(struct engine *e, const struct wanted *w, struct subject *s)
 
 /* ---- what the actor has received ----------------------------------------------------- */
 
+/* absent: the result if there is no such program. */
+static bool is_down(const struct engine *e, const struct subject *s, const char *name, bool absent)
+{
+	const struct sim_program *p = sim_host_program(e->host, name);
+
+	if (!p)
+		return absent;
+	/* The action that set the mark may be the one that killed it. */
+	return (p->state == SIM_DOWN || p->state == SIM_FROZEN) &&
+	       p->since_ns <= s->from_ns + (e->run->options.real ? KILL_NS : 0);
+}
+
 bool subject_is_down(const struct engine *e, const struct subject *s)
 {
-	char name[SIM_NAME_SIZE + 4] = "phones";
-	const struct sim_program *p;
+	char name[SIM_NAME_SIZE + 16] = "phones", other[sizeof(name)];
 
-	if (s->actor.kind == ACTOR_CLUSTER)
-		return false;
 	if (s->actor.kind == ACTOR_APP)
 		sim_app_full_name(s->actor.name, name, sizeof(name));
-	p = sim_host_program(e->host, name);
-	/* The action that set the mark may be the one that killed it. */
-	return p && p->state == SIM_DOWN &&
-	       p->since_ns <= s->from_ns + (e->run->options.real ? KILL_NS : 0);
+	if (s->actor.kind != ACTOR_CLUSTER)
+		return is_down(e, s, name, false);
+	snprintf(name, sizeof(name), "%s:callmanager", s->node);
+	snprintf(other, sizeof(other), "%s:ctimanager", s->node);
+	return is_down(e, s, name, false) && is_down(e, s, other, true);
 }
 
 struct received {
@@ -242,7 +270,7 @@ void subject_judge(struct engine *e, const struct fact *f)
 
 	if (f->down)
 		warning_add(e, WARNING, f->line, CODE, "%s cannot occur, because %s is not running",
-			    f->what, s->actor.name);
+			    f->what, *s->node ? s->node : s->actor.name);
 	for (unsigned i = 0; i < s->steps_n && !sim_history_lost(e->history, 0); i++) {
 		const struct subject_step *step = &s->steps[i];
 		struct received r = look_back(e, f, step);
