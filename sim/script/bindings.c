@@ -79,6 +79,7 @@ void engine_act(struct engine *e, const char *what, bool fault)
 void engine_passed(struct engine *e)
 {
 	e->view.acted = e->view.expecting = e->view.watching = false;
+	e->waits++;
 }
 
 /* ---- actors -------------------------------------------------------------------------- */

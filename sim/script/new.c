@@ -102,7 +102,7 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 		"--\n"
 		"-- Run it with `rehome run FILE --narrate`. See scenarios.md and verbs.md in the "
 		"manual.\n\n"
-		"strict() -- a refused action fails the scenario\n\n"
+		"strict() -- a refused action or a warning fails the scenario\n\n"
 		"local c = cluster \"%s\"\n",
 		c->topology);
 	if (c->caller && c->called)

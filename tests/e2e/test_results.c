@@ -71,6 +71,36 @@ START_TEST(refusals_are_in_every_output_on_both_hosts)
 }
 END_TEST
 
+START_TEST(warnings_are_in_every_output)
+{
+	static const char line[] = "s/w.lua:3: warning: assert was never reached";
+
+	rehome_write("s/w.lua", CLUSTER "never(c, 'SDLLinkOOS', within '1ms')\n"
+					"if not c then assert(c) end\n");
+	ck_assert_int_eq(rehome_run("run s --junit out/a/j.xml --summary out/s.md --report out/r"),
+			 0);
+	rehome_says(line);
+	rehome_says("(1 warning)");
+	junit_has("contains(//system-out, 's/w.lua:3: warning')");
+	ck_assert(rehome_wrote("out/s.md", line));
+	ck_assert(rehome_wrote("out/r/w-virtual-1/report.html", "assert was never reached"));
+	ck_assert(rehome_wrote("out/r/w-virtual-1/run.json", "not-reached"));
+	ck_assert_int_eq(rehome_run("run s --strict --tap --no-report"), 1);
+	rehome_says(line);
+	prove_says("Failed test:  1");
+}
+END_TEST
+
+START_TEST(a_deadline_that_only_the_slack_meets_is_reported)
+{
+	rehome_write("s/w.lua", PHONES "c:slow('phones', 'ccm1', '20ms') a:offhook()\n"
+				       "expect(a, 'StationStartTone', within '1ms')\n");
+	ck_assert_int_eq(rehome_run("run s --host=real --json --no-report"), 0);
+	rehome_says("\"warnings\":[{\"line\":4,");
+	rehome_says("\"code\":\"late\"");
+}
+END_TEST
+
 START_TEST(scenarios_that_do_not_run_are_skipped_with_the_reason)
 {
 	rehome_write("s/w.lua", WARNS);
@@ -186,6 +216,8 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(refusals_are_in_every_output_on_both_hosts),
+		CASE(warnings_are_in_every_output),
+		CASE(a_deadline_that_only_the_slack_meets_is_reported),
 		CASE(scenarios_that_do_not_run_are_skipped_with_the_reason),
 		CASE(tap_and_junit_are_valid_for_any_names_and_messages),
 		CASE(outputs_do_not_overwrite_inputs_databases_or_each_other),

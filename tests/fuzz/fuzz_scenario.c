@@ -4,8 +4,26 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "sim/script/account/account.h"
 #include "sim/script/script.h"
 #include "tests/fuzz/input.h"
+
+/* The pass over the text that a run makes for its warnings. */
+static void survey(const uint8_t *data, size_t size)
+{
+	struct engine *e = calloc(1, sizeof(*e));
+	char *text = calloc(size + 1, 1);
+
+	if (!e || !text)
+		abort();
+	*e = (struct engine){ .mode = ENGINE_RUN, .source = text, .lines_n = 1 };
+	for (size_t i = 0; i < size; i++)
+		e->lines_n += (text[i] = (char)data[i]) == '\n';
+	account_begin(e);
+	account_free(e);
+	free(text);
+	free(e);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -19,6 +37,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
 	if (sim_scenario_check(run, path, &err) && !err.text[0])
 		abort(); /* refused without a word */
+	survey(data, size);
 	sim_run_free(run);
 	free(run);
 	close(fd);

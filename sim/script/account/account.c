@@ -7,6 +7,7 @@
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
 #include "sim/script/fiber.h"
+#include "sim/script/matcher.h"
 
 #define FACTS_MAX 20000
 #define MS_NS	  1000000
@@ -174,6 +175,22 @@ static struct fact *absent(lua_State *L, const struct wanted *w, bool instant)
 	return f;
 }
 
+/* Has the scenario only given commands that return at once since the matcher's mark? */
+static bool is_instant(const struct engine *e, const struct wanted *w)
+{
+	if (!e->view.acted || w->from_ns < e->view.from_ns)
+		return false;
+	for (uint32_t i = actions_count(e->actions); i > 0; i--) {
+		const struct action *a = actions_at(e->actions, i);
+
+		if (a->at_ns < w->from_ns)
+			break;
+		if (!a->verb || matcher_in_list("start, restart, term, rest", a->verb->name, NULL))
+			return false;
+	}
+	return e->run->options.real || w->from_ns == sim_host_now(e->host);
+}
+
 void account_counted(lua_State *L, const struct wanted *w, unsigned count)
 {
 	struct engine *e = engine_of(L);
@@ -194,8 +211,7 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count)
 		observe(e->account, &w->actor);
 	else if (site_here(L, "assert"))
 		rely(e->account);
-	f = absent(L, w,
-		   site_here(L, "assert") && e->view.acted && w->from_ns == sim_host_now(e->host));
+	f = absent(L, w, site_here(L, "assert") && is_instant(e, w));
 	if (f)
 		f->settled = f->settled || count;
 }
@@ -380,7 +396,7 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 				       .first = ar.linedefined,
 				       .last = ar.lastlinedefined,
 				       .every = !w,
-				       .since_ns = sim_host_now(engine_of(L)->host),
+				       .waits = engine_of(L)->waits,
 				       .absent = f };
 	a->handlers = h;
 	return h;

@@ -84,7 +84,7 @@ static void judge_handler(struct engine *e, const struct account_handler *h)
 		flags |= e->account->lines[line];
 	if (line_ran(e->account, h->line))
 		return;
-	if (h->since_ns == e->ended_ns)
+	if (h->waits == e->waits)
 		warning_add(e, WARNING, h->line, "idle-handler",
 			    "the handler never ran, because the scenario does not wait after this "
 			    "line");

@@ -54,8 +54,8 @@ struct function {
 };
 
 enum line_flag {
-	LINE_ACTS = 1,	 /* it has a command of a phone or an application */
-	LINE_FAULTS = 2, /* or of the cluster */
+	LINE_ACTS = 1,	 /* a function has a command on it */
+	LINE_FAULTS = 2, /* the command is a fault */
 	LINE_NOWARN = 4,
 	LINE_DECIDED = 8,  /* a check on it has passed */
 	LINE_STOPPED = 16, /* one was cancelled by stop() */
@@ -108,7 +108,7 @@ struct account_handler {
 	struct account_handler *next;
 	int line, first, last; /* of the call, and of its function */
 	bool every, ran;
-	int64_t since_ns;
+	uint64_t waits;	     /* of the scenario, before the call */
 	struct fact *absent; /* may be NULL */
 };
 

@@ -73,7 +73,9 @@ static void follow_blocks(struct survey *s)
 
 	if (is_one_of(t, "do, repeat, if, function") && s->depth < BLOCKS_MAX - 1) {
 		s->blocks[++s->depth] =
-			(struct block){ .branch = b->branch, .function = b->function };
+			(struct block){ .branch = b->branch,
+					.function = b->function,
+					.in_function = b->in_function || token_is(t, "function") };
 		if (token_is(t, "function"))
 			declare_function(s);
 	} else if (is_one_of(t, "then, else") && s->depth > 0) {
@@ -172,6 +174,18 @@ static void follow_field(struct survey *s, const struct lexer *after)
 		account_fact(s->a, FACT_PRESENCE, true, "%d %s", t->line, t->text);
 }
 
+static uint8_t method_flags(const char *name)
+{
+	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
+
+	if (verb && (verb->where & SIM_FAULT))
+		return LINE_ACTS | LINE_FAULTS;
+	for (int subject = 0; subject < SIM_SUBJECTS; subject++)
+		if (sim_verb((enum sim_subject)subject, name))
+			return LINE_ACTS;
+	return 0;
+}
+
 static void follow_name(struct survey *s)
 {
 	const struct token *t = &s->l.now;
@@ -180,12 +194,8 @@ static void follow_name(struct survey *s)
 
 	lexer_step(&after);
 	if (token_is(&s->before, ":")) {
-		for (int subject = 0; subject < SIM_SUBJECTS; subject++)
-			if (sim_verb((enum sim_subject)subject, t->text))
-				s->a->lines[t->line] |= LINE_ACTS;
-		if (sim_verb(SIM_ON_CLUSTER, t->text) &&
-		    (sim_verb(SIM_ON_CLUSTER, t->text)->where & SIM_FAULT))
-			s->a->lines[t->line] |= LINE_FAULTS;
+		if (s->blocks[s->depth].in_function)
+			s->a->lines[t->line] |= method_flags(t->text);
 	} else if (token_is(&s->before, ".") && !token_is(&s->earlier, ".")) {
 		follow_field(s, &after);
 	} else if (token_is(t, "not") && token_is(&s->l.third, ".")) {

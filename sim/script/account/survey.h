@@ -18,6 +18,7 @@ struct block {
 	size_t statement; /* 0 = it is not an if statement */
 	size_t function;  /* the innermost one that has a name */
 	bool defines;	  /* it is the body of that function */
+	bool in_function; /* with or without a name */
 	bool returns, has_else;
 	bool optional; /* see struct branch */
 };

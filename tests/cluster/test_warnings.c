@@ -1,0 +1,296 @@
+/* Checks that proved nothing, by the rules in docs/scenarios.md, and correct ones that look alike. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/script/account/account.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+
+/* Line 1. The application has opened the route point RP (5000), but not PORT or phone A. */
+#define CAST                                                                                       \
+	"local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' }, "                               \
+	"groups = { g = { 'ccm1', 'ccm2' } }, pools = { p = 'g' }, "                               \
+	"phones = { { 'A', lines = { { dn = '1001' }, { dn = '1003' } } }, { 'B', dn = '1002' } "  \
+	"}, "                                                                                      \
+	"route_points = { { 'RP', dn = '5000' } }, ports = { { 'PORT', dn = '6001' } }, "          \
+	"users = { ivr = { application = true, password = 'x', groups = { 'Standard CTI Enabled' " \
+	"}, "                                                                                      \
+	"devices = { 'RP', 'PORT', 'A' } } } } ]] local a, b = c:phone 'A', c:phone 'B' "          \
+	"local ivr = c:app('ivr', { ctimanagers = { 'ccm1', 'ccm2' } }) ivr:open 'RP' "            \
+	"expect(ivr, 'LineInService', within '2s') "
+#define KILL	     "c:kill 'ccm1:callmanager' "
+#define CALL	     "a:call '5000' advance '1s' "
+#define CALLS	     "seen(ivr, 'NewCall')"
+#define WAIT	     "expect(ivr, 'NewCall', within '1s') "
+#define LOST	     "local e = expect(ivr, 'DeviceOutOfService', within '2s') "
+#define BACK(fields) "expect(ivr, 'DeviceInService', " fields ", within '2s') "
+#define N(array)     (sizeof(array) / sizeof((array)[0]))
+
+/* The warning belongs to line 2, which begins after the first newline. */
+static const struct mistake {
+	const char *code, *text;
+} mistakes[] = {
+	{ "not-reached", "for _ = 1, 0 do\n" WAIT "end" },
+	{ "not-reached", "do return end\n" WAIT },
+	{ "not-reached", "if " CALLS " > 0 then\nassert(a) end" },
+	{ "not-reached", "local function verify(device)\n" WAIT "end" },
+	{ "not-reached",
+	  "on(ivr, 'NewCall', function(e)\nassert(e.dn == '5000') end) advance '1s'" },
+	{ "not-reached",
+	  "on(ivr, 'NewCall', function(e) if e.dn == 5000 then\nassert(a) end end) " CALL },
+	{ "not-reached", "on(ivr, 'NewCall', function() advance '9s'\n" WAIT "end) " CALL },
+	{ "not-decided", "parallel { function() on(ivr, 'NewCall', function()\n"
+			 "never(ivr, 'CallClosed', within '30s') end) " CALL "end }" },
+	{ "idle-handler", "\non(ivr, 'NewCall', function() " KILL "end) advance '1s'" },
+	{ "idle-handler", KILL "\non(ivr, 'DeviceOutOfService', function() error 'lost' end)" },
+	{ "impossible-event",
+	  KILL "\nnever(ivr, 'DeviceOutOfService', { device = 'PORT' }, within '1s')" },
+	{ "impossible-event", KILL
+	  "\nnever(ivr, 'jtapi.CiscoTermOutOfServiceEv', { terminal = 'PORT' }, within '1s')" },
+	{ "impossible-event",
+	  KILL "advance '1s'\nassert(seen(ivr, 'NewCall', { device = 'PORT' }) == 0)" },
+	{ "impossible-event",
+	  "\non(ivr, 'NewCall', { device = 'PORT' }, function() error 'no' end) " CALL },
+	{ "impossible-event", "ivr:open('A', { dn = '1001' }) b:call '1003'\n"
+			      "never(ivr, 'NewCall', { dn = '1003' }, within '1s')" },
+	{ "impossible-event",
+	  "local x = c:app('x', { user = 'ivr', ctimanagers = { 'ccm1' } }) " KILL
+	  "\nnever(x, 'DeviceOutOfService', within '1s')" },
+	{ "impossible-event",
+	  "c:freeze 'app:ivr' " KILL "\nnever(ivr, 'DeviceOutOfService', within '1s')" },
+	{ "impossible-event", "c:kill 'phones'\nnever(a, 'StationRegisterAck', within '1s')" },
+	{ "impossible-event", KILL "\nnever(a, 'MediaStreamStopped', within '1s')" },
+	{ "impossible-event",
+	  "c:kill 'ccm2'\nnever(c, 'SDLLinkOOS', { NodeID = 'ccm2' }, within '1s')" },
+	{ "unknown-number", CALL "\nnever(ivr, 'NewCall', { called = '500' }, within '1s')" },
+	{ "unknown-number", "\na:call '1009' never(b, 'StationCallState', within '1s')" },
+	{ "empty-window", KILL "\nnever(ivr, 'DeviceOutOfService', within '0s')" },
+	{ "empty-window", KILL "\nassert(seen(ivr, 'DeviceOutOfService') == 0)" },
+	{ "repeated-event", KILL LOST "\n" LOST },
+	{ "repeated-event", "local m = mark() for _ = 1, 2 do " CALL "a:hangup()\n"
+			    "expect(ivr, 'NewCall', within '1s', from(m)) end" },
+	{ "count-as-truth", "\nif not " CALLS " then error 'no call' end" },
+	{ "count-as-truth", "\nlocal n = " CALLS " if n then say 'ok' end" },
+	{ "count-as-truth",
+	  "\nlocal function n() return " CALLS " end repeat advance '1s' until n()" },
+	{ "count-as-truth", "\nassert(" CALLS " >= 0)" },
+	{ "count-as-truth", "\nassert(" CALLS " ~= nil)" },
+	{ "count-as-truth", "local calls = {}\nassert(#calls)" },
+	{ "constant-condition",
+	  "local n = " CALLS " a:call '5000'\nalways(function() return n == 0 end, within '1s')" },
+	{ "constant-condition", "\neventually(function() return seen end, within '1s')" },
+	{ "constant-condition", "\nassert('no call', " CALLS " > 0)" },
+	{ "unused-result", "\n" CALLS },
+	{ "unused-result", "pcall(function()\nassert(" CALLS " > 0) end)" },
+	{ "nil-value", "local t = {} " KILL "\n" BACK("{ node = t.backup }") },
+	{ "nil-value", "local t = {} local m = { node = t.backup } " KILL "\n" BACK("m") },
+	{ "nil-value", "local t = {} " KILL
+		       "local function back(n)\n" BACK("{ node = n }") "end back(t.backup)" },
+	{ "nil-value", "local n " KILL
+		       "\nexpect(ivr, sequence { { 'DeviceInService', node = n } }, within '2s')" },
+	{ "missing-field", KILL LOST "\nassert(e.node ~= '1')" },
+	{ "missing-field", KILL LOST "\nassert(not e.eror)" },
+	{ "node-name", KILL "local e = " BACK("{}") "\nassert(e.node ~= 'ccm1')" },
+};
+
+/* These may be intended, so they are shown but never fail a run. */
+static const struct mistake notes[] = {
+	{ "idle-handler", "\nevery('9s', function() say 'tick' end) advance '1s'" },
+	{ "idle-handler",
+	  "\non(ivr, 'NewCall', function() ivr:redirect('RP', '1002') end) advance '1s'" },
+	{ "not-decided", "local h = on(ivr, 'NewCall', function()\n"
+			 "never(ivr, 'CallClosed', within '30s') end) " CALL "h:stop()" },
+	{ "not-reached", "local function same(x, y) assert(x == y) end local function spare(x)\n"
+			 "assert(x) end same(1, 1)" },
+	{ "nil-value", KILL "local function back(n)\n" BACK("{ node = n }") "end back()" },
+	{ "unknown-number", "\na:call '1009' advance '1s'" },
+};
+
+static const char *const correct[] = {
+	"ivr:close 'RP' advance '1s' " KILL
+	"never(ivr, 'DeviceOutOfService', { device = 'RP' }, within '1s')",
+	"expect_refused(function() ivr:open 'B' end) never(ivr, 'DeviceInService', { device = 'B' "
+	"}, within '1s')",
+	"never(ivr, 'NewCall', within '1s')",
+	KILL "never(ivr, 'DeviceOutOfService', { device = 'PORT' }, within '1s') -- nowarn",
+	"a:call '9999' expect(a, 'StationStartTone', { tone = 'ReorderTone' }, within '20s') "
+	"never(b, 'StationCallState', within '1s')",
+	"on(ivr, 'ProviderOutOfService', function() assert(false) end) " KILL "advance '1s'",
+	"local before = " CALLS " " CALL "assert(" CALLS " > before) assert(" CALLS ")",
+	"a:call '5000' eventually(function() return " CALLS " end, within '1s')",
+	"local n = 0 on(ivr, 'NewCall', function() n = n + 1 end) always(function() return n == 0 "
+	"end, within '1s')",
+	"always(function() return a ~= b end, within '1ms')",
+	"if " CALLS " > 0 then assert(a) else assert(b) end",
+	"local function check(more) assert(a) if more then assert(b) end end check(false)",
+	KILL "local function back(n) " BACK("{ node = n }") "end back() back 'ccm2'",
+	"for _ = 1, 2 do " CALL WAIT "a:hangup() advance '1s' end",
+	KILL LOST "e.mine = e.mine or 1 assert(e.mine and e.cause)",
+	"assert(not pcall(function() assert(" CALLS " > 0) end))",
+	"on(ivr, 'NewCall', function() never(ivr, 'ProviderOutOfService', within '30s') end) " CALL,
+};
+
+static struct sim_run *run_with(const char *mode, const char *text)
+{
+	char all[2000];
+
+	ck_assert_int_lt(snprintf(all, sizeof(all), "%s " CAST "%s", mode, text), sizeof(all));
+	return scenario_run(all, 1);
+}
+
+static void check_only_finding(const struct sim_run *run, const struct mistake *m, bool note)
+{
+	const struct sim_report_warning *w = run->warnings;
+
+	ck_assert_msg(run->warnings_n == 1, "%s: %zu warnings; %s", m->text, run->warnings_n,
+		      run->err.text);
+	ck_assert_msg(w->line == 2 && w->note == note && !strcmp(w->code, m->code),
+		      "%s: line %d, %s: %s", m->text, w->line, w->code, w->message);
+}
+
+START_TEST(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode)
+{
+	for (size_t i = 0; i < N(mistakes); i++) {
+		struct sim_run *run = run_with("strict()", mistakes[i].text);
+
+		check_only_finding(run, &mistakes[i], false);
+		ck_assert_msg(run->verdict == SIM_FAILED && strstr(run->err.text, ":2: warning: "),
+			      "%s: %s", mistakes[i].text, run->err.text);
+		scenario_done(run);
+	}
+}
+END_TEST
+
+START_TEST(without_strict_mode_it_is_only_reported)
+{
+	struct sim_run *run = run_with("", mistakes[0].text);
+
+	check_only_finding(run, &mistakes[0], false);
+	ck_assert_int_eq(run->verdict, SIM_PASSED);
+	scenario_done(run);
+}
+END_TEST
+
+START_TEST(a_note_does_not_fail_in_strict_mode)
+{
+	for (size_t i = 0; i < N(notes); i++) {
+		struct sim_run *run = run_with("strict()", notes[i].text);
+
+		check_only_finding(run, &notes[i], true);
+		ck_assert_msg(run->verdict == SIM_PASSED, "%s: %s", notes[i].text, run->err.text);
+		scenario_done(run);
+	}
+}
+END_TEST
+
+START_TEST(correct_checks_get_neither_warning_nor_note)
+{
+	for (size_t i = 0; i < N(correct); i++) {
+		struct sim_run *run = run_with("strict()", correct[i]);
+
+		ck_assert_msg(run->verdict == SIM_PASSED && !run->warnings_n, "%s: %s", correct[i],
+			      run->warnings_n ? run->warnings->message : run->err.text);
+		scenario_done(run);
+	}
+}
+END_TEST
+
+START_TEST(assert_rejects_a_count_of_zero_in_any_mode)
+{
+	scenario_ends(CAST "\nassert(" CALLS ", 'no call')", SIM_FAILED, 2, "no call");
+	scenario_ends(CAST "local n = " CALLS "\nassert(n, 'no call')", SIM_FAILED, 2, "no call");
+}
+END_TEST
+
+START_TEST(never_and_always_in_a_handler_are_decided_after_the_last_line)
+{
+	scenario_ends(CAST "on(ivr, 'NewCall', function()\n"
+			   "never(ivr, 'CallClosed', within '30s') end) " CALL,
+		      SIM_FAILED, 2, "violated");
+	scenario_ends(CAST "on(ivr, 'NewCall', function()\nalways(function() return "
+			   "seen(ivr, 'CallClosed') == 0 end, within '30s') end) " CALL,
+		      SIM_FAILED, 2, "did not stay true");
+}
+END_TEST
+
+/* Judges a text of which nothing has run. */
+static void judge_text(const char *text, int lines_n, struct sim_run *run)
+{
+	struct engine *e = calloc(1, sizeof(*e));
+
+	ck_assert_ptr_nonnull(e);
+	*e = (struct engine){ .mode = ENGINE_RUN, .run = run, .source = text, .lines_n = lines_n };
+	account_begin(e);
+	account_judge(e);
+	account_free(e);
+	free(e);
+}
+
+START_TEST(every_check_is_found_at_its_line_whatever_surrounds_it)
+{
+	static const char *const noise[] = {
+		"-- expect(x)",
+		"x = 'never(x)'",
+		"x = [==[ ]] assert(x) ]==]",
+		"--[[ end ]] do",
+		"if x then",
+		"else",
+		"end",
+		"repeat",
+		"until x",
+		"local t = { k = ",
+		"x.expect(y)",
+		"x:never(y)",
+		"x = \"\\\" always(x)\"",
+		"(",
+		"}",
+		"local function f()",
+	};
+	static const char *const checks[] = { "expect(a, t)", "never (a, 'E', { k = v })",
+					      "assert(x)", "always(f)" };
+	unsigned seed = (unsigned)_i;
+
+	for (int round = 0; round < 50; round++) {
+		struct sim_run *run = calloc(1, sizeof(*run));
+		char text[4000] = "";
+		int lines[60];
+		size_t lines_n = 0, n = 0;
+
+		ck_assert_ptr_nonnull(run);
+		for (int line = 1; line <= 60; line++) {
+			bool check = rand_r(&seed) % 4 == 0;
+			size_t pick = (size_t)rand_r(&seed);
+
+			n += (size_t)snprintf(text + n, sizeof(text) - n, "%s;\n",
+					      check ? checks[pick % N(checks)]
+						    : noise[pick % N(noise)]);
+			if (check)
+				lines[lines_n++] = line;
+		}
+		judge_text(text, 61, run);
+		ck_assert_msg(run->warnings_n == lines_n, "%zu warnings:\n%s", run->warnings_n,
+			      text);
+		for (size_t i = 0; i < lines_n; i++)
+			ck_assert_int_eq(run->warnings[i].line, lines[i]);
+		scenario_done(run);
+	}
+}
+END_TEST
+
+#define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode),
+		CASE(without_strict_mode_it_is_only_reported),
+		CASE(a_note_does_not_fail_in_strict_mode),
+		CASE(correct_checks_get_neither_warning_nor_note),
+		CASE(assert_rejects_a_count_of_zero_in_any_mode),
+		CASE(never_and_always_in_a_handler_are_decided_after_the_last_line),
+		SUITE_LOOP(every_check_is_found_at_its_line_whatever_surrounds_it, 0, 4),
+	};
+
+	return suite_main(argc, argv, "cluster/test_warnings", cases, N(cases));
+}
