@@ -162,12 +162,16 @@ START_TEST(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode)
 }
 END_TEST
 
-START_TEST(without_strict_mode_it_is_only_reported)
+START_TEST(without_strict_mode_the_run_passes_but_the_check_does_not)
 {
-	struct sim_run *run = run_with("", mistakes[0].text);
+	const struct mistake m = { "impossible-event",
+				   "\nnever(ivr, 'NewCall', { device = 'PORT' }, within '1s')" };
+	struct sim_run *run = run_with("", m.text);
 
-	check_only_finding(run, &mistakes[0], false);
+	check_only_finding(run, &m, false);
 	ck_assert_int_eq(run->verdict, SIM_PASSED);
+	ck_assert_int_eq(run->judged[0].verdict, SIM_PASSED);
+	ck_assert_int_eq(run->judged[1].verdict, SIM_UNKNOWN);
 	scenario_done(run);
 }
 END_TEST
@@ -284,7 +288,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode),
-		CASE(without_strict_mode_it_is_only_reported),
+		CASE(without_strict_mode_the_run_passes_but_the_check_does_not),
 		CASE(a_note_does_not_fail_in_strict_mode),
 		CASE(correct_checks_get_neither_warning_nor_note),
 		CASE(assert_rejects_a_count_of_zero_in_any_mode),

@@ -43,8 +43,21 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 	run->warnings[at] = w;
 }
 
+/* A check with a warning does not count as passed, in the report or for its requirements. */
+static void withdraw(struct sim_run *run, const struct sim_report_warning *w)
+{
+	for (struct sim_judged *j = run->judged; j < run->judged + run->judged_n; j++) {
+		if (w->note || j->line != w->line || j->verdict != SIM_PASSED)
+			continue;
+		j->verdict = SIM_UNKNOWN;
+		snprintf(j->seen, sizeof(j->seen), "warning: %s", w->message);
+	}
+}
+
 void warnings_judge(struct engine *e)
 {
+	for (size_t i = 0; i < e->run->warnings_n && e->run->judged_n; i++)
+		withdraw(e->run, &e->run->warnings[i]);
 	for (size_t i = 0; i < e->run->warnings_n && !e->fatal; i++) {
 		const struct sim_report_warning *w = &e->run->warnings[i];
 
