@@ -261,7 +261,7 @@ int work_key(struct work *w, bool adding, struct db_error *e)
 
 static int open_database(struct work *w, struct db_error *e)
 {
-	const char *cluster = w->cluster ? w->cluster : SIM_CLUSTER_DEFAULT;
+	const char *cluster = sim_cluster_name(w->cluster);
 	struct public_addresses listen = { 0 };
 	int rc;
 

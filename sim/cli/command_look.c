@@ -23,7 +23,7 @@
 
 static int find(const struct sim_command *c, char dir[SIM_RUN_DIR_SIZE], struct sim_error *err)
 {
-	return sim_run_dir_find(dir, c->cluster ? c->cluster : SIM_CLUSTER_DEFAULT, err);
+	return sim_run_dir_find(dir, sim_cluster_name(c->cluster), err);
 }
 
 /* A query opens the file read-only, so that it does not upgrade an old database. */

@@ -98,8 +98,7 @@ static void open_database(struct look *l)
 
 	if (l->database)
 		snprintf(path, sizeof(path), "%s", l->database);
-	else if (sim_run_dir_find(l->dir, l->cluster ? l->cluster : SIM_CLUSTER_DEFAULT, &unread) ==
-		 0)
+	else if (sim_run_dir_find(l->dir, sim_cluster_name(l->cluster), &unread) == 0)
 		snprintf(path, sizeof(path), "%s/cluster.db", l->dir);
 	else
 		return;

@@ -126,7 +126,7 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 
 static int find(const struct sim_command *c, char dir[SIM_RUN_DIR_SIZE], struct sim_error *err)
 {
-	return sim_run_dir_find(dir, c->cluster ? c->cluster : SIM_CLUSTER_DEFAULT, err);
+	return sim_run_dir_find(dir, sim_cluster_name(c->cluster), err);
 }
 
 /* The process that holds the lock of the directory is the supervisor: its end is the cluster's. */

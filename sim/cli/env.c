@@ -93,8 +93,7 @@ int sim_cmd_env(struct sim_command *command, struct sim_error *err)
 	json_t *json;
 	int cluster, node;
 
-	if (sim_run_dir_find(dir, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT, err) <
-	    0)
+	if (sim_run_dir_find(dir, sim_cluster_name(command->cluster), err) < 0)
 		return err->status;
 	cluster = sim_run_dir_cluster(dir, err);
 	node = cluster < 0 ? -1 : find_node(dir, cluster, sim_command_value(command, "node"), err);

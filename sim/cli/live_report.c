@@ -108,7 +108,7 @@ static int write_with_records(struct sim_report report, const char *dir, const c
 
 int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 {
-	const char *cluster = command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT;
+	const char *cluster = sim_cluster_name(command->cluster);
 	const char *title = sim_command_value(command, "title");
 	const char *failure = sim_command_value(command, "failure");
 	struct sim_report_program programs[SIM_PROGRAMS_MAX];

@@ -120,7 +120,8 @@ void sim_man_page(FILE *out)
 	      out);
 	kinds(out);
 	fputs(".SH EXIT STATUS\n0 success, 1 failure, 2 usage or input error, 3 result "
-	      "unknown.\n.SH FILES\n.TP\n.I $XDG_RUNTIME_DIR/rehome/NAME\nthe directory of a "
+	      "unknown.\n.SH ENVIRONMENT\n.TP\n.B REHOME_CLUSTER\nthe cluster to use without "
+	      "\\-\\-cluster\n.SH FILES\n.TP\n.I $XDG_RUNTIME_DIR/rehome/NAME\nthe directory of a "
 	      "running cluster: cluster.db, event logs, alarms.log\n.SH SEE ALSO\n.BR callmanager "
 	      "(1),\n.BR ctimanager (1),\n.BR phones (1),\n.BR ctiapp (1)\n",
 	      out);

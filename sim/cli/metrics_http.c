@@ -42,7 +42,7 @@ int sim_metrics_listen(struct sim_command *command, struct sim_error *err)
 	static const struct web_route routes[] = { { "GET", "/metrics", .handler = on_metrics },
 						   { "GET", "*", .handler = on_elsewhere },
 						   { 0 } };
-	const char *cluster = command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT;
+	const char *cluster = sim_cluster_name(command->cluster);
 	unsigned long port = strtoul(sim_command_value(command, "listen"), NULL, 10);
 	struct web *web;
 

@@ -379,8 +379,7 @@ int sim_shell_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *node = sim_command_value(command, "node");
 	const char *text = sim_command_value(command, "command");
-	struct shell shell = { .cluster =
-				       command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT };
+	struct shell shell = { .cluster = sim_cluster_name(command->cluster) };
 
 	snprintf(shell.node, sizeof(shell.node), "%s", node ? node : "");
 	if (node && find_node(&shell, shell.node, err) < 0)

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,12 +15,39 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "common/base/hash.h"
 #include "common/base/public_address.h"
 
 #include "sdl/real.h"
 #include "sdl/view/text.h"
 
 #define CLUSTERS_MAX 254
+#define BASE_MAX     50 /* bytes; leaves room for a cluster's name and a socket's */
+
+const char *sim_cluster_name(const char *option)
+{
+	const char *variable = getenv(SIM_CLUSTER_VARIABLE);
+
+	return option ? option : variable && *variable ? variable : SIM_CLUSTER_DEFAULT;
+}
+
+/* The user may have forgotten that the variable is set. */
+static const char *origin(const char *name)
+{
+	const char *variable = getenv(SIM_CLUSTER_VARIABLE);
+
+	return variable && strcmp(name, variable) == 0 ? " (from " SIM_CLUSTER_VARIABLE ")" : "";
+}
+
+/* Stands in for a long directory. Each has its own, so jobs stay as separate as their TMPDIRs. */
+static void short_base(char path[SIM_RUN_DIR_SIZE], const char *long_dir)
+{
+	char real[PATH_MAX];
+
+	snprintf(path, SIM_RUN_DIR_SIZE, "%s/rehome-%u-%016llx",
+		 access("/tmp", W_OK) == 0 ? "/tmp" : "/dev/shm", (unsigned)geteuid(),
+		 (unsigned long long)hash64_text(0, realpath(long_dir, real) ? real : long_dir));
+}
 
 /* The place of all directories, there only while one is in it; `wanted` makes it. Somebody else's
  * directory there is refused. */
@@ -36,10 +64,8 @@ static int base(char path[SIM_RUN_DIR_SIZE], bool wanted, struct sim_error *err)
 	else
 		n = snprintf(path, SIM_RUN_DIR_SIZE, "%s/rehome-%u",
 			     tmp && *tmp == '/' ? tmp : "/tmp", (unsigned)geteuid());
-	if (n < 0 || n > SIM_RUN_DIR_SIZE - 34)
-		return sim_fail(err, SIM_USAGE,
-				"%s is too long for a socket path; set %s to a shorter directory",
-				theirs ? runtime : tmp, theirs ? "XDG_RUNTIME_DIR" : "TMPDIR");
+	if (n > BASE_MAX)
+		short_base(path, theirs ? runtime : tmp);
 	if (wanted && mkdir(path, 0700) < 0 && errno != EEXIST)
 		return sim_fail(err, SIM_USAGE, "cannot create %s: %s", path, strerror(errno));
 	if (lstat(path, &st) < 0 && errno == ENOENT)
@@ -59,10 +85,11 @@ static int name_check(const char *name, struct sim_error *err)
 
 	if (n < 1 || n > 30 || name[0] == '.' ||
 	    strspn(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.") != n)
-		return sim_fail(err, SIM_USAGE,
-				"'%s' is not a valid cluster name: use at most 30 letters, digits, "
-				"'-', '_' and '.'",
-				name);
+		return sim_fail(
+			err, SIM_USAGE,
+			"'%s'%s is not a valid cluster name: use at most 30 letters, digits, "
+			"'-', '_' and '.'",
+			name, origin(name));
 	return 0;
 }
 
@@ -415,12 +442,12 @@ static int not_running(const char *base_path, const char *which, bool addresses,
 
 int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_error *err)
 {
-	char base_path[SIM_RUN_DIR_SIZE], which[40];
+	char base_path[SIM_RUN_DIR_SIZE], which[64];
 
 	if (name_check(name, err) < 0 || base(base_path, false, err) < 0)
 		return -1;
 	snprintf(path, SIM_RUN_DIR_SIZE, "%.50s/%.31s", base_path, name);
-	snprintf(which, sizeof(which), "'%s'", name);
+	snprintf(which, sizeof(which), "'%s'%s", name, origin(name));
 	return runs(path) ? 0 : not_running(base_path, which, false, err);
 }
 

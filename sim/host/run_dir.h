@@ -2,9 +2,10 @@
  * run_dir.h - the directory of a running cluster, and the number it holds.
  *
  * Directories lie in one place of this user, mode 0700: $XDG_RUNTIME_DIR/rehome, else
- * $TMPDIR or /tmp and rehome-<uid>. A cluster's directory bears its name and holds cluster.db, the
- * records, the programs' logs, alarms.log, the token and the control socket. Its supervisor keeps a
- * lock in it; a directory that nobody locks is left over from one that was killed, and goes.
+ * $TMPDIR or /tmp and rehome-<uid>. If that is too long for sockets, it is /tmp/rehome-<uid>-<hash>.
+ * A cluster's directory bears its name and holds cluster.db, the records, the programs' logs,
+ * alarms.log, the token and the control socket. Its supervisor keeps a lock in it; a directory that
+ * nobody locks is left over from one that was killed, and goes.
  *
  * The number c (node n lives on 127.c.0.n) is the first that is free, held by an abstract socket
  * which is released when the supervisor and all its programs are dead.
@@ -25,7 +26,12 @@ struct sim_run_dir {
 	char token[33];
 };
 
-#define SIM_CLUSTER_DEFAULT "rehome"
+#define SIM_CLUSTER_DEFAULT  "rehome"
+#define SIM_CLUSTER_VARIABLE "REHOME_CLUSTER"
+
+/* The cluster that a command acts on: the value of --cluster, or if that is NULL the variable, or the
+ * default. */
+const char *sim_cluster_name(const char *option);
 
 /* Makes the directory of the cluster `name` (NULL: a name of its own for a run) and takes a number.
  * Removes what killed supervisors left. A cluster of that name that runs: an error. */

@@ -67,7 +67,7 @@ static int write_file(const char *path, const struct sim_record_dir *d, int64_t 
 int sim_pcap_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *bundle = sim_command_value(command, "bundle");
-	const char *cluster = command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT;
+	const char *cluster = sim_cluster_name(command->cluster);
 	char running[SIM_RUN_DIR_SIZE];
 	const char *dir = bundle ? bundle : running;
 	struct sim_record_dir d;

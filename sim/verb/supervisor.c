@@ -143,7 +143,7 @@ static int activate_management(struct supervisor *s, struct sim_error *err)
 static int begin(struct supervisor *s, struct sim_error *err)
 {
 	struct sim_host_options o = { .topology = s->up->topology, .speed = s->up->speed };
-	const char *name = s->up->cluster || s->up->owner ? s->up->cluster : SIM_CLUSTER_DEFAULT;
+	const char *name = s->up->owner ? s->up->cluster : sim_cluster_name(s->up->cluster);
 	int64_t start;
 
 	if (s->up->owner && (s->owner = owner_open(s->up->owner, err)) < 0)

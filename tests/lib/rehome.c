@@ -230,6 +230,7 @@ void rehome_set_up(void)
 	ck_assert_msg(access(rehome_program, X_OK) == 0, "%s is not there", rehome_program);
 	ck_assert_ptr_nonnull(mkdtemp(rehome_place));
 	setenv("XDG_RUNTIME_DIR", rehome_place, 1);
+	unsetenv("REHOME_CLUSTER");
 	setenv("XDG_STATE_HOME", rehome_place, 1);
 	watch_over_place();
 }

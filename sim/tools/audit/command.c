@@ -68,7 +68,7 @@ static int read_source(struct audit *a, const struct sim_command *c, char *datab
 			a->source);
 	if (a->source)
 		return 0;
-	a->cluster = c->cluster ? c->cluster : SIM_CLUSTER_DEFAULT;
+	a->cluster = sim_cluster_name(c->cluster);
 	if (sim_run_dir_find(dir, a->cluster, err) < 0) {
 		sim_error_append(err, "\nTo audit a configuration that is not running, give a "
 				      "topology or --database FILE.");
@@ -112,22 +112,6 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	return 0;
 }
 
-/* An audit without devices would find that none of them loses service. */
-static int count_devices(const struct audit *a, struct sim_error *err)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < a->devices_n; i++)
-		n += !a->devices[i].excluded;
-	sim_job_checked(n);
-	if (n)
-		return 0;
-	return sim_fail(err, SIM_USAGE,
-			"audit: %s has no device that can register, so there is nothing to audit; "
-			"add or import phones, CTI ports or route points",
-			a->cluster ? a->cluster : a->source);
-}
-
 /* directory is "" with --no-report. */
 static int run(struct audit *a, const struct sim_command *c, const char *directory,
 	       struct sim_error *err)
@@ -138,6 +122,7 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 
 	if ((page && sim_job_expect(page, SIM_JOB_PAGE, err) < 0) || audit_run(a, err) < 0)
 		return -1;
+	sim_job_checked(a->failures_n);
 	audit_find(a);
 	unwritten = page && audit_write_scenarios(a, directory, err) < 0;
 	result = audit_result(a);
@@ -166,7 +151,6 @@ int audit_command(struct sim_command *command, struct sim_error *err)
 			      err) == 0 &&
 	    read_source(&a, command, database, sizeof(database), err) == 0 &&
 	    audit_read(&a, err) == 0 && read_options(&a, command, err) == 0 &&
-	    count_devices(&a, err) == 0 &&
 	    (sim_command_value(command, "no-report") ||
 	     sim_job_folder(report ? report : "rehome-report", "audit", directory,
 			    sizeof(directory), err) == 0))

@@ -100,7 +100,7 @@ int bridge_host_node(const struct sim_topology *topology, const char *host, stru
 int bridge_find_cluster(char dir[SIM_RUN_DIR_SIZE], const char *name, const char *host,
 			struct sim_error *err)
 {
-	const char *run = getenv(SDL_JOIN_RUN), *chosen = getenv(BRIDGE_CLUSTER_VARIABLE);
+	const char *run = getenv(SDL_JOIN_RUN), *chosen = getenv(SIM_CLUSTER_VARIABLE);
 	char target[BRIDGE_HOST_SIZE];
 	int cluster, node;
 

@@ -11,7 +11,6 @@
 
 /* Environment variables: the aliases, and the name of the cluster. */
 #define BRIDGE_ALIASES_VARIABLE "REHOME_HOSTS"
-#define BRIDGE_CLUSTER_VARIABLE "REHOME_CLUSTER"
 
 #define BRIDGE_HOST_SIZE 256
 

@@ -128,8 +128,7 @@ int sim_events_command(struct sim_command *command, struct sim_error *err)
 	struct sim_topology *topology = NULL;
 	char path[SIM_RUN_DIR_SIZE + SIM_NAME_SIZE];
 
-	if (sim_run_dir_find(f.dir, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT,
-			     err) < 0)
+	if (sim_run_dir_find(f.dir, sim_cluster_name(command->cluster), err) < 0)
 		return -1;
 	if (strncmp(name, "app:", 4) == 0)
 		name += 4;

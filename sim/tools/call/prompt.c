@@ -405,8 +405,7 @@ int sim_call_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(
 			err, SIM_USAGE,
 			"call: the destination is missing; for example: rehome call 1001 1002");
-	if (sim_run_dir_find(p.dir, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT,
-			     err) < 0 ||
+	if (sim_run_dir_find(p.dir, sim_cluster_name(command->cluster), err) < 0 ||
 	    call_who_read(&p.who, p.dir, err) < 0)
 		return -1;
 	p.view = call_view_new(p.dir);

@@ -438,8 +438,7 @@ static int open_stage(struct console *c, struct sim_command *command, struct sim
 		return sim_fail(err, SIM_USAGE,
 				"console: a topology requires --host=virtual; omit it to show the "
 				"running cluster");
-	return stage_real(&c->now.stage, command->cluster ? command->cluster : SIM_CLUSTER_DEFAULT,
-			  c->now.news, err);
+	return stage_real(&c->now.stage, sim_cluster_name(command->cluster), c->now.news, err);
 }
 
 struct scene console_scene(void)
