@@ -492,7 +492,8 @@ static int not_met(struct sim_host *host, const struct sim_program *late, struct
 {
 	char names[200];
 
-	if (host->ops->differ && host->ops->differ(host, names, sizeof(names)))
+	if (!sim_host_interrupted(host) && host->ops->differ &&
+	    host->ops->differ(host, names, sizeof(names)))
 		return sim_fail(err, SIM_USAGE,
 				"%s: not from the same build as rehome; rebuild or reinstall all "
 				"programs (make)",

@@ -418,6 +418,8 @@ static void make_host(lua_State *L, struct engine *e)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 	e->history = sim_history_new(e->host);
 	sim_history_observe(e->history, actions_observe, e->actions);
+	if (e->bundle)
+		bundle_begin(e);
 	if (sim_host_up(e->host, sim_host_now(e->host) + READY_NS, &e->err) < 0)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 }
@@ -501,8 +503,6 @@ static int new_cluster(lua_State *L)
 		engine_doing(e, engine_line(L), "starting cluster", e->topology->name);
 		database_make(L, 2);
 		make_host(L, e);
-		if (e->bundle)
-			bundle_begin(e);
 		wait_phones(L, e);
 		e->run->ready_ns = sim_host_now(e->host);
 		/* What happened while it came up may be expected, too. */

@@ -51,6 +51,50 @@ static bool holds_users_database(const char *bundle)
 	return found;
 }
 
+/* The previous bundle is deleted, unless that would lose a user's data. */
+static bool avoid_users_data(char *bundle, size_t size)
+{
+	while (sim_output_holds_input(bundle) || holds_users_database(bundle)) {
+		size_t n = strlen(bundle);
+
+		if (n + sizeof("-rerun") > size)
+			return false;
+		memcpy(bundle + n, "-rerun", sizeof("-rerun"));
+	}
+	return true;
+}
+
+bool sim_bundle_invalidate(const char *path)
+{
+	char bundle[PATH_MAX - 16], file[PATH_MAX];
+	const char *verdict;
+	json_t *run;
+
+	snprintf(bundle, sizeof(bundle), "%s", path);
+	if (access(bundle, F_OK) < 0 || !avoid_users_data(bundle, sizeof(bundle)))
+		return false;
+	snprintf(file, sizeof(file), "%s/run.json", bundle);
+	run = json_load_file(file, 0, NULL);
+	verdict = json_string_value(json_object_get(run, "verdict"));
+	if (verdict && strcmp(verdict, "passed") == 0)
+		sim_remove_tree(bundle);
+	json_decref(run);
+	return true;
+}
+
+/* Keeps the first error. A caller that does not ask for explanations only gets a warning. */
+static void unwritten(const struct engine *e, const char *path, const char *why)
+{
+	struct sim_run *run = e->run;
+
+	if (*run->unwritten)
+		return;
+	snprintf(run->unwritten, sizeof(run->unwritten), "%.600s%s%.*s", path,
+		 *path ? " cannot be written: " : "", *path ? 150 : 799, why);
+	if (!run->options.explain)
+		fprintf(stderr, "rehome: %s\n", run->unwritten);
+}
+
 static bool make_dir(struct engine *e)
 {
 	struct sim_run *run = e->run;
@@ -64,13 +108,11 @@ static bool make_dir(struct engine *e)
 			 run->title, run->options.real ? "real" : "virtual",
 			 (unsigned long long)run->options.seed);
 	}
-	/* The previous bundle is deleted, unless that would lose a user's data. */
-	while (sim_output_holds_input(run->bundle) || holds_users_database(run->bundle)) {
-		size_t n = strlen(run->bundle);
-
-		if (n + sizeof("-rerun") > sizeof(run->bundle))
-			return false;
-		memcpy(run->bundle + n, "-rerun", sizeof("-rerun"));
+	/* A truncated path is that of something else. */
+	if (strlen(run->bundle) == sizeof(run->bundle) - 1 ||
+	    !avoid_users_data(run->bundle, sizeof(run->bundle))) {
+		errno = ENAMETOOLONG;
+		return false;
 	}
 	sim_remove_tree(run->bundle);
 	return mkdir(run->bundle, 0777) == 0;
@@ -79,9 +121,21 @@ static bool make_dir(struct engine *e)
 static FILE *open_in(const struct engine *e, const char *name)
 {
 	char path[PATH_MAX];
+	FILE *f;
 
 	snprintf(path, sizeof(path), "%s/%s", e->run->bundle, name);
-	return fopen(path, "we");
+	f = fopen(path, "we");
+	if (!f)
+		unwritten(e, path, strerror(errno));
+	return f;
+}
+
+static void close_in(const struct engine *e, FILE *f)
+{
+	bool failed = ferror(f);
+
+	if (fclose(f) != 0 || failed)
+		unwritten(e, e->run->bundle, strerror(errno));
 }
 
 static void write_text(const struct engine *e, const char *name, const char *text)
@@ -91,7 +145,7 @@ static void write_text(const struct engine *e, const char *name, const char *tex
 	if (!f)
 		return;
 	fputs(text, f);
-	fclose(f);
+	close_in(e, f);
 }
 
 static void copy_scenario(const struct engine *e)
@@ -106,7 +160,7 @@ static void copy_scenario(const struct engine *e)
 	if (from)
 		fclose(from);
 	if (to)
-		fclose(to);
+		close_in(e, to);
 }
 
 static void write_events(const struct engine *e)
@@ -126,7 +180,7 @@ static void write_events(const struct engine *e)
 		fprintf(f, "%s\n", line);
 	}
 	if (f)
-		fclose(f);
+		close_in(e, f);
 }
 
 static int64_t day_ns(const struct engine *e)
@@ -150,7 +204,7 @@ static void write_trace(const struct engine *e, const struct sim_log *log)
 	trace = sdl_trace_new(&o);
 	sdl_trace_print(trace, log->record, f);
 	sdl_trace_destroy(&trace);
-	fclose(f);
+	close_in(e, f);
 }
 
 static void copy_database(const struct engine *e)
@@ -159,7 +213,9 @@ static void copy_database(const struct engine *e)
 	char path[800];
 
 	snprintf(path, sizeof(path), "%s/cluster.db", e->run->bundle);
-	db_copy_to(e->db, path, &why);
+	/* A scenario can leave its database locked or damaged, which is no fault of the disk. */
+	if (db_copy_to(e->db, path, &why) && (why.code == DB_EFULL || why.code == DB_EIO))
+		unwritten(e, "", why.text);
 }
 
 static const char *verdict_name(enum sim_exit verdict)
@@ -206,7 +262,7 @@ static void write_run(const struct engine *e, const char *commit)
 	if (f) {
 		if (o)
 			json_dumpf(o, f, JSON_INDENT(1));
-		fclose(f);
+		close_in(e, f);
 	}
 	json_decref(o);
 }
@@ -381,7 +437,7 @@ static void write_page(struct engine *e, const char *commit)
 	page_fill(&p, e, commit);
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
 	if (sim_report_write(&p.report, path, why, sizeof(why)) < 0)
-		fprintf(stderr, "rehome: cannot write the report: %s\n", why);
+		unwritten(e, "", why);
 	page_free(&p);
 }
 
@@ -393,7 +449,7 @@ static void write_times(const struct engine *e)
 	if (f) {
 		json_dumpf(times, f, JSON_INDENT(1));
 		fputc('\n', f);
-		fclose(f);
+		close_in(e, f);
 	}
 	json_decref(times);
 }
@@ -406,9 +462,7 @@ void bundle_begin(struct engine *e)
 	if (!run->options.report && !run->options.bundle)
 		return;
 	if (!make_dir(e)) {
-		fprintf(stderr, "rehome: cannot write a bundle in %s: %s\n",
-			run->options.bundle ? run->options.bundle : run->options.report,
-			strerror(errno));
+		unwritten(e, *run->bundle ? run->bundle : run->options.report, strerror(errno));
 		run->bundle[0] = '\0';
 		return;
 	}
@@ -446,7 +500,7 @@ void bundle_write(struct engine *e)
 	/* Whoever is late with its file is attached now. */
 	sim_history_update(e->history);
 	if (sim_host_save_records(e->host, e->run->bundle, &err) < 0)
-		fprintf(stderr, "rehome: %s\n", err.text);
+		unwritten(e, "", err.text);
 	write_alarms(e);
 	write_events(e);
 	copy_database(e);
@@ -518,6 +572,7 @@ void bundle_end(struct engine *e)
 {
 	struct sim_run *run = e->run;
 	char how[300], logs[700], commit[64];
+	struct sim_error err = { 0 };
 
 	if (!e->bundle)
 		return;
@@ -532,10 +587,12 @@ void bundle_end(struct engine *e)
 		}
 	}
 	snprintf(logs, sizeof(logs), "%s/logs", run->bundle);
-	if (*run->bundle && run->options.real && stack_copy_logs(e->dir.path, logs)) {
+	if (*run->bundle && run->options.real && stack_copy_logs(e->dir.path, logs, &err)) {
 		size_t n = strlen(run->err.text);
 
 		snprintf(run->err.text + n, sizeof(run->err.text) - n, "\nthe stack trace is in %s",
 			 logs);
 	}
+	if (*err.text)
+		unwritten(e, "", err.text);
 }

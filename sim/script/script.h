@@ -151,6 +151,7 @@ struct sim_run {
 	size_t times_n;
 	struct sim_saw *saw; /* of a run that passed, if it was asked for; owned */
 	char bundle[600];    /* its directory, "" = none */
+	char unwritten[800]; /* why a file of the bundle could not be written; "" = all were */
 	char repeat[800 + MUTANTS_NAMES_SIZE]; /* the line that repeats the run */
 	/* Of a run that did not pass, owned; NULL = not known: the last trace records of who is
 	 * concerned, where programs and devices are, the last signals as a Mermaid diagram. */
@@ -163,6 +164,9 @@ int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *
 /* Checks, rehearses, runs, leaves the bundle. The verdict is in *run. */
 void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_run_options *options);
 void sim_run_free(struct sim_run *run);
+/* Deletes the bundle that a run with this path would replace, if it says "passed". Returns whether
+ * there was a bundle. */
+bool sim_bundle_invalidate(const char *path);
 /* Writes run->repeat, from its path and options. */
 void sim_run_repeat(struct sim_run *run);
 

@@ -52,24 +52,23 @@ bool stack_copy(FILE *from, FILE *to)
 	return any;
 }
 
-static bool copy(const char *from, const char *to)
+static bool copy(const char *from, const char *to, struct sim_error *err)
 {
 	FILE *in = fopen(from, "re");
 	struct sim_output out;
-	struct sim_error unread;
 	bool any = false;
 
 	if (!in)
 		return false;
-	if (sim_output_open(&out, to, SIM_OUTPUT_STREAM, &unread) == 0) {
+	if (sim_output_open(&out, to, SIM_OUTPUT_STREAM, err) == 0) {
 		any = stack_copy(in, out.file);
-		sim_output_commit(&out, &unread);
+		sim_output_commit(&out, err);
 	}
 	fclose(in);
 	return any;
 }
 
-bool stack_copy_logs(const char *from, const char *to)
+bool stack_copy_logs(const char *from, const char *to, struct sim_error *err)
 {
 	DIR *dir = opendir(from);
 	struct dirent *e;
@@ -85,7 +84,7 @@ bool stack_copy_logs(const char *from, const char *to)
 		    !strcmp(e->d_name, "alarms.log") || stat(source, &st) < 0 || st.st_size == 0)
 			continue;
 		snprintf(target, sizeof(target), "%.600s/%.255s", to, e->d_name);
-		any = copy(source, target) || any;
+		any = copy(source, target, err) || any;
 	}
 	if (dir)
 		closedir(dir);

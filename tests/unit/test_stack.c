@@ -1,4 +1,5 @@
 /* What programs printed, brought into the bundle. */
+#include "sim/base/error.h"
 #include "sim/script/stack.h"
 #include "tests/lib/suite.h"
 
@@ -67,10 +68,10 @@ START_TEST(only_logs_with_something_in_them_are_copied)
 	write_log("ccm1-callmanager.log", "");
 	write_log("alarms.log", "an alarm\n");
 	write_log("token", "secret\n");
-	ck_assert(!stack_copy_logs(from, to));
+	ck_assert(!stack_copy_logs(from, to, &(struct sim_error){ 0 }));
 	ck_assert_int_ne(access(to, F_OK), 0);
 	write_log("ccm2-callmanager.log", "a word\n");
-	ck_assert(!stack_copy_logs(from, to));
+	ck_assert(!stack_copy_logs(from, to, &(struct sim_error){ 0 }));
 	ck_assert_str_eq(copy_of("ccm2-callmanager.log"), "a word\n");
 	ck_assert_ptr_null(copy_of("ccm1-callmanager.log"));
 	ck_assert_ptr_null(copy_of("alarms.log"));
@@ -81,13 +82,13 @@ END_TEST
 START_TEST(a_stack_and_what_sanitizers_say_are_known)
 {
 	write_log("a.log", "==1==ERROR: AddressSanitizer: heap-use-after-free\n");
-	ck_assert(stack_copy_logs(from, to));
+	ck_assert(stack_copy_logs(from, to, &(struct sim_error){ 0 }));
 	write_log("a.log", "x.c:1:2: runtime error: signed integer overflow\n");
-	ck_assert(stack_copy_logs(from, to));
+	ck_assert(stack_copy_logs(from, to, &(struct sim_error){ 0 }));
 	write_log("a.log",
 		  "ccm: Segmentation fault; its stack, innermost first:\n"
 		  "/no/such/program(+0x12)[0x5]\n/no/$(touch x)'program(+0x12)[0x5]\nend\n");
-	ck_assert(stack_copy_logs(from, to));
+	ck_assert(stack_copy_logs(from, to, &(struct sim_error){ 0 }));
 	/* What nobody can resolve stays as it is. */
 	ck_assert_str_eq(copy_of("a.log"),
 			 "ccm: Segmentation fault; its stack, innermost first:\n"

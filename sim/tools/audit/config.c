@@ -363,6 +363,14 @@ static int read_source(struct audit *a, struct sim_error *err)
 	return sim_topology_fill(a->topology, a->db, err);
 }
 
+static bool all_excluded(const struct audit *a)
+{
+	for (size_t i = 0; i < a->devices_n; i++)
+		if (!a->devices[i].excluded)
+			return false;
+	return true;
+}
+
 int audit_read(struct audit *a, struct sim_error *err)
 {
 	a->memory = sim_memory_new();
@@ -377,6 +385,11 @@ int audit_read(struct audit *a, struct sim_error *err)
 				"audit: %s has no phones, CTI ports or route points; add or import "
 				"them first",
 				a->source);
+	if (all_excluded(a))
+		return sim_fail(err, SIM_USAGE,
+				"audit: no device of %s can be simulated, so there is nothing to "
+				"audit; correct %s (%s) or add other devices",
+				a->source, a->devices[0].is->name, a->devices[0].excluded);
 	read_numbers(a);
 	read_pilots(a);
 	audit_list_failures(a);

@@ -78,6 +78,7 @@ int job_start(struct series *s, struct series_job *job)
 	job->told_text = job->output_text = NULL;
 	job->told_n = job->output_n = job->shown_n = 0;
 	job->ended_ns = 0;
+	job->killed = false;
 	if (pipe2(told, O_CLOEXEC) < 0 || (!job_talks(s) && pipe2(output, O_CLOEXEC) < 0))
 		abort();
 	fflush(stdout);
@@ -148,6 +149,7 @@ void job_end(struct series_job *job, int signal)
 		kill(job->pid, signal);
 	if (!job->ended_ns)
 		job->ended_ns = series_now();
+	job->killed = job->killed || signal == SIGKILL;
 }
 
 /* ---- its end ----------------------------------------------------------------------------- */
@@ -163,10 +165,8 @@ static enum sim_exit verdict_of(const char *name)
 /* What the worker printed at its death, with the bundle that it had begun. */
 static void keep_words(const struct series *s, const struct series_result *r, const char *why)
 {
-	const char *slash = strrchr(r->item->path, '/');
-	const char *title = slash ? slash + 1 : r->item->path;
 	FILE *words = r->output && *r->output ? fmemopen(r->output, strlen(r->output), "r") : NULL;
-	char path[1200];
+	char path[SERIES_PATH_SIZE + 16];
 	struct sim_output out;
 	struct sim_error unread;
 
@@ -175,9 +175,8 @@ static void keep_words(const struct series *s, const struct series_result *r, co
 			fclose(words);
 		return;
 	}
-	snprintf(path, sizeof(path), "%s/%.*s-%s-%llu.crash.txt", s->options.report,
-		 (int)strcspn(title, "."), title, s->options.real ? "real" : "virtual",
-		 (unsigned long long)r->seed);
+	series_bundle(s, r->item, s->options.real, r->seed, path);
+	memcpy(path + strlen(path), ".crash.txt", sizeof(".crash.txt"));
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &unread) == 0) {
 		fprintf(out.file, "%s: %s\n", r->item->path, why);
 		stack_copy(words, out.file);
@@ -269,8 +268,13 @@ bool job_look(struct series *s, struct series_job *job)
 {
 	take(&job->told, &job->told_text, &job->told_n);
 	take(&job->output, &job->output_text, &job->output_n);
-	if (job->told >= 0 || job->output >= 0)
+	/* A process that a killed worker has left behind can keep the pipes open. */
+	if ((job->told >= 0 || job->output >= 0) && !job->killed)
 		return false;
+	if (job->told >= 0)
+		close(job->told);
+	if (job->output >= 0)
+		close(job->output);
 	finish(s, job);
 	return true;
 }

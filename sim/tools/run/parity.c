@@ -60,6 +60,8 @@ void parity_run(struct sim_run *run, const char *path, const struct sim_run_opti
 			 *run->bundle ? " and " : "", run->bundle);
 		parity_repeat(run, options->mutants);
 	}
+	if (!*run->unwritten)
+		memcpy(run->unwritten, virtual->unwritten, sizeof(run->unwritten));
 	if (run->verdict == SIM_PASSED)
 		series_retain(virtual, retention);
 	free(difference);

@@ -109,7 +109,9 @@ static void look(struct series *s, const char *path, const struct series_choice 
 		if (reason && t->skipped++ % choice->shards == choice->shard - 1)
 			series_skip(s, path, reason);
 		if (!reason && t->chosen++ % choice->shards == choice->shard - 1)
-			s->items[s->items_n++].path = copy(path);
+			s->items[s->items_n++] = (struct series_item){ .path = copy(path),
+								       .seeded = run->seeded,
+								       .seed = run->options.seed };
 	}
 	sim_run_free(run);
 	free(run);

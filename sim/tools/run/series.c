@@ -67,14 +67,14 @@ static void keep_result(struct series *s, const struct series_result *r)
 }
 
 /* Nobody has judged it. */
-static void not_run(struct course *c, struct series_result *r)
+static void not_run(struct course *c, struct series_result *r, const char *reason)
 {
 	char why[100];
 
-	snprintf(why, sizeof(why), "it was not run: %s", c->left);
+	snprintf(why, sizeof(why), "it was not run: %s", reason);
 	r->verdict = SIM_UNKNOWN;
 	r->told = json_pack("{s:s, s:s, s:s}", "verdict", "unknown", "class",
-			    c->s->timed_out ? "ended" : "harness", "why", why);
+			    c->s->timed_out || *c->interrupted ? "ended" : "harness", "why", why);
 	show_result(c->s, r);
 	keep_result(c->s, r);
 	if (c->s->observer)
@@ -91,7 +91,7 @@ static void begin(struct course *c, struct series_job *job)
 	if (job_start(c->s, job) < 0) {
 		c->over = true;
 		c->left = "cannot start a worker process";
-		not_run(c, &job->result);
+		not_run(c, &job->result, c->left);
 		return;
 	}
 	c->running++;
@@ -174,10 +174,17 @@ static void leave_rest(struct course *c)
 {
 	struct series *s = c->s;
 
+	/* A signal between two runs must not leave results that have only passes and skips. */
+	if (*c->interrupted && !c->left && !s->count[SIM_FAILED] && !s->count[SIM_UNKNOWN] &&
+	    s->items_n && (!s->rounds || c->next < (uint64_t)s->items_n * s->rounds)) {
+		struct series_result r = next_result(c);
+
+		not_run(c, &r, "the run was interrupted");
+	}
 	while (c->left && s->rounds && c->next < (uint64_t)s->items_n * s->rounds) {
 		struct series_result r = next_result(c);
 
-		not_run(c, &r);
+		not_run(c, &r, c->left);
 	}
 	for (; c->next < s->items_n; c->next++)
 		series_skip(s, s->items[c->next].path,
@@ -189,6 +196,7 @@ static void leave_rest(struct course *c)
 void series_reject(struct series *s)
 {
 	s->began_ns = series_now();
+	series_claim_bundles(s);
 	for (size_t i = 0; i < s->items_n; i++) {
 		struct series_result r = { .item = &s->items[i],
 					   .seed = s->options.seed,
@@ -271,6 +279,7 @@ int series_run(struct series *s, const volatile sig_atomic_t *interrupted)
 	c->s = s;
 	c->interrupted = interrupted;
 	s->began_ns = series_now();
+	series_claim_bundles(s);
 	show_begin(s);
 	while (c->running || (more(c) && !*interrupted)) {
 		for (unsigned i = 0; i < s->jobs && more(c) && !*interrupted; i++)

@@ -19,6 +19,8 @@ struct series_item {
 	char *path;
 	char *error;  /* its input error; NULL = none */
 	char *bundle; /* the name of its bundles where others are called the same; NULL = its own */
+	bool seeded;  /* it sets the seed of its virtual runs itself */
+	uint64_t seed;
 };
 
 /* A scenario that was selected but not run. */
@@ -129,6 +131,16 @@ void series_reject(struct series *s);
 /* The exit status. */
 int series_run(struct series *s, const volatile sig_atomic_t *interrupted);
 
+/* ---- bundle_names.c ------------------------------------------------------------------------ */
+
+#define SERIES_PATH_SIZE 1200
+
+/* Reserves the bundles of all runs, and deletes those in which an earlier job passed. */
+void series_claim_bundles(const struct series *s);
+/* Writes the path of a bundle. Returns whether it is another than sim_scenario_run would choose. */
+bool series_bundle(const struct series *s, const struct series_item *item, bool real, uint64_t seed,
+		   char path[SERIES_PATH_SIZE]);
+
 /* ---- retention.c --------------------------------------------------------------------------- */
 
 enum series_retention { RETAIN_ALL, RETAIN_BRIEF, RETAIN_NOTHING };
@@ -155,6 +167,7 @@ struct series_job {
 	size_t output_n, shown_n;
 	int64_t began_ns;
 	int64_t ended_ns; /* when it was told to end; 0 = not */
+	bool killed;
 	struct series_page *page;
 	struct series_result result;
 };

@@ -11,27 +11,20 @@
 
 #include "common/base/crash.h"
 #include "common/base/hash.h"
+#include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/run/kept.h"
 
-static volatile sig_atomic_t interrupted;
-
-static void on_interrupt(int number)
-{
-	interrupted = number;
-}
-
 static void interruptible(struct sim_run_options *o)
 {
-	static const int numbers[] = { SIGINT, SIGTERM, SIGHUP, SIGALRM };
-	const struct sigaction a = { .sa_handler = on_interrupt, .sa_flags = (int)SA_RESETHAND };
 	sigset_t none;
 
-	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++)
-		sigaction(numbers[i], &a, NULL);
-	o->interrupted = &interrupted;
+	sim_job_interruptible();
+	sim_job_catch(SIGALRM);
+	sim_job_catch(SIGTERM); /* job_end() sends it, even if the command ignores it */
+	o->interrupted = sim_job_signal;
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
@@ -142,7 +135,7 @@ static void stay(void *arg, struct sim_run *run, struct sim_host *host,
 
 	if (run->verdict == SIM_PASSED || (run->verdict == SIM_UNKNOWN && last->repeats))
 		return;
-	interrupted = 0;
+	*sim_job_signal = 0;
 	if (sim_host_is_virtual(host)) {
 		fflush(stdout);
 		fprintf(stderr, "%s\n", run->err.text);
@@ -152,21 +145,28 @@ static void stay(void *arg, struct sim_run *run, struct sim_host *host,
 	if (last->told < 0)
 		return;
 	kept_detach();
+	sim_job_release();
 	tell(run, dir->name, last->told);
 	last->told = -1;
 	kept_serve(host, dir->path);
 	/* Its verdict was told; what follows takes the cluster away. */
 }
 
-/* Scenarios of one name in several folders have bundles that tell them apart; NULL: it has its own. */
-static const char *name_bundle(const struct series_job *job, const struct sim_run_options *o,
-			       bool real, char *path, size_t size)
+static void judge_bundle(struct sim_run *run)
 {
-	if (!o->report || !job->result.item->bundle)
-		return NULL;
-	snprintf(path, size, "%s/%s-%s-%llu", o->report, job->result.item->bundle,
-		 real ? "real" : "virtual", (unsigned long long)o->seed);
-	return path;
+	char text[sizeof(run->unwritten) + 40];
+
+	if (!*run->unwritten)
+		return;
+	if (run->verdict == SIM_PASSED) {
+		run->verdict = SIM_UNKNOWN;
+		run->blame = SIM_BLAME_HARNESS;
+		sim_fail(&run->err, SIM_UNKNOWN, "%s: ", run->path);
+	} else {
+		sim_error_append(&run->err, "\n");
+	}
+	snprintf(text, sizeof(text), "the bundle is incomplete: %s", run->unwritten);
+	sim_error_append(&run->err, text);
 }
 
 void worker_run(const struct series *s, const struct series_job *job, int told)
@@ -175,8 +175,9 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	struct sim_run_options o = s->options;
 	struct last last = { job->result.attempt <= s->retries, told };
 	const enum series_retention retention = series_retention(s, job->result.number);
-	char paths[2][1200];
-	const char *bundles[2];
+	char paths[2][SERIES_PATH_SIZE];
+	const char *bundles[2] = { NULL, NULL };
+	sigset_t all;
 
 	if (!run)
 		abort();
@@ -186,8 +187,9 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 	o.seed = job->result.seed;
 	o.doing = job->page->doing;
 	o.explain = true;
-	for (int real = 0; real < 2; real++)
-		bundles[real] = name_bundle(job, &o, real, paths[real], sizeof(paths[real]));
+	for (int real = o.real && !s->parity; o.report && real <= o.real; real++)
+		if (series_bundle(s, job->result.item, real, o.seed, paths[real]))
+			bundles[real] = paths[real];
 	o.bundle = bundles[o.real];
 	if (s->keep) {
 		o.over = stay;
@@ -197,6 +199,9 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 		parity_run(run, job->result.item->path, &o, bundles, retention);
 	else
 		sim_scenario_run(run, job->result.item->path, &o);
+	sigfillset(&all);
+	sigprocmask(SIG_SETMASK, &all, NULL); /* a signal would cut the result short */
+	judge_bundle(run);
 	series_retain(run, retention);
 	if (run->verdict != SIM_USAGE && !s->observer && !mutants_any(&run->options.mutants))
 		write_verdicts(run); /* with mutants it says nothing about the program */
