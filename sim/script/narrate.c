@@ -187,7 +187,7 @@ void engine_rest(struct engine *e, int64_t quiet_ns, int64_t most_ns)
 	struct quiet q = { .e = e, .since = now, .quiet_ns = quiet_ns, .end = now + most_ns };
 
 	while (sim_host_until(e->host, is_quiet, &q, next_look(&q)) == SIM_DEADLINE &&
-	       !is_quiet(&q) && sim_host_now(e->host) < q.end)
+	       !is_quiet(&q) && sim_host_now(e->host) < q.end && !sim_host_interrupted(e->host))
 		;
 }
 

@@ -330,6 +330,7 @@ static int64_t settle_outside(struct sim_host *host, struct watch *w)
 	sim_host_noise(host, &(struct sim_noise){ 0 }, &err);
 	watch_outside_look(w);
 	while (watch_outside_suspects(w) && sim_host_now(host) - began_ns < SIP_NS &&
+	       !sim_host_interrupted(host) &&
 	       sim_host_until(host, look, w, sim_host_now(host) + ROUND_NS) == SIM_DEADLINE)
 		watch_outside_look(w);
 	return sim_host_now(host) - began_ns + SIP_NS +
@@ -350,7 +351,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	if (w->strict)
 		sim_host_poke(host);
 	deadline_ns += settle_outside(host, w);
-	for (;;) {
+	while (!sim_host_interrupted(host)) {
 		all_hang_up(host, w);
 		switch (sim_host_until(host, look, w, sim_host_now(host) + round_ns)) {
 		case SIM_BROKEN:

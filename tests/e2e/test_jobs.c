@@ -4,6 +4,8 @@
 
 #include <stdio.h>
 
+#include "sim/script/script.h"
+
 /*
  * `start` runs a job under timeout(1), which passes a signal on to the job and again to its process
  * group. `stop SIGNAL STATUS` sends it. long.lua does not end; its run has begun once `await` finds
@@ -67,6 +69,36 @@ START_TEST(a_signal_while_the_cluster_starts_leaves_a_report_and_the_logs)
 	       "has rehome-report/ok-real-1/report.html interrupted\n"
 	       "cat rehome-report/ok-real-1/logs/* | grep starting\n"
 	       "test ! -e rehome\n");
+}
+END_TEST
+
+static volatile sig_atomic_t interrupted;
+
+static void interrupt(void *arg, struct sim_host *host)
+{
+	(void)arg;
+	(void)host;
+	interrupted = SIGTERM;
+}
+
+/* Time stands still after a signal, so a loop that waits for a deadline would never end. */
+START_TEST(a_signal_ends_the_wait_for_a_quiet_cluster)
+{
+	static struct sim_run run;
+	const struct sim_run_options options = { .seed = 1,
+						 .speed = 1,
+						 .quiet = true,
+						 .calm = true,
+						 .interrupted = &interrupted,
+						 .ready = interrupt };
+	char path[PATH_MAX];
+
+	rehome_write("calm.lua", "local c = cluster 'three-nodes'\nc:kill 'ccm1'\n");
+	snprintf(path, sizeof(path), "%s/calm.lua", rehome_place);
+	sim_scenario_run(&run, path, &options);
+	ck_assert_int_eq(run.verdict, SIM_UNKNOWN);
+	ck_assert_int_eq(run.blame, SIM_BLAME_ENDED);
+	sim_run_free(&run);
 }
 END_TEST
 
@@ -212,6 +244,7 @@ int main(int argc, char **argv)
 	struct suite_case cases[] = {
 		SUITE_LOOP(a_signal_to_the_group_leaves_the_results_of_this_run, 0, 3),
 		SUITE_CASE(a_signal_while_the_cluster_starts_leaves_a_report_and_the_logs),
+		SUITE_CASE(a_signal_ends_the_wait_for_a_quiet_cluster),
 		SUITE_CASE(a_killed_run_leaves_no_older_pass),
 		SUITE_CASE(a_closed_pipe_interrupts_a_run),
 		SUITE_CASE(an_invalid_command_leaves_no_older_pass),
