@@ -79,6 +79,39 @@ static void release(void *block)
 	heap.xFree(block);
 }
 
+#ifdef REHOME_SANITIZED
+/* glibc's allocator, which AddressSanitizer does not intercept. SQLite's allocations take a third
+ * of the time of a sanitizer run, so CI checks them in a sample of the test programs. */
+void *plain_realloc(void *block, size_t size) __asm__("__libc_realloc");
+void plain_free(void *block) __asm__("__libc_free");
+
+static void *unchecked_reallocate(void *block, int bytes)
+{
+	int64_t *size =
+		plain_realloc(block ? (int64_t *)block - 1 : NULL, sizeof(*size) + (size_t)bytes);
+
+	if (!size)
+		return NULL;
+	*size = bytes;
+	return size + 1;
+}
+
+static void *unchecked_allocate(int bytes)
+{
+	return unchecked_reallocate(NULL, bytes);
+}
+
+static void unchecked_release(void *block)
+{
+	plain_free((int64_t *)block - 1);
+}
+
+static int unchecked_size(void *block)
+{
+	return (int)((int64_t *)block)[-1];
+}
+#endif
+
 /* The allocator can be replaced only before SQLite's first use. */
 __attribute__((constructor(101))) static void wrap_allocator(void)
 {
@@ -86,6 +119,14 @@ __attribute__((constructor(101))) static void wrap_allocator(void)
 
 	if (sqlite3_config(SQLITE_CONFIG_GETMALLOC, &heap))
 		abort();
+#ifdef REHOME_SANITIZED
+	if (getenv("REHOME_TEST_UNCHECKED_SQLITE")) {
+		heap.xMalloc = unchecked_allocate;
+		heap.xRealloc = unchecked_reallocate;
+		heap.xFree = unchecked_release;
+		heap.xSize = unchecked_size;
+	}
+#endif
 	wrapped = heap;
 	wrapped.xMalloc = allocate;
 	wrapped.xRealloc = reallocate;

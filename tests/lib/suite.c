@@ -128,12 +128,17 @@ int suite_offset(int share)
 	return text ? (int)(strtoul(text, NULL, 10) % (unsigned long)share) : 0;
 }
 
+static int case_share(const char *name)
+{
+	return strncmp(name, "e2e/", 4) ? 1 : suite_share("REHOME_TEST_E2E_SHARE");
+}
+
 /* Slow tools run a sample of each loop. Sweeps are the long loops of the virtual-time cluster tests. */
 static int loop_share(const char *name, const struct suite_case *c)
 {
 	bool sweep = !strncmp(name, "cluster/", 8) && c->loop_to - c->loop_from >= SWEEP_MIN;
 
-	return suite_share("REHOME_TEST_SHARE") *
+	return suite_share("REHOME_TEST_SHARE") * case_share(name) *
 	       (sweep ? suite_share("REHOME_TEST_SWEEP_SHARE") : 1);
 }
 
@@ -174,11 +179,14 @@ static SRunner *runner_of(const char *name, const struct suite_case *c)
 	Suite *suite = suite_create(name);
 	TCase *tcase = tcase_create(c->name);
 	const int share = loop_share(name, c), turns = c->loop_to - c->loop_from;
+	/* The offset modulo this has selected the case, so it cannot select the iterations too. */
+	const int cases = case_share(name);
 	SRunner *runner;
 
 	tcase_set_timeout(tcase, 0);
 	if (turns > 0)
-		for (int i = c->loop_from + suite_offset(share < turns ? share : turns);
+		for (int i = c->loop_from +
+			     suite_offset(cases * (share < turns ? share : turns)) / cases;
 		     i < c->loop_to; i += share)
 			tcase_add_loop_test(tcase, c->test, i, i + 1);
 	else if (c->signal)
