@@ -82,6 +82,7 @@ struct engine {
 	struct actions *actions;
 	struct account *account; /* NULL in a check and for a transcript */
 	uint64_t queries;	 /* calls of seen so far */
+	uint64_t early_queries;	 /* those that counted nothing, directly after an action */
 	uint64_t waits;		 /* that have ended */
 	bool stopping;		 /* a handler is being stopped on purpose */
 	unsigned blocks;	 /* expect_refused calls so far */

@@ -355,14 +355,19 @@ struct condition {
 	bool always;  /* the value that ends the wait is false */
 	bool raised;
 	bool may_change; /* it has called seen, or something else has run meanwhile */
+	bool was_false;
+	bool early; /* all its calls of seen were early_queries */
 	struct until until;
 	size_t judged;
 };
 
+/* With a shorter window, always is a way to write assert. */
+#define ASSERTION_NS 100000000
+
 static bool holds(void *arg)
 {
 	struct condition *c = arg;
-	uint64_t queries = c->engine->queries;
+	uint64_t queries = c->engine->queries, early = c->engine->early_queries;
 	bool value;
 
 	lua_settop(c->L, 1);
@@ -374,6 +379,9 @@ static bool holds(void *arg)
 	/* Lua treats 0 as true, but a condition such as seen(...) means "at least once". */
 	value = lua_type(c->L, -1) == LUA_TNUMBER ? lua_tonumber(c->L, -1) != 0
 						  : lua_toboolean(c->L, -1);
+	c->was_false = c->was_false || !value;
+	c->early = c->engine->queries > queries &&
+		   c->engine->early_queries - early == c->engine->queries - queries;
 	return c->raised || value == !c->always;
 }
 
@@ -412,8 +420,12 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	}
 	if (!c->always)
 		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
-	account_condition(L, lua_isfunction(c->L, -1),
-			  c->always && !c->may_change ? j->deadline_ns : 0);
+	if (lua_isfunction(c->L, -1))
+		account_condition(L, ACCOUNT_FUNCTION);
+	else if (c->always && !c->may_change && j->deadline_ns >= ASSERTION_NS)
+		account_condition(L, ACCOUNT_CONSTANT);
+	else if (!c->always && !c->was_false && c->early)
+		account_condition(L, ACCOUNT_EARLY);
 	snprintf(j->seen, sizeof(j->seen), "the condition was true");
 	engine_show_judged(e, j);
 	engine_passed(e);

@@ -67,6 +67,10 @@ static const struct mistake {
 	{ "unknown-number", "\na:call '1009' never(b, 'StationCallState', within '1s')" },
 	{ "empty-window", KILL "\nnever(ivr, 'DeviceOutOfService', within '0s')" },
 	{ "empty-window", KILL "\nassert(seen(ivr, 'DeviceOutOfService') == 0)" },
+	{ "empty-window",
+	  "a:call '5000'\neventually(function() return " CALLS " == 0 end, within '1s')" },
+	{ "repeated-event",
+	  "local m = mark() ivr:open 'PORT' advance '1s' " KILL "\n" BACK("{}, from(m)") },
 	{ "repeated-event", KILL LOST "\n" LOST },
 	{ "repeated-event", "local m = mark() for _ = 1, 2 do " CALL "a:hangup()\n"
 			    "expect(ivr, 'NewCall', within '1s', from(m)) end" },

@@ -11,8 +11,6 @@
 
 #define FACTS_MAX 20000
 #define MS_NS	  1000000
-/* With a shorter window, always is a way to write assert. */
-#define INSTANT_NS (100 * MS_NS)
 
 void account_begin(struct engine *e)
 {
@@ -207,6 +205,7 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count)
 	if (site && site->unused)
 		warning_add(e, WARNING, site->line, "unused-result",
 			    "seen only counts, and its result is not used; did you mean expect?");
+	e->early_queries += !count && is_instant(e, w);
 	if (count)
 		observe(e->account, &w->actor);
 	else if (site_here(L, "assert"))
@@ -232,6 +231,21 @@ static bool acted_again(const struct engine *e, uint32_t last, int64_t from_ns)
 	return false;
 }
 
+/* Is this the first check after a fault, and did the event precede that fault? */
+static const struct action *fault_after(const struct engine *e, size_t event)
+{
+	const struct action *a;
+
+	if (!e->view.acted || e->current || !actions_count(e->actions))
+		return NULL;
+	a = actions_at(e->actions, actions_count(e->actions));
+	return event < e->view.from && a->verb &&
+			       matcher_in_list("kill, term, freeze, restart, cut, drop-link",
+					       a->verb->name, NULL)
+		       ? a
+		       : NULL;
+}
+
 void account_found(lua_State *L, const struct wanted *w, size_t event)
 {
 	struct engine *e = engine_of(L);
@@ -254,6 +268,11 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 			    "expect found the same event as it did at line %d; to wait for "
 			    "another, use after(event) or times(n)",
 			    f->line);
+	else if (fault_after(e, event))
+		warning_add(
+			e, WARNING, engine_line(L), "repeated-event",
+			"expect found an event from before the fault at line %d; use a later mark",
+			fault_after(e, event)->line);
 	f->line = engine_line(L);
 	f->actions = actions;
 	f->judged = e->view.judged;
@@ -276,14 +295,21 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	rely(e->account);
 }
 
-void account_condition(lua_State *L, bool is_function, int64_t constant_ns)
+void account_condition(lua_State *L, enum account_flaw flaw)
 {
-	if (engine_of(L)->account && is_function)
-		warning_add(engine_of(L), WARNING, engine_line(L), "constant-condition",
-			    "the condition returns a function, which is always true; call it");
-	else if (engine_of(L)->account && constant_ns >= INSTANT_NS)
-		warning_add(engine_of(L), WARNING, engine_line(L), "constant-condition",
-			    "the condition of always cannot change; call seen inside the function");
+	static const char *const messages[] = {
+		[ACCOUNT_FUNCTION] =
+			"the condition returns a function, which is always true; call it",
+		[ACCOUNT_CONSTANT] =
+			"the condition of always cannot change; call seen inside the function",
+		[ACCOUNT_EARLY] = "the condition was true before the action could have any effect; "
+				  "use never or always",
+	};
+
+	if (engine_of(L)->account)
+		warning_add(engine_of(L), WARNING, engine_line(L),
+			    flaw == ACCOUNT_EARLY ? "empty-window" : "constant-condition", "%s",
+			    messages[flaw]);
 }
 
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace)

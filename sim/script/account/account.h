@@ -27,9 +27,13 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count);
 void account_found(lua_State *L, const struct wanted *w, size_t event);
 /* never has reached the end of its window, at until_ns. */
 void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns);
-/* eventually or always has passed. is_function: that was the type of its condition's value.
- * constant_ns: always has waited that long although its condition could not change. */
-void account_condition(lua_State *L, bool is_function, int64_t constant_ns);
+/* eventually or always has passed for a wrong reason. */
+enum account_flaw {
+	ACCOUNT_FUNCTION, /* the value of its condition is a function */
+	ACCOUNT_CONSTANT, /* nothing that the condition reads could have changed */
+	ACCOUNT_EARLY,	  /* it has counted no events, directly after an action */
+};
+void account_condition(lua_State *L, enum account_flaw flaw);
 /* The current check was met late_ns after its deadline, which may be negative. */
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
 /* A handler has ended in the middle of run->judged[judged]; on_purpose: by stop(). */
