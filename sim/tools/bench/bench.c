@@ -144,6 +144,8 @@ static void keep_finished(const struct bench *b, bool json)
 
 	if (!out)
 		abort();
+	if (!json)
+		fputc('\n', out); /* after the ^C of a terminal */
 	print_figures(b, json, out, &unread);
 	if (!json)
 		fputs("interrupted: the remaining benchmarks were not run\n", out);
