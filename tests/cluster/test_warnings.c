@@ -69,8 +69,6 @@ static const struct mistake {
 	{ "empty-window", KILL "\nassert(seen(ivr, 'DeviceOutOfService') == 0)" },
 	{ "empty-window",
 	  "a:call '5000'\neventually(function() return " CALLS " == 0 end, within '1s')" },
-	{ "repeated-event",
-	  "local m = mark() ivr:open 'PORT' advance '1s' " KILL "\n" BACK("{}, from(m)") },
 	{ "repeated-event", KILL LOST "\n" LOST },
 	{ "repeated-event", "local m = mark() for _ = 1, 2 do " CALL "a:hangup()\n"
 			    "expect(ivr, 'NewCall', within '1s', from(m)) end" },
@@ -100,6 +98,8 @@ static const struct mistake {
 
 /* These may be intended, so they are shown but never fail a run. */
 static const struct mistake notes[] = {
+	{ "repeated-event",
+	  "local m = mark() ivr:open 'PORT' advance '1s' " KILL "\n" BACK("{}, from(m)") },
 	{ "idle-handler", "\nevery('9s', function() say 'tick' end) advance '1s'" },
 	{ "idle-handler",
 	  "\non(ivr, 'NewCall', function() ivr:redirect('RP', '1002') end) advance '1s'" },

@@ -270,7 +270,7 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 			    f->line);
 	else if (fault_after(e, event))
 		warning_add(
-			e, WARNING, engine_line(L), "repeated-event",
+			e, NOTE, engine_line(L), "repeated-event",
 			"expect found an event from before the fault at line %d; use a later mark",
 			fault_after(e, event)->line);
 	f->line = engine_line(L);
