@@ -34,7 +34,7 @@ endif
 # Silent, because the rule for $B/requirements reports what is missing.
 pkg = $(shell $(PKG_CONFIG) $(1) 2>/dev/null)
 PKGS := libzmq libprotobuf-c sqlite3 $(LUA_PKG) jansson libsodium libedit
-PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive sndfile samplerate) \
+PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive zlib sndfile samplerate) \
              $(call pkg,--cflags-only-I libmicrohttpd gnutls ncursesw) $(call pkg,--cflags-only-I check) \
              $(patsubst -I%,-isystem%,$(call pkg,--cflags-only-I sofia-sip-ua))
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
@@ -44,7 +44,7 @@ ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) 
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
 # Loaded on first use; see common/library/library.h.
-LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libarchive
+LAZY_PKGS := sofia-sip-ua sndfile samplerate libmicrohttpd gnutls libarchive zlib
 XMLLIBS  := $(call pkg,--libs libxml-2.0)
 CURSESLIBS := $(call pkg,--libs ncursesw)
 TESTLIBS := $(XMLLIBS) $(CURSESLIBS) $(call pkg,--libs check)
@@ -215,7 +215,7 @@ $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
 	@mkdir -p $(@D)
 	$(PROTOC) --proto_path=common/proto --c_out=$B/gen $<
 # An empty library that needs those of LAZY_PKGS. It gives their names, and the package its dependencies.
-$B/gen/lazy.so: | $B/requirements
+$B/gen/lazy.so: Makefile | $B/requirements
 	@mkdir -p $(@D)
 	$(CC) -shared $(CFLAGS) $(LDFLAGS) -o $@ -Wl,--no-as-needed $(call pkg,--libs $(LAZY_PKGS))
 $B/gen/sonames.h: $B/gen/lazy.so

@@ -40,6 +40,10 @@ START_TEST(folders_and_archives_give_the_same_database)
 		"for e in flat.tar nested.tgz all.zip export/phone.csv.gz Book1.txt; do\n"
 		"  import $e | grep 'x.db: already up to date'\n"
 		"done\n"
+		"mkdir -p export/1/2/3/4/5; ln -s 1 export/link; import export >out\n"
+		"for listed in 'temporary: ._phone.csv' 'not read: 5' 'not followed: link'; do\n"
+		"  grep \"$listed\" out\n"
+		"done\n"
 		"import - --json <nested.tgz | grep '\"modified\": false'; cmp x.db before\n");
 }
 END_TEST

@@ -60,6 +60,11 @@ size_t bat_files(const struct bat *bat)
 	return bat->files_n;
 }
 
+const json_t *bat_ignored(const struct bat *bat)
+{
+	return json_object_get(bat->input, "ignored_files");
+}
+
 const struct db_error *bat_unrecognized(const struct bat *bat)
 {
 	return bat->unrecognized.code ? &bat->unrecognized : NULL;

@@ -42,8 +42,10 @@ bool bat_is_heading(const struct admin_kind *kind, char *const *cells, size_t n,
 /* Reads one file. Without `kind`, the type follows from the name, or else from the heading. */
 int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kind *kind,
 	     struct db_error *e);
-/* Records a file that is not CSV. */
-void bat_ignore(struct bat *bat, const char *name);
+/* Records a file that is not read. */
+void bat_ignore(struct bat *bat, const char *name, const char *reason);
+/* The files that were not imported, as in the summary's ignored_files. Borrowed. */
+const json_t *bat_ignored(const struct bat *bat);
 /* The number of files that were read and have a type that Rehome imports. */
 size_t bat_files(const struct bat *bat);
 /* Why the first optional file with an unknown heading was ignored, or NULL. */

@@ -356,11 +356,11 @@ static void ignore_rows(struct reader *r, const char *reason)
 			 reason ? reason : "not modeled"));
 }
 
-void bat_ignore(struct bat *bat, const char *name)
+void bat_ignore(struct bat *bat, const char *name, const char *reason)
 {
 	json_array_append_new(json_object_get(bat->input, "ignored_files"),
 			      json_pack("{s:o, s:n, s:s}", "file", bat_string(name, strlen(name)),
-					"rows", "reason", "not CSV"));
+					"rows", "reason", reason));
 }
 
 int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kind *kind,

@@ -1,61 +1,38 @@
-#include "sim/tools/import/source.h"
+#include "sim/tools/import/source_private.h"
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "common/library/archive.h"
-
-#define BLOCK_SIZE	 65536
-#define TAR_BLOCK_SIZE	 512
 #define FOLDER_DEPTH_MAX 4
 
-struct source {
-	struct bat *bat;
-	const char *path;
-	struct archive *archive;
-	size_t files;
-	uint64_t bytes;
-	struct db_error *e;
-	bool failed; /* *e has been set while a file was read */
-};
+static const char nested[] = "archives in an export are not opened; import them separately";
 
-static int fail(struct source *s, const char *why)
+int source_fail(struct source *s, const char *why)
 {
 	s->failed = true;
 	return db_error_set(s->e, DB_EINPUT, "%.200s: %.300s.", s->path, why);
 }
 
-static int damaged(struct source *s)
-{
-	const char *cause = archive_error_string(s->archive);
-	char why[300];
-
-	snprintf(why, sizeof(why), "the archive is damaged or incomplete (%.200s)",
-		 cause ? cause : "no details");
-	return fail(s, why);
-}
-
-/* Checks that `more` bytes still fit. */
-static int check_size(struct source *s, uint64_t more)
+int source_check_size(struct source *s, uint64_t more)
 {
 	if (more > IMPORT_BYTES_MAX || s->bytes + more > IMPORT_BYTES_MAX)
-		return fail(s, "the export is larger than 512 MiB; export fewer items");
+		return source_fail(s, "the export is larger than 512 MiB; export fewer items");
 	return 0;
 }
 
-static int count_file(struct source *s)
+int source_count_file(struct source *s)
 {
-	return ++s->files > IMPORT_FILES_MAX ? fail(s, "the export has more than 2,000 files") : 0;
+	return ++s->files > IMPORT_FILES_MAX
+		       ? source_fail(s, "the export has more than 2,000 files")
+		       : 0;
 }
 
-static const char *base_name(const char *path)
+const char *source_base_name(const char *path)
 {
 	return strrchr(path, '/') ? strrchr(path, '/') + 1 : path;
 }
@@ -67,123 +44,28 @@ static bool has_extension(const char *name, const char *extension)
 	return dot && strcasecmp(dot, extension) == 0;
 }
 
-/* What macOS and Office leave beside files, and the export's table of contents. */
+/* What macOS and Office leave beside files. */
 static bool is_clutter(const char *path)
 {
-	const char *name = base_name(path);
+	const char *name = source_base_name(path);
 
-	return *name == '.' || strncmp(name, "~$", 2) == 0 || strstr(path, "__MACOSX") ||
-	       strcasecmp(name, "header.txt") == 0;
+	return *name == '.' || strncmp(name, "~$", 2) == 0 || strcmp(name, "__MACOSX") == 0;
 }
 
-/* ---- archives ------------------------------------------------------------------------ */
-
-static int check_ratio(struct source *s)
+bool source_accept_file(struct source *s, const char *name, const char *special)
 {
-	if (s->bytes > IMPORT_RATIO_FREE &&
-	    s->bytes / IMPORT_RATIO_MAX > (uint64_t)archive_filter_bytes(s->archive, -1))
-		return fail(s,
-			    "it expands to more than 500 times its size. If it is a real export, "
-			    "unpack it and import the result");
-	return 0;
-}
+	static const char *const archives[] = { ".tar", ".zip", ".gz",	".tgz", ".bz2",
+						".xz",	".zst", ".rar", ".7z" };
+	const char *reason = is_clutter(name) ? "hidden or temporary" : special;
 
-static ssize_t read_entry(void *cookie, char *buffer, size_t size)
-{
-	struct source *s = cookie;
-	const ssize_t n = s->failed ? -1 : archive_read_data(s->archive, buffer, size);
-
-	if (n >= 0 && check_size(s, (uint64_t)n) == 0 && check_ratio(s) == 0) {
-		s->bytes += (uint64_t)n;
-		return n;
-	}
-	if (!s->failed)
-		damaged(s);
-	errno = EIO;
-	return -1;
-}
-
-/* With `name` NULL, the entry is only measured: a zip file need not declare its size. */
-static int take_entry(struct source *s, const char *name)
-{
-	FILE *in = fopencookie(s, "r", (cookie_io_functions_t){ .read = read_entry });
-	static char rest[BLOCK_SIZE];
-	struct db_error e = { 0 };
-	int rc;
-
-	if (!in)
-		abort();
-	rc = name ? bat_read(s->bat, in, name, NULL, &e) : 0;
-	fclose(in);
-	while (!rc && read_entry(s, rest, sizeof(rest)) > 0)
-		continue;
-	if (rc && !s->failed)
-		*s->e = e;
-	return rc || s->failed ? s->e->code : 0;
-}
-
-static int read_member(struct source *s, struct archive_entry *entry)
-{
-	const char *path = archive_entry_pathname(entry);
-	const la_int64_t size = archive_entry_size(entry);
-
-	if (count_file(s) || check_size(s, size > 0 ? (uint64_t)size : 0))
-		return s->e->code;
-	if (archive_format(s->archive) == ARCHIVE_FORMAT_RAW)
-		return take_entry(s, base_name(s->path));
-	if (!path || archive_entry_filetype(entry) != AE_IFREG || is_clutter(path))
-		return take_entry(s, NULL);
-	if (strcmp(path, "[Content_Types].xml") == 0 || strcmp(path, "mimetype") == 0)
-		return fail(s, "this is a spreadsheet's own format; save the sheet as CSV");
-	if (has_extension(path, ".csv"))
-		return take_entry(s, base_name(path));
-	bat_ignore(s->bat, base_name(path));
-	return take_entry(s, NULL);
-}
-
-/* Only these filters are enabled, because libarchive runs external programs for some others. */
-static void new_archive(struct source *s)
-{
-	s->archive = archive_read_new();
-	if (!s->archive)
-		abort();
-	archive_read_support_filter_gzip(s->archive);
-	archive_read_support_filter_bzip2(s->archive);
-	archive_read_support_filter_xz(s->archive);
-	archive_read_support_filter_zstd(s->archive);
-	archive_read_support_format_tar(s->archive);
-	archive_read_support_format_zip(s->archive);
-	archive_read_support_format_empty(s->archive);
-	archive_read_support_format_raw(s->archive);
-}
-
-/* A tar file ends with blocks of zeros, but libarchive also accepts one that stops after any entry. */
-static int check_end(struct source *s)
-{
-	if ((archive_format(s->archive) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR &&
-	    archive_filter_bytes(s->archive, 0) - archive_read_header_position(s->archive) <
-		    TAR_BLOCK_SIZE)
-		return fail(s, "the archive is damaged or incomplete (its end is missing)");
-	return 0;
-}
-
-static int read_archive(struct source *s, int opened)
-{
-	struct archive_entry *entry;
-	int rc = opened == ARCHIVE_OK ? 0 : damaged(s), got;
-
-	while (!rc && (got = archive_read_next_header(s->archive, &entry)) != ARCHIVE_EOF)
-		rc = got == ARCHIVE_OK || got == ARCHIVE_WARN ? read_member(s, entry) : damaged(s);
-	if (!rc)
-		rc = check_end(s);
-	archive_read_free(s->archive);
-	return rc;
-}
-
-static int read_descriptor(struct source *s, int fd)
-{
-	new_archive(s);
-	return read_archive(s, archive_read_open_fd(s->archive, fd, BLOCK_SIZE));
+	for (size_t i = 0; !reason && i < sizeof(archives) / sizeof(archives[0]); i++)
+		if (has_extension(name, archives[i]))
+			reason = nested;
+	if (!reason && !has_extension(name, ".csv"))
+		reason = strcasecmp(name, "header.txt") == 0 ? "table of contents" : "not CSV";
+	if (reason)
+		bat_ignore(s->bat, name, reason);
+	return !reason;
 }
 
 /* ---- folders ------------------------------------------------------------------------- */
@@ -192,25 +74,31 @@ static int read_folder(struct source *s, const char *folder, int depth);
 
 static int read_file(struct source *s, const char *path, int depth)
 {
+	const char *special = NULL;
 	struct stat is;
 	FILE *in;
 	int rc;
 
-	if (count_file(s))
+	if (source_count_file(s))
 		return s->e->code;
-	if (lstat(path, &is) == 0 && S_ISDIR(is.st_mode) && depth < FOLDER_DEPTH_MAX)
+	if (lstat(path, &is) < 0)
+		return db_error_set(s->e, DB_EINPUT, "%.300s: %s.", path, strerror(errno));
+	if (S_ISDIR(is.st_mode) && depth < FOLDER_DEPTH_MAX && !is_clutter(path))
 		return read_folder(s, path, depth + 1);
-	if (!has_extension(path, ".csv") || (stat(path, &is) == 0 && !S_ISREG(is.st_mode))) {
-		bat_ignore(s->bat, base_name(path));
+	if (S_ISDIR(is.st_mode))
+		special = "subfolders more than 4 levels deep are not read";
+	else if (stat(path, &is) == 0 && !S_ISREG(is.st_mode))
+		special = S_ISDIR(is.st_mode) ? "links to folders are not followed"
+					      : "not a regular file";
+	if (!source_accept_file(s, source_base_name(path), special))
 		return 0;
-	}
 	in = fopen(path, "re");
 	if (!in)
 		return db_error_set(s->e, DB_EINPUT, "%.300s: %s.", path, strerror(errno));
-	rc = check_size(s, (uint64_t)is.st_size);
+	rc = source_check_size(s, (uint64_t)is.st_size);
 	s->bytes += (uint64_t)is.st_size;
 	if (!rc)
-		rc = bat_read(s->bat, in, base_name(path), NULL, s->e);
+		rc = bat_read(s->bat, in, source_base_name(path), NULL, s->e);
 	fclose(in);
 	return rc;
 }
@@ -227,7 +115,8 @@ static int read_folder(struct source *s, const char *folder, int depth)
 		char path[PATH_MAX];
 
 		snprintf(path, sizeof(path), "%s/%s", folder, entries[i]->d_name);
-		if (!rc && !is_clutter(entries[i]->d_name))
+		if (!rc && strcmp(entries[i]->d_name, ".") != 0 &&
+		    strcmp(entries[i]->d_name, "..") != 0)
 			rc = read_file(s, path, depth);
 		free(entries[i]);
 	}
@@ -241,11 +130,21 @@ static int check_content(struct source *s, int rc)
 {
 	if (rc || bat_files(s->bat))
 		return rc;
+	for (size_t i = 0; i < json_array_size(bat_ignored(s->bat)); i++) {
+		const json_t *entry = json_array_get(bat_ignored(s->bat), i);
+
+		if (strcmp(json_string_value(json_object_get(entry, "reason")), nested) == 0)
+			return db_error_set(s->e, DB_EINPUT,
+					    "%.200s: there is nothing to import but the archive "
+					    "'%.200s'; import that file itself.",
+					    s->path,
+					    json_string_value(json_object_get(entry, "file")));
+	}
 	if (bat_unrecognized(s->bat)) {
 		*s->e = *bat_unrecognized(s->bat);
 		return s->e->code;
 	}
-	return fail(
+	return source_fail(
 		s,
 		"there is nothing to import. Rehome reads CSV files of Bulk Administration, such "
 		"as phone.csv, devicepool.csv and enduser.csv, and recognizes them by their "
@@ -256,22 +155,24 @@ int import_read(struct bat *bat, const char *path, struct db_error *e)
 {
 	struct source s = { .bat = bat, .path = path, .e = e };
 	struct stat is;
-	int fd, rc;
+	FILE *in;
+	int rc;
 
 	if (strcmp(path, "-") == 0) {
 		s.path = "standard input";
-		return check_content(&s, read_descriptor(&s, STDIN_FILENO));
+		return check_content(&s, source_read_stream(&s, stdin));
 	}
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0)
-		return fail(&s, strerror(errno));
-	if (fstat(fd, &is) < 0)
-		rc = fail(&s, strerror(errno));
+	in = fopen(path, "re");
+	if (!in)
+		return source_fail(&s, strerror(errno));
+	if (fstat(fileno(in), &is) < 0)
+		rc = source_fail(&s, strerror(errno));
 	else if (S_ISDIR(is.st_mode))
 		rc = read_folder(&s, path, 0);
 	else
-		rc = check_size(&s, (uint64_t)is.st_size) ? e->code : read_descriptor(&s, fd);
-	close(fd);
+		rc = source_check_size(&s, (uint64_t)is.st_size) ? e->code
+								 : source_read_stream(&s, in);
+	fclose(in);
 	return check_content(&s, rc);
 }
 
@@ -279,8 +180,12 @@ int import_read_memory(struct bat *bat, const char *name, const void *bytes, siz
 		       struct db_error *e)
 {
 	struct source s = { .bat = bat, .path = name, .e = e };
+	FILE *in = fmemopen((void *)(uintptr_t)bytes, size, "r");
+	int rc;
 
-	new_archive(&s);
-	return check_content(&s,
-			     read_archive(&s, archive_read_open_memory(s.archive, bytes, size)));
+	if (!in)
+		abort();
+	rc = source_read_stream(&s, in);
+	fclose(in);
+	return check_content(&s, rc);
 }
