@@ -93,6 +93,9 @@ START_TEST(who_knows_it_all_passes)
 	rehome_says("= correct: ccm2\n");
 	rehome_says("3 of 3 correct, 300 of 300 points\n");
 	rehome_says("/report.html");
+	answer("\ufeffAnna\r\n3. 4 2 3 1\r\n1) b\r\nQ2: it stays in service\r\n");
+	ck_assert_int_eq(take(""), 0);
+	rehome_says("answers:1: the line is not graded, because it is taken as a name or title");
 }
 END_TEST
 
@@ -144,6 +147,7 @@ static const struct {
 	{ "1\nmoon\n", "answers:2: 'moon' is not a choice; enter a number from 1 to 3" },
 	{ "1\n1\n1 2 3\n", "answers:3: expected 4 numbers, got 3" },
 	{ "1\n1\n1 2 3 3\n", "answers:3: '3' is repeated" },
+	{ "1. 2\n1. 2\n", "answers:2: '1. 2' has the same number as an earlier line" },
 };
 
 START_TEST(an_answer_in_a_file_that_is_none_is_named_by_its_line)

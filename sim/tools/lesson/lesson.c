@@ -145,10 +145,28 @@ int lesson_find(const char *name, char *path, struct sim_error *err)
 				sim_nearest_says(&nearest));
 }
 
+/* An answer file is matched with all the questions at once, and only a run tells what they are. */
+static void collect_questions(struct lesson_terminal *at, const char *path)
+{
+	struct sim_run *run = calloc(1, sizeof(*run));
+	struct student s = { 0 };
+	struct sim_lesson_taker taker;
+	const struct sim_run_options o = { .seed = 1, .quiet = true, .lesson = &taker };
+
+	if (!run)
+		abort();
+	lesson_preview(&s, at);
+	lesson_taker(&s, &taker);
+	sim_scenario_run(run, path, &o);
+	lesson_forget(&s);
+	sim_run_free(run);
+	free(run);
+}
+
 /* The scenario itself, and what it comes to. */
 static int take(struct sim_command *c, struct student *s, const char *path, struct sim_error *err)
 {
-	const struct lesson_terminal *at = s->arg;
+	struct lesson_terminal *at = s->arg;
 	const char *export = sim_command_value(c, "export");
 	const char *name = sim_command_value(c, "student");
 	const char *report = sim_command_value(c, "report");
@@ -160,6 +178,8 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 
 	if (!run)
 		abort();
+	if (!at->typing)
+		collect_questions(at, path);
 	lesson_taker(s, &taker);
 	o.report = report ? report : "rehome-report";
 	sim_scenario_run(run, path, &o);
@@ -175,6 +195,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 		result = err->status;
 	} else {
 		lesson_show(s);
+		lesson_report_unused(at);
 		if (*run->bundle)
 			printf("report: %s/report.html\n", run->bundle);
 		name_of(path, lesson);

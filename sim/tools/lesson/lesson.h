@@ -9,12 +9,15 @@
 #define SIM_LESSON_LESSON_H
 
 #include "sim/base/input.h"
+#include "sim/base/data.h"
+#include "sim/tools/lesson/answers.h"
 #include "sim/verb/command.h"
 #include "sim/script/script.h"
 
 int sim_lesson_command(struct sim_command *command, struct sim_error *err);
 
 #define LESSON_QUESTIONS_MAX 64
+#define LESSON_LINES_MAX     200 /* that are read from an answer file, without blank ones */
 
 /* One question, as it was answered. Texts are its own. */
 struct lesson_answer {
@@ -30,7 +33,7 @@ struct lesson_answer {
 struct student;
 /* Where he sits: what the lesson tells him, and how he answers. */
 struct lesson_seat {
-	void (*begun)(struct student *s);
+	void (*begun)(struct student *s); /* optional, as is revealed */
 	/* Indices into the choices, as lesson_read gives them; false: no answer. */
 	bool (*hear)(struct student *s, const struct sim_question *q,
 		     size_t order[SIM_CHOICES_MAX]);
@@ -59,11 +62,21 @@ struct lesson_terminal {
 	struct sim_error *err;
 	bool unreadable;  /* *err is set; nothing more is asked, revealed or exported */
 	unsigned invalid; /* answers in the file that match no choice */
+	/* The rest is for answers from a file or a pipe. */
+	struct sim_memory *memory;
+	struct sim_question questions[LESSON_QUESTIONS_MAX];
+	struct answer_line lines[LESSON_LINES_MAX];
+	size_t questions_n, lines_n;
+	bool stepwise; /* a line is read when its question is asked */
 };
 /* Answers come from the file, or from standard input (NULL). */
 int lesson_sit(struct student *s, struct lesson_terminal *t, const char *path,
 	       struct sim_error *err);
 void lesson_stand(struct lesson_terminal *t);
+/* Seats a student who answers nothing and only collects t->questions. */
+void lesson_preview(struct student *s, struct lesson_terminal *t);
+/* Warns about each line of the file that was not used as an answer. */
+void lesson_report_unused(const struct lesson_terminal *t);
 
 /* ---- student.c: reading, grading -------------------------------------------------------------- */
 /* What the scenario calls. */

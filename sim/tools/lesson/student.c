@@ -25,7 +25,18 @@ static const struct {
 #include "sim/tools/lesson/alias.def"
 };
 
-/* A number of the list, or the text itself; choices_n: neither. */
+/* "b" or "b)" is the second choice, unless some choice is itself a letter. */
+static size_t lettered(const struct sim_question *q, const char *word)
+{
+	const size_t i = (size_t)(tolower((unsigned char)*word) - 'a');
+
+	for (size_t k = 0; k < q->choices_n; k++)
+		if (strlen(q->choices[k]) == 1 && isalpha((unsigned char)*q->choices[k]))
+			return q->choices_n;
+	return i < q->choices_n && (!word[1] || !strcmp(word + 1, ")")) ? i : q->choices_n;
+}
+
+/* A number or letter of the list, or the text itself; choices_n: neither. */
 static size_t choice(const struct sim_question *q, const char *word)
 {
 	char *end;
@@ -41,7 +52,7 @@ static size_t choice(const struct sim_question *q, const char *word)
 			if (!strcasecmp(aliases[k].alias, word) &&
 			    !strcmp(aliases[k].choice, q->choices[i]))
 				return i;
-	return q->choices_n;
+	return lettered(q, word);
 }
 
 static bool read_order(const struct sim_question *q, char *line, size_t order[SIM_CHOICES_MAX],
@@ -126,7 +137,7 @@ static void begin(void *arg, const struct sim_lesson *lesson, bool check)
 	s->title = copy(lesson->title);
 	s->clause = copy(lesson->clause);
 	s->text = copy(lesson->text);
-	if (!check && s->seat)
+	if (!check && s->seat && s->seat->begun)
 		s->seat->begun(s);
 }
 
@@ -189,7 +200,8 @@ static void reveal(void *arg, size_t number, const char *const *answer, size_t n
 	free(words);
 	free(a->why);
 	a->why = copy(why);
-	s->seat->revealed(s, a);
+	if (s->seat->revealed)
+		s->seat->revealed(s, a);
 }
 
 void lesson_taker(struct student *s, struct sim_lesson_taker *taker)

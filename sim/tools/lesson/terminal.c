@@ -1,6 +1,8 @@
 /* A student at a terminal, or whose answers are in a file: a line each. */
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/wrap.h"
@@ -21,25 +23,29 @@ static void put(const struct sim_question *q)
 	fflush(stdout);
 }
 
-static bool read_line(struct lesson_terminal *t, const struct sim_question *q,
-		      size_t order[SIM_CHOICES_MAX])
+static bool read_answer(struct lesson_terminal *t, const struct sim_question *q,
+			const struct answer_line *line, size_t order[SIM_CHOICES_MAX])
+{
+	char why[300];
+
+	printf("%.1000s\n", line->answer);
+	if (lesson_read(q, line->answer, order, why, sizeof(why)))
+		return true;
+	t->invalid++;
+	fflush(stdout);
+	fprintf(stderr, "rehome: %s:%zu: %s\n", t->in.name, line->number, why);
+	return false;
+}
+
+static bool read_typed(struct lesson_terminal *t, const struct sim_question *q,
+		       size_t order[SIM_CHOICES_MAX])
 {
 	char why[300];
 	int got;
 
 	while ((got = sim_input_line(&t->in, t->err)) > 0) {
-		if (!t->typing && !*t->in.line)
-			continue;
-		if (!t->typing)
-			printf("%.1000s\n", t->in.line);
 		if (lesson_read(q, t->in.line, order, why, sizeof(why)))
 			return true;
-		if (!t->typing) {
-			t->invalid++;
-			fflush(stdout);
-			fprintf(stderr, "rehome: %s:%zu: %s\n", t->in.name, t->in.number, why);
-			return false;
-		}
 		printf("  %s> ", why);
 		fflush(stdout);
 	}
@@ -47,15 +53,69 @@ static bool read_line(struct lesson_terminal *t, const struct sim_question *q,
 	return false;
 }
 
+/* Keeps the next line that is not blank. */
+static bool keep_line(struct lesson_terminal *t)
+{
+	int got = 0;
+
+	while (t->lines_n < LESSON_LINES_MAX && (got = sim_input_line(&t->in, t->err)) > 0 &&
+	       !*t->in.line)
+		continue;
+	t->unreadable = got < 0;
+	if (got > 0)
+		t->lines[t->lines_n++] =
+			(struct answer_line){ .text = sim_memory_text(t->memory, t->in.line),
+					      .number = t->in.number };
+	return got > 0;
+}
+
+/* A program at the other end of a pipe may wait for each question. If its first line is a plain
+ * answer, the others are therefore read as they are needed. */
+static void read_file(struct lesson_terminal *t, const struct sim_question *first)
+{
+	size_t order[SIM_CHOICES_MAX];
+	struct stat is;
+	char why[300];
+
+	if (!keep_line(t))
+		return;
+	t->stepwise = fstat(fileno(t->in.file), &is) == 0 && !S_ISREG(is.st_mode) &&
+		      lesson_read(first, t->lines[0].text, order, why, sizeof(why));
+	if (t->stepwise)
+		return;
+	while (keep_line(t))
+		continue;
+	t->unreadable = t->unreadable || lesson_match_answers(t->lines, t->lines_n, t->questions,
+							      t->questions_n, t->in.name, t->err);
+}
+
+/* The line that answers the question with that index, or NULL. */
+static const struct answer_line *line_for(struct lesson_terminal *t, const struct sim_question *q,
+					  size_t index)
+{
+	if (index == 0)
+		read_file(t, q);
+	if (t->stepwise && (index == 0 || keep_line(t))) {
+		t->lines[index].question = index + 1;
+		t->lines[index].answer = t->lines[index].text;
+	}
+	for (size_t i = 0; i < t->lines_n && !t->unreadable; i++)
+		if (t->lines[i].question == index + 1 && *t->lines[i].answer)
+			return &t->lines[i];
+	return NULL;
+}
+
 static bool hear(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
 {
 	struct lesson_terminal *t = s->arg;
+	const struct answer_line *line;
 	bool heard;
 
 	if (t->unreadable)
 		return false;
 	put(q);
-	heard = read_line(t, q, order);
+	line = t->typing ? NULL : line_for(t, q, s->n);
+	heard = t->typing ? read_typed(t, q, order) : line && read_answer(t, q, line, order);
 	if (!heard)
 		puts("  (no answer)");
 	return heard;
@@ -74,6 +134,39 @@ static void revealed(struct student *s, const struct lesson_answer *a)
 	sim_wrap("  %s\n", a->why);
 }
 
+static bool note(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
+{
+	struct lesson_terminal *t = s->arg;
+	struct sim_question *copy = &t->questions[t->questions_n++];
+
+	*order = 0;
+	*copy = (struct sim_question){ .choices_n = q->choices_n, .order = q->order };
+	for (size_t i = 0; i < q->choices_n; i++)
+		copy->choices[i] = sim_memory_text(t->memory, q->choices[i]);
+	return false;
+}
+
+void lesson_preview(struct student *s, struct lesson_terminal *t)
+{
+	static const struct lesson_seat seat = { .hear = note };
+
+	s->seat = &seat;
+	s->arg = t;
+}
+
+void lesson_report_unused(const struct lesson_terminal *t)
+{
+	fflush(stdout);
+	for (size_t i = 0, answers = 0; i < t->lines_n; i++)
+		if (t->lines[i].question)
+			answers++;
+		else
+			fprintf(stderr,
+				"warning: %s:%zu: the line is not graded, because it is %s\n",
+				t->in.name, t->lines[i].number,
+				answers ? "after the last answer" : "taken as a name or title");
+}
+
 int lesson_sit(struct student *s, struct lesson_terminal *t, const char *path,
 	       struct sim_error *err)
 {
@@ -84,6 +177,7 @@ int lesson_sit(struct student *s, struct lesson_terminal *t, const char *path,
 		.in.name = path ? path : "standard input",
 		.typing = !path && isatty(STDIN_FILENO),
 		.err = err,
+		.memory = sim_memory_new(),
 	};
 	s->seat = &seat;
 	s->arg = t;
@@ -95,4 +189,5 @@ void lesson_stand(struct lesson_terminal *t)
 	if (t->in.file && t->in.file != stdin)
 		fclose(t->in.file);
 	sim_input_free(&t->in);
+	sim_memory_free(&t->memory);
 }
