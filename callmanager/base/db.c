@@ -249,7 +249,7 @@ struct park_rows {
 	size_t n;
 };
 
-static int add_park(void *arg, const char *pattern, int node_id)
+static int add_park(void *arg, const char *pattern, const char *partition, int node_id)
 {
 	struct park_rows *all = arg;
 	ParkNumberConfig *p;
@@ -261,31 +261,33 @@ static int add_park(void *arg, const char *pattern, int node_id)
 	park_number_config__init(p);
 	p->pattern = strdup(pattern);
 	p->node = (uint32_t)node_id;
-	if (!p->pattern)
+	p->partition = partition ? strdup(partition) : NULL;
+	if (!p->pattern || (partition && !p->partition))
 		abort();
 	return 0;
 }
-
-/* So many of them that they fill one answer: the rest is left out, which a range is for. */
-#define PARK_NUMBERS_MAX 500
 
 static void serve_park_numbers(struct db *db, struct sdl_answer *a)
 {
 	struct park_rows all = { .n = 0 };
 	struct db_error err = { 0 };
 	DbParkNumbersRes res = DB_PARK_NUMBERS_RES__INIT;
-	ParkNumberConfig *list[PARK_NUMBERS_MAX];
+	ParkNumberConfig *list[DB_PARK_NUMBERS_MAX];
 
 	if (db_each_park_number(db, add_park, &all, &err) == 0)
 		err.code = 0;
 	res.result = db_result(err.code);
-	res.n_number = all.n < PARK_NUMBERS_MAX ? all.n : PARK_NUMBERS_MAX;
+	res.n_number = all.n < DB_PARK_NUMBERS_MAX ? all.n : DB_PARK_NUMBERS_MAX;
 	res.number = list;
 	for (size_t i = 0; i < res.n_number; i++)
 		list[i] = &all.rows[i];
+	while (db_park_numbers_res__get_packed_size(&res) > SDL_SIGNAL_MAX)
+		res.n_number--; /* only if hundreds have partitions with names of over 100 bytes */
 	sdl_answer(a, SIG_DbParkNumbersRes, &res);
-	for (size_t i = 0; i < all.n; i++)
+	for (size_t i = 0; i < all.n; i++) {
 		free(all.rows[i].pattern);
+		free(all.rows[i].partition);
+	}
 	free(all.rows);
 }
 

@@ -22,12 +22,13 @@ static bool ends_with_terminator(struct sdl_process *self)
 	const struct leg *leg = sdl_data(self);
 	const struct cm_park_numbers *park = cm_context(self)->park_numbers;
 	const struct cm_scope own = cm_scope(leg->is->line->css, leg->is->line->n_css);
+	const struct cm_park_caller caller = { cm_context(self)->registry, own };
 	const char *hash = strrchr(leg->digits, '#');
 
 	return hash && !hash[1] &&
 	       !cm_registry_expects(cm_context(self)->registry, &own, leg->digits) &&
-	       !cm_park_numbers_longer(park, leg->digits) &&
-	       !cm_park_numbers_node(park, leg->digits);
+	       !cm_park_numbers_longer(park, &caller, leg->digits) &&
+	       !cm_park_numbers_node(park, &caller, leg->digits, NULL);
 }
 
 /* Some more digits of the number, or with complete the last ones. */

@@ -22,6 +22,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_DbRetryTimer, on_load, TO(LOADING) },
 	{ LOADING, SIG_DbRetryTimer, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcParkNumberReq, on_reserve, 0 },
+	{ SDL_ANY, SIG_CcParkScopedNumberReq, on_reserve, 0 },
 	{ SDL_ANY, SIG_CcParkOverInd, on_over, 0 },
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
 	{ SDL_ANY, SIG_CcParkStatusInd, on_status, 0 },
@@ -32,6 +33,7 @@ static const struct sdl_row rows[] = {
 struct place {
 	struct sdl_pid slot;
 	char number[CM_DN_SIZE];
+	char partition[CM_PARK_PARTITION_SIZE]; /* "": none */
 	CcParkStatus *status; /* of the call that is parked there, own copy; NULL: none is yet */
 };
 
@@ -90,12 +92,13 @@ static int on_numbers(struct sdl_process *self, const struct sdl_signal *sig)
 	cm_park_numbers_begin(m->numbers);
 	for (size_t i = 0; i < res->n_number; i++)
 		if (!cm_park_numbers_add(m->numbers, res->number[i]->pattern,
-					 (uint8_t)res->number[i]->node))
+					 res->number[i]->partition, (uint8_t)res->number[i]->node))
 			sdl_info(self, "%s is no range of park numbers", res->number[i]->pattern);
 	cm_park_numbers_end(m->numbers);
 	return READY;
 }
 
+/* CTI events do not name the partition, so a number is taken in all partitions at once. */
 static bool taken(void *arg, const char *number)
 {
 	const struct park_manager *m = arg;
@@ -114,9 +117,15 @@ static int on_reserve(struct sdl_process *self, const struct sdl_signal *sig)
 	struct park_manager *m = sdl_data(self);
 	CcParkNumber res = CC_PARK_NUMBER__INIT;
 	struct place place = { .slot = sig->from };
+	const struct cm_park_caller parker = {
+		cm_context(self)->registry,
+		cm_scope_of(sig->number == SIG_CcParkScopedNumberReq ? sig->msg : NULL),
+	};
+	const char *partition = cm_park_numbers_free(m->numbers, &parker, sdl_self(self).node,
+						     place.number, sizeof place.number, taken, m);
 
-	if (cm_park_numbers_free(m->numbers, sdl_self(self).node, place.number, sizeof place.number,
-				 taken, m)) {
+	if (partition) {
+		memcpy(place.partition, partition, strlen(partition) + 1);
 		m->places = realloc(m->places, (m->n + 1) * sizeof *m->places);
 		if (!m->places)
 			abort();
@@ -205,7 +214,8 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
 	for (size_t i = 0; i < m->n; i++) {
-		if (strcmp(m->places[i].number, setup->called) != 0)
+		if (strcmp(m->places[i].number, setup->called) != 0 ||
+		    strcmp(m->places[i].partition, setup->partition ? setup->partition : "") != 0)
 			continue;
 		sdl_relay(self, m->places[i].slot, sig);
 		return sdl_state(self);

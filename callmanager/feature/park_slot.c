@@ -193,6 +193,7 @@ static int on_locked(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct park_slot *s = sdl_data(self);
 	const CcTransferLocked *res = sig->msg;
+	CcScope scope = CC_SCOPE__INIT;
 
 	if (!from_parker(s, sig))
 		return cm_stranger(self, sig);
@@ -202,7 +203,12 @@ static int on_locked(struct sdl_process *self, const struct sdl_signal *sig)
 	s->gci = res->gci;
 	cm_party_set(&s->parked.id, res->number, res->party);
 	cm_party_set(&s->parker, s->is->dn, res->own_party);
-	sdl_send(self, sdl_local(self, CM_PARK_MANAGER), SIG_CcParkNumberReq, NULL);
+	scope.css = s->is->css;
+	scope.n_css = s->is->n_css;
+	if (scope.n_css)
+		sdl_send(self, sdl_local(self, CM_PARK_MANAGER), SIG_CcParkScopedNumberReq, &scope);
+	else
+		sdl_send(self, sdl_local(self, CM_PARK_MANAGER), SIG_CcParkNumberReq, NULL);
 	return SLOT_NUMBERING;
 }
 

@@ -178,18 +178,22 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 static void route_park(struct sdl_process *self, const DaReq *req, struct cm_route *route)
 {
 	const struct cm_park_numbers *park = cm_context(self)->park_numbers;
+	const struct cm_park_caller dialed = { cm_context(self)->registry,
+					       cm_scope_of(req->scope) };
+	struct cm_park_caller translated = { dialed.registry, route->scope };
 
 	if (route->result != DA_RESULT__DA_NONE || route->cause != CAUSE_CALL_UNALLOCATEDNUMBER)
 		return;
-	if (!req->complete && cm_park_numbers_longer(park, req->digits)) {
+	if (!req->complete && cm_park_numbers_longer(park, &dialed, req->digits)) {
 		*route = (struct cm_route){ .result = DA_RESULT__DA_MORE };
 		return;
 	}
-	if (cm_park_numbers_node(park, req->digits)) {
+	if (cm_park_numbers_node(park, &dialed, req->digits, NULL)) {
+		translated = dialed;
 		text_copy(route->called, sizeof route->called, req->digits);
 		text_copy(route->calling, sizeof route->calling, req->calling);
 	}
-	route->node = cm_park_numbers_node(park, route->called);
+	route->node = cm_park_numbers_node(park, &translated, route->called, &route->partition);
 	if (!route->node)
 		return;
 	route->result = DA_RESULT__DA_ROUTE;
@@ -242,8 +246,8 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		sdl_relay(self, line, sig);
 		return sdl_state(self);
 	}
-	if (cm_park_numbers_node(cm_context(self)->park_numbers, setup->called) ==
-	    sdl_self(self).node) {
+	if (cm_park_numbers_has(cm_context(self)->park_numbers, sdl_self(self).node, setup->called,
+				setup->partition)) {
 		sdl_relay(self, sdl_local(self, CM_PARK_MANAGER), sig);
 		return sdl_state(self);
 	}

@@ -1,5 +1,6 @@
 #include "callmanager/route/park_numbers.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,6 +12,7 @@ struct range {
 	uint8_t node;
 	uint8_t wild; /* so many X */
 	char pattern[PATTERN_MAX + 1];
+	char partition[CM_PARK_PARTITION_SIZE];
 };
 
 struct list {
@@ -49,7 +51,8 @@ void cm_park_numbers_begin(struct cm_park_numbers *p)
 	p->next.n = 0;
 }
 
-bool cm_park_numbers_add(struct cm_park_numbers *p, const char *pattern, uint8_t node)
+bool cm_park_numbers_add(struct cm_park_numbers *p, const char *pattern, const char *partition,
+			 uint8_t node)
 {
 	size_t len = strlen(pattern), wild = 0, plus = *pattern == '+';
 	struct range *r;
@@ -66,6 +69,7 @@ bool cm_park_numbers_add(struct cm_park_numbers *p, const char *pattern, uint8_t
 	r->node = node;
 	r->wild = (uint8_t)wild;
 	memcpy(r->pattern, pattern, len + 1);
+	snprintf(r->partition, sizeof r->partition, "%s", partition ? partition : "");
 	return true;
 }
 
@@ -93,23 +97,56 @@ static int fits(const char *pattern, const char *text)
 	return n;
 }
 
-uint8_t cm_park_numbers_node(const struct cm_park_numbers *p, const char *number)
+static bool contains(const struct range *r, const char *number)
+{
+	return fits(r->pattern, number) == (int)strlen(r->pattern);
+}
+
+static unsigned rank(const struct range *r, const struct cm_park_caller *caller)
+{
+	return caller ? cm_registry_rank(caller->registry, &caller->scope, r->partition) : 0;
+}
+
+uint8_t cm_park_numbers_node(const struct cm_park_numbers *p, const struct cm_park_caller *caller,
+			     const char *number, const char **partition)
+{
+	unsigned best = CM_UNREACHABLE;
+	uint8_t node = 0;
+
+	for (size_t i = 0; p && i < p->now.n; i++) {
+		const struct range *r = &p->now.range[i];
+
+		if (!contains(r, number) || rank(r, caller) >= best)
+			continue;
+		best = rank(r, caller);
+		node = r->node;
+		if (partition)
+			*partition = *r->partition ? r->partition : NULL;
+	}
+	return node;
+}
+
+bool cm_park_numbers_has(const struct cm_park_numbers *p, uint8_t node, const char *number,
+			 const char *partition)
 {
 	for (size_t i = 0; p && i < p->now.n; i++) {
 		const struct range *r = &p->now.range[i];
 
-		if (number[0] && fits(r->pattern, number) == (int)strlen(r->pattern))
-			return r->node;
+		if (r->node == node && contains(r, number) &&
+		    strcmp(r->partition, partition ? partition : "") == 0)
+			return true;
 	}
-	return 0;
+	return false;
 }
 
-bool cm_park_numbers_longer(const struct cm_park_numbers *p, const char *digits)
+bool cm_park_numbers_longer(const struct cm_park_numbers *p, const struct cm_park_caller *caller,
+			    const char *digits)
 {
 	for (size_t i = 0; p && i < p->now.n; i++) {
-		int n = fits(p->now.range[i].pattern, digits);
+		const struct range *r = &p->now.range[i];
+		int n = fits(r->pattern, digits);
 
-		if (n >= 0 && p->now.range[i].pattern[n])
+		if (n >= 0 && r->pattern[n] && rank(r, caller) != CM_UNREACHABLE)
 			return true;
 	}
 	return false;
@@ -129,23 +166,30 @@ static void nth(const struct range *r, unsigned n, char number[PATTERN_MAX + 1])
 	}
 }
 
-bool cm_park_numbers_free(const struct cm_park_numbers *p, uint8_t node, char *number, size_t size,
-			  bool (*taken)(void *arg, const char *number), void *arg)
+const char *cm_park_numbers_free(const struct cm_park_numbers *p,
+				 const struct cm_park_caller *caller, uint8_t node, char *number,
+				 size_t size, bool (*taken)(void *arg, const char *number),
+				 void *arg)
 {
+	unsigned best = CM_UNREACHABLE;
+	const char *partition = NULL;
+
 	for (size_t i = 0; i < p->now.n; i++) {
 		const struct range *r = &p->now.range[i];
+		const unsigned its = r->node == node ? rank(r, caller) : CM_UNREACHABLE;
 		char candidate[PATTERN_MAX + 1];
 		unsigned count = 1;
 
 		for (uint8_t x = 0; x < r->wild; x++)
 			count *= 10;
-		for (unsigned n = 0; r->node == node && n < count; n++) {
+		for (unsigned n = 0; its < best && n < count; n++) {
 			nth(r, n, candidate);
 			if (strlen(candidate) >= size || taken(arg, candidate))
 				continue;
 			memcpy(number, candidate, strlen(candidate) + 1);
-			return true;
+			best = its;
+			partition = r->partition;
 		}
 	}
-	return false;
+	return partition;
 }

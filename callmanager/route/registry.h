@@ -67,6 +67,7 @@ struct cm_route {
 	 * become on the way. An unallocated number has the last two. */
 	const char *dn, *partition;
 	char called[CM_DN_SIZE], calling[CM_DN_SIZE];
+	struct cm_scope scope; /* of an unallocated number: where `called` was looked for */
 };
 
 struct cm_registry *cm_registry_new(uint8_t node);
@@ -105,6 +106,10 @@ void cm_registry_each_own(struct cm_registry *r, void (*each)(void *arg, DaRegis
 			  void *arg);
 
 struct cm_route cm_registry_route(struct cm_registry *r, const struct cm_query *q);
+/* The place of a partition in the scope, from 0, or CM_UNREACHABLE. No partition ("") comes last. */
+#define CM_UNREACHABLE UINT16_MAX
+unsigned cm_registry_rank(struct cm_registry *r, const struct cm_scope *scope,
+			  const char *partition);
 /* Whether the digits match a number or pattern in the scope, or the start of one. */
 bool cm_registry_expects(struct cm_registry *r, const struct cm_scope *scope, const char *digits);
 /* Whether a pattern in the scope matches before any digit is dialed. It is delayed until the first

@@ -9,7 +9,7 @@
 
 /* So many translations on the way: a circle of them ends. */
 #define TRANSLATIONS_MAX 12
-#define UNREACHABLE	 UINT16_MAX
+#define UNREACHABLE	 CM_UNREACHABLE
 #define LAST		 (UINT16_MAX - 1)
 
 /* ---- whom the caller reaches ---------------------------------------------------------------- */
@@ -296,7 +296,7 @@ static void report_step(const struct cm_registry *r, const struct cm_query *q,
  * or leads to a trunk. Once the digits match a pattern, its result does not wait for more. */
 static struct cm_route route(struct cm_registry *r, const struct cm_query *q, int translations)
 {
-	struct cm_route to = { .result = DA_RESULT__DA_NONE };
+	struct cm_route to = { .result = DA_RESULT__DA_NONE, .scope = q->scope };
 	struct cm_query next = *q;
 	struct search s;
 	bool more;
@@ -350,6 +350,19 @@ struct cm_route cm_registry_route(struct cm_registry *r, const struct cm_query *
 {
 	registry_refresh(r);
 	return route(r, q, 0);
+}
+
+unsigned cm_registry_rank(struct cm_registry *r, const struct cm_scope *scope,
+			  const char *partition)
+{
+	uint16_t id;
+
+	if (!*partition)
+		return LAST;
+	registry_refresh(r);
+	reach(r, scope);
+	id = registry_partition(r, partition);
+	return id ? rank_of(r, id) : UNREACHABLE;
 }
 
 bool cm_registry_expects(struct cm_registry *r, const struct cm_scope *scope, const char *digits)

@@ -13,6 +13,8 @@ void cm_station_park(struct sdl_process *self, const struct cm_station_call *cal
 	init.async_response = async;
 	init.dn = call->line->dn;
 	init.partition = call->line->partition;
+	init.css = call->line->css;
+	init.n_css = call->line->css_n;
 	init.ci = call->ci;
 	init.leg = sdl_pid_pack(call->leg);
 	sdl_send(self, slot, SIG_CcParkInit, &init);
@@ -41,7 +43,8 @@ bool cm_station_may_unpark(struct sdl_process *self, const struct sdl_signal *si
 {
 	const CtiLineNumberReq *req = sig->msg;
 
-	if (req->number && cm_park_numbers_node(cm_context(self)->park_numbers, req->number))
+	if (req->number &&
+	    cm_park_numbers_node(cm_context(self)->park_numbers, NULL, req->number, NULL))
 		return true;
 	cm_station_answer(self, sig, req->async_response, CTIERR_INVALID_PARK_DN);
 	return false;

@@ -448,8 +448,11 @@ struct db_number {
 /* All numbers, by number, partition and device: for digit analysis. */
 int db_each_number(struct db *db, int (*each)(void *arg, const struct db_number *n), void *arg,
 		   struct db_error *err);
-/* The call park numbers that belong to a node, by number and partition. */
-int db_each_park_number(struct db *db, int (*each)(void *arg, const char *pattern, int node_id),
+#define DB_PARK_NUMBERS_MAX 500 /* that a CallManager uses; more would not fit into one signal */
+/* The call park numbers that belong to a node, by number and partition (NULL: none). */
+int db_each_park_number(struct db *db,
+			int (*each)(void *arg, const char *pattern, const char *partition,
+				    int node_id),
 			void *arg, struct db_error *err);
 /* A route or translation pattern; see db_pattern_spec. */
 struct db_pattern {

@@ -264,7 +264,9 @@ int db_each_number(struct db *db, int (*each)(void *arg, const struct db_number 
 	return rc ? unreadable(db, err) : 0;
 }
 
-int db_each_park_number(struct db *db, int (*each)(void *arg, const char *pattern, int node_id),
+int db_each_park_number(struct db *db,
+			int (*each)(void *arg, const char *pattern, const char *partition,
+				    int node_id),
 			void *arg, struct db_error *err)
 {
 	sqlite3_stmt *stmt = db_bind(db, DB_S_PARK_NUMBERS, "");
@@ -273,7 +275,8 @@ int db_each_park_number(struct db *db, int (*each)(void *arg, const char *patter
 
 	while (db_row(stmt, &rc)) {
 		db_column_number(stmt, 0, pattern);
-		rc = each(arg, pattern, sqlite3_column_int(stmt, 1));
+		rc = each(arg, pattern, (const char *)sqlite3_column_text(stmt, 2),
+			  sqlite3_column_int(stmt, 1));
 		if (rc) {
 			sqlite3_reset(stmt);
 			return rc;

@@ -43,6 +43,14 @@
 	"SELECT d.name FROM device AS d CROSS JOIN " user "devicemap AS m ON m.fkdevice = d.pkid"  \
 	" WHERE m.fk" user " = ?1 AND m.tkuserassociation = 1 AND d.name > ?2 ORDER BY d.name"
 
+/* A standard CTI group has the name of its role. */
+#define DB_GROUPS_AND_ROLES(user)                                                                  \
+	"SELECT g.name, r.name FROM " user "dirgroupmap AS m JOIN dirgroup AS g"                   \
+	" ON g.pkid = m.fkdirgroup LEFT JOIN functionroledirgroupmap AS x ON x.fkdirgroup = "      \
+	"g.pkid"                                                                                   \
+	" LEFT JOIN functionrole AS r ON r.pkid = x.fkfunctionrole WHERE m.fk" user " = ?1"        \
+	" ORDER BY 1, 2"
+
 #define DB_STATEMENTS(X)                                                                           \
 	/* transactions */                                                                         \
 	X(BEGIN, "BEGIN IMMEDIATE")                                                                \
@@ -260,7 +268,7 @@
 					    "n.pkid AND n.tkpatternusage NOT IN (5, 7)"            \
 					    " LEFT JOIN device AS d ON d.pkid = m.fkdevice"        \
 					    " ORDER BY n.dnorpattern, r.name, d.name")             \
-	X(PARK_NUMBERS, "SELECT n.dnorpattern, cm.ctiid FROM numplan AS n"                         \
+	X(PARK_NUMBERS, "SELECT n.dnorpattern, cm.ctiid, r.name FROM numplan AS n"                 \
 			" JOIN callmanager AS cm ON cm.pkid = n.fkcallmanager"                     \
 			" LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"            \
 			" WHERE n.tkpatternusage = 0 ORDER BY +n.dnorpattern, r.name")             \
@@ -296,12 +304,8 @@
 	  " ON r.pkid = m.fkfunctionrole WHERE r.name = ?2 AND m.fkdirgroup IN"                    \
 	  " (SELECT fkdirgroup FROM enduserdirgroupmap WHERE fkenduser = ?1 UNION ALL"             \
 	  " SELECT fkdirgroup FROM applicationuserdirgroupmap WHERE fkapplicationuser = ?1)")      \
-	X(GROUPS_ENDUSER, "SELECT g.name FROM enduserdirgroupmap AS m"                             \
-			  " JOIN dirgroup AS g ON g.pkid = m.fkdirgroup"                           \
-			  " WHERE m.fkenduser = ?1 ORDER BY g.name")                               \
-	X(GROUPS_APPUSER, "SELECT g.name FROM applicationuserdirgroupmap AS m"                     \
-			  " JOIN dirgroup AS g ON g.pkid = m.fkdirgroup"                           \
-			  " WHERE m.fkapplicationuser = ?1 ORDER BY g.name")                       \
+	X(GROUPS_ENDUSER, DB_GROUPS_AND_ROLES("enduser"))                                          \
+	X(GROUPS_APPUSER, DB_GROUPS_AND_ROLES("applicationuser"))                                  \
 	X(CONTROLLED_ENDUSER, "SELECT d.name FROM enduserdevicemap AS m"                           \
 			      " JOIN device AS d ON d.pkid = m.fkdevice WHERE m.fkenduser = ?1"    \
 			      " AND m.tkuserassociation = 1 ORDER BY d.name")                      \

@@ -30,7 +30,7 @@ const char *db_group_name(unsigned group)
 
 static unsigned group_bit(const char *name)
 {
-	for (size_t i = 0; i < GROUP_NAMES; i++)
+	for (size_t i = 0; name && i < GROUP_NAMES; i++)
 		if (!strcmp(group_names[i].name, name))
 			return group_names[i].bit;
 	return 0;
@@ -56,7 +56,8 @@ static int read_groups(struct db *db, struct db_user *user)
 	int rc;
 
 	while (db_row(stmt, &rc))
-		user->groups |= group_bit((const char *)sqlite3_column_text(stmt, 0));
+		user->groups |= group_bit((const char *)sqlite3_column_text(stmt, 0)) |
+				group_bit((const char *)sqlite3_column_text(stmt, 1));
 	return rc;
 }
 

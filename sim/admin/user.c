@@ -193,11 +193,23 @@ int admin_user_after(struct admin *a, struct admin_object *o, struct db_error *e
 
 /* ---- what ties a user to something --------------------------------------------------- */
 
+/* The stored spelling of a membership's group. */
+static int group_of(struct admin *a, const struct admin_object *o, char name[DB_NAME],
+		    struct db_error *err)
+{
+	char pkid[DB_PKID];
+	int rc = admin_refer(a, ADMIN_REF_USERGROUP, admin_text(o, "dirgroup"), pkid, sizeof(pkid),
+			     err);
+
+	return rc ? rc
+		  : admin_look(a, "SELECT name FROM dirgroup WHERE pkid = ?1", 1,
+			       (const char *[]){ pkid }, name, DB_NAME, err);
+}
+
 int admin_membership_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
-	const char *group = admin_text(o, "dirgroup");
-	char pkid[DB_PKID];
-	int rc = admin_refer(a, ADMIN_REF_USERGROUP, group, pkid, sizeof(pkid), err);
+	char group[DB_NAME];
+	int rc = group_of(a, o, group, err);
 
 	rc = rc ? rc : db_join_group(a->db, userid(o), group, err);
 	return rc ? rc : warn_of_groups(a, userid(o), err);
@@ -208,6 +220,21 @@ int admin_membership_remove(struct admin *a, struct admin_object *o, struct db_e
 	int rc = db_leave_group(a->db, userid(o), admin_text(o, "dirgroup"), err);
 
 	return rc ? rc : warn_of_groups(a, userid(o), err);
+}
+
+/* Roles are not in the change log, so rewriting the memberships notifies the CTIManagers. */
+int admin_usergroup_after(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	static const char *const touch[] = {
+		"UPDATE enduserdirgroupmap SET pkid = pkid WHERE fkdirgroup = ?1",
+		"UPDATE applicationuserdirgroupmap SET pkid = pkid WHERE fkdirgroup = ?1",
+	};
+	int rc = 0;
+
+	for (size_t i = 0; i < 2 && !rc && o->text[admin_column(o->kind, "roles", 5)]; i++)
+		rc = admin_run(a, o, "Setting the roles of", touch[i], 1,
+			       (const char *[]){ o->pkid }, err);
+	return rc;
 }
 
 int admin_controlled_add(struct admin *a, struct admin_object *o, struct db_error *err)

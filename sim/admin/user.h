@@ -8,6 +8,7 @@
 int admin_read_password(struct admin_object *o, size_t column, struct db_error *err);
 int admin_user_check(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_user_after(struct admin *a, struct admin_object *o, struct db_error *err);
+int admin_usergroup_after(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_membership_add(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_membership_remove(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_controlled_add(struct admin *a, struct admin_object *o, struct db_error *err);

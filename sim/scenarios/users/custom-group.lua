@@ -1,0 +1,12 @@
+-- GRP-01: a user group grants the CTI roles that it has, for as long as it has them.
+local c = cluster "three-nodes"
+
+c:administer 'add usergroup Recorders --roles "Standard CTI Enabled"'
+c:administer 'add applicationuser recorder --password secret --usergroups Recorders'
+local m = mark()
+local recorder = c:app("recorder", { password = "secret", ctimanagers = { "ccm1" } })
+expect(recorder, "ProviderInService", within "5s", from(m), clause "GRP-01")
+
+m = mark()
+c:administer 'change usergroup Recorders --roles ""'
+expect(recorder, "ProviderClosed", within "5s", from(m), clause "GRP-01")
