@@ -127,6 +127,8 @@ int db_add_record(struct db *db, enum db_record type, const void *record, struct
 	struct writer w = { .db = db, .err = err };
 	const int rc = db_write_begin(db, err);
 
+	if (kind->depends == DB_KIND_ROUTE_LIST) /* it shares rules with hunt lists */
+		w.facts[w.facts_n++] = (struct db_fact){ "routelist", "" };
 	snprintf(w.doing, sizeof(w.doing), "Adding a %s", kind->title);
 	return rc ? rc : db_write_end(db, add_rows(&w, kind, record), err);
 }

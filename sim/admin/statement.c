@@ -95,6 +95,8 @@ static void facts_of(const struct admin *a, const struct admin_object *o, bool a
 	memset(facts, 0, DB_FACTS_MAX * sizeof(*facts));
 	if (a->member.name)
 		facts[n++] = a->member;
+	if (o->kind->depends == DB_KIND_ROUTE_LIST) /* it shares rules with hunt lists */
+		facts[n++] = (struct db_fact){ "routelist", "" };
 	for (size_t i = 0; o->kind->columns[i].name && n < DB_FACTS_MAX; i++) {
 		const struct admin_column *c = &o->kind->columns[i];
 		const char *text = c->fact ? admin_text(o, c->name) : NULL;

@@ -11,6 +11,7 @@
 #include "sim/admin/update.h"
 #include "sim/base/csv.h"
 #include "sim/base/blank.h"
+#include "sim/base/nearest.h"
 #include "sim/base/output.h"
 #include "sim/base/sheet.h"
 
@@ -88,6 +89,64 @@ static bool is_export_heading(const struct csv *csv, const struct admin_kind *ki
 	return n == csv->n;
 }
 
+static bool has_column(const struct import *im, int column)
+{
+	for (size_t i = 0; i < im->n; i++)
+		if (admin_column(im->w->kind, im->csv.cells[i], strlen(im->csv.cells[i])) == column)
+			return true;
+	return false;
+}
+
+/* An unknown column is ignored, unless it looks like a misspelling of one that the file lacks, or
+ * the row is not a heading at all. */
+static int check_extra(const struct import *im, size_t i, struct db_error *e)
+{
+	const struct admin_kind *kind = im->w->kind;
+	struct sim_nearest near;
+	bool any = false;
+
+	sim_nearest_begin(&near, im->csv.cells[i]);
+	for (int k = 0; kind->columns[k].name; k++) {
+		const char *name = kind->columns[k].name;
+
+		if (has_column(im, k)) {
+			any = true;
+		} else if (kind->columns[k].type != ADMIN_SHOWN) {
+			sim_nearest_try(&near, name);
+			if (!strncmp(name, "fk", 2) || !strncmp(name, "tk", 2))
+				sim_nearest_try(&near, name + 2);
+		}
+	}
+	if (any && (!*sim_nearest_hint(&near) || near.distance > 2))
+		return 0;
+	return db_error_set(e, DB_EINPUT,
+			    "Column %zu: there is no %s column '%.100s'; 'rehome admin export %s' "
+			    "shows the valid columns%s",
+			    i + 1, kind->title, im->csv.cells[i], kind->name,
+			    *sim_nearest_hint(&near) ? near.says : ".");
+}
+
+static void warn_of_extra(struct import *im)
+{
+	char list[CSV_CELLS_MAX * 60] = "";
+	size_t n = 0;
+
+	for (size_t i = 0; i < im->n; i++) {
+		char *name = im->csv.cells[i];
+
+		if (admin_column(im->w->kind, name, strlen(name)) >= 0)
+			continue;
+		for (char *c = name; *c; c++)
+			if ((unsigned char)*c < ' ')
+				*c = ' ';
+		n += (size_t)snprintf(list + n, sizeof(list) - n, "%s%zu ('%.40s')", n ? ", " : "",
+				      i + 1, name);
+	}
+	if (n)
+		admin_warn(&im->w->admin, "ignored the columns that %s do not have: %s.",
+			   im->w->kind->plural, list);
+}
+
 static int read_heading(struct import *im, struct db_error *e)
 {
 	const struct admin_kind *kind = im->w->kind;
@@ -107,11 +166,12 @@ static int read_heading(struct import *im, struct db_error *e)
 		const char *name = im->csv.cells[i];
 		int column = admin_column(kind, name, strlen(name));
 
-		if (column < 0)
-			return db_error_set(e, DB_EINPUT,
-					    "Column %zu: there is no %s column '%.100s'; 'rehome "
-					    "admin export %s' shows the valid columns.",
-					    i + 1, kind->title, name, kind->name);
+		if (column < 0) {
+			im->columns[i] = -1;
+			if (check_extra(im, i, e))
+				return e->code;
+			continue;
+		}
 		for (size_t k = 0; k < i; k++)
 			if (im->columns[k] == column)
 				return db_error_set(e, DB_EINPUT,
@@ -119,6 +179,7 @@ static int read_heading(struct import *im, struct db_error *e)
 						    name);
 		im->columns[i] = kind->columns[column].type == ADMIN_SHOWN ? -1 : column;
 	}
+	warn_of_extra(im);
 	return 0;
 }
 

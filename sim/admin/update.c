@@ -1,15 +1,26 @@
 #include "sim/admin/update.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "sim/admin/placeholder.h"
+
+/* Enumerated values are the same in either case. */
+static bool is_same(const struct admin_column *c, const char *text, const char *stored)
+{
+	if (c->type == ADMIN_FLAG || !strncmp(c->name, "tk", 2) || !strcmp(c->name, "transport") ||
+	    c->reference == ADMIN_REF_DISCARD)
+		return strcasecmp(text, stored) == 0;
+	return strcmp(text, stored) == 0;
+}
 
 static int drop_unchanged(void *arg, const struct admin_kind *kind, const char *const *values)
 {
 	struct admin_object *to = arg;
 
 	for (size_t i = 0; kind->columns[i].name; i++)
-		if (to->text[i] && strcmp(to->text[i], values[i] ? values[i] : "") == 0)
+		if (to->text[i] &&
+		    is_same(&kind->columns[i], to->text[i], values[i] ? values[i] : ""))
 			to->text[i] = NULL;
 	return 0;
 }

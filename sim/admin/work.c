@@ -324,12 +324,33 @@ static int do_writing(struct work *w, struct db_error *e)
 	return rc;
 }
 
+/* Whether --help is among the options. After an option that takes a value, it is that value. */
+static bool asks_for_help(const char *const *words, size_t n)
+{
+	for (size_t i = 0; i < n && strcmp(words[i], "--") != 0; i++) {
+		const struct work_option *o = work_options;
+
+		if (!strcmp(words[i], "--help"))
+			return true;
+		if (strncmp(words[i], "--", 2) != 0 || strchr(words[i], '='))
+			continue;
+		while (o->name && !admin_same_name(o->name, words[i] + 2, strlen(words[i] + 2)))
+			o++;
+		i += !o->name || o->value;
+	}
+	return false;
+}
+
 int work_run(struct work *w, const char *const *words, size_t n)
 {
 	struct db_error e = { 0 };
 	int64_t before;
 	int status = 0;
 
+	if (asks_for_help(words, n)) {
+		sim_admin_help(words, n, w->out);
+		return 0;
+	}
 	if (take_words(w, words, n, &e))
 		return complain(w, &e);
 	if (w->operation->bare) {

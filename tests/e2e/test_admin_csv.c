@@ -58,7 +58,9 @@ static const struct {
 	const char *rows, *says;
 } refused[] = {
 	{ "", "The first row must name the columns: the file is empty" },
-	{ "name,colour\nX,red\n", "Column 2: there is no phone column 'colour'" },
+	{ "size,colour\nX,red\n", "Column 1: there is no phone column 'size'" },
+	{ "name,model,devicepool,descripton\nSEP90,7960,devices,x\n",
+	  "did you mean 'description'?" },
 	{ "name,model,model\n", "'model' appears twice" },
 	{ "name,model,devicepool\nSEP90,7960,devices\nSEP91,7960\n",
 	  "Row 2 (line 3): it has 2 cells, but the first row has 3. Nothing was imported" },
@@ -80,6 +82,22 @@ START_TEST(an_import_is_all_or_nothing_and_names_the_row_that_is_bad)
 	ck_assert_int_eq(ADMIN("import phone %s", csv), 2);
 	rehome_says(refused[_i].says);
 	ck_assert_int_eq(ADMIN("show phone SEP90"), 2);
+}
+END_TEST
+
+START_TEST(extra_columns_are_named_and_enumerated_values_can_be_in_either_case)
+{
+	write_rows("name,Notes,model,protocol,pool,Asset Tag\nSEP90,x,cisco 7970,sip,devices,7\n");
+	DONE("import phone %s", csv);
+	rehome_says("ignored the columns that phones do not have: 2 ('Notes'), 6 ('Asset Tag')");
+	DONE("import phone %s --update", csv);
+	rehome_says("phones: 0 added, 0 changed");
+	DONE("list phone SEP90");
+	rehome_says("SEP90  Cisco 7970  SIP");
+	DONE("add phone --help --json");
+	rehome_says("usage: rehome admin show|remove phone");
+	ck_assert_int_eq(ADMIN("add routelist a/b Default"), 2);
+	rehome_says("the route list name 'a/b' is not allowed");
 }
 END_TEST
 
@@ -208,6 +226,7 @@ int main(int argc, char **argv)
 		CASE(an_import_is_all_or_nothing_and_names_the_row_that_is_bad),
 		CASE(chk_02_chk_03_thousands_of_phones_and_lines_are_imported_at_once),
 		CASE(with_update_what_exists_is_changed),
+		CASE(extra_columns_are_named_and_enumerated_values_can_be_in_either_case),
 		CASE(nobody_is_kept_from_writing_while_rows_come_through_a_pipe),
 		CASE(a_password_is_not_read_from_among_the_rows),
 		CASE(what_is_exported_makes_the_same_cluster_again),

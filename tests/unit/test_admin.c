@@ -271,7 +271,7 @@ static const struct {
 	{ "phone SEP9 --pool Q --model 7960", DB_ENOTFOUND, "There is no device pool 'Q'" },
 	{ "phone SEP9 --pool P12 --model 'Cisco 796'", DB_ENOTFOUND,
 	  "'rehome reference topologies' lists them; did you mean 'Cisco 7906'?" },
-	{ "membership ivr 'Standard CTI enabled'", DB_ENOTFOUND,
+	{ "membership ivr 'Standard CTI Enabeld'", DB_ENOTFOUND,
 	  "'rehome admin list usergroup' lists them; did you mean 'Standard CTI Enabled'?" },
 	{ "controlled ivr CTIP1", DB_ENOTFOUND, "; did you mean 'CTIP_1'?" },
 	{ "phone 'SEP 9' --pool P12 --model 7960", DB_ECONSTRAINT, "'SEP 9' is not allowed" },
