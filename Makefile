@@ -124,10 +124,15 @@ BASE := $(LIB_sdl) $(LIB_common)
 PLAIN_BASE := $(call plain,$(LIB_sdl)) $(LIB_common)
 
 # What applications link: the client and just what it needs of the runtime, as one object in which
-# only cti_ names are visible, so that no name of ours meets one of theirs.
+# only cti_ names are visible, so that no name of ours meets one of theirs. Its allocations
+# go through common/base/checked.h.
+CHECKED := malloc calloc realloc strdup protobuf_c_message_unpack
 $B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	@mkdir -p $(@D)
 	$(LD) -r -o $@ --whole-archive $< --no-whole-archive --start-group $(PLAIN_BASE) --end-group
+	$(OBJCOPY) $(foreach f,$(CHECKED),--redefine-sym $f=checked_$f) $@ $@.unchecked
+	$(LD) -r -o $@ $@.unchecked $(LIB_common)
+	@rm $@.unchecked
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
 $(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)

@@ -12,4 +12,12 @@
 /* name is borrowed for ever. */
 void crash_tell(const char *name);
 
+/* Says that memory has run out, and aborts. */
+_Noreturn void crash_out_of_memory(void);
+/* libzmq and glibc can crash or abort without saying that an allocation has failed. Between these
+ * calls, which nest, a SIGSEGV or SIGABRT with errno ENOMEM says so before it ends the program. A
+ * handler that is there already stays. */
+void crash_watch_memory(void);
+void crash_unwatch_memory(void);
+
 #endif

@@ -7,6 +7,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
+#include "common/base/crash.h"
 #include "ctimanager/client/client.h"
 #include "sdl/real.h"
 
@@ -33,6 +34,7 @@ struct cti *cti_open_sized(const struct cti_app *app, size_t app_size,
 
 	if (!loop)
 		abort();
+	crash_watch_memory();
 	cti->app_size = app_size;
 	options = cti_widen(&whole, sizeof(whole), options, options_size);
 	sdl_real_options_init(&loop->options, SDL_APP_CTI, "app");
@@ -67,6 +69,7 @@ void cti_close(struct cti **cti)
 		close(loop->options.control_fd);
 	free(loop);
 	cti_destroy(cti);
+	crash_unwatch_memory();
 }
 
 int cti_fd(const struct cti *cti)

@@ -269,8 +269,10 @@ void conn_open(void *w, uint32_t number, uint8_t node, const char *identity)
 	c = conn_new(r, number);
 	c->node = node;
 	c->dealer = socket_new(r, ZMQ_DEALER);
-	snprintf(endpoint, sizeof(endpoint), "tcp://127.%u.0.%u:0;127.%u.0.%u:%d",
-		 (unsigned)r->options->cluster, (unsigned)r->config.node,
+	/* libzmq copies the endpoint into each monitor event. Beyond 33 bytes it allocates for that, and
+	 * crashes if it gets no memory. Hence the shortest spellings of 127.c.0.n. */
+	snprintf(endpoint, sizeof(endpoint), "tcp://%u:0;127.%u.%u:%d",
+		 127U << 24 | (unsigned)r->options->cluster << 16 | r->config.node,
 		 (unsigned)r->options->cluster, (unsigned)node,
 		 identity ? SDL_PORT_CTI_SECURE : SDL_PORT_CTI);
 	if (c->dealer && identity)

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <zmq.h>
 
+#include "common/base/crash.h"
 #include "sdl/real/host.h"
 
 /* Closed without having been up counts as down, too: a connection that never came about. */
@@ -122,6 +123,8 @@ enum monitor_event monitor_next(struct monitor *m)
 
 int monitor_refusal(struct sdl_real *r, struct monitor *m)
 {
+	if (errno == ENOMEM) /* the connection is still up, so nothing would report the loss */
+		crash_out_of_memory();
 	if (errno != EAGAIN)
 		return SDL_SEND_DOWN;
 	if (!socket_readable(m->socket))

@@ -8,8 +8,8 @@
 #include "sim/script/script.h"
 
 struct answer_line {
-	const char *text;  /* trimmed, and not empty */
-	size_t number; /* in the file, from 1 */
+	const char *text; /* trimmed, and not empty */
+	size_t number;	  /* in the file, from 1 */
 	/* Set by lesson_match_answers. */
 	size_t question;    /* from 1; 0 if the line is not an answer */
 	const char *answer; /* the text without the question's number; it may be empty */
