@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/admin/admin.h"
+#include "sim/admin/unsimulated.h"
 #include "sim/admin/work.h"
 
 static const char *const types[] = {
@@ -33,8 +34,8 @@ static void help_of_column(const struct admin_column *c, FILE *out)
 	for (char *at = name; (at = strchr(at, '_'));)
 		*at = '-';
 	term(out, c->type == ADMIN_SHOWN ? "" : "--", name, types[c->type]);
-	fprintf(out, "%s%s%s%s\n", c->help, c->preset ? "; default: " : "",
-		c->preset ? c->preset : "",
+	fprintf(out, "%s%s%s%s%s\n", c->help, c->how & ADMIN_UNSIMULATED ? "; " NOT_SIMULATED : "",
+		c->preset ? "; default: " : "", c->preset ? c->preset : "",
 		(c->how & (ADMIN_FIXED | ADMIN_KEY)) == ADMIN_FIXED ? "; cannot be changed later"
 								    : "");
 }

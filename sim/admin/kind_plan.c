@@ -179,6 +179,7 @@ static const struct admin_column dial_rules_columns[] = {
 	DESCRIPTION,
 	{ .name = "tkdialpattern",
 	  .type = ADMIN_REFERS,
+	  .how = ADMIN_UNSIMULATED,
 	  .place = 't',
 	  .reference = ADMIN_REF_DIALPATTERN,
 	  .help = "phone family that the rules are written for" },

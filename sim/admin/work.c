@@ -13,6 +13,7 @@
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
 #include "sim/admin/transfer.h"
+#include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -434,6 +435,9 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 			rc = do_writing(w, &e);
 		if (rc == DB_EINUSE)
 			work_in_use(w, &e);
+		for (size_t i = 0; !rc && i < w->admin.warnings_n; i++)
+			if (strstr(w->admin.warnings[i], NOT_SIMULATED))
+				fprintf(stderr, "warning: %s\n", w->admin.warnings[i]);
 		admin_close(&w->admin);
 	}
 	fclose(w->out);

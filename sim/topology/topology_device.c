@@ -195,6 +195,8 @@ static void read_model(struct loader *l, struct sim_device *d)
 			data_stop(&l->d, NULL, "%s: there is no phone of model %.100s%s", d->name,
 				  text, sim_nearest_model(&near, text));
 		d->model = model->box ? model->box : model->number;
+	} else if (type != LUA_TNIL) {
+		d->model = -1; /* only for the warning about it */
 	}
 	d->sip = data_flag(&l->d, d->name, "sip", model && phone_model_sip_only(model));
 }

@@ -8,6 +8,7 @@
 
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
+#include "sim/topology/topology_unused.h"
 
 static void read_nodes(struct loader *l)
 {
@@ -273,6 +274,8 @@ int sim_topology_parse(struct sim_topology **topology, const char *name, const c
 	}
 	if (result < 0)
 		sim_topology_destroy(&l.t);
+	else
+		sim_topology_warn_unused(l.t);
 	*topology = l.t;
 	return result;
 }

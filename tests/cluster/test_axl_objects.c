@@ -557,6 +557,18 @@ END_TEST
 
 #define CASE(name) SUITE_CASE_WITH(name, set_up, tear_down)
 
+START_TEST(a_header_names_the_elements_that_are_not_simulated)
+{
+	ok("addPhone", "<phone>" PHONE "<description>x</description></phone>");
+	ck_assert_ptr_null(managed_header(m, "Rehome-Warning"));
+	ok("updatePhone", NAMED "<dndStatus>true</dndStatus><unattendedPort>true</unattendedPort>"
+				"<lines>" LINE(1, 2001, "<e164Mask>5XXX</e164Mask>") "</lines>");
+	ck_assert_str_eq(managed_header(m, "Rehome-Warning"),
+			 "the column e164mask of lines is stored, but not simulated; "
+			 "stored, but not simulated: unattendedPort, dndStatus");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -579,6 +591,7 @@ int main(int argc, char **argv)
 		CASE(the_blanks_of_a_template_are_ignored),
 		CASE(what_cucm_refuses_is_refused),
 		CASE(parameters_are_found_by_their_internal_names),
+		CASE(a_header_names_the_elements_that_are_not_simulated),
 	};
 
 	return suite_main(argc, argv, "cluster/test_axl_objects", cases,

@@ -98,6 +98,8 @@ static void run_write(struct axl_request *request, enum axl_can action)
 
 	write.work.writing = true;
 	rc = manage_write(request->call, in_transaction, &write, &write.work.err);
+	if (!rc)
+		axl_send_warnings(&write.work);
 	if (!axl_finish(&write.work, rc))
 		xml_text(request->out, axl_uuid(write.pkid, uuid));
 }

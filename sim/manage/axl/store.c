@@ -330,7 +330,10 @@ static int store_column(struct axl_edit *edit, const struct axl_field *f, const 
 		sentence_expand(&sql, s->type->update_other, column);
 	/* Scripts send back all that they got, and each update would notify the cluster. */
 	sentence_add(&sql, " AND %s IS NOT ?2", column);
-	return axl_run(edit->work, sql.text, edit->pkid, value, NULL);
+	rc = axl_run(edit->work, sql.text, edit->pkid, value, NULL);
+	if (!rc && *value && sqlite3_changes(db_sqlite(edit->work->admin->db)))
+		axl_note_column(edit->work, f);
+	return rc;
 }
 
 static int store(struct axl_edit *edit, const struct axl_element *group, const xmlNode *parent)

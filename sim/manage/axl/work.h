@@ -20,6 +20,7 @@ struct axl_work {
 	int code;		/* the axlcode for err, or 0 if it comes from the database */
 	const xmlNode *culprit; /* the reference that was not found, or NULL */
 	bool writing;
+	const char *unsimulated; /* the elements that a write has stored without effect, or NULL */
 	struct axl_block *blocks;
 };
 
@@ -109,6 +110,15 @@ struct axl_edit *axl_edit_new(struct axl_work *w, const struct axl_element *root
 void axl_edit_set(struct axl_edit *edit, const char *column, const char *value);
 int axl_apply(struct axl_edit *edit, const xmlNode *node);
 int axl_remove(struct axl_edit *edit);
+
+/* ---- warning.c ---- */
+/* Notes an element that is stored, but has no effect. */
+void axl_note_unsimulated(struct axl_work *w, const struct axl_field *f);
+/* The same for an element that was written to a column which sim/admin lacks, unless that is one of
+ * the few that have an effect. */
+void axl_note_column(struct axl_work *w, const struct axl_field *f);
+/* Puts the notes and the warnings of sim/admin into a header of the response. */
+void axl_send_warnings(struct axl_work *w);
 
 /* ---- order.c ---- */
 /* Sets the admin column of a list if the request changes it. */

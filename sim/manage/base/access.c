@@ -46,15 +46,9 @@ static const struct {
 	const char *name;
 	unsigned rights;
 } roles[] = {
-	{ "Standard AXL API Access", MANAGE_AXL_READ | MANAGE_AXL_WRITE },
-	{ "Standard AXL Read Only API Access", MANAGE_AXL_READ },
-	{ "Standard CCM Admin Users", MANAGE_MONITOR },
-	{ "Standard CCMADMIN Administration", MANAGE_PAGES_READ | MANAGE_PAGES_WRITE },
-	{ "Standard CCMADMIN Read Only", MANAGE_PAGES_READ },
-	{ "Standard RealtimeAndTraceCollection", MANAGE_MONITOR },
-	{ "Standard SERVICEABILITY", MANAGE_MONITOR | MANAGE_CONTROL },
-	{ "Standard SERVICEABILITY Administration", MANAGE_MONITOR | MANAGE_CONTROL },
-	{ "Standard SERVICEABILITY Read Only", MANAGE_MONITOR },
+#define ROLE(name, rights) { name, rights },
+#include "sim/admin/role.def"
+#undef ROLE
 };
 
 const char *manage_group_for(enum manage_right right)

@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "sim/admin/unsimulated.h"
 #include "sim/manage/pages/page.h"
 
 static const struct {
@@ -61,6 +62,9 @@ struct label label_of_column(struct page *p, const struct admin_kind *kind, size
 			title_case(p, c->reference ? admin_reference(c->reference)->what : c->name);
 	if (!label.help)
 		label.help = c->help && strcasecmp(c->help, label.text) ? c->help : "";
+	if (c->how & ADMIN_UNSIMULATED)
+		label.help =
+			page_text(p, "%s%s" NOT_SIMULATED, label.help, *label.help ? "; " : "");
 	return label;
 }
 

@@ -1,0 +1,46 @@
+/* AXL's schema has no place for warnings, so they go into an HTTP header. */
+#include "sim/manage/axl/work.h"
+
+#include <string.h>
+
+#include "sim/admin/unsimulated.h"
+
+#define HEADER_SIZE 2000
+
+void axl_note_unsimulated(struct axl_work *w, const struct axl_field *f)
+{
+	const char *item = axl_print(w, " %s,", f->name);
+
+	if (!w->unsimulated || !strstr(w->unsimulated, item))
+		w->unsimulated = axl_print(w, "%s%s", w->unsimulated ? w->unsimulated : "", item);
+}
+
+void axl_note_column(struct axl_work *w, const struct axl_field *f)
+{
+	static const char used[] =
+		" name description displayname status tktransport fkroutegroup selectionorder"
+		" cfnaintdestination cfbintdestination fkcallingsearchspace_cfnaint"
+		" fkcallingsearchspace_cfbint ";
+
+	if (!strstr(used, axl_print(w, " %s ", axl_column_name(f))))
+		axl_note_unsimulated(w, f);
+}
+
+void axl_send_warnings(struct axl_work *w)
+{
+	const char *text = "";
+	char header[HEADER_SIZE];
+
+	for (size_t i = 0; i < w->admin->warnings_n; i++)
+		text = axl_print(w, "%s; %s", text, w->admin->warnings[i]);
+	if (w->unsimulated)
+		text = axl_print(w, "%s; " NOT_SIMULATED ":%.*s", text,
+				 (int)strlen(w->unsimulated) - 1, w->unsimulated);
+	if (!*text)
+		return;
+	snprintf(header, sizeof(header), "%s", text + 2);
+	for (char *c = header; *c; c++)
+		if (*c < ' ' || *c > '~')
+			*c = '?';
+	manage_header(w->request->call, "Rehome-Warning", header);
+}

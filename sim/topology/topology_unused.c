@@ -1,0 +1,94 @@
+#include "sim/topology/topology_unused.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/e164.h"
+#include "common/db/db.h"
+#include "sim/topology/topology.h"
+
+bool sim_park_range_is_usable(const char *pattern)
+{
+	size_t wild = 0;
+
+	pattern = e164_plain(pattern);
+	pattern += *pattern == '+';
+	for (const char *c = pattern; *c; c++)
+		wild += *c == 'X';
+	return wild <= 5 && !pattern[strspn(pattern, "0123456789*#ABCDX")];
+}
+
+bool sim_parameter_is_ignored(enum param_id id, const char *value)
+{
+	struct param_set set;
+	char given[PARAM_TEXT_MAX + 1], preset[PARAM_TEXT_MAX + 1], why[300];
+
+	if (!value || !strstr(param_def(id)->help, "; without effect here"))
+		return false;
+	param_set_defaults(&set);
+	param_print(&set, id, preset, sizeof(preset));
+	param_set_parse(&set, id, value, why, sizeof(why));
+	param_print(&set, id, given, sizeof(given));
+	return strcmp(given, preset) != 0;
+}
+
+/* The first of the device's fields that has no effect, with the reason; or NULL. */
+static const char *unused_of(const struct sim_device *d)
+{
+	for (size_t i = 0; i < d->lines_n; i++) {
+		if (d->kind != SIM_PHONE && d->lines[i].auto_answer)
+			return "auto_answer is only for phones";
+		if (d->kind == SIM_PHONE && d->lines[i].cfof)
+			return "cfof is only for ports and route points";
+	}
+	return d->kind != SIM_PHONE && (d->sip || d->model) ? "model and sip are only for phones"
+							    : NULL;
+}
+
+static void warn(FILE *out, const struct sim_topology *t, const char *what, const char *why)
+{
+	fprintf(out, "warning: %s: %s: a setting has no effect: %s\n", t->path, what, why);
+}
+
+static void warn_of_all(FILE *out, const struct sim_topology *t)
+{
+	const char *before = NULL;
+
+	for (size_t i = 0; i < t->devices_n; i++) {
+		const char *why = unused_of(&t->devices[i]);
+
+		if (why && why != before) /* once for an entry with a count */
+			warn(out, t, t->devices[i].name, why);
+		before = why;
+	}
+	for (size_t i = 0; i < t->patterns_n; i++)
+		if (t->patterns[i].route && t->patterns[i].css)
+			warn(out, t, t->patterns[i].pattern, "css is only for translations");
+	for (size_t i = 0; i < t->park_numbers_n; i++)
+		if (!sim_park_range_is_usable(t->park_numbers[i].pattern))
+			warn(out, t, t->park_numbers[i].pattern, SIM_PARK_RANGE_RULE);
+	if (t->park_numbers_n > DB_PARK_NUMBERS_MAX)
+		warn(out, t, "park_numbers", "only 500 entries are used; combine them into ranges");
+	for (size_t i = 0; i < t->parameters_n; i++)
+		if (sim_parameter_is_ignored(param_by_name(NULL, t->parameters[i].name),
+					     t->parameters[i].value))
+			warn(out, t, t->parameters[i].name, "this parameter is not simulated");
+}
+
+/* A command can load its topology many times, for example once for each seed. */
+void sim_topology_warn_unused(const struct sim_topology *t)
+{
+	static _Thread_local char said[2000];
+	char text[sizeof(said)] = "";
+	FILE *out = fmemopen(text, sizeof(text) - 1, "w");
+
+	if (!out)
+		abort();
+	warn_of_all(out, t);
+	fclose(out);
+	if (!*text || !strcmp(text, said))
+		return;
+	fprintf(stderr, "%s%s", text, text[strlen(text) - 1] == '\n' ? "" : "...\n");
+	memcpy(said, text, sizeof(said));
+}
