@@ -74,6 +74,8 @@ START_TEST(damaged_and_oversized_input_is_refused)
 		functions,
 		"refused 'No such file' import none.tar\n"
 		"refused 'nothing to import' import export/region.csv\n"
+		"head -1 export/phone.csv >phone.csv; refused 'has no rows' import phone.csv\n"
+		"printf 'ROUTE PATTERN\\n9.@\\n' >r.csv; refused 'were skipped' import r.csv\n"
 		"tar czf all.tgz export; head -c 1500 all.tgz >cut.tgz\n"
 		"refused 'damaged or incomplete' import cut.tgz\n"
 		"tar cf - -C export server.csv css.csv | head -c 1024 >cut.tar\n"

@@ -18,6 +18,33 @@
 
 #define USER_VERSION_OFFSET 60 /* in the header of an SQLite file */
 
+/* The number of objects that are now as the export has them. */
+static uint64_t count_imported(const json_t *report)
+{
+	static const char *const outcomes[] = { "added", "changed", "unchanged" };
+	const json_t *objects = json_object_get(report, "objects");
+	uint64_t n = 0;
+
+	for (size_t i = 0; i < json_array_size(objects); i++)
+		for (size_t k = 0; k < sizeof(outcomes) / sizeof(outcomes[0]); k++)
+			n += (uint64_t)json_integer_value(
+				json_object_get(json_array_get(objects, i), outcomes[k]));
+	return n;
+}
+
+static int check_imported(struct bat *bat, struct db_error *e)
+{
+	const json_t *report = bat_report(bat);
+	const json_t *skipped = json_array_get(json_object_get(report, "skipped"), 0);
+
+	if (count_imported(report))
+		return 0;
+	if (!skipped)
+		return db_error_set(e, DB_EINPUT, "The export has no rows that Rehome imports.");
+	return db_error_set(e, DB_EINPUT, "All rows of the export were skipped, including %.400s.",
+			    json_string_value(json_object_get(skipped, "reason")));
+}
+
 /* An import without changes leaves the file as it is, byte for byte. */
 static int write_to(struct bat *bat, struct db *db, bool is_new, struct db_error *e)
 {
@@ -29,6 +56,8 @@ static int write_to(struct bat *bat, struct db *db, bool is_new, struct db_error
 	admin_open(&admin, db);
 	rc = bat_write(bat, &admin, BAT_UPDATE | BAT_ASSUME, e);
 	admin_close(&admin);
+	if (!rc)
+		rc = check_imported(bat, e);
 	if (!rc && (is_new || bat_modified(bat)))
 		return db_commit(db, e);
 	db_rollback(db);
@@ -160,12 +189,17 @@ static int fill(struct bat *bat, struct db *db, struct db_error *e)
 static int create(struct bat *bat, const char *path, bool dry_run, struct db_error *e)
 {
 	struct db *db;
+	sigset_t all, before;
 	int rc = db_memory(&db, e);
 
 	if (!rc)
 		rc = fill(bat, db, e);
+	/* A signal waits until the temporary file has been renamed or removed. */
+	sigfillset(&all);
+	sigprocmask(SIG_BLOCK, &all, &before);
 	if (!rc && !dry_run)
 		rc = publish(db, path, e);
+	sigprocmask(SIG_SETMASK, &before, NULL);
 	db_close(&db);
 	return rc;
 }
@@ -224,7 +258,7 @@ int import_command(struct sim_command *command, struct sim_error *err)
 	if (import_export(sim_command_value(command, "export"), database,
 			  sim_command_value(command, "dry-run") != NULL, &report, err) < 0)
 		return -1;
-	sim_job_checked(json_array_size(json_object_get(report, "objects")));
+	sim_job_checked(count_imported(report));
 	if (sim_command_value(command, "json")) {
 		sim_json_print(stdout, report);
 		return 0;
