@@ -35,6 +35,7 @@ START_TEST(folders_and_archives_give_the_same_database)
 		"for f in BE:partition LE:devicepool; do\n"
 		"  iconv -f UTF-8 -t UTF-16${f%:*} export/${f#*:}.csv >f; mv f export/${f#*:}.csv\n"
 		"done\n"
+		"echo '```' >>export/callpark.csv\n"
 		"tar cf flat.tar -C export .; tar czf nested.tgz export; gzip -k export/phone.csv\n"
 		"python3 -m zipfile -c all.zip export; cp export/enduser.csv Book1.txt\n"
 		"for e in flat.tar nested.tgz all.zip export/phone.csv.gz Book1.txt; do\n"

@@ -148,7 +148,8 @@ static int read_rows(struct reader *r, struct db_error *e)
 		r->number++;
 		if (r->got < 0)
 			return bad_row(r, r->why, e);
-		if (repeats_heading(r))
+		/* A table that was copied from Markdown ends with a fence. */
+		if (repeats_heading(r) || (r->csv.n == 1 && strcmp(r->csv.cells[0], "```") == 0))
 			continue;
 		skip_split_xml(r);
 		if (check_shape(r, e) || keep_row(r, e))
