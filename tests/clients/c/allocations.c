@@ -33,9 +33,12 @@ static long fail_at, step;
 static char **args;
 static int outcome = REFUSED;
 
+__attribute__((weak)) void *__interceptor_malloc(size_t size);
+
+/* AddressSanitizer does not survive a failure while it sets up a new thread. */
 EARLY static bool fails(void)
 {
-	const long n = fail_at ? ++count : -1;
+	const long n = fail_at && (!__interceptor_malloc || gettid() == getpid()) ? ++count : -1;
 
 	if (n != fail_at && (step > 0 || n < fail_at))
 		return false;
