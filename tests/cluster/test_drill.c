@@ -8,9 +8,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define SAMPLE                                                                                     \
-	"callm*-killed-idle,callm*-frozen-ringing,callm*-partitioned-connected,cti*-killed-idle,"  \
-	"cti*-partitioned-ringing,cti*-frozen-connected,node-frozen-connected,fallback,group-"     \
-	"down,restart"
+	"callm*-frozen-ringing,cti*-partitioned-ringing,cti*-frozen-connected,node-killed-idle"
 
 /* The default behavior, which each case below modifies. */
 #define APPLICATION                                                                                \
@@ -18,7 +16,7 @@
 	"local managers, devices = { 'ccm1', 'ccm2' }, { 'CTIP_6001' }\n"                          \
 	"local function handle(call) app:answer(call.device) end\n"                                \
 	"local function resume(call) if call.state ~= 'CONNECTED' then handle(call) end end\n"     \
-	"local handlers = {}\n"                                                                    \
+	"local handlers, lost = {}\n"                                                              \
 	"%s\n"                                                                                     \
 	"app = c:app('drill', { user = 'ivr', ctimanagers = managers, wait = false })\n"           \
 	"on(app, 'ProviderOpenCompleted', function()\n"                                            \
@@ -53,9 +51,12 @@ static const struct example {
 	const char *rows, *outcome; /* the rows that do not pass, and their code or reason */
 	const char *number, *cluster;
 	int pause_ms;
+	const char *sample; /* the rows to run; NULL = SAMPLE */
+	const char *keys;
+	const char *says; /* in the cause of a failure, or else in what is not checked */
 } examples[] = {
 	/* Correct applications. */
-	{ "", .actions = "answer" },
+	{ "", .actions = "answer", .sample = "*" },
 	{ "devices = { 'CTIRP_5000' }" HANDLE("app:redirect(call.device, '1008')"), "redirect",
 	  .number = "5000" },
 	{ AFTER_ANSWER("1s", "app:drop(e.device)"), .actions = "answer, hangup" },
@@ -70,7 +71,7 @@ static const struct example {
 	{ "", "answer", .cluster = "auto-restart" },
 	{ "devices = { 'SEP000000000001' }", "answer", .number = "1001", "sip-phones" },
 	{ "devices[2] = 'CTIP_6002'", "answer", .cluster = RESTRICTED },
-	{ "devices = { 'CTIP_6002' }", "answer", "@(callm*|node*|fallback)",
+	{ "devices = { 'CTIP_6002' }", "answer", "@(callm*|node*)",
 	  "ccm1 is the only CallManager of its group 'b'", "6002", .cluster = RESTRICTED },
 	{ "managers = { 'ccm1' }", "answer", "@(cti|node)*", "ccm1 has the only CTIManager",
 	  .cluster = "one-ctimanager" },
@@ -86,16 +87,26 @@ static const struct example {
 	{ "function resume(call) app:drop(call.device) end", "answer", "cti*-@(ringing|connected)",
 	  .outcome = "dropped-call" },
 	{ ON("LineOutOfService", HANDLE("")), "answer", "!(application-restart)",
-	  .outcome = "not-resumed" },
+	  .outcome = "not-resumed", .sample = "callm*-killed-idle,fallback,restart" },
 	{ ON("CallClosed", "if e.cause == 'CALLMANAGER_FAILURE' then" HANDLE("") "end"), "answer",
 	  "callm*-@(ringing|connected)", .outcome = "stale-call" },
 	{ ON("DeviceOutOfService",
 	     "if e.cause == 'NOCALLMANAGER_AVAILABLE' then app:close(e.device) end"),
-	  "answer", "group-down", .outcome = "not-reopened" },
+	  "answer", "group-down", .outcome = "not-reopened",
+	  .sample = "callm*-killed-idle,group-down" },
 };
 
 static struct drill drill;
 static char application[3000];
+
+static int line_of(const char *text, const char *part)
+{
+	int line = 1;
+
+	for (const char *end = strstr(text, part); text < end; text++)
+		line += *text == '\n';
+	return line;
+}
 
 static void run_row(struct drill_row *row)
 {
@@ -107,6 +118,11 @@ static void run_row(struct drill_row *row)
 	drill_write_scenario(&drill, row, f);
 	fclose(f);
 	run = scenario_run(text, 1);
+	ck_assert_msg(run->verdict != SIM_USAGE, "%s", run->err.text);
+	/* The scripted applications have handlers that never run, but the drill's own lines count. */
+	for (size_t i = 0; run->verdict == SIM_PASSED && i < run->warnings_n; i++)
+		ck_assert_msg(run->warnings[i].line < line_of(text, "local p = probe"),
+			      "%s:%d has a warning", row->name, run->warnings[i].line);
 	row->result.verdict = run->verdict;
 	row->result.told = json_pack("{s:O?, s:s}", "probe", run->probe, "why", run->err.text);
 	scenario_done(run);
@@ -124,7 +140,9 @@ static void run_healthy(const struct example *e, const char *rows)
 				.startup_ms = 30000,
 				.recovery_ms = 15000,
 				.pause_ms = e->pause_ms ? e->pause_ms : 5000,
-				.heartbeat_s = 1 };
+				.heartbeat_s = 1,
+				.keys = { e->keys },
+				.numbers_max = 2 };
 	if (strchr(drill.cluster, '{'))
 		sim_topology_parse(&drill.topology, "test", drill.cluster, &err);
 	else
@@ -139,6 +157,9 @@ static void run_drill(const struct example *e, const char *rows)
 	run_healthy(e, rows);
 	ck_assert_msg(drill.healthy.result.verdict == SIM_PASSED, "%s",
 		      series_text(&drill.healthy.result, "why"));
+	drill_plan_others(&drill);
+	for (size_t i = 0; i < drill.others_n; i++)
+		run_row(&drill.others[i]);
 	drill_plan(&drill);
 	for (size_t i = 0; i < drill.rows_n; i++)
 		if (!*drill.rows[i].skipped)
@@ -151,27 +172,145 @@ static void tear_down(void)
 	scenario_tear_down();
 }
 
-START_TEST(exactly_the_expected_rows_fail_or_are_skipped)
+static void check_example(const struct example *e, const char *sample)
 {
-	const struct example *e = &examples[_i];
+	unsigned expected = 0;
+	json_t *unchecked;
+	char *text;
 
-	/* The first application runs all rows, and the others a sample. */
-	run_drill(e, _i ? SAMPLE : NULL);
-	ck_assert_uint_eq(drill.rows_n, _i ? 10 : 30);
-	ck_assert_str_eq(drill_text(&drill.healthy, "actions"), e->actions);
+	run_drill(e, e->sample ? e->sample : sample);
+	if (e->actions)
+		ck_assert_str_eq(drill_text(&drill.healthy, "actions"), e->actions);
 	for (const struct drill_row *row = drill.rows; row < drill.rows + drill.rows_n; row++) {
+		bool passes = !e->rows || fnmatch(e->rows, row->name, FNM_EXTMATCH) != 0, right;
 		struct drill_cells cells;
-		bool right;
 
 		drill_cells(&drill, row, &cells);
-		if (!e->rows || fnmatch(e->rows, row->name, FNM_EXTMATCH) != 0)
+		if (passes)
 			right = !strcmp(cells.verdict, "passed");
 		else
 			right = strstr(row->skipped, e->outcome) ||
 				(!strcmp(cells.verdict, "failed") &&
-				 !strcmp(cells.code, e->outcome));
+				 !strcmp(cells.code, e->outcome) &&
+				 (!e->says || strstr(cells.cause, e->says)));
 		ck_assert_msg(right, "%s %s: %s", row->name, cells.verdict, cells.cause);
+		expected += !passes;
 	}
+	ck_assert(expected || !e->rows);
+	unchecked = drill_unchecked(&drill);
+	text = json_dumps(unchecked, 0);
+	ck_assert_msg(e->rows || !e->says || strstr(text, e->says), "%s", text);
+	free(text);
+	json_decref(unchecked);
+}
+
+START_TEST(exactly_the_expected_rows_fail_or_are_skipped)
+{
+	check_example(&examples[_i], SAMPLE);
+}
+END_TEST
+
+/* Building blocks of applications that do more than answer. `outages` counts the failovers. */
+#define OUTAGES                                                                                    \
+	" local outages = 0 " ON("LineOutOfService", "if e.device == devices[1] then "             \
+						     "outages = outages + 1 end")
+#define ROUTE(destination)                                                                         \
+	" devices = { 'CTIRP_5000' } local n = 0 " OUTAGES HANDLE(                                 \
+		"n = n + 1 app:redirect(call.device, tostring(" destination "))")
+#define GREET(body)  OUTAGES " local n = 0 " AFTER_ANSWER("0s", "n = n + 1 " body)
+#define DTMF(digits) " app:dtmf(e.device, " digits ") "
+/* Sends a call to the first free port. lost: what it does when it loses sight of a call. */
+#define POOL(lost)                                                                                 \
+	" devices = { 'CTIRP_5000', 'CTIP_6001', 'CTIP_6002', 'CTIP_6003' } local taken = {} "     \
+	"function resume(call) if call.state ~= 'CONNECTED' then handle(call) "                    \
+	"else taken[call.dn] = call.call_handle end end " HANDLE(                                  \
+		"if call.dn ~= '5000' then taken[call.dn] = call.call_handle "                     \
+		"app:answer(call.device) return end "                                              \
+		"for i = 2, #devices do local dn = devices[i]:sub(6) "                             \
+		"if not taken[dn] then app:redirect(call.device, dn) return end end "              \
+		"app:drop(call.device)")                                                           \
+		ON("CallClosed", "if taken[e.dn] ~= 'for good' then taken[e.dn] = nil end")        \
+			ON("CallObservationEnded", lost)
+#define MENU(body) OUTAGES ON("Dtmf", body)
+#define IDLE	   "cti*-killed-idle"
+#define BUSY	   "cti*-killed-ringing,cti*-killed-connected"
+
+static const struct example works[] = {
+	/* What varies by design. */
+	{ ROUTE("1003 + n % 3"), .number = "5000", .sample = BUSY },
+	{ ROUTE("1002 + math.random(3)"), .number = "5000" },
+	{ ROUTE("1008 - n % 2"), .number = "5000" },
+	{ ROUTE("call.calling == '1008' and 1003 or 1004"), .number = "5000" },
+	{ GREET(DTMF("tostring(90 + n)")), .says = "digits of 'dtmf' on calls to 6001 vary" },
+	{ GREET("if n % 3 == 0 then " DTMF("'1'") " end"), .actions = "answer" },
+	{ POOL("taken[e.dn] = nil"), .number = "5000", .sample = BUSY },
+	{ POOL("taken[e.dn] = nil devices[2], devices[4] = devices[4], devices[2]"),
+	  .number = "5000", .sample = "cti*-killed-connected" },
+	{ "local resting" HANDLE(
+		  "if resting then app:drop(call.device) else app:answer(call.device) end")
+		  ON("CallClosed",
+		     "if not resting then resting = true advance '700ms' resting = false end"),
+	  .actions = "answer" },
+	{ MENU("if e.digits == '#' then app:transfer(e.device, '1003') end"), "answer, transfer",
+	  .keys = "1,#", .sample = BUSY },
+	/* What cannot be checked. */
+	{ "devices = { 'SEP000000000001' }" HANDLE(""), .number = "1001",
+	  .says = "did nothing with" },
+	{ "devices = { 'CTIP_6001', 'CTIP_6002', 'CTIP_6003', 'CTIP_6004' }",
+	  .says = "do not call 6004, because --numbers is 2" },
+	{ "devices[2] = 'CTIP_6002'" HANDLE(
+		  "if call.dn == '6001' then app:answer(call.device) end"),
+	  .says = "do not call 6002, because its healthy run did not pass" },
+	{ ROUTE("1003"), .number = "5000", .keys = "1", .says = "No keys were pressed" },
+	{ "devices = { 'CTIRP_5000' }", .number = "5000", .says = "takes more than 8 calls" },
+	/* Bugs. */
+	{ ROUTE("1003 + 3 * outages"), NULL, "*", "other-work", "5000",
+	  .says = "expected: redirect 1003; seen: redirect 1006" },
+	{ ROUTE("1003") " function resume(call) app:redirect(call.device, '1006') end", NULL,
+	  "*-ringing", "other-work", "5000", .sample = "cti*-killed-ringing," IDLE,
+	  .says = "the interrupted call" },
+	{ ROUTE("1003 + n % (3 - outages)"), NULL, "*", "unused-destination", "5000",
+	  .says = "'redirect 1005'" },
+	{ ROUTE("1002 + math.random(3 - outages)"), NULL, "*", "unused-destination", "5000",
+	  .says = "'redirect 1005'" },
+	{ GREET("app:transfer(e.device, outages > 0 and '1004' or '1003')"), NULL, "*",
+	  "other-work", .says = "seen: transfer 1004" },
+	{ GREET("for _ = 0, outages do " DTMF("'7'") " end"), NULL, "*", "other-work",
+	  .says = "expected: dtmf 7; seen: dtmf 77" },
+	{ GREET("for _ = 0, outages do " DTMF("tostring(100 + n)") " end"), NULL, "*",
+	  .outcome = "other-work" },
+	{ GREET(DTMF("'7'")) " function resume(e) " DTMF("'7'") " end", NULL, "*", "other-work",
+	  .sample = "cti*-killed-connected", .says = "the interrupted call" },
+	{ GREET("if outages > 0 then advance '2s' app:drop(e.device) end"), NULL, "*", "other-work",
+	  .says = "seen: answer, hangup" },
+	{ OUTAGES HANDLE("for _ = 0, outages do app:answer(call.device) end"), NULL, "*",
+	  .outcome = "repeated-request" },
+	{ OUTAGES
+	  " local n = 0 " HANDLE("n = n + outages if n < 2 then app:answer(call.device) end"),
+	  NULL, "*", .outcome = "lost-capacity" },
+	{ "devices[2] = 'CTIP_6002'" OUTAGES HANDLE(
+		  "if call.dn == '6001' or outages == 0 then app:answer(call.device) end"),
+	  NULL, "*", "not-resumed", .says = "a new call to 6002" },
+	{ POOL("taken[e.dn] = 'for good'") " function resume() end", NULL, "*-connected",
+	  "lost-capacity", "5000", .sample = "cti*-killed-connected," IDLE,
+	  .says = "only 2 of the calls to 5000 at once, but took 3" },
+	{ OUTAGES HANDLE("if outages < 2 then app:answer(call.device) end"), NULL, "repeated-*",
+	  "stale-call", .sample = "repeated," IDLE, .says = "After fault 2" },
+	{ POOL(""), NULL, "repeated-*", "lost-capacity", "5000", .sample = "repeated" },
+	{ ON("CallObservationEnded",
+	     "lost = e.call_handle") " function resume(e) if e.call_handle == lost and e.state ~= "
+				     "'CONNECTED' then handle(e) end end",
+	  NULL, "repeated-*", "ignored-snapshot", .sample = "repeated", .says = "After fault 5" },
+	{ MENU("app:transfer(e.device, tostring(1002 + e.digits + outages))"), NULL, "*",
+	  "other-work", .keys = "1" },
+	{ MENU("if e.call_handle ~= lost then app:transfer(e.device, '1003') end")
+		  ON("CallObservationEnded", "lost = e.call_handle"),
+	  NULL, "*", "ignored-snapshot", .keys = "1", .sample = "cti*-killed-connected" },
+};
+
+START_TEST(the_work_after_a_fault_is_compared_with_the_healthy_run)
+{
+	check_example(&works[_i], IDLE);
 }
 END_TEST
 
@@ -352,6 +491,12 @@ START_TEST(invalid_options_are_input_errors)
 	scenario_refused(APP "probe(app, { number = '1', actions = 'sing' })", 2,
 			 "no action 'sing'");
 	scenario_refused(APP "probe(app, { number = '1', lines = { 'X/1' } })", 2, "DEVICE/NUMBER");
+	scenario_refused(APP "probe(app, { number = '1', keys = '1x' })", 2, "keys must be");
+	scenario_refused(APP "probe(app, { number = '1', steps = { {} } })", 2, "list of strings");
+	scenario_refused(APP "probe(app, { number = '1', uses = { 'a' } })", 2, "write uses");
+	scenario_refused(APP "probe(app, { number = '1', capacity = 2 })", 2, "that many callers");
+	scenario_refused(APP "probe(app, { number = '1', others = { { lines = {} } } })", 2,
+			 "no option 'lines'");
 	scenario_refused(APP "probe(app, { number = '1' }):without 'ccm9'", 2, "no target 'ccm9'");
 	scenario_refused("cluster('three-nodes', { parameters = { T = 1 } })", 1,
 			 "no service parameter 'T'");
@@ -369,6 +514,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		EACH(exactly_the_expected_rows_fail_or_are_skipped, examples),
+		EACH(the_work_after_a_fault_is_compared_with_the_healthy_run, works),
 		SUITE_CASE_WITH(cal_03_cal_05_ctf_07_required_losses_are_counted_but_not_blamed,
 				scenario_set_up, tear_down),
 		EACH(apf_03_a_call_that_is_lost_by_closing_fails_the_row, restarts),

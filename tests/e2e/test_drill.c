@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define DRILL  "drill --user ivr --call 5000 --pause 2s "
+#define DRILL  "drill --user ivr --call 5000 --pause 1s "
 #define PYTHON "python3 answer.py rehome CTIP_6001 6001"
 
 /* Tests run in a directory with the examples and a database. */
@@ -19,8 +19,8 @@ static void set_up(void)
 	char text[PATH_MAX];
 
 	rehome_set_up();
-	snprintf(text, sizeof(text), "%s/answer", rehome_place);
-	example_compile("answer", "-lcti", text, sizeof(text));
+	snprintf(text, sizeof(text), "%s/menu", rehome_place);
+	example_compile("menu", "-lcti", text, sizeof(text));
 	snprintf(text, sizeof(text),
 		 "cp docs/examples/answer.py tests/compat/68d249a/cluster.db %s", rehome_place);
 	ck_assert_int_eq(system(text), 0);
@@ -36,23 +36,27 @@ static void runs(int status, const char *words, const char *says)
 START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 {
 	runs(1,
-	     DRILL "--rows c*-killed-idle --recovery 2s --save saved --junit out.xml -- env "
-		   "'A=<b>\"\\' ./answer --ctimanagers 127.250.0.2",
+	     "drill --user ivr --call 6001 --keys 03 --numbers 0 --pause 1s --rows c*-killed-idle "
+	     "--recovery 2s --save saved --junit out.xml -- env 'A=<b>\"\\' ./menu "
+	     "--ctimanagers 127.250.0.2",
 	     "1 recovered, 1 failed");
 	rehome_says("logs in as ivr at ccm2");
+	rehome_says("answer, transfer (transfer 1003)");
 	rehome_says("NOT REOPENED");
+	rehome_says("Not checked:\n    The rows do not call 6002");
 	for (char *rest = rehome_output, *line; (line = strtok_r(rest, "\n", &rest));)
 		ck_assert_uint_le(strlen(line), 100);
 	ck_assert(rehome_wrote("out.xml", "tests=\"3\" failures=\"1\" errors=\"0\""));
 	ck_assert(rehome_wrote("out.xml", "<failure type=\"no-backup\""));
+	ck_assert(rehome_wrote("out.xml", "not checked: The rows do not call 6002"));
+	ck_assert(rehome_wrote("rehome-report/drill/index.html", "do not call 6002"));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "A=&lt;b&gt;"));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html",
 			       "href=\"ctimanager-killed-idle-real-1/report.html\""));
 	ck_assert(rehome_wrote("rehome-report/drill/ctimanager-killed-idle-real-1/report.html",
 			       "only tries ccm2"));
-	runs(1, "run saved --name killed -j 2 --host=real --allow-spawn --retry-unknown 3",
-	     "1 passed, 1 failed");
-	rehome_says("only tries ccm2");
+	runs(1, "run saved --name ctimanager --host=real --allow-spawn --retry-unknown 3",
+	     "only tries ccm2");
 }
 END_TEST
 
@@ -60,7 +64,7 @@ START_TEST(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_
 {
 	ck_assert_int_eq(system("cksum cluster.db* >before"), 0);
 	runs(0,
-	     "drill --database cluster.db --user ivr --password ivr --call 6001 --pause 2s --rows "
+	     "drill --database cluster.db --user ivr --password ivr --call 6001 --pause 1s --rows "
 	     "c*-killed-ringing --json -- flock -n lock " PYTHON,
 	     "\"passed\": 2");
 	rehome_says("\"required_by\": \"CAL-03\"");
@@ -74,13 +78,15 @@ START_TEST(errors_say_what_is_wrong)
 	runs(2, DRILL "--rows idle,nope -- x", "no row matches 'nope'");
 	runs(2, DRILL "--user ivt -- x", "there is no user 'ivt'");
 	runs(2, DRILL "--database none.db -- x", "none.db");
+	runs(2, DRILL "--keys 1x -- x", "--keys '1x' must be");
+	runs(2, DRILL "--numbers 99 -- x", "--numbers must be 0 to");
 	runs(2, DRILL "--from 4711 -- x", "4711");
 	runs(2, DRILL "-- no-such-program", "no-such-program cannot be started");
-	runs(2, DRILL "--database cluster.db --startup 2s -- ./answer", "DIRECTORY_LOGIN_FAILED");
+	runs(2, DRILL "--database cluster.db --startup 2s -- ./menu", "DIRECTORY_LOGIN_FAILED");
 	rehome_says("Give --password");
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
-	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"30\""));
+	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"31\""));
 }
 END_TEST
 
@@ -90,18 +96,28 @@ START_TEST(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up)
 	int status;
 	FILE *f;
 
-	rehome_write("app", "trap 'rm started; exit' TERM; echo >started; sleep 999 & wait\n");
+	rehome_write("app",
+		     "trap 'rm started; exit' TERM; echo ready; echo >started; sleep 999 & wait\n");
+	rehome_write("out.xml", "<testsuite name=\"earlier\" tests=\"32\" failures=\"0\"/>\n");
 	snprintf(line, sizeof(line),
-		 "mkfifo started; echo $$; exec %s " DRILL "-- sh -c 'sh app; exit'",
+		 "mkfifo started; echo $$; exec setsid %s " DRILL
+		 "--startup 60m --junit out.xml -- sh -c 'sh app; exit'",
 		 rehome_program);
 	f = popen(line, "re");
 	ck_assert_ptr_nonnull(fgets(line, sizeof(line), f));
 	ck_assert_int_eq(system("read line <started"), 0);
-	kill((pid_t)strtol(line, NULL, 10), SIGINT);
+	/* Meanwhile, a second drill in the same directory runs out of time. */
+	runs(3, DRILL "--timeout 1ms --json -- sleep 999", "because --timeout expired");
+	rehome_says("\"unknown\": 31");
+	ck_assert(rehome_wrote("rehome-report/drill-job2/index.html", "--timeout expired"));
+	kill(-(pid_t)strtol(line, NULL, 10), SIGINT);
 	status = pclose(f);
 	ck_assert(WIFSIGNALED(status) && WTERMSIG(status) == SIGINT);
 	ck_assert_int_ne(access("started", F_OK), 0);
 	ck_assert_int_eq(rehome_servers(), 0);
+	ck_assert(rehome_wrote("out.xml", "tests=\"32\" failures=\"0\" errors=\"32\""));
+	ck_assert(rehome_wrote("rehome-report/drill/index.html", "the drill was interrupted"));
+	ck_assert_int_eq(access("rehome-report/drill/healthy-real-1/logs/app-drill.log", F_OK), 0);
 }
 END_TEST
 

@@ -6,20 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/script/fiber.h"
 
-#define TICK_NS	    (PROBE_SECOND / 50)
-#define STALL_NS    (PROBE_SECOND * 3 / 4)
-#define PAUSE_NS    (5 * PROBE_SECOND)
-#define RECOVERY_NS (15 * PROBE_SECOND)
-
-/* In the order of enum probe_action. */
-static const char *const action_names[] = { "accept",	"reject", "redirect", "answer",	    "media",
-					    "dtmf",	"hold",	  "consult",  "conference", "park",
-					    "transfer", "hangup", NULL };
+#define TICK_NS	 (PROBE_SECOND / 50)
+#define STALL_NS (PROBE_SECOND * 3 / 4)
 
 /* ---- time ---------------------------------------------------------------------------- */
 
@@ -45,6 +37,7 @@ void probe_tick(struct probe *p)
 	if (app->state == SIM_DOWN && (app->ordered || !sim_killed_by(app, SIGKILL)))
 		probe_fail_exited(p);
 	engine_broken(p->e->L, p->e->until);
+	probe_press_keys(p);
 }
 
 bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns)
@@ -73,15 +66,18 @@ json_t *probe_ms(int64_t ns)
 	return json_integer(ns > 0 ? (ns + 999999) / 1000000 : 0);
 }
 
-const char *probe_actions_text(unsigned actions, char text[PROBE_TEXT_SIZE])
+void probe_unchecked(struct probe *p, const char *format, ...)
 {
-	struct sdl_text out = sdl_text_in(text, PROBE_TEXT_SIZE);
+	json_t *all = json_object_get(p->e->run->probe, "unchecked");
+	char text[500];
+	va_list ap;
 
-	text[0] = '\0';
-	for (unsigned i = 0; action_names[i]; i++)
-		if (actions & 1U << i)
-			sdl_text_put(&out, "%s%s", *text ? ", " : "", action_names[i]);
-	return text;
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	if (!all)
+		probe_found(p, "unchecked", all = json_array());
+	json_array_append_new(all, sim_json_text(text));
 }
 
 const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE])
@@ -110,7 +106,7 @@ __attribute__((noreturn)) static void end_run(struct probe *p, enum sim_exit ver
 void probe_check_load(struct probe *p)
 {
 	/* Deadlines are extended for the load, but the accept timer of a healthy run is not. */
-	int part = p->view.call.dialed_ns && !p->faulted ? 4 : 2;
+	int part = p->view.call->dialed_ns && !p->faulted ? 4 : 2;
 	int64_t stalled = sim_host_stalled(p->e->host, &p->pace);
 	char cause[300];
 
@@ -132,18 +128,20 @@ void probe_check_load(struct probe *p)
 
 void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...)
 {
-	char cause[1000];
+	char cause[1000] = "";
 	va_list ap;
 
+	if (p->faults > 1)
+		snprintf(cause, sizeof(cause), "After fault %u of the row: ", p->faults);
 	va_start(ap, format);
-	vsnprintf(cause, sizeof(cause), format, ap);
+	vsnprintf(cause + strlen(cause), sizeof(cause) - strlen(cause), format, ap);
 	va_end(ap);
 	probe_check_load(p);
 	if (sim_history_lost(p->e->history, 0))
 		end_run(p, SIM_UNKNOWN, "overload",
 			"Events were overwritten before they were read.");
-	if (verdict == SIM_FAILED && p->interrupted.dependent && !probe_view_leg(&p->view))
-		probe_found(p, "calls_lost", json_integer(1));
+	if (verdict == SIM_FAILED && p->interrupted.dependent && !probe_call_leg(p->view.call))
+		probe_found(p, "calls_lost", json_integer(p->lost + 1));
 	end_run(p, verdict, code, cause);
 }
 
@@ -233,13 +231,19 @@ static int do_without(lua_State *L)
 		engine_check_target(L, "kill", luaL_checkstring(L, i));
 	if (!p)
 		return 0;
-	leg = probe_view_leg(&p->view);
+	leg = probe_call_leg(p->view.call);
 	p->interrupted.callmanager = leg ? leg->line->callmanager : 0;
 	p->interrupted.connected = leg && leg->connected;
 	p->interrupted.incarnation = p->view.program->incarnation;
-	p->interrupted.dependent =
-		leg && p->actions && !(leg->connected && leg->line->device->kind == SIM_PHONE);
+	p->interrupted.dependent = leg && p->work->actions &&
+				   !(leg->connected && leg->line->device->kind == SIM_PHONE);
+	p->interrupted.finished = probe_is_normal(p, p->view.call, false);
+	p->interrupted.unseen = false;
+	p->interrupted.acts_n = p->view.call->acts_n;
 	p->faulted = true;
+	p->faults += lua_gettop(L) > 1;
+	p->lost = json_integer_value(json_object_get(p->e->run->probe, "calls_lost"));
+	json_object_clear(p->used);
 	probe_found(p, "faulted", json_true());
 	json_object_del(p->e->run->probe, "detected_ms");
 	json_object_del(p->e->run->probe, "service_ms");
@@ -302,7 +306,60 @@ static int do_recovers(lua_State *L)
 
 static int do_handles_call(lua_State *L)
 {
-	return run_step(L, "the application handles a new call", probe_check_call);
+	struct probe *p = begin_step(L, "the application handles a new call");
+
+	if (p)
+		probe_check_call(p, 0);
+	return end_step(p);
+}
+
+static int do_works(lua_State *L)
+{
+	return run_step(L, "the application does the same work", probe_check_work);
+}
+
+/* p:hangup() and p:dial(): what the caller does during an outage. */
+static int act_unseen(lua_State *L, void (*act)(struct probe *p))
+{
+	struct probe *p = running(L);
+
+	if (p) {
+		act(p);
+		engine_passed(p->e);
+	}
+	return 0;
+}
+
+static int do_hangup(lua_State *L)
+{
+	return act_unseen(L, probe_leave_unseen);
+}
+
+static int do_dial(lua_State *L)
+{
+	return act_unseen(L, probe_arrive_unseen);
+}
+
+/* p:ctimanager(): the one that serves the latest call, or else any line. */
+static int do_ctimanager(lua_State *L)
+{
+	const struct probe *p = running(L);
+	const struct sim_topology *t = engine_topology(engine_of(L));
+	const struct probe_call *call = p ? p->view.call : NULL;
+	unsigned node = 0;
+
+	for (size_t i = 0; call && i < call->legs_n; i++)
+		if (!node || (call->legs[i].connected && call->legs[i].line->ctimanager))
+			node = call->legs[i].line->ctimanager;
+	for (const struct probe_line *l = p ? p->view.lines : NULL; l && !node; l = l->hh.next)
+		node = l->ctimanager;
+	for (unsigned i = 0; !p && !node && i < t->nodes_n; i++)
+		node = t->nodes[i].ctimanager ? i + 1 : 0;
+	if (!node)
+		engine_raise(L, SIM_USAGE,
+			     "probe: no line is in service; use starts or recovers first");
+	lua_pushfstring(L, "%s:ctimanager", t->nodes[node - 1].name);
+	return 1;
 }
 
 static int do_learn(lua_State *L)
@@ -311,80 +368,6 @@ static int do_learn(lua_State *L)
 }
 
 /* ---- probe(APP, OPTIONS) ------------------------------------------------------------- */
-
-static int64_t read_time(lua_State *L, const char *key, int64_t otherwise)
-{
-	int64_t ns = lua_getfield(L, 2, key) == LUA_TNIL ? otherwise
-							 : engine_time(L, lua_gettop(L), key);
-
-	lua_pop(L, 1);
-	return ns;
-}
-
-static unsigned read_actions(lua_State *L)
-{
-	const char *text = engine_option_text(L, 2, "actions");
-	char words[2 * PROBE_TEXT_SIZE], all[PROBE_TEXT_SIZE];
-	unsigned actions = 0;
-
-	snprintf(words, sizeof(words), "%s", text ? text : "");
-	for (char *rest = words, *word; (word = strtok_r(rest, ", ", &rest));) {
-		unsigned i = 0;
-
-		while (action_names[i] && strcmp(action_names[i], word) != 0)
-			i++;
-		if (!action_names[i])
-			engine_blame(L, word, "probe: there is no action '%s'; valid choices: %s",
-				     word, probe_actions_text(~0U, all));
-		actions |= 1U << i;
-	}
-	return actions;
-}
-
-static void read_lines(lua_State *L, struct probe *p)
-{
-	int type = lua_getfield(L, 2, "lines");
-
-	if (type != LUA_TTABLE && type != LUA_TNIL)
-		engine_blame(L, "lines", "probe: write lines = { \"DEVICE/NUMBER\" }");
-	for (int i = 1; type == LUA_TTABLE && lua_rawgeti(L, -1, i) != LUA_TNIL; i++) {
-		const char *name = luaL_tolstring(L, -1, NULL);
-		size_t n = strcspn(name, "/");
-		const char *device = lua_pushlstring(L, name, n);
-
-		if (!name[n] || !sim_topology_device(p->topology, device))
-			engine_blame(
-				L, name,
-				"probe: the line '%s' must be DEVICE/NUMBER, with a device of %s",
-				name, p->topology->name);
-		if (p->e->host)
-			probe_view_line(&p->view, device, name + n + 1)->wanted = true;
-		lua_pop(L, 3);
-	}
-	lua_settop(L, 2);
-}
-
-static void read_options(lua_State *L, struct probe *p)
-{
-	static const char *const known[] = { "number", "caller", "lines",    "actions", "reacts",
-					     "takes",  "keeps",	 "recovery", "pause",	NULL };
-	const char *number = engine_option_text(L, 2, "number");
-	const char *caller = engine_option_text(L, 2, "caller");
-
-	engine_check_options(L, 2, known);
-	if (!number)
-		engine_raise(L, SIM_USAGE, "probe: the number to call is required");
-	snprintf(p->number, sizeof(p->number), "%s", number);
-	if (caller)
-		p->view.caller = sim_topology_device(p->topology, engine_phone(L, caller));
-	p->actions = read_actions(L);
-	p->reacts_ns = read_time(L, "reacts", 0);
-	p->takes_ns = read_time(L, "takes", 0);
-	p->keeps_ns = read_time(L, "keeps", 0);
-	p->recovery_ns = read_time(L, "recovery", RECOVERY_NS);
-	p->pause_ns = read_time(L, "pause", PAUSE_NS);
-	read_lines(L, p);
-}
 
 static int do_probe(lua_State *L)
 {
@@ -397,6 +380,10 @@ static int do_probe(lua_State *L)
 		{ "survives", do_survives },
 		{ "recovers", do_recovers },
 		{ "handles_call", do_handles_call },
+		{ "works", do_works },
+		{ "hangup", do_hangup },
+		{ "dial", do_dial },
+		{ "ctimanager", do_ctimanager },
 		{ NULL, NULL },
 	};
 	struct engine *e = engine_of(L);
@@ -411,6 +398,9 @@ static int do_probe(lua_State *L)
 	if (!p)
 		abort();
 	p->e = e;
+	p->view.call = p->view.calls;
+	p->work = p->works;
+	p->used = json_object();
 	p->topology = engine_topology(e);
 	p->devices = p->topology->devices;
 	if (e->host) {
@@ -424,7 +414,7 @@ static int do_probe(lua_State *L)
 		e->run->probe = json_object();
 		begin_period(p);
 	}
-	read_options(L, p);
+	probe_read_options(L, p);
 	lua_newtable(L);
 	luaL_setfuncs(L, steps, 0);
 	return 1;
@@ -446,6 +436,14 @@ void probe_end(struct engine *e)
 		return;
 	if (probe_program(e))
 		sim_host_app_dismiss(e->host, e->probe->view.program);
+	for (struct probe_work *w = e->probe->works; w < e->probe->works + e->probe->works_n; w++) {
+		json_decref(w->forms);
+		json_decref(w->steps);
+		json_decref(w->overflow);
+		json_decref(w->uses);
+	}
+	json_decref(e->probe->used);
+	probe_sample_free(e->probe);
 	probe_view_free(&e->probe->view);
 	free(e->probe);
 	e->probe = NULL;

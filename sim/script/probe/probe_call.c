@@ -3,7 +3,9 @@
 
 #include <string.h>
 
-#define RELEASE_NS (PROBE_SECOND / 5)
+#define QUIET_NS     (PROBE_SECOND / 10)
+#define FIRST_KEY_NS (PROBE_SECOND / 2) /* after the call is connected */
+#define NEXT_KEY_NS  (PROBE_SECOND / 10)
 /* The link that holds a request back can time out after two seconds. */
 #define REQUEST_NS (PROBE_SECOND * 5 / 4)
 
@@ -21,55 +23,110 @@ static void press(struct probe *p, const char *phone, const char *key, const cha
 		engine_raise_error(p->e->L, &err);
 }
 
-bool probe_dial(struct probe *p)
+void probe_place(struct probe *p, const struct sim_device *caller, bool alone)
 {
-	struct probe_call *call = &p->view.call;
+	struct probe_view *v = &p->view;
+
+	if (!caller)
+		engine_raise(p->e->L, SIM_USAGE, "probe: give a caller, or use learn first");
+	v->call = alone ? v->calls : v->call + 1;
+	*v->call = (struct probe_call){ .caller = caller, .dialed_ns = probe_now(p) };
+	v->refused = NULL;
+	press(p, caller->name, "call", p->work->number);
+}
+
+bool probe_await_offer(struct probe *p, int64_t grace_ns)
+{
+	const struct probe_call *call = p->view.call;
 	int64_t dialing_ns = param_ns(&p->params, PARAM_T302_TIMER) + PROBE_SETTLE_NS;
 
-	if (!p->view.caller)
-		engine_raise(p->e->L, SIM_USAGE, "probe: give a caller, or use learn first");
-	*call = (struct probe_call){ .dialed_ns = probe_now(p) };
-	p->view.refused = NULL;
-	press(p, p->view.caller->name, "call", p->number);
 	while (!call->offered_ns &&
-	       !(call->routed_ns ? probe_expired(p, call->routed_ns, PROBE_SETTLE_NS)
+	       !(call->routed_ns ? probe_expired(p, call->routed_ns, grace_ns)
 				 : probe_expired(p, call->dialed_ns, dialing_ns)))
 		probe_tick(p);
 	return call->offered_ns;
 }
 
-static bool is_handled(const struct probe *p)
+static bool dial(struct probe *p, const char *keys)
 {
-	return p->view.call.offered_ns && !(p->actions & ~p->view.call.done);
+	probe_place(p, p->work->callers[0], true);
+	p->view.call->keys = keys;
+	return probe_await_offer(p, PROBE_SETTLE_NS);
 }
 
-/* Whether the application has ended a call that it normally keeps. */
-static bool is_dropped(const struct probe *p)
+bool probe_dial(struct probe *p)
 {
-	return p->view.call.requested & PROBE_DROPS & ~p->actions;
+	return dial(p, p->work->keys);
 }
 
-static bool is_over(const struct probe *p, int64_t since_ns)
+static bool has_keys_left(const struct probe_call *call)
 {
-	return probe_expired(p, since_ns, 2 * p->takes_ns + p->pause_ns) ||
-	       (!probe_view_leg(&p->view) &&
-		probe_expired(p, p->view.call.left_ns, PROBE_SETTLE_NS));
+	const struct probe_leg *leg = probe_call_leg(call);
+
+	return call->dialed_ns && call->keys && *call->keys && leg && leg->connected;
+}
+
+void probe_press_keys(struct probe *p)
+{
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
+		int64_t wait_ns = call->key_ns ? NEXT_KEY_NS : FIRST_KEY_NS;
+
+		if (!has_keys_left(call) ||
+		    !probe_expired(p, call->key_ns ? call->key_ns : call->connected_ns,
+				   *call->keys == ',' ? PROBE_SECOND : wait_ns))
+			continue;
+		if (*call->keys != ',')
+			press(p, call->caller->name, "dial", (char[]){ *call->keys, '\0' });
+		call->keys++;
+		call->key_ns = probe_now(p);
+	}
+}
+
+bool probe_is_quiet(const struct probe *p, const struct probe_call *call)
+{
+	return !has_keys_left(call) && probe_expired(p, probe_call_active_ns(call), QUIET_NS);
+}
+
+bool probe_is_dropped(const struct probe *p)
+{
+	unsigned drops = p->view.call->requested & PROBE_DROPS;
+
+	return drops && !probe_is_usual(p, drops);
+}
+
+bool probe_is_over(const struct probe *p, int64_t since_ns)
+{
+	return probe_expired(p, since_ns, 2 * p->work->takes_ns + p->pause_ns) ||
+	       (!probe_call_leg(p->view.call) &&
+		probe_expired(p, p->view.call->left_ns, PROBE_SETTLE_NS));
 }
 
 bool probe_await_actions(struct probe *p, int64_t since_ns)
 {
-	while (!is_handled(p) && !is_over(p, since_ns))
+	while (!probe_is_handled(p, p->view.call) && !probe_is_over(p, since_ns))
 		probe_tick(p);
-	return is_handled(p);
+	return probe_is_handled(p, p->view.call);
+}
+
+bool probe_await_work(struct probe *p, int64_t since_ns, int64_t watch_ns, bool busy)
+{
+	const struct probe_call *call = p->view.call;
+
+	/* The watch is not extended on a busy machine: it must end before that of the healthy run. */
+	while (!probe_is_over(p, since_ns) &&
+	       !(probe_is_quiet(p, call) && probe_is_normal(p, call, busy) &&
+		 (!probe_call_leg(call) || probe_now(p) - probe_call_active_ns(call) >= watch_ns)))
+		probe_tick(p);
+	return probe_is_normal(p, call, busy);
 }
 
 bool probe_connect(struct probe *p)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 
 	for (int64_t since = probe_now(p);
 	     !call->caller_connected && !probe_expired(p, since, PROBE_SETTLE_NS); probe_tick(p))
-		if (call->ringing && !p->answered && !(p->actions & PROBE_ANSWER)) {
+		if (call->ringing && !p->answered && !(p->work->actions & PROBE_ANSWER)) {
 			p->answered = call->ringing;
 			press(p, p->answered, "answer", NULL);
 		}
@@ -78,15 +135,31 @@ bool probe_connect(struct probe *p)
 
 void probe_hang_up(struct probe *p)
 {
-	if (!p->view.call.dialed_ns)
+	struct probe_view *v = &p->view;
+
+	if (!v->call->dialed_ns)
 		return;
-	p->view.call.dialed_ns = 0;
 	p->interrupted.dependent = false;
-	press(p, p->view.caller->name, "hangup", NULL);
+	/* The latest first, or a call that waits would get the place of an earlier one. */
+	for (size_t i = (size_t)(v->call - v->calls) + 1; i-- > 0;) {
+		v->calls[i].dialed_ns = 0;
+		press(p, v->calls[i].caller->name, "hangup", NULL);
+	}
 	if (p->answered)
 		press(p, p->answered, "hangup", NULL);
 	p->answered = NULL;
-	probe_pause(p, RELEASE_NS);
+	probe_pause(p, PROBE_RELEASE_NS);
+}
+
+void probe_end_calls(struct probe *p)
+{
+	int64_t since = probe_now(p);
+
+	probe_hang_up(p);
+	for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+		while (probe_call_leg(call) && !probe_expired(p, since, PROBE_SETTLE_NS))
+			probe_tick(p);
+	probe_pause(p, p->work->rests_ns);
 }
 
 /* ---- new calls ----------------------------------------------------------------------- */
@@ -98,7 +171,7 @@ static void check_destination(struct probe *p)
 		const struct sim_device *d = &p->devices[i];
 
 		for (size_t k = 0; k < d->lines_n; k++)
-			if (!strcmp(d->lines[k].dn, p->view.call.destination) &&
+			if (!strcmp(d->lines[k].dn, p->view.call->destination) &&
 			    !probe_view_home(&p->view, d))
 				probe_fail(p, SIM_UNKNOWN, "cluster",
 					   "The application sends calls to %s, which has no backup "
@@ -110,19 +183,26 @@ static void check_destination(struct probe *p)
 __attribute__((noreturn)) static void fail_call(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
-	char normal[PROBE_TEXT_SIZE], done[PROBE_TEXT_SIZE], refusal[PROBE_TEXT_SIZE], what[500];
+	char normal[PROBE_TEXT_SIZE], done[PROBE_TEXT_SIZE], refusal[PROBE_TEXT_SIZE], what[600];
+	struct probe_outline outline;
 
-	if (!v->call.offered_ns)
+	if (!v->call->offered_ns)
 		probe_fail(p, SIM_FAILED, "unreachable",
 			   "A call to %s did not reach the application, although its lines are "
 			   "open. It has unregistered or forwarded the line, or is blocked in an "
 			   "event handler.",
-			   p->number);
+			   p->work->number);
+	probe_outline(p, v->call, &outline);
+	if (probe_wrong_step(p, &outline, false))
+		probe_fail_work(p, "a call", false);
 	check_destination(p);
+	if (probe_is_handled(p, v->call) && !probe_is_normal(p, v->call, false))
+		probe_fail_work(p, "a call", false);
 	snprintf(what, sizeof(what),
-		 "The application did not handle a new call (expected: %s; seen: %s).%s",
-		 p->actions ? probe_actions_text(p->actions, normal) : "nothing",
-		 v->call.done ? probe_actions_text(v->call.done, done) : "nothing",
+		 "The application did not handle a new call to %s (expected: %s; seen: %s).%s",
+		 p->work->number,
+		 p->work->actions ? probe_actions_text(p->work->actions, normal) : "nothing",
+		 v->call->done ? probe_actions_text(v->call->done, done) : "nothing",
 		 probe_refusal_text(p, refusal));
 	if (!p->faulted)
 		probe_fail(p, SIM_FAILED, "ignored", "%s No fault had been injected yet.", what);
@@ -143,12 +223,13 @@ __attribute__((noreturn)) static void fail_call(struct probe *p)
 /* A request that is first sent after the failover would hide that the snapshot is ignored. */
 static void await_request(struct probe *p)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 	bool late;
 
-	while (p->actions && !call->first_action_ns && probe_now(p) - call->offered_ns < REQUEST_NS)
+	while (p->work->actions && !call->first_action_ns &&
+	       probe_now(p) - call->offered_ns < REQUEST_NS)
 		probe_tick(p);
-	late = p->actions && !call->first_action_ns;
+	late = p->work->actions && !call->first_action_ns;
 	if (late || p->view.period.disturbed)
 		probe_check_load(p);
 	if (late && p->reacts_ns < PROBE_SETTLE_NS) {
@@ -165,31 +246,31 @@ static void await_request(struct probe *p)
 
 void probe_begin_call(struct probe *p, bool connected)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.calls;
 
-	if (!probe_dial(p))
+	/* The keys of a connected call are pressed after the fault. */
+	if (!dial(p, connected ? NULL : p->work->keys))
 		fail_call(p);
 	if (!connected) {
 		await_request(p);
 		return;
 	}
-	while (!call->connected_ns && !is_handled(p) && !is_over(p, call->offered_ns))
+	while (!call->connected_ns && !probe_is_handled(p, p->view.call) &&
+	       !probe_is_over(p, call->offered_ns))
 		probe_tick(p);
 	if (!probe_connect(p))
 		fail_call(p);
-	probe_pause(p, RELEASE_NS / 2); /* for the media to start */
+	probe_pause(p, PROBE_RELEASE_NS / 2); /* for the media to start */
 }
 
-static bool try_call(struct probe *p)
+static bool try_call(struct probe *p, int64_t watch_ns)
 {
-	if (!probe_dial(p) || !probe_await_actions(p, p->view.call.offered_ns))
-		return false;
-	probe_pause(p, RELEASE_NS);
-	return !is_dropped(p);
+	return probe_dial(p) && probe_await_work(p, p->view.call->offered_ns, watch_ns, false) &&
+	       !probe_is_dropped(p);
 }
 
 /* An application may disregard the recovery of its provider, and log in again after a delay. */
-static bool starts_over(struct probe *p, int64_t since_ns)
+bool probe_starts_over(struct probe *p, int64_t since_ns)
 {
 	const struct probe_view *v = &p->view;
 
@@ -199,122 +280,24 @@ static bool starts_over(struct probe *p, int64_t since_ns)
 	return v->changed_ns > since_ns;
 }
 
-void probe_check_call(struct probe *p)
+void probe_check_call(struct probe *p, int64_t watch_ns)
 {
 	int64_t began = probe_now(p);
 
 	sim_host_pace_begin(p->e->host, &p->pace);
-	if (!try_call(p)) {
+	if (!try_call(p, watch_ns)) {
+		struct probe_outline o;
+
 		probe_check_load(p);
-		if (!starts_over(p, began))
+		probe_outline(p, p->view.call, &o);
+		if ((p->view.changed_ns <= began && probe_wrong_step(p, &o, false)) ||
+		    !probe_starts_over(p, began))
 			fail_call(p);
 		probe_hang_up(p);
 		probe_await_service(p);
-		if (!try_call(p))
+		if (!try_call(p, watch_ns))
 			fail_call(p);
 	}
-	probe_hang_up(p);
-}
-
-/* ---- the call that a fault interrupts ------------------------------------------------ */
-
-/* requirement: the one that makes the loss unavoidable; NULL = the application is to blame. */
-static void count_loss(struct probe *p, const char *requirement)
-{
-	probe_found(p, "calls_lost", json_integer(1));
-	probe_found(p, "required_by", requirement ? json_string(requirement) : json_null());
-}
-
-__attribute__((noreturn)) static void fail_dropped(struct probe *p)
-{
-	count_loss(p, NULL);
-	probe_fail(p, SIM_FAILED, "dropped-call",
-		   "The application disconnected a call that had survived the failover. Calls "
-		   "continue while the provider is out of service (CTF-07).");
-}
-
-/* The call has left the application, which did not end it or pass it on. */
-static void judge_loss(struct probe *p)
-{
-	const struct probe_view *v = &p->view;
-
-	if (!v->period.release || v->program->incarnation != p->interrupted.incarnation) {
-		count_loss(p, v->period.release ? "APF-03" : "CTF-09");
-		return;
-	}
-	count_loss(p, NULL);
-	probe_fail(p, SIM_FAILED, "released-call",
-		   "The application %s, and lost a call that had survived the fault (APF-03). A "
-		   "provider and devices that are left open recover with their calls (CTF-03).",
-		   v->period.release);
-}
-
-static void judge_connected(struct probe *p)
-{
-	const struct probe_call *call = &p->view.call;
-	bool early = call->dropped_ns - call->connected_ns < p->keeps_ns * 3 / 4 - RELEASE_NS;
-	bool prompted = is_dropped(p) && call->dropped_ns - call->snapshot_ns < PROBE_SETTLE_NS;
-
-	if (call->snapshot_ns && call->dropped_ns >= call->snapshot_ns && (early || prompted))
-		fail_dropped(p);
-	if (!probe_view_leg(&p->view) &&
-	    !(call->requested & p->actions & (PROBE_HANGUP | PROBE_TRANSFER | PROBE_PARK)) &&
-	    (p->view.period.release || !call->snapshot_ns))
-		judge_loss(p);
-}
-
-static void judge_ringing(struct probe *p)
-{
-	const struct probe_call *call = &p->view.call;
-	char normal[PROBE_TEXT_SIZE];
-	bool handled = probe_await_actions(p, call->snapshot_ns), gone;
-	int64_t needed_ns = call->done & PROBE_ACCEPT ? p->takes_ns : p->reacts_ns;
-
-	if (call->snapshot_ns && is_dropped(p))
-		fail_dropped(p);
-	if (handled)
-		return;
-	probe_check_load(p);
-	if (probe_view_leg(&p->view) && starts_over(p, p->view.changed_ns)) {
-		probe_await_service(p);
-		if (probe_await_actions(p, call->snapshot_ns))
-			return;
-	}
-	gone = !probe_view_leg(&p->view);
-	if (gone && (p->view.period.release || !call->snapshot_ns ||
-		     call->left_ns - call->snapshot_ns < needed_ns + PROBE_SETTLE_NS)) {
-		judge_loss(p);
-	} else {
-		count_loss(p, NULL);
-		probe_fail(p, SIM_FAILED, "ignored-snapshot",
-			   "A call was still ringing after the failover, but the application did "
-			   "not handle it (expected: %s). It must act on the calls of the snapshot "
-			   "(CTF-03), even if an earlier request for them failed. It may also be "
-			   "blocked in an event handler.",
-			   probe_actions_text(p->actions, normal));
-	}
-}
-
-void probe_recover(struct probe *p)
-{
-	unsigned callmanager = p->interrupted.callmanager;
-	bool survives = p->view.callmanagers & PROBE_NODE(callmanager);
-
-	if (callmanager && !survives)
-		count_loss(p, p->interrupted.connected ? "CAL-05" : "CAL-03");
-	probe_await_detection(p);
-	/* A phone with a preserved call does not fail over until it hangs up (CMF-14). */
-	if (!survives)
-		probe_hang_up(p);
-	probe_await_service(p);
-	if (survives && p->interrupted.connected)
-		judge_connected(p);
-	else if (survives)
-		judge_ringing(p);
-	probe_hang_up(p);
-	/* The application may finish its work on the call before it takes another one. */
-	if (callmanager)
-		probe_pause(p, p->takes_ns + RELEASE_NS);
-	if (survives)
-		probe_await_service(p);
+	probe_note_use(p, p->view.call);
+	probe_end_calls(p);
 }

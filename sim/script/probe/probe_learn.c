@@ -7,6 +7,7 @@
 #include "sim/base/json_text.h"
 
 #define CALLERS_MAX 32
+#define RANK_BEST   3
 #define WATCH_NS    (30 * PROBE_SECOND) /* for an application that never stops acting on a call */
 
 /* ---- the caller ---------------------------------------------------------------------- */
@@ -34,7 +35,7 @@ static int rank_of(struct probe *p, const struct sim_device *d)
 	return 2 * (has_backup || !shares_node) + !opened;
 }
 
-static bool describe_caller(struct probe *p, const struct sim_device *d, const char *busy,
+static bool describe_caller(struct probe *p, const struct sim_device *d, const json_t *avoid,
 			    struct caller *c)
 {
 	struct db_error unread;
@@ -46,8 +47,8 @@ static bool describe_caller(struct probe *p, const struct sim_device *d, const c
 		return false;
 	usable = row.n_lines > 0;
 	for (size_t i = 0; i < row.n_lines; i++)
-		usable = usable && strcmp(row.lines[i].dn, p->number) != 0 &&
-			 strcmp(row.lines[i].dn, busy) != 0;
+		usable = usable && strcmp(row.lines[i].dn, p->work->number) != 0 &&
+			 !json_object_get(avoid, row.lines[i].dn);
 	if (usable) {
 		c->device = d;
 		c->rank = rank_of(p, d);
@@ -66,7 +67,7 @@ static int by_rank(const void *a, const void *b)
 }
 
 /* The best phone for each combination of search spaces. Applications tend to use the first phones. */
-static size_t list_callers(struct probe *p, const char *busy, struct caller callers[CALLERS_MAX])
+static size_t list_callers(struct probe *p, const json_t *avoid, struct caller callers[CALLERS_MAX])
 {
 	size_t n = 0;
 
@@ -74,7 +75,7 @@ static size_t list_callers(struct probe *p, const char *busy, struct caller call
 		struct caller c;
 		size_t k = 0;
 
-		if (!describe_caller(p, &p->devices[i], busy, &c))
+		if (!describe_caller(p, &p->devices[i], avoid, &c))
 			continue;
 		while (k < n && strcmp(callers[k].search_spaces, c.search_spaces) != 0)
 			k++;
@@ -87,10 +88,24 @@ static size_t list_callers(struct probe *p, const char *busy, struct caller call
 	return n;
 }
 
+void probe_choose_callers(struct probe *p, const json_t *avoid)
+{
+	struct probe_work *w = p->work;
+	struct caller first = { 0 }, c;
+
+	describe_caller(p, w->callers[0], NULL, &first);
+	for (size_t i = p->topology->devices_n; i-- > 0 && w->callers_n < PROBE_CALLS_MAX;)
+		if (&p->devices[i] != w->callers[0] &&
+		    describe_caller(p, &p->devices[i], avoid, &c) && c.rank == RANK_BEST &&
+		    !strcmp(c.search_spaces, first.search_spaces))
+			w->callers[w->callers_n++] = c.device;
+}
+
 static bool try_callers(struct probe *p, const struct caller *callers, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
-		p->view.caller = callers[i].device;
+		p->work->callers[0] = callers[i].device;
+		p->work->callers_n = 1;
 		for (struct probe_line *line = p->view.lines; line; line = line->hh.next)
 			line->wanted = line->callmanager;
 		if (probe_dial(p))
@@ -100,18 +115,18 @@ static bool try_callers(struct probe *p, const struct caller *callers, size_t n)
 	return false;
 }
 
-/* Places a call that reaches the application, from the given phone or one without the number busy. */
-static void reach(struct probe *p, const struct sim_device *given, const char *busy)
+/* Places a call that reaches the application, from the given phone or one that is no destination. */
+static void reach(struct probe *p, const struct sim_device *given)
 {
 	struct caller callers[CALLERS_MAX] = { { .device = given } };
-	size_t n = given ? 1 : list_callers(p, busy, callers);
+	size_t n = given ? 1 : list_callers(p, probe_sample_destinations(p), callers);
 	const struct probe_view *v = &p->view;
 	char refusal[PROBE_TEXT_SIZE];
 
 	if (!n)
 		probe_fail(p, SIM_FAILED, "no-caller",
 			   "%s has no phone that could call %s. Add one.", p->topology->name,
-			   p->number);
+			   p->work->number);
 	probe_refusal_text(p, refusal);
 	/* The application may still be opening lines. */
 	for (int64_t began = probe_now(p); !try_callers(p, callers, n);)
@@ -121,46 +136,50 @@ static void reach(struct probe *p, const struct sim_device *given, const char *b
 				   "A call to %s from %s does not reach the application, which has "
 				   "opened %s%s.%s Check the number (--call), the search spaces, "
 				   "and that the application registers the device.",
-				   p->number, given ? given->name : "any phone", v->lines->name,
-				   v->lines->hh.next ? " and other lines" : "", refusal);
+				   p->work->number, given ? given->name : "any phone",
+				   v->lines->name, v->lines->hh.next ? " and other lines" : "",
+				   refusal);
 }
 
 /* ---- the call ------------------------------------------------------------------------ */
 
-static void watch_call(struct probe *p)
+/* Returns whether the application has finished with the call. */
+static bool watch_call(struct probe *p)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 
-	while (!probe_expired(p, call->offered_ns, WATCH_NS + p->pause_ns) &&
-	       !probe_expired(p, call->last_action_ns ? call->last_action_ns : call->offered_ns,
-			      p->pause_ns) &&
-	       (probe_view_leg(&p->view) || !probe_expired(p, call->left_ns, PROBE_SETTLE_NS)))
+	while (!probe_expired(p, probe_call_active_ns(call), p->pause_ns) &&
+	       (probe_call_leg(call) || !probe_expired(p, call->left_ns, PROBE_SETTLE_NS))) {
+		if (probe_expired(p, call->offered_ns, WATCH_NS + p->pause_ns))
+			return false;
 		probe_tick(p);
+	}
+	return call->acts_n < PROBE_REQUESTS_MAX;
 }
 
 /* Without an action of its own, the application monitors a phone or another application's device. */
 static void check_handled(struct probe *p)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 	const struct sim_device *device = call->legs[0].line->device;
 	char refusal[PROBE_TEXT_SIZE];
 
 	probe_refusal_text(p, refusal);
 	if (!(call->done & ~(unsigned)PROBE_ACCEPT) && (call->requested & ~call->done))
 		probe_fail(p, SIM_FAILED, "ignored",
-			   "The application could not handle the call to %s.%s", p->number,
+			   "The application could not handle the call to %s.%s", p->work->number,
 			   refusal);
 	if (!call->done && device->kind != SIM_PHONE && !call->connected_ns && !call->redirected)
 		probe_fail(p, SIM_FAILED, "ignored",
 			   "The application ignored the call to %s. It must accept, answer, "
 			   "redirect or reject a call at %s (RTP-09).",
-			   p->number, device->name);
+			   p->work->number, device->name);
 	if ((call->done & PROBE_ANSWER) && !call->caller_connected && !call->dropped_ns &&
 	    !*call->destination)
 		probe_fail(p, SIM_FAILED, "ignored",
 			   "The application answered the call to %s, but it did not connect.%s "
 			   "With dynamic media, it must set the RTP address of each call (MED-03).",
-			   p->number, refusal);
+			   p->work->number, refusal);
 }
 
 /* Accepting counts only if nothing follows, because a call in a snapshot may be past that state. */
@@ -171,42 +190,21 @@ static unsigned essential(unsigned actions)
 
 static void learn_call(struct probe *p)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 
 	check_handled(p);
-	p->actions = essential(call->done);
-	if (p->actions) {
+	p->work->actions = essential(call->done);
+	if (p->work->actions) {
 		/* A busy machine must not make the application look slow: see await_request. */
 		int64_t own_ns = call->first_action_ns - call->offered_ns -
 				 sim_host_stalled(p->e->host, &p->pace);
 
 		p->reacts_ns = own_ns > 0 ? own_ns : 0;
-		p->takes_ns = call->last_action_ns - call->offered_ns;
+		p->work->takes_ns = call->last_action_ns - call->offered_ns;
 	}
 	if (call->connected_ns)
-		p->keeps_ns = (probe_view_leg(&p->view) ? probe_now(p) : call->left_ns) -
+		p->keeps_ns = (probe_call_leg(p->view.call) ? probe_now(p) : call->left_ns) -
 			      call->connected_ns;
-}
-
-/* Only what the application does with both calls is required of it later. */
-static void confirm_call(struct probe *p)
-{
-	const struct probe_call *call = &p->view.call;
-	char first[PROBE_TEXT_SIZE];
-	bool reached = probe_dial(p);
-
-	if (reached && !probe_await_actions(p, call->offered_ns))
-		probe_check_load(p);
-	if (!reached || (p->actions && !(p->actions & call->done)))
-		probe_fail(p, SIM_FAILED, "ignored",
-			   "The application did not handle a second call to %s like the first "
-			   "(%s). It must treat consecutive calls alike.",
-			   p->number,
-			   p->actions ? probe_actions_text(p->actions, first) : "monitor");
-	p->actions &= call->done;
-	/* The first call's time may have been reduced too much. This one needs no warm-up. */
-	if (p->actions && call->first_action_ns - call->offered_ns > p->reacts_ns)
-		p->reacts_ns = call->first_action_ns - call->offered_ns;
 }
 
 /* ---- the findings -------------------------------------------------------------------- */
@@ -220,7 +218,7 @@ static json_t *place_of(const struct probe_line *line)
 
 static void report_route(struct probe *p, bool connects)
 {
-	const struct probe_call *call = &p->view.call;
+	const struct probe_call *call = p->view.call;
 	const struct probe_line *first = call->legs[0].line, *connected = first;
 	json_t *devices = json_array();
 
@@ -236,7 +234,7 @@ static void report_route(struct probe *p, bool connects)
 	}
 	if (call->ringing)
 		json_array_append_new(devices, sim_json_text(call->ringing));
-	json_array_append_new(devices, sim_json_text(p->view.caller->name));
+	json_array_append_new(devices, sim_json_text(call->caller->name));
 	probe_found(p, "devices", devices);
 	probe_found(p, "ringing", place_of(first));
 	if (connects)
@@ -256,34 +254,77 @@ static void report_behavior(struct probe *p)
 	probe_found(p, "lines", lines);
 	probe_found(p, "user", sim_json_text(p->view.user));
 	probe_found(p, "heartbeat_s", json_integer(p->view.heartbeat_s));
-	probe_found(p, "caller", sim_json_text(p->view.caller->name));
-	probe_found(p, "actions", json_string(probe_actions_text(p->actions, actions)));
+	probe_found(p, "caller", sim_json_text(p->work->callers[0]->name));
+	probe_found(p, "actions", json_string(probe_actions_text(p->work->actions, actions)));
 	probe_found(p, "reacts_ms", probe_ms(p->reacts_ns));
-	probe_found(p, "takes_ms", probe_ms(p->takes_ns));
+	probe_found(p, "takes_ms", probe_ms(p->work->takes_ns));
+	probe_found(p, "rests_ms", probe_ms(p->work->rests_ns));
+	probe_found(p, "work", probe_work_json(p->work));
 	probe_found(p, "keeps_ms", probe_ms(p->keeps_ns));
+}
+
+static void report_gaps(struct probe *p, bool finishes, bool answers)
+{
+	const struct probe_work *w = p->work;
+
+	if (!w->actions && !w->extras)
+		probe_unchecked(p,
+				"The application did nothing with the calls to %s, so no work is "
+				"compared: only that it still gets their events.",
+				w->number);
+	else if (!finishes)
+		probe_unchecked(p,
+				"The application never finished with a call to %s, so only its "
+				"kinds of action are compared.",
+				w->number);
+	if (*w->keys && !answers)
+		probe_unchecked(p,
+				"No keys were pressed on calls to %s, because the application "
+				"does not answer them.",
+				w->number);
+}
+
+/* Returns false if the caller has turned out to be a destination, and another one is available. */
+static bool learn_work(struct probe *p, bool any_caller)
+{
+	const struct probe_call *call = p->view.call;
+	struct caller others[CALLERS_MAX];
+	bool finishes = watch_call(p), answers = call->connected_ns;
+
+	if (any_caller && !strcmp(call->destination, call->caller->lines[0].dn)) {
+		json_object_set_new(probe_sample_destinations(p), call->destination, json_true());
+		probe_hang_up(p);
+		return false;
+	}
+	learn_call(p);
+	if (finishes)
+		probe_sample_begin(p);
+	report_route(p, probe_connect(p));
+	probe_end_calls(p);
+	while (finishes && !probe_sample_calls(p, any_caller)) {
+		if (list_callers(p, probe_sample_destinations(p), others))
+			return false;
+		any_caller = false;
+	}
+	if (finishes)
+		probe_sample_end(p);
+	report_gaps(p, finishes, answers);
+	return true;
 }
 
 void probe_learn(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
-	const struct sim_device *given = v->caller;
+	const struct sim_device *given = p->work->callers_n ? p->work->callers[0] : NULL;
 
 	if (!v->lines)
 		engine_raise(p->e->L, SIM_USAGE, "probe: use starts before learn");
-	reach(p, given, "");
+	probe_found(p, "started", json_true());
+	reach(p, given);
 	probe_found(p, "service_ms", probe_ms(v->period.served_ns - v->period.began_ns));
-	watch_call(p);
-	if (!given && !strcmp(v->call.destination, v->caller->lines[0].dn)) {
-		probe_hang_up(p);
+	while (!learn_work(p, !given)) {
 		probe_pause(p, PROBE_SETTLE_NS);
-		reach(p, NULL, v->caller->lines[0].dn);
-		watch_call(p);
+		reach(p, NULL);
 	}
-	learn_call(p);
-	report_route(p, probe_connect(p));
-	probe_hang_up(p);
-	probe_pause(p, PROBE_SETTLE_NS / 2);
-	confirm_call(p);
-	probe_hang_up(p);
 	report_behavior(p);
 }

@@ -1,4 +1,4 @@
-#include "sim/script/probe/probe_view.h"
+#include "sim/script/probe/probe_view_call.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,17 +27,11 @@ struct probe_handle {
 struct probe_request {
 	struct key key;
 	uint16_t signal;
-	unsigned action;
+	struct probe_call *call; /* NULL = it is for no probe call */
+	size_t act;
 	int64_t at_ns;
 	struct probe_provider *login;
 	UT_hash_handle hh;
-};
-
-/* An event of the application. */
-struct input {
-	unsigned library;
-	uint16_t signal;
-	int64_t ns;
 };
 
 static void *allocate(size_t size)
@@ -49,7 +43,7 @@ static void *allocate(size_t size)
 	return p;
 }
 
-static void set_key(struct key *key, const struct input *in, uint64_t id)
+static void set_key(struct key *key, const struct probe_input *in, uint64_t id)
 {
 	memset(key, 0, sizeof(*key)); /* it is hashed as bytes */
 	key->library = in->library;
@@ -66,7 +60,8 @@ static bool has(uint32_t nodes, unsigned node)
 	return node <= SDL_NODES_MAX && (nodes & PROBE_NODE(node));
 }
 
-static struct probe_request *add_request(struct probe_view *v, const struct input *in, uint32_t seq)
+static struct probe_request *add_request(struct probe_view *v, const struct probe_input *in,
+					 uint32_t seq)
 {
 	struct probe_request *r = allocate(sizeof(*r)), *old;
 
@@ -78,31 +73,12 @@ static struct probe_request *add_request(struct probe_view *v, const struct inpu
 	return r;
 }
 
-static void notify(struct probe_view *v, const struct input *in, const char *notice)
+static void notify(struct probe_view *v, const struct probe_input *in, const char *notice)
 {
 	if (v->period.notice)
 		return;
 	v->period.notice = notice;
 	v->period.detected_ns = in->ns;
-}
-
-static void note_release(struct probe_view *v, const char *release)
-{
-	if (!v->call.diverted)
-		v->period.release = release;
-}
-
-/* Closing a line, or all lines of a provider (line = NULL), ends its legs without an event. */
-static void close_legs(struct probe_view *v, const struct input *in, uint64_t provider,
-		       const struct probe_line *line)
-{
-	for (struct probe_leg *l = v->call.legs; l < v->call.legs + v->call.legs_n; l++)
-		if (l->library == in->library && cti_handle_provider(l->handle) == provider &&
-		    (!line || l->line == line)) {
-			l->present = false;
-			note_release(v,
-				     line ? "closed its device or line" : "shut its provider down");
-		}
 }
 
 /* ---- providers ----------------------------------------------------------------------- */
@@ -116,7 +92,7 @@ static struct probe_provider *provider_of(struct probe_view *v, uint64_t library
 	return &v->providers[library][i];
 }
 
-static void close_provider(struct probe_view *v, const struct input *in, uint64_t number)
+static void close_provider(struct probe_view *v, const struct probe_input *in, uint64_t number)
 {
 	if (!provider_of(v, in->library, number)->open)
 		return;
@@ -125,18 +101,19 @@ static void close_provider(struct probe_view *v, const struct input *in, uint64_
 	for (struct probe_handle *h = v->handles; h; h = h->hh.next)
 		if (h->key.library == in->library && cti_handle_provider(h->key.id) == number)
 			h->line = NULL;
-	close_legs(v, in, number, NULL);
+	probe_view_close_legs(v, in, number, NULL);
 }
 
 static void close_library(struct probe_view *v, unsigned library)
 {
-	const struct input in = { .library = library, .ns = sim_host_now(v->host) };
+	const struct probe_input in = { .library = library, .ns = sim_host_now(v->host) };
 
 	for (unsigned number = 1; number <= v->providers_n; number++)
 		close_provider(v, &in, number);
 }
 
-static void on_login(struct probe_view *v, const struct input *in, const ClientProviderOpen *m)
+static void on_login(struct probe_view *v, const struct probe_input *in,
+		     const ClientProviderOpen *m)
 {
 	struct probe_provider *p = provider_of(v, in->library, m->provider);
 
@@ -151,7 +128,7 @@ static void on_login(struct probe_view *v, const struct input *in, const ClientP
 	v->changed_ns = in->ns;
 }
 
-static void on_provider(struct probe_view *v, const struct input *in, const ProviderEvent *m)
+static void on_provider(struct probe_view *v, const struct probe_input *in, const ProviderEvent *m)
 {
 	struct probe_provider *p = provider_of(v, in->library, m->provider_id);
 
@@ -209,7 +186,8 @@ struct probe_line *probe_view_line(struct probe_view *v, const char *device, con
 	return line;
 }
 
-static struct probe_handle *handle_of(struct probe_view *v, const struct input *in, uint64_t id)
+static struct probe_handle *handle_of(struct probe_view *v, const struct probe_input *in,
+				      uint64_t id)
 {
 	struct key key;
 	struct probe_handle *h;
@@ -236,7 +214,7 @@ static const char *notice_of(OutOfServiceCause cause)
 	}
 }
 
-static void on_line(struct probe_view *v, const struct input *in, const LineEvent *m)
+static void on_line(struct probe_view *v, const struct probe_input *in, const LineEvent *m)
 {
 	struct probe_handle *h = handle_of(v, in, m->line_handle);
 	struct probe_line *line = probe_view_line(v, m->device, m->dn);
@@ -257,13 +235,14 @@ static void on_line(struct probe_view *v, const struct input *in, const LineEven
 	v->changed_ns = in->ns;
 }
 
-static void on_close(struct probe_view *v, const struct input *in, const struct cti_request_head *m)
+static void on_close(struct probe_view *v, const struct probe_input *in,
+		     const struct cti_request_head *m)
 {
 	v->changed_ns = in->ns;
 	for (struct probe_handle *h = v->handles; h; h = h->hh.next)
 		if (h->line && h->key.library == in->library &&
 		    m->handle == (in->signal == SIG_LineClose ? h->key.id : h->device_handle)) {
-			close_legs(v, in, cti_handle_provider(h->key.id), h->line);
+			probe_view_close_legs(v, in, cti_handle_provider(h->key.id), h->line);
 			h->line = NULL;
 		}
 }
@@ -302,136 +281,9 @@ unsigned probe_view_home(const struct probe_view *v, const struct sim_device *de
 	return 0;
 }
 
-/* ---- the call ------------------------------------------------------------------------ */
-
-const struct probe_leg *probe_view_leg(const struct probe_view *v)
-{
-	for (size_t i = v->call.legs_n; i-- > 0;)
-		if (v->call.legs[i].present && v->call.legs[i].line->open)
-			return &v->call.legs[i];
-	return NULL;
-}
-
-static struct probe_leg *leg_of(struct probe_view *v, const struct input *in, uint64_t handle)
-{
-	for (size_t i = v->call.legs_n; i-- > 0;)
-		if (v->call.legs[i].library == in->library && v->call.legs[i].handle == handle)
-			return &v->call.legs[i];
-	return NULL;
-}
-
-/* The dial plan may change both numbers, so any incoming call counts as the probe call. */
-static struct probe_leg *add_leg(struct probe_view *v, const struct input *in, const CallEvent *m)
-{
-	struct probe_call *call = &v->call;
-	struct probe_line *line = probe_view_line(v, m->device, m->dn);
-
-	if (!call->dialed_ns || m->outgoing || !line || line->device == v->caller ||
-	    call->legs_n == PROBE_LEGS_MAX)
-		return NULL;
-	if (!call->offered_ns)
-		call->offered_ns = in->ns;
-	call->legs[call->legs_n] = (struct probe_leg){ .library = in->library,
-						       .handle = m->call_handle,
-						       .line = line };
-	return &call->legs[call->legs_n++];
-}
-
-static void on_call(struct probe_view *v, const struct input *in, const CallEvent *m)
-{
-	struct probe_call *call = &v->call;
-	struct probe_leg *leg = leg_of(v, in, m->call_handle);
-
-	if (!leg && (in->signal == SIG_NewCall || in->signal == SIG_ExistingCall))
-		leg = add_leg(v, in, m);
-	if (!leg)
-		return;
-	if (in->signal == SIG_NewCall || in->signal == SIG_ExistingCall) {
-		leg->present = true;
-		call->diverted = false;
-	} else if (in->signal == SIG_CallClosed) {
-		leg->present = false;
-	}
-	leg->connected = leg->connected || m->state == CTI_CALL_STATE__CONNECTED;
-	call->redirected = call->redirected || m->reason == FEATURE_REASON__REDIRECT;
-	if (leg->connected && !call->connected_ns)
-		call->connected_ns = in->ns;
-	if (in->signal == SIG_ExistingCall) {
-		call->snapshot_ns = in->ns;
-		v->period.release = NULL;
-	}
-	if (!leg->present)
-		call->left_ns = in->ns;
-}
-
-static void on_observation_ended(struct probe_view *v, const struct input *in,
-				 const CallObservationEnded *m)
-{
-	struct probe_leg *leg = leg_of(v, in, m->call_handle);
-
-	if (leg)
-		leg->present = false;
-}
-
-static unsigned action_of(uint16_t signal, bool answered)
-{
-	switch (signal) {
-	case SIG_CallAccept:
-		return PROBE_ACCEPT;
-	case SIG_CallAnswer:
-		return PROBE_ANSWER;
-	case SIG_DeviceSetRTPForCall:
-		return PROBE_MEDIA;
-	case SIG_CallDisconnect:
-		return answered ? PROBE_HANGUP : PROBE_REJECT;
-	case SIG_CallRedirect:
-		return answered ? PROBE_TRANSFER : PROBE_REDIRECT;
-	case SIG_CallBlindTransfer:
-	case SIG_CallCompleteTransfer:
-	case SIG_CallDirectTransfer:
-		return PROBE_TRANSFER;
-	case SIG_CallSetupTransfer:
-	case SIG_CallSetupConference:
-		return PROBE_CONSULT;
-	case SIG_CallCompleteConference:
-	case SIG_CallJoin:
-		return PROBE_CONFERENCE;
-	case SIG_CallHold:
-		return PROBE_HOLD;
-	case SIG_CallPark:
-		return PROBE_PARK;
-	case SIG_CallPlayDtmf:
-		return PROBE_DTMF;
-	default:
-		return 0;
-	}
-}
-
-static void on_action(struct probe_view *v, const struct input *in, const void *message)
-{
-	const struct cti_request_head *m = message;
-	const struct probe_leg *leg = leg_of(v, in, m->handle);
-	struct probe_call *call = &v->call;
-	unsigned action;
-
-	if (!leg || !leg->present)
-		return;
-	action = action_of(in->signal, leg->connected || (call->requested & PROBE_ANSWER));
-	add_request(v, in, m->seq)->action = action;
-	call->requested |= action;
-	call->last_action_ns = in->ns;
-	if (!call->first_action_ns)
-		call->first_action_ns = in->ns;
-	if (action & PROBE_DROPS)
-		call->dropped_ns = in->ns;
-	if (sdl_field_present(message, "destination"))
-		sdl_field_text(message, "destination", call->destination,
-			       sizeof(call->destination));
-}
-
 /* ---- events -------------------------------------------------------------------------- */
 
-static void on_response(struct probe_view *v, const struct input *in, const Response *m)
+static void on_response(struct probe_view *v, const struct probe_input *in, const Response *m)
 {
 	struct key key;
 	struct probe_request *r;
@@ -445,8 +297,15 @@ static void on_response(struct probe_view *v, const struct input *in, const Resp
 	if (m->result) {
 		v->refused = cti_request_name(r->signal);
 		v->refusal = m->result;
-	} else if (r->at_ns >= v->call.dialed_ns) {
-		v->call.done |= r->action;
+	}
+	/* The call's place may have been reused since. */
+	if (r->call && r->act < r->call->acts_n && r->call->acts[r->act].at_ns == r->at_ns) {
+		struct probe_act *act = &r->call->acts[r->act];
+
+		act->result = m->result;
+		act->done = !m->result;
+		if (act->done)
+			r->call->done |= act->action & r->call->requested;
 	}
 	if (r->login && m->result)
 		r->login->open = false;
@@ -456,7 +315,20 @@ static void on_response(struct probe_view *v, const struct input *in, const Resp
 	free(r);
 }
 
-static void on_application(struct probe_view *v, const struct input *in, const void *m)
+static void on_request(struct probe_view *v, const struct probe_input *in, const void *m)
+{
+	struct probe_call *call = probe_view_call_request(v, in, m);
+
+	if (call) {
+		struct probe_request *r =
+			add_request(v, in, ((const struct cti_request_head *)m)->seq);
+
+		r->call = call;
+		r->act = call->acts_n - 1;
+	}
+}
+
+static void on_application(struct probe_view *v, const struct probe_input *in, const void *m)
 {
 	switch (in->signal) {
 	case SIG_ClientStart:
@@ -479,7 +351,7 @@ static void on_application(struct probe_view *v, const struct input *in, const v
 	case SIG_DeviceRegister:
 	case SIG_LineOpen:
 		if (in->signal == SIG_DeviceRegister && !v->period.release)
-			note_release(v, "changed the registration of its device");
+			probe_view_release(v, "changed the registration of its device");
 		add_request(v, in, ((const struct cti_request_head *)m)->seq);
 		v->changed_ns = in->ns;
 		break;
@@ -496,17 +368,19 @@ static void on_application(struct probe_view *v, const struct input *in, const v
 	case SIG_ExistingCall:
 	case SIG_CallStateChanged:
 	case SIG_CallClosed:
-		on_call(v, in, m);
+		probe_view_call_event(v, in, m);
 		break;
 	case SIG_CallObservationEnded:
-		on_observation_ended(v, in, m);
+		probe_view_call_unobserved(v, in, m);
+		break;
+	case SIG_DeviceCallOpenLogicalChannel:
+		probe_view_call_channel(v, in, m);
 		break;
 	case SIG_Response:
 		on_response(v, in, m);
 		break;
 	default:
-		if (action_of(in->signal, false))
-			on_action(v, in, m);
+		on_request(v, in, m);
 	}
 }
 
@@ -526,31 +400,14 @@ static void on_registration(struct probe_view *v, const char *name, unsigned nod
 	phone->node = node;
 }
 
-static void on_caller(struct probe_call *call, const struct sim_event *e, const void *m)
-{
-	bool connected = e->number == SIG_SipOk || sdl_field_is(m, "state", "Connected");
-	bool failed = e->number == SIG_SipFailure || sdl_field_is(m, "tone", "ReorderTone") ||
-		      sdl_field_is(m, "tone", "LineBusyTone");
-
-	if (connected || failed || sdl_field_is(m, "tone", "AlertingTone"))
-		call->routed_ns = e->time_ns;
-	if (connected)
-		call->caller_connected = true;
-	if (failed || e->number == SIG_SipBye || sdl_field_is(m, "state", "OnHook"))
-		call->diverted = true;
-}
-
 static void on_phone(struct probe_view *v, const struct sim_event *e, const void *m)
 {
 	if (e->number == SIG_StationRegisterAck) {
 		on_registration(v, e->label, ((const StationRegisterAck *)m)->node);
 	} else if (e->number == SIG_SipRegisterOk && ((const SipRegisterOk *)m)->expires_s) {
 		on_registration(v, e->label, ((const SipRegisterOk *)m)->node);
-	} else if (v->caller && !strcmp(e->label, v->caller->name)) {
-		on_caller(&v->call, e, m);
-	} else if (e->number == SIG_SipInvite || sdl_field_is(m, "state", "RingIn")) {
-		v->call.ringing = e->label;
-		v->call.diverted = true;
+	} else {
+		probe_view_call_phone(v, e, m);
 	}
 }
 
@@ -566,8 +423,8 @@ static void on_event(struct probe_view *v, const struct sim_event *e)
 	m = sdl_fields_unpack(e->number, e->bytes, e->len);
 	if (m && own)
 		on_application(v,
-			       &(struct input){ (unsigned)offset / SDL_JOIN_STRIDE, e->number,
-						e->time_ns },
+			       &(struct probe_input){ (unsigned)offset / SDL_JOIN_STRIDE, e->number,
+						      e->time_ns },
 			       m);
 	else if (m)
 		on_phone(v, e, m);

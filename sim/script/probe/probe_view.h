@@ -1,8 +1,8 @@
 /*
  * probe_view.h - the state of an application under test, derived from its requests and events.
  *
- * The view covers all libraries and providers of the application, one probe call at a time, and the
- * phones. It only records; probe.h judges. Times are those of the host's clock, and 0 means never.
+ * The view covers all libraries and providers of the application, the probe's current calls, and
+ * the phones. It only records; probe.h judges. Times are those of the host's clock, and 0 means never.
  */
 #ifndef SIM_SCRIPT_PROBE_PROBE_VIEW_H
 #define SIM_SCRIPT_PROBE_PROBE_VIEW_H
@@ -14,8 +14,10 @@
 #include "sim/host/history.h"
 #include "sim/topology/topology.h"
 
-#define PROBE_LEGS_MAX 64
-#define PROBE_NODE(n)  (UINT32_C(1) << (n)) /* in a set of nodes */
+#define PROBE_CALLS_MAX	   32 /* at once */
+#define PROBE_LEGS_MAX	   64
+#define PROBE_REQUESTS_MAX 64			/* for one call */
+#define PROBE_NODE(n)	   (UINT32_C(1) << (n)) /* in a set of nodes */
 
 /* What an application does with a call. */
 enum probe_action {
@@ -31,7 +33,12 @@ enum probe_action {
 	PROBE_PARK = 1 << 9,
 	PROBE_TRANSFER = 1 << 10,
 	PROBE_HANGUP = 1 << 11,
+	PROBE_RETRIEVE = 1 << 12,
+	PROBE_CALL = 1 << 13,
+	PROBE_DATA = 1 << 14,
 	PROBE_DROPS = PROBE_REJECT | PROBE_HANGUP,
+	/* These name no incoming call. They belong to the latest one if they follow it closely. */
+	PROBE_EXTRAS = PROBE_CALL | PROBE_DATA,
 };
 
 struct probe_provider {
@@ -59,13 +66,26 @@ struct probe_leg {
 	bool present, connected;
 };
 
+/* A request of the application for a probe call. */
+struct probe_act {
+	unsigned action;
+	const struct probe_line *line; /* NULL for PROBE_EXTRAS */
+	int64_t at_ns;
+	bool done;
+	uint32_t result;	       /* why it was refused */
+	char argument[CTI_DN_MAX + 1]; /* the destination or the digits */
+};
+
 struct probe_call {
+	const struct sim_device *caller;
+	uint64_t global; /* its first global call handle */
 	int64_t dialed_ns;
 	int64_t routed_ns; /* the caller hears ringback, an error tone or the other party */
 	int64_t offered_ns, connected_ns;
 	int64_t first_action_ns, last_action_ns, dropped_ns;
 	int64_t snapshot_ns;	  /* it was reported as an existing call */
 	int64_t left_ns;	  /* a leg last ended */
+	int64_t released_ns;	  /* its connected leg ended */
 	unsigned requested, done; /* sets of enum probe_action */
 	bool caller_connected;
 	bool diverted;	 /* since a leg last appeared, it was cleared or rang at a phone */
@@ -74,6 +94,13 @@ struct probe_call {
 	const char *ringing; /* the phone that rang last; NULL = none */
 	struct probe_leg legs[PROBE_LEGS_MAX];
 	size_t legs_n;
+	struct probe_act acts[PROBE_REQUESTS_MAX];
+	size_t acts_n;
+	unsigned channels; /* how often the application was asked for an RTP address */
+
+	/* Set by the owner. */
+	const char *keys; /* that the caller has yet to press; NULL = not yet */
+	int64_t key_ns;	  /* of the last one */
 };
 
 /* What has happened since the last fault or repair. */
@@ -99,14 +126,14 @@ struct probe_view {
 	struct sim_history *history;
 	struct sim_host *host;
 	struct sim_program *program;
-	const struct sim_device *caller;
 	uint32_t callmanagers, ctimanagers; /* that are working */
 
 	struct probe_provider providers[SDL_JOIN_LIBRARIES][CTI_PROVIDERS_MAX];
 	unsigned providers_n; /* the highest number in any library */
 	struct probe_line *lines;
 	struct probe_phone *phones;
-	struct probe_call call;
+	struct probe_call calls[PROBE_CALLS_MAX], *call; /* call is the latest, and never NULL */
+	unsigned unprompted; /* the PROBE_EXTRAS that it has also requested without a call */
 	struct probe_period period;
 	int64_t changed_ns;   /* a provider or line last changed its state */
 	int64_t login_ns;     /* a provider first came into service */
@@ -127,7 +154,9 @@ void probe_view_free(struct probe_view *v);
 /* Finds or adds a line; NULL if there is no such device. */
 struct probe_line *probe_view_line(struct probe_view *v, const char *device, const char *dn);
 /* The latest leg that the application can see; NULL = none. */
-const struct probe_leg *probe_view_leg(const struct probe_view *v);
+const struct probe_leg *probe_call_leg(const struct probe_call *call);
+/* The last time that the call was offered, got a key, or had a request other than PROBE_EXTRAS. */
+int64_t probe_call_active_ns(const struct probe_call *call);
 /* The working CallManager with the highest priority for a device; 0 = none. */
 unsigned probe_view_home(const struct probe_view *v, const struct sim_device *device);
 

@@ -1,11 +1,7 @@
 /* The options, output files and exit status of `rehome drill`. */
 #include "sim/tools/drill/drill.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <string.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 #include "common/base/e164.h"
 #include "sim/base/job.h"
@@ -13,7 +9,10 @@
 #include "sim/base/output.h"
 #include "sim/topology/nearest.h"
 
-#define EXAMPLE "rehome drill --user ivr --call 5000 -- java -cp jtapi.jar:. Ivr"
+#define NUMBERS_DEFAULT 8
+#define KEYS_MAX	8
+#define NUMBERS_MAX	(DRILL_OTHERS - (KEYS_MAX - 1))
+#define EXAMPLE		"rehome drill --user ivr --call 5000 -- java -cp jtapi.jar:. Ivr"
 
 static int read_time(const struct sim_command *c, const char *name, const char *otherwise,
 		     int64_t *ms, struct sim_error *err)
@@ -26,9 +25,41 @@ static int read_time(const struct sim_command *c, const char *name, const char *
 	return 0;
 }
 
+static int read_keys(struct drill *d, const struct sim_command *c, struct sim_error *err)
+{
+	for (const char *keys; (keys = sim_command_nth(c, "keys", d->keys_n));) {
+		if (!*keys || keys[strspn(keys, PROBE_KEYS)] || strlen(keys) > PROBE_KEYS_MAX)
+			return sim_fail(err, SIM_USAGE,
+					"drill: --keys '%s' must be 1 to %d of the characters 0-9, "
+					"* and #, "
+					"with a comma for a pause, as in --keys 1,42#",
+					keys, PROBE_KEYS_MAX);
+		if (d->keys_n == KEYS_MAX)
+			return sim_fail(err, SIM_USAGE, "drill: give --keys at most %d times",
+					KEYS_MAX);
+		d->keys[d->keys_n++] = keys;
+	}
+	return 0;
+}
+
+static int read_limits(struct drill *d, const struct sim_command *c, struct sim_error *err)
+{
+	const char *timeout = sim_command_value(c, "timeout");
+	const char *numbers = sim_command_value(c, "numbers");
+	unsigned long n = numbers ? strtoul(numbers, NULL, 10) : NUMBERS_DEFAULT;
+
+	d->timeout_ms = timeout ? sim_time_parse(timeout) / 1000000 : 0;
+	if (timeout && d->timeout_ms < 1)
+		return sim_fail(err, SIM_USAGE, "drill: --timeout must be at least 1ms");
+	if (n > NUMBERS_MAX)
+		return sim_fail(err, SIM_USAGE, "drill: --numbers must be 0 to %d", NUMBERS_MAX);
+	d->numbers_max = (unsigned)n;
+	return 0;
+}
+
 static int read_options(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
-	const char *report = sim_command_value(c, "report"), *save = sim_command_value(c, "save");
+	const char *save = sim_command_value(c, "save");
 	int64_t heartbeat_ms;
 
 	d->command = c->rest;
@@ -48,18 +79,17 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 		return sim_fail(err, SIM_USAGE,
 				"drill: it starts its own clusters; name a topology or --database "
 				"in place of --cluster");
-	if ((size_t)snprintf(d->report, sizeof(d->report), "%s/drill",
-			     report ? report : "rehome-report") >= sizeof(d->report) ||
-	    strlen(d->scenarios) >= sizeof(d->report))
-		return sim_fail(err, SIM_USAGE,
-				"drill: the path of --report or --save is too long");
+	if (strlen(d->scenarios) >= sizeof(d->report))
+		return sim_fail(err, SIM_USAGE, "drill: the path of --save is too long");
+	if (read_keys(d, c, err) < 0 || read_limits(d, c, err) < 0)
+		return -1;
 	if (read_time(c, "startup", "30s", &d->startup_ms, err) < 0 ||
 	    read_time(c, "recovery", "15s", &d->recovery_ms, err) < 0 ||
 	    read_time(c, "pause", "5s", &d->pause_ms, err) < 0 ||
 	    read_time(c, "heartbeat", "1s", &heartbeat_ms, err) < 0)
 		return -1;
 	d->heartbeat_s = (unsigned)((heartbeat_ms + 999) / 1000);
-	return series_read_count(c, "jobs", 10, SERIES_JOBS_MAX, &d->jobs, err);
+	return series_read_count(c, "jobs", 16, SERIES_JOBS_MAX, &d->jobs, err);
 }
 
 static int read_cluster(struct drill *d, const struct sim_command *c, struct sim_error *err)
@@ -106,23 +136,6 @@ static void list(const struct drill *d)
 		sim_json_print(stdout, rows);
 }
 
-/* Two drills in one directory would run each other's scenarios. Returns the descriptor of the lock. */
-static int lock_report(const struct drill *d, struct sim_error *err)
-{
-	int fd;
-
-	if (sim_output_folder(d->report, err) < 0)
-		return -1;
-	fd = open(d->report, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd >= 0 && (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK))
-		return fd;
-	sim_fail(err, SIM_USAGE, "drill: %s: %s; choose another directory with --report", d->report,
-		 fd < 0 ? strerror(errno) : "another drill is using it");
-	if (fd >= 0)
-		close(fd);
-	return -1;
-}
-
 static int explain_healthy(const struct drill *d, struct sim_error *err)
 {
 	const struct series_result *r = &d->healthy.result;
@@ -139,58 +152,58 @@ static int explain_healthy(const struct drill *d, struct sim_error *err)
 	return sim_fail(err, r->verdict == SIM_UNKNOWN ? SIM_UNKNOWN : SIM_USAGE, "%s", "");
 }
 
+/* Every result is written, even if another cannot be. */
 static int conclude(struct drill *d, const char *page, const char *junit, struct sim_error *err)
 {
+	bool unwritten = junit && drill_write_junit(d, junit, err) < 0;
+
+	unwritten = drill_write_page(d, page, err) < 0 || unwritten;
 	if (d->json)
 		sim_json_print(stdout, drill_json(d));
-	if (junit && drill_write_junit(d, junit, err) < 0)
+	else if (d->healthy.result.verdict == SIM_PASSED)
+		drill_show_end(d, page);
+	if (unwritten)
 		return SIM_UNKNOWN;
 	if (d->healthy.result.verdict != SIM_PASSED)
 		return explain_healthy(d, err);
-	if (drill_write_page(d, page, err) < 0)
-		return SIM_UNKNOWN;
-	if (!d->json)
-		drill_show_end(d, page);
 	if (drill_count(d, "failed"))
 		return SIM_FAILED;
-	for (size_t i = 0; i < d->rows_n; i++)
-		if (!*d->rows[i].skipped && !d->rows[i].result.told)
-			return sim_fail(err, SIM_UNKNOWN, "drill: %s was stopped", d->rows[i].name);
 	return drill_count(d, "unknown") || !drill_count(d, "passed") ? SIM_UNKNOWN : SIM_PASSED;
 }
 
 static int run(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
-	const volatile sig_atomic_t *interrupted = sim_job_signal;
+	const char *report = sim_command_value(c, "report"), *junit;
 	char page[sizeof(d->report) + 16];
-	const char *junit;
-	int lock, status;
 
-	snprintf(page, sizeof(page), "%s/index.html", d->report);
 	if (series_read_output(c, "junit", &junit, err) < 0 ||
-	    (junit && sim_output_prepare(junit, err) < 0) || sim_output_prepare(page, err) < 0)
+	    (junit && sim_job_expect(junit, SIM_JOB_JUNIT, err) < 0) ||
+	    sim_job_folder(report ? report : "rehome-report", "drill", d->report, sizeof(d->report),
+			   err) < 0)
 		return -1;
-	lock = lock_report(d, err);
-	if (lock < 0)
+	snprintf(page, sizeof(page), "%s/index.html", d->report);
+	if (sim_job_expect(page, SIM_JOB_PAGE, err) < 0)
 		return -1;
-	unlink(page); /* it must not outlive the reports that it links to */
 	sim_job_interruptible();
-	status = drill_run(d, interrupted, err);
+	if (drill_run(d, err) < 0)
+		return -1;
 	sim_job_checked(drill_count(d, "passed"));
-	if (status == 0)
-		status = conclude(d, page, junit, err);
-	close(lock);
-	return status;
+	return conclude(d, page, junit, err);
+}
+
+static void free_rows(struct drill_row *rows, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		free(rows[i].path);
+		json_decref(rows[i].result.told);
+	}
 }
 
 void drill_free(struct drill *d)
 {
-	for (size_t i = 0; i <= d->rows_n; i++) {
-		struct drill_row *row = i ? &d->rows[i - 1] : &d->healthy;
-
-		free(row->path);
-		json_decref(row->result.told);
-	}
+	free_rows(&d->healthy, 1);
+	free_rows(d->others, d->others_n);
+	free_rows(d->rows, d->rows_n);
 	sim_topology_destroy(&d->topology);
 }
 

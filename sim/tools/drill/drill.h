@@ -1,19 +1,29 @@
 /*
  * drill.h - `rehome drill`: tests the failover of any application without a hand-written scenario.
  *
- * matrix.c lists the rows, scenario.c writes each as a scenario around probe() (sim/script/probe/probe.h),
- * and schedule.c runs them with the runner of `rehome run`. result.c derives what table.c, page.c and
- * the JSON and JUnit output show. command.c reads the options. See docs/drill.md.
+ * matrix.c lists the rows, and numbers.c the further numbers to call. scenario.c writes each as a
+ * scenario around probe() (sim/script/probe/probe.h), and schedule.c runs them with the runner of
+ * `rehome run`. result.c and summary.c derive what table.c, page.c and the JSON and JUnit output show.
+ * command.c reads the options. See docs/drill.md.
  */
 #ifndef SIM_DRILL_DRILL_H
 #define SIM_DRILL_DRILL_H
 
+#include "sim/script/probe/probe_limits.h"
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
-#define DRILL_ROWS 30
+#define DRILL_ROWS   31
+#define DRILL_OTHERS (PROBE_NUMBERS_MAX - 1)
 
-enum drill_kind { DRILL_HEALTHY, DRILL_FAILOVER, DRILL_FALLBACK, DRILL_GROUP_DOWN, DRILL_RESTART };
+enum drill_kind {
+	DRILL_HEALTHY,
+	DRILL_FAILOVER,
+	DRILL_FALLBACK,
+	DRILL_GROUP_DOWN,
+	DRILL_RESTART,
+	DRILL_REPEATED
+};
 enum drill_target { DRILL_CALLMANAGER, DRILL_CTIMANAGER, DRILL_NODE };
 enum drill_fault { DRILL_KILLED, DRILL_FROZEN, DRILL_PARTITIONED };
 enum drill_state { DRILL_IDLE, DRILL_RINGING, DRILL_CONNECTED };
@@ -25,10 +35,13 @@ struct drill_row {
 	enum drill_fault fault;
 	enum drill_state state;
 
+	const char *number, *keys; /* of a healthy run; keys may be NULL */
+
 	/* From drill_plan: where the call is, in that state. */
 	const struct sim_device *device;
-	const char *callmanager, *ctimanager; /* nodes */
-	char skipped[300];		      /* why the row does not apply; "" = it does */
+	const char *callmanager, *ctimanager;	  /* nodes */
+	bool spare_callmanager, spare_ctimanager; /* whether there is a backup for each */
+	char skipped[300];			  /* why the row does not apply; "" = it does */
 
 	char *path;		     /* of its scenario; owned */
 	struct series_result result; /* told is owned, and NULL until the verdict is final */
@@ -41,15 +54,20 @@ struct drill {
 	const char *application;    /* Lua statements that define `app` in place of the command */
 	const char *user, *number;
 	const char *password, *caller, *hosts; /* may be NULL */
+	const char *keys[DRILL_OTHERS + 1];    /* each is one way through a menu */
+	size_t keys_n;
 	int64_t startup_ms, recovery_ms, pause_ms;
+	int64_t timeout_ms; /* 0 = none */
 	unsigned heartbeat_s, jobs;
+	unsigned numbers_max; /* besides `number` */
 
 	char report[400];      /* the directory of the bundles and the page */
 	const char *scenarios; /* the directory of the scenarios */
 	bool json, terminal;
 
 	struct drill_row healthy, rows[DRILL_ROWS];
-	size_t rows_n, shown_n;
+	struct drill_row others[DRILL_OTHERS]; /* the healthy runs of further numbers and keys */
+	size_t rows_n, others_n, shown_n;
 	bool exclusive; /* two instances of the application got in each other's way */
 	int64_t began_ns;
 };
@@ -68,11 +86,21 @@ unsigned drill_callmanagers(const struct drill *d, const struct sim_device *devi
 			    const char *except);
 bool drill_shortens_heartbeat(const struct drill_row *row);
 
+/* ---- numbers.c ----------------------------------------------------------------------- */
+
+/* Fills in d->others from the result of the healthy run. */
+void drill_plan_others(struct drill *d);
+/* Whether the rows check the work that this healthy run has learned. */
+bool drill_checks(const struct drill *d, const struct drill_row *healthy);
+/* Appends a sentence for the numbers that the rows do not call. */
+void drill_unchecked_numbers(const struct drill *d, json_t *sentences);
+
 /* ---- scenario.c, schedule.c ---------------------------------------------------------- */
 
 void drill_write_scenario(const struct drill *d, const struct drill_row *row, FILE *f);
-/* Runs the healthy scenario and, if it passes, the rows. Fails only if a file cannot be written. */
-int drill_run(struct drill *d, const volatile sig_atomic_t *interrupted, struct sim_error *err);
+/* Runs the healthy scenarios and, if the first passes, the rows. After a signal or the timeout, all that
+ * have not finished are unknown. Fails only if a file cannot be written. */
+int drill_run(struct drill *d, struct sim_error *err);
 
 /* ---- result.c ------------------------------------------------------------------------ */
 
@@ -90,12 +118,17 @@ struct drill_cells {
 };
 void drill_cells(const struct drill *d, const struct drill_row *row, struct drill_cells *cells);
 unsigned drill_count(const struct drill *d, const char *verdict);
+json_t *drill_json(const struct drill *d);
+int drill_write_junit(struct drill *d, const char *path, struct sim_error *err);
+
+/* ---- summary.c ----------------------------------------------------------------------- */
+
 /* Sentences, one paragraph per line, which the caller frees: what the healthy run has shown, and how to
  * read the results. */
 char *drill_profile(const struct drill *d);
 char *drill_notes(const struct drill *d);
-json_t *drill_json(const struct drill *d);
-int drill_write_junit(struct drill *d, const char *path, struct sim_error *err);
+/* An array of sentences that say what the verdicts do not cover. The caller frees it. */
+json_t *drill_unchecked(const struct drill *d);
 
 /* ---- table.c, page.c ----------------------------------------------------------------- */
 

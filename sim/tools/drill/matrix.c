@@ -19,6 +19,8 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_GROUP_DOWN },
 		{ "application-restart", "The application is killed and started again.",
 		  .kind = DRILL_RESTART },
+		{ "repeated-failover", "CTIManagers and the CallManager fail in turn, five times.",
+		  .kind = DRILL_REPEATED },
 	};
 	struct drill_row *row = rows;
 
@@ -114,6 +116,18 @@ static void require_backup_ctimanager(const struct drill *d, struct drill_row *r
 			 row->ctimanager);
 }
 
+/* The row leaves out a kind of server that has no backup. */
+static void plan_repeated(const struct drill *d, struct drill_row *row)
+{
+	require_backup_ctimanager(d, row);
+	row->spare_ctimanager = !*row->skipped;
+	*row->skipped = '\0';
+	require_backup_callmanager(d, row);
+	row->spare_callmanager = !*row->skipped;
+	if (row->spare_ctimanager)
+		*row->skipped = '\0';
+}
+
 static void plan_row(const struct drill *d, struct drill_row *row)
 {
 	json_t *place =
@@ -130,6 +144,8 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 	row->device = sim_topology_device(d->topology, device);
 	row->callmanager = d->topology->nodes[callmanager - 1].name;
 	row->ctimanager = d->topology->nodes[ctimanager - 1].name;
+	if (row->kind == DRILL_REPEATED)
+		plan_repeated(d, row);
 	if (row->kind != DRILL_FAILOVER && row->kind != DRILL_FALLBACK)
 		return;
 	if (row->target != DRILL_CTIMANAGER)
@@ -142,6 +158,9 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 void drill_plan(struct drill *d)
 {
 	plan_row(d, &d->healthy);
-	for (size_t i = 0; i < d->rows_n; i++)
-		plan_row(d, &d->rows[i]);
+	for (struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
+		if (row->kind == DRILL_REPEATED && drill_finding(&d->healthy, "connected"))
+			row->state = DRILL_CONNECTED;
+		plan_row(d, row);
+	}
 }

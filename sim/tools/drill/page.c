@@ -84,6 +84,16 @@ static void put_head(FILE *f, const struct drill *d)
 		failed, unknown, drill_count(d, "skipped"));
 }
 
+static void put_unchecked(FILE *f, const struct drill *d)
+{
+	json_t *all = drill_unchecked(d);
+
+	for (size_t i = 0; i < json_array_size(all); i++)
+		put(f, i ? "<p>" : "<h2>Not checked</h2>\n<p>",
+		    json_string_value(json_array_get(all, i)), "</p>\n");
+	json_decref(all);
+}
+
 int drill_write_page(const struct drill *d, const char *path, struct sim_error *err)
 {
 	struct sim_output out;
@@ -92,7 +102,14 @@ int drill_write_page(const struct drill *d, const char *path, struct sim_error *
 		return -1;
 	put_head(out.file, d);
 	fputs("<h2>Healthy run</h2>\n", out.file);
-	put_paragraphs(out.file, "<p>", drill_profile(d));
+	if (d->healthy.device) {
+		put_paragraphs(out.file, "<p>", drill_profile(d));
+	} else {
+		fputs("<table>\n", out.file);
+		put_row(out.file, d, &d->healthy);
+		fputs("</table>\n", out.file);
+	}
+	put_unchecked(out.file, d);
 	fputs("<h2>Rows</h2>\n<p class=\"hint\">Times count from the row's last fault or repair. "
 	      "Each name links to a full report.</p>\n"
 	      "<div "

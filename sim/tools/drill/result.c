@@ -5,8 +5,6 @@
 
 #include "sim/base/json_text.h"
 
-#define LINES_SHOWN 5
-
 json_t *drill_finding(const struct drill_row *row, const char *key)
 {
 	return json_object_get(json_object_get(row->result.told, "probe"), key);
@@ -94,6 +92,8 @@ void drill_cells(const struct drill *d, const struct drill_row *row, struct dril
 	}
 	if (!*cells->cause)
 		cells->cause = runner_message(row);
+	if (!strcmp(series_text(&row->result, "class"), "ended"))
+		cells->code = "ended";
 	if (!strcmp(cells->verdict, "unknown"))
 		return;
 	cells->result = row->result.verdict == SIM_PASSED ? "recovered" : "FAILED";
@@ -107,96 +107,6 @@ void drill_cells(const struct drill *d, const struct drill_row *row, struct dril
 	else
 		snprintf(cells->not_reopened, sizeof(cells->not_reopened), "%s",
 			 first ? first : "none");
-}
-
-/* ---- the whole drill ----------------------------------------------------------------- */
-
-static void print_profile(const struct drill *d, FILE *f)
-{
-	const struct drill_row *h = &d->healthy;
-	const json_t *lines = drill_finding(h, "lines");
-	const char *actions = drill_text(h, "actions");
-	size_t n = json_array_size(lines);
-
-	fprintf(f, "The application logs in as %s at %s and is in service after %.1f s.\nIt opens",
-		drill_text(h, "user"), h->ctimanager, (double)drill_number(h, "service_ms") / 1000);
-	for (size_t i = 0; i < n && i < LINES_SHOWN; i++)
-		fprintf(f, "%s %s", i ? "," : "", json_string_value(json_array_get(lines, i)));
-	if (n > LINES_SHOWN)
-		fprintf(f, " and %zu more", n - LINES_SHOWN);
-	fprintf(f, ".\nA call to %s from %s reaches %s on %s.\nIts actions on the call: %s.\n",
-		d->number, drill_text(h, "caller"), h->device->name, h->callmanager,
-		*actions ? actions : "none (it only monitors)");
-}
-
-static void print_unprotected(const struct drill *d, FILE *f)
-{
-	const json_t *lines = drill_finding(&d->healthy, "lines");
-	const char *example = NULL;
-	size_t n = 0;
-
-	for (size_t i = 0; i < json_array_size(lines); i++) {
-		const char *line = json_string_value(json_array_get(lines, i));
-		char device[SIM_NAME_SIZE];
-
-		snprintf(device, sizeof(device), "%.*s", (int)strcspn(line, "/"), line);
-		if (drill_callmanagers(d, sim_topology_device(d->topology, device), "") < 2 && !n++)
-			example = line;
-	}
-	if (n)
-		fprintf(f,
-			"The configuration has no backup CallManager for %zu of the application's "
-			"lines, such as %s. Their outage is not counted against it.\n",
-			n, example);
-}
-
-static void print_notes(const struct drill *d, FILE *f)
-{
-	long long usual_s = drill_number(&d->healthy, "heartbeat_s");
-	bool shortened = false, required = false;
-
-	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
-		shortened = shortened || (row->result.told && drill_shortens_heartbeat(row));
-		required = required || *drill_text(row, "required_by");
-	}
-	if (required)
-		fputs("A lost call with a requirement in parentheses is not counted against the "
-		      "application.\n",
-		      f);
-	if (shortened && usual_s > d->heartbeat_s)
-		fprintf(f,
-			"Frozen and partitioned CTIManagers and nodes were tested with a heartbeat "
-			"of %u s. With the application's usual %lld s, detection takes up to %.0f "
-			"s.\n",
-			d->heartbeat_s, usual_s, 2.25 * (double)usual_s);
-	if (d->exclusive)
-		fputs("The application does not seem to run twice at once, so the rows ran one at "
-		      "a time.\n",
-		      f);
-	print_unprotected(d, f);
-}
-
-static char *printed(const struct drill *d, void (*print)(const struct drill *d, FILE *f))
-{
-	char *text;
-	size_t size;
-	FILE *f = open_memstream(&text, &size);
-
-	if (!f)
-		abort();
-	print(d, f);
-	fclose(f);
-	return text;
-}
-
-char *drill_profile(const struct drill *d)
-{
-	return printed(d, print_profile);
-}
-
-char *drill_notes(const struct drill *d)
-{
-	return printed(d, print_notes);
 }
 
 /* ---- for programs -------------------------------------------------------------------- */
@@ -219,10 +129,25 @@ static json_t *row_json(const struct drill *d, const struct drill_row *row)
 		series_text(&row->result, "log"));
 }
 
+/* The further numbers and keys that the rows check. */
+static json_t *numbers_json(const struct drill *d)
+{
+	json_t *all = json_array();
+
+	for (const struct drill_row *o = d->others; o < d->others + d->others_n; o++)
+		if (drill_checks(d, o))
+			json_array_append_new(all,
+					      json_pack("{s:o, s:s?, s:O, s:O}", "number",
+							sim_json_text(o->number), "keys", o->keys,
+							"actions", drill_finding(o, "actions"),
+							"work", drill_finding(o, "work")));
+	return all;
+}
+
 json_t *drill_json(const struct drill *d)
 {
-	static const char *const learned[] = { "user",	  "caller",	 "lines",
-					       "actions", "heartbeat_s", NULL };
+	static const char *const learned[] = { "user",	      "caller", "lines", "actions",
+					       "heartbeat_s", "work",	NULL };
 	static const char *const verdicts[] = { "passed", "failed", "unknown", "skipped", NULL };
 	json_t *healthy = row_json(d, &d->healthy), *rows = json_array();
 	json_t *all = json_pack("{s:o, s:o}", "healthy", healthy, "rows", rows);
@@ -233,8 +158,23 @@ json_t *drill_json(const struct drill *d)
 		json_array_append_new(rows, row_json(d, &d->rows[i]));
 	for (const char *const *verdict = verdicts; *verdict; verdict++)
 		json_object_set_new(all, *verdict, json_integer(drill_count(d, *verdict)));
+	json_object_set_new(all, "numbers", numbers_json(d));
+	json_object_set_new(all, "unchecked", drill_unchecked(d));
 	json_object_set_new(all, "took_ms", json_integer((series_now() - d->began_ns) / 1000000));
 	return all;
+}
+
+/* JUnit shows what is not checked as the output of the healthy run. */
+static void add_notes(const struct drill *d, json_t *told)
+{
+	json_t *unchecked = drill_unchecked(d), *notes = json_array();
+
+	for (size_t i = 0; i < json_array_size(unchecked); i++)
+		json_array_append_new(notes, json_pack("{s:i, s:s, s:O}", "line", (int)i + 1,
+						       "severity", "not checked", "message",
+						       json_array_get(unchecked, i)));
+	json_object_set_new(told, "warnings", notes);
+	json_decref(unchecked);
 }
 
 int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
@@ -267,6 +207,8 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
 		r->told = json_copy(r->told);
 		json_object_set_new(r->told, "why", json_string(cells.cause));
 		json_object_set_new(r->told, "class", json_string(cells.code));
+		if (!i)
+			add_notes(d, r->told);
 		s.count[r->verdict]++;
 		s.results_n++;
 	}

@@ -5,8 +5,9 @@
 
 #include "sim/base/lua_text.h"
 
-#define LINES_PER_ROW 4
-#define TARGET_SIZE   200
+#define ITEMS_PER_LINE 4
+#define FAILOVERS      5
+#define TARGET_SIZE    200
 
 static void emit_time(FILE *f, const char *before, long long ms, const char *after)
 {
@@ -51,19 +52,80 @@ static void write_spawn(const struct drill *d, FILE *f)
 	fputs(" },\n\topen_stdin = true,\n\twait = false,\n}\n", f);
 }
 
-static void write_behavior(const struct drill_row *healthy, FILE *f)
+static void write_list(FILE *f, const char *indent, const char *key, const json_t *list)
 {
-	const json_t *lines = drill_finding(healthy, "lines");
+	size_t n = json_array_size(list);
 
-	sim_lua_print(f, "\t-- Learned from the healthy run:\n\tcaller = \"$\",\n\tlines = {",
-		      drill_text(healthy, "caller"));
-	for (size_t i = 0; i < json_array_size(lines); i++)
-		sim_lua_print(f, i % LINES_PER_ROW ? " \"$\"," : "\n\t\t\"$\",",
-			      json_string_value(json_array_get(lines, i)));
-	sim_lua_print(f, "\n\t},\n\tactions = \"$\",\n", drill_text(healthy, "actions"));
-	emit_time(f, "\treacts = ", drill_number(healthy, "reacts_ms"), ",");
+	if (!n)
+		return;
+	fprintf(f, "%s%s = {", indent, key);
+	for (size_t i = 0; i < n; i++) {
+		if (n > ITEMS_PER_LINE && i % ITEMS_PER_LINE == 0)
+			fprintf(f, "\n%s\t", indent);
+		else
+			fputc(' ', f);
+		sim_lua_print(f, i + 1 < n ? "\"$\"," : "\"$\" },\n",
+			      json_string_value(json_array_get(list, i)));
+	}
+}
+
+static void write_text(FILE *f, const char *indent, const char *key, const char *text)
+{
+	if (!text || !*text)
+		return;
+	fputs(indent, f);
+	sim_lua_print(f, "$ = \"$\",\n", key, text);
+}
+
+static void write_work(const struct drill_row *healthy, const char *indent, FILE *f)
+{
+	static const char *const lists[] = {
+		"callers", "needs", "forms", "steps", "overflow", NULL
+	};
+	const json_t *work = drill_finding(healthy, "work");
+	json_t *uses = json_object_get(work, "uses");
+
+	write_text(f, indent, "caller", drill_text(healthy, "caller"));
+	write_text(f, indent, "actions", drill_text(healthy, "actions"));
+	write_text(f, indent, "extras", json_string_value(json_object_get(work, "extras")));
+	for (const char *const *key = lists; *key; key++)
+		write_list(f, indent, *key, json_object_get(work, *key));
+	if (json_object_size(uses))
+		fprintf(f, "%suses = {\n", indent);
+	for (void *at = json_object_iter(uses); at; at = json_object_iter_next(uses, at)) {
+		fputs(indent, f);
+		sim_lua_print(f, "\t[\"$\"] = ", json_object_iter_key(at));
+		fprintf(f, "%lld,\n", json_integer_value(json_object_iter_value(at)));
+	}
+	if (json_object_size(uses))
+		fprintf(f, "%s},\n", indent);
+	fprintf(f, "%scapacity = %lld, repeats = %lld,", indent,
+		json_integer_value(json_object_get(work, "capacity")),
+		json_integer_value(json_object_get(work, "repeats")));
 	emit_time(f, " takes = ", drill_number(healthy, "takes_ms"), ",");
+	emit_time(f, " rests = ", drill_number(healthy, "rests_ms"), ",\n");
+}
+
+static void write_behavior(const struct drill *d, FILE *f)
+{
+	const struct drill_row *healthy = &d->healthy;
+	size_t n = 0;
+
+	fputs("\t-- Learned from the healthy runs:\n", f);
+	write_list(f, "\t", "lines", drill_finding(healthy, "lines"));
+	write_work(healthy, "\t", f);
+	emit_time(f, "\treacts = ", drill_number(healthy, "reacts_ms"), ",");
 	emit_time(f, " keeps = ", drill_number(healthy, "keeps_ms"), ",\n");
+	for (const struct drill_row *other = d->others; other < d->others + d->others_n; other++) {
+		if (!drill_checks(d, other))
+			continue;
+		fputs(n++ ? "\t}, {\n" : "\tothers = { {\n", f);
+		write_text(f, "\t\t", "number", other->number);
+		write_text(f, "\t\t", "keys", other->keys);
+		write_work(other, "\t\t", f);
+	}
+	if (n)
+		fputs("\t} },\n", f);
 }
 
 static void write_start(const struct drill *d, const struct drill_row *row, FILE *f)
@@ -71,7 +133,8 @@ static void write_start(const struct drill *d, const struct drill_row *row, FILE
 	long long usual_s = (drill_number(&d->healthy, "service_ms") + 999) / 1000;
 
 	emit_time(f, "p:starts(within ",
-		  row == &d->healthy ? d->startup_ms : 3000 * usual_s + d->recovery_ms, ")\n");
+		  row->kind == DRILL_HEALTHY ? d->startup_ms : 3000 * usual_s + d->recovery_ms,
+		  ")\n");
 }
 
 static void write_partition(const struct drill *d, const struct drill_row *row, const char *node,
@@ -103,6 +166,9 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 	if (row->state == DRILL_RINGING)
 		sim_lua_print(
 			f,
+			"-- The first call can be slow, and the application must react before the "
+			"fault.\n"
+			"p:handles_call()\n"
 			"-- Hold the application's requests back, so that the call keeps ringing.\n"
 			"c:at(\"$:ctimanager\", \"CtiNewCallNotify\", \"cut $:ctimanager "
 			"$:callmanager --one-way\")\n"
@@ -140,8 +206,49 @@ static void write_group_down(const struct drill *d, const struct drill_row *row,
 	      f);
 }
 
+/* during: what the caller does while the CTIManager is silent; NULL = it fails at once. */
+static void write_ctimanager_outage(const struct drill_row *row, const char *during, FILE *f)
+{
+	if (row->state == DRILL_CONNECTED && (!during || strcmp(during, "dial") != 0))
+		fputs("p:call \"connected\"\n", f);
+	fputs("target = p:ctimanager()\np:without(target)\n", f);
+	if (during)
+		fprintf(f, "c:freeze(target)\np:%s()\n", during);
+	fputs("c:kill(target)\np:recovers()\np:handles_call()\nc:start(target)\nadvance \"1s\"\n",
+	      f);
+}
+
+static void write_callmanager_outage(const struct drill_row *row, FILE *f)
+{
+	if (row->state == DRILL_CONNECTED)
+		fputs("p:call \"connected\"\n", f);
+	sim_lua_print(f,
+		      "target = \"$:callmanager\"\np:without(target)\n"
+		      "c:kill(target)\np:recovers()\np:handles_call()\n"
+		      "p:restored()\nc:start(target)\np:recovers()\n",
+		      row->callmanager);
+}
+
+static void write_repeated(const struct drill_row *row, FILE *f)
+{
+	static const char *const during[] = { NULL, "hangup", "dial" };
+	size_t n = 0;
+
+	fputs("local target\n", f);
+	for (int i = 0; i < FAILOVERS; i++) {
+		fprintf(f, "\n-- Fault %d\n", i + 1);
+		if (row->spare_ctimanager && (i % 2 == 0 || !row->spare_callmanager))
+			write_ctimanager_outage(row, during[n++ % 3], f);
+		else
+			write_callmanager_outage(row, f);
+	}
+	fputc('\n', f);
+}
+
 void drill_write_scenario(const struct drill *d, const struct drill_row *row, FILE *f)
 {
+	bool other = row->kind == DRILL_HEALTHY && row != &d->healthy;
+
 	fprintf(f,
 		"-- %s\n--\n"
 		"-- Written by rehome drill. Run it from the directory in which the drill ran:\n"
@@ -152,11 +259,13 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		fputs(d->application, f);
 	else
 		write_spawn(d, f);
-	sim_lua_print(f, "local p = probe(app, {\n\tnumber = \"$\",\n", d->number);
+	sim_lua_print(f, "local p = probe(app, {\n\tnumber = \"$\",\n",
+		      other ? row->number : d->number);
+	write_text(f, "\t", "keys", other ? row->keys : d->keys[0]);
 	emit_time(f, "\trecovery = ", d->recovery_ms, ",\n");
 	emit_time(f, "\tpause = ", d->pause_ms, ",\n");
 	if (row->kind != DRILL_HEALTHY)
-		write_behavior(&d->healthy, f);
+		write_behavior(d, f);
 	else if (d->caller)
 		sim_lua_print(f, "\tcaller = \"$\",\n", d->caller);
 	fputs("})\n", f);
@@ -177,6 +286,9 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		fputs("p:without \"app:drill\"\nc:restart \"app:drill\"\n", f);
 		write_start(d, row, f);
 		break;
+	case DRILL_REPEATED:
+		write_repeated(row, f);
+		break;
 	}
-	fputs("p:handles_call()\n", f);
+	fputs("p:works()\n", f);
 }

@@ -6,15 +6,17 @@
 
 #include <string.h>
 
+#include "sim/base/job.h"
 #include "sim/base/output.h"
 #include "sim/base/proc.h"
 
+#define BATCH_MAX   (DRILL_ROWS + DRILL_OTHERS)
 #define SAMPLE_S    0.5
-#define WAITING_MAX 2.0 /* threads, on average */
+#define WAITING_MAX 3.0 /* threads, on average */
 
 struct batch {
 	struct drill *d;
-	struct drill_row *rows[DRILL_ROWS];
+	struct drill_row *rows[BATCH_MAX];
 	size_t n;
 	unsigned jobs;
 	int64_t sampled_ns;
@@ -37,10 +39,35 @@ static int save(const struct drill *d, struct drill_row *row, struct sim_error *
 static bool is_conflict(const struct drill_row *row)
 {
 	const char *log = series_text(&row->result, "log");
+	const char *milestone = row->kind == DRILL_HEALTHY ? "started" : "faulted";
 
 	return row->result.verdict == SIM_FAILED &&
-	       (!drill_finding(row, "faulted") || strcasestr(log, "address already in use") ||
+	       (!drill_finding(row, milestone) || strcasestr(log, "address already in use") ||
 		strcasestr(log, "address in use"));
+}
+
+static int64_t remaining_ns(const struct drill *d)
+{
+	return d->began_ns + d->timeout_ms * 1000000 - series_now();
+}
+
+/* Why nothing more is run; NULL = it goes on. */
+static const char *stop_of(const struct drill *d)
+{
+	return *sim_job_signal			       ? "the drill was interrupted"
+	       : d->timeout_ms && remaining_ns(d) <= 0 ? "--timeout expired"
+						       : NULL;
+}
+
+static void give_up(const struct drill *d, struct drill_row *row)
+{
+	if (!row->result.told)
+		row->result.told = json_object();
+	row->result.verdict = SIM_UNKNOWN;
+	json_object_set_new(row->result.told, "class", json_string("ended"));
+	json_object_set_new(row->result.told, "why",
+			    json_sprintf("It did not finish%s%s.", stop_of(d) ? ", because " : "",
+					 stop_of(d) ? stop_of(d) : ""));
 }
 
 static bool on_result(void *arg, const struct series_result *r)
@@ -53,11 +80,14 @@ static bool on_result(void *arg, const struct series_result *r)
 					      .told = r->told,
 					      .took_s = r->took_s };
 	b->d->exclusive = b->d->exclusive || (shared && is_conflict(row));
-	if (!strcmp(series_text(r, "class"), "ended") ||
-	    (shared && r->verdict != SIM_PASSED && (r->verdict != SIM_FAILED || b->d->exclusive)))
+	if (!strcmp(series_text(r, "class"), "ended") && (stop_of(b->d) || !shared))
+		give_up(b->d, row);
+	else if (shared && r->verdict != SIM_PASSED &&
+		 (r->verdict != SIM_FAILED || b->d->exclusive))
 		row->result.told = NULL;
 	json_incref(row->result.told);
-	drill_show_rows(b->d);
+	if (row->kind != DRILL_HEALTHY)
+		drill_show_rows(b->d);
 	return !(shared && b->d->exclusive);
 }
 
@@ -88,7 +118,7 @@ static bool has_room(void *arg, const struct series_job *jobs)
 	return waited_s / elapsed_s < WAITING_MAX;
 }
 
-static void run_batch(struct batch *b, const volatile sig_atomic_t *interrupted)
+static void run_batch(struct batch *b)
 {
 	const struct series_observer observer = { on_result, has_room, on_status, b };
 	struct series s = {
@@ -97,11 +127,12 @@ static void run_batch(struct batch *b, const volatile sig_atomic_t *interrupted)
 			     .seed = 1,
 			     .speed = 1,
 			     .report = b->d->report },
-		.items = calloc(DRILL_ROWS, sizeof(*s.items)),
+		.items = calloc(BATCH_MAX, sizeof(*s.items)),
 		.items_n = b->n,
 		.jobs = b->jobs,
 		.rounds = 1,
 		.retries = b->jobs == 1 || b->n == 1,
+		.limit_ns = b->d->timeout_ms ? remaining_ns(b->d) | 1 : 0,
 		.form = SERIES_OBSERVED,
 		.observer = &observer,
 	};
@@ -109,39 +140,60 @@ static void run_batch(struct batch *b, const volatile sig_atomic_t *interrupted)
 	for (size_t i = 0; i < b->n; i++)
 		if (!s.items || !(s.items[i].path = strdup(b->rows[i]->path)))
 			abort();
-	series_run(&s, interrupted);
+	if (!stop_of(b->d))
+		series_run(&s, sim_job_signal);
 	series_forget(&s);
 }
 
-static void run_remaining(struct drill *d, unsigned jobs, const volatile sig_atomic_t *interrupted)
+static void run_remaining(struct drill *d, struct drill_row *rows, size_t n, unsigned jobs)
 {
 	struct batch b = { .d = d, .jobs = jobs, .sampled_ns = series_now() };
 
-	for (struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
-		if (!*row->skipped && !row->result.told &&
-		    (jobs == 1 || row->kind != DRILL_RESTART))
-			b.rows[b.n++] = row;
-	run_batch(&b, interrupted);
+	/* The longest row starts first. */
+	for (int pass = 0; pass < 2; pass++)
+		for (struct drill_row *row = rows; row < rows + n; row++)
+			if (!*row->skipped && !row->result.told &&
+			    (row->kind == DRILL_REPEATED && jobs > 1) == (pass == 0) &&
+			    (jobs == 1 || row->kind != DRILL_RESTART))
+				b.rows[b.n++] = row;
+	run_batch(&b);
 }
 
-int drill_run(struct drill *d, const volatile sig_atomic_t *interrupted, struct sim_error *err)
+static int run_rows(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
 {
-	struct batch healthy = { .d = d, .rows = { &d->healthy }, .n = 1, .jobs = 1 };
+	int status = 0;
+
+	for (size_t i = 0; i < n && status == 0 && !stop_of(d); i++)
+		status = *rows[i].skipped ? 0 : save(d, &rows[i], err);
+	if (status == 0 && d->jobs > 1 && !d->exclusive)
+		run_remaining(d, rows, n, d->jobs);
+	if (status == 0)
+		run_remaining(d, rows, n, 1);
+	for (size_t i = 0; i < n; i++)
+		if (!*rows[i].skipped && !rows[i].result.told)
+			give_up(d, &rows[i]);
+	return status;
+}
+
+int drill_run(struct drill *d, struct sim_error *err)
+{
+	int status;
 
 	d->began_ns = series_now();
-	if (save(d, &d->healthy, err) < 0)
-		return -1;
 	drill_show_begin(d);
-	run_batch(&healthy, interrupted);
-	if (*interrupted || d->healthy.result.verdict != SIM_PASSED)
-		return 0;
+	status = run_rows(d, &d->healthy, 1, err);
+	if (d->healthy.result.verdict != SIM_PASSED) {
+		for (size_t i = 0; stop_of(d) && i < d->rows_n; i++)
+			give_up(d, &d->rows[i]);
+		return status;
+	}
+	drill_plan_others(d);
+	status = run_rows(d, d->others, d->others_n, err);
 	drill_plan(d);
-	for (size_t i = 0; i < d->rows_n; i++)
-		if (!*d->rows[i].skipped && save(d, &d->rows[i], err) < 0)
-			return -1;
 	drill_show_profile(d);
 	drill_show_rows(d);
-	run_remaining(d, d->jobs, interrupted);
-	run_remaining(d, 1, interrupted);
-	return 0;
+	if (status == 0)
+		status = run_rows(d, d->rows, d->rows_n, err);
+	drill_show_rows(d);
+	return status;
 }

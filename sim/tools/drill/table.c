@@ -124,8 +124,19 @@ void drill_show_rows(struct drill *d)
 void drill_show_end(const struct drill *d, const char *page)
 {
 	char *notes = drill_notes(d);
+	json_t *unchecked = drill_unchecked(d);
 
 	putchar('\n');
+	for (size_t i = 0; i < json_array_size(unchecked); i++) {
+		char text[1000];
+
+		snprintf(text, sizeof(text), "%s    %.900s\n", i ? "" : "Not checked:\n",
+			 json_string_value(json_array_get(unchecked, i)));
+		sim_wrap_help(text);
+	}
+	if (json_array_size(unchecked))
+		putchar('\n');
+	json_decref(unchecked);
 	sim_wrap_help(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (rehome run --host=real --allow-spawn)\n",
 	       *notes ? "\n" : "", page, d->scenarios);

@@ -40,7 +40,7 @@ public final class Variant implements ProviderObserver, AddressObserver, CallCon
             }
             lock.deleteOnExit();
         }
-        new Variant().logIn(is("one-ctimanager") || is("logs-in-again")
+        new Variant().logIn(is("logs-in-again")
                 ? "cucm1.example.com" : "cucm1.example.com,127.1.0.2");
         System.in.read();
         System.exit(0);

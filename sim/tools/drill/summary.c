@@ -1,0 +1,169 @@
+/* What a drill says besides its rows: what it has learned, and what its verdicts do not cover. */
+#include "sim/tools/drill/drill.h"
+
+#include <string.h>
+
+#define LINES_SHOWN 5
+
+static void print_steps(const json_t *work, FILE *f)
+{
+	const json_t *steps = json_object_get(work, "steps");
+	size_t n = json_array_size(steps);
+
+	for (size_t i = 0; i < n && i < LINES_SHOWN; i++)
+		fprintf(f, "%s%s", i ? ", " : " (", json_string_value(json_array_get(steps, i)));
+	if (n > LINES_SHOWN)
+		fprintf(f, " and %zu more", n - LINES_SHOWN);
+	fputs(n ? ")." : ".", f);
+}
+
+static void print_work(const struct drill_row *healthy, FILE *f)
+{
+	const json_t *work = drill_finding(healthy, "work");
+	long long capacity = json_integer_value(json_object_get(work, "capacity"));
+	const char *actions = drill_text(healthy, "actions");
+
+	fputs(*actions ? actions : "none (it only monitors)", f);
+	print_steps(work, f);
+	if (capacity)
+		fprintf(f, " It takes %lld call%s at once.", capacity, capacity > 1 ? "s" : "");
+	fputc('\n', f);
+}
+
+static void print_profile(const struct drill *d, FILE *f)
+{
+	const struct drill_row *h = &d->healthy;
+	const json_t *lines = drill_finding(h, "lines");
+	size_t n = json_array_size(lines);
+
+	fprintf(f, "The application logs in as %s at %s and is in service after %.1f s.\nIt opens",
+		drill_text(h, "user"), h->ctimanager, (double)drill_number(h, "service_ms") / 1000);
+	for (size_t i = 0; i < n && i < LINES_SHOWN; i++)
+		fprintf(f, "%s %s", i ? "," : "", json_string_value(json_array_get(lines, i)));
+	if (n > LINES_SHOWN)
+		fprintf(f, " and %zu more", n - LINES_SHOWN);
+	fprintf(f,
+		".\nA call to %s from %s reaches %s on %s.\nIts actions on the call: ", d->number,
+		drill_text(h, "caller"), h->device->name, h->callmanager);
+	print_work(h, f);
+	for (const struct drill_row *o = d->others; o < d->others + d->others_n; o++)
+		if (drill_checks(d, o)) {
+			fprintf(f, "On a call to %s%s%s: ", o->number,
+				o->keys ? " with the keys " : "", o->keys ? o->keys : "");
+			print_work(o, f);
+		}
+}
+
+static void print_unprotected(const struct drill *d, FILE *f)
+{
+	const json_t *lines = drill_finding(&d->healthy, "lines");
+	const char *example = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < json_array_size(lines); i++) {
+		const char *line = json_string_value(json_array_get(lines, i));
+		char device[SIM_NAME_SIZE];
+
+		snprintf(device, sizeof(device), "%.*s", (int)strcspn(line, "/"), line);
+		if (drill_callmanagers(d, sim_topology_device(d->topology, device), "") < 2 && !n++)
+			example = line;
+	}
+	if (n)
+		fprintf(f,
+			"The configuration has no backup CallManager for %zu of the application's "
+			"lines, such as %s. Their outage is not counted against it.\n",
+			n, example);
+}
+
+static void print_notes(const struct drill *d, FILE *f)
+{
+	long long usual_s = drill_number(&d->healthy, "heartbeat_s");
+	bool shortened = false, required = false;
+
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
+		shortened = shortened ||
+			    (drill_finding(row, "faulted") && drill_shortens_heartbeat(row));
+		required = required || *drill_text(row, "required_by");
+	}
+	if (required)
+		fputs("A lost call with a requirement in parentheses is not counted against the "
+		      "application.\n",
+		      f);
+	if (shortened && usual_s > d->heartbeat_s)
+		fprintf(f,
+			"Frozen and partitioned CTIManagers and nodes were tested with a heartbeat "
+			"of %u s. With the application's usual %lld s, detection takes up to %.0f "
+			"s.\n",
+			d->heartbeat_s, usual_s, 2.25 * (double)usual_s);
+	if (d->exclusive)
+		fputs("The application does not seem to run twice at once, so the rows ran one at "
+		      "a time.\n",
+		      f);
+	print_unprotected(d, f);
+}
+
+static char *printed(const struct drill *d, void (*print)(const struct drill *d, FILE *f))
+{
+	char *text;
+	size_t size;
+	FILE *f = open_memstream(&text, &size);
+
+	if (!f)
+		abort();
+	print(d, f);
+	fclose(f);
+	return text;
+}
+
+char *drill_profile(const struct drill *d)
+{
+	return printed(d, print_profile);
+}
+
+char *drill_notes(const struct drill *d)
+{
+	return printed(d, print_notes);
+}
+
+/* Each sentence once. One that rows have found names the first of them. */
+static void add_unchecked(const struct drill_row *row, json_t *seen, json_t *all)
+{
+	const json_t *list = drill_finding(row, "unchecked");
+
+	for (size_t i = 0; i < json_array_size(list); i++) {
+		const char *text = json_string_value(json_array_get(list, i));
+
+		if (!text || json_object_get(seen, text))
+			continue;
+		json_object_set_new(seen, text, json_true());
+		json_array_append_new(all,
+				      row->kind == DRILL_HEALTHY
+					      ? json_string(text)
+					      : json_sprintf("%s (first in %s)", text, row->name));
+	}
+}
+
+json_t *drill_unchecked(const struct drill *d)
+{
+	json_t *all = json_array(), *seen;
+
+	if (!d->healthy.device)
+		return all;
+	seen = json_object();
+	add_unchecked(&d->healthy, seen, all);
+	for (size_t i = 0; i < d->others_n; i++)
+		if (drill_checks(d, &d->others[i]))
+			add_unchecked(&d->others[i], seen, all);
+	drill_unchecked_numbers(d, all);
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
+		add_unchecked(row, seen, all);
+		if (row->spare_callmanager != row->spare_ctimanager)
+			json_array_append_new(
+				all, json_sprintf("%s fails no %s, because there is no backup.",
+						  row->name,
+						  row->spare_callmanager ? "CTIManager"
+									 : "CallManager"));
+	}
+	json_decref(seen);
+	return all;
+}
