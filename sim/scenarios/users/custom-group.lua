@@ -2,9 +2,9 @@
 local c = cluster "three-nodes"
 
 c:administer 'add usergroup Recorders --roles "Standard CTI Enabled"'
-c:administer 'add applicationuser recorder --password secret --usergroups Recorders'
+c:administer 'change applicationuser ivr --usergroups Recorders'
 local m = mark()
-local recorder = c:app("recorder", { password = "secret", ctimanagers = { "ccm1" } })
+local recorder = c:app("ivr", { password = "ivr", ctimanagers = { "ccm1" } })
 expect(recorder, "ProviderInService", within "5s", from(m), clause "GRP-01")
 
 m = mark()
