@@ -7,8 +7,8 @@
 #include <string.h>
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define SAMPLE                                                                                     \
-	"callm*-frozen-ringing,cti*-partitioned-ringing,cti*-frozen-connected,node-killed-idle"
+#define SAMPLE	     "callm*-frozen-ringing,cti*-partitioned-ringing,cti*-frozen-connected"
+#define NODES	     "node-killed-idle,node-frozen-connected"
 
 /* The default behavior, which each case below modifies. */
 #define APPLICATION                                                                                \
@@ -67,14 +67,14 @@ static const struct example {
 	  .actions = "answer" },
 	/* Other clusters. */
 	{ "managers = { 'ccm3', 'ccm1' } devices = { 'CTIP_7001', 'CTIP_6001' }", "answer",
-	  .number = "7001", "two-groups" },
-	{ "", "answer", .cluster = "auto-restart" },
+	  .number = "7001", "two-groups", .sample = NODES },
+	{ "", "answer", .cluster = "auto-restart", .sample = NODES },
 	{ "devices = { 'SEP000000000001' }", "answer", .number = "1001", "sip-phones" },
 	{ "devices[2] = 'CTIP_6002'", "answer", .cluster = RESTRICTED },
 	{ "devices = { 'CTIP_6002' }", "answer", "@(callm*|node*)",
 	  "ccm1 is the only CallManager of its group 'b'", "6002", .cluster = RESTRICTED },
 	{ "managers = { 'ccm1' }", "answer", "@(cti|node)*", "ccm1 has the only CTIManager",
-	  .cluster = "one-ctimanager" },
+	  .cluster = "one-ctimanager", .sample = NODES ",callm*-killed-idle" },
 	/* Bugs. */
 	{ ON("ProviderOutOfService",
 	     "local usual = handle" HANDLE("") "advance '10s' app:provider_close() advance '1s' "
@@ -253,6 +253,14 @@ static const struct example works[] = {
 	  .actions = "answer" },
 	{ MENU("if e.digits == '#' then app:transfer(e.device, '1003') end"), "answer, transfer",
 	  .keys = "1,#", .sample = BUSY },
+	{ ON("CallStateChanged",
+	     "if e.state == 'CONNECTED' and e.called == '6001' then "
+	     "app:consult(e.device, '1003', { party = e.calling }) end") " function handle(call) "
+									 "if call.state == "
+									 "'OFFERING' then "
+									 "app:answer(call.device) "
+									 "end end",
+	  .actions = "answer, consult" },
 	/* What cannot be checked. */
 	{ "devices = { 'SEP000000000001' }" HANDLE(""), .number = "1001",
 	  .says = "did nothing with" },
@@ -261,6 +269,8 @@ static const struct example works[] = {
 	{ "devices[2] = 'CTIP_6002'" HANDLE(
 		  "if call.dn == '6001' then app:answer(call.device) end"),
 	  .says = "do not call 6002, because its healthy run did not pass" },
+	{ "devices[2] = 'CTIP_6002'", .cluster = RESTRICTED, .sample = "callm*-killed-idle",
+	  .says = "CTIP_6002 had no working CallManager" },
 	{ ROUTE("1003"), .number = "5000", .keys = "1", .says = "No keys were pressed" },
 	{ "devices = { 'CTIRP_5000' }", .number = "5000", .says = "takes more than 8 calls" },
 	/* Bugs. */
@@ -283,6 +293,8 @@ static const struct example works[] = {
 	  .sample = "cti*-killed-connected", .says = "the interrupted call" },
 	{ GREET("if outages > 0 then advance '2s' app:drop(e.device) end"), NULL, "*", "other-work",
 	  .says = "seen: answer, hangup" },
+	{ GREET("for _ = 0, outages do " DTMF("tostring(n)") " end"), NULL, "*",
+	  .outcome = "repeated-request" },
 	{ OUTAGES HANDLE("for _ = 0, outages do app:answer(call.device) end"), NULL, "*",
 	  .outcome = "repeated-request" },
 	{ OUTAGES

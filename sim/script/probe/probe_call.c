@@ -133,6 +133,18 @@ bool probe_connect(struct probe *p)
 	return call->caller_connected;
 }
 
+/* The application may leave it to the consulted party to end its call. */
+static void end_consultation(struct probe *p, const struct probe_call *call)
+{
+	if (!call->ringing || !(call->done & PROBE_CONSULT) ||
+	    call->done & (PROBE_TRANSFER | PROBE_CONFERENCE))
+		return;
+	press(p, call->ringing, "answer", NULL);
+	probe_pause(p, QUIET_NS);
+	press(p, call->ringing, "hangup", NULL);
+	probe_pause(p, QUIET_NS);
+}
+
 void probe_hang_up(struct probe *p)
 {
 	struct probe_view *v = &p->view;
@@ -149,6 +161,8 @@ void probe_hang_up(struct probe *p)
 		press(p, p->answered, "hangup", NULL);
 	p->answered = NULL;
 	probe_pause(p, PROBE_RELEASE_NS);
+	for (const struct probe_call *call = v->calls; call <= v->call; call++)
+		end_consultation(p, call);
 }
 
 void probe_end_calls(struct probe *p)

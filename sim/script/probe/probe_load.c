@@ -239,6 +239,8 @@ static void check_number(struct probe *p)
 	bool compares = json_object_size(w->forms), first = w == p->works, repeats;
 
 	if (stranded) {
+		if (first)
+			probe_check_call(p, 0);
 		probe_unchecked(p,
 				"The work on %s was not fully checked, because %s had no working "
 				"CallManager.",

@@ -196,8 +196,11 @@ void probe_recover(struct probe *p)
 		judge_ringing(p);
 	probe_hang_up(p);
 	/* The application may finish its work on the call before it takes another one. */
+	while ((callmanager || unseen) && !probe_is_normal(p, p->view.call, true) &&
+	       !probe_expired(p, p->view.period.served_ns, p->work->takes_ns + PROBE_SETTLE_NS))
+		probe_tick(p);
 	if (callmanager || unseen)
-		probe_pause(p, p->work->takes_ns + p->work->rests_ns + PROBE_RELEASE_NS);
+		probe_pause(p, p->work->rests_ns + PROBE_RELEASE_NS);
 	if (survives)
 		probe_await_service(p);
 }

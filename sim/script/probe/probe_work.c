@@ -48,7 +48,10 @@ unsigned probe_repeats(const struct probe_call *call)
 	unsigned repeats = 0, media = 0;
 
 	for (const struct probe_act *act = call->acts; act < call->acts + call->acts_n; act++) {
-		repeats += is_repeat(call, act);
+		/* Digits that are not compared can still be seen to be doubled. */
+		repeats += is_repeat(call, act) || (act > call->acts && act->action == PROBE_DTMF &&
+						    act[-1].action == PROBE_DTMF &&
+						    !strcmp(act->argument, act[-1].argument));
 		media += act->action == PROBE_MEDIA;
 	}
 	return repeats + (media > call->channels ? media - call->channels : 0);
