@@ -91,6 +91,18 @@ START_TEST(pairs_and_sites_are_reported_but_do_not_change_the_exit_status)
 }
 END_TEST
 
+START_TEST(a_user_with_the_cti_role_of_a_custom_group_is_an_application)
+{
+	audit_lab("nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' }, "
+		  "ports = { { 'P1', dn = '2' } }, "
+		  "users = { rec = { application = true, password = 'x', devices = { 'P1' } } }");
+	runs(0, "admin --database lab.db add usergroup Apps --roles 'Standard CTI Enabled'", "");
+	runs(0, "admin --database lab.db add membership rec Apps", "");
+	audit_assert(audit_element(audit_json(0, "lab.db"), "applications", "name", "rec"),
+		     "devices", "1");
+}
+END_TEST
+
 START_TEST(ctimanagers_are_assumed_unless_they_are_given)
 {
 	const json_t *app;
@@ -303,6 +315,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(each_failure_shows_devices_load_applications_and_calls),
 		CASE(pairs_and_sites_are_reported_but_do_not_change_the_exit_status),
+		CASE(a_user_with_the_cti_role_of_a_custom_group_is_an_application),
 		CASE(ctimanagers_are_assumed_unless_they_are_given),
 		CASE(the_failover_of_outside_phones_is_stated_as_an_assumption),
 		CASE(many_applications_are_simulated),

@@ -11,13 +11,16 @@
 
 /* An end user who controls only phones is a person with a softphone, not a service. */
 static const char users_sql[] =
+	"WITH granting AS (SELECT pkid FROM dirgroup WHERE name = ?1 UNION "
+	"SELECT fkdirgroup FROM functionroledirgroupmap x "
+	"JOIN functionrole r ON r.pkid = x.fkfunctionrole WHERE r.name = ?1) "
 	"SELECT u.name FROM applicationuser u "
 	"JOIN applicationuserdirgroupmap m ON m.fkapplicationuser = u.pkid "
-	"JOIN dirgroup g ON g.pkid = m.fkdirgroup WHERE g.name = ?1 "
+	"WHERE m.fkdirgroup IN granting "
 	"AND u.pkid IN (SELECT fkapplicationuser FROM applicationuserdevicemap) "
 	"UNION SELECT u.userid FROM enduser u "
 	"JOIN enduserdirgroupmap m ON m.fkenduser = u.pkid "
-	"JOIN dirgroup g ON g.pkid = m.fkdirgroup WHERE g.name = ?1 "
+	"WHERE m.fkdirgroup IN granting "
 	"AND u.pkid IN (SELECT fkenduser FROM enduserdevicemap WHERE fkdevice IN "
 	"(SELECT pkid FROM device WHERE tkmodel IN (72, 73))) ORDER BY 1";
 
