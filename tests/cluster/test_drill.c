@@ -231,6 +231,24 @@ END_TEST
 		"app:drop(call.device)")                                                           \
 		ON("CallClosed", "if taken[e.dn] ~= 'for good' then taken[e.dn] = nil end")        \
 			ON("CallObservationEnded", lost)
+/* Keeps the calls at the route point until its one port is free. */
+#define QUEUE(resume)                                                                              \
+	" devices = { 'CTIRP_5000', 'CTIP_6001' } local queue, busy = {} "                         \
+	"local function serve() if queue[1] and not busy then busy = true "                        \
+	"app:redirect('CTIRP_5000', '6001', { party = table.remove(queue, 1) }) end end "          \
+	"local function wait(call) queue[#queue + 1] = call.calling serve() end " HANDLE(          \
+		"if call.dn == '6001' then app:answer(call.device) return end "                    \
+		"app:accept(call.device, { party = call.calling }) wait(call)")                    \
+		ON("CallClosed", "if e.dn == '6001' then busy = false serve() end "                \
+				 "if queue[#queue] == e.calling then queue[#queue] = nil end")     \
+			ON("ProviderOutOfService", "queue, busy, lost = {}, true, true")           \
+				ON(                                                                \
+					"ExistingCallCompleted",                                   \
+					"if e.dn == '6001' and lost then busy = false serve() "    \
+					"end") " function resume(call) lost = lost and call.dn "   \
+					       "~= '6001' " resume " end "
+#define REQUEUE	   "if call.dn == '5000' then wait(call) end "
+#define REANSWER   "if call.dn == '6001' and call.state ~= 'CONNECTED' then handle(call) end "
 #define MENU(body) OUTAGES ON("Dtmf", body)
 #define IDLE	   "cti*-killed-idle"
 #define BUSY	   "cti*-killed-ringing,cti*-killed-connected"
@@ -261,7 +279,9 @@ static const struct example works[] = {
 									 "app:answer(call.device) "
 									 "end end",
 	  .actions = "answer, consult" },
+	{ QUEUE(REQUEUE REANSWER), .number = "5000", .sample = "repeated,full-load" },
 	/* What cannot be checked. */
+	{ "", .keys = "1", .says = "no action after the keys 1" },
 	{ "devices = { 'SEP000000000001' }" HANDLE(""), .number = "1001",
 	  .says = "did nothing with" },
 	{ "devices = { 'CTIP_6001', 'CTIP_6002', 'CTIP_6003', 'CTIP_6004' }",
@@ -308,6 +328,8 @@ static const struct example works[] = {
 	  .says = "only 2 of the calls to 5000 at once, but took 3" },
 	{ OUTAGES HANDLE("if outages < 2 then app:answer(call.device) end"), NULL, "repeated-*",
 	  "stale-call", .sample = "repeated," IDLE, .says = "After fault 2" },
+	{ QUEUE(REQUEUE), NULL, "repeated-*", "ignored-snapshot", "5000", .sample = "repeated" },
+	{ QUEUE(REANSWER), NULL, "full-load", "ignored-snapshot", "5000", .sample = "full-load" },
 	{ POOL(""), NULL, "repeated-*", "lost-capacity", "5000", .sample = "repeated" },
 	{ ON("CallObservationEnded",
 	     "lost = e.call_handle") " function resume(e) if e.call_handle == lost and e.state ~= "

@@ -269,11 +269,17 @@ static int do_starts(lua_State *L)
 
 static int do_call(lua_State *L)
 {
-	static const char *const states[] = { "ringing", "connected", NULL };
-	bool connected = luaL_checkoption(L, 2, NULL, states);
+	static const char *const states[] = { "ringing", "connected",	 "redirected",
+					      "queued",	 "simultaneous", NULL };
+	int state = luaL_checkoption(L, 2, NULL, states);
+	bool connected = state == 1;
 	struct probe *p = begin_step(L, connected ? "a call is connected" : "a call is offered");
 
-	if (p)
+	if (p && state >= 3)
+		probe_begin_burst(p, state == 3);
+	else if (p && state == 2)
+		probe_begin_redirected(p);
+	else if (p)
 		probe_begin_call(p, connected);
 	return end_step(p);
 }

@@ -21,9 +21,10 @@
 /* An application that opens nothing for this long has finished its startup. */
 #define PROBE_IDLE_NS (5 * PROBE_SECOND)
 /* The time that it gets to finish with a call that the caller has ended. */
-#define PROBE_RELEASE_NS (PROBE_SECOND / 5)
-#define PROBE_TEXT_SIZE	 160
-#define PROBE_STEPS_MAX	 16
+#define PROBE_RELEASE_NS   (PROBE_SECOND / 5)
+#define PROBE_FIRST_KEY_NS (PROBE_SECOND / 2) /* after the call is connected */
+#define PROBE_TEXT_SIZE	   160
+#define PROBE_STEPS_MAX	   16
 
 /*
  * What the application normally does with the calls to one number. A step is an action with its
@@ -71,9 +72,11 @@ struct probe {
 		unsigned callmanager; /* 0 = the application had none */
 		uint64_t incarnation; /* of the application */
 		bool connected;
-		bool dependent; /* it needs the application, and the caller has not hung up */
-		bool finished;	/* the application had done its work on it */
-		bool unseen;	/* it began or ended during the outage */
+		bool dependent;	  /* it needs the application, and the caller has not hung up */
+		bool finished;	  /* the application had done its work on it */
+		bool unseen;	  /* it began or ended during the outage */
+		bool burst;	  /* there were several */
+		uint32_t waiting; /* a bit for each call of a burst that was in a queue */
 		size_t acts_n;
 	} interrupted;
 	const char *answered; /* the phone that the probe has answered; NULL = none */
@@ -185,6 +188,10 @@ void probe_hang_up(struct probe *p);
 void probe_end_calls(struct probe *p);
 /* Places a call and leaves it ringing or connected. */
 void probe_begin_call(struct probe *p, bool connected);
+/* Places a call and leaves it ringing at the second line that it reaches. */
+void probe_begin_redirected(struct probe *p);
+/* Ends one of several calls, without waiting. */
+void probe_end_call(struct probe *p, struct probe_call *call);
 /* Waits in case the application logs in again after a delay. Returns whether it has done so. */
 bool probe_starts_over(struct probe *p, int64_t since_ns);
 /* Whether the application has ended a call that it normally keeps. */
@@ -217,6 +224,12 @@ void probe_add_call(struct probe *p, const struct sim_device *caller, bool first
 void probe_await_burst(struct probe *p, int64_t patience_ns,
 		       bool (*served)(const struct probe *p, const struct probe_call *call),
 		       struct probe_burst *b);
+/* The calls that the application has, and has neither connected nor passed on; a bit for each. */
+uint32_t probe_waiting(const struct probe *p);
+/* Ends all other calls. Returns whether the application then takes one of these, in time. */
+bool probe_serves_queue(struct probe *p, uint32_t waiting, int64_t patience_ns);
+/* Places a burst and leaves it in progress. queue: the calls that wait must be taken later. */
+void probe_begin_burst(struct probe *p, bool queue);
 /* Adds the steps of the call to p->used. */
 void probe_note_use(struct probe *p, const struct probe_call *call);
 /* Checks the work on every number: with single calls, simultaneous calls and each destination. */

@@ -3,9 +3,8 @@
 
 #include <string.h>
 
-#define QUIET_NS     (PROBE_SECOND / 10)
-#define FIRST_KEY_NS (PROBE_SECOND / 2) /* after the call is connected */
-#define NEXT_KEY_NS  (PROBE_SECOND / 10)
+#define QUIET_NS    (PROBE_SECOND / 10)
+#define NEXT_KEY_NS (PROBE_SECOND / 10)
 /* The link that holds a request back can time out after two seconds. */
 #define REQUEST_NS (PROBE_SECOND * 5 / 4)
 
@@ -69,7 +68,7 @@ static bool has_keys_left(const struct probe_call *call)
 void probe_press_keys(struct probe *p)
 {
 	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
-		int64_t wait_ns = call->key_ns ? NEXT_KEY_NS : FIRST_KEY_NS;
+		int64_t wait_ns = call->key_ns ? NEXT_KEY_NS : PROBE_FIRST_KEY_NS;
 
 		if (!has_keys_left(call) ||
 		    !probe_expired(p, call->key_ns ? call->key_ns : call->connected_ns,
@@ -145,18 +144,28 @@ static void end_consultation(struct probe *p, const struct probe_call *call)
 	probe_pause(p, QUIET_NS);
 }
 
+void probe_end_call(struct probe *p, struct probe_call *call)
+{
+	if (call->dialed_ns)
+		press(p, call->caller->name, "hangup", NULL);
+	call->dialed_ns = 0;
+}
+
 void probe_hang_up(struct probe *p)
 {
 	struct probe_view *v = &p->view;
+	bool any = false;
 
-	if (!v->call->dialed_ns)
+	for (const struct probe_call *call = v->calls; call <= v->call; call++)
+		any = any || call->dialed_ns;
+	if (!any)
 		return;
+	p->interrupted.burst = false;
+	p->interrupted.waiting = 0;
 	p->interrupted.dependent = false;
 	/* The latest first, or a call that waits would get the place of an earlier one. */
-	for (size_t i = (size_t)(v->call - v->calls) + 1; i-- > 0;) {
-		v->calls[i].dialed_ns = 0;
-		press(p, v->calls[i].caller->name, "hangup", NULL);
-	}
+	for (size_t i = (size_t)(v->call - v->calls) + 1; i-- > 0;)
+		probe_end_call(p, &v->calls[i]);
 	if (p->answered)
 		press(p, p->answered, "hangup", NULL);
 	p->answered = NULL;
@@ -275,6 +284,29 @@ void probe_begin_call(struct probe *p, bool connected)
 	if (!probe_connect(p))
 		fail_call(p);
 	probe_pause(p, PROBE_RELEASE_NS / 2); /* for the media to start */
+}
+
+void probe_begin_redirected(struct probe *p)
+{
+	const struct probe_call *call = p->view.calls;
+	const struct probe_leg *leg;
+
+	if (!probe_dial(p))
+		fail_call(p);
+	while (!(leg = probe_call_leg(call)) || leg->line == call->legs[0].line ||
+	       !(call->done & PROBE_REDIRECT)) {
+		if (probe_is_handled(p, call))
+			break;
+		if (probe_is_over(p, call->offered_ns))
+			fail_call(p);
+		probe_tick(p);
+	}
+	for (int64_t since = probe_now(p); leg && call->acts_n &&
+					   call->acts[call->acts_n - 1].line != leg->line &&
+					   probe_now(p) - since < REQUEST_NS / 2;)
+		probe_tick(p);
+	if (call->connected_ns || !leg)
+		probe_unchecked(p, "The call could not be held up at its second line.");
 }
 
 static bool try_call(struct probe *p, int64_t watch_ns)

@@ -263,7 +263,7 @@ static void report_behavior(struct probe *p)
 	probe_found(p, "keeps_ms", probe_ms(p->keeps_ns));
 }
 
-static void report_gaps(struct probe *p, bool finishes, bool answers)
+static void report_gaps(struct probe *p, bool finishes, bool answers, bool reacts)
 {
 	const struct probe_work *w = p->work;
 
@@ -277,6 +277,10 @@ static void report_gaps(struct probe *p, bool finishes, bool answers)
 				"The application never finished with a call to %s, so only its "
 				"kinds of action are compared.",
 				w->number);
+	if (*w->keys && answers && !reacts)
+		probe_unchecked(p,
+				"The application took no action after the keys %s on a call to %s.",
+				w->keys, w->number);
 	if (*w->keys && !answers)
 		probe_unchecked(p,
 				"No keys were pressed on calls to %s, because the application "
@@ -290,6 +294,7 @@ static bool learn_work(struct probe *p, bool any_caller)
 	const struct probe_call *call = p->view.call;
 	struct caller others[CALLERS_MAX];
 	bool finishes = watch_call(p), answers = call->connected_ns;
+	bool reacts = call->last_action_ns - call->connected_ns >= PROBE_FIRST_KEY_NS;
 
 	if (any_caller && !strcmp(call->destination, call->caller->lines[0].dn)) {
 		json_object_set_new(probe_sample_destinations(p), call->destination, json_true());
@@ -308,7 +313,7 @@ static bool learn_work(struct probe *p, bool any_caller)
 	}
 	if (finishes)
 		probe_sample_end(p);
-	report_gaps(p, finishes, answers);
+	report_gaps(p, finishes, answers, reacts);
 	return true;
 }
 

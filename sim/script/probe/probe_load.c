@@ -102,6 +102,46 @@ void probe_await_burst(struct probe *p, int64_t patience_ns,
 	sum_up(p, served, b);
 }
 
+/* ---- queues -------------------------------------------------------------------------- */
+
+uint32_t probe_waiting(const struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+	uint32_t waiting = 0;
+
+	for (const struct probe_call *call = v->calls; call <= v->call; call++)
+		if (probe_call_leg(call) && !call->connected_ns &&
+		    !(call->done & ~(unsigned)PROBE_ACCEPT))
+			waiting |= UINT32_C(1) << (call - v->calls);
+	return waiting;
+}
+
+bool probe_serves_queue(struct probe *p, uint32_t waiting, int64_t patience_ns)
+{
+	struct probe_view *v = &p->view;
+
+	for (struct probe_call *call = v->calls; call <= v->call; call++)
+		if (!(waiting >> (call - v->calls) & 1))
+			probe_end_call(p, call);
+	for (int64_t since = probe_now(p); !probe_expired(p, since, patience_ns); probe_tick(p))
+		for (const struct probe_call *call = v->calls; call <= v->call; call++)
+			if (waiting >> (call - v->calls) & 1 &&
+			    call->done & ~(unsigned)PROBE_ACCEPT)
+				return true;
+	return false;
+}
+
+void probe_begin_burst(struct probe *p, bool queue)
+{
+	for (size_t i = 0; i < p->work->callers_n || !i; i++)
+		probe_add_call(p, p->work->callers[i], i == 0);
+	probe_pause(p, PROBE_RELEASE_NS);
+	p->interrupted.burst = true;
+	p->interrupted.waiting = queue ? probe_waiting(p) : 0;
+	if (queue && !p->interrupted.waiting)
+		probe_unchecked(p, "No call was waiting in the application's queue at the fault.");
+}
+
 /* ---- the checks ---------------------------------------------------------------------- */
 
 void probe_note_use(struct probe *p, const struct probe_call *call)

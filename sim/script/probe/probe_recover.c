@@ -175,6 +175,24 @@ static void judge_arrival(struct probe *p)
 		judge_loss(p);
 }
 
+static void judge_queue(struct probe *p)
+{
+	const struct probe_work *w = p->work;
+	uint32_t waiting = p->interrupted.waiting;
+
+	if (probe_serves_queue(p, waiting, 2 * w->takes_ns + w->rests_ns + p->pause_ns))
+		return;
+	if (!(probe_waiting(p) & waiting)) {
+		judge_loss(p);
+		return;
+	}
+	count_loss(p, NULL);
+	probe_fail(p, SIM_FAILED, "ignored-snapshot",
+		   "Calls were waiting in the application's queue during the failover, but it did "
+		   "not take one when the other calls ended. It must put the calls of the snapshot "
+		   "back into its queue (CTF-03).");
+}
+
 void probe_recover(struct probe *p)
 {
 	unsigned callmanager = p->interrupted.callmanager;
@@ -188,7 +206,11 @@ void probe_recover(struct probe *p)
 	if (!survives)
 		probe_hang_up(p);
 	probe_await_service(p);
-	if (unseen && p->view.call->dialed_ns)
+	if (survives && p->interrupted.waiting)
+		judge_queue(p);
+	else if (p->interrupted.burst)
+		probe_hang_up(p);
+	else if (unseen && p->view.call->dialed_ns)
 		judge_arrival(p);
 	else if (survives && !unseen && p->interrupted.connected)
 		judge_connected(p);

@@ -34,8 +34,9 @@ struct probe_sample {
 	struct tally tallies[TALLIES_MAX];
 	size_t tallies_n;
 	unsigned calls;
-	bool limited; /* a burst has reached the application's limit */
-	bool steady;  /* the served calls of each burst overlapped, so that timing did not matter */
+	unsigned queues; /* bursts in which a call was served after waiting */
+	bool limited;	 /* a burst has reached the application's limit */
+	bool steady; /* the served calls of each burst overlapped, so that timing did not matter */
 };
 
 /* The steps of one action. */
@@ -338,6 +339,11 @@ static void sample_bursts(struct probe *p)
 		if (w->callers_n > b.served + BEYOND_LIMIT)
 			w->callers_n = b.served + BEYOND_LIMIT;
 		s->limited = s->limited || b.limited || b.bounced;
+		if (probe_waiting(p))
+			s->queues += probe_serves_queue(p, probe_waiting(p),
+							w->takes_ns + PROBE_SETTLE_NS / 2);
+		else
+			s->queues += b.limited && !b.unserved;
 		s->steady = s->steady && b.peak == b.served;
 		w->capacity = b.peak < w->capacity ? b.peak : w->capacity;
 	}
@@ -425,6 +431,7 @@ void probe_sample_end(struct probe *p)
 		sample_bursts(p);
 	for (unsigned action = 1; action <= PROBE_DATA; action <<= 1)
 		derive_rules(p, action);
+	probe_found(p, "queues", json_boolean(s->queues == BURSTS));
 	probe_found(p, "calls", json_integer(s->calls));
 	probe_found(p, "reached", json_incref(s->lines));
 }

@@ -13,7 +13,7 @@
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
-#define DRILL_ROWS   31
+#define DRILL_ROWS   32
 #define DRILL_OTHERS (PROBE_NUMBERS_MAX - 1)
 
 enum drill_kind {
@@ -26,7 +26,7 @@ enum drill_kind {
 };
 enum drill_target { DRILL_CALLMANAGER, DRILL_CTIMANAGER, DRILL_NODE };
 enum drill_fault { DRILL_KILLED, DRILL_FROZEN, DRILL_PARTITIONED };
-enum drill_state { DRILL_IDLE, DRILL_RINGING, DRILL_CONNECTED };
+enum drill_state { DRILL_IDLE, DRILL_RINGING, DRILL_CONNECTED, DRILL_LOADED };
 
 struct drill_row {
 	char name[40], title[100];
@@ -41,7 +41,8 @@ struct drill_row {
 	const struct sim_device *device;
 	const char *callmanager, *ctimanager;	  /* nodes */
 	bool spare_callmanager, spare_ctimanager; /* whether there is a backup for each */
-	char skipped[300];			  /* why the row does not apply; "" = it does */
+	bool hands_over;   /* the application redirects calls to its own ports */
+	char skipped[300]; /* why the row does not apply; "" = it does */
 
 	char *path;		     /* of its scenario; owned */
 	struct series_result result; /* told is owned, and NULL until the verdict is final */

@@ -21,6 +21,8 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_RESTART },
 		{ "repeated-failover", "CTIManagers and the CallManager fail in turn, five times.",
 		  .kind = DRILL_REPEATED },
+		{ "full-load", "The CTIManager is killed during simultaneous calls.",
+		  .kind = DRILL_FAILOVER, .target = DRILL_CTIMANAGER, .state = DRILL_LOADED },
 	};
 	struct drill_row *row = rows;
 
@@ -116,9 +118,19 @@ static void require_backup_ctimanager(const struct drill *d, struct drill_row *r
 			 row->ctimanager);
 }
 
+/* Whether the application redirects a call to another of its devices, and answers it there. */
+static bool hands_over(const struct drill_row *healthy)
+{
+	const json_t *connected = json_object_get(drill_finding(healthy, "connected"), "device");
+
+	return connected && strstr(drill_text(healthy, "actions"), "redirect, answer") &&
+	       !json_equal(connected, json_object_get(drill_finding(healthy, "ringing"), "device"));
+}
+
 /* The row leaves out a kind of server that has no backup. */
 static void plan_repeated(const struct drill *d, struct drill_row *row)
 {
+	row->hands_over = hands_over(&d->healthy);
 	require_backup_ctimanager(d, row);
 	row->spare_ctimanager = !*row->skipped;
 	*row->skipped = '\0';

@@ -176,6 +176,10 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 			row->ctimanager, row->ctimanager, row->callmanager);
 	if (row->state == DRILL_CONNECTED)
 		fputs("p:call \"connected\"\n\n", f);
+	if (row->state == DRILL_LOADED)
+		fprintf(f, "p:call \"%s\"\n\n",
+			json_is_true(drill_finding(&d->healthy, "queues")) ? "queued"
+									   : "simultaneous");
 	sim_lua_print(f, "p:without \"$\"\n", target);
 	if (row->fault == DRILL_PARTITIONED)
 		write_partition(d, row, node, target, f);
@@ -218,6 +222,19 @@ static void write_ctimanager_outage(const struct drill_row *row, const char *dur
 	      f);
 }
 
+static void write_handover_outage(const struct drill_row *row, FILE *f)
+{
+	sim_lua_print(f, "target = \"$:ctimanager\"\nlocal peer = \"$:callmanager\"\n",
+		      row->ctimanager, row->callmanager);
+	fputs("p:handles_call()\n"
+	      "-- Hold the application's requests back once the call is at its second line.\n"
+	      "c:at(target, \"CtiNewCallNotify\", \"cut \" .. target .. \" \" .. peer .. \" "
+	      "--one-way\", { nth = 2 })\n"
+	      "p:call \"redirected\"\np:without(target)\nc:kill(target)\np:recovers()\n"
+	      "p:handles_call()\nc:heal(target, peer)\nc:start(target)\nadvance \"1s\"\n",
+	      f);
+}
+
 static void write_callmanager_outage(const struct drill_row *row, FILE *f)
 {
 	if (row->state == DRILL_CONNECTED)
@@ -232,13 +249,14 @@ static void write_callmanager_outage(const struct drill_row *row, FILE *f)
 static void write_repeated(const struct drill_row *row, FILE *f)
 {
 	static const char *const during[] = { NULL, "hangup", "dial" };
-	size_t n = 0;
 
 	fputs("local target\n", f);
 	for (int i = 0; i < FAILOVERS; i++) {
 		fprintf(f, "\n-- Fault %d\n", i + 1);
-		if (row->spare_ctimanager && (i % 2 == 0 || !row->spare_callmanager))
-			write_ctimanager_outage(row, during[n++ % 3], f);
+		if (row->spare_ctimanager && row->hands_over && i == 0)
+			write_handover_outage(row, f);
+		else if (row->spare_ctimanager && (i % 2 == 0 || !row->spare_callmanager))
+			write_ctimanager_outage(row, during[i % 2 ? 0 : i / 2], f);
 		else
 			write_callmanager_outage(row, f);
 	}
