@@ -15,7 +15,7 @@
 
 /* Something that a later log entry refers to when it does not carry the action's tag. */
 struct key {
-	enum key_kind { LOGIN, REQUEST, DEVICE, HANDLE, WEB_REQUEST, DIALING, FAULT } kind;
+	enum key_kind { LOGIN, REQUEST, DEVICE, OPENED, HANDLE, WEB_REQUEST, DIALING, FAULT } kind;
 	uint32_t node;
 	uint64_t id;
 };
@@ -284,6 +284,9 @@ static uint32_t on_response(struct actions *all, const struct sdl_record_entry *
 	actions_at(all, owner)->active_ns = e->time_ns;
 	if (m->device_handle && !m->line_handle)
 		put(all, (struct key){ HANDLE, e->node, m->device_handle }, owner);
+	/* An open goes on to open the lines, so the scenario's own close can overtake it. */
+	if (actions_at(all, owner)->closed && m->result == CTIERR_DEVICE_NOT_OPEN)
+		return 0;
 	take_response(all, actions_at(all, owner), m->result, m->text);
 	return m->result ? owner : 0;
 }
@@ -399,6 +402,20 @@ static void in_callmanager(struct action *a, const struct sdl_record_entry *e)
 
 /* ---- the log ------------------------------------------------------------------------- */
 
+static void on_device_command(struct actions *all, uint32_t number, uint8_t node,
+			      const CommandResult *r)
+{
+	struct key opened = named(OPENED, node, r->device);
+
+	if (!strcmp(r->verb, "open")) {
+		/* The request is deferred while the provider is opening. */
+		await(all, named(DEVICE, node, r->device), number);
+		put(all, opened, number);
+	} else if (!strcmp(r->verb, "close") && get(all, opened)) {
+		actions_at(all, get(all, opened))->closed = true;
+	}
+}
+
 static void on_result(struct actions *all, uint32_t number, const struct sdl_record_entry *e)
 {
 	struct action *a = actions_at(all, number);
@@ -408,9 +425,8 @@ static void on_result(struct actions *all, uint32_t number, const struct sdl_rec
 	if (m && !strcmp(r->verb, a->verb->name)) {
 		a->delivered = true;
 		take_response(all, a, r->result, r->text);
-		/* The request is deferred while the provider is opening. */
-		if (!r->result && !strcmp(r->verb, "open"))
-			await(all, named(DEVICE, e->node, r->device), number);
+		if (!r->result)
+			on_device_command(all, number, e->node, r);
 		if (!r->result && (!strcmp(r->verb, "call") || !strcmp(r->verb, "dial")))
 			put(all, (struct key){ DIALING, 0, sdl_pid_pack(e->from) }, number);
 	}

@@ -31,6 +31,7 @@ struct action {
 	int pending; /* requests without a response, and keys on their way to a CallManager */
 	int64_t active_ns;
 	bool aborted;		/* the error is one that a later fault can explain */
+	bool closed;		/* an open: the scenario has closed the device since */
 	bool arrived;		/* the key has reached a CallManager */
 	bool confirmed;		/* the CallManager has acted on the key */
 	bool reacting;		/* further requests are the application's reactions to events */

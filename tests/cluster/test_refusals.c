@@ -155,6 +155,17 @@ START_TEST(strict_mode_allows_interrupted_and_delayed_actions)
 }
 END_TEST
 
+#define OPENING                                                                                    \
+	APP("") "strict() ivr:open 'CTIRP_5000' expect(ivr, 'DeviceInService', within '2s') "
+
+START_TEST(an_open_that_its_own_close_cuts_short_is_not_refused)
+{
+	scenario_passes(OPENING "ivr:close 'CTIRP_5000' advance '1s'");
+	scenario_ends(OPENING "ivr:close 'CTIRP_5000' advance '1s'\nivr:close 'CTIRP_5000'",
+		      SIM_FAILED, 2, "DEVICE_NOT_OPEN");
+}
+END_TEST
+
 #define ON_RING	  CAST "a:call '1002' on(b, 'StationCallState', { state = 'RingIn' }, function()\n"
 #define CONNECTED "expect(a, 'StationCallState', { state = 'Connected' }, within '2s') "
 
@@ -189,6 +200,7 @@ int main(int argc, char **argv)
 		CASE(late_and_lost_actions_are_reported_at_their_line),
 		CASE(other_checks_make_it_a_warning_except_in_strict_mode),
 		CASE(strict_mode_allows_interrupted_and_delayed_actions),
+		CASE(an_open_that_its_own_close_cuts_short_is_not_refused),
 		CASE(a_check_that_was_not_made_does_not_pass),
 		CASE(an_expected_refusal_must_happen_for_the_given_reason),
 	};
