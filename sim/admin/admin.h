@@ -14,6 +14,7 @@
 #ifndef SIM_ADMIN_ADMIN_H
 #define SIM_ADMIN_ADMIN_H
 
+#include <stdbool.h>
 #include <stdio.h>
 
 #include "sim/base/error.h"
@@ -31,6 +32,8 @@ struct sim_topology;
 /* One line that adds, changes or removes ("add phone SEP000000000009 --model 7960"), done on a database
  * that is open. The programs are not told. */
 int sim_admin_line(struct db *db, const char *line, struct sim_error *err);
+/* Suppresses or restores the warnings that sim_admin_line prints, for the whole process. */
+void sim_admin_quiet(bool on);
 /* Can it be understood? What it adds is known in the topology from then on. */
 int sim_admin_expect(const char *line, struct sim_topology *topology, struct sim_error *err);
 

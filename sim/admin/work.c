@@ -398,6 +398,13 @@ static int take_line(struct work *w, const char *line, struct shell_words *words
 	return rc;
 }
 
+static bool quiet;
+
+void sim_admin_quiet(bool on)
+{
+	quiet = on;
+}
+
 static int do_line(const char *line, struct db *db, struct sim_topology *topology,
 		   struct sim_error *err)
 {
@@ -435,7 +442,7 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 			rc = do_writing(w, &e);
 		if (rc == DB_EINUSE)
 			work_in_use(w, &e);
-		for (size_t i = 0; !rc && i < w->admin.warnings_n; i++)
+		for (size_t i = 0; !rc && !quiet && i < w->admin.warnings_n; i++)
 			if (strstr(w->admin.warnings[i], NOT_SIMULATED))
 				fprintf(stderr, "warning: %s\n", w->admin.warnings[i]);
 		admin_close(&w->admin);

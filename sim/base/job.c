@@ -27,6 +27,7 @@ static struct job {
 	uint64_t checked;
 	struct sigaction before[CAUGHT_N];
 	char *volatile partial;
+	char interrupted[80]; /* the message for a job without partial output */
 	struct result {
 		char *path;
 		enum sim_job_format format;
@@ -63,6 +64,8 @@ static void on_signal(int number, siginfo_t *info, void *context)
 	if (!interruptible) {
 		if (partial && getpid() == job.pid)
 			(void)!write(STDOUT_FILENO, partial, strlen(partial));
+		else if (number != SIGPIPE && getpid() == job.pid)
+			(void)!write(STDERR_FILENO, job.interrupted, strlen(job.interrupted));
 		die(number);
 	}
 	clock_gettime(CLOCK_MONOTONIC, &now);
@@ -117,24 +120,36 @@ static bool begins_with(const char *path, const char *text)
 	return head[strspn(head, "\xef\xbb\xbf \t\r\n")] == '<' && strcasestr(head, text);
 }
 
+/* why is NULL while the job has not ended. */
 static void print_unfinished(FILE *f, enum sim_job_format format, const char *why)
 {
-	if (format == SIM_JOB_JUNIT)
+	char message[400];
+
+	if (why)
+		snprintf(message, sizeof(message), "%.*s", (int)strcspn(why, "\n"), why);
+	else
+		snprintf(message, sizeof(message), "rehome %s " UNFINISHED, job.verb);
+	if (format == SIM_JOB_JUNIT) {
 		fprintf(f,
 			"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 			"<testsuite name=\"rehome\" tests=\"1\" failures=\"0\" errors=\"1\" "
 			"skipped=\"0\" time=\"0.000\">\n"
 			"  <testcase classname=\"rehome\" name=\"%s\" time=\"0.000\">\n"
-			"    <error type=\"ended\" message=\"rehome %s " UNFINISHED "\">",
-			job.verb, job.verb);
-	else
+			"    <error type=\"ended\" message=\"",
+			job.verb);
+		xml_text(f, message);
+		fputs("\">", f);
+	} else {
 		fprintf(f,
 			"<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
 			"<title>rehome %s " UNFINISHED "</title>\n"
 			"<body style=\"font-family: system-ui, sans-serif; margin: 2em\">\n"
 			"<h1>rehome %s " UNFINISHED "</h1>\n<p style=\"white-space: pre-wrap\">",
 			job.verb, job.verb);
-	xml_text(f, why);
+	}
+	xml_text(f, why ? why
+			: "There is no result. The job is still running, or it was interrupted or "
+			  "killed.");
 	fputs(format == SIM_JOB_JUNIT ? "</error>\n  </testcase>\n</testsuite>\n"
 				      : "</p>\n</body>\n</html>\n",
 	      f);
@@ -159,9 +174,7 @@ int sim_job_expect(const char *path, enum sim_job_format format, struct sim_erro
 		return -1;
 	if (sim_output_is_direct(path))
 		return 0;
-	write_unfinished(path, format,
-			 "There is no result. The job is still running, or it was interrupted or "
-			 "killed.");
+	write_unfinished(path, format, NULL);
 	for (size_t i = 0; i < job.results_n; i++)
 		if (strcmp(job.results[i].path, path) == 0)
 			return 0;
@@ -184,6 +197,9 @@ void sim_job_invalidate(const char *path, enum sim_job_format format)
 void sim_job_begin(const char *verb)
 {
 	job = (struct job){ .verb = verb, .pid = getpid() };
+	/* A terminal has a progress line or ^C to get past. */
+	snprintf(job.interrupted, sizeof(job.interrupted), "%srehome: %s was interrupted\n",
+		 isatty(STDERR_FILENO) ? "\n" : "", verb);
 	received = interruptible = keypresses = 0;
 	sim_job_claims_begin();
 	/* A file must not take the place of a closed standard stream. Using this one fails. */

@@ -51,7 +51,8 @@ extern volatile sig_atomic_t *const sim_job_signal;
 void sim_job_interruptible(void);
 /* Treats one more signal in the same way. */
 void sim_job_catch(int number);
-/* Copies the text to print on standard output if a signal ends the job at once. */
+/* Copies the text to print on standard output if a signal ends the job at once. Without one, the
+ * job says on standard error that it was interrupted. */
 void sim_job_partial_output(const char *text);
 
 /* ---- result files -------------------------------------------------------------------- */

@@ -199,8 +199,10 @@ int sim_output_folder(const char *path, struct sim_error *err)
 	char inside[PATH_MAX];
 	int error = ENAMETOOLONG;
 
+	if (!*path)
+		return sim_fail(err, SIM_USAGE, "the name of the output folder is empty");
 	if (snprintf(inside, sizeof(inside), "%s/", path) < (int)sizeof(inside))
-		error = *path ? make_parents(inside) : ENOENT;
+		error = make_parents(inside);
 	if (!error && access(inside, W_OK | X_OK) < 0)
 		error = errno;
 	return error ? cannot_write(err, path, strerror(error)) : 0;

@@ -21,6 +21,9 @@ int sim_command_run(struct sim_command *command, struct sim_error *err);
 int sim_command_as_job(struct sim_command *command,
 		       int (*run)(struct sim_command *command, struct sim_error *err),
 		       struct sim_error *err);
+/* Parses a line without a valid command again, so that the job's earlier results can be invalidated:
+ * as the job that follows a misplaced option, or else as run. */
+void sim_command_guess_job(struct sim_command *command, int argc, char **argv);
 
 /* By file. */
 int sim_cmd_up(struct sim_command *command, struct sim_error *err);  /* dispatch.c */

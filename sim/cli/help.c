@@ -9,6 +9,7 @@
 #include "sim/base/wrap.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/section.h"
+#include "sim/tools/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/call/call.h"
 #include "sim/verb/usage.h"
@@ -142,6 +143,18 @@ static void explain_arguments(const struct sim_verb *verb, bool options, FILE *o
 	sim_table_print(&table, out);
 }
 
+static void list_benchmarks(FILE *out)
+{
+	const struct bench_row *rows;
+	size_t n = bench_rows(&rows);
+	struct sim_table *table = sim_table_new();
+
+	fputs("\nBenchmarks:\n", out);
+	for (size_t i = 0; i < n; i++)
+		sim_table_row(table, "  %s\t%s", rows[i].name, rows[i].help);
+	sim_table_print(&table, out);
+}
+
 static void command_help(const struct sim_verb *verb, FILE *out)
 {
 	char usage[SIM_USAGE_SIZE], example[400];
@@ -157,6 +170,8 @@ static void command_help(const struct sim_verb *verb, FILE *out)
 			fprintf(out, "\n%s\n", s->intro);
 	explain_arguments(verb, false, out);
 	explain_arguments(verb, true, out);
+	if (verb == sim_verb(SIM_ON_CLUSTER, "bench"))
+		list_benchmarks(out);
 	sim_shell_example(verb, example, sizeof(example));
 	if (*example)
 		fprintf(out, "\nExample:\n  %s\n", example);

@@ -2,6 +2,7 @@
 #include "sim/cli/cli.h"
 
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -40,6 +41,35 @@ static void invalidate_page(const struct sim_command *c)
 		return;
 	snprintf(page, sizeof(page), "%s/index.html", folder);
 	sim_job_invalidate(page, SIM_JOB_PAGE);
+}
+
+static bool is_job_name(const char *word)
+{
+	for (size_t i = 0; i < sizeof(job_verbs) / sizeof(job_verbs[0]); i++)
+		if (!strcmp(job_verbs[i].name, word))
+			return true;
+	return false;
+}
+
+void sim_command_guess_job(struct sim_command *command, int argc, char **argv)
+{
+	char **words = calloc((size_t)argc + 2, sizeof(*words));
+	static char run[] = "run";
+	struct sim_error unread;
+	int n = 1;
+
+	if (!words)
+		abort();
+	for (int i = 0; i < argc; i++)
+		if (!words[0] && *argv[0] == '-' && is_job_name(argv[i]))
+			words[0] = argv[i];
+		else
+			words[n++] = argv[i];
+	if (!words[0])
+		words[0] = run;
+	free(command->rest);
+	sim_command_parse(command, n, words, &unread);
+	free(words);
 }
 
 int sim_command_as_job(struct sim_command *command,

@@ -42,6 +42,8 @@ static int run(int argc, char **argv)
 		return complain(&err,
 				sim_command_help(argc, argv, &err) < 0 || argc < 1 ? SIM_USAGE : 0);
 	if (sim_command_parse(&command, argc, argv, &err) < 0) {
+		if (!command.verb)
+			sim_command_guess_job(&command, argc, argv);
 		status = sim_command_as_job(&command, NULL, &err);
 		free(command.rest);
 		return complain(&err, status);

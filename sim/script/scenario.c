@@ -7,6 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
+#include "sim/admin/admin.h"
 #include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/live_trace.h"
@@ -368,7 +369,9 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 							 .quiet = true,
 							 .interrupted = options->interrupted,
 							 .doing = options->doing };
+		sim_admin_quiet(true);
 		run_once(run, false);
+		sim_admin_quiet(false);
 		run->options = *options;
 		sim_run_repeat(run);
 		if (run->verdict == SIM_USAGE || run->blame == SIM_BLAME_ENDED)

@@ -181,6 +181,7 @@ static size_t steps_n;
 /* A seed that finds the mistake has left its scenario and bundle. */
 static void leave(void)
 {
+	static _Atomic bool unsaved;
 	struct watch_breach breach = { 0 };
 	uint64_t seed = 1;
 
@@ -192,7 +193,7 @@ static void leave(void)
 	ck_assert_uint_le(seed, SEEDS);
 	ck_assert_str_eq(watch_rule_clause(breach.rule), "CMF-06");
 	steps_n = plan.steps_n;
-	ck_assert(explore_leave(&plan, &breach, MISTAKE, true, base));
+	ck_assert(explore_leave(&plan, &breach, MISTAKE, true, base, &unsaved));
 }
 
 static void clear(void)

@@ -126,13 +126,54 @@ START_TEST(an_invalid_command_leaves_no_older_pass)
 	script("rehome run ok.lua; rehome audit three-nodes --brief || test $? = 1\n"
 	       "for words in 'run --bogus ok.lua' 'run ok.lua --seed x' 'run ok.lua --name none' "
 	       "'run ok.lua --shard 2/2' 'run' 'drill --user ivr'; do\n"
-	       "  old_junit; exits 2 rehome $words --junit j.xml; has j.xml 'did not finish'\n"
+	       "  old_junit; exits 2 rehome $words --junit j.xml; has j.xml '<error '\n"
 	       "done\n"
-	       "has j.xml 'drill: --call is required'\n"
+	       "has j.xml 'message=\"drill: --call is required'\n"
+	       "for words in '--bogus run --junit j.xml' '--junit j.xml run' 'rnu --junit j.xml'; "
+	       "do\n"
+	       "  old_junit; exits 2 rehome $words ok.lua; has j.xml 'message=\"there is no '\n"
+	       "done\n"
 	       "exits 2 rehome audit missing.lua; has $page 'did not finish'; has $page "
 	       "missing.lua\n"
 	       "echo 'c(' >ok.lua; exits 2 rehome run ok.lua\n"
 	       "test ! -e rehome-report/ok-virtual-1\n");
+}
+END_TEST
+
+START_TEST(a_mistake_in_an_option_is_named)
+{
+	script("exits 2 rehome explore --time 0s; has said 'time 0s: expected'\n"
+	       "exits 2 rehome explore --seeds 1 --bundles ok.lua/x; has said 'cannot be written'\n"
+	       "exits 2 rehome run ok.lua --report ''; has said 'folder is empty'\n"
+	       "echo \"$cluster never(c, 'SDLLinkOOS', within '1s', clause 'CMF-06')\" >c.lua\n"
+	       "exits 0 rehome run ok.lua c.lua --list --name ok,typo,c.lua --clause CMF,CTF\n"
+	       "has said 'name typo matches no'; has said 'clause CTF matches no'\n"
+	       "test $(grep -c warning said) = 2\n"
+	       "exits 0 rehome bench --help; has said '^  encoding '\n");
+}
+END_TEST
+
+/* The time can expire during a run or between two. */
+START_TEST(an_endless_series_that_times_out_is_unknown)
+{
+	script("echo 'assert(true)' >ok.lua\n"
+	       "exits 3 rehome run ok.lua --until-fail --timeout 20ms --no-report\n"
+	       "has said '0 failed, 1 unknown\\|^unknown'\n");
+}
+END_TEST
+
+START_TEST(an_interrupted_run_keeps_no_cluster_and_its_rehearsal_prints_no_warning)
+{
+	script("cat >k.lua <<EOF\n"
+	       "local c = cluster [[return { nodes = { 'a' } }]]\n"
+	       "c:administer \"add usergroup g --roles 'Standard Packet Sniffing'\"\n"
+	       "advance '5m'\n"
+	       "EOF\n"
+	       "start run k.lua --host=real --keep\n"
+	       "await 'test -e rehome-report/k-real-1/run.json && grep -q simulated out'\n"
+	       "stop INT 130\n"
+	       "test $(grep -c 'not simulated' out) = 1\n"
+	       "exits 2 rehome status; has said 'none is running'\n");
 }
 END_TEST
 
@@ -150,6 +191,7 @@ START_TEST(a_job_that_checks_nothing_does_not_pass)
 {
 	script("exits 2 rehome explore --seeds 1..2 --shard 3/3; has said 'selects none of the "
 	       "seeds'\n"
+	       "test $(grep -c invariant said) = 0\n"
 	       "rehome explore --seeds 1 --resume r; rehome explore --seeds 1 --resume r\n"
 	       "exits 2 rehome explore --seeds 1 --shard 2/2 --resume r\n"
 	       "rehome admin create --topology three-nodes lineless.db\n"
@@ -170,6 +212,9 @@ START_TEST(a_result_that_cannot_be_written_is_not_a_pass)
 	       "exits 3 limited audit three-nodes --brief; has $page 'did not finish'\n"
 	       "exits 3 rehome explore --mutant $(rehome mutants | awk 'NR == 2 { print $1 }') "
 	       "--seeds 1 --out /dev/full\n"
+	       "mkdir -p b/second-oos.lua\n"
+	       "exits 3 rehome explore --mutant second-oos --bundles b; has said 'could not be "
+	       "saved'\n"
 	       "exits 3 sh -c '\"$0\" explore --seeds 1 --out r >&-' \"$program\"\n"
 	       "test $(wc -l <r) = 1\n");
 }
@@ -218,7 +263,7 @@ START_TEST(parallel_audits_keep_their_own_pages)
 	       "start audit t.lua; exec 3>t.lua\n"
 	       "rehome audit three-nodes --json >second || test $? = 1\n"
 	       "has second rehome-report/audit-job2/index.html\n"
-	       "stop TERM 143\n");
+	       "stop TERM 143; has out 'audit was interrupted'\n");
 }
 END_TEST
 
@@ -248,6 +293,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_killed_run_leaves_no_older_pass),
 		SUITE_CASE(a_closed_pipe_interrupts_a_run),
 		SUITE_CASE(an_invalid_command_leaves_no_older_pass),
+		SUITE_CASE(a_mistake_in_an_option_is_named),
+		SUITE_CASE(an_endless_series_that_times_out_is_unknown),
+		SUITE_CASE(an_interrupted_run_keeps_no_cluster_and_its_rehearsal_prints_no_warning),
 		SUITE_CASE(only_results_are_invalidated_and_only_by_a_job),
 		SUITE_CASE(a_job_that_checks_nothing_does_not_pass),
 		SUITE_CASE(a_result_that_cannot_be_written_is_not_a_pass),

@@ -137,9 +137,8 @@ START_TEST(what_cannot_be_chosen_is_refused)
 	rehome_write("taken", "");
 	ck_assert_int_eq(
 		rehome_run("run %s/s --report %s/taken --name one", rehome_place, rehome_place), 2);
-	rehome_says("cannot write reports in ");
-	rehome_says(
-		"/taken: Not a directory; choose another folder with --report, or use --no-report");
+	rehome_says("/taken cannot be written: Not a directory; choose another folder with "
+		    "--report, or use --no-report");
 	ck_assert(!rehome_said("passed"));
 	ck_assert_int_eq(
 		rehome_run("run %s/s --no-report --junit /dev/full --name one", rehome_place), 3);

@@ -98,6 +98,11 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 		return sim_fail(err, SIM_USAGE, "--jobs %s: must be 1 to %d", jobs,
 				EXPLORE_JOBS_MAX);
 	x->time_ns = time ? sim_time_parse(time) : 0;
+	if (time && x->time_ns <= 0)
+		return sim_fail(
+			err, SIM_USAGE,
+			"--time %.40s: expected a time such as 30s or 10m; omit it for no limit",
+			time);
 	x->bundles = bundles ? bundles : "rehome-explore";
 	x->leaves = sim_command_value(c, "mutant") != NULL;
 	x->outside_only = sim_command_value(c, "outside") != NULL;
@@ -208,6 +213,8 @@ static int status_of(const struct explore *x, struct sim_error *err)
 	if (atomic_load(&s->unwritten))
 		return sim_fail(err, SIM_UNKNOWN, "the results cannot be written: %s",
 				strerror(atomic_load(&s->unwritten)));
+	if (atomic_load(&s->unsaved))
+		return explore_unsaved(x, err);
 	if (atomic_load(&s->broken) || x->known_failed)
 		return SIM_FAILED;
 	if (*sim_job_signal)
@@ -243,6 +250,9 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	if (mutants && (x.outside_only || x.steer))
 		return sim_fail(err, SIM_USAGE, "explore: --%s cannot be used in a mutant search",
 				x.steer ? "steer" : "outside");
+	/* The default folder is created only for a failure. */
+	if (sim_command_value(command, "bundles") && sim_output_folder(x.bundles, err) < 0)
+		return -1;
 	sim_job_interruptible();
 	if (mutants)
 		return explore_mutants(&x, sim_command_value(command, "mutant"),
@@ -253,8 +263,9 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(err, SIM_UNKNOWN, "cannot allocate shared memory: %s",
 				strerror(errno));
 	run(&x, began);
-	explore_report(&x, began, sim_command_value(command, "rows") != NULL);
 	status = status_of(&x, err);
+	if (status >= 0 || err->status != SIM_USAGE)
+		explore_report(&x, began, sim_command_value(command, "rows") != NULL);
 	munmap(x.shared, sizeof(*x.shared));
 	free(x.known);
 	free(x.failed);

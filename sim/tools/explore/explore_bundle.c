@@ -11,7 +11,7 @@
 #include "sim/script/script.h"
 
 static int write_scenario(const struct plan *plan, const struct watch_breach *breach, bool prove,
-			  const char *path)
+			  const char *path, _Atomic bool *unsaved)
 {
 	struct sim_output out;
 	struct sim_error err;
@@ -21,8 +21,10 @@ static int write_scenario(const struct plan *plan, const struct watch_breach *br
 		shrink_write(plan, breach, prove, out.file);
 		result = sim_output_commit(&out, &err);
 	}
-	if (result < 0)
+	if (result < 0) {
 		fprintf(stderr, "rehome explore: %s\n", err.text);
+		atomic_store(unsaved, true);
+	}
 	return result;
 }
 
@@ -37,7 +39,8 @@ static struct watch_breach breach_of(const struct plan *plan, struct mutant_set 
 }
 
 static bool run_scenario(const struct plan *plan, struct mutant_set mutants, const char *path,
-			 const char *bundle, enum watch_rule rule, bool complain)
+			 const char *bundle, enum watch_rule rule, bool complain,
+			 _Atomic bool *unsaved)
 {
 	const struct sim_run_options o = { .seed = plan->seed,
 					   .speed = plan->speed,
@@ -58,13 +61,17 @@ static bool run_scenario(const struct plan *plan, struct mutant_set mutants, con
 		printf("seed %llu: the scenario %s does not fail with %s: %s\n",
 		       (unsigned long long)plan->seed, path, watch_rule_clause(rule),
 		       *run->err.text ? run->err.text : "it passes");
+	if (*run->unwritten) {
+		fprintf(stderr, "rehome explore: %s\n", run->unwritten);
+		atomic_store(unsaved, true);
+	}
 	sim_run_free(run);
 	free(run);
 	return fails;
 }
 
 bool explore_leave(struct plan *plan, const struct watch_breach *found, struct mutant_set mutants,
-		   bool shrink, const char *path)
+		   bool shrink, const char *path, _Atomic bool *unsaved)
 {
 	struct watch_breach breach = *found;
 	char scenario[1100];
@@ -72,7 +79,7 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 
 	/* It is there before it is shrunk, so that a breach is never without one. */
 	snprintf(scenario, sizeof(scenario), "%.1000s.lua", path);
-	if (write_scenario(plan, &breach, true, scenario) < 0)
+	if (write_scenario(plan, &breach, true, scenario, unsaved) < 0)
 		return false;
 	if (found->rule == WATCH_LIVELOCK) /* each try would take minutes */
 		return true;
@@ -81,17 +88,25 @@ bool explore_leave(struct plan *plan, const struct watch_breach *found, struct m
 	else
 		shrink_failed(plan, found->rule, mutants);
 	if (found->rule == WATCH_CRASH) /* so it does the process that runs the scenario */
-		return write_scenario(plan, &breach, true, scenario) == 0;
+		return write_scenario(plan, &breach, true, scenario, unsaved) == 0;
 	breach = breach_of(plan, mutants, NULL);
-	if (!breach.broken || write_scenario(plan, &breach, true, scenario) < 0)
+	if (!breach.broken || write_scenario(plan, &breach, true, scenario, unsaved) < 0)
 		return false;
 	/* A scenario is checked only from its c:rest on. Legs that disagree must do so in two successive
 	 * checks, and only the plain c:rest waits for the second before it ends the calls. */
-	fails = run_scenario(plan, mutants, scenario, path, breach.rule, false) ||
-		(write_scenario(plan, &breach, false, scenario) == 0 &&
-		 run_scenario(plan, mutants, scenario, path, breach.rule, true));
+	fails = run_scenario(plan, mutants, scenario, path, breach.rule, false, unsaved) ||
+		(write_scenario(plan, &breach, false, scenario, unsaved) == 0 &&
+		 run_scenario(plan, mutants, scenario, path, breach.rule, true, unsaved));
 	breach_of(plan, mutants, path);
 	return fails;
+}
+
+int explore_unsaved(const struct explore *x, struct sim_error *err)
+{
+	return sim_fail(err, SIM_UNKNOWN,
+			"explore: a failure could not be saved in %s; choose another folder with "
+			"--bundles",
+			x->bundles);
 }
 
 void explore_path(const struct explore *x, const char *name, char *path, size_t size)
@@ -114,7 +129,7 @@ void explore_bundle(struct explore *x, struct plan *plan, const struct watch_bre
 	snprintf(name, sizeof(name), "%llu-%s", (unsigned long long)plan->seed,
 		 watch_rule_def(found->rule)->name);
 	explore_path(x, name, path, sizeof(path));
-	if (explore_leave(plan, found, MUTANTS_NONE, shrink, path))
+	if (explore_leave(plan, found, MUTANTS_NONE, shrink, path, &x->shared->unsaved))
 		printf("seed %llu: minimized to %zu of %zu steps in %s.lua\n",
 		       (unsigned long long)plan->seed, plan->steps_n, steps_n, path);
 	fflush(stdout);

@@ -34,6 +34,7 @@ struct hunt {
 	uint64_t seed;		   /* the last of them */
 	_Atomic pid_t pid;	   /* of the worker */
 	int64_t began_ns, took_ns; /* CLOCK_MONOTONIC */
+	_Atomic bool unsaved;	   /* its scenario or bundle could not be written */
 	struct watch_breach breach;
 };
 
@@ -119,7 +120,7 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 
 	explore_path(x, name, path, sizeof(path));
 	h->untold = true;
-	h->untold = !explore_leave(plan, &h->breach, mutants_only(h->id), true, path);
+	h->untold = !explore_leave(plan, &h->breach, mutants_only(h->id), true, path, &h->unsaved);
 	if (!h->untold)
 		printf("%s: minimized to %zu of %zu steps; repeat with: rehome run --mutant %s "
 		       "%s.lua\n",
@@ -307,6 +308,7 @@ static int report(const struct explore *x, const struct hunts *all, struct sim_e
 {
 	struct sim_table *t = sim_table_new();
 	unsigned found = 0, lost = 0, untold = 0, broken;
+	bool unsaved = false;
 	int unwritten = 0;
 
 	sim_table_row(t, "mutant\tclause\tseeds\tseconds\tfound by");
@@ -319,6 +321,7 @@ static int report(const struct explore *x, const struct hunts *all, struct sim_e
 		found += h->found;
 		lost += !h->found;
 		untold += h->untold;
+		unsaved = unsaved || atomic_load(&h->unsaved);
 		if (!unwritten)
 			unwritten = write_line(x, h);
 		sim_table_row(t, "%s\t%s\t%llu\t%.2f\t%s%s%.90s%s", m->name, m->clause,
@@ -337,6 +340,8 @@ static int report(const struct explore *x, const struct hunts *all, struct sim_e
 	if (unwritten)
 		return sim_fail(err, SIM_UNKNOWN, "the results cannot be written: %s",
 				strerror(unwritten));
+	if (unsaved)
+		return explore_unsaved(x, err);
 	return lost || untold || broken ? SIM_FAILED : found < all->n ? SIM_UNKNOWN : SIM_PASSED;
 }
 

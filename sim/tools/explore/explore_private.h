@@ -23,6 +23,7 @@ struct explore_shared {
 	_Atomic uint64_t resumed; /* selected seeds that already had a result */
 	_Atomic bool stop;
 	_Atomic int unwritten; /* why a result could not be written, an errno; 0 = all were */
+	_Atomic bool unsaved;  /* a scenario or bundle could not be written */
 	_Atomic unsigned shrunk[WATCH_RULES];
 	struct explore_job {
 		_Atomic enum explore_doing doing;
@@ -79,9 +80,11 @@ void explore_path(const struct explore *x, const char *name, char *path, size_t 
  * SEED-RULE of its run, below x->bundles. The plan shrinks. */
 void explore_bundle(struct explore *x, struct plan *plan, const struct watch_breach *found);
 /* The scenario of that breach, as short as it gets (shrink: as it was), and the bundle of its run.
- * True if it fails with the same rule. */
+ * True if it fails with the same rule. Sets *unsaved if a file could not be written. */
 bool explore_leave(struct plan *plan, const struct watch_breach *found, struct mutant_set mutants,
-		   bool shrink, const char *path);
+		   bool shrink, const char *path, _Atomic bool *unsaved);
+/* Reports that a failure could not be saved. Returns -1 with SIM_UNKNOWN. */
+int explore_unsaved(const struct explore *x, struct sim_error *err);
 
 /* explore_mutants.c */
 /* Hunts each mutant (names: those only) from seed x->first on, as far as its row in the table

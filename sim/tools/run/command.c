@@ -1,7 +1,6 @@
 /* What was asked: options, and which exclude each other. */
 #include "sim/tools/run/run.h"
 
-#include <errno.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -263,17 +262,10 @@ static void reject(struct series *s)
 
 static int can_hold_reports(const char *folder, struct sim_error *err)
 {
-	char inside[PATH_MAX];
-
-	if (!folder)
+	if (!folder || sim_output_folder(folder, err) == 0)
 		return 0;
-	snprintf(inside, sizeof(inside), "%s/.", folder);
-	if (sim_output_folder(folder, err) == 0 && access(inside, W_OK | X_OK) == 0)
-		return 0;
-	return sim_fail(err, SIM_USAGE,
-			"run: cannot write reports in %s: %s; choose another folder with --report, "
-			"or use --no-report",
-			folder, strerror(errno));
+	sim_error_append(err, "; choose another folder with --report, or use --no-report");
+	return -1;
 }
 
 static int run(struct series *s, struct sim_error *err)

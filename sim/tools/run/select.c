@@ -29,12 +29,15 @@ static bool clause_matches(const struct sim_run *run, const char *wanted)
 	return false;
 }
 
-/* Does one of the list match? */
-static bool any(const struct sim_run *run, const char *list, bool clause)
+#define LIST_SIZE 512
+
+/* Does one of the list match? matched is set at the offset of each word that does. */
+static bool any(const struct sim_run *run, const char *list, bool clause, bool matched[LIST_SIZE])
 {
-	char words[512];
+	char words[LIST_SIZE];
 	char *rest = words;
 	char *word;
+	bool found = false;
 
 	if (!list)
 		return true;
@@ -42,8 +45,20 @@ static bool any(const struct sim_run *run, const char *list, bool clause)
 	while ((word = strsep(&rest, ",")))
 		if (*word &&
 		    (clause ? clause_matches(run, word) : series_name_matches(run->path, word)))
-			return true;
-	return false;
+			found = matched[word - words] = true;
+	return found;
+}
+
+static void warn_unmatched(const char *option, const char *list, const bool matched[LIST_SIZE])
+{
+	char words[LIST_SIZE];
+	char *rest = words;
+	char *word;
+
+	snprintf(words, sizeof(words), "%s", list ? list : "");
+	while ((word = strsep(&rest, ",")))
+		if (*word && !matched[word - words])
+			fprintf(stderr, "warning: --%s %s matches no scenario\n", option, word);
 }
 
 /* Why it cannot run with these options; NULL = it can. Transcripts over real time would differ each time. */
@@ -83,7 +98,15 @@ void series_skip(struct series *s, const char *path, const char *reason)
 /* Counts over all shards. */
 struct tally {
 	size_t chosen, skipped, invalid;
+	bool names[LIST_SIZE], clauses[LIST_SIZE]; /* see any() */
 };
+
+static bool selected(const struct sim_run *run, const struct series_choice *choice, struct tally *t)
+{
+	bool named = any(run, choice->names, false, t->names);
+
+	return any(run, choice->clauses, true, t->clauses) && named;
+}
 
 /* *err gets the first input error or, if there is none, the first reason to skip. */
 static void look(struct series *s, const char *path, const struct series_choice *choice,
@@ -101,7 +124,7 @@ static void look(struct series *s, const char *path, const struct series_choice 
 			(struct series_item){ .path = copy(path), .error = copy(run->err.text) };
 		if (!t->invalid++)
 			*err = run->err;
-	} else if (any(run, choice->names, false) && any(run, choice->clauses, true)) {
+	} else if (selected(run, choice, t)) {
 		const char *reason = skip_reason(s, run);
 
 		if (reason && !t->skipped && !t->invalid)
@@ -220,6 +243,8 @@ int series_select(struct series *s, const struct series_choice *choice, const ch
 	free(found);
 	if (t.invalid || !t.chosen)
 		return -1;
+	warn_unmatched("name", choice->names, t.names);
+	warn_unmatched("clause", choice->clauses, t.clauses);
 	if (!s->items_n && !s->list)
 		return sim_fail(err, SIM_USAGE,
 				"run: --shard %u/%u has no scenario to run; use at most as many "

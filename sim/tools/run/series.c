@@ -181,6 +181,12 @@ static void leave_rest(struct course *c)
 
 		not_run(c, &r, "the run was interrupted");
 	}
+	/* Nor must --timeout, in a series that has no last run. */
+	if (s->timed_out && !s->rounds && !s->count[SIM_FAILED] && !s->count[SIM_UNKNOWN]) {
+		struct series_result r = next_result(c);
+
+		not_run(c, &r, c->left);
+	}
 	while (c->left && s->rounds && c->next < (uint64_t)s->items_n * s->rounds) {
 		struct series_result r = next_result(c);
 

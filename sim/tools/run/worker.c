@@ -135,6 +135,8 @@ static void stay(void *arg, struct sim_run *run, struct sim_host *host,
 
 	if (run->verdict == SIM_PASSED || (run->verdict == SIM_UNKNOWN && last->repeats))
 		return;
+	if (*sim_job_signal && *sim_job_signal != SIGALRM) /* SIGALRM is --timeout */
+		return;
 	*sim_job_signal = 0;
 	if (sim_host_is_virtual(host)) {
 		fflush(stdout);
