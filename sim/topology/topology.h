@@ -155,6 +155,7 @@ struct sim_topology {
 	const char *name;   /* "three-nodes" */
 	bool auto_restart;  /* a service that died is started again, three times in a row */
 	const char *path;   /* NULL = generated */
+	bool from_database; /* it lacks the users' passwords and rights, and the lines' forwards */
 	const char *source; /* the text of the file, for the bundle; NULL = generated */
 	struct sim_node *nodes;
 	size_t nodes_n;

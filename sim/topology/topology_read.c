@@ -256,6 +256,7 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 	r.t = sim_topology_new();
 	r.t->path = kept(&r, path);
 	r.t->name = r.t->path;
+	r.t->from_database = true;
 	result = sim_reading_nodes(&r);
 	if (result == 0)
 		result = sim_fail(

@@ -295,7 +295,7 @@ bool watch_password(const struct watch *w, const struct sim_user *u, const char 
 {
 	bool is = u && u->password && password && !strcmp(u->password, password);
 
-	return w->administered_ns || is == that;
+	return w->administered_ns || w->topology->from_database || is == that;
 }
 
 static bool was_in(const struct watch *w, const struct sim_user *u, const char *group,
@@ -311,7 +311,7 @@ static bool was_in(const struct watch *w, const struct sim_user *u, const char *
 		if (*c != ' ')
 			key[n++] = *c;
 	key[n] = '\0';
-	return was(w, key, in ? "in" : "out", since_ns, where);
+	return w->topology->from_database || was(w, key, in ? "in" : "out", since_ns, where);
 }
 
 static bool controlled(const struct watch *w, const struct sim_user *u, const char *device,
@@ -386,7 +386,8 @@ bool watch_forwarded(const struct watch *w, const struct sim_device *d, const st
 	char key[80];
 
 	snprintf(key, sizeof(key), "line/%.40s/%d/%.8s", d->name, (int)(l - d->lines) + 1, forward);
-	return was(w, key, or_off(first), watch_since(w, at_ns), or_off(dn));
+	return w->topology->from_database ||
+	       was(w, key, or_off(first), watch_since(w, at_ns), or_off(dn));
 }
 
 /* ---- services, parameters ------------------------------------------------------------ */

@@ -177,6 +177,22 @@ START_TEST(an_interrupted_run_keeps_no_cluster_and_its_rehearsal_prints_no_warni
 }
 END_TEST
 
+START_TEST(the_users_of_a_database_violate_no_invariant)
+{
+	script("rehome admin create --topology three-nodes x.db\n"
+	       "rehome admin --database x.db add usergroup G --roles "
+	       "'Standard CTI Enabled,Standard CTI Allow Control of All Devices'\n"
+	       "rehome admin --database x.db add applicationuser u --password p --usergroups G\n"
+	       "cat >d.lua <<EOF\n"
+	       "local c = cluster './x.db'\n"
+	       "local x = c:app('x', { user = 'u', password = 'p', ctimanagers = { 'ccm1' } })\n"
+	       "x:open 'SEP000000000001' expect(x, 'LineInService', within '5s')\n"
+	       "c:rest({ prove = true })\n"
+	       "EOF\n"
+	       "exits 0 rehome run d.lua --strict --no-report\n");
+}
+END_TEST
+
 START_TEST(only_results_are_invalidated_and_only_by_a_job)
 {
 	script("echo notes >notes; exits 2 rehome run --junit notes --bogus; has notes '^notes$'\n"
@@ -296,6 +312,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_mistake_in_an_option_is_named),
 		SUITE_CASE(an_endless_series_that_times_out_is_unknown),
 		SUITE_CASE(an_interrupted_run_keeps_no_cluster_and_its_rehearsal_prints_no_warning),
+		SUITE_CASE(the_users_of_a_database_violate_no_invariant),
 		SUITE_CASE(only_results_are_invalidated_and_only_by_a_job),
 		SUITE_CASE(a_job_that_checks_nothing_does_not_pass),
 		SUITE_CASE(a_result_that_cannot_be_written_is_not_a_pass),
