@@ -169,7 +169,7 @@ static int every_turn(lua_State *L, int status, lua_KContext ctx)
 	(void)status;
 	engine_passed(engine_of(L));
 	engine_of(L)->view.loop_steps = 0;
-	account_handled(engine_of(L), ((struct every *)ctx)->account);
+	account_handled(engine_of(L), ((struct every *)ctx)->account, SIZE_MAX);
 	lua_pushvalue(L, 1);
 	lua_callk(L, 0, 0, ctx, every_again);
 	return every_again(L, LUA_OK, ctx);
@@ -251,7 +251,7 @@ static int on_turn(lua_State *L, int status, lua_KContext ctx)
 		return 0;
 	engine_passed(e);
 	e->view.loop_steps = 0;
-	account_handled(e, o->account);
+	account_handled(e, o->account, o->search.last);
 	lua_pushvalue(L, 1);
 	engine_push_event(L, o->search.last, o->wanted.from_ns);
 	lua_callk(L, 1, 0, ctx, on_again);
@@ -340,6 +340,7 @@ static void act(lua_State *L, const char *name, const char *target)
 	call.subject = "";
 	snprintf(what, sizeof(what), "%s %.160s", name, target);
 	engine_act(e, what, true);
+	account_command(L, verb);
 	if (sim_verb_run(&call) < 0 && (err.status != SIM_USAGE || !is_up(e, target)))
 		engine_raise(L, (enum sim_exit)err.status, "%s", err.text);
 }

@@ -31,6 +31,7 @@ struct listening {
 	struct sim_pace pace;
 	size_t next, last; /* in the history: the next event to read, and the latest report */
 	bool heard;	   /* the latest report has all that is wanted, whatever its gap */
+	bool waited;	   /* the first report was not enough */
 	uint32_t longest_gap_ms;
 	char report[180];
 };
@@ -184,11 +185,13 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 	(void)status;
 	engine_broken(L, e->until);
 	engine_interrupted(L);
+	x->waited = x->waited || !x->heard;
 	if (!x->heard && now < x->deadline_ns + sim_host_slack(e->host, &x->pace))
 		return ask(L, x);
 	snprintf(j->seen, sizeof(j->seen), "%s", x->report);
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
 		miss(L, x, j);
+	account_heard(L, x->last, x->gap_ns >= 0 && !x->waited);
 	account_late(L, now - POLL_NS - x->deadline_ns, &x->pace);
 	j->took_ns = engine_took(e, x->began_ns, now);
 	engine_show_judged(e, j);

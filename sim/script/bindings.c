@@ -217,7 +217,9 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 
 	describe(a, verb, call->args, what, sizeof(what));
 	if (!(verb->where & (e->run->options.real ? SIM_REAL : SIM_VIRTUAL))) {
-		if (verb->run != sim_do_rest)
+		if (verb->run == sim_do_rest)
+			account_skipped_rest(L);
+		else
 			action_refuse(actions_at(e->actions, refusals_track(L, verb, what)),
 				      ACTION_NOT_DONE, "it does not work on this host");
 		return;

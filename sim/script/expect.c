@@ -342,7 +342,7 @@ static int do_seen(lua_State *L)
 		s.step = 0;
 	need_records(L, w.from);
 	account_called(L, "seen", &w);
-	account_counted(L, &w, s.count);
+	account_counted(L, &w, s.count, s.last);
 	lua_pushinteger(L, s.count);
 	return 1;
 }
@@ -385,6 +385,14 @@ static bool holds(void *arg)
 	return c->raised || value == !c->always;
 }
 
+static bool is_always_true(lua_State *L)
+{
+	if (!lua_istable(L, -1))
+		return lua_isfunction(L, -1);
+	lua_pushnil(L);
+	return !lua_next(L, -2);
+}
+
 static int condition_done(lua_State *L, int status, lua_KContext ctx)
 {
 	struct engine *e = engine_of(L);
@@ -420,12 +428,12 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	}
 	if (!c->always)
 		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
-	if (lua_isfunction(c->L, -1))
-		account_condition(L, ACCOUNT_FUNCTION);
+	if (is_always_true(c->L))
+		account_flawed(L, ACCOUNT_FUNCTION);
 	else if (c->always && !c->may_change && j->deadline_ns >= ASSERTION_NS)
-		account_condition(L, ACCOUNT_CONSTANT);
+		account_flawed(L, ACCOUNT_CONSTANT);
 	else if (!c->always && !c->was_false && c->early)
-		account_condition(L, ACCOUNT_EARLY);
+		account_flawed(L, ACCOUNT_EARLY);
 	snprintf(j->seen, sizeof(j->seen), "the condition was true");
 	engine_show_judged(e, j);
 	engine_passed(e);

@@ -7,6 +7,7 @@
 #include "common/msg/messages.h"
 #include "common/msg/released.h"
 #include "sim/base/wrap.h"
+#include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
@@ -59,6 +60,8 @@ static int do_took(lua_State *L)
 	lua_getfield(L, 3, "at");
 	at = lua_tointeger(L, -1);
 	took = engine_took(e, mark->ns, at);
+	if (at < mark->ns)
+		account_flawed(L, ACCOUNT_NEGATIVE);
 	if (e->mode == ENGINE_RUN)
 		engine_tell(&e->run->times, &e->run->times_n, at, what, took,
 			    budget ? budget->ns : -1);

@@ -38,7 +38,7 @@ static const struct mistake {
 	{ "not-reached",
 	  "on(ivr, 'NewCall', function(e)\nassert(e.dn == '5000') end) advance '1s'" },
 	{ "not-reached",
-	  "on(ivr, 'NewCall', function(e) if e.dn == 5000 then\nassert(a) end end) " CALL },
+	  "on(ivr, 'NewCall', function(e) if e.dn == '500' then\nassert(a) end end) " CALL },
 	{ "not-reached", "on(ivr, 'NewCall', function() advance '9s'\n" WAIT "end) " CALL },
 	{ "not-decided", "parallel { function() on(ivr, 'NewCall', function()\n"
 			 "never(ivr, 'CallClosed', within '30s') end) " CALL "end }" },
@@ -93,11 +93,22 @@ static const struct mistake {
 		       "\nexpect(ivr, sequence { { 'DeviceInService', node = n } }, within '2s')" },
 	{ "missing-field", KILL LOST "\nassert(e.node ~= '1')" },
 	{ "missing-field", KILL LOST "\nassert(not e.eror)" },
+	{ "repeated-event", CALL "local e = " WAIT "advance '1s'\ntook('call', mark(), e)" },
+	{ "constant-condition", CALL "local e = " WAIT "\nassert(e.calling == '1' or '2')" },
+	{ "constant-condition", CALL "local e = " WAIT "\nassert(not e.calling ~= '1001')" },
+	{ "constant-condition", CALL "local e = " WAIT "\nassert(e.calling, '1002')" },
+	{ "constant-condition", "\nassert { false, 'message' }" },
+	{ "impossible-value", KILL "\nlocal e = " BACK("{}") "assert(e.node ~= 1)" },
+	{ "impossible-value", KILL "\n" LOST "assert(e.cause ~= 'CALLMANAGER_FAILED')" },
+	{ "impossible-value", "on(ivr, 'NewCall', function(e)\nassert(e.outgoing) end) " CALL },
 	{ "node-name", KILL "local e = " BACK("{}") "\nassert(e.node ~= 'ccm1')" },
 };
 
 /* These may be intended, so they are shown but never fail a run. */
 static const struct mistake notes[] = {
+	{ "impossible-event",
+	  "local x = c:app('x', { user = 'ivr', ctimanagers = { 'ccm1' } }) " CALL
+	  "\nnever(x, 'NewCall', within '1s')" },
 	{ "repeated-event",
 	  "local m = mark() ivr:open 'PORT' advance '1s' " KILL "\n" BACK("{}, from(m)") },
 	{ "idle-handler", "\nevery('9s', function() say 'tick' end) advance '1s'" },
@@ -112,6 +123,12 @@ static const struct mistake notes[] = {
 };
 
 static const char *const correct[] = {
+	"local function check(more) assert(a) if not more then return end assert(b) end check()",
+	"local n = " CALLS " assert(n and n == 0) assert(n >= 0 and n <= 1)",
+	"ivr:open 'PORT' assert(" CALLS " == 0)",
+	CALL
+	"local e = " WAIT
+	"assert(e.outgoing == 'false' and e.state ~= 'IDLE' and e.took >= 0) assert(e.dn:find '5')",
 	"ivr:close 'RP' advance '1s' " KILL
 	"never(ivr, 'DeviceOutOfService', { device = 'RP' }, within '1s')",
 	"expect_refused(function() ivr:open 'B' end) never(ivr, 'DeviceInService', { device = 'B' "
@@ -204,6 +221,31 @@ START_TEST(correct_checks_get_neither_warning_nor_note)
 }
 END_TEST
 
+START_TEST(an_event_of_the_startup_does_not_show_the_effect_of_a_fault)
+{
+	scenario_ends(PHONES "strict() c:kill 'ccm1' c:kill 'ccm2'\n"
+			     "expect(a, 'StationRegisterAck', within '9s')",
+		      SIM_FAILED, 4, "before the fault at line 3");
+	scenario_ends(PHONES "strict() with_down('ccm1', function()\n"
+			     "expect(a, 'StationRegisterAck', within '9s') end)",
+		      SIM_FAILED, 4, "before the fault at line 3");
+}
+END_TEST
+
+#define TALK                                                                                       \
+	"strict() local c = cluster 'sip-lab' local x, y = c:outside '2001', c:outside '2002' "    \
+	"x:call '2002' advance '1s' y:answer() advance '1s' "
+
+START_TEST(audio_checks_and_empty_scenarios_get_warnings)
+{
+	scenario_ends(TALK "y:unplug()\nexpect_audio(x, { gap = '100ms' }, within '2s')",
+		      SIM_FAILED, 2, "let time pass first");
+	scenario_ends(TALK "local t\nexpect_audio(x, { tone = t, gap = '100ms' }, within '2s')",
+		      SIM_FAILED, 2, "tone is nil");
+	scenario_ends("strict()\n" CLUSTER, SIM_FAILED, 2, "neither a check nor an action");
+}
+END_TEST
+
 START_TEST(assert_rejects_a_count_of_zero_in_any_mode)
 {
 	scenario_ends(CAST "\nassert(" CALLS ", 'no call')", SIM_FAILED, 2, "no call");
@@ -229,6 +271,7 @@ static void judge_text(const char *text, int lines_n, struct sim_run *run)
 
 	ck_assert_ptr_nonnull(e);
 	*e = (struct engine){ .mode = ENGINE_RUN, .run = run, .source = text, .lines_n = lines_n };
+	run->checks = true;
 	account_begin(e);
 	account_judge(e);
 	account_free(e);
@@ -295,6 +338,8 @@ int main(int argc, char **argv)
 		CASE(without_strict_mode_the_run_passes_but_the_check_does_not),
 		CASE(a_note_does_not_fail_in_strict_mode),
 		CASE(correct_checks_get_neither_warning_nor_note),
+		CASE(an_event_of_the_startup_does_not_show_the_effect_of_a_fault),
+		CASE(audio_checks_and_empty_scenarios_get_warnings),
 		CASE(assert_rejects_a_count_of_zero_in_any_mode),
 		CASE(never_and_always_in_a_handler_are_decided_after_the_last_line),
 		SUITE_LOOP(every_check_is_found_at_its_line_whatever_surrounds_it, 0, 4),

@@ -91,13 +91,14 @@ START_TEST(warnings_are_in_every_output)
 }
 END_TEST
 
-START_TEST(a_deadline_that_only_the_slack_meets_is_reported)
+START_TEST(real_time_reports_a_deadline_met_by_the_slack_and_a_skipped_check)
 {
 	rehome_write("s/w.lua", PHONES "c:slow('phones', 'ccm1', '20ms') a:offhook()\n"
-				       "expect(a, 'StationStartTone', within '1ms')\n");
+				       "expect(a, 'StationStartTone', within '1ms')\nc:rest()\n");
 	ck_assert_int_eq(rehome_run("run s --host=real --json --no-report"), 0);
 	rehome_says("\"warnings\":[{\"line\":4,");
 	rehome_says("\"code\":\"late\"");
+	rehome_says("the invariants were not checked");
 }
 END_TEST
 
@@ -217,7 +218,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(refusals_are_in_every_output_on_both_hosts),
 		CASE(warnings_are_in_every_output),
-		CASE(a_deadline_that_only_the_slack_meets_is_reported),
+		CASE(real_time_reports_a_deadline_met_by_the_slack_and_a_skipped_check),
 		CASE(scenarios_that_do_not_run_are_skipped_with_the_reason),
 		CASE(tap_and_junit_are_valid_for_any_names_and_messages),
 		CASE(outputs_do_not_overwrite_inputs_databases_or_each_other),

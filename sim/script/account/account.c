@@ -40,8 +40,10 @@ void account_free(struct engine *e)
 		next = h->next;
 		free(h);
 	}
-	for (size_t i = 0; i < a->sites_n; i++)
+	for (size_t i = 0; i < a->sites_n; i++) {
 		free(a->sites[i].keys);
+		free(a->sites[i].fields);
+	}
 	free(a->sites);
 	free(a->branches);
 	free(a->functions);
@@ -91,13 +93,18 @@ void account_called(lua_State *L, const char *function, const struct wanted *w)
 	if (!site)
 		return;
 	site->called = true;
-	for (size_t i = 0; w && !site->shared && i < site->keys_n; i++) {
+	for (size_t i = 0; !site->shared && i < site->keys_n; i++) {
 		struct site_key *key = &site->keys[i];
 		unsigned present = 0;
 
-		for (const struct wanted_step *s = w->steps; s < w->steps + w->steps_n; s++)
-			for (unsigned k = 0; k < s->fields_n; k++)
-				present += !strcmp(s->fields[k], key->name);
+		for (unsigned step = 0; w && step < w->steps_n; step++)
+			for (unsigned k = 0; k < w->steps[step].fields_n; k++)
+				present += !strcmp(w->steps[step].fields[k], key->name);
+		if (!w && lua_istable(L, 2)) { /* expect_audio */
+			lua_pushstring(L, key->name);
+			present = lua_rawget(L, 2) != LUA_TNIL;
+			lua_pop(L, 1);
+		}
 		if (present < key->written)
 			key->nil++;
 		else
@@ -120,9 +127,12 @@ bool account_asserted(lua_State *L)
 		warning_add(engine_of(L), WARNING, site->line, "count-as-truth",
 			    "assert accepts the number 0, which is true in Lua; compare it, as in "
 			    "n > 0");
-	else if (lua_isfunction(L, 1) || (lua_type(L, 1) == LUA_TSTRING && lua_isboolean(L, 2)))
+	else if (lua_isfunction(L, 1) || (site->of_table && lua_istable(L, 1)) ||
+		 (lua_isstring(L, 1) &&
+		  (site->or_literal ||
+		   (site->has_message && (lua_isboolean(L, 2) || lua_isnumber(L, 2))))))
 		warning_add(engine_of(L), WARNING, site->line, "constant-condition",
-			    "assert accepts any %s; its first argument must be the condition",
+			    "assert accepts any %s; its first argument must be the whole condition",
 			    luaL_typename(L, 1));
 	return false;
 }
@@ -173,23 +183,39 @@ static struct fact *absent(lua_State *L, const struct wanted *w, bool instant)
 	return f;
 }
 
-/* Has the scenario only given commands that return at once since the matcher's mark? */
+/* Has the scenario only given commands that return at once since the matcher's mark? After an
+ * open, a count of 0 is a precondition. */
 static bool is_instant(const struct engine *e, const struct wanted *w)
 {
-	if (!e->view.acted || w->from_ns < e->view.from_ns)
+	if (!e->view.acted || w->from_ns < e->view.from_ns || e->account->blocked_ns >= w->from_ns)
 		return false;
 	for (uint32_t i = actions_count(e->actions); i > 0; i--) {
 		const struct action *a = actions_at(e->actions, i);
 
 		if (a->at_ns < w->from_ns)
 			break;
-		if (!a->verb || matcher_in_list("start, restart, term, rest", a->verb->name, NULL))
+		if (!a->verb || matcher_in_list("open, lineopen, register", a->verb->name, NULL))
 			return false;
 	}
 	return e->run->options.real || w->from_ns == sim_host_now(e->host);
 }
 
-void account_counted(lua_State *L, const struct wanted *w, unsigned count)
+/* The matcher has found that event, which may precede the fault whose effect it is to show. */
+static void check_age(lua_State *L, const struct wanted *w, size_t event, enum severity severity)
+{
+	struct engine *e = engine_of(L);
+	bool marked = w->has_from || w->has_after;
+	const struct fault *fault = marked ? &e->account->last_fault : &e->account->first_fault;
+
+	if (!e->current && event < fault->from && fault->mark == e->view.from &&
+	    (!marked || e->view.acted))
+		warning_add(e, marked ? NOTE : severity, engine_line(L), "repeated-event",
+			    "the event is from before the fault at line %d; take a mark() there, "
+			    "and search from it",
+			    fault->line);
+}
+
+void account_counted(lua_State *L, const struct wanted *w, unsigned count, size_t last)
 {
 	struct engine *e = engine_of(L);
 	const struct site *site = site_here(L, "seen");
@@ -206,6 +232,8 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count)
 		warning_add(e, WARNING, site->line, "unused-result",
 			    "seen only counts, and its result is not used; did you mean expect?");
 	e->early_queries += !count && is_instant(e, w);
+	if (count && (site_here(L, "assert") || e->looking))
+		check_age(L, w, last, NOTE);
 	if (count)
 		observe(e->account, &w->actor);
 	else if (site_here(L, "assert"))
@@ -231,21 +259,6 @@ static bool acted_again(const struct engine *e, uint32_t last, int64_t from_ns)
 	return false;
 }
 
-/* Is this the first check after a fault, and did the event precede that fault? */
-static const struct action *fault_after(const struct engine *e, size_t event)
-{
-	const struct action *a;
-
-	if (!e->view.acted || e->current || !actions_count(e->actions))
-		return NULL;
-	a = actions_at(e->actions, actions_count(e->actions));
-	return event < e->view.from && a->verb &&
-			       matcher_in_list("kill, term, freeze, restart, cut, drop-link",
-					       a->verb->name, NULL)
-		       ? a
-		       : NULL;
-}
-
 void account_found(lua_State *L, const struct wanted *w, size_t event)
 {
 	struct engine *e = engine_of(L);
@@ -256,23 +269,23 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 	if (!e->account)
 		return;
 	observe(e->account, &w->actor);
+	check_age(L, w, event, WARNING);
+	fields_judge(e, site_here(L, "expect"), event);
 	wanted_print(w, text, sizeof(text));
 	f = account_fact(e->account, FACT_FOUND, true, "%zu %u %s %s", event, w->times,
 			 fiber_title(e), text);
 	if (!f)
 		return;
 	if (f->line && !e->current &&
-	    (f->actions == actions ? f->judged + 1 == e->view.judged
+	    (f->actions == actions ? !w->has_from || f->judged + 1 == e->view.judged
 				   : acted_again(e, f->actions, w->from_ns)))
-		warning_add(e, WARNING, engine_line(L), "repeated-event",
+		warning_add(e,
+			    f->actions != actions || f->judged + 1 == e->view.judged ? WARNING
+										     : NOTE,
+			    engine_line(L), "repeated-event",
 			    "expect found the same event as it did at line %d; to wait for "
 			    "another, use after(event) or times(n)",
 			    f->line);
-	else if (fault_after(e, event))
-		warning_add(
-			e, NOTE, engine_line(L), "repeated-event",
-			"expect found an event from before the fault at line %d; use a later mark",
-			fault_after(e, event)->line);
 	f->line = engine_line(L);
 	f->actions = actions;
 	f->judged = e->view.judged;
@@ -295,21 +308,41 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	rely(e->account);
 }
 
-void account_condition(lua_State *L, enum account_flaw flaw)
+void account_flawed(lua_State *L, enum account_flaw flaw)
 {
-	static const char *const messages[] = {
-		[ACCOUNT_FUNCTION] =
-			"the condition returns a function, which is always true; call it",
-		[ACCOUNT_CONSTANT] =
-			"the condition of always cannot change; call seen inside the function",
-		[ACCOUNT_EARLY] = "the condition was true before the action could have any effect; "
-				  "use never or always",
+	static const struct {
+		const char *code, *message;
+	} flaws[] = {
+		[ACCOUNT_FUNCTION] = { "constant-condition",
+				       "the condition returns a function or an empty table, which "
+				       "is always true" },
+		[ACCOUNT_CONSTANT] = { "constant-condition",
+				       "the condition of always cannot change; call seen inside "
+				       "the function" },
+		[ACCOUNT_EARLY] = { "empty-window", "the check passed before the action could have "
+						    "any effect; let time pass first" },
+		[ACCOUNT_NEGATIVE] = { "repeated-event", "the event is from before the mark, so "
+							 "the time is negative" },
 	};
 
 	if (engine_of(L)->account)
-		warning_add(engine_of(L), WARNING, engine_line(L),
-			    flaw == ACCOUNT_EARLY ? "empty-window" : "constant-condition", "%s",
-			    messages[flaw]);
+		warning_add(engine_of(L), WARNING, engine_line(L), flaws[flaw].code, "%s",
+			    flaws[flaw].message);
+}
+
+void account_heard(lua_State *L, size_t event, bool gap_at_once)
+{
+	struct engine *e = engine_of(L);
+	const struct action *a;
+
+	if (!e->account)
+		return;
+	fields_judge(e, site_here(L, "expect_audio"), event);
+	a = actions_count(e->actions) ? actions_at(e->actions, actions_count(e->actions)) : NULL;
+	if (gap_at_once && e->view.acted && a && a->verb &&
+	    matcher_in_list("kill, freeze, cut, drop-link, unplug, hangup, hold", a->verb->name,
+			    NULL))
+		account_flawed(L, ACCOUNT_EARLY);
 }
 
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace)
@@ -377,12 +410,35 @@ static bool may_be_dialed(const struct engine *e, const char *number)
 	return subject_number_exists(e, digits) || subject_number_exists(e, number);
 }
 
+void account_command(lua_State *L, const struct sim_verb *verb)
+{
+	struct engine *e = engine_of(L);
+	struct account *a = e->account;
+
+	if (a && matcher_in_list("start, restart, term, rest", verb->name, NULL))
+		a->blocked_ns = sim_host_now(e->host);
+	if (!a || e->current ||
+	    !matcher_in_list("kill, term, freeze, restart, cut, drop-link", verb->name, NULL))
+		return;
+	sim_history_update(e->history);
+	a->last_fault = (struct fault){ engine_line(L), e->view.from, sim_history_n(e->history) };
+	if (!a->first_fault.line || a->first_fault.mark != e->view.from)
+		a->first_fault = a->last_fault;
+}
+
+void account_skipped_rest(lua_State *L)
+{
+	if (engine_of(L)->account)
+		engine_of(L)->account->skipped_rest = engine_line(L);
+}
+
 void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call)
 {
 	struct engine *e = engine_of(L);
 	const char *number = call->args[actor->subject == SIM_ON_APP];
 	struct fact *f;
 
+	account_command(L, call->verb);
 	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
 	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number ||
 	    !*number || may_be_dialed(e, e164_plain(number)))
@@ -428,10 +484,11 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 	return h;
 }
 
-void account_handled(struct engine *e, struct account_handler *h)
+void account_handled(struct engine *e, struct account_handler *h, size_t event)
 {
 	if (!h)
 		return;
+	fields_judge(e, site_at(e->account, h->line, "on"), event);
 	h->ran = true;
 	if (h->absent) {
 		h->absent->settled = true;

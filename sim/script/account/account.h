@@ -21,31 +21,38 @@ void account_called(lua_State *L, const char *function, const struct wanted *w);
 /* The first argument of assert is at the bottom of the stack. Returns whether
  * it is a count of seen that is 0. */
 bool account_asserted(lua_State *L);
-/* seen returns that count. */
-void account_counted(lua_State *L, const struct wanted *w, unsigned count);
+/* seen returns that count; last is the last event of it. */
+void account_counted(lua_State *L, const struct wanted *w, unsigned count, size_t last);
 /* expect has found that event of the history. */
 void account_found(lua_State *L, const struct wanted *w, size_t event);
 /* never has reached the end of its window, at until_ns. */
 void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns);
-/* eventually or always has passed for a wrong reason. */
+/* The current check has passed for a wrong reason. */
 enum account_flaw {
-	ACCOUNT_FUNCTION, /* the value of its condition is a function */
+	ACCOUNT_FUNCTION, /* the value of its condition is a function or an empty table */
 	ACCOUNT_CONSTANT, /* nothing that the condition reads could have changed */
 	ACCOUNT_EARLY,	  /* it has counted no events, directly after an action */
+	ACCOUNT_NEGATIVE, /* took has measured a negative time */
 };
-void account_condition(lua_State *L, enum account_flaw flaw);
+void account_flawed(lua_State *L, enum account_flaw flaw);
+/* expect_audio has passed with that report. gap_at_once: it checked a gap, and did not wait. */
+void account_heard(lua_State *L, size_t event, bool gap_at_once);
+/* The host cannot run this c:rest(). */
+void account_skipped_rest(lua_State *L);
 /* The current check was met late_ns after its deadline, which may be negative. */
 void account_late(lua_State *L, int64_t late_ns, const struct sim_pace *pace);
 /* A handler has ended in the middle of run->judged[judged]; on_purpose: by stop(). */
 void account_cut(struct engine *e, size_t judged, bool on_purpose);
 /* The scenario has read a field that the event never has, or (own) has stored one in it. */
 void account_field(lua_State *L, const char *event, const char *field, bool own);
-/* The actor performs an action. */
+/* A command is about to run. account_acted includes this, for one that the scenario names. */
+void account_command(lua_State *L, const struct sim_verb *verb);
 void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call);
 
 /* on (with its matcher) or every (NULL) has installed the function at that stack index. */
 struct account_handler;
 struct account_handler *account_handler(lua_State *L, int function, const struct wanted *w);
-void account_handled(struct engine *e, struct account_handler *handler);
+/* event: in the history; SIZE_MAX for every. */
+void account_handled(struct engine *e, struct account_handler *handler, size_t event);
 
 #endif

@@ -129,12 +129,27 @@ static bool is_asserted(const struct survey *s, const struct lexer *after)
 	       is_sign(&after->now, ",)");
 }
 
+bool survey_is_condition(const struct survey *s, const struct lexer *after)
+{
+	return is_truth(s, after) || is_asserted(s, after);
+}
+
+/* Is the count compared right after a test that any count passes, as in "n and n == 0"? */
+static bool is_compared_next(const struct survey *s, struct lexer l)
+{
+	for (int i = 0; i < 3 && !token_is(&l.now, "and"); i++)
+		lexer_step(&l);
+	return token_is(&l.now, "and") && token_is(&l.next, s->l.now.text) &&
+	       !token_is(&l.next, "seen") && computes(&l.third);
+}
+
 void survey_count(struct survey *s, size_t seen, const struct lexer *after)
 {
 	struct site *asserts = site_at(s->a, s->earlier.line, "assert");
 	struct variable *v = variable(s, &s->earlier);
 
-	s->a->sites[seen].truth = s->a->sites[seen].truth || is_truth(s, after);
+	s->a->sites[seen].truth =
+		s->a->sites[seen].truth || (is_truth(s, after) && !is_compared_next(s, *after));
 	if (asserts && is_asserted(s, after))
 		asserts->of_count = true;
 	if (token_is(&s->before, "return") && token_is(&after->now, "end") &&
@@ -144,6 +159,22 @@ void survey_count(struct survey *s, size_t seen, const struct lexer *after)
 	    !is_one_of(&after->now, "and, or")) {
 		v->kind = COUNT;
 		v->index = seen;
+	}
+}
+
+void survey_assert(const struct survey *s, struct site *site)
+{
+	struct lexer l = s->l;
+	int depth = 0;
+
+	site->of_table = token_is(&l.next, "{") || token_is(&l.third, "{");
+	lexer_step(&l);
+	for (int i = 0; i < AHEAD_MAX && (depth += nesting(&l.now)) > 0; i++, lexer_step(&l)) {
+		site->has_message = depth == 1 && token_is(&l.now, ",");
+		if (site->has_message)
+			return;
+		if (depth == 1 && token_is(&l.now, "or") && is_literal(&l.next))
+			site->or_literal = true;
 	}
 }
 

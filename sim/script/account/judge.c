@@ -3,6 +3,7 @@
 
 #include "sdl/view/fields.h"
 #include "sim/script/account/private.h"
+#include "sim/script/actions.h"
 
 /* ---- checks that did not run --------------------------------------------------------- */
 
@@ -107,6 +108,10 @@ static void judge_decided(struct engine *e)
 	for (int line = 1; line <= e->lines_n; line++) {
 		bool decided = lines[line] & LINE_DECIDED;
 
+		if (lines[line] & LINE_NOT)
+			warning_add(
+				e, WARNING, line, "constant-condition",
+				"not applies before the comparison, whose result is then constant");
 		if (lines[line] & LINE_DROPPED)
 			warning_add(e, decided ? NOTE : WARNING, line, "not-decided",
 				    "the %scheck was not decided, because its handler ended first",
@@ -162,8 +167,8 @@ static void judge_fact(struct engine *e, struct fact *f)
 			    f->what, f->who);
 	} else if (f->kind == FACT_NODE && sim_topology_node(engine_topology(e), f->what)) {
 		warning_add(e, WARNING, f->line, "node-name",
-			    "the node of an event is a number, so it never equals \"%s\"; put node "
-			    "= \"%s\" in the matcher",
+			    "the node of an event is its number as a string, so it never equals "
+			    "\"%s\"; put node = \"%s\" in the matcher",
 			    f->what, f->what);
 	} else if (f->kind == FACT_FIELD && !account_fact(a, FACT_OWN, false, "%s", f->what) &&
 		   !(account_fact(a, FACT_PRESENCE, false, "%d %s", f->line, f->what) &&
@@ -173,6 +178,20 @@ static void judge_fact(struct engine *e, struct fact *f)
 			    "events' lists the fields",
 			    f->who, f->what);
 	}
+}
+
+static void judge_whole(struct engine *e)
+{
+	const struct sim_run *run = e->run;
+	bool checked = run->judged_n || run->asserts;
+
+	if (e->account->skipped_rest)
+		warning_add(e, checked ? NOTE : WARNING, e->account->skipped_rest, "not-reached",
+			    "the invariants were not checked, because c:rest() needs virtual time");
+	else if (!checked && !run->checks && !e->account->last_fault.line &&
+		 !actions_count(e->actions))
+		warning_add(e, WARNING, e->cluster_line, "not-reached",
+			    "the scenario starts a cluster, but has neither a check nor an action");
 }
 
 void account_judge(struct engine *e)
@@ -193,6 +212,7 @@ void account_judge(struct engine *e)
 	for (const struct account_handler *h = a->handlers; h; h = h->next)
 		judge_handler(e, h);
 	judge_decided(e);
+	judge_whole(e);
 	for (struct fact *f = a->facts; f; f = f->hh.next)
 		judge_fact(e, f);
 	warnings_judge(e);

@@ -18,6 +18,13 @@ struct site_key {
 	unsigned nil, set; /* calls without and with a value */
 };
 
+/* A field of the event that expect returns or a handler receives, as a condition uses it. */
+struct site_field {
+	int line;
+	enum { FIELD_TRUTH, FIELD_TEXT, FIELD_NOT_TEXT } use; /* or what it is compared with */
+	char name[SITE_KEY_SIZE], text[SIM_NAME_SIZE];
+};
+
 /* A call of a check, a handler or seen in the scenario's text. */
 struct site {
 	char name[SITE_NAME_SIZE];
@@ -32,6 +39,11 @@ struct site {
 	bool guard;    /* assert: it only guards against nil */
 	struct site_key *keys;
 	size_t keys_n;
+	struct site_field *fields;
+	size_t fields_n;
+	bool of_table;	  /* assert: its argument is a table constructor */
+	bool has_message; /* assert: it has a second argument */
+	bool or_literal;  /* assert: its condition has an alternative that is a literal */
 	bool called;
 };
 
@@ -60,6 +72,7 @@ enum line_flag {
 	LINE_DECIDED = 8,  /* a check on it has passed */
 	LINE_STOPPED = 16, /* one was cancelled by stop() */
 	LINE_DROPPED = 32, /* one ended with the scope of its handler */
+	LINE_NOT = 64,	   /* it compares the result of "not" with a literal */
 };
 
 /* What a matcher needs in order to match. */
@@ -69,6 +82,7 @@ struct subject {
 		uint16_t signal;
 		bool ends_call;
 		char device[SIM_NAME_SIZE], dn[SITE_KEY_SIZE];
+		char text[SITE_KEY_SIZE];
 		char number[SITE_KEY_SIZE]; /* a party that the topology does not have */
 	} steps[WANTED_STEPS];
 	unsigned steps_n;
@@ -122,8 +136,15 @@ struct account {
 	uint8_t *lines; /* enum line_flag, by line */
 	struct fact *facts;
 	struct account_handler *handlers; /* one for each line and matcher */
-	bool ignores_errors;		  /* the result of a pcall is discarded */
-	unsigned calls_open;		  /* FACT_CALL that are not settled */
+	/* The last fault that the scenario has injected, and the first since its default mark. */
+	struct fault {
+		int line;
+		size_t mark, from; /* in the history */
+	} last_fault, first_fault;
+	int64_t blocked_ns;  /* when the last command that waits began */
+	int skipped_rest;    /* the line of a c:rest() on the real host */
+	bool ignores_errors; /* the result of a pcall is discarded */
+	unsigned calls_open; /* FACT_CALL that are not settled */
 };
 
 /* account.c. With make, a missing fact is added, unless there are too many. May return NULL. */
@@ -134,6 +155,9 @@ account_fact(struct account *a, enum fact_kind kind, bool make, const char *form
 void sites_survey(struct engine *e);
 /* The first call of that function on that line; NULL = none. */
 struct site *site_at(const struct account *a, int line, const char *name);
+
+/* fields.c. The site, which may be NULL, has got that event of the history. */
+void fields_judge(struct engine *e, const struct site *site, size_t event);
 
 /* subject.c */
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s);

@@ -4,7 +4,7 @@
 #include "sim/script/account/survey.h"
 
 #define CHECKS	 "expect, never, always, eventually, assert, expect_refused, expect_audio"
-#define MATCHING "expect, never, seen, on"
+#define MATCHING "expect, never, seen, on, expect_audio"
 
 /* ---- blocks and variables ------------------------------------------------------------ */
 
@@ -50,9 +50,13 @@ static void declare_function(struct survey *s)
 		if (ahead.now.kind == NAME) {
 			s->a->functions[function].parameters += function != 0;
 			declare(s, &ahead.now,
-				(struct variable){
-					.kind = PARAMETER, .depth = s->depth, .index = function });
+				(struct variable){ .kind = PARAMETER,
+						   .event = function ? 0 : s->handler,
+						   .depth = s->depth,
+						   .index = function });
+			s->handler = 0;
 		}
+	s->handler = 0;
 }
 
 static void end_block(struct survey *s)
@@ -60,8 +64,10 @@ static void end_block(struct survey *s)
 	const struct block *ended = &s->blocks[s->depth--];
 	struct block *outer = &s->blocks[s->depth];
 
-	if (ended->statement && ended->returns && !ended->has_else)
+	if (ended->statement && ended->returns && !ended->has_else) {
 		outer->branch = add_branch(s->a, ended->statement, outer->branch);
+		s->a->branches[outer->branch].optional = ended->optional;
+	}
 	while (s->variables_n && s->variables[s->variables_n - 1].depth > s->depth)
 		s->variables_n--;
 }
@@ -124,6 +130,23 @@ static bool ends_statement(const struct token *t)
 	       !is_one_of(t, "return, not, and, or, if, elseif, while, until, in");
 }
 
+/* Notes which variable gets the event of that site, whose call ends before after->now. */
+static void follow_event(struct survey *s, size_t site, const struct lexer *after)
+{
+	struct variable *v = variable(s, &s->earlier);
+	struct lexer l = s->l;
+
+	if (token_is(&s->l.now, "on")) {
+		while (l.now.at < after->now.at && !token_is(&l.now, "function"))
+			lexer_step(&l);
+		s->handler = l.now.at < after->now.at ? site + 1 : 0;
+	} else if (token_is(&after->now, ".")) {
+		survey_field(s, site, *after);
+	} else if (v && token_is(&s->before, "=")) {
+		v->event = site + 1;
+	}
+}
+
 static void add_site(struct survey *s)
 {
 	struct account *a = s->a;
@@ -132,7 +155,8 @@ static void add_site(struct survey *s)
 	struct lexer after;
 
 	/* assert(false) is a way to write error(). */
-	if (token_is(t, "assert") && is_one_of(&s->l.third, "false, nil"))
+	if (token_is(t, "assert") && token_is(&s->l.next, "(") &&
+	    is_one_of(&s->l.third, "false, nil"))
 		return;
 	if (site) {
 		site->shared = true;
@@ -148,9 +172,13 @@ static void add_site(struct survey *s)
 		      (computes(&s->before) || is_sign(&s->before, "(,{[") ||
 		       token_is(&s->before, "return") || is_one_of(&s->l.third, "tonumber, math"));
 	site->is_check = is_one_of(t, CHECKS);
+	if (token_is(t, "assert"))
+		survey_assert(s, site);
 	if (!is_one_of(t, MATCHING))
 		return;
 	after = survey_call(s, s->l, site->shared ? NULL : site);
+	if (is_one_of(t, "expect, expect_audio, on"))
+		follow_event(s, (size_t)(site - a->sites), &after);
 	if (!token_is(t, "seen"))
 		return;
 	site->unused = !site->shared && ends_statement(&s->before);
@@ -174,6 +202,24 @@ static void follow_field(struct survey *s, const struct lexer *after)
 		account_fact(s->a, FACT_PRESENCE, true, "%d %s", t->line, t->text);
 }
 
+/* l.now is "not". It binds more tightly than a comparison, so "not x == 1" is always false. */
+static void follow_not(struct survey *s)
+{
+	struct lexer l = s->l;
+
+	lexer_step(&l);
+	if (token_is(&l.next, "."))
+		account_fact(s->a, FACT_PRESENCE, true, "%d %s", l.now.line, l.third.text);
+	while (l.now.kind == NAME || token_is(&l.now, ".")) {
+		if (is_one_of(&l.now, "and, or, then, do, end, local, return"))
+			return;
+		lexer_step(&l);
+	}
+	if (is_sign(&l.now, "=~") && token_is(&l.next, "=") && is_literal(&l.third) &&
+	    l.now.line == s->l.now.line)
+		s->a->lines[l.now.line] |= LINE_NOT;
+}
+
 static uint8_t method_flags(const char *name)
 {
 	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
@@ -193,14 +239,17 @@ static void follow_name(struct survey *s)
 	struct lexer after = s->l;
 
 	lexer_step(&after);
+	if (v && v->event && !is_sign(&s->before, ".:") && assigns(&s->l))
+		v->event = 0;
+	else if (v && v->event && !is_sign(&s->before, ".:"))
+		survey_field(s, v->event - 1, after);
 	if (token_is(&s->before, ":")) {
 		if (s->blocks[s->depth].in_function)
 			s->a->lines[t->line] |= method_flags(t->text);
 	} else if (token_is(&s->before, ".") && !token_is(&s->earlier, ".")) {
 		follow_field(s, &after);
-	} else if (token_is(t, "not") && token_is(&s->l.third, ".")) {
-		lexer_step(&after);
-		account_fact(s->a, FACT_PRESENCE, true, "%d %s", t->line, after.next.text);
+	} else if (token_is(t, "not")) {
+		follow_not(s);
 	} else if (v && v->kind == PARAMETER) {
 		struct block *b = &s->blocks[s->depth];
 
@@ -219,7 +268,7 @@ static void follow_name(struct survey *s)
 	} else if (is_one_of(t, "pcall, xpcall") ||
 		   (token_is(t, "coroutine") && token_is(&s->l.third, "resume"))) {
 		s->a->ignores_errors = s->a->ignores_errors || ends_statement(&s->before);
-	} else if (!v && token_is(&s->l.next, "(") && is_one_of(t, CHECKS ", " MATCHING)) {
+	} else if (!v && is_sign(&s->l.next, "({") && is_one_of(t, CHECKS ", " MATCHING)) {
 		add_site(s);
 	}
 }

@@ -145,6 +145,7 @@ void subject_read(struct engine *e, const struct wanted *w, struct subject *s)
 		snprintf(to->device, sizeof(to->device), "%s",
 			 wanted_field(step, own ? "terminal" : "device"));
 		snprintf(to->dn, sizeof(to->dn), "%s", wanted_field(step, own ? "address" : "dn"));
+		snprintf(to->text, sizeof(to->text), "%s", wanted_field(step, "text"));
 		for (unsigned k = 0; k < step->fields_n; k++)
 			if (matcher_is_party(step->fields[k]) && *step->values[k] &&
 			    !step->values[k][strspn(step->values[k], "0123456789+")] &&
@@ -182,6 +183,7 @@ bool subject_is_down(const struct engine *e, const struct subject *s)
 
 struct received {
 	bool anything, provider, call, device, line;
+	bool longer_text; /* such an event has the wanted text as a part of its own */
 };
 
 static bool names(const ProtobufCMessage *m, const char *field, const char *wanted)
@@ -190,6 +192,37 @@ static bool names(const ProtobufCMessage *m, const char *field, const char *want
 
 	return !*wanted || (sdl_field_text(m, field, text, sizeof(text)) > 0 &&
 			    !strcasecmp(e164_plain(text), wanted));
+}
+
+static bool has_longer_text(const struct sim_event *event, const char *part)
+{
+	ProtobufCMessage *m =
+		*part ? sdl_fields_unpack(event->number, event->bytes, event->len) : NULL;
+	char text[SDL_FIELD_TEXT_MAX];
+	bool longer = m && sdl_field_text(m, "text", text, sizeof(text)) > (int)strlen(part) &&
+		      strstr(text, part);
+
+	sdl_fields_free(&m);
+	return longer;
+}
+
+/* Has any application had such an event for the device? Then its absence shows isolation. */
+static bool occurred_elsewhere(const struct engine *e, const struct subject_step *step)
+{
+	bool found = false;
+
+	for (size_t i = 0; !found && is_about_call(step->signal) && i < sim_history_n(e->history);
+	     i++) {
+		const struct sim_event *event = sim_history_at(e->history, i);
+		ProtobufCMessage *m;
+
+		if (event->kind != SIM_EVENT_SIGNAL || event->number != step->signal)
+			continue;
+		m = sdl_fields_unpack(event->number, event->bytes, event->len);
+		found = m && names(m, "device", step->device);
+		sdl_fields_free(&m);
+	}
+	return found;
 }
 
 static struct received look_back(struct engine *e, const struct fact *f,
@@ -211,6 +244,8 @@ static struct received look_back(struct engine *e, const struct fact *f,
 			continue;
 		r.anything = true;
 		r.provider = r.provider || event->number == SIG_ProviderOpenCompleted;
+		r.longer_text = r.longer_text || (event->number == step->signal &&
+						  has_longer_text(event, step->text));
 		r.call = r.call || is_about_call(event->number);
 		if (r.line || w->actor.kind != ACTOR_APP || !needs_device(event->number))
 			continue;
@@ -226,7 +261,8 @@ static struct received look_back(struct engine *e, const struct fact *f,
 }
 
 /* An open that was refused, or never answered, is what such a scenario tests. */
-static bool tried_to_open(const struct engine *e, const struct fact *f, const char *what)
+static bool tried_to_open(const struct engine *e, const struct fact *f, const char *device,
+			  const char *dn)
 {
 	const char *actor = f->subject->actor.name;
 
@@ -235,7 +271,7 @@ static bool tried_to_open(const struct engine *e, const struct fact *f, const ch
 
 		if (a->verb && matcher_in_list("open, register, lineopen", a->verb->name, NULL) &&
 		    begins(a->text, actor) && a->text[strlen(actor)] == ' ' &&
-		    strcasestr(a->text, what))
+		    strcasestr(a->text, device) && strstr(a->text, dn))
 			return true;
 	}
 	return false;
@@ -254,11 +290,11 @@ static void judge_application(struct engine *e, const struct fact *f,
 			    "%s cannot occur, because %s has not logged in", f->what, app->name);
 	if (!needs_device(step->signal) || r->line || may_open)
 		return;
-	if (!r->device && !tried_to_open(e, f, step->device))
-		warning_add(e, WARNING, f->line, CODE,
+	if (!r->device && !tried_to_open(e, f, step->device, ""))
+		warning_add(e, occurred_elsewhere(e, step) ? NOTE : WARNING, f->line, CODE,
 			    "%s cannot occur, because %s has not opened %s", f->what, app->name,
 			    *step->device ? step->device : "a device");
-	else if (r->device && !tried_to_open(e, f, step->dn))
+	else if (r->device && !tried_to_open(e, f, step->device, step->dn))
 		warning_add(e, WARNING, f->line, CODE,
 			    "%s cannot occur, because %s has not opened line %s", f->what,
 			    app->name, step->dn);
@@ -285,6 +321,11 @@ void subject_judge(struct engine *e, const struct fact *f)
 			warning_add(e, WARNING, f->line, CODE,
 				    "%s cannot occur, because %s has had no call", f->what,
 				    s->actor.name);
+		if (r.longer_text)
+			warning_add(e, NOTE, f->line, CODE,
+				    "text must match as a whole, and \"%s\" is only a part of a "
+				    "text that occurred",
+				    step->text);
 		/* A pattern that an administrator has added and removed again is not known here. */
 		if (*step->number && !was_used(e, step->number))
 			warning_add(

@@ -1,7 +1,8 @@
-/* survey.h - the state of the pass over a scenario's text, shared by sites.c and calls.c. */
+/* survey.h - the state of the pass over a scenario's text, shared by the files that make it. */
 #ifndef SIM_SCRIPT_ACCOUNT_SURVEY_H
 #define SIM_SCRIPT_ACCOUNT_SURVEY_H
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,6 +28,7 @@ struct variable {
 	char name[SITE_KEY_SIZE];
 	enum { PLAIN, PARAMETER, TABLE, COUNT, FUNCTION } kind;
 	int depth;
+	size_t event;	   /* it holds an event of sites[event - 1]; 0 = it does not */
 	const char *table; /* TABLE: the text of its constructor */
 	size_t index;	   /* COUNT: the site of seen; otherwise a named function, or 0 */
 };
@@ -43,6 +45,7 @@ struct survey {
 		size_t function, from;
 	} * uses;
 	size_t uses_n;
+	size_t handler; /* the next function is the handler of sites[handler - 1] */
 };
 
 static inline bool is_one_of(const struct token *t, const char *list)
@@ -53,6 +56,11 @@ static inline bool is_one_of(const struct token *t, const char *list)
 static inline bool is_sign(const struct token *t, const char *signs)
 {
 	return t->kind == OTHER && *t->text && strchr(signs, *t->text);
+}
+
+static inline bool is_literal(const struct token *t)
+{
+	return t->kind == TEXT || isdigit((unsigned char)*t->at);
 }
 
 /* An operator that takes a number. */
@@ -90,7 +98,14 @@ static inline struct variable *variable(struct survey *s, const struct token *t)
 struct lexer survey_call(struct survey *s, struct lexer l, struct site *site);
 /* The value that ends before after->now is the count of sites[seen]. */
 void survey_count(struct survey *s, size_t seen, const struct lexer *after);
+/* Is the value between s->before and after->now asserted, or taken for true or false? */
+bool survey_is_condition(const struct survey *s, const struct lexer *after);
+/* Reads the condition of the assert at s->l.now. */
+void survey_assert(const struct survey *s, struct site *site);
 /* s->l.now is the name of that function, outside of its definition. */
 void survey_use(struct survey *s, struct function *f);
+
+/* fields.c. l.now is the token after an event of that site. */
+void survey_field(struct survey *s, size_t site, struct lexer l);
 
 #endif
