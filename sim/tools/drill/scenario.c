@@ -213,7 +213,7 @@ static void write_group_down(const struct drill *d, const struct drill_row *row,
 /* during: what the caller does while the CTIManager is silent; NULL = it fails at once. */
 static void write_ctimanager_outage(const struct drill_row *row, const char *during, FILE *f)
 {
-	if (row->state == DRILL_CONNECTED && (!during || strcmp(during, "dial") != 0))
+	if (row->state == DRILL_CONNECTED)
 		fputs("p:call \"connected\"\n", f);
 	fputs("target = p:ctimanager()\np:without(target)\n", f);
 	if (during)
