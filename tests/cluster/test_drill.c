@@ -242,11 +242,10 @@ END_TEST
 		ON("CallClosed", "if e.dn == '6001' then busy = false serve() end "                \
 				 "if queue[#queue] == e.calling then queue[#queue] = nil end")     \
 			ON("ProviderOutOfService", "queue, busy, lost = {}, true, true")           \
-				ON(                                                                \
-					"ExistingCallCompleted",                                   \
-					"if e.dn == '6001' and lost then busy = false serve() "    \
-					"end") " function resume(call) lost = lost and call.dn "   \
-					       "~= '6001' " resume " end "
+				ON("ExistingCallCompleted",                                        \
+				   "if e.dn == '6001' and lost then busy = false serve() "         \
+				   "end") " function resume(call) lost = lost and call.dn "        \
+					  "~= '6001' " resume " end "
 #define REQUEUE	   "if call.dn == '5000' then wait(call) end "
 #define REANSWER   "if call.dn == '6001' and call.state ~= 'CONNECTED' then handle(call) end "
 #define MENU(body) OUTAGES ON("Dtmf", body)
