@@ -156,8 +156,8 @@ void sites_survey(struct engine *e);
 /* The first call of that function on that line; NULL = none. */
 struct site *site_at(const struct account *a, int line, const char *name);
 
-/* fields.c. The site, which may be NULL, has got that event of the history. */
-void fields_judge(struct engine *e, const struct site *site, size_t event);
+/* fields.c. The site, which may be NULL, has got the event at that index of the history. */
+void fields_judge(struct engine *e, const struct site *site, size_t index);
 
 /* subject.c */
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s);
