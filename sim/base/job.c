@@ -105,18 +105,8 @@ void sim_job_partial_output(const char *text)
 static bool begins_with(const char *path, const char *text)
 {
 	char head[1024];
-	struct stat file;
-	ssize_t n;
-	int fd;
 
-	if (stat(path, &file) < 0 || !S_ISREG(file.st_mode))
-		return false;
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (fd < 0)
-		return false;
-	n = read(fd, head, sizeof(head) - 1);
-	close(fd);
-	head[n > 0 ? n : 0] = '\0';
+	head[sim_file_head(path, head, sizeof(head) - 1)] = '\0';
 	return head[strspn(head, "\xef\xbb\xbf \t\r\n")] == '<' && strcasestr(head, text);
 }
 

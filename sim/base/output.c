@@ -90,22 +90,29 @@ void sim_output_unprotect_all(void)
 	}
 }
 
-bool sim_is_database(const char *path)
+size_t sim_file_head(const char *path, char *head, size_t size)
 {
-	static const char magic[] = "SQLite format 3";
-	char head[sizeof(magic)];
 	struct stat file;
 	ssize_t n;
 	int fd;
 
 	if (stat(path, &file) < 0 || !S_ISREG(file.st_mode))
-		return false;
+		return 0;
 	fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (fd < 0)
-		return false;
-	n = read(fd, head, sizeof(head));
+		return 0;
+	n = read(fd, head, size);
 	close(fd);
-	return n == (ssize_t)sizeof(head) && memcmp(head, magic, sizeof(head)) == 0;
+	return n > 0 ? (size_t)n : 0;
+}
+
+bool sim_is_database(const char *path)
+{
+	static const char magic[] = "SQLite format 3";
+	char head[sizeof(magic)];
+
+	return sim_file_head(path, head, sizeof(head)) == sizeof(head) &&
+	       memcmp(head, magic, sizeof(head)) == 0;
 }
 
 /* Decided by name: SQLite would use or delete such a file even if it does not exist yet. */

@@ -53,6 +53,8 @@ bool sim_output_holds_input(const char *folder);
 /* Forgets the inputs, at the end of a command. */
 void sim_output_unprotect_all(void);
 
+/* Reads the start of a regular file. Returns the number of bytes; 0 for anything else. */
+size_t sim_file_head(const char *path, char *head, size_t size);
 /* Whether the file begins as an SQLite database does. */
 bool sim_is_database(const char *path);
 
