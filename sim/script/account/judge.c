@@ -188,7 +188,7 @@ static void judge_whole(struct engine *e)
 	if (e->account->skipped_rest)
 		warning_add(e, checked ? NOTE : WARNING, e->account->skipped_rest, "not-reached",
 			    "the invariants were not checked, because c:rest() needs virtual time");
-	else if (!checked && !run->checks && !e->account->last_fault.line &&
+	else if (!checked && !run->checks && !e->waits && !e->account->last_fault.line &&
 		 !actions_count(e->actions))
 		warning_add(e, WARNING, e->cluster_line, "not-reached",
 			    "the scenario starts a cluster, but has neither a check nor an action");
