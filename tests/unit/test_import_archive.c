@@ -79,6 +79,9 @@ static const struct {
 	{ "tar()[:1024] + bytes(1024) + tar()[2048:]", -1, "other data follows its end" },
 	{ "bz2.compress(CSS) + b'C' + bz2.compress(b'D,\\n')[1:]", -1, "other data follows" },
 	{ "gzip.compress(tar(), 0).replace(b'two', b'tw0')", -1, "incorrect data check" },
+	{ "zip() + zip()", -1, "other data precedes or follows" },
+	{ "zip() + b'junk'", -1, "other data precedes or follows" },
+	{ "zip() + bytes(99)", 2, "notes.txt: not CSV;" },
 	{ "b'b' + tar()[1:]", -1, "damaged or incomplete" },
 	/* The last record of some Java libraries keeps the rest of the one before it. */
 	{ "(t := tar(FILES + [('big.txt', bytes(7000))]))[:11264] + t[1024:10240]", 2,

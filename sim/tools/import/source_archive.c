@@ -14,9 +14,10 @@
 #define TAR_MAGIC_OFFSET 257
 #define BLOCK_SIZE	 (6 * (size_t)TAR_RECORD_SIZE)
 /* The fixed parts of a zip file's records. */
-#define ZIP_LOCAL_SIZE 30
-#define ZIP_ENTRY_SIZE 46
-#define ZIP_END_SIZE   22
+#define ZIP_LOCAL_SIZE	   30
+#define ZIP_ENTRY_SIZE	   46
+#define ZIP_END_SIZE	   22
+#define ZIP64_LOCATOR_SIZE 20
 
 /* Keeps an earlier error, which is the cause. */
 static int damaged(struct source *s, const char *cause)
@@ -245,6 +246,27 @@ static bool zip_names_agree(const char *zip, size_t end)
 	return true;
 }
 
+/* libarchive reads the last of several joined files, and ignores what follows it. */
+static bool zip_is_alone(const char *zip, size_t end, size_t size)
+{
+	const char *record = zip + end;
+	const bool zip64 =
+		end >= ZIP64_LOCATOR_SIZE && !memcmp(record - ZIP64_LOCATOR_SIZE, "PK\6\7", 4);
+
+	for (size_t i = end + ZIP_END_SIZE + little_endian(record + 20, 2); i < size; i++)
+		if (zip[i])
+			return false;
+	if (*zip != 'P') /* self-extracting */
+		return true;
+	if (zip64) {
+		const size_t at = little_endian(record - ZIP64_LOCATOR_SIZE + 8, 8);
+
+		return at < end && end - at >= 12 && !memcmp(zip + at, "PK\6\6", 4) &&
+		       at + 12 + little_endian(zip + at + 4, 8) + ZIP64_LOCATOR_SIZE == end;
+	}
+	return little_endian(record + 16, 4) + little_endian(record + 12, 4) == end;
+}
+
 static int read_zip_members(struct source *s, const char *zip, size_t size)
 {
 	const char *end = zip_end(zip, size);
@@ -253,6 +275,8 @@ static int read_zip_members(struct source *s, const char *zip, size_t size)
 
 	if (!end)
 		return damaged(s, "its directory is missing");
+	if (!zip_is_alone(zip, (size_t)(end - zip), size))
+		return damaged(s, "other data precedes or follows it");
 	if (!zip_names_agree(zip, (size_t)(end - zip)))
 		return damaged(s, "its directory does not match its entries");
 	entries = little_endian(end + 10, 2);
