@@ -292,7 +292,10 @@ static const struct example works[] = {
 	  .says = "CTIP_6002 had no working CallManager" },
 	{ ROUTE("1003"), .number = "5000", .keys = "1", .says = "No keys were pressed" },
 	{ "devices = { 'CTIRP_5000' }", .number = "5000", .says = "takes more than 8 calls" },
+	{ ROUTE("1003"), .number = "5000", .says = "the destination of further calls is busy" },
 	/* Bugs. */
+	{ ROUTE("1003 + (call.calling == '1005' and 3 * outages or 0)"), NULL, "*", "other-work",
+	  "5000", .says = "one of several simultaneous calls" },
 	{ ROUTE("1003 + 3 * outages"), NULL, "*", "other-work", "5000",
 	  .says = "expected: redirect 1003; seen: redirect 1006" },
 	{ ROUTE("1003") " function resume(call) app:redirect(call.device, '1006') end", NULL,

@@ -175,6 +175,19 @@ static bool is_reduced(const struct probe *p, const struct probe_burst *b)
 	return b->limited && b->peak < p->work->capacity;
 }
 
+/* A call of the burst with a destination or digits that the healthy run never had; NULL = none. */
+static struct probe_call *first_stray(struct probe *p)
+{
+	struct probe_outline o;
+
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
+		probe_outline(p, call, &o);
+		if (probe_wrong_step(p, &o, true))
+			return call;
+	}
+	return NULL;
+}
+
 static bool try_burst(struct probe *p, struct probe_burst *b)
 {
 	const struct probe_work *w = p->work;
@@ -187,7 +200,7 @@ static bool try_burst(struct probe *p, struct probe_burst *b)
 				  is_served, b);
 		for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
 			probe_note_use(p, call);
-		good = !is_reduced(p, b) && !first_unused(p, true);
+		good = !is_reduced(p, b) && !first_unused(p, true) && !first_stray(p);
 	}
 	return good;
 }
@@ -210,6 +223,10 @@ static void check_capacity(struct probe *p)
 
 	for (int tries = 1; !try_burst(p, &b); tries++) {
 		if (tries > 1 && probe_expired(p, p->view.period.served_ns, p->recovery_ns)) {
+			if (first_stray(p)) {
+				p->view.call = first_stray(p);
+				probe_fail_work(p, "one of several simultaneous calls", true);
+			}
 			if (!is_reduced(p, &b))
 				fail_unused(p, first_unused(p, true), "simultaneous calls");
 			if (b.unserved)

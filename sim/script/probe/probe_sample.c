@@ -36,6 +36,7 @@ struct probe_sample {
 	unsigned calls;
 	unsigned queues; /* bursts in which a call was served after waiting */
 	bool limited;	 /* a burst has reached the application's limit */
+	bool saturated;	 /* and not only because a destination was busy */
 	bool steady; /* the served calls of each burst overlapped, so that timing did not matter */
 };
 
@@ -339,6 +340,7 @@ static void sample_bursts(struct probe *p)
 		if (w->callers_n > b.served + BEYOND_LIMIT)
 			w->callers_n = b.served + BEYOND_LIMIT;
 		s->limited = s->limited || b.limited || b.bounced;
+		s->saturated = s->saturated || b.limited;
 		if (probe_waiting(p))
 			s->queues += probe_serves_queue(p, probe_waiting(p),
 							w->takes_ns + PROBE_SETTLE_NS / 2);
@@ -347,16 +349,17 @@ static void sample_bursts(struct probe *p)
 		s->steady = s->steady && b.peak == b.served;
 		w->capacity = b.peak < w->capacity ? b.peak : w->capacity;
 	}
-	if (!s->limited || !w->capacity)
-		probe_unchecked(p,
-				"Whether the application takes more than %u call%s to %s at once "
-				"is not checked: %s.",
-				w->capacity, w->capacity == 1 ? "" : "s", w->number,
-				w->capacity == w->callers_n
-					? "the cluster has no more free phones to call from"
-				: w->capacity
-					? "it finishes calls faster than they are placed"
-					: "it did not handle simultaneous calls like single ones");
+	if (!s->saturated || !w->capacity)
+		probe_unchecked(
+			p,
+			"Whether the application takes more than %u call%s to %s at once "
+			"is not checked: %s.",
+			w->capacity, w->capacity == 1 ? "" : "s", w->number,
+			s->limited && w->capacity ? "the destination of further calls is busy"
+			: w->capacity == w->callers_n
+				? "the cluster has no more free phones to call from"
+			: w->capacity ? "it finishes calls faster than they are placed"
+				      : "it did not handle simultaneous calls like single ones");
 }
 
 /* ---- the rules ----------------------------------------------------------------------- */
