@@ -34,6 +34,7 @@ static const struct sdl_type *const types[] = {
 	&cm_hunt_list_cdrc,
 	&cm_sipd,
 	&cm_sip_cdpc,
+	&cm_far_end,
 	&cm_sip_registrar,
 	&cm_sip_binding,
 	&wire_handler,

@@ -33,6 +33,7 @@ enum {
 	CM_SIPD = 26,
 	CM_SIP_CDPC = 27,
 	CM_SIP_BINDING = 28,
+	CM_FAR_END = 32, /* 29 to 31 are in wire.h */
 };
 
 extern const struct sdl_type cm_db;
@@ -60,6 +61,7 @@ extern const struct sdl_type cm_hunt_list_control;
 extern const struct sdl_type cm_hunt_list_cdrc;
 extern const struct sdl_type cm_sipd;
 extern const struct sdl_type cm_sip_cdpc;
+extern const struct sdl_type cm_far_end;
 
 /* The longest number, with its end. Longer ones are refused where they come in. */
 #define CM_DN_SIZE 51

@@ -26,6 +26,7 @@ static void analyse(struct sdl_process *self, bool complete, const struct cm_sco
 	req.digits = leg->digits;
 	req.complete = complete;
 	req.has_external = req.external = leg_is_trunk(leg);
+	req.pool = leg->is->line->pool;
 	req.scope = scope->n || scope->partition ? &msg : NULL;
 	req.calling = leg->presented[0] ? leg->presented : leg->is->line->dn;
 	sdl_send(self, sdl_local(self, CM_DA), SIG_DaReq, &req);

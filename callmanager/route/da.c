@@ -30,6 +30,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DaReq, on_digits, 0 },
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
 	{ SDL_ANY, SIG_DaRouteUsedInd, da_on_route_used, 0 },
+	{ SDL_ANY, SIG_CcTestCallReq, da_on_test_call, 0 },
 	{ SDL_ANY, SIG_DaRegisterReq, da_on_register, 0 },
 	{ SDL_ANY, SIG_DaRegisterInd, da_on_registered, 0 },
 	{ SDL_ANY, SIG_DaUnregisterReq, da_on_unregister, 0 },
@@ -166,7 +167,8 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 			      : NULL;
 	res.hunt = route->hunt;
 	if (route->result == DA_RESULT__DA_TRUNK)
-		res.route = cm_trunk_plan_route(cm_context(self)->trunk_plan, self, route->pattern);
+		res.route = cm_trunk_plan_route(cm_context(self)->trunk_plan, self, route->pattern,
+						req->pool);
 	res.appearance = all.list;
 	res.n_appearance = all.n;
 	sdl_send(self, sig->from, SIG_DaRes, &res);

@@ -37,12 +37,18 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		cm_trunk_plan_used(plan, step);
 		da_tell_others(self, SIG_DaRouteUsedInd, step);
 	}
-	sdl_relay(self, trunk->sipd, sig);
+	sdl_relay(self, trunk->config->gateway ? sdl_create(self, &cm_far_end) : trunk->sipd, sig);
 	return sdl_state(self);
 }
 
 int da_on_route_used(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	cm_trunk_plan_used(cm_context(self)->trunk_plan, sig->msg);
+	return sdl_state(self);
+}
+
+int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_relay(self, sdl_create(self, &cm_far_end), sig);
 	return sdl_state(self);
 }

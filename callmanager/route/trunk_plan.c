@@ -1,9 +1,12 @@
 #include "callmanager/route/trunk_plan.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "common/base/same_text.h"
 #include "common/sip/message.h"
+
+#define LOCAL_KEY_SIZE 512
 
 struct entry {
 	const char *name;	  /* points into config */
@@ -15,6 +18,7 @@ struct entry {
 
 struct tables {
 	struct roster trunks, groups, lists;
+	struct roster locals; /* by local_key */
 };
 
 struct cm_trunk_plan {
@@ -68,6 +72,7 @@ static void clear(struct tables *t)
 	clear_table(&t->trunks);
 	clear_table(&t->groups);
 	clear_table(&t->lists);
+	clear_table(&t->locals);
 }
 
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node)
@@ -157,6 +162,26 @@ static void load_list(struct tables *t, const RouteListConfig *config)
 		   &(struct entry){ .name = copy->name, .config = &copy->base });
 }
 
+static char *local_key(char key[LOCAL_KEY_SIZE], const char *pool, const char *name)
+{
+	snprintf(key, LOCAL_KEY_SIZE, "%s\n%s", pool, name);
+	return key;
+}
+
+/* The copy has the key as its name. */
+static void load_local_group(struct tables *t, LocalRouteGroupConfig config)
+{
+	char key[LOCAL_KEY_SIZE];
+	LocalRouteGroupConfig *copy;
+
+	config.name = local_key(key, config.pool, config.name);
+	if (find(&t->locals, key))
+		return;
+	copy = cm_copy(&config.base);
+	roster_add(&by_name, &t->locals,
+		   &(struct entry){ .name = copy->name, .config = &copy->base });
+}
+
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,
 			const DbNumbersRes *page)
 {
@@ -171,6 +196,8 @@ void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *se
 	for (size_t i = 0; i < page->n_route_list; i++)
 		if (!find(&t->lists, page->route_list[i]->name))
 			load_list(t, page->route_list[i]);
+	for (size_t i = 0; i < page->n_local_route_group; i++)
+		load_local_group(t, *page->local_route_group[i]);
 }
 
 /* Calls that are already queued read the trunk before its SIPD does. */
@@ -272,6 +299,16 @@ static void add_group(struct cm_trunk_plan *plan, const char *name)
 			add_step(plan, group->trunk[i], NULL);
 }
 
+/* A local route group has no members of its own, so a pool that does not set it skips it. */
+static const char *group_for(const struct cm_trunk_plan *plan, const char *name, const char *pool)
+{
+	char key[LOCAL_KEY_SIZE];
+	const struct entry *local =
+		pool ? find(&plan->now.locals, local_key(key, pool, name)) : NULL;
+
+	return local ? ((const LocalRouteGroupConfig *)local->config)->route_group : name;
+}
+
 static bool in_service(const RouteListConfig *list, const struct sdl_process *self)
 {
 	bool reached = list->all_nodes;
@@ -283,7 +320,7 @@ static bool in_service(const RouteListConfig *list, const struct sdl_process *se
 }
 
 CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_process *self,
-			     const PatternConfig *pattern)
+			     const PatternConfig *pattern, const char *pool)
 {
 	const struct entry *entry =
 		pattern->route_list ? find(&plan->now.lists, pattern->route_list) : NULL;
@@ -299,7 +336,7 @@ CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_proces
 		add_step(plan, pattern->trunk, NULL);
 	else if (list && in_service(list, self))
 		for (size_t i = 0; i < list->n_route_group; i++)
-			add_group(plan, list->route_group[i]);
+			add_group(plan, group_for(plan, list->route_group[i], pool));
 	/* Calls that are analyzed in one burst must not all start at the same trunk. */
 	if (plan->route.n_step)
 		cm_trunk_plan_used(plan, plan->route.step[0]);

@@ -46,13 +46,16 @@ struct cm_trunk *cm_trunk_plan_by_source(const struct cm_trunk_plan *plan,
 
 static inline bool cm_trunk_available(const struct cm_trunk *trunk)
 {
+	if (trunk->config->gateway)
+		return trunk->runs_here && !trunk->down;
 	return !sdl_pid_none(trunk->sipd) && trunk->down != (1u << trunk->destinations_n) - 1;
 }
 
 /* The trunks to try for a pattern that names a trunk or a route list. The route has no steps if the
- * list is disabled or none of its nodes can be reached. It is valid until the next call. */
+ * list is disabled or none of its nodes can be reached. It is valid until the next call. pool is the
+ * caller's, or NULL; it selects the local route groups. */
 CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_process *self,
-			     const PatternConfig *pattern);
+			     const PatternConfig *pattern, const char *pool);
 /* The next call to the step's circular group starts after the step's trunk. */
 void cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step);
 

@@ -312,6 +312,7 @@ static struct sdl_pid create_leg(struct sdl_process *self, char **css, size_t cs
 {
 	struct sip_cdpc *c = sdl_data(self);
 	const struct sdl_pid leg = sdl_create(self, &cm_line_cdpc);
+	const struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, c->trunk);
 	LineConfig line = LINE_CONFIG__INIT;
 	CcLegInit init = CC_LEG_INIT__INIT;
 
@@ -320,6 +321,7 @@ static struct sdl_pid create_leg(struct sdl_process *self, char **css, size_t cs
 	line.display = c->incoming ? c->incoming->name : NULL;
 	line.css = css;
 	line.n_css = css_n;
+	line.pool = trunk ? trunk->config->pool : NULL;
 	init.device = (char *)c->trunk;
 	init.kind = DEVICE_KIND__DEVICE_SIP_TRUNK;
 	init.device_pid = sdl_pid_pack(sdl_self(self));

@@ -58,7 +58,7 @@ bool cm_trunks_exist(const struct sdl_process *self)
 	const struct cm_trunk *trunk;
 
 	for (uint32_t at = 0; (trunk = cm_trunk_plan_next(cm_context(self)->trunk_plan, &at));)
-		if (trunk->runs_here)
+		if (trunk->runs_here && !trunk->config->gateway)
 			return true;
 	return cm_trunk_plan_calls(cm_context(self)->trunk_plan)->n > 0;
 }
@@ -70,7 +70,7 @@ void cm_trunks_start(struct sdl_process *self)
 	for (uint32_t at = 0; (trunk = cm_trunk_plan_next(cm_context(self)->trunk_plan, &at));) {
 		CcRouteStep ind = CC_ROUTE_STEP__INIT;
 
-		if (!trunk->runs_here || !sdl_pid_none(trunk->sipd))
+		if (!trunk->runs_here || trunk->config->gateway || !sdl_pid_none(trunk->sipd))
 			continue;
 		trunk->sipd = sdl_create(self, &cm_sipd);
 		ind.trunk = trunk->config->name;

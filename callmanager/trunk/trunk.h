@@ -2,6 +2,7 @@
  *
  *	SIPD	one trunk on one node: its OPTIONS ping and service state
  *	SIPCdpc	one call on a trunk: the device of one leg, and the user of one dialog at a time
+ *	FarEnd	one call to a gateway, or one test call: the device of a leg, without a protocol
  *
  * A call carries the trunks that it has yet to try (CcRoute), so a route list needs no process.
  */
