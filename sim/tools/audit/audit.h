@@ -149,6 +149,7 @@ struct audit {
 	size_t shared_size;
 	struct audit_finding *findings;
 	size_t findings_n;
+	json_t *not_checked, *not_checked_index; /* see audit_not_checked */
 };
 
 static inline const char *audit_node(const struct audit *a, unsigned node)
@@ -224,6 +225,10 @@ int audit_run(struct audit *a, struct sim_error *err);
 /* ---- findings.c, result.c, terminal.c, page.c ---------------------------------------- */
 
 void audit_find(struct audit *a);
+/* Records something that the audit did not exercise, such as "route patterns", "9.@", "it uses @".
+ * name may be NULL. The verdict mentions it if `what` is AUDIT_EMERGENCY_CALLS. Not for use in a fork. */
+void audit_not_checked(struct audit *a, const char *what, const char *name, const char *reason);
+#define AUDIT_EMERGENCY_CALLS "emergency calls"
 /* Replaces the scenarios of an earlier audit in that directory. */
 int audit_write_scenarios(struct audit *a, const char *directory, struct sim_error *err);
 /* Whether a single failure leaves a device without service. */

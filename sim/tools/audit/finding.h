@@ -17,7 +17,9 @@ struct audit_finding {
 	size_t order; /* of creation */
 	const char *kind, *subject;
 	const char *summary, *advice;
+	bool emergency;			       /* emergency calls fail */
 	json_t *devices, *failures, *commands; /* arrays of strings */
+	json_t *cucm, *about;		       /* the same; see menu.c and audit_finding_about */
 	char *scenario;			       /* NULL: no scenario can show it */
 	size_t scenario_size;
 	const char *path; /* of the scenario, once it is written */
@@ -30,7 +32,10 @@ struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope,
 					const char *subject);
 void audit_findings_free(struct audit *a);
 void audit_finding_failure(struct audit_finding *finding, const struct audit_failure *f);
-/* Adds a `rehome admin` command. The words end with NULL. */
+/* --baseline identifies a finding by its kind and subject. Where the subject is ambiguous or can change
+ * (it lists several objects, or has a count), call this with a stable name for each object instead. */
+void audit_finding_about(struct audit_finding *finding, const char *name);
+/* Adds a `rehome admin` command and its place in CUCM Administration. The words end with NULL. */
 void audit_fix(struct audit *a, struct audit_finding *finding, const char *const *words);
 #define AUDIT_FIX(a, finding, ...) audit_fix(a, finding, (const char *const[]){ __VA_ARGS__, NULL })
 /* Adds the command that sets a limit of the node to needed[node]. Findings that raise the same limit
@@ -47,6 +52,16 @@ const char *audit_quoted(struct audit *a, const char *word);
 const char *audit_count(struct audit *a, size_t n, const char *noun);
 /* "when ccm1 fails", or "even without a failure". */
 const char *audit_when(struct audit *a, const struct audit_failure *f);
+
+/* ---- menu.c -------------------------------------------------------------------------- */
+
+/* Names the place in CUCM Administration for a fix without a command. kind is a type of `rehome admin`,
+ * or "application" for a setting outside CUCM. field is one of its columns, or a label that starts with
+ * a capital letter. object and field may be NULL. */
+void audit_fix_menu(struct audit *a, struct audit_finding *finding, const char *kind,
+		    const char *object, const char *field);
+void audit_menu_of_command(struct audit *a, struct audit_finding *finding,
+			   const char *const *words);
 
 /* ---- finding_*.c --------------------------------------------------------------------- */
 

@@ -26,6 +26,8 @@ struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope,
 		.devices = json_array(),
 		.failures = json_array(),
 		.commands = json_array(),
+		.cucm = json_array(),
+		.about = json_array(),
 	};
 	return &a->findings[a->findings_n++];
 }
@@ -36,8 +38,12 @@ void audit_findings_free(struct audit *a)
 		json_decref(a->findings[i].devices);
 		json_decref(a->findings[i].failures);
 		json_decref(a->findings[i].commands);
+		json_decref(a->findings[i].cucm);
+		json_decref(a->findings[i].about);
 		free(a->findings[i].scenario);
 	}
+	json_decref(a->not_checked);
+	json_decref(a->not_checked_index);
 	free(a->findings);
 }
 
@@ -45,6 +51,34 @@ void audit_finding_failure(struct audit_finding *finding, const struct audit_fai
 {
 	if (f->scope != AUDIT_HEALTHY)
 		json_array_append_new(finding->failures, sim_json_text(f->name));
+}
+
+void audit_finding_about(struct audit_finding *finding, const char *name)
+{
+	json_array_append_new(finding->about, sim_json_text(name));
+}
+
+void audit_not_checked(struct audit *a, const char *what, const char *name, const char *reason)
+{
+	const char *key = audit_format(a, "%s\n%s", what, reason);
+	json_t *names;
+
+	if (!a->not_checked) {
+		a->not_checked = json_array();
+		a->not_checked_index = json_object();
+	}
+	if (!(names = json_object_get(a->not_checked_index, key))) {
+		names = json_array();
+		json_object_set_nocheck(a->not_checked_index, key, names);
+		json_array_append_new(a->not_checked,
+				      json_pack("{s:o, s:o, s:o}", "what", sim_json_text(what),
+						"names", names, "reason", sim_json_text(reason)));
+	}
+	if (name &&
+	    !json_object_get(a->not_checked_index, key = audit_format(a, "%s\n%s", key, name))) {
+		json_object_set_new_nocheck(a->not_checked_index, key, json_true());
+		json_array_append_new(names, sim_json_text(name));
+	}
 }
 
 /* ---- texts --------------------------------------------------------------------------- */
@@ -74,6 +108,7 @@ void audit_fix(struct audit *a, struct audit_finding *finding, const char *const
 {
 	const char *command = "rehome admin";
 
+	audit_menu_of_command(a, finding, words);
 	if (a->cluster || a->on_database)
 		command =
 			audit_format(a, "%s --%s %s", command, a->cluster ? "cluster" : "database",
@@ -176,6 +211,9 @@ static void find_unexplained(struct audit *a)
 				audit_when(a, f));
 			finding->advice = "Start the cluster, cause the failure, and run 'rehome "
 					  "why DEVICE'.";
+			audit_fix_menu(a, finding, "group", a->devices[i].pool->group->name,
+				       "members");
+			audit_finding_about(finding, "devices");
 			audit_finding_failure(finding, f);
 			audit_scenario_device(a, finding, f, &a->devices[i]);
 		}
@@ -190,6 +228,8 @@ static int worst_first(const void *left, const void *right)
 
 	if (l->severity != r->severity)
 		return l->severity < r->severity ? -1 : 1;
+	if (l->emergency != r->emergency)
+		return l->emergency ? -1 : 1;
 	if (l_devices != r_devices)
 		return l_devices > r_devices ? -1 : 1;
 	return l->order < r->order ? -1 : 1;

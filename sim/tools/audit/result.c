@@ -422,14 +422,15 @@ static json_t *findings_json(const struct audit *a)
 	json_t *list = json_array();
 
 	for (const struct audit_finding *k = a->findings; k < a->findings + a->findings_n; k++)
-		json_array_append_new(list,
-				      json_pack("{s:s, s:s, s:o, s:o, s:O, s:O, s:o, s:O, s:o}",
-						"severity", severities[k->severity], "kind",
-						k->kind, "subject", sim_json_text(k->subject),
-						"summary", sim_json_text(k->summary), "devices",
-						k->devices, "failures", k->failures, "advice",
-						sim_json_text(k->advice), "commands", k->commands,
-						"scenario", sim_json_text(k->path)));
+		json_array_append_new(
+			list,
+			json_pack("{s:s, s:s, s:o, s:O, s:b, s:o, s:O, s:O, s:o, s:O, s:O, s:o}",
+				  "severity", severities[k->severity], "kind", k->kind, "subject",
+				  sim_json_text(k->subject), "about", k->about, "emergency",
+				  k->emergency, "summary", sim_json_text(k->summary), "devices",
+				  k->devices, "failures", k->failures, "advice",
+				  sim_json_text(k->advice), "commands", k->commands, "cucm",
+				  k->cucm, "scenario", sim_json_text(k->path)));
 	return list;
 }
 
@@ -469,6 +470,8 @@ json_t *audit_result(struct audit *a)
 			   "verdict", audit_failed(a) ? "failed" : "passed", "summary",
 			   audit_format(a, "%s%s", summary(a, healthy, failures), caveat),
 			   "findings", findings_json(a), "assumptions", assumptions_json(a));
+	json_object_set_new(result, "not_checked",
+			    a->not_checked ? json_incref(a->not_checked) : json_array());
 	describe_configuration(a, result);
 	json_object_update_new(result,
 			       json_pack("{s:o, s:o, s:o}", "healthy", healthy, "failures",

@@ -27,6 +27,14 @@ bool audit_is(const json_t *object, const char *key, const char *text)
 	return !strcmp(audit_text(object, key), text);
 }
 
+bool audit_lists(const json_t *array, const char *text)
+{
+	AUDIT_EACH_OF (item, array)
+		if (json_is_string(item) && !strcmp(json_string_value(item), text))
+			return true;
+	return false;
+}
+
 static FILE *text_open(char **text, size_t *size)
 {
 	FILE *out = open_memstream(text, size);

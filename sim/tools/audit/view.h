@@ -7,18 +7,20 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Declares `item` for each element of the array that is member `key` of `object`. */
-#define AUDIT_EACH(item, object, key)                                                              \
-	for (size_t item##_index = 0; item##_index < audit_size(object, key); item##_index++)      \
-		for (const json_t *(item) =                                                        \
-			     json_array_get(json_object_get(object, key), item##_index);           \
-		     (item); (item) = NULL)
+/* Declares `item` for each element of the array, or of the one that is member `key` of `object`. */
+#define AUDIT_EACH_OF(item, array)                                                                 \
+	for (size_t item##_index = 0; item##_index < json_array_size(array); item##_index++)       \
+		for (const json_t *(item) = json_array_get(array, item##_index); (item);           \
+		     (item) = NULL)
+#define AUDIT_EACH(item, object, key) AUDIT_EACH_OF (item, json_object_get(object, key))
 
 /* A member of an object; "" or 0 if it is absent or null. */
 const char *audit_text(const json_t *object, const char *key);
 long long audit_number(const json_t *object, const char *key);
 size_t audit_size(const json_t *object, const char *key);
 bool audit_is(const json_t *object, const char *key, const char *text);
+/* Whether an array of strings has that one. */
+bool audit_lists(const json_t *array, const char *text);
 
 /* "A, B and 7 more", for an array of strings. The caller frees it. */
 char *audit_names(const json_t *object, const char *key, size_t max);
