@@ -30,10 +30,11 @@
 	"name", .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF, .fact = (called), .help = (about)
 #define DESCRIPTION "description", .how = ADMIN_BRIEF, .help = "free-form description"
 
-#define GROUP_NAME	  "up to 50 letters, digits, spaces, dots, underscores and dashes"
-#define LIST_NAME	  "letters, digits, spaces, dots, underscores and dashes; unique among devices"
-#define ALGORITHM_HEADING "TYPE DISTRIBUTION ALGORITHM|DISTRIBUTION ALGORITHM"
-#define FORWARDING	  "Call Forward Settings"
+#define GROUP_NAME "up to 50 letters, digits, spaces, dots, underscores and dashes"
+#define LIST_NAME  "letters, digits, spaces, dots, underscores and dashes; unique among devices"
+#define ALGORITHM_HEADING                                                                          \
+	"TYPE DISTRIBUTION ALGORITHM|TYPE DISTRIBUTE ALGORITHM|DISTRIBUTION ALGORITHM"
+#define FORWARDING "Call Forward Settings"
 
 #define HUNT_OPTION(member)                                                                        \
 	.reference = ADMIN_REF_HUNTOPTION, .initial = DB_HUNT_NEXT_MEMBER,                         \

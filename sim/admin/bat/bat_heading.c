@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define IN(file) (1u << BAT_##file)
+#define IN(file) (1ull << BAT_##file)
 struct bat_column bat_columns[BAT_FIELDS] = {
 #define BAT_COLUMN(id, files, part, type, target, headings)                                        \
 	{ files, BAT_PART_##part, BAT_TYPE_##type, target, headings },
@@ -33,7 +33,7 @@ static const struct {
 	{ "voicemail|messagewaiting", "voice mail is not simulated" },
 	{ "rdp|remotedestination|intercom|universal|directedcallpark|phonebutton|phoneservice|"
 	  "phonentp|userprofile|usercapf|endusercapf|appusercapf|ccd|callingpartytrans|"
-	  "calledpartytrans|conferencebridge|applicationserver|dhcp|enterpriseparameter",
+	  "calledpartytrans|conferencebridge|applicationserver|dhcp",
 	  "not modeled" },
 };
 
@@ -116,7 +116,7 @@ static void add_record_columns(void)
 				abort();
 			if (c->heading)
 				bat_columns[f++] =
-					(struct bat_column){ 1u << file, BAT_PART_ONE, type_of(c),
+					(struct bat_column){ 1ull << file, BAT_PART_ONE, type_of(c),
 							     c->name, c->heading };
 		}
 }
@@ -162,7 +162,7 @@ enum bat_field bat_field_of(enum bat_file file, const char *heading, uint32_t *i
 	for (enum bat_field f = 0; *key && bat_columns[f].files; f++) {
 		const bool single = bat_columns[f].part <= BAT_PART_ONE;
 
-		if (!(bat_columns[f].files & 1u << file) || (single && *index) ||
+		if (!(bat_columns[f].files & 1ull << file) || (single && *index) ||
 		    !strstr(heading_keys[f], wanted))
 			continue;
 		if (!single && !*index)
@@ -190,7 +190,7 @@ bool bat_has_key(enum bat_file file, char *const *cells, size_t n)
 
 bool bat_is_optional(enum bat_file file)
 {
-	return 1u << file &
+	return 1ull << file &
 	       (IN(PICKUP) | IN(PARK) | IN(LINE_GROUP) | IN(HUNT_LIST) | IN(HUNT_PILOT) |
 		IN(END_USER) | IN(APP_USER) | IN(USER_GROUP) | IN(PARAMETER) | IN(SIP_PROFILE) |
 		IN(TRUNK) | IN(TRUNK_SECURITY) | IN(ROUTE_GROUP) | IN(ROUTE_LIST));
@@ -209,7 +209,7 @@ void bat_print_headings(FILE *out)
 			const struct bat_column *c = &bat_columns[f];
 			const bool numbered = c->part > BAT_PART_ONE && file != BAT_NUMBER;
 
-			if (!(c->files & 1u << file))
+			if (!(c->files & 1ull << file))
 				continue;
 			fputs(is_key(file, f) ? "  *" : "   ", out);
 			for (const char *h = c->headings; *h; h += strcspn(h, "|"), h += *h == '|')
@@ -224,7 +224,7 @@ void bat_key_heading(enum bat_file file, char heading[BAT_KEY_SIZE])
 {
 	enum bat_field f = 0;
 
-	while (!(bat_columns[f].files & 1u << file) || !is_key(file, f))
+	while (!(bat_columns[f].files & 1ull << file) || !is_key(file, f))
 		f++;
 	snprintf(heading, BAT_KEY_SIZE, "%.*s", (int)strcspn(bat_columns[f].headings, "|"),
 		 bat_columns[f].headings);

@@ -153,7 +153,7 @@ static const char *why_skipped(struct bat *bat, const struct bat_row *row, const
 static int write_pilot(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = { row, BAT_F_PILOT_LIST, 1 };
-	const char *list, *why;
+	const char *list, *why, *block;
 	struct bat_draft d;
 
 	bat_draft(&d, bat_kind(BAT_HUNT_PILOT));
@@ -170,9 +170,16 @@ static int write_pilot(struct bat *bat, struct bat_row *row, struct db_error *e)
 	if (bat_need(bat, ADMIN_REF_HUNTLIST, at, &list, e))
 		return e->code;
 	bat_set(&d, "huntlist", list, at);
-	/* The column can also hold a release cause, such as "No Error". */
-	if (bat_get(row, BAT_F_PILOT_BLOCK, 0))
-		bat_set(&d, "blockenable", bat_is_set(row, BAT_F_PILOT_BLOCK, 0) ? "t" : "f", at);
+	/* CUCM writes a release cause, such as "No Error", under BLOCKTHIS PATTERN, and the flag that
+	 * blocks under ROUTETHIS PATTERN. */
+	block = bat_get(row, BAT_F_PILOT_BLOCK, 0);
+	if (block)
+		bat_set(&d, "blockenable",
+			bat_is_set(row, strlen(block) > 1 ? BAT_F_PILOT_OPTION : BAT_F_PILOT_BLOCK,
+				   0)
+				? "t"
+				: "f",
+			at);
 	bat_marks(bat, row, 1, d.name);
 	return bat_save_row(bat, &d, row, e);
 }

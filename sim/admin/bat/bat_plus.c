@@ -102,7 +102,9 @@ static int check_row(struct bat *bat, struct search *s, const struct bat_row *ro
 		char place[BAT_NAME_SIZE];
 		bool lost;
 
-		if (!is_candidate(c))
+		/* What a route pattern sends to a trunk need not match a number here. */
+		if (!is_candidate(c) ||
+		    (row->table->file == BAT_ROUTE && c->slot->field == BAT_F_CALLED_MASK))
 			continue;
 		if (!json_object_get(s->lost, c->text)) {
 			if (has_lost_plus(bat, s, c->text, &lost, e))

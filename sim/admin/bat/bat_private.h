@@ -43,7 +43,7 @@ enum bat_type {
 };
 
 struct bat_column {
-	uint32_t files; /* a bit for each enum bat_file */
+	uint64_t files; /* a bit for each enum bat_file */
 	enum bat_part part;
 	enum bat_type type;
 	const char *target;

@@ -57,6 +57,29 @@ static void skip_split_xml(struct reader *r)
 	csv->n -= last - r->xml;
 }
 
+/* Nor does it quote the comma in a hunt option. */
+static void join_hunt_options(struct reader *r)
+{
+	static const char *const ends[] = { "try next group in Hunt List",
+					    "but do not go to next group",
+					    "and go directly to next group" };
+	struct csv *csv = &r->csv;
+
+	for (size_t i = 1; r->table->file == BAT_LINE_GROUP && i < csv->n && i <= csv->width; i++)
+		for (size_t k = 0; k < sizeof(ends) / sizeof(ends[0]) && i < csv->n; k++) {
+			char option[BAT_KEY_SIZE] = "";
+
+			if (strcasecmp(csv->cells[i], ends[k]) != 0)
+				continue;
+			snprintf(option, sizeof(option), "%.60s, %s", csv->cells[i - 1], ends[k]);
+			csv->cells[i - 1] = memcpy(sim_memory_alloc(r->bat->memory, sizeof(option)),
+						   option, sizeof(option));
+			csv->n--;
+			memmove(csv->cells + i, csv->cells + i + 1,
+				(csv->n - i) * sizeof(*csv->cells));
+		}
+}
+
 static bool repeats_heading(const struct reader *r)
 {
 	for (size_t i = 0; i < r->csv.width; i++)
@@ -152,6 +175,7 @@ static int read_rows(struct reader *r, struct db_error *e)
 		if (repeats_heading(r) || (r->csv.n == 1 && strcmp(r->csv.cells[0], "```") == 0))
 			continue;
 		skip_split_xml(r);
+		join_hunt_options(r);
 		if (check_shape(r, e) || keep_row(r, e))
 			return e->code;
 		total_line = r->csv.n == 1 && sheet_is_total((char *[]){ r->csv.cells[0], "" }, 2)

@@ -111,7 +111,9 @@ static bool is_other(const struct bat_row *row, enum bat_field field)
 
 static int write_trunk(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
-	const char *digits = bat_get(row, BAT_F_TRUNK_DIGITS, 0);
+	const enum bat_field field =
+		bat_has(row, BAT_F_SIP_DIGITS, 0) ? BAT_F_SIP_DIGITS : BAT_F_TRUNK_DIGITS;
+	const char *digits = bat_get(row, field, 0);
 	struct bat_draft d;
 
 	bat_draft(&d, bat_kind(BAT_TRUNK));
@@ -122,7 +124,7 @@ static int write_trunk(struct bat *bat, struct bat_row *row, struct db_error *e)
 	}
 	if (digits && *digits)
 		bat_set(&d, "sigdigits", strcasecmp(digits, "All") ? digits : "99",
-			(struct bat_place){ row, BAT_F_TRUNK_DIGITS, 0 });
+			(struct bat_place){ row, field, 0 });
 	set_profiles(bat, &d, row);
 	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) ||
 	    bat_set_members(bat, &d, "destinations",
