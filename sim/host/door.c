@@ -264,7 +264,8 @@ static void look_at_station(void *arg, struct sdl_process *process)
 	const struct sdl_type *type = process->type->def;
 
 	if (sim_door_is_station(type->name))
-		s->visit(s->arg, sdl_process_label(process), type->states[process->state].name);
+		s->visit(s->arg, sdl_process_label(process), type->states[process->state].name,
+			 process->born);
 }
 
 void sim_door_each_station(struct sim_host *host, const struct sim_program *callmanager,

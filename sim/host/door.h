@@ -64,7 +64,7 @@ void sim_door_look(struct sim_host *host, const struct sim_program *program, int
 /* Whether processes of that type represent a registered device, and have its name as their label. */
 bool sim_door_is_station(const char *type);
 /* Virtual host: visits each of those in a CallManager, without copying anything. */
-typedef void sim_station_visit(void *arg, const char *device, const char *state);
+typedef void sim_station_visit(void *arg, const char *device, const char *state, int64_t born_ns);
 void sim_door_each_station(struct sim_host *host, const struct sim_program *callmanager,
 			   sim_station_visit *visit, void *arg);
 void sim_door_free(struct sim_door *door);

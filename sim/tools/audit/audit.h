@@ -34,6 +34,7 @@ struct audit_pool {
 	const char *name;
 	const struct sim_group *group;
 	size_t devices_n;
+	const struct audit_place *place; /* its site and SRST; see sites.h */
 };
 
 struct audit_device {
@@ -52,6 +53,7 @@ struct audit_app {
 	const char *user; /* NULL: it stands in for whatever opens the devices that have no user */
 	uint8_t ctimanagers[CTI_CTIMANAGERS_MAX]; /* node numbers, up to the first 0 */
 	enum audit_source source;		  /* of that list */
+	const struct audit_site *site;
 	struct audit_device **devices;
 	size_t devices_n;
 };
@@ -92,9 +94,17 @@ struct audit_app_state {
 	size_t in_service;  /* devices */
 };
 
+/* How long the devices of one pool were without service. A phone in SRST counts as back. */
+struct audit_recovery {
+	uint32_t devices, in_srst, never; /* those that were interrupted, and where they end up */
+	int32_t half_s, all_s;		  /* -1 = never */
+};
+
 /* The cluster once it has settled. */
 struct audit_state {
 	uint8_t *at; /* by device: the node at which it is in service, or 0 */
+	bool *srst;  /* by device: it is registered with its SRST router, and `at` is 0 */
+	struct audit_recovery *recovery, *power_loss; /* by pool; only in realistic mode */
 	struct audit_app_state *apps;
 	struct audit_call *calls; /* by number */
 	struct audit_load load[AUDIT_NODES];
@@ -110,6 +120,9 @@ struct audit_failure {
 	enum audit_scope scope;
 	uint32_t callmanagers, ctimanagers; /* those that fail, as bits by node number */
 	struct audit_state *state;
+	/* The site that kind "wan" isolates. Its scope is AUDIT_SITE, and no program fails. */
+	const struct audit_site *wan;
+	const struct audit_state *before; /* kind "maintenance": the state before this step */
 };
 
 /* Calls to a route point whose applications fail. */
@@ -143,6 +156,12 @@ struct audit {
 	size_t apps_n;
 	struct audit_failure *failures; /* in order of scope; the first is the healthy cluster */
 	size_t failures_n;
+	struct audit_site *sites; /* see sites.h */
+	size_t sites_n;
+	struct audit_place *places;
+	size_t places_n;
+	struct audit_step *steps; /* see maintenance.h */
+	size_t steps_n;
 
 	struct audit_forwarding *forwarding; /* by number */
 	void *shared;			     /* holds the results */
@@ -167,10 +186,19 @@ static inline const struct audit_state *audit_healthy(const struct audit *a)
 	return a->failures[0].state;
 }
 
-/* Whether the failure takes the device out of service. For the healthy cluster: whether it never was. */
+/* The state that the failure changes. */
+static inline const struct audit_state *audit_before(const struct audit *a,
+						     const struct audit_failure *f)
+{
+	return f->before ? f->before : audit_healthy(a);
+}
+
+/* Whether the failure takes the device out of service. For the healthy cluster: whether it never was.
+ * SRST counts as service only in a WAN failure, for which it is the intended remedy. */
 static inline bool audit_lost(const struct audit *a, const struct audit_failure *f, size_t device)
 {
 	return !f->state->at[device] && !a->devices[device].excluded &&
+	       !(f->wan && f->state->srst[device]) &&
 	       (f->scope == AUDIT_HEALTHY || audit_healthy(a)->at[device]);
 }
 
@@ -213,7 +241,8 @@ json_t *audit_app_ctimanagers(const struct audit *a, const struct audit_app *app
 void audit_list_failures(struct audit *a);
 /* Applies one --site option: "NAME=A,B" or "A,B". */
 int audit_add_site(struct audit *a, const char *option, struct sim_error *err);
-/* Adds the topology's sites that have several nodes, except those that --site has defined. */
+/* Adds the outages of the topology's sites that have several nodes, except those that --site has
+ * defined, and the WAN failure of each site. */
 void audit_add_topology_sites(struct audit *a);
 void audit_add_pairs(struct audit *a);
 

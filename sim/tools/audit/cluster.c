@@ -3,8 +3,12 @@
 
 #include <string.h>
 
+#include "common/base/srst.h"
+#include "common/base/station_timer.h"
 #include "common/msg/address.h"
 #include "sim/host/door.h"
+#include "sim/host/power.h"
+#include "sim/tools/audit/sites.h"
 
 #define READY_NS    (5 * AUDIT_SECOND_NS)
 #define RECORD_SIZE (1u << 20) /* only test calls read it, as they proceed */
@@ -42,10 +46,11 @@ static int configure(struct audit_cluster *c, struct sim_error *err)
 			  t->nodes_n * sizeof(*t->nodes));
 	for (size_t i = 0; i < t->nodes_n; i++)
 		t->nodes[i].webdialer = t->nodes[i].management = false;
-	t->sites_n = 0; /* a phone in SRST would hide that the cluster has lost it */
+	c->since_ns = audit_alloc(a, a->devices_n, sizeof(*c->since_ns));
 	db_seed(a->db, 1);
-	if (db_begin(a->db, &why) < 0 || audit_stand_ins_configure(a, &why) < 0 ||
-	    audit_callers_configure(c, &why) < 0 || share_database(a, &why) < 0)
+	if (db_begin(a->db, &why) < 0 || audit_wan_configure(c, &why) < 0 ||
+	    audit_stand_ins_configure(a, &why) < 0 || audit_callers_configure(c, &why) < 0 ||
+	    share_database(a, &why) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"audit: %s\nThe audit needs the names that start with " AUDIT_NAME
 				" for its test calls.",
@@ -115,24 +120,39 @@ struct looking {
 	const struct audit_cluster *cluster;
 	struct audit_state *state;
 	uint8_t node;
-	bool orphans; /* a CallManager keeps devices for a failed CTIManager (CTF-09) */
+	bool stale; /* a CallManager keeps a device that is cut off, or whose CTIManager is (CTF-09) */
 };
 
-static void look_at_station(void *arg, const char *device, const char *state)
+static void look_at_station(void *arg, const char *device, const char *state, int64_t born_ns)
 {
 	struct looking *l = arg;
-	const struct audit *a = l->cluster->audit;
-	const struct audit_device *d = audit_device(a, device);
+	const struct audit_cluster *c = l->cluster;
+	const struct audit_device *d = audit_device(c->audit, device);
+	const struct audit_failure wan = { .wan = c->isolated };
+	size_t i;
 
 	if (!d)
 		return;
+	i = (size_t)(d - c->audit->devices);
+	if (srst_is_router(l->node)) {
+		l->state->load[0].registered++;
+		l->state->srst[i] = true;
+		c->since_ns[i] = born_ns;
+		return;
+	}
 	l->state->load[l->node].registered++;
-	l->orphans = l->orphans || !strcmp(state, "owner_alive");
-	if (d->is->kind == SIM_PHONE || audit_stand_ins_serve(l->cluster, (size_t)(d - a->devices)))
-		l->state->at[d - a->devices] = l->node;
+	if (!strcmp(state, "owner_alive") ||
+	    (d->is->kind == SIM_PHONE &&
+	     audit_has(audit_cut_off(&wan, d->pool->place->site), l->node))) {
+		l->stale = true;
+		return;
+	}
+	c->since_ns[i] = d->is->kind == SIM_PHONE ? born_ns : audit_stand_ins_since(c, i);
+	if (c->since_ns[i])
+		l->state->at[i] = l->node;
 }
 
-/* Returns whether devices wait for the Owner Alive Timer. */
+/* Returns whether registrations have yet to expire. The load of node 0 is that of the routers. */
 static bool look(const struct audit_cluster *c, struct audit_state *state)
 {
 	struct looking l = { .cluster = c, .state = state };
@@ -140,6 +160,7 @@ static bool look(const struct audit_cluster *c, struct audit_state *state)
 	const struct sim_program *programs = sim_host_programs(c->host, &n);
 
 	memset(state->at, 0, c->audit->devices_n);
+	memset(state->srst, 0, c->audit->devices_n);
 	memset(state->load, 0, sizeof(state->load));
 	for (const struct sim_program *p = programs; p < programs + n; p++) {
 		const struct sdl_program *running = sim_host_running(c->host, p);
@@ -156,7 +177,7 @@ static bool look(const struct audit_cluster *c, struct audit_state *state)
 	}
 	for (size_t i = 0; i < c->audit->apps_n; i++)
 		state->apps[i] = audit_stand_in_state(c, i);
-	return l.orphans;
+	return l.stale;
 }
 
 /* ---- failing ------------------------------------------------------------------------- */
@@ -169,6 +190,7 @@ static int64_t retry_ns(const struct audit_cluster *c, const struct audit_state 
 
 	sim_host_params(c->host, 0, &params);
 	ns = param_ns(&params, PARAM_STATION_RETRY_INTERVAL) +
+	     param_ns(&params, PARAM_SRST_REGISTRATION_TIME) +
 	     param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
 	for (size_t i = 0; i < c->audit->apps_n; i++) {
 		const uint8_t *list = c->audit->apps[i].ctimanagers;
@@ -183,46 +205,28 @@ static int64_t retry_ns(const struct audit_cluster *c, const struct audit_state 
 	       param_ns(&params, PARAM_PROVIDER_OPEN_DEVICE_TIME) * (int64_t)c->audit->devices_n;
 }
 
-/* Notes how many devices each program serves. Returns whether one has more than before. */
-static bool has_gained(const struct audit_cluster *c, int64_t devices[SIM_PROGRAMS_MAX])
+/* A phone notices at its next keepalive, and may then try each member of its group in vain. An
+ * application notices after two heartbeats. */
+int64_t audit_cluster_silence_ns(const struct audit_cluster *c)
 {
-	size_t n;
-	const struct sim_program *programs = sim_host_programs(c->host, &n);
-	bool gained = false;
+	const struct audit *a = c->audit;
+	struct param_set params;
+	int64_t longest, sccp_ns, sip_ns, tries;
 
-	for (size_t i = 0; i < n; i++) {
-		const struct sdl_program *p = sim_host_running(c->host, &programs[i]);
-		int64_t before = devices[i];
-
-		devices[i] = !p ? 0
-				: sdl_program_counter(p, COUNTER_REGISTERED_HARDWARE_PHONES) +
-					     sdl_program_counter(
-						     p, COUNTER_REGISTERED_OTHER_STATION_DEVICES) +
-					     sdl_program_counter(p, COUNTER_DEVICES_OPEN);
-		gained |= devices[i] > before;
-	}
-	return gained;
-}
-
-/* How far the recovery from a failure has come. */
-struct recovery {
-	int64_t began_ns;
-	int64_t devices[SIM_PROGRAMS_MAX];
-};
-
-/* In realistic mode, time passes second by second, to find when the last device returns. */
-static int recover(struct audit_cluster *c, struct recovery *r, int64_t ns,
-		   struct audit_state *state, struct sim_error *err)
-{
-	if (!c->topology.realistic)
-		return audit_cluster_advance(c, ns, err);
-	for (; ns > 0; ns -= AUDIT_SECOND_NS) {
-		if (audit_cluster_advance(c, AUDIT_SECOND_NS, err) < 0)
-			return -1;
-		if (has_gained(c, r->devices))
-			state->recovery_s = (sim_host_now(c->host) - r->began_ns) / AUDIT_SECOND_NS;
-	}
-	return 0;
+	sim_host_params(c->host, 0, &params);
+	tries = param_value(&params, PARAM_STATION_OWN_KEEPALIVES) ? SIM_TOPOLOGY_MEMBERS : 1;
+	sccp_ns = param_ns(&params, PARAM_STATION_KEEPALIVE_INTERVAL) +
+		  tries * param_ns(&params, PARAM_STATION_TCP_RETRY_TIME);
+	sip_ns = param_ns(&params, PARAM_SIP_STATION_KEEPALIVE_INTERVAL) +
+		 tries * STATION_SIP_TRANSACTION_S * AUDIT_SECOND_NS;
+	longest = param_ns(&params, PARAM_DESIRED_SERVER_HEARTBEAT_INTERVAL);
+	if (longest < param_ns(&params, PARAM_HEARTBEAT_MIN))
+		longest = param_ns(&params, PARAM_HEARTBEAT_MIN);
+	longest = a->apps_n ? 3 * longest : 0;
+	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
+		if (d->is->kind == SIM_PHONE && (d->is->sip ? sip_ns : sccp_ns) > longest)
+			longest = d->is->sip ? sip_ns : sccp_ns;
+	return longest;
 }
 
 /* A limited registration rate needs further rounds. */
@@ -238,43 +242,75 @@ static int64_t rounds_max(const struct audit_cluster *c, int64_t round_ns)
 }
 
 /* The cluster has settled when a whole round of retries has not changed the load of any node. */
-static int settle(struct audit_cluster *c, struct audit_state *state, struct sim_error *err)
+int audit_cluster_settle(struct audit_cluster *c, int64_t first_ns, struct audit_state *state,
+			 struct sim_error *err)
 {
 	struct audit_load before[AUDIT_NODES];
-	struct recovery r = { .began_ns = sim_host_now(c->host) };
 	int64_t changes = 0;
 
-	has_gained(c, r.devices);
-	if (recover(c, &r, AUDIT_SECOND_NS, state, err) < 0)
+	if (audit_cluster_advance(c, first_ns, err) < 0)
 		return -1;
 	look(c, state);
 	while (changes < rounds_max(c, retry_ns(c, state))) {
-		bool orphans;
+		const int64_t round_ns = retry_ns(c, state);
+		bool stale;
 
 		memcpy(before, state->load, sizeof(before));
-		if (recover(c, &r, retry_ns(c, state), state, err) < 0)
+		if (audit_cluster_advance(c, round_ns, err) < 0)
 			return -1;
-		orphans = look(c, state);
+		stale = look(c, state);
+		/* Registrations expire over several keepalive intervals, however short a round is. */
 		if (memcmp(before, state->load, sizeof(before)) != 0)
-			changes++;
-		else if (!orphans)
+			changes += !stale;
+		else if (!stale)
 			return 0;
 	}
 	return sim_fail(err, SIM_UNKNOWN, "the cluster does not settle");
 }
 
-int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
-		       struct sim_error *err)
+static int inject(struct audit_cluster *c, const struct audit_failure *f, struct sim_error *err)
 {
 	struct sim_program *failing[SIM_PROGRAMS_MAX];
 	size_t n, failing_n = 0;
 	struct sim_program *programs = sim_host_programs(c->host, &n);
 
+	c->isolated = f->wan;
+	if (f->wan)
+		return audit_wan_fail(c, f->wan, err);
 	for (struct sim_program *p = programs; p < programs + n; p++)
-		if ((p->app == SDL_APP_CALLMANAGER && audit_has(f->callmanagers, p->node)) ||
-		    (p->app == SDL_APP_CTIMANAGER && audit_has(f->ctimanagers, p->node)))
+		if (!srst_is_router(p->node) &&
+		    ((p->app == SDL_APP_CALLMANAGER && audit_has(f->callmanagers, p->node)) ||
+		     (p->app == SDL_APP_CTIMANAGER && audit_has(f->ctimanagers, p->node))))
 			failing[failing_n++] = p;
-	if (sim_host_kill_all(c->host, failing, failing_n, err) < 0 || settle(c, f->state, err) < 0)
+	return sim_host_kill_all(c->host, failing, failing_n, err);
+}
+
+int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
+		       struct sim_error *err)
+{
+	const int64_t began_ns = sim_host_now(c->host);
+	const int64_t first_ns = f->wan ? audit_cluster_silence_ns(c) : AUDIT_SECOND_NS;
+
+	if (inject(c, f, err) < 0 || audit_cluster_settle(c, first_ns, f->state, err) < 0)
 		return -1;
+	if (c->topology.realistic && f->scope != AUDIT_HEALTHY)
+		f->state->recovery_s = audit_measure(c, began_ns, f->state, f->state->recovery);
 	return audit_call_all(c, f->state->calls, err);
+}
+
+int audit_cluster_power_off(struct audit_cluster *c, const struct audit_failure *f,
+			    struct sim_error *err)
+{
+	struct audit *a = c->audit;
+	const int64_t began_ns = sim_host_now(c->host);
+	struct audit_state state = { .at = audit_alloc(a, a->devices_n, 1),
+				     .srst = audit_alloc(a, a->devices_n, sizeof(bool)),
+				     .apps = audit_alloc(a, a->apps_n, sizeof(*state.apps)) };
+
+	if (sim_host_power_off(c->host, (uint8_t)__builtin_ctz(f->callmanagers | f->ctimanagers),
+			       err) < 0 ||
+	    audit_cluster_settle(c, audit_cluster_silence_ns(c), &state, err) < 0)
+		return -1;
+	audit_measure(c, began_ns, &state, f->state->power_loss);
+	return 0;
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/tools/audit/sites.h"
 #include "sim/topology/site.h"
 
 #define SINGLES_MAX  (3 * SIM_TOPOLOGY_NODES)
@@ -22,7 +23,8 @@ static void add(struct audit *a, enum audit_scope scope, const char *kind, const
 
 void audit_list_failures(struct audit *a)
 {
-	a->failures = audit_alloc(a, FAILURES_MAX, sizeof(*a->failures));
+	audit_read_sites(a);
+	a->failures = audit_alloc(a, FAILURES_MAX + a->sites_n, sizeof(*a->failures));
 	add(a, AUDIT_HEALTHY, "healthy", "healthy", 0, 0);
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++) {
 		const struct sim_node *n = &a->topology->nodes[node - 1];
@@ -78,7 +80,28 @@ int audit_add_site(struct audit *a, const char *option, struct sim_error *err)
 	for (int i = 0; i < n; i++)
 		bits |= 1u << nodes[i];
 	add(a, AUDIT_SITE, "site", name, bits, bits);
-	return 0;
+	return audit_place_nodes(a, name + strlen("site "), bits, err);
+}
+
+/* A site that only --site defines has no phones, so its outage says everything. The main site has no
+ * link of its own, unless all CallManagers are at other proposed sites. */
+static void add_wan_failures(struct audit *a)
+{
+	uint32_t central = a->topology->sites_n ? UINT32_MAX : a->sites->nodes;
+
+	for (const struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++)
+		central |= strcmp(s->from, "option") ? 0 : s->nodes;
+	for (const struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++) {
+		bool used = s->devices_n || s->nodes;
+
+		for (size_t i = 0; i < a->apps_n; i++)
+			used = used || a->apps[i].site == s;
+		if (!used || !strcmp(s->from, "option") ||
+		    (s == a->sites && (central & audit_callmanagers(a) || a->sites_n == 1)))
+			continue;
+		add(a, AUDIT_SITE, "wan", audit_format(a, "WAN of %s", s->name), 0, 0);
+		a->failures[a->failures_n - 1].wan = s;
+	}
 }
 
 void audit_add_topology_sites(struct audit *a)
@@ -95,6 +118,8 @@ void audit_add_topology_sites(struct audit *a)
 		if (site->nodes_n > 1 && !has_failure(a, name) && has_room_for_site(a))
 			add(a, AUDIT_SITE, "site", name, bits, bits);
 	}
+	audit_complete_sites(a);
+	add_wan_failures(a);
 }
 
 /* Two failures on one node are the same as the failure of that node. */

@@ -64,7 +64,7 @@ static const struct audit_failure *first_loss(const struct audit *a, size_t app)
 	const struct audit_failure *first = NULL;
 
 	for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++)
-		if (!f->state->apps[app].ctimanager &&
+		if (!f->state->apps[app].ctimanager && !f->wan &&
 		    (!first ||
 		     (f->scope == first->scope && first->callmanagers && !f->callmanagers)))
 			first = f;
@@ -125,7 +125,7 @@ static void report_loss(struct audit *a, const struct selection *s, const struct
 		names_of(a, s));
 
 	for (const struct audit_failure *k = a->failures; k < a->failures + a->failures_n; k++)
-		if (k->scope == f->scope && !k->state->apps[app].ctimanager)
+		if (k->scope == f->scope && !k->wan && !k->state->apps[app].ctimanager)
 			audit_finding_failure(finding, k);
 	list_devices(a, finding, s, f);
 	if (!json_array_size(finding->devices)) { /* phones work without their application */

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/tools/audit/sites.h"
+
 struct capacity {
 	/* By failure and node: the devices that would register there if it had no limit and the fixes so
 	 * far were applied. It only sizes the fixes. */
@@ -15,14 +17,13 @@ struct capacity {
 	size_t raises_n;
 };
 
-/* The first member that is left, or 0. */
-static unsigned survivor(const struct audit *a, const struct sim_group *g,
-			 const struct audit_failure *f)
+/* The first member that is not down, or 0. */
+static unsigned survivor(const struct audit *a, const struct sim_group *g, uint32_t down)
 {
 	for (size_t i = 0; g && i < g->nodes_n; i++) {
 		unsigned node = (unsigned)sim_topology_node(a->topology, g->nodes[i]);
 
-		if (audit_has(audit_callmanagers(a) & ~f->callmanagers, node))
+		if (audit_has(audit_callmanagers(a) & ~down, node))
 			return node;
 	}
 	return 0;
@@ -33,7 +34,9 @@ static uint8_t *survivors(struct audit *a, const struct audit_failure *f)
 	uint8_t *by_pool = audit_alloc(a, a->pools_n, 1);
 
 	for (size_t i = 0; i < a->pools_n; i++)
-		by_pool[i] = (uint8_t)survivor(a, a->pools[i].group, f);
+		by_pool[i] = (uint8_t)survivor(a, a->pools[i].group,
+					       f->callmanagers |
+						       audit_cut_off(f, a->pools[i].place->site));
 	return by_pool;
 }
 
@@ -142,7 +145,7 @@ static void find_overloads(struct audit *a, struct capacity *c)
 static bool takes_down(const struct audit *a, const struct sim_group *g,
 		       const struct audit_failure *f)
 {
-	return !survivor(a, g, f);
+	return !survivor(a, g, f->callmanagers);
 }
 
 /* The highest demand on the node in the failures of that scope that take the group down. */

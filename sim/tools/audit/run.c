@@ -15,6 +15,7 @@
 /* One failure of servers, or of an application. */
 struct task {
 	const struct audit_failure *failure;
+	bool power_loss; /* instead of the crash of the failure's node */
 	const struct audit_app *app;
 	pid_t pid;
 	char error[300];
@@ -48,12 +49,15 @@ static size_t lay_out(struct run *r, char *base)
 	struct audit *a = r->audit;
 	size_t used = 0;
 
-	r->tasks = take(base, &used, a->failures_n + a->apps_n, sizeof(*r->tasks));
+	r->tasks = take(base, &used, a->failures_n + AUDIT_NODES + a->apps_n, sizeof(*r->tasks));
 	a->forwarding = take(base, &used, a->numbers_n, sizeof(*a->forwarding));
 	for (struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++) {
 		struct audit_state state = { 0 };
 
 		state.at = take(base, &used, a->devices_n, 1);
+		state.srst = take(base, &used, a->devices_n, sizeof(bool));
+		state.recovery = take(base, &used, a->pools_n, sizeof(*state.recovery));
+		state.power_loss = take(base, &used, a->pools_n, sizeof(*state.power_loss));
 		state.apps = take(base, &used, a->apps_n, sizeof(*state.apps));
 		state.calls = take(base, &used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
 		f->state = take(base, &used, 1, sizeof(state));
@@ -85,6 +89,10 @@ static int plan(struct run *r, struct sim_error *err)
 	lay_out(r, a->shared = shared);
 	for (size_t i = 1; i < a->failures_n; i++)
 		r->tasks[r->tasks_n++].failure = &a->failures[i];
+	for (size_t i = 1; a->topology->realistic && i < a->failures_n; i++)
+		if (!strcmp(a->failures[i].kind, "node"))
+			r->tasks[r->tasks_n++] =
+				(struct task){ .failure = &a->failures[i], .power_loss = true };
 	for (size_t i = 0; i < a->apps_n; i++)
 		if (owns_number(a, &a->apps[i]))
 			r->tasks[r->tasks_n++].app = &a->apps[i];
@@ -113,8 +121,9 @@ static int start(struct run *r, struct task *t, struct sim_error *err)
 	}
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent)
 		_exit(SIM_UNKNOWN);
-	result = t->failure ? audit_cluster_fail(&r->cluster, t->failure, err)
-			    : audit_call_without(&r->cluster, t->app, err);
+	result = t->power_loss ? audit_cluster_power_off(&r->cluster, t->failure, err)
+		 : t->failure  ? audit_cluster_fail(&r->cluster, t->failure, err)
+			       : audit_call_without(&r->cluster, t->app, err);
 	if (result < 0)
 		snprintf(t->error, sizeof(t->error), "%.250s", err->text);
 	_exit(result < 0 ? SIM_UNKNOWN : 0);

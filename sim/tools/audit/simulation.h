@@ -19,9 +19,11 @@ struct audit_cluster {
 		topology; /* borrows from the audit's; its devices are the test phones */
 	struct sim_host *host;
 	struct sim_watch watch;
-	struct test_call *call;		  /* the one that is being followed, or NULL */
-	struct audit_stand_in *stand_ins; /* by application */
-	struct audit_open **opens;	  /* by device: a list */
+	struct test_call *call;		   /* the one that is being followed, or NULL */
+	struct audit_stand_in *stand_ins;  /* by application */
+	struct audit_open **opens;	   /* by device: a list */
+	const struct audit_site *isolated; /* by a WAN failure, or NULL */
+	int64_t *since_ns;		   /* by device: when it came into service, as last read */
 };
 
 /* ---- cluster.c ----------------------------------------------------------------------- */
@@ -32,8 +34,27 @@ void audit_cluster_stop(struct audit_cluster *c);
 /* Kills the programs of the failure, waits for the cluster to settle, and fills in f->state. */
 int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 		       struct sim_error *err);
+/* Waits for `first_ns`, and then until nothing changes any more. Reads the state, without calls. */
+int audit_cluster_settle(struct audit_cluster *c, int64_t first_ns, struct audit_state *state,
+			 struct sim_error *err);
+/* The longest time in which a phone or application can notice a silent server and find another. */
+int64_t audit_cluster_silence_ns(const struct audit_cluster *c);
+/* Cuts the power of the failure's node instead, and fills in only f->state->power_loss. */
+int audit_cluster_power_off(struct audit_cluster *c, const struct audit_failure *f,
+			    struct sim_error *err);
 /* Fails if a program ends by itself. */
 int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error *err);
+
+/* ---- wan.c, recovery.c --------------------------------------------------------------- */
+
+/* Gives c->topology its sites and SRST routers. */
+int audit_wan_configure(struct audit_cluster *c, struct db_error *why);
+/* Isolates the site. A process can do so only once. */
+int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err);
+/* Fills in the times by pool, for a failure at `began_ns` that has led to the state that was read last.
+ * Returns the seconds until the last device was back in the cluster and in its applications. */
+int64_t audit_measure(const struct audit_cluster *c, int64_t began_ns,
+		      const struct audit_state *state, struct audit_recovery *pools);
 
 /* ---- stand_in.c ---------------------------------------------------------------------- */
 
@@ -45,8 +66,10 @@ void audit_stand_in_open(struct audit_cluster *c, const struct audit_app *app,
 void audit_stand_in_close(struct audit_cluster *c, const struct audit_app *app);
 /* Closes every application that opens the device. */
 void audit_stand_ins_close_all(struct audit_cluster *c, const struct audit_device *device);
-/* Whether some application has the device in service. */
-bool audit_stand_ins_serve(const struct audit_cluster *c, size_t device);
+/* When the device last came into service for an application; 0 if none has it in service. */
+int64_t audit_stand_ins_since(const struct audit_cluster *c, size_t device);
+/* The node number of the stand-in's program, which holds only applications of one site. */
+uint8_t audit_stand_in_node(const struct audit_cluster *c, size_t app);
 struct audit_app_state audit_stand_in_state(const struct audit_cluster *c, size_t app);
 
 /* ---- caller.c ------------------------------------------------------------------------ */

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "sim/tools/audit/sites.h"
+
 #define OPENS_AT_ONCE 1024
 #define G711_ULAW     4
 
@@ -11,6 +13,7 @@
 struct audit_open {
 	struct audit_stand_in *by;
 	bool in_service;
+	int64_t since_ns;
 	struct audit_open *next; /* of the same device */
 };
 
@@ -28,6 +31,8 @@ struct program {
 	struct audit_cluster *cluster;
 	struct cti_app callbacks;
 	struct cti *cti;
+	uint8_t node;
+	size_t apps_n;
 	struct audit_stand_in *by_provider[CTI_PROVIDERS_MAX + 1];
 };
 
@@ -74,8 +79,10 @@ static void set_service(struct audit_stand_in *s, const struct cti_event *e)
 	const struct audit_device *d = audit_device(c->audit, e->device);
 
 	for (struct audit_open *o = d ? c->opens[d - c->audit->devices] : NULL; o; o = o->next)
-		if (o->by == s)
+		if (o->by == s) {
 			o->in_service = e->kind == CTI_DEVICE_IN_SERVICE;
+			o->since_ns = sim_host_now(c->host);
+		}
 }
 
 static void lose_provider(struct audit_stand_in *s)
@@ -176,23 +183,28 @@ static struct program *start_program(struct audit_cluster *c, size_t number, str
 	if (sim_host_app(c->host, &spec, &started, err) < 0 ||
 	    audit_cluster_advance(c, AUDIT_SECOND_NS / 100, err) < 0)
 		return NULL;
+	p->node = started->node;
 	return p;
 }
 
 int audit_stand_ins_start(struct audit_cluster *c, struct sim_error *err)
 {
 	struct audit *a = c->audit;
-	struct program *p = NULL;
+	struct program **by_site = (struct program **)audit_alloc(a, a->sites_n, sizeof(*by_site));
 
 	c->stand_ins = audit_alloc(a, a->apps_n, sizeof(*c->stand_ins));
 	c->opens = audit_alloc(a, a->devices_n, sizeof(struct audit_open *));
 	for (size_t i = 0; i < a->apps_n; i++) {
 		struct audit_stand_in *s = &c->stand_ins[i];
+		struct program **p = &by_site[a->apps[i].site - a->sites];
 
-		if (i % CTI_PROVIDERS_MAX == 0 && !(p = start_program(c, i, err)))
+		if (!*p || (*p)->apps_n == CTI_PROVIDERS_MAX)
+			*p = start_program(c, i, err);
+		if (!*p)
 			return -1;
+		(*p)->apps_n++;
 		s->app = &a->apps[i];
-		s->program = p;
+		s->program = *p;
 		s->opens = audit_alloc(a, s->app->devices_n, sizeof(*s->opens));
 		for (size_t k = 0; k < s->app->devices_n; k++) {
 			struct audit_open **first = &c->opens[s->app->devices[k] - a->devices];
@@ -207,12 +219,19 @@ int audit_stand_ins_start(struct audit_cluster *c, struct sim_error *err)
 
 /* ---- state --------------------------------------------------------------------------- */
 
-bool audit_stand_ins_serve(const struct audit_cluster *c, size_t device)
+int64_t audit_stand_ins_since(const struct audit_cluster *c, size_t device)
 {
+	int64_t since_ns = 0;
+
 	for (const struct audit_open *o = c->opens[device]; o; o = o->next)
-		if (o->in_service)
-			return true;
-	return false;
+		if (o->in_service && o->since_ns > since_ns)
+			since_ns = o->since_ns;
+	return since_ns;
+}
+
+uint8_t audit_stand_in_node(const struct audit_cluster *c, size_t app)
+{
+	return c->stand_ins[app].program->node;
 }
 
 struct audit_app_state audit_stand_in_state(const struct audit_cluster *c, size_t app)

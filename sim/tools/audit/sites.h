@@ -1,0 +1,43 @@
+/*
+ * sites.h - where the pools, nodes and applications of an audit are.
+ *
+ * A topology declares its sites. For a database they are proposed from its locations and SRST
+ * references, and the places of the nodes come from --site or are assumed. audit.sites[0] is the main
+ * site. The simulated cluster numbers its sites differently; see wan.c.
+ */
+#ifndef SIM_AUDIT_SITES_H
+#define SIM_AUDIT_SITES_H
+
+#include "sim/tools/audit/audit.h"
+
+struct audit_site {
+	const char *name;
+	const char *from;  /* "topology", "location", "srst" or "option" */
+	const char *alias; /* of the main site: the proposed site that it stands for, or NULL */
+	uint32_t nodes, assumed; /* as bits; the assumed nodes are a subset */
+	size_t devices_n;	 /* includes trunks and gateways */
+};
+
+/* One for each pool, including those without devices. */
+struct audit_place {
+	const char *pool;
+	struct audit_site *site;
+	const char *srst; /* the name of its SRST reference, or NULL */
+	int monitor_s;	  /* its Connection Monitor Duration; -1 = the enterprise parameter */
+	size_t elsewhere; /* devices whose own location is another site */
+};
+
+/* Fills in audit.sites and audit.places, and the place of each pool. */
+void audit_read_sites(struct audit *a);
+/* Records one --site option. It is an error to put a node at two proposed sites. */
+int audit_place_nodes(struct audit *a, const char *site, uint32_t nodes, struct sim_error *err);
+/* Places the remaining nodes and the applications. Call it after all options. */
+void audit_complete_sites(struct audit *a);
+
+/* The name of the pool's site; that of the main site for NULL or an unknown pool. */
+const char *audit_pool_site(const struct audit *a, const char *pool);
+struct audit_site *audit_node_site(const struct audit *a, unsigned node);
+/* The nodes that something at this site cannot reach during the failure, as bits. */
+uint32_t audit_cut_off(const struct audit_failure *f, const struct audit_site *site);
+
+#endif
