@@ -108,6 +108,7 @@ enum db_model { /* typemodel, those that code must know; SCCP and SIP phones sha
 		DB_MODEL_7940 = 8,
 		DB_MODEL_CTI_PORT = 72,
 		DB_MODEL_CTI_ROUTE_POINT = 73,
+		DB_MODEL_VOICE_MAIL_PORT = 80,
 		DB_MODEL_7941 = 115,
 		DB_MODEL_7971 = 119,
 		DB_MODEL_7911 = 307,
@@ -118,7 +119,9 @@ enum db_model { /* typemodel, those that code must know; SCCP and SIP phones sha
 };
 enum db_class { /* typeclass; CTI ports are of class phone, as in the field */
 		DB_CLASS_PHONE = 1,
+		DB_CLASS_GATEWAY = 2,
 		DB_CLASS_HUNT_LIST = 7,
+		DB_CLASS_VOICE_MAIL = 8,
 		DB_CLASS_ROUTE_POINT = 10,
 		DB_CLASS_TRUNK = 18,
 		DB_CLASS_DEVICE_PROFILE = 254,
@@ -315,7 +318,7 @@ struct db_pattern_spec {
 	const char *called_mask, *calling_mask;
 	const char *css; /* of a translation: where its result is looked for; NULL = no partition */
 	const char *description;
-	const char *route; /* the trunk or route list that a route pattern leads to, or NULL */
+	const char *route; /* the trunk, gateway or route list of a route pattern, or NULL */
 };
 int db_add_pattern(struct db *db, const struct db_pattern_spec *spec, struct db_error *err);
 
@@ -422,6 +425,7 @@ struct db_device {
 	struct dial_rule *dial_rules; /* SIP phones; in order */
 	size_t n_dial_rules;
 	char outside_user[DB_NAME]; /* the digest user of an outside phone (db_sip.h), or "" */
+	bool local_routes;	    /* its pool maps a local route group */
 };
 /* DB_ENOTFOUND if there is none; free with db_device_free on success. */
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err);
@@ -462,7 +466,9 @@ struct db_pattern {
 	bool discard_predot, discard_trailing_hash, block, urgent, use_originator_css;
 	char prefix[DB_DN], called_mask[DB_DN], calling_mask[DB_DN];
 	char css[DB_NAME];
-	char trunk[DB_NAME], route_list[DB_NAME]; /* where a route pattern leads; at most one */
+	/* Where a route pattern leads; at most one. The trunk can be a gateway. */
+	char trunk[DB_NAME], route_list[DB_NAME];
+	bool unchecked; /* an import could not represent it, so CallManagers reject its calls */
 };
 int db_each_pattern(struct db *db, int (*each)(void *arg, const struct db_pattern *p), void *arg,
 		    struct db_error *err);
@@ -549,6 +555,9 @@ enum db_kind {
 	DB_KIND_ROUTE_GROUP,
 	DB_KIND_ROUTE_LIST,
 	DB_KIND_SIP_PROFILE,
+	DB_KIND_GATEWAY,
+	DB_KIND_SRST,
+	DB_KIND_LOCATION,
 	DB_KINDS, /* how many there are */
 };
 /* The names of all objects of a kind, in order: what lists and completion show. Numbers as DN or

@@ -41,6 +41,7 @@ static const struct {
 	{ 5, "routegroupdevicemap", "fkroutegroup", "routegroup", "name" },
 	{ 5, "sipdevice", "fkdevice", "device", "name" },
 	{ 5, "siptrunkdestination", "address", NULL, NULL },
+	{ 6, "devicepoolroutegroupmap", "fkdevicepool", "devicepool", "name" },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */

@@ -37,6 +37,11 @@ static const struct {
 				 DB_S_ALL_ROUTE_LISTS },
 	[DB_KIND_SIP_PROFILE] = { "SIP profile", DB_S_SIP_PROFILE_PKID, DB_S_USES_SIP_PROFILE,
 				  DB_S_ALL_SIP_PROFILES },
+	[DB_KIND_GATEWAY] = { "gateway", DB_S_ROUTE_TARGET_PKID, DB_S_USES_ROUTE_TARGET,
+			      DB_S_ALL_GATEWAYS },
+	[DB_KIND_SRST] = { "SRST reference", DB_S_SRST_PKID, DB_S_USES_SRST, DB_S_ALL_SRST },
+	[DB_KIND_LOCATION] = { "location", DB_S_LOCATION_PKID, DB_S_USES_LOCATION,
+			       DB_S_ALL_LOCATIONS },
 };
 
 int db_find_number(struct db *db, const char *name, char pkid[DB_PKID], struct db_error *err)

@@ -9,6 +9,8 @@
 
 static int class_of(int model)
 {
+	if (model == DB_MODEL_VOICE_MAIL_PORT)
+		return DB_CLASS_VOICE_MAIL;
 	return model == DB_MODEL_CTI_ROUTE_POINT ? DB_CLASS_ROUTE_POINT : DB_CLASS_PHONE;
 }
 
@@ -282,7 +284,7 @@ void db_line_limits(enum db_class device_class, int *max_calls, int *busy_trigge
 	const int usual = route_point ? 4500 : 2;
 
 	if (!*max_calls)
-		*max_calls = route_point ? 5000 : 4;
+		*max_calls = route_point ? 5000 : device_class == DB_CLASS_VOICE_MAIL ? 1 : 4;
 	if (!*busy_trigger)
 		*busy_trigger = usual > *max_calls ? *max_calls : usual;
 }

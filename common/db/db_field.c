@@ -34,6 +34,7 @@
 #define LIST_NAME  "letters, digits, spaces, dots, underscores and dashes; unique among devices"
 #define ALGORITHM_HEADING                                                                          \
 	"TYPE DISTRIBUTION ALGORITHM|TYPE DISTRIBUTE ALGORITHM|DISTRIBUTION ALGORITHM"
+#define MAP_KEY	   (ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED)
 #define FORWARDING "Call Forward Settings"
 
 #define HUNT_OPTION(member)                                                                        \
@@ -100,9 +101,24 @@ const struct admin_kind admin_hunt_kinds[] = {
 };
 
 const struct admin_kind admin_route_kinds[] = {
+	{ RECORD(gateway, "device"), .name = "gateway", .title = "gateway", .plural = "gateways",
+	  .order = "t.name", .depends = DB_KIND_GATEWAY,
+	  .constant = "tkclass = 2, tkmodel = 121, tkproduct = 100121, tkprotocolside = 0",
+	  .where = "t.tkclass = 2",
+	  .help = "an MGCP endpoint or H.323 gateway that leads to the telephone network" },
 	{ RECORD(route_group, "routegroup"), .name = "routegroup", .title = "route group",
 	  .plural = "route groups", .order = "t.name", .depends = DB_KIND_ROUTE_GROUP,
-	  .usable = "length(t.name) <= 128", .help = "SIP trunks that share outbound calls" },
+	  .where = "t.islocalroutegroup = 'f'", .usable = "length(t.name) <= 128",
+	  .help = "SIP trunks and gateways that share outbound calls" },
+	{ RECORD(local_route_group, "routegroup"), .name = "localroutegroup",
+	  .title = "local route group", .plural = "local route groups", .order = "t.name",
+	  .depends = DB_KIND_ROUTE_GROUP, .constant = "islocalroutegroup = 't'",
+	  .where = "t.islocalroutegroup = 't'",
+	  .help = "a member of route lists that stands for a route group of the caller's pool" },
+	{ RECORD(pool_route_group, "devicepoolroutegroupmap"), .name = "poolroutegroup",
+	  .title = "local route group setting", .plural = "local route group settings",
+	  .order = "1, 2", .depends = -1,
+	  .help = "the route group that a local route group stands for in a device pool" },
 	{ RECORD(route_list, "device"), .name = "routelist", .title = "route list",
 	  .plural = "route lists", .order = "t.name", .depends = DB_KIND_ROUTE_LIST,
 	  .constant = "tkclass = 7, tkmodel = 90, tkproduct = 100090",
@@ -117,8 +133,11 @@ const struct admin_kind *db_record_kind(enum db_record type)
 		[DB_RECORD_LINE_GROUP] = &admin_hunt_kinds[0],
 		[DB_RECORD_HUNT_LIST] = &admin_hunt_kinds[1],
 		[DB_RECORD_HUNT_PILOT] = &admin_hunt_kinds[2],
-		[DB_RECORD_ROUTE_GROUP] = &admin_route_kinds[0],
-		[DB_RECORD_ROUTE_LIST] = &admin_route_kinds[1],
+		[DB_RECORD_GATEWAY] = &admin_route_kinds[0],
+		[DB_RECORD_ROUTE_GROUP] = &admin_route_kinds[1],
+		[DB_RECORD_LOCAL_ROUTE_GROUP] = &admin_route_kinds[2],
+		[DB_RECORD_POOL_ROUTE_GROUP] = &admin_route_kinds[3],
+		[DB_RECORD_ROUTE_LIST] = &admin_route_kinds[4],
 	};
 
 	return kinds[type];

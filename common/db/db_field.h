@@ -90,6 +90,8 @@ struct admin_column {
 	const char *message; /* its name in config.proto, if not that of the member */
 };
 
+#define LOCATION_HELP "location, for the sites of the audit; Hub_None means that of the device pool"
+
 #define ADMIN_COLUMNS_MAX 48
 
 enum {			   /* struct admin_kind.can */

@@ -31,7 +31,7 @@ DeviceKind db_device_kind(int device_class, int model, enum db_protocol protocol
 		return DEVICE_KIND__DEVICE_CTI_PORT;
 	if (model == DB_MODEL_CTI_ROUTE_POINT || device_class == DB_CLASS_ROUTE_POINT)
 		return DEVICE_KIND__DEVICE_ROUTE_POINT;
-	if (device_class != DB_CLASS_PHONE)
+	if (device_class != DB_CLASS_PHONE && device_class != DB_CLASS_VOICE_MAIL)
 		return DEVICE_KIND__DEVICE_UNKNOWN;
 	return protocol == DB_PROTOCOL_SIP ? DEVICE_KIND__DEVICE_SIP_PHONE
 					   : DEVICE_KIND__DEVICE_SCCP_PHONE;
@@ -147,6 +147,8 @@ void db_device_config_make(struct db_device_config *config, struct db_device *de
 		line->css = config->css[i];
 		line->n_css = db_css_order(line->css, m->kind, dev->lines[i].forwards.line_css,
 					   dev->search_space);
+		line->pool = dev->local_routes ? dev->device_pool : NULL;
+		line->auto_answer |= dev->device_class == DB_CLASS_VOICE_MAIL;
 		config->line_list[i] = &config->lines[i];
 	}
 	m->line = config->line_list;
@@ -179,7 +181,7 @@ void db_pattern_config_make(struct db_pattern_config *config, const struct db_pa
 	n->usage = (uint32_t)r->usage;
 	n->pattern = p;
 	p->has_block = p->has_urgent = p->has_discard_predot = true;
-	p->block = r->block;
+	p->block = r->block || r->unchecked;
 	p->urgent = r->urgent;
 	p->discard_predot = r->discard_predot;
 	p->has_discard_trailing_hash = p->discard_trailing_hash = r->discard_trailing_hash;

@@ -182,6 +182,7 @@ static int read_device(struct db *db, sqlite3_stmt *stmt, struct db_device *dev)
 	db_column(stmt, 11, dev->group.name, sizeof(dev->group.name));
 	db_column(stmt, 12, group, sizeof(group));
 	db_column(stmt, 13, dev->outside_user, sizeof(dev->outside_user));
+	dev->local_routes = sqlite3_column_int(stmt, 14);
 	return read_members(db, group, &dev->group);
 }
 
@@ -327,8 +328,10 @@ int db_each_pattern(struct db *db, int (*each)(void *arg, const struct db_patter
 		p.use_originator_css = db_column_flag(stmt, 10);
 		*p.trunk = *p.route_list = '\0';
 		db_column(stmt, 11,
-			  sqlite3_column_int(stmt, 12) == DB_CLASS_TRUNK ? p.trunk : p.route_list,
+			  sqlite3_column_int(stmt, 12) == DB_CLASS_HUNT_LIST ? p.route_list
+									     : p.trunk,
 			  DB_NAME);
+		p.unchecked = sqlite3_column_int(stmt, 13);
 		rc = each(arg, &p);
 		if (rc) {
 			sqlite3_reset(stmt);

@@ -31,11 +31,16 @@ static const char version_5[] = ""
 #include "version_5_sip.sql.inc"
 	;
 
+static const char version_6[] = ""
+#include "version_6_gateways.sql.inc"
+
+#include "version_6_unchecked.sql.inc"
+	;
+
 static const struct db_version versions[] = {
-	{ 2, 0x06afd5e6a69fe52f, version_2 },
-	{ 3, 0xe7547c099960a717, version_3 },
-	{ 4, 0x0deef526136b82b5, version_4 },
-	{ 5, 0xf2848e64d1a6b149, version_5 },
+	{ 2, 0x06afd5e6a69fe52f, version_2 }, { 3, 0xe7547c099960a717, version_3 },
+	{ 4, 0x0deef526136b82b5, version_4 }, { 5, 0xf2848e64d1a6b149, version_5 },
+	{ 6, 0x16c7f7aedc4e3775, version_6 },
 };
 
 const struct db_schema db_current_schema = { versions, sizeof(versions) / sizeof(versions[0]) };

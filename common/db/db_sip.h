@@ -78,10 +78,14 @@ int db_add_trunk(struct db *db, const struct db_trunk *trunk, struct db_error *e
 /* Replaces the destinations of the trunk with that pkid. */
 int db_set_destinations(struct db *db, const char *trunk_pkid, const struct db_destination *list,
 			size_t n, struct db_error *err);
-/* Makes the route pattern with that pkid lead to a trunk or route list; NULL or "" to neither. */
+/* Makes the route pattern with that pkid lead to a trunk, gateway or route list, or to none. */
 int db_set_route(struct db *db, const char *pattern_pkid, const char *target, struct db_error *err);
 
 int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t), void *arg,
 		  struct db_error *err);
+
+/* The CallManagers of a gateway: its own group if it has one, otherwise that of its pool. */
+int db_gateway_group(struct db *db, const struct db_gateway *gateway, struct db_group *group,
+		     struct db_error *err);
 
 #endif

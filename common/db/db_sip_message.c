@@ -1,11 +1,11 @@
-/* Outside phones, trunks, route groups and route lists as pages of DbNumbersRes. */
+/* Outside phones, trunks, gateways, route groups and route lists as pages of DbNumbersRes. */
 #include "common/db/db_message.h"
 
 #include "common/base/phone_model.h"
 #include "common/db/db_page.h"
 #include "common/db/db_sip.h"
 
-static int send_trunk(void *arg, const struct db_trunk *row)
+static int send_way_out(void *arg, const struct db_trunk *row, bool gateway)
 {
 	DbNumbersRes page = DB_NUMBERS_RES__INIT;
 	TrunkConfig t = TRUNK_CONFIG__INIT, *one = &t;
@@ -22,6 +22,8 @@ static int send_trunk(void *arg, const struct db_trunk *row)
 		list[i]->has_cluster_host = list[i]->cluster_host != 0;
 	}
 	t.name = (char *)row->name;
+	t.pool = (char *)row->pool;
+	t.has_gateway = t.gateway = gateway;
 	t.node = nodes;
 	t.n_node = db_page_nodes(nodes, &row->group);
 	t.all_nodes = row->all_nodes;
@@ -40,6 +42,37 @@ static int send_trunk(void *arg, const struct db_trunk *row)
 	t.ping_retries = (uint32_t)row->ping.retries;
 	page.trunk = &one;
 	page.n_trunk = 1;
+	return db_page_send(arg, &page);
+}
+
+static int send_trunk(void *arg, const struct db_trunk *row)
+{
+	return send_way_out(arg, row, false);
+}
+
+/* To a CallManager, a gateway is a trunk without destinations. */
+static int send_gateway(void *arg, const void *record)
+{
+	const struct db_gateway *row = record;
+	const struct db_pager *s = arg;
+	struct db_trunk t = { .name = row->name,
+			      .pool = row->pool,
+			      .css = row->css,
+			      .significant_digits = row->significant_digits,
+			      .prefix = row->prefix };
+	const int rc = db_gateway_group(s->db, row, &t.group, s->err);
+
+	return rc ? rc : send_way_out(arg, &t, true);
+}
+
+static int send_local_group(void *arg, const void *record)
+{
+	DbNumbersRes page = DB_NUMBERS_RES__INIT;
+	LocalRouteGroupConfig g = LOCAL_ROUTE_GROUP_CONFIG__INIT, *one = &g;
+
+	db_page_copy(&g.base, DB_RECORD_POOL_ROUTE_GROUP, record);
+	page.local_route_group = &one;
+	page.n_local_route_group = 1;
 	return db_page_send(arg, &page);
 }
 
@@ -116,6 +149,10 @@ int db_each_sip_page(struct db *db, void (*each)(void *arg, const DbNumbersRes *
 
 	if (!rc)
 		rc = db_each_trunk(db, send_trunk, &s, err);
+	if (!rc)
+		rc = db_each_record(db, DB_RECORD_GATEWAY, send_gateway, &s, err);
+	if (!rc)
+		rc = db_each_record(db, DB_RECORD_POOL_ROUTE_GROUP, send_local_group, &s, err);
 	if (!rc)
 		rc = db_each_record(db, DB_RECORD_ROUTE_GROUP, send_route_group, &s, err);
 	return rc ? rc : db_each_record(db, DB_RECORD_ROUTE_LIST, send_route_list, &s, err);

@@ -40,10 +40,13 @@
 	X(ROUTE_LIST_PKID, "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE AND tkclass = " \
 			   "7 AND tkproduct = 100090")                                             \
 	X(ROUTE_TARGET_PKID, "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"              \
-			     " AND (tkclass = 18 OR (tkclass = 7 AND tkproduct = 100090))")        \
+			     " AND (tkclass IN (2, 18) OR (tkclass = 7 AND tkproduct = 100090))")  \
 	X(SIP_PROFILE_PKID, "SELECT pkid FROM sipprofile WHERE name = ?1 ORDER BY pkid LIMIT 1")   \
 	X(SIP_DEVICE_PKID, "SELECT pkid FROM sipdevice WHERE fkdevice = ?1 ORDER BY pkid LIMIT 1") \
 	X(ALL_TRUNKS, "SELECT name FROM device WHERE tkclass = 18 ORDER BY name")                  \
+	X(ALL_GATEWAYS, "SELECT name FROM device WHERE tkclass = 2 ORDER BY name")                 \
+	X(POOL_GROUP, "SELECT g.name FROM devicepool AS p JOIN callmanagergroup AS g"              \
+		      " ON g.pkid = p.fkcallmanagergroup WHERE p.name = ?1")                       \
 	X(ALL_ROUTE_GROUPS, "SELECT name FROM routegroup ORDER BY name")                           \
 	X(ALL_ROUTE_LISTS,                                                                         \
 	  "SELECT name FROM device WHERE tkclass = 7 AND tkproduct = 100090 ORDER BY name")        \
@@ -54,8 +57,12 @@
 	  " WHERE d.pkid = ?1 UNION ALL SELECT 'route group', g.name FROM routegroupdevicemap"     \
 	  " AS m JOIN routegroup AS g ON g.pkid = m.fkroutegroup WHERE m.fkdevice = ?1"            \
 	  " ORDER BY 1, 2")                                                                        \
-	X(USES_ROUTE_GROUP, "SELECT 'route list', d.name FROM routelist AS l JOIN device AS d"     \
-			    " ON d.pkid = l.fkdevice WHERE l.fkroutegroup = ?1 ORDER BY 2")        \
+	X(USES_ROUTE_GROUP,                                                                        \
+	  "SELECT 'route list', d.name FROM routelist AS l JOIN device AS d"                       \
+	  " ON d.pkid = l.fkdevice WHERE l.fkroutegroup = ?1"                                      \
+	  " UNION ALL SELECT DISTINCT 'device pool', p.name FROM devicepoolroutegroupmap AS m"     \
+	  " JOIN devicepool AS p ON p.pkid = m.fkdevicepool"                                       \
+	  " WHERE ?1 IN (m.fkroutegroup, m.fkroutegroup_local) ORDER BY 1, 2")                     \
 	X(USES_SIP_PROFILE, "SELECT iif(tkclass = 18, 'SIP trunk', 'device'), name FROM device"    \
 			    " WHERE fksipprofile = ?1 ORDER BY 1, 2")                              \
 	X(SIP_PROFILE_ADD,                                                                         \

@@ -32,11 +32,17 @@
 #define DB_DEVICE_COLUMNS                                                                          \
 	"d.pkid, d.name, d.description, d.tkmodel, d.tkdeviceprotocol, s.tktransport, d.tkclass,"  \
 	" p.name, css.name, u.userid, d.allowcticontrolflag, g.name, g.pkid," DB_OUTSIDE_USER      \
+	", EXISTS (SELECT 1 FROM devicepoolroutegroupmap WHERE fkdevicepool = p.pkid)"             \
 	" FROM device AS d LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool"                   \
 	" LEFT JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"                        \
 	" LEFT JOIN callingsearchspace AS css ON css.pkid = d.fkcallingsearchspace"                \
 	" LEFT JOIN enduser AS u ON u.pkid = d.fkenduser"                                          \
 	" LEFT JOIN securityprofile AS s ON s.pkid = d.fksecurityprofile"
+
+/* How dependency records name the type of a row of the table device. */
+#define DB_DEVICE_TYPE                                                                             \
+	"CASE tkclass WHEN 2 THEN 'gateway' WHEN 18 THEN 'SIP trunk' WHEN 7 THEN"                  \
+	" iif(tkproduct = 100090, 'route list', 'hunt list') ELSE 'device' END"
 
 /* CROSS JOIN makes SQLite follow the index of names, instead of sorting the list for each page. */
 #define DB_CONTROLLED_AFTER(user)                                                                  \
@@ -71,7 +77,7 @@
 	X(CSS_PKID, "SELECT pkid FROM callingsearchspace WHERE name = ?1")                         \
 	X(DIALRULES_PKID, "SELECT pkid FROM dialrules WHERE name = ?1")                            \
 	X(DEVICE_PKID, "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"                    \
-		       " AND tkclass NOT IN (7, 18) ORDER BY name <> ?1, name LIMIT 1")            \
+		       " AND tkclass NOT IN (2, 7, 18) ORDER BY name <> ?1, name LIMIT 1")         \
 	X(ENDUSER_PKID, "SELECT pkid FROM enduser WHERE userid = ?1")                              \
 	X(APPUSER_PKID, "SELECT pkid FROM applicationuser WHERE name = ?1")                        \
 	X(USERGROUP_PKID, "SELECT pkid FROM dirgroup WHERE name = ?1")                             \
@@ -234,8 +240,10 @@
 	X(MEMBERS, "SELECT c.ctiid FROM callmanagergroupmember AS m"                               \
 		   " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                            \
 		   " WHERE m.fkcallmanagergroup = ?1 ORDER BY m.priority")                         \
-	X(DEVICE, "SELECT " DB_DEVICE_COLUMNS " WHERE d.name = ?1 AND d.tkclass NOT IN (7, 18)")   \
-	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS " WHERE d.tkclass NOT IN (7, 18) ORDER BY d.name")  \
+	X(DEVICE,                                                                                  \
+	  "SELECT " DB_DEVICE_COLUMNS " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18)")        \
+	X(DEVICES,                                                                                 \
+	  "SELECT " DB_DEVICE_COLUMNS " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.name")        \
 	X(PICKUP_ADD,                                                                              \
 	  "INSERT INTO pickupgroup (pkid, name, fknumplan_pickup) VALUES (?1, ?2, ?3)")            \
 	X(PICKUP_PKID, "SELECT pkid FROM pickupgroup WHERE name = ?1")                             \
@@ -278,10 +286,11 @@
 	  " WHERE pkid = n.fkdigitdiscardinstruction),"                                            \
 	  " n.prefixdigitsout, n.blockenable, n.calledpartytransformationmask,"                    \
 	  " n.callingpartytransformationmask, n.patternurgency, s.name, n.useoriginatorcss,"       \
-	  " d.name, d.tkclass"                                                                     \
+	  " d.name, d.tkclass, EXISTS (SELECT 1 FROM rehomeuncheckednumber WHERE pkid = n.pkid)"   \
 	  " FROM numplan AS n LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"        \
 	  " LEFT JOIN callingsearchspace AS s ON s.pkid = n.fkcallingsearchspace_translation"      \
-	  " LEFT JOIN device AS d ON n.tkpatternusage = 5 AND d.tkclass IN (7, 18) AND d.pkid ="   \
+	  " LEFT JOIN device AS d ON n.tkpatternusage = 5 AND d.tkclass IN (2, 7, 18) AND d.pkid " \
+	  "="                                                                                      \
 	  " (SELECT fkdevice FROM devicenumplanmap WHERE fknumplan = n.pkid)"                      \
 	  " WHERE n.tkpatternusage IN (3, 5) ORDER BY n.dnorpattern, r.name")                      \
 	X(SEARCH_SPACES,                                                                           \
@@ -315,19 +324,20 @@
 			      " ORDER BY d.name")                                                  \
 	X(CONTROLLED_ENDUSER_AFTER, DB_CONTROLLED_AFTER("enduser"))                                \
 	X(CONTROLLED_APPUSER_AFTER, DB_CONTROLLED_AFTER("applicationuser"))                        \
-	X(DEVICE_INFO, "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"          \
-		       " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                 \
-		       " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"     \
-		       " m.label, gn.dnorpattern, gr.name"                                         \
-		       " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"               \
-		       " LEFT JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"                   \
-		       " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                           \
-		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
-		       " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"         \
-		       " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                  \
-		       " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                  \
-		       " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"          \
-		       " WHERE d.name = ?1 AND d.tkclass NOT IN (7, 18) ORDER BY m.numplanindex")  \
+	X(DEVICE_INFO,                                                                             \
+	  "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"                       \
+	  " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                              \
+	  " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"                  \
+	  " m.label, gn.dnorpattern, gr.name"                                                      \
+	  " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"                            \
+	  " LEFT JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"                                \
+	  " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                                        \
+	  " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"                          \
+	  " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"                      \
+	  " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                               \
+	  " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                               \
+	  " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"                       \
+	  " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18) ORDER BY m.numplanindex")            \
 	X(PERSONS, "SELECT name, number FROM (SELECT coalesce(nullif(u.displayname, ''),"          \
 		   " nullif(trim(coalesce(u.firstname, '') || ' ' || coalesce(u.lastname, '')),"   \
 		   " ''), u.userid) AS name, coalesce(nullif(u.telephonenumber, ''),"              \
@@ -365,7 +375,7 @@
 	X(ALL_POOLS, "SELECT name FROM devicepool ORDER BY name")                                  \
 	X(ALL_PARTITIONS, "SELECT name FROM routepartition ORDER BY name")                         \
 	X(ALL_CSS, "SELECT name FROM callingsearchspace ORDER BY name")                            \
-	X(ALL_DEVICES, "SELECT name FROM device WHERE tkclass NOT IN (7, 18) ORDER BY name")       \
+	X(ALL_DEVICES, "SELECT name FROM device WHERE tkclass NOT IN (2, 7, 18) ORDER BY name")    \
 	X(ALL_NUMBERS, "SELECT n.dnorpattern || coalesce('/' || r.name, '') FROM numplan AS n"     \
 		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
 		       " ORDER BY n.dnorpattern, r.name")                                          \
@@ -383,17 +393,17 @@
 		     " JOIN callmanager AS c ON c.pkid = n.fkcallmanager"                          \
 		     " WHERE c.fkprocessnode = ?1 ORDER BY 1, 2")                                  \
 	X(USES_GROUP, "SELECT 'device pool', name FROM devicepool WHERE fkcallmanagergroup = ?1"   \
-		      " UNION ALL SELECT iif(tkproduct = 100090, 'route list', 'hunt list'), name" \
+		      " UNION ALL SELECT " DB_DEVICE_TYPE ", name"                                 \
 		      " FROM device WHERE fkcallmanagergroup = ?1"                                 \
 		      " ORDER BY 1, 2")                                                            \
-	X(USES_POOL, "SELECT iif(tkclass = 18, 'SIP trunk', 'device'), name"                       \
+	X(USES_POOL, "SELECT " DB_DEVICE_TYPE ", name"                                             \
 		     " FROM device WHERE fkdevicepool = ?1 ORDER BY 1, 2")                         \
 	X(USES_PARTITION, "SELECT 'number', dnorpattern FROM numplan WHERE fkroutepartition = ?1"  \
 			  " UNION ALL SELECT 'calling search space', s.name"                       \
 			  " FROM callingsearchspacemember AS m JOIN callingsearchspace AS s"       \
 			  " ON s.pkid = m.fkcallingsearchspace WHERE m.fkroutepartition = ?1"      \
 			  " ORDER BY 1, 2")                                                        \
-	X(USES_CSS, "SELECT iif(tkclass = 18, 'SIP trunk', 'device'), name"                        \
+	X(USES_CSS, "SELECT " DB_DEVICE_TYPE ", name"                                              \
 		    " FROM device WHERE fkcallingsearchspace = ?1"                                 \
 		    " OR fkcallingsearchspace_aar = ?1 OR fkcallingsearchspace_reroute = ?1"       \
 		    " OR fkcallingsearchspace_restrict = ?1"                                       \
@@ -405,7 +415,18 @@
 		    " fkcallingsearchspace_cfurint, fkcallingsearchspace_devicefailure)"           \
 		    " UNION ALL SELECT 'number', n.dnorpattern FROM callforwarddynamic AS c"       \
 		    " JOIN numplan AS n ON n.pkid = c.fknumplan"                                   \
-		    " WHERE c.fkcallingsearchspace_cfa = ?1 ORDER BY 1, 2")                        \
+		    " WHERE c.fkcallingsearchspace_cfa = ?1 UNION ALL SELECT 'voice mail pilot',"  \
+		    " directorynumber FROM voicemessagingpilot WHERE fkcallingsearchspace = ?1"    \
+		    " ORDER BY 1, 2")                                                              \
+	X(SRST_PKID, "SELECT pkid FROM srst WHERE name = ?1 ORDER BY pkid LIMIT 1")                \
+	X(ALL_SRST, "SELECT name FROM srst ORDER BY name")                                         \
+	X(USES_SRST, "SELECT 'device pool', name FROM devicepool WHERE fksrst = ?1 ORDER BY 2")    \
+	X(LOCATION_PKID, "SELECT pkid FROM location WHERE name = ?1 ORDER BY pkid LIMIT 1")        \
+	X(ALL_LOCATIONS, "SELECT name FROM location ORDER BY name")                                \
+	X(USES_LOCATION,                                                                           \
+	  "SELECT 'device pool', name FROM devicepool WHERE fklocation = ?1"                       \
+	  " UNION ALL SELECT " DB_DEVICE_TYPE ", name FROM device WHERE fklocation = ?1"           \
+	  " ORDER BY 1, 2")                                                                        \
 	X(USES_DEVICE, "SELECT 'directory number', n.dnorpattern || coalesce('/' || r.name, '')"   \
 		       " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"     \
 		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
@@ -419,7 +440,7 @@
 	X(USES_NUMBER,                                                                             \
 	  "SELECT 'device', d.name FROM devicenumplanmap AS m"                                     \
 	  " JOIN device AS d ON d.pkid = m.fkdevice WHERE m.fknumplan = ?1 AND d.tkclass NOT IN "  \
-	  "(7, 18)"                                                                                \
+	  "(2, 7, 18)"                                                                             \
 	  " UNION ALL SELECT 'line group', g.name FROM linegroupnumplanmap AS m"                   \
 	  " JOIN linegroup AS g ON g.pkid = m.fklinegroup WHERE m.fknumplan = ?1"                  \
 	  " UNION ALL SELECT 'pickup group', g.name FROM pickupgrouplinemap AS m"                  \

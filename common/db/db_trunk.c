@@ -172,8 +172,8 @@ int db_set_route(struct db *db, const char *pattern_pkid, const char *target, st
 
 	if (rc)
 		return rc;
-	rc = db_need_optional(db, DB_S_ROUTE_TARGET_PKID, "SIP trunk or route list", target, device,
-			      err);
+	rc = db_need_optional(db, DB_S_ROUTE_TARGET_PKID, "SIP trunk, gateway or route list",
+			      target, device, err);
 	db_pkid(db, pkid);
 	if (!rc &&
 	    (db_exec(db, DB_S_ROUTE_REMOVE, "s", pattern_pkid) ||
@@ -238,4 +238,22 @@ int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t
 		}
 	}
 	return rc ? unreadable(db, err) : 0;
+}
+
+int db_gateway_group(struct db *db, const struct db_gateway *gateway, struct db_group *group,
+		     struct db_error *err)
+{
+	char name[DB_NAME];
+	sqlite3_stmt *stmt;
+	int rc;
+
+	if (gateway->group)
+		return db_group_by_name(db, gateway->group, group, err);
+	stmt = db_bind(db, DB_S_POOL_GROUP, "s", gateway->pool);
+	*group = (struct db_group){ .n_members = 0 };
+	if (!db_row(stmt, &rc))
+		return rc ? unreadable(db, err) : 0;
+	db_column(stmt, 0, name, sizeof(name));
+	sqlite3_reset(stmt);
+	return db_group_by_name(db, name, group, err);
 }

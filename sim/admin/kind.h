@@ -33,6 +33,7 @@ extern const struct admin_kind admin_device_kinds[];  /* kind_device.c */
 extern const struct admin_kind admin_plan_kinds[];    /* kind_plan.c */
 extern const struct admin_kind admin_trunk_kinds[];   /* kind_trunk.c */
 extern const struct admin_kind admin_cluster_kinds[]; /* kind_cluster.c */
+extern const struct admin_kind admin_site_kinds[];    /* kind_site.c */
 extern const struct admin_kind admin_user_kinds[];    /* kind_user.c */
 
 #endif

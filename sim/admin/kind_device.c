@@ -16,7 +16,7 @@
 		.help = "up to 15 letters, digits, dots, underscores and dashes; case is ignored"  \
 	}
 /* What all devices have. */
-#define COMMON                                                                                     \
+#define BASIC                                                                                      \
 	{ .name = "description",                                                                   \
 	  .how = ADMIN_BRIEF,                                                                      \
 	  .place = 't',                                                                            \
@@ -27,11 +27,18 @@
 		  .place = 't',                                                                    \
 		  .reference = ADMIN_REF_POOL,                                                     \
 		  .help = "device pool, which selects the CallManager group" },                    \
-		{ .name = "fkcallingsearchspace",                                                  \
-		  .type = ADMIN_REFERS,                                                            \
-		  .place = 't',                                                                    \
-		  .reference = ADMIN_REF_CSS,                                                      \
-		  .help = "calling search space of the device" },                                  \
+	{                                                                                          \
+		.name = "fkcallingsearchspace", .type = ADMIN_REFERS, .place = 't',                \
+		.reference = ADMIN_REF_CSS, .help = "calling search space of the device"           \
+	}
+#define LOCATION                                                                                   \
+	{                                                                                          \
+		.name = "fklocation", .type = ADMIN_REFERS, .place = 't',                          \
+		.reference = ADMIN_REF_LOCATION, .preset = "Hub_None", .help = LOCATION_HELP       \
+	}
+/* Phones and CTI devices. */
+#define COMMON                                                                                     \
+	BASIC,                                                                                     \
 		{ .name = "fkenduser",                                                             \
 		  .type = ADMIN_REFERS,                                                            \
 		  .place = 't',                                                                    \
@@ -42,13 +49,7 @@
 		  .place = 't',                                                                    \
 		  .preset = "t",                                                                   \
 		  .help = "whether applications can control the device" },                         \
-		{ .name = "fklocation",                                                            \
-		  .type = ADMIN_REFERS,                                                            \
-		  .how = ADMIN_UNSIMULATED,                                                        \
-		  .place = 't',                                                                    \
-		  .reference = ADMIN_REF_LOCATION,                                                 \
-		  .preset = "Hub_None",                                                            \
-		  .help = "location" },                                                            \
+		LOCATION,                                                                          \
 		{ .name = "fkcommonphoneconfig",                                                   \
 		  .type = ADMIN_REFERS,                                                            \
 		  .how = ADMIN_UNSIMULATED,                                                        \
@@ -119,6 +120,18 @@ static const struct admin_column phone_columns[] = {
 };
 
 static const struct admin_column cti_columns[] = { NAME, COMMON, ITS_LINES, { .name = NULL } };
+
+static const struct admin_column voice_mail_columns[] = {
+	{ .name = "name",
+	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF,
+	  .place = 't',
+	  .fact = "device",
+	  .help = "letters, digits, dots, underscores and dashes; unique among devices" },
+	BASIC,
+	LOCATION,
+	ITS_LINES,
+	{ .name = NULL },
+};
 
 static const struct admin_column device_columns[] = {
 	NAME, MODEL(ADMIN_SHOWN), COMMON, ITS_LINES, { .name = NULL },
@@ -223,15 +236,28 @@ const struct admin_kind admin_device_kinds[] = {
 	  .columns = cti_columns,
 	  .depends = DB_KIND_DEVICE,
 	  .add = admin_device_add },
+	{ .name = "voicemailport",
+	  .title = "voice mail port",
+	  .plural = "voice mail ports",
+	  .help = "a device with one line that answers each call by itself",
+	  .can = ADMIN_CAN_ALL,
+	  .table = "device",
+	  .constant = "tkclass = 8, tkmodel = 80, allowcticontrolflag = 'f'",
+	  .from = "device AS t",
+	  .where = "t.tkclass = 8",
+	  .order = "t.name",
+	  .columns = voice_mail_columns,
+	  .depends = DB_KIND_DEVICE,
+	  .add = admin_device_add },
 	{ .name = "device",
 	  .title = "device",
 	  .plural = "devices",
 	  .help = "any phone, port or route point (read-only)",
 	  .can = ADMIN_CAN_LIST,
-	  .instead = "Use the object type phone, port or routepoint.",
+	  .instead = "Use the object type phone, port, routepoint or voicemailport.",
 	  .table = "device",
 	  .from = "device AS t",
-	  .where = "t.tkclass NOT IN (7, 18)",
+	  .where = "t.tkclass NOT IN (2, 7, 18)",
 	  .order = "t.name",
 	  .columns = device_columns,
 	  .depends = DB_KIND_DEVICE },
@@ -244,7 +270,7 @@ const struct admin_kind admin_device_kinds[] = {
 	  .from = "devicenumplanmap AS t JOIN numplan AS n ON n.pkid = t.fknumplan"
 		  " JOIN device AS d ON d.pkid = t.fkdevice"
 		  " LEFT JOIN callforwarddynamic AS c ON c.fknumplan = n.pkid",
-	  .where = "d.tkclass NOT IN (7, 18)",
+	  .where = "d.tkclass NOT IN (2, 7, 18)",
 	  .order = "d.name, t.numplanindex",
 	  .columns = line_columns,
 	  .depends = -1,

@@ -154,7 +154,8 @@ static const struct admin_column route_columns[] = {
 	  .reference = ADMIN_REF_ROUTE,
 	  .expression = "(SELECT d.name FROM devicenumplanmap AS m JOIN device AS d"
 			" ON d.pkid = m.fkdevice WHERE m.fknumplan = t.pkid)",
-	  .help = "SIP trunk or route list; without one, the result is a number in the cluster" },
+	  .help = "SIP trunk, gateway or route list; without one, the result is a number in the "
+		  "cluster" },
 	{ .name = NULL },
 };
 static const struct admin_column translation_columns[] = {

@@ -63,6 +63,12 @@ static const struct admin_column trunk_columns[] = {
 	{ .name = "prefixdn",
 	  .place = 's',
 	  .help = "digits prepended to an inbound called number" },
+	{ .name = "fklocation",
+	  .type = ADMIN_REFERS,
+	  .how = ADMIN_LATER,
+	  .place = 't',
+	  .reference = ADMIN_REF_LOCATION,
+	  .help = LOCATION_HELP },
 	{ .name = NULL },
 };
 

@@ -12,6 +12,7 @@
 #include "sim/admin/device.h"
 #include "sim/admin/placeholder.h"
 #include "sim/admin/sentence.h"
+#include "sim/admin/unchecked.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/blank.h"
 
@@ -284,6 +285,8 @@ int admin_add(struct admin *a, struct admin_object *o, struct db_error *err)
 	if (!rc && kind->after)
 		rc = kind->after(a, o, err);
 	if (!rc)
+		rc = admin_unchecked_update(a, o, err);
+	if (!rc)
 		rc = admin_warn_unsimulated(a, o, err);
 	return rc ? rc : admin_placeholder_update(a, o, NULL, err);
 }
@@ -318,6 +321,8 @@ int admin_change(struct admin *a, const struct admin_object *o, struct admin_obj
 		rc = admin_store_lists(a, to, err);
 	if (!rc && kind->after)
 		rc = kind->after(a, to, err);
+	if (!rc)
+		rc = admin_unchecked_update(a, to, err);
 	if (!rc)
 		rc = admin_warn_unsimulated(a, to, err);
 	return rc ? rc : admin_placeholder_update(a, &was, to, err);

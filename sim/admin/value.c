@@ -54,7 +54,8 @@ int admin_key(struct admin_object *o, const char *const *words, size_t n, bool a
 		 * behind it. */
 		if ((!key && !word) || o->text[i] || c[i].reference == ADMIN_REF_PARTITION)
 			continue;
-		if (key && c[i].preset && adding && n - used < 2 && !o->text[i + 1])
+		if (key && c[i].preset && adding && n - used < 2 && !o->text[i + 1] &&
+		    (c[i + 1].how & ADMIN_WORD))
 			continue;
 		o->text[i] = words[used++];
 		split(o, i);

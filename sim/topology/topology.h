@@ -17,9 +17,12 @@
 #include "sim/base/error.h"
 
 struct db;
+struct db_gateway;
 struct db_hunt_list;
 struct db_hunt_pilot;
 struct db_line_group;
+struct db_local_route_group;
+struct db_pool_route_group;
 struct db_route_group;
 struct db_route_list;
 struct db_trunk;
@@ -110,7 +113,7 @@ struct sim_pattern {
 	bool route; /* a route pattern; else a translation pattern */
 	const char *partition, *discard, *called_mask, *prefix, *calling_mask, *css;
 	bool block, urgent;
-	const char *trunk, *route_list; /* where a route pattern leads; at most one */
+	const char *trunk, *route_list; /* at most one; the trunk can be a gateway */
 };
 
 struct sim_park_number {
@@ -190,8 +193,14 @@ struct sim_topology {
 	size_t hunt_pilots_n;
 	struct db_trunk *sip_trunks; /* see common/db/db_sip.h */
 	size_t sip_trunks_n;
-	struct db_route_group *route_groups;
+	struct db_gateway *gateways; /* see common/db/db_field.def */
+	size_t gateways_n;
+	struct db_route_group *route_groups; /* without the local ones */
 	size_t route_groups_n;
+	struct db_local_route_group *local_route_groups;
+	size_t local_route_groups_n;
+	struct db_pool_route_group *pool_route_groups;
+	size_t pool_route_groups_n;
 	struct db_route_list *route_lists;
 	size_t route_lists_n;
 	struct sim_device *devices; /* phones, ports, route points, each in the order of the file */
@@ -244,6 +253,12 @@ const struct sim_user *sim_topology_user(const struct sim_topology *topology, co
 static inline bool sim_device_simulated(const struct sim_device *d)
 {
 	return d->kind == SIM_PHONE && !d->outside;
+}
+/* A voice mail port is a simulated SCCP phone that answers by itself, and has no SRST and no CTI. */
+#define SIM_VOICE_MAIL_MODEL 80
+static inline bool sim_device_is_voice_mail(const struct sim_device *d)
+{
+	return d->kind == SIM_PHONE && d->model == SIM_VOICE_MAIL_MODEL;
 }
 /* The group of a device, through its pool. */
 const struct sim_group *sim_topology_group_of(const struct sim_topology *topology,

@@ -26,7 +26,10 @@ static const struct list {
 	[DB_RECORD_LINE_GROUP] = LIST(line_group, DEVICES),
 	[DB_RECORD_HUNT_LIST] = LIST(hunt_list, DEVICES),
 	[DB_RECORD_HUNT_PILOT] = LIST(hunt_pilot, DEVICES),
+	[DB_RECORD_GATEWAY] = LIST(gateway, TRUNKS),
 	[DB_RECORD_ROUTE_GROUP] = LIST(route_group, TRUNKS),
+	[DB_RECORD_LOCAL_ROUTE_GROUP] = LIST(local_route_group, TRUNKS),
+	[DB_RECORD_POOL_ROUTE_GROUP] = LIST(pool_route_group, TRUNKS),
 	[DB_RECORD_ROUTE_LIST] = LIST(route_list, TRUNKS),
 };
 
@@ -92,7 +95,9 @@ static void describe(const struct admin_column *c, const char *table, topology_v
 		f.type = "boolean";
 		f.default_text = c->initial ? "`true`" : "`false`";
 	} else if (c->how & ADMIN_NEEDED) {
-		f.default_text = c->reference == ADMIN_REF_GROUP ? "the only group" : "required";
+		f.default_text = c->reference == ADMIN_REF_GROUP  ? "the only group"
+				 : c->reference == ADMIN_REF_POOL ? "the only pool"
+								  : "required";
 	}
 	visit(arg, &f);
 }
@@ -135,6 +140,17 @@ static const char *check_number(struct loader *l, const char *owner, const char 
 		  owner, number);
 }
 
+static bool has(const struct sim_topology *t, enum db_record type, const char *name)
+{
+	const struct admin_kind *kind = db_record_kind(type);
+	const struct array a = array_of(t, type);
+
+	for (size_t i = 0; name && i < a.n; i++)
+		if (!strcmp(*DB_GET(const char *, a.items + i * kind->size, kind->columns), name))
+			return true;
+	return false;
+}
+
 /* Returns the name, or NULL if it is empty. */
 static const char *check_reference(struct loader *l, const char *owner,
 				   enum admin_reference reference, const char *name)
@@ -151,9 +167,19 @@ static const char *check_reference(struct loader *l, const char *owner,
 		return REFERENCE(l, owner, what, name, t->partitions);
 	case ADMIN_REF_CSS:
 		return REFERENCE(l, owner, what, name, t->spaces);
-	case ADMIN_REF_TRUNK:
-		return REFERENCE(l, owner, what, name, t->sip_trunks);
+	case ADMIN_REF_POOL:
+		return REFERENCE(l, owner, "pool", name, t->pools);
+	case ADMIN_REF_WAYOUT:
+		return has(t, DB_RECORD_GATEWAY, name) || (t->gateways_n && !t->sip_trunks_n)
+			       ? REFERENCE(l, owner, what, name, t->gateways)
+			       : REFERENCE(l, owner, what, name, t->sip_trunks);
+	case ADMIN_REF_LOCALGROUP:
+		return REFERENCE(l, owner, what, name, t->local_route_groups);
 	case ADMIN_REF_ROUTEGROUP:
+		return has(t, DB_RECORD_LOCAL_ROUTE_GROUP, name)
+			       ? name
+			       : REFERENCE(l, owner, what, name, t->route_groups);
+	case ADMIN_REF_FIXEDGROUP:
 		return REFERENCE(l, owner, what, name, t->route_groups);
 	case ADMIN_REF_LINEGROUP:
 		return REFERENCE(l, owner, what, name, t->line_groups);
@@ -186,6 +212,8 @@ static const char *read_text(struct loader *l, const struct admin_kind *kind, co
 
 	if (text || !(c->how & ADMIN_NEEDED))
 		return text;
+	if (c->reference == ADMIN_REF_POOL && l->t->pools_n == 1)
+		return l->t->pools[0].name;
 	if (c->reference != ADMIN_REF_GROUP)
 		data_stop(&l->d, NULL, "%s %s needs a %s", kind->title, owner, c->key);
 	if (l->t->groups_n != 1)
@@ -212,7 +240,8 @@ static void read_record(struct loader *l, const char *name, void *record, const 
 {
 	const struct admin_kind *kind = arg;
 
-	*DB_SET(const char *, record, kind->columns) = name;
+	*DB_SET(const char *, record, kind->columns) =
+		check_reference(l, name, kind->columns->reference, name);
 	for (const struct admin_column *c = kind->columns; c->name; c++) {
 		if (!c->key)
 			continue;

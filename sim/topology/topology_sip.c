@@ -70,10 +70,18 @@ void topology_read_trunks(struct loader *l)
 
 void topology_read_route(struct loader *l, const char *what, struct sim_pattern *p)
 {
+	const char *gateway =
+		REFERENCE(l, what, "gateway", topology_string(l, what, "gateway"), l->t->gateways);
+
 	p->trunk = REFERENCE(l, what, "SIP trunk", topology_string(l, what, "trunk"),
 			     l->t->sip_trunks);
 	p->route_list = REFERENCE(l, what, "route list", topology_string(l, what, "route_list"),
 				  l->t->route_lists);
+	if (gateway && (p->trunk || p->route_list))
+		data_stop(&l->d, p->pattern, "%s: set only one of gateway, trunk and route_list",
+			  what);
+	if (gateway)
+		p->trunk = gateway;
 	if (p->trunk && p->route_list)
 		data_stop(&l->d, p->pattern, "%s: set trunk or route_list, but not both", what);
 	if ((p->trunk || p->route_list) && !p->route)

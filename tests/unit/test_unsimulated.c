@@ -66,6 +66,9 @@ static const char *table_of(const struct admin_kind *kind, const struct admin_co
 START_TEST(each_column_is_read_by_a_program_or_is_marked_as_not_simulated)
 {
 	static const char descriptive[] = " description department mailid ";
+	/* The audit reads these with queries of its own. */
+	static const char audited[] =
+		" fklocation fksrst connectionmonitorduration ipaddr1 port1 isdefault ";
 	const struct admin_kind *kind;
 	size_t checked = 0;
 
@@ -76,7 +79,7 @@ START_TEST(each_column_is_read_by_a_program_or_is_marked_as_not_simulated)
 
 			snprintf(name, sizeof(name), " %s ", c->name);
 			if (c->type == ADMIN_SHOWN || (c->how & ADMIN_KEY) || !table_of(kind, c) ||
-			    strstr(descriptive, name))
+			    strstr(descriptive, name) || strstr(audited, name))
 				continue;
 			snprintf(name, sizeof(name), " %s.%s ", table_of(kind, c),
 				 c->list ? c->list->column : c->name);
