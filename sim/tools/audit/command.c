@@ -12,6 +12,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
+#include "sim/tools/audit/verdict.h"
 #include "sim/tools/run/series.h"
 
 #define JOBS_BY_DEFAULT 4 /* at most; each needs its own memory */
@@ -117,31 +118,44 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	return 0;
 }
 
-/* directory is "" with --no-report. */
+/* directory is "" with --no-report; baseline may be NULL. */
 static int run(struct audit *a, const struct sim_command *c, const char *directory,
-	       struct sim_error *err)
+	       const json_t *baseline, struct sim_error *err)
 {
-	const char *page = *directory ? audit_format(a, "%s/index.html", directory) : NULL;
+	const char *page = *directory ? audit_format(a, "%s/index.html", directory) : NULL, *junit;
+	int64_t began_ns = series_now();
 	bool unwritten;
 	json_t *result;
+	int status;
 
-	if ((page && sim_job_expect(page, SIM_JOB_PAGE, err) < 0) || audit_run(a, err) < 0)
+	if (series_read_output(c, "junit", &junit, err) < 0 ||
+	    (junit && sim_job_expect(junit, SIM_JOB_JUNIT, err) < 0) ||
+	    (page && sim_job_expect(page, SIM_JOB_PAGE, err) < 0) || audit_run(a, err) < 0)
 		return -1;
 	sim_job_checked(a->failures_n);
 	audit_find(a);
 	unwritten = page && audit_write_scenarios(a, directory, err) < 0;
 	result = audit_result(a);
+	if (baseline)
+		audit_baseline_apply(result, baseline, sim_command_value(c, "baseline"));
+	audit_drop_repeated_additions(result);
+	audit_conclude(result, sim_command_value(c, "fail-on"));
 	json_object_set_new(result, "report", sim_json_text(page));
 	if (page && (unwritten || audit_write_page(result, page, err) < 0)) {
 		unwritten = true;
 		json_object_set_new(result, "report", sim_json_text(NULL));
 	}
+	/* After an error, the JUnit file reports that error. */
+	unwritten = unwritten || (junit && audit_write_junit(result, junit, began_ns, err) < 0);
+	if (unwritten)
+		json_object_set_new(result, "exit_status", json_integer(SIM_UNKNOWN));
 	if (sim_command_value(c, "json"))
 		sim_json_print(stdout, json_incref(result));
 	else
 		audit_show(result, sim_command_value(c, "brief") != NULL);
+	status = (int)audit_number(result, "exit_status");
 	json_decref(result);
-	return unwritten ? SIM_UNKNOWN : audit_failed(a) ? SIM_FAILED : SIM_PASSED;
+	return status;
 }
 
 int audit_command(struct sim_command *command, struct sim_error *err)
@@ -149,17 +163,21 @@ int audit_command(struct sim_command *command, struct sim_error *err)
 	struct audit a = { .progress = isatty(STDERR_FILENO) };
 	char database[SIM_RUN_DIR_SIZE + sizeof(SDL_DATABASE_FILE) + 1];
 	const char *report = sim_command_value(command, "report");
+	const char *old = sim_command_value(command, "baseline");
+	json_t *baseline = NULL;
 	char directory[PATH_MAX] = "";
 	int status = -1;
 
 	if (series_read_count(command, "jobs", audit_default_jobs(), SERIES_JOBS_MAX, &a.jobs,
 			      err) == 0 &&
 	    read_source(&a, command, database, sizeof(database), err) == 0 &&
-	    audit_read(&a, err) == 0 && read_options(&a, command, err) == 0 &&
+	    (!old || (baseline = audit_baseline_read(old, err))) && audit_read(&a, err) == 0 &&
+	    read_options(&a, command, err) == 0 &&
 	    (sim_command_value(command, "no-report") ||
 	     sim_job_folder(report ? report : "rehome-report", "audit", directory,
 			    sizeof(directory), err) == 0))
-		status = run(&a, command, directory, err);
+		status = run(&a, command, directory, baseline, err);
+	json_decref(baseline);
 	/* Status 1 is the verdict, never an error. */
 	if (status < 0 && err->status == SIM_FAILED)
 		err->status = SIM_UNKNOWN;

@@ -9,6 +9,7 @@
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/tools/audit/verdict.h"
 
 struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope, const char *kind,
 					const char *subject)
@@ -236,18 +237,17 @@ static int worst_first(const void *left, const void *right)
 }
 
 /* An object can be added only once, so only the first finding that needs it keeps the command. */
-static void drop_repeated_additions(struct audit *a)
+void audit_drop_repeated_additions(const json_t *result)
 {
 	json_t *seen = json_object();
 
-	for (struct audit_finding *k = a->findings; k < a->findings + a->findings_n; k++)
-		for (size_t i = 0; i < json_array_size(k->commands);) {
-			const char *command = json_string_value(json_array_get(k->commands, i));
+	AUDIT_EACH (k, result, "findings")
+		for (size_t i = 0; i < audit_size(k, "commands");) {
+			json_t *commands = json_object_get(k, "commands");
+			const char *command = json_string_value(json_array_get(commands, i));
 
-			if (json_object_get(seen, command) &&
-			    (strstr(command, " add node ") ||
-			     strstr(command, " add searchspace "))) {
-				json_array_remove(k->commands, i);
+			if (json_object_get(seen, command) && strstr(command, " add ")) {
+				json_array_remove(commands, i);
 			} else {
 				json_object_set_new(seen, command, json_true());
 				i++;
@@ -265,7 +265,6 @@ void audit_find(struct audit *a)
 	find_unexplained(a);
 	if (a->findings_n)
 		qsort(a->findings, a->findings_n, sizeof(*a->findings), worst_first);
-	drop_repeated_additions(a);
 }
 
 /* ---- scenario files ------------------------------------------------------------------ */

@@ -31,8 +31,14 @@ static const char *plain(void)
 /* Names come from users' files, and must not control the terminal. */
 static void put(const char *text, size_t n)
 {
-	for (size_t i = 0; i < n && text[i]; i++)
-		putchar((unsigned char)text[i] < ' ' || text[i] == '\177' ? '?' : text[i]);
+	for (const unsigned char *c = (const unsigned char *)text; *c && n; c++, n--)
+		if (*c == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0 && n > 1) { /* U+0080 to U+009F */
+			putchar('?');
+			c++;
+			n--;
+		} else {
+			putchar(*c < ' ' || *c == '\177' ? '?' : *c);
+		}
 }
 
 /* Continues a line at that column, and indents further lines. */
@@ -62,7 +68,7 @@ static void show_line(void *arg, const char *label, const char *text, bool bad)
 	put_wrapped(text, INDENT, INDENT + 2);
 }
 
-static const struct audit_view view = { show_line, NULL, NAMES_MAX, LINES_MAX };
+static struct audit_view view = { show_line, NULL, NAMES_MAX, LINES_MAX, NULL };
 
 static void show_heading(const char *before, const char *name, const char *after)
 {
@@ -100,7 +106,12 @@ static void show_pairs(const json_t *result)
 
 static bool has_effect(const json_t *failure, const json_t *healthy)
 {
-	return audit_size(failure, "pools") || audit_size(failure, "applications") ||
+	AUDIT_EACH (call, failure, "dial")
+		if (!audit_same_dial(call, audit_dialed(healthy, audit_text(call, "site"),
+							audit_text(call, "number"))))
+			return true;
+	return audit_size(failure, "services") > audit_size(healthy, "services") ||
+	       audit_size(failure, "pools") || audit_size(failure, "applications") ||
 	       audit_calls_lost(failure) != audit_calls_lost(healthy) ||
 	       !json_equal(json_object_get(failure, "route_points"),
 			   json_object_get(healthy, "route_points"));
@@ -163,42 +174,70 @@ static void show_finding(const json_t *finding, size_t number)
 	if (*devices)
 		show_line(NULL, "devices", devices, false);
 	show_line(NULL, "fix", audit_text(finding, "advice"), false);
+	AUDIT_EACH (place, finding, "cucm")
+		show_line(NULL, place_index ? "" : "where", json_string_value(place), false);
 	AUDIT_EACH (command, finding, "commands")
-		show_command("", "", json_string_value(command));
+		show_command(command_index ? "" : "in Rehome", "", json_string_value(command));
 	if (*audit_text(finding, "scenario"))
 		show_command("to see it", "rehome run ",
 			     shell_text(audit_text(finding, "scenario"), word, sizeof(word)));
 	free(devices);
 }
 
+/* In a file or a pipe, the verdict is one line, and the last. */
+static void show_verdict(const json_t *result)
+{
+	const char *tone = audit_tone(result);
+	char tally[AUDIT_TALLY_SIZE];
+	json_t *text =
+		json_sprintf("%s %s", audit_text(result, "summary"), audit_tally(result, tally));
+
+	printf("%s%s%s: ",
+	       color(!strcmp(tone, "passed")   ? GREEN
+		     : !strcmp(tone, "failed") ? RED
+					       : YELLOW),
+	       audit_text(result, "outcome"), plain());
+	if (series_on_terminal()) {
+		put_wrapped(json_string_value(text), strlen(audit_text(result, "outcome")) + 2, 0);
+	} else {
+		put(json_string_value(text), SIZE_MAX);
+		putchar('\n');
+	}
+	json_decref(text);
+}
+
 void audit_show(const json_t *result, bool brief)
 {
+	const json_t *old = json_object_get(result, "baseline");
 	size_t findings = audit_size(result, "findings");
 
+	view.healthy = json_object_get(result, "healthy");
 	printf("%sAudit of %s ", color(BOLD), audit_text(result, "source"));
 	put(audit_text(result, "configuration"), SIZE_MAX);
 	printf("%s: %zu node%s, %lld device%s\n", plain(), audit_size(result, "nodes"),
 	       audit_size(result, "nodes") == 1 ? "" : "s", audit_number(result, "devices"),
 	       audit_number(result, "devices") == 1 ? "" : "s");
 	audit_view_assumptions(&view, result);
-	if (!brief)
+	if (!brief && !old)
 		show_failures(result);
 	if (findings)
-		show_heading("Findings, worst first", "", "");
+		show_heading(old ? "New findings" : "Findings", "", ", worst first");
 	AUDIT_EACH (finding, result, "findings")
 		show_finding(finding, finding_index + 1);
+	if (audit_size(old, "resolved") || audit_size(old, "not_rechecked"))
+		show_heading("Findings of ", audit_text(old, "file"), " that are gone");
+	audit_view_baseline(&view, result);
 	putchar('\n');
 	if (findings && audit_is(result, "source", "topology"))
 		put_wrapped(
 			"The commands change a running cluster. For a lasting fix, make the same "
 			"change in the topology.",
 			0, 0);
-	if (*audit_text(result, "report"))
-		printf("report: %s\n", audit_text(result, "report"));
-	printf("%s%s%s: %s ", color(audit_is(result, "verdict", "passed") ? GREEN : RED),
-	       audit_text(result, "verdict"), plain(), audit_text(result, "summary"));
-	if (findings)
-		printf("%zu finding%s.\n", findings, findings == 1 ? "" : "s");
-	else
-		puts("No findings.");
+	audit_view_limits(&view, result);
+	if (*audit_text(result, "report")) {
+		fputs("report: ", stdout);
+		put(audit_text(result, "report"), SIZE_MAX);
+		putchar('\n');
+	}
+	show_verdict(result);
 }

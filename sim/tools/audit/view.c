@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/tools/audit/audit.h"
+
 const char *audit_text(const json_t *object, const char *key)
 {
 	const char *text = json_string_value(json_object_get(object, key));
@@ -35,7 +37,29 @@ bool audit_lists(const json_t *array, const char *text)
 	return false;
 }
 
-static FILE *text_open(char **text, size_t *size)
+bool audit_flag(const json_t *object, const char *key)
+{
+	return json_is_true(json_object_get(object, key));
+}
+
+const json_t *audit_member(const json_t *object, const char *array, const char *key,
+			   const char *text)
+{
+	const json_t *list = json_object_get(object, array);
+
+	AUDIT_EACH_OF (item, list)
+		if (audit_is(item, key, text))
+			return item;
+	return NULL;
+}
+
+const json_t *audit_state_at(const json_t *result, size_t number)
+{
+	return number ? json_array_get(json_object_get(result, "failures"), number - 1)
+		      : json_object_get(result, "healthy");
+}
+
+FILE *audit_text_open(char **text, size_t *size)
 {
 	FILE *out = open_memstream(text, size);
 
@@ -48,7 +72,7 @@ char *audit_names(const json_t *object, const char *key, size_t max)
 {
 	size_t n = audit_size(object, key), size;
 	char *text;
-	FILE *out = text_open(&text, &size);
+	FILE *out = audit_text_open(&text, &size);
 
 	for (size_t i = 0; i < n && i < max; i++)
 		fprintf(out, "%s%s", i ? ", " : "",
@@ -82,6 +106,83 @@ size_t audit_calls_lost(const json_t *failure)
 	AUDIT_EACH (call, failure, "hunt_pilots")
 		n += is_lost(call);
 	return n;
+}
+
+const json_t *audit_dialed(const json_t *state, const char *site, const char *number)
+{
+	static size_t last; /* callers mostly ask in order, and there can be hundreds of sites */
+	const json_t *calls = json_object_get(state, "dial");
+
+	for (size_t i = 0, n = json_array_size(calls); i < n; i++) {
+		const json_t *call = json_array_get(calls, (last + i) % n);
+
+		if (audit_is(call, "site", site) && audit_is(call, "number", number)) {
+			last = (last + i) % n;
+			return call;
+		}
+	}
+	return NULL;
+}
+
+bool audit_same_dial(const json_t *call, const json_t *other)
+{
+	return audit_is(call, "result", audit_text(other, "result")) &&
+	       audit_number(call, "failing") == audit_number(other, "failing") &&
+	       json_equal(json_object_get(call, "via"), json_object_get(other, "via"));
+}
+
+bool audit_dial_fails(const json_t *call)
+{
+	return audit_is(call, "result", "lost") || audit_is(call, "result", "partial");
+}
+
+char *audit_dial_words(const json_t *call)
+{
+	char *via = audit_names(call, "via", 3), *text;
+	size_t size;
+	FILE *out = audit_text_open(&text, &size);
+
+	if (audit_is(call, "result", "partial"))
+		fprintf(out, "NO for %lld of %lld phones%s", audit_number(call, "failing"),
+			audit_number(call, "phones"), *via ? "; others" : "");
+	else
+		fputs(audit_is(call, "result", "ok")		 ? "yes"
+		      : audit_is(call, "result", "lost")	 ? "NO"
+		      : audit_is(call, "result", "srst")	 ? "depends on SRST"
+		      : audit_is(call, "result", "not_dialable") ? "not in its dial plan"
+								 : "not checked",
+		      out);
+	if (*via)
+		fprintf(out, "%s via %s", audit_is(call, "result", "partial") ? "" : ",", via);
+	fclose(out);
+	free(via);
+	return text;
+}
+
+const char *audit_tone(const json_t *result)
+{
+	if (audit_number(result, "exit_status") ||
+	    strstr(audit_text(result, "outcome"), "emergency"))
+		return "failed";
+	return audit_is(result, "outcome", "passed") &&
+			       !audit_member(result, "not_checked", "what", AUDIT_EMERGENCY_CALLS)
+		       ? "passed"
+		       : "warning";
+}
+
+const char *audit_tally(const json_t *result, char *text)
+{
+	const json_t *old = json_object_get(result, "baseline");
+	size_t n = audit_size(result, "findings");
+	int at = snprintf(text, AUDIT_TALLY_SIZE, n ? "%zu" : "No", n);
+
+	at += snprintf(text + at, AUDIT_TALLY_SIZE - (size_t)at, " %sfinding%s%s",
+		       old ? "new " : "", n == 1 ? "" : "s",
+		       !n && audit_size(result, "not_checked") ? " in what was checked" : "");
+	snprintf(text + at, AUDIT_TALLY_SIZE - (size_t)at,
+		 old ? ", %zu resolved, %zu unchanged." : ".", audit_size(old, "resolved"),
+		 audit_size(old, "unchanged"));
+	return text;
 }
 
 /* ---- sentences ----------------------------------------------------------------------- */
@@ -158,7 +259,7 @@ static void view_load(const struct audit_view *v, const json_t *failure)
 		size_t size, shown = 0;
 		bool full = false;
 		char *text;
-		FILE *out = text_open(&text, &size);
+		FILE *out = audit_text_open(&text, &size);
 
 		for (size_t i = 0; i < sizeof(gauges) / sizeof(gauges[0]); i++) {
 			const json_t *g = json_object_get(node, gauges[i][0]);
@@ -225,6 +326,59 @@ static void view_calls(const struct audit_view *v, const json_t *failure)
 		    audit_size(failure, "route_points"));
 }
 
+/* One line for the numbers that have the same result at a site. Those that fail come first. */
+static void view_dial(const struct audit_view *v, const json_t *state)
+{
+	struct topic t = { v, "can call", state == v->healthy ? SIZE_MAX : v->lines_max, 0 };
+	json_t *lines = json_object(), *line;
+	const char *key;
+
+	AUDIT_EACH (call, state, "dial") {
+		const char *site = audit_text(call, "site");
+		char *words;
+		json_t *id;
+
+		if (state != v->healthy &&
+		    audit_same_dial(call,
+				    audit_dialed(v->healthy, site, audit_text(call, "number"))))
+			continue;
+		words = audit_dial_words(call);
+		id = json_sprintf("%s: %s", site, words);
+		key = json_string_value(id);
+		if (!json_object_get(lines, key))
+			json_object_set_new(
+				lines, key,
+				json_pack("{s:[], s:b}", "numbers", "bad", audit_dial_fails(call)));
+		json_array_append(json_object_get(json_object_get(lines, key), "numbers"),
+				  json_object_get(call, "number"));
+		json_decref(id);
+		free(words);
+	}
+	for (int bad = 1; bad >= 0; bad--)
+		json_object_foreach(lines, key, line)
+		{
+			char *numbers = audit_names(line, "numbers", SIZE_MAX);
+
+			if (audit_flag(line, "bad") == bad)
+				say(&t, bad, "%s from %s", numbers, key);
+			free(numbers);
+		}
+	topic_end(&t);
+	json_decref(lines);
+}
+
+static void view_services(const struct audit_view *v, const json_t *state)
+{
+	struct topic t = { v, "services", v->lines_max, 0 };
+
+	AUDIT_EACH (call, state, "services")
+		say(&t, true, "%s %s from %s %s", audit_text(call, "kind"),
+		    audit_text(call, "number"),
+		    audit_is(call, "from", "trunk") ? "a trunk" : "inside",
+		    audit_text(call, "text"));
+	topic_end(&t);
+}
+
 void audit_view_failure(const struct audit_view *v, const json_t *failure)
 {
 	struct topic time = { v, "time", 1, 0 };
@@ -233,8 +387,10 @@ void audit_view_failure(const struct audit_view *v, const json_t *failure)
 	if (audit_number(failure, "recovery_s"))
 		say(&time, false, "the last device that recovers is back within %lld s",
 		    audit_number(failure, "recovery_s"));
+	view_dial(v, failure);
 	view_applications(v, failure);
 	view_calls(v, failure);
+	view_services(v, failure);
 	view_load(v, failure);
 }
 
@@ -260,6 +416,41 @@ void audit_view_assumptions(const struct audit_view *v, const json_t *result)
 		say(&excluded, false, "%s: %s", audit_text(device, "device"),
 		    audit_text(device, "reason"));
 	topic_end(&excluded);
+}
+
+void audit_view_limits(const struct audit_view *v, const json_t *result)
+{
+	struct topic t = { v, "not checked", SIZE_MAX, 0 }, limits = { v, "note", SIZE_MAX, 0 };
+	bool srst = false;
+
+	for (int emergency = 1; emergency >= 0; emergency--)
+		AUDIT_EACH (entry, result, "not_checked") {
+			char *names = audit_names(entry, "names", v->names_max);
+
+			if (audit_is(entry, "what", AUDIT_EMERGENCY_CALLS) == emergency)
+				say(&t, emergency, "%s%s%s%s: %s", audit_text(entry, "what"),
+				    *names ? " (" : "", names, *names ? ")" : "",
+				    audit_text(entry, "reason"));
+			free(names);
+		}
+	AUDIT_EACH (f, result, "failures")
+		srst = srst || audit_member(f, "dial", "result", "srst");
+	say(&limits, false, "This audit does not replace test calls on the real cluster.%s",
+	    srst ? " Calls from phones in SRST depend on the SRST router's dial plan, which an "
+		   "export does not hold."
+		 : "");
+}
+
+void audit_view_baseline(const struct audit_view *v, const json_t *result)
+{
+	struct topic resolved = { v, "resolved", SIZE_MAX, 0 },
+		     unknown = { v, "not tested", SIZE_MAX, 0 };
+
+	AUDIT_EACH (k, json_object_get(result, "baseline"), "resolved")
+		say(&resolved, false, "%s: %s", audit_text(k, "severity"),
+		    audit_text(k, "summary"));
+	AUDIT_EACH (k, json_object_get(result, "baseline"), "not_rechecked")
+		say(&unknown, false, "%s: %s", audit_text(k, "severity"), audit_text(k, "summary"));
 }
 
 void audit_view_application_failures(const struct audit_view *v, const json_t *result)

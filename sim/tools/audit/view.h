@@ -6,8 +6,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 
-/* Declares `item` for each element of the array, or of the one that is member `key` of `object`. */
+/* Declares `item` for each element of the array, or of the one that is member `key` of `object`.
+ * `break` does not leave the loop. */
 #define AUDIT_EACH_OF(item, array)                                                                 \
 	for (size_t item##_index = 0; item##_index < json_array_size(array); item##_index++)       \
 		for (const json_t *(item) = json_array_get(array, item##_index); (item);           \
@@ -21,6 +23,14 @@ size_t audit_size(const json_t *object, const char *key);
 bool audit_is(const json_t *object, const char *key, const char *text);
 /* Whether an array of strings has that one. */
 bool audit_lists(const json_t *array, const char *text);
+bool audit_flag(const json_t *object, const char *key);
+/* The first element of an array member whose `key` is `text`, or NULL. */
+const json_t *audit_member(const json_t *object, const char *array, const char *key,
+			   const char *text);
+/* The healthy state for 0, and then the failures. */
+const json_t *audit_state_at(const json_t *result, size_t number);
+/* open_memstream that does not fail. */
+FILE *audit_text_open(char **text, size_t *size);
 
 /* "A, B and 7 more", for an array of strings. The caller frees it. */
 char *audit_names(const json_t *object, const char *key, size_t max);
@@ -28,18 +38,37 @@ char *audit_names(const json_t *object, const char *key, size_t max);
 size_t audit_apps_lost(const json_t *failure);
 size_t audit_calls_lost(const json_t *failure);
 
+/* An element of a state's `dial`, or NULL. */
+const json_t *audit_dialed(const json_t *state, const char *site, const char *number);
+bool audit_same_dial(const json_t *call, const json_t *other);
+bool audit_dial_fails(const json_t *call);
+/* Whether the site can call, and by which way out. The caller frees it. */
+char *audit_dial_words(const json_t *call);
+
+/* The verdict's color: "passed", "failed", or "warning" for a pass that needs attention. */
+const char *audit_tone(const json_t *result);
+/* "3 findings.", in a buffer of this size. */
+#define AUDIT_TALLY_SIZE 160
+const char *audit_tally(const json_t *result, char *text);
+
 struct audit_view {
 	/* Receives one sentence. label is its topic, or "" if that is the same as before. */
 	void (*line)(void *arg, const char *label, const char *text, bool bad);
 	void *arg;
 	size_t names_max; /* in a list of devices */
 	size_t lines_max; /* about applications or calls */
+	const json_t
+		*healthy; /* a failure shows only the test calls that differ from this state's */
 };
 
 /* Describes the healthy cluster or a failure; the applications and assumptions; and the calls to route
  * points whose applications fail. */
 void audit_view_failure(const struct audit_view *v, const json_t *failure);
 void audit_view_assumptions(const struct audit_view *v, const json_t *result);
+/* What was not checked, and what no simulation can check. */
+void audit_view_limits(const struct audit_view *v, const json_t *result);
+/* The findings of the baseline that are gone. */
+void audit_view_baseline(const struct audit_view *v, const json_t *result);
 void audit_view_application_failures(const struct audit_view *v, const json_t *result);
 
 #endif

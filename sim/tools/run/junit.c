@@ -22,8 +22,9 @@ static void output(FILE *f, const struct series_result *r)
 	const char *bundle = r->verdict == SIM_PASSED ? "" : series_text(r, "bundle");
 	char *remarks = show_remarks(r), *refusals = show_problems(r);
 
-	if (*bundle || *remarks || *refusals) {
+	if (*bundle || *remarks || *refusals || *series_text(r, "remark")) {
 		fputs("\n    <system-out>", f);
+		xml_text(f, series_text(r, "remark"));
 		if (*bundle)
 			fputs("bundle: ", f);
 		xml_text(f, bundle);
