@@ -1,6 +1,7 @@
 #include "tests/lib/audit.h"
 
 #include <check.h>
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -30,6 +31,17 @@ const json_t *audit_json(int status, const char *options)
 	json_decref(result);
 	result = json_loads(rehome_output, 0, NULL);
 	ck_assert_msg(result != NULL, "not JSON: %.2000s", rehome_output);
+	AUDIT_EACH (finding, result, "findings") {
+		ck_assert_msg(audit_size(finding, "cucm"), "%s names no menu",
+			      audit_text(finding, "kind"));
+		/* A type or column that menu.c lacks appears under its own, lowercase name. */
+		AUDIT_EACH (place, finding, "cucm") {
+			const char *text = json_string_value(place), *field = strstr(text, ": ");
+
+			ck_assert_msg(isupper(*text) && (!field || isupper(field[2])),
+				      "no label: %s", text);
+		}
+	}
 	return result;
 }
 

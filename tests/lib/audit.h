@@ -11,7 +11,8 @@
 void audit_set_up(void);
 /* Writes a topology with these fields to lab.lua, and creates lab.db from it. */
 void audit_lab(const char *fields);
-/* Requires that exit status. The result is valid until the next call. */
+/* Requires that exit status, and a CUCM menu in every finding.
+ * The result is valid until the next call. */
 const json_t *audit_json(int status, const char *options);
 /* The element of an array member whose `key` is `text`; the test fails if there is none. */
 const json_t *audit_element(const json_t *object, const char *array, const char *key,

@@ -17,11 +17,14 @@ static bool is_result(const json_t *old)
 	bool valid = json_is_array(json_object_get(old, "findings")) &&
 		     json_is_array(json_object_get(old, "failures")) && *audit_text(old, "verdict");
 
-	AUDIT_EACH (k, old, "findings")
+	AUDIT_EACH (k, old, "findings") {
 		valid = valid && *audit_text(k, "kind") &&
 			audit_rank(audit_text(k, "severity")) >= 0 &&
 			json_is_string(json_object_get(k, "subject")) &&
 			json_is_array(json_object_get(k, "failures"));
+		AUDIT_EACH (name, k, "about")
+			valid = valid && json_is_string(name);
+	}
 	return valid;
 }
 
@@ -75,16 +78,20 @@ json_t *audit_baseline_read(const char *path, struct sim_error *err)
 static bool has_words(const char *sentence, const char *words, size_t n)
 {
 	for (const char *p = sentence; n && *p; p++)
-		if ((p == sentence || p[-1] == ' ') && !strncmp(p, words, n) &&
-		    strchr(" ,:;", p[n + (p[n] == '.')]))
+		if ((p == sentence || strchr(" (", p[-1])) && !strncmp(p, words, n) &&
+		    strchr(" ,:;/)", p[n + (p[n] == '.')]))
 			return true;
 	return false;
 }
 
+/* A summary can name a number without its partition. */
 static bool mentions(const json_t *finding, const char *name)
 {
+	const char *slash = strrchr(name, '/');
+
 	return audit_is(finding, "subject", name) ||
-	       has_words(audit_text(finding, "summary"), name, strcspn(name, "/"));
+	       has_words(audit_text(finding, "summary"), name,
+			 slash ? (size_t)(slash - name) : strlen(name));
 }
 
 /* Whether the old finding was about that one of the objects of finding k. */

@@ -83,6 +83,8 @@ static void add_ctimanager(struct audit *a, struct audit_finding *finding,
 					    inactive ? ~inactive : listed | f->ctimanagers);
 	const char *list = "", *command = a->command;
 
+	if (!inactive)
+		audit_fix_menu(a, finding, "application", NULL, "CTIManager list");
 	if (!name) {
 		finding->advice = "Add a CTIManager that does not fail with the others.";
 		return;
@@ -127,6 +129,8 @@ static void report_loss(struct audit *a, const struct selection *s, const struct
 	for (const struct audit_failure *k = a->failures; k < a->failures + a->failures_n; k++)
 		if (k->scope == f->scope && !k->wan && !k->state->apps[app].ctimanager)
 			audit_finding_failure(finding, k);
+	for (size_t i = 0; i < s->n; i++)
+		audit_finding_about(finding, s->apps[i]->name);
 	list_devices(a, finding, s, f);
 	if (!json_array_size(finding->devices)) { /* phones work without their application */
 		finding->severity = finding->severity == AUDIT_NOTE ? AUDIT_NOTE : AUDIT_WARNING;

@@ -223,6 +223,7 @@ static void add_member(struct audit *a, struct capacity *c, struct audit_finding
 		name = audit_fix_service(a, finding, "callmanager", inactive ? ~inactive : avoid);
 	if (!name) {
 		finding->advice = "Add a CallManager that does not fail with the others.";
+		audit_fix_menu(a, finding, "group", g->name, "members");
 		return;
 	}
 	finding->advice = audit_format(a,

@@ -207,6 +207,8 @@ static struct audit_finding *add(struct audit *a, const struct audit_number *n, 
 
 	finding->severity = AUDIT_WARNING;
 	json_array_append(finding->devices, n->device->name);
+	audit_finding_about(finding, audit_format(a, "%s %s%s%s", finding->subject, n->dial,
+						  *n->partition ? "/" : "", n->partition));
 	return finding;
 }
 

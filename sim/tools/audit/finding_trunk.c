@@ -120,6 +120,7 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 		finding->summary = audit_format(
 			a, "Trunk %s has no destination, so it carries no calls.", trunk->name);
 		finding->advice = "Add the address of its far end, or remove the trunk.";
+		audit_fix_menu(a, finding, "siptrunk", trunk->name, "destinations");
 		return;
 	}
 	if (trunk->destinations_n == 1) {
@@ -129,6 +130,7 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 			trunk->name, trunk->destinations[0].address);
 		finding->advice = "Add a second destination, or follow the trunk with another one "
 				  "in its route lists.";
+		audit_fix_menu(a, finding, "siptrunk", trunk->name, "destinations");
 	}
 	if (!trunk->ping.enabled) {
 		finding = add(a, AUDIT_WARNING, "trunk-without-ping", trunk->name);
@@ -165,6 +167,7 @@ static void check_group(struct audit *a, const struct db_route_group *group)
 	finding->summary =
 		audit_format(a, "Route group %s has no trunks, so calls skip it.", group->name);
 	finding->advice = "Add a trunk, or remove the group.";
+	audit_fix_menu(a, finding, "routegroup", group->name, "members");
 }
 
 static void check_list(struct audit *a, const struct db_route_list *list)
@@ -186,6 +189,7 @@ static void check_list(struct audit *a, const struct db_route_list *list)
 		finding->summary = audit_format(
 			a, "Route list %s has no trunks, so calls through it fail.", list->name);
 		finding->advice = "Add a route group that has a trunk.";
+		audit_fix_menu(a, finding, "routelist", list->name, "members");
 	}
 	check_nodes(a, &(struct placed){ "route-list", "Route list", "routelist", list->name,
 					 sim_route_list_nodes(a->topology, list) });

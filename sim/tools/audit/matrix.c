@@ -81,16 +81,16 @@ static void site_heading(FILE *f, const struct matrix *m, const json_t *site)
 {
 	audit_put(f, "<th scope=\"col\">", json_string_value(site), "");
 	fprintf(f, "<small>%lld phones</small></th>",
-		audit_number(audit_dialed(audit_state_at(m->result, 0), json_string_value(site),
-					  m->number),
+		audit_number(audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site),
+					      m->number),
 			     "phones"));
 }
 
 static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const json_t *state)
 {
-	const json_t *call = audit_dialed(state, json_string_value(site), m->number);
+	const json_t *call = audit_dial_entry(state, json_string_value(site), m->number);
 	const json_t *before =
-		audit_dialed(audit_state_at(m->result, 0), json_string_value(site), m->number);
+		audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site), m->number);
 	char *words = audit_dial_words(call);
 
 	fprintf(f, "<td class=\"%s\">",
@@ -108,8 +108,9 @@ static bool same_results(const json_t *result, const char *one, const char *othe
 	for (size_t i = 0; i <= audit_size(result, "failures"); i++)
 		AUDIT_EACH (call, audit_state_at(result, i), "dial")
 			if (audit_is(call, "number", one) &&
-			    !audit_same_dial(call, audit_dialed(audit_state_at(result, i),
-								audit_text(call, "site"), other)))
+			    !audit_same_dial(call,
+					     audit_dial_entry(audit_state_at(result, i),
+							      audit_text(call, "site"), other)))
 				return false;
 	return true;
 }
@@ -166,11 +167,12 @@ static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const
 	long long lost = audit_number(effect, "out_of_service"),
 		  moved = audit_number(effect, "moved");
 
-	(void)m;
 	if (json_object_get(pool, "counts")) {
-		size_t n = audit_is(pool, "name", "Numbers") ? audit_calls_lost(state)
-							     : audit_apps_lost(state);
+		const json_t *healthy = audit_state_at(m->result, 0);
+		size_t n = audit_calls_lost(state) + audit_size(healthy, "services") +
+			   (state == healthy ? 0 : audit_services_lost(state, healthy));
 
+		n = audit_is(pool, "name", "Numbers") ? n : audit_apps_lost(state);
 		fprintf(f, n ? "<td class=\"lost\">%zu</td>" : "<td>&ndash;</td>", n);
 		return;
 	}

@@ -65,6 +65,7 @@ static const struct field {
 	{ "siptrunk", "destinations", "Destination Address" },
 	{ "siptrunk", "fkcallingsearchspace", "Inbound Calls, Calling Search Space" },
 	{ "usergroup", "roles", "Assign Role to Access Control Group" },
+	{ "huntlist", "routelistenabled", "Enable this Hunt List" },
 	{ NULL, "members", "Selected Groups" },
 	{ NULL, "name", "Name" },
 	{ NULL, "fkcallmanagergroup", "Cisco Unified Communications Manager Group" },
@@ -78,7 +79,7 @@ static const struct field {
 	{ NULL, "runonallnodes", "Run On All Active Unified CM Nodes" },
 	{ NULL, "routelistenabled", "Enable this Route List" },
 	{ NULL, "enableoutboundoptionsping", "Enable OPTIONS Ping to monitor destination status" },
-	{ NULL, "blockenable", "Block this pattern" },
+	{ NULL, "patternurgency", "Urgent Priority" },
 	{ NULL, "devices", "Controlled Devices" },
 	{ NULL, "usergroups", "Permissions Information, Groups" },
 	{ NULL, "cfadestination", "Forward All" },
@@ -172,7 +173,7 @@ void audit_menu_of_command(struct audit *a, struct audit_finding *finding, const
 		settings = audit_format(a, "%s = %s", words[3], words[5 + own]);
 	} else if (!strcmp(kind, "membership")) { /* USER GROUP */
 		object = words[3];
-		settings = audit_format(a, "%s user %s", words[0], words[2]);
+		settings = audit_format(a, "%s user %s", adds ? "Add" : "Remove", words[2]);
 	} else {
 		if (adds) {
 			settings = append(a, "", kind, admin_kind(kind)->columns[0].name, object);

@@ -84,18 +84,20 @@ static void show_pairs(const json_t *result)
 
 	AUDIT_EACH (f, result, "failures") {
 		size_t devices = audit_size(f, "out_of_service");
+		size_t calls = audit_calls_lost(f) + audit_services_lost(f, view.healthy) +
+			       audit_dials_changed(f, view.healthy, true);
 
 		if (!audit_is(f, "kind", "pair"))
 			continue;
 		pairs++;
-		if (!devices && !audit_apps_lost(f) && !audit_calls_lost(f))
+		if (!devices && !audit_apps_lost(f) && !calls)
 			continue;
 		if (!harmful++) {
 			show_heading("Pairs of failures, with what they leave without service", "",
 				     "");
 			puts("   DEVICES  APPS  NUMBERS  PAIR");
 		}
-		printf("   %7zu  %4zu  %7zu  ", devices, audit_apps_lost(f), audit_calls_lost(f));
+		printf("   %7zu  %4zu  %7zu  ", devices, audit_apps_lost(f), calls);
 		put(audit_text(f, "name"), SIZE_MAX);
 		putchar('\n');
 	}
@@ -106,12 +108,9 @@ static void show_pairs(const json_t *result)
 
 static bool has_effect(const json_t *failure, const json_t *healthy)
 {
-	AUDIT_EACH (call, failure, "dial")
-		if (!audit_same_dial(call, audit_dialed(healthy, audit_text(call, "site"),
-							audit_text(call, "number"))))
-			return true;
-	return audit_size(failure, "services") > audit_size(healthy, "services") ||
-	       audit_size(failure, "pools") || audit_size(failure, "applications") ||
+	return audit_dials_changed(failure, healthy, false) ||
+	       audit_services_lost(failure, healthy) || audit_size(failure, "pools") ||
+	       audit_size(failure, "applications") ||
 	       audit_calls_lost(failure) != audit_calls_lost(healthy) ||
 	       !json_equal(json_object_get(failure, "route_points"),
 			   json_object_get(healthy, "route_points"));

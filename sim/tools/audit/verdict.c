@@ -6,7 +6,8 @@
 #include "sim/tools/audit/audit.h"
 #include "sim/tools/run/series.h"
 
-#define NAMES_MAX 3
+#define NAMES_MAX   3
+#define SKIPPED_MAX 50
 
 int audit_rank(const char *severity)
 {
@@ -150,12 +151,12 @@ static json_t *list_cases(const json_t *result)
 	AUDIT_EACH (k, baseline, "not_rechecked")
 		add_finding(cases, k, "skipped", "not checked again");
 	AUDIT_EACH (entry, result, "not_checked") {
-		char *names = audit_names(entry, "names", NAMES_MAX);
+		char *names = audit_names(entry, "names", SKIPPED_MAX);
 
 		add_case(cases,
-			 json_sprintf("not checked: %s%s%s", audit_text(entry, "what"),
-				      *names ? ": " : "", names),
-			 "skipped", "", json_string(audit_text(entry, "reason")));
+			 json_sprintf("%s: %s", audit_text(entry, "what"),
+				      audit_text(entry, "reason")),
+			 "skipped", "", json_sprintf("not checked%s%s", *names ? ": " : "", names));
 		free(names);
 	}
 	return cases;

@@ -32,7 +32,7 @@ bool audit_is(const json_t *object, const char *key, const char *text)
 bool audit_lists(const json_t *array, const char *text)
 {
 	AUDIT_EACH_OF (item, array)
-		if (json_is_string(item) && !strcmp(json_string_value(item), text))
+		if (text && json_is_string(item) && !strcmp(json_string_value(item), text))
 			return true;
 	return false;
 }
@@ -108,7 +108,7 @@ size_t audit_calls_lost(const json_t *failure)
 	return n;
 }
 
-const json_t *audit_dialed(const json_t *state, const char *site, const char *number)
+const json_t *audit_dial_entry(const json_t *state, const char *site, const char *number)
 {
 	static size_t last; /* callers mostly ask in order, and there can be hundreds of sites */
 	const json_t *calls = json_object_get(state, "dial");
@@ -134,6 +134,34 @@ bool audit_same_dial(const json_t *call, const json_t *other)
 bool audit_dial_fails(const json_t *call)
 {
 	return audit_is(call, "result", "lost") || audit_is(call, "result", "partial");
+}
+
+static bool is_new_loss(const json_t *call, const json_t *state, const json_t *healthy)
+{
+	AUDIT_EACH (before, healthy, "services")
+		if (state != healthy && json_equal(call, before))
+			return false;
+	return true;
+}
+
+size_t audit_services_lost(const json_t *state, const json_t *healthy)
+{
+	size_t n = 0;
+
+	AUDIT_EACH (call, state, "services")
+		n += is_new_loss(call, state, healthy);
+	return n;
+}
+
+size_t audit_dials_changed(const json_t *state, const json_t *healthy, bool failing)
+{
+	size_t n = 0;
+
+	AUDIT_EACH (call, state, "dial")
+		n += (!failing || audit_dial_fails(call)) &&
+		     !audit_same_dial(call, audit_dial_entry(healthy, audit_text(call, "site"),
+							     audit_text(call, "number")));
+	return n;
 }
 
 char *audit_dial_words(const json_t *call)
@@ -340,7 +368,7 @@ static void view_dial(const struct audit_view *v, const json_t *state)
 
 		if (state != v->healthy &&
 		    audit_same_dial(call,
-				    audit_dialed(v->healthy, site, audit_text(call, "number"))))
+				    audit_dial_entry(v->healthy, site, audit_text(call, "number"))))
 			continue;
 		words = audit_dial_words(call);
 		id = json_sprintf("%s: %s", site, words);
@@ -372,10 +400,13 @@ static void view_services(const struct audit_view *v, const json_t *state)
 	struct topic t = { v, "services", v->lines_max, 0 };
 
 	AUDIT_EACH (call, state, "services")
-		say(&t, true, "%s %s from %s %s", audit_text(call, "kind"),
-		    audit_text(call, "number"),
-		    audit_is(call, "from", "trunk") ? "a trunk" : "inside",
-		    audit_text(call, "text"));
+		if (is_new_loss(call, state, v->healthy))
+			say(&t, true, "%s %s from %s%s %s", audit_text(call, "kind"),
+			    audit_text(call, "number"),
+			    audit_is(call, "from", "trunk") ? "a trunk"
+			    : *audit_text(call, "pool")	    ? "pool "
+							    : "inside",
+			    audit_text(call, "pool"), audit_text(call, "text"));
 	topic_end(&t);
 }
 

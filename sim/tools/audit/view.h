@@ -39,9 +39,13 @@ size_t audit_apps_lost(const json_t *failure);
 size_t audit_calls_lost(const json_t *failure);
 
 /* An element of a state's `dial`, or NULL. */
-const json_t *audit_dialed(const json_t *state, const char *site, const char *number);
+const json_t *audit_dial_entry(const json_t *state, const char *site, const char *number);
 bool audit_same_dial(const json_t *call, const json_t *other);
 bool audit_dial_fails(const json_t *call);
+/* How many of the state's test calls differ from those of the healthy one. Given the healthy state twice,
+ * audit_services_lost counts all. */
+size_t audit_services_lost(const json_t *state, const json_t *healthy);
+size_t audit_dials_changed(const json_t *state, const json_t *healthy, bool failing);
 /* Whether the site can call, and by which way out. The caller frees it. */
 char *audit_dial_words(const json_t *call);
 
