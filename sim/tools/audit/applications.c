@@ -116,6 +116,20 @@ static bool has_application(const struct audit *a, const char *user)
 	return false;
 }
 
+/* The stand-ins use a user of their own, so the application's login is checked here. */
+static void check_login(struct audit *a, struct audit_app *app, const struct sim_application *s)
+{
+	struct db_error why;
+	struct db_user user;
+
+	if (db_user_by_id(a->db, app->user, &user, &why) < 0)
+		app->login = AUDIT_NO_USER;
+	else if (s->password && !db_password_matches(&user, s->password))
+		app->login = AUDIT_WRONG_PASSWORD;
+	else if (!(user.groups & DB_GROUP_CTI_ENABLED))
+		app->login = AUDIT_NO_ROLE;
+}
+
 int audit_find_applications(struct audit *a, struct sim_error *err)
 {
 	const struct sim_topology *t = a->topology;
@@ -132,6 +146,7 @@ int audit_find_applications(struct audit *a, struct sim_error *err)
 		struct audit_app *app = add_application(a, s->name, s->user ? s->user : s->name);
 
 		app->source = AUDIT_FROM_TOPOLOGY;
+		check_login(a, app, s);
 		for (size_t i = 0; i < CTI_CTIMANAGERS_MAX; i++)
 			app->ctimanagers[i] =
 				i < s->ctimanagers_n

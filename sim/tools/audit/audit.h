@@ -2,6 +2,7 @@
  * audit.h - `rehome audit`: what each failure does to a configuration. See docs/audit.md.
  *
  *	config.c, applications.c, failures.c	read what is to be simulated
+ *	service.h				selects the test calls
  *	run.c					simulates it; see simulation.h
  *	findings.c and finding_*.c		explain the results; see finding.h
  *	result.c				puts everything into one JSON object,
@@ -53,6 +54,7 @@ struct audit_app {
 	const char *user; /* NULL: it stands in for whatever opens the devices that have no user */
 	uint8_t ctimanagers[CTI_CTIMANAGERS_MAX]; /* node numbers, up to the first 0 */
 	enum audit_source source;		  /* of that list */
+	enum { AUDIT_ADMITTED, AUDIT_NO_USER, AUDIT_NO_ROLE, AUDIT_WRONG_PASSWORD } login;
 	const struct audit_site *site;
 	struct audit_device **devices;
 	size_t devices_n;
@@ -66,23 +68,33 @@ struct audit_number {
 	const char *pattern, *partition; /* as configured */
 	const char *dial;		 /* digits that match the pattern */
 	const char *cfa, *cfna, *cfof;
-	bool internal_only; /* forward on no answer has no destination for external calls */
-	bool voice_mail;    /* it forwards to voice mail, which is not simulated */
-	size_t caller;	    /* the index of its partition in audit.partitions */
+	const char *cfna_external;
+	bool voice_mail; /* a call that is ringing when the application fails goes there */
+	size_t caller;	 /* the index of its partition in audit.partitions */
 };
 
 /* ---- the results --------------------------------------------------------------------- */
 
+/* Its pointers are to the configuration, so they are valid in every fork. */
 struct audit_call {
 	bool made;
-	uint32_t cause;	   /* Q.850, if nothing rings */
-	bool unmatched;	   /* the last number is not in the search space */
-	bool blocked;	   /* by a pattern */
-	char trunk[DB_DN]; /* on which it leaves the cluster, or "" */
+	bool unmatched;	       /* the last number is not in the search space */
+	bool blocked;	       /* by a pattern */
+	bool no_way_out;       /* no trunk or gateway of its route takes it */
+	bool voice_mail;       /* the last number forwards to voice mail */
+	bool waits;	       /* if dialed digit by digit, it waits for more */
+	bool gateway;	       /* `trunk` is one */
+	uint32_t cause;	       /* Q.850, if nothing rings */
+	const char *trunk;     /* on which it leaves the cluster, or NULL */
+	const char *timed_out; /* a trunk before that one, which does not respond */
+	const char *unchecked; /* why the result is not known, or NULL */
+	const struct audit_pattern *first_pattern,
+		*pattern;   /* of the dialed number; the last one */
+	char digits[DB_DN]; /* the result of the last pattern */
 	char forwards[AUDIT_FORWARDS_MAX][DB_DN];
 	size_t forwards_n;
-	size_t ringing[AUDIT_RINGING_MAX]; /* indexes of the first devices that get the call */
-	size_t ringing_n;		   /* may exceed the array */
+	uint32_t ringing[AUDIT_RINGING_MAX]; /* indexes of the first devices that get the call */
+	size_t ringing_n;		     /* may exceed the array */
 };
 
 struct audit_load {
@@ -106,7 +118,8 @@ struct audit_state {
 	bool *srst;  /* by device: it is registered with its SRST router, and `at` is 0 */
 	struct audit_recovery *recovery, *power_loss; /* by pool; only in realistic mode */
 	struct audit_app_state *apps;
-	struct audit_call *calls; /* by number */
+	struct audit_call *calls, *external;  /* by number: from inside, and from a trunk */
+	struct audit_call *dialed, *services; /* see service.h */
 	struct audit_load load[AUDIT_NODES];
 	int64_t recovery_s; /* realistic mode: until the last device came back; 0 if none moved */
 };
@@ -127,8 +140,9 @@ struct audit_failure {
 
 /* Calls to a route point whose applications fail. */
 struct audit_forwarding {
-	struct audit_call waiting; /* it was ringing there (APF-03) */
-	struct audit_call later;   /* it is made afterward (APF-04) */
+	struct audit_call waiting;  /* it was ringing there (APF-03) */
+	struct audit_call later;    /* it is made afterward (APF-04) */
+	struct audit_call external; /* the same, from a trunk */
 };
 
 struct audit {
@@ -150,7 +164,8 @@ struct audit {
 	size_t devices_n;
 	struct audit_number *numbers; /* those of route points, followed by the pilots */
 	size_t numbers_n, pilots_n;
-	const char **partitions; /* of the numbers; the first is "" */
+	struct audit_plan *plan; /* see service.h */
+	const char **partitions; /* of the numbers and patterns; the first is "" */
 	size_t partitions_n;
 	struct audit_app *apps;
 	size_t apps_n;
@@ -204,7 +219,8 @@ static inline bool audit_lost(const struct audit *a, const struct audit_failure 
 
 static inline bool audit_call_lost(const struct audit_call *call)
 {
-	return call->made && !call->ringing_n && !*call->trunk;
+	return call->made && !call->ringing_n && !call->trunk && !call->voice_mail &&
+	       !call->unchecked;
 }
 
 /* Functions that take a struct sim_error return 0, or -1 with a message. */
@@ -264,7 +280,7 @@ int audit_write_scenarios(struct audit *a, const char *directory, struct sim_err
 bool audit_failed(const struct audit *a);
 /* What --json prints. */
 json_t *audit_result(struct audit *a);
-/* Where a call ends up, in words. */
+/* Where a call ends up, in words. n is NULL unless the call is to a route point or hunt pilot. */
 const char *audit_call_text(struct audit *a, const struct audit_number *n,
 			    const struct audit_call *call);
 

@@ -1,112 +1,60 @@
-/* Test calls to route points. Each CallManager gets one test phone for each partition that has a route
- * point, so some caller can always reach the number. A call is followed in the event log until it rings
- * or fails. */
+/* Test calls. A CallManager places each for a caller that has no phone (FarEnd), so they do not count
+ * toward any limit. A call is followed in the event log until it rings, leaves the cluster or fails. */
 #include "sim/tools/audit/simulation.h"
 
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/log/pattern_note.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
+#include "sim/tools/audit/service.h"
+#include "sim/tools/audit/sites.h"
 #include "sim/topology/trunk_place.h"
 
-#define STEP_NS (AUDIT_SECOND_NS / 10) /* ample for a chain of forwards */
+#define STEP_MS	       30 /* ample for a chain of forwards */
+#define STEP_NS	       (STEP_MS * AUDIT_SECOND_NS / 1000)
+#define OPEN_STEPS_MAX 1000
+#define CALLER	       "audit.caller"
 
-/* ---- the test phones ----------------------------------------------------------------- */
-
-static void *grown(struct audit *a, const void *list, size_t n, size_t more, size_t size)
+static int add_macro(struct audit *a, const struct audit_pattern *p, struct db_error *why)
 {
-	void *copy = audit_alloc(a, n + more, size);
+	char *pattern = (char *)sim_memory_text(a->memory, p->pattern);
+	const struct db_pattern_spec spec = { .pattern = pattern,
+					      .partition = *p->partition ? p->partition : NULL,
+					      .usage = DB_USAGE_ROUTE,
+					      .block = true };
 
-	return n ? memcpy(copy, list, n * size) : copy;
+	*strchr(pattern, '@') = '!';
+	return db_add_pattern(a->db, &spec, why);
 }
 
-static const char *search_space(struct audit *a, size_t partition)
+int audit_callers_configure(struct audit *a, struct db_error *why)
 {
-	return partition ? audit_format(a, AUDIT_NAME "-%zu", partition) : NULL;
-}
+	struct db_error taken;
 
-static const char *phone_name(struct audit *a, unsigned node, size_t partition)
-{
-	return audit_format(a, "audit.%u.%zu", node, partition);
-}
-
-static int add_phone(struct audit_cluster *c, const char *pool, unsigned node, size_t partition,
-		     struct db_error *why)
-{
-	struct audit *a = c->audit;
-	const struct db_device_spec device = { .name = phone_name(a, node, partition),
-					       .model = DB_MODEL_7960,
-					       .device_pool = pool };
-	const struct db_line_spec line = { .index = 1,
-					   .dn = audit_format(a, "%02u%06zu", node, partition),
-					   .partition = AUDIT_NAME,
-					   .css = search_space(a, partition) };
-
-	c->topology.devices[c->topology.devices_n++] = (struct sim_device){
-		.name = device.name,
-		.kind = SIM_PHONE,
-		.model = device.model,
-		.enbloc = true,
-		.pool = pool,
-	};
-	return db_add_device(a->db, &device, why) < 0 ? -1
-						      : db_add_line(a->db, device.name, &line, why);
-}
-
-/* The node's limit grows by the number of test phones, which register first. */
-static int add_phones(struct audit_cluster *c, unsigned node, struct db_error *why)
-{
-	struct audit *a = c->audit;
-	struct sim_topology *t = &c->topology;
-	const struct param_def *limit = param_def(PARAM_MAX_REGISTERED_DEVICES);
-	const char *name = audit_format(a, AUDIT_NAME "-%u", node), *member = audit_node(a, node);
-	int64_t room = a->limits[node].registered + (int64_t)a->partitions_n;
-
-	t->groups[t->groups_n++] = (struct sim_group){ name, { member }, 1 };
-	t->pools[t->pools_n++] = (struct sim_pool){ name, name };
-	if (db_add_group(a->db, &(struct db_group_spec){ name, &member, 1 }, why) < 0 ||
-	    db_add_device_pool(a->db, name, name, why) < 0 ||
-	    db_set_parameter(
-		    a->db, DB_SERVICE_CALLMANAGER, limit->name,
-		    audit_format(a, "%lld", (long long)(room < limit->max ? room : limit->max)),
-		    member, why) < 0)
-		return -1;
-	for (size_t i = 0; i < a->partitions_n; i++)
-		if (add_phone(c, name, node, i, why) < 0)
-			return -1;
-	return 0;
-}
-
-int audit_callers_configure(struct audit_cluster *c, struct db_error *why)
-{
-	struct audit *a = c->audit;
-	struct sim_topology *t = &c->topology;
-
-	t->groups = grown(a, t->groups, t->groups_n, t->nodes_n, sizeof(*t->groups));
-	t->pools = grown(a, t->pools, t->pools_n, t->nodes_n, sizeof(*t->pools));
-	t->devices = audit_alloc(a, t->nodes_n * a->partitions_n, sizeof(*t->devices));
-	t->devices_n = 0;
-	if (db_add_partition(a->db, AUDIT_NAME, why) < 0)
-		return -1;
 	for (size_t i = 1; i < a->partitions_n; i++)
-		if (db_add_search_space(a->db, search_space(a, i), &a->partitions[i], 1, why) < 0)
+		if (db_add_search_space(a->db, audit_partition_css(a, i), &a->partitions[i], 1,
+					why) < 0)
 			return -1;
-	for (unsigned node = 1; node <= t->nodes_n; node++)
-		if (t->nodes[node - 1].callmanager && add_phones(c, node, why) < 0)
-			return -1;
+	/* If the pattern with ! exists too, audit_pattern gives the one with @ for it. */
+	for (size_t i = 0; i < a->plan->patterns_n; i++)
+		if (strchr(a->plan->patterns[i].pattern, '@'))
+			add_macro(a, &a->plan->patterns[i], &taken);
 	return 0;
 }
 
-/* ---- one call ------------------------------------------------------------------------ */
+/* ---- following a call ---------------------------------------------------------------- */
 
 struct test_call {
 	struct audit_cluster *cluster;
-	struct sim_program *phones;
-	const char *phone;
+	struct sim_program *callmanager;
 	struct sdl_pid leg; /* the caller's */
-	bool dialed;	    /* the first number has been analyzed */
+	bool external;
+	bool dialed;	   /* the first number has been analyzed */
+	bool over;	   /* nothing more can happen in the cluster */
+	const char *doubt; /* why a failure may not be one in the real cluster */
 	struct audit_call *result;
 	struct sdl_record_cursor cursor;
 };
@@ -117,43 +65,123 @@ static void on_leg(struct test_call *t, struct sdl_pid leg, const CcLegInit *m)
 	const struct audit_device *d = audit_device(a, m->device);
 	struct audit_call *r = t->result;
 
-	if (!strcmp(m->device, t->phone))
+	if (!strcmp(m->device, CALLER))
 		t->leg = leg;
 	if (d && r->ringing_n++ < AUDIT_RINGING_MAX)
-		r->ringing[r->ringing_n - 1] = (size_t)(d - a->devices);
+		r->ringing[r->ringing_n - 1] = (uint32_t)(d - a->devices);
 }
 
-/* The far ends of trunks are not simulated. A trunk takes the call if one of its nodes is running. */
+static void on_pattern(struct test_call *t, const struct sdl_record_entry *e)
+{
+	struct audit_call *r = t->result;
+	char note[1024], *rest = note + strlen(PATTERN_NOTE_PREFIX), *field[PATTERN_NOTE_FIELDS];
+
+	snprintf(note, sizeof(note), "%.*s", (int)e->payload_len, (const char *)e->payload);
+	for (size_t i = 0; i < PATTERN_NOTE_FIELDS; i++)
+		field[i] = rest ? strsep(&rest, "|") : "";
+	r->pattern = audit_pattern(t->cluster->audit, field[PATTERN_NOTE_PATTERN],
+				   field[PATTERN_NOTE_PARTITION]);
+	r->first_pattern = r->first_pattern || t->dialed ? r->first_pattern : r->pattern;
+	r->blocked = !strcmp(field[PATTERN_NOTE_KIND], PATTERN_NOTE_BLOCKED);
+	if (r->pattern && r->pattern->unchecked)
+		r->unchecked = r->pattern->unchecked;
+	snprintf(r->digits, sizeof(r->digits), "%s", field[PATTERN_NOTE_CALLED]);
+}
+
+static bool is_isolated(const struct audit_cluster *c, unsigned node)
+{
+	return c->isolated && audit_has(c->isolated->nodes, node);
+}
+
+/* 0 if no node of the step takes the call, 1 if one does, and -1 if one does but cannot reach the
+ * far end. */
+static int try_step(const struct test_call *t, const CcRouteStep *step, const char *pool)
+{
+	struct sim_host *host = t->cluster->host;
+	const struct audit_site *isolated = t->cluster->isolated;
+	const bool far_end =
+		isolated && !strcmp(audit_pool_site(t->cluster->audit, pool), isolated->name);
+	int result = 0;
+
+	for (size_t k = 0; k < step->n_node; k++) {
+		const uint8_t node = (uint8_t)step->node[k];
+		const struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
+
+		if (!p || p->state != SIM_READY ||
+		    is_isolated(t->cluster, node) != is_isolated(t->cluster, t->callmanager->node))
+			continue;
+		if (is_isolated(t->cluster, node) == far_end)
+			return 1;
+		result = -1;
+	}
+	return result;
+}
+
+static const struct db_gateway *gateway_of(const struct sim_topology *t, const char *name)
+{
+	for (size_t i = 0; i < t->gateways_n; i++)
+		if (!strcmp(t->gateways[i].name, name))
+			return &t->gateways[i];
+	return NULL;
+}
+
+/* The far ends of trunks are not simulated. They respond unless a WAN failure cuts them off. */
 static void on_route(struct test_call *t, const CcRoute *route)
 {
+	const struct audit *a = t->cluster->audit;
+	struct audit_call *r = t->result;
+
 	for (size_t i = 0; i < route->n_step; i++) {
 		const CcRouteStep *step = route->step[i];
-		const struct db_trunk *trunk =
-			sim_topology_trunk(t->cluster->audit->topology, step->trunk);
+		const struct db_trunk *trunk = sim_topology_trunk(a->topology, step->trunk);
+		const struct db_gateway *gateway = gateway_of(a->topology, step->trunk);
+		int taken;
 
-		for (size_t k = 0; trunk && trunk->destinations_n && k < step->n_node; k++) {
-			const struct sim_program *p = sim_host_program_at(
-				t->cluster->host, (uint8_t)step->node[k], SDL_APP_CALLMANAGER);
-
-			if (p && p->state == SIM_READY) {
-				snprintf(t->result->trunk, DB_DN, "%s", step->trunk);
-				return;
-			}
+		if (!gateway && !(trunk && (trunk->destinations_n ||
+					    audit_unchecked(a, "siptrunk", trunk->name))))
+			continue;
+		taken = try_step(t, step, trunk ? trunk->pool : gateway->pool);
+		if (taken < 0 && trunk && !trunk->ping.enabled)
+			r->timed_out = trunk->name;
+		if (taken > 0) {
+			r->trunk = trunk ? trunk->name : gateway->name;
+			r->gateway = !trunk;
+			return;
 		}
 	}
-	t->result->cause = CAUSE_CALL_TEMPORARYFAILURE;
+	r->no_way_out = true;
+	r->cause = CAUSE_CALL_TEMPORARYFAILURE;
+	t->doubt = route->route_list ? audit_unchecked(a, "routelist", route->route_list) : NULL;
+}
+
+/* Whether the import knows that the cluster has more than the audit does. */
+static const char *doubt_about(const struct audit *a, const DaRes *m, bool unmatched)
+{
+	const char *number = m->dn ? m->dn : m->called ? m->called : m->digits;
+	const char *why = audit_unchecked(a, "number", number);
+
+	why = why ? why : audit_unchecked(a, "huntpilot", number);
+	if (!why && m->hunt)
+		why = audit_unchecked(a, "huntlist", m->hunt->hunt_list);
+	return why || !unmatched ? why : a->plan->partial;
 }
 
 static void on_analysis(struct test_call *t, const DaRes *m)
 {
+	const struct audit *a = t->cluster->audit;
 	struct audit_call *r = t->result;
 
 	if (t->dialed && r->forwards_n < AUDIT_FORWARDS_MAX)
 		snprintf(r->forwards[r->forwards_n++], DB_DN, "%s", m->digits);
 	t->dialed = true;
+	r->waits = m->result == DA_RESULT__DA_MORE;
 	r->cause = m->result == DA_RESULT__DA_NONE ? m->cause : 0;
-	r->blocked = r->cause == CAUSE_CALL_NOROUTETODDESTINATION;
 	r->unmatched = r->cause == CAUSE_CALL_UNALLOCATEDNUMBER && !m->dn;
+	r->voice_mail = m->dn && audit_has_voice_mail(a, m->dn, m->partition, t->external);
+	t->doubt = doubt_about(a, m, r->unmatched);
+	if (r->unmatched && !t->doubt && r->pattern && r->pattern->translation)
+		t->doubt = audit_unchecked(a, "number", r->digits);
+	t->over = r->cause || r->waits || m->route;
 	if (m->route)
 		on_route(t, m->route);
 }
@@ -163,6 +191,8 @@ static void follow(struct test_call *t, const struct sdl_record_entry *e)
 	bool to_caller = sdl_pid_equal(e->to, t->leg);
 	ProtobufCMessage *m;
 
+	if (e->kind == SDL_REC_INFO && pattern_note_is(e->payload, e->payload_len))
+		on_pattern(t, e);
 	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
 	    (!to_caller && e->number != SIG_CcLegInit))
 		return;
@@ -184,83 +214,207 @@ void audit_call_follow(void *cluster, struct sim_host *host)
 
 	(void)host;
 	for (const struct sdl_record_entry *e;
-	     t && (e = sdl_record_next(t->phones->record, &t->cursor));)
+	     t && !t->over && (e = sdl_record_next(t->callmanager->record, &t->cursor));)
 		follow(t, e);
+}
+
+static bool is_over(void *t)
+{
+	return ((const struct test_call *)t)->over;
 }
 
 /* Lets the call proceed, and writes what happens to it from now on into the result. */
 static int watch(struct test_call *t, struct audit_call *result, struct sim_error *err)
 {
-	int status;
+	struct sim_host *host = t->cluster->host;
 
 	*result = (struct audit_call){ .made = true };
 	t->result = result;
-	t->cursor.at = sdl_record_head(t->phones->record);
+	t->over = false;
+	t->cursor.at = sdl_record_head(t->callmanager->record);
 	t->cluster->call = t;
-	status = audit_cluster_advance(t->cluster, STEP_NS, err);
+	sim_host_until(host, is_over, t, sim_host_now(host) + STEP_NS);
 	t->cluster->call = NULL;
-	if (status == 0 && (t->cursor.lost || !t->dialed))
-		return sim_fail(
-			err, SIM_UNKNOWN, "cannot follow the test call from %s: %s", t->phone,
-			t->cursor.lost ? "the event log has overflowed" : "it did not dial");
-	return status;
-}
-
-static int press(struct test_call *t, const char *key, const char *number, struct sim_error *err)
-{
-	PhoneCommand m = PHONE_COMMAND__INIT;
-
-	m.phone = (char *)t->phone;
-	m.verb = (char *)key;
-	m.number = (char *)number;
-	return sim_host_post(t->cluster->host, t->phones, PHONES_PHONE_INIT, SIG_PhoneCommand, &m,
-			     err);
-}
-
-static int hang_up(struct test_call *t, struct sim_error *err)
-{
-	return press(t, "hangup", NULL, err) < 0 ? -1
-						 : audit_cluster_advance(t->cluster, STEP_NS, err);
-}
-
-/* The first node whose CallManager runs, or 0. */
-static unsigned calling_node(const struct audit_cluster *c)
-{
-	for (unsigned node = 1; node <= c->topology.nodes_n; node++) {
-		const struct sim_program *p =
-			sim_host_program_at(c->host, (uint8_t)node, SDL_APP_CALLMANAGER);
-
-		if (p && p->state == SIM_READY)
-			return node;
-	}
+	if (!result->unchecked && !result->ringing_n && !result->trunk)
+		result->unchecked = t->doubt;
+	if (audit_cluster_advance(t->cluster, 0, err) < 0)
+		return -1;
+	if (t->cursor.lost || !t->dialed)
+		return sim_fail(err, SIM_UNKNOWN, "cannot follow a test call at %s: %s",
+				t->callmanager->name,
+				t->cursor.lost ? "the event log has overflowed"
+					       : "it did not dial");
 	return 0;
 }
 
-static int dial(struct test_call *t, struct audit_cluster *c, const struct audit_number *n,
-		struct audit_call *result, struct sim_error *err)
+/* ---- making a call ------------------------------------------------------------------- */
+
+struct request {
+	unsigned node; /* 0: the call cannot be made */
+	const char *number;
+	const char *css[2], *pool; /* NULL or "": none */
+	bool external, incomplete;
+};
+
+/* The caller hangs up after that many steps. */
+static int dial(struct test_call *t, struct audit_cluster *c, const struct request *r,
+		unsigned steps, struct audit_call *result, struct sim_error *err)
 {
-	*t = (struct test_call){ .cluster = c,
-				 .phones = sim_host_program(c->host, "phones"),
-				 .phone = phone_name(c->audit, calling_node(c), n->caller) };
-	return press(t, "call", n->dial, err) < 0 ? -1 : watch(t, result, err);
+	CcTestCall m = CC_TEST_CALL__INIT;
+	char *css[2];
+
+	*t = (struct test_call){
+		.cluster = c,
+		.callmanager = sim_host_program_at(c->host, (uint8_t)r->node, SDL_APP_CALLMANAGER),
+		.external = r->external,
+	};
+	m.device = (char *)CALLER;
+	m.called = (char *)r->number;
+	m.complete = !r->incomplete;
+	m.external = r->external;
+	m.duration_ms = steps * STEP_MS;
+	m.pool = r->pool && *r->pool ? (char *)r->pool : NULL;
+	m.css = css;
+	for (size_t i = 0; i < 2; i++)
+		if (r->css[i] && *r->css[i])
+			css[m.n_css++] = (char *)r->css[i];
+	if (sim_host_post(c->host, t->callmanager, CM_DA, SIG_CcTestCallReq, &m, err) < 0 ||
+	    watch(t, result, err) < 0)
+		return -1;
+	for (size_t i = 0; i < m.n_css && !result->unchecked; i++)
+		if (audit_unchecked(c->audit, "placeholder searchspace", css[i]))
+			result->unchecked = "the export does not define the caller's search space";
+	return 0;
 }
 
-static int call(struct audit_cluster *c, const struct audit_number *n, struct audit_call *result,
+/* A line that has rung must be idle before the next call. */
+static int call(struct audit_cluster *c, const struct request *r, struct audit_call *result,
 		struct sim_error *err)
 {
 	struct test_call t;
 
-	return dial(&t, c, n, result, err) < 0 ? -1 : hang_up(&t, err);
+	if (!r->node)
+		return 0;
+	if (dial(&t, c, r, 1, result, err) < 0)
+		return -1;
+	return t.over ? 0 : audit_cluster_advance(c, STEP_NS / 4, err);
+}
+
+/* The first node whose CallManager runs, preferably one that no WAN failure has cut off; or 0. */
+static unsigned calling_node(const struct audit_cluster *c)
+{
+	unsigned isolated = 0;
+
+	for (unsigned node = 1; node <= c->topology.nodes_n; node++) {
+		const struct sim_program *p =
+			sim_host_program_at(c->host, (uint8_t)node, SDL_APP_CALLMANAGER);
+
+		if (!p || p->state != SIM_READY)
+			continue;
+		if (!is_isolated(c, node))
+			return node;
+		isolated = isolated ? isolated : node;
+	}
+	return isolated;
+}
+
+static unsigned node_of(const struct audit_state *state, const struct audit_caller *caller)
+{
+	for (size_t i = 0; i < caller->devices_n; i++)
+		if (state->at[caller->devices[i]])
+			return state->at[caller->devices[i]];
+	return 0;
+}
+
+/* A forward may use a local route group, so the caller has the pool of the number's own device. */
+static struct request to_number(struct audit_cluster *c, const struct audit_number *n,
+				bool external)
+{
+	const struct audit_plan *plan = c->audit->plan;
+
+	return (struct request){ .node = calling_node(c),
+				 .number = n->dial,
+				 .css = { audit_partition_css(c->audit, n->caller) },
+				 .pool = n->device	   ? n->device->pool->name
+					 : plan->callers_n ? plan->callers->pool
+							   : NULL,
+				 .external = external };
 }
 
 /* ---- all calls ----------------------------------------------------------------------- */
 
-int audit_call_all(struct audit_cluster *c, struct audit_call *calls, struct sim_error *err)
+static int call_numbers(struct audit_cluster *c, struct audit_call *calls, bool external,
+			struct sim_error *err)
 {
-	for (size_t i = 0; i < c->audit->numbers_n + c->audit->pilots_n && calling_node(c); i++)
-		if (call(c, &c->audit->numbers[i], &calls[i], err) < 0)
+	for (size_t i = 0; i < c->audit->numbers_n + c->audit->pilots_n; i++) {
+		const struct request r = to_number(c, &c->audit->numbers[i], external);
+
+		if (call(c, &r, &calls[i], err) < 0)
 			return -1;
+	}
 	return 0;
+}
+
+static int call_service(struct audit_cluster *c, struct audit_state *state, size_t i,
+			struct sim_error *err)
+{
+	struct audit_service *s = &c->audit->plan->services[i];
+	struct request r = { .node = s->caller ? node_of(state, s->caller) : calling_node(c),
+			     .css = { s->css[0], s->css[1] },
+			     .pool = s->pool };
+
+	for (unsigned attempt = 0; r.node && !s->skipped; attempt++) {
+		r.number = s->dial;
+		if (call(c, &r, &state->services[i], err) < 0)
+			return -1;
+		if (state != audit_healthy(c->audit) ||
+		    !audit_service_retry(c->audit, s, &state->services[i], attempt))
+			break;
+	}
+	state->services[i].made = state->services[i].made && !s->skipped;
+	return 0;
+}
+
+static int dial_all(struct audit_cluster *c, struct audit_state *state,
+		    const struct audit_caller *caller, struct sim_error *err)
+{
+	struct audit *a = c->audit;
+	struct request r = { .node = node_of(state, caller),
+			     .css = { caller->css[0], caller->css[1] },
+			     .pool = caller->pool };
+
+	for (size_t i = 0; i < a->plan->dials_n; i++) {
+		struct audit_call *result = audit_dial_call(a, state, caller, i), slowly = { 0 };
+
+		r.number = a->plan->dials[i].number;
+		r.incomplete = false;
+		if (call(c, &r, result, err) < 0)
+			return -1;
+		r.incomplete = true;
+		if (state == audit_healthy(a) && a->plan->dials[i].emergency &&
+		    call(c, &r, &slowly, err) < 0)
+			return -1;
+		result->waits = slowly.waits;
+	}
+	return 0;
+}
+
+int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct sim_error *err)
+{
+	const struct audit_plan *plan = c->audit->plan;
+	const size_t services =
+		plan->services_n - (state == audit_healthy(c->audit) ? 0 : plan->forwards_n);
+
+	if (call_numbers(c, state->calls, false, err) < 0 ||
+	    call_numbers(c, state->external, true, err) < 0)
+		return -1;
+	for (size_t i = 0; i < plan->callers_n; i++)
+		if (dial_all(c, state, &plan->callers[i], err) < 0)
+			return -1;
+	for (size_t i = 0; i < services; i++)
+		if (call_service(c, state, i, err) < 0)
+			return -1;
+	return audit_cluster_advance(c, 2 * STEP_NS, err);
 }
 
 /* Only the route point is open, so the call cannot go to another device of the application. Closing the
@@ -268,11 +422,17 @@ int audit_call_all(struct audit_cluster *c, struct audit_call *calls, struct sim
 static int call_while_failing(struct audit_cluster *c, const struct audit_number *n,
 			      struct audit_call *result, struct sim_error *err)
 {
+	const struct request r = to_number(c, n, false);
 	struct audit_call offer;
 	struct test_call t;
 
 	audit_stand_in_open(c, n->device->owner, n->device);
-	if (audit_cluster_advance(c, STEP_NS, err) < 0 || dial(&t, c, n, &offer, err) < 0)
+	for (unsigned i = 0; i < OPEN_STEPS_MAX &&
+			     !audit_stand_ins_since(c, (size_t)(n->device - c->audit->devices));
+	     i++)
+		if (audit_cluster_advance(c, STEP_NS, err) < 0)
+			return -1;
+	if (audit_cluster_advance(c, STEP_NS, err) < 0 || dial(&t, c, &r, 2, &offer, err) < 0)
 		return -1;
 	audit_stand_in_close(c, n->device->owner);
 	/* The call may ring elsewhere, as with Call Forward All or on a shared line. */
@@ -280,7 +440,8 @@ static int call_while_failing(struct audit_cluster *c, const struct audit_number
 		*result = offer;
 	else if (watch(&t, result, err) < 0)
 		return -1;
-	return hang_up(&t, err);
+	result->voice_mail = result->voice_mail || n->voice_mail;
+	return audit_cluster_advance(c, 2 * STEP_NS, err);
 }
 
 int audit_call_without(struct audit_cluster *c, const struct audit_app *app, struct sim_error *err)
@@ -294,10 +455,13 @@ int audit_call_without(struct audit_cluster *c, const struct audit_app *app, str
 		return -1;
 	for (size_t i = 0; i < a->numbers_n && calling_node(c); i++) {
 		const struct audit_number *n = &a->numbers[i];
+		const struct request inside = to_number(c, n, false),
+				     outside = to_number(c, n, true);
 
 		if (n->device->owner != app)
 			continue;
-		if (call(c, n, &a->forwarding[i].later, err) < 0 ||
+		if (call(c, &inside, &a->forwarding[i].later, err) < 0 ||
+		    call(c, &outside, &a->forwarding[i].external, err) < 0 ||
 		    (audit_healthy(a)->at[n->device - a->devices] &&
 		     call_while_failing(c, n, &a->forwarding[i].waiting, err) < 0))
 			return -1;

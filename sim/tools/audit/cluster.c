@@ -49,7 +49,7 @@ static int configure(struct audit_cluster *c, struct sim_error *err)
 	c->since_ns = audit_alloc(a, a->devices_n, sizeof(*c->since_ns));
 	db_seed(a->db, 1);
 	if (db_begin(a->db, &why) < 0 || audit_wan_configure(c, &why) < 0 ||
-	    audit_stand_ins_configure(a, &why) < 0 || audit_callers_configure(c, &why) < 0 ||
+	    audit_stand_ins_configure(a, &why) < 0 || audit_callers_configure(a, &why) < 0 ||
 	    share_database(a, &why) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"audit: %s\nThe audit needs the names that start with " AUDIT_NAME
@@ -98,8 +98,10 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, struct sim_err
 	};
 
 	*c = (struct audit_cluster){ .audit = a, .watch = { audit_call_follow, c } };
-	if (configure(c, err) < 0 || sim_host_virtual(&c->host, &options, err) < 0 ||
-	    start_programs(c, err) < 0)
+	if (configure(c, err) < 0 || sim_host_virtual(&c->host, &options, err) < 0)
+		return -1;
+	c->topology.devices_n = 0; /* the host has its phones program, and plug_phones fills it */
+	if (start_programs(c, err) < 0)
 		return -1;
 	plug_phones(c);
 	if (audit_cluster_advance(c, AUDIT_SECOND_NS, err) < 0)
@@ -295,7 +297,7 @@ int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 		return -1;
 	if (c->topology.realistic && f->scope != AUDIT_HEALTHY)
 		f->state->recovery_s = audit_measure(c, began_ns, f->state, f->state->recovery);
-	return audit_call_all(c, f->state->calls, err);
+	return audit_call_all(c, f->state, err);
 }
 
 int audit_cluster_power_off(struct audit_cluster *c, const struct audit_failure *f,

@@ -13,6 +13,7 @@
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/audit/verdict.h"
+#include "sim/tools/audit/service.h"
 #include "sim/tools/run/series.h"
 
 #define JOBS_BY_DEFAULT 4 /* at most; each needs its own memory */
@@ -109,6 +110,13 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 		if (audit_add_site(a, value, err) < 0)
 			return -1;
 	audit_add_topology_sites(a);
+	for (size_t i = 0; (value = sim_command_nth(c, "dial", i)); i++) {
+		if (audit_add_dial(a, value, err) < 0)
+			return -1;
+		remember(a, " --dial", value);
+	}
+	audit_list_callers(a);
+	audit_list_services(a);
 	if (sim_command_value(c, "realistic")) {
 		a->topology->realistic = true;
 		a->command = audit_format(a, "%s --realistic", a->command);

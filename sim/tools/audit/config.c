@@ -1,7 +1,6 @@
 /* Reads the configuration of an audit: pools, devices, limits, and the numbers to call. */
 #include "sim/tools/audit/audit.h"
 
-#include <fnmatch.h>
 #include <sqlite3.h>
 #include <stdarg.h>
 #include <string.h>
@@ -15,6 +14,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/tools/audit/finding.h"
+#include "sim/tools/audit/service.h"
 #include "sim/topology/nearest.h"
 
 void *audit_alloc(struct audit *a, size_t n, size_t size)
@@ -217,79 +217,30 @@ static void read_devices(struct audit *a)
 
 /* ---- route points and pilots --------------------------------------------------------- */
 
-/* The first key, from that digit on, that a set such as [2-5] matches. */
-static char key_in(const char *set, size_t length, unsigned digit)
-{
-	static const char keys[] = "0123456789*#";
-	char glob[DB_DN + 1];
-
-	snprintf(glob, sizeof(glob), "%.*s", (int)length, set);
-	for (unsigned i = 0; i < strlen(keys); i++) {
-		const char key[] = { keys[i < 10 ? (digit + i) % 10 : i], '\0' };
-
-		if (fnmatch(glob, key, 0) == 0)
-			return key[0];
-	}
-	return '0';
-}
-
-/* Writes a number that the pattern matches, with that digit for its wildcards. */
-static void instance(const char *pattern, unsigned digit, char number[DB_DN])
-{
-	size_t n = 0;
-
-	for (const char *c = pattern; *c && n < DB_DN - 1; c++) {
-		size_t set = *c == '[' ? strcspn(c, "]") : 0;
-
-		if (set && c[set]) {
-			number[n++] = key_in(c, set + 1, digit);
-			c += set;
-		} else if (*c == 'X' || *c == '!') {
-			number[n++] = (char)('0' + digit);
-		} else if (*c == '+' ? c == pattern || c[-1] == '\\' : !strchr("\\.?", *c)) {
-			number[n++] = *c;
-		}
-	}
-	number[n] = '\0';
-}
-
 /* Avoids numbers that are configured by themselves, which would be a closer match. */
 static const char *number_to_dial(struct audit *a, const char *pattern)
 {
-	char number[DB_DN];
+	const char *number = NULL;
 	size_t taken = 1;
 
 	for (unsigned digit = 0; digit < 10 && taken; digit++) {
-		instance(pattern, digit, number);
+		number = audit_instance(a, pattern, digit);
 		if (!strpbrk(pattern, "X!["))
 			break;
 		audit_query(a, "SELECT 1 FROM numplan WHERE dnorpattern IN (?1, '\\' || ?1)",
 			    number, &taken);
 	}
-	return sim_memory_text(a->memory, number);
-}
-
-static size_t partition_index(struct audit *a, const char *partition)
-{
-	size_t i = 0;
-
-	while (i < a->partitions_n && strcmp(a->partitions[i], partition) != 0)
-		i++;
-	if (i == a->partitions_n)
-		a->partitions[a->partitions_n++] = partition;
-	return i;
+	return number;
 }
 
 static void read_numbers(struct audit *a)
 {
-	enum { DEVICE, PATTERN, PARTITION, CFA, CFNA, CFOF, VOICE_MAIL, INTERNAL_ONLY, COLUMNS };
+	enum { DEVICE, PATTERN, PARTITION, CFA, CFNA, CFOF, VOICE_MAIL, EXTERNAL, COLUMNS };
 	static const char sql[] =
 		"SELECT d.name, n.dnorpattern, p.name, c.cfadestination, "
 		"coalesce(nullif(n.cfnaintdestination, ''), n.cfnadestination), n.devicefailuredn, "
-		"'t' IN (n.cfnavoicemailenabled, n.cfnaintvoicemailenabled, "
-		"n.cfdfvoicemailenabled, c.cfavoicemailenabled), "
-		"n.cfnaintdestination <> '' AND coalesce(n.cfnadestination, '') = '' "
-		"AND coalesce(n.cfurdestination, '') = '' "
+		"n.cfdfvoicemailenabled = 't' OR (coalesce(n.devicefailuredn, '') = '' AND "
+		"'t' IN (n.cfnavoicemailenabled, n.cfnaintvoicemailenabled)), n.cfnadestination "
 		"FROM device d JOIN devicenumplanmap m ON m.fkdevice = d.pkid "
 		"JOIN numplan n ON n.pkid = m.fknumplan "
 		"LEFT JOIN callforwarddynamic c ON c.fknumplan = n.pkid "
@@ -299,9 +250,6 @@ static void read_numbers(struct audit *a)
 	const char **row = audit_query(a, sql, NULL, &rows);
 
 	a->numbers = audit_alloc(a, rows + a->topology->hunt_pilots_n, sizeof(*a->numbers));
-	a->partitions =
-		audit_alloc(a, rows + a->topology->hunt_pilots_n + 1, sizeof(*a->partitions));
-	partition_index(a, "");
 	for (size_t i = 0; i < rows; i++, row += COLUMNS) {
 		struct audit_device *d = audit_device(a, row[DEVICE]);
 
@@ -315,8 +263,8 @@ static void read_numbers(struct audit *a)
 				.cfna = row[CFNA],
 				.cfof = row[CFOF],
 				.voice_mail = *row[VOICE_MAIL] == '1',
-				.internal_only = *row[INTERNAL_ONLY] == '1' && !*row[CFA],
-				.caller = partition_index(a, row[PARTITION]),
+				.cfna_external = row[EXTERNAL],
+				.caller = audit_partition(a, row[PARTITION]),
 			};
 	}
 }
@@ -337,9 +285,9 @@ static void read_pilots(struct audit *a)
 		for (size_t k = 0; n.hunt_list && n.hunt_list->group && k < t->groups_n; k++)
 			if (!strcmp(t->groups[k].name, n.hunt_list->group))
 				n.group = &t->groups[k];
-		if (!n.group || p->block || !n.hunt_list->enabled)
+		if (!n.group || p->block)
 			continue;
-		n.caller = partition_index(a, n.partition);
+		n.caller = audit_partition(a, n.partition);
 		a->numbers[a->numbers_n + a->pilots_n++] = n;
 	}
 }
@@ -390,6 +338,7 @@ int audit_read(struct audit *a, struct sim_error *err)
 				"audit: no device of %s can be simulated, so there is nothing to "
 				"audit; correct %s (%s) or add other devices",
 				a->source, a->devices[0].is->name, a->devices[0].excluded);
+	audit_read_plan(a);
 	read_numbers(a);
 	read_pilots(a);
 	audit_list_failures(a);
@@ -399,6 +348,7 @@ int audit_read(struct audit *a, struct sim_error *err)
 void audit_free(struct audit *a)
 {
 	audit_findings_free(a);
+	json_decref(a->plan ? a->plan->index : NULL);
 	HASH_CLEAR(hh, a->by_name);
 	for (size_t i = 0; i < a->devices_n; i++)
 		json_decref(a->devices[i].name);

@@ -69,6 +69,13 @@ void audit_find_in_groups(struct audit *a);
 void audit_find_in_applications(struct audit *a);
 void audit_find_in_route_points(struct audit *a);
 void audit_find_in_trunks(struct audit *a);
+/* These two build on the findings above, in this order. */
+void audit_find_in_dialed(struct audit *a);
+void audit_find_in_services(struct audit *a);
+/* Sets the fix for a call from that pool that has no way out; `healthy` is the same call before. */
+void audit_fix_route(struct audit *a, struct audit_finding *finding, const struct audit_failure *f,
+		     const struct audit_call *call, const struct audit_call *healthy,
+		     const char *pool);
 
 /* ---- scenario.c: each sets finding->scenario; the summary must be set ---------------- */
 

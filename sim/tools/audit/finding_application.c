@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/tools/audit/service.h"
 
 #define NAMES_SHOWN 3
 
@@ -157,7 +158,7 @@ static void find_losses(struct audit *a)
 		audit_alloc(a, a->apps_n, sizeof(struct audit_failure *));
 
 	for (size_t i = 0; i < a->apps_n; i++)
-		losses[i] = first_loss(a, i);
+		losses[i] = a->apps[i].login == AUDIT_ADMITTED ? first_loss(a, i) : NULL;
 	for (size_t i = 0; i < a->apps_n; i++) {
 		const struct audit_failure *f = losses[i];
 		struct selection s;
@@ -174,6 +175,78 @@ static void find_losses(struct audit *a)
 			}
 		report_loss(a, &s, f);
 	}
+}
+
+/* ---- logins -------------------------------------------------------------------------- */
+
+static void fix_role(struct audit *a, struct audit_finding *finding, const char *user)
+{
+	finding->advice = "Add the user to that group.";
+	AUDIT_FIX(a, finding, "add", "membership", user, db_group_name(DB_GROUP_CTI_ENABLED));
+}
+
+static void report_login(struct audit *a, const struct audit_app *app)
+{
+	static const char *const causes[] = {
+		[AUDIT_NO_USER] = "does not exist",
+		[AUDIT_NO_ROLE] = "is not in Standard CTI Enabled",
+		[AUDIT_WRONG_PASSWORD] = "has another password",
+	};
+	struct audit_finding *finding =
+		audit_finding_add(a, AUDIT_HEALTHY, "application-cannot-log-in", app->name);
+
+	list_devices(a, finding, &(struct selection){ &app, 1 }, a->failures);
+	if (!json_array_size(finding->devices))
+		finding->severity = AUDIT_WARNING;
+	finding->summary = audit_format(a, "Application %s cannot log in, because its user %s %s.",
+					app->name, app->user, causes[app->login]);
+	if (app->login == AUDIT_NO_ROLE) {
+		fix_role(a, finding, app->user);
+		return;
+	}
+	finding->advice = "Give the application the name and password of an existing user.";
+	audit_fix_menu(a, finding, "applicationuser", app->user, "Password");
+}
+
+/* A database does not say which of its users run an application, so this is only a warning. */
+static void find_users_without_role(struct audit *a)
+{
+	size_t n;
+	const char **row = audit_query(
+		a,
+		"SELECT u.name, d.name FROM applicationuser u JOIN applicationuserdevicemap m ON "
+		"m.fkapplicationuser = u.pkid JOIN device d ON d.pkid = m.fkdevice "
+		"WHERE d.tkmodel IN (72, 73) ORDER BY 1, 2",
+		NULL, &n);
+	struct audit_finding *finding = NULL;
+
+	for (size_t i = 0; i < n; i++, row += 2) {
+		const struct audit_device *d = audit_device(a, row[1]);
+
+		if (!d || !d->owner || d->owner->user)
+			continue;
+		if (!finding || strcmp(finding->subject, row[0]) != 0) {
+			finding = audit_finding_add(a, AUDIT_SITE, "application-cannot-log-in",
+						    row[0]);
+			finding->summary = audit_format(
+				a,
+				"No application can log in as %s, which controls CTI ports or "
+				"route "
+				"points, because that user is not in Standard CTI Enabled.",
+				row[0]);
+			fix_role(a, finding, row[0]);
+		}
+		json_array_append(finding->devices, d->name);
+	}
+}
+
+static void find_logins(struct audit *a)
+{
+	for (const struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++)
+		if (app->login != AUDIT_ADMITTED)
+			report_login(a, app);
+	if (!audit_unchecked(a, "setting", "applicationuser.usergroups"))
+		find_users_without_role(a);
 }
 
 /* ---- limits that only raise an alarm (MGR-09) ---------------------------------------- */
@@ -252,6 +325,7 @@ static void find_provider_limits(struct audit *a)
 
 void audit_find_in_applications(struct audit *a)
 {
+	find_logins(a);
 	find_losses(a);
 	find_node_limits(a);
 	find_provider_limits(a);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/tools/audit/service.h"
 
 #define WORDS_MAX 20
 
@@ -114,7 +115,7 @@ static struct destination working_forward(struct audit *a, const struct audit_nu
 {
 	const struct audit_forwarding *calls = &a->forwarding[n - a->numbers];
 	const struct audit_call *works =
-		calls->later.ringing_n || *calls->later.trunk ? &calls->later : &calls->waiting;
+		calls->later.ringing_n || calls->later.trunk ? &calls->later : &calls->waiting;
 	struct destination to = { 0 };
 
 	if (audit_call_lost(&calls->later) != audit_call_lost(&calls->waiting) &&
@@ -139,13 +140,8 @@ static struct destination repair(struct audit *a, struct audit_finding *finding,
 		to = to.number ? to : suggest(a, n);
 		finding->advice = audit_format(
 			a,
-			"%sForward it to a hunt pilot or phone that stays in service. The command "
+			"Forward it to a hunt pilot or phone that stays in service. The command "
 			"uses %s; substitute the number that should take these calls.",
-			call->unmatched && a->on_database
-				? "If the destination is an outside number behind a pattern with "
-				  "@, which is not simulated, test it on the real cluster. "
-				  "Otherwise: "
-				: "",
 			to.number);
 	} else if (!finding->advice) {
 		finding->advice = audit_format(
@@ -155,15 +151,10 @@ static struct destination repair(struct audit *a, struct audit_finding *finding,
 	return to;
 }
 
-static const char *key_of(struct audit *a, const struct audit_number *n)
-{
-	return *n->partition ? audit_format(a, "%s/%s", n->pattern, n->partition) : n->pattern;
-}
-
 static void fix(struct audit *a, struct audit_finding *finding, const struct audit_number *n,
 		const struct audit_call *later, const struct audit_call *waiting)
 {
-	struct change c = { { "change", "number", key_of(a, n) }, 3 };
+	struct change c = { { "change", "number", audit_key(a, n->pattern, n->partition) }, 3 };
 	struct destination to;
 	const char *css;
 
@@ -198,6 +189,28 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct aud
 	audit_fix(a, finding, c.words);
 }
 
+/* Keeps the external destination if only its search space is wrong. */
+static void fix_external(struct audit *a, struct audit_finding *finding, struct change *c,
+			 const struct audit_number *n, const struct audit_call *call,
+			 const char *instead)
+{
+	struct destination to = { 0 };
+
+	if (*n->cfna_external && call->unmatched && call->forwards_n == 1)
+		to = locate(a, n->cfna_external);
+	if (to.number) {
+		finding->advice = audit_format(
+			a, "Give the forward a search space that includes partition %s.",
+			to.partition);
+	} else {
+		set(c, "--cfnadestination", instead);
+		to = locate(a, instead);
+	}
+	if (to.number)
+		set(c, "--callingsearchspace-cfna", search_space(a, finding, to.partition));
+	audit_fix(a, finding, c->words);
+}
+
 /* ---- the findings -------------------------------------------------------------------- */
 
 static struct audit_finding *add(struct audit *a, const struct audit_number *n, const char *kind)
@@ -210,17 +223,6 @@ static struct audit_finding *add(struct audit *a, const struct audit_number *n, 
 	audit_finding_about(finding, audit_format(a, "%s %s%s%s", finding->subject, n->dial,
 						  *n->partition ? "/" : "", n->partition));
 	return finding;
-}
-
-/* Whether a route pattern may stand for a gateway; see docs/import.md. */
-static bool has_gateways(struct audit *a)
-{
-	size_t n;
-
-	audit_query(a,
-		    "SELECT 1 FROM numplan WHERE tkpatternusage = 5 AND blockenable = 't' LIMIT 1",
-		    NULL, &n);
-	return n > 0;
 }
 
 static bool check_application_failure(struct audit *a, const struct audit_number *n)
@@ -244,48 +246,47 @@ static bool check_application_failure(struct audit *a, const struct audit_number
 			 : "ringing call",
 		n->dial, audit_call_text(a, n, later ? later : waiting));
 	fix(a, finding, n, later, waiting);
-	if ((!later || later->blocked) && (!waiting || waiting->blocked) && has_gateways(a)) {
+	if ((!later || later->blocked) && (!waiting || waiting->blocked) &&
+	    audit_unchecked(a, "database", "earlier import")) {
 		finding->severity = AUDIT_NOTE;
 		finding->kind = "forward-leaves-cluster";
 		finding->summary =
-			audit_format(a,
-				     "The audit cannot confirm the failure forward of route point "
-				     "%s: when its application fails, a call to %s %s. Imported "
-				     "route patterns that lead to a gateway block their calls.",
-				     n->device->is->name, n->dial,
-				     audit_call_text(a, n, later ? later : waiting));
-		finding->advice = audit_format(a,
-					       "If the number is outside the cluster, test it on "
-					       "the real one. Otherwise: %s",
+			audit_format(a, "%s An older import may have blocked a route to a gateway.",
+				     finding->summary);
+		finding->advice = audit_format(a, "Import the export again. If this remains: %s",
 					       finding->advice);
 	}
 	audit_scenario_call(a, finding, NULL, n);
 	return true;
 }
 
-static void check_server_failures(struct audit *a, const struct audit_number *n)
+/* With `external`, calls from a trunk count too. */
+static void check_server_failures(struct audit *a, const struct audit_number *n, bool external)
 {
 	size_t index = (size_t)(n - a->numbers);
 	struct audit_finding *finding = NULL;
 
 	for (const struct audit_failure *f = a->failures;
 	     f < a->failures + a->failures_n && f->scope <= AUDIT_SITE; f++) {
-		const struct audit_call *call = &f->state->calls[index];
+		const bool outside = external && !audit_call_lost(&f->state->calls[index]);
+		const struct audit_call *call =
+			&(outside ? f->state->external : f->state->calls)[index];
 
 		if (!audit_call_lost(call))
 			continue;
 		if (!finding) {
 			finding = add(a, n, "forward-out-of-service");
-			finding->summary =
-				audit_format(a, "Route point %s loses calls %s: a call to %s %s.",
-					     n->device->is->name, audit_when(a, f), n->dial,
-					     audit_call_text(a, n, call));
+			finding->summary = audit_format(
+				a, "Route point %s loses calls %s: a call to %s%s %s.",
+				n->device->is->name, audit_when(a, f), n->dial,
+				outside ? " from a trunk" : "", audit_call_text(a, n, call));
 			fix(a, finding, n, call, NULL);
 			finding->advice = audit_format(a,
 						       "Fix the other findings about this failure "
 						       "first. If this one remains: %s",
 						       finding->advice);
-			audit_scenario_call(a, finding, f, n);
+			if (!f->wan && !outside)
+				audit_scenario_call(a, finding, f, n);
 		}
 		audit_finding_failure(finding, f);
 		if (f->scope == AUDIT_HEALTHY)
@@ -293,31 +294,43 @@ static void check_server_failures(struct audit *a, const struct audit_number *n)
 	}
 }
 
-/* All simulated calls are internal, so this is the one finding that comes from the configuration. */
 static void check_external_calls(struct audit *a, const struct audit_number *n)
 {
-	struct change c = { { "change", "number", key_of(a, n), "--cfnadestination", n->cfna }, 5 };
-	struct destination to = locate(a, n->cfna);
-	struct audit_finding *finding = add(a, n, "internal-forward-only");
+	const struct audit_forwarding *calls = &a->forwarding[n - a->numbers];
+	struct change c = { { "change", "number", audit_key(a, n->pattern, n->partition) }, 3 };
+	struct audit_finding *finding = add(a, n,
+					    calls->external.forwards_n ? "external-forward-fails"
+								       : "internal-forward-only");
 
-	finding->summary =
-		audit_format(a,
-			     "Route point %s forwards only internal calls when its application has "
-			     "failed, so calls to %s from outside are lost.",
-			     n->device->is->name, n->dial);
-	finding->advice = "Forward external calls to the same number.";
-	if (to.number)
-		set(&c, "--callingsearchspace-cfna", search_space(a, finding, to.partition));
-	audit_fix(a, finding, c.words);
+	finding->summary = calls->external.forwards_n
+				   ? audit_format(a,
+						  "Route point %s loses calls from outside when "
+						  "its application has "
+						  "failed: a call to %s %s.",
+						  n->device->is->name, n->dial,
+						  audit_call_text(a, n, &calls->external))
+				   : audit_format(a,
+						  "Route point %s forwards only internal calls "
+						  "when its application has "
+						  "failed, so calls to %s from outside are lost.",
+						  n->device->is->name, n->dial);
+	finding->advice = "Forward external calls to the same number as internal ones.";
+	if (calls->later.forwards_n)
+		fix_external(a, finding, &c, n, &calls->external, calls->later.forwards[0]);
+	else
+		audit_fix_menu(a, finding, "number", c.words[2], "cfnadestination");
 	audit_scenario_external_call(a, finding, n, c.words[2]);
 }
 
 void audit_find_in_route_points(struct audit *a)
 {
-	for (const struct audit_number *n = a->numbers; n < a->numbers + a->numbers_n; n++)
-		if (!n->voice_mail && !check_application_failure(a, n)) {
-			check_server_failures(a, n);
-			if (n->internal_only && a->forwarding[n - a->numbers].later.made)
-				check_external_calls(a, n);
-		}
+	for (const struct audit_number *n = a->numbers; n < a->numbers + a->numbers_n; n++) {
+		const bool external = audit_call_lost(&a->forwarding[n - a->numbers].external);
+
+		if (check_application_failure(a, n))
+			continue;
+		check_server_failures(a, n, !external);
+		if (external)
+			check_external_calls(a, n);
+	}
 }

@@ -1,7 +1,10 @@
-/* Findings about SIP trunks, route groups and route lists. The far ends of trunks are not simulated,
+/* Findings about SIP trunks, gateways, route groups and route lists. The far ends of trunks are not simulated,
  * so these follow from the configuration alone, and have no scenario. */
 #include "sim/tools/audit/finding.h"
 
+#include <string.h>
+
+#include "sim/tools/audit/service.h"
 #include "sim/topology/trunk_place.h"
 
 static const char *const placements[][2] = {
@@ -32,7 +35,58 @@ struct placed {
 	const char *type;	  /* of rehome admin */
 	const char *name;
 	uint32_t nodes;
+	const char *pool, *group; /* that give it these nodes; NULL if it does not depend on them */
 };
+
+/* A gateway has no choice of nodes, so its group must grow, unless another finding sees to that. */
+static void fix_gateway(struct audit *a, struct audit_finding *finding, const struct placed *p,
+			const struct audit_failure *f)
+{
+	const uint32_t spare = audit_callmanagers(a) & ~p->nodes & ~f->callmanagers;
+	size_t n;
+	const char **row = audit_query(
+		a,
+		"SELECT n.name FROM callmanagergroup g JOIN callmanagergroupmember m ON "
+		"m.fkcallmanagergroup = g.pkid JOIN callmanager c ON c.pkid = m.fkcallmanager "
+		"JOIN processnode n ON n.pkid = c.fkprocessnode WHERE g.name = ?1 ORDER BY "
+		"m.priority "
+		"LIMIT 2",
+		p->group, &n);
+	const char *members = "";
+	bool fixed = false;
+
+	for (const struct audit_finding *k = a->findings; k < finding; k++)
+		fixed = fixed || (!strncmp(k->kind, "group-", 6) && !strcmp(k->subject, p->group));
+	for (size_t i = 0; i < n; i++)
+		members = audit_format(a, "%s%s,", members, row[i]);
+	finding->advice = audit_format(a, "Add another CallManager to group %s.", p->group);
+	if (spare && !fixed) /* the last node is the least likely to be the publisher */
+		AUDIT_FIX(a, finding, "change", "group", p->group, "--members",
+			  audit_format(a, "%s%s", members,
+				       audit_node(a, 31u - (unsigned)__builtin_clz(spare))));
+	else
+		audit_fix_menu(a, finding, "group", p->group, "members");
+}
+
+static void fix_nodes(struct audit *a, struct audit_finding *finding, const struct placed *p,
+		      const struct audit_failure *f)
+{
+	finding->advice = "Run it on all active nodes.";
+	if (takes_down(a, audit_callmanagers(a), f)) {
+		const char *node = audit_fix_service(a, finding, "callmanager",
+						     audit_callmanagers(a) | f->callmanagers);
+
+		finding->advice = audit_format(
+			a, "Activate CallManager on %s, and run it on all active nodes.",
+			node ? node : "another node");
+	}
+	if (audit_unchecked(a, "setting", audit_format(a, "%s.runonallnodes", p->type)))
+		finding->summary = audit_format(a,
+						"%s This assumes that it does not run on all "
+						"nodes, which the export does not say.",
+						finding->summary);
+	AUDIT_FIX(a, finding, "change", p->type, p->name, "--runonallnodes", "t");
+}
 
 /* Reports the mildest failure that leaves it without a node, and returns that failure, or NULL. */
 static const struct audit_failure *check_nodes(struct audit *a, const struct placed *p)
@@ -40,6 +94,12 @@ static const struct audit_failure *check_nodes(struct audit *a, const struct pla
 	const struct audit_failure *first = a->failures, *end = a->failures + a->failures_n;
 	struct audit_finding *finding;
 
+	if ((p->pool && audit_unchecked(a, "placeholder devicepool", p->pool)) ||
+	    (p->group && audit_unchecked(a, "placeholder group", p->group))) {
+		audit_not_checked(a, "redundancy", p->name,
+				  "the export does not define its pool or group");
+		return NULL;
+	}
 	while (first < end && !takes_down(a, p->nodes, first))
 		first++;
 	if (first == end)
@@ -51,22 +111,57 @@ static const struct audit_failure *check_nodes(struct audit *a, const struct pla
 			audit_finding_failure(finding, f);
 	finding->summary = audit_format(a, "%s %s %s, so it is out of service %s.", p->title,
 					p->name, placements[first->scope][1], audit_when(a, first));
-	finding->advice = "Run it on all active nodes.";
-	if (takes_down(a, audit_callmanagers(a), first)) {
-		const char *node = audit_fix_service(a, finding, "callmanager",
-						     audit_callmanagers(a) | first->callmanagers);
-
-		finding->advice = audit_format(
-			a, "Activate CallManager on %s, and run it on all active nodes.",
-			node ? node : "another node");
-	}
-	AUDIT_FIX(a, finding, "change", p->type, p->name, "--runonallnodes", "t");
+	(strcmp(p->type, "gateway") ? fix_nodes : fix_gateway)(a, finding, p, first);
 	return first;
+}
+
+static const char *group_of(struct audit *a, const char *pool)
+{
+	size_t n;
+	const char **row = audit_query(a,
+				       "SELECT g.name FROM devicepool p JOIN callmanagergroup g "
+				       "ON g.pkid = p.fkcallmanagergroup WHERE p.name = ?1",
+				       pool, &n);
+
+	return n ? row[0] : "";
+}
+
+static void check_gateway(struct audit *a, const struct db_gateway *gateway)
+{
+	struct placed p = { "gateway",
+			    "Gateway",
+			    "gateway",
+			    gateway->name,
+			    0,
+			    gateway->group ? NULL : gateway->pool,
+			    gateway->group ? gateway->group : group_of(a, gateway->pool) };
+	struct db_group group = { 0 };
+	struct db_error why;
+
+	db_gateway_group(a->db, gateway, &group, &why);
+	for (int i = 0; i < group.n_members; i++)
+		p.nodes |= 1u << group.members[i];
+	check_nodes(a, &p);
 }
 
 /* ---- trunks -------------------------------------------------------------------------- */
 
-/* Whether the list has the trunk, and no other that survives the failure. */
+/* The members of a route list, with each local route group as a member of its own. */
+static size_t count_members(struct audit *a, const struct db_route_list *list)
+{
+	size_t n;
+
+	audit_query(
+		a,
+		"SELECT DISTINCT coalesce(m.fkdevice, g.pkid) FROM device d JOIN routelist l ON "
+		"l.fkdevice = d.pkid JOIN routegroup g ON g.pkid = l.fkroutegroup LEFT JOIN "
+		"routegroupdevicemap m ON m.fkroutegroup = g.pkid WHERE d.name = ?1 AND "
+		"(m.pkid NOT NULL OR g.islocalroutegroup = 't')",
+		list->name, &n);
+	return n;
+}
+
+/* Whether the list has the trunk, and no other member that may survive the failure. */
 static bool depends_on(struct audit *a, const struct db_route_list *list,
 		       const struct db_trunk *trunk, const struct audit_failure *f)
 {
@@ -77,11 +172,13 @@ static bool depends_on(struct audit *a, const struct db_route_list *list,
 
 	for (size_t i = 0; i < n; i++) {
 		member = member || trunks[i] == trunk;
-		if (trunks[i]->destinations_n &&
+		if ((trunks[i]->destinations_n ||
+		     audit_unchecked(a, "siptrunk", trunks[i]->name)) &&
 		    !takes_down(a, sim_trunk_nodes(a->topology, trunks[i]), f))
 			return false;
 	}
-	return member && list->enabled;
+	return member && list->enabled && count_members(a, list) == n &&
+	       !audit_unchecked(a, "routelist", list->name);
 }
 
 static void mention_lists(struct audit *a, const struct db_trunk *trunk,
@@ -113,9 +210,11 @@ static void fix_ping(struct audit *a, struct audit_finding *finding, const struc
 
 static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 {
+	const bool complete = !audit_unchecked(a, "siptrunk", trunk->name) &&
+			      !audit_unchecked(a, "setting", "siptrunk.destinations");
 	struct audit_finding *finding;
 
-	if (!trunk->destinations_n) {
+	if (!trunk->destinations_n && complete) {
 		finding = add(a, AUDIT_WARNING, "trunk-without-destination", trunk->name);
 		finding->summary = audit_format(
 			a, "Trunk %s has no destination, so it carries no calls.", trunk->name);
@@ -123,7 +222,7 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 		audit_fix_menu(a, finding, "siptrunk", trunk->name, "destinations");
 		return;
 	}
-	if (trunk->destinations_n == 1) {
+	if (trunk->destinations_n == 1 && complete) {
 		finding = add(a, AUDIT_NOTE, "trunk-single-destination", trunk->name);
 		finding->summary = audit_format(
 			a, "Trunk %s has only one destination, so it fails together with %s.",
@@ -132,7 +231,9 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 				  "in its route lists.";
 		audit_fix_menu(a, finding, "siptrunk", trunk->name, "destinations");
 	}
-	if (!trunk->ping.enabled) {
+	if (!trunk->ping.enabled &&
+	    !audit_unchecked(a, "setting", "sipprofile.enableoutboundoptionsping") &&
+	    !audit_unchecked(a, "setting", "siptrunk.fksipprofile")) {
 		finding = add(a, AUDIT_WARNING, "trunk-without-ping", trunk->name);
 		finding->summary = audit_format(
 			a,
@@ -146,9 +247,11 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 
 static void check_trunk(struct audit *a, const struct db_trunk *trunk)
 {
-	const struct audit_failure *f =
-		check_nodes(a, &(struct placed){ "trunk", "Trunk", "siptrunk", trunk->name,
-						 sim_trunk_nodes(a->topology, trunk) });
+	const struct audit_failure *f = check_nodes(
+		a, &(struct placed){ "trunk", "Trunk", "siptrunk", trunk->name,
+				     sim_trunk_nodes(a->topology, trunk),
+				     trunk->all_nodes ? NULL : trunk->pool,
+				     trunk->all_nodes ? NULL : group_of(a, trunk->pool) });
 
 	if (f)
 		mention_lists(a, trunk, f);
@@ -161,7 +264,8 @@ static void check_group(struct audit *a, const struct db_route_group *group)
 {
 	struct audit_finding *finding;
 
-	if (group->trunks_n)
+	if (group->trunks_n || audit_unchecked(a, "routegroup", group->name) ||
+	    audit_unchecked(a, "database", "earlier import"))
 		return;
 	finding = add(a, AUDIT_WARNING, "route-group-empty", group->name);
 	finding->summary =
@@ -172,8 +276,6 @@ static void check_group(struct audit *a, const struct db_route_group *group)
 
 static void check_list(struct audit *a, const struct db_route_list *list)
 {
-	const struct db_trunk **trunks = (const struct db_trunk **)audit_alloc(
-		a, a->topology->sip_trunks_n, sizeof(*trunks));
 	struct audit_finding *finding;
 
 	if (!list->enabled) {
@@ -184,7 +286,8 @@ static void check_list(struct audit *a, const struct db_route_list *list)
 		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--routelistenabled", "t");
 		return;
 	}
-	if (!sim_route_list_trunks(a->topology, list, trunks)) {
+	if (!count_members(a, list) && !audit_unchecked(a, "routelist", list->name) &&
+	    !audit_unchecked(a, "database", "earlier import")) {
 		finding = add(a, AUDIT_WARNING, "route-list-empty", list->name);
 		finding->summary = audit_format(
 			a, "Route list %s has no trunks, so calls through it fail.", list->name);
@@ -192,7 +295,8 @@ static void check_list(struct audit *a, const struct db_route_list *list)
 		audit_fix_menu(a, finding, "routelist", list->name, "members");
 	}
 	check_nodes(a, &(struct placed){ "route-list", "Route list", "routelist", list->name,
-					 sim_route_list_nodes(a->topology, list) });
+					 sim_route_list_nodes(a->topology, list), NULL,
+					 list->all_nodes ? NULL : list->group });
 }
 
 void audit_find_in_trunks(struct audit *a)
@@ -201,6 +305,8 @@ void audit_find_in_trunks(struct audit *a)
 
 	for (size_t i = 0; i < t->sip_trunks_n; i++)
 		check_trunk(a, &t->sip_trunks[i]);
+	for (size_t i = 0; i < t->gateways_n; i++)
+		check_gateway(a, &t->gateways[i]);
 	for (size_t i = 0; i < t->route_groups_n; i++)
 		check_group(a, &t->route_groups[i]);
 	for (size_t i = 0; i < t->route_lists_n; i++)

@@ -9,6 +9,7 @@
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/tools/audit/service.h"
 #include "sim/tools/audit/verdict.h"
 
 struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope, const char *kind,
@@ -263,6 +264,9 @@ void audit_find(struct audit *a)
 	audit_find_in_route_points(a);
 	audit_find_in_trunks(a);
 	find_unexplained(a);
+	audit_find_in_dialed(a);
+	audit_find_in_services(a);
+	audit_list_unchecked(a);
 	if (a->findings_n)
 		qsort(a->findings, a->findings_n, sizeof(*a->findings), worst_first);
 }

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "common/base/cause.h"
 #include "sim/base/json_text.h"
+#include "sim/tools/audit/service.h"
 
 static json_t *node_name(const struct audit *a, unsigned node)
 {
@@ -14,128 +14,6 @@ static json_t *node_name(const struct audit *a, unsigned node)
 static json_t *integer(size_t n)
 {
 	return json_integer((json_int_t)n);
-}
-
-/* ---- calls --------------------------------------------------------------------------- */
-
-static bool reaches_route_point(const struct audit *a, const struct audit_number *n,
-				const struct audit_call *call)
-{
-	for (size_t i = 0; i < call->ringing_n && i < AUDIT_RINGING_MAX; i++)
-		if (&a->devices[call->ringing[i]] == n->device)
-			return !call->forwards_n;
-	return false;
-}
-
-static const char *call_result(const struct audit *a, const struct audit_number *n,
-			       const struct audit_call *call)
-{
-	if (!call->made)
-		return "not_called";
-	if (*call->trunk)
-		return "trunk";
-	if (!call->ringing_n)
-		return n->voice_mail ? "voice_mail" : "lost";
-	if (!n->device && !call->forwards_n)
-		return "member";
-	return reaches_route_point(a, n, call) ? "route_point" : "forwarded";
-}
-
-static const char *loss_text(struct audit *a, const struct audit_call *call, const char *way)
-{
-	if (!call->forwards_n)
-		return "is not forwarded, and fails";
-	if (call->blocked)
-		return audit_format(a, "%s, which a pattern blocks", way);
-	if (!call->cause)
-		return audit_format(a, "%s, and so on in a loop", way);
-	if (call->unmatched)
-		return audit_format(a, "%s, which its search space does not reach", way);
-	if (call->cause == CAUSE_CALL_DESTINATIONOUTOFORDER)
-		return audit_format(a, "%s, which is out of service", way);
-	return audit_format(a, "%s, and fails with %s", way,
-			    cause_name(CAUSE_CALL, (int)call->cause));
-}
-
-const char *audit_call_text(struct audit *a, const struct audit_number *n,
-			    const struct audit_call *call)
-{
-	const char *way = "", *first;
-
-	if (!call->made)
-		return "cannot be made";
-	if (reaches_route_point(a, n, call))
-		return "reaches the route point";
-	for (size_t i = 0; i < call->forwards_n; i++)
-		way = audit_format(a, "%s%s %s", way, i ? ", then to" : "is forwarded to",
-				   call->forwards[i]);
-	if (*call->trunk)
-		return audit_format(a, "%s%sleaves on trunk %s", way, *way ? " and " : "",
-				    call->trunk);
-	if (!call->ringing_n)
-		return n->voice_mail ? "goes to voice mail, which is not simulated"
-				     : loss_text(a, call, way);
-	first = a->devices[call->ringing[0]].is->name;
-	if (call->ringing_n > 1)
-		first = audit_format(a, "%s and %zu more", first, call->ringing_n - 1);
-	return audit_format(a, "%s%srings %s", way, *way ? " and " : "", first);
-}
-
-static json_t *call_json(struct audit *a, const struct audit_number *n,
-			 const struct audit_call *call)
-{
-	json_t *forwards = json_array(), *rings = json_array();
-
-	for (size_t i = 0; i < call->forwards_n; i++)
-		json_array_append_new(forwards, sim_json_text(call->forwards[i]));
-	for (size_t i = 0; i < call->ringing_n && i < AUDIT_RINGING_MAX; i++)
-		json_array_append(rings, a->devices[call->ringing[i]].name);
-	return json_pack("{s:s, s:o, s:o, s:s?, s:o}", "result", call_result(a, n, call),
-			 "forwarded_to", forwards, "rings", rings, "cause",
-			 audit_call_lost(call) && call->cause
-				 ? cause_name(CAUSE_CALL, (int)call->cause)
-				 : NULL,
-			 "text", sim_json_text(audit_call_text(a, n, call)));
-}
-
-static json_t *number_json(const struct audit_number *n)
-{
-	return json_pack("{s:o, s:o, s:o}", n->device ? "device" : "hunt_list",
-			 sim_json_text(n->device ? n->device->is->name : n->hunt_list->name),
-			 "number", sim_json_text(n->dial), "partition",
-			 sim_json_text(*n->partition ? n->partition : NULL));
-}
-
-static json_t *calls_json(struct audit *a, const struct audit_failure *f, size_t first, size_t n)
-{
-	json_t *list = json_array();
-
-	for (size_t i = first; i < first + n; i++) {
-		json_t *o = number_json(&a->numbers[i]);
-
-		json_object_update_new(o, call_json(a, &a->numbers[i], &f->state->calls[i]));
-		json_array_append_new(list, o);
-	}
-	return list;
-}
-
-static json_t *forwarding_json(struct audit *a)
-{
-	json_t *list = json_array();
-
-	for (size_t i = 0; i < a->numbers_n; i++) {
-		const struct audit_number *n = &a->numbers[i];
-		json_t *o;
-
-		if (!n->device->owner)
-			continue;
-		o = number_json(n);
-		json_object_set_new(o, "application", sim_json_text(n->device->owner->name));
-		json_object_set_new(o, "ringing_call", call_json(a, n, &a->forwarding[i].waiting));
-		json_object_set_new(o, "new_call", call_json(a, n, &a->forwarding[i].later));
-		json_array_append_new(list, o);
-	}
-	return list;
 }
 
 /* ---- one failure --------------------------------------------------------------------- */
@@ -285,14 +163,13 @@ static json_t *programs_json(struct audit *a, const struct audit_failure *f)
 
 static json_t *failure_json(struct audit *a, const struct audit_failure *f)
 {
-	json_t *json =
-		json_pack("{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "name",
-			  sim_json_text(f->name), "kind", f->kind, "programs", programs_json(a, f),
-			  "moves", moves_json(a, f), "out_of_service", lost_json(a, f), "pools",
-			  pools_json(a, f), "load", load_json(a, f), "applications",
-			  app_states_json(a, f), "route_points", calls_json(a, f, 0, a->numbers_n),
-			  "hunt_pilots", calls_json(a, f, a->numbers_n, a->pilots_n));
+	json_t *json = json_pack("{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "name",
+				 sim_json_text(f->name), "kind", f->kind, "programs",
+				 programs_json(a, f), "moves", moves_json(a, f), "out_of_service",
+				 lost_json(a, f), "pools", pools_json(a, f), "load",
+				 load_json(a, f), "applications", app_states_json(a, f));
 
+	audit_describe_calls(a, f, json);
 	if (f->scope != AUDIT_HEALTHY && f->state->recovery_s)
 		json_object_set_new(json, "recovery_s", json_integer(f->state->recovery_s));
 	return json;
@@ -398,8 +275,6 @@ static json_t *assumptions_json(struct audit *a)
 		{ outside,
 		  "Each outside phone is set up with every node of its group. A third-party "
 		  "phone that knows only one node does not fail over." },
-		{ a->numbers_n > 0, "Test calls are internal, so they use the internal forwards "
-				    "where those are set." },
 		{ default_limit(a), "The configuration does not set Maximum Number of Registered "
 				    "Devices, so the default applies." },
 		{ sites, "A site outage stops the site's servers. Its phones can still reach the "
@@ -474,7 +349,7 @@ json_t *audit_result(struct audit *a)
 			    a->not_checked ? json_incref(a->not_checked) : json_array());
 	describe_configuration(a, result);
 	json_object_update_new(result,
-			       json_pack("{s:o, s:o, s:o}", "healthy", healthy, "failures",
-					 failures, "application_failures", forwarding_json(a)));
+			       json_pack("{s:o, s:o}", "healthy", healthy, "failures", failures));
+	audit_describe_plan(a, result);
 	return result;
 }

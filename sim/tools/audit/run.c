@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/wrap.h"
+#include "sim/tools/audit/service.h"
 
 /* One failure of servers, or of an application. */
 struct task {
@@ -60,6 +61,11 @@ static size_t lay_out(struct run *r, char *base)
 		state.power_loss = take(base, &used, a->pools_n, sizeof(*state.power_loss));
 		state.apps = take(base, &used, a->apps_n, sizeof(*state.apps));
 		state.calls = take(base, &used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
+		state.external =
+			take(base, &used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
+		state.dialed = take(base, &used, a->plan->callers_n * a->plan->dials_n,
+				    sizeof(*state.calls));
+		state.services = take(base, &used, a->plan->services_n, sizeof(*state.calls));
 		f->state = take(base, &used, 1, sizeof(state));
 		if (f->state)
 			*f->state = state;

@@ -2,7 +2,7 @@
  * simulation.h - the cluster of an audit, in virtual time.
  *
  * It runs the ordinary servers and phones, with two additions. A stand-in for each application opens
- * its devices through libcti and accepts calls (stand_in.c). Test phones call the route points
+ * its devices through libcti and accepts calls (stand_in.c). Test calls exercise the dial plan
  * (caller.c). cluster.c starts the cluster, injects a failure and reads the state.
  */
 #ifndef SIM_AUDIT_SIMULATION_H
@@ -15,8 +15,7 @@
 
 struct audit_cluster {
 	struct audit *audit;
-	struct sim_topology
-		topology; /* borrows from the audit's; its devices are the test phones */
+	struct sim_topology topology; /* borrows from the audit's, but has no devices */
 	struct sim_host *host;
 	struct sim_watch watch;
 	struct test_call *call;		   /* the one that is being followed, or NULL */
@@ -74,12 +73,12 @@ struct audit_app_state audit_stand_in_state(const struct audit_cluster *c, size_
 
 /* ---- caller.c ------------------------------------------------------------------------ */
 
-/* Adds the test phones to the database and to c->topology. */
-int audit_callers_configure(struct audit_cluster *c, struct db_error *why);
+/* Adds the search spaces and patterns that the test calls need to the database. */
+int audit_callers_configure(struct audit *a, struct db_error *why);
 /* For c->watch: reads the event log after each signal, before other traffic can overwrite it. */
 void audit_call_follow(void *cluster, struct sim_host *host);
-/* Calls every route point and hunt pilot, if a CallManager is left. */
-int audit_call_all(struct audit_cluster *c, struct audit_call *calls, struct sim_error *err);
+/* Makes all test calls for which a CallManager is left. The devices of the state must be filled in. */
+int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct sim_error *err);
 /* Fails the application, and fills in audit.forwarding for the route points that it owns. */
 int audit_call_without(struct audit_cluster *c, const struct audit_app *app, struct sim_error *err);
 

@@ -147,7 +147,8 @@ void audit_stand_in_open(struct audit_cluster *c, const struct audit_app *app,
 	memcpy(how.ctimanagers, app->ctimanagers, sizeof(how.ctimanagers));
 	s->only = only;
 	s->asked = 0;
-	if (cti_provider_open(s->program->cti, &how, &s->provider) > 0)
+	if (app->login == AUDIT_ADMITTED &&
+	    cti_provider_open(s->program->cti, &how, &s->provider) > 0)
 		s->program->by_provider[s->provider] = s;
 	else
 		s->provider = 0;

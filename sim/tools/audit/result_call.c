@@ -1,0 +1,365 @@
+/* The results of test calls, in words and as JSON; docs/audit.md describes the keys. */
+#include "sim/tools/audit/service.h"
+
+#include <string.h>
+
+#include "common/base/cause.h"
+#include "sim/base/json_text.h"
+#include "sim/tools/audit/finding.h"
+#include "sim/tools/audit/view.h"
+
+/* ---- one call ------------------------------------------------------------------------ */
+
+static bool reaches_route_point(const struct audit *a, const struct audit_number *n,
+				const struct audit_call *call)
+{
+	for (size_t i = 0; n && i < call->ringing_n && i < AUDIT_RINGING_MAX; i++)
+		if (&a->devices[call->ringing[i]] == n->device)
+			return !call->forwards_n;
+	return false;
+}
+
+static const char *call_result(const struct audit *a, const struct audit_number *n,
+			       const struct audit_call *call)
+{
+	if (!call->made)
+		return "not_called";
+	if (call->unchecked)
+		return "not_checked";
+	if (call->trunk)
+		return "trunk";
+	if (!call->ringing_n)
+		return call->voice_mail ? "voice_mail" : "lost";
+	if (!n)
+		return "rings";
+	if (!n->device && !call->forwards_n)
+		return "member";
+	return reaches_route_point(a, n, call) ? "route_point" : "forwarded";
+}
+
+/* What stops the call, as the end of a sentence; NULL if there is only a cause. */
+static const char *obstacle(struct audit *a, const struct audit_call *call)
+{
+	const struct audit_pattern *p = call->pattern;
+	const char *key = p ? audit_key(a, p->pattern, p->partition) : "";
+
+	if (call->blocked)
+		return p ? audit_format(a, "is blocked by pattern %s", key) : "is blocked";
+	if (p && call->no_way_out)
+		return audit_format(a, "has no way out through %s", p->target);
+	if (p && !p->translation && !*p->target &&
+	    (call->unmatched || call->cause == CAUSE_CALL_NOROUTETODDESTINATION))
+		return audit_format(a, "matches route pattern %s, which has no destination", key);
+	if (p && call->unmatched)
+		return audit_format(a, "is translated by %s to %s, which matches nothing", key,
+				    call->digits);
+	if (p && call->cause == CAUSE_CALL_NOROUTETODDESTINATION)
+		return audit_format(a, "is translated by %s in a loop", key);
+	return NULL;
+}
+
+static const char *loss_text(struct audit *a, const struct audit_number *n,
+			     const struct audit_call *call, const char *way)
+{
+	const char *why = obstacle(a, call);
+
+	if (!call->forwards_n && n)
+		return n->device ? "is not forwarded, and fails" : "rings no member, and fails";
+	if (call->blocked && *way)
+		return audit_format(a, "%s, which a pattern blocks", way);
+	if (why)
+		return audit_format(a, "%s%s%s", way, *way ? " and " : "", why);
+	if (!*way)
+		return call->unmatched ? "matches nothing in the caller's search spaces"
+		       : call->cause == CAUSE_CALL_UNALLOCATEDNUMBER
+			       ? "leads to a number that is on no device"
+			       : "leads to a number that has no device in service";
+	if (!call->cause)
+		return audit_format(a, "%s, and so on in a loop", way);
+	if (call->unmatched)
+		return audit_format(a, "%s, which its search space does not reach", way);
+	if (call->cause == CAUSE_CALL_DESTINATIONOUTOFORDER)
+		return audit_format(a, "%s, which is out of service", way);
+	return audit_format(a, "%s, and fails with %s", way,
+			    cause_name(CAUSE_CALL, (int)call->cause));
+}
+
+const char *audit_call_text(struct audit *a, const struct audit_number *n,
+			    const struct audit_call *call)
+{
+	const char *way = "", *first;
+
+	if (!call->made)
+		return "cannot be made";
+	if (reaches_route_point(a, n, call))
+		return "reaches the route point";
+	for (size_t i = 0; i < call->forwards_n; i++)
+		way = audit_format(a, "%s%s %s", way, i ? ", then to" : "is forwarded to",
+				   call->forwards[i]);
+	if (call->unchecked)
+		return audit_format(a, "%s%sis not checked: %s", way, *way ? " and " : "",
+				    call->unchecked);
+	if (call->trunk)
+		return audit_format(
+			a, "%s%sleaves on %s %s%s", way, *way ? " and " : "",
+			call->gateway ? "gateway" : "trunk", call->trunk,
+			call->timed_out
+				? audit_format(a, " after trunk %s has timed out", call->timed_out)
+				: "");
+	if (!call->ringing_n)
+		return call->voice_mail ? "goes to voice mail, which is not simulated"
+					: loss_text(a, n, call, way);
+	first = a->devices[call->ringing[0]].is->name;
+	if (call->ringing_n > 1)
+		first = audit_format(a, "%s and %zu more", first, call->ringing_n - 1);
+	return audit_format(a, "%s%srings %s", way, *way ? " and " : "", first);
+}
+
+static json_t *call_json(struct audit *a, const struct audit_number *n,
+			 const struct audit_call *call)
+{
+	json_t *forwards = json_array(), *rings = json_array();
+
+	for (size_t i = 0; i < call->forwards_n; i++)
+		json_array_append_new(forwards, sim_json_text(call->forwards[i]));
+	for (size_t i = 0; i < call->ringing_n && i < AUDIT_RINGING_MAX; i++)
+		json_array_append(rings, a->devices[call->ringing[i]].name);
+	return json_pack("{s:s, s:o, s:o, s:s?, s:o}", "result", call_result(a, n, call),
+			 "forwarded_to", forwards, "rings", rings, "cause",
+			 call->made && !call->ringing_n && !call->trunk && call->cause
+				 ? cause_name(CAUSE_CALL, (int)call->cause)
+				 : NULL,
+			 "text", sim_json_text(audit_call_text(a, n, call)));
+}
+
+/* ---- route points, hunt pilots and other services ------------------------------------ */
+
+static json_t *optional(const char *text)
+{
+	return sim_json_text(*text ? text : NULL);
+}
+
+static json_t *number_json(const struct audit_number *n)
+{
+	return json_pack("{s:o, s:o, s:o}", n->device ? "device" : "hunt_list",
+			 sim_json_text(n->device ? n->device->is->name : n->hunt_list->name),
+			 "number", sim_json_text(n->dial), "partition", optional(n->partition));
+}
+
+static json_t *numbers_json(struct audit *a, const struct audit_state *s, size_t first, size_t n)
+{
+	json_t *list = json_array();
+
+	for (size_t i = first; i < first + n; i++) {
+		json_t *o = number_json(&a->numbers[i]);
+
+		json_object_update_new(o, call_json(a, &a->numbers[i], &s->calls[i]));
+		json_object_set_new(o, "from_trunk", call_json(a, &a->numbers[i], &s->external[i]));
+		json_array_append_new(list, o);
+	}
+	return list;
+}
+
+static json_t *lost_json(struct audit *a, const char *kind, const char *number,
+			 const char *partition, const struct audit_number *n,
+			 const struct audit_call *call)
+{
+	return json_pack("{s:s, s:o, s:o, s:s, s:s, s:o}", "kind", kind, "number",
+			 sim_json_text(number), "partition", optional(partition), "from",
+			 n ? "trunk" : "inside", "result", "lost", "text",
+			 sim_json_text(audit_call_text(a, n, call)));
+}
+
+/* The other calls that fail. After a failure, only those that worked before. */
+static json_t *services_json(struct audit *a, const struct audit_failure *f)
+{
+	static const char *const kinds[] = { "route pattern", "translation pattern",
+					     "voice mail pilot", "forward" };
+	const struct audit_state *s = f->state;
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < a->numbers_n + a->pilots_n; i++) {
+		const struct audit_number *n = &a->numbers[i];
+
+		if (audit_call_lost(&s->external[i]) && !audit_call_lost(&s->calls[i]))
+			json_array_append_new(list,
+					      lost_json(a, n->device ? "route point" : "hunt pilot",
+							n->dial, n->partition, n, &s->external[i]));
+	}
+	for (size_t i = 0; i < a->plan->services_n; i++) {
+		const struct audit_service *service = &a->plan->services[i];
+		json_t *o;
+
+		if (!audit_service_lost(a, f, i))
+			continue;
+		o = lost_json(a, kinds[service->kind], service->dial,
+			      service->pattern ? service->pattern->partition : "", NULL,
+			      &s->services[i]);
+		json_object_set_new(o, "devices", sim_json_text(service->devices));
+		json_object_set_new(o, "pool",
+				    sim_json_text(service->caller ? service->pool : NULL));
+		json_array_append_new(list, o);
+	}
+	return list;
+}
+
+/* ---- dialed numbers ------------------------------------------------------------------ */
+
+/* What one site's phones get when they dial one number. */
+struct tally {
+	size_t phones[AUDIT_FAILS + 1];
+	const struct audit_call *example[AUDIT_FAILS + 1];
+	json_t *via;
+};
+
+static const char *way_out(const struct audit *a, const struct audit_call *call)
+{
+	return call->trunk ? call->trunk : a->devices[call->ringing[0]].is->name;
+}
+
+/* A phone counts once, with the worst result of its lines. worst is scratch space, by device. */
+static void count_site(const struct audit *a, const struct audit_state *s, const char *site,
+		       size_t dial, uint8_t *worst, struct tally *t)
+{
+	for (int pass = 0; pass < 2; pass++)
+		for (const struct audit_caller *c = a->plan->callers;
+		     c < a->plan->callers + a->plan->callers_n; c++)
+			for (size_t i = 0; i < c->devices_n && (i || !strcmp(c->site, site)); i++) {
+				uint8_t *w = &worst[c->devices[i]];
+				enum audit_reach reach;
+
+				if (pass) {
+					t->phones[*w ? *w - 1 : 0] += *w != 0;
+					*w = 0;
+					continue;
+				}
+				reach = audit_reach(a, s, c, c->devices[i], dial);
+				*w = reach >= *w ? (uint8_t)(reach + 1) : *w;
+				if (!t->example[reach])
+					t->example[reach] = audit_dial_call(a, s, c, dial);
+				if (reach == AUDIT_WORKS &&
+				    !audit_lists(t->via,
+						 way_out(a, audit_dial_call(a, s, c, dial))))
+					json_array_append_new(
+						t->via,
+						sim_json_text(way_out(
+							a, audit_dial_call(a, s, c, dial))));
+			}
+}
+
+static const char *tally_text(struct audit *a, const struct tally *t, size_t phones)
+{
+	static const char *const fixed[] = {
+		[AUDIT_NOT_DIALABLE] = "is not in the dial plan of these phones",
+		[AUDIT_IN_SRST] = "depends on the SRST router",
+		[AUDIT_NO_SERVICE] = "cannot be dialed, because the phones have no service",
+		[AUDIT_FAILS] = NULL,
+	};
+	const char *text = NULL;
+
+	for (int reach = AUDIT_FAILS; reach >= 0; reach--) {
+		const size_t n = t->phones[reach];
+		const char *part;
+
+		if (!n)
+			continue;
+		part = fixed[reach] ? fixed[reach] : audit_call_text(a, NULL, t->example[reach]);
+		if (reach == AUDIT_WORKS && json_array_size(t->via) > 1)
+			part = audit_format(a, "%s, or goes another way", part);
+		if (n < phones)
+			part = audit_format(a, "%s (%s)", part, audit_count(a, n, "phone"));
+		text = text ? audit_format(a, "%s; %s", text, part) : part;
+	}
+	return text;
+}
+
+static json_t *site_json(struct audit *a, const struct audit_state *s, const char *site,
+			 size_t dial, uint8_t *worst)
+{
+	struct tally t = { .via = json_array() };
+	size_t phones = 0, failing;
+
+	count_site(a, s, site, dial, worst, &t);
+	for (size_t i = 0; i <= AUDIT_FAILS; i++)
+		phones += t.phones[i];
+	failing = t.phones[AUDIT_FAILS] + t.phones[AUDIT_NO_SERVICE];
+	return json_pack("{s:o, s:o, s:s, s:I, s:I, s:o, s:o}", "site", sim_json_text(site),
+			 "number", sim_json_text(a->plan->dials[dial].number), "result",
+			 failing && failing + t.phones[AUDIT_NOT_DIALABLE] == phones ? "lost"
+			 : failing						     ? "partial"
+			 : t.phones[AUDIT_IN_SRST]				     ? "srst"
+			 : t.phones[AUDIT_UNKNOWN]				     ? "not_checked"
+			 : t.phones[AUDIT_WORKS]				     ? "ok"
+						 : "not_dialable",
+			 "phones", (json_int_t)phones, "failing", (json_int_t)failing, "via", t.via,
+			 "text", sim_json_text(tally_text(a, &t, phones)));
+}
+
+static json_t *dial_json(struct audit *a, const struct audit_state *s)
+{
+	const struct audit_plan *plan = a->plan;
+	json_t *list = json_array(), *seen = json_object();
+	uint8_t *worst = audit_alloc(a, a->devices_n, 1);
+
+	for (const struct audit_caller *c = plan->callers; c < plan->callers + plan->callers_n;
+	     c++) {
+		if (json_object_get(seen, c->site))
+			continue;
+		json_object_set_new_nocheck(seen, c->site, json_true());
+		for (size_t i = 0; i < plan->dials_n; i++)
+			json_array_append_new(list, site_json(a, s, c->site, i, worst));
+	}
+	json_decref(seen);
+	return list;
+}
+
+void audit_describe_calls(struct audit *a, const struct audit_failure *f, json_t *state)
+{
+	json_object_update_new(
+		state, json_pack("{s:o, s:o, s:o, s:o}", "route_points",
+				 numbers_json(a, f->state, 0, a->numbers_n), "hunt_pilots",
+				 numbers_json(a, f->state, a->numbers_n, a->pilots_n), "dial",
+				 dial_json(a, f->state), "services", services_json(a, f)));
+}
+
+/* ---- the whole ----------------------------------------------------------------------- */
+
+static json_t *forwarding_json(struct audit *a)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < a->numbers_n; i++) {
+		const struct audit_number *n = &a->numbers[i];
+		json_t *o;
+
+		if (!n->device->owner)
+			continue;
+		o = number_json(n);
+		json_object_set_new(o, "application", sim_json_text(n->device->owner->name));
+		json_object_set_new(o, "ringing_call", call_json(a, n, &a->forwarding[i].waiting));
+		json_object_set_new(o, "new_call", call_json(a, n, &a->forwarding[i].later));
+		json_object_set_new(o, "trunk_call", call_json(a, n, &a->forwarding[i].external));
+		json_array_append_new(list, o);
+	}
+	return list;
+}
+
+void audit_describe_plan(struct audit *a, json_t *result)
+{
+	const struct audit_plan *plan = a->plan;
+	json_t *dials = json_array(), *callers = json_array();
+
+	for (const struct audit_dial *d = plan->dials; d < plan->dials + plan->dials_n; d++)
+		json_array_append_new(dials, json_pack("{s:s, s:b}", "number", d->number,
+						       "emergency", d->emergency));
+	for (const struct audit_caller *c = plan->callers; c < plan->callers + plan->callers_n; c++)
+		json_array_append_new(callers, json_pack("{s:o, s:o, s:[o, o], s:O, s:I}", "site",
+							 sim_json_text(c->site), "pool",
+							 sim_json_text(c->pool), "search_spaces",
+							 optional(c->css[0]), optional(c->css[1]),
+							 "phone", a->devices[c->devices[0]].name,
+							 "phones", (json_int_t)c->devices_n));
+	json_object_update_new(result,
+			       json_pack("{s:o, s:o, s:o}", "dial", dials, "callers", callers,
+					 "application_failures", forwarding_json(a)));
+}

@@ -1,0 +1,88 @@
+/* Lists what the configuration has and the audit has not exercised. */
+#include "sim/tools/audit/service.h"
+
+#include <string.h>
+
+/* Each row has a topic, a name and a reason. */
+static const char configured_sql[] =
+	"SELECT CASE kind WHEN 'routepattern' THEN 'patterns' WHEN 'translation' THEN 'patterns' "
+	"WHEN 'routegroup' THEN 'route groups' WHEN 'routelist' THEN 'route lists' "
+	"WHEN 'linegroup' THEN 'line groups' WHEN 'huntlist' THEN 'hunt lists' "
+	"WHEN 'huntpilot' THEN 'hunt pilots' WHEN 'siptrunk' THEN 'trunks' "
+	"WHEN 'parknumber' THEN 'park numbers' WHEN 'database' THEN 'parts of the export' "
+	"ELSE kind || 's' END, iif(kind = 'database', '', name || iif(partition = '', '', '/' || "
+	"partition)), reason FROM rehomeunchecked "
+	"UNION ALL SELECT 'pickup groups', name, 'the audit picks up no calls' FROM pickupgroup "
+	"UNION ALL SELECT 'far ends', name, 'they are assumed to take every call' FROM device "
+	"WHERE tkclass IN (2, 18) ORDER BY 1, 2";
+
+static void list_call(struct audit *a, const char *what, const char *name,
+		      const struct audit_call *call)
+{
+	if (call->unchecked)
+		audit_not_checked(a, what, name, call->unchecked);
+	else if (call->made && call->voice_mail && !call->ringing_n && !call->trunk)
+		audit_not_checked(a, "forwards to voice mail", name,
+				  "only the voice mail pilots are called");
+}
+
+static void list_dialed(struct audit *a, const struct audit_state *s, const struct audit_caller *c)
+{
+	for (size_t k = 0; k < a->plan->dials_n; k++) {
+		const struct audit_dial *d = &a->plan->dials[k];
+		const struct audit_call *call = audit_dial_call(a, s, c, k);
+
+		if (call->unchecked)
+			audit_not_checked(
+				a, d->emergency ? AUDIT_EMERGENCY_CALLS : "dialed numbers",
+				audit_format(a, "%s from %s", d->number, c->site), call->unchecked);
+		else if (call->ringing_n && a->devices[call->ringing[0]].is->kind != SIM_PHONE)
+			audit_not_checked(a, "calls to applications", d->number,
+					  "the application decides where they go");
+		for (size_t i = 0; i < c->devices_n; i++)
+			if (s->srst[c->devices[i]]) {
+				audit_not_checked(a, "calls in SRST", c->site,
+						  "an export does not hold the router's dial plan");
+				break;
+			}
+	}
+}
+
+static void list_state(struct audit *a, const struct audit_state *s)
+{
+	for (size_t i = 0; i < a->plan->callers_n; i++)
+		list_dialed(a, s, &a->plan->callers[i]);
+	for (size_t i = 0; i < a->numbers_n + a->pilots_n; i++) {
+		list_call(a, "calls", a->numbers[i].dial, &s->calls[i]);
+		list_call(a, "calls", a->numbers[i].dial, &s->external[i]);
+	}
+	for (size_t i = 0; i < a->plan->services_n; i++)
+		if (s->services[i].unchecked)
+			list_call(a, "calls", a->plan->services[i].dial, &s->services[i]);
+}
+
+void audit_list_unchecked(struct audit *a)
+{
+	size_t n;
+	const char **row = audit_query(a, configured_sql, NULL, &n);
+
+	for (size_t i = 0; i < a->failures_n; i++)
+		list_state(a, a->failures[i].state);
+	for (size_t i = 0; i < a->numbers_n; i++) {
+		list_call(a, "calls", a->numbers[i].dial, &a->forwarding[i].later);
+		list_call(a, "calls", a->numbers[i].dial, &a->forwarding[i].external);
+		list_call(a, "calls", a->numbers[i].dial, &a->forwarding[i].waiting);
+	}
+	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
+		if (d->excluded)
+			audit_not_checked(a, "devices", d->is->name, d->excluded);
+	for (size_t i = 0; i < n; i++, row += 3)
+		audit_not_checked(a, row[0], *row[1] ? row[1] : NULL, row[2]);
+	if (a->plan->forwards_n)
+		audit_not_checked(a, "forwards of phones and ports", NULL,
+				  "they are called only on the healthy cluster");
+	for (size_t i = 0; i < a->topology->nodes_n; i++)
+		if (a->topology->nodes[i].webdialer)
+			audit_not_checked(a, "WebDialer", a->topology->nodes[i].name,
+					  "the audit does not run it");
+}
