@@ -45,6 +45,9 @@ int admin_placeholder_update(struct admin *a, const struct admin_object *o,
 		{ "devicepool", "devicepool", "fkcallmanagergroup" },
 		{ "partition", "partition", NULL },
 		{ "searchspace", "searchspace", "members" },
+		{ "sipprofile", "sipprofile", "enableoutboundoptionsping" },
+		{ "linegroup", "linegroup", "members" },
+		{ "huntlist", "huntlist", "members" },
 	};
 
 	for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++) {

@@ -1,6 +1,6 @@
 /*
  * placeholder.h - the table rehomeplaceholder, which lists the objects that an import of a partial
- * export had to invent. Its column `kind` is node, group, devicepool, partition or searchspace.
+ * export had to invent. Its column `kind` is an object type of `rehome admin`.
  *
  * Functions return 0, or a negative code of DB_CODES with *err.
  */

@@ -27,7 +27,7 @@ START_TEST(folders_and_archives_give_the_same_database)
 {
 	rehome_script(
 		functions,
-		"import export >out; grep '^phone  *39 ' out; grep 'x.db: created' out\n"
+		"import export --verbose >out; grep '^phone  *39 ' out; grep 'x.db: created' out\n"
 		"grep 'extension mobility.*: deviceprofile.csv' out\n"
 		"test \"$(ls x.db*)\" = x.db; cp x.db before\n"
 		"printf '\\0\\5\\26\\7' >export/._phone.csv\n"
@@ -41,7 +41,7 @@ START_TEST(folders_and_archives_give_the_same_database)
 		"for e in flat.tar nested.tgz all.zip export/phone.csv.gz Book1.txt; do\n"
 		"  import $e | grep 'x.db: already up to date'\n"
 		"done\n"
-		"mkdir -p export/1/2/3/4/5; ln -s 1 export/link; import export >out\n"
+		"mkdir -p export/1/2/3/4/5; ln -s 1 export/link; import export --verbose >out\n"
 		"for listed in 'temporary: ._phone.csv' 'not read: 5' 'not followed: link'; do\n"
 		"  grep \"$listed\" out\n"
 		"done\n"
@@ -54,7 +54,7 @@ START_TEST(failed_and_dry_runs_touch_no_file)
 	rehome_script(
 		functions,
 		"import export --dry-run | grep 'would be created'\n"
-		"cp -r export bad; sed -i '$s/,HL-Agents/,HL-None/' bad/huntpilot.csv\n"
+		"cp -r export bad; sed -i '$s/,HL-Agents/,HL@None/' bad/huntpilot.csv\n"
 		"refused 'huntpilot.csv: row 1 (line 2), column 11 (HUNT LIST 1)' import bad\n"
 		"test -z \"$(ls | grep x.db)\"\n"
 		"rehome admin create x.db --topology three-nodes\n"

@@ -57,7 +57,7 @@ START_TEST(group_members_are_matched_with_servers)
 }
 END_TEST
 
-START_TEST(a_lone_phone_file_gets_placeholders_only_in_an_empty_database)
+START_TEST(a_lone_phone_file_gets_placeholders)
 {
 	bat_import("#x.txt\nMAC ADDRESS,DEVICE POOL,CSS,DIRECTORY NUMBER 1,ROUTE PARTITION 1\n"
 		   "00:11:22:aa:bb:cc,P,C,1001,A\n");
@@ -66,8 +66,6 @@ START_TEST(a_lone_phone_file_gets_placeholders_only_in_an_empty_database)
 	SELECTS("SELECT count(*) FROM callingsearchspacemember", "1");
 	ck_assert(bat_noted("warnings", "devicepool.csv is missing", "P"));
 	ck_assert(bat_noted("warnings", "no device type", "SEP001122AABBCC"));
-	ck_assert_int_ne(bat_try(PHONES "CSS\nSEP2,Q,7960,C\n"), 0);
-	ck_assert_ptr_nonnull(strstr(bat_error.text, "no device pool 'Q'"));
 }
 END_TEST
 
@@ -319,9 +317,9 @@ START_TEST(users_get_their_groups_and_devices_but_no_credentials)
 END_TEST
 
 static const char *const errors[][2] = {
-	{ PHONES "CSS\nSEP1,P,7960,C\n\nSEP2,Q,7960,C\n",
-	  "phone.csv: row 2 (line 4), column 2 (Device Pool): There is no device pool 'Q'" },
-	{ PHONES "CSS\nSEP1,,7960,C\n", "column 2 (Device Pool): the cell is empty" },
+	{ PHONES "CSS\nSEP1,P,7960,C\n\nSEP2,P,7960,\"C,D\"\nSEP3,P,7960,C,D\n",
+	  "phone.csv: row 3 (line 5): it has 5 cells, but the heading has 4" },
+	{ PHONES "CSS\n,P,7960,C\n", "column 1 (Device Name): the cell is empty" },
 	{ PHONES "CSS\nSEP1,P,7960,\nsep1,P,7960,\n", "already has the device 'sep1', on line 2" },
 	{ PHONES "CSS\nSEP0123456789ABCD,P,7960,\n", "column 1 (Device Name): Adding phone" },
 	{ PHONES "Directory Number 2\nSEP1,P,7960,1.40856E+10\n",
@@ -340,8 +338,7 @@ static const char *const errors[][2] = {
 	  "row 2 (line 3): it looks like a spreadsheet's" },
 	{ "#partition.csv\nNAME\nCount\nTotal\n\n",
 	  "row 2 (line 3): it looks like a spreadsheet's" },
-	{ PHONES "CSS\nSEP1,P,7960,C,D\n", "it has 5 cells, but the heading has 4" },
-	{ PHONES "CSS\nSEP1,P,79", "the file seems to be truncated" },
+	{ PHONES "CSS\nSEP1,P,\"79", "phone.csv: row 1 (line 2): " },
 	{ PHONES "CSS,css\n", "column 5 (css): column 4 has the same heading" },
 	{ "#phone.csv\nMAC ADDRESS,DEVICE POOL\n1122334455,P\n", "removed its leading zeros" },
 	{ "#phone.csv\nSEP1,P\n", "phone.csv: the heading is missing" },
@@ -484,7 +481,7 @@ int main(int argc, char **argv)
 		CASE(missing_and_unrecognized_optional_files_are_not_fatal),
 		CASE(the_clause_of_a_search_space_follows_its_partitions),
 		CASE(nodes_are_inferred_from_groups_and_keep_deactivated_services),
-		CASE(a_lone_phone_file_gets_placeholders_only_in_an_empty_database),
+		CASE(a_lone_phone_file_gets_placeholders),
 		CASE(an_update_follows_changed_models_protocols_and_lines),
 		CASE(a_shared_number_takes_the_first_value_of_each_setting),
 		CASE(unsupported_devices_and_forwards_are_named),

@@ -45,6 +45,9 @@ static void reset(struct bat *bat, bool again)
 		*tables[i] = again ? json_object() : NULL;
 	}
 	bat_forget_numbers(bat);
+	bat->settings = NULL;
+	bat->comparisons = 0;
+	bat->modified = false;
 }
 
 void bat_free(struct bat *bat)
@@ -105,7 +108,9 @@ int bat_each(struct bat *bat, enum bat_file file,
 		total++;
 	json_object_clear(bat->names);
 	for (struct bat_row *row = bat->rows[file]; row && !rc; row = row->next) {
-		rc = each(bat, row, e);
+		bat->fault.row = NULL;
+		if (!row->invalid)
+			rc = bat_reject(bat, row, each(bat, row, e), e);
 		bat_progress(bat, bat_kind(file)->plural, ++done, total);
 	}
 	return rc;
@@ -120,41 +125,46 @@ static int exists(struct bat *bat, const char *sql, bool *found, struct db_error
 	return rc;
 }
 
-/* Where neither the export nor the database defines any object of a type, an unknown name is a
- * missing file and not a typing error. */
 static int survey(struct bat *bat, struct db_error *e)
 {
-	static const struct {
-		enum bat_file file;
-		const char *sql;
-	} types[] = {
-		{ BAT_GROUP, "SELECT 1 FROM callmanagergroupmember" },
-		{ BAT_POOL, "SELECT 1 FROM devicepool WHERE name <> 'Default'" },
-		{ BAT_PARTITION, "SELECT 1 FROM routepartition" },
-		{ BAT_CSS, "SELECT 1 FROM callingsearchspace" },
-	};
 	int rc = exists(bat, "SELECT 1 FROM numplan WHERE dnorpattern >= '+' AND dnorpattern < ','",
 			&bat->plain_plus, e);
 
-	if (!rc)
-		rc = exists(bat, "SELECT 1 FROM device", &bat->had_devices, e);
-	for (size_t i = 0; !rc && i < sizeof(types) / sizeof(types[0]); i++) {
-		bool defined;
-
-		rc = exists(bat, types[i].sql, &defined, e);
-		bat->assumes[types[i].file] =
-			(bat->flags & BAT_ASSUME) && !defined && !bat->rows[types[i].file];
-	}
-	return rc;
+	return rc ? rc
+		  : exists(bat,
+			   "SELECT 1 FROM device UNION ALL SELECT 1 FROM devicepool"
+			   " WHERE name <> 'Default'",
+			   &bat->was_configured, e);
 }
 
-static int count_placeholders(struct bat *bat, char count[DB_NAME], struct db_error *e)
+/* Sets a key to the result of a query, as an array of objects. */
+static int list(struct bat *bat, json_t *to, const char *key, const char *sql, struct db_error *e)
 {
-	return admin_look(bat->admin, "SELECT count(*) FROM rehomeplaceholder", 0, NULL, count,
-			  DB_NAME, e);
+	sqlite3_stmt *stmt = admin_sql(bat->admin, sql, 0, NULL, e);
+	json_t *rows = json_array();
+
+	while (stmt && sqlite3_step(stmt) == SQLITE_ROW) {
+		json_t *row = json_object();
+
+		for (int i = 0; i < sqlite3_column_count(stmt); i++)
+			json_object_set_new(
+				row, sqlite3_column_name(stmt, i),
+				bat_string((const char *)sqlite3_column_text(stmt, i), SIZE_MAX));
+		json_array_append_new(rows, row);
+	}
+	sqlite3_reset(stmt);
+	json_object_set_new(to, key, rows);
+	return stmt ? 0 : e->code;
 }
 
-int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_error *e)
+/* The tables that say what the database does not know. They have no change log. */
+static int list_gaps(struct bat *bat, json_t *to, struct db_error *e)
+{
+	return list(bat, to, "placeholders",
+		    "SELECT kind, name FROM rehomeplaceholder ORDER BY kind, name", e);
+}
+
+static int write_pass(struct bat *bat, struct db_error *e)
 {
 	static int (*const steps[])(struct bat *, struct db_error *) = {
 		survey,
@@ -169,25 +179,66 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 		bat_finish_classes,
 		bat_finish_cluster,
 		bat_check_plus,
+		bat_report_settings,
+		bat_report_invalid,
 	};
-	const int64_t last_change = db_last_change(admin->db);
-	char before[DB_NAME] = "", after[DB_NAME] = "";
-	int rc;
+	int rc = 0;
 
 	reset(bat, true);
+	bat_drop_invalid(bat);
+	json_object_clear(bat->admin->known_keys);
+	for (size_t i = 0; !rc && i < sizeof(steps) / sizeof(steps[0]); i++)
+		rc = steps[i](bat, e);
+	return rc;
+}
+
+static int run(struct bat *bat, const char *sql, struct db_error *e)
+{
+	return sqlite3_exec(db_sqlite(bat->admin->db), sql, NULL, NULL, NULL) == SQLITE_OK
+		       ? 0
+		       : db_last_error(bat->admin->db, "Leaving out invalid rows", e);
+}
+
+/* Repeats the pass until it finds no more invalid rows. See bat_invalid.c. */
+static int write_valid(struct bat *bat, struct db_error *e)
+{
+	int rc = run(bat, "SAVEPOINT pass", e);
+
+	while (!rc) {
+		const size_t known = bat->invalid_n;
+
+		rc = write_pass(bat, e);
+		if (bat->invalid_n == known)
+			return rc ? rc : run(bat, "RELEASE pass", e);
+		/* Another error may have been caused by what an invalid row left behind. */
+		if (!sqlite3_get_autocommit(db_sqlite(bat->admin->db)))
+			rc = run(bat, "ROLLBACK TO pass", e);
+	}
+	return rc;
+}
+
+int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_error *e)
+{
+	const int64_t last_change = db_last_change(admin->db);
+	json_t *before = json_object(), *after = json_object();
+	int rc;
+
 	bat->admin = admin;
 	bat->flags = flags;
-	bat->modified = false;
 	admin->any_lines = true;
 	admin->known_keys = json_object();
 	sqlite3_exec(db_sqlite(admin->db), "PRAGMA cache_size = -262144", NULL, NULL, NULL);
-	rc = count_placeholders(bat, before, e);
-	for (size_t i = 0; !rc && i < sizeof(steps) / sizeof(steps[0]); i++)
-		rc = steps[i](bat, e);
+	rc = list_gaps(bat, before, e);
 	if (!rc)
-		rc = count_placeholders(bat, after, e);
+		rc = bat->skips_invalid ? write_valid(bat, e) : write_pass(bat, e);
+	if (!rc && (flags & BAT_ASSUME))
+		rc = bat_remove_unused(bat, json_object_get(before, "placeholders"), e);
+	if (!rc)
+		rc = list_gaps(bat, after, e);
 	bat->modified = bat->modified || db_last_change(admin->db) != last_change ||
-			strcmp(before, after) != 0;
+			!json_equal(before, after);
+	json_object_update_new(bat->report, after);
+	json_decref(before);
 	bat_progress_end(bat);
 	json_decref(admin->known_keys);
 	admin->known_keys = NULL;

@@ -27,13 +27,18 @@
 
 enum {		       /* bat_write */
        BAT_UPDATE = 1, /* change existing objects instead of rejecting them */
-       BAT_ASSUME = 2, /* create placeholders for the types that the export and database lack */
+       BAT_ASSUME = 2, /* use placeholders and defaults for what the export and database lack */
 };
 
 struct bat;
 
 struct bat *bat_new(void);
 void bat_free(struct bat *bat);
+
+/* From now on, invalid rows are left out and reported instead of being errors. */
+void bat_skip_invalid(struct bat *bat);
+/* Whether bat_skip_invalid would have avoided the last error. */
+bool bat_could_skip(const struct bat *bat);
 
 /* Whether a row is the heading of a BAT file with objects of that type. If so, and `known` is not
  * NULL, known[i] says whether BAT has a column with the name of cell i. */
@@ -42,8 +47,8 @@ bool bat_is_heading(const struct admin_kind *kind, char *const *cells, size_t n,
 /* Reads one file. Without `kind`, the type follows from the name, or else from the heading. */
 int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kind *kind,
 	     struct db_error *e);
-/* Records a file that is not read. */
-void bat_ignore(struct bat *bat, const char *name, const char *reason);
+/* Records a file that is not read. It is `expected` if the user cannot have meant to import it. */
+void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected);
 /* The files that were not imported, as in the summary's ignored_files. Borrowed. */
 const json_t *bat_ignored(const struct bat *bat);
 /* The number of files that were read and have a type that Rehome imports. */
@@ -60,7 +65,7 @@ bool bat_modified(const struct bat *bat);
 
 /* The summary of the last bat_write, as `rehome import --json` prints it. Borrowed. */
 json_t *bat_report(struct bat *bat);
-/* Prints the table of objects, and then the notes. Long lists are cut unless `verbose`. */
+/* Prints the notes, the table of objects and what was ignored. Details need `verbose`. */
 void bat_print(const json_t *report, bool verbose, FILE *out);
 void bat_print_notes(const json_t *report, bool verbose, FILE *out);
 

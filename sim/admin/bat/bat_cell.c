@@ -79,6 +79,9 @@ int bat_locate(struct bat_place at, struct db_error *e)
 
 	if (!at.row)
 		return e->code;
+	at.row->table->bat->fault = at;
+	at.row->table->bat->fault_slot = slot;
+	at.row->table->bat->cause = cause;
 	if (slot)
 		snprintf(column, sizeof(column), ", column %zu (%.60s)", slot->column + 1,
 			 slot->heading);

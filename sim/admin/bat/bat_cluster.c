@@ -7,8 +7,6 @@
 #include "sim/admin/node.h"
 #include "sim/admin/placeholder.h"
 
-#define ASSUMED_NODE "ccm1"
-
 /* ---- nodes --------------------------------------------------------------------------- */
 
 /* CUCM names a CallManager CM_ and the host name, whereas the node may be known by its full name,
@@ -125,8 +123,8 @@ static int write_server(struct bat *bat, struct bat_row *row, struct db_error *e
 	if (strcmp(name, "EnterpriseWideData") == 0)
 		return 0;
 	if (*name && (!has_callmanager(bat, name) || (type && strcasestr(type, "presence")))) {
-		bat_skipped(bat, "servers without a CallManager, such as IM and Presence nodes",
-			    name);
+		bat_skipped_minor(
+			bat, "servers without a CallManager, such as IM and Presence nodes", name);
 		bat_count(bat, bat_kind(BAT_SERVER), BAT_SKIPPED);
 		return 0;
 	}
@@ -188,10 +186,11 @@ int bat_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e)
 		0, NULL, node, DB_NAME, e);
 
 	if (!rc && !*node) {
-		snprintf(node, DB_NAME, ASSUMED_NODE);
-		bat_warn(bat,
-			 "server.csv and callmanagergroup.csv are missing, so one node was created",
-			 node);
+		snprintf(node, DB_NAME, BAT_ASSUMED_NODE);
+		bat_warn_as(
+			bat, "placeholder",
+			"server.csv and callmanagergroup.csv are missing, so one node was created",
+			node);
 		rc = add_node(bat, node, NULL, (struct bat_place){ 0 }, e);
 		if (!rc)
 			rc = admin_placeholder_add(bat->admin, "node", node, e);
@@ -201,32 +200,46 @@ int bat_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e)
 
 /* ---- groups and pools ---------------------------------------------------------------- */
 
-static int add_member(struct bat *bat, struct bat_place at, json_t *members, struct db_error *e)
+int bat_need_node(struct bat *bat, struct bat_place at, char node[DB_NAME], struct db_error *e)
 {
 	const char *name = bat_get(at.row, at.field, at.index);
-	char node[DB_NAME];
 	int rc = bat_node_of(bat, name, node, e);
 
-	if (rc)
+	if (rc || *node)
 		return rc;
-	if (!*node && (bat->rows[BAT_CALLMANAGER] || !(bat->flags & BAT_ASSUME)))
+	if (!(bat->flags & BAT_ASSUME))
 		return bat_fail(at, e,
 				"There is no CallManager '%.100s'; correct the name, or add its "
 				"node.",
 				name);
-	if (!*node) {
-		snprintf(node, sizeof(node), "%.128s", bat_host_of(name));
-		bat_warn(bat, "these nodes were inferred from the members of CallManager groups",
-			 node);
-		rc = add_node(bat, node, NULL, at, e);
+	snprintf(node, DB_NAME, "%.128s", bat_host_of(name));
+	if (bat->rows[BAT_CALLMANAGER] || at.field != BAT_F_GROUP_MEMBER)
+		bat_suggest(bat, ADMIN_REF_CALLMANAGER, node, at);
+	if (add_node(bat, node, NULL, at, e) || activate(bat, node, e))
+		return e->code;
+	if (!bat->rows[BAT_CALLMANAGER]) {
+		bat_warn(bat, "these nodes were inferred from the names of CallManagers", node);
+		return 0;
 	}
+	bat_warn_as(bat, "placeholder",
+		    "callmanager.csv has no valid row for these nodes, so they were created", node);
+	return admin_placeholder_add(bat->admin, "node", node, e);
+}
+
+static int add_member(struct bat *bat, struct bat_place at, json_t *members, struct db_error *e)
+{
+	char node[DB_NAME];
+	int rc = bat_need_node(bat, at, node, e);
+
+	if (rc)
+		return rc;
 	for (size_t i = 0; i < json_array_size(members); i++)
 		if (strcmp(json_string_value(json_array_get(members, i)), node) == 0)
 			return bat_fail(at, e, "the group already has the member '%.100s'.", node);
 	if (json_array_size(members) == DB_GROUP_MAX)
 		return bat_fail(at, e, "a CallManager group has at most three members.");
 	json_array_append_new(members, json_string_nocheck(node));
-	if (!rc)
+	if (!bat->rows[BAT_CALLMANAGER])
 		rc = admin_placeholder_drop(bat->admin, "node", node, e);
 	return rc ? rc : activate(bat, node, e);
 }
@@ -247,10 +260,12 @@ static int write_group(struct bat *bat, struct bat_row *row, struct db_error *e)
 	bat_set(&d, "members", bat_get(row, BAT_F_GROUP_MEMBER, 1) ? bat_join(bat, members) : NULL,
 		(struct bat_place){ row, BAT_F_GROUP_MEMBER, 1 });
 	/* The stock group is the only one that can be empty. */
-	if (!rc && !json_array_size(members) && strcmp(d.object.text[0], "Default") == 0)
+	if (!rc && !json_array_size(members) && strcmp(d.object.text[0], "Default") == 0) {
 		bat_count(bat, d.object.kind, BAT_UNCHANGED);
-	else if (!rc)
+		rc = bat_unique(bat, d.object.kind->title, "Default", d.at[0], e);
+	} else if (!rc) {
 		rc = bat_save_row(bat, &d, row, e);
+	}
 	json_decref(members);
 	return rc;
 }
@@ -267,9 +282,10 @@ static int write_pool(struct bat *bat, struct bat_row *row, struct db_error *e)
 
 /* ---- service parameters -------------------------------------------------------------- */
 
-static int skip_parameter(struct bat *bat, const char *reason, const char *name)
+static int skip_parameter(struct bat *bat, void (*note)(struct bat *, const char *, const char *),
+			  const char *reason, const char *name)
 {
-	bat_skipped(bat, reason, name);
+	note(bat, reason, name);
 	bat_count(bat, bat_kind(BAT_PARAMETER), BAT_SKIPPED);
 	return 0;
 }
@@ -294,7 +310,8 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 	if (rc)
 		return rc;
 	if (!*service || !*node || !bat_has(row, at.field, 0))
-		return skip_parameter(bat, "service parameters that Rehome does not have", given);
+		return skip_parameter(bat, bat_skipped_minor,
+				      "service parameters that Rehome does not have", given);
 	bat_draft(&d, bat_kind(BAT_PARAMETER));
 	bat_set(&d, "tkservice", service, at);
 	bat_set(&d, "paramname", name, at);
@@ -302,8 +319,9 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 	bat_set(&d, "paramvalue", bat_get(row, at.field, 0), at);
 	rc = bat_save(bat, &d, e);
 	if (rc == DB_EINPUT)
-		return skip_parameter(
-			bat, "service parameters with a value that Rehome does not allow", given);
+		return skip_parameter(bat, bat_skipped,
+				      "service parameters with a value that Rehome does not allow",
+				      given);
 	bat_count(bat, d.object.kind, d.outcome);
 	return rc ? rc : bat_unique(bat, "parameter", d.name, at, e);
 }
@@ -346,23 +364,21 @@ static int warn_of_idle_nodes(struct bat *bat, struct db_error *e)
 	return n < 0 ? n : 0;
 }
 
-/* Without devicepool.csv, the group of the stock pool is as unknown as that of any other. */
+/* If the export omits it, the group of the stock pool is as unknown as that of any other. */
 static int mark_stock_pool(struct bat *bat, struct db_error *e)
 {
 	char used[2];
 	int rc;
 
-	if (!bat->assumes[BAT_POOL] || bat->had_devices)
+	if (!(bat->flags & BAT_ASSUME) || bat->was_configured ||
+	    bat_is_listed(bat, BAT_POOL, "Default"))
 		return 0;
 	rc = admin_look(bat->admin,
 			"SELECT 1 FROM devicepool AS p JOIN callmanagergroup AS g ON g.pkid ="
 			" p.fkcallmanagergroup WHERE p.name = 'Default' AND g.name = 'Default'"
 			" AND p.pkid IN (SELECT fkdevicepool FROM device)",
 			0, NULL, used, sizeof(used), e);
-	if (rc || !*used)
-		return rc;
-	bat_warn(bat, "devicepool.csv is missing, so these pools use the group Default", "Default");
-	return admin_placeholder_add(bat->admin, "devicepool", "Default", e);
+	return rc || !*used ? rc : bat_mark_placeholder(bat, ADMIN_REF_POOL, "Default", e);
 }
 
 /* Devices can end up in the stock group, which has no members in a new database. */
@@ -374,25 +390,23 @@ int bat_finish_cluster(struct bat *bat, struct db_error *e)
 		bat->admin,
 		"SELECT 1 FROM callmanagergroup AS g WHERE g.name = 'Default' AND NOT EXISTS"
 		" (SELECT 1 FROM callmanagergroupmember WHERE fkcallmanagergroup = g.pkid)"
-		" AND EXISTS (SELECT 1 FROM devicepool AS p JOIN device AS d ON"
-		" d.fkdevicepool = p.pkid WHERE p.fkcallmanagergroup = g.pkid)",
+		" AND EXISTS (SELECT 1 FROM device AS d LEFT JOIN devicepool AS p ON"
+		" d.fkdevicepool = p.pkid WHERE g.pkid IN (p.fkcallmanagergroup, "
+		"d.fkcallmanagergroup))",
 		0, NULL, used, sizeof(used), e);
 
-	if (!rc && *used && !bat->assumes[BAT_GROUP]) {
+	if (!rc && *used &&
+	    (!(bat->flags & BAT_ASSUME) || bat_is_listed(bat, BAT_GROUP, "Default"))) {
 		bat_warn(bat, "the group Default has no members, so its devices cannot register",
 			 NULL);
 	} else if (!rc && *used) {
-		bat_warn(
-			bat,
-			"callmanagergroup.csv is missing, so these groups have only the first node",
-			"Default");
 		bat_count(bat, bat_kind(BAT_GROUP), BAT_CHANGED);
 		rc = bat_first_node(bat, node, e);
 		if (!rc)
 			rc = db_set_group(bat->admin->db,
 					  &(struct db_group_spec){ "Default", members, 1 }, e);
 		if (!rc)
-			rc = admin_placeholder_add(bat->admin, "group", "Default", e);
+			rc = bat_mark_placeholder(bat, ADMIN_REF_GROUP, "Default", e);
 	}
 	if (!rc)
 		rc = mark_stock_pool(bat, e);

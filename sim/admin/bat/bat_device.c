@@ -56,6 +56,22 @@ static int name_of(const struct bat_row *row, char name[BAT_NAME_SIZE], struct d
 	return 0;
 }
 
+static void check_mac(struct bat *bat, const struct bat_row *row, const char *name)
+{
+	char other[BAT_NAME_SIZE];
+	struct db_error ignored;
+
+	if (bat_has(row, BAT_F_MAC, 0) && bat_has(row, BAT_F_DEVICE, 0) &&
+	    (name_of_mac((struct bat_place){ row, BAT_F_MAC, 0 }, other, &ignored) ||
+	     strcasecmp(other, name) != 0))
+		bat_warn(
+			bat,
+			"a device is identified by its name, so the MAC addresses of these devices "
+			"are ignored",
+			name);
+	bat->fault.row = NULL;
+}
+
 static enum bat_file type_of(const struct bat_row *row)
 {
 	const char *model = bat_get(row, BAT_F_MODEL, 0);
@@ -76,7 +92,7 @@ static int skip(struct bat *bat, struct bat_row *row, const char *name, const ch
 		 "devices of the type '%.128s'%s%.128s, which are not SCCP or SIP phones%s", type,
 		 protocol ? " over " : "", protocol ? protocol : "",
 		 bat_has(row, BAT_F_DN, 1) ? " (their numbers are kept)" : "");
-	bat_skipped(bat, reason, name);
+	(bat_has(row, BAT_F_DN, 1) ? bat_skipped : bat_skipped_minor)(bat, reason, name);
 	bat_count(bat, bat_kind(BAT_PHONE), BAT_SKIPPED);
 	bat_lower(name, lower);
 	json_object_set_new_nocheck(bat->not_imported, lower, json_true());
@@ -207,8 +223,10 @@ static void set_user(struct bat *bat, struct bat_draft *d, const char *column, s
 
 	if (given && *given) {
 		user = bat_find(bat, ADMIN_REF_ENDUSER, given);
-		if (!user)
+		if (!user) {
 			bat_skipped(bat, unknown, given);
+			bat_suggest(bat, ADMIN_REF_ENDUSER, given, at);
+		}
 	}
 	if (given)
 		bat_set(d, column, user ? user : "", at);
@@ -239,6 +257,7 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 
 	if (name_of(row, name, e) || bat_unique(bat, "device", name, at, e))
 		return e->code;
+	check_mac(bat, row, name);
 	stored = bat_find(bat, ADMIN_REF_DEVICE, name);
 	bat_draft(&d, bat_kind(type));
 	bat_set(&d, "name", stored ? stored : name, at);
@@ -250,7 +269,7 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 		return 0;
 	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
 		return e->code;
-	if (!stored && !bat_get(row, BAT_F_ITS_POOL, 0)) {
+	if (!stored && !bat_get(row, BAT_F_ITS_POOL, 0) && !(bat->flags & BAT_ASSUME)) {
 		bat_set(&d, "fkdevicepool", "Default", at);
 		bat_warn(bat, "these devices have no device pool, so they are in Default", name);
 	}

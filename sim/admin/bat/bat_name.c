@@ -6,7 +6,6 @@
 #include <sqlite3.h>
 
 #include "common/base/utf8.h"
-#include "sim/admin/placeholder.h"
 #include "sim/admin/sentence.h"
 
 void bat_lower(const char *text, char lower[BAT_NAME_SIZE])
@@ -58,73 +57,18 @@ const char *bat_find(struct bat *bat, enum admin_reference reference, const char
 	return json_string_value(json_object_get(names, lower));
 }
 
-static enum bat_file file_of(enum admin_reference reference)
-{
-	switch (reference) {
-	case ADMIN_REF_GROUP:
-		return BAT_GROUP;
-	case ADMIN_REF_POOL:
-		return BAT_POOL;
-	case ADMIN_REF_PARTITION:
-		return BAT_PARTITION;
-	case ADMIN_REF_CSS:
-		return BAT_CSS;
-	default:
-		return BAT_FILES;
-	}
-}
-
 const char *bat_own_name(struct bat *bat, enum bat_file file, const char *name)
 {
-	static const enum admin_reference references[] = { ADMIN_REF_GROUP, ADMIN_REF_POOL,
-							   ADMIN_REF_PARTITION, ADMIN_REF_CSS };
+	static const enum admin_reference references[] = {
+		ADMIN_REF_GROUP, ADMIN_REF_POOL,       ADMIN_REF_PARTITION,
+		ADMIN_REF_CSS,	 ADMIN_REF_SIPPROFILE, ADMIN_REF_LINEGROUP
+	};
 	const char *stored = NULL;
 
 	for (size_t i = 0; i < sizeof(references) / sizeof(references[0]); i++)
-		if (file_of(references[i]) == file)
+		if (bat_file_of(references[i]) == file)
 			stored = bat_find(bat, references[i], name);
 	return stored ? stored : name;
-}
-
-/* CUCM has these partitions from the start, and an export can omit them. */
-static bool is_built_in(enum bat_file file, const char *name)
-{
-	return file == BAT_PARTITION &&
-	       (strcmp(name, "Directory URI") == 0 || strncmp(name, "Global Learned ", 15) == 0);
-}
-
-static int add_placeholder(struct bat *bat, enum bat_file file, const char *name,
-			   struct bat_place at, struct db_error *e)
-{
-	static const char *const reasons[BAT_FILES] = {
-		[BAT_GROUP] =
-			"callmanagergroup.csv is missing, so these groups have only the first "
-			"node",
-		[BAT_POOL] = "devicepool.csv is missing, so these pools use the group Default",
-		[BAT_PARTITION] = "partition.csv is missing, so these partitions were created",
-		[BAT_CSS] = "css.csv is missing, so these search spaces contain all partitions",
-	};
-	struct bat_draft d;
-	char node[DB_NAME];
-	int rc = file == BAT_GROUP ? bat_first_node(bat, node, e) : 0;
-
-	if (rc)
-		return rc;
-	bat_draft(&d, bat_kind(file));
-	bat_set(&d, "name", name, at);
-	if (file == BAT_GROUP)
-		bat_set(&d, "members", node, at);
-	else if (file == BAT_POOL)
-		bat_set(&d, "fkcallmanagergroup", "Default", at);
-	else if (file == BAT_CSS)
-		json_object_set_new_nocheck(bat->assumed_css, name, json_true());
-	if (!is_built_in(file, name))
-		bat_warn(bat, reasons[file], name);
-	bat_count(bat, d.object.kind, BAT_ADDED);
-	rc = bat_save(bat, &d, e);
-	if (rc || is_built_in(file, name))
-		return rc;
-	return admin_placeholder_add(bat->admin, d.object.kind->name, name, e);
 }
 
 static int name_of_key(struct bat *bat, enum admin_reference reference, const char *key,
@@ -145,7 +89,6 @@ int bat_need(struct bat *bat, enum admin_reference reference, struct bat_place a
 	     const char **name, struct db_error *e)
 {
 	const char *given = bat_get(at.row, at.field, at.index);
-	const enum bat_file file = file_of(reference);
 	char key[DB_PKID];
 	int rc;
 
@@ -153,8 +96,8 @@ int bat_need(struct bat *bat, enum admin_reference reference, struct bat_place a
 	if (*name || !given)
 		return 0;
 	*name = given;
-	if (file != BAT_FILES && (bat->assumes[file] || is_built_in(file, given))) {
-		rc = add_placeholder(bat, file, given, at, e);
+	if (bat_can_invent(bat, reference, given)) {
+		rc = bat_invent(bat, reference, given, at, e);
 		if (!rc)
 			remember(names_of(bat, reference), given);
 		return rc;

@@ -68,7 +68,7 @@ static int find_placeholder(struct bat *bat, char node[DB_NAME], struct db_error
 {
 	return admin_look(bat->admin,
 			  "SELECT name FROM rehomeplaceholder JOIN processnode USING (name)"
-			  " WHERE kind = 'node'",
+			  " WHERE kind = 'node' AND name = '" BAT_ASSUMED_NODE "' AND nodeid = 2",
 			  0, NULL, node, DB_NAME, e);
 }
 

@@ -111,6 +111,7 @@ static int set_pickup_group(struct bat *bat, const struct bat_number *number, st
 	if (!group) {
 		bat_skipped(bat, "memberships in pickup groups that the export does not define",
 			    given);
+		bat_suggest(bat, ADMIN_REF_PICKUP, given, d->at[0]);
 		return 0;
 	}
 	if (d->outcome != BAT_ADDED &&
@@ -234,6 +235,24 @@ static void forget_patterns(struct bat *bat, enum bat_file file, enum bat_field 
 	}
 }
 
+/* The rows that share a number usually repeat its settings, and so its invalid value. */
+static int reject_sources(struct bat *bat, const struct bat_number *number, int rc,
+			  struct db_error *e)
+{
+	const struct bat_place at = bat->fault;
+	const char *bad = at.row ? bat_get(at.row, at.field, at.index) : NULL;
+
+	rc = bat_reject(bat, at.row, rc, e);
+	for (const struct source *s = &number->first; !rc && bad && s; s = s->next) {
+		const char *text = bat_get(s->row, at.field, s->index);
+
+		*e = bat->cause;
+		if (text && strcmp(text, bad) == 0)
+			rc = bat_reject(bat, s->row, bat_locate(place(s, at.field), e), e);
+	}
+	return rc;
+}
+
 int bat_write_numbers(struct bat *bat, struct db_error *e)
 {
 	size_t done = 0;
@@ -244,7 +263,10 @@ int bat_write_numbers(struct bat *bat, struct db_error *e)
 	forget_patterns(bat, BAT_HUNT_PILOT, BAT_F_PILOT);
 	forget_patterns(bat, BAT_PARK, BAT_F_PARK);
 	for (const struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
+		bat->fault.row = NULL;
 		rc = write_number(bat, n, e);
+		if (rc)
+			rc = reject_sources(bat, n, rc, e);
 		bat_progress(bat, "directory numbers", ++done, HASH_COUNT(bat->numbers));
 	}
 	return rc;

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/admin/placeholder.h"
+#include "sim/admin/unsimulated.h"
 #include "sim/admin/update.h"
 
 static const char no_voice_mail[] =
@@ -80,10 +82,9 @@ static int copy_cell(struct bat *bat, struct bat_draft *d, int column, struct ba
 	}
 	while (c->type == ADMIN_WHOLE && text[0] == '0' && text[1])
 		text++;
-	if (*text || can_be_empty(c)) {
+	if (*text || can_be_empty(c))
 		d->object.text[column] = text;
-		d->at[column] = at;
-	}
+	d->at[column] = at;
 	return 0;
 }
 
@@ -149,6 +150,29 @@ static int culprit(struct bat *bat, const struct bat_draft *d, const struct db_e
 	return broken >= 0 && d->at[broken].row ? broken : 0;
 }
 
+static bool is_needed(const struct admin_kind *kind, const struct admin_column *c)
+{
+	return (c->how & ADMIN_NEEDED) || c->reference == ADMIN_REF_POOL ||
+	       (c->reference == ADMIN_REF_GROUP && kind == bat_kind(BAT_POOL));
+}
+
+/* In BAT, a template can supply the pool or group. Without one, an object keeps its own, and a new
+ * one gets Default. Returns whether it did. */
+static bool assume_default(struct bat *bat, struct bat_draft *d, bool adding)
+{
+	const struct admin_column *c = d->object.kind->columns;
+
+	for (size_t i = 0; (bat->flags & BAT_ASSUME) && c[i].name; i++) {
+		if ((c[i].reference != ADMIN_REF_POOL && c[i].reference != ADMIN_REF_GROUP) ||
+		    !is_needed(d->object.kind, &c[i]) || (d->object.text[i] && *d->object.text[i]))
+			continue;
+		d->object.text[i] = adding ? "Default" : NULL;
+		d->at[i].row = NULL;
+		return adding;
+	}
+	return false;
+}
+
 static int check_needed(const struct bat_draft *d, bool adding, struct db_error *e)
 {
 	const struct admin_kind *kind = d->object.kind;
@@ -156,10 +180,8 @@ static int check_needed(const struct bat_draft *d, bool adding, struct db_error 
 	for (size_t i = 0; kind->columns[i].name; i++) {
 		const struct admin_column *c = &kind->columns[i];
 		const char *text = d->object.text[i];
-		const bool needed = (c->how & ADMIN_NEEDED) || c->reference == ADMIN_REF_GROUP ||
-				    c->reference == ADMIN_REF_POOL;
 
-		if (!needed || (c->how & ADMIN_MAY_BE_EMPTY))
+		if (!is_needed(kind, c) || (c->how & ADMIN_MAY_BE_EMPTY))
 			continue;
 		if (text && !*text)
 			return bat_fail(d->at[i], e,
@@ -190,7 +212,8 @@ static void take_warnings(struct bat *bat, const char *name)
 
 		snprintf(reason, sizeof(reason), "%s%s", named ? "each of these" : "",
 			 named ? text + n : text);
-		bat_warn(bat, reason, named ? name : NULL);
+		bat_warn_as(bat, strstr(text, NOT_SIMULATED) ? "minor" : NULL, reason,
+			    named ? name : NULL);
 		free(text);
 	}
 	a->warnings_n = 0;
@@ -199,9 +222,11 @@ static void take_warnings(struct bat *bat, const char *name)
 int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 {
 	struct admin_object *o = &d->object;
+	bool assumed = false;
 	int rc;
 
 	admin_key_text(o, d->name, sizeof(d->name));
+	assume_default(bat, d, false);
 	if (check_needed(d, false, e))
 		return e->code;
 	rc = d->outcome == BAT_ADDED ? ADMIN_ABSENT : admin_update(bat->admin, o, e);
@@ -209,6 +234,7 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 		     : rc == ADMIN_SAME ? BAT_UNCHANGED
 					: BAT_CHANGED;
 	if (rc == ADMIN_ABSENT) {
+		assumed = assume_default(bat, d, true);
 		if (check_needed(d, true, e))
 			return e->code;
 		for (size_t i = 1; o->kind->columns[i].name; i++)
@@ -217,7 +243,20 @@ int bat_save(struct bat *bat, struct bat_draft *d, struct db_error *e)
 		rc = admin_add(bat->admin, o, e);
 	}
 	take_warnings(bat, d->name);
-	return rc < 0 ? bat_locate(d->at[culprit(bat, d, e)], e) : 0;
+	if (rc < 0)
+		return bat_locate(d->at[culprit(bat, d, e)], e);
+	if (d->invented || !d->at[0].row)
+		return 0;
+	if (assumed)
+		bat_warn_as(bat, "placeholder",
+			    admin_text(o, "fkdevicepool")
+				    ? "these devices have no device pool, so they are in Default"
+				    : "these have no CallManager group, so they use Default",
+			    d->name);
+	if (assumed && o->kind == bat_kind(BAT_POOL) &&
+	    admin_placeholder_add(bat->admin, o->kind->name, d->name, e))
+		return e->code;
+	return bat_note_settings(bat, d->at[0].row->table, d, e);
 }
 
 int bat_unique(struct bat *bat, const char *space, const char *key, struct bat_place at,
@@ -236,6 +275,15 @@ int bat_unique(struct bat *bat, const char *space, const char *key, struct bat_p
 				space, key, line);
 	json_object_set_new_nocheck(bat->seen, lower, json_integer((json_int_t)at.row->line));
 	return 0;
+}
+
+bool bat_is_listed(const struct bat *bat, enum bat_file file, const char *name)
+{
+	char text[BAT_NAME_SIZE], lower[BAT_NAME_SIZE];
+
+	snprintf(text, sizeof(text), "%s:%s", bat_kind(file)->title, name);
+	bat_lower(text, lower);
+	return json_object_get(bat->seen, lower);
 }
 
 int bat_may_exist(const struct bat *bat, const struct bat_draft *d, struct db_error *e)

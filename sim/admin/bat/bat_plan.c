@@ -121,12 +121,7 @@ static int write_park(struct bat *bat, struct bat_row *row, struct db_error *e)
 	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
 		return e->code;
 	if (bat_has(row, at.field, 0)) {
-		rc = bat_node_of(bat, bat_get(row, at.field, 0), node, e);
-		if (!rc && !*node)
-			return bat_fail(at, e,
-					"There is no CallManager '%.100s'; correct the name, or "
-					"add its node.",
-					bat_get(row, at.field, 0));
+		rc = bat_need_node(bat, at, node, e);
 	} else {
 		rc = bat_first_node(bat, node, e);
 		bat_warn(bat,

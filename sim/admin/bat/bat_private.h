@@ -11,6 +11,9 @@
 #define BAT_VALUE_MAX 255 /* bytes in a cell that is not free text */
 #define BAT_NAME_SIZE 320 /* a number with its partition */
 
+#define BAT_ASSUMED_NODE "ccm1"
+#define BAT_UNKNOWN_FILE "neither the name nor the heading is recognized"
+
 /* ---- bat_heading.c: file names and headings ------------------------------------------ */
 
 enum bat_file {
@@ -87,7 +90,10 @@ struct bat_cell {
 enum bat_outcome { BAT_UNCHANGED, BAT_CHANGED, BAT_ADDED, BAT_SKIPPED, BAT_OUTCOMES };
 
 struct bat_row {
-	struct bat_row *next; /* of the same enum bat_file */
+	struct bat_row *next;		/* of the same enum bat_file; omits invalid rows */
+	struct bat_row *next_read;	/* of the whole export */
+	const char *invalid;		/* why it is left out, or NULL */
+	const struct bat_slot *culprit; /* the column that makes it invalid, or NULL */
 	const struct bat_table *table;
 	size_t number, line;
 	enum bat_outcome outcome; /* of an object that is written in several steps */
@@ -100,6 +106,7 @@ struct bat_table {
 	const char *name;
 	struct bat_slot *slots; /* by index, then field */
 	size_t n;
+	struct bat *bat;
 };
 
 /* "" if the cell is empty, NULL if the table has no such column. */
@@ -125,7 +132,8 @@ struct bat_place {
 	enum bat_field field;
 	uint32_t index;
 };
-/* Puts the place before the message in *e, or before a new one. Returns the code. */
+/* Puts the place before the message in *e, or before a new one, and keeps both for bat_reject.
+ * Returns the code. */
 int bat_locate(struct bat_place at, struct db_error *e);
 __attribute__((format(printf, 3, 4))) int bat_fail(struct bat_place at, struct db_error *e,
 						   const char *format, ...);
@@ -133,11 +141,17 @@ __attribute__((format(printf, 3, 4))) int bat_fail(struct bat_place at, struct d
 /* ---- bat.c --------------------------------------------------------------------------- */
 
 struct bat_number;
+struct bat_settings;
 
 struct bat {
 	struct sim_memory *memory;
 	struct bat_row *rows[BAT_FILES], *last[BAT_FILES];
-	size_t files_n, rows_n, bytes;
+	struct bat_row *first_read, *last_read;
+	size_t files_n, rows_n, invalid_n, bytes;
+	bool skips_invalid, could_skip;
+	struct bat_place fault; /* these three are from the last bat_locate */
+	const struct bat_slot *fault_slot;
+	struct db_error cause;
 	json_t *input;		      /* the parts of the report that reading produces */
 	struct db_error unrecognized; /* about the first optional file without a heading */
 	bool terminal;		      /* show progress */
@@ -157,9 +171,10 @@ struct bat {
 	json_t *controllers;  /* user -> devices whose rows name the user */
 	json_t *not_imported; /* devices */
 	struct bat_number *numbers;
-	bool assumes[BAT_FILES];
-	bool had_devices;
-	bool plain_plus; /* the database has numbers that start with an unescaped + */
+	struct bat_settings *settings;
+	size_t comparisons;  /* of names, by bat_suggest */
+	bool was_configured; /* the database had devices or device pools */
+	bool plain_plus;     /* the database has numbers that start with an unescaped + */
 };
 
 /* Shows the progress on a terminal, at most five times a second. total is 0 if it is unknown. */
@@ -170,11 +185,23 @@ int bat_each(struct bat *bat, enum bat_file file,
 	     int (*each)(struct bat *bat, struct bat_row *row, struct db_error *e),
 	     struct db_error *e);
 
+/* ---- bat_invalid.c ------------------------------------------------------------------- */
+
+/* Takes the result of reading or writing a row, before which bat->fault.row was cleared. Returns 0
+ * instead if the error is the row's and invalid rows are skipped. */
+int bat_reject(struct bat *bat, const struct bat_row *row, int rc, struct db_error *e);
+/* Removes the rejected rows from bat->rows. */
+void bat_drop_invalid(struct bat *bat);
+int bat_report_invalid(struct bat *bat, struct db_error *e);
+
 /* ---- bat_report.c -------------------------------------------------------------------- */
 
 /* Adds a name to the list under a reason. A NULL name leaves the reason without a list. */
 void bat_skipped(struct bat *bat, const char *reason, const char *name);
 void bat_warn(struct bat *bat, const char *reason, const char *name);
+/* The same with a topic: "placeholder" comes first in the summary, and "minor" needs --verbose. */
+void bat_warn_as(struct bat *bat, const char *topic, const char *reason, const char *name);
+void bat_skipped_minor(struct bat *bat, const char *reason, const char *name);
 void bat_count(struct bat *bat, const struct admin_kind *kind, enum bat_outcome outcome);
 /* Text from a file as a JSON string that is safe to print. */
 json_t *bat_string(const char *text, size_t n);
@@ -185,6 +212,7 @@ struct bat_draft {
 	struct admin_object object;
 	struct bat_place at[ADMIN_COLUMNS_MAX];
 	enum bat_outcome outcome;
+	bool invented;		  /* no row describes it */
 	char name[BAT_NAME_SIZE]; /* the key, once it is saved */
 };
 
@@ -201,12 +229,37 @@ int bat_save_row(struct bat *bat, struct bat_draft *d, const struct bat_row *row
 /* Rejects a key that an earlier row had in the same name space. */
 int bat_unique(struct bat *bat, const char *space, const char *key, struct bat_place at,
 	       struct db_error *e);
+/* Whether an object of that type and name has been saved from a row. */
+bool bat_is_listed(const struct bat *bat, enum bat_file file, const char *name);
 /* Rejects an existing object unless BAT_UPDATE is set. */
 int bat_may_exist(const struct bat *bat, const struct bat_draft *d, struct db_error *e);
 /* Warns of the unsupported settings at that index. */
 void bat_marks(struct bat *bat, const struct bat_row *row, uint32_t index, const char *name);
 /* Joins an array of names with commas. The result lives as long as the import. */
 const char *bat_join(struct bat *bat, const json_t *names);
+
+/* ---- bat_setting.c: missing columns -------------------------------------------------- */
+
+/* Records which settings a table has given to an object that was saved. */
+int bat_note_settings(struct bat *bat, const struct bat_table *table, const struct bat_draft *d,
+		      struct db_error *e);
+int bat_report_settings(struct bat *bat, struct db_error *e);
+
+/* ---- bat_placeholder.c --------------------------------------------------------------- */
+
+/* The file that defines the objects, if they can have placeholders, else BAT_FILES. */
+enum bat_file bat_file_of(enum admin_reference reference);
+bool bat_can_invent(const struct bat *bat, enum admin_reference reference, const char *name);
+int bat_invent(struct bat *bat, enum admin_reference reference, const char *name,
+	       struct bat_place at, struct db_error *e);
+/* Records and reports an existing object as a placeholder. */
+int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const char *name,
+			 struct db_error *e);
+/* Warns if a name that does not exist resembles one that does. */
+void bat_suggest(struct bat *bat, enum admin_reference reference, const char *name,
+		 struct bat_place at);
+/* Removes those of the placeholders ({ kind, name }) that nothing uses. */
+int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e);
 
 /* ---- bat_name.c: references ---------------------------------------------------------- */
 
@@ -266,6 +319,8 @@ int bat_remove_placeholder(struct bat *bat, struct db_error *e);
 
 /* bat_cluster.c. The node of a CallManager name, or "". */
 int bat_node_of(struct bat *bat, const char *callmanager, char node[DB_NAME], struct db_error *e);
+/* The same for a cell. A CallManager that does not exist gets a node or is an error. */
+int bat_need_node(struct bat *bat, struct bat_place at, char node[DB_NAME], struct db_error *e);
 /* The first node that runs CallManager; creates one if there is none. */
 int bat_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e);
 

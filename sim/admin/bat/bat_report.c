@@ -9,6 +9,7 @@
 
 #define NAMES_SHOWN   6
 #define COLUMNS_SHOWN 12
+#define ROWS_SHOWN    10
 #define WIDTH_MAX     100
 
 static const char *const outcomes[BAT_OUTCOMES] = {
@@ -29,12 +30,25 @@ json_t *bat_string(const char *text, size_t n)
 	return sim_json_text(copy);
 }
 
-static void note(struct bat *bat, const char *section, const char *reason, const char *name)
+static const char *text_of(const json_t *object, const char *key)
+{
+	const char *text = json_string_value(json_object_get(object, key));
+
+	return text ? text : "";
+}
+
+static bool is(const json_t *object, const char *key, const char *text)
+{
+	return strcmp(text_of(object, key), text) == 0;
+}
+
+static void note(struct bat *bat, const char *section, const char *topic, const char *reason,
+		 const char *name)
 {
 	json_t *entry = json_object_get(bat->notes, reason);
 
 	if (!entry) {
-		entry = json_pack("{s:s, s:{}}", "section", section, "names");
+		entry = json_pack("{s:s, s:s?, s:{}}", "section", section, "topic", topic, "names");
 		json_object_set_new_nocheck(bat->notes, reason, entry);
 	}
 	if (name)
@@ -43,12 +57,22 @@ static void note(struct bat *bat, const char *section, const char *reason, const
 
 void bat_skipped(struct bat *bat, const char *reason, const char *name)
 {
-	note(bat, "skipped", reason, name);
+	note(bat, "skipped", NULL, reason, name);
+}
+
+void bat_skipped_minor(struct bat *bat, const char *reason, const char *name)
+{
+	note(bat, "skipped", "minor", reason, name);
+}
+
+void bat_warn_as(struct bat *bat, const char *topic, const char *reason, const char *name)
+{
+	note(bat, "warnings", topic, reason, name);
 }
 
 void bat_warn(struct bat *bat, const char *reason, const char *name)
 {
-	note(bat, "warnings", reason, name);
+	note(bat, "warnings", NULL, reason, name);
 }
 
 void bat_count(struct bat *bat, const struct admin_kind *kind, enum bat_outcome outcome)
@@ -67,13 +91,14 @@ void bat_count(struct bat *bat, const struct admin_kind *kind, enum bat_outcome 
 
 /* ---- JSON ---------------------------------------------------------------------------- */
 
-static json_t *note_json(const char *reason, json_t *names)
+static json_t *note_json(const char *reason, const json_t *entry)
 {
-	json_t *list = json_array();
+	json_t *list = json_array(), *names = json_object_get(entry, "names");
 
 	for (void *i = json_object_iter(names); i; i = json_object_iter_next(names, i))
 		json_array_append_new(list, bat_string(json_object_iter_key(i), SIZE_MAX));
-	return json_pack("{s:o, s:o}", "reason", bat_string(reason, SIZE_MAX), "names", list);
+	return json_pack("{s:o, s:o, s:O}", "reason", bat_string(reason, SIZE_MAX), "names", list,
+			 "topic", json_object_get(entry, "topic"));
 }
 
 static json_t *objects_json(const struct bat *bat)
@@ -93,6 +118,26 @@ static json_t *objects_json(const struct bat *bat)
 	return objects;
 }
 
+/* A full export has a table of contents, and over 100 files that Rehome does not know. CUCM names
+ * them with letters only, whereas a user's own file tends to be called Book1.csv or site_2.csv. */
+static void expect_files_of_cucm(const json_t *files)
+{
+	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+	bool has_contents = false;
+
+	for (size_t i = 0; i < json_array_size(files); i++)
+		has_contents = has_contents || is(json_array_get(files, i), "file", "header.txt");
+	for (size_t i = 0; has_contents && i < json_array_size(files); i++) {
+		json_t *file = json_array_get(files, i);
+		const char *name = text_of(file, "file");
+
+		if (is(file, "reason", BAT_UNKNOWN_FILE) &&
+		    strcmp(name + strspn(name, letters), ".csv") == 0)
+			json_object_update_new(file, json_pack("{s:s, s:b}", "reason",
+							       "not modeled", "expected", true));
+	}
+}
+
 json_t *bat_report(struct bat *bat)
 {
 	const json_t *remarks = json_object_get(bat->input, "remarks");
@@ -102,7 +147,7 @@ json_t *bat_report(struct bat *bat)
 		const json_t *r = json_array_get(remarks, i);
 
 		bat_warn(bat, json_string_value(json_object_get(r, "reason")),
-			 json_string_value(json_object_get(r, "file")));
+			 json_string_value(json_object_get(r, "name")));
 	}
 	json_object_set_new(report, "modified", json_boolean(bat->modified));
 	json_object_set_new(report, "objects", objects_json(bat));
@@ -112,10 +157,10 @@ json_t *bat_report(struct bat *bat)
 		const json_t *entry = json_object_iter_value(i);
 		const char *section = json_string_value(json_object_get(entry, "section"));
 
-		json_array_append_new(
-			json_object_get(report, section),
-			note_json(json_object_iter_key(i), json_object_get(entry, "names")));
+		json_array_append_new(json_object_get(report, section),
+				      note_json(json_object_iter_key(i), entry));
 	}
+	expect_files_of_cucm(bat_ignored(bat));
 	json_object_set(report, "ignored_files", json_object_get(bat->input, "ignored_files"));
 	json_object_set(report, "ignored_columns", json_object_get(bat->input, "ignored_columns"));
 	return report;
@@ -138,6 +183,16 @@ static void put(struct paragraph *p, const char *text, size_t n, const char *end
 	fprintf(p->out, "%s%.*s%s", gap, (int)n, text, end);
 }
 
+static void put_words(struct paragraph *p, const char *text, const char *end)
+{
+	while (*text) {
+		const size_t length = strcspn(text, " ");
+
+		put(p, text, length, text[length] ? "" : end);
+		text += length + (text[length] != '\0');
+	}
+}
+
 static void print_list(FILE *out, const char *label, const json_t *names, size_t shown)
 {
 	const size_t n = json_array_size(names), columns = sim_wrap_columns();
@@ -146,84 +201,163 @@ static void print_list(FILE *out, const char *label, const json_t *names, size_t
 
 	if (shown >= n - (n > 0))
 		shown = n;
-	for (const char *word = label; *word;) {
-		const size_t length = strcspn(word, " ");
-
-		put(&p, word, length, !word[length] && n ? ":" : "");
-		word += length + (word[length] != '\0');
-	}
+	put_words(&p, label, n ? ":" : "");
 	for (size_t i = 0; i < shown; i++) {
 		const json_t *name = json_array_get(names, i);
 
-		put(&p, json_string_value(name), json_string_length(name),
-		    i + 1 < shown ? "," : "");
+		if (json_string_length(name) + 5 > p.width)
+			put_words(&p, json_string_value(name), i + 1 < shown ? "," : "");
+		else
+			put(&p, json_string_value(name), json_string_length(name),
+			    i + 1 < shown ? "," : "");
 	}
 	if (shown < n)
 		put(&p, more, (size_t)snprintf(more, sizeof(more), "and %zu more", n - shown), "");
 	fputc('\n', out);
 }
 
-static void print_section(FILE *out, const char *title, const json_t *entries,
-			  const char *const keys[2], size_t shown)
+/* Lists of names, by their labels. */
+static json_t *group(json_t *groups, const char *label)
 {
-	if (json_array_size(entries))
-		fprintf(out, "\n%s:\n", title);
-	for (size_t i = 0; i < json_array_size(entries); i++) {
-		const json_t *entry = json_array_get(entries, i);
-
-		print_list(out, json_string_value(json_object_get(entry, keys[0])),
-			   json_object_get(entry, keys[1]), shown);
-	}
+	if (!json_object_get(groups, label))
+		json_object_set_new_nocheck(groups, label, json_array());
+	return json_object_get(groups, label);
 }
 
-/* Groups the files by reason. Most files of a full export have no rows, so those come last. */
-static void print_files(FILE *out, const json_t *files, bool verbose)
+/* Frees the groups. */
+static void print_groups(FILE *out, const char *title, json_t *groups, size_t shown)
 {
-	json_t *groups = json_object(), *empty = json_array();
-
-	for (size_t i = 0; i < json_array_size(files); i++) {
-		const json_t *file = json_array_get(files, i),
-			     *rows = json_object_get(file, "rows");
-		const char *reason = json_string_value(json_object_get(file, "reason"));
-		const bool is_empty = json_is_integer(rows) && !json_integer_value(rows);
-
-		if (!is_empty && !json_object_get(groups, reason))
-			json_object_set_new(groups, reason, json_array());
-		json_array_append(is_empty ? empty : json_object_get(groups, reason),
-				  json_object_get(file, "file"));
-	}
-	if (json_array_size(files))
-		fputs("\nIgnored files:\n", out);
+	if (json_object_size(groups))
+		fprintf(out, "\n%s:\n", title);
 	for (void *i = json_object_iter(groups); i; i = json_object_iter_next(groups, i))
-		print_list(out, json_object_iter_key(i), json_object_iter_value(i),
-			   verbose ? SIZE_MAX : COLUMNS_SHOWN);
-	if (json_array_size(empty))
-		print_list(out, "no rows", empty, verbose ? SIZE_MAX : NAMES_SHOWN);
+		print_list(out, json_object_iter_key(i), json_object_iter_value(i), shown);
 	json_decref(groups);
-	json_decref(empty);
+}
+
+/* Adds the notes of a section that have a topic; "" selects those without one. */
+static json_t *notes_on(json_t *groups, const json_t *report, const char *section,
+			const char *topic)
+{
+	const json_t *note;
+	size_t i;
+
+	json_array_foreach(json_object_get(report, section), i, note) if (is(note, "topic", topic))
+		json_array_extend(group(groups, text_of(note, "reason")),
+				  json_object_get(note, "names"));
+	return groups;
+}
+
+static void print_invalid(FILE *out, const json_t *rows, bool verbose)
+{
+	const size_t n = json_array_size(rows), shown = verbose || n < ROWS_SHOWN ? n : ROWS_SHOWN;
+
+	if (n)
+		fputs("\nInvalid rows, which were left out:\n", out);
+	for (size_t i = 0; i < shown; i++) {
+		const json_t *row = json_array_get(rows, i),
+			     *number = json_object_get(row, "column");
+		char column[100] = "", text[900];
+
+		if (json_is_integer(number))
+			snprintf(column, sizeof(column), ", column %lld (%.60s)",
+				 json_integer_value(number), text_of(row, "heading"));
+		snprintf(text, sizeof(text), "%.100s: row %lld (line %lld)%s: %s",
+			 text_of(row, "file"), json_integer_value(json_object_get(row, "row")),
+			 json_integer_value(json_object_get(row, "line")), column,
+			 text_of(row, "reason"));
+		print_list(out, text, NULL, 0);
+	}
+	if (shown < n)
+		fprintf(out, "  and %zu more; --verbose lists them\n", n - shown);
+}
+
+static void print_assumed(FILE *out, const json_t *settings, bool verbose)
+{
+	json_t *files = json_object(), *others = json_object(), *list;
+	const json_t *s;
+	const char *file;
+	size_t i;
+
+	json_array_foreach(settings, i, s)
+	{
+		const bool shown = verbose || json_is_true(json_object_get(s, "affects_audit"));
+
+		group(files, text_of(s, "file"));
+		json_array_append_new(
+			group(shown ? files : others, text_of(s, "file")),
+			json_sprintf("%s = %s", text_of(s, "heading"),
+				     is(s, "value", "") ? "none" : text_of(s, "value")));
+	}
+	json_object_foreach(others, file, list) json_array_append_new(
+		group(files, file), json_sprintf("%zu minor setting%s", json_array_size(list),
+						 json_array_size(list) == 1 ? "" : "s"));
+	json_decref(others);
+	print_groups(out, "Assumed, because the export does not have these values", files,
+		     SIZE_MAX);
+}
+
+/* Most files of a full export have no rows. */
+static void print_ignored(FILE *out, const json_t *report, bool verbose)
+{
+	json_t *files = json_object(), *columns = json_object();
+	const json_t *entry;
+	size_t i;
+
+	json_array_foreach(json_object_get(report, "ignored_files"), i, entry)
+	{
+		const json_t *rows = json_object_get(entry, "rows");
+		const bool expected = json_is_true(json_object_get(entry, "expected"));
+		const bool is_empty =
+			expected && json_is_integer(rows) && !json_integer_value(rows);
+
+		if (verbose || !expected)
+			json_array_append(
+				group(files, is_empty ? "no rows" : text_of(entry, "reason")),
+				json_object_get(entry, "file"));
+	}
+	json_array_foreach(json_object_get(report, "ignored_columns"), i, entry) if (verbose)
+		json_array_extend(group(columns, text_of(entry, "file")),
+				  json_object_get(entry, "columns"));
+	print_groups(out, "Ignored files", files, verbose ? SIZE_MAX : COLUMNS_SHOWN);
+	print_groups(out, "Ignored columns", columns, SIZE_MAX);
+}
+
+static void print_notes(FILE *out, const json_t *report, bool verbose)
+{
+	static const char *const sections[][2] = { { "Skipped", "skipped" },
+						   { "Warnings", "warnings" } };
+	const size_t shown = verbose ? SIZE_MAX : NAMES_SHOWN;
+
+	print_invalid(out, json_object_get(report, "invalid_rows"), verbose);
+	print_groups(out, "Placeholders for what the export does not include",
+		     notes_on(json_object(), report, "warnings", "placeholder"), shown);
+	print_assumed(out, json_object_get(report, "assumed"), verbose);
+	for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
+		json_t *groups = notes_on(json_object(), report, sections[i][1], "");
+
+		if (verbose)
+			notes_on(groups, report, sections[i][1], "minor");
+		print_groups(out, sections[i][0], groups, shown);
+	}
 }
 
 void bat_print_notes(const json_t *report, bool verbose, FILE *out)
 {
-	static const char *const notes[] = { "reason", "names" }, *const columns[] = { "file",
-										       "columns" };
-	const size_t shown = verbose ? SIZE_MAX : NAMES_SHOWN;
-
-	print_files(out, json_object_get(report, "ignored_files"), verbose);
-	print_section(out, "Ignored columns", json_object_get(report, "ignored_columns"), columns,
-		      verbose ? SIZE_MAX : COLUMNS_SHOWN);
-	print_section(out, "Skipped", json_object_get(report, "skipped"), notes, shown);
-	print_section(out, "Warnings", json_object_get(report, "warnings"), notes, shown);
+	print_notes(out, report, verbose);
+	print_ignored(out, report, verbose);
 }
 
 void bat_print(const json_t *report, bool verbose, FILE *out)
 {
 	static const enum bat_outcome order[] = { BAT_ADDED, BAT_CHANGED, BAT_UNCHANGED,
 						  BAT_SKIPPED };
-	const json_t *objects = json_object_get(report, "objects");
+	const json_t *objects = json_object_get(report, "objects"), *entry;
+	const size_t files = json_array_size(json_object_get(report, "ignored_files"));
+	size_t columns = 0, at;
 
+	print_notes(out, report, verbose);
 	if (json_array_size(objects))
-		fprintf(out, "%-16s%10s%10s%11s%10s\n", "TYPE", "ADDED", "CHANGED", "UNCHANGED",
+		fprintf(out, "\n%-16s%10s%10s%11s%10s\n", "TYPE", "ADDED", "CHANGED", "UNCHANGED",
 			"SKIPPED");
 	for (size_t i = 0; i < json_array_size(objects); i++) {
 		const json_t *counts = json_array_get(objects, i);
@@ -234,5 +368,10 @@ void bat_print(const json_t *report, bool verbose, FILE *out)
 				json_integer_value(json_object_get(counts, outcomes[order[k]])));
 		fputc('\n', out);
 	}
-	bat_print_notes(report, verbose, out);
+	print_ignored(out, report, verbose);
+	json_array_foreach(json_object_get(report, "ignored_columns"), at, entry) columns +=
+		json_array_size(json_object_get(entry, "columns"));
+	if (!verbose && files + columns)
+		fprintf(out, "\nIgnored %zu file%s and %zu column%s; --verbose lists them.\n",
+			files, files == 1 ? "" : "s", columns, columns == 1 ? "" : "s");
 }

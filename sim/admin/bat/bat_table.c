@@ -35,6 +35,13 @@ static int bad_row(const struct reader *r, const char *why, struct db_error *e)
 			    r->csv.line, why);
 }
 
+static void remark(struct reader *r, const char *reason, const char *name)
+{
+	json_array_append_new(
+		json_object_get(r->bat->input, "remarks"),
+		json_pack("{s:s, s:o}", "reason", reason, "name", bat_string(name, SIZE_MAX)));
+}
+
 static bool ends_tag(const char *text)
 {
 	return *text && text[strlen(text) - 1] == '>';
@@ -88,23 +95,31 @@ static bool repeats_heading(const struct reader *r)
 	return r->csv.width > 1;
 }
 
-static int check_shape(struct reader *r, struct db_error *e)
+static int check_shape(struct reader *r, const struct bat_row *row, struct db_error *e)
 {
 	const struct csv *csv = &r->csv;
+	const struct bat_place at = { row, BAT_FIELDS, 0 };
 	const bool is_short = csv->n + csv->padding < csv->width;
-	char why[160];
+	char place[BAT_NAME_SIZE];
 
 	if (sheet_is_total(csv->cells, csv->n) ||
 	    (csv->n == 1 && csv->width > 1 && sheet_is_total((char *[]){ csv->cells[0], "" }, 2)))
-		return bad_row(r, sheet_total_message, e);
-	r->short_rows = r->short_rows || is_short;
-	if (csv->n <= csv->width && !(is_short && csv->unterminated))
+		return bat_fail(at, e, "%s.", sheet_total_message);
+	if (csv->n > csv->width)
+		return bat_fail(at, e,
+				"it has %zu cells, but the heading has %zu; quote values that "
+				"contain the separator.",
+				csv->n, csv->width);
+	r->short_rows = r->short_rows || (is_short && !csv->unterminated);
+	if (!is_short || !csv->unterminated)
 		return 0;
-	snprintf(why, sizeof(why), "it has %zu cells, but the heading has %zu; %s", csv->n,
-		 csv->width,
-		 is_short ? "the file seems to be truncated"
-			  : "quote values that contain the separator");
-	return bad_row(r, why, e);
+	snprintf(place, sizeof(place), "%.100s row %zu (%.60s)", r->name, r->number,
+		 r->headings[csv->n - 1]);
+	remark(r,
+	       "these last rows are shorter than the heading, so the rest counts as empty; if the "
+	       "file was cut off, the value in the named column is incomplete",
+	       place);
+	return 0;
 }
 
 static void append(struct bat *bat, struct bat_row *row)
@@ -113,35 +128,15 @@ static void append(struct bat *bat, struct bat_row *row)
 
 	*(bat->last[file] ? &bat->last[file]->next : &bat->rows[file]) = row;
 	bat->last[file] = row;
+	*(bat->last_read ? &bat->last_read->next_read : &bat->first_read) = row;
+	bat->last_read = row;
 	bat->rows_n++;
 }
 
-static int keep_row(struct reader *r, struct db_error *e)
+static int fill_row(struct reader *r, struct bat_row *row, char *text, struct db_error *e)
 {
 	const struct bat_table *table = r->table;
-	size_t n = 0, bytes = 0;
-	struct bat_row *row;
-	char *text;
 
-	for (size_t i = 0; i < r->csv.n; i++) {
-		const char *cell = r->csv.cells[i];
-
-		if (*cell && r->used[i]) {
-			n++;
-			bytes += strnlen(cell, BAT_VALUE_MAX) + 2;
-		} else if (*cell && !r->valued[i]) {
-			r->valued[i] = !bat_is_default(cell);
-		}
-	}
-	bytes += sizeof(*row) + n * sizeof(row->cells[0]);
-	r->bat->bytes += bytes + table->n; /* even an empty cell takes time */
-	if (r->bat->rows_n == BAT_ROWS_MAX)
-		return bad_row(r, "the export has more than 500,000 rows to import", e);
-	if (r->bat->bytes > BAT_MEMORY_MAX)
-		return bad_row(r, "the export has more than 512 MiB of values to import", e);
-	row = sim_memory_alloc(r->bat->memory, bytes);
-	*row = (struct bat_row){ .table = table, .number = r->number, .line = r->csv.line };
-	text = (char *)(row->cells + n);
 	for (const struct bat_slot *s = table->slots; s < table->slots + table->n; s++) {
 		const enum bat_type type = bat_columns[s->field].type;
 		const char *value, *why;
@@ -159,13 +154,44 @@ static int keep_row(struct reader *r, struct db_error *e)
 			*text++ = '\\';
 		text = stpcpy(text, value) + 1;
 	}
-	append(r->bat, row);
 	return 0;
+}
+
+static int keep_row(struct reader *r, struct db_error *e)
+{
+	const struct bat_table *table = r->table;
+	size_t n = 0, bytes = 0;
+	struct bat_row *row;
+	int rc;
+
+	for (size_t i = 0; i < r->csv.n && i < r->csv.width; i++) {
+		const char *cell = r->csv.cells[i];
+
+		if (*cell && r->used[i]) {
+			n++;
+			bytes += strnlen(cell, BAT_VALUE_MAX) + 2;
+		} else if (*cell && !r->valued[i]) {
+			r->valued[i] = !bat_is_default(cell);
+		}
+	}
+	bytes += sizeof(*row) + n * sizeof(row->cells[0]);
+	r->bat->bytes += bytes + table->n; /* even an empty cell takes time */
+	if (r->bat->rows_n == BAT_ROWS_MAX)
+		return bad_row(r, "the export has more than 500,000 rows to import", e);
+	if (r->bat->bytes > BAT_MEMORY_MAX)
+		return bad_row(r, "the export has more than 512 MiB of values to import", e);
+	row = sim_memory_alloc(r->bat->memory, bytes);
+	*row = (struct bat_row){ .table = table, .number = r->number, .line = r->csv.line };
+	append(r->bat, row);
+	rc = check_shape(r, row, e);
+	if (!rc)
+		rc = fill_row(r, row, (char *)(row->cells + n), e);
+	return bat_reject(r->bat, row, rc, e);
 }
 
 static int read_rows(struct reader *r, struct db_error *e)
 {
-	size_t total_line = 0; /* of a label such as "Total", which is a name unless it is last */
+	const struct bat_row *total = NULL; /* "Total" is a name unless it is in the last row */
 
 	for (; r->got; r->got = csv_read(&r->csv, &r->why)) {
 		r->number++;
@@ -176,15 +202,17 @@ static int read_rows(struct reader *r, struct db_error *e)
 			continue;
 		skip_split_xml(r);
 		join_hunt_options(r);
-		if (check_shape(r, e) || keep_row(r, e))
+		if (keep_row(r, e))
 			return e->code;
-		total_line = r->csv.n == 1 && sheet_is_total((char *[]){ r->csv.cells[0], "" }, 2)
-				     ? r->csv.line
-				     : 0;
+		total = r->csv.n == 1 && sheet_is_total((char *[]){ r->csv.cells[0], "" }, 2)
+				? r->bat->last_read
+				: NULL;
 		bat_progress(r->bat, r->name, r->number, 0);
 	}
-	r->csv.line = total_line;
-	return total_line ? bad_row(r, sheet_total_message, e) : 0;
+	if (!total)
+		return 0;
+	bat_fail((struct bat_place){ total, BAT_FIELDS, 0 }, e, "%s.", sheet_total_message);
+	return bat_reject(r->bat, total, e->code, e);
 }
 
 /* ---- the heading --------------------------------------------------------------------- */
@@ -236,7 +264,8 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 	if (r->bat->bytes > BAT_MEMORY_MAX)
 		return bad_row(r, "the export has more than 512 MiB of values to import", e);
 	*table = (struct bat_table){ file, r->name,
-				     sim_memory_alloc(memory, n * sizeof(*table->slots)), 0 };
+				     sim_memory_alloc(memory, n * sizeof(*table->slots)), 0,
+				     r->bat };
 	r->table = table;
 	r->headings = sim_memory_alloc(memory, n * sizeof(*r->headings));
 	r->used = sim_memory_alloc(memory, n);
@@ -366,7 +395,7 @@ static void report_file(struct reader *r)
 	report_columns(r);
 	for (size_t i = 0; i < sizeof(remarks) / sizeof(remarks[0]); i++)
 		if (remarks[i])
-			report(r, "remarks", json_pack("{s:s}", "reason", remarks[i]));
+			remark(r, remarks[i], r->name);
 }
 
 /* Counts the rows as far as they are CSV: nothing in such a file is an error. */
@@ -377,15 +406,17 @@ static void ignore_rows(struct reader *r, const char *reason)
 	while (csv_read(&r->csv, &why) > 0)
 		r->number++;
 	report(r, "ignored_files",
-	       json_pack("{s:I, s:s}", "rows", (json_int_t)(r->number - (r->number > 0)), "reason",
-			 reason ? reason : "not modeled"));
+	       json_pack("{s:I, s:s, s:b}", "rows", (json_int_t)(r->number - (r->number > 0)),
+			 "reason", reason ? reason : BAT_UNKNOWN_FILE, "expected",
+			 r->number < 2 - (size_t)r->no_heading || (reason && !r->no_heading)));
 }
 
-void bat_ignore(struct bat *bat, const char *name, const char *reason)
+void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected)
 {
 	json_array_append_new(json_object_get(bat->input, "ignored_files"),
-			      json_pack("{s:o, s:n, s:s}", "file", bat_string(name, strlen(name)),
-					"rows", "reason", reason));
+			      json_pack("{s:o, s:n, s:s, s:b}", "file",
+					bat_string(name, strlen(name)), "rows", "reason", reason,
+					"expected", expected));
 }
 
 int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kind *kind,

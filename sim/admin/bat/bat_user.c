@@ -37,7 +37,8 @@ static int write_user(struct bat *bat, struct bat_row *row, struct db_error *e)
 	else if (at.field == BAT_F_APP_USER && bat_find(bat, ADMIN_REF_ENDUSER, name))
 		why = "application users that have the name of an end user";
 	if (why) {
-		bat_skipped(bat, why, name);
+		(bat_is_set(row, BAT_F_STANDARD_USER, 0) ? bat_skipped_minor
+							 : bat_skipped)(bat, why, name);
 		row->outcome = BAT_SKIPPED;
 		return 0;
 	}

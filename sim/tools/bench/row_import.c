@@ -29,7 +29,7 @@ static int sample(struct times *t, struct sim_error *err)
 	for (int pass = 0; pass < 2 && result == 0; pass++) {
 		const int64_t start = bench_now_ns(), cpu = bench_cpu_ns();
 
-		result = import_export(folder, database, false, NULL, err);
+		result = import_export(folder, database, 0, NULL, err);
 		bench_sample(pass ? &t->again_seconds : &t->seconds,
 			     (double)(bench_now_ns() - start) / 1e9);
 		if (!pass)

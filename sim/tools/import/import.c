@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,8 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/base/quote.h"
+#include "sim/base/wrap.h"
 #include "sim/tools/import/source.h"
 
 #define USER_VERSION_OFFSET 60 /* in the header of an SQLite file */
@@ -36,9 +39,17 @@ static int check_imported(struct bat *bat, struct db_error *e)
 {
 	const json_t *report = bat_report(bat);
 	const json_t *skipped = json_array_get(json_object_get(report, "skipped"), 0);
+	const json_t *invalid = json_array_get(json_object_get(report, "invalid_rows"), 0);
 
 	if (count_imported(report))
 		return 0;
+	if (invalid)
+		return db_error_set(
+			e, DB_EINPUT,
+			"The export has no valid row to import. %.100s: row %lld: %.400s",
+			json_string_value(json_object_get(invalid, "file")),
+			json_integer_value(json_object_get(invalid, "row")),
+			json_string_value(json_object_get(invalid, "reason")));
 	if (!skipped)
 		return db_error_set(e, DB_EINPUT, "The export has no rows that Rehome imports.");
 	return db_error_set(e, DB_EINPUT, "All rows of the export were skipped, including %.400s.",
@@ -171,14 +182,17 @@ static char *drop_change_triggers(sqlite3 *sq)
 }
 
 /* A new database has no programs to notify and is discarded after an error, so it needs neither a
- * change log nor a journal. Each foreign key comes from a look-up, and need not be checked again. */
-static int fill(struct bat *bat, struct db *db, struct db_error *e)
+ * change log nor, unless invalid rows must be undone, a journal. Each foreign key comes from a
+ * look-up, and need not be checked again. */
+static int fill(struct bat *bat, struct db *db, unsigned flags, struct db_error *e)
 {
 	sqlite3 *sq = db_sqlite(db);
 	char *triggers = drop_change_triggers(sq);
 	int rc;
 
-	sqlite3_exec(sq, "PRAGMA journal_mode = off; PRAGMA foreign_keys = 0", NULL, NULL, NULL);
+	if (!(flags & IMPORT_SKIP_INVALID))
+		sqlite3_exec(sq, "PRAGMA journal_mode = off", NULL, NULL, NULL);
+	sqlite3_exec(sq, "PRAGMA foreign_keys = 0", NULL, NULL, NULL);
 	rc = write_to(bat, db, true, e);
 	if (!rc && sqlite3_exec(sq, triggers, NULL, NULL, NULL) != SQLITE_OK)
 		rc = db_last_error(db, "Completing the database", e);
@@ -186,34 +200,38 @@ static int fill(struct bat *bat, struct db *db, struct db_error *e)
 	return rc ? rc : db_forget_changes(db, e);
 }
 
-static int create(struct bat *bat, const char *path, bool dry_run, struct db_error *e)
+static int create(struct bat *bat, const char *path, unsigned flags, struct db_error *e)
 {
 	struct db *db;
 	sigset_t all, before;
 	int rc = db_memory(&db, e);
 
 	if (!rc)
-		rc = fill(bat, db, e);
+		rc = fill(bat, db, flags, e);
 	/* A signal waits until the temporary file has been renamed or removed. */
 	sigfillset(&all);
 	sigprocmask(SIG_BLOCK, &all, &before);
-	if (!rc && !dry_run)
+	if (!rc && !(flags & IMPORT_DRY_RUN))
 		rc = publish(db, path, e);
 	sigprocmask(SIG_SETMASK, &before, NULL);
 	db_close(&db);
 	return rc;
 }
 
-int import_export(const char *export, const char *database, bool dry_run, json_t **report,
+int import_export(const char *export, const char *database, unsigned flags, json_t **report,
 		  struct sim_error *err)
 {
-	const bool exists = access(database, F_OK) == 0;
+	const bool exists = access(database, F_OK) == 0, dry_run = flags & IMPORT_DRY_RUN;
 	struct bat *bat = bat_new();
 	struct db_error e = { 0 };
-	int rc = import_read(bat, export, &e);
+	bool could_skip;
+	int rc;
 
+	if (flags & IMPORT_SKIP_INVALID)
+		bat_skip_invalid(bat);
+	rc = import_read(bat, export, &e);
 	if (!rc)
-		rc = (exists ? update : create)(bat, database, dry_run, &e);
+		rc = exists ? update(bat, database, dry_run, &e) : create(bat, database, flags, &e);
 	if (!rc && report) {
 		*report = json_pack("{s:o, s:b, s:b}", "database", sim_json_text(database),
 				    "created", !exists, "dry_run", dry_run);
@@ -221,11 +239,14 @@ int import_export(const char *export, const char *database, bool dry_run, json_t
 		if (!exists)
 			json_object_set_new(*report, "modified", json_true());
 	}
+	could_skip = bat_could_skip(bat);
 	bat_free(bat);
 	if (!rc)
 		return 0;
 	sim_fail_db(err, NULL, &e);
 	sim_error_append(err, " Nothing was imported.");
+	if (could_skip)
+		sim_error_append(err, " To import the valid rows only, use --skip-invalid.");
 	return -1;
 }
 
@@ -240,9 +261,40 @@ static const char *verdict(const json_t *report)
 	return dry_run ? "would be updated (dry run)" : "updated";
 }
 
+static void print_summary(const char *database, const json_t *report, bool verbose)
+{
+	static const struct {
+		const char *key, *one, *many;
+	} gaps[] = {
+		{ "invalid_rows", "invalid row left out", "invalid rows left out" },
+		{ "placeholders", "placeholder", "placeholders" },
+		{ "assumed", "assumed setting", "assumed settings" },
+	};
+	char counts[200] = "", *quoted = sim_shell_quoted(database);
+
+	for (size_t i = 0; i < sizeof(gaps) / sizeof(gaps[0]); i++) {
+		const size_t n = json_array_size(json_object_get(report, gaps[i].key));
+
+		if (n)
+			snprintf(counts + strlen(counts), sizeof(counts) - strlen(counts),
+				 ", %zu %s", n, n == 1 ? gaps[i].one : gaps[i].many);
+	}
+	sim_wrap("%s: %s; %" PRIu64 " object%s%s.\n", database, verdict(report),
+		 count_imported(report), count_imported(report) == 1 ? "" : "s", counts);
+	bat_print(report, verbose, stdout);
+	if (json_is_true(json_object_get(report, "dry_run")))
+		puts("\nNothing was written. To import, run the command without --dry-run.");
+	else
+		printf("\nNext: rehome audit --database %s\n", quoted);
+	free(quoted);
+}
+
 int import_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *database = sim_command_value(command, "database");
+	const unsigned flags =
+		(sim_command_value(command, "dry-run") ? IMPORT_DRY_RUN : 0u) |
+		(sim_command_value(command, "skip-invalid") ? IMPORT_SKIP_INVALID : 0u);
 	json_t *report;
 
 	if (sim_command_value(command, "headings")) {
@@ -255,16 +307,14 @@ int import_command(struct sim_command *command, struct sim_error *err)
 	if (!database || !*database)
 		return sim_fail(err, SIM_USAGE,
 				"import needs --database FILE, the database to create or update");
-	if (import_export(sim_command_value(command, "export"), database,
-			  sim_command_value(command, "dry-run") != NULL, &report, err) < 0)
+	if (import_export(sim_command_value(command, "export"), database, flags, &report, err) < 0)
 		return -1;
 	sim_job_checked(count_imported(report));
 	if (sim_command_value(command, "json")) {
 		sim_json_print(stdout, report);
 		return 0;
 	}
-	bat_print(report, sim_command_value(command, "verbose") != NULL, stdout);
-	printf("\n%s: %s\n", database, verdict(report));
+	print_summary(database, report, sim_command_value(command, "verbose") != NULL);
 	json_decref(report);
 	return 0;
 }

@@ -3,13 +3,14 @@
 #define SIM_TOOLS_IMPORT_IMPORT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #include "sim/verb/command.h"
 
+enum { IMPORT_DRY_RUN = 1, IMPORT_SKIP_INVALID = 2 };
+
 /* Imports in one transaction. After an error or a dry run, no file has been created or changed.
  * Returns 0, and the summary in *report unless that is NULL (json_decref); or -1 with *err. */
-int import_export(const char *export, const char *database, bool dry_run, json_t **report,
+int import_export(const char *export, const char *database, unsigned flags, json_t **report,
 		  struct sim_error *err);
 
 int import_command(struct sim_command *command, struct sim_error *err);

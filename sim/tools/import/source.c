@@ -64,7 +64,9 @@ bool source_accept_file(struct source *s, const char *name, const char *special)
 	if (!reason && !has_extension(name, ".csv"))
 		reason = strcasecmp(name, "header.txt") == 0 ? "table of contents" : "not CSV";
 	if (reason)
-		bat_ignore(s->bat, name, reason);
+		bat_ignore(s->bat, name, reason,
+			   is_clutter(name) || strcasecmp(name, "header.txt") == 0 ||
+				   has_extension(name, ".lua"));
 	return !reason;
 }
 

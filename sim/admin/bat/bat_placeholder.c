@@ -1,0 +1,165 @@
+/* Creates placeholders for the objects that rows refer to, but that the export does not include. */
+#include "sim/admin/bat/bat_private.h"
+
+#include <string.h>
+
+#include <sqlite3.h>
+
+#include "sim/admin/placeholder.h"
+#include "sim/admin/sentence.h"
+#include "sim/base/nearest.h"
+
+#define TYPO_MAX	3      /* letters that differ */
+#define COMPARISONS_MAX 300000 /* in one import, which bounds the time for suggestions */
+#define QUERY_COST	1000   /* as comparisons */
+
+static const struct placeholder {
+	enum admin_reference reference;
+	struct bat_table table; /* its file, without columns */
+	const char *effect;
+} types[] = {
+#define FILE_OF(id, text)                                                                          \
+	{                                                                                          \
+		.file = BAT_##id, .name = (text)                                                   \
+	}
+	{ ADMIN_REF_GROUP, FILE_OF(GROUP, "callmanagergroup.csv"), "have only the first node" },
+	{ ADMIN_REF_POOL, FILE_OF(POOL, "devicepool.csv"), "use the group Default" },
+	{ ADMIN_REF_PARTITION, FILE_OF(PARTITION, "partition.csv"), "were created" },
+	{ ADMIN_REF_CSS, FILE_OF(CSS, "css.csv"), "contain all partitions" },
+	{ ADMIN_REF_SIPPROFILE, FILE_OF(SIP_PROFILE, "sipprofile.csv"), "have no OPTIONS ping" },
+	{ ADMIN_REF_LINEGROUP, FILE_OF(LINE_GROUP, "linegroup.csv"), "have no members" },
+	{ ADMIN_REF_HUNTLIST, FILE_OF(HUNT_LIST, "huntlist.csv"), "have no members" },
+#undef FILE_OF
+};
+
+static const struct placeholder *type_of(enum admin_reference reference)
+{
+	for (size_t i = 0; i < sizeof(types) / sizeof(types[0]); i++)
+		if (types[i].reference == reference)
+			return &types[i];
+	return NULL;
+}
+
+enum bat_file bat_file_of(enum admin_reference reference)
+{
+	return type_of(reference) ? type_of(reference)->table.file : BAT_FILES;
+}
+
+void bat_suggest(struct bat *bat, enum admin_reference reference, const char *name,
+		 struct bat_place at)
+{
+	char text[2 * BAT_NAME_SIZE];
+	struct db_error ignored; /* the next statement reports a failing database */
+	struct sim_nearest near;
+	struct sentence s;
+	sqlite3_stmt *real;
+
+	snprintf(text, sizeof(text), "unknown %d:%s", reference, name);
+	if (bat->comparisons > COMPARISONS_MAX || json_object_get(bat->seen, text))
+		return;
+	json_object_set_new_nocheck(bat->seen, text, json_true());
+	sentence_begin(&s, "%s EXCEPT SELECT name FROM rehomeplaceholder",
+		       admin_reference(reference)->all);
+	real = admin_sql(bat->admin, s.text, 0, NULL, &ignored);
+	sim_nearest_begin(&near, name);
+	for (bat->comparisons += QUERY_COST; real && sqlite3_step(real) == SQLITE_ROW;
+	     bat->comparisons++)
+		sim_nearest_try(&near, (const char *)sqlite3_column_text(real, 0));
+	sqlite3_reset(real);
+	if (!*near.best || near.distance > TYPO_MAX)
+		return;
+	snprintf(text, sizeof(text), "'%.128s' (%.100s row %zu; did you mean '%s'?)", name,
+		 at.row->table->name, at.row->number, near.best);
+	bat_warn_as(bat, "placeholder", "these unknown names may be misspelled", text);
+}
+
+int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const char *name,
+			 struct db_error *e)
+{
+	const struct placeholder *type = type_of(reference);
+	const struct admin_kind *kind = bat_kind(type->table.file);
+	char reason[200];
+
+	snprintf(reason, sizeof(reason),
+		 bat->last[type->table.file] ? "%s has no valid row for these %s, so they %s"
+					     : "%s is missing, so these %s %s",
+		 type->table.name, kind->plural, type->effect);
+	bat_warn_as(bat, "placeholder", reason, name);
+	return admin_placeholder_add(bat->admin, kind->name, name, e);
+}
+
+/* CUCM has these partitions from the start, and an export can omit them. */
+static bool is_built_in(enum admin_reference reference, const char *name)
+{
+	return reference == ADMIN_REF_PARTITION &&
+	       (strcmp(name, "Directory URI") == 0 || strncmp(name, "Global Learned ", 15) == 0);
+}
+
+bool bat_can_invent(const struct bat *bat, enum admin_reference reference, const char *name)
+{
+	return type_of(reference) && ((bat->flags & BAT_ASSUME) || is_built_in(reference, name));
+}
+
+int bat_invent(struct bat *bat, enum admin_reference reference, const char *name,
+	       struct bat_place at, struct db_error *e)
+{
+	const struct bat_table *table = &type_of(reference)->table;
+	struct bat_draft d;
+	char node[DB_NAME];
+
+	if (reference == ADMIN_REF_GROUP && bat_first_node(bat, node, e))
+		return e->code;
+	if (!is_built_in(reference, name))
+		bat_suggest(bat, reference, name, at);
+	bat_draft(&d, bat_kind(table->file));
+	d.invented = true;
+	bat_set(&d, "name", name, at);
+	if (reference == ADMIN_REF_GROUP)
+		bat_set(&d, "members", node, at);
+	else if (reference == ADMIN_REF_CSS)
+		json_object_set_new_nocheck(bat->assumed_css, name, json_true());
+	bat_count(bat, d.object.kind, BAT_ADDED);
+	if (bat_save(bat, &d, e))
+		return e->code;
+	if (is_built_in(reference, name))
+		return 0;
+	if (!bat->last[table->file] && bat_note_settings(bat, table, &d, e))
+		return e->code;
+	return bat_mark_placeholder(bat, reference, name, e);
+}
+
+static int stop(void *arg, const struct db_dependent *d)
+{
+	(void)d;
+	return *(bool *)arg = true;
+}
+
+/* After a misspelled name has been corrected, nothing uses its placeholder. */
+int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e)
+{
+	for (size_t i = 0; i < json_array_size(placeholders); i++) {
+		const json_t *p = json_array_get(placeholders, i);
+		const char *name = json_string_value(json_object_get(p, "name"));
+		struct admin_object o = { admin_kind(json_string_value(json_object_get(p, "kind"))),
+					  .text = { name } };
+		bool used = false;
+		char listed[2];
+
+		if (!o.kind || o.kind == bat_kind(BAT_SERVER) || o.kind->depends < 0 ||
+		    strcmp(name, "Default") == 0)
+			continue;
+		if (admin_look(bat->admin,
+			       "SELECT 1 FROM rehomeplaceholder WHERE kind = ?1 AND name = ?2", 2,
+			       (const char *[]){ o.kind->name, name }, listed, sizeof(listed), e))
+			return e->code;
+		if (!*listed ||
+		    db_each_dependent(bat->admin->db, (enum db_kind)o.kind->depends, name, stop,
+				      &used, e) ||
+		    used)
+			continue;
+		if (admin_remove(bat->admin, &o, e))
+			return e->code;
+		bat_warn(bat, "these placeholders are no longer used and were removed", name);
+	}
+	return 0;
+}
