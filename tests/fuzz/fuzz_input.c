@@ -1,4 +1,5 @@
-/* Text input: lines are trimmed, UTF-16 becomes valid UTF-8, and normalizing keeps the line count. */
+/* Text input: lines are trimmed, UTF-16 becomes valid UTF-8, and normalizing keeps the line count.
+ * An audit's baseline is either refused or can be compared. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,6 +7,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/cli/cli.h"
+#include "sim/tools/audit/verdict.h"
 #include "tests/fuzz/input.h"
 
 static size_t count_lines(const char *text)
@@ -30,6 +32,23 @@ static void check_line(struct sim_input *in)
 	free(sim_command_unpaste(&argc, &in->line));
 }
 
+/* Compared with itself, a baseline has no finding that is gone. */
+static void check_baseline(const char *text, size_t n)
+{
+	struct sim_error err;
+	json_t *old = audit_baseline_parse("old", text, n, &err), *result;
+
+	for (int same = 0; old && same < 2; same++) {
+		result = same ? json_pack("{s:O}", "findings", json_object_get(old, "findings"))
+			      : json_object();
+		audit_baseline_apply(result, old, "old");
+		if (same && audit_size(json_object_get(result, "baseline"), "resolved"))
+			abort();
+		json_decref(result);
+	}
+	json_decref(old);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct sim_input in = { .name = "input" };
@@ -38,6 +57,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
 	if (!size)
 		return 0;
+	check_baseline((const char *)data, size);
 	in.file = fmemopen((void *)(uintptr_t)data, size, "r");
 	while (sim_input_line(&in, &err) > 0)
 		check_line(&in);

@@ -121,6 +121,16 @@ static bool is_worse(const json_t *k, const json_t *old)
 	       (audit_flag(k, "emergency") && !audit_flag(old, "emergency"));
 }
 
+/* A milder failure shows the same weakness, as when group-of-two becomes group-of-one. */
+static bool replaces(const json_t *k, const json_t *old)
+{
+	const char *kind = audit_text(k, "kind");
+
+	return audit_size(old, "failures") &&
+	       !strncmp(kind, audit_text(old, "kind"), strcspn(kind, "-") + 1) &&
+	       audit_rank(audit_text(k, "severity")) <= audit_rank(audit_text(old, "severity"));
+}
+
 /* Sets remains[i] for each old finding that k continues. */
 static bool is_new(const json_t *k, const json_t *baseline, bool *remains)
 {
@@ -130,14 +140,17 @@ static bool is_new(const json_t *k, const json_t *baseline, bool *remains)
 	for (size_t i = 0; !i || i < audit_size(k, "about"); i++) {
 		const char *about =
 			json_string_value(json_array_get(json_object_get(k, "about"), i));
+		const char *object = about ? about : audit_text(k, "subject");
 		bool known = false;
 
 		AUDIT_EACH (old, baseline, "findings")
-			if (audit_is(old, "kind", kind) &&
-			    covers(old, k, about ? about : audit_text(k, "subject"))) {
+			if (audit_is(old, "kind", kind) && covers(old, k, object)) {
 				remains[old_index] = true;
 				known = known || !is_worse(k, old);
 			}
+		AUDIT_EACH (old, baseline, "findings")
+			if (!known && replaces(k, old) && covers(old, k, object))
+				remains[old_index] = true;
 		fresh = fresh || !known;
 	}
 	return fresh;
