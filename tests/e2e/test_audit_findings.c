@@ -83,7 +83,7 @@ static const struct flaw {
 	  "", 0, "warning:no-failure-forward:RP", "['RP']", NULL },
 	{ NODES REDUNDANT PHONES POINT(
 		  "dn = '5000', cfna = '9555'") "route_patterns = { { '9!', block = true } }",
-	  "", 0, "note:forward-leaves-cluster:RP", "['RP']", NULL },
+	  "", 0, "warning:no-failure-forward:RP", "['RP']", NULL },
 	{ NODES REDUNDANT PHONES POINT("dn = '5000', cfa = '4711', cfna = '1001'"), "", 0,
 	  "warning:no-failure-forward:RP", "['RP']", NULL },
 	{ NODES REDUNDANT PARTITIONS POINT("dn = '\\\\+4930500', cfna_int = '+4930100', cfna_css = "

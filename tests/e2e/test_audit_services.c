@@ -1,0 +1,244 @@
+/* The test calls of `rehome audit`: each weak configuration gets its finding, and a sound one none. */
+#include "tests/lib/audit.h"
+#include "tests/lib/suite.h"
+
+#include <string.h>
+
+#define CLUSTER                                                                                    \
+	"nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "                  \
+	"pools = { p = 'g', q = 'h', r = 'g' }, partitions = { 'In', 'Out', 'None' }, "            \
+	"search_spaces = { All = { 'In', 'Out' }, Local = { 'In' }, Empty = { 'None' } }, "
+#define PHONE(fields)                                                                              \
+	"phones = { { 'SEP1', dn = '1001', pool = 'p', css = 'All' }, "                            \
+	"{ 'SEP2', dn = '1002', partition = 'In', " fields " } }, "
+#define PHONES PHONE("pool = 'p', css = 'All'")
+#define TRUNK(fields)                                                                              \
+	"sip_trunks = { { 't', destinations = { '192.0.2.1', '192.0.2.2' }, ping = true, " fields  \
+	" } }, "
+#define SOUND_TRUNK	TRUNK("pool = 'p', css = 'Local'")
+#define ROUTES(entries) "route_patterns = { " entries " }, "
+#define EMERGENCY	"{ '911', partition = 'Out', trunk = 't' }, "
+#define LIST(members)                                                                              \
+	"route_groups = { { 'G', trunks = { " members " } } }, "                                   \
+	"route_lists = { { 'L', group = 'g', route_groups = { 'G' } } }, "
+#define VIA_LIST ROUTES("{ '911', route_list = 'L' }")
+#define BRANCH(srst)                                                                               \
+	"sites = { far = { pools = { { 'r', srst = " srst                                          \
+	" } } } }, " PHONE("pool = 'r', css = 'All'")
+#define POINT(line) "route_points = { { 'RP', pool = 'p', dn = '5000', " line " } }, "
+#define USER(groups)                                                                               \
+	"users = { ivr = { application = true, password = 'x', groups = { " groups                 \
+	" }, devices = { 'RP' } } }, "
+#define IVR USER("'Standard CTI Enabled'")
+#define HUNT(members, list)                                                                        \
+	"line_groups = { { 'M', members = { " members                                              \
+	" } } }, hunt_lists = { { 'H', group = 'g', "                                              \
+	"line_groups = { 'M' }, " list " } }, hunt_pilots = { { '7000', hunt_list = 'H' } }, "
+
+static const struct row {
+	const char *topology, *options;
+	int status;
+	const char *findings; /* kind:subject of each, in order; ! marks emergency */
+	const char *says;     /* in the terminal, or NULL */
+} rows[] = {
+	/* emergency calls */
+	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "", "yes, via t" },
+	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "", 0,
+	  "!emergency-call-lost:911 trunk-on-one-node:t", "2 phones cannot call 911 when c fails" },
+	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 0,
+	  "!emergency-call-fails:911", "1 phone cannot call 911 even without a failure" },
+	{ PHONES ROUTES("{ '911' }"), "", 0, "!emergency-call-fails:911", "has no destination" },
+	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY "{ '91XXX', trunk = 't' }"), "", 0,
+	  "emergency-call-waits:911", "T302" },
+	{ PHONES SOUND_TRUNK ROUTES(
+		  "{ '911', urgent = true, trunk = 't' }, { '91XXX', trunk = 't' }"),
+	  "", 0, "", NULL },
+	{ PHONE("pool = 'q', css = 'All'") SOUND_TRUNK ROUTES(EMERGENCY), "", 1, "!group-of-one:h",
+	  NULL },
+	/* Each country's phones need only their own number, unless --dial names it. */
+	{ PHONE("pool = 'p', css = 'Empty'")
+		  SOUND_TRUNK ROUTES(EMERGENCY "{ '112', partition = 'None', trunk = 't' }"),
+	  "", 0, "", NULL },
+	{ PHONE("pool = 'p', css = 'Empty'")
+		  SOUND_TRUNK ROUTES(EMERGENCY "{ '112', partition = 'None', trunk = 't' }"),
+	  "--dial 911", 0, "!emergency-call-fails:911", "--dial does not name them" },
+	{ PHONES SOUND_TRUNK ROUTES("{ '9.!', trunk = 't' }"), "--dial '9 (555) 0100' --dial 8123",
+	  0, "call-fails:8123", "matches nothing" },
+	/* gateways and sites */
+	{ PHONES
+	  "gateways = { { 'S0/DS1-0@gw', protocol = 'MGCP', pool = 'p', group = 'h' } }, " LIST(
+		  "'S0/DS1-0@gw'") VIA_LIST,
+	  "", 0, "!emergency-call-lost:911 gateway-on-one-node:S0/DS1-0@gw", "via S0/DS1-0@gw" },
+	{ PHONES SOUND_TRUNK
+	  "gateways = { { 'gw', protocol = 'H.323', pool = 'q' } }, " LIST("'gw', 't'") VIA_LIST,
+	  "", 0, "gateway-on-one-node:gw", NULL },
+	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "", "SRST router" },
+	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES(EMERGENCY), "", 0,
+	  "!emergency-call-lost:911", "when WAN of far fails" },
+	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
+	  "route-needs-wan:t", NULL },
+	/* other patterns */
+	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
+	  "trunk-on-one-node:t", "This affects calls to 9.!." },
+	{ PHONES "translations = { { '0', mask = '1999' } }", "", 0, "translation-fails:0",
+	  "to 1999, which matches nothing" },
+	{ PHONES "translations = { { '555XXX', mask = '1XXX' } }", "", 0, "", NULL },
+	{ PHONES "translations = { { '5550XX', mask = '20XX' } }", "", 0,
+	  "translation-fails:5550XX", NULL },
+	{ PHONES "translations = { { '0', mask = '1002', css = 'Empty' } }", "", 0,
+	  "translation-fails:0", NULL },
+	{ PHONES "translations = { { '0', mask = '1002', css = 'Local' } }", "", 0, "", NULL },
+	/* forwards */
+	{ PHONE("pool = 'p', cfur = '1999'"), "", 0, "forward-fails:forwards",
+	  "SEP2 forwards to 1999" },
+	{ PHONE("pool = 'p', cfur = '1001'"), "", 0, "", NULL },
+	{ PHONES POINT("cfna = '1999', cfna_int = '1001', cfof = '1001'") IVR, "", 0,
+	  "external-forward-fails:RP", "--cfnadestination 1001" },
+	/* hunting and park */
+	{ PHONES HUNT("'1001'", ""), "", 0, "", NULL },
+	{ PHONES HUNT("", ""), "", 0, "hunt-pilot-fails:7000", "rings no member" },
+	{ PHONES HUNT("'1001'", "enabled = false"), "", 0, "hunt-pilot-fails:7000", "Enable" },
+	{ BRANCH("true") HUNT("'1002/In'", ""), "", 0, "hunt-pilot-lost:7000", NULL },
+	{ PHONES "park_numbers = { { '77XX', node = 'a' } }", "", 0, "park-missing:b",
+	  "register with b when a fails" },
+	{ PHONES "park_numbers = { { '77XX', node = 'a' }, { '78XX', node = 'b' } }", "", 0, "",
+	  NULL },
+	/* calls from trunks */
+	{ "phones = { { 'SEP2', dn = '1002', partition = 'In', pool = 'p' } }, " TRUNK(
+		  "pool = 'p'"),
+	  "", 0, "inbound-calls-fail:t", NULL },
+	{ PHONES POINT("partition = 'Out', cfna = '1001'") IVR SOUND_TRUNK, "", 0,
+	  "not-dialable-from-trunks:trunks", "can dial 5000" },
+	{ PHONES POINT("cfna = '1001'") IVR TRUNK("pool = 'p', significant_digits = 3"), "", 0,
+	  "not-dialable-from-trunks:trunks", NULL },
+	{ PHONES POINT("cfna = '1001'")
+		  IVR TRUNK("pool = 'p', significant_digits = 3, prefix = '5'"),
+	  "", 0, "", NULL },
+	/* logins */
+	{ PHONES POINT("cfna = '1001'") USER("") "apps = { ivr = { ctimanagers = { 'a', 'b' } } }",
+	  "", 1, "application-cannot-log-in:ivr", "is not in Standard CTI Enabled" },
+	{ PHONES POINT("cfna = '1001'") IVR
+	  "apps = { ivr = { password = 'y', ctimanagers = { 'a', 'b' } } }",
+	  "", 1, "application-cannot-log-in:ivr", "has another password" },
+	{ PHONES POINT("cfna = '1001'") USER(""), "", 0, "application-cannot-log-in:ivr", NULL },
+};
+
+static const char *findings_of(const json_t *result)
+{
+	static char found[600];
+
+	*found = '\0';
+	AUDIT_EACH (f, result, "findings")
+		snprintf(found + strlen(found), sizeof(found) - strlen(found), "%s%s%s:%s",
+			 f_index ? " " : "",
+			 json_is_true(json_object_get(f, "emergency")) ? "!" : "",
+			 audit_text(f, "kind"), audit_text(f, "subject"));
+	return found;
+}
+
+/* The terminal wraps its lines. */
+static void assert_said(const char *text)
+{
+	char *to = rehome_output;
+
+	for (const char *from = rehome_output; *from; from++)
+		if (!strchr(" \n", *from) || (to > rehome_output && to[-1] != ' '))
+			*to++ = *from == '\n' ? ' ' : *from;
+	*to = '\0';
+	rehome_says(text);
+}
+
+static void lab(const char *fields)
+{
+	char text[2000];
+
+	snprintf(text, sizeof(text), CLUSTER "%s", fields);
+	audit_lab(text);
+}
+
+START_TEST(a_weak_configuration_gets_its_finding_and_a_sound_one_none)
+{
+	const struct row *r = &rows[_i];
+	char options[200];
+
+	audit_set_up();
+	lab(r->topology);
+	snprintf(options, sizeof(options), "lab.lua --no-report %s", r->options);
+	ck_assert_str_eq(findings_of(audit_json(r->status, options)), r->findings);
+	if (r->says) {
+		ck_assert_int_eq(rehome_run("audit %s", options), r->status);
+		assert_said(r->says);
+	}
+	rehome_tear_down();
+}
+END_TEST
+
+START_TEST(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan)
+{
+	lab(PHONES SOUND_TRUNK
+	    "translations = { { '110', mask = '1001' }, { '8112', mask = '1001' } "
+	    "}, " ROUTES("{ '9.[2-9]11', trunk = 't' }, { '0.112', trunk = 't' }, { '999', trunk = "
+			 "'t' }, "
+			 "{ '9XXX', trunk = 't' }, { '000', block = true }"));
+	audit_assert(audit_json(0, "lab.lua --no-report"), "dial",
+		     "[{'number':'0112','emergency':true},{'number':'9911','emergency':true},"
+		     "{'number':'999','emergency':true}]");
+}
+END_TEST
+
+static void sql(const char *statement)
+{
+	ck_assert_msg(rehome_run("sql --database lab.db \"%s\"", statement) == 0, "%s",
+		      rehome_output);
+}
+
+START_TEST(what_the_import_could_not_represent_is_not_checked)
+{
+	const json_t *result;
+
+	lab(PHONES POINT("cfna = '95550100', cfof = '8000'") IVR LIST("")
+		    ROUTES("{ '8XXX', route_list = 'L' }"));
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+			 "no-failure-forward:RP route-group-empty:G route-list-empty:L");
+	sql("insert into rehomeunchecked values ('routepattern', '9.@', '', 'it uses @'), "
+	    "('routegroup', 'G', '', 'a member is missing')");
+	result = audit_json(0, "--database lab.db --no-report");
+	ck_assert_str_eq(findings_of(result), "");
+	audit_assert(json_array_get(json_object_get(json_object_get(result, "healthy"), "dial"), 0),
+		     "result", "'not_checked'");
+	audit_assert(audit_element(result, "not_checked", "what", "emergency calls"), "names",
+		     "['9911 from main']");
+	audit_assert(audit_element(result, "not_checked", "what", "route groups"), "names",
+		     "['G']");
+	ck_assert_ptr_nonnull(strstr(audit_text(result, "summary"), "not checked"));
+}
+END_TEST
+
+START_TEST(a_number_that_cannot_be_dialed_is_refused)
+{
+	static const char *const bad[] = { "''", "9X1", "911,112", "'<b>'",
+					   "123456789012345678901234567890123456789012345678901" };
+
+	lab(PHONES);
+	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++) {
+		ck_assert_int_eq(rehome_run("audit lab.lua --dial %s", bad[i]), 2);
+		rehome_says("--dial");
+	}
+}
+END_TEST
+
+#define CASE(name) SUITE_CASE_WITH(name, audit_set_up, rehome_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_LOOP(a_weak_configuration_gets_its_finding_and_a_sound_one_none, 0,
+			   sizeof(rows) / sizeof(rows[0])),
+		CASE(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan),
+		CASE(what_the_import_could_not_represent_is_not_checked),
+		CASE(a_number_that_cannot_be_dialed_is_refused),
+	};
+
+	return suite_main(argc, argv, "e2e/test_audit_services", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
