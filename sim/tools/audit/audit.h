@@ -56,6 +56,7 @@ struct audit_app {
 	enum audit_source source;		  /* of that list */
 	enum { AUDIT_ADMITTED, AUDIT_NO_USER, AUDIT_NO_ROLE, AUDIT_WRONG_PASSWORD } login;
 	const struct audit_site *site;
+	bool site_assumed;
 	struct audit_device **devices;
 	size_t devices_n;
 };
@@ -122,6 +123,9 @@ struct audit_state {
 	struct audit_call *dialed, *services; /* see service.h */
 	struct audit_load load[AUDIT_NODES];
 	int64_t recovery_s; /* realistic mode: until the last device came back; 0 if none moved */
+	/* After a step of --maintenance, from its shutdown: until its services were ready, and until the
+	 * devices without service were back (-1 = never). */
+	int64_t ready_s, outage_s;
 };
 
 /* In order of importance. */
@@ -135,7 +139,9 @@ struct audit_failure {
 	struct audit_state *state;
 	/* The site that kind "wan" isolates. Its scope is AUDIT_SITE, and no program fails. */
 	const struct audit_site *wan;
-	const struct audit_state *before; /* kind "maintenance": the state before this step */
+	/* Kind "maintenance", which is not in audit.failures: its step, and the state before that. */
+	const struct audit_step *step;
+	const struct audit_state *before;
 };
 
 /* Calls to a route point whose applications fail. */
@@ -276,7 +282,7 @@ void audit_not_checked(struct audit *a, const char *what, const char *name, cons
 #define AUDIT_EMERGENCY_CALLS "emergency calls"
 /* Replaces the scenarios of an earlier audit in that directory. */
 int audit_write_scenarios(struct audit *a, const char *directory, struct sim_error *err);
-/* Whether a single failure leaves a device without service. */
+/* Whether a single failure or a step of --maintenance leaves a device without service. */
 bool audit_failed(const struct audit *a);
 /* What --json prints. */
 json_t *audit_result(struct audit *a);

@@ -10,9 +10,10 @@
 #include "sim/host/power.h"
 #include "sim/tools/audit/sites.h"
 
-#define READY_NS    (5 * AUDIT_SECOND_NS)
-#define RECORD_SIZE (1u << 20) /* only test calls read it, as they proceed */
-#define ROUNDS_MAX  30
+#define READY_NS     (5 * AUDIT_SECOND_NS)
+#define RECORD_SIZE  (1u << 20) /* only test calls read it, as they proceed */
+#define ROUNDS_MAX   30
+#define STALE_MAX_NS (AUDIT_SECOND_NS * 8 * 3600) /* longer than any keepalive timeout */
 
 int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error *err)
 {
@@ -248,6 +249,7 @@ int audit_cluster_settle(struct audit_cluster *c, int64_t first_ns, struct audit
 			 struct sim_error *err)
 {
 	struct audit_load before[AUDIT_NODES];
+	const int64_t end_ns = sim_host_now(c->host) + first_ns + STALE_MAX_NS;
 	int64_t changes = 0;
 
 	if (audit_cluster_advance(c, first_ns, err) < 0)
@@ -262,10 +264,9 @@ int audit_cluster_settle(struct audit_cluster *c, int64_t first_ns, struct audit
 			return -1;
 		stale = look(c, state);
 		/* Registrations expire over several keepalive intervals, however short a round is. */
-		if (memcmp(before, state->load, sizeof(before)) != 0)
-			changes += !stale;
-		else if (!stale)
+		if (!stale && !memcmp(before, state->load, sizeof(before)))
 			return 0;
+		changes += !stale || sim_host_now(c->host) > end_ns;
 	}
 	return sim_fail(err, SIM_UNKNOWN, "the cluster does not settle");
 }
@@ -277,6 +278,8 @@ static int inject(struct audit_cluster *c, const struct audit_failure *f, struct
 	struct sim_program *programs = sim_host_programs(c->host, &n);
 
 	c->isolated = f->wan;
+	if (f->step)
+		return audit_shut_down(c, f->step, err);
 	if (f->wan)
 		return audit_wan_fail(c, f->wan, err);
 	for (struct sim_program *p = programs; p < programs + n; p++)

@@ -12,6 +12,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
+#include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/verdict.h"
 #include "sim/tools/audit/service.h"
 #include "sim/tools/run/series.h"
@@ -123,7 +124,11 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 	}
 	if (sim_command_value(c, "pairs"))
 		audit_add_pairs(a);
-	return 0;
+	if (sim_command_nth(c, "maintenance", 1))
+		return sim_fail(err, SIM_USAGE,
+				"audit: give --maintenance once, with the whole order");
+	value = sim_command_value(c, "maintenance");
+	return value ? audit_plan_maintenance(a, value, err) : 0;
 }
 
 /* directory is "" with --no-report; baseline may be NULL. */

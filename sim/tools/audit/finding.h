@@ -66,6 +66,8 @@ void audit_menu_of_command(struct audit *a, struct audit_finding *finding,
 /* ---- finding_*.c --------------------------------------------------------------------- */
 
 void audit_find_in_groups(struct audit *a);
+void audit_find_in_sites(struct audit *a);
+void audit_find_in_maintenance(struct audit *a);
 void audit_find_in_applications(struct audit *a);
 void audit_find_in_route_points(struct audit *a);
 void audit_find_in_trunks(struct audit *a);
@@ -77,8 +79,26 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 		     const struct audit_call *call, const struct audit_call *healthy,
 		     const char *pool);
 
+/* ---- finding_site.c: these change the summary, and need finding->devices -------------- */
+
+/* Says how many of the devices are in SRST after the failure. */
+void audit_mention_srst(struct audit *a, struct audit_finding *finding,
+			const struct audit_failure *f);
+/* Makes the summary conditional if the site of one of these nodes is only assumed. */
+void audit_mention_places(struct audit *a, struct audit_finding *finding, uint32_t nodes);
+/* Rewords all findings so far whose devices are in a placeholder pool or group. */
+void audit_mention_placeholders(struct audit *a);
+bool audit_is_placeholder(struct audit *a, const char *kind, const char *name);
+
+/* ---- result_outage.c: each adds members to the JSON object ---------------------------- */
+
+void audit_describe_outage(struct audit *a, const struct audit_failure *f, json_t *state);
+void audit_describe_sites(struct audit *a, json_t *result);
+
 /* ---- scenario.c: each sets finding->scenario; the summary must be set ---------------- */
 
+/* Opens the scenario, and writes it up to the options of cluster(). The caller closes it. */
+FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding);
 /* The device must be in service after the failure. */
 void audit_scenario_device(struct audit *a, struct audit_finding *finding,
 			   const struct audit_failure *f, const struct audit_device *d);

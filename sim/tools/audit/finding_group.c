@@ -123,7 +123,11 @@ static void report_overload(struct audit *a, struct capacity *c, const uint32_t 
 		"to other groups, or add a member with room.",
 		(long long)needed);
 	raise_limit(a, c, node, needed);
-	audit_scenario_capacity(a, finding, worst);
+	audit_mention_srst(a, finding, worst);
+	if (worst->wan)
+		audit_mention_places(a, finding, UINT32_MAX);
+	else
+		audit_scenario_capacity(a, finding, worst);
 }
 
 static void find_overloads(struct audit *a, struct capacity *c)
@@ -142,10 +146,27 @@ static void find_overloads(struct audit *a, struct capacity *c)
 
 /* ---- groups without a member left ---------------------------------------------------- */
 
+/* finding_site.c reports what a WAN failure does to the isolated site itself. */
+static bool concerns(const struct audit_device *d, const struct sim_group *g,
+		     const struct audit_failure *f)
+{
+	return d->pool->group == g && audit_device_site(d) != f->wan;
+}
+
+static uint32_t down(const struct audit_failure *f)
+{
+	return f->wan ? f->wan->nodes : f->callmanagers;
+}
+
 static bool takes_down(const struct audit *a, const struct sim_group *g,
 		       const struct audit_failure *f)
 {
-	return !survivor(a, g, f->callmanagers);
+	if (survivor(a, g, down(f)))
+		return false;
+	for (size_t i = 0; f->wan && i < a->devices_n; i++)
+		if (concerns(&a->devices[i], g, f))
+			return true;
+	return !f->wan;
 }
 
 /* The highest demand on the node in the failures of that scope that take the group down. */
@@ -204,7 +225,7 @@ static uint32_t unsuitable(const struct audit *a, const struct sim_group *g)
 
 	for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++)
 		if (f->scope == AUDIT_SITE && nodes && takes_down(a, g, f))
-			nodes |= f->callmanagers;
+			nodes |= down(f);
 	return nodes;
 }
 
@@ -284,20 +305,25 @@ static void mention_pilots(struct audit *a, struct audit_finding *finding,
 static bool check_devices(struct audit *a, struct capacity *c, const struct sim_group *g,
 			  const struct audit_failure *f)
 {
-	const struct audit_failure servers = { .callmanagers = f->callmanagers, .scope = f->scope };
+	const struct audit_failure servers = { .callmanagers = down(f) & audit_callmanagers(a),
+					       .scope = f->scope };
 	const struct audit_device *example = NULL;
 	struct audit_finding *finding = NULL;
 	json_t *devices = json_array();
 
 	for (size_t i = 0; i < a->devices_n; i++)
-		if (a->devices[i].pool->group == g && audit_lost(a, f, i)) {
+		if (concerns(&a->devices[i], g, f) &&
+		    (audit_lost(a, f, i) || (f->wan && f->state->srst[i]))) {
 			example = example ? example : &a->devices[i];
 			json_array_append(devices, a->devices[i].name);
 		}
 	if (example) {
 		finding = add_finding(a, g, f, audit_count(a, json_array_size(devices), "device"));
 		json_array_extend(finding->devices, devices);
+		audit_mention_srst(a, finding, f);
 		mention_pilots(a, finding, f);
+		if (f->wan)
+			audit_mention_places(a, finding, f->wan->nodes);
 		add_member(a, c, finding, g, f->scope);
 		audit_scenario_device(a, finding, &servers, example);
 	}
@@ -331,7 +357,7 @@ static void check_group(struct audit *a, struct capacity *c, const struct sim_gr
 
 	while (f < a->failures + a->failures_n && !takes_down(a, g, f))
 		f++;
-	if (f < a->failures + a->failures_n && !check_devices(a, c, g, f))
+	if (f < a->failures + a->failures_n && !check_devices(a, c, g, f) && !f->wan)
 		check_hunt_lists(a, c, g, f);
 }
 

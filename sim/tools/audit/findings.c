@@ -9,6 +9,7 @@
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/service.h"
 #include "sim/tools/audit/verdict.h"
 
@@ -101,7 +102,8 @@ const char *audit_when(struct audit *a, const struct audit_failure *f)
 {
 	if (f->scope == AUDIT_HEALTHY)
 		return "even without a failure";
-	return audit_format(a, "when %s fail%s", f->name, f->scope == AUDIT_PAIR ? "" : "s");
+	return audit_format(a, "when %s%s fail%s", f->wan ? "the " : "", f->name,
+			    f->scope == AUDIT_PAIR ? "" : "s");
 }
 
 /* ---- commands ------------------------------------------------------------------------ */
@@ -185,7 +187,7 @@ bool audit_failed(const struct audit *a)
 	for (size_t i = 0; i < a->devices_n; i++)
 		if (lost_in_single(a, i, &f))
 			return true;
-	return false;
+	return audit_bad_steps(a) > 0;
 }
 
 /* Every device that fails the audit must be in a critical finding, even if the cause is not known. */
@@ -260,6 +262,9 @@ void audit_drop_repeated_additions(const json_t *result)
 void audit_find(struct audit *a)
 {
 	audit_find_in_groups(a);
+	audit_find_in_sites(a);
+	audit_find_in_maintenance(a);
+	audit_mention_placeholders(a);
 	audit_find_in_applications(a);
 	audit_find_in_route_points(a);
 	audit_find_in_trunks(a);

@@ -165,7 +165,7 @@ static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const
 {
 	const json_t *effect = audit_member(state, "pools", "name", audit_text(pool, "name"));
 	long long lost = audit_number(effect, "out_of_service"),
-		  moved = audit_number(effect, "moved");
+		  moved = audit_number(effect, "moved"), srst = audit_number(effect, "in_srst");
 
 	if (json_object_get(pool, "counts")) {
 		const json_t *healthy = audit_state_at(m->result, 0);
@@ -178,11 +178,14 @@ static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const
 	}
 	fprintf(f, "<td class=\"%s\">%s",
 		lost	? "lost"
+		: srst	? "doubt"
 		: moved ? "moved"
 			: "",
 		effect ? "" : "&ndash;");
 	if (lost)
 		fprintf(f, "%lld without service", lost);
+	if (srst)
+		fprintf(f, "<div>%lld in SRST</div>", srst);
 	if (moved) {
 		fprintf(f, "<div>%lld move to</div>", moved);
 		audit_put_names(f, "<small>", effect, "to", SIZE_MAX, "</small>");

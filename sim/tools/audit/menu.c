@@ -49,6 +49,7 @@ static const struct menu {
 	{ "enduser", "User Management > End User", NULL },
 	{ "usergroup", ACCESS, NULL },
 	{ "membership", ACCESS, NULL },
+	{ "restart", "Cisco Unified OS Administration > Settings > Version: Restart", NULL },
 	{ "application", "Not in CUCM, but in the settings of the application", NULL },
 };
 

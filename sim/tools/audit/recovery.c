@@ -17,8 +17,7 @@ static int by_pool_and_time(const void *left, const void *right)
 	return (l->seconds > r->seconds) - (l->seconds < r->seconds);
 }
 
-/* Rounds up, and returns 0 for a time that is not after the beginning. */
-static int32_t seconds_after(int64_t began_ns, int64_t ns)
+int32_t audit_seconds_after(int64_t began_ns, int64_t ns)
 {
 	return ns > began_ns ? (int32_t)((ns - began_ns - 1) / AUDIT_SECOND_NS + 1) : 0;
 }
@@ -39,7 +38,8 @@ int64_t audit_measure(const struct audit_cluster *c, int64_t began_ns,
 	for (size_t i = 0; i < a->devices_n; i++) {
 		struct audit_recovery *r = &pools[a->devices[i].pool - a->pools];
 		const bool back = state->at[i] || state->srst[i];
-		const int32_t seconds = back ? seconds_after(began_ns, c->since_ns[i]) : NEVER;
+		const int32_t seconds =
+			back ? audit_seconds_after(began_ns, c->since_ns[i]) : NEVER;
 
 		if (state->at[i] && c->since_ns[i] > last_ns)
 			last_ns = c->since_ns[i];
@@ -60,5 +60,5 @@ int64_t audit_measure(const struct audit_cluster *c, int64_t began_ns,
 		i += r->devices;
 		r->all_s = or_never(gaps[i - 1].seconds);
 	}
-	return seconds_after(began_ns, last_ns);
+	return audit_seconds_after(began_ns, last_ns);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/service.h"
 
 static json_t *node_name(const struct audit *a, unsigned node)
@@ -24,7 +25,7 @@ static json_t *moves_json(const struct audit *a, const struct audit_failure *f)
 	json_t *devices[AUDIT_NODES][AUDIT_NODES] = { 0 }, *moves = json_array();
 
 	for (size_t i = 0; i < a->devices_n; i++) {
-		unsigned from = f->scope == AUDIT_HEALTHY ? 0 : audit_healthy(a)->at[i];
+		unsigned from = f->scope == AUDIT_HEALTHY ? 0 : audit_before(a, f)->at[i];
 		unsigned to = f->state->at[i];
 
 		if (!to || from == to)
@@ -57,7 +58,7 @@ static json_t *lost_json(const struct audit *a, const struct audit_failure *f)
 static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 {
 	struct effect {
-		size_t moved, lost;
+		size_t moved, lost, srst;
 		uint32_t to;
 	} *effects = calloc(a->pools_n, sizeof(*effects));
 	json_t *pools = json_array();
@@ -69,7 +70,8 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 		unsigned at = f->state->at[i];
 
 		e->lost += audit_lost(a, f, i);
-		if (at && at != audit_healthy(a)->at[i]) {
+		e->srst += f->state->srst[i];
+		if (at && at != audit_before(a, f)->at[i]) {
 			e->moved++;
 			e->to |= 1u << at;
 		}
@@ -77,16 +79,17 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 	for (size_t i = 0; i < a->pools_n; i++) {
 		json_t *to;
 
-		if (!effects[i].moved && !effects[i].lost)
+		if (!effects[i].moved && !effects[i].lost && !effects[i].srst)
 			continue;
 		to = json_array();
 		for (unsigned node = 1; node < AUDIT_NODES; node++)
 			if (audit_has(effects[i].to, node))
 				json_array_append_new(to, node_name(a, node));
-		json_array_append_new(pools, json_pack("{s:o, s:o, s:o, s:o}", "name",
+		json_array_append_new(pools, json_pack("{s:o, s:o, s:o, s:o, s:o}", "name",
 						       sim_json_text(a->pools[i].name), "moved",
 						       integer(effects[i].moved), "to", to,
-						       "out_of_service", integer(effects[i].lost)));
+						       "out_of_service", integer(effects[i].lost),
+						       "in_srst", integer(effects[i].srst)));
 	}
 	free(effects);
 	return pools;
@@ -129,7 +132,7 @@ static json_t *app_states_json(const struct audit *a, const struct audit_failure
 
 	for (size_t i = 0; i < a->apps_n; i++) {
 		const struct audit_app_state *now = &f->state->apps[i];
-		const struct audit_app_state *before = &audit_healthy(a)->apps[i];
+		const struct audit_app_state *before = &audit_before(a, f)->apps[i];
 		size_t lost = before->in_service > now->in_service
 				      ? before->in_service - now->in_service
 				      : 0;
@@ -170,6 +173,7 @@ static json_t *failure_json(struct audit *a, const struct audit_failure *f)
 				 load_json(a, f), "applications", app_states_json(a, f));
 
 	audit_describe_calls(a, f, json);
+	audit_describe_outage(a, f, json);
 	if (f->scope != AUDIT_HEALTHY && f->state->recovery_s)
 		json_object_set_new(json, "recovery_s", json_integer(f->state->recovery_s));
 	return json;
@@ -250,7 +254,7 @@ static json_t *assumptions_json(struct audit *a)
 		unowned = unowned || !app->user;
 	}
 	for (size_t i = 0; i < a->failures_n; i++)
-		sites = sites || a->failures[i].scope == AUDIT_SITE;
+		sites = sites || !strcmp(a->failures[i].kind, "site");
 	for (size_t i = 0; i < a->devices_n; i++)
 		outside = outside || a->devices[i].is->outside;
 
@@ -265,10 +269,6 @@ static json_t *assumptions_json(struct audit *a)
 		  "ones with --ctimanagers USER=NODE,NODE." },
 		{ a->apps_n > 0, "Each application opens all of its user's devices, accepts calls, "
 				 "and reopens its devices after a failover." },
-		{ a->topology->realistic,
-		  "Times are those of a crash, which closes connections at once. A hang or power "
-		  "loss takes longer. They rest on assumed values such as the Station Registration "
-		  "Rate; 'rehome reference parameters' lists them." },
 		{ unowned,
 		  "Some CTI ports or route points belong to no user in Standard CTI Enabled. "
 		  "The audit opens them as the application (no user)." },
@@ -337,13 +337,16 @@ json_t *audit_result(struct audit *a)
 
 	for (size_t i = 1; i < a->failures_n; i++)
 		json_array_append_new(failures, failure_json(a, &a->failures[i]));
+	for (size_t i = 0; i < a->steps_n; i++)
+		json_array_append_new(failures, failure_json(a, &a->steps[i].down));
 	result = json_pack("{s:o, s:s, s:s, s:s, s:o, s:o}", "configuration",
 			   sim_json_text(a->cluster ? a->cluster : a->source), "source",
 			   a->cluster	    ? "cluster"
 			   : a->on_database ? "database"
 					    : "topology",
 			   "verdict", audit_failed(a) ? "failed" : "passed", "summary",
-			   audit_format(a, "%s%s", summary(a, healthy, failures), caveat),
+			   audit_format(a, "%s%s%s", audit_maintenance_summary(a),
+					summary(a, healthy, failures), caveat),
 			   "findings", findings_json(a), "assumptions", assumptions_json(a));
 	json_object_set_new(result, "not_checked",
 			    a->not_checked ? json_incref(a->not_checked) : json_array());
@@ -351,5 +354,6 @@ json_t *audit_result(struct audit *a)
 	json_object_update_new(result,
 			       json_pack("{s:o, s:o}", "healthy", healthy, "failures", failures));
 	audit_describe_plan(a, result);
+	audit_describe_sites(a, result);
 	return result;
 }

@@ -11,9 +11,10 @@
 #include <unistd.h>
 
 #include "sim/base/wrap.h"
+#include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/service.h"
 
-/* One failure of servers, or of an application. */
+/* One failure of servers or of an application; without either, all steps of --maintenance. */
 struct task {
 	const struct audit_failure *failure;
 	bool power_loss; /* instead of the crash of the failure's node */
@@ -31,7 +32,7 @@ struct run {
 
 static const char *task_name(const struct task *t)
 {
-	return t->failure ? t->failure->name : t->app->name;
+	return t->failure ? t->failure->name : t->app ? t->app->name : "the restart order";
 }
 
 /* ---- shared memory ------------------------------------------------------------------- */
@@ -44,6 +45,26 @@ static void *take(char *base, size_t *used, size_t n, size_t size)
 	return p;
 }
 
+static struct audit_state *take_state(const struct audit *a, char *base, size_t *used)
+{
+	struct audit_state state = { 0 }, *shared;
+
+	state.at = take(base, used, a->devices_n, 1);
+	state.srst = take(base, used, a->devices_n, sizeof(bool));
+	state.recovery = take(base, used, a->pools_n, sizeof(*state.recovery));
+	state.power_loss = take(base, used, a->pools_n, sizeof(*state.power_loss));
+	state.apps = take(base, used, a->apps_n, sizeof(*state.apps));
+	state.calls = take(base, used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
+	state.external = take(base, used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
+	state.dialed =
+		take(base, used, a->plan->callers_n * a->plan->dials_n, sizeof(*state.calls));
+	state.services = take(base, used, a->plan->services_n, sizeof(*state.calls));
+	shared = take(base, used, 1, sizeof(state));
+	if (shared)
+		*shared = state;
+	return shared;
+}
+
 /* Returns the size needed; with a base, also sets the pointers. */
 static size_t lay_out(struct run *r, char *base)
 {
@@ -52,23 +73,12 @@ static size_t lay_out(struct run *r, char *base)
 
 	r->tasks = take(base, &used, a->failures_n + AUDIT_NODES + a->apps_n, sizeof(*r->tasks));
 	a->forwarding = take(base, &used, a->numbers_n, sizeof(*a->forwarding));
-	for (struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++) {
-		struct audit_state state = { 0 };
-
-		state.at = take(base, &used, a->devices_n, 1);
-		state.srst = take(base, &used, a->devices_n, sizeof(bool));
-		state.recovery = take(base, &used, a->pools_n, sizeof(*state.recovery));
-		state.power_loss = take(base, &used, a->pools_n, sizeof(*state.power_loss));
-		state.apps = take(base, &used, a->apps_n, sizeof(*state.apps));
-		state.calls = take(base, &used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
-		state.external =
-			take(base, &used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
-		state.dialed = take(base, &used, a->plan->callers_n * a->plan->dials_n,
-				    sizeof(*state.calls));
-		state.services = take(base, &used, a->plan->services_n, sizeof(*state.calls));
-		f->state = take(base, &used, 1, sizeof(state));
-		if (f->state)
-			*f->state = state;
+	for (struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++)
+		f->state = take_state(a, base, &used);
+	for (size_t i = 0; i < a->steps_n; i++) {
+		a->steps[i].down.before = i ? a->steps[i - 1].after : audit_healthy(a);
+		a->steps[i].down.state = take_state(a, base, &used);
+		a->steps[i].after = take_state(a, base, &used);
 	}
 	return used;
 }
@@ -93,6 +103,7 @@ static int plan(struct run *r, struct sim_error *err)
 		return sim_fail(err, SIM_UNKNOWN, "audit: cannot allocate memory: %s",
 				strerror(errno));
 	lay_out(r, a->shared = shared);
+	r->tasks_n = a->steps_n > 0; /* the longest task starts first */
 	for (size_t i = 1; i < a->failures_n; i++)
 		r->tasks[r->tasks_n++].failure = &a->failures[i];
 	for (size_t i = 1; a->topology->realistic && i < a->failures_n; i++)
@@ -113,7 +124,16 @@ static void show_progress(const struct audit *a, const char *text)
 		fprintf(stderr, "\r\033[K%.*s", (int)sim_wrap_columns() - 1, text);
 }
 
-static int start(struct run *r, struct task *t, struct sim_error *err)
+static int simulate(struct audit_cluster *c, const struct task *t, struct sim_error *err)
+{
+	if (t->power_loss)
+		return audit_cluster_power_off(c, t->failure, err);
+	if (t->failure)
+		return audit_cluster_fail(c, t->failure, err);
+	return t->app ? audit_call_without(c, t->app, err) : audit_maintain(c, err);
+}
+
+static int start(struct audit_cluster *c, struct task *t, struct sim_error *err)
 {
 	pid_t parent = getpid(), pid = fork();
 	int result;
@@ -127,9 +147,7 @@ static int start(struct run *r, struct task *t, struct sim_error *err)
 	}
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent)
 		_exit(SIM_UNKNOWN);
-	result = t->power_loss ? audit_cluster_power_off(&r->cluster, t->failure, err)
-		 : t->failure  ? audit_cluster_fail(&r->cluster, t->failure, err)
-			       : audit_call_without(&r->cluster, t->app, err);
+	result = simulate(c, t, err);
 	if (result < 0)
 		snprintf(t->error, sizeof(t->error), "%.250s", err->text);
 	_exit(result < 0 ? SIM_UNKNOWN : 0);
@@ -153,6 +171,21 @@ static int finish(const struct task *t, struct sim_error *err)
 	return 0;
 }
 
+int audit_fork_failure(struct audit_cluster *c, const struct audit_failure *f,
+		       struct sim_error *err)
+{
+	struct task *t =
+		mmap(NULL, sizeof(*t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	int result;
+
+	if (t == MAP_FAILED)
+		return sim_fail(err, SIM_UNKNOWN, "cannot allocate memory: %s", strerror(errno));
+	t->failure = f;
+	result = start(c, t, err) < 0 ? -1 : finish(t, err);
+	munmap(t, sizeof(*t));
+	return result;
+}
+
 /* Tasks are collected in order, so the error that is reported does not depend on timing. */
 static int run_tasks(struct run *r, struct sim_error *err)
 {
@@ -162,7 +195,7 @@ static int run_tasks(struct run *r, struct sim_error *err)
 
 	for (; done < r->tasks_n && result == 0; done++) {
 		while (started < r->tasks_n && started - done < a->jobs && result == 0)
-			started += (result = start(r, &r->tasks[started], err)) == 0;
+			started += (result = start(&r->cluster, &r->tasks[started], err)) == 0;
 		if (result < 0)
 			break;
 		show_progress(a, audit_format(a, "Simulating failure %zu of %zu: %s", done + 1,

@@ -31,7 +31,7 @@ static void write_comment(FILE *out, const char *text)
 	fputc('\n', out);
 }
 
-static FILE *begin(struct audit *a, struct audit_finding *finding)
+FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 {
 	FILE *out = open_memstream(&finding->scenario, &finding->scenario_size);
 	bool is_file = a->on_database || strchr(a->source, '/') || strstr(a->source, ".lua");
@@ -47,6 +47,15 @@ static FILE *begin(struct audit *a, struct audit_finding *finding)
 	sim_lua_print(out, "local c = cluster(\"$\", {\n$",
 		      is_file && realpath(a->source, path) ? path : a->source,
 		      a->topology->auto_restart ? "\tauto_restart = false,\n" : "");
+	return out;
+}
+
+static FILE *begin(struct audit *a, struct audit_finding *finding)
+{
+	FILE *out = audit_scenario_begin(a, finding);
+
+	if (a->topology->sites_n)
+		fputs("\tsites = {}, -- SRST would hide that the cluster has lost a phone.\n", out);
 	fputs("\t-- These only make the run shorter.\n", out);
 	if (a->topology->realistic)
 		fputs("\trealistic = false,\n", out);

@@ -55,6 +55,17 @@ int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struc
 int64_t audit_measure(const struct audit_cluster *c, int64_t began_ns,
 		      const struct audit_state *state, struct audit_recovery *pools);
 
+/* Rounds up, and returns 0 for a time that is not after the beginning. */
+int32_t audit_seconds_after(int64_t began_ns, int64_t ns);
+
+/* ---- maintenance.c, run.c ------------------------------------------------------------ */
+
+/* Shuts down the services of the step's nodes gracefully, and then turns the nodes off. */
+int audit_shut_down(struct audit_cluster *c, const struct audit_step *step, struct sim_error *err);
+/* Does audit_cluster_fail in a fork, so that this process's cluster stays as it is. */
+int audit_fork_failure(struct audit_cluster *c, const struct audit_failure *f,
+		       struct sim_error *err);
+
 /* ---- stand_in.c ---------------------------------------------------------------------- */
 
 int audit_stand_ins_configure(struct audit *a, struct db_error *why);

@@ -6,7 +6,6 @@
 
 #include "sim/topology/site.h"
 
-#define DEFAULT_GATEWAY "Use Default Gateway"
 #define REAL_LOCATIONS                                                                             \
 	"WITH real AS (SELECT pkid, name FROM location "                                           \
 	"WHERE lower(name) NOT IN ('hub_none', 'phantom', 'shadow')) "
@@ -53,6 +52,38 @@ struct audit_site *audit_node_site(const struct audit *a, unsigned node)
 	return NULL;
 }
 
+const struct audit_site *audit_device_site(const struct audit_device *d)
+{
+	return d->is->kind != SIM_PHONE && d->owner ? d->owner->site : d->pool->place->site;
+}
+
+const char *audit_node_names(struct audit *a, uint32_t nodes)
+{
+	const char *names = "";
+
+	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
+		if (audit_has(nodes, node))
+			names = audit_format(a, "%s%s%s", names, *names ? ", " : "",
+					     audit_node(a, node));
+	return names;
+}
+
+const char *audit_assumed_places(struct audit *a, uint32_t nodes)
+{
+	const char *text = NULL;
+
+	for (const struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++) {
+		const uint32_t here = s->assumed & nodes;
+
+		if (here)
+			text = audit_format(a, "%s%s%s %s at site %s", text ? text : "",
+					    text ? " and " : "", audit_node_names(a, here),
+					    here & (here - 1) ? "are" : "is",
+					    s->alias ? s->alias : s->name);
+	}
+	return text;
+}
+
 uint32_t audit_cut_off(const struct audit_failure *f, const struct audit_site *site)
 {
 	return !f->wan ? 0 : f->wan == site ? ~f->wan->nodes : f->wan->nodes;
@@ -94,7 +125,7 @@ static void declare(struct audit *a)
 
 static bool names_router(const char *reference)
 {
-	return *reference && strcasecmp(reference, DEFAULT_GATEWAY) != 0;
+	return *reference && strcasecmp(reference, AUDIT_DEFAULT_GATEWAY) != 0;
 }
 
 static bool share_site(const char *const *row, const char *const *other)
@@ -276,14 +307,15 @@ static void merge_into_main(struct audit *a, struct audit_site *site)
 	memmove(site, site + 1, (size_t)(a->sites + --a->sites_n - site) * sizeof(*site));
 }
 
-static struct audit_site *app_site(const struct audit *a, const struct audit_app *app)
+static void place_application(const struct audit *a, struct audit_app *app)
 {
 	const struct sim_topology *t = a->topology;
 	const int listed = sim_site_for_app(t, app->name, NULL, NULL);
 
-	if (listed || !app->ctimanagers[0] || (t->sites_n && app < a->apps + t->apps_n))
-		return &a->sites[listed];
-	return audit_node_site(a, app->ctimanagers[0]);
+	app->site_assumed = !listed && !(t->sites_n && app < a->apps + t->apps_n);
+	app->site = app->site_assumed && app->ctimanagers[0]
+			    ? audit_node_site(a, app->ctimanagers[0])
+			    : &a->sites[listed];
 }
 
 void audit_complete_sites(struct audit *a)
@@ -299,5 +331,5 @@ void audit_complete_sites(struct audit *a)
 	if (a->sites->assumed && (site = headquarters(a)) != a->sites)
 		merge_into_main(a, site);
 	for (struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++)
-		app->site = app_site(a, app);
+		place_application(a, app);
 }

@@ -10,6 +10,8 @@
 
 #include "sim/tools/audit/audit.h"
 
+#define AUDIT_DEFAULT_GATEWAY "Use Default Gateway" /* an SRST reference that names no router */
+
 struct audit_site {
 	const char *name;
 	const char *from;  /* "topology", "location", "srst" or "option" */
@@ -37,6 +39,13 @@ void audit_complete_sites(struct audit *a);
 /* The name of the pool's site; that of the main site for NULL or an unknown pool. */
 const char *audit_pool_site(const struct audit *a, const char *pool);
 struct audit_site *audit_node_site(const struct audit *a, unsigned node);
+/* Where a phone is, or the application that opens another device. */
+const struct audit_site *audit_device_site(const struct audit_device *d);
+/* "ccm1, ccm2" */
+const char *audit_node_names(struct audit *a, uint32_t nodes);
+/* "ccm1 is at site main and ccm3 is at site West", for those of the nodes that --site or the topology
+ * does not place; NULL if there are none. */
+const char *audit_assumed_places(struct audit *a, uint32_t nodes);
 /* The nodes that something at this site cannot reach during the failure, as bits. */
 uint32_t audit_cut_off(const struct audit_failure *f, const struct audit_site *site);
 

@@ -124,14 +124,16 @@ static void show_failures(const json_t *result)
 	show_heading("Without a failure", "", "");
 	audit_view_failure(&view, healthy);
 	AUDIT_EACH (f, result, "failures") {
-		if (audit_is(f, "kind", "pair"))
+		if (audit_is(f, "kind", "pair") || audit_is(f, "kind", "maintenance"))
 			continue;
 		if (!has_effect(f, healthy)) {
 			json_array_append(json_object_get(harmless, "names"),
 					  json_object_get(f, "name"));
 			continue;
 		}
-		show_heading(audit_is(f, "kind", "node") ? "When node " : "When ",
+		show_heading(audit_is(f, "kind", "node")  ? "When node "
+			     : audit_is(f, "kind", "wan") ? "When the "
+							  : "When ",
 			     audit_text(f, "name"), " fails");
 		audit_view_failure(&view, f);
 	}
@@ -148,6 +150,19 @@ static void show_failures(const json_t *result)
 		show_heading("When the application of a route point fails", "", "");
 	audit_view_application_failures(&view, result);
 	show_pairs(result);
+}
+
+static void show_maintenance(const json_t *result)
+{
+	AUDIT_EACH (f, result, "failures")
+		if (audit_is(f, "kind", "maintenance")) {
+			char step[40];
+
+			snprintf(step, sizeof(step), "Maintenance step %lld: ",
+				 audit_number(json_object_get(f, "step"), "number"));
+			show_heading(step, audit_text(f, "name"), "");
+			audit_view_failure(&view, f);
+		}
 }
 
 /* Commands are not wrapped, so that they can be copied. */
@@ -217,8 +232,10 @@ void audit_show(const json_t *result, bool brief)
 	       audit_size(result, "nodes") == 1 ? "" : "s", audit_number(result, "devices"),
 	       audit_number(result, "devices") == 1 ? "" : "s");
 	audit_view_assumptions(&view, result);
-	if (!brief && !old)
+	if (!brief && !old) {
 		show_failures(result);
+		show_maintenance(result);
+	}
 	if (findings)
 		show_heading(old ? "New findings" : "Findings", "", ", worst first");
 	AUDIT_EACH (finding, result, "findings")

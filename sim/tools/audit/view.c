@@ -215,15 +215,7 @@ const char *audit_tally(const json_t *result, char *text)
 
 /* ---- sentences ----------------------------------------------------------------------- */
 
-/* Consecutive sentences under one label. */
-struct topic {
-	const struct audit_view *view;
-	const char *label;
-	size_t max, n;
-};
-
-__attribute__((format(printf, 3, 4))) static void say(struct topic *t, bool bad, const char *format,
-						      ...)
+void audit_say(struct audit_topic *t, bool bad, const char *format, ...)
 {
 	char *text;
 	va_list ap;
@@ -238,13 +230,13 @@ __attribute__((format(printf, 3, 4))) static void say(struct topic *t, bool bad,
 	free(text);
 }
 
-static void topic_end(struct topic *t)
+void audit_topic_end(struct audit_topic *t)
 {
 	size_t more = t->n > t->max ? t->n - t->max : 0;
 
 	t->max = SIZE_MAX;
 	if (more)
-		say(t, false, "and %zu more", more);
+		audit_say(t, false, "and %zu more", more);
 }
 
 static const char *plural(long long n)
@@ -255,21 +247,21 @@ static const char *plural(long long n)
 static void view_devices(const struct audit_view *v, const json_t *failure)
 {
 	bool healthy = audit_is(failure, "kind", "healthy");
-	struct topic moves = { v, healthy ? "devices" : "moved", SIZE_MAX, 0 };
-	struct topic lost = { v, "no service", SIZE_MAX, 0 };
+	struct audit_topic moves = { v, healthy ? "devices" : "moved", SIZE_MAX, 0 };
+	struct audit_topic lost = { v, "no service", SIZE_MAX, 0 };
 	long long n = (long long)audit_size(failure, "out_of_service");
 	char *names = audit_names(failure, "out_of_service", v->names_max);
 
 	if (n)
-		say(&lost, true, "%lld device%s: %s", n, plural(n), names);
+		audit_say(&lost, true, "%lld device%s: %s", n, plural(n), names);
 	free(names);
 	AUDIT_EACH (move, failure, "moves") {
 		const char *from = audit_text(move, "from");
 
 		names = audit_names(move, "devices", v->names_max);
-		say(&moves, false, "%zu%s%s %s %s: %s", audit_size(move, "devices"),
-		    *from ? " from " : "", from, healthy ? "at" : "to", audit_text(move, "to"),
-		    names);
+		audit_say(&moves, false, "%zu%s%s %s %s: %s", audit_size(move, "devices"),
+			  *from ? " from " : "", from, healthy ? "at" : "to",
+			  audit_text(move, "to"), names);
 		free(names);
 	}
 }
@@ -281,7 +273,7 @@ static void view_load(const struct audit_view *v, const json_t *failure)
 		{ "cti_devices", "CTI devices" },
 		{ "cti_connections", "CTI connections" },
 	};
-	struct topic t = { v, "load", SIZE_MAX, 0 };
+	struct audit_topic t = { v, "load", SIZE_MAX, 0 };
 
 	AUDIT_EACH (node, failure, "load") {
 		size_t size, shown = 0;
@@ -301,18 +293,18 @@ static void view_load(const struct audit_view *v, const json_t *failure)
 			full = full || value >= limit;
 		}
 		fclose(out);
-		say(&t, full, "%s: %s", audit_text(node, "node"), shown ? text : "idle");
+		audit_say(&t, full, "%s: %s", audit_text(node, "node"), shown ? text : "idle");
 		free(text);
 	}
 }
 
 static void view_applications(const struct audit_view *v, const json_t *failure)
 {
-	struct topic t = { v, "apps", v->lines_max, 0 };
+	struct audit_topic t = { v, "apps", v->lines_max, 0 };
 
 	AUDIT_EACH (app, failure, "applications")
 		if (json_is_false(json_object_get(app, "in_service")))
-			say(&t, true, "%s has no service", audit_text(app, "name"));
+			audit_say(&t, true, "%s has no service", audit_text(app, "name"));
 	AUDIT_EACH (app, failure, "applications") {
 		long long lost = audit_number(app, "devices_lost");
 		const char *name = audit_text(app, "name"), *node = audit_text(app, "ctimanager");
@@ -320,24 +312,24 @@ static void view_applications(const struct audit_view *v, const json_t *failure)
 			json_is_true(json_object_get(app, "moved")) ? "moves to" : "uses";
 
 		if (*node && lost)
-			say(&t, true, "%s %s %s and loses %lld device%s", name, verb, node, lost,
-			    plural(lost));
+			audit_say(&t, true, "%s %s %s and loses %lld device%s", name, verb, node,
+				  lost, plural(lost));
 		else if (*node)
-			say(&t, false, "%s %s %s", name, verb, node);
+			audit_say(&t, false, "%s %s %s", name, verb, node);
 	}
-	topic_end(&t);
+	audit_topic_end(&t);
 }
 
 /* Lost calls come first; those that reach their route point are only counted. */
 static void view_calls(const struct audit_view *v, const json_t *failure)
 {
-	struct topic t = { v, "calls", v->lines_max, 0 };
+	struct audit_topic t = { v, "calls", v->lines_max, 0 };
 	size_t reached = 0;
 
 	AUDIT_EACH (call, failure, "hunt_pilots")
 		if (is_lost(call))
-			say(&t, true, "%s (hunt list %s) %s", audit_text(call, "number"),
-			    audit_text(call, "hunt_list"), audit_text(call, "text"));
+			audit_say(&t, true, "%s (hunt list %s) %s", audit_text(call, "number"),
+				  audit_text(call, "hunt_list"), audit_text(call, "text"));
 	for (int lost = 1; lost >= 0; lost--)
 		AUDIT_EACH (call, failure, "route_points") {
 			if (is_lost(call) != lost)
@@ -345,19 +337,19 @@ static void view_calls(const struct audit_view *v, const json_t *failure)
 			if (audit_is(call, "result", "route_point"))
 				reached++;
 			else
-				say(&t, lost, "%s (%s) %s", audit_text(call, "number"),
-				    audit_text(call, "device"), audit_text(call, "text"));
+				audit_say(&t, lost, "%s (%s) %s", audit_text(call, "number"),
+					  audit_text(call, "device"), audit_text(call, "text"));
 		}
-	topic_end(&t);
+	audit_topic_end(&t);
 	if (reached)
-		say(&t, false, "%zu of %zu reach their route point", reached,
-		    audit_size(failure, "route_points"));
+		audit_say(&t, false, "%zu of %zu reach their route point", reached,
+			  audit_size(failure, "route_points"));
 }
 
 /* One line for the numbers that have the same result at a site. Those that fail come first. */
 static void view_dial(const struct audit_view *v, const json_t *state)
 {
-	struct topic t = { v, "can call", state == v->healthy ? SIZE_MAX : v->lines_max, 0 };
+	struct audit_topic t = { v, "can call", state == v->healthy ? SIZE_MAX : v->lines_max, 0 };
 	json_t *lines = json_object(), *line;
 	const char *key;
 
@@ -388,70 +380,69 @@ static void view_dial(const struct audit_view *v, const json_t *state)
 			char *numbers = audit_names(line, "numbers", SIZE_MAX);
 
 			if (audit_flag(line, "bad") == bad)
-				say(&t, bad, "%s from %s", numbers, key);
+				audit_say(&t, bad, "%s from %s", numbers, key);
 			free(numbers);
 		}
-	topic_end(&t);
+	audit_topic_end(&t);
 	json_decref(lines);
 }
 
 static void view_services(const struct audit_view *v, const json_t *state)
 {
-	struct topic t = { v, "services", v->lines_max, 0 };
+	struct audit_topic t = { v, "services", v->lines_max, 0 };
 
 	AUDIT_EACH (call, state, "services")
 		if (is_new_loss(call, state, v->healthy))
-			say(&t, true, "%s %s from %s%s %s", audit_text(call, "kind"),
-			    audit_text(call, "number"),
-			    audit_is(call, "from", "trunk") ? "a trunk"
-			    : *audit_text(call, "pool")	    ? "pool "
-							    : "inside",
-			    audit_text(call, "pool"), audit_text(call, "text"));
-	topic_end(&t);
+			audit_say(&t, true, "%s %s from %s%s %s", audit_text(call, "kind"),
+				  audit_text(call, "number"),
+				  audit_is(call, "from", "trunk") ? "a trunk"
+				  : *audit_text(call, "pool")	  ? "pool "
+								  : "inside",
+				  audit_text(call, "pool"), audit_text(call, "text"));
+	audit_topic_end(&t);
 }
 
 void audit_view_failure(const struct audit_view *v, const json_t *failure)
 {
-	struct topic time = { v, "time", 1, 0 };
-
 	view_devices(v, failure);
-	if (audit_number(failure, "recovery_s"))
-		say(&time, false, "the last device that recovers is back within %lld s",
-		    audit_number(failure, "recovery_s"));
+	audit_view_outage(v, failure);
 	view_dial(v, failure);
 	view_applications(v, failure);
 	view_calls(v, failure);
 	view_services(v, failure);
 	view_load(v, failure);
+	audit_view_step(v, json_object_get(failure, "step"));
 }
 
 void audit_view_assumptions(const struct audit_view *v, const json_t *result)
 {
-	struct topic apps = { v, "apps", v->lines_max, 0 };
-	struct topic assumptions = { v, "assumed", SIZE_MAX, 0 };
-	struct topic excluded = { v, "left out", v->lines_max, 0 };
+	struct audit_topic apps = { v, "apps", v->lines_max, 0 };
+	struct audit_topic assumptions = { v, "assumed", SIZE_MAX, 0 };
+	struct audit_topic excluded = { v, "left out", v->lines_max, 0 };
 
+	audit_view_sites(v, result);
 	AUDIT_EACH (app, result, "applications") {
 		char *names = audit_names(app, "ctimanagers", SIZE_MAX);
 		long long n = audit_number(app, "devices");
 
-		say(&apps, false, "%s, with %lld device%s, uses %s%s", audit_text(app, "name"), n,
-		    plural(n), *names ? names : "no CTIManager",
-		    audit_is(app, "ctimanagers_from", "assumed") ? " (assumed)" : "");
+		audit_say(&apps, false, "%s, with %lld device%s, uses %s%s",
+			  audit_text(app, "name"), n, plural(n), *names ? names : "no CTIManager",
+			  audit_is(app, "ctimanagers_from", "assumed") ? " (assumed)" : "");
 		free(names);
 	}
-	topic_end(&apps);
+	audit_topic_end(&apps);
 	AUDIT_EACH (text, result, "assumptions")
-		say(&assumptions, false, "%s", json_string_value(text));
+		audit_say(&assumptions, false, "%s", json_string_value(text));
 	AUDIT_EACH (device, result, "not_simulated")
-		say(&excluded, false, "%s: %s", audit_text(device, "device"),
-		    audit_text(device, "reason"));
-	topic_end(&excluded);
+		audit_say(&excluded, false, "%s: %s", audit_text(device, "device"),
+			  audit_text(device, "reason"));
+	audit_topic_end(&excluded);
 }
 
 void audit_view_limits(const struct audit_view *v, const json_t *result)
 {
-	struct topic t = { v, "not checked", SIZE_MAX, 0 }, limits = { v, "note", SIZE_MAX, 0 };
+	struct audit_topic t = { v, "not checked", SIZE_MAX, 0 },
+			   limits = { v, "note", SIZE_MAX, 0 };
 	bool srst = false;
 
 	for (int emergency = 1; emergency >= 0; emergency--)
@@ -459,34 +450,36 @@ void audit_view_limits(const struct audit_view *v, const json_t *result)
 			char *names = audit_names(entry, "names", v->names_max);
 
 			if (audit_is(entry, "what", AUDIT_EMERGENCY_CALLS) == emergency)
-				say(&t, emergency, "%s%s%s%s: %s", audit_text(entry, "what"),
-				    *names ? " (" : "", names, *names ? ")" : "",
-				    audit_text(entry, "reason"));
+				audit_say(&t, emergency, "%s%s%s%s: %s", audit_text(entry, "what"),
+					  *names ? " (" : "", names, *names ? ")" : "",
+					  audit_text(entry, "reason"));
 			free(names);
 		}
 	AUDIT_EACH (f, result, "failures")
 		srst = srst || audit_member(f, "dial", "result", "srst");
-	say(&limits, false, "This audit does not replace test calls on the real cluster.%s",
-	    srst ? " Calls from phones in SRST depend on the SRST router's dial plan, which an "
-		   "export does not hold."
-		 : "");
+	audit_say(
+		&limits, false, "This audit does not replace test calls on the real cluster.%s",
+		srst ? " Calls from phones in SRST depend on the SRST router's dial plan, which an "
+		       "export does not hold."
+		     : "");
 }
 
 void audit_view_baseline(const struct audit_view *v, const json_t *result)
 {
-	struct topic resolved = { v, "resolved", SIZE_MAX, 0 },
-		     unknown = { v, "not tested", SIZE_MAX, 0 };
+	struct audit_topic resolved = { v, "resolved", SIZE_MAX, 0 },
+			   unknown = { v, "not tested", SIZE_MAX, 0 };
 
 	AUDIT_EACH (k, json_object_get(result, "baseline"), "resolved")
-		say(&resolved, false, "%s: %s", audit_text(k, "severity"),
-		    audit_text(k, "summary"));
+		audit_say(&resolved, false, "%s: %s", audit_text(k, "severity"),
+			  audit_text(k, "summary"));
 	AUDIT_EACH (k, json_object_get(result, "baseline"), "not_rechecked")
-		say(&unknown, false, "%s: %s", audit_text(k, "severity"), audit_text(k, "summary"));
+		audit_say(&unknown, false, "%s: %s", audit_text(k, "severity"),
+			  audit_text(k, "summary"));
 }
 
 void audit_view_application_failures(const struct audit_view *v, const json_t *result)
 {
-	struct topic t = { v, "calls", v->lines_max, 0 };
+	struct audit_topic t = { v, "calls", v->lines_max, 0 };
 
 	AUDIT_EACH (number, result, "application_failures") {
 		const json_t *ringing = json_object_get(number, "ringing_call");
@@ -494,10 +487,11 @@ void audit_view_application_failures(const struct audit_view *v, const json_t *r
 		bool differ = !audit_is(ringing, "result", "not_called") &&
 			      !audit_is(ringing, "text", audit_text(later, "text"));
 
-		say(&t, is_lost(later) || audit_is(ringing, "result", "lost"), "%s (%s) %s%s%s",
-		    audit_text(number, "number"), audit_text(number, "device"),
-		    audit_text(later, "text"), differ ? "; a call that was ringing " : "",
-		    differ ? audit_text(ringing, "text") : "");
+		audit_say(&t, is_lost(later) || audit_is(ringing, "result", "lost"),
+			  "%s (%s) %s%s%s", audit_text(number, "number"),
+			  audit_text(number, "device"), audit_text(later, "text"),
+			  differ ? "; a call that was ringing " : "",
+			  differ ? audit_text(ringing, "text") : "");
 	}
-	topic_end(&t);
+	audit_topic_end(&t);
 }

@@ -65,6 +65,22 @@ struct audit_view {
 		*healthy; /* a failure shows only the test calls that differ from this state's */
 };
 
+/* Consecutive sentences under one label. After the first `max`, audit_topic_end gives their number. */
+struct audit_topic {
+	const struct audit_view *view;
+	const char *label;
+	size_t max, n;
+};
+void audit_say(struct audit_topic *t, bool bad, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+void audit_topic_end(struct audit_topic *t);
+
+/* view_outage.c: the sites; a state's phones in SRST and recovery times; and a step of --maintenance, or
+ * NULL. */
+void audit_view_sites(const struct audit_view *v, const json_t *result);
+void audit_view_outage(const struct audit_view *v, const json_t *state);
+void audit_view_step(const struct audit_view *v, const json_t *step);
+
 /* Describes the healthy cluster or a failure; the applications and assumptions; and the calls to route
  * points whose applications fail. */
 void audit_view_failure(const struct audit_view *v, const json_t *failure);

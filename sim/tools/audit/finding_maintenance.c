@@ -1,0 +1,169 @@
+/* Findings about the order of --maintenance. */
+#include "sim/tools/audit/finding.h"
+
+#include "sim/tools/audit/maintenance.h"
+#include "sim/tools/audit/sites.h"
+
+static struct audit_finding *add(struct audit *a, enum audit_severity severity, const char *kind,
+				 const char *subject)
+{
+	struct audit_finding *finding = audit_finding_add(a, AUDIT_SINGLE, kind, subject);
+
+	finding->severity = severity;
+	audit_fix_menu(a, finding, "restart", NULL, NULL);
+	return finding;
+}
+
+/* Whether the failure of one node of the step is enough to lose the device. */
+static bool lost_anyway(const struct audit *a, const struct audit_step *s, size_t device)
+{
+	for (const struct audit_failure *f = a->failures + 1;
+	     f < a->failures + a->failures_n && f->scope == AUDIT_SINGLE; f++)
+		if ((f->callmanagers | f->ctimanagers) & s->nodes && audit_lost(a, f, device))
+			return true;
+	return false;
+}
+
+static void check_devices(struct audit *a, const struct audit_step *s)
+{
+	struct audit_finding *finding = NULL;
+	bool avoidable = false;
+
+	for (size_t i = 0; i < a->devices_n; i++) {
+		if (!audit_step_loses(a, s, i))
+			continue;
+		finding = finding ? finding : add(a, AUDIT_CRITICAL, "maintenance-outage", s->name);
+		json_array_append(finding->devices, a->devices[i].name);
+		avoidable = avoidable || !lost_anyway(a, s, i);
+	}
+	if (!finding)
+		return;
+	audit_finding_failure(finding, &s->down);
+	finding->summary =
+		audit_format(a, "The restart of %s leaves %s without service%s.", s->name,
+			     audit_count(a, json_array_size(finding->devices), "device"),
+			     s->after->outage_s < 0   ? ", and not all of them return"
+			     : a->topology->realistic ? audit_format(a, " for up to %lld s",
+								     (long long)s->after->outage_s)
+						      : "");
+	audit_mention_srst(a, finding, &s->down);
+	finding->advice =
+		!avoidable ? "No order avoids this. Fix the other findings about these devices "
+			     "first, or announce the outage."
+		: s->nodes & (s->nodes - 1)
+			? "Restart these nodes one at a time."
+			: "An earlier step left devices or applications at other nodes. Move them "
+			  "back before this step, or change the order.";
+}
+
+static void check_application(struct audit *a, size_t app)
+{
+	const char *name = a->apps[app].name, *steps = NULL;
+	const unsigned home = audit_healthy(a)->apps[app].ctimanager;
+	const unsigned last = a->steps[a->steps_n - 1].after->apps[app].ctimanager;
+	struct audit_finding *finding;
+	size_t moves = 0;
+
+	for (const struct audit_step *s = a->steps; home && s < a->steps + a->steps_n; s++) {
+		if (!s->down.state->apps[app].ctimanager) {
+			finding = add(a, AUDIT_WARNING, "maintenance-stops-application",
+				      audit_format(a, "%s at %s", name, s->name));
+			audit_finding_failure(finding, &s->down);
+			finding->summary = audit_format(
+				a, "Application %s has no CTIManager during the restart of %s.",
+				name, s->name);
+			finding->advice =
+				"Give it a CTIManager that is not restarted in this step.";
+			json_array_clear(finding->cucm);
+			audit_fix_menu(a, finding, "application", name, NULL);
+		}
+		if (audit_has(s->nodes, s->down.before->apps[app].ctimanager))
+			steps = moves++ ? audit_format(a, "%s and again at %s", steps, s->name)
+					: s->name;
+	}
+	if (moves > 1) {
+		finding = add(a, AUDIT_NOTE, "maintenance-moves-twice", name);
+		finding->summary = audit_format(
+			a,
+			"Application %s does not fall back, so it fails over at the restart of %s.",
+			name, steps);
+		finding->advice =
+			"To interrupt it only once, restart its backup before its primary.";
+	}
+	if (home && last && last != home) {
+		finding = add(a, AUDIT_NOTE, "maintenance-not-restored", name);
+		finding->summary = audit_format(
+			a, "Application %s does not fall back, and ends on %s instead of %s.", name,
+			audit_node(a, last), audit_node(a, home));
+		finding->advice = "Reconnect the application after the last step.";
+	}
+}
+
+/* Devices that have not returned when the next step begins may have to move again. */
+static void check_return(struct audit *a, const struct audit_step *s)
+{
+	struct audit_finding *finding = NULL;
+	size_t again = 0;
+
+	for (size_t i = 0; i < a->devices_n; i++) {
+		const unsigned at = s->after->at[i];
+
+		if (!at || at == audit_healthy(a)->at[i] || at == s->down.before->at[i])
+			continue;
+		finding = finding ? finding
+				  : add(a, AUDIT_WARNING, "maintenance-no-fallback", s->name);
+		json_array_append(finding->devices, a->devices[i].name);
+		for (const struct audit_step *next = s + 1; next < a->steps + a->steps_n; next++)
+			again += audit_has(next->nodes, at) && next->down.before->at[i] == at;
+	}
+	if (!finding)
+		return;
+	audit_finding_failure(finding, &s->down);
+	finding->summary = audit_format(
+		a, "The restart of %s leaves %s at another node than before%s.", s->name,
+		audit_count(a, json_array_size(finding->devices), "device"),
+		again ? audit_format(a, ", and later steps move %zu again", again) : "");
+	finding->advice = "Check whether their first CallManager is full, and raise its limit.";
+	json_array_clear(finding->cucm);
+	audit_fix_menu(a, finding, "parameter", NULL,
+		       param_def(PARAM_MAX_REGISTERED_DEVICES)->name);
+}
+
+static void check_order(struct audit *a)
+{
+	const unsigned publisher = audit_publisher(a);
+	const uint32_t omitted = audit_omitted_nodes(a);
+	struct audit_finding *finding;
+
+	/* A partial export does not say which node is the publisher. */
+	if (!audit_has(omitted, publisher) && a->steps->nodes != 1u << publisher &&
+	    !audit_is_placeholder(a, "node", audit_node(a, publisher))) {
+		finding = add(a, AUDIT_WARNING, "maintenance-publisher-not-first",
+			      audit_node(a, publisher));
+		finding->summary =
+			audit_format(a, "The publisher, %s, is not restarted first and by itself.",
+				     finding->subject);
+		finding->advice =
+			"Begin with the publisher. Subscribers get their configuration from "
+			"it when they start, and an upgrade requires this order.";
+	}
+	if (omitted) {
+		finding = add(a, AUDIT_NOTE, "maintenance-omits-nodes", "order");
+		finding->summary = audit_format(a, "The restart order omits %s.",
+						audit_node_names(a, omitted));
+		finding->advice = "If the whole cluster is to be restarted, add the missing steps.";
+	}
+}
+
+void audit_find_in_maintenance(struct audit *a)
+{
+	if (!a->steps_n)
+		return;
+	check_order(a);
+	for (size_t i = 0; i < a->steps_n; i++) {
+		check_devices(a, &a->steps[i]);
+		check_return(a, &a->steps[i]);
+	}
+	for (size_t i = 0; i < a->apps_n; i++)
+		check_application(a, i);
+}
