@@ -14,7 +14,7 @@ struct loss {
 	const struct audit_caller *caller;
 	const struct audit_call *call;
 	size_t dial;
-	json_t *about; /* arrays: numbers, sites, failures; objects: phones, first_phones, pools */
+	json_t *about; /* arrays: numbers, sites, failures; objects: phones, first_phones, calls */
 };
 
 struct losses {
@@ -48,7 +48,7 @@ static struct loss *loss_for(struct audit *a, struct losses *all, const struct l
 		abort();
 	all->list[all->n] = *like;
 	all->list[all->n].about = json_pack("{s:[], s:[], s:[], s:{}, s:{}, s:{}}", "numbers",
-					    "sites", "failures", "phones", "first_phones", "pools");
+					    "sites", "failures", "phones", "first_phones", "calls");
 	return &all->list[all->n++];
 }
 
@@ -72,7 +72,10 @@ static bool collect(struct audit *a, struct losses *all, const struct loss *like
 	}
 	if (!l)
 		return false;
-	json_object_set_nocheck(json_object_get(l->about, "pools"), c->pool, json_true());
+	json_object_set_nocheck(json_object_get(l->about, "calls"),
+				audit_format(a, "%s from %s%s", a->plan->dials[like->dial].number,
+					     c->pool, f->wan ? " without WAN" : ""),
+				json_true());
 	if (f->scope != AUDIT_HEALTHY)
 		add_once(l->about, "failures", f->name);
 	if (l->failure == f) {
@@ -186,9 +189,8 @@ static void report(struct audit *a, const struct loss *l)
 	json_array_extend(finding->failures, json_object_get(l->about, "failures"));
 	json_object_foreach(json_object_get(l->about, "phones"), name, unused)
 		json_array_append(finding->devices, audit_device(a, name)->name);
-	json_object_foreach(json_object_get(l->about, "pools"), name, unused)
-		audit_finding_about(finding, audit_format(a, "%s from %s%s", numbers, name,
-							  f->wan ? " without WAN" : ""));
+	json_object_foreach(json_object_get(l->about, "calls"), name, unused)
+		audit_finding_about(finding, name);
 	fix(a, finding, l);
 	free(numbers);
 	free(sites);

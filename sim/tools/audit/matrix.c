@@ -79,11 +79,12 @@ static void put_matrix(FILE *f, const struct matrix *m)
 
 static void site_heading(FILE *f, const struct matrix *m, const json_t *site)
 {
+	long long phones = audit_number(
+		audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site), m->number),
+		"phones");
+
 	audit_put(f, "<th scope=\"col\">", json_string_value(site), "");
-	fprintf(f, "<small>%lld phones</small></th>",
-		audit_number(audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site),
-					      m->number),
-			     "phones"));
+	fprintf(f, "<small>%lld phone%s</small></th>", phones, phones == 1 ? "" : "s");
 }
 
 static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const json_t *state)
@@ -91,7 +92,7 @@ static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const
 	const json_t *call = audit_dial_entry(state, json_string_value(site), m->number);
 	const json_t *before =
 		audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site), m->number);
-	char *words = audit_dial_words(call);
+	char *words = audit_dial_words(call), *reason = strstr(words, ": the call ");
 
 	fprintf(f, "<td class=\"%s\">",
 		audit_dial_fails(call) ? "lost"
@@ -99,7 +100,10 @@ static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const
 			? "doubt"
 		: audit_same_dial(call, before) ? ""
 						: "moved");
-	audit_put(f, "", words, "</td>");
+	if (reason)
+		*reason = '\0';
+	audit_put(f, "", words, "<small>");
+	audit_put(f, "", reason ? reason + 2 : "", "</small></td>");
 	free(words);
 }
 
@@ -143,7 +147,10 @@ void audit_put_dial_matrices(FILE *f, const json_t *result)
 		m.columns = sites = json_array();
 		AUDIT_EACH (call, audit_state_at(result, 0), "dial")
 			if (audit_is(call, "number", m.number))
-				json_array_append(sites, json_object_get(call, "site"));
+				json_array_insert(
+					sites,
+					audit_is(call, "site", "main") ? 0 : json_array_size(sites),
+					json_object_get(call, "site"));
 		put_matrix(f, &m);
 		json_decref(sites);
 	}
@@ -169,7 +176,7 @@ static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const
 
 	if (json_object_get(pool, "counts")) {
 		const json_t *healthy = audit_state_at(m->result, 0);
-		size_t n = audit_calls_lost(state) + audit_size(healthy, "services") +
+		size_t n = audit_calls_lost(state) + audit_services_lost(healthy, healthy) +
 			   (state == healthy ? 0 : audit_services_lost(state, healthy));
 
 		n = audit_is(pool, "name", "Numbers") ? n : audit_apps_lost(state);

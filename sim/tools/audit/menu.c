@@ -149,6 +149,13 @@ static const char *append(struct audit *a, const char *settings, const char *kin
 
 	if (c && c->type == ADMIN_FLAG)
 		value = *value == 't' ? "checked" : "unchecked";
+	for (const char *comma = value;
+	     c && c->type == ADMIN_LIST && (comma = strchr(comma, ','));) {
+		int n = (int)(comma + 1 - value);
+
+		value = audit_format(a, "%.*s %s", n, value, value + n);
+		comma = value + n;
+	}
 	return audit_format(a, "%s%s%s = %s", settings, *settings ? "; " : "",
 			    label_of(a, kind, option), *value ? value : "<None>");
 }

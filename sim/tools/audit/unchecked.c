@@ -42,7 +42,8 @@ static void list_dialed(struct audit *a, const struct audit_state *s, const stru
 		for (size_t i = 0; i < c->devices_n; i++)
 			if (s->srst[c->devices[i]]) {
 				audit_not_checked(a, "calls in SRST", c->site,
-						  "an export does not hold the router's dial plan");
+						  "they depend on the SRST router's dial plan, "
+						  "which an export does not hold");
 				break;
 			}
 	}

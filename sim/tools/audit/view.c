@@ -128,6 +128,8 @@ bool audit_same_dial(const json_t *call, const json_t *other)
 {
 	return audit_is(call, "result", audit_text(other, "result")) &&
 	       audit_number(call, "failing") == audit_number(other, "failing") &&
+	       (audit_is(call, "result", "ok") ||
+		audit_is(call, "text", audit_text(other, "text"))) &&
 	       json_equal(json_object_get(call, "via"), json_object_get(other, "via"));
 }
 
@@ -136,8 +138,13 @@ bool audit_dial_fails(const json_t *call)
 	return audit_is(call, "result", "lost") || audit_is(call, "result", "partial");
 }
 
+/* Whether neither the healthy state nor a dialed number shows it already. */
 static bool is_new_loss(const json_t *call, const json_t *state, const json_t *healthy)
 {
+	AUDIT_EACH (dialed, state, "dial")
+		if (audit_dial_fails(dialed) &&
+		    audit_is(dialed, "number", audit_text(call, "number")))
+			return false;
 	AUDIT_EACH (before, healthy, "services")
 		if (state != healthy && json_equal(call, before))
 			return false;
@@ -171,8 +178,8 @@ char *audit_dial_words(const json_t *call)
 	FILE *out = audit_text_open(&text, &size);
 
 	if (audit_is(call, "result", "partial"))
-		fprintf(out, "NO for %lld of %lld phones%s", audit_number(call, "failing"),
-			audit_number(call, "phones"), *via ? "; others" : "");
+		fprintf(out, "NO for %lld of %lld phones", audit_number(call, "failing"),
+			audit_number(call, "phones"));
 	else
 		fputs(audit_is(call, "result", "ok")		 ? "yes"
 		      : audit_is(call, "result", "lost")	 ? "NO"
@@ -180,8 +187,11 @@ char *audit_dial_words(const json_t *call)
 		      : audit_is(call, "result", "not_dialable") ? "not in its dial plan"
 								 : "not checked",
 		      out);
-	if (*via)
-		fprintf(out, "%s via %s", audit_is(call, "result", "partial") ? "" : ",", via);
+	/* The text has several parts if the site's phones get different results. */
+	if (audit_dial_fails(call) || strstr(audit_text(call, "text"), "; "))
+		fprintf(out, ": the call %s", audit_text(call, "text"));
+	else if (*via)
+		fprintf(out, ", via %s", via);
 	fclose(out);
 	free(via);
 	return text;
@@ -441,9 +451,8 @@ void audit_view_assumptions(const struct audit_view *v, const json_t *result)
 
 void audit_view_limits(const struct audit_view *v, const json_t *result)
 {
-	struct audit_topic t = { v, "not checked", SIZE_MAX, 0 },
-			   limits = { v, "note", SIZE_MAX, 0 };
-	bool srst = false;
+	struct audit_topic t = { v, "not checked", SIZE_MAX, 0 };
+	struct audit_topic limits = { v, "note", SIZE_MAX, 0 };
 
 	for (int emergency = 1; emergency >= 0; emergency--)
 		AUDIT_EACH (entry, result, "not_checked") {
@@ -455,13 +464,7 @@ void audit_view_limits(const struct audit_view *v, const json_t *result)
 					  audit_text(entry, "reason"));
 			free(names);
 		}
-	AUDIT_EACH (f, result, "failures")
-		srst = srst || audit_member(f, "dial", "result", "srst");
-	audit_say(
-		&limits, false, "This audit does not replace test calls on the real cluster.%s",
-		srst ? " Calls from phones in SRST depend on the SRST router's dial plan, which an "
-		       "export does not hold."
-		     : "");
+	audit_say(&limits, false, "This audit does not replace test calls on the real cluster.");
 }
 
 void audit_view_baseline(const struct audit_view *v, const json_t *result)

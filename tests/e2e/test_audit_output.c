@@ -1,0 +1,127 @@
+/* The verdict, page, JUnit file and baseline of `rehome audit`. */
+#include "tests/lib/audit.h"
+#include "tests/lib/browser.h"
+#include "tests/lib/suite.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The emergency numbers have one trunk, which runs on node c alone. */
+#define EMERGENCY                                                                                  \
+	"nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "                  \
+	"pools = { p = 'g', q = 'h', ['<i>\\'\"&\\u{9b}'] = 'g' }, "                               \
+	"phones = { { 'SEP1', count = 20, dn = '1001', pool = 'p' }, "                             \
+	"{ 'SEP50', dn = '1050', pool = '<i>\\'\"&\\u{9b}' } }, "                                  \
+	"sip_trunks = { { 't', destinations = { '192.0.2.1', '192.0.2.2' }, pool = 'q', ping = "   \
+	"true } }, "                                                                               \
+	"route_patterns = { { '911', trunk = 't' }, { '112', trunk = 't' }, { '9XXXX', trunk = "   \
+	"'t' } }, "                                                                                \
+	"sites = { west = { pools = { { '<i>\\'\"&\\u{9b}', srst = true } } } }"
+
+static const char functions[] =
+	"rehome() { \"$program\" \"$@\"; }\n"
+	"exits() { want=$1; shift; got=0; \"$program\" \"$@\" >said 2>&1 || got=$?; tail -n 3 "
+	"said; test $got "
+	"= $want; }\n"
+	"has() { grep -q -e \"$2\" \"$1\" || { cat \"$1\"; false; }; }\n"
+	"once() { test $(tr -s '\\n ' ' ' <\"$1\" | grep -o -e \"$2\" | wc -l) = 1; }\n"
+	/* Checks the counts of a JUnit file against its elements, and prints the failing cases. */
+	"failing() { python3 -c 'import sys, xml.etree.ElementTree as x; s = "
+	"x.parse(\"j.xml\").getroot(); "
+	"assert [int(s.get(k)) for k in (\"tests\", \"failures\", \"skipped\")] == "
+	"[len(s.findall(k)) for k in (\"testcase\", \"*/failure\", \"*/skipped\")]; "
+	"print(*(c.get(\"name\").split(\":\")[0] for c in s.findall(\"*[failure]\")))'; }\n";
+
+START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status)
+{
+	audit_lab(EMERGENCY);
+	rehome_script(
+		functions,
+		"exits 0 audit lab.lua --junit j.xml\n"
+		"tail -n 1 said | grep '^passed for registration, but emergency calls fail: '\n"
+		"has said '112, 911 from main: yes, via t'; has said 'from west: depends on SRST'\n"
+		"has said \"<i>'\\\"&? \"; test $(grep -c $(printf '\\302\\233') said) = 0\n"
+		"for f in said rehome-report/audit/index.html; do\n"
+		"  once $f 'does not replace test calls'; once $f \"SRST router's dial plan\"; "
+		"done\n"
+		"test \"$(failing)\" = ''; has j.xml '<skipped message=\"not checked: west'\n"
+		"exits 1 audit lab.lua --brief --junit j.xml --fail-on warning\n"
+		"has said '^failed, and emergency calls fail'; has said 'not checked calls in "
+		"SRST'\n"
+		"failing | grep '^verdict emergency-call-lost '\n"
+		"exits 2 audit lab.lua --junit j.xml --fail-on error; has j.xml '<error '\n"
+		"exits 2 audit lab.lua --junit lab.db; exits 2 audit lab.db --junit lab.lua\n");
+}
+END_TEST
+
+START_TEST(the_page_starts_with_the_sites_that_can_call)
+{
+	char page[PATH_MAX];
+
+	audit_lab(EMERGENCY);
+	audit_json(0, "lab.lua");
+	snprintf(page, sizeof(page), "%s/rehome-report/audit/index.html", rehome_place);
+	browser_begin();
+	browser_open(page);
+	ck_assert_str_eq(browser_ask("document.title"),
+			 "Redundancy audit: passed for registration, but emergency calls fail");
+	ck_assert_str_eq(browser_ask("document.querySelectorAll('h1.passed, i').length"), "0");
+	ck_assert_str_eq(browser_ask("document.querySelector('h3').innerText"),
+			 "Emergency calls to 112, 911");
+	ck_assert_str_eq(
+		browser_ask(
+			"[...document.querySelector('.matrix tbody').rows].map(r => "
+			"[...r.cells].map(c => c.firstChild.textContent).join('|')).join(' / ')"),
+		"no failure|yes, via t|yes, via t / c|NO|NO / WAN of west|yes, via t|depends on "
+		"SRST");
+	browser_end();
+}
+END_TEST
+
+START_TEST(a_baseline_of_version_0_2_0_shows_what_changed)
+{
+	rehome_write(
+		"lab.lua",
+		"return { nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' }, h = { 'b' } }, "
+		"pools = { p = 'g', q = 'h' }, phones = { { 'SEP1', dn = '1001', pool = 'p' }, "
+		"{ 'SEP2', count = 3, dn = '1002', pool = 'q' } }, "
+		"route_points = { { 'RP', dn = '5001', pool = 'p' } } }");
+	rehome_script(
+		functions,
+		"iconv -t UTF-16 <\"$RELEASED\" >old.json\n"
+		"exits 1 audit lab.lua --baseline old.json\n"
+		"has said '1 new finding, 1 resolved, 1 unchanged'; test $(grep -c 'Group h' said) "
+		"= 0\n"
+		"has rehome-report/audit/index.html '<dt>resolved.*5000'\n"
+		"exits 0 audit lab.lua --baseline old.json --fail-on critical --junit j.xml\n"
+		"has said '^passed against the baseline: 2 of 6'; test \"$(failing)\" = ''\n"
+		"exits 1 audit lab.lua --baseline old.json --fail-on note --junit j.xml --json\n"
+		"test \"$(failing)\" = 'verdict no-failure-forward'; mv said new.json\n"
+		"exits 0 audit lab.lua --baseline new.json --fail-on note; has said '2 unchanged'\n"
+		"exits 2 audit lab.lua --baseline new.json --junit new.json; has new.json "
+		"findings\n"
+		"head -c 900 new.json >cut.json; exits 2 audit lab.lua --baseline cut.json\n"
+		"echo '{}' >other.json; exits 2 audit lab.lua --baseline other.json\n"
+		"exits 2 audit lab.lua --baseline none.json\n"
+		"exits 2 audit lab.lua --json --baseline said; has said 'is empty'\n");
+}
+END_TEST
+
+#define CASE(name) SUITE_CASE_WITH(name, audit_set_up, rehome_tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
+		CASE(the_page_starts_with_the_sites_that_can_call),
+		CASE(a_baseline_of_version_0_2_0_shows_what_changed),
+	};
+	char released[PATH_MAX];
+
+	/* That version's output for the last case's topology, with number 5000 and one phone in q. */
+	if (!realpath("tests/e2e/audit-0.2.0.json", released) ||
+	    setenv("RELEASED", released, 1) < 0)
+		return 2;
+	return suite_main(argc, argv, "e2e/test_audit_output", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
