@@ -76,6 +76,7 @@ static const struct field {
 	{ NULL, "fkroutepartition", "Route Partition" },
 	{ NULL, "fkcallingsearchspace", "Calling Search Space" },
 	{ NULL, "fkcallingsearchspace_sharedlineappear", "Calling Search Space" },
+	{ NULL, "fkcallingsearchspace_translation", "Calling Search Space" },
 	{ NULL, "fksipprofile", "SIP Profile" },
 	{ NULL, "runonallnodes", "Run On All Active Unified CM Nodes" },
 	{ NULL, "routelistenabled", "Enable this Route List" },
