@@ -28,7 +28,7 @@ START_TEST(folders_and_archives_give_the_same_database)
 	rehome_script(
 		functions,
 		"import export --verbose >out; grep '^phone  *39 ' out; grep 'x.db: created' out\n"
-		"grep 'extension mobility.*: deviceprofile.csv' out\n"
+		"grep 'region.csv' out\n"
 		"test \"$(ls x.db*)\" = x.db; cp x.db before\n"
 		"printf '\\0\\5\\26\\7' >export/._phone.csv\n"
 		"iconv -f UTF-8 -t UTF-16 export/css.csv >css; mv css export/css.csv\n"
@@ -85,8 +85,8 @@ START_TEST(damaged_and_oversized_input_is_refused)
 		"tar cf - big | head -c 10240 | gzip >bomb.tgz; refused '512 MiB' import bomb.tgz\n"
 		"yes '' | head -n 2100000 | gzip >phone.csv.gz\n"
 		"refused '2,000,000 rows' import phone.csv.gz\n"
-		"head -c 30M /dev/zero | tr '\\0' x | gzip >srst.csv.gz\n"
-		"refused '500 times' import srst.csv.gz\n"
+		"head -c 30M /dev/zero | tr '\\0' x | gzip >region.csv.gz\n"
+		"refused '500 times' import region.csv.gz\n"
 		"touch '[Content_Types].xml'; python3 -m zipfile -c a.xlsx '[Content_Types].xml'\n"
 		"refused 'save the sheet as CSV' import a.xlsx\n"
 		"test ! -e x.db; echo text >x.db; refused 'database' import export; grep text "
@@ -99,9 +99,9 @@ START_TEST(admin_import_takes_bat_headings_and_spreadsheet_forms)
 	rehome_script(
 		functions,
 		"rehome admin create x.db --topology three-nodes\n"
-		"printf 'MAC ADDRESS,DEVICE POOL,DIRECTORY NUMBER 1,Location\\n"
+		"printf 'MAC ADDRESS,DEVICE POOL,DIRECTORY NUMBER 1,Building\\n"
 		"001122AABBCC,devices,2001,Hall\\n' >p.csv\n"
-		"admin import phone p.csv >out; grep 'phones: 1 added' out; grep 'p.csv: Location' "
+		"admin import phone p.csv >out; grep 'phones: 1 added' out; grep 'p.csv: Building' "
 		"out\n"
 		"admin show phone SEP001122AABBCC | grep 1:2001\n"
 		"refused 'use --update' admin import phone p.csv\n"

@@ -185,13 +185,13 @@ START_TEST(missing_and_unrecognized_optional_files_are_not_fatal)
 {
 #define PILOT "#huntpilot.csv\nHUNT PILOT,HUNT LIST 1\n5000,HL\n"
 	bat_import(CLUSTER PILOT "#serviceparameter.csv\nKEY,SETTING\na,b\n");
-	ck_assert(bat_noted("skipped", "huntlist.csv is missing", "5000"));
+	ck_assert(bat_noted("warnings", "huntlist.csv is missing", "HL"));
 	ck_assert_uint_eq(json_array_size(json_object_get(bat_summary, "ignored_files")), 1);
 	bat_import(PILOT "#huntlist.csv\nNAME,GROUP,LINE GROUP 1\nHL,G,LG\n"
 			 "#serviceparameter.csv\nSERVICE,PARAMETER NAME,PARAMETER VALUE\n"
 			 "Cisco CallManager,TimerT302_msec,5000\n");
-	ck_assert(bat_noted("skipped", "linegroup.csv is missing", "HL"));
-	ck_assert(bat_noted("skipped", "linegroup.csv is missing", "5000"));
+	ck_assert(bat_noted("warnings", "linegroup.csv is missing", "LG"));
+	SELECTS("SELECT kind, name FROM rehomeunchecked WHERE kind <> 'setting'", "linegroup|LG");
 	SELECTS("SELECT paramname FROM processconfig", "T302 Timer");
 	ck_assert_int_ne(bat_try("#serviceparameter.csv\nKEY,SETTING\na,b\n"), 0);
 	ck_assert_ptr_nonnull(strstr(bat_error.text, "'PARAM NAME'"));
@@ -228,7 +228,7 @@ START_TEST(voice_mail_flags_follow_the_export)
 }
 END_TEST
 
-START_TEST(patterns_route_as_in_cucm_or_block)
+START_TEST(patterns_route_as_in_cucm_or_are_not_checked)
 {
 	bat_import(
 		CLUSTER
@@ -243,9 +243,11 @@ START_TEST(patterns_route_as_in_cucm_or_block)
 		"4X,B,f,,f,t\n5X,B,f,Other,f,f\n6000.0,B,f,,f,f\n800.0,B,f,PreDot,f,f\n");
 	SELECTS("SELECT dnorpattern, tkpatternusage, blockenable, d.name FROM numplan LEFT JOIN "
 		"digitdiscardinstruction d ON d.pkid = fkdigitdiscardinstruction ORDER BY 1",
-		"|3|f| 1X+|3|f|PreDot Trailing-# 2X|3|t| 3X|3|f| 4X|3|t| 5X|3|t| 6000|3|f| "
-		"800.0|3|f|PreDot 9.!|5|t| 911|5|t|");
-	ck_assert(bat_noted("warnings", "route patterns block", "9.!/A"));
+		"|3|f| 1X+|3|f|PreDot Trailing-# 2X|3|t| 3X|3|f| 4X|3|f| 5X|3|f| 6000|3|f| "
+		"800.0|3|f|PreDot 9.!|5|f| 911|5|f|");
+	SELECTS("SELECT name FROM rehomeunchecked WHERE kind <> 'setting' ORDER BY 1",
+		"4X 5X 9.! 9.@");
+	ck_assert(bat_noted("warnings", "cannot follow", "9.!/A"));
 	ck_assert(bat_noted("skipped", "patterns with @", "9.@/A"));
 	SELECTS("SELECT dnorpattern FROM numplan WHERE useoriginatorcss = 't'", "3X");
 	bat_import("#translationpattern.csv\nTRANSLATION PATTERN,ROUTE PARTITION\n9.!,A\n");
@@ -486,7 +488,7 @@ int main(int argc, char **argv)
 		CASE(a_shared_number_takes_the_first_value_of_each_setting),
 		CASE(unsupported_devices_and_forwards_are_named),
 		CASE(voice_mail_flags_follow_the_export),
-		CASE(patterns_route_as_in_cucm_or_block),
+		CASE(patterns_route_as_in_cucm_or_are_not_checked),
 		CASE(hunting_pickup_park_and_parameters_are_imported),
 		CASE(users_get_their_groups_and_devices_but_no_credentials),
 		CASE(random_spreadsheet_forms_give_the_same_database),

@@ -1,5 +1,5 @@
 /* The lifecycle of a BAT import, and the order in which it writes. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -178,6 +178,7 @@ static int write_pass(struct bat *bat, struct db_error *e)
 		bat_write_rights,
 		bat_finish_classes,
 		bat_finish_cluster,
+		bat_finish_unchecked,
 		bat_check_plus,
 		bat_report_settings,
 		bat_report_invalid,

@@ -1,5 +1,5 @@
 /* Imports nodes, CallManager groups, device pools and service parameters. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <string.h>
 #include <strings.h>
@@ -295,7 +295,8 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 	const struct bat_place at = { row, BAT_F_PARAMETER_VALUE, 0 };
 	const char *given = bat_get(row, BAT_F_PARAMETER, 0),
 		   *name = admin_service_parameter_name(given);
-	const char *server = bat_get(row, BAT_F_PARAMETER_SERVER, 0);
+	const char *server = bat_get(row, BAT_F_PARAMETER_SERVER, 0),
+		   *value = bat_get(row, at.field, 0);
 	char service[DB_NAME], node[DB_NAME] = "EnterpriseWideData";
 	struct bat_draft d;
 	int rc = admin_look(
@@ -316,7 +317,11 @@ static int write_parameter(struct bat *bat, struct bat_row *row, struct db_error
 	bat_set(&d, "tkservice", service, at);
 	bat_set(&d, "paramname", name, at);
 	bat_set(&d, "fkprocessnode", node, at);
-	bat_set(&d, "paramvalue", bat_get(row, at.field, 0), at);
+	bat_set(&d, "paramvalue",
+		!strcmp(value, "T")   ? "True"
+		: !strcmp(value, "F") ? "False"
+				      : value,
+		at);
 	rc = bat_save(bat, &d, e);
 	if (rc == DB_EINPUT)
 		return skip_parameter(bat, bat_skipped,
@@ -345,6 +350,8 @@ int bat_write_cluster(struct bat *bat, struct db_error *e)
 		rc = bat_each(bat, BAT_CALLMANAGER, write_callmanager, e);
 	if (!rc)
 		rc = bat_each(bat, BAT_GROUP, write_group, e);
+	if (!rc)
+		rc = bat_write_sites(bat, e);
 	if (!rc)
 		rc = bat_each(bat, BAT_POOL, write_pool, e);
 	if (!rc && bat->rows[BAT_PARAMETER])

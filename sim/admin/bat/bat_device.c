@@ -1,5 +1,5 @@
 /* Imports phones, CTI ports and CTI route points. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -292,17 +292,20 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 
 int bat_write_devices(struct bat *bat, struct db_error *e)
 {
-	static const enum bat_file files[] = { BAT_PHONE, BAT_PORT, BAT_ROUTE_POINT };
+	static const enum bat_file files[] = { BAT_PHONE, BAT_PORT, BAT_ROUTE_POINT,
+					       BAT_VOICE_MAIL_PORT };
+	/* Only the numbers of these are imported. */
+	static const enum bat_file others[] = { BAT_NUMBER, BAT_PROFILE, BAT_GATEWAY };
 	const size_t n = sizeof(files) / sizeof(files[0]);
 	int rc = 0;
 
 	for (size_t i = 0; !rc && i < n; i++)
 		rc = bat_each(bat, files[i], bat_collect_numbers, e);
-	if (!rc)
-		rc = bat_each(bat, BAT_NUMBER, bat_collect_numbers, e);
+	for (size_t i = 0; !rc && i < sizeof(others) / sizeof(others[0]); i++)
+		rc = bat_each(bat, others[i], bat_collect_numbers, e);
 	if (!rc)
 		rc = bat_write_numbers(bat, e);
 	for (size_t i = 0; !rc && i < n; i++)
 		rc = bat_each(bat, files[i], write_device, e);
-	return rc;
+	return rc ? rc : bat_check_numbers(bat, e);
 }

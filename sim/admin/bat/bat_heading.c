@@ -26,12 +26,12 @@ static const struct {
 static const struct {
 	const char *names, *why;
 } unsupported[] = {
-	{ "deviceprofile|defaultdeviceprofile|userdeviceprofile|udp|extensionmobility|emcc",
-	  "extension mobility and device profiles are not simulated" },
-	{ "gateway|gatekeeper|localroutegroup|routefilter|siproutepattern",
-	  "gateways, local route groups, route filters and SIP route patterns are not simulated" },
-	{ "voicemail|messagewaiting", "voice mail is not simulated" },
-	{ "rdp|remotedestination|intercom|universal|directedcallpark|phonebutton|phoneservice|"
+	{ "defaultdeviceprofile|userdeviceprofile|udp|extensionmobility|emcc",
+	  "extension mobility is not simulated" },
+	{ "gatekeeper|routefilter|siproutepattern",
+	  "gatekeepers, route filters and SIP route patterns are not simulated" },
+	{ "voicemailprofile|messagewaiting", "voice mail boxes are not simulated" },
+	{ "remotedestination|intercom|universal|directedcallpark|phonebutton|phoneservice|"
 	  "phonentp|userprofile|usercapf|endusercapf|appusercapf|ccd|callingpartytrans|"
 	  "calledpartytrans|conferencebridge|applicationserver|dhcp",
 	  "not modeled" },
@@ -193,7 +193,9 @@ bool bat_is_optional(enum bat_file file)
 	return 1ull << file &
 	       (IN(PICKUP) | IN(PARK) | IN(LINE_GROUP) | IN(HUNT_LIST) | IN(HUNT_PILOT) |
 		IN(END_USER) | IN(APP_USER) | IN(USER_GROUP) | IN(PARAMETER) | IN(SIP_PROFILE) |
-		IN(TRUNK) | IN(TRUNK_SECURITY) | IN(ROUTE_GROUP) | IN(ROUTE_LIST));
+		IN(TRUNK) | IN(TRUNK_SECURITY) | IN(ROUTE_GROUP) | IN(ROUTE_LIST) | IN(LOCATION) |
+		IN(SRST) | IN(LOCAL_GROUP) | IN(VOICE_MAIL_PORT) | IN(VOICE_MAIL_PILOT) |
+		IN(PROFILE));
 }
 
 void bat_print_headings(FILE *out)

@@ -1,6 +1,6 @@
 /* Imports directory numbers and lines. A number's settings are repeated in the row of each device
  * that has it, and in directorynumber.csv; the first value of each column is used. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -31,6 +31,8 @@ struct source {
 struct bat_number {
 	UT_hash_handle hh;
 	struct source first, *last;
+	const char *lost_forward; /* a reason for rehomeunchecked, or NULL */
+	bool saved;
 	char name[]; /* 1000/Internal */
 };
 
@@ -80,6 +82,11 @@ static int collect(struct bat *bat, const struct source *s, struct db_error *e)
 	return 0;
 }
 
+static bool is_plain(const char *dn)
+{
+	return strlen(dn) < DB_DN && !dn[strspn(dn, "0123456789*#+\\")];
+}
+
 int bat_collect_numbers(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	int rc = 0;
@@ -87,6 +94,9 @@ int bat_collect_numbers(struct bat *bat, struct bat_row *row, struct db_error *e
 	if (row->table->file == BAT_NUMBER && !bat_has(row, BAT_F_DN, 1))
 		return bat_fail((struct bat_place){ row, BAT_F_DN, 1 }, e,
 				"the cell is empty, but a directory number needs this value.");
+	if (row->table->file == BAT_GATEWAY && bat_has(row, BAT_F_DN, 1) &&
+	    !is_plain(bat_get(row, BAT_F_DN, 1)))
+		return 0; /* gateway.csv never fails an import */
 	for (const struct bat_cell *c = row->cells; !rc && c < row->cells + row->n; c++)
 		if (c->slot->field == BAT_F_DN)
 			rc = collect(bat, &(struct source){ NULL, row, c->slot->index }, e);
@@ -191,7 +201,7 @@ static bool is_inactive(const struct bat_number *number)
 	       !bat_is_set(s->row, BAT_F_DN_ACTIVE, s->index);
 }
 
-static int write_number(struct bat *bat, const struct bat_number *number, struct db_error *e)
+static int write_number(struct bat *bat, struct bat_number *number, struct db_error *e)
 {
 	const bool exists = bat_find(bat, ADMIN_REF_NUMBER, number->name);
 	const char *dn, *partition;
@@ -218,6 +228,8 @@ static int write_number(struct bat *bat, const struct bat_number *number, struct
 	    (number->first.row->table->file == BAT_NUMBER && bat_may_exist(bat, &d, e)))
 		return e->code;
 	bat_count(bat, d.object.kind, d.outcome);
+	number->lost_forward = bat_lost_forward(&d);
+	number->saved = true;
 	return 0;
 }
 
@@ -262,12 +274,47 @@ int bat_write_numbers(struct bat *bat, struct db_error *e)
 	forget_patterns(bat, BAT_TRANSLATION, BAT_F_TRANSLATION);
 	forget_patterns(bat, BAT_HUNT_PILOT, BAT_F_PILOT);
 	forget_patterns(bat, BAT_PARK, BAT_F_PARK);
-	for (const struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
+	for (struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
 		bat->fault.row = NULL;
 		rc = write_number(bat, n, e);
 		if (rc)
 			rc = reject_sources(bat, n, rc, e);
 		bat_progress(bat, "directory numbers", ++done, HASH_COUNT(bat->numbers));
+	}
+	return rc;
+}
+
+bool bat_lacks_device(struct bat *bat, const char *name)
+{
+	const struct bat_number *number;
+	bool lacks = false;
+
+	HASH_FIND_STR(bat->numbers, name, number);
+	for (const struct source *s = number ? &number->first : NULL; s; s = s->next) {
+		const enum bat_file file = s->row->table->file;
+
+		if (file == BAT_PROFILE || file == BAT_GATEWAY || s->row->outcome == BAT_SKIPPED)
+			lacks = true;
+		else if (file != BAT_NUMBER)
+			return false;
+	}
+	return lacks;
+}
+
+int bat_check_numbers(struct bat *bat, struct db_error *e)
+{
+	int rc = 0;
+
+	for (const struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
+		const char *why = bat_lacks_device(bat, n->name)
+					  ? "its device or profile was not imported"
+					  : n->lost_forward;
+		struct bat_draft d;
+
+		bat_draft(&d, bat_kind(BAT_NUMBER));
+		rc = key_of(bat, &n->first, &d.object.text[0], &d.object.text[1], e);
+		if (!rc && n->saved)
+			rc = bat_unchecked(bat, &d, why, e);
 	}
 	return rc;
 }

@@ -40,6 +40,7 @@ static bool can_be_empty(const struct admin_column *c)
 {
 	return c->type != ADMIN_FLAG && strncmp(c->name, "tk", 2) != 0 &&
 	       strcmp(c->name, "lastname") != 0 &&
+	       !(c->reference == ADMIN_REF_LOCATION && c->preset) &&
 	       (c->type != ADMIN_WHOLE || strcmp(c->name, "cfnaduration") == 0);
 }
 

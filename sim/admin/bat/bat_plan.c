@@ -1,5 +1,5 @@
 /* Imports partitions, calling search spaces, pickup groups, park numbers and patterns. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <string.h>
 #include <strings.h>
@@ -12,12 +12,17 @@
 
 static int write_partition(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
+	const char *schedule = bat_get(row, BAT_F_SCHEDULE, 0);
 	struct bat_draft d;
 	int rc;
 
 	bat_draft(&d, bat_kind(BAT_PARTITION));
 	rc = bat_copy(bat, &d, row, BAT_PART_ONE, 0, e);
-	return rc ? rc : bat_save_row(bat, &d, row, e);
+	if (!rc)
+		rc = bat_save_row(bat, &d, row, e);
+	if (rc || !schedule)
+		return rc;
+	return bat_unchecked(bat, &d, *schedule ? "it has a time schedule" : NULL, e);
 }
 
 static int write_css(struct bat *bat, struct bat_row *row, struct db_error *e)
@@ -129,7 +134,9 @@ static int write_park(struct bat *bat, struct bat_row *row, struct db_error *e)
 			 d.object.text[0]);
 	}
 	bat_set(&d, "fkcallmanager", node, at);
-	return rc ? rc : bat_save_row(bat, &d, row, e);
+	if (rc || bat_save_row(bat, &d, row, e))
+		return e->code;
+	return bat_unchecked(bat, &d, bat_has(row, at.field, 0) ? NULL : "it is clusterwide", e);
 }
 
 /* An update can change a pattern's type. Earlier releases also imported a translation that uses the
@@ -154,23 +161,47 @@ static int remove_other_type(struct bat *bat, const struct bat_draft *d, struct 
 		3, (const char *[]){ d->object.text[0], d->object.text[1], route ? "3" : "5" }, e);
 }
 
-/* Why a pattern cannot route as in CUCM, or NULL. It then blocks, so that it still wins its matches
- * and no call reaches a destination that it would not reach in CUCM. */
-static const char *why_blocked(const struct bat_row *row, bool routed, bool unknown_discard)
+static bool has_target(struct bat *bat, const struct bat_draft *d)
 {
+	struct db_error ignored; /* the next statement reports a failing database */
+	char found[2] = "";
+
+	admin_look(bat->admin,
+		   "SELECT 1 FROM numplan AS n JOIN devicenumplanmap ON fknumplan = n.pkid WHERE"
+		   " dnorpattern = ?1 AND tkpatternusage = 5 AND fkroutepartition IS"
+		   " (SELECT pkid FROM routepartition WHERE name = ?2)",
+		   2, d->object.text, found, sizeof(found), &ignored);
+	return *found;
+}
+
+/* Sets the target of a route pattern. Returns why Rehome cannot follow the pattern, or NULL. Such a
+ * pattern still wins its matches, so no call reaches a destination that it would not reach in CUCM. */
+static const char *set_route(struct bat *bat, struct bat_draft *d, const struct bat_row *row,
+			     bool unknown_discard)
+{
+	const char *given = bat_get(row, BAT_F_GATEWAY, 0);
+	const char *target = given && *given ? bat_find(bat, ADMIN_REF_ROUTE, given) : given;
+	const bool route = row->table->file == BAT_ROUTE;
+
+	if (given)
+		bat_set(d, "destination", target ? target : "",
+			(struct bat_place){ row, BAT_F_GATEWAY, 0 });
 	if (bat_is_set(row, BAT_F_BLOCK, 0))
 		return NULL;
-	if (row->table->file == BAT_ROUTE && !routed)
-		return "they lead to no imported SIP trunk, so these route patterns block calls";
-	if (row->table->file == BAT_ROUTE && unknown_discard)
-		return "these route patterns have an unknown discard instruction, so they block "
-		       "calls";
+	if (route && !given && !has_target(bat, d))
+		return "the export does not say where it leads";
+	if (given && !target)
+		return bat_reason(bat, "its target", given, "was not imported");
+	if (bat_has(row, BAT_F_FILTER, 0))
+		return "it has a route filter";
 	if (bat_is_set(row, BAT_F_BY_CALLER, 0))
-		return "routing by calling number is not simulated, so these translations block "
-		       "calls";
-	return unknown_discard ? "these translations have an unknown discard instruction, so they "
-				 "block calls"
-			       : NULL;
+		return "it routes by calling number";
+	if (route && unknown_discard)
+		bat_warn(bat,
+			 "these route patterns have an unknown discard instruction, and discard "
+			 "nothing",
+			 d->name);
+	return !route && unknown_discard ? "it has an unknown discard instruction" : NULL;
 }
 
 static const char *stock_discard(struct bat *bat, const char *name)
@@ -187,7 +218,7 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 	struct bat_draft d;
 	const char **pattern = &d.object.text[0];
 	char whole[BAT_NAME_SIZE];
-	bool routed = false;
+	bool older;
 
 	bat_draft(&d, bat_kind(row->table->file));
 	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
@@ -201,25 +232,23 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 	*pattern = bat_spelling(bat, *pattern, d.object.text[1]);
 	admin_key_text(&d.object, d.name, sizeof(d.name));
 	if (strchr(*pattern, '@')) {
-		bat_skipped(bat,
-			    "patterns with @, which need a national numbering plan; their calls "
-			    "fail or match another pattern",
-			    d.name);
+		bat_skipped(bat, "patterns with @, which need a national numbering plan", d.name);
 		bat_count(bat, d.object.kind, BAT_SKIPPED);
-		return 0;
+		return bat_unchecked(bat, &d, BAT_NEEDS_PLAN, e);
 	}
 	if (given)
 		bat_set(&d, "fkdigitdiscardinstruction", discard ? discard : "", at);
-	if (row->table->file == BAT_ROUTE && bat_set_route(bat, &d, row, &routed, e))
+	why = set_route(bat, &d, row, given && !discard);
+	if (why)
+		bat_warn(bat, "Rehome cannot follow these patterns, and does not check their calls",
+			 d.name);
+	if (bat_is_older(bat, &older, e))
 		return e->code;
-	why = why_blocked(row, routed, given && !discard);
-	if (why) {
-		bat_warn(bat, why, d.name);
-		bat_set(&d, "blockenable", "t", at);
-	}
+	if (older && !bat_has(row, BAT_F_BLOCK, 0))
+		bat_set(&d, "blockenable", "f", at);
 	if (remove_other_type(bat, &d, e))
 		return bat_locate(d.at[0], e);
-	return bat_save_row(bat, &d, row, e);
+	return bat_save_row(bat, &d, row, e) ? e->code : bat_unchecked(bat, &d, why, e);
 }
 
 int bat_write_patterns(struct bat *bat, struct db_error *e)

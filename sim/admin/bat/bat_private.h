@@ -107,6 +107,7 @@ struct bat_table {
 	struct bat_slot *slots; /* by index, then field */
 	size_t n;
 	struct bat *bat;
+	const char *section; /* of gateway.csv, or NULL */
 };
 
 /* "" if the cell is empty, NULL if the table has no such column. */
@@ -290,17 +291,6 @@ int bat_write_rights(struct bat *bat, struct db_error *e);   /* bat_user.c */
 int bat_finish_classes(struct bat *bat, struct db_error *e); /* bat_plan.c */
 int bat_finish_cluster(struct bat *bat, struct db_error *e); /* bat_cluster.c */
 int bat_check_plus(struct bat *bat, struct db_error *e);     /* bat_plus.c */
-
-/* bat_hunt.c. Sets a column to the list in the numbered columns that start at `first`, sorted by
- * their selection order. `find` gives the stored name of a member, or leaves it NULL. */
-typedef int bat_find_member(struct bat *bat, struct bat_place at, const char **name,
-			    struct db_error *e);
-int bat_set_members(struct bat *bat, struct bat_draft *d, const char *column,
-		    struct bat_place first, bat_find_member *find, struct db_error *e);
-
-/* bat_trunk.c. Sets the destination of a route pattern. *routed: it leads to at least one trunk. */
-int bat_set_route(struct bat *bat, struct bat_draft *d, const struct bat_row *row, bool *routed,
-		  struct db_error *e);
 
 /* bat_node.c. The stored name of a node, or "". */
 int bat_find_node(struct bat *bat, const char *name, char node[DB_NAME], struct db_error *e);

@@ -1,5 +1,5 @@
 /* Reads a BAT file, and keeps the cells that the import uses. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -263,9 +263,9 @@ static int take_heading(struct reader *r, enum bat_file file, struct db_error *e
 	r->bat->bytes += r->csv.row_bytes + n * 2 * sizeof(*table->slots);
 	if (r->bat->bytes > BAT_MEMORY_MAX)
 		return bad_row(r, "the export has more than 512 MiB of values to import", e);
-	*table = (struct bat_table){ file, r->name,
-				     sim_memory_alloc(memory, n * sizeof(*table->slots)), 0,
-				     r->bat };
+	*table = (struct bat_table){
+		file, r->name, sim_memory_alloc(memory, n * sizeof(*table->slots)), 0, r->bat, NULL
+	};
 	r->table = table;
 	r->headings = sim_memory_alloc(memory, n * sizeof(*r->headings));
 	r->used = sim_memory_alloc(memory, n);
@@ -405,10 +405,55 @@ static void ignore_rows(struct reader *r, const char *reason)
 
 	while (csv_read(&r->csv, &why) > 0)
 		r->number++;
+	bat_feature_rows(r->bat, r->name, r->number > 1);
 	report(r, "ignored_files",
 	       json_pack("{s:I, s:s, s:b}", "rows", (json_int_t)(r->number - (r->number > 0)),
 			 "reason", reason ? reason : BAT_UNKNOWN_FILE, "expected",
 			 r->number < 2 - (size_t)r->no_heading || (reason && !r->no_heading)));
+}
+
+/* Each section of gateway.csv starts with a row "Entity:NAME" and has its own heading. Rows that
+ * cannot be read are counted, and are no error. */
+static int read_gateways(struct reader *r, struct db_error *e)
+{
+	const char *section = NULL;
+	size_t lost = 0, titles = 0;
+	bool headed = false;
+
+	while ((r->got = csv_read(&r->csv, &r->why)) > 0) {
+		const size_t kept = r->bat->rows_n;
+
+		if (strncasecmp(r->csv.cells[0], "Entity:", strlen("Entity:")) == 0) {
+			if (headed)
+				report_columns(r);
+			section = sim_memory_text(r->bat->memory, r->csv.cells[0]);
+			lost += titles > 1;
+			titles = 0;
+			headed = false;
+		} else if (!headed) {
+			headed = bat_has_key(BAT_GATEWAY, r->csv.cells, r->csv.n) &&
+				 !take_heading(r, BAT_GATEWAY, e);
+			titles = headed ? 0 : titles + 1;
+			if (headed)
+				r->table->section = section;
+		} else if (!repeats_heading(r) && (r->number++, keep_row(r, e))) {
+			if (r->bat->rows_n == kept)
+				return e->code; /* a limit */
+			r->bat->last_read->n = 0;
+			r->bat->could_skip = false;
+			lost++;
+		}
+		if (!headed)
+			csv_skip_title(&r->csv);
+	}
+	lost += titles > 1 || r->got < 0;
+	if (lost)
+		remark(r,
+		       "some rows could not be read, so routes through their gateways are not "
+		       "checked",
+		       r->name);
+	bat_feature_rows(r->bat, r->name, lost);
+	return 0;
 }
 
 void bat_ignore(struct bat *bat, const char *name, const char *reason, bool expected)
@@ -432,7 +477,9 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 	json_decref(safe);
 	csv_open(&r.csv, in);
 	csv_widen(&r.csv);
-	if (!reason)
+	if (file == BAT_GATEWAY)
+		rc = read_gateways(&r, e);
+	else if (!reason)
 		rc = find_heading(&r, &file, e);
 	if (r.no_heading && !kind && bat_is_optional(file)) {
 		if (!bat->unrecognized.code)
@@ -440,12 +487,14 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 		reason = "the heading is not recognized (see 'rehome import --headings')";
 		rc = 0;
 	}
-	if (!rc && r.table)
+	if (!rc && r.table && file != BAT_GATEWAY)
 		rc = read_rows(&r, e);
 	if (!rc && r.table)
 		report_file(&r);
 	else if (!rc)
 		ignore_rows(&r, reason);
+	if (file == BAT_PROFILE)
+		bat_feature_rows(bat, name, r.number);
 	if (ferror(in))
 		rc = db_error_set(e, DB_EINPUT, "%.100s: %s.", r.name, strerror(errno));
 	csv_close(&r.csv);

@@ -1,5 +1,5 @@
 /* Imports SIP profiles, SIP trunks, route groups and route lists. */
-#include "sim/admin/bat/bat_private.h"
+#include "sim/admin/bat/bat_route.h"
 
 #include <string.h>
 #include <strings.h>
@@ -37,22 +37,22 @@ static int is_taken(struct bat *bat, const char *trunk, const char *destination,
 	return rc;
 }
 
-static int find_destination(struct bat *bat, struct bat_place at, const char **name,
-			    struct db_error *e)
+static int find_destination(struct bat *bat, struct bat_member *m, struct db_error *e)
 {
-	const char *trunk = bat_get(at.row, BAT_F_TRUNK, 0);
-	const char *port = bat_get(at.row, BAT_F_TRUNK_PORT, at.index);
+	const char *trunk = bat_get(m->at.row, BAT_F_TRUNK, 0);
+	const char *port = bat_get(m->at.row, BAT_F_TRUNK_PORT, m->at.index);
+	const bool srv = port && strcmp(port, "0") == 0; /* how CUCM stores a DNS SRV name */
 	char *text = sim_memory_alloc(bat->memory, BAT_NAME_SIZE), address[DB_ADDRESS_SIZE];
 	struct db_destination d;
 	struct db_error ignored;
 	bool taken;
 
-	/* CUCM stores port 0 for a DNS SRV name. */
-	snprintf(text, BAT_NAME_SIZE, "%s:%s", bat_get(at.row, at.field, at.index),
-		 port && *port && strcmp(port, "0") != 0 ? port : "5060");
+	snprintf(text, BAT_NAME_SIZE, "%s:%s", m->given, port && *port && !srv ? port : "5060");
 	if (db_parse_destination(text, address, &d, &ignored)) {
 		bat_skipped(bat, "trunk destinations that are not an IPv4 address or a host name",
 			    text);
+		m->unchecked = bat_reason(bat, "its destination", m->given,
+					  "is not an IPv4 address or a host name");
 		return 0;
 	}
 	snprintf(text, BAT_NAME_SIZE, "%s:%d", d.address, d.port);
@@ -65,7 +65,11 @@ static int find_destination(struct bat *bat, struct bat_place at, const char **n
 			 "these trunks lead to real addresses, to which Rehome sends nothing "
 			 "unless you start it with --listen",
 			 trunk);
-	*name = taken ? NULL : text;
+	m->name = taken ? NULL : text;
+	if (taken || srv)
+		m->unchecked =
+			bat_reason(bat, "its destination", m->given,
+				   taken ? "belongs to another trunk too" : "is a DNS SRV name");
 	return 0;
 }
 
@@ -83,25 +87,21 @@ static const char *transport_of(struct bat *bat, const char *trunk, const char *
 	return strcasestr(transport, "UDP") && !strcasestr(transport, "TCP") ? "UDP" : "TCP";
 }
 
-static void set_profiles(struct bat *bat, struct bat_draft *d, const struct bat_row *row)
+static int set_profiles(struct bat *bat, struct bat_draft *d, const struct bat_row *row,
+			struct db_error *e)
 {
-	const char *trunk = bat_get(row, BAT_F_TRUNK, 0);
+	const char *trunk = bat_get(row, BAT_F_TRUNK, 0), *profile;
 	const struct bat_place sip = { row, BAT_F_TRUNK_PROFILE, 0 };
 	const struct bat_place security = { row, BAT_F_TRUNK_SECURITY, 0 };
 
-	if (bat_has(row, sip.field, 0)) {
-		const char *profile =
-			bat_find(bat, ADMIN_REF_SIPPROFILE, bat_get(row, sip.field, 0));
-
-		if (profile)
-			bat_set(d, "fksipprofile", profile, sip);
-		else
-			bat_warn(bat, "the SIP profiles of these trunks are not in the export",
-				 trunk);
-	}
+	if (bat_need(bat, ADMIN_REF_SIPPROFILE, sip, &profile, e))
+		return e->code;
+	if (profile && *profile)
+		bat_set(d, "fksipprofile", profile, sip);
 	if (bat_has(row, security.field, 0))
 		bat_set(d, "transport", transport_of(bat, trunk, bat_get(row, security.field, 0)),
 			security);
+	return 0;
 }
 
 static bool is_other(const struct bat_row *row, enum bat_field field)
@@ -109,40 +109,40 @@ static bool is_other(const struct bat_row *row, enum bat_field field)
 	return bat_has(row, field, 0) && !strcasestr(bat_get(row, field, 0), "SIP");
 }
 
+/* Why the audit cannot judge a trunk whose IPv4 destinations were all stored, or NULL. */
+static const char *why_unchecked(struct bat *bat, const struct bat_row *row)
+{
+	for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++)
+		if (c->slot->field == BAT_F_TRUNK_IPV6 &&
+		    !bat_has(row, BAT_F_TRUNK_ADDRESS, c->slot->index))
+			return bat_reason(bat, "its destination", c->text, "is an IPv6 address");
+	return NULL;
+}
+
 static int write_trunk(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
-	const enum bat_field field =
-		bat_has(row, BAT_F_SIP_DIGITS, 0) ? BAT_F_SIP_DIGITS : BAT_F_TRUNK_DIGITS;
-	const char *digits = bat_get(row, field, 0);
 	struct bat_draft d;
 
+	if (is_other(row, BAT_F_TRUNK_TYPE) || is_other(row, BAT_F_TRUNK_PROTOCOL))
+		return bat_write_gateway(bat, row, e);
 	bat_draft(&d, bat_kind(BAT_TRUNK));
-	if (is_other(row, BAT_F_TRUNK_TYPE) || is_other(row, BAT_F_TRUNK_PROTOCOL)) {
-		bat_skipped(bat, "trunks that do not use SIP", bat_get(row, BAT_F_TRUNK, 0));
-		bat_count(bat, d.object.kind, BAT_SKIPPED);
-		return 0;
-	}
-	if (digits && *digits)
-		bat_set(&d, "sigdigits", strcasecmp(digits, "All") ? digits : "99",
-			(struct bat_place){ row, field, 0 });
-	set_profiles(bat, &d, row);
-	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) ||
-	    bat_set_members(bat, &d, "destinations",
-			    (struct bat_place){ row, BAT_F_TRUNK_ADDRESS, 1 }, find_destination, e))
+	bat_set_digits(&d, "sigdigits", row);
+	if (set_profiles(bat, &d, row, e) || bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
 		return e->code;
-	return bat_save_row(bat, &d, row, e);
+	return bat_save_list(bat, &d, "destinations",
+			     (struct bat_place){ row, BAT_F_TRUNK_ADDRESS, 1 }, find_destination,
+			     why_unchecked(bat, row), e);
 }
 
 /* ---- route groups and route lists ---------------------------------------------------- */
 
-static int find_trunk(struct bat *bat, struct bat_place at, const char **name, struct db_error *e)
+static int find_trunk(struct bat *bat, struct bat_member *m, struct db_error *e)
 {
-	const char *given = bat_get(at.row, at.field, at.index);
-
 	(void)e;
-	*name = bat_find(bat, ADMIN_REF_TRUNK, given);
-	if (!*name)
-		bat_skipped(bat, "route group members that are not imported SIP trunks", given);
+	m->name = bat_find(bat, ADMIN_REF_WAYOUT, m->given);
+	if (!m->name)
+		bat_skipped(bat, "route group members that are not imported trunks or gateways",
+			    m->given);
 	return 0;
 }
 
@@ -151,24 +151,43 @@ static int write_route_group(struct bat *bat, struct bat_row *row, struct db_err
 	struct bat_draft d;
 
 	bat_draft(&d, bat_kind(BAT_ROUTE_GROUP));
-	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) ||
-	    bat_set_members(bat, &d, "members", (struct bat_place){ row, BAT_F_ROUTE_DEVICE, 1 },
-			    find_trunk, e))
+	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
 		return e->code;
-	return bat_save_row(bat, &d, row, e);
+	return bat_save_list(bat, &d, "members", (struct bat_place){ row, BAT_F_ROUTE_DEVICE, 1 },
+			     find_trunk, NULL, e);
 }
 
-static int find_route_group(struct bat *bat, struct bat_place at, const char **name,
-			    struct db_error *e)
+/* Whether a local route group is of no use to any pool, perhaps only for lack of a column. */
+static int lacks_choices(struct bat *bat, const char *name, bool *lacks, struct db_error *e)
 {
-	const char *given = bat_get(at.row, at.field, at.index);
+	char found[2] = "";
+	int rc = 0;
 
-	(void)e;
-	*name = bat_find(bat, ADMIN_REF_ROUTEGROUP, given);
-	if (*name)
-		bat_marks(bat, at.row, at.index, bat_get(at.row, BAT_F_ROUTE_LIST, 0));
-	else
-		bat_skipped(bat, "route list members that are not imported route groups", given);
+	if (!bat->rows[BAT_POOL] || !bat_get(bat->rows[BAT_POOL], BAT_F_ITS_LOCAL_GROUP, 1))
+		rc = admin_look(
+			bat->admin,
+			"SELECT 1 FROM routegroup WHERE name = ?1 AND islocalroutegroup = 't' AND"
+			" pkid NOT IN (SELECT fkroutegroup_local FROM devicepoolroutegroupmap)",
+			1, &name, found, sizeof(found), e);
+	*lacks = *found;
+	return rc;
+}
+
+static int find_route_group(struct bat *bat, struct bat_member *m, struct db_error *e)
+{
+	bool lacks;
+
+	m->name = bat_find(bat, ADMIN_REF_ROUTEGROUP, m->given);
+	if (!m->name) {
+		bat_skipped(bat, "route list members that are not imported route groups", m->given);
+		return 0;
+	}
+	bat_marks(bat, m->at.row, m->at.index, bat_get(m->at.row, BAT_F_ROUTE_LIST, 0));
+	if (lacks_choices(bat, m->name, &lacks, e))
+		return e->code;
+	if (lacks)
+		m->unchecked = bat_reason(bat, "the export does not say what", m->name,
+					  "is in each device pool");
 	return 0;
 }
 
@@ -184,11 +203,10 @@ static int write_route_list(struct bat *bat, struct bat_row *row, struct db_erro
 		bat_count(bat, d.object.kind, BAT_SKIPPED);
 		return 0;
 	}
-	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e) ||
-	    bat_set_members(bat, &d, "members", (struct bat_place){ row, BAT_F_ROUTE_MEMBER, 1 },
-			    find_route_group, e))
+	if (bat_copy(bat, &d, row, BAT_PART_ONE, 0, e))
 		return e->code;
-	return bat_save_row(bat, &d, row, e);
+	return bat_save_list(bat, &d, "members", (struct bat_place){ row, BAT_F_ROUTE_MEMBER, 1 },
+			     find_route_group, NULL, e);
 }
 
 int bat_write_trunks(struct bat *bat, struct db_error *e)
@@ -198,28 +216,10 @@ int bat_write_trunks(struct bat *bat, struct db_error *e)
 	if (!rc)
 		rc = bat_each(bat, BAT_TRUNK, write_trunk, e);
 	if (!rc)
+		rc = bat_each(bat, BAT_GATEWAY, bat_write_gateway, e);
+	if (!rc)
 		rc = bat_each(bat, BAT_ROUTE_GROUP, write_route_group, e);
+	if (!rc)
+		rc = bat_write_local_groups(bat, e);
 	return rc ? rc : bat_each(bat, BAT_ROUTE_LIST, write_route_list, e);
-}
-
-int bat_set_route(struct bat *bat, struct bat_draft *d, const struct bat_row *row, bool *routed,
-		  struct db_error *e)
-{
-	const char *given = bat_get(row, BAT_F_GATEWAY, 0);
-	const char *target = given && *given ? bat_find(bat, ADMIN_REF_ROUTE, given) : NULL;
-	char found[2] = "";
-	int rc = 0;
-
-	if (given)
-		bat_set(d, "destination", target ? target : "",
-			(struct bat_place){ row, BAT_F_GATEWAY, 0 });
-	if (target)
-		rc = admin_look(
-			bat->admin,
-			"SELECT 1 FROM device AS d WHERE name = ?1 AND (tkclass = 18 OR EXISTS"
-			" (SELECT 1 FROM routelist AS l JOIN routegroupdevicemap AS m"
-			" ON m.fkroutegroup = l.fkroutegroup WHERE l.fkdevice = d.pkid))",
-			1, &target, found, sizeof(found), e);
-	*routed = *found;
-	return rc;
 }
