@@ -153,7 +153,7 @@ static void report_pattern(struct audit *a, const struct audit_service *s,
 		[AUDIT_ROUTE] = { "route-pattern-fails", "Route pattern", "routepattern",
 				  "destination" },
 		[AUDIT_TRANSLATION] = { "translation-fails", "Translation pattern", "translation",
-					"fkcallingsearchspace_translation" },
+					"Calling Search Space" },
 		[AUDIT_VOICE_MAIL] = { "voice-mail-fails", "Voice mail pilot", "voicemailpilot",
 				       "fkcallingsearchspace" },
 	};
