@@ -289,7 +289,7 @@ START_TEST(names_stay_text_in_the_page_the_commands_and_the_scenarios)
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelectorAll('.matrix tbody tr')].map("
 			    "r => r.cells[0].innerText + '=' + r.cells[1].className).join(' ')"),
-		"no failure\nor one that is not listed= a, a:callmanager=lost");
+		"no failure\nor any other that changes nothing here= a\na:callmanager=lost");
 	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('a[href^=\"#\"]')].every("
 				     "a => document.querySelector(a.hash))"),
 			 "true");

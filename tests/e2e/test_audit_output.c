@@ -72,8 +72,9 @@ START_TEST(the_page_starts_with_the_sites_that_can_call)
 		browser_ask(
 			"[...document.querySelector('.matrix tbody').rows].map(r => "
 			"[...r.cells].map(c => c.firstChild.textContent).join('|')).join(' / ')"),
-		"no failure|yes, via t|yes, via t / c|NO|NO / WAN of west|yes, via t|depends on "
-		"SRST");
+		"no failure|yes|yes / c|NO|NO / WAN of west|yes|depends on SRST");
+	ck_assert_str_eq(browser_ask("document.querySelector('.matrix td small').innerText"),
+			 "via t");
 	browser_end();
 }
 END_TEST

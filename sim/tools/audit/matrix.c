@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define PAIRS_MAX   4
 #define COLUMNS_MAX 6 /* fit on a sheet of A4 */
 
 struct matrix {
@@ -35,6 +36,29 @@ static json_t *distinct_rows(const struct matrix *m, size_t first, size_t end)
 	return rows;
 }
 
+/* The heading of a row. Pairs can be hundreds, so most are only counted. */
+static void put_failures(FILE *f, const struct matrix *m, const json_t *states)
+{
+	bool healthy = !json_integer_value(json_array_get(states, 0));
+	size_t pairs = 0;
+
+	for (size_t k = 0; k < (healthy ? 1 : json_array_size(states)); k++) {
+		size_t i = (size_t)json_integer_value(json_array_get(states, k));
+		const json_t *state = audit_state_at(m->result, i);
+
+		if (k >= PAIRS_MAX && audit_is(state, "kind", "pair")) {
+			pairs++;
+			continue;
+		}
+		fprintf(f, "<a href=\"#failure-%zu\">", i);
+		audit_put(f, "", i ? audit_text(state, "name") : "no failure", "</a>");
+	}
+	if (pairs)
+		fprintf(f, "<small>and %zu more pair%s</small>", pairs, pairs == 1 ? "" : "s");
+	if (healthy && json_array_size(states) > 1)
+		fputs("<small>or any other that changes nothing here</small>", f);
+}
+
 static void put_table(FILE *f, const struct matrix *m, size_t first, size_t end)
 {
 	json_t *rows = distinct_rows(m, first, end), *states;
@@ -46,20 +70,8 @@ static void put_table(FILE *f, const struct matrix *m, size_t first, size_t end)
 	fputs("</tr></thead>\n<tbody>\n", f);
 	json_object_foreach(rows, cells, states)
 	{
-		bool healthy = !json_integer_value(json_array_get(states, 0));
-
 		fputs("<tr><th scope=\"row\">", f);
-		for (size_t k = 0; k < (healthy ? 1 : json_array_size(states)); k++) {
-			size_t i = (size_t)json_integer_value(json_array_get(states, k));
-
-			fprintf(f, "%s<a href=\"#failure-%zu\">", k ? ", " : "", i);
-			audit_put(f, "",
-				  i ? audit_text(audit_state_at(m->result, i), "name")
-				    : "no failure",
-				  "</a>");
-		}
-		if (healthy && json_array_size(states) > 1)
-			fputs("<small>or one that is not listed</small>", f);
+		put_failures(f, m, states);
 		fprintf(f, "</th>%s</tr>\n", cells);
 	}
 	fputs("</tbody></table></div>\n", f);
@@ -100,7 +112,7 @@ static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const
 			? "doubt"
 		: audit_same_dial(call, before) ? ""
 						: "moved");
-	if (reason)
+	if (reason || (reason = strstr(words, ", via ")))
 		*reason = '\0';
 	audit_put(f, "", words, "<small>");
 	audit_put(f, "", reason ? reason + 2 : "", "</small></td>");
