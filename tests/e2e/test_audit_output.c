@@ -39,7 +39,8 @@ START_TEST(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_statu
 		functions,
 		"exits 0 audit lab.lua --junit j.xml\n"
 		"tail -n 1 said | grep '^passed for registration, but emergency calls fail: '\n"
-		"has said '112, 911 from main: yes, via t'; has said 'from west: depends on SRST'\n"
+		"has said '112, 911 from west, main: yes, via t'; has said 'from west: depends on "
+		"SRST'\n"
 		"has said \"<i>'\\\"&? \"; test $(grep -c $(printf '\\302\\233') said) = 0\n"
 		"for f in said rehome-report/audit/index.html; do\n"
 		"  once $f 'does not replace test calls'; once $f \"SRST router's dial plan\"; "

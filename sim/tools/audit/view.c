@@ -356,45 +356,61 @@ static void view_calls(const struct audit_view *v, const json_t *failure)
 			  audit_size(failure, "route_points"));
 }
 
-/* One line for the numbers that have the same result at a site. Those that fail come first. */
+/* Adds the name to the group with these two strings, which is created if necessary. */
+static void add_to_group(json_t *groups, const char *with, const char *words, const char *name)
+{
+	json_t *id = json_sprintf("%s\n%s", with, words);
+	const char *key = json_string_value(id);
+
+	if (!json_object_get(groups, key))
+		json_object_set_new(
+			groups, key,
+			json_pack("{s:s, s:s, s:[]}", "with", with, "words", words, "names"));
+	json_array_append_new(json_object_get(json_object_get(groups, key), "names"),
+			      json_string(name));
+	json_decref(id);
+}
+
+/* One line for the numbers and sites that have the same result. Those that fail come first. */
 static void view_dial(const struct audit_view *v, const json_t *state)
 {
-	struct audit_topic t = { v, "can call", state == v->healthy ? SIZE_MAX : v->lines_max, 0 };
-	json_t *lines = json_object(), *line;
-	const char *key;
+	bool healthy = state == v->healthy;
+	struct audit_topic t = { v, "can call", healthy ? SIZE_MAX : v->lines_max, 0 };
 
-	AUDIT_EACH (call, state, "dial") {
-		const char *site = audit_text(call, "site");
-		char *words;
-		json_t *id;
+	for (int bad = 1; bad >= 0; bad--) {
+		json_t *by_site = json_object(), *lines = json_object(), *group;
+		const char *key;
+		char *text;
 
-		if (state != v->healthy &&
-		    audit_same_dial(call,
-				    audit_dial_entry(v->healthy, site, audit_text(call, "number"))))
-			continue;
-		words = audit_dial_words(call);
-		id = json_sprintf("%s: %s", site, words);
-		key = json_string_value(id);
-		if (!json_object_get(lines, key))
-			json_object_set_new(
-				lines, key,
-				json_pack("{s:[], s:b}", "numbers", "bad", audit_dial_fails(call)));
-		json_array_append(json_object_get(json_object_get(lines, key), "numbers"),
-				  json_object_get(call, "number"));
-		json_decref(id);
-		free(words);
-	}
-	for (int bad = 1; bad >= 0; bad--)
-		json_object_foreach(lines, key, line)
-		{
-			char *numbers = audit_names(line, "numbers", SIZE_MAX);
+		AUDIT_EACH (call, state, "dial") {
+			const char *site = audit_text(call, "site"),
+				   *number = audit_text(call, "number");
 
-			if (audit_flag(line, "bad") == bad)
-				audit_say(&t, bad, "%s from %s", numbers, key);
-			free(numbers);
+			if (audit_dial_fails(call) != bad ||
+			    (!healthy &&
+			     audit_same_dial(call, audit_dial_entry(v->healthy, site, number))))
+				continue;
+			add_to_group(by_site, site, text = audit_dial_words(call), number);
+			free(text);
 		}
+		json_object_foreach(by_site, key, group)
+		{
+			text = audit_names(group, "names", SIZE_MAX);
+			add_to_group(lines, text, audit_text(group, "words"),
+				     audit_text(group, "with"));
+			free(text);
+		}
+		json_object_foreach(lines, key, group)
+		{
+			text = audit_names(group, "names", healthy ? SIZE_MAX : v->names_max);
+			audit_say(&t, bad, "%s from %s: %s", audit_text(group, "with"), text,
+				  audit_text(group, "words"));
+			free(text);
+		}
+		json_decref(by_site);
+		json_decref(lines);
+	}
 	audit_topic_end(&t);
-	json_decref(lines);
 }
 
 static void view_services(const struct audit_view *v, const json_t *state)
