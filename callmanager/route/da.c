@@ -30,6 +30,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DaReq, on_digits, 0 },
 	{ SDL_ANY, SIG_CcSetupReq, on_setup, 0 },
 	{ SDL_ANY, SIG_DaRouteUsedInd, da_on_route_used, 0 },
+	{ SDL_ANY, SIG_DaGatewaysCutInd, da_on_gateways_cut, 0 },
 	{ SDL_ANY, SIG_CcTestCallReq, da_on_test_call, 0 },
 	{ SDL_ANY, SIG_DaRegisterReq, da_on_register, 0 },
 	{ SDL_ANY, SIG_DaRegisterInd, da_on_registered, 0 },

@@ -47,6 +47,12 @@ int da_on_route_used(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	cm_trunk_plan_cut(cm_context(self)->trunk_plan, sig->msg);
+	return sdl_state(self);
+}
+
 int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	sdl_relay(self, sdl_create(self, &cm_far_end), sig);

@@ -22,6 +22,7 @@ struct tables {
 };
 
 struct cm_trunk_plan {
+	DaGatewaysCut *cut; /* own copy, or NULL */
 	uint8_t node;
 	struct tables now, next;
 	struct roster calls;
@@ -88,6 +89,7 @@ void cm_trunk_plan_destroy(struct cm_trunk_plan **plan)
 	clear(&(*plan)->now);
 	clear(&(*plan)->next);
 	roster_free(&(*plan)->calls);
+	da_gateways_cut__free_unpacked((*plan)->cut, NULL);
 	free((*plan)->steps);
 	free(*plan);
 	*plan = NULL;
@@ -210,6 +212,27 @@ static void carry_over(struct cm_trunk *trunk, const struct cm_trunk *before)
 				trunk->down |= (before->down >> k & 1) << i;
 }
 
+static void apply_cut(struct cm_trunk_plan *plan)
+{
+	struct cm_trunk *trunk;
+
+	for (uint32_t at = 0; plan->cut && (trunk = cm_trunk_plan_next(plan, &at));) {
+		bool listed = false;
+
+		for (size_t i = 0; i < plan->cut->n_pool; i++)
+			listed = listed || same_text(plan->cut->pool[i], trunk->config->pool);
+		if (trunk->config->gateway)
+			trunk->down = listed != (bool)plan->cut->all_others;
+	}
+}
+
+void cm_trunk_plan_cut(struct cm_trunk_plan *plan, const DaGatewaysCut *cut)
+{
+	da_gateways_cut__free_unpacked(plan->cut, NULL);
+	plan->cut = cm_copy(&cut->base);
+	apply_cut(plan);
+}
+
 void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 {
 	struct entry *entry;
@@ -228,6 +251,7 @@ void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 	clear(&plan->now);
 	plan->now = plan->next;
 	memset(&plan->next, 0, sizeof(plan->next));
+	apply_cut(plan);
 }
 
 /* ---- trunks --------------------------------------------------------------------------------- */

@@ -22,7 +22,8 @@ struct cm_trunk {
 	bool runs_here;
 	/* Written by callmanager/trunk, and kept across loads for as long as the trunk runs here. */
 	struct sdl_pid sipd;
-	uint32_t down; /* a bit for each destination that calls skip */
+	uint32_t
+		down; /* a bit for each destination that calls skip; 1 for a gateway that is cut off */
 };
 
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node);
@@ -33,6 +34,9 @@ void cm_trunk_plan_load_begin(struct cm_trunk_plan *plan);
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,
 			const DbNumbersRes *page);
 void cm_trunk_plan_load_end(struct cm_trunk_plan *plan);
+
+/* Marks the gateways that this node cannot reach as down, now and after each load. */
+void cm_trunk_plan_cut(struct cm_trunk_plan *plan, const DaGatewaysCut *cut);
 
 /* NULL if there is none. */
 struct cm_trunk *cm_trunk_plan_find(const struct cm_trunk_plan *plan, const char *name);

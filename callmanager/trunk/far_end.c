@@ -4,6 +4,10 @@
  * after the given time. It never sends or receives media. */
 #include "callmanager/trunk/trunk.h"
 
+#include <stdio.h>
+
+#include "sdl/view/text.h"
+
 enum { INITIAL = 0, AWAITING_LEG = 1, IN_CALL = 2 };
 
 static const struct sdl_state states[] = {
@@ -34,6 +38,7 @@ struct far_end {
 	CcTestCall *test; /* own copy; NULL for a gateway */
 	struct sdl_pid leg;
 	uint32_t ci;
+	char parties[2 * CM_DN_SIZE]; /* of a gateway: "CALLED CALLING" */
 };
 
 static int create_leg(struct sdl_process *self, const char *device, DeviceKind kind,
@@ -64,10 +69,11 @@ static void ask_leg(struct sdl_process *self, uint16_t number)
 
 static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct far_end *f = sdl_data(self);
+	struct far_end *f = sdl_data(self);
 	const CcSetup *setup = sig->msg;
 	LineConfig line = LINE_CONFIG__INIT;
 
+	snprintf(f->parties, sizeof(f->parties), "%s %s", setup->called, setup->calling);
 	line.dn = setup->called;
 	create_leg(self, setup->route->step[0]->trunk, DEVICE_KIND__DEVICE_SIP_TRUNK, &line);
 	sdl_relay(self, f->leg, sig);
@@ -123,6 +129,15 @@ static int on_held_long_enough(struct sdl_process *self, const struct sdl_signal
 	return IN_CALL;
 }
 
+static void about(struct sdl_process *self, struct sdl_text *text)
+{
+	const struct far_end *f = sdl_data(self);
+
+	if (sdl_state(self) == IN_CALL && !f->test)
+		sdl_text_put(text, "gateway %u|%u ACCEPTED %s\n", sdl_self(self).node, f->ci,
+			     f->parties);
+}
+
 static void stop(struct sdl_process *self)
 {
 	const struct far_end *f = sdl_data(self);
@@ -138,5 +153,6 @@ const struct sdl_type cm_far_end = {
 	.states_n = sizeof(states) / sizeof(states[0]),
 	.rows = rows,
 	.rows_n = sizeof(rows) / sizeof(rows[0]),
+	.about = about,
 	.stop = stop,
 };

@@ -17,7 +17,7 @@ const struct phone_model *phone_model_at(size_t i)
 	return i < sizeof models / sizeof models[0] ? &models[i] : NULL;
 }
 
-const struct phone_model *phone_model(uint32_t number_or_box)
+static const struct phone_model *listed(uint32_t number_or_box)
 {
 	const struct phone_model *m;
 
@@ -25,6 +25,17 @@ const struct phone_model *phone_model(uint32_t number_or_box)
 		if (m->number == number_or_box || m->box == number_or_box)
 			return m;
 	return NULL;
+}
+
+const struct phone_model *phone_model(uint32_t number_or_box)
+{
+	static const struct phone_model voice_mail = { .name = "Voice Mail Port",
+						       .number = PHONE_MODEL_VOICE_MAIL,
+						       .protocols = PHONE_SCCP,
+						       .lines = 1,
+						       .max_lines = 1 };
+
+	return number_or_box == PHONE_MODEL_VOICE_MAIL ? &voice_mail : listed(number_or_box);
 }
 
 static const char *without_vendor(const char *name)
@@ -40,7 +51,7 @@ const struct phone_model *phone_model_named(const char *text)
 	const struct phone_model *m;
 
 	if (!text[digits])
-		return digits < 10 ? phone_model((uint32_t)strtoul(text, NULL, 10)) : NULL;
+		return digits < 10 ? listed((uint32_t)strtoul(text, NULL, 10)) : NULL;
 	text = without_vendor(text);
 	for (size_t i = 0; (m = phone_model_at(i)); i++)
 		if (!strcasecmp(text, without_vendor(m->name)) ||

@@ -14,6 +14,8 @@
 
 #define PHONE_LINES_MAX 255 /* the highest line index of any phone */
 
+#define PHONE_MODEL_VOICE_MAIL 80 /* a port that runs as an SCCP phone, but is not listed as one */
+
 enum phone_protocol { PHONE_SCCP = 1, PHONE_SIP = 2 };
 
 struct phone_model {

@@ -67,6 +67,15 @@ CREATE TABLE devicepoolroutegroupmap (
 	fkroutegroup TEXT NOT NULL REFERENCES routegroup(pkid)
 );
 CREATE UNIQUE INDEX RH_POOL_ROUTE_GROUP ON devicepoolroutegroupmap (fkdevicepool, fkroutegroup_local);
+-- The lines of a pool with local route groups carry its name, so its devices must be read again.
+CREATE TRIGGER pool_route_group_insert AFTER INSERT ON devicepoolroutegroupmap
+WHEN (SELECT count(*) FROM devicepoolroutegroupmap WHERE fkdevicepool = NEW.fkdevicepool) = 1
+BEGIN INSERT INTO rehomechange (tablename, rowpkid, operation, name)
+	SELECT 'device', pkid, 'update', name FROM device WHERE fkdevicepool = NEW.fkdevicepool; END;
+CREATE TRIGGER pool_route_group_rename AFTER UPDATE OF name ON devicepool
+WHEN NEW.name <> OLD.name AND NEW.pkid IN (SELECT fkdevicepool FROM devicepoolroutegroupmap)
+BEGIN INSERT INTO rehomechange (tablename, rowpkid, operation, name)
+	SELECT 'device', pkid, 'update', name FROM device WHERE fkdevicepool = NEW.pkid; END;
 
 WITH stock (pkid, name) AS (VALUES ('cd241e11-4a58-4d3d-9661-f06c912a18a3', 'Disable'),
 	('c80cafe0-af65-43d6-a1f1-225ad998bd26', 'Use Default Gateway'))

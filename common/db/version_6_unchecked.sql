@@ -59,6 +59,24 @@ BEGIN UPDATE OR REPLACE rehomeunchecked SET name = NEW.name
 		WHERE kind = 'partition' AND name = OLD.name;
 	UPDATE OR REPLACE rehomeunchecked SET partition = NEW.name WHERE partition = OLD.name; END;
 
+-- A target, a member or a destination completes the object.
+CREATE TRIGGER unchecked_target AFTER INSERT ON devicenumplanmap
+WHEN EXISTS (SELECT 1 FROM rehomeunchecked WHERE kind = 'routepattern')
+BEGIN DELETE FROM rehomeunchecked WHERE kind = 'routepattern'
+	AND rowid IN (SELECT id FROM rehomeuncheckednumber WHERE pkid = NEW.fknumplan); END;
+CREATE TRIGGER unchecked_route_group_member AFTER INSERT ON routegroupdevicemap
+BEGIN DELETE FROM rehomeunchecked WHERE kind = 'routegroup'
+	AND name = (SELECT name FROM routegroup WHERE pkid = NEW.fkroutegroup); END;
+CREATE TRIGGER unchecked_line_group_member AFTER INSERT ON linegroupnumplanmap
+BEGIN DELETE FROM rehomeunchecked WHERE kind = 'linegroup'
+	AND name = (SELECT name FROM linegroup WHERE pkid = NEW.fklinegroup); END;
+CREATE TRIGGER unchecked_list_member AFTER INSERT ON routelist
+BEGIN DELETE FROM rehomeunchecked WHERE kind IN ('routelist', 'huntlist')
+	AND name = (SELECT name FROM device WHERE pkid = NEW.fkdevice); END;
+CREATE TRIGGER unchecked_destination AFTER INSERT ON siptrunkdestination
+BEGIN DELETE FROM rehomeunchecked WHERE kind = 'siptrunk' AND name = (SELECT d.name FROM sipdevice AS s
+	JOIN device AS d ON d.pkid = s.fkdevice WHERE s.pkid = NEW.fksipdevice); END;
+
 -- CallManagers reject the calls of these patterns, so they must read them again.
 CREATE TRIGGER unchecked_insert AFTER INSERT ON rehomeunchecked
 WHEN NEW.kind IN ('routepattern', 'translation')

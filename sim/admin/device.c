@@ -99,7 +99,8 @@ static const struct phone_model *model_of(const struct phone *p)
 {
 	const struct phone_model *model = phone_model((uint32_t)p->model);
 
-	return model && model->number == p->model ? model : NULL;
+	return model && model->number == p->model && p->model != PHONE_MODEL_VOICE_MAIL ? model
+											: NULL;
 }
 
 /* Replaces the text of the model by its typemodel.enum. */

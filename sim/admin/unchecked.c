@@ -30,48 +30,29 @@ int admin_unchecked_drop(struct admin *a, const char *kind, const char *name, co
 		   3, (const char *[]){ kind, name, partition }, err);
 }
 
-#define OF_NUMBER                                                                                  \
-	"DELETE FROM rehomeunchecked WHERE rowid IN"                                               \
-	" (SELECT id FROM rehomeuncheckednumber WHERE pkid = ?1 AND kind = ?2)"
-#define OF(table)                                                                                  \
-	"DELETE FROM rehomeunchecked WHERE kind = ?2"                                              \
-	" AND name = (SELECT name FROM " table " WHERE pkid = ?1)"
-
-static const struct completion {
-	const char *kind;
-	const char *column; /* completes the object if it gets a value; NULL: adding it does */
-	const char *sql;
-} completions[] = {
-	{ "routepattern", "destination", OF_NUMBER },
-	{ "translation", "calledpartytransformationmask", OF_NUMBER },
-	{ "translation", "fkdigitdiscardinstruction", OF_NUMBER },
-	{ "translation", "prefixdigitsout", OF_NUMBER },
-	{ "huntpilot", NULL, OF_NUMBER },
-	{ "parknumber", NULL, OF_NUMBER },
-	{ "routegroup", "members", OF("routegroup") },
-	{ "linegroup", "members", OF("linegroup") },
-	{ "routelist", "members", OF("device") },
-	{ "huntlist", "members", OF("device") },
-	{ "siptrunk", "destinations", OF("device") },
-};
-
-static bool completes(const struct completion *c, const struct admin_object *o)
+static bool sets(const struct admin_object *o, const char *column)
 {
-	const char *text;
+	const char *text = o->text[admin_column(o->kind, column, strlen(column))];
 
-	if (strcmp(c->kind, o->kind->name) != 0)
-		return false;
-	if (!c->column)
-		return o->adding;
-	text = o->text[admin_column(o->kind, c->column, strlen(c->column))];
 	return text && *text;
+}
+
+/* The other kinds are completed by a row of another table, which a trigger notices. */
+static bool completes(const struct admin_object *o)
+{
+	if (!strcmp(o->kind->name, "translation"))
+		return sets(o, "calledpartytransformationmask") ||
+		       sets(o, "fkdigitdiscardinstruction") || sets(o, "prefixdigitsout");
+	return o->adding &&
+	       (!strcmp(o->kind->name, "huntpilot") || !strcmp(o->kind->name, "parknumber"));
 }
 
 int admin_unchecked_update(struct admin *a, const struct admin_object *o, struct db_error *err)
 {
-	for (size_t i = 0; i < sizeof(completions) / sizeof(completions[0]); i++)
-		if (completes(&completions[i], o))
-			return run(a, completions[i].sql, 2,
-				   (const char *[]){ o->pkid, o->kind->name }, err);
-	return 0;
+	if (!completes(o))
+		return 0;
+	return run(a,
+		   "DELETE FROM rehomeunchecked WHERE rowid IN"
+		   " (SELECT id FROM rehomeuncheckednumber WHERE pkid = ?1)",
+		   1, (const char *[]){ o->pkid }, err);
 }

@@ -2,8 +2,8 @@
  * unchecked.h - the table rehomeunchecked, which lists what an import could not represent.
  * docs/database.md has its kinds. A reason is a lowercase clause for users. A partition may be NULL.
  *
- * Triggers rename and delete a row with its object. admin_add and admin_change delete it when they
- * complete the object, so add a row only after its object has been written.
+ * A row is renamed and deleted with its object. It is also deleted when the object gets what was
+ * missing, such as a member, so add a row only after its object has been written.
  *
  * Functions return 0, or a negative code of DB_CODES with *err.
  */

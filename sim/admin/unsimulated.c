@@ -160,6 +160,9 @@ static int check_object(struct admin *a, const struct admin_object *o, struct db
 	check_groups(a, written(o, "dirgroup"));
 	if (!strcmp(kind, "parameter"))
 		check_parameter(a, o);
+	if (!strcmp(kind, "voicemailport") && strlen(admin_text(o, "name")) > 15)
+		admin_warn(a,
+			   "a voice mail port whose name exceeds 15 characters is " NOT_SIMULATED);
 	if (active && *active == 't')
 		return check_service(a, o, err);
 	if (!strcmp(kind, "usergroup") && admin_text(o, "roles"))

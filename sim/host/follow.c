@@ -71,7 +71,7 @@ static int collect(void *arg, const struct db_change *c)
 	else if (!strcmp(c->table, "devicepool"))
 		all->pools = true;
 	else if (!strncmp(c->table, "sip", 3) || !strncmp(c->table, "routegroup", 10) ||
-		 !strcmp(c->table, "routelist"))
+		 !strcmp(c->table, "routelist") || !strcmp(c->table, "devicepoolroutegroupmap"))
 		all->trunks = true;
 	return 0;
 }
@@ -400,21 +400,43 @@ static bool has_name(const struct name *names, const char *name)
 	return found;
 }
 
+static int is_named(void *names, const char *name)
+{
+	return has_name(names, name);
+}
+
+/* A gateway is one row of the table device, so a new one is only in the database. */
+static bool gateways_changed(const struct sim_host *host, struct name *devices)
+{
+	const struct sim_topology *t = topology_of(host);
+
+	for (size_t i = 0; i < t->gateways_n; i++)
+		if (has_name(devices, t->gateways[i].name))
+			return true;
+	return db_each_name(host->options.db, DB_KIND_GATEWAY, is_named, devices, NULL) != 0;
+}
+
 static int follow_trunks(struct sim_host *host, const struct changes *changes,
 			 struct sim_error *err)
 {
 	const struct sim_topology *t = topology_of(host);
-	bool changed = changes->trunks || (t->sip_trunks_n && (changes->groups || changes->pools));
+	bool changed = changes->trunks ||
+		       ((t->sip_trunks_n || t->gateways_n) && (changes->groups || changes->pools));
 	struct sim_reading r;
 
 	for (size_t i = 0; i < t->sip_trunks_n && !changed; i++)
 		changed = has_name(changes->devices, t->sip_trunks[i].name);
 	for (size_t i = 0; i < t->route_lists_n && !changed; i++)
 		changed = has_name(changes->devices, t->route_lists[i].name);
+	changed = changed || (changes->devices && gateways_changed(host, changes->devices));
 	if (!changed)
 		return 0;
 	r = writing(host, err);
-	return sim_reading_trunks(&r);
+	if (sim_reading_trunks(&r) < 0)
+		return -1;
+	for (size_t i = 0; r.t->gateways_n && i < host->programs_n; i++)
+		sim_wan_announce(host, &host->programs[i]);
+	return 0;
 }
 
 static int follow_users(struct sim_host *host, struct sim_error *err)

@@ -64,7 +64,7 @@ bool sim_wiring_describe(struct sim_host *host, const struct sim_device *phone,
 	*m = (struct sim_wiring_message){ PHONE_WIRING__INIT, PHONE_SRST__INIT };
 	m->wiring.has_site = site != 0;
 	m->wiring.site = site;
-	if (pool && pool->srst) {
+	if (pool && pool->srst && !sim_device_is_voice_mail(phone)) {
 		m->srst.node = host->options.topology->sites[site - 1].router;
 		m->srst.has_monitor_s = pool->connection_monitor_s >= 0;
 		m->srst.monitor_s = (uint32_t)pool->connection_monitor_s;

@@ -195,8 +195,10 @@ void sim_topology_expect(struct sim_topology *topology, const char *kind, const 
 		return;
 	if (!strcmp(kind, "node") && !sim_topology_node(t, name))
 		expect_node(t, name);
-	if (!strcmp(kind, "siptrunk"))
+	if (!strcmp(kind, "siptrunk") || !strcmp(kind, "gateway"))
 		topology_expect_trunk(t, name);
+	if (!strcmp(kind, "voicemailport"))
+		kind = "phone";
 	for (int i = 0; i < 3; i++) {
 		if (strcmp(kinds[i], kind) != 0)
 			continue;

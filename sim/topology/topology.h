@@ -255,10 +255,9 @@ static inline bool sim_device_simulated(const struct sim_device *d)
 	return d->kind == SIM_PHONE && !d->outside;
 }
 /* A voice mail port is a simulated SCCP phone that answers by itself, and has no SRST and no CTI. */
-#define SIM_VOICE_MAIL_MODEL 80
 static inline bool sim_device_is_voice_mail(const struct sim_device *d)
 {
-	return d->kind == SIM_PHONE && d->model == SIM_VOICE_MAIL_MODEL;
+	return d->kind == SIM_PHONE && d->model == PHONE_MODEL_VOICE_MAIL;
 }
 /* The group of a device, through its pool. */
 const struct sim_group *sim_topology_group_of(const struct sim_topology *topology,

@@ -201,6 +201,16 @@ static void read_model(struct loader *l, struct sim_device *d)
 	d->sip = data_flag(&l->d, d->name, "sip", model && phone_model_sip_only(model));
 }
 
+static void read_voice_mail(struct loader *l, struct sim_device *d)
+{
+	if (lua_getfield(l->d.L, -1, "model") != LUA_TNIL ||
+	    lua_getfield(l->d.L, -2, "sip") != LUA_TNIL)
+		data_stop(&l->d, d->name, "%s: a voice mail port has no model and does not use SIP",
+			  d->name);
+	lua_pop(l->d.L, 2);
+	d->model = PHONE_MODEL_VOICE_MAIL;
+}
+
 static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 {
 	struct sim_device d = { .kind = kind };
@@ -222,7 +232,10 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if (!d.name || !*d.name)
 		data_stop(&l->d, key, "%s: a device needs a name", key);
 	l->d.anchor = d.name;
-	read_model(l, &d);
+	if (!strcmp(key, "voice_mail_ports"))
+		read_voice_mail(l, &d);
+	else
+		read_model(l, &d);
 	d.udp = topology_udp(l, d.name);
 	d.encrypted = topology_flag(l, d.name, "device", "encrypted");
 	if (d.encrypted && d.udp)
@@ -233,7 +246,8 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if ((d.udp || d.dial_rules) && !d.sip)
 		data_stop(&l->d, d.name, "%s: transport and dial_rules are for SIP phones", d.name);
 	d.enbloc = topology_flag(l, d.name, "device", "enbloc");
-	d.cti_restricted = topology_flag(l, d.name, "device", "cti_restricted");
+	d.cti_restricted = topology_flag(l, d.name, "device", "cti_restricted") ||
+			   sim_device_is_voice_mail(&d);
 	d.pool = topology_string(l, d.name, "pool");
 	d.css = topology_string(l, d.name, "device_css");
 	if (!d.pool && l->t->pools_n == 1)

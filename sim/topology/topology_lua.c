@@ -247,6 +247,7 @@ static void read_topology(struct sim_data *d, void *arg)
 	topology_read_devices(l, SIM_PHONE, "phones");
 	topology_read_devices(l, SIM_ROUTE_POINT, "route_points");
 	topology_read_devices(l, SIM_PORT, "ports");
+	topology_read_devices(l, SIM_PHONE, "voice_mail_ports");
 	topology_read_records(l, TOPOLOGY_AFTER_DEVICES);
 	read_users(l);
 	topology_read_apps(l);

@@ -117,7 +117,7 @@ bool sim_reading_device(struct sim_reading *r, const struct db_device *d, struct
 	const struct phone_model *model = phone_model((uint32_t)d->model);
 
 	if (d->device_class != DB_CLASS_PHONE && d->device_class != DB_CLASS_ROUTE_POINT &&
-	    !(d->device_class == DB_CLASS_VOICE_MAIL && d->model == SIM_VOICE_MAIL_MODEL))
+	    !(d->device_class == DB_CLASS_VOICE_MAIL && d->model == PHONE_MODEL_VOICE_MAIL))
 		return false;
 	*to = (struct sim_device){
 		.name = kept(r, d->name),

@@ -11,6 +11,14 @@ const struct db_trunk *sim_topology_trunk(const struct sim_topology *t, const ch
 	return NULL;
 }
 
+const struct db_gateway *sim_topology_gateway(const struct sim_topology *t, const char *name)
+{
+	for (size_t i = 0; i < t->gateways_n; i++)
+		if (!strcasecmp(t->gateways[i].name, name))
+			return &t->gateways[i];
+	return NULL;
+}
+
 const struct db_route_group *sim_topology_route_group(const struct sim_topology *t,
 						      const char *name)
 {
@@ -82,4 +90,19 @@ size_t sim_route_list_trunks(const struct sim_topology *t, const struct db_route
 		}
 	}
 	return n;
+}
+
+const struct db_route_group *sim_route_member_next(const struct sim_topology *t, const char *member,
+						   size_t *at, const char **pool)
+{
+	*pool = NULL;
+	while (*at < t->pool_route_groups_n) {
+		const struct db_pool_route_group *m = &t->pool_route_groups[(*at)++];
+
+		if (!strcmp(m->local_group, member)) {
+			*pool = m->pool;
+			return sim_topology_route_group(t, m->route_group);
+		}
+	}
+	return (*at)++ == t->pool_route_groups_n ? sim_topology_route_group(t, member) : NULL;
 }

@@ -354,6 +354,9 @@ static void put_trunks(struct snapshot *s)
 	begin_array(s, "trunks");
 	for (size_t i = 0; i < s->topology->sip_trunks_n; i++)
 		put(s, i, sim_trunk_state(&view, &s->topology->sip_trunks[i]));
+	for (size_t i = 0; i < s->topology->gateways_n; i++)
+		put(s, s->topology->sip_trunks_n + i,
+		    sim_gateway_state(&view, &s->topology->gateways[i]));
 	fputs("]", s->out);
 	begin_array(s, "route_lists");
 	for (size_t i = 0; i < s->topology->route_lists_n; i++)

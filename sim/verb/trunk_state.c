@@ -1,11 +1,13 @@
 #include "sim/verb/trunk_state.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
+#include "sim/host/wan.h"
 
 #define CELL_SIZE 400
 
@@ -147,41 +149,113 @@ json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk
 			 "ping", trunk->ping.enabled, "nodes", nodes, "calls", calls);
 }
 
+/* ---- gateways ------------------------------------------------------------------------------- */
+
+static bool describe_gateway(const struct sim_trunk_view *view, const struct db_gateway *gateway,
+			     unsigned node, json_t *nodes, json_t *calls)
+{
+	const struct sim_topology *t = topology_of(view);
+	const char *reason = "", *fact;
+	const struct sim_door *door = door_of(view, node, &reason);
+
+	if (door && sim_wan_between(view->host, sim_wan_site_of(view->host, (uint8_t)node),
+				    sim_site_of_pool(t, gateway->pool, NULL)))
+		reason = "a WAN link is down";
+	for (size_t i = 0; door && i < door->processes_n; i++)
+		if (!strcmp(door->processes[i].label, gateway->name) &&
+		    (fact = sim_door_fact(&door->processes[i], "gateway", 0)))
+			json_array_append_new(calls, call_of(&door->processes[i], fact));
+	json_array_append_new(nodes, json_pack("{s:o, s:s, s:s, s:[]}", "node",
+					       sim_json_text(t->nodes[node - 1].name), "service",
+					       service_names[*reason ? NONE : FULL], "reason",
+					       reason, "destinations"));
+	return !*reason;
+}
+
+json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gateway *gateway)
+{
+	struct db *db = sim_host_options(view->host)->db;
+	json_t *nodes = json_array(), *calls = json_array();
+	struct db_group group = { .n_members = 0 };
+	size_t up = 0;
+
+	if (db)
+		db_gateway_group(db, gateway, &group, NULL);
+	for (int i = 0; i < group.n_members; i++)
+		if ((size_t)group.members[i] <= topology_of(view)->nodes_n)
+			up += describe_gateway(view, gateway, (unsigned)group.members[i], nodes,
+					       calls);
+	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b}", "name",
+			 sim_json_text(gateway->name), "service",
+			 service_names[!up			     ? NONE
+				       : up < json_array_size(nodes) ? PARTIAL
+								     : FULL],
+			 "transport", toupper(*gateway->protocol) == 'H' ? "H.323" : "MGCP", "ping",
+			 false, "nodes", nodes, "calls", calls, "gateway", true);
+}
+
+json_t *sim_member_state(const struct sim_trunk_view *view, const char *name)
+{
+	const struct db_trunk *trunk = sim_topology_trunk(topology_of(view), name);
+	const struct db_gateway *gateway = sim_topology_gateway(topology_of(view), name);
+
+	if (trunk)
+		return sim_trunk_state(view, trunk);
+	return gateway ? sim_gateway_state(view, gateway) : NULL;
+}
+
 /* ---- route lists ---------------------------------------------------------------------------- */
+
+/* Adds the group's trunks and gateways that `seen` lacks. Returns whether one of them has service. */
+static bool add_members(const struct sim_trunk_view *view, const struct db_route_group *g,
+			json_t *seen, json_t *trunks)
+{
+	bool usable = false;
+
+	for (size_t i = 0; i < g->trunks_n; i++) {
+		json_t *member = json_object_get(seen, g->trunks[i])
+					 ? NULL
+					 : sim_member_state(view, g->trunks[i]);
+		const char *service = sim_trunk_text(member, "service");
+
+		if (!member)
+			continue;
+		usable = usable || strcmp(service, service_names[NONE]) != 0;
+		json_array_append_new(trunks, json_pack("{s:O, s:s}", "name",
+							json_object_get(member, "name"), "service",
+							service));
+		json_object_set_new(seen, g->trunks[i], member);
+	}
+	return usable;
+}
 
 json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_route_list *list)
 {
 	const struct sim_topology *t = topology_of(view);
-	const struct db_trunk **members =
-		(const struct db_trunk **)calloc(t->sip_trunks_n + 1, sizeof(*members));
-	json_t *nodes = json_array(), *trunks = json_array();
-	const char *reason;
-	bool usable = false;
-	size_t n;
+	json_t *nodes = json_array(), *trunks = json_array(), *seen = json_object();
+	const struct db_route_group *g;
+	const char *reason, *pool;
+	bool usable = false, local = false;
 
-	if (!members)
-		abort();
 	for (unsigned node = 1; node <= t->nodes_n; node++)
 		if (sim_route_list_nodes(t, list) >> node & 1 && door_of(view, node, &reason))
 			json_array_append_new(nodes, sim_json_text(t->nodes[node - 1].name));
-	n = sim_route_list_trunks(t, list, members);
-	for (size_t i = 0; i < n; i++) {
-		json_t *trunk = sim_trunk_state(view, members[i]);
-		const char *service = sim_trunk_text(trunk, "service");
-
-		usable = usable || strcmp(service, service_names[NONE]) != 0;
-		json_array_append_new(trunks, json_pack("{s:O, s:s}", "name",
-							json_object_get(trunk, "name"), "service",
-							service));
-		json_decref(trunk);
+	for (size_t i = 0; i < list->route_groups_n; i++) {
+		local = local || !sim_topology_route_group(t, list->route_groups[i]);
+		for (size_t at = 0;
+		     (g = sim_route_member_next(t, list->route_groups[i], &at, &pool));)
+			usable = add_members(view, g, seen, trunks) || usable;
 	}
-	free((void *)members);
+	json_decref(seen);
 	if (!list->enabled)
 		reason = "it is disabled";
 	else if (!json_array_size(nodes))
 		reason = "no CallManager of its group is running";
+	else if (!json_array_size(trunks))
+		reason = local ? "no device pool gives its local route group a trunk or gateway"
+			       : "it has no trunks";
 	else if (!usable)
-		reason = n ? "none of its trunks has service" : "it has no trunks";
+		reason = "none of its trunks has service";
 	else
 		reason = "";
 	return json_pack("{s:o, s:b, s:s, s:o, s:o}", "name", sim_json_text(list->name),
@@ -268,6 +342,18 @@ void sim_trunks_print(const struct sim_trunk_view *view, FILE *out)
 
 			add_trunk(table, trunk);
 			json_decref(trunk);
+		}
+		fputc('\n', out);
+		sim_table_print(&table, out);
+	}
+	if (t->gateways_n) {
+		table = sim_table_new();
+		sim_table_row(table, "GATEWAY\tSERVICE\tCALLS\tNODE\t");
+		for (size_t i = 0; i < t->gateways_n; i++) {
+			json_t *gateway = sim_gateway_state(view, &t->gateways[i]);
+
+			add_trunk(table, gateway);
+			json_decref(gateway);
 		}
 		fputc('\n', out);
 		sim_table_print(&table, out);

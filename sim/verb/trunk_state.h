@@ -17,11 +17,14 @@ struct sim_trunk_view {
 
 static inline bool sim_has_trunks(const struct sim_topology *t)
 {
-	return t->sip_trunks_n || t->route_lists_n;
+	return t->sip_trunks_n || t->gateways_n || t->route_lists_n;
 }
 
 /* The caller owns the results. */
 json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk *trunk);
+json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gateway *gateway);
+/* Of the trunk or gateway with that name; NULL if there is none. */
+json_t *sim_member_state(const struct sim_trunk_view *view, const char *name);
 json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_route_list *list);
 
 /* Prints the tables of `rehome status`, each after an empty line. */

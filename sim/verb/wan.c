@@ -32,13 +32,16 @@ static void locate(struct sim_host *host, const char *name, unsigned site)
 }
 
 /* Only the CallManagers know the address of an outside phone, and they cannot be asked while a
- * program is paused at a breakpoint. The far ends of trunks are at the main site. */
+ * program is paused at a breakpoint. The far end of a trunk is at the site of its pool. */
 static void locate_outside_peers(struct sim_host *host)
 {
 	if (sim_host_standing(host) && !sim_host_is_virtual(host))
 		return;
-	for (size_t i = 0; i < topology_of(host)->sip_trunks_n; i++)
-		locate(host, topology_of(host)->sip_trunks[i].name, 0);
+	for (size_t i = 0; i < topology_of(host)->sip_trunks_n; i++) {
+		const struct db_trunk *trunk = &topology_of(host)->sip_trunks[i];
+
+		locate(host, trunk->name, sim_site_of_pool(topology_of(host), trunk->pool, NULL));
+	}
 	for (size_t i = 0; i < topology_of(host)->devices_n; i++) {
 		const struct sim_device *d = &topology_of(host)->devices[i];
 

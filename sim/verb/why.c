@@ -161,6 +161,8 @@ static int unknown_name(const struct sim_why *w)
 	sim_nearest_device(&near, t, w->name);
 	for (size_t i = 0; i < t->sip_trunks_n; i++)
 		sim_nearest_try(&near, t->sip_trunks[i].name);
+	for (size_t i = 0; i < t->gateways_n; i++)
+		sim_nearest_try(&near, t->gateways[i].name);
 	for (size_t i = 0; i < t->route_lists_n; i++)
 		sim_nearest_try(&near, t->route_lists[i].name);
 	return sim_fail(w->call->err, SIM_USAGE,

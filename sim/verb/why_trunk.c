@@ -1,10 +1,12 @@
-/* rehome why TRUNK, ROUTE LIST, or a NUMBER that leaves the cluster. */
+/* rehome why TRUNK, GATEWAY, ROUTE LIST, or a NUMBER that leaves the cluster. */
 #include "sim/verb/why_private.h"
 
+#include <sqlite3.h>
 #include <string.h>
 
 #include "callmanager/route/registry.h"
 #include "common/db/db_message.h"
+#include "common/log/pattern_note.h"
 #include "sim/base/json_text.h"
 #include "sim/verb/outside_state.h"
 #include "sim/verb/trunk_state.h"
@@ -20,6 +22,37 @@ static struct sim_trunk_view view_of(struct sim_why *w)
 static const struct sim_topology *topology_of(const struct sim_why *w)
 {
 	return sim_host_options(w->call->host)->topology;
+}
+
+/* ---- what an import left out ---------------------------------------------------------------- */
+
+#define UNCHECKED                                                                                  \
+	"SELECT name || iif(partition = '', '', '/' || partition) AS key, reason FROM "            \
+	"rehomeunchecked WHERE "
+#define OF_OBJECT(kinds) UNCHECKED "kind IN (" kinds ") AND name = ?1"
+#define OF_PATTERN	 UNCHECKED "kind IN ('routepattern', 'translation') AND ltrim(key, '\\') = ?1"
+/* The database lacks these objects. Only the digits before an @ can be compared. */
+#define OF_MISSING_NUMBER                                                                          \
+	UNCHECKED "(kind IN ('number', 'huntpilot') AND ltrim(name, '\\') = ?1)"                   \
+		  " OR (kind IN ('routepattern', 'translation') AND name GLOB '*@*' AND ?1 GLOB"   \
+		  " replace(replace(ltrim(substr(name, 1, instr(name, '@') - 1), '\\'), '.', "     \
+		  "''), 'X', '?') || '*')"
+
+/* Returns the number of rows. */
+static size_t say_unchecked(struct sim_why *w, const char *sql, const char *name)
+{
+	struct db *db = sim_host_options(w->call->host)->db;
+	sqlite3_stmt *rows = NULL;
+	size_t n = 0;
+
+	if (!db || sqlite3_prepare_v2(db_sqlite(db), sql, -1, &rows, NULL))
+		return 0;
+	sqlite3_bind_text(rows, 1, name, -1, SQLITE_STATIC);
+	for (; sqlite3_step(rows) == SQLITE_ROW; n++)
+		sim_why_say(w, "%s: the import could not represent all of %s: %s", w->name,
+			    sqlite3_column_text(rows, 0), sqlite3_column_text(rows, 1));
+	sqlite3_finalize(rows);
+	return n;
 }
 
 /* ---- trunks --------------------------------------------------------------------------------- */
@@ -83,23 +116,60 @@ static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
 	json_decref(state);
 }
 
+static void explain_gateway(struct sim_why *w, const struct sim_trunk_view *view,
+			    const struct db_gateway *gateway)
+{
+	json_t *state = sim_gateway_state(view, gateway), *node;
+	struct sim_table *table = sim_table_new();
+	size_t i;
+
+	sim_why_say(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
+		    gateway->name, sim_trunk_text(state, "transport"), gateway->pool,
+		    sim_trunk_text(state, "service"));
+	sim_table_row(table, "NODE\tSERVICE\tREASON");
+	json_array_foreach(json_object_get(state, "nodes"), i, node)
+		sim_table_row(table, "%s\t%s\t%s", sim_trunk_text(node, "node"),
+			      sim_trunk_text(node, "service"), sim_trunk_text(node, "reason"));
+	sim_why_show(w, "nodes", &table, "ttt");
+	if (json_array_size(json_object_get(state, "calls")))
+		show_calls(w, json_object_get(state, "calls"));
+	json_decref(state);
+}
+
 /* ---- route lists ---------------------------------------------------------------------------- */
 
-static void add_group(struct sim_table *table, const struct sim_trunk_view *view,
-		      const struct sim_topology *t, const struct db_route_group *g)
+static void add_group(struct sim_table *table, const struct sim_trunk_view *view, const char *label,
+		      const struct db_route_group *g)
 {
 	const char *order = g->algorithm == DB_TOP_DOWN ? "top down" : "circular";
 
 	if (!g->trunks_n)
-		sim_table_row(table, "%s\t%s\t-\t-", g->name, order);
+		sim_table_row(table, "%s\t%s\t-\t-", label, order);
 	for (size_t i = 0; i < g->trunks_n; i++) {
-		const struct db_trunk *trunk = sim_topology_trunk(t, g->trunks[i]);
-		json_t *state = trunk ? sim_trunk_state(view, trunk) : NULL;
+		json_t *state = sim_member_state(view, g->trunks[i]);
 
-		sim_table_row(table, "%s\t%s\t%s\t%s", g->name, order, g->trunks[i],
+		sim_table_row(table, "%s\t%s\t%s\t%s", label, order, g->trunks[i],
 			      sim_trunk_text(state, "service"));
 		json_decref(state);
 	}
+}
+
+static void add_member(struct sim_why *w, struct sim_table *table,
+		       const struct sim_trunk_view *view, const char *member)
+{
+	const struct db_route_group *g;
+	const char *pool;
+	char label[3 * DB_NAME + 20];
+	size_t n = 0;
+
+	for (size_t at = 0; (g = sim_route_member_next(topology_of(w), member, &at, &pool)); n++) {
+		if (pool)
+			snprintf(label, sizeof(label), "%s (%s in pool %s)", g->name, member, pool);
+		add_group(table, view, pool ? label : g->name, g);
+		say_unchecked(w, OF_OBJECT("'routegroup'"), g->name);
+	}
+	if (!n)
+		sim_table_row(table, "%s (set in no pool)\t-\t-\t-", member);
 }
 
 static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
@@ -112,13 +182,8 @@ static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
 	sim_why_say(w, "%s: route list, %s%s", list->name,
 		    *reason ? "out of service, because " : "in service", reason);
 	sim_table_row(table, "ROUTE GROUP\tORDER\tTRUNK\tSERVICE");
-	for (size_t i = 0; i < list->route_groups_n; i++) {
-		const struct db_route_group *g =
-			sim_topology_route_group(topology_of(w), list->route_groups[i]);
-
-		if (g)
-			add_group(table, view, topology_of(w), g);
-	}
+	for (size_t i = 0; i < list->route_groups_n; i++)
+		add_member(w, table, view, list->route_groups[i]);
 	sim_why_show(w, "trunks", &table, "tttt");
 	json_decref(state);
 }
@@ -127,22 +192,31 @@ static bool explain(struct sim_why *w, const char *name)
 {
 	struct sim_trunk_view view;
 	const struct db_trunk *trunk;
+	const struct db_gateway *gateway;
 	const struct db_route_list *list;
 	json_t *ports;
 
 	if (!sim_topology_trunk(topology_of(w), name) &&
+	    !sim_topology_gateway(topology_of(w), name) &&
 	    !sim_topology_route_list(topology_of(w), name))
 		return false;
 	ports = sim_sip_ports(w->call->host);
 	view = view_of(w); /* time passes, so the topology can change */
 	trunk = sim_topology_trunk(topology_of(w), name);
 	list = sim_topology_route_list(topology_of(w), name);
+	gateway = sim_topology_gateway(topology_of(w), name);
+	say_unchecked(w, OF_OBJECT("'siptrunk', 'routelist'"),
+		      trunk  ? trunk->name
+		      : list ? list->name
+			     : name);
 	if (trunk)
 		explain_trunk(w, &view, trunk, ports);
+	else if (gateway)
+		explain_gateway(w, &view, gateway);
 	else if (list)
 		explain_list(w, &view, list);
 	json_decref(ports);
-	return trunk || list;
+	return trunk || gateway || list;
 }
 
 bool sim_why_trunk(struct sim_why *w)
@@ -154,7 +228,9 @@ bool sim_why_trunk(struct sim_why *w)
 
 struct analysis {
 	struct cm_registry *registry;
-	json_t *partitions; /* the keys are those that have a pattern; "" is none */
+	json_t *partitions;	       /* the keys are those that have a pattern; "" is none */
+	char blocked[DB_DN + DB_NAME]; /* the pattern that rejected the last number, or "" */
+	size_t unchecked;	       /* how many of those an import could not represent */
 };
 
 static int load_pattern(void *arg, const struct db_pattern *row)
@@ -180,6 +256,15 @@ static int load_space(void *arg, const char *name, const char *partition)
 	return 0;
 }
 
+static void note_step(void *arg, const struct cm_pattern_step *step)
+{
+	struct analysis *a = arg;
+
+	if (!strcmp(step->kind, PATTERN_NOTE_BLOCKED))
+		snprintf(a->blocked, sizeof(a->blocked), "%s%s%s", step->pattern,
+			 step->partition ? "/" : "", step->partition ? step->partition : "");
+}
+
 /* The caller is not known, so the number is analyzed once for each partition. Returns the trunk or
  * route list, or NULL. */
 static const char *analyze(struct sim_why *w, struct analysis *a, const char *partition,
@@ -187,11 +272,21 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 {
 	const struct cm_query query = { .digits = w->name,
 					.complete = true,
-					.scope = { .partition = *partition ? partition : NULL } };
+					.scope = { .partition = *partition ? partition : NULL },
+					.step = note_step,
+					.arg = a };
 	const struct cm_route route = cm_registry_route(a->registry, &query);
 	char key[DB_DN + DB_NAME];
 	const char *target;
 
+	if (*a->blocked && !json_object_get(told, a->blocked) &&
+	    say_unchecked(w, OF_PATTERN, a->blocked)) {
+		sim_why_say(w, "%s: CallManagers reject the calls that match %s", w->name,
+			    a->blocked);
+		json_object_set_new(told, a->blocked, json_true());
+		a->unchecked++;
+	}
+	*a->blocked = '\0';
 	if (route.result != DA_RESULT__DA_TRUNK)
 		return NULL;
 	snprintf(key, sizeof(key), "%s%s%s", route.dn, route.partition ? "/" : "",
@@ -201,7 +296,10 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 	json_object_set_new(told, key, json_true());
 	target = route.pattern->trunk ? route.pattern->trunk : route.pattern->route_list;
 	sim_why_say(w, "%s: route pattern %s sends it to %s %s as %s", w->name, key,
-		    route.pattern->trunk ? "trunk" : "route list", target, route.called);
+		    !route.pattern->trunk			   ? "route list"
+		    : sim_topology_gateway(topology_of(w), target) ? "gateway"
+								   : "trunk",
+		    target, route.called);
 	return target;
 }
 
@@ -213,9 +311,9 @@ bool sim_why_routed_number(struct sim_why *w)
 	struct analysis a;
 	json_t *told, *value;
 
-	if (!db || !sim_has_trunks(topology_of(w)) || strlen(w->name) >= CM_DN_SIZE)
+	if (!db || strlen(w->name) >= CM_DN_SIZE)
 		return false;
-	a = (struct analysis){ cm_registry_new(0), json_object() };
+	a = (struct analysis){ .registry = cm_registry_new(0), .partitions = json_object() };
 	told = json_object();
 	cm_registry_load_begin(a.registry);
 	db_each_search_space(db, load_space, &a, &unread);
@@ -227,10 +325,11 @@ bool sim_why_routed_number(struct sim_why *w)
 
 		first = first ? first : target;
 	}
-	if (json_object_size(told) == 1)
+	a.unchecked += say_unchecked(w, OF_MISSING_NUMBER, w->name);
+	if (first && json_object_size(told) == 1)
 		explain(w, first);
 	json_decref(told);
 	json_decref(a.partitions);
 	cm_registry_destroy(&a.registry);
-	return first != NULL;
+	return first || a.unchecked;
 }

@@ -14,7 +14,8 @@
 static const char *const objects[] = {
 	"add linegroup agents 4001",	   "add huntlist support G12 agents",
 	"add huntpilot 7000 support",	   "add routegroup carriers --members ''",
-	"add routelist pstn G12 carriers",
+	"add routelist pstn G12 carriers", "add gateway 192.0.2.1 H.323 --pool Default",
+	"add localroutegroup local",	   "add poolroutegroup Default local carriers",
 };
 
 static void set_up(void)

@@ -96,7 +96,7 @@ int axl_store_destinations(struct axl_edit *edit, const struct axl_element *e,
 	return rc ? rc : db_set_destinations(w->admin->db, edit->pkid, all.at, all.n, &w->err);
 }
 
-/* A name that is no trunk or route list, such as a gateway's, is kept like an unmodeled field. */
+/* A name that is no trunk, gateway or route list is kept like an unmodeled field. */
 int axl_store_route(struct axl_edit *edit, const struct axl_element *e, const xmlNode *parent)
 {
 	struct axl_work *w = edit->work;
@@ -114,7 +114,7 @@ int axl_store_route(struct axl_edit *edit, const struct axl_element *e, const xm
 		rc = axl_look(
 			w,
 			"SELECT name FROM device WHERE (name = ?1 COLLATE NOCASE OR pkid = ?2)"
-			" AND (tkclass = 18 OR (tkclass = 7 AND tkproduct = 100090))",
+			" AND (tkclass IN (2, 18) OR (tkclass = 7 AND tkproduct = 100090))",
 			name, !*name && uuid && axl_pkid(uuid, pkid) ? pkid : NULL, &target);
 	}
 	if (!rc)
