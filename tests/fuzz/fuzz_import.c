@@ -1,5 +1,6 @@
-/* An export is imported or refused with a message, and importing it again changes nothing. Form feeds
- * separate the files; the first line of each is its name, and the rest is CSV or an archive. */
+/* An export is imported or refused with a message, and importing it again changes nothing. If it
+ * is refused for a row, it is tried again as with --skip-invalid. Form feeds separate the files; the
+ * first line of each is its name, and the rest is CSV or an archive. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,20 +47,34 @@ static int write_twice(struct bat *bat, struct db *db, struct db_error *e)
 	return rc;
 }
 
+/* Returns whether skipping invalid rows would avoid the error. */
+static bool try_import(struct db *db, const char *text, size_t size, bool skip)
+{
+	struct bat *bat = bat_new();
+	struct db_error e = { 0 };
+	bool could_skip;
+	int rc;
+
+	if (skip)
+		bat_skip_invalid(bat);
+	rc = read_files(bat, text, text + size, &e);
+	if (!rc)
+		rc = write_twice(bat, db, &e);
+	could_skip = bat_could_skip(bat);
+	if (rc ? !e.text[0] : could_skip)
+		abort();
+	bat_free(bat);
+	return could_skip;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static struct db *db;
-	struct bat *bat = bat_new();
-	struct db_error e = { 0 };
-	int rc;
 
-	if (!db && db_memory(&db, &e))
+	if (!db && db_memory(&db, NULL))
 		abort();
-	rc = read_files(bat, (const char *)data, (const char *)data + size, &e);
-	if (!rc)
-		rc = write_twice(bat, db, &e);
-	if (rc && !e.text[0])
+	if (try_import(db, (const char *)data, size, false) &&
+	    try_import(db, (const char *)data, size, true))
 		abort();
-	bat_free(bat);
 	return 0;
 }

@@ -10,9 +10,11 @@
 struct db *bat_db;
 json_t *bat_summary;
 struct db_error bat_error;
+bool bat_skips;
 
 void bat_set_up(void)
 {
+	bat_skips = false;
 	ck_assert_int_eq(db_memory(&bat_db, &bat_error), 0);
 }
 
@@ -29,6 +31,8 @@ int bat_try(const char *export)
 	struct admin admin;
 	int rc = 0;
 
+	if (bat_skips)
+		bat_skip_invalid(bat);
 	while (!rc && *export) {
 		const char *text = strchr(export, '\n') + 1, *next = strstr(text - 1, "\n#");
 		char name[64];

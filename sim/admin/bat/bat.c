@@ -160,8 +160,9 @@ static int list(struct bat *bat, json_t *to, const char *key, const char *sql, s
 /* The tables that say what the database does not know. They have no change log. */
 static int list_gaps(struct bat *bat, json_t *to, struct db_error *e)
 {
-	return list(bat, to, "placeholders",
-		    "SELECT kind, name FROM rehomeplaceholder ORDER BY kind, name", e);
+	if (list(bat, to, "placeholders", "SELECT * FROM rehomeplaceholder ORDER BY 1, 2", e))
+		return e->code;
+	return list(bat, to, "not_checked", "SELECT * FROM rehomeunchecked ORDER BY 1, 2, 3", e);
 }
 
 static int write_pass(struct bat *bat, struct db_error *e)
@@ -221,7 +222,7 @@ static int write_valid(struct bat *bat, struct db_error *e)
 int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_error *e)
 {
 	const int64_t last_change = db_last_change(admin->db);
-	json_t *before = json_object(), *after = json_object();
+	json_t *before = json_object(), *after = json_object(), *used;
 	int rc;
 
 	bat->admin = admin;
@@ -230,16 +231,18 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 	admin->known_keys = json_object();
 	sqlite3_exec(db_sqlite(admin->db), "PRAGMA cache_size = -262144", NULL, NULL, NULL);
 	rc = list_gaps(bat, before, e);
+	used = bat_placeholders_if(bat, json_object_get(before, "placeholders"), true);
 	if (!rc)
 		rc = bat->skips_invalid ? write_valid(bat, e) : write_pass(bat, e);
 	if (!rc && (flags & BAT_ASSUME))
-		rc = bat_remove_unused(bat, json_object_get(before, "placeholders"), e);
+		rc = bat_remove_unused(bat, used, e);
 	if (!rc)
 		rc = list_gaps(bat, after, e);
 	bat->modified = bat->modified || db_last_change(admin->db) != last_change ||
 			!json_equal(before, after);
 	json_object_update_new(bat->report, after);
 	json_decref(before);
+	json_decref(used);
 	bat_progress_end(bat);
 	json_decref(admin->known_keys);
 	admin->known_keys = NULL;

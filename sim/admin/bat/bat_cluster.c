@@ -222,7 +222,7 @@ int bat_need_node(struct bat *bat, struct bat_place at, char node[DB_NAME], stru
 		return 0;
 	}
 	bat_warn_as(bat, "placeholder",
-		    "callmanager.csv has no valid row for these nodes, so they were created", node);
+		    "callmanager.csv does not define these nodes, so they were created", node);
 	return admin_placeholder_add(bat->admin, "node", node, e);
 }
 

@@ -5,7 +5,7 @@
  * repeats it without them, which gives the same database as an export that never had those rows. */
 #include "sim/admin/bat/bat_private.h"
 
-#include <string.h>
+#include "sim/admin/unchecked.h"
 
 void bat_skip_invalid(struct bat *bat)
 {
@@ -47,11 +47,35 @@ void bat_drop_invalid(struct bat *bat)
 				link = &(*link)->next;
 }
 
+/* A file replaces the record of an earlier file of the same name. */
+static int record(struct bat *bat, struct db_error *e)
+{
+	const struct bat_table *table = NULL;
+	char text[2 * BAT_NAME_SIZE];
+	int rc = 0;
+
+	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
+		if (row->table != table)
+			rc = admin_look(bat->admin,
+					"DELETE FROM rehomeunchecked WHERE kind = 'row' AND"
+					" rtrim(name, '0123456789') = ?1 || ' row '",
+					1, &row->table->name, text, sizeof(text), e);
+		table = row->table;
+	}
+	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
+		if (!row->invalid)
+			continue;
+		snprintf(text, sizeof(text), "%s row %zu", row->table->name, row->number);
+		rc = admin_unchecked_add(bat->admin, "row", text, NULL,
+					 "it is invalid, so the import left it out", e);
+	}
+	return rc;
+}
+
 int bat_report_invalid(struct bat *bat, struct db_error *e)
 {
 	json_t *list = json_array();
 
-	(void)e;
 	json_object_set_new(bat->report, "invalid_rows", list);
 	for (const struct bat_row *row = bat->first_read; row; row = row->next_read) {
 		const struct bat_slot *s = row->culprit;
@@ -67,5 +91,5 @@ int bat_report_invalid(struct bat *bat, struct db_error *e)
 				  bat_string(row->invalid, SIZE_MAX)));
 		bat_count(bat, bat_kind(row->table->file), BAT_SKIPPED);
 	}
-	return 0;
+	return bat->flags & BAT_ASSUME ? record(bat, e) : 0;
 }

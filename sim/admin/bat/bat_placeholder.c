@@ -7,6 +7,7 @@
 
 #include "sim/admin/placeholder.h"
 #include "sim/admin/sentence.h"
+#include "sim/admin/unchecked.h"
 #include "sim/base/nearest.h"
 
 #define TYPO_MAX	3      /* letters that differ */
@@ -81,7 +82,7 @@ int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const 
 	char reason[200];
 
 	snprintf(reason, sizeof(reason),
-		 bat->last[type->table.file] ? "%s has no valid row for these %s, so they %s"
+		 bat->last[type->table.file] ? "%s does not define these %s, so they %s"
 					     : "%s is missing, so these %s %s",
 		 type->table.name, kind->plural, type->effect);
 	bat_warn_as(bat, "placeholder", reason, name);
@@ -125,6 +126,10 @@ int bat_invent(struct bat *bat, enum admin_reference reference, const char *name
 		return 0;
 	if (!bat->last[table->file] && bat_note_settings(bat, table, &d, e))
 		return e->code;
+	if ((table->file == BAT_LINE_GROUP || table->file == BAT_HUNT_LIST) &&
+	    admin_unchecked_add(bat->admin, d.object.kind->name, name, NULL,
+				"it is not in the export", e))
+		return e->code;
 	return bat_mark_placeholder(bat, reference, name, e);
 }
 
@@ -134,32 +139,50 @@ static int stop(void *arg, const struct db_dependent *d)
 	return *(bool *)arg = true;
 }
 
+static struct admin_object object_of(const json_t *placeholder)
+{
+	return (struct admin_object){
+		.kind = admin_kind(json_string_value(json_object_get(placeholder, "kind"))),
+		.text = { json_string_value(json_object_get(placeholder, "name")) }
+	};
+}
+
+json_t *bat_placeholders_if(struct bat *bat, const json_t *placeholders, bool used)
+{
+	json_t *selected = json_array(), *p;
+	size_t i;
+
+	json_array_foreach(placeholders, i, p)
+	{
+		const struct admin_object o = object_of(p);
+		struct db_error ignored;
+		bool found = false;
+
+		if (o.kind && bat_file_of_kind(o.kind) != BAT_FILES &&
+		    o.kind != bat_kind(BAT_SERVER) && o.kind->depends >= 0 &&
+		    strcmp(o.text[0], "Default") != 0 &&
+		    db_each_dependent(bat->admin->db, (enum db_kind)o.kind->depends, o.text[0],
+				      stop, &found, &ignored) >= 0 &&
+		    found == used)
+			json_array_append(selected, p);
+	}
+	return selected;
+}
+
 /* After a misspelled name has been corrected, nothing uses its placeholder. */
 int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e)
 {
-	for (size_t i = 0; i < json_array_size(placeholders); i++) {
-		const json_t *p = json_array_get(placeholders, i);
-		const char *name = json_string_value(json_object_get(p, "name"));
-		struct admin_object o = { admin_kind(json_string_value(json_object_get(p, "kind"))),
-					  .text = { name } };
-		bool used = false;
-		char listed[2];
+	json_t *unused = bat_placeholders_if(bat, placeholders, false);
+	int rc = 0;
 
-		if (!o.kind || o.kind == bat_kind(BAT_SERVER) || o.kind->depends < 0 ||
-		    strcmp(name, "Default") == 0)
+	for (size_t i = 0; !rc && i < json_array_size(unused); i++) {
+		struct admin_object o = object_of(json_array_get(unused, i));
+
+		if (bat_is_listed(bat, bat_file_of_kind(o.kind), o.text[0]))
 			continue;
-		if (admin_look(bat->admin,
-			       "SELECT 1 FROM rehomeplaceholder WHERE kind = ?1 AND name = ?2", 2,
-			       (const char *[]){ o.kind->name, name }, listed, sizeof(listed), e))
-			return e->code;
-		if (!*listed ||
-		    db_each_dependent(bat->admin->db, (enum db_kind)o.kind->depends, name, stop,
-				      &used, e) ||
-		    used)
-			continue;
-		if (admin_remove(bat->admin, &o, e))
-			return e->code;
-		bat_warn(bat, "these placeholders are no longer used and were removed", name);
+		bat_warn(bat, "these placeholders are no longer used and were removed", o.text[0]);
+		rc = admin_remove(bat->admin, &o, e);
 	}
-	return 0;
+	json_decref(unused);
+	return rc;
 }

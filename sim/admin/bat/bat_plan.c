@@ -190,8 +190,11 @@ static const char *set_route(struct bat *bat, struct bat_draft *d, const struct 
 		return NULL;
 	if (route && !given && !has_target(bat, d))
 		return "the export does not say where it leads";
-	if (given && !target)
+	if (given && !target) {
+		bat_suggest(bat, ADMIN_REF_ROUTE, given,
+			    (struct bat_place){ row, BAT_F_GATEWAY, 0 });
 		return bat_reason(bat, "its target", given, "was not imported");
+	}
 	if (bat_has(row, BAT_F_FILTER, 0))
 		return "it has a route filter";
 	if (bat_is_set(row, BAT_F_BY_CALLER, 0))

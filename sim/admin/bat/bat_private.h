@@ -259,7 +259,9 @@ int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const 
 /* Warns if a name that does not exist resembles one that does. */
 void bat_suggest(struct bat *bat, enum admin_reference reference, const char *name,
 		 struct bat_place at);
-/* Removes those of the placeholders ({ kind, name }) that nothing uses. */
+/* Those of the placeholders ({ kind, name }) that could be removed, and are used or not (json_decref). */
+json_t *bat_placeholders_if(struct bat *bat, const json_t *placeholders, bool used);
+/* Removes those that nothing uses and that the export does not list. */
 int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e);
 
 /* ---- bat_name.c: references ---------------------------------------------------------- */

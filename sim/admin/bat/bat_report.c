@@ -323,6 +323,28 @@ static void print_assumed(FILE *out, const json_t *settings, bool verbose)
 		     SIZE_MAX);
 }
 
+/* Settings and rows have their own sections. */
+static void print_unchecked(FILE *out, const json_t *rows, bool verbose)
+{
+	json_t *groups = json_object();
+	const json_t *row;
+	size_t i;
+
+	json_array_foreach(rows, i, row)
+	{
+		const struct admin_kind *kind = admin_kind(text_of(row, "kind"));
+		char label[700], name[BAT_NAME_SIZE];
+
+		if (is(row, "kind", "setting") || is(row, "kind", "row"))
+			continue;
+		snprintf(label, sizeof(label), verbose ? "%s (%s)" : "%s",
+			 kind ? kind->plural : "features", text_of(row, "reason"));
+		bat_number_name(text_of(row, "name"), text_of(row, "partition"), name);
+		json_array_append_new(group(groups, label), bat_string(name, SIZE_MAX));
+	}
+	print_groups(out, "An audit cannot check", groups, verbose ? SIZE_MAX : NAMES_SHOWN);
+}
+
 /* Most files of a full export have no rows. */
 static void print_ignored(FILE *out, const json_t *report, bool verbose)
 {
@@ -359,6 +381,7 @@ static void print_notes(FILE *out, const json_t *report, bool verbose)
 	print_groups(out, "Placeholders for what the export does not include",
 		     notes_on(json_object(), report, "warnings", "placeholder"), shown);
 	print_assumed(out, json_object_get(report, "assumed"), verbose);
+	print_unchecked(out, json_object_get(report, "not_checked"), verbose);
 	for (size_t i = 0; i < sizeof(sections) / sizeof(sections[0]); i++) {
 		json_t *groups = notes_on(json_object(), report, sections[i][1], "");
 

@@ -4,6 +4,8 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "sim/admin/unchecked.h"
+
 /* The settings that decide what an audit finds, as patterns for TYPE.column. */
 static const char *const decisive[] = {
 	"*.fkdevicepool",
@@ -16,13 +18,14 @@ static const char *const decisive[] = {
 	"*.members",
 	"*.destination*",
 	"*.blockenable",
-	"*.sigdigits",
-	"*.prefixdn",
+	"*sigdigits",
+	"*prefixdn",
 	"applicationuser.usergroups",
 	"applicationuser.devices",
 	"devicepool.connectionmonitorduration",
 	"devicepool.fklocation",
 	"devicepool.fksrst",
+	"parameter.paramvalue",
 	"sipprofile.enableoutboundoptionsping",
 	"siptrunk.fksipprofile",
 	"translation.calledpartytransformationmask",
@@ -50,6 +53,8 @@ static const struct {
 	{ BAT_F_TRUNK_SECURITY, "transport" },
 	{ BAT_F_SIP_DIGITS, "sigdigits" },
 	{ BAT_F_TRUNK_DIGITS, "sigdigits" },
+	{ BAT_F_TRUNK_DIGITS, "gatewaysigdigits" },
+	{ BAT_F_TRUNK_PREFIX, "gatewayprefixdn" },
 	{ BAT_F_USER_GROUP, "usergroups" },
 	{ BAT_F_USER_DEVICE, "devices" },
 };
@@ -77,12 +82,17 @@ static void add_field(struct bat_settings *s, enum bat_field field, const char *
 	if (!(c->files & 1ull << s->table->file) || c->part == BAT_PART_KEY ||
 	    (type ? strcmp(type, s->kind->name) != 0 : !is_own))
 		return;
+	/* A route point can be given these, but has none of them in CUCM. */
+	if (s->table->file == BAT_ROUTE_POINT &&
+	    (field == BAT_F_OWNER || field == BAT_F_DEVICE_CTI || field == BAT_F_DN_CTI ||
+	     field == BAT_F_DN_AUTO_ANSWER || field == BAT_F_LABEL))
+		return;
 	for (size_t i = 0; s->kind->columns[i].name; i++) {
 		if (strcmp(s->kind->columns[i].name, column) != 0)
 			continue;
 		if (!s->headings[i])
 			s->headings[i] = c->headings;
-		s->coded |= (uint64_t)!c->target << i;
+		s->coded |= (uint64_t)(column != c->target) << i;
 		if (bat_get(&any, field, c->part > BAT_PART_ONE))
 			s->present |= 1ull << i;
 	}
@@ -181,27 +191,51 @@ static bool is_decisive(const char *setting)
 	return false;
 }
 
+static int report(struct bat *bat, const char *file, const char *setting, const char *headings,
+		  const char *value, struct db_error *e)
+{
+	json_array_append_new(
+		json_object_get(bat->report, "assumed"),
+		json_pack("{s:s, s:s, s:o, s:o, s:b}", "file", file, "setting", setting, "heading",
+			  bat_string(headings, strcspn(headings, "|")), "value",
+			  bat_string(value, SIZE_MAX), "affects_audit", is_decisive(setting)));
+	if (!is_decisive(setting))
+		return 0;
+	return admin_unchecked_add(bat->admin, "setting", setting, NULL,
+				   "the export has no value for it, so the default is assumed", e);
+}
+
+static int report_column(struct bat *bat, const struct bat_settings *s, size_t i,
+			 struct db_error *e)
+{
+	char setting[BAT_KEY_SIZE];
+	uint64_t absent = 0;
+
+	snprintf(setting, sizeof(setting), "%s.%s", s->kind->name, s->kind->columns[i].name);
+	if (s->values[i])
+		return report(bat, s->table->name, setting, s->headings[i], s->values[i], e);
+	for (const struct bat_settings *other = bat->settings; other; other = other->next)
+		absent |= other->kind == s->kind ? other->absent : 0;
+	return s->given & ~absent & 1ull << i
+		       ? admin_unchecked_drop(bat->admin, "setting", setting, NULL, e)
+		       : 0;
+}
+
 int bat_report_settings(struct bat *bat, struct db_error *e)
 {
-	json_t *list = json_array();
+	const json_t *nodes = json_object_get(bat->counts, bat_kind(BAT_SERVER)->name);
+	int rc = 0;
 
-	(void)e;
-	json_object_set_new(bat->report, "assumed", list);
+	json_object_set_new(bat->report, "assumed", json_array());
 	for (const struct bat_settings *s = bat->settings; s; s = s->next)
-		for (size_t i = 0; s->kind->columns[i].name; i++) {
-			char setting[BAT_KEY_SIZE];
-
-			snprintf(setting, sizeof(setting), "%s.%s", s->kind->name,
-				 s->kind->columns[i].name);
-			if (!s->values[i])
-				continue;
-			json_array_append_new(
-				list,
-				json_pack("{s:s, s:s, s:o, s:o, s:b}", "file", s->table->name,
-					  "setting", setting, "heading",
-					  bat_string(s->headings[i], strcspn(s->headings[i], "|")),
-					  "value", bat_string(s->values[i], SIZE_MAX),
-					  "affects_audit", is_decisive(setting)));
-		}
-	return 0;
+		for (size_t i = 0; !rc && s->kind->columns[i].name; i++)
+			rc = report_column(bat, s, i, e);
+	if (!rc && bat->rows[BAT_PARAMETER])
+		return admin_unchecked_drop(bat->admin, "setting", "parameter.paramvalue", NULL, e);
+	if (rc || bat->was_configured || !(bat->flags & BAT_ASSUME) ||
+	    !json_integer_value(json_object_get(nodes, "added")))
+		return rc;
+	return report(bat, "serviceparameter.csv", "parameter.paramvalue",
+		      bat_columns[BAT_F_PARAMETER_VALUE].headings, "the default of each parameter",
+		      e);
 }

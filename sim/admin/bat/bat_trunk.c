@@ -140,9 +140,10 @@ static int find_trunk(struct bat *bat, struct bat_member *m, struct db_error *e)
 {
 	(void)e;
 	m->name = bat_find(bat, ADMIN_REF_WAYOUT, m->given);
-	if (!m->name)
-		bat_skipped(bat, "route group members that are not imported trunks or gateways",
-			    m->given);
+	if (m->name)
+		return 0;
+	bat_skipped(bat, "route group members that are not imported trunks or gateways", m->given);
+	bat_suggest(bat, ADMIN_REF_WAYOUT, m->given, m->at);
 	return 0;
 }
 
@@ -180,6 +181,7 @@ static int find_route_group(struct bat *bat, struct bat_member *m, struct db_err
 	m->name = bat_find(bat, ADMIN_REF_ROUTEGROUP, m->given);
 	if (!m->name) {
 		bat_skipped(bat, "route list members that are not imported route groups", m->given);
+		bat_suggest(bat, ADMIN_REF_ROUTEGROUP, m->given, m->at);
 		return 0;
 	}
 	bat_marks(bat, m->at.row, m->at.index, bat_get(m->at.row, BAT_F_ROUTE_LIST, 0));
