@@ -2,6 +2,7 @@
 #include "sim/tools/audit/verdict.h"
 
 #include <errno.h>
+#include <malloc.h>
 #include <string.h>
 
 #include "sim/base/input.h"
@@ -28,6 +29,20 @@ static bool is_result(const json_t *old)
 	return valid;
 }
 
+/* They are most of the memory, which would slow down every fork of the simulation. */
+static void drop_states(json_t *old)
+{
+	json_t *failures = json_array();
+
+	AUDIT_EACH (f, old, "failures")
+		json_array_append_new(failures,
+				      json_pack("{s:s, s:s, s:O?}", "name", audit_text(f, "name"),
+						"kind", audit_text(f, "kind"), "programs",
+						json_object_get(f, "programs")));
+	json_object_set_new(old, "failures", failures);
+	json_object_del(old, "healthy");
+}
+
 json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struct sim_error *err)
 {
 	json_error_t why;
@@ -37,8 +52,7 @@ json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struc
 	json_array_extend(json_object_get(old, "findings"),
 			  json_object_get(json_object_get(old, "baseline"), "unchanged"));
 	if (is_result(old)) {
-		AUDIT_EACH (f, old, "failures") /* most of the memory */
-			json_object_del((json_t *)(uintptr_t)f, "moves");
+		drop_states(old);
 		return old;
 	}
 	if (!n)
@@ -69,6 +83,7 @@ json_t *audit_baseline_read(const char *path, struct sim_error *err)
 		sim_fail(err, SIM_USAGE, "audit: cannot read the baseline %s: %s", path,
 			 strerror(errno));
 	free(text);
+	malloc_trim(0);
 	return old;
 }
 

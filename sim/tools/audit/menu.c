@@ -8,47 +8,33 @@
 #include "sim/tools/audit/view.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-#define CLASS	     "Call Routing > Class of Control > "
 #define ROUTE	     "Call Routing > Route/Hunt > "
-#define VOICE_MAIL   "Advanced Features > Voice Mail > "
-#define ACCESS	     "User Management > User Settings > Access Control Group"
-#define ACTIVATION   "Cisco Unified Serviceability > Tools > Service Activation"
 
 static const struct menu {
 	const char *kind, *path;
 	const char *then; /* what makes a change take effect, or NULL */
 } menus[] = {
 	{ "node", "System > Server", NULL },
-	{ "service", ACTIVATION, NULL },
+	{ "service", "Cisco Unified Serviceability > Tools > Service Activation", NULL },
 	{ "parameter", "System > Service Parameters", NULL },
 	{ "group", "System > Cisco Unified CM Group", "reset the group's devices" },
 	{ "devicepool", "System > Device Pool", "reset the pool's devices" },
-	{ "srst", "System > SRST", "reset its devices" },
-	{ "location", "System > Location Info > Location", NULL },
-	{ "partition", CLASS "Partition", NULL },
-	{ "searchspace", CLASS "Calling Search Space", NULL },
+	{ "searchspace", "Call Routing > Class of Control > Calling Search Space", NULL },
 	{ "number", "Call Routing > Directory Number", NULL },
 	{ "translation", "Call Routing > Translation Pattern", NULL },
 	{ "parknumber", "Call Routing > Call Park", NULL },
-	{ "pickupgroup", "Call Routing > Call Pickup Group", NULL },
 	{ "routepattern", ROUTE "Route Pattern", NULL },
 	{ "routegroup", ROUTE "Route Group", NULL },
 	{ "routelist", ROUTE "Route List", "reset the route list" },
-	{ "linegroup", ROUTE "Line Group", NULL },
 	{ "huntlist", ROUTE "Hunt List", "reset the hunt list" },
 	{ "huntpilot", ROUTE "Hunt Pilot", NULL },
-	{ "voicemailport", VOICE_MAIL "Cisco Voice Mail Port", "reset the port" },
-	{ "voicemailpilot", VOICE_MAIL "Voice Mail Pilot", NULL },
+	{ "voicemailpilot", "Advanced Features > Voice Mail > Voice Mail Pilot", NULL },
 	{ "phone", "Device > Phone", "reset the phone" },
-	{ "port", "Device > Phone", "reset the port" },
-	{ "routepoint", "Device > CTI Route Point", "reset the route point" },
 	{ "gateway", "Device > Gateway", "reset the gateway" },
 	{ "siptrunk", "Device > Trunk", "reset the trunk" },
 	{ "sipprofile", "Device > Device Settings > SIP Profile", "reset its trunks" },
 	{ "applicationuser", "User Management > Application User", NULL },
-	{ "enduser", "User Management > End User", NULL },
-	{ "usergroup", ACCESS, NULL },
-	{ "membership", ACCESS, NULL },
+	{ "membership", "User Management > User Settings > Access Control Group", NULL },
 	{ "restart", "Cisco Unified OS Administration > Settings > Version: Restart", NULL },
 	{ "application", "Not in CUCM, but in the settings of the application", NULL },
 };
@@ -61,29 +47,21 @@ static const struct field {
 	{ "group", "members", "Selected Cisco Unified Communications Managers" },
 	{ "searchspace", "members", "Selected Partitions" },
 	{ "routegroup", "members", "Selected Devices" },
-	{ "linegroup", "members", "Selected DN/Route Partition" },
 	{ "routepattern", "destination", "Gateway/Route List" },
 	{ "siptrunk", "destinations", "Destination Address" },
 	{ "siptrunk", "fkcallingsearchspace", "Inbound Calls, Calling Search Space" },
-	{ "usergroup", "roles", "Assign Role to Access Control Group" },
 	{ "huntlist", "routelistenabled", "Enable this Hunt List" },
 	{ NULL, "members", "Selected Groups" },
 	{ NULL, "name", "Name" },
 	{ NULL, "fkcallmanagergroup", "Cisco Unified Communications Manager Group" },
-	{ NULL, "fkdevicepool", "Device Pool" },
 	{ NULL, "fksrst", "SRST Reference" },
-	{ NULL, "fklocation", "Location" },
-	{ NULL, "fkroutepartition", "Route Partition" },
 	{ NULL, "fkcallingsearchspace", "Calling Search Space" },
-	{ NULL, "fkcallingsearchspace_sharedlineappear", "Calling Search Space" },
 	{ NULL, "fkcallingsearchspace_translation", "Calling Search Space" },
 	{ NULL, "fksipprofile", "SIP Profile" },
 	{ NULL, "runonallnodes", "Run On All Active Unified CM Nodes" },
 	{ NULL, "routelistenabled", "Enable this Route List" },
 	{ NULL, "enableoutboundoptionsping", "Enable OPTIONS Ping to monitor destination status" },
 	{ NULL, "patternurgency", "Urgent Priority" },
-	{ NULL, "devices", "Controlled Devices" },
-	{ NULL, "usergroups", "Permissions Information, Groups" },
 	{ NULL, "cfadestination", "Forward All" },
 	{ NULL, "cfbdestination", "Forward Busy External" },
 	{ NULL, "cfbintdestination", "Forward Busy Internal" },

@@ -81,7 +81,7 @@ void audit_conclude(json_t *result, const char *fail_on)
 	fputs(audit_text(result, "summary"), out);
 	if (audit_member(result, "not_checked", "what", AUDIT_EMERGENCY_CALLS))
 		fprintf(out, " %s calls were not checked.",
-			dialed ? "Some emergency" : "Emergency");
+			emergency || dialed ? "Some emergency" : "Emergency");
 	fclose(out);
 	json_object_set_new(result, "summary", json_string(text));
 	json_object_set_new(result, "outcome",
