@@ -54,7 +54,7 @@ START_TEST(failed_and_dry_runs_touch_no_file)
 	rehome_script(
 		functions,
 		"import export --dry-run | grep 'would be created'\n"
-		"cp -r export bad; sed -i '$s/,HL-Agents/,HL@None/' bad/huntpilot.csv\n"
+		"cp -r export bad; sed -i '2s/,HL-Agents/,HL@None/' bad/huntpilot.csv\n"
 		"refused 'huntpilot.csv: row 1 (line 2), column 11 (HUNT LIST 1)' import bad\n"
 		"test -z \"$(ls | grep x.db)\"\n"
 		"rehome admin create x.db --topology three-nodes\n"
@@ -143,6 +143,21 @@ START_TEST(admin_changes_define_placeholders_and_sql_reads_the_file)
 }
 END_TEST
 
+START_TEST(the_audit_does_not_judge_a_sip_profile_that_the_export_omits)
+{
+	rehome_script(functions,
+		      "printf 'NAME,SEND OPTIONS PING FOR DEFAULT TRUNK SERVICE TYPE\\nOwn,f\\n' "
+		      ">sipprofile.csv\n"
+		      "printf 'DEVICE NAME,SIP PROFILE,DESTINATION ADDRESS 1\\n"
+		      "T1,Own,127.0.0.91\\nT2,Stock,127.0.0.92\\n' >trunk.csv\n"
+		      "printf 'Device Name,DN\\nSEP1,1\\n' >phone.csv; tar cf all.tar *.csv; "
+		      "import all.tar\n"
+		      "rehome audit --database x.db --no-report >out || true\n"
+		      "test \"$(grep -o 'T. has no OPTIONS' out)\" = 'T1 has no OPTIONS'\n"
+		      "grep 'OPTIONS ping (T2)' out\n");
+}
+END_TEST
+
 START_TEST(a_running_cluster_sees_an_import)
 {
 	rehome_script(functions, "rehome admin create x.db --topology three-nodes\n"
@@ -163,6 +178,7 @@ int main(int argc, char **argv)
 		CASE(damaged_and_oversized_input_is_refused),
 		CASE(admin_import_takes_bat_headings_and_spreadsheet_forms),
 		CASE(admin_changes_define_placeholders_and_sql_reads_the_file),
+		CASE(the_audit_does_not_judge_a_sip_profile_that_the_export_omits),
 		CASE(a_running_cluster_sees_an_import),
 	};
 

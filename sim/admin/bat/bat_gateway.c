@@ -12,19 +12,24 @@ static const char *value_of(const struct bat_row *row, enum bat_field field)
 	return row && bat_has(row, field, 0) ? bat_get(row, field, 0) : "";
 }
 
+static void router_key(const char *domain, char key[BAT_NAME_SIZE])
+{
+	char text[BAT_NAME_SIZE];
+
+	snprintf(text, sizeof(text), "router:%s", domain);
+	bat_lower(text, key);
+}
+
 /* The row that gives the CallManager group of a row's router, or NULL. */
 static const struct bat_row *router_of(struct bat *bat, const struct bat_row *row, const char *name)
 {
-	const char *domain =
-		strchr(name, '@') ? strchr(name, '@') + 1 : value_of(row, BAT_F_ROUTER);
+	char key[BAT_NAME_SIZE];
 
 	if (bat_has(row, BAT_F_ITS_GROUP, 0))
 		return row;
-	for (const struct bat_row *r = bat->rows[BAT_GATEWAY]; r && *domain; r = r->next)
-		if (bat_has(r, BAT_F_ITS_GROUP, 0) &&
-		    !strcasecmp(value_of(r, BAT_F_ROUTER), domain))
-			return r;
-	return NULL;
+	router_key(strchr(name, '@') ? strchr(name, '@') + 1 : value_of(row, BAT_F_ROUTER), key);
+	return (const struct bat_row *)(intptr_t)json_integer_value(
+		json_object_get(bat->seen, key));
 }
 
 /* "MGCP", "H.323", or NULL for any other protocol. */
@@ -128,4 +133,16 @@ int bat_write_gateway(struct bat *bat, struct bat_row *row, struct db_error *e)
 	    (rc == DB_EINPUT || rc == DB_ENOTFOUND || rc == DB_ECONSTRAINT))
 		return skip(bat, "gateways with values that Rehome cannot use", e->text, true);
 	return rc;
+}
+
+int bat_write_gateways(struct bat *bat, struct db_error *e)
+{
+	for (const struct bat_row *row = bat->rows[BAT_GATEWAY]; row; row = row->next) {
+		char key[BAT_NAME_SIZE];
+
+		router_key(value_of(row, BAT_F_ROUTER), key);
+		if (bat_has(row, BAT_F_ROUTER, 0) && bat_has(row, BAT_F_ITS_GROUP, 0))
+			json_object_set_new_nocheck(bat->seen, key, json_integer((intptr_t)row));
+	}
+	return bat_each(bat, BAT_GATEWAY, bat_write_gateway, e);
 }

@@ -47,6 +47,7 @@ int bat_write_voice_mail_pilots(struct bat *bat, struct db_error *e);
 
 /* ---- bat_gateway.c ------------------------------------------------------------------- */
 
+int bat_write_gateways(struct bat *bat, struct db_error *e);
 /* A row of gateway.csv, or a trunk that does not use SIP. */
 int bat_write_gateway(struct bat *bat, struct bat_row *row, struct db_error *e);
 /* Sets the significant digits of a trunk or gateway. */

@@ -218,7 +218,7 @@ int bat_write_trunks(struct bat *bat, struct db_error *e)
 	if (!rc)
 		rc = bat_each(bat, BAT_TRUNK, write_trunk, e);
 	if (!rc)
-		rc = bat_each(bat, BAT_GATEWAY, bat_write_gateway, e);
+		rc = bat_write_gateways(bat, e);
 	if (!rc)
 		rc = bat_each(bat, BAT_ROUTE_GROUP, write_route_group, e);
 	if (!rc)

@@ -208,6 +208,22 @@ static void fix_ping(struct audit *a, struct audit_finding *finding, const struc
 	AUDIT_FIX(a, finding, "change", "siptrunk", trunk->name, "--fksipprofile", profile);
 }
 
+/* An export omits CUCM's stock SIP profiles, so their settings are not known. */
+static bool lacks_profile(struct audit *a, const struct db_trunk *trunk)
+{
+	size_t n;
+
+	audit_query(a,
+		    "SELECT 1 FROM device d JOIN sipprofile s ON s.pkid = d.fksipprofile "
+		    "JOIN rehomeplaceholder p ON p.kind = 'sipprofile' AND p.name = s.name "
+		    "WHERE d.name = ?1",
+		    trunk->name, &n);
+	if (n)
+		audit_not_checked(a, "OPTIONS ping", trunk->name,
+				  "its SIP profile is not in the export");
+	return n;
+}
+
 static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 {
 	const bool complete = !audit_unchecked(a, "siptrunk", trunk->name) &&
@@ -231,7 +247,7 @@ static void check_destinations(struct audit *a, const struct db_trunk *trunk)
 				  "in its route lists.";
 		audit_fix_menu(a, finding, "siptrunk", trunk->name, "destinations");
 	}
-	if (!trunk->ping.enabled &&
+	if (!trunk->ping.enabled && !lacks_profile(a, trunk) &&
 	    !audit_unchecked(a, "setting", "sipprofile.enableoutboundoptionsping") &&
 	    !audit_unchecked(a, "setting", "siptrunk.fksipprofile")) {
 		finding = add(a, AUDIT_WARNING, "trunk-without-ping", trunk->name);
