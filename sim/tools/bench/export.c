@@ -10,16 +10,25 @@
 #include "sim/tools/import/import.h"
 
 #define ROUTE_POINTS_MAX 20
+#define SITES_MAX	 20
+#define SITE_DEVICES	 100 /* for each further site */
 #define FILLER_COLUMNS	 240 /* makes phone.csv as wide as CUCM 14 does for one line */
+#define LOCAL_GROUP	 "Standard Local Route Group"
 #define PHONE_NUMBER	 "+1999%07zu"
 
 struct sizes {
 	size_t phones, ports, route_points;
+	int sites; /* the first is the main site */
 };
 
-static size_t pool_of(size_t device)
+static size_t pool_of(const struct sizes *n, size_t device)
 {
-	return device % BENCH_EXPORT_NODES + 1;
+	return device % (size_t)n->sites + 1;
+}
+
+static const char *endpoint_of(int site)
+{
+	return site % 2 ? "S0/SU0/DS1-0@" : "";
 }
 
 static void write_callmanagers(FILE *out, const struct sizes *n)
@@ -54,10 +63,52 @@ static void write_groups(FILE *out, const struct sizes *n)
 
 static void write_pools(FILE *out, const struct sizes *n)
 {
+	fputs("DEVICE POOL NAME,CISCO UNIFIED CALLMANAGER GROUP,SRST REFERENCE,LOCATION,"
+	      "Local Route Group 1,Route Group 1\n"
+	      "DP-1,CMG-1,Disable,NULL," LOCAL_GROUP ",RG-1\n",
+	      out);
+	for (int i = 2; i <= n->sites; i++)
+		fprintf(out, "DP-%d,CMG-%d,SRST-%d,Site-%d," LOCAL_GROUP ",RG-%d\n", i,
+			(i - 1) % BENCH_EXPORT_NODES + 1, i, i, i);
+}
+
+static void write_srst(FILE *out, const struct sizes *n)
+{
+	fputs("NAME,IP ADDRESS1\n", out);
+	for (int i = 2; i <= n->sites; i++)
+		fprintf(out, "SRST-%d,192.0.2.%d\n", i, i);
+}
+
+/* Each site has one gateway, which is the only member of its local route group. */
+static void write_gateways(FILE *out, const struct sizes *n)
+{
+	fputs("DEVICE NAME,PROTOCOL,DEVICE POOL,CSS\n", out);
+	for (int i = 1; i <= n->sites; i++)
+		fprintf(out, "%sgw%d.example.com,%s,DP-%d,CSS-Internal\n", endpoint_of(i), i,
+			i % 2 ? "MGCP" : "H.323", i);
+}
+
+static void write_route_groups(FILE *out, const struct sizes *n)
+{
+	fputs("NAME,DEVICE NAME 1\n", out);
+	for (int i = 1; i <= n->sites; i++)
+		fprintf(out, "RG-%d,%sgw%d.example.com\n", i, endpoint_of(i), i);
+}
+
+static void write_route_lists(FILE *out, const struct sizes *n)
+{
 	(void)n;
-	fputs("DEVICE POOL NAME,CISCO UNIFIED CALLMANAGER GROUP\n", out);
-	for (int i = 1; i <= BENCH_EXPORT_NODES; i++)
-		fprintf(out, "DP-%d,CMG-%d\n", i, i);
+	fputs("NAME,CALLMANAGER GROUP,RUN ON ALL ACTIVE UNIFIED CM NODES,ROUTE GROUP 1\n"
+	      "RL-Local,CMG-1,t," LOCAL_GROUP "\n",
+	      out);
+}
+
+static void write_route_patterns(FILE *out, const struct sizes *n)
+{
+	(void)n;
+	fputs("ROUTE PATTERN,ROUTE PARTITION,URGENT PRIORITY,GATEWAY/ROUTE LIST\n"
+	      "911,PT-Internal,t,RL-Local\n",
+	      out);
 }
 
 static void write_partitions(FILE *out, const struct sizes *n)
@@ -94,7 +145,7 @@ static void write_phones(FILE *out, const struct sizes *n)
 		fprintf(out, ",Setting %d", i);
 	fputc('\n', out);
 	for (size_t i = 0; i < n->phones; i++) {
-		fprintf(out, "SEP02%010zX,Desk %zu,DP-%zu,CSS-Internal,", i, i, pool_of(i));
+		fprintf(out, "SEP02%010zX,Desk %zu,DP-%zu,CSS-Internal,", i, i, pool_of(n, i));
 		if (i % 2 == 0)
 			fprintf(out, "user%06zu", i);
 		fprintf(out,
@@ -106,7 +157,7 @@ static void write_phones(FILE *out, const struct sizes *n)
 		fprintf(out,
 			"CTIP_%06zu,Port %zu,DP-%zu,CSS-Internal,,CTI Port,SCCP,t,\\+1998%07zu,"
 			"PT-Internal,,,2,1,,",
-			i, i, pool_of(i), i);
+			i, i, pool_of(n, i), i);
 		end_phone_row(out);
 	}
 }
@@ -125,7 +176,7 @@ static void write_route_points(FILE *out, const struct sizes *n)
 	fputc('\n', out);
 	for (size_t i = 0; i < n->route_points; i++) {
 		fprintf(out, "RP_%02zu,DP-%zu,CSS-Internal,\\+1997%07zu,PT-Internal", i + 1,
-			pool_of(i), i);
+			pool_of(n, i), i);
 		for (size_t k = 0; k < forwards_n; k++)
 			fprintf(out, "," PHONE_NUMBER ",CSS-Internal", i);
 		fputc('\n', out);
@@ -166,14 +217,26 @@ int bench_export_write(const char *folder, size_t devices, struct sim_error *err
 		const char *name;
 		void (*write)(FILE *out, const struct sizes *n);
 	} files[] = {
-		{ "callmanager", write_callmanagers },	 { "callmanagergroup", write_groups },
-		{ "devicepool", write_pools },		 { "partition", write_partitions },
-		{ "css", write_search_spaces },		 { "phone", write_phones },
-		{ "ctiroutepoint", write_route_points }, { "enduser", write_end_users },
-		{ "appuser", write_applications },	 { "serviceparameter", write_parameters },
+		{ "callmanager", write_callmanagers },
+		{ "callmanagergroup", write_groups },
+		{ "devicepool", write_pools },
+		{ "partition", write_partitions },
+		{ "css", write_search_spaces },
+		{ "phone", write_phones },
+		{ "ctiroutepoint", write_route_points },
+		{ "enduser", write_end_users },
+		{ "appuser", write_applications },
+		{ "serviceparameter", write_parameters },
+		{ "srst", write_srst },
+		{ "gateway", write_gateways },
+		{ "routegroup", write_route_groups },
+		{ "routelist", write_route_lists },
+		{ "routepattern", write_route_patterns },
 	};
 	struct sizes n = { .ports = devices / 20, .route_points = devices / 20 + 1 };
 
+	n.sites =
+		devices / SITE_DEVICES < SITES_MAX ? (int)(devices / SITE_DEVICES) + 1 : SITES_MAX;
 	if (n.route_points > ROUTE_POINTS_MAX)
 		n.route_points = ROUTE_POINTS_MAX;
 	n.phones = devices > 1 ? devices - n.ports - n.route_points : 1;

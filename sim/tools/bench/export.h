@@ -1,9 +1,12 @@
 /*
  * export.h - generates a Bulk Administration export of any size, for benchmarks.
  *
- * The cluster has 8 nodes, cucm1.example.com and so on, and 8 pools, each with a group of two or three
- * nodes. Of the devices, up to 20 are route points and 5 % are CTI ports; the rest are SCCP and SIP
- * phones. Each has one +E.164 line. The route points forward to phones on no answer and on failure.
+ * The cluster has 8 nodes, cucm1.example.com and so on, and a site for each 100 devices, up to 20.
+ * Each site has a pool with a group of two or three nodes, and a gateway that 911 reaches through a
+ * local route group. All sites but the first have a location and an SRST reference.
+ *
+ * Of the devices, up to 20 are route points and 5 % are CTI ports; the rest are SCCP and SIP phones.
+ * Each has one +E.164 line. The route points forward to phones on no answer and on failure.
  * Application users app01, app02 and so on each control one route point and a share of the ports.
  * Every second phone has an end user. No single failure leaves a device without a CallManager.
  */
