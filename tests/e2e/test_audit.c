@@ -59,14 +59,15 @@ START_TEST(each_failure_shows_devices_load_applications_and_calls)
 	audit_assert(call(f, "5000"), "rings", "['BRANCH2']");
 
 	f = failure(result, "branch");
-	audit_assert(f, "pools", "[{'name':'branch','moved':0,'to':[],'out_of_service':3}]");
+	audit_assert(f, "pools",
+		     "[{'name':'branch','moved':0,'to':[],'out_of_service':3,'in_srst':0}]");
 	audit_assert(audit_element(f, "applications", "name", "crm"), "ctimanager", "'hq2'");
 	audit_assert(call(f, "5300"), "result", "'lost'");
 	audit_assert(call(f, "5300"), "cause", "'DESTINATIONOUTOFORDER'");
 	audit_assert(audit_element(f, "hunt_pilots", "number", "7000"), "rings", "['SALES1']");
 
 	audit_assert(failure(result, "hub"), "pools",
-		     "[{'name':'spare','moved':2,'to':['branch'],'out_of_service':2}]");
+		     "[{'name':'spare','moved':2,'to':['branch'],'out_of_service':2,'in_srst':0}]");
 	f = audit_element(result, "application_failures", "number", "5000");
 	audit_assert(json_object_get(f, "ringing_call"), "rings", "['HQ2']");
 	audit_assert(json_object_get(f, "new_call"), "rings", "['BRANCH2']");
@@ -332,7 +333,10 @@ START_TEST(the_sites_of_a_topology_fail_without_an_option)
 		     "pools = { p = 'g' }, phones = { { 'SEP000000000001', dn = '1001' } }, "
 		     "sites = { dc = { nodes = { 'b', 'c' } } } }");
 	runs(0, "audit sites.lua --no-report", "all its CallManagers at one site");
-	runs(0, "audit sites.lua --no-report --site dc=a,b", "No findings");
+	audit_assert(
+		json_array_get(
+			json_object_get(audit_json(0, "sites.lua --site dc=a,b"), "findings"), 0),
+		"failures", "['WAN of dc']");
 }
 END_TEST
 

@@ -294,9 +294,8 @@ int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 		       struct sim_error *err)
 {
 	const int64_t began_ns = sim_host_now(c->host);
-	const int64_t first_ns = f->wan ? audit_cluster_silence_ns(c) : AUDIT_SECOND_NS;
 
-	if (inject(c, f, err) < 0 || audit_cluster_settle(c, first_ns, f->state, err) < 0)
+	if (inject(c, f, err) < 0 || audit_cluster_settle(c, AUDIT_SECOND_NS, f->state, err) < 0)
 		return -1;
 	if (c->topology.realistic && f->scope != AUDIT_HEALTHY)
 		f->state->recovery_s = audit_measure(c, began_ns, f->state, f->state->recovery);

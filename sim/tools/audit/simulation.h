@@ -48,7 +48,8 @@ int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error 
 
 /* Gives c->topology its sites and SRST routers. */
 int audit_wan_configure(struct audit_cluster *c, struct db_error *why);
-/* Isolates the site. A process can do so only once. */
+/* Isolates the site, and waits until its phones and applications have noticed. A process can do so only
+ * once. */
 int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err);
 /* Fills in the times by pool, for a failure at `began_ns` that has led to the state that was read last.
  * Returns the seconds until the last device was back in the cluster and in its applications. */

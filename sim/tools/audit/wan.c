@@ -8,6 +8,8 @@
 #include "sim/tools/audit/simulation.h"
 
 #include "common/base/srst.h"
+#include "common/msg/address.h"
+#include "common/msg/messages.h"
 #include "sim/host/wan.h"
 #include "sim/host/wiring.h"
 #include "sim/tools/audit/sites.h"
@@ -80,12 +82,36 @@ int audit_wan_configure(struct audit_cluster *c, struct db_error *why)
 	return lift_router_limit(a, why);
 }
 
+/* Does at once what the missed keepalives would do: the CallManager closes the connection, and the phone
+ * starts again from the top of its group. Waiting would cost minutes of keepalives from all other phones. */
+static int disconnect(struct audit_cluster *c, const struct audit_device *d, struct sim_error *err)
+{
+	const uint8_t node = audit_healthy(c->audit)->at[d - c->audit->devices];
+	StationClosed closed = STATION_CLOSED__INIT;
+
+	closed.device_name = (char *)d->is->name;
+	closed.below = UINT64_MAX;
+	if (node && sim_host_post(c->host, sim_host_program_at(c->host, node, SDL_APP_CALLMANAGER),
+				  d->is->sip ? CM_SIP_STATION_INIT : CM_STATION_INIT,
+				  SIG_StationClosed, &closed, err) < 0)
+		return -1;
+	return sim_host_unplug(c->host, d->is, true, err) < 0
+		       ? -1
+		       : sim_host_unplug(c->host, d->is, false, err);
+}
+
 /* ISOLATED is the first site, so it takes precedence over a pool's earlier one. */
 int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err)
 {
 	const struct audit *a = c->audit;
 	struct sim_site *isolated = c->topology.sites;
+	struct param_set params;
+	bool at_once;
 
+	/* If no times are reported and only phones are cut off, it does not matter when they notice. */
+	sim_host_params(c->host, 0, &params);
+	at_once = !c->topology.realistic && !site->nodes &&
+		  !param_value(&params, PARAM_STATION_OWN_KEEPALIVES);
 	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++)
 		if (p->site == site)
 			add_pool(isolated, p);
@@ -95,10 +121,22 @@ int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struc
 			sim_wan_place(c->host, (uint8_t)node, ISOLATED);
 		}
 	for (size_t i = 0; i < a->apps_n; i++)
-		if (a->apps[i].site == site)
+		if (a->apps[i].site == site) {
 			sim_wan_place(c->host, audit_stand_in_node(c, i), ISOLATED);
-	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
-		if (d->pool->place->site == site && d->is->kind == SIM_PHONE && !d->excluded)
+			at_once = false;
+		}
+	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++) {
+		if (d->pool->place->site != site || d->is->kind != SIM_PHONE || d->excluded)
+			continue;
+		if (!at_once)
 			sim_host_rewire(c->host, d->is);
-	return sim_wan_fail(c->host, ISOLATED, err);
+		else if (disconnect(c, d, err) < 0)
+			return -1;
+	}
+	if (sim_wan_fail(c->host, ISOLATED, err) < 0)
+		return -1;
+	return audit_cluster_advance(c,
+				     at_once ? param_ns(&params, PARAM_STATION_BOOT_TIME)
+					     : audit_cluster_silence_ns(c),
+				     err);
 }

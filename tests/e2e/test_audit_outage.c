@@ -1,0 +1,398 @@
+/* Sites, WAN failures, SRST, recovery times and --maintenance in `rehome audit`. */
+#include "tests/lib/audit.h"
+#include "tests/lib/suite.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
+
+/* Two nodes at the headquarters, and one whose name says that it is in New York. */
+#define COMPANY                                                                                    \
+	"nodes = { 'pub', 'sub', 'cm-nyc1' },"                                                     \
+	"groups = { central = { 'sub', 'pub' }, local_ = { 'cm-nyc1', 'sub' } },"                  \
+	"pools = { hq = 'central', east = 'central', west = 'central', shop = 'central' },"        \
+	"phones = { { 'HQ1', dn = '1001', pool = 'hq' }, { 'EAST1', dn = '2001', pool = 'east' }," \
+	"{ 'WEST1', dn = '3001', pool = 'west' }, { 'SHOP1', dn = '4001', pool = 'shop' },"        \
+	"{ 'WEST2', dn = '3002', pool = 'west', model = 7961, sip = true } },"
+
+/* An application with a port, and phones with and without SRST. */
+#define PAIR                                                                                       \
+	"nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g', q = 'g' },"  \
+	"phones = { { 'P1', dn = '1001', pool = 'p' }, { 'Q1', dn = '2001', pool = 'q' } },"       \
+	"ports = { { 'PORT', dn = '6001', pool = 'p' } },"                                         \
+	"users = { ivr = { application = true, password = 'ivr', devices = { 'PORT' },"            \
+	"groups = { 'Standard CTI Enabled' } } },"
+
+static void admin(const char *words)
+{
+	ck_assert_msg(rehome_run("admin --database lab.db %s", words) == 0, "%s", rehome_output);
+}
+
+static void locate(const char *pool, const char *location)
+{
+	char words[200];
+
+	snprintf(words, sizeof(words), "add location '%s'", location);
+	admin(words);
+	snprintf(words, sizeof(words), "change devicepool %s --location '%s'", pool, location);
+	admin(words);
+}
+
+static const json_t *state(const json_t *result, const char *name)
+{
+	return audit_element(result, "failures", "name", name);
+}
+
+static const json_t *site(const json_t *result, const char *name)
+{
+	return audit_element(result, "sites", "name", name);
+}
+
+static const json_t *finding(const json_t *result, const char *kind)
+{
+	return audit_element(result, "findings", "kind", kind);
+}
+
+static void assert_has(const json_t *object, const char *key, const char *text)
+{
+	ck_assert_msg(strstr(audit_text(object, key), text), "%s", audit_text(object, key));
+}
+
+static void assert_findings(const json_t *result, const char *expected)
+{
+	char found[600] = "";
+
+	AUDIT_EACH (f, result, "findings")
+		snprintf(found + strlen(found), sizeof(found) - strlen(found), "%s%s:%s:%s",
+			 f_index ? " " : "", audit_text(f, "severity"), audit_text(f, "kind"),
+			 audit_text(f, "subject"));
+	ck_assert_str_eq(found, expected);
+}
+
+static void assert_scenario(const json_t *k, int status)
+{
+	ck_assert_msg(rehome_run("run --no-report %s", audit_text(k, "scenario")) == status, "%s",
+		      rehome_output);
+}
+
+static void apply(const json_t *k)
+{
+	AUDIT_EACH (command, k, "commands")
+		ck_assert_msg(rehome_run("%s", json_string_value(command) + strlen("rehome ")) == 0,
+			      "%s", rehome_output);
+}
+
+/* ---- sites --------------------------------------------------------------------------- */
+
+START_TEST(sites_come_from_locations_and_routers)
+{
+	const json_t *r;
+
+	audit_lab(COMPANY);
+	locate("east", "NYC");
+	admin("add location \"L.A. <west>, 2\"");
+	admin("change phone WEST1 --location \"L.A. <west>, 2\"");
+	admin("change phone EAST1 --location \"L.A. <west>, 2\"");
+	admin("add srst R1 127.0.0.91");
+	admin("change devicepool west --srst R1");
+	admin("change devicepool shop --srst R1");
+	r = audit_json(0, "lab.db");
+	ck_assert_uint_eq(audit_size(r, "sites"), 3);
+	audit_assert(site(r, "L.A. <west>, 2"), "pools", "['shop','west']");
+	audit_assert(site(r, "NYC"), "nodes_assumed", "['cm-nyc1']");
+	audit_assert(site(r, "NYC"), "devices_elsewhere", "1");
+	audit_assert(site(r, "main"), "nodes_assumed", "['pub','sub']");
+	audit_assert(state(r, "WAN of L.A. <west>, 2"), "in_srst", "['SHOP1','WEST1','WEST2']");
+	audit_assert(state(r, "WAN of L.A. <west>, 2"), "out_of_service", "[]");
+	audit_assert(state(r, "WAN of NYC"), "out_of_service", "['EAST1']");
+	assert_findings(r, "warning:site-server-unused:NYC");
+	assert_has(finding(r, "site-server-unused"), "summary",
+		   "cm-nyc1 is at site NYC, as assumed");
+
+	r = audit_json(0, "lab.db --site main=pub,sub,cm-nyc1");
+	audit_assert(site(r, "main"), "nodes_assumed", "[]");
+	assert_has(finding(r, "site-without-srst"), "summary", "Site NYC has no CallManager");
+	ck_assert_int_eq(rehome_run("audit lab.db --site nyc=pub --site main=pub"), 2);
+	rehome_says("pub cannot be at both NYC and main");
+}
+END_TEST
+
+START_TEST(the_headquarters_is_the_largest_site_without_srst)
+{
+	const json_t *r;
+
+	audit_lab(COMPANY);
+	locate("hq", "Paris");
+	locate("west", "Lyon");
+	admin("change devicepool east --location Paris");
+	admin("change devicepool shop --srst 'Use Default Gateway'");
+	admin("change devicepool west --srst 'Use Default Gateway'");
+	r = audit_json(0, "lab.db --no-report");
+	audit_assert(site(r, "main"), "stands_for", "'Paris'");
+	audit_assert(site(r, "shop"), "from", "'srst'");
+	audit_assert(state(r, "WAN of shop"), "in_srst", "['SHOP1']");
+	assert_findings(r, "");
+
+	/* With all nodes elsewhere, it is a branch like any other. */
+	r = audit_json(0, "lab.db --no-report --site lyon=pub,sub,cm-nyc1");
+	audit_assert(state(r, "WAN of Paris"), "out_of_service", "['EAST1','HQ1']");
+	audit_assert(finding(r, "group-in-one-site"), "failures", "['site lyon']");
+}
+END_TEST
+
+START_TEST(the_fixes_of_wan_findings_work)
+{
+	const json_t *r, *k;
+
+	audit_lab(COMPANY);
+	locate("east", "NYC");
+	locate("west", "West");
+	r = audit_json(0, "lab.db");
+	assert_findings(r, "warning:site-without-srst:West warning:site-server-unused:NYC");
+	assert_scenario(finding(r, "site-without-srst"), 1);
+	apply(finding(r, "site-without-srst"));
+	k = finding(r, "site-server-unused");
+	assert_scenario(k, 1);
+	apply(k);
+	assert_scenario(k, 0);
+	r = audit_json(0, "lab.db");
+	assert_findings(r, "");
+	audit_assert(state(r, "WAN of NYC"), "moves",
+		     "[{'from':'sub','to':'cm-nyc1','devices':['EAST1']}]");
+}
+END_TEST
+
+START_TEST(a_wan_failure_has_two_sides)
+{
+	const json_t *r;
+
+	audit_lab(PAIR);
+	admin("change node a --description 'Oslo, rack 1'");
+	admin("change node b --description 'Oslo, rack 2'");
+	locate("q", "Oslo");
+	r = audit_json(0, "lab.db --ctimanagers c,a");
+	audit_assert(state(r, "WAN of Oslo"), "out_of_service", "['P1','PORT']");
+	audit_assert(finding(r, "group-in-one-site"), "devices", "['P1','PORT']");
+	assert_has(finding(r, "group-in-one-site"), "summary",
+		   "If a, b are at site Oslo, as assumed");
+	assert_scenario(finding(r, "group-in-one-site"), 1);
+}
+END_TEST
+
+START_TEST(an_application_is_cut_off_with_its_site)
+{
+	const json_t *r;
+
+	audit_lab(PAIR "sites = { far = { apps = { 'ivr' } } }");
+	r = audit_json(0, "lab.lua --no-report");
+	audit_assert(state(r, "WAN of far"), "out_of_service", "['PORT']");
+	audit_assert(json_array_get(json_object_get(state(r, "WAN of far"), "load"), 0),
+		     "registered_devices", "{'value':2,'limit':5000}");
+	assert_findings(r, "warning:application-behind-wan:ivr");
+}
+END_TEST
+
+/* By default the audit does not wait for keepalives if only phones are cut off. */
+START_TEST(waiting_for_the_keepalives_gives_the_same_state)
+{
+	static const char *const keys[] = { "in_srst",	    "out_of_service", "moves",	 "load",
+					    "applications", "route_points",   "services" };
+	json_t *quick = json_deep_copy(state(audit_json(0, "branch-office"), "WAN of branch"));
+	const json_t *slow = state(audit_json(0, "branch-office --realistic"), "WAN of branch");
+
+	ck_assert_uint_eq(audit_size(quick, "in_srst"), 4);
+	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++)
+		ck_assert_msg(
+			json_equal(json_object_get(quick, keys[i]), json_object_get(slow, keys[i])),
+			"%s differs", keys[i]);
+	json_decref(quick);
+}
+END_TEST
+
+START_TEST(there_can_be_more_sites_than_the_simulator_has)
+{
+	char pools[2000] = "DEVICE POOL NAME,CISCO UNIFIED CALLMANAGER GROUP,SRST REFERENCE\n";
+	char phones[3000] = "Device Name,Device Pool,Device Type,Directory Number 1\n";
+	const json_t *r;
+
+	for (int i = 10; i < 76; i++) {
+		sprintf(pools + strlen(pools), "B%d,G,R%d\n", i, i);
+		sprintf(phones + strlen(phones), "PHONE%d,B%d,Cisco 7960,10%d\n", i, i, i);
+	}
+	rehome_write("devicepool.csv", pools);
+	rehome_write("phone.csv", phones);
+	rehome_write("callmanagergroup.csv", "CALL MANAGER GROUP NAME,CALL MANAGER 1\nG,a\n");
+	ck_assert_msg(rehome_run("import . --database lab.db") == 0, "%s", rehome_output);
+	admin("change parameter callmanager 'Maximum Number of Registered Devices' --paramvalue "
+	      "66");
+	r = audit_json(1, "lab.db --no-report");
+	ck_assert_uint_eq(audit_size(r, "sites"), 67);
+	audit_assert(state(r, "WAN of R10"), "in_srst", "['PHONE10']");
+	audit_assert(state(r, "WAN of R75"), "in_srst", "['PHONE75']");
+	ck_assert_uint_eq(audit_size(state(r, "a"), "in_srst"), 66);
+	ck_assert_uint_eq(audit_size(state(r, "a"), "out_of_service"), 66);
+	assert_has(finding(r, "group-of-one"), "summary", "66 phones fall back to SRST");
+}
+END_TEST
+
+START_TEST(srst_does_not_hide_a_group_of_one)
+{
+	const json_t *k;
+
+	audit_lab("nodes = { 'a', 'b' }, groups = { g = { 'a' } }, pools = { p = 'g' },"
+		  "phones = { { 'P1', dn = '1001', pool = 'p' } },"
+		  "sites = { far = { pools = { { 'p', srst = true } } } }");
+	k = finding(audit_json(1, "lab.lua"), "group-of-one");
+	assert_has(k, "summary", "1 phone falls back to SRST");
+	assert_scenario(k, 1);
+}
+END_TEST
+
+START_TEST(a_placeholder_has_unknown_redundancy)
+{
+	const json_t *k;
+
+	rehome_write("phone.csv", "Device Name,Device Pool,Device Type,Directory Number 1\n"
+				  "P1,Sales,Cisco 7960,1001\n");
+	ck_assert_int_eq(rehome_run("import . --database lab.db"), 0);
+	k = finding(audit_json(1, "lab.db"), "group-of-one");
+	assert_has(k, "summary",
+		   "is unknown, because the export does not define device pool Sales");
+	audit_assert(k, "commands", "[]");
+}
+END_TEST
+
+/* ---- times --------------------------------------------------------------------------- */
+
+static void assert_times(const json_t *failure, const char *fault, int half_min, int half_max,
+			 int all_min, int all_max)
+{
+	const json_t *r = audit_element(failure, "recovery", "fault", fault);
+
+	ck_assert_int_eq(audit_number(r, "devices"), 60);
+	ck_assert_int_ge(audit_number(r, "half_s"), half_min);
+	ck_assert_int_le(audit_number(r, "half_s"), half_max);
+	ck_assert_int_ge(audit_number(r, "all_s"), all_min);
+	ck_assert_int_le(audit_number(r, "all_s"), all_max);
+}
+
+/* The bounds follow from docs/outages.md: 10 registrations a second, and 22 to 52 s to notice a loss. */
+START_TEST(realistic_times_are_those_of_the_manual)
+{
+	const json_t *r;
+
+	audit_lab("nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' },"
+		  "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 60 } },"
+		  "parameters = { ['Provider Open Time'] = 5 },"
+		  "sites = { far = { pools = { { 'p', srst = true } } } }");
+	r = audit_json(0, "lab.lua --realistic --no-report");
+	assert_times(state(r, "a"), "crash", 3, 4, 6, 7);
+	assert_times(state(r, "a"), "power_loss", 32, 42, 49, 53);
+	/* The silent backup costs up to 22 s more, and the router 15 s. */
+	assert_times(state(r, "WAN of far"), "wan", 47, 79, 64, 90);
+	audit_assert(state(r, "b"), "recovery", "[]");
+	audit_assert(audit_element(r, "assumed_values", "name", "Station Registration Rate"),
+		     "value", "10");
+	ck_assert_ptr_null(audit_member(r, "assumed_values", "name", "Provider Open Time"));
+}
+END_TEST
+
+START_TEST(devices_that_do_not_return_have_no_time)
+{
+	audit_lab("nodes = { 'a', 'b' }, groups = { g = { 'a', 'b' } }, pools = { p = 'g' },"
+		  "phones = { { 'SEP000000000001', dn = '1001', pool = 'p', count = 4 } }");
+	admin("add parameter callmanager 'Maximum Number of Registered Devices' b --paramvalue 2");
+	audit_assert(audit_element(state(audit_json(1, "lab.db --realistic"), "a"), "recovery",
+				   "fault", "crash"),
+		     "all_s", "null");
+	ck_assert_int_eq(rehome_run("audit lab.db --realistic"), 1);
+	rehome_says("crash, 4 of pool p: half back in 1 s, 2 never");
+}
+END_TEST
+
+/* ---- maintenance --------------------------------------------------------------------- */
+
+START_TEST(a_step_begins_where_the_last_one_ended)
+{
+	const json_t *r;
+
+	audit_lab(PAIR);
+	r = audit_json(0, "lab.db --maintenance a,b,c");
+	audit_assert(state(r, "restart of a"), "moves",
+		     "[{'from':'a','to':'b','devices':['P1','PORT','Q1']}]");
+	audit_assert(json_object_get(state(r, "restart of a"), "step"), "applications_not_returned",
+		     "['ivr']");
+	audit_assert(state(r, "restart of b"), "moves", "[]");
+	audit_assert(audit_element(state(r, "restart of b"), "applications", "name", "ivr"),
+		     "ctimanager", "'a'");
+	audit_assert(json_object_get(state(r, "restart of c"), "step"), "restored", "true");
+	assert_findings(r, "note:maintenance-moves-twice:ivr");
+	assert_findings(
+		audit_json(0, "lab.db --maintenance b,a"),
+		"warning:maintenance-publisher-not-first:a note:maintenance-omits-nodes:order "
+		"note:maintenance-not-restored:ivr");
+}
+END_TEST
+
+/* A node boots in 300 s and CallManager starts in 60 s. A phone leaves SRST 120 s after its next poll. */
+START_TEST(a_step_without_a_backup_fails_the_audit)
+{
+	const json_t *r, *step;
+
+	audit_lab(PAIR "sites = { far = { pools = { { 'q', srst = true } } } }");
+	r = audit_json(1, "lab.lua --realistic --maintenance 'a + b,c'");
+	audit_assert(r, "maintenance",
+		     "{'steps':['restart of a + b','restart of c'],'omitted':[],'passed':false}");
+	audit_assert(state(r, "restart of a + b"), "in_srst", "['Q1']");
+	audit_assert(finding(r, "maintenance-outage"), "devices", "['P1','Q1','PORT']");
+	assert_has(finding(r, "maintenance-outage"), "advice", "one at a time");
+	finding(r, "maintenance-stops-application");
+	step = json_object_get(state(r, "restart of a + b"), "step");
+	audit_assert(step, "ready_s", "360");
+	audit_assert(step, "restored", "true");
+	ck_assert_int_ge(audit_number(step, "outage_s"), 480);
+	ck_assert_int_le(audit_number(step, "outage_s"), 542);
+}
+END_TEST
+
+START_TEST(a_wrong_order_is_refused)
+{
+	static const char *const orders[][2] = {
+		{ "''", "a node name is missing" },
+		{ "ccm1,,ccm2", "a node name is missing" },
+		{ "ccm1+", "a node name is missing" },
+		{ "ccm1,ccm2+CCM1", "ccm1 is listed twice" },
+		{ "ccm1,cmm2", "there is no node 'cmm2'" },
+		{ "ccm1 --maintenance ccm2", "give --maintenance once" },
+	};
+
+	for (size_t i = 0; i < sizeof(orders) / sizeof(orders[0]); i++) {
+		ck_assert_int_eq(rehome_run("audit three-nodes --maintenance %s", orders[i][0]), 2);
+		rehome_says(orders[i][1]);
+	}
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(sites_come_from_locations_and_routers),
+		CASE(the_headquarters_is_the_largest_site_without_srst),
+		CASE(the_fixes_of_wan_findings_work),
+		CASE(a_wan_failure_has_two_sides),
+		CASE(an_application_is_cut_off_with_its_site),
+		CASE(waiting_for_the_keepalives_gives_the_same_state),
+		CASE(there_can_be_more_sites_than_the_simulator_has),
+		CASE(srst_does_not_hide_a_group_of_one),
+		CASE(a_placeholder_has_unknown_redundancy),
+		CASE(realistic_times_are_those_of_the_manual),
+		CASE(devices_that_do_not_return_have_no_time),
+		CASE(a_step_begins_where_the_last_one_ended),
+		CASE(a_step_without_a_backup_fails_the_audit),
+		CASE(a_wrong_order_is_refused),
+	};
+
+	return suite_main(argc, argv, "e2e/test_audit_outage", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
