@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
+#define CASE(t) SUITE_CASE_WITH(t, audit_set_up, rehome_tear_down)
 
 /* Two nodes at the headquarters, and one whose name says that it is in New York. */
 #define COMPANY                                                                                    \
@@ -137,7 +137,7 @@ START_TEST(the_headquarters_is_the_largest_site_without_srst)
 	/* With all nodes elsewhere, it is a branch like any other. */
 	r = audit_json(0, "lab.db --no-report --site lyon=pub,sub,cm-nyc1");
 	audit_assert(state(r, "WAN of Paris"), "out_of_service", "['EAST1','HQ1']");
-	audit_assert(finding(r, "group-in-one-site"), "failures", "['site lyon']");
+	audit_assert(finding(r, "group-in-one-site"), "failures", "['site lyon','WAN of Lyon']");
 }
 END_TEST
 
