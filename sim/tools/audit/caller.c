@@ -282,8 +282,9 @@ static int dial(struct test_call *t, struct audit_cluster *c, const struct reque
 	    watch(t, result, err) < 0)
 		return -1;
 	for (size_t i = 0; i < m.n_css && !result->unchecked; i++)
-		if (audit_unchecked(c->audit, "placeholder searchspace", css[i]))
-			result->unchecked = "the export does not define the caller's search space";
+		result->unchecked = audit_unchecked(c->audit, "searchspace", css[i]);
+	if (result->no_way_out && m.pool && !result->unchecked) /* it may have local route groups */
+		result->unchecked = audit_unchecked(c->audit, "devicepool", m.pool);
 	return 0;
 }
 

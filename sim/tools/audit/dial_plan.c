@@ -130,13 +130,13 @@ const char *audit_instance(struct audit *a, const char *pattern, unsigned digit)
 
 /* A list is as uncertain as the groups that it can use. */
 static const char unchecked_sql[] =
-	"SELECT kind, name, '', reason FROM rehomeunchecked UNION ALL "
-	"SELECT 'placeholder ' || kind, name, '', 'the export does not define it' "
-	"FROM rehomeplaceholder UNION ALL "
-	"SELECT 'huntlist', d.name, '', u.reason FROM rehomeunchecked u "
+	"WITH unknown AS (SELECT kind, name, reason FROM rehomeunchecked UNION ALL "
+	"SELECT kind, name, 'the export does not define ' || name FROM rehomeplaceholder) "
+	"SELECT kind, name, '', reason FROM unknown UNION ALL "
+	"SELECT 'huntlist', d.name, '', u.reason FROM unknown u "
 	"JOIN linegroup g ON u.kind = 'linegroup' AND g.name = u.name "
 	"JOIN routelist l ON l.fklinegroup = g.pkid JOIN device d ON d.pkid = l.fkdevice UNION ALL "
-	"SELECT 'routelist', d.name, '', u.reason FROM rehomeunchecked u "
+	"SELECT 'routelist', d.name, '', u.reason FROM unknown u "
 	"JOIN routegroup g ON u.kind = 'routegroup' AND g.name = u.name "
 	"JOIN routelist l ON l.fkroutegroup = g.pkid OR l.fkroutegroup IN (SELECT "
 	"fkroutegroup_local FROM devicepoolroutegroupmap WHERE fkroutegroup = g.pkid) "
@@ -209,10 +209,10 @@ void audit_read_plan(struct audit *a)
 		      "JOIN callingsearchspacemember m ON m.fkcallingsearchspace = s.pkid "
 		      "JOIN routepartition p ON p.pkid = m.fkroutepartition");
 	read_patterns(a);
-	audit_query(
-		a,
-		"SELECT 1 FROM rehomeplaceholder UNION SELECT 1 FROM rehomeunchecked WHERE kind "
-		"IN ('row', 'database')",
-		NULL, &n);
+	audit_query(a,
+		    "SELECT 1 FROM rehomeplaceholder WHERE kind IN ('partition', 'searchspace', "
+		    "'devicepool') "
+		    "UNION SELECT 1 FROM rehomeunchecked WHERE kind IN ('row', 'database')",
+		    NULL, &n);
 	a->plan->partial = n ? "the import is incomplete, so the number may exist" : NULL;
 }

@@ -115,7 +115,7 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 		f->wan ? "Add a gateway or trunk that these phones can reach without the WAN."
 		: f->scope == AUDIT_HEALTHY
 			? "Give the route a gateway or trunk that is in service."
-			: "Add a gateway or trunk that does not fail with the others.";
+			: "Add a gateway or trunk that survives this failure.";
 	if (list && !list->all_nodes && healthy->trunk &&
 	    (f->wan || !(sim_route_list_nodes(a->topology, list) & left)))
 		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--runonallnodes", "t");
@@ -169,23 +169,23 @@ static void report(struct audit *a, const struct loss *l)
 	struct audit_finding *finding =
 		audit_finding_add(a, f->scope, kinds[emergency][f->scope != AUDIT_HEALTHY],
 				  audit_format(a, "%s", numbers));
-	const size_t more = json_array_size(json_object_get(l->about, "failures"));
+	size_t more = 0;
 	const char *name;
 	json_t *unused;
 
 	finding->severity = f->scope == AUDIT_PAIR ? AUDIT_NOTE : AUDIT_WARNING;
 	finding->emergency = emergency;
+	AUDIT_EACH (other, l->about, "failures") /* a node and its CallManager count once */
+		more += other_index && !strstr(json_string_value(other), ":callmanager");
 	finding->summary = audit_format(
 		a, "%s%s cannot call %s %s: the call %s.%s",
 		audit_count(a, json_object_size(json_object_get(l->about, "first_phones")),
 			    "phone"),
 		a->sites_n > 1 ? audit_format(a, " at %s", sites) : "", numbers, audit_when(a, f),
 		audit_call_text(a, NULL, l->call),
-		more > 1 ? audit_format(
-				   a, " %s the same effect on some phones.",
-				   more == 2 ? "One other failure has"
-					     : audit_format(a, "%zu other failures have", more - 1))
-			 : "");
+		more ? audit_format(a, " Such calls also fail in %s.",
+				    audit_count(a, more, "other failure"))
+		     : "");
 	json_array_extend(finding->failures, json_object_get(l->about, "failures"));
 	json_object_foreach(json_object_get(l->about, "phones"), name, unused)
 		json_array_append(finding->devices, audit_device(a, name)->name);

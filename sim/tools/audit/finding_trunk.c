@@ -80,11 +80,6 @@ static void fix_nodes(struct audit *a, struct audit_finding *finding, const stru
 			a, "Activate CallManager on %s, and run it on all active nodes.",
 			node ? node : "another node");
 	}
-	if (audit_unchecked(a, "setting", audit_format(a, "%s.runonallnodes", p->type)))
-		finding->summary = audit_format(a,
-						"%s This assumes that it does not run on all "
-						"nodes, which the export does not say.",
-						finding->summary);
 	AUDIT_FIX(a, finding, "change", p->type, p->name, "--runonallnodes", "t");
 }
 
@@ -94,8 +89,8 @@ static const struct audit_failure *check_nodes(struct audit *a, const struct pla
 	const struct audit_failure *first = a->failures, *end = a->failures + a->failures_n;
 	struct audit_finding *finding;
 
-	if ((p->pool && audit_unchecked(a, "placeholder devicepool", p->pool)) ||
-	    (p->group && audit_unchecked(a, "placeholder group", p->group))) {
+	if ((p->pool && audit_unchecked(a, "devicepool", p->pool)) ||
+	    (p->group && audit_unchecked(a, "group", p->group))) {
 		audit_not_checked(a, "redundancy", p->name,
 				  "the export does not define its pool or group");
 		return NULL;

@@ -219,7 +219,8 @@ static const char *placeholders(struct audit *a)
 	const char **row =
 		audit_query(a,
 			    "SELECT kind || ' ' || min(name) || iif(count(*) > 1, ' and ' || "
-			    "(count(*) - 1) || ' more', '') FROM rehomeplaceholder GROUP BY kind",
+			    "(count(*) - 1) || ' more', '') FROM rehomeplaceholder "
+			    "WHERE kind <> 'sipprofile' GROUP BY kind",
 			    NULL, &n);
 	const char *list = n ? row[0] : NULL;
 

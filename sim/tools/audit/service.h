@@ -74,7 +74,8 @@ struct audit_plan {
 void audit_read_plan(struct audit *a);
 const struct audit_pattern *audit_pattern(const struct audit *a, const char *pattern,
 					  const char *partition);
-/* Why the import could not represent the object in full, or NULL. docs/database.md lists the kinds. */
+/* Why the import could not represent the object in full, or NULL. The kinds are those of
+ * rehomeunchecked and rehomeplaceholder. */
 const char *audit_unchecked(const struct audit *a, const char *kind, const char *name);
 /* Whether the number forwards such calls to voice mail. */
 bool audit_has_voice_mail(const struct audit *a, const char *number, const char *partition,

@@ -1,7 +1,10 @@
-/* Lists what the configuration has and the audit has not exercised. */
+/* Lists what the audit has not exercised, and marks the findings that rest on assumed settings. */
 #include "sim/tools/audit/service.h"
 
+#include <fnmatch.h>
 #include <string.h>
+
+#include "sim/tools/audit/finding.h"
 
 /* Each row has a topic, a name and a reason. */
 static const char configured_sql[] =
@@ -12,6 +15,8 @@ static const char configured_sql[] =
 	"WHEN 'parknumber' THEN 'park numbers' WHEN 'database' THEN 'parts of the export' "
 	"ELSE kind || 's' END, iif(kind = 'database', '', name || iif(partition = '', '', '/' || "
 	"partition)), reason FROM rehomeunchecked "
+	"UNION ALL SELECT 'placeholders', kind || ' ' || name, 'the export does not define them' "
+	"FROM rehomeplaceholder WHERE kind <> 'sipprofile' "
 	"UNION ALL SELECT 'pickup groups', name, 'the audit picks up no calls' FROM pickupgroup "
 	"UNION ALL SELECT 'far ends', name, 'they are assumed to take every call' FROM device "
 	"WHERE tkclass IN (2, 18) ORDER BY 1, 2";
@@ -62,11 +67,44 @@ static void list_state(struct audit *a, const struct audit_state *s)
 			list_call(a, "calls", a->plan->services[i].dial, &s->services[i]);
 }
 
+/* Patterns for the kind of a finding, and for a setting that decides it. */
+static const char *const dependencies[][2] = {
+	{ "trunk-[io]n-*", "siptrunk.runonallnodes" },
+	{ "route-list-[io]n-*", "routelist.runonallnodes" },
+	{ "*call-lost", "*.runonallnodes" },
+	{ "route-lost", "*.runonallnodes" },
+	{ "*-empty", "route*.members" },
+	{ "hunt-pilot-*", "[hl]*.members" },
+	{ "no-failure-forward", "*.cfnadestination" },
+	{ "internal-forward-only", "*.cfnadestination" },
+	{ "*-fail*", "*.fkcallingsearchspace*" },
+	{ "not-dialable-*", "*.fkcallingsearchspace" },
+	{ "route-pattern-fails", "routepattern.destination" },
+	{ "site-without-srst", "devicepool.fksrst" },
+};
+
+static void qualify(struct audit *a, struct audit_finding *k, const char **settings, size_t n)
+{
+	for (size_t i = 0; i < sizeof(dependencies) / sizeof(dependencies[0]); i++)
+		for (size_t s = 0; s < n && fnmatch(dependencies[i][0], k->kind, 0) == 0; s++)
+			if (fnmatch(dependencies[i][1], settings[s], 0) == 0) {
+				k->summary = audit_format(a,
+							  "%s This assumes the default for %s, "
+							  "which the export lacks.",
+							  k->summary, settings[s]);
+				return;
+			}
+}
+
 void audit_list_unchecked(struct audit *a)
 {
-	size_t n;
+	size_t n, settings_n;
 	const char **row = audit_query(a, configured_sql, NULL, &n);
+	const char **settings = audit_query(
+		a, "SELECT name FROM rehomeunchecked WHERE kind = 'setting'", NULL, &settings_n);
 
+	for (size_t i = 0; i < a->findings_n; i++)
+		qualify(a, &a->findings[i], settings, settings_n);
 	for (size_t i = 0; i < a->failures_n; i++)
 		list_state(a, a->failures[i].state);
 	for (size_t i = 0; i < a->numbers_n; i++) {
