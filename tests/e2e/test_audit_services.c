@@ -74,7 +74,7 @@ static const struct row {
 	  "", 0, "gateway-on-one-node:gw", NULL },
 	{ BRANCH("true") SOUND_TRUNK ROUTES(EMERGENCY), "", 0, "", "SRST router" },
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES(EMERGENCY), "", 0,
-	  "!emergency-call-lost:911", "when WAN of far fails" },
+	  "!emergency-call-lost:911", "when the WAN of far fails" },
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
 	  "route-needs-wan:t", NULL },
 	/* other patterns */
