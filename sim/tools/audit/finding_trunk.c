@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/tools/audit/service.h"
+#include "sim/tools/audit/sites.h"
 #include "sim/topology/trunk_place.h"
 
 static const char *const placements[][2] = {
@@ -42,7 +43,7 @@ struct placed {
 static void fix_gateway(struct audit *a, struct audit_finding *finding, const struct placed *p,
 			const struct audit_failure *f)
 {
-	const uint32_t spare = audit_callmanagers(a) & ~p->nodes & ~f->callmanagers;
+	uint32_t spare = audit_callmanagers(a) & ~p->nodes & ~f->callmanagers, serving = 0;
 	size_t n;
 	const char **row = audit_query(
 		a,
@@ -60,10 +61,15 @@ static void fix_gateway(struct audit *a, struct audit_finding *finding, const st
 	for (size_t i = 0; i < n; i++)
 		members = audit_format(a, "%s%s,", members, row[i]);
 	finding->advice = audit_format(a, "Add another CallManager to group %s.", p->group);
-	if (spare && !fixed) /* the last node is the least likely to be the publisher */
+	/* A node that serves phones at the main site is better than the publisher or a branch. */
+	for (const struct audit_pool *pool = a->pools; pool < a->pools + a->pools_n; pool++)
+		serving |= pool->group ? audit_members(a, pool->group) : 0;
+	spare = spare & serving ? spare & serving : spare;
+	spare = spare & a->sites->nodes ? spare & a->sites->nodes : spare;
+	if (spare && !fixed)
 		AUDIT_FIX(a, finding, "change", "group", p->group, "--members",
 			  audit_format(a, "%s%s", members,
-				       audit_node(a, 31u - (unsigned)__builtin_clz(spare))));
+				       audit_node(a, (unsigned)__builtin_ctz(spare))));
 	else
 		audit_fix_menu(a, finding, "group", p->group, "members");
 }
