@@ -109,6 +109,19 @@ START_TEST(a_baseline_of_version_0_2_0_shows_what_changed)
 }
 END_TEST
 
+START_TEST(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked)
+{
+	audit_lab(EMERGENCY);
+	rehome_script(
+		functions,
+		"sed 's/ping = true/ping = false/; s/srst = true/srst = false/' lab.lua >old.lua\n"
+		"rehome audit old.lua --json --no-report | sed 's/\"not_checked\":/\"x\":/' "
+		">old.json\n"
+		"exits 0 audit lab.lua --baseline old.json --no-report; has said ', 2 resolved, "
+		"'\n");
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, audit_set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -116,11 +129,12 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
 		CASE(the_page_starts_with_the_sites_that_can_call),
+		CASE(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked),
 		CASE(a_baseline_of_version_0_2_0_shows_what_changed),
 	};
 	char released[PATH_MAX];
 
-	/* That version's output for the last case's topology, with number 5000 and one phone in q. */
+	/* That version's output for the topology of its test, with number 5000 and one phone in q. */
 	if (!realpath("tests/e2e/audit-0.2.0.json", released) ||
 	    setenv("RELEASED", released, 1) < 0)
 		return 2;

@@ -66,7 +66,11 @@ static const struct comparison {
 	{ FINDING("warning", "no-failure-forward", "RP",
 		  "'summary':'A call to 500 fails.','failures':[]"),
 	  "", POINT("50") "," POINT("500/P"), "", "1 1 0 0" },
+	{ FINDING("warning", "emergency-call-lost", "911", "'failures':['a']"), "", CALL, "",
+	  "0 1 0 0" },
 	/* Findings that are gone. */
+	{ GROUP("warning", ""), "'not_checked':[{'names':['g'],'reason':'r'}]", "",
+	  "'not_checked':[{'names':['g','h'],'reason':'r'}]", "0 0 1 0" },
 	{ GROUP("critical", "'a'"), "'failures':[{'name':'a','kind':'node'}]", "", "", "0 0 1 0" },
 	{ GROUP("note", "'p'"), "'failures':[{'name':'p','kind':'pair'}]", "", "", "0 0 0 1" },
 	{ GROUP("warning", "'s'"), SITE("'a','b'"), "", SITE("'a','b'"), "0 0 1 0" },

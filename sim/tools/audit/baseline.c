@@ -133,7 +133,7 @@ static bool is_worse(const json_t *k, const json_t *old)
 			return true;
 	return audit_rank(audit_text(k, "severity")) < audit_rank(audit_text(old, "severity")) ||
 	       (audit_size(old, "failures") && !audit_size(k, "failures")) ||
-	       (audit_flag(k, "emergency") && !audit_flag(old, "emergency"));
+	       (audit_flag(k, "emergency") && json_is_false(json_object_get(old, "emergency")));
 }
 
 /* A milder failure shows the same weakness, as when group-of-two becomes group-of-one. */
@@ -213,12 +213,15 @@ static bool is_rechecked(const json_t *k, const json_t *old, const json_t *resul
 		const json_t *before =
 			audit_member(old, "not_checked", "reason", audit_text(entry, "reason"));
 
-		if (json_equal(entry, before))
+		/* No finding depends on what is behind a trunk or an SRST router. */
+		if (json_equal(entry, before) || audit_is(entry, "what", "far ends") ||
+		    audit_is(entry, "what", "calls in SRST"))
 			continue;
 		if (audit_flag(k, "emergency") && audit_is(entry, "what", AUDIT_EMERGENCY_CALLS))
 			return false;
 		AUDIT_EACH (name, entry, "names")
-			if (mentions(k, json_string_value(name)))
+			if (mentions(k, json_string_value(name)) &&
+			    !audit_lists(json_object_get(before, "names"), json_string_value(name)))
 				return false;
 	}
 	return true;
