@@ -117,14 +117,6 @@ static int try_step(const struct test_call *t, const CcRouteStep *step, const ch
 	return result;
 }
 
-static const struct db_gateway *gateway_of(const struct sim_topology *t, const char *name)
-{
-	for (size_t i = 0; i < t->gateways_n; i++)
-		if (!strcmp(t->gateways[i].name, name))
-			return &t->gateways[i];
-	return NULL;
-}
-
 /* The far ends of trunks are not simulated. They respond unless a WAN failure cuts them off. */
 static void on_route(struct test_call *t, const CcRoute *route)
 {
@@ -134,7 +126,7 @@ static void on_route(struct test_call *t, const CcRoute *route)
 	for (size_t i = 0; i < route->n_step; i++) {
 		const CcRouteStep *step = route->step[i];
 		const struct db_trunk *trunk = sim_topology_trunk(a->topology, step->trunk);
-		const struct db_gateway *gateway = gateway_of(a->topology, step->trunk);
+		const struct db_gateway *gateway = sim_topology_gateway(a->topology, step->trunk);
 		int taken;
 
 		if (!gateway && !(trunk && (trunk->destinations_n ||
