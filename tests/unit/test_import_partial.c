@@ -54,6 +54,8 @@ START_TEST(references_beyond_a_site_get_placeholders_and_suggestions)
 			      "linegroup|Agents node|ccm1 node|subscribr node|z partition|PSTN "
 			      "searchspace|Other");
 	SELECTS(UNCHECKED("linegroup"), "Agents");
+	SELECTS("SELECT clause FROM callingsearchspace WHERE name = 'Other'", "Internal:PSTN");
+	SELECTS("SELECT count(*) FROM sqlite_schema WHERE name = 'css_clause_insert'", "1");
 	SELECTS(UNCHECKED("huntlist"), "Night");
 	ck_assert(bat_noted("warnings", "misspelled",
 			    "'DP-Wset' (phone.csv row 1; did you mean 'DP-West'?)"));
@@ -66,6 +68,7 @@ START_TEST(references_beyond_a_site_get_placeholders_and_suggestions)
 			  "#linegroup.csv\nNAME,DN 1,PARTITION 1\nagents,1001,Internal\n"
 			  "#huntlist.csv\nNAME,GROUP,LINE GROUP 1\nNight,G,LG\nHL,G,LG\n");
 	SELECTS(PLACEHOLDERS, "group|Default node|ccm1 node|subscribr node|z");
+	ck_assert(bat_noted("warnings", "earlier imports", "subscribr"));
 	SELECTS("SELECT name FROM devicepool ORDER BY 1", "DP-West Default");
 	SELECTS("SELECT name FROM rehomeunchecked WHERE kind IN ('linegroup', 'huntlist')", "");
 }
@@ -156,10 +159,10 @@ END_TEST
 /* The cells of a phone. $ stands for the row, and & for a digit that rows share. */
 static const char valid_row[] = "SEP$,P&,7960,C&,10&,,,20$,A$,";
 static const char *const invalid_rows[] = {
-	"SEP$,Q$,7960,D$,10&,,,20$,B$,many",  "SEP$,Q$,7960,D$,30&,home,,20$,B$,",
-	"SEP$,Q$,7960,D$,40&,,9999,20$,B$,",  "SEP$,Q$,7960,D$,10&,5000,,N/A,B$,",
-	"SEP$,Q$,7960,D$,10&,,,1.4E+10,B$,",  "SEP$,Q$,7960,D$,10&,,,20$,B$,,surplus",
-	"SEP$,Q$,7960,D$,10&,,,20$,\"B,$\",",
+	"SEP$,Q$,7960,D$,10&,,,20$,B$,many",	 "SEP$,Q$,7960,D$,30&,home,,20$,B$,",
+	"SEP$,Q$,7960,D$,50&,home$,,20$,B$,",	 "SEP$,Q$,7960,D$,40&,,9999,20$,B$,",
+	"SEP$,Q$,7960,D$,10&,5000,,N/A,B$,",	 "SEP$,Q$,7960,D$,10&,,,1.4E+10,B$,",
+	"SEP$,Q$,7960,D$,10&,,,20$,B$,,surplus", "SEP$,Q$,7960,D$,10&,,,20$,\"B,$\",",
 };
 
 /* Returns the number of invalid rows, which are written only if `whole`. */

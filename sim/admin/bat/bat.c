@@ -219,6 +219,24 @@ static int write_valid(struct bat *bat, struct db_error *e)
 	return rc;
 }
 
+static void warn_of_earlier_placeholders(struct bat *bat, const json_t *before, const json_t *after)
+{
+	json_t *earlier = json_object();
+	const json_t *p;
+	size_t i;
+
+	json_array_foreach(json_object_get(before, "placeholders"), i, p) json_object_set_new(
+		earlier, json_string_value(json_object_get(p, "name")), json_true());
+	json_array_foreach(json_object_get(after, "placeholders"), i, p)
+	{
+		const char *name = json_string_value(json_object_get(p, "name"));
+
+		if (json_object_get(earlier, name))
+			bat_warn_as(bat, "placeholder", "these remain from earlier imports", name);
+	}
+	json_decref(earlier);
+}
+
 int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_error *e)
 {
 	const int64_t last_change = db_last_change(admin->db);
@@ -231,7 +249,7 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 	admin->known_keys = json_object();
 	sqlite3_exec(db_sqlite(admin->db), "PRAGMA cache_size = -262144", NULL, NULL, NULL);
 	rc = list_gaps(bat, before, e);
-	used = bat_placeholders_if(bat, json_object_get(before, "placeholders"), true);
+	used = bat_used_elsewhere(bat, json_object_get(before, "placeholders"));
 	if (!rc)
 		rc = bat->skips_invalid ? write_valid(bat, e) : write_pass(bat, e);
 	if (!rc && (flags & BAT_ASSUME))
@@ -240,6 +258,8 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 		rc = list_gaps(bat, after, e);
 	bat->modified = bat->modified || db_last_change(admin->db) != last_change ||
 			!json_equal(before, after);
+	if (flags & BAT_ASSUME)
+		warn_of_earlier_placeholders(bat, before, after);
 	json_object_update_new(bat->report, after);
 	json_decref(before);
 	json_decref(used);

@@ -201,9 +201,9 @@ static bool is_inactive(const struct bat_number *number)
 	       !bat_is_set(s->row, BAT_F_DN_ACTIVE, s->index);
 }
 
-static int write_number(struct bat *bat, struct bat_number *number, struct db_error *e)
+static int write_number(struct bat *bat, struct bat_number *number, bool again, struct db_error *e)
 {
-	const bool exists = bat_find(bat, ADMIN_REF_NUMBER, number->name);
+	const bool exists = again || bat_find(bat, ADMIN_REF_NUMBER, number->name);
 	const char *dn, *partition;
 	struct bat_draft d;
 
@@ -265,6 +265,38 @@ static int reject_sources(struct bat *bat, const struct bat_number *number, int 
 	return rc;
 }
 
+/* Returns whether a source is left. */
+static bool drop_invalid_sources(struct bat_number *number)
+{
+	struct source *first = &number->first;
+
+	for (struct source *s = first; s->next;)
+		if (s->next->row->invalid)
+			s->next = s->next->next;
+		else
+			s = s->next;
+	if (first->row->invalid && first->next)
+		*first = *first->next;
+	return !first->row->invalid;
+}
+
+/* Tries the remaining rows, so that one pass finds all that are invalid. */
+static int write_from_valid(struct bat *bat, struct bat_number *number, struct db_error *e)
+{
+	for (bool again = false; !again || drop_invalid_sources(number); again = true) {
+		int rc;
+
+		bat->fault.row = NULL;
+		rc = write_number(bat, number, again, e);
+		if (!rc)
+			break;
+		rc = reject_sources(bat, number, rc, e);
+		if (rc)
+			return rc;
+	}
+	return 0;
+}
+
 int bat_write_numbers(struct bat *bat, struct db_error *e)
 {
 	size_t done = 0;
@@ -275,10 +307,7 @@ int bat_write_numbers(struct bat *bat, struct db_error *e)
 	forget_patterns(bat, BAT_HUNT_PILOT, BAT_F_PILOT);
 	forget_patterns(bat, BAT_PARK, BAT_F_PARK);
 	for (struct bat_number *n = bat->numbers; n && !rc; n = n->hh.next) {
-		bat->fault.row = NULL;
-		rc = write_number(bat, n, e);
-		if (rc)
-			rc = reject_sources(bat, n, rc, e);
+		rc = write_from_valid(bat, n, e);
 		bat_progress(bat, "directory numbers", ++done, HASH_COUNT(bat->numbers));
 	}
 	return rc;

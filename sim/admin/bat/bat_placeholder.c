@@ -13,6 +13,7 @@
 #define TYPO_MAX	3      /* letters that differ */
 #define COMPARISONS_MAX 300000 /* in one import, which bounds the time for suggestions */
 #define QUERY_COST	1000   /* as comparisons */
+#define CHECKS_MAX	100    /* of whether a placeholder is used; each scans the devices */
 
 static const struct placeholder {
 	enum admin_reference reference;
@@ -133,6 +134,42 @@ int bat_invent(struct bat *bat, enum admin_reference reference, const char *name
 	return bat_mark_placeholder(bat, reference, name, e);
 }
 
+static int run(struct bat *bat, const char *sql, struct db_error *e)
+{
+	return sqlite3_exec(db_sqlite(bat->admin->db), sql, NULL, NULL, NULL) == SQLITE_OK
+		       ? 0
+		       : db_last_error(bat->admin->db, "Completing the search spaces", e);
+}
+
+/* The trigger would rebuild the clause for each member, which takes quadratic time. */
+int bat_finish_classes(struct bat *bat, struct db_error *e)
+{
+	static const char *const steps[] = {
+		"INSERT INTO callingsearchspacemember (fkcallingsearchspace, fkroutepartition,"
+		" sortorder) SELECT s.pkid, p.pkid, row_number() OVER (ORDER BY p.name)"
+		" FROM callingsearchspace AS s, routepartition AS p WHERE s.name = ?1",
+		"UPDATE callingsearchspace SET clause = (SELECT clause FROM rehomeclause"
+		" WHERE pkid = callingsearchspace.pkid) WHERE name = ?1",
+	};
+	char trigger[1000], none[1];
+	int rc;
+
+	if (!json_object_size(bat->assumed_css))
+		return 0;
+	rc = admin_look(bat->admin,
+			"SELECT sql FROM sqlite_schema WHERE name = 'css_clause_insert'", 0, NULL,
+			trigger, sizeof(trigger), e);
+	if (!rc)
+		rc = run(bat, "DROP TRIGGER IF EXISTS css_clause_insert", e);
+	for (void *i = json_object_iter(bat->assumed_css); i;
+	     i = json_object_iter_next(bat->assumed_css, i))
+		for (size_t k = 0; !rc && k < sizeof(steps) / sizeof(steps[0]); k++)
+			rc = admin_look(bat->admin, steps[k], 1,
+					(const char *[]){ json_object_iter_key(i) }, none,
+					sizeof(none), e);
+	return rc ? rc : run(bat, trigger, e);
+}
+
 static int stop(void *arg, const struct db_dependent *d)
 {
 	(void)d;
@@ -147,42 +184,51 @@ static struct admin_object object_of(const json_t *placeholder)
 	};
 }
 
-json_t *bat_placeholders_if(struct bat *bat, const json_t *placeholders, bool used)
+static bool is_used(struct bat *bat, const struct admin_object *o)
 {
-	json_t *selected = json_array(), *p;
-	size_t i;
+	struct db_error ignored;
+	bool found = false;
 
+	return db_each_dependent(bat->admin->db, (enum db_kind)o->kind->depends, o->text[0], stop,
+				 &found, &ignored) ||
+	       found;
+}
+
+json_t *bat_used_elsewhere(struct bat *bat, const json_t *placeholders)
+{
+	json_t *selected = json_array(), *named = json_object(), *p;
+	size_t i, checks = 0;
+
+	for (const struct bat_row *row = json_array_size(placeholders) ? bat->first_read : NULL;
+	     row; row = row->next_read)
+		for (const struct bat_cell *c = row->cells; c < row->cells + row->n; c++)
+			if (bat_columns[c->slot->field].type == BAT_TYPE_NAME)
+				json_object_set_new_nocheck(named, c->text, json_true());
 	json_array_foreach(placeholders, i, p)
 	{
 		const struct admin_object o = object_of(p);
-		struct db_error ignored;
-		bool found = false;
 
 		if (o.kind && bat_file_of_kind(o.kind) != BAT_FILES &&
 		    o.kind != bat_kind(BAT_SERVER) && o.kind->depends >= 0 &&
-		    strcmp(o.text[0], "Default") != 0 &&
-		    db_each_dependent(bat->admin->db, (enum db_kind)o.kind->depends, o.text[0],
-				      stop, &found, &ignored) >= 0 &&
-		    found == used)
+		    strcmp(o.text[0], "Default") != 0 && !json_object_get(named, o.text[0]) &&
+		    checks++ < CHECKS_MAX && is_used(bat, &o))
 			json_array_append(selected, p);
 	}
+	json_decref(named);
 	return selected;
 }
 
 /* After a misspelled name has been corrected, nothing uses its placeholder. */
 int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e)
 {
-	json_t *unused = bat_placeholders_if(bat, placeholders, false);
-	int rc = 0;
+	for (size_t i = 0; i < json_array_size(placeholders); i++) {
+		struct admin_object o = object_of(json_array_get(placeholders, i));
 
-	for (size_t i = 0; !rc && i < json_array_size(unused); i++) {
-		struct admin_object o = object_of(json_array_get(unused, i));
-
-		if (bat_is_listed(bat, bat_file_of_kind(o.kind), o.text[0]))
+		if (bat_is_listed(bat, bat_file_of_kind(o.kind), o.text[0]) || is_used(bat, &o))
 			continue;
 		bat_warn(bat, "these placeholders are no longer used and were removed", o.text[0]);
-		rc = admin_remove(bat->admin, &o, e);
+		if (admin_remove(bat->admin, &o, e))
+			return e->code;
 	}
-	json_decref(unused);
-	return rc;
+	return 0;
 }

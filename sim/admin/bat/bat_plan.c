@@ -4,10 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include <sqlite3.h>
-
 #include "common/base/discard.h"
-#include "sim/admin/placeholder.h"
 #include "sim/base/sheet.h"
 
 static int write_partition(struct bat *bat, struct bat_row *row, struct db_error *e)
@@ -82,35 +79,6 @@ int bat_write_classes(struct bat *bat, struct db_error *e)
 	if (!rc)
 		rc = bat_each(bat, BAT_CSS, write_css, e);
 	return rc ? rc : bat_each(bat, BAT_PICKUP, write_pickup, e);
-}
-
-int bat_finish_classes(struct bat *bat, struct db_error *e)
-{
-	json_t *all = json_array(), *unused;
-	const char *name, *members;
-	sqlite3_stmt *stmt =
-		admin_sql(bat->admin, "SELECT name FROM routepartition ORDER BY name", 0, NULL, e);
-	int rc = stmt ? 0 : e->code;
-
-	while (stmt && sqlite3_step(stmt) == SQLITE_ROW)
-		json_array_append_new(
-			all, json_string_nocheck((const char *)sqlite3_column_text(stmt, 0)));
-	sqlite3_reset(stmt);
-	members = bat_join(bat, all);
-	json_decref(all);
-	json_object_foreach(bat->assumed_css, name, unused)
-	{
-		struct bat_draft d;
-
-		bat_draft(&d, bat_kind(BAT_CSS));
-		bat_set(&d, "name", name, (struct bat_place){ 0 });
-		bat_set(&d, "members", members, (struct bat_place){ 0 });
-		if (!rc)
-			rc = bat_save(bat, &d, e);
-		if (!rc) /* setting the members has defined it */
-			rc = admin_placeholder_add(bat->admin, "searchspace", name, e);
-	}
-	return rc;
 }
 
 /* ---- park numbers and patterns ------------------------------------------------------- */

@@ -259,8 +259,8 @@ int bat_mark_placeholder(struct bat *bat, enum admin_reference reference, const 
 /* Warns if a name that does not exist resembles one that does. */
 void bat_suggest(struct bat *bat, enum admin_reference reference, const char *name,
 		 struct bat_place at);
-/* Those of the placeholders ({ kind, name }) that could be removed, and are used or not (json_decref). */
-json_t *bat_placeholders_if(struct bat *bat, const json_t *placeholders, bool used);
+/* The placeholders ({ kind, name }) that are in use, but that the export does not name (json_decref). */
+json_t *bat_used_elsewhere(struct bat *bat, const json_t *placeholders);
 /* Removes those that nothing uses and that the export does not list. */
 int bat_remove_unused(struct bat *bat, const json_t *placeholders, struct db_error *e);
 
@@ -290,7 +290,7 @@ int bat_write_trunks(struct bat *bat, struct db_error *e);   /* bat_trunk.c */
 int bat_write_patterns(struct bat *bat, struct db_error *e); /* bat_plan.c */
 int bat_write_hunting(struct bat *bat, struct db_error *e);  /* bat_hunt.c */
 int bat_write_rights(struct bat *bat, struct db_error *e);   /* bat_user.c */
-int bat_finish_classes(struct bat *bat, struct db_error *e); /* bat_plan.c */
+int bat_finish_classes(struct bat *bat, struct db_error *e); /* bat_placeholder.c */
 int bat_finish_cluster(struct bat *bat, struct db_error *e); /* bat_cluster.c */
 int bat_check_plus(struct bat *bat, struct db_error *e);     /* bat_plus.c */
 
