@@ -15,18 +15,31 @@ struct matrix {
 	void (*cell)(FILE *f, const struct matrix *m, const json_t *column, const json_t *state);
 };
 
+static bool is_wan_of(const json_t *state, const char *site)
+{
+	return site && audit_is(state, "kind", "wan") &&
+	       !strcmp(audit_text(state, "name") + strlen("WAN of "), site);
+}
+
 /* Maps the HTML of each distinct row to the numbers of the states that have it; 0 is the healthy one. */
 static json_t *distinct_rows(const struct matrix *m, size_t first, size_t end)
 {
 	json_t *rows = json_object();
 
 	for (size_t i = 0; i <= audit_size(m->result, "failures"); i++) {
+		const json_t *state = audit_state_at(m->result, i);
+		bool own = false;
 		size_t size;
 		char *cells;
 		FILE *f = audit_text_open(&cells, &size);
 
-		for (size_t k = first; k < end; k++)
-			m->cell(f, m, json_array_get(m->columns, k), audit_state_at(m->result, i));
+		for (size_t k = first; k < end; k++) {
+			m->cell(f, m, json_array_get(m->columns, k), state);
+			own = own ||
+			      is_wan_of(state, json_string_value(json_array_get(m->columns, k)));
+		}
+		/* Readers look for the WAN failure of a site, so it has a row even without an effect. */
+		fputs(own ? " " : "", f);
 		fclose(f);
 		if (!json_object_get(rows, cells))
 			json_object_set_new(rows, cells, json_array());

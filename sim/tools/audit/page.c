@@ -10,6 +10,7 @@
 #define NAMES_MAX      500
 #define PAIR_NAMES_MAX 10 /* there can be hundreds of pairs */
 #define NAMES_IN_VIEW  12
+#define UNCHECKED_MAX  50
 #define LINES_MAX      200
 
 static const char style[] =
@@ -111,7 +112,7 @@ static void put_head(FILE *f, const json_t *result)
 		audit_tally(result, tally), audit_size(result, "nodes"),
 		audit_number(result, "devices"), audit_size(result, "applications"),
 		audit_size(result, "failures"));
-	audit_view_limits(&(struct audit_view){ put_line, f, NAMES_IN_VIEW, LINES_MAX, NULL },
+	audit_view_limits(&(struct audit_view){ put_line, f, UNCHECKED_MAX, LINES_MAX, NULL },
 			  result);
 	fputs("</dl>\n", f);
 }
