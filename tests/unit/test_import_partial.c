@@ -74,6 +74,18 @@ START_TEST(references_beyond_a_site_get_placeholders_and_suggestions)
 }
 END_TEST
 
+START_TEST(a_placeholder_node_becomes_its_server_when_its_callmanager_is_imported)
+{
+#define NODES "SELECT name FROM processnode WHERE nodeid > 1 ORDER BY 1"
+	bat_import(SITE "#server.csv\nNAME\na\nsubscriber\nc.example.com\n"
+			"#group.csv\nNAME,MEMBER 1\nH,CM_c\n");
+	SELECTS(PLACEHOLDERS, "node|c");
+	bat_import("#callmanager.csv\nSERVER,NAME\nc.example.com,CM_c\n");
+	SELECTS(NODES, "a c.example.com subscriber");
+	SELECTS(PLACEHOLDERS, "");
+}
+END_TEST
+
 START_TEST(a_blank_pool_is_default_for_a_new_device_only)
 {
 	bat_import(SITE PHONES "CSS\nSEP1,DP-West,7960,\n#devicepool.csv\nNAME,GROUP\nBare,\n");
@@ -250,6 +262,7 @@ int main(int argc, char **argv)
 #define CASE(t) SUITE_CASE_WITH(t, bat_set_up, bat_tear_down)
 	const struct suite_case cases[] = {
 		CASE(references_beyond_a_site_get_placeholders_and_suggestions),
+		CASE(a_placeholder_node_becomes_its_server_when_its_callmanager_is_imported),
 		CASE(a_blank_pool_is_default_for_a_new_device_only),
 		CASE(a_short_last_row_is_imported_and_named),
 		CASE(a_setting_is_assumed_until_a_file_has_its_column),

@@ -114,15 +114,22 @@ static bool has_callmanager(const struct bat *bat, const char *server)
 	return !bat->rows[BAT_CALLMANAGER];
 }
 
+bool bat_lacks_callmanager(const struct bat *bat, const struct bat_row *server)
+{
+	const char *type = bat_get(server, BAT_F_SERVER_TYPE, 0);
+
+	return !has_callmanager(bat, bat_get(server, BAT_F_SERVER, 0)) ||
+	       (type && strcasestr(type, "presence"));
+}
+
 static int write_server(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
-	const char *name = bat_get(row, BAT_F_SERVER, 0),
-		   *type = bat_get(row, BAT_F_SERVER_TYPE, 0);
+	const char *name = bat_get(row, BAT_F_SERVER, 0);
 	bool inferred = false;
 
 	if (strcmp(name, "EnterpriseWideData") == 0)
 		return 0;
-	if (*name && (!has_callmanager(bat, name) || (type && strcasestr(type, "presence")))) {
+	if (*name && bat_lacks_callmanager(bat, row)) {
 		bat_skipped_minor(
 			bat, "servers without a CallManager, such as IM and Presence nodes", name);
 		bat_count(bat, bat_kind(BAT_SERVER), BAT_SKIPPED);

@@ -164,7 +164,7 @@ static int adopt_by_name(struct bat *bat, struct bat_row *row, struct db_error *
 	char known[DB_NAME];
 	int n, rc = bat_find_node(bat, server, known, e);
 
-	if (rc || *known || !*server)
+	if (rc || *known || !*server || bat_lacks_callmanager(bat, row))
 		return rc;
 	n = db_nodes(bat->admin->db, nodes, e);
 	for (int i = 0; i < n; i++)

@@ -313,6 +313,8 @@ int bat_remove_placeholder(struct bat *bat, struct db_error *e);
 int bat_node_of(struct bat *bat, const char *callmanager, char node[DB_NAME], struct db_error *e);
 /* The same for a cell. A CallManager that does not exist gets a node or is an error. */
 int bat_need_node(struct bat *bat, struct bat_place at, char node[DB_NAME], struct db_error *e);
+/* Whether a row of server.csv is skipped for that reason. */
+bool bat_lacks_callmanager(const struct bat *bat, const struct bat_row *server);
 /* The first node that runs CallManager; creates one if there is none. */
 int bat_first_node(struct bat *bat, char node[DB_NAME], struct db_error *e);
 
