@@ -34,6 +34,8 @@ static void set_up(void)
 		"add huntpilot 7000 Hunt",
 		"add siptrunk Carrier 127.0.0.1 --pool devices",
 		"add routegroup Carriers Carrier",
+		"add localroutegroup Local",
+		"add routegroup Spare",
 		"add routelist PSTN devices Carriers",
 		"change parameter enterprise 'Enable Dependency Records' --paramvalue True",
 	};
@@ -161,6 +163,11 @@ static const char *const samples[][3] = {
 	{ "siptrunk", "name", "Trunk_1" },
 	{ "siptrunk", "fkdevicepool", "devices" },
 	{ "routegroup", "name", "Route group" },
+	{ "gateway", "name", "S0/SU0/DS1-0@gw.example.com" },
+	{ "localroutegroup", "name", "Local group" },
+	{ "voicemailport", "name", "VM-VI1" },
+	{ "voicemailport", "fkdevicepool", "devices" },
+	{ "voicemailpilot", "directorynumber", "7000" },
 	{ "routelist", "name", "Route list" },
 	{ "node", "name", "ccm4" },
 	{ "group", "members", "ccm2\r\n\r\nccm1\r\n" },
@@ -210,7 +217,7 @@ static bool alter(const struct admin_column *c)
 		pages_set(name, c->list->reference == ADMIN_REF_NUMBER	     ? "3001\n3000/Internal"
 				: c->list->reference == ADMIN_REF_PARTITION  ? "Internal"
 				: c->list->reference == ADMIN_REF_LINEGROUP  ? "Sales"
-				: c->list->reference == ADMIN_REF_TRUNK	     ? "Carrier"
+				: c->list->reference == ADMIN_REF_WAYOUT     ? "Carrier"
 				: c->list->reference == ADMIN_REF_ROUTEGROUP ? "Carriers"
 									     : "ccm3");
 	else if (c->type == ADMIN_REFERS)

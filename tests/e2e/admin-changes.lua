@@ -122,6 +122,39 @@ sees(c, "SIPStopped", { DeviceName = "east" })
 unreachable "2200"
 admin "remove siptrunk west"
 
+say "gateways and local route groups"
+admin("add gateway gw1 MGCP --pool p", "add routegroup one gw1", "add routegroup none", "add localroutegroup here",
+	"add routelist out g here", "add routepattern 2200 --destination out")
+unreachable "2200"
+admin "add poolroutegroup p here one"
+assert(reachable(a, "2200"))
+admin("change gateway gw1 --name S0/SU0/DS1-0@gw1", "change localroutegroup here --name nearby")
+assert(reachable(a, "2200"))
+admin "change poolroutegroup p nearby --routegroup none"
+unreachable "2200"
+admin("remove poolroutegroup p nearby", "change routepattern 2200 --destination S0/SU0/DS1-0@gw1", "remove routelist out",
+	"remove localroutegroup nearby", "remove routegroup one", "remove routegroup none")
+assert(reachable(a, "2200"))
+admin("remove routepattern 2200", "remove gateway S0/SU0/DS1-0@gw1")
+unreachable "2200"
+
+say "a voice mail port"
+admin("add voicemailport VM-VI1 --pool p", "add line VM-VI1 1 2250")
+sees(c, "DeviceRegistered", { DeviceName = "VM-VI1" })
+admin "change voicemailport VM-VI1 --description mail"
+m = mark()
+a:call "2250"
+state(a, "Connected")
+hang_up(a)
+admin("remove line VM-VI1 1", "remove voicemailport VM-VI1")
+unreachable "2250"
+
+say "objects that only the audit reads"
+admin("add srst r1 192.0.2.1", "add location l1", "add voicemailpilot 2250", "change srst r1 --name r2",
+	"change location l1 --name l2", "change voicemailpilot 2250 --isdefault t", "change devicepool p --srst r2 --location l2")
+rings("1002", b)
+admin("change devicepool p --srst '' --location ''", "remove srst r2", "remove location l2", "remove voicemailpilot 2250")
+
 say "an outside phone"
 admin("add enduser jörg --password none --digest-password 'p \"ä'",
 	"add phone SEP000000002300 --model 'Third-party SIP Device (Basic)' --pool p --digest-user jörg",

@@ -231,7 +231,7 @@ static const char *const misspelt[][2] = {
 	{ "add phone X --modell 7960", "lists them; did you mean 'model'?" },
 	{ "list phones", "'rehome admin kinds' lists them; did you mean 'phone'?" },
 	{ "add device x",
-	  "add is not supported for the object type 'device'. Use the object type phone, port or" },
+	  "add is not supported for the object type 'device'. Use the object type phone, port," },
 	{ "remove service ccm1 ctimanager", "'change service NODE SERVICE --isactive t' (or f)" },
 	{ "add phone x --model 'CTI Port'", "a CTI Port is not a phone; use the object type port" },
 	{ "add phone x --model 73",

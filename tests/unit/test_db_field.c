@@ -80,7 +80,7 @@ static void check_range(const struct admin_kind *kind, const struct admin_column
 		      "%s: the schema allows more than %d to %d", c->name, c->min, c->max);
 	ck_assert_pstr_eq(err.key, c->rule);
 	snprintf(range, sizeof(range), " %d to %d", c->min, c->max);
-	SAYS(range);
+	SAYS(c->limits ? c->limits : range);
 }
 
 /* The keywords count the rows of the type table. */

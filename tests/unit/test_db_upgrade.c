@@ -5,6 +5,7 @@
 
 #include <sqlite3.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static char path[128];
@@ -45,14 +46,23 @@ static void after_upgrade(const char *const *conditions)
 	OK(db_open(&db, path, DB_READ_WRITE, &err));
 }
 
-START_TEST(every_released_row_keeps_its_values)
+/* Replaces the file with the stored database of version 5. */
+static void take_version_5(void)
+{
+	char command[200];
+
+	snprintf(command, sizeof(command), "xz -dc tests/compat/8c779bb5/cluster.db.xz >%s", path);
+	ck_assert_int_eq(system(command), 0);
+}
+
+static void keeps_every_row(int version)
 {
 	char attach[200];
 	sqlite3_stmt *checks;
 	int n = 0;
 
 	OK(db_open(&db, path, DB_READ_WRITE, &err));
-	snprintf(attach, sizeof(attach), "ATTACH '%s.v2.bak' AS old", path);
+	snprintf(attach, sizeof(attach), "ATTACH '%s.v%d.bak' AS old", path, version);
 	ck_assert_int_eq(sqlite3_exec(db_sqlite(db), attach, NULL, NULL, NULL), SQLITE_OK);
 	sqlite3_prepare_v2(
 		db_sqlite(db),
@@ -74,6 +84,51 @@ START_TEST(every_released_row_keeps_its_values)
 	      " WHERE s.pkid = fkcallingsearchspace AND r.pkid = fkroutepartition");
 	holds("(SELECT count(*) FROM main.rehomechange) = (SELECT count(*) FROM old.rehomechange)");
 	db_close(&db);
+}
+
+START_TEST(every_released_row_keeps_its_values)
+{
+	keeps_every_row(2);
+}
+END_TEST
+
+START_TEST(every_row_of_version_5_keeps_its_values)
+{
+	take_version_5();
+	keeps_every_row(5);
+}
+END_TEST
+
+START_TEST(version_5_is_marked_if_an_import_may_have_left_something_out)
+{
+	static const char *const edits[] = {
+		"",
+		"INSERT INTO numplan (dnorpattern, tkpatternusage, blockenable) VALUES ('911', 5, "
+		"'t')",
+		"INSERT INTO routegroup (name) VALUES ('Gateways')",
+		"DELETE FROM routelist WHERE fkroutegroup NOT NULL",
+	};
+
+	take_version_5();
+	db_fixture_edit(path, "UPDATE numplan SET blockenable = 'f'");
+	db_fixture_edit(path, edits[_i]);
+	after_upgrade(
+		(const char *[]){ _i ? "count(*) = 1 FROM rehomeunchecked WHERE kind = 'database'"
+				     : "count(*) = 0 FROM rehomeunchecked",
+				  NULL });
+}
+END_TEST
+
+START_TEST(an_srst_reference_that_axl_kept_as_text_becomes_an_object)
+{
+	take_version_5();
+	db_fixture_edit(path, "INSERT OR REPLACE INTO rehomeaxl SELECT pkid, 'srstName',"
+			      " iif(name = 'Default', 'Router', 'Disable') FROM devicepool");
+	after_upgrade((const char *[]){
+		"count(*) = 3 FROM srst",
+		"min(s.name IS iif(p.name = 'Default', 'Router', 'Disable')) FROM devicepool AS p"
+		" LEFT JOIN srst AS s ON s.pkid = p.fksrst",
+		NULL });
 }
 END_TEST
 
@@ -213,6 +268,13 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(every_released_row_keeps_its_values),
+		CASE(every_row_of_version_5_keeps_its_values),
+		{ .name = "version_5_is_marked_if_an_import_may_have_left_something_out",
+		  .test = version_5_is_marked_if_an_import_may_have_left_something_out,
+		  .setup = set_up,
+		  .teardown = db_fixture_folder_down,
+		  .loop_to = 4 },
+		CASE(an_srst_reference_that_axl_kept_as_text_becomes_an_object),
 		CASE(devices_get_their_product_without_firing_triggers),
 		CASE(a_version_3_group_with_a_new_standard_name_becomes_that_group),
 		CASE(users_columns_keep_their_definitions),

@@ -128,7 +128,7 @@ START_TEST(a_topology_reaches_callmanager_and_comes_back_from_its_database)
 	sip_digest_ha1("2002", "ccmsipline", "2002", ha1);
 	ck_assert_str_eq(phone.ha1, ha1);
 	ck_assert_str_eq(listed("siptrunk", "T"),
-			 "T;;p;f;127.c.0.90:5060,cube.example:5070;UDP;T;all;0;5;");
+			 "T;;p;f;127.c.0.90:5060,cube.example:5070;UDP;T;all;0;5;Hub_None;");
 	ck_assert_str_eq(listed("sipprofile", "T"), "T;;t;5;120;500;6;");
 	ck_assert_str_eq(listed("huntlist", NULL), "");
 	ck_assert_str_eq(listed("device", "[TUL]*"), "");
@@ -155,7 +155,8 @@ START_TEST(a_bad_topology_is_refused_with_its_line)
 		{ "sip_trunks = { { 'T', destinations = { 'a' } },\n"
 		  "{ 'U', destinations = { 'A:5060' } } }",
 		  "t.lua:4: Adding a trunk destination: a trunk already has" },
-		{ "route_groups = { { 'G', trunks = { 'T' } } }", "there is no SIP trunk T" },
+		{ "route_groups = { { 'G', trunks = { 'T' } } }",
+		  "there is no SIP trunk or gateway T" },
 		{ "route_patterns = { { '9', route_list = 'L' } }", "there is no route list L" },
 		{ "phones = { { 'S', dn = '1', digest_user = 'u' } }", "set both" },
 		{ "phones = { { 'S', dn = '1', model = 7960, digest_user = 'u',"
@@ -303,7 +304,7 @@ START_TEST(an_import_brings_trunks_and_routes_but_no_outside_phone)
 	ck_assert_str_eq(bat_query("SELECT dnorpattern, blockenable, coalesce(d.name, '-') FROM"
 				   " numplan n LEFT JOIN devicenumplanmap ON fknumplan = n.pkid"
 				   " LEFT JOIN device d ON d.pkid = fkdevice ORDER BY 1"),
-			 "1X|f|RL 2X|f|T 3X|t|Old 4X|t|-");
+			 "1X|f|RL 2X|f|T 3X|f|Old 4X|f|-");
 	ck_assert_str_eq(bat_query("SELECT sigdigits, tktransport, sipoptionspingretrycount FROM"
 				   " device d JOIN sipdevice ON fkdevice = d.pkid JOIN sipprofile f"
 				   " ON f.pkid = fksipprofile JOIN securityprofile s"

@@ -15,7 +15,7 @@ static const struct menu {
 	} pages[2];
 } menus[] = {
 	{ "System",
-	  { admin_cluster_kinds },
+	  { admin_cluster_kinds, admin_site_kinds },
 	  { { "service-parameters", "Service Parameters", "timers and limits of each service" },
 	    { "enterprise-parameters", "Enterprise Parameters",
 	      "settings of the whole cluster" } } },
