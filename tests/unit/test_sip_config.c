@@ -304,7 +304,7 @@ START_TEST(an_import_brings_trunks_and_routes_but_no_outside_phone)
 	ck_assert_str_eq(bat_query("SELECT dnorpattern, blockenable, coalesce(d.name, '-') FROM"
 				   " numplan n LEFT JOIN devicenumplanmap ON fknumplan = n.pkid"
 				   " LEFT JOIN device d ON d.pkid = fkdevice ORDER BY 1"),
-			 "1X|f|RL 2X|f|T 3X|f|Old 4X|f|-");
+			 "1X|f|RL 2X|f|T 3X|f|Old 4X|f|H");
 	ck_assert_str_eq(bat_query("SELECT sigdigits, tktransport, sipoptionspingretrycount FROM"
 				   " device d JOIN sipdevice ON fkdevice = d.pkid JOIN sipprofile f"
 				   " ON f.pkid = fksipprofile JOIN securityprofile s"
@@ -312,14 +312,14 @@ START_TEST(an_import_brings_trunks_and_routes_but_no_outside_phone)
 			 "4|2|3 99|1|6");
 	ck_assert_str_eq(bat_query("SELECT tkuserassociation FROM enduserdevicemap"), "3");
 	db = bat_db;
-	ck_assert_str_eq(pages(), "T>srv.example:5060(0) T>192.0.2.1:5070(0) RG>T "
+	ck_assert_str_eq(pages(), "T>srv.example:5060(0) T>192.0.2.1:5070(0) Gateways>H RG>H RG>T "
 				  "Old>Gateways@1 RL>RG@1 ");
 	db = NULL;
 	ck_assert(bat_noted("warnings", "real addresses", "T"));
 	ck_assert(bat_noted("warnings", "stays a simulated phone", "SEP1"));
 	ck_assert(bat_noted("warnings", "do not transform", "RL"));
 	ck_assert(bat_noted("skipped", "earlier trunk", "192.0.2.1:5070"));
-	ck_assert(bat_noted("skipped", "do not use SIP", "H"));
+	ck_assert_str_eq(bat_query("SELECT name FROM device WHERE tkclass = 2"), "H");
 	FAILS(bat_try("#routegroup.csv\nNAME,DEVICE NAME 1,SELECTION ORDER 1\nRG,T,n/a\n"));
 }
 END_TEST

@@ -1,6 +1,7 @@
 /* The end of a run: compares what the scenario did with what its text has. */
 #include <string.h>
 
+#include "common/db/db_sip.h"
 #include "sdl/view/fields.h"
 #include "sim/host/outside_cut.h"
 #include "sim/base/nearest.h"
@@ -184,8 +185,15 @@ static void judge_fact(struct engine *e, struct fact *f)
 	}
 }
 
-static bool has_phones(const struct sim_topology *t, unsigned site)
+static bool has_devices(const struct sim_topology *t, unsigned site)
 {
+	for (size_t i = 0; i < t->gateways_n; i++)
+		if (sim_site_of_pool(t, t->gateways[i].pool, NULL) == site)
+			return true;
+	for (size_t i = 0; i < t->sip_trunks_n; i++)
+		if (t->sip_trunks[i].pool &&
+		    sim_site_of_pool(t, t->sip_trunks[i].pool, NULL) == site)
+			return true;
 	for (size_t i = 0; i < t->devices_n; i++)
 		if (t->devices[i].kind == SIM_PHONE &&
 		    sim_site_of_pool(t, t->devices[i].pool, NULL) == site)
@@ -197,8 +205,8 @@ static bool has_phones(const struct sim_topology *t, unsigned site)
 static void judge_wan_failure(struct engine *e, unsigned number, int line)
 {
 	const struct sim_site *site = &engine_topology(e)->sites[number - 1];
-	bool used = site->nodes_n || has_phones(e->topology, number) ||
-		    has_phones(engine_topology(e), number);
+	bool used = site->nodes_n || has_devices(e->topology, number) ||
+		    has_devices(engine_topology(e), number);
 	size_t n;
 	const struct sim_program *programs = sim_host_programs(e->host, &n);
 
