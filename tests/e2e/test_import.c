@@ -158,13 +158,36 @@ START_TEST(the_audit_does_not_judge_a_sip_profile_that_the_export_omits)
 }
 END_TEST
 
+START_TEST(invalid_rows_are_skipped_on_request_and_the_summary_starts_with_the_result)
+{
+	rehome_script(
+		functions,
+		"printf 'Device Name,Device Pool,Directory Number 1\\nSEP1,DP-Wset,3901\\n"
+		"SEP2,DP-West,39 02\\n' >export/site.csv\n"
+		"printf 'Handset,Room\\nSEP3,12\\n' >export/Book1.csv; touch export/more.zip\n"
+		"refused 'site.csv: row 2 .* use --skip-invalid' import export; test ! -e x.db\n"
+		"import export --skip-invalid >out\n"
+		"head -1 out | grep '^x.db: created; .* 1 invalid row left out, 1 placeholder'\n"
+		"grep 'site.csv: row 2 (line 3), column 3 (Directory Number 1)' out\n"
+		"grep \"did you mean 'DP-West'\" out; grep Book1.csv out; grep more.zip out\n"
+		"test -z \"$(grep 'region.csv\\|Ignored columns' out)\"\n"
+		"tail -1 out | grep -x 'Next: rehome audit --database x.db'\n"
+		"cp x.db before; import export --skip-invalid --verbose | grep region.csv\n"
+		"cmp x.db before; sed -i 2d export/site.csv\n"
+		"refused 'no valid row' import export/site.csv --skip-invalid; cmp x.db before\n"
+		"printf 'name,MAC Address,Device Pool\\nSEP4,001122AABBCC,DP-West\\n' |\n"
+		"  admin import phone | grep 'MAC addresses'\n");
+}
+END_TEST
+
 START_TEST(a_running_cluster_sees_an_import)
 {
-	rehome_script(functions, "rehome admin create x.db --topology three-nodes\n"
-				 "rehome up --database x.db\n"
-				 "printf 'Device Name,Device Pool,Device Type,Directory Number 1\\n"
-				 "SEP9,devices,Cisco 8845,2001\\n' >phone.csv\n"
-				 "import phone.csv | grep 'x.db: updated'\n");
+	rehome_script(functions,
+		      "rehome admin create x.db --topology three-nodes\n"
+		      "rehome up --database x.db\n"
+		      "printf 'Device Name,Device Pool,Device Type,Directory Number 1,CSS\\n"
+		      "SEP9,devices,Cisco 8845,2001,New\\n' >phone.csv\n"
+		      "import phone.csv | grep 'x.db: updated'\n");
 	rehome_until(-1, "phone SEP9 show", "registered at");
 }
 END_TEST
@@ -179,6 +202,7 @@ int main(int argc, char **argv)
 		CASE(admin_import_takes_bat_headings_and_spreadsheet_forms),
 		CASE(admin_changes_define_placeholders_and_sql_reads_the_file),
 		CASE(the_audit_does_not_judge_a_sip_profile_that_the_export_omits),
+		CASE(invalid_rows_are_skipped_on_request_and_the_summary_starts_with_the_result),
 		CASE(a_running_cluster_sees_an_import),
 	};
 

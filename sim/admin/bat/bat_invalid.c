@@ -55,7 +55,7 @@ static int record(struct bat *bat, struct db_error *e)
 	int rc = 0;
 
 	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
-		if (row->table != table)
+		if (!table || row->table != table)
 			rc = admin_look(bat->admin,
 					"DELETE FROM rehomeunchecked WHERE kind = 'row' AND"
 					" rtrim(name, '0123456789') = ?1 || ' row '",

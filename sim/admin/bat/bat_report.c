@@ -309,15 +309,14 @@ static void print_assumed(FILE *out, const json_t *settings, bool verbose)
 	{
 		const bool shown = verbose || json_is_true(json_object_get(s, "affects_audit"));
 
-		group(files, text_of(s, "file"));
 		json_array_append_new(
 			group(shown ? files : others, text_of(s, "file")),
 			json_sprintf("%s = %s", text_of(s, "heading"),
 				     is(s, "value", "") ? "none" : text_of(s, "value")));
 	}
-	json_object_foreach(others, file, list) json_array_append_new(
-		group(files, file), json_sprintf("%zu minor setting%s", json_array_size(list),
-						 json_array_size(list) == 1 ? "" : "s"));
+	json_object_foreach(others, file, list)
+		json_array_append_new(group(files, "minor settings, which --verbose lists"),
+				      json_sprintf("%zu in %s", json_array_size(list), file));
 	json_decref(others);
 	print_groups(out, "Assumed, because the export does not have these values", files,
 		     SIZE_MAX);

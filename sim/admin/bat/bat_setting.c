@@ -29,6 +29,7 @@ static const char *const decisive[] = {
 	"sipprofile.enableoutboundoptionsping",
 	"siptrunk.fksipprofile",
 	"translation.calledpartytransformationmask",
+	"translation.fkdigitdiscardinstruction",
 	"translation.prefixdigitsout",
 };
 
