@@ -50,17 +50,15 @@ void bat_drop_invalid(struct bat *bat)
 /* A file replaces the record of an earlier file of the same name. */
 static int record(struct bat *bat, struct db_error *e)
 {
-	const struct bat_table *table = NULL;
 	char text[2 * BAT_NAME_SIZE];
 	int rc = 0;
 
 	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
-		if (!table || row->table != table)
+		if (!row->next_read || row->next_read->table != row->table)
 			rc = admin_look(bat->admin,
 					"DELETE FROM rehomeunchecked WHERE kind = 'row' AND"
 					" rtrim(name, '0123456789') = ?1 || ' row '",
 					1, &row->table->name, text, sizeof(text), e);
-		table = row->table;
 	}
 	for (const struct bat_row *row = bat->first_read; row && !rc; row = row->next_read) {
 		if (!row->invalid)
