@@ -93,14 +93,17 @@ static bool is_isolated(const struct audit_cluster *c, unsigned node)
 	return c->isolated && audit_has(c->isolated->nodes, node);
 }
 
+static bool is_behind_wan(const struct audit_cluster *c, const char *pool)
+{
+	return c->isolated && !strcmp(audit_pool_site(c->audit, pool), c->isolated->name);
+}
+
 /* 0 if no node of the step takes the call, 1 if one does, and -1 if one does but cannot reach the
  * far end. */
 static int try_step(const struct test_call *t, const CcRouteStep *step, const char *pool)
 {
 	struct sim_host *host = t->cluster->host;
-	const struct audit_site *isolated = t->cluster->isolated;
-	const bool far_end =
-		isolated && !strcmp(audit_pool_site(t->cluster->audit, pool), isolated->name);
+	const bool far_end = is_behind_wan(t->cluster, pool);
 	int result = 0;
 
 	for (size_t k = 0; k < step->n_node; k++) {
@@ -336,6 +339,25 @@ static struct request to_number(struct audit_cluster *c, const struct audit_numb
 
 /* ---- all calls ----------------------------------------------------------------------- */
 
+/* Whether a call of the healthy cluster must have the same result now, if it can be made. That
+ * spares most calls in the WAN failure of a branch without servers, of which there can be hundreds. */
+static bool is_unaffected(const struct audit_cluster *c, const struct audit_state *state,
+			  const struct audit_call *call)
+{
+	const struct audit *a = c->audit;
+	const struct db_trunk *trunk =
+		call->trunk ? sim_topology_trunk(a->topology, call->trunk) : NULL;
+
+	if (!c->isolated || c->isolated->nodes || !call->made || call->forwards_n)
+		return false;
+	if (call->trunk)
+		return !is_behind_wan(c,
+				      trunk ? trunk->pool
+					    : sim_topology_gateway(a->topology, call->trunk)->pool);
+	return call->ringing_n == 1 ? state->at[call->ringing[0]] != 0
+				    : call->unmatched || call->blocked;
+}
+
 static int call_numbers(struct audit_cluster *c, struct audit_call *calls, bool external,
 			struct sim_error *err)
 {
@@ -356,6 +378,10 @@ static int call_service(struct audit_cluster *c, struct audit_state *state, size
 			     .css = { s->css[0], s->css[1] },
 			     .pool = s->pool };
 
+	if (r.node && is_unaffected(c, state, &audit_healthy(c->audit)->services[i])) {
+		state->services[i] = audit_healthy(c->audit)->services[i];
+		return 0;
+	}
 	for (unsigned attempt = 0; r.node && !s->skipped; attempt++) {
 		r.number = s->dial;
 		if (call(c, &r, &state->services[i], err) < 0)
@@ -379,6 +405,11 @@ static int dial_all(struct audit_cluster *c, struct audit_state *state,
 	for (size_t i = 0; i < a->plan->dials_n; i++) {
 		struct audit_call *result = audit_dial_call(a, state, caller, i), slowly = { 0 };
 
+		if (r.node &&
+		    is_unaffected(c, state, audit_dial_call(a, audit_healthy(a), caller, i))) {
+			*result = *audit_dial_call(a, audit_healthy(a), caller, i);
+			continue;
+		}
 		r.number = a->plan->dials[i].number;
 		r.incomplete = false;
 		if (call(c, &r, result, err) < 0)
@@ -395,8 +426,6 @@ static int dial_all(struct audit_cluster *c, struct audit_state *state,
 int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct sim_error *err)
 {
 	const struct audit_plan *plan = c->audit->plan;
-	const size_t services =
-		plan->services_n - (state == audit_healthy(c->audit) ? 0 : plan->forwards_n);
 
 	if (call_numbers(c, state->calls, false, err) < 0 ||
 	    call_numbers(c, state->external, true, err) < 0)
@@ -404,7 +433,7 @@ int audit_call_all(struct audit_cluster *c, struct audit_state *state, struct si
 	for (size_t i = 0; i < plan->callers_n; i++)
 		if (dial_all(c, state, &plan->callers[i], err) < 0)
 			return -1;
-	for (size_t i = 0; i < services; i++)
+	for (size_t i = 0; i < audit_services_in(c->audit, state); i++)
 		if (call_service(c, state, i, err) < 0)
 			return -1;
 	return audit_cluster_advance(c, 2 * STEP_NS, err);

@@ -270,6 +270,12 @@ static bool silences(const struct audit *a, const struct audit_finding *k, const
 	return false;
 }
 
+static bool is_invented(const struct audit *a, const struct audit_caller *c)
+{
+	return audit_unchecked(a, "devicepool", c->pool) ||
+	       audit_unchecked(a, "group", a->devices[c->devices[0]].pool->group->name);
+}
+
 /* Phones without service already have a finding, which then is also about emergency calls. */
 static void mark_silenced(struct audit *a)
 {
@@ -277,7 +283,7 @@ static void mark_silenced(struct audit *a)
 	bool *can_call = audit_alloc(a, a->devices_n, sizeof(bool));
 
 	for (const struct audit_caller *c = plan->callers; c < plan->callers + plan->callers_n; c++)
-		for (size_t k = 0; k < plan->dials_n; k++)
+		for (size_t k = 0; k < plan->dials_n && !is_invented(a, c); k++)
 			for (size_t i = 0; plan->dials[k].emergency && i < c->devices_n; i++) {
 				const enum audit_reach reach =
 					audit_reach(a, audit_healthy(a), c, c->devices[i], k);

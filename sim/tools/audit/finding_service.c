@@ -87,7 +87,7 @@ static void report_route(struct audit *a, const struct audit_failure *f, size_t 
 	struct audit_finding *finding = existing(a, "", target, f);
 	json_t *lost = json_pack("{s:[], s:[]}", "names", "pools");
 
-	for (size_t i = first; i < a->plan->services_n; i++) {
+	for (size_t i = first; i < audit_services_in(a, f->state); i++) {
 		const char *both[] = { service_name(a, &a->plan->services[i]),
 				       a->plan->services[i].pool };
 
@@ -115,7 +115,7 @@ static void report_route(struct audit *a, const struct audit_failure *f, size_t 
 		s->caller ? audit_format(a, " from pool %s", names_in(a, lost, "pools")) : "",
 		target, audit_when(a, f));
 	for (const struct audit_failure *g = f; g < a->failures + a->failures_n; g++)
-		for (size_t i = 0; is_like(f, g) && i < a->plan->services_n; i++)
+		for (size_t i = 0; is_like(f, g) && i < audit_services_in(a, g->state); i++)
 			if (lacks_way_out(a, g, i, target)) {
 				audit_finding_failure(finding, g);
 				break;
@@ -130,7 +130,7 @@ static void find_routes(struct audit *a)
 	json_t *seen = json_object();
 
 	for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++)
-		for (size_t i = 0; i < a->plan->services_n; i++) {
+		for (size_t i = 0; i < audit_services_in(a, f->state); i++) {
 			const char *key;
 
 			if (!lacks_way_out(a, f, i, NULL))

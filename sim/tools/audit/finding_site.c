@@ -91,6 +91,8 @@ void audit_mention_placeholders(struct audit *a)
 		k->advice =
 			"Import the device pools, CallManager groups and servers, and audit again.";
 		json_array_clear(k->commands);
+		json_array_clear(k->cucm);
+		audit_fix_menu(a, k, "Bulk Administration > Import/Export > Export", NULL, NULL);
 		free(k->scenario);
 		k->scenario = NULL;
 	}

@@ -186,7 +186,7 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 					      lost_json(a, n->device ? "route point" : "hunt pilot",
 							n->dial, n->partition, n, &s->external[i]));
 	}
-	for (size_t i = 0; i < a->plan->services_n; i++) {
+	for (size_t i = 0; i < audit_services_in(a, s); i++) {
 		const struct audit_service *service = &a->plan->services[i];
 		json_t *o;
 

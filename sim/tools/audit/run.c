@@ -45,7 +45,7 @@ static void *take(char *base, size_t *used, size_t n, size_t size)
 	return p;
 }
 
-static struct audit_state *take_state(const struct audit *a, char *base, size_t *used)
+static struct audit_state *take_state(const struct audit *a, bool healthy, char *base, size_t *used)
 {
 	struct audit_state state = { 0 }, *shared;
 
@@ -58,7 +58,8 @@ static struct audit_state *take_state(const struct audit *a, char *base, size_t 
 	state.external = take(base, used, a->numbers_n + a->pilots_n, sizeof(*state.calls));
 	state.dialed =
 		take(base, used, a->plan->callers_n * a->plan->dials_n, sizeof(*state.calls));
-	state.services = take(base, used, a->plan->services_n, sizeof(*state.calls));
+	state.services = take(base, used, a->plan->services_n - (healthy ? 0 : a->plan->forwards_n),
+			      sizeof(*state.calls));
 	shared = take(base, used, 1, sizeof(state));
 	if (shared)
 		*shared = state;
@@ -74,11 +75,11 @@ static size_t lay_out(struct run *r, char *base)
 	r->tasks = take(base, &used, a->failures_n + AUDIT_NODES + a->apps_n, sizeof(*r->tasks));
 	a->forwarding = take(base, &used, a->numbers_n, sizeof(*a->forwarding));
 	for (struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++)
-		f->state = take_state(a, base, &used);
+		f->state = take_state(a, f == a->failures, base, &used);
 	for (size_t i = 0; i < a->steps_n; i++) {
 		a->steps[i].down.before = i ? a->steps[i - 1].after : audit_healthy(a);
-		a->steps[i].down.state = take_state(a, base, &used);
-		a->steps[i].after = take_state(a, base, &used);
+		a->steps[i].down.state = take_state(a, false, base, &used);
+		a->steps[i].after = take_state(a, false, base, &used);
 	}
 	return used;
 }

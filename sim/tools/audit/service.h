@@ -119,6 +119,11 @@ enum audit_reach audit_reach(const struct audit *a, const struct audit_state *s,
 /* ---- service.c ----------------------------------------------------------------------- */
 
 void audit_list_services(struct audit *a);
+/* How many of the services the state has results for. */
+static inline size_t audit_services_in(const struct audit *a, const struct audit_state *s)
+{
+	return a->plan->services_n - (s == audit_healthy(a) ? 0 : a->plan->forwards_n);
+}
 /* Given the result of a call on the healthy cluster, selects a better number for the service, and
  * returns true if there is one. attempt counts from 0. */
 bool audit_service_retry(struct audit *a, struct audit_service *s, const struct audit_call *call,

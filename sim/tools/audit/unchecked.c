@@ -62,7 +62,7 @@ static void list_state(struct audit *a, const struct audit_state *s)
 		list_call(a, "calls", a->numbers[i].dial, &s->calls[i]);
 		list_call(a, "calls", a->numbers[i].dial, &s->external[i]);
 	}
-	for (size_t i = 0; i < a->plan->services_n; i++)
+	for (size_t i = 0; i < audit_services_in(a, s); i++)
 		if (s->services[i].unchecked)
 			list_call(a, "calls", a->plan->services[i].dial, &s->services[i]);
 }
