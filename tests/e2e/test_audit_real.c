@@ -7,6 +7,7 @@
 #include <time.h>
 
 #define LAB	   "tests/e2e/audit-lab.lua"
+#define SITES	   "tests/e2e/audit-sites.lua"
 #define FAILURES   12
 #define PATIENCE_S 120
 #define CALLER	   "HQ1" /* in service after every failure */
@@ -29,6 +30,10 @@ static bool lists(const json_t *object, const char *key, const char *name)
 
 static const char *predicted_node(const json_t *failure, const char *device)
 {
+	if (lists(failure, "in_srst", device))
+		return audit_text(audit_element(result, "sites", "name",
+						audit_text(failure, "name") + strlen("WAN of ")),
+				  "srst");
 	if (lists(failure, "out_of_service", device))
 		return "";
 	AUDIT_EACH (move, failure, "moves")
@@ -181,10 +186,42 @@ START_TEST(real_processes_do_what_the_audit_predicts)
 }
 END_TEST
 
+START_TEST(wan_failures_and_a_restart_order_go_as_predicted)
+{
+	const json_t *healthy;
+	size_t compared = 0;
+
+	rehome_set_up();
+	result = audit_json(0, SITES " --no-report --maintenance hq1,hq2");
+	healthy = json_object_get(result, "healthy");
+	must("up " SITES);
+	must("app ivr open PORT");
+	await(state_differs, healthy);
+	AUDIT_EACH (f, result, "failures") {
+		const bool wan = audit_is(f, "kind", "wan");
+		const char *target = strrchr(audit_text(f, "name"), ' ');
+
+		if (!wan && !audit_is(f, "kind", "maintenance"))
+			continue;
+		ck_assert_int_eq(rehome_run("%s%s", wan ? "fail-wan" : "term", target), 0);
+		await(state_differs, f);
+		ck_assert_int_eq(rehome_run("%s%s", wan ? "restore-wan" : "start", target), 0);
+		ck_assert_uint_eq(audit_size(json_object_get(f, "step"), "devices_not_returned"),
+				  0);
+		await(devices_differ, healthy);
+		compared++;
+	}
+	await(state_differs, healthy);
+	ck_assert_uint_eq(compared, 4);
+	rehome_tear_down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(real_processes_do_what_the_audit_predicts, 0, FAILURES),
+		SUITE_CASE(wan_failures_and_a_restart_order_go_as_predicted),
 	};
 
 	return suite_main(argc, argv, "e2e/test_audit_real", cases,

@@ -59,6 +59,10 @@ static void check_devices(struct audit *a, const struct audit_step *s)
 static void check_application(struct audit *a, size_t app)
 {
 	const char *name = a->apps[app].name, *steps = NULL;
+	const char *who = audit_format(a, "%s %s",
+				       a->apps[app].source == AUDIT_ASSUMED
+					       ? "With the assumed CTIManagers, application"
+					       : "Application", name);
 	const unsigned home = audit_healthy(a)->apps[app].ctimanager;
 	const unsigned last = a->steps[a->steps_n - 1].after->apps[app].ctimanager;
 	struct audit_finding *finding;
@@ -70,8 +74,8 @@ static void check_application(struct audit *a, size_t app)
 				      audit_format(a, "%s at %s", name, s->name));
 			audit_finding_failure(finding, &s->down);
 			finding->summary = audit_format(
-				a, "Application %s has no CTIManager during the restart of %s.",
-				name, s->name);
+				a, "%s has no CTIManager during the restart of %s.",
+				who, s->name);
 			finding->advice =
 				"Give it a CTIManager that is not restarted in this step.";
 			json_array_clear(finding->cucm);
@@ -85,15 +89,15 @@ static void check_application(struct audit *a, size_t app)
 		finding = add(a, AUDIT_NOTE, "maintenance-moves-twice", name);
 		finding->summary = audit_format(
 			a,
-			"Application %s does not fall back, so it fails over at the restart of %s.",
-			name, steps);
+			"%s does not fall back, so it fails over at the restart of %s.",
+			who, steps);
 		finding->advice =
 			"To interrupt it only once, restart its backup before its primary.";
 	}
 	if (home && last && last != home) {
 		finding = add(a, AUDIT_NOTE, "maintenance-not-restored", name);
 		finding->summary = audit_format(
-			a, "Application %s does not fall back, and ends on %s instead of %s.", name,
+			a, "%s does not fall back, and ends on %s instead of %s.", who,
 			audit_node(a, last), audit_node(a, home));
 		finding->advice = "Reconnect the application after the last step.";
 	}
@@ -141,7 +145,7 @@ static void check_order(struct audit *a)
 		finding = add(a, AUDIT_WARNING, "maintenance-publisher-not-first",
 			      audit_node(a, publisher));
 		finding->summary =
-			audit_format(a, "The publisher, %s, is not restarted first and by itself.",
+			audit_format(a, "The publisher is not restarted first and by itself. It is %s, the node with the lowest number.",
 				     finding->subject);
 		finding->advice =
 			"Begin with the publisher. Subscribers get their configuration from "
