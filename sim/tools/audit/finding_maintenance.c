@@ -62,7 +62,8 @@ static void check_application(struct audit *a, size_t app)
 	const char *who = audit_format(a, "%s %s",
 				       a->apps[app].source == AUDIT_ASSUMED
 					       ? "With the assumed CTIManagers, application"
-					       : "Application", name);
+					       : "Application",
+				       name);
 	const unsigned home = audit_healthy(a)->apps[app].ctimanager;
 	const unsigned last = a->steps[a->steps_n - 1].after->apps[app].ctimanager;
 	struct audit_finding *finding;
@@ -74,8 +75,7 @@ static void check_application(struct audit *a, size_t app)
 				      audit_format(a, "%s at %s", name, s->name));
 			audit_finding_failure(finding, &s->down);
 			finding->summary = audit_format(
-				a, "%s has no CTIManager during the restart of %s.",
-				who, s->name);
+				a, "%s has no CTIManager during the restart of %s.", who, s->name);
 			finding->advice =
 				"Give it a CTIManager that is not restarted in this step.";
 			json_array_clear(finding->cucm);
@@ -88,17 +88,16 @@ static void check_application(struct audit *a, size_t app)
 	if (moves > 1) {
 		finding = add(a, AUDIT_NOTE, "maintenance-moves-twice", name);
 		finding->summary = audit_format(
-			a,
-			"%s does not fall back, so it fails over at the restart of %s.",
-			who, steps);
+			a, "%s does not fall back, so it fails over at the restart of %s.", who,
+			steps);
 		finding->advice =
 			"To interrupt it only once, restart its backup before its primary.";
 	}
 	if (home && last && last != home) {
 		finding = add(a, AUDIT_NOTE, "maintenance-not-restored", name);
-		finding->summary = audit_format(
-			a, "%s does not fall back, and ends on %s instead of %s.", who,
-			audit_node(a, last), audit_node(a, home));
+		finding->summary =
+			audit_format(a, "%s does not fall back, and ends on %s instead of %s.", who,
+				     audit_node(a, last), audit_node(a, home));
 		finding->advice = "Reconnect the application after the last step.";
 	}
 }
@@ -145,7 +144,9 @@ static void check_order(struct audit *a)
 		finding = add(a, AUDIT_WARNING, "maintenance-publisher-not-first",
 			      audit_node(a, publisher));
 		finding->summary =
-			audit_format(a, "The publisher is not restarted first and by itself. It is %s, the node with the lowest number.",
+			audit_format(a,
+				     "The publisher is not restarted first and by itself. It is "
+				     "%s, the node with the lowest number.",
 				     finding->subject);
 		finding->advice =
 			"Begin with the publisher. Subscribers get their configuration from "
