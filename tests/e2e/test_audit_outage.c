@@ -134,6 +134,11 @@ START_TEST(the_headquarters_is_the_largest_site_without_srst)
 	audit_assert(state(r, "WAN of shop"), "in_srst", "['SHOP1']");
 	assert_findings(r, "");
 
+	audit_assert(site(audit_json(0, "lab.db --site main=pub,sub,cm-nyc1"), "main"),
+		     "stands_for", "'Paris'");
+	assert_findings(audit_json(0, "lab.db --site hub_none=pub,sub,cm-nyc1"),
+			"warning:group-in-one-site:central warning:site-without-srst:Paris");
+
 	/* With all nodes elsewhere, it is a branch like any other. */
 	r = audit_json(0, "lab.db --no-report --site lyon=pub,sub,cm-nyc1");
 	audit_assert(state(r, "WAN of Paris"), "out_of_service", "['EAST1','HQ1']");
@@ -177,6 +182,18 @@ START_TEST(a_wan_failure_has_two_sides)
 	assert_has(finding(r, "group-in-one-site"), "summary",
 		   "If a, b are at site Oslo, as assumed");
 	assert_scenario(finding(r, "group-in-one-site"), 1);
+}
+END_TEST
+
+START_TEST(a_full_server_at_the_site_is_an_overload)
+{
+	audit_lab("nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b', 'c' } }, pools = { p = "
+		  "'g' },"
+		  "phones = { { 'P1', dn = '1001', pool = 'p', count = 3 } }");
+	locate("p", "Far");
+	admin("add parameter callmanager 'Maximum Number of Registered Devices' c --paramvalue 2");
+	assert_findings(audit_json(0, "lab.db --site far=c --site hub_none=a,b"),
+			"warning:overloaded-backup:c");
 }
 END_TEST
 
@@ -381,6 +398,7 @@ int main(int argc, char **argv)
 		CASE(the_headquarters_is_the_largest_site_without_srst),
 		CASE(the_fixes_of_wan_findings_work),
 		CASE(a_wan_failure_has_two_sides),
+		CASE(a_full_server_at_the_site_is_an_overload),
 		CASE(an_application_is_cut_off_with_its_site),
 		CASE(waiting_for_the_keepalives_gives_the_same_state),
 		CASE(there_can_be_more_sites_than_the_simulator_has),

@@ -129,6 +129,14 @@ static void assume_sites(struct audit *a, json_t *result)
 		       "The configuration does not say where its servers are. The audit assumes "
 		       "that %s. Correct this with --site SITE=NODE,NODE.",
 		       places ? places : ""));
+	if (a->sites->alias && strcmp(a->sites->alias, AUDIT_HUB) != 0)
+		assume(result, true,
+		       audit_format(a,
+				    "%s is taken for the main site, because it is the largest "
+				    "without SRST. "
+				    "If the servers are in a data center without phones, give "
+				    "--site " AUDIT_HUB "=NODE,NODE.",
+				    a->sites->alias));
 	assume(result, wan && apps,
 	       "An application that no topology places runs at the site of its primary "
 	       "CTIManager.");

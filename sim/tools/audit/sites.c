@@ -221,7 +221,9 @@ int audit_place_nodes(struct audit *a, const char *site, uint32_t nodes, struct 
 
 	if (a->topology->sites_n)
 		return 0;
-	to = strcasecmp(site, "Hub_None") ? site_named(a, site, "option") : a->sites;
+	if (!strcasecmp(site, AUDIT_HUB))
+		a->sites->alias = AUDIT_HUB;
+	to = strcasecmp(site, AUDIT_HUB) ? site_named(a, site, "option") : a->sites;
 	for (struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++) {
 		if (s == to || !(s->nodes & nodes))
 			continue;
@@ -328,7 +330,8 @@ void audit_complete_sites(struct audit *a)
 			site->nodes |= 1u << node;
 			site->assumed |= 1u << node;
 		}
-	if (a->sites->assumed && (site = headquarters(a)) != a->sites)
+	if (!a->topology->sites_n && a->sites->nodes && !a->sites->alias &&
+	    (site = headquarters(a)) != a->sites)
 		merge_into_main(a, site);
 	for (struct audit_app *app = a->apps; app < a->apps + a->apps_n; app++)
 		place_application(a, app);

@@ -10,12 +10,13 @@
 
 #include "sim/tools/audit/audit.h"
 
+#define AUDIT_HUB	      "Hub_None" /* the location of everything that has no other */
 #define AUDIT_DEFAULT_GATEWAY "Use Default Gateway" /* an SRST reference that names no router */
 
 struct audit_site {
 	const char *name;
-	const char *from;  /* "topology", "location", "srst" or "option" */
-	const char *alias; /* of the main site: the proposed site that it stands for, or NULL */
+	const char *from;	 /* "topology", "location", "srst" or "option" */
+	const char *alias;	 /* of the main site: the location that it stands for, or NULL */
 	uint32_t nodes, assumed; /* as bits; the assumed nodes are a subset */
 	size_t devices_n;	 /* includes trunks and gateways */
 };
