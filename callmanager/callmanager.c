@@ -45,7 +45,8 @@ static const struct sdl_type *const types[] = {
 
 void cm_program(struct sdl_config *config, struct cm_context *context)
 {
-	*context = (struct cm_context){ .incarnation = config->incarnation };
+	*context =
+		(struct cm_context){ .incarnation = config->incarnation, .far_end = &cm_far_end };
 	config->types = srst_is_router(config->node) ? types + 1 : types;
 	config->types_n = sizeof types / sizeof types[0] - 1;
 	config->accept_type = 0;

@@ -19,6 +19,11 @@ void da_trunks_loaded(struct sdl_process *self)
 	cm_trunk_plan_load_end(plan);
 }
 
+static struct sdl_pid create_far_end(struct sdl_process *self)
+{
+	return sdl_create(self, cm_context(self)->far_end);
+}
+
 int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_trunk_plan *plan = cm_context(self)->trunk_plan;
@@ -37,7 +42,7 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		cm_trunk_plan_used(plan, step);
 		da_tell_others(self, SIG_DaRouteUsedInd, step);
 	}
-	sdl_relay(self, trunk->config->gateway ? sdl_create(self, &cm_far_end) : trunk->sipd, sig);
+	sdl_relay(self, trunk->config->gateway ? create_far_end(self) : trunk->sipd, sig);
 	return sdl_state(self);
 }
 
@@ -55,6 +60,6 @@ int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
 
 int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	sdl_relay(self, sdl_create(self, &cm_far_end), sig);
+	sdl_relay(self, create_far_end(self), sig);
 	return sdl_state(self);
 }

@@ -569,6 +569,41 @@ START_TEST(a_header_names_the_elements_that_are_not_simulated)
 }
 END_TEST
 
+START_TEST(gateways_local_route_groups_and_srst_references_survive_updates)
+{
+	managed_admin(m, "add gateway S0/DS1-0@gw MGCP --pool devices");
+	managed_admin(m, "add routegroup PRI S0/DS1-0@gw");
+	managed_admin(m, "add localroutegroup Local");
+	managed_admin(m, "add routelist Out devices Local");
+	managed_admin(m, "add routepattern 911");
+	ok("updateRouteGroup", "<name>PRI</name><addMembers/><newName>T1</newName>");
+	ok("getRouteGroup", "<name>T1</name>");
+	IS("//member/deviceName", "S0/DS1-0@gw");
+	ok("updateRouteGroup",
+	   "<name>T1</name><members><member><deviceSelectionOrder>1"
+	   "</deviceSelectionOrder><deviceName>S0/DS1-0@gw</deviceName></member></members>");
+	ok("updateRouteList",
+	   "<name>Out</name><addMembers><member><routeGroupName>T1</routeGroupName>"
+	   "<selectionOrder>2</selectionOrder></member></addMembers>");
+	ok("getRouteList", "<name>Out</name>");
+	IS("concat(//member[1]/routeGroupName, ' ', //member[2]/routeGroupName)", "Local T1");
+	ok("updateRoutePattern", "<pattern>911</pattern><destination><gatewayName>S0/DS1-0@gw"
+				 "</gatewayName></destination>");
+	fails("removeRouteGroup", "<name>Local</name>", "5007", "not found");
+	ok("executeSQLQuery", "<sql>select d.name from device d, devicenumplanmap m where"
+			      " m.fkdevice = d.pkid and d.tkclass = 2</sql>");
+	IS("//row/name", "S0/DS1-0@gw");
+	ok("getRoutePattern", "<pattern>911</pattern>");
+	IS("//destination/gatewayName", "S0/DS1-0@gw");
+	ok("getDevicePool", "<name>devices</name>");
+	IS("//srstName", "Disable");
+	ok("updateDevicePool", "<name>devices</name><srstName>Router</srstName>");
+	ok("executeSQLQuery",
+	   "<sql>select s.name from srst s, devicepool p where p.fksrst = s.pkid</sql>");
+	IS("//row/name", "Router");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -592,6 +627,7 @@ int main(int argc, char **argv)
 		CASE(what_cucm_refuses_is_refused),
 		CASE(parameters_are_found_by_their_internal_names),
 		CASE(a_header_names_the_elements_that_are_not_simulated),
+		CASE(gateways_local_route_groups_and_srst_references_survive_updates),
 	};
 
 	return suite_main(argc, argv, "cluster/test_axl_objects", cases,

@@ -36,7 +36,10 @@ static void set_up(void)
 		"add routegroup Carriers Carrier",
 		"add localroutegroup Local",
 		"add routegroup Spare",
-		"add routelist PSTN devices Carriers",
+		"add gateway S0/DS1-0@gw MGCP --pool devices",
+		"change routegroup Spare --members S0/DS1-0@gw",
+		"add routelist PSTN devices Carriers,Local",
+		"change routepattern 9.! --destination S0/DS1-0@gw",
 		"change parameter enterprise 'Enable Dependency Records' --paramvalue True",
 	};
 	struct db_error e = { 0 };

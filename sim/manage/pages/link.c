@@ -5,19 +5,24 @@
 #include "sim/manage/pages/page.h"
 
 #define MATCHES_MAX 100
+#define KIND(name)  (1u << DB_KIND_##name)
 
 /* The types that are not the title of exactly one kind. */
 static const struct wide_type {
 	const char *type;
-	enum db_kind kind;
+	unsigned kinds;	    /* bits by enum db_kind */
 	bool any_partition; /* its names omit the partition */
 } wide_types[] = {
-	{ "device", DB_KIND_DEVICE, false },
-	{ "user", DB_KIND_USER, false },
-	{ "directory number", DB_KIND_NUMBER, false },
-	{ "forward of number", DB_KIND_NUMBER, false },
-	{ "number", DB_KIND_NUMBER, true },
-	{ "park number", DB_KIND_NUMBER, true },
+	{ "device", KIND(DEVICE), false },
+	{ "user", KIND(USER), false },
+	{ "directory number", KIND(NUMBER), false },
+	{ "forward of number", KIND(NUMBER), false },
+	{ "number", KIND(NUMBER), true },
+	{ "park number", KIND(NUMBER), true },
+	{ "route group", KIND(ROUTE_GROUP), false }, /* or a local one */
+	{ "SIP trunk or gateway", KIND(TRUNK) | KIND(GATEWAY), false },
+	{ "SIP trunk, gateway or route list", KIND(TRUNK) | KIND(GATEWAY) | KIND(ROUTE_LIST),
+	  false },
 };
 
 static const struct wide_type *wide_type(const char *type)
@@ -95,7 +100,8 @@ void page_open(struct page *p)
 	for (size_t i = 0; type && (kind = admin_kind_at(i)); i++) {
 		struct admin_search search = { .kind = kind, .brief = true, .limit = MATCHES_MAX };
 
-		if (kind->depends != (int)type->kind || !(kind->can & ADMIN_CAN_CHANGE))
+		if (kind->depends < 0 || !(type->kinds >> kind->depends & 1) ||
+		    !(kind->can & ADMIN_CAN_CHANGE))
 			continue;
 		split_key(p, kind, name, search.equal);
 		if (type->any_partition)
