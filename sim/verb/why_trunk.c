@@ -325,7 +325,8 @@ bool sim_why_routed_number(struct sim_why *w)
 
 		first = first ? first : target;
 	}
-	a.unchecked += say_unchecked(w, OF_MISSING_NUMBER, w->name);
+	if (!json_object_size(told))
+		a.unchecked = say_unchecked(w, OF_MISSING_NUMBER, w->name);
 	if (first && json_object_size(told) == 1)
 		explain(w, first);
 	json_decref(told);
