@@ -373,6 +373,27 @@ START_TEST(a_step_without_a_backup_fails_the_audit)
 }
 END_TEST
 
+START_TEST(emergency_calls_are_followed_through_steps_and_assumed_places)
+{
+	const json_t *r, *wan = NULL;
+
+	audit_lab(
+		"nodes = { 'a', 'b', 'far1' }, groups = { g = { 'a', 'b' }, h = { 'far1', 'a' } },"
+		"pools = { p = 'g', q = 'h' }, phones = { { 'Q1', dn = '2001', pool = 'q' }, { "
+		"'P1', dn = '1001', pool = 'p' } },"
+		"sip_trunks = { { 'OUT', pool = 'p', destinations = { '127.0.0.91' } } },"
+		"route_patterns = { { '911', trunk = 'OUT' } }");
+	locate("q", "Far");
+	r = audit_json(1, "lab.db --maintenance a+b,far1");
+	audit_assert(finding(r, "maintenance-blocks-emergency"), "devices", "['P1','Q1']");
+	assert_has(r, "summary", "restart of a + b");
+	AUDIT_EACH (k, r, "findings")
+		if (audit_lists(json_object_get(k, "failures"), "WAN of Far"))
+			wan = k;
+	assert_has(wan, "summary", "If far1 is at site Far, as assumed, then 1 phone");
+}
+END_TEST
+
 START_TEST(a_wrong_order_is_refused)
 {
 	static const char *const orders[][2] = {
@@ -408,6 +429,7 @@ int main(int argc, char **argv)
 		CASE(devices_that_do_not_return_have_no_time),
 		CASE(a_step_begins_where_the_last_one_ended),
 		CASE(a_step_without_a_backup_fails_the_audit),
+		CASE(emergency_calls_are_followed_through_steps_and_assumed_places),
 		CASE(a_wrong_order_is_refused),
 	};
 

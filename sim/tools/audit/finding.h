@@ -86,6 +86,8 @@ void audit_mention_srst(struct audit *a, struct audit_finding *finding,
 			const struct audit_failure *f);
 /* Makes the summary conditional if the site of one of these nodes is only assumed. */
 void audit_mention_places(struct audit *a, struct audit_finding *finding, uint32_t nodes);
+/* The same for the findings from index `first` on, if the first of their failures is a WAN failure. */
+void audit_mention_wan_places(struct audit *a, size_t first);
 /* Rewords all findings so far whose devices are in a placeholder pool or group. */
 void audit_mention_placeholders(struct audit *a);
 bool audit_is_placeholder(struct audit *a, const char *kind, const char *name);

@@ -2,6 +2,7 @@
 #include "sim/tools/audit/finding.h"
 
 #include "sim/tools/audit/maintenance.h"
+#include "sim/tools/audit/service.h"
 #include "sim/tools/audit/sites.h"
 
 static struct audit_finding *add(struct audit *a, enum audit_severity severity, const char *kind,
@@ -56,6 +57,51 @@ static void check_devices(struct audit *a, const struct audit_step *s)
 			  "back before this step, or change the order.";
 }
 
+/* The first emergency number that the step takes from that phone, or NULL. */
+static const char *lost_number(const struct audit *a, const struct audit_step *s,
+			       const struct audit_caller *c, size_t device)
+{
+	for (size_t k = 0; k < a->plan->dials_n; k++)
+		if (a->plan->dials[k].emergency &&
+		    audit_reach(a, audit_healthy(a), c, device, k) == AUDIT_WORKS &&
+		    audit_reach(a, s->down.state, c, device, k) >= AUDIT_NO_SERVICE)
+			return a->plan->dials[k].number;
+	return NULL;
+}
+
+static void check_emergency(struct audit *a, const struct audit_step *s)
+{
+	struct audit_finding *finding = NULL;
+	const char *first = NULL;
+
+	for (const struct audit_caller *c = a->plan->callers;
+	     c < a->plan->callers + a->plan->callers_n; c++)
+		for (size_t i = 0; i < c->devices_n; i++) {
+			const char *number = lost_number(a, s, c, c->devices[i]);
+
+			if (!number)
+				continue;
+			if (!finding) {
+				finding = add(a, AUDIT_WARNING, "maintenance-blocks-emergency",
+					      s->name);
+				first = number;
+			}
+			json_array_append(finding->devices, a->devices[c->devices[i]].name);
+		}
+	if (!finding)
+		return;
+	finding->emergency = true;
+	audit_finding_failure(finding, &s->down);
+	finding->summary = audit_format(
+		a, "During the restart of %s, %s cannot make emergency calls, such as to %s.",
+		s->name, audit_count(a, json_array_size(finding->devices), "phone"), first);
+	finding->advice = s->nodes & (s->nodes - 1)
+				  ? "Restart these nodes one at a time, or provide another way to "
+				    "make emergency calls meanwhile."
+				  : "Fix the other findings about this node first, or provide "
+				    "another way to make emergency calls meanwhile.";
+}
+
 static void check_application(struct audit *a, size_t app)
 {
 	const char *name = a->apps[app].name, *steps = NULL;
@@ -99,6 +145,8 @@ static void check_application(struct audit *a, size_t app)
 			audit_format(a, "%s does not fall back, and ends on %s instead of %s.", who,
 				     audit_node(a, last), audit_node(a, home));
 		finding->advice = "Reconnect the application after the last step.";
+		json_array_clear(finding->cucm);
+		audit_fix_menu(a, finding, "application", name, NULL);
 	}
 }
 
@@ -167,6 +215,7 @@ void audit_find_in_maintenance(struct audit *a)
 	check_order(a);
 	for (size_t i = 0; i < a->steps_n; i++) {
 		check_devices(a, &a->steps[i]);
+		check_emergency(a, &a->steps[i]);
 		check_return(a, &a->steps[i]);
 	}
 	for (size_t i = 0; i < a->apps_n; i++)

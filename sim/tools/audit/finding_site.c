@@ -7,6 +7,7 @@
 
 #include "sim/base/lua_text.h"
 #include "sim/tools/audit/sites.h"
+#include "sim/tools/audit/view.h"
 
 /* ---- reservations -------------------------------------------------------------------- */
 
@@ -29,14 +30,39 @@ void audit_mention_srst(struct audit *a, struct audit_finding *finding,
 			n == 1 ? "1 phone falls" : audit_format(a, "%zu phones fall", n));
 }
 
-void audit_mention_places(struct audit *a, struct audit_finding *finding, uint32_t nodes)
+static void make_conditional(struct audit *a, struct audit_finding *finding, const char *places)
 {
-	const char *places = audit_assumed_places(a, nodes), *s = finding->summary;
+	const char *s = finding->summary;
 	const bool is_name = !strncmp(s, finding->subject, strlen(finding->subject));
 
 	if (places)
 		finding->summary = audit_format(a, "If %s, as assumed, then %c%s", places,
 						is_name ? *s : tolower((unsigned char)*s), s + 1);
+}
+
+void audit_mention_places(struct audit *a, struct audit_finding *finding, uint32_t nodes)
+{
+	make_conditional(a, finding, audit_assumed_places(a, nodes));
+}
+
+void audit_mention_wan_places(struct audit *a, size_t first)
+{
+	const bool guessed = audit_assumed_places(a, UINT32_MAX) != NULL;
+
+	for (struct audit_finding *k = a->findings + first;
+	     guessed && k < a->findings + a->findings_n; k++)
+		for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n;
+		     f++) {
+			if (!audit_lists(k->failures, f->name))
+				continue;
+			if (f->wan && f->wan->nodes)
+				audit_mention_places(a, k, f->wan->nodes);
+			else if (f->wan)
+				make_conditional(
+					a, k,
+					audit_format(a, "site %s has no server", f->wan->name));
+			break;
+		}
 }
 
 bool audit_is_placeholder(struct audit *a, const char *kind, const char *name)
@@ -95,6 +121,7 @@ void audit_mention_placeholders(struct audit *a)
 		audit_fix_menu(a, k, "Bulk Administration > Import/Export > Export", NULL, NULL);
 		free(k->scenario);
 		k->scenario = NULL;
+		k->emergency = false;
 	}
 }
 

@@ -261,16 +261,20 @@ void audit_drop_repeated_additions(const json_t *result)
 
 void audit_find(struct audit *a)
 {
+	size_t worded;
+
 	audit_find_in_groups(a);
 	audit_find_in_sites(a);
 	audit_find_in_maintenance(a);
 	audit_mention_placeholders(a);
+	worded = a->findings_n;
 	audit_find_in_applications(a);
 	audit_find_in_route_points(a);
 	audit_find_in_trunks(a);
 	find_unexplained(a);
 	audit_find_in_dialed(a);
 	audit_find_in_services(a);
+	audit_mention_wan_places(a, worded);
 	audit_list_unchecked(a);
 	if (a->findings_n)
 		qsort(a->findings, a->findings_n, sizeof(*a->findings), worst_first);
