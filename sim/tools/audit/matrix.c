@@ -217,7 +217,8 @@ static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const
 	if (lost)
 		fprintf(f, "%lld without service", lost);
 	if (srst)
-		fprintf(f, "<div>%lld in SRST</div>", srst);
+		fprintf(f, "<div>%lld %sin SRST</div>", srst,
+			audit_is(state, "kind", "wan") ? "" : "of them ");
 	if (moved) {
 		fprintf(f, "<div>%lld move to</div>", moved);
 		audit_put_names(f, "<small>", effect, "to", SIZE_MAX, "</small>");

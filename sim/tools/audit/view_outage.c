@@ -115,10 +115,15 @@ void audit_view_outage(const struct audit_view *v, const json_t *state)
 {
 	struct audit_topic srst = { v, "in SRST", 1, 0 };
 	struct audit_topic time = { v, "time", 2 * v->lines_max, 0 };
+	const bool wan = audit_is(state, "kind", "wan");
 	char count[40];
 
-	snprintf(count, sizeof(count), "%zu phone%s: ", audit_size(state, "in_srst"),
-		 audit_size(state, "in_srst") == 1 ? "" : "s");
+	if (wan && !audit_size(state, "pools"))
+		v->line(v->arg, "devices", "all stay registered where they are", false);
+	snprintf(count, sizeof(count), "%zu %s: ", audit_size(state, "in_srst"),
+		 !wan				     ? "of those without service"
+		 : audit_size(state, "in_srst") == 1 ? "phone"
+						     : "phones");
 	say_names(&srst, false, count, state, "in_srst");
 	if (audit_number(state, "recovery_s"))
 		audit_say(&time, false, "the last device that recovers is back within %lld s",
