@@ -249,6 +249,7 @@ struct request {
 	const char *number;
 	const char *css[2], *pool; /* NULL or "": none */
 	bool external, incomplete;
+	bool forward; /* to a route point or hunt pilot, whose findings mention an older import */
 };
 
 /* The caller hangs up after that many steps. */
@@ -278,6 +279,10 @@ static int dial(struct test_call *t, struct audit_cluster *c, const struct reque
 		return -1;
 	for (size_t i = 0; i < m.n_css && !result->unchecked; i++)
 		result->unchecked = audit_unchecked(c->audit, "searchspace", css[i]);
+	if (!r->forward && !result->unchecked &&
+	    (result->no_way_out || result->unmatched ||
+	     (result->blocked && result->pattern && !*result->pattern->target)))
+		result->unchecked = audit_unchecked(c->audit, "database", "earlier import");
 	if (result->no_way_out && m.pool && !result->unchecked) /* it may have local route groups */
 		result->unchecked = audit_unchecked(c->audit, "devicepool", m.pool);
 	return 0;
@@ -334,7 +339,8 @@ static struct request to_number(struct audit_cluster *c, const struct audit_numb
 				 .pool = n->device	   ? n->device->pool->name
 					 : plan->callers_n ? plan->callers->pool
 							   : NULL,
-				 .external = external };
+				 .external = external,
+				 .forward = true };
 }
 
 /* ---- all calls ----------------------------------------------------------------------- */

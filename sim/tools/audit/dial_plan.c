@@ -212,7 +212,7 @@ void audit_read_plan(struct audit *a)
 	audit_query(a,
 		    "SELECT 1 FROM rehomeplaceholder WHERE kind IN ('partition', 'searchspace', "
 		    "'devicepool') "
-		    "UNION SELECT 1 FROM rehomeunchecked WHERE kind IN ('row', 'database')",
+		    "UNION SELECT 1 FROM rehomeunchecked WHERE kind = 'row'",
 		    NULL, &n);
 	a->plan->partial = n ? "the import is incomplete, so the number may exist" : NULL;
 }

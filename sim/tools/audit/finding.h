@@ -90,7 +90,6 @@ void audit_mention_places(struct audit *a, struct audit_finding *finding, uint32
 void audit_mention_wan_places(struct audit *a, size_t first);
 /* Rewords all findings so far whose devices are in a placeholder pool or group. */
 void audit_mention_placeholders(struct audit *a);
-bool audit_is_placeholder(struct audit *a, const char *kind, const char *name);
 
 /* ---- result_outage.c: each adds members to the JSON object ---------------------------- */
 

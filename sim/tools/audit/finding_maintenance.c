@@ -188,7 +188,7 @@ static void check_order(struct audit *a)
 
 	/* A partial export does not say which node is the publisher. */
 	if (!audit_has(omitted, publisher) && a->steps->nodes != 1u << publisher &&
-	    !audit_is_placeholder(a, "node", audit_node(a, publisher))) {
+	    !audit_unchecked(a, "node", audit_node(a, publisher))) {
 		finding = add(a, AUDIT_WARNING, "maintenance-publisher-not-first",
 			      audit_node(a, publisher));
 		finding->summary =

@@ -276,11 +276,6 @@ static void check_server_failures(struct audit *a, const struct audit_number *n,
 			continue;
 		if (!finding) {
 			finding = add(a, n, "forward-out-of-service");
-			finding->summary = audit_format(
-				a, "Route point %s loses calls %s: a call to %s%s %s.",
-				n->device->is->name, audit_when(a, f), n->dial,
-				outside ? " from a trunk" : "", audit_call_text(a, n, call));
-			fix(a, finding, n, call, NULL);
 			finding->advice = audit_format(a,
 						       "Fix the other findings about this failure "
 						       "first. If this one remains: %s",

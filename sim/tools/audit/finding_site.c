@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/lua_text.h"
+#include "sim/tools/audit/service.h"
 #include "sim/tools/audit/sites.h"
 #include "sim/tools/audit/view.h"
 
@@ -65,24 +66,15 @@ void audit_mention_wan_places(struct audit *a, size_t first)
 		}
 }
 
-bool audit_is_placeholder(struct audit *a, const char *kind, const char *name)
-{
-	size_t n;
-
-	audit_query(a, "SELECT 1 FROM rehomeplaceholder WHERE kind || ' ' || name = ?1",
-		    audit_format(a, "%s %s", kind, name), &n);
-	return n > 0;
-}
-
 /* By pool: the placeholder that decides its redundancy, or NULL. */
 static const char **placeholders(struct audit *a)
 {
 	const char **names = (const char **)audit_alloc(a, a->pools_n, sizeof(*names));
 
 	for (const struct audit_pool *p = a->pools; p < a->pools + a->pools_n; p++)
-		if (audit_is_placeholder(a, "devicepool", p->name))
+		if (audit_unchecked(a, "devicepool", p->name))
 			names[p - a->pools] = audit_format(a, "device pool %s", p->name);
-		else if (p->group && audit_is_placeholder(a, "group", p->group->name))
+		else if (p->group && audit_unchecked(a, "group", p->group->name))
 			names[p - a->pools] = audit_format(a, "group %s", p->group->name);
 	return names;
 }

@@ -85,6 +85,12 @@ static const char *const dependencies[][2] = {
 
 static void qualify(struct audit *a, struct audit_finding *k, const char **settings, size_t n)
 {
+	if ((strstr(k->kind, "forward") || strstr(k->kind, "ping") || strstr(k->kind, "inbound")) &&
+	    audit_unchecked(a, "database", "earlier import"))
+		k->summary = audit_format(a,
+					  "%s If an older Rehome imported this database, import "
+					  "the export again first.",
+					  k->summary);
 	for (size_t i = 0; i < sizeof(dependencies) / sizeof(dependencies[0]); i++)
 		for (size_t s = 0; s < n && fnmatch(dependencies[i][0], k->kind, 0) == 0; s++)
 			if (fnmatch(dependencies[i][1], settings[s], 0) == 0) {
