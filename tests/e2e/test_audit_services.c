@@ -78,6 +78,9 @@ static const struct row {
 	{ BRANCH("true") TRUNK("pool = 'r', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
 	  "route-needs-wan:t", NULL },
 	/* other patterns */
+	{ "phones = { { 'SEP1', dn = '1', pool = 'q' }, { 'SEP2', dn = '2', pool = 'r' } }, " TRUNK(
+		  "pool = 'q'") ROUTES("{ '9.!', trunk = 't' }"),
+	  "", 1, "group-of-one:h trunk-on-one-node:t", "This affects calls to 9.!." },
 	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES("{ '9.!', trunk = 't' }"), "", 0,
 	  "trunk-on-one-node:t", "This affects calls to 9.!." },
 	{ PHONES "translations = { { '0', mask = '1999' } }", "", 0, "translation-fails:0",

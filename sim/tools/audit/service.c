@@ -28,7 +28,7 @@ static struct audit_service *add(struct audit *a, struct audit_service service)
 /* The pattern's own partition is searched alone, so that a class of service cannot block the call.
  * That does not suit a pattern that goes on in the caller's search spaces. */
 static void add_pattern(struct audit *a, const struct audit_pattern *p,
-			const struct audit_caller *c)
+			const struct audit_caller *c, bool local)
 {
 	struct audit_service *s = add(
 		a, (struct audit_service){
@@ -36,6 +36,7 @@ static void add_pattern(struct audit *a, const struct audit_pattern *p,
 			   .dial = audit_instance(a, p->pattern, 0),
 			   .pattern = p,
 			   .caller = c,
+			   .local = local,
 			   .css = { audit_partition_css(a, audit_partition(a, p->partition)), "" },
 			   .pool = c ? c->pool : "" });
 
@@ -79,14 +80,14 @@ static void list_pattern(struct audit *a, const struct audit_pattern *p, json_t 
 			continue;
 		if ((everywhere && is_new(a, seen, p->target, local ? c->pool : c->site)) ||
 		    !called)
-			add_pattern(a, p, c);
+			add_pattern(a, p, c, local);
 		called = true;
 	}
 	if (!called && (local || (p->translation && p->originator)))
 		audit_not_checked(a, "patterns", audit_key(a, p->pattern, p->partition),
 				  "their result depends on the caller, and no phone can dial them");
 	else if (!called)
-		add_pattern(a, p, NULL);
+		add_pattern(a, p, NULL, false);
 }
 
 /* ---- finding a number that exercises a pattern --------------------------------------- */

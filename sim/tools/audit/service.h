@@ -52,7 +52,8 @@ struct audit_service {
 	const char *css[2], *pool;
 	const char *forward; /* the column, such as "cfurdestination" */
 	const char *devices; /* that have the forward, separated by commas */
-	bool skipped;	     /* no number was found that exercises it */
+	bool local; /* its route has a local route group, so only callers of that pool are alike */
+	bool skipped; /* no number was found that exercises it */
 };
 
 struct audit_plan {
