@@ -78,8 +78,10 @@ static const struct flaw {
 	  "warning:no-failure-forward:RP", "['RP']", NULL },
 	{ NODES REDUNDANT PHONES POINT("dn = '5000', cfna = '5000'"), "", 0,
 	  "warning:no-failure-forward:RP", "['RP']", NULL },
-	{ NODES REDUNDANT PARTITIONS POINT("dn = '\\\\+4930500', partition = 'Main Desk', "
-					   "cfna = '+4930100', cfof = '+4930100'"),
+	{ NODES REDUNDANT PARTITIONS POINT(
+		  "dn = '\\\\+4930500', partition = 'Main Desk', "
+		  "cfna = '+4930100', cfof = '+4930100'") "search_spaces = { Desk = { 'Main Desk' "
+							  "} }",
 	  "", 0, "warning:no-failure-forward:RP", "['RP']", NULL },
 	{ NODES REDUNDANT PHONES POINT(
 		  "dn = '5000', cfna = '9555'") "route_patterns = { { '9!', block = true } }",

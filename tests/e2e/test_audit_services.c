@@ -61,9 +61,16 @@ static const struct row {
 	  "", 0, "", NULL },
 	{ PHONE("pool = 'p', css = 'Empty'")
 		  SOUND_TRUNK ROUTES(EMERGENCY "{ '112', partition = 'None', trunk = 't' }"),
-	  "--dial 911", 0, "!emergency-call-fails:911", "--dial does not name them" },
+	  "--dial 911", 0, "!emergency-call-fails:911", NULL },
 	{ PHONES SOUND_TRUNK ROUTES("{ '9.!', trunk = 't' }"), "--dial '9 (555) 0100' --dial 8123",
 	  0, "call-fails:8123", "matches nothing" },
+	{ PHONES SOUND_TRUNK ROUTES("{ '911', block = true }, { '9.911', trunk = 't' }"), "", 0,
+	  "!emergency-call-fails:911", "is blocked by pattern 911" },
+	{ PHONES TRUNK("pool = 'q', css = 'Local'") ROUTES(EMERGENCY), "--dial 1001", 0,
+	  "!emergency-call-lost:911 trunk-on-one-node:t", "but emergency calls fail" },
+	{ PHONES SOUND_TRUNK ROUTES(
+		  EMERGENCY) "translations = { { '9', mask = '1001', urgent = true } }",
+	  "", 0, "!emergency-call-captured:911", "an urgent pattern matches 9." },
 	/* gateways and sites */
 	{ PHONES
 	  "gateways = { { 'S0/DS1-0@gw', protocol = 'MGCP', pool = 'p', group = 'h' } }, " LIST(
@@ -97,7 +104,20 @@ static const struct row {
 	{ PHONE("pool = 'p', cfur = '1001'"), "", 0, "", NULL },
 	{ PHONES POINT("cfna = '1999', cfna_int = '1001', cfof = '1001'") IVR, "", 0,
 	  "external-forward-fails:RP", "--cfnadestination 1001" },
+	{ "phones = { { 'SEP1', dn = '1', pool = 'p', cfa = '2' }, { 'SEP2', dn = '2', pool = 'p', "
+	  "cfa = '1' } }",
+	  "", 0, "forward-fails:forwards", "in a loop" },
+	{ PHONES POINT("cfna = '1001', cfb = '1999'") IVR, "", 0, "forward-fails:forwards",
+	  "RP forwards to 1999" },
+	{ PHONES POINT("cfna = '1002', css = 'Local'") IVR, "", 0,
+	  "forward-without-search-space:forwards", "RP forwards to 1002" },
+	{ PHONES POINT("cfna = '1002', cfna_css = 'Local'") IVR, "", 0, "", NULL },
 	/* hunting and park */
+	{ PHONES HUNT("'1001'", "") "hunt_pilots = { { '7000', hunt_list = 'H', cfb = '4444' } }",
+	  "", 0, "forward-fails:forwards", "pilot 7000 forwards to 4444" },
+	{ PHONES "partitions = { 'In', 'Out', 'None', 'Park' }, park_numbers = { { '77XX', node = "
+		 "'a', partition = 'Park' } }",
+	  "", 0, "partition-unreachable:Park", NULL },
 	{ PHONES HUNT("'1001'", ""), "", 0, "", NULL },
 	{ PHONES HUNT("", ""), "", 0, "hunt-pilot-fails:7000", "rings no member" },
 	{ PHONES HUNT("'1001'", "enabled = false"), "", 0, "hunt-pilot-fails:7000", "Enable" },
@@ -113,7 +133,7 @@ static const struct row {
 	{ PHONES POINT("partition = 'Out', cfna = '1001'") IVR SOUND_TRUNK, "", 0,
 	  "not-dialable-from-trunks:trunks", "can dial 5000" },
 	{ PHONES POINT("cfna = '1001'") IVR TRUNK("pool = 'p', significant_digits = 3"), "", 0,
-	  "not-dialable-from-trunks:trunks", NULL },
+	  "inbound-calls-fail:t", NULL },
 	{ PHONES POINT("cfna = '1001'")
 		  IVR TRUNK("pool = 'p', significant_digits = 3, prefix = '5'"),
 	  "", 0, "", NULL },
@@ -217,6 +237,44 @@ START_TEST(what_the_import_could_not_represent_is_not_checked)
 }
 END_TEST
 
+START_TEST(an_export_can_mark_emergency_numbers_and_require_codes)
+{
+	rehome_write("routepattern.csv", "ROUTE PATTERN,REQUIRE FORCED AUTHORIZATION CODE,IS AN "
+					 "EMERGENCY SERVICES NUMBER,GATEWAY/ROUTE LIST\n"
+					 "5555,t,t,t\n6666,t,f,t\n");
+	lab(PHONES SOUND_TRUNK);
+	ck_assert_msg(rehome_run("import routepattern.csv --database lab.db") == 0, "%s",
+		      rehome_output);
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+			 "!emergency-call-needs-code:5555");
+	rehome_write("routepattern.csv", "ROUTE PATTERN,IS AN EMERGENCY SERVICES NUMBER\n5555,f\n");
+	ck_assert_int_eq(rehome_run("import routepattern.csv --database lab.db"), 0);
+	audit_assert(audit_json(0, "--database lab.db --no-report"), "dial", "[]");
+}
+END_TEST
+
+START_TEST(a_router_at_another_location_and_a_line_without_cti_control_are_found)
+{
+	static const char *const changes[] = {
+		"add srst R",
+		"add location East",
+		"add location West",
+		"change devicepool p --fksrst R --fklocation East",
+		"change devicepool r --fksrst R --fklocation West",
+		"change number 5000 --allowcticontrolflag f",
+	};
+
+	lab(PHONES POINT("cfna = '1001'") IVR);
+	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++)
+		ck_assert_msg(rehome_run("admin --database lab.db %s", changes[i]) == 0, "%s",
+			      rehome_output);
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+			 "srst-at-other-site:r cti-control-not-allowed:RP");
+	rehome_run("audit --database lab.db --no-report --site Est=c");
+	rehome_says("did you mean 'East'?");
+}
+END_TEST
+
 START_TEST(a_number_that_cannot_be_dialed_is_refused)
 {
 	static const char *const bad[] = { "''", "9X1", "911,112", "'<b>'",
@@ -239,6 +297,8 @@ int main(int argc, char **argv)
 			   sizeof(rows) / sizeof(rows[0])),
 		CASE(the_default_numbers_are_the_emergency_numbers_of_the_dial_plan),
 		CASE(what_the_import_could_not_represent_is_not_checked),
+		CASE(an_export_can_mark_emergency_numbers_and_require_codes),
+		CASE(a_router_at_another_location_and_a_line_without_cti_control_are_found),
 		CASE(a_number_that_cannot_be_dialed_is_refused),
 	};
 

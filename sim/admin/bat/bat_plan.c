@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include <sqlite3.h>
+
 #include "common/base/discard.h"
 #include "sim/base/sheet.h"
 
@@ -182,6 +184,41 @@ static const char *stock_discard(struct bat *bat, const char *name)
 	return bat_find(bat, ADMIN_REF_DISCARD, discard_parse(&stock, name) ? stock.name : name);
 }
 
+#define THE_PATTERN                                                                                \
+	"(SELECT pkid FROM numplan WHERE dnorpattern = ?1 AND tkpatternusage IN (3, 5) AND "       \
+	"fkroutepartition IS (SELECT pkid FROM routepartition WHERE name = ?2))"
+#define SET_FLAG(column)                                                                           \
+	"UPDATE numplan SET " column " = ?3 WHERE " column " <> ?3 AND pkid = " THE_PATTERN
+
+/* These have no effect on calls, but the audit reads them. They are stored where AXL has them. */
+static int write_audit_flags(struct bat *bat, const struct bat_draft *d, const struct bat_row *row,
+			     struct db_error *e)
+{
+	static const struct {
+		enum bat_field field;
+		const char *sql;
+	} flags[] = {
+		{ BAT_F_NEEDS_CODE, SET_FLAG("authorizationcoderequired") },
+		{ BAT_F_NEEDS_MATTER, SET_FLAG("clientcoderequired") },
+		{ BAT_F_EMERGENCY, "DELETE FROM rehomeaxl WHERE ?3 = 'f' AND element = "
+				   "'isEmergencyServiceNumber' AND owner = " THE_PATTERN },
+		{ BAT_F_EMERGENCY,
+		  "INSERT OR IGNORE INTO rehomeaxl (owner, element, value) SELECT " THE_PATTERN
+		  ", 'isEmergencyServiceNumber', 't' WHERE ?3 = 't'" },
+	};
+	const int before = sqlite3_total_changes(db_sqlite(bat->admin->db));
+
+	for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++)
+		if (bat_get(row, flags[i].field, 0) &&
+		    admin_run(bat->admin, &d->object, "Changing", flags[i].sql, 3,
+			      (const char *[]){ d->object.text[0], d->object.text[1],
+						bat_is_set(row, flags[i].field, 0) ? "t" : "f" },
+			      e))
+			return bat_locate(d->at[0], e);
+	bat->modified = bat->modified || sqlite3_total_changes(db_sqlite(bat->admin->db)) != before;
+	return 0;
+}
+
 static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = { row, BAT_F_DISCARD, 0 };
@@ -219,7 +256,9 @@ static int write_pattern(struct bat *bat, struct bat_row *row, struct db_error *
 		bat_set(&d, "blockenable", "f", at);
 	if (remove_other_type(bat, &d, e))
 		return bat_locate(d.at[0], e);
-	return bat_save_row(bat, &d, row, e) ? e->code : bat_unchecked(bat, &d, why, e);
+	if (bat_save_row(bat, &d, row, e) || write_audit_flags(bat, &d, row, e))
+		return e->code;
+	return bat_unchecked(bat, &d, why, e);
 }
 
 int bat_write_patterns(struct bat *bat, struct db_error *e)

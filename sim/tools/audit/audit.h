@@ -84,6 +84,7 @@ struct audit_call {
 	bool no_way_out;       /* no trunk or gateway of its route takes it */
 	bool voice_mail;       /* the last number forwards to voice mail */
 	bool waits;	       /* if dialed digit by digit, it waits for more */
+	uint8_t captured;      /* or an urgent pattern takes it after that many digits */
 	bool gateway;	       /* `trunk` is one */
 	uint32_t cause;	       /* Q.850, if nothing rings */
 	const char *trunk;     /* on which it leaves the cluster, or NULL */

@@ -161,6 +161,27 @@ static int call_service(struct audit_cluster *c, struct audit_state *state, size
 	return 0;
 }
 
+/* Analyzes the number after each digit, as for a phone that is off hook. */
+static int dial_slowly(struct audit_cluster *c, struct request r, struct audit_call *result,
+		       struct sim_error *err)
+{
+	struct audit_call part = { .waits = true };
+	const char *number = r.number;
+	size_t n = 0;
+
+	r.incomplete = true;
+	while (r.node && part.waits && number[n]) {
+		r.number = audit_format(c->audit, "%.*s", (int)++n, number);
+		if (call(c, &r, &part, err) < 0)
+			return -1;
+	}
+	result->waits = r.node && part.waits;
+	result->captured = number[n] && !part.unchecked && (result->trunk || result->ringing_n)
+				   ? (uint8_t)n
+				   : 0;
+	return 0;
+}
+
 static int dial_all(struct audit_cluster *c, struct audit_state *state,
 		    const struct audit_caller *caller, struct sim_error *err)
 {
@@ -170,7 +191,7 @@ static int dial_all(struct audit_cluster *c, struct audit_state *state,
 			     .pool = caller->pool };
 
 	for (size_t i = 0; i < a->plan->dials_n; i++) {
-		struct audit_call *result = audit_dial_call(a, state, caller, i), slowly = { 0 };
+		struct audit_call *result = audit_dial_call(a, state, caller, i);
 
 		if (r.node &&
 		    is_unaffected(c, state, audit_dial_call(a, audit_healthy(a), caller, i))) {
@@ -178,14 +199,10 @@ static int dial_all(struct audit_cluster *c, struct audit_state *state,
 			continue;
 		}
 		r.number = a->plan->dials[i].number;
-		r.incomplete = false;
-		if (call(c, &r, result, err) < 0)
+		if (call(c, &r, result, err) < 0 ||
+		    (state == audit_healthy(a) && a->plan->dials[i].emergency &&
+		     dial_slowly(c, r, result, err) < 0))
 			return -1;
-		r.incomplete = true;
-		if (state == audit_healthy(a) && a->plan->dials[i].emergency &&
-		    call(c, &r, &slowly, err) < 0)
-			return -1;
-		result->waits = slowly.waits;
 	}
 	return 0;
 }

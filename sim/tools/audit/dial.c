@@ -60,7 +60,8 @@ typedef void number_visit(struct audit *a, const char *number, void *arg);
 static void each_in_pattern(struct audit *a, const struct audit_pattern *p, number_visit *visit,
 			    void *arg)
 {
-	const bool named = says_emergency(p->description) || says_emergency(p->partition);
+	const bool named =
+		p->emergency || says_emergency(p->description) || says_emergency(p->partition);
 	const char *macro = strchr(p->pattern, '@'), *plain = audit_instance(a, p->pattern, 0);
 	struct cm_pattern parsed;
 
@@ -68,9 +69,10 @@ static void each_in_pattern(struct audit *a, const struct audit_pattern *p, numb
 		plain = audit_format(a, "%.*s911", (int)(macro - p->pattern), p->pattern);
 		visit(a, audit_instance(a, plain, 0), arg);
 	}
-	if (macro || p->blocked || !cm_pattern_parse(&parsed, p->pattern))
+	if (macro || !cm_pattern_parse(&parsed, p->pattern))
 		return;
-	if (named && *plain && !strpbrk(p->pattern, "X![?") && strlen(plain) <= 5)
+	if (!p->blocked && *plain &&
+	    (p->emergency || (named && !strpbrk(p->pattern, "X![?") && strlen(plain) <= 5)))
 		visit(a, plain, arg);
 	for (size_t i = 0; i < COUNT(emergency_numbers); i++)
 		for (size_t k = 0; k < COUNT(access_codes); k++) {
@@ -81,7 +83,7 @@ static void each_in_pattern(struct audit *a, const struct audit_pattern *p, numb
 			/* 9112 and 8XXX are likely to be extensions, but 9.112 is not. */
 			if (is_made_for(&parsed, number) &&
 			    (!k || parsed.dot == 1 || !strcmp(plain, "9911")) &&
-			    (named || !p->translation ||
+			    ((!p->blocked && (named || !p->translation)) ||
 			     (i < UNAMBIGUOUS && !strpbrk(p->pattern, "X["))))
 				visit(a, sim_memory_text(a->memory, number), arg);
 		}
@@ -125,9 +127,9 @@ int audit_add_dial(struct audit *a, const char *option, struct sim_error *err)
 				"audit: --dial: '%.100s' is not a number; give 1 to %d of the keys "
 				"0-9, *, # and +, and repeat the option for each number",
 				option, DB_DN - 1);
-	if (a->plan->dials_n == AUDIT_DIALS_MAX)
+	if (a->plan->dials_n == AUDIT_DIALS_MAX / 2)
 		return sim_fail(err, SIM_USAGE, "audit: --dial: give at most %d numbers",
-				AUDIT_DIALS_MAX);
+				AUDIT_DIALS_MAX / 2);
 	dial.number = number;
 	each_emergency_number(a, mark_emergency_number, &dial);
 	for (size_t i = 0; i < UNAMBIGUOUS; i++)
@@ -176,28 +178,17 @@ static void read_callers(struct audit *a)
 	}
 }
 
-static void note_undialed(struct audit *a, const char *number, void *arg)
-{
-	(void)arg;
-	for (size_t i = 0; i < a->plan->dials_n; i++)
-		if (!strcmp(a->plan->dials[i].number, number))
-			return;
-	audit_not_checked(a, "emergency numbers", number, "--dial does not name them");
-}
-
 void audit_list_callers(struct audit *a)
 {
-	const bool given = a->plan->dials_n > 0;
 	bool emergency = false;
 
 	read_callers(a);
-	each_emergency_number(a, given ? note_undialed : add_emergency_number, NULL);
+	each_emergency_number(a, add_emergency_number, NULL);
 	for (size_t i = 0; i < a->plan->dials_n; i++)
 		emergency = emergency || a->plan->dials[i].emergency;
 	if (!emergency || !a->plan->callers_n)
 		audit_not_checked(a, AUDIT_EMERGENCY_CALLS, NULL,
 				  !a->plan->callers_n ? "there is no phone to call from"
-				  : given	      ? "--dial names no emergency number"
 						      : "the dial plan has no well-known emergency "
 							"number; name yours with --dial");
 }
@@ -210,11 +201,15 @@ static bool is_barred(const struct audit_call *call)
 	       !call->unchecked;
 }
 
-/* A dial plan for several countries has numbers that only some phones need. */
-static bool has_other_number(const struct audit *a, const struct audit_caller *c)
+/* A dial plan for several countries has numbers that only some phones need. But 9911, which needs an
+ * access code, is no substitute for 911. */
+static bool has_other_number(const struct audit *a, const struct audit_caller *c, size_t dial)
 {
+	const struct audit_dial *dials = a->plan->dials;
+
 	for (size_t i = 0; i < a->plan->dials_n; i++)
-		if (!is_barred(audit_dial_call(a, audit_healthy(a), c, i)))
+		if (dials[i].emergency && strcmp(dials[i].number + 1, dials[dial].number) != 0 &&
+		    !is_barred(audit_dial_call(a, audit_healthy(a), c, i)))
 			return true;
 	return false;
 }
@@ -225,7 +220,8 @@ enum audit_reach audit_reach(const struct audit *a, const struct audit_state *s,
 	const struct audit_call *call = audit_dial_call(a, s, c, dial);
 
 	if (!a->plan->dials[dial].required &&
-	    is_barred(audit_dial_call(a, audit_healthy(a), c, dial)) && has_other_number(a, c))
+	    is_barred(audit_dial_call(a, audit_healthy(a), c, dial)) &&
+	    has_other_number(a, c, dial))
 		return AUDIT_NOT_DIALABLE;
 	if (!s->at[device])
 		return s->srst[device] ? AUDIT_IN_SRST : AUDIT_NO_SERVICE;

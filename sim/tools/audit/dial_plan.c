@@ -151,7 +151,10 @@ static const char unchecked_sql[] =
 /* The audit's cluster has ! in place of @, and blocks such a pattern, so that it wins its matches. */
 static const char patterns_sql[] =
 	"SELECT n.dnorpattern, p.name, n.description, d.name, s.name, n.tkpatternusage = 3, "
-	"n.blockenable = 't', n.useoriginatorcss = 't' OR n.tkpatternusage = 5, u.reason "
+	"n.blockenable = 't', n.useoriginatorcss = 't' OR n.tkpatternusage = 5, u.reason, "
+	"'t' IN (n.authorizationcoderequired, n.clientcoderequired), EXISTS (SELECT 1 FROM "
+	"rehomeaxl "
+	"WHERE owner = n.pkid AND element = 'isEmergencyServiceNumber' AND value IN ('t', 'true')) "
 	"FROM numplan n LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition "
 	"LEFT JOIN devicenumplanmap m ON m.fknumplan = n.pkid "
 	"LEFT JOIN device d ON d.pkid = m.fkdevice "
@@ -159,13 +162,26 @@ static const char patterns_sql[] =
 	"LEFT JOIN rehomeunchecked u ON u.kind = iif(n.tkpatternusage = 3, 'translation', "
 	"'routepattern') AND u.name = n.dnorpattern AND u.partition = coalesce(p.name, '') "
 	"WHERE n.tkpatternusage IN (3, 5) UNION ALL "
-	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason FROM "
+	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason, 0, 0 FROM "
 	"rehomeunchecked "
 	"WHERE kind IN ('routepattern', 'translation') AND name LIKE '%@%' ORDER BY 1, 2";
 
 static void read_patterns(struct audit *a)
 {
-	enum { PATTERN, PARTITION, TEXT, TARGET, CSS, TRANSLATION, BLOCKED, ORIGINATOR, WHY, N };
+	enum {
+		PATTERN,
+		PARTITION,
+		TEXT,
+		TARGET,
+		CSS,
+		TRANSLATION,
+		BLOCKED,
+		ORIGINATOR,
+		WHY,
+		CODE,
+		EMERGENCY,
+		N
+	};
 	struct audit_plan *plan = a->plan;
 	const char **row = audit_query(a, patterns_sql, NULL, &plan->patterns_n);
 
@@ -182,6 +198,8 @@ static void read_patterns(struct audit *a)
 			.translation = *row[TRANSLATION] == '1',
 			.blocked = *row[BLOCKED] == '1',
 			.originator = *row[ORIGINATOR] == '1',
+			.needs_code = *row[CODE] == '1',
+			.emergency = *row[EMERGENCY] == '1',
 			.unchecked = *row[WHY] ? row[WHY] : NULL,
 		};
 		if (strchr(known, '@')) {

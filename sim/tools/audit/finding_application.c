@@ -216,13 +216,17 @@ static void find_users_without_role(struct audit *a)
 		a,
 		"SELECT u.name, d.name FROM applicationuser u JOIN applicationuserdevicemap m ON "
 		"m.fkapplicationuser = u.pkid JOIN device d ON d.pkid = m.fkdevice "
-		"WHERE d.tkmodel IN (72, 73) ORDER BY 1, 2",
+		"ORDER BY 1, 2",
 		NULL, &n);
 	struct audit_finding *finding = NULL;
 
 	for (size_t i = 0; i < n; i++, row += 2) {
 		const struct audit_device *d = audit_device(a, row[1]);
 
+		if (d && !d->excluded && !d->owner)
+			audit_not_checked(
+				a, "application users", row[0],
+				"they control phones, but are not in Standard CTI Enabled");
 		if (!d || !d->owner || d->owner->user)
 			continue;
 		if (!finding || strcmp(finding->subject, row[0]) != 0) {
@@ -237,6 +241,41 @@ static void find_users_without_role(struct audit *a)
 			fix_role(a, finding, row[0]);
 		}
 		json_array_append(finding->devices, d->name);
+	}
+}
+
+static void find_restrictions(struct audit *a)
+{
+	size_t n;
+	const char **row =
+		audit_query(a,
+			    "SELECT d.name, d.tkclass = 10, min(u.name), d.allowcticontrolflag, "
+			    "min(n.dnorpattern || coalesce('/' || p.name, '')) "
+			    "FROM applicationuser u JOIN applicationuserdevicemap c ON "
+			    "c.fkapplicationuser = u.pkid "
+			    "JOIN device d ON d.pkid = c.fkdevice JOIN devicenumplanmap m ON "
+			    "m.fkdevice = d.pkid "
+			    "JOIN numplan n ON n.pkid = m.fknumplan LEFT JOIN routepartition p ON "
+			    "p.pkid = n.fkroutepartition "
+			    "WHERE d.tkmodel IN (72, 73) AND 'f' IN (d.allowcticontrolflag, "
+			    "n.allowcticontrolflag) GROUP BY 1",
+			    NULL, &n);
+
+	for (size_t i = 0; i < n; i++, row += 5) {
+		struct audit_finding *finding =
+			audit_finding_add(a, AUDIT_SITE, "cti-control-not-allowed", row[0]);
+		const bool line = *row[3] == 't';
+
+		finding->summary = audit_format(a,
+						"%s%s does not allow CTI control, so the "
+						"application of user %s cannot take its calls.",
+						line ? "A line of " : "", row[0], row[2]);
+		finding->advice = "Allow CTI control.";
+		audit_fix_menu(a, finding,
+			       line		? "number"
+			       : *row[1] == '1' ? "routepoint"
+						: "port",
+			       row[line ? 4 : 0], "Allow Control of Device from CTI");
 	}
 }
 
@@ -326,6 +365,7 @@ static void find_provider_limits(struct audit *a)
 void audit_find_in_applications(struct audit *a)
 {
 	find_logins(a);
+	find_restrictions(a);
 	find_losses(a);
 	find_node_limits(a);
 	find_provider_limits(a);

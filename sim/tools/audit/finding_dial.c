@@ -113,9 +113,12 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 
 	finding->advice =
 		f->wan ? "Add a gateway or trunk that these phones can reach without the WAN."
-		: f->scope == AUDIT_HEALTHY
-			? "Give the route a gateway or trunk that is in service."
-			: "Add a gateway or trunk that survives this failure.";
+		       : "Give the route a gateway or trunk that is in service.";
+	if (healthy->trunk && !f->wan)
+		finding->advice = audit_format(
+			a,
+			"Keep %s in service, or add a gateway or trunk that survives this failure.",
+			healthy->trunk);
 	if (list && !list->all_nodes && healthy->trunk &&
 	    (f->wan || !(sim_route_list_nodes(a->topology, list) & left)))
 		AUDIT_FIX(a, finding, "change", "routelist", list->name, "--runonallnodes", "t");
@@ -145,7 +148,8 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct los
 	} else if (l->call->blocked || (l->call->unmatched && !p && !l->call->forwards_n)) {
 		fix_class_of_service(a, finding, l->caller);
 	} else if (p && audit_is_dead_end(l->call)) {
-		finding->advice = "Give the pattern a destination that works.";
+		finding->advice = p->translation ? "Correct the translation or its search space."
+						 : "Give the pattern a destination that works.";
 		audit_fix_menu(a, finding, p->translation ? "translation" : "routepattern",
 			       audit_key(a, p->pattern, p->partition),
 			       p->translation ? "Called Party Transformations" : "destination");
@@ -226,32 +230,64 @@ static void find_losses(struct audit *a)
 	free(all.list);
 }
 
-static void find_waits(struct audit *a)
+/* Reports what hinders an emergency call that succeeds, and returns whether there is anything. */
+static bool check_hindrance(struct audit *a, const struct audit_caller *c, size_t dial)
 {
-	for (size_t k = 0; k < a->plan->dials_n && !a->plan->has_macro; k++)
-		for (size_t i = 0; i < a->plan->callers_n; i++) {
-			const struct audit_caller *c = &a->plan->callers[i];
-			const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, k);
-			const struct audit_pattern *p = call->first_pattern;
-			struct audit_finding *finding;
+	const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, dial);
+	const struct audit_pattern *p = call->first_pattern;
+	const char *number = a->plan->dials[dial].number;
+	const bool code = call->pattern && call->pattern->needs_code;
+	struct audit_finding *k;
 
-			if (!call->waits || !p || audit_call_lost(call) || call->unchecked)
-				continue;
-			finding = audit_finding_add(a, AUDIT_SITE, "emergency-call-waits",
-						    a->plan->dials[k].number);
-			finding->summary =
-				audit_format(a,
-					     "A call to %s that is dialed off hook in pool %s "
-					     "waits for the T302 Timer, "
-					     "because longer numbers start with the same digits.",
-					     finding->subject, c->pool);
-			finding->advice = "Make the pattern urgent, after checking that the longer "
-					  "numbers are not needed.";
-			AUDIT_FIX(a, finding, "change",
-				  p->translation ? "translation" : "routepattern",
-				  audit_key(a, p->pattern, p->partition), "--patternurgency", "t");
-			break;
-		}
+	if (!a->plan->dials[dial].emergency || (!call->trunk && !call->ringing_n) ||
+	    !(call->captured || code || (call->waits && p && !a->plan->has_macro)))
+		return false;
+	k = audit_finding_add(a, AUDIT_SITE,
+			      call->captured ? "emergency-call-captured"
+			      : code	     ? "emergency-call-needs-code"
+					     : "emergency-call-waits",
+			      number);
+	k->emergency = call->captured || code;
+	if (call->captured) {
+		k->summary = audit_format(a,
+					  "A call to %s that is dialed off hook in pool %s goes "
+					  "elsewhere, because an urgent pattern matches %.*s.",
+					  number, c->pool, call->captured, number);
+		k->advice = "Change or remove the shorter pattern, or clear its Urgent Priority.";
+		audit_fix_menu(a, k, "Call Routing > Route Plan Report",
+			       audit_format(a, "%.*s", call->captured, number), "Urgent Priority");
+	} else if (code) {
+		k->summary = audit_format(
+			a,
+			"A call to %s from pool %s needs an authorization or client matter code.",
+			number, c->pool);
+		k->advice = "Route emergency calls through a pattern that asks for no code.";
+		audit_fix_menu(a, k, "routepattern",
+			       audit_key(a, call->pattern->pattern, call->pattern->partition),
+			       "Require Forced Authorization Code, Require Client Matter Code");
+	} else {
+		k->summary = audit_format(
+			a,
+			"A call to %s that is dialed off hook in pool %s waits for the T302 Timer, "
+			"because longer numbers start with the same digits.",
+			number, c->pool);
+		k->advice = "Make the pattern urgent, after checking that the longer numbers are "
+			    "not needed.";
+		AUDIT_FIX(a, k, "change", p->translation ? "translation" : "routepattern",
+			  audit_key(a, p->pattern, p->partition), "--patternurgency", "t");
+	}
+	return true;
+}
+
+/* One finding for each number. One that loses the call takes precedence over a wait. */
+static void find_hindrances(struct audit *a, size_t dial)
+{
+	for (int waits = 0; waits < 2; waits++)
+		for (const struct audit_caller *c = a->plan->callers;
+		     c < a->plan->callers + a->plan->callers_n; c++)
+			if ((waits || !audit_dial_call(a, audit_healthy(a), c, dial)->waits) &&
+			    check_hindrance(a, c, dial))
+				return;
 }
 
 static bool silences(const struct audit *a, const struct audit_finding *k, const bool *can_call)
@@ -305,5 +341,6 @@ void audit_find_in_dialed(struct audit *a)
 {
 	mark_silenced(a);
 	find_losses(a);
-	find_waits(a);
+	for (size_t i = 0; i < a->plan->dials_n; i++)
+		find_hindrances(a, i);
 }

@@ -71,7 +71,7 @@ static struct destination suggest(struct audit *a, const struct audit_number *n)
 				const struct audit_device *d = &a->devices[i];
 				struct destination to;
 
-				if (d->is->kind != SIM_PHONE ||
+				if (d->is->kind != SIM_PHONE || sim_device_is_voice_mail(d->is) ||
 				    (!anywhere && d->pool != n->device->pool) ||
 				    !survives(a, i, (enum audit_scope)scope))
 					continue;
@@ -250,9 +250,6 @@ static bool check_application_failure(struct audit *a, const struct audit_number
 	    audit_unchecked(a, "database", "earlier import")) {
 		finding->severity = AUDIT_NOTE;
 		finding->kind = "forward-leaves-cluster";
-		finding->summary =
-			audit_format(a, "%s An older import may have blocked a route to a gateway.",
-				     finding->summary);
 		finding->advice = audit_format(a, "Import the export again. If this remains: %s",
 					       finding->advice);
 	}
@@ -276,6 +273,11 @@ static void check_server_failures(struct audit *a, const struct audit_number *n,
 			continue;
 		if (!finding) {
 			finding = add(a, n, "forward-out-of-service");
+			finding->summary = audit_format(
+				a, "Route point %s loses calls %s: a call to %s%s %s.",
+				n->device->is->name, audit_when(a, f), n->dial,
+				outside ? " from a trunk" : "", audit_call_text(a, n, call));
+			fix(a, finding, n, call, NULL);
 			finding->advice = audit_format(a,
 						       "Fix the other findings about this failure "
 						       "first. If this one remains: %s",

@@ -177,20 +177,33 @@ static void report_forward(struct audit *a, size_t *index, json_t *listed,
 {
 	char *rest = (char *)sim_memory_text(a->memory, s->devices);
 	struct audit_finding *finding;
+	const char *first = audit_format(a, "%.*s", (int)strcspn(rest, ","), rest);
 
 	if (!*index) {
-		finding = add(a, a->failures, "forward-fails", "forwards");
-		finding->summary = audit_format(
-			a,
-			"Some lines forward their calls to numbers that do not work. For example, "
-			"%.*s forwards to %s, and that call %s.",
-			(int)strcspn(rest, ","), rest, s->dial, audit_call_text(a, NULL, call));
-		finding->advice =
-			"Correct the destination or the search space of each forward. The "
-			"calls of the healthy cluster list them.";
-		audit_fix_menu(a, finding, "number",
-			       audit_format(a, "the lines of %.*s", (int)strcspn(rest, ","), rest),
-			       s->forward);
+		finding =
+			add(a, a->failures,
+			    s->bare ? "forward-without-search-space" : "forward-fails", "forwards");
+		finding->summary =
+			s->bare ? audit_format(a,
+					       "Some forwards have no search space, so CUCM does "
+					       "not find their destinations; "
+					       "Rehome uses those of the line. For example, %s "
+					       "forwards to %s.",
+					       first, s->dial)
+				: audit_format(a,
+					       "Some forwards lead to numbers that do not work. "
+					       "For example, "
+					       "%s forwards to %s, and that call %s.",
+					       first, s->dial, audit_call_text(a, NULL, call));
+		finding->advice = s->bare ? "Give each forward a search space of its own."
+					  : "Correct the destination or the search space of each "
+					    "forward. The calls of the healthy cluster list them.";
+		if (audit_device(a, first))
+			audit_fix_menu(a, finding, "number",
+				       audit_format(a, "the lines of %s", first), s->forward);
+		else
+			audit_fix_menu(a, finding, "huntpilot", first + strlen("pilot "),
+				       "Call Forward Settings");
 		*index = a->findings_n;
 	}
 	finding = &a->findings[*index - 1];
@@ -205,8 +218,8 @@ static void report_forward(struct audit *a, size_t *index, json_t *listed,
 static void find_dead_ends(struct audit *a)
 {
 	const struct audit_pattern *reported = NULL;
-	json_t *listed = json_object();
-	size_t forwards = 0;
+	json_t *listed[2] = { json_object(), json_object() };
+	size_t forwards[2] = { 0 };
 
 	for (size_t i = 0; i < a->plan->services_n; i++) {
 		const struct audit_service *s = &a->plan->services[i];
@@ -217,11 +230,12 @@ static void find_dead_ends(struct audit *a)
 			continue;
 		reported = s->pattern;
 		if (s->kind == AUDIT_FORWARD)
-			report_forward(a, &forwards, listed, s, call);
+			report_forward(a, &forwards[s->bare], listed[s->bare], s, call);
 		else
 			report_pattern(a, s, call);
 	}
-	json_decref(listed);
+	json_decref(listed[0]);
+	json_decref(listed[1]);
 }
 
 /* ---- hunt pilots --------------------------------------------------------------------- */
@@ -330,20 +344,22 @@ static void check_park(struct audit *a, const uint32_t *nodes, unsigned node)
 
 /* ---- what trunks can dial ------------------------------------------------------------ */
 
+/* The numbers inside the cluster that each trunk or gateway can dial. A pattern with more
+ * than X for wildcards is not compared with the prefix and the significant digits. */
 #define INBOUND                                                                                    \
 	"WITH inbound AS (SELECT d.name, d.tkclass, d.fkcallingsearchspace AS css, "               \
 	"coalesce(x.prefixdn, d.gatewayprefixdn, '') AS prefix, "                                  \
 	"coalesce(x.sigdigits, d.gatewaysigdigits) AS digits FROM device d "                       \
 	"LEFT JOIN sipdevice x ON x.fkdevice = d.pkid WHERE d.tkclass IN (2, 18)), "               \
-	"reached AS (SELECT i.*, n.* FROM inbound i, numplan n WHERE (n.fkroutepartition IS NULL " \
+	"inside AS NOT MATERIALIZED (SELECT *, replace(ltrim(dnorpattern, '\\'), '.', '') AS dn "  \
+	"FROM numplan "                                                                            \
+	"WHERE tkpatternusage IN (2, 3, 7)), "                                                     \
+	"reached AS NOT MATERIALIZED (SELECT * FROM inbound i, inside n WHERE "                    \
+	"(n.fkroutepartition IS NULL "                                                             \
 	"OR n.fkroutepartition IN (SELECT fkroutepartition FROM callingsearchspacemember "         \
-	"WHERE fkcallingsearchspace = i.css))) "
-
-/* Any translation that a trunk reaches is taken to lead to the number. */
-static const char dialable_sql[] = INBOUND
-	"SELECT 1 FROM reached WHERE pkid IN (SELECT pkid FROM numplan WHERE dnorpattern = ?1) AND "
-	"(dnorpattern GLOB '*[X![]*' OR (instr(ltrim(?1, '\\'), prefix) = 1 OR prefix = '') AND "
-	"length(ltrim(?1, '\\')) <= length(prefix) + digits) LIMIT 1";
+	"WHERE fkcallingsearchspace = i.css)) AND (dn GLOB '*[![?]*' OR (length(dn) <= "           \
+	"length(prefix) + digits "                                                                 \
+	"AND prefix LIKE replace(substr(dn, 1, length(prefix)), 'X', '_')))) "
 
 static void find_inbound(struct audit *a)
 {
@@ -359,10 +375,12 @@ static void find_inbound(struct audit *a)
 
 	for (size_t i = 0; i < n; i++, row += 2) {
 		finding = add(a, a->failures, "inbound-calls-fail", row[0]);
-		finding->summary = audit_format(
-			a, "Calls from %s reach no number, because its search space has none.",
-			row[0]);
-		finding->advice = "Give it a search space for inbound calls, unless it has none.";
+		finding->summary = audit_format(a,
+						"Calls from %s reach no number inside the cluster, "
+						"given its search space and inbound digits.",
+						row[0]);
+		finding->advice = "If it should take inbound calls, correct its search space, "
+				  "significant digits and prefix.";
 		audit_fix_menu(a, finding, *row[1] == '2' ? "gateway" : "siptrunk", row[0],
 			       "fkcallingsearchspace");
 	}
@@ -371,7 +389,8 @@ static void find_inbound(struct audit *a)
 	for (size_t i = 0; i < a->numbers_n + a->pilots_n && !translated &&
 			   a->topology->sip_trunks_n + a->topology->gateways_n > n;
 	     i++) {
-		audit_query(a, dialable_sql, a->numbers[i].pattern, &found);
+		audit_query(a, INBOUND "SELECT 1 FROM reached WHERE dnorpattern = ?1 LIMIT 1",
+			    a->numbers[i].pattern, &found);
 		if (!found)
 			json_array_append_new(json_object_get(hidden, "numbers"),
 					      sim_json_text(a->numbers[i].dial));
@@ -392,6 +411,34 @@ static void find_inbound(struct audit *a)
 	json_decref(hidden);
 }
 
+static void find_unreachable(struct audit *a)
+{
+	size_t n;
+	const char **row = audit_query(
+		a,
+		"SELECT p.name, min(n.dnorpattern) FROM numplan n "
+		"JOIN routepartition p ON p.pkid = n.fkroutepartition "
+		"WHERE (n.tkpatternusage IN (0, 7) OR n.pkid IN (SELECT fknumplan "
+		"FROM devicenumplanmap m JOIN device d ON d.pkid = m.fkdevice WHERE d.tkclass = "
+		"10)) "
+		"AND p.pkid NOT IN (SELECT fkroutepartition FROM callingsearchspacemember) "
+		"AND EXISTS (SELECT 1 FROM callingsearchspace) GROUP BY 1",
+		NULL, &n);
+
+	for (size_t i = 0; i < n; i++, row += 2) {
+		struct audit_finding *finding =
+			add(a, a->failures, "partition-unreachable", row[0]);
+
+		finding->summary =
+			audit_format(a,
+				     "No search space has partition %s, so nobody can call its "
+				     "route points, hunt pilots and park numbers, such as %s.",
+				     row[0], row[1]);
+		finding->advice = "Add the partition to the search spaces of the callers.";
+		audit_fix_menu(a, finding, "searchspace", NULL, "members");
+	}
+}
+
 void audit_find_in_services(struct audit *a)
 {
 	const uint32_t *parking = park_nodes(a);
@@ -405,4 +452,5 @@ void audit_find_in_services(struct audit *a)
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
 		check_park(a, parking, node);
 	find_inbound(a);
+	find_unreachable(a);
 }

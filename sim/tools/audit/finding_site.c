@@ -312,8 +312,33 @@ static void check_application(struct audit *a, const struct audit_failure *f, si
 	json_decref(devices);
 }
 
+/* The simulation gives each site a router, so this follows from the configuration. */
+static void check_router(struct audit *a, const struct audit_place *p)
+{
+	const struct audit_place *first = a->places;
+	struct audit_finding *finding;
+
+	if (!p->srst || !strcasecmp(p->srst, AUDIT_DEFAULT_GATEWAY))
+		return;
+	while (!first->srst || strcmp(first->srst, p->srst) != 0)
+		first++;
+	if (first->site == p->site)
+		return;
+	finding = audit_finding_add(a, AUDIT_SITE, "srst-at-other-site", p->pool);
+	finding->summary =
+		audit_format(a,
+			     "Pools %s and %s have different locations, but the same SRST "
+			     "reference, %s. A WAN failure cuts one of them off from that router.",
+			     first->pool, p->pool, p->srst);
+	finding->advice = "Give each pool the router of its own site, unless both locations share "
+			  "one WAN link.";
+	audit_fix_menu(a, finding, "devicepool", p->pool, "fksrst");
+}
+
 void audit_find_in_sites(struct audit *a)
 {
+	for (size_t i = 0; i < a->places_n; i++)
+		check_router(a, &a->places[i]);
 	for (const struct audit_failure *f = a->failures; f < a->failures + a->failures_n; f++) {
 		if (!f->wan)
 			continue;

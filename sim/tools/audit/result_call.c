@@ -190,7 +190,7 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 		const struct audit_service *service = &a->plan->services[i];
 		json_t *o;
 
-		if (!audit_service_lost(a, f, i))
+		if (!audit_service_lost(a, f, i) || service->bare)
 			continue;
 		o = lost_json(a, kinds[service->kind], service->dial,
 			      service->pattern ? service->pattern->partition : "", NULL,

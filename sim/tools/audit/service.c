@@ -148,6 +148,12 @@ bool audit_service_retry(struct audit *a, struct audit_service *s, const struct 
 
 /* ---- voice mail and forwards --------------------------------------------------------- */
 
+/* A call without a pool would skip all local route groups. */
+static const char *any_pool(const struct audit *a)
+{
+	return a->plan->callers_n ? a->plan->callers->pool : "";
+}
+
 static void list_voice_mail(struct audit *a)
 {
 	size_t n;
@@ -163,48 +169,62 @@ static void list_voice_mail(struct audit *a)
 		add(a, (struct audit_service){ .kind = AUDIT_VOICE_MAIL,
 					       .dial = e164_plain(row[0]),
 					       .css = { row[1], "" },
-					       .pool = a->plan->callers_n ? a->plan->callers->pool
-									  : "" });
+					       .pool = any_pool(a) });
 }
 
 /* Lines with the same destination and search spaces share a call. A forward without a search space
- * uses those of its line. Route points have calls of their own. */
-static void list_forwards(struct audit *a, const char *column, const char *table, const char *css)
+ * uses those of its line here, but none in CUCM, unless it is Forward All; both ways are called. The
+ * forwards that replace a route point's application have calls of their own. */
+static void list_forwards(struct audit *a, const char *name)
 {
-	enum { DIAL, FIRST, SECOND, POOL, DEVICES, COLUMNS };
+	enum { DIAL, FIRST, SECOND, BORROWED, ROUTE_POINT, POOL, DEVICES, COLUMNS };
+	const bool all = !strcmp(name, "cfa"), failure = !strcmp(name, "devicefailure");
+	const char *column = failure ? "devicefailuredn" : audit_format(a, "%sdestination", name);
+	const char *table = all ? "c" : "n";
 	size_t n;
 	const char **row = audit_query(
 		a,
 		audit_format(
 			a,
 			"SELECT %s, coalesce(f.name, l.name), iif(f.name IS NULL, s.name, ''), "
-			"min(p.name), group_concat(DISTINCT d.name) FROM numplan n "
+			"f.name IS NULL AND coalesce(l.name, s.name) NOT NULL, d.tkclass = 10, "
+			"min(p.name), group_concat(DISTINCT iif(d.tkclass = 7, 'pilot ' || "
+			"n.dnorpattern, d.name)) FROM numplan n "
 			"LEFT JOIN callforwarddynamic c ON c.fknumplan = n.pkid "
 			"JOIN devicenumplanmap m ON m.fknumplan = n.pkid JOIN device d ON d.pkid = "
-			"m.fkdevice JOIN devicepool p ON p.pkid = d.fkdevicepool "
+			"m.fkdevice LEFT JOIN devicepool p ON p.pkid = d.fkdevicepool "
 			"LEFT JOIN callingsearchspace f ON f.pkid = %s.fkcallingsearchspace_%s "
 			"LEFT JOIN callingsearchspace l ON l.pkid = "
 			"n.fkcallingsearchspace_sharedlineappear "
 			"LEFT JOIN callingsearchspace s ON s.pkid = d.fkcallingsearchspace "
-			"WHERE d.tkclass = 1 AND %s <> '' AND %s.%svoicemailenabled IS NOT 't' "
-			"GROUP BY 1, 2, 3 ORDER BY 1, 2, 3",
-			column, table, css, column, table, css),
+			"WHERE %s <> '' AND %s.%svoicemailenabled IS NOT 't' "
+			"GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3",
+			column, table, name, column, table, failure ? "cfdf" : name),
 		NULL, &n);
+	const size_t before = a->plan->services_n;
 
-	for (size_t i = 0; i < n; i++, row += COLUMNS)
-		add(a, (struct audit_service){ .kind = AUDIT_FORWARD,
-					       .dial = row[DIAL],
-					       .css = { row[FIRST], row[SECOND] },
-					       .pool = row[POOL],
-					       .forward = column,
-					       .devices = row[DEVICES] });
-	a->plan->forwards_n += n;
+	for (size_t i = 0; i < n; i++, row += COLUMNS) {
+		struct audit_service s = { .kind = AUDIT_FORWARD,
+					   .dial = row[DIAL],
+					   .css = { row[FIRST], row[SECOND] },
+					   .pool = *row[POOL] ? row[POOL] : any_pool(a),
+					   .forward = column,
+					   .devices = row[DEVICES] };
+
+		if (*row[ROUTE_POINT] != '1' || !strncmp(name, "cfb", 3))
+			add(a, s);
+		s.css[0] = s.css[1] = "";
+		s.bare = true;
+		if (*row[BORROWED] == '1' && !all)
+			add(a, s);
+	}
+	a->plan->forwards_n += a->plan->services_n - before;
 }
 
 void audit_list_services(struct audit *a)
 {
-	static const char *const forwards[] = { "cfa",	   "cfb",  "cfbint", "cfna",
-						"cfnaint", "cfur", "cfurint" };
+	static const char *const forwards[] = { "cfa",	   "cfb",  "cfbint",  "cfna",
+						"cfnaint", "cfur", "cfurint", "devicefailure" };
 	json_t *seen = json_object();
 
 	for (size_t i = 0; i < a->plan->patterns_n; i++)
@@ -213,8 +233,7 @@ void audit_list_services(struct audit *a)
 	json_decref(seen);
 	list_voice_mail(a);
 	for (size_t i = 0; i < sizeof(forwards) / sizeof(forwards[0]); i++)
-		list_forwards(a, audit_format(a, "%sdestination", forwards[i]), i ? "n" : "c",
-			      forwards[i]);
+		list_forwards(a, forwards[i]);
 }
 
 /* ---- results ------------------------------------------------------------------------- */
@@ -232,7 +251,8 @@ bool audit_service_lost(const struct audit *a, const struct audit_failure *f, si
 	const struct audit_service *s = &a->plan->services[i];
 	const struct audit_call *call = &f->state->services[i];
 
-	if (!audit_call_lost(call) || (s->pattern && call->blocked))
+	if (!audit_call_lost(call) || (s->pattern && call->blocked) ||
+	    (s->bare && (!call->unmatched || call->forwards_n || call->pattern)))
 		return false;
 	/* Nobody at the main site may use a pattern that no phone can dial. */
 	if (f->wan && s->pattern && !s->caller)

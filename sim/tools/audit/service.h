@@ -16,7 +16,7 @@
 #include "sim/base/data.h"
 #include "sim/tools/audit/audit.h"
 
-#define AUDIT_DIALS_MAX 32
+#define AUDIT_DIALS_MAX 64 /* half of them from --dial */
 
 /* A route pattern or translation pattern. Strings are "" if not set. */
 struct audit_pattern {
@@ -24,8 +24,9 @@ struct audit_pattern {
 	const char *target; /* a trunk, gateway or route list */
 	const char *css;    /* of a translation */
 	bool translation, blocked;
-	bool originator;       /* its result is looked up in the caller's search spaces */
-	const char *unchecked; /* why the audit cannot follow it, or NULL */
+	bool emergency, needs_code; /* it is marked as an emergency number; it asks for a code */
+	bool originator;	    /* its result is looked up in the caller's search spaces */
+	const char *unchecked;	    /* why the audit cannot follow it, or NULL */
 };
 
 /* The phones that have a line with one combination of pool and search spaces. */
@@ -53,6 +54,7 @@ struct audit_service {
 	const char *forward; /* the column, such as "cfurdestination" */
 	const char *devices; /* that have the forward, separated by commas */
 	bool local; /* its route has a local route group, so only callers of that pool are alike */
+	bool bare;  /* the forward has no search space, and is called as in CUCM: without any */
 	bool skipped; /* no number was found that exercises it */
 };
 
@@ -94,7 +96,7 @@ const char *audit_key(struct audit *a, const char *pattern, const char *partitio
 
 /* Applies one --dial option. */
 int audit_add_dial(struct audit *a, const char *option, struct sim_error *err);
-/* Call this after the options. Without --dial, it selects the emergency numbers. */
+/* Call this after the options. It also adds the emergency numbers. */
 void audit_list_callers(struct audit *a);
 
 /* In order of severity. */

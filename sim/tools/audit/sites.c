@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "sim/base/nearest.h"
 #include "sim/topology/site.h"
 
 #define REAL_LOCATIONS                                                                             \
@@ -134,7 +135,13 @@ static bool share_site(const char *const *row, const char *const *other)
 	       (names_router(row[SRST]) && !strcmp(row[SRST], other[SRST]));
 }
 
-/* Puts the pool at the site, with all pools that a location or a router connects to it. */
+static bool is_elsewhere(const char *const *row, const struct audit_site *site)
+{
+	return *row[LOCATION] && strcasecmp(row[LOCATION], site->name) != 0;
+}
+
+/* Puts the pool at the site, with all pools that a location or a router connects to it, unless they
+ * have another location. */
 static void gather(struct audit *a, const char **rows, size_t first, struct audit_site *site)
 {
 	size_t *queue = calloc(a->places_n, sizeof(*queue)), n = 0;
@@ -145,7 +152,7 @@ static void gather(struct audit *a, const char **rows, size_t first, struct audi
 	queue[n++] = first;
 	for (size_t next = 0; next < n; next++)
 		for (size_t i = 0; i < a->places_n; i++)
-			if (!a->places[i].site &&
+			if (!a->places[i].site && !is_elsewhere(rows + i * COLUMNS, site) &&
 			    share_site(rows + queue[next] * COLUMNS, rows + i * COLUMNS)) {
 				a->places[i].site = site;
 				queue[n++] = i;
@@ -217,13 +224,20 @@ void audit_read_sites(struct audit *a)
 /* Sites that only --site defines may overlap, as racks and rooms do; a node is at the first. */
 int audit_place_nodes(struct audit *a, const char *site, uint32_t nodes, struct sim_error *err)
 {
+	struct sim_nearest near;
 	struct audit_site *to;
 
 	if (a->topology->sites_n)
 		return 0;
 	if (!strcasecmp(site, AUDIT_HUB))
 		a->sites->alias = AUDIT_HUB;
+	sim_nearest_begin(&near, site);
+	for (const struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++)
+		sim_nearest_try(&near, strcmp(s->from, "option") ? s->name : NULL);
 	to = strcasecmp(site, AUDIT_HUB) ? site_named(a, site, "option") : a->sites;
+	if (!strcmp(to->from, "option") && *sim_nearest_hint(&near))
+		fprintf(stderr, "rehome: warning: --site: no device pool is at site '%.100s'%s\n",
+			site, near.says);
 	for (struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++) {
 		if (s == to || !(s->nodes & nodes))
 			continue;

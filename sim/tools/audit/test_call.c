@@ -1,6 +1,7 @@
 /* Makes a test call, and follows it in the event log until it rings, leaves the cluster or fails. */
 #include "sim/tools/audit/test_call.h"
 
+#include "callmanager/route/forwarding.h"
 #include "common/base/cause.h"
 #include "common/log/pattern_note.h"
 #include "common/msg/address.h"
@@ -111,6 +112,7 @@ static void on_analysis(struct test_call *t, const DaRes *m)
 	if (t->dialed && r->forwards_n < AUDIT_FORWARDS_MAX)
 		snprintf(r->forwards[r->forwards_n++], DB_DN, "%s", m->digits);
 	t->dialed = true;
+	t->analyses++;
 	r->waits = m->result == DA_RESULT__DA_MORE;
 	r->cause = m->result == DA_RESULT__DA_NONE ? m->cause : 0;
 	r->unmatched = r->cause == CAUSE_CALL_UNALLOCATEDNUMBER && !m->dn;
@@ -171,6 +173,8 @@ int audit_call_watch(struct test_call *t, struct audit_call *result, struct sim_
 	t->cluster->call = t;
 	sim_host_until(host, is_over, t, sim_host_now(host) + STEP_NS);
 	t->cluster->call = NULL;
+	if (t->analyses > CM_FORWARD_HOPS_MAX && !result->ringing_n && !result->trunk)
+		result->cause = 0; /* a loop */
 	if (!result->unchecked && !result->ringing_n && !result->trunk)
 		result->unchecked = t->doubt;
 	if (audit_cluster_advance(t->cluster, 0, err) < 0)

@@ -22,6 +22,7 @@ struct test_call {
 	struct audit_cluster *cluster;
 	struct sim_program *callmanager;
 	struct sdl_pid leg; /* the caller's */
+	unsigned analyses;
 	bool external;
 	bool dialed;	   /* the first number has been analyzed */
 	bool over;	   /* nothing more can happen in the cluster */

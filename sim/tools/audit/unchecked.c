@@ -17,6 +17,12 @@ static const char configured_sql[] =
 	"partition)), reason FROM rehomeunchecked "
 	"UNION ALL SELECT 'placeholders', kind || ' ' || name, 'the export does not define them' "
 	"FROM rehomeplaceholder WHERE kind <> 'sipprofile' "
+	"UNION ALL SELECT 'forwards to voice mail', dnorpattern, 'only the voice mail pilots are "
+	"called' FROM numplan n "
+	"LEFT JOIN callforwarddynamic c ON c.fknumplan = n.pkid WHERE 't' IN (cfavoicemailenabled, "
+	"cfbvoicemailenabled, "
+	"cfbintvoicemailenabled, cfnavoicemailenabled, cfnaintvoicemailenabled, "
+	"cfurvoicemailenabled, cfurintvoicemailenabled, cfdfvoicemailenabled) "
 	"UNION ALL SELECT 'pickup groups', name, 'the audit picks up no calls' FROM pickupgroup "
 	"UNION ALL SELECT 'far ends', name, 'they are assumed to take every call' FROM device "
 	"WHERE tkclass IN (2, 18) ORDER BY 1, 2";
@@ -26,9 +32,6 @@ static void list_call(struct audit *a, const char *what, const char *name,
 {
 	if (call->unchecked)
 		audit_not_checked(a, what, name, call->unchecked);
-	else if (call->made && call->voice_mail && !call->ringing_n && !call->trunk)
-		audit_not_checked(a, "forwards to voice mail", name,
-				  "only the voice mail pilots are called");
 }
 
 static void list_dialed(struct audit *a, const struct audit_state *s, const struct audit_caller *c)
@@ -124,7 +127,7 @@ void audit_list_unchecked(struct audit *a)
 	for (size_t i = 0; i < n; i++, row += 3)
 		audit_not_checked(a, row[0], *row[1] ? row[1] : NULL, row[2]);
 	if (a->plan->forwards_n)
-		audit_not_checked(a, "forwards of phones and ports", NULL,
+		audit_not_checked(a, "other forwards", NULL,
 				  "they are called only on the healthy cluster");
 	for (size_t i = 0; i < a->topology->nodes_n; i++)
 		if (a->topology->nodes[i].webdialer)
