@@ -103,8 +103,8 @@ START_TEST(version_5_is_marked_if_an_import_may_have_left_something_out)
 {
 	static const char *const edits[] = {
 		"",
-		"INSERT INTO numplan (dnorpattern, tkpatternusage, blockenable) VALUES ('911', 5, "
-		"'t')",
+		("INSERT INTO numplan (dnorpattern, tkpatternusage, blockenable) "
+		 "VALUES ('911', 5, 't')"),
 		"INSERT INTO routegroup (name) VALUES ('Gateways')",
 		"DELETE FROM routelist WHERE fkroutegroup NOT NULL",
 	};
