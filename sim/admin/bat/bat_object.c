@@ -274,7 +274,8 @@ int bat_unique(struct bat *bat, const char *space, const char *key, struct bat_p
 				"the export already has the %s '%.100s', on line %lld; delete one "
 				"of the rows.",
 				space, key, line);
-	json_object_set_new_nocheck(bat->seen, lower, json_integer((json_int_t)at.row->line));
+	json_object_set_new_nocheck(bat->seen, lower,
+				    json_integer(at.row ? (json_int_t)at.row->line : 0));
 	return 0;
 }
 
