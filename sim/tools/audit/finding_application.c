@@ -147,6 +147,17 @@ static void report_loss(struct audit *a, const struct selection *s, const struct
 		allow_connections(a, finding, f, (unsigned)__builtin_ctz(left));
 		return;
 	}
+	if (f->ctimanagers &&
+	    audit_unchecked(a, "node", audit_node(a, (unsigned)__builtin_ctz(f->ctimanagers)))) {
+		finding->summary = audit_format(a,
+						"The redundancy of application %s is unknown, "
+						"because the export does not define the servers.",
+						finding->subject);
+		finding->advice = "Import the servers, and audit again.";
+		audit_fix_menu(a, finding, "Bulk Administration > Import/Export > Export", NULL,
+			       NULL);
+		return;
+	}
 	add_ctimanager(a, finding, s, f);
 	audit_scenario_applications(a, finding, f, s->apps, 1, NULL);
 }

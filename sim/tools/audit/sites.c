@@ -135,9 +135,9 @@ static bool share_site(const char *const *row, const char *const *other)
 	       (names_router(row[SRST]) && !strcmp(row[SRST], other[SRST]));
 }
 
-static bool is_elsewhere(const char *const *row, const struct audit_site *site)
+static bool is_elsewhere(const char *const *row, const char *const *other)
 {
-	return *row[LOCATION] && strcasecmp(row[LOCATION], site->name) != 0;
+	return *row[LOCATION] && strcmp(row[LOCATION], other[LOCATION]) != 0;
 }
 
 /* Puts the pool at the site, with all pools that a location or a router connects to it, unless they
@@ -152,7 +152,8 @@ static void gather(struct audit *a, const char **rows, size_t first, struct audi
 	queue[n++] = first;
 	for (size_t next = 0; next < n; next++)
 		for (size_t i = 0; i < a->places_n; i++)
-			if (!a->places[i].site && !is_elsewhere(rows + i * COLUMNS, site) &&
+			if (!a->places[i].site &&
+			    !is_elsewhere(rows + i * COLUMNS, rows + first * COLUMNS) &&
 			    share_site(rows + queue[next] * COLUMNS, rows + i * COLUMNS)) {
 				a->places[i].site = site;
 				queue[n++] = i;
