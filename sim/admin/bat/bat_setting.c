@@ -117,7 +117,7 @@ static struct bat_settings *settings_of(struct bat *bat, const struct bat_table 
 		if (coded[i].field != BAT_F_MODEL || kind == bat_kind(BAT_PHONE))
 			add_field(s, coded[i].field, coded[i].column);
 	/* A trunk only names the profile that has its transport. */
-	if (table->file == BAT_TRUNK && !bat->rows[BAT_TRUNK_SECURITY])
+	if (kind == bat_kind(BAT_TRUNK) && !bat->rows[BAT_TRUNK_SECURITY])
 		s->present &= ~(1ull << admin_column(kind, "transport", strlen("transport")));
 	return s;
 }
