@@ -34,6 +34,7 @@
 #include "sdl/program.h"
 #include "sdl/record.h"
 #include "sim/base/error.h"
+#include "sim/host/relay.h"
 #include "sim/topology/app_spec.h"
 
 struct cti_app;
@@ -136,6 +137,7 @@ struct sim_host_options {
 	int64_t busy_ns; /* so long programs wait for a processor now and then; 0 = never */
 	enum msg_timing timing;
 	/* real host */
+	struct sim_relay_options relay;
 	const char *dir;      /* the run directory, made by sim_run_dir_new */
 	const char *programs; /* directory of the programs; NULL = beside this one */
 	int cluster;	      /* c: node n lives on 127.c.0.n */

@@ -58,6 +58,8 @@ struct sim_host_ops { /* those that one host has not are NULL there */
 	void (*end)(struct sim_host *host); /* NULL = destroy does it */
 	/* Names of programs that are of another build; false: none. */
 	bool (*differ)(struct sim_host *host, char *names, size_t size);
+	/* All programs of the topology are ready. */
+	int (*up)(struct sim_host *host, struct sim_error *err);
 	/* There are nodes or users that are new. */
 	int (*grown)(struct sim_host *host, struct sim_error *err);
 	void (*destroy)(struct sim_host *host);
@@ -86,6 +88,8 @@ struct sim_app {
 	char **command;			 /* a program of somebody's; NULL = one of ours */
 	char **environment;		 /* what it is told in addition */
 	bool open_stdin;
+	bool remote;	/* see sim_host_remote */
+	int connection; /* borrowed until its bridge has started; then 0 */
 };
 
 /* One record; on the real host there is one for each incarnation of each program. */
@@ -148,6 +152,7 @@ struct sim_host {
 	struct sim_network network;
 	struct sim_power_state power;
 	struct sim_wan wan;
+	struct sim_relay relay;
 	struct sim_point *points; /* point.c; a point's number is its place here and one */
 	size_t points_n;
 	struct sim_met { /* by programs that stand there until it is their turn */

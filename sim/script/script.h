@@ -56,9 +56,10 @@ struct sim_run_options {
 	int clock_rate;	      /* real host, in a process of its own; 0 or 1 = the real clock */
 	bool realistic;	      /* unless the scenario's cluster option turns it off */
 	const char *topology; /* a file in place of the one that the scenario names; NULL = none */
-	const struct sim_watch *watch; /* virtual host only; NULL = none */
-	const char *report;	       /* where bundles go; NULL = none is left */
-	const char *bundle;	       /* the one directory to leave instead; NULL = none */
+	struct sim_relay_options relay; /* real host */
+	const struct sim_watch *watch;	/* virtual host only; NULL = none */
+	const char *report;		/* where bundles go; NULL = none is left */
+	const char *bundle;		/* the one directory to leave instead; NULL = none */
 	FILE *trace;	    /* virtual host: the trace is written while it runs; NULL = not */
 	size_t record_size; /* virtual host: bytes of the record's ring; 0 = as the host has it */
 	int busy_ms;  /* virtual host: programs, and the run itself, wait so long for a processor */

@@ -35,6 +35,7 @@ struct sim_app_spec {
 	const char *const *command;
 	const char *const *environment;
 	bool open_stdin; /* reading it blocks, instead of returning end of file */
+	int connection; /* the command is a relay's bridge, and this its input and output; 0 = no */
 };
 
 /* The type of an application and, for a shipped one, its parsed configuration. */

@@ -10,6 +10,7 @@
 #define SIM_HARNESS_SUPERVISOR_H
 
 #include "common/base/public_address.h"
+#include "sim/host/relay.h"
 #include "sim/topology/topology.h"
 
 struct sim_up {
@@ -22,6 +23,7 @@ struct sim_up {
 	 * unique name. */
 	const char *owner;
 	struct public_addresses listen;
+	struct sim_relay_options relay;
 	const char *notes; /* printed when the cluster is ready; may be NULL */
 	int speed;
 	bool foreground;
