@@ -30,6 +30,14 @@ static bool is_own_page(const struct web *web, const char *origin)
 	       !strcmp(origin + scheme + strcspn(origin + scheme, ":"), port);
 }
 
+/* The page came from where the request goes. A proxy in front of the server may have added TLS. */
+static bool is_page_of(const struct web *web, const char *origin, const char *host)
+{
+	return host &&
+	       ((!strncasecmp(origin, "https://", 8) && !strcasecmp(origin + 8, host)) ||
+		(!web->key && !strncasecmp(origin, "http://", 7) && !strcasecmp(origin + 7, host)));
+}
+
 static bool has_token(const struct visit *v, bool changes)
 {
 	const char *token = header(v, "X-Rehome-Token");
@@ -48,16 +56,18 @@ unsigned web_guard(struct visit *v)
 	bool changes = strcmp(v->request.method, "GET") != 0 && strcmp(v->request.method, "HEAD");
 
 	/* Who sends none is no browser, and can be deceived by no name. */
-	if (host && !is_own_host(web, host))
+	if (host && !web->published && !is_own_host(web, host))
 		return MHD_HTTP_MISDIRECTED_REQUEST;
 	if (!v->route)
 		return MHD_HTTP_NOT_FOUND;
 	if (v->route->access == WEB_ANY_ORIGIN)
 		return 0;
-	v->foreign = changes && origin && !is_own_page(web, origin);
+	v->foreign = changes && origin &&
+		     !(web->published ? is_page_of(web, origin, host) : is_own_page(web, origin));
 	if (v->foreign)
 		return MHD_HTTP_FORBIDDEN;
-	if (v->route->access != WEB_OPEN && (changes || v->route->access == WEB_TOKEN) &&
+	if (v->route->access != WEB_OPEN &&
+	    (changes || v->route->access == WEB_TOKEN || (web->published && v->route->handler)) &&
 	    !has_token(v, changes))
 		return MHD_HTTP_FORBIDDEN;
 	return 0;

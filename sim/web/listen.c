@@ -53,8 +53,12 @@ static int open_port(struct web *web, struct sockaddr_in *here, struct sim_error
 	socklen_t size = sizeof(*here);
 
 	if (fd < 0)
-		return sim_fail(err, SIM_USAGE, "cannot listen on %s:%u: %s", web->ip,
-				ntohs(here->sin_port), strerror(errno));
+		return sim_fail(
+			err, SIM_USAGE, "cannot listen on %s:%u: %s", web->ip,
+			ntohs(here->sin_port),
+			errno == EADDRNOTAVAIL
+				? "not an address of this machine ('ip -brief address' lists them)"
+				: strerror(errno));
 	getsockname(fd, (struct sockaddr *)here, &size);
 	return fd;
 }
@@ -90,8 +94,16 @@ int web_listen(struct web *web, const struct web_options *o, struct sim_error *e
 
 	snprintf(web->ip, sizeof(web->ip), "%s", o->address ? o->address : "127.0.0.1");
 	snprintf(web->name, sizeof(web->name), "%s", o->name ? o->name : "");
-	if (inet_pton(AF_INET, web->ip, &here.sin_addr) != 1 ||
-	    !public_addresses_allow(o->listen, ntohl(here.sin_addr.s_addr)))
+	web->published = o->published;
+	if (inet_pton(AF_INET, o->address ? o->address : web->ip, &here.sin_addr) != 1 ||
+	    (here.sin_addr.s_addr && !ip_is_unicast(ntohl(here.sin_addr.s_addr))))
+		return sim_fail(err, SIM_USAGE,
+				"cannot listen on '%.60s': give an IPv4 address of this machine "
+				"without a port, or 0.0.0.0 for all",
+				o->address);
+	if (!here.sin_addr.s_addr && !o->name)
+		gethostname(web->name, sizeof(web->name) - 1);
+	if (!o->published && !public_addresses_allow(o->listen, ntohl(here.sin_addr.s_addr)))
 		return sim_fail(err, SIM_USAGE, "%s is not a loopback address (127.0.0.0/8)",
 				web->ip);
 	if (o->https && !o->socket && web_certificate_make(web, o->authority, err) < 0)
@@ -99,8 +111,8 @@ int web_listen(struct web *web, const struct web_options *o, struct sim_error *e
 	fd = o->socket ? open_local(web, o->socket, err) : open_port(web, &here, err);
 	if (fd < 0)
 		return -1;
-	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", o->https ? "s" : "", web->ip,
-		 ntohs(here.sin_port));
+	snprintf(web->address, sizeof(web->address), "http%s://%s:%u", o->https ? "s" : "",
+		 here.sin_addr.s_addr ? web->ip : web->name, ntohs(here.sin_port));
 	web->daemon = start_daemon(web, fd, o->tls_min ? o->tls_min : "1.0");
 	if (!web->daemon)
 		return sim_fail(err, SIM_UNKNOWN, "%s: the HTTP server failed to start",

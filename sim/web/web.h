@@ -29,6 +29,9 @@
  *  - What changes something (all methods but GET and HEAD) needs the token of the run, in the header
  *    X-Rehome-Token, and an Origin, if there is one, that is this server. Routes with a login of their
  *    own say WEB_OPEN; the Origin is looked at all the same.
+ *  - A `published` server is reached by names and ports that it cannot know, so it accepts any Host.
+ *    The Origin must then match the Host, and every handler needs the token, for GET too. A WEB_OPEN
+ *    handler must check a secret of its own.
  *  - Pages are served with a policy that runs no script and no style but the server's own files: no
  *    inline script, nothing from elsewhere, in nobody's frame.
  *  - Size and time: 16 KiB of headers, body_max of body, 10 s for a client that does not go on, 30 s
@@ -89,6 +92,9 @@ struct web_options {
 	const char *address;		       /* "127.1.0.2"; NULL = 127.0.0.1 */
 	uint16_t port;			       /* 0 = one that is free */
 	const struct public_addresses *listen; /* what is allowed besides 127/8; may be NULL */
+	/* For other machines and forwarded ports: the address may be any of this machine, or 0.0.0.0
+	 * for all. For 0.0.0.0, web_address has `name`, by default the machine's host name. */
+	bool published;
 	const struct web_route *routes;
 	void *arg;	 /* of the handlers */
 	size_t body_max; /* 0 = 64 KiB */

@@ -62,12 +62,12 @@ struct web {
 	int epoll, timer;
 	int64_t swept_ns;
 	atomic_bool ending;
-	bool threads;
+	bool threads, published;
 	struct web_peer *peers; /* with threads: the connections */
 	atomic_uint busy;	/* with threads: requests whose response has not been sent yet */
 	char name[256], socket[108];
 	char ip[16];
-	char address[48];
+	char address[272];
 	char token[WEB_TOKEN_SIZE];
 	char *certificate, *key;
 };

@@ -333,6 +333,69 @@ START_TEST(nothing_is_served_to_other_machines)
 }
 END_TEST
 
+static void publish(void)
+{
+	struct web_options o = { .routes = routes, .published = true };
+	struct sim_error err = { 0 };
+
+	ck_assert_msg(web_new(&web, &o, &err) == 0, "%s", err.text);
+}
+
+START_TEST(a_published_server_takes_any_host_but_no_foreign_page_and_no_missing_token)
+{
+	static const struct {
+		const char *line, *host, *origin;
+		bool token;
+		int status;
+	} rows[] = {
+		{ "GET /", "lab.example:9000", NULL, false, 200 },
+		{ "GET /under/x", "lab.example:9000", NULL, false, 403 },
+		{ "HEAD /under/x", "localhost", NULL, false, 403 },
+		{ "GET /under/x", "lab.example:9000", NULL, true, 200 },
+		{ "POST /change", "lab.example:9000", "http://lab.example:9000", true, 200 },
+		{ "POST /change", "LAB.example", "http://lab.example", true, 200 },
+		{ "POST /change", "[::1]:9000", "http://[::1]:9000", true, 200 },
+		{ "POST /change", "lab.example", "https://lab.example", true, 200 },
+		{ "POST /change", "lab.example", NULL, true, 200 },
+		{ "POST /change", "lab.example", "http://lab.example", false, 403 },
+		{ "POST /change", "lab.example:9000", "http://lab.example:9001", true, 403 },
+		{ "POST /change", "lab.example:9000", "http://lab.example", true, 403 },
+		{ "POST /change", "lab.example", "http://lab.example.org", true, 403 },
+		{ "POST /open", "lab.example", "http://other.example", false, 403 },
+		{ "POST /open", "lab.example", "null", false, 403 },
+		{ "POST /open", "lab.example", "http://lab.example", false, 200 },
+	};
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		char words[400];
+
+		snprintf(words, sizeof(words),
+			 "%s HTTP/1.1\r\nHost: %s\r\n%s: %s\r\nX-Rehome-Token: %s\r\n" END,
+			 rows[i].line, rows[i].host, rows[i].origin ? "Origin" : "Accept",
+			 rows[i].origin ? rows[i].origin : "*/*",
+			 rows[i].token ? web_token(web) : "none");
+		ck_assert_msg(atoi(request(words) + strlen("HTTP/1.1 ")) == rows[i].status, "%s%s",
+			      words, said);
+	}
+}
+END_TEST
+
+START_TEST(a_published_server_needs_one_ipv4_address)
+{
+	static const char *const wrong[] = { "",   "lab",	"127.0.0.1:80",
+					     "::", "224.0.0.1", "127.100.100.1000" };
+	struct sim_error err = { 0 };
+	struct web *other;
+
+	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+		struct web_options o = { .routes = routes, .published = true, .address = wrong[i] };
+
+		ck_assert_int_eq(web_new(&other, &o, &err), -1);
+		ck_assert_msg(strstr(err.text, "give an IPv4 address"), "%s", err.text);
+	}
+}
+END_TEST
+
 /* ---- size and time --------------------------------------------------------------------------- */
 
 START_TEST(a_body_is_taken_up_to_its_limit)
@@ -538,6 +601,10 @@ int main(int argc, char **argv)
 		CASE(pages_from_elsewhere_change_nothing),
 		CASE(a_name_that_leads_here_is_not_this_server),
 		CASE(nothing_is_served_to_other_machines),
+		SUITE_CASE_WITH(
+			a_published_server_takes_any_host_but_no_foreign_page_and_no_missing_token,
+			publish, tear_down),
+		SUITE_CASE(a_published_server_needs_one_ipv4_address),
 		CASE(a_body_is_taken_up_to_its_limit),
 		CASE(an_answer_may_come_later_and_others_are_served_meanwhile),
 		CASE(after_a_crowd_that_wanted_nothing_others_are_served_again),
