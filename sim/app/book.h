@@ -86,7 +86,7 @@ struct app_call {
 	bool loops;  /* a built-in application is at both ends of its stream */
 	bool real;   /* the other side has real audio, and may be silent */
 	bool events; /* it takes RFC 4733 digits */
-	bool heard;  /* the other side's stream has begun once */
+	bool heard;  /* the other side's stream has begun, and not ended */
 	bool silent; /* the other side's stream was heard, and has ended */
 	int64_t drop_at_ms; /* the other side's stream has ended, or never came; 0 = we do not wait for that */
 	UT_hash_handle hh;

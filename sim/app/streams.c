@@ -122,6 +122,13 @@ static bool meets_itself(const struct app_book *book, struct cti *cti, const str
 	return false;
 }
 
+/* Only then is the Media process certain to report the end of the peer's stream. With one direction
+ * open, as during a transfer, the peer that was heard may be the previous one. */
+static bool is_established(const struct app_call *call)
+{
+	return call->heard && call->receiving && call->transmitting;
+}
+
 void sim_app_streams_call_over(struct app_book *book, struct cti *cti, struct app_call *call,
 			       enum app_end end)
 {
@@ -132,7 +139,7 @@ void sim_app_streams_call_over(struct app_book *book, struct cti *cti, struct ap
 	 * hang up a loop. */
 	if (end == APP_CALL_ENDED || call->silent || call->loops || meets_itself(book, cti, call)) {
 		close_streams(cti, call);
-	} else if (!call->heard && (call->receiving || call->transmitting)) {
+	} else if (!is_established(call) && (call->receiving || call->transmitting)) {
 		call->drop_at_ms = cti_now_ms(cti) + DROP_AFTER_SILENCE_MS;
 		cti_timer_start(cti, APP_TIMER_STREAMS, LOOK_EVERY_MS);
 	}
@@ -170,10 +177,11 @@ void sim_app_streams_heard(struct app_streams *s, struct app_book *book, struct 
 	if (!call)
 		return;
 	call->silent = stopped;
-	call->heard = true;
+	call->heard = !stopped;
 	call->real = m->rtp;
 	if (!stopped) {
-		call->drop_at_ms = 0;
+		if (!call->ended || is_established(call))
+			call->drop_at_ms = 0;
 	} else if (call->ended) {
 		close_streams(cti, call);
 		forget(book, call);
@@ -204,7 +212,7 @@ void sim_app_streams_timer(struct app_streams *s, struct app_book *book, struct 
 		if (call->ended) {
 			close_streams(cti, call);
 			forget(book, call);
-		} else if (call->state == CTI_CONNECTED) {
+		} else if (call->state == CTI_CONNECTED && !is_established(call)) {
 			cti_call_disconnect(cti, call->handle);
 		}
 	}
