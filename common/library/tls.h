@@ -3,13 +3,20 @@
 #define COMMON_LIBRARY_TLS_H
 
 #include <gnutls/gnutls.h>
+#include <gnutls/pkcs12.h>
 #include <gnutls/x509.h>
 
 #include "common/library/library.h"
 
 /* clang-format off */
+#define gnutls_alert_send LIBRARY_SYMBOL(gnutls, gnutls_alert_send)
+#define gnutls_alert_send_appropriate LIBRARY_SYMBOL(gnutls, gnutls_alert_send_appropriate)
+#define gnutls_bye LIBRARY_SYMBOL(gnutls, gnutls_bye)
 #define gnutls_certificate_allocate_credentials LIBRARY_SYMBOL(gnutls, gnutls_certificate_allocate_credentials)
 #define gnutls_certificate_free_credentials LIBRARY_SYMBOL(gnutls, gnutls_certificate_free_credentials)
+#define gnutls_certificate_get_peers LIBRARY_SYMBOL(gnutls, gnutls_certificate_get_peers)
+#define gnutls_certificate_server_set_request LIBRARY_SYMBOL(gnutls, gnutls_certificate_server_set_request)
+#define gnutls_certificate_set_x509_key_mem LIBRARY_SYMBOL(gnutls, gnutls_certificate_set_x509_key_mem)
 #define gnutls_credentials_set LIBRARY_SYMBOL(gnutls, gnutls_credentials_set)
 #define gnutls_deinit LIBRARY_SYMBOL(gnutls, gnutls_deinit)
 #define gnutls_error_is_fatal LIBRARY_SYMBOL(gnutls, gnutls_error_is_fatal)
@@ -17,6 +24,20 @@
 #define gnutls_handshake LIBRARY_SYMBOL(gnutls, gnutls_handshake)
 #define gnutls_init LIBRARY_SYMBOL(gnutls, gnutls_init)
 #define gnutls_load_file LIBRARY_SYMBOL(gnutls, gnutls_load_file)
+#define gnutls_pkcs12_bag_deinit LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_deinit)
+#define gnutls_pkcs12_bag_init LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_init)
+#define gnutls_pkcs12_bag_set_crt LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_crt)
+#define gnutls_pkcs12_bag_set_data LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_data)
+#define gnutls_pkcs12_bag_set_friendly_name LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_friendly_name)
+#define gnutls_pkcs12_bag_set_key_id LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_key_id)
+#define gnutls_pkcs12_deinit LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_deinit)
+#define gnutls_pkcs12_export2 LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_export2)
+#define gnutls_pkcs12_generate_mac2 LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_generate_mac2)
+#define gnutls_pkcs12_init LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_init)
+#define gnutls_pkcs12_set_bag LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_set_bag)
+#define gnutls_priority_set_direct LIBRARY_SYMBOL(gnutls, gnutls_priority_set_direct)
+#define gnutls_record_check_pending LIBRARY_SYMBOL(gnutls, gnutls_record_check_pending)
+#define gnutls_record_get_direction LIBRARY_SYMBOL(gnutls, gnutls_record_get_direction)
 #define gnutls_record_recv LIBRARY_SYMBOL(gnutls, gnutls_record_recv)
 #define gnutls_record_send LIBRARY_SYMBOL(gnutls, gnutls_record_send)
 #define gnutls_set_default_priority LIBRARY_SYMBOL(gnutls, gnutls_set_default_priority)
@@ -41,7 +62,7 @@
 #define gnutls_x509_crt_set_version LIBRARY_SYMBOL(gnutls, gnutls_x509_crt_set_version)
 #define gnutls_x509_crt_sign2 LIBRARY_SYMBOL(gnutls, gnutls_x509_crt_sign2)
 #define gnutls_x509_privkey_deinit LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_deinit)
-#define gnutls_x509_privkey_export2 LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_export2)
+#define gnutls_x509_privkey_export2_pkcs8 LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_export2_pkcs8)
 #define gnutls_x509_privkey_generate LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_generate)
 #define gnutls_x509_privkey_import LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_import)
 #define gnutls_x509_privkey_init LIBRARY_SYMBOL(gnutls, gnutls_x509_privkey_init)
