@@ -126,6 +126,47 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 }
 END_TEST
 
+START_TEST(a_console_for_other_machines_has_no_access_to_files)
+{
+	const char *const words[] = { "console", "--listen", "127.0.0.1", NULL };
+	static const char *const lessons[] = { "{\"name\":\"mine.lua\"}",
+					       "{\"name\":\"./mine.lua\"}",
+					       "{\"name\":\"/no/such/file\"}" };
+	char request[200];
+
+	follow("event: snapshot\ndata: "); /* saving needs the topology from it */
+	post("/save", token, "{\"name\":\"mine\"}");
+	ck_assert_int_eq(access("mine.lua", F_OK), 0);
+	kill(console, SIGTERM);
+	waitpid(console, NULL, 0);
+	console = http_serve(words, &port);
+	ck_assert_int_eq(sscanf(strchr(rehome_output, '#'), "#%32s", token), 1);
+
+	follow("event: snapshot\ndata: ");
+	post("/do", token, KILL);
+	post("/save", token, "{\"name\":\"other\"}");
+	rehome_says("\"download\":true");
+	ck_assert_int_eq(access("other.lua", F_OK), -1);
+	snprintf(request, sizeof(request),
+		 "GET /scenario?token=%s HTTP/1.1\r\nHost: lab:9\r\nConnection: close\r\n\r\n",
+		 token);
+	http_ask(port, request, NULL);
+	rehome_says("c:kill(\"ccm1:callmanager\")");
+	for (size_t i = 0; i < sizeof(lessons) / sizeof(lessons[0]); i++) {
+		post("/lesson", token, lessons[i]);
+		rehome_says("only the listed lessons");
+	}
+	post("/do", token,
+	     "{\"verb\":\"provider_open\",\"subject\":\"app\",\"name\":\"ivr\",\"args\":{\"key\":"
+	     "\"/no/such/file\"}}");
+	rehome_says("accepts no paths");
+	post("/do", token, "{\"verb\":\"spawn\",\"args\":{\"name\":\"x\",\"command\":\"true\"}}");
+	rehome_says("the console has no command 'spawn'");
+	post("/lesson", token, "{\"name\":\"1\"}");
+	rehome_says("\"status\":0");
+}
+END_TEST
+
 enum { NO_LESSON, LESSON, PAUSED_LESSON, CLUSTER_REPLACED, ENDINGS };
 
 START_TEST(it_ends_with_its_cluster)
@@ -161,6 +202,7 @@ int main(int argc, char **argv)
 		CASE(who_has_not_the_address_changes_nothing),
 		CASE(the_stream_begins_with_all_there_is_and_goes_on_with_what_happens),
 		CASE(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host),
+		CASE(a_console_for_other_machines_has_no_access_to_files),
 		{ "it_ends_with_its_cluster", it_ends_with_its_cluster, set_up, tear_down,
 		  .loop_to = ENDINGS },
 	};

@@ -236,10 +236,13 @@ static void on_do(void *arg, const struct web_request *request)
 	struct console *c = arg;
 	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
 	struct sim_error err = { 0 };
+	const char *key = json_string_value(json_object_get(json_object_get(o, "args"), "key"));
 	struct pending *p;
 	char *line;
 
-	if (session_line(o, &line, &err) < 0) {
+	if (c->remote && key && strchr(key, '/'))
+		sim_fail(&err, SIM_USAGE, "this console accepts no paths; give the key's name");
+	if (err.status || session_line(o, &line, &err) < 0) {
 		console_refuse(c, request->id, &err);
 	} else {
 		p = pending_new(c, request->id, NULL, line);
@@ -268,8 +271,14 @@ static void on_save(void *arg, const struct web_request *request)
 	struct sim_error err = { 0 };
 	char said[200];
 
-	if (session_save(c->now.session, name ? name : "", said, sizeof(said), &err) < 0)
+	if (session_save(c->now.session, name ? name : "", c->remote ? NULL : said, sizeof(said),
+			 &err) < 0)
 		console_refuse(c, request->id, &err);
+	else if (c->remote)
+		console_answer(c, request->id,
+			       json_pack("{s:i, s:o, s:b}", "status", 0, "output",
+					 json_sprintf("rehome run %s.lua --host=virtual", name),
+					 "download", true));
 	else
 		console_answer(c, request->id,
 			       json_pack("{s:i, s:s}", "status", 0, "output", said));
@@ -491,8 +500,15 @@ static void end(struct console *c)
 int sim_console_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *port = sim_command_value(command, "port");
-	struct console c = { .now = console_scene() };
-	struct web_options o = { .routes = routes, .arg = &c };
+	const char *address = sim_command_value(command, "listen");
+	struct console c = { .now = console_scene(), .remote = address != NULL };
+	struct web_options o = { .address = address,
+				 .published = c.remote,
+				 .routes = routes,
+				 .arg = &c,
+				 .https = sim_command_value(command, "https") != NULL,
+				 .tls_min = "1.2" };
+	char dir[SIM_RUN_DIR_SIZE];
 	unsigned long number = port ? strtoul(port, NULL, 10) : 0;
 	int result = 0;
 
@@ -501,8 +517,15 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 	if (number > 65535)
 		result = sim_fail(err, SIM_USAGE,
 				  "console: --port must be 0 to 65535 (0 selects a free port)");
-	else if (open_stage(&c, command, err) < 0 || web_new(&c.web, &o, err) < 0)
-		result = -1;
+	else
+		result = open_stage(&c, command, err);
+	/* A running cluster has a certificate authority. */
+	if (result == 0 && o.https && c.now.stage->ops->gone) {
+		result = sim_run_dir_find(dir, sim_cluster_name(command->cluster), err);
+		o.authority = dir;
+	}
+	if (result == 0)
+		result = web_new(&c.web, &o, err);
 	if (result == 0) {
 		printf("the console is at %s/#%s\n", web_address(c.web), web_token(c.web));
 		fflush(stdout);

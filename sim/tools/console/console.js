@@ -451,6 +451,8 @@ function start() {
 	$('save').addEventListener('submit', async e => {
 		e.preventDefault();
 		const answer = await post('save', { name: $('save-name').value });
+		if (answer.download)
+			el('a', { href: 'scenario?token=' + token, download: $('save-name').value + '.lua' }).click();
 		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
 	});
 	// By the second click of a double-click the next question may be there.

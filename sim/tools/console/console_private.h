@@ -25,6 +25,7 @@ struct console {
 	unsigned ticks;
 	bool stale;  /* programs are not as they were told */
 	bool asking; /* for them */
+	bool remote; /* the page may be on another machine, so it names and writes no files */
 	bool over;   /* the cluster is not there any more */
 };
 

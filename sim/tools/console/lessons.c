@@ -2,6 +2,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/tools/console/console_private.h"
 #include "sim/base/json_text.h"
@@ -31,6 +32,11 @@ static int take(struct console *c, const char *name, struct sim_error *err)
 	struct scene lesson = console_scene();
 	struct story *story;
 
+	/* A file would be run as Lua. */
+	if (c->remote && (strchr(name, '/') || access(name, F_OK) == 0)) {
+		console_forget(&lesson);
+		return sim_fail(err, SIM_USAGE, "this console plays only the listed lessons");
+	}
 	if (story_new(&story, name, true, err) < 0 ||
 	    stage_story(&lesson.stage, &story, lesson.news, err) < 0) {
 		console_forget(&lesson);

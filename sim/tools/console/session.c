@@ -499,6 +499,8 @@ int session_save(const struct session *s, const char *name, char *said, size_t s
 		return sim_fail(err, SIM_USAGE,
 				"cannot save a scenario: this cluster was started from a database, "
 				"not a topology");
+	if (!said)
+		return 0;
 	text = session_text(s);
 	snprintf(path, sizeof(path), "%s.lua", name);
 	rc = write_file(path, text, err);

@@ -45,7 +45,8 @@ void session_clear(struct session *session);
 char *session_json(const struct session *session);
 /* The scenario, allocated. */
 char *session_text(const struct session *session);
-/* Writes NAME.lua into the working directory; a file that is there is left alone. said gets how to run it. */
+/* Writes NAME.lua into the working directory; a file that is there is left alone. said gets how to run it.
+ * If said is NULL, only checks that the scenario can be saved. */
 int session_save(const struct session *session, const char *name, char *said, size_t size,
 		 struct sim_error *err);
 
