@@ -243,6 +243,10 @@ bool program_meet_points(struct sdl_program *p, uint16_t signal, uint8_t when)
 
 void sdl_program_point(struct sdl_program *p, const CrashPoint *point)
 {
+	if (point->signal == SIG_NONE) { /* removes all points */
+		memset(p->crash, 0, sizeof(p->crash));
+		return;
+	}
 	for (int i = 0; i < CRASH_POINTS_MAX; i++) {
 		struct crash_point *c = &p->crash[i];
 

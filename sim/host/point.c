@@ -46,7 +46,9 @@ int sim_host_crash_at(struct sim_host *host, struct sim_program *program,
 {
 	if (post_point(host, program, place, 0, err) < 0)
 		return -1;
-	program->doomed = true;
+	program->doomed = place->signal != SIG_NONE || program->ending;
+	if (place->signal == SIG_NONE)
+		return 0;
 	program->doomed_at = place->signal;
 	program->doomed_nth = place->nth;
 	sim_host_note(host, "crash_point %s %s %u %s", program->name,

@@ -232,3 +232,15 @@ void sim_power_advance(struct sim_host *host)
 			sim_host_ended(host, p, (struct sim_fate){ SIM_EXITED, SIM_USAGE },
 				       err.text);
 }
+
+void sim_power_hurry(struct sim_host *host)
+{
+	const int64_t now = sim_host_now(host);
+
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if (sim_host_power(host, node) == SIM_POWER_BOOTING)
+			complete_boot(host, node);
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->power.launch_ns[i] > now)
+			host->power.launch_ns[i] = now + 1;
+}

@@ -22,6 +22,8 @@ int sim_host_boot(struct sim_host *host, uint8_t node, struct sim_error *err);
 /* Nodes that are not servers are always on. */
 enum sim_power sim_host_power(const struct sim_host *host, uint8_t node);
 
+/* Ends all boot and start times now. */
+void sim_power_hurry(struct sim_host *host);
 /* Whether the program is waiting for its node to boot or for its start time to pass. */
 bool sim_host_start_pending(const struct sim_host *host, const struct sim_program *program);
 

@@ -312,7 +312,7 @@ static char *request_line(const struct sim_verb *verb, const char *subject, cons
 }
 
 /* The whole answer, up to the end of the connection; NULL if `cancel` becomes readable first. */
-static char *read_answer(int fd, int cancel)
+static char *read_answer(int fd, int cancel, bool unlimited)
 {
 	size_t n = 0, size = 65536;
 	char *text = malloc(size + 1);
@@ -329,7 +329,7 @@ static char *read_answer(int fd, int cancel)
 		if (!ready) {
 			fputs("rehome: the cluster's supervisor is busy, or stopped; waiting\n",
 			      stderr);
-			ready = poll(p, 2, ANSWER_MS - PATIENCE_MS);
+			ready = poll(p, 2, unlimited ? -1 : ANSWER_MS - PATIENCE_MS);
 		}
 		if (ready <= 0 || !p[0].revents)
 			break;
@@ -354,8 +354,12 @@ static char *read_answer(int fd, int cancel)
 
 char *sim_control_exchange(int fd, const char *line, int cancel)
 {
-	return write_all(fd, line, strlen(line)) && write_all(fd, "\n", 1) ? read_answer(fd, cancel)
-									   : NULL;
+	/* That command has a timeout of its own. */
+	const bool unlimited = strstr(line, "\"verb\":\"clear_faults\"") != NULL;
+
+	if (!write_all(fd, line, strlen(line)) || !write_all(fd, "\n", 1))
+		return NULL;
+	return read_answer(fd, cancel, unlimited);
 }
 
 static int exchange(int fd, const char *line, FILE *out, struct sim_error *err)

@@ -1,5 +1,6 @@
 #include "sim/verb/power.h"
 
+#include "sim/host/clear.h"
 #include "sim/host/power.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/why_private.h"
@@ -12,6 +13,12 @@ static uint8_t node_number(const struct sim_call *call, const char *name)
 int sim_do_power_off(struct sim_call *call)
 {
 	return sim_host_power_off(call->host, node_number(call, call->args[0]), call->err);
+}
+
+int sim_do_clear_faults(struct sim_call *call)
+{
+	return sim_host_clear_faults(call->host, call->args[0] ? sim_time_parse(call->args[0]) : 0,
+				     call->err);
 }
 
 int sim_require_power(const struct sim_call *call, const char *node)

@@ -7,6 +7,7 @@
 struct sim_why;
 
 int sim_do_power_off(struct sim_call *call);
+int sim_do_clear_faults(struct sim_call *call);
 /* Fails with an input error if the node is powered off or booting. */
 int sim_require_power(const struct sim_call *call, const char *node);
 /* Adds a sentence for each node without power, and for each service that waits for its start time.

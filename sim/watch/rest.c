@@ -7,6 +7,7 @@
 #include "common/base/srst.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sim/host/clear.h"
 #include "sim/host/door.h"
 #include "sim/host/outside_cut.h"
 #include "sim/host/outside.h"
@@ -168,21 +169,9 @@ static void open_line(void *arg, const char *device, const char *dn)
 	sim_host_post(d->host, d->program, APP_CTI_APPLICATION, SIG_AppCommand, &m, &err);
 }
 
-static void press(struct sim_host *host, const char *phone, const char *verb)
-{
-	struct sim_program *p = sim_host_program(host, "phones");
-	PhoneCommand m = PHONE_COMMAND__INIT;
-	struct sim_error err;
-
-	m.phone = (char *)(uintptr_t)phone;
-	m.verb = (char *)verb;
-	if (p && p->state == SIM_READY)
-		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneCommand, &m, &err);
-}
-
 static void hang_up(void *arg, const char *phone)
 {
-	press(arg, phone, "hangup");
+	sim_host_press(arg, phone, "hangup");
 }
 
 static void outside_hang_up(struct sim_host *host, const struct watch *w)
@@ -190,9 +179,10 @@ static void outside_hang_up(struct sim_host *host, const struct watch *w)
 	const OutsidePlug *peer;
 
 	for (size_t i = 0; (peer = sim_host_outside_at(host, i)); i++) {
-		press(host, peer->phone,
-		      watch_outside_unplugged(w, peer->phone) ? "plug" : "hangup");
-		press(host, peer->phone, "reject"); /* a dead node cannot cancel its call */
+		sim_host_press(host, peer->phone,
+			       watch_outside_unplugged(w, peer->phone) ? "plug" : "hangup");
+		sim_host_press(host, peer->phone,
+			       "reject"); /* a dead node cannot cancel its call */
 	}
 }
 
@@ -224,7 +214,7 @@ static void all_answer(struct sim_host *host)
 
 	for (size_t i = 0; i < t->devices_n; i++)
 		if (sim_device_simulated(&t->devices[i]))
-			press(host, t->devices[i].name, "answer");
+			sim_host_press(host, t->devices[i].name, "answer");
 }
 
 /* A restricted line cannot be opened again, so a preserved call on it lasts while its device is open. */
