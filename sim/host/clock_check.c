@@ -41,12 +41,12 @@ static bool explain(struct clock_check *c, pid_t pid, const char *obstacle)
 	return true;
 }
 
-static bool is_bridge(pid_t pid)
+static bool has_argument(pid_t pid, const char *argument)
 {
-	static const char word[] = "\0app-bridge";
-	char line[PATH_MAX];
+	char line[PATH_MAX], word[32] = "";
+	const int n = snprintf(word + 1, sizeof(word) - 1, "%s", argument) + 2;
 
-	return memmem(line, read_proc(pid, "cmdline", line, sizeof(line)), word, sizeof(word));
+	return memmem(line, read_proc(pid, "cmdline", line, sizeof(line)), word, (size_t)n);
 }
 
 /* Whether a descriptor that matches the pattern refers to that pipe or socket. */
@@ -103,8 +103,11 @@ void clock_check_joined(struct sim_host *host, const struct sim_program *p, int 
 	if (sim_clock_rate() == 1 || c->state == CLOCK_REFUSED || p->pid <= 0 ||
 	    getsockopt(socket, SOL_SOCKET, SO_PEERCRED, &peer, &size) < 0)
 		return;
+	/* A relay's bridge does not show which process is its client, so the sampling goes on. */
+	if (has_argument(peer.pid, "--remote"))
+		return;
 	c->state = CLOCK_FOLLOWS;
-	if ((is_bridge(peer.pid) && refuses_client(c, p->pid, peer.pid)) ||
+	if ((has_argument(peer.pid, "app-bridge") && refuses_client(c, p->pid, peer.pid)) ||
 	    explain(c, peer.pid, sim_clock_obstacle(peer.pid, true))) {
 		c->state = CLOCK_REFUSED;
 		host_child_strike(p, SIGKILL);

@@ -566,8 +566,10 @@ int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *er
 	if (until == SIM_DONE)
 		until = host->broken ? SIM_BROKEN : sim_host_meet(host, deadline_ns);
 	host->pace.ready_ns = sim_host_now(host) - begun;
+	if (until == SIM_DONE && sim_host_start_apps(host, deadline_ns, err) < 0)
+		return -1;
 	if (until == SIM_DONE)
-		return sim_host_start_apps(host, deadline_ns, err);
+		return host->ops->up ? host->ops->up(host, err) : 0;
 	if (until == SIM_BROKEN) {
 		p = sim_host_broken(host);
 		/* A program that refuses to start has said why, and says so by status 2. */

@@ -150,6 +150,8 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 		app->command = copy_list(spec->command);
 		app->environment = copy_list(spec->environment);
 		app->open_stdin = spec->open_stdin;
+		app->connection = spec->connection;
+		app->remote = spec->connection > 0;
 	}
 	return 0;
 }
@@ -169,6 +171,7 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	struct sim_app *app;
 	char name[SIM_NAME_SIZE];
 	uint8_t node = SIM_NODE_APP_FIRST;
+	int result;
 	const int site = sim_site_for_app(host->options.topology, spec->name, spec->site, err);
 
 	if (site < 0)
@@ -210,7 +213,9 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	host->apps[p - host->programs] = app;
 	sim_wan_place(host, p->node, (unsigned)site);
 	*program = p;
-	return sim_host_start(host, p, err);
+	result = sim_host_start(host, p, err);
+	app->connection = 0;
+	return result;
 }
 
 /* ---- services of nodes ---------------------------------------------------------------- */

@@ -26,6 +26,8 @@ extern char **environ;
 #define POST_MS	 2000	    /* how long a program may leave its commands unread */
 #define TAKEN_NS 1000000000 /* how long a program may leave a fault unread */
 
+#define HANG_UP_MS 200
+
 static struct host_child *child_of(struct sim_host *host, const struct sim_program *p)
 {
 	return &host_real_of(host)->children[p - host->programs];
@@ -324,7 +326,9 @@ static void describe(const struct sim_host *host, const struct sim_program *p, i
 	char words[270];
 
 	last_words(host, p, words, sizeof(words));
-	if (code == CLD_EXITED)
+	if (code == CLD_EXITED && !status && sim_host_remote(host, p))
+		snprintf(text, size, "disconnected");
+	else if (code == CLD_EXITED)
 		snprintf(text, size, "ended with status %d%s%s", status,
 			 *words && status ? ": " : "", status ? words : "");
 	else
@@ -354,6 +358,8 @@ static bool reap(struct sim_host *host, struct sim_program *p, bool wait)
 		forget_end(host_real_of(host), child_of(host, p));
 	else
 		forget(host_real_of(host), child_of(host, p));
+	if (spawned)
+		spawned_disconnect(&child_of(host, p)->spawned);
 	describe(host, p, info.si_code, info.si_status, how, sizeof(how));
 	fate.how = info.si_code == CLD_EXITED ? SIM_EXITED : SIM_KILLED;
 	fate.number = info.si_status;
@@ -544,6 +550,22 @@ void host_child_end(struct sim_host *host, struct sim_program *p)
 	if (sim_host_spawned(host, p)) {
 		forget(host_real_of(host), c);
 		spawned_end(&c->spawned);
+	}
+}
+
+void host_child_end_if_hung_up(struct sim_host *host, struct sim_program *p)
+{
+	struct host_child *c = child_of(host, p);
+	struct pollfd closed = { .fd = c->spawned.connection, .events = POLLRDHUP };
+	struct pollfd ended = { .fd = c->pidfd, .events = POLLIN };
+
+	if (p->pid <= 0 || poll(&closed, 1, 0) <= 0)
+		return;
+	if (p->state == SIM_FROZEN) {
+		p->ordered = true;
+		host_child_end(host, p);
+	} else if (poll(&ended, 1, HANG_UP_MS) > 0) { /* or else it awaits responses */
+		reap(host, p, false);
 	}
 }
 

@@ -20,6 +20,8 @@ struct host_child {
 	struct clock_check clock;
 };
 
+#define HOST_RELAY_EVENT (UINT64_MAX - 1)
+
 struct host_real {
 	struct sim_host host;
 	int epoll;	   /* data.u64: index of the program * 2, + 1 for its control channel */
@@ -56,12 +58,17 @@ void host_silence(struct sim_host *host, uint8_t node, bool silent);
 /* Keeps a copy of a dying program's control channel until the node is no longer silent. */
 void host_keep_control(struct sim_host *host, uint8_t node, int control);
 
+/* reader.c: deletes the records of all starts of a program that is down. */
+void sim_host_remove_logs(struct sim_host *host, const struct sim_program *program);
+
 /* Something came from its control channel, or, if not, its end did. */
 void host_child_happened(struct sim_host *host, struct sim_program *p, bool control);
 /* A stop that nobody ordered: somebody else's hand on the machine. */
 void host_child_look_for_stops(struct sim_host *host);
 /* Kills it where it still runs, and lets go of all that belongs to it. */
 void host_child_end(struct sim_host *host, struct sim_program *p);
+/* If a remote application has just closed its connection, waits briefly for its bridge to exit. */
+void host_child_end_if_hung_up(struct sim_host *host, struct sim_program *p);
 /* Sends the signal to it and to whatever it has started. */
 int host_child_strike(const struct sim_program *p, int number);
 

@@ -81,7 +81,9 @@ static enum sim_until real_turn(struct sim_host *host, int64_t deadline_ns, bool
 		sim_host_late(host, host_real_now(host) - now - timeout * 1000000LL);
 	}
 	for (int i = 0; i < n; i++)
-		if (events[i].data.u64 != TIMER_EVENT)
+		if (events[i].data.u64 == HOST_RELAY_EVENT)
+			sim_relay_serve(host);
+		else if (events[i].data.u64 != TIMER_EVENT)
 			host_child_happened(host, &host->programs[events[i].data.u64 / 2],
 					    events[i].data.u64 % 2);
 	sim_host_advance(host);
@@ -136,6 +138,7 @@ static bool all_down(void *arg)
 static void end_all(struct sim_host *host)
 {
 	host->ending = true;
+	sim_relay_stop(host);
 	for (size_t i = 0; i < host->programs_n; i++) {
 		struct sim_program *p = &host->programs[i];
 
@@ -216,6 +219,7 @@ static const struct sim_host_ops real_ops = {
 	.alarms = real_alarms,
 	.end = end_all,
 	.differ = real_differ,
+	.up = sim_relay_start,
 	.grown = real_grown,
 	.destroy = real_destroy,
 };

@@ -1,5 +1,5 @@
 /* All records of a host as one sequence. */
-#include "sim/host/host_private.h"
+#include "sim/host/host_child.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -243,4 +243,11 @@ void sim_host_prune_logs(struct sim_host *host, const struct sim_program *progra
 		if (++records > OLD_RECORDS_MAX || bytes > OLD_RINGS_MAX * ring)
 			remove_log(host, i);
 	}
+}
+
+void sim_host_remove_logs(struct sim_host *host, const struct sim_program *program)
+{
+	for (size_t i = host->logs_n; i-- > 0;)
+		if (host->logs[i].program == program)
+			remove_log(host, i);
 }

@@ -140,6 +140,8 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 	put_managers(v, host, app);
 	put_sip_servers(v, host);
 	put_nodes(v, host->options.topology);
+	if (*host->relay.url)
+		put(v, "REHOME_RELAY=%s", host->relay.url);
 	if (*app->user) {
 		put(v, "%s=%s", SDL_JOIN_USER, app->user);
 		put(v, "%s=%s", SDL_JOIN_PASSWORD, app->password);
@@ -151,11 +153,20 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 
 /* ---- its processes ------------------------------------------------------------------- */
 
+static void reset_signals(void)
+{
+	sigset_t none;
+
+	for (int number = 1; number < NSIG; number++)
+		signal(number, SIG_DFL);
+	sigemptyset(&none);
+	sigprocmask(SIG_SETMASK, &none, NULL);
+}
+
 /* In the new process: becomes the program, or tells why not. */
 static void become(const struct sim_app *app, char **variables, pid_t parent, int log, int why)
 {
 	int null = open("/dev/null", O_RDONLY | O_CLOEXEC), silent[2];
-	sigset_t none;
 
 	setpgid(0, 0);
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -165,10 +176,11 @@ static void become(const struct sim_app *app, char **variables, pid_t parent, in
 	dup2(app->open_stdin && pipe(silent) == 0 ? silent[0] : null, 0);
 	dup2(log, 1);
 	dup2(log, 2);
-	for (int number = 1; number < NSIG; number++)
-		signal(number, SIG_DFL);
-	sigemptyset(&none);
-	sigprocmask(SIG_SETMASK, &none, NULL);
+	if (app->connection) {
+		dup2(app->connection, 0);
+		dup2(app->connection, 1);
+	}
+	reset_signals();
 	environ = variables; /* its PATH is where the program is looked for */
 	execvp(app->command[0], app->command);
 	if (write(why, &errno, sizeof(errno)) < 0)
@@ -290,12 +302,44 @@ int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *
 	if (!error && start_guardian(s) < 0)
 		error = errno;
 	p->pid = s->group;
+	if (!error && app->connection)
+		s->connection = fcntl(app->connection, F_DUPFD_CLOEXEC, 0);
 	if (!error)
 		return 0;
 	p->pid = 0;
 	spawned_end(s);
 	return sim_fail(err, SIM_USAGE, "%s: %s cannot be started: %s", p->name, app->command[0],
 			strerror(error));
+}
+
+/* It is in the program's group, so faults apply to it. The intermediate process makes it an orphan. */
+int spawned_add(const struct spawned *s, const struct sim_host *host, const struct sim_program *p,
+		const char *folder, const struct sim_app_spec *spec, struct sim_error *err)
+{
+	struct variables v = { 0 };
+	int status = -1;
+	pid_t pid;
+
+	for (const char *const *own = spec->environment; *own; own++)
+		put(&v, "%s", *own);
+	fill(&v, s, host, p, folder);
+	pid = fork();
+	if (pid == 0) {
+		pid = fork();
+		if (pid != 0)
+			_exit(pid < 0);
+		dup2(spec->connection, 0);
+		dup2(spec->connection, 1);
+		dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), 2);
+		reset_signals();
+		if (setpgid(0, s->group) == 0)
+			execve(spec->command[0], (char **)(uintptr_t)spec->command, v.list);
+		_exit(127);
+	}
+	free_variables(&v);
+	if (pid > 0)
+		TEMP_FAILURE_RETRY(waitpid(pid, &status, 0));
+	return status ? sim_fail(err, SIM_UNKNOWN, "%s: cannot start a bridge", p->name) : 0;
 }
 
 /* ---- the library in it --------------------------------------------------------------- */
@@ -327,6 +371,13 @@ void spawned_signal(const struct spawned *s, int number)
 		usleep((useconds_t)(EXIT_POLL_NS / 1000 * sim_clock_rate())); /* in real time */
 }
 
+void spawned_disconnect(struct spawned *s)
+{
+	if (s->connection >= 0)
+		close(s->connection);
+	s->connection = -1;
+}
+
 void spawned_end(struct spawned *s)
 {
 	siginfo_t info;
@@ -342,6 +393,7 @@ void spawned_end(struct spawned *s)
 		while (waitid(P_PID, (id_t)s->guardian, &info, WEXITED) < 0 && errno == EINTR)
 			;
 	}
+	spawned_disconnect(s);
 	if (s->pipe >= 0)
 		close(s->pipe);
 	if (s->listening >= 0)

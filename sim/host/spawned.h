@@ -20,6 +20,7 @@ struct spawned {
 	pid_t guardian; /* ends the group when the pipe's end is closed */
 	int pipe;
 	int listening; /* where the library joins */
+	int connection; /* of a remote application: a copy of its bridge's input and output */
 	char token[33];
 	/* Further libraries that run beside the first. They are recorded, but take no commands. */
 	struct spawned_extra {
@@ -28,11 +29,16 @@ struct spawned {
 	} extras[SDL_JOIN_LIBRARIES - 1];
 	unsigned extras_n;
 };
-#define SPAWNED_NONE ((struct spawned){ .pipe = -1, .listening = -1 })
+#define SPAWNED_NONE ((struct spawned){ .pipe = -1, .listening = -1, .connection = -1 })
 
 /* folder: of Rehome's programs, which comes first in PATH. log: its output. p->pid is set. */
 int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *p,
 		  const char *folder, int log, struct sim_error *err);
+/* Starts the command of spec, a relay's bridge, as a further process of the running program. */
+int spawned_add(const struct spawned *s, const struct sim_host *host, const struct sim_program *p,
+		const char *folder, const struct sim_app_spec *spec, struct sim_error *err);
+/* Closes the connection of a remote application whose bridge has exited. */
+void spawned_disconnect(struct spawned *s);
 /* A library that joins: its control channel, or -1. */
 int spawned_accept(int listening);
 /* Its first packet. 0: it does not belong to this start; else the incarnation that its record has. */
