@@ -75,6 +75,8 @@ static int up_with_addresses(const struct sim_command *command, struct sim_up *u
 
 	if (listen && public_addresses_parse(&up->listen, listen, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "up: --listen: %s", why);
+	if (sim_listen_read_relay(command, &up->relay, err) < 0)
+		return -1;
 	if (listen && sim_listen_check_addresses(&up->listen, topology, err) < 0)
 		return -1;
 	if (!sim_command_value(command, "random-passwords"))

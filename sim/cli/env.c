@@ -1,4 +1,4 @@
-/* rehome env: the address and credentials of the management service, as shell exports. */
+/* rehome env: what clients of the relay and of the management service need, as shell exports. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,41 +78,75 @@ static void print_export(const char *name, const char *value)
 	free(quoted);
 }
 
-int sim_cmd_env(struct sim_command *command, struct sim_error *err)
+static int add_management(json_t *variables, const char *dir, const char *name,
+			  struct sim_error *err)
 {
-	char dir[SIM_RUN_DIR_SIZE], address[32], password[DB_SECRET], authority[PATH_SIZE];
-	char port[8];
-	const char *const variables[][2] = { { "CUCM_ADDRESS", address },
-					     { "AXL_USERNAME", SIM_ADMINISTRATOR },
-					     { "AXL_PASSWORD", password },
-					     { "REHOME_CA_FILE", authority },
-					     { "CUCM_PORT", port } };
-	size_t n = sizeof(variables) / sizeof(variables[0]);
+	const int cluster = sim_run_dir_cluster(dir, err);
+	const int node = cluster < 0 ? -1 : find_node(dir, cluster, name, err);
+	char address[32], password[DB_SECRET];
 	struct public_addresses listen;
 	struct public_address https;
-	json_t *json;
-	int cluster, node;
 
-	if (sim_run_dir_find(dir, sim_cluster_name(command->cluster), err) < 0)
-		return err->status;
-	cluster = sim_run_dir_cluster(dir, err);
-	node = cluster < 0 ? -1 : find_node(dir, cluster, sim_command_value(command, "node"), err);
 	if (node < 0 || read_password(dir, password, sizeof(password), err) < 0)
-		return err->status;
+		return -1;
 	sim_run_dir_listen(dir, &listen);
 	https = public_address_of(&listen, (uint8_t)cluster, (uint8_t)node, PUBLIC_PORT_HTTPS);
 	sdl_address_text((struct sdl_address){ https.ip, 0 }, address);
-	snprintf(port, sizeof(port), "%u", https.port);
-	if (!listen.n)
-		n--; /* CUCM_PORT is the standard one */
-	snprintf(authority, sizeof(authority), "%s/" WEB_AUTHORITY_FILE, dir);
-	json = sim_command_value(command, "json") ? json_object() : NULL;
-	for (size_t i = 0; i < n; i++)
-		if (json)
-			json_object_set_new(json, variables[i][0], sim_json_text(variables[i][1]));
-		else
-			print_export(variables[i][0], variables[i][1]);
-	if (json)
-		sim_json_print(stdout, json);
+	json_object_set_new(variables, "CUCM_ADDRESS", json_string(address));
+	json_object_set_new(variables, "AXL_USERNAME", json_string(SIM_ADMINISTRATOR));
+	json_object_set_new(variables, "AXL_PASSWORD", sim_json_text(password));
+	json_object_set_new(variables, "REHOME_CA_FILE",
+			    json_sprintf("%s/" WEB_AUTHORITY_FILE, dir));
+	if (listen.n) /* otherwise it is the standard port */
+		json_object_set_new(variables, "CUCM_PORT", json_sprintf("%u", https.port));
+	return 0;
+}
+
+/* A cluster with a relay need not have the management service. */
+static int collect(const struct sim_command *command, const char *dir, json_t **variables,
+		   struct sim_error *err)
+{
+	const char *node = sim_command_value(command, "node"),
+		   *user = sim_command_value(command, "user");
+	const bool relay = (*variables = sim_relay_variables(dir, user)) != NULL;
+
+	if (user && !relay)
+		return sim_fail(
+			err, SIM_USAGE,
+			"env: --user needs a relay; start the cluster with 'rehome up --relay'");
+	if (user && !json_object_get(*variables, SDL_JOIN_PASSWORD))
+		return sim_fail(err, SIM_USAGE,
+				"env: the topology gives no password for a user '%s'; omit --user, "
+				"and set REHOME_USER and REHOME_PASSWORD yourself",
+				user);
+	if (!relay)
+		*variables = json_object();
+	if (add_management(*variables, dir, node, err) == 0 || (relay && !node))
+		return 0;
+	if (!relay && !node)
+		sim_error_append(err, ". For REHOME_RELAY, start it with --relay");
+	return -1;
+}
+
+int sim_cmd_env(struct sim_command *command, struct sim_error *err)
+{
+	char dir[SIM_RUN_DIR_SIZE];
+	json_t *variables = NULL, *value;
+	const char *name;
+
+	if (sim_run_dir_find(dir, sim_cluster_name(command->cluster), err) < 0 ||
+	    collect(command, dir, &variables, err) < 0) {
+		json_decref(variables);
+		return err->status;
+	}
+	if (sim_command_value(command, "json")) {
+		sim_json_print(stdout, variables);
+		return 0;
+	}
+	json_object_foreach(variables, name, value)
+	{
+		print_export(name, json_string_value(value));
+	}
+	json_decref(variables);
 	return 0;
 }

@@ -6,6 +6,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/clock/rate.h"
+#include "sim/tools/relay/relay.h"
 
 static int complain(const struct sim_error *err, int status)
 {
@@ -65,6 +66,8 @@ int main(int argc, char **argv)
 	int n = argc - 1, status;
 	char **words;
 
+	if (argc > 0 && !strcmp(argv[0], SIM_RELAY_PROGRAM))
+		return relay_main(argc, argv, sim_command_run);
 	sim_clock_preload(argv);
 	words = sim_command_unpaste(&n, argv + 1);
 	mallopt(M_MMAP_THRESHOLD, MAPPED_FROM);

@@ -39,10 +39,11 @@ int sim_host_start(struct sim_host *host, struct sim_program *program, struct si
 	if (program->state != SIM_DOWN)
 		return sim_fail(err, SIM_USAGE, "%s runs already", program->name);
 	if (sim_host_remote(host, program) && !sim_host_app_of(host, program)->connection)
-		return sim_fail(err, SIM_USAGE,
-				"%s is a remote application and is disconnected; start it on its own "
-				"machine",
-				program->name);
+		return sim_fail(
+			err, SIM_USAGE,
+			"%s is a remote application and is disconnected; start it on its own "
+			"machine",
+			program->name);
 	if (program->deactivated)
 		return sim_fail(err, SIM_USAGE,
 				"%s is not activated on its node: 'rehome activate' does that",

@@ -115,9 +115,10 @@ static int open_port(const struct sim_host *host, struct sdl_address *at, struct
 		*at = (struct sdl_address){ at->ip ? at->ip : o->listen, ntohs(a.sin_port) };
 		return fd;
 	}
-	sim_fail(err, SIM_USAGE,
-		 "the relay cannot listen on %s: %s; choose another address or port with --relay-at",
-		 sdl_address_text(*at, text), strerror(errno));
+	sim_fail(
+		err, SIM_USAGE,
+		"the relay cannot listen on %s: %s; choose another address or port with --relay-at",
+		sdl_address_text(*at, text), strerror(errno));
 	if (fd >= 0)
 		close(fd);
 	return -1;
@@ -348,7 +349,9 @@ static int admit(struct sim_host *host, const json_t *request, int fd, struct si
 	char program[PATH_MAX + 8], hosts[SIM_RELAY_PACKET_MAX];
 	const char *argv[9] = { program, "app-bridge", "--remote", text_of(request, "address") };
 	const char *environment[] = { hosts, NULL };
-	struct sim_app_spec spec = { .command = argv, .environment = environment, .connection = fd };
+	struct sim_app_spec spec = { .command = argv,
+				     .environment = environment,
+				     .connection = fd };
 	size_t n = 4;
 
 	snprintf(program, sizeof(program), "%s/rehome", host_real_of(host)->programs);

@@ -19,7 +19,7 @@ struct spawned {
 	pid_t group;	/* 0 = none */
 	pid_t guardian; /* ends the group when the pipe's end is closed */
 	int pipe;
-	int listening; /* where the library joins */
+	int listening;	/* where the library joins */
 	int connection; /* of a remote application: a copy of its bridge's input and output */
 	char token[33];
 	/* Further libraries that run beside the first. They are recorded, but take no commands. */

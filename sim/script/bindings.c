@@ -28,6 +28,7 @@
 #include "sim/script/option.h"
 #include "sim/script/refusal.h"
 #include "sim/topology/site.h"
+#include "sim/verb/listen.h"
 
 #define READY_NS (30000000000LL * sim_clock_rate()) /* in real time */
 #define ACTOR	 "rehome.actor"
@@ -306,7 +307,8 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
 
-	sim_nearest_of(near, subject == SIM_ON_CLUSTER ? "app phone outside spawn" : "", word);
+	sim_nearest_of(near, subject == SIM_ON_CLUSTER ? "app phone outside spawn attach" : "",
+		       word);
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
 			sim_nearest_try(near, verbs[i].name);
@@ -370,6 +372,8 @@ static int actor_index(lua_State *L)
 		lua_pushcfunction(L, engine_new_app);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "spawn")) {
 		lua_pushcfunction(L, engine_spawn);
+	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "attach")) {
+		lua_pushcfunction(L, engine_attach);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "phone")) {
 		lua_pushcfunction(L, new_phone);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "outside")) {
@@ -416,6 +420,7 @@ static void make_host(lua_State *L, struct engine *e)
 		.watch = e->run->options.watch,
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
 		.timing = e->run->options.timing,
+		.relay = e->run->options.relay,
 		.dir = e->dir.path,
 		.cluster = e->dir.cluster,
 		.number = e->dir.number,
@@ -423,6 +428,9 @@ static void make_host(lua_State *L, struct engine *e)
 	};
 	int result;
 
+	if (o.relay.listen &&
+	    sim_listen_check_passwords(e->db, "run", !e->on_database, &e->err) < 0)
+		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 	if (e->run->options.trace && !e->run->options.real) {
 		e->live = live_trace_new(e->run->options.trace, o.watch);
 		o.watch = live_trace_watch(e->live);

@@ -123,8 +123,9 @@ static void no_verb(struct lexer *l, int subject, const struct token *verb)
 {
 	struct sim_nearest near;
 
-	if (subject == SIM_ON_CLUSTER && (token_is(verb, "app") || token_is(verb, "phone") ||
-					  token_is(verb, "spawn") || token_is(verb, "outside")))
+	if (subject == SIM_ON_CLUSTER &&
+	    (token_is(verb, "app") || token_is(verb, "phone") || token_is(verb, "spawn") ||
+	     token_is(verb, "attach") || token_is(verb, "outside")))
 		return;
 	engine_mistake(l->e, verb->line, verb->text, "there is no command '%s'%s", verb->text,
 		       engine_nearest_command(&near, (enum sim_subject)subject, verb->text));
@@ -274,7 +275,7 @@ static bool introduces_names(const struct token *method)
 			if (names_in_argument(verb, i))
 				return true;
 	}
-	return token_is(method, "app") || token_is(method, "spawn");
+	return token_is(method, "app") || token_is(method, "spawn") || token_is(method, "attach");
 }
 
 static bool is_operator(const struct token *t)
@@ -333,7 +334,8 @@ void lexical_survey(struct engine *e)
 			line->introductions++;
 		line->exit_test = line->exit_test || header || token_is(t, "break");
 		e->may_administer = e->may_administer || token_is(t, "administer");
-		e->may_spawn = e->may_spawn || (token_is(t, ":") && token_is(&l->next, "spawn"));
+		e->may_spawn = e->may_spawn || (token_is(t, ":") && (token_is(&l->next, "spawn") ||
+								     token_is(&l->next, "attach")));
 		if (token_is(t, "error") && (token_is(&l->next, "(") || l->next.kind == TEXT))
 			e->run->checks = true;
 	}

@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <sodium.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
@@ -12,6 +13,7 @@
 #include "common/sip/default_password.h"
 #include "sdl/socket.h"
 #include "sim/base/data.h"
+#include "sim/verb/command.h"
 
 #define NAMES_SHOWN	5
 #define PASSWORD_LENGTH 12
@@ -66,6 +68,52 @@ int sim_listen_check_addresses(const struct public_addresses *listen,
 					"program has the port",
 					sdl_address_text(sip, text), strerror(error));
 	}
+	return 0;
+}
+
+/* "[ADDRESS:]PORT" */
+static bool read_relay_at(const char *text, struct sim_relay_options *relay)
+{
+	const char *colon = strchr(text, ':'), *port = colon ? colon + 1 : text;
+	struct in_addr ip = { htonl(relay->listen ? relay->listen : INADDR_LOOPBACK) };
+	const long number = strtol(port, NULL, 10);
+	char address[32];
+
+	snprintf(address, sizeof(address), "%.*s", colon ? (int)(colon - text) : 0, text);
+	if (!*port || port[strspn(port, "0123456789")] || number > UINT16_MAX ||
+	    (colon && inet_pton(AF_INET, address, &ip) != 1))
+		return false;
+	relay->fixed = true;
+	relay->ip = ntohl(ip.s_addr);
+	relay->port = (uint16_t)number;
+	return true;
+}
+
+int sim_listen_read_relay(const struct sim_command *command, struct sim_relay_options *relay,
+			  struct sim_error *err)
+{
+	const char *listen = sim_command_value(command, "listen"), *verb = command->verb->name;
+	const char *at = sim_command_value(command, "relay-at");
+	struct public_addresses addresses = { 0 };
+	char why[300];
+
+	if (listen && public_addresses_parse(&addresses, listen, why, sizeof(why)))
+		return sim_fail(err, SIM_USAGE, "%s: --listen: %s", verb, why);
+	*relay = (struct sim_relay_options){ .on = at || sim_command_value(command, "relay"),
+					     .listen = addresses.ip[0] };
+	if (listen && !relay->on && strcmp(verb, "up") != 0)
+		return sim_fail(err, SIM_USAGE, "%s: --listen applies to the relay; add --relay",
+				verb);
+	if (at && !read_relay_at(at, relay))
+		return sim_fail(err, SIM_USAGE,
+				"%s: --relay-at %.60s: expected a port from 0 to 65535, or an IPv4 "
+				"address and a port, such as 127.0.0.1:%d",
+				verb, at, SIM_RELAY_PORT);
+	if (at && !listen && !ip_is_loopback(relay->ip))
+		return sim_fail(err, SIM_USAGE,
+				"%s: --relay-at %.60s is not a loopback address; add --listen with "
+				"the address that clients use",
+				verb, at);
 	return 0;
 }
 
@@ -133,23 +181,25 @@ static int check_phone(void *arg, const struct db_outside_phone *phone)
 	return 0;
 }
 
-int sim_listen_check_passwords(struct db *db, bool from_topology, struct sim_error *err)
+int sim_listen_check_passwords(struct db *db, const char *verb, bool from_topology,
+			       struct sim_error *err)
 {
 	struct offenders o = { .db = db };
 	char more[40] = "";
 
 	if (db_each_outside_phone(db, check_phone, &o, &o.err) < 0 ||
 	    db_each_name(db, DB_KIND_USER, check_user, &o, &o.err) < 0)
-		return sim_fail_db(err, "up", &o.err);
+		return sim_fail_db(err, verb, &o.err);
 	if (!o.n)
 		return 0;
 	if (o.n > NAMES_SHOWN)
 		snprintf(more, sizeof(more), " and %zu more", o.n - NAMES_SHOWN);
 	return sim_fail(err, SIM_USAGE,
-			"up: --listen refuses default passwords, which equal the user's name or "
+			"%s: --listen refuses default passwords, which equal the user's name or "
 			"number. These users have one: %s%s. %s",
-			o.names, more,
-			from_topology
+			verb, o.names, more,
+			from_topology && strcmp(verb, "up") != 0 ? "Set others in a topology file"
+			: from_topology
 				? "Add --random-passwords to replace them, or set others in a "
 				  "topology file"
 				: "Set others with 'rehome admin --database FILE change enduser "

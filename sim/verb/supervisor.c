@@ -155,9 +155,10 @@ static int begin(struct supervisor *s, struct sim_error *err)
 				: sim_database_make(s->dir.path, s->up->topology, err);
 	if (!s->db || (s->up->database && s->up->management && activate_management(s, err) < 0))
 		return -1;
-	if (s->up->listen.n && sim_listen_check_passwords(s->db, !s->up->database, err) < 0)
+	if (s->up->listen.n && sim_listen_check_passwords(s->db, "up", !s->up->database, err) < 0)
 		return -1;
 	o.listen = s->up->listen;
+	o.relay = s->up->relay;
 	o.db = s->db;
 	o.dir = s->dir.path;
 	o.cluster = s->dir.cluster;
@@ -256,6 +257,16 @@ static void fill_report(const struct supervisor *s, struct report *r)
 		note_port_errors(s, r);
 }
 
+static void show_relay(const char *dir)
+{
+	json_t *variables = sim_relay_variables(dir, NULL);
+
+	if (variables)
+		printf("the relay is at %s; 'rehome env' prints the variables for its clients\n",
+		       json_string_value(json_object_get(variables, "REHOME_RELAY")));
+	json_decref(variables);
+}
+
 static int show(const struct report *r, const struct sim_up *up, struct sim_error *err)
 {
 	*err = r->err;
@@ -279,6 +290,7 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 			       sdl_address_text((struct sdl_address){ a.ip, a.port }, text));
 			break;
 		}
+	show_relay(r->dir);
 	if (up->listen.n)
 		sim_listen_print(&up->listen, up->topology, stdout);
 	if (up->notes)

@@ -9,6 +9,16 @@
 #include "sim/verb/wan.h"
 #include "sim/verb/power.h"
 
+/* clang-format off */
+#define RELAY \
+	{ "relay", SIM_ARG_FLAG, SIM_OPTION, 0, \
+	  "Open a TCP port for applications on other machines (default: 2750 on the first node's address)." }, \
+	{ "relay-at", SIM_ARG_TEXT, SIM_OPTION, 0, \
+	  "Open the relay at [ADDRESS:]PORT. The default address is 127.0.0.1 or that of --listen." }
+#define RELAY_LISTEN \
+	{ "listen", SIM_ARG_TEXT, SIM_OPTION, 0, \
+	  "Open the relay on this IP address, for TLS only. Default passwords are refused." }
+/* clang-format on */
 #define EVERYWHERE (SIM_BOTH | SIM_COMMAND | SIM_SCENARIO)
 
 #include "sim/verb/replication.h"

@@ -20,7 +20,8 @@
 /* Closing a socket with unread input resets the connection, and the client could lose the last lines. */
 static _Noreturn void finish(const struct relay_client *c)
 {
-	struct pollfd fds[] = { { .fd = c->fd, .events = POLLIN }, { .fd = c->relay->options.host } };
+	struct pollfd fds[] = { { .fd = c->fd, .events = POLLIN },
+				{ .fd = c->relay->options.host } };
 	const int64_t end_ns = sdl_real_now() + SECOND_NS;
 	char unread[16384];
 
@@ -126,7 +127,8 @@ void relay_client_receive(struct relay_client *c)
 {
 	char *end = c->input + c->input_n;
 	const size_t room = sizeof(c->input) - c->input_n;
-	const ssize_t n = c->tls ? gnutls_record_recv(c->tls, end, room) : recv(c->fd, end, room, 0);
+	const ssize_t n =
+		c->tls ? gnutls_record_recv(c->tls, end, room) : recv(c->fd, end, room, 0);
 
 	if (n > 0)
 		c->input_n += (size_t)n;
@@ -161,7 +163,8 @@ size_t relay_client_line(struct relay_client *c, size_t max)
 
 size_t relay_client_try_send(struct relay_client *c, const char *bytes, size_t n)
 {
-	const ssize_t sent = c->tls ? gnutls_record_send(c->tls, bytes, n) : send(c->fd, bytes, n, 0);
+	const ssize_t sent =
+		c->tls ? gnutls_record_send(c->tls, bytes, n) : send(c->fd, bytes, n, 0);
 
 	if (sent < 0 && !is_transient(c, sent))
 		_exit(0);
@@ -207,6 +210,7 @@ void relay_client_begin(struct relay_client *c)
 	if (first == TLS_HANDSHAKE)
 		shake_hands(c);
 	else if (c->relay->options.tls_only)
-		relay_client_fail(c, "this relay requires TLS, because the cluster was started with "
-				     "--listen; use the tls:// address that 'rehome env' prints");
+		relay_client_fail(c,
+				  "this relay requires TLS, because the cluster was started with "
+				  "--listen; use the tls:// address that 'rehome env' prints");
 }

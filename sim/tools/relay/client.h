@@ -34,10 +34,10 @@ struct relay_client {
 	int fd;
 	gnutls_session_t tls; /* NULL = unencrypted */
 	char user[RELAY_USER_SIZE];
-	bool ready;	/* it can be told about an error */
-	bool mid_line;	/* in the output */
-	bool eof;	/* it sends no more */
-	bool keepalive; /* it expects empty lines */
+	bool ready;	  /* it can be told about an error */
+	bool mid_line;	  /* in the output */
+	bool eof;	  /* it sends no more */
+	bool keepalive;	  /* it expects empty lines */
 	int64_t limit_ns; /* for the hello or the login; 0 = none */
 	int64_t sent_ns, checked_ns;
 	size_t input_n;

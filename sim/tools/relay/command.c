@@ -1,6 +1,7 @@
 /* Runs the commands of a client that has the token, each in a process of its own. */
 #include "sim/tools/relay/client.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
@@ -121,7 +122,6 @@ static json_t *run(struct relay_client *c, struct sim_command *command, const ch
 			 contents(output), "error", contents(errors));
 }
 
-/* An error, such as an unknown application, is found by running the command once without --follow. */
 static void follow(struct relay_client *c, struct sim_command *command)
 {
 	int pair[2] = { -1, -1 };
@@ -134,6 +134,7 @@ static void follow(struct relay_client *c, struct sim_command *command)
 	relay_pump(c, pair[0]);
 }
 
+/* An error of `events --follow` is found by running it once without that option. */
 static json_t *respond(struct relay_client *c, struct sim_command *command, const char *report_file)
 {
 	const int at = sim_verb_option(command->verb, "follow", strlen("follow"));
@@ -143,7 +144,8 @@ static json_t *respond(struct relay_client *c, struct sim_command *command, cons
 	if (at >= 0)
 		once.args[at] = NULL;
 	response = run(c, &once, report_file);
-	if (at >= 0 && command->args[at] && !json_integer_value(json_object_get(response, "status")))
+	if (at >= 0 && command->args[at] &&
+	    !json_integer_value(json_object_get(response, "status")))
 		follow(c, command);
 	return response;
 }
@@ -155,6 +157,7 @@ static void serve_command(struct relay_client *c, const char *report_file)
 	struct sim_error err = { 0 };
 	const int result = relay_read_command(&command, c->input, n, report_file, &err);
 	json_t *response;
+	size_t length;
 	char *line;
 
 	relay_client_consume(c, n);
@@ -164,8 +167,7 @@ static void serve_command(struct relay_client *c, const char *report_file)
 	line = json_dumps(response, JSON_COMPACT);
 	if (!line)
 		abort();
-	size_t length = strlen(line);
-
+	length = strlen(line);
 	line[length] = '\n';
 	relay_client_send(c, line, length + 1);
 	free(line);
@@ -180,8 +182,9 @@ void relay_commands(struct relay_client *c, bool exclusive)
 
 	snprintf(path, sizeof(path), "%s/control", dir);
 	if (access(path, F_OK) < 0)
-		relay_client_fail(c, "this cluster is controlled by a scenario or drill and takes no "
-				     "commands; start one with 'rehome up --relay'");
+		relay_client_fail(c,
+				  "this cluster is controlled by a scenario or drill and takes no "
+				  "commands; start one with 'rehome up --relay'");
 	if (exclusive)
 		wait_for_turn(c);
 	greet(c);

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
+#include "sim/base/spelling.h"
 #include "sim/tools/bridge/hosts.h"
-#include "sim/verb/usage.h"
 
 #define NAME_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_.-"
 #define NAME_LENGTH	32
@@ -51,10 +51,11 @@ static int check_hello(json_t *hello, struct sim_error *err)
 				"this is the relay of a Rehome cluster; the first line must be a "
 				"hello such as {\"hello\":1}");
 	if (version != 1)
-		return sim_fail(err, SIM_USAGE,
-				"hello: this relay has protocol version 1, not %lld; use a client of "
-				"the same release",
-				(long long)version);
+		return sim_fail(
+			err, SIM_USAGE,
+			"hello: this relay has protocol version 1, not %lld; use a client of "
+			"the same release",
+			(long long)version);
 	if (check_types(hello, err) < 0)
 		return -1;
 	name = with_default(hello, "name", "remote");
@@ -100,10 +101,11 @@ static int check_command(const struct sim_verb *verb, const char *const *args, c
 			 struct sim_error *err)
 {
 	if (!is_allowed(verb))
-		return sim_fail(err, SIM_USAGE,
-				"%s is not available through the relay, which only operates phones, "
-				"injects faults and shows the state; run it on the cluster's machine",
-				sim_hyphenated(verb->name).text);
+		return sim_fail(
+			err, SIM_USAGE,
+			"%s is not available through the relay, which only operates phones, "
+			"injects faults and shows the state; run it on the cluster's machine",
+			sim_hyphenated(verb->name).text);
 	for (unsigned i = 0; i < sim_verb_args(verb); i++) {
 		const enum sim_arg_type type = verb->args[i].type;
 		struct sim_words fault;

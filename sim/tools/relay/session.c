@@ -158,8 +158,9 @@ void relay_pump(struct relay_client *c, int fd)
 	free(p.output);
 	if (c->eof || p.refused || c->slot->state == RELAY_COMMANDS)
 		relay_client_close(c);
-	relay_client_fail(c, "the cluster has ended this application's bridge, as 'rehome kill' and "
-			     "'rehome term' do; connect again");
+	relay_client_fail(c,
+			  "the cluster has ended this application's bridge, as 'rehome kill' and "
+			  "'rehome term' do; connect again");
 }
 
 /* ---- the hello ---- */
@@ -204,10 +205,12 @@ void relay_session(struct relay_client *c)
 		serve_application(c, hello);
 	if (strlen(token) != strlen(c->relay->token) ||
 	    sodium_memcmp(token, c->relay->token, strlen(token)) != 0)
-		relay_client_fail(c, "REHOME_RELAY_TOKEN is not this cluster's token, which changes "
-				     "with each start; 'rehome env' prints it");
+		relay_client_fail(c,
+				  "REHOME_RELAY_TOKEN is not this cluster's token, which changes "
+				  "with each start; 'rehome env' prints it");
 	if (relay_count(c->relay, RELAY_COMMANDS) >= RELAY_COMMAND_CONNECTIONS)
-		relay_client_fail(c, "%d command connections are open, which is the limit; close one",
+		relay_client_fail(c,
+				  "%d command connections are open, which is the limit; close one",
 				  RELAY_COMMAND_CONNECTIONS);
 	c->slot->state = RELAY_COMMANDS;
 	c->limit_ns = 0;

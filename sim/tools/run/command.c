@@ -14,6 +14,7 @@
 #include "sim/clock/preload.h"
 #include "sim/clock/rate.h"
 #include "sim/tools/run/series.h"
+#include "sim/verb/listen.h"
 
 bool series_on_terminal(void)
 {
@@ -129,6 +130,21 @@ static int read_clock(const struct sim_command *c, struct sim_run_options *o, st
 				"run: --clock-rate cannot be used with --keep, because other "
 				"commands would not share the cluster's clock");
 	return series_read_clock_rate(c, &o->clock_rate, err);
+}
+
+static int read_relay(const struct sim_command *c, struct series *s, struct sim_error *err)
+{
+	const struct sim_relay_options *relay = &s->options.relay;
+
+	if (sim_listen_read_relay(c, &s->options.relay, err) < 0)
+		return -1;
+	if (relay->on && (!s->options.real || s->parity))
+		return sim_fail(err, SIM_USAGE, "run: --relay requires --host=real");
+	if (s->jobs > 1 && (relay->fixed ? relay->port : relay->listen))
+		return sim_fail(err, SIM_USAGE,
+				"run: parallel runs cannot share the relay's port; omit --jobs, or "
+				"use --relay-at 0");
+	return 0;
 }
 
 static int read_shard(const struct sim_command *c, struct series_choice *choice,
@@ -340,7 +356,8 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 	if (read_mutants(command, &s.options, err) < 0 || read_shard(command, &choice, err) < 0 ||
 	    read_clock(command, &s.options, err) < 0)
 		return -1;
-	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0) {
+	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0 &&
+	    read_relay(command, &s, err) == 0) {
 		sim_job_interruptible();
 		status = series_select(&s, &choice, command->rest, command->rest_n, err);
 		if (status == 0)

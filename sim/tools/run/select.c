@@ -76,7 +76,8 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 	if ((s->options.real || s->parity) && run->virtual_only)
 		return "'virtual = true' requires --host=virtual";
 	if (!s->options.real && run->spawns)
-		return "c:spawn requires --host=real --allow-spawn";
+		return "c:spawn requires --host=real --allow-spawn, and c:attach --host=real "
+		       "--relay";
 	return NULL;
 }
 
@@ -120,6 +121,7 @@ static void look(struct series *s, const char *path, const struct series_choice 
 		abort();
 	run->options.real = s->options.real && !sim_scenario_is_transcript(path);
 	run->options.allow_spawn = s->options.allow_spawn || s->parity; /* it is left out */
+	run->options.relay.on = s->options.relay.on || s->parity;
 	sim_output_protect(path);
 	if (sim_scenario_check(run, path, &run->err) < 0) {
 		s->items[s->items_n++] =
