@@ -72,11 +72,16 @@ void cti_close(struct cti **cti)
 	crash_unwatch_memory();
 }
 
-int cti_fd(const struct cti *cti)
+struct sdl_real *cti_real(const struct cti *cti)
 {
 	const struct loop *loop = cti->loop;
 
-	return sdl_real_fd(loop->real);
+	return loop->real;
+}
+
+int cti_fd(const struct cti *cti)
+{
+	return sdl_real_fd(cti_real(cti));
 }
 
 bool cti_dispatch(struct cti *cti)

@@ -49,6 +49,8 @@ void cti_program(struct sdl_config *config, struct cti *cti);
 cti_callback *cti_event_callback(const struct cti_app *app, enum cti_event_kind kind);
 /* Whether the first open of a provider has tried its whole list without any answer. */
 bool cti_provider_is_unreachable(const struct cti *cti, int provider);
+/* The backend of a library from cti_open(). */
+struct sdl_real *cti_real(const struct cti *cti);
 /* The process in whose turn a callback runs, for functions that want one; NULL outside. */
 struct sdl_process *cti_process(const struct cti *cti);
 

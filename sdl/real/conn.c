@@ -19,6 +19,7 @@
 #include <zmq.h>
 
 #include "sdl/real/host.h"
+#include "sdl/remote.h"
 
 #define ID_LEN		5 /* of ids that a ROUTER makes: 0 and a number */
 #define CLOSE_FRAME	"c"
@@ -28,6 +29,7 @@
 struct conn {
 	uint32_t number;
 	uint8_t id[ID_LEN]; /* accepted: at the router */
+	uint32_t ip;	    /* accepted: of the application */
 	bool up;
 	bool closed;	       /* by either side: nothing of it reaches the program any more */
 	bool sent;	       /* own: since its socket was last asked for news */
@@ -221,6 +223,9 @@ static bool accepted_frame(struct sdl_real *r, struct cti_port *port)
 	if (ours && !c->closed && zmq_msg_size(&frame) > 1) {
 		struct sdl_conn_peer peer = peer_of(&frame);
 
+		if (!c->ip)
+			c->ip = sdl_real_true_address(r, peer.ip);
+		peer.ip = c->ip;
 		if (peer.identity && !c->key) {
 			set_text(&c->identity, peer.identity);
 			set_text(&c->key, zmq_msg_gets(&frame, KEY_PROPERTY));

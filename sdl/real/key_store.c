@@ -4,6 +4,7 @@
  *	nodes/N.key, nodes/N.pub	the pair of a node, and the public half of it alone
  *	users/NAME.pub			the public key of a user
  *	users/NAME.key			his pair, if it was not made into a file of its own
+ *	relay/NAME.key, relay/NAME.pub	a user's relay key (sdl/remote.h)
  *	known/HEX			whose public key that is: NAME, or /node/N
  *
  * In a file with a pair the public key is the first line and the secret one the second, as Z85. Files
@@ -15,18 +16,24 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <zmq.h>
 
 #include "sdl/real/host.h"
+#include "sdl/remote.h"
 
 #define PATH_SIZE      512
 #define KEY_BLANKS_MAX 1024
 #define KEY_LINE       (KEY_TEXT + 2) /* with what ends a line */
 #define DIR_MAX	       200
 
-static const char *const folders[] = { [SDL_KEY_USER] = "users", [SDL_KEY_NODE] = "nodes" };
+#define KEY_RELAY ((enum sdl_key_kind)(SDL_KEY_NODE + 1))
+
+static const char *const folders[] = {
+	[SDL_KEY_USER] = "users", [SDL_KEY_NODE] = "nodes", [KEY_RELAY] = "relay"
+};
 
 static int refuse(char *why, size_t why_size, const char *what, const char *path)
 {
@@ -37,7 +44,7 @@ static int refuse(char *why, size_t why_size, const char *what, const char *path
 /* Names of users may hold anything; those of files not. */
 bool key_name_is_sound(const char *name)
 {
-	return *name && *name != '.' && !strchr(name, '/') && strlen(name) <= SDL_IDENTITY_MAX;
+	return *name && *name != '.' && !strpbrk(name, "/\r\n") && strlen(name) <= SDL_IDENTITY_MAX;
 }
 
 static void path_of(char path[PATH_SIZE], const char *dir, enum sdl_key_kind kind, const char *name,
@@ -347,4 +354,22 @@ int sdl_real_key_for_node(const char *dir, uint8_t node, char *why, size_t why_s
 
 	snprintf(name, sizeof(name), "%u", (unsigned)node);
 	return ensure(dir, SDL_KEY_NODE, name, why, why_size);
+}
+
+/* Several bridges of one user may start at once. */
+int sdl_real_relay_key(const char *dir, const char *user, enum sdl_relay_key action, char *why,
+		       size_t why_size)
+{
+	int lock = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC), result = 0;
+	struct sdl_key key;
+
+	if (lock < 0 || flock(lock, LOCK_EX) < 0)
+		result = refuse(why, why_size, "cannot lock", dir);
+	else if (action == SDL_RELAY_KEY_ENSURE)
+		result = ensure(dir, KEY_RELAY, user, why, why_size);
+	else if (sdl_real_key_look(dir, KEY_RELAY, user, &key))
+		result = sdl_real_key_remove(dir, KEY_RELAY, user, why, why_size);
+	if (lock >= 0)
+		close(lock);
+	return result;
 }

@@ -138,8 +138,10 @@ static int loop(struct bridge *b, struct input *in)
 	if (in->keepalive_ns)
 		signal(SIGINT, SIG_IGN); /* the application decides what Ctrl-C means */
 	while (cti_dispatch(b->cti)) {
+		bool full = b->remote && json_object_size(b->asked) >= BRIDGE_REMOTE_ASKED_MAX;
 		struct pollfd fds[] = { { .fd = cti_fd(b->cti), .events = POLLIN },
-					{ .fd = in->over ? -1 : in->fd, .events = POLLIN } };
+					{ .fd = in->over ? -1 : in->fd,
+					  .events = full ? 0 : POLLIN } };
 		bool open = false;
 		int ready;
 
@@ -218,8 +220,11 @@ static int bridge(struct bridge *b, struct input *in, const char *dir, int clust
 
 	snprintf(keys, sizeof(keys), "%s/keys", dir);
 	b->cti = cti_open(&app, &options, why, sizeof(why));
-	if (!b->cti)
-		return sim_fail(err, SIM_UNKNOWN, "app-bridge: %s", why);
+	if (!b->cti || bridge_remote_begin(b, keys, why, sizeof(why)) < 0) {
+		cti_close(&b->cti);
+		sim_fail(err, SIM_UNKNOWN, "app-bridge: %s", why);
+		return SIM_UNKNOWN;
+	}
 	b->asked = json_object();
 	setvbuf(b->out, output, _IOFBF, sizeof(output));
 	if (in->keepalive_ns) /* otherwise, a full pipe is the only sign of a frozen application */
@@ -234,7 +239,7 @@ int sim_bridge_command(struct sim_command *command, struct sim_error *err)
 {
 	const char *path = sim_command_value(command, "socket");
 	const char *keepalive = sim_command_value(command, "keepalive");
-	char dir[SIM_RUN_DIR_SIZE], db[SIM_RUN_DIR_SIZE + 16];
+	char dir[SIM_RUN_DIR_SIZE] = "", db[SIM_RUN_DIR_SIZE + 16];
 	struct sim_topology *topology = NULL;
 	struct input *in = calloc(1, sizeof(*in));
 	struct bridge b = { .out = stdout };
@@ -244,8 +249,10 @@ int sim_bridge_command(struct sim_command *command, struct sim_error *err)
 		abort();
 	in->fd = STDIN_FILENO;
 	in->keepalive_ns = keepalive ? sim_time_parse(keepalive) : 0;
-	result = bridge_find_cluster(dir, command->cluster,
-				     sim_command_value(command, "ctimanager"), err);
+	result = bridge_remote_options(&b, command, err);
+	if (result == 0)
+		result = bridge_find_cluster(dir, command->cluster,
+					     sim_command_value(command, "ctimanager"), err);
 	cluster = result < 0 ? -1 : sim_run_dir_cluster(dir, err);
 	snprintf(db, sizeof(db), "%s/cluster.db", dir);
 	if (cluster > 0 && sim_topology_read(&topology, db, err) == 0) {

@@ -254,6 +254,8 @@ void bridge_event(struct cti *cti, const struct cti_event *e)
 	struct bridge *b = cti_data(cti);
 	struct cti_event shown = *e;
 
+	if (b->remote)
+		shown.text = bridge_remote_text(e);
 	if (!has_state[e->kind])
 		shown.state = NO_STATE;
 	if (e->kind != CTI_RESPONSE && b->brief[e->provider])

@@ -50,8 +50,11 @@ static int provider_open(struct bridge *b, const struct value *v)
 				    .request_timeout_s = (uint32_t)v[12].number,
 				    .redirect_timeout_s = (uint32_t)v[13].number,
 				    .connect_timeout_s = (uint32_t)v[14].number };
+	uint32_t refusal = bridge_remote_login(b, &how, &b->refusal);
 	int provider = 0, seq;
 
+	if (refusal)
+		return -(int)(refusal & 0xffff);
 	for (size_t i = 0; i < v[2].list_n && i < CTI_CTIMANAGERS_MAX; i++)
 		how.ctimanagers[i] = (uint8_t)v[2].list[i];
 	seq = cti_provider_open(b->cti, &how, &provider);
@@ -269,13 +272,13 @@ static bool read_call(const char *text, uint64_t *call)
 	return bridge_handle_read(text, call) && strchr(text, '|');
 }
 
-static bool read_address(const char *text, uint64_t *ip)
+static bool read_address(const struct bridge *b, const char *text, uint64_t *ip)
 {
 	struct in_addr in;
 
 	if (!text || inet_pton(AF_INET, text, &in) != 1)
 		return false;
-	*ip = ntohl(in.s_addr);
+	*ip = bridge_media_address(b, ntohl(in.s_addr));
 	return true;
 }
 
@@ -381,7 +384,7 @@ static bool read_value(const struct bridge *b, const struct arg *arg, const json
 	case BYTES:
 		return read_bytes(v->text, v);
 	case ADDRESS:
-		return read_address(v->text, &v->number);
+		return read_address(b, v->text, &v->number);
 	case CHOICE:
 		return read_choice(v->text, arg->choices, &v->number);
 	}
@@ -507,7 +510,10 @@ static void answer(struct bridge *b, json_t *line, const struct request *r, uint
 		json_object_set(o, "id", json_object_get(line, "id"));
 	json_object_set_new(o, "request", json_string(r->name));
 	json_object_set_new(o, "result", json_string(cti_error_name(result)));
-	json_object_set_new(o, "text", json_string(cti_error_text(result)));
+	json_object_set_new(
+		o, "text",
+		sim_json_text(*b->refusal.text ? b->refusal.text : cti_error_text(result)));
+	*b->refusal.text = '\0';
 	bridge_put(b, o);
 }
 
@@ -533,7 +539,7 @@ void bridge_request(struct bridge *b, const char *text, size_t len)
 	struct value *values;
 	const struct request *r;
 	json_error_t error;
-	json_t *line;
+	json_t *line, *id;
 
 	b->line++;
 	if (len == BRIDGE_LINE_MAX) {
@@ -545,8 +551,14 @@ void bridge_request(struct bridge *b, const char *text, size_t len)
 		return;
 	line = sim_json_parse(text, len, JSON_REJECT_DUPLICATES, &error);
 	r = line ? find(json_string_value(json_object_get(line, "request"))) : NULL;
+	id = json_object_get(line, "id");
 	if (!json_is_object(line)) {
 		refuse(b, NULL, "this is no JSON object: %s", line ? "{...} is" : error.text);
+	} else if (b->remote && (json_is_array(id) || json_is_object(id) ||
+				 json_string_length(id) > BRIDGE_REMOTE_ID_MAX)) {
+		refuse(b, line,
+		       "the id of a remote request is a number, or a string of at most %d bytes",
+		       BRIDGE_REMOTE_ID_MAX);
 	} else if (!r) {
 		refuse(b, line, "there is no such request; rehome app-bridge --help lists them");
 	} else {
