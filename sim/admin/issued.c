@@ -12,22 +12,23 @@ bool issued_read(const char *keys, const char *fingerprint, struct issued *c)
 {
 	char path[PATH_MAX];
 	json_int_t from, until;
-	const char *user;
+	const char *user, *pkid;
 	json_t *json;
 	int state;
 	bool found;
 
 	snprintf(path, sizeof(path), "%s/issued/%s", keys, fingerprint);
 	json = json_load_file(path, 0, NULL);
-	found = json_unpack(json, "{s:s, s:i, s:I, s:I}", "user", &user, "state", &state, "from",
-			    &from, "until", &until) == 0 &&
-		strlen(user) < sizeof(c->user) && state >= 0 && state <= ISSUED_USER_DELETED;
+	found = json_unpack(json, "{s:s, s:s, s:i, s:I, s:I}", "user", &user, "pkid", &pkid,
+			    "state", &state, "from", &from, "until", &until) == 0 &&
+		strlen(user) < sizeof(c->user) && state >= 0 && state <= ISSUED_RENEWED;
 	if (found) {
 		*c = (struct issued){ .state = (enum issued_state)state,
 				      .from = from,
 				      .until = until };
 		snprintf(c->fingerprint, sizeof(c->fingerprint), "%.64s", fingerprint);
 		snprintf(c->user, sizeof(c->user), "%s", user);
+		snprintf(c->pkid, sizeof(c->pkid), "%s", pkid);
 	}
 	json_decref(json);
 	return found;
@@ -35,8 +36,9 @@ bool issued_read(const char *keys, const char *fingerprint, struct issued *c)
 
 int issued_write(const char *keys, const struct issued *c)
 {
-	json_t *json = json_pack("{s:s, s:i, s:I, s:I}", "user", c->user, "state", (int)c->state,
-				 "from", (json_int_t)c->from, "until", (json_int_t)c->until);
+	json_t *json = json_pack("{s:s, s:s, s:i, s:I, s:I}", "user", c->user, "pkid", c->pkid,
+				 "state", (int)c->state, "from", (json_int_t)c->from, "until",
+				 (json_int_t)c->until);
 	char path[PATH_MAX], temporary[PATH_MAX];
 	bool written;
 	int fd;

@@ -5,17 +5,24 @@
 
 #include <stdbool.h>
 
+#include "common/db/db.h"
 #include "sdl/sdl.h"
 #include "sim/web/certificate.h"
 
+/* A table of all users' pkid and name. */
+#define ISSUED_USERS                                                                               \
+	"(SELECT pkid, userid AS name FROM enduser UNION ALL SELECT pkid, name FROM "              \
+	"applicationuser)"
+
 /* The values are stored. */
-enum issued_state { ISSUED_CURRENT, ISSUED_REVOKED, ISSUED_RENEWED, ISSUED_USER_DELETED };
+enum issued_state { ISSUED_CURRENT, ISSUED_REVOKED, ISSUED_RENEWED };
 
 struct issued {
 	char fingerprint[CERTIFICATE_FINGERPRINT_SIZE];
 	enum issued_state state;
 	int64_t from, until; /* seconds since 1970 */
 	char user[SDL_IDENTITY_MAX + 1];
+	char pkid[DB_PKID]; /* tells the user from a later one with that name */
 };
 
 /* keys is the key directory. False if there is no such certificate. */

@@ -3,12 +3,12 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include <sqlite3.h>
 #include <unistd.h>
 
 #include "sdl/real.h"
+#include "sim/admin/issued.h"
 #include "sim/base/output.h"
 #include "sim/host/host.h"
 
@@ -17,21 +17,38 @@ struct listing {
 	enum sdl_key_kind kind;
 };
 
+static int insert_row(const struct listing *l, const char *name, const char *key, int64_t made)
+{
+	int rc;
+
+	sqlite3_bind_int(l->stmt, 1, l->kind == SDL_KEY_NODE);
+	sqlite3_bind_text(l->stmt, 2, name, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(l->stmt, 3, key, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_int64(l->stmt, 4, made);
+	rc = sqlite3_step(l->stmt) != SQLITE_DONE;
+	sqlite3_reset(l->stmt);
+	sqlite3_clear_bindings(l->stmt);
+	return rc;
+}
+
 static int insert(void *arg, const struct sdl_key *key)
 {
-	const struct listing *l = arg;
-	time_t at = (time_t)key->made;
-	char made[32] = "";
-	struct tm local;
+	return insert_row(arg, key->name, key->public_key, key->made);
+}
 
-	if (localtime_r(&at, &local))
-		strftime(made, sizeof(made), "%Y-%m-%d %H:%M:%S", &local);
-	sqlite3_reset(l->stmt);
-	sqlite3_bind_int(l->stmt, 1, l->kind == SDL_KEY_NODE);
-	sqlite3_bind_text(l->stmt, 2, key->name, -1, SQLITE_TRANSIENT);
-	sqlite3_bind_text(l->stmt, 3, key->public_key, -1, SQLITE_TRANSIENT);
-	sqlite3_bind_text(l->stmt, 4, made, -1, SQLITE_TRANSIENT);
-	return sqlite3_step(l->stmt) == SQLITE_DONE ? 0 : 1;
+static int insert_certificate(void *arg, struct issued *c)
+{
+	const struct listing *l = arg;
+	const int64_t now = certificate_now();
+
+	sqlite3_bind_int64(l->stmt, 5, c->until);
+	sqlite3_bind_text(l->stmt, 6, c->pkid, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(l->stmt, 7,
+			  now > c->until  ? "expired"
+			  : now < c->from ? "not yet valid"
+					  : "valid",
+			  -1, SQLITE_STATIC);
+	return insert_row(l, c->user, c->fingerprint, c->from);
 }
 
 int admin_key_table(struct admin *a, struct db_error *err)
@@ -40,15 +57,19 @@ int admin_key_table(struct admin *a, struct db_error *err)
 	struct listing l = { 0 };
 	int rc = sqlite3_exec(sq,
 			      "CREATE TEMP TABLE IF NOT EXISTS rehomekey (pkid INTEGER PRIMARY KEY,"
-			      " node INTEGER, name TEXT, publickey TEXT, made TEXT);"
+			      " node INTEGER, name TEXT, publickey TEXT, made TEXT,"
+			      " expires TEXT, owner TEXT, status TEXT);"
 			      " DELETE FROM temp.rehomekey",
 			      NULL, NULL, NULL);
 
 	if (!rc)
 		rc = sqlite3_prepare_v2(sq,
-					"INSERT INTO temp.rehomekey (node, name, publickey, made)"
-					" VALUES (?1, ?2, ?3, ?4)",
+					"INSERT INTO temp.rehomekey VALUES (NULL, ?1, ?2, ?3,"
+					" datetime(?4, 'unixepoch', 'localtime'),"
+					" datetime(?5, 'unixepoch', 'localtime'), ?6, ?7)",
 					-1, &l.stmt, NULL);
+	if (!rc && *a->keys)
+		rc = issued_each(a->keys, insert_certificate, &l);
 	for (l.kind = SDL_KEY_USER; !rc && *a->keys && l.kind <= SDL_KEY_NODE; l.kind++)
 		rc = sdl_real_key_each(a->keys, l.kind, insert, &l);
 	if (rc)
@@ -74,16 +95,12 @@ static int done(struct admin *a, int rc, const char *why, struct db_error *err)
 
 /* ---- users --------------------------------------------------------------------------- */
 
-static int user_exists(struct admin *a, const char *user, struct db_error *err)
+int admin_key_user(struct admin *a, const char *user, char pkid[DB_PKID], struct db_error *err)
 {
-	const char *texts[1] = { user };
-	char found[DB_PKID];
-	int rc = admin_look(a,
-			    "SELECT pkid FROM enduser WHERE userid = ?1 UNION ALL SELECT pkid FROM"
-			    " applicationuser WHERE name = ?1",
-			    1, texts, found, sizeof(found), err);
+	int rc = admin_look(a, "SELECT pkid FROM " ISSUED_USERS " WHERE name = ?1", 1, &user, pkid,
+			    DB_PKID, err);
 
-	if (rc || *found)
+	if (rc || *pkid)
 		return rc;
 	return db_error_set(err, DB_ENOTFOUND,
 			    "There is no user '%s'; add the user first, or see 'rehome admin list "
@@ -111,10 +128,11 @@ static int make(struct admin *a, const char *user, const char *file, struct db_e
 int admin_userkey_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	const char *user = admin_text(o, "user");
+	char pkid[DB_PKID];
 	struct sdl_key key;
 	int rc = admin_key_directory(a, err);
 
-	rc = rc ? rc : user_exists(a, user, err);
+	rc = rc ? rc : admin_key_user(a, user, pkid, err);
 	if (rc)
 		return rc;
 	if (sdl_real_key_look(a->keys, SDL_KEY_USER, user, &key))

@@ -5,10 +5,13 @@
 
 #include "sim/admin/object.h"
 
-/* The keys that there are, as a table of this connection: temp.rehomekey. a->keys is the directory. */
+/* The keys that there are, as a table of this connection: temp.rehomekey. a->keys is the directory.
+ * Rows with an `owner`, which is a user's pkid, are certificates. */
 int admin_key_table(struct admin *a, struct db_error *err);
 /* Refuses when nobody has said where they are. */
 int admin_key_directory(const struct admin *a, struct db_error *err);
+/* Finds a user of either type; DB_ENOTFOUND. */
+int admin_key_user(struct admin *a, const char *user, char pkid[DB_PKID], struct db_error *err);
 int admin_userkey_add(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_userkey_change(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_userkey_remove(struct admin *a, struct admin_object *o, struct db_error *err);
@@ -16,5 +19,8 @@ int admin_userkey_remove(struct admin *a, struct admin_object *o, struct db_erro
 int admin_userkey_forget(struct admin *a, const char *user, struct db_error *err);
 int admin_nodekey_add(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_nodekey_remove(struct admin *a, struct admin_object *o, struct db_error *err);
+/* usercert.c. Issuing serves both add and change. */
+int admin_usercert_issue(struct admin *a, struct admin_object *o, struct db_error *err);
+int admin_usercert_revoke(struct admin *a, struct admin_object *o, struct db_error *err);
 
 #endif

@@ -1,4 +1,5 @@
 /* Users, what they may do, and what they control. */
+#include "sim/admin/issued.h"
 #include "sim/admin/key.h"
 #include "sim/admin/user.h"
 
@@ -165,6 +166,37 @@ static const struct admin_column userkey_columns[] = {
 	KEY_SHOWN,
 	{ .name = NULL },
 };
+static const struct admin_column usercert_columns[] = {
+	USER,
+	{ .name = "file",
+	  .type = ADMIN_SECRET,
+	  .place = 'x',
+	  .help = "new file (mode 0600) for the certificate, its key and the authority's "
+		  "certificate: NAME.pem, or NAME.p12 or NAME.pfx for PKCS#12" },
+	{ .name = "password",
+	  .type = ADMIN_SECRET,
+	  .place = 'x',
+	  .help = "password of a PKCS#12 file; - reads it from standard input (default: "
+		  "$REHOME_CERT_PASSWORD)" },
+	{ .name = "status",
+	  .type = ADMIN_SHOWN,
+	  .how = ADMIN_BRIEF,
+	  .expression = "t.status",
+	  .help = "valid, expired or not yet valid" },
+	{ .name = "starts",
+	  .place = 't',
+	  .help = "start of validity, written like expires (default: -1d)" },
+	{ .name = "expires",
+	  .how = ADMIN_BRIEF,
+	  .place = 't',
+	  .help = "end of validity: a time from now (90s, 15m, 12h, 30d, -1d) or YYYY-MM-DD "
+		  "[HH:MM:SS] (default: 365d)" },
+	{ .name = "fingerprint",
+	  .type = ADMIN_SHOWN,
+	  .expression = "t.publickey",
+	  .help = "SHA-256 of the certificate" },
+	{ .name = NULL },
+};
 static const struct admin_column nodekey_columns[] = {
 	{ .name = "node",
 	  .how = ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED,
@@ -247,15 +279,27 @@ const struct admin_kind admin_user_kinds[] = {
 	  .plural = "user keys",
 	  .help = "the key that a user's applications need for encrypted connections",
 	  .can = ADMIN_CAN_ALL,
-	  .from = "(SELECT pkid, name AS user, publickey, made FROM temp.rehomekey WHERE NOT node) "
-		  "AS"
-		  " t",
+	  .from = "(SELECT pkid, name AS user, publickey, made FROM temp.rehomekey WHERE NOT node"
+		  " AND owner IS NULL) AS t",
 	  .order = "t.user",
 	  .columns = userkey_columns,
 	  .depends = -1,
 	  .add = admin_userkey_add,
 	  .change = admin_userkey_change,
 	  .remove = admin_userkey_remove },
+	{ .name = "usercert",
+	  .title = "user's certificate",
+	  .plural = "user certificates",
+	  .help = "the certificate that a user's remote applications present to the relay",
+	  .can = ADMIN_CAN_ALL,
+	  .from = "(SELECT k.*, k.name AS user, k.made AS starts FROM temp.rehomekey AS k "
+		  "JOIN " ISSUED_USERS " AS u ON u.pkid = k.owner AND u.name = k.name) AS t",
+	  .order = "t.user",
+	  .columns = usercert_columns,
+	  .depends = -1,
+	  .add = admin_usercert_issue,
+	  .change = admin_usercert_issue,
+	  .remove = admin_usercert_revoke },
 	{ .name = "nodekey",
 	  .title = "node's key",
 	  .plural = "node keys",

@@ -24,6 +24,7 @@ static const struct {
 	{ "groupmember", "CallManager Group Member", "CallManager Group Members" },
 	{ "membership", "User Group Membership", "User Group Memberships" },
 	{ "userkey", "User Key", "User Keys" },
+	{ "usercert", "User Certificate", "User Certificates" },
 	{ "nodekey", "Node Key", "Node Keys" },
 };
 

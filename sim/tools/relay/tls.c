@@ -1,6 +1,7 @@
 #include "sim/tools/relay/tls.h"
 
 #include <limits.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +18,7 @@ struct relay_tls {
 	gnutls_certificate_credentials_t credentials;
 	char fingerprint[CERTIFICATE_FINGERPRINT_SIZE];
 	char keys[PATH_MAX];
+	sqlite3 *db; /* without a busy timeout: the relay must never wait */
 };
 
 struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim_error *err)
@@ -24,6 +26,7 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 	const char *names[] = { RELAY_TLS_NAME, "localhost", "127.0.0.1", address, NULL };
 	struct certificate c;
 	struct relay_tls *tls;
+	char path[PATH_MAX];
 	int rc;
 
 	if (certificate_for_server(&c, dir, names, err) < 0)
@@ -32,6 +35,8 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 	if (!tls || gnutls_certificate_allocate_credentials(&tls->credentials) < 0)
 		abort();
 	snprintf(tls->keys, sizeof(tls->keys), "%s/keys", dir);
+	snprintf(path, sizeof(path), "%s/cluster.db", dir);
+	sqlite3_open_v2(path, &tls->db, SQLITE_OPEN_READONLY, NULL);
 	memcpy(tls->fingerprint, c.fingerprint, sizeof(tls->fingerprint));
 	rc = gnutls_certificate_set_x509_key_mem(
 		tls->credentials,
@@ -48,8 +53,10 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 
 void relay_tls_destroy(struct relay_tls **tls)
 {
-	if (*tls)
-		gnutls_certificate_free_credentials((*tls)->credentials);
+	if (!*tls)
+		return;
+	gnutls_certificate_free_credentials((*tls)->credentials);
+	sqlite3_close((*tls)->db);
 	free(*tls);
 	*tls = NULL;
 }
@@ -70,6 +77,21 @@ gnutls_session_t relay_tls_session(const struct relay_tls *tls, int fd)
 	gnutls_certificate_server_set_request(session, GNUTLS_CERT_REQUEST);
 	gnutls_transport_set_int2(session, fd, fd);
 	return session;
+}
+
+/* False while the database cannot be read. A deleted user cannot log in to a CTIManager anyway. */
+static bool user_is_gone(const struct relay_tls *tls, const struct issued *c)
+{
+	sqlite3_stmt *stmt = NULL;
+	bool gone = !sqlite3_prepare_v2(
+			    tls->db, "SELECT 1 FROM " ISSUED_USERS " WHERE pkid = ?1 AND name = ?2",
+			    -1, &stmt, NULL) &&
+		    !sqlite3_bind_text(stmt, 1, c->pkid, -1, SQLITE_STATIC) &&
+		    !sqlite3_bind_text(stmt, 2, c->user, -1, SQLITE_STATIC) &&
+		    sqlite3_step(stmt) == SQLITE_DONE;
+
+	sqlite3_finalize(stmt);
+	return gone;
 }
 
 static int refuse_time(const struct issued *c, bool expired, struct sim_error *err)
@@ -97,9 +119,6 @@ int relay_tls_client(const struct relay_tls *tls, gnutls_session_t session,
 				   "usercert USER --file FILE'",
 		[ISSUED_RENEWED] = "has been replaced; use the file that 'rehome admin change "
 				   "usercert' wrote last",
-		[ISSUED_USER_DELETED] =
-			"was revoked when that user was deleted or renamed; issue a "
-			"new one with 'rehome admin add usercert USER --file FILE'",
 	};
 	unsigned n = 0;
 	const gnutls_datum_t *chain = gnutls_certificate_get_peers(session, &n);
@@ -119,6 +138,11 @@ int relay_tls_client(const struct relay_tls *tls, gnutls_session_t session,
 			"be from another cluster or an earlier 'rehome up'); issue one with "
 			"'rehome admin add usercert USER --file FILE'");
 	*alert = GNUTLS_A_CERTIFICATE_REVOKED;
+	if (user_is_gone(tls, &c))
+		return sim_fail(err, SIM_FAILED,
+				"the certificate's user %s has been deleted or renamed; issue a "
+				"new certificate with 'rehome admin add usercert USER --file FILE'",
+				c.user);
 	if (c.state != ISSUED_CURRENT)
 		return sim_fail(err, SIM_FAILED, "the certificate of user %s %s", c.user,
 				withdrawn[c.state]);
