@@ -126,7 +126,7 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 		return sim_fail(err, SIM_USAGE,
 				"application %s: the topology has no %s %s, so it needs a password",
 				spec->name, user ? "password of user" : "user", spec->user);
-	if (spec->ctimanagers_n < 1 || spec->ctimanagers_n > 10)
+	if ((spec->ctimanagers_n < 1 && !spec->connection) || spec->ctimanagers_n > 10)
 		return sim_fail(err, SIM_USAGE,
 				"application %s has %zu CTIManagers: allowed are 1 to 10",
 				spec->name, spec->ctimanagers_n);

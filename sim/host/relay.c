@@ -298,10 +298,9 @@ static int make_room(struct sim_host *host, const char *name, struct sim_error *
 	return 0;
 }
 
-static int start_remote(struct sim_host *host, const char *wish, struct sim_app_spec *spec,
+static int start_remote(struct sim_host *host, const char *wish, struct sim_app_spec spec,
 			struct sim_error *err)
 {
-	const char *first = host->options.topology->nodes[0].name;
 	struct sim_program *p;
 	char name[NAME_SIZE];
 
@@ -312,17 +311,9 @@ static int start_remote(struct sim_host *host, const char *wish, struct sim_app_
 	choose_name(host, wish, name);
 	if (make_room(host, name, err) < 0)
 		return -1;
-	for (size_t i = 0; !*first && i < host->options.topology->nodes_n; i++)
-		first = host->options.topology->nodes[i].name;
-	greet(host, spec->connection, name);
-	return sim_host_app(host,
-			    &(struct sim_app_spec){ .name = name,
-						    .ctimanagers = &first,
-						    .ctimanagers_n = 1,
-						    .command = spec->command,
-						    .environment = spec->environment,
-						    .connection = spec->connection },
-			    &p, err);
+	greet(host, spec.connection, name);
+	spec.name = name;
+	return sim_host_app(host, &spec, &p, err);
 }
 
 /* A program that the cluster has started is known by its token. Other tokens are from another cluster. */
@@ -340,7 +331,7 @@ static int start_bridge(struct sim_host *host, const json_t *request, struct sim
 			return spawned_add(s, host, p, host_real_of(host)->programs, spec, err);
 		}
 	}
-	return start_remote(host, text_of(request, "name"), spec, err);
+	return start_remote(host, text_of(request, "name"), *spec, err);
 }
 
 static int admit(struct sim_host *host, const json_t *request, int fd, struct sim_error *err)

@@ -48,7 +48,7 @@ static void managers_of(struct sim_host *host, const struct sim_app *app, char *
 {
 	size_t n = 0;
 
-	buf[0] = '\0';
+	snprintf(buf, size, "%s", app->remote ? "(remote)" : "");
 	for (size_t i = 0; i < app->ctimanagers_n && n < size; i++)
 		n += (size_t)snprintf(buf + n, size - n, "%s%s", i ? "," : "",
 				      host->options.topology->nodes[app->ctimanagers[i] - 1].name);
