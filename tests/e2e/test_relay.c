@@ -113,8 +113,7 @@ START_TEST(a_wrong_token_is_refused_and_new_names_reuse_old_places)
 		fclose(client);
 	}
 	ck_assert_int_eq(rehome_run("status --programs"), 0);
-	rehome_says("app:test37");
-	rehome_says("disconnected");
+	ck_assert(rehome_said("app:test37") && rehome_said("disconnected"));
 	ck_assert(!rehome_said("app:test0"));
 	ck_assert_int_eq(rehome_run("events test0"), 2);
 }
@@ -162,9 +161,9 @@ static const struct {
 	{ "run attach.lua --relay", 2, "--relay requires --host=real" },
 	{ "run attach.lua --host=real", 2, "add --host=real --relay" },
 	{ "run attach.lua", 2, "c:attach --host=real --relay" },
-	{ "run attach.lua --host=real --listen 127.0.0.9", 2, "add --relay" },
+	{ "run attach.lua --host=real --listen 192.0.2.1", 2, "add --relay" },
 	{ "run attach.lua --host=real --relay-at 2750 -j2", 2, "cannot share" },
-	{ "run attach.lua --host=real --relay-at 0 --listen 127.0.0.9 --no-report", 2,
+	{ "run attach.lua --host=real --relay-at 0 --listen 192.0.2.1 --no-report", 2,
 	  "default passwords" },
 	{ "run attach.lua --host=real --relay --no-report", 3, "app:far has not connected" },
 };
@@ -176,7 +175,7 @@ START_TEST(mistakes_are_explained)
 
 	rehome_write("attach.lua",
 		     "local c = cluster 'three-nodes'\n"
-		     "expect(c:attach('far', { within = '1ms' }), 'ProviderInService')\n");
+		     "expect(c:attach('far', { within = '1ms' }), 'ProviderInService', within '1s')\n");
 	snprintf(words, sizeof(words), "%s%s%s%s", file ? "run " : "", file ? rehome_place : "",
 		 file ? "/" : "", file ? file : mistakes[_i].words);
 	ck_assert_msg(rehome_run("%s", words) == mistakes[_i].status, "%s", rehome_output);
