@@ -1,5 +1,5 @@
 /* Remote applications and commands on a running cluster, and in a scenario. */
-#include "sim/host/relay.h"
+#include "sim/host/run_dir.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/relay_client.h"
 #include "tests/lib/suite.h"
@@ -119,6 +119,23 @@ START_TEST(a_wrong_token_is_refused_and_new_names_reuse_old_places)
 }
 END_TEST
 
+/* The bridge learns of --listen from the run directory, so no other address is needed. */
+START_TEST(with_listen_a_default_password_is_refused_even_if_it_is_right)
+{
+	const struct public_addresses listen = { .n = 1, .ip = { 0xc0000201 } };
+	char dir[SIM_RUN_DIR_SIZE];
+	struct sim_error err;
+	FILE *app;
+
+	ck_assert_int_eq(sim_run_dir_find(dir, SIM_CLUSTER_DEFAULT, &err), 0);
+	ck_assert_int_eq(sim_run_dir_set_listen(dir, &listen, &err), 0);
+	app = connect_as("ivr", "ivr");
+	remote_send(app, LOGIN);
+	ck_assert(strstr(remote_expect(app, "'event':'Response'"), "equals the user's name"));
+	fclose(app);
+}
+END_TEST
+
 /* The client is bash, which can open TCP connections. */
 static const char client_script[] =
 	"exec 3<>/dev/tcp/${REHOME_RELAY/://}\n"
@@ -173,9 +190,10 @@ START_TEST(mistakes_are_explained)
 	char words[300];
 	const char *file = strstr(mistakes[_i].words, "attach.lua");
 
-	rehome_write("attach.lua",
-		     "local c = cluster 'three-nodes'\n"
-		     "expect(c:attach('far', { within = '1ms' }), 'ProviderInService', within '1s')\n");
+	rehome_write(
+		"attach.lua",
+		"local c = cluster 'three-nodes'\n"
+		"expect(c:attach('far', { within = '1ms' }), 'ProviderInService', within '1s')\n");
 	snprintf(words, sizeof(words), "%s%s%s%s", file ? "run " : "", file ? rehome_place : "",
 		 file ? "/" : "", file ? file : mistakes[_i].words);
 	ck_assert_msg(rehome_run("%s", words) == mistakes[_i].status, "%s", rehome_output);
@@ -193,6 +211,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(
 			ctf_01_a_scenario_has_remote_applications_and_spawned_ones_that_use_the_relay,
 			rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(with_listen_a_default_password_is_refused_even_if_it_is_right,
+				set_up, rehome_tear_down),
 		{ .name = "mistakes_are_explained",
 		  .test = mistakes_are_explained,
 		  .setup = rehome_set_up,

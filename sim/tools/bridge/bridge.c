@@ -216,9 +216,12 @@ static int bridge(struct bridge *b, struct input *in, const char *dir, int clust
 	struct cti_options options = { .cluster = (uint8_t)cluster,
 				       .keys = keys,
 				       .speed = sim_run_dir_speed(dir) };
+	struct public_addresses listen;
 	int result;
 
 	snprintf(keys, sizeof(keys), "%s/keys", dir);
+	sim_run_dir_listen(dir, &listen);
+	b->exposed = b->remote && listen.n;
 	b->cti = cti_open(&app, &options, why, sizeof(why));
 	if (!b->cti || bridge_remote_begin(b, keys, why, sizeof(why)) < 0) {
 		cti_close(&b->cti);
@@ -231,6 +234,10 @@ static int bridge(struct bridge *b, struct input *in, const char *dir, int clust
 		fcntl(fileno(b->out), F_SETPIPE_SZ, 1 << 20);
 	result = loop(b, in);
 	cti_close(&b->cti);
+	if (b->remote) { /* its client may disconnect at any time, which is not an error */
+		fflush(b->out);
+		clearerr(b->out);
+	}
 	json_decref(b->asked);
 	return result;
 }

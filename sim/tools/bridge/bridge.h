@@ -35,6 +35,7 @@ struct bridge {
 	uint8_t ctimanagers[CTI_PROVIDERS_MAX + 1][CTI_CTIMANAGERS_MAX];
 	int open_seq[CTI_PROVIDERS_MAX + 1];
 	bool brief[CTI_PROVIDERS_MAX + 1];
+	bool exposed;		   /* to other machines, so default passwords are refused */
 	uint32_t remote;	   /* the client's address; 0 = a trusted local one */
 	const char *certified;	   /* the user of its certificate, or NULL */
 	char key[CTI_KEY_MAX + 1]; /* the file with that user's relay key */

@@ -6,6 +6,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/base/public_address.h"
+#include "common/sip/default_password.h"
 #include "ctimanager/client/program.h"
 #include "sdl/remote.h"
 
@@ -57,6 +58,13 @@ uint32_t bridge_remote_login(struct bridge *b, struct cti_provider *how, struct 
 			 "a "
 			 "certificate of user %.128s",
 			 b->certified, how->user);
+		return CTIERR_DIRECTORY_LOGIN_FAILED;
+	}
+	if (b->exposed && password_is_default(how->user, how->password)) {
+		sim_fail(
+			why, SIM_USAGE,
+			"with --listen, a password that equals the user's name is refused; 'rehome "
+			"env --user NAME' prints a generated one");
 		return CTIERR_DIRECTORY_LOGIN_FAILED;
 	}
 	if (open >= REMOTE_PROVIDERS_MAX) {
