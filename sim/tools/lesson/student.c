@@ -164,21 +164,25 @@ static size_t question(void *arg, const struct sim_question *q)
 	return s->n++;
 }
 
-/* The texts of "a, b, c", cut in place. */
-static size_t cut(char *all, const char *texts[SIM_CHOICES_MAX])
+/* Splits "a, b, c" into the n choices that it was joined from, which may contain commas. */
+static bool split(const char *all, const char *const *choices, size_t n, const char **texts)
 {
-	size_t n = 0;
+	for (size_t i = 0; i < n; i++) {
+		size_t longest = 0;
 
-	while (*all && n < SIM_CHOICES_MAX) {
-		char *end = strstr(all, ", ");
+		for (size_t k = 0; k < n; k++) {
+			const size_t size = strlen(choices[k]);
 
-		texts[n++] = all;
-		if (!end)
-			break;
-		*end = '\0';
-		all = end + 2;
+			if (size > longest && !strncmp(all, choices[k], size)) {
+				longest = size;
+				texts[i] = choices[k];
+			}
+		}
+		if (!longest)
+			return false;
+		all += longest + strnlen(all + longest, 2);
 	}
-	return n;
+	return true;
 }
 
 static void reveal(void *arg, size_t number, const char *const *answer, size_t n, const char *why)
@@ -186,18 +190,15 @@ static void reveal(void *arg, size_t number, const char *const *answer, size_t n
 	struct student *s = arg;
 	struct lesson_answer *a = &s->answers[number];
 	const char *given[SIM_CHOICES_MAX];
-	char *words;
 
 	if (number >= s->n)
 		return;
 	free(a->right);
 	a->right = join(answer, n);
-	words = copy(a->given);
 	if (!a->order)
-		a->points = strcmp(words, a->right) ? 0 : 100;
+		a->points = strcmp(a->given, a->right) ? 0 : 100;
 	else
-		a->points = cut(words, given) == n ? lesson_grade(given, answer, n) : 0;
-	free(words);
+		a->points = split(a->given, answer, n, given) ? lesson_grade(given, answer, n) : 0;
 	free(a->why);
 	a->why = copy(why);
 	if (s->seat->revealed)
