@@ -337,7 +337,7 @@ function drawHead() {
 	$('tab-trunks').hidden = !model.trunks.length && !model.routeLists.length && tab !== 'trunks';
 	drawAdmin();
 	$('cluster').textContent = model.topology;
-	$('where').textContent = model.host === 'virtual' ? 'virtual time' : model.address + '.0/24';
+	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24') + (model.realistic ? ', realistic mode' : '');
 	$('counts').textContent = plural(model.nodes.filter(n => n).length, 'node') + ', ' + plural(model.programs.size, 'program') + ', ' +
 		plural(model.devices.length, 'device');
 }

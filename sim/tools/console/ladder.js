@@ -18,7 +18,8 @@ function makeLanes() {
 	const width = $('ladder').clientWidth || 600, wide = width > 560;
 	ladder.key = key;
 	ladder.time = wide ? TIME : 0;
-	ladder.area = Math.min(programs.length * 90, Math.floor((width - ladder.time) * (wide ? 0.58 : 0.62)));
+	const room = width - ladder.time, share = !wide ? 0.62 : programs.length * 46 > room * 0.58 ? 0.7 : 0.58;
+	ladder.area = Math.min(programs.length * 90, Math.floor(room * share));
 	ladder.lanes = programs;
 	ladder.laneOf = new Map(programs.map((p, i) => [p.key, (i + 0.5) * ladder.area / programs.length]));
 	$('ladder-lanes').replaceChildren(...programs.map(p => {
@@ -98,6 +99,7 @@ function drawLadder() {
 	if (!ladder.held)
 		ladder.shown = $('find').value.trim() ? chosenRows() : model.rows.slice();
 	const rows = ladder.shown, height = box.clientHeight - 36;
+	$('ladder-lines').style.setProperty('--height', height + 'px');
 	$('ladder-space').style.height = rows.length * ROW + 'px';
 	if (ladder.following && !ladder.held)
 		box.scrollTop = rows.length * ROW;
@@ -126,6 +128,7 @@ function startLadder() {
 		changed.add('ladder').add('at once');
 		draw();
 	}, { passive: true });
+	new ResizeObserver(() => { changed.add('ladder').add('at once'); draw(); }).observe(box);
 	$('find').addEventListener('input', () => { changed.add('ladder').add('at once'); draw(); });
 	$('hold').addEventListener('click', () => {
 		ladder.held = !ladder.held;

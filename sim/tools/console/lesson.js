@@ -19,9 +19,9 @@ async function drawLessons() {
 		return;
 	}
 	pane.append(el('table', {}, el('thead', {}, el('tr', {}, ...['', 'lesson', 'requirement', ''].map(t => el('th', {}, t)))),
-		el('tbody', {}, ...answer.lessons.map(l => el('tr', {}, el('td', {}, parseInt(l.name, 10) || ''), el('td', {}, l.title), el('td', {}, l.clause),
+		el('tbody', {}, ...answer.lessons.map(l => el('tr', {}, el('td', {}, /^\d/.test(l.name) ? parseInt(l.name, 10) : ''), el('td', {}, l.title), el('td', {}, l.clause),
 			el('td', {}, el('button', { type: 'button', 'data-lesson': l.name, 'aria-label': 'Start: ' + l.title,
-				onclick: () => tell('lesson', { name: l.name }) }, 'Start')))))));
+				onclick: async () => await tell('lesson', { name: l.name }) && choose('signals') }, 'Start')))))));
 }
 
 function choiceForm(q) {
@@ -42,14 +42,24 @@ function choiceForm(q) {
 		(done.disabled ? buttons.find(b => !b.disabled) : done).focus();
 	}
 	again.disabled = true;
+	list.style.minHeight = all.length * 1.45 + 'em'; // so that no button moves
 	return el('div', { class: 'choices' }, ...buttons, list, done, ' ', again);
 }
 
-function answerRow(a) {
+function answerRow(a, i) {
 	const said = 'Your answer: ' + (a.given || 'none') + '.';
 	const words = a.right === null ? said : a.points === 100 ? 'Correct: ' + a.right + '.' : 'The correct answer is: ' + a.right + '. ' + said;
-	return el('li', { class: a.right === null ? '' : a.points === 100 ? 'good' : 'bad' }, el('b', {}, a.question), ' ', words,
+	return el('li', { value: i + 1, class: a.right === null ? '' : a.points === 100 ? 'good' : 'bad' }, el('b', {}, a.question), ' ', words,
 		a.why ? el('span', {}, a.why) : null);
+}
+
+// The narration of a lesson appears between its questions, as in a terminal.
+function drawAnswers(answers, narration) {
+	const before = i => narration.slice(answers[i - 1]?.said_before, answers[i]?.said_before).join('\n');
+	$('story-answers').replaceChildren(...answers.flatMap((a, i) =>
+		[...before(i) ? [el('li', { class: 'step' }, before(i))] : [], answerRow(a, i)]));
+	if ($('story-step').textContent !== before(answers.length))
+		$('story-step').textContent = before(answers.length);
 }
 
 function result(s) {
@@ -58,7 +68,7 @@ function result(s) {
 	if (s.verdict)
 		return el('p', { class: 'bad' }, 'The scenario did not finish: ' + s.error);
 	return el('p', {}, s.of ? el('b', {}, s.points + ' of ' + s.of + ' points. ') : 'The scenario passed. ',
-		'You can now control the cluster.');
+		'You can now control the cluster: click a program or a phone.');
 }
 
 // It may come before what tells how the clock is read.
@@ -66,29 +76,37 @@ function onStory(s) {
 	model.story = s;
 	if (!model.ready)
 		return;
-	const asked = story && story.asks && story.asks.text, had = story;
+	const had = story;
 	story = s;
 	$('story').hidden = false;
+	document.body.classList.add('playing');
 	$('story-title').textContent = s.title || s.name;
 	$('story-clause').textContent = s.clause || '';
-	const said = s.events.filter(e => e[1] === 'said').pop();
-	$('story-text').textContent = (s.text || (said ? said[2] : '')).trim();
+	const said = s.events.filter(e => e[1] === 'said').map(e => e[2].trim());
+	$('story-text').textContent = (s.text || said.at(-1) || '').trim();
 	$('story-text').classList.toggle('said', !s.text);
-	if (!had || (s.asks && s.asks.text) !== asked) {
+	const next = !had || s.asks?.text !== had.asks?.text || s.answers.length !== had.answers.length;
+	if (next)
 		$('story-asks').replaceChildren(...s.asks ? [el('h3', {}, s.asks.text), choiceForm(s.asks)] : []);
-		if (s.asks)
-			$('story-asks').querySelector('button').focus({ preventScroll: true });
-	}
-	$('story-answers').replaceChildren(...s.answers.map(answerRow));
+	drawAnswers(s.answers, s.text ? said : []);
 	$('story-result').replaceChildren(...[result(s)].filter(r => r));
-	$('story-events').replaceChildren(...s.events.sort((a, b) => a[0] - b[0]).map(([at, kind, text, clause]) =>
+	$('story-events').replaceChildren(...s.events.filter(e => !s.text || e[1] !== 'said').sort((a, b) => a[0] - b[0]).map(([at, kind, text, clause]) =>
 		el('li', { class: kind }, el('time', {}, clock(at)), ' ', text, clause ? el('small', {}, ' ' + clause) : null)));
 	$('story-events').scrollTop = 1e9;
 	if (!had)
 		$('story').scrollIntoView({ block: 'nearest' });
+	const revealed = s.answers.findIndex((a, i) => a.right !== null && !had?.answers[i]?.right);
+	if (next && s.asks) {
+		$('story-asks').querySelector('button').focus({ preventScroll: true });
+		$('story-asks').scrollIntoView({ block: 'nearest' });
+	} else if (revealed >= 0) {
+		$('story-flow').scrollTop = $('story-answers').querySelector(`[value="${revealed + 1}"]`).offsetTop;
+	}
 }
 
 function forgetStory() {
 	story = model.story = null;
+	ladder.lanes = ladder.lanes.filter(p => p !== OUTSIDE); // the next cluster may have no outside peers
 	$('story').hidden = true;
+	document.body.classList.remove('playing');
 }

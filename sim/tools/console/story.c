@@ -21,8 +21,9 @@ struct story {
 	const struct sim_question *asked; /* NULL: nothing is */
 	size_t heard[LESSON_QUESTIONS_MAX][SIM_CHOICES_MAX];
 	size_t heard_n;
-	char *told;    /* last */
-	size_t read_n; /* of what was said */
+	size_t said_before[LESSON_QUESTIONS_MAX]; /* lines of narration before each question */
+	char *told;				  /* last */
+	size_t read_n;				  /* of what was said */
 };
 
 /* ---- where the student sits ------------------------------------------------------------------ */
@@ -37,6 +38,8 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	struct story *story = s->arg;
 
 	story->asked = q;
+	/* The narration stays above the question, so it needs no pause for reading. */
+	story->said_before[s->n] = story->read_n = play_run(story->play)->said_n;
 	/* Also when the answer is known: a run that is lived through again has the same turns. */
 	while (play_stand(story->play) && s->n >= story->heard_n)
 		;
@@ -181,18 +184,20 @@ static json_t *question(const struct sim_question *q)
 			 "choices", choices);
 }
 
-static json_t *answers(const struct student *s)
+static json_t *answers(const struct story *story)
 {
+	const struct student *s = &story->student;
 	json_t *all = json_array();
 
 	for (size_t i = 0; i < s->n; i++) {
 		const struct lesson_answer *a = &s->answers[i];
 
 		json_array_append_new(
-			all, json_pack("{s:o, s:o, s:o, s:o, s:i}", "question",
+			all, json_pack("{s:o, s:o, s:o, s:o, s:i, s:i}", "question",
 				       sim_json_text(a->question), "given", sim_json_text(a->given),
 				       "right", sim_json_text(a->right), "why",
-				       sim_json_text(a->why), "points", (int)a->points));
+				       sim_json_text(a->why), "points", (int)a->points,
+				       "said_before", (int)story->said_before[i]));
 	}
 	return all;
 }
@@ -228,9 +233,9 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 		"{s:o, s:o, s:o, s:o, s:o, s:o, s:i, s:i, s:b, s:i, s:o}", "name",
 		sim_json_text(run->title), "title", sim_json_text(student->title), "clause",
 		sim_json_text(student->clause), "text", sim_json_text(student->text), "answers",
-		answers(student), "events", events(run, now_ns), "points",
-		(int)lesson_points(student), "of", (int)student->n * 100, "over", over, "verdict",
-		over ? (int)run->verdict : 0, "error", sim_json_text(over ? run->err.text : ""));
+		answers(s), "events", events(run, now_ns), "points", (int)lesson_points(student),
+		"of", (int)student->n * 100, "over", over, "verdict", over ? (int)run->verdict : 0,
+		"error", sim_json_text(over ? run->err.text : ""));
 	char *text;
 
 	if (reached && waits(s))
