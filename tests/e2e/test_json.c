@@ -43,7 +43,7 @@ static const struct {
 	{ "process StationD", "states.1.name", "\"registered\"" },
 	{ "process StationD", "rows.0.to.0", "\"unregistering\"" },
 	{ "mutants", "0.seeds", "2000" },
-	{ "lesson", "0.clause", "\"CMF-01\"" },
+	{ "lesson", "1.clause", "\"CMF-01\"" },
 	{ "why SEP000000000001", "processes.0.process", "\"StationD\"" },
 	{ "why SEP000000000001", "calls", "[]" },
 	{ "why ivr", "processes", "[]" },

@@ -31,11 +31,11 @@ static int take(const char *options)
 START_TEST(lessons_are_listed_with_what_they_are_about)
 {
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_says("01-callmanager-dies           CMF-01  A CallManager fails\n");
+	rehome_says("TITLE\n00-introduction               PHN-02  Introduction to the terms\n"
+		    "01-callmanager-dies           CMF-01  A CallManager fails\n");
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
-	rehome_says(
-		"there is no lesson 'moon', and no such file; valid choices: 01-callmanager-dies,");
+	rehome_says("there is no lesson 'moon', and no such file; valid choices: 00-introduction,");
 }
 END_TEST
 
@@ -73,9 +73,39 @@ START_TEST(lessons_are_found_by_number_or_name_and_accept_released_answers)
 }
 END_TEST
 
+START_TEST(the_introduction_is_lesson_0)
+{
+	static const char *const names[] = { "0", "00", "introduction", "00-introduction" };
+
+	answer("ccm1\nthe CallManager on ccm1\nyes\n6001\nccm2\nit rehomes by itself\n");
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		ck_assert_int_eq(rehome_run("lesson %s --report %s/r --answers %s", names[i],
+					    rehome_place, answers),
+				 0);
+		rehome_tells((const char *[]){ "\n\n2. Signals and the ladder\n", "6 of 6 correct",
+					       NULL });
+	}
+}
+END_TEST
+
+START_TEST(the_choices_of_an_ordering_question_can_contain_commas)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("commas.lua", "lesson { title = 't', clause = 'CMF-01', text = 't' }\n"
+				   "cluster 'three-nodes'\n"
+				   "local steps = { 'stop', 'stop, then start', 'wait, wait' }\n"
+				   "reveal(ask_order('Order?', steps), steps, 'why')\n");
+	answer("1 2 3\n");
+	ck_assert_int_eq(rehome_run("lesson commas.lua --answers answers"), 0);
+	answer("2 3 1\n");
+	ck_assert_int_eq(rehome_run("lesson commas.lua --answers answers"), 1);
+	rehome_says("50 of 100 points");
+}
+END_TEST
+
 START_TEST(an_unknown_lesson_lists_the_lessons)
 {
-	static const char *const commands[] = { "lesson 0", "lesson 99", "lesson 1x",
+	static const char *const commands[] = { "lesson 0-", "lesson 99", "lesson 1x",
 						"lesson 4294967297", "console --play 99" };
 
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
@@ -244,6 +274,8 @@ int main(int argc, char **argv)
 		CASE(a_teachers_slip_is_told_with_its_line),
 		CASE(lessons_are_listed_with_what_they_are_about),
 		CASE(lessons_are_found_by_number_or_name_and_accept_released_answers),
+		CASE(the_introduction_is_lesson_0),
+		CASE(the_choices_of_an_ordering_question_can_contain_commas),
 		CASE(an_unknown_lesson_lists_the_lessons),
 		CASE(who_knows_it_all_passes),
 		CASE(no_word_is_broken_at_the_edge_of_a_terminal),

@@ -101,13 +101,21 @@ static int list(bool json, struct sim_error *err)
 	return result < 0 ? err->status : SIM_PASSED;
 }
 
+/* Keeps the last digit of a number that is zero. */
+static const char *skip_zeros(const char *name)
+{
+	while (name[0] == '0' && name[1] >= '0' && name[1] <= '9')
+		name++;
+	return name;
+}
+
 /* "01-callmanager-dies" is also called "1", "01" and "callmanager-dies". */
 static bool is_named(const char *lesson, const char *name)
 {
 	size_t digits;
 
-	lesson += strspn(lesson, "0");
-	name += strspn(name, "0");
+	lesson = skip_zeros(lesson);
+	name = skip_zeros(name);
 	digits = strspn(lesson, "0123456789");
 	if (!strcmp(lesson, name))
 		return true;
