@@ -1,4 +1,8 @@
-"""Failover tests. Run them with `pytest`; each test gets its own cluster."""
+"""Failover tests. Run them with `pytest`.
+
+Each test gets its own cluster or, with the variables of `rehome env`, a turn on a running one.
+"""
+import os
 import sys
 from pathlib import Path
 
@@ -7,10 +11,11 @@ from rehome import Cluster
 from rehome.events import LineInService, LineOutOfService, ProviderInService
 
 pytestmark = pytest.mark.rehome("three-nodes")
+PASSWORD = os.environ.get("REHOME_PASSWORD", "ivr")
 
 
 def test_port_fails_over_and_returns(cluster: Cluster) -> None:
-    provider = cluster.connect("ivr", "ivr")
+    provider = cluster.connect("ivr", PASSWORD)
     line = provider.open_line("6001")
 
     cluster.kill("ccm1:callmanager")
@@ -31,7 +36,8 @@ def test_port_fails_over_and_returns(cluster: Cluster) -> None:
 
 
 def test_program_survives_its_ctimanager(cluster: Cluster) -> None:
-    app = cluster.spawn([sys.executable, Path(__file__).with_name("answer_calls.py")], user="ivr")
+    app = cluster.spawn([sys.executable, Path(__file__).with_name("answer_calls.py")], user="ivr",
+                        password=PASSWORD)
     app.wait_for(LineInService, dn="6001")
 
     cluster.kill("ccm1:ctimanager")

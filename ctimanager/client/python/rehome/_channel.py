@@ -1,10 +1,11 @@
-"""A stream of JSON lines to and from a `rehome` process."""
+"""A stream of JSON lines to and from a `rehome` process or the relay."""
 from __future__ import annotations
 
 import json
 import socket
 import subprocess
 import tempfile
+import threading
 from contextlib import suppress
 from typing import Any, Iterator
 
@@ -18,38 +19,46 @@ LINE_MAX = 65536
 class Channel:
     def __init__(self, connection: socket.socket) -> None:
         self._socket = connection
+        self.sending, self.sent = threading.Lock(), 0  # guards send(), which counts the lines
+        self.messages = self._parse()
 
     def send(self, message: Message, timeout: float) -> None:
-        """If the other end is gone or does not read, this ends `messages()`."""
+        """If the other end is gone or does not read, this ends `messages`."""
         line = json.dumps(message).encode() + b"\n"
         if len(line) >= LINE_MAX:
-            raise InvalidRequest(f"{message['request']}: the request exceeds 64 KiB")
+            raise InvalidRequest(f"{message.get('request', 'command')}: the request exceeds 64 KiB")
+        self._write(line, timeout)
+        self.sent += 1
+
+    def _write(self, data: bytes, timeout: float) -> None:
         try:
             self._socket.settimeout(timeout)
-            self._socket.sendall(line, socket.MSG_NOSIGNAL)
+            self._socket.sendall(data, getattr(socket, "MSG_NOSIGNAL", 0))
         except OSError:
             self.interrupt()
 
-    def messages(self) -> Iterator[Message]:
-        partial = b""
+    def _read(self) -> bytes:
         while True:
             try:
-                data = self._socket.recv(LINE_MAX)
-            except (socket.timeout, BlockingIOError):  # the timeout is meant for send()
-                continue
-            except OSError:
-                return
-            if not data:
-                return
-            *lines, partial = (partial + data).split(b"\n")
-            yield from map(json.loads, lines)
+                return self._socket.recv(LINE_MAX)
+            except OSError as error:  # a timeout is meant for send()
+                if not isinstance(error, (socket.timeout, BlockingIOError)):
+                    return b""
+
+    def _parse(self) -> Iterator[Message]:
+        partial = bytearray()
+        while data := self._read():
+            partial += data
+            if b"\n" in data:
+                *lines, partial = partial.split(b"\n")
+                yield from map(json.loads, filter(None, lines))
 
     def interrupt(self) -> None:
         with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
 
     def finish(self) -> str:
-        """Releases everything after `messages()` has ended, and returns the reason."""
+        """Releases everything after `messages` has ended, and returns the reason."""
         self._socket.close()
         return "the bridge has exited"
 

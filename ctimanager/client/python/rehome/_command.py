@@ -1,6 +1,7 @@
 """Runs the `rehome` program."""
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
 import time
@@ -13,12 +14,20 @@ __tracebackhide__ = True  # for pytest
 DEFAULT_TIMEOUT = 30.0
 
 
+def variable(name: str) -> str:
+    return os.environ.get(name, "").strip("\ufeff \t\r\n")
+
+
 def command_line(*words: object, **options: object) -> list[str]:
+    if not (program := shutil.which("rehome")):
+        raise CommandError("rehome is not in PATH; install it, add its build directory to PATH, "
+                           "or set REHOME_RELAY to use a cluster on another computer")
+    return arguments(program, *words, **options)
+
+
+def arguments(*words: object, **options: object) -> list[str]:
     """`one_way=True` becomes --one-way. None and False are omitted, and a list is joined."""
-    program = shutil.which("rehome")
-    if program is None:
-        raise CommandError("rehome is not in PATH; install it, or add its build directory to PATH")
-    line = [program] + [str(word) for word in words if word is not None]
+    line = [str(word) for word in words if word is not None]
     for name, value in options.items():
         if isinstance(value, (list, tuple)):
             value = ",".join(value)
@@ -35,9 +44,8 @@ def run(*words: object, **options: object) -> str:
     return done.stdout
 
 
-def describe_exit(status: int) -> str:
-    return ("rehome was killed by signal " if status < 0
-            else "rehome exited with status ") + str(abs(status))
+def describe_exit(status: int, who: str = "rehome") -> str:
+    return f"{who} {'was killed by signal' if status < 0 else 'exited with status'} {abs(status)}"
 
 
 def reap(process: subprocess.Popen[bytes], timeout: float) -> int:

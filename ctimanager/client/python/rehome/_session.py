@@ -49,8 +49,6 @@ class Session:
         self._calls: WeakValueDictionary[str, Call] = WeakValueDictionary()
         self._channel = channel
         self._read_only = read_only
-        self._sending = threading.Lock()
-        self._sent = 0
         self._pending: dict[int, _Pending] = {}
         self._reader = threading.Thread(target=self._read, name="rehome-reader", daemon=True)
         self._reader.start()
@@ -62,13 +60,12 @@ class Session:
             raise InvalidRequest(f"{name}: the call belongs to a spawned program")
         timeout = self.timeout if timeout is None else timeout
         pending = _Pending(name, convert)
-        with self._sending:
+        with self._channel.sending:
             # The id is the line number, which the bridge reports even if it cannot parse the line.
-            number = self._sent + 1
+            number = self._channel.sent + 1
             if not self.ended:
                 self._pending[number] = pending
                 self._channel.send({"request": name, "id": number, **fields}, timeout)
-                self._sent = number
         with self.changed:
             if not self.changed.wait_for(lambda: pending.done or self.ended, timeout):
                 raise Timeout(f"{name}: no response within {timeout:g} s")
@@ -113,12 +110,13 @@ class Session:
 
     def _read(self) -> None:
         try:
-            for message in self._channel.messages():
+            for message in self._channel.messages:
                 with self.changed:
                     self._receive(message)
                     self.changed.notify_all()
         except Exception as error:
-            self._end(f"unexpected output from the bridge: {error!r}")
+            self._end(str(error) if isinstance(error, BridgeError)
+                      else f"unexpected output from the bridge: {error!r}")
         self._end(self._channel.finish())
 
     def _receive(self, message: Message) -> None:
@@ -126,7 +124,8 @@ class Session:
         if name == "Error":
             self._complete(message["line"], InvalidRequest(message["text"]))
         elif name == "ProviderUnreachable":
-            self._complete(1, Unreachable(message["text"].replace("; trying again", "")))
+            self._complete(message.get("open_id", 1),
+                           Unreachable(message["text"].replace("; trying again", "")))
         elif name == "Response" and message.get("id") in self._pending:
             pending = self._pending[message["id"]]
             refusal = LoginError if pending.name == "ProviderOpen" else RequestError

@@ -1,4 +1,4 @@
-"""A private cluster: its lifetime, applications and faults."""
+"""A cluster under test: its lifetime, applications and faults."""
 from __future__ import annotations
 
 import json
@@ -10,8 +10,11 @@ import subprocess
 from pathlib import Path
 from typing import Any, Literal, Mapping, Sequence, Union
 
-from ._channel import Channel
-from ._command import DEFAULT_TIMEOUT, attempts, command_line, describe_exit, reap, run
+from ._channel import Channel, ProcessChannel
+from ._command import (DEFAULT_TIMEOUT, arguments, attempts, command_line, describe_exit, reap, run,
+                       variable)
+from ._relay import open_bridge
+from ._remote import Remote
 from ._source import EventSource
 from .errors import BridgeError, CommandError, InvalidRequest
 from .phone import Phone
@@ -27,6 +30,7 @@ READY = re.compile(r"cluster (\S+) is ready .* programs, (.*) on 127\.")
 CTIMANAGERS_MAX = 10
 START_TIMEOUT = 15.0
 SHUTDOWN_TIMEOUT = 15.0
+ANY_SPEED = type("Default", (int,), {})(1)  # unlike an explicit 1, it accepts any remote cluster
 
 
 class Cluster:
@@ -34,14 +38,21 @@ class Cluster:
 
     `topology` is a built-in name or a file, by default "three-nodes". A `database` is used in
     place. `speed` divides the long protocol timers. `timeout` is the default for all waiting.
-    `realistic` gives outages their real length.
+    `realistic` gives outages their real length. With REHOME_RELAY, this takes a turn on that
+    running cluster instead, which must match the arguments that are given.
     """
 
     def __init__(self, topology: File | None = None, *, database: File | None = None,
-                 speed: int = 1, timeout: float = DEFAULT_TIMEOUT,
-                 realistic: bool = False) -> None:
+                 speed: int = ANY_SPEED, timeout: float = DEFAULT_TIMEOUT,
+                 realistic: bool | None = None) -> None:
         self.timeout = timeout
         self._applications: dict[EventSource, str] = {}
+        self._remote = Remote(variable("REHOME_RELAY"), topology, database=database,
+                              speed=None if speed is ANY_SPEED else speed,
+                              realistic=realistic) if variable("REHOME_RELAY") else None
+        if self._remote:
+            self.name, self.directory = self._remote.name, self._remote.directory
+            return
         self._environment = dict(os.environ)
         up = command_line("up", topology or (None if database else "three-nodes"),
                           database=database, speed=speed, realistic=realistic, foreground=True,
@@ -63,10 +74,12 @@ class Cluster:
         self.close()
 
     def close(self) -> None:
-        """Stops the cluster and its applications."""
-        self._process.terminate()
+        """Stops the applications and the cluster, or clears the faults of a remote cluster."""
         for application in self._applications:
             application._session.close()
+        if self._remote:
+            return self._remote.close()
+        self._process.terminate()
         reap(self._process, SHUTDOWN_TIMEOUT)
         if self._process.stdout:
             self._process.stdout.close()
@@ -76,20 +89,25 @@ class Cluster:
 
         An application stands for its fault target. `command` may also be a whole command line.
         """
-        return run("--cluster", self.name, *shlex.split(command), *map(self._word, words),
-                   **options)
+        line = arguments(*shlex.split(command), *map(self._word, words), **options)
+        return self._remote.run(*line) if self._remote else run("--cluster", self.name, *line)
 
     def status(self) -> dict[str, Any]:
         """Returns the result of `rehome status --json`."""
         return dict(json.loads(self.run("status", json=True)))
 
     def alarms(self) -> list[dict[str, Any]]:
-        """Returns the result of `rehome alarms --json`."""
-        return list(json.loads(self.run("alarms", json=True)))
+        """Returns the result of `rehome alarms --json`, without the alarms of earlier tests."""
+        return [alarm for alarm in json.loads(self.run("alarms", json=True))
+                if not self._remote or alarm["time"] > self._remote.since]
 
     def report(self, file: File, *, title: str | None = None, failure: str | None = None) -> None:
         """Writes an HTML report of everything that has happened."""
-        self.run("report", os.path.abspath(file), title=title, failure=failure)
+        page = self.run("report", None if self._remote else os.path.abspath(file), title=title,
+                        failure=failure)
+        if self._remote:
+            Path(file).parent.mkdir(parents=True, exist_ok=True)
+            Path(file).write_bytes(page.encode())
 
     def phone(self, name: str, *, line: int | None = None) -> Phone:
         """Returns a phone by number or device name. `line` is the position of the line to use."""
@@ -105,9 +123,12 @@ class Cluster:
         hosts = host_list(ctimanagers) if ctimanagers is not None else [
             program["name"].partition(":")[0] for program in self._programs()
             if program["name"].endswith(":ctimanager") and program["active"]][:CTIMANAGERS_MAX]
+        if self._remote:
+            relayed = open_bridge(self._remote.address, options.pop("cert_file", None), name=name)
+            name = str(relayed.hello["name"])
         options.setdefault("instance", name)
-        provider = Provider(self._spawn_bridge(name), self.timeout, user, password=password,
-                            ctimanagers=hosts, **options)
+        provider = Provider(relayed if self._remote else self._spawn_bridge(name), self.timeout,
+                            user, password=password, ctimanagers=hosts, **options)
         self._applications[provider] = name
         return provider
 
@@ -123,10 +144,17 @@ class Cluster:
         if not words:
             raise InvalidRequest("spawn: the command is empty")
         name = name or self._free_name(Path(words[0]).name)
-        self._spawn(name, words, env or {}, user=user, password=password, directory=cwd,
-                    ctimanagers=None if ctimanagers is None else host_list(ctimanagers))
-        program = Program(self, name)
-        self._applications[program] = name
+        hosts = None if ctimanagers is None else host_list(ctimanagers)
+        if self._remote:
+            program = Program(self, *self._remote.spawn(
+                name, command if isinstance(command, str) else words, env or {}, cwd, user,
+                password, hosts))
+        else:
+            self._spawn(name, words, env or {}, user=user, password=password, directory=cwd,
+                        ctimanagers=hosts)
+            follower = command_line("events", name, cluster=self.name, follow=True)
+            program = Program(self, ProcessChannel(follower), name)
+        self._applications[program] = program.name
         return program
 
     @property
@@ -252,15 +280,17 @@ class Cluster:
 
     def _exit_reason(self, name: str) -> str:
         """Returns how an application ended, or "" while it is running."""
+        if self._remote:
+            return self._remote.processes[f"app:{name}"].exit_reason()
         return next((program["end"] for program in self._programs()
                      if program["name"] == f"app:{name}" and program["state"] == "down"), "")
 
     def _free_name(self, wish: str) -> str:
         name = stem = re.sub(r"[^A-Za-z0-9_]+", "_", wish)[:20] or "app"
         count = 1
-        while (self.directory / f"app-{name}.log").exists():
+        while name in self._applications.values() or (self.directory / f"app-{name}.log").exists():
             count += 1
-            name = f"{stem}-{count}"
+            name = f"{stem}{'.' if self._remote else '-'}{count}"  # the relay adds -2 by itself
         return name
 
     def _spawn(self, name: str, words: list[str], env: Mapping[str, str], **options: Any) -> None:

@@ -3,8 +3,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ._channel import ProcessChannel
-from ._command import attempts, command_line
+from ._channel import Channel
+from ._command import attempts
 from ._session import Session
 from ._source import EventSource
 from .errors import CommandError, Timeout
@@ -18,10 +18,9 @@ __tracebackhide__ = True  # for pytest
 class Program(EventSource):
     """Returned by `Cluster.spawn()`. Its events are copies of those that the program receives."""
 
-    def __init__(self, cluster: Cluster, name: str) -> None:
-        follower = command_line("events", name, cluster=cluster.name, follow=True)
-        super().__init__(Session(ProcessChannel(follower), cluster.timeout, read_only=True))
-        self.name = name
+    def __init__(self, cluster: Cluster, events: Channel, name: str, skipped: int = 0) -> None:
+        super().__init__(Session(events, cluster.timeout, read_only=True))
+        self.name, self._skipped = name, skipped
         self._cluster = cluster
 
     def __repr__(self) -> str:
@@ -53,7 +52,8 @@ class Program(EventSource):
         if not reason:
             return
         # The follower may not have reached the program's last events yet.
-        if self._session.sequence >= self._cluster.run("events", self.name).count("\n"):
+        recorded = self._cluster.run("events", self.name).count("\n")
+        if self._skipped + self._session.sequence >= recorded:
             raise self._exited(expected, reason)
 
     def _exited(self, expected: object, reason: str) -> CommandError:

@@ -7,7 +7,8 @@ from contextlib import suppress
 from typing import Any, Sequence
 
 from ._channel import Channel, ProcessChannel
-from ._command import DEFAULT_TIMEOUT, command_line
+from ._command import DEFAULT_TIMEOUT, command_line, variable
+from ._relay import open_bridge
 from ._schema import decode
 from ._session import Session
 from ._source import EventSource
@@ -31,24 +32,30 @@ class Capability(enum.IntFlag):
 
 def connect(user: str | None = None, password: str | None = None,
             ctimanagers: str | Sequence[str] | None = None, *, cluster: str | None = None,
-            timeout: float = DEFAULT_TIMEOUT, **options: str | int | bool) -> Provider:
+            timeout: float = DEFAULT_TIMEOUT, relay: str | None = None,
+            cert_file: object = None, **options: str | int | bool) -> Provider:
     """Logs in to a running cluster and returns a provider that is in service.
 
     The first three arguments default to REHOME_USER, REHOME_PASSWORD and REHOME_CTIMANAGERS.
+    Without `cluster`, `relay` defaults to REHOME_RELAY and `cert_file` to REHOME_CERT_FILE.
     `options` are further fields of the ProviderOpen request, such as `heartbeat_s`.
     """
     user = _setting("user") if user is None else user
     password = _setting("password") if password is None else password
     hosts = host_list(_setting("ctimanagers") if ctimanagers is None else ctimanagers)
-    channel = ProcessChannel(command_line("app-bridge", cluster=cluster, ctimanager=hosts[0]))
+    join = variable("REHOME_TOKEN") if relay in (None, variable("REHOME_RELAY")) else ""
+    relay = variable("REHOME_RELAY") if relay is None and cluster is None else relay
+    if cluster is not None if relay else cert_file:
+        raise InvalidRequest("cluster= needs a local cluster, and cert_file= needs a relay")
+    channel = (open_bridge(relay, cert_file, name=variable("REHOME_APP"), join=join) if relay else
+               ProcessChannel(command_line("app-bridge", cluster=cluster, ctimanager=hosts[0])))
     return Provider(channel, timeout, user, password=password, ctimanagers=hosts, **options)
 
 
 def _setting(name: str) -> str:
-    variable = f"REHOME_{name.upper()}"
-    if variable not in os.environ:
-        raise InvalidRequest(f"connect() needs the argument {name}, or {variable} must be set")
-    return os.environ[variable]
+    if (key := f"REHOME_{name.upper()}") not in os.environ:
+        raise InvalidRequest(f"connect() needs the argument {name}, or {key} must be set")
+    return os.environ[key].rstrip("\r")  # from a file with CRLF line ends
 
 
 def host_list(hosts: str | Sequence[str]) -> list[str]:
