@@ -18,6 +18,9 @@ final class ParserFuzzer {
         "{\"devices\":[{\"name\":\"\\u00e9\\n\\\"\\\\\",\"lines\":[{},[]]}], \"c\": [1, 2]}",
         "127.1.0.1:2748, ccm2; login = ivr; passwd=a=b;appinfo=x y;InstanceID=1",
         "\ufeff#comment\r\n[jtapi]\r\nCtiManagers=a;b;;\r\nPath = \"C\\:\\\\users\\u00e9\" # c\n",
+        "ivr, 1, 123, tftp, 69, capf, 3804, .\\certs, true, false; desk,2,,,,,,,false;",
+        "tls://relay.invalid:2750?sha256=" + new String(new char[64]).replace('\0', 'a'),
+        "-----BEGIN CERTIFICATE-----\r\nTUlJ\r\nQg==\r\n-----END CERTIFICATE-----\r\n",
     };
 
     private ParserFuzzer() {
@@ -94,6 +97,15 @@ final class ParserFuzzer {
                     && parsed.hosts.stream().noneMatch(h -> h.matches("-.*|.*=.*")), "a bad host");
         } catch (IllegalArgumentException e) {
             require(!e.getMessage().contains("CANARY"), "the message has the password");
+        }
+        SecurityProperty.parse(text).forEach(property -> require(
+                property.secure || text.matches("(?is).*(false|0).*"), "security is lost"));
+        require(!RelayConnection.ADDRESS.matcher(text).matches() || !text.matches("(?s).*\\s.*"),
+                "white space in the relay's address");
+        try {
+            require(RelayTls.pem(input, "CERTIFICATE").length < input.length, "PEM has grown");
+        } catch (IOException | IllegalArgumentException e) {
+            require(e.getMessage() != null, "no reason for rejecting PEM");
         }
         IniFile.parse(input);
         Map<String, String> ini = IniFile.parse(

@@ -134,6 +134,34 @@ class ProviderTest extends ProviderFixture {
     }
 
     @Test
+    void security_properties_come_from_jtapi_ini_and_can_be_changed() {
+        cluster.ini.put("SecurityProperty", "app,off,1,t,69,c,3804,.,FALSE,false;"
+                + " app, on, 2, tftp, 69, capf, 3804, C:\\certs, true, false, false;");
+        CiscoJtapiPeer peer = cluster.peer();
+        CiscoJtapiProperties properties = peer.getJtapiProperties();
+        assertEquals(false, properties.getSecurityPropertyForInstance().get("securityOption"));
+        assertEquals("C:\\certs",
+                properties.getSecurityPropertyForInstance("APP", "on").get("CertPath"));
+        assertEquals("", openRequest(peer, "ccm1" + LOGIN + ";InstanceID=off").text("key"));
+        assertEquals("app", openRequest(peer, "ccm1" + LOGIN).text("key"));
+        properties.deleteSecurityPropertyForInstance("app", "on", "capf", "C:\\certs");
+        assertNull(properties.getSecurityPropertyForInstance("app", "on"));
+        assertEquals("", openRequest(peer, "ccm1" + LOGIN).text("key"));
+    }
+
+    @Test
+    void settings_without_an_effect_have_defaults_and_keep_their_values() {
+        cluster.ini.put("NumTraceFiles", "3");
+        CiscoJtapiProperties properties = cluster.peer().getJtapiProperties();
+        properties.setUseFileTrace(true);
+        properties.setTraceValue("DEBUG", true);
+        assertEquals("3 . true true false 6", properties.getNumTraceFiles() + " "
+                + properties.getTracePath() + " " + properties.getUseFileTrace() + " "
+                + properties.getTraceValue("DEBUG") + " " + properties.getTraceValue("WARNING")
+                + " " + properties.getDebuggingNames().length);
+    }
+
+    @Test
     void shutdown_ends_all_observation_once() throws Exception {
         observe("PHONE1");
         provider.shutdown();

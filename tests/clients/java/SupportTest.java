@@ -115,6 +115,8 @@ class SupportTest {
         for (File file : new File("ctimanager/client/java/src/com/cisco/jtapi").listFiles()) {
             sources.put(file.getName(), file.isFile() ? read(file.toPath()) : "");
         }
+        sources.put("InertProperties.java", read(Paths.get(System.getenv("REHOME_BUILD"),
+                "jtapi/gen/com/cisco/jtapi/InertProperties.java")));
         Pattern setter = Pattern.compile("public void set(\\w+)\\([^{]*\\{[^{}]*?"
                 + "(?:set\\((\"\\w+\"), value\\)|\\b(\\w+) = \\w+);"
                 + "( // support: no effect)?\n    }");

@@ -36,6 +36,7 @@ import java.util.regex.Pattern;
  * value A(getX, getY = 2)            new AImpl(x); getY returns the Java expression
  * event A(getX)                      new AImpl(subject, context, x)
  * bean A(getY = 2)                   new AImpl(), with a field per property; y starts as 2
+ * inert C(getX = flag("K"), f) : A   a class in which setX only stores K, and f does nothing
  * </pre>
  */
 final class ApiReader {

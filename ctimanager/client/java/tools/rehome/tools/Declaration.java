@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** One name declared in an .api file, with its members. */
 final class Declaration {
-    enum Kind { INTERFACE, EXCEPTION, EXTEND, CLASS, ALIAS, BASE, EVENT, VALUE, BEAN }
+    enum Kind { INTERFACE, EXCEPTION, EXTEND, CLASS, ALIAS, BASE, EVENT, VALUE, BEAN, INERT }
 
     final String location;
     final Kind kind;

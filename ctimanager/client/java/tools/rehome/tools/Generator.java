@@ -82,6 +82,9 @@ public final class Generator {
             case BEAN:
                 files.add(implementations.bean(type));
                 break;
+            case INERT:
+                files.add(implementations.inert(type));
+                break;
             default:
                 break;
             }

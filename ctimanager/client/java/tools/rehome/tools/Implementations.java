@@ -85,6 +85,26 @@ final class Implementations {
         return file.add("}");
     }
 
+    JavaFile inert(Declaration type) {
+        type.getters.keySet().forEach(name -> getter(type, name));
+        JavaFile file = new JavaFile(JavaFile.IMPLEMENTATION, type.name).add(
+                "public abstract class " + type.name + " implements " + type.supertypes.get(0)
+                + " {", "abstract void set(String key, Object value);",
+                "abstract boolean flag(String key);",
+                "abstract String text(String key, String standard);",
+                "abstract int number(String key, int standard);");
+        for (Signature method : Api.methods(api.ancestors(type))) {
+            String name = method.name.replaceFirst("^set", "get");
+            String read = type.getters.get(name);
+            String write = read == null ? "" : "set(" + read.split("[(,)]")[1] + ", value); ";
+            if (type.getters.containsKey(name)) {
+                file.override("public " + method.toJava(), method.result.equals("void")
+                        ? write + "// support: no effect" : "return " + read + ";");
+            }
+        }
+        return file.add("}");
+    }
+
     private static JavaFile begin(Declaration type, String superclass) {
         String name = type.name + "Impl";
         return new JavaFile(JavaFile.IMPLEMENTATION, name).add("public final class " + name

@@ -172,6 +172,9 @@ final class Bridge {
             String why = message.text("text").replaceFirst("^ProviderOpen: ctimanagers .*?: ", "");
             respond(message.number("id"), Message.failure("INVALID_PARAMETER", why));
             break;
+        case "RelayError":
+            closed("the relay closed the connection: " + message.text("text"));
+            break;
         case "ProviderUnreachable":
             // libcti would keep trying, but getProvider fails after one round, as Cisco's does.
             send(new Request("ProviderClose").with("provider", message.number("provider")),

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The bridge processes of this JVM, one for each cluster that has a provider. */
+/** The bridges of this JVM, one for each cluster and certificate that has a provider. */
 final class Bridges {
     private static final Pattern ADDRESS = Pattern.compile("127\\.(\\d+)\\.0\\.\\d+");
     private static final Map<List<Object>, Bridge> RUNNING = new HashMap<>();
@@ -19,8 +19,8 @@ final class Bridges {
     static synchronized ProviderImpl attach(Login login) {
         Map<String, String> environment = login.settings.environment();
         String host = login.hosts.get(0);
-        List<Object> key =
-                Arrays.asList(login.settings.command(), environment, cluster(environment, host));
+        List<Object> key = login.settings.isRemote() ? RelayTransport.key(login.settings)
+                : Arrays.asList(login.settings.command(), environment, cluster(environment, host));
         RUNNING.values().removeIf(Bridge::isClosed);
         Bridge bridge = RUNNING.get(key);
         if (bridge != null) {
@@ -30,7 +30,8 @@ final class Bridges {
                 }
             }
         }
-        bridge = Bridge.start(new BridgeProcess(login.settings, host));
+        bridge = Bridge.start(login.settings.isRemote()
+                ? new RelayTransport(login.settings) : new BridgeProcess(login.settings, host));
         RUNNING.put(key, bridge);
         return new ProviderImpl(bridge, login);
     }

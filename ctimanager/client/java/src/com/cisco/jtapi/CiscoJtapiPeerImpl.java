@@ -38,7 +38,7 @@ public class CiscoJtapiPeerImpl extends ObjectContainer implements CiscoJtapiPee
 
     @Override
     public Provider getProvider(String providerString) {
-        Login login = new Login(providerString, properties.settings());
+        Login login = new Login(providerString, properties.settings(), properties.security());
         ProviderImpl provider = providers.apply(login);
         login.open(provider);
         return provider;

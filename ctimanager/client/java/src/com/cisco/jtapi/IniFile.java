@@ -26,6 +26,10 @@ final class IniFile {
     }
 
     static Map<String, String> read(URL file) throws IOException {
+        return parse(bytes(file));
+    }
+
+    static byte[] bytes(URL file) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (InputStream in = file.openStream()) {
             byte[] buffer = new byte[8192];
@@ -36,7 +40,7 @@ final class IniFile {
                 }
             }
         }
-        return parse(bytes.toByteArray());
+        return bytes.toByteArray();
     }
 
     /** Returns the entries. Other lines, such as comments and section headers, are ignored. */
@@ -51,7 +55,7 @@ final class IniFile {
         return entries;
     }
 
-    private static String decode(byte[] bytes) {
+    static String decode(byte[] bytes) {
         if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {
             return new String(bytes, StandardCharsets.UTF_16LE);
         }

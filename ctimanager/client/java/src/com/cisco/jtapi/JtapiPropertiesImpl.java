@@ -1,15 +1,20 @@
 package com.cisco.jtapi;
 
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings of a peer. Changes apply to providers that are opened later, and are not saved. */
-public final class JtapiPropertiesImpl implements JtapiPropertiesBase {
+public final class JtapiPropertiesImpl extends InertProperties {
     private final Supplier<Settings> base;
     private final Map<String, String> changes = new ConcurrentHashMap<>();
+    /** Replaces the records of jtapi.ini after the first change. */
+    private volatile List<SecurityProperty> security;
 
     JtapiPropertiesImpl(Supplier<Settings> base) {
         this.base = base;
@@ -19,21 +24,35 @@ public final class JtapiPropertiesImpl implements JtapiPropertiesBase {
         return base.get().with(changes);
     }
 
-    private void set(String key, Object value) {
+    List<SecurityProperty> security() {
+        return security != null ? security : SecurityProperty
+                .parse(settings().get("SecurityProperty")).collect(Collectors.toList());
+    }
+
+    private synchronized void replace(String user, String instance, SecurityProperty... added) {
+        security = Stream.concat(security().stream().filter(it -> !it.isFor(user, instance)),
+                Stream.of(added)).collect(Collectors.toList());
+    }
+
+    @Override
+    void set(String key, Object value) {
         changes.put(key, Objects.toString(value, ""));
     }
 
-    private String text(String key, String standard) {
+    @Override
+    String text(String key, String standard) {
         String value = settings().get(key);
         return value.isEmpty() ? standard : value;
     }
 
-    private int number(String key, int standard) {
+    @Override
+    int number(String key, int standard) {
         String value = text(key, "");
         return value.matches("\\d{1,9}") ? Integer.parseInt(value) : standard;
     }
 
-    private boolean flag(String key) {
+    @Override
+    boolean flag(String key) {
         return text(key, "").matches("(?i)1|true");
     }
 
@@ -112,242 +131,74 @@ public final class JtapiPropertiesImpl implements JtapiPropertiesBase {
     public void setSecurityPropertyForInstance(String user, String instance, String authCode,
             String tftp, String tftpPort, String capf, String capfPort, String certPath,
             boolean secure) {
-        set(Login.secureSetting(user, instance), secure);
+        setSecurityPropertyForInstance(
+                user, instance, authCode, tftp, tftpPort, capf, capfPort, certPath, secure, "");
     }
 
     @Override
     public void setSecurityPropertyForInstance(String user, String instance, String authCode,
             String tftp, String tftpPort, String capf, String capfPort, String certPath,
             boolean secure, String passphrase) {
-        set(Login.secureSetting(user, instance), secure);
+        replace(user, instance, new SecurityProperty(secure, passphrase,
+                user, instance, authCode, tftp, tftpPort, capf, capfPort, certPath));
     }
 
     @Override
     public void setSecurityPropertyForInstance(String user, String instance, String authCode,
             String tftp, String tftpPort, String capf, String capfPort, String certPath,
             boolean secure, String passphrase, boolean fipsCompliant) {
-        set(Login.secureSetting(user, instance), secure);
+        setSecurityPropertyForInstance(user, instance, authCode, tftp, tftpPort, capf, capfPort,
+                certPath, secure, passphrase);
     }
 
     @Override
-    public String[] getTraceNames() {
-        return text("Traces", "WARNING;INFORMATIONAL;DEBUG").split(";");
+    public void deleteSecurityPropertyForInstance(
+            String user, String instance, String capf, String certPath) {
+        replace(user, instance); // support: keeps the certificate file
     }
 
     @Override
-    public String[] getDebuggingNames() {
-        return text("Debugging", "JTAPI_DEBUGGING;JTAPIIMPL_DEBUGGING;CTI_DEBUGGING;"
-                + "CTIIMPL_DEBUGGING;PROTOCOL_DEBUGGING;MISC_DEBUGGING").split(";");
+    public Hashtable<String, Object> getSecurityPropertyForInstance() {
+        return security().stream().findFirst().map(it -> it.toTable(settings())).orElse(null);
     }
 
     @Override
-    public boolean getTraceValue(String name) {
-        return flag(name);
+    public Hashtable<String, Object> getSecurityPropertyForInstance(String user, String instance) {
+        return security().stream().filter(it -> it.isFor(user, instance)).findFirst()
+                .map(it -> it.toTable(settings())).orElse(null);
     }
 
     @Override
-    public void setTraceValue(String name, boolean value) {
-        set(name, value); // support: no effect
+    public boolean IsCertificateUpdated(String user, String instance) {
+        Hashtable<String, Object> table = getSecurityPropertyForInstance(user, instance);
+        return table != null && table.get("certificateStatus").equals(true);
     }
 
     @Override
-    public boolean getDebuggingValue(String name) {
-        return flag(name);
+    public void updateCertificate(String user, String instance, String authCode, String tftp,
+            String tftpPort, String capf, String capfPort, String certPath) throws Exception {
+        updateCertificate(user, instance, authCode, tftp, tftpPort, capf, capfPort, certPath, "");
     }
 
     @Override
-    public void setDebuggingValue(String name, boolean value) {
-        set(name, value); // support: no effect
+    public void updateCertificate(String user, String instance, String authCode, String tftp,
+            String tftpPort, String capf, String capfPort, String certPath, String passphrase)
+            throws Exception {
+        SecurityProperty property = new SecurityProperty( // support: only checks the file
+                security().stream().anyMatch(it -> it.isFor(user, instance) && it.secure),
+                passphrase, user, instance, authCode, tftp, tftpPort, capf, capfPort, certPath);
+        if (settings().isRemote()) {
+            RelayTls.keys(property.require(settings()));
+        }
+        replace(user, instance, property);
     }
 
     @Override
-    public String getTracePath() {
-        return text("TracePath", ".");
-    }
-
-    @Override
-    public void setTracePath(String value) {
-        set("TracePath", value); // support: no effect
-    }
-
-    @Override
-    public String getTraceDirectory() {
-        return text("Directory", "");
-    }
-
-    @Override
-    public void setTraceDirectory(String value) {
-        set("Directory", value); // support: no effect
-    }
-
-    @Override
-    public String getFileNameBase() {
-        return text("FileNameBase", "CiscoJtapi");
-    }
-
-    @Override
-    public void setFileNameBase(String value) {
-        set("FileNameBase", value); // support: no effect
-    }
-
-    @Override
-    public String getFileNameExtension() {
-        return text("FileNameExtension", "log");
-    }
-
-    @Override
-    public void setFileNameExtension(String value) {
-        set("FileNameExtension", value); // support: no effect
-    }
-
-    @Override
-    public String getSyslogCollector() {
-        return text("SyslogCollector", "");
-    }
-
-    @Override
-    public void setSyslogCollector(String value) {
-        set("SyslogCollector", value); // support: no effect
-    }
-
-    @Override
-    public String getAlarmServiceHostname() {
-        return text("AlarmServiceHostname", "");
-    }
-
-    @Override
-    public void setAlarmServiceHostname(String value) {
-        set("AlarmServiceHostname", value); // support: no effect
-    }
-
-    @Override
-    public int getTraceFileSize() {
-        return number("TraceFileSize", 1048576);
-    }
-
-    @Override
-    public void setTraceFileSize(int value) {
-        set("TraceFileSize", value); // support: no effect
-    }
-
-    @Override
-    public int getNumTraceFiles() {
-        return number("NumTraceFiles", 10);
-    }
-
-    @Override
-    public void setNumTraceFiles(int value) {
-        set("NumTraceFiles", value); // support: no effect
-    }
-
-    @Override
-    public int getSyslogCollectorUDPPort() {
-        return number("SyslogCollectorUDPPort", 514);
-    }
-
-    @Override
-    public void setSyslogCollectorUDPPort(int value) {
-        set("SyslogCollectorUDPPort", value); // support: no effect
-    }
-
-    @Override
-    public int getAlarmServicePort() {
-        return number("AlarmServicePort", 1444);
-    }
-
-    @Override
-    public void setAlarmServicePort(int value) {
-        set("AlarmServicePort", value); // support: no effect
-    }
-
-    @Override
-    public int getPeriodicWakeupInterval() {
-        return number("PeriodicWakeupInterval", 50);
-    }
-
-    @Override
-    public void setPeriodicWakeupInterval(int value) {
-        set("PeriodicWakeupInterval", value); // support: no effect
-    }
-
-    @Override
-    public int getQueueSizeThreshold() {
-        return number("QueueSizeThreshold", 25);
-    }
-
-    @Override
-    public void setQueueSizeThreshold(int value) {
-        set("QueueSizeThreshold", value); // support: no effect
-    }
-
-    @Override
-    public boolean getUseSameDir() {
-        return flag("UseSameDirectory");
-    }
-
-    @Override
-    public void setUseSameDir(boolean value) {
-        set("UseSameDirectory", value); // support: no effect
-    }
-
-    @Override
-    public boolean getUseFileTrace() {
-        return flag("UseTraceFile");
-    }
-
-    @Override
-    public void setUseFileTrace(boolean value) {
-        set("UseTraceFile", value); // support: no effect
-    }
-
-    @Override
-    public boolean getUseJavaConsoleTrace() {
-        return flag("UseSystemDotOut");
-    }
-
-    @Override
-    public void setUseJavaConsoleTrace(boolean value) {
-        set("UseSystemDotOut", value); // support: no effect
-    }
-
-    @Override
-    public boolean getUseSyslog() {
-        return flag("UseSyslog");
-    }
-
-    @Override
-    public void setUseSyslog(boolean value) {
-        set("UseSyslog", value); // support: no effect
-    }
-
-    @Override
-    public boolean getUseAlarmService() {
-        return flag("UseAlarmService");
-    }
-
-    @Override
-    public void setUseAlarmService(boolean value) {
-        set("UseAlarmService", value); // support: no effect
-    }
-
-    @Override
-    public boolean getPeriodicWakeupEnabled() {
-        return flag("PeriodicWakeupEnabled");
-    }
-
-    @Override
-    public void setPeriodicWakeupEnabled(boolean value) {
-        set("PeriodicWakeupEnabled", value); // support: no effect
-    }
-
-    @Override
-    public boolean getQueueStatsEnabled() {
-        return flag("QueueStatsEnabled");
-    }
-
-    @Override
-    public void setQueueStatsEnabled(boolean value) {
-        set("QueueStatsEnabled", value); // support: no effect
+    public void updateCertificate(String user, String instance, String authCode, String tftp,
+            String tftpPort, String capf, String capfPort, String certPath, String passphrase,
+            boolean fipsCompliant) throws Exception {
+        updateCertificate(
+                user, instance, authCode, tftp, tftpPort, capf, capfPort, certPath, passphrase);
     }
 
     @Override

@@ -16,15 +16,17 @@ final class Login {
     final String user;
     private final Request open = new Request("ProviderOpen");
 
-    Login(String providerString, Settings settings) {
+    Login(String providerString, Settings settings, List<SecurityProperty> security) {
         ProviderString parsed;
         try {
             parsed = new ProviderString(providerString);
         } catch (IllegalArgumentException e) {
             throw malformed(e.getMessage());
         }
-        this.settings = settings;
         user = parsed.user();
+        SecurityProperty property = security(parsed, security);
+        String key = key(settings, property.secure);
+        this.settings = settings.isRemote() && key != null ? property.require(settings) : settings;
         hosts = parsed.hosts.isEmpty() ? settings.ctiManagers() : parsed.hosts;
         if (hosts.isEmpty() || hosts.size() > HOSTS_MAX) {
             throw malformed("list 1 to " + HOSTS_MAX + " CTIManagers at the start of the provider"
@@ -36,7 +38,8 @@ final class Login {
                 ? "jtapi-" + Long.toHexString(new Random().nextLong())
                 : parsed.option("InstanceID");
         open.with("user", user).with("password", parsed.option("passwd"))
-                .with("ctimanagers", hosts).with("instance", instance).with("key", key(parsed))
+                .with("ctimanagers", hosts).with("instance", instance)
+                .with("key", settings.isRemote() ? null : key)
                 .with("extended", true).with("brief", true).with("key_material", true);
         for (Settings.Timer timer : Settings.Timer.values()) {
             if (settings.configured(timer) != 0 && timer.field != null) {
@@ -68,20 +71,27 @@ final class Login {
     }
 
     /** Returns the name or path of the key, or null for an unencrypted connection. */
-    private String key(ProviderString parsed) {
+    private String key(Settings settings, boolean secure) {
         for (String name : Arrays.asList("rehome.key." + user, "rehome.key")) {
             if (!settings.get(name).isEmpty()) {
                 return settings.get(name);
             }
         }
-        boolean secure = !parsed.option("CAPF").isEmpty() || !parsed.option("CertPath").isEmpty()
-                || settings.get(secureSetting(user, parsed.option("InstanceID"))).equals("true");
         return secure ? user : null;
     }
 
-    /** The setting that setSecurityPropertyForInstance makes. */
-    static String secureSetting(String user, String instance) {
-        return "secure " + user + "/" + instance;
+    /** Merges the provider string with the property of its instance, or the user's first. */
+    private SecurityProperty security(ProviderString parsed, List<SecurityProperty> all) {
+        String instance = parsed.option("InstanceID");
+        SecurityProperty stored = all.stream().filter(it -> it.isFor(user, instance)
+                || instance.isEmpty() && it.secure && it.isFor(user, it.get("instanceID")))
+                .findFirst().orElse(new SecurityProperty(false, "", user, instance));
+        String path = parsed.option("CertPath");
+        String passphrase = parsed.option("CertStorePassphrase");
+        return new SecurityProperty(stored.secure || !(parsed.option("CAPF") + path).isEmpty(),
+                passphrase.isEmpty() ? stored.passphrase : passphrase, user,
+                stored.get("instanceID"), "", "", "", "", "",
+                path.isEmpty() ? stored.get("CertPath") : path);
     }
 
     private Message check(Message response) {
@@ -92,8 +102,9 @@ final class Login {
         case "DIRECTORY_LOGIN_FAILED":
             throw failure(Codes.error(result), "bad login or password.");
         case "CONNECTION_ON_INVALID_PORT":
-            throw failure(Codes.error(result),
-                    "the user needs a secure connection; run java with -Drehome.key=" + user);
+            throw failure(Codes.error(result), "the user needs a secure connection; "
+                    + (settings.isRemote() ? "set REHOME_CERT_FILE to the file from 'rehome admin"
+                    + " add usercert " + user + "'" : "run java with -Drehome.key=" + user));
         default:
             throw failure(Codes.error(result), response.text("text"));
         }

@@ -27,6 +27,11 @@ final class Request {
         return !hasNul && fields.length() <= LENGTH_MAX;
     }
 
+    /** The fields alone, as the relay expects them. */
+    String object() {
+        return "{" + fields.substring(1) + "}";
+    }
+
     String line(int id) {
         return "{\"request\":\"" + name + "\",\"id\":" + id + fields + "}";
     }

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -95,9 +97,26 @@ final class Settings {
     }
 
     Settings with(Map<String, String> overrides) {
-        Settings copy = new Settings(source, values);
+        Settings copy = new Settings(source, Collections.emptyMap());
+        copy.values.putAll(values);
         copy.values.putAll(overrides);
         return copy;
+    }
+
+    Settings with(String key, String value) {
+        return with(Collections.singletonMap(key, value));
+    }
+
+    /** For "ca.file", returns the setting rehome.ca.file, or else the variable REHOME_CA_FILE. */
+    String variable(String name) {
+        String variable = "REHOME_" + name.replace('.', '_').toUpperCase(Locale.ROOT);
+        // cmd.exe and Docker's environment files keep the quotes around a value.
+        return values.getOrDefault("rehome." + name, System.getenv().getOrDefault(variable, "")
+                .trim().replaceFirst("^([\"'])(.*)\\1$", "$2"));
+    }
+
+    boolean isRemote() {
+        return !variable("relay").isEmpty();
     }
 
     String get(String key) {

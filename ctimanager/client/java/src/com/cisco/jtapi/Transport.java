@@ -3,7 +3,7 @@ package com.cisco.jtapi;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Carries lines to and from a bridge: a process, or in tests a cluster in virtual time. */
+/** Carries lines to and from a bridge: a process, the relay, or in tests a virtual cluster. */
 interface Transport {
     /**
      * Starts passing output to {@link Bridge#receive}, from one thread at a time and never from
