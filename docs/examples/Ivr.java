@@ -34,14 +34,17 @@ import javax.telephony.events.ProvInServiceEv;
  * <p>Three rules make it survive failures:
  *
  * <ol>
- *   <li>It lists two CTIManagers.
+ *   <li>It lists at least two CTIManagers.
  *   <li>It waits while it is out of service. JTAPI reconnects and reopens the devices.
  *   <li>It acts on the current state of calls and keeps no copy of it. A call from a snapshot is
  *       thus treated like a new one, and a lost call leaves nothing behind.
  * </ol>
  */
 public final class Ivr implements ProviderObserver, AddressObserver, CallControlCallObserver {
-    private static final String PROVIDER = "127.1.0.1,127.1.0.2;login=ivr;passwd=ivr";
+    /** {@code rehome drill} sets these variables, and {@code rehome env} prints them. */
+    private static final String PROVIDER = variable("REHOME_CTIMANAGERS", "127.1.0.1,127.1.0.2")
+            + ";login=" + variable("REHOME_USER", "ivr")
+            + ";passwd=" + variable("REHOME_PASSWORD", "ivr");
     private static final int FIRST_RTP_PORT = 24000;
     private static final CiscoMediaCapability[] CODECS = {
         CiscoMediaCapability.G711_64K_30_MILLISECONDS
@@ -63,6 +66,11 @@ public final class Ivr implements ProviderObserver, AddressObserver, CallControl
             ivr.open(terminal);
         }
         Thread.currentThread().join();
+    }
+
+    private static String variable(String name, String standard) {
+        String value = System.getenv(name);
+        return value == null || value.isEmpty() ? standard : value;
     }
 
     private synchronized void open(Terminal terminal) throws Exception {

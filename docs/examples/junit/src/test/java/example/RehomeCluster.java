@@ -2,10 +2,12 @@ package example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.cisco.jtapi.RelayConnection;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * A JUnit 5 extension that gives each test its own cluster and writes a report if the test fails.
- * Register it in an instance field. {@code rehome} must be in PATH.
+ * Register it in an instance field. {@code rehome} must be in PATH, unless REHOME_RELAY and
+ * REHOME_RELAY_TOKEN are set: the tests then take turns on that cluster.
  */
 public final class RehomeCluster implements BeforeEachCallback, AfterEachCallback {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -33,6 +36,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     private final String[] upArguments;
     private final List<Provider> providers = new ArrayList<>();
     private Process supervisor;
+    private RelayConnection relay;
     private String name;
     private String network;
 
@@ -46,19 +50,29 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         return network + node;
     }
 
-    /** Logs in at the CTIManagers of these nodes. The provider is shut down after the test. */
+    /**
+     * Logs in at the CTIManagers of these nodes. The provider is shut down after the test. On a
+     * remote cluster, REHOME_PASSWORD replaces the default password of REHOME_USER.
+     */
     public Provider provider(String user, String password, int... nodes)
             throws JtapiPeerUnavailableException {
         String hosts =
                 Arrays.stream(nodes).mapToObj(this::address).collect(Collectors.joining(","));
+        boolean replaced = relay != null && password.equals(user)
+                && user.equalsIgnoreCase(System.getenv().getOrDefault("REHOME_USER", user).trim());
+        String actual =
+                replaced ? System.getenv().getOrDefault("REHOME_PASSWORD", password) : password;
         Provider provider = JtapiPeerFactory.getJtapiPeer(null)
-                .getProvider(hosts + ";login=" + user + ";passwd=" + password);
+                .getProvider(hosts + ";login=" + user + ";passwd=" + actual);
         providers.add(provider);
         return provider;
     }
 
     /** Runs a {@code rehome} command, such as "kill", "ccm1", and returns its output. */
     public String run(String... command) throws IOException, InterruptedException {
+        if (relay != null) {
+            return relay.run(command).replaceFirst("\n\\z", "");
+        }
         Process process = start(Arrays.asList("--cluster", name), command);
         try (BufferedReader reader = reader(process)) {
             String output = reader.lines().collect(Collectors.joining("\n"));
@@ -83,6 +97,41 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
+        relay = RelayConnection.open(true);
+        if (relay == null) {
+            startCluster();
+            return;
+        }
+        try {
+            checkRemoteCluster();
+            relay.run("clear-faults");
+        } catch (IOException e) {
+            relay.close();
+            relay = null;
+            throw e;
+        }
+        network = "127.1.0."; // through the relay, 127.C.0.N is node N for any C
+    }
+
+    /** A test must not pass on a cluster other than the one that it asks for. */
+    private void checkRemoteCluster() throws IOException {
+        List<String> wanted = new ArrayList<>(Arrays.asList(upArguments));
+        wanted.remove("--speed=" + relay.get("speed"));
+        boolean realistic = relay.get("realistic").equals("true");
+        if (wanted.remove("--realistic") != realistic || wanted.size() != 1
+                || !fileName(wanted.get(0)).equals(fileName(relay.get("topology")))) {
+            throw new IOException("the test needs 'rehome up " + String.join(" ", upArguments)
+                    + "', but " + relay + " has '" + relay.get("topology") + " --speed="
+                    + relay.get("speed") + (realistic ? " --realistic" : "") + "'; name a topology"
+                    + " and no other options, and start that cluster, or unset REHOME_RELAY");
+        }
+    }
+
+    private static String fileName(String path) {
+        return path.replaceFirst(".*[/\\\\]", "");
+    }
+
+    private void startCluster() throws IOException {
         // With --owner, the cluster shuts down even if this JVM is killed.
         String pid = new File("/proc/self").getCanonicalFile().getName();
         supervisor = start(Arrays.asList("up", "--foreground", "--owner", pid), upArguments);
@@ -104,7 +153,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
-        if (supervisor == null) {
+        if (supervisor == null && relay == null) {
             return;
         }
         try {
@@ -114,8 +163,18 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         } finally {
             providers.forEach(Provider::shutdown);
             providers.clear();
+            release();
+        }
+    }
+
+    private void release() throws IOException, InterruptedException {
+        if (relay == null) {
             supervisor.destroy();
             supervisor.waitFor();
+            return;
+        }
+        try (RelayConnection turn = relay) {
+            turn.run("clear-faults");
         }
     }
 
@@ -124,8 +183,14 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         String test = context.getRequiredTestMethod().getName();
         File file = new File(System.getProperty("rehome.report", "rehome-report"),
                 String.format("%s-%08x.html", test, context.getUniqueId().hashCode()));
-        run("report", file.getAbsolutePath(), "--title=" + test,
-                String.format("--failure=%.500s", failure));
+        String title = "--title=" + test;
+        String message = String.format("--failure=%.500s", failure);
+        if (relay == null) {
+            run("report", file.getAbsolutePath(), title, message);
+        } else {
+            Files.createDirectories(file.getAbsoluteFile().getParentFile().toPath());
+            Files.write(file.toPath(), relay.run("report", title, message).getBytes(UTF_8));
+        }
         System.err.println("Rehome report: " + file.getAbsolutePath());
     }
 
