@@ -1,5 +1,6 @@
 #include "sim/tools/bench/cluster.h"
 
+#include <netinet/in.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -111,6 +112,7 @@ static int make_host(struct bench_cluster *c, struct sim_error *err)
 				      .dir = c->dir.path,
 				      .record_size = c->spec.record_size,
 				      .cluster = c->dir.cluster,
+				      .relay = { c->spec.relay, true, INADDR_LOOPBACK },
 				      .number = c->dir.number };
 	int64_t start;
 

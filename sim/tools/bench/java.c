@@ -1,6 +1,7 @@
 #include "sim/tools/bench/java.h"
 
 #include <errno.h>
+#include <jansson.h>
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
@@ -80,18 +81,29 @@ void bench_java_remove(struct bench_java *java)
 		sim_run_dir_remove(&java->classes);
 }
 
+static bool has_connected(struct bench_cluster *cluster)
+{
+	return sim_host_program(cluster->host, "app:JtapiLoad") != NULL;
+}
+
 int bench_java_start(struct bench_java *java, struct bench_cluster *cluster, struct sim_error *err)
 {
-	char command[PATH_MAX + 30], name[60];
+	char command[PATH_MAX + 30], name[60], relay[160], ca[PATH_MAX + 30];
 	char provider[] = "ccm1,ccm2;login=" BENCH_USER ";passwd=" BENCH_USER;
-	char *argv[] = {
-		"java", "-cp", java->classpath, command, name, "JtapiLoad", provider, NULL
-	};
+	char *argv[] = { "java", "-cp", java->classpath, command,  name,
+			 relay,	 ca,	"JtapiLoad",	 provider, NULL };
+	json_t *variables = sim_relay_variables(cluster->dir.path, NULL);
+	const char *address = "", *ca_file = "";
 	posix_spawn_file_actions_t actions;
 	int ends[2], error;
 
 	snprintf(command, sizeof(command), "-Drehome.command=%s/rehome", java->programs);
 	snprintf(name, sizeof(name), "-Drehome.cluster=%s", cluster->dir.name);
+	json_unpack(variables, "{s:s, s:s}", "REHOME_RELAY", &address, "REHOME_CA_FILE", &ca_file);
+	snprintf(relay, sizeof(relay), "-Drehome.relay=%s%s", *address ? java->scheme : "",
+		 address);
+	snprintf(ca, sizeof(ca), "-Drehome.ca.file=%s", ca_file);
+	json_decref(variables);
 	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) < 0)
 		return sim_fail(err, SIM_UNKNOWN, "bench: socketpair: %s", strerror(errno));
 	posix_spawn_file_actions_init(&actions);
@@ -106,6 +118,8 @@ int bench_java_start(struct bench_java *java, struct bench_cluster *cluster, str
 		return sim_fail(err, SIM_UNKNOWN, "bench: cannot start java: %s", strerror(error));
 	}
 	java->socket = ends[0];
+	if (java->scheme && bench_cluster_until(cluster, has_connected, err) < 0)
+		return -1;
 	return bench_java_ask(java, "", err) < 0 ? -1 : 0;
 }
 

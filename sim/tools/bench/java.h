@@ -11,8 +11,9 @@ struct bench_java {
 	char programs[PATH_MAX];    /* the directory of rehome */
 	struct sim_run_dir classes; /* its path is "" until it is created */
 	char classpath[2 * PATH_MAX + 50];
-	pid_t pid;  /* 0 = not running */
-	int socket; /* its standard input and output */
+	const char *scheme; /* "tcp://" or "tls://" to use the cluster's relay, or NULL */
+	pid_t pid;	    /* 0 = not running */
+	int socket;	    /* its standard input and output */
 };
 
 /* Returns BENCH_SKIPPED, with the reason in *err, if the jar or a JDK is missing. Call

@@ -18,6 +18,7 @@ static int client_start(struct client *c, size_t ports, int spread, struct sim_e
 					   .real = true,
 					   .backup = true,
 					   .controlled = true,
+					   .relay = c->java && c->java->scheme,
 					   .external = c->java != NULL };
 
 	c->cluster = bench_cluster_new(&spec, err);
@@ -93,6 +94,18 @@ static int calls(struct bench *b, struct bench_java *java, struct sim_error *err
 	f = bench_figure(&b->report, name, "KiB", BENCH_LOWER, &jtapi.heap_after);
 	bench_yardstick(f, "before those calls", &jtapi.heap_before);
 	bench_aim(f, b->quick ? "" : "ratio about 1");
+	for (int tls = 0; tls < 2; tls++) {
+		struct calls remote = { 0 };
+
+		java->scheme = tls ? "tls://" : "tcp://";
+		if (measure_calls(java, rounds, each, &remote, err) < 0)
+			return -1;
+		f = bench_figure(&b->report, tls ? "jtapi.calls.relay.tls" : "jtapi.calls.relay",
+				 "calls/s", BENCH_HIGHER, &remote.rate);
+		bench_yardstick(f, "local bridge", &jtapi.rate);
+		bench_aim(f, b->quick ? "" : "ratio 0.7 or more");
+	}
+	java->scheme = NULL;
 	return 0;
 }
 
