@@ -109,6 +109,7 @@ static int collect(const struct sim_command *command, const char *dir, json_t **
 	const char *node = sim_command_value(command, "node"),
 		   *user = sim_command_value(command, "user");
 	const bool relay = (*variables = sim_relay_variables(dir, user)) != NULL;
+	char url[SIM_CONSOLE_URL_SIZE];
 
 	if (user && !relay)
 		return sim_fail(
@@ -121,11 +122,41 @@ static int collect(const struct sim_command *command, const char *dir, json_t **
 				user);
 	if (!relay)
 		*variables = json_object();
+	if (*sim_run_dir_console(dir, url))
+		json_object_set_new(*variables, "REHOME_CONSOLE", sim_json_text(url));
 	if (add_management(*variables, dir, node, err) == 0 || (relay && !node))
 		return 0;
 	if (!relay && !node)
 		sim_error_append(err, ". For REHOME_RELAY, start it with --relay");
 	return -1;
+}
+
+/* Behind a forwarded port, clients use another host or port, which the variable `setting` gives. */
+static int readdress(json_t *variables, const char *name, const char *setting,
+		     struct sim_error *err)
+{
+	const char *url = json_string_value(json_object_get(variables, name)), *start, *port;
+	char host[256], rest;
+	unsigned number = 0;
+	int n = 0, end = 0;
+	const char *text = getenv(setting);
+
+	if (!url || !text || sscanf(text, " %c", &rest) != 1)
+		return 0;
+	sscanf(text, " %255[a-zA-Z0-9._-]%n:%5u%n", host, &n, &number, &end);
+	if (!n || (end && (number < 1 || number > 65535)) ||
+	    sscanf(text + (end ? end : n), " %c", &rest) == 1)
+		return sim_fail(
+			err, SIM_USAGE,
+			"env: %s is '%.100s'; set it to HOST or HOST:PORT, such as localhost:12750",
+			setting, text);
+	start = strstr(url, "://") ? strstr(url, "://") + 3 : url;
+	port = strchr(start, ':') + 1;
+	json_object_set_new(variables, name,
+			    json_sprintf("%.*s%s:%lu%s", (int)(start - url), url, host,
+					 end ? number : strtoul(port, NULL, 10),
+					 port + strspn(port, "0123456789")));
+	return 0;
 }
 
 int sim_cmd_env(struct sim_command *command, struct sim_error *err)
@@ -135,7 +166,9 @@ int sim_cmd_env(struct sim_command *command, struct sim_error *err)
 	const char *name;
 
 	if (sim_run_dir_find(dir, sim_cluster_name(command->cluster), err) < 0 ||
-	    collect(command, dir, &variables, err) < 0) {
+	    collect(command, dir, &variables, err) < 0 ||
+	    readdress(variables, "REHOME_RELAY", "REHOME_RELAY_ADDRESS", err) < 0 ||
+	    readdress(variables, "REHOME_CONSOLE", "REHOME_CONSOLE_ADDRESS", err) < 0) {
 		json_decref(variables);
 		return err->status;
 	}

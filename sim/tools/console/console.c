@@ -508,7 +508,7 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 				 .arg = &c,
 				 .https = sim_command_value(command, "https") != NULL,
 				 .tls_min = "1.2" };
-	char dir[SIM_RUN_DIR_SIZE];
+	char dir[SIM_RUN_DIR_SIZE], url[SIM_CONSOLE_URL_SIZE];
 	unsigned long number = port ? strtoul(port, NULL, 10) : 0;
 	int result = 0;
 
@@ -520,20 +520,26 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 	else
 		result = open_stage(&c, command, err);
 	/* A running cluster has a certificate authority. */
-	if (result == 0 && o.https && c.now.stage->ops->gone) {
+	if (result == 0 && c.now.stage->ops->gone) {
 		result = sim_run_dir_find(dir, sim_cluster_name(command->cluster), err);
 		o.authority = dir;
 	}
 	if (result == 0)
 		result = web_new(&c.web, &o, err);
 	if (result == 0) {
-		printf("the console is at %s/#%s\n", web_address(c.web), web_token(c.web));
+		snprintf(url, sizeof(url), "%s/#%s", web_address(c.web), web_token(c.web));
+		result = c.remote && o.authority ? sim_run_dir_set_console(dir, url, err) : 0;
+	}
+	if (result == 0) {
+		printf("the console is at %s\n", url);
 		fflush(stdout);
 		ask_snapshot(&c,
 			     UINT64_MAX); /* for nobody: the topology, of which sessions speak */
 		serve(&c);
 		if (c.over)
 			fputs("rehome: " STAGE_GONE "\n", stderr);
+		else if (c.remote && o.authority)
+			sim_run_dir_set_console(dir, NULL, err);
 	}
 	end(&c);
 	return result;
