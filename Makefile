@@ -1,5 +1,5 @@
 # Rehome. Targets: all (default), jtapi, tests, check, asan, valgrind, fuzz, fuzz-nightly, install, uninstall,
-# deb, dist, clean; see README.md and docs/install.md.
+# deb, image, dist, clean; see README.md and docs/install.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
@@ -300,9 +300,11 @@ install uninstall:
 SOURCE_DATE_EPOCH ?= $(shell [ -e .git ] && git log -1 --format=%ct 2>/dev/null || stat -c %Y Makefile)
 deb:
 	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/deb $B/deb $B
+image:
+	@packaging/image $B
 dist:
 	@SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) packaging/dist $B/rehome-$(VERSION).tar.gz
 clean:
 	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb dist clean
+.PHONY: all tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean
