@@ -18,7 +18,7 @@ function makeLanes() {
 	const width = $('ladder').clientWidth || 600, wide = width > 560;
 	ladder.key = key;
 	ladder.time = wide ? TIME : 0;
-	const room = width - ladder.time, share = !wide ? 0.62 : programs.length * 46 > room * 0.58 ? 0.7 : 0.58;
+	const room = width - ladder.time, share = !wide ? 0.62 : room > 680 && programs.length * 46 > room * 0.58 ? 0.7 : 0.58;
 	ladder.area = Math.min(programs.length * 90, Math.floor(room * share));
 	ladder.lanes = programs;
 	ladder.laneOf = new Map(programs.map((p, i) => [p.key, (i + 0.5) * ladder.area / programs.length]));

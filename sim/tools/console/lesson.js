@@ -71,6 +71,9 @@ function result(s) {
 		'You can now control the cluster: click a program or a phone.');
 }
 
+const showQuestion = () => story?.asks && $('story-asks').scrollIntoView({ block: 'nearest' });
+new ResizeObserver(showQuestion).observe(document.getElementById('story-flow'));
+
 // It may come before what tells how the clock is read.
 function onStory(s) {
 	model.story = s;
@@ -98,7 +101,7 @@ function onStory(s) {
 	const revealed = s.answers.findIndex((a, i) => a.right !== null && !had?.answers[i]?.right);
 	if (next && s.asks) {
 		$('story-asks').querySelector('button').focus({ preventScroll: true });
-		$('story-asks').scrollIntoView({ block: 'nearest' });
+		showQuestion();
 	} else if (revealed >= 0) {
 		$('story-flow').scrollTop = $('story-answers').querySelector(`[value="${revealed + 1}"]`).offsetTop;
 	}
