@@ -22,5 +22,7 @@ int admin_nodekey_remove(struct admin *a, struct admin_object *o, struct db_erro
 /* usercert.c. Issuing serves both add and change. */
 int admin_usercert_issue(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_usercert_revoke(struct admin *a, struct admin_object *o, struct db_error *err);
+/* Reads "30d", "-1h", or a local date and time as lists show it. False if it is none or too far off. */
+bool admin_usercert_time(const char *text, int64_t now, int64_t *at);
 
 #endif

@@ -19,33 +19,38 @@
 #define PASSWORD_MAX	  127
 #define PASSWORD_VARIABLE "REHOME_CERT_PASSWORD"
 
-/* "30d", "-1h", or a local date and time as lists show it. Leaves *at alone if none is given. */
-static int read_time(const struct admin_object *o, const char *column, int64_t now, int64_t *at,
-		     struct db_error *err)
+bool admin_usercert_time(const char *text, int64_t now, int64_t *at)
 {
 	static const char units[] = "smhd";
 	static const int unit_s[] = { 1, 60, 3600, DAY_S };
-	const char *text = o->text[admin_column(o->kind, column, strlen(column))], *rest;
 	struct tm date = { .tm_isdst = -1 };
+	const char *rest = strptime(text, "%Y-%m-%d", &date);
 	char *unit;
-	long long n;
-	int day;
+	long long n = strtoll(text, &unit, 10);
 
-	if (!text)
-		return 0;
-	n = strtoll(text, &unit, 10);
-	rest = strptime(text, "%Y-%m-%d", &date);
 	rest = rest && *rest ? strptime(rest, " %H:%M:%S", &date) : rest;
-	day = date.tm_mday;
-	*at = 0;
 	if (rest && !*rest) {
+		const int day = date.tm_mday;
+
 		*at = mktime(&date);
-		*at = date.tm_mday == day ? *at : 0; /* February 30 */
+		if (date.tm_mday != day) /* February 30 */
+			return false;
 	} else if (unit > text && *unit && !unit[1] && strchr(units, *unit) && n > INT32_MIN &&
 		   n < INT32_MAX) {
 		*at = now + n * unit_s[strchr(units, *unit) - units];
+	} else {
+		return false;
 	}
-	if (llabs(*at - now) <= (int64_t)DAYS_MAX * DAY_S)
+	return llabs(*at - now) <= (int64_t)DAYS_MAX * DAY_S;
+}
+
+/* Leaves *at alone if the option is not given. */
+static int read_time(const struct admin_object *o, const char *column, int64_t now, int64_t *at,
+		     struct db_error *err)
+{
+	const char *text = o->text[admin_column(o->kind, column, strlen(column))];
+
+	if (!text || admin_usercert_time(text, now, at))
 		return 0;
 	return db_error_set(err, DB_EINPUT,
 			    "--%s takes a time from now (90s, 15m, 12h, 30d, -1d) or a date "

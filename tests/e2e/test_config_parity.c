@@ -241,7 +241,8 @@ START_TEST(the_scenario_has_every_operation_on_every_object_type)
 	fclose(f);
 	for (size_t k = 0; (kind = admin_kind_at(k)); k++) {
 		/* Key files exist on the real host only (test_key_files.c); scenarios cannot change them. */
-		if (kind == admin_kind("userkey") || kind == admin_kind("nodekey"))
+		if (kind == admin_kind("userkey") || kind == admin_kind("nodekey") ||
+		    kind == admin_kind("usercert"))
 			continue;
 		for (size_t o = 0; o < sizeof(operations) / sizeof(operations[0]); o++) {
 			snprintf(start, sizeof(start), "\"%s %s ", operations[o].name, kind->name);

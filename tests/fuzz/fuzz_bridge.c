@@ -31,6 +31,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (!b.out)
 		abort();
 	read_as_aliases(data, size);
+	b.remote = size % 2 ? 0xc0000201 : 0;
 	b.cti = cti_new(&app);
 	cti_set_post(b.cti, drop, NULL);
 	while (size) {

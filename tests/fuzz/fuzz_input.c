@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/utf8.h"
+#include "sim/admin/key.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/cli/cli.h"
@@ -54,6 +55,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct sim_input in = { .name = "input" };
 	struct sim_error err;
 	char *text;
+	int64_t at;
 
 	if (!size)
 		return 0;
@@ -64,6 +66,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	sim_input_free(&in);
 	fclose(in.file);
 	text = strndup((const char *)data, size);
+	if (admin_usercert_time(text, 1800000000, &at) && llabs(at - 1800000000) > 1825 * 86400)
+		abort();
 	for (enum sim_syntax syntax = SIM_SYNTAX_PLAIN; syntax <= SIM_SYNTAX_LUA; syntax++) {
 		char *clean = sim_blank_normalized(text, syntax);
 

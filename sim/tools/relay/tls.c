@@ -17,8 +17,7 @@ struct relay_tls {
 	 * its user would only be told that none was sent. */
 	gnutls_certificate_credentials_t credentials;
 	char fingerprint[CERTIFICATE_FINGERPRINT_SIZE];
-	char keys[PATH_MAX];
-	sqlite3 *db; /* without a busy timeout: the relay must never wait */
+	char keys[PATH_MAX], database[PATH_MAX];
 };
 
 struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim_error *err)
@@ -26,7 +25,6 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 	const char *names[] = { RELAY_TLS_NAME, "localhost", "127.0.0.1", address, NULL };
 	struct certificate c;
 	struct relay_tls *tls;
-	char path[PATH_MAX];
 	int rc;
 
 	if (certificate_for_server(&c, dir, names, err) < 0)
@@ -35,8 +33,7 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 	if (!tls || gnutls_certificate_allocate_credentials(&tls->credentials) < 0)
 		abort();
 	snprintf(tls->keys, sizeof(tls->keys), "%s/keys", dir);
-	snprintf(path, sizeof(path), "%s/cluster.db", dir);
-	sqlite3_open_v2(path, &tls->db, SQLITE_OPEN_READONLY, NULL);
+	snprintf(tls->database, sizeof(tls->database), "%s/cluster.db", dir);
 	memcpy(tls->fingerprint, c.fingerprint, sizeof(tls->fingerprint));
 	rc = gnutls_certificate_set_x509_key_mem(
 		tls->credentials,
@@ -53,10 +50,8 @@ struct relay_tls *relay_tls_new(const char *dir, const char *address, struct sim
 
 void relay_tls_destroy(struct relay_tls **tls)
 {
-	if (!*tls)
-		return;
-	gnutls_certificate_free_credentials((*tls)->credentials);
-	sqlite3_close((*tls)->db);
+	if (*tls)
+		gnutls_certificate_free_credentials((*tls)->credentials);
 	free(*tls);
 	*tls = NULL;
 }
@@ -79,18 +74,21 @@ gnutls_session_t relay_tls_session(const struct relay_tls *tls, int fd)
 	return session;
 }
 
-/* False while the database cannot be read. A deleted user cannot log in to a CTIManager anyway. */
+/* False while the database cannot be read. A deleted user cannot log in to a CTIManager anyway.
+ * The database is not kept open, because the relay forks and may outlive the cluster. */
 static bool user_is_gone(const struct relay_tls *tls, const struct issued *c)
 {
+	const char *sql = "SELECT 1 FROM " ISSUED_USERS " WHERE pkid = ?1 AND name = ?2";
 	sqlite3_stmt *stmt = NULL;
-	bool gone = !sqlite3_prepare_v2(
-			    tls->db, "SELECT 1 FROM " ISSUED_USERS " WHERE pkid = ?1 AND name = ?2",
-			    -1, &stmt, NULL) &&
+	sqlite3 *db = NULL;
+	bool gone = !sqlite3_open_v2(tls->database, &db, SQLITE_OPEN_READONLY, NULL) &&
+		    !sqlite3_prepare_v2(db, sql, -1, &stmt, NULL) &&
 		    !sqlite3_bind_text(stmt, 1, c->pkid, -1, SQLITE_STATIC) &&
 		    !sqlite3_bind_text(stmt, 2, c->user, -1, SQLITE_STATIC) &&
 		    sqlite3_step(stmt) == SQLITE_DONE;
 
 	sqlite3_finalize(stmt);
+	sqlite3_close(db);
 	return gone;
 }
 
