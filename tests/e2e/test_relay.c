@@ -71,6 +71,7 @@ START_TEST(ctf_01_a_remote_application_fails_over_and_is_a_fault_target)
 	next = connect_with_token();
 	remote_send(next, "{'command':['status','--programs']}");
 	remote_send(app, LOGIN);
+	remote_send(second, LOGIN);
 	remote_expect(app, "'event':'ProviderInService'");
 	command(commands, "'applications'", 0, "(remote)");
 	command(commands, "'kill','ccm1:ctimanager'", 0, "");
