@@ -358,8 +358,8 @@ static bool reap(struct sim_host *host, struct sim_program *p, bool wait)
 		forget_end(host_real_of(host), child_of(host, p));
 	else
 		forget(host_real_of(host), child_of(host, p));
-	if (spawned)
-		spawned_disconnect(&child_of(host, p)->spawned);
+	if (sim_host_remote(host, p))
+		spawned_end(&child_of(host, p)->spawned);
 	describe(host, p, info.si_code, info.si_status, how, sizeof(how));
 	fate.how = info.si_code == CLD_EXITED ? SIM_EXITED : SIM_KILLED;
 	fate.number = info.si_status;

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <jansson.h>
+#include <poll.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdlib.h>
@@ -270,6 +271,17 @@ static void choose_name(struct sim_host *host, const char *wish, char name[NAME_
 	}
 }
 
+/* Another application must not inherit a cut or a delay. */
+static bool has_faults(const struct sim_host *host, const struct sim_program *p)
+{
+	const ptrdiff_t at = p - host->programs;
+
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (host->programs[i].cut[at] || host->network.paths[i][at].delay_ns)
+			return true;
+	return false;
+}
+
 /* Clients choose their names, so the application that disconnected first gives up its place to a new
  * name when all are taken. Its logs go too, or reports would show them under that name. */
 static int make_room(struct sim_host *host, const char *name, struct sim_error *err)
@@ -283,13 +295,15 @@ static int make_room(struct sim_host *host, const char *name, struct sim_error *
 		if (!sim_host_remote(host, p))
 			continue;
 		used++;
-		if (p->state == SIM_DOWN && (!oldest || p->since_ns < oldest->since_ns))
+		if (p->state == SIM_DOWN && !has_faults(host, p) &&
+		    (!oldest || p->since_ns < oldest->since_ns))
 			oldest = p;
 	}
 	if (used < PLACES || sim_host_program(host, full))
 		return 0;
 	if (!oldest)
-		return sim_fail(err, SIM_FAILED, "too many applications are connecting; try again");
+		return sim_fail(err, SIM_FAILED,
+				"too many applications are connected or cut off; try again");
 	sim_host_remove_logs(host, oldest);
 	arguments_file_name(oldest, file);
 	snprintf(path, sizeof(path), "%s/%s.log", host->options.dir, file);
@@ -362,12 +376,13 @@ void sim_relay_serve(struct sim_host *host)
 	struct sim_error err;
 	int fd;
 	json_t *request = receive(host, &fd);
+	const bool waits = fd >= 0 && poll(&(struct pollfd){ .fd = fd }, 1, 0) == 0;
 
 	if (!request)
 		sim_relay_stop(host);
-	else if (fd >= 0 && json_object_get(request, "commands"))
+	else if (waits && json_object_get(request, "commands"))
 		greet(host, fd, NULL);
-	else if (fd >= 0 && admit(host, request, fd, &err) < 0)
+	else if (waits && admit(host, request, fd, &err) < 0)
 		respond(fd, json_pack("{s:s, s:o}", "event", "RelayError", "text",
 				      sim_json_text(err.text)));
 	if (fd >= 0)

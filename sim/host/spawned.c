@@ -371,13 +371,6 @@ void spawned_signal(const struct spawned *s, int number)
 		usleep((useconds_t)(EXIT_POLL_NS / 1000 * sim_clock_rate())); /* in real time */
 }
 
-void spawned_disconnect(struct spawned *s)
-{
-	if (s->connection >= 0)
-		close(s->connection);
-	s->connection = -1;
-}
-
 void spawned_end(struct spawned *s)
 {
 	siginfo_t info;
@@ -393,7 +386,8 @@ void spawned_end(struct spawned *s)
 		while (waitid(P_PID, (id_t)s->guardian, &info, WEXITED) < 0 && errno == EINTR)
 			;
 	}
-	spawned_disconnect(s);
+	if (s->connection >= 0)
+		close(s->connection);
 	if (s->pipe >= 0)
 		close(s->pipe);
 	if (s->listening >= 0)

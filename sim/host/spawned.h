@@ -37,8 +37,6 @@ int spawned_start(struct spawned *s, struct sim_host *host, struct sim_program *
 /* Starts the command of spec, a relay's bridge, as a further process of the running program. */
 int spawned_add(const struct spawned *s, const struct sim_host *host, const struct sim_program *p,
 		const char *folder, const struct sim_app_spec *spec, struct sim_error *err);
-/* Closes the connection of a remote application whose bridge has exited. */
-void spawned_disconnect(struct spawned *s);
 /* A library that joins: its control channel, or -1. */
 int spawned_accept(int listening);
 /* Its first packet. 0: it does not belong to this start; else the incarnation that its record has. */

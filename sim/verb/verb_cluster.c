@@ -228,10 +228,12 @@ int sim_do_restart(struct sim_call *call)
 {
 	struct wait w;
 
-	if (sim_do_kill(call) < 0)
-		return -1;
 	w.n = targets(call, w.found);
-	if (w.n < 0 || each(call, sim_host_start, down) < 0)
+	if (w.n > 0 && sim_host_remote(call->host, w.found[0]))
+		return sim_fail(call->err, SIM_USAGE,
+				"%s is a remote application; restart it on its own machine",
+				w.found[0]->name);
+	if (sim_do_kill(call) < 0 || w.n < 0 || each(call, sim_host_start, down) < 0)
 		return -1;
 	return await_ready(call, &w);
 }

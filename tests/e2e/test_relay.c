@@ -78,6 +78,7 @@ START_TEST(ctf_01_a_remote_application_fails_over_and_is_a_fault_target)
 	ck_assert(strstr(remote_expect(app, "'event':'ProviderInService'"), "ccm2"));
 	command(commands, "'report'", 0, "app:ivr");
 	command(commands, "'spawn','x','true'", 2, "not available through the relay");
+	command(commands, "'restart','app:ivr'", 2, "restart it on its own machine");
 	command(commands, "'kill','app:ivr'", 0, "");
 	remote_expect_error(app, "has ended this application");
 	command(commands, "'start','app:ivr'", 2, "start it on its own machine");
