@@ -21,20 +21,27 @@ static double field(const char *path, const char *name)
 	return sum;
 }
 
-double sim_proc_memory(pid_t pid)
+static double bytes(pid_t pid, const char *file, const char *name)
 {
 	char path[60];
 
-	snprintf(path, sizeof(path), "/proc/%d/status", (int)pid);
-	return field(path, "RssAnon:") * 1024;
+	snprintf(path, sizeof(path), "/proc/%d/%s", (int)pid, file);
+	return field(path, name) * 1024;
+}
+
+double sim_proc_memory(pid_t pid)
+{
+	return bytes(pid, "status", "RssAnon:");
 }
 
 double sim_proc_shared_memory(pid_t pid)
 {
-	char path[60];
+	return bytes(pid, "status", "RssShmem:");
+}
 
-	snprintf(path, sizeof(path), "/proc/%d/status", (int)pid);
-	return field(path, "RssShmem:") * 1024;
+double sim_proc_proportional_memory(pid_t pid)
+{
+	return bytes(pid, "smaps_rollup", "Pss:"); /* includes SwapPss */
 }
 
 /* Calls add for the file of that name of each thread. */

@@ -10,6 +10,8 @@
 double sim_proc_memory(pid_t pid);
 /* Resident bytes of its mapped memory files, such as database replicas. */
 double sim_proc_shared_memory(pid_t pid);
+/* Resident bytes, with each shared page divided among the processes that map it (PSS). */
+double sim_proc_proportional_memory(pid_t pid);
 /* Seconds of CPU so far, of all its threads. */
 double sim_proc_cpu_s(pid_t pid);
 /* How long its threads have run, and have been ready to run but got no processor, so far. */

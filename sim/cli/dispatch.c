@@ -16,6 +16,7 @@
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/bridge/recorded.h"
 #include "sim/tools/call/call.h"
+#include "sim/tools/class/class.h"
 #include "sim/tools/console/console.h"
 #include "sim/base/output.h"
 #include "sim/verb/control.h"
@@ -237,6 +238,7 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 		{ "shell", sim_shell_command },
 		{ "app-bridge", sim_bridge_command },
 		{ "lesson", sim_lesson_command },
+		{ "class", class_command },
 		{ "console", sim_console_command },
 		{ "ladder", sim_ladder_command },
 		{ "pcap", sim_pcap_command },

@@ -86,7 +86,7 @@ static int parse_word(struct sim_command *c, char *word, struct sim_error *err)
 			c->rest[c->rest_n++] = word;
 			return 0;
 		}
-	if (!strcmp(c->verb->name, "run")) {
+	if (!strcmp(c->verb->name, "run") || !strcmp(c->verb->name, "class")) {
 		c->rest[c->rest_n++] = word;
 		return 0;
 	}

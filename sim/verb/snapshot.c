@@ -189,13 +189,15 @@ static void forget_places(struct snapshot *s)
 
 /* ---- telling ----------------------------------------------------------------------------- */
 
+bool sim_snapshot_omits_source;
+
 static void put_head(struct snapshot *s)
 {
 	const struct sim_host_options *o = sim_host_options(s->host);
-	json_t *topology =
-		json_pack("{s:o, s:o, s:o}", "name", text(s->topology->name), "path",
-			  s->topology->path ? text(s->topology->path) : json_null(), "text",
-			  s->topology->source ? text(s->topology->source) : json_null());
+	json_t *topology = json_pack(
+		"{s:o, s:o, s:o}", "name", text(s->topology->name), "path",
+		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->path), "text",
+		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->source));
 
 	begin_object(s, json_pack("{s:s, s:o, s:o, s:i, s:o, s:b, s:o}", "host",
 				  sim_host_is_virtual(s->host) ? "virtual" : "real", "now",

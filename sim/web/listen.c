@@ -81,7 +81,7 @@ static struct MHD_Daemon *start_daemon(struct web *web, int fd, const char *tls_
 		MHD_OPTION_LISTEN_SOCKET, fd, MHD_OPTION_URI_LOG_CALLBACK, web_on_target, web,
 		MHD_OPTION_NOTIFY_CONNECTION, web_on_connection, web, MHD_OPTION_NOTIFY_COMPLETED,
 		web_on_completed, web, MHD_OPTION_CONNECTION_LIMIT,
-		(unsigned)(web->threads ? 2 * WEB_THREADS_MAX : WEB_CLIENTS_MAX),
+		(unsigned)(web->threads ? 2 * WEB_THREADS_MAX : web->clients_max),
 		MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)(web->threads ? THREADS_IDLE_S : IDLE_S),
 		MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)HEADERS_MAX, MHD_OPTION_ARRAY,
 		web->key ? tls : tls + 3, MHD_OPTION_END);

@@ -413,7 +413,7 @@ void web_dispatch(struct web *web)
 
 	if (now - web->swept_ns >= SWEEP_NS)
 		sweep(web, now);
-	full = connections(web) >= WEB_CLIENTS_MAX;
+	full = connections(web) >= web->clients_max;
 	MHD_run(web->daemon);
 	set_timer(web, full); /* setting it also takes back that it was due */
 }
@@ -455,6 +455,7 @@ int web_new(struct web **web, const struct web_options *o, struct sim_error *err
 	w->arg = o->arg;
 	w->threads = o->threads;
 	w->body_max = o->body_max ? o->body_max : BODY_DEFAULT;
+	w->clients_max = o->clients_max ? o->clients_max : WEB_CLIENTS_MAX;
 	w->epoll = w->timer = -1;
 	randombytes_buf(token, sizeof(token));
 	sodium_bin2hex(w->token, sizeof(w->token), token, sizeof(token));

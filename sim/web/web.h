@@ -96,8 +96,9 @@ struct web_options {
 	 * for all. For 0.0.0.0, web_address has `name`, by default the machine's host name. */
 	bool published;
 	const struct web_route *routes;
-	void *arg;	 /* of the handlers */
-	size_t body_max; /* 0 = 64 KiB */
+	void *arg;	      /* of the handlers */
+	size_t body_max;      /* 0 = 64 KiB */
+	unsigned clients_max; /* connections, without threads; 0 = 200 */
 	/* Of an earlier server, whose pages are to work with this one; NULL = a new one, by chance. */
 	const char *token;
 	/* HTTPS, with a certificate made now for that address and localhost; web_certificate has it. */

@@ -55,7 +55,7 @@ struct visit {
 struct web {
 	const struct web_route *routes;
 	void *arg;
-	size_t body_max;
+	size_t body_max, clients_max;
 	struct MHD_Daemon *daemon;
 	struct visit *visits;
 	_Atomic uint64_t last_id;

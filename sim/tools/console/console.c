@@ -13,19 +13,21 @@
 #include "sim/base/json_text.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/console/rows.h"
+#include "sim/tools/console/student.h"
 
 #define BATCH_NS      40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS   1000000000LL
 #define CHART_BATCHES 8 /* the whole chart is sent, so less often */
 
-static const char page[] =
+const char console_page[] =
 #include "page/tools/console/console.html.inc"
 	;
-static const char style[] =
+const char console_style[] =
 #include "report.css.inc"
 #include "page/tools/console/console.css.inc"
+#include "page/tools/console/class.css.inc"
 	;
-static const char script[] =
+const char console_script[] =
 #include "page/tools/console/model.js.inc"
 #include "page/tools/console/picture.js.inc"
 #include "chart.js.inc"
@@ -34,15 +36,22 @@ static const char script[] =
 #include "page/tools/console/trunks.js.inc"
 #include "page/tools/console/phone.js.inc"
 #include "page/tools/console/lesson.js.inc"
+#include "page/tools/console/student.js.inc"
 #include "page/tools/console/console.js.inc"
 	;
 
-static void tick(struct console *c);
 static void tell_time(struct console *c, uint64_t id);
+
+static bool is_watched(const struct console *c)
+{
+	return c->student ? !c->away : web_followers(c->web, CONSOLE_NEWS) > 0;
+}
 
 void console_send(struct console *c, uint64_t follower, const char *event, const char *text)
 {
-	if (follower)
+	if (c->student)
+		console_tell_class(follower, event, text);
+	else if (follower)
 		web_tell_one(c->web, follower, event, text);
 	else
 		web_tell(c->web, CONSOLE_NEWS, event, text);
@@ -64,7 +73,7 @@ static void send_news(struct console *c)
 {
 	json_t *batch = news_tell(c->now.news, c->now.stage->now_ns);
 
-	if (batch && web_followers(c->web, CONSOLE_NEWS)) {
+	if (batch && is_watched(c)) {
 		c->stale = c->stale || json_is_true(json_object_get(batch, "programs"));
 		send_json(c, 0, "news", batch);
 	} else {
@@ -188,7 +197,8 @@ static void on_events(void *arg, const struct web_request *request)
 	struct console *c = arg;
 
 	send_news(c); /* the new page gets these rows with the history */
-	web_follow(request, CONSOLE_NEWS);
+	if (!c->student)
+		web_follow(request, CONSOLE_NEWS);
 	tell_session(c, request->id);
 	tell_time(c, request->id);
 	console_tell_story(c, request->id);
@@ -200,8 +210,12 @@ void console_answer(struct console *c, uint64_t id, json_t *o)
 {
 	char *text = json_dumps(o, JSON_COMPACT);
 
-	web_answer(c->web, id,
-		   &(struct web_answer){ .type = "application/json", .text = text ? text : "{}" });
+	if (c->student)
+		console_tell_class(id, "=", text ? text : "{}");
+	else
+		web_answer(c->web, id,
+			   &(struct web_answer){ .type = "application/json",
+						 .text = text ? text : "{}" });
 	free(text);
 	json_decref(o);
 }
@@ -321,7 +335,7 @@ static void on_time(void *arg, const struct web_request *request)
 	else
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 	json_decref(o);
-	tick(c);
+	console_tick(c);
 }
 
 static void on_clear(void *arg, const struct web_request *request)
@@ -333,10 +347,10 @@ static void on_clear(void *arg, const struct web_request *request)
 	console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 }
 
-static const struct web_route routes[] = {
-	{ "GET", "/", .text = page, .type = "text/html; charset=utf-8" },
-	{ "GET", "/console.css", .text = style, .type = "text/css; charset=utf-8" },
-	{ "GET", "/console.js", .text = script, .type = "text/javascript; charset=utf-8" },
+const struct web_route console_routes[] = {
+	{ "GET", "/", .text = console_page, .type = "text/html; charset=utf-8" },
+	{ "GET", "/console.css", .text = console_style, .type = "text/css; charset=utf-8" },
+	{ "GET", "/console.js", .text = console_script, .type = "text/javascript; charset=utf-8" },
 	{ "GET", "/events", .handler = on_events, .access = WEB_TOKEN },
 	{ "GET", "/scenario", .handler = on_scenario, .access = WEB_TOKEN },
 	{ "POST", "/do", .handler = on_do },
@@ -370,7 +384,7 @@ void console_show(struct console *c)
 	c->programs_ns = c->now.stage->now_ns; /* which may be earlier than it was */
 }
 
-static void tick(struct console *c)
+void console_tick(struct console *c)
 {
 	const struct stage *cluster = c->home.stage ? c->home.stage : c->now.stage;
 
@@ -378,7 +392,7 @@ static void tick(struct console *c)
 		stage_refuse(on_gone, c, SIM_UNKNOWN, STAGE_GONE);
 		return;
 	}
-	if (c->now.stage->story && !web_followers(c->web, CONSOLE_NEWS))
+	if (c->now.stage->story && !is_watched(c))
 		return; /* it waits for somebody to look */
 	c->now.stage->ops->read(c->now.stage, c->now.news);
 	if (c->now.stage->anew) {
@@ -386,7 +400,7 @@ static void tick(struct console *c)
 		console_show(c);
 	}
 	send_news(c);
-	if (++c->ticks % CHART_BATCHES == 0 && web_followers(c->web, CONSOLE_NEWS) &&
+	if (++c->ticks % CHART_BATCHES == 0 && is_watched(c) &&
 	    report_chart_changed(news_chart(c->now.news)))
 		send_chart(c, 0);
 	console_follow_story(c);
@@ -424,7 +438,7 @@ static void serve(struct console *c)
 		if (fds[2].revents)
 			c->now.stage->ops->dispatch(c->now.stage);
 		if (read(timer, &times, sizeof(times)) > 0)
-			tick(c);
+			console_tick(c);
 		web_dispatch(c->web);
 	}
 	web_dispatch(c->web); /* pages are told why */
@@ -504,7 +518,7 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 	struct console c = { .now = console_scene(), .remote = address != NULL };
 	struct web_options o = { .address = address,
 				 .published = c.remote,
-				 .routes = routes,
+				 .routes = console_routes,
 				 .arg = &c,
 				 .https = sim_command_value(command, "https") != NULL,
 				 .tls_min = "1.2" };

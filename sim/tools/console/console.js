@@ -1,5 +1,5 @@
 // What ties the page together: the stream of news, frames, menus and requests.
-const token = location.hash.slice(1);
+const token = studentSecret || location.hash.slice(1);
 const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'], ['links', 'Links'], ['alarms', 'Alarms'], ['lessons', 'Lessons']];
 const DEVICE_ROW = 26;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
@@ -393,6 +393,8 @@ function listen() {
 		live('not connected', false);
 		notice('Connection lost: the console or its cluster has shut down. Run "rehome console" and open the new address.');
 	};
+	if (studentSecret)
+		startStudent(events);
 	on('snapshot', s => {
 		onSnapshot(s);
 		if (s.host === 'real') { // its clock counts from the machine's start

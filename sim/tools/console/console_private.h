@@ -26,10 +26,13 @@ struct console {
 	bool stale;  /* programs are not as they were told */
 	bool asking; /* for them */
 	bool remote; /* the page may be on another machine, so it names and writes no files */
-	bool over;   /* the cluster is not there any more */
+	bool student, away; /* it has no server (student.h); and no page is open */
+	bool over;	    /* the cluster is not there any more */
 };
 
 /* ---- console.c ------------------------------------------------------------------------------- */
+extern const struct web_route console_routes[];
+void console_tick(struct console *console);
 /* Another scene, or the same one anew: pages forget what they know, and are told all. */
 void console_show(struct console *console);
 /* A scene without a stage yet. */
@@ -40,6 +43,9 @@ void console_send(struct console *console, uint64_t follower, const char *event,
 /* The answer to a request of the page; takes the object. */
 void console_answer(struct console *console, uint64_t id, json_t *answer);
 void console_refuse(struct console *console, uint64_t id, const struct sim_error *err);
+
+/* ---- student.c -------------------------------------------------------------------------------- */
+void console_tell_class(uint64_t id, const char *word, const char *text);
 
 /* ---- lessons.c: stories in the console ------------------------------------------------------------ */
 web_handler console_on_lessons; /* which there are */

@@ -28,6 +28,8 @@ struct story {
 
 /* ---- where the student sits ------------------------------------------------------------------ */
 
+bool (*story_book)(const char *, size_t, const struct sim_question *, size_t *, bool);
+
 static void begun(struct student *s)
 {
 	(void)s;
@@ -40,6 +42,8 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	story->asked = q;
 	/* The narration stays above the question, so it needs no pause for reading. */
 	story->said_before[s->n] = story->read_n = play_run(story->play)->said_n;
+	if (story_book && s->n == story->heard_n)
+		story->heard_n += story_book(story->path, s->n, q, story->heard[s->n], false);
 	/* Also when the answer is known: a run that is lived through again has the same turns. */
 	while (play_stand(story->play) && s->n >= story->heard_n)
 		;
@@ -70,6 +74,8 @@ int story_answer(struct story *s, const char *words, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE, "no question is waiting for an answer");
 	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "%s", why);
+	if (story_book && !story_book(s->path, s->heard_n, s->asked, order, true))
+		return sim_fail(err, SIM_UNKNOWN, "your answer was not stored; tell the teacher");
 	memcpy(s->heard[s->heard_n++], order, sizeof(order));
 	return 0;
 }

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "sim/host/host.h"
+#include "sim/script/script.h"
 
 struct story;
 
@@ -28,6 +28,9 @@ int64_t story_ended_ns(const struct story *story);
 /* How long it takes to read what it has said since the last time; 0: nothing. */
 int64_t story_reading_ns(struct story *story);
 
+/* Optional: offers the answer in `order`, if `given`, and gets the first answer to question n, if any. */
+extern bool (*story_book)(const char *, size_t n, const struct sim_question *, size_t *order,
+			  bool given);
 /* A number or a text, or all numbers in order. */
 int story_answer(struct story *story, const char *words, struct sim_error *err);
 /* Why it stands: "" = it does not. */

@@ -1,0 +1,166 @@
+/* The command: loads the lessons, and runs the server. */
+#include "sim/tools/class/class.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include "sim/tools/lesson/lesson.h"
+
+static struct class_room room;
+static char path[PATH_MAX]; /* of the lesson that is being loaded */
+static size_t questions_n;
+
+static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
+{
+	(void)check;
+	class_sql(arg, "UPDATE lesson SET title = %Q, clause = %Q WHERE path = %Q", lesson->title,
+		  lesson->clause, path);
+}
+
+static size_t on_ask(void *arg, const struct sim_question *q)
+{
+	char *id = console_question_id(path, questions_n++, q);
+	const char *n = class_sql(
+		arg,
+		"REPLACE INTO question(n,id,lesson,clause,offered) SELECT (SELECT n FROM question"
+		" WHERE id = %Q), %Q, name, clause, 1 FROM lesson WHERE path = %Q RETURNING n",
+		id, id, path);
+
+	free(id);
+	return n ? strtoul(n, NULL, 10) : 0;
+}
+
+static void on_reveal(void *arg, size_t question, const char *const *answer, size_t n,
+		      const char *why)
+{
+	(void)why;
+	for (size_t i = 0; i < n; i++)
+		class_sql(arg,
+			  "UPDATE question SET solution = substr(solution, 1, %d) || (SELECT"
+			  " char(97 + key) FROM json_each(choices) WHERE value = %Q) WHERE n = %d",
+			  (int)i, answer[i], (int)question);
+}
+
+/* A lesson cannot see the answers and has a fixed seed, so one run gives everybody's questions. */
+static void add_lesson(void *arg, const char *name, const struct student *unused)
+{
+	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, arg };
+	static struct sim_run run;
+	const char *file, *dot;
+
+	(void)unused;
+	if (room.error.status || lesson_find(name, path, &room.error) < 0)
+		return;
+	file = basename(path);
+	dot = strrchr(file, '.');
+	questions_n = 0;
+	if (!class_sql(arg, "INSERT INTO lesson VALUES (%.*Q, %Q, %Q, '')",
+		       dot ? (int)(dot - file) : NAME_MAX, file, path, file))
+		sim_fail(&room.error, SIM_USAGE, "class: two lessons are named %s", file);
+	sim_scenario_run(&run, path,
+			 &(struct sim_run_options){ .seed = 1, .quiet = true, .lesson = &taker });
+	if (run.verdict != SIM_PASSED)
+		sim_fail(&room.error, SIM_USAGE, "class: %s does not pass: %s", name, run.err.text);
+	else if (!questions_n || questions_n > LESSON_QUESTIONS_MAX)
+		sim_fail(&room.error, SIM_USAGE, "class: %s must have 1 to %d questions", path,
+			 LESSON_QUESTIONS_MAX);
+	sim_run_free(&run);
+}
+
+static long number(const struct sim_command *command, const char *name, const char *otherwise,
+		   long min, long max)
+{
+	const char *text = sim_command_value(command, name);
+	const long value = strtol(text ? text : otherwise ? otherwise : "0", NULL, 10);
+
+	if (value < min || value > max)
+		sim_fail(&room.error, SIM_USAGE, "class: --%s must be %ld to %ld", name, min, max);
+	return value;
+}
+
+/* The store keeps the secrets and the port, so that a class resumes with the same links. */
+static bool open_room(const struct sim_command *command)
+{
+	struct web_options o = { .address = sim_command_value(command, "listen"),
+				 .published = sim_command_value(command, "listen") != NULL,
+				 .routes = class_routes,
+				 .arg = &room,
+				 .body_max = STUDENT_PACKET_MAX / 2,
+				 .clients_max = 10 * CLASS_SEATS };
+	struct sim_topology *topology;
+
+	if (!command->rest_n)
+		lesson_each(add_lesson, &room, &room.error);
+	for (size_t i = 0; i < command->rest_n; i++)
+		add_lesson(&room, command->rest[i], NULL);
+	if (room.topology && sim_topology_load(&topology, room.topology, &room.error) == 0)
+		sim_topology_destroy(&topology);
+	o.port = (uint16_t)number(command, "port", class_sql(&room, "SELECT port FROM class"), 0,
+				  65535);
+	o.token = class_sql(&room, "SELECT teacher FROM class");
+	return !room.error.status && web_new(&room.web, &o, &room.error) == 0 &&
+	       class_sql(&room, "UPDATE class SET port = %Q; COMMIT; SELECT code FROM class",
+			 strrchr(web_address(room.web), ':') + 1);
+}
+
+static void serve(void)
+{
+	struct pollfd fds[CLASS_SEATS + 1] = { { .fd = web_fd(room.web), .events = POLLIN } };
+	sigset_t ends;
+
+	web_hold_signals();
+	sigemptyset(&ends);
+	sigaddset(&ends, SIGINT);
+	sigaddset(&ends, SIGTERM);
+	fds[CLASS_SEATS] = (struct pollfd){ signalfd(-1, &ends, SFD_CLOEXEC), POLLIN, 0 };
+	printf("students: %s/#%s\nteacher:  %s/teacher#%s\n"
+	       "Up to %ld students, each with %ld s of CPU time and %ld MiB. Grades are in %s.\n",
+	       web_address(room.web), room.result, web_address(room.web), web_token(room.web),
+	       room.students_max, room.cpu_s, room.memory_mib, room.store);
+	fflush(stdout);
+	while (!fds[CLASS_SEATS].revents) {
+		for (size_t i = 1; i < CLASS_SEATS; i++)
+			fds[i] = (struct pollfd){ room.seats[i].pid ? room.seats[i].messages : -1,
+						  POLLIN, 0 };
+		poll(fds, CLASS_SEATS + 1, -1);
+		for (long i = 1; i < CLASS_SEATS; i++)
+			if (fds[i].revents)
+				class_receive(&room, i);
+		web_dispatch(room.web);
+	}
+	for (size_t i = 1; i < CLASS_SEATS; i++)
+		if (room.seats[i].pid)
+			class_stop(&room.seats[i]);
+	room.error = (struct sim_error){ 0 };
+}
+
+int class_command(struct sim_command *command, struct sim_error *err)
+{
+	const char *store = sim_command_value(command, "store");
+	struct rlimit files;
+	int lock = -1;
+
+	room = (struct class_room){ .store = store ? store : "rehome-class.db",
+				    .topology = sim_command_value(command, "topology") };
+	room.students_max = number(command, "students", "40", 1, CLASS_SEATS - 1);
+	room.cpu_s = number(command, "cpu", "300", 1, 86400);
+	room.memory_mib = number(command, "memory", "256", 64, 65536);
+	if (getrlimit(RLIMIT_NOFILE, &files) == 0)
+		setrlimit(RLIMIT_NOFILE, &(struct rlimit){ files.rlim_max, files.rlim_max });
+	if (!room.error.status)
+		lock = open(room.store, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+	if (!room.error.status && class_store_open(&room, lock) == 0 && open_room(command))
+		serve();
+	web_destroy(&room.web);
+	sqlite3_close(room.db);
+	close(lock);
+	free(room.result);
+	*err = room.error;
+	return err->status;
+}

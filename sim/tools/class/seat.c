@@ -1,0 +1,150 @@
+/* The server's side of a student's process. It never waits for the process. */
+#include "sim/tools/class/class.h"
+
+#include <inttypes.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define READ_SIZE 65536
+
+static void start(struct class_room *room, long student)
+{
+	struct class_seat *seat = &room->seats[student];
+	int in[2] = { -1, -1 }, out[2] = { -1, -1 };
+	const char *lesson;
+	pid_t pid = -1;
+
+	if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, in) == 0 &&
+	    socketpair(AF_UNIX, SOCK_STREAM, 0, out) == 0 && (pid = fork()) == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		dup2(in[1], STUDENT_REQUESTS);
+		dup2(out[1], STUDENT_MESSAGES);
+		closefrom(STUDENT_MESSAGES + 1);
+		console_student(room->topology, room->cpu_s, room->memory_mib);
+	}
+	for (int i = pid > 0; i < 2; i++) {
+		close(in[i]);
+		close(out[i]);
+	}
+	*seat = (struct class_seat){ pid < 0 ? 0 : pid, .requests = in[0], .messages = out[0] };
+	snprintf(seat->channel, sizeof(seat->channel), "%d", (uint8_t)student);
+	lesson = class_sql(room,
+			   "SELECT json_object('name', path) FROM lesson JOIN student"
+			   " ON path = lesson WHERE id = %ld",
+			   student);
+	if (seat->pid && lesson && *lesson)
+		class_pass(room, student, 0, "/lesson", lesson);
+}
+
+int class_stop(struct class_seat *seat)
+{
+	int status = 0;
+
+	kill(seat->pid, SIGKILL);
+	waitpid(seat->pid, &status, 0);
+	close(seat->requests);
+	close(seat->messages);
+	free(seat->input);
+	seat->pid = 0;
+	return status;
+}
+
+bool class_pass(struct class_room *room, long student, uint64_t id, const char *path,
+		const char *body)
+{
+	struct class_seat *seat = &room->seats[student];
+	char packet[STUDENT_PACKET_MAX];
+
+	snprintf(packet, sizeof(packet), "%" PRIu64 " %s %s", id, path, body);
+	if (!seat->pid)
+		start(room, student);
+	if (id && strcmp(path, "/events") != 0)
+		seat->recent[seat->requests_n++ % CLASS_PENDING] = id;
+	return seat->pid &&
+	       send(seat->requests, packet, strlen(packet), MSG_DONTWAIT | MSG_NOSIGNAL) > 0;
+}
+
+static void on_end(struct class_room *room, long student)
+{
+	struct class_seat *seat = &room->seats[student];
+	const int status = class_stop(seat), code = WEXITSTATUS(status);
+	char text[200];
+
+	snprintf(text, sizeof(text),
+		 "Your cluster %s. You get a new one, and your answers are kept.",
+		 code == STUDENT_EXIT_CPU      ? "reached its limit of CPU time"
+		 : code == STUDENT_EXIT_MEMORY ? "reached its memory limit"
+					       : "stopped unexpectedly");
+	web_tell(room->web, seat->channel, "message", text);
+	for (size_t i = 0; i < CLASS_PENDING; i++)
+		web_answer(room->web, seat->recent[i],
+			   &(struct web_answer){ .status = 503, .text = text });
+	class_sql(room, "UPDATE student SET lesson = '' WHERE id = %ld", student);
+	/* One that ended without a request might end again, so it waits for the next request. */
+	if (seat->requests_n)
+		start(room, student);
+}
+
+static void on_answer(struct class_room *room, long student, const char *given, const char *id)
+{
+	const char *first = class_sql(
+		room,
+		"INSERT OR IGNORE INTO answer SELECT %ld, n, %Q FROM question WHERE id = %Q AND %d;"
+		"SELECT given FROM answer JOIN question USING (n) WHERE student = %ld AND id = %Q",
+		student, given, id, *given, student, id);
+
+	if (*given)
+		snprintf(room->problem, sizeof(room->problem), "%.299s",
+			 !first	  ? room->error.text
+			 : *first ? ""
+				  : "a lesson file has changed; restart the class");
+	if (*given && *room->problem)
+		fprintf(stderr, "rehome: an answer could not be stored: %s\n", room->problem);
+	send(room->seats[student].messages, first ? first : "", first ? strlen(first) + 1 : 1,
+	     MSG_DONTWAIT | MSG_NOSIGNAL);
+}
+
+static void on_message(struct class_room *room, long student, char *text)
+{
+	const uint64_t id = strtoull(strsep(&text, " "), NULL, 10);
+	const char *word = strsep(&text, " "), *channel = room->seats[student].channel;
+
+	if (*word == '=')
+		web_answer(room->web, id,
+			   &(struct web_answer){ .type = "application/json", .text = text });
+	else if (*word == '@')
+		class_sql(room,
+			  "UPDATE student SET lesson = %Q, finished = %d WHERE id = %ld"
+			  " AND (lesson, finished) != (%Q, %d)",
+			  text, id > 0, student, text, id > 0);
+	else if (*word == '?')
+		on_answer(room, student, word + 1, text);
+	else if (id)
+		web_tell_one(room->web, id, word, text);
+	else if (web_followers(room->web, channel))
+		web_tell(room->web, channel, word, text);
+	else
+		class_pass(room, student, 0, "/away", "");
+}
+
+void class_receive(struct class_room *room, long student)
+{
+	struct class_seat *seat = &room->seats[student];
+	char *at = seat->input = realloc(seat->input, seat->input_n + READ_SIZE), *end;
+	const ssize_t got = at ? recv(seat->messages, at + seat->input_n, READ_SIZE, 0) : 0;
+
+	if (got <= 0) {
+		on_end(room, student);
+		return;
+	}
+	for (seat->input_n += (size_t)got; (end = memchr(at, 0, seat->input_n)); at = end + 1) {
+		seat->input_n -= (size_t)(end + 1 - at);
+		on_message(room, student, at);
+	}
+	memmove(seat->input, at, seat->input_n);
+}

@@ -1,0 +1,85 @@
+/* The SQLite database of a class. console/student.h describes answers and the IDs of questions. */
+#include "sim/tools/class/class.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+
+#define FORMAT "1380467505" /* the application ID, "RHC1" */
+#define SECRET " DEFAULT (lower(hex(randomblob(16))))"
+/* The choices that the letters in a column stand for, joined as `rehome lesson` does. */
+#define WORDS(column)                                                                              \
+	" (SELECT group_concat(json_extract(choices, '$[' || (unicode(substr(" column              \
+	", key + 1))"                                                                              \
+	" - 97) || ']'), ', ') FROM json_each(choices) WHERE key < length(" column ")),"
+#define ANSWERS WORDS("given") WORDS("solution")
+
+/* Questions that have answers outlive their lesson. Points are computed as in lesson_grade() when they
+ * are read, so correcting a solution regrades the answers. */
+static const char schema[] =
+	"PRAGMA synchronous = EXTRA; BEGIN; PRAGMA application_id = " FORMAT ";"
+	"CREATE TABLE IF NOT EXISTS class(code" SECRET ", teacher" SECRET ", port);"
+	"INSERT OR IGNORE INTO class(rowid, port) VALUES (1, 0);"
+	"CREATE TABLE IF NOT EXISTS student(id INTEGER PRIMARY KEY, name UNIQUE COLLATE NOCASE,"
+	" secret UNIQUE" SECRET ", lesson DEFAULT '', finished DEFAULT 0);"
+	"CREATE TABLE IF NOT EXISTS question(n INTEGER PRIMARY KEY, id UNIQUE, lesson, clause,"
+	" solution DEFAULT '', offered, choices AS (json_extract(id, '$[4]')));"
+	"CREATE TABLE IF NOT EXISTS answer(student, n, given, PRIMARY KEY (n, student));"
+	"DELETE FROM question WHERE n NOT IN (SELECT n FROM answer);"
+	"UPDATE question SET offered = 0;"
+	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause);"
+	"CREATE TEMP VIEW scored AS SELECT student, n, given, iif(length(given) = 1,"
+	" 100 * (given = solution), (SELECT 100 * count(*) FROM json_each(choices) WHERE key > 0"
+	" AND instr(solution, substr(given, key, 2))) / (length(given) - 1)) AS points"
+	" FROM answer JOIN question USING (n);"
+	"CREATE TEMP VIEW grades AS SELECT name, q.lesson, clause, json_extract(q.id, "
+	"'$[2]')," ANSWERS " ifnull(points, 0) FROM student s, question q LEFT JOIN scored a"
+	" ON a.student = s.id AND a.n = q.n WHERE q.lesson IN (SELECT lesson FROM question"
+	" JOIN answer USING (n)) ORDER BY name, q.lesson, json_extract(q.id, '$[1]');";
+
+static int keep_value(void *arg, int n, char **values, char **names)
+{
+	struct class_room *room = arg;
+
+	(void)names;
+	free(room->result);
+	room->result = values[n - 1] ? strdup(values[n - 1]) : NULL;
+	return 0;
+}
+
+const char *class_sql(struct class_room *room, const char *format, ...)
+{
+	va_list args;
+	char *sql;
+	int rc;
+
+	va_start(args, format);
+	sql = sqlite3_vmprintf(format, args);
+	va_end(args);
+	keep_value(room, 1, (char *[]){ NULL }, NULL);
+	rc = sqlite3_exec(room->db, sql, keep_value, room, NULL);
+	sqlite3_free(sql);
+	if (rc != SQLITE_OK)
+		sim_fail(&room->error, SIM_USAGE, "%s: %s", room->store, sqlite3_errmsg(room->db));
+	return rc != SQLITE_OK ? NULL : room->result ? room->result : "";
+}
+
+int class_store_open(struct class_room *room, int lock)
+{
+	const char *foreign;
+
+	if (lock < 0 || flock(lock, LOCK_EX | LOCK_NB) < 0)
+		return sim_fail(&room->error, SIM_USAGE, "%s: %s; name another file with --store",
+				room->store,
+				errno == EWOULDBLOCK ? "in use by another class" : strerror(errno));
+	sqlite3_open(room->store, &room->db);
+	sqlite3_busy_timeout(room->db, 1000);
+	foreign = class_sql(room, "SELECT 1 FROM sqlite_master, pragma_application_id"
+				  " WHERE application_id != " FORMAT);
+	if (!foreign || *foreign || !*sqlite3_db_filename(room->db, "main"))
+		return !foreign ? -1
+				: sim_fail(&room->error, SIM_USAGE, "%s is not a class's store",
+					   room->store);
+	return class_sql(room, schema) ? 0 : -1;
+}

@@ -1,0 +1,453 @@
+/* `rehome class` over HTTP, and in a browser. */
+#include "tests/lib/browser.h"
+#include "tests/lib/http.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sim/base/proc.h"
+
+#define LESSON_1 "{\"name\":\"01-callmanager-dies\"}"
+#define OWN	 "{\"name\":\"own\"}"
+#define FINE	 "\"status\":0"
+#define KILL	 "{\"verb\":\"kill\",\"args\":{\"target\":\"ccm1:callmanager\"}}"
+#define DOWN	 "\"state\":\"down\""
+#define STATUS	 "{\"verb\":\"status\",\"args\":{\"json\":true}}"
+
+typedef char secret[33];
+
+static pid_t server;
+static uint16_t port;
+static secret code, teacher, s1, s2;
+
+/* The default memory limit is too low for the sanitizers. */
+static void start(const char *words)
+{
+	char line[300], *argv[40];
+	int fds[2];
+	FILE *f;
+
+	snprintf(line, sizeof(line), "class %s%s", words,
+		 strstr(words, "--memory") ? "" : " --memory 8000");
+	argv[rehome_split(line, argv)] = NULL;
+	argv[0] = rehome_program;
+	ck_assert_int_eq(pipe(fds), 0);
+	server = fork();
+	if (server == 0) {
+		prctl(PR_SET_PDEATHSIG, SIGKILL);
+		dup2(fds[1], 1);
+		execv(rehome_program, argv);
+		_exit(127);
+	}
+	close(fds[1]);
+	f = fdopen(fds[0], "r");
+	ck_assert_int_eq(fscanf(f,
+				"students: http://127.0.0.1:%hu/#%32s teacher: "
+				"http://127.0.0.1:%*u/teacher#%32s",
+				&port, code, teacher),
+			 3);
+	fclose(f);
+}
+
+/* Also waits for the students' processes, which this process inherits if they outlive the server. */
+static void stop(int signal)
+{
+	static struct sim_process tree[SIM_PROC_LIST_MAX];
+	const size_t n = sim_proc_list(server, tree);
+	int status;
+
+	kill(server, signal);
+	ck_assert_int_eq(waitpid(server, &status, 0), server);
+	ck_assert_int_eq(status, signal == SIGKILL ? SIGKILL : 0);
+	for (size_t i = 1; i < n; i++)
+		ck_assert(waitpid(tree[i].pid, NULL, 0) < 0 ? errno == ECHILD : signal == SIGKILL);
+	server = 0;
+}
+
+static void set_up(void)
+{
+	rehome_set_up();
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	ck_assert_int_eq(prctl(PR_SET_CHILD_SUBREAPER, 1), 0);
+}
+
+static void tear_down(void)
+{
+	if (server)
+		stop(SIGINT);
+	rehome_tear_down();
+}
+
+/* Without a body, it is a GET. Reads until the expected text has arrived. */
+static void ask(const char *token, const char *path, const char *body, const char *expected)
+{
+	char words[2000];
+
+	snprintf(words, sizeof(words),
+		 "%s %s HTTP/1.0\r\nX-Rehome-Token: %s\r\nContent-Length: %zu\r\n\r\n%s",
+		 body ? "POST" : "GET", path, token, body ? strlen(body) : 0, body ? body : "");
+	http_ask(port, words, strcmp(path, "/events") != 0 ? NULL : expected);
+	rehome_says(expected);
+}
+
+static void join(secret key, const char *name)
+{
+	char body[300];
+
+	snprintf(body, sizeof(body), "{\"name\":\"%s\"}", name);
+	ask(code, "/join", body, "{\"key\":\"");
+	ck_assert_int_eq(sscanf(strstr(rehome_output, "{\"key\":\""), "{\"key\":\"%32s", key), 1);
+}
+
+static void answer(const char *key, const char *words, const char *expected)
+{
+	char body[100];
+
+	snprintf(body, sizeof(body), "{\"answer\":\"%s\"}", words);
+	ask(key, "/events", NULL, "\"asks\":");
+	ask(key, "/answer", body, expected);
+}
+
+static void write_lesson(const char *question, const char *right, const char *rest)
+{
+	char text[1000];
+
+	snprintf(text, sizeof(text),
+		 "lesson { title = 'Own', clause = 'CMF-01', text = 'Text' }\n"
+		 "local c = cluster [[ return { nodes = { 'ccm1' } } -- SOURCE ]]\n"
+		 "local q = ask('%s', { 'yes', 'no' })\n%s\nreveal(q, '%s', 'REASON')\n",
+		 question, rest, right);
+	rehome_write("own.lua", text);
+}
+
+static pid_t student_process(size_t n)
+{
+	static struct sim_process tree[SIM_PROC_LIST_MAX];
+
+	ck_assert_uint_gt(sim_proc_list(server, tree), n);
+	return tree[n].pid;
+}
+
+START_TEST(grades_are_those_of_the_lesson_command)
+{
+	static const char *const orders[] = { "4 2 3 1", "4 2 1 3", "3 1 4 2", "1 2 4 3" };
+	static char expected[4000];
+	char typed[40], words[200];
+	FILE *f;
+
+	rehome_write("g.csv", "\xef\xbb\xbfname,lesson,clause,question,given,right,points\r\n");
+	start("1 2");
+	for (int i = 0; i < 4; i++) {
+		snprintf(words, sizeof(words), "=%d, \xc3\xa9 <b>'", i);
+		join(s1, words);
+		ask(s1, "/lesson", LESSON_1, FINE);
+		ask(s1, "/time", "{\"time\":\"100\"}", FINE);
+		answer(s1, i % 2 ? "ccm3" : "ccm2", FINE);
+		answer(s1, "2", FINE);
+		answer(s1, orders[i], FINE);
+		snprintf(typed, sizeof(typed), "%s\n2\n%s\n", i % 2 ? "ccm3" : "ccm2", orders[i]);
+		snprintf(words, sizeof(words),
+			 "lesson 1 --export g.csv --student \"=%d, \xc3\xa9 <b>'\"", i);
+		rehome_typed(typed, words);
+		ck_assert(!rehome_said("has no column"));
+	}
+	f = fopen("g.csv", "r");
+	ck_assert_ptr_nonnull(f);
+	ck_assert_uint_gt(fread(expected, 1, sizeof(expected) - 1, f), 0);
+	fclose(f);
+	ask(teacher, "/grades.csv", NULL, expected);
+	rehome_says("\"'=3, ");
+	rehome_says(",33\r\n");
+	rehome_says(",66\r\n");
+	ck_assert_str_eq(strstr(rehome_output, expected), expected);
+}
+END_TEST
+
+START_TEST(only_the_first_answer_counts_and_it_survives_a_kill)
+{
+	char links[100], again[100];
+
+	write_lesson("Sure?", "yes", "advance '1s'");
+	start("own.lua");
+	snprintf(links, sizeof(links), "%u %s %s", port, code, teacher);
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s1, "/lesson", OWN, FINE);
+	ask(s1, "/time", "{\"time\":\"100\"}", FINE);
+	answer(s1, "no", FINE);
+	ask(s1, "/events", NULL, "REASON");
+	ask(s1, "/time", "{\"time\":\"back\"}", "\"status\":");
+	ask(s1, "/answer", "{\"answer\":\"yes\"}", "no question is waiting");
+	ask(s1, "/lesson", "{}", FINE);
+	ask(s1, "/lesson", OWN, FINE);
+	ask(s1, "/answer", "{\"answer\":\"yes\"}", "no question is waiting");
+	ask(s1, "/events", NULL, "\"given\":\"no\"");
+	stop(SIGKILL);
+
+	start("own.lua");
+	snprintf(again, sizeof(again), "%u %s %s", port, code, teacher);
+	ck_assert_str_eq(again, links);
+	ask(s1, "/events", NULL, "\"given\":\"no\"");
+	ask(s1, "/answer", "{\"answer\":\"yes\"}", "no question is waiting");
+	ask(teacher, "/grades.csv", NULL,
+	    "\ns1,own,CMF-01,Sure?,no,yes,0\r\ns2,own,CMF-01,Sure?,,yes,0\r\n");
+	ck_assert_int_eq(rehome_run("class own.lua"), 2);
+	rehome_says("rehome-class.db: in use by another class");
+	stop(SIGTERM);
+
+	write_lesson("Sure?", "no", "");
+	start("own.lua");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100\r\n");
+	stop(SIGTERM);
+	start("1");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100\r\n");
+}
+END_TEST
+
+START_TEST(an_interrupted_write_is_rolled_back)
+{
+	pid_t writer;
+	sqlite3 *db;
+
+	write_lesson("Sure?", "yes", "");
+	start("own.lua");
+	join(s1, "s1");
+	ask(s1, "/lesson", OWN, FINE);
+	answer(s1, "yes", FINE);
+	stop(SIGKILL);
+	writer = fork();
+	if (writer == 0) {
+		sqlite3_open("rehome-class.db", &db);
+		sqlite3_exec(db, "BEGIN; DELETE FROM answer", NULL, NULL, NULL);
+		sqlite3_db_cacheflush(db);
+		raise(SIGKILL);
+	}
+	waitpid(writer, NULL, 0);
+	ck_assert_int_eq(access("rehome-class.db-journal", F_OK), 0);
+	start("own.lua");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,yes,yes,100\r\n");
+}
+END_TEST
+
+START_TEST(an_answer_that_cannot_be_stored_is_not_accepted)
+{
+	write_lesson("Sure?", "yes", "");
+	start("own.lua");
+	join(s1, "s1");
+	write_lesson("Edited?", "yes", "");
+	ask(s1, "/lesson", OWN, FINE);
+	answer(s1, "yes", "your answer was not stored");
+	ask(teacher, "/state", NULL, "\"problem\":\"a lesson file has changed");
+	write_lesson("Sure?", "yes", "");
+	ask(s1, "/lesson", OWN, FINE);
+	ck_assert_int_eq(rename("rehome-class.db", "moved"), 0);
+	answer(s1, "yes", "your answer was not stored");
+	ask(teacher, "/state", NULL, "\"problem\":\"rehome-class.db: ");
+	ck_assert_int_eq(rename("moved", "rehome-class.db"), 0);
+	answer(s1, "no", FINE);
+	ask(teacher, "/state", NULL, "\"problem\":\"\"");
+	ask(teacher, "/grades.csv", NULL, "Sure?,no,yes,0");
+}
+END_TEST
+
+START_TEST(a_student_reaches_only_their_own_console)
+{
+	static const char *const refused[][2] = {
+		{ "/lesson", "{\"name\":\"own.lua\"}" },
+		{ "/lesson", "{\"name\":\"./own.lua\"}" },
+		{ "/lesson", LESSON_1 },
+		{ "/do", "{\"verb\":\"say\",\"subject\":\"phone\",\"name\":\"1001\"}" },
+		{ "/do", "{\"verb\":\"spawn\"}" },
+		{ "/do", "{\"verb\":\"kill\",\"verb\":\"admin\"}" },
+		{ "/do", "{\"verb\":\"at\"}" },
+		{ "/do", "no JSON" },
+	};
+
+	write_lesson("Sure?", "yes", "c:kill 'ccm1'");
+	start("own.lua --topology two-groups");
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s1, "/do", KILL, FINE);
+	ask(s1, "/events", NULL, DOWN);
+	ask(s2, "/do", STATUS, "two-groups");
+	ck_assert(!rehome_said("\\\"down\\\"") && !rehome_said("password"));
+	for (size_t i = 0; i < sizeof(refused) / sizeof(refused[0]); i++)
+		ask(s1, refused[i][0], refused[i][1], "not available in this class");
+	ask(s1, "/save", "{\"name\":\"x\"}", " 404 ");
+	ask(s1, "/scenario", NULL, " 404 ");
+	for (const char *const *key = (const char *[]){ s1, code, "", NULL }; *key; key++) {
+		ask(*key, "/state", NULL, " 403 ");
+		ask(*key, "/grades.csv", NULL, " 403 ");
+	}
+	ask(code, "/do", KILL, " 403 ");
+	ask("'OR''='", "/lessons", NULL, " 403 ");
+
+	ask(s2, "/lesson", OWN, FINE);
+	ask(s2, "/events", NULL, "\"asks\":");
+	ask(s2, "/time", "{\"time\":\"step\"}", "answer the question first");
+	ask(s2, "/do", KILL, "read-only until");
+	ask(s2, "/events", NULL, "\"providers\"");
+	ck_assert(!rehome_said("SOURCE") && !rehome_said("REASON") && !rehome_said(DOWN));
+}
+END_TEST
+
+START_TEST(names_and_seats_are_limited)
+{
+	char name[200] = "", body[300];
+
+	start("1 --students 2");
+	join(s1, " s1 \\u00a0x");
+	ask(s1, "/lessons", NULL, "\"student\":\"s1 x\"");
+	ask(code, "/join", "{\"name\":\"S1  X\\u200b\"}", "That name is taken");
+	ask(code, "/join", "{\"name\":\" \"}", "1 to 60 characters");
+	ask(code, "/join", "{\"name\":\"s\\n2\"}", "1 to 60 characters");
+	ask(code, "/join", "{\"name\":\"\xff\"}", "1 to 60 characters");
+	ask(s1, "/join", "{\"name\":\"s2\"}", "for another class");
+	for (size_t i = 0; i < 60; i++)
+		memcpy(name + 2 * i, "\xc3\xa9", 3);
+	snprintf(body, sizeof(body), "{\"name\":\"%sx\"}", name);
+	ask(code, "/join", body, "1 to 60 characters");
+	join(s2, name);
+	ask(code, "/join", "{\"name\":\"s3\"}", "The class is full");
+}
+END_TEST
+
+/* The class checks lessons at startup, so the costly version is written afterward. */
+START_TEST(a_process_that_reaches_a_limit_is_replaced)
+{
+	write_lesson("Sure?", "yes", "");
+	start(_i ? "own.lua --memory 64" : "own.lua --cpu 1");
+	join(s1, "s1");
+	rehome_write("own.lua",
+		     _i ? "local t = {} for i = 1, 100 do t[i] = ('x'):rep(1e6 + i) end\n"
+			  "while true do end"
+			: "while true do local s = ('x'):rep(1e6) end");
+	ask(s1, "/lesson", OWN, _i ? "reached its memory limit" : "reached its limit of CPU time");
+	if (!_i)
+		ask(s1, "/do", KILL, FINE);
+}
+END_TEST
+
+START_TEST(a_stuck_process_disturbs_nobody_and_an_idle_one_sleeps)
+{
+	double before;
+	pid_t stuck;
+
+	write_lesson("Sure?", "yes", "");
+	start("own.lua");
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s1, "/do", KILL, FINE);
+	stuck = student_process(1);
+	do {
+		before = sim_proc_switches(stuck);
+		usleep(200000);
+	} while (sim_proc_switches(stuck) > before);
+	kill(stuck, SIGSTOP);
+	ask(s1, "/events", NULL, "200 OK");
+	ask(s2, "/lesson", OWN, FINE);
+	answer(s2, "yes", FINE);
+	kill(stuck, SIGKILL);
+	while (kill(stuck, 0) == 0)
+		usleep(1000);
+	ask(s1, "/do", KILL, FINE);
+}
+END_TEST
+
+START_TEST(bad_input_is_refused_before_the_class_starts)
+{
+	static const char *const cases[][2] = {
+		{ "99", "there is no lesson '99'" },
+		{ "1 01", "two lessons are named" },
+		{ "own.lua", "own.lua does not pass" },
+		{ "plain.lua", "must have 1 to 64 questions" },
+		{ "1 --topology none", "none" },
+		{ "1 --students 201", "--students must be 1 to 200" },
+		{ "1 --port 70000", "--port must be 0 to 65535" },
+		{ "1 --store own.lua", "own.lua: file is not a database" },
+		{ "1 --store other.db", "other.db is not a class's store" },
+		{ "1 --store no/such.db", "No such file" },
+	};
+	sqlite3 *db;
+
+	write_lesson("Sure?", "maybe", "");
+	rehome_write("plain.lua", "local c = cluster 'three-nodes'");
+	sqlite3_open("other.db", &db);
+	sqlite3_exec(db, "CREATE TABLE t(x)", NULL, NULL, NULL);
+	sqlite3_close(db);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		ck_assert_int_eq(rehome_run("class %s", cases[i][0]), 2);
+		rehome_says(cases[i][1]);
+	}
+	ck_assert(rehome_wrote("own.lua", "REASON"));
+}
+END_TEST
+
+static void visit(const char *page, const char *token)
+{
+	char address[200];
+
+	snprintf(address, sizeof(address), "http://127.0.0.1:%u/%s#%s", port, page, token);
+	browser_open(address);
+}
+
+START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
+{
+	write_lesson("Sure?", "yes", "");
+	browser_begin();
+	start("own.lua");
+	join(s2, "s2");
+	ask(s2, "/lesson", OWN, FINE);
+	answer(s2, "no", FINE);
+	visit("", code);
+	browser_click("#name");
+	browser_type("<b>s1</b>");
+	browser_press("Enter");
+	browser_shows("document.getElementById('student').textContent === '<b>s1</b>'");
+	browser_click("[data-lesson=own]");
+	browser_click_button("yes");
+	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	browser_reload();
+	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	visit("teacher", teacher);
+	browser_shows("document.querySelectorAll('#students tr').length === 2");
+	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('.option')].map(o => "
+				     "o.textContent).join()"),
+			 "yes \xe2\x9c\x93"
+			 "1<b>s1</b>,no1s2");
+	visit("", code);
+	browser_click_button("Continue as <b>s1</b>");
+	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	browser_end();
+}
+END_TEST
+
+#define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		CASE(grades_are_those_of_the_lesson_command),
+		CASE(only_the_first_answer_counts_and_it_survives_a_kill),
+		CASE(an_interrupted_write_is_rolled_back),
+		CASE(an_answer_that_cannot_be_stored_is_not_accepted),
+		CASE(a_student_reaches_only_their_own_console),
+		CASE(names_and_seats_are_limited),
+		{ "a_process_that_reaches_a_limit_is_replaced",
+		  a_process_that_reaches_a_limit_is_replaced, set_up, tear_down, .loop_to = 2 },
+		CASE(a_stuck_process_disturbs_nobody_and_an_idle_one_sleeps),
+		CASE(bad_input_is_refused_before_the_class_starts),
+		CASE(a_student_joins_and_the_teacher_sees_the_answer),
+	};
+
+	return suite_main(argc, argv, "e2e/test_class", cases, sizeof(cases) / sizeof(cases[0]));
+}
