@@ -82,9 +82,11 @@ START_TEST(each_example_of_what_the_command_does_itself_runs)
 	for (size_t i = 0; i < n; i++)
 		if ((verbs[i].where & SIM_HERE) && strcmp(verbs[i].name, "up") != 0 &&
 		    strcmp(verbs[i].name, "run") != 0 && strcmp(verbs[i].name, "down") != 0 &&
-		    strcmp(verbs[i].name, "new") != 0 && strcmp(verbs[i].name, "console") != 0)
+		    strcmp(verbs[i].name, "new") != 0 && strcmp(verbs[i].name, "console") != 0 &&
+		    strcmp(verbs[i].name, "class") != 0)
 			runs(verbs[i].name);
 	serves("console");
+	serves("class");
 	runs("down");
 }
 END_TEST
