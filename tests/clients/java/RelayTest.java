@@ -187,8 +187,7 @@ class RelayTest {
                 foreign.toString());
         set("cert.file", foreign);
         set("cert.password", "secret");
-        assertTrue(assertThrows(PlatformException.class, () -> open("app", "")).getMessage()
-                .contains("certificate"));
+        fails(SECURITY, "of this cluster");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package com.cisco.jtapi;
 
-import static com.cisco.jtapi.extensions.CiscoJtapiException.CTIERR_CTI_FAILURE;
-import static com.cisco.jtapi.extensions.CiscoJtapiException.CTIERR_INVALID_PARAMETER;
+import static com.cisco.jtapi.extensions.CiscoJtapiException.*;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.*;
@@ -9,6 +8,7 @@ import java.net.*;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.regex.*;
+import javax.net.ssl.KeyManager;
 
 /** A connection to the relay (docs/relay.md). Tests can use it to run commands on the cluster. */
 public final class RelayConnection implements AutoCloseable {
@@ -28,21 +28,23 @@ public final class RelayConnection implements AutoCloseable {
         String text = settings.variable("relay");
         address = ADDRESS.matcher(text);
         boolean valid = address.matches() && Integer.parseInt(address.group(3)) <= 65535;
+        String pin = valid ? address.group(4) : null;
         boolean tls = valid && ("tls".equalsIgnoreCase(address.group(1))
-                || address.group(4) != null || !settings.variable("cert.file").isEmpty());
+                || pin != null || !settings.variable("cert.file").isEmpty());
         if (!valid || tls && "tcp".equalsIgnoreCase(address.group(1))) {
             throw new PlatformExceptionImpl(CTIERR_INVALID_PARAMETER, "REHOME_RELAY (rehome.relay)"
                     + " is '" + text + "'; " + (valid ? "a certificate needs tls://" : "use"
                     + " HOST:PORT or tls://HOST:PORT?sha256=HEX, as 'rehome env' prints it"));
         }
         try {
+            KeyManager[] keys = RelayTls.keys(settings); // slow, so before the relay's time limit
             socket.connect(new InetSocketAddress(
                     address.group(2), Integer.parseInt(address.group(3))), seconds * 1000);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(seconds * 1000);
-            Socket stream = tls ? RelayTls.handshake(socket, settings, address.group(4)) : socket;
-            in = new BufferedReader(new InputStreamReader(stream.getInputStream(), UTF_8));
-            out = stream.getOutputStream();
+            Socket link = tls ? RelayTls.handshake(socket, settings, keys, pin) : socket;
+            in = new BufferedReader(new InputStreamReader(link.getInputStream(), UTF_8));
+            out = link.getOutputStream();
             hello = ask(request.with("hello", 1));
             if (!hello.event().equals("Hello") || hello.number("version") != 1) {
                 throw new IOException("it does not use version 1 of the relay protocol");
@@ -97,7 +99,8 @@ public final class RelayConnection implements AutoCloseable {
             Message reply = Message.parse(first == '{' ? "{" + in.readLine() : "");
             if (reply.event().equals("RelayError")) {
                 String why = this + ": " + reply.text("text");
-                throw new PlatformExceptionImpl(CTIERR_CTI_FAILURE, why);
+                throw why.contains("certificate") ? RelayTls.refusal(why)
+                        : new PlatformExceptionImpl(CTIERR_CTI_FAILURE, why);
             }
             return reply;
         } catch (IOException | IllegalArgumentException e) {

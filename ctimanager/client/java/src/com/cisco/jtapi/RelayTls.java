@@ -19,9 +19,8 @@ final class RelayTls {
     }
 
     /** Verifies the relay by its fingerprint or, if that is null, with REHOME_CA_FILE. */
-    static Socket handshake(Socket socket, Settings settings, String fingerprint)
+    static Socket handshake(Socket socket, Settings settings, KeyManager[] keys, String fingerprint)
             throws IOException, GeneralSecurityException {
-        KeyManager[] keys = keys(settings);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, fingerprint == null ? authority(settings.variable("ca.file"))
                 : new TrustManager[] {new Pinned(fingerprint)}, null);
