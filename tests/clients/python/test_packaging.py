@@ -1,5 +1,7 @@
 """The installed package, jar and JUnit example."""
+import json
 import os
+import shutil
 import subprocess
 import sys
 from importlib.metadata import distributions
@@ -81,3 +83,18 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
     assert " 2 tests successful" in output and " 1 tests failed" in output, output
     [report] = (tmp_path / "rehome-report").iterdir()
     assert f"Rehome report: {report}" in output and "ccm9" in report.read_text()
+
+    # Remotely, BrokenTest asks for another topology. Only the JVM's own directory is in PATH.
+    name = ("--cluster", f"junit{os.getpid()}")
+    run("rehome", "up", "three-nodes", "--relay", "--relay-at=127.0.0.1:0", "--random-passwords",
+        *name)
+    try:
+        variables = json.loads(run("rehome", "env", "--json", "--user=ivr", *name))
+        output = run("java", *QUICK_JVM, "-cp", path,
+                     "org.junit.platform.console.ConsoleLauncher", "--select-package=example",
+                     cwd=tmp_path, status=1, **variables,
+                     PATH=os.path.dirname(os.path.realpath(shutil.which("java"))))
+    finally:
+        run("rehome", "down", *name)
+    assert " 2 tests successful" in output and " 1 tests failed" in output, output
+    assert "the test needs 'rehome up --nodes=1'" in output
