@@ -278,7 +278,7 @@ def test_faults_reach_a_program_and_its_bridge(remote, tmp_path):
         shell = cluster.spawn('echo "$REHOME_USER|$REHOME_RELAY_TOKEN|$OWN|$PWD|é"', cwd=tmp_path,
                               env={"OWN": "x y"})
         shell.wait_for_output(f"||x y|{tmp_path}|é\n")
-        with pytest.raises(rehome.InvalidRequest, match="password of other"):
+        with pytest.raises(rehome.InvalidRequest, match="password=, or .* --user other"):
             cluster.spawn("true", user="other")
         with pytest.raises(rehome.CommandError, match="cannot start"):
             cluster.spawn([tmp_path / "absent"])

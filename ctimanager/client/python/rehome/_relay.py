@@ -13,6 +13,7 @@ from ._channel import LINE_MAX, Channel, Message
 from ._command import variable
 from .errors import BridgeError, InvalidRequest
 
+__tracebackhide__ = True  # for pytest, which would show the token
 ADDRESS = re.compile(r"(?:tcp://|(tls)://)?([\w.-]+):(\d{1,5})/?"
                      r"(?(1)(?:\?sha256=((?::?[\da-f]{2}){32}))?)", re.ASCII | re.IGNORECASE)
 KEEPALIVE_INTERVAL = 0.2

@@ -14,6 +14,7 @@ from ._process import Process
 from ._relay import RelayChannel, connections
 from .errors import CommandError, InvalidRequest
 
+__tracebackhide__ = True  # for pytest
 SECRETS = ("REHOME_RELAY_TOKEN", "REHOME_TOKEN", "REHOME_USER", "REHOME_PASSWORD")
 
 _turns: set[int] = set()  # the threads that have one
@@ -59,8 +60,7 @@ class Remote(ExitStack):
         if user and password is None:
             password = variable("REHOME_PASSWORD")
             if not password or variable("REHOME_USER").lower() not in ("", user.lower()):
-                raise InvalidRequest(f"spawn: the relay does not reveal the password of {user}; "
-                                     f"give password=, or use 'rehome env --user {user}'")
+                raise InvalidRequest(f"spawn: give password=, or use 'rehome env --user {user}'")
         if (old := self.processes.get(f"app:{name}")) and not old.exit_reason():
             raise CommandError(f"spawn: there is an application {name} already; use another name")
         (placeholder := RelayChannel(self.address, name=name)).finish()  # creates the fault target
