@@ -16,7 +16,7 @@ return {
 		menus = { welcome = { say = "Hello", keys = { ["1"] = "1001" } } },
 	} } },
 }
-]])
+]], { virtual = true })
 local agent, caller = c:phone "1001", c:phone "1002"
 advance "1s"
 
