@@ -74,6 +74,8 @@ START_TEST(ctf_01_a_remote_application_fails_over_and_is_a_fault_target)
 	remote_send(second, LOGIN);
 	remote_expect(app, "'event':'ProviderInService'");
 	command(commands, "'applications'", 0, "(remote)");
+	remote_send(commands, "{'command':['status','--json']}");
+	ck_assert(!strstr(remote_expect(commands, "{'status':0"), "password"));
 	command(commands, "'kill','ccm1:ctimanager'", 0, "");
 	ck_assert(strstr(remote_expect(app, "'event':'ProviderInService'"), "ccm2"));
 	command(commands, "'report'", 0, "app:ivr");

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -122,6 +123,34 @@ static json_t *run(struct relay_client *c, struct sim_command *command, const ch
 			 contents(output), "error", contents(errors));
 }
 
+/* A topology's text has passwords. Tests only compare it, so they get a hash that ignores white space. */
+static void hide_topology(json_t *response)
+{
+	const json_t *output = json_object_get(response, "output");
+	json_t *status = json_loads(json_string_value(output), 0, NULL);
+	json_t *topology = json_object_get(status, "topology");
+	const char *text = json_string_value(json_object_get(topology, "text"));
+	uint8_t hash[crypto_hash_sha256_BYTES];
+	crypto_hash_sha256_state state;
+	char hex[2 * sizeof(hash) + 1], *changed;
+
+	if (text) {
+		crypto_hash_sha256_init(&state);
+		for (; *text; text++)
+			if (!strchr(" \t\n\v\f\r", *text))
+				crypto_hash_sha256_update(&state, (const uint8_t *)text, 1);
+		crypto_hash_sha256_final(&state, hash);
+		sodium_bin2hex(hex, sizeof(hex), hash, sizeof(hash));
+		json_object_set_new(topology, "sha256", json_string(hex));
+		json_object_del(topology, "text");
+		changed = json_dumps(status, JSON_COMPACT);
+		json_object_set_new(response, "output",
+				    json_sprintf("%s\n", changed ? changed : ""));
+		free(changed);
+	}
+	json_decref(status);
+}
+
 static void follow(struct relay_client *c, struct sim_command *command)
 {
 	int pair[2] = { -1, -1 };
@@ -144,6 +173,8 @@ static json_t *respond(struct relay_client *c, struct sim_command *command, cons
 	if (at >= 0)
 		once.args[at] = NULL;
 	response = run(c, &once, report_file);
+	if (!strcmp(command->verb->name, "status"))
+		hide_topology(response);
 	if (at >= 0 && command->args[at] &&
 	    !json_integer_value(json_object_get(response, "status")))
 		follow(c, command);

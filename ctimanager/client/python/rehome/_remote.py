@@ -1,6 +1,7 @@
 """A turn on a running cluster, through its relay. Spawned programs run on this computer."""
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import tempfile
@@ -101,8 +102,8 @@ class Remote(ExitStack):
     def _check(self, topology: str, wanted: dict[str, Any]) -> None:
         status = json.loads(self._ask("status", "--json"))
         wrong = [f"{k}={v}" for k, v in wanted.items() if v is not None and v != status.get(k)]
-        name, text = status["topology"]["name"], status["topology"].get("text") or "?"
-        if (Path(topology).read_text("utf-8-sig", "replace").split() != text.split()
+        name = status["topology"]["name"]
+        if (_digest(Path(topology)) != status["topology"].get("sha256")
                 if os.path.isfile(topology) else topology not in ("", name)):
             wrong.append(f"the topology {topology}")
         if wrong:
@@ -110,3 +111,8 @@ class Remote(ExitStack):
                 f"the test needs {' and '.join(wrong)}, but the cluster at {self.name} has "
                 f"the topology {name}, speed={status['speed']} and realistic={status['realistic']}"
                 "; start it as the test needs, or unset REHOME_RELAY")
+
+
+def _digest(topology: Path) -> str:
+    text = topology.read_text("utf-8-sig", "replace").encode()
+    return hashlib.sha256(b"".join(text.split())).hexdigest()
