@@ -77,7 +77,7 @@ START_TEST(the_health_check_notices_each_service)
 		      "kill -9 $(child $cluster rehome-relay); unhealthy 'the relay'\n"
 		      "kill -STOP $cluster; (REHOME_HEALTH_TIMEOUT=0.1; unhealthy 'the cluster')\n"
 		      "kill -9 $cluster; ends 137\n"
-		      "start up --nodes 1\n"
+		      "start --speed 2; rehome status --json >said; has said three-nodes\n"
 		      "rehome-health\n"
 		      "rehome down; ends 0\n");
 }
