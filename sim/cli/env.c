@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "common/db/db.h"
 #include "sdl/real.h"
@@ -109,7 +110,7 @@ static int collect(const struct sim_command *command, const char *dir, json_t **
 	const char *node = sim_command_value(command, "node"),
 		   *user = sim_command_value(command, "user");
 	const bool relay = (*variables = sim_relay_variables(dir, user)) != NULL;
-	char url[SIM_CONSOLE_URL_SIZE];
+	char path[PATH_SIZE], url[320] = "";
 
 	if (user && !relay)
 		return sim_fail(
@@ -122,7 +123,8 @@ static int collect(const struct sim_command *command, const char *dir, json_t **
 				user);
 	if (!relay)
 		*variables = json_object();
-	if (*sim_run_dir_console(dir, url))
+	snprintf(path, sizeof(path), "%s/" SIM_CONSOLE_LINK, dir);
+	if (readlink(path, url, sizeof(url) - 1) > 0)
 		json_object_set_new(*variables, "REHOME_CONSOLE", sim_json_text(url));
 	if (add_management(*variables, dir, node, err) == 0 || (relay && !node))
 		return 0;

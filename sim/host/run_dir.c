@@ -320,20 +320,6 @@ void sim_run_dir_listen(const char *path, struct public_addresses *listen)
 		listen->n = 0;
 }
 
-int sim_run_dir_set_console(const char *path, const char *url, struct sim_error *err)
-{
-	char file[SIM_RUN_DIR_SIZE + 8];
-
-	snprintf(file, sizeof(file), "%s/console", path);
-	unlink(file);
-	return url ? write_line(path, "console", url, err) : 0;
-}
-
-char *sim_run_dir_console(const char *path, char url[SIM_CONSOLE_URL_SIZE])
-{
-	return read_line(path, "console", url, SIM_CONSOLE_URL_SIZE);
-}
-
 int sim_run_dir_cluster(const char *path, struct sim_error *err)
 {
 	int cluster = read_number(path, "number");

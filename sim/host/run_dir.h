@@ -54,10 +54,8 @@ struct public_addresses;
 int sim_run_dir_set_listen(const char *path, const struct public_addresses *listen,
 			   struct sim_error *err);
 void sim_run_dir_listen(const char *path, struct public_addresses *listen);
-/* The address, with its token, of the console that serves other machines; NULL or "" = none. */
-#define SIM_CONSOLE_URL_SIZE 320
-int sim_run_dir_set_console(const char *path, const char *url, struct sim_error *err);
-char *sim_run_dir_console(const char *path, char url[SIM_CONSOLE_URL_SIZE]);
+/* A symbolic link to the URL of the console that serves other machines, if there is one. */
+#define SIM_CONSOLE_LINK "console"
 /* The c of its addresses, 127.c.0.n; -1: it cannot be read. */
 int sim_run_dir_cluster(const char *path, struct sim_error *err);
 /* Whether the directory still has that file. Unmap a record that was pruned, to free its space. */

@@ -198,6 +198,7 @@ static void put_head(struct snapshot *s)
 		"{s:o, s:o, s:o}", "name", text(s->topology->name), "path",
 		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->path), "text",
 		sim_json_text(sim_snapshot_omits_source ? NULL : s->topology->source));
+	char listen[PUBLIC_ADDRESSES_SIZE];
 
 	begin_object(s, json_pack("{s:s, s:o, s:o, s:i, s:o, s:b, s:o}", "host",
 				  sim_host_is_virtual(s->host) ? "virtual" : "real", "now",
@@ -205,6 +206,8 @@ static void put_head(struct snapshot *s)
 				  json_sprintf("127.%d.0", o->cluster), "speed", o->speed, "stale",
 				  sim_stale_json(s->host), "realistic", o->realistic, "topology",
 				  topology));
+	if (o->listen.n)
+		fprintf(s->out, ",\"listen\":\"%s\"", public_addresses_text(&o->listen, listen));
 	begin_array(s, "nodes");
 	for (size_t i = 0; i < s->topology->nodes_n; i++)
 		put(s, i, text(s->topology->nodes[i].name));

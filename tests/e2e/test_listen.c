@@ -90,6 +90,8 @@ START_TEST(another_machine_reaches_sip_rtp_and_https_and_nothing_else)
 	ck_assert_msg(far_phone_registers(layouts[_i].sip, password), "%s", rehome_output);
 	list_public_sockets();
 	ck_assert_str_eq(rehome_output, layouts[_i].sockets);
+	ck_assert_int_eq(rehome_run("status --json"), 0);
+	rehome_says(",\"listen\":\"" FIRST);
 
 	network_go_far();
 	sink = rtp_sink_open(FAR, 40000);

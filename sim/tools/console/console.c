@@ -522,7 +522,7 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 				 .arg = &c,
 				 .https = sim_command_value(command, "https") != NULL,
 				 .tls_min = "1.2" };
-	char dir[SIM_RUN_DIR_SIZE], url[SIM_CONSOLE_URL_SIZE];
+	char dir[SIM_RUN_DIR_SIZE], url[320], file[SIM_RUN_DIR_SIZE + 20] = "";
 	unsigned long number = port ? strtoul(port, NULL, 10) : 0;
 	int result = 0;
 
@@ -542,9 +542,12 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 		result = web_new(&c.web, &o, err);
 	if (result == 0) {
 		snprintf(url, sizeof(url), "%s/#%s", web_address(c.web), web_token(c.web));
-		result = c.remote && o.authority ? sim_run_dir_set_console(dir, url, err) : 0;
-	}
-	if (result == 0) {
+		if (c.remote && o.authority) { /* for `rehome env` */
+			snprintf(file, sizeof(file), "%s/" SIM_CONSOLE_LINK, dir);
+			unlink(file);
+			if (symlink(url, file) < 0)
+				perror(file);
+		}
 		printf("the console is at %s\n", url);
 		fflush(stdout);
 		ask_snapshot(&c,
@@ -552,8 +555,8 @@ int sim_console_command(struct sim_command *command, struct sim_error *err)
 		serve(&c);
 		if (c.over)
 			fputs("rehome: " STAGE_GONE "\n", stderr);
-		else if (c.remote && o.authority)
-			sim_run_dir_set_console(dir, NULL, err);
+		else if (*file)
+			unlink(file);
 	}
 	end(&c);
 	return result;

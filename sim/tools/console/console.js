@@ -310,7 +310,9 @@ function drawAdmin() {
 	if (ready) {
 		if (!box.querySelector('a'))
 			box.replaceChildren(el('a', { target: '_blank', rel: 'noopener' }, 'Administration pages'));
-		box.firstChild.href = 'https://' + model.address + '.' + ready.node + ':8443/ccmadmin/';
+		// With --listen, a node without an address of its own shares the first one.
+		const host = model.listen ? model.listen[ready.node - 1] : model.address + '.' + ready.node;
+		box.firstChild.href = 'https://' + (host ? host + ':8443' : model.listen[0] + ':' + (8442 + ready.node)) + '/ccmadmin/';
 		return;
 	}
 	if (model.host !== 'virtual' && own.some(p => p.state === 'starting')) {

@@ -138,7 +138,7 @@ function onPrograms(list, sites) {
 }
 
 function onSnapshot(s) {
-	Object.assign(model, { ready: true, host: s.host, address: s.address, now: s.now, nodes: s.nodes,
+	Object.assign(model, { ready: true, host: s.host, address: s.address, listen: s.listen?.split(','), now: s.now, nodes: s.nodes,
 		topology: s.topology.name, realistic: s.realistic, trunks: s.trunks || [], routeLists: s.route_lists || [] });
 	for (const map of [model.programs, model.byName, model.stations, model.providers, model.links])
 		map.clear();
