@@ -580,7 +580,7 @@ int engine_attach(lua_State *L)
 	if (within && sim_time_parse(within) <= 0)
 		engine_blame(L, within, "within \"%s\" must be a time, such as \"5m\"", within);
 	engine_line_at(e, engine_line(L))->introductions--;
-	e->run->spawns = true;
+	e->run->spawns = e->run->attaches = true;
 	if (e->run->options.real ? !e->run->options.relay.on : e->mode == ENGINE_RUN && e->bundle)
 		engine_blame(L, "attach",
 			     "attach waits for a remote application: add --host=real --relay");

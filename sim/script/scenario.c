@@ -273,9 +273,10 @@ void sim_run_repeat(struct sim_run *run)
 		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s",
 		 shell_text(run->path, path, sizeof(path)), o->real ? "real" : "virtual",
 		 (unsigned long long)o->seed, speed, o->realistic ? " --realistic" : "", busy,
-		 run->spawns ? " --allow-spawn" : "", o->relay.on ? " --relay" : "",
-		 o->strict ? " --strict" : "", o->strict_budgets ? " --strict-budgets" : "",
-		 *mutants ? " --mutant " : "", mutants);
+		 run->spawns && (o->allow_spawn || !run->attaches) ? " --allow-spawn" : "",
+		 o->relay.on ? " --relay" : "", o->strict ? " --strict" : "",
+		 o->strict_budgets ? " --strict-budgets" : "", *mutants ? " --mutant " : "",
+		 mutants);
 }
 
 /* What was begun and not judged to its end is as unknown as the run; where nothing could be judged,

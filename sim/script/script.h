@@ -125,6 +125,7 @@ struct sim_run {
 	char title[64]; /* file name without .lua */
 	struct sim_run_options options;
 	bool spawns;	     /* it starts programs of this machine, and is for the real host */
+	bool attaches;	     /* among them is a remote application */
 	bool asserts;	     /* it has verdicts of its own, by assert() or c:rest() */
 	bool checks;	     /* it can fail by error() or c:rest(), or is a lesson */
 	bool is_data;	     /* the file only returns a table, so it cannot be run */

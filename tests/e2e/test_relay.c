@@ -181,7 +181,7 @@ static const struct {
 	{ "up --relay-at 0.0.0.0:2750", 2, "add --listen" },
 	{ "run attach.lua --relay", 2, "--relay requires --host=real" },
 	{ "run attach.lua --host=real", 2, "add --host=real --relay" },
-	{ "run attach.lua", 2, "c:attach --host=real --relay" },
+	{ "run attach.lua", 2, "c:attach requires --host=real --relay" },
 	{ "run attach.lua --host=real --listen 192.0.2.1", 2, "add --relay" },
 	{ "run attach.lua --host=real --relay-at 2750 -j2", 2, "cannot share" },
 	{ "run attach.lua --host=real --relay-at 0 --listen 192.0.2.1 --no-report", 2,

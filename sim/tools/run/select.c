@@ -76,8 +76,8 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 	if ((s->options.real || s->parity) && run->virtual_only)
 		return "'virtual = true' requires --host=virtual";
 	if (!s->options.real && run->spawns)
-		return "c:spawn requires --host=real --allow-spawn, and c:attach --host=real "
-		       "--relay";
+		return run->attaches ? "c:attach requires --host=real --relay"
+				     : "c:spawn requires --host=real --allow-spawn";
 	return NULL;
 }
 
