@@ -74,9 +74,7 @@ void cti_close(struct cti **cti)
 
 struct sdl_real *cti_real(const struct cti *cti)
 {
-	const struct loop *loop = cti->loop;
-
-	return loop->real;
+	return ((const struct loop *)cti->loop)->real;
 }
 
 int cti_fd(const struct cti *cti)
@@ -86,9 +84,7 @@ int cti_fd(const struct cti *cti)
 
 bool cti_dispatch(struct cti *cti)
 {
-	struct loop *loop = cti->loop;
-
-	return sdl_real_dispatch(loop->real);
+	return sdl_real_dispatch(cti_real(cti));
 }
 
 /* ---- a loop of the library's ---------------------------------------------------------------- */

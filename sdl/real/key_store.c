@@ -30,7 +30,6 @@
 #define DIR_MAX	       200
 
 #define KEY_RELAY ((enum sdl_key_kind)(SDL_KEY_NODE + 1))
-
 static const char *const folders[] = {
 	[SDL_KEY_USER] = "users", [SDL_KEY_NODE] = "nodes", [KEY_RELAY] = "relay"
 };
@@ -357,15 +356,14 @@ int sdl_real_key_for_node(const char *dir, uint8_t node, char *why, size_t why_s
 }
 
 /* Several bridges of one user may start at once. */
-int sdl_real_relay_key(const char *dir, const char *user, enum sdl_relay_key action, char *why,
-		       size_t why_size)
+int sdl_real_relay_key(const char *dir, const char *user, bool wanted, char *why, size_t why_size)
 {
 	int lock = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC), result = 0;
 	struct sdl_key key;
 
 	if (lock < 0 || flock(lock, LOCK_EX) < 0)
 		result = refuse(why, why_size, "cannot lock", dir);
-	else if (action == SDL_RELAY_KEY_ENSURE)
+	else if (wanted)
 		result = ensure(dir, KEY_RELAY, user, why, why_size);
 	else if (sdl_real_key_look(dir, KEY_RELAY, user, &key))
 		result = sdl_real_key_remove(dir, KEY_RELAY, user, why, why_size);

@@ -1,4 +1,4 @@
-/* remote/ADDRESS in the key directory holds the true address of the application at ADDRESS. It is valid
+/* remote.ADDRESS in the key directory holds the true address of the application at ADDRESS. It is valid
  * only while that application locks it, since another one may get the address after a crash. */
 #include "sdl/remote.h"
 
@@ -6,27 +6,21 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sdl/real/host.h"
 
-#define REMOTE_FILE "%s/remote/%08x"
+#define REMOTE_FILE "%s/remote.%08x"
 
 int sdl_real_act_for(struct sdl_real *r, uint32_t ip, char *why, size_t why_size)
 {
 	struct flock lock = { .l_type = F_WRLCK };
 	char path[sizeof(r->keys) + 32];
-	int fd = -1;
+	int fd;
 
-	errno = ENOENT;
-	if (*r->keys) {
-		snprintf(path, sizeof(path), "%s/remote", r->keys);
-		mkdir(path, 0700);
-		snprintf(path, sizeof(path), REMOTE_FILE, r->keys,
-			 127u << 24 | (unsigned)r->options->cluster << 16 | r->config.node);
-		fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-	}
+	snprintf(path, sizeof(path), REMOTE_FILE, r->keys,
+		 127u << 24 | (unsigned)r->options->cluster << 16 | r->config.node);
+	fd = open(*r->keys ? path : "", O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 	if (fd >= 0 && write(fd, &ip, sizeof(ip)) == sizeof(ip) && !fcntl(fd, F_OFD_SETLKW, &lock))
 		return 0;
 	snprintf(why, why_size, "cannot register the client's address: %s", strerror(errno));

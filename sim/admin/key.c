@@ -3,12 +3,12 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include <sqlite3.h>
 #include <unistd.h>
 
 #include "sdl/real.h"
-#include "sim/admin/issued.h"
 #include "sim/base/output.h"
 #include "sim/host/host.h"
 
@@ -17,38 +17,21 @@ struct listing {
 	enum sdl_key_kind kind;
 };
 
-static int insert_row(const struct listing *l, const char *name, const char *key, int64_t made)
-{
-	int rc;
-
-	sqlite3_bind_int(l->stmt, 1, l->kind == SDL_KEY_NODE);
-	sqlite3_bind_text(l->stmt, 2, name, -1, SQLITE_TRANSIENT);
-	sqlite3_bind_text(l->stmt, 3, key, -1, SQLITE_TRANSIENT);
-	sqlite3_bind_int64(l->stmt, 4, made);
-	rc = sqlite3_step(l->stmt) != SQLITE_DONE;
-	sqlite3_reset(l->stmt);
-	sqlite3_clear_bindings(l->stmt);
-	return rc;
-}
-
 static int insert(void *arg, const struct sdl_key *key)
 {
-	return insert_row(arg, key->name, key->public_key, key->made);
-}
-
-static int insert_certificate(void *arg, struct issued *c)
-{
 	const struct listing *l = arg;
-	const int64_t now = certificate_now();
+	time_t at = (time_t)key->made;
+	char made[32] = "";
+	struct tm local;
 
-	sqlite3_bind_int64(l->stmt, 5, c->until);
-	sqlite3_bind_text(l->stmt, 6, c->pkid, -1, SQLITE_TRANSIENT);
-	sqlite3_bind_text(l->stmt, 7,
-			  now > c->until  ? "expired"
-			  : now < c->from ? "not yet valid"
-					  : "valid",
-			  -1, SQLITE_STATIC);
-	return insert_row(l, c->user, c->fingerprint, c->from);
+	if (localtime_r(&at, &local))
+		strftime(made, sizeof(made), "%Y-%m-%d %H:%M:%S", &local);
+	sqlite3_reset(l->stmt);
+	sqlite3_bind_int(l->stmt, 1, l->kind == SDL_KEY_NODE);
+	sqlite3_bind_text(l->stmt, 2, key->name, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(l->stmt, 3, key->public_key, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(l->stmt, 4, made, -1, SQLITE_TRANSIENT);
+	return sqlite3_step(l->stmt) == SQLITE_DONE ? 0 : 1;
 }
 
 int admin_key_table(struct admin *a, struct db_error *err)
@@ -57,25 +40,23 @@ int admin_key_table(struct admin *a, struct db_error *err)
 	struct listing l = { 0 };
 	int rc = sqlite3_exec(sq,
 			      "CREATE TEMP TABLE IF NOT EXISTS rehomekey (pkid INTEGER PRIMARY KEY,"
-			      " node INTEGER, name TEXT, publickey TEXT, made TEXT,"
-			      " expires TEXT, owner TEXT, status TEXT);"
-			      " DELETE FROM temp.rehomekey",
+			      " node INTEGER, name TEXT, publickey TEXT, made TEXT);"
+			      " CREATE TEMP TABLE IF NOT EXISTS rehomekeycert (pkid, user,"
+			      " fingerprint, starts, expires, status);"
+			      " DELETE FROM temp.rehomekey; DELETE FROM temp.rehomekeycert",
 			      NULL, NULL, NULL);
 
 	if (!rc)
 		rc = sqlite3_prepare_v2(sq,
-					"INSERT INTO temp.rehomekey VALUES (NULL, ?1, ?2, ?3,"
-					" datetime(?4, 'unixepoch', 'localtime'),"
-					" datetime(?5, 'unixepoch', 'localtime'), ?6, ?7)",
+					"INSERT INTO temp.rehomekey (node, name, publickey, made)"
+					" VALUES (?1, ?2, ?3, ?4)",
 					-1, &l.stmt, NULL);
-	if (!rc && *a->keys)
-		rc = issued_each(a->keys, insert_certificate, &l);
 	for (l.kind = SDL_KEY_USER; !rc && *a->keys && l.kind <= SDL_KEY_NODE; l.kind++)
 		rc = sdl_real_key_each(a->keys, l.kind, insert, &l);
 	if (rc)
 		rc = db_last_error(a->db, "Listing the keys", err);
 	sqlite3_finalize(l.stmt);
-	return rc;
+	return rc ? rc : admin_usercert_table(a, err);
 }
 
 int admin_key_directory(const struct admin *a, struct db_error *err)
@@ -97,7 +78,7 @@ static int done(struct admin *a, int rc, const char *why, struct db_error *err)
 
 int admin_key_user(struct admin *a, const char *user, char pkid[DB_PKID], struct db_error *err)
 {
-	int rc = admin_look(a, "SELECT pkid FROM " ISSUED_USERS " WHERE name = ?1", 1, &user, pkid,
+	int rc = admin_look(a, "SELECT pkid FROM " ADMIN_USERS " WHERE name = ?1", 1, &user, pkid,
 			    DB_PKID, err);
 
 	if (rc || *pkid)

@@ -5,8 +5,7 @@
 
 #include "sim/admin/object.h"
 
-/* The keys that there are, as a table of this connection: temp.rehomekey. a->keys is the directory.
- * Rows with an `owner`, which is a user's pkid, are certificates. */
+/* The keys that there are, as a table of this connection: temp.rehomekey. a->keys is the directory. */
 int admin_key_table(struct admin *a, struct db_error *err);
 /* Refuses when nobody has said where they are. */
 int admin_key_directory(const struct admin *a, struct db_error *err);
@@ -19,10 +18,17 @@ int admin_userkey_remove(struct admin *a, struct admin_object *o, struct db_erro
 int admin_userkey_forget(struct admin *a, const char *user, struct db_error *err);
 int admin_nodekey_add(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_nodekey_remove(struct admin *a, struct admin_object *o, struct db_error *err);
-/* usercert.c. Issuing serves both add and change. */
+
+/* usercert.c. This file in the key directory maps the fingerprint of each issued certificate to its user,
+ * that user's pkid, starts, expires and state: "current", "revoked" or "replaced". */
+#define ADMIN_ISSUED_FILE "/issued.json"
+#define ADMIN_USERS                                                                                \
+	"(SELECT pkid, userid name FROM enduser UNION ALL SELECT pkid, name FROM applicationuser)"
+/* For admin_key_table: fills temp.rehomekeycert with the current ones. */
+int admin_usercert_table(struct admin *a, struct db_error *err);
 int admin_usercert_issue(struct admin *a, struct admin_object *o, struct db_error *err);
 int admin_usercert_revoke(struct admin *a, struct admin_object *o, struct db_error *err);
-/* Reads "30d", "-1h", or a local date and time as lists show it. False if it is none or too far off. */
-bool admin_usercert_time(const char *text, int64_t now, int64_t *at);
+/* Adds a time such as "30d" or "-1h" to *at. False if it is none, or too long. */
+bool admin_usercert_time(const char *text, int64_t *at);
 
 #endif

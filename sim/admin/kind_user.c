@@ -1,5 +1,4 @@
 /* Users, what they may do, and what they control. */
-#include "sim/admin/issued.h"
 #include "sim/admin/key.h"
 #include "sim/admin/user.h"
 
@@ -171,30 +170,22 @@ static const struct admin_column usercert_columns[] = {
 	{ .name = "file",
 	  .type = ADMIN_SECRET,
 	  .place = 'x',
-	  .help = "new file (mode 0600) for the certificate, its key and the authority's "
-		  "certificate: NAME.pem, or NAME.p12 or NAME.pfx for PKCS#12" },
+	  .help = "new file for the certificate and its key: NAME.pem, NAME.p12 or NAME.pfx" },
 	{ .name = "password",
 	  .type = ADMIN_SECRET,
 	  .place = 'x',
-	  .help = "password of a PKCS#12 file; - reads it from standard input (default: "
-		  "$REHOME_CERT_PASSWORD)" },
+	  .help = "for PKCS#12; - reads standard input (default: $REHOME_CERT_PASSWORD)" },
 	{ .name = "status",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_BRIEF,
-	  .expression = "t.status",
-	  .help = "valid, expired or not yet valid" },
-	{ .name = "starts",
 	  .place = 't',
-	  .help = "start of validity, written like expires (default: -1d)" },
+	  .help = "valid, expired or not yet valid" },
+	{ .name = "starts", .place = 't', .help = "start of validity, from now (default: -1d)" },
 	{ .name = "expires",
 	  .how = ADMIN_BRIEF,
 	  .place = 't',
-	  .help = "end of validity: a time from now (90s, 15m, 12h, 30d, -1d) or YYYY-MM-DD "
-		  "[HH:MM:SS] (default: 365d)" },
-	{ .name = "fingerprint",
-	  .type = ADMIN_SHOWN,
-	  .expression = "t.publickey",
-	  .help = "SHA-256 of the certificate" },
+	  .help = "end of validity, from now: 90s, 15m, 12h, 30d, -1d (default: 365d)" },
+	{ .name = "fingerprint", .type = ADMIN_SHOWN, .place = 't', .help = "its SHA-256" },
 	{ .name = NULL },
 };
 static const struct admin_column nodekey_columns[] = {
@@ -279,8 +270,7 @@ const struct admin_kind admin_user_kinds[] = {
 	  .plural = "user keys",
 	  .help = "the key that a user's applications need for encrypted connections",
 	  .can = ADMIN_CAN_ALL,
-	  .from = "(SELECT pkid, name AS user, publickey, made FROM temp.rehomekey WHERE NOT node"
-		  " AND owner IS NULL) AS t",
+	  .from = "(SELECT *, name AS user FROM temp.rehomekey WHERE NOT node) AS t",
 	  .order = "t.user",
 	  .columns = userkey_columns,
 	  .depends = -1,
@@ -292,8 +282,7 @@ const struct admin_kind admin_user_kinds[] = {
 	  .plural = "user certificates",
 	  .help = "the certificate that a user's remote applications present to the relay",
 	  .can = ADMIN_CAN_ALL,
-	  .from = "(SELECT k.*, k.name AS user, k.made AS starts FROM temp.rehomekey AS k "
-		  "JOIN " ISSUED_USERS " AS u ON u.pkid = k.owner AND u.name = k.name) AS t",
+	  .from = "temp.rehomekeycert AS t",
 	  .order = "t.user",
 	  .columns = usercert_columns,
 	  .depends = -1,

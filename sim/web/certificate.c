@@ -23,14 +23,21 @@
 #define CA_DAYS	   3650
 #define KEY_FILE   "ca.key"
 
-/* Functions without a sim_error return a code of GnuTLS, which is negative for an error. */
 struct pair {
 	gnutls_x509_crt_t crt;
 	gnutls_x509_privkey_t key;
+	int error; /* the first code of GnuTLS that was negative; later calls fail or do no harm */
 };
+
+static void check(struct pair *p, int rc)
+{
+	if (rc < 0 && !p->error)
+		p->error = rc;
+}
 
 static void pair_init(struct pair *p)
 {
+	p->error = 0;
 	if (gnutls_x509_crt_init(&p->crt) < 0 || gnutls_x509_privkey_init(&p->key) < 0)
 		abort();
 }
@@ -49,177 +56,136 @@ int64_t certificate_now(void)
 	return now.tv_sec;
 }
 
-static int generate(struct pair *p, const char *name, bool authority)
+/* A pair that expires after that many days. */
+static void generate(struct pair *p, const char *name, bool authority, time_t days)
 {
-	unsigned char serial[16], id[20];
+	const unsigned bits = GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1);
+	const unsigned signs = authority ? GNUTLS_KEY_KEY_CERT_SIGN : 0;
+	unsigned char serial[16], id[20] = { 0 };
 	size_t id_n = sizeof(id);
-	time_t now = certificate_now();
-	int rc = gnutls_x509_privkey_generate(p->key, GNUTLS_PK_ECDSA,
-					      GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0);
 
+	pair_init(p);
 	randombytes_buf(serial, sizeof(serial));
 	serial[0] = (serial[0] & 0x3f) | 0x40; /* positive, and without a leading zero */
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_version(p->crt, 3);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_serial(p->crt, serial, sizeof(serial));
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_dn_by_oid(p->crt, GNUTLS_OID_X520_COMMON_NAME, 0, name,
-						   (unsigned)strlen(name));
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_activation_time(p->crt, now - DAY_S);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_expiration_time(
-			p->crt, now + (time_t)(authority ? CA_DAYS : VALID_DAYS) * DAY_S);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_basic_constraints(p->crt, authority, authority ? 0 : -1);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_key_usage(
-			p->crt, GNUTLS_KEY_DIGITAL_SIGNATURE |
-					(authority ? (unsigned)GNUTLS_KEY_KEY_CERT_SIGN : 0u));
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_key(p->crt, p->key);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_get_key_id(p->crt, 0, id, &id_n);
-	return rc < 0 ? rc : gnutls_x509_crt_set_subject_key_id(p->crt, id, id_n);
+	check(p, gnutls_x509_privkey_generate(p->key, GNUTLS_PK_ECDSA, bits, 0));
+	check(p, gnutls_x509_crt_set_version(p->crt, 3));
+	check(p, gnutls_x509_crt_set_serial(p->crt, serial, sizeof(serial)));
+	check(p, gnutls_x509_crt_set_dn_by_oid(p->crt, GNUTLS_OID_X520_COMMON_NAME, 0, name,
+					       (unsigned)strlen(name)));
+	check(p, gnutls_x509_crt_set_activation_time(p->crt, certificate_now() - DAY_S));
+	check(p, gnutls_x509_crt_set_expiration_time(p->crt, certificate_now() + days * DAY_S));
+	check(p, gnutls_x509_crt_set_basic_constraints(p->crt, authority, authority ? 0 : -1));
+	check(p, gnutls_x509_crt_set_key_usage(p->crt, GNUTLS_KEY_DIGITAL_SIGNATURE | signs));
+	check(p, gnutls_x509_crt_set_key(p->crt, p->key));
+	check(p, gnutls_x509_crt_get_key_id(p->crt, 0, id, &id_n));
+	check(p, gnutls_x509_crt_set_subject_key_id(p->crt, id, id_n));
 }
 
-static int sign(struct pair *p, const struct pair *issuer)
+static void sign(struct pair *p, const struct pair *issuer)
 {
-	unsigned char id[20];
+	unsigned char id[20] = { 0 };
 	size_t id_n = sizeof(id);
-	int rc = gnutls_x509_crt_get_key_id(issuer->crt, 0, id, &id_n);
 
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_authority_key_id(p->crt, id, id_n);
-	return rc < 0 ? rc
-		      : gnutls_x509_crt_sign2(p->crt, issuer->crt, issuer->key, GNUTLS_DIG_SHA256,
-					      0);
+	check(p, issuer->error);
+	if (p->error)
+		return;
+	check(p, gnutls_x509_crt_get_key_id(issuer->crt, 0, id, &id_n));
+	check(p, gnutls_x509_crt_set_authority_key_id(p->crt, id, id_n));
+	check(p, gnutls_x509_crt_sign2(p->crt, issuer->crt, issuer->key, GNUTLS_DIG_SHA256, 0));
 }
 
-static char *text_of(const gnutls_datum_t *pem)
+/* The key or the certificate as PEM, allocated; NULL after an error. */
+static char *export(struct pair *p, bool key)
 {
-	char *text = strndup((const char *)pem->data, pem->size);
+	gnutls_datum_t pem = { 0 };
+	char *text;
 
-	if (!text)
+	if (!p->error)
+		check(p, key ? gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_PEM, NULL,
+								 GNUTLS_PKCS_PLAIN, &pem)
+			     : gnutls_x509_crt_export2(p->crt, GNUTLS_X509_FMT_PEM, &pem));
+	text = p->error ? NULL : strndup((const char *)pem.data, pem.size);
+	if (!text && !p->error)
 		abort();
+	gnutls_free(pem.data);
 	return text;
 }
 
-static int export(const struct pair *p, char **certificate, char **key)
+/* Frees the pair. Returns 0, or -1 with its error. */
+static int finish(struct pair *p, struct sim_error *err)
 {
-	gnutls_datum_t crt_pem = { 0 }, key_pem = { 0 };
-	int rc = gnutls_x509_crt_export2(p->crt, GNUTLS_X509_FMT_PEM, &crt_pem);
-
-	if (rc >= 0 && key)
-		rc = gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_PEM, NULL,
-						       GNUTLS_PKCS_PLAIN, &key_pem);
-	if (rc >= 0)
-		*certificate = text_of(&crt_pem);
-	if (rc >= 0 && key)
-		*key = text_of(&key_pem);
-	gnutls_free(crt_pem.data);
-	gnutls_free(key_pem.data);
-	return rc;
+	pair_free(p);
+	return p->error ? sim_fail(err, SIM_UNKNOWN, "cannot create a certificate: %s",
+				   gnutls_strerror(p->error))
+			: 0;
 }
 
 /* ---- the authority ---- */
 
-static int save(int dir, const char *name, const char *text, mode_t mode)
+static void save(struct pair *p, int dir, bool key)
 {
-	int fd = openat(dir, name, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
-	bool saved = fd >= 0 && dprintf(fd, "%s", text) >= 0;
+	char *text = export(p, key);
+	int fd = openat(dir, key ? KEY_FILE : WEB_AUTHORITY_FILE,
+			O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, key ? 0600 : 0644);
 
+	if (fd < 0 || !text || dprintf(fd, "%s", text) < 0)
+		check(p, GNUTLS_E_FILE_ERROR);
 	if (fd >= 0)
 		close(fd);
-	return saved ? 0 : GNUTLS_E_FILE_ERROR;
+	free(text);
 }
 
-static int create_authority(int dir)
-{
-	char name[40], *certificate = NULL, *key = NULL;
-	struct pair p;
-	int rc;
-
-	/* Clients that trust several clusters find the issuer by its name. */
-	snprintf(name, sizeof(name), "Rehome cluster %08x", randombytes_random());
-	pair_init(&p);
-	rc = generate(&p, name, true);
-	if (rc >= 0)
-		rc = sign(&p, &p);
-	if (rc >= 0)
-		rc = export(&p, &certificate, &key);
-	if (rc >= 0)
-		rc = save(dir, KEY_FILE, key, 0600);
-	if (rc >= 0)
-		rc = save(dir, WEB_AUTHORITY_FILE, certificate, 0644);
-	free(certificate);
-	free(key);
-	pair_free(&p);
-	return rc;
-}
-
-static int load_authority(struct pair *p, const char *dir)
+static void load_authority(struct pair *p, const char *dir)
 {
 	gnutls_datum_t certificate = { 0 }, key = { 0 };
 	char path[PATH_MAX];
-	int rc;
 
 	snprintf(path, sizeof(path), "%s/" WEB_AUTHORITY_FILE, dir);
-	rc = gnutls_load_file(path, &certificate);
+	check(p, gnutls_load_file(path, &certificate));
 	snprintf(path, sizeof(path), "%s/" KEY_FILE, dir);
-	if (rc >= 0)
-		rc = gnutls_load_file(path, &key);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_import(p->crt, &certificate, GNUTLS_X509_FMT_PEM);
-	if (rc >= 0)
-		rc = gnutls_x509_privkey_import(p->key, &key, GNUTLS_X509_FMT_PEM);
+	check(p, gnutls_load_file(path, &key));
+	if (!p->error) {
+		check(p, gnutls_x509_crt_import(p->crt, &certificate, GNUTLS_X509_FMT_PEM));
+		check(p, gnutls_x509_privkey_import(p->key, &key, GNUTLS_X509_FMT_PEM));
+	}
 	gnutls_free(certificate.data);
 	gnutls_free(key.data);
-	return rc;
 }
 
 /* The nodes start at the same time, so the first to get the lock creates it. */
-static int open_authority(struct pair *p, const char *path)
+static void open_authority(struct pair *p, const char *path)
 {
 	int dir = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	int lock = openat(dir, KEY_FILE, O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
-	int rc = lock < 0 || flock(lock, LOCK_EX) < 0 || fchmod(lock, 0600) < 0
-			 ? GNUTLS_E_FILE_ERROR
-			 : 0;
+	bool locked = lock >= 0 && flock(lock, LOCK_EX) == 0 && fchmod(lock, 0600) == 0;
+	char name[40];
 
-	if (rc == 0 && load_authority(p, path) < 0) {
+	pair_init(p);
+	check(p, locked ? 0 : GNUTLS_E_FILE_ERROR);
+	load_authority(p, path);
+	if (locked && p->error) {
+		/* Clients that trust several clusters find the issuer by its name. */
+		snprintf(name, sizeof(name), "Rehome cluster %08x", randombytes_random());
 		pair_free(p);
-		pair_init(p);
-		rc = create_authority(dir);
-		if (rc >= 0)
-			rc = load_authority(p, path);
+		generate(p, name, true, CA_DAYS);
+		sign(p, p);
+		save(p, dir, true);
+		save(p, dir, false);
 	}
 	if (lock >= 0)
 		close(lock);
 	if (dir >= 0)
 		close(dir);
-	return rc;
-}
-
-static int fail(int rc, struct sim_error *err)
-{
-	return sim_fail(err, SIM_UNKNOWN, "cannot create a certificate: %s", gnutls_strerror(rc));
 }
 
 char *web_authority(const char *dir, struct sim_error *err)
 {
-	char *certificate = NULL;
+	char *certificate;
 	struct pair p;
-	int rc;
 
-	pair_init(&p);
-	rc = open_authority(&p, dir);
-	if (rc >= 0)
-		rc = export(&p, &certificate, NULL);
-	if (rc < 0)
-		fail(rc, err);
-	pair_free(&p);
+	open_authority(&p, dir);
+	certificate = export(&p, false);
+	finish(&p, err);
 	return certificate;
 }
 
@@ -239,132 +205,90 @@ void certificate_free(struct certificate *c)
 	free(c->key);
 	free(c->authority);
 	gnutls_free(c->pkcs12.data);
-	*c = (struct certificate){ 0 };
 }
 
 /* 3DES and SHA-1 are the one choice that Java 8, OpenSSL 3 and every Windows read by default. */
-static int export_pkcs12(const struct pair *p, const struct pair *issuer, const char *password,
-			 gnutls_datum_t *out)
+static void export_pkcs12(struct pair *p, const struct pair *issuer, struct certificate *c)
 {
-	const unsigned cipher = GNUTLS_PKCS_PKCS12_3DES;
 	gnutls_datum_t id = { (unsigned char[]){ 1 }, 1 }, key = { 0 };
 	gnutls_pkcs12_bag_t bags[2];
 	gnutls_pkcs12_t file;
-	int rc;
 
 	if (gnutls_pkcs12_init(&file) < 0 || gnutls_pkcs12_bag_init(&bags[0]) < 0 ||
 	    gnutls_pkcs12_bag_init(&bags[1]) < 0)
 		abort();
-	rc = gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_DER, password, cipher, &key);
-	if (rc >= 0)
-		rc = gnutls_pkcs12_bag_set_data(bags[0], GNUTLS_BAG_PKCS8_ENCRYPTED_KEY, &key);
-	if (rc >= 0)
-		rc = gnutls_pkcs12_bag_set_crt(bags[1], p->crt);
-	if (rc >= 0)
-		rc = gnutls_pkcs12_bag_set_crt(bags[1], issuer->crt);
+	check(p, gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_DER, c->password,
+						   GNUTLS_PKCS_PKCS12_3DES, &key));
+	check(p, gnutls_pkcs12_bag_set_data(bags[0], GNUTLS_BAG_PKCS8_ENCRYPTED_KEY, &key));
+	check(p, gnutls_pkcs12_bag_set_crt(bags[1], p->crt));
+	check(p, gnutls_pkcs12_bag_set_crt(bags[1], issuer->crt));
 	for (int i = 0; i < 2; i++) {
-		if (rc >= 0)
-			rc = gnutls_pkcs12_bag_set_key_id(bags[i], 0, &id);
-		if (rc >= 0)
-			rc = gnutls_pkcs12_bag_set_friendly_name(bags[i], 0, "rehome");
-		if (rc >= 0)
-			rc = gnutls_pkcs12_set_bag(file, bags[i]);
+		check(p, gnutls_pkcs12_bag_set_key_id(bags[i], 0, &id));
+		check(p, gnutls_pkcs12_bag_set_friendly_name(bags[i], 0, "rehome"));
+		check(p, gnutls_pkcs12_set_bag(file, bags[i]));
 		gnutls_pkcs12_bag_deinit(bags[i]);
 	}
-	if (rc >= 0)
-		rc = gnutls_pkcs12_generate_mac2(file, GNUTLS_MAC_SHA1, password);
-	if (rc >= 0)
-		rc = gnutls_pkcs12_export2(file, GNUTLS_X509_FMT_DER, out);
+	check(p, gnutls_pkcs12_generate_mac2(file, GNUTLS_MAC_SHA1, c->password));
+	check(p, gnutls_pkcs12_export2(file, GNUTLS_X509_FMT_DER, &c->pkcs12));
 	gnutls_free(key.data);
 	gnutls_pkcs12_deinit(file);
-	return rc;
 }
 
-/* Signs, exports and frees p. rc is the result of preparing it. */
-static int issue(struct certificate *c, struct pair *p, int rc, const char *dir,
-		 const char *password, struct sim_error *err)
+static void describe(struct pair *p, const struct certificate *c)
 {
+	for (const char *const *name = c->names; *name && **name; name++) {
+		struct in_addr ip;
+		const bool is_ip = inet_pton(AF_INET, *name, &ip) == 1;
+
+		check(p, gnutls_x509_crt_set_subject_alt_name(
+				 p->crt, is_ip ? GNUTLS_SAN_IPADDRESS : GNUTLS_SAN_DNSNAME,
+				 is_ip ? (const void *)&ip : *name,
+				 is_ip ? sizeof(ip) : (unsigned)strlen(*name), GNUTLS_FSAN_APPEND));
+	}
+	if (!c->user)
+		return;
+	check(p, gnutls_x509_crt_set_dn_by_oid(p->crt, GNUTLS_OID_LDAP_UID, 0, c->user,
+					       (unsigned)strlen(c->user)));
+	check(p, gnutls_x509_crt_set_activation_time(p->crt, c->starts));
+	check(p, gnutls_x509_crt_set_expiration_time(p->crt, c->expires));
+}
+
+int certificate_make(struct certificate *c, const char *dir, struct sim_error *err)
+{
+	const char *purpose = c->user ? GNUTLS_KP_TLS_WWW_CLIENT : GNUTLS_KP_TLS_WWW_SERVER;
 	gnutls_datum_t der = { 0 };
-	struct pair issuer;
+	struct pair p, issuer;
 
-	*c = (struct certificate){ 0 };
-	pair_init(&issuer);
-	if (rc >= 0 && dir)
-		rc = open_authority(&issuer, dir);
-	if (rc >= 0)
-		rc = sign(p, dir ? &issuer : p);
-	if (rc >= 0)
-		rc = export(p, &c->pem, &c->key);
-	if (rc >= 0 && dir)
-		rc = export(&issuer, &c->authority, NULL);
-	if (rc >= 0 && password)
-		rc = export_pkcs12(p, &issuer, password, &c->pkcs12);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_export2(p->crt, GNUTLS_X509_FMT_DER, &der);
-	if (rc >= 0)
-		certificate_fingerprint(&der, c->fingerprint);
-	else
-		certificate_free(c);
+	/* A user's common name is no host name, because some clients ignore the purpose. A self-signed
+	 * certificate is its own authority: a client that is given it trusts only this server. */
+	generate(&p, c->user ? "Rehome CTI user" : dir ? *c->names : "Rehome", !dir, VALID_DAYS);
+	describe(&p, c);
+	if (dir) {
+		check(&p, gnutls_x509_crt_set_key_purpose_oid(p.crt, purpose, 0));
+		open_authority(&issuer, dir);
+		c->authority = export(&issuer, false);
+		sign(&p, &issuer);
+		if (c->password && !p.error)
+			export_pkcs12(&p, &issuer, c);
+		pair_free(&issuer);
+	} else {
+		sign(&p, &p);
+	}
+	c->pem = export(&p, false);
+	c->key = export(&p, true);
+	check(&p, gnutls_x509_crt_export2(p.crt, GNUTLS_X509_FMT_DER, &der));
+	certificate_fingerprint(&der, c->fingerprint);
 	gnutls_free(der.data);
-	pair_free(p);
-	pair_free(&issuer);
-	return rc < 0 ? fail(rc, err) : 0;
-}
-
-static int add_name(gnutls_x509_crt_t crt, const char *name)
-{
-	struct in_addr address;
-
-	if (inet_pton(AF_INET, name, &address) == 1)
-		return gnutls_x509_crt_set_subject_alt_name(crt, GNUTLS_SAN_IPADDRESS, &address,
-							    sizeof(address), GNUTLS_FSAN_APPEND);
-	return gnutls_x509_crt_set_subject_alt_name(crt, GNUTLS_SAN_DNSNAME, name,
-						    (unsigned)strlen(name), GNUTLS_FSAN_APPEND);
-}
-
-int certificate_for_server(struct certificate *c, const char *dir, const char *const *names,
-			   struct sim_error *err)
-{
-	struct pair p;
-	int rc;
-
-	pair_init(&p);
-	/* Without an authority it is its own: a client that is given it trusts only this server. */
-	rc = generate(&p, dir ? *names : "Rehome", !dir);
-	for (; rc >= 0 && *names && **names; names++)
-		rc = add_name(p.crt, *names);
-	if (rc >= 0 && dir)
-		rc = gnutls_x509_crt_set_key_purpose_oid(p.crt, GNUTLS_KP_TLS_WWW_SERVER, 0);
-	return issue(c, &p, rc, dir, NULL, err);
-}
-
-int certificate_for_user(struct certificate *c, const char *dir, const char *user,
-			 const int64_t valid[2], const char *password, struct sim_error *err)
-{
-	struct pair p;
-	int rc;
-
-	pair_init(&p);
-	/* Some clients ignore the key purpose and take the common name for a host name. */
-	rc = generate(&p, "Rehome CTI user", false);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_dn_by_oid(p.crt, GNUTLS_OID_LDAP_UID, 0, user,
-						   (unsigned)strlen(user));
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_activation_time(p.crt, valid[0]);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_expiration_time(p.crt, valid[1]);
-	if (rc >= 0)
-		rc = gnutls_x509_crt_set_key_purpose_oid(p.crt, GNUTLS_KP_TLS_WWW_CLIENT, 0);
-	return issue(c, &p, rc, dir, password, err);
+	if (p.error)
+		certificate_free(c);
+	return finish(&p, err);
 }
 
 int web_certificate_make(struct web *web, const char *authority, struct sim_error *err)
 {
-	const char *names[] = { web->ip, "localhost", web->name, NULL };
-	struct certificate c;
+	struct certificate c = { .names = { web->ip, "localhost", web->name } };
 
-	if (certificate_for_server(&c, authority, names, err) < 0)
+	if (certificate_make(&c, authority, err) < 0)
 		return -1;
 	web->certificate = c.pem;
 	web->key = c.key;

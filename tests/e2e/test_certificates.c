@@ -49,9 +49,9 @@ START_TEST(grp_06_openssl_is_admitted_only_with_the_users_current_certificate)
 		functions,
 		"connect; says 'CONNECTION_ON_INVALID_PORT.*add usercert'; hang_up\n"
 		"admin add usercert plain --file plain.pem\n"
-		"connect -cert plain.pem; says 'LOGIN_FAILED.*belongs to user plain'; hang_up\n"
+		"connect -cert plain.pem; says 'LOGIN_FAILED.*to another user'; hang_up\n"
 		"admin add usercert guarded --file old.pem --expires -1d\n"
-		"connect -cert old.pem; says 'RelayError.*expired on'\n"
+		"connect -cert old.pem; says 'RelayError.*has expired'\n"
 		"says 'alert certificate expired'; hang_up\n"
 		"echo secret | admin change usercert guarded --file new.p12 --password -\n"
 		"openssl pkcs12 -in new.p12 -passin pass:secret -nodes -out new.pem\n"

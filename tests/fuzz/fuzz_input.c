@@ -55,7 +55,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	struct sim_input in = { .name = "input" };
 	struct sim_error err;
 	char *text;
-	int64_t at;
+	int64_t at = 0;
 
 	if (!size)
 		return 0;
@@ -66,7 +66,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	sim_input_free(&in);
 	fclose(in.file);
 	text = strndup((const char *)data, size);
-	if (admin_usercert_time(text, 1800000000, &at) && llabs(at - 1800000000) > 1825 * 86400)
+	if (admin_usercert_time(text, &at) && llabs(at) > 1825LL * 86400)
 		abort();
 	for (enum sim_syntax syntax = SIM_SYNTAX_PLAIN; syntax <= SIM_SYNTAX_LUA; syntax++) {
 		char *clean = sim_blank_normalized(text, syntax);

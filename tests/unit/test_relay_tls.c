@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "common/base/prng.h"
@@ -156,10 +155,10 @@ START_TEST(grp_06_a_certificate_is_refused_outside_its_validity)
 {
 	DONE("add usercert ivr --file old.pem --expires -1s");
 	present("old.pem");
-	is_refused(GNUTLS_A_CERTIFICATE_EXPIRED, "ivr expired on 20");
+	is_refused(GNUTLS_A_CERTIFICATE_EXPIRED, "ivr has expired");
 	DONE("add usercert acd --file early.pem --starts 2d");
 	present("early.pem");
-	is_refused(GNUTLS_A_CERTIFICATE_EXPIRED, "acd is not valid until 20");
+	is_refused(GNUTLS_A_CERTIFICATE_EXPIRED, "acd is not valid yet");
 	DONE("list usercert");
 	rehome_tells((const char *[]){ "acd", "not yet valid", "ivr", "expired", NULL });
 	DONE("change usercert acd --file new.pem");
@@ -174,19 +173,21 @@ START_TEST(grp_06_a_user_does_not_inherit_the_certificate_of_a_former_one)
 	DONE("add usercert lab --file lab.pem");
 	present("lab.pem");
 	DONE("change applicationuser lab --name lab2");
-	is_refused(GNUTLS_A_CERTIFICATE_REVOKED, "lab has been deleted or renamed");
+	is_refused(GNUTLS_A_CERTIFICATE_REVOKED, "has been deleted or renamed");
 	DONE("remove applicationuser lab2");
 	DONE("add applicationuser lab --password secret");
-	is_refused(GNUTLS_A_CERTIFICATE_REVOKED, "lab has been deleted or renamed");
+	is_refused(GNUTLS_A_CERTIFICATE_REVOKED, "has been deleted or renamed");
 	ck_assert_int_eq(ADMIN("show usercert lab"), 2);
 	DONE("add usercert lab --file again.pem");
 }
 END_TEST
 
-static void present_made(struct certificate *c)
+static void present_made(struct certificate *c, const char *authority)
 {
+	struct sim_error err;
 	char text[4000];
 
+	ck_assert_int_eq(certificate_make(c, authority, &err), 0);
 	snprintf(text, sizeof(text), "%s%s", c->pem, c->key);
 	rehome_write("made.pem", text);
 	certificate_free(c);
@@ -195,30 +196,32 @@ static void present_made(struct certificate *c)
 
 START_TEST(grp_06_only_issued_user_certificates_are_accepted)
 {
-	const int64_t valid[] = { certificate_now() - 100, certificate_now() + 100000 };
-	struct certificate c;
+	const int64_t now = certificate_now();
+	struct certificate c = { .user = "ivr", .starts = now - 100, .expires = now + 100000 };
 	struct sim_error err;
 
 	DONE("add usercert ivr --file ivr.pem");
+	ck_assert_int_eq(certificate_make(&(struct certificate){ .user = "ivr" }, "other", &err),
+			 -1);
 	ck_assert_int_eq(mkdir("other", 0700), 0);
-	ck_assert_int_eq(certificate_for_user(&c, "other", "ivr", valid, NULL, &err), 0);
-	present_made(&c);
+	present_made(&c, "other");
 	is_refused(GNUTLS_A_UNKNOWN_CA, "another cluster");
-	ck_assert_int_eq(certificate_for_server(&c, ".", (const char *[]){ "ivr", NULL }, &err), 0);
-	present_made(&c);
-	is_refused(GNUTLS_A_UNKNOWN_CA, "not a user certificate");
+	present_made(&(struct certificate){ .names = { "ivr" } }, ".");
+	is_refused(GNUTLS_A_UNKNOWN_CA, "is a server's");
 }
 END_TEST
 
 START_TEST(grp_06_odd_names_are_not_confused)
 {
-	static const char *const names[] = { "x,UID=ivr", "ivr+CN=a", "j\303\274rgen o" };
+	static const char *const names[] = { "x,UID=ivr", "ivr+CN=\"a\\", "j\303\274rgen o" };
 
 	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
 		DONE("add enduser '%s'", names[i]);
 		DONE("add usercert '%s' --file odd.pem", names[i]);
 		present("odd.pem");
 		is_user(names[i]);
+		DONE("remove usercert '%s'", names[i]);
+		is_refused(GNUTLS_A_CERTIFICATE_REVOKED, "has been revoked");
 		ck_assert_int_eq(unlink("odd.pem"), 0);
 	}
 	ck_assert_int_eq(ADMIN("add usercert IVR --file odd.pem"), 2);
@@ -235,12 +238,12 @@ START_TEST(a_failed_renewal_changes_nothing)
 		{ "--file link.pem", "link.pem" },
 		{ "--expires 1d", "--file NAME.pem" },
 		{ "--file new.crt", "--file NAME.pem" },
-		{ "--file new.pem --password x", "A PEM file has no password" },
+		{ "--file new.pem --password x", "has no password" },
 		{ "--file new.p12", "REHOME_CERT_PASSWORD" },
 		{ "--file new.PFX --password \303\274", "printable ASCII" },
-		{ "--file new.pem --expires 30", "--expires takes" },
+		{ "--file new.pem --expires 30", "a time from now" },
 		{ "--file new.pem --expires 1826d", "at most 1825 days" },
-		{ "--file new.pem --starts 2d --expires 1d", "expire before it starts" },
+		{ "--file new.pem --starts 2d --expires 1d", "--starts must be earlier" },
 	};
 	struct stat st;
 
@@ -260,40 +263,29 @@ START_TEST(a_failed_renewal_changes_nothing)
 }
 END_TEST
 
-START_TEST(a_time_reads_the_same_as_an_offset_and_as_a_date)
+START_TEST(a_time_reads_the_same_in_each_unit)
 {
-	static const char *const wrong[] = { "",
-					     "d",
-					     "1",
-					     "1dd",
-					     "1.5h",
-					     "1w",
-					     "2027-02-30",
-					     "2027-02-03 12",
-					     "99999999999999999999d" };
-	const int64_t now = 1800000000;
+	static const char *const wrong[] = { "",     "d",  "1",		 "1dd",
+					     "1.5h", "1w", "2027-02-03", "-99999999999999999999d" };
 	struct prng prng;
-	int64_t at;
+	int64_t at = 0;
 
-	ck_assert_int_eq(setenv("TZ", "EET-2", 1), 0);
-	tzset();
 	prng_key(&prng, 1, "test", "times");
 	for (int i = 0; i < 1000; i++) {
-		const int64_t hours = prng_between(&prng, -50000, 50000);
-		const time_t expected = now + hours * 3600;
-		char texts[2][32];
-		struct tm local;
+		const long long days = prng_between(&prng, -2000, 2000);
+		const long long counts[] = { days * 86400, days * 1440, days * 24, days };
 
-		snprintf(texts[0], sizeof(texts[0]), "%lldh", (long long)hours);
-		strftime(texts[1], sizeof(texts[1]), "%F %T", localtime_r(&expected, &local));
-		for (int t = 0; t < 2; t++) {
-			ck_assert_int_eq(admin_usercert_time(texts[t], now, &at),
-					 llabs(hours) <= 1825LL * 24);
-			ck_assert_int_eq(at, expected);
+		for (int unit = 0; unit < 4; unit++) {
+			char text[32];
+
+			at = 0;
+			snprintf(text, sizeof(text), "%lld%c", counts[unit], "smhd"[unit]);
+			ck_assert_int_eq(admin_usercert_time(text, &at), llabs(days) <= 1825);
+			ck_assert_int_eq(at, llabs(days) <= 1825 ? counts[0] : 0);
 		}
 	}
 	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++)
-		ck_assert_msg(!admin_usercert_time(wrong[i], now, &at), "%s", wrong[i]);
+		ck_assert_msg(!admin_usercert_time(wrong[i], &at), "%s", wrong[i]);
 }
 END_TEST
 
@@ -325,7 +317,7 @@ int main(int argc, char **argv)
 		CASE(grp_06_odd_names_are_not_confused),
 		CASE(a_failed_renewal_changes_nothing),
 		SUITE_CASE(a_loopback_media_address_means_the_remote_clients_computer),
-		SUITE_CASE(a_time_reads_the_same_as_an_offset_and_as_a_date),
+		SUITE_CASE(a_time_reads_the_same_in_each_unit),
 	};
 
 	return suite_main(argc, argv, "unit/test_relay_tls", cases,

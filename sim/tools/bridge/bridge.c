@@ -221,12 +221,13 @@ static int bridge(struct bridge *b, struct input *in, const char *dir, int clust
 
 	snprintf(keys, sizeof(keys), "%s/keys", dir);
 	sim_run_dir_listen(dir, &listen);
-	b->exposed = b->remote && listen.n;
+	b->exposed = b->address && listen.n;
 	b->cti = cti_open(&app, &options, why, sizeof(why));
-	if (!b->cti || bridge_remote_begin(b, keys, why, sizeof(why)) < 0) {
+	if (!b->cti)
+		return sim_fail(err, SIM_UNKNOWN, "app-bridge: %s", why);
+	if ((b->address || b->certified) && bridge_remote_begin(b, keys, err) < 0) {
 		cti_close(&b->cti);
-		sim_fail(err, SIM_UNKNOWN, "app-bridge: %s", why);
-		return SIM_UNKNOWN;
+		return err->status;
 	}
 	b->asked = json_object();
 	setvbuf(b->out, output, _IOFBF, sizeof(output));
@@ -249,17 +250,17 @@ int sim_bridge_command(struct sim_command *command, struct sim_error *err)
 	char dir[SIM_RUN_DIR_SIZE] = "", db[SIM_RUN_DIR_SIZE + 16];
 	struct sim_topology *topology = NULL;
 	struct input *in = calloc(1, sizeof(*in));
-	struct bridge b = { .out = stdout };
+	struct bridge b = { .out = stdout,
+			    .address = sim_command_value(command, "remote"),
+			    .certified = sim_command_value(command, "certified") };
 	int cluster, result;
 
 	if (!in)
 		abort();
 	in->fd = STDIN_FILENO;
 	in->keepalive_ns = keepalive ? sim_time_parse(keepalive) : 0;
-	result = bridge_remote_options(&b, command, err);
-	if (result == 0)
-		result = bridge_find_cluster(dir, command->cluster,
-					     sim_command_value(command, "ctimanager"), err);
+	result = bridge_find_cluster(dir, command->cluster,
+				     sim_command_value(command, "ctimanager"), err);
 	cluster = result < 0 ? -1 : sim_run_dir_cluster(dir, err);
 	snprintf(db, sizeof(db), "%s/cluster.db", dir);
 	if (cluster > 0 && sim_topology_read(&topology, db, err) == 0) {

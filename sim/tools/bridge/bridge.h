@@ -35,22 +35,20 @@ struct bridge {
 	uint8_t ctimanagers[CTI_PROVIDERS_MAX + 1][CTI_CTIMANAGERS_MAX];
 	int open_seq[CTI_PROVIDERS_MAX + 1];
 	bool brief[CTI_PROVIDERS_MAX + 1];
-	bool exposed;		   /* to other machines, so default passwords are refused */
-	uint32_t remote;	   /* the client's address; 0 = a trusted local one */
-	const char *certified;	   /* the user of its certificate, or NULL */
-	char key[CTI_KEY_MAX + 1]; /* the file with that user's relay key */
-	struct sim_error refusal;  /* why the current request was not sent, if there is a text */
+	bool exposed;			 /* to other machines, so default passwords are refused */
+	uint32_t remote;		 /* the client's address; 0 = a trusted local one */
+	const char *address, *certified; /* the values of --remote and --certified, or NULL */
+	char key[CTI_KEY_MAX + 1];	 /* the file with that user's relay key */
+	const char *refusal;		 /* why the current request was not sent, or NULL */
 };
 
 /* ---- remote.c: a client that is not trusted ------------------------------------------------- */
 /* Its input is not read while this many requests are unanswered, and their ids are short. */
 #define BRIDGE_REMOTE_ASKED_MAX 4096
 #define BRIDGE_REMOTE_ID_MAX	128
-
-int bridge_remote_options(struct bridge *b, struct sim_command *command, struct sim_error *err);
-int bridge_remote_begin(struct bridge *b, const char *keys, char *why, size_t why_size);
-/* Chooses the key of a ProviderOpen. Returns 0, or a CTI error with *why. */
-uint32_t bridge_remote_login(struct bridge *b, struct cti_provider *how, struct sim_error *why);
+int bridge_remote_begin(struct bridge *b, const char *keys, struct sim_error *err);
+/* Chooses the key of a ProviderOpen. Returns 0, or an error as cti.h does and b->refusal. */
+int bridge_remote_login(struct bridge *b, struct cti_provider *how);
 /* For a client on another computer, a loopback address means that computer. */
 uint32_t bridge_media_address(const struct bridge *b, uint32_t ip);
 const char *bridge_remote_text(const struct cti_event *event);

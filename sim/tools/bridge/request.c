@@ -50,11 +50,10 @@ static int provider_open(struct bridge *b, const struct value *v)
 				    .request_timeout_s = (uint32_t)v[12].number,
 				    .redirect_timeout_s = (uint32_t)v[13].number,
 				    .connect_timeout_s = (uint32_t)v[14].number };
-	uint32_t refusal = bridge_remote_login(b, &how, &b->refusal);
-	int provider = 0, seq;
+	int provider = 0, seq = b->remote ? bridge_remote_login(b, &how) : 0;
 
-	if (refusal)
-		return -(int)(refusal & 0xffff);
+	if (seq < 0)
+		return seq;
 	for (size_t i = 0; i < v[2].list_n && i < CTI_CTIMANAGERS_MAX; i++)
 		how.ctimanagers[i] = (uint8_t)v[2].list[i];
 	seq = cti_provider_open(b->cti, &how, &provider);
@@ -510,10 +509,9 @@ static void answer(struct bridge *b, json_t *line, const struct request *r, uint
 		json_object_set(o, "id", json_object_get(line, "id"));
 	json_object_set_new(o, "request", json_string(r->name));
 	json_object_set_new(o, "result", json_string(cti_error_name(result)));
-	json_object_set_new(
-		o, "text",
-		sim_json_text(*b->refusal.text ? b->refusal.text : cti_error_text(result)));
-	*b->refusal.text = '\0';
+	json_object_set_new(o, "text",
+			    json_string(b->refusal ? b->refusal : cti_error_text(result)));
+	b->refusal = NULL;
 	bridge_put(b, o);
 }
 
