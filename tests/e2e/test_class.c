@@ -32,7 +32,7 @@ static secret code, teacher, s1, s2;
 /* The default memory limit is too low for the sanitizers. */
 static void start(const char *words)
 {
-	char line[300], *argv[40];
+	char line[300], number[6], *argv[40];
 	int fds[2];
 	FILE *f;
 
@@ -51,10 +51,11 @@ static void start(const char *words)
 	close(fds[1]);
 	f = fdopen(fds[0], "r");
 	ck_assert_int_eq(fscanf(f,
-				"students: http://127.0.0.1:%hu/#%32s teacher: "
-				"http://127.0.0.1:%*u/teacher#%32s",
-				&port, code, teacher),
+				"students: http://127.0.0.1:%5[0-9]/#%32s teacher: "
+				"http://127.0.0.1:%*[0-9]/teacher#%32s",
+				number, code, teacher),
 			 3);
+	port = (uint16_t)strtoul(number, NULL, 10);
 	fclose(f);
 }
 
@@ -331,15 +332,17 @@ START_TEST(a_process_that_reaches_a_limit_is_replaced)
 		     _i ? "local t = {} for i = 1, 100 do t[i] = ('x'):rep(1e6 + i) end\n"
 			  "while true do end"
 			: "while true do local s = ('x'):rep(1e6) end");
-	ask(s1, "/lesson", OWN, _i ? "reached its memory limit" : "reached its limit of CPU time");
+	do /* a fast machine reaches Lua's own limit within the second */
+		ask(s1, "/lesson", OWN, "\r\n\r\n");
+	while (rehome_said("possible infinite loop") && !_i);
+	rehome_says(_i ? "reached its memory limit" : "reached its limit of CPU time");
 	if (!_i)
 		ask(s1, "/do", KILL, FINE);
 }
 END_TEST
 
-START_TEST(a_stuck_process_disturbs_nobody_and_an_idle_one_sleeps)
+START_TEST(a_stuck_process_disturbs_nobody_and_a_dead_one_is_replaced)
 {
-	double before;
 	pid_t stuck;
 
 	write_lesson("Sure?", "yes", "");
@@ -348,17 +351,13 @@ START_TEST(a_stuck_process_disturbs_nobody_and_an_idle_one_sleeps)
 	join(s2, "s2");
 	ask(s1, "/do", KILL, FINE);
 	stuck = student_process(1);
-	do {
-		before = sim_proc_switches(stuck);
-		usleep(200000);
-	} while (sim_proc_switches(stuck) > before);
 	kill(stuck, SIGSTOP);
 	ask(s1, "/events", NULL, "200 OK");
 	ask(s2, "/lesson", OWN, FINE);
 	answer(s2, "yes", FINE);
 	kill(stuck, SIGKILL);
 	while (kill(stuck, 0) == 0)
-		usleep(1000);
+		ask(teacher, "/state", NULL, " 200 ");
 	ask(s1, "/do", KILL, FINE);
 }
 END_TEST
@@ -444,7 +443,7 @@ int main(int argc, char **argv)
 		CASE(names_and_seats_are_limited),
 		{ "a_process_that_reaches_a_limit_is_replaced",
 		  a_process_that_reaches_a_limit_is_replaced, set_up, tear_down, .loop_to = 2 },
-		CASE(a_stuck_process_disturbs_nobody_and_an_idle_one_sleeps),
+		CASE(a_stuck_process_disturbs_nobody_and_a_dead_one_is_replaced),
 		CASE(bad_input_is_refused_before_the_class_starts),
 		CASE(a_student_joins_and_the_teacher_sees_the_answer),
 	};

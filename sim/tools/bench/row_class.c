@@ -1,6 +1,7 @@
 /* The memory of a class whose students have all answered the first question of lesson 1. */
 #include <arpa/inet.h>
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -9,13 +10,13 @@
 #include "sim/base/proc.h"
 #include "sim/tools/bench/bench.h"
 
-static char line[1 << 16], token[33];
-static uint16_t port;
+static char line[1 << 16], token[33], port[6];
 
 /* Sends a request on a new connection, and reads until a line of the response has the text. */
 static bool ask(FILE **f, const char *request, const char *body, const char *text)
 {
-	const struct sockaddr_in to = { AF_INET, htons(port), { htonl(INADDR_LOOPBACK) }, { 0 } };
+	const uint16_t number = (uint16_t)strtoul(port, NULL, 10);
+	const struct sockaddr_in to = { AF_INET, htons(number), { htonl(INADDR_LOOPBACK) }, { 0 } };
 	const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	*f = fdopen(fd, "r");
@@ -42,13 +43,12 @@ int bench_row_class(struct bench *bench, struct sim_error *err)
 
 	if (bench_scratch_dir(&dir, err) < 0 || pipe(out) < 0 || (pid = fork()) < 0)
 		return err->status ? -1 : sim_fail(err, SIM_UNKNOWN, "bench: cannot start a class");
-	if (!pid && !prctl(PR_SET_PDEATHSIG, SIGKILL) && dup2(out[1], 1) == 1 && !chdir(dir.path))
-		execl("/proc/self/exe", "rehome", "class", "--memory", "4096", NULL);
-	if (!pid)
-		_exit(127);
+	if (!pid) /* exits only if a step fails */
+		_exit(prctl(PR_SET_PDEATHSIG, SIGKILL) || dup2(out[1], 1) < 0 || chdir(dir.path) ||
+		      execl("/proc/self/exe", "rehome", "class", "--memory", "4096", NULL));
 	close(out[1]);
 	*f = fdopen(out[0], "r");
-	fine = fscanf(*f, "students: http://127.0.0.1:%hu/#%32s", &port, code) == 2;
+	fine = fscanf(*f, "students: http://127.0.0.1:%5[0-9]/#%32s", port, code) == 2;
 	for (size_t i = 1; fine && i <= students; i++) {
 		snprintf(text, sizeof(text), "{\"name\":\"s%zu\"}", i);
 		memcpy(token, code, sizeof(token));

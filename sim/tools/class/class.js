@@ -43,7 +43,7 @@ const words = (q, given) => [...given].map(letter => q.choices[letter.charCodeAt
 
 function studentRow(s, questions, marks) {
 	const open = state.lessons.find(l => l.path === s.lesson), given = state.questions.map(q => s.answers[q.n]).filter(a => a);
-	const mark = (q, a = s.answers[q.n]) => !a || !marks ? el('span', { className: 'badge hint' }, a ? '•' : '–') :
+	const mark = (q, a = s.answers[q.n]) => !a || !marks ? el('span', { className: 'badge' }, a ? '•' : '–') :
 		el('span', { title: `${words(q, a.given)}: ${a.points} points`, className: 'badge ' + (a.points === 100 ? 'r0' : a.points ? 'r2' : 'r1') },
 			a.points === 100 ? '✓' : a.points ? '◐' : '✗');
 	return el('tr', {}, ...[[el('b', {}, el('bdi', {}, s.name))],

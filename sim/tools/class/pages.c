@@ -21,9 +21,8 @@ static const char script[] =
 /* The commands that the console's page uses. None of them has an argument that names a file. */
 static const char commands[] =
 	" status why kill term freeze thaw start power_off cut heal overload relieve plug unplug "
-	"break_replication repair_replication fail_wan flap_wan restore_wan call dial answer take"
-	" hangup hold resume retrieve transfer conference park pickup redirect note search "
-	"history ";
+	"break_replication repair_replication fail_wan flap_wan restore_wan dial answer take call "
+	"hangup hold resume retrieve transfer conference park pickup redirect note search history ";
 
 /* The reason not to admit a student, if any. The pattern matches control characters. */
 static const char admission[] =
@@ -36,9 +35,8 @@ static const char admission[] =
 static const char join[] =
 	"INSERT INTO student(name) VALUES (%Q) RETURNING json_object('key', secret)";
 static const char lessons[] =
-	"SELECT json_object('student', (SELECT name FROM student WHERE id = %ld), 'lessons', "
-	"json_group_array(json_object('name', name, 'title', title, 'clause', clause))) FROM "
-	"lesson";
+	"SELECT json_object('student', (SELECT name FROM student WHERE id = %ld), 'lessons',"
+	" json_group_array(json_object('name',name, 'title',title, 'clause',clause))) FROM lesson";
 static const char lesson_path[] = "SELECT json_object('name', path) FROM lesson WHERE name = %Q";
 static const char state[] =
 	"SELECT json_object('code', code, 'limit', %ld, 'problem', %Q, 'online', %Q, 'lessons', "

@@ -1,6 +1,7 @@
 /* The server's side of a student's process. It never waits for the process. */
 #include "sim/tools/class/class.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -11,6 +12,7 @@
 #include <unistd.h>
 
 #define READ_SIZE 65536
+#define NO_WAIT	  (MSG_DONTWAIT | MSG_NOSIGNAL)
 
 static void start(struct class_room *room, long student)
 {
@@ -63,10 +65,10 @@ bool class_pass(struct class_room *room, long student, uint64_t id, const char *
 	snprintf(packet, sizeof(packet), "%" PRIu64 " %s %s", id, path, body);
 	if (!seat->pid)
 		start(room, student);
-	if (id && strcmp(path, "/events") != 0)
+	if (id) /* if the process has just ended, on_end responds */
 		seat->recent[seat->requests_n++ % CLASS_PENDING] = id;
 	return seat->pid &&
-	       send(seat->requests, packet, strlen(packet), MSG_DONTWAIT | MSG_NOSIGNAL) > 0;
+	       (send(seat->requests, packet, strlen(packet), NO_WAIT) > 0 || errno != EAGAIN);
 }
 
 static void on_end(struct class_room *room, long student)
@@ -105,8 +107,8 @@ static void on_answer(struct class_room *room, long student, const char *given, 
 				  : "a lesson file has changed; restart the class");
 	if (*given && *room->problem)
 		fprintf(stderr, "rehome: an answer could not be stored: %s\n", room->problem);
-	send(room->seats[student].messages, first ? first : "", first ? strlen(first) + 1 : 1,
-	     MSG_DONTWAIT | MSG_NOSIGNAL);
+	send(room->seats[student].messages, first ? first : "", strlen(first ? first : "") + 1,
+	     NO_WAIT);
 }
 
 static void on_message(struct class_room *room, long student, char *text)

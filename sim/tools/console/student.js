@@ -2,7 +2,7 @@
 /* global el, $, choose, live, notice */
 /* exported studentSecret, startStudent */
 const studentSecret = location.pathname.endsWith('/student') &&
-	(sessionStorage['rehome' + location.hash] ||= localStorage['rehome' + location.hash] || 'none');
+	(sessionStorage['rehome' + location.hash] = sessionStorage['rehome' + location.hash] || localStorage['rehome' + location.hash] || 'none');
 
 async function startStudent(events) {
 	const offline = text => { live('not connected', false); notice(text); };
