@@ -7,7 +7,10 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.math.BigInteger;
 import java.nio.file.Files;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,7 +99,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) throws IOException {
+    public void beforeEach(ExtensionContext context) throws IOException, NoSuchAlgorithmException {
         relay = RelayConnection.open(true);
         if (relay == null) {
             startCluster();
@@ -114,21 +117,30 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     }
 
     /** A test must not pass on a cluster other than the one that it asks for. */
-    private void checkRemoteCluster() throws IOException {
+    private void checkRemoteCluster() throws IOException, NoSuchAlgorithmException {
         List<String> wanted = new ArrayList<>(Arrays.asList(upArguments));
         wanted.remove("--speed=" + relay.get("speed"));
         boolean realistic = relay.get("realistic").equals("true");
         if (wanted.remove("--realistic") != realistic || wanted.size() != 1
-                || !fileName(wanted.get(0)).equals(fileName(relay.get("topology")))) {
+                || !isRemoteTopology(wanted.get(0))) {
             throw new IOException("the test needs 'rehome up " + String.join(" ", upArguments)
                     + "', but " + relay + " has '" + relay.get("topology") + " --speed="
-                    + relay.get("speed") + (realistic ? " --realistic" : "") + "'; name a topology"
-                    + " and no other options, and start that cluster, or unset REHOME_RELAY");
+                    + relay.get("speed") + (realistic ? " --realistic" : "") + "'; start it with"
+                    + " the same topology and options, or unset REHOME_RELAY");
         }
     }
 
-    private static String fileName(String path) {
-        return path.replaceFirst(".*[/\\\\]", "");
+    /** A file is compared by the hash of its text without white space. */
+    private boolean isRemoteTopology(String topology) throws IOException, NoSuchAlgorithmException {
+        File file = new File(topology);
+        if (!file.isFile()) {
+            return topology.equals(relay.get("topology"));
+        }
+        String text =
+                new String(Files.readAllBytes(file.toPath()), UTF_8).replaceAll("^\\uFEFF|\\s", "");
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
+        return relay.run("status", "--json")
+                .contains(String.format("%064x", new BigInteger(1, hash)));
     }
 
     private void startCluster() throws IOException {
