@@ -33,6 +33,11 @@ char *checked_strdup(const char *text)
 	return check(strdup(text), true);
 }
 
+FILE *checked_memstream(char **text, size_t *size)
+{
+	return check(open_memstream(text, size), true);
+}
+
 static void *allocate(void *arg, size_t size)
 {
 	(void)arg;

@@ -38,3 +38,10 @@ void xml_text(FILE *f, const char *text)
 		text += n ? n : 1;
 	}
 }
+
+void xml_put(FILE *f, const char *before, const char *text, const char *after)
+{
+	fputs(before, f);
+	xml_text(f, text);
+	fputs(after, f);
+}

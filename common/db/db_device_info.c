@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/phone_model.h"
 #include "common/db/db_private.h"
 
@@ -29,16 +30,9 @@ enum {
 	PICKUP_PARTITION
 };
 
-static void *must(void *memory)
-{
-	if (!memory)
-		abort();
-	return memory;
-}
-
 static char *copy(sqlite3_stmt *row, int column)
 {
-	return must(strdup(db_query_text(row, column)));
+	return checked_strdup(db_query_text(row, column));
 }
 
 static char *copy_if_set(sqlite3_stmt *row, int column)
@@ -48,12 +42,12 @@ static char *copy_if_set(sqlite3_stmt *row, int column)
 
 static char *copy_number(sqlite3_stmt *row, int column)
 {
-	return must(strdup(e164_plain(db_query_text(row, column))));
+	return checked_strdup(e164_plain(db_query_text(row, column)));
 }
 
 static DeviceInfo *read_device(sqlite3_stmt *row)
 {
-	DeviceInfo *info = must(malloc(sizeof(*info)));
+	DeviceInfo *info = checked_malloc(sizeof(*info));
 	int number = sqlite3_column_int(row, MODEL);
 	const struct phone_model *model = phone_model((uint32_t)number);
 	DeviceKind kind = db_device_kind(sqlite3_column_int(row, CLASS), number,
@@ -76,7 +70,7 @@ static DeviceInfo *read_device(sqlite3_stmt *row)
 
 static LineInfo *read_line(sqlite3_stmt *row)
 {
-	LineInfo *line = must(malloc(sizeof(*line)));
+	LineInfo *line = checked_malloc(sizeof(*line));
 
 	line_info__init(line);
 	line->dn = copy_number(row, DN);
@@ -116,7 +110,7 @@ int db_device_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo
 			line_info__free_unpacked(line, NULL);
 			continue;
 		}
-		d->line = must(realloc(d->line, (d->n_line + 1) * sizeof(LineInfo *)));
+		d->line = checked_realloc(d->line, (d->n_line + 1) * sizeof(LineInfo *));
 		d->line[d->n_line++] = line;
 	}
 	if (rc) {

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db_field.h"
 #include "common/db/db_hunt.h"
@@ -194,10 +195,9 @@ static int read_members(struct db *db, const struct admin_column *c, const char 
 			    c->max ? c->max : -1);
 	stmt = db_bind(db, db_prepare(db, s), "s", owner);
 	while (db_row(stmt, &rc)) {
-		const char **more = realloc(members->names, (members->n + 1) * sizeof(*more));
+		const char **more =
+			checked_realloc(members->names, (members->n + 1) * sizeof(*more));
 
-		if (!more)
-			abort();
 		members->names = more;
 		more[members->n] = strdup(db_query_text(stmt, 0));
 		if (!more[members->n++])
@@ -259,10 +259,8 @@ int db_each_record(struct db *db, enum db_record type, int (*each)(void *arg, co
 	int rc;
 
 	while (db_row(stmt, &rc)) {
-		void *record = calloc(1, kind->size);
+		void *record = checked_calloc(1, kind->size);
 
-		if (!record)
-			abort();
 		rc = read_record(db, kind, stmt, record) ? unreadable(db, type, err)
 							 : each(arg, record);
 		free_record(kind, record);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_fresh.h"
 #include "common/db/db_recycle.h"
 
@@ -28,12 +29,10 @@ static int clone_image(struct db **out, const struct db_template *t, struct db_e
 
 struct db_template *db_template_new(struct db *db)
 {
-	struct db_template *t = calloc(1, sizeof(*t));
+	struct db_template *t = checked_calloc(1, sizeof(*t));
 	struct db_query q = { .db = db, .doing = "" };
 	struct db *ready;
 
-	if (!t)
-		abort();
 	t->image = db_image(&q, &t->size);
 	if (!t->image)
 		abort();
@@ -74,9 +73,7 @@ static void expand_fresh(void)
 	const char *bytes = db_fresh.bytes;
 
 	fresh.size = db_fresh.size;
-	fresh.image = calloc(1, fresh.size);
-	if (!fresh.image)
-		abort();
+	fresh.image = checked_calloc(1, fresh.size);
 	for (const struct db_fresh_run *r = db_fresh.runs; r < db_fresh.runs + db_fresh.runs_n;
 	     r++) {
 		memcpy(fresh.image + r->offset, bytes, r->length);

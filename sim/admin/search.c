@@ -5,6 +5,7 @@
 
 #include <sqlite3.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/sentence.h"
 
 /* The numbers of the SQL parameters. Column i of admin_search.equal is EQUAL + i. */
@@ -138,10 +139,8 @@ static void begin_select(struct sentence *s, const struct admin_kind *kind, enum
 /* In lower case, because LIKE is case-sensitive in this database. */
 static void bind_pattern(sqlite3_stmt *stmt, enum admin_match match, const char *text)
 {
-	char *pattern = malloc(2 * strlen(text) + 3), *end = pattern;
+	char *pattern = checked_malloc(2 * strlen(text) + 3), *end = pattern;
 
-	if (!pattern)
-		abort();
 	if (match == ADMIN_MATCH_EMPTY || match == ADMIN_MATCH_NOT_EMPTY) {
 		*end++ = '_';
 		text = "";

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/bat/bat.h"
 #include "sim/base/csv.h"
 #include "sim/base/sheet.h"
@@ -14,12 +15,10 @@ enum format { NO_HEADING, OWN_FORMAT, BAT_FORMAT };
  * and no key, the row is a title. */
 static enum format format_of(const struct admin_kind *kind, const struct csv *row)
 {
-	bool *in_bat = calloc(row->n, sizeof(*in_bat));
+	bool *in_bat = checked_calloc(row->n, sizeof(*in_bat));
 	bool bat = false, key = false;
 	size_t own = 0;
 
-	if (!in_bat)
-		abort();
 	bat_is_heading(kind, row->cells, row->n, in_bat);
 	for (size_t i = 0; i < row->n; i++) {
 		const int column = admin_column(kind, row->cells[i], strlen(row->cells[i]));

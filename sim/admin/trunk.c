@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_sip.h"
 
 #define COLUMN(o, name) admin_column((o)->kind, name, sizeof(name) - 1)
@@ -49,12 +50,10 @@ static int store_destinations(struct admin *a, const struct admin_object *o, con
 {
 	struct db_destination list[DB_TRUNK_DESTINATIONS_MAX];
 	char addresses[DB_TRUNK_DESTINATIONS_MAX][DB_ADDRESS_SIZE];
-	char *copy = strdup(text), *save;
+	char *copy = checked_strdup(text), *save;
 	size_t n = 0;
 	int rc = 0;
 
-	if (!copy)
-		abort();
 	for (char *one = strtok_r(copy, ", ", &save); one && !rc;
 	     one = strtok_r(NULL, ", ", &save), n++)
 		rc = n == DB_TRUNK_DESTINATIONS_MAX

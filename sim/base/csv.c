@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/base/utf8.h"
 #include "sim/base/blank.h"
 
@@ -104,9 +105,7 @@ static void put(struct csv *csv, size_t *n, int c)
 {
 	if (*n == csv->room) {
 		csv->room = csv->room ? csv->room * 2 : 4096;
-		csv->text = realloc(csv->text, csv->room);
-		if (!csv->text)
-			abort();
+		csv->text = checked_realloc(csv->text, csv->room);
 	}
 	csv->text[(*n)++] = (char)c;
 }
@@ -248,10 +247,8 @@ static bool add_cell(struct csv *csv)
 	if (csv->n++ < csv->cells_room)
 		return true;
 	csv->cells_room = csv->cells_room ? csv->cells_room * 2 : CSV_CELLS_MAX;
-	csv->cells = realloc(csv->cells, csv->cells_room * sizeof(*csv->cells));
-	csv->quoted = realloc(csv->quoted, csv->cells_room * sizeof(*csv->quoted));
-	if (!csv->cells || !csv->quoted)
-		abort();
+	csv->cells = checked_realloc(csv->cells, csv->cells_room * sizeof(*csv->cells));
+	csv->quoted = checked_realloc(csv->quoted, csv->cells_room * sizeof(*csv->quoted));
 	return true;
 }
 

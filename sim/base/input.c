@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/base/output.h"
 #include "sim/base/error.h"
@@ -87,9 +88,7 @@ int sim_input_line(struct sim_input *in, struct sim_error *err)
 	if (c == EOF && !ferror(in->file))
 		return 0;
 	if (!in->line)
-		in->line = malloc(SIM_LINE_MAX + 1);
-	if (!in->line)
-		abort();
+		in->line = checked_malloc(SIM_LINE_MAX + 1);
 	in->number++;
 	for (; c != EOF && c != '\n' && c != '\r'; c = sim_input_byte(in)) {
 		if (n == SIM_LINE_MAX)
@@ -125,9 +124,7 @@ char *sim_input_file(const char *path, size_t max, size_t *n)
 	if (!in.file)
 		return NULL;
 	sim_output_protect(path);
-	copy = open_memstream(&text, n);
-	if (!copy)
-		abort();
+	copy = checked_memstream(&text, n);
 	for (size_t i = 0; (c = sim_input_byte(&in)) != EOF && i < max; i++)
 		if (putc_unlocked(c, copy) == EOF)
 			abort();

@@ -13,6 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/base/hash.h"
 #include "sim/base/error.h"
 #include "sim/base/job_private.h"
@@ -62,9 +63,7 @@ static struct folder *open_folder(const char *path)
 	for (f = folders; f; f = f->next)
 		if (f->file.st_dev == file.st_dev && f->file.st_ino == file.st_ino)
 			return f;
-	f = malloc(sizeof(*f));
-	if (!f)
-		abort();
+	f = checked_malloc(sizeof(*f));
 	*f = (struct folder){ .fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC),
 			      .file = file,
 			      .next = folders };
@@ -123,9 +122,7 @@ void sim_job_claim(const char *folder, const char *name, uint64_t count,
 						      !lock(f, name, claim.suffix, count));
 	     copy++)
 		snprintf(claim.suffix, sizeof(claim.suffix), "-job%u", copy);
-	f->claims = realloc(f->claims, (f->claims_n + 1) * sizeof(*f->claims));
-	if (!f->claims)
-		abort();
+	f->claims = checked_realloc(f->claims, (f->claims_n + 1) * sizeof(*f->claims));
 	f->claims[f->claims_n++] = claim;
 	memcpy(suffix, claim.suffix, SIM_JOB_SUFFIX_SIZE);
 }

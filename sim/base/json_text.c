@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/utf8.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
@@ -23,9 +24,7 @@ json_t *sim_json_text(const char *text)
 
 	if (o)
 		return o;
-	f = open_memstream(&clean, &size);
-	if (!f)
-		abort();
+	f = checked_memstream(&clean, &size);
 	while (*text) {
 		size_t n = utf8_letter(text);
 
@@ -50,11 +49,9 @@ void sim_json_print(FILE *out, json_t *value)
 
 json_t *sim_json_parse(const char *text, size_t n, size_t flags, json_error_t *error)
 {
-	char *copy = calloc(1, n + 1);
+	char *copy = checked_calloc(1, n + 1);
 	json_t *value;
 
-	if (!copy)
-		abort();
 	if (n)
 		memcpy(copy, text, n);
 	value = json_loadb(copy, sim_blank_normalize(copy, n, SIM_SYNTAX_JSON), flags, error);
@@ -104,4 +101,11 @@ void sim_json_token(json_t *object, const char *key)
 	} else if (sim_json_integer(value, &whole)) {
 		json_object_set_new(object, key, json_sprintf("%" JSON_INTEGER_FORMAT, whole));
 	}
+}
+
+const char *sim_json_string(const json_t *object, const char *key)
+{
+	const char *text = json_string_value(json_object_get(object, key));
+
+	return text ? text : "";
 }

@@ -8,6 +8,8 @@
 
 /* A string; bytes that are no UTF-8 become U+FFFD, for JSON cannot have them. NULL: null. */
 json_t *sim_json_text(const char *text);
+/* The string that is a member of an object, or "". */
+const char *sim_json_string(const json_t *object, const char *key);
 /* What a command with --json prints: the whole value, for people too, and a line's end. Ends the value. */
 void sim_json_print(FILE *out, json_t *value);
 

@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/error.h"
 
 #define SYMLINKS_MAX 40
@@ -57,9 +58,7 @@ void sim_output_protect(const char *path)
 
 	if (stat(path, &file) < 0 || is_input(&file))
 		return;
-	input = malloc(sizeof(*input) + strlen(path) + 1);
-	if (!input)
-		abort();
+	input = checked_malloc(sizeof(*input) + strlen(path) + 1);
 	input->file = file;
 	input->next = inputs;
 	memcpy(input->path, path, strlen(path) + 1);
@@ -289,9 +288,7 @@ int sim_output_open(struct sim_output *out, const char *path, enum sim_output_mo
 			return cannot_write(err, path, strerror(errno));
 		flock(out->append_fd, LOCK_EX); /* a file system without locks is still usable */
 	}
-	out->file = open_memstream(&out->bytes, &out->size);
-	if (!out->file)
-		abort();
+	out->file = checked_memstream(&out->bytes, &out->size);
 	return 0;
 }
 

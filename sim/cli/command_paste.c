@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/cli/cli.h"
 
@@ -89,9 +90,7 @@ char **sim_command_unpaste(int *argc, char **argv)
 
 	for (int i = 0; i < *argc; i++)
 		room += strlen(argv[i]) / 2 + 1;
-	words = calloc(room, sizeof(*words));
-	if (!words)
-		abort();
+	words = checked_calloc(room, sizeof(*words));
 	for (int i = 0; i < *argc; i++) {
 		exact = exact || strcmp(argv[i], "--") == 0;
 		if (exact)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/admin.h"
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
@@ -233,10 +234,8 @@ int sim_command_help(int argc, char **argv, struct sim_error *err)
 	int n = argc - ends_with_help(argc, argv), result = 0;
 	char *text;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	for (; starts_with_help(n, argv); n--)
 		argv++;
 	if (n > 0 && strcmp(argv[0], "--all") == 0)

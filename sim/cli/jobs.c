@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/job.h"
 
 static const struct job_verb {
@@ -53,13 +54,11 @@ static bool is_job_name(const char *word)
 
 void sim_command_guess_job(struct sim_command *command, int argc, char **argv)
 {
-	char **words = calloc((size_t)argc + 2, sizeof(*words));
+	char **words = checked_calloc((size_t)argc + 2, sizeof(*words));
 	static char run[] = "run";
 	struct sim_error unread;
 	int n = 1;
 
-	if (!words)
-		abort();
 	for (int i = 0; i < argc; i++)
 		if (!words[0] && *argv[0] == '-' && is_job_name(argv[i]))
 			words[0] = argv[i];

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sdl/real.h"
 #include "sim/base/places.h"
 #include "sim/cli/cli.h"
@@ -21,11 +22,9 @@ static json_t *ask_status(const char *dir, struct sim_error *err)
 	json_t *status = NULL;
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 	int result;
 
-	if (!out)
-		abort();
 	result = sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, "status"), "", args, out, err);
 	fclose(out);
 	if (result == 0 && !(status = json_loads(text, 0, NULL)))
@@ -65,10 +64,8 @@ static char *application_output(const struct sim_report *report, const char *dir
 {
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	for (size_t i = 0; i < report->programs_n; i++) {
 		const char *name = report->programs[i].name;
 		char path[PATH_MAX];

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/spelling.h"
 #include "sim/base/wrap.h"
 #include "sim/cli/cli.h"
@@ -80,10 +81,8 @@ static void show_reference(void)
 {
 	char *text;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	show_introduction(out);
 	for (const struct sim_section *s = sim_sections; s->title; s++) {
 		fprintf(out, "\n## %s\n", s->title);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/nearest.h"
 #include "sim/base/wrap.h"
 
@@ -42,10 +43,8 @@ char *reference_refresh(const char *page)
 {
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	while (*page) {
 		char name[32], arguments[200] = "";
 		const char *line = page;

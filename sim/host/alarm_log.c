@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/log/alarm_syslog.h"
 #include "sim/host/host_private.h"
 
@@ -14,12 +15,10 @@ char *sim_host_alarm_log(struct sim_host *host)
 
 char *sim_alarm_log_as(const char *log, enum sim_alarm_form form)
 {
-	char *copy = strdup(log), *text = NULL;
+	char *copy = checked_strdup(log), *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!copy || !out)
-		abort();
 	for (char *rest = copy; rest && *rest;) {
 		const char *line = strsep(&rest, "\n");
 		char syslog[ALARM_SYSLOG_MAX];

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "common/base/checked.h"
 #include "sim/host/host_private.h"
 
 #define ANSWER_NS	 5000000000LL
@@ -177,9 +178,7 @@ void collector_start(struct sim_host *host)
 
 	if (host->collector)
 		return;
-	c = calloc(1, sizeof(*c));
-	if (!c)
-		abort();
+	c = checked_calloc(1, sizeof(*c));
 	c->host = host;
 	c->reader = sim_reader_of_servers(host, wants);
 	c->epoch_ns = VIRTUAL_EPOCH_NS;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "ctimanager/provider.h"
 
@@ -46,10 +47,8 @@ static struct sim_cti_item *add(struct sim_cti_item **items, const char *key, co
 {
 	size_t key_size = strlen(key) + 1, name_size = strlen(name) + 1;
 	struct sim_cti_item *old = find(*items, key);
-	struct sim_cti_item *item = calloc(1, sizeof(*item) + key_size + name_size);
+	struct sim_cti_item *item = checked_calloc(1, sizeof(*item) + key_size + name_size);
 
-	if (!item)
-		abort();
 	if (old)
 		drop(items, old);
 	memcpy(item->key, key, key_size);

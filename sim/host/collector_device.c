@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -43,9 +44,7 @@ static struct sim_registration *record_of(struct collector_node *node, const cha
 
 	HASH_FIND(hh, node->is.devices, key, n, r);
 	if (!r) {
-		r = calloc(1, sizeof(*r) + 2 * ((size_t)n + 1));
-		if (!r)
-			abort();
+		r = checked_calloc(1, sizeof(*r) + 2 * ((size_t)n + 1));
 		memcpy(r->key, key, n);
 		r->name = r->key + n + 1;
 		HASH_ADD_KEYPTR(hh, node->is.devices, r->key, n, r);

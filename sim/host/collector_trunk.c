@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/wan.h"
 
@@ -18,9 +19,7 @@ static struct sim_registration *record_of(struct collector_node *node, const cha
 
 	HASH_FIND(hh, node->is.trunks, name, length, r);
 	if (!r) {
-		r = calloc(1, sizeof(*r) + length + 1);
-		if (!r)
-			abort();
+		r = checked_calloc(1, sizeof(*r) + length + 1);
 		r->name = memcpy(r->key, name, length + 1);
 		HASH_ADD_KEYPTR(hh, node->is.trunks, r->key, length, r);
 	}

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/host_private.h"
 
@@ -29,11 +30,9 @@ const OutsidePlug *sim_host_outside(const struct sim_host *host, const char *nam
 static OutsidePlug *copy(const OutsidePlug *plug)
 {
 	size_t size = outside_plug__get_packed_size(plug);
-	uint8_t *bytes = malloc(size);
+	uint8_t *bytes = checked_malloc(size);
 	OutsidePlug *result;
 
-	if (!bytes)
-		abort();
 	outside_plug__pack(plug, bytes);
 	result = outside_plug__unpack(NULL, size, bytes);
 	if (!result)

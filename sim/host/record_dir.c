@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "sim/base/output.h"
 
 static int is_record(const struct dirent *entry)
@@ -22,9 +23,7 @@ int sim_record_dir_open(struct sim_record_dir *d, const char *path)
 	if (n < 0)
 		return -1;
 	d->n = (size_t)n;
-	d->records = calloc(d->n + 1, sizeof(struct sdl_record *));
-	if (!d->records)
-		abort();
+	d->records = checked_calloc(d->n + 1, sizeof(struct sdl_record *));
 	for (int i = 0; i < n; i++) {
 		snprintf(file, sizeof(file), "%s/%s", path, names[i]->d_name);
 		sim_output_protect(file);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "sim/host/replication_private.h"
 
 /* The Call Forward All of a number that was written while a node was stale. */
@@ -28,9 +29,7 @@ static void note_forward(void *arg, const char *number)
 
 	HASH_FIND_STR(c->r->forwards, number, f);
 	if (!f) {
-		f = calloc(1, sizeof(*f));
-		if (!f)
-			abort();
+		f = checked_calloc(1, sizeof(*f));
 		snprintf(f->number, sizeof(f->number), "%s", number);
 		HASH_ADD_STR(c->r->forwards, number, f);
 	}

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sdl/database.h"
 #include "sim/host/replication_private.h"
 #include "sim/topology/topology.h"
@@ -390,11 +391,7 @@ int sim_host_break_replication(struct sim_host *host, uint8_t node, bool broken,
 
 struct sim_replication *sim_replication_new(void)
 {
-	struct sim_replication *r = calloc(1, sizeof(*r));
-
-	if (!r)
-		abort();
-	return r;
+	return checked_calloc(1, sizeof(struct sim_replication));
 }
 
 void sim_replication_free(struct sim_host *host)

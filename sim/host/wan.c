@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "callmanager/base/process.h"
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
@@ -139,9 +140,8 @@ static void cut_gateways(struct sim_host *host, struct sim_program *p)
 
 		if (cut.all_others ? site != own : !host->wan.links[site].failed)
 			continue;
-		cut.pool = realloc(cut.pool, (cut.n_pool + s->pools_n + 1) * sizeof(*cut.pool));
-		if (!cut.pool)
-			abort();
+		cut.pool = checked_realloc(cut.pool,
+					   (cut.n_pool + s->pools_n + 1) * sizeof(*cut.pool));
 		for (size_t i = 0; i < s->pools_n; i++)
 			cut.pool[cut.n_pool++] = (char *)s->pools[i].name;
 	}
@@ -185,9 +185,7 @@ void sim_wan_add_peer(struct sim_host *host, struct sdl_address address, unsigne
 	while (i < wan->peers_n && !sdl_address_equal(wan->peers[i].address, address))
 		i++;
 	if (i == wan->peers_n)
-		wan->peers = realloc(wan->peers, ++wan->peers_n * sizeof(*wan->peers));
-	if (!wan->peers)
-		abort();
+		wan->peers = checked_realloc(wan->peers, ++wan->peers_n * sizeof(*wan->peers));
 	wan->peers[i] = (struct sim_wan_peer){ address, site };
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/barrier.h"
 #include "sim/host/host_private.h"
@@ -25,9 +26,7 @@ struct sim_wiring {
 static struct sim_wiring *wiring_of(struct sim_host *host)
 {
 	if (!host->wiring)
-		host->wiring = calloc(1, sizeof(*host->wiring));
-	if (!host->wiring)
-		abort();
+		host->wiring = checked_calloc(1, sizeof(*host->wiring));
 	return host->wiring;
 }
 
@@ -120,9 +119,7 @@ int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool 
 				unplugged ? "unplugged" : "plugged in");
 	sim_host_note(host, "%s %s", unplugged ? "unplug" : "plug", phone->name);
 	if (unplugged) {
-		u = calloc(1, sizeof(*u) + len + 1);
-		if (!u)
-			abort();
+		u = checked_calloc(1, sizeof(*u) + len + 1);
 		memcpy(u->name, phone->name, len);
 		wiring_of(host);
 		HASH_ADD_KEYPTR(hh, host->wiring->unplugged, u->name, (unsigned)len, u);

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 
 #define NS_PER_MS INT64_C(1000000)
@@ -67,9 +68,7 @@ struct rtp_end *rtp_end_at(struct sdl_process *self, uint32_t ip, uint32_t port)
 	HASH_FIND(hh, engine->ends, &key, sizeof(key), end);
 	if (end)
 		return end;
-	end = calloc(1, sizeof(*end));
-	if (!end)
-		abort();
+	end = checked_calloc(1, sizeof(*end));
 	end->key = key;
 	end->own = (struct sdl_address){ ip, (uint16_t)port };
 	rtp_statistics__init(&end->last);
@@ -118,10 +117,8 @@ static void open_socket(struct sdl_process *self, struct rtp_end *end)
 static void begin_session(struct sdl_process *self, struct rtp_end *end)
 {
 	struct rtp_engine *engine = sdl_data(self);
-	struct rtp_session *s = calloc(1, sizeof(*s));
+	struct rtp_session *s = checked_calloc(1, sizeof(*s));
 
-	if (!s)
-		abort();
 	s->sender.ssrc = (uint32_t)sdl_random(self, "rtp", UINT32_MAX);
 	s->sender.sequence = (uint16_t)sdl_random(self, "rtp", INT16_MAX);
 	s->sender.timestamp = (uint32_t)sdl_random(self, "rtp", INT32_MAX);

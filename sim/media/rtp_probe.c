@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 
 #define PROBE_AFTER_NS INT64_C(60000000)
@@ -45,9 +46,7 @@ int rtp_on_for_media(struct sdl_process *self, const struct sdl_signal *sig)
 	cancel(engine, m);
 	if (!m->has_codec)
 		return sdl_state(self);
-	probe = malloc(sizeof(*probe));
-	if (!probe)
-		abort();
+	probe = checked_malloc(sizeof(*probe));
 	*probe = (struct rtp_probe){ .request = *m, .due_ns = sdl_now(self) + PROBE_AFTER_NS };
 	probe->request.device = NULL;
 	DL_APPEND(engine->probes, probe);

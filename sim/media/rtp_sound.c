@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 
 /* A program that is killed loses at most so much of a recording. */
@@ -20,9 +21,7 @@ static void append(struct rtp_sound *sound, const void *samples, size_t n)
 {
 	if (!n)
 		return;
-	sound->samples = realloc(sound->samples, (sound->n + n) * sizeof(*sound->samples));
-	if (!sound->samples)
-		abort();
+	sound->samples = checked_realloc(sound->samples, (sound->n + n) * sizeof(*sound->samples));
 	memcpy(sound->samples + sound->n, samples, n * sizeof(*sound->samples));
 	sound->n += n;
 }
@@ -162,9 +161,7 @@ int rtp_on_record(struct sdl_process *self, const struct sdl_signal *sig)
 static void start_recording(struct rtp_end *end, const char *path)
 {
 	stop_recording(end);
-	end->recording = strdup(path);
-	if (!end->recording)
-		abort();
+	end->recording = checked_strdup(path);
 	if (end->session && !end->session->config.room)
 		rtp_receiver_flush(&end->session->receiver);
 }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/public_address.h"
 #include "sdl/view/text.h"
@@ -118,10 +119,8 @@ static int on_plug(struct sdl_process *self, const struct sdl_signal *sig)
 	struct peer *peer = sdl_data(self);
 	const OutsidePlug *plug = sig->msg;
 	size_t size = outside_plug__get_packed_size(plug);
-	uint8_t *bytes = malloc(size);
+	uint8_t *bytes = checked_malloc(size);
 
-	if (!bytes)
-		abort();
 	if (sdl_state(self) == PEER_ON)
 		switch_off(self);
 	outside_plug__free_unpacked(peer->plug, NULL);

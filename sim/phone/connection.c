@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "common/base/station_timer.h"
 #include "sdl/program.h"
 #include "sim/phone/registration.h"
@@ -117,9 +118,7 @@ void sim_connection_send(struct sdl_process *self, uint16_t number, const void *
 		return;
 	}
 	len = msg ? protobuf_c_message_get_packed_size(msg) : 0;
-	held = malloc(sizeof(*held) + len);
-	if (!held)
-		abort();
+	held = checked_malloc(sizeof(*held) + len);
 	*held = (struct phone_held){ c->held, number, len };
 	sdl_pack(number, msg, held->bytes, len);
 	if (!c->held)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/phone_model.h"
 #include "common/base/srst.h"
 #include "sim/phone/registration.h"
@@ -43,9 +44,7 @@ void sim_srst_registered(struct sdl_process *self, char *const *numbers, size_t 
 	for (size_t i = 0; i < srst->numbers_n; i++)
 		size += strlen(numbers[i]) + 1;
 	free(srst->numbers);
-	srst->numbers = malloc(size + 1);
-	if (!srst->numbers)
-		abort();
+	srst->numbers = checked_malloc(size + 1);
 	for (size_t i = 0, at = 0; i < srst->numbers_n; at += strlen(numbers[i++]) + 1)
 		memcpy(srst->numbers + at, numbers[i], strlen(numbers[i]) + 1);
 }

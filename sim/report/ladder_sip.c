@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 
 #define TEXT_MAX 2048
@@ -36,10 +37,8 @@ static struct report_row *add_row(struct report_sip *s, enum report_kind kind, s
 static struct sdl_record_entry *flight_key(struct sdl_pid from, struct sdl_pid to,
 					   const struct sdl_sip_message *message)
 {
-	struct sdl_record_entry *key = calloc(1, sizeof(*key) + message->len);
+	struct sdl_record_entry *key = checked_calloc(1, sizeof(*key) + message->len);
 
-	if (!key)
-		abort();
 	key->from = from;
 	key->to = to;
 	key->payload_len = (uint32_t)message->len;

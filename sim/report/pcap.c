@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sdl/view/sip_traffic.h"
 #include "sim/report/report_private.h"
@@ -152,9 +153,7 @@ static void write_end(struct capture *c, struct connection *k, bool failed)
 
 static void keep_early(struct connection *k, const ProtobufCBinaryData *bytes)
 {
-	k->early = realloc(k->early, k->early_n + bytes->len);
-	if (!k->early)
-		abort();
+	k->early = checked_realloc(k->early, k->early_n + bytes->len);
 	memcpy(k->early + k->early_n, bytes->data, bytes->len);
 	k->early_n += bytes->len;
 }
@@ -167,9 +166,7 @@ static struct connection *connection_of(struct capture *c, uint8_t node, uint32_
 	HASH_FIND(hh, c->connections, &key, sizeof(key), k);
 	if (k)
 		return k;
-	k = calloc(1, sizeof(*k));
-	if (!k)
-		abort();
+	k = checked_calloc(1, sizeof(*k));
 	k->key = key;
 	HASH_ADD(hh, c->connections, key, sizeof(k->key), k);
 	return k;

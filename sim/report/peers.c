@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sdl/view/sip_traffic.h"
 
@@ -40,15 +41,6 @@ struct report_peers {
 	size_t columns_n;
 };
 
-static void *zeroed(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
-
 /* A simulated peer is entered with port 0, and has all ports of its IP address. */
 static struct address *address_of(struct report_peers *p, struct sdl_address address)
 {
@@ -60,7 +52,7 @@ static struct address *address_of(struct report_peers *p, struct sdl_address add
 		HASH_FIND(hh, p->addresses, &whole, sizeof(whole), a);
 	if (a)
 		return a;
-	a = zeroed(sizeof(*a));
+	a = checked_calloc(1, sizeof(*a));
 	a->key = key;
 	a->address = address;
 	HASH_ADD(hh, p->addresses, key, sizeof(a->key), a);
@@ -88,7 +80,7 @@ static void set_label(struct report_peers *p, const struct sdl_record_entry *e)
 	if (e->kind != SDL_REC_LABEL)
 		return;
 	if (!label) {
-		label = zeroed(sizeof(*label));
+		label = checked_calloc(1, sizeof(*label));
 		label->pid = sdl_pid_pack(e->to);
 		HASH_ADD(hh, p->labels, pid, sizeof(label->pid), label);
 	}
@@ -190,7 +182,7 @@ struct report_peers *report_peers_new(struct report_model *m)
 		i++;
 	if (i == m->history.n)
 		return NULL;
-	p = zeroed(sizeof(*p));
+	p = checked_calloc(1, sizeof(*p));
 	p->m = m;
 	for (i = 0; i < m->history.n; i++) {
 		const struct sdl_record_entry *e = m->history.items[i].entry;

@@ -6,6 +6,7 @@
 
 #include "callmanager/base/key_refused.h"
 #include "callmanager/call/throttle.h"
+#include "common/base/checked.h"
 #include "common/base/hash.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -46,11 +47,7 @@ struct actions {
 
 struct actions *actions_new(void)
 {
-	struct actions *all = calloc(1, sizeof(*all));
-
-	if (!all)
-		abort();
-	return all;
+	return checked_calloc(1, sizeof(struct actions));
 }
 
 void actions_destroy(struct actions **actions)
@@ -77,14 +74,12 @@ void actions_destroy(struct actions **actions)
 
 uint32_t actions_add(struct actions *all, const struct action *action)
 {
-	char *text = strdup(action->text);
+	char *text = checked_strdup(action->text);
 
 	if (all->n == all->size) {
 		all->size = all->size ? all->size * 2 : 64;
-		all->list = realloc(all->list, all->size * sizeof(*all->list));
+		all->list = checked_realloc(all->list, all->size * sizeof(*all->list));
 	}
-	if (!all->list || !text)
-		abort();
 	all->list[all->n] = *action;
 	all->list[all->n].text = text;
 	return ++all->n;
@@ -105,9 +100,7 @@ void action_refuse(struct action *a, const char *error, const char *why)
 	if (*a->error)
 		return;
 	snprintf(a->error, sizeof(a->error), "%.*s", (int)sizeof(a->error) - 1, error);
-	a->why = strdup(why);
-	if (!a->why)
-		abort();
+	a->why = checked_strdup(why);
 }
 
 static void take_result(struct action *a, uint32_t result, const char *why)
@@ -196,9 +189,7 @@ static void put(struct actions *all, struct key key, uint32_t action)
 	struct link *link = find(all, key);
 
 	if (!link) {
-		link = calloc(1, sizeof(*link));
-		if (!link)
-			abort();
+		link = checked_calloc(1, sizeof(*link));
 		link->key = key;
 		HASH_ADD_BYHASHVALUE(hh, all->links, key, sizeof(key), (unsigned)key.id, link);
 	}

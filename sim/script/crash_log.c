@@ -3,6 +3,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/output.h"
 #include "sim/host/arguments.h"
 #include "sim/host/host_private.h"
@@ -63,9 +64,7 @@ void crash_log_collect(struct engine *e)
 
 	if (e->run->verdict == SIM_PASSED || e->run->log)
 		return;
-	to = open_memstream(&e->run->log, &size);
-	if (!to)
-		abort();
+	to = checked_memstream(&e->run->log, &size);
 	for (size_t i = 0; i < n; i++)
 		if (sim_host_spawned(e->host, &programs[i]) &&
 		    (&programs[i] == probe_program(e) ||

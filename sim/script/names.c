@@ -5,6 +5,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/base/param.h"
 #include "common/db/db.h"
@@ -39,9 +40,7 @@ static struct engine_name *entry(struct engine *e, unsigned required, const char
 	e->names_incomplete = e->names_incomplete || HASH_COUNT(e->names) == NAMES_MAX;
 	if (name || e->names_incomplete)
 		return name;
-	name = calloc(1, sizeof(*name) + n + 1);
-	if (!name)
-		abort();
+	name = checked_calloc(1, sizeof(*name) + n + 1);
 	name->required = required;
 	memcpy(name->text, text, n);
 	HASH_ADD_KEYPTR(hh, e->names, name->text, n, name);

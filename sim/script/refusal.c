@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/base/nearest.h"
@@ -377,9 +378,7 @@ static void list_refusal(struct sim_run *run, const struct action *a)
 			return;
 		}
 	}
-	run->refusals = realloc(run->refusals, (run->refusals_n + 1) * sizeof(now));
-	if (!run->refusals)
-		abort();
+	run->refusals = checked_realloc(run->refusals, (run->refusals_n + 1) * sizeof(now));
 	run->refusals[run->refusals_n++] = now;
 }
 

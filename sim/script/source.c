@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/script/engine.h"
@@ -49,9 +50,7 @@ char *source_read(struct engine *e, size_t *n)
 	e->lines_n = 1;
 	for (size_t i = 0; i < *n; i++)
 		e->lines_n += text[i] == '\n';
-	e->lines = calloc((size_t)e->lines_n + 1, sizeof(*e->lines));
-	if (!e->lines)
-		abort();
+	e->lines = checked_calloc((size_t)e->lines_n + 1, sizeof(*e->lines));
 	return text;
 }
 

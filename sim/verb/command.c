@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/verb/control.h"
 #include "sim/base/nearest.h"
@@ -163,9 +164,7 @@ int sim_command_parse(struct sim_command *command, int argc, char **argv, struct
 	int i;
 
 	memset(command, 0, sizeof(*command));
-	command->rest = calloc(3 * (size_t)argc + 1, sizeof(char *));
-	if (!command->rest)
-		abort();
+	command->rest = checked_calloc(3 * (size_t)argc + 1, sizeof(char *));
 	command->options = command->rest + argc + 1;
 	if (parse_verb(command, argc, argv, &i, err) < 0)
 		return -1;

@@ -16,13 +16,6 @@ enum service { NONE, PARTIAL, UNKNOWN, FULL, SERVICES };
 static const char *const service_names[SERVICES] = { "No Service", "Partial Service", "Unknown",
 						     "Full Service" };
 
-const char *sim_trunk_text(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text ? text : "";
-}
-
 static const struct sim_topology *topology_of(const struct sim_trunk_view *view)
 {
 	return sim_host_options(view->host)->topology;
@@ -216,7 +209,7 @@ static bool add_members(const struct sim_trunk_view *view, const struct db_route
 		json_t *member = json_object_get(seen, g->trunks[i])
 					 ? NULL
 					 : sim_member_state(view, g->trunks[i]);
-		const char *service = sim_trunk_text(member, "service");
+		const char *service = sim_json_string(member, "service");
 
 		if (!member)
 			continue;
@@ -274,7 +267,7 @@ static const char *joined(const json_t *array, const char *key, char cell[CELL_S
 		const json_t *element = json_array_get(array, i);
 
 		sdl_text_put(&text, "%s%s", i ? ", " : "",
-			     key ? sim_trunk_text(element, key) : json_string_value(element));
+			     key ? sim_json_string(element, key) : json_string_value(element));
 	}
 	return json_array_size(array) ? cell : "-";
 }
@@ -286,19 +279,19 @@ static const char *node_details(const json_t *node, char cell[CELL_SIZE])
 
 	for (size_t i = 0; i < json_array_size(destinations); i++) {
 		const json_t *to = json_array_get(destinations, i);
-		const char *state = sim_trunk_text(to, "state");
+		const char *state = sim_json_string(to, "state");
 
-		sdl_text_put(&text, "%s%s", i ? ", " : "", sim_trunk_text(to, "address"));
+		sdl_text_put(&text, "%s%s", i ? ", " : "", sim_json_string(to, "address"));
 		if (strcmp(state, "unknown") != 0)
 			sdl_text_put(&text, " %s", state);
 	}
-	return json_array_size(destinations) ? cell : sim_trunk_text(node, "reason");
+	return json_array_size(destinations) ? cell : sim_json_string(node, "reason");
 }
 
 static void add_trunk(struct sim_table *table, const json_t *trunk)
 {
 	const json_t *nodes = json_object_get(trunk, "nodes");
-	const char *service = sim_trunk_text(trunk, "service");
+	const char *service = sim_json_string(trunk, "service");
 	const bool unpinged = !json_is_true(json_object_get(trunk, "ping")) &&
 			      !strcmp(service, service_names[UNKNOWN]);
 	char cell[CELL_SIZE];
@@ -307,23 +300,24 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 		const json_t *node = json_array_get(nodes, i);
 
 		if (i == 0)
-			sim_table_row(table, "%s\t%s%s\t%zu\t%s\t%s", sim_trunk_text(trunk, "name"),
-				      service, unpinged ? " (no ping)" : "",
+			sim_table_row(table, "%s\t%s%s\t%zu\t%s\t%s",
+				      sim_json_string(trunk, "name"), service,
+				      unpinged ? " (no ping)" : "",
 				      json_array_size(json_object_get(trunk, "calls")),
-				      node ? sim_trunk_text(node, "node") : "-",
+				      node ? sim_json_string(node, "node") : "-",
 				      node_details(node, cell));
 		else
-			sim_table_row(table, "\t\t\t%s\t%s", sim_trunk_text(node, "node"),
+			sim_table_row(table, "\t\t\t%s\t%s", sim_json_string(node, "node"),
 				      node_details(node, cell));
 	}
 }
 
 static void add_route_list(struct sim_table *table, const json_t *list)
 {
-	const char *reason = sim_trunk_text(list, "reason");
+	const char *reason = sim_json_string(list, "reason");
 	char nodes[CELL_SIZE], trunks[CELL_SIZE];
 
-	sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_trunk_text(list, "name"),
+	sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(list, "name"),
 		      *reason ? "out of service" : "in service",
 		      joined(json_object_get(list, "nodes"), NULL, nodes),
 		      joined(json_object_get(list, "trunks"), "name", trunks), reason);

@@ -30,7 +30,4 @@ json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_
 /* Prints the tables of `rehome status`, each after an empty line. */
 void sim_trunks_print(const struct sim_trunk_view *view, FILE *out);
 
-/* A string member of an object, or "". */
-const char *sim_trunk_text(const json_t *object, const char *key);
-
 #endif

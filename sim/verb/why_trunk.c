@@ -63,8 +63,8 @@ static void add_node(struct sim_table *table, const struct sim_why *w, const jso
 	size_t i;
 
 	if (!json_array_size(destinations))
-		sim_table_row(table, "%s\t-\t-\t-\t%s", sim_trunk_text(node, "node"),
-			      sim_trunk_text(node, "reason"));
+		sim_table_row(table, "%s\t-\t-\t-\t%s", sim_json_string(node, "node"),
+			      sim_json_string(node, "reason"));
 	json_array_foreach(destinations, i, to)
 	{
 		char since[32];
@@ -72,9 +72,9 @@ static void add_node(struct sim_table *table, const struct sim_why *w, const jso
 
 		sim_why_put_since(&text, w,
 				  json_integer_value(json_object_get(to, "since")) * 1000000);
-		sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_trunk_text(node, "node"),
-			      sim_trunk_text(to, "address"), sim_trunk_text(to, "state"), since,
-			      sim_trunk_text(to, "reason"));
+		sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(node, "node"),
+			      sim_json_string(to, "address"), sim_json_string(to, "state"), since,
+			      sim_json_string(to, "reason"));
 	}
 }
 
@@ -86,9 +86,9 @@ static void show_calls(struct sim_why *w, const json_t *calls)
 
 	sim_table_row(table, "CALL\tSTATE\tLINE\tOTHER PARTY");
 	json_array_foreach(calls, i, call)
-		sim_table_row(table, "%s\t%s\t%s\t%s", sim_trunk_text(call, "call"),
-			      sim_trunk_text(call, "state"), sim_trunk_text(call, "line"),
-			      sim_trunk_text(call, "party"));
+		sim_table_row(table, "%s\t%s\t%s\t%s", sim_json_string(call, "call"),
+			      sim_json_string(call, "state"), sim_json_string(call, "line"),
+			      sim_json_string(call, "party"));
 	sim_why_show(w, "calls", &table, "tttt");
 }
 
@@ -106,7 +106,7 @@ static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
 			 "pings each destination every %d s, or every %d s while it is down",
 			 trunk->ping.up_s, trunk->ping.down_s);
 	sim_why_say(w, "%s: SIP trunk over %s, %s; %s", trunk->name,
-		    sim_trunk_text(state, "transport"), sim_trunk_text(state, "service"), ping);
+		    sim_json_string(state, "transport"), sim_json_string(state, "service"), ping);
 	sim_why_sip_ports(w, ports, true);
 	sim_table_row(table, "NODE\tDESTINATION\tSTATE\tSINCE\tREASON");
 	json_array_foreach(json_object_get(state, "nodes"), i, node) add_node(table, w, node);
@@ -124,12 +124,12 @@ static void explain_gateway(struct sim_why *w, const struct sim_trunk_view *view
 	size_t i;
 
 	sim_why_say(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
-		    gateway->name, sim_trunk_text(state, "transport"), gateway->pool,
-		    sim_trunk_text(state, "service"));
+		    gateway->name, sim_json_string(state, "transport"), gateway->pool,
+		    sim_json_string(state, "service"));
 	sim_table_row(table, "NODE\tSERVICE\tREASON");
 	json_array_foreach(json_object_get(state, "nodes"), i, node)
-		sim_table_row(table, "%s\t%s\t%s", sim_trunk_text(node, "node"),
-			      sim_trunk_text(node, "service"), sim_trunk_text(node, "reason"));
+		sim_table_row(table, "%s\t%s\t%s", sim_json_string(node, "node"),
+			      sim_json_string(node, "service"), sim_json_string(node, "reason"));
 	sim_why_show(w, "nodes", &table, "ttt");
 	if (json_array_size(json_object_get(state, "calls")))
 		show_calls(w, json_object_get(state, "calls"));
@@ -149,7 +149,7 @@ static void add_group(struct sim_table *table, const struct sim_trunk_view *view
 		json_t *state = sim_member_state(view, g->trunks[i]);
 
 		sim_table_row(table, "%s\t%s\t%s\t%s", label, order, g->trunks[i],
-			      sim_trunk_text(state, "service"));
+			      sim_json_string(state, "service"));
 		json_decref(state);
 	}
 }
@@ -176,7 +176,7 @@ static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
 			 const struct db_route_list *list)
 {
 	json_t *state = sim_route_list_state(view, list);
-	const char *reason = sim_trunk_text(state, "reason");
+	const char *reason = sim_json_string(state, "reason");
 	struct sim_table *table = sim_table_new();
 
 	sim_why_say(w, "%s: route list, %s%s", list->name,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/outside.h"
 #include "sim/host/replication.h"
@@ -55,9 +56,7 @@ static void close_provider(struct watch *w, struct sim_program *p)
 
 	if (!a || a->shipped || !a->devices_n)
 		return;
-	shared = calloc(w->topology->devices_n + 1, sizeof(*shared));
-	if (!shared)
-		abort();
+	shared = checked_calloc(w->topology->devices_n + 1, sizeof(*shared));
 	for (size_t i = 0; i < a->devices_n; i++)
 		if (a->devices[i].device && a->devices[i].device->kind != SIM_PHONE)
 			shared[a->devices[i].device - w->topology->devices] = true;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "callmanager/base/process.h"
+#include "common/base/checked.h"
 #include "common/base/roster.h"
 #include "common/base/srst.h"
 #include "sdl/view/fields.h"
@@ -233,9 +234,7 @@ bool watch_wan_entry(struct watch *w, const struct sdl_record_entry *e)
 	if (!w->topology->sites_n)
 		return false;
 	if (!w->wan)
-		w->wan = calloc(1, sizeof(*w->wan));
-	if (!w->wan)
-		abort();
+		w->wan = checked_calloc(1, sizeof(*w->wan));
 	if (e->kind == SDL_REC_FAULT)
 		note(w, e);
 	else if (e->app == SDL_APP_PHONES)

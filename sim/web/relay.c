@@ -11,6 +11,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 #define LOOK_MS 100 /* how soon a shutdown is noticed */
 
 /* These describe one connection, and the library writes its own. */
@@ -49,11 +51,9 @@ static int send_request(const struct visit *v, int fd)
 {
 	char *text = NULL;
 	size_t n = 0;
-	FILE *out = open_memstream(&text, &n);
+	FILE *out = checked_memstream(&text, &n);
 	int error = 0;
 
-	if (!out)
-		abort();
 	fprintf(out, "%s %s HTTP/1.0\r\nConnection: close\r\nContent-Length: %zu\r\n",
 		strcmp(v->request.method, "HEAD") != 0 ? v->request.method : "GET", v->target,
 		v->request.body_n);
@@ -75,13 +75,11 @@ static int send_request(const struct visit *v, int fd)
 
 static int receive(const struct visit *v, int fd, char **text, size_t *n)
 {
-	FILE *out = open_memstream(text, n);
+	FILE *out = checked_memstream(text, n);
 	char bytes[16384];
 	ssize_t got;
 	int error;
 
-	if (!out)
-		abort();
 	while (!(error = wait_for(v, fd, POLLIN)) && (got = recv(fd, bytes, sizeof(bytes), 0)) > 0)
 		fwrite(bytes, 1, (size_t)got, out);
 	fclose(out);

@@ -30,16 +30,9 @@ json_t *bat_string(const char *text, size_t n)
 	return sim_json_text(copy);
 }
 
-static const char *text_of(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text ? text : "";
-}
-
 static bool is(const json_t *object, const char *key, const char *text)
 {
-	return strcmp(text_of(object, key), text) == 0;
+	return strcmp(sim_json_string(object, key), text) == 0;
 }
 
 static void note(struct bat *bat, const char *section, const char *topic, const char *reason,
@@ -156,7 +149,7 @@ static void expect_files_of_cucm(const json_t *files)
 		has_contents = has_contents || is(json_array_get(files, i), "file", "header.txt");
 	for (size_t i = 0; has_contents && i < json_array_size(files); i++) {
 		json_t *file = json_array_get(files, i);
-		const char *name = text_of(file, "file");
+		const char *name = sim_json_string(file, "file");
 
 		if (is(file, "reason", BAT_UNKNOWN_FILE) &&
 		    strcmp(name + strspn(name, letters), ".csv") == 0)
@@ -269,7 +262,7 @@ static json_t *notes_on(json_t *groups, const json_t *report, const char *sectio
 	size_t i;
 
 	json_array_foreach(json_object_get(report, section), i, note) if (is(note, "topic", topic))
-		json_array_extend(group(groups, text_of(note, "reason")),
+		json_array_extend(group(groups, sim_json_string(note, "reason")),
 				  json_object_get(note, "names"));
 	return groups;
 }
@@ -287,11 +280,12 @@ static void print_invalid(FILE *out, const json_t *rows, bool verbose)
 
 		if (json_is_integer(number))
 			snprintf(column, sizeof(column), ", column %lld (%.60s)",
-				 json_integer_value(number), text_of(row, "heading"));
+				 json_integer_value(number), sim_json_string(row, "heading"));
 		snprintf(text, sizeof(text), "%.100s: row %lld (line %lld)%s: %s",
-			 text_of(row, "file"), json_integer_value(json_object_get(row, "row")),
+			 sim_json_string(row, "file"),
+			 json_integer_value(json_object_get(row, "row")),
 			 json_integer_value(json_object_get(row, "line")), column,
-			 text_of(row, "reason"));
+			 sim_json_string(row, "reason"));
 		print_list(out, text, NULL, 0);
 	}
 	if (shown < n)
@@ -310,9 +304,9 @@ static void print_assumed(FILE *out, const json_t *settings, bool verbose)
 		const bool shown = verbose || json_is_true(json_object_get(s, "affects_audit"));
 
 		json_array_append_new(
-			group(shown ? files : others, text_of(s, "file")),
-			json_sprintf("%s = %s", text_of(s, "heading"),
-				     is(s, "value", "") ? "none" : text_of(s, "value")));
+			group(shown ? files : others, sim_json_string(s, "file")),
+			json_sprintf("%s = %s", sim_json_string(s, "heading"),
+				     is(s, "value", "") ? "none" : sim_json_string(s, "value")));
 	}
 	json_object_foreach(others, file, list)
 		json_array_append_new(group(files, "minor settings, which --verbose lists"),
@@ -331,14 +325,15 @@ static void print_unchecked(FILE *out, const json_t *rows, bool verbose)
 
 	json_array_foreach(rows, i, row)
 	{
-		const struct admin_kind *kind = admin_kind(text_of(row, "kind"));
+		const struct admin_kind *kind = admin_kind(sim_json_string(row, "kind"));
 		char label[700], name[BAT_NAME_SIZE];
 
 		if (is(row, "kind", "setting") || is(row, "kind", "row"))
 			continue;
 		snprintf(label, sizeof(label), verbose ? "%s (%s)" : "%s",
-			 kind ? kind->plural : "features", text_of(row, "reason"));
-		bat_number_name(text_of(row, "name"), text_of(row, "partition"), name);
+			 kind ? kind->plural : "features", sim_json_string(row, "reason"));
+		bat_number_name(sim_json_string(row, "name"), sim_json_string(row, "partition"),
+				name);
 		json_array_append_new(group(groups, label), bat_string(name, SIZE_MAX));
 	}
 	print_groups(out, "An audit cannot check", groups, verbose ? SIZE_MAX : NAMES_SHOWN);
@@ -359,12 +354,12 @@ static void print_ignored(FILE *out, const json_t *report, bool verbose)
 			expected && json_is_integer(rows) && !json_integer_value(rows);
 
 		if (verbose || !expected)
-			json_array_append(
-				group(files, is_empty ? "no rows" : text_of(entry, "reason")),
-				json_object_get(entry, "file"));
+			json_array_append(group(files, is_empty ? "no rows"
+								: sim_json_string(entry, "reason")),
+					  json_object_get(entry, "file"));
 	}
 	json_array_foreach(json_object_get(report, "ignored_columns"), i, entry) if (verbose)
-		json_array_extend(group(columns, text_of(entry, "file")),
+		json_array_extend(group(columns, sim_json_string(entry, "file")),
 				  json_object_get(entry, "columns"));
 	print_groups(out, "Ignored files", files, verbose ? SIZE_MAX : COLUMNS_SHOWN);
 	print_groups(out, "Ignored columns", columns, SIZE_MAX);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 #include "sim/base/blank.h"
 #include "sim/web/form.h"
@@ -53,10 +54,8 @@ char *dial_form_confirmation(const char *page, const char *destination)
 	const char *attributes = strstr(page, "<body") + strlen("<body");
 	char *text = NULL;
 	size_t size;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 
-	if (!f)
-		abort();
 	fwrite(page, 1, (size_t)(attributes - page), f);
 	if (*destination) {
 		fputs(" data-destination=\"", f);
@@ -73,10 +72,8 @@ char *dial_form_result(const WebdialerAnswer *answer)
 {
 	char *text = NULL;
 	size_t size;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 
-	if (!f)
-		abort();
 	fprintf(f,
 		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 #include "sim/apps/webdialer/webdialer.h"
 #include "sim/base/blank.h"
@@ -178,9 +179,7 @@ struct writer {
 static void begin(struct writer *w, enum soap_dialect dialect)
 {
 	*w = (struct writer){ .dialect = dialect };
-	w->f = open_memstream(&w->text, &w->size);
-	if (!w->f)
-		abort();
+	w->f = checked_memstream(&w->text, &w->size);
 }
 
 static char *finish(struct writer *w)

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/manage/axl/map.h"
 #include "sim/manage/axl/throttle.h"
 
@@ -43,10 +44,8 @@ static int fault(struct axl_request *request, int code, const char *text, const 
 {
 	char message[2000], *detail = NULL;
 	size_t n;
-	FILE *out = open_memstream(&detail, &n);
+	FILE *out = checked_memstream(&detail, &n);
 
-	if (!out)
-		abort();
 	snprintf(message, sizeof(message), "%s%s%s", text, *more ? "\n" : "", more);
 	fputs("<axlError>", out);
 	envelope_put_number(out, "axlcode", code);
@@ -285,10 +284,8 @@ static void handle(struct manage_call *call)
 
 static void *open_families(void)
 {
-	struct service *service = calloc(1, sizeof(*service));
+	struct service *service = checked_calloc(1, sizeof(*service));
 
-	if (!service)
-		abort();
 	for (size_t i = 0; families[i]; i++)
 		service->states[i] = families[i]->open ? families[i]->open() : NULL;
 	service->throttle = axl_throttle_new();

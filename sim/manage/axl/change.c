@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 #include "common/db/db_object_change.h"
 #include "sim/manage/axl/map.h"
@@ -173,9 +174,7 @@ static void list_change(struct axl_request *request)
 	if (start < 0)
 		return;
 	choose_types(request, page.wanted);
-	page.out = open_memstream(&changes, &n);
-	if (!page.out)
-		abort();
+	page.out = checked_memstream(&changes, &n);
 	if (db_each_object_change(db, start, last, add_change, &page, &err) < 0)
 		axl_database_fault(request, &err);
 	fclose(page.out);
@@ -195,10 +194,8 @@ static const struct axl_operation *find(struct axl_request *request)
 static void *new_queue_id(void)
 {
 	unsigned char bytes[QUEUE_ID_BYTES];
-	char *id = malloc(2 * sizeof(bytes) + 1);
+	char *id = checked_malloc(2 * sizeof(bytes) + 1);
 
-	if (!id)
-		abort();
 	randombytes_buf(bytes, sizeof(bytes));
 	sodium_bin2hex(id, 2 * sizeof(bytes) + 1, bytes, sizeof(bytes));
 	return id;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "sim/admin/sentence.h"
 
@@ -22,11 +23,7 @@ __attribute__((format(printf, 1, 2))) static char *text_of(const char *format, .
 
 static void *zeroed(size_t n, size_t size)
 {
-	void *memory = calloc(n ? n : 1, size);
-
-	if (!memory)
-		abort();
-	return memory;
+	return checked_calloc(n ? n : 1, size);
 }
 
 const char *axl_column_name(const struct axl_field *field)
@@ -44,9 +41,8 @@ static int add_column(struct axl_source *s, char *sql)
 			free(sql);
 			return i;
 		}
-	s->columns = realloc((void *)s->columns, (size_t)(s->columns_n + 1) * sizeof(char *));
-	if (!s->columns)
-		abort();
+	s->columns =
+		checked_realloc((void *)s->columns, (size_t)(s->columns_n + 1) * sizeof(char *));
 	s->columns[s->columns_n] = sql;
 	return s->columns_n++;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 
 /* An object has hundreds of small pieces, for which fwrite costs more than the copying. */
@@ -182,10 +183,8 @@ static int read_kept(struct row *r)
 		for (int i = 0; i < 2; i++) {
 			const char *text = (const char *)sqlite3_column_text(stmt, i);
 			const size_t size = text ? strlen(text) + 1 : 1;
-			char *grown = realloc(r->kept, r->kept_n + size);
+			char *grown = checked_realloc(r->kept, r->kept_n + size);
 
-			if (!grown)
-				abort();
 			memcpy(grown + r->kept_n, text ? text : "", size);
 			r->kept = grown;
 			r->kept_n += size;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/sql/sql.h"
 #include "common/sql/sql_guard.h"
 #include "sim/base/blank.h"
@@ -42,9 +43,7 @@ static bool put_row(void *arg, const char *const *names, const char *const *valu
 	FILE *out = result->rows.request->out;
 
 	if (!result->tags) {
-		result->tags = calloc((size_t)n, sizeof(*result->tags));
-		if (!result->tags)
-			abort();
+		result->tags = checked_calloc((size_t)n, sizeof(*result->tags));
 		for (int i = 0; i < n; i++)
 			make_tag(result->tags[i], names[i]);
 	}

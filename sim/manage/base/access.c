@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/sip/default_password.h"
 #include "sdl/login_throttle.h"
 #include "sim/web/session.h"
@@ -82,10 +83,8 @@ bool manage_require(struct manage_call *call, unsigned rights)
 
 struct manage_access *manage_access_new(void)
 {
-	struct manage_access *a = calloc(1, sizeof(*a));
+	struct manage_access *a = checked_calloc(1, sizeof(*a));
 
-	if (!a)
-		abort();
 	a->sessions = web_sessions_new("JSESSIONIDSSO", "/");
 	randombytes_buf(a->key, sizeof(a->key));
 	pthread_mutex_init(&a->lock, NULL);

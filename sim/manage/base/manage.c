@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 #include "sim/web/envelope.h"
 
@@ -14,12 +15,10 @@
 
 struct manage *manage_new(const struct manage_options *options, struct sim_error *err)
 {
-	struct manage *m = calloc(1, sizeof(*m));
+	struct manage *m = checked_calloc(1, sizeof(*m));
 	struct manage_connection *first;
 	struct db_error e = { 0 };
 
-	if (!m)
-		abort();
 	m->options = *options;
 	m->options.speed = options->speed > 0 ? options->speed : 1;
 	m->access = manage_access_new();
@@ -88,9 +87,7 @@ void manage_header(struct manage_call *call, const char *name, const char *value
 	}
 	free(call->reply->headers[i].value);
 	call->reply->headers[i].name = name;
-	call->reply->headers[i].value = strdup(value);
-	if (!call->reply->headers[i].value)
-		abort();
+	call->reply->headers[i].value = checked_strdup(value);
 }
 
 void manage_refuse(struct manage_call *call, unsigned status, const char *format, ...)
@@ -199,9 +196,7 @@ void manage_handle(struct manage *manage, const struct manage_request *request,
 	size_t i = 0;
 
 	*reply = (struct manage_reply){ .status = 200, .type = ENVELOPE_TYPE };
-	call.out = open_memstream(&reply->body, &reply->body_n);
-	if (!call.out)
-		abort();
+	call.out = checked_memstream(&reply->body, &reply->body_n);
 	__fsetlocking(call.out, FSETLOCKING_BYCALLER);
 	while (services[i] && !is_below(request->path, services[i]->path))
 		i++;

@@ -229,7 +229,7 @@ static int list_products(struct live_request *r)
 	live_open(r->out, "getProductInformationListReturn");
 	live_put(r->out, "ActiveServerVersion", MANAGE_CUCM_VERSION);
 	live_put(r->out, "PrimaryNode",
-		 live_text(json_array_get(json_object_get(cluster, "nodes"), 0), "name"));
+		 sim_json_string(json_array_get(json_object_get(cluster, "nodes"), 0), "name"));
 	live_put(r->out, "SecondaryNode", NULL);
 	live_open(r->out, "Products");
 	live_open(r->out, "item");

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 #include "sim/manage/live/query.h"
 #include "sim/manage/live/services.h"
@@ -42,7 +43,7 @@ static json_t *read_host(struct live_request *r)
 			 field(r, "Host"));
 	else if (node && !copy)
 		sim_fail(&r->err, SIM_FAILED, "the node %s is not responding",
-			 live_text(node, "name"));
+			 sim_json_string(node, "name"));
 	json_decref(nodes);
 	return copy;
 }
@@ -228,10 +229,8 @@ static void handle_port(struct manage_call *call)
 
 static void *open_state(void)
 {
-	struct perf_state *state = calloc(1, sizeof(*state));
+	struct perf_state *state = checked_calloc(1, sizeof(*state));
 
-	if (!state)
-		abort();
 	pthread_mutex_init(&state->mutex, NULL);
 	state->sessions = json_object();
 	state->baselines = json_object();

@@ -67,7 +67,8 @@ static int sample_server(struct live_request *r, const struct perf_object *objec
 		add_instance(values, object, "");
 	json_array_foreach(json_object_get(result, "rows"), i, row)
 	{
-		const char *instance = live_text(row, "instance"), *name = live_text(row, "name");
+		const char *instance = sim_json_string(row, "instance"),
+			   *name = sim_json_string(row, "name");
 
 		add_instance(values, object, instance);
 		perf_set(values, instance, name,
@@ -97,7 +98,7 @@ static int sample_phones(struct live_request *r, const struct perf_object *objec
 	if (!result)
 		return -1;
 	json_array_foreach(json_object_get(result, "rows"), i, row) perf_set(
-		values, live_text(row, "name"), "CallsAttempted", live_number(row, "calls"));
+		values, sim_json_string(row, "name"), "CallsAttempted", live_number(row, "calls"));
 	json_decref(result);
 	return 0;
 }
@@ -142,8 +143,8 @@ static int list_lines(struct live_request *r, const char *node, const json_t *in
 	result = rc == 0 ? registered(r, node, json_incref(names)) : NULL;
 	json_array_foreach(json_object_get(result, "rows"), i, item)
 	{
-		json_array_foreach(json_object_get(by_device, live_text(item, "name")), k, line)
-			perf_set(values, json_string_value(line), "Active", 0);
+		json_array_foreach(json_object_get(by_device, sim_json_string(item, "name")), k,
+				   line) perf_set(values, json_string_value(line), "Active", 0);
 	}
 	rc = result ? 0 : -1;
 	json_decref(result);
@@ -170,7 +171,7 @@ static int sample_lines(struct live_request *r, const struct perf_object *object
 		char name[LINE_NAME_SIZE];
 		const json_t *line;
 
-		line_name(name, live_text(row, "number"), live_text(row, "partition"));
+		line_name(name, sim_json_string(row, "number"), sim_json_string(row, "partition"));
 		line = json_object_get(values, name);
 		if (line)
 			perf_set(values, name, "Active", live_number(line, "Active") + 1);
@@ -301,8 +302,8 @@ const json_t *perf_node(const struct live_request *r, const json_t *nodes, const
 
 	json_array_foreach(nodes, i, node)
 	{
-		if (!strcasecmp(host, live_text(node, "name")) ||
-		    !strcmp(host, live_text(node, "address")) ||
+		if (!strcasecmp(host, sim_json_string(node, "name")) ||
+		    !strcmp(host, sim_json_string(node, "address")) ||
 		    (!strcasecmp(host, "localhost") &&
 		     live_number(node, "number") == r->call->options->node))
 			return node;
@@ -315,7 +316,7 @@ json_t *perf_sample(struct live_request *r, const struct perf_object *object, co
 {
 	json_t *values = json_object();
 
-	if (object->sample(r, object, live_text(node, "name"), instances, values) == 0)
+	if (object->sample(r, object, sim_json_string(node, "name"), instances, values) == 0)
 		return values;
 	json_decref(values);
 	return NULL;

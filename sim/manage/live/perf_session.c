@@ -45,7 +45,7 @@ static json_t *use_session(struct live_request *r, struct perf_state *state)
 {
 	json_t *session = json_object_get(state->sessions, handle_of(r));
 
-	if (!session || strcmp(live_text(session, "user"), r->call->user) != 0) {
+	if (!session || strcmp(sim_json_string(session, "user"), r->call->user) != 0) {
 		sim_fail(&r->err, SIM_USAGE,
 			 "Session handle '%.60s' not found: it has been closed, has expired, or "
 			 "belongs "

@@ -21,13 +21,6 @@
 				 "ON d.pkid = m.fkdevice "                                         \
 				 "LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition"
 
-const char *live_text(const json_t *object, const char *key)
-{
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text ? text : "";
-}
-
 long long live_number(const json_t *object, const char *key)
 {
 	return json_integer_value(json_object_get(object, key));

@@ -4,13 +4,13 @@
 
 #include "sim/manage/base/call.h"
 
+#include "sim/base/json_text.h"
+
 /* Returns {"nodes": [...], "rows": [...]}, or NULL with *err. The filter is consumed. A list of
  * device names may have any length. */
 json_t *live_ask(struct manage_call *call, const char *table, json_t *filter,
 		 struct sim_error *err);
 
-/* A member of an object; "" or 0 if it is absent. */
-const char *live_text(const json_t *object, const char *key);
 long long live_number(const json_t *object, const char *key);
 
 /* Gets the text of a row's columns: at most 4, with "" for NULL. */

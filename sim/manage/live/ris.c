@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/hash.h"
 #include "common/base/xml_text.h"
 #include "sim/base/json_text.h"
@@ -101,15 +102,6 @@ struct writer {
 	size_t total;
 };
 
-static FILE *memory(char **text, size_t *size)
-{
-	FILE *f = open_memstream(text, size);
-
-	if (!f)
-		abort();
-	return f;
-}
-
 /* StateInfo arrives as escaped XML or, from some clients, as elements. Text that cannot be parsed
  * names no node, so everything is returned. */
 static const xmlNode *known_state(const xmlNode *operation, struct envelope *parsed)
@@ -123,7 +115,7 @@ static const xmlNode *known_state(const xmlNode *operation, struct envelope *par
 
 	if (!text || !*text)
 		return envelope_child(field, "StateInfo");
-	f = memory(&wrapped, &size);
+	f = checked_memstream(&wrapped, &size);
 	envelope_begin(f);
 	fputs(text, f);
 	envelope_end(f);
@@ -166,17 +158,17 @@ static void put_node(const struct writer *w, const char *code, const char *name,
 /* The StateId is a hash of the node's rows, so it changes exactly when they do. */
 static void write_node(struct writer *w, const json_t *node)
 {
-	const char *name = live_text(node, "name");
+	const char *name = sim_json_string(node, "name");
 	long long found = live_number(node, "found");
 	char started[24], id[24], *rows;
 	size_t size, returned = 0, i;
-	FILE *f = memory(&rows, &size);
+	FILE *f = checked_memstream(&rows, &size);
 	const json_t *row;
 	bool unchanged;
 
 	json_array_foreach(w->rows, i, row)
 	{
-		if (strcmp(live_text(row, "node"), name) != 0)
+		if (strcmp(sim_json_string(row, "node"), name) != 0)
 			continue;
 		live_open(f, "item");
 		w->layout->write_row(w->arg, f, row);
@@ -208,18 +200,18 @@ void ris_write(struct live_request *r, const struct ris_layout *layout, const js
 	char *nodes_text, *state;
 
 	w.known = known_state(r->operation, &parsed);
-	w.nodes = memory(&nodes_text, &nodes_size);
-	w.state = memory(&state, &state_size);
+	w.nodes = checked_memstream(&nodes_text, &nodes_size);
+	w.state = checked_memstream(&state, &state_size);
 	fprintf(w.state, "<StateInfo%s>",
 		json_object_get(filter, "node") ? "" : " ClusterWide=\"1\"");
 	if (!json_array_size(nodes))
-		put_node(&w, "InvalidNodeName", live_text(filter, "node"), false, "");
+		put_node(&w, "InvalidNodeName", sim_json_string(filter, "node"), false, "");
 	json_array_foreach(nodes, i, node)
 	{
 		if (json_is_true(json_object_get(node, "reachable")))
 			write_node(&w, node);
 		else
-			put_node(&w, "NodeNotResponding", live_text(node, "name"), false, "");
+			put_node(&w, "NodeNotResponding", sim_json_string(node, "name"), false, "");
 	}
 	fputs("</StateInfo>", w.state);
 	fclose(w.nodes);

@@ -43,7 +43,7 @@ static void write_status(FILE *out, const char *prefix, const json_t *item)
 	char name[32];
 
 	snprintf(name, sizeof(name), "%sStatus", prefix);
-	live_put(out, name, live_text(item, "status"));
+	live_put(out, name, sim_json_string(item, "status"));
 	snprintf(name, sizeof(name), "%sStatusReason", prefix);
 	live_put_number(out, name, live_number(item, "reason"));
 	snprintf(name, sizeof(name), "%sTimeStamp", prefix);
@@ -56,15 +56,15 @@ static void write_item(void *arg, FILE *out, const json_t *row)
 	const json_t *device = json_object_get(row, "device"), *line = json_object_get(row, "line");
 
 	(void)arg;
-	live_put(out, "AppId", live_text(row, "id"));
-	live_put(out, "UserId", live_text(provider, "name"));
-	live_put(out, "AppIpAddr", live_text(row, "address"));
+	live_put(out, "AppId", sim_json_string(row, "id"));
+	live_put(out, "UserId", sim_json_string(provider, "name"));
+	live_put(out, "AppIpAddr", sim_json_string(row, "address"));
 	live_put(out, "AppIpv6Addr", NULL);
 	write_status(out, "App", provider);
 	if (device) {
 		live_open(out, "CtiDevice");
 		live_put_bool(out, "AppControlsMedia", json_is_true(json_object_get(row, "media")));
-		live_put(out, "DeviceName", live_text(device, "name"));
+		live_put(out, "DeviceName", sim_json_string(device, "name"));
 		write_status(out, "Device", device);
 		live_close(out, "CtiDevice");
 	} else {
@@ -72,7 +72,7 @@ static void write_item(void *arg, FILE *out, const json_t *row)
 	}
 	if (line) {
 		live_open(out, "CtiLine");
-		live_put(out, "DirNumber", live_text(line, "name"));
+		live_put(out, "DirNumber", sim_json_string(line, "name"));
 		write_status(out, "Line", line);
 		live_close(out, "CtiLine");
 	} else {

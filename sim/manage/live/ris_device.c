@@ -193,35 +193,35 @@ static void write_address(FILE *out, const char *address)
 
 static void write_device(void *arg, FILE *out, const json_t *row)
 {
-	json_t *device = read_details(arg, live_text(row, "name"));
+	json_t *device = read_details(arg, sim_json_string(row, "name"));
 	const json_t *lines = json_object_get(device, "lines");
-	const char *status = live_text(row, "status");
+	const char *status = sim_json_string(row, "status");
 
-	live_put(out, "Name", live_text(row, "name"));
+	live_put(out, "Name", sim_json_string(row, "name"));
 	write_numbers(out, lines, status);
-	live_put(out, "DeviceClass", live_text(row, "class"));
+	live_put(out, "DeviceClass", sim_json_string(row, "class"));
 	live_put_number(out, "Model", live_number(row, "model"));
 	live_put_number(out, "Product", live_number(device, "product"));
 	live_put_number(out, "BoxProduct", 0);
 	live_put(out, "Httpd", "No");
 	live_put_number(out, "RegistrationAttempts", live_number(row, "attempts"));
-	live_put_bool(out, "IsCtiControllable", !strcmp(live_text(device, "cti"), "t"));
-	live_put(out, "LoginUserId", live_text(device, "owner"));
+	live_put_bool(out, "IsCtiControllable", !strcmp(sim_json_string(device, "cti"), "t"));
+	live_put(out, "LoginUserId", sim_json_string(device, "owner"));
 	live_put(out, "Status", status);
 	live_put_number(out, "StatusReason", live_number(row, "reason"));
 	live_put_number(out, "PerfMonObject", 0);
 	live_put_number(out, "DChannel", 0);
-	live_put(out, "Description", live_text(device, "description"));
+	live_put(out, "Description", sim_json_string(device, "description"));
 	write_trunk(out);
 	live_put_number(out, "TimeStamp", live_number(row, "time"));
-	live_put(out, "Protocol", live_text(row, "protocol"));
+	live_put(out, "Protocol", sim_json_string(row, "protocol"));
 	write_lines(out, lines, status);
 	live_put(out, "ActiveLoadID", NULL);
 	live_put(out, "InactiveLoadID", NULL);
 	live_put(out, "DownloadStatus", "Unknown");
 	live_put(out, "DownloadFailureReason", NULL);
 	live_put(out, "DownloadServer", NULL);
-	write_address(out, live_text(row, "address"));
+	write_address(out, sim_json_string(row, "address"));
 	json_decref(device);
 }
 

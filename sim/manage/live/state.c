@@ -19,9 +19,9 @@ static void take_device(struct live_device *d, const json_t *row)
 {
 	static const char *const statuses[] = { "", "Registered", "UnRegistered", "Rejected" };
 
-	d->status = (enum live_status)index_of(statuses, 4, live_text(row, "status"));
-	snprintf(d->node, sizeof(d->node), "%s", live_text(row, "node"));
-	snprintf(d->address, sizeof(d->address), "%s", live_text(row, "address"));
+	d->status = (enum live_status)index_of(statuses, 4, sim_json_string(row, "status"));
+	snprintf(d->node, sizeof(d->node), "%s", sim_json_string(row, "node"));
+	snprintf(d->address, sizeof(d->address), "%s", sim_json_string(row, "address"));
 	d->reason = (int)live_number(row, "reason");
 	d->time = live_number(row, "time");
 }
@@ -42,7 +42,7 @@ int live_devices(struct manage_call *call, struct live_device *devices, size_t n
 		return -1;
 	by_name = json_object();
 	json_array_foreach(json_object_get(result, "rows"), i, row)
-		json_object_set(by_name, live_text(row, "name"), row);
+		json_object_set(by_name, sim_json_string(row, "name"), row);
 	for (i = 0; i < n; i++)
 		take_device(&devices[i], json_object_get(by_name, devices[i].name));
 	json_decref(by_name);
@@ -54,10 +54,10 @@ static void take_service(struct live_service *s, const json_t *row)
 {
 	static const char *const states[] = { "", "starting", "started", "stopped", "failed" };
 
-	snprintf(s->name, sizeof(s->name), "%s", live_text(row, "name"));
-	snprintf(s->program, sizeof(s->program), "%s", live_text(row, "program"));
+	snprintf(s->name, sizeof(s->name), "%s", sim_json_string(row, "name"));
+	snprintf(s->program, sizeof(s->program), "%s", sim_json_string(row, "program"));
 	s->id = (int)live_number(row, "id");
-	s->state = (enum live_service_state)index_of(states, 5, live_text(row, "state"));
+	s->state = (enum live_service_state)index_of(states, 5, sim_json_string(row, "state"));
 	s->frozen = json_is_true(json_object_get(row, "frozen"));
 	s->pid = (int)live_number(row, "pid");
 	s->started = live_number(row, "started");
@@ -92,8 +92,8 @@ int live_services(struct manage_call *call, const char *name, struct live_node *
 	memset(node, 0, sizeof(*node));
 	if (!result)
 		return -1;
-	snprintf(node->name, sizeof(node->name), "%s", live_text(is, "name"));
-	snprintf(node->address, sizeof(node->address), "%s", live_text(is, "address"));
+	snprintf(node->name, sizeof(node->name), "%s", sim_json_string(is, "name"));
+	snprintf(node->address, sizeof(node->address), "%s", sim_json_string(is, "address"));
 	node->number = (int)live_number(is, "number");
 	node->reachable = json_is_true(json_object_get(is, "reachable"));
 	for (size_t i = 0; i < json_array_size(rows) && i < LIVE_SERVICES_MAX; i++)

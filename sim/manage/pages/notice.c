@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/manage/pages/change.h"
 
 #define NOTICES_MAX 64
@@ -19,13 +20,6 @@ struct notices {
 	struct notice ring[NOTICES_MAX];
 };
 
-static void *must(void *p)
-{
-	if (!p)
-		abort();
-	return p;
-}
-
 static void clear(struct notice *n)
 {
 	free(n->message);
@@ -35,7 +29,7 @@ static void clear(struct notice *n)
 
 void *notices_open(void)
 {
-	struct notices *all = must(calloc(1, sizeof(*all)));
+	struct notices *all = checked_calloc(1, sizeof(*all));
 
 	pthread_mutex_init(&all->lock, NULL);
 	return all;
@@ -55,12 +49,13 @@ void notice_redirect(struct page *p, const char *url, const char *message, const
 {
 	struct notices *all = p->call->state;
 	struct names warnings = { .memory = p->memory };
-	struct notice n = { .message = must(strdup(message)), .commands = must(strdup(commands)) };
+	struct notice n = { .message = checked_strdup(message),
+			    .commands = checked_strdup(commands) };
 
 	for (size_t i = 0; i < p->admin->warnings_n; i++)
 		if (!names_have(&warnings, p->admin->warnings[i]))
 			names_add(&warnings, p->admin->warnings[i]);
-	n.warnings = must(strdup(names_join(&warnings, '\n')));
+	n.warnings = checked_strdup(names_join(&warnings, '\n'));
 	memcpy(n.token, p->call->token, sizeof(n.token));
 	pthread_mutex_lock(&all->lock);
 	n.number = ++all->latest;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
@@ -16,9 +17,8 @@ void account_begin(struct engine *e)
 {
 	if (e->mode != ENGINE_RUN)
 		return;
-	e->account = calloc(1, sizeof(*e->account));
-	if (!e->account || !(e->account->lines = calloc((size_t)e->lines_n + 1, 1)))
-		abort();
+	e->account = checked_calloc(1, sizeof(*e->account));
+	e->account->lines = checked_calloc((size_t)e->lines_n + 1, 1);
 	sites_survey(e);
 }
 
@@ -68,9 +68,7 @@ struct fact *account_fact(struct account *a, enum fact_kind kind, bool make, con
 	/* A long run finds many events, and they must leave room for the other kinds. */
 	if (f || !make || HASH_COUNT(a->facts) >= FACTS_MAX / (kind == FACT_FOUND ? 2 : 1))
 		return f;
-	f = calloc(1, sizeof(*f) + n + 1);
-	if (!f)
-		abort();
+	f = checked_calloc(1, sizeof(*f) + n + 1);
 	f->kind = kind;
 	memcpy(f->key, key, n);
 	HASH_ADD_KEYPTR(hh, a->facts, f->key, n, f);
@@ -168,9 +166,7 @@ static struct fact *absent(lua_State *L, const struct wanted *w, bool instant)
 	if (!f)
 		return NULL;
 	if (!f->subject) {
-		f->subject = malloc(sizeof(*f->subject));
-		if (!f->subject)
-			abort();
+		f->subject = checked_malloc(sizeof(*f->subject));
 		subject_read(e, w, f->subject);
 		snprintf(f->what, sizeof(f->what), "%s",
 			 w->steps_n > 1 ? "the sequence" : w->steps[0].name);
@@ -474,9 +470,7 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 			return h;
 	lua_pushvalue(L, function);
 	lua_getinfo(L, ">S", &ar);
-	h = malloc(sizeof(*h));
-	if (!h)
-		abort();
+	h = checked_malloc(sizeof(*h));
 	*h = (struct account_handler){ .next = a->handlers,
 				       .line = line,
 				       .first = ar.linedefined,

@@ -1,6 +1,7 @@
 /* What a scenario's text says about its checks: where they are, and what leads to them. */
 #include <ctype.h>
 
+#include "common/base/checked.h"
 #include "sim/script/account/survey.h"
 
 #define CHECKS	 "expect, never, always, eventually, assert, expect_refused, expect_audio"
@@ -286,10 +287,8 @@ static void find_nowarn(const struct engine *e)
 
 void sites_survey(struct engine *e)
 {
-	struct survey *s = calloc(1, sizeof(*s));
+	struct survey *s = checked_calloc(1, sizeof(*s));
 
-	if (!s)
-		abort();
 	s->a = e->account;
 	add_branch(s->a, 0, 0);
 	add_function(s->a);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -242,12 +243,10 @@ static bool occurred_elsewhere(const struct engine *e, const struct subject_step
 static struct received look_back(struct engine *e, const struct fact *f,
 				 const struct subject_step *step)
 {
-	struct wanted *w = calloc(1, sizeof(*w));
+	struct wanted *w = checked_calloc(1, sizeof(*w));
 	struct received r = { 0 };
 	struct search search;
 
-	if (!w)
-		abort();
 	w->actor = f->subject->actor;
 	search_begin(&search, e, w);
 	for (size_t i = 0; i < sim_history_n(e->history) && i < f->until; i++) {

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/script/account/private.h"
 #include "sim/script/refusal.h"
@@ -35,9 +36,7 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 	}
 	if (run->warnings_n >= (w.note ? NOTES_MAX : WARNINGS_MAX))
 		return;
-	run->warnings = realloc(run->warnings, ++run->warnings_n * sizeof(w));
-	if (!run->warnings)
-		abort();
+	run->warnings = checked_realloc(run->warnings, ++run->warnings_n * sizeof(w));
 	for (; at > 0 && run->warnings[at - 1].line > line; at--)
 		run->warnings[at] = run->warnings[at - 1];
 	run->warnings[at] = w;

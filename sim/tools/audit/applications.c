@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 
@@ -60,11 +61,9 @@ static void collect_devices(struct audit *a, struct audit_app *app)
 /* The group with most of its ports and route points, or else of its phones. */
 static const struct sim_group *main_group(struct audit *a, const struct audit_app *app)
 {
-	size_t *weights = calloc(a->topology->groups_n + 1, sizeof(*weights)), most = 0;
+	size_t *weights = checked_calloc(a->topology->groups_n + 1, sizeof(*weights)), most = 0;
 	const struct sim_group *best = NULL;
 
-	if (!weights)
-		abort();
 	for (size_t i = 0; i < app->devices_n; i++) {
 		const struct sim_group *g = app->devices[i]->pool->group;
 		size_t *weight = &weights[g - a->topology->groups];

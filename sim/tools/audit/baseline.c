@@ -5,6 +5,7 @@
 #include <malloc.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/input.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/audit.h"
@@ -231,11 +232,9 @@ void audit_baseline_apply(json_t *result, const json_t *old, const char *path)
 {
 	json_t *fresh = json_array(), *unchanged = json_array(), *resolved = json_array();
 	json_t *unknown = json_array(), *k;
-	bool *remains = calloc(audit_size(old, "findings") + 1, sizeof(bool));
+	bool *remains = checked_calloc(audit_size(old, "findings") + 1, sizeof(bool));
 	size_t i;
 
-	if (!remains)
-		abort();
 	json_array_foreach(json_object_get(result, "findings"), i, k)
 		json_array_append(is_new(k, old, remains) ? fresh : unchanged, k);
 	json_array_foreach(json_object_get(old, "findings"), i, k) if (!remains[i])

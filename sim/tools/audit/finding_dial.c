@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/service.h"
 #include "sim/tools/audit/view.h"
@@ -43,9 +44,7 @@ static struct loss *loss_for(struct audit *a, struct losses *all, const struct l
 	if (index)
 		return &all->list[json_integer_value(index)];
 	json_object_set_new_nocheck(all->index, key, json_integer((json_int_t)all->n));
-	all->list = realloc(all->list, (all->n + 1) * sizeof(*all->list));
-	if (!all->list)
-		abort();
+	all->list = checked_realloc(all->list, (all->n + 1) * sizeof(*all->list));
 	all->list[all->n] = *like;
 	all->list[all->n].about = json_pack("{s:[], s:[], s:[], s:{}, s:{}, s:{}}", "numbers",
 					    "sites", "failures", "phones", "first_phones", "calls");

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
@@ -16,9 +17,7 @@
 struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope, const char *kind,
 					const char *subject)
 {
-	a->findings = realloc(a->findings, (a->findings_n + 1) * sizeof(*a->findings));
-	if (!a->findings)
-		abort();
+	a->findings = checked_realloc(a->findings, (a->findings_n + 1) * sizeof(*a->findings));
 	a->findings[a->findings_n] = (struct audit_finding){
 		.severity = scope == AUDIT_PAIR	  ? AUDIT_NOTE
 			    : scope == AUDIT_SITE ? AUDIT_WARNING

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/xml_text.h"
+
 #define PAIRS_MAX   4
 #define COLUMNS_MAX 6 /* fit on a sheet of A4 */
 
@@ -64,7 +66,7 @@ static void put_failures(FILE *f, const struct matrix *m, const json_t *states)
 			continue;
 		}
 		fprintf(f, "<a href=\"#failure-%zu\">", i);
-		audit_put(f, "", i ? audit_text(state, "name") : "no failure", "</a>");
+		xml_put(f, "", i ? audit_text(state, "name") : "no failure", "</a>");
 	}
 	if (pairs)
 		fprintf(f, "<small>and %zu more pair%s</small>", pairs, pairs == 1 ? "" : "s");
@@ -108,7 +110,7 @@ static void site_heading(FILE *f, const struct matrix *m, const json_t *site)
 		audit_dial_entry(audit_state_at(m->result, 0), json_string_value(site), m->number),
 		"phones");
 
-	audit_put(f, "<th scope=\"col\">", json_string_value(site), "");
+	xml_put(f, "<th scope=\"col\">", json_string_value(site), "");
 	fprintf(f, "<small>%lld phone%s</small></th>", phones, phones == 1 ? "" : "s");
 }
 
@@ -127,8 +129,8 @@ static void site_cell(FILE *f, const struct matrix *m, const json_t *site, const
 						: "moved");
 	if (reason || (reason = strstr(words, ", via ")))
 		*reason = '\0';
-	audit_put(f, "", words, "<small>");
-	audit_put(f, "", reason ? reason + 2 : "", "</small></td>");
+	xml_put(f, "", words, "<small>");
+	xml_put(f, "", reason ? reason + 2 : "", "</small></td>");
 	free(words);
 }
 
@@ -156,15 +158,15 @@ void audit_put_dial_matrices(FILE *f, const json_t *result)
 
 		if (json_object_get(shown, m.number))
 			continue;
-		audit_put(f,
-			  audit_flag(number, "emergency") ? "<h3>Emergency calls to "
-							  : "<h3>Calls to ",
-			  m.number, "");
+		xml_put(f,
+			audit_flag(number, "emergency") ? "<h3>Emergency calls to "
+							: "<h3>Calls to ",
+			m.number, "");
 		AUDIT_EACH (other, result, "dial")
 			if (other_index > number_index &&
 			    audit_flag(other, "emergency") == audit_flag(number, "emergency") &&
 			    same_results(result, m.number, audit_text(other, "number"))) {
-				audit_put(f, ", ", audit_text(other, "number"), "");
+				xml_put(f, ", ", audit_text(other, "number"), "");
 				json_object_set_new(shown, audit_text(other, "number"),
 						    json_true());
 			}
@@ -187,10 +189,10 @@ void audit_put_dial_matrices(FILE *f, const json_t *result)
 static void pool_heading(FILE *f, const struct matrix *m, const json_t *pool)
 {
 	(void)m;
-	audit_put(f, "<th scope=\"col\">", audit_text(pool, "name"), "<small>");
+	xml_put(f, "<th scope=\"col\">", audit_text(pool, "name"), "<small>");
 	if (!json_object_get(pool, "counts"))
 		fprintf(f, "%lld in group ", audit_number(pool, "devices"));
-	audit_put(f, audit_text(pool, "counts"), audit_text(pool, "group"), "</small></th>");
+	xml_put(f, audit_text(pool, "counts"), audit_text(pool, "group"), "</small></th>");
 }
 
 static void pool_cell(FILE *f, const struct matrix *m, const json_t *pool, const json_t *state)

@@ -19,27 +19,20 @@ static const char style[] =
 #include "page/tools/audit/audit.css.inc"
 	;
 
-void audit_put(FILE *f, const char *before, const char *text, const char *after)
-{
-	fputs(before, f);
-	xml_text(f, text);
-	fputs(after, f);
-}
-
 void audit_put_names(FILE *f, const char *before, const json_t *object, const char *key, size_t max,
 		     const char *after)
 {
 	char *names = audit_names(object, key, max);
 
-	audit_put(f, before, names, after);
+	xml_put(f, before, names, after);
 	free(names);
 }
 
 static void put_line(void *f, const char *label, const char *text, bool bad)
 {
 	if (*label)
-		audit_put(f, "<dt>", label, "</dt>");
-	audit_put(f, bad ? "<dd class=\"bad\">" : "<dd>", text, "</dd>\n");
+		xml_put(f, "<dt>", label, "</dt>");
+	xml_put(f, bad ? "<dd class=\"bad\">" : "<dd>", text, "</dd>\n");
 }
 
 /* ---- findings ------------------------------------------------------------------------ */
@@ -50,7 +43,7 @@ static void put_finding(FILE *f, const json_t *finding)
 
 	fprintf(f, "<li class=\"%s\"><p><span class=\"badge\">%s</span> ",
 		audit_text(finding, "severity"), audit_text(finding, "severity"));
-	audit_put(f, "<b>", audit_text(finding, "summary"), "</b></p>\n<dl>");
+	xml_put(f, "<b>", audit_text(finding, "summary"), "</b></p>\n<dl>");
 	if (audit_size(finding, "devices") > NAMES_IN_VIEW) {
 		audit_put_names(f, "<dt>devices</dt><dd><details><summary>", finding, "devices",
 				NAMES_IN_VIEW / 2, "</summary></details>");
@@ -63,8 +56,8 @@ static void put_finding(FILE *f, const json_t *finding)
 	AUDIT_EACH (place, finding, "cucm")
 		put_line(f, place_index ? "" : "where", json_string_value(place), false);
 	AUDIT_EACH (command, finding, "commands")
-		audit_put(f, command_index ? "<dd><pre>" : "<dt>in Rehome</dt><dd><pre>",
-			  json_string_value(command), "</pre></dd>\n");
+		xml_put(f, command_index ? "<dd><pre>" : "<dt>in Rehome</dt><dd><pre>",
+			json_string_value(command), "</pre></dd>\n");
 	if (*scenario)
 		fprintf(f,
 			"<dt>scenario</dt><dd><a href=\"%s\">%s</a> fails until this is "
@@ -84,8 +77,8 @@ static void put_failure(FILE *f, const json_t *result, size_t number)
 					 LINES_MAX, audit_state_at(result, 0) };
 
 	fprintf(f, "<section id=\"failure-%zu\"><h3>", number);
-	audit_put(f, audit_is(failure, "kind", "node") ? "Node " : "",
-		  number ? audit_text(failure, "name") : "No failure", "</h3>\n<dl>");
+	xml_put(f, audit_is(failure, "kind", "node") ? "Node " : "",
+		number ? audit_text(failure, "name") : "No failure", "</h3>\n<dl>");
 	audit_view_failure(&view, failure);
 	fputs("</dl></section>\n", f);
 }
@@ -102,9 +95,9 @@ static void put_head(FILE *f, const json_t *result)
 		"%s</title>\n<style>\n%s</style>\n</head>\n<body>\n<main>\n"
 		"<h1 class=\"%s\">Redundancy audit of ",
 		outcome, style, audit_tone(result));
-	audit_put(f, "", audit_text(result, "configuration"), " ");
-	audit_put(f, "<span class=\"badge\">", outcome, "</span></h1>\n");
-	audit_put(f, "<p><b>", audit_text(result, "summary"), "</b> ");
+	xml_put(f, "", audit_text(result, "configuration"), " ");
+	xml_put(f, "<span class=\"badge\">", outcome, "</span></h1>\n");
+	xml_put(f, "<p><b>", audit_text(result, "summary"), "</b> ");
 	fprintf(f,
 		"<a href=\"#findings\">%s</a></p>\n<p class=\"hint\">Nodes: %zu. Devices: %lld. "
 		"Applications: %zu. "
@@ -126,9 +119,8 @@ static void put_body(FILE *f, const json_t *result)
 		fputs("<h2>Can each site call, and by which way out?</h2>\n", f);
 		audit_put_dial_matrices(f, result);
 	}
-	audit_put(f,
-		  old ? "<h2 id=\"findings\">New findings since " : "<h2 id=\"findings\">Findings",
-		  audit_text(old, "file"), "</h2>\n");
+	xml_put(f, old ? "<h2 id=\"findings\">New findings since " : "<h2 id=\"findings\">Findings",
+		audit_text(old, "file"), "</h2>\n");
 	fputs(audit_size(result, "findings") ? "<ol>\n" : "<p>None in what was checked.</p>\n", f);
 	AUDIT_EACH (finding, result, "findings")
 		put_finding(f, finding);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/service.h"
@@ -60,11 +61,9 @@ static json_t *pools_json(const struct audit *a, const struct audit_failure *f)
 	struct effect {
 		size_t moved, lost, srst;
 		uint32_t to;
-	} *effects = calloc(a->pools_n, sizeof(*effects));
+	} *effects = checked_calloc(a->pools_n, sizeof(*effects));
 	json_t *pools = json_array();
 
-	if (!effects)
-		abort();
 	for (size_t i = 0; i < a->devices_n; i++) {
 		struct effect *e = &effects[a->devices[i].pool - a->pools];
 		unsigned at = f->state->at[i];

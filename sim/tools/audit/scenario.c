@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/lua_text.h"
 
 #define APPS_MAX       32	  /* of a scenario */
@@ -33,12 +34,10 @@ static void write_comment(FILE *out, const char *text)
 
 FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 {
-	FILE *out = open_memstream(&finding->scenario, &finding->scenario_size);
+	FILE *out = checked_memstream(&finding->scenario, &finding->scenario_size);
 	bool is_file = a->on_database || strchr(a->source, '/') || strstr(a->source, ".lua");
 	char path[PATH_MAX];
 
-	if (!out)
-		abort();
 	write_comment(out, finding->summary);
 	fputs("--\n-- Written by rehome audit. It states what should happen, so it fails until "
 	      "that "

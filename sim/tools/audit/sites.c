@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/nearest.h"
 #include "sim/topology/site.h"
 
@@ -144,10 +145,8 @@ static bool is_elsewhere(const char *const *row, const char *const *other)
  * have another location. */
 static void gather(struct audit *a, const char **rows, size_t first, struct audit_site *site)
 {
-	size_t *queue = calloc(a->places_n, sizeof(*queue)), n = 0;
+	size_t *queue = checked_calloc(a->places_n, sizeof(*queue)), n = 0;
 
-	if (!queue)
-		abort();
 	a->places[first].site = site;
 	queue[n++] = first;
 	for (size_t next = 0; next < n; next++)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/tools/audit/audit.h"
 #include "sim/tools/run/series.h"
 
@@ -171,13 +172,11 @@ int audit_write_junit(const json_t *result, const char *path, int64_t began_ns,
 			    .junit_class = "audit",
 			    .rounds = 1,
 			    .began_ns = began_ns,
-			    .items = calloc(n, sizeof(*s.items)),
-			    .results = calloc(n, sizeof(*s.results)),
-			    .skips = calloc(n, sizeof(*s.skips)) };
+			    .items = checked_calloc(n, sizeof(*s.items)),
+			    .results = checked_calloc(n, sizeof(*s.results)),
+			    .skips = checked_calloc(n, sizeof(*s.skips)) };
 	int status;
 
-	if (!s.items || !s.results || !s.skips)
-		abort();
 	json_array_foreach(cases, i, c)
 	{
 		enum sim_exit verdict = audit_is(c, "verdict", "failed") ? SIM_FAILED : SIM_PASSED;

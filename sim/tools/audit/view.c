@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+#include "sim/base/json_text.h"
 #include "sim/tools/audit/audit.h"
 
 const char *audit_text(const json_t *object, const char *key)
 {
-	const char *text = json_string_value(json_object_get(object, key));
-
-	return text ? text : "";
+	return sim_json_string(object, key);
 }
 
 long long audit_number(const json_t *object, const char *key)
@@ -61,11 +61,7 @@ const json_t *audit_state_at(const json_t *result, size_t number)
 
 FILE *audit_text_open(char **text, size_t *size)
 {
-	FILE *out = open_memstream(text, size);
-
-	if (!out)
-		abort();
-	return out;
+	return checked_memstream(text, size);
 }
 
 char *audit_names(const json_t *object, const char *key, size_t max)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/run_dir.h"
 #include "sim/manage/http.h"
@@ -80,9 +81,7 @@ static int make_database(struct site *s, struct sim_error *err)
 			  strlen(credentials), sodium_base64_VARIANT_ORIGINAL);
 	snprintf(s->headers, sizeof(s->headers),
 		 "Authorization: Basic %s\r\nContent-Type: text/xml\r\n", encoded);
-	s->phones = calloc(s->devices, sizeof(*s->phones));
-	if (!s->phones)
-		abort();
+	s->phones = checked_calloc(s->devices, sizeof(*s->phones));
 	if (bench_export_import(s->database, s->devices, err) < 0)
 		return -1;
 	failed = db_open(&db, s->database, DB_READ_WRITE, &e) || db_add_user(db, &user, &e) ||
@@ -131,9 +130,7 @@ static int open_site(struct site *s, const char *dir, const char *name, struct s
 	    web_new(&s->web, &server, err) < 0 || !(s->client = bench_https_open(s->web, err)) ||
 	    !(response = get_phone(s, "/axl/", err)))
 		return -1;
-	s->canned = strdup(response);
-	if (!s->canned)
-		abort();
+	s->canned = checked_strdup(response);
 	return 0;
 }
 

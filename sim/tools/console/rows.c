@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/sip_traffic.h"
@@ -34,9 +35,7 @@ struct rows *rows_new(const size_t capacity[ROWS_CLASSES])
 
 	for (int c = 0; c < ROWS_CLASSES; c++)
 		total += capacity[c];
-	rows = calloc(1, sizeof(*rows) + total * sizeof(struct row));
-	if (!rows)
-		abort();
+	rows = checked_calloc(1, sizeof(*rows) + total * sizeof(struct row));
 	for (int c = 0; c < ROWS_CLASSES; c++) {
 		rows->rings[c] = (struct ring){ rows->all + rows->capacity, capacity[c], 0 };
 		rows->capacity += capacity[c];
@@ -62,10 +61,8 @@ void rows_add(struct rows *rows, enum rows_class class, const struct sdl_record_
 {
 	struct ring *ring = &rows->rings[class];
 	struct row *row = &ring->at[ring->added++ % ring->capacity];
-	struct sdl_record_entry *copy = realloc(row->entry, entry->len);
+	struct sdl_record_entry *copy = checked_realloc(row->entry, entry->len);
 
-	if (!copy)
-		abort();
 	memcpy(copy, entry, entry->len);
 	*row = (struct row){ rows->order++, class, copy };
 }
@@ -215,12 +212,10 @@ static int by_time(const void *a, const void *b)
 
 json_t *rows_json(const struct rows *rows)
 {
-	struct row *sorted = malloc(rows->capacity * sizeof(*sorted));
+	struct row *sorted = checked_malloc(rows->capacity * sizeof(*sorted));
 	json_t *list = json_array();
 	size_t n = 0;
 
-	if (!sorted)
-		abort();
 	for (const struct ring *ring = rows->rings; ring < rows->rings + ROWS_CLASSES; ring++)
 		for (size_t i = 0; i < ring->added && i < ring->capacity; i++)
 			sorted[n++] = ring->at[i];

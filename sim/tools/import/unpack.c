@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/library/archive.h"
 #include "common/library/zlib.h"
 
@@ -91,12 +92,10 @@ static la_ssize_t next_block(struct archive *archive, void *arg, const void **bl
 /* Only these filters are enabled, because libarchive runs external programs for some others. */
 struct unpack *unpack_new(FILE *in)
 {
-	struct unpack *u = calloc(1, sizeof(*u));
+	struct unpack *u = checked_calloc(1, sizeof(*u));
 	struct archive_entry *entry;
 	int rc;
 
-	if (!u)
-		abort();
 	u->in = in;
 	u->gzip = refill(u) && memcmp(u->input, "\x1f\x8b", 2) == 0;
 	u->filters = archive_read_new();

@@ -23,9 +23,7 @@ int64_t series_now(void)
 
 const char *series_text(const struct series_result *r, const char *key)
 {
-	const char *text = json_string_value(json_object_get(r->told, key));
-
-	return text ? text : "";
+	return sim_json_string(r->told, key);
 }
 
 const char *series_verdict(enum sim_exit verdict)
