@@ -191,6 +191,8 @@ int sdl_real_key_each(const char *dir, enum sdl_key_kind kind, sdl_key_visit *vi
 #define SDL_CONTROL_DAMAGE 'd'
 /* A program that has said PointMet reads its packets and goes on with this one. */
 #define SDL_CONTROL_GO_ON 'g'
+/* Followed by a byte with a param_id, and an int64_t: the parameter's value from now on. */
+#define SDL_CONTROL_PARAM 'v'
 /* LinkFaults and CrashPoints are in force as soon as they are read. This packet comes back when all
  * before it have been. */
 #define SDL_CONTROL_ECHO 'e'

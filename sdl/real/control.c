@@ -14,6 +14,7 @@
 
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sdl/core/core.h"
 #include "sdl/link/frame.h"
 #include "sdl/real/host.h"
 
@@ -163,6 +164,10 @@ static void take_packet(struct sdl_real *r, const uint8_t *bytes, size_t len)
 		database_damage(r, bytes[1]);
 		if (r->options->beside_damage)
 			r->options->beside_damage(r->options->beside_arg, bytes[1]);
+		return;
+	}
+	if (len == 10 && bytes[0] == SDL_CONTROL_PARAM && bytes[1] < PARAM_TEXTS_FIRST) {
+		memcpy(&r->program->params.value[bytes[1]], bytes + 2, sizeof(int64_t));
 		return;
 	}
 	if (len == 1 && bytes[0] == SDL_CONTROL_ECHO) {

@@ -245,6 +245,7 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 		{ "compare", sim_compare_command },
 	};
 
+	sim_control_drill = drill_serve;
 	if (command->verb->where & SIM_HERE)
 		for (size_t i = 0; i < sizeof(here) / sizeof(here[0]); i++)
 			if (!strcmp(here[i].verb, command->verb->name)) {

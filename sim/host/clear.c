@@ -13,50 +13,63 @@
 #include "sim/host/wiring.h"
 #include "sim/topology/topology.h"
 
-#define ROUND_NS     INT64_C(20000000)
-#define ANSWER_NS    INT64_C(2000000000)
-#define CALLS_NS     INT64_C(10000000000) /* for calls that nothing else delays */
-#define TIMEOUT_NS   INT64_C(300000000000)
-#define REALISTIC_NS INT64_C(1800000000000)
-#define LISTED_MAX   8
+#define ROUND_NS      INT64_C(20000000)
+#define ANSWER_NS     INT64_C(2000000000)
+#define CALLS_NS      INT64_C(10000000000) /* for calls that nothing else delays */
+#define TIMEOUT_NS    INT64_C(300000000000)
+#define RESTART_ROUND 15
 
-void sim_host_end_faults(struct sim_host *host)
+void sim_host_revive(struct sim_host *host, bool servers)
 {
-	struct sim_program *const end = host->programs + host->programs_n;
 	struct sim_error unread;
 
-	sim_host_forget_points(host);
-	sim_wan_restore_all(host);
 	sim_host_plug_all(host);
 	if (host->damage)
 		sim_host_damage(host, 0);
-	if (sim_host_is_virtual(host) && sim_host_outside_at(host, 0))
-		sim_host_noise(host, &(struct sim_noise){ 0 }, &unread);
-	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++) {
+	for (uint8_t node = 1; servers && node <= SDL_NODES_MAX; node++)
 		if (sim_host_power(host, node) == SIM_POWER_OFF)
 			sim_host_boot(host, node, &unread);
-		if (sim_host_replica(host, node).state == SIM_REPLICA_BROKEN)
-			sim_host_break_replication(host, node, false, &unread);
-	}
-	for (struct sim_program *p = host->programs; p < end; p++) {
-		/* A point without a signal removes all of the program's points. */
-		if (p->doomed || host->points_n)
-			sim_host_crash_at(host, p, &(struct sim_place_of){ 0 }, &unread);
-		if (p->state == SIM_FROZEN)
-			sim_host_thaw(host, p, &unread);
+	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
 		if (p->skew_ppm)
 			sim_host_skew(host, p, 0, &unread);
 		if (p->overload_ms)
 			sim_host_overload(host, p, 0, &unread);
-		if (p->state == SIM_DOWN && !p->removed && !sim_host_spawned(host, p))
+		if (p->state == SIM_FROZEN)
+			sim_host_thaw(host, p, &unread);
+		if (p->state == SIM_DOWN && !p->deactivated && !sim_host_spawned(host, p) &&
+		    (servers || (p->app != SDL_APP_CALLMANAGER && p->app != SDL_APP_CTIMANAGER)))
 			sim_host_start(host, p, &unread);
 	}
-	for (struct sim_program *p = host->programs; p < end; p++) {
+}
+
+void sim_host_repair_replicas(struct sim_host *host)
+{
+	struct sim_error unread;
+
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if (sim_host_replica(host, node).state == SIM_REPLICA_BROKEN)
+			sim_host_break_replication(host, node, false, &unread);
+}
+
+static void end_faults(struct sim_host *host)
+{
+	struct sim_error unread;
+
+	sim_host_forget_points(host);
+	sim_wan_restore_all(host);
+	if (sim_host_is_virtual(host) && sim_host_outside_at(host, 0))
+		sim_host_noise(host, &(struct sim_noise){ 0 }, &unread);
+	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
+		/* A point without a signal removes all of the program's points. */
+		if (p->doomed || host->points_n)
+			sim_host_crash_at(host, p, &(struct sim_place_of){ 0 }, &unread);
 		sim_host_heal_outside(host, p, SIM_OUTSIDE, &unread);
 		for (size_t i = 0; i < host->programs_n; i++)
 			if (p->cut[i] || host->network.paths[p - host->programs][i].delay_ns)
 				sim_host_cut(host, p, &host->programs[i], false, &unread);
 	}
+	sim_host_revive(host, true);
+	sim_host_repair_replicas(host);
 	sim_power_hurry(host);
 }
 
@@ -83,26 +96,7 @@ struct survey {
 
 static void add(struct survey *s, const char *who, const char *problem, const char *detail)
 {
-	if (s->left++ < LISTED_MAX)
-		sdl_text_put(&s->text, "%s%s %s%s", s->left > 1 ? "; " : "", who, problem, detail);
-}
-
-/* An application that takes commands is asked to drop the call; any other decides by itself. */
-static void end_call(struct survey *s, const char *device)
-{
-	struct sim_host *host = s->host;
-	AppCommand m = APP_COMMAND__INIT;
-	struct sim_error unread;
-
-	add(s, device, "has a call", "");
-	s->calls++;
-	m.device = (char *)device;
-	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
-		m.verb = sim_host_app_kind(host, p) ? "hangup" : "drop";
-		if (p->app == SDL_APP_CTI && p->state == SIM_READY && !sim_host_spawned(host, p) &&
-		    s->round % 4 == 2)
-			sim_host_post(host, p, APP_CTI_APPLICATION, SIG_AppCommand, &m, &unread);
-	}
+	sdl_text_put(&s->text, "%s%s %s%s", s->left++ ? "; " : "", who, problem, detail);
 }
 
 /* Whether a phone, or a device of a CTIManager, is at the first activated member of its group. */
@@ -120,25 +114,27 @@ static bool is_home(struct sim_host *host, const struct sim_door_process *d)
 	return true;
 }
 
-static void survey_process(struct survey *s, const struct sim_program *p,
+static void survey_process(struct survey *s, struct sim_program *p,
 			   const struct sim_door_process *d)
 {
 	const bool is_phone = !strcmp(d->type, "SccpPhone") || !strcmp(d->type, "SipPhone");
 	const bool settled = !strcmp(d->state, is_phone ? "registered" : "in_service");
 	const struct sim_device *known;
+	struct sim_error unread;
 
 	if (!strcmp(d->type, "OutsidePeer")) {
 		sim_host_press(s->host, d->label, strcmp(d->state, "off") ? "hangup" : "plug");
 		sim_host_press(s->host, d->label, "reject");
-	} else if (sim_door_fact(d, "busy", 0)) {
-		/* A ringing call can be ended only after it has been answered. */
-		if (s->round % 4 == 3)
-			sim_host_press(s->host, d->label, "answer");
-		sim_host_press(s->host, d->label, "hangup");
+	} else if (sim_door_fact(d, sim_door_is_station(d->type) ? "call" : "busy", 0)) {
 		add(s, d->label, "has a call", "");
 		s->calls++;
-	} else if (sim_door_is_station(d->type) && sim_door_fact(d, "call", 0)) {
-		end_call(s, d->label);
+		/* A ringing call can be ended only after it has been answered. */
+		if (is_phone && s->round % 4 == 3)
+			sim_host_press(s->host, d->label, "answer");
+		if (is_phone)
+			sim_host_press(s->host, d->label, "hangup");
+		else if (s->round == RESTART_ROUND) /* no phone can end it */
+			sim_host_kill(s->host, p, &unread);
 	} else if (sim_door_fact(d, "at", 0) && !sim_door_fact(d, "refused", 0) &&
 		   !sim_door_fact(d, "call", 0) && (is_phone || p->app == SDL_APP_CTIMANAGER)) {
 		known = sim_topology_device(s->host->options.topology, d->label);
@@ -200,19 +196,15 @@ static void survey(struct survey *s)
 int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_error *err)
 {
 	const int64_t began_ns = sim_host_now(host);
-	const int64_t limit_ns = timeout_ns		   ? timeout_ns
-				 : host->options.realistic ? REALISTIC_NS
-							   : TIMEOUT_NS;
-	int64_t faulty_ns = began_ns;
+	const int64_t usual_ns = host->options.realistic ? 6 * TIMEOUT_NS : TIMEOUT_NS;
+	int64_t faulty_ns = began_ns, now, end_ns;
 	struct sim_program *broken = NULL;
 	struct survey s = { .host = host };
 	char left[700];
 
-	sim_host_end_faults(host);
+	end_faults(host);
 	/* A device that is just moving can escape one survey, so a recovery needs two clean ones. */
 	for (bool was_clean = true;; was_clean = !s.left, s.round++) {
-		int64_t now;
-
 		broken = broken ? broken : host->broken;
 		host->broken = NULL;
 		s.left = s.calls = 0;
@@ -220,20 +212,17 @@ int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_
 		survey(&s);
 		now = sim_host_now(host);
 		faulty_ns = s.left > s.calls ? now : faulty_ns;
-		if (!s.left ? was_clean
-			    : now - began_ns >= limit_ns || sim_host_interrupted(host) ||
-				      (!timeout_ns &&
-				       now - faulty_ns >= CALLS_NS + sim_host_slack(host, NULL)))
+		end_ns = timeout_ns ? began_ns + timeout_ns
+				    : MIN(began_ns + usual_ns,
+					  faulty_ns + CALLS_NS + sim_host_slack(host, NULL));
+		if (!s.left ? was_clean : now >= end_ns || sim_host_interrupted(host))
 			break;
 		sim_host_until(host, NULL, NULL,
 			       now + MIN(MAX(ROUND_NS, (now - began_ns) / 10), 25 * ROUND_NS));
 	}
 	host->broken = broken ? broken : host->broken;
-	if (s.left > LISTED_MAX)
-		sdl_text_put(&s.text, "; and %u more", s.left - LISTED_MAX);
-	return !s.left ? 0
-		       : sim_fail(err, SIM_FAILED,
-				  "the cluster has not recovered after %.1f s: %s; see 'rehome why "
-				  "NAME'",
-				  (double)(sim_host_now(host) - began_ns) / 1e9, left);
+	if (!s.left)
+		return 0;
+	return sim_fail(err, SIM_FAILED, "the cluster has not recovered after %.1f s: %s",
+			(double)(sim_host_now(host) - began_ns) / 1e9, left);
 }

@@ -4,10 +4,11 @@
 
 #include "sim/host/host.h"
 
-/* Ends all faults, skips boot and start times, and does not wait. External applications are thawed,
- * but not started. */
-void sim_host_end_faults(struct sim_host *host);
-/* Also ends the calls, and waits until the links are up and the devices are at their primary
+/* Thaws and starts programs, and ends their faults and those of phones and the database. External
+ * applications are not started, and CallManagers and CTIManagers only with `servers`. */
+void sim_host_revive(struct sim_host *host, bool servers);
+void sim_host_repair_replicas(struct sim_host *host);
+/* Ends all faults and calls, and waits until the links are up and the devices are at their primary
  * CallManagers. The error says what is left. A timeout of 0 selects the default. */
 int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_error *err);
 

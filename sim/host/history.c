@@ -30,6 +30,7 @@ struct sim_history {
 	size_t n, size;
 	uint64_t lost; /* records, the last of them before event `gap` */
 	size_t gap;
+	uint64_t disregarded; /* of those lost */
 	struct label *labels;
 	struct block *blocks;
 	struct sim_jtapi *jtapi;
@@ -254,6 +255,13 @@ void sim_history_update(struct sim_history *history)
 	history->gap = n;
 }
 
+void sim_history_restart(struct sim_history *history)
+{
+	sim_history_update(history);
+	history->start_ns = sim_host_now(history->host);
+	history->disregarded = history->lost;
+}
+
 int64_t sim_history_start(const struct sim_history *history)
 {
 	return history->start_ns;
@@ -271,7 +279,7 @@ const struct sim_event *sim_history_at(const struct sim_history *history, size_t
 
 bool sim_history_lost(const struct sim_history *history, size_t from)
 {
-	return history->lost && history->gap >= from;
+	return history->lost > history->disregarded && history->gap >= from;
 }
 
 void sim_history_print(const struct sim_history *history, size_t i, char *buf, size_t size)

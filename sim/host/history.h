@@ -39,6 +39,8 @@ void sim_history_observe(struct sim_history *history, sim_history_observer *obse
 void sim_history_update(struct sim_history *history);
 /* The host's time at which lines say 0 s. */
 int64_t sim_history_start(const struct sim_history *history);
+/* Makes the present the start, and disregards earlier losses. The events stay. */
+void sim_history_restart(struct sim_history *history);
 /* How many events there are; the position of the next. */
 size_t sim_history_n(const struct sim_history *history);
 /* Valid until the next update. */

@@ -11,6 +11,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/database.h"
+#include "sdl/real.h"
 #include "sim/host/collector_private.h"
 #include "sim/host/replication.h"
 #include "sim/host/wiring.h"
@@ -228,6 +229,8 @@ int sim_host_target(struct sim_host *host, const char *target,
 		if (!p->removed && (!strcmp(p->name, target) || (node > 0 && p->node == node)))
 			found[n++] = p;
 	}
+	for (unsigned i = 1; n && found[0] == host->drilled && i < SDL_JOIN_LIBRARIES; i++)
+		n += (found[n] = sim_host_connection(host, host->drilled, i)) != NULL;
 	return n ? n : no_target(host, target, err);
 }
 

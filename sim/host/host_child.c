@@ -181,6 +181,7 @@ int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_er
 	}
 	c->control = pair[0];
 	sim_network_announce(host, p); /* so that the first turn reads it */
+	sim_host_override(host, p, false);
 	result = spawn(host, p, pair[1], log, err);
 	close(log);
 	close(pair[1]);
@@ -518,6 +519,22 @@ void host_child_damage(struct sim_host *host, struct sim_program *p, unsigned ho
 {
 	if (p->node <= SDL_NODES_MAX) /* others do not work with the cluster's database */
 		say(host, p, (const char[]){ SDL_CONTROL_DAMAGE, (char)how }, 2);
+}
+
+void sim_host_override(struct sim_host *host, const struct sim_program *p, bool restore)
+{
+	struct param_set own;
+
+	if (restore)
+		sim_host_params(host, p->node <= SDL_NODES_MAX ? p->node : 0, &own);
+	for (int id = 0; id < PARAM_TEXTS_FIRST && !sim_host_spawned(host, p); id++) {
+		char packet[10] = { SDL_CONTROL_PARAM, (char)id };
+
+		memcpy(packet + 2, restore ? &own.value[id] : &host->overrides[id],
+		       sizeof(int64_t));
+		if (host->overrides[id])
+			say(host, p, packet, sizeof(packet));
+	}
 }
 
 void host_child_poke(struct sim_host *host, const struct sim_program *p)

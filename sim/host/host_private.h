@@ -160,6 +160,9 @@ struct sim_host {
 		uint32_t point;
 	} * met;
 	size_t met_n;
+	/* During an attached drill: its application, and the parameters that it has set; 0 = not set. */
+	struct sim_program *drilled;
+	int64_t overrides[PARAM_TEXTS_FIRST];
 	bool secure_links; /* fixed at cluster start: both ends of a link must agree */
 	bool standing;
 	unsigned damage;
@@ -193,6 +196,12 @@ void sim_app_free(struct sim_app *app); /* may be NULL */
 struct sim_app *sim_host_app_of(const struct sim_host *host, const struct sim_program *program);
 /* Somebody's program (c:spawn): what it does, and when it ends, is its own affair. */
 bool sim_host_spawned(const struct sim_host *host, const struct sim_program *program);
+
+/* The nth connection of a remote application, from 0: NAME, NAME-2 and so on. NULL = there is none. */
+struct sim_program *sim_host_connection(struct sim_host *host, const struct sim_program *first,
+					unsigned nth);
+/* Real host: puts host->overrides in force in a running program, or restores its own values. */
+void sim_host_override(struct sim_host *host, const struct sim_program *program, bool restore);
 
 /* The program is a service of its node that is an application of that kind (webdialer). */
 int sim_host_service(struct sim_host *host, struct sim_program *program, const char *kind,

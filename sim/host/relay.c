@@ -37,6 +37,17 @@ bool sim_host_remote(const struct sim_host *host, const struct sim_program *prog
 	return app && app->remote;
 }
 
+struct sim_program *sim_host_connection(struct sim_host *host, const struct sim_program *first,
+					unsigned nth)
+{
+	char name[SIM_NAME_SIZE + 12];
+	struct sim_program *p;
+
+	snprintf(name, sizeof(name), nth ? "%s-%u" : "%s", first->name, nth + 1);
+	p = sim_host_program(host, name);
+	return p && sim_host_remote(host, first) && sim_host_remote(host, p) ? p : NULL;
+}
+
 /* ---- what clients need to know ---- */
 
 static json_t *node_names(const struct sim_topology *t, bool ctimanagers)

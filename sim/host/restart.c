@@ -17,9 +17,9 @@ static bool is_service(const struct sim_program *p)
 void sim_host_died(struct sim_host *host, struct sim_program *program)
 {
 	/* Who was asked to end has not died, and a machine without power starts nothing. */
-	if (!host->options.topology->auto_restart || host->ending || !is_service(program) ||
-	    program->deactivated || program->unplugged || sim_exited_with(program, 0) ||
-	    program->restarts >= RESTARTS_MAX)
+	if (!host->options.topology->auto_restart || host->ending || host->drilled ||
+	    !is_service(program) || program->deactivated || program->unplugged ||
+	    sim_exited_with(program, 0) || program->restarts >= RESTARTS_MAX)
 		return;
 	program->restart = host->restart = true;
 }

@@ -346,13 +346,6 @@ void report_chart_lose(struct report_chart *c)
 	c->incomplete = true;
 }
 
-static const char *string_at(const json_t *object, const char *key)
-{
-	const char *value = json_string_value(json_object_get(object, key));
-
-	return value ? value : "";
-}
-
 void report_chart_recover(struct report_chart *c, const json_t *status, int64_t asked_ns)
 {
 	const json_t *item;
@@ -362,25 +355,25 @@ void report_chart_recover(struct report_chart *c, const json_t *status, int64_t 
 		return;
 	json_array_foreach(json_object_get(status, "programs"), i, item)
 	{
-		const char *name = string_at(item, "name");
+		const char *name = sim_json_string(item, "name");
 
 		report_chart_program(c, (uint8_t)json_integer_value(json_object_get(item, "node")),
 				     (uint16_t)json_integer_value(json_object_get(item, "app")),
 				     name);
 		c->servers[server_named(c, name)].stopped =
-			strcmp(string_at(item, "state"), "ready") != 0 &&
-			strcmp(string_at(item, "state"), "starting") != 0;
+			strcmp(sim_json_string(item, "state"), "ready") != 0 &&
+			strcmp(sim_json_string(item, "state"), "starting") != 0;
 	}
 	json_array_foreach(json_object_get(status, "devices"), i, item)
 	{
 		const json_t *at = json_array_get(json_object_get(item, "at"), 0);
-		const char *name = string_at(item, "name");
+		const char *name = sim_json_string(item, "name");
 		struct device *d = device_named(c, name, strlen(name));
 
 		if (d->changed_ns > asked_ns)
 			continue; /* the event log knows better */
 		memset(d->holders, 0, sizeof(d->holders));
-		d->holders[0].node = server_named(c, string_at(at, "node"));
+		d->holders[0].node = server_named(c, sim_json_string(at, "node"));
 		d->phone_out = false;
 		recount(c, d);
 	}
@@ -418,13 +411,19 @@ json_t *report_chart_json(const struct report_chart *c, int64_t zero_ns)
 				nodes,
 				json_pack("[i, o]", node, sim_json_text(c->servers[node].name)));
 	for (const struct sample *s = c->samples; s && s < c->samples + c->samples_n; s++) {
-		json_t *row = json_pack("[o]", milliseconds(s->at_ns - zero_ns));
+		json_t *row =
+			json_pack("[o]", milliseconds(s->at_ns > zero_ns ? s->at_ns - zero_ns : 0));
 
 		for (int node = 1; node < SERVERS; node++)
 			if (c->servers[node].name)
 				json_array_append_new(row, json_integer(s->counts[node]));
+		if (s->at_ns < zero_ns)
+			json_array_clear(samples);
 		json_array_append_new(samples, row);
 	}
+	while (json_array_size(faults) &&
+	       json_integer_value(json_array_get(json_array_get(faults, 0), 0)) < zero_ns)
+		json_array_remove(faults, 0);
 	json_array_foreach(faults, i, fault) json_array_set_new(
 		fault, 0, milliseconds(json_integer_value(json_array_get(fault, 0)) - zero_ns));
 	return json_pack("{s:o, s:o, s:o, s:b}", "nodes", nodes, "samples", samples, "faults",

@@ -447,7 +447,7 @@ static void compact(struct report_model *m)
 	size_t n = 0;
 
 	for (size_t i = 0; i < m->rows_n; i++)
-		if (m->rows[i].kind != REPORT_GONE)
+		if (m->rows[i].kind != REPORT_GONE && m->rows[i].at_ns >= m->in->from_ns)
 			m->rows[n++] = m->rows[i];
 	m->rows_n = n;
 }

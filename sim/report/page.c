@@ -22,7 +22,7 @@ static json_t *append(json_t *array, const int64_t *values, size_t n)
 
 static int64_t since(const struct report_model *m, int64_t at_ns)
 {
-	return at_ns - m->from_ns;
+	return at_ns > m->from_ns ? at_ns - m->from_ns : 0;
 }
 
 static json_t *text(const char *s)
@@ -160,8 +160,9 @@ static void devices(struct report_writer *w, const struct report_model *m)
 		for (size_t i = 0; i < d->tracks_n; i++)
 			json_array_append_new(tracks, track(m, &d->tracks[i]));
 		for (size_t i = 0; i < d->moves_n; i++)
-			APPEND(moves, since(m, d->moves[i].at_ns), d->moves[i].from, d->moves[i].to,
-			       d->moves[i].home);
+			if (d->moves[i].at_ns >= m->from_ns)
+				APPEND(moves, since(m, d->moves[i].at_ns), d->moves[i].from,
+				       d->moves[i].to, d->moves[i].home);
 		report_element(
 			w, json_pack("[i, i, o, o]", (int)d->name, (int)d->kind, tracks, moves));
 	}

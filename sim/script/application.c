@@ -591,7 +591,7 @@ int engine_attach(lua_State *L)
 	actor = engine_push_actor(L, ACTOR_APP, name);
 	actor->spawned = true;
 	actor->subject = SIM_ON_APP;
-	if (e->mode != ENGINE_RUN)
+	if (e->mode != ENGINE_RUN || e->run->options.attached)
 		return 1;
 	a = lua_newuserdatauv(L, sizeof(*a), 0);
 	*a = (struct attaching){ .e = e, .wait = wait };

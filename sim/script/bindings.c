@@ -448,6 +448,17 @@ static void make_host(lua_State *L, struct engine *e)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
 }
 
+static void borrow_host(lua_State *L, struct engine *e)
+{
+	e->host = e->run->options.attached;
+	e->history = e->run->options.history;
+	e->db = sim_host_options(e->host)->db;
+	snprintf(e->dir.path, sizeof(e->dir.path), "%s", sim_host_options(e->host)->dir);
+	sim_history_restart(e->history);
+	database_parameters(L, 2);
+	bundle_begin(e);
+}
+
 static void wait_phones(lua_State *L, struct engine *e)
 {
 	size_t away = sim_phones_home(e->host, e->history, sim_host_now(e->host) + READY_NS);
@@ -562,11 +573,15 @@ static int new_cluster(lua_State *L)
 	e->cluster_line = engine_line(L);
 	e->topology->realistic |= e->run->options.realistic;
 	cluster_options(L, e);
-	if (e->mode == ENGINE_RUN) {
+	if (e->mode == ENGINE_RUN && e->run->options.attached) {
+		borrow_host(L, e);
+	} else if (e->mode == ENGINE_RUN) {
 		engine_doing(e, engine_line(L), "starting cluster", e->topology->name);
 		database_make(L, 2);
 		make_host(L, e);
 		wait_phones(L, e);
+	}
+	if (e->host) {
 		e->run->ready_ns = sim_host_now(e->host);
 		/* What happened while it came up may be expected, too. */
 		e->view.from_ns = sim_host_now(e->host);

@@ -175,8 +175,9 @@ static void write_events(const struct engine *e)
 	for (size_t i = older; f && i < n; i++) {
 		char line[2200];
 
-		if (sim_history_at(e->history, i)->kind == SIM_EVENT_JTAPI)
-			continue; /* what follows from the one before it */
+		if (sim_history_at(e->history, i)->kind == SIM_EVENT_JTAPI ||
+		    sim_history_at(e->history, i)->time_ns < sim_history_start(e->history))
+			continue; /* derived from the one before it, or from before this run */
 		sim_history_print(e->history, i, line, sizeof(line));
 		fprintf(f, "%s\n", line);
 	}
@@ -381,7 +382,7 @@ static void fill_cluster(struct page *p, struct engine *e)
 	p->nodes = list(engine_topology(e)->nodes_n, sizeof(const char *));
 	for (size_t i = 0; i < engine_topology(e)->nodes_n; i++)
 		p->nodes[i] = engine_topology(e)->nodes[i].name;
-	if (sim_history_lost(e->history, 0))
+	if (e->chart && sim_history_lost(e->history, 0))
 		report_chart_lose(e->chart);
 	p->report.chart = e->chart;
 	p->report.programs = p->programs;

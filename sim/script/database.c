@@ -2,6 +2,7 @@
 #include <lauxlib.h>
 
 #include "common/db/db_snapshot.h"
+#include "sim/host/host_private.h"
 #include "sim/script/engine.h"
 #include "sim/verb/supervisor.h"
 
@@ -70,8 +71,13 @@ static void set_parameter(lua_State *L, const struct sim_parameter *p)
 	param_set_defaults(&scratch);
 	if (param_set_parse(&scratch, id, p->value, why, sizeof(why)) < 0)
 		engine_blame(L, p->name, "%s", why);
-	if (e->db && sim_topology_override(e->topology, e->db, p, &e->err) < 0)
+	if (e->host && id < PARAM_TEXTS_FIRST) { /* an attached cluster keeps its database */
+		e->host->overrides[id] = scratch.value[id];
+		for (size_t i = 0; i < e->host->programs_n; i++)
+			sim_host_override(e->host, &e->host->programs[i], false);
+	} else if (e->db && sim_topology_override(e->topology, e->db, p, &e->err) < 0) {
 		engine_raise_error(L, &e->err);
+	}
 }
 
 void database_parameters(lua_State *L, int options)

@@ -163,8 +163,13 @@ static void engine_end(struct engine *e)
 	if (e->live && e->host)
 		live_trace_update(e->live, e->host);
 	probe_end(e);
-	if (e->host)
+	if (e->run->options.attached) {
+		e->host = NULL;
+		e->history = NULL;
+		e->db = NULL;
+	} else if (e->host) {
 		shut_down(e);
+	}
 	sim_history_destroy(&e->history);
 	report_chart_destroy(&e->chart);
 	sim_host_destroy(&e->host);
@@ -393,7 +398,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		run->verdict = (enum sim_exit)run->err.status;
 		return;
 	}
-	if (options->real) {
+	if (options->real && !options->attached) {
 		/* The rehearsal takes milliseconds; only errors of usage stop the run. */
 		run->options = (struct sim_run_options){ .seed = options->seed,
 							 .speed = options->speed,

@@ -82,7 +82,11 @@ struct sim_run_options {
 	 * stands; dir: real host. NULL = nobody wants it. */
 	void (*over)(void *arg, struct sim_run *run, struct sim_host *host,
 		     const struct sim_run_dir *dir);
-	void *over_arg; /* of both */
+	void *over_arg; /* of both, and of serve */
+	/* A running cluster to use, its history, and what to call while a probe waits; or NULL. */
+	struct sim_host *attached;
+	struct sim_history *history;
+	void (*serve)(void *arg);
 };
 
 /* Whose affair it is that a run did not pass. */

@@ -15,6 +15,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 #include "sim/base/spelling.h"
+#include "sim/host/host_private.h"
 
 #define CLIENT_MS  2000 /* how long a client may take to say its line, or to read the answer */
 #define ANSWER_MAX (64u << 20)
@@ -175,6 +176,8 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 		*down = true;
 		return reply(0, NULL, NULL);
 	}
+	if (host->drilled && call.verb->task == SIM_TASK_FAULTS)
+		return reply(SIM_USAGE, NULL, "a drill is using this cluster; wait, or end it");
 	call.from = sim_host_program_at(
 		host, (uint8_t)json_integer_value(json_object_get(request, "from")),
 		SDL_APP_MANAGEMENT);
@@ -259,6 +262,8 @@ static bool is_owner(int fd)
 	       (who.uid == geteuid() || who.uid == 0);
 }
 
+void (*sim_control_drill)(int fd, int listening, struct sim_host *host, bool *down);
+
 void sim_control_serve(int listening, struct sim_host *host, bool *down)
 {
 	static char line[SIM_CONTROL_MAX];
@@ -273,6 +278,11 @@ void sim_control_serve(int listening, struct sim_host *host, bool *down)
 		return;
 	}
 	n = read_line(fd, line, sizeof(line), CLIENT_MS);
+	if (sim_control_drill && n == 5 && !memcmp(line, SIM_CONTROL_DRILL, 5)) {
+		sim_control_drill(fd, listening, host, down);
+		close(fd);
+		return;
+	}
 	text = n < 0 ? reply(SIM_USAGE, NULL, "a request is one line of at most 64 KiB")
 		     : sim_control_answer(line, (size_t)n, host, down);
 	if (write_all(fd, text, strlen(text)))

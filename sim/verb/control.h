@@ -21,6 +21,10 @@ int sim_control_listen(const char *dir, struct sim_error *err);
  * down. */
 void sim_control_serve(int listening, struct sim_host *host, bool *down);
 
+/* A client that sends this line gets that function. The relay and management send only commands. */
+#define SIM_CONTROL_DRILL "drill"
+extern void (*sim_control_drill)(int fd, int listening, struct sim_host *host, bool *down);
+
 /* Does one request line; the answer is allocated. Apart for tests and fuzzing. */
 char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down);
 

@@ -11,10 +11,8 @@
 #include "sim/host/door.h"
 #include "sim/host/outside_cut.h"
 #include "sim/host/outside.h"
-#include "sim/host/overload.h"
 #include "sim/host/process_types.h"
 #include "sim/host/wan.h"
-#include "sim/host/wiring.h"
 #include "sim/watch/proof.h"
 #include "sim/watch/watch_private.h"
 #include "sim/watch/watch_wan.h"
@@ -85,29 +83,6 @@ static bool stays_down(const struct watch *w, const struct sim_program *p)
 {
 	return p->deactivated || (w->partial && p->state == SIM_DOWN &&
 				  (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER));
-}
-
-static void thaw_and_start(struct sim_host *host, const struct watch *w)
-{
-	size_t n;
-	struct sim_program *p = sim_host_programs(host, &n);
-	struct sim_error err;
-
-	sim_host_plug_all(host);
-	if (sim_host_damaged(host))
-		sim_host_damage(host, 0);
-	if (!w->partial)
-		watch_power_restore(host);
-	for (size_t i = 0; i < n; i++) {
-		if (p[i].skew_ppm)
-			sim_host_skew(host, &p[i], 0, &err);
-		if (p[i].overload_ms)
-			sim_host_overload(host, &p[i], 0, &err);
-		if (p[i].state == SIM_FROZEN)
-			sim_host_thaw(host, &p[i], &err);
-		if (p[i].state == SIM_DOWN && !stays_down(w, &p[i]))
-			sim_host_start(host, &p[i], &err);
-	}
 }
 
 /* ---- users hang up ------------------------------------------------------------------- */
@@ -374,10 +349,10 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 
 	sim_host_forget_points(host);
 	sim_wan_restore_all(host);
-	thaw_and_start(host, w);
+	sim_host_revive(host, !w->partial);
 	watch_look(w);
 	heal_all(host, w);
-	watch_replica_repair(host);
+	sim_host_repair_replicas(host);
 	/* A simulation does not poll for what a CallManager has written to the database. */
 	if (w->strict)
 		sim_host_poke(host);
@@ -415,7 +390,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 			killed = true;
 		}
 		/* A program may have gone on to its end that was ordered before. */
-		thaw_and_start(host, w);
+		sim_host_revive(host, !w->partial);
 	}
 }
 

@@ -68,12 +68,3 @@ void watch_power_entry(struct watch *w, const struct sdl_record_entry *e)
 	else if (e->kind == SDL_REC_LINK && !e->state && is_dark(w, e->to.node))
 		on_link_down(w, e);
 }
-
-void watch_power_restore(struct sim_host *host)
-{
-	struct sim_error unread;
-
-	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
-		if (sim_host_power(host, node) == SIM_POWER_OFF)
-			sim_host_boot(host, node, &unread);
-}

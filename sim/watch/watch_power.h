@@ -20,7 +20,5 @@ struct watch_power {
 };
 
 void watch_power_entry(struct watch *w, const struct sdl_record_entry *e);
-/* Boots all nodes that are powered off. */
-void watch_power_restore(struct sim_host *host);
 
 #endif

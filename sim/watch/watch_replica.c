@@ -87,15 +87,6 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
-void watch_replica_repair(struct sim_host *host)
-{
-	struct sim_error err;
-
-	for (uint8_t node = 1; node <= DB_NODES_MAX; node++)
-		if (sim_host_replica(host, node).state == SIM_REPLICA_BROKEN)
-			sim_host_break_replication(host, node, false, &err);
-}
-
 bool watch_replica_rests(const struct watch *w, char *why, size_t size)
 {
 	const uint8_t publisher = sim_host_publisher(w->host);

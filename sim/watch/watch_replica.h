@@ -20,8 +20,6 @@ struct watch_replicas {
 };
 
 void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e);
-/* Repairs all broken replication. */
-void watch_replica_repair(struct sim_host *host);
 /* Whether all nodes that run have caught up. If not, `why` names one. */
 bool watch_replica_rests(const struct watch *w, char *why, size_t size);
 /* Compares the forwards of a station's lines with the shared database. */

@@ -56,6 +56,20 @@ START_TEST(every_fault_and_every_call_ends_in_both_modes)
 }
 END_TEST
 
+START_TEST(a_call_between_applications_ends_with_its_callmanager)
+{
+	scenario_passes(CLUSTER
+			"local app = c:app('ivr', { ctimanagers = { 'ccm3' } })\n"
+			"app:open 'CTIP_6001' app:open 'CTIP_6002' advance '1s'\n"
+			"app:call('CTIP_6001', '6002') advance '1s'\n"
+			"app:answer 'CTIP_6002' advance '1s'\n"
+			"local m = mark()\nc:clear_faults()\n"
+			"assert(seen(app, 'DeviceInService', { node = 'ccm1' }, from(m)) == 2)\n"
+			"m = mark()\nc:clear_faults()\n"
+			"assert(seen(app, 'DeviceOutOfService', from(m)) == 0)\n");
+}
+END_TEST
+
 START_TEST(a_failure_lists_what_is_left)
 {
 	scenario_ends(PHONES "c:unplug '1001'\nc:clear_faults { timeout = '1s' }\n", SIM_FAILED, 4,
@@ -68,6 +82,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(every_fault_and_every_call_ends_in_both_modes, scenario_set_up,
 				scenario_tear_down),
+		SUITE_CASE_WITH(a_call_between_applications_ends_with_its_callmanager,
+				scenario_set_up, scenario_tear_down),
 		SUITE_CASE_WITH(a_failure_lists_what_is_left, scenario_set_up, scenario_tear_down),
 	};
 

@@ -75,6 +75,12 @@ END_TEST
 START_TEST(errors_say_what_is_wrong)
 {
 	runs(2, DRILL, "command after -- is required");
+	runs(2, DRILL "--attach -- x", "--attach takes no command");
+	runs(2, DRILL "--app x -- x", "--app requires --attach");
+	runs(2, DRILL "--attach --cluster none", "there is no cluster 'none'");
+	runs(2, DRILL "--attach three-nodes --timeout 200ms",
+	     "no application of that name or user");
+	rehome_says("export REHOME_PASSWORD=ivr");
 	runs(2, DRILL "--rows idle,nope -- x", "no row matches 'nope'");
 	runs(2, DRILL "--user ivt -- x", "there is no user 'ivt'");
 	runs(2, DRILL "--database none.db -- x", "none.db");

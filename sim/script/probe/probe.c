@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/clock/rate.h"
 #include "sim/host/host_private.h"
@@ -48,8 +49,12 @@ void probe_tick(struct probe *p)
 
 	engine_wait(p->e->L, NULL, NULL, probe_now(p) + (is_calm(p) ? LONG_TICK_NS : TICK_NS),
 		    ticked);
+	if (p->e->run->options.serve)
+		p->e->run->options.serve(p->e->run->options.over_arg);
 	probe_view_update(&p->view);
-	if (app->state == SIM_DOWN && (app->ordered || !sim_killed_by(app, SIGKILL)))
+	/* A remote application may connect again. */
+	if (app->state == SIM_DOWN && !sim_host_remote(p->e->host, app) &&
+	    (app->ordered || !sim_killed_by(app, SIGKILL)))
 		probe_fail_exited(p);
 	engine_broken(p->e->L, p->e->until);
 	probe_press_keys(p);
@@ -155,6 +160,11 @@ void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const 
 	va_start(ap, format);
 	vsnprintf(cause + strlen(cause), sizeof(cause) - strlen(cause), format, ap);
 	va_end(ap);
+	if (p->view.program->state == SIM_DOWN && sim_host_remote(p->e->host, p->view.program) &&
+	    probe_view_login(&p->view) == PROBE_LOGGED_OUT) {
+		code = "exited";
+		strcpy(cause, "The application disconnected from the relay, and did not return.");
+	}
 	probe_check_load(p);
 	if (sim_host_outpaced(p->e->host, p->view.period.began_ns, slow, sizeof(slow))) {
 		snprintf(slow + strlen(slow), sizeof(slow) - strlen(slow),
@@ -280,6 +290,7 @@ static int do_without(lua_State *L)
 	p->lost = json_integer_value(json_object_get(p->e->run->probe, "calls_lost"));
 	json_object_clear(p->used);
 	probe_found(p, "faulted", json_true());
+	probe_found(p, "heartbeat_s", json_integer(p->view.heartbeat_s));
 	for (size_t i = 0; i < 2; i++) {
 		if (p->faulted)
 			p->earlier_ms[i] =
@@ -300,6 +311,14 @@ static int do_starts(lua_State *L)
 	struct probe *p = begin_step(L, "the application comes into service");
 
 	if (p) {
+		/* A running application has a past, which is not part of this run. */
+		if (p->e->run->options.attached) {
+			begin_period(p);
+			p->view.unprompted = 0;
+			for (const struct probe_line *l = p->view.lines; l; l = l->hh.next)
+				if (l->callmanager)
+					p->view.period.served_ns = p->view.period.began_ns;
+		}
 		probe_await_start(p, within_ns);
 		/* The processor time that startup took says nothing about later steps. */
 		sim_host_pace_begin(p->e->host, &p->pace);
@@ -414,7 +433,7 @@ static int do_dial(lua_State *L)
 	return act_unseen(L, probe_arrive_unseen);
 }
 
-/* p:ctimanager(): the one that serves the latest call, or else any line. */
+/* p:ctimanager(DEVICE): the one that serves the latest call, or else a line of the device, or any. */
 static int do_ctimanager(lua_State *L)
 {
 	const struct probe *p = running(L);
@@ -426,7 +445,8 @@ static int do_ctimanager(lua_State *L)
 		if (!node || (call->legs[i].connected && call->legs[i].line->ctimanager))
 			node = call->legs[i].line->ctimanager;
 	for (const struct probe_line *l = p ? p->view.lines : NULL; l && !node; l = l->hh.next)
-		node = l->ctimanager;
+		if (!lua_isstring(L, 2) || !strcmp(l->device->name, lua_tostring(L, 2)))
+			node = l->ctimanager;
 	for (unsigned i = 0; !p && !node && i < t->nodes_n; i++)
 		node = t->nodes[i].ctimanager ? i + 1 : 0;
 	if (!node)
@@ -470,9 +490,7 @@ static int do_probe(lua_State *L)
 	if (!app || app->kind != ACTOR_APP || !lua_istable(L, 2) || e->probe)
 		engine_raise(L, SIM_USAGE,
 			     "write probe(app, { number = \"5000\" }), once in a scenario");
-	p = e->probe = calloc(1, sizeof(*p));
-	if (!p)
-		abort();
+	p = e->probe = checked_calloc(1, sizeof(*p));
 	p->e = e;
 	p->view.call = p->view.calls;
 	p->work = p->works;
@@ -510,7 +528,7 @@ void probe_end(struct engine *e)
 {
 	if (!e->probe)
 		return;
-	if (probe_program(e))
+	if (probe_program(e) && !e->run->options.attached)
 		sim_host_app_dismiss(e->host, e->probe->view.program);
 	for (struct probe_work *w = e->probe->works; w < e->probe->works + e->probe->works_n; w++) {
 		json_decref(w->forms);

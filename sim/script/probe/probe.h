@@ -172,6 +172,7 @@ int64_t probe_connecting_ns(const struct probe *p);
 
 /* Waits until the wanted lines are in service or, if none is wanted, until any line is. */
 void probe_await_start(struct probe *p, int64_t within_ns);
+bool probe_is_restarted(const struct probe *p);
 /* Waits until no working server is booting or starting. */
 void probe_await_servers(struct probe *p);
 void probe_await_detection(struct probe *p);

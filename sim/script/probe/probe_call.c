@@ -229,7 +229,7 @@ __attribute__((noreturn)) static void fail_call(struct probe *p)
 		 probe_refusal_text(p, refusal));
 	if (!p->faulted)
 		probe_fail(p, SIM_FAILED, "ignored", "%s No fault had been injected yet.", what);
-	if (v->program->incarnation > 1)
+	if (probe_is_restarted(p))
 		probe_fail(p, SIM_FAILED, "no-restart",
 			   "%s Look for state that its previous process left behind.", what);
 	if (p->interrupted.callmanager)

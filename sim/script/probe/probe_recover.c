@@ -21,7 +21,8 @@ static void judge_loss(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
 
-	if (!v->period.release || v->program->incarnation != p->interrupted.incarnation) {
+	if (!v->period.release ||
+	    (probe_is_restarted(p) && v->program->incarnation != p->interrupted.incarnation)) {
 		count_loss(p, v->period.release ? "APF-03" : "CTF-09");
 		return;
 	}

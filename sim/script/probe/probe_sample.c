@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 
 #define CALLS_MIN    3
@@ -189,9 +190,7 @@ static void restart(struct probe *p, unsigned extras)
 json_t *probe_sample_destinations(struct probe *p)
 {
 	if (!p->sample) {
-		p->sample = calloc(1, sizeof(*p->sample));
-		if (!p->sample)
-			abort();
+		p->sample = checked_calloc(1, sizeof(*p->sample));
 		p->sample->destinations = json_object();
 		p->sample->lines = json_object();
 	}

@@ -12,9 +12,9 @@ static const char *notice(const struct probe *p)
 	return p->view.period.notice ? p->view.period.notice : "the outage";
 }
 
-static bool is_restarted(const struct probe *p)
+bool probe_is_restarted(const struct probe *p)
 {
-	return p->view.program->incarnation > 1;
+	return p->view.program->incarnation > 1 && !p->e->run->options.attached;
 }
 
 /* A device without a working CallManager stays out of service (CMF-05). */
@@ -73,7 +73,7 @@ void probe_fail_exited(struct probe *p)
 		 fate->how == SIM_EXITED ? "exited with status" : "was terminated by signal",
 		 fate->number);
 	probe_refusal_text(p, refusal);
-	if (is_restarted(p))
+	if (probe_is_restarted(p))
 		probe_fail(p, SIM_FAILED, "no-restart",
 			   "The application %s when it was started again.%s " STALE_STATE, how,
 			   refusal);
@@ -121,7 +121,7 @@ __attribute__((noreturn)) static void fail_start(struct probe *p)
 	char refusal[PROBE_TEXT_SIZE];
 
 	probe_refusal_text(p, refusal);
-	if (is_restarted(p))
+	if (probe_is_restarted(p))
 		probe_fail(p, SIM_FAILED, "no-restart",
 			   "The application was not in service %.0f s after it was started "
 			   "again.%s " STALE_STATE,
@@ -136,8 +136,10 @@ __attribute__((noreturn)) static void fail_start(struct probe *p)
 	if (!v->login_ns)
 		probe_fail(p, SIM_FAILED, "no-login",
 			   "The application did not log in within %.0f s (--startup). If it has "
-			   "host names built in, map them to nodes with REHOME_HOSTS.",
-			   waited);
+			   "host names built in, map them to nodes with REHOME_HOSTS.%s",
+			   waited,
+			   p->e->run->options.attached ? " If it logged in long ago, restart it."
+						       : "");
 	if (line)
 		probe_fail(p, SIM_FAILED, "not-opened",
 			   "The application logged in, but did not open %s within %.0f s.%s",

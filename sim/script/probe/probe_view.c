@@ -4,12 +4,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
 #include "common/msg/cti_relay.h"
 #include "common/msg/messages.h"
 #include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
+#include "sim/host/host_private.h"
 
 /* Handles and sequence numbers are unique within one library. */
 struct key {
@@ -35,15 +37,6 @@ struct probe_request {
 	UT_hash_handle hh;
 };
 
-static void *allocate(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
-
 static void set_key(struct key *key, const struct probe_input *in, uint64_t id)
 {
 	memset(key, 0, sizeof(*key)); /* it is hashed as bytes */
@@ -64,7 +57,7 @@ static bool has(uint32_t nodes, unsigned node)
 static struct probe_request *add_request(struct probe_view *v, const struct probe_input *in,
 					 uint32_t seq)
 {
-	struct probe_request *r = allocate(sizeof(*r)), *old;
+	struct probe_request *r = checked_calloc(1, sizeof(*r)), *old;
 
 	*r = (struct probe_request){ .key = { in->library, seq },
 				     .signal = in->signal,
@@ -181,7 +174,7 @@ struct probe_line *probe_view_line(struct probe_view *v, const char *device, con
 		HASH_FIND_STR(v->lines, name, line);
 	}
 	if (d && !line) {
-		line = allocate(sizeof(*line) + strlen(name) + 1);
+		line = checked_calloc(1, sizeof(*line) + strlen(name) + 1);
 		line->device = d;
 		memcpy(line->name, name, strlen(name) + 1);
 		HASH_ADD_STR(v->lines, name, line);
@@ -198,7 +191,7 @@ static struct probe_handle *handle_of(struct probe_view *v, const struct probe_i
 	set_key(&key, in, id);
 	HASH_FIND(hh, v->handles, &key, sizeof(key), h);
 	if (!h) {
-		h = allocate(sizeof(*h));
+		h = checked_calloc(1, sizeof(*h));
 		h->key = key;
 		HASH_ADD(hh, v->handles, key, sizeof(key), h);
 	}
@@ -397,7 +390,7 @@ static void on_registration(struct probe_view *v, const char *name, unsigned nod
 		return;
 	HASH_FIND_PTR(v->phones, &d, phone);
 	if (!phone) {
-		phone = allocate(sizeof(*phone));
+		phone = checked_calloc(1, sizeof(*phone));
 		phone->device = d;
 		HASH_ADD_PTR(v->phones, device, phone);
 	}
@@ -415,34 +408,41 @@ static void on_phone(struct probe_view *v, const struct sim_event *e, const void
 	}
 }
 
-static void on_event(struct probe_view *v, const struct sim_event *e)
+static void on_event(struct probe_view *v, const uint8_t *nodes, const struct sim_event *e)
 {
-	int offset = e->to.node - v->program->node;
-	bool own = e->to.app == SDL_APP_CTI && e->to.type == APP_CTI_APPLICATION && offset >= 0 &&
-		   offset % SDL_JOIN_STRIDE == 0;
+	const uint8_t *library = memchr(nodes, e->to.node, SDL_JOIN_LIBRARIES);
+	bool own = e->to.app == SDL_APP_CTI && e->to.type == APP_CTI_APPLICATION && library;
 	ProtobufCMessage *m;
 
 	if (e->kind != SIM_EVENT_SIGNAL || (!own && e->to.app != SDL_APP_PHONES))
 		return;
 	m = sdl_fields_unpack(e->number, e->bytes, e->len);
 	if (m && own)
-		on_application(v,
-			       &(struct probe_input){ (unsigned)offset / SDL_JOIN_STRIDE, e->number,
-						      e->time_ns },
-			       m);
+		on_application(
+			v,
+			&(struct probe_input){ (unsigned)(library - nodes), e->number, e->time_ns },
+			m);
 	else if (m)
 		on_phone(v, e, m);
 	sdl_fields_free(&m);
 }
 
+/* Each connection of a remote application counts as a library. */
 void probe_view_update(struct probe_view *v)
 {
+	struct sim_program *own[SDL_JOIN_LIBRARIES];
+	uint8_t nodes[SDL_JOIN_LIBRARIES], first = v->program->node;
+
+	for (unsigned i = 0; i < SDL_JOIN_LIBRARIES; i++) {
+		own[i] = sim_host_connection(v->host, v->program, i);
+		nodes[i] = (uint8_t)(own[i] ? own[i]->node : first + i * SDL_JOIN_STRIDE);
+	}
 	sim_history_update(v->history);
 	for (; v->next < sim_history_n(v->history); v->next++)
-		on_event(v, sim_history_at(v->history, v->next));
-	for (unsigned library = 0; library < SDL_JOIN_LIBRARIES; library++)
-		if (!sim_host_app_library(v->host, v->program, library))
-			close_library(v, library);
+		on_event(v, nodes, sim_history_at(v->history, v->next));
+	for (unsigned i = 0; i < SDL_JOIN_LIBRARIES; i++)
+		if (!sim_host_app_library(v->host, own[i] ? own[i] : v->program, own[i] ? 0 : i))
+			close_library(v, i);
 	sum_up_lines(v);
 }
 

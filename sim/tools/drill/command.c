@@ -8,6 +8,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/topology/nearest.h"
+#include "sim/verb/listen.h"
 
 #define NUMBERS_DEFAULT 8
 #define KEYS_MAX	8
@@ -60,9 +61,11 @@ static int read_limits(struct drill *d, const struct sim_command *c, struct sim_
 static int read_options(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	const char *save = sim_command_value(c, "save");
+	static const char *const none[] = { NULL };
+	const bool attach = sim_command_value(c, "attach");
 	int64_t heartbeat_ms;
 
-	d->command = c->rest;
+	d->command = sim_command_value(c, "application") ? c->rest : none;
 	d->user = sim_command_value(c, "user");
 	d->password = sim_command_value(c, "password");
 	d->number = e164_plain(sim_command_value(c, "call"));
@@ -70,15 +73,22 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 	d->hosts = getenv("REHOME_HOSTS");
 	d->terminal = !d->json && series_on_terminal();
 	d->scenarios = save ? save : d->report;
-	if (!sim_command_value(c, "application") || !d->user || !d->number)
+	if (attach && (*d->command || d->password || sim_command_value(c, "clock-rate")))
+		return sim_fail(err, SIM_USAGE,
+				"drill: --attach takes no command, --password or --clock-rate");
+	if (!attach && sim_command_value(c, "app"))
+		return sim_fail(err, SIM_USAGE, "drill: --app requires --attach");
+	if ((!attach && (!*d->command || !d->user)) || !d->number)
 		return sim_fail(err, SIM_USAGE, "drill: %s is required, as in\n  " EXAMPLE,
-				!d->user     ? "--user"
-				: !d->number ? "--call"
-					     : "the application's command after --");
-	if (c->cluster)
+				!d->user && !attach ? "--user"
+				: !d->number	    ? "--call"
+						    : "the application's command after --");
+	if (c->cluster && !attach)
 		return sim_fail(err, SIM_USAGE,
 				"drill: it starts its own clusters; name a topology or --database "
-				"in place of --cluster");
+				"in place of --cluster, or add --attach");
+	if (!attach && sim_listen_read_relay(c, &d->relay, err) < 0)
+		return -1;
 	if (d->realistic && sim_command_value(c, "heartbeat"))
 		return sim_fail(err, SIM_USAGE,
 				"drill: --heartbeat cannot be used in realistic mode, which keeps "
@@ -108,6 +118,8 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 		return sim_fail(err, SIM_USAGE,
 				"drill: --database cannot be combined with a topology");
 	d->cluster = database ? database : topology ? topology : "three-nodes";
+	if (sim_command_value(c, "attach") && drill_connect(d, c, err) < 0)
+		return -1;
 	if ((database || sim_is_database(d->cluster)
 		     ? sim_topology_read_only(&d->topology, d->cluster, err)
 		     : sim_topology_load(&d->topology, d->cluster, err)) < 0) {
@@ -115,12 +127,12 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 		return -1;
 	}
 	sim_output_protect(d->topology->path);
-	user = sim_topology_user(d->topology, d->user);
-	if (!user)
+	user = d->user ? sim_topology_user(d->topology, d->user) : NULL;
+	if (d->user && !user)
 		return sim_fail(err, SIM_USAGE, "drill: there is no user '%s' in %s%s", d->user,
 				d->topology->name, sim_nearest_user(&near, d->topology, d->user));
 	/* A database has only hashes, but most applications know their password. */
-	if (!d->password && !user->password)
+	if (!d->supervisor && user && !d->password && !user->password)
 		d->password = "";
 	for (const char *const *word = d->command; *word; word++)
 		sim_output_protect(*word);
@@ -134,7 +146,11 @@ static bool is_realistic(const struct sim_command *c)
 	bool realistic = sim_command_value(c, "realistic") != NULL;
 	struct sim_topology *t = NULL;
 	struct sim_error unread;
+	char dir[SIM_RUN_DIR_SIZE];
 
+	if (drill_finds_cluster(c) &&
+	    sim_run_dir_find(dir, sim_cluster_name(c->cluster), &unread) == 0)
+		realistic |= sim_run_dir_realistic(dir);
 	if (!realistic && name && !sim_is_database(name) &&
 	    sim_topology_load(&t, name, &unread) == 0)
 		realistic = t->realistic;
@@ -204,8 +220,10 @@ static int run(struct drill *d, const struct sim_command *c, struct sim_error *e
 	snprintf(page, sizeof(page), "%s/index.html", d->report);
 	if (sim_job_expect(page, SIM_JOB_PAGE, err) < 0)
 		return -1;
+	if (d->supervisor || (d->relay.fixed ? d->relay.port : d->relay.listen))
+		d->jobs = 1; /* rows cannot share a cluster or a port */
 	sim_job_interruptible();
-	if (drill_run(d, err) < 0)
+	if ((d->supervisor && drill_choose(d, c, err) < 0) || drill_run(d, err) < 0)
 		return -1;
 	sim_job_checked(drill_count(d, "passed"));
 	return conclude(d, page, junit, err);
@@ -239,6 +257,7 @@ int drill_command(struct sim_command *command, struct sim_error *err)
 		status = read_options(&d, command, err) < 0 || read_cluster(&d, command, err) < 0
 				 ? -1
 				 : run(&d, command, err);
+	drill_detach(&d);
 	drill_free(&d);
 	return status;
 }

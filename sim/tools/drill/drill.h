@@ -9,12 +9,14 @@
 #ifndef SIM_DRILL_DRILL_H
 #define SIM_DRILL_DRILL_H
 
+#include "sim/host/run_dir.h"
 #include "sim/script/probe/probe_limits.h"
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
-#define DRILL_ROWS   36
-#define DRILL_OTHERS (PROBE_NUMBERS_MAX - 1)
+#define DRILL_ROWS	   36
+#define DRILL_NOT_ATTACHED "Not possible with --attach: the drill must start the application."
+#define DRILL_OTHERS	   (PROBE_NUMBERS_MAX - 1)
 
 enum drill_kind {
 	DRILL_HEALTHY,
@@ -69,6 +71,14 @@ struct drill {
 	bool realistic;
 	unsigned numbers_max; /* besides `number` */
 
+	struct sim_relay_options relay; /* of each row's cluster */
+	int supervisor;			/* the connection of --attach, or 0 */
+	char own[32];			/* the cluster that the drill has started; "" = none */
+	char database[SIM_RUN_DIR_SIZE + 16];
+	json_t *found;	   /* the applications; see attach.c */
+	const char *app;   /* its name, in found; NULL = it is started as "drill" */
+	char stopped[200]; /* why no further row can run */
+
 	char report[400];      /* the directory of the bundles and the page */
 	const char *scenarios; /* the directory of the scenarios */
 	bool json, terminal;
@@ -82,6 +92,19 @@ struct drill {
 
 int drill_command(struct sim_command *command, struct sim_error *err);
 void drill_free(struct drill *d);
+
+/* ---- attach.c ------------------------------------------------------------------------ */
+
+/* Whether the options ask for a cluster that is already running. */
+bool drill_finds_cluster(const struct sim_command *c);
+/* These find or start the cluster, and wait for the application. */
+int drill_connect(struct drill *d, const struct sim_command *c, struct sim_error *err);
+int drill_choose(struct drill *d, const struct sim_command *c, struct sim_error *err);
+/* Consumes the request. Returns NULL if the supervisor has gone. */
+json_t *drill_ask(const struct drill *d, json_t *request);
+/* Returns when the cluster is restored, or removed if it is the drill's own. */
+void drill_detach(struct drill *d);
+void drill_serve(int fd, int listening, struct sim_host *host, bool *down);
 
 /* ---- matrix.c ------------------------------------------------------------------------ */
 
@@ -99,6 +122,7 @@ size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 
 /* ---- numbers.c ----------------------------------------------------------------------- */
 
+const struct sim_device *drill_device(const struct drill *d, const char *line);
 /* Fills in d->others from the result of the healthy run. */
 void drill_plan_others(struct drill *d);
 /* Whether the rows check the work that this healthy run has learned. */
@@ -108,7 +132,7 @@ void drill_unchecked_numbers(const struct drill *d, json_t *sentences);
 
 /* ---- scenario.c, schedule.c ---------------------------------------------------------- */
 
-#define DRILL_RERUN_SIZE 64
+#define DRILL_RERUN_SIZE 80
 /* The command that runs a scenario as the drill does, without the file name; returns text. */
 const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE]);
 void drill_write_scenario(const struct drill *d, const struct drill_row *row, FILE *f);

@@ -85,7 +85,10 @@ int drill_select(struct drill *d, const char *names, struct sim_error *err)
 
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row)
 {
-	return !d->realistic && row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED;
+	const bool silent = row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED;
+
+	/* An attached application negotiates it in one row, and keeps it for the next. */
+	return !d->realistic && (d->app ? row->kind != DRILL_HEALTHY : silent);
 }
 
 unsigned drill_callmanagers(const struct drill *d, const struct sim_device *device,
@@ -230,5 +233,7 @@ void drill_plan(struct drill *d)
 		    drill_finding(&d->healthy, "connected"))
 			row->state = DRILL_CONNECTED;
 		plan_row(d, row);
+		if (d->app && (row->kind == DRILL_RESTART || row->kind == DRILL_WAN_FAILURE))
+			strcpy(row->skipped, DRILL_NOT_ATTACHED);
 	}
 }

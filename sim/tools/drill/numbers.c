@@ -8,7 +8,7 @@
 
 #define NUMBERS_SHOWN 5
 
-static const struct sim_device *device_of(const struct drill *d, const char *line)
+const struct sim_device *drill_device(const struct drill *d, const char *line)
 {
 	char name[SIM_NAME_SIZE];
 
@@ -64,8 +64,8 @@ void drill_plan_others(struct drill *d)
 			const char *number = number_of(line);
 
 			if (numbers < d->numbers_max && d->others_n < DRILL_OTHERS &&
-			    device_of(d, line)->kind == order[k] && !reaches(&d->healthy, number) &&
-			    !run_of(d, number)) {
+			    drill_device(d, line)->kind == order[k] &&
+			    !reaches(&d->healthy, number) && !run_of(d, number)) {
 				add_run(d, number, d->keys[0]);
 				numbers++;
 			}

@@ -13,18 +13,11 @@ static const char style[] =
 #include "page/tools/drill/drill.css.inc"
 	;
 
-static void put(FILE *f, const char *before, const char *text, const char *after)
-{
-	fputs(before, f);
-	xml_text(f, text);
-	fputs(after, f);
-}
-
 /* Frees the text. */
 static void put_paragraphs(FILE *f, const char *tag, char *text)
 {
 	for (char *rest = text, *line; (line = strtok_r(rest, "\n", &rest));)
-		put(f, tag, line, "</p>\n");
+		xml_put(f, tag, line, "</p>\n");
 	free(text);
 }
 
@@ -34,11 +27,11 @@ static void put_details(FILE *f, const struct drill_row *row)
 
 	fputs("<details><summary>Details</summary>", f);
 	for (size_t i = 0; i < json_array_size(devices); i++)
-		put(f,
-		    i ? ", " : "<p>Not reopened: ", json_string_value(json_array_get(devices, i)),
-		    i + 1 < json_array_size(devices) ? "" : "</p>");
-	put(f, "<p>Repeat with <code>", series_text(&row->result, "repeat"), "</code></p>");
-	put(f, "<pre>", series_text(&row->result, "log"), "</pre></details>");
+		xml_put(f, i ? ", " : "<p>Not reopened: ",
+			json_string_value(json_array_get(devices, i)),
+			i + 1 < json_array_size(devices) ? "" : "</p>");
+	xml_put(f, "<p>Repeat with <code>", series_text(&row->result, "repeat"), "</code></p>");
+	xml_put(f, "<pre>", series_text(&row->result, "log"), "</pre></details>");
 }
 
 static void put_row(FILE *f, const struct drill *d, const struct drill_row *row)
@@ -54,9 +47,9 @@ static void put_row(FILE *f, const struct drill *d, const struct drill_row *row)
 		fputs(row->name, f);
 	fprintf(f, "</td><td><span class=\"badge\">%s</span></td><td>%s</td><td>%s</td><td>%s</td>",
 		c.result, c.detected, c.service, c.lost);
-	put(f, "<td>", c.not_reopened, "</td></tr>\n");
+	xml_put(f, "<td>", c.not_reopened, "</td></tr>\n");
 	if (*c.cause) {
-		put(f, "<tr><td colspan=\"6\"><p>", c.cause, "</p>");
+		xml_put(f, "<tr><td colspan=\"6\"><p>", c.cause, "</p>");
 		if (row->result.told)
 			put_details(f, row);
 		fputs("</td></tr>\n", f);
@@ -78,8 +71,12 @@ static void put_head(FILE *f, const struct drill *d)
 		"<h1 class=\"%s\">Failover drill <span class=\"badge\">%s</span></h1>\n",
 		verdict, style, verdict, verdict);
 	for (const char *const *c = d->command; *c; c++)
-		put(f, c == d->command ? "<p><code>" : " ", shell_text(*c, word, sizeof(word)), "");
-	put(f, "</code> on ", d->cluster, d->realistic ? ", in realistic mode</p>\n" : "</p>\n");
+		xml_put(f, c == d->command ? "<p><code>" : " ", shell_text(*c, word, sizeof(word)),
+			"");
+	if (d->supervisor)
+		xml_put(f, "<p><code>app:", d->app, "");
+	xml_put(f, "</code> on ", d->cluster,
+		d->realistic ? ", in realistic mode</p>\n" : "</p>\n");
 	fprintf(f, "<p><b>%u recovered, %u failed, %u unknown, %u skipped</b></p>\n", passed,
 		failed, unknown, drill_count(d, "skipped"));
 }
@@ -89,8 +86,8 @@ static void put_unchecked(FILE *f, const struct drill *d)
 	json_t *all = drill_unchecked(d);
 
 	for (size_t i = 0; i < json_array_size(all); i++)
-		put(f, i ? "<p>" : "<h2>Not checked</h2>\n<p>",
-		    json_string_value(json_array_get(all, i)), "</p>\n");
+		xml_put(f, i ? "<p>" : "<h2>Not checked</h2>\n<p>",
+			json_string_value(json_array_get(all, i)), "</p>\n");
 	json_decref(all);
 }
 

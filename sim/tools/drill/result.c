@@ -12,9 +12,7 @@ json_t *drill_finding(const struct drill_row *row, const char *key)
 
 const char *drill_text(const struct drill_row *row, const char *key)
 {
-	const char *text = json_string_value(drill_finding(row, key));
-
-	return text ? text : "";
+	return sim_json_string(json_object_get(row->result.told, "probe"), key);
 }
 
 long long drill_number(const struct drill_row *row, const char *key)
@@ -159,6 +157,7 @@ json_t *drill_json(const struct drill *d)
 	for (const char *const *verdict = verdicts; *verdict; verdict++)
 		json_object_set_new(all, *verdict, json_integer(drill_count(d, *verdict)));
 	json_object_set_new(all, "realistic", json_boolean(d->realistic));
+	json_object_set_new(all, "attached", json_pack("s?", d->app));
 	json_object_set_new(all, "clock_rate", json_integer(d->clock_rate));
 	json_object_set_new(all, "numbers", numbers_json(d));
 	json_object_set_new(all, "unchecked", drill_unchecked(d));

@@ -8,6 +8,7 @@
 #define ITEMS_PER_LINE 4
 #define FAILOVERS      5
 #define TARGET_SIZE    200
+#define APP(d)	       ((d)->app ? (d)->app : "drill")
 #define SITE	       "drill-application"
 
 static void emit_time(FILE *f, const char *before, long long ms, const char *after)
@@ -137,9 +138,25 @@ static void write_start(const struct drill *d, const struct drill_row *row, FILE
 {
 	long long usual_s = (drill_number(&d->healthy, "service_ms") + 999) / 1000;
 
+	/* An attached application may have to wait for its next connection attempt. */
 	emit_time(f, "p:starts(within ",
-		  row->kind == DRILL_HEALTHY ? d->startup_ms : 3000 * usual_s + d->recovery_ms,
+		  row->kind == DRILL_HEALTHY
+			  ? d->startup_ms
+			  : (d->app ? d->startup_ms : 3000 * usual_s) + d->recovery_ms,
 		  ")\n");
+}
+
+/* An application stays at its backup CTIManager, and keeps whatever an earlier row did to it. */
+static void write_return(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	sim_lua_print(f,
+		      "for tries = 1, 12 do\n\tlocal now = p:ctimanager \"$\"\n"
+		      "\tif now == \"$:ctimanager\" then break end\n"
+		      "\tassert(tries < 12, \"the application does not return to $\")\n"
+		      "\tc:drop_link(\"app:$\", now)\n\tadvance \"200ms\"\n\t",
+		      row->device->name, row->ctimanager, row->ctimanager, APP(d));
+	write_start(d, row, f);
+	fputs("end\np:works()\n", f);
 }
 
 static void write_partition(const struct drill *d, const struct drill_row *row, const char *node,
@@ -156,13 +173,13 @@ static void write_partition(const struct drill *d, const struct drill_row *row, 
 		sim_lua_print(f, "c:cut(\"$\", \"phones\")\n", target);
 	if (row->target == DRILL_CALLMANAGER)
 		return;
-	sim_lua_print(f, "c:cut(\"$\", \"app:drill\", { one_way = true })\n", target);
+	sim_lua_print(f, "c:cut(\"$\", \"app:$\", { one_way = true })\n", target, APP(d));
 	for (size_t i = 0; i < d->topology->apps_n; i++)
 		sim_lua_print(f, "c:cut(\"$\", \"app:$\")\n", target, d->topology->apps[i].name);
 }
 
 /* A cut behind a killed CTIManager would also hide its death from the CallManager. */
-static void write_ringing(const struct drill_row *row, FILE *f)
+static void write_ringing(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	sim_lua_print(f,
 		      "-- The first call can be slow, and the application must react before the "
@@ -172,7 +189,7 @@ static void write_ringing(const struct drill_row *row, FILE *f)
 		      "c:at(\"$:ctimanager\", \"CtiNewCallNotify\", \"cut ",
 		      row->ctimanager);
 	if (row->target == DRILL_CTIMANAGER && row->fault == DRILL_KILLED)
-		sim_lua_print(f, "app:drill $:ctimanager", row->ctimanager);
+		sim_lua_print(f, "app:$ $:ctimanager", APP(d), row->ctimanager);
 	else
 		sim_lua_print(f, "$:ctimanager $:callmanager", row->ctimanager, row->callmanager);
 	fputs(" --one-way\")\np:call \"ringing\"\n\n", f);
@@ -186,7 +203,7 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 
 	snprintf(target, sizeof(target), "%s%s", node, programs[row->target]);
 	if (row->state == DRILL_RINGING)
-		write_ringing(row, f);
+		write_ringing(d, row, f);
 	if (row->state == DRILL_CONNECTED)
 		fputs("p:call \"connected\"\n\n", f);
 	if (row->state == DRILL_LOADED)
@@ -251,13 +268,15 @@ static void write_ctimanager_outage(const struct drill *d, const struct drill_ro
 static void write_handover_outage(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	sim_lua_print(f, "target = \"$:ctimanager\"\n", row->ctimanager);
-	fputs("p:handles_call()\n"
-	      "-- Hold the application's requests back once the call is at its second line.\n"
-	      "c:at(target, \"CtiNewCallNotify\", \"cut app:drill \" .. target .. \" --one-way\", "
-	      "{ nth = 2 })\n"
-	      "p:call \"redirected\"\np:without(target)\nc:kill(target)\np:recovers()\n"
-	      "p:handles_call()\nc:heal(\"app:drill\", target)\n",
-	      f);
+	sim_lua_print(
+		f,
+		"p:handles_call()\n"
+		"-- Hold the application's requests back once the call is at its second line.\n"
+		"c:at(target, \"CtiNewCallNotify\", \"cut app:$ \" .. target .. \" --one-way\", "
+		"{ nth = 2 })\n"
+		"p:call \"redirected\"\np:without(target)\nc:kill(target)\np:recovers()\n"
+		"p:handles_call()\nc:heal(\"app:$\", target)\n",
+		APP(d), APP(d));
 	write_ctimanager_start(d, f);
 }
 
@@ -330,7 +349,8 @@ static void write_rolling_restart(const struct drill *d, const struct drill_row 
 
 const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE])
 {
-	int n = snprintf(text, DRILL_RERUN_SIZE, "rehome run --host=real --allow-spawn");
+	int n = snprintf(text, DRILL_RERUN_SIZE, "rehome run --host=real --allow-spawn%s",
+			 d->app || d->relay.on ? " --relay" : "");
 
 	if (d->clock_rate > 1)
 		snprintf(text + n, DRILL_RERUN_SIZE - (size_t)n, " --clock-rate %d", d->clock_rate);
@@ -350,6 +370,8 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 	write_cluster(d, row, f);
 	if (d->application)
 		fputs(d->application, f);
+	else if (d->supervisor)
+		sim_lua_print(f, "local app = c:attach \"$\"\n", APP(d));
 	else
 		write_spawn(d, f);
 	sim_lua_print(f, "local p = probe(app, {\n\tnumber = \"$\",\n",
@@ -363,6 +385,8 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		sim_lua_print(f, "\tcaller = \"$\",\n", d->caller);
 	fputs("})\n", f);
 	write_start(d, row, f);
+	if (d->supervisor && row->kind != DRILL_HEALTHY)
+		write_return(d, row, f);
 	fputc('\n', f);
 	switch (row->kind) {
 	case DRILL_HEALTHY:

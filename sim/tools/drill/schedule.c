@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/job.h"
 #include "sim/base/output.h"
 #include "sim/base/proc.h"
@@ -57,18 +58,51 @@ static const char *stop_of(const struct drill *d)
 {
 	return *sim_job_signal			       ? "the drill was interrupted"
 	       : d->timeout_ms && remaining_ns(d) <= 0 ? "--timeout expired"
+	       : *d->stopped			       ? d->stopped
 						       : NULL;
 }
 
 static void give_up(const struct drill *d, struct drill_row *row)
 {
+	json_t *why = json_sprintf("It %s%s%s.", *d->stopped ? "was not run" : "did not finish",
+				   stop_of(d) ? ", because " : "", stop_of(d) ? stop_of(d) : "");
+
 	if (!row->result.told)
 		row->result.told = json_object();
 	row->result.verdict = SIM_UNKNOWN;
 	json_object_set_new(row->result.told, "class", json_string("ended"));
-	json_object_set_new(row->result.told, "why",
-			    json_sprintf("It did not finish%s%s.", stop_of(d) ? ", because " : "",
-					 stop_of(d) ? stop_of(d) : ""));
+	json_object_set_new(row->result.told, "why", why);
+}
+
+static json_t *delegate(void *arg, const char *path)
+{
+	const struct drill *d = ((struct batch *)arg)->d;
+	json_t *told = drill_ask(d, json_pack("{s:s, s:s}", "path", path, "report", d->report));
+
+	return told ? told : json_pack("{s:s}", "class", "ended");
+}
+
+/* An attached row that ends before its fault has found what an earlier row left behind. */
+static void check_restored(struct drill *d, struct drill_row *row)
+{
+	json_t *probe = json_object_get(row->result.told, "probe");
+
+	if (!strcmp(series_text(&row->result, "class"), "ended") && !stop_of(d))
+		snprintf(d->stopped, sizeof(d->stopped), "the cluster was shut down");
+	else if (!probe && !stop_of(d))
+		snprintf(d->stopped, sizeof(d->stopped), "%s could not start", row->name);
+	if (row->kind == DRILL_HEALTHY || row->result.verdict != SIM_FAILED ||
+	    !drill_finding(row, "code") || drill_finding(row, "faulted"))
+		return;
+	snprintf(d->stopped, sizeof(d->stopped), "the application stopped working before %s",
+		 row->name);
+	row->result.verdict = SIM_UNKNOWN;
+	json_object_set_new(
+		probe, "cause",
+		json_sprintf(
+			"The application has not worked since the previous row or its repair. %s",
+			drill_text(row, "cause")));
+	json_object_set_new(probe, "code", json_string("not-restored"));
 }
 
 static bool on_result(void *arg, const struct series_result *r)
@@ -80,6 +114,8 @@ static bool on_result(void *arg, const struct series_result *r)
 	row->result = (struct series_result){ .verdict = r->verdict,
 					      .told = r->told,
 					      .took_s = r->took_s };
+	if (b->d->supervisor)
+		check_restored(b->d, row);
 	b->d->exclusive = b->d->exclusive || (shared && is_conflict(row));
 	if (!strcmp(series_text(r, "class"), "ended") && (stop_of(b->d) || !shared))
 		give_up(b->d, row);
@@ -89,7 +125,7 @@ static bool on_result(void *arg, const struct series_result *r)
 	json_incref(row->result.told);
 	if (row->kind != DRILL_HEALTHY)
 		drill_show_rows(b->d);
-	return !(shared && b->d->exclusive);
+	return !(shared && b->d->exclusive) && !*b->d->stopped;
 }
 
 static void on_status(void *arg, const struct series *s, const struct series_job *jobs)
@@ -120,15 +156,17 @@ static bool has_room(void *arg, const struct series_job *jobs)
 
 static void run_batch(struct batch *b)
 {
-	const struct series_observer observer = { on_result, has_room, on_status, b };
+	const struct series_observer observer = { on_result, has_room, on_status, b,
+						  b->d->supervisor ? delegate : NULL };
 	struct series s = {
 		.options = { .real = true,
 			     .allow_spawn = true,
 			     .seed = 1,
 			     .speed = 1,
 			     .clock_rate = b->d->clock_rate,
+			     .relay = b->d->relay,
 			     .report = b->d->report },
-		.items = calloc(BATCH_MAX, sizeof(*s.items)),
+		.items = checked_calloc(BATCH_MAX, sizeof(*s.items)),
 		.items_n = b->n,
 		.jobs = b->jobs,
 		.rounds = 1,
@@ -139,8 +177,7 @@ static void run_batch(struct batch *b)
 	};
 
 	for (size_t i = 0; i < b->n; i++)
-		if (!s.items || !(s.items[i].path = strdup(b->rows[i]->path)))
-			abort();
+		s.items[i].path = checked_strdup(b->rows[i]->path);
 	if (!stop_of(b->d))
 		series_run(&s, sim_job_signal);
 	series_forget(&s);

@@ -36,8 +36,11 @@ static void print_profile(const struct drill *d, FILE *f)
 	const json_t *lines = drill_finding(h, "lines");
 	size_t n = json_array_size(lines);
 
-	fprintf(f, "The application logs in as %s at %s and is in service after %.1f s.\nIt opens",
-		drill_text(h, "user"), h->ctimanager, (double)drill_number(h, "service_ms") / 1000);
+	fprintf(f, "The application logs in as %s at %s", drill_text(h, "user"), h->ctimanager);
+	if (!d->app)
+		fprintf(f, " and is in service after %.1f s",
+			(double)drill_number(h, "service_ms") / 1000);
+	fputs(".\nIt opens", f);
 	for (size_t i = 0; i < n && i < LINES_SHOWN; i++)
 		fprintf(f, "%s %s", i ? "," : "", json_string_value(json_array_get(lines, i)));
 	if (n > LINES_SHOWN)
@@ -62,10 +65,8 @@ static void print_unprotected(const struct drill *d, FILE *f)
 
 	for (size_t i = 0; i < json_array_size(lines); i++) {
 		const char *line = json_string_value(json_array_get(lines, i));
-		char device[SIM_NAME_SIZE];
 
-		snprintf(device, sizeof(device), "%.*s", (int)strcspn(line, "/"), line);
-		if (drill_callmanagers(d, sim_topology_device(d->topology, device), "") < 2 && !n++)
+		if (drill_callmanagers(d, drill_device(d, line), "") < 2 && !n++)
 			example = line;
 	}
 	if (n)
@@ -81,8 +82,8 @@ static void print_notes(const struct drill *d, FILE *f)
 	bool shortened = false, required = false;
 
 	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
-		shortened = shortened ||
-			    (drill_finding(row, "faulted") && drill_shortens_heartbeat(d, row));
+		shortened |= row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED &&
+			     !d->realistic && drill_number(row, "heartbeat_s") == d->heartbeat_s;
 		required = required || *drill_text(row, "required_by");
 	}
 	if (required)
@@ -160,8 +161,11 @@ json_t *drill_unchecked(const struct drill *d)
 		if (drill_checks(d, &d->others[i]))
 			add_unchecked(&d->others[i], seen, all);
 	drill_unchecked_numbers(d, all);
+	json_array_extend(all, json_object_get(d->found, "others"));
 	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
 		add_unchecked(row, seen, all);
+		if (!strcmp(row->skipped, DRILL_NOT_ATTACHED))
+			json_array_append_new(all, json_sprintf("%s was skipped.", row->name));
 		if (json_is_false(drill_finding(row, "throttled")))
 			json_array_append_new(
 				all,

@@ -60,6 +60,7 @@ struct series_observer {
 	/* Called several times a second. */
 	void (*status)(void *arg, const struct series *s, const struct series_job *jobs);
 	void *arg;
+	json_t *(*delegate)(void *arg, const char *path); /* optional: replaces the worker's run */
 };
 
 struct series {
@@ -186,6 +187,8 @@ char *job_line(struct series_job *job, bool rest);
 
 __attribute__((noreturn)) void worker_run(const struct series *s, const struct series_job *job,
 					  int told);
+/* Writes the result of a run, and closes the descriptor. */
+void worker_tell(const struct sim_run *run, const char *kept, int to);
 
 /* ---- parity.c ------------------------------------------------------------------------------ */
 

@@ -88,7 +88,7 @@ static json_t *judged_of(const struct sim_run *run)
 	return list;
 }
 
-static void tell(const struct sim_run *run, const char *kept, int to)
+void worker_tell(const struct sim_run *run, const char *kept, int to)
 {
 	json_t *o = json_object();
 	char hash[20];
@@ -150,7 +150,7 @@ static void stay(void *arg, struct sim_run *run, struct sim_host *host,
 		return;
 	kept_detach();
 	sim_job_release();
-	tell(run, dir->name, last->told);
+	worker_tell(run, dir->name, last->told);
 	last->told = -1;
 	kept_serve(host, dir->path);
 	/* Its verdict was told; what follows takes the cluster away. */
@@ -187,6 +187,9 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 		abort();
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	interruptible(&o);
+	if (s->observer && s->observer->delegate)
+		_exit(!!json_dumpfd(s->observer->delegate(s->observer->arg, job->result.item->path),
+				    told, 0));
 	crash_tell("rehome");
 	o.seed = job->result.seed;
 	o.doing = job->page->doing;
@@ -211,7 +214,7 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 		write_verdicts(run); /* with mutants it says nothing about the program */
 	fflush(stdout);
 	if (last.told >= 0)
-		tell(run, "", last.told);
+		worker_tell(run, "", last.told);
 	sim_run_free(run);
 	free(run);
 	exit(0);
