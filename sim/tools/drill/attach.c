@@ -53,9 +53,8 @@ static int rehome(const struct drill *d, const char **words)
 static int start_cluster(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	static const char *const passed[] = { "--listen", "--relay-at" };
-	const char *up[16] = {
-		"rehome", "up", "--relay", "--cluster", d->own, "--owner", d->own + 6
-	};
+	const char *pid = d->own + 6, *user = sim_is_database(d->cluster) ? NULL : d->user;
+	const char *up[16] = { "rehome", "up", "--relay", "--cluster", d->own, "--owner", pid };
 	size_t n = 7;
 	int status;
 
@@ -75,9 +74,7 @@ static int start_cluster(struct drill *d, const struct sim_command *c, struct si
 		*d->own = '\0';
 		return sim_fail(err, (enum sim_exit)status, "drill: the cluster did not start");
 	}
-	rehome(d, (const char *[]){ "rehome", "env",
-				    d->user && !sim_is_database(d->cluster) ? "--user" : NULL,
-				    d->user, NULL });
+	rehome(d, (const char *[]){ "rehome", "env", user ? "--user" : NULL, user, NULL });
 	return 0;
 }
 

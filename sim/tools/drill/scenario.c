@@ -146,17 +146,19 @@ static void write_start(const struct drill *d, const struct drill_row *row, FILE
 		  ")\n");
 }
 
-/* An application stays at its backup CTIManager, and keeps whatever an earlier row did to it. */
+/* An attached application stays at its backup CTIManager after a row. */
 static void write_return(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	sim_lua_print(f,
-		      "for tries = 1, 12 do\n\tlocal now = p:ctimanager \"$\"\n"
-		      "\tif now == \"$:ctimanager\" then break end\n"
-		      "\tassert(tries < 12, \"the application does not return to $\")\n"
-		      "\tc:drop_link(\"app:$\", now)\n\tadvance \"200ms\"\n\t",
-		      row->device->name, row->ctimanager, row->ctimanager, APP(d));
+		      "for _ = 1, 10 do\n\tif p:ctimanager \"$\" ~= \"$:ctimanager\" then\n"
+		      "\t\tc:drop_link(\"app:$\", p:ctimanager \"$\")\n\t\tadvance \"200ms\"\n\t\t",
+		      row->device->name, row->ctimanager, d->app, row->device->name);
 	write_start(d, row, f);
-	fputs("end\np:works()\n", f);
+	sim_lua_print(
+		f,
+		"\tend\nend\nassert(p:ctimanager \"$\" == \"$:ctimanager\",\n"
+		"\t\"The application does not return to $, which this row needs. Restart it.\")\n",
+		row->device->name, row->ctimanager, row->ctimanager);
 }
 
 static void write_partition(const struct drill *d, const struct drill_row *row, const char *node,
@@ -385,9 +387,10 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		sim_lua_print(f, "\tcaller = \"$\",\n", d->caller);
 	fputs("})\n", f);
 	write_start(d, row, f);
-	if (d->supervisor && row->kind != DRILL_HEALTHY)
+	if (d->app && (row->target != DRILL_CALLMANAGER || row->state == DRILL_RINGING ||
+		       row->kind >= DRILL_REPEATED))
 		write_return(d, row, f);
-	fputc('\n', f);
+	fputs(d->app && row->kind != DRILL_HEALTHY ? "p:works()\n\n" : "\n", f);
 	switch (row->kind) {
 	case DRILL_HEALTHY:
 		fputs("p:learn()\n", f);
