@@ -223,7 +223,11 @@ void database_parameters(lua_State *L, int options);
 /* application.c: c:app, c:spawn; options in a table at that place, known ends with NULL. */
 int engine_new_app(lua_State *L);
 int engine_spawn(lua_State *L);
-int engine_attach(lua_State *L);
+/* Reserves the name of a new application. */
+void engine_add_app(lua_State *L, const char *name);
+/* Waits a while for its login, and returns the top of the stack. */
+int engine_wait_app(lua_State *L, const struct sim_program *program);
+int engine_attach(lua_State *L); /* attach.c */
 int engine_beside(lua_State *L);
 /* Introduces the names that an application will use (names.h). */
 void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec);
