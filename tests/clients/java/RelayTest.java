@@ -187,7 +187,7 @@ class RelayTest {
                 foreign.toString());
         set("cert.file", foreign);
         set("cert.password", "secret");
-        fails(SECURITY, "of this cluster");
+        fails(SECURITY, "'rehome admin add usercert");
     }
 
     @Test
