@@ -1,4 +1,5 @@
-# Runs the pytest example against a cluster in another container. Build the image with `make image`, then:
+# Runs the pytest example against a cluster in another container. Build the image with
+# `make image ENGINE=docker`, then:
 #     docker compose run --rm tests
 # The cluster keeps running. `docker compose logs rehome` shows the console's address.
 services:
