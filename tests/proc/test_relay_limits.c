@@ -5,6 +5,7 @@
 #include "tests/lib/suite.h"
 
 #include <arpa/inet.h>
+#include <linux/filter.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -36,6 +37,7 @@ static void start(struct relay_options options)
 	options.dir = mkdtemp(dir);
 	options.address = "127.0.0.1";
 	options.host = pair[1];
+	options.lost_ns = options.lost_ns ? options.lost_ns : NEVER;
 	host = pair[0];
 	relay = fork();
 	if (relay == 0) {
@@ -223,6 +225,28 @@ START_TEST(a_client_that_does_not_read_blocks_only_its_own_bridge_and_loses_noth
 }
 END_TEST
 
+/* A filter that drops every packet takes the place of a pulled cable. */
+START_TEST(a_client_whose_machine_has_vanished_loses_its_bridge)
+{
+	struct sock_filter drop = BPF_STMT(BPF_RET | BPF_K, 0);
+	const struct sock_fprog filter = { 1, &drop };
+	struct link gone, idle;
+
+	start((struct relay_options){ .hello_ns = NEVER, .pending_ns = NEVER, .lost_ns = 1 });
+	idle = open_link(NULL, LOGGED_IN);
+	gone = open_link(NULL, LOGGED_IN);
+	ck_assert_int_eq(setsockopt(fileno(gone.client), SOL_SOCKET, SO_ATTACH_FILTER, &filter,
+				    sizeof(filter)),
+			 0);
+	remote_send(gone.bridge, "event");
+	ck_assert_int_eq(fgetc(gone.bridge), EOF);
+	check_link(idle);
+	close_link(gone);
+	close_link(idle);
+	stop();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -230,6 +254,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(only_a_successful_login_lifts_the_time_limit),
 		SUITE_LOOP(a_long_hello_and_plain_text_with_listen_are_refused, 0, 2),
 		SUITE_CASE(idle_connections_give_way_to_others),
+		SUITE_CASE(a_client_whose_machine_has_vanished_loses_its_bridge),
 		SUITE_CASE(the_number_of_applications_is_limited),
 		SUITE_CASE(
 			a_client_that_does_not_read_blocks_only_its_own_bridge_and_loses_nothing),

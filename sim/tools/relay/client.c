@@ -2,9 +2,12 @@
 #include "sim/tools/relay/client.h"
 
 #include <errno.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -71,13 +74,24 @@ static void check_certificate(struct relay_client *c)
 	gnutls_alert_description_t alert = GNUTLS_A_BAD_CERTIFICATE;
 	struct sim_error err;
 
-	c->checked_ns = sdl_real_now();
 	if (relay_tls_client(c->relay->tls, c->tls, c->user, &alert, &err) == 0)
 		return;
 	say_error(c, err.text);
 	if (!c->mid_line)
 		gnutls_alert_send(c->tls, GNUTLS_AL_FATAL, alert);
 	finish(c);
+}
+
+/* TCP would retransmit for 15 minutes, while the connection keeps its name or its turn. The machine of
+ * a client that has only stopped reading answers the probes, but TCP_USER_TIMEOUT would end that too. */
+static bool has_vanished(const struct relay_client *c)
+{
+	struct tcp_info tcp = { 0 };
+
+	getsockopt(c->fd, IPPROTO_TCP, TCP_INFO, &tcp, &(socklen_t){ sizeof(tcp) });
+	return (tcp.tcpi_retransmits > 1 || tcp.tcpi_probes > 1) &&
+	       MIN(tcp.tcpi_last_ack_recv, tcp.tcpi_last_data_recv) * INT64_C(1000000) >
+		       c->relay->options.lost_ns;
 }
 
 static void check(struct relay_client *c)
@@ -91,7 +105,12 @@ static void check(struct relay_client *c)
 				  c->slot->state == RELAY_NEW ? "hello line such as {\"hello\":1}"
 							      : "successful ProviderOpen",
 				  (long long)(c->limit_ns / SECOND_NS));
-	if (c->tls && c->ready && now - c->checked_ns > SECOND_NS)
+	if (now - c->checked_ns < SECOND_NS)
+		return;
+	c->checked_ns = now;
+	if (has_vanished(c))
+		_exit(0);
+	if (c->tls && c->ready)
 		check_certificate(c);
 }
 

@@ -26,6 +26,7 @@ struct relay_options {
 	/* From the start of a connection: until the hello; until the login; and until the login while a
 	 * request is waiting for its response. */
 	int64_t hello_ns, login_ns, pending_ns;
+	int64_t lost_ns; /* for which the client's machine may leave packets unacknowledged */
 	relay_runner *run;
 };
 

@@ -87,13 +87,13 @@ static struct relay_slot *free_slot(struct relay *relay)
 	return slot && reap(relay, slot->pid, 0) ? slot : NULL;
 }
 
-/* The probes end the connection of a machine that has vanished, after about 90 seconds. */
+/* The probes show whether the machine of an idle client still exists. */
 static void set_options(int fd)
 {
 	static const int options[][3] = { { IPPROTO_TCP, TCP_NODELAY, 1 },
 					  { SOL_SOCKET, SO_KEEPALIVE, 1 },
-					  { IPPROTO_TCP, TCP_KEEPIDLE, 60 },
-					  { IPPROTO_TCP, TCP_KEEPINTVL, 10 },
+					  { IPPROTO_TCP, TCP_KEEPIDLE, 20 },
+					  { IPPROTO_TCP, TCP_KEEPINTVL, 5 },
 					  { IPPROTO_TCP, TCP_KEEPCNT, 3 } };
 
 	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++)
@@ -217,5 +217,6 @@ int relay_main(int argc, char **argv, relay_runner *run)
 						    .hello_ns = 10 * second_ns,
 						    .login_ns = 30 * second_ns,
 						    .pending_ns = 240 * second_ns,
+						    .lost_ns = 30 * second_ns,
 						    .run = run });
 }
