@@ -103,7 +103,7 @@ START_TEST(usr_05_failed_logins_count_against_the_clients_own_address)
 
 	for (int i = 0; i < 5; i++)
 		fclose(log_in("127.0.0.2", "'password':'guess'", "DIRECTORY_LOGIN_FAILED"));
-	locked_out = log_in("127.0.0.2", "'password':'secret'", NULL);
+	locked_out = log_in("127.0.0.2", "'password':'secret'", "too many wrong passwords");
 	snprintf(refusal, sizeof(refusal), "[Reason=%d][IPAddress=127.0.0.2]",
 		 (int32_t)CTIERR_TEMPORARY_FAILURE);
 	rehome_until(0, "alarms", refusal);

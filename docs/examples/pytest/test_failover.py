@@ -11,7 +11,7 @@ from rehome import Cluster
 from rehome.events import LineInService, LineOutOfService, ProviderInService
 
 pytestmark = pytest.mark.rehome("three-nodes")
-PASSWORD = os.environ.get("REHOME_PASSWORD", "ivr")
+PASSWORD = os.environ.get("REHOME_PASSWORD", "ivr").rstrip("\r")
 
 
 def test_port_fails_over_and_returns(cluster: Cluster) -> None:

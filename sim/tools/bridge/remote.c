@@ -68,5 +68,9 @@ const char *bridge_remote_text(const struct cti_event *e)
 	if (e->result == CTIERR_USER_NOT_AUTH_FOR_SECURITY) /* the library's text has paths */
 		return "the certificate has been revoked or replaced, or the CTIManager has no "
 		       "key; see 'rehome admin list usercert' and 'rehome admin list nodekey'";
+	if (e->result == CTIERR_TEMPORARY_FAILURE && e->request &&
+	    !strcmp(e->request, "ProviderOpen"))
+		return "logins are refused for now, typically after too many wrong passwords; try "
+		       "again in a minute";
 	return e->text;
 }

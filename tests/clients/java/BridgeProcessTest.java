@@ -53,6 +53,7 @@ class BridgeProcessTest {
     @Test
     void a_missing_or_broken_bridge_is_explained() {
         fails("-Drehome.command", null);
+        fails("set REHOME_RELAY", null);
         fails("not valid JSON", "echo hello");
         fails("-- app-bridge --ctimanager ccm1 --keepalive 1s (rehome app-bridge exited with"
                 + " status 3)", "echo \"$@\" >&2; exit 3");

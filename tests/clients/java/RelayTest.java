@@ -164,6 +164,9 @@ class RelayTest {
                 .updateCertificate("desk", "8", "123", "tftp", "69", "capf", "3804", path));
         properties.updateCertificate("ivr", "2", "123", "tftp", "69", "capf", "3804", path);
         assertTrue(properties.IsCertificateUpdated("ivr", "2"));
+        set("cert.file", certificates.resolve("ivr.pem"));
+        fails(CiscoJtapiException.CTIERR_DIRECTORY_LOGIN_FAILED, "belongs to another user",
+                () -> open("app", ""));
         set("relay", "tcp://" + relay);
         fails(INVALID, "a certificate needs tls://", () -> open("desk", ""));
     }

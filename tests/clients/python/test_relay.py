@@ -205,6 +205,17 @@ def test_silence_is_an_error(monkeypatch, scheme, response):
                            relay=scheme + address + (scheme and "?sha256=" + "0" * 64))
 
 
+@pytest.mark.parametrize("script, name", [
+    ("/srv/ivr.py", "ivr"), (r"C:\app\desk\__main__.py", "desk"), ("bin/queue", "queue"),
+    ("-c", ""), ("", ""), ("my app.py", ""), ("x" * 33 + ".py", ""), ("é.py", "")])
+def test_the_default_name_is_that_of_the_script(monkeypatch, script, name):
+    monkeypatch.delenv("REHOME_APP", raising=False)
+    monkeypatch.setattr(sys, "argv", [script, "argument"])
+    with fake_relay() as (address, lines), pytest.raises(rehome.BridgeError):
+        rehome.connect("ivr", "ivr", "ccm1", relay=address)
+    assert json.loads(lines[0])["name"] == name
+
+
 @pytest.mark.parametrize("seed", range(3))
 def test_the_hello_and_any_fragmentation(monkeypatch, seed):
     monkeypatch.setenv("REHOME_TOKEN", "secret")

@@ -3,6 +3,8 @@ from __future__ import annotations
 
 import enum
 import os
+import re
+import sys
 from contextlib import suppress
 from typing import Any, Sequence
 
@@ -47,9 +49,16 @@ def connect(user: str | None = None, password: str | None = None,
     relay = variable("REHOME_RELAY") if relay is None and cluster is None else relay
     if cluster is not None if relay else cert_file:
         raise InvalidRequest("cluster= needs a local cluster, and cert_file= needs a relay")
-    channel = (open_bridge(relay, cert_file, name=variable("REHOME_APP"), join=join) if relay else
+    channel = (open_bridge(relay, cert_file, name=_name(), join=join) if relay else
                ProcessChannel(command_line("app-bridge", cluster=cluster, ctimanager=hosts[0])))
     return Provider(channel, timeout, user, password=password, ctimanagers=hosts, **options)
+
+
+def _name() -> str:
+    """Defaults to that of the script or package, because a drill takes NAME-2 as part of NAME."""
+    found = re.search(r"(?:^|[/\\])(\w[\w.-]{0,31}?)(?:[/\\]__main__)?(?:\.py)?$",
+                      "".join(sys.argv[:1]), re.ASCII)
+    return variable("REHOME_APP") or (found[1] if found else "")
 
 
 def _setting(name: str) -> str:

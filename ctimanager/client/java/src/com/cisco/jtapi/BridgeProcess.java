@@ -28,7 +28,8 @@ final class BridgeProcess extends StreamTransport {
             process = builder.start();
         } catch (IOException e) {
             throw Login.failure(CiscoJtapiException.CTIERR_CTI_FAILURE, e.getMessage()
-                    + "; add rehome to PATH, or run java with -Drehome.command=/path/to/rehome");
+                    + "; add rehome to PATH, run java with -Drehome.command=/path/to/rehome, or"
+                    + " set REHOME_RELAY to use a cluster on another computer");
         }
     }
 

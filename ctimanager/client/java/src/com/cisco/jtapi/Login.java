@@ -100,7 +100,9 @@ final class Login {
         case "OK":
             return response;
         case "DIRECTORY_LOGIN_FAILED":
-            throw failure(Codes.error(result), "bad login or password.");
+            String text = response.text("text"); // The relay has further reasons.
+            throw failure(Codes.error(result), settings.isRemote() && text.contains(";")
+                    ? text : "bad login or password.");
         case "CONNECTION_ON_INVALID_PORT":
             throw failure(Codes.error(result), "the user needs a secure connection; "
                     + (settings.isRemote() ? "set REHOME_CERT_FILE to the file from 'rehome admin"
