@@ -103,6 +103,21 @@ static int add_management(json_t *variables, const char *dir, const char *name,
 	return 0;
 }
 
+/* Whether an administrator has changed the password, or removed the user, since the cluster started. */
+static bool is_outdated(const char *dir, const char *name, const char *password)
+{
+	struct db_error e = { 0 };
+	struct db_user user = { 0 };
+	char path[PATH_SIZE];
+	struct db *db = NULL;
+	int result;
+
+	snprintf(path, sizeof(path), "%s/cluster.db", dir);
+	result = db_open(&db, path, DB_READ_ONLY, &e) < 0 ? 0 : db_user_by_id(db, name, &user, &e);
+	db_close(&db);
+	return result == DB_ENOTFOUND || (*user.secret && !db_password_matches(&user, password));
+}
+
 /* A cluster with a relay need not have the management service. */
 static int collect(const struct sim_command *command, const char *dir, json_t **variables,
 		   struct sim_error *err)
@@ -110,15 +125,17 @@ static int collect(const struct sim_command *command, const char *dir, json_t **
 	const char *node = sim_command_value(command, "node"),
 		   *user = sim_command_value(command, "user");
 	const bool relay = (*variables = sim_relay_variables(dir, user)) != NULL;
+	const char *password = json_string_value(json_object_get(*variables, SDL_JOIN_PASSWORD));
 	char path[PATH_SIZE], url[320] = "";
 
 	if (user && !relay)
 		return sim_fail(
 			err, SIM_USAGE,
 			"env: --user needs a relay; start the cluster with 'rehome up --relay'");
-	if (user && !json_object_get(*variables, SDL_JOIN_PASSWORD))
+	if (user && (!password || is_outdated(dir, user, password)))
 		return sim_fail(err, SIM_USAGE,
-				"env: the topology gives no password for a user '%s'; omit --user, "
+				"env: the topology does not have the current password of a user "
+				"'%s'; omit --user, "
 				"and set REHOME_USER and REHOME_PASSWORD yourself",
 				user);
 	if (!relay)
@@ -138,14 +155,15 @@ static int readdress(json_t *variables, const char *name, const char *setting,
 		     struct sim_error *err)
 {
 	const char *url = json_string_value(json_object_get(variables, name)), *start, *port;
-	char host[256], rest;
-	unsigned number = 0;
+	char host[256], digits[6] = "", rest;
+	unsigned long number;
 	int n = 0, end = 0;
 	const char *text = getenv(setting);
 
 	if (!url || !text || sscanf(text, " %c", &rest) != 1)
 		return 0;
-	sscanf(text, " %255[a-zA-Z0-9._-]%n:%5u%n", host, &n, &number, &end);
+	sscanf(text, " %255[a-zA-Z0-9._-]%n:%5[0-9]%n", host, &n, digits, &end);
+	number = strtoul(digits, NULL, 10);
 	if (!n || (end && (number < 1 || number > 65535)) ||
 	    sscanf(text + (end ? end : n), " %c", &rest) == 1)
 		return sim_fail(

@@ -197,7 +197,10 @@ struct sim_app *sim_host_app_of(const struct sim_host *host, const struct sim_pr
 /* Somebody's program (c:spawn): what it does, and when it ends, is its own affair. */
 bool sim_host_spawned(const struct sim_host *host, const struct sim_program *program);
 
-/* The nth connection of a remote application, from 0: NAME, NAME-2 and so on. NULL = there is none. */
+/* The client's IP address; "" if the program is not a remote application. */
+const char *sim_host_remote_address(const struct sim_host *host, const struct sim_program *program);
+/* The nth connection of a remote application, from 0: NAME, NAME-2 and so on, if it has the same address.
+ * NULL = there is none. */
 struct sim_program *sim_host_connection(struct sim_host *host, const struct sim_program *first,
 					unsigned nth);
 /* Real host: puts host->overrides in force in a running program, or restores its own values. */

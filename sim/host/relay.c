@@ -9,7 +9,6 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
@@ -37,15 +36,22 @@ bool sim_host_remote(const struct sim_host *host, const struct sim_program *prog
 	return app && app->remote;
 }
 
+const char *sim_host_remote_address(const struct sim_host *host, const struct sim_program *program)
+{
+	/* The command is "rehome app-bridge --remote ADDRESS". */
+	return sim_host_remote(host, program) ? sim_host_app_of(host, program)->command[3] : "";
+}
+
 struct sim_program *sim_host_connection(struct sim_host *host, const struct sim_program *first,
 					unsigned nth)
 {
+	const char *address = sim_host_remote_address(host, first);
 	char name[SIM_NAME_SIZE + 12];
 	struct sim_program *p;
 
 	snprintf(name, sizeof(name), nth ? "%s-%u" : "%s", first->name, nth + 1);
 	p = sim_host_program(host, name);
-	return p && sim_host_remote(host, first) && sim_host_remote(host, p) ? p : NULL;
+	return p && *address && !strcmp(address, sim_host_remote_address(host, p)) ? p : NULL;
 }
 
 /* ---- what clients need to know ---- */
@@ -88,18 +94,14 @@ static int write_variables(const struct sim_host *host, const char *token, struc
 json_t *sim_relay_variables(const char *dir, const char *user)
 {
 	char path[PATH_MAX];
-	json_t *all, *password;
-	const char *name;
+	json_t *all;
 
 	snprintf(path, sizeof(path), "%s/" VARIABLES_FILE, dir);
 	all = json_load_file(path, 0, NULL);
 	if (all && user) {
 		json_object_set_new(all, SDL_JOIN_USER, sim_json_text(user));
-		json_object_foreach(json_object_get(all, "passwords"), name, password)
-		{
-			if (!strcasecmp(name, user))
-				json_object_set(all, SDL_JOIN_PASSWORD, password);
-		}
+		json_object_set(all, SDL_JOIN_PASSWORD,
+				json_object_get(json_object_get(all, "passwords"), user));
 	}
 	json_object_del(all, "passwords");
 	return all;
@@ -326,6 +328,7 @@ static int make_room(struct sim_host *host, const char *name, struct sim_error *
 static int start_remote(struct sim_host *host, const char *wish, struct sim_app_spec spec,
 			struct sim_error *err)
 {
+	const struct sim_topology *t = host->options.topology;
 	struct sim_program *p;
 	char name[NAME_SIZE];
 
@@ -338,6 +341,8 @@ static int start_remote(struct sim_host *host, const char *wish, struct sim_app_
 		return -1;
 	greet(host, spec.connection, name);
 	spec.name = name;
+	if (!sim_site_for_app(t, name, NULL, err)) /* NAME-2 is at the site of NAME */
+		spec.site = sim_site_name(t, (unsigned)sim_site_for_app(t, wish, NULL, err));
 	return sim_host_app(host, &spec, &p, err);
 }
 

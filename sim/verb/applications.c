@@ -10,6 +10,7 @@
 #include "sim/verb/verb.h"
 
 #define ANSWER_NS 2000000000LL
+#define CELL_SIZE 400
 
 /* The node at whose CTIManager the process has a provider open; NULL: it has none. */
 static const char *open_at(const struct sim_topology *t, const struct sim_door_process *p)
@@ -23,54 +24,75 @@ static const char *open_at(const struct sim_topology *t, const struct sim_door_p
 	return t->nodes[node - 1].name;
 }
 
-/* "ccm1", as the application says; "ccm1,ccm2" if it has two. */
-static void providers_of(struct sim_host *host, struct sim_program *program, char *buf, size_t size)
+struct row {
+	char user[CELL_SIZE], managers[CELL_SIZE], providers[CELL_SIZE];
+};
+
+static void add_node(char cell[CELL_SIZE], const char *node)
 {
+	const size_t n = strlen(cell);
+
+	snprintf(cell + n, CELL_SIZE - n, "%s%s", n ? "," : "", node);
+}
+
+/* The harness does not know a remote application's login, so that of its first provider is shown. */
+static void take_login(const struct sim_topology *t, const struct sim_door_process *p,
+		       struct row *row)
+{
+	const char *user = sim_door_fact(p, "user", 0);
+	char *nodes = (char *)sim_door_fact(p, "ctimanagers", 0);
+
+	if (*row->user || !user || !nodes)
+		return;
+	snprintf(row->user, sizeof(row->user), "%.*s", (int)strcspn(user, "\t\n"), user);
+	for (unsigned long node; *nodes != '\n' && (node = strtoul(nodes, &nodes, 10));)
+		if (node <= t->nodes_n)
+			add_node(row->managers, t->nodes[node - 1].name);
+}
+
+static void describe(struct sim_host *host, struct sim_program *program, struct row *row)
+{
+	const struct sim_topology *t = host->options.topology;
+	const struct sim_app *app = sim_host_app_of(host, program);
 	struct sim_door door = { 0 };
 	struct sim_error unread;
-	size_t n = 0;
 
+	snprintf(row->user, sizeof(row->user), "%s", app->user);
+	for (size_t i = 0; i < app->ctimanagers_n; i++)
+		add_node(row->managers, t->nodes[app->ctimanagers[i] - 1].name);
 	if (program->state == SIM_READY)
 		sim_door_ask(host, program, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, 0, NULL,
 			     sim_host_now(host) + ANSWER_NS, &door, &unread);
-	for (size_t i = 0; i < door.processes_n && n < size; i++) {
-		const char *node = open_at(host->options.topology, &door.processes[i]);
+	for (size_t i = 0; i < door.processes_n; i++) {
+		const char *node = open_at(t, &door.processes[i]);
 
 		if (node)
-			n += (size_t)snprintf(buf + n, size - n, "%s%s", n ? "," : "", node);
+			add_node(row->providers, node);
+		if (app->remote)
+			take_login(t, &door.processes[i], row);
 	}
-	if (!n)
-		snprintf(buf, size, "-");
 	sim_door_free(&door);
-}
-
-static void managers_of(struct sim_host *host, const struct sim_app *app, char *buf, size_t size)
-{
-	size_t n = 0;
-
-	snprintf(buf, size, "%s", app->remote ? "(remote)" : "");
-	for (size_t i = 0; i < app->ctimanagers_n && n < size; i++)
-		n += (size_t)snprintf(buf + n, size - n, "%s%s", i ? "," : "",
-				      host->options.topology->nodes[app->ctimanagers[i] - 1].name);
 }
 
 int sim_do_applications(struct sim_call *call)
 {
 	struct sim_host *host = call->host;
+	const bool relay = host->options.relay.on;
 	struct sim_table *t = sim_table_new();
 
-	sim_table_row(t, "APPLICATION\tUSER\tCTIMANAGERS\tSTATE\tPROVIDER");
-	for (size_t i = 0; i < host->programs_n; i++) {
-		const struct sim_app *app = sim_host_app_of(host, &host->programs[i]);
-		char managers[400], providers[400];
+	sim_table_row(t, "APPLICATION\tUSER\tCTIMANAGERS\tSTATE\tPROVIDER%s",
+		      relay ? "\tADDRESS" : "");
+	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
+		const struct sim_app *app = sim_host_app_of(host, p);
+		struct row row = { 0 };
 
 		if (!app)
 			continue;
-		managers_of(host, app, managers, sizeof(managers));
-		providers_of(host, &host->programs[i], providers, sizeof(providers));
-		sim_table_row(t, "%s\t%s\t%s\t%s\t%s", app->name, app->user, managers,
-			      sim_state_name(host->programs[i].state), providers);
+		describe(host, p, &row);
+		sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s%s", app->name, row.user, row.managers,
+			      sim_state_name(p->state), *row.providers ? row.providers : "-",
+			      relay ? "\t" : "", sim_host_remote_address(host, p));
 	}
-	sim_table_show(&t, call->args[0] ? "ttltl" : NULL, call->out);
+	sim_table_show(&t, !call->args[0] ? NULL : relay ? "ttltlt" : "ttltl", call->out);
 	return 0;
 }

@@ -14,14 +14,13 @@
 
 static char relay[200], token[40];
 
-static void set_up(void)
+static void start(const char *topology)
 {
 	json_t *variables;
 
-	rehome_set_up();
-	ck_assert_msg(rehome_run("up three-nodes --relay") == 0, "%s", rehome_output);
+	ck_assert_msg(rehome_run("up %s --relay", topology) == 0, "%s", rehome_output);
 	rehome_says("the relay is at 127.");
-	ck_assert_msg(rehome_run("env --json --user IVR") == 0, "%s", rehome_output);
+	ck_assert_msg(rehome_run("env --json --user ivr") == 0, "%s", rehome_output);
 	rehome_says("\"REHOME_PASSWORD\": \"ivr\"");
 	variables = json_loads(rehome_output, 0, NULL);
 	snprintf(relay, sizeof(relay), "%s",
@@ -29,6 +28,12 @@ static void set_up(void)
 	snprintf(token, sizeof(token), "%s",
 		 json_string_value(json_object_get(variables, "REHOME_RELAY_TOKEN")));
 	json_decref(variables);
+}
+
+static void set_up(void)
+{
+	rehome_set_up();
+	start("three-nodes");
 }
 
 static FILE *connect_as(const char *name, const char *given)
@@ -73,7 +78,7 @@ START_TEST(ctf_01_a_remote_application_fails_over_and_is_a_fault_target)
 	remote_send(app, LOGIN);
 	remote_send(second, LOGIN);
 	remote_expect(app, "'event':'ProviderInService'");
-	command(commands, "'applications'", 0, "(remote)");
+	command(commands, "'applications'", 0, "ivr   ccm1,ccm2    ready  ccm1      127.0.0.1");
 	remote_send(commands, "{'command':['status','--json']}");
 	ck_assert(!strstr(remote_expect(commands, "{'status':0"), "password"));
 	command(commands, "'kill','ccm1:ctimanager'", 0, "");
@@ -137,6 +142,51 @@ START_TEST(with_listen_a_default_password_is_refused_even_if_it_is_right)
 	remote_send(app, LOGIN);
 	ck_assert(strstr(remote_expect(app, "'event':'Response'"), "equals the user's name"));
 	fclose(app);
+}
+END_TEST
+
+START_TEST(env_does_not_print_a_password_that_has_been_changed)
+{
+	ck_assert_int_eq(rehome_run("env --user IVR"), 2); /* a login is case-sensitive */
+	ck_assert_int_eq(rehome_run("admin change applicationuser ivr --password other"), 0);
+	ck_assert_int_eq(rehome_run("env --user ivr"), 2);
+	rehome_says("does not have the current password");
+}
+END_TEST
+
+START_TEST(a_wan_failure_cuts_every_connection_of_an_application_at_the_site)
+{
+	char path[300];
+	FILE *apps[2];
+
+	rehome_write(
+		"site.lua",
+		"return { nodes = { 'ccm1', 'ccm2' }, sites = { far = { apps = { 'desk' } } },\n"
+		"users = { ivr = { application = true, password = 'ivr',\n"
+		"groups = { 'Standard CTI Enabled' } } } }\n");
+	snprintf(path, sizeof(path), "%s/site.lua", rehome_place);
+	start(path);
+	for (int i = 0; i < 2; i++)
+		apps[i] = connect_as("desk", i ? "desk-2" : "desk");
+	ck_assert_int_eq(rehome_run("reaches app:desk-2 ccm1:ctimanager"), 0);
+	ck_assert_int_eq(rehome_run("fail-wan far"), 0);
+	ck_assert_int_eq(rehome_run("reaches app:desk-2 ccm1:ctimanager"), 1);
+	fclose(apps[0]);
+	fclose(apps[1]);
+}
+END_TEST
+
+/* Otherwise it could do the work of the tested one, which would then pass. */
+START_TEST(a_drill_takes_the_same_name_on_another_machine_as_another_application)
+{
+	FILE *first = connect_as("ivr", "ivr"), *second = remote_connect(relay, "127.0.0.2");
+
+	remote_send(second, "{'hello':1,'name':'ivr'}");
+	remote_expect(second, "'name':'ivr-2'");
+	ck_assert_int_eq(rehome_run("drill --attach --call 5000"), 2);
+	rehome_says("choose between ivr and ivr-2");
+	fclose(first);
+	fclose(second);
 }
 END_TEST
 
@@ -217,6 +267,13 @@ int main(int argc, char **argv)
 			rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(with_listen_a_default_password_is_refused_even_if_it_is_right,
 				set_up, rehome_tear_down),
+		SUITE_CASE_WITH(env_does_not_print_a_password_that_has_been_changed, set_up,
+				rehome_tear_down),
+		SUITE_CASE_WITH(a_wan_failure_cuts_every_connection_of_an_application_at_the_site,
+				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(
+			a_drill_takes_the_same_name_on_another_machine_as_another_application,
+			set_up, rehome_tear_down),
 		{ .name = "mistakes_are_explained",
 		  .test = mistakes_are_explained,
 		  .setup = rehome_set_up,
