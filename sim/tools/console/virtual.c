@@ -196,8 +196,11 @@ static void virtual_ask(struct stage *stage, const json_t *request, stage_answer
 {
 	struct virtual *v = virtual_of(stage);
 	const char *verb = json_string_value(json_object_get(request, "verb"));
-	/* Of the verbs only this one changes nothing, not even the time. */
-	bool read_only = verb && !strcmp(verb, "status");
+	json_t *args = json_object_get(request, "args");
+	const json_t *flag = json_object_iter_value(json_object_iter(args));
+	/* Only status with --json or --programs takes no time. Plain status queries the programs. */
+	bool read_only = verb && !strcmp(verb, "status") && json_object_size(args) == 1 &&
+			 (json_is_true(flag) || json_is_string(flag));
 	char *line, *answer;
 
 	if (acts(v) && !read_only) {
