@@ -459,7 +459,8 @@ function start() {
 			el('a', { href: 'scenario?token=' + token, download: $('save-name').value + '.lua' }).click();
 		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
 	});
-	// By the second click of a double-click the next question may be there.
+	// The second click of a double-click, or a key that is held down, would answer the next question.
+	$('story-asks').addEventListener('keydown', e => { if (e.repeat && e.key === 'Enter') e.preventDefault(); });
 	$('story-asks').addEventListener('click', e => { if (e.detail > 1) e.stopPropagation(); }, true);
 	$('story-leave').addEventListener('click', () => tell('lesson', {}));
 	$('clear').addEventListener('click', () => post('clear', {}));

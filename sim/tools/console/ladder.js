@@ -25,7 +25,7 @@ function makeLanes() {
 	$('ladder-lanes').replaceChildren(...programs.map(p => {
 		const [a, b] = p.name.startsWith('app:') ? [p.name.slice(4), 'app'] : p.name.split(':');
 		const head = el('span', { title: p.name, class: p.node <= 20 ? nodeColour(p.node) : '' }, el('b', {}, a),
-			el('small', {}, ladder.area / programs.length < 62 && SHORT_NAMES[b] || b));
+			el('small', {}, ladder.area / programs.length < 76 && SHORT_NAMES[b] || b));
 		place(head, ladder.time + ladder.laneOf.get(p.key), ladder.area / programs.length);
 		return head;
 	}));

@@ -24,14 +24,14 @@ async function drawLessons() {
 				onclick: async () => await tell('lesson', { name: l.name }) && choose('signals') }, 'Start')))))));
 }
 
-function choiceForm(q) {
+function choiceForm(q, question) {
 	const all = q.choices.map((c, i) => i + 1);
 	if (!q.order)
 		return el('div', { class: 'choices' }, ...q.choices.map((c, i) => el('button', { type: 'button',
-			onclick: () => tell('answer', { answer: String(i + 1) }) }, c)));
+			onclick: () => tell('answer', { question, answer: String(i + 1) }) }, c)));
 	// All are put in order by pressing one after another.
 	const order = [], list = el('ol', { 'aria-label': 'Your order' });
-	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { answer: order.join(' ') }) }, 'Submit');
+	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
 	const buttons = all.map(n => el('button', { type: 'button', onclick: () => { order.push(n); show(); } }, q.choices[n - 1]));
 	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {
@@ -90,7 +90,7 @@ function onStory(s) {
 	$('story-text').classList.toggle('said', !s.text);
 	const next = !had || s.asks?.text !== had.asks?.text || s.answers.length !== had.answers.length;
 	if (next)
-		$('story-asks').replaceChildren(...s.asks ? [el('h3', {}, s.asks.text), choiceForm(s.asks)] : []);
+		$('story-asks').replaceChildren(...s.asks ? [el('h3', {}, s.asks.text), choiceForm(s.asks, s.answers.length + 1)] : []);
 	drawAnswers(s.answers, s.text ? said : []);
 	$('story-result').replaceChildren(...[result(s)].filter(r => r));
 	$('story-events').replaceChildren(...s.events.filter(e => !s.text || e[1] !== 'said').sort((a, b) => a[0] - b[0]).map(([at, kind, text, clause]) =>

@@ -84,6 +84,7 @@ void console_on_answer(void *arg, const struct web_request *request)
 	struct console *c = arg;
 	struct story *story = c->now.stage->story;
 	json_t *o = sim_json_parse(request->body, request->body_n, 0, NULL);
+	const size_t question = (size_t)json_integer_value(json_object_get(o, "question"));
 	const char *answer;
 	struct sim_error err = { 0 };
 
@@ -91,7 +92,7 @@ void console_on_answer(void *arg, const struct web_request *request)
 	answer = json_string_value(json_object_get(o, "answer"));
 	if (!story)
 		sim_fail(&err, SIM_USAGE, "no lesson is open");
-	if (err.status || story_answer(story, answer ? answer : "", &err) < 0)
+	if (err.status || story_answer(story, question, answer ? answer : "", &err) < 0)
 		console_refuse(c, request->id, &err);
 	else
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));

@@ -65,13 +65,15 @@ static bool waits(const struct story *s)
 	return s->asked && s->student.n >= s->heard_n;
 }
 
-int story_answer(struct story *s, const char *words, struct sim_error *err)
+int story_answer(struct story *s, size_t question, const char *words, struct sim_error *err)
 {
 	size_t order[SIM_CHOICES_MAX] = { 0 };
 	char why[300];
 
 	if (!waits(s))
 		return sim_fail(err, SIM_USAGE, "no question is waiting for an answer");
+	if (question && question != s->heard_n + 1)
+		return sim_fail(err, SIM_USAGE, "that question already has an answer");
 	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "%s", why);
 	if (story_book && !story_book(s->path, s->heard_n, s->asked, order, true))

@@ -31,8 +31,8 @@ int64_t story_reading_ns(struct story *story);
 /* Optional: offers the answer in `order`, if `given`, and gets the first answer to question n, if any. */
 extern bool (*story_book)(const char *, size_t n, const struct sim_question *, size_t *order,
 			  bool given);
-/* A number or a text, or all numbers in order. */
-int story_answer(struct story *story, const char *words, struct sim_error *err);
+/* A number or a text, or all numbers in order. Questions count from 1; 0 is whichever is waiting. */
+int story_answer(struct story *story, size_t question, const char *words, struct sim_error *err);
 /* Why it stands: "" = it does not. */
 const char *story_waits(const struct story *story);
 
