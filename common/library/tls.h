@@ -43,6 +43,7 @@
 #define gnutls_set_default_priority LIBRARY_SYMBOL(gnutls, gnutls_set_default_priority)
 #define gnutls_strerror LIBRARY_SYMBOL(gnutls, gnutls_strerror)
 #define gnutls_transport_set_int2 LIBRARY_SYMBOL(gnutls, gnutls_transport_set_int2)
+#define gnutls_utf8_password_normalize LIBRARY_SYMBOL(gnutls, gnutls_utf8_password_normalize)
 #define gnutls_x509_crt_deinit LIBRARY_SYMBOL(gnutls, gnutls_x509_crt_deinit)
 #define gnutls_x509_crt_export2 LIBRARY_SYMBOL(gnutls, gnutls_x509_crt_export2)
 #define gnutls_x509_crt_get_key_id LIBRARY_SYMBOL(gnutls, gnutls_x509_crt_get_key_id)

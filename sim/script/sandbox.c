@@ -22,6 +22,8 @@
 
 /* ---- limits -------------------------------------------------------------------------- */
 
+void (*sandbox_allocating)(int bytes);
+
 static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 {
 	struct engine *e = arg;
@@ -42,6 +44,8 @@ static void *allocate(void *arg, void *ptr, size_t old, size_t size)
 	}
 	if (size > old && (e->memory + (size - old) > MEMORY_MAX || e->allocated > ALLOCATED_MAX))
 		return NULL;
+	if (sandbox_allocating && size > old + 65536)
+		sandbox_allocating((int)(size - old));
 	p = realloc(ptr, size);
 	if (p)
 		e->memory = e->memory - old + size;

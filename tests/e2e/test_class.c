@@ -5,12 +5,14 @@
 #include "tests/lib/suite.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <signal.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -22,6 +24,12 @@
 #define KILL	 "{\"verb\":\"kill\",\"args\":{\"target\":\"ccm1:callmanager\"}}"
 #define DOWN	 "\"state\":\"down\""
 #define STATUS	 "{\"verb\":\"status\",\"args\":{\"json\":true}}"
+
+#ifdef REHOME_SANITIZED /* no lesson then fits in the lowest memory limit */
+#define SANITIZED 1
+#else
+#define SANITIZED 0
+#endif
 
 typedef char secret[33];
 
@@ -116,6 +124,14 @@ static void answer(const char *key, const char *words, const char *expected)
 	snprintf(body, sizeof(body), "{\"answer\":\"%s\"}", words);
 	ask(key, "/events", NULL, "\"asks\":");
 	ask(key, "/answer", body, expected);
+}
+
+static void remove_student(const char *token, const char *key, const char *expected)
+{
+	char body[100];
+
+	snprintf(body, sizeof(body), "{\"key\":\"%s\"}", key);
+	ask(token, "/remove", body, expected);
 }
 
 static void write_lesson(const char *question, const char *right, const char *rest)
@@ -288,6 +304,9 @@ START_TEST(a_student_reaches_only_their_own_console)
 	for (const char *const *key = (const char *[]){ s1, code, "", NULL }; *key; key++) {
 		ask(*key, "/state", NULL, " 403 ");
 		ask(*key, "/grades.csv", NULL, " 403 ");
+		ask(*key, "/close", "{}", " 403 ");
+		ask(*key, "/open", "{}", " 403 ");
+		remove_student(*key, s2, " 403 ");
 	}
 	ask(code, "/do", KILL, " 403 ");
 	ask("'OR''='", "/lessons", NULL, " 403 ");
@@ -296,6 +315,9 @@ START_TEST(a_student_reaches_only_their_own_console)
 	ask(s2, "/events", NULL, "\"asks\":");
 	ask(s2, "/time", "{\"time\":\"step\"}", "answer the question first");
 	ask(s2, "/do", KILL, "read-only until");
+	ask(s2, "/do", "{\"verb\":\"status\"}", "read-only until");
+	ask(s2, "/do", "{\"verb\":\"status\",\"args\":{\"json\":false}}", "read-only until");
+	ask(s2, "/do", STATUS, FINE);
 	ask(s2, "/events", NULL, "\"providers\"");
 	ck_assert(!rehome_said("SOURCE") && !rehome_said("REASON") && !rehome_said(DOWN));
 }
@@ -319,6 +341,100 @@ START_TEST(names_and_seats_are_limited)
 	ask(code, "/join", body, "1 to 60 characters");
 	join(s2, name);
 	ask(code, "/join", "{\"name\":\"s3\"}", "The class is full");
+}
+END_TEST
+
+START_TEST(names_that_look_alike_are_one_name)
+{
+	static const char *const taken[] = { "\\u00c91",	"e\\u03011",
+					     "E\\u03011",	"\\u00e9\\u00ad1",
+					     "\\u00e9\\u200d1", "\\u00e9 1\\ufe0f" };
+	static const char *const invalid[] = { "\\u2063",   "\\u3164 \\u2800", "\\u202e2s",
+					       "s\\u20672", "s\\u00852",       "s\\u20282" };
+	char body[100];
+
+	start("1");
+	join(s1, "\\u00e91");
+	for (size_t i = 0; i < sizeof(taken) / sizeof(taken[0]); i++) {
+		snprintf(body, sizeof(body), "{\"name\":\"%s\"}", taken[i]);
+		ask(code, "/join", body, "That name is taken");
+		snprintf(body, sizeof(body), "{\"name\":\"%s\"}", invalid[i]);
+		ask(code, "/join", body, "1 to 60 characters");
+	}
+	join(s2, "e1");
+	join(s2, "s-2");
+	join(s2, "\\ud83d\\udc69\\u200d\\ud83d\\udcbb");
+	ask(s2, "/lessons", NULL, "\xf0\x9f\x91\xa9\xe2\x80\x8d\xf0\x9f\x92\xbb");
+}
+END_TEST
+
+START_TEST(closing_and_removal_survive_a_kill)
+{
+	secret s3;
+	sqlite3 *db;
+	pid_t process;
+
+	write_lesson("Sure?", "yes", "");
+	start("own.lua");
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s2, "/lesson", OWN, FINE);
+	answer(s2, "no", FINE);
+	stop(SIGTERM);
+	sqlite3_open("rehome-class.db", &db); /* earlier stores lack this table */
+	ck_assert_int_eq(sqlite3_exec(db, "DROP TABLE closed", NULL, NULL, NULL), SQLITE_OK);
+	sqlite3_close(db);
+
+	start("own.lua --students 2");
+	ask(s1, "/lesson", OWN, FINE);
+	answer(s1, "yes", FINE);
+	process = student_process(1);
+	ask(teacher, "/close", "{}", " 200 ");
+	remove_student(teacher, s1, " 200 ");
+	ck_assert_int_eq(kill(process, 0), -1);
+	stop(SIGKILL);
+
+	start("own.lua --students 2");
+	ask(s1, "/lessons", NULL, "You have not joined");
+	ask(s2, "/lesson", OWN, FINE);
+	ask(code, "/join", "{\"name\":\"s3\"}", "Joining is closed");
+	ask(teacher, "/open", "{}", " 200 ");
+	join(s3, "s3");
+	remove_student(teacher, s1, "not in the class");
+	ask(teacher, "/state", NULL, "[1,\"s3\",");
+	ask(teacher, "/grades.csv", NULL,
+	    "points\r\ns2,own,CMF-01,Sure?,no,yes,0\r\ns3,own,CMF-01,Sure?,,yes,0\r\n");
+}
+END_TEST
+
+START_TEST(a_repeated_answer_does_not_go_to_the_next_question)
+{
+	write_lesson("Sure?", "yes", "reveal(ask('Next?', { 'yes', 'no' }), 'no', '')");
+	ck_assert_int_eq(rename("own.lua", "my  own.lua"), 0);
+	start("\"my  own.lua\"");
+	join(s1, "s1");
+	ask(s1, "/lesson", "{\"name\":\"my  own\"}", FINE);
+	ask(s1, "/events", NULL, "\"asks\":");
+	ask(s1, "/answer", "{\"question\":1,\"answer\":\"1\"}", FINE);
+	ask(s1, "/events", NULL, "Next?");
+	ask(s1, "/answer", "{\"question\":1,\"answer\":\"1\"}", "already has an answer");
+	ask(s1, "/answer", "{\"question\":2,\"answer\":\"2\"}", FINE);
+	ask(teacher, "/grades.csv", NULL, "Next?,no,no,100");
+}
+END_TEST
+
+START_TEST(a_lesson_beyond_the_limits_is_refused)
+{
+	struct rusage used;
+
+	write_lesson("Sure?", "yes", "local s = ('x'):rep(1e6) for i = 1, 7 do s = s .. s end");
+	ck_assert_int_eq(rehome_run("class own.lua --memory 64"), 2);
+	rehome_says("own.lua exceeds the --memory limit");
+	getrusage(RUSAGE_CHILDREN, &used);
+	ck_assert_int_lt(used.ru_maxrss, SANITIZED ? LONG_MAX : 64 * 1024L);
+	write_lesson("Sure?", "yes", "for i = 1, 1e5 do advance '1h' end");
+	ck_assert_int_eq(rehome_run("class own.lua --cpu 1 --memory 8000"), 2);
+	rehome_says("own.lua exceeds the --cpu limit");
 }
 END_TEST
 
@@ -369,6 +485,10 @@ START_TEST(bad_input_is_refused_before_the_class_starts)
 		{ "1 01", "two lessons are named" },
 		{ "own.lua", "own.lua does not pass" },
 		{ "plain.lua", "must have 1 to 64 questions" },
+		{ "legacy.lua", "legacy.lua must be in UTF-8" },
+		{ "open.lua", "open.lua has no reveal for: Open?" },
+		{ "early.lua", "must create its cluster before the first question" },
+		{ "1 --store damaged.db", "damaged.db is damaged" },
 		{ "1 --topology none", "none" },
 		{ "1 --students 201", "--students must be 1 to 200" },
 		{ "1 --port 70000", "--port must be 0 to 65535" },
@@ -377,14 +497,28 @@ START_TEST(bad_input_is_refused_before_the_class_starts)
 		{ "1 --store no/such.db", "No such file" },
 	};
 	sqlite3 *db;
+	FILE *f;
 
+	write_lesson("S\xfbr?", "yes", "");
+	ck_assert_int_eq(rename("own.lua", "legacy.lua"), 0);
+	write_lesson("Sure?", "yes", "ask('Open?', { 'a', 'b' })");
+	ck_assert_int_eq(rename("own.lua", "open.lua"), 0);
+	rehome_write("early.lua",
+		     "reveal(ask('Sure?', { 'a', 'b' }), 'a', '') cluster 'three-nodes'");
+	start("1 --store damaged.db");
+	stop(SIGTERM);
+	f = fopen("damaged.db", "r+");
+	ck_assert_ptr_nonnull(f);
+	fseek(f, 2 * 4096L, SEEK_SET); /* the students' table */
+	fputs("damage", f);
+	fclose(f);
 	write_lesson("Sure?", "maybe", "");
 	rehome_write("plain.lua", "local c = cluster 'three-nodes'");
 	sqlite3_open("other.db", &db);
 	sqlite3_exec(db, "CREATE TABLE t(x)", NULL, NULL, NULL);
 	sqlite3_close(db);
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		ck_assert_int_eq(rehome_run("class %s", cases[i][0]), 2);
+		ck_assert_int_eq(rehome_run("class %s --memory 8000", cases[i][0]), 2);
 		rehome_says(cases[i][1]);
 	}
 	ck_assert(rehome_wrote("own.lua", "REASON"));
@@ -413,6 +547,10 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 	browser_press("Enter");
 	browser_shows("document.getElementById('student').textContent === '<b>s1</b>'");
 	browser_click("[data-lesson=own]");
+	browser_shows("!!story.asks");
+	ck_assert_str_eq(browser_ask("$('story-asks').dispatchEvent(new KeyboardEvent('keydown', "
+				     "{ key: 'Enter', repeat: true, cancelable: true }))"),
+			 "false");
 	browser_click_button("yes");
 	browser_shows("$('story-result').textContent.includes('100 of 100')");
 	browser_reload();
@@ -423,9 +561,18 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 				     "o.textContent).join()"),
 			 "yes \xe2\x9c\x93"
 			 "1<b>s1</b>,no1s2");
+	ck_assert_str_eq(browser_ask("location.hash"), "");
+	browser_reload();
+	browser_click_button("Close joining");
+	browser_shows("$('joining').textContent === 'Reopen joining'");
+	browser_ask("(window.confirm = text => window.asked = text, 0)");
+	browser_click("#students tr:last-child td:last-child button");
+	browser_shows("asked.startsWith('Remove s2') && $('students').children.length === 1");
 	visit("", code);
 	browser_click_button("Continue as <b>s1</b>");
 	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	remove_student(teacher, browser_ask("studentSecret"), " 200 ");
+	browser_shows("$('notice').textContent === 'Your teacher has removed you.'");
 	browser_end();
 }
 END_TEST
@@ -441,8 +588,13 @@ int main(int argc, char **argv)
 		CASE(an_answer_that_cannot_be_stored_is_not_accepted),
 		CASE(a_student_reaches_only_their_own_console),
 		CASE(names_and_seats_are_limited),
+		CASE(names_that_look_alike_are_one_name),
+		CASE(closing_and_removal_survive_a_kill),
+		CASE(a_repeated_answer_does_not_go_to_the_next_question),
+		CASE(a_lesson_beyond_the_limits_is_refused),
 		{ "a_process_that_reaches_a_limit_is_replaced",
-		  a_process_that_reaches_a_limit_is_replaced, set_up, tear_down, .loop_to = 2 },
+		  a_process_that_reaches_a_limit_is_replaced, set_up, tear_down,
+		  .loop_to = 2 - SANITIZED },
 		CASE(a_stuck_process_disturbs_nobody_and_a_dead_one_is_replaced),
 		CASE(bad_input_is_refused_before_the_class_starts),
 		CASE(a_student_joins_and_the_teacher_sees_the_answer),

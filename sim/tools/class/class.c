@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/tools/lesson/lesson.h"
@@ -15,6 +16,13 @@
 static struct class_room room;
 static char path[PATH_MAX]; /* of the lesson that is being loaded */
 static size_t questions_n;
+static struct sim_run run;
+
+/* Why a lesson that passes cannot be graded, if so. Bytes that are not UTF-8 are U+FFFD in an ID. */
+static const char defect[] =
+	"SELECT iif(instr(id, char(0xfffd)), 'must be in UTF-8, and so must its name',"
+	" 'has no reveal for: ' || (id ->> 2)) FROM question JOIN lesson ON name = lesson"
+	" WHERE path = %Q AND offered AND (instr(id, char(0xfffd)) OR solution = '')";
 
 static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
 {
@@ -33,6 +41,9 @@ static size_t on_ask(void *arg, const struct sim_question *q)
 		id, id, path);
 
 	free(id);
+	if (!run.ready_ns)
+		sim_fail(&room.error, SIM_USAGE,
+			 "class: %s must create its cluster before the first question", path);
 	return n ? strtoul(n, NULL, 10) : 0;
 }
 
@@ -47,15 +58,33 @@ static void on_reveal(void *arg, size_t question, const char *const *answer, siz
 			  (int)i, answer[i], (int)question);
 }
 
+/* Runs a teacher's lesson in a process with a student's limits. Returns 0, or -1 with room.error. */
+static int try_limits(void)
+{
+	const pid_t pid = fork();
+	int status = 0;
+
+	if (pid == 0) {
+		console_limit(room.cpu_s, room.memory_mib);
+		sim_scenario_run(&run, path, &(struct sim_run_options){ .seed = 1, .quiet = true });
+		_exit(0);
+	}
+	fprintf(stderr, "checking %s\n", path);
+	if (pid > 0 && waitpid(pid, &status, 0) == pid && WEXITSTATUS(status) >= STUDENT_EXIT_CPU)
+		return sim_fail(&room.error, SIM_USAGE, "class: %s exceeds the --%s limit", path,
+				WEXITSTATUS(status) == STUDENT_EXIT_CPU ? "cpu" : "memory");
+	return 0;
+}
+
 /* A lesson cannot see the answers and has a fixed seed, so one run gives everybody's questions. */
 static void add_lesson(void *arg, const char *name, const struct student *unused)
 {
 	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, arg };
-	static struct sim_run run;
 	const char *file, *dot;
 
 	(void)unused;
-	if (room.error.status || lesson_find(name, path, &room.error) < 0)
+	if (room.error.status || lesson_find(name, path, &room.error) < 0 ||
+	    (!strcmp(name, path) && try_limits() < 0))
 		return;
 	file = basename(path);
 	dot = strrchr(file, '.');
@@ -70,6 +99,8 @@ static void add_lesson(void *arg, const char *name, const struct student *unused
 	else if (!questions_n || questions_n > LESSON_QUESTIONS_MAX)
 		sim_fail(&room.error, SIM_USAGE, "class: %s must have 1 to %d questions", path,
 			 LESSON_QUESTIONS_MAX);
+	else if (class_sql(arg, defect, path) && room.result)
+		sim_fail(&room.error, SIM_USAGE, "class: %s %s", path, room.result);
 	sim_run_free(&run);
 }
 

@@ -15,7 +15,7 @@
 struct class_seat {
 	pid_t pid; /* 0 if no process is running */
 	int requests, messages;
-	char channel[8], *input; /* input: the part of a message that has arrived */
+	char channel[12], *input; /* input: the part of a message that has arrived */
 	size_t input_n, requests_n;
 	uint64_t recent[CLASS_PENDING]; /* requests that may still need a response */
 };
@@ -29,6 +29,7 @@ struct class_room {
 	struct sim_error error; /* of the latest statement that failed */
 	char problem[300];	/* why the latest answer could not be stored */
 	struct class_seat seats[CLASS_SEATS];
+	uint16_t removed[CLASS_SEATS]; /* gives the next student a new channel */
 };
 
 int class_command(struct sim_command *command, struct sim_error *err);

@@ -1,6 +1,7 @@
 'use strict';
 // The join page and the teacher's page. Names are only ever inserted as text.
-const [secret, personal] = location.hash.slice(1).split('.');
+const teacher = location.pathname.endsWith('/teacher');
+const [secret, personal] = (location.hash.slice(1) || teacher && sessionStorage['rehome-teacher'] || '').split('.');
 const $ = id => document.getElementById(id);
 let state = null, received = '';
 
@@ -37,6 +38,7 @@ async function startJoin() {
 	}
 }
 
+const change = (path, body) => request(path, secret, JSON.stringify(body)).catch(error => alert(error.message));
 const link = key => new URL('./#' + state.code + (key ? '.' + key : ''), location.href).href;
 const title = lesson => (/^\d/.test(lesson.name) ? parseInt(lesson.name, 10) + '. ' : '') + lesson.title;
 const words = (q, given) => [...given].map(letter => q.choices[letter.charCodeAt(0) - 97]).join(', ');
@@ -50,6 +52,8 @@ function studentRow(s, questions, marks) {
 		[state.online[s.id] !== '1' ? el('small', {}, 'away') : open ? title(open) + (s.finished ? ' (finished)' : '') : 'exploring'],
 		questions.map(q => mark(q)), [`${given.length} of ${state.questions.length}`], [marks ? given.reduce((sum, a) => sum + a.points, 0) : ''],
 		[el('button', { type: 'button', className: 'link', onclick: () => prompt(`Whoever opens this link continues as ${s.name}.`, link(s.key)) }, 'Link')],
+		[el('button', { type: 'button', className: 'link', onclick: () => confirm(`Remove ${s.name} and delete all their answers? This cannot be undone.`) &&
+			change('remove', { key: s.key }) }, 'Remove')],
 	].map(cell => el('td', {}, ...cell)));
 }
 
@@ -73,7 +77,8 @@ function draw() {
 	const questions = state.questions.filter(q => q.lesson === lesson.name).sort((a, b) => a.number - b.number);
 	if (document.activeElement !== $('lesson'))
 		$('lesson').replaceChildren(...state.lessons.map(l => new Option(title(l), l.name, false, l === lesson)));
-	$('link').replaceChildren('Students join at ', el('a', { href: link(), target: '_blank' }, link()));
+	Object.assign($('joining'), { hidden: false, textContent: state.closed ? 'Reopen joining' : 'Close joining' });
+	$('link').replaceChildren(state.closed ? 'Joining is closed. Students return at ' : 'Students join at ', el('a', { href: link(), target: '_blank' }, link()));
 	$('count').textContent = `${state.students.length} joined, ${state.online.split('1').length - 1} online, limit ${state.limit}`;
 	$('students').replaceChildren(...state.students.map(s => studentRow(s, questions, marks)));
 	$('questions').replaceChildren(...questions.map(q => questionCard(q, marks)));
@@ -98,7 +103,10 @@ async function refresh() {
 }
 
 addEventListener('hashchange', () => location.reload());
-if (location.pathname.endsWith('/teacher')) {
+if (teacher) {
+	sessionStorage['rehome-teacher'] = secret;
+	history.replaceState(null, '', 'teacher'); // the address bar may be on the projector
+	$('joining').onclick = () => change(state.closed ? 'open' : 'close', {});
 	$('teacher').hidden = false;
 	$('grades').href = 'grades.csv?token=' + secret;
 	$('lesson').onchange = () => { $('lesson').chosen = $('lesson').value; draw(); };

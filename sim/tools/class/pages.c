@@ -27,24 +27,30 @@ static const char commands[] =
 /* The reason not to admit a student, if any. The pattern matches control characters. */
 static const char admission[] =
 	"SELECT CASE WHEN code IS NOT %Q THEN 'This link is incomplete or for another class.' "
-	"WHEN length(new) NOT BETWEEN 1 AND 60 OR new GLOB '*[\x01-\x1f\x7f]*' THEN 'Enter a name"
-	" of 1 to 60 characters on one line.' WHEN new COLLATE NOCASE IN (SELECT name FROM "
+	"WHEN EXISTS (SELECT 1 FROM closed) THEN 'Joining is closed. Ask your teacher.' "
+	"WHEN length(new) NOT BETWEEN 1 AND 60 OR fold(new) = '' OR new GLOB '*[\x01-\x1f\x7f-"
+	"\xc2\x9f\u2028-' || char(0x202e, 0x2066, 45, 0x2069) || ']*' THEN 'Enter a name"
+	" of 1 to 60 characters on one line.' WHEN fold(new) IN (SELECT fold(name) FROM "
 	"student) THEN 'That name is taken. Add an initial or, if it is yours, ask your teacher "
 	"for your personal link.' WHEN (SELECT count(*) FROM student) >= %ld THEN 'The class is "
 	"full. Ask your teacher to raise the limit.' END FROM class, (SELECT %Q AS new)";
 static const char join[] =
-	"INSERT INTO student(name) VALUES (%Q) RETURNING json_object('key', secret)";
+	"INSERT INTO student(id, name) SELECT min(id), %Q FROM (SELECT 1 AS id UNION SELECT id + 1"
+	" FROM student EXCEPT SELECT id FROM student) RETURNING json_object('key', secret)";
+static const char reopen[] = "DELETE FROM closed; SELECT '{}'";
+static const char close_joining[] = "REPLACE INTO closed VALUES (1); SELECT '{}'";
 static const char lessons[] =
 	"SELECT json_object('student', (SELECT name FROM student WHERE id = %ld), 'lessons',"
 	" json_group_array(json_object('name',name, 'title',title, 'clause',clause))) FROM lesson";
-static const char lesson_path[] = "SELECT json_object('name', path) FROM lesson WHERE name = %Q";
+static const char lesson_path[] =
+	"SELECT json_object('name', path) FROM lesson WHERE name = %Q ->> 'name'";
 static const char state[] =
 	"SELECT json_object('code', code, 'limit', %ld, 'problem', %Q, 'online', %Q, 'lessons', "
 	"(SELECT json_group_array(json_array(name, path, title)) FROM lesson), 'questions', "
 	"(SELECT json_group_array(json_array(n, lesson, solution, json(id))) FROM question WHERE "
 	"offered), 'students', (SELECT json_group_array(json_array(id, name, secret, lesson, "
 	"finished)) FROM student), 'answers', (SELECT json_group_array(json_array(student, n, "
-	"given, points)) FROM scored)) FROM class";
+	"given, points)) FROM scored), 'closed', EXISTS (SELECT 1 FROM closed)) FROM class";
 
 /* Responds with a result of class_sql: JSON, or else the reason for a refusal. */
 static void respond(struct class_room *room, const struct web_request *r, const char *text)
@@ -95,7 +101,7 @@ static void on_student(void *arg, const struct web_request *r)
 
 	snprintf(word, sizeof(word), " %.60s ", name);
 	if (lesson) /* the console gets a path from the class's own list, never the request */
-		body = *name ? class_sql(room, lesson_path, name) : "{}";
+		body = *name ? class_sql(room, lesson_path, r->body) : "{}";
 	if (tabs) /* sending also detects the streams of closed pages */
 		web_tell(r->web, channel, tabs >= TABS_MAX ? "replaced" : "ping", "");
 	if (student <= 0)
@@ -125,6 +131,30 @@ static void on_state(void *arg, const struct web_request *r)
 			web_tell(r->web, channel, "ping", "");
 	}
 	respond(room, r, class_sql(room, state, room->students_max, room->problem, online));
+}
+
+static void on_joining(void *arg, const struct web_request *r)
+{
+	respond(arg, r, class_sql(arg, !strcmp(r->path, "/open") ? reopen : close_joining));
+}
+
+/* It takes the student's secret, because IDs are reused. */
+static void on_remove(void *arg, const struct web_request *r)
+{
+	struct class_room *room = arg;
+	char *key = member(r, "key");
+	const char *id = class_sql(room, "DELETE FROM student WHERE secret = %Q RETURNING id", key);
+	const size_t student = id ? strtoul(id, NULL, 10) % CLASS_SEATS : 0;
+	struct class_seat *seat = &room->seats[student];
+
+	if (seat->pid)
+		class_stop(seat);
+	if (*seat->channel)
+		web_tell(r->web, seat->channel, "removed", "Your teacher has removed you.");
+	*seat->channel = '\0';
+	room->removed[student]++;
+	respond(room, r, !id ? NULL : *id ? "{}" : "That student is not in the class.");
+	free(key);
 }
 
 static int put_row(void *file, int n, char **values, char **names)
@@ -170,6 +200,9 @@ const struct web_route class_routes[] = {
 	{ "POST", "/lesson", .handler = on_student, .access = WEB_OPEN },
 	{ "POST", "/answer", .handler = on_student, .access = WEB_OPEN },
 	{ "GET", "/state", .handler = on_state, .access = WEB_TOKEN },
+	{ "POST", "/close", .handler = on_joining, .access = WEB_TOKEN },
+	{ "POST", "/open", .handler = on_joining, .access = WEB_TOKEN },
+	{ "POST", "/remove", .handler = on_remove, .access = WEB_TOKEN },
 	{ "GET", "/grades.csv", .handler = on_grades, .access = WEB_TOKEN },
 	{ 0 }
 };

@@ -27,14 +27,16 @@ static void start(struct class_room *room, long student)
 		dup2(in[1], STUDENT_REQUESTS);
 		dup2(out[1], STUDENT_MESSAGES);
 		closefrom(STUDENT_MESSAGES + 1);
-		console_student(room->topology, room->cpu_s, room->memory_mib);
+		console_limit(room->cpu_s, room->memory_mib);
+		console_student(room->topology);
 	}
 	for (int i = pid > 0; i < 2; i++) {
 		close(in[i]);
 		close(out[i]);
 	}
 	*seat = (struct class_seat){ pid < 0 ? 0 : pid, .requests = in[0], .messages = out[0] };
-	snprintf(seat->channel, sizeof(seat->channel), "%d", (uint8_t)student);
+	snprintf(seat->channel, sizeof(seat->channel), "%d",
+		 room->removed[student] << 8 | (uint8_t)student);
 	lesson = class_sql(room,
 			   "SELECT json_object('name', path) FROM lesson JOIN student"
 			   " ON path = lesson WHERE id = %ld",

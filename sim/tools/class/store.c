@@ -6,6 +6,9 @@
 #include <string.h>
 #include <sys/file.h>
 
+#include "common/base/utf8.h"
+#include "common/library/tls.h"
+
 #define FORMAT "1380467505" /* the application ID, "RHC1" */
 #define SECRET " DEFAULT (lower(hex(randomblob(16))))"
 /* The choices that the letters in a column stand for, joined as `rehome lesson` does. */
@@ -26,6 +29,9 @@ static const char schema[] =
 	"CREATE TABLE IF NOT EXISTS question(n INTEGER PRIMARY KEY, id UNIQUE, lesson, clause,"
 	" solution DEFAULT '', offered, choices AS (json_extract(id, '$[4]')));"
 	"CREATE TABLE IF NOT EXISTS answer(student, n, given, PRIMARY KEY (n, student));"
+	"CREATE TABLE IF NOT EXISTS closed(joining UNIQUE);" /* has a row while joining is closed */
+	"CREATE TEMP TRIGGER forget AFTER DELETE ON student"
+	" BEGIN DELETE FROM answer WHERE student = old.id; END;"
 	"DELETE FROM question WHERE n NOT IN (SELECT n FROM answer);"
 	"UPDATE question SET offered = 0;"
 	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause);"
@@ -65,6 +71,25 @@ const char *class_sql(struct class_room *room, const char *format, ...)
 	return rc != SQLITE_OK ? NULL : room->result ? room->result : "";
 }
 
+/* The SQL function fold(name): the name in lowercase and NFC, without spaces and invisible characters. */
+static void fold(sqlite3_context *context, int n, sqlite3_value **args)
+{
+	static const char ignored[] =
+		"[ \u00ad\u034f\u061c\u115f\u1160\u180b-\u180f\u200b-\u200f"
+		"\u2060-\u2064\u206a-\u206f\u2800\u3164\ufe00-\ufe0f\uffa0\U000e0000-\U000e0fff]*";
+	const char *name = (const char *)sqlite3_value_text(args[n - 1]);
+	char text[300] = "", *end = text;
+	gnutls_datum_t nfc = { 0 };
+
+	for (size_t size; *name && end < text + 290 && (size = utf8_letter(name)); name += size)
+		if (sqlite3_strglob(ignored, name) != 0)
+			end = mempcpy(end, name, size);
+	utf8_small(text);
+	gnutls_utf8_password_normalize((void *)text, (unsigned)(end - text), &nfc, 0);
+	sqlite3_result_text(context, nfc.data ? (char *)nfc.data : text, -1, SQLITE_TRANSIENT);
+	gnutls_free(nfc.data);
+}
+
 int class_store_open(struct class_room *room, int lock)
 {
 	const char *foreign;
@@ -75,11 +100,15 @@ int class_store_open(struct class_room *room, int lock)
 				errno == EWOULDBLOCK ? "in use by another class" : strerror(errno));
 	sqlite3_open(room->store, &room->db);
 	sqlite3_busy_timeout(room->db, 1000);
+	sqlite3_create_function(room->db, "fold", 1, SQLITE_UTF8, NULL, fold, NULL, NULL);
 	foreign = class_sql(room, "SELECT 1 FROM sqlite_master, pragma_application_id"
 				  " WHERE application_id != " FORMAT);
 	if (!foreign || *foreign || !*sqlite3_db_filename(room->db, "main"))
 		return !foreign ? -1
 				: sim_fail(&room->error, SIM_USAGE, "%s is not a class's store",
 					   room->store);
+	if (!class_sql(room, "PRAGMA integrity_check") || strcmp(room->result, "ok") != 0)
+		return sim_fail(&room->error, SIM_USAGE, "%s is damaged; use a backup",
+				room->store);
 	return class_sql(room, schema) ? 0 : -1;
 }

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/json_text.h"
+#include "sim/script/sandbox.h"
 #include "sim/tools/console/console_private.h"
 #include "sim/verb/snapshot.h"
 
@@ -56,16 +57,29 @@ static bool book(const char *path, size_t n, const struct sim_question *q, size_
 	return *first;
 }
 
-/* Runs every 10 ms of CPU time. Unlike RLIMIT_AS, it can tell why, and works with sanitizers. */
-static void check_limits(int number)
+/* Runs before `more` bytes are allocated, and every 10 ms of CPU time with a negligible argument.
+ * Unlike RLIMIT_AS, it can tell why, and works with sanitizers. */
+static void check_limits(int more)
 {
 	struct rusage used;
 
-	(void)number;
 	getrusage(RUSAGE_SELF, &used);
 	timeradd(&used.ru_utime, &used.ru_stime, &used.ru_utime);
-	if (used.ru_maxrss > memory_max_mib * 1024 || used.ru_utime.tv_sec >= cpu_max_s)
+	if (used.ru_maxrss + more / 1024 > memory_max_mib << 10 ||
+	    used.ru_utime.tv_sec >= cpu_max_s)
 		_exit(used.ru_utime.tv_sec >= cpu_max_s ? STUDENT_EXIT_CPU : STUDENT_EXIT_MEMORY);
+}
+
+void console_limit(long cpu_s, long memory_mib)
+{
+	const struct sigaction action = { .sa_handler = check_limits, .sa_flags = SA_RESTART };
+
+	cpu_max_s = cpu_s;
+	memory_max_mib = memory_mib;
+	sandbox_allocating = check_limits;
+	if (sigaction(SIGPROF, &action, NULL) < 0 ||
+	    setitimer(ITIMER_PROF, &(struct itimerval){ { 0, 10000 }, { 0, 10000 } }, NULL) < 0)
+		abort();
 }
 
 static void serve_request(struct console *c)
@@ -84,20 +98,15 @@ static void serve_request(struct console *c)
 							     .body_n = strlen(body) });
 }
 
-void console_student(const char *topology, long cpu_s, long memory_mib)
+void console_student(const char *topology)
 {
-	const struct sigaction action = { .sa_handler = check_limits, .sa_flags = SA_RESTART };
 	struct console c = { .now = console_scene(), .student = true };
 	struct sim_error err = { 0 };
 	bool over = false;
 
 	sim_snapshot_omits_source = true; /* a topology has passwords and comments */
 	story_book = book;
-	cpu_max_s = cpu_s;
-	memory_max_mib = memory_mib;
-	if (sigaction(SIGPROF, &action, NULL) < 0 ||
-	    setitimer(ITIMER_PROF, &(struct itimerval){ { 0, 10000 }, { 0, 10000 } }, NULL) < 0 ||
-	    stage_virtual(&c.now.stage, topology, false, c.now.news, &err) < 0) {
+	if (stage_virtual(&c.now.stage, topology, false, c.now.news, &err) < 0) {
 		fprintf(stderr, "rehome: cannot start a student's cluster: %s\n", err.text);
 		_exit(1);
 	}

@@ -17,7 +17,8 @@ enum { STUDENT_EXIT_CPU = 70, STUDENT_EXIT_MEMORY };
 
 extern const char console_page[], console_style[], console_script[];
 
-_Noreturn void console_student(const char *topology, long cpu_s, long memory_mib);
+void console_limit(long cpu_s, long memory_mib); /* enforced by STUDENT_EXIT_* */
+_Noreturn void console_student(const char *topology);
 /* Identifies question n of a lesson: the JSON array [lesson, n, text, order, choices], to free(). */
 char *console_question_id(const char *path, size_t n, const struct sim_question *q);
 
