@@ -24,6 +24,7 @@ struct probe_handle {
 	uint64_t device_handle;
 	struct probe_line *line; /* NULL = closed */
 	unsigned callmanager;	 /* 0 = out of service */
+	bool closed; /* by the application; events that were on their way do not count */
 	UT_hash_handle hh;
 };
 
@@ -94,7 +95,7 @@ static void close_provider(struct probe_view *v, const struct probe_input *in, u
 	v->changed_ns = in->ns;
 	for (struct probe_handle *h = v->handles; h; h = h->hh.next)
 		if (h->key.library == in->library && cti_handle_provider(h->key.id) == number)
-			h->line = NULL;
+			*h = (struct probe_handle){ .key = h->key, .hh = h->hh };
 	probe_view_close_legs(v, in, number, NULL);
 }
 
@@ -215,7 +216,7 @@ static void on_line(struct probe_view *v, const struct probe_input *in, const Li
 	struct probe_handle *h = handle_of(v, in, m->line_handle);
 	struct probe_line *line = probe_view_line(v, m->device, m->dn);
 
-	if (!line)
+	if (!line || h->closed)
 		return;
 	if (in->signal == SIG_LineOutOfService && h->callmanager) {
 		notify(v, in, notice_of(m->cause));
@@ -240,6 +241,7 @@ static void on_close(struct probe_view *v, const struct probe_input *in,
 		    m->handle == (in->signal == SIG_LineClose ? h->key.id : h->device_handle)) {
 			probe_view_close_legs(v, in, cti_handle_provider(h->key.id), h->line);
 			h->line = NULL;
+			h->closed = true;
 		}
 }
 

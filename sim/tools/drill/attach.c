@@ -132,14 +132,13 @@ int drill_choose(struct drill *d, const struct sim_command *c, struct sim_error 
 	/* The variables of a new cluster must first be taken to the application. */
 	int64_t wait_ms = *d->own && !sim_command_value(c, "startup") ? 300000 : d->startup_ms;
 	const char *name = sim_command_value(c, "app"), *second = NULL;
-	const int64_t began_ns = series_now();
-	char cwd[PATH_MAX] = "";
+	char cwd[PATH_MAX];
 	json_t *request;
 	int n = 0;
 
 	name = name && !strncmp(name, "app:", 4) ? name + 4 : name;
 	wait_ms = d->timeout_ms && d->timeout_ms < wait_ms ? d->timeout_ms : wait_ms;
-	for (int round = 0; !n; round++) {
+	for (int64_t round = 0, began_ns = series_now(); !n; round++) {
 		if (*sim_job_signal || series_now() - began_ns > wait_ms * 1000000)
 			return sim_fail(err, SIM_USAGE,
 					"drill: no application%s is connected; start the cluster "
