@@ -68,6 +68,8 @@ START_TEST(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_
 	     "c*-killed-ringing --json -- flock -n lock " PYTHON,
 	     "\"passed\": 2");
 	rehome_says("\"required_by\": \"CAL-03\"");
+	runs(2, "drill --attach --database cluster.db --call 6001 --timeout 200ms",
+	     "export REHOME_RELAY=");
 	ck_assert_int_eq(system("cksum cluster.db* | cmp - before"), 0);
 }
 END_TEST
