@@ -493,6 +493,7 @@ START_TEST(bad_input_is_refused_before_the_class_starts)
 		{ "1 --students 201", "--students must be 1 to 200" },
 		{ "1 --port 70000", "--port must be 0 to 65535" },
 		{ "1 --store own.lua", "own.lua: file is not a database" },
+		{ "1 --store byte.txt", "byte.txt is not a class's store" },
 		{ "1 --store other.db", "other.db is not a class's store" },
 		{ "1 --store no/such.db", "No such file" },
 	};
@@ -514,6 +515,7 @@ START_TEST(bad_input_is_refused_before_the_class_starts)
 	fclose(f);
 	write_lesson("Sure?", "maybe", "");
 	rehome_write("plain.lua", "local c = cluster 'three-nodes'");
+	rehome_write("byte.txt", "x");
 	sqlite3_open("other.db", &db);
 	sqlite3_exec(db, "CREATE TABLE t(x)", NULL, NULL, NULL);
 	sqlite3_close(db);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <unistd.h>
 
 #include "common/base/utf8.h"
 #include "common/library/tls.h"
@@ -103,7 +104,9 @@ int class_store_open(struct class_room *room, int lock)
 	sqlite3_create_function(room->db, "fold", 1, SQLITE_UTF8, NULL, fold, NULL, NULL);
 	foreign = class_sql(room, "SELECT 1 FROM sqlite_master, pragma_application_id"
 				  " WHERE application_id != " FORMAT);
-	if (!foreign || *foreign || !*sqlite3_db_filename(room->db, "main"))
+	/* SQLite takes a file of one byte for an empty database. */
+	if (!foreign || *foreign || !*sqlite3_db_filename(room->db, "main") ||
+	    lseek(lock, 0, SEEK_END) == 1)
 		return !foreign ? -1
 				: sim_fail(&room->error, SIM_USAGE, "%s is not a class's store",
 					   room->store);
