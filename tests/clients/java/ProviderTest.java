@@ -142,11 +142,10 @@ class ProviderTest extends ProviderFixture {
         assertEquals(false, properties.getSecurityPropertyForInstance().get("securityOption"));
         assertEquals("C:\\certs",
                 properties.getSecurityPropertyForInstance("APP", "on").get("CertPath"));
-        assertEquals("", openRequest(peer, "ccm1" + LOGIN + ";InstanceID=off").text("key"));
-        assertEquals("app", openRequest(peer, "ccm1" + LOGIN).text("key"));
+        assertEquals("", openRequest(peer, "ccm1" + LOGIN + ";InstanceID=on").text("key"));
+        assertEquals("", openRequest(peer, "ccm1" + LOGIN).text("key"));
         properties.deleteSecurityPropertyForInstance("app", "on", "capf", "C:\\certs");
         assertNull(properties.getSecurityPropertyForInstance("app", "on"));
-        assertEquals("", openRequest(peer, "ccm1" + LOGIN).text("key"));
     }
 
     @Test

@@ -155,6 +155,7 @@ class RelayTest {
         Provider desk = open("desk", ";InstanceID=7");
         Provider ivr = open("ivr", ";InstanceID=1;CAPF=capf;CertPath=" + path);
         assertNotSame(((ProviderImpl) desk).bridge, ((ProviderImpl) ivr).bridge);
+        assertSame(((ProviderImpl) desk).bridge, ((ProviderImpl) open("desk", "")).bridge);
 
         fails(SECURITY, "password",
                 () -> open("desk", ";InstanceID=7;CertStorePassphrase=wrong"));

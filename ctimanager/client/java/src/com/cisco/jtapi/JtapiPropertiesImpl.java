@@ -30,6 +30,7 @@ public final class JtapiPropertiesImpl extends InertProperties {
     }
 
     private synchronized void replace(String user, String instance, SecurityProperty... added) {
+        Stream.of(added).forEach(it -> it.explicit = true);
         security = Stream.concat(security().stream().filter(it -> !it.isFor(user, instance)),
                 Stream.of(added)).collect(Collectors.toList());
     }

@@ -24,7 +24,7 @@ final class Login {
             throw malformed(e.getMessage());
         }
         user = parsed.user();
-        SecurityProperty property = security(parsed, security);
+        SecurityProperty property = security(parsed, security, settings.isRemote());
         String key = key(settings, property.secure);
         this.settings = settings.isRemote() && key != null ? property.require(settings) : settings;
         hosts = parsed.hosts.isEmpty() ? settings.ctiManagers() : parsed.hosts;
@@ -80,11 +80,16 @@ final class Login {
         return secure ? user : null;
     }
 
-    /** Merges the provider string with the property of its instance, or the user's first. */
-    private SecurityProperty security(ProviderString parsed, List<SecurityProperty> all) {
+    /**
+     * Merges the provider string with the property of its instance, or the user's first. Locally
+     * only an explicit one applies, because released applications may log in without a key.
+     */
+    private SecurityProperty security(
+            ProviderString parsed, List<SecurityProperty> all, boolean remote) {
         String instance = parsed.option("InstanceID");
         SecurityProperty stored = all.stream().filter(it -> it.isFor(user, instance)
-                || instance.isEmpty() && it.secure && it.isFor(user, it.get("instanceID")))
+                ? remote || it.explicit
+                : remote && instance.isEmpty() && it.secure && it.isFor(user, it.get("instanceID")))
                 .findFirst().orElse(new SecurityProperty(false, "", user, instance));
         String path = parsed.option("CertPath");
         String passphrase = parsed.option("CertStorePassphrase");

@@ -13,6 +13,8 @@ final class SecurityProperty {
     private final Hashtable<String, Object> table = new Hashtable<>();
     final boolean secure;
     final String passphrase;
+    /** Whether the application has set it, as opposed to jtapi.ini. */
+    boolean explicit;
 
     SecurityProperty(boolean secure, String passphrase, String... fields) {
         this.secure = secure;
