@@ -105,15 +105,17 @@ static int make_database(struct bench_cluster *c, struct sim_error *err)
 
 static int make_host(struct bench_cluster *c, struct sim_error *err)
 {
-	struct sim_host_options o = { .topology = c->topology,
-				      .db = c->db,
-				      .seed = 1,
-				      .speed = 1,
-				      .dir = c->dir.path,
-				      .record_size = c->spec.record_size,
-				      .cluster = c->dir.cluster,
-				      .relay = { c->spec.relay, true, INADDR_LOOPBACK },
-				      .number = c->dir.number };
+	struct sim_host_options o = {
+		.topology = c->topology,
+		.db = c->db,
+		.seed = 1,
+		.speed = 1,
+		.dir = c->dir.path,
+		.record_size = c->spec.record_size,
+		.cluster = c->dir.cluster,
+		.relay = { .on = c->spec.relay, .fixed = true, .ip = INADDR_LOOPBACK },
+		.number = c->dir.number
+	};
 	int64_t start;
 
 	if ((c->spec.real ? sim_host_real(&c->host, &o, err)
