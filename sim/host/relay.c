@@ -11,6 +11,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -148,6 +149,7 @@ static int spawn_relay(struct sim_host *host, int listening, uint32_t ip, struct
 			       rate,
 			       NULL };
 	posix_spawn_file_actions_t actions;
+	posix_spawnattr_t attributes;
 	int pair[2], theirs, error;
 
 	if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) < 0)
@@ -160,9 +162,13 @@ static int spawn_relay(struct sim_host *host, int listening, uint32_t ip, struct
 	posix_spawn_file_actions_adddup2(&actions, theirs, SIM_RELAY_HOST_FD);
 	posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDWR, 0);
 	posix_spawn_file_actions_adddup2(&actions, 0, 1);
-	error = posix_spawn(&host->relay.pid, program, &actions, NULL, (char **)(uintptr_t)argv,
-			    environ);
+	/* In a group of its own, it ends only when the harness says so. */
+	posix_spawnattr_init(&attributes);
+	posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+	error = posix_spawn(&host->relay.pid, program, &actions, &attributes,
+			    (char **)(uintptr_t)argv, environ);
 	posix_spawn_file_actions_destroy(&actions);
+	posix_spawnattr_destroy(&attributes);
 	close(theirs);
 	close(pair[1]);
 	host->relay.channel = pair[0];
@@ -233,12 +239,19 @@ int sim_relay_start(struct sim_host *host, struct sim_error *err)
 /* The relay closes its port, tells its clients and exits when the channel closes. */
 void sim_relay_stop(struct sim_host *host)
 {
+	struct pollfd ended = { .events = POLLIN };
+
 	if (host->relay.pid <= 0)
 		return;
 	epoll_ctl(host_real_of(host)->epoll, EPOLL_CTL_DEL, host->relay.channel, NULL);
 	shutdown(host->relay.channel, SHUT_RDWR);
 	close(host->relay.channel);
-	kill(host->relay.pid, SIGCONT);
+	ended.fd = (int)syscall(SYS_pidfd_open, host->relay.pid, 0);
+	if (ended.fd < 0 ||
+	    TEMP_FAILURE_RETRY(poll(&ended, 1, SIM_STRIKE_NS / 1000000 * sim_clock_rate())) <= 0)
+		kill(-host->relay.pid, SIGKILL);
+	if (ended.fd >= 0)
+		close(ended.fd);
 	TEMP_FAILURE_RETRY(waitpid(host->relay.pid, NULL, 0));
 	host->relay.pid = 0;
 }

@@ -138,7 +138,6 @@ static void on_signal(int number)
 	(void)number;
 }
 
-/* The harness decides when the relay ends, also after a signal to its process group. */
 static void set_signals(void)
 {
 	const struct sigaction wake = { .sa_handler = on_signal };
@@ -147,7 +146,6 @@ static void set_signals(void)
 	sigaction(SIGUSR1, &wake, NULL);
 	sigaction(SIGCHLD, &wake, NULL);
 	signal(SIGPIPE, SIG_IGN);
-	setpgid(0, 0);
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
