@@ -46,6 +46,7 @@ static void log_in(void)
 	browser_type(password);
 	browser_press("Enter");
 	browser_shows(STATUS ".startsWith('Registered with')");
+	browser_shows("document.readyState === 'complete'"); /* a frozen node sends no script */
 }
 
 START_TEST(a_page_reports_a_frozen_node_and_an_ended_session)
