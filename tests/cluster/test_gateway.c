@@ -92,7 +92,7 @@ static void administer(const char *line)
 	verbs_advance(2);
 }
 
-START_TEST(a_call_tries_the_next_node_and_gateway_after_a_node_fails)
+START_TEST(rte_09_a_call_tries_the_next_node_and_gateway_after_a_node_fails)
 {
 	reaches("SEP1", "81", HQ, 2);
 	reaches("SEP2", "83", WEST, 3);
@@ -106,7 +106,7 @@ START_TEST(a_call_tries_the_next_node_and_gateway_after_a_node_fails)
 }
 END_TEST
 
-START_TEST(a_wan_failure_separates_a_node_from_the_gateways_of_other_sites)
+START_TEST(rte_09_a_wan_failure_separates_a_node_from_the_gateways_of_other_sites)
 {
 	reaches("SEP1", "82", WEST, 1);
 	ask("fail_wan", "far");
@@ -126,7 +126,7 @@ START_TEST(a_wan_failure_separates_a_node_from_the_gateways_of_other_sites)
 }
 END_TEST
 
-START_TEST(the_pool_of_the_calling_party_selects_the_local_route_group)
+START_TEST(rte_08_the_pool_of_the_calling_party_selects_the_local_route_group)
 {
 	reaches("SEP1", "911", HQ, 2);
 	reaches("SEP2", "911", WEST, 3);
@@ -246,9 +246,9 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		LIVE(a_call_tries_the_next_node_and_gateway_after_a_node_fails),
-		LIVE(a_wan_failure_separates_a_node_from_the_gateways_of_other_sites),
-		LIVE(the_pool_of_the_calling_party_selects_the_local_route_group),
+		LIVE(rte_09_a_call_tries_the_next_node_and_gateway_after_a_node_fails),
+		LIVE(rte_09_a_wan_failure_separates_a_node_from_the_gateways_of_other_sites),
+		LIVE(rte_08_the_pool_of_the_calling_party_selects_the_local_route_group),
 		LIVE(status_and_why_show_gateways_and_local_route_groups),
 		LIVE(an_unchecked_pattern_rejects_calls_until_it_gets_a_target),
 		SCRIPTED(a_trunk_is_at_the_site_of_its_pool_and_uses_its_local_route_group),

@@ -28,7 +28,7 @@ static void grants(const WireMessage *response, uint32_t seconds)
 
 /* ---- credentials ---- */
 
-START_TEST(a_phone_can_be_called_as_soon_as_it_has_its_200)
+START_TEST(reg_03_a_phone_can_be_called_as_soon_as_it_has_its_200)
 {
 	struct sip_peer *p = reg_peer(150, (enum sip_peer_transport)_i);
 
@@ -70,7 +70,7 @@ START_TEST(perfmon_counts_challenges_refusals_and_partial_registrations)
 }
 END_TEST
 
-START_TEST(each_refusal_has_its_status_and_alarm)
+START_TEST(reg_02_each_refusal_has_its_status_and_alarm)
 {
 	static const struct {
 		struct registration request;
@@ -104,7 +104,7 @@ START_TEST(each_refusal_has_its_status_and_alarm)
 }
 END_TEST
 
-START_TEST(wrong_passwords_neither_flood_the_log_nor_end_a_registration)
+START_TEST(reg_02_wrong_passwords_neither_flood_the_log_nor_end_a_registration)
 {
 	struct sip_peer *p = UDP_PEER(150), *stranger = UDP_PEER(151);
 
@@ -160,7 +160,7 @@ START_TEST(usr_05_an_address_cannot_try_many_users_and_a_stale_nonce_is_no_failu
 }
 END_TEST
 
-START_TEST(a_response_cannot_be_replayed)
+START_TEST(reg_01_a_response_cannot_be_replayed)
 {
 	struct sip_peer *p = UDP_PEER(150), *thief = UDP_PEER(151);
 	const char *nonce = reg_nonce(p, &(struct registration){ 0 });
@@ -175,7 +175,7 @@ START_TEST(a_response_cannot_be_replayed)
 }
 END_TEST
 
-START_TEST(a_nonce_expires_and_cannot_be_forged)
+START_TEST(reg_01_a_nonce_expires_and_cannot_be_forged)
 {
 	struct sip_peer *p = UDP_PEER(150);
 	const char *nonce = reg_nonce(p, &(struct registration){ 0 });
@@ -221,7 +221,7 @@ END_TEST
 
 /* ---- contacts ---- */
 
-START_TEST(the_contact_parameter_beats_the_header_and_a_query_changes_nothing)
+START_TEST(reg_03_the_contact_parameter_beats_the_header_and_a_query_changes_nothing)
 {
 	struct sip_peer *p = UDP_PEER(150);
 
@@ -234,7 +234,7 @@ START_TEST(the_contact_parameter_beats_the_header_and_a_query_changes_nothing)
 }
 END_TEST
 
-START_TEST(removing_an_old_contact_keeps_the_new_one)
+START_TEST(reg_05_removing_an_old_contact_keeps_the_new_one)
 {
 	static const char *const old[] = { "<sip:x@127.9.9.9:5062;rinstance=2>",
 					   "<sip:x@[local];rinstance=1>" };
@@ -249,7 +249,7 @@ START_TEST(removing_an_old_contact_keeps_the_new_one)
 }
 END_TEST
 
-START_TEST(a_phone_unregisters_with_its_contact_or_a_star)
+START_TEST(reg_05_a_phone_unregisters_with_its_contact_or_a_star)
 {
 	struct sip_peer *p = UDP_PEER(150);
 
@@ -263,7 +263,7 @@ START_TEST(a_phone_unregisters_with_its_contact_or_a_star)
 }
 END_TEST
 
-START_TEST(a_late_request_does_not_undo_a_newer_one)
+START_TEST(reg_03_a_late_request_does_not_undo_a_newer_one)
 {
 	struct sip_peer *p = UDP_PEER(150);
 
@@ -273,7 +273,7 @@ START_TEST(a_late_request_does_not_undo_a_newer_one)
 }
 END_TEST
 
-START_TEST(a_registration_lasts_while_it_is_refreshed_and_then_expires)
+START_TEST(reg_04_a_registration_lasts_while_it_is_refreshed_and_then_expires)
 {
 	struct sip_peer *p = reg_peer(150, (enum sip_peer_transport)_i);
 
@@ -289,7 +289,7 @@ START_TEST(a_registration_lasts_while_it_is_refreshed_and_then_expires)
 }
 END_TEST
 
-START_TEST(losing_the_connection_unregisters_every_phone_on_it)
+START_TEST(reg_04_losing_the_connection_unregisters_every_phone_on_it)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_TCP);
 
@@ -302,7 +302,7 @@ START_TEST(losing_the_connection_unregisters_every_phone_on_it)
 }
 END_TEST
 
-START_TEST(a_phone_behind_nat_is_called_on_its_flow)
+START_TEST(reg_06_a_phone_behind_nat_is_called_on_its_flow)
 {
 	struct sip_peer *p = reg_peer(150, (enum sip_peer_transport)_i);
 	struct sip_peer *moved = reg_peer(151, (enum sip_peer_transport)_i);
@@ -315,7 +315,7 @@ START_TEST(a_phone_behind_nat_is_called_on_its_flow)
 }
 END_TEST
 
-START_TEST(a_second_phone_displaces_the_first)
+START_TEST(reg_06_a_second_phone_displaces_the_first)
 {
 	struct sip_peer *first = UDP_PEER(150), *second = UDP_PEER(151);
 	struct sip_call call;
@@ -330,7 +330,7 @@ START_TEST(a_second_phone_displaces_the_first)
 }
 END_TEST
 
-START_TEST(each_line_of_an_advanced_phone_has_its_own_contact)
+START_TEST(reg_06_each_line_of_an_advanced_phone_has_its_own_contact)
 {
 	struct sip_peer *p = UDP_PEER(150);
 
@@ -344,7 +344,7 @@ START_TEST(each_line_of_an_advanced_phone_has_its_own_contact)
 }
 END_TEST
 
-START_TEST(a_full_node_answers_503)
+START_TEST(reg_02_a_full_node_answers_503)
 {
 	struct sip_peer *p;
 	char why[200];
@@ -368,7 +368,7 @@ END_TEST
 
 /* ---- who may call ---- */
 
-START_TEST(a_stranger_cannot_call_even_with_the_contact_of_a_phone)
+START_TEST(reg_10_a_stranger_cannot_call_even_with_the_contact_of_a_phone)
 {
 	struct sip_peer *p = UDP_PEER(150), *stranger = reg_peer(151, (enum sip_peer_transport)_i);
 	struct registration guess = { .password = "guess" };
@@ -386,7 +386,7 @@ START_TEST(a_stranger_cannot_call_even_with_the_contact_of_a_phone)
 }
 END_TEST
 
-START_TEST(a_phone_cannot_call_as_another_number)
+START_TEST(reg_10_a_phone_cannot_call_as_another_number)
 {
 	struct sip_peer *p = UDP_PEER(150), *other = UDP_PEER(151);
 	struct registration own = { 0 };
@@ -404,7 +404,7 @@ START_TEST(a_phone_cannot_call_as_another_number)
 }
 END_TEST
 
-START_TEST(credentials_are_enough_for_one_call)
+START_TEST(reg_10_credentials_are_enough_for_one_call)
 {
 	struct sip_peer *p = UDP_PEER(150);
 	const char *from = _i ? "anonymous" : "2001";
@@ -424,7 +424,7 @@ START_TEST(credentials_are_enough_for_one_call)
 }
 END_TEST
 
-START_TEST(a_call_outlasts_its_phones_unregistration)
+START_TEST(reg_05_a_call_outlasts_its_phones_unregistration)
 {
 	struct sip_peer *p = UDP_PEER(150);
 	struct sip_call call;
@@ -509,7 +509,7 @@ END_TEST
 
 /* ---- configuration changes ---- */
 
-START_TEST(a_new_password_ends_the_registration)
+START_TEST(reg_05_a_new_password_ends_the_registration)
 {
 	struct sip_peer *p = UDP_PEER(150);
 	struct sip_call call;
@@ -551,7 +551,7 @@ START_TEST(the_port_is_open_only_while_there_are_outside_phones)
 }
 END_TEST
 
-START_TEST(a_new_line_takes_effect_without_a_register)
+START_TEST(reg_11_a_new_line_takes_effect_without_a_register)
 {
 	const struct db_line_spec line = { .index = 4, .dn = "2009" };
 	struct sip_peer *p = UDP_PEER(150);
@@ -566,35 +566,35 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		BOTH(a_phone_can_be_called_as_soon_as_it_has_its_200),
+		BOTH(reg_03_a_phone_can_be_called_as_soon_as_it_has_its_200),
 		CASE(perfmon_counts_challenges_refusals_and_partial_registrations),
-		CASE(each_refusal_has_its_status_and_alarm),
-		CASE(wrong_passwords_neither_flood_the_log_nor_end_a_registration),
+		CASE(reg_02_each_refusal_has_its_status_and_alarm),
+		CASE(reg_02_wrong_passwords_neither_flood_the_log_nor_end_a_registration),
 		CASE(usr_05_guessing_locks_out_only_the_address_that_guesses),
 		CASE(usr_05_an_address_cannot_try_many_users_and_a_stale_nonce_is_no_failure),
-		BOTH(a_response_cannot_be_replayed),
-		CASE(a_nonce_expires_and_cannot_be_forged),
+		BOTH(reg_01_a_response_cannot_be_replayed),
+		CASE(reg_01_a_nonce_expires_and_cannot_be_forged),
 		CASE(concurrent_challenges_can_be_answered_in_any_order),
 		CASE(the_number_chooses_among_the_phones_of_a_user),
-		CASE(the_contact_parameter_beats_the_header_and_a_query_changes_nothing),
-		BOTH(removing_an_old_contact_keeps_the_new_one),
-		BOTH(a_phone_unregisters_with_its_contact_or_a_star),
-		CASE(a_late_request_does_not_undo_a_newer_one),
-		BOTH(a_registration_lasts_while_it_is_refreshed_and_then_expires),
-		CASE(losing_the_connection_unregisters_every_phone_on_it),
-		BOTH(a_phone_behind_nat_is_called_on_its_flow),
-		CASE(a_second_phone_displaces_the_first),
-		CASE(each_line_of_an_advanced_phone_has_its_own_contact),
-		SUITE_CASE_WITH(a_full_node_answers_503, NULL, reg_down),
-		BOTH(a_stranger_cannot_call_even_with_the_contact_of_a_phone),
-		CASE(a_phone_cannot_call_as_another_number),
-		BOTH(credentials_are_enough_for_one_call),
-		CASE(a_call_outlasts_its_phones_unregistration),
+		CASE(reg_03_the_contact_parameter_beats_the_header_and_a_query_changes_nothing),
+		BOTH(reg_05_removing_an_old_contact_keeps_the_new_one),
+		BOTH(reg_05_a_phone_unregisters_with_its_contact_or_a_star),
+		CASE(reg_03_a_late_request_does_not_undo_a_newer_one),
+		BOTH(reg_04_a_registration_lasts_while_it_is_refreshed_and_then_expires),
+		CASE(reg_04_losing_the_connection_unregisters_every_phone_on_it),
+		BOTH(reg_06_a_phone_behind_nat_is_called_on_its_flow),
+		CASE(reg_06_a_second_phone_displaces_the_first),
+		CASE(reg_06_each_line_of_an_advanced_phone_has_its_own_contact),
+		SUITE_CASE_WITH(reg_02_a_full_node_answers_503, NULL, reg_down),
+		BOTH(reg_10_a_stranger_cannot_call_even_with_the_contact_of_a_phone),
+		CASE(reg_10_a_phone_cannot_call_as_another_number),
+		BOTH(reg_10_credentials_are_enough_for_one_call),
+		CASE(reg_05_a_call_outlasts_its_phones_unregistration),
 		BOTH(a_phone_that_is_lost_in_a_call_can_register_and_call_again),
 		CASE(other_requests_get_a_final_answer),
-		CASE(a_new_password_ends_the_registration),
+		CASE(reg_05_a_new_password_ends_the_registration),
 		CASE(the_port_is_open_only_while_there_are_outside_phones),
-		CASE(a_new_line_takes_effect_without_a_register),
+		CASE(reg_11_a_new_line_takes_effect_without_a_register),
 	};
 
 	return suite_main(argc, argv, "cluster/test_sip_registrar", cases,

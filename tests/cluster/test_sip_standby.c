@@ -43,7 +43,7 @@ static void reset(const char *device, bool restart)
 	cluster_post(reg.c, "ccm1", CM_CTI_REGISTRAR, SIG_DeviceReset, &message);
 }
 
-START_TEST(refreshing_at_two_nodes_moves_nothing)
+START_TEST(reg_03_refreshing_at_two_nodes_moves_nothing)
 {
 	struct sip_peer *p = at_both(_i);
 
@@ -57,7 +57,7 @@ START_TEST(refreshing_at_two_nodes_moves_nothing)
 }
 END_TEST
 
-START_TEST(the_higher_node_wins_whichever_is_first)
+START_TEST(reg_07_the_higher_node_wins_whichever_is_first)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_UDP);
 
@@ -70,7 +70,7 @@ START_TEST(the_higher_node_wins_whichever_is_first)
 }
 END_TEST
 
-START_TEST(the_standby_takes_over_and_gives_back_after_its_call)
+START_TEST(reg_08_reg_09_the_standby_takes_over_and_gives_back_after_its_call)
 {
 	struct sip_peer *p = at_both(true);
 	struct sip_call call;
@@ -98,7 +98,7 @@ START_TEST(the_standby_takes_over_and_gives_back_after_its_call)
 }
 END_TEST
 
-START_TEST(the_standby_serves_while_the_higher_node_is_cut_off_or_frozen)
+START_TEST(reg_08_the_standby_serves_while_the_higher_node_is_cut_off_or_frozen)
 {
 	at_both(true);
 	if (_i)
@@ -118,7 +118,7 @@ START_TEST(the_standby_serves_while_the_higher_node_is_cut_off_or_frozen)
 }
 END_TEST
 
-START_TEST(the_standby_takes_over_when_the_phone_no_longer_reaches_the_higher_node)
+START_TEST(reg_08_the_standby_takes_over_when_the_phone_no_longer_reaches_the_higher_node)
 {
 	struct sip_peer *p = at_both(false);
 
@@ -130,7 +130,7 @@ START_TEST(the_standby_takes_over_when_the_phone_no_longer_reaches_the_higher_no
 }
 END_TEST
 
-START_TEST(a_call_through_the_standby_works_and_leaves_the_line_where_it_is)
+START_TEST(reg_10_a_call_through_the_standby_works_and_leaves_the_line_where_it_is)
 {
 	struct sip_peer *p = at_both(true);
 	struct sip_call call;
@@ -147,7 +147,7 @@ START_TEST(a_call_through_the_standby_works_and_leaves_the_line_where_it_is)
 }
 END_TEST
 
-START_TEST(another_phone_at_a_lower_node_displaces_the_first)
+START_TEST(reg_06_another_phone_at_a_lower_node_displaces_the_first)
 {
 	struct sip_peer *first = reg_peer(150, SIP_PEER_UDP);
 	struct sip_peer *second = _i ? first : reg_peer(151, SIP_PEER_UDP);
@@ -161,7 +161,7 @@ START_TEST(another_phone_at_a_lower_node_displaces_the_first)
 }
 END_TEST
 
-START_TEST(the_line_follows_a_change_of_the_group)
+START_TEST(reg_07_the_line_follows_a_change_of_the_group)
 {
 	static const char *const swapped[] = { "ccm2", "ccm1" }, *const restored[] = { "ccm1",
 										       "ccm2" };
@@ -179,7 +179,7 @@ START_TEST(the_line_follows_a_change_of_the_group)
 }
 END_TEST
 
-START_TEST(of_two_standbys_only_the_higher_one_takes_over)
+START_TEST(reg_08_of_two_standbys_only_the_higher_one_takes_over)
 {
 	static const char *const nodes[] = { "ccm1", "ccm2", "ccm3" };
 	const struct db_group_spec group = { .name = "G12", .nodes = nodes, .n_nodes = 3 };
@@ -197,7 +197,7 @@ START_TEST(of_two_standbys_only_the_higher_one_takes_over)
 }
 END_TEST
 
-START_TEST(a_reset_restarts_only_the_station_of_a_third_party_phone)
+START_TEST(reg_11_a_reset_restarts_only_the_station_of_a_third_party_phone)
 {
 	struct sip_peer *p = at_both(true);
 
@@ -228,7 +228,7 @@ static uint32_t token(struct sip_peer *p, uint8_t node)
 	return response->status;
 }
 
-START_TEST(a_cisco_phone_needs_credentials_but_its_probes_do_not)
+START_TEST(reg_12_a_cisco_phone_needs_credentials_but_its_probes_do_not)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_TCP);
 	const WireMessage *response = REGISTER(p, AS_CISCO);
@@ -251,7 +251,7 @@ START_TEST(a_cisco_phone_needs_credentials_but_its_probes_do_not)
 }
 END_TEST
 
-START_TEST(a_cisco_phone_is_served_where_it_last_registered)
+START_TEST(reg_12_a_cisco_phone_is_served_where_it_last_registered)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_UDP);
 
@@ -268,7 +268,7 @@ START_TEST(a_cisco_phone_is_served_where_it_last_registered)
 }
 END_TEST
 
-START_TEST(a_cisco_phone_is_reset_by_notify)
+START_TEST(reg_12_a_cisco_phone_is_reset_by_notify)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_TCP);
 	const WireMessage *notify;
@@ -299,7 +299,7 @@ static void expect_lamp(struct sip_peer *p, const char *body)
 	sip_peer_reply(p, notify, 200, NULL, NULL);
 }
 
-START_TEST(a_phone_is_notified_of_its_message_waiting_lamp)
+START_TEST(reg_13_a_phone_is_notified_of_its_message_waiting_lamp)
 {
 	struct sip_peer *p = reg_peer(150, SIP_PEER_UDP);
 
@@ -314,20 +314,20 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		BOTH(refreshing_at_two_nodes_moves_nothing),
-		CASE(the_higher_node_wins_whichever_is_first),
-		CASE(a_phone_is_notified_of_its_message_waiting_lamp),
-		CASE(the_standby_takes_over_and_gives_back_after_its_call),
-		BOTH(the_standby_serves_while_the_higher_node_is_cut_off_or_frozen),
-		CASE(the_standby_takes_over_when_the_phone_no_longer_reaches_the_higher_node),
-		CASE(a_call_through_the_standby_works_and_leaves_the_line_where_it_is),
-		BOTH(another_phone_at_a_lower_node_displaces_the_first),
-		CASE(the_line_follows_a_change_of_the_group),
-		CASE(of_two_standbys_only_the_higher_one_takes_over),
-		BOTH(a_reset_restarts_only_the_station_of_a_third_party_phone),
-		CASE(a_cisco_phone_needs_credentials_but_its_probes_do_not),
-		CASE(a_cisco_phone_is_served_where_it_last_registered),
-		BOTH(a_cisco_phone_is_reset_by_notify),
+		BOTH(reg_03_refreshing_at_two_nodes_moves_nothing),
+		CASE(reg_07_the_higher_node_wins_whichever_is_first),
+		CASE(reg_13_a_phone_is_notified_of_its_message_waiting_lamp),
+		CASE(reg_08_reg_09_the_standby_takes_over_and_gives_back_after_its_call),
+		BOTH(reg_08_the_standby_serves_while_the_higher_node_is_cut_off_or_frozen),
+		CASE(reg_08_the_standby_takes_over_when_the_phone_no_longer_reaches_the_higher_node),
+		CASE(reg_10_a_call_through_the_standby_works_and_leaves_the_line_where_it_is),
+		BOTH(reg_06_another_phone_at_a_lower_node_displaces_the_first),
+		CASE(reg_07_the_line_follows_a_change_of_the_group),
+		CASE(reg_08_of_two_standbys_only_the_higher_one_takes_over),
+		BOTH(reg_11_a_reset_restarts_only_the_station_of_a_third_party_phone),
+		CASE(reg_12_a_cisco_phone_needs_credentials_but_its_probes_do_not),
+		CASE(reg_12_a_cisco_phone_is_served_where_it_last_registered),
+		BOTH(reg_12_a_cisco_phone_is_reset_by_notify),
 	};
 
 	return suite_main(argc, argv, "cluster/test_sip_standby", cases,

@@ -31,7 +31,7 @@ static void cancel(struct sip_call *call)
 
 /* ---- who may call what ---------------------------------------------------------------------- */
 
-START_TEST(a_stranger_gets_503_and_so_does_a_trunk_at_a_node_that_does_not_run_it)
+START_TEST(trk_02_a_stranger_gets_503_and_so_does_a_trunk_at_a_node_that_does_not_run_it)
 {
 	struct db_trunk elsewhere = trunk_to("elsewhere", "1");
 
@@ -45,7 +45,7 @@ START_TEST(a_stranger_gets_503_and_so_does_a_trunk_at_a_node_that_does_not_run_i
 }
 END_TEST
 
-START_TEST(the_port_identifies_a_trunk_only_if_several_share_the_address)
+START_TEST(trk_02_the_port_identifies_a_trunk_only_if_several_share_the_address)
 {
 	static const struct {
 		const char *name, *peer, *prefix;
@@ -87,7 +87,7 @@ START_TEST(the_port_identifies_a_trunk_only_if_several_share_the_address)
 }
 END_TEST
 
-START_TEST(significant_digits_prefix_and_search_space_apply_in_that_order)
+START_TEST(trk_03_significant_digits_prefix_and_search_space_apply_in_that_order)
 {
 	static const char *const partitions[] = { "inside" };
 	struct db_trunk trunk = trunk_to("t", "0");
@@ -113,7 +113,7 @@ START_TEST(significant_digits_prefix_and_search_space_apply_in_that_order)
 }
 END_TEST
 
-START_TEST(applications_see_the_outside_partys_number_name_and_diversions)
+START_TEST(trk_03_applications_see_the_outside_partys_number_name_and_diversions)
 {
 	static const char *const calls[][3] = {
 		{ "sipp", NULL, "sipp () > 1001, 1001, " },
@@ -138,7 +138,7 @@ START_TEST(applications_see_the_outside_partys_number_name_and_diversions)
 }
 END_TEST
 
-START_TEST(a_call_from_a_trunk_follows_the_external_forwards)
+START_TEST(trk_03_a_call_from_a_trunk_follows_the_external_forwards)
 {
 	struct sip_call call;
 
@@ -161,7 +161,7 @@ END_TEST
 
 /* ---- from trunk to trunk -------------------------------------------------------------------- */
 
-START_TEST(a_forwarded_call_leaves_with_the_callers_offer_and_one_hop_less)
+START_TEST(trk_06_a_forwarded_call_leaves_with_the_callers_offer_and_one_hop_less)
 {
 	const WireMessage *out, *ok;
 	struct sip_call in, far;
@@ -187,7 +187,7 @@ START_TEST(a_forwarded_call_leaves_with_the_callers_offer_and_one_hop_less)
 }
 END_TEST
 
-START_TEST(a_refusal_passes_from_trunk_to_trunk_with_its_cause)
+START_TEST(trk_06_a_refusal_passes_from_trunk_to_trunk_with_its_cause)
 {
 	static const uint32_t statuses[][2] = { { 404, 1 },  { 486, 17 }, { 480, 18 }, { 484, 28 },
 						{ 503, 41 }, { 488, 65 }, { 483, 25 } };
@@ -206,7 +206,7 @@ START_TEST(a_refusal_passes_from_trunk_to_trunk_with_its_cause)
 END_TEST
 
 /* Each hop has two destinations, so rerouting the 483 would take 2^69 calls. */
-START_TEST(a_routing_loop_ends_with_483)
+START_TEST(trk_06_a_routing_loop_ends_with_483)
 {
 	const struct db_pattern_spec back = { .pattern = "7XXX",
 					      .usage = DB_USAGE_ROUTE,
@@ -253,7 +253,7 @@ static const WireSdp *follow(struct sip_peer *p)
 	return last;
 }
 
-START_TEST(either_side_holds_and_resumes_and_digits_pass_both_ways)
+START_TEST(trk_07_either_side_holds_and_resumes_and_digits_pass_both_ways)
 {
 	CtiLineCallDigitsReq digits = CTI_LINE_CALL_DIGITS_REQ__INIT;
 	const WireMessage *info;
@@ -311,7 +311,7 @@ START_TEST(a_481_to_a_digit_ends_the_call_for_both_parties)
 }
 END_TEST
 
-START_TEST(the_far_end_transfers_a_call_blindly)
+START_TEST(trk_07_the_far_end_transfers_a_call_blindly)
 {
 	struct sip_call call;
 
@@ -349,7 +349,7 @@ START_TEST(the_far_end_connects_an_incoming_call_with_an_outgoing_one)
 }
 END_TEST
 
-START_TEST(only_its_own_trunk_can_replace_a_call)
+START_TEST(trk_07_only_its_own_trunk_can_replace_a_call)
 {
 	struct sip_call old, new;
 	char replaces[400], early[420];
@@ -546,19 +546,19 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		CASE(a_stranger_gets_503_and_so_does_a_trunk_at_a_node_that_does_not_run_it),
-		CASE(the_port_identifies_a_trunk_only_if_several_share_the_address),
-		CASE(significant_digits_prefix_and_search_space_apply_in_that_order),
-		CASE(applications_see_the_outside_partys_number_name_and_diversions),
-		CASE(a_call_from_a_trunk_follows_the_external_forwards),
-		CASE(a_forwarded_call_leaves_with_the_callers_offer_and_one_hop_less),
-		CASE(a_refusal_passes_from_trunk_to_trunk_with_its_cause),
-		CASE(a_routing_loop_ends_with_483),
-		CASE(either_side_holds_and_resumes_and_digits_pass_both_ways),
+		CASE(trk_02_a_stranger_gets_503_and_so_does_a_trunk_at_a_node_that_does_not_run_it),
+		CASE(trk_02_the_port_identifies_a_trunk_only_if_several_share_the_address),
+		CASE(trk_03_significant_digits_prefix_and_search_space_apply_in_that_order),
+		CASE(trk_03_applications_see_the_outside_partys_number_name_and_diversions),
+		CASE(trk_03_a_call_from_a_trunk_follows_the_external_forwards),
+		CASE(trk_06_a_forwarded_call_leaves_with_the_callers_offer_and_one_hop_less),
+		CASE(trk_06_a_refusal_passes_from_trunk_to_trunk_with_its_cause),
+		CASE(trk_06_a_routing_loop_ends_with_483),
+		CASE(trk_07_either_side_holds_and_resumes_and_digits_pass_both_ways),
 		CASE(a_481_to_a_digit_ends_the_call_for_both_parties),
-		CASE(the_far_end_transfers_a_call_blindly),
+		CASE(trk_07_the_far_end_transfers_a_call_blindly),
 		CASE(the_far_end_connects_an_incoming_call_with_an_outgoing_one),
-		CASE(only_its_own_trunk_can_replace_a_call),
+		CASE(trk_07_only_its_own_trunk_can_replace_a_call),
 		CASE(only_an_early_dialog_that_callmanager_began_can_be_replaced),
 		CASE(a_gateways_optional_signaling_bodies_are_ignored),
 		CASE(a_transferred_caller_survives_rerouting),

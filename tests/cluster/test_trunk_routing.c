@@ -42,7 +42,7 @@ static const WireMessage *call_through(unsigned i, const char *phone)
 	return complete(i, phone);
 }
 
-START_TEST(a_pattern_transforms_both_numbers_and_leads_to_its_trunk)
+START_TEST(rte_01_a_pattern_transforms_both_numbers_and_leads_to_its_trunk)
 {
 	const struct db_pattern_spec pattern = { .pattern = "9.XXXX",
 						 .usage = DB_USAGE_ROUTE,
@@ -73,7 +73,7 @@ START_TEST(a_pattern_transforms_both_numbers_and_leads_to_its_trunk)
 }
 END_TEST
 
-START_TEST(a_caller_who_hangs_up_cancels_the_invite)
+START_TEST(rte_05_a_caller_who_hangs_up_cancels_the_invite)
 {
 	const WireMessage *invite;
 
@@ -90,7 +90,7 @@ START_TEST(a_caller_who_hangs_up_cancels_the_invite)
 }
 END_TEST
 
-START_TEST(a_call_uses_the_callers_node_or_else_another_that_runs_the_trunk)
+START_TEST(rte_03_a_call_uses_the_callers_node_or_else_another_that_runs_the_trunk)
 {
 	struct db_trunk everywhere = trunk_to("t1", "1");
 
@@ -116,7 +116,7 @@ START_TEST(a_call_uses_the_callers_node_or_else_another_that_runs_the_trunk)
 }
 END_TEST
 
-START_TEST(a_5xx_tries_the_next_destination_then_the_next_group_at_any_node)
+START_TEST(rte_02_rte_04_a_5xx_tries_the_next_destination_then_the_next_group_at_any_node)
 {
 	struct db_trunk last = trunk_to("last", "2");
 
@@ -140,7 +140,7 @@ START_TEST(a_5xx_tries_the_next_destination_then_the_next_group_at_any_node)
 }
 END_TEST
 
-START_TEST(a_silent_destination_is_left_after_six_retries)
+START_TEST(rte_04_a_silent_destination_is_left_after_six_retries)
 {
 	int64_t began_ns;
 
@@ -157,7 +157,7 @@ START_TEST(a_silent_destination_is_left_after_six_retries)
 }
 END_TEST
 
-START_TEST(a_destination_that_only_says_trying_is_cancelled_when_the_invite_expires)
+START_TEST(rte_04_a_destination_that_only_says_trying_is_cancelled_when_the_invite_expires)
 {
 	trunk_add_three();
 	trunk_start();
@@ -169,7 +169,7 @@ START_TEST(a_destination_that_only_says_trying_is_cancelled_when_the_invite_expi
 }
 END_TEST
 
-START_TEST(a_refused_connection_or_an_unusable_address_is_left_at_once)
+START_TEST(rte_04_a_refused_connection_or_an_unusable_address_is_left_at_once)
 {
 	struct db_trunk trunk = trunk_to("t", "0000");
 
@@ -186,7 +186,7 @@ START_TEST(a_refused_connection_or_an_unusable_address_is_left_at_once)
 }
 END_TEST
 
-START_TEST(a_refusal_ends_the_call_with_its_cause)
+START_TEST(rte_05_a_refusal_ends_the_call_with_its_cause)
 {
 	static const struct {
 		uint32_t status, cause;
@@ -216,7 +216,7 @@ START_TEST(a_refusal_ends_the_call_with_its_cause)
 }
 END_TEST
 
-START_TEST(each_stop_routing_flag_lets_its_own_cause_go_on)
+START_TEST(rte_05_each_stop_routing_flag_lets_its_own_cause_go_on)
 {
 	const uint32_t goes_on = _i ? 486 : 404, stops = _i ? 404 : 486;
 	uint32_t ci;
@@ -235,7 +235,7 @@ START_TEST(each_stop_routing_flag_lets_its_own_cause_go_on)
 }
 END_TEST
 
-START_TEST(an_exhausted_list_raises_one_alarm_and_reports_the_last_cause)
+START_TEST(rte_06_an_exhausted_list_raises_one_alarm_and_reports_the_last_cause)
 {
 	uint32_t ci;
 
@@ -250,7 +250,7 @@ START_TEST(an_exhausted_list_raises_one_alarm_and_reports_the_last_cause)
 }
 END_TEST
 
-START_TEST(a_circular_group_takes_turns_across_nodes)
+START_TEST(rte_02_a_circular_group_takes_turns_across_nodes)
 {
 	static const char *const phones[] = { PHONE_A, PHONE_D, PHONE_A, PHONE_D };
 
@@ -266,7 +266,7 @@ START_TEST(a_circular_group_takes_turns_across_nodes)
 }
 END_TEST
 
-START_TEST(a_list_is_out_of_service_without_a_node_of_its_group_or_when_disabled)
+START_TEST(rte_07_a_list_is_out_of_service_without_a_node_of_its_group_or_when_disabled)
 {
 	trunk_add_three();
 	trunk_sql("UPDATE device SET fkcallmanagergroup = "
@@ -311,7 +311,7 @@ static int64_t pong(unsigned i, uint32_t status)
 	return (cluster_now(k->c) - began_ns + MS(500)) / SECONDS(1);
 }
 
-START_TEST(a_destination_is_pinged_every_60_s_while_up_and_every_120_s_while_down)
+START_TEST(trk_04_trk_05_a_destination_is_pinged_every_60_s_while_up_and_every_120_s_while_down)
 {
 	add_pinged("P3", "0");
 	trunk_start();
@@ -331,7 +331,7 @@ START_TEST(a_destination_is_pinged_every_60_s_while_up_and_every_120_s_while_dow
 }
 END_TEST
 
-START_TEST(calls_skip_a_destination_that_has_missed_six_retries_of_its_ping)
+START_TEST(trk_04_rte_03_calls_skip_a_destination_that_has_missed_six_retries_of_its_ping)
 {
 	add_pinged("P3", "01");
 	trunk_start();
@@ -347,7 +347,7 @@ START_TEST(calls_skip_a_destination_that_has_missed_six_retries_of_its_ping)
 }
 END_TEST
 
-START_TEST(one_node_that_reaches_a_destination_keeps_the_trunk_in_service)
+START_TEST(rte_03_one_node_that_reaches_a_destination_keeps_the_trunk_in_service)
 {
 	const WireMessage *ping;
 
@@ -364,7 +364,7 @@ END_TEST
 
 /* ---- changes -------------------------------------------------------------------------------- */
 
-START_TEST(a_trunk_is_added_changed_and_moved_while_the_cluster_runs)
+START_TEST(trk_01_a_trunk_is_added_changed_and_moved_while_the_cluster_runs)
 {
 	struct sip_call call;
 
@@ -393,7 +393,7 @@ START_TEST(a_trunk_is_added_changed_and_moved_while_the_cluster_runs)
 }
 END_TEST
 
-START_TEST(an_unrelated_change_keeps_the_state_of_a_trunk)
+START_TEST(trk_05_an_unrelated_change_keeps_the_state_of_a_trunk)
 {
 	add_pinged("P3", "01");
 	trunk_start();
@@ -413,23 +413,23 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		CASE(a_pattern_transforms_both_numbers_and_leads_to_its_trunk),
-		CASE(a_caller_who_hangs_up_cancels_the_invite),
-		CASE(a_call_uses_the_callers_node_or_else_another_that_runs_the_trunk),
-		CASE(a_5xx_tries_the_next_destination_then_the_next_group_at_any_node),
-		CASE(a_silent_destination_is_left_after_six_retries),
-		CASE(a_destination_that_only_says_trying_is_cancelled_when_the_invite_expires),
-		CASE(a_refused_connection_or_an_unusable_address_is_left_at_once),
-		CASE(a_refusal_ends_the_call_with_its_cause),
-		SUITE_LOOP(each_stop_routing_flag_lets_its_own_cause_go_on, 0, 2),
-		CASE(an_exhausted_list_raises_one_alarm_and_reports_the_last_cause),
-		CASE(a_circular_group_takes_turns_across_nodes),
-		CASE(a_list_is_out_of_service_without_a_node_of_its_group_or_when_disabled),
-		CASE(a_destination_is_pinged_every_60_s_while_up_and_every_120_s_while_down),
-		CASE(calls_skip_a_destination_that_has_missed_six_retries_of_its_ping),
-		CASE(one_node_that_reaches_a_destination_keeps_the_trunk_in_service),
-		CASE(a_trunk_is_added_changed_and_moved_while_the_cluster_runs),
-		CASE(an_unrelated_change_keeps_the_state_of_a_trunk),
+		CASE(rte_01_a_pattern_transforms_both_numbers_and_leads_to_its_trunk),
+		CASE(rte_05_a_caller_who_hangs_up_cancels_the_invite),
+		CASE(rte_03_a_call_uses_the_callers_node_or_else_another_that_runs_the_trunk),
+		CASE(rte_02_rte_04_a_5xx_tries_the_next_destination_then_the_next_group_at_any_node),
+		CASE(rte_04_a_silent_destination_is_left_after_six_retries),
+		CASE(rte_04_a_destination_that_only_says_trying_is_cancelled_when_the_invite_expires),
+		CASE(rte_04_a_refused_connection_or_an_unusable_address_is_left_at_once),
+		CASE(rte_05_a_refusal_ends_the_call_with_its_cause),
+		SUITE_LOOP(rte_05_each_stop_routing_flag_lets_its_own_cause_go_on, 0, 2),
+		CASE(rte_06_an_exhausted_list_raises_one_alarm_and_reports_the_last_cause),
+		CASE(rte_02_a_circular_group_takes_turns_across_nodes),
+		CASE(rte_07_a_list_is_out_of_service_without_a_node_of_its_group_or_when_disabled),
+		CASE(trk_04_trk_05_a_destination_is_pinged_every_60_s_while_up_and_every_120_s_while_down),
+		CASE(trk_04_rte_03_calls_skip_a_destination_that_has_missed_six_retries_of_its_ping),
+		CASE(rte_03_one_node_that_reaches_a_destination_keeps_the_trunk_in_service),
+		CASE(trk_01_a_trunk_is_added_changed_and_moved_while_the_cluster_runs),
+		CASE(trk_05_an_unrelated_change_keeps_the_state_of_a_trunk),
 	};
 
 	return suite_main(argc, argv, "cluster/test_trunk_routing", cases,
