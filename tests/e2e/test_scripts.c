@@ -566,13 +566,10 @@ START_TEST(scripts_show_what_they_do_and_refuse_options_that_they_do_not_have)
 END_TEST
 
 /* The scope and the list of equivalent mutations name code, so both can go out of date. */
-START_TEST(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent)
+START_TEST(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent)
 {
-	ck_assert_int_eq(run("\"$ROOT\"/scripts/mutate --list | sed 's/:[0-9]* / /' >list"), 0);
 	ck_assert_int_eq(
-		run("sed -n 's/^    \"\\(.*\\.c\\)\":.*/\\1/p' scripts/mutate | sort >scope && "
-		    "test -s scope && cut -d' ' -f1 list | sort -u | cmp - scope"),
-		0);
+		run("\"$ROOT\"/scripts/mutate --list >all && sed 's/:[0-9]* / /' all >list"), 0);
 	run("grep '^[a-z]' \"$ROOT\"/tests/equivalent-mutations.txt | grep -vxFf list");
 	ck_assert_str_eq(output, "");
 }
@@ -586,6 +583,9 @@ static const struct {
 	{ "--seeds 10..1", "an ascending range such as 1..1000", 2 },
 	{ "--seeds 18446744073709551616", "expected a 64-bit seed", 2 },
 	{ "--seeds none", "checks nothing without --suite", 2 },
+	{ "--seeds none --suite --unreached", "--unreached needs seeds", 2 },
+	{ "--scratch \"$ROOT\"/scratch", "must be outside the source tree", 2 },
+	{ "--in callmanager/reg", "no mutation in callmanager/reg; the areas are", 1 },
 	{ "--jobs 0", "--jobs: expected a positive number", 2 },
 	{ "--count 0", "--count: expected a positive number", 2 },
 	{ "--count -1", "--count: expected a positive number", 2 },
@@ -603,29 +603,102 @@ START_TEST(mutate_rejects_bad_options_before_it_builds)
 }
 END_TEST
 
-/* Runs the script with a build that always succeeds, and a stub for rehome. */
-static const char stubbed_mutate[] =
-	"import runpy\n"
-	"m = runpy.run_path('scripts/mutate')['main'].__globals__\n"
-	"verdicts = iter(['invalid', 'survived'])\n"
-	"sample = [m['Mutation']('a.c', 'f', n, 0, 0, '', 'drop') for n in (1, 2)]\n"
-	"m.update(mutations=lambda _: sample, judge=lambda *_: (next(verdicts), ''))\n"
-	"m['Scratch'].make = lambda *_: True\n"
-	"m['main']()\n";
+/* A product with one function, and an explorer that calls it with seeds 1 to 3. */
+static const char *const mutated_tree[][2] = {
+	{ "callmanager/f.c", "int f(int seed)\n"
+			     "{\n"
+			     "\tstatic volatile int unchecked;\n"
+			     "\n"
+			     "\tif (seed == 2)\n"
+			     "\t\tunchecked = 1;\n"
+			     "\tif (seed == 3)\n"
+			     "\t\treturn 0;\n"
+			     "\tif (seed > 3)\n"
+			     "\t\tunchecked = 2;\n"
+			     "\treturn seed % 3;\n"
+			     "}\n" },
+	{ "sim/tools/explore/explore_result.c",
+	  "#include <stdint.h>\n#include <stdio.h>\n#include <stdlib.h>\n"
+	  "#include <string.h>\n#include <unistd.h>\n"
+	  "struct explore { FILE *out; };\n"
+	  "struct trial { int failed; };\n"
+	  "void explore_write(const struct explore *x, uint64_t seed, const struct trial *t,\n"
+	  "                   double ms) {\n"
+	  "  fprintf(x->out, \"{\\\"seed\\\":\\\"%d\\\"%s}\\n\", (int)seed,\n"
+	  "          t->failed ? \",\\\"rule\\\":\\\"WRONG\\\"\" : \"\");\n"
+	  "}\n" },
+	{ "main.c", "#include <stdio.h>\n#include <string.h>\n"
+		    "void explore_write(FILE **, unsigned long, int *, double);\n"
+		    "int f(int);\n"
+		    "int main(int argc, char **argv) {\n"
+		    "  char known[200] = \"\";\n"
+		    "  FILE *out = fopen(argv[argc - 1], \"a+\");\n"
+		    "  if (strcmp(argv[3], \"1..2000\")) return fputs(\"why\\n\", stderr), 2;\n"
+		    "  fread(known, 1, 199, out);\n"
+		    "  for (int seed = 1; seed <= 3; seed++)\n"
+		    "    if (!strchr(known, '0' + seed))\n"
+		    "      explore_write(&out, seed, &(int){ f(seed) != seed % 3 }, 0);\n"
+		    "}\n" },
+	{ "Makefile", "build/rehome: main.c callmanager/f.c sim/tools/explore/explore_result.c\n"
+		      "\t$(CC) -w -o $@ $^\n"
+		      "all tests client-tests build/tests/librehome.so: build/rehome\n"
+		      "lint-flags:\n"
+		      "\techo -O1\n" },
+	{ "scripts/run-tests", "#!/bin/sh\ngrep -q 'unchecked = 1' callmanager/f.c\n" },
+	{ "tests/mutation-scope.txt", "demo callmanager/*.c\n" },
+	{ "tests/equivalent-mutations.txt", "callmanager/f.c f: drop return 0;\n\t3 % 3 is 0.\n" },
+};
 
-START_TEST(mutate_reports_only_what_it_ran_and_shows_the_errors_of_explore)
+#define MUTATE "cd tree && scripts/mutate --scratch ../scratch "
+
+START_TEST(mutate_explores_each_mutation_with_the_seeds_that_reach_it)
 {
-	write_file("stubbed.py", stubbed_mutate);
-	write_file("build/rehome", "#!/bin/sh\n[ $3 = 1..2000 ] || { echo why >&2; exit 2; }\n");
-	ck_assert_int_eq(chmod("build/rehome", 0755), 0);
-	ck_assert_int_eq(run("python3 stubbed.py --only a.c:1 a.c:2 2>/dev/null"), 0);
-	ck_assert_str_eq(output, "  1 of 1 survived   a.c:2 f: drop\n"
-				 "1 mutation, 0 equivalent; of the others, exploration detects 0 "
-				 "(0%), and 1 survives\n");
-	ck_assert_int_eq(run("python3 stubbed.py --seeds none --suite 2>&1"), 0);
-	ck_assert_msg(strstr(output, "others, the tests detect 0 (0%), and") != NULL, "%s", output);
-	ck_assert_int_eq(run("python3 stubbed.py --seeds 7 2>&1"), 1);
+	ck_assert_int_eq(run("mkdir -p sim/tools/explore"), 0);
+	for (size_t i = 0; i < sizeof(mutated_tree) / sizeof(mutated_tree[0]); i++)
+		write_file(mutated_tree[i][0], mutated_tree[i][1]);
+	ck_assert_int_eq(run("mkdir tree && mv .git [!t]* tests tree"), 0);
+	ck_assert_int_eq(run(MUTATE "--only $(seq -f callmanager/f.c:%g 6 8) callmanager/f.c:10 "
+				    "callmanager/f.c:11 2>/dev/null"),
+			 0);
+	ck_assert_str_eq(
+		output,
+		"  1 of 5 explore    callmanager/f.c:7 f: negate seed == 3  [WRONG in seed 1]\n"
+		"  2 of 5 survived   callmanager/f.c:6 f: drop unchecked = 1;  "
+		"[reached by 1 of the seeds]\n"
+		"  3 of 5 equivalent callmanager/f.c:8 f: drop return 0;  "
+		"[listed in tests/equivalent-mutations.txt]\n"
+		"  4 of 5 survived   callmanager/f.c:10 f: drop unchecked = 2;  "
+		"[no seed reaches it]\n"
+		"4 mutations, 1 equivalent; of the others, exploration detects 1 (33%), and 2 "
+		"survive\n");
+
+	/* The second run reuses the unmutated one. */
+	ck_assert_int_eq(run(MUTATE "--unreached 2>&1"), 0);
+	ck_assert_str_eq(output, "building the scratch copy\n"
+				 "callmanager/f.c:10 f: drop unchecked = 2;\n"
+				 "demo: no seed reaches 1 of 7\n");
+
+	ck_assert_int_eq(
+		run(MUTATE "--seeds none --suite --only callmanager/f.c:6 callmanager/f.c:10 2>&1"),
+		0);
+	ck_assert_msg(strstr(output, "others, the tests detect 1 (50%), and 1") != NULL, "%s",
+		      output);
+
+	ck_assert_int_eq(run(MUTATE "--seeds 7 2>&1"), 1);
 	ck_assert_msg(strstr(output, "exit status 2\nwhy\n") != NULL, "%s", output);
+}
+END_TEST
+
+START_TEST(mutate_fails_if_its_scope_names_code_that_is_gone)
+{
+	write_file("callmanager/f.c", mutated_tree[0][1]);
+	write_file("tests/mutation-scope.txt", "demo callmanager/g.c\n");
+	ck_assert_int_eq(run("scripts/mutate --list 2>&1"), 1);
+	ck_assert_msg(strstr(output, "no file matches callmanager/g.c") != NULL, "%s", output);
+	write_file("tests/mutation-scope.txt", "demo callmanager/f.c f\n  !g\n");
+	ck_assert_int_eq(run("scripts/mutate --list 2>&1"), 1);
+	ck_assert_msg(strstr(output, "no function in callmanager/f.c matches !g") != NULL, "%s",
+		      output);
 }
 END_TEST
 
@@ -656,10 +729,11 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_without_root_says_what_root_has_to_type),
 		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
 		SUITE_CASE(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci),
-		SUITE_CASE(mutate_finds_mutations_in_each_file_and_each_one_listed_as_equivalent),
+		SUITE_CASE(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent),
 		SUITE_LOOP(mutate_rejects_bad_options_before_it_builds, 0,
 			   sizeof(bad_mutate) / sizeof(bad_mutate[0])),
-		SUITE_CASE(mutate_reports_only_what_it_ran_and_shows_the_errors_of_explore),
+		SUITE_CASE(mutate_explores_each_mutation_with_the_seeds_that_reach_it),
+		SUITE_CASE(mutate_fails_if_its_scope_names_code_that_is_gone),
 		SUITE_CASE(lua_is_found_under_each_name_but_only_in_version_5_4),
 		SUITE_CASE(lint_selects_new_files_with_and_without_git),
 		SUITE_LOOP(setup_tells_why_packages_cannot_be_installed, 0,
