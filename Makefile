@@ -111,15 +111,21 @@ define archive
 $(1): $(call obj,$(2))
 $(call plain,$(1)): $(call plain_obj,$(2))
 endef
-$(LIB_common): $(call obj,$(SRC_common)) $(GEN_O) $B/gen/db_fresh.o
+$(LIB_common): $(call obj,$(SRC_common)) $(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o
 # The image of a new database; see common/db/db_fresh.h.
 $B/image/common.a: $(call obj,$(SRC_common)) $(GEN_O)
 $B/image/generate: $B/obj/common/db/image/main.o $B/image/common.a
 	$(LINK) -o $@ $^ $(LIBS)
 $B/gen/db_fresh.c: $B/image/generate
+# The codecs of the signals; see common/msg/codec.h.
+$B/image/codec: $(call obj,common/msg/generate/main.c common/msg/signal.c) $(GEN_O)
+	@mkdir -p $(@D)
+	$(LINK) -o $@ $^ $(LIBS)
+$B/gen/codec.c: $B/image/codec
+$B/gen/db_fresh.c $B/gen/codec.c:
 	$< >$@.new
 	@mv $@.new $@
-$B/gen/db_fresh.o: $B/gen/db_fresh.c
+$B/gen/db_fresh.o $B/gen/codec.o: %.o: %.c
 	$(CC) $(ALL_CFLAGS) -c -o $@ $<
 $(foreach part,sdl callmanager ctimanager sim,$(eval $(call archive,$(LIB_$(part)),$(SRC_$(part)))))
 $(eval $(call archive,$(LIB_client),$(SRC_cti)))
@@ -140,7 +146,7 @@ $B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	@rm $@.unchecked
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
-$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
+$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
 $B/libcti.a: $B/obj/libcti.o
 $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
 	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)

@@ -13,8 +13,6 @@
 #define PROCESSES_PER_PAGE 256
 #define STREAMS_MAX	   16
 #define CRASH_POINTS_MAX   8
-#define BLOCK_SMALL	   320 /* bytes of a queue block that is kept for reuse */
-#define BLOCKS_KEPT_MAX	   512
 
 struct tally {
 	int64_t value;
@@ -35,13 +33,15 @@ void arena_free(struct arena *a);
 /* NULL if the bytes are no such message, or too large when unpacked. */
 void *arena_unpack(struct arena *a, const ProtobufCMessageDescriptor *d, const uint8_t *bytes,
 		   size_t len);
+void *arena_unpack_signal(struct arena *a, const struct sdl_envelope *e);
 
 /* ---- queue.c: signals that wait ---- */
+struct slab;
 struct queued {
 	struct queued *next;
+	struct slab *slab;	      /* that holds it; NULL = it has its own allocation */
 	struct sdl_envelope envelope; /* bytes points behind the struct */
 	uint64_t session;	      /* of the link it came by; 0 = from within */
-	bool kept;		      /* its block is for reuse */
 	bool met;		      /* it has been at its points before it is handled */
 };
 struct queue {
@@ -50,7 +50,11 @@ struct queue {
 	uint32_t length;
 };
 struct queued *queued_new(struct sdl_program *p, const struct sdl_envelope *e);
+/* For a signal that may wait indefinitely. */
+struct queued *queued_new_saved(const struct sdl_envelope *e);
 void queued_free(struct sdl_program *p, struct queued *q);
+/* Frees the program's queues and their memory. */
+void queues_free(struct sdl_program *p);
 void queue_push(struct queue *queue, struct queued *q);
 struct queued *queue_pop(struct queue *queue);
 /* In front of all others. */
@@ -67,7 +71,8 @@ struct timer {
 	uint64_t order; /* ties are broken by the order of starting */
 	uint32_t index; /* in the heap */
 	uint16_t number;
-	bool met; /* as of struct queued */
+	uint8_t slack_ms; /* how late it may fire in real time */
+	bool met;	  /* as of struct queued */
 };
 /* The copy of the time spares a cache miss per comparison, which dominates with many phones. */
 struct timer_slot {
@@ -85,6 +90,8 @@ void timers_free(struct timers *timers);
 struct timer *timers_due(struct sdl_program *p);
 void timers_back(struct sdl_program *p, struct timer *t);
 int64_t timers_first(const struct timers *timers);
+/* The last moment to wake up, if each timer uses its slack. */
+int64_t timers_latest(const struct timers *timers);
 void timer_stop_all(struct sdl_process *process);
 
 /* ---- process.c ---- */
@@ -178,8 +185,8 @@ struct sdl_program {
 	struct sdl_process *current;
 	struct type_index *types[256];
 	struct queue queues[SIGNAL_CLASSES];
-	struct queued *spare; /* small blocks for reuse */
-	uint32_t blocks_kept; /* spare or in use */
+	struct slab *slabs[SIGNAL_CLASSES]; /* where each queue's next signal goes */
+	struct slab *spare;		    /* an empty one, or NULL */
 	struct timers timers;
 	struct arena arena;
 	struct links *links;
@@ -206,14 +213,6 @@ void program_enqueue(struct sdl_program *p, const struct sdl_envelope *e, uint64
 /* Queues a signal that the runtime itself makes. */
 void program_notify(struct sdl_program *p, struct sdl_pid to, struct sdl_pid from, uint16_t number,
 		    const void *msg);
-void program_note(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
-		  struct sdl_pid from, uint16_t number, uint16_t state, const void *payload,
-		  size_t len);
-void program_note_text(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
-		       const char *text);
-void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
-			   const struct sdl_envelope *e, uint16_t state);
-bool program_is_unrecorded(const struct sdl_program *p, struct sdl_pid pid);
 /* One more signal was handled. */
 void program_count_handled(struct sdl_program *p, uint16_t number);
 void program_alarm(struct sdl_program *p, enum alarm_id id, const struct alarm_param *params,
@@ -229,6 +228,16 @@ struct sdl_pid program_self(const struct sdl_program *p);
 /* sdl_program_each for the processes of one type. */
 void program_each_of(struct sdl_program *p, uint8_t type,
 		     void (*visit)(void *arg, struct sdl_process *process), void *arg);
+
+/* ---- note.c: writing the event log ---- */
+void program_note(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
+		  struct sdl_pid from, uint16_t number, uint16_t state, const void *payload,
+		  size_t len);
+void program_note_text(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
+		       const char *text);
+void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
+			   const struct sdl_envelope *e, uint16_t state);
+bool program_is_unrecorded(const struct sdl_program *p, struct sdl_pid pid);
 
 /* ---- send.c ---- */
 /* Sends an envelope made here to where it belongs: within, to a peer, a connection, a served type

@@ -114,7 +114,6 @@ static void free_processes(struct type_index *t)
 void sdl_program_destroy(struct sdl_program **program)
 {
 	struct sdl_program *p = *program;
-	struct queued *q;
 
 	if (!p)
 		return;
@@ -126,13 +125,7 @@ void sdl_program_destroy(struct sdl_program **program)
 			type_index_free(p->types[i]);
 			free(p->types[i]);
 		}
-	for (int k = 0; k < SIGNAL_CLASSES; k++)
-		while ((q = queue_pop(&p->queues[k])))
-			queued_free(p, q);
-	while ((q = p->spare)) {
-		p->spare = q->next;
-		free(q);
-	}
+	queues_free(p);
 	for (struct tally *t; (t = p->tallies); free(t))
 		HASH_DEL(p->tallies, t);
 	links_destroy(&p->links);
@@ -147,60 +140,6 @@ void sdl_program_destroy(struct sdl_program **program)
 }
 
 /* ---- record -------------------------------------------------------------------------------- */
-bool program_is_unrecorded(const struct sdl_program *p, struct sdl_pid pid)
-{
-	const struct type_index *t = p->types[pid.type];
-
-	return t && t->def->unrecorded && pid.node == p->config.node && pid.app == p->config.app;
-}
-
-static void note(struct sdl_program *p, struct sdl_record_entry *r, const void *payload, size_t len)
-{
-	if (p->crashed || p->unrecorded || program_is_unrecorded(p, r->to))
-		return;
-	r->node = p->config.node;
-	r->app = p->config.app;
-	r->time_ns = p->true_now;
-	r->seq = ++p->seq;
-	for (int k = 0; k < SIGNAL_CLASSES; k++)
-		r->depth[k] = (uint16_t)(p->queues[k].length < UINT16_MAX ? p->queues[k].length
-									  : UINT16_MAX);
-	sdl_record_append(p->config.record, r, payload, len);
-}
-
-void program_note(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
-		  struct sdl_pid from, uint16_t number, uint16_t state, const void *payload,
-		  size_t len)
-{
-	struct sdl_record_entry r = { .kind = (uint8_t)kind,
-				      .to = to,
-				      .from = from,
-				      .number = number,
-				      .state = state,
-				      .tag = p->tag };
-
-	note(p, &r, payload, len);
-}
-
-void program_note_text(struct sdl_program *p, enum sdl_record_kind kind, struct sdl_pid to,
-		       const char *text)
-{
-	program_note(p, kind, to, to, 0, 0, text, strlen(text));
-}
-
-void program_note_envelope(struct sdl_program *p, enum sdl_record_kind kind,
-			   const struct sdl_envelope *e, uint16_t state)
-{
-	struct sdl_record_entry r = { .kind = (uint8_t)kind,
-				      .to = e->to,
-				      .from = e->from,
-				      .number = e->number,
-				      .state = state,
-				      .tag = e->tag };
-
-	note(p, &r, e->bytes, e->len);
-}
-
 void program_alarm(struct sdl_program *p, enum alarm_id id, const struct alarm_param *params,
 		   size_t n)
 {
@@ -338,7 +277,7 @@ static bool run(struct sdl_process *process, const struct sdl_row *row,
 
 static void save(struct sdl_process *process, const struct sdl_envelope *e, uint64_t session)
 {
-	struct queued *q = queued_new(process->type->program, e);
+	struct queued *q = queued_new_saved(e);
 
 	q->session = session;
 	if (!process->saved) {
@@ -387,7 +326,7 @@ static bool deliver(struct sdl_program *p, const struct sdl_envelope *e, uint64_
 		save(process, e, session);
 		return true;
 	}
-	sig.msg = arena_unpack(&p->arena, signal_def(e->number)->message, e->bytes, e->len);
+	sig.msg = arena_unpack_signal(&p->arena, e);
 	if (!sig.msg) {
 		program_note_envelope(p, SDL_REC_MALFORMED, e, process->state);
 		arena_reset(&p->arena);
@@ -507,7 +446,7 @@ void sdl_program_flush(struct sdl_program *p)
 
 int64_t sdl_program_deadline(const struct sdl_program *p)
 {
-	int64_t timer = timers_first(&p->timers);
+	int64_t timer = p->config.real_time ? timers_latest(&p->timers) : timers_first(&p->timers);
 	int64_t link = links_deadline(p->links);
 
 	for (int k = 0; k < SIGNAL_CLASSES; k++)

@@ -1,55 +1,94 @@
-/* Queues of packed signals. A number of blocks of the common size is kept for reuse; what a burst
- * needs more is as large as its signals, and given back for the processes that it made. */
+/* Queues of packed signals. The signals of one class are stored consecutively in slabs. They leave
+ * in about the order in which they came, so a slab is soon empty and can be used again. */
 #include "sdl/core/core.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static bool is_small(uint32_t len)
+#define SLAB_SIZE   8192
+#define IN_SLAB_MAX (SLAB_SIZE / 2)
+
+struct slab {
+	uint32_t used;
+	uint16_t signals; /* that have not been freed */
+	uint8_t klass;
+	_Alignas(8) uint8_t bytes[SLAB_SIZE];
+};
+
+static void *must_malloc(size_t size)
 {
-	return sizeof(struct queued) + len <= BLOCK_SMALL;
+	void *block = malloc(size);
+
+	if (!block)
+		abort();
+	return block;
 }
 
-static struct queued *block_new(struct sdl_program *p, uint32_t len)
+static struct queued *fill(struct queued *q, struct slab *slab, const struct sdl_envelope *e)
 {
-	struct queued *q = p->spare;
-	bool kept = is_small(len) && (q || p->blocks_kept < BLOCKS_KEPT_MAX);
-
-	if (kept && q) {
-		p->spare = q->next;
-		return q;
-	}
-	q = malloc(kept ? BLOCK_SMALL : sizeof *q + len);
-	if (!q)
-		abort();
-	q->kept = kept;
-	p->blocks_kept += kept;
+	q->next = NULL;
+	q->slab = slab;
+	q->session = 0;
+	q->met = false;
+	q->envelope = *e;
+	q->envelope.bytes = (uint8_t *)(q + 1);
+	if (e->len)
+		memcpy(q + 1, e->bytes, e->len);
 	return q;
+}
+
+struct queued *queued_new_saved(const struct sdl_envelope *e)
+{
+	return fill(must_malloc(sizeof(struct queued) + e->len), NULL, e);
 }
 
 struct queued *queued_new(struct sdl_program *p, const struct sdl_envelope *e)
 {
-	struct queued *q = block_new(p, e->len);
-	uint8_t *bytes = (uint8_t *)(q + 1);
+	const uint32_t size = ((uint32_t)sizeof(struct queued) + e->len + 7) & ~7u;
+	const uint8_t klass = signal_def(e->number)->klass;
+	struct slab *slab = p->slabs[klass];
 
-	q->next = NULL;
-	q->session = 0;
-	q->met = false;
-	q->envelope = *e;
-	q->envelope.bytes = bytes;
-	if (e->len)
-		memcpy(bytes, e->bytes, e->len);
-	return q;
+	if (size > IN_SLAB_MAX)
+		return queued_new_saved(e);
+	if (!slab || slab->used + size > SLAB_SIZE) { /* its last signal frees the full one */
+		slab = p->slabs[klass] = p->spare ? p->spare : must_malloc(sizeof *slab);
+		p->spare = NULL;
+		slab->used = slab->signals = 0;
+		slab->klass = klass;
+	}
+	slab->used += size;
+	slab->signals++;
+	return fill((struct queued *)(void *)(slab->bytes + slab->used - size), slab, e);
 }
 
 void queued_free(struct sdl_program *p, struct queued *q)
 {
-	if (!q->kept) {
+	struct slab *slab = q->slab;
+
+	if (!slab) {
 		free(q);
 		return;
 	}
-	q->next = p->spare;
-	p->spare = q;
+	if (--slab->signals)
+		return;
+	if (slab == p->slabs[slab->klass])
+		slab->used = 0;
+	else if (!p->spare)
+		p->spare = slab;
+	else
+		free(slab);
+}
+
+void queues_free(struct sdl_program *p)
+{
+	struct queued *q;
+
+	for (int k = 0; k < SIGNAL_CLASSES; k++) {
+		while ((q = queue_pop(&p->queues[k])))
+			queued_free(p, q);
+		free(p->slabs[k]);
+	}
+	free(p->spare);
 }
 
 void queue_push(struct queue *queue, struct queued *q)

@@ -7,6 +7,8 @@
 #include "common/base/hash.h"
 
 #define ATTEMPTS_MAX 4
+#define CACHE_LINE   64
+#define PREFETCH     1024 /* bytes ahead of the writer */
 #define ALIGN(n)     (((n) + 7) & ~(size_t)7)
 /* More than any entry has: its payload is a signal or a text. */
 #define COPY_MAX (SDL_FRAME_MAX + sizeof(struct sdl_record_entry))
@@ -97,36 +99,63 @@ static bool has_place(struct sdl_record *r, size_t at, size_t len)
 	return upto <= r->reserved || r->reserve(r, upto);
 }
 
+/* Entries do not wrap: the rest of the ring is skipped. */
+static uint64_t skip_rest(struct sdl_record *r, uint64_t head)
+{
+	struct record_ring *ring = r->ring;
+	const size_t at = head & (ring->size - 1);
+	const size_t pad = ring->size - at;
+	const struct sdl_record_entry skip = { .len = (uint32_t)pad, .kind = 0 };
+
+	make_room(ring, head, pad);
+	if (!r->mapped)
+		memset(ring->bytes + at, 0, pad);
+	memcpy(ring->bytes + at, &skip, pad < sizeof skip ? 8 : sizeof skip);
+	atomic_store_explicit(&ring->head, head + pad, memory_order_release);
+	return head + pad;
+}
+
+struct sdl_record_entry *record_begin(struct sdl_record *r, const void *payload, size_t payload_len)
+{
+	struct record_ring *ring = r->ring;
+	struct sdl_record_entry *e;
+	const size_t len = ALIGN(sizeof *e + payload_len);
+	uint64_t head = atomic_load_explicit(&ring->head, memory_order_relaxed);
+
+	if (!has_place(r, head & (ring->size - 1), len))
+		head = skip_rest(r, head);
+	make_room(ring, head, len);
+	e = (void *)(ring->bytes + (head & (ring->size - 1)));
+	/* The ring is larger than the CPU's caches. */
+	for (size_t ahead = 0; ahead < len; ahead += CACHE_LINE)
+		__builtin_prefetch(ring->bytes + ((head + PREFETCH + ahead) & (ring->size - 1)), 1);
+	memset((unsigned char *)e + len - 8, 0, 8); /* the padding */
+	e->len = (uint32_t)len;
+	e->payload_len = (uint32_t)payload_len;
+	if (payload_len)
+		memcpy(e->payload, payload, payload_len);
+	return e;
+}
+
+void record_commit(struct sdl_record *r, const struct sdl_record_entry *entry, bool hashed)
+{
+	struct record_ring *ring = r->ring;
+	const uint64_t head = atomic_load_explicit(&ring->head, memory_order_relaxed);
+
+	if (hashed && (entry->kind == SDL_REC_SIGNAL || entry->kind == SDL_REC_IN))
+		ring->hash = chain(ring->hash, entry, entry->payload);
+	atomic_store_explicit(&ring->head, head + entry->len, memory_order_release);
+}
+
 void sdl_record_append(struct sdl_record *r, struct sdl_record_entry *entry, const void *payload,
 		       size_t payload_len)
 {
-	struct record_ring *ring = r->ring;
-	size_t len = ALIGN(sizeof *entry + payload_len);
-	uint64_t head = atomic_load_explicit(&ring->head, memory_order_relaxed);
-	size_t at = head & (ring->size - 1);
-	size_t pad = has_place(r, at, len) ? 0 : ring->size - at;
-	unsigned char *place;
+	struct sdl_record_entry *e = record_begin(r, payload, payload_len);
 
-	make_room(ring, head, len + pad);
-	if (pad) { /* entries do not wrap: the rest of the ring is skipped */
-		struct sdl_record_entry skip = { .len = (uint32_t)pad, .kind = 0 };
-
-		if (!r->mapped)
-			memset(ring->bytes + at, 0, pad);
-		memcpy(ring->bytes + at, &skip, pad < sizeof skip ? 8 : sizeof skip);
-		head += pad;
-		at = 0;
-	}
-	entry->len = (uint32_t)len;
-	entry->payload_len = (uint32_t)payload_len;
-	place = ring->bytes + at;
-	memcpy(place, entry, sizeof *entry);
-	if (payload_len)
-		memcpy(place + sizeof *entry, payload, payload_len);
-	memset(place + sizeof *entry + payload_len, 0, len - sizeof *entry - payload_len);
-	if (entry->kind == SDL_REC_SIGNAL || entry->kind == SDL_REC_IN)
-		ring->hash = chain(ring->hash, entry, payload);
-	atomic_store_explicit(&ring->head, head + len, memory_order_release);
+	entry->len = e->len;
+	entry->payload_len = e->payload_len;
+	memcpy(e, entry, sizeof *entry);
+	record_commit(r, e, true);
 }
 
 uint64_t sdl_record_hash(const struct sdl_record *r)

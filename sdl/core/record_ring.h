@@ -38,4 +38,10 @@ size_t record_ring_size(size_t size);
 void record_ring_init(struct record_ring *ring, size_t size);
 struct sdl_record *record_over(struct record_ring *ring, size_t mapped);
 
+/* Starts an entry in the ring with its lengths and payload. The caller sets all other fields and
+ * then commits it, which makes it visible to readers. `hashed` includes it in the trace hash. */
+struct sdl_record_entry *record_begin(struct sdl_record *r, const void *payload,
+				      size_t payload_len);
+void record_commit(struct sdl_record *r, const struct sdl_record_entry *entry, bool hashed);
+
 #endif

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/quick_text.h"
+#include "common/msg/codec.h"
 #include "sdl/link/link.h"
 
 /* ---- asks ---------------------------------------------------------------------------------- */
@@ -93,12 +94,14 @@ bool sdl_link_up(const struct sdl_process *self, uint8_t node, uint16_t app)
 /* ---- sends --------------------------------------------------------------------------------- */
 int64_t sdl_pack(uint16_t number, const void *msg, uint8_t *buffer, size_t size)
 {
-	size_t len;
+	const uint8_t *end;
 
-	if (!msg || !signal_def(number))
+	if (!msg || number == SIG_NONE || number >= SIGNAL_COUNT)
 		return 0;
-	len = protobuf_c_message_get_packed_size(msg);
-	if (len > size)
+	end = msg_codecs[number].pack(msg, buffer, buffer + size);
+	if (end)
+		return end - buffer;
+	if (protobuf_c_message_get_packed_size(msg) > size)
 		return -1;
 	return (int64_t)protobuf_c_message_pack(msg, buffer);
 }

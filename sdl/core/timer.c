@@ -5,6 +5,13 @@
 
 #define CHILDREN 4
 
+/* In real time a timer may be late by this share of its duration, so that thousands of long timers
+ * do not each wake the program. */
+#define SLACK_DIVISOR 256
+#define SLACK_MAX_MS  20
+#define VISITS_MAX    16
+#define MS_NS	      INT64_C(1000000)
+
 static bool earlier(struct timer_slot a, struct timer_slot b)
 {
 	return a.at != b.at ? a.at < b.at : a.timer->order < b.timer->order;
@@ -86,6 +93,7 @@ void sdl_timer_start(struct sdl_process *self, uint16_t number, int64_t delay_ns
 	struct timers *ts = &self->type->program->timers;
 	struct timer **at = find(self, number);
 	struct timer *t = *at;
+	const int64_t slack_ms = delay_ns > 0 ? delay_ns / SLACK_DIVISOR / MS_NS : 0;
 
 	if (t) {
 		heap_remove(ts, t);
@@ -98,6 +106,7 @@ void sdl_timer_start(struct sdl_process *self, uint16_t number, int64_t delay_ns
 		*at = t;
 	}
 	t->at = self->type->program->now + (delay_ns > 0 ? delay_ns : 0);
+	t->slack_ms = (uint8_t)(slack_ms < SLACK_MAX_MS ? slack_ms : SLACK_MAX_MS);
 	t->met = false;
 	t->order = ++ts->started;
 	heap_insert(ts, t);
@@ -137,6 +146,30 @@ void timer_stop_all(struct sdl_process *process)
 int64_t timers_first(const struct timers *timers)
 {
 	return timers->length ? timers->heap[0].at : INT64_MAX;
+}
+
+/* `visits` bounds the work when very many timers expire together; they then get no slack. */
+static int64_t latest_below(const struct timers *ts, uint32_t index, int64_t latest, int *visits)
+{
+	int64_t own;
+
+	if (index >= ts->length || ts->heap[index].at >= latest)
+		return latest;
+	if (--*visits < 0)
+		return ts->heap[index].at;
+	own = ts->heap[index].at + ts->heap[index].timer->slack_ms * MS_NS;
+	if (own < latest)
+		latest = own;
+	for (uint32_t i = 1; i <= CHILDREN; i++)
+		latest = latest_below(ts, CHILDREN * index + i, latest, visits);
+	return latest;
+}
+
+int64_t timers_latest(const struct timers *timers)
+{
+	int visits = VISITS_MAX;
+
+	return latest_below(timers, 0, INT64_MAX, &visits);
 }
 
 struct timer *timers_due(struct sdl_program *p)

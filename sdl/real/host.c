@@ -397,11 +397,13 @@ static void post_terminate(struct sdl_real *r)
 }
 
 /* Marks what is ready. */
-static void look(struct sdl_real *r)
+static void look(struct sdl_real *r, int timeout_ms)
 {
 	struct epoll_event events[64];
-	int n = epoll_wait(r->epoll, events, 64, 0);
+	int n = epoll_wait(r->epoll, events, 64, timeout_ms);
 
+	if (n < 0) /* interrupted, as by SIGSTOP and SIGCONT */
+		n = epoll_wait(r->epoll, events, 64, 0);
 	for (int i = 0; i < n; i++)
 		((struct source *)events[i].data.ptr)->ready = true;
 }
@@ -430,14 +432,13 @@ static void arm(struct sdl_real *r)
 		at = conns_deadline(r);
 	if (r->lines.retry_at < at)
 		at = r->lines.retry_at;
-	if (at == r->timer_at)
+	/* Most deadlines only move later. One early wake-up costs less than following each move. */
+	if (at >= r->timer_at)
 		return;
 	r->timer_at = at;
-	if (at != INT64_MAX) {
-		at = at > 0 ? at : 1; /* 0 would disarm */
-		t.it_value.tv_sec = at / SECOND_NS;
-		t.it_value.tv_nsec = at % SECOND_NS;
-	}
+	at = at > 0 ? at : 1; /* 0 would disarm */
+	t.it_value.tv_sec = at / SECOND_NS;
+	t.it_value.tv_nsec = at % SECOND_NS;
 	timerfd_settime(r->timer.fd, TFD_TIMER_ABSTIME, &t, NULL);
 }
 
@@ -453,15 +454,16 @@ static bool work(struct sdl_real *r)
 	return steps == STEPS_PER_TURN;
 }
 
-bool sdl_real_dispatch(struct sdl_real *r)
+bool real_turn(struct sdl_real *r, bool wait)
 {
-	int64_t now = sdl_real_now();
 	bool left = false;
+	int64_t now;
 
 	if (r->ended)
 		return false;
+	look(r, wait ? -1 : 0);
+	now = sdl_real_now();
 	sdl_program_wake(r->program, now);
-	look(r);
 	drain(r);
 	if (r->control.source.ready)
 		control_read(r);
@@ -490,4 +492,9 @@ bool sdl_real_dispatch(struct sdl_real *r)
 		sdl_real_wakeup(r);
 	}
 	return !r->ended;
+}
+
+bool sdl_real_dispatch(struct sdl_real *r)
+{
+	return real_turn(r, false);
 }

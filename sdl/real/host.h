@@ -177,6 +177,8 @@ void real_unwatch(struct sdl_real *r, struct source *source);
 void real_fail(struct sdl_real *r, int status, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 struct sdl_pid real_self(const struct sdl_real *r, uint8_t type);
+/* sdl_real_dispatch(), optionally after waiting until there is something to do. */
+bool real_turn(struct sdl_real *r, bool wait);
 
 /* ---- monitor.c ---- */
 int monitor_open(struct sdl_real *r, struct monitor *m, void *watched);

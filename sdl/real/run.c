@@ -94,8 +94,10 @@ int sdl_real_run(struct sdl_real_options *o)
 	if (o->beside_open)
 		p[1].fd = o->beside_open(o->beside_arg, r);
 	control_release(r);
-	while (sdl_real_dispatch(r)) {
+	while (real_turn(r, p[1].fd < 0)) {
 		shrink(r, &last);
+		if (p[1].fd < 0) /* the turn itself waits, which saves a system call */
+			continue;
 		p[1].revents = 0;
 		poll(p, 2, -1);
 		if (p[1].revents)

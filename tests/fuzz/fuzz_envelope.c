@@ -1,5 +1,6 @@
 /* Envelopes as they come by datagrams and the control channel: read, unpacked, written into a
- * record, and rendered as a line of a trace. What was read is written the same. */
+ * record, and rendered as a line of a trace. What was read is written the same, and the
+ * generated codec agrees with protobuf-c. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,6 +8,7 @@
 #include "sdl/link/frame.h"
 #include "sdl/link/link_admin.h"
 #include "sdl/view/trace.h"
+#include "tests/fuzz/codec_check.h"
 #include "tests/fuzz/input.h"
 
 static const struct sdl_type *type_of(void *arg, uint16_t app, uint8_t number)
@@ -49,6 +51,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	    memcmp(again + ENVELOPE_HEADER, in.at + ENVELOPE_HEADER, e.len) != 0)
 		abort();
 	free(again);
+	if (codec_check(signal_def(e.number)->message, e.bytes, e.len) == CODEC_DIFFERS)
+		abort();
 	arena_init(&arena);
 	arena_unpack(&arena, signal_def(e.number)->message, e.bytes, e.len);
 	arena_reset(&arena);

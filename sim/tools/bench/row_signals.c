@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/base/hash.h"
+#include "common/msg/codec.h"
 #include "common/msg/messages.h"
 #include "sim/tools/bench/link.h"
 
@@ -253,27 +254,6 @@ int bench_row_virtual(struct bench *bench, struct sim_error *err)
 
 /* ---- encoding ------------------------------------------------------------------------ */
 
-/* Unpacking into memory that is thrown away as a whole, as programs do. */
-struct bump {
-	size_t used;
-	_Alignas(16) uint8_t bytes[8192];
-};
-
-static void *bump_alloc(void *data, size_t size)
-{
-	struct bump *b = data;
-	size_t at = b->used;
-
-	b->used = (at + size + 15) & ~(size_t)15;
-	return b->used <= sizeof(b->bytes) ? b->bytes + at : NULL;
-}
-
-static void bump_free(void *data, void *pointer)
-{
-	(void)data;
-	(void)pointer;
-}
-
 static void fill_event(CallEvent *e)
 {
 	static char device[] = "CTIP_100001", dn[] = "4000001", calling[] = "4000002";
@@ -292,21 +272,20 @@ static void fill_event(CallEvent *e)
 
 static double encoding_ns(uint32_t n, double *bare)
 {
-	static struct bump memory;
-	ProtobufCAllocator allocator = { bump_alloc, bump_free, &memory };
-	const struct signal_def *def = signal_def(SIG_CallStateChanged);
-	uint8_t packed[256], copied[256];
+	static _Alignas(8) uint8_t memory[8192], buffer[SDL_SIGNAL_MAX];
+	uint8_t packed[256] = { 0 }, copied[256];
 	int64_t len = 0, start, took;
 	CallEvent e;
 
 	fill_event(&e);
 	start = bench_cpu_ns();
 	for (uint32_t i = 0; i < n; i++) {
-		memory.used = 0;
+		struct msg_space space = { memory, memory + sizeof(memory) };
+
 		e.call_handle++;
-		len = sdl_pack(SIG_CallStateChanged, &e, packed, sizeof(packed));
+		len = sdl_pack(SIG_CallStateChanged, &e, buffer, sizeof(buffer));
 		if (len < 0 ||
-		    !protobuf_c_message_unpack(def->message, &allocator, (size_t)len, packed))
+		    !msg_codecs[SIG_CallStateChanged].unpack(buffer, buffer + len, &space))
 			return 0;
 	}
 	took = bench_cpu_ns() - start;
