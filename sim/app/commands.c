@@ -220,6 +220,15 @@ static uint32_t do_forwarded(struct sim_app *app, const AppCommand *m)
 		    : CTIERR_ASSOCIATED_LINE_NOT_OPEN;
 }
 
+static uint32_t do_mwi(struct sim_app *app, const AppCommand *m)
+{
+	uint64_t line = line_of(app, m);
+	bool on = !strcmp(m->verb, "mwi_on");
+
+	return line ? outcome(app, cti_line_set_message_waiting(app->cti, line, m->destination, on))
+		    : CTIERR_ASSOCIATED_LINE_NOT_OPEN;
+}
+
 static uint32_t do_autoaccept(struct sim_app *app, const AppCommand *m)
 {
 	uint64_t line = line_of(app, m);
@@ -412,6 +421,15 @@ static uint32_t do_dtmf(struct sim_app *app, const AppCommand *m)
 	return ask_to(app, m, IN(CONNECTED), cti_call_play_dtmf);
 }
 
+static uint32_t do_detect_dtmf(struct sim_app *app, const AppCommand *m)
+{
+	uint64_t call = call_of(app, m, TALKING);
+	bool on = !strcmp(text(m->destination), "on");
+
+	return call ? outcome(app, cti_call_detect_dtmf(app->cti, call, on))
+		    : CTIERR_CALLHANDLE_UNKNOWN_TO_LINECONTROL;
+}
+
 int sim_app_answer_media(struct sim_app *app, struct app_call *call)
 {
 	const struct app_device *device = sim_app_book_device(&app->book, call->device);
@@ -524,10 +542,13 @@ static const struct {
 	{ "park", do_park },
 	{ "dial", do_dial },
 	{ "dtmf", do_dtmf },
+	{ "detect_dtmf", do_detect_dtmf },
 	{ "unpark", do_unpark },
 	{ "pickup", do_pickup },
 	{ "forward", do_forward },
 	{ "forwarded", do_forwarded },
+	{ "mwi_on", do_mwi },
+	{ "mwi_off", do_mwi },
 	{ "autoaccept", do_autoaccept },
 	{ "passthrough", do_passthrough },
 	{ "setrtp", do_setrtp },

@@ -1,5 +1,6 @@
 /* Exploration: a seed means the same life each time; a known mistake is found, and shrinks to a
  * scenario that fails in the same way. */
+#include "callmanager/call/leg.h"
 #include "sim/tools/explore/explore_private.h"
 #include "tests/lib/suite.h"
 
@@ -89,6 +90,28 @@ START_TEST(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes)
 		plan_free(&plan);
 	}
 	ck_assert_msg(!missing_fault(), "no seed did %s", missing_fault());
+}
+END_TEST
+
+/* Independent random steps reach neither of these in thousands of seeds. */
+START_TEST(races_interrupt_transfers_and_the_release_of_a_call)
+{
+	const uint8_t *const locked = coverage.rows[0][CM_LINE_CDPC][LEG_TRANSFER_REQUEST];
+	const uint8_t *const released = coverage.rows[0][CM_LINE_CDPC][LEG_RELEASE_REQUEST];
+	bool reached = false;
+
+	for (uint64_t seed = 1; seed <= 1000 && !reached; seed++) {
+		struct trial t = { .plan = &plan, .coverage = &coverage };
+
+		draw(&plan, seed);
+		if (strstr(plan.source, "Maximum Hold Duration Timer"))
+			trial_run(&t);
+		plan_free(&plan);
+		ck_assert_msg(!t.breach.broken, "seed %llu: %s", (unsigned long long)seed,
+			      t.breach.text);
+		reached = locked[SIG_CcHoldInd] && released[SIG_CtiLineCallRedirectReq];
+	}
+	ck_assert(reached);
 }
 END_TEST
 
@@ -304,6 +327,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(a_seed_is_the_same_life_each_time_looked_at_or_not),
 		SUITE_CASE(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes),
+		SUITE_CASE(races_interrupt_transfers_and_the_release_of_a_call),
 		SUITE_CASE(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lines),
 		SUITE_CASE(a_variation_of_a_seed_is_another_run_and_is_reproducible),
 		SUITE_CASE(the_scenarios_of_fixed_bugs_pass),

@@ -66,6 +66,8 @@ static void draw_apps(struct plan_drawn *d)
 	prng_key(&dice, p->seed, "explore", "applications");
 	prng_key(&extended, p->seed, "explore", "extended providers");
 	p->apps_n = plan_weighted(&dice, d->redundant ? sharing : counts, 4);
+	if (d->races)
+		p->apps_n = 1;
 	for (size_t i = 0; i < p->apps_n; i++) {
 		struct plan_app *a = &p->apps[i];
 		unsigned first = plan_roll(&dice, d->nodes);
@@ -101,6 +103,10 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	d.redundant = plan_chance(&dice, d.shipped ? 50 : 70) && !plan_seed_has_outside(seed);
 	d.crashes_only = plan_chance(&dice, d.redundant ? 50 : 20);
 	d.unchanged = plan_chance(&dice, d.crashes_only ? 60 : 20);
+	d.races = plan_chance(&dice, 65) && !d.redundant && !d.shipped &&
+		  !plan_seed_has_outside(seed) && !plan_seed_is_realistic(seed);
+	if (d.races)
+		plan->speed = 10;
 	if (plan_cluster(&d, err) < 0)
 		return -1;
 	draw_apps(&d);

@@ -35,6 +35,8 @@ static void write_group(struct plan_drawn *d, FILE *f, unsigned number)
 	char *rest = nodes;
 
 	plan_members(d, &d->dice, nodes, sizeof(nodes));
+	if (d->races) /* so that the node of each device is known */
+		snprintf(nodes, sizeof(nodes), "ccm%u", number);
 	fprintf(f, "\t\tg%u = {", number);
 	for (char *name; (name = strtok_r(rest, ",", &rest)); between = ",")
 		fprintf(f, "%s \"%s\"", between, name);
@@ -75,7 +77,7 @@ static void write_line(struct plan_drawn *d, FILE *f, unsigned dn, bool phone)
 	if (plan_chance(&d->dice, 30))
 		fprintf(f, ", ring = %u", 5 + plan_roll(&d->dice, 60));
 	/* One draw a statement: compilers differ in which argument they evaluate first. */
-	if (phone && plan_chance(&d->dice, 30)) {
+	if (phone && plan_chance(&d->dice, d->races ? 60 : 30)) {
 		unsigned trigger = 1 + plan_roll(&d->dice, 2);
 
 		fprintf(f, ", max_calls = %u, busy_trigger = %u", 2 + plan_roll(&d->dice, 2),
@@ -104,8 +106,10 @@ static void write_device(struct plan_drawn *d, FILE *f, const char *name, unsign
 {
 	bool speaks_sip = sip && plan_chance(sip, 50);
 	unsigned second = plan_dialing_second(d, dn);
+	/* For races, each user has all devices, and the nodes get them in turn. */
+	unsigned pool = d->races ? d->user_devices_n[0] % d->nodes : plan_roll(&d->dice, 2);
 
-	fprintf(f, "\t\t{ \"%s\", pool = \"p%u\"", name, 1 + plan_roll(&d->dice, 2));
+	fprintf(f, "\t\t{ \"%s\", pool = \"p%u\"", name, 1 + pool);
 	fprintf(f, second && !speaks_sip ? ", lines = { { " : ", ");
 	write_line(d, f, dn, phone);
 	if (second && !speaks_sip)
@@ -118,7 +122,8 @@ static void write_device(struct plan_drawn *d, FILE *f, const char *name, unsign
 		fprintf(f, ", encrypted = true");
 	fprintf(f, " },\n");
 	for (unsigned u = 0; u < d->users; u++)
-		if (plan_chance(&d->dice, (phone ? 50u : 80u) + (d->redundant ? 15 : 0)))
+		if (plan_chance(&d->dice, (phone ? 50u : 80u) + (d->redundant ? 15 : 0)) ||
+		    d->races)
 			snprintf(d->user_devices[u][d->user_devices_n[u]++], 20, "%s", name);
 }
 
@@ -133,7 +138,7 @@ static void write_devices(struct plan_drawn *d, FILE *f)
 	bool some = plan_chance(&shared, 30);
 
 	prng_key(&sip, d->plan->seed, "explore", "sip phones");
-	bool sips = plan_chance(&sip, 40);
+	bool sips = plan_chance(&sip, d->races ? 80 : 40);
 
 	fprintf(f,
 		"\tdial_rules = { plan = { \"1... 0\", \"5... 0\", \"6... 0\", \"77. 2\" } },\n");
@@ -141,6 +146,8 @@ static void write_devices(struct plan_drawn *d, FILE *f)
 	for (unsigned i = 0; i < d->phones; i++) {
 		bool shares = plan_chance(&shared, 50) && some && i > 0;
 
+		if (d->races)
+			shares = i == 1;
 		snprintf(name, sizeof(name), "SEP%012u", i + 1);
 		write_device(d, f, name, shares ? 1001 : 1001 + i, true, sips ? &sip : NULL);
 	}
@@ -149,7 +156,7 @@ static void write_devices(struct plan_drawn *d, FILE *f)
 	fprintf(f, "\t},\n\tports = {\n");
 	for (unsigned i = 0; i < d->ports; i++) {
 		snprintf(name, sizeof(name), "CTIP_%u", 6001 + i);
-		write_device(d, f, name, 6001 + i, false, NULL);
+		write_device(d, f, name, d->races && some && i ? 1001 : 6001 + i, false, NULL);
 	}
 	plan_shipped_devices(d, f, SIM_PORT);
 	fprintf(f, "\t},\n\troute_points = {\n");
@@ -220,6 +227,25 @@ static void write_park_parameters(struct plan_drawn *d, FILE *f)
 		fprintf(f, "\t\t[\"Auto Call Pickup Enabled\"] = true,\n");
 }
 
+/* No limit gets in the way of the calls, and their timers are short. */
+static void write_race_settings(struct plan_drawn *d, FILE *f)
+{
+	fprintf(f,
+		"\tline_groups = { { \"lg1\", algorithm = \"%s\", members = { \"%u\", \"%u\" } } "
+		"},\n",
+		plan_chance(&d->dice, 75) ? "broadcast" : "circular", 999 + d->phones,
+		1000 + d->phones);
+	fprintf(f, "\thunt_lists = { { \"hl1\", group = \"g1\", line_groups = { \"lg1\" } } },\n"
+		   "\thunt_pilots = { { \"7100\", hunt_list = \"hl1\" } },\n\tparameters = {\n");
+	fprintf(f, "\t\t[\"Call Park Reversion Timer\"] = %u,\n", PLAN_RACE_TIMER_S);
+	fprintf(f, "\t\t[\"Maximum Hold Duration Timer\"] = %u,\n", PLAN_RACE_TIMER_S / 60);
+	fprintf(f, "\t\t[\"Maximum Call Duration Timer\"] = %u,\n", 2 * PLAN_RACE_TIMER_S / 60);
+	if (plan_chance(&d->dice, 50))
+		fprintf(f, "\t\t[\"Auto Call Pickup Enabled\"] = true,\n");
+	plan_security_parameters(d, f);
+	fprintf(f, "\t},\n");
+}
+
 static void write_parameters(struct plan_drawn *d, FILE *f)
 {
 	fprintf(f, "\tparameters = {\n");
@@ -268,6 +294,13 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	plan_security(d);
 	plan_hunting(d);
 	plan_outside(d);
+	if (d->races) {
+		d->nodes = 2 + plan_roll(&d->dice, 2);
+		d->phones = PLAN_RACE_PHONES;
+		d->ports = PLAN_RACE_PORTS;
+		d->points = 0;
+		d->partitions = d->hunting = false;
+	}
 	fprintf(f, "return {\n\tnodes = {");
 	for (unsigned i = 1; i <= d->nodes; i++)
 		fprintf(f,
@@ -277,14 +310,20 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	fprintf(f, " },\n\tgroups = {\n");
 	write_group(d, f, 1);
 	write_group(d, f, 2);
-	fprintf(f, "\t},\n\tpools = { p1 = \"g1\", p2 = \"g2\" },\n");
+	if (d->races && d->nodes == 3)
+		write_group(d, f, 3);
+	fprintf(f, "\t},\n\tpools = { p1 = \"g1\", p2 = \"g2\"%s },\n",
+		d->races && d->nodes == 3 ? ", p3 = \"g3\"" : "");
 	plan_sites(d, f);
 	plan_dialing_tables(d, f);
 	write_devices(d, f);
 	plan_outside_trunks(d, f);
 	write_features(d, f);
 	write_users(d, f);
-	write_parameters(d, f);
+	if (d->races)
+		write_race_settings(d, f);
+	else
+		write_parameters(d, f);
 	if (plan_seed_is_realistic(d->plan->seed))
 		fputs("\trealistic = true,\n", f);
 	plan_shipped_apps(d, f);

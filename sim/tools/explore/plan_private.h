@@ -17,6 +17,7 @@ struct plan_drawn {
 	bool redundant;	   /* the seed concentrates on failover; see plan_episode.c */
 	bool crashes_only; /* nothing is frozen, cut or slow, so causes and timers can be checked */
 	bool unchanged;	   /* no administrator acts */
+	bool races;	   /* the seed consists of races; see plan_race.c */
 	unsigned nodes, phones, ports, points, users;
 	char user_devices[2][24][20];
 	unsigned user_devices_n[2];
@@ -198,6 +199,11 @@ void plan_app_begin(struct plan_steps *s, const struct plan_app *a);
 void plan_app_opens(struct plan_steps *s, const struct plan_app *a, const char *device);
 /* One of the requests that open, close or configure a device, by that application. */
 void plan_app_configures(struct plan_steps *s, const struct plan_app *a, const char *device);
+/* plan_race.c. The first two phones share a line, and the last two are a line group. */
+#define PLAN_RACE_PHONES  6
+#define PLAN_RACE_PORTS	  2
+#define PLAN_RACE_TIMER_S 60 /* until a parked call reverts or a held one ends */
+void plan_races(struct plan_steps *s);
 /* plan_episode.c */
 plan_act plan_episode;
 bool plan_is_redundant(const struct plan_steps *s);

@@ -64,6 +64,7 @@ void plan_security_groups(const struct plan_drawn *d, FILE *f, unsigned user)
 void plan_security_app(const struct plan_drawn *d, size_t app)
 {
 	static const char *const keys[] = { "user1", "user2", "nobody" };
+	const bool sound = d->redundant || d->races; /* these seeds need their applications */
 	struct plan_app *a = &d->plan->apps[app];
 	struct prng dice;
 	char stream[32];
@@ -74,9 +75,9 @@ void plan_security_app(const struct plan_drawn *d, size_t app)
 	own = plan_roll(&dice, 100);
 	other = plan_roll(&dice, 100);
 	which = plan_roll(&dice, 3);
-	if (own < (d->secure && d->guarded[a->user[4] - '1'] ? (d->redundant ? 100u : 80u) : 30u))
+	if (own < (d->secure && d->guarded[a->user[4] - '1'] ? (sound ? 100u : 80u) : 30u))
 		memcpy(a->key, a->user, sizeof(a->key));
-	if (d->redundant)
+	if (sound)
 		return;
 	if (other < 8)
 		snprintf(a->key, sizeof(a->key), "%s", keys[which]);

@@ -125,6 +125,10 @@ void plan_steps(struct plan_drawn *d)
 
 	prng_key(&s.dice, d->plan->seed, "explore", "steps");
 	name_programs(&s);
+	if (d->races) {
+		plan_races(&s);
+		return;
+	}
 	draw_weights(&s, weights);
 	for (size_t i = 0; i < d->plan->apps_n; i++)
 		plan_app_begin(&s, &d->plan->apps[i]);
