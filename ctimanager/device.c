@@ -421,16 +421,6 @@ struct call *ctim_device_call(const struct device *d, uint32_t ci)
 	return NULL;
 }
 
-static void take_text(char **to, const char *text)
-{
-	if (!text || (*to && !strcmp(*to, text)))
-		return;
-	free(*to);
-	*to = strdup(text);
-	if (!*to)
-		abort();
-}
-
 struct call *ctim_device_note_call(struct device *d, const CtiCallNotify *n)
 {
 	struct call *c = ctim_device_call(d, n->ci);
@@ -454,22 +444,14 @@ struct call *ctim_device_note_call(struct device *d, const CtiCallNotify *n)
 		c->reason = n->reason;
 	if (n->has_outgoing)
 		c->outgoing = n->outgoing;
-	take_text(&c->calling, n->calling);
-	take_text(&c->called, n->called);
-	take_text(&c->original_called, n->original_called);
-	take_text(&c->last_redirecting, n->last_redirecting);
-	msg_keep_details(&c->details, n);
+	msg_keep_parties(&c->parties, n);
 	return c;
 }
 
 void ctim_device_remove_call(struct device *d, struct call *c)
 {
 	DL_DELETE(d->calls, c);
-	free(c->calling);
-	free(c->called);
-	free(c->original_called);
-	free(c->last_redirecting);
-	msg_keep_details(&c->details, NULL);
+	msg_free_parties(&c->parties);
 	free(c);
 }
 

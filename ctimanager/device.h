@@ -101,10 +101,9 @@ struct call {
 	CtiCallState state;
 	FeatureReason reason;
 	bool outgoing;
-	bool remote;		/* another device of the shared line has it */
-	bool preserved;		/* CAL-02 */
-	CtiCallNotify *details; /* see call_details.h */
-	char *calling, *called, *original_called, *last_redirecting;
+	bool remote;	/* another device of the shared line has it */
+	bool preserved; /* CAL-02 */
+	struct msg_parties parties;
 	struct call *prev, *next;
 };
 

@@ -226,25 +226,27 @@ static CallEvent call_event(const struct device *d, const struct call *c,
 	e.cause = notify ? notify->cause : 0;
 	e.has_reason = c->reason != FEATURE_REASON__REASON_NONE;
 	e.reason = c->reason;
-	e.calling = c->calling;
-	e.called = c->called;
-	e.original_called = c->original_called;
-	e.last_redirecting = c->last_redirecting;
+	e.calling = c->parties.calling;
+	e.called = c->parties.called;
+	e.original_called = c->parties.original_called;
+	e.last_redirecting = c->parties.last_redirecting;
 	e.has_outgoing = true;
 	e.outgoing = c->outgoing;
 	e.has_remote = e.remote = c->remote;
-	if (c->details) {
-		msg_put_details(&e, c->details);
-		e.has_consult_of = c->details->has_consult_of;
-		e.consult_of = ctim_device_call_handle(d, c->details->consult_of);
+	if (c->parties.details) {
+		msg_put_details(&e, c->parties.details);
+		e.has_consult_of = c->parties.details->has_consult_of;
+		e.consult_of = ctim_device_call_handle(d, c->parties.details->consult_of);
 	}
 	return e;
 }
 
 static void send_call(struct sdl_process *self, enum cti_audience audience, uint16_t event,
-		      const struct call *c, CallEvent e, const struct opener *o,
+		      const struct call *c, const CtiCallNotify *notify, const struct opener *o,
 		      const struct line_user *u)
 {
+	CallEvent e = call_event(sdl_data(self), c, notify);
+
 	e.line_handle = u->handle;
 	/* Cisco's TSP shows a preserved call as disconnected, so tapi32.dll must know of it. */
 	if (o->tapi && c->preserved && e.state == CTI_CALL_STATE__CONNECTED) {
@@ -262,15 +264,14 @@ void ctim_device_tell_snapshot(struct sdl_process *self, const struct opener *o,
 
 	for (const struct call *c = d->calls; c; c = c->next)
 		if (c->line == u->line && !c->fresh)
-			send_call(self, CTI_TO_ALL, SIG_ExistingCall, c, call_event(d, c, NULL), o,
-				  u);
+			send_call(self, CTI_TO_ALL, SIG_ExistingCall, c, NULL, o, u);
 	completed.line_handle = u->handle;
 	completed.device = d->name;
 	completed.dn = u->line->dn;
 	send_event(self, o, SIG_ExistingCallCompleted, &completed);
 	for (const struct call *c = d->calls; c; c = c->next)
 		if (c->line == u->line && c->fresh)
-			send_call(self, CTI_TO_ALL, SIG_NewCall, c, call_event(d, c, NULL), o, u);
+			send_call(self, CTI_TO_ALL, SIG_NewCall, c, NULL, o, u);
 }
 
 void ctim_device_tell_line_in_service(struct sdl_process *self, struct opener *o,
@@ -387,13 +388,12 @@ void ctim_device_tell_call(struct sdl_process *self, enum cti_audience audience,
 			   const struct call *c, const CtiCallNotify *notify)
 {
 	const struct device *d = sdl_data(self);
-	CallEvent e = call_event(d, c, notify);
 
 	for (const struct opener *o = d->openers; o; o = o->next) {
 		const struct line_user *u = ctim_opener_line_of(o, c->line);
 
 		if (o->state == OPENER_OPEN && u && u->answered && !ctim_device_hidden(d, o))
-			send_call(self, audience, event, c, e, o, u);
+			send_call(self, audience, event, c, notify, o, u);
 	}
 }
 

@@ -4,6 +4,7 @@
 
 #include "common/base/quick_text.h"
 #include "common/base/same_text.h"
+#include "common/msg/clone.h"
 #include "common/sip/message.h"
 
 static void hide_number(struct cm_party *party)
@@ -79,4 +80,35 @@ CtiParty *cm_party_message(struct cm_party *party)
 	msg = cm_party_member(party);
 	msg->alerting_name = party->alerting_name[0] ? party->alerting_name : NULL;
 	return msg;
+}
+
+void cm_party_keep(struct cm_kept_party *kept, struct cm_party *party)
+{
+	memcpy(kept->number, party->number, sizeof kept->number);
+	free(kept->line);
+	kept->line = msg_clone(cm_party_message(party));
+}
+
+void cm_kept_party_set(struct cm_kept_party *kept, const char *number, const CtiParty *line)
+{
+	struct cm_party party;
+
+	cm_party_set(&party, number, line);
+	cm_party_keep(kept, &party);
+}
+
+void cm_kept_party_copy(struct cm_kept_party *kept, const struct cm_kept_party *from)
+{
+	cm_kept_party_set(kept, from->number, from->line);
+}
+
+void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts)
+{
+	struct cm_party party;
+
+	if (!parts)
+		return;
+	cm_party_set(&party, kept->number, kept->line);
+	cm_party_withhold(&party, parts);
+	cm_party_keep(kept, &party);
 }

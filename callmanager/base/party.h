@@ -41,4 +41,17 @@ CtiParty *cm_party_message(struct cm_party *party);
 /* For a list of conference members; never NULL. Points into the party. */
 CtiParty *cm_party_member(struct cm_party *party);
 
+/* A party as a leg stores it: ready for messages, and a tenth of the size. Starts out zeroed, and must
+ * not be copied by assignment. */
+struct cm_kept_party {
+	char number[CM_DN_SIZE];
+	CtiParty *line; /* a copy of cm_party_message(), or NULL */
+};
+
+void cm_party_keep(struct cm_kept_party *kept, struct cm_party *party);
+/* As cm_party_set(), but the arguments may point into the party. */
+void cm_kept_party_set(struct cm_kept_party *kept, const char *number, const CtiParty *line);
+void cm_kept_party_copy(struct cm_kept_party *kept, const struct cm_kept_party *from);
+void cm_kept_party_withhold(struct cm_kept_party *kept, unsigned parts);
+
 #endif

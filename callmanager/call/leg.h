@@ -77,8 +77,17 @@ struct leg_consult {
 	uint32_t held_ci; /* of the consult leg: the held call's; else 0 */
 };
 
+/* What is restored if a redirect that the peer has asked for fails. */
+struct leg_undo {
+	struct cm_kept_party original_called;
+	struct cm_kept_party last_redirecting;
+	char presented[CM_DN_SIZE];
+	uint8_t hops;
+	FeatureReason reason;
+};
+
 struct leg {
-	CcLegInit *is; /* own copy */
+	CcLegInit *is; /* from msg_clone() */
 	struct sdl_pid device;
 	struct sdl_pid peer;
 	uint8_t target;	 /* node to which a set-up is under way, 0 = none */
@@ -123,24 +132,20 @@ struct leg {
 	struct sdl_pid unparker;
 	uint32_t unpark_async;
 	char digits[CM_DN_SIZE]; /* dialled, or the destination being tried */
-	struct cm_party calling;
-	struct cm_party called;
-	struct cm_party original_called;
-	struct cm_party last_redirecting;
+	struct cm_kept_party calling;
+	struct cm_kept_party called;
+	struct cm_kept_party original_called;
+	struct cm_kept_party last_redirecting;
 	/* What others see in place of the line's own number, if that was changed at a redirect, or
-	 * by a pattern; and before the redirect under way. */
+	 * by a pattern. */
 	char presented[CM_DN_SIZE];
-	char presented_before[CM_DN_SIZE];
-	struct cm_party original_called_before;
-	struct cm_party last_redirecting_before;
-	FeatureReason reason_before;
-	uint8_t hops_before;
-	CcRoute *route;	      /* own copy, while a set-up to a trunk is under way */
-	CcMembers *members;   /* own copy; NULL: not in a conference */
-	CcLineCall line_call; /* id 0: the call began with this leg */
-	bool awaits_take;     /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
-	bool taken;	      /* it ends because another device of the line continues the call */
-	bool passed_over;     /* it ends because its hunt list moves on */
+	struct leg_undo *undo; /* NULL unless the peer has asked for a redirect */
+	CcRoute *route;	       /* own copy, while a set-up to a trunk is under way */
+	CcMembers *members;    /* own copy; NULL: not in a conference */
+	CcLineCall line_call;  /* id 0: the call began with this leg */
+	bool awaits_take;      /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
+	bool taken;	       /* it ends because another device of the line continues the call */
+	bool passed_over;      /* it ends because its hunt list moves on */
 };
 
 static inline void leg_text(char to[CM_DN_SIZE], const char *from)
@@ -181,12 +186,12 @@ static inline bool leg_from_peer(const struct leg *leg, const struct sdl_signal 
 }
 
 /* Who is at the other side, as far as is known. */
-static inline struct cm_party *leg_far(struct leg *leg)
+static inline struct cm_kept_party *leg_far(struct leg *leg)
 {
 	return leg->outgoing ? &leg->called : &leg->calling;
 }
 
-static inline struct cm_party *leg_own(struct leg *leg)
+static inline struct cm_kept_party *leg_own(struct leg *leg)
 {
 	return leg->outgoing ? &leg->calling : &leg->called;
 }
@@ -256,6 +261,7 @@ sdl_handler leg_on_take, leg_on_taken, leg_on_taken_late;
 sdl_handler leg_on_redirect_by_peer;
 /* The peer could not be redirected: it stays the peer, all is as it was. Returns that state. */
 int leg_stay(struct sdl_process *self, uint32_t cause);
+void leg_forget_undo(struct leg *leg);
 /* Answers the peer's request to go on without it: 0, or why not (Q.850). */
 void leg_redirect_res(struct sdl_process *self, uint32_t cause);
 /* Asks the peer to go on without this leg; req says where to. */

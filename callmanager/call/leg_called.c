@@ -17,16 +17,19 @@ static void ring(struct sdl_process *self)
 
 static void take_parties(struct leg *leg, const CcSetup *setup)
 {
-	cm_party_set(&leg->calling, setup->calling, setup->calling_party);
-	leg_as_party(leg, &leg->called, setup->called, true);
-	text_copy(leg->called.pilot, sizeof leg->called.pilot, setup->pilot);
-	cm_party_set(&leg->last_redirecting, setup->last_redirecting,
-		     setup->last_redirecting_party);
+	struct cm_party called;
+
+	cm_kept_party_set(&leg->calling, setup->calling, setup->calling_party);
+	leg_as_party(leg, &called, setup->called, true);
+	text_copy(called.pilot, sizeof called.pilot, setup->pilot);
+	cm_party_keep(&leg->called, &called);
+	cm_kept_party_set(&leg->last_redirecting, setup->last_redirecting,
+			  setup->last_redirecting_party);
 	if (!setup->original_called_party && same_text(setup->original_called, setup->called))
-		leg->original_called = leg->called;
+		cm_party_keep(&leg->original_called, &called);
 	else
-		cm_party_set(&leg->original_called, setup->original_called,
-			     setup->original_called_party);
+		cm_kept_party_set(&leg->original_called, setup->original_called,
+				  setup->original_called_party);
 }
 
 int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
@@ -51,7 +54,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		take_parties(leg, setup);
 	ack.setup = setup->setup;
 	ack.dn = leg_own(leg)->number;
-	ack.party = cm_party_message(leg_own(leg));
+	ack.party = leg_own(leg)->line;
 	sdl_send(self, leg->peer, SIG_CcSetupAck, &ack);
 	if (setup->has_resume && setup->resume) {
 		sdl_send(self, leg->peer, SIG_CcConnectInd, NULL);

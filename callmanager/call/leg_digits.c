@@ -58,7 +58,7 @@ static int dial(struct sdl_process *self, const char *digits, bool complete)
 	if (complete && !leg_number_valid(leg->digits) &&
 	    (leg->digits[0] || hotline(self) == CM_HOTLINE_NONE))
 		return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
-	cm_party_set(&leg->called, leg->digits, NULL);
+	cm_kept_party_set(&leg->called, leg->digits, NULL);
 	leg_analyse(self, complete);
 	if (complete)
 		return LEG_CALL_PROCEEDING;
@@ -80,7 +80,7 @@ int leg_on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcDigits *in = sig->msg;
 
 	leg->withheld = (uint8_t)in->withheld;
-	cm_party_withhold(&leg->calling, leg->withheld);
+	cm_kept_party_withhold(&leg->calling, leg->withheld);
 	leg_media_set_offer(leg, in->offer);
 	return dial(self, in->digits, in->complete);
 }

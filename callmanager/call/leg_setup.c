@@ -122,16 +122,40 @@ void leg_redirect_res(struct sdl_process *self, uint32_t cause)
 	sdl_send(self, leg->peer, SIG_CcRedirectRes, &res);
 }
 
+void leg_forget_undo(struct leg *leg)
+{
+	if (!leg->undo)
+		return;
+	free(leg->undo->original_called.line);
+	free(leg->undo->last_redirecting.line);
+	free(leg->undo);
+	leg->undo = NULL;
+}
+
+static void save_undo(struct leg *leg, uint8_t hops)
+{
+	leg_forget_undo(leg);
+	leg->undo = calloc(1, sizeof *leg->undo);
+	if (!leg->undo)
+		abort();
+	leg_text(leg->undo->presented, leg->presented);
+	cm_kept_party_copy(&leg->undo->last_redirecting, &leg->last_redirecting);
+	cm_kept_party_copy(&leg->undo->original_called, &leg->original_called);
+	leg->undo->reason = leg->reason;
+	leg->undo->hops = hops;
+}
+
 int leg_stay(struct sdl_process *self, uint32_t cause)
 {
 	struct leg *leg = sdl_data(self);
 
 	leg->pickup = false;
-	leg_text(leg->presented, leg->presented_before);
-	leg->last_redirecting = leg->last_redirecting_before;
-	leg->original_called = leg->original_called_before;
-	leg->reason = leg->reason_before;
-	leg->hops = leg->hops_before;
+	leg_text(leg->presented, leg->undo->presented);
+	cm_kept_party_copy(&leg->last_redirecting, &leg->undo->last_redirecting);
+	cm_kept_party_copy(&leg->original_called, &leg->undo->original_called);
+	leg->reason = leg->undo->reason;
+	leg->hops = leg->undo->hops;
+	leg_forget_undo(leg);
 	leg_redirect_res(self, cause);
 	return (int)leg->before;
 }
@@ -154,13 +178,13 @@ static int hop(struct sdl_process *self, const struct cm_forward *to, FeatureRea
 	struct leg *leg = sdl_data(self);
 
 	if (!leg->original_called.number[0])
-		cm_party_set(&leg->original_called, from, line);
+		cm_kept_party_set(&leg->original_called, from, line);
 	if (++leg->hops > CM_FORWARD_HOPS_MAX && !sdl_mutant(self, MUTANT_FORWARDED_FOR_EVER)) {
 		sdl_info(self, "forwarded too often, last to %s", to->to);
 		return leg_not_routed(self, CAUSE_CALL_NOROUTETODDESTINATION);
 	}
 	leg->reason = reason;
-	cm_party_set(&leg->last_redirecting, from, line);
+	cm_kept_party_set(&leg->last_redirecting, from, line);
 	leg_route_in(self, to->to, &to->scope);
 	return sdl_state(self);
 }
@@ -195,10 +219,10 @@ static void fill_setup(struct leg *leg, CcSetup *setup, const DaRes *res, struct
 		setup->own_device = leg->is->device;
 	setup->original_called =
 		leg->original_called.number[0] ? leg->original_called.number : leg->digits;
-	setup->original_called_party = cm_party_message(&leg->original_called);
+	setup->original_called_party = leg->original_called.line;
 	setup->last_redirecting =
 		leg->last_redirecting.number[0] ? leg->last_redirecting.number : NULL;
-	setup->last_redirecting_party = cm_party_message(&leg->last_redirecting);
+	setup->last_redirecting_party = leg->last_redirecting.line;
 	setup->has_reason = true;
 	setup->reason = leg->reason;
 	setup->offer = leg->media.offer;
@@ -343,15 +367,16 @@ int leg_on_setup_ack(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	leg->pickup = false;
 	leg_forget_route(leg);
+	leg_forget_undo(leg);
 	leg_set_peer(self, sig->from);
 	leg_count(self, true); /* as the caller of whom it was sent to */
 	leg->peer_consults = false;
 	leg->told_consults = leg->setup_consults;
 	leg_tell_consulting(self);
-	cm_party_set(leg_far(leg), ack->dn, ack->party);
-	if (!leg->original_called.number[0] || (same_text(leg->original_called.number, ack->dn) &&
-						!cm_party_message(&leg->original_called)))
-		leg->original_called = *leg_far(leg);
+	cm_kept_party_set(leg_far(leg), ack->dn, ack->party);
+	if (!leg->original_called.number[0] ||
+	    (same_text(leg->original_called.number, ack->dn) && !leg->original_called.line))
+		cm_kept_party_copy(&leg->original_called, leg_far(leg));
 	leg_tell(self, CTI_CALL_STATE__PROCEEDING, 0);
 	return LEG_CALL_PROCEEDING;
 }
@@ -364,13 +389,12 @@ int leg_on_take(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CcTake *take = sig->msg;
 	struct sdl_pid winner = sdl_pid_unpack(take->leg);
-	char number[CM_DN_SIZE];
 
 	if (!leg_from_peer(leg, sig) || !sdl_link_up(self, winner.node, SDL_APP_CALLMANAGER))
 		return sdl_state(self);
 	leg_set_peer(self, winner);
-	leg_text(number, take->number ? take->number : leg_far(leg)->number);
-	cm_party_set(leg_far(leg), number, take->party);
+	cm_kept_party_set(leg_far(leg), take->number ? take->number : leg_far(leg)->number,
+			  take->party);
 	sdl_send(self, winner, SIG_CcTakeRes, NULL);
 	sdl_send(self, sig->from, SIG_CcTakeRes, NULL);
 	leg->told_consults = leg->setup_consults;
@@ -453,13 +477,13 @@ static bool forwarded(FeatureReason reason)
 
 static void note_redirect(struct leg *leg, const CcRedirect *req)
 {
-	cm_party_set(&leg->last_redirecting, req->from, req->from_party);
+	cm_kept_party_set(&leg->last_redirecting, req->from, req->from_party);
 	/* If this leaves it empty, the destination fills it in. */
 	if (req->original_called || req->reset_original_called)
-		cm_party_set(&leg->original_called, req->original_called,
-			     req->original_called_party);
+		cm_kept_party_set(&leg->original_called, req->original_called,
+				  req->original_called_party);
 	else
-		leg->original_called = leg->last_redirecting;
+		cm_kept_party_copy(&leg->original_called, &leg->last_redirecting);
 }
 
 /* The peer leaves. Until somebody new has taken the call it stays the peer. */
@@ -467,10 +491,10 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 {
 	struct leg *leg = sdl_data(self);
 	const CcRedirect *req = sig->msg;
+	const uint8_t hops = leg->hops;
 
 	if (!leg_from_peer(leg, sig))
 		return sdl_state(self);
-	leg->hops_before = leg->hops;
 	/* Forwards add up; whom somebody sends where is his own affair. */
 	if (!req->route)
 		leg->hops = forwarded(req->reason) ? (uint8_t)(leg->hops + 1) : 0;
@@ -479,10 +503,7 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 		return sdl_state(self);
 	}
 	leg->before = (enum leg_state)sdl_state(self);
-	leg->reason_before = leg->reason;
-	leg_text(leg->presented_before, leg->presented);
-	leg->last_redirecting_before = leg->last_redirecting;
-	leg->original_called_before = leg->original_called;
+	save_undo(leg, hops);
 	if (req->route)
 		return to_next_trunk(self, req);
 	leg->reason = req->reason;
@@ -511,13 +532,13 @@ int leg_ask_redirect(struct sdl_process *self, CcRedirect *req, FeatureReason re
 	leg->reason = reason;
 	req->reason = reason;
 	req->from = leg_own(leg)->number;
-	req->from_party = cm_party_message(leg_own(leg));
+	req->from_party = leg_own(leg)->line;
 	req->has_alone = req->alone = leg->shared && leg->alone;
 	if (!req->original_called && !req->reset_original_called &&
 	    leg->original_called.number[0] && !leg->outgoing)
 		req->original_called = leg->original_called.number;
 	if (same_text(req->original_called, leg->original_called.number))
-		req->original_called_party = cm_party_message(&leg->original_called);
+		req->original_called_party = leg->original_called.line;
 	else if (same_text(req->original_called, req->from))
 		req->original_called_party = req->from_party;
 	/* An application's original called number is also presented as the last redirecting one. */

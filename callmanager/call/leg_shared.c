@@ -46,20 +46,24 @@ int leg_on_pull(struct sdl_process *self, const struct sdl_signal *sig)
 void leg_resume(struct leg *leg, const CcResumed *resumed)
 {
 	const CtiCallNotify *call = resumed->call;
+	struct cm_party own;
 
 	if (call->ci)
 		leg->ci = call->ci;
 	leg->line_call.id = resumed->line_call->id;
 	leg->line_call.moves = resumed->line_call->moves;
 	leg->outgoing = call->outgoing;
-	cm_party_set(&leg->calling, call->calling, call->calling_party);
-	cm_party_set(&leg->called, call->called, call->called_party);
-	cm_party_set(&leg->original_called, call->original_called, call->original_called_party);
-	cm_party_set(&leg->last_redirecting, call->last_redirecting, call->last_redirecting_party);
+	cm_kept_party_set(&leg->calling, call->calling, call->calling_party);
+	cm_kept_party_set(&leg->called, call->called, call->called_party);
+	cm_kept_party_set(&leg->original_called, call->original_called,
+			  call->original_called_party);
+	cm_kept_party_set(&leg->last_redirecting, call->last_redirecting,
+			  call->last_redirecting_party);
 	/* The display name is set per device. */
-	cm_party_set_line(leg_own(leg), call->outgoing ? call->calling : call->called,
-			  leg->is->line, false);
+	cm_party_set_line(&own, call->outgoing ? call->calling : call->called, leg->is->line,
+			  false);
 	leg->withheld = (uint8_t)cm_party_withheld(call->outgoing ? call->calling_party : NULL);
-	cm_party_withhold(leg_own(leg), leg->withheld);
+	cm_party_withhold(&own, leg->withheld);
+	cm_party_keep(leg_own(leg), &own);
 	leg_set_members(leg, call->members, call->n_members);
 }

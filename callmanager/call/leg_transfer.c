@@ -22,8 +22,8 @@ int leg_on_lock(struct sdl_process *self, const struct sdl_signal *sig)
 	res.peer = sdl_pid_pack(leg->peer);
 	res.gci = leg->gci;
 	res.number = leg_far(leg)->number;
-	res.party = cm_party_message(leg_far(leg));
-	res.own_party = cm_party_message(leg_own(leg));
+	res.party = leg_far(leg)->line;
+	res.own_party = leg_own(leg)->line;
 	sdl_send(self, leg->coordinator, SIG_CcTransferLockRes, &res);
 	return LEG_TRANSFER_REQUEST;
 }
@@ -193,7 +193,7 @@ int leg_on_join(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 
 	leg->peer = sig->from;
-	cm_party_set(&leg->called, leg->is->line->dn, NULL);
+	cm_kept_party_set(&leg->called, leg->is->line->dn, NULL);
 	return leg_on_transfer_by_peer(self, sig);
 }
 
@@ -210,10 +210,10 @@ static bool note(struct leg *leg, const CcTransfer *t)
 {
 	bool other_gci = leg->told && leg->gci != t->gci;
 
-	cm_party_set(leg_far(leg), t->number, t->party);
+	cm_kept_party_set(leg_far(leg), t->number, t->party);
 	leg_set_members(leg, t->members, t->n_members);
 	if (t->from[0])
-		cm_party_set(&leg->last_redirecting, t->from, t->from_party);
+		cm_kept_party_set(&leg->last_redirecting, t->from, t->from_party);
 	leg->reason = t->reason;
 	leg->gci = t->gci;
 	return other_gci;

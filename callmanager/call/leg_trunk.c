@@ -96,14 +96,22 @@ int leg_reroute(struct sdl_process *self, const CcDeviceRelease *req)
 	return leg_ask_redirect(self, &redirect, leg->reason);
 }
 
+static void set_external(struct cm_kept_party *kept, const char *number)
+{
+	struct cm_party party;
+
+	cm_party_set(&party, number, NULL);
+	party.kind = CM_PARTY_EXTERNAL;
+	cm_party_keep(kept, &party);
+}
+
 void leg_take_diversion(struct leg *leg)
 {
 	const CcTrunkCall *call = leg->is->trunk_call;
 
 	if (!call || !call->has_reason)
 		return;
-	cm_party_set(&leg->original_called, call->original_called, NULL);
-	cm_party_set(&leg->last_redirecting, call->last_redirecting, NULL);
-	leg->original_called.kind = leg->last_redirecting.kind = CM_PARTY_EXTERNAL;
+	set_external(&leg->original_called, call->original_called);
+	set_external(&leg->last_redirecting, call->last_redirecting);
 	leg->reason = call->reason;
 }

@@ -3,7 +3,7 @@
 
 CtiCallNotify leg_describe(struct leg *leg)
 {
-	struct cm_party *original =
+	struct cm_kept_party *original =
 		leg->original_called.number[0] ? &leg->original_called : &leg->called;
 	CtiCallNotify call = CTI_CALL_NOTIFY__INIT;
 
@@ -18,13 +18,13 @@ CtiCallNotify leg_describe(struct leg *leg)
 	call.has_reason = true;
 	call.reason = leg->reason;
 	call.calling = leg->calling.number;
-	call.calling_party = cm_party_message(&leg->calling);
+	call.calling_party = leg->calling.line;
 	call.called = leg->called.number;
-	call.called_party = cm_party_message(&leg->called);
+	call.called_party = leg->called.line;
 	call.original_called = original->number;
-	call.original_called_party = cm_party_message(original);
+	call.original_called_party = original->line;
 	call.last_redirecting = leg->last_redirecting.number;
-	call.last_redirecting_party = cm_party_message(&leg->last_redirecting);
+	call.last_redirecting_party = leg->last_redirecting.line;
 	call.has_outgoing = true;
 	call.outgoing = leg->outgoing;
 	call.has_passed_over = call.passed_over = leg->passed_over;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "callmanager/call/throttle.h"
+#include "common/msg/clone.h"
 #include "sdl/view/text.h"
 
 static const struct sdl_state states[] = {
@@ -306,8 +307,8 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 		     leg_far(sdl_data(self))->number);
 	if (leg->is->line->partition && *leg->is->line->partition)
 		sdl_text_put(text, "partition %s\n", leg->is->line->partition);
-	if (leg->hunted && leg->connected_once && leg->called.pilot[0])
-		sdl_text_put(text, "pilot %s\n", leg->called.pilot);
+	if (leg->hunted && leg->connected_once && leg->called.line && leg->called.line->pilot)
+		sdl_text_put(text, "pilot %s\n", leg->called.line->pilot);
 	if (!sdl_pid_none(leg->peer))
 		sdl_text_put(text, "peer %llu\n", (unsigned long long)sdl_pid_pack(leg->peer));
 }
@@ -316,8 +317,12 @@ static void stop(struct sdl_process *self)
 {
 	struct leg *leg = sdl_data(self);
 
-	if (leg->is)
-		cc_leg_init__free_unpacked(leg->is, NULL);
+	free(leg->is);
+	free(leg->calling.line);
+	free(leg->called.line);
+	free(leg->original_called.line);
+	free(leg->last_redirecting.line);
+	leg_forget_undo(leg);
 	if (leg->consult && leg->consult->req)
 		cti_line_call_to_req__free_unpacked(leg->consult->req, NULL);
 	free(leg->consult);
@@ -333,7 +338,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 	const CcLegInit *init = sig->msg;
 
-	leg->is = cm_copy(&init->base);
+	leg->is = msg_clone(init);
 	leg->device = sdl_pid_unpack(init->device_pid);
 	return LEG_NULL;
 }
@@ -343,10 +348,12 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 void leg_begin_outgoing(struct sdl_process *self)
 {
 	struct leg *leg = sdl_data(self);
+	struct cm_party calling;
 
 	leg->outgoing = true;
 	leg->gci = (uint64_t)sdl_self(self).node << 32 | leg->ci;
-	leg_as_party(leg, &leg->calling, leg->is->line->dn, false);
+	leg_as_party(leg, &calling, leg->is->line->dn, false);
+	cm_party_keep(&leg->calling, &calling);
 	leg_take_diversion(leg);
 	sdl_count(self, COUNTER_CALLS_ATTEMPTED, 1);
 	leg_count(self, true);
@@ -358,7 +365,7 @@ int leg_dial(struct sdl_process *self, const char *number)
 {
 	struct leg *leg = sdl_data(self);
 
-	cm_party_set(&leg->called, number, NULL);
+	cm_kept_party_set(&leg->called, number, NULL);
 	leg_tell(self, CTI_CALL_STATE__DIALING, 0);
 	if (!leg_number_valid(number))
 		return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
@@ -406,7 +413,7 @@ static int on_unpark(struct sdl_process *self, const struct sdl_signal *sig)
 	leg_begin_outgoing(self);
 	leg->unparker = sig->from;
 	leg->unpark_async = req->async_response;
-	cm_party_set(&leg->called, req->number, NULL);
+	cm_kept_party_set(&leg->called, req->number, NULL);
 	leg_tell(self, CTI_CALL_STATE__DIALING, 0);
 	leg_route(self, req->number, true);
 	return LEG_CALL_PROCEEDING;
@@ -429,7 +436,10 @@ int leg_connected(struct sdl_process *self)
 	leg_pickup_gone(self);
 	leg->hops = 0;
 	leg_media_set_offer(leg, NULL);
-	leg->calling.alerting_name[0] = leg->called.alerting_name[0] = '\0';
+	if (leg->calling.line)
+		leg->calling.line->alerting_name = NULL;
+	if (leg->called.line)
+		leg->called.line->alerting_name = NULL;
 	/* It was transferred on hold and resumed while the new peer rang, which does not know yet. */
 	if (leg->media.local_hold && !leg->stays_held)
 		return leg_retrieve(self);

@@ -22,10 +22,10 @@ void station_show_parties(struct sdl_process *self, struct cm_station_call *call
 
 	msg.line = call->line->index;
 	msg.call_reference = call->ci;
-	msg.calling_party = call->calling;
-	msg.called_party = call->called;
-	msg.original_called_party = call->original_called;
-	msg.last_redirecting_party = call->last_redirecting;
+	msg.calling_party = call->parties.calling;
+	msg.called_party = call->parties.called;
+	msg.original_called_party = call->parties.original_called;
+	msg.last_redirecting_party = call->parties.last_redirecting;
 	msg.has_inbound = true;
 	msg.inbound = !call->outgoing;
 	sdl_send(self, d->phone.pid, SIG_StationCallInfo, &msg);

@@ -276,10 +276,10 @@ static void invite(struct sdl_process *self, struct cm_station_call *call,
 		 (unsigned)(call->gci & UINT32_MAX));
 	msg.has_line = true;
 	msg.line = call->line->index;
-	msg.from = call->calling;
-	msg.to = call->called;
-	msg.original_called = call->original_called;
-	msg.last_redirecting = call->last_redirecting;
+	msg.from = call->parties.calling;
+	msg.to = call->parties.called;
+	msg.original_called = call->parties.original_called;
+	msg.last_redirecting = call->parties.last_redirecting;
 	msg.call_info = info;
 	msg.has_answer_at_once = msg.answer_at_once =
 		call->outgoing || call->state == CTI_CALL_STATE__CONNECTED ||

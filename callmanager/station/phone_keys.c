@@ -122,7 +122,7 @@ static void press_select(struct sdl_process *self, const struct cm_station *s,
 	if (number && number[0])
 		call = NULL;
 	for (struct cm_station_call *c = s->calls; number && number[0] && c; c = c->next)
-		if (strcmp(c->outgoing ? c->called : c->calling, number) == 0)
+		if (strcmp(c->outgoing ? c->parties.called : c->parties.calling, number) == 0)
 			call = c;
 	if (call)
 		call->selected = !call->selected;

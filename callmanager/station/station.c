@@ -5,8 +5,6 @@
 
 #include "callmanager/station/appearance.h"
 #include "callmanager/station/phone.h"
-#include "common/base/quick_text.h"
-#include "common/msg/call_details.h"
 #include "sdl/view/text.h"
 
 static void *must(void *p)
@@ -14,11 +12,6 @@ static void *must(void *p)
 	if (!p)
 		abort();
 	return p;
-}
-
-static void text(char to[CM_DN_SIZE], const char *from)
-{
-	text_copy(to, CM_DN_SIZE, from);
 }
 
 /* ---- the device ----------------------------------------------------------------------------- */
@@ -119,7 +112,7 @@ void cm_station_about(struct sdl_process *self, const struct cm_station *s, stru
 			     protobuf_c_enum_descriptor_get_value(&cti_call_state__descriptor,
 								  (int)c->state)
 				     ->name,
-			     c->line->dn, c->outgoing ? c->called : c->calling);
+			     c->line->dn, c->outgoing ? c->parties.called : c->parties.calling);
 }
 
 void cm_station_free(struct cm_station *s)
@@ -139,7 +132,7 @@ void cm_station_free(struct cm_station *s)
 		struct cm_station_call *call = s->calls;
 
 		s->calls = call->next;
-		msg_keep_details(&call->details, NULL);
+		msg_free_parties(&call->parties);
 		free(call->media.owner);
 		free(call);
 	}
@@ -288,19 +281,15 @@ static void remember(struct cm_station_call *call, const CtiCallNotify *now)
 	call->cause = now->cause;
 	call->reason = now->reason;
 	call->outgoing = now->outgoing;
-	text(call->calling, now->calling);
-	text(call->called, now->called);
-	text(call->original_called, now->original_called);
-	text(call->last_redirecting, now->last_redirecting);
-	msg_keep_details(&call->details, now);
+	msg_keep_parties(&call->parties, now);
 }
 
 CtiCallNotify cm_station_describe(const struct cm_station *s, struct cm_station_call *call)
 {
 	CtiCallNotify n = CTI_CALL_NOTIFY__INIT;
 
-	if (call->details)
-		return *call->details;
+	if (call->parties.details)
+		return *call->parties.details;
 	n.device = s->name;
 	n.dn = call->line->dn;
 	n.partition = call->line->partition;
@@ -311,10 +300,10 @@ CtiCallNotify cm_station_describe(const struct cm_station *s, struct cm_station_
 	n.cause = call->cause;
 	n.reason = call->reason;
 	n.outgoing = call->outgoing;
-	n.calling = call->calling;
-	n.called = call->called;
-	n.original_called = call->original_called;
-	n.last_redirecting = call->last_redirecting;
+	n.calling = call->parties.calling;
+	n.called = call->parties.called;
+	n.original_called = call->parties.original_called;
+	n.last_redirecting = call->parties.last_redirecting;
 	return n;
 }
 
@@ -378,7 +367,7 @@ void cm_station_call_end(struct sdl_process *self, struct cm_station *s,
 		sdl_send(self, s->awaits_idle, SIG_SipBindingCheck, NULL);
 		s->awaits_idle = (struct sdl_pid){ 0 };
 	}
-	msg_keep_details(&call->details, NULL);
+	msg_free_parties(&call->parties);
 	free(call->media.owner);
 	free(call);
 }

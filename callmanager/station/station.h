@@ -19,6 +19,7 @@
 #include "callmanager/base/process.h"
 #include "callmanager/base/rtp_format.h"
 #include "callmanager/base/srtp.h"
+#include "common/msg/call_details.h"
 
 struct cm_station_line {
 	char *dn;
@@ -72,11 +73,7 @@ struct cm_station_call {
 	bool tone;	  /* a tone is played for it */
 	uint8_t shown_as; /* RemoteUse, at the other devices of the line */
 	struct cm_station_media media;
-	char calling[CM_DN_SIZE];
-	char called[CM_DN_SIZE];
-	char original_called[CM_DN_SIZE];
-	char last_redirecting[CM_DN_SIZE];
-	CtiCallNotify *details; /* see call_details.h */
+	struct msg_parties parties;
 	CcLineCall line_call;
 	bool reported; /* the other devices of the line have appearances of it */
 };

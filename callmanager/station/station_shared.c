@@ -31,8 +31,8 @@ static CcRemote remote_of(struct cm_station_call *call)
 	ind.use = call->shown_as;
 	ind.leg = sdl_pid_pack(call->leg);
 	ind.ci = call->ci;
-	ind.calling = call->calling;
-	ind.called = call->called;
+	ind.calling = call->parties.calling;
+	ind.called = call->parties.called;
 	return ind;
 }
 

@@ -1,8 +1,10 @@
 #include "common/msg/call_details.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "common/base/same_text.h"
+#include "common/msg/clone.h"
 
 static bool has_details(const CtiCallNotify *call)
 {
@@ -10,20 +12,50 @@ static bool has_details(const CtiCallNotify *call)
 	       call->last_redirecting_party || call->n_members || call->has_consult_of;
 }
 
-void msg_keep_details(CtiCallNotify **kept, const CtiCallNotify *call)
+static bool changes(const char *kept, const char *number)
 {
-	uint8_t *packed;
+	return number && (!kept || strcmp(kept, number) != 0);
+}
 
-	cti_call_notify__free_unpacked(*kept, NULL);
-	*kept = NULL;
-	if (!call || !has_details(call))
-		return;
-	packed = malloc(cti_call_notify__get_packed_size(call));
-	if (packed)
-		*kept = cti_call_notify__unpack(NULL, cti_call_notify__pack(call, packed), packed);
-	free(packed);
-	if (!*kept)
+static void keep_numbers(struct msg_parties *kept, const CtiCallNotify *call)
+{
+	enum { NUMBERS = 4 };
+	char **to[NUMBERS] = { &kept->calling, &kept->called, &kept->original_called,
+			       &kept->last_redirecting };
+	const char *from[NUMBERS] = { call->calling, call->called, call->original_called,
+				      call->last_redirecting };
+	char *old = kept->numbers, *at;
+	size_t size = 0;
+
+	for (size_t i = 0; i < NUMBERS; i++) {
+		from[i] = from[i] ? from[i] : *to[i];
+		size += (from[i] ? strlen(from[i]) : 0) + 1;
+	}
+	at = kept->numbers = malloc(size);
+	if (!at)
 		abort();
+	for (size_t i = 0; i < NUMBERS; i++)
+		if (from[i]) {
+			*to[i] = at;
+			at = stpcpy(at, from[i]) + 1;
+		}
+	free(old);
+}
+
+void msg_keep_parties(struct msg_parties *kept, const CtiCallNotify *call)
+{
+	if (changes(kept->calling, call->calling) || changes(kept->called, call->called) ||
+	    changes(kept->original_called, call->original_called) ||
+	    changes(kept->last_redirecting, call->last_redirecting))
+		keep_numbers(kept, call);
+	free(kept->details);
+	kept->details = has_details(call) ? msg_clone(call) : NULL;
+}
+
+void msg_free_parties(struct msg_parties *kept)
+{
+	free(kept->numbers);
+	free(kept->details);
 }
 
 static void put_party(const CtiParty *party, char **name, char **partition)

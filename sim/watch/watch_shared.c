@@ -35,8 +35,8 @@ static bool matches(const struct cm_appearance *a, const struct cm_station_call 
 	const CtiCallNotify *shown = a->report->call;
 
 	return a->ci && a->report->leg == sdl_pid_pack(call->leg) && shown->state == call->state &&
-	       shown->gci == call->gci && !strcmp(shown->calling, call->calling) &&
-	       !strcmp(shown->called, call->called);
+	       shown->gci == call->gci && !strcmp(shown->calling, call->parties.calling) &&
+	       !strcmp(shown->called, call->parties.called);
 }
 
 static bool is_real(const struct stations *s, const struct cm_appearance *a)
