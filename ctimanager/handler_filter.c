@@ -74,6 +74,10 @@ int ctim_handler_on_media_event(struct sdl_process *self, const struct sdl_signa
 	struct cti_handler *h = sdl_data(self);
 	MediaEvent event = *(const MediaEvent *)sig->msg;
 
+	if (!event.has_key && !event.has_salt && !event.has_encrypted) {
+		sdl_forward(self, h->app, sig);
+		return READY;
+	}
 	event.has_encrypted = event.has_key;
 	event.encrypted = event.has_key;
 	if (!ctim_handler_wants(self, FILTER_KEYS))

@@ -3,6 +3,8 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "common/msg/clone.h"
+
 static const struct cti_relay requests[] = {
 #define CTI_REQUEST(application, callmanager, subject)                                             \
 	{ SIG_##application, SIG_##callmanager##Req, CTI_SUBJECT_##subject, CTI_TO_ALL },
@@ -51,27 +53,6 @@ void msg_cti_copy(const void *from, void *body)
 	memcpy(body, from, ((const ProtobufCMessage *)from)->descriptor->sizeof_message);
 }
 
-/* Bytes of one value of a field; of a repeated one, of the pointer to its values. */
-static size_t value_size(const ProtobufCFieldDescriptor *field)
-{
-	if (field->label == PROTOBUF_C_LABEL_REPEATED)
-		return sizeof(void *);
-	switch (field->type) {
-	case PROTOBUF_C_TYPE_STRING:
-	case PROTOBUF_C_TYPE_MESSAGE:
-		return sizeof(void *);
-	case PROTOBUF_C_TYPE_BYTES:
-		return sizeof(ProtobufCBinaryData);
-	case PROTOBUF_C_TYPE_UINT64:
-	case PROTOBUF_C_TYPE_FIXED64:
-		return sizeof(uint64_t);
-	case PROTOBUF_C_TYPE_BOOL:
-		return sizeof(protobuf_c_boolean);
-	default:
-		return sizeof(uint32_t);
-	}
-}
-
 static bool has_quantifier(const ProtobufCFieldDescriptor *field)
 {
 	return field->label == PROTOBUF_C_LABEL_REPEATED ||
@@ -84,8 +65,13 @@ static void carry_field(const void *from, const ProtobufCFieldDescriptor *f, voi
 	const char *source = from;
 	char *target = to;
 	const protobuf_c_boolean there = true;
+	const size_t size =
+		t->label == PROTOBUF_C_LABEL_REPEATED ? sizeof(void *) : msg_value_size(t);
 
-	memcpy(target + t->offset, source + f->offset, value_size(t));
+	if (size == sizeof(uint32_t)) /* the usual size, as a constant, needs no call */
+		memcpy(target + t->offset, source + f->offset, sizeof(uint32_t));
+	else
+		memcpy(target + t->offset, source + f->offset, size);
 	if (t->label == PROTOBUF_C_LABEL_REPEATED)
 		memcpy(target + t->quantifier_offset, source + f->quantifier_offset,
 		       sizeof(size_t));
@@ -95,17 +81,30 @@ static void carry_field(const void *from, const ProtobufCFieldDescriptor *f, voi
 		       sizeof(there));
 }
 
+/* The linker usually merges equal names, and most others differ in their first letter. */
+static int compare_names(const char *a, const char *b)
+{
+	if (a == b)
+		return 0;
+	return *a != *b ? *a - *b : strcmp(a, b);
+}
+
+/* Walks the fields of both messages together, in the order of their names. */
 void msg_carry(const void *from, void *to)
 {
 	const ProtobufCMessageDescriptor *source = ((const ProtobufCMessage *)from)->descriptor;
 	const ProtobufCMessageDescriptor *target = ((const ProtobufCMessage *)to)->descriptor;
 
-	for (unsigned i = 0; i < target->n_fields; i++) {
-		const ProtobufCFieldDescriptor *t = &target->fields[i];
+	for (unsigned i = 0, k = 0; i < source->n_fields && k < target->n_fields;) {
 		const ProtobufCFieldDescriptor *f =
-			protobuf_c_message_descriptor_get_field_by_name(source, t->name);
+			&source->fields[source->fields_sorted_by_name[i]];
+		const ProtobufCFieldDescriptor *t =
+			&target->fields[target->fields_sorted_by_name[k]];
+		const int order = compare_names(f->name, t->name);
 
-		if (f && f->type == t->type &&
+		i += order <= 0;
+		k += order >= 0;
+		if (order == 0 && f->type == t->type &&
 		    (f->label == PROTOBUF_C_LABEL_REPEATED) ==
 			    (t->label == PROTOBUF_C_LABEL_REPEATED))
 			carry_field(from, f, to, t);

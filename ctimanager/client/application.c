@@ -82,11 +82,15 @@ int cti_leave(struct cti *cti)
 
 void cti_deliver(struct cti *cti, const struct cti_event *e)
 {
-	const struct cti_app app = cti_app_of(cti);
-	cti_callback *one = cti_event_callback(&app, e->kind);
+	struct cti_app widened;
+	const struct cti_app *app = cti->given_app;
+	cti_callback *one;
 
-	if (app.on_event)
-		app.on_event(cti, e);
+	if (cti->app_size < sizeof(*app))
+		app = cti_widen(&widened, sizeof(widened), app, cti->app_size);
+	one = cti_event_callback(app, e->kind);
+	if (app->on_event)
+		app->on_event(cti, e);
 	if (one)
 		one(cti, e);
 }
@@ -241,7 +245,7 @@ static int on_response(struct sdl_process *self, const struct sdl_signal *sig)
 	HASH_FIND(hh, cti->asked, &m->seq, sizeof(m->seq), asked);
 	if (!asked)
 		return cti_leave(cti);
-	cti_event_fill(&e, SIG_Response, m);
+	cti_event_fill_cached(&e, SIG_Response, m, &cti->fields);
 	e.provider = asked->provider;
 	e.request = cti_request_name(asked->signal);
 	opened = asked->signal != SIG_ClientProviderOpen || m->result == CTIERR_SUCCESS;
@@ -262,7 +266,7 @@ static int on_event(struct sdl_process *self, const struct sdl_signal *sig)
 	struct cti_event e = { 0 };
 	struct cti_members members;
 
-	cti_event_fill(&e, sig->number, sig->msg);
+	cti_event_fill_cached(&e, sig->number, sig->msg, &cti->fields);
 	cti_event_members(&e, sig->msg, &members);
 	e.provider = number_of(cti, sig->from);
 	/* Its number is free again before the callback, which may open a new one. */

@@ -49,6 +49,13 @@ struct cti_timer {
 	UT_hash_handle hh;
 };
 
+/* Remembers which member of struct cti_event each field of a message goes to, because finding it by
+ * name is slow. Starts out zeroed. */
+#define CTI_CACHED_FIELDS 48
+struct cti_field_cache {
+	uint8_t entry[CTI_EVENT_KINDS][CTI_CACHED_FIELDS];
+};
+
 struct cti {
 	struct cti_context context;
 	const struct cti_app *given_app; /* may be of an older, shorter layout: use cti_app_of() */
@@ -72,6 +79,7 @@ struct cti {
 	struct sdl_pid address; /* of CtiApplication */
 	const struct sdl_type *types[CTI_MORE_TYPES + 3];
 	uint8_t types_n;
+	struct cti_field_cache fields;
 	void *loop;	/* this and what follows: of loop.c */
 	int unanswered; /* descriptor of a timer */
 };
@@ -121,6 +129,9 @@ void cti_event_set_devices(struct cti_event *e, DeviceInfo *const *info, size_t 
 /* Fills an event from a signal that a CtiProvider sent; e is zeroed before. Texts and names are
  * borrowed from msg. */
 void cti_event_fill(struct cti_event *e, uint16_t signal, const void *msg);
+/* The same, but faster. cache may be NULL. */
+void cti_event_fill_cached(struct cti_event *e, uint16_t signal, const void *msg,
+			   struct cti_field_cache *cache);
 struct cti_members {
 	struct cti_party parties[MSG_MEMBERS_MAX];
 	const struct cti_party *list[MSG_MEMBERS_MAX];

@@ -21,14 +21,19 @@ _Static_assert((int)CTI_DIRECT == PROVIDER_KIND__DIRECT, "kinds of application")
 #define CALLBACK(name) offsetof(struct cti_app, name)
 
 static const struct {
-	uint16_t signal;
 	const char *name;
 	size_t callback;
 } kinds[CTI_EVENT_KINDS] = {
-	[CTI_RESPONSE] = { SIG_Response, "Response", CALLBACK(on_response) },
-	[CTI_TIMER] = { SIG_ClientTimer, "Timer", CALLBACK(on_timer) },
-#define CTI_EVENT(signal, kind, callback, ...)                                                     \
-	[CTI_##kind] = { SIG_##signal, #signal, CALLBACK(callback) },
+	[CTI_RESPONSE] = { "Response", CALLBACK(on_response) },
+	[CTI_TIMER] = { "Timer", CALLBACK(on_timer) },
+#define CTI_EVENT(signal, kind, callback, ...) [CTI_##kind] = { #signal, CALLBACK(callback) },
+#include "common/msg/cti_event.def"
+};
+
+static const uint8_t kind_of_signal[SIGNAL_COUNT] = {
+	[SIG_Response] = CTI_RESPONSE,
+	[SIG_ClientTimer] = CTI_TIMER,
+#define CTI_EVENT(signal, kind, ...) [SIG_##signal] = CTI_##kind,
 #include "common/msg/cti_event.def"
 };
 
@@ -65,6 +70,7 @@ static const struct field {
 };
 
 #define FIELDS_END (fields + sizeof(fields) / sizeof(fields[0]))
+_Static_assert(sizeof(fields) / sizeof(fields[0]) < UINT8_MAX, "a cache entry is one byte");
 
 const char *cti_event_name(enum cti_event_kind kind)
 {
@@ -177,24 +183,35 @@ static bool is_present(const char *msg, const ProtobufCFieldDescriptor *f)
 	return f->label == PROTOBUF_C_LABEL_REQUIRED || *(const protobuf_c_boolean *)quantifier;
 }
 
+/* Returns FIELDS_END if events have no such member. */
 static const struct field *field_for(const ProtobufCFieldDescriptor *f)
 {
 	bool list = f->label == PROTOBUF_C_LABEL_REPEATED || f->type == PROTOBUF_C_TYPE_BYTES;
 
+	if (f->type == PROTOBUF_C_TYPE_MESSAGE)
+		return FIELDS_END;
 	for (const struct field *to = fields; to < FIELDS_END; to++)
 		if (to->type == f->type && *to->name == *f->name && list == (to->length != 0) &&
 		    strcmp(to->name, f->name) == 0)
 			return to;
-	return NULL;
+	return FIELDS_END;
 }
 
-static void copy_field(char *e, const char *msg, const ProtobufCFieldDescriptor *f)
+/* An entry is the index in `fields` plus 1, or 0 until it has been looked up. */
+static const struct field *cached_field_for(const ProtobufCFieldDescriptor *f, uint8_t *entry)
 {
-	const struct field *to = field_for(f);
+	if (!*entry)
+		*entry = (uint8_t)(field_for(f) - fields + 1);
+	return fields + (*entry - 1);
+}
+
+static void copy_field(char *e, const char *msg, const ProtobufCFieldDescriptor *f,
+		       const struct field *to)
+{
 	const void *value = msg + f->offset, *length = msg + f->quantifier_offset;
 	const ProtobufCBinaryData *bytes = value;
 
-	if (!to || f->type == PROTOBUF_C_TYPE_MESSAGE)
+	if (to == FIELDS_END)
 		return;
 	if (f->type == PROTOBUF_C_TYPE_BYTES) {
 		value = &bytes->data;
@@ -202,8 +219,10 @@ static void copy_field(char *e, const char *msg, const ProtobufCFieldDescriptor 
 	}
 	if (to->size == 1) /* a flag or a node, which messages hold in 32 bits */
 		e[to->member] = (char)*(const uint32_t *)value;
-	else
-		memcpy(e + to->member, value, to->size);
+	else if (to->size == sizeof(uint32_t))
+		memcpy(e + to->member, value, sizeof(uint32_t));
+	else /* a handle or pointer */
+		memcpy(e + to->member, value, sizeof(uint64_t));
 	if (to->length)
 		memcpy(e + to->length, length, sizeof(size_t));
 }
@@ -228,23 +247,37 @@ static void convert_fields(struct cti_event *e, const void *msg)
 		set_result(e, feature->result, NULL);
 }
 
-void cti_event_fill(struct cti_event *e, uint16_t signal, const void *msg)
+static inline void clear_text(struct cti_event *e, int type, size_t member)
+{
+	if (type == WIRE_text)
+		*(const char **)(void *)((char *)e + member) = "";
+}
+
+void cti_event_fill_cached(struct cti_event *e, uint16_t signal, const void *msg,
+			   struct cti_field_cache *cache)
 {
 	const ProtobufCMessageDescriptor *message = signal_def(signal)->message;
+	const ProtobufCFieldDescriptor *f = message->fields;
+	const unsigned n = message->n_fields, cached = cache ? CTI_CACHED_FIELDS : 0;
+	const enum cti_event_kind kind = kind_of_signal[signal];
 
-	for (int i = 0; i < CTI_EVENT_KINDS; i++)
-		if (kinds[i].signal == signal)
-			e->kind = (enum cti_event_kind)i;
-	e->name = kinds[e->kind].name;
+	e->kind = kind;
+	e->name = kinds[kind].name;
 	e->request = e->text = "";
 	e->state = CTI_UNKNOWN_CALL_STATE;
-	for (const struct field *to = fields; to < FIELDS_END; to++)
-		if (to->type == PROTOBUF_C_TYPE_STRING)
-			*(const char **)(void *)((char *)e + to->member) = "";
-	for (unsigned i = 0; i < message->n_fields; i++)
-		if (is_present(msg, &message->fields[i]))
-			copy_field((char *)e, msg, &message->fields[i]);
+#define CTI_FIELD_AS(type, key, member, name) clear_text(e, WIRE_##type, MEMBER(member));
+#include "common/msg/cti_event.def"
+	for (unsigned i = 0; i < n; i++, f++)
+		if (is_present(msg, f))
+			copy_field((char *)e, msg, f,
+				   i < cached ? cached_field_for(f, &cache->entry[kind][i])
+					      : field_for(f));
 	convert_fields(e, msg);
+}
+
+void cti_event_fill(struct cti_event *e, uint16_t signal, const void *msg)
+{
+	cti_event_fill_cached(e, signal, msg, NULL);
 }
 
 void cti_event_free(struct cti_event *e)

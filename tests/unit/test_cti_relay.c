@@ -160,6 +160,30 @@ START_TEST(each_field_of_an_event_reaches_the_application)
 }
 END_TEST
 
+/* One cache serves all kinds of event, in the first round while it is being filled. */
+START_TEST(the_field_cache_does_not_change_events)
+{
+	struct cti_field_cache cache = { 0 };
+
+	for (size_t i = 0; i < 2 * N(notifies); i++) {
+		uint16_t signal =
+			msg_cti_event(signal_by_name(notifies[i % N(notifies)]))->application;
+		union {
+			struct cti_event event;
+			char bytes[sizeof(struct cti_event)];
+		} plain = { .bytes = "" }, cached = { .bytes = "" };
+		union cti_event_body msg;
+
+		msg_cti_init(signal, &msg);
+		for (unsigned k = 0; k < of(signal)->n_fields; k++)
+			set_field((char *)&msg, &of(signal)->fields[k]);
+		cti_event_fill(&plain.event, signal, &msg);
+		cti_event_fill_cached(&cached.event, signal, &msg, &cache);
+		ck_assert_mem_eq(cached.bytes, plain.bytes, sizeof(plain.bytes));
+	}
+}
+END_TEST
+
 START_TEST(what_both_sides_name_alike_is_carried_over)
 {
 	CallRedirect redirect = CALL_REDIRECT__INIT;
@@ -201,6 +225,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(requests_begin_as_those_who_pass_them_on_take_for_granted),
 		SUITE_CASE(events_begin_with_a_handle_and_carry_all_that_was_notified),
 		SUITE_LOOP(each_field_of_an_event_reaches_the_application, 0, N(notifies)),
+		SUITE_CASE(the_field_cache_does_not_change_events),
 		SUITE_CASE(what_both_sides_name_alike_is_carried_over),
 	};
 
