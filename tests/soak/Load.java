@@ -123,7 +123,7 @@ public final class Load implements Runnable {
                     tick();
                 }
             } catch (Exception e) {
-                // Any request can meet a kill. The next tick acts on the state that results.
+                // Any request can meet a fault. The next tick acts on the state that results.
                 System.err.println(address.getName() + ": " + e);
             }
         }
@@ -156,7 +156,8 @@ public final class Load implements Runnable {
             return;
         }
         int group = 1000 * pick(1, 4);
-        int[] numbers = {group + pick(101, 104), group + 200, 90000 + group, group + pick(1, 10)};
+        int phone = 1000 * pick(1, 5) + pick(1, 10);
+        int[] numbers = {group + pick(101, 104), group + 200, 90000 + group, phone};
         // Only ports call phones: a preserved call between two phones lasts until a user hangs up.
         int number = numbers[pick(0, terminal instanceof CiscoMediaTerminal ? 3 : 2)];
         placed = address.getProvider().createCall();

@@ -19,13 +19,13 @@ from pathlib import Path
 from typing import Any, Callable
 
 import rehome
+from faults import CYCLE, KINDS, ROUTER, Fault, Status, schedule
 from load import HERE, JAR, PATIENCE_S, Failure, Jtapi, Sipp
 
 SPEED = 10
 WARM_UP_TENTHS = 3
-NODES = ("ccm1", "ccm2", "ccm3")
-SERVICES = ("callmanager", "ctimanager")
-SURVIVORS = ("phones", "ccm4:callmanager", "ccm4:ctimanager")
+SYMPTOM_S = 30
+SURVIVORS = ("phones", ROUTER, "ccm4:callmanager", "ccm4:ctimanager")
 CHANGE_LOGS = ("rehomechange", "rehomeobjectchange", "sqlite_sequence")
 MIB = 1024
 
@@ -33,13 +33,13 @@ MIB = 1024
 Sample = dict[str, tuple[int, Callable[[int], int]]]
 
 
-def wait_until(problems: Callable[[], list[str]]) -> list[str]:
+def wait_until(problems: Callable[[], list[str]], seconds: int = PATIENCE_S) -> list[str]:
     """Waits until there are no problems. Returns those that remain at the deadline."""
-    deadline = time.monotonic() + PATIENCE_S
-    pause = 0.1
+    deadline = time.monotonic() + seconds
+    pause = 0.05
     while (found := problems()) and time.monotonic() < deadline:
         time.sleep(pause)
-        pause = min(1.5 * pause, 1)
+        pause = min(1.2 * pause, 1)
     return found
 
 
@@ -84,6 +84,11 @@ class Soak:
         self.random = random.Random(seed)
         self.results: list[tuple[str, list[str]]] = []
         self.counts: Counter[str] = Counter()
+        self.faults = schedule(self.random)
+        self.injected: Counter[str] = Counter()
+        self.effective: Counter[str] = Counter()
+        self.spent_ms: Counter[str] = Counter()
+        self.doing = "start"
         self.first: dict[str, int] = {}
         self.cluster = stack.enter_context(rehome.Cluster(HERE / "topology.lua", speed=SPEED))
         uri = (self.cluster.directory / "cluster.db").as_uri() + "?mode=ro"
@@ -122,15 +127,16 @@ class Soak:
                     rows[f"{table} {key}"] = row
         return rows
 
-    def programs(self, victims: list[str]) -> dict[str, int]:
-        """Returns the process IDs. Only the victims may be down, and only because of SIGKILL.
+    def programs(self, fault: Fault | None = None) -> dict[str, int]:
+        """Returns the process IDs. Only the victims of the fault may be down, and only through it.
 
         Nothing restarts by itself, so a program that has ended since the last call is still down.
         """
+        victims, ending = (fault.down, fault.ending) if fault else ((), "")
         programs = json.loads(self.cluster.run("status", programs=True))["programs"]
         for program in programs:
             name, down = program["name"], program["state"] == "down"
-            if down != (name in victims) or down and "signal 9 " not in program["end"]:
+            if down != (name in victims) or down and ending not in program["end"]:
                 raise Failure(f"{name} is {program['state']}: {program['end']}")
         return {program["name"]: program["pid"] for program in programs}
 
@@ -146,36 +152,53 @@ class Soak:
         """No random choice depends on the state of the cluster, so a seed repeats the schedule."""
         self.counts["rounds"] += 1
         draw = self.random
-        node = draw.choice(NODES)
-        victims = draw.choices([[f"{node}:{draw.choice(SERVICES)}"],
-                                [f"{node}:{service}" for service in SERVICES],
-                                draw.sample([f"{n}:{s}" for n in NODES for s in SERVICES], 2)],
-                               weights=[70, 15, 15])[0]
+        kind, fault = next(self.faults)
+        self.doing = f"round {self.counts['rounds']} ({', '.join(fault.begin)})"
         phone = f"SEP00000000{draw.randint(1, 4)}00{draw.randint(1, 9)}"
-        write = None
-        if draw.random() < 0.2:
-            write = self.writer.submit(self.write, phone, f"round {self.counts['rounds']}")
+        text = f"round {self.counts['rounds']}"
+        start = time.monotonic()
+        if not fault.at_once:
+            self.recover(fault)
+        write = self.writer.submit(self.write, phone, text) if draw.random() < 0.2 else None
         time.sleep(draw.uniform(0, 0.05))
-        for victim in victims:
-            self.cluster.kill(victim)
-            self.counts["kills"] += 1
+        for command in fault.begin:
+            self.cluster.run(command)
+        self.injected[kind] += 1
+        if fault.needs_write:
+            self.writer.submit(self.write, phone, text + ", missed").result()
+        if wait_until(lambda: [] if fault.symptom(self.cluster.status()) else [kind], SYMPTOM_S):
+            self.check(self.doing, [f"no effect within {SYMPTOM_S} s"])
+        else:
+            self.effective[kind] += 1
         time.sleep(draw.uniform(0, 0.4))
-        self.programs(victims)
-        for victim in victims:
-            self.cluster.run("start", victim, no_wait=True)
+        self.programs(fault)
+        for command in fault.end:
+            self.cluster.run(command)
         if write:
             write.result()
         if draw.random() < 0.7:
-            time.sleep(draw.uniform(0.2, 1))
-            if problems := wait_until(lambda: self.recovering(self.cluster.status())):
-                raise Failure("the cluster did not recover: " + ", ".join(problems[:10]))
+            time.sleep(draw.uniform(0.2, 0.8))
+            self.recover(fault)
+        self.spent_ms[kind] += int(1000 * (time.monotonic() - start))
 
-    def recovering(self, status: dict[str, Any]) -> list[str]:
-        self.programs([])
+    def recover(self, fault: Fault) -> None:
+        """Waits until programs and links are up, and the symptom of that fault is absent."""
+        def problems() -> list[str]:
+            status = self.cluster.status()
+            return self.recovering(status) + ["the symptom remains"] * fault.symptom(status)
+
+        if found := wait_until(problems):
+            raise Failure("the cluster did not recover: " + ", ".join(found[:10]))
+
+    def recovering(self, status: Status) -> list[str]:
+        self.programs()
         return ([f"{p['name']} is {p['state']}" for p in status["programs"]
                  if p["state"] != "ready" and not p["name"].startswith("app:")]
                 + [f"no link from {link['from']} to {link['to']}" for link in status["links"]
-                   if not link["in_service"]])
+                   if not link["in_service"]]
+                + [f"{stale['node']} is stale" for stale in status["stale"]]
+                + [f"{p['name']} is in Code Yellow" for p in status["programs"]
+                   if p.get("code_yellow")])
 
     def unsettled(self) -> list[str]:
         status, report = self.cluster.status(), self.jtapi.ask("report")
@@ -211,7 +234,7 @@ class Soak:
         self.jtapi.ask("stop")
         self.sipp.toggle_calls()
         self.check(f"devices home and in service, no calls {when}", wait_until(self.unsettled))
-        pids = self.programs([])
+        pids = self.programs()
         parent = Path(f"/proc/{pids['phones']}/stat").read_text().rpartition(")")[2].split()[1]
         # The supervisor has a 64 KiB buffer for each event log, and their number is checked below.
         logs = self.growth("event logs", len(list(self.cluster.directory.glob("*.rec"))))
@@ -250,7 +273,28 @@ class Soak:
                                      for key in sorted({*actual, *self.expected})
                                      if actual.get(key) != self.expected.get(key)])
 
+    def check_faults(self) -> None:
+        print(f"\n{'':30}{'injected':>9}{'effective':>10}{'ms each':>9}")
+        for kind in KINDS:
+            print(f"{kind:30}{self.injected[kind]:9}{self.effective[kind]:10}"
+                  f"{self.spent_ms[kind] // max(self.injected[kind], 1):9}")
+        missing = [kind for kind in KINDS if not self.effective[kind]]
+        if self.counts["rounds"] >= CYCLE:
+            self.check("all kinds of fault", [f"no {kind} had an effect" for kind in missing])
+        elif missing:
+            print(f"Not tested, because that needs {CYCLE} rounds: {', '.join(missing)}.")
+
+    def warm_up_replicas(self) -> None:
+        """The first switches to a replica and back enlarge a server's heap, which later ones reuse.
+
+        The schedule alone would not always put them before the first measurement of ccm4.
+        """
+        for command in ("break-replication", "repair-replication") * 4:
+            self.cluster.run(command, "ccm4")
+            self.write("SEP000000004001", command)
+
     def run(self, rounds: int) -> None:
+        self.warm_up_replicas()
         start = time.monotonic()
         for tenth in range(1, 11):
             self.tenth(tenth, rounds * tenth // 10 - self.counts["rounds"])
@@ -266,6 +310,7 @@ class Soak:
         end = self.rest("at the end")
         self.check("no program ended by itself", [])  # otherwise programs() has raised Failure
         self.check_database()
+        self.check_faults()
         print()
         for name, count in [*self.counts.items(), *sorted(self.completed().items())]:
             print(f"{name:30}{count:9}")
@@ -299,7 +344,7 @@ def main() -> int:
         try:
             soak.run(options.rounds)
         except (Failure, rehome.Error, sqlite3.Error, OSError) as error:
-            soak.check(f"round {soak.counts['rounds']}", [str(error)])
+            soak.check(soak.doing, [str(error)])
         failed = sum(bool(problems) for _, problems in soak.results)
         if failed:
             kept = tempfile.mkdtemp(prefix="rehome-soak-failed-")

@@ -4,6 +4,7 @@
 --   N101 to N104  CTI ports
 --   N200          a route point
 --   N300          an outside phone
+-- The site "branch" has only such phones, as 5001 to 5010, and an SRST router.
 -- The user "roaming" controls the odd ports and route points, and "steady" the even ones.
 local t = {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },
@@ -14,6 +15,7 @@ local t = {
 		g4 = { "ccm4", "ccm1" },
 	},
 	pools = {},
+	sites = { branch = { pools = { { "p5", srst = true, connection_monitor = 5 } } } },
 	phones = {},
 	ports = {},
 	route_points = {},
@@ -23,8 +25,15 @@ local t = {
 			all_nodes = true },
 	},
 	route_patterns = { { "9.XXXX", discard = "PreDot", trunk = "trunk" } },
-	-- The soak divides these by 10. They leave a busy machine a few seconds to react.
 	parameters = {
+		-- A silent program is detected after a second.
+		["SDL Link KeepAlive Interval"] = 250,
+		["SDL Link KeepAlive Timeout"] = 1000,
+		-- The soak divides the others by 10. A silent phone or WAN is detected within two seconds.
+		["Station KeepAlive Interval"] = 5,
+		["SIP Station KeepAlive Interval"] = 5,
+		["Station TCP Retry Time"] = 5,
+		-- These leave a busy machine a few seconds to react.
 		["CTI New Call Accept Timer"] = 40,
 		["Directory Login Timer"] = 300,
 	},
@@ -33,12 +42,18 @@ local t = {
 local function add(list, item) list[#list + 1] = item end
 
 local devices = { [0] = {}, [1] = {} }
-for n = 1, 4 do
+
+local function add_phones(n, group)
 	local pool, phone = "p" .. n, "SEP00000000" .. n
-	t.pools[pool] = "g" .. n
+	t.pools[pool] = group
 	add(t.phones, { phone .. "001", dn = n .. "001", count = 8, pool = pool, auto_answer = "speaker" })
 	add(t.phones, { phone .. "009", dn = n .. "009", count = 2, pool = pool, auto_answer = "speaker",
 		model = 8845 })
+	return pool, phone
+end
+
+for n = 1, 4 do
+	local pool, phone = add_phones(n, "g" .. n)
 	if n < 4 then
 		add(t.phones, { phone .. "300", dn = n .. "300", pool = pool, digest_user = n .. "300",
 			digest_password = n .. "300" })
@@ -52,6 +67,7 @@ for n = 1, 4 do
 	add(devices[1], phone .. "001")
 	add(devices[0], phone .. "009")
 end
+add_phones(5, "g3")
 for i = 0, 1 do
 	t.users[i == 1 and "roaming" or "steady"] = { application = true, password = "soak",
 		groups = { "Standard CTI Enabled" }, devices = devices[i] }
