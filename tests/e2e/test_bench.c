@@ -71,6 +71,30 @@ START_TEST(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run)
 }
 END_TEST
 
+START_TEST(the_busy_recovery_fails_if_calls_are_not_preserved)
+{
+	static const char *const mutants[] = { "nothing-preserved", "phone-moves-streaming" };
+	char text[8000] = "local N = 50\n";
+	FILE *f = fopen("sim/tools/bench/busy.lua", "re");
+
+	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
+	fclose(f);
+	rehome_write("busy.lua", text);
+	ck_assert_int_eq(rehome_run("run %s/busy.lua --report %s/report --mutant %s", rehome_place,
+				    rehome_place, mutants[_i]),
+			 1);
+	rehome_says("was not preserved");
+}
+END_TEST
+
+START_TEST(a_recovery_with_calls_in_progress_is_measured)
+{
+	ck_assert_msg(rehome_run("bench busy --quick --devices 20") == 0, "%s", rehome_output);
+	rehome_says("recovery.busy.50 ");
+	rehome_says("recovery.busy.50.hangup ");
+}
+END_TEST
+
 START_TEST(an_unknown_benchmark_is_reported_with_the_valid_choices)
 {
 	ck_assert_int_eq(rehome_run("bench calls,x"), 2);
@@ -99,6 +123,8 @@ int main(int argc, char **argv)
 	struct suite_case cases[] = {
 		SUITE_CASE(an_unknown_benchmark_is_reported_with_the_valid_choices),
 		SUITE_CASE(an_open_device_takes_memory_with_small_sizes_too),
+		SUITE_CASE(a_recovery_with_calls_in_progress_is_measured),
+		SUITE_LOOP(the_busy_recovery_fails_if_calls_are_not_preserved, 0, 2),
 		SUITE_CASE(each_figure_stands_beside_its_yardstick),
 		SUITE_CASE(a_progress_label_is_a_whole_line_and_names_no_size),
 		SUITE_CASE(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run),

@@ -250,10 +250,111 @@ START_TEST(small_values_keep_three_significant_digits)
 }
 END_TEST
 
+static const struct {
+	const char *target;
+	enum bench_better better;
+	double value; /* the baseline is 100 */
+	bool missed;
+} targets[] = {
+	{ "", BENCH_LOWER, 1e9, false },
+	{ "5 120", BENCH_LOWER, 5120, false },
+	{ "5 120", BENCH_LOWER, 5121, true },
+	{ "3 000", BENCH_HIGHER, 2999, true },
+	{ "3 000", BENCH_HIGHER, 3000, false },
+	{ "ratio 0.77 or more", BENCH_LOWER, 129, false },
+	{ "ratio 0.77 or more", BENCH_LOWER, 131, true },
+	{ "half of the yardstick", BENCH_HIGHER, 49, true },
+	{ "half of the yardstick", BENCH_HIGHER, 50, false },
+	{ "ratio about 1", BENCH_LOWER, 110, false },
+	{ "ratio about 1", BENCH_LOWER, 112, true },
+	{ "ratio about 1", BENCH_LOWER, 50, false },
+};
+
+/* Prints the table, and returns the JSON of the report's only figure. */
+static json_t *rendered(const struct bench_report *r, char *table, size_t size)
+{
+	struct sim_error err;
+	FILE *f = fmemopen(table, size, "w");
+	json_t *all, *figure;
+
+	ck_assert_int_eq(bench_write(r, f, &err), 0);
+	fclose(f);
+	all = json_loads(table, 0, NULL);
+	figure = json_incref(json_array_get(json_object_get(all, "figures"), 0));
+	json_decref(all);
+	f = fmemopen(table, size, "w");
+	bench_print(r, f);
+	fclose(f);
+	return figure;
+}
+
+START_TEST(a_missed_target_is_marked_in_the_table_and_in_json)
+{
+	struct bench_samples value = { .values = { targets[_i].value }, .n = 1 };
+	struct bench_samples baseline = samples(100, 100, 100);
+	struct bench_report r = { 0 };
+	struct bench_figure *f = bench_figure(&r, "x", "B", targets[_i].better, &value);
+	char table[2000];
+	json_t *o;
+
+	bench_yardstick(f, "bare", &baseline);
+	bench_aim(f, targets[_i].target);
+	o = rendered(&r, table, sizeof(table));
+	ck_assert_int_eq(strstr(table, "(MISSED)") != NULL, targets[_i].missed);
+	ck_assert_int_eq(json_is_true(json_object_get(o, "missed")), targets[_i].missed);
+	json_decref(o);
+}
+END_TEST
+
+/* 1,000 operations of 10 signals take 100 ms, which is the same as 10,000 per second. */
+START_TEST(counted_messages_give_a_ratio_to_libzmq_and_one_to_our_transport)
+{
+	static struct bench b;
+	struct bench_samples value = { .values = { _i ? 100 : 10000 }, .n = 1 };
+	struct bench_figure *f;
+	char table[2000];
+	json_t *o;
+
+	b = (struct bench){ .message = samples(1e6, 1e6, 1e6), .signal = samples(4e6, 4e6, 4e6) };
+	f = bench_figure(&b.report, "x", "", _i ? BENCH_LOWER : BENCH_HIGHER, &value);
+	bench_message_baselines(&b, f, 10, 1000 * 1e3);
+	o = rendered(&b.report, table, sizeof(table));
+	ck_assert_double_eq_tol(json_real_value(json_object_get(o, "ratio")), 0.1, 1e-9);
+	ck_assert_double_eq_tol(json_real_value(json_object_get(o, "transport_ratio")), 0.025,
+				1e-9);
+	ck_assert_msg(strstr(table, "10 bare messages each  0.100  0.0250") != NULL, "%s", table);
+	json_decref(o);
+}
+END_TEST
+
+START_TEST(a_reference_keeps_its_json_keys_but_is_neither_shown_nor_compared)
+{
+	struct bench_samples value = samples(10, 10, 10), larger = samples(20, 20, 20);
+	struct bench_report before = { 0 }, now = { 0 };
+	char table[2000];
+	size_t worse;
+	json_t *o;
+
+	bench_yardstick(bench_figure(&before, "x", "B", BENCH_LOWER, &value), "other", &value);
+	bench_reference(bench_figure(&now, "x", "B", BENCH_LOWER, &larger), "other", &larger);
+	o = rendered(&now, table, sizeof(table));
+	ck_assert(json_object_get(o, "yard") && json_object_get(o, "ratio"));
+	ck_assert(json_is_true(json_object_get(o, "informational")));
+	ck_assert_ptr_null(strstr(table, "other"));
+	json_decref(o);
+	free(compared(&before, &now, &worse));
+	ck_assert_uint_eq(worse, 1);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_LOOP(small_values_keep_three_significant_digits, 0, 4),
+		SUITE_LOOP(a_missed_target_is_marked_in_the_table_and_in_json, 0,
+			   sizeof(targets) / sizeof(targets[0])),
+		SUITE_LOOP(counted_messages_give_a_ratio_to_libzmq_and_one_to_our_transport, 0, 2),
+		SUITE_CASE(a_reference_keeps_its_json_keys_but_is_neither_shown_nor_compared),
 		SUITE_CASE(a_figure_is_the_median_of_its_samples),
 		SUITE_CASE(a_ratio_above_one_is_better_whichever_way_a_figure_counts),
 		SUITE_CASE(

@@ -22,6 +22,7 @@ static const struct bench_row rows[] = {
 	{ "provider", "time to connect and log in", bench_row_provider },
 	{ "recovery", "total time until the last device is back after a CallManager is killed",
 	  bench_row_recovery },
+	{ "busy", "recovery of phones and CTI ports with calls in progress", bench_row_busy },
 	{ "failures", "per-device delay (p50, p99) for each type of failure", bench_row_failures },
 	{ "growth", "cost per device at 1, 10 and 50 times the size", bench_row_growth },
 	{ "jtapi", "call rate, heap and recovery of JTAPI compared with libcti", bench_row_jtapi },
@@ -216,6 +217,7 @@ int bench_command(struct sim_command *command, struct sim_error *err)
 	    option(command, "devices", b->quick ? 500 : 50000, 100000, &b->devices_max, err) == 0 &&
 	    (!before || bench_read(before, earlier, err) == 0)) {
 		b->repeat = (unsigned)repeat;
+		b->repeat_slow = sim_command_value(command, "repeat") ? b->repeat : 1;
 		result = run_rows(b, list, json, err);
 		if (result == 0)
 			result = tell(b, before, json, err);

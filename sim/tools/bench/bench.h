@@ -12,12 +12,24 @@
 #include "sim/tools/bench/figure.h"
 #include "sim/verb/command.h"
 
+#define BENCH_GROWTH_SIZES 3
+
 struct bench {
 	struct bench_report report;
 	bool quick;
-	unsigned repeat;	      /* samples of each figure */
-	size_t devices_max;	      /* largest number of devices of any row */
-	struct bench_samples message; /* bare libzmq messages a second; see bench_message_rate */
+	unsigned repeat; /* samples of each figure */
+	unsigned
+		repeat_slow; /* the same where one takes many seconds: 1 unless --repeat is given */
+	size_t devices_max;  /* largest number of devices of any row */
+	/* Several rows need these. The first of them measures, and the others reuse the samples. */
+	struct bench_samples message,
+		signal; /* per second, over bare libzmq and over an SDL link */
+	struct bench_trips {
+		struct bench_samples us, cpu_us, switches;
+	} trips; /* of a round trip over bare libzmq */
+	struct bench_growth {
+		struct bench_samples open_us, recovery_us; /* per device */
+	} growth[BENCH_GROWTH_SIZES];
 };
 
 /* Returned by a row whose optional software is missing; *err says which. */
@@ -42,9 +54,13 @@ int64_t bench_now_ns(void);
  * so it is what the wall clock shows on a machine that does nothing else. */
 int64_t bench_cpu_ns(void);
 
-/* Messages a second over bare libzmq, measured now, for machines change their mind: the yardstick
- * of whatever sends signals. NULL with *err. */
-const struct bench_samples *bench_message_rate(struct bench *bench, struct sim_error *err);
+/* Measures bench->message and bench->signal, unless this run already has. */
+int bench_message_rates(struct bench *bench, struct sim_error *err);
+/* After that, gives a figure two baselines: `messages` for each operation over bare libzmq, and as
+ * many signals over an SDL link. The figure is a rate per second, or a time; in that case, `scale` is
+ * its number of operations times its units per second. */
+void bench_message_baselines(const struct bench *bench, struct bench_figure *figure,
+			     double messages, double scale);
 
 /* One round trip between two programs over bare libzmq: us; and what each of its two messages takes:
  * us of CPU, and context switches. Adds to the samples. */
@@ -71,6 +87,7 @@ int bench_row_managers(struct bench *bench, struct sim_error *err); /* row_provi
 int bench_row_provider(struct bench *bench, struct sim_error *err);
 int bench_row_callers(struct bench *bench, struct sim_error *err); /* row_applications.c */
 int bench_row_clicks(struct bench *bench, struct sim_error *err);
+int bench_row_busy(struct bench *bench, struct sim_error *err);
 int bench_row_jtapi(struct bench *bench, struct sim_error *err);   /* row_jtapi.c */
 int bench_row_tapi(struct bench *bench, struct sim_error *err);	   /* row_tapi.c */
 int bench_row_sip(struct bench *bench, struct sim_error *err);	   /* row_sip.c */

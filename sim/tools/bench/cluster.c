@@ -13,6 +13,12 @@
 #define PATIENCE_NS INT64_C(120000000000)
 #define USER	    BENCH_USER
 
+/* The last generated topology and its database. Filling one takes as long as most samples do. */
+static struct {
+	char *text;
+	struct db_template *image;
+} last;
+
 /* ---- what it consists of ------------------------------------------------------------- */
 
 static void write_names(FILE *f, const struct bench_cluster_spec *s)
@@ -83,17 +89,46 @@ static int make_topology(struct bench_cluster *c, struct sim_error *err)
 	fputs("} } } }\n", f);
 	fclose(f);
 	result = sim_topology_parse(&c->topology, "bench", text, err);
-	free(text);
+	if (last.text && strcmp(last.text, text) != 0)
+		db_template_destroy(&last.image);
+	free(last.text);
+	last.text = text;
 	return result;
 }
 
-static int make_database(struct bench_cluster *c, struct sim_error *err)
+int bench_database_write(struct db_template *image, const char *path, struct sim_error *err)
+{
+	struct db_error why = { 0 };
+	struct db *db = NULL;
+	const bool failed = db_clone(&db, image, &why) || db_copy_to(db, path, &why);
+
+	db_close(&db);
+	return failed ? sim_fail_db(err, path, &why) : 0;
+}
+
+static int copy_database(struct bench_cluster *c, struct sim_error *err)
+{
+	char path[SIM_RUN_DIR_SIZE + 20];
+	struct db_error why = { 0 };
+
+	if (c->spec.real) {
+		snprintf(path, sizeof(path), "%s/cluster.db", c->dir.path);
+		if (bench_database_write(last.image, path, err) < 0)
+			return -1;
+		return db_open(&c->db, path, DB_READ_WRITE, &why) ? sim_fail_db(err, path, &why)
+								  : 0;
+	}
+	if (db_clone(&c->db, last.image, &why) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "the database: %s", why.text);
+	db_seed(c->db, 2); /* seed 1 would repeat the keys that the image has */
+	return 0;
+}
+
+static int fill_database(struct bench_cluster *c, struct sim_error *err)
 {
 	struct db_error why = { 0 };
 
 	if (c->spec.real) {
-		if (sim_run_dir_new(&c->dir, NULL, err) < 0)
-			return -1;
 		c->db = sim_database_make(c->dir.path, c->topology, err);
 		return c->db ? 0 : -1;
 	}
@@ -101,6 +136,21 @@ static int make_database(struct bench_cluster *c, struct sim_error *err)
 		return sim_fail(err, SIM_UNKNOWN, "the database: %s", why.text);
 	db_seed(c->db, 1);
 	return sim_topology_fill(c->topology, c->db, err);
+}
+
+static int make_database(struct bench_cluster *c, struct sim_error *err)
+{
+	const bool generated = !c->spec.topology;
+
+	if (c->spec.real && sim_run_dir_new(&c->dir, NULL, err) < 0)
+		return -1;
+	if (generated && last.image)
+		return copy_database(c, err);
+	if (fill_database(c, err) < 0)
+		return -1;
+	if (generated)
+		last.image = db_template_new(c->db);
+	return 0;
 }
 
 static int make_host(struct bench_cluster *c, struct sim_error *err)

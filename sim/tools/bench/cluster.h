@@ -44,6 +44,10 @@ struct bench_cluster {
 	int64_t ready_ns;	   /* how long it took until all programs were ready and had met */
 };
 
+struct db_template;
+/* Writes a database image to a new file. */
+int bench_database_write(struct db_template *image, const char *path, struct sim_error *err);
+
 /* All programs are ready; with ports, the application has its provider open. NULL with *err. */
 struct bench_cluster *bench_cluster_new(const struct bench_cluster_spec *spec,
 					struct sim_error *err);

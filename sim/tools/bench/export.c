@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/db/db.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
+#include "sim/tools/bench/cluster.h"
 #include "sim/tools/import/import.h"
 
 #define ROUTE_POINTS_MAX 20
@@ -256,15 +258,45 @@ int bench_export_write(const char *folder, size_t devices, struct sim_error *err
 	return 0;
 }
 
+static struct kept {
+	size_t devices;
+	struct db_template *image;
+} kept[2]; /* the newest first */
+
+static struct db_template *kept_image(size_t devices)
+{
+	return kept[0].devices == devices   ? kept[0].image
+	       : kept[1].devices == devices ? kept[1].image
+					    : NULL;
+}
+
+int bench_export_keep(const char *database, size_t devices, struct sim_error *err)
+{
+	struct db_error e = { 0 };
+	struct db *db;
+
+	if (kept_image(devices))
+		return 0;
+	if (db_open(&db, database, DB_READ_WRITE, &e) < 0)
+		return sim_fail_db(err, database, &e);
+	db_template_destroy(&kept[1].image);
+	kept[1] = kept[0];
+	kept[0] = (struct kept){ devices, db_template_new(db) };
+	db_close(&db);
+	return 0;
+}
+
 int bench_export_import(const char *database, size_t devices, struct sim_error *err)
 {
 	char folder[PATH_MAX - 40];
 	int result;
 
+	if (kept_image(devices))
+		return bench_database_write(kept_image(devices), database, err);
 	snprintf(folder, sizeof(folder), "%s.export", database);
 	result = bench_export_write(folder, devices, err);
 	if (result == 0)
 		result = import_export(folder, database, false, NULL, err);
 	sim_remove_tree(folder);
-	return result;
+	return result < 0 ? -1 : bench_export_keep(database, devices, err);
 }

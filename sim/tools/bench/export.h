@@ -21,7 +21,9 @@
 
 /* Writes the CSV files into a folder, which is created if necessary. 0, or -1 with *err. */
 int bench_export_write(const char *folder, size_t devices, struct sim_error *err);
-/* Writes the export next to the database, imports it and deletes it. */
+/* Creates the database that the import of that export gives, by copying a kept one if possible. */
 int bench_export_import(const char *database, size_t devices, struct sim_error *err);
+/* Keeps a copy of such a database in memory, for the last two sizes. */
+int bench_export_keep(const char *database, size_t devices, struct sim_error *err);
 
 #endif

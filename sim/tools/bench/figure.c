@@ -14,6 +14,7 @@
 /* Of fewer samples than this nobody knows how much they vary. */
 #define KNOWN_SAMPLES 3
 #define NOISE_UNKNOWN 1.0
+#define ABOUT	      0.9 /* the worst ratio that is "about 1" */
 
 /* ---- samples ------------------------------------------------------------------------- */
 
@@ -82,19 +83,36 @@ void bench_yardstick_of(struct bench_figure *figure, const char *others)
 	snprintf(figure->yardstick, sizeof(figure->yardstick), "is the yardstick of %s", others);
 }
 
+void bench_reference(struct bench_figure *figure, const char *what,
+		     const struct bench_samples *samples)
+{
+	bench_yardstick(figure, what, samples);
+	figure->informational = true;
+}
+
+void bench_transport(struct bench_figure *figure, const struct bench_samples *samples)
+{
+	figure->transport = quantity(samples);
+}
+
 void bench_aim(struct bench_figure *figure, const char *aim)
 {
 	snprintf(figure->aim, sizeof(figure->aim), "%s", aim);
 }
 
-double bench_ratio(const struct bench_figure *f)
+static double ratio_to(const struct bench_figure *f, const struct bench_quantity *baseline)
 {
 	double value = f->value.median;
-	double yard = f->yard.median;
+	double yard = baseline->median;
 
-	if (f->yard.n == 0 || !(value > 0) || !(yard > 0))
+	if (baseline->n == 0 || !(value > 0) || !(yard > 0))
 		return 0;
 	return f->better == BENCH_HIGHER ? value / yard : yard / value;
+}
+
+double bench_ratio(const struct bench_figure *f)
+{
+	return ratio_to(f, &f->yard);
 }
 
 double bench_spread(const struct bench_quantity *q)
@@ -157,8 +175,6 @@ static const char *label(const char *stored)
 		{ "is the yardstick of 10x and 50x", "(baseline for 10x and 50x)" },
 		{ "is the yardstick of over-8", "(baseline for over-8)" },
 		{ "making it as a file", "creating a database file" },
-		{ "of cluster.db for each device", "database size per device" },
-		{ "sent from program to program", "signals between programs" },
 		{ "ten times a tenth as many", "10% of the callers, times 10" },
 		{ "the real host", "real time" },
 		{ "the same in the clear", "unencrypted" },
@@ -171,6 +187,25 @@ static const char *label(const char *stored)
 	return stored;
 }
 
+bool bench_missed(const struct bench_figure *f)
+{
+	const char *target = label(f->aim);
+	char digits[sizeof(f->aim)];
+	size_t n = 0;
+	double limit;
+
+	for (const char *c = target; *c; c++)
+		if (strchr("0123456789.", *c))
+			digits[n++] = *c;
+	digits[n] = '\0';
+	if (n == 0)
+		return false;
+	limit = strtod(digits, NULL);
+	if (strstr(target, "ratio"))
+		return bench_ratio(f) < (strstr(target, "about") ? limit * ABOUT : limit);
+	return f->better == BENCH_HIGHER ? f->value.median < limit : f->value.median > limit;
+}
+
 static void print_notes(const struct bench_report *report, FILE *out)
 {
 	static const char *const notes[][2] = {
@@ -180,6 +215,13 @@ static void print_notes(const struct bench_report *report, FILE *out)
 		  "percentiles of the per-device delay (.detected: time until detection)." },
 	};
 
+	for (size_t i = 0; i < report->n; i++)
+		if (report->figures[i].transport.n) {
+			fputs("transport: the ratio to as many signals at the rate of "
+			      "signals.streamed.\n",
+			      out);
+			break;
+		}
 	for (size_t k = 0; k < sizeof(notes) / sizeof(notes[0]); k++)
 		for (size_t i = 0; i < report->n; i++)
 			if (!strncmp(report->figures[i].name, notes[k][0], strlen(notes[k][0]))) {
@@ -192,19 +234,22 @@ void bench_print(const struct bench_report *report, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
 
-	sim_table_row(t, "figure\tmeasured\tunit\tbaseline\tcompared with\tratio\ttarget");
+	sim_table_row(t,
+		      "figure\tmeasured\tunit\tbaseline\tcompared with\tratio\ttransport\ttarget");
 	for (size_t i = 0; i < report->n; i++) {
 		const struct bench_figure *f = &report->figures[i];
-		char value[140], yard[140] = "", ratio[40] = "", text[40];
+		char value[140], yard[140] = "", ratio[40] = "", transport[40] = "";
 
 		show(&f->value, value, sizeof(value));
-		if (f->yard.n)
+		if (f->yard.n && !f->informational)
 			show(&f->yard, yard, sizeof(yard));
-		if (bench_ratio(f) > 0)
-			snprintf(ratio, sizeof(ratio), "%s",
-				 number(bench_ratio(f), text, sizeof(text)));
-		sim_table_row(t, "%s\t%s\t%s\t%s\t%s\t%s\t%s", f->name, value, f->unit, yard,
-			      label(f->yardstick), ratio, label(f->aim));
+		if (bench_ratio(f) > 0 && !f->informational)
+			number(bench_ratio(f), ratio, sizeof(ratio));
+		if (f->transport.n)
+			number(ratio_to(f, &f->transport), transport, sizeof(transport));
+		sim_table_row(t, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s%s", f->name, value, f->unit, yard,
+			      f->informational ? "" : label(f->yardstick), ratio, transport,
+			      label(f->aim), bench_missed(f) ? " (MISSED)" : "");
 	}
 	sim_table_print(&t, out);
 	fputs("Medians, with (min - max) if the samples vary. A ratio above 1 is better than the "
@@ -233,8 +278,16 @@ static json_t *figure_json(const struct bench_figure *f)
 		json_object_set_new(o, "yard", quantity_json(&f->yard));
 		json_object_set_new(o, "ratio", json_real(bench_ratio(f)));
 	}
-	if (o && *f->aim)
+	if (o && f->informational)
+		json_object_set_new(o, "informational", json_true());
+	if (o && f->transport.n) {
+		json_object_set_new(o, "transport", quantity_json(&f->transport));
+		json_object_set_new(o, "transport_ratio", json_real(ratio_to(f, &f->transport)));
+	}
+	if (o && *f->aim) {
 		json_object_set_new(o, "aim", json_string(f->aim));
+		json_object_set_new(o, "missed", json_boolean(bench_missed(f)));
+	}
 	return o;
 }
 
@@ -369,8 +422,8 @@ size_t bench_compare(const struct bench_report *before, const struct bench_repor
 	for (size_t i = 0; i < now->n; i++) {
 		const struct bench_figure *b = &now->figures[i];
 		const struct bench_figure *a = find(before, b->name);
-		bool by_ratio = a && !strcmp(a->yardstick, b->yardstick) && bench_ratio(a) > 0 &&
-				bench_ratio(b) > 0;
+		bool by_ratio = a && !b->informational && !strcmp(a->yardstick, b->yardstick) &&
+				bench_ratio(a) > 0 && bench_ratio(b) > 0;
 		double times = a ? change(a, b, by_ratio) : 0;
 		double n = a ? noise(a, b, by_ratio) : 0;
 		const char *verdict = times * (1 + n) < 1 ? "slower"

@@ -43,7 +43,9 @@ struct bench_figure {
 	struct bench_quantity value;
 	char yardstick[64]; /* what it is: "bare libzmq" */
 	struct bench_quantity yard;
-	char aim[40]; /* what the design aims for; "" = nothing said */
+	bool informational;		 /* see bench_reference */
+	struct bench_quantity transport; /* a second baseline; see bench_transport */
+	char aim[40]; /* the target: "500", "ratio 0.5 or more", "ratio about 1" or "" */
 };
 
 struct bench_report {
@@ -59,7 +61,15 @@ void bench_yardstick(struct bench_figure *figure, const char *what,
 		     const struct bench_samples *samples);
 /* The figure has none, for it is itself that of others, and the table says of which. */
 void bench_yardstick_of(struct bench_figure *figure, const char *others);
+/* A quantity that is no baseline, because the ratio to it means nothing. It fills the JSON keys of a
+ * baseline, which are released; the table and --compare ignore it. */
+void bench_reference(struct bench_figure *figure, const char *what,
+		     const struct bench_samples *samples);
+/* What the figure would be if only its signals cost time, at the rate of signals.streamed. */
+void bench_transport(struct bench_figure *figure, const struct bench_samples *samples);
 void bench_aim(struct bench_figure *figure, const char *aim);
+/* Whether the median misses the target. "ratio about 1" allows a ratio that is 10% worse. */
+bool bench_missed(const struct bench_figure *figure);
 
 /* Above 1: better than its yardstick. 0: it has none. */
 double bench_ratio(const struct bench_figure *figure);

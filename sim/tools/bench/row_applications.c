@@ -7,8 +7,10 @@
 
 #include "sim/script/script.h"
 
-/* Plays the text on the real host, with `local N = n` before it; adds the times it tells, in ms. */
-static int play(const char *text, size_t n, struct bench_samples *ms, struct sim_error *err)
+/* Runs the text in real time, with `local N = n` before it. The times that it reports, in ms, go to
+ * the `kinds` elements of `ms` in turn. */
+static int play(const char *text, size_t n, struct bench_samples *ms, size_t kinds,
+		struct sim_error *err)
 {
 	const struct sim_run_options o = { .real = true, .seed = 1, .speed = 1, .quiet = true };
 	char path[SIM_RUN_DIR_SIZE + 20];
@@ -31,7 +33,7 @@ static int play(const char *text, size_t n, struct bench_samples *ms, struct sim
 	if (result == 0 && run->verdict != SIM_PASSED)
 		result = sim_fail(err, SIM_UNKNOWN, "bench: %s", run->err.text);
 	for (size_t i = 0; i < run->times_n; i++)
-		bench_sample(ms, (double)run->times[i].took_ns / 1e6);
+		bench_sample(&ms[i % kinds], (double)run->times[i].took_ns / 1e6);
 	sim_run_dir_remove(&dir);
 	sim_run_free(run);
 	free(run);
@@ -54,8 +56,8 @@ int bench_row_callers(struct bench *b, struct sim_error *err)
 	char name[48];
 
 	for (unsigned i = 0; i < b->repeat; i++)
-		if (play(greetings, all / 10, &few, err) < 0 ||
-		    play(greetings, all, &many, err) < 0)
+		if (play(greetings, all / 10, &few, 1, err) < 0 ||
+		    play(greetings, all, &many, 1, err) < 0)
 			return -1;
 	for (unsigned i = 0; i < few.n; i++)
 		few.values[i] *= 10;
@@ -76,11 +78,38 @@ int bench_row_clicks(struct bench *b, struct sim_error *err)
 	struct bench_samples ms = { 0 }, trip = { 0 };
 	struct bench_figure *f;
 
-	if (bench_round_trip(b, &trip, err) < 0 || play(clicks, b->quick ? 2 : 20, &ms, err) < 0)
+	if (bench_round_trip(b, &trip, err) < 0 || play(clicks, b->quick ? 2 : 20, &ms, 1, err) < 0)
 		return -1;
 	for (unsigned i = 0; i < trip.n; i++)
 		trip.values[i] /= 1000;
 	f = bench_figure(&b->report, "clicks.ring", "ms", BENCH_LOWER, &ms);
 	bench_yardstick(f, "one round trip over bare libzmq", &trip);
+	return 0;
+}
+
+/* ---- recovery with calls in progress ----------------------------------------------------- */
+
+#define BUSY_DEVICES 2000
+#define BUSY_STEP    50 /* busy.lua needs a multiple of this */
+
+static const char busy[] =
+#include "page/tools/bench/busy.lua.inc"
+	;
+
+int bench_row_busy(struct bench *b, struct sim_error *err)
+{
+	static const char *const suffixes[] = { ".devices", "", ".hangup" };
+	const size_t wanted = b->devices_max < BUSY_DEVICES ? b->devices_max : BUSY_DEVICES;
+	const size_t n = (wanted + BUSY_STEP - 1) / BUSY_STEP * BUSY_STEP;
+	struct bench_samples ms[3] = { 0 };
+	char name[48];
+
+	for (unsigned i = 0; i < b->repeat; i++)
+		if (play(busy, n, ms, 3, err) < 0)
+			return -1;
+	for (size_t i = 0; i < 3; i++) {
+		snprintf(name, sizeof(name), "recovery.busy.%zu%s", n, suffixes[i]);
+		bench_figure(&b->report, name, "ms", BENCH_LOWER, &ms[i]);
+	}
 	return 0;
 }

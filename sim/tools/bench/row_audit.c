@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <spawn.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -84,7 +85,8 @@ static int measure(const struct bench *bench, struct costs sizes[2], struct sim_
 		result = bench_export_import(databases[i], sizes[i].devices, err);
 	}
 	for (unsigned i = 0; i < 2 * bench->repeat && result == 0; i++)
-		result = sample(&sizes[i % 2], databases[i % 2], dir.path, err);
+		if (i % 2 == 0 || i / 2 < bench->repeat_slow)
+			result = sample(&sizes[i % 2], databases[i % 2], dir.path, err);
 	sim_run_dir_remove(&dir);
 	return result;
 }
@@ -99,7 +101,8 @@ static void report(struct bench *bench, const char *what, const char *unit,
 	snprintf(name, sizeof(name), "%s.%zu", what, sizes[1].devices);
 	f = bench_figure(&bench->report, name, unit, BENCH_LOWER, &samples[1]);
 	snprintf(name, sizeof(name), "the same with %zu devices", sizes[0].devices);
-	bench_yardstick(f, name, &samples[0]);
+	/* Totals of different sizes are not comparable; costs per device are. */
+	(strcmp(unit, "us") ? bench_reference : bench_yardstick)(f, name, &samples[0]);
 	bench_aim(f, sizes[1].devices == DEVICES ? aim : "");
 }
 

@@ -34,7 +34,7 @@ static int measure(struct bench *b, const struct calls *k, struct bench_samples 
 	struct bench_cluster_spec spec = {
 		.nodes = k->nodes, .ports = 2 * IN_FLIGHT, .spread = k->nodes, .real = k->real
 	};
-	uint64_t n = b->quick ? 400 : 10000;
+	uint64_t n = b->quick ? 400 : k->real ? 10000 : 5000;
 	struct bench_cluster *c = bench_cluster_new(&spec, err);
 	int result = c ? bench_cluster_open(c, 0, spec.ports, err) : -1;
 
@@ -61,37 +61,34 @@ static int measure(struct bench *b, const struct calls *k, struct bench_samples 
 
 static int row(struct bench *b, const struct calls *k, struct sim_error *err)
 {
-	struct bench_samples rates = { 0 }, signals = { 0 }, yard = { 0 };
-	const struct bench_samples *message = bench_message_rate(b, err);
+	struct bench_samples rates = { 0 }, signals = { 0 }, us = { 0 }, each = { 0 }, sent = { 0 };
+	struct bench_samples unhandled = { 0 };
 	struct bench_figure *f;
-	struct bench_samples us = { 0 }, yard_us = { 0 }, each = { 0 }, sent = { 0 };
 	double messages = 0;
-	char what[60], name[48];
+	char name[48];
 
-	if (!message || messages_of_call(k->nodes, &messages, err) < 0 ||
+	if (bench_message_rates(b, err) < 0 || messages_of_call(k->nodes, &messages, err) < 0 ||
 	    measure(b, k, &rates, &signals, &each, err) < 0)
 		return -1;
-	for (unsigned i = 0; i < message->n; i++)
-		bench_sample(&yard, message->values[i] / messages);
 	f = bench_figure(&b->report, k->name, "calls/s", BENCH_HIGHER, &rates);
-	snprintf(what, sizeof(what), "%.0f bare messages each", messages);
-	bench_yardstick(f, what, &yard);
+	bench_message_baselines(b, f, messages, 1);
 	bench_aim(f, k->aim);
 	for (unsigned i = 0; i < rates.n; i++)
 		bench_sample(&us, 1e6 / rates.values[i]);
-	for (unsigned i = 0; i < yard.n; i++)
-		bench_sample(&yard_us, 1e6 / yard.values[i]);
 	snprintf(name, sizeof(name), "%s.each", k->name);
 	f = bench_figure(&b->report, name, "us", BENCH_LOWER, &us);
-	bench_yardstick(f, what, &yard_us);
+	bench_message_baselines(b, f, messages, 1e6);
 	if (k->real || k->nodes > 2)
 		return 0;
+	for (unsigned i = 0; i < b->repeat; i++)
+		if (bench_signal_rate(b, &unhandled, err) < 0)
+			return -1;
 	f = bench_figure(&b->report, "virtual.signals-of-calls", "signals/s", BENCH_HIGHER,
 			 &signals);
-	bench_yardstick(f, "bare libzmq messages", message);
+	bench_yardstick(f, "signals without handlers", &unhandled);
 	bench_sample(&sent, messages);
 	f = bench_figure(&b->report, "calls.signals-of-each", "signals", BENCH_LOWER, &each);
-	bench_yardstick(f, "sent from program to program", &sent);
+	bench_reference(f, "sent from program to program", &sent);
 	return 0;
 }
 
@@ -168,7 +165,7 @@ static int measure_features(struct bench *b, const struct features *k, bool real
 	struct bench_cluster_spec spec = {
 		.nodes = 2, .ports = 3 * TRIOS, .spread = 2, .real = real, .bridges = true
 	};
-	uint64_t n = b->quick ? 50 : 2000;
+	uint64_t n = b->quick ? 50 : 1000;
 	struct bench_cluster *c = bench_cluster_new(&spec, err);
 	int result = c ? bench_cluster_open(c, 0, spec.ports, err) : -1;
 
@@ -194,19 +191,15 @@ static int measure_features(struct bench *b, const struct features *k, bool real
 
 static int feature(struct bench *b, const struct features *k, struct sim_error *err)
 {
-	struct bench_samples rates = { 0 }, yard = { 0 };
-	const struct bench_samples *message = bench_message_rate(b, err);
+	struct bench_samples rates = { 0 };
 	double messages = 0;
-	char what[60];
 
-	if (!message || measure_features(b, k, false, NULL, &messages, err) < 0 ||
+	if (bench_message_rates(b, err) < 0 ||
+	    measure_features(b, k, false, NULL, &messages, err) < 0 ||
 	    measure_features(b, k, k->real, &rates, NULL, err) < 0)
 		return -1;
-	for (unsigned i = 0; i < message->n; i++)
-		bench_sample(&yard, message->values[i] / messages);
-	snprintf(what, sizeof(what), "%.0f bare messages each", messages);
-	bench_yardstick(bench_figure(&b->report, k->name, k->unit, BENCH_HIGHER, &rates), what,
-			&yard);
+	bench_message_baselines(b, bench_figure(&b->report, k->name, k->unit, BENCH_HIGHER, &rates),
+				messages, 1);
 	return 0;
 }
 

@@ -70,7 +70,8 @@ int bench_row_class(struct bench *bench, struct sim_error *err)
 		return sim_fail(err, SIM_FAILED, "bench: the class failed: %.300s", line);
 	snprintf(text, sizeof(text), "class.memory.%zu", students);
 	figure = bench_figure(&bench->report, text, "MiB", BENCH_LOWER, &mib[1]);
-	bench_yardstick(figure, "one student", &mib[0]);
+	mib[0].values[0] *= (double)students;
+	bench_yardstick(figure, "a separate class for each student", &mib[0]);
 	bench_aim(figure, "2 048");
 	return 0;
 }

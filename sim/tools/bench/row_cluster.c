@@ -95,7 +95,7 @@ int bench_row_idle(struct bench *bench, struct sim_error *err)
 {
 	struct bench_cluster_spec spec = { .nodes = IDLE_NODES, .real = true };
 	struct bench_samples cpu = { 0 }, switches = { 0 }, bare_cpu = { 0 }, bare_switches = { 0 };
-	double seconds = bench->quick ? 1 : 5;
+	double seconds = bench->quick ? 1 : 3;
 	struct bench_cluster *c;
 	struct bench_figure *f;
 	int result = 0;
@@ -217,20 +217,23 @@ static int per_link(struct bench *b, struct memories *m, struct sim_error *err)
 
 int bench_row_memory(struct bench *bench, struct sim_error *err)
 {
+	static int (*const kinds[])(struct bench *, struct memories *,
+				    struct sim_error *) = { per_device, per_call, per_link };
 	struct memories m = { 0 };
 	struct bench_figure *f;
 
-	for (unsigned i = 0; i < bench->repeat; i++)
-		if (per_device(bench, &m, err) < 0 || per_call(bench, &m, err) < 0 ||
-		    per_link(bench, &m, err) < 0)
+	/* One kind after the other, so that its database is filled only once. */
+	for (unsigned i = 0; i < 3 * bench->repeat; i++)
+		if (kinds[i / bench->repeat](bench, &m, err) < 0)
 			return -1;
 	f = bench_figure(&bench->report, "memory.device", "B", BENCH_LOWER, &m.device);
-	bench_yardstick(f, "of cluster.db for each device", &m.row);
+	bench_reference(f, "of cluster.db for each device", &m.row);
 	bench_aim(f, "2 048");
 	f = bench_figure(&bench->report, "memory.call", "B", BENCH_LOWER, &m.call);
-	bench_yardstick(f, "an open device", &m.device);
+	bench_reference(f, "an open device", &m.device);
+	bench_aim(f, "5 120");
 	f = bench_figure(&bench->report, "memory.link", "B", BENCH_LOWER, &m.link);
-	bench_yardstick(f, "an open device", &m.device);
+	bench_reference(f, "an open device", &m.device);
 	return 0;
 }
 

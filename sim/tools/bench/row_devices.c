@@ -17,18 +17,16 @@ static struct bench_cluster *cluster(bool real, size_t ports, struct sim_error *
 struct messages {
 	double open;
 	double recovery;
-	struct bench_samples rate; /* bare messages a second */
 };
 
 static int count_messages(struct bench *b, struct messages *m, struct sim_error *err)
 {
-	const struct bench_samples *rate = bench_message_rate(b, err);
-	struct bench_cluster *c = rate ? cluster(false, COUNTED, err) : NULL;
+	struct bench_cluster *c =
+		bench_message_rates(b, err) == 0 ? cluster(false, COUNTED, err) : NULL;
 	int result = -1;
 
 	if (!c)
 		return -1;
-	m->rate = *rate;
 	bench_cluster_messages(c);
 	if (bench_cluster_open(c, 0, COUNTED, err) == 0) {
 		m->open = (double)bench_cluster_messages(c) / COUNTED;
@@ -51,9 +49,9 @@ static int64_t clock_of(bool real)
 static int opens(struct bench *b, bool real, size_t n, const struct messages *m,
 		 struct sim_error *err)
 {
-	struct bench_samples rates = { 0 }, yard = { 0 };
+	struct bench_samples rates = { 0 };
 	struct bench_figure *f;
-	char name[40], what[60];
+	char name[40];
 
 	for (unsigned i = 0; i < b->repeat; i++) {
 		struct bench_cluster *c = cluster(real, n, err);
@@ -66,12 +64,9 @@ static int opens(struct bench *b, bool real, size_t n, const struct messages *m,
 		if (result < 0)
 			return -1;
 	}
-	for (unsigned i = 0; i < m->rate.n; i++)
-		bench_sample(&yard, m->rate.values[i] / m->open);
 	snprintf(name, sizeof(name), "opens.%s.%zu", real ? "real" : "virtual", n);
 	f = bench_figure(&b->report, name, "devices/s", BENCH_HIGHER, &rates);
-	snprintf(what, sizeof(what), "%.0f bare messages each", m->open);
-	bench_yardstick(f, what, &yard);
+	bench_message_baselines(b, f, m->open, 1);
 	return 0;
 }
 
@@ -101,12 +96,18 @@ static bool at_home(struct bench_cluster *c)
 	       sim_host_program(c->host, "ccm1:callmanager")->state == SIM_READY;
 }
 
+/* If the CallManager is still down from the previous kill, first brings the devices home. */
 static int strike(struct bench_cluster *c, struct recovery *r, struct sim_error *err)
 {
 	struct sim_program *p = sim_host_program(c->host, "ccm1:callmanager");
 	bool real = c->spec.real;
-	int64_t start = clock_of(real);
+	int64_t start;
 
+	bench_load_mark(&c->load);
+	if (p->state != SIM_READY &&
+	    (sim_host_start(c->host, p, err) < 0 || bench_cluster_until(c, at_home, err) < 0))
+		return -1;
+	start = clock_of(real);
 	bench_load_mark(&c->load);
 	if (sim_host_kill(c->host, p, err) < 0 ||
 	    bench_cluster_until(c, bench_cluster_recovered, err) < 0)
@@ -114,17 +115,25 @@ static int strike(struct bench_cluster *c, struct recovery *r, struct sim_error 
 	bench_sample(&r->whole,
 		     (double)((real ? c->load.last_in_ns : bench_cpu_ns()) - start) / 1e6);
 	bench_sample(&r->detected, (double)(c->load.last_in_ns - c->load.first_out_ns) / 1e6);
-	bench_load_mark(&c->load);
-	if (sim_host_start(c->host, p, err) < 0 || bench_cluster_until(c, at_home, err) < 0)
-		return -1;
 	return 0;
 }
 
+static int measure_growth(struct bench *b, struct sim_error *err);
+
 static int recover(struct bench *b, bool real, size_t n, struct recovery *r, struct sim_error *err)
 {
-	struct bench_cluster *c = cluster(real, n, err);
-	int result = c ? bench_cluster_open(c, 0, n, err) : -1;
+	const struct bench_samples *largest = &b->growth[BENCH_GROWTH_SIZES - 1].recovery_us;
+	struct bench_cluster *c;
+	int result;
 
+	if (!real && n == b->devices_max) { /* the largest cluster of `growth` is the same */
+		result = measure_growth(b, err);
+		for (unsigned i = 0; i < largest->n; i++)
+			bench_sample(&r->whole, largest->values[i] * (double)n / 1e3);
+		return result;
+	}
+	c = cluster(real, n, err);
+	result = c ? bench_cluster_open(c, 0, n, err) : -1;
 	for (unsigned i = 0; i < b->repeat && result == 0; i++)
 		result = strike(c, r, err);
 	if (c)
@@ -135,24 +144,27 @@ static int recover(struct bench *b, bool real, size_t n, struct recovery *r, str
 static int row(struct bench *b, bool real, size_t n, const struct messages *m,
 	       struct sim_error *err)
 {
-	struct bench_samples yard = { 0 };
+	struct bench_samples trip_ms = { 0 };
 	struct recovery r = { 0 };
 	struct bench_figure *f;
-	char name[60], what[60];
+	char name[60];
 
-	if (recover(b, real, n, &r, err) < 0)
+	if ((n == 1 && bench_round_trip(b, &trip_ms, err) < 0) || recover(b, real, n, &r, err) < 0)
 		return -1;
-	for (unsigned i = 0; i < m->rate.n; i++)
-		bench_sample(&yard, (double)n * m->recovery / m->rate.values[i] * 1e3);
-	snprintf(what, sizeof(what), "%.0f bare messages each", m->recovery);
 	snprintf(name, sizeof(name), "recovery.%s.%zu", real ? "real" : "virtual", n);
 	f = bench_figure(&b->report, name, "ms", BENCH_LOWER, &r.whole);
-	bench_yardstick(f, what, &yard);
-	if (!real || n == 1) /* of one alone, both events come in the same turn */
+	if (n == 1) { /* nothing is streamed, and it is detected and back in the same turn */
+		for (unsigned i = 0; i < trip_ms.n; i++)
+			trip_ms.values[i] /= 1000;
+		bench_yardstick(f, "one round trip over bare libzmq", &trip_ms);
+		return 0;
+	}
+	bench_message_baselines(b, f, m->recovery, (double)n * 1e3);
+	if (!real)
 		return 0;
 	snprintf(name, sizeof(name), "recovery.real.%zu.detected", n);
 	f = bench_figure(&b->report, name, "ms", BENCH_LOWER, &r.detected);
-	bench_yardstick(f, what, &yard);
+	bench_message_baselines(b, f, m->recovery, (double)n * 1e3);
 	bench_aim(f, n == 10000 ? "500" : "");
 	return 0;
 }
@@ -190,59 +202,65 @@ static void grown(struct bench *b, const char *what, unsigned times,
 	bench_aim(f, times == 50 ? "ratio 0.77 or more" : "");
 }
 
-struct size {
-	unsigned times;
-	size_t n;
-	struct bench_cluster *cluster;
-	struct bench_samples opened, recovered; /* us per device */
-};
+static const unsigned growth_times[BENCH_GROWTH_SIZES] = { 1, 10, 50 };
 
-static int open_size(struct size *s, struct sim_error *err)
+static int open_size(struct bench_cluster **c, size_t n, struct bench_samples *us,
+		     struct sim_error *err)
 {
 	int64_t start;
 
-	s->cluster = cluster(false, s->n, err);
+	*c = cluster(false, n, err);
 	start = bench_cpu_ns();
-	if (!s->cluster || bench_cluster_open(s->cluster, 0, s->n, err) < 0)
+	if (!*c || bench_cluster_open(*c, 0, n, err) < 0)
 		return -1;
-	bench_sample(&s->opened, (double)(bench_cpu_ns() - start) / (double)s->n / 1e3);
+	bench_sample(us, (double)(bench_cpu_ns() - start) / (double)n / 1e3);
 	return 0;
 }
 
-/* The first of two recoveries refills the CPU caches, which the other sizes have used. */
-static int recover_size(struct size *s, struct sim_error *err)
+/* The CPU caches have been used by the other sizes. The rehoming that precedes a kill refills them. */
+static int recover_size(struct bench_cluster *c, struct bench_samples *us, struct sim_error *err)
 {
 	struct recovery r = { 0 };
 
-	for (int i = 0; i < 2; i++)
-		if (strike(s->cluster, &r, err) < 0)
-			return -1;
-	bench_sample(&s->recovered, r.whole.values[1] * 1e3 / (double)s->n);
+	if (strike(c, &r, err) < 0)
+		return -1;
+	bench_sample(us, r.whole.values[0] * 1e3 / (double)c->spec.ports);
 	return 0;
 }
 
 /* The sizes take turns, so that a change in the speed of the machine affects all of them. */
-int bench_row_growth(struct bench *bench, struct sim_error *err)
+static int measure_growth(struct bench *b, struct sim_error *err)
 {
-	struct size sizes[] = { { .times = 1 }, { .times = 10 }, { .times = 50 } };
-	const size_t n = sizeof(sizes) / sizeof(sizes[0]);
+	struct bench_cluster *clusters[BENCH_GROWTH_SIZES] = { 0 };
+	const size_t n = BENCH_GROWTH_SIZES;
+	struct recovery warm_up = { 0 };
 	int result = 0;
 
+	if (b->growth[0].open_us.n)
+		return 0;
 	for (size_t i = 0; i < n && result == 0; i++) {
-		sizes[i].n = bench->devices_max / 50 * sizes[i].times;
-		result = open_size(&sizes[i], err);
+		result = open_size(&clusters[i], b->devices_max / 50 * growth_times[i],
+				   &b->growth[i].open_us, err);
+		if (result == 0)
+			result = strike(clusters[i], &warm_up, err);
 	}
-	for (size_t turn = 0; turn < n * bench->repeat && result == 0; turn++)
-		result = recover_size(&sizes[turn % n], err);
-	for (size_t i = 0; i < n; i++) {
-		struct size *s = &sizes[i];
-
-		if (result == 0) {
-			grown(bench, "recovery", s->times, &s->recovered, &sizes[0].recovered);
-			grown(bench, "open", s->times, &s->opened, &sizes[0].opened);
-		}
-		if (s->cluster)
-			bench_cluster_destroy(&s->cluster);
-	}
+	for (size_t turn = 0; turn < n * b->repeat && result == 0; turn++)
+		result = recover_size(clusters[turn % n], &b->growth[turn % n].recovery_us, err);
+	for (size_t i = 0; i < n; i++)
+		if (clusters[i])
+			bench_cluster_destroy(&clusters[i]);
 	return result;
+}
+
+int bench_row_growth(struct bench *bench, struct sim_error *err)
+{
+	const struct bench_growth *g = bench->growth;
+
+	if (measure_growth(bench, err) < 0)
+		return -1;
+	for (size_t i = 0; i < BENCH_GROWTH_SIZES; i++) {
+		grown(bench, "recovery", growth_times[i], &g[i].recovery_us, &g[0].recovery_us);
+		grown(bench, "open", growth_times[i], &g[i].open_us, &g[0].open_us);
+	}
+	return 0;
 }

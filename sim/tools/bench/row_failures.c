@@ -12,11 +12,12 @@
 /* One size of cluster. */
 struct trouble {
 	struct bench *bench;
-	const struct bench_samples *trip; /* ms over bare libzmq: the yardstick */
+	const struct bench_samples *trip; /* ms over bare libzmq */
 	struct bench_cluster *cluster;
 	size_t first, n;		 /* devices that are looked at */
 	struct sim_program *callmanager; /* the first member of all devices */
-	double *ms;			 /* of each device; room for sorting */
+	unsigned silences; /* samples of each fault that waits for the keepalive timeout */
+	double *ms;	   /* of each device; room for sorting */
 };
 
 /* Of one figure: a sample for each strike. */
@@ -51,7 +52,7 @@ static void tell_one(struct trouble *t, const char *what, const char *which,
 	char name[48];
 
 	snprintf(name, sizeof(name), "failures.%zu.%s.%s", t->n, what, which);
-	bench_yardstick(bench_figure(&t->bench->report, name, "ms", BENCH_LOWER, ms),
+	bench_reference(bench_figure(&t->bench->report, name, "ms", BENCH_LOWER, ms),
 			"one round trip over bare libzmq", t->trip);
 }
 
@@ -134,7 +135,7 @@ static int silent(struct trouble *t, const char *name,
 	struct spread in = { 0 };
 	char text[48];
 
-	for (unsigned i = 0; i < t->bench->repeat; i++) {
+	for (unsigned i = 0; i < t->silences; i++) {
 		int64_t start = bench_now_ns();
 
 		bench_load_mark(&c->load);
@@ -320,6 +321,7 @@ int bench_row_failures(struct bench *bench, struct sim_error *err)
 		t.ms = calloc(t.n, sizeof(*t.ms));
 		if (!t.ms)
 			abort();
+		t.silences = t.n < 10000 ? bench->repeat_slow : bench->repeat;
 		t.callmanager = sim_host_program(t.cluster->host, "ccm1:callmanager");
 		result = strike(&t, err);
 		free(t.ms);

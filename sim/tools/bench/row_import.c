@@ -14,8 +14,8 @@ struct times {
 	struct bench_samples seconds, again_seconds, device_us;
 };
 
-/* Imports into a new database, and then again into the same one. */
-static int sample(struct times *t, struct sim_error *err)
+/* Imports into a new database, and in a second pass into the same one. */
+static int sample(struct times *t, int passes, struct sim_error *err)
 {
 	char folder[SIM_RUN_DIR_SIZE + 20], database[SIM_RUN_DIR_SIZE + 20];
 	struct sim_run_dir dir;
@@ -26,7 +26,7 @@ static int sample(struct times *t, struct sim_error *err)
 	snprintf(folder, sizeof(folder), "%s/export", dir.path);
 	snprintf(database, sizeof(database), "%s/import.db", dir.path);
 	result = bench_export_write(folder, t->devices, err);
-	for (int pass = 0; pass < 2 && result == 0; pass++) {
+	for (int pass = 0; pass < passes && result == 0; pass++) {
 		const int64_t start = bench_now_ns(), cpu = bench_cpu_ns();
 
 		result = import_export(folder, database, 0, NULL, err);
@@ -36,6 +36,8 @@ static int sample(struct times *t, struct sim_error *err)
 			bench_sample(&t->device_us,
 				     (double)(bench_cpu_ns() - cpu) / 1e3 / (double)t->devices);
 	}
+	if (result == 0)
+		result = bench_export_keep(database, t->devices, err);
 	sim_run_dir_remove(&dir);
 	return result;
 }
@@ -50,13 +52,17 @@ int bench_row_import(struct bench *bench, struct sim_error *err)
 
 	db_preload();
 	for (unsigned i = 0; i < bench->repeat; i++)
-		if (sample(&small, err) < 0 || sample(&large, err) < 0)
+		if (sample(&small, 1, err) < 0 ||
+		    (i < bench->repeat_slow && sample(&large, 2, err) < 0))
 			return -1;
 	snprintf(name, sizeof(name), "import.%zu", large.devices);
 	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &large.seconds);
-	bench_yardstick(f, "importing it again, with no changes", &large.again_seconds);
+	bench_reference(f, "importing it again, with no changes", &large.again_seconds);
 	if (large.devices == DEVICES)
 		bench_aim(f, "10");
+	snprintf(name, sizeof(name), "import.again.%zu", large.devices);
+	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &large.again_seconds);
+	bench_yardstick(f, "the first import", &large.seconds);
 	snprintf(name, sizeof(name), "import.device.%zu", large.devices);
 	f = bench_figure(&bench->report, name, "us", BENCH_LOWER, &large.device_us);
 	snprintf(name, sizeof(name), "the same with %zu devices", small.devices);

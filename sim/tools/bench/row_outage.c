@@ -3,6 +3,7 @@
 #include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "sim/base/proc.h"
@@ -127,7 +128,8 @@ static void report(struct bench *bench, const char *what, const char *unit,
 	snprintf(name, sizeof(name), "%s.%zu", what, sizes[1].phones);
 	f = bench_figure(&bench->report, name, unit, BENCH_LOWER, &samples[1]);
 	snprintf(name, sizeof(name), "the same with %zu phones", sizes[0].phones);
-	bench_yardstick(f, name, &samples[0]);
+	/* Totals of different sizes are not comparable; costs per phone are. */
+	(strcmp(unit, "us") ? bench_reference : bench_yardstick)(f, name, &samples[0]);
 	bench_aim(f, sizes[1].phones == PHONES ? aim : "");
 }
 
@@ -144,7 +146,7 @@ int bench_row_outage(struct bench *bench, struct sim_error *err)
 			      { .phones = rounded(phones) } };
 
 	for (unsigned i = 0; i < 2 * bench->repeat; i++)
-		if (sample(&s[i % 2], err) < 0)
+		if ((i % 2 == 0 || i / 2 < bench->repeat_slow) && sample(&s[i % 2], err) < 0)
 			return -1;
 	report(bench, "outage", "s", s, (struct bench_samples[]){ s[0].seconds, s[1].seconds },
 	       "60");

@@ -30,49 +30,67 @@ static double rate(const struct bench_traffic *t, const struct bench_taken *take
 
 /* ---- the yardstick of all that sends ------------------------------------------------- */
 
-static int sample_messages(struct bench *b, const struct sim_run_dir *dir, struct sim_error *err)
+/* The two transports take turns, so that both see the same machine. */
+int bench_message_rates(struct bench *bench, struct sim_error *err)
 {
-	struct bench_traffic t = stream(b);
+	const struct bench_traffic t = stream(bench);
+	struct bench_taken bare, own;
+	struct sim_run_dir dir;
+
+	if (sim_run_dir_new(&dir, NULL, err) < 0)
+		return -1;
+	while (bench->signal.n < bench->repeat && bench_link_zmq(&t, &dir, &bare, err) == 0 &&
+	       bench_link_sdl(&t, &dir, &own, err) == 0) {
+		bench_sample(&bench->message, rate(&t, &bare));
+		bench_sample(&bench->signal, rate(&t, &own));
+	}
+	sim_run_dir_remove(&dir);
+	return bench->signal.n < bench->repeat ? -1 : 0;
+}
+
+void bench_message_baselines(const struct bench *bench, struct bench_figure *figure,
+			     double messages, double scale)
+{
+	struct bench_samples baselines[2] = { bench->message, bench->signal };
+	char what[60];
+
+	for (struct bench_samples *s = baselines; s < baselines + 2; s++)
+		for (unsigned i = 0; i < s->n; i++)
+			s->values[i] = figure->better == BENCH_HIGHER
+					       ? s->values[i] / messages
+					       : scale * messages / s->values[i];
+	snprintf(what, sizeof(what), "%.*f bare messages each", messages < 9.5, messages);
+	bench_yardstick(figure, what, &baselines[0]);
+	bench_transport(figure, &baselines[1]);
+}
+
+static int sample_trip(struct bench *b, const struct sim_run_dir *dir, bool bare,
+		       struct bench_trips *trips, struct sim_error *err)
+{
+	const struct bench_traffic t = alone(b);
 	struct bench_taken taken;
 
-	if (bench_link_zmq(&t, dir, &taken, err) < 0)
+	if ((bare ? bench_link_zmq : bench_link_sdl)(&t, dir, &taken, err) < 0)
 		return -1;
-	bench_sample(&b->message, rate(&t, &taken));
+	bench_sample(&trips->us, (double)taken.wall_ns / t.n / 1e3);
+	bench_sample(&trips->cpu_us, (double)taken.cpu_ns / t.n / 1e3);
+	bench_sample(&trips->switches, (double)taken.switches / t.n);
 	return 0;
 }
 
-const struct bench_samples *bench_message_rate(struct bench *bench, struct sim_error *err)
+/* Fills b->trips unless this run already has, and in turn with it `own`, if that is given. */
+static int round_trips(struct bench *b, struct bench_trips *own, struct sim_error *err)
 {
-	struct sim_run_dir dir;
-	int result = 0;
-
-	if (sim_run_dir_new(&dir, NULL, err) < 0)
-		return NULL;
-	bench->message.n = 0;
-	for (unsigned i = 0; i < bench->repeat && result == 0; i++)
-		result = sample_messages(bench, &dir, err);
-	sim_run_dir_remove(&dir);
-	return result == 0 ? &bench->message : NULL;
-}
-
-struct trips {
-	struct bench_samples us, cpu_us, switches; /* of a whole one */
-};
-
-static int round_trips(struct bench *b, struct trips *trips, struct sim_error *err)
-{
-	struct bench_traffic t = alone(b);
-	struct bench_taken taken;
 	struct sim_run_dir dir;
 	int result = 0;
 
 	if (sim_run_dir_new(&dir, NULL, err) < 0)
 		return -1;
 	for (unsigned i = 0; i < b->repeat && result == 0; i++) {
-		result = bench_link_zmq(&t, &dir, &taken, err);
-		bench_sample(&trips->us, (double)taken.wall_ns / t.n / 1e3);
-		bench_sample(&trips->cpu_us, (double)taken.cpu_ns / t.n / 1e3);
-		bench_sample(&trips->switches, (double)taken.switches / t.n);
+		if (b->trips.us.n == i)
+			result = sample_trip(b, &dir, true, &b->trips, err);
+		if (own && result == 0)
+			result = sample_trip(b, &dir, false, own, err);
 	}
 	sim_run_dir_remove(&dir);
 	return result;
@@ -80,22 +98,21 @@ static int round_trips(struct bench *b, struct trips *trips, struct sim_error *e
 
 int bench_round_trip(struct bench *bench, struct bench_samples *us, struct sim_error *err)
 {
-	struct trips trips = { .us = *us };
-	int result = round_trips(bench, &trips, err);
+	int result = round_trips(bench, NULL, err);
 
-	*us = trips.us;
+	for (unsigned i = 0; i < bench->trips.us.n; i++)
+		bench_sample(us, bench->trips.us.values[i]);
 	return result;
 }
 
 int bench_message_cost(struct bench *bench, struct bench_samples *cpu_us,
 		       struct bench_samples *switches, struct sim_error *err)
 {
-	struct trips trips = { 0 };
-	int result = round_trips(bench, &trips, err);
+	int result = round_trips(bench, NULL, err);
 
-	for (unsigned i = 0; i < trips.us.n; i++) {
-		bench_sample(cpu_us, trips.cpu_us.values[i] / 2);
-		bench_sample(switches, trips.switches.values[i] / 2);
+	for (unsigned i = 0; i < bench->trips.us.n; i++) {
+		bench_sample(cpu_us, bench->trips.cpu_us.values[i] / 2);
+		bench_sample(switches, bench->trips.switches.values[i] / 2);
 	}
 	return result;
 }
@@ -107,51 +124,21 @@ struct both {
 	struct bench_samples zmq; /* its yardstick */
 };
 
-/* Yardstick and figure take turns, so that both see the same machine. */
-static int measure_links(struct bench *b, const struct sim_run_dir *dir, struct both *streamed,
-			 struct both *lone, struct both *cpu, struct sim_error *err)
-{
-	struct bench_traffic s = stream(b), a = alone(b);
-	struct bench_taken taken;
-
-	for (unsigned i = 0; i < b->repeat; i++) {
-		if (sample_messages(b, dir, err) < 0 || bench_link_sdl(&s, dir, &taken, err) < 0)
-			return -1;
-		bench_sample(&streamed->sdl, rate(&s, &taken));
-		if (bench_link_zmq(&a, dir, &taken, err) < 0)
-			return -1;
-		bench_sample(&lone->zmq, (double)taken.wall_ns / a.n / 1e3);
-		bench_sample(&cpu->zmq, (double)taken.cpu_ns / a.n / 1e3);
-		if (bench_link_sdl(&a, dir, &taken, err) < 0)
-			return -1;
-		bench_sample(&lone->sdl, (double)taken.wall_ns / a.n / 1e3);
-		bench_sample(&cpu->sdl, (double)taken.cpu_ns / a.n / 1e3);
-	}
-	return 0;
-}
-
 int bench_row_signals(struct bench *bench, struct sim_error *err)
 {
-	struct both streamed = { 0 }, lone = { 0 }, cpu = { 0 };
+	struct bench_trips own = { 0 };
 	struct bench_figure *f;
-	struct sim_run_dir dir;
-	int result;
 
-	if (sim_run_dir_new(&dir, NULL, err) < 0)
-		return -1;
-	bench->message.n = 0;
-	result = measure_links(bench, &dir, &streamed, &lone, &cpu, err);
-	sim_run_dir_remove(&dir);
-	if (result < 0)
+	if (bench_message_rates(bench, err) < 0 || round_trips(bench, &own, err) < 0)
 		return -1;
 	f = bench_figure(&bench->report, "signals.streamed", "signals/s", BENCH_HIGHER,
-			 &streamed.sdl);
+			 &bench->signal);
 	bench_yardstick(f, "bare libzmq, 100 bytes each", &bench->message);
 	bench_aim(f, "half of the yardstick");
-	f = bench_figure(&bench->report, "signals.round-trip", "us", BENCH_LOWER, &lone.sdl);
-	bench_yardstick(f, "bare libzmq", &lone.zmq);
-	f = bench_figure(&bench->report, "signals.round-trip-cpu", "us", BENCH_LOWER, &cpu.sdl);
-	bench_yardstick(f, "bare libzmq", &cpu.zmq);
+	f = bench_figure(&bench->report, "signals.round-trip", "us", BENCH_LOWER, &own.us);
+	bench_yardstick(f, "bare libzmq", &bench->trips.us);
+	f = bench_figure(&bench->report, "signals.round-trip-cpu", "us", BENCH_LOWER, &own.cpu_us);
+	bench_yardstick(f, "bare libzmq", &bench->trips.cpu_us);
 	return 0;
 }
 

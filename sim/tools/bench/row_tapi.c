@@ -145,7 +145,7 @@ static void report_memory(struct bench *b, const char *what, unsigned calls,
 
 int bench_row_tapi(struct bench *b, struct sim_error *err)
 {
-	struct load_run libcti = { .rounds = b->quick ? 1 : 10, .each = b->quick ? 400 : 10000 };
+	struct load_run libcti = { .rounds = b->quick ? 1 : 4, .each = b->quick ? 400 : 10000 };
 	struct load_run tapi = libcti;
 	struct sim_run_dir scratch;
 	struct bench_figure *f;
@@ -155,6 +155,7 @@ int bench_row_tapi(struct bench *b, struct sim_error *err)
 	if (bench_scratch_dir(&scratch, err) < 0)
 		return -1;
 	tapi.exe = exe;
+	tapi.rounds = b->quick ? 1 : 10; /* for its memory */
 	result = build(scratch.path, exe, err);
 	if (result == 0 && (measure(&libcti, err) < 0 || measure(&tapi, err) < 0))
 		result = -1;
