@@ -4,7 +4,6 @@
 
 #include "common/base/quick_text.h"
 #include "common/base/same_text.h"
-#include "common/msg/clone.h"
 #include "common/sip/message.h"
 
 static void hide_number(struct cm_party *party)

@@ -8,6 +8,7 @@
 #include "common/base/cause.h"
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
+#include "common/msg/clone.h"
 #include "common/msg/messages.h"
 #include "common/msg/signal.h"
 #include "sdl/sdl.h"
@@ -82,24 +83,6 @@ static inline struct sdl_pid cm_singleton(uint8_t node, uint8_t type)
 	return (struct sdl_pid){
 		.node = node, .type = type, .app = SDL_APP_CALLMANAGER, .inst = 1
 	};
-}
-
-/* A copy of a message that outlives the signal it came in; to be freed with its free_unpacked and
- * NULL. */
-static inline void *cm_copy(const ProtobufCMessage *msg)
-{
-	size_t size = protobuf_c_message_get_packed_size(msg);
-	uint8_t *packed = malloc(size ? size : 1);
-	ProtobufCMessage *copy;
-
-	if (!packed)
-		abort();
-	protobuf_c_message_pack(msg, packed);
-	copy = protobuf_c_message_unpack(msg->descriptor, NULL, size, packed);
-	free(packed);
-	if (!copy)
-		abort();
-	return copy;
 }
 
 /* From somebody who has no say in it: a mistake, or what has come too late. Ignored, and on record. */

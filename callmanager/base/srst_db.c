@@ -42,11 +42,11 @@ static DeviceConfig **find(struct sdl_process *self, const char *name)
 
 static int on_phone(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	DeviceConfig *config = cm_copy(sig->msg);
+	DeviceConfig *config = msg_clone(sig->msg);
 	DeviceConfig **known = find(self, config->name);
 
 	if (known) {
-		device_config__free_unpacked(*known, NULL);
+		free(*known);
 		*known = config;
 	} else {
 		roster_add(&phones, sdl_data(self), (const void *)&config);
@@ -118,7 +118,7 @@ static void stop(struct sdl_process *self)
 	uint32_t at = 0;
 
 	for (void *row; (row = roster_next(&phones, all, &at));)
-		device_config__free_unpacked(*(DeviceConfig **)row, NULL);
+		free(*(DeviceConfig **)row);
 	roster_free(all);
 }
 

@@ -75,8 +75,8 @@ static void stop(struct sdl_process *self)
 									   : "CallsRingNoAnswer");
 	}
 	shared_line_stop(self);
-	cc_hunt__free_unpacked(h->call, NULL);
-	cc_hunt_cursor__free_unpacked(h->cursor, NULL);
+	free(h->call);
+	free(h->cursor);
 }
 
 static int64_t scaled_ns(const struct sdl_process *self, uint32_t seconds)
@@ -261,7 +261,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (h->call || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
-	h->call = cm_copy(&init->base);
+	h->call = msg_clone(init);
 	line.dn = setup.dn ? setup.dn : setup.called;
 	line.partition = setup.partition;
 	line.name = line.alerting_name = init->pilot->alerting_name;
@@ -273,7 +273,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	h->line.hooks = &hooks;
 	h->line.pilot = &h->pilot;
 	h->line.caller = sig->from;
-	h->line.setup = cm_copy(&setup.base);
+	h->line.setup = msg_clone(&setup);
 	sdl_label(self, init->pilot->hunt_list);
 	++*sdl_tally(self, "Cisco Hunt Lists", init->pilot->hunt_list, "CallsInProgress");
 	sdl_timer_start(self, SIG_MaxHuntTimer,
@@ -296,8 +296,8 @@ static int on_step(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	if (!step->n_member)
 		return give_up(self);
-	cc_hunt_cursor__free_unpacked(h->cursor, NULL);
-	h->cursor = cm_copy(&step->cursor->base);
+	free(h->cursor);
+	h->cursor = msg_clone(step->cursor);
 	h->last = HUNT_OUTCOME__HUNT_NOT_AVAILABLE;
 	for (size_t i = 0; i < step->n_member; i++)
 		offer_to_member(self, step->member[i], step->idle_only);

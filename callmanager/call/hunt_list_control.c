@@ -59,7 +59,7 @@ static void clear(struct roster *table)
 	CcHuntUse **row;
 
 	for (uint32_t at = 0; (row = roster_next(&by_name, table, &at));)
-		cc_hunt_use__free_unpacked(*row, NULL);
+		free(*row);
 	roster_free(table);
 }
 
@@ -90,9 +90,9 @@ static void store(struct sdl_process *self, const CcHuntUse *use)
 		sdl_watch(self, 0, SDL_APP_CALLMANAGER);
 	if (use->clock > c->clock)
 		c->clock = use->clock;
-	copy = cm_copy(&use->base);
+	copy = msg_clone(use);
 	if (row) {
-		cc_hunt_use__free_unpacked(*row, NULL);
+		free(*row);
 		*row = copy;
 	} else {
 		roster_add(&by_name, table, &copy);

@@ -87,7 +87,7 @@ struct leg_undo {
 };
 
 struct leg {
-	CcLegInit *is; /* from msg_clone() */
+	CcLegInit *is; /* own copy */
 	struct sdl_pid device;
 	struct sdl_pid peer;
 	uint8_t target;	 /* node to which a set-up is under way, 0 = none */

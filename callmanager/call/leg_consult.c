@@ -52,7 +52,7 @@ int leg_on_setup_consult(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	consult_new(leg);
-	leg->consult->req = cm_copy(&req->base);
+	leg->consult->req = msg_clone(req);
 	leg->consult->asker = sig->from;
 	leg->consult->answer = (uint16_t)(sig->number + 1);
 	leg->consult->purpose =
@@ -85,7 +85,7 @@ static void answer(struct sdl_process *self, uint32_t result)
 	res.async_response = c->req->async_response;
 	res.result = result;
 	sdl_send(self, c->asker, c->answer, &res);
-	cti_line_call_to_req__free_unpacked(c->req, NULL);
+	free(c->req);
 	c->req = NULL;
 }
 
@@ -103,7 +103,7 @@ static void begin(struct sdl_process *self, struct sdl_pid other)
 	init.answer = c->answer;
 	init.destination = given(c->req->destination) ? c->req->destination : NULL;
 	sdl_send(self, other, SIG_CcConsultInit, &init);
-	cti_line_call_to_req__free_unpacked(c->req, NULL);
+	free(c->req);
 	c->req = NULL;
 	c->other = other;
 }

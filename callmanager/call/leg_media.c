@@ -78,9 +78,8 @@ void leg_media_stop(struct sdl_process *self)
 
 void leg_media_set_offer(struct leg *leg, const CcMedia *offer)
 {
-	if (leg->media.offer)
-		cc_media__free_unpacked(leg->media.offer, NULL);
-	leg->media.offer = offer ? cm_copy(&offer->base) : NULL;
+	free(leg->media.offer);
+	leg->media.offer = msg_clone(offer);
 }
 
 /* Tells the peer where the device listens. Without formats, the message says nothing about RTP. */

@@ -9,8 +9,8 @@ void leg_set_members(struct leg *leg, CtiParty **members, size_t n)
 
 	list.members = members;
 	list.n_members = n;
-	cc_members__free_unpacked(leg->members, NULL);
-	leg->members = n ? cm_copy(&list.base) : NULL;
+	free(leg->members);
+	leg->members = n ? msg_clone(&list) : NULL;
 }
 
 static bool same_members(const CcMembers *a, const CcMembers *b)

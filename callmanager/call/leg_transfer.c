@@ -140,7 +140,7 @@ int leg_on_transfer_by_peer(struct sdl_process *self, const struct sdl_signal *s
 		return sdl_state(self);
 	}
 	leg->before = (enum leg_state)sdl_state(self);
-	leg->transfer = cm_copy(&req->base);
+	leg->transfer = msg_clone(req);
 	leg->new_peer_gone = 0;
 	leg_watch(self);
 	res.has_stand = true;
@@ -157,7 +157,7 @@ static void forget(struct sdl_process *self)
 
 	if (!leg->transfer)
 		return;
-	cc_transfer__free_unpacked(leg->transfer, NULL);
+	free(leg->transfer);
 	leg->transfer = NULL;
 	leg_watch(self);
 }

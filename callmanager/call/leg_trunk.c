@@ -7,7 +7,7 @@
 
 void leg_forget_route(struct leg *leg)
 {
-	cc_route__free_unpacked(leg->route, NULL);
+	free(leg->route);
 	leg->route = NULL;
 }
 
@@ -77,7 +77,7 @@ void leg_set_route(struct sdl_process *self, const CcRoute *route)
 	struct leg *leg = sdl_data(self);
 
 	leg_forget_route(leg);
-	leg->route = cm_copy(&route->base);
+	leg->route = msg_clone(route);
 	for (size_t i = 0; i < route->n_step; i++)
 		prefer(leg->route->step[i], sdl_self(self).node);
 }

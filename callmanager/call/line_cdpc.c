@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "callmanager/call/throttle.h"
-#include "common/msg/clone.h"
 #include "sdl/view/text.h"
 
 static const struct sdl_state states[] = {
@@ -323,14 +322,13 @@ static void stop(struct sdl_process *self)
 	free(leg->original_called.line);
 	free(leg->last_redirecting.line);
 	leg_forget_undo(leg);
-	if (leg->consult && leg->consult->req)
-		cti_line_call_to_req__free_unpacked(leg->consult->req, NULL);
+	if (leg->consult)
+		free(leg->consult->req);
 	free(leg->consult);
 	leg_forget_route(leg);
 	leg_media_set_offer(leg, NULL);
 	leg_set_members(leg, NULL, 0);
-	if (leg->transfer)
-		cc_transfer__free_unpacked(leg->transfer, NULL);
+	free(leg->transfer);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)

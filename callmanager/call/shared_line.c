@@ -45,14 +45,10 @@ void shared_line_stop(struct sdl_process *self)
 {
 	struct shared_line *s = sdl_data(self);
 
-	if (s->setup)
-		cc_setup__free_unpacked(s->setup, NULL);
-	if (s->why)
-		cc_setup_rej__free_unpacked(s->why, NULL);
-	if (s->next)
-		cc_transfer__free_unpacked(s->next, NULL);
-	if (s->now)
-		cc_transfer__free_unpacked(s->now, NULL);
+	free(s->setup);
+	free(s->why);
+	free(s->next);
+	free(s->now);
 	free(s->all);
 }
 
@@ -181,7 +177,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	if (s->setup || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
 	s->caller = sig->from;
-	s->setup = cm_copy(&init->setup->base);
+	s->setup = msg_clone(init->setup);
 	sdl_label(self, s->setup->dn ? s->setup->dn : s->setup->called);
 	for (size_t i = 0; i < init->n_appearance; i++)
 		shared_line_offer(self, s->setup, (uint8_t)init->appearance[i]->node,
@@ -234,7 +230,7 @@ static int nobody(struct sdl_process *self)
 		return s->hooks->none_left(self);
 	none.cause = CAUSE_CALL_TEMPORARYFAILURE;
 	if (!s->why)
-		s->why = cm_copy(&none.base);
+		s->why = msg_clone(&none);
 	if (sdl_state(self) == OFFERING) {
 		s->why->setup = s->setup->setup;
 		sdl_send(self, s->caller, SIG_CcSetupRej, s->why);
@@ -282,9 +278,8 @@ static void remember(struct sdl_process *self, const CcSetupRej *rej)
 		s->hooks->failed(self, rej->cause);
 	if (s->why && weight(s->why) >= weight(rej))
 		return;
-	if (s->why)
-		cc_setup_rej__free_unpacked(s->why, NULL);
-	s->why = cm_copy(&rej->base);
+	free(s->why);
+	s->why = msg_clone(rej);
 }
 
 int shared_line_on_reject(struct sdl_process *self, const struct sdl_signal *sig)

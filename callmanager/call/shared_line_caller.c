@@ -27,7 +27,7 @@ int shared_line_on_transfer(struct sdl_process *self, const struct sdl_signal *s
 		return shared_line_on_transfer_refused(self, sig);
 	if (node != sdl_self(self).node)
 		sdl_watch(self, node, SDL_APP_CALLMANAGER);
-	s->next = cm_copy(&req->base);
+	s->next = msg_clone(req);
 	s->next_gone = false;
 	res.has_stand = true;
 	res.stand = s->alerted ? LEG_STAND__STAND_RINGING : LEG_STAND__STAND_OFFERED;
@@ -41,8 +41,7 @@ int shared_line_on_moved(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!sdl_pid_equal(sig->from, s->caller))
 		return MOVING;
-	if (s->now)
-		cc_transfer__free_unpacked(s->now, NULL);
+	free(s->now);
 	s->now = s->next;
 	s->next = NULL;
 	s->caller = sdl_pid_unpack(s->now->new_peer);
@@ -62,8 +61,7 @@ int shared_line_on_not_moved(struct sdl_process *self, const struct sdl_signal *
 
 	if (!sdl_pid_equal(sig->from, s->caller))
 		return sdl_state(self);
-	if (s->next)
-		cc_transfer__free_unpacked(s->next, NULL);
+	free(s->next);
 	s->next = NULL;
 	return shared_line_ring_on(self);
 }

@@ -64,9 +64,8 @@ static void stop(struct sdl_process *self)
 	struct join *j = sdl_data(self);
 
 	free(j->side);
-	cc_conference_added__free_unpacked(j->conference, NULL);
-	if (j->is)
-		cc_join_init__free_unpacked(j->is, NULL);
+	free(j->conference);
+	free(j->is);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -77,7 +76,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (j->is || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
-	j->is = cm_copy(&init->base);
+	j->is = msg_clone(init);
 	j->sides = init->n_other + (init->fresh ? 1 : 0);
 	j->side = calloc(j->sides + 1, sizeof *j->side);
 	if (!j->side)
@@ -274,7 +273,7 @@ static int on_added(struct sdl_process *self, const struct sdl_signal *sig)
 		j->refusal = res->result;
 		return prepare_when_locked(self);
 	}
-	j->conference = cm_copy(&res->base);
+	j->conference = msg_clone(res);
 	if (res->has_gci)
 		j->gci = res->gci;
 	for (size_t i = 0; i < j->sides && i < res->n_leg; i++)

@@ -55,8 +55,7 @@ static int start(struct sdl_process *self)
 
 static void forget_status(struct place *place)
 {
-	if (place->status)
-		cc_park_status__free_unpacked(place->status, NULL);
+	free(place->status);
 	place->status = NULL;
 }
 
@@ -186,7 +185,7 @@ static int on_status(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	forget_status(place);
 	if (status->status == PARK_STATUS__CALLPARK)
-		place->status = cm_copy(&status->base);
+		place->status = msg_clone(status);
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		if (sdl_link_up(self, node, SDL_APP_CTIMANAGER))
 			tell(self, node, place->number, status, false);

@@ -102,10 +102,8 @@ static void stop(struct sdl_process *self)
 {
 	struct park_slot *s = sdl_data(self);
 
-	if (s->is)
-		cc_park_init__free_unpacked(s->is, NULL);
-	if (s->transfer)
-		cc_transfer__free_unpacked(s->transfer, NULL);
+	free(s->is);
+	free(s->transfer);
 }
 
 static struct sdl_pid parker_leg(const struct park_slot *s)
@@ -131,7 +129,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (s->is || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
-	s->is = cm_copy(&init->base);
+	s->is = msg_clone(init);
 	return SLOT_LOCKING;
 }
 

@@ -30,7 +30,7 @@ int park_slot_on_transfer(struct sdl_process *self, const struct sdl_signal *sig
 		return park_slot_on_transfer_refused(self, sig);
 	if (!sdl_link_up(self, next.node, SDL_APP_CALLMANAGER))
 		return refuse(self, sig, CAUSE_CALL_TEMPORARYFAILURE);
-	s->transfer = cm_copy(&req->base);
+	s->transfer = msg_clone(req);
 	s->next_gone = false;
 	res.has_stand = true;
 	res.stand = LEG_STAND__STAND_HELD;
@@ -40,7 +40,7 @@ int park_slot_on_transfer(struct sdl_process *self, const struct sdl_signal *sig
 
 static void forget_transfer(struct park_slot *s)
 {
-	cc_transfer__free_unpacked(s->transfer, NULL);
+	free(s->transfer);
 	s->transfer = NULL;
 }
 

@@ -57,8 +57,7 @@ static void stop(struct sdl_process *self)
 {
 	struct pickup *p = sdl_data(self);
 
-	if (p->is)
-		cc_pickup_init__free_unpacked(p->is, NULL);
+	free(p->is);
 }
 
 static int answer(struct sdl_process *self, uint32_t result)
@@ -101,7 +100,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (p->is || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
-	p->is = cm_copy(&init->base);
+	p->is = msg_clone(init);
 	return ask(self);
 }
 

@@ -54,8 +54,7 @@ static void stop(struct sdl_process *self)
 {
 	struct transfer *t = sdl_data(self);
 
-	if (t->is)
-		cc_transfer_init__free_unpacked(t->is, NULL);
+	free(t->is);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -65,7 +64,7 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (t->is || !sdl_pid_equal(sig->from, sdl_parent(self)))
 		return cm_stranger(self, sig);
-	t->is = cm_copy(&init->base);
+	t->is = msg_clone(init);
 	t->side[0].leg = sdl_pid_unpack(init->leg);
 	t->side[1].leg = sdl_pid_unpack(init->other_leg);
 	return LOCKING;

@@ -37,7 +37,7 @@ static void clear_table(struct roster *table)
 	const struct entry *entry;
 
 	for (uint32_t at = 0; (entry = roster_next(&by_name, table, &at));)
-		protobuf_c_message_free_unpacked(entry->config, NULL);
+		free(entry->config);
 	roster_free(table);
 }
 
@@ -72,7 +72,7 @@ void cm_hunt_plan_load_begin(struct cm_hunt_plan *plan)
 
 static void load_group(struct tables *t, const LineGroupConfig *config)
 {
-	LineGroupConfig *copy = cm_copy(&config->base);
+	LineGroupConfig *copy = msg_clone(config);
 
 	roster_add(&by_name, &t->groups, &(struct entry){ copy->name, &copy->base });
 	for (size_t i = 0; i < copy->n_member; i++)
@@ -87,7 +87,7 @@ void cm_hunt_plan_load(struct cm_hunt_plan *plan, const DbNumbersRes *page)
 	if (page->line_group && !find(&t->groups, page->line_group->name))
 		load_group(t, page->line_group);
 	if (page->hunt_list && !find(&t->lists, page->hunt_list->name)) {
-		HuntListConfig *copy = cm_copy(&page->hunt_list->base);
+		HuntListConfig *copy = msg_clone(page->hunt_list);
 
 		roster_add(&by_name, &t->lists, &(struct entry){ copy->name, &copy->base });
 	}

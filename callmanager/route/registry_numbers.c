@@ -209,8 +209,7 @@ static void forwards_free(struct number *n)
 static void number_free(struct number *n)
 {
 	forwards_free(n);
-	if (n->pattern)
-		pattern_config__free_unpacked(n->pattern, NULL);
+	free(n->pattern);
 	free(n);
 }
 
@@ -339,9 +338,8 @@ void cm_registry_load(struct cm_registry *r, const NumberConfig *number)
 	n->kind = (uint8_t)(number->has_kind ? number->kind : DEVICE_KIND__DEVICE_UNKNOWN);
 	n->usage = (uint8_t)(number->has_usage ? number->usage : DB_USAGE_DEVICE);
 	load_forwards(n, number);
-	if (n->pattern)
-		pattern_config__free_unpacked(n->pattern, NULL);
-	n->pattern = number->pattern ? cm_copy(&number->pattern->base) : NULL;
+	free(n->pattern);
+	n->pattern = msg_clone(number->pattern);
 }
 
 void cm_registry_load_end(struct cm_registry *r)

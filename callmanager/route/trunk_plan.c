@@ -62,7 +62,7 @@ static void clear_table(struct roster *table)
 	const struct entry *entry;
 
 	for (uint32_t at = 0; (entry = roster_next(&by_name, table, &at));) {
-		protobuf_c_message_free_unpacked(entry->config, NULL);
+		free(entry->config);
 		free(entry->trunk);
 	}
 	roster_free(table);
@@ -89,7 +89,7 @@ void cm_trunk_plan_destroy(struct cm_trunk_plan **plan)
 	clear(&(*plan)->now);
 	clear(&(*plan)->next);
 	roster_free(&(*plan)->calls);
-	da_gateways_cut__free_unpacked((*plan)->cut, NULL);
+	free((*plan)->cut);
 	free((*plan)->steps);
 	free(*plan);
 	*plan = NULL;
@@ -130,7 +130,7 @@ static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *sel
 {
 	struct cm_trunk *trunk = allocate(sizeof(*trunk));
 
-	trunk->config = cm_copy(&config->base);
+	trunk->config = msg_clone(config);
 	list_nodes(trunk, plan->node);
 	for (size_t i = 0; i < config->n_destination && i < CM_TRUNK_DESTINATIONS_MAX; i++) {
 		struct sdl_address *to = &trunk->destination[trunk->destinations_n++];
@@ -150,7 +150,7 @@ static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *sel
 
 static void load_group(struct tables *t, const RouteGroupConfig *config)
 {
-	RouteGroupConfig *copy = cm_copy(&config->base);
+	RouteGroupConfig *copy = msg_clone(config);
 
 	roster_add(&by_name, &t->groups,
 		   &(struct entry){ .name = copy->name, .config = &copy->base });
@@ -158,7 +158,7 @@ static void load_group(struct tables *t, const RouteGroupConfig *config)
 
 static void load_list(struct tables *t, const RouteListConfig *config)
 {
-	RouteListConfig *copy = cm_copy(&config->base);
+	RouteListConfig *copy = msg_clone(config);
 
 	roster_add(&by_name, &t->lists,
 		   &(struct entry){ .name = copy->name, .config = &copy->base });
@@ -179,7 +179,7 @@ static void load_local_group(struct tables *t, LocalRouteGroupConfig config)
 	config.name = local_key(key, config.pool, config.name);
 	if (find(&t->locals, key))
 		return;
-	copy = cm_copy(&config.base);
+	copy = msg_clone(&config);
 	roster_add(&by_name, &t->locals,
 		   &(struct entry){ .name = copy->name, .config = &copy->base });
 }
@@ -228,8 +228,8 @@ static void apply_cut(struct cm_trunk_plan *plan)
 
 void cm_trunk_plan_cut(struct cm_trunk_plan *plan, const DaGatewaysCut *cut)
 {
-	da_gateways_cut__free_unpacked(plan->cut, NULL);
-	plan->cut = cm_copy(&cut->base);
+	free(plan->cut);
+	plan->cut = msg_clone(cut);
 	apply_cut(plan);
 }
 

@@ -45,8 +45,8 @@ static struct cm_appearance *store(struct cm_station *s, struct cm_appearance *a
 		a->line = line;
 		LL_APPEND(s->appearances, a);
 	}
-	cc_appearance__free_unpacked(a->report, NULL);
-	a->report = cm_copy(&report->base);
+	free(a->report);
+	a->report = msg_clone(report);
 	a->deadline_ns = 0;
 	return a;
 }
@@ -54,7 +54,7 @@ static struct cm_appearance *store(struct cm_station *s, struct cm_appearance *a
 static void discard(struct cm_station *s, struct cm_appearance *a)
 {
 	LL_DELETE(s->appearances, a);
-	cc_appearance__free_unpacked(a->report, NULL);
+	free(a->report);
 	free(a);
 }
 

@@ -83,7 +83,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 static int on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct far_end *f = sdl_data(self);
-	const CcTestCall *call = f->test = cm_copy(sig->msg);
+	const CcTestCall *call = f->test = msg_clone(sig->msg);
 	LineConfig line = LINE_CONFIG__INIT;
 
 	line.dn = (char *)"anonymous";
@@ -142,7 +142,7 @@ static void stop(struct sdl_process *self)
 {
 	const struct far_end *f = sdl_data(self);
 
-	cc_test_call__free_unpacked(f->test, NULL);
+	free(f->test);
 }
 
 const struct sdl_type cm_far_end = {

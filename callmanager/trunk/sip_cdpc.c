@@ -132,7 +132,7 @@ static void forget_setup(struct sdl_process *self)
 	struct sip_cdpc *c = sdl_data(self);
 
 	sdl_timer_stop(self, SIG_SipExpiresTimer);
-	cc_setup__free_unpacked(c->setup, NULL);
+	free(c->setup);
 	c->setup = NULL;
 }
 
@@ -281,8 +281,8 @@ static void stop(struct sdl_process *self)
 		*sdl_tally(self, "Cisco SIP", c->trunk, "CallsActive") -= c->answered;
 		*sdl_tally(self, "Cisco SIP", c->trunk, "CallsCompleted") += c->answered;
 	}
-	cc_trunk_call__free_unpacked(c->incoming, NULL);
-	cc_setup__free_unpacked(c->setup, NULL);
+	free(c->incoming);
+	free(c->setup);
 }
 
 static void about(struct sdl_process *self, struct sdl_text *text)
@@ -346,7 +346,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcSetup *setup = sig->msg;
 	const TrunkConfig *config = join_trunk(self, setup->route->step[0]->trunk, setup->called);
 
-	c->setup = cm_copy(&setup->base);
+	c->setup = msg_clone(setup);
 	sdl_relay(self, create_leg(self, config ? config->css : NULL, config ? config->n_css : 0),
 		  sig);
 	return AWAITING_LEG;
@@ -358,7 +358,7 @@ static int on_incoming(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcTrunkCall *call = sig->msg;
 
 	join_trunk(self, call->trunk, call->calling);
-	c->incoming = cm_copy(&call->base);
+	c->incoming = msg_clone(call);
 	return ADMITTED;
 }
 
@@ -397,7 +397,7 @@ static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig
 	sip_call_signal(self, &c->call, sig);
 	if (c->incoming) {
 		sip_call_dial(self, &c->call, c->incoming->called);
-		cc_trunk_call__free_unpacked(c->incoming, NULL);
+		free(c->incoming);
 		c->incoming = NULL;
 	} else if (!try_destination(self)) {
 		give_up(self, CAUSE_CALL_TEMPORARYFAILURE, true);

@@ -1,4 +1,4 @@
-/* clone.h - deep copies of messages that are kept for as long as a call lasts. */
+/* clone.h - deep copies of messages that outlive the signal that they came in. */
 #ifndef COMMON_MSG_CLONE_H
 #define COMMON_MSG_CLONE_H
 
