@@ -10,7 +10,8 @@
  * answered. A turn ends with the link too.
  *
  * The loss of the link is reported to that many devices at a time, so that the first ones are being
- * reopened elsewhere while the others are still being told.
+ * reopened elsewhere while the others are still being told. Devices beyond the first window are told
+ * that they are in a backlog, and then use fewer signals (device_backlog.c).
  */
 #include "ctimanager/process.h"
 
@@ -76,7 +77,7 @@ struct cm_link {
 	uint32_t untold; /* the first instance that has not been told of the loss; 0 = none */
 };
 
-static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service)
+static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service, bool backlog)
 {
 	struct cm_link *l = sdl_data(self);
 	CmStatusNotify status = CM_STATUS_NOTIFY__INIT;
@@ -84,6 +85,7 @@ static void tell(struct sdl_process *self, struct sdl_pid to, bool in_service)
 	status.node = l->node;
 	status.in_service = in_service;
 	status.met = l->met;
+	status.has_backlog = status.backlog = backlog;
 	sdl_send(self, to, SIG_CmStatusNotify, &status);
 }
 
@@ -93,6 +95,17 @@ static struct sdl_pid device_pid(const struct sdl_process *self, const struct wa
 
 	pid.inst = w->inst;
 	return pid;
+}
+
+static void tell_change(struct sdl_process *self, size_t place, bool in_service)
+{
+	const struct cm_link *l = sdl_data(self);
+	size_t window = (size_t)param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
+	bool backlog = place >= window && l->watchers_n - l->gone > window;
+
+	if (l->watchers[place].turn != TURN_GONE)
+		tell(self, device_pid(self, &l->watchers[place]), in_service,
+		     backlog && !sdl_released_timing(self));
 }
 
 /* ---- who watches ---------------------------------------------------------------------------- */
@@ -237,7 +250,7 @@ static int on_watch_req(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	if (!watcher_of(l, sig->from))
 		add_watcher(l, sig->from.inst);
-	tell(self, sig->from, sdl_state(self) == IN_SERVICE);
+	tell(self, sig->from, sdl_state(self) == IN_SERVICE, false);
 	return sdl_state(self);
 }
 
@@ -260,8 +273,7 @@ static void tell_loss(struct sdl_process *self, int64_t most)
 	size_t i = l->untold ? place_of(l, l->untold) : l->watchers_n;
 
 	for (; i < l->watchers_n && most > 0; i++, most--)
-		if (l->watchers[i].turn != TURN_GONE)
-			tell(self, device_pid(self, &l->watchers[i]), false);
+		tell_change(self, i, false);
 	l->untold = i < l->watchers_n ? l->watchers[i].inst : 0;
 	if (l->untold)
 		sdl_send(self, sdl_self(self), SIG_CmTellMore, NULL);
@@ -289,8 +301,7 @@ static int on_ccm_in_service(struct sdl_process *self, const struct sdl_signal *
 	(void)sig;
 	l->met = true;
 	for (size_t i = 0; i < l->watchers_n; i++)
-		if (l->watchers[i].turn != TURN_GONE)
-			tell(self, device_pid(self, &l->watchers[i]), true);
+		tell_change(self, i, true);
 	return IN_SERVICE;
 }
 

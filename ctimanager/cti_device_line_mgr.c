@@ -248,6 +248,7 @@ static int on_cm_status(struct sdl_process *self, const struct sdl_signal *sig)
 		return all_known(d) ? ctim_device_seek(self) : WATCHING;
 	if (was == m->in_service)
 		return sdl_state(self);
+	d->backlog = status->backlog;
 	return m->in_service ? member_up(self, m) : member_down(self, m);
 }
 

@@ -99,6 +99,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_DeviceInService, ctim_handler_on_device_event, 0 },
 	{ READY, SIG_DeviceOutOfService, ctim_handler_on_device_event, 0 },
 	{ READY, SIG_DeviceClosed, ctim_handler_on_device_event, 0 },
+	{ READY, SIG_DeviceServiceChanged, ctim_handler_on_service_changed, 0 },
 	{ READY, SIG_LineInService, ctim_handler_on_line_event, 0 },
 	{ READY, SIG_LineOutOfService, ctim_handler_on_line_event, 0 },
 	{ READY, SIG_LineClosed, ctim_handler_on_line_event, 0 },

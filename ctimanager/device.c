@@ -245,6 +245,7 @@ struct opener *ctim_device_add_opener(struct device *d, struct sdl_pid handler,
 	o->extended = request->extended;
 	o->tapi = request->extended && request->kind == PROVIDER_KIND__TAPI;
 	o->remote_calls = request->remote_calls;
+	o->combined = request->combined;
 	if (request->name) {
 		size_t size = strlen(request->open->device) + 1;
 

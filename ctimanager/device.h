@@ -86,6 +86,7 @@ struct opener {
 	bool extended;		/* its provider has asked for extended events */
 	bool tapi;		/* and is of type TAPI */
 	bool remote_calls;	/* it has asked for RemoteCall */
+	bool combined;		/* it understands DeviceServiceChanged */
 	uint8_t registration;	/* MediaRegistration */
 	uint8_t *request;	/* its CtiHandlerDeviceOpen with the current registration, packed */
 	struct change *changes; /* oldest first; only the first is in progress */
@@ -173,6 +174,7 @@ struct device {
 	bool vacating;	   /* it becomes vacant when the pending requests have been answered */
 	bool passive;	   /* as its CallManager was told */
 	bool stale;	   /* the configuration may have changed: ask before the next round */
+	bool backlog;	   /* it is one of many that are moving (device_backlog.c) */
 };
 
 /* ---- rules ---------------------------------------------------------------------------------- */
@@ -286,6 +288,22 @@ int ctim_device_arrive(struct sdl_process *self);
 /* In service, or waiting to go to a better member (CMF-07). */
 int ctim_device_rehome_or_stay(struct sdl_process *self);
 sdl_handler ctim_device_on_line_open_res, ctim_device_on_existing_completed;
+
+/* ---- one of many that move at once (device_backlog.c) --------------------------------------- */
+#define COMBINED_LINES_MAX 16
+struct combined_lines {
+	CtiLineOpenLineReq line[COMBINED_LINES_MAX];
+	CtiLineOpenLineReq *list[COMBINED_LINES_MAX];
+};
+/* Adds the lines to the request if the device is in a backlog. The request points into `storage`. */
+void ctim_device_add_lines(const struct device *d, CtiDeviceOpenDeviceReq *req,
+			   struct combined_lines *storage);
+/* Marks the lines that the response has opened. Call this before attaching the device. */
+void ctim_device_take_lines(struct sdl_process *self, const CtiDeviceOpenDeviceRes *res);
+/* Sends DeviceServiceChanged, with CAUSE_NONE for in service. Returns false if the opener must get
+ * separate events instead. */
+bool ctim_device_tell_combined(struct sdl_process *self, const struct opener *o,
+			       OutOfServiceCause cause);
 
 /* ---- registration of an open device (device_register.c) ------------------------------------- */
 /* Works through the opener's changes. The device is in service, or is waiting for a CallManager. */

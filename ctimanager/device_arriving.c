@@ -42,7 +42,8 @@ int ctim_device_attach(struct sdl_process *self, uint8_t node, uint64_t pid)
 		    !o->registering && !ctim_device_is_phone(d))
 			ctim_device_send_open(self, node, o, PENDING_JOIN);
 	for (struct line *l = d->lines; l; l = l->next)
-		ctim_device_send_line_open(self, l);
+		if (l->state != LINE_OPEN)
+			ctim_device_send_line_open(self, l);
 	return ctim_device_opening(d) ? LINES_OPENING : enter_service(self);
 }
 
@@ -106,13 +107,19 @@ static void send_rehome(struct sdl_process *self, uint8_t target, bool cancel)
 	sdl_send(self, ctim_device_registrar(d->node), SIG_CtiDeviceRehomeReq, &req);
 }
 
+static int stay(struct device *d)
+{
+	d->backlog = false;
+	return IN_SERVICE;
+}
+
 /* CMF-07: is there a better member in service than the one that has the device? */
 int ctim_device_rehome_or_stay(struct sdl_process *self)
 {
 	struct device *d = sdl_data(self);
 
 	if (ctim_device_is_phone(d) || sdl_mutant(self, MUTANT_IGNORE_GROUP_ORDER))
-		return IN_SERVICE;
+		return stay(d);
 	for (uint8_t i = 0; i < d->members_n && d->members[i].node != d->node; i++) {
 		struct member *m = &d->members[i];
 
@@ -127,7 +134,7 @@ int ctim_device_rehome_or_stay(struct sdl_process *self)
 	if (d->target)
 		send_rehome(self, d->target, true);
 	d->target = 0;
-	return IN_SERVICE;
+	return stay(d);
 }
 
 /* ---- lines ---------------------------------------------------------------------------------- */

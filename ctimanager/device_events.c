@@ -274,6 +274,16 @@ void ctim_device_tell_snapshot(struct sdl_process *self, const struct opener *o,
 			send_call(self, CTI_TO_ALL, SIG_NewCall, c, NULL, o, u);
 }
 
+static void alarm_line_in_service(struct sdl_process *self, const struct opener *o,
+				  const struct line_user *u)
+{
+	const struct device *d = sdl_data(self);
+
+	ctim_alarm(self, ALARM_CtiLineInService, { "LineId", ctim_handle_text(u->handle).text },
+		   { "CTIconnectionId", connection_of(o).text }, { "DirNum", u->line->dn },
+		   { "DeviceName", d->name });
+}
+
 void ctim_device_tell_line_in_service(struct sdl_process *self, struct opener *o,
 				      struct line_user *u)
 {
@@ -284,36 +294,47 @@ void ctim_device_tell_line_in_service(struct sdl_process *self, struct opener *o
 		return;
 	}
 	tell_line(self, o, u, SIG_LineInService, 0);
-	ctim_alarm(self, ALARM_CtiLineInService, { "LineId", ctim_handle_text(u->handle).text },
-		   { "CTIconnectionId", connection_of(o).text }, { "DirNum", u->line->dn },
-		   { "DeviceName", d->name });
+	alarm_line_in_service(self, o, u);
 	ctim_device_tell_snapshot(self, o, u);
 }
 
 void ctim_device_tell_in_service(struct sdl_process *self, struct opener *o)
 {
 	const struct device *d = sdl_data(self);
+	bool combined = ctim_device_tell_combined(self, o, OUT_OF_SERVICE_CAUSE__CAUSE_NONE);
 
 	o->told = OUT_OF_SERVICE_CAUSE__CAUSE_NONE;
-	tell_device(self, o, SIG_DeviceInService, 0);
+	if (!combined)
+		tell_device(self, o, SIG_DeviceInService, 0);
 	ctim_alarm(self, ALARM_CtiDeviceInService, { "DeviceId", ctim_handle_text(o->handle).text },
 		   { "CTIconnectionId", connection_of(o).text }, { "DeviceName", d->name },
 		   { "callManagerId", ctim_decimal(d->node).text });
-	for (struct line_user *u = o->lines; u; u = u->next)
-		if (u->line->state == LINE_OPEN && u->answered)
+	for (struct line_user *u = o->lines; u; u = u->next) {
+		if (u->line->state != LINE_OPEN || !u->answered)
+			continue;
+		if (combined)
+			alarm_line_in_service(self, o, u);
+		else
 			ctim_device_tell_line_in_service(self, o, u);
+	}
+}
+
+static void alarm_line_out_of_service(struct sdl_process *self, const struct opener *o,
+				      const struct line_user *u)
+{
+	const struct device *d = sdl_data(self);
+
+	ctim_alarm(self, ALARM_CtiLineOutOfService, { "LineId", ctim_handle_text(u->handle).text },
+		   { "CTIconnectionId", connection_of(o).text }, { "DirNum", u->line->dn },
+		   { "DeviceName", d->name },
+		   { "Reason", ctim_decimal((int64_t)cause_for(d, o)).text });
 }
 
 void ctim_device_tell_line_out_of_service(struct sdl_process *self, const struct opener *o,
 					  const struct line_user *u)
 {
-	const struct device *d = sdl_data(self);
-
 	tell_line(self, o, u, SIG_LineOutOfService, 0);
-	ctim_alarm(self, ALARM_CtiLineOutOfService, { "LineId", ctim_handle_text(u->handle).text },
-		   { "CTIconnectionId", connection_of(o).text }, { "DirNum", u->line->dn },
-		   { "DeviceName", d->name },
-		   { "Reason", ctim_decimal((int64_t)cause_for(d, o)).text });
+	alarm_line_out_of_service(self, o, u);
 }
 
 /* CMF-06: told once; again only when it got worse. */
@@ -331,15 +352,21 @@ void ctim_device_tell_out_of_service(struct sdl_process *self)
 	struct device *d = sdl_data(self);
 
 	for (struct opener *o = d->openers; o; o = o->next) {
+		bool combined;
+
 		if (!has_to_know(d, o))
 			continue;
 		o->told = cause_for(d, o);
 		if (sdl_mutant(self, MUTANT_NO_OOS_BEFORE_IS))
 			continue;
+		combined = ctim_device_tell_combined(self, o, o->told);
 		for (const struct line_user *u = o->lines; u; u = u->next)
-			if (u->answered)
+			if (u->answered && combined)
+				alarm_line_out_of_service(self, o, u);
+			else if (u->answered)
 				ctim_device_tell_line_out_of_service(self, o, u);
-		tell_device(self, o, SIG_DeviceOutOfService, 0);
+		if (!combined)
+			tell_device(self, o, SIG_DeviceOutOfService, 0);
 		ctim_alarm(self, ALARM_CtiDeviceOutofService,
 			   { "DeviceId", ctim_handle_text(o->handle).text },
 			   { "CTIconnectionId", connection_of(o).text }, { "DeviceName", d->name },

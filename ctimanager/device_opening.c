@@ -44,6 +44,7 @@ void ctim_device_ask_open(struct sdl_process *self, const struct pending *p)
 			       o->request_len)
 		  : NULL;
 	CtiDeviceOpenDeviceReq req = CTI_DEVICE_OPEN_DEVICE_REQ__INIT;
+	struct combined_lines lines;
 
 	req.async_response = p->async;
 	req.device = (DeviceConfig *)config;
@@ -71,6 +72,8 @@ void ctim_device_ask_open(struct sdl_process *self, const struct pending *p)
 		if (p->request == SIG_DeviceRegister)
 			msg_carry(&o->changes->request, &req);
 	}
+	if (p->kind == PENDING_OPEN)
+		ctim_device_add_lines(d, &req, &lines);
 	sdl_send(self, ctim_device_registrar(p->node), SIG_CtiDeviceOpenDeviceReq, &req);
 }
 
@@ -385,8 +388,10 @@ static int on_open_answer(struct sdl_process *self, const struct pending *asked,
 	if (o)
 		o->registered = true;
 	ctim_device_set_vacant(self, res->vacant);
-	if (asked->kind == PENDING_OPEN)
+	if (asked->kind == PENDING_OPEN) {
+		ctim_device_take_lines(self, res);
 		return ctim_device_attach(self, asked->node, res->device_pid);
+	}
 	if (o && ctim_device_in_service(self))
 		ctim_device_settle_opener(self, o);
 	return ctim_device_arrive(self);

@@ -48,6 +48,7 @@ struct handler_control {
 #define FILTER_KEYS	2
 #define FILTER_EXTENDED 4
 #define FILTER_REMOTE	8
+#define FILTER_COMBINED 64
 
 struct cti_handler {
 	struct sdl_pid app;
@@ -70,6 +71,7 @@ struct cti_handler {
 	bool monitors;	   /* ParkMonitor tells of park numbers */
 	bool extended;	   /* FILTER_EXTENDED was set at login */
 	bool remote_calls; /* likewise FILTER_REMOTE */
+	bool combined;	   /* likewise FILTER_COMBINED */
 	uint8_t mtp;	   /* enum mtp_use */
 	int64_t heard_ns;  /* when the last message came */
 	unsigned silent;   /* intervals since then, as far as it was there to listen */
@@ -120,7 +122,7 @@ sdl_handler ctim_handler_on_device_list, ctim_handler_on_device_open, ctim_handl
 sdl_handler ctim_handler_on_device_request, ctim_handler_on_line_open;
 sdl_handler ctim_handler_on_line_close, ctim_handler_on_request;
 sdl_handler ctim_handler_on_response;
-sdl_handler ctim_handler_on_event, ctim_handler_on_device_event;
+sdl_handler ctim_handler_on_event, ctim_handler_on_device_event, ctim_handler_on_service_changed;
 sdl_handler ctim_handler_on_line_event, ctim_handler_on_call_event;
 sdl_handler ctim_handler_on_not_open;
 

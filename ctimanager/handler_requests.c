@@ -163,6 +163,7 @@ int ctim_handler_on_device_open(struct sdl_process *self, const struct sdl_signa
 	open.kind = h->kind;
 	open.has_extended = open.extended = h->extended;
 	open.has_remote_calls = open.remote_calls = h->remote_calls;
+	open.has_combined = open.combined = h->combined;
 	open.has_mtp = h->mtp != 0;
 	open.mtp = h->mtp;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiHandlerDeviceOpen, &open);
@@ -457,6 +458,20 @@ int ctim_handler_on_device_event(struct sdl_process *self, const struct sdl_sign
 		ctim_provider_forget_ended(&h->provider, d);
 	else if (sig->number == SIG_DeviceClosed)
 		drop_device(self, d, event->reason ? event->reason : CTIERR_DEVICE_NOT_OPEN);
+	return READY;
+}
+
+int ctim_handler_on_service_changed(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct cti_handler *h = sdl_data(self);
+	const DeviceServiceChanged *event = sig->msg;
+	struct ctim_provider_device *d = ctim_provider_device(&h->provider, event->device_handle);
+
+	if (!d)
+		return READY;
+	sdl_forward(self, h->app, sig);
+	if (!event->has_cause)
+		ctim_provider_forget_ended(&h->provider, d);
 	return READY;
 }
 

@@ -101,6 +101,7 @@ struct sdl_config {
 	void *world_data;
 	bool real_time;	 /* see sdl_shares_network() */
 	bool repeated;	 /* in a replay, where signals to unrecorded processes are dropped */
+	bool released;	 /* see sdl_released_timing() */
 	uint8_t cluster; /* c of 127.c.0.n; 0 = 1 */
 };
 

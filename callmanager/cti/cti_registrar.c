@@ -67,7 +67,6 @@ static const struct roster_kind by_name = { sizeof(struct device *), name_of };
 struct registrar {
 	struct roster devices; /* by name */
 	struct cm_owner_checks checks;
-	uint32_t generation;
 };
 
 static int start(struct sdl_process *self)
@@ -282,8 +281,9 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 		cm_admission_enter(self);
 		d->pid = sdl_create(self, &cm_cti_station_d);
 		init.device = req->device;
-		init.generation = ++r->generation;
-		sdl_send(self, d->pid, SIG_CcCtiInit, &init);
+		init.generation = d->pid.inst;
+		if (!req->n_line) /* a request with lines also initializes the station */
+			sdl_send(self, d->pid, SIG_CcCtiInit, &init);
 	}
 	sdl_relay(self, d->pid, sig);
 	return READY;

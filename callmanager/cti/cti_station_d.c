@@ -22,13 +22,15 @@ static const struct sdl_state states[] = {
 	[CTI_STATION_GONE] = { "gone", 0, PARAM_NONE, "CTIRegistrar, which always answers" },
 };
 
-static sdl_handler on_config, on_initiate_gone, on_init, on_open, on_open_again, on_close,
-	on_closed, on_open_leaving, on_close_leaving, on_rehome, on_duplicate, on_owner_lost,
-	on_reset, on_locked, on_line_left, on_da_left, on_gone, on_link_down, on_link_up, on_call,
-	on_preserved, on_line_idle;
+static sdl_handler on_config, on_initiate_gone, on_init, on_open_with_lines, on_open, on_open_again,
+	on_close, on_closed, on_open_leaving, on_close_leaving, on_rehome, on_duplicate,
+	on_owner_lost, on_reset, on_locked, on_line_left, on_da_left, on_gone, on_link_down,
+	on_link_up, on_call, on_preserved, on_line_idle;
 
 static const struct sdl_row rows[] = {
 	{ CTI_STATION_INITIAL, SIG_CcCtiInit, on_init, TO(CTI_STATION_REGISTERED) },
+	{ CTI_STATION_INITIAL, SIG_CtiDeviceOpenDeviceReq, on_open_with_lines,
+	  TO(CTI_STATION_REGISTERED) | TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_REGISTERED, SIG_CtiDeviceOpenDeviceReq, on_open, TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_REGISTERED, SIG_CtiDeviceCloseDeviceReq, on_close, TO(CTI_STATION_LEAVING) },
 	{ CTI_STATION_REGISTERED, SIG_CtiDeviceRehomeReq, on_rehome,
@@ -149,21 +151,36 @@ static int here(const struct cti_station_d *d)
 
 /* ---- registration --------------------------------------------------------------------------- */
 
-static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
+static void set_up(struct sdl_process *self, const DeviceConfig *config, uint32_t generation)
 {
 	struct cti_station_d *d = sdl_data(self);
-	const CcCtiInit *init = sig->msg;
 
 	/* The CTIManager's copy of the configuration can be older than a user's last change. */
-	for (size_t i = 0; i < init->device->n_line; i++)
-		cm_registry_update_forward_all(cm_context(self)->registry, init->device->line[i]);
-	cm_station_setup(self, &d->station, init->device, init->generation);
+	for (size_t i = 0; i < config->n_line; i++)
+		cm_registry_update_forward_all(cm_context(self)->registry, config->line[i]);
+	cm_station_setup(self, &d->station, config, generation);
 	d->vacant = d->station.kind == DEVICE_KIND__DEVICE_CTI_PORT;
 	cm_station_register(self, &d->station, false);
 	cm_station_alarm(self, &d->station, 0, true, 0);
 	sdl_count(self, COUNTER_REGISTERED_OTHER_STATION_DEVICES, 1);
 	sdl_watch(self, 0, SDL_APP_CTIMANAGER);
+}
+
+static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const CcCtiInit *init = sig->msg;
+
+	set_up(self, init->device, init->generation);
 	return CTI_STATION_REGISTERED;
+}
+
+static int on_open_with_lines(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const CtiDeviceOpenDeviceReq *req = sig->msg;
+
+	set_up(self, req->device, sdl_self(self).inst);
+	return on_open(self, sig) == CTI_STATION_LEAVING ? CTI_STATION_LEAVING
+							 : CTI_STATION_REGISTERED;
 }
 
 /* Out, whatever is there. */
@@ -253,6 +270,10 @@ static int on_open(struct sdl_process *self, const struct sdl_signal *sig)
 	res.has_device_pid = true;
 	res.device_pid = sdl_pid_pack(sdl_self(self));
 	res.device = s->name;
+	if (sdl_state(self) == CTI_STATION_INITIAL && cm_station_open_idle_lines(self, s, sig)) {
+		res.line = req->line;
+		res.n_line = req->n_line;
+	}
 	sdl_send(self, sig->from, SIG_CtiDeviceOpenDeviceRes, &res);
 	cti_station_update(self);
 	take_over_media(self, sig->from);

@@ -5,6 +5,7 @@
 
 #include "callmanager/station/appearance.h"
 #include "callmanager/station/phone.h"
+#include "common/base/quick_text.h"
 #include "sdl/view/text.h"
 
 static void *must(void *p)
@@ -203,18 +204,20 @@ void cm_station_tell_registrar(struct sdl_process *self, const struct cm_station
 void cm_station_alarm(struct sdl_process *self, const struct cm_station *s, uint32_t ip,
 		      bool registered, int reason)
 {
-	char address[16], model[12];
+	char address[16], model[TEXT_DECIMAL_MAX + 1];
 	struct alarm_param params[] = {
 		{ "DeviceName", s->name },
 		{ "IPAddress", address },
 		{ "Protocol", s->kind == DEVICE_KIND__DEVICE_SIP_PHONE ? "SIP" : "SCCP" },
 		{ "DeviceType", model },
-		{ "Reason", cause_name(CAUSE_UNREG, reason) },
+		{ "Reason", registered ? NULL : cause_name(CAUSE_UNREG, reason) },
 	};
 
-	snprintf(address, sizeof address, "%u.%u.%u.%u", ip >> 24, ip >> 16 & 255, ip >> 8 & 255,
-		 ip & 255);
-	snprintf(model, sizeof model, "%u", s->model);
+	for (size_t i = 0, at = 0; i < 4; i++) {
+		at += text_decimal(address + at, ip >> (24 - 8 * i) & 255);
+		address[at++] = i < 3 ? '.' : '\0';
+	}
+	text_decimal(model, s->model);
 	sdl_alarm(self, registered ? ALARM_DeviceRegistered : ALARM_DeviceUnregistered, params,
 		  registered ? 4 : 5);
 }

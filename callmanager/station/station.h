@@ -163,6 +163,10 @@ void cm_station_request(struct sdl_process *self, const struct cm_station_call *
 /* Handlers' bodies: open and close a line, forget who is gone. */
 void cm_station_line_open(struct sdl_process *self, struct cm_station *s,
 			  const struct sdl_signal *sig);
+/* Opens the lines of a request for a device that has just been created, and so has no calls. Opens
+ * none and returns false if one would be refused, or is shared and may have remote calls. */
+bool cm_station_open_idle_lines(struct sdl_process *self, struct cm_station *s,
+				const struct sdl_signal *sig);
 void cm_station_line_close(struct sdl_process *self, struct cm_station *s,
 			   const struct sdl_signal *sig);
 void cm_station_forget_watcher(struct cm_station *s, struct sdl_pid watcher);

@@ -2,6 +2,10 @@
 #include "callmanager/station/appearance.h"
 #include "callmanager/station/station.h"
 
+#include <string.h>
+
+#include "callmanager/route/registry.h"
+
 void cm_station_answer(struct sdl_process *self, const struct sdl_signal *sig, uint32_t async,
 		       uint32_t result)
 {
@@ -66,6 +70,18 @@ static void answer_open(struct sdl_process *self, const struct sdl_signal *sig, 
 	sdl_send(self, sig->from, SIG_CtiLineOpenLineRes, &res);
 }
 
+static void add_watcher(struct cm_station_line *line, struct sdl_pid watcher,
+			const CtiLineOpenLineReq *req)
+{
+	if (!cm_pids_has(&line->watchers, watcher))
+		cm_pids_add(&line->watchers, watcher);
+	/* Who does not ask for it does not take it from others that have the line open (USR-02). */
+	if (req->has_auto_accept && line->watchers.n == 1)
+		line->auto_accept = 0;
+	if (req->auto_accept)
+		line->auto_accept |= 1u << watcher.node;
+}
+
 void cm_station_line_open(struct sdl_process *self, struct cm_station *s,
 			  const struct sdl_signal *sig)
 {
@@ -82,15 +98,42 @@ void cm_station_line_open(struct sdl_process *self, struct cm_station *s,
 	}
 	if (!sdl_link_up(self, sig->from.node, sig->from.app))
 		return; /* gone while its request was on its way */
-	if (!cm_pids_has(&line->watchers, sig->from))
-		cm_pids_add(&line->watchers, sig->from);
-	/* Who does not ask for it does not take it from others that have the line open (USR-02). */
-	if (req->has_auto_accept && line->watchers.n == 1)
-		line->auto_accept = 0;
-	if (req->auto_accept)
-		line->auto_accept |= 1u << sig->from.node;
+	add_watcher(line, sig->from, req);
 	answer_open(self, sig, CTIERR_SUCCESS);
 	snapshot(self, s, line, sig->from);
+}
+
+struct sharing {
+	const char *device;
+	bool shared;
+};
+
+static void note_sharing(void *arg, const struct cm_registration *is)
+{
+	struct sharing *s = arg;
+
+	s->shared |= strcmp(is->device, s->device) != 0;
+}
+
+bool cm_station_open_idle_lines(struct sdl_process *self, struct cm_station *s,
+				const struct sdl_signal *sig)
+{
+	const CtiDeviceOpenDeviceReq *req = sig->msg;
+	struct sharing sharing = { .device = s->name };
+
+	for (size_t i = 0; i < req->n_line; i++) {
+		const struct cm_station_line *line =
+			cm_station_line(s, req->line[i]->dn, req->line[i]->partition);
+
+		if (!line || !line->cti_allowed)
+			return false;
+		cm_registry_each_registration(cm_context(self)->registry, line->dn, line->partition,
+					      note_sharing, &sharing);
+	}
+	for (size_t i = 0; i < req->n_line && !sharing.shared; i++)
+		add_watcher(cm_station_line(s, req->line[i]->dn, req->line[i]->partition),
+			    sig->from, req->line[i]);
+	return !sharing.shared;
 }
 
 void cm_station_line_close(struct sdl_process *self, struct cm_station *s,

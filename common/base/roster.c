@@ -1,5 +1,8 @@
 /* Rows lie in an array by age; a table of row numbers, probed linearly, finds them by key. What is
- * removed leaves a hole among the rows, but none in the table: the entries behind it close up. */
+ * removed leaves a hole among the rows, but none in the table: the entries behind it close up.
+ *
+ * An entry also holds 8 bits of its key's hash. Comparing a key usually costs two cache misses, and a
+ * search skips nearly all other keys by these bits. */
 #include "common/base/roster.h"
 
 #include <stdbool.h>
@@ -9,6 +12,7 @@
 #include "common/base/hash.h"
 
 #define SLOTS_MIN 8
+#define ROW_BITS  0x00ffffffu /* of an entry; the others are from the hash */
 
 static void *row_at(const struct roster_kind *kind, const struct roster *r, uint32_t i)
 {
@@ -25,28 +29,32 @@ static bool is_hole(const struct roster_kind *kind, const void *row)
 	return true;
 }
 
-/* Where the search for a key begins. */
-static uint32_t home(const struct roster *r, const void *key, size_t len)
+static void *row_of(const struct roster_kind *kind, const struct roster *r, uint32_t slot)
 {
-	return (uint32_t)hash64(0, key, len) & (r->slots_n - 1);
+	return row_at(kind, r, (r->slots[slot] & ROW_BITS) - 1);
 }
 
-static uint32_t home_of(const struct roster_kind *kind, const struct roster *r, uint32_t slot)
+/* Its low bits say where the search for the key begins. */
+static uint32_t hash_of(const struct roster_kind *kind, const void *row)
 {
-	struct roster_key key = kind->key(row_at(kind, r, r->slots[slot] - 1));
+	struct roster_key key = kind->key(row);
 
-	return home(r, key.bytes, key.len);
+	return (uint32_t)hash64(0, key.bytes, key.len);
 }
 
 /* The slot of the row with that key, or the free one where it would go. */
 static uint32_t slot_of(const struct roster_kind *kind, const struct roster *r, const void *key,
 			size_t len)
 {
-	uint32_t slot = home(r, key, len);
+	uint32_t hash = (uint32_t)hash64(0, key, len);
+	uint32_t slot = hash & (r->slots_n - 1);
 
 	for (; r->slots[slot]; slot = (slot + 1) & (r->slots_n - 1)) {
-		struct roster_key have = kind->key(row_at(kind, r, r->slots[slot] - 1));
+		struct roster_key have;
 
+		if ((r->slots[slot] ^ hash) & ~ROW_BITS)
+			continue;
+		have = kind->key(row_of(kind, r, slot));
 		if (have.len == len && memcmp(have.bytes, key, len) == 0)
 			break;
 	}
@@ -61,14 +69,17 @@ void *roster_find(const struct roster_kind *kind, const struct roster *r, const 
 	if (!r->n)
 		return NULL;
 	slot = slot_of(kind, r, key, len);
-	return r->slots[slot] ? row_at(kind, r, r->slots[slot] - 1) : NULL;
+	return r->slots[slot] ? row_of(kind, r, slot) : NULL;
 }
 
 static void enter(const struct roster_kind *kind, struct roster *r, uint32_t i)
 {
-	struct roster_key key = kind->key(row_at(kind, r, i));
+	uint32_t hash = hash_of(kind, row_at(kind, r, i));
+	uint32_t slot = hash & (r->slots_n - 1);
 
-	r->slots[slot_of(kind, r, key.bytes, key.len)] = i + 1;
+	while (r->slots[slot])
+		slot = (slot + 1) & (r->slots_n - 1);
+	r->slots[slot] = (hash & ~ROW_BITS) | (i + 1);
 }
 
 static void enter_all(const struct roster_kind *kind, struct roster *r)
@@ -98,7 +109,7 @@ static void rows_grow(const struct roster_kind *kind, struct roster *r)
 {
 	r->rows_size += r->rows_size / 4 + 4;
 	r->rows = realloc(r->rows, r->rows_size * kind->row_size);
-	if (!r->rows)
+	if (!r->rows || r->rows_size > ROW_BITS)
 		abort();
 }
 
@@ -136,7 +147,7 @@ void roster_remove(const struct roster_kind *kind, struct roster *r, void *row)
 
 	r->slots[hole] = 0;
 	for (uint32_t slot = (hole + 1) & mask; r->slots[slot]; slot = (slot + 1) & mask) {
-		if (((slot - home_of(kind, r, slot)) & mask) < ((slot - hole) & mask))
+		if (((slot - hash_of(kind, row_of(kind, r, slot))) & mask) < ((slot - hole) & mask))
 			continue; /* its search does not come by the hole */
 		r->slots[hole] = r->slots[slot];
 		r->slots[slot] = 0;

@@ -33,7 +33,7 @@ struct roster_kind {
 
 struct roster {
 	unsigned char *rows; /* by age, with holes where rows were removed */
-	uint32_t *slots;     /* hash table of row numbers + 1 */
+	uint32_t *slots;     /* hash table of row numbers + 1, with bits of the hash */
 	uint32_t rows_n;     /* with holes */
 	uint32_t rows_size;
 	uint32_t slots_n; /* 0 or a power of two */

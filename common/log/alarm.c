@@ -17,6 +17,19 @@ static const struct alarm_def defs[ALARM_IDS] = {
 #undef ALARM
 };
 
+/* The fixed parts of each line. A mass failover raises five alarms for each device. */
+#define HEAD(name, facility, severity) "%UC_" #facility "-" #severity "-" #name ": %"
+static const struct {
+	const char *head;
+	size_t head_len, text_len;
+} fixed[ALARM_IDS] = {
+#define ALARM(number, name, facility, severity, text, ...)                                         \
+	[ALARM_##name] = { HEAD(name, facility, severity),                                         \
+			   sizeof(HEAD(name, facility, severity)) - 1, sizeof(text) - 1 },
+#include "common/log/alarm.def"
+#undef ALARM
+};
+
 const struct alarm_def *alarm_def(enum alarm_id id)
 {
 	if (id >= ALARM_IDS)
@@ -55,18 +68,19 @@ static size_t write_text(char *out, const char *text)
 
 static bool is_plain(unsigned char c)
 {
-	return c >= ' ' && c != 0x7f && c != '[' && c != ']' && c != '\\';
+	static const bool special[256] = {
+		['['] = true, ['\\'] = true, [']'] = true, [0x7f] = true
+	};
+
+	return c >= ' ' && !special[c];
 }
 
-size_t alarm_escape(char out[ALARM_VALUE_MAX], const char *value)
+/* Continues after the first `at` bytes, which needed no escapes. */
+static size_t escape_rest(char out[ALARM_VALUE_MAX], const char *value, size_t at)
 {
 	static const char hex[] = "0123456789ABCDEF";
-	size_t at = 0;
-	size_t cut; /* last place where "..." would still fit */
+	size_t cut = at; /* last place where "..." would still fit */
 
-	for (; at + 3 < ALARM_VALUE_MAX && is_plain((unsigned char)value[at]); at++)
-		out[at] = value[at];
-	cut = at;
 	for (const char *s = value + at; *s; s++) {
 		unsigned char c = (unsigned char)*s;
 		size_t width = is_plain(c) ? 1 : 4;
@@ -87,14 +101,27 @@ size_t alarm_escape(char out[ALARM_VALUE_MAX], const char *value)
 	return at;
 }
 
-static size_t write_param(char *out, const char *name, const char *value)
+static inline size_t escape(char *restrict out, const char *restrict value)
 {
 	size_t at = 0;
 
-	out[at++] = '[';
-	at += write_text(out + at, name);
+	for (; at + 3 < ALARM_VALUE_MAX && is_plain((unsigned char)value[at]); at++)
+		out[at] = value[at];
+	return value[at] ? escape_rest(out, value, at) : at;
+}
+
+size_t alarm_escape(char out[ALARM_VALUE_MAX], const char *value)
+{
+	return escape(out, value);
+}
+
+static inline size_t write_param(char *out, const char *name, const char *value)
+{
+	size_t at = (size_t)(stpcpy(out + 1, name) - out);
+
+	out[0] = '[';
 	out[at++] = '=';
-	at += alarm_escape(out + at, value);
+	at += escape(out + at, value);
 	out[at++] = ']';
 	return at;
 }
@@ -102,6 +129,9 @@ static size_t write_param(char *out, const char *name, const char *value)
 /* Callers usually give the parameters in order, so the search begins at the likely place. */
 static size_t place_of(const struct alarm_def *def, const char *name, size_t likely)
 {
+	if (likely < ALARM_PARAMS_MAX &&
+	    def->params[likely] == name) /* the linker merges strings */
+		return likely;
 	for (size_t i = 0; i < ALARM_PARAMS_MAX; i++) {
 		size_t place = (likely + i) % ALARM_PARAMS_MAX;
 
@@ -116,7 +146,7 @@ size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct al
 {
 	const struct alarm_def *def = alarm_def(id);
 	const char *values[ALARM_PARAMS_MAX] = { 0 };
-	size_t at = 0;
+	size_t at = fixed[id].head_len;
 
 	for (size_t i = 0; i < n; i++) {
 		size_t place = place_of(def, params[i].name, i);
@@ -124,23 +154,16 @@ size_t alarm_format(char line[ALARM_LINE_MAX], enum alarm_id id, const struct al
 		if (!values[place])
 			values[place] = params[i].value;
 	}
-	line[at++] = '%';
-	at += write_text(line + at, alarm_facility_name(def->facility));
-	line[at++] = '-';
-	line[at++] = (char)('0' + def->severity);
-	line[at++] = '-';
-	at += write_text(line + at, def->name);
-	at += write_text(line + at, ": %");
-	for (size_t p = 0; p < ALARM_PARAMS_MAX; p++)
+	memcpy(line, fixed[id].head, at);
+	for (size_t p = 0; p < ALARM_PARAMS_MAX && def->params[p]; p++)
 		if (values[p])
 			at += write_param(line + at, def->params[p], values[p]);
 	at += write_param(line + at, "AppID", origin->app);
 	at += write_param(line + at, "ClusterID", origin->cluster);
 	at += write_param(line + at, "NodeID", origin->node);
 	at += write_text(line + at, ": ");
-	at += write_text(line + at, def->text);
-	line[at] = '\0';
-	return at;
+	memcpy(line + at, def->text, fixed[id].text_len + 1);
+	return at + fixed[id].text_len;
 }
 
 static int hex_digit(char c)

@@ -23,12 +23,14 @@ size_t alarm_stamp_at(char out[ALARM_STAMPED_MAX], const char *time, uint64_t se
 		      const char *line)
 {
 	size_t at = (size_t)(stpcpy(out, time) - out);
+	size_t len = strnlen(line, ALARM_LINE_MAX - 1);
 
 	out[at++] = ' ';
 	at += text_decimal(out + at, sequence);
 	out[at++] = ' ';
-	text_copy(out + at, ALARM_LINE_MAX, line);
-	return at + strlen(out + at);
+	memcpy(out + at, line, len);
+	out[at + len] = '\0';
+	return at + len;
 }
 
 size_t alarm_stamp(char out[ALARM_STAMPED_MAX], int64_t unix_ms, uint64_t sequence,

@@ -14,6 +14,20 @@ static void *new_entry(size_t size)
 	return p;
 }
 
+static struct roster_key name_of(const void *row)
+{
+	const struct cti_device *const *device = row;
+
+	return (struct roster_key){ (*device)->name, strlen((*device)->name) };
+}
+
+static const struct roster_kind by_name = { sizeof(struct cti_device *), name_of };
+
+static struct cti_device **row_named(const struct cti_opened *o, const char *name)
+{
+	return roster_find(&by_name, &o->names, name, strlen(name));
+}
+
 void cti_opened_clear(struct cti_opened *o)
 {
 	while (o->devices)
@@ -27,7 +41,7 @@ struct cti_device *cti_opened_add_device(struct cti_opened *o, const char *name)
 	device->id = ++o->last_id;
 	strncpy(device->name, name, sizeof(device->name) - 1);
 	HASH_ADD(hh, o->devices, id, sizeof(device->id), device);
-	HASH_ADD_KEYPTR(by_name, o->names, device->name, (unsigned)strlen(device->name), device);
+	roster_add(&by_name, &o->names, &device);
 	return device;
 }
 
@@ -41,10 +55,9 @@ struct cti_device *cti_opened_device(const struct cti_opened *o, uint32_t id)
 
 struct cti_device *cti_opened_device_named(const struct cti_opened *o, const char *name)
 {
-	struct cti_device *device;
+	struct cti_device **row = row_named(o, name);
 
-	HASH_FIND(by_name, o->names, name, (unsigned)strlen(name), device);
-	return device;
+	return row ? *row : NULL;
 }
 
 void cti_opened_remove_device(struct cti_opened *o, struct cti_device *device)
@@ -52,7 +65,7 @@ void cti_opened_remove_device(struct cti_opened *o, struct cti_device *device)
 	while (device->lines)
 		cti_opened_remove_line(o, device->lines);
 	HASH_DELETE(hh, o->devices, device);
-	HASH_DELETE(by_name, o->names, device);
+	roster_remove(&by_name, &o->names, row_named(o, device->name));
 	free(device);
 }
 

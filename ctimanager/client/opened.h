@@ -16,6 +16,7 @@
 
 #include <uthash.h>
 
+#include "common/base/roster.h"
 #include "ctimanager/client/cti.h"
 
 enum cti_open_state {
@@ -71,20 +72,19 @@ struct cti_device {
 	struct cti_line *lines;
 	bool repeats; /* it has a number in several partitions */
 	UT_hash_handle hh;
-	UT_hash_handle by_name;
 };
 
 struct cti_opened {
 	struct cti_device *devices; /* by id, in order of opening */
-	struct cti_device *names;
-	struct cti_line *lines; /* by id */
+	struct roster names;	    /* of pointers to devices */
+	struct cti_line *lines;	    /* by id */
 	struct cti_known_call *calls;
 	uint32_t last_id;
 };
 
 void cti_opened_clear(struct cti_opened *o);
 
-/* name fits. */
+/* name fits, and no device has it yet. */
 struct cti_device *cti_opened_add_device(struct cti_opened *o, const char *name);
 struct cti_device *cti_opened_device(const struct cti_opened *o, uint32_t id);
 struct cti_device *cti_opened_device_named(const struct cti_opened *o, const char *name);

@@ -96,6 +96,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_DeviceInService, cti_provider_on_device_event, 0 },
 	{ SDL_ANY, SIG_DeviceOutOfService, cti_provider_on_device_event, 0 },
 	{ SDL_ANY, SIG_DeviceClosed, cti_provider_on_device_closed, 0 },
+	{ SDL_ANY, SIG_DeviceServiceChanged, cti_provider_on_service_changed, 0 },
 	{ SDL_ANY, SIG_LineInService, cti_provider_on_line_event, 0 },
 	{ SDL_ANY, SIG_LineOutOfService, cti_provider_on_line_event, 0 },
 	{ SDL_ANY, SIG_LineClosed, cti_provider_on_line_closed, 0 },

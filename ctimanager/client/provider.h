@@ -103,7 +103,7 @@ void cti_provider_resume_registers(struct sdl_process *self, struct cti_device *
 sdl_handler cti_provider_on_device_event, cti_provider_on_device_closed, cti_provider_on_line_event,
 	cti_provider_on_line_closed, cti_provider_on_call_event, cti_provider_on_existing_completed,
 	cti_provider_on_event, cti_provider_on_reopen_timer, cti_provider_on_user_changed,
-	cti_provider_on_park_status;
+	cti_provider_on_park_status, cti_provider_on_service_changed;
 
 /* The CTIManager is lost: tells the application all that CTF-01 names but the provider itself. */
 void cti_provider_lose(struct sdl_process *self);

@@ -83,42 +83,101 @@ int cti_provider_on_park_status(struct sdl_process *self, const struct sdl_signa
 }
 
 /* ---- events -------------------------------------------------------------------------------- */
+/* These two change the handle in `ev` to the application's. */
+static void tell_device(struct sdl_process *self, struct cti_device *device, uint16_t number,
+			DeviceEvent *ev)
+{
+	if (number == SIG_DeviceInService ? !cti_service_in(&device->service)
+					  : !cti_service_out(&device->service, (int)ev->cause))
+		return;
+	ev->device_handle = device_handle(sdl_data(self), device);
+	cti_provider_tell(self, number, ev);
+}
+
+static void tell_line(struct sdl_process *self, struct cti_line *line, uint16_t number,
+		      LineEvent *ev)
+{
+	struct provider *p = sdl_data(self);
+
+	if (number == SIG_LineInService ? !cti_service_in(&line->service)
+					: !cti_service_out(&line->service, (int)ev->cause))
+		return;
+	/* Reported calls have ended by now (CMF-04). One that only a response has named ends here. */
+	while (number == SIG_LineOutOfService && line->calls)
+		cti_opened_remove_call(&p->opened, line->calls->handle);
+	ev->line_handle = line_handle(p, line);
+	cti_provider_tell(self, number, ev);
+}
+
 int cti_provider_on_device_event(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const DeviceEvent *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_device *device = device_of(p, m->device);
-	DeviceEvent ev = *m;
+	DeviceEvent ev = *(const DeviceEvent *)sig->msg;
+	struct cti_device *device = device_of(p, ev.device);
 
 	cti_provider_heard(p);
-	if (!device)
-		return sdl_state(self);
-	if (sig->number == SIG_DeviceInService ? !cti_service_in(&device->service)
-					       : !cti_service_out(&device->service, (int)m->cause))
-		return sdl_state(self);
-	ev.device_handle = device_handle(p, device);
-	cti_provider_tell(self, sig->number, &ev);
+	if (device)
+		tell_device(self, device, sig->number, &ev);
 	return sdl_state(self);
 }
 
 int cti_provider_on_line_event(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const LineEvent *m = sig->msg;
 	struct provider *p = sdl_data(self);
-	struct cti_line *line = line_of(p, m->device, m->line_handle);
-	LineEvent ev = *m;
+	LineEvent ev = *(const LineEvent *)sig->msg;
+	struct cti_line *line = line_of(p, ev.device, ev.line_handle);
 
 	cti_provider_heard(p);
-	if (!line)
+	if (line)
+		tell_line(self, line, sig->number, &ev);
+	return sdl_state(self);
+}
+
+static void expand_line(struct sdl_process *self, struct cti_line *line,
+			const DeviceServiceChanged *m, char *dn)
+{
+	LineEvent ev = LINE_EVENT__INIT;
+	ExistingCallCompleted completed = EXISTING_CALL_COMPLETED__INIT;
+
+	ev.device = completed.device = m->device;
+	ev.dn = completed.dn = dn;
+	ev.has_node = m->has_node;
+	ev.node = m->node;
+	ev.has_cause = m->has_cause;
+	ev.cause = m->cause;
+	tell_line(self, line, m->has_cause ? SIG_LineOutOfService : SIG_LineInService, &ev);
+	completed.line_handle = ev.line_handle;
+	if (!m->has_cause)
+		cti_provider_tell(self, SIG_ExistingCallCompleted, &completed);
+}
+
+int cti_provider_on_service_changed(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const DeviceServiceChanged *m = sig->msg;
+	struct provider *p = sdl_data(self);
+	struct cti_device *device = device_of(p, m->device);
+	DeviceEvent ev = DEVICE_EVENT__INIT;
+
+	cti_provider_heard(p);
+	if (!device)
 		return sdl_state(self);
-	if (sig->number == SIG_LineInService ? !cti_service_in(&line->service)
-					     : !cti_service_out(&line->service, (int)m->cause))
-		return sdl_state(self);
-	/* Reported calls have ended by now (CMF-04). One that only a response has named ends here. */
-	while (sig->number == SIG_LineOutOfService && line->calls)
-		cti_opened_remove_call(&p->opened, line->calls->handle);
-	ev.line_handle = line_handle(p, line);
-	cti_provider_tell(self, sig->number, &ev);
+	ev.device = m->device;
+	ev.has_node = m->has_node;
+	ev.node = m->node;
+	ev.has_cause = m->has_cause;
+	ev.cause = m->cause;
+	ev.has_ip = m->has_ip;
+	ev.ip = m->ip;
+	if (!m->has_cause)
+		tell_device(self, device, SIG_DeviceInService, &ev);
+	for (size_t i = 0; i < m->n_line_handle && i < m->n_dn; i++) {
+		struct cti_line *line = cti_opened_line_of(device, m->line_handle[i]);
+
+		if (line)
+			expand_line(self, line, m, m->dn[i]);
+	}
+	if (m->has_cause)
+		tell_device(self, device, SIG_DeviceOutOfService, &ev);
 	return sdl_state(self);
 }
 

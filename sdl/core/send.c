@@ -78,6 +78,11 @@ void *sdl_context(const struct sdl_process *self)
 	return self->type->program->config.context;
 }
 
+bool sdl_released_timing(const struct sdl_process *self)
+{
+	return self->type->program->config.released;
+}
+
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type)
 {
 	return (struct sdl_pid){

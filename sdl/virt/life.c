@@ -193,6 +193,7 @@ int sdl_virt_start(struct sdl_virt *v, int program, char *why, size_t why_size)
 		abort();
 	*p->seat = (struct seat){ v, program };
 	config.world_data = p->seat;
+	config.released = v->options.is_untimed != NULL;
 	p->spec.make(p->spec.arg, &config);
 	if (sdl_program_check(config.types, config.types_n, why, why_size)) {
 		close_resource(p);

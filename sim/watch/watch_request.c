@@ -98,7 +98,8 @@ static void handler_is_told(struct watch *w, const struct sdl_record_entry *e)
 			if (r->due)
 				watch_check(w, WATCH_ANSWERED_OOS, true, "in time");
 			*r = l->requests[--l->n];
-		} else if (e->number == SIG_DeviceOutOfService)
+		} else if (e->number == SIG_DeviceOutOfService ||
+			   e->number == SIG_DeviceServiceChanged)
 			watch_check(w, WATCH_ANSWERED_OOS, !r->due,
 				    "node %u: out of service was reported before the response to "
 				    "request %u",

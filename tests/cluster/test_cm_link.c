@@ -129,6 +129,30 @@ START_TEST(a_loss_is_reported_in_batches_and_once_to_each_device)
 }
 END_TEST
 
+static bool has_lines(const void *msg, void *arg)
+{
+	(void)arg;
+	return ((const CtiDeviceOpenDeviceReq *)msg)->n_line == 1;
+}
+
+/* This CallManager ignores the lines of a request, and this application sets no filter bit. */
+START_TEST(a_backlog_uses_separate_signals_for_peers_that_need_them)
+{
+	post_open(0);
+	ck_assert(app_told(0, "DeviceInService CTIP_M0 1\n"));
+	app_forget(0);
+	cti_open_port();
+	cluster_mark(fx->c);
+	cluster_kill(fx->c, "ccm1");
+	cluster_advance(fx->c, SECONDS(1));
+	ck_assert_uint_eq(cluster_count_signal(fx->c, "ccm2", NULL, SIG_CtiDeviceOpenDeviceReq,
+					       has_lines, NULL),
+			  1);
+	app_told_exactly(0, "DeviceOutOfService CTIP_M0 1001\n" FAILED_1
+			    "DeviceInService CTIP_M0 2\n" BACK_2);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -139,6 +163,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(who_has_its_turn_or_waits_for_it_does_not_get_a_second_one, up,
 				cti_fixture_down),
 		SUITE_CASE_WITH(a_loss_is_reported_in_batches_and_once_to_each_device, up,
+				cti_fixture_down),
+		SUITE_CASE_WITH(a_backlog_uses_separate_signals_for_peers_that_need_them, up,
 				cti_fixture_down),
 	};
 
