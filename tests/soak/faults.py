@@ -85,7 +85,8 @@ def wan_failure(draw: random.Random) -> Fault:
 
 
 def stale_replica(draw: random.Random) -> Fault:
-    node = draw.choice(("ccm2", "ccm3", "ccm4"))
+    # Not ccm4: after reopening the database, its heap varies by megabytes, which would hide leaks.
+    node = draw.choice(("ccm2", "ccm3"))
     return Fault([f"break-replication {node}"], [f"repair-replication {node}"],
                  lambda status: any(stale["node"] == node and stale["missed"]
                                     for stale in status["stale"]), needs_write=True)

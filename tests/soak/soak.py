@@ -284,17 +284,7 @@ class Soak:
         elif missing:
             print(f"Not tested, because that needs {CYCLE} rounds: {', '.join(missing)}.")
 
-    def warm_up_replicas(self) -> None:
-        """The first switches to a replica and back enlarge a server's heap, which later ones reuse.
-
-        The schedule alone would not always put them before the first measurement of ccm4.
-        """
-        for command in ("break-replication", "repair-replication") * 4:
-            self.cluster.run(command, "ccm4")
-            self.write("SEP000000004001", command)
-
     def run(self, rounds: int) -> None:
-        self.warm_up_replicas()
         start = time.monotonic()
         for tenth in range(1, 11):
             self.tenth(tenth, rounds * tenth // 10 - self.counts["rounds"])
