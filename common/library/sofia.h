@@ -3,7 +3,6 @@
 #define COMMON_LIBRARY_SOFIA_H
 
 #include <sofia-sip/msg_parser.h>
-#include <sofia-sip/sdp.h>
 #include <sofia-sip/sip_header.h>
 #include <sofia-sip/sip_parser.h>
 #include <sofia-sip/sip_protos.h>
@@ -15,11 +14,6 @@
 #define msg_auth_d LIBRARY_SYMBOL(sofia_sip_ua, msg_auth_d)
 #define msg_hostport_d LIBRARY_SYMBOL(sofia_sip_ua, msg_hostport_d)
 #define msg_params_d LIBRARY_SYMBOL(sofia_sip_ua, msg_params_d)
-#define sdp_attribute_find2 LIBRARY_SYMBOL(sofia_sip_ua, sdp_attribute_find2)
-#define sdp_media_connections LIBRARY_SYMBOL(sofia_sip_ua, sdp_media_connections)
-#define sdp_parse LIBRARY_SYMBOL(sofia_sip_ua, sdp_parse)
-#define sdp_parser_free LIBRARY_SYMBOL(sofia_sip_ua, sdp_parser_free)
-#define sdp_session LIBRARY_SYMBOL(sofia_sip_ua, sdp_session)
 #define sip_authorization_class LIBRARY_SYMBOL(sofia_sip_ua, sip_authorization_class)
 #define sip_name_addr_d LIBRARY_SYMBOL(sofia_sip_ua, sip_name_addr_d)
 #define sip_transport_d LIBRARY_SYMBOL(sofia_sip_ua, sip_transport_d)

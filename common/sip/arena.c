@@ -4,7 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define GROWTH 4096
+/* malloc keeps freed blocks of up to about this size ready, so they are still in the cache. */
+#define BLOCK 1000
 
 /* A chain of blocks. The second one, if any, is the newest. */
 struct sip_arena {
@@ -13,7 +14,7 @@ struct sip_arena {
 	uint64_t data[];
 };
 
-struct sip_arena *sip_arena_new(size_t size)
+static struct sip_arena *block_new(size_t size)
 {
 	struct sip_arena *arena = malloc(sizeof(*arena) + size);
 
@@ -21,6 +22,11 @@ struct sip_arena *sip_arena_new(size_t size)
 		abort();
 	*arena = (struct sip_arena){ .size = size };
 	return arena;
+}
+
+struct sip_arena *sip_arena_new(void)
+{
+	return block_new(BLOCK);
 }
 
 void sip_arena_free(struct sip_arena *arena)
@@ -39,7 +45,7 @@ void *sip_arena_alloc(struct sip_arena *arena, size_t size)
 
 	size = (size + sizeof(uint64_t) - 1) & ~(sizeof(uint64_t) - 1);
 	if (size > block->size - block->used) {
-		block = sip_arena_new(size + GROWTH);
+		block = block_new(size > BLOCK ? size : BLOCK);
 		block->next = arena->next;
 		arena->next = block;
 	}

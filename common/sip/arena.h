@@ -6,8 +6,8 @@
 
 struct sip_arena;
 
-/* size is the expected total; the arena grows beyond it. Running out of memory aborts. */
-struct sip_arena *sip_arena_new(size_t size);
+/* The arena grows as needed. Running out of memory aborts. */
+struct sip_arena *sip_arena_new(void);
 void sip_arena_free(struct sip_arena *arena);
 
 void *sip_arena_alloc(struct sip_arena *arena, size_t size);

@@ -67,7 +67,7 @@ static bool read_text(struct sip_headers *h, const struct header *header, char *
 
 static bool read_call_id(struct sip_headers *h, const struct header *header, char *text)
 {
-	return *text && !strpbrk(text, " \t") && store(h, header, text, 1);
+	return *text && !text[sip_scan_span(text, CHAR_VISIBLE)] && store(h, header, text, 1);
 }
 
 static bool read_token(struct sip_headers *h, const struct header *header, char *text)
@@ -127,7 +127,7 @@ static bool read_via(struct sip_headers *h, const struct header *header, char *t
 
 static bool read_cseq(struct sip_headers *h, const struct header *header, char *text)
 {
-	size_t digits = strcspn(text, " \t");
+	size_t digits = sip_scan_span(text, CHAR_VISIBLE);
 	char *method = text + digits + strspn(text + digits, " \t");
 
 	return sip_scan_number(text, digits, &h->message->cseq) && h->message->cseq < UINT32_MAX &&
@@ -307,7 +307,7 @@ _Static_assert(KNOWN <= 64, "sip_headers.seen has one bit for each header");
  * text. Fails on other control characters. */
 static bool unfold(char *text, size_t len)
 {
-	for (size_t i = 0; i < len; i++) {
+	for (size_t i = sip_scan_span(text, CHAR_TEXT); i < len; i++) {
 		if (!sip_scan_is_control(text[i]))
 			continue;
 		if (text[i] != '\n' && (text[i] != '\r' || text[i + 1] != '\n') &&
@@ -322,8 +322,11 @@ static bool unfold(char *text, size_t len)
 static bool read_list(struct sip_headers *h, const struct header *header, char *text)
 {
 	for (bool more = true; more;) {
-		char *comma = sip_scan_to(text, ','), *end = comma;
+		char *comma = strchrnul(text, ','), *end;
 
+		if (*comma) /* it may be within quotes or brackets */
+			comma = sip_scan_to(text, ',');
+		end = comma;
 		more = *comma != '\0';
 		while (end > text && (end[-1] == ' ' || end[-1] == '\t'))
 			end--;
@@ -342,10 +345,11 @@ const char *sip_headers_read(struct sip_headers *h, const struct sip_field *fiel
 	for (size_t i = 0; i < KNOWN; i++) {
 		const struct header *header = &known[i];
 		char *text = (char *)field->value;
-		bool repeated = (header->flags & ONCE) && (h->seen >> i & 1);
+		bool repeated;
 
 		if (!sip_scan_is(field, header->name, header->name_len, header->compact))
 			continue;
+		repeated = (header->flags & ONCE) && (h->seen >> i & 1);
 		h->seen |= UINT64_C(1) << i;
 		if (!repeated && unfold(text, field->value_len) &&
 		    (header->flags & COMMAS ? read_list : header->read)(h, header, text))

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/quick_text.h"
 #include "common/sip/scan.h"
-#include "common/sip/writer.h"
 
 const char *sip_method_text(WireMethod method)
 {
@@ -30,33 +30,22 @@ bool sip_has_token(char *const *tokens, size_t count, const char *token)
 
 bool sip_ipv4_parse(const char *text, uint32_t *ip)
 {
-	uint32_t address = 0, part;
+	uint32_t address;
 
-	if (!text)
+	if (!text || !sip_scan_ipv4(&text, &address) || *text)
 		return false;
-	for (int i = 0; i < 4; i++) {
-		size_t len = strcspn(text, ".");
-
-		if (len > 3 || !sip_scan_number(text, len, &part) || part > 255 ||
-		    (text[len] == '.') != (i < 3))
-			return false;
-		address = address << 8 | part;
-		text += len + 1;
-	}
 	*ip = address;
 	return true;
 }
 
 char *sip_ipv4_text(uint32_t ip, char text[16])
 {
-	struct sip_writer w = { text, 16, 0 };
+	char *at = text;
 
 	for (int shift = 24; shift >= 0; shift -= 8) {
-		sip_put_number(&w, ip >> shift & 255);
-		if (shift)
-			sip_put(&w, ".");
+		at += text_decimal(at, ip >> shift & 255);
+		*at++ = shift ? '.' : '\0';
 	}
-	sip_put_end(&w);
 	return text;
 }
 

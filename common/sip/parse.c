@@ -4,6 +4,7 @@
 
 #include "common/sip/header.h"
 #include "common/sip/message.h"
+#include "common/sip/sdp.h"
 #include "common/sip/syntax.h"
 
 #define VERSION	 "SIP/2.0"
@@ -56,8 +57,7 @@ static void read_request_line(struct sip_parsed *parsed, WireMessage *m, char *l
 /* Terminates the first line and returns the start of the second, or NULL if it is no text line. */
 static char *end_start_line(char *line)
 {
-	while (!sip_scan_is_control(*line))
-		line++;
+	line += sip_scan_span(line, CHAR_TEXT);
 	if (*line == '\r')
 		*line++ = '\0';
 	if (*line != '\n')
@@ -123,7 +123,7 @@ static void read_part(struct sip_parsed *parsed, WireMessage *m, const struct co
 	} else if (!m->sdp) {
 		m->sdp = sip_arena_alloc(parsed->memory, sizeof(*m->sdp));
 		wire_sdp__init(m->sdp);
-		if (!sip_syntax_sdp(parsed->memory, start, (size_t)(end - start), m->sdp) &&
+		if (!sip_sdp_parse(parsed->memory, start, (size_t)(end - start), m->sdp) &&
 		    !m->status && m->method != WIRE_METHOD__WIRE_ACK)
 			fail(parsed, 400, "Invalid SDP");
 	}
@@ -234,7 +234,7 @@ enum sip_verdict sip_parse(const void *bytes, size_t len, struct sip_parsed *par
 		fail(parsed, 513, "Message Too Large");
 		len = SIP_MESSAGE_MAX;
 	}
-	parsed->memory = h.arena = sip_arena_new(len + 4096);
+	parsed->memory = h.arena = sip_arena_new();
 	h.message = m = sip_arena_alloc(h.arena, sizeof(*m));
 	wire_message__init(m);
 	line = sip_arena_copy(h.arena, bytes, len);

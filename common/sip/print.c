@@ -4,13 +4,11 @@
 #include "common/sip/sdp.h"
 #include "common/sip/writer.h"
 
-#define USER_MARKS "-_.!~*'()+$&="
-#define HOST_MARKS "-._:[]"
-#define SDP_MAX	   4096
+#define SDP_MAX 4096
 
 static void put_token(struct sip_writer *w, const char *text)
 {
-	sip_put_only(w, text, SIP_TOKEN_MARKS);
+	sip_put_only(w, text, CHAR_TOKEN);
 }
 
 static bool is_quoted(const char *text)
@@ -34,7 +32,7 @@ static void put_param(struct sip_writer *w, const char *prefix, const char *valu
 	else if (is_quoted(value))
 		sip_put_text(w, value);
 	else
-		sip_put_only(w, value, SIP_TOKEN_MARKS "[]/:");
+		sip_put_only(w, value, CHAR_VALUE);
 }
 
 static void put_quoted_param(struct sip_writer *w, const char *prefix, const char *value)
@@ -58,15 +56,15 @@ static void put_uri(struct sip_writer *w, const WireUri *uri)
 	if (!uri)
 		return;
 	if (uri->text) {
-		sip_put_except(w, uri->text, "<>\"");
+		sip_put_only(w, uri->text, CHAR_URI);
 		return;
 	}
 	sip_put(w, "sip:");
 	if (uri->user && *uri->user) {
-		sip_put_only(w, uri->user, USER_MARKS);
+		sip_put_only(w, uri->user, CHAR_USER);
 		sip_put(w, "@");
 	}
-	sip_put_only(w, uri->host, HOST_MARKS);
+	sip_put_only(w, uri->host, CHAR_HOST);
 	put_number_if(w, uri->port, ":", uri->port);
 	if (uri->transport == WIRE_TRANSPORT__WIRE_UDP)
 		sip_put(w, ";transport=udp");
@@ -78,7 +76,7 @@ static void put_uri(struct sip_writer *w, const WireUri *uri)
 
 static void put_replaces(struct sip_writer *w, const WireReplaces *replaces)
 {
-	sip_put_except(w, replaces->call_id, ";");
+	sip_put_only(w, replaces->call_id, CHAR_WORD);
 	put_param(w, ";to-tag=", replaces->to_tag);
 	put_param(w, ";from-tag=", replaces->from_tag);
 	if (replaces->early_only)
@@ -94,7 +92,7 @@ static void put_embedded_replaces(struct sip_writer *w, const WireReplaces *repl
 	if (!sip_put_end(&plain) && plain.len)
 		w->len += w->size;
 	sip_put(w, "?Replaces=");
-	sip_put_only(w, text, "-_.!~*'");
+	sip_put_only(w, text, CHAR_UNRESERVED);
 }
 
 static void put_other_param(struct sip_writer *w, const char *param)
@@ -192,7 +190,7 @@ static void put_vias(struct sip_writer *w, const WireMessage *m)
 		return;
 	sip_put(w, "\r\nVia: SIP/2.0/");
 	sip_put(w, via->transport == WIRE_TRANSPORT__WIRE_TCP ? "TCP " : "UDP ");
-	sip_put_only(w, via->host, HOST_MARKS);
+	sip_put_only(w, via->host, CHAR_HOST);
 	put_number_if(w, via->port, ":", via->port);
 	put_param(w, ";branch=", via->branch);
 	put_param(w, ";received=", via->received);
@@ -211,7 +209,7 @@ static void put_dialog(struct sip_writer *w, const WireMessage *m)
 	put_address(w, "\r\nFrom: ", m->from, NULL);
 	put_address(w, "\r\nTo: ", m->to, NULL);
 	sip_put(w, "\r\nCall-ID: ");
-	sip_put_except(w, m->call_id, "");
+	sip_put_only(w, m->call_id, CHAR_VISIBLE);
 	put_number_if(w, true, "\r\nCSeq: ", m->cseq);
 	sip_put(w, " ");
 	put_method(w, m);

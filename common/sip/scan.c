@@ -1,20 +1,33 @@
 #include "common/sip/scan.h"
 
 #include <string.h>
-#include <strings.h>
+
+#define GRAPHIC (CHAR_TEXT | CHAR_VISIBLE | CHAR_URI | CHAR_WORD)
+#define TOKEN	(GRAPHIC | CHAR_TOKEN | CHAR_VALUE)
+#define MARK	(TOKEN | CHAR_UNRESERVED | CHAR_USER)
+#define PLAIN	(MARK | CHAR_HOST | CHAR_PLAIN)
+
+/* clang-format off */
+const uint16_t sip_classes[256] = {
+	['0' ... '9'] = PLAIN, ['A' ... 'Z'] = PLAIN, ['a' ... 'z'] = PLAIN,
+	['-'] = PLAIN, ['.'] = PLAIN, ['_'] = PLAIN,
+	['!'] = MARK, ['~'] = MARK, ['*'] = MARK, ['\''] = MARK,
+	['+'] = TOKEN | CHAR_USER, ['%'] = TOKEN, ['`'] = TOKEN,
+	['('] = GRAPHIC | CHAR_USER, [')'] = GRAPHIC | CHAR_USER, ['$'] = GRAPHIC | CHAR_USER,
+	['&'] = GRAPHIC | CHAR_USER, ['='] = GRAPHIC | CHAR_USER,
+	['['] = GRAPHIC | CHAR_VALUE | CHAR_HOST, [']'] = GRAPHIC | CHAR_VALUE | CHAR_HOST,
+	[':'] = GRAPHIC | CHAR_VALUE | CHAR_HOST, ['/'] = GRAPHIC | CHAR_VALUE,
+	['#'] = GRAPHIC, [','] = GRAPHIC, ['?'] = GRAPHIC, ['@'] = GRAPHIC, ['\\'] = GRAPHIC,
+	['^'] = GRAPHIC, ['{' ... '}'] = GRAPHIC, [0x80 ... 0xff] = GRAPHIC,
+	['<'] = GRAPHIC & ~CHAR_URI, ['>'] = GRAPHIC & ~CHAR_URI, ['"'] = GRAPHIC & ~CHAR_URI,
+	[';'] = GRAPHIC & ~CHAR_WORD,
+	[' '] = CHAR_TEXT, ['\t'] = CHAR_TEXT,
+};
+/* clang-format on */
 
 static bool is_space(char c)
 {
 	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
-size_t sip_scan_token(const char *text)
-{
-	size_t n = 0;
-
-	while (sip_scan_is_alnum(text[n]) || (text[n] && strchr("-.!%*_+`'~", text[n])))
-		n++;
-	return n;
 }
 
 enum sip_scan sip_scan_field(const char **at, const char *end, struct sip_field *field)
@@ -49,13 +62,6 @@ enum sip_scan sip_scan_field(const char **at, const char *end, struct sip_field 
 	return SIP_SCAN_FIELD;
 }
 
-bool sip_scan_is(const struct sip_field *field, const char *name, size_t name_len, char compact)
-{
-	if (field->name_len == 1)
-		return (*field->name | 0x20) == compact;
-	return field->name_len == name_len && strncasecmp(field->name, name, name_len) == 0;
-}
-
 bool sip_scan_number(const char *text, size_t len, uint32_t *number)
 {
 	uint64_t value = 0;
@@ -69,6 +75,27 @@ bool sip_scan_number(const char *text, size_t len, uint32_t *number)
 	}
 	*number = (uint32_t)value;
 	return len > 0;
+}
+
+bool sip_scan_ipv4(const char **at, uint32_t *ip)
+{
+	const char *text = *at;
+	uint32_t address = 0;
+
+	for (int i = 0; i < 4; i++) {
+		uint32_t part = 0, digits = 0;
+
+		if (i && *text++ != '.')
+			return false;
+		for (; digits < 3 && *text >= '0' && *text <= '9'; digits++)
+			part = part * 10 + (uint32_t)(*text++ - '0');
+		if (!digits || part > 255)
+			return false;
+		address = address << 8 | part;
+	}
+	*at = text;
+	*ip = address;
+	return true;
 }
 
 char *sip_scan_to(char *text, char wanted)

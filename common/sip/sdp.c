@@ -53,11 +53,11 @@ static void put_audio(struct sip_writer *w, const WireSdp *sdp)
 static void put_rejected(struct sip_writer *w, const WireMedia *media)
 {
 	sip_put(w, "m=");
-	sip_put_except(w, media->type, "");
+	sip_put_only(w, media->type, CHAR_VISIBLE);
 	sip_put(w, " 0 ");
-	sip_put_except(w, media->protocol, "");
+	sip_put_only(w, media->protocol, CHAR_VISIBLE);
 	sip_put(w, " ");
-	sip_put_except(w, media->format, "");
+	sip_put_only(w, media->format, CHAR_VISIBLE);
 	sip_put(w, "\r\n");
 }
 

@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "common/library/sofia.h"
+#include "common/sip/plain.h"
 #include "common/sip/scan.h"
 
 /* Stack memory for the parameter arrays of sofia-sip, which falls back to the heap. */
@@ -29,11 +30,12 @@ static bool keep_params(const msg_param_t *params, struct sip_value *value)
 	return true;
 }
 
-static char *param_value(char *param, const char *name)
+static inline char *param_value(char *param, const char *name)
 {
 	size_t len = strlen(name);
 
-	if (strncasecmp(param, name, len) != 0 || (param[len] && param[len] != '='))
+	if ((*param | 0x20) != (*name | 0x20) || strncasecmp(param, name, len) != 0 ||
+	    (param[len] && param[len] != '='))
 		return NULL;
 	return param + len + (param[len] == '=');
 }
@@ -47,22 +49,29 @@ char *sip_syntax_param(const struct sip_value *value, const char *name)
 	return found;
 }
 
+/* text is empty or starts with a semicolon, which is cut off. */
+static bool read_params(char *text, struct sip_value *value)
+{
+	const msg_param_t *params = NULL;
+	struct scratch scratch;
+	su_home_t *home;
+	bool valid;
+
+	if (sip_plain_params(text, value))
+		return true;
+	home = scratch_home(&scratch);
+	valid = *text == ';' && msg_params_d(home, &text, &params) >= 0 && !*text &&
+		keep_params(params, value);
+	su_home_deinit(home);
+	return valid;
+}
+
 bool sip_syntax_value(char *text, struct sip_value *value)
 {
 	char *word_end = text + strcspn(text, " \t;"), *rest = word_end + strspn(word_end, " \t");
-	bool valid = word_end > text;
+	const bool valid = word_end > text && read_params(rest, value);
 
 	value->word = text;
-	value->n_param = 0;
-	if (*rest == ';') {
-		struct scratch scratch;
-		su_home_t *home = scratch_home(&scratch);
-		const msg_param_t *params = NULL;
-
-		valid &= msg_params_d(home, &rest, &params) >= 0 && keep_params(params, value);
-		su_home_deinit(home);
-	}
-	valid &= !*rest;
 	*word_end = '\0';
 	return valid;
 }
@@ -124,9 +133,13 @@ static WireUri *convert_uri(struct sip_arena *arena, const url_t *url, char *tex
 
 WireUri *sip_syntax_uri(struct sip_arena *arena, char *text)
 {
-	char *copy = sip_arena_copy(arena, text, strlen(text));
+	char *copy, *rest;
+	WireUri *plain = sip_plain_uri(arena, text, '\0', &rest);
 	url_t url = { 0 };
 
+	if (plain)
+		return plain;
+	copy = sip_arena_copy(arena, text, strlen(text));
 	return url_d(&url, text) < 0 ? NULL : convert_uri(arena, &url, copy);
 }
 
@@ -188,7 +201,8 @@ static bool convert_params(struct sip_arena *arena, const struct sip_value *para
 static bool read_display(struct sip_arena *arena, const char *text, const char *end,
 			 WireAddress *address)
 {
-	text += strspn(text, " \t");
+	while (*text == ' ' || *text == '\t')
+		text++;
 	while (end > text && (end[-1] == ' ' || end[-1] == '\t'))
 		end--;
 	if (end <= text)
@@ -197,11 +211,13 @@ static bool read_display(struct sip_arena *arena, const char *text, const char *
 	return *text == '"' || !strchr(address->display, ':');
 }
 
-WireAddress *sip_syntax_address(struct sip_arena *arena, char *text, WireReplaces **replaces)
+/* rest is the address without its display name. */
+static bool read_any_address(struct sip_arena *arena, char *rest, WireAddress *address,
+			     WireReplaces **replaces)
 {
-	WireAddress *address = sip_arena_alloc(arena, sizeof(*address));
-	char *bracket = sip_scan_to(text, '<'), *start = *bracket ? bracket + 1 : text;
-	size_t uri_len = strcspn(start, *bracket ? ">" : "; \t");
+	const bool bracket = *rest == '<';
+	char *start = rest + bracket;
+	size_t uri_len = strcspn(start, bracket ? ">" : "; \t");
 	char *uri_text = sip_arena_copy(arena, start, uri_len);
 	const char *display = NULL, *comment = NULL;
 	const msg_param_t *params = NULL;
@@ -209,49 +225,52 @@ WireAddress *sip_syntax_address(struct sip_arena *arena, char *text, WireReplace
 	su_home_t *home = scratch_home(&scratch);
 	struct sip_value value;
 	url_t url = { 0 };
-	char *rest = *bracket ? bracket : text;
 	bool valid;
 
-	*address = (WireAddress)WIRE_ADDRESS__INIT;
-	valid = read_display(arena, text, rest, address) &&
-		sip_name_addr_d(home, &rest, &display, &url, &params, &comment) >= 0 && !*rest &&
+	valid = sip_name_addr_d(home, &rest, &display, &url, &params, &comment) >= 0 && !*rest &&
 		keep_params(params, &value);
 	su_home_deinit(home);
 	/* The copy must be of the same URI that sofia-sip found. */
 	if (!valid || url.url_scheme != start || !convert_params(arena, &value, address) ||
 	    !(address->uri = convert_uri(arena, &url, uri_text)))
-		return NULL;
+		return false;
 	/* convert_uri() has cut the copy at its question mark. */
-	if (replaces && strlen(uri_text) < uri_len &&
-	    !read_embedded_replaces(arena, uri_text + strlen(uri_text) + 1, replaces))
+	return !replaces || strlen(uri_text) == uri_len ||
+	       read_embedded_replaces(arena, uri_text + strlen(uri_text) + 1, replaces);
+}
+
+WireAddress *sip_syntax_address(struct sip_arena *arena, char *text, WireReplaces **replaces)
+{
+	WireAddress *address = sip_arena_alloc(arena, sizeof(*address));
+	char *bracket = sip_scan_to(text, '<'), *rest = *bracket ? bracket : text, *end;
+	struct sip_value value;
+
+	*address = (WireAddress)WIRE_ADDRESS__INIT;
+	if (!read_display(arena, text, rest, address))
 		return NULL;
-	return address;
+	if (*bracket && (address->uri = sip_plain_uri(arena, bracket + 1, '>', &end)) &&
+	    sip_plain_params(end + 1, &value))
+		return convert_params(arena, &value, address) ? address : NULL;
+	return read_any_address(arena, rest, address, replaces) ? address : NULL;
 }
 
 WireVia *sip_syntax_via(struct sip_arena *arena, char *text)
 {
 	WireVia *via = sip_arena_alloc(arena, sizeof(*via));
 	const char *protocol = NULL, *host = NULL, *port = NULL, *rport;
-	char *params = strchr(text, ';');
-	struct sip_value value = { 0 };
+	struct sip_value value;
 
 	*via = (WireVia)WIRE_VIA__INIT;
-	if (params) {
-		struct scratch scratch;
-		su_home_t *home = scratch_home(&scratch);
-		const msg_param_t *list = NULL;
-		bool valid = msg_params_d(home, &params, &list) >= 0 && !*params &&
-			     keep_params(list, &value);
-
-		su_home_deinit(home);
-		if (!valid)
-			return NULL;
-	}
-	if (sip_transport_d(&text, &protocol) < 0 || !strchr(protocol, '/') ||
-	    msg_hostport_d(&text, &host, &port) < 0 || *text || !read_port(port, &via->port))
+	if (!read_params(strchrnul(text, ';'), &value))
 		return NULL;
-	via->transport = transport_of(strrchr(protocol, '/') + 1);
-	via->host = (char *)host;
+	if (!sip_plain_via(text, via)) {
+		if (sip_transport_d(&text, &protocol) < 0 || !strchr(protocol, '/') ||
+		    msg_hostport_d(&text, &host, &port) < 0 || *text ||
+		    !read_port(port, &via->port))
+			return NULL;
+		via->transport = transport_of(strrchr(protocol, '/') + 1);
+		via->host = (char *)host;
+	}
 	via->branch = sip_syntax_param(&value, "branch");
 	via->received = sip_syntax_param(&value, "received");
 	rport = sip_syntax_param(&value, "rport");

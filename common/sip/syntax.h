@@ -1,4 +1,5 @@
-/* syntax.h - everything that common/sip takes from sofia-sip. Private to common/sip.
+/* syntax.h - everything that common/sip takes from sofia-sip, unless plain.h can read the value.
+ * Private to common/sip.
  *
  * The SIP functions parse one header value in place, so their results point into the text and the
  * arena. They return NULL or false if the value is invalid.
@@ -32,9 +33,5 @@ WireReplaces *sip_syntax_replaces(struct sip_arena *arena, char *text);
 
 /* The MD5 hash of the parts joined by colons. */
 void sip_syntax_md5(const char *const *parts, size_t count, char hex[SIP_DIGEST_SIZE]);
-
-/* Fills sdp, which must be initialized. If the text is invalid, marks it unusable and returns
- * false. */
-bool sip_syntax_sdp(struct sip_arena *arena, const char *text, size_t len, WireSdp *sdp);
 
 #endif

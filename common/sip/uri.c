@@ -57,7 +57,7 @@ static bool equivalent(const WireUri *a, const WireUri *b)
 
 bool sip_uri_same(const char *a, const char *b)
 {
-	struct sip_arena *arena = sip_arena_new(1024);
+	struct sip_arena *arena = sip_arena_new();
 	const bool same = equivalent(sip_syntax_uri(arena, sip_arena_copy(arena, a, strlen(a))),
 				     sip_syntax_uri(arena, sip_arena_copy(arena, b, strlen(b))));
 

@@ -1,7 +1,5 @@
 #include "common/sip/writer.h"
 
-#include "common/sip/scan.h"
-
 static void put_char(struct sip_writer *w, char c)
 {
 	sip_put_bytes(w, &c, 1);
@@ -28,10 +26,8 @@ void sip_put_number(struct sip_writer *w, uint64_t number)
 void sip_put_text(struct sip_writer *w, const char *text)
 {
 	while (text && *text) {
-		size_t n = 0;
+		const size_t n = sip_scan_span(text, CHAR_TEXT);
 
-		while (!sip_scan_is_control(text[n]))
-			n++;
 		sip_put_bytes(w, text, n);
 		text += n;
 		if (*text) {
@@ -55,27 +51,11 @@ void sip_put_quoted(struct sip_writer *w, const char *text)
 	put_char(w, '"');
 }
 
-void sip_put_only(struct sip_writer *w, const char *text, const char *marks)
+void sip_put_only(struct sip_writer *w, const char *text, enum sip_class class)
 {
 	while (text && *text) {
-		size_t n = 0;
+		const size_t n = sip_scan_span(text, class);
 
-		while (sip_scan_is_alnum(text[n]) || (text[n] && strchr(marks, text[n])))
-			n++;
-		sip_put_bytes(w, text, n);
-		text += n;
-		if (*text)
-			put_percent(w, *text++);
-	}
-}
-
-void sip_put_except(struct sip_writer *w, const char *text, const char *marks)
-{
-	while (text && *text) {
-		size_t n = 0, limit = strcspn(text, marks);
-
-		while (n < limit && (unsigned char)text[n] > ' ' && text[n] != 0x7f)
-			n++;
 		sip_put_bytes(w, text, n);
 		text += n;
 		if (*text)

@@ -5,7 +5,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#define SIP_TOKEN_MARKS "-.!%*_+`'~"
+#include "common/sip/scan.h"
 
 struct sip_writer {
 	char *buffer;
@@ -31,10 +31,8 @@ void sip_put_number(struct sip_writer *w, uint64_t number);
 void sip_put_text(struct sip_writer *w, const char *text);
 /* Likewise, as a quoted string. */
 void sip_put_quoted(struct sip_writer *w, const char *text);
-/* Percent-encodes everything except letters, digits and the marks. */
-void sip_put_only(struct sip_writer *w, const char *text, const char *marks);
-/* Percent-encodes blanks, control characters and the marks. */
-void sip_put_except(struct sip_writer *w, const char *text, const char *marks);
+/* Percent-encodes the characters that are not in the class. */
+void sip_put_only(struct sip_writer *w, const char *text, enum sip_class class);
 /* Appends a NUL. Returns the length before it, or 0 if the buffer is too small. */
 size_t sip_put_end(struct sip_writer *w);
 
