@@ -297,7 +297,7 @@ struct sdl_real *sdl_real_open(struct sdl_real_options *o, char *why, size_t why
 	r->epoll = r->alarms.fd = -1;
 	r->lock.fd = r->timer.fd = r->wakeup.fd = r->signals.fd = r->media.fd = -1;
 	r->control.source.fd = r->database.source.fd = -1;
-	r->sockets.source.fd = r->sockets.spare = -1;
+	r->sockets.source.fd = r->sockets.port.fd = r->sockets.spare = -1;
 	r->timer_at = r->lines.retry_at = INT64_MAX;
 	why[0] = '\0';
 	if (sdl_program_check(r->config.types, r->config.types_n, why, why_size) ||
@@ -479,7 +479,7 @@ bool real_turn(struct sdl_real *r, bool wait)
 	left |= conns_frames(r);
 	if (r->media.ready)
 		media_read(r);
-	if (r->sockets.source.ready)
+	if (r->sockets.source.ready || r->sockets.port.ready)
 		raw_events(r);
 	if (r->orphaned)
 		return false;

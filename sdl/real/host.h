@@ -99,7 +99,12 @@ struct zap {
 struct raw_sockets {
 	struct raw_socket *by_number;
 	struct source source; /* their epoll set, made with the first of them */
-	int spare;	      /* a descriptor to give up when there is no other; -1 = none */
+	/* The first UDP socket of a recorded process is a source by itself, which saves a system call
+	 * for each datagram. */
+	struct source port;
+	struct raw_socket *at_port;
+	struct raw_batch *batch; /* made with the first datagram */
+	int spare;		 /* a descriptor to give up when there is no other; -1 = none */
 	uint32_t accepted;
 };
 

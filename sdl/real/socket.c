@@ -1,4 +1,5 @@
-/* Raw sockets of the real host. They have an epoll set of their own, which is one source of the host. */
+/* Raw sockets of the real host. All but the SIP port share an epoll set, which is one source of the
+ * host. */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -15,6 +16,7 @@
 
 #define EVENTS_PER_TURN 64
 #define READS_PER_EVENT 32
+#define BATCH		8   /* datagrams that one system call reads */
 #define FILES_RESERVED	128 /* for links, the database and logs */
 #define UDP_BUFFER	(4 * 1024 * 1024)
 
@@ -27,6 +29,14 @@ struct raw_socket {
 	bool connecting;
 	uint8_t *unsent;
 	size_t unsent_n;
+};
+
+/* Only the pages that datagrams have reached take memory. */
+struct raw_batch {
+	struct mmsghdr header[BATCH];
+	struct iovec vector[BATCH];
+	struct sockaddr_in from[BATCH];
+	uint8_t bytes[BATCH][SDL_SOCKET_DATA_MAX];
 };
 
 static struct sockaddr_in to_system(struct sdl_address a)
@@ -70,6 +80,10 @@ static void release(struct raw_socket *s)
 
 static void discard(struct sdl_real *r, struct raw_socket *s)
 {
+	if (s == r->sockets.at_port) {
+		real_unwatch(r, &r->sockets.port);
+		r->sockets.at_port = NULL;
+	}
 	HASH_DEL(r->sockets.by_number, s);
 	release(s);
 }
@@ -147,7 +161,10 @@ static int set_up(struct sdl_real *r, struct raw_socket *s)
 	if (s->connecting && connect(s->fd, (struct sockaddr *)&remote, sizeof(remote)) &&
 	    errno != EINPROGRESS)
 		return -1;
-	return watch(r, s, EPOLL_CTL_ADD);
+	if (s->kind != SDL_SOCKET_UDP || reports_refusals(s) || r->sockets.at_port)
+		return watch(r, s, EPOLL_CTL_ADD);
+	r->sockets.at_port = s;
+	return real_watch(r, &r->sockets.port, s->fd);
 }
 
 void raw_open(void *w, struct sdl_pid owner, enum sdl_socket_kind kind, const struct sdl_flow *flow)
@@ -309,23 +326,41 @@ static void accept_some(struct sdl_real *r, const struct raw_socket *listener)
 	}
 }
 
+static struct raw_batch *batch_of(struct sdl_real *r)
+{
+	struct raw_batch *b = r->sockets.batch;
+
+	if (b)
+		return b;
+	b = r->sockets.batch = malloc(sizeof(*b));
+	if (!b)
+		abort();
+	for (int i = 0; i < BATCH; i++) {
+		b->vector[i] = (struct iovec){ b->bytes[i], sizeof(b->bytes[i]) };
+		b->header[i].msg_hdr = (struct msghdr){ .msg_name = &b->from[i],
+							.msg_namelen = sizeof(b->from[i]),
+							.msg_iov = &b->vector[i],
+							.msg_iovlen = 1 };
+	}
+	return b;
+}
+
+/* A batch that is not full has emptied the socket. */
 static void read_datagrams(struct sdl_real *r, const struct raw_socket *s)
 {
-	uint8_t bytes[SDL_SOCKET_DATA_MAX];
+	struct raw_batch *b = batch_of(r);
 	struct sdl_flow flow = s->flow;
 
-	for (int i = 0; i < READS_PER_EVENT; i++) {
-		struct sockaddr_in from = { .sin_family = AF_INET };
-		socklen_t size = sizeof(from);
-		const ssize_t n = recvfrom(s->fd, bytes, sizeof(bytes), MSG_TRUNC,
-					   (struct sockaddr *)&from, &size);
+	for (int n = BATCH, total = 0; n == BATCH && total < READS_PER_EVENT; total += n) {
+		n = recvmmsg(s->fd, b->header, BATCH, MSG_TRUNC, NULL);
+		for (int i = 0; i < n; i++) {
+			const size_t len = b->header[i].msg_len;
 
-		if (n < 0)
-			return;
-		flow.remote = from_system(&from);
-		if (n > 0 && (size_t)n <= sizeof(bytes))
-			sdl_program_socket(r->program, s->owner, SIG_SocketData, &flow, bytes,
-					   (size_t)n);
+			flow.remote = from_system(&b->from[i]);
+			if (len > 0 && len <= sizeof(b->bytes[i]))
+				sdl_program_socket(r->program, s->owner, SIG_SocketData, &flow,
+						   b->bytes[i], len);
+		}
 	}
 }
 
@@ -356,12 +391,11 @@ static void read_stream(struct sdl_real *r, struct raw_socket *s)
 		end(r, s, n ? errno : 0);
 }
 
-void raw_events(struct sdl_real *r)
+static void read_set(struct sdl_real *r)
 {
 	struct epoll_event events[EVENTS_PER_TURN];
 	const int n = epoll_wait(r->sockets.source.fd, events, EVENTS_PER_TURN, 0);
 
-	r->sockets.source.ready = false;
 	for (int i = 0; i < n && sdl_program_takes_input(r->program); i++) {
 		struct raw_socket *s = find(r, events[i].data.u32);
 
@@ -382,11 +416,23 @@ void raw_events(struct sdl_real *r)
 	}
 }
 
+/* The set comes first, so that a flood of datagrams cannot starve the connections. */
+void raw_events(struct sdl_real *r)
+{
+	if (r->sockets.source.ready)
+		read_set(r);
+	if (r->sockets.port.ready && sdl_program_takes_input(r->program))
+		read_datagrams(r, r->sockets.at_port);
+	r->sockets.source.ready = r->sockets.port.ready = false;
+}
+
 void raw_close_all(struct sdl_real *r)
 {
 	const int set = r->sockets.source.fd;
 	struct raw_socket *s = r->sockets.by_number, *next;
 
+	real_unwatch(r, &r->sockets.port);
+	free(r->sockets.batch);
 	HASH_CLEAR(hh, r->sockets.by_number);
 	for (; s; s = next) {
 		next = s->hh.next;
