@@ -13,6 +13,11 @@
 /* A call tries at most this many trunks of a route list. */
 #define CM_ROUTE_STEPS_MAX 256
 
+/* A trunk's performance counters. They belong to the program, and outlive the trunk. */
+struct cm_trunk_tallies {
+	int64_t *attempted, *in_progress, *active, *completed;
+};
+
 struct cm_trunk {
 	TrunkConfig *config;
 	struct sdl_address destination[CM_TRUNK_DESTINATIONS_MAX]; /* ip 0: a host name */
@@ -20,6 +25,7 @@ struct cm_trunk {
 	uint32_t node[SDL_NODES_MAX]; /* that run it; this node first */
 	size_t nodes_n;
 	bool runs_here;
+	struct cm_trunk_tallies tallies; /* looked up by the first call after a load */
 	/* Written by callmanager/trunk, and kept across loads for as long as the trunk runs here. */
 	struct sdl_pid sipd;
 	uint32_t

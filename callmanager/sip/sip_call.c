@@ -1,8 +1,7 @@
 /* A dialog's beginning and end, and the signals from its leg. */
 #include "callmanager/sip/sip_call_private.h"
 
-#include <stdio.h>
-
+#include "common/base/quick_text.h"
 #include "common/sip/q850.h"
 
 #define Q850_CAUSE_MAX 127
@@ -302,8 +301,8 @@ static void note_party(struct sip_call *call, const CtiCallNotify *now)
 
 	if (party)
 		name = party->alerting_name ? party->alerting_name : party->name;
-	snprintf(call->party, sizeof call->party, "%s", number ? number : "");
-	snprintf(call->party_name, sizeof call->party_name, "%s", name ? name : "");
+	text_copy(call->party, sizeof call->party, number);
+	text_copy(call->party_name, sizeof call->party_name, name);
 }
 
 static void on_call(struct sdl_process *self, struct sip_call *call, const struct sdl_signal *sig)

@@ -5,7 +5,7 @@
  * used up, the leg hands the rest of the route back to the caller. */
 #include "callmanager/trunk/sip_cdpc.h"
 
-#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "callmanager/call/throttle.h"
@@ -14,6 +14,8 @@
 #include "callmanager/station/station.h"
 #include "callmanager/trunk/trunk.h"
 #include "callmanager/wire/wire.h"
+#include "common/base/quick_text.h"
+#include "common/msg/clone.h"
 #include "common/sip/q850.h"
 #include "sdl/view/text.h"
 
@@ -59,6 +61,7 @@ static const struct sdl_row rows[] = {
 struct sip_cdpc {
 	struct sip_call call;
 	const char *trunk; /* the label */
+	struct cm_trunk_tallies tallies;
 	struct sdl_pid sipd;
 	CcTrunkCall *incoming; /* own copy, until the leg has it */
 	CcSetup *setup;	       /* own copy, until an outgoing call is answered or given up */
@@ -277,9 +280,9 @@ static void stop(struct sdl_process *self)
 	struct sip_cdpc *c = sdl_data(self);
 
 	if (c->trunk) {
-		--*sdl_tally(self, "Cisco SIP", c->trunk, "CallsInProgress");
-		*sdl_tally(self, "Cisco SIP", c->trunk, "CallsActive") -= c->answered;
-		*sdl_tally(self, "Cisco SIP", c->trunk, "CallsCompleted") += c->answered;
+		--*c->tallies.in_progress;
+		*c->tallies.active -= c->answered;
+		*c->tallies.completed += c->answered;
 	}
 	free(c->incoming);
 	free(c->setup);
@@ -298,16 +301,29 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 			     c->number, c->call.party, (unsigned)(c->gci >> 32), (unsigned)c->gci);
 }
 
+static struct cm_trunk_tallies tallies_of(struct sdl_process *self, const char *trunk)
+{
+	return (struct cm_trunk_tallies){
+		.attempted = sdl_tally(self, "Cisco SIP", trunk, "CallsAttempted"),
+		.in_progress = sdl_tally(self, "Cisco SIP", trunk, "CallsInProgress"),
+		.active = sdl_tally(self, "Cisco SIP", trunk, "CallsActive"),
+		.completed = sdl_tally(self, "Cisco SIP", trunk, "CallsCompleted"),
+	};
+}
+
 /* Returns NULL if the trunk has just been removed. */
 static const TrunkConfig *join_trunk(struct sdl_process *self, const char *name, const char *number)
 {
 	struct sip_cdpc *c = sdl_data(self);
-	const struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, name);
+	struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, name);
 
 	c->trunk = sdl_label(self, name);
-	++*sdl_tally(self, "Cisco SIP", c->trunk, "CallsAttempted");
-	++*sdl_tally(self, "Cisco SIP", c->trunk, "CallsInProgress");
-	snprintf(c->number, sizeof(c->number), "%s", number);
+	if (trunk && !trunk->tallies.attempted)
+		trunk->tallies = tallies_of(self, name);
+	c->tallies = trunk ? trunk->tallies : tallies_of(self, name);
+	++*c->tallies.attempted;
+	++*c->tallies.in_progress;
+	text_copy(c->number, sizeof(c->number), number);
 	if (!trunk)
 		return NULL;
 	c->sipd = trunk->sipd;
@@ -413,7 +429,7 @@ static int on_leg(struct sdl_process *self, const struct sdl_signal *sig)
 
 	c->gci = ind->call->gci;
 	if (!c->answered && (c->answered = ind->call->state == CTI_CALL_STATE__CONNECTED))
-		++*sdl_tally(self, "Cisco SIP", c->trunk, "CallsActive");
+		++*c->tallies.active;
 	sip_call_signal(self, &c->call, sig);
 	if (c->setup && ind->call->state == CTI_CALL_STATE__ACCEPTED)
 		sdl_timer_stop(self, SIG_SipExpiresTimer); /* the leg's ring timer takes over */

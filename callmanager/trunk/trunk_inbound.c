@@ -1,7 +1,6 @@
 /* Identifies the trunk of an incoming INVITE, and reads the parties of the call from it. */
 #include "callmanager/trunk/trunk.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "callmanager/route/forwarding.h"
@@ -68,15 +67,15 @@ static uint32_t read_called(const TrunkConfig *config, const WireMessage *invite
 			    char called[CM_DN_SIZE])
 {
 	char dialed[CM_DN_SIZE];
-	const char *kept = dialed;
+	const char *kept = dialed, *prefix = config->prefix ? config->prefix : "";
 
 	if (!read_user(invite->uri, dialed))
 		return 484;
 	if (config->has_significant_digits && strlen(dialed) > config->significant_digits)
 		kept += strlen(dialed) - config->significant_digits;
-	if (snprintf(called, CM_DN_SIZE, "%s%s", config->prefix ? config->prefix : "", kept) >=
-	    CM_DN_SIZE)
+	if (strlen(prefix) + strlen(kept) >= CM_DN_SIZE)
 		return 484;
+	stpcpy(stpcpy(called, prefix), kept);
 	return called[strspn(called, KEYS "ABCD")] ? 404 : 0;
 }
 

@@ -144,7 +144,8 @@ int dialog_on_admit(struct sdl_process *self, const struct sdl_signal *sig)
 	struct dialog *d = sdl_data(self);
 	const SipWireAdmit *admit = sig->msg;
 	SipInvite *invite = wire_recall(self, &d->wanted, &sip_invite__descriptor);
-	const uint32_t expires_s = request_of(self, d->theirs)->expires_s;
+	const WireMessage *request = request_of(self, d->theirs);
+	const uint32_t expires_s = request->expires_s;
 
 	if (admit->label)
 		sdl_label(self, admit->label);
@@ -158,7 +159,7 @@ int dialog_on_admit(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	d->user = sdl_pid_unpack(admit->user);
 	d->state = DIALOG_OFFERED;
-	dialog_reply(self, d->theirs, NULL, 100);
+	dialog_reply(self, d->theirs, request, 100);
 	invite->has_line = admit->has_line;
 	invite->line = admit->line;
 	sdl_send(self, d->user, SIG_SipInvite, invite);

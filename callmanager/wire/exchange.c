@@ -6,6 +6,7 @@
 #include <utlist.h>
 
 #include "common/base/hash.h"
+#include "common/msg/codec.h"
 
 /* The cookie, the key, a dot and up to eight digits. */
 #define BRANCH_PREFIX (sizeof(WIRE_COOKIE) - 1 + WIRE_KEY_SIZE)
@@ -22,8 +23,15 @@ static void resize(struct wire_kept *kept, size_t len)
 
 void wire_keep(struct wire_kept *kept, const void *message)
 {
-	resize(kept, protobuf_c_message_get_packed_size(message));
-	protobuf_c_message_pack(message, kept->bytes);
+	const ProtobufCMessage *m = message;
+	uint8_t packed[4096];
+	const uint8_t *end = msg_codec_of(m->descriptor)->pack(m, packed, packed + sizeof(packed));
+
+	resize(kept, end ? (size_t)(end - packed) : protobuf_c_message_get_packed_size(m));
+	if (end)
+		memcpy(kept->bytes, packed, kept->len);
+	else
+		protobuf_c_message_pack(m, kept->bytes);
 }
 
 void wire_forget(struct wire_kept *kept)

@@ -40,35 +40,41 @@ static const struct sdl_row rows[] = {
 
 /* ---- the table ------------------------------------------------------------------------------ */
 
+/* The row has its own copy of the key, because a search passes the rows of entries that have long
+ * left the processor's cache. */
+struct row {
+	uint64_t key; /* the entry's key, or its packed pid */
+	struct wire_entry *entry;
+};
+
 static struct roster_key key_of(const void *row)
 {
-	const struct wire_entry *e = *(struct wire_entry *const *)row;
-
-	return (struct roster_key){ &e->key, sizeof(e->key) };
+	return (struct roster_key){ &((const struct row *)row)->key, sizeof(uint64_t) };
 }
 
-static struct roster_key pid_of(const void *row)
+static const struct roster_kind table = { sizeof(struct row), key_of };
+
+static struct wire_entry *find(const struct roster *r, uint64_t key)
 {
-	const struct wire_entry *e = *(struct wire_entry *const *)row;
+	const struct row *row = roster_find(&table, r, &key, sizeof(key));
 
-	return (struct roster_key){ &e->pid, sizeof(e->pid) };
+	return row ? row->entry : NULL;
 }
 
-static const struct roster_kind by_key = { sizeof(struct wire_entry *), key_of };
-static const struct roster_kind by_pid = { sizeof(struct wire_entry *), pid_of };
+static void unlist(struct roster *r, uint64_t key)
+{
+	roster_remove(&table, r, roster_find(&table, r, &key, sizeof(key)));
+}
 
 struct wire_entry *wire_entry_find(const struct wire_handler *h, uint64_t key)
 {
-	struct wire_entry **row = roster_find(&by_key, &h->by_key, &key, sizeof(key));
-
-	return row ? *row : NULL;
+	return find(&h->by_key, key);
 }
 
+/* NULL if it lingers. */
 static struct wire_entry *entry_of(const struct wire_handler *h, struct sdl_pid pid)
 {
-	struct wire_entry **row = roster_find(&by_pid, &h->by_pid, &pid, sizeof(pid));
-
-	return row ? *row : NULL;
+	return find(&h->by_pid, sdl_pid_pack(pid));
 }
 
 static void count_open(struct sdl_process *self, const struct wire_entry *e, int delta)
@@ -98,10 +104,18 @@ struct wire_entry *wire_entry_add(struct sdl_process *self, uint64_t key, struct
 	if (!e)
 		abort();
 	*e = (struct wire_entry){ .key = key, .pid = pid };
-	roster_add(&by_key, &h->by_key, &e);
-	roster_add(&by_pid, &h->by_pid, &e);
+	roster_add(&table, &h->by_key, &(struct row){ key, e });
+	roster_add(&table, &h->by_pid, &(struct row){ sdl_pid_pack(pid), e });
 	count_open(self, e, 1);
 	return e;
+}
+
+static void close_entry(struct sdl_process *self, const struct wire_entry *e)
+{
+	struct wire_handler *h = sdl_data(self);
+
+	count_open(self, e, -1);
+	unlist(&h->by_pid, sdl_pid_pack(e->pid));
 }
 
 static void remove_entry(struct sdl_process *self, struct wire_entry *e)
@@ -109,11 +123,8 @@ static void remove_entry(struct sdl_process *self, struct wire_entry *e)
 	struct wire_handler *h = sdl_data(self);
 
 	if (!e->until)
-		count_open(self, e, -1);
-	roster_remove(&by_key, &h->by_key,
-		      roster_find(&by_key, &h->by_key, &e->key, sizeof(e->key)));
-	roster_remove(&by_pid, &h->by_pid,
-		      roster_find(&by_pid, &h->by_pid, &e->pid, sizeof(e->pid)));
+		close_entry(self, e);
+	unlist(&h->by_key, e->key);
 	free(e);
 }
 
@@ -133,7 +144,7 @@ static void linger(struct sdl_process *self, struct wire_entry *e)
 
 	if (h->lingering_n >= h->transactions_max)
 		stop_oldest(self, h);
-	count_open(self, e, -1);
+	close_entry(self, e);
 	e->until = sdl_now(self) + WIRE_TIMEOUT_NS;
 	*(h->lingering ? &h->last_lingering->next : &h->lingering) = e;
 	h->last_lingering = e;
@@ -144,11 +155,11 @@ static void linger(struct sdl_process *self, struct wire_entry *e)
 void wire_entries_notify(struct sdl_process *self, const SocketEvent *down)
 {
 	const struct wire_handler *h = sdl_data(self);
-	struct wire_entry **row;
+	const struct row *row;
 
-	for (uint32_t at = 0; (row = roster_next(&by_key, &h->by_key, &at));)
-		if ((*row)->socket == down->socket && !(*row)->until)
-			sdl_send(self, (*row)->pid, SIG_SipWireDown, down);
+	for (uint32_t at = 0; (row = roster_next(&table, &h->by_pid, &at));)
+		if (row->entry->socket == down->socket)
+			sdl_send(self, row->entry->pid, SIG_SipWireDown, down);
 }
 
 char *wire_key_text(uint64_t key, char text[WIRE_KEY_SIZE])
@@ -263,12 +274,11 @@ static int close_when_empty(struct sdl_process *self)
 static int on_close(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const struct wire_handler *h = sdl_data(self);
-	struct wire_entry **row;
+	const struct row *row;
 
 	(void)sig;
-	for (uint32_t at = 0; (row = roster_next(&by_key, &h->by_key, &at));)
-		if (!(*row)->until)
-			sdl_send(self, (*row)->pid, SIG_SipWireClose, NULL);
+	for (uint32_t at = 0; (row = roster_next(&table, &h->by_pid, &at));)
+		sdl_send(self, row->entry->pid, SIG_SipWireClose, NULL);
 	return close_when_empty(self);
 }
 
@@ -384,7 +394,7 @@ static int on_news(struct sdl_process *self, const struct sdl_signal *sig)
 	struct wire_entry *e = entry_of(h, sig->from);
 	struct wire_connection *c;
 
-	if (!e || e->until)
+	if (!e)
 		return sdl_state(self);
 	if (news->kind == SIP_WIRE_NEWS__KIND__LINGERS)
 		linger(self, e);
@@ -414,10 +424,10 @@ static int on_sweep(struct sdl_process *self, const struct sdl_signal *sig)
 static void stop(struct sdl_process *self)
 {
 	struct wire_handler *h = sdl_data(self);
-	struct wire_entry **row;
+	const struct row *row;
 
-	for (uint32_t at = 0; (row = roster_next(&by_key, &h->by_key, &at));)
-		free(*row);
+	for (uint32_t at = 0; (row = roster_next(&table, &h->by_key, &at));)
+		free(row->entry);
 	roster_free(&h->by_key);
 	roster_free(&h->by_pid);
 	wire_connections_free(h);

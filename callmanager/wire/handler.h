@@ -41,7 +41,8 @@ struct wire_handler {
 	uint32_t transactions, dialogs, lingering_n, strangers;
 	uint64_t secret;
 	int64_t sweep_at;
-	struct roster by_key, by_pid;		       /* of struct wire_entry * */
+	struct roster by_key;			       /* all entries */
+	struct roster by_pid;			       /* those that do not linger */
 	struct wire_entry *lingering, *last_lingering; /* oldest first */
 	struct roster connections;		       /* of struct wire_connection *, by socket */
 };

@@ -138,6 +138,18 @@ static const struct wire_entry *replaced(const struct wire_handler *h, const Wir
 	return e && e->identity == identity_of(replaces->call_id, replaces->from_tag) ? e : NULL;
 }
 
+/* Most messages of a call only advance a transaction of its dialog, which reads none of their
+ * addresses except the From of an ACK. The event log has the whole message in SocketData. */
+static void abridge(WireMessage *m)
+{
+	if (m->status ? m->status >= 200 && m->method != METHOD(BYE) : m->method != METHOD(ACK))
+		return;
+	m->uri = NULL;
+	m->to = NULL;
+	m->from = m->status ? NULL : m->from;
+	m->n_via = m->n_contact = m->n_route = m->n_record_route = m->n_allow = 0;
+}
+
 static void pass(struct sdl_process *self, const struct sdl_flow *flow, const WireMessage *message,
 		 const struct wire_entry *e, bool first)
 {
@@ -155,6 +167,8 @@ static void pass(struct sdl_process *self, const struct sdl_flow *flow, const Wi
 	m.has_body = m.has_body && !m.sdp;
 	if (m.status)
 		m.n_via = 0;
+	if (e->pid.type == WIRE_DIALOG)
+		abridge(&m);
 	data.flow = &event;
 	data.message = &m;
 	data.has_replaces = replaces != NULL;

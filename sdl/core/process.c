@@ -106,15 +106,18 @@ static void slot_clear(struct type_index *t, uint32_t inst)
 
 struct sdl_process *process_new(struct sdl_program *p, struct type_index *t, struct sdl_pid parent)
 {
-	struct sdl_process *process = must_calloc(1, sizeof *process + t->def->size);
+	/* Unlike calloc, malloc reuses the block that was freed last, which is still in the cache. */
+	struct sdl_process *process = malloc(sizeof *process + t->def->size);
 
+	if (!process)
+		abort();
+	*process = (struct sdl_process){ .parent = parent, .type = t };
+	memset(process->data, 0, t->def->size);
 	t->created++;
 	process->pid = (struct sdl_pid){ .node = p->config.node,
 					 .type = t->def->number,
 					 .app = p->config.app,
 					 .inst = t->created };
-	process->parent = parent;
-	process->type = t;
 	process->born = process->since = p->now;
 	slot_set(t, process);
 	return process;

@@ -98,11 +98,10 @@ void sdl_timer_start(struct sdl_process *self, uint16_t number, int64_t delay_ns
 	if (t) {
 		heap_remove(ts, t);
 	} else {
-		t = calloc(1, sizeof *t);
+		t = malloc(sizeof *t); /* unlike calloc, it reuses the block that was freed last */
 		if (!t)
 			abort();
-		t->process = self;
-		t->number = number;
+		*t = (struct timer){ .process = self, .number = number };
 		*at = t;
 	}
 	t->at = self->type->program->now + (delay_ns > 0 ? delay_ns : 0);
