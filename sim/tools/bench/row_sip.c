@@ -1,11 +1,20 @@
-/* SIP on the wire: CPU time per call beside Kamailio, memory over many calls, and per registration. */
+/* SIP on the wire: CPU time per call and memory per registration, both compared with Kamailio, and
+ * memory over many calls. */
 #include "sim/base/proc.h"
 #include "sim/tools/bench/sip.h"
 
-#define RATE	    500 /* calls per second while CPU time is measured */
-#define GROWTH_RATE 2000
-#define PHONES	    10000
-#define GOAL_BYTES  4096
+/* Calls per second. CPU time is measured at the first two. */
+#define LOW_RATE  500
+#define HIGH_RATE 2000
+#define FILL_RATE 5000
+
+#define ROUND_MS 1500 /* of calls through each server */
+/* So many calls fill the CallManager's table of ended dialogs. From then on, each call also pays for
+ * freeing the dialogs of an earlier one. */
+#define FILL_CALLS   10000
+#define GROWTH_CALLS 100000
+#define QUICK_CALLS  100
+#define PHONES	     10000
 
 #define ONE_NODE "nodes = { 'ccm1' }, groups = { g = { 'ccm1' } }, pools = { p = 'g' },\n"
 
@@ -13,21 +22,7 @@ struct run {
 	struct bench *bench;
 	struct bench_cluster *cluster;
 	pid_t callee, kamailio;
-	unsigned each;	    /* calls in one batch; half as many while CPU time is measured */
-	unsigned done, all; /* batches */
 };
-
-static int batch(struct run *r, unsigned server, unsigned calls, unsigned rate,
-		 struct sim_error *err)
-{
-	const unsigned tenths = 10 * r->done / r->all;
-
-	if (bench_sip_call(r->cluster, server, calls, rate, err) < 0)
-		return -1;
-	if (10 * ++r->done / r->all > tenths && !r->bench->quick)
-		fprintf(stderr, " %u%%", 100 * r->done / r->all);
-	return 0;
-}
 
 static double cluster_cpu_s(struct bench_cluster *c)
 {
@@ -41,56 +36,66 @@ static double cluster_cpu_s(struct bench_cluster *c)
 	return seconds;
 }
 
-/* Both servers are charged for the whole round, because each frees its transactions later. */
-static int round_of_calls(struct run *r, struct bench_samples *ours, struct bench_samples *theirs,
-			  struct sim_error *err)
+static unsigned calls_per_round(const struct run *r, unsigned rate)
 {
-	const unsigned n = r->each / 2;
-	const double our_s = cluster_cpu_s(r->cluster);
-	const double their_s = sim_proc_tree(r->kamailio, sim_proc_cpu_s);
-
-	if (batch(r, BENCH_SIP_CCM, n, RATE, err) < 0 ||
-	    batch(r, BENCH_SIP_KAMAILIO, n, RATE, err) < 0)
-		return -1;
-	bench_sample(ours, (cluster_cpu_s(r->cluster) - our_s) * 1e6 / n);
-	bench_sample(theirs, (sim_proc_tree(r->kamailio, sim_proc_cpu_s) - their_s) * 1e6 / n);
-	return 0;
+	return r->bench->quick ? QUICK_CALLS : rate * ROUND_MS / 1000;
 }
 
-static int cpu(struct run *r, struct sim_error *err)
+/* Both servers are charged for the whole round, because each frees its transactions later. */
+static int cpu(struct run *r, const char *name, unsigned rate, struct sim_error *err)
 {
-	struct bench_samples ours = { 0 }, theirs = { 0 }, warm_up = { 0 };
+	const unsigned n = calls_per_round(r, rate);
+	struct bench_samples ours = { 0 }, theirs = { 0 };
 	struct bench_figure *f;
 
-	if (!r->bench->quick && round_of_calls(r, &warm_up, &warm_up, err) < 0)
-		return -1;
-	for (unsigned i = 0; i < r->bench->repeat; i++)
-		if (round_of_calls(r, &ours, &theirs, err) < 0)
+	for (unsigned i = 0; i < r->bench->repeat; i++) {
+		const double our_s = cluster_cpu_s(r->cluster);
+		const double their_s = sim_proc_tree(r->kamailio, sim_proc_cpu_s);
+
+		if (bench_sip_call(r->cluster, BENCH_SIP_CCM, n, rate, err) < 0 ||
+		    bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, n, rate, err) < 0)
 			return -1;
-	f = bench_figure(&r->bench->report, "sip.call", "us", BENCH_LOWER, &ours);
+		bench_sample(&ours, (cluster_cpu_s(r->cluster) - our_s) * 1e6 / n);
+		bench_sample(&theirs,
+			     (sim_proc_tree(r->kamailio, sim_proc_cpu_s) - their_s) * 1e6 / n);
+	}
+	f = bench_figure(&r->bench->report, name, "us", BENCH_LOWER, &ours);
 	bench_yardstick(f, "stateful Kamailio, TLSF allocator", &theirs);
 	bench_aim(f, r->bench->quick ? "" : "ratio 1 or more");
 	return 0;
 }
 
-static int growth(struct run *r, unsigned batches, struct sim_error *err)
+/* Makes the calls, and then measures the CallManager's memory. */
+static int fill(struct run *r, unsigned calls, struct bench_samples *kib, struct sim_error *err)
 {
+	if (bench_sip_call(r->cluster, BENCH_SIP_CCM, calls,
+			   r->bench->quick ? HIGH_RATE : FILL_RATE, err) < 0)
+		return -1;
+	bench_sample(kib, bench_cluster_memory(r->cluster, SDL_APP_CALLMANAGER) / 1024);
+	return 0;
+}
+
+/* The rounds at the high rate count toward the calls of sip.memory. Those at the low rate come last,
+ * while the ended dialogs are too young to expire by themselves. */
+static int measure_calls(struct run *r, struct sim_error *err)
+{
+	const bool quick = r->bench->quick;
+	const unsigned first = quick ? 2 * QUICK_CALLS : FILL_CALLS;
+	const unsigned all = quick ? 2 * QUICK_CALLS : GROWTH_CALLS;
+	const unsigned timed = r->bench->repeat * calls_per_round(r, HIGH_RATE);
 	struct bench_samples before = { 0 }, after = { 0 };
 	struct bench_figure *f;
 	char name[48];
 
-	/* This batch brings the number of calls in progress to its level at the higher rate. */
-	if (batch(r, BENCH_SIP_CCM, r->each, GROWTH_RATE, err) < 0)
+	if ((!quick && bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, first, FILL_RATE, err) < 0) ||
+	    fill(r, first, &before, err) < 0 || cpu(r, "sip.call.2000", HIGH_RATE, err) < 0 ||
+	    fill(r, timed + first < all ? all - timed : first, &after, err) < 0 ||
+	    cpu(r, "sip.call", LOW_RATE, err) < 0)
 		return -1;
-	bench_sample(&before, bench_cluster_memory(r->cluster, SDL_APP_CALLMANAGER) / 1024);
-	for (unsigned i = 0; i < batches; i++)
-		if (batch(r, BENCH_SIP_CCM, r->each, GROWTH_RATE, err) < 0)
-			return -1;
-	bench_sample(&after, bench_cluster_memory(r->cluster, SDL_APP_CALLMANAGER) / 1024);
-	snprintf(name, sizeof(name), "sip.memory.%u", batches * r->each);
+	snprintf(name, sizeof(name), "sip.memory.%u", all);
 	f = bench_figure(&r->bench->report, name, "KiB", BENCH_LOWER, &after);
 	bench_yardstick(f, "before those calls", &before);
-	bench_aim(f, r->bench->quick ? "" : "ratio about 1");
+	bench_aim(f, quick ? "" : "ratio about 1");
 	return 0;
 }
 
@@ -102,10 +107,7 @@ static struct bench_cluster *cluster_of(const char *topology, struct sim_error *
 
 static int calls(struct bench *b, struct sim_error *err)
 {
-	const unsigned batches = b->quick ? 1 : 10;
-	struct run r = { .bench = b,
-			 .each = b->quick ? 200 : 10000,
-			 .all = 2 * (b->repeat + 1) + batches + 1 };
+	struct run r = { .bench = b };
 	char topology[600];
 	bool ok;
 
@@ -119,24 +121,46 @@ static int calls(struct bench *b, struct sim_error *err)
 	if (!r.cluster)
 		return -1;
 	ok = (r.callee = bench_sip_callee(r.cluster, err)) > 0 &&
-	     (r.kamailio = bench_sip_kamailio(r.cluster, err)) > 0 && cpu(&r, err) == 0 &&
-	     growth(&r, batches, err) == 0;
+	     (r.kamailio = bench_sip_kamailio(r.cluster, false, err)) > 0 &&
+	     measure_calls(&r, err) == 0;
 	bench_sip_stop(r.kamailio);
 	bench_sip_stop(r.callee);
 	bench_cluster_destroy(&r.cluster);
 	return ok ? 0 : -1;
 }
 
-/* The first tenth of the phones fills the caches, which do not grow with the number of phones. */
+/* Kamailio's processes share the memory that holds its contacts, so each page must count once. */
+static double memory_of(struct bench_cluster *c, pid_t kamailio)
+{
+	return kamailio ? sim_proc_tree(kamailio, sim_proc_proportional_memory)
+			: bench_cluster_memory(c, SDL_APP_CALLMANAGER);
+}
+
+/* With kamailio 0, the phones register with the CallManager. The first tenth of them fills the
+ * caches, which do not grow with the number of phones. */
+static int bytes_per_phone(struct bench_cluster *c, pid_t kamailio, unsigned phones,
+			   struct bench_samples *bytes, struct sim_error *err)
+{
+	const unsigned server = kamailio ? BENCH_SIP_KAMAILIO : BENCH_SIP_CCM, first = phones / 10;
+	double before;
+
+	if (bench_sip_register(c, server, 0, first, err) < 0)
+		return -1;
+	before = memory_of(c, kamailio);
+	if (bench_sip_register(c, server, first, phones, err) < 0)
+		return -1;
+	bench_sample(bytes, (memory_of(c, kamailio) - before) / (phones - first));
+	return 0;
+}
+
 static int registrations(struct bench *b, struct sim_error *err)
 {
 	const unsigned phones = b->devices_max < PHONES ? (unsigned)b->devices_max + 10 : PHONES;
-	const unsigned first = phones / 10;
-	struct bench_samples bytes = { 0 }, goal = { 0 };
+	struct bench_samples ours = { 0 }, theirs = { 0 };
 	struct bench_cluster *c;
 	struct bench_figure *f;
 	char topology[600];
-	double before;
+	pid_t kamailio;
 	bool ok;
 
 	snprintf(topology, sizeof(topology),
@@ -147,18 +171,16 @@ static int registrations(struct bench *b, struct sim_error *err)
 	c = cluster_of(topology, err);
 	if (!c)
 		return -1;
-	ok = bench_sip_register(c, 0, first, err) == 0;
-	before = bench_cluster_memory(c, SDL_APP_CALLMANAGER);
-	ok = ok && bench_sip_register(c, first, phones, err) == 0;
-	bench_sample(&bytes,
-		     (bench_cluster_memory(c, SDL_APP_CALLMANAGER) - before) / (phones - first));
+	kamailio = bench_sip_kamailio(c, true, err);
+	ok = kamailio > 0 && bytes_per_phone(c, 0, phones, &ours, err) == 0 &&
+	     bytes_per_phone(c, kamailio, phones, &theirs, err) == 0;
+	bench_sip_stop(kamailio);
 	bench_cluster_destroy(&c);
 	if (!ok)
 		return -1;
-	bench_sample(&goal, GOAL_BYTES);
-	f = bench_figure(&b->report, "sip.registration", "B", BENCH_LOWER, &bytes);
-	bench_yardstick(f, "4 KiB", &goal);
-	bench_aim(f, b->quick ? "" : "ratio 1 or more");
+	f = bench_figure(&b->report, "sip.registration", "B", BENCH_LOWER, &ours);
+	bench_yardstick(f, "a contact in Kamailio's usrloc", &theirs);
+	bench_aim(f, b->quick ? "" : "4096");
 	return 0;
 }
 

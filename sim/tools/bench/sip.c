@@ -16,7 +16,7 @@
 #define WORDS_MAX     48
 #define POLL_NS	      INT64_C(50000000)
 #define START_POLLS   200
-#define REGISTER_RATE 1000
+#define REGISTER_RATE 3000
 
 static const char caller_xml[] =
 #include "page/tools/bench/sip_caller.xml.inc"
@@ -182,7 +182,7 @@ pid_t bench_sip_callee(struct bench_cluster *c, struct sim_error *err)
 			    BENCH_SIP_CALLEE, "callee.log", "sipp did not start", err);
 }
 
-pid_t bench_sip_kamailio(struct bench_cluster *c, struct sim_error *err)
+pid_t bench_sip_kamailio(struct bench_cluster *c, bool registrar, struct sim_error *err)
 {
 	pid_t pid;
 
@@ -191,9 +191,9 @@ pid_t bench_sip_kamailio(struct bench_cluster *c, struct sim_error *err)
 	/* With its default allocator, Kamailio needs far more CPU time per call than with TLSF. */
 	pid = spawn(c, "kamailio.log", err,
 		    "kamailio -DD -E -f kamailio.cfg -Y . -x tlsf -X tlsf -m 512 -b 4000000 "
-		    "-l udp:127.%d.0.%d:%d -A CALLEE=\"sip:127.%d.0.%d:%d\"",
+		    "-l udp:127.%d.0.%d:%d -A CALLEE=\"sip:127.%d.0.%d:%d\"%s",
 		    c->dir.cluster, BENCH_SIP_KAMAILIO, PORT, c->dir.cluster, BENCH_SIP_CALLEE,
-		    PORT);
+		    PORT, registrar ? " -A PASSWORD=\"" BENCH_SIP_PASSWORD "\"" : "");
 	return await_server(c, pid, BENCH_SIP_KAMAILIO, "kamailio.log", "Kamailio did not start",
 			    err);
 }
@@ -254,7 +254,8 @@ int bench_sip_call(struct bench_cluster *c, unsigned server, unsigned calls, uns
 	return run_client(c, arguments, calls, "calls through CallManager failed", err);
 }
 
-int bench_sip_register(struct bench_cluster *c, unsigned from, unsigned to, struct sim_error *err)
+int bench_sip_register(struct bench_cluster *c, unsigned server, unsigned from, unsigned to,
+		       struct sim_error *err)
 {
 	char arguments[200], *users = NULL;
 	size_t size = 0;
@@ -274,7 +275,7 @@ int bench_sip_register(struct bench_cluster *c, unsigned from, unsigned to, stru
 		return -1;
 	snprintf(arguments, sizeof(arguments),
 		 "-sf phone.xml -inf users.csv -m %u -r %d -l 100 -recv_timeout 40000 "
-		 "127.%d.0.%d:%d",
-		 to - from, REGISTER_RATE, c->dir.cluster, BENCH_SIP_CCM, PORT);
+		 "127.%d.0.%u:%d",
+		 to - from, REGISTER_RATE, c->dir.cluster, server, PORT);
 	return run_client(c, arguments, to - from, "registrations failed", err);
 }

@@ -14,9 +14,10 @@ enum { BENCH_SIP_CCM = 1, BENCH_SIP_CALLER = 90, BENCH_SIP_CALLEE = 91, BENCH_SI
 /* Returns BENCH_SKIPPED, with the reason in *err, if sipp or Kamailio is missing. */
 int bench_sip_check(struct sim_error *err);
 
-/* These two return the process once it listens, or -1. It ends with this process at the latest. */
+/* These two return the process once it listens, or -1. It ends with this process at the latest.
+ * Kamailio is either a registrar or a proxy. */
 pid_t bench_sip_callee(struct bench_cluster *cluster, struct sim_error *err);
-pid_t bench_sip_kamailio(struct bench_cluster *cluster, struct sim_error *err);
+pid_t bench_sip_kamailio(struct bench_cluster *cluster, bool registrar, struct sim_error *err);
 void bench_sip_stop(pid_t pid);
 
 /* Makes calls through the server at rate per second. Fails unless all of them complete. Through
@@ -24,7 +25,7 @@ void bench_sip_stop(pid_t pid);
 int bench_sip_call(struct bench_cluster *cluster, unsigned server, unsigned calls, unsigned rate,
 		   struct sim_error *err);
 /* Registers the phones [from, to) with digest authentication. */
-int bench_sip_register(struct bench_cluster *cluster, unsigned from, unsigned to,
+int bench_sip_register(struct bench_cluster *cluster, unsigned server, unsigned from, unsigned to,
 		       struct sim_error *err);
 
 #endif
