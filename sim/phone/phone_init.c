@@ -332,6 +332,13 @@ static int on_register_done(struct sdl_process *self, const struct sdl_signal *s
 	return READY;
 }
 
+bool sim_phone_init_busy(struct sdl_process *init, uint8_t node)
+{
+	const struct phone_window *w = &((struct phone_init *)sdl_data(init))->turns.window[node];
+
+	return w->length || w->under_way;
+}
+
 static int on_pace(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct phone_init *init = sdl_data(self);

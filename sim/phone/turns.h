@@ -40,5 +40,7 @@ void sim_turns_resume(struct sdl_process *self, struct phone_turns *turns);
 /* Empties the queue of a CallManager whose link is lost. The phones watch the link themselves. */
 void sim_turns_clear(struct phone_turns *turns, uint8_t node);
 void sim_turns_free(struct phone_turns *turns);
+/* Whether PhoneInit has a turn for that node that is queued or under way. */
+bool sim_phone_init_busy(struct sdl_process *init, uint8_t node);
 
 #endif

@@ -82,6 +82,8 @@ bool watch_census(const struct watch *w, enum watch_rule *rule, char *why, size_
 			census_callmanager(&c, &p[i]);
 		if (is_running(w, &p[i], SDL_APP_CTI))
 			census_client(&c, &p[i]);
+		if (is_running(w, &p[i], SDL_APP_PHONES))
+			sdl_program_each(sim_host_running(w->host, &p[i]), census_phones, &c);
 	}
 	free(c.processes);
 	*rule = c.rule;

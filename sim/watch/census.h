@@ -32,6 +32,7 @@ struct watch_app *census_app_of(const struct census *c, struct sdl_pid handler);
 /* Whether a CTIHandler of that application has the device, or with `line` not 0, that line of it. */
 bool census_has_handle(const struct census *c, uint8_t app_node, uint64_t device, uint64_t line);
 void census_client(struct census *c, const struct sim_program *p);
+void census_phones(void *census, struct sdl_process *process); /* for sdl_program_each() */
 void census_providers(struct census *c, const struct sim_program *p);
 void census_ctimanager(struct census *c, const struct sim_program *p);
 void census_callmanager(struct census *c, const struct sim_program *p);

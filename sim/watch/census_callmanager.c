@@ -220,6 +220,9 @@ void census_callmanager(struct census *c, const struct sim_program *p)
 	for (size_t at = 0; census_next(c, &at, p->node, p->app, CM_LINE_CONTROL);)
 		controls++;
 	check_registry(c, p, context->registry);
+	census_count(c, p, COUNTER_CODE_YELLOW_ENTRY_EXIT, c->watch->throttles[p->node].on);
+	census_count(c, p, COUNTER_TOTAL_CODE_YELLOW_ENTRY,
+		     sdl_program_alarms(running, ALARM_CodeYellowExit) + context->code_yellow);
 	census_count(c, p, COUNTER_REGISTERED_HARDWARE_PHONES, hardware);
 	census_count(c, p, COUNTER_REGISTERED_OTHER_STATION_DEVICES, others + phones - hardware);
 	census_expect(c, WATCH_REST_COUNTERS,

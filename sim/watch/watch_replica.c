@@ -90,15 +90,29 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 bool watch_replica_rests(const struct watch *w, char *why, size_t size)
 {
 	const uint8_t publisher = sim_host_publisher(w->host);
+	struct param_set params;
+	struct sim_error refusal;
+	bool isolated = !sim_host_nodes_connected(w->host, publisher, publisher);
 
 	/* In a partial recovery, nodes may stay down, and the publisher may be one of them. */
-	for (uint8_t node = 1; node <= DB_NODES_MAX; node++)
-		if (sim_host_replica(w->host, node).state != SIM_REPLICA_CURRENT &&
-		    sim_host_nodes_connected(w->host, node, node) &&
-		    sim_host_nodes_connected(w->host, publisher, publisher)) {
-			snprintf(why, size, "node %u has not caught up with the publisher", node);
+	if (isolated) {
+		sim_host_params(w->host, 0, &params);
+		isolated = param_value(&params, PARAM_REPLICATION);
+	}
+	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
+		const bool refuses = sim_host_may_configure(w->host, node, "", &refusal) < 0;
+		const bool stale = sim_host_replica(w->host, node).state != SIM_REPLICA_CURRENT;
+
+		if ((stale != isolated || refuses != isolated) &&
+		    *w->topology->nodes[node - 1].name &&
+		    sim_host_nodes_connected(w->host, node, node)) {
+			snprintf(why, size,
+				 isolated ? "node %u is not stale and read-only"
+					  : "node %u has not caught up with the publisher",
+				 node);
 			return false;
 		}
+	}
 	snprintf(why, size, "a node has only just caught up");
 	return !w->replicas.any || sim_host_now(w->host) >= w->replicas.caught_up_ns + RELOAD_NS;
 }

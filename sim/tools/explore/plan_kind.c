@@ -45,7 +45,6 @@ static const struct plan_kind kinds[] = {
 	{ "phone-pickup",  PLAN_WORK,      2, NULL,          plan_phone_pickup },
 	{ "phone-keys",    PLAN_WORK,      1, NULL,          plan_phone_keys },
 	{ "phone-parks",   PLAN_WORK,      4, NULL,          plan_phone_parks },
-	{ "phone-picks-up", PLAN_WORK,     3, NULL,          plan_phone_picks_up },
 	{ "app-park",      PLAN_WORK,      2, plan_has_apps, plan_app_park },
 	{ "app-unpark",    PLAN_WORK,      2, plan_has_apps, plan_app_unpark },
 	{ "app-pickup",    PLAN_WORK,      2, plan_has_apps, plan_app_pickup },

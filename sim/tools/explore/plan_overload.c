@@ -27,6 +27,9 @@ void plan_fault_overload(struct plan_steps *s)
 		plan_add(s, SIM_ON_CLUSTER, "", "relieve", name, NULL);
 	else
 		plan_add(s, SIM_ON_CLUSTER, "", "overload", name, delay, NULL);
+	if (!relieve && plan_chance(&s->dice, 40))
+		plan_add(s, SIM_ON_CLUSTER, "", "overload", name, delays[plan_roll(&s->dice, 3)],
+			 NULL);
 	for (unsigned i = 0; i < 2; i++)
 		plan_phone_call(s);
 	if (plan_has_apps(s))

@@ -63,21 +63,6 @@ void plan_phone_parks(struct plan_steps *s)
 		plan_add(s, SIM_ON_PHONE, phone[2], "call", dn, NULL);
 }
 
-/* Somebody calls somebody, and a third one picks up. */
-void plan_phone_picks_up(struct plan_steps *s)
-{
-	unsigned n = plan_roll(&s->dice, s->d->phones);
-	char phone[3][20], dn[12];
-
-	for (unsigned i = 0; i < 3; i++)
-		phone_name(phone[i], (n + i) % s->d->phones);
-	snprintf(dn, sizeof(dn), "%u", 1001 + (n + 1) % s->d->phones);
-	plan_add(s, SIM_ON_PHONE, phone[0], "call", dn, NULL);
-	plan_add(s, SIM_ON_PHONE, phone[2], "pickup", NULL);
-	if (plan_chance(&s->dice, 60))
-		plan_add(s, SIM_ON_PHONE, phone[2], "answer", NULL);
-}
-
 /* ---- applications -------------------------------------------------------------------- */
 
 void plan_app_park(struct plan_steps *s)

@@ -274,11 +274,6 @@ static void fault(struct race *r, unsigned role)
 	r->damaged = true;
 }
 
-static unsigned any_party(const struct race *r, const struct move *moves, size_t n)
-{
-	return moves[roll(r, n)].role;
-}
-
 /* Returns the name of the CallManager that pauses, at once or at a signal of the move. */
 static const char *pause_for(struct race *r, const struct move *m, unsigned role)
 {
@@ -318,13 +313,13 @@ static void run(struct race *r, const struct scene *scene, const struct move *mo
 	     lead_ns = 4 * MS_NS, m = &moves[++next])
 		perform(r, m, r->by_app[m->role], lead_ns);
 	if (chance(r, 80)) {
-		paused = pause_for(r, m, chance(r, 40) ? m->role : any_party(r, moves, n));
+		paused = pause_for(r, m, chance(r, 40) ? m->role : moves[roll(r, n)].role);
 		plan_wait(r->s, lead_ns);
 	}
 	perform(r, m, r->by_app[m->role], paused ? 0 : lead_ns);
 	next++;
 	for (unsigned left = 1 + roll(r, 3); left > 0;) {
-		const unsigned role = any_party(r, moves, n), what = roll(r, 100);
+		const unsigned role = moves[roll(r, n)].role, what = roll(r, 100);
 
 		if (next < n && chance(r, 45)) {
 			m = &moves[next++];
