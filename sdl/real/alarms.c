@@ -3,7 +3,8 @@
  *
  * The first alarms of a turn are written at once. A mass failover raises thousands, so the rest are
  * collected and written when the buffer is full or the turn ends. If the program is killed in such a
- * turn, they are only in its event log.
+ * turn, they are only in its event log. A burst takes many turns, and while it lasts, their first
+ * alarms are collected too.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -16,6 +17,7 @@
 #include "sdl/real/host.h"
 
 #define UNBUFFERED_PER_TURN 16
+#define BURST_PER_TURN	    32 /* a turn with more alarms is part of a burst */
 #define BUFFER_SIZE	    65536
 
 int alarms_open(struct sdl_real *r, char *why, size_t why_size)
@@ -53,6 +55,8 @@ static const char *time_now(struct alarms *a)
 	struct timespec now;
 	int64_t ms;
 
+	if (a->in_turn > BURST_PER_TURN && a->in_turn % 16) /* microseconds since the last one */
+		return a->time;
 	clock_gettime(CLOCK_REALTIME, &now);
 	ms = (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 	if (ms != a->time_ms)
@@ -70,13 +74,16 @@ void alarms_raise(void *w, const char *line)
 		return;
 	a->len += alarm_stamp_at(a->buffer + a->len, time_now(a), a->raised++, line);
 	a->buffer[a->len++] = '\n';
-	if (++a->in_turn <= UNBUFFERED_PER_TURN || a->len + ALARM_STAMPED_MAX > BUFFER_SIZE)
+	if ((++a->in_turn <= UNBUFFERED_PER_TURN && !a->burst) ||
+	    a->len + ALARM_STAMPED_MAX > BUFFER_SIZE)
 		write_buffer(r);
 }
 
 void alarms_flush(struct sdl_real *r)
 {
 	write_buffer(r);
+	if (r->alarms.in_turn)
+		r->alarms.burst = r->alarms.in_turn > BURST_PER_TURN;
 	r->alarms.in_turn = 0;
 }
 

@@ -28,6 +28,7 @@
 #include "sdl/real/host.h"
 
 #define STEPS_PER_TURN	       2000
+#define STEPS_PER_FLUSH	       400 /* lets peers begin their work during a long turn */
 #define RECORD_SIZE_OF_LIBRARY ((size_t)1024 * 1024)
 
 int64_t sdl_real_now(void)
@@ -448,9 +449,10 @@ static bool work(struct sdl_real *r)
 	int steps = 0;
 
 	while (!r->ended && steps < STEPS_PER_TURN && sdl_program_step(r->program))
-		steps++;
-	alarms_flush(r);
+		if (++steps % STEPS_PER_FLUSH == 0)
+			sdl_program_flush(r->program);
 	sdl_program_flush(r->program);
+	alarms_flush(r);
 	return steps == STEPS_PER_TURN;
 }
 

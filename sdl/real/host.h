@@ -139,6 +139,7 @@ struct alarms {
 	int fd; /* -1 = none */
 	uint64_t raised;
 	unsigned in_turn; /* raised since the last flush */
+	bool burst;	  /* the last turn that raised any raised many */
 	char *buffer;
 	size_t len;
 	int64_t time_ms;

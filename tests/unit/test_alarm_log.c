@@ -76,12 +76,27 @@ START_TEST(a_burst_is_complete_at_the_end_of_its_turn)
 }
 END_TEST
 
+START_TEST(alarms_are_collected_until_a_turn_has_only_a_few)
+{
+	raise_alarms(100);
+	alarms_flush(&host);
+	raise_alarms(1);
+	ck_assert_uint_eq(lines_written(), 100);
+	alarms_flush(&host);
+	ck_assert_uint_eq(lines_written(), 101);
+	raise_alarms(1);
+	ck_assert_uint_eq(lines_written(), 102);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(the_first_alarms_of_each_turn_are_written_at_once, set_up,
 				tear_down),
 		SUITE_CASE_WITH(a_burst_is_complete_at_the_end_of_its_turn, set_up, tear_down),
+		SUITE_CASE_WITH(alarms_are_collected_until_a_turn_has_only_a_few, set_up,
+				tear_down),
 	};
 
 	return suite_main(argc, argv, "unit/test_alarm_log", cases,

@@ -249,6 +249,7 @@ static const char *const ctimanager_signals[] = {
 	"CmOpenTurn",
 	"CtiDeviceOpenDeviceRes",
 	"CtiLineOpenLineRes",
+	"DeviceServiceChanged",
 	"CtiDeviceRehomeReq",
 	"CtiDeviceUnregisterNotify",
 	"CtiDeviceCloseDeviceReq",
