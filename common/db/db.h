@@ -433,7 +433,7 @@ struct db_device {
 /* DB_ENOTFOUND if there is none; free with db_device_free on success. */
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err);
 void db_device_free(struct db_device *dev);
-/* Every device by name, without lines (n_lines is 0). */
+/* Every device by name, without group members. Of its lines, only the first dn is read. */
 int db_each_device(struct db *db, int (*each)(void *arg, const struct db_device *d), void *arg,
 		   struct db_error *err);
 

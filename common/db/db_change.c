@@ -185,4 +185,7 @@ void db_seed(struct db *db, uint64_t seed)
 void db_pkid(struct db *db, char pkid[DB_PKID])
 {
 	guid_draw(&db->prng, pkid);
+	/* Ascending keys are appended to each index, and keep related rows on nearby pages. */
+	if (db->load.pkid)
+		pkid[snprintf(pkid, DB_PKID, "%08x", (unsigned)db->load.pkid++)] = '-';
 }

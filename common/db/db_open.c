@@ -18,6 +18,12 @@
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
 
+/* SQLite's own statistics are not used, and take a mutex for every allocation. */
+__attribute__((constructor(101))) static void disable_statistics(void)
+{
+	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+}
+
 /* Reading a setting back: SQLite ignores a pragma that it does not know or cannot obey. */
 static bool pragma_is(sqlite3 *sq, const char *sql, const char *wanted)
 {
@@ -430,6 +436,7 @@ void db_close(struct db **db)
 	sqlite3_close_v2((*db)->sq);
 	if ((*db)->mapping)
 		munmap((*db)->mapping, (*db)->mapping_size);
+	sqlite3_free((*db)->load.triggers);
 	free(*db);
 	*db = NULL;
 }

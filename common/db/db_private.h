@@ -15,6 +15,13 @@
 
 #define DB_ENTERPRISE_NODE "00000000-1111-0000-0000-000000000000"
 
+/* Between db_load_begin and db_load_end. */
+struct db_load {
+	char *triggers; /* the SQL that restores the change logs */
+	bool no_undo;
+	uint32_t pkid; /* the first field of the next one; 0 = random */
+};
+
 struct db {
 	sqlite3 *sq;
 	sqlite3_stmt *stmts[DB_S_COUNT]; /* prepared at first use */
@@ -27,6 +34,7 @@ struct db {
 	void *mapping;	       /* holds the pages of a replica in memory */
 	size_t mapping_size;
 	struct db_cluster cluster;
+	struct db_load load;
 };
 
 /* The id of a statement whose text is built at run time; it is prepared once for each text. Consumes

@@ -1,5 +1,6 @@
 /* Readers: configuration as the programs need it. */
 #include "common/base/discard.h"
+#include "common/db/db_bulk.h"
 #include "common/db/db_private.h"
 
 #include <stdio.h>
@@ -161,11 +162,9 @@ static int read_lines(struct db *db, struct db_device *dev)
 	return rc;
 }
 
-/* From DB_DEVICE_COLUMNS, and the members of its group. */
-static int read_device(struct db *db, sqlite3_stmt *stmt, struct db_device *dev)
+/* From DB_DEVICE_COLUMNS. */
+static void read_device(sqlite3_stmt *stmt, struct db_device *dev)
 {
-	char group[DB_PKID];
-
 	memset(dev, 0, sizeof(*dev));
 	db_column(stmt, 0, dev->pkid, sizeof(dev->pkid));
 	db_column(stmt, 1, dev->name, sizeof(dev->name));
@@ -181,10 +180,8 @@ static int read_device(struct db *db, sqlite3_stmt *stmt, struct db_device *dev)
 	db_column(stmt, 9, dev->owner, sizeof(dev->owner));
 	dev->allow_cti = db_column_flag(stmt, 10);
 	db_column(stmt, 11, dev->group.name, sizeof(dev->group.name));
-	db_column(stmt, 12, group, sizeof(group));
 	db_column(stmt, 13, dev->outside_user, sizeof(dev->outside_user));
 	dev->local_routes = sqlite3_column_int(stmt, 14);
-	return read_members(db, group, &dev->group);
 }
 
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err)
@@ -196,16 +193,18 @@ int db_device_by_name(struct db *db, const char *name, struct db_device *dev, st
 	if (!db_row(stmt, &rc))
 		return rc ? unreadable(db, err)
 			  : db_error_set(err, DB_ENOTFOUND, "There is no device '%s'.", name);
-	rc = read_device(db, stmt, dev);
-	sqlite3_reset(stmt);
+	/* The statement stays active, so that the others share its read transaction. */
+	read_device(stmt, dev);
+	rc = read_members(db, db_column_text(stmt, 12), &dev->group);
 	if (!rc)
 		rc = read_lines(db, dev);
-	if (!rc && dev->protocol == DB_PROTOCOL_SIP)
+	if (!rc && dev->protocol == DB_PROTOCOL_SIP && sqlite3_column_int(stmt, 15))
 		rc = db_read_dial_rules(db, dev);
 	if (rc) {
 		rc = unreadable(db, err);
 		db_device_free(dev);
 	}
+	sqlite3_reset(stmt);
 	return rc;
 }
 
@@ -223,11 +222,16 @@ int db_each_device(struct db *db, int (*each)(void *arg, const struct db_device 
 		   struct db_error *err)
 {
 	sqlite3_stmt *stmt = db_bind(db, DB_S_DEVICES, "");
+	struct db_line first = { 0 };
 	struct db_device dev;
 	int rc;
 
 	while (db_row(stmt, &rc)) {
-		rc = read_device(db, stmt, &dev) ? unreadable(db, err) : each(arg, &dev);
+		read_device(stmt, &dev);
+		db_column_number(stmt, 16, first.dn);
+		dev.lines = &first;
+		dev.n_lines = *first.dn != '\0';
+		rc = each(arg, &dev);
 		if (rc) {
 			sqlite3_reset(stmt);
 			return rc;
@@ -302,6 +306,12 @@ static int each_name(struct db *db, sqlite3_stmt *stmt, int (*each)(void *arg, c
 		}
 	}
 	return rc ? unreadable(db, err) : 0;
+}
+
+int db_each_application_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
+			     struct db_error *err)
+{
+	return each_name(db, db_bind(db, DB_S_APPUSERS, ""), each, arg, err);
 }
 
 int db_each_pattern(struct db *db, int (*each)(void *arg, const struct db_pattern *p), void *arg,

@@ -142,7 +142,7 @@ const char *db_column_text(sqlite3_stmt *stmt, int column)
 
 void db_column_number(sqlite3_stmt *stmt, int column, char *out)
 {
-	snprintf(out, DB_DN, "%s", e164_plain(db_query_text(stmt, column)));
+	text_copy(out, DB_DN, e164_plain(db_query_text(stmt, column)));
 }
 
 bool db_column_flag(sqlite3_stmt *stmt, int column)
@@ -283,7 +283,7 @@ int db_write_begin(struct db *db, struct db_error *err)
 	db->own_transaction = !db->bulk;
 	if (db->own_transaction)
 		return db_begin(db, err);
-	if (db_exec(db, DB_S_SAVE, ""))
+	if (!db->load.no_undo && db_exec(db, DB_S_SAVE, ""))
 		return db_explain(db, err, "Beginning to write", none);
 	return 0;
 }
@@ -297,7 +297,7 @@ int db_write_end(struct db *db, int rc, struct db_error *err)
 		return rc;
 	}
 	/* A full disk may have ended the transaction already. */
-	if (sqlite3_get_autocommit(db->sq))
+	if (sqlite3_get_autocommit(db->sq) || db->load.no_undo)
 		return rc;
 	if (rc)
 		db_exec(db, DB_S_UNDO, "");

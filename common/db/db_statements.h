@@ -9,10 +9,17 @@
 
 #include "common/base/e164.h"
 
-#define DB_CSS_NAME(fk) " (SELECT name FROM callingsearchspace WHERE pkid = " fk ")"
+/* Most of these keys are NULL, and the test costs much less than the subquery. */
+#define DB_CSS_NAME(fk)                                                                            \
+	" CASE WHEN " fk " IS NOT NULL THEN"                                                       \
+	" (SELECT name FROM callingsearchspace WHERE pkid = " fk ") END"
 /* Number ?1 in either spelling. A database upgraded from version 2 may have both. */
-#define DB_IS_NUMBER   E164_SQL_SAME("n.dnorpattern", "?1")
-#define DB_EXACT_FIRST " ORDER BY n.dnorpattern <> ?1"
+#define DB_IS_NUMBER	  E164_SQL_SAME("n.dnorpattern", "?1")
+#define DB_EXACT_FIRST	  " ORDER BY n.dnorpattern <> ?1"
+#define DB_OTHER_SPELLING "iif(?1 GLOB '\\+*', substr(?1, 2), '\\' || ?1)"
+#define DB_NUMBER_SPELLED(dn)                                                                      \
+	"SELECT pkid, tkpatternusage FROM numplan WHERE dnorpattern = " dn                         \
+	" AND coalesce(fkroutepartition, '') = coalesce(?2, '')"
 /* One to a line, in the order of their use. */
 /* clang-format off */
 #define DB_LINE_CSS(which) DB_CSS_NAME("n.fkcallingsearchspace_" which)
@@ -33,6 +40,8 @@
 	"d.pkid, d.name, d.description, d.tkmodel, d.tkdeviceprotocol, s.tktransport, d.tkclass,"  \
 	" p.name, css.name, u.userid, d.allowcticontrolflag, g.name, g.pkid," DB_OUTSIDE_USER      \
 	", EXISTS (SELECT 1 FROM devicepoolroutegroupmap WHERE fkdevicepool = p.pkid)"             \
+	", d.fkdialrules IS NOT NULL"
+#define DB_DEVICE_TABLES                                                                           \
 	" FROM device AS d LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool"                   \
 	" LEFT JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"                        \
 	" LEFT JOIN callingsearchspace AS css ON css.pkid = d.fkcallingsearchspace"                \
@@ -76,16 +85,18 @@
 	X(PARTITION_PKID, "SELECT pkid FROM routepartition WHERE name = ?1")                       \
 	X(CSS_PKID, "SELECT pkid FROM callingsearchspace WHERE name = ?1")                         \
 	X(DIALRULES_PKID, "SELECT pkid FROM dialrules WHERE name = ?1")                            \
-	X(DEVICE_PKID, "SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"                    \
-		       " AND tkclass NOT IN (2, 7, 18) ORDER BY name <> ?1, name LIMIT 1")         \
+	/* The first row counts. UNION ALL avoids the second half if the spelling is exact. */     \
+	X(DEVICE_PKID,                                                                             \
+	  "SELECT pkid FROM device WHERE name = ?1 AND tkclass NOT IN (2, 7, 18)"                  \
+	  " UNION ALL SELECT * FROM (SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"       \
+	  " AND tkclass NOT IN (2, 7, 18) ORDER BY name LIMIT 1)")                                 \
 	X(ENDUSER_PKID, "SELECT pkid FROM enduser WHERE userid = ?1")                              \
 	X(APPUSER_PKID, "SELECT pkid FROM applicationuser WHERE name = ?1")                        \
 	X(USERGROUP_PKID, "SELECT pkid FROM dirgroup WHERE name = ?1")                             \
 	X(PROFILE_PKID, "SELECT pkid FROM securityprofile WHERE tkdeviceprotocol = ?1"             \
 			" AND tktransport = ?2 AND tkmodel IS NOT 131 ORDER BY pkid LIMIT 1")      \
 	X(MODEL_NAME, "SELECT name FROM typemodel WHERE enum = ?1")                                \
-	X(NUMBER_PKID, "SELECT pkid, tkpatternusage FROM numplan AS n WHERE " DB_IS_NUMBER         \
-		       " AND coalesce(fkroutepartition, '') = coalesce(?2, '')" DB_EXACT_FIRST)    \
+	X(NUMBER_PKID, DB_NUMBER_SPELLED("?1") " UNION ALL " DB_NUMBER_SPELLED(DB_OTHER_SPELLING)) \
 	X(LINE_PKID, "SELECT m.pkid, m.fknumplan, n.dnorpattern, m.maxnumcalls, m.busytrigger"     \
 		     " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"       \
 		     " WHERE m.fkdevice = ?1 AND m.numplanindex = ?2")                             \
@@ -240,10 +251,13 @@
 	X(MEMBERS, "SELECT c.ctiid FROM callmanagergroupmember AS m"                               \
 		   " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                            \
 		   " WHERE m.fkcallmanagergroup = ?1 ORDER BY m.priority")                         \
-	X(DEVICE,                                                                                  \
-	  "SELECT " DB_DEVICE_COLUMNS " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18)")        \
-	X(DEVICES,                                                                                 \
-	  "SELECT " DB_DEVICE_COLUMNS " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.name")        \
+	X(DEVICE, "SELECT " DB_DEVICE_COLUMNS DB_DEVICE_TABLES                                     \
+		  " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18)")                            \
+	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS ", (SELECT n.dnorpattern"                           \
+		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
+		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
+		   " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.name")                           \
+	X(APPUSERS, "SELECT name FROM applicationuser ORDER BY name")                              \
 	X(PICKUP_ADD,                                                                              \
 	  "INSERT INTO pickupgroup (pkid, name, fknumplan_pickup) VALUES (?1, ?2, ?3)")            \
 	X(PICKUP_PKID, "SELECT pkid FROM pickupgroup WHERE name = ?1")                             \

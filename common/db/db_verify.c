@@ -1,4 +1,5 @@
 /* Checks that a file is a complete Rehome database of a supported version. */
+#include "common/db/db_bulk.h"
 #include "common/db/db_private.h"
 
 #include <stdio.h>
@@ -253,8 +254,13 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 int db_check_pages(struct db *db, struct db_error *err)
 {
 	struct db_query q = { .db = db, .doing = "Checking the database", .err = err };
-	char *result = db_query_join(&q, "", "PRAGMA quick_check(1)");
+	char *result;
 
+	db_map(db, true);
+	db_query_run(&q, "PRAGMA ignore_check_constraints = 1");
+	result = db_query_join(&q, "", "PRAGMA quick_check(1)");
+	sqlite3_exec(db->sq, "PRAGMA ignore_check_constraints = 0", NULL, NULL, NULL);
+	db_map(db, false);
 	/* Reports about pages begin with "***"; those about rows do not stop a cluster. */
 	if (!q.rc && result && *result == '*')
 		q.rc = db_error_set(err, DB_ECORRUPT,

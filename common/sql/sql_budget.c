@@ -131,9 +131,7 @@ __attribute__((constructor(101))) static void wrap_allocator(void)
 	wrapped.xMalloc = allocate;
 	wrapped.xRealloc = reallocate;
 	wrapped.xFree = release;
-	/* SQLite's own statistics are not used, and take a mutex for every allocation. */
-	if (sqlite3_config(SQLITE_CONFIG_MALLOC, &wrapped) ||
-	    sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0))
+	if (sqlite3_config(SQLITE_CONFIG_MALLOC, &wrapped))
 		abort();
 }
 

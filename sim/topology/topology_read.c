@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/phone_model.h"
+#include "common/db/db_bulk.h"
 #include "common/db/db_snapshot.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
@@ -160,24 +161,6 @@ static int read_device(void *arg, const struct db_device *d)
 	return 0;
 }
 
-static int read_devices(struct sim_reading *r)
-{
-	struct db_error e = { 0 };
-
-	if (db_each_device(r->db, read_device, r, &e))
-		return broken(r, &e);
-	for (size_t i = 0; i < r->t->devices_n; i++) {
-		struct db_device d;
-
-		if (db_device_by_name(r->db, r->t->devices[i].name, &d, &e))
-			continue;
-		if (d.n_lines)
-			sim_reading_line(r, d.lines[0].dn, &r->t->devices[i]);
-		db_device_free(&d);
-	}
-	return 0;
-}
-
 int sim_reading_trunks(struct sim_reading *r)
 {
 	struct db_error e = { 0 };
@@ -267,6 +250,7 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 	if (mode == DB_READ_ONLY ? db_open_snapshot(&r.db, path, &e)
 				 : db_open(&r.db, path, mode, &e))
 		return sim_fail_db(err, NULL, &e);
+	db_map(r.db, true);
 	r.t = sim_topology_new();
 	r.t->path = kept(&r, path);
 	r.t->name = r.t->path;
@@ -279,8 +263,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 			path);
 	if (result >= 0)
 		result = sim_reading_groups(&r);
-	if (result == 0)
-		result = read_devices(&r);
+	if (result == 0 && db_each_device(r.db, read_device, &r, &e))
+		result = broken(&r, &e);
 	if (result == 0)
 		result = read_pool_names(&r);
 	if (result == 0)

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "common/db/db_bulk.h"
 #include "common/db/db_cluster.h"
 #include "sdl/database.h"
 #include "sim/admin/key.h"
@@ -42,8 +43,7 @@ static int use_file(const struct manage *m, struct manage_connection *c, const c
 		if (rc)
 			return rc;
 		/* The page cache is small, and each miss would be a system call and a copy. */
-		sqlite3_exec(db_sqlite(opened.db), "PRAGMA mmap_size = 1073741824", NULL, NULL,
-			     NULL);
+		db_map(opened.db, true);
 	}
 	*db_cluster(opened.db) = (struct db_cluster){ m->options.cluster ? m->options.cluster : 1,
 						      m->options.realistic };

@@ -10,6 +10,7 @@
 
 #include <sqlite3.h>
 
+#include "common/db/db_bulk.h"
 #include "common/db/db_schema.h"
 #include "common/db/db_snapshot.h"
 #include "sim/base/job.h"
@@ -161,43 +162,14 @@ static int publish(struct db *memory, const char *path, struct db_error *e)
 	return rc;
 }
 
-/* Drops the triggers that fill the change log. Returns the SQL that restores them (sqlite3_free). */
-static char *drop_change_triggers(sqlite3 *sq)
-{
-	static const char query[] =
-		"SELECT group_concat('DROP TRIGGER ' || name, ';'), group_concat(sql, ';')"
-		" FROM sqlite_schema WHERE type = 'trigger' AND name GLOB 'change_*'";
-	char *drop = NULL, *restore = NULL;
-	sqlite3_stmt *stmt;
-
-	if (sqlite3_prepare_v2(sq, query, -1, &stmt, NULL) == SQLITE_OK &&
-	    sqlite3_step(stmt) == SQLITE_ROW) {
-		drop = sqlite3_mprintf("%s", sqlite3_column_text(stmt, 0));
-		restore = sqlite3_mprintf("%s", sqlite3_column_text(stmt, 1));
-	}
-	sqlite3_finalize(stmt);
-	sqlite3_exec(sq, drop, NULL, NULL, NULL);
-	sqlite3_free(drop);
-	return restore;
-}
-
-/* A new database has no programs to notify and is discarded after an error, so it needs neither a
- * change log nor, unless invalid rows must be undone, a journal. Each foreign key comes from a
- * look-up, and need not be checked again. */
+/* Invalid rows can be skipped only if they can be undone. */
 static int fill(struct bat *bat, struct db *db, unsigned flags, struct db_error *e)
 {
-	sqlite3 *sq = db_sqlite(db);
-	char *triggers = drop_change_triggers(sq);
-	int rc;
+	int rc = db_load_begin(db, flags & IMPORT_SKIP_INVALID, e);
 
-	if (!(flags & IMPORT_SKIP_INVALID))
-		sqlite3_exec(sq, "PRAGMA journal_mode = off", NULL, NULL, NULL);
-	sqlite3_exec(sq, "PRAGMA foreign_keys = 0", NULL, NULL, NULL);
-	rc = write_to(bat, db, true, e);
-	if (!rc && sqlite3_exec(sq, triggers, NULL, NULL, NULL) != SQLITE_OK)
-		rc = db_last_error(db, "Completing the database", e);
-	sqlite3_free(triggers);
-	return rc ? rc : db_forget_changes(db, e);
+	if (!rc)
+		rc = write_to(bat, db, true, e);
+	return rc ? rc : db_load_end(db, e);
 }
 
 static int create(struct bat *bat, const char *path, unsigned flags, struct db_error *e)

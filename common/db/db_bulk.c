@@ -1,0 +1,38 @@
+/* Connection settings for loading and reading a whole configuration. */
+#include "common/db/db_bulk.h"
+
+#include "common/db/db_private.h"
+
+#define CHANGE_TRIGGERS " FROM sqlite_schema WHERE type = 'trigger' AND name GLOB 'change_*'"
+
+int db_load_begin(struct db *db, bool undo, struct db_error *err)
+{
+	struct db_query q = { db, "Preparing to load the database", err, 0 };
+	char *drop = db_query_join(&q, ";", "SELECT 'DROP TRIGGER ' || name" CHANGE_TRIGGERS);
+
+	db->load.triggers = db_query_join(&q, ";", "SELECT sql" CHANGE_TRIGGERS);
+	db->load.no_undo = !undo;
+	db->load.pkid = db->seeded ? 0 : (uint32_t)(prng_u64(&db->prng) >> 33) + 1;
+	db_query_run(&q,
+		     "PRAGMA synchronous = 0; PRAGMA journal_mode = %s; PRAGMA foreign_keys = 0;"
+		     " PRAGMA cache_size = -262144; BEGIN; %s; COMMIT",
+		     undo ? "memory" : "off", drop);
+	sqlite3_free(drop);
+	return q.rc;
+}
+
+int db_load_end(struct db *db, struct db_error *err)
+{
+	struct db_query q = { db, "Completing the database", err, 0 };
+
+	db_query_run(&q, "BEGIN; %s; COMMIT", db->load.triggers);
+	sqlite3_free(db->load.triggers);
+	db->load = (struct db_load){ 0 };
+	return q.rc ? q.rc : db_forget_changes(db, err);
+}
+
+void db_map(struct db *db, bool on)
+{
+	sqlite3_exec(db->sq, on ? "PRAGMA mmap_size = 1073741824" : "PRAGMA mmap_size = 0", NULL,
+		     NULL, NULL);
+}

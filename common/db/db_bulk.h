@@ -1,0 +1,21 @@
+/* db_bulk.h - loading and reading a whole configuration with tens of thousands of devices. */
+#ifndef COMMON_DB_DB_BULK_H
+#define COMMON_DB_DB_BULK_H
+
+#include "common/db/db.h"
+
+/* Between these calls, a new database that has no other connection is written without change logs
+ * and without checking foreign keys, which writers look up anyway. All other constraints apply.
+ * Unless `undo` is set, nothing can be rolled back, so discard the database after any error.
+ * Call both outside a transaction. The connection keeps these settings: reopen or copy the database. */
+int db_load_begin(struct db *db, bool undo, struct db_error *err);
+int db_load_end(struct db *db, struct db_error *err);
+
+/* Maps the file into memory, which makes large reads faster. If another process truncates the file,
+ * a read raises SIGBUS, so turn it off afterwards. Call it outside a transaction. */
+void db_map(struct db *db, bool on);
+
+int db_each_application_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
+			     struct db_error *err);
+
+#endif
