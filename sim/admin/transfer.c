@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <sqlite3.h>
@@ -14,6 +13,7 @@
 #include "sim/base/nearest.h"
 #include "sim/base/output.h"
 #include "sim/base/sheet.h"
+#include "sim/base/progress.h"
 
 static int file_failed(struct db_error *e, const char *path)
 {
@@ -40,30 +40,8 @@ struct import {
 	size_t titles; /* rows before the heading */
 	size_t row;    /* data rows so far */
 	size_t added, changed;
-	bool watched; /* somebody sits at a terminal */
-	bool shown;   /* and sees how far it is */
-	struct timespec begun;
+	struct sim_progress progress;
 };
-
-/* After a second a line on the terminal tells how far it is; nothing of it stays. */
-static void progress(struct import *im)
-{
-	struct timespec now;
-
-	if (!im->watched || im->row % 512)
-		return;
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	if (now.tv_sec - im->begun.tv_sec < 2)
-		return;
-	fprintf(stderr, "\r%zu %s so far", im->row, im->w->kind->plural);
-	im->shown = true;
-}
-
-static void end_progress(const struct import *im)
-{
-	if (im->shown)
-		fputs("\r\033[K", stderr);
-}
 
 static int bad_row(const struct import *im, struct db_error *e, const char *why)
 {
@@ -340,7 +318,7 @@ static int take_rows(struct import *im, struct db_error *e)
 		rc = restore_cells(im, e);
 		if (!rc)
 			rc = take_row(im, e);
-		progress(im);
+		sim_progress_show(&im->progress, "%zu %s so far", im->row, im->w->kind->plural);
 		if (rc)
 			return bad_row(im, e, total ? sheet_total_message : NULL);
 	}
@@ -410,10 +388,9 @@ int work_import(struct work *w, struct db_error *e)
 	/* Of this connection, which is about to touch much of the file. */
 	sqlite3_exec(db_sqlite(w->db), "PRAGMA cache_size = -131072", NULL, NULL, NULL);
 	csv_open(&im.csv, w->in);
-	im.watched = isatty(STDERR_FILENO);
-	clock_gettime(CLOCK_MONOTONIC, &im.begun);
+	im.progress = sim_progress_on(STDERR_FILENO);
 	rc = take_rows(&im, e);
-	end_progress(&im);
+	sim_progress_clear(&im.progress);
 	if (ferror(w->in))
 		rc = file_failed(e, import_path(w));
 	csv_close(&im.csv);

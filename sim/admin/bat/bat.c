@@ -3,21 +3,9 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <sqlite3.h>
-
-#define PROGRESS_DELAY_MS    500
-#define PROGRESS_INTERVAL_MS 200
-
-static int64_t now_ms(void)
-{
-	struct timespec now;
-
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
 
 struct bat *bat_new(void)
 {
@@ -27,8 +15,7 @@ struct bat *bat_new(void)
 		abort();
 	bat->memory = sim_memory_new();
 	bat->input = json_pack("{s:[], s:[], s:[]}", "ignored_files", "ignored_columns", "remarks");
-	bat->terminal = isatty(STDERR_FILENO);
-	bat->shown_ms = now_ms() + PROGRESS_DELAY_MS - PROGRESS_INTERVAL_MS;
+	bat->progress = sim_progress_on(STDERR_FILENO);
 	return bat;
 }
 
@@ -80,21 +67,10 @@ bool bat_modified(const struct bat *bat)
 
 void bat_progress(struct bat *bat, const char *doing, size_t done, size_t total)
 {
-	if (!bat->terminal || done % 64 || now_ms() - bat->shown_ms < PROGRESS_INTERVAL_MS)
-		return;
-	bat->shown_ms = now_ms();
-	bat->shown = true;
 	if (total)
-		fprintf(stderr, "\rImporting %s: %zu of %zu\033[K", doing, done, total);
+		sim_progress_show(&bat->progress, "Importing %s: %zu of %zu", doing, done, total);
 	else
-		fprintf(stderr, "\rReading %.40s: %zu rows\033[K", doing, done);
-}
-
-void bat_progress_end(struct bat *bat)
-{
-	if (bat->shown)
-		fputs("\r\033[K", stderr);
-	bat->shown = false;
+		sim_progress_show(&bat->progress, "Reading %.40s: %zu rows", doing, done);
 }
 
 int bat_each(struct bat *bat, enum bat_file file,
@@ -263,7 +239,7 @@ int bat_write(struct bat *bat, struct admin *admin, unsigned flags, struct db_er
 	json_object_update_new(bat->report, after);
 	json_decref(before);
 	json_decref(used);
-	bat_progress_end(bat);
+	sim_progress_clear(&bat->progress);
 	json_decref(admin->known_keys);
 	admin->known_keys = NULL;
 	bat->admin = NULL;

@@ -6,6 +6,7 @@
 
 #include "sim/admin/bat/bat.h"
 #include "sim/base/data.h"
+#include "sim/base/progress.h"
 
 #define BAT_KEY_SIZE  128
 #define BAT_VALUE_MAX 255 /* bytes in a cell that is not free text */
@@ -155,9 +156,7 @@ struct bat {
 	struct db_error cause;
 	json_t *input;		      /* the parts of the report that reading produces */
 	struct db_error unrecognized; /* about the first optional file without a heading */
-	bool terminal;		      /* show progress */
-	int64_t shown_ms;
-	bool shown;
+	struct sim_progress progress;
 
 	/* Of one bat_write. The JSON objects serve as hash tables. */
 	struct admin *admin;
@@ -180,7 +179,6 @@ struct bat {
 
 /* Shows the progress on a terminal, at most five times a second. total is 0 if it is unknown. */
 void bat_progress(struct bat *bat, const char *doing, size_t done, size_t total);
-void bat_progress_end(struct bat *bat);
 /* Calls `each` for all rows of a file type. */
 int bat_each(struct bat *bat, enum bat_file file,
 	     int (*each)(struct bat *bat, struct bat_row *row, struct db_error *e),

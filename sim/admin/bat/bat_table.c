@@ -498,6 +498,6 @@ int bat_read(struct bat *bat, FILE *in, const char *name, const struct admin_kin
 	if (ferror(in))
 		rc = db_error_set(e, DB_EINPUT, "%.100s: %s.", r.name, strerror(errno));
 	csv_close(&r.csv);
-	bat_progress_end(bat);
+	sim_progress_clear(&bat->progress);
 	return rc;
 }
