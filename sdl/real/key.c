@@ -11,6 +11,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
+#include "sdl/deferred_keys.h"
 #include "sdl/real/host.h"
 
 #define PATH_SIZE 512
@@ -67,6 +68,8 @@ int key_of_user(const struct sdl_real *r, const char *name, struct key_pair *pai
 			 path);
 		return -1;
 	}
+	if (*r->keys && sdl_real_keys_create(r->keys, name, why, why_size))
+		return -1;
 	snprintf(path, sizeof(path), "%s/users/%s.key", r->keys, name);
 	if (*r->keys && key_name_is_sound(name) && !key_read_pair(path, pair))
 		return 0;

@@ -5,6 +5,7 @@
  *	users/NAME.pub			the public key of a user
  *	users/NAME.key			his pair, if it was not made into a file of its own
  *	relay/NAME.key, relay/NAME.pub	a user's relay key (sdl/remote.h)
+ *	deferred			the users whose keys are created on demand (key_deferred.c)
  *	known/HEX			whose public key that is: NAME, or /node/N
  *
  * In a file with a pair the public key is the first line and the secret one the second, as Z85. Files
@@ -21,6 +22,7 @@
 #include <unistd.h>
 #include <zmq.h>
 
+#include "sdl/deferred_keys.h"
 #include "sdl/real/host.h"
 #include "sdl/remote.h"
 
@@ -121,6 +123,10 @@ static int look(const char *dir, enum sdl_key_kind kind, const char *name, struc
 bool sdl_real_key_look(const char *dir, enum sdl_key_kind kind, const char *name,
 		       struct sdl_key *key)
 {
+	char why[PATH_SIZE];
+
+	if (kind == SDL_KEY_USER)
+		sdl_real_keys_create(dir, name, why, sizeof(why));
 	return key_name_is_sound(name) && !look(dir, kind, name, key);
 }
 
@@ -289,7 +295,7 @@ static int store(const char *dir, enum sdl_key_kind kind, const char *name, cons
 			name, SDL_IDENTITY_MAX);
 		return -1;
 	}
-	renewed = sdl_real_key_look(dir, kind, name, &old);
+	renewed = !look(dir, kind, name, &old);
 	path_of(path, dir, kind, name, "key");
 	if (make_dirs(dir, kind, why, why_size) || make(&m, why, why_size))
 		return -1;
@@ -308,6 +314,8 @@ static int store(const char *dir, enum sdl_key_kind kind, const char *name, cons
 int sdl_real_key_make(const char *dir, enum sdl_key_kind kind, const char *name, const char *file,
 		      char *why, size_t why_size)
 {
+	if (kind == SDL_KEY_USER && sdl_real_keys_create(dir, name, why, why_size))
+		return -1;
 	return store(dir, kind, name, file, true, why, why_size);
 }
 
@@ -337,7 +345,7 @@ static int ensure(const char *dir, enum sdl_key_kind kind, const char *name, cha
 {
 	struct sdl_key key;
 
-	return sdl_real_key_look(dir, kind, name, &key)
+	return key_name_is_sound(name) && !look(dir, kind, name, &key)
 		       ? 0
 		       : store(dir, kind, name, NULL, false, why, why_size);
 }

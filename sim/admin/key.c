@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
+#include "sdl/deferred_keys.h"
 #include "sdl/real.h"
 #include "sim/base/output.h"
 #include "sim/host/host.h"
@@ -57,6 +58,15 @@ int admin_key_table(struct admin *a, struct db_error *err)
 		rc = db_last_error(a->db, "Listing the keys", err);
 	sqlite3_finalize(l.stmt);
 	return rc ? rc : admin_usercert_table(a, err);
+}
+
+int admin_userkey_create(struct admin *a, const char *user, struct db_error *err)
+{
+	char why[512];
+
+	if (*a->keys && sdl_real_keys_create(a->keys, user, why, sizeof(why)))
+		return db_error_set(err, DB_EIO, "Cannot create the keys: %s.", why);
+	return 0;
 }
 
 int admin_key_directory(const struct admin *a, struct db_error *err)

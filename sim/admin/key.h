@@ -7,6 +7,8 @@
 
 /* The keys that there are, as a table of this connection: temp.rehomekey. a->keys is the directory. */
 int admin_key_table(struct admin *a, struct db_error *err);
+/* Creates the user's deferred key, or all of them for NULL, so that admin_key_table finds it. */
+int admin_userkey_create(struct admin *a, const char *user, struct db_error *err);
 /* Refuses when nobody has said where they are. */
 int admin_key_directory(const struct admin *a, struct db_error *err);
 /* Finds a user of either type; DB_ENOTFOUND. */

@@ -297,6 +297,11 @@ static int open_database(struct work *w, struct db_error *e)
 	if (!rc && w->kind &&
 	    (w->kind->add == admin_userkey_add || w->kind->add == admin_nodekey_add))
 		rc = admin_key_directory(&w->admin, e);
+	if (!rc && w->kind && w->kind->add == admin_userkey_add) {
+		const bool one = w->operation->writes || w->operation->run == work_show;
+
+		rc = admin_userkey_create(&w->admin, one && w->words_n ? w->words[0] : NULL, e);
+	}
 	return rc ? rc : admin_key_table(&w->admin, e);
 }
 

@@ -16,6 +16,9 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+#include "common/db/db_bulk.h"
+#include "sdl/deferred_keys.h"
 #include "sdl/log_file.h"
 #include "sdl/real.h"
 #include "sim/clock/rate.h"
@@ -26,6 +29,8 @@
 #define STOPS_NS    100000000 /* how often stops that nobody ordered are looked for */
 #define OWN_RECORD  (1u << 20)
 #define TIMER_EVENT UINT64_MAX
+
+#define EAGER_KEYS_MAX 500 /* with more users, the keys of end users are created on demand */
 
 struct host_real *host_real_of(const struct sim_host *host)
 {
@@ -169,6 +174,32 @@ static void real_destroy(struct sim_host *host)
 	free(r);
 }
 
+static int create_key(void *dir, const char *user)
+{
+	char why[512];
+
+	sdl_real_keys_create(dir, user, why, sizeof(why));
+	return 0;
+}
+
+/* Applications that contain an older libcti read their key files without creating them. */
+static int defer_keys(const struct sim_host_options *o, char *dir, struct sim_error *err)
+{
+	const struct sim_topology *t = o->topology;
+	const char **names = checked_calloc(t->users_n, sizeof(*names));
+	char why[512];
+	int result;
+
+	for (size_t i = 0; i < t->users_n; i++)
+		names[i] = t->users[i].name;
+	result = sdl_real_keys_defer(dir, names, t->users_n, why, sizeof(why));
+	free(names);
+	if (result)
+		return sim_fail(err, SIM_UNKNOWN, "%s", why);
+	db_each_application_user(o->db, create_key, dir, NULL);
+	return 0;
+}
+
 /* Of all nodes, and of the users whom the cluster comes up with (GRP-06); who is added later gets his
  * from the administrator. A user whose name cannot be a key's has none. */
 static int make_keys(const struct sim_host_options *o, bool users, struct sim_error *err)
@@ -186,6 +217,8 @@ static int make_keys(const struct sim_host_options *o, bool users, struct sim_er
 			return sim_fail(err, SIM_UNKNOWN, "%s", why);
 	if (sdl_real_key_for_node(dir, SIM_NODE_PHONES, why, sizeof(why)))
 		return sim_fail(err, SIM_UNKNOWN, "%s", why);
+	if (users && o->db && t->users_n > EAGER_KEYS_MAX)
+		return defer_keys(o, dir, err);
 	for (size_t i = 0; users && i < t->users_n; i++)
 		sdl_real_key_for_user(dir, t->users[i].name, why, sizeof(why));
 	return 0;

@@ -12,6 +12,7 @@
 #include <unistd.h>
 #include <arpa/inet.h>
 
+#include "sdl/deferred_keys.h"
 #include "sdl/real.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/suite.h"
@@ -119,6 +120,35 @@ START_TEST(grp_06_a_client_does_not_talk_to_a_server_with_another_key)
 	peer_expect(&app, "down", NULL);
 	peer_never(&server, "accepted", NULL, 200);
 	stop_both(&server, &app);
+}
+END_TEST
+
+static void *look_up_key(void *key)
+{
+	return sdl_real_key_look(keys, SDL_KEY_USER, "acd", key) ? key : NULL;
+}
+
+START_TEST(a_deferred_key_is_created_once_by_concurrent_callers_and_stays_removed)
+{
+	static const char *const users[] = { "a/b", "ac", "acd", "acd2" };
+	struct sdl_key found[8];
+	pthread_t threads[8];
+
+	ck_assert_int_eq(sdl_real_keys_defer(keys, users, 4, why, sizeof(why)), 0);
+	for (int i = 0; i < 8; i++)
+		ck_assert_int_eq(pthread_create(&threads[i], NULL, look_up_key, &found[i]), 0);
+	for (int i = 0; i < 8; i++) {
+		void *key;
+
+		pthread_join(threads[i], &key);
+		ck_assert_ptr_nonnull(key);
+		ck_assert_str_eq(found[i].public_key, found[0].public_key);
+	}
+	shell("test $(ls %s/known | wc -l) = 3", keys);
+	ck_assert_int_eq(sdl_real_key_remove(keys, SDL_KEY_USER, "acd", why, sizeof(why)), 0);
+	ck_assert_int_eq(sdl_real_keys_create(keys, NULL, why, sizeof(why)), 0);
+	ck_assert_ptr_null(look_up_key(&found[0]));
+	shell("test $(ls %s/known | wc -l) = 4", keys);
 }
 END_TEST
 
@@ -314,6 +344,9 @@ int main(int argc, char **argv)
 				tear_down),
 		SUITE_CASE_WITH(keys_are_files_of_their_owner_alone_and_are_made_once, setup,
 				tear_down),
+		SUITE_CASE_WITH(
+			a_deferred_key_is_created_once_by_concurrent_callers_and_stays_removed,
+			setup, tear_down),
 		SUITE_CASE_WITH(both_ends_of_an_encrypted_link_prove_their_nodes, setup, tear_down),
 		SUITE_CASE_WITH(a_program_with_the_key_of_another_node_gets_no_link, setup,
 				tear_down),

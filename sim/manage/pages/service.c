@@ -147,7 +147,10 @@ static bool prepare_kind(struct page *p)
 {
 	struct db_error e = { 0 };
 
-	if (!p->kind || !strstr(p->kind->from, "temp.rehomekey") || !admin_key_table(p->admin, &e))
+	if (!p->kind || !strstr(p->kind->from, "temp.rehomekey"))
+		return true;
+	if ((p->kind->add != admin_userkey_add || !admin_userkey_create(p->admin, NULL, &e)) &&
+	    !admin_key_table(p->admin, &e))
 		return true;
 	page_fail_db(p, &e);
 	return false;
