@@ -95,7 +95,7 @@ static int on_numbers(struct sdl_process *self, const struct sdl_signal *sig)
 	done.ok = res->result == DB_RESULT__DB_OK;
 	done.text = res->text;
 	if (done.ok && res->more) {
-		da_load_keep(da, res);
+		da_load_keep(da, sig);
 		return LOADING;
 	}
 	if (done.ok) /* else what is known stays: better old numbers than none */

@@ -28,7 +28,7 @@ void da_ask_forward(void *arg, const char *dn, const char *partition);
 void da_tell_others(struct sdl_process *self, uint16_t number, const void *msg);
 
 /* ---- loading (da_load.c) --------------------------------------------------------------------- */
-void da_load_keep(struct da *da, const DbNumbersRes *page);
+void da_load_keep(struct da *da, const struct sdl_signal *page);
 /* Replaces the dial plan with the kept pages and the last one. */
 void da_load_apply(struct sdl_process *self, const DbNumbersRes *last);
 void da_load_discard(struct da *da);

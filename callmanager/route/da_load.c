@@ -5,7 +5,11 @@
 #include "callmanager/route/outside_phones.h"
 #include "callmanager/route/trunk_plan.h"
 
+#include <string.h>
 #include <utlist.h>
+
+#include "common/base/checked.h"
+#include "common/msg/codec.h"
 
 /* Pages are kept packed, which takes a fraction of the memory of the message structures. */
 struct da_page {
@@ -14,13 +18,12 @@ struct da_page {
 	uint8_t packed[];
 };
 
-void da_load_keep(struct da *da, const DbNumbersRes *page)
+void da_load_keep(struct da *da, const struct sdl_signal *page)
 {
-	struct da_page *kept = malloc(sizeof *kept + db_numbers_res__get_packed_size(page));
+	struct da_page *kept = checked_calloc(1, sizeof *kept + page->packed_len);
 
-	if (!kept)
-		abort();
-	kept->size = db_numbers_res__pack(page, kept->packed);
+	kept->size = page->packed_len;
+	memcpy(kept->packed, page->packed, kept->size);
 	DL_APPEND(da->pages, kept);
 }
 
@@ -37,6 +40,25 @@ static void apply_page(struct sdl_process *self, const DbNumbersRes *page)
 	cm_trunk_plan_load(cm_context(self)->trunk_plan, self, page);
 }
 
+/* Not sdl_unpack(), which would keep all pages unpacked until the handler returns. */
+static void apply_kept(struct sdl_process *self, const struct da_page *kept)
+{
+	_Alignas(8) uint8_t memory[SDL_FRAME_MAX];
+	struct msg_space space = { memory, memory + sizeof memory };
+	DbNumbersRes *page = msg_codecs[SIG_DbNumbersRes].unpack(kept->packed,
+								 kept->packed + kept->size, &space);
+
+	if (page) {
+		apply_page(self, page);
+		return;
+	}
+	page = db_numbers_res__unpack(NULL, kept->size, kept->packed);
+	if (!page)
+		abort();
+	apply_page(self, page);
+	db_numbers_res__free_unpacked(page, NULL);
+}
+
 void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 {
 	const struct da *da = sdl_data(self);
@@ -45,14 +67,8 @@ void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 	cm_hunt_plan_load_begin(cm_context(self)->hunt_plan);
 	cm_outside_load_begin(self);
 	cm_trunk_plan_load_begin(cm_context(self)->trunk_plan);
-	for (const struct da_page *kept = da->pages; kept; kept = kept->next) {
-		DbNumbersRes *page = db_numbers_res__unpack(NULL, kept->size, kept->packed);
-
-		if (!page)
-			abort();
-		apply_page(self, page);
-		db_numbers_res__free_unpacked(page, NULL);
-	}
+	for (const struct da_page *kept = da->pages; kept; kept = kept->next)
+		apply_kept(self, kept);
 	apply_page(self, last);
 	cm_registry_load_end(da->registry);
 	cm_hunt_plan_load_end(cm_context(self)->hunt_plan);

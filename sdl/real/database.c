@@ -13,8 +13,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/db/db.h"
 #include "common/msg/address.h"
+#include "sdl/prepared.h"
 #include "sdl/real/host.h"
+
+#define BATCH_MAX 128 /* requests for devices in one read transaction */
 
 struct job {
 	struct job *next;
@@ -74,30 +78,35 @@ static void announce(struct sdl_real *r)
 		abort(); /* an eventfd takes it, unless the program is broken */
 }
 
-static bool emit(void *arg, uint16_t number, const void *msg)
+static void emit_packed(struct emitter *to, uint16_t number, const uint8_t *bytes, uint32_t len)
 {
-	struct emitter *to = arg;
 	struct database *d = &to->real->database;
 	struct sdl_envelope e = to->head;
-	uint8_t *bytes = malloc(SDL_SIGNAL_MAX);
 
-	if (!bytes)
-		abort();
-	int64_t len = sdl_pack(number, msg, bytes, SDL_SIGNAL_MAX);
-	if (len < 0) {
-		free(bytes);
-		return false;
-	}
 	e.number = number;
-	e.len = (uint32_t)len;
+	e.len = len;
 	e.bytes = bytes;
 	struct job *j = job_new(&e);
-	free(bytes);
 	pthread_mutex_lock(&d->lock);
 	push(&d->answered, &d->answered_last, j);
 	pthread_mutex_unlock(&d->lock);
-	announce(to->real);
-	return true;
+	if (number != SIG_DbDeviceRes) /* see serve_devices */
+		announce(to->real);
+}
+
+static bool emit(void *to, uint16_t number, const void *msg)
+{
+	uint8_t bytes[SDL_SIGNAL_MAX];
+	int64_t len = sdl_pack(number, msg, bytes, sizeof(bytes));
+
+	if (len >= 0)
+		emit_packed(to, number, bytes, (uint32_t)len);
+	return len >= 0;
+}
+
+static void emit_numbers(void *to, const uint8_t *page, uint32_t len)
+{
+	emit_packed(to, SIG_DbNumbersRes, page, len);
 }
 
 static void serve(struct sdl_real *r, void *resource, const struct job *j)
@@ -117,8 +126,31 @@ static void serve(struct sdl_real *r, void *resource, const struct job *j)
 	struct sdl_signal sig = {
 		.to = q->to, .from = q->from, .number = q->number, .tag = q->tag, .msg = msg
 	};
-	j->type->serve(resource, &sig, &to.answer);
+	if (q->number != SIG_DbNumbersReq || !r->options->run_dir ||
+	    !sdl_prepared_read(r->options->run_dir, resource, emit_numbers, &to))
+		j->type->serve(resource, &sig, &to.answer);
 	protobuf_c_message_free_unpacked(msg, NULL);
+}
+
+/* Serves a list of requests, and wakes the program once. It then handles the registrations in one
+ * turn, and announces them to each peer in one frame. */
+static void serve_devices(struct sdl_real *r, struct db *db, struct job *j)
+{
+	const bool shared = j->next && db_read_begin(db, NULL) == 0;
+
+	for (struct job *next; j; j = next) {
+		next = j->next;
+		serve(r, db, j);
+		free(j);
+	}
+	if (shared)
+		db_read_end(db);
+	announce(r);
+}
+
+static bool asks_device(const struct job *j)
+{
+	return j && j->envelope.number == SIG_DbDeviceReq;
 }
 
 static void look_for_changes(struct sdl_real *r, void *resource)
@@ -155,12 +187,19 @@ static void *work(struct sdl_real *r, void *resource)
 
 	pthread_mutex_lock(&d->lock);
 	while (!d->stop) {
-		struct job *j;
+		struct job *j = NULL, *last = NULL;
 
 		if (d->damage != damage && res->damage)
 			res->damage(resource, damage = d->damage);
-		j = pop(&d->asked, &d->asked_last);
+		for (int n = 0; n < BATCH_MAX && asks_device(d->asked); n++)
+			push(&j, &last, pop(&d->asked, &d->asked_last));
 		if (j) {
+			last->next = NULL;
+			pthread_mutex_unlock(&d->lock);
+			resource = selected(res, resource);
+			serve_devices(r, resource, j);
+			pthread_mutex_lock(&d->lock);
+		} else if ((j = pop(&d->asked, &d->asked_last))) {
 			pthread_mutex_unlock(&d->lock);
 			resource = selected(res, resource);
 			serve(r, resource, j);

@@ -6,6 +6,7 @@
  * goes is in a copy, made when the first does. */
 #include "sim/host/activation.h"
 
+#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -198,7 +199,8 @@ static int came(struct sim_host *host, const struct db_device *d, const struct p
 
 	if (!sim_reading_device(&r, d, &now))
 		return 0;
-	if (place && sim_device_simulated(&host->live->devices[place->at]))
+	if (json_object_del(host->groupless, now.name) < 0 && place &&
+	    sim_device_simulated(&host->live->devices[place->at]))
 		unplug(host, now.name);
 	if (!sim_device_simulated(&now))
 		sim_wiring_forget(host, now.name);
@@ -226,6 +228,7 @@ static void went(struct sim_host *host, const struct place *place)
 	if (sim_device_simulated(d))
 		unplug(host, d->name);
 	sim_wiring_forget(host, d->name);
+	json_object_del(host->groupless, d->name);
 	d->name = NULL;
 }
 
@@ -297,7 +300,8 @@ static int follow_device(struct sim_host *host, const char *name, const struct p
 			.digest_user = d.outside_user,
 		};
 
-		if (!is_known(topology_of(host), &now, place->at))
+		if (!is_known(topology_of(host), &now, place->at) ||
+		    (d.group.n_members && json_object_get(host->groupless, name)))
 			rc = came(host, &d, place, err);
 		else
 			follow_line(host, &d, place);
@@ -464,6 +468,10 @@ static int follow_objects(struct sim_host *host, struct sim_error *err)
 	if (db_changes_since(db, host->change, collect, &changes, &e) < 0)
 		return unreadable(&e, err);
 	host->groups_stale = host->groups_stale || changes.groups;
+	if (changes.groups || changes.pools)
+		for (void *i = json_object_iter(host->groupless); i;
+		     i = json_object_iter_next(host->groupless, i))
+			add_name(&changes.devices, json_object_iter_key(i));
 	if (changes.nodes)
 		rc = follow_nodes(host, err);
 	if (!rc && changes.users)

@@ -9,6 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
+#include "sim/base/progress.h"
 #include "sim/topology/topology.h"
 #include "sim/host/door.h"
 #include "sim/host/history.h"
@@ -112,28 +113,47 @@ static size_t count_away(struct sim_host *host, const size_t *expected, int64_t 
 	return away;
 }
 
+size_t sim_phones_counted(struct sim_host *host, int64_t deadline_ns, int64_t patience_ns,
+			  struct sim_progress *progress)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	size_t expected[SIM_TOPOLOGY_NODES + 1] = { 0 }, least = SIZE_MAX, away;
+
+	for (size_t i = 0; i < t->devices_n; i++)
+		if (sim_device_simulated(&t->devices[i]))
+			expected[home_of(t, &t->devices[i])]++;
+	while ((away = count_away(host, expected, deadline_ns))) {
+		const int64_t now = sim_host_now(host);
+
+		if (away < least && patience_ns) {
+			least = away;
+			deadline_ns = now + patience_ns;
+		}
+		sim_progress_show(progress, "Waiting for %zu phones to register", away);
+		if (now >= deadline_ns || sim_host_interrupted(host) ||
+		    sim_host_until(host, NULL, NULL, now + (patience_ns ? POLL_NS / 4 : POLL_NS)) ==
+			    SIM_BROKEN)
+			break;
+	}
+	return away;
+}
+
 size_t sim_phones_home(struct sim_host *host, struct sim_history *history, int64_t deadline_ns)
 {
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	struct homes h = { .topology = t,
 			   .history = history,
 			   .home = calloc(t->devices_n + 1, sizeof(bool)) };
-	size_t expected[SIM_TOPOLOGY_NODES + 1] = { 0 };
 
 	if (!h.home)
 		abort();
 	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
 		if (sim_device_simulated(d) && home_of(t, d) > 0) {
 			roster_add(&devices, &h.by_name, (const void *)&d);
-			expected[home_of(t, d)]++;
 			h.missing++;
 		}
 	if (sim_host_until(host, all_home, &h, deadline_ns) == SIM_DONE && h.missing)
-		while ((h.missing = count_away(host, expected, deadline_ns)) &&
-		       sim_host_now(host) < deadline_ns && !sim_host_interrupted(host))
-			if (sim_host_until(host, NULL, NULL, sim_host_now(host) + POLL_NS) ==
-			    SIM_BROKEN)
-				break;
+		h.missing = sim_phones_counted(host, deadline_ns, 0, NULL);
 	roster_free(&h.by_name);
 	free(h.home);
 	return h.missing;

@@ -1,21 +1,24 @@
 #include "sim/host/host_private.h"
 
 #include <assert.h>
+#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "callmanager/base/callmanager.h"
+#include "callmanager/base/process.h"
 #include "common/base/srst.h"
 #include "common/db/db_replica.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/database.h"
+#include "sdl/prepared.h"
 #include "sdl/real.h"
 #include "sim/host/collector_private.h"
 #include "sim/host/replication.h"
 #include "sim/host/wiring.h"
-#include "sim/topology/topology.h"
+#include "sim/topology/topology_bulk.h"
 
 const char *sim_state_name(enum sim_state state)
 {
@@ -53,6 +56,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	host->ops = ops;
 	host->options = *options;
 	host->replication = sim_replication_new();
+	host->groupless = json_object();
 	host->options.realistic |= t->realistic;
 	if (host->options.speed < 1)
 		host->options.speed = 1;
@@ -89,6 +93,7 @@ void sim_host_free(struct sim_host *host)
 	sim_wan_free(host);
 	free(host->network.barriers);
 	sim_wiring_free(host);
+	json_decref(host->groupless);
 	sim_host_points_free(host);
 	sim_host_outside_free(host);
 	sim_topology_destroy(&host->live);
@@ -347,6 +352,10 @@ void sim_host_plug(struct sim_host *host, struct sim_program *program, const str
 		group[i] = (uint32_t)sim_topology_node(t, g->nodes[i]);
 	plug.group = group;
 	plug.n_group = g ? g->nodes_n : 0;
+	if (plug.n_group)
+		json_object_del(host->groupless, d->name);
+	else
+		json_object_set_new(host->groupless, d->name, json_true());
 	plug.has_sip = plug.has_enbloc = plug.has_udp = true;
 	plug.sip = d->sip;
 	plug.enbloc = d->enbloc;
@@ -484,7 +493,7 @@ static void catch_up(struct sim_host *host)
 
 	if (sim_host_replicate(host, &err) < 0)
 		sim_host_note(host, "not_done replication: %s", err.text);
-	if (host->plug)
+	if (host->plug && !host->plug_held)
 		plug_phones(host);
 	if (host->restart)
 		sim_host_restart(host);
@@ -558,16 +567,28 @@ static int not_met(struct sim_host *host, const struct sim_program *late, struct
 
 int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)
 {
+	const bool large = !host->ops->is_virtual && sim_topology_is_large(host->options.topology);
+	struct sdl_prepared numbers = { .run_dir = host->options.dir, .server = &cm_db };
 	int64_t begun = sim_host_now(host);
 	struct sim_program *p;
 	enum sim_until until;
 
+	if (large)
+		sdl_prepared_begin(&numbers);
 	for (size_t i = 0; i < host->programs_n; i++)
-		if (sim_host_start(host, &host->programs[i], err) < 0)
+		if (sim_host_start(host, &host->programs[i], err) < 0) {
+			sdl_prepared_end(&numbers);
 			return -1;
+		}
+	/* Otherwise thousands of phones would register with their backups first, and then move. */
+	host->plug_held = large;
 	until = sim_host_until(host, all_ready, host, deadline_ns);
 	if (until == SIM_DONE)
 		until = host->broken ? SIM_BROKEN : sim_host_meet(host, deadline_ns);
+	host->plug_held = false;
+	sdl_prepared_end(&numbers);
+	if (large && until == SIM_DONE)
+		plug_phones(host);
 	host->pace.ready_ns = sim_host_now(host) - begun;
 	if (until == SIM_DONE && sim_host_start_apps(host, deadline_ns, err) < 0)
 		return -1;

@@ -144,7 +144,10 @@ struct sim_host {
 	size_t live_room;
 	bool groups_stale;
 	int64_t change;
-	bool plug; /* the phones program has become ready: its phones are to be plugged in */
+	bool plug;	/* the phones program has become ready: its phones are to be plugged in */
+	bool plug_held; /* ... but not before all servers are in service */
+	/* A set of the phones that could not be plugged in, because their groups were empty. */
+	struct json_t *groupless;
 	OutsidePlug *outside[OUTSIDE_PEERS_MAX]; /* outside.c; the rest are NULL */
 	sim_listener *listener;
 	void *listener_arg;

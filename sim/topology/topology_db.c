@@ -8,7 +8,9 @@
 #include "common/base/e164.h"
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
+#include "common/db/db_bulk.h"
 #include "common/db/db_name.h"
+#include "sim/topology/topology_bulk.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
@@ -177,7 +179,8 @@ static int add_device(void *arg, struct db_error *e)
 	return db_add_device(add->db, add->spec, e);
 }
 
-static int fill_devices(const struct sim_topology *t, struct db *db, struct db_error *e)
+static int fill_devices(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
+			struct db_error *e)
 {
 	for (size_t i = 0; i < t->devices_n; i++) {
 		const struct sim_device *d = &t->devices[i];
@@ -195,9 +198,10 @@ static int fill_devices(const struct sim_topology *t, struct db *db, struct db_e
 		};
 		struct addition add = { db, &spec };
 
+		sim_progress_show(bulk, "Storing devices: %zu of %zu", i, t->devices_n);
 		/* sim_topology_check has warned of a name that differs from another only in case. */
 		if (add_device(&add, e) < 0 &&
-		    (strcmp(e->key, "RH_DEVICE_CASE") != 0 ||
+		    (bulk || strcmp(e->key, "RH_DEVICE_CASE") != 0 ||
 		     db_with_released_names(db, add_device, &add, e) < 0))
 			return -1;
 		for (size_t k = 0; k < d->lines_n; k++)
@@ -207,7 +211,8 @@ static int fill_devices(const struct sim_topology *t, struct db *db, struct db_e
 	return 0;
 }
 
-static int fill_users(const struct sim_topology *t, struct db *db, struct db_error *e)
+static int fill_users(const struct sim_topology *t, struct db *db, struct sim_progress *bulk,
+		      struct db_error *e)
 {
 	for (size_t i = 0; i < t->users_n; i++) {
 		const struct sim_user *u = &t->users[i];
@@ -217,6 +222,7 @@ static int fill_users(const struct sim_topology *t, struct db *db, struct db_err
 					     .password = u->password,
 					     .cost = DB_COST_MINIMAL };
 
+		sim_progress_show(bulk, "Storing users: %zu of %zu", i, t->users_n);
 		if (db_add_user(db, &spec, e) < 0)
 			return -1;
 		for (size_t k = 0; k < u->groups_n; k++)
@@ -251,7 +257,9 @@ static int fill_parameters(const struct sim_topology *t, struct db *db, struct d
 	return 0;
 }
 
-int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err)
+/* bulk is set during a bulk load, which cannot continue after a failed write. */
+static int fill(const struct sim_topology *topology, struct db *db, struct sim_progress *bulk,
+		struct sim_error *err)
 {
 	struct db_error e = { 0 };
 	int line = 0;
@@ -259,7 +267,7 @@ int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct
 	if (db_begin(db, &e) < 0)
 		return broken(topology, &e, err);
 	if (fill_nodes(topology, db, &e) < 0 || fill_dial_plan(topology, db, &e, &line) < 0 ||
-	    fill_devices(topology, db, &e) < 0 || fill_users(topology, db, &e) < 0 ||
+	    fill_devices(topology, db, bulk, &e) < 0 || fill_users(topology, db, bulk, &e) < 0 ||
 	    topology_fill_digest_users(topology, db, &e) < 0 ||
 	    topology_fill_records(topology, TOPOLOGY_AFTER_DEVICES, db, &e, &line) < 0 ||
 	    fill_parameters(topology, db, &e) < 0) {
@@ -271,6 +279,34 @@ int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct
 	if (db_commit(db, &e) < 0 || db_forget_changes(db, &e) < 0)
 		return broken(topology, &e, err);
 	return 0;
+}
+
+int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err)
+{
+	return fill(topology, db, NULL, err);
+}
+
+bool sim_topology_is_large(const struct sim_topology *topology)
+{
+	return topology->devices_n + topology->users_n > SIM_TOPOLOGY_LARGE;
+}
+
+bool sim_topology_bulk_load(const struct sim_topology *topology, const char *path,
+			    struct sim_progress *progress)
+{
+	struct db_error e = { 0 };
+	struct sim_error err;
+	struct db *db;
+	bool loaded;
+
+	if (db_create(&db, path, &e) < 0)
+		return false;
+	loaded = db_load_begin(db, false, &e) == 0 && fill(topology, db, progress, &err) == 0 &&
+		 db_load_end(db, &e) == 0;
+	db_close(&db);
+	if (!loaded)
+		remove(path);
+	return loaded;
 }
 
 int sim_topology_override(const struct sim_topology *topology, struct db *db,

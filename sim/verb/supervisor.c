@@ -20,6 +20,7 @@
 #include "sim/host/run_dir.h"
 #include "sim/host/history.h"
 #include "sim/host/home.h"
+#include "sim/topology/topology_bulk.h"
 #include "sim/verb/listen.h"
 #include "sim/verb/outside_state.h"
 #include "sim/verb/sip_hint.h"
@@ -41,6 +42,7 @@ struct supervisor {
 	int held;	  /* the file that it runs on, locked; -1 = its own */
 	int64_t ready_ns; /* how long readiness took */
 	size_t away;	  /* phones that are not registered yet */
+	struct sim_progress progress;
 };
 
 /* What the supervisor tells the command that started it: readiness, or why not. */
@@ -54,21 +56,30 @@ struct report {
 	char port_errors[2048]; /* the warning about SIP ports that are not open, or "" */
 };
 
-struct db *sim_database_make(const char *dir, const struct sim_topology *topology,
-			     struct sim_error *err)
+static struct db *make_database(const char *dir, const struct sim_topology *topology,
+				struct sim_progress *progress, struct sim_error *err)
 {
 	struct db_error e = { 0 };
 	char path[256];
 	struct db *db;
+	bool loaded;
 
 	snprintf(path, sizeof(path), "%s/cluster.db", dir);
-	if (db_create(&db, path, &e) < 0) {
+	loaded =
+		sim_topology_is_large(topology) && sim_topology_bulk_load(topology, path, progress);
+	if ((loaded ? db_open(&db, path, DB_READ_WRITE, &e) : db_create(&db, path, &e)) < 0) {
 		sim_fail_db(err, path, &e);
 		return NULL;
 	}
-	if (sim_topology_fill(topology, db, err) < 0)
+	if (!loaded && sim_topology_fill(topology, db, err) < 0)
 		db_close(&db);
 	return db;
+}
+
+struct db *sim_database_make(const char *dir, const struct sim_topology *topology,
+			     struct sim_error *err)
+{
+	return make_database(dir, topology, &(struct sim_progress){ 0 }, err);
 }
 
 /* The run directory's database is the file itself; while the cluster runs no other one may have it. */
@@ -121,10 +132,13 @@ static int owner_open(const char *pid, struct sim_error *err)
 /* Whoever has a cluster may call at once. */
 static void wait_phones(struct supervisor *s)
 {
+	const int64_t wait_ns = HOME_NS + sim_host_slack(s->host, NULL);
+	const int64_t deadline_ns = sim_host_now(s->host) + wait_ns;
 	struct sim_history *history = sim_history_new(s->host);
-	int64_t wait_ns = HOME_NS + sim_host_slack(s->host, NULL);
 
-	s->away = sim_phones_home(s->host, history, sim_host_now(s->host) + wait_ns);
+	s->away = sim_topology_is_large(s->up->topology)
+			  ? sim_phones_counted(s->host, deadline_ns, wait_ns, &s->progress)
+			  : sim_phones_home(s->host, history, deadline_ns);
 	sim_history_destroy(&history);
 }
 
@@ -152,7 +166,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	if (s->signals < 0 || sim_run_dir_new(&s->dir, name, err) < 0)
 		return -1;
 	s->db = s->up->database ? database_of(s, s->up->database, err)
-				: sim_database_make(s->dir.path, s->up->topology, err);
+				: make_database(s->dir.path, s->up->topology, &s->progress, err);
 	if (!s->db || (s->up->database && s->up->management && activate_management(s, err) < 0))
 		return -1;
 	if (s->up->listen.n && sim_listen_check_passwords(s->db, "up", !s->up->database, err) < 0)
@@ -169,6 +183,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	if (s->control < 0)
 		return -1;
 	start = sim_host_now(s->host);
+	sim_progress_show(&s->progress, "Starting the servers");
 	if (sim_host_up(s->host, start + READY_NS, err) < 0)
 		return -1;
 	wait_phones(s);
@@ -315,17 +330,21 @@ static struct supervisor *supervisor_new(const struct sim_up *up)
 	return s;
 }
 
-/* The supervisor itself: `to` is where its report goes, -1 = it stays in the foreground. */
-static int supervise(const struct sim_up *up, int to, struct sim_error *err)
+/* The supervisor itself: `to` is where its report goes, -1 = it stays in the foreground. It shows
+ * its progress on `terminal`, and then closes that. */
+static int supervise(const struct sim_up *up, int to, int terminal, struct sim_error *err)
 {
 	struct supervisor *s = supervisor_new(up);
 	struct report r = { 0 };
 	int status = 0;
 
+	s->progress = sim_progress_on(terminal);
 	if (begin(s, &r.err) < 0)
 		status = r.err.status;
 	else
 		r.err.status = 0;
+	sim_progress_clear(&s->progress);
+	close(terminal);
 	fill_report(s, &r);
 	if (status)
 		end(s);
@@ -374,23 +393,26 @@ static void on_interrupt(int number)
 
 int sim_up(const struct sim_up *up, struct sim_error *err)
 {
+	const int terminal = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 10);
 	struct report r;
 	int pipe_fds[2];
 	pid_t pid;
 
 	fflush(stdout);
 	if (up->foreground)
-		return supervise(up, -1, err);
+		return supervise(up, -1, terminal, err);
 	if (pipe2(pipe_fds, O_CLOEXEC) < 0 || (pid = fork()) < 0) {
 		sim_fail(err, SIM_UNKNOWN, "cannot start the supervisor: %s", strerror(errno));
+		close(terminal);
 		return SIM_UNKNOWN;
 	}
 	if (pid == 0) {
 		close(pipe_fds[0]);
 		detach();
-		_exit(supervise(up, pipe_fds[1], err));
+		_exit(supervise(up, pipe_fds[1], terminal, err));
 	}
 	close(pipe_fds[1]);
+	close(terminal);
 	starting = pid;
 	signal(SIGINT, on_interrupt);
 	signal(SIGTERM, on_interrupt);
