@@ -4,7 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SESSION_MAX (UINT32_MAX / 2) /* never reached by counting */
+#define OPENING_TIMEOUTS 9
+#define SESSION_MAX	 (UINT32_MAX / 2) /* never reached by counting */
 
 static void refuse(struct links *l, const char *why)
 {
@@ -28,6 +29,14 @@ static bool may_link(const struct links *l, const struct frame *f)
 		return false;
 	return f->node >= 1 && f->app % 100 == 0 && f->app / 100 < 10 && f->incarnation &&
 	       f->session && f->session <= SESSION_MAX;
+}
+
+/* A peer sends hellos until its side is in service too. On a slow line that takes a while, but if our
+ * frames do not reach it, they would keep our side in service forever. */
+static bool may_be_opening(const struct links *l, const struct peer *peer)
+{
+	return l->program->now - peer->since <
+	       OPENING_TIMEOUTS * param_ns(&l->program->params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
 }
 
 static void on_hello(struct links *l, const struct frame *f)
@@ -60,8 +69,10 @@ static void on_hello(struct links *l, const struct frame *f)
 	}
 	if (peer->in_service) {
 		if (f->incarnation == peer->incarnation && f->session == peer->session) {
-			peer->heard = l->program->now;
-			if (!acks_us) /* it has not heard us yet */
+			if (may_be_opening(l, peer))
+				peer->heard = l->program->now;
+			/* It has not heard us yet, or our last hello was lost. */
+			if (!acks_us || (!peer->in_seq && l->program->now >= peer->next_hello))
 				peer_send_hello(l, peer);
 			return;
 		}

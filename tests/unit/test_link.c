@@ -291,6 +291,34 @@ START_TEST(a_peer_that_has_not_heard_the_hello_yet_is_told_again_and_the_link_st
 }
 END_TEST
 
+static void hello_after(int seconds)
+{
+	sdl_program_wake(t.program, seconds * INT64_C(1000000000));
+	turn();
+	t.frames = 0;
+	hello(FAR, 1);
+}
+
+START_TEST(mgr_12_a_peer_that_keeps_sending_hellos_gets_the_last_one_again)
+{
+	link_up();
+	hello_after(1);
+	ck_assert_int_eq(t.frames, 1);
+	ck_assert(linked());
+}
+END_TEST
+
+START_TEST(cmf_12_hellos_alone_keep_a_link_in_service_for_less_than_ten_timeouts)
+{
+	int seconds = 0;
+
+	link_up();
+	while (linked() && seconds < 60)
+		hello_after(++seconds);
+	ck_assert_int_eq(seconds, 29);
+}
+END_TEST
+
 START_TEST(a_program_ends_once_and_looks_at_no_frame_any_more)
 {
 	link_up();
@@ -468,6 +496,8 @@ int main(int argc, char **argv)
 		CASE(a_peer_that_hangs_up_before_its_link_is_there_costs_no_line),
 		CASE(a_hello_in_the_programs_own_name_is_refused),
 		CASE(a_peer_that_has_not_heard_the_hello_yet_is_told_again_and_the_link_stays),
+		CASE(mgr_12_a_peer_that_keeps_sending_hellos_gets_the_last_one_again),
+		CASE(cmf_12_hellos_alone_keep_a_link_in_service_for_less_than_ten_timeouts),
 		CASE(a_program_ends_once_and_looks_at_no_frame_any_more),
 		CASE(who_watches_a_link_no_more_is_not_told_of_it),
 		CASE(the_door_shows_all_processes_or_those_of_a_type_or_a_label),
