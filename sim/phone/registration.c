@@ -111,7 +111,7 @@ static int unregister(struct sdl_process *self, bool falls_back)
 }
 
 /* Registered and idle: is there something better to do than to stay? */
-static int settle(struct sdl_process *self, int state)
+int sim_phone_settle_in(struct sdl_process *self, int state)
 {
 	struct sim_phone *phone = sdl_data(self);
 
@@ -128,7 +128,7 @@ static int settle(struct sdl_process *self, int state)
 
 int sim_phone_settle(struct sdl_process *self)
 {
-	return settle(self, sdl_state(self));
+	return sim_phone_settle_in(self, sdl_state(self));
 }
 
 int sim_phone_drop_target(struct sdl_process *self)
@@ -178,7 +178,7 @@ int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const
 	take_group(self, group, group_n);
 	sim_place_registered(self, &phone->place, station, keepalive_s);
 	/* A better member may have come into service on the way. */
-	return settle(self, PHONE_REGISTERED);
+	return sim_phone_settle_in(self, PHONE_REGISTERED);
 }
 
 int sim_phone_rejected(struct sdl_process *self, const char *why, const uint32_t *group,
@@ -294,7 +294,7 @@ int sim_phone_on_cm_in_service(struct sdl_process *self, const struct sdl_signal
 	if (state != PHONE_UNREGISTERED && state != PHONE_QUEUED && state != PHONE_REGISTERED)
 		return state;
 	if (state == PHONE_REGISTERED)
-		return settle(self, state);
+		return sim_phone_settle_in(self, state);
 	if (phone->place.booting)
 		return state;
 	return sim_place_better(&phone->place, node, state == PHONE_QUEUED) ? sim_phone_choose(self)
@@ -473,7 +473,7 @@ int sim_phone_on_command(struct sdl_process *self, const struct sdl_signal *sig)
 					       : "the phone is registered nowhere");
 	} else {
 		result = phone->protocol->press(self, key, command, text, sizeof(text));
-		next = settle(self, next);
+		next = sim_phone_settle_in(self, next);
 	}
 	sim_phone_result(self, sig->from, command->verb, phone->name, result, *text ? text : NULL);
 	return next;

@@ -104,6 +104,8 @@ void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void 
 /* ---- what the CallManager's messages mean: each returns the next state ----------------------- */
 /* Whatever may have ended a call has been handled: what waits for an idle phone goes on. */
 int sim_phone_settle(struct sdl_process *self);
+/* The same for a phone that is about to enter that state. */
+int sim_phone_settle_in(struct sdl_process *self, int state);
 /* While REGISTERING: that process has registered it. */
 int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const uint32_t *group,
 			 size_t group_n, uint32_t keepalive_s);

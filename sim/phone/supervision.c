@@ -79,8 +79,8 @@ int sim_phone_on_link_out(struct sdl_process *self, const struct sdl_signal *sig
 
 	if (node == phone->place.turn) /* PhoneInit has forgotten it */
 		phone->place.turn = 0;
-	if (node == phone->place.target)
-		return sim_phone_drop_target(self);
+	if (node == phone->place.target) /* another member may also be better */
+		return sim_phone_settle_in(self, sim_phone_drop_target(self));
 	if (node != phone->place.at)
 		return state;
 	if (state != PHONE_QUEUED && !sim_connection_reaches(self, node)) {
