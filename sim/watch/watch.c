@@ -404,6 +404,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	struct watch *w = arg;
 
 	w->now_ns = e->time_ns;
+	if (w->progress)
+		watch_progress_entry(w, e);
 	if (watch_wan_entry(w, e))
 		return;
 	common_entry(w, e);
@@ -438,6 +440,8 @@ void watch_look(struct watch *w)
 	sim_reader_read(w->reader, entry, w);
 	watch_pairs_look(w);
 	watch_keepalive_look(w);
+	if (w->progress)
+		watch_progress_look(w);
 }
 
 /* ---- life and looks ------------------------------------------------------------------ */
@@ -470,6 +474,7 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 void watch_be_strict(struct watch *w)
 {
 	w->strict = true;
+	w->progress = watch_progress_new(w);
 	/* --busy delays every program at random. */
 	w->split |= sim_host_options(w->host)->busy_ns > 0;
 }
@@ -485,6 +490,7 @@ void watch_destroy(struct watch **watch)
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);
 	free(w->asked);
+	free(w->progress);
 	watch_voices_free(w->voices);
 	watch_media_free(w->media);
 	watch_pairs_free(w->pairs);

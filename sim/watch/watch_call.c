@@ -238,6 +238,14 @@ bool watch_calls_consulting(const struct watch_calls *c)
 	return false;
 }
 
+bool watch_calls_at(const struct watch_calls *c, struct sdl_pid device)
+{
+	for (size_t i = 0; i < c->legs_n; i++)
+		if (sdl_pid_equal(c->legs[i].device, device))
+			return true;
+	return false;
+}
+
 /* There is nothing about the call but that two speak. */
 static bool plain(const struct watched_leg *leg)
 {

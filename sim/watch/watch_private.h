@@ -130,9 +130,10 @@ struct watch {
 	struct watch_pairs *pairs;
 	struct watch_limits *limits;
 	struct watch_guesses *guesses;
-	struct param_set phone_params; /* of the phones program; speed 0 = not known */
-	bool phones_isolated;	       /* their network has changed */
-	struct watch_wan *wan;	       /* NULL without sites */
+	struct param_set phone_params;	 /* of the phones program; speed 0 = not known */
+	bool phones_isolated;		 /* their network has changed */
+	struct watch_wan *wan;		 /* NULL without sites */
+	struct watch_progress *progress; /* NULL unless the watch is strict */
 	struct watch_outside outside;
 	struct watch_replicas replicas;
 	struct watch_power power;
@@ -208,6 +209,11 @@ bool watch_was_full(const struct watch *w, uint32_t node);
 /* Whether a CallManager of the device's group is running. */
 bool watch_has_member(const struct watch *w, const struct sim_device *d);
 
+/* progress.c: entries of all programs, and the deadlines. */
+struct watch_progress *watch_progress_new(const struct watch *w); /* free() */
+void watch_progress_entry(struct watch *w, const struct sdl_record_entry *e);
+void watch_progress_look(struct watch *w);
+
 /* watch_overload.c: entries of CallManagers. */
 void watch_overload_entry(struct watch *w, const struct sdl_record_entry *e);
 
@@ -235,6 +241,8 @@ struct watch_calls *watch_calls_new(void);
 void watch_calls_free(struct watch_calls *c);
 /* Whether some leg is part of a consultation, which is not preserved (CAL-03). */
 bool watch_calls_consulting(const struct watch_calls *c);
+/* Whether that device process has a leg. */
+bool watch_calls_at(const struct watch_calls *c, struct sdl_pid device);
 void watch_calls_node_gone(struct watch_calls *c, uint8_t node);
 void watch_call_entry(struct watch *w, const struct sdl_record_entry *e);
 

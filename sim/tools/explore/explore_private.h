@@ -19,7 +19,7 @@ enum explore_doing { EXPLORE_NOTHING, EXPLORE_LIVES, EXPLORE_LEAVES, EXPLORE_INH
 /* Lies in shared memory. */
 struct explore_shared {
 	_Atomic uint64_t next; /* seed not taken yet, counted from the first */
-	_Atomic uint64_t done, broken, signals, variations;
+	_Atomic uint64_t done, broken, signals, variations, interruptions;
 	_Atomic uint64_t resumed; /* selected seeds that already had a result */
 	_Atomic bool stop;
 	_Atomic int unwritten; /* why a result could not be written, an errno; 0 = all were */
@@ -30,6 +30,7 @@ struct explore_shared {
 		_Atomic uint64_t seed;
 		_Atomic int status; /* with which its process died of that seed */
 		size_t varied_n;    /* the steps of the variation that is running; 0 = none */
+		int64_t varied_rest_ns;
 		struct plan_step varied[PLAN_STEPS_MAX];
 	} job[EXPLORE_JOBS_MAX];
 	struct watch_coverage coverage;

@@ -165,6 +165,8 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 		printf("%-16s %-7s %llu\n", watch_rule_def((enum watch_rule)i)->name,
 		       watch_rule_def((enum watch_rule)i)->clause,
 		       (unsigned long long)s->coverage.reached[i]);
+	printf("%llu recoveries were interrupted at one of their signals\n",
+	       (unsigned long long)atomic_load(&s->interruptions));
 	if (x->steer)
 		printf("%llu variations of seeds that took rare transitions\n",
 		       (unsigned long long)atomic_load(&s->variations));

@@ -9,10 +9,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/job.h"
 
 #define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
 #define STEER_PATIENCE 8   /* variations in a row without a rare transition */
+#define SWEEP_ONE_IN   10  /* seeds; it gets one variation */
 #define STEER_MAX      100 /* variations of one seed */
 
 int64_t explore_now(void)
@@ -33,6 +35,41 @@ struct watch_breach explore_death(int status)
 	return b;
 }
 
+static void run_variation(struct explore_job *job, struct trial *t)
+{
+	memcpy(job->varied, t->plan->steps, sizeof(job->varied));
+	job->varied_n = t->plan->steps_n;
+	job->varied_rest_ns = t->plan->rest_ns;
+	trial_run(t);
+	job->varied_n = 0;
+}
+
+/* Interrupts a recovery of the plan at one of its signals. If that fails, it replaces the plan and its
+ * breach replaces that of the trial. */
+static void interrupt(struct explore *x, struct explore_job *job, struct plan *plan,
+		      struct trial *trial, struct prng *dice)
+{
+	const struct sweep *s = trial->sweep;
+	const size_t point = sweep_draw(s, dice);
+	const enum sweep_fault fault = (enum sweep_fault)prng_below(dice, SWEEP_FAULTS);
+	const unsigned victim = fault != SWEEP_CUT && prng_chance(dice, 1, 2)
+					? s->points[point].program
+					: (unsigned)prng_below(dice, s->programs_n);
+	struct plan *varied = checked_malloc(sizeof(*varied));
+	struct trial t = { .plan = varied, .coverage = trial->coverage };
+
+	*varied = *plan;
+	if (sweep_vary(s, varied, point, victim, fault)) {
+		run_variation(job, &t);
+		atomic_fetch_add(&x->shared->interruptions, 1);
+	}
+	if (t.breach.broken) {
+		*plan = *varied;
+		trial->breach = t.breach;
+	}
+	free(varied);
+}
+
 /* Runs variations of the plan, and continues from each that takes a rare transition. If one fails, it
  * replaces the plan and its breach replaces that of the trial. */
 static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
@@ -50,9 +87,7 @@ static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 
 		*varied = *plan;
 		plan_vary(varied, after, &dice);
-		memcpy(job->varied, varied->steps, sizeof(job->varied));
-		job->varied_n = varied->steps_n;
-		trial_run(&t);
+		run_variation(job, &t);
 		atomic_fetch_add(&x->shared->variations, 1);
 		if (t.breach.broken || t.rare_after)
 			*plan = *varied;
@@ -64,7 +99,6 @@ static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 		if (t.breach.broken || atomic_load(&x->shared->stop) || *sim_job_signal)
 			break;
 	}
-	job->varied_n = 0;
 	free(varied);
 }
 
@@ -75,13 +109,20 @@ static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 	uint64_t seed = atomic_load(&job->seed);
 	struct sim_error err = { 0 };
 	int64_t began = explore_now();
+	struct prng dice;
 
+	prng_key(&dice, seed, "explore", "interruption");
+	if (prng_chance(&dice, 1, SWEEP_ONE_IN) || x->steer)
+		trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
 	if (plan_draw(plan, seed, &err) < 0) {
 		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
 		snprintf(trial.breach.text, sizeof(trial.breach.text), "%.390s", err.text);
 	} else {
 		trial_run(&trial);
 	}
+	if (trial.sweep && trial.sweep->points_n && !trial.breach.broken)
+		interrupt(x, job, plan, &trial, &dice);
+	free(trial.sweep);
 	if (x->steer && !trial.breach.broken && trial.rare_after &&
 	    atomic_load(&x->shared->done) >= STEER_AFTER)
 		steer(x, job, plan, &trial);
@@ -107,6 +148,7 @@ static void inherit(struct explore *x, struct explore_job *job, struct plan *pla
 	if (job->varied_n) {
 		memcpy(plan->steps, job->varied, sizeof(plan->steps));
 		plan->steps_n = job->varied_n;
+		plan->rest_ns = job->varied_rest_ns;
 		job->varied_n = 0;
 	}
 	explore_bundle(x, plan, &breach);

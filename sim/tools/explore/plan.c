@@ -113,6 +113,7 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	plan_steps(&d);
 	if (plan->topology->realistic)
 		plan_spread(plan);
+	plan_leave_quiet(plan);
 	return 0;
 }
 

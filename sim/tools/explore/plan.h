@@ -55,5 +55,9 @@ bool plan_seed_has_outside(uint64_t seed);
 bool plan_seed_is_realistic(uint64_t seed);
 /* Lengthens some waits of a realistic plan. */
 void plan_spread(struct plan *plan);
+/* Long enough for a failed link to be detected, and for the deadlines that then begin. */
+int64_t plan_quiet_ns(const struct plan *plan);
+/* Lengthens some waits after faults, so that deadlines expire while those faults are in force. */
+void plan_leave_quiet(struct plan *plan);
 
 #endif

@@ -161,11 +161,27 @@ static void shorter_waits(struct shrinking *s)
 			round_wait(s, i);
 }
 
+/* A scenario is checked from its c:rest on, so it must get there before a late recovery. */
+static void stop_at_deadline(struct shrinking *s)
+{
+	struct trial t = { .plan = s->plan, .mutants = s->mutants };
+	struct plan try = *s->plan;
+
+	if (s->rule < WATCH_LINK_RETURNS || s->rule > WATCH_SRST_LEAVES)
+		return;
+	trial_run(&t);
+	try.steps_n = t.steps_done;
+	try.rest_ns = (t.waited_ns + 999) / 1000 * 1000;
+	if (t.waited_ns >= 0)
+		settle(s, &try);
+}
+
 void shrink_failed(struct plan *plan, enum watch_rule rule, struct mutant_set mutants)
 {
 	struct shrinking s = { .plan = plan, .rule = rule, .mutants = mutants };
 
 	without_failed(&s);
+	stop_at_deadline(&s);
 }
 
 void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set mutants)
@@ -177,6 +193,7 @@ void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set muta
 	shrink_cluster(&s);
 	shorter_waits(&s);
 	without_failed(&s);
+	stop_at_deadline(&s);
 }
 
 /* ---- the scenario -------------------------------------------------------------------- */

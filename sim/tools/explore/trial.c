@@ -140,20 +140,38 @@ static bool pass(struct running *r, int64_t ns)
 	}
 }
 
+/* The wait after that many steps. False: it is over. */
+static bool wait_after(struct running *r, size_t steps, int64_t ns)
+{
+	struct trial *t = r->trial;
+	const int64_t began_ns = sim_host_now(r->host);
+
+	t->steps_done = steps;
+	if (t->sweep && steps)
+		sweep_record(t->sweep, r->host, t->plan, steps, true);
+	if (!pass(r, ns)) {
+		t->waited_ns = sim_host_now(r->host) - began_ns;
+		return false;
+	}
+	if (t->sweep && steps)
+		sweep_record(t->sweep, r->host, t->plan, steps, false);
+	return true;
+}
+
 static void live(struct running *r)
 {
 	const struct plan *p = r->trial->plan;
 	unsigned rare = watch_rare(r->watch);
 
 	for (size_t i = 0; i < p->steps_n; i++) {
-		if (!pass(r, p->steps[i].after_ns))
+		if (!wait_after(r, i, p->steps[i].after_ns))
 			return;
 		act(r, i);
 		if (watch_rare(r->watch) > rare)
 			r->trial->rare_after = i + 1;
 		rare = watch_rare(r->watch);
 	}
-	if (p->rest_ns && !pass(r, p->rest_ns))
+	if (p->rest_ns && !wait_after(r, p->steps_n, p->rest_ns))
 		return;
 	proof_run(r->host, r->watch);
 }
@@ -188,6 +206,7 @@ void trial_run(struct trial *trial)
 
 	alarm(TRIAL_S);
 	trial->rare_after = 0;
+	trial->waited_ns = -1;
 	begun = up(&r, &err) == 0 && start_apps(&r, &err) == 0;
 	memset(&trial->breach, 0, sizeof(trial->breach));
 	if (begun)
@@ -209,6 +228,8 @@ void trial_run(struct trial *trial)
 		trial->breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
 		snprintf(trial->breach.text, sizeof(trial->breach.text), "%.390s", err.text);
 	}
+	if (trial->sweep)
+		sim_reader_destroy(&trial->sweep->reader);
 	watch_destroy(&r.watch);
 	sim_host_destroy(&r.host);
 	db_recycle(&r.db);

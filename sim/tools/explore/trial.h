@@ -5,6 +5,7 @@
 #define SIM_EXPLORE_TRIAL_H
 
 #include "sim/tools/explore/plan.h"
+#include "sim/tools/explore/sweep.h"
 #include "sim/watch/watch.h"
 
 #define TRIAL_RECORD_SIZE (16u << 20)
@@ -22,11 +23,14 @@ struct trial {
 	const char *bundle;
 	/* Called at the end, while the cluster still exists; may be NULL. */
 	void (*over)(struct sim_host *host);
+	struct sweep *sweep; /* gets the signals of the recoveries; may be NULL */
 	/* came of it */
 	struct watch_breach breach;
 	uint64_t hash;
 	uint64_t signals;
 	int64_t virtual_ns;
+	size_t steps_done;
+	int64_t waited_ns; /* from the last of them to the violation; -1 if the cluster was to quiesce */
 	size_t rare_after; /* the number of steps done when a rare transition was last taken; 0 = none */
 };
 
