@@ -87,6 +87,8 @@ static const struct plan_kind kinds[] = {
 	{ "outside-preserved", PLAN_FAULT, 6, plan_has_outside, plan_outside_preserved },
 	{ "outside-noise", PLAN_FAULT,     4, plan_has_outside, plan_outside_noise },
 	{ "episode",       PLAN_RECOVERY, 0, plan_is_redundant, plan_episode },
+	{ "backlog",       PLAN_DELAY,    12, plan_has_apps, plan_backlog },
+	{ "spare-phone",   PLAN_CHANGE,    1, NULL,          plan_spare_phone },
 	{ "outside-cut",   PLAN_DELAY,     4, plan_has_outside, plan_outside_cut },
 	{ "replication",   PLAN_DELAY,     3, NULL,          plan_fault_replication },
 	{ "unplug",        PLAN_DELAY,     3, NULL,          plan_fault_unplug },

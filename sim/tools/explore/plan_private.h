@@ -35,7 +35,7 @@ struct plan_drawn {
 	struct prng outside_dice;
 };
 
-#define PLAN_SPARES 3 /* devices that are added and removed */
+#define PLAN_SPARES 4 /* devices that are added and removed */
 
 /* What the steps so far have made of the cluster. */
 struct plan_steps {
@@ -207,6 +207,8 @@ void plan_races(struct plan_steps *s);
 /* plan_episode.c */
 plan_act plan_episode;
 bool plan_is_redundant(const struct plan_steps *s);
+/* plan_backlog.c */
+plan_act plan_backlog;
 /* plan_shipped.c */
 plan_act plan_shipped_called, plan_shipped_used, plan_desk_interrupted;
 void plan_shipped_called_by(struct plan_steps *s, const char *phone);
@@ -229,7 +231,7 @@ void plan_change_line(struct plan_steps *s, const struct sim_device *d);
 /* plan_unplug.c */
 plan_act plan_fault_unplug;
 /* plan_spare.c */
-plan_act plan_administer;
+plan_act plan_administer, plan_spare_phone;
 /* Now and then, where there are any: one of them, and its number. */
 bool plan_spare(struct plan_steps *s, bool phone, const char **name, const char **dn);
 /* plan_fault.c */

@@ -10,6 +10,7 @@ static const struct {
 	{ "CTIP_6091", "6091", "port", "" },
 	{ "SEP000000000091", "1091", "phone", " --model 7960" },
 	{ "CTIRP_5091", "5091", "routepoint", "" },
+	{ "SEP000000000092", "1092", "phone", " --model 8845" }, /* only SIP */
 };
 
 static void administer(struct plan_steps *s, const char *what, const char *rest)
@@ -61,6 +62,24 @@ void plan_administer(struct plan_steps *s)
 	else
 		add(s, i);
 	s->spares[i].there = !s->spares[i].there;
+	s->spares[i].known = true;
+}
+
+/* A phone is removed soon after it was added: registered, registering, booting or without power. */
+void plan_spare_phone(struct plan_steps *s)
+{
+	const unsigned i = plan_chance(&s->dice, 50) ? 1 : 3;
+	const unsigned how = plan_roll(&s->dice, s->d->crashes_only ? 2 : 4);
+
+	if (s->spares[i].there)
+		return;
+	if (how == 3)
+		plan_fault_freeze(s);
+	add(s, i);
+	if (how == 1 || how == 2)
+		plan_add(s, SIM_ON_CLUSTER, "", how == 1 ? "reset" : "unplug", spares[i].name,
+			 NULL);
+	take_away(s, i);
 	s->spares[i].known = true;
 }
 
