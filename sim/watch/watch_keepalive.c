@@ -152,7 +152,7 @@ static void look_at_station(struct watch *w, const struct watch_station *s)
 	const int64_t since_ns = later(later(k->off_ns, w->troubled_ns), w->delayed_ns);
 
 	/* A skewed clock runs a few percent slow. */
-	if (k->off_ns)
+	if (k->off_ns && !watch_troubled(w))
 		watch_check(w, WATCH_UNPLUGGED,
 			    w->now_ns - since_ns <= limit_ns + limit_ns / 10 + SLACK_NS,
 			    "node %u still has %s, unplugged for %lld ms", s->pid.node,
@@ -180,7 +180,7 @@ void watch_keepalive_look(struct watch *w)
 				    "%s stays with node %u after %lld ms of silence", name_of(w, p),
 				    p->node, (long long)(silent_ns / NS_PER_MS));
 	}
-	for (size_t i = 0; i < w->stations_n && !watch_troubled(w); i++)
+	for (size_t i = 0; i < w->stations_n; i++)
 		if (w->stations[i].serves && w->stations[i].device)
 			look_at_station(w, &w->stations[i]);
 }
