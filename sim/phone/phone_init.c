@@ -328,7 +328,10 @@ static int on_register_done(struct sdl_process *self, const struct sdl_signal *s
 {
 	struct phone_init *init = sdl_data(self);
 
-	sim_turns_done(self, &init->turns, sig->msg);
+	if (((const PhoneRegistration *)sig->msg)->node)
+		sim_turns_done(self, &init->turns, sig->msg);
+	else
+		sim_turns_withdraw(&init->turns, sig->from);
 	return READY;
 }
 

@@ -66,10 +66,11 @@ void sim_place_set(struct sdl_process *self, struct phone_place *p, uint8_t *whi
 		sdl_watch(self, node, SDL_APP_CALLMANAGER);
 }
 
-static void ask_turn(struct sdl_process *self, const struct phone_place *p, uint8_t node)
+static void ask_turn(struct sdl_process *self, struct phone_place *p, uint8_t node)
 {
 	PhoneRegistration r = PHONE_REGISTRATION__INIT;
 
+	p->asked |= PHONE_NODE_BIT(node);
 	r.node = node;
 	r.has_paced = r.paced =
 		p->paced && param_value(sdl_params(self), PARAM_STATION_REGISTRATION_RATE);
@@ -85,6 +86,17 @@ void sim_place_done(struct sdl_process *self, struct phone_place *p, bool silent
 	if (p->turn)
 		sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone, &r);
 	p->turn = 0;
+}
+
+void sim_place_withdraw(struct sdl_process *self, struct phone_place *p)
+{
+	PhoneRegistration r = PHONE_REGISTRATION__INIT;
+
+	sim_place_done(self, p, false);
+	for (r.node = 0; p->asked && r.node <= PHONE_NODES_MAX; r.node++)
+		if (!r.node || p->asked & PHONE_NODE_BIT(r.node))
+			sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone,
+				 &r);
 }
 
 /* It is nowhere, and waits for nothing. */

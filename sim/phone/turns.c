@@ -118,6 +118,19 @@ void sim_turns_done(struct sdl_process *self, struct phone_turns *turns,
 	grant(self, turns, (uint8_t)done->node);
 }
 
+void sim_turns_withdraw(struct phone_turns *turns, struct sdl_pid phone)
+{
+	for (struct phone_window *w = turns->window; w <= &turns->window[PHONE_NODES_MAX]; w++) {
+		uint32_t kept = 0;
+
+		for (uint32_t i = 0; i < w->length; i++)
+			if (!sdl_pid_equal(w->queue[(w->head + i) % w->size].phone, phone))
+				w->queue[(w->head + kept++) % w->size] =
+					w->queue[(w->head + i) % w->size];
+		w->length = kept;
+	}
+}
+
 void sim_turns_resume(struct sdl_process *self, struct phone_turns *turns)
 {
 	for (uint8_t node = 1; node <= PHONE_NODES_MAX; node++)
