@@ -90,27 +90,37 @@ static bool all_home(void *arg)
 	return h->missing == 0 || sim_history_lost(h->history, 0);
 }
 
-/* For a cluster so large that its event logs have overflowed: asks each CallManager for a count. */
+/* How far a program's tally is below the expected value. */
+static size_t shortfall(struct sim_host *host, struct sim_program *p, const char *tally,
+			size_t expected, int64_t deadline_ns)
+{
+	struct sim_door door;
+	struct sim_error err;
+	size_t have;
+
+	if (!p || !expected)
+		return 0;
+	sim_door_ask(host, p, SIM_DOOR_TALLIES, 0, NULL, deadline_ns + POLL_NS, &door, &err);
+	have = (size_t)json_integer_value(json_object_get(door.tallies, tally));
+	sim_door_free(&door);
+	return have < expected ? expected - have : 0;
+}
+
+/* Asks each CallManager for a count. In real time, the last acknowledgments may still be on their way
+ * then, so it also asks the phones. */
 static size_t count_away(struct sim_host *host, const size_t *expected, int64_t deadline_ns)
 {
-	size_t away = 0;
+	size_t away = 0, all = 0;
 
 	for (uint8_t node = 1; node <= SIM_TOPOLOGY_NODES; node++) {
-		struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
-		struct sim_door door;
-		struct sim_error err;
-		size_t have;
-
-		if (!p || !expected[node])
-			continue;
-		sim_door_ask(host, p, SIM_DOOR_TALLIES, 0, NULL, deadline_ns + POLL_NS, &door,
-			     &err);
-		have = (size_t)json_integer_value(
-			json_object_get(door.tallies, "Rehome\\Phones\\"));
-		away += have < expected[node] ? expected[node] - have : 0;
-		sim_door_free(&door);
+		away += shortfall(host, sim_host_program_at(host, node, SDL_APP_CALLMANAGER),
+				  "Rehome\\Phones\\", expected[node], deadline_ns);
+		all += expected[node];
 	}
-	return away;
+	if (away || sim_host_is_virtual(host))
+		return away;
+	return shortfall(host, sim_host_program(host, "phones"), "Rehome\\Registrations\\", all,
+			 deadline_ns);
 }
 
 size_t sim_phones_counted(struct sim_host *host, int64_t deadline_ns, int64_t patience_ns,

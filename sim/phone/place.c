@@ -174,6 +174,7 @@ bool sim_place_better(struct phone_place *p, uint8_t node, bool queued)
 void sim_place_registered(struct sdl_process *self, struct phone_place *p, struct sdl_pid station,
 			  uint32_t keepalive_s)
 {
+	++*sdl_tally(self, "Rehome", "", "Registrations"); /* rehome up waits for these */
 	p->station = station;
 	p->missed = 0;
 	p->keepalive_s = keepalive_s > 0 ? keepalive_s : 1;

@@ -50,8 +50,8 @@ START_TEST(grp_06_the_keys_of_end_users_are_created_on_demand)
 	ck_assert_int_eq(rehome_run("start-app two --user u9 --password u9 --key u9"), 1);
 	rehome_says("there is no key 'u9'");
 	DONE("admin list userkey");
-	rehome_says("u600 ");
-	ck_assert(!rehome_said("u9 "));
+	rehome_says("\nu600 ");
+	ck_assert(!rehome_said("\nu9 "));
 }
 END_TEST
 
