@@ -251,6 +251,7 @@ bool control_hold(void *w, uint32_t point)
 	if (r->control.source.fd < 0)
 		return true;
 	alarms_flush(r);
+	raw_flush(r);
 	met.point = point;
 	e.len = (uint32_t)sdl_pack(SIG_PointMet, &met, bytes, sizeof(bytes));
 	control_send(r, &e);

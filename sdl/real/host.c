@@ -98,6 +98,7 @@ static void halt(void *w, int status)
 static void crash(void *w)
 {
 	alarms_flush(w);
+	raw_flush(w);
 	kill(getpid(), SIGKILL);
 	for (;;)
 		pause();
@@ -453,6 +454,7 @@ static bool work(struct sdl_real *r)
 			sdl_program_flush(r->program);
 	sdl_program_flush(r->program);
 	alarms_flush(r);
+	raw_flush(r);
 	return steps == STEPS_PER_TURN;
 }
 
@@ -463,7 +465,7 @@ bool real_turn(struct sdl_real *r, bool wait)
 
 	if (r->ended)
 		return false;
-	look(r, wait ? -1 : 0);
+	look(r, wait ? raw_pace(r) : 0);
 	now = sdl_real_now();
 	sdl_program_wake(r->program, now);
 	drain(r);

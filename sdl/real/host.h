@@ -100,11 +100,14 @@ struct raw_sockets {
 	struct raw_socket *by_number;
 	struct source source; /* their epoll set, made with the first of them */
 	/* The first UDP socket of a recorded process is a source by itself, which saves a system call
-	 * for each datagram. */
+	 * for each datagram that it receives. Those that it sends wait for raw_flush(). */
 	struct source port;
 	struct raw_socket *at_port;
-	struct raw_batch *batch; /* made with the first datagram */
-	int spare;		 /* a descriptor to give up when there is no other; -1 = none */
+	struct raw_batch *in, *out; /* made when they are first needed */
+	bool paced;		    /* the port does not wake the program; see raw_pace() */
+	uint32_t datagrams;	    /* read from the port since counted_at */
+	int64_t counted_at;
+	int spare; /* a descriptor to give up when there is no other; -1 = none */
 	uint32_t accepted;
 };
 
@@ -273,8 +276,12 @@ void raw_open(void *w, struct sdl_pid owner, enum sdl_socket_kind kind,
 void raw_send(void *w, const struct sdl_flow *flow, const void *bytes, size_t len);
 void raw_close(void *w, uint32_t socket);
 void raw_reset(void *w, uint32_t socket);
+/* Sends the datagrams that wait. Call it before the program sleeps, pauses or crashes. */
+void raw_flush(struct sdl_real *r);
 /* What is left keeps the host's descriptor readable. */
 void raw_events(struct sdl_real *r);
+/* For a host that sleeps by itself: how long it may sleep next, in milliseconds; -1 is no limit. */
+int raw_pace(struct sdl_real *r);
 void raw_close_all(struct sdl_real *r);
 
 /* ---- control.c ---- */

@@ -16,9 +16,15 @@
 
 #define EVENTS_PER_TURN 64
 #define READS_PER_EVENT 32
-#define BATCH		8   /* datagrams that one system call reads */
+#define BATCH		8   /* datagrams that one system call reads or sends */
 #define FILES_RESERVED	128 /* for links, the database and logs */
 #define UDP_BUFFER	(4 * 1024 * 1024)
+
+/* Waking up with cold caches costs more than handling a datagram. While the port receives at least
+ * BUSY_RATE datagrams a second, it is therefore read every PACE_MS, and not on each arrival. */
+#define BUSY_RATE 1000
+#define PACE_MS	  2
+#define COUNT_NS  (SECOND_NS / 10)
 
 struct raw_socket {
 	UT_hash_handle hh;
@@ -33,9 +39,10 @@ struct raw_socket {
 
 /* Only the pages that datagrams have reached take memory. */
 struct raw_batch {
+	unsigned n; /* datagrams to send */
 	struct mmsghdr header[BATCH];
 	struct iovec vector[BATCH];
-	struct sockaddr_in from[BATCH];
+	struct sockaddr_in peer[BATCH];
 	uint8_t bytes[BATCH][SDL_SOCKET_DATA_MAX];
 };
 
@@ -49,6 +56,52 @@ static struct sockaddr_in to_system(struct sdl_address a)
 static struct sdl_address from_system(const struct sockaddr_in *a)
 {
 	return (struct sdl_address){ ntohl(a->sin_addr.s_addr), ntohs(a->sin_port) };
+}
+
+static struct raw_batch *batch_at(struct raw_batch **place)
+{
+	struct raw_batch *b = *place;
+
+	if (b)
+		return b;
+	b = *place = malloc(sizeof(*b));
+	if (!b)
+		abort();
+	b->n = 0;
+	for (int i = 0; i < BATCH; i++) {
+		b->vector[i] = (struct iovec){ b->bytes[i], sizeof(b->bytes[i]) };
+		b->header[i].msg_hdr = (struct msghdr){ .msg_name = &b->peer[i],
+							.msg_namelen = sizeof(b->peer[i]),
+							.msg_iov = &b->vector[i],
+							.msg_iovlen = 1 };
+	}
+	return b;
+}
+
+/* A datagram that the kernel refuses is lost, and the others are still sent. */
+void raw_flush(struct sdl_real *r)
+{
+	struct raw_batch *b = r->sockets.out;
+
+	if (!b)
+		return;
+	for (unsigned done = 0; done < b->n;) {
+		const int n = sendmmsg(r->sockets.port.fd, b->header + done, b->n - done, 0);
+
+		done += n > 0 ? (unsigned)n : 1;
+	}
+	b->n = 0;
+}
+
+static void send_later(struct sdl_real *r, struct sockaddr_in to, const void *bytes, size_t len)
+{
+	struct raw_batch *b = batch_at(&r->sockets.out);
+
+	b->peer[b->n] = to;
+	b->vector[b->n].iov_len = len;
+	memcpy(b->bytes[b->n], bytes, len);
+	if (++b->n == BATCH)
+		raw_flush(r);
 }
 
 static struct raw_socket *find(struct sdl_real *r, uint32_t socket)
@@ -81,8 +134,10 @@ static void release(struct raw_socket *s)
 static void discard(struct sdl_real *r, struct raw_socket *s)
 {
 	if (s == r->sockets.at_port) {
+		raw_flush(r);
 		real_unwatch(r, &r->sockets.port);
 		r->sockets.at_port = NULL;
+		r->sockets.paced = false;
 	}
 	HASH_DEL(r->sockets.by_number, s);
 	release(s);
@@ -229,6 +284,10 @@ void raw_send(void *w, const struct sdl_flow *flow, const void *bytes, size_t le
 
 	if (!s || s->kind == SDL_SOCKET_LISTENER)
 		return;
+	if (s == r->sockets.at_port) {
+		send_later(r, to, bytes, len);
+		return;
+	}
 	if (s->kind == SDL_SOCKET_UDP) {
 		/* The error of an earlier datagram makes one call fail. */
 		for (int tries = 1 + reports_refusals(s); tries > 0; tries--)
@@ -326,42 +385,25 @@ static void accept_some(struct sdl_real *r, const struct raw_socket *listener)
 	}
 }
 
-static struct raw_batch *batch_of(struct sdl_real *r)
+/* Returns how many it has read. A batch that is not full has emptied the socket. */
+static int read_datagrams(struct sdl_real *r, const struct raw_socket *s)
 {
-	struct raw_batch *b = r->sockets.batch;
-
-	if (b)
-		return b;
-	b = r->sockets.batch = malloc(sizeof(*b));
-	if (!b)
-		abort();
-	for (int i = 0; i < BATCH; i++) {
-		b->vector[i] = (struct iovec){ b->bytes[i], sizeof(b->bytes[i]) };
-		b->header[i].msg_hdr = (struct msghdr){ .msg_name = &b->from[i],
-							.msg_namelen = sizeof(b->from[i]),
-							.msg_iov = &b->vector[i],
-							.msg_iovlen = 1 };
-	}
-	return b;
-}
-
-/* A batch that is not full has emptied the socket. */
-static void read_datagrams(struct sdl_real *r, const struct raw_socket *s)
-{
-	struct raw_batch *b = batch_of(r);
+	struct raw_batch *b = batch_at(&r->sockets.in);
 	struct sdl_flow flow = s->flow;
+	int total = 0;
 
-	for (int n = BATCH, total = 0; n == BATCH && total < READS_PER_EVENT; total += n) {
+	for (int n = BATCH; n == BATCH && total < READS_PER_EVENT;) {
 		n = recvmmsg(s->fd, b->header, BATCH, MSG_TRUNC, NULL);
-		for (int i = 0; i < n; i++) {
+		for (int i = 0; i < n; i++, total++) {
 			const size_t len = b->header[i].msg_len;
 
-			flow.remote = from_system(&b->from[i]);
+			flow.remote = from_system(&b->peer[i]);
 			if (len > 0 && len <= sizeof(b->bytes[i]))
 				sdl_program_socket(r->program, s->owner, SIG_SocketData, &flow,
 						   b->bytes[i], len);
 		}
 	}
+	return total;
 }
 
 static void read_refusals(struct sdl_real *r, const struct raw_socket *s)
@@ -419,11 +461,35 @@ static void read_set(struct sdl_real *r)
 /* The set comes first, so that a flood of datagrams cannot starve the connections. */
 void raw_events(struct sdl_real *r)
 {
-	if (r->sockets.source.ready)
+	struct raw_sockets *s = &r->sockets;
+	int n = 0;
+
+	if (s->source.ready)
 		read_set(r);
-	if (r->sockets.port.ready && sdl_program_takes_input(r->program))
-		read_datagrams(r, r->sockets.at_port);
-	r->sockets.source.ready = r->sockets.port.ready = false;
+	if (s->at_port && s->port.ready && sdl_program_takes_input(r->program))
+		n = read_datagrams(r, s->at_port);
+	s->datagrams += (uint32_t)n;
+	s->source.ready = false;
+	s->port.ready = n == READS_PER_EVENT;
+}
+
+int raw_pace(struct sdl_real *r)
+{
+	struct raw_sockets *s = &r->sockets;
+	const int64_t passed_ns = s->at_port ? sdl_real_now() - s->counted_at : 0;
+	const bool more = s->port.ready;
+
+	if (passed_ns >= COUNT_NS) {
+		const bool busy = s->datagrams >= passed_ns / (SECOND_NS / BUSY_RATE);
+		struct epoll_event event = { .events = busy ? 0 : EPOLLIN, .data.ptr = &s->port };
+
+		if (busy != s->paced && epoll_ctl(r->epoll, EPOLL_CTL_MOD, s->port.fd, &event) == 0)
+			s->paced = busy;
+		s->datagrams = 0;
+		s->counted_at += passed_ns;
+	}
+	s->port.ready = s->paced;
+	return !s->paced ? -1 : more ? 0 : PACE_MS;
 }
 
 void raw_close_all(struct sdl_real *r)
@@ -431,8 +497,10 @@ void raw_close_all(struct sdl_real *r)
 	const int set = r->sockets.source.fd;
 	struct raw_socket *s = r->sockets.by_number, *next;
 
+	raw_flush(r);
 	real_unwatch(r, &r->sockets.port);
-	free(r->sockets.batch);
+	free(r->sockets.in);
+	free(r->sockets.out);
 	HASH_CLEAR(hh, r->sockets.by_number);
 	for (; s; s = next) {
 		next = s->hh.next;

@@ -8,7 +8,7 @@
 
 #include "common/msg/messages.h"
 #include "sdl/link/link_admin.h"
-#include "sdl/real.h"
+#include "sdl/real/host.h"
 #include "sdl/repeat.h"
 #include "sdl/virt.h"
 #include "tests/lib/peer.h"
@@ -325,6 +325,36 @@ END_TEST
 
 /* ---- one host ------------------------------------------------------------------------------- */
 
+/* Pretends that the server's port has received so many datagrams in the last second. */
+static int pace_after(uint32_t datagrams)
+{
+	struct sdl_real *server = sides[SERVER].real;
+
+	server->sockets.datagrams = datagrams;
+	server->sockets.counted_at = sdl_real_now() - SECOND_NS;
+	return raw_pace(server);
+}
+
+START_TEST(a_busy_port_is_polled_and_a_quiet_one_wakes_the_program)
+{
+	open_both(REAL, false);
+	ck_assert_int_eq(pace_after(10), -1);
+	send_letters(0, 39);
+	AWAIT(sides[CLIENT].data == 40);
+	ck_assert_int_gt(pace_after(1000000), 0);
+	sdl_real_dispatch(sides[SERVER].real);
+	send_letters(0, 39);
+	idle();
+	ck_assert_uint_eq(sides[SERVER].data, 40);
+	AWAIT(pace_after(1000000) >= 0 && real_turn(sides[SERVER].real, true) &&
+	      sides[SERVER].data == 80);
+	ck_assert_int_eq(pace_after(10), -1);
+	send_letters(0, 0);
+	AWAIT(sides[CLIENT].data == 81);
+	finish();
+}
+END_TEST
+
 START_TEST(accepted_connections_leave_descriptors_for_the_program)
 {
 	struct rlimit limit;
@@ -470,6 +500,7 @@ int main(int argc, char **argv)
 		BOTH_HOSTS(connections_end_with_their_program),
 		BOTH_HOSTS(a_cut_holds_a_connection_back_until_it_is_healed),
 		BOTH_HOSTS(a_cut_drops_the_datagrams_of_its_peer_only),
+		SUITE_CASE(a_busy_port_is_polled_and_a_quiet_one_wakes_the_program),
 		SUITE_CASE(accepted_connections_leave_descriptors_for_the_program),
 		SUITE_CASE(a_peer_that_does_not_read_is_disconnected),
 		SUITE_CASE(an_address_outside_loopback_is_refused_by_default),
