@@ -134,6 +134,7 @@ static void stop_oldest(struct sdl_process *self, struct wire_handler *h)
 
 	h->lingering = e->next;
 	h->lingering_n--;
+	__builtin_prefetch(e->next);
 	sdl_send(self, e->pid, SIG_SipWireClose, NULL);
 	remove_entry(self, e);
 }
@@ -142,8 +143,10 @@ static void linger(struct sdl_process *self, struct wire_entry *e)
 {
 	struct wire_handler *h = sdl_data(self);
 
+	/* Many at a time, because their memory then becomes free in large pieces. */
 	if (h->lingering_n >= h->transactions_max)
-		stop_oldest(self, h);
+		for (uint32_t n = 1 + h->transactions_max / 100; n > 0 && h->lingering; n--)
+			stop_oldest(self, h);
 	close_entry(self, e);
 	e->until = sdl_now(self) + WIRE_TIMEOUT_NS;
 	*(h->lingering ? &h->last_lingering->next : &h->lingering) = e;

@@ -10,6 +10,8 @@
 #include "common/msg/messages.h"
 #include "sdl/link/link.h"
 
+#define PREFETCHED 384 /* bytes of a process */
+
 int sdl_save(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
@@ -215,10 +217,14 @@ void program_count_handled(struct sdl_program *p, uint16_t number)
 /* ---- one signal ---------------------------------------------------------------------------- */
 void program_enqueue(struct sdl_program *p, const struct sdl_envelope *e, uint64_t session)
 {
+	const char *receiver = (const char *)process_find(p, e->to);
 	struct queued *q;
 
 	if (p->config.repeated && program_is_unrecorded(p, e->to))
 		return;
+	/* One that has waited for a while has left the cache, and loads while the signal is queued. */
+	for (size_t at = 0; receiver && at < PREFETCHED; at += 64)
+		__builtin_prefetch(receiver + at);
 	q = queued_new(p, e);
 	q->session = session;
 	queue_push(&p->queues[signal_def(e->number)->klass], q);
