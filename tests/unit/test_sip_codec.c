@@ -165,6 +165,13 @@ static const struct {
 	{ SIP_MALFORMED, 400, WITH_SDP "junk" },
 	{ SIP_MALFORMED, 400, WITH_SDP SDP "m=image 9 udptl \x80\r\n" },
 	{ SIP_MALFORMED, 400, WITH_SDP SDP "m=audio 9x /y 0\r\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP SDP "m=audio 9\r\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP SDP "c=IN IP5 1\r\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP SDP FOUR(FOUR("m=a 0 b\n")) "m=a 0 b\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP "v=1\no=- 7 8 IN IP4 a\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP "v=0\no=7 8 IN IP4 a\n" },
+	{ SIP_MALFORMED, 400, WITH_SDP "v=0\no=- 7 8 IN IP4 a\nm=audio 9 RTP/AVP 0\n" },
+	{ SIP_VALID, 0, WITH_SDP "v=0\no=- 7 8 IN IP4 a\nm=audio 0 RTP/AVP 0\n" },
 	{ SIP_MALFORMED, 416, "INVITE mailto:a@b SIP/2.0\r\n" HEADERS "\r\n" },
 	{ SIP_MALFORMED, 505, "INVITE sip:a SIP/3.0\r\n" HEADERS "\r\n" },
 	{ SIP_DROP, 0, "" },
@@ -451,6 +458,21 @@ START_TEST(sdp_without_plain_g711_over_ipv4_is_unusable)
 }
 END_TEST
 
+START_TEST(a_stream_inherits_only_from_the_session)
+{
+	const WireSdp *sdp =
+		parse(WITH_SDP SDP "a=ptime:30\ra=recvonly\r m=audio 9 RTP/AVP 0 97\n"
+				   "c=IN IP4 224.0.0.1/9\na=ptime:10\na=inactive\n"
+				   "a=rtpmap:97 telephone-event/8000\n"
+				   "m=audio 10/2 RTP/AVP 0 8 8 97\na=rtpmap:0 G729/8000")
+			->sdp;
+
+	ck_assert(sdp->ip == 0x7f000009 && sdp->port == 10 && sdp->ptime_ms == 30);
+	ck_assert(sdp->direction == WIRE_DIRECTION__WIRE_RECVONLY && !sdp->event_payload);
+	ck_assert(sdp->n_codec == 1 && sdp->codec[0] == WIRE_CODEC__WIRE_PCMA);
+}
+END_TEST
+
 START_TEST(sdp_is_found_in_a_multipart_body)
 {
 	parse(INVITE "Content-Type: multipart/mixed; boundary=\"b 1\"\r\n\r\n"
@@ -519,6 +541,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(an_answer_rejects_the_other_streams_in_order, NULL, release),
 		SUITE_CASE_WITH(sdp_survives_printing_and_parsing, NULL, release),
 		SUITE_CASE_WITH(sdp_without_plain_g711_over_ipv4_is_unusable, NULL, release),
+		SUITE_CASE_WITH(a_stream_inherits_only_from_the_session, NULL, release),
 		SUITE_CASE_WITH(sdp_is_found_in_a_multipart_body, NULL, release),
 		SUITE_CASE_WITH(digest_matches_the_reference_values, NULL, release),
 		SUITE_CASE_WITH(causes_and_statuses_map_both_ways, NULL, release),
