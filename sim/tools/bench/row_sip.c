@@ -9,9 +9,9 @@
 #define FILL_RATE 5000
 
 #define ROUND_MS 1500 /* of calls through each server */
-/* So many calls fill the CallManager's table of ended dialogs. From then on, each call also pays for
- * freeing the dialogs of an earlier one. */
-#define FILL_CALLS   10000
+/* Half of these calls fill the CallManager's table of ended dialogs. From then on, each call also pays
+ * for freeing the dialogs of an earlier one. */
+#define FILL_CALLS   20000
 #define GROWTH_CALLS 100000
 #define QUICK_CALLS  100
 #define PHONES	     10000
@@ -60,7 +60,7 @@ static int cpu(struct run *r, const char *name, unsigned rate, struct sim_error 
 			     (sim_proc_tree(r->kamailio, sim_proc_cpu_s) - their_s) * 1e6 / n);
 	}
 	f = bench_figure(&r->bench->report, name, "us", BENCH_LOWER, &ours);
-	bench_yardstick(f, "stateful Kamailio, TLSF allocator", &theirs);
+	bench_yardstick(f, "stateful Kamailio, fm allocator", &theirs);
 	bench_aim(f, r->bench->quick ? "" : "ratio 1 or more");
 	return 0;
 }
@@ -87,7 +87,8 @@ static int measure_calls(struct run *r, struct sim_error *err)
 	struct bench_figure *f;
 	char name[48];
 
-	if ((!quick && bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, first, FILL_RATE, err) < 0) ||
+	if ((!quick &&
+	     bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, first / 2, FILL_RATE, err) < 0) ||
 	    fill(r, first, &before, err) < 0 || cpu(r, "sip.call.2000", HIGH_RATE, err) < 0 ||
 	    fill(r, timed + first < all ? all - timed : first, &after, err) < 0 ||
 	    cpu(r, "sip.call", LOW_RATE, err) < 0)

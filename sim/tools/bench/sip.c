@@ -188,9 +188,9 @@ pid_t bench_sip_kamailio(struct bench_cluster *c, bool registrar, struct sim_err
 
 	if (write_file(c, "kamailio.cfg", kamailio_cfg, err) < 0)
 		return -1;
-	/* With its default allocator, Kamailio needs far more CPU time per call than with TLSF. */
+	/* Of Kamailio's allocators, fm without joining of free blocks takes the least CPU time. */
 	pid = spawn(c, "kamailio.log", err,
-		    "kamailio -DD -E -f kamailio.cfg -Y . -x tlsf -X tlsf -m 512 -b 4000000 "
+		    "kamailio -DD -E -f kamailio.cfg -Y . -O 2 -x fm -X fm -m 512 -b 4000000 "
 		    "-l udp:127.%d.0.%d:%d -A CALLEE=\"sip:127.%d.0.%d:%d\"%s",
 		    c->dir.cluster, BENCH_SIP_KAMAILIO, PORT, c->dir.cluster, BENCH_SIP_CALLEE,
 		    PORT, registrar ? " -A PASSWORD=\"" BENCH_SIP_PASSWORD "\"" : "");
