@@ -64,14 +64,11 @@ void da_load_apply(struct sdl_process *self, const DbNumbersRes *last)
 	const struct da *da = sdl_data(self);
 
 	cm_registry_load_begin(da->registry);
-	cm_hunt_plan_load_begin(cm_context(self)->hunt_plan);
-	cm_outside_load_begin(self);
-	cm_trunk_plan_load_begin(cm_context(self)->trunk_plan);
+	cm_hunt_plan_clear(cm_context(self)->hunt_plan);
 	for (const struct da_page *kept = da->pages; kept; kept = kept->next)
 		apply_kept(self, kept);
 	apply_page(self, last);
 	cm_registry_load_end(da->registry);
-	cm_hunt_plan_load_end(cm_context(self)->hunt_plan);
 	cm_outside_load_end(self);
 	da_trunks_loaded(self);
 }

@@ -1,6 +1,6 @@
 /* hunt_plan.h - the configured hunt lists and line groups. Da loads them, and others read them.
  *
- * A member is named "1000" or "1000/Internal". Results are valid until the next load ends.
+ * A member is named "1000" or "1000/Internal". Results are valid until the plan is cleared.
  */
 #ifndef CALLMANAGER_HUNT_PLAN_H
 #define CALLMANAGER_HUNT_PLAN_H
@@ -15,10 +15,9 @@ struct cm_hunt_plan;
 struct cm_hunt_plan *cm_hunt_plan_new(void);
 void cm_hunt_plan_destroy(struct cm_hunt_plan **plan);
 
-/* The pages that are loaded between begin and end replace the configuration at the end. */
-void cm_hunt_plan_load_begin(struct cm_hunt_plan *plan);
+/* Clear the plan and load all its pages in one transition. */
+void cm_hunt_plan_clear(struct cm_hunt_plan *plan);
 void cm_hunt_plan_load(struct cm_hunt_plan *plan, const DbNumbersRes *page);
-void cm_hunt_plan_load_end(struct cm_hunt_plan *plan);
 
 /* NULL if there is none. A disabled hunt list is not loaded. */
 const HuntListConfig *cm_hunt_plan_list(const struct cm_hunt_plan *plan, const char *name);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/roster.h"
 
 struct tables {
@@ -205,17 +206,12 @@ static void clear(struct tables *t)
 
 struct cm_outside_phones *cm_outside_phones_new(void)
 {
-	struct cm_outside_phones *phones = calloc(1, sizeof *phones);
-
-	if (!phones)
-		abort();
-	return phones;
+	return checked_calloc(1, sizeof(struct cm_outside_phones));
 }
 
 void cm_outside_phones_destroy(struct cm_outside_phones **phones)
 {
 	clear(&(*phones)->now);
-	clear(&(*phones)->next);
 	roster_free(&(*phones)->flows);
 	free(*phones);
 	*phones = NULL;
@@ -238,9 +234,7 @@ static struct cm_outside_phone *phone_new(const OutsidePhoneConfig *config)
 
 	for (size_t i = 0; i < config->n_line; i++)
 		size += sizeof phone->lines[0] + strlen(config->line[i]->dn) + 1;
-	phone = calloc(1, sizeof *phone + size);
-	if (!phone)
-		abort();
+	phone = checked_calloc(1, sizeof *phone + size);
 	end = (char *)&phone->lines[config->n_line];
 	phone->device = append(&end, config->device);
 	phone->user = append(&end, config->user);
@@ -278,11 +272,6 @@ static void add(struct tables *t, struct cm_outside_phone *phone)
 			roster_add(&by_number, &t->numbers, (const void *)&l);
 		}
 	}
-}
-
-void cm_outside_load_begin(struct sdl_process *self)
-{
-	clear(&all(self)->next);
 }
 
 void cm_outside_load(struct sdl_process *self, const DbNumbersRes *page)

@@ -58,10 +58,9 @@ struct cm_outside_phones;
 struct cm_outside_phones *cm_outside_phones_new(void);
 void cm_outside_phones_destroy(struct cm_outside_phones **phones);
 
-/* The pages that are loaded between begin and end replace the configuration at the end. Contacts
+/* The pages replace the configuration at the end, which must come in the same transition. Contacts
  * are kept unless their line is gone, the credentials have changed or this node has left the group.
  * The SIPBinding of each affected phone is notified. */
-void cm_outside_load_begin(struct sdl_process *self);
 void cm_outside_load(struct sdl_process *self, const DbNumbersRes *page);
 void cm_outside_load_end(struct sdl_process *self);
 

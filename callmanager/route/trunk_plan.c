@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/same_text.h"
 #include "common/sip/message.h"
 
@@ -33,15 +34,6 @@ struct cm_trunk_plan {
 		CcRouteStep *list[CM_ROUTE_STEPS_MAX];
 	} * steps; /* allocated for the first route */
 };
-
-static void *allocate(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
 
 static struct roster_key key_of(const void *row)
 {
@@ -78,7 +70,7 @@ static void clear(struct tables *t)
 
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node)
 {
-	struct cm_trunk_plan *plan = allocate(sizeof(*plan));
+	struct cm_trunk_plan *plan = checked_calloc(1, sizeof(*plan));
 
 	plan->node = node;
 	return plan;
@@ -87,7 +79,6 @@ struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node)
 void cm_trunk_plan_destroy(struct cm_trunk_plan **plan)
 {
 	clear(&(*plan)->now);
-	clear(&(*plan)->next);
 	roster_free(&(*plan)->calls);
 	free((*plan)->cut);
 	free((*plan)->steps);
@@ -101,11 +92,6 @@ struct roster *cm_trunk_plan_calls(struct cm_trunk_plan *plan)
 }
 
 /* ---- loading -------------------------------------------------------------------------------- */
-
-void cm_trunk_plan_load_begin(struct cm_trunk_plan *plan)
-{
-	clear(&plan->next);
-}
 
 static void list_nodes(struct cm_trunk *trunk, uint8_t here)
 {
@@ -128,7 +114,7 @@ static void list_nodes(struct cm_trunk *trunk, uint8_t here)
 static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *self,
 		       const TrunkConfig *config)
 {
-	struct cm_trunk *trunk = allocate(sizeof(*trunk));
+	struct cm_trunk *trunk = checked_calloc(1, sizeof(*trunk));
 
 	trunk->config = msg_clone(config);
 	list_nodes(trunk, plan->node);
@@ -351,7 +337,7 @@ CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_proces
 	const RouteListConfig *list = entry ? (const RouteListConfig *)entry->config : NULL;
 
 	if (!plan->steps)
-		plan->steps = allocate(sizeof(*plan->steps));
+		plan->steps = checked_calloc(1, sizeof(*plan->steps));
 	plan->routes++;
 	cc_route__init(&plan->route);
 	plan->route.step = plan->steps->list;

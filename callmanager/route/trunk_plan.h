@@ -35,8 +35,7 @@ struct cm_trunk {
 struct cm_trunk_plan *cm_trunk_plan_new(uint8_t node);
 void cm_trunk_plan_destroy(struct cm_trunk_plan **plan);
 
-/* The pages that are loaded between begin and end replace the configuration at the end. */
-void cm_trunk_plan_load_begin(struct cm_trunk_plan *plan);
+/* The pages replace the configuration at the end, which must come in the same transition. */
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,
 			const DbNumbersRes *page);
 void cm_trunk_plan_load_end(struct cm_trunk_plan *plan);
