@@ -48,9 +48,13 @@ static const struct sdl_row rows[] = {
 	{ IN_CALL, SIG_CcFeatureInd, sdl_ignore, 0 }, /* it is meant for applications */
 #define SIP_CALL_ROW(signal) { IN_CALL, signal, on_other, 0 },
 #include "callmanager/sip/sip_call_rows.def"
+	/* A leg begins with CcCallInd, and nothing has been sent yet that could get a response. */
 	{ AWAITING_LEG, SIG_SipInvite, sdl_save, 0 },
-#define SIP_CALL_ROW(signal) { AWAITING_LEG, signal, sdl_save, 0 },
-#include "callmanager/sip/sip_call_rows.def"
+	{ AWAITING_LEG, SIG_SipBye, sdl_save, 0 },
+	{ AWAITING_LEG, SIG_SipCancel, sdl_save, 0 },
+	{ AWAITING_LEG, SIG_SipRefer, sdl_save, 0 },
+	{ AWAITING_LEG, SIG_SipInfo, sdl_save, 0 },
+	{ AWAITING_LEG, SIG_SipDialogCheck, sdl_save, 0 },
 	{ ENDED, SIG_SipInvite, on_late_invite, 0 },
 	{ ENDED, SIG_SipExpiresTimer, on_abandoned, TO_STOP },
 	{ ENDED, SIG_CcFeatureInd, sdl_ignore, 0 },
