@@ -97,6 +97,8 @@ uint32_t sim_outside_response(const char *text)
 {
 	unsigned long status = strtoul(text, NULL, 10);
 
+	if (!strcmp(text, "trying"))
+		return OUTSIDE_TRYING;
 	if (!strcmp(text, "ring"))
 		return OUTSIDE_RING;
 	if (!strcmp(text, "answer"))

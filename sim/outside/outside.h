@@ -20,9 +20,9 @@ extern const struct sdl_type sim_outside_peer;
 /* Peers have the addresses 127.c.0.21 and up. */
 enum { OUTSIDE_FIRST_HOST = 21, OUTSIDE_PEERS_MAX = 64 };
 /* Values of OutsidePlug.respond other than a failure. */
-enum { OUTSIDE_RING = 180, OUTSIDE_ANSWER = 200 };
+enum { OUTSIDE_TRYING = 100, OUTSIDE_RING = 180, OUTSIDE_ANSWER = 200 };
 
-/* Converts "ring", "answer" or a status from 400 to 699. Returns 0 for any other text. */
+/* Converts "trying", "ring", "answer" or a status from 400 to 699. Returns 0 for any other text. */
 uint32_t sim_outside_response(const char *text);
 
 /* A call as the invariant checker sees it. */

@@ -195,6 +195,9 @@ static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 		next = switch_on(self);
 	} else if (!strcmp(command->verb, "unplug")) {
 		next = switch_off(self);
+	} else if (!strcmp(command->verb, "send_register") && command->number &&
+		   !peer_is_trunk(sdl_data(self))) {
+		peer_register_unusually(self, command->number);
 	} else {
 		result = peer_press(self, command, &why);
 	}

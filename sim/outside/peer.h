@@ -55,6 +55,7 @@ struct peer_binding {
 	int64_t due_ns;
 	uint32_t cseq, expires_s;
 	char call_id[40];
+	char unusual[16]; /* about the current REGISTER, as given to send_register; or "" */
 	struct peer_digest {
 		char realm[64], nonce[128]; /* "": not challenged yet */
 		bool qop;
@@ -88,6 +89,7 @@ uint8_t peer_node_at(struct sdl_process *self, uint32_t ip, uint32_t port);
 
 /* registration.c */
 void peer_register(struct sdl_process *self);
+void peer_register_unusually(struct sdl_process *self, const char *how);
 void peer_forget_registrations(struct sdl_process *self);
 /* Sends the REGISTERs that are due. */
 void peer_refresh(struct sdl_process *self);

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #define SECOND_NS INT64_C(1000000000)
 /* --speed does not scale SIP's own timers, so a faster refresh would only pile up transactions. */
@@ -18,6 +19,11 @@ struct peer_binding *peer_binding_at(struct peer *peer, uint8_t node)
 		if (peer->bindings[i].node == node)
 			return &peer->bindings[i];
 	return NULL;
+}
+
+static bool is(const struct peer_binding *binding, const char *unusual)
+{
+	return !strcasecmp(binding->unusual, unusual);
 }
 
 bool peer_take_challenge(struct peer_binding *binding, const SipWireResponse *response)
@@ -45,7 +51,7 @@ void peer_authorize(struct sdl_process *self, struct peer_binding *binding, Wire
 	if (!*d->nonce || (d->uses && !d->qop))
 		return;
 	wire_digest__init(digest);
-	digest->username = peer->plug->user;
+	digest->username = is(binding, "wrong_user") ? (char *)"?" : peer->plug->user;
 	digest->realm = d->realm;
 	digest->nonce = d->nonce;
 	digest->uri = request->uri->text;
@@ -58,7 +64,7 @@ void peer_authorize(struct sdl_process *self, struct peer_binding *binding, Wire
 		digest->nc = credentials->nc;
 		digest->cnonce = credentials->cnonce;
 	}
-	sip_digest_response(peer->plug->password,
+	sip_digest_response(is(binding, "wrong_password") ? "0" : peer->plug->password,
 			    request->method == WIRE_METHOD__WIRE_INVITE ? "INVITE" : "REGISTER",
 			    digest, credentials->response);
 	digest->response = credentials->response;
@@ -82,20 +88,23 @@ static void send_register(struct sdl_process *self, struct peer_binding *binding
 	snprintf(instance, sizeof(instance), "<urn:uuid:00000000-0000-4000-8000-%012" PRIu32 ">",
 		 peer->plug->host);
 	registrar.text = uri;
-	line.user = own.user = peer->plug->number;
+	line.user = own.user = is(binding, "wrong_number") ? (char *)"?" : peer->plug->number;
 	line.host = sdl_address_text((struct sdl_address){ .ip = target.flow.remote.ip }, host);
 	record.uri = &line;
-	contact.uri = &own;
+	contact.star = is(binding, "remove_all");
+	contact.uri = contact.star ? NULL : &own;
 	contact.instance = instance;
 	request.method = WIRE_METHOD__WIRE_REGISTER;
 	request.uri = &registrar;
 	request.from = request.to = &record;
 	request.contact = contacts;
-	request.n_contact = 1;
+	request.n_contact = !is(binding, "query");
 	request.call_id = binding->call_id;
-	request.cseq = ++binding->cseq;
+	request.cseq = is(binding, "outdated") ? 1 : ++binding->cseq;
 	request.has_expires_s = true;
-	request.expires_s = binding->expires_s;
+	request.expires_s = is(binding, "brief") ? 1 : binding->expires_s;
+	if (contact.star || is(binding, "remove"))
+		request.expires_s = 0;
 	peer_authorize(self, binding, &request, &credentials);
 	binding->transaction = wire_request(self, &target, &request);
 }
@@ -132,6 +141,17 @@ void peer_register(struct sdl_process *self)
 			 sdl_random(self, "outside", UINT64_MAX));
 	}
 	peer_refresh(self);
+}
+
+void peer_register_unusually(struct sdl_process *self, const char *how)
+{
+	struct peer *peer = sdl_data(self);
+
+	for (struct peer_binding *b = peer->bindings; b < peer->bindings + peer->plug->n_node;
+	     b++) {
+		snprintf(b->unusual, sizeof(b->unusual), "%s", how);
+		send_register(self, b);
+	}
 }
 
 static void report(struct sdl_process *self, struct peer_binding *binding, bool registered,
@@ -193,14 +213,16 @@ static int64_t take_response(struct sdl_process *self, struct peer_binding *bind
 	bool answered_challenge = binding->answers_challenge;
 
 	binding->answers_challenge = false;
-	if (!m) {
-		report(self, binding, false, 0, response->error);
-		return RETRY_NS;
-	}
-	if (peer_take_challenge(binding, response) &&
+	if (m && peer_take_challenge(binding, response) &&
 	    (!answered_challenge || m->challenge[0]->stale)) {
 		binding->answers_challenge = true;
 		return 0;
+	}
+	if (!m)
+		report(self, binding, false, 0, response->error);
+	if (!m || *binding->unusual) {
+		*binding->unusual = '\0';
+		return RETRY_NS;
 	}
 	if (m->status == 423 && m->min_expires_s > binding->expires_s) {
 		binding->expires_s = m->min_expires_s;

@@ -31,9 +31,7 @@ void *watch_more(void *list, size_t n, size_t size)
 {
 	/* Grows at powers of two. */
 	if ((n & (n - 1)) == 0)
-		list = realloc(list, (n ? n * 2 : 1) * size);
-	if (!list)
-		abort();
+		list = checked_realloc(list, (n ? n * 2 : 1) * size);
 	memset((char *)list + n * size, 0, size);
 	return list;
 }
@@ -416,6 +414,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	watch_request_entry(w, e);
 	watch_voice_entry(w, e);
 	watch_outside_entry(w, e);
+	watch_predicted_entry(w, e);
 	watch_replica_entry(w, e);
 	watch_power_entry(w, e);
 	if (e->app == SDL_APP_CALLMANAGER) {
@@ -448,15 +447,13 @@ void watch_look(struct watch *w)
 
 struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 {
-	struct watch *w = calloc(1, sizeof(*w));
+	struct watch *w = checked_calloc(1, sizeof(*w));
 
-	if (!w)
-		abort();
 	w->host = host;
 	w->coverage = coverage;
 	w->topology = sim_host_options(host)->topology;
-	w->places = calloc(w->topology->devices_n + 1, sizeof(*w->places));
-	w->uses = calloc(w->topology->devices_n + 1, sizeof(*w->uses));
+	w->places = checked_calloc(w->topology->devices_n + 1, sizeof(*w->places));
+	w->uses = checked_calloc(w->topology->devices_n + 1, sizeof(*w->uses));
 	w->reader = sim_reader_new(host);
 	w->calls = watch_calls_new();
 	w->lives = watch_lives_new();
@@ -466,8 +463,6 @@ struct watch *watch_new(struct sim_host *host, struct watch_coverage *coverage)
 	w->pairs = watch_pairs_new();
 	w->limits = watch_limits_new();
 	w->guesses = watch_guesses_new();
-	if (!w->places || !w->uses)
-		abort();
 	return w;
 }
 
@@ -498,6 +493,7 @@ void watch_destroy(struct watch **watch)
 	watch_guesses_free(w->guesses);
 	watch_wan_free(w->wan);
 	watch_outside_free(&w->outside);
+	free(w->predicted);
 	sim_reader_destroy(&w->reader);
 	free(w->stations);
 	free(w->places);

@@ -28,10 +28,8 @@ static void app_free(struct watch_app *a)
 
 void watch_app_start(struct watch *w, uint8_t node, const char *name)
 {
-	struct watch_app *a = calloc(1, sizeof(*a));
+	struct watch_app *a = checked_calloc(1, sizeof(*a));
 
-	if (!a)
-		abort();
 	a->node = node;
 	snprintf(a->name, sizeof(a->name), "%s", name);
 	a->shipped = watch_shipped_new(w, node);

@@ -53,11 +53,7 @@ struct watch_calls {
 
 struct watch_calls *watch_calls_new(void)
 {
-	struct watch_calls *c = calloc(1, sizeof(*c));
-
-	if (!c)
-		abort();
-	return c;
+	return checked_calloc(1, sizeof(struct watch_calls));
 }
 
 void watch_calls_free(struct watch_calls *c)

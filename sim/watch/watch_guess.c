@@ -34,11 +34,7 @@ struct watch_guesses {
 
 struct watch_guesses *watch_guesses_new(void)
 {
-	struct watch_guesses *g = calloc(1, sizeof(*g));
-
-	if (!g)
-		abort();
-	return g;
+	return checked_calloc(1, sizeof(struct watch_guesses));
 }
 
 void watch_guesses_free(struct watch_guesses *g)

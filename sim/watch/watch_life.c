@@ -58,11 +58,7 @@ struct watch_lives {
 
 struct watch_lives *watch_lives_new(void)
 {
-	struct watch_lives *l = calloc(1, sizeof(*l));
-
-	if (!l)
-		abort();
-	return l;
+	return checked_calloc(1, sizeof(struct watch_lives));
 }
 
 void watch_lives_free(struct watch_lives *l)

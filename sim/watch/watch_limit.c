@@ -24,11 +24,7 @@ struct watch_limits {
 
 struct watch_limits *watch_limits_new(void)
 {
-	struct watch_limits *l = calloc(1, sizeof(*l));
-
-	if (!l)
-		abort();
-	return l;
+	return checked_calloc(1, sizeof(struct watch_limits));
 }
 
 void watch_limits_free(struct watch_limits *l)

@@ -31,11 +31,7 @@ struct watch_media {
 
 struct watch_media *watch_media_new(void)
 {
-	struct watch_media *c = calloc(1, sizeof(*c));
-
-	if (!c)
-		abort();
-	return c;
+	return checked_calloc(1, sizeof(struct watch_media));
 }
 
 void watch_media_free(struct watch_media *c)

@@ -43,11 +43,7 @@ struct watch_pairs {
 
 struct watch_pairs *watch_pairs_new(void)
 {
-	struct watch_pairs *p = calloc(1, sizeof(*p));
-
-	if (!p)
-		abort();
-	return p;
+	return checked_calloc(1, sizeof(struct watch_pairs));
 }
 
 void watch_pairs_free(struct watch_pairs *p)

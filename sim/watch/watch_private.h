@@ -5,6 +5,7 @@
 
 #include "sim/watch/watch.h"
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sdl/program.h"
 #include "sim/watch/watch_keepalive.h"
@@ -135,6 +136,7 @@ struct watch {
 	struct watch_wan *wan;		 /* NULL without sites */
 	struct watch_progress *progress; /* NULL unless the watch is strict */
 	struct watch_outside outside;
+	struct watch_predicted *predicted; /* NULL before the first prediction */
 	struct watch_replicas replicas;
 	struct watch_power power;
 	const struct sdl_type *types[4][WATCH_TYPES];
@@ -213,6 +215,8 @@ bool watch_has_member(const struct watch *w, const struct sim_device *d);
 struct watch_progress *watch_progress_new(const struct watch *w); /* free() */
 void watch_progress_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_progress_look(struct watch *w);
+/* watch_predicted.c: entries of all programs. */
+void watch_predicted_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* watch_overload.c: entries of CallManagers. */
 void watch_overload_entry(struct watch *w, const struct sdl_record_entry *e);

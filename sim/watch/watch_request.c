@@ -24,11 +24,7 @@ struct watch_requests {
 
 struct watch_requests *watch_requests_new(void)
 {
-	struct watch_requests *l = calloc(1, sizeof(*l));
-
-	if (!l)
-		abort();
-	return l;
+	return checked_calloc(1, sizeof(struct watch_requests));
 }
 
 void watch_requests_free(struct watch_requests *l)

@@ -41,11 +41,7 @@ static const char *kind_at(const struct watch *w, uint8_t node)
 
 struct watch_shipped *watch_shipped_new(const struct watch *w, uint8_t node)
 {
-	struct watch_shipped *s = kind_at(w, node) ? calloc(1, sizeof(*s)) : NULL;
-
-	if (!s && kind_at(w, node))
-		abort();
-	return s;
+	return kind_at(w, node) ? checked_calloc(1, sizeof(struct watch_shipped)) : NULL;
 }
 
 /* ---- WebDialer ------------------------------------------------------------------------- */

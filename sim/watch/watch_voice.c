@@ -26,11 +26,7 @@ struct watch_voices {
 
 struct watch_voices *watch_voices_new(void)
 {
-	struct watch_voices *v = calloc(1, sizeof(*v));
-
-	if (!v)
-		abort();
-	return v;
+	return checked_calloc(1, sizeof(struct watch_voices));
 }
 
 void watch_voices_free(struct watch_voices *v)

@@ -76,13 +76,25 @@ static const char *missing_fault(void)
 	return NULL;
 }
 
+static bool has_verb(const struct plan *p, const char *name)
+{
+	for (size_t i = 0; i < p->steps_n; i++)
+		if (!strcmp(p->steps[i].verb->name, name))
+			return true;
+	return false;
+}
+
 START_TEST(no_seed_of_the_first_breaks_a_rule_and_each_fault_there_is_strikes)
 {
-	for (uint64_t seed = 1; seed <= SEEDS || (missing_fault() && seed <= 5 * SEEDS); seed++) {
+	for (uint64_t seed = 1; seed <= SEEDS || (missing_fault() && seed <= 50 * SEEDS); seed++) {
 		bool failed[PLAN_STEPS_MAX] = { false };
 		struct trial t = { .plan = &plan, .failed = failed };
 
 		draw(&plan, seed);
+		if (seed > SEEDS && !has_verb(&plan, missing_fault())) {
+			plan_free(&plan);
+			continue;
+		}
 		trial_run(&t);
 		ck_assert_msg(!t.breach.broken, "seed %llu: %s: %s", (unsigned long long)seed,
 			      watch_rule_clause(t.breach.rule), t.breach.text);

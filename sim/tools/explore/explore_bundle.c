@@ -48,11 +48,9 @@ static bool run_scenario(const struct plan *plan, struct mutant_set mutants, con
 					   .bundle = bundle,
 					   .record_size = TRIAL_RECORD_SIZE,
 					   .quiet = true };
-	struct sim_run *run = calloc(1, sizeof(*run));
+	struct sim_run *run = checked_calloc(1, sizeof(*run));
 	bool fails;
 
-	if (!run)
-		abort();
 	sim_scenario_run(run, path, &o);
 	/* What does not come up is told by the scenario in its own words. */
 	fails = run->verdict == SIM_FAILED &&

@@ -130,10 +130,8 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 
 static void hunt(const struct explore *x, struct hunts *all, struct hunt *h, uint64_t last)
 {
-	struct plan *plan = malloc(sizeof(*plan));
+	struct plan *plan = checked_malloc(sizeof(*plan));
 
-	if (!plan)
-		abort();
 	h->began_ns = explore_now();
 	atomic_store(&h->pid, getpid());
 	for (uint64_t seed = x->first; seed <= last && !h->found; seed++) {

@@ -75,12 +75,10 @@ static void interrupt(struct explore *x, struct explore_job *job, struct plan *p
 static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
 		  struct trial *trial)
 {
-	struct plan *varied = malloc(sizeof(*varied));
+	struct plan *varied = checked_malloc(sizeof(*varied));
 	size_t after = trial->rare_after;
 	struct prng dice;
 
-	if (!varied)
-		abort();
 	prng_key(&dice, plan->seed, "explore", "variations");
 	for (unsigned n = 0, dull = 0; n < STEER_MAX && dull < STEER_PATIENCE; n++, dull++) {
 		struct trial t = { .plan = varied, .coverage = trial->coverage };
@@ -112,7 +110,7 @@ static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 	struct prng dice;
 
 	prng_key(&dice, seed, "explore", "interruption");
-	if (prng_chance(&dice, 1, SWEEP_ONE_IN) || x->steer)
+	if ((prng_chance(&dice, 1, SWEEP_ONE_IN) || x->steer) && !plan_seed_model(seed))
 		trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
 	if (plan_draw(plan, seed, &err) < 0) {
 		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
@@ -123,7 +121,7 @@ static void live(struct explore *x, struct explore_job *job, struct plan *plan)
 	if (trial.sweep && trial.sweep->points_n && !trial.breach.broken)
 		interrupt(x, job, plan, &trial, &dice);
 	free(trial.sweep);
-	if (x->steer && !trial.breach.broken && trial.rare_after &&
+	if (x->steer && !trial.breach.broken && trial.rare_after && !plan_seed_model(seed) &&
 	    atomic_load(&x->shared->done) >= STEER_AFTER)
 		steer(x, job, plan, &trial);
 	explore_write(x, seed, &trial, (double)(explore_now() - began) / 1e6);
@@ -157,10 +155,8 @@ static void inherit(struct explore *x, struct explore_job *job, struct plan *pla
 static void work(struct explore *x, struct explore_job *job,
 		 void (*how)(struct explore *x, struct explore_job *job, struct plan *plan))
 {
-	struct plan *plan = malloc(sizeof(*plan));
+	struct plan *plan = checked_malloc(sizeof(*plan));
 
-	if (!plan)
-		abort();
 	how(x, job, plan);
 	plan_free(plan);
 	free(plan);
@@ -181,7 +177,8 @@ void explore_worker(struct explore *x, unsigned number)
 		if (i > x->last - x->first)
 			break;
 		if (i % x->shards != x->shard - 1 ||
-		    (x->outside_only && !plan_seed_has_outside(seed)) ||
+		    (x->outside_only && !plan_seed_has_outside(seed) &&
+		     plan_seed_model(seed) != PLAN_REGISTRATION) ||
 		    (x->realistic_only && !plan_seed_is_realistic(seed)))
 			continue;
 		if (explore_known(x, seed)) {

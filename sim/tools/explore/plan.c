@@ -96,6 +96,8 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 
 	memset(plan, 0, sizeof(*plan));
 	plan->seed = seed;
+	if (plan_seed_model(seed))
+		return plan_modeled(&d, err);
 	prng_key(&dice, seed, "explore", "speed");
 	plan->speed = speeds[plan_roll(&dice, 5)];
 	plan_shipped(&d);

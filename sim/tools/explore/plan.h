@@ -5,12 +5,14 @@
 #ifndef SIM_EXPLORE_PLAN_H
 #define SIM_EXPLORE_PLAN_H
 
+#include "common/base/checked.h"
 #include "common/base/prng.h"
 #include "sim/verb/verb.h"
 
 #define PLAN_APPS_MAX  3
 #define PLAN_STEPS_MAX 160
-#define PLAN_ARG_SIZE  64 /* names of user groups are long */
+#define PLAN_ARGS_MAX  16
+#define PLAN_ARG_SIZE  192 /* predictions are long */
 
 struct plan_app {
 	char name[16];
@@ -28,7 +30,7 @@ struct plan_step {
 	int64_t after_ns;
 	const struct sim_verb *verb;
 	char subject[20];
-	char args[SIM_ARGS_MAX][PLAN_ARG_SIZE]; /* "" = not given */
+	char args[PLAN_ARGS_MAX][PLAN_ARG_SIZE]; /* "" = not given */
 };
 
 struct plan {
@@ -51,6 +53,9 @@ void plan_vary(struct plan *plan, size_t after, struct prng *dice);
 void plan_free(struct plan *plan);
 /* Whether the cluster of that seed has outside phones. */
 bool plan_seed_has_outside(uint64_t seed);
+/* The model against which it is checked; see probe.h. The steps of such a seed cannot be varied. */
+enum plan_model { PLAN_NO_MODEL, PLAN_ROUTING, PLAN_REGISTRATION, PLAN_HUNTING };
+enum plan_model plan_seed_model(uint64_t seed);
 /* Whether it runs in realistic mode. */
 bool plan_seed_is_realistic(uint64_t seed);
 /* Lengthens some waits of a realistic plan. */

@@ -273,11 +273,9 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 {
 	static const unsigned sizes[] = { 10, 25, 40, 15, 10 };
 	size_t size = 0;
-	FILE *f = open_memstream(&d->plan->source, &size);
+	FILE *f = checked_memstream(&d->plan->source, &size);
 	int result;
 
-	if (!f)
-		abort();
 	prng_key(&d->dice, d->plan->seed, "explore", "cluster");
 	d->nodes = 1 + plan_weighted(&d->dice, sizes, 5);
 	d->phones = 1 + plan_roll(&d->dice, 5);

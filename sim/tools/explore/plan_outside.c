@@ -151,12 +151,13 @@ static void press(struct plan_steps *s, const struct party *p, const char *verb,
 
 static void start(struct plan_steps *s, unsigned i)
 {
-	static const char *const responses[] = { "", "", "", "answer", "answer", "486", "503" };
+	static const char *const responses[] = { "",	   "",	  "",	 "answer",
+						 "answer", "486", "503", "trying" };
 	struct party p = party_at(s->d, i);
 	const char *transport = maybe(s, 30, "tcp");
 	const char *offer = maybe(s, 35, "delayed");
 	const char *codec = maybe(s, 15, i % 2 ? "pcmu" : "pcma");
-	const char *response = responses[plan_roll(&s->dice, i < s->d->outside_phones ? 5 : 7)];
+	const char *response = responses[plan_roll(&s->dice, i < s->d->outside_phones ? 5 : 8)];
 	char nodes[64] = "";
 
 	/* Its group can change, and it would not learn of that. */

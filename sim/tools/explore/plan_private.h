@@ -100,6 +100,8 @@ void plan_members(const struct plan_drawn *d, struct prng *dice, char *nodes, si
 
 /* ---- the cluster (plan_cluster.c) ---------------------------------------------------- */
 int plan_cluster(struct plan_drawn *d, struct sim_error *err);
+/* probe.c: the cluster and the steps of a seed that is checked against a model. */
+int plan_modeled(struct plan_drawn *d, struct sim_error *err);
 
 /* ---- who connects how (plan_security.c) ----------------------------------------------- */
 void plan_security(struct plan_drawn *d);

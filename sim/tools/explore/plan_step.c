@@ -26,7 +26,7 @@ void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, c
 	step->verb = sim_verb(subject, verb);
 	snprintf(step->subject, sizeof(step->subject), "%s", who);
 	va_start(ap, verb);
-	while ((text = va_arg(ap, const char *)) && i < SIM_ARGS_MAX)
+	while ((text = va_arg(ap, const char *)) && i < PLAN_ARGS_MAX)
 		snprintf(step->args[i++], sizeof(step->args[0]), "%s", text);
 	va_end(ap);
 	switch (plan_roll(&s->dice, 10) + s->hurry * 2) {

@@ -189,6 +189,9 @@ void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set muta
 	struct shrinking s = { .plan = plan, .rule = rule, .mutants = mutants };
 
 	without_failed(&s);
+	if (rule >= WATCH_TRUNK_STATUS &&
+	    rule <= WATCH_HUNT_ENDS) /* any other change would make the predictions wrong */
+		return;
 	fewer_steps(&s);
 	shrink_cluster(&s);
 	shorter_waits(&s);
@@ -243,7 +246,7 @@ static void write_args(FILE *out, const struct plan_step *s)
 
 	fputc('(', out);
 	for (int pass = 0; pass < 2; pass++)
-		for (unsigned i = 0; i < sim_verb_args(s->verb); i++) {
+		for (unsigned i = 0; i < sim_verb_args(s->verb) && i < PLAN_ARGS_MAX; i++) {
 			const struct sim_arg *a = &s->verb->args[i];
 
 			if (!*s->args[i] || (a->use == SIM_OPTION) != (pass == 1))

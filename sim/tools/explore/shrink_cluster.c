@@ -100,7 +100,7 @@ static void remove_steps_of(struct plan *p, const char *name)
 		const struct plan_step *step = &p->steps[i - 1];
 		bool about = names(step->subject, name);
 
-		for (size_t k = 0; k < SIM_ARGS_MAX; k++)
+		for (size_t k = 0; k < PLAN_ARGS_MAX; k++)
 			about = about || names(step->args[k], name);
 		if (about)
 			shrink_remove_steps(p, i - 1, 1);
@@ -109,10 +109,8 @@ static void remove_steps_of(struct plan *p, const char *name)
 
 static char *source_of(const struct shrinking *s)
 {
-	char *text = strdup(s->plan->source);
+	char *text = checked_strdup(s->plan->source);
 
-	if (!text)
-		abort();
 	return text;
 }
 

@@ -116,7 +116,7 @@ static void act(struct running *r, size_t i)
 		.verb = s->verb, .host = r->host, .subject = s->subject, .out = stdout, .err = &err
 	};
 
-	for (unsigned k = 0; k < SIM_ARGS_MAX; k++)
+	for (unsigned k = 0; k < PLAN_ARGS_MAX; k++)
 		call.args[k] = *s->args[k] ? s->args[k] : NULL;
 	failed = sim_verb_run(&call) < 0;
 	if (r->trial->failed)

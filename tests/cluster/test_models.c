@@ -1,0 +1,171 @@
+/* Seeds that are checked against a model: they pass, and each of their invariants can fail. */
+#include "sim/tools/explore/explore_private.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/mutant.h"
+#include "sim/tools/explore/shrink.h"
+
+static struct plan plan;
+
+/* Draws the next seed after *seed that has the model. */
+static void draw_next(uint64_t *seed, enum plan_model model)
+{
+	struct sim_error err = { 0 };
+
+	while (plan_seed_model(++*seed) != model)
+		;
+	plan_free(&plan);
+	ck_assert_msg(plan_draw(&plan, *seed, &err) == 0, "%s", err.text);
+}
+
+static struct watch_breach run(struct mutant_set mutants)
+{
+	struct trial t = { .plan = &plan, .mutants = mutants };
+
+	trial_run(&t);
+	return t.breach;
+}
+
+START_TEST(the_cluster_behaves_as_each_model_predicts)
+{
+	for (enum plan_model model = PLAN_ROUTING; model <= PLAN_HUNTING; model++)
+		for (uint64_t seed = 0, n = 0; n < 4; n++) {
+			struct watch_breach breach;
+
+			draw_next(&seed, model);
+			ck_assert_uint_lt(plan.steps_n, PLAN_STEPS_MAX);
+			breach = run(MUTANTS_NONE);
+			ck_assert_msg(!breach.broken, "seed %llu: %s", (unsigned long long)seed,
+				      breach.text);
+		}
+	plan_free(&plan);
+}
+END_TEST
+
+/* An action that does nothing, and the invariant that must notice. */
+static const struct omission {
+	enum plan_model model;
+	enum watch_rule rule;
+	const char *verb;
+} omissions[] = {
+	{ PLAN_ROUTING, WATCH_TRUNK_STATUS, "start" },
+	{ PLAN_ROUTING, WATCH_TRUNK_CALLED, "call" },
+	{ PLAN_ROUTING, WATCH_ROUTED, "call" },
+	{ PLAN_REGISTRATION, WATCH_REGISTERS, "send_register" },
+	{ PLAN_REGISTRATION, WATCH_BINDING_ENDS, "administer" },
+	{ PLAN_REGISTRATION, WATCH_BEST_SERVES, "start_outside" },
+	{ PLAN_REGISTRATION, WATCH_TAKES_OVER, "freeze" },
+	{ PLAN_REGISTRATION, WATCH_PHONE_CALLED, "call" },
+	{ PLAN_HUNTING, WATCH_HUNT_ORDER, "answer" },
+	{ PLAN_HUNTING, WATCH_HUNT_ENDS, "call" },
+};
+
+/* The step of that action that directly precedes a prediction of an event, or NULL. */
+static struct plan_step *find_action(const struct omission *o)
+{
+	for (struct plan_step *s = plan.steps; s + 1 < plan.steps + plan.steps_n; s++)
+		if (!strcmp(s->verb->name, o->verb) &&
+		    !strcmp(s[1].args[0], watch_rule_def(o->rule)->name) &&
+		    strcmp(s->args[0], "query") != 0 && /* a refresh gets the same response */
+		    strcmp(s[1].args[1], "nothing else") != 0)
+			return s;
+	return NULL;
+}
+
+static struct watch_breach omit(const struct omission *o)
+{
+	struct plan_step *action = NULL;
+
+	for (uint64_t seed = 0; !action; action = find_action(o)) {
+		ck_assert_uint_lt(seed, 2000);
+		draw_next(&seed, o->model);
+	}
+	action[1].after_ns += action->after_ns;
+	plan.steps_n--;
+	memmove(action, action + 1, (size_t)(plan.steps + plan.steps_n - action) * sizeof(*action));
+	return run(MUTANTS_NONE);
+}
+
+START_TEST(each_invariant_notices_an_event_that_does_not_happen)
+{
+	for (size_t i = 0; i < sizeof(omissions) / sizeof(omissions[0]); i++) {
+		const struct watch_breach breach = omit(&omissions[i]);
+
+		ck_assert_msg(breach.broken && breach.rule == omissions[i].rule, "%s: %s",
+			      watch_rule_def(omissions[i].rule)->name, breach.text);
+	}
+	plan_free(&plan);
+}
+END_TEST
+
+START_TEST(hnt_06_the_model_notices_a_hunt_that_does_not_move_on)
+{
+	struct watch_breach breach = { 0 };
+
+	for (uint64_t seed = 0, n = 0; n < 4 && !breach.broken; n++) {
+		draw_next(&seed, PLAN_HUNTING);
+		breach = run(mutants_only(MUTANT_HUNT_RINGS_ON));
+	}
+	ck_assert_msg(breach.rule == WATCH_HUNT_ORDER || breach.rule == WATCH_HUNT_ENDS, "%s",
+		      breach.text);
+	plan_free(&plan);
+}
+END_TEST
+
+static void expect_failure(const char *scenario, const char *text)
+{
+	struct sim_run *result = scenario_run(scenario, 1);
+
+	ck_assert_int_eq(result->verdict, SIM_FAILED);
+	ck_assert_msg(strstr(result->err.text, text), "%s", result->err.text);
+	scenario_done(result);
+}
+
+START_TEST(the_scenario_of_a_violated_prediction_fails_in_the_same_way)
+{
+	const struct watch_breach breach = omit(&omissions[2]);
+	char *scenario;
+	size_t size;
+	FILE *f = open_memstream(&scenario, &size);
+
+	shrink_plan(&plan, breach.rule, MUTANTS_NONE);
+	shrink_write(&plan, &breach, true, f);
+	fclose(f);
+	expect_failure(scenario, breach.text);
+	free(scenario);
+	plan_free(&plan);
+}
+END_TEST
+
+START_TEST(an_event_that_was_not_predicted_is_a_violation)
+{
+	expect_failure("local c = cluster 'sip-lab'\n"
+		       "local o = c:outside '2001'\n"
+		       "c:predicted('REGISTERS', 'always * responds *|maybe * Device*')\n"
+		       "o:send_register 'wrong_password'\n"
+		       "advance '500ms'\n"
+		       "c:predicted('REGISTERS', 'ccm1 responds 403*|nothing else')\n"
+		       "c:rest()\n",
+		       "EndPointTransientConnection");
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_CASE(the_cluster_behaves_as_each_model_predicts),
+		SUITE_CASE(each_invariant_notices_an_event_that_does_not_happen),
+		SUITE_CASE(hnt_06_the_model_notices_a_hunt_that_does_not_move_on),
+		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
+				scenario_set_up, scenario_tear_down),
+		SUITE_CASE_WITH(an_event_that_was_not_predicted_is_a_violation, scenario_set_up,
+				scenario_tear_down),
+	};
+
+	return suite_main(argc, argv, "cluster/test_models", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
