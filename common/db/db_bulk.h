@@ -15,7 +15,8 @@ int db_load_end(struct db *db, struct db_error *err);
  * a read raises SIGBUS, so turn it off afterwards. Call it outside a transaction. */
 void db_map(struct db *db, bool on);
 
-int db_each_application_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
-			     struct db_error *err);
+/* All application users, and the end users who have a CTI role. */
+int db_each_cti_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
+		     struct db_error *err);
 
 #endif

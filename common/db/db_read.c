@@ -308,10 +308,10 @@ static int each_name(struct db *db, sqlite3_stmt *stmt, int (*each)(void *arg, c
 	return rc ? unreadable(db, err) : 0;
 }
 
-int db_each_application_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
-			     struct db_error *err)
+int db_each_cti_user(struct db *db, int (*each)(void *arg, const char *name), void *arg,
+		     struct db_error *err)
 {
-	return each_name(db, db_bind(db, DB_S_APPUSERS, ""), each, arg, err);
+	return each_name(db, db_bind(db, DB_S_CTI_USERS, ""), each, arg, err);
 }
 
 int db_each_pattern(struct db *db, int (*each)(void *arg, const struct db_pattern *p), void *arg,

@@ -257,7 +257,11 @@
 		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
 		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
 		   " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.name")                           \
-	X(APPUSERS, "SELECT name FROM applicationuser ORDER BY name")                              \
+	X(CTI_USERS,                                                                               \
+	  "SELECT name FROM applicationuser UNION SELECT u.userid FROM enduser AS u"               \
+	  " JOIN enduserdirgroupmap AS m ON m.fkenduser = u.pkid WHERE m.fkdirgroup IN"            \
+	  " (SELECT x.fkdirgroup FROM functionroledirgroupmap AS x JOIN functionrole AS r"         \
+	  " ON r.pkid = x.fkfunctionrole WHERE r.name LIKE 'Standard CTI %')")                     \
 	X(PICKUP_ADD,                                                                              \
 	  "INSERT INTO pickupgroup (pkid, name, fknumplan_pickup) VALUES (?1, ?2, ?3)")            \
 	X(PICKUP_PKID, "SELECT pkid FROM pickupgroup WHERE name = ?1")                             \

@@ -50,6 +50,20 @@ static int check_file(const char *path, char *why, size_t why_size)
 	return 0;
 }
 
+/* The path may be KEYS/users/NAME.key. If the key cannot be created, reading it reports that. */
+static void create_if_deferred(const char *path)
+{
+	char dir[PATH_SIZE + 4], user[PATH_SIZE], why[PATH_SIZE];
+	const char *file = strrchr(path, '/');
+	const char *suffix = file ? strrchr(file, '.') : NULL;
+
+	if (!suffix || strcmp(suffix, ".key") != 0 || access(path, F_OK) == 0)
+		return;
+	snprintf(dir, sizeof(dir), "%.*s/..", (int)(file - path), path);
+	snprintf(user, sizeof(user), "%.*s", (int)(suffix - file - 1), file + 1);
+	sdl_real_keys_create(dir, user, why, sizeof(why));
+}
+
 int key_of_user(const struct sdl_real *r, const char *name, struct key_pair *pair, char *why,
 		size_t why_size)
 {
@@ -57,6 +71,7 @@ int key_of_user(const struct sdl_real *r, const char *name, struct key_pair *pai
 
 	if (strchr(name, '/')) {
 		snprintf(path, sizeof(path), "%s", name);
+		create_if_deferred(path);
 		if (check_file(path, why, why_size))
 			return -1;
 		if (!key_read_pair(path, pair))

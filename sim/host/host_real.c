@@ -30,7 +30,7 @@
 #define OWN_RECORD  (1u << 20)
 #define TIMER_EVENT UINT64_MAX
 
-#define EAGER_KEYS_MAX 500 /* with more users, the keys of end users are created on demand */
+#define EAGER_KEYS_MAX 500 /* with more users, some keys are created on demand */
 
 struct host_real *host_real_of(const struct sim_host *host)
 {
@@ -178,11 +178,12 @@ static int create_key(void *dir, const char *user)
 {
 	char why[512];
 
-	sdl_real_keys_create(dir, user, why, sizeof(why));
+	sdl_real_key_for_user(dir, user, why, sizeof(why));
 	return 0;
 }
 
-/* Applications that contain an older libcti read their key files without creating them. */
+/* Scripts and an older libcti read key files without creating them, so users who can log in to a
+ * CTIManager get theirs now. */
 static int defer_keys(const struct sim_host_options *o, char *dir, struct sim_error *err)
 {
 	const struct sim_topology *t = o->topology;
@@ -196,7 +197,7 @@ static int defer_keys(const struct sim_host_options *o, char *dir, struct sim_er
 	free(names);
 	if (result)
 		return sim_fail(err, SIM_UNKNOWN, "%s", why);
-	db_each_application_user(o->db, create_key, dir, NULL);
+	db_each_cti_user(o->db, create_key, dir, NULL);
 	return 0;
 }
 

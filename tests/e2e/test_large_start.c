@@ -15,7 +15,8 @@ static int up(const char *more)
 	snprintf(text, sizeof(text),
 		 "local cti = { 'Standard CTI Enabled' }\n"
 		 "local users = { ivr = { application = true, password = 'ivr', groups = cti } }\n"
-		 "for i = 1, 600 do users['u' .. i] = { password = 'u' .. i, groups = cti } end\n"
+		 "for i = 1, 600 do users['u' .. i] = { password = 'u' .. i } end\n"
+		 "users.u1.groups = cti\n"
 		 "return { nodes = { 'ccm1', 'ccm2' }, users = users,\n"
 		 "groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2', 'ccm1' } },\n"
 		 "pools = { a = 'a', b = 'b' }, phones = {\n"
@@ -43,8 +44,12 @@ END_TEST
 START_TEST(grp_06_the_keys_of_end_users_are_created_on_demand)
 {
 	ck_assert_msg(up("") == 0, "%s", rehome_output);
-	rehome_script("", "test \"$(find . -path '*/keys/users/*.key' -printf %f)\" = ivr.key\n");
+	rehome_script("", "ln -s \"$(find . -path '*/keys/users')\" link\n"
+			  "test \"$(echo link/*.key)\" = 'link/ivr.key link/u1.key'\n");
+	DONE("admin add membership u6 'Standard CTI Enabled'");
+	DONE("admin add membership u7 'Standard CTI Enabled'");
 	DONE("start-app one --user u7 --password u7 --key u7");
+	DONE("start-app path --user u6 --password u6 --key %s/link/u6.key", rehome_place);
 	DONE("admin show userkey u8");
 	DONE("admin remove userkey u9");
 	ck_assert_int_eq(rehome_run("start-app two --user u9 --password u9 --key u9"), 1);
