@@ -360,11 +360,12 @@ static void first_invite(struct sdl_process *self, struct peer_call *call, const
 	snprintf(call->called, sizeof(call->called), "%s", invite->to ? invite->to : "");
 	if (invite->sdp && !peer_media_take(peer, call, invite->sdp))
 		status = 488;
-	if (status >= 300)
+	if (status >= 300) {
 		peer_reject(self, call, status);
-	if (status >= 300 || status == OUTSIDE_TRYING) /* the dialog has sent 100 */
 		return;
-	respond(self, call, OUTSIDE_RING, NULL);
+	}
+	if (status != OUTSIDE_TRYING) /* the dialog has sent 100 */
+		respond(self, call, OUTSIDE_RING, NULL);
 	changed(self, call);
 	if (status == OUTSIDE_ANSWER && !is_busy(peer))
 		peer_answer(self, call);
