@@ -135,8 +135,9 @@ static void check_unregistered(const struct subject *s)
 	const struct sim_phone *phone = s->phone;
 	const int64_t boot_ns =
 		phone->place.booting ? progress_timer(s->w, PARAM_STATION_BOOT_TIME) : 0;
-	/* After a rejection, a poll and the SRST timer may each restart the retry timer. */
-	const int64_t retries = phone->place.refused ? 3 : phone->connection.down != 0;
+	/* The SRST timer may restart the poll timer, and each of them may restart the retry timer. */
+	const int64_t polls = phone->connection.down ? 1 + (phone->srst.node != 0) : 0;
+	const int64_t retries = phone->place.refused ? 4 : polls;
 
 	if (s->best)
 		expect(s, WATCH_PHONE_REGISTERS, false, boot_ns + retries * retry_ns(s));
