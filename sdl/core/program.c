@@ -188,6 +188,10 @@ void sdl_program_point(struct sdl_program *p, const CrashPoint *point)
 		memset(p->crash, 0, sizeof(p->crash));
 		return;
 	}
+	if (!point->nth) { /* a point in some program needs a signal that could be combined */
+		p->config.released = true;
+		return;
+	}
 	for (int i = 0; i < CRASH_POINTS_MAX; i++) {
 		struct crash_point *c = &p->crash[i];
 

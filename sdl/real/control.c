@@ -142,11 +142,13 @@ static bool take_fault(struct sdl_real *r, const struct sdl_envelope *e)
 	}
 	if (e->number == SIG_CrashPoint) {
 		CrashPoint *point = crash_point__unpack(NULL, e->len, e->bytes);
+		/* Without a count it changes which signals are sent, so a replay needs it logged. */
+		const bool taken = !point || point->nth || point->signal == SIG_NONE;
 
-		if (point)
+		if (point && taken)
 			sdl_program_point(r->program, point);
 		crash_point__free_unpacked(point, NULL);
-		return true;
+		return taken;
 	}
 	return false;
 }

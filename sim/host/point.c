@@ -19,8 +19,8 @@ struct sim_point {
 static const char *const moments[] = { "before it sends", "after it has sent", "before it handles",
 				       "after it has handled" };
 
-static int post_point(struct sim_host *host, struct sim_program *program,
-		      const struct sim_place_of *place, uint32_t point, struct sim_error *err)
+static int post_to(struct sim_host *host, struct sim_program *program,
+		   const struct sim_place_of *place, uint32_t point, struct sim_error *err)
 {
 	CrashPoint m = CRASH_POINT__INIT;
 
@@ -39,6 +39,41 @@ static int post_point(struct sim_host *host, struct sim_program *program,
 	if (program->state == SIM_READY)
 		host->ops->taken(host, program);
 	return 0;
+}
+
+/* Whether a mass failover replaces the signal with a combined one (ctimanager/device_backlog.c). */
+static bool can_be_combined(uint16_t signal)
+{
+	switch (signal) {
+	case SIG_CcCtiInit:
+	case SIG_CtiLineOpenLineReq:
+	case SIG_CtiLineOpenLineRes:
+	case SIG_CtiExistingCallCompletedNotify:
+	case SIG_DeviceInService:
+	case SIG_DeviceOutOfService:
+	case SIG_LineInService:
+	case SIG_LineOutOfService:
+	case SIG_ExistingCallCompleted:
+		return true;
+	default:
+		return false;
+	}
+}
+
+/* A point with the count 0 tells a CTIManager to send every signal separately. */
+static int post_point(struct sim_host *host, struct sim_program *program,
+		      const struct sim_place_of *place, uint32_t point, struct sim_error *err)
+{
+	const struct sim_place_of separately = { .signal = place->signal };
+
+	for (size_t i = 0; can_be_combined(place->signal) && i < host->programs_n; i++) {
+		struct sim_program *p = &host->programs[i];
+		struct sim_error ignored; /* one that has just ended sends nothing */
+
+		if (p->app == SDL_APP_CTIMANAGER && p->state != SIM_DOWN)
+			post_to(host, p, &separately, 0, &ignored);
+	}
+	return post_to(host, program, place, point, err);
 }
 
 int sim_host_crash_at(struct sim_host *host, struct sim_program *program,

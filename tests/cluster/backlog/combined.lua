@@ -1,9 +1,11 @@
--- The first device and the one with a shared line open their lines separately, so the third such request is a later one.
+-- The fourth device needs nothing more from its CallManager after the response to its open.
 -- Killing the unused CTIManager only shows that a breakpoint was reached.
 local m = mark()
-c:at(second, "CtiLineOpenLineReq", "freeze " .. second, { nth = 3 })
+c:at(cti, "CtiDeviceOpenDeviceRes", "freeze " .. second, { nth = 4 })
 c:at("app:ivr", "DeviceServiceChanged", "kill ccm3:ctimanager", { nth = 8 })
 c:kill(first)
+expect(ivr, "LineInService", { device = "CTIP_6004", node = "ccm2" }, within "1s", from(m))
+c:thaw(second)
 all_arrive(m, "ccm2")
 expect(c, "SDLLinkOOS", { RemoteNodeID = "3", RemoteApplicationId = "200" }, within "1s", from(m))
 for _, event in ipairs { "LineOutOfService", "DeviceOutOfService", "DeviceInService", "LineInService" } do
@@ -14,22 +16,21 @@ for _, alarm in ipairs { "CtiLineOutOfService", "CtiDeviceOutofService", "CtiDev
 end
 call_gets("6003", "ACCEPTED")
 
-ivr:lineclose("CTIP_6001", "6001")
-advance "100ms"
-m = mark()
-ivr:lineopen("CTIP_6001", "6001")
-never(ivr, "LineInService", within "100ms", from(m))
-c:thaw(second)
-expect(ivr, "LineInService", { dn = "6001" }, within "5s", from(m))
-
 say "Rehoming uses the same signals."
 m = mark()
-c:at(cti, "CtiLineOpenLineReq", "freeze " .. first, { nth = 3, moment = "before_sent" })
+c:at(cti, "CtiDeviceOpenDeviceRes", "freeze " .. first, { nth = 4 })
 c:start(first)
+expect(ivr, "LineInService", { device = "CTIP_6004", node = "ccm1" }, within "2s", from(m))
+c:thaw(first)
 all_arrive(m, "ccm1")
-ivr:lineclose("CTIP_6001", "6001")
-advance "100ms"
+
+say "A breakpoint at a replaced signal still sees that signal for every device."
 m = mark()
-ivr:lineopen("CTIP_6001", "6001")
-never(ivr, "LineInService", within "100ms", from(m))
+c:at("app:ivr", "LineInService", "kill ccm4:callmanager", { nth = #ports })
+c:at(cti, "CtiLineOpenLineReq", "kill ccm3:callmanager", { nth = #ports, moment = "before_sent" })
+c:kill(first)
+all_arrive(m, "ccm2")
+for _, node in ipairs { "3", "4" } do
+	expect(c, "SDLLinkOOS", { RemoteNodeID = node, RemoteApplicationId = "100" }, within "1s", from(m))
+end
 c:rest { prove = true }
