@@ -37,7 +37,7 @@ START_TEST(the_cluster_behaves_as_each_model_predicts)
 			struct watch_breach breach;
 
 			draw_next(&seed, model);
-			ck_assert_uint_lt(plan.steps_n, PLAN_STEPS_MAX);
+			ck_assert_uint_lt(plan.steps_n, PLAN_STEPS_USUAL);
 			breach = run(MUTANTS_NONE);
 			ck_assert_msg(!breach.broken, "seed %llu: %s", (unsigned long long)seed,
 				      breach.text);

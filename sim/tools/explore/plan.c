@@ -105,7 +105,7 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err)
 	d.redundant = plan_chance(&dice, d.shipped ? 50 : 70) && !plan_seed_has_outside(seed);
 	d.crashes_only = plan_chance(&dice, d.redundant ? 50 : 20);
 	d.unchanged = plan_chance(&dice, d.crashes_only ? 60 : 20);
-	d.races = plan_chance(&dice, 65) && !d.redundant && !d.shipped &&
+	d.races = plan_chance(&dice, 70) && !d.redundant && !d.shipped &&
 		  !plan_seed_has_outside(seed) && !plan_seed_is_realistic(seed);
 	if (d.races)
 		plan->speed = 10;

@@ -138,7 +138,7 @@ static void not_before(struct plan_steps *s, int64_t ms)
 {
 	struct plan *p = s->d->plan;
 
-	if (p->steps_n < PLAN_STEPS_MAX)
+	if (p->steps_n < PLAN_STEPS_USUAL)
 		p->steps[p->steps_n - 1].after_ns += ms * MS_NS;
 }
 

@@ -68,8 +68,7 @@ static const struct scene {
 #define MOVED	 "CcRedirectReq,DaRes,CcSetupReq,CcSetupAck,CcRedirectRes"
 #define JOINED	 "CcTransferLockReq,CcTransferLockRes,CcTransferReq,CcTransferRes,CcTransferCommit"
 
-/* How a phone's user and an application perform an action, and the signals that follow from it. The
- * administrator performs the one that neither can. */
+/* An action's key and CTI request (neither: the administrator), and the signals that follow. */
 static const struct action {
 	const char *name, *key, *request;
 	bool dials;

@@ -54,7 +54,7 @@ void probe_regroup(struct probe *p, unsigned group);
 /* After that time, the events since the last check must be exactly those that were expected. */
 void probe_check(struct probe *p, enum watch_rule rule, unsigned ms);
 /* Whether the plan has room for another change and probe call. */
-#define probe_goes_on(p) ((p)->steps.d->plan->steps_n < PLAN_STEPS_MAX - 30)
+#define probe_goes_on(p) ((p)->steps.d->plan->steps_n < PLAN_STEPS_USUAL - 30)
 
 /* Each of these adds the steps, and completes the topology from within its list of phones. */
 typedef void probe_model(struct probe *p, FILE *topology);
