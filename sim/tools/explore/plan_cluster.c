@@ -69,11 +69,14 @@ static void write_sip(struct prng *dice, FILE *f)
 
 static void write_line(struct plan_drawn *d, FILE *f, unsigned dn, bool phone)
 {
+	/* A shared line has one set of forwards, which the checker takes from its first device. */
+	const bool shares = d->races && dn == 1001 && d->user_devices_n[0];
+
 	fprintf(f, "dn = \"%u\"", dn);
-	write_forward(d, f, "cfa", 4);
-	write_forward(d, f, "cfb", 25);
-	write_forward(d, f, "cfna", 40);
-	write_forward(d, f, "cfof", phone ? 0 : 40);
+	write_forward(d, f, "cfa", shares ? 0 : 4);
+	write_forward(d, f, "cfb", shares ? 0 : 25);
+	write_forward(d, f, "cfna", shares ? 0 : 40);
+	write_forward(d, f, "cfof", phone || shares ? 0 : 40);
 	if (plan_chance(&d->dice, 30))
 		fprintf(f, ", ring = %u", 5 + plan_roll(&d->dice, 60));
 	/* One draw a statement: compilers differ in which argument they evaluate first. */

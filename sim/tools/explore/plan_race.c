@@ -1,9 +1,6 @@
-/*
- * Races: a call feature is performed step by step, and other requests and faults arrive during one of
- * its steps. As in plan_episode.c, independent random steps would almost never meet these moments.
- * A link between two CallManagers may be slow, which lengthens the states that wait for another
- * node, and a CallManager may be paused at a signal, which reaches those that last only a few signals.
- */
+/* Races: a call feature is performed step by step, and other requests and faults arrive during one of
+ * its steps. A slow link between two CallManagers lengthens the states that wait for another node,
+ * and pausing a CallManager at a signal reaches those that last only a few signals. */
 #include "sim/tools/explore/plan_private.h"
 
 #include <stdlib.h>
