@@ -73,6 +73,7 @@ void proof_run(struct sim_host *host, struct watch *w)
 	struct sim_program *p = sim_host_programs(host, &n);
 
 	watch_look(w);
+	watch_replica_isolation(w);
 	w->partial = can_stay_degraded(w);
 	if (w->partial && quiesce(w))
 		call_lines(w, NULL);

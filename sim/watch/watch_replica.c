@@ -87,32 +87,39 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
-bool watch_replica_rests(const struct watch *w, char *why, size_t size)
+void watch_replica_isolation(struct watch *w)
 {
 	const uint8_t publisher = sim_host_publisher(w->host);
 	struct param_set params;
 	struct sim_error refusal;
-	bool isolated = !sim_host_nodes_connected(w->host, publisher, publisher);
 
-	/* In a partial recovery, nodes may stay down, and the publisher may be one of them. */
-	if (isolated) {
-		sim_host_params(w->host, 0, &params);
-		isolated = param_value(&params, PARAM_REPLICATION);
-	}
+	sim_host_params(w->host, 0, &params);
 	for (uint8_t node = 1; node <= w->topology->nodes_n; node++) {
 		const bool refuses = sim_host_may_configure(w->host, node, "", &refusal) < 0;
-		const bool stale = sim_host_replica(w->host, node).state != SIM_REPLICA_CURRENT;
+		const bool current = sim_host_replica(w->host, node).state == SIM_REPLICA_CURRENT;
+		const bool cut_off = param_value(&params, PARAM_REPLICATION) &&
+				     !sim_host_nodes_connected(w->host, node, publisher) &&
+				     *w->topology->nodes[node - 1].name;
 
-		if ((stale != isolated || refuses != isolated) &&
-		    *w->topology->nodes[node - 1].name &&
-		    sim_host_nodes_connected(w->host, node, node)) {
-			snprintf(why, size,
-				 isolated ? "node %u is not stale and read-only"
-					  : "node %u has not caught up with the publisher",
-				 node);
+		watch_check(w, WATCH_READ_ONLY,
+			    refuses == cut_off && !(cut_off && current && node != publisher),
+			    "node %u %s", node,
+			    cut_off ? "is cut off, but current or writable" : "refuses changes");
+	}
+}
+
+bool watch_replica_rests(const struct watch *w, char *why, size_t size)
+{
+	const uint8_t publisher = sim_host_publisher(w->host);
+
+	/* In a partial recovery, nodes may stay down, and the publisher may be one of them. */
+	for (uint8_t node = 1; node <= DB_NODES_MAX; node++)
+		if (sim_host_replica(w->host, node).state != SIM_REPLICA_CURRENT &&
+		    sim_host_nodes_connected(w->host, node, node) &&
+		    sim_host_nodes_connected(w->host, publisher, publisher)) {
+			snprintf(why, size, "node %u has not caught up with the publisher", node);
 			return false;
 		}
-	}
 	snprintf(why, size, "a node has only just caught up");
 	return !w->replicas.any || sim_host_now(w->host) >= w->replicas.caught_up_ns + RELOAD_NS;
 }
