@@ -20,7 +20,7 @@ START_TEST(what_is_opened_is_found_by_number_and_name_in_the_order_of_opening)
 	ck_assert_ptr_eq(a->hh.next, b);
 	cti_opened_clear(&o);
 	ck_assert_ptr_null(o.devices);
-	ck_assert_ptr_null(o.names);
+	ck_assert_uint_eq(o.names.n, 0);
 	ck_assert_ptr_null(o.lines);
 }
 END_TEST
