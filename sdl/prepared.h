@@ -11,8 +11,6 @@
 
 #include "sdl/program.h"
 
-struct db;
-
 struct sdl_prepared {
 	const char *run_dir;
 	const struct sdl_type *server; /* the worker that answers DbNumbersReq */
@@ -26,7 +24,7 @@ void sdl_prepared_begin(struct sdl_prepared *prepared);
 void sdl_prepared_end(struct sdl_prepared *prepared);
 
 /* Calls `each` for every page, packed. Returns false, without any call, if there is no current file. */
-bool sdl_prepared_read(const char *run_dir, struct db *db,
+bool sdl_prepared_read(const char *run_dir, void *db,
 		       void (*each)(void *arg, const uint8_t *page, uint32_t len), void *arg);
 
 #endif

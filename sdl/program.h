@@ -209,6 +209,12 @@ struct sdl_resource {
 	/* Optional. Called before each request and poll: returns the resource to use from now on,
 	 * and closes the previous one if they differ. */
 	void *(*select)(void *arg, void *resource);
+	/* Optional, real time only. Begins or ends a transaction for many reads; false if it cannot. */
+	bool (*read_together)(void *resource, bool begin);
+	/* Optional, real time only. See sdl_prepared_read(). */
+	bool (*read_prepared)(const char *run_dir, void *resource,
+			      void (*each)(void *arg, const uint8_t *page, uint32_t len),
+			      void *arg);
 	uint8_t notify_type;
 	void *arg;
 };

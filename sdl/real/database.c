@@ -13,9 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "common/db/db.h"
 #include "common/msg/address.h"
-#include "sdl/prepared.h"
 #include "sdl/real/host.h"
 
 #define BATCH_MAX 128 /* requests for devices in one read transaction */
@@ -127,24 +125,26 @@ static void serve(struct sdl_real *r, void *resource, const struct job *j)
 		.to = q->to, .from = q->from, .number = q->number, .tag = q->tag, .msg = msg
 	};
 	if (q->number != SIG_DbNumbersReq || !r->options->run_dir ||
-	    !sdl_prepared_read(r->options->run_dir, resource, emit_numbers, &to))
+	    !r->options->resource.read_prepared ||
+	    !r->options->resource.read_prepared(r->options->run_dir, resource, emit_numbers, &to))
 		j->type->serve(resource, &sig, &to.answer);
 	protobuf_c_message_free_unpacked(msg, NULL);
 }
 
 /* Serves a list of requests, and wakes the program once. It then handles the registrations in one
  * turn, and announces them to each peer in one frame. */
-static void serve_devices(struct sdl_real *r, struct db *db, struct job *j)
+static void serve_devices(struct sdl_real *r, void *resource, struct job *j)
 {
-	const bool shared = j->next && db_read_begin(db, NULL) == 0;
+	const struct sdl_resource *res = &r->options->resource;
+	const bool shared = j->next && res->read_together && res->read_together(resource, true);
 
 	for (struct job *next; j; j = next) {
 		next = j->next;
-		serve(r, db, j);
+		serve(r, resource, j);
 		free(j);
 	}
 	if (shared)
-		db_read_end(db);
+		res->read_together(resource, false);
 	announce(r);
 }
 

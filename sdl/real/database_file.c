@@ -8,6 +8,7 @@
 #include "common/db/db_replica.h"
 #include "common/msg/messages.h"
 #include "sdl/real.h"
+#include "sdl/prepared.h"
 
 void sdl_database_begin(struct sdl_database *place, struct db *db)
 {
@@ -142,6 +143,14 @@ static void damage_database(void *resource, unsigned how)
 	db_break(resource, how);
 }
 
+static bool read_together(void *db, bool begin)
+{
+	if (begin)
+		return db_read_begin(db, NULL) == 0;
+	db_read_end(db);
+	return true;
+}
+
 void sdl_database_resource(struct sdl_resource *resource, struct sdl_database *place,
 			   const char *path, uint8_t notify_type)
 {
@@ -152,6 +161,8 @@ void sdl_database_resource(struct sdl_resource *resource, struct sdl_database *p
 		.poll = poll_database,
 		.damage = damage_database,
 		.select = select_database,
+		.read_together = read_together,
+		.read_prepared = sdl_prepared_read,
 		.notify_type = notify_type,
 		.arg = place,
 	};

@@ -72,7 +72,7 @@ void sdl_prepared_end(struct sdl_prepared *p)
 	unlink(path_in(path, p->run_dir, NAME));
 }
 
-bool sdl_prepared_read(const char *run_dir, struct db *db,
+bool sdl_prepared_read(const char *run_dir, void *db,
 		       void (*each)(void *arg, const uint8_t *page, uint32_t len), void *arg)
 {
 	char path[PATH_MAX];
