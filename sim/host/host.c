@@ -420,6 +420,7 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 		if (program->state == SIM_STARTING) /* else frozen since it said so */
 			sim_host_state(host, program, SIM_READY);
 		host->plug = host->plug || program->app == SDL_APP_PHONES;
+		sim_host_keep_separate(host, program);
 	}
 	if (e->number == SIG_PointMet)
 		sim_host_point_met(host, program, e);

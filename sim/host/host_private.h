@@ -170,6 +170,7 @@ struct sim_host {
 	int64_t overrides[PARAM_TEXTS_FIRST];
 	bool secure_links; /* fixed at cluster start: both ends of a link must agree */
 	bool standing;
+	bool separate; /* a point has been set at a signal that a mass failover would combine */
 	unsigned damage;
 };
 
@@ -226,6 +227,8 @@ enum sim_until sim_host_meet(struct sim_host *host, int64_t deadline_ns);
 /* point.c: what a program that stands there waits for; the same for all that have said so; PointMet. */
 void sim_host_do_point(struct sim_host *host, struct sim_program *program, uint32_t number);
 void sim_host_do_points(struct sim_host *host);
+/* If host->separate is set and the program is a CTIManager, turns its combined signals off. */
+void sim_host_keep_separate(struct sim_host *host, struct sim_program *program);
 void sim_host_point_met(struct sim_host *host, struct sim_program *program,
 			const struct sdl_envelope *e);
 void sim_host_points_free(struct sim_host *host);

@@ -19,28 +19,6 @@ struct sim_point {
 static const char *const moments[] = { "before it sends", "after it has sent", "before it handles",
 				       "after it has handled" };
 
-static int post_to(struct sim_host *host, struct sim_program *program,
-		   const struct sim_place_of *place, uint32_t point, struct sim_error *err)
-{
-	CrashPoint m = CRASH_POINT__INIT;
-
-	m.signal = place->signal;
-	m.nth = place->nth;
-	m.when = place->moment;
-	m.has_point = point != 0;
-	m.point = point;
-	if (host->ops->point && program->state != SIM_DOWN &&
-	    !sim_host_start_pending(host, program)) {
-		host->ops->point(host, program, &m);
-		return 0;
-	}
-	if (sim_host_post(host, program, TYPE_LINK_ADMIN, SIG_CrashPoint, &m, err) < 0)
-		return -1;
-	if (program->state == SIM_READY)
-		host->ops->taken(host, program);
-	return 0;
-}
-
 /* Whether a mass failover replaces the signal with a combined one (ctimanager/device_backlog.c). */
 static bool can_be_combined(uint16_t signal)
 {
@@ -61,19 +39,45 @@ static bool can_be_combined(uint16_t signal)
 }
 
 /* A point with the count 0 tells a CTIManager to send every signal separately. */
+void sim_host_keep_separate(struct sim_host *host, struct sim_program *program)
+{
+	CrashPoint m = CRASH_POINT__INIT;
+	struct sim_error ignored; /* one that has just ended sends nothing */
+
+	if (!host->separate || program->app != SDL_APP_CTIMANAGER || !program->was_ready)
+		return;
+	m.signal = SIG_DeviceServiceChanged;
+	if (host->ops->point)
+		host->ops->point(host, program, &m);
+	else
+		sim_host_post(host, program, TYPE_LINK_ADMIN, SIG_CrashPoint, &m, &ignored);
+}
+
 static int post_point(struct sim_host *host, struct sim_program *program,
 		      const struct sim_place_of *place, uint32_t point, struct sim_error *err)
 {
-	const struct sim_place_of separately = { .signal = place->signal };
+	CrashPoint m = CRASH_POINT__INIT;
 
-	for (size_t i = 0; can_be_combined(place->signal) && i < host->programs_n; i++) {
-		struct sim_program *p = &host->programs[i];
-		struct sim_error ignored; /* one that has just ended sends nothing */
-
-		if (p->app == SDL_APP_CTIMANAGER && p->state != SIM_DOWN)
-			post_to(host, p, &separately, 0, &ignored);
+	if (!host->separate && can_be_combined(place->signal)) {
+		host->separate = true;
+		for (size_t i = 0; i < host->programs_n; i++)
+			sim_host_keep_separate(host, &host->programs[i]);
 	}
-	return post_to(host, program, place, point, err);
+	m.signal = place->signal;
+	m.nth = place->nth;
+	m.when = place->moment;
+	m.has_point = point != 0;
+	m.point = point;
+	if (host->ops->point && program->state != SIM_DOWN &&
+	    !sim_host_start_pending(host, program)) {
+		host->ops->point(host, program, &m);
+		return 0;
+	}
+	if (sim_host_post(host, program, TYPE_LINK_ADMIN, SIG_CrashPoint, &m, err) < 0)
+		return -1;
+	if (program->state == SIM_READY)
+		host->ops->taken(host, program);
+	return 0;
 }
 
 int sim_host_crash_at(struct sim_host *host, struct sim_program *program,

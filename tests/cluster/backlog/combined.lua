@@ -33,4 +33,13 @@ all_arrive(m, "ccm2")
 for _, node in ipairs { "3", "4" } do
 	expect(c, "SDLLinkOOS", { RemoteNodeID = node, RemoteApplicationId = "100" }, within "1s", from(m))
 end
+
+say "That also holds for a CTIManager that starts later."
+c:kill(cti)
+c:rest()
+m = mark()
+c:at("app:ivr", "LineInService", "kill ccm4:callmanager", { nth = #ports })
+c:kill(first)
+all_arrive(m, "ccm2")
+expect(c, "SDLLinkOOS", { RemoteNodeID = "4", RemoteApplicationId = "100" }, within "1s", from(m))
 c:rest { prove = true }
