@@ -17,8 +17,17 @@ static void copy_fields(struct block *b, ProtobufCMessage *msg);
 static void move(struct block *b, void **pointer, size_t size)
 {
 	if (b->bytes)
-		*pointer = size ? memcpy(b->bytes + b->used, *pointer, size) : NULL;
+		*pointer = memcpy(b->bytes + b->used, *pointer, size);
 	b->used += (size + ALIGNMENT - 1) & ~(size_t)(ALIGNMENT - 1);
+}
+
+/* An empty array becomes NULL. */
+static void move_array(struct block *b, void **pointer, size_t size)
+{
+	if (size)
+		move(b, pointer, size);
+	else if (b->bytes)
+		*pointer = NULL;
 }
 
 static void copy_message(struct block *b, void **msg)
@@ -37,16 +46,16 @@ static inline void copy_value(struct block *b, ProtobufCType type, void *value)
 	else if (type == PROTOBUF_C_TYPE_MESSAGE && *pointer)
 		copy_message(b, pointer);
 	else if (type == PROTOBUF_C_TYPE_BYTES)
-		move(b, (void *)&bytes->data, bytes->len);
+		move_array(b, (void *)&bytes->data, bytes->len);
 }
 
 static void copy_array(struct block *b, const ProtobufCFieldDescriptor *f, void **array, size_t n)
 {
 	const size_t size = msg_value_size(f);
 
-	move(b, array, n * size);
-	for (size_t i = 0; i < n; i++)
-		copy_value(b, f->type, (char *)*array + i * size);
+	move_array(b, array, n * size);
+	for (size_t at = 0; at < n * size; at += size)
+		copy_value(b, f->type, (char *)*array + at);
 }
 
 /* The protocol has no oneof, so each field has storage of its own. */

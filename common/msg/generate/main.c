@@ -225,11 +225,11 @@ int main(void)
 	       "#include \"common/msg/codec_value.h\"\n#include \"common/msg/messages.h\"\n"
 	       "#define AT(type, offset) (*(type *)(void *)((char *)m + (offset)))\n",
 	       __FILE__);
-	for (uint16_t i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
-		print_message(signal_def(i)->message);
+	for (int i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
+		print_message(signal_def((uint16_t)i)->message);
 	printf("const struct msg_codec msg_codecs[SIGNAL_COUNT] = {\n\t{ NULL, NULL },\n");
-	for (uint16_t i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
-		print_row(signal_def(i)->message);
+	for (int i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
+		print_row(signal_def((uint16_t)i)->message);
 	printf("};\nstatic const struct msg_codec codecs[] = {\n");
 	for (size_t i = 0; i < printed_n; i++)
 		print_row(printed[i]);

@@ -346,7 +346,7 @@ static void race(struct plan_steps *s)
 {
 	struct race r = { .s = s, .app = s->d->plan->apps[0].name };
 	const struct scene *scene = &scenes[roll(&r, COUNT(scenes))];
-	struct move moves[12], drop;
+	struct move moves[12] = { 0 }, drop = { 0 };
 	size_t n, first;
 
 	if (!strchr(scene->steps, 'G')) /* those have the most states */

@@ -2,6 +2,7 @@
 #include "sim/tools/explore/probe.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum plan_model plan_seed_model(uint64_t seed)
@@ -122,6 +123,7 @@ int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 	struct probe p = { .steps.d = d, .up = 7, .groups[2] = { PROBE_NODES, { 0, 1, 2 } } };
 	size_t size;
 	FILE *f = checked_memstream(&d->plan->source, &size);
+	const size_t model = (size_t)plan_seed_model(d->plan->seed) - PLAN_ROUTING;
 
 	d->plan->speed = PROBE_SPEED;
 	p.expected = sdl_text_in(p.items, sizeof(p.items));
@@ -140,7 +142,9 @@ int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 	for (unsigned n = 1; n <= PROBE_NODES; n++)
 		fprintf(f, "\t\t{ 'SEP%012u', dn = '%u', pool = 'n%u', enbloc = true },\n",
 			1000 + n, 1000 + n, n);
-	models[plan_seed_model(d->plan->seed) - PLAN_ROUTING](&p, f);
+	if (model >= sizeof(models) / sizeof(models[0]))
+		abort(); /* only seeds with a model come here */
+	models[model](&p, f);
 	fputs("}\n", f);
 	fclose(f);
 	return sim_topology_parse(&d->plan->topology, "explored cluster", d->plan->source, err);
