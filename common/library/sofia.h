@@ -24,8 +24,6 @@
 #define su_md5_init LIBRARY_SYMBOL(sofia_sip_ua, su_md5_init)
 #define su_md5_strupdate LIBRARY_SYMBOL(sofia_sip_ua, su_md5_strupdate)
 #define url_d LIBRARY_SYMBOL(sofia_sip_ua, url_d)
-#define url_has_param LIBRARY_SYMBOL(sofia_sip_ua, url_has_param)
-#define url_param LIBRARY_SYMBOL(sofia_sip_ua, url_param)
 #define url_unescape_to LIBRARY_SYMBOL(sofia_sip_ua, url_unescape_to)
 /* clang-format on */
 

@@ -100,13 +100,27 @@ static bool unescape(char *text)
 	return true;
 }
 
+/* The value of the first such parameter, up to a semicolon, or NULL. sofia-sip's url_param() reads past
+ * the end if the last parameter only begins with the name. */
+static const char *find_uri_param(const char *params, const char *name)
+{
+	const size_t len = strlen(name);
+
+	for (const char *at = params; at && *at; at += *at == ';') {
+		if (strcspn(at, ";=") == len && strncasecmp(at, name, len) == 0)
+			return at + len + (at[len] == '=');
+		at += strcspn(at, ";");
+	}
+	return NULL;
+}
+
 /* text is an unmodified copy of what url was parsed from. */
 static WireUri *convert_uri(struct sip_arena *arena, const url_t *url, char *text)
 {
 	WireUri *uri = sip_arena_alloc(arena, sizeof(*uri));
 	char *host = strchr(text, '@'), *headers = strchr(host ? host : text, '?');
 	bool is_sip = url->url_type == url_sip || url->url_type == url_sips;
-	char transport[8] = "";
+	const char *transport;
 
 	*uri = (WireUri)WIRE_URI__INIT;
 	if (headers)
@@ -123,11 +137,10 @@ static WireUri *convert_uri(struct sip_arena *arena, const url_t *url, char *tex
 	uri->host = (char *)url->url_host;
 	if (!uri->host || !*uri->host || !read_port(url->url_port, &uri->port))
 		return NULL;
-	if (url->url_params) {
-		if (url_param(url->url_params, "transport", transport, sizeof(transport) - 1))
-			uri->transport = transport_of(transport);
-		uri->loose_route = url_has_param(url, "lr") != 0;
-	}
+	if ((transport = find_uri_param(url->url_params, "transport")))
+		uri->transport =
+			transport_of(sip_arena_copy(arena, transport, strcspn(transport, ";")));
+	uri->loose_route = find_uri_param(url->url_params, "lr") != NULL;
 	return uri;
 }
 

@@ -84,6 +84,17 @@ START_TEST(uris_agree)
 }
 END_TEST
 
+START_TEST(nothing_after_the_end_of_a_uri_counts_as_a_parameter)
+{
+	char text[] = "Sip:a;transports;lrx\0;lr;transport=tcp";
+	const WireUri *uri = sip_syntax_uri(arena, text);
+
+	ck_assert_ptr_nonnull(uri);
+	ck_assert(!uri->loose_route);
+	ck_assert_int_eq(uri->transport, ((WireUri)WIRE_URI__INIT).transport);
+}
+END_TEST
+
 START_TEST(parameters_agree)
 {
 	unsigned accepted = 0;
@@ -144,6 +155,8 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(uris_agree, set_up, tear_down),
+		SUITE_CASE_WITH(nothing_after_the_end_of_a_uri_counts_as_a_parameter, set_up,
+				tear_down),
 		SUITE_CASE_WITH(parameters_agree, set_up, tear_down),
 		SUITE_CASE_WITH(vias_agree, set_up, tear_down),
 	};
