@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#define COUNTED 200 /* devices that messages are counted of */
+#define COUNTED 200 /* devices whose opens are counted; recoveries need fewer messages in bulk */
 
 static struct bench_cluster *cluster(bool real, size_t ports, struct sim_error *err)
 {
@@ -19,22 +19,21 @@ struct messages {
 	double recovery;
 };
 
-static int count_messages(struct bench *b, struct messages *m, struct sim_error *err)
+static int count_messages(struct bench *b, size_t n, struct messages *m, struct sim_error *err)
 {
-	struct bench_cluster *c =
-		bench_message_rates(b, err) == 0 ? cluster(false, COUNTED, err) : NULL;
+	struct bench_cluster *c = bench_message_rates(b, err) == 0 ? cluster(false, n, err) : NULL;
 	int result = -1;
 
 	if (!c)
 		return -1;
 	bench_cluster_messages(c);
-	if (bench_cluster_open(c, 0, COUNTED, err) == 0) {
-		m->open = (double)bench_cluster_messages(c) / COUNTED;
+	if (bench_cluster_open(c, 0, n, err) == 0) {
+		m->open = (double)bench_cluster_messages(c) / (double)n;
 		result = sim_host_kill(c->host, sim_host_program(c->host, "ccm1:callmanager"), err);
 	}
 	if (result == 0)
 		result = bench_cluster_until(c, bench_cluster_recovered, err);
-	m->recovery = (double)bench_cluster_messages(c) / COUNTED;
+	m->recovery = (double)bench_cluster_messages(c) / (double)n;
 	bench_cluster_destroy(&c);
 	return result;
 }
@@ -76,7 +75,7 @@ int bench_row_opens(struct bench *bench, struct sim_error *err)
 
 	struct messages m;
 
-	if (count_messages(bench, &m, err) < 0 || opens(bench, true, n, &m, err) < 0)
+	if (count_messages(bench, COUNTED, &m, err) < 0 || opens(bench, true, n, &m, err) < 0)
 		return -1;
 	return opens(bench, false, n, &m, err);
 }
@@ -172,14 +171,14 @@ static int row(struct bench *b, bool real, size_t n, const struct messages *m,
 int bench_row_recovery(struct bench *bench, struct sim_error *err)
 {
 	static const size_t sizes[] = { 1, 100, 1000, 10000 };
-	struct messages m;
+	struct messages m = { 0 };
 
-	if (count_messages(bench, &m, err) < 0)
-		return -1;
-	for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]); i++)
-		if (sizes[i] <= bench->devices_max && row(bench, true, sizes[i], &m, err) < 0)
+	for (size_t i = 0; i < sizeof(sizes) / sizeof(sizes[0]) && sizes[i] <= bench->devices_max;
+	     i++)
+		if (count_messages(bench, sizes[i], &m, err) < 0 ||
+		    row(bench, true, sizes[i], &m, err) < 0)
 			return -1;
-	if (bench->devices_max >= 50000)
+	if (bench->devices_max >= 50000) /* as many messages for each device as with 10,000 */
 		return row(bench, false, 50000, &m, err);
 	return 0;
 }
