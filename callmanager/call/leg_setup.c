@@ -390,8 +390,12 @@ int leg_on_take(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcTake *take = sig->msg;
 	struct sdl_pid winner = sdl_pid_unpack(take->leg);
 
-	if (!leg_from_peer(leg, sig) || !sdl_link_up(self, winner.node, SDL_APP_CALLMANAGER))
+	if (!leg_from_peer(leg, sig))
 		return sdl_state(self);
+	if (!sdl_link_up(self, winner.node, SDL_APP_CALLMANAGER)) {
+		sdl_send(self, sig->from, SIG_CcTakeRej, NULL);
+		return sdl_state(self);
+	}
 	leg_set_peer(self, winner);
 	cm_kept_party_set(leg_far(leg), take->number ? take->number : leg_far(leg)->number,
 			  take->party);

@@ -343,6 +343,21 @@ int shared_line_on_taken(struct sdl_process *self, const struct sdl_signal *sig)
 	return shared_line_end(self);
 }
 
+/* The node of the chosen appearance was lost before the caller could take it. */
+int shared_line_on_not_taken(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct shared_line *s = sdl_data(self);
+
+	if (!sdl_pid_equal(sig->from, s->caller))
+		return ANSWERING;
+	if (!s->chosen) { /* its release has been relayed to the caller */
+		shared_line_release_all(self, NULL, CAUSE_CALL_NORMALCALLCLEARING);
+		return shared_line_end(self);
+	}
+	s->chosen->place = GONE;
+	return shared_line_ring_on(self);
+}
+
 /* The caller may have taken it already: to him it is his peer that is gone. */
 int shared_line_on_winner_gone(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -354,8 +369,10 @@ int shared_line_on_winner_gone(struct sdl_process *self, const struct sdl_signal
 	if (!a)
 		return ANSWERING;
 	leave(self, a, sig);
-	if (a == s->chosen)
+	if (a == s->chosen) {
 		sdl_relay(self, s->caller, sig);
+		s->chosen = NULL;
+	}
 	return ANSWERING;
 }
 
@@ -456,27 +473,21 @@ int shared_line_on_late(struct sdl_process *self, const struct sdl_signal *sig)
 	return shared_line_end(self);
 }
 
-/* The appearances there are gone; the others go on, unless the caller is there, too. One that was
- * proposed to the caller and not taken will not be. */
+/* The appearances there are gone; the others go on, unless the caller is there, too. If one was
+ * proposed to the caller, the caller's response decides what follows. */
 int shared_line_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct shared_line *s = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
-	bool chosen = s->chosen && s->chosen->node == status->node;
-	int state = sdl_state(self);
 
 	for (size_t i = 0; i < s->n; i++)
 		if (s->all[i].node == status->node)
 			s->all[i].place = GONE;
-	if (state == ENDING)
+	if (sdl_state(self) == ENDING)
 		return shared_line_end(self);
 	if (status->node == s->caller.node ||
 	    (s->next && status->node == sdl_pid_unpack(s->next->new_peer).node))
 		return on_caller_gone(self, sig);
-	if (state == ANSWERING && chosen) {
-		s->chosen = NULL;
-		return shared_line_none_left(s) ? nobody(self) : RINGING;
-	}
 	return go_on(self);
 }
 

@@ -61,8 +61,8 @@ struct shared_line {
 void shared_line_stop(struct sdl_process *self);
 sdl_handler shared_line_on_ack, shared_line_on_reject, shared_line_on_alert, shared_line_on_connect,
 	shared_line_on_released, shared_line_on_winner_gone, shared_line_on_redirect,
-	shared_line_on_redirected, shared_line_on_taken, shared_line_on_late,
-	shared_line_on_link_down;
+	shared_line_on_redirected, shared_line_on_taken, shared_line_on_not_taken,
+	shared_line_on_late, shared_line_on_link_down;
 
 /* Adds an appearance and offers it the call, unless its node cannot be reached. */
 void shared_line_offer(struct sdl_process *self, const CcSetup *call, uint8_t node,
