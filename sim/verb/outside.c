@@ -368,9 +368,3 @@ int sim_do_noise(struct sim_call *call)
 	}
 	return sim_host_noise(call->host, &noise, call->err);
 }
-
-int sim_do_predicted(struct sim_call *call)
-{
-	sim_host_note(call->host, "predicted %s %s", call->args[0], call->args[1]);
-	return 0;
-}

@@ -6,6 +6,7 @@
 
 #include "sim/base/spelling.h"
 #include "sim/verb/outside.h"
+#include "sim/verb/predicted.h"
 #include "sim/verb/wan.h"
 #include "sim/verb/power.h"
 

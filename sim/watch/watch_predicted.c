@@ -13,7 +13,7 @@
 #include "sdl/view/text.h"
 #include "sim/watch/watch_private.h"
 
-enum { EVENT_SIZE = 200, EVENTS_MAX = 500 }; /* further events are ignored */
+enum { EVENT_SIZE = 300, EVENTS_MAX = 500 }; /* further events are ignored */
 
 struct strings {
 	char all[EVENTS_MAX][EVENT_SIZE];
@@ -21,7 +21,8 @@ struct strings {
 };
 
 struct watch_predicted {
-	struct strings events, always;
+	struct strings events, always, watched;
+	bool only_watched;
 	int64_t began_ns;
 	unsigned attempts;
 };
@@ -56,6 +57,14 @@ static void judge(struct watch *w, enum watch_rule rule, const char *item)
 
 	if (!strncmp(item, "always ", 7))
 		add(&p->always, "%s", item + 7);
+	else if (!strcmp(item, "watch only"))
+		p->only_watched = true;
+	else if (!strncmp(item, "watch ", 6))
+		add(&p->watched, "%s", item + 6);
+	else if (!strncmp(item, "saw ", 4))
+		add(&p->events, "%s", item + 4);
+	else if (!strcmp(item, "clock"))
+		p->began_ns = w->now_ns;
 	else if (!strncmp(item, "maybe ", 6))
 		take(&p->events, item + 6, true);
 	else if (!last)
@@ -71,14 +80,14 @@ static void judge(struct watch *w, enum watch_rule rule, const char *item)
 static void on_note(struct watch *w, const struct sdl_record_entry *e)
 {
 	char text[SIM_NOTE_SIZE], *rest = text;
-	enum watch_rule rule = WATCH_TRUNK_STATUS;
+	enum watch_rule rule = 0;
 
 	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
 	if (strcmp(strsep(&rest, " "), "predicted") != 0)
 		return;
 	if (!w->predicted)
 		w->predicted = checked_calloc(1, sizeof(*w->predicted));
-	for (const char *name = strsep(&rest, " "); rule < WATCH_HUNT_ENDS; rule++)
+	for (const char *name = strsep(&rest, " "); rule + 1 < WATCH_RULES; rule++)
 		if (!strcmp(watch_rule_def(rule)->name, name))
 			break;
 	while (rest)
@@ -173,11 +182,84 @@ static void on_signal(struct watch *w, const struct sdl_record_entry *e)
 	sdl_fields_free(&m);
 }
 
+/* The event of a "watch SIGNAL FIELD..." item. */
+static void on_watched_signal(struct watch *w, const struct sdl_record_entry *e, const char *who,
+			      char *fields)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	char values[EVENT_SIZE] = "", value[SDL_FIELD_TEXT_MAX];
+	struct sdl_text text = sdl_text_in(values, sizeof(values));
+
+	while (m && fields)
+		sdl_text_put(&text, " %s",
+			     sdl_field_text(m, strsep(&fields, " "), value, sizeof(value)) < 0
+				     ? "-"
+				     : value);
+	add(&w->predicted->events, "%s %s at %ld ms:%s", who, signal_def(e->number)->name,
+	    ms_since(w, w->predicted->began_ns), values);
+	sdl_fields_free(&m);
+}
+
+/* The event of a "watch ALARM PARAMETER..." item. */
+static void on_watched_alarm(struct watch *w, const struct alarm_line *a, const char *who,
+			     char *params)
+{
+	char values[EVENT_SIZE] = "";
+	struct sdl_text text = sdl_text_in(values, sizeof(values));
+
+	while (params) {
+		const char *value = alarm_value(a, strsep(&params, " "));
+
+		sdl_text_put(&text, " %s", value ? value : "-");
+	}
+	add(&w->predicted->events, "%s %s at %ld ms:%s", who, a->name,
+	    ms_since(w, w->predicted->began_ns), values);
+}
+
+static void on_watched(struct watch *w, const struct sdl_record_entry *e)
+{
+	const struct strings *watched = &w->predicted->watched;
+	const struct sim_program *p = sim_host_program_at(w->host, e->node, e->app);
+	char line[ALARM_LINE_MAX], item[EVENT_SIZE];
+	struct alarm_line a;
+	const char *name;
+	size_t n;
+
+	if (e->kind == SDL_REC_ALARM) {
+		snprintf(line, sizeof(line), "%.*s", (int)e->payload_len, (const char *)e->payload);
+		if (alarm_parse(&a, line) < 0)
+			return;
+		name = a.name;
+	} else if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN) {
+		name = signal_def(e->number)->name;
+	} else {
+		return;
+	}
+	n = strlen(name);
+	for (size_t i = 0; p && i < watched->n; i++) {
+		const char *spec = watched->all[i];
+		char *rest = item;
+
+		if (strncmp(spec, name, n) != 0 || (spec[n] && spec[n] != ' '))
+			continue;
+		snprintf(item, sizeof(item), "%s", spec);
+		strsep(&rest, " ");
+		if (e->kind == SDL_REC_ALARM)
+			on_watched_alarm(w, &a, p->name, rest);
+		else
+			on_watched_signal(w, e, p->name, rest);
+	}
+}
+
 void watch_predicted_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	if (e->kind == SDL_REC_FAULT)
 		on_note(w, e);
-	if (!w->predicted || e->app != SDL_APP_CALLMANAGER || e->node > SDL_NODES_MAX)
+	if (!w->predicted)
+		return;
+	if (w->predicted->watched.n)
+		on_watched(w, e);
+	if (w->predicted->only_watched || e->app != SDL_APP_CALLMANAGER || e->node > SDL_NODES_MAX)
 		return;
 	if (e->kind == SDL_REC_CREATED && e->to.type == CM_LINE_CDPC && !w->predicted->began_ns)
 		w->predicted->began_ns = w->now_ns;

@@ -32,12 +32,12 @@ static struct watch_breach run(struct mutant_set mutants)
 
 START_TEST(the_cluster_behaves_as_each_model_predicts)
 {
-	for (enum plan_model model = PLAN_ROUTING; model <= PLAN_HUNTING; model++)
+	for (enum plan_model model = PLAN_ROUTING; model < PLAN_MODELS; model++)
 		for (uint64_t seed = 0, n = 0; n < 4; n++) {
 			struct watch_breach breach;
 
 			draw_next(&seed, model);
-			ck_assert_uint_lt(plan.steps_n, PLAN_STEPS_USUAL);
+			ck_assert_uint_lt(plan.steps_n, PLAN_STEPS_MAX);
 			breach = run(MUTANTS_NONE);
 			ck_assert_msg(!breach.broken, "seed %llu: %s", (unsigned long long)seed,
 				      breach.text);
@@ -154,6 +154,28 @@ START_TEST(an_event_that_was_not_predicted_is_a_violation)
 }
 END_TEST
 
+START_TEST(watched_signals_and_alarms_and_counters_are_events)
+{
+	expect_failure(
+		"local c = cluster 'sip-lab'\n"
+		"c:predicted('REGISTERS', 'watch only|clock|watch DeviceRegistered DeviceName "
+		"Nothing')\n"
+		"local o = c:outside '2001'\n"
+		"c:predicted('REGISTERS', 'ccm1:callmanager DeviceRegistered at * ms: SEP*2001 "
+		"-')\n"
+		"c:predicted('REGISTERS', 'watch SdlLinkOutOfService node|clock')\n"
+		"c:predicted('REGISTERS', 'count ccm1:callmanager CallsActive CallsAttempted')\n"
+		"c:predicted('REGISTERS', 'ccm1:callmanager CallsActive=0 CallsAttempted=0')\n"
+		"advance '300ms'\n"
+		"c:predicted('REGISTERS', 'maybe * DeviceRegistered *')\n"
+		"c:kill 'ccm2:callmanager'\n"
+		"advance '10ms'\n"
+		"c:predicted('REGISTERS', 'maybe * DeviceRegistered *|nothing else')\n"
+		"c:rest()\n",
+		"SdlLinkOutOfService at 300 ms: 2");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -163,6 +185,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
 				scenario_set_up, scenario_tear_down),
 		SUITE_CASE_WITH(an_event_that_was_not_predicted_is_a_violation, scenario_set_up,
+				scenario_tear_down),
+		SUITE_CASE_WITH(watched_signals_and_alarms_and_counters_are_events, scenario_set_up,
 				scenario_tear_down),
 	};
 

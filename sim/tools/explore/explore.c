@@ -87,6 +87,7 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 	const char *jobs = sim_command_value(c, "jobs");
 	const char *time = sim_command_value(c, "time");
 	const char *bundles = sim_command_value(c, "bundles");
+	const char *model = sim_command_value(c, "model");
 
 	*x = (struct explore){ .first = 1, .last = 1000, .shard = 1, .shards = 1, .jobs = 1 };
 	if (time && !seeds)
@@ -107,9 +108,21 @@ static int read_command(struct explore *x, const struct sim_command *c, struct s
 	x->leaves = sim_command_value(c, "mutant") != NULL;
 	x->outside_only = sim_command_value(c, "outside") != NULL;
 	x->realistic_only = sim_command_value(c, "realistic") != NULL;
+	if (model && plan_model_named(model, &x->model, err) < 0)
+		return -1;
 	x->steer = sim_command_value(c, "steer") != NULL;
 	sim_place_commit(x->commit, sizeof(x->commit));
 	return open_results(x, c, err);
+}
+
+/* The option that skips seeds by their kind, or NULL. */
+static const char *filter_of(const struct explore *x)
+{
+	if (x->model)
+		return "model";
+	if (x->outside_only)
+		return "outside";
+	return x->realistic_only ? "realistic" : NULL;
 }
 
 /* ---- workers ------------------------------------------------------------------------- */
@@ -229,10 +242,8 @@ static int status_of(const struct explore *x, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE,
 				"explore: --%s selects none of the seeds %llu..%llu; give a larger "
 				"range with --seeds",
-				x->outside_only	    ? "outside"
-				: x->realistic_only ? "realistic"
-						    : "shard",
-				(unsigned long long)x->first, (unsigned long long)x->last);
+				filter_of(x) ? filter_of(x) : "shard", (unsigned long long)x->first,
+				(unsigned long long)x->last);
 	return SIM_PASSED;
 }
 
@@ -250,11 +261,9 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(
 			err, SIM_USAGE,
 			"explore: --time, --shard and --resume cannot be used in a mutant search");
-	if (mutants && (x.outside_only || x.realistic_only || x.steer))
+	if (mutants && (filter_of(&x) || x.steer))
 		return sim_fail(err, SIM_USAGE, "explore: --%s cannot be used in a mutant search",
-				x.steer		 ? "steer"
-				: x.outside_only ? "outside"
-						 : "realistic");
+				x.steer ? "steer" : filter_of(&x));
 	/* The default folder is created only for a failure. */
 	if (sim_command_value(command, "bundles") && sim_output_folder(x.bundles, err) < 0)
 		return -1;

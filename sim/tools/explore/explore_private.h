@@ -50,6 +50,7 @@ struct explore {
 	const char *resumed; /* the file that they come from, or NULL */
 	size_t foreign_n;    /* its results of other commits */
 	bool outside_only, realistic_only;
+	enum plan_model model; /* the only one to run, if any */
 	bool steer;
 	bool torn; /* the last line of the results has no end */
 	struct explore_shared *shared;

@@ -179,6 +179,7 @@ void explore_worker(struct explore *x, unsigned number)
 		if (i % x->shards != x->shard - 1 ||
 		    (x->outside_only && !plan_seed_has_outside(seed) &&
 		     plan_seed_model(seed) != PLAN_REGISTRATION) ||
+		    (x->model && plan_seed_model(seed) != x->model) ||
 		    (x->realistic_only && !plan_seed_is_realistic(seed)))
 			continue;
 		if (explore_known(x, seed)) {

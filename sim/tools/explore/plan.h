@@ -55,8 +55,15 @@ void plan_free(struct plan *plan);
 /* Whether the cluster of that seed has outside phones. */
 bool plan_seed_has_outside(uint64_t seed);
 /* The model against which it is checked; see probe.h. The steps of such a seed cannot be varied. */
-enum plan_model { PLAN_NO_MODEL, PLAN_ROUTING, PLAN_REGISTRATION, PLAN_HUNTING };
+enum plan_model {
+	PLAN_NO_MODEL,
+#define MODEL(id, ...) PLAN_##id,
+#include "sim/tools/explore/model.def"
+#undef MODEL
+	PLAN_MODELS
+};
 enum plan_model plan_seed_model(uint64_t seed);
+int plan_model_named(const char *name, enum plan_model *model, struct sim_error *err);
 /* Whether it runs in realistic mode. */
 bool plan_seed_is_realistic(uint64_t seed);
 /* Lengthens some waits of a realistic plan. */

@@ -5,15 +5,42 @@
 #include <stdlib.h>
 #include <string.h>
 
+static const struct model {
+	const char *name;
+	probe_model *draw;
+	unsigned share;
+	bool ctimanagers;
+} models[] = {
+#define MODEL(id, name, share, ctimanagers)                                                        \
+	[PLAN_##id] = { #name, probe_##name, share, ctimanagers },
+#include "sim/tools/explore/model.def"
+#undef MODEL
+};
+
+int plan_model_named(const char *name, enum plan_model *model, struct sim_error *err)
+{
+	char names[200];
+	struct sdl_text text = sdl_text_in(names, sizeof(names));
+
+	for (*model = PLAN_NO_MODEL + 1; *model < PLAN_MODELS; ++*model) {
+		if (!strcmp(models[*model].name, name))
+			return 0;
+		sdl_text_put(&text, "%s%s", *names ? ", " : "", models[*model].name);
+	}
+	return sim_fail(err, SIM_USAGE, "--model %.40s: expected one of %s", name, names);
+}
+
 enum plan_model plan_seed_model(uint64_t seed)
 {
-	static const unsigned percent[] = { 84, 7, 5, 4 };
+	enum plan_model model = PLAN_MODELS - 1;
 	struct prng dice;
 
 	if (plan_seed_has_outside(seed) || plan_seed_is_realistic(seed))
 		return PLAN_NO_MODEL;
 	prng_key(&dice, seed, "explore", "model");
-	return (enum plan_model)plan_weighted(&dice, percent, 4);
+	for (unsigned roll = plan_roll(&dice, 1000); model && roll >= models[model].share; model--)
+		roll -= models[model].share;
+	return model;
 }
 
 struct probe_order probe_order(struct probe *p, unsigned least, unsigned of)
@@ -117,22 +144,28 @@ void probe_check(struct probe *p, enum watch_rule rule, unsigned ms)
 	p->expected = sdl_text_in(p->items, sizeof(p->items));
 }
 
+void probe_count(struct probe *p, const char *program, const char *counters)
+{
+	probe_do(p, "", "predicted", "REST_COUNTERS|count %s %s", program, counters);
+}
+
 int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 {
-	static probe_model *const models[] = { probe_routing, probe_registration, probe_hunting };
+	const struct model *model = &models[plan_seed_model(d->plan->seed)];
+	const char *ctimanager = model->ctimanagers ? "true" : "false";
 	struct probe p = { .steps.d = d, .up = 7, .groups[2] = { PROBE_NODES, { 0, 1, 2 } } };
 	size_t size;
 	FILE *f = checked_memstream(&d->plan->source, &size);
-	const size_t model = (size_t)plan_seed_model(d->plan->seed) - PLAN_ROUTING;
 
 	d->plan->speed = PROBE_SPEED;
 	p.expected = sdl_text_in(p.items, sizeof(p.items));
 	prng_key(&p.steps.dice, d->plan->seed, "explore", "probes");
-	fputs("return {\n\tnodes = { 'ccm1', { 'ccm2', ctimanager = false }, "
-	      "{ 'ccm3', ctimanager = false } },\n"
-	      "\tpools = { n1 = 'n1', n2 = 'n2', n3 = 'n3', g1 = 'g1', g2 = 'g2', g3 = 'g3' },\n"
-	      "\tgroups = { n1 = { 'ccm1' }, n2 = { 'ccm2' }, n3 = { 'ccm3' },",
-	      f);
+	fprintf(f,
+		"return {\n\tnodes = { 'ccm1', { 'ccm2', ctimanager = %s }, "
+		"{ 'ccm3', ctimanager = %s } },\n"
+		"\tpools = { n1 = 'n1', n2 = 'n2', n3 = 'n3', g1 = 'g1', g2 = 'g2', g3 = 'g3' },\n"
+		"\tgroups = { n1 = { 'ccm1' }, n2 = { 'ccm2' }, n3 = { 'ccm3' },",
+		ctimanager, ctimanager);
 	for (unsigned i = 0; i < 3; i++) {
 		if (i < 2)
 			p.groups[i] = probe_order(&p, 2 - i, PROBE_NODES);
@@ -142,9 +175,9 @@ int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 	for (unsigned n = 1; n <= PROBE_NODES; n++)
 		fprintf(f, "\t\t{ 'SEP%012u', dn = '%u', pool = 'n%u', enbloc = true },\n",
 			1000 + n, 1000 + n, n);
-	if (model >= sizeof(models) / sizeof(models[0]))
+	if (!model->draw)
 		abort(); /* only seeds with a model come here */
-	models[model](&p, f);
+	model->draw(&p, f);
 	fputs("}\n", f);
 	fclose(f);
 	return sim_topology_parse(&d->plan->topology, "explored cluster", d->plan->source, err);

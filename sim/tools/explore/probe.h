@@ -53,11 +53,15 @@ void probe_regroup(struct probe *p, unsigned group);
 	(sdl_text_put(&(p)->expected, __VA_ARGS__), sdl_text_put(&(p)->expected, "|"))
 /* After that time, the events since the last check must be exactly those that were expected. */
 void probe_check(struct probe *p, enum watch_rule rule, unsigned ms);
+/* Adds the event "PROGRAM NAME=VALUE ..." for those counters, which are separated by spaces. */
+void probe_count(struct probe *p, const char *program, const char *counters);
 /* Whether the plan has room for another change and probe call. */
 #define probe_goes_on(p) ((p)->steps.d->plan->steps_n < PLAN_STEPS_USUAL - 30)
 
 /* Each of these adds the steps, and completes the topology from within its list of phones. */
 typedef void probe_model(struct probe *p, FILE *topology);
-probe_model probe_routing, probe_registration, probe_hunting;
+#define MODEL(id, name, ...) probe_model probe_##name;
+#include "sim/tools/explore/model.def"
+#undef MODEL
 
 #endif
