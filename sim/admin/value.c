@@ -154,11 +154,19 @@ static void list_choices(struct sim_nearest *near, const struct admin_reference_
 		snprintf(near->says, sizeof(near->says), " (the database has none)");
 }
 
-/* Nothing has that name: what was meant. What is in a type table is given, and cannot be added. */
+/* Whether `rehome admin` has a type for such objects. A "user" can be one of two types. */
+static bool can_add(const struct admin_reference_def *r)
+{
+	for (size_t i = 0; admin_kind_at(i); i++)
+		if (strstr(admin_kind_at(i)->title, r->what))
+			return true;
+	return false;
+}
+
+/* Nothing has that name: what was meant. */
 static int no_such(struct admin *a, const struct admin_reference_def *r, const char *name,
 		   struct db_error *err)
 {
-	bool given = !strncmp(r->find, "SELECT enum", strlen("SELECT enum"));
 	bool model = r == admin_reference(ADMIN_REF_MODEL); /* typemodel has more than phones */
 	sqlite3_stmt *all = model ? NULL : admin_sql(a, r->all, 0, NULL, err);
 	struct sim_nearest near;
@@ -172,7 +180,7 @@ static int no_such(struct admin *a, const struct admin_reference_def *r, const c
 	else
 		list_choices(&near, r);
 	return db_error_set(err, DB_ENOTFOUND, "There is no %s '%.100s'%s%s%s", r->what, name,
-			    given ? "" : "; add it first, or correct the name", near.says,
+			    can_add(r) ? "; add it first, or correct the name" : "", near.says,
 			    *near.best ? "" : ".");
 }
 

@@ -268,6 +268,8 @@ static const struct {
 	{ "phone SEP9 --model 7960", DB_ECONSTRAINT, "'SEP9' has no device pool; specify one" },
 	{ "phone SEP9 --pool P12", DB_EINPUT, "tkmodel is missing; specify --model" },
 	{ "phone SEP9 --pool P12 --model 4711", DB_ENOTFOUND, "There is no model '4711'" },
+	{ "devicepool P9 G12 --region Moon", DB_ENOTFOUND, "There is no region 'Moon'; valid" },
+	{ "devicepool P9 Q", DB_ENOTFOUND, "There is no CallManager group 'Q'; add it first" },
 	{ "phone SEP9 --pool Q --model 7960", DB_ENOTFOUND, "There is no device pool 'Q'" },
 	{ "phone SEP9 --pool P12 --model 'Cisco 796'", DB_ENOTFOUND,
 	  "'rehome reference topologies' lists them; did you mean 'Cisco 7906'?" },
