@@ -247,6 +247,9 @@ void sim_door_look(struct sim_host *host, const struct sim_program *program, int
 			.cut = peer->cut,
 		};
 	}
+	door->tallies = what & SIM_DOOR_TALLIES ? json_object() : NULL;
+	for (const struct tally *t = running->tallies; t && door->tallies; t = t->hh.next)
+		json_object_set_new(door->tallies, t->key, json_integer(t->value));
 	door->signals = running->handled;
 	door->unexpected = running->unexpected;
 	door->complete = true;

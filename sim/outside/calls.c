@@ -2,12 +2,13 @@
 #include "sim/outside/peer.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sdl/view/text.h"
 #include "sim/media/rtp.h"
 
-enum { CHALLENGES_MAX = 2, NOT_SHOWN = -1 };
+enum { CHALLENGES_MAX = 2, HEADERS_MAX = 16, NOT_SHOWN = -1 };
 
 static struct peer_call *call_of(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -145,6 +146,24 @@ static void number_uri(const char *number, struct sdl_address node, char *uri, s
 	sdl_text_put(&text, "@%s", sdl_address_text(node, address));
 }
 
+/* Splits the list in place. head->extra has room for HEADERS_MAX. */
+static void add_headers(struct peer *peer, char *list, WireMessage *head, SipInvite *invite)
+{
+	while (list && *list && head->n_extra < HEADERS_MAX) {
+		char *header = strsep(&list, "&");
+
+		if (!strncmp(header, "From: ", 6)) {
+			invite->from_name = header + 6;
+		} else if (!strncmp(header, "Max-Forwards: ", 14)) {
+			head->has_max_forwards = true;
+			head->max_forwards = (uint32_t)strtoul(header + 14, NULL, 10);
+		} else {
+			head->extra[head->n_extra++] =
+				strcmp(header, "Replaces") != 0 ? header : peer->replaces;
+		}
+	}
+}
+
 static void send_invite(struct sdl_process *self, struct peer_call *call)
 {
 	struct peer *peer = sdl_data(self);
@@ -154,12 +173,14 @@ static void send_invite(struct sdl_process *self, struct peer_call *call)
 	WireUri uri = WIRE_URI__INIT;
 	struct peer_credentials credentials;
 	struct peer_sdp sdp;
-	char text[4 * PEER_NUMBER_SIZE];
+	char text[4 * PEER_NUMBER_SIZE], headers[PEER_HEADERS_SIZE], *extra[HEADERS_MAX];
 
 	number_uri(call->party, target.flow.remote, text, sizeof(text));
 	uri.text = text;
 	head.method = WIRE_METHOD__WIRE_INVITE;
 	head.uri = &uri;
+	head.extra = extra;
+	add_headers(peer, memcpy(headers, call->headers, sizeof(headers)), &head, &invite);
 	target.wants_refusal = !peer_is_trunk(peer);
 	if (call->challenges)
 		peer_authorize(self, peer_binding_at(peer, call->node), &head, &credentials);
@@ -198,9 +219,11 @@ static bool try_next_node(struct sdl_process *self, struct peer_call *call)
 struct peer_call *peer_dial(struct sdl_process *self, const char *number)
 {
 	struct peer_call *call = call_new(self);
+	const char *headers = strchr(number, '?');
 
 	call->id = call->serial;
-	set_party(call, number);
+	snprintf(call->party, sizeof(call->party), "%.*s", (int)strcspn(number, "?"), number);
+	snprintf(call->headers, sizeof(call->headers), "%s", headers ? headers + 1 : "");
 	try_next_node(self, call);
 	return call;
 }
@@ -311,8 +334,9 @@ int peer_on_failure(struct sdl_process *self, const struct sdl_signal *sig)
 
 void peer_call_offered(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	const struct peer *peer = sdl_data(self);
-	const SocketEvent *flow = ((const SipWireData *)sig->msg)->flow;
+	struct peer *peer = sdl_data(self);
+	const SipWireData *data = sig->msg;
+	const SocketEvent *flow = data->flow;
 	struct peer_call *call;
 
 	if (peer->calls_n == PEER_CALLS_MAX) {
@@ -324,6 +348,10 @@ void peer_call_offered(struct sdl_process *self, const struct sdl_signal *sig)
 	call->id = wire_call_id(sig->from);
 	call->phase = PEER_RING_IN;
 	call->node = peer_node_at(self, flow->remote_ip, flow->remote_port);
+	if (data->message->from->tag)
+		snprintf(peer->replaces, sizeof(peer->replaces),
+			 "Replaces: %s;to-tag=%s;from-tag=%s", data->message->call_id,
+			 data->message->from->tag, data->tag);
 	wire_admit(self, sig->from, sdl_self(self), 1, peer->plug->phone);
 }
 

@@ -62,8 +62,10 @@ static bool make_room(const struct press *p)
 
 static uint32_t check_new_call(const struct press *p)
 {
-	if (!p->number || strlen(p->number) >= PEER_NUMBER_SIZE)
+	if (!p->number || strcspn(p->number, "?") >= PEER_NUMBER_SIZE)
 		return refuse(p, CTIERR_INVALID_PARAMETER, "a number to call is required");
+	if (strlen(p->number) >= PEER_HEADERS_SIZE)
+		return refuse(p, CTIERR_INVALID_PARAMETER, "the headers are too long");
 	if (p->peer->calls_n == PEER_CALLS_MAX)
 		return refuse(p, CTIERR_RESOURCE_NOT_AVAILABLE, "it cannot take another call");
 	return CTIERR_SUCCESS;
@@ -265,6 +267,7 @@ uint32_t peer_press(struct sdl_process *self, const PhoneCommand *command, const
 		{ "hangup", press_hang_up },	{ "hold", press_hold },
 		{ "resume", press_resume },	{ "dial", press_dial },
 		{ "transfer", press_transfer }, { "blind_transfer", press_blind_transfer },
+		{ "send_invite", press_call },
 	};
 	const struct press p = { self, sdl_data(self),
 				 command->number && *command->number ? command->number : NULL,

@@ -7,7 +7,8 @@
 #include "sim/outside/outside.h"
 
 enum { PEER_NEW, PEER_ON, PEER_OFF };
-enum { PEER_CALLS_MAX = 8, PEER_NUMBER_SIZE = 64, PEER_FIRST_PORT = 20000 };
+enum { PEER_CALLS_MAX = 8, PEER_NUMBER_SIZE = 64, PEER_HEADERS_SIZE = 256 };
+enum { PEER_FIRST_PORT = 20000 };
 
 enum peer_phase {
 	PEER_CALLING,
@@ -34,6 +35,7 @@ struct peer_call {
 	bool referring;
 	bool hold;
 	char party[PEER_NUMBER_SIZE], called[PEER_NUMBER_SIZE];
+	char headers[PEER_HEADERS_SIZE]; /* as given to send_invite */
 	struct peer_media {
 		struct sdl_address own, remote;
 		bool known;		/* the peer's description has arrived */
@@ -67,7 +69,8 @@ struct peer {
 	OutsidePlug *plug;
 	struct sdl_pid handler;
 	struct sdl_address address;
-	uint32_t serial; /* of the latest call */
+	uint32_t serial;		  /* of the latest call */
+	char replaces[PEER_HEADERS_SIZE]; /* the header that names the latest incoming call */
 	struct sdl_address last_stream;
 	struct peer_binding bindings[SDL_NODES_MAX];
 	struct peer_call calls[PEER_CALLS_MAX]; /* oldest first */
@@ -131,6 +134,7 @@ sdl_handler peer_on_statistics, peer_on_audio_done;
 
 /* calls.c. Ending a call invalidates the pointers to all calls. */
 struct peer_call *peer_call_numbered(struct peer *peer, uint32_t serial);
+/* The number may be followed by ? and headers, as for send_invite. */
 struct peer_call *peer_dial(struct sdl_process *self, const char *number);
 void peer_answer(struct sdl_process *self, struct peer_call *call);
 void peer_reject(struct sdl_process *self, struct peer_call *call, uint32_t status);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "callmanager/base/process.h"
 #include "common/base/e164.h"
 #include "common/db/db_sip.h"
 #include "common/rtp/tone.h"
@@ -349,6 +350,25 @@ int sim_do_outside(struct sim_call *call)
 				"%s %s: only outside phones and trunk peers have this command",
 				call->subject, call->verb->name);
 	return sim_do_phone(call);
+}
+
+int sim_do_test_call(struct sim_call *call)
+{
+	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
+	struct sim_program *p = sim_host_program_at(call->host, (uint8_t)node, SDL_APP_CALLMANAGER);
+	CcTestCall m = CC_TEST_CALL__INIT;
+
+	if (!p)
+		return sim_blame(call->err, call->args[0], "%s is not a node with a CallManager",
+				 call->args[0]);
+	m.device = (char *)call->verb->name;
+	m.called = (char *)call->args[1];
+	m.complete = m.external = true;
+	m.duration_ms = 1000;
+	m.css = (char **)&call->args[2];
+	m.n_css = call->args[2] != NULL;
+	m.pool = (char *)call->args[3];
+	return sim_host_post(call->host, p, CM_DA, SIG_CcTestCallReq, &m, call->err);
 }
 
 int sim_do_noise(struct sim_call *call)

@@ -7,6 +7,7 @@
 /* With call->watch or call->patient, it waits until a phone's nodes have responded. */
 int sim_do_start_outside(struct sim_call *call);
 int sim_do_noise(struct sim_call *call);
+int sim_do_test_call(struct sim_call *call);
 /* A phone command that only outside peers have. */
 int sim_do_outside(struct sim_call *call);
 

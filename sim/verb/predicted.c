@@ -1,10 +1,12 @@
 /* The `predicted` command, which sim/watch/watch_predicted.c checks later from the event log. */
 #include "sim/verb/predicted.h"
 
+#include <jansson.h>
 #include <string.h>
 
 #include "common/log/counter.h"
 #include "sdl/view/text.h"
+#include "sim/host/door.h"
 
 /* "count PROGRAM COUNTER..." must be read now, because the log has no counters. */
 static int note_counters(struct sim_call *call, const char *what)
@@ -35,8 +37,48 @@ static int note_counters(struct sim_call *call, const char *what)
 	return 0;
 }
 
+/* "inspect PROGRAM TYPE" notes what the program's processes of that type report about themselves.
+ * "inspect PROGRAM INSTANCE" notes the performance counters of a trunk or hunt list that are not 0. */
+static int note_status(struct sim_call *call, const char *what)
+{
+	char words[SIM_NOTE_SIZE], *name = words;
+	const struct sim_program *program;
+	struct sim_door door;
+	const char *key;
+	json_t *value;
+
+	snprintf(words, sizeof(words), "%s", what);
+	program = sim_host_program(call->host, strsep(&name, " "));
+	if (!program || !name)
+		return sim_fail(call->err, SIM_USAGE, "predicted: expected inspect PROGRAM NAME");
+	sim_door_look(call->host, program, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT | SIM_DOOR_TALLIES,
+		      &door);
+	for (size_t i = 0; i < door.processes_n; i++) {
+		const struct sim_door_process *p = &door.processes[i];
+
+		for (char *c = p->about; c && (c = strpbrk(c, "\n|"));)
+			*c = *c == '|' ? '/' : ';';
+		if (!strcmp(p->type, name))
+			sim_host_note(call->host, "predicted %s saw %s %s %s: %s", call->args[0],
+				      name, p->label, p->state, p->about ? p->about : "");
+	}
+	json_object_foreach(door.tallies, key, value)
+	{
+		const char *counter = strchr(key, '\\') + 1, *end = strchr(counter, '\\');
+
+		if (!strcmp(end + 1, name) && json_integer_value(value))
+			sim_host_note(call->host, "predicted %s saw %s %.*s=%lld", call->args[0],
+				      name, (int)(end - counter), counter,
+				      json_integer_value(value));
+	}
+	sim_door_free(&door);
+	return 0;
+}
+
 int sim_do_predicted(struct sim_call *call)
 {
+	if (!strncmp(call->args[1], "inspect ", 8))
+		return note_status(call, call->args[1] + 8);
 	if (!strncmp(call->args[1], "count ", 6))
 		return note_counters(call, call->args[1] + 6);
 	sim_host_note(call->host, "predicted %s %s", call->args[0], call->args[1]);
