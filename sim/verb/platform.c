@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "common/db/db.h"
 #include "common/db/db_cluster.h"
+#include "common/log/alarm_stamp.h"
 #include "common/sql/sql.h"
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
@@ -253,4 +253,14 @@ long long platform_epoch(const struct platform *p, int64_t at_ns)
 	if (sim_host_is_virtual(host))
 		return 36000 + at_ns / 1000000000;
 	return (long long)time(NULL) - (sim_host_now(host) - at_ns) / 1000000000;
+}
+
+struct tm platform_date(const struct platform *p, int64_t at_ns)
+{
+	const time_t at = sim_host_is_virtual(p->call->host)
+				  ? ALARM_VIRTUAL_START_MS / 1000 + at_ns / 1000000000
+				  : platform_epoch(p, at_ns);
+	struct tm tm;
+
+	return *gmtime_r(&at, &tm);
 }

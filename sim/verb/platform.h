@@ -12,6 +12,8 @@
 #ifndef SIM_SHELL_PLATFORM_H
 #define SIM_SHELL_PLATFORM_H
 
+#include <time.h>
+
 #include "sim/host/door.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
@@ -60,6 +62,8 @@ char *platform_rows(const struct platform *p, const char *statement);
 void platform_address(const struct platform *p, uint8_t node, char text[32]);
 /* A moment of the host's clock as seconds since 1970 (virtual host: of the virtual day). */
 long long platform_epoch(const struct platform *p, int64_t at_ns);
+/* The same moment in UTC. In a simulation, the date is that of the alarms. */
+struct tm platform_date(const struct platform *p, int64_t at_ns);
 
 /* service.c: the services that Rehome runs. */
 struct platform_service {

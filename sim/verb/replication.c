@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "common/db/db_replica.h"
 #include "sim/base/json_text.h"
@@ -94,11 +93,10 @@ static void show_node(const struct platform *p, uint8_t node, bool good)
 int platform_replication_state(struct platform *p)
 {
 	struct sim_host *host = p->call->host;
-	const time_t now = (time_t)platform_epoch(p, sim_host_now(host));
+	const struct tm now = platform_date(p, sim_host_now(host));
 	const long long state = replicate_state(host);
 	char *version = platform_rows(
 		p, "select version from componentversion where softwarecomponent = 'cm-ver'");
-	struct tm tm;
 	char date[64];
 
 	if (!version)
@@ -106,7 +104,7 @@ int platform_replication_state(struct platform *p)
 	version[strcspn(version, " \n")] = '\0';
 	for (char *c = version; (c = strpbrk(c, ".-"));)
 		*c = '_';
-	strftime(date, sizeof(date), "%a %b %e %H:%M:%S UTC %Y", gmtime_r(&now, &tm));
+	strftime(date, sizeof(date), "%a %b %e %H:%M:%S UTC %Y", &now);
 	fprintf(p->out, "\nServer Time: %s\n\n", date);
 	if (state == NOT_STARTED)
 		fputs("Cluster Replication State: not started; the cluster has no subscribers\n",

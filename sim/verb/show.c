@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/param.h>
 #include <sys/statvfs.h>
-#include <time.h>
 
 #include "sim/host/barrier.h"
 #include "sim/host/replication.h"
@@ -31,11 +30,9 @@ static int64_t up_since(const struct platform *p)
 
 static void show_date(const struct platform *p)
 {
-	time_t now = (time_t)platform_epoch(p, sim_host_now(p->call->host));
-	struct tm tm;
+	const struct tm tm = platform_date(p, sim_host_now(p->call->host));
 	char date[64];
 
-	gmtime_r(&now, &tm);
 	strftime(date, sizeof(date), "%a %b %d, %Y %H:%M:%S", &tm);
 	fprintf(p->out, "Date               : %s\n", date);
 	fputs("Time Zone          : Coordinated Universal Time (Etc/UTC)\n", p->out);
@@ -169,14 +166,13 @@ static void show_connection(const struct platform *p, uint8_t node)
 {
 	const bool connected =
 		node == p->number || sim_host_nodes_connected(p->call->host, p->number, node);
-	const time_t since = (time_t)platform_epoch(p, connection_since(p, node, connected));
-	struct tm tm;
+	const struct tm since = platform_date(p, connection_since(p, node, connected));
 	char date[64];
 
 	/* Transcripts, which have a timing of their own, match a healthy node's line as released. */
 	if (connected && sim_host_options(p->call->host)->timing != MSG_TIMING_UNIFORM)
 		return;
-	strftime(date, sizeof(date), "%a %b %e %H:%M:%S %Y", gmtime_r(&since, &tm));
+	strftime(date, sizeof(date), "%a %b %e %H:%M:%S %Y", &since);
 	fputs(connected ? " authenticated" : " not authenticated", p->out);
 	if (node != p->number)
 		fprintf(p->out, " %s since %s", connected ? "using TCP" : "- INITIATOR", date);

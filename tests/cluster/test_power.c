@@ -118,15 +118,15 @@ START_TEST(pwr_06_show_network_cluster_shows_unreachable_nodes)
 	verbs_advance(10);
 	done("platform", "ccm1", "show network cluster");
 	verb_says("127.1.0.1 ccm1 Publisher authenticated\n"
-		  "127.1.0.2 ccm2 Subscriber not authenticated - INITIATOR since Thu Jan  1 "
-		  "10:00:10 1970\n"
-		  "127.1.0.3 ccm3 Subscriber not authenticated - INITIATOR since Thu Jan  1 "
-		  "10:00:20 1970\n");
+		  "127.1.0.2 ccm2 Subscriber not authenticated - INITIATOR since Wed Jan  1 "
+		  "10:00:10 2025\n"
+		  "127.1.0.3 ccm3 Subscriber not authenticated - INITIATOR since Wed Jan  1 "
+		  "10:00:20 2025\n");
 	done("heal", "ccm1", "ccm2");
 	verbs_advance(10);
 	done("restart", "ccm2", "ctimanager");
 	done("platform", "ccm1", "show network cluster");
-	verb_says("ccm2 Subscriber authenticated using TCP since Thu Jan  1 10:00:30 1970\n");
+	verb_says("ccm2 Subscriber authenticated using TCP since Wed Jan  1 10:00:30 2025\n");
 }
 END_TEST
 

@@ -246,6 +246,8 @@ START_TEST(rep_05_rep_06_broken_replication_is_visible)
 	verbs_up_as(TOPOLOGY(""));
 	shows("far", STATE, "ReplicateCount  -> Replicate_State                = 2");
 	shows("pub", "utils dbreplication runtimestate", "(g_4)          (2) Setup Completed");
+	verb_says("Server Time: Wed Jan  1 10:00:");
+	verb_says(" UTC 2025\n");
 	refused("break_replication", "pub", NULL, SIM_USAGE, "pub is the publisher");
 	refused("break_replication", "sup", NULL, SIM_USAGE, "sub");
 	refused("repair_replication", "sub", NULL, SIM_USAGE, "not broken");
