@@ -116,32 +116,38 @@ static void link_path(const struct sim_host *host, uint8_t node, char path[256])
 }
 
 /* Each file has a new name, because programs may still have the previous one open. */
+static void make_file(struct sim_host *host, uint8_t node, struct db_origin *origin,
+		      struct db_error *e)
+{
+	struct store *s = &host->replication->stores[node];
+	char link[256];
+
+	snprintf(s->path, sizeof(s->path), "%s/replica-%u.%llu.db", host->options.dir, node,
+		 (unsigned long long)host->replication->copies);
+	link_path(host, node, link);
+	if (db_replica_new(&s->db, origin, s->path, e) == 0 &&
+	    symlink(strrchr(s->path, '/') + 1, link) < 0) {
+		db_error_set(e, DB_EIO, "%s: %s", link, strerror(errno));
+		db_close(&s->db);
+		db_replica_remove(s->path);
+	}
+}
+
 static int make_replica(struct sim_host *host, uint8_t node, struct db_origin *origin,
 			struct sim_error *err)
 {
 	struct sim_replication *r = host->replication;
 	struct store *s = &r->stores[node];
-	const bool file = !sim_host_is_virtual(host);
 	struct db_error e = { 0 };
-	char link[256];
 
 	r->copies++;
-	if (file)
-		snprintf(s->path, sizeof(s->path), "%s/replica-%u.%llu.db", host->options.dir, node,
-			 (unsigned long long)r->copies);
-	if (db_replica_new(&s->db, origin, file ? s->path : NULL, &e) == 0 && file) {
-		link_path(host, node, link);
-		if (symlink(strrchr(s->path, '/') + 1, link) < 0) {
-			db_error_set(&e, DB_EIO, "%s: %s", link, strerror(errno));
-			db_close(&s->db);
-			db_replica_remove(s->path);
-		}
-	}
+	if (!sim_host_is_virtual(host))
+		make_file(host, node, origin, &e);
+	else if (db_replica_new(&s->db, origin, NULL, &e) == 0)
+		db_seed(s->db, host->options.seed + (r->copies << 32));
 	if (!s->db)
 		return sim_fail(err, SIM_UNKNOWN, "cannot keep the configuration of %s: %s",
 				node_name(host, node), e.text);
-	if (!file)
-		db_seed(s->db, host->options.seed + (r->copies << 32));
 	s->cursor = s->base = db_replica_base(s->db);
 	if (!r->replicas++)
 		r->stores[SHARED].cursor = s->base;
@@ -159,7 +165,6 @@ static void discard(struct sim_host *host, uint8_t node)
 	db_close(&s->db);
 	if (*s->path)
 		db_replica_remove(s->path);
-	s->path[0] = '\0';
 	s->replica = (struct sim_replica){ 0 };
 	if (!--r->replicas)
 		sim_forwards_clear(r);
