@@ -65,6 +65,8 @@ static void judge(struct watch *w, enum watch_rule rule, const char *item)
 		add(&p->events, "%s", item + 4);
 	else if (!strcmp(item, "clock"))
 		p->began_ns = w->now_ns;
+	else if (!strcmp(item, "run"))
+		p->began_ns = p->began_ns ? p->began_ns : w->now_ns;
 	else if (!strncmp(item, "maybe ", 6))
 		take(&p->events, item + 6, true);
 	else if (!last)
@@ -251,13 +253,31 @@ static void on_watched(struct watch *w, const struct sdl_record_entry *e)
 	}
 }
 
+/* The events of a "watch note PATTERN" item. The start of a program is the note "PROGRAM runs". */
+static void on_watched_note(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_predicted *p = w->predicted;
+	char text[EVENT_SIZE];
+
+	if (e->kind == SDL_REC_START)
+		snprintf(text, sizeof(text), "note %s runs",
+			 sim_host_program_at(w->host, e->node, e->app)->name);
+	else
+		snprintf(text, sizeof(text), "note %.*s", (int)e->payload_len, (char *)e->payload);
+	for (size_t i = 0; i < p->watched.n; i++)
+		if (fnmatch(p->watched.all[i], text, 0) == 0)
+			add(&p->events, "%s at %ld ms", text + 5, ms_since(w, p->began_ns));
+}
+
 void watch_predicted_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	if (e->kind == SDL_REC_FAULT)
 		on_note(w, e);
 	if (!w->predicted)
 		return;
-	if (w->predicted->watched.n)
+	if (e->kind == SDL_REC_FAULT || e->kind == SDL_REC_START)
+		on_watched_note(w, e);
+	else if (w->predicted->watched.n)
 		on_watched(w, e);
 	if (w->predicted->only_watched || e->app != SDL_APP_CALLMANAGER || e->node > SDL_NODES_MAX)
 		return;

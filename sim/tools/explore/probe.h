@@ -55,6 +55,8 @@ void probe_regroup(struct probe *p, unsigned group);
 void probe_check(struct probe *p, enum watch_rule rule, unsigned ms);
 /* Adds the event "PROGRAM NAME=VALUE ..." for those counters, which are separated by spaces. */
 void probe_count(struct probe *p, const char *program, const char *counters);
+/* Runs "FILTER;COMMAND;ARGUMENT...". Its error and the lines that match the filter are events. */
+#define probe_run(p, ...) probe_do(p, "", "predicted", "UP|run " __VA_ARGS__)
 /* Whether the plan has room for another change and probe call. */
 #define probe_goes_on(p) ((p)->steps.d->plan->steps_n < PLAN_STEPS_USUAL - 30)
 
