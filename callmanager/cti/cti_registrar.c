@@ -382,7 +382,6 @@ static int on_device(struct sdl_process *self, const struct sdl_signal *sig)
 	if (res->result == DB_RESULT__DB_BUSY || res->result == DB_RESULT__DB_ERROR) {
 		d->unread = res->cookie;
 		sdl_timer_start_param(self, SIG_DbRetryTimer, PARAM_DATABASE_POLL_INTERVAL);
-		return READY;
 	}
 	if (!res->device)
 		return READY;

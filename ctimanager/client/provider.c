@@ -342,7 +342,6 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 		return try_next(self);
 	}
 	granted(self, m);
-	p->tried = 0;
 	p->last_refusal = 0;
 	if (p->open_seq) {
 		Response answer = *m;
@@ -395,7 +394,6 @@ static int lost(struct sdl_process *self, bool anew)
 	ev.has_no_backup = true;
 	ev.no_backup = p->nodes_n == 1 && !anew;
 	tell_provider(self, SIG_ProviderOutOfService, &ev);
-	p->last_refusal = 0;
 	p->tried = anew ? 0 : 1u << p->current;
 	return anew ? connect_to(self, p->current) : try_next(self);
 }

@@ -381,7 +381,6 @@ static void lose_line(struct sdl_process *self, struct cti_line *line)
 	while (line->calls)
 		cti_opened_remove_call(&p->opened, line->calls->handle);
 	line->state = CTI_LOST;
-	line->wire = 0;
 	line->retries = 0;
 	if (!cti_service_out(&line->service, CTI_CTIMANAGER_FAILURE) &&
 	    !sdl_mutant(self, MUTANT_SECOND_OOS))
@@ -403,7 +402,6 @@ static void lose_device(struct sdl_process *self, struct cti_device *device)
 	DL_FOREACH(device->lines, line)
 	lose_line(self, line);
 	device->state = CTI_LOST;
-	device->wire = 0;
 	device->retries = 0;
 	if (!cti_service_out(&device->service, CTI_CTIMANAGER_FAILURE) &&
 	    !sdl_mutant(self, MUTANT_SECOND_OOS))
@@ -471,7 +469,6 @@ static void reopen_line(struct sdl_process *self, struct cti_line *line)
 	struct cti_pending *pending = cti_provider_pending(self, SIG_LineOpen, 0);
 	LineOpen open = LINE_OPEN__INIT;
 
-	pending->device = line->device->id;
 	pending->line = line->id;
 	line->state = CTI_REOPENING;
 	p->reopening++;
