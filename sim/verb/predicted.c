@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "common/log/counter.h"
+#include "common/msg/cti_relay.h"
+#include "ctimanager/process.h"
 #include "sdl/view/text.h"
 #include "sim/host/door.h"
 
@@ -82,5 +84,24 @@ int sim_do_predicted(struct sim_call *call)
 	if (!strncmp(call->args[1], "count ", 6))
 		return note_counters(call, call->args[1] + 6);
 	sim_host_note(call->host, "predicted %s %s", call->args[0], call->args[1]);
+	return 0;
+}
+
+/* libcti never sends these before its login, so they bypass it. */
+int sim_do_stray_requests(struct sim_call *call)
+{
+	struct sim_program *p = sim_host_program(call->host, call->args[0]);
+
+	if (!p || p->app != SDL_APP_CTIMANAGER)
+		return sim_fail(call->err, SIM_USAGE, "%s is not a CTIManager", call->args[0]);
+	for (uint16_t n = 1; n < SIGNAL_COUNT; n++) {
+		max_align_t req[16]; /* room for any of them */
+
+		if (n == SIG_ProviderOpen || signal_def(n)->reach != REACH_CTI_REQ)
+			continue;
+		msg_cti_init(n, req);
+		if (sim_host_post_action(call->host, p, CTIM_CTI_HANDLER, n, req, 0, call->err) < 0)
+			return -1;
+	}
 	return 0;
 }

@@ -5,5 +5,6 @@
 #include "sim/verb/verb.h"
 
 int sim_do_predicted(struct sim_call *call);
+int sim_do_stray_requests(struct sim_call *call);
 
 #endif

@@ -34,6 +34,8 @@ void census_client(struct census *c, const struct sim_program *p)
 			      !provider->reopening && !provider->regaining &&
 				      !provider->regain_again,
 			      "%s has not finished reopening", p->name);
+		census_expect(c, WATCH_REST_PROVIDERS, !provider->last_refusal,
+			      "%s is in service, but its status shows a refusal", p->name);
 		census_expect(c, WATCH_HEARTBEATS,
 			      sdl_timer_running(process, SIG_ClientHeartbeatTimer),
 			      "%s has no heartbeat timer", p->name);

@@ -86,8 +86,12 @@ unsigned probe_running_node(struct probe *p)
 static struct plan_step *add_step(struct probe *p, const char *who, const char *verb)
 {
 	struct plan *plan = p->steps.d->plan;
+	enum sim_subject subject = *who ? SIM_ON_PHONE : SIM_ON_CLUSTER;
 
-	plan_add(&p->steps, *who ? SIM_ON_PHONE : SIM_ON_CLUSTER, who, verb, NULL);
+	for (size_t i = 0; i < plan->apps_n; i++)
+		if (!strcmp(plan->apps[i].name, who))
+			subject = SIM_ON_APP;
+	plan_add(&p->steps, subject, who, verb, NULL);
 	plan_wait(&p->steps, p->wait_ms * INT64_C(1000000));
 	p->wait_ms = 0;
 	return &plan->steps[plan->steps_n - 1];

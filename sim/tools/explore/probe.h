@@ -39,7 +39,8 @@ const char *probe_list(struct probe *p, const struct probe_order *o, const char 
 unsigned probe_first(const struct probe_order *group, unsigned nodes);
 unsigned probe_running_node(struct probe *p);
 
-/* Adds a step: a phone's name or "" for the cluster, a command, and its arguments separated by |. */
+/* Adds a step: a phone, an application or "" for the cluster, a command, and its arguments
+ * separated by |. */
 void probe_do(struct probe *p, const char *who, const char *verb, const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 /* The same for the simulated phone with that number; digits may be 0. */
