@@ -1,9 +1,11 @@
 /* The `predicted` command, which sim/watch/watch_predicted.c checks later from the event log. */
 #include "sim/verb/predicted.h"
 
+#include <fnmatch.h>
 #include <jansson.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/log/counter.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/process.h"
@@ -77,8 +79,38 @@ static int note_status(struct sim_call *call, const char *what)
 	return 0;
 }
 
+/* "run FILTER;COMMAND;ARGUMENT..." notes the command's error, and the output lines that match. */
+static int note_result(struct sim_call *call, const char *what)
+{
+	char words[SIM_NOTE_SIZE], *rest = words, *output;
+	struct sim_call run = { .host = call->host, .subject = "", .err = call->err };
+	size_t size;
+
+	snprintf(words, sizeof(words), "%s", what);
+	strsep(&rest, ";");
+	run.verb = rest ? sim_verb(SIM_ON_CLUSTER, strsep(&rest, ";")) : NULL;
+	if (!run.verb)
+		return sim_fail(call->err, SIM_USAGE, "predicted: expected run FILTER;COMMAND");
+	for (unsigned i = 0; rest && i < SIM_ARGS_MAX; i++)
+		run.args[i] = strsep(&rest, ";");
+	sim_host_note(call->host, "predicted %s run", call->args[0]);
+	run.out = checked_memstream(&output, &size);
+	if (sim_verb_run(&run) < 0)
+		sim_host_note(call->host, "predicted %s saw refused: %s", call->args[0],
+			      run.err->text);
+	fclose(run.out);
+	for (const char *line = strtok_r(output, "\n", &rest); line;
+	     line = strtok_r(NULL, "\n", &rest))
+		if (fnmatch(words, line, 0) == 0)
+			sim_host_note(call->host, "predicted %s saw %s", call->args[0], line);
+	free(output);
+	return 0;
+}
+
 int sim_do_predicted(struct sim_call *call)
 {
+	if (!strncmp(call->args[1], "run ", 4))
+		return note_result(call, call->args[1] + 4);
 	if (!strncmp(call->args[1], "inspect ", 8))
 		return note_status(call, call->args[1] + 8);
 	if (!strncmp(call->args[1], "count ", 6))
