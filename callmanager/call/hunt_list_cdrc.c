@@ -154,7 +154,6 @@ static void ask(struct sdl_process *self)
 	const HuntPilotConfig *pilot = h->call->pilot;
 	CcHuntNext req = CC_HUNT_NEXT__INIT;
 
-	h->asked = 0;
 	for (size_t i = 0; i < pilot->n_node && !h->asked; i++)
 		if (pilot->node[i] <= SDL_NODES_MAX && !(h->refused & 1u << pilot->node[i]) &&
 		    sdl_link_up(self, (uint8_t)pilot->node[i], SDL_APP_CALLMANAGER))

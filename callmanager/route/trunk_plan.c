@@ -124,8 +124,8 @@ static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *sel
 		if (config->destination[i]->has_cluster_host)
 			*to = sdl_loopback_address(
 				self, (uint8_t)config->destination[i]->cluster_host, 0);
-		else if (!sip_ipv4_parse(config->destination[i]->address, &to->ip))
-			to->ip = 0;
+		else /* the address of a host name stays 0 */
+			sip_ipv4_parse(config->destination[i]->address, &to->ip);
 		to->port = (uint16_t)config->destination[i]->port;
 	}
 	roster_add(&by_name, &plan->next.trunks,
@@ -134,40 +134,19 @@ static void load_trunk(struct cm_trunk_plan *plan, const struct sdl_process *sel
 				    .trunk = trunk });
 }
 
-static void load_group(struct tables *t, const RouteGroupConfig *config)
+/* The name must point into the copy, which the table then owns. */
+static void add(struct roster *table, const char *name, ProtobufCMessage *copy)
 {
-	RouteGroupConfig *copy = msg_clone(config);
-
-	roster_add(&by_name, &t->groups,
-		   &(struct entry){ .name = copy->name, .config = &copy->base });
-}
-
-static void load_list(struct tables *t, const RouteListConfig *config)
-{
-	RouteListConfig *copy = msg_clone(config);
-
-	roster_add(&by_name, &t->lists,
-		   &(struct entry){ .name = copy->name, .config = &copy->base });
+	if (find(table, name))
+		free(copy);
+	else
+		roster_add(&by_name, table, &(struct entry){ .name = name, .config = copy });
 }
 
 static char *local_key(char key[LOCAL_KEY_SIZE], const char *pool, const char *name)
 {
 	snprintf(key, LOCAL_KEY_SIZE, "%s\n%s", pool, name);
 	return key;
-}
-
-/* The copy has the key as its name. */
-static void load_local_group(struct tables *t, LocalRouteGroupConfig config)
-{
-	char key[LOCAL_KEY_SIZE];
-	LocalRouteGroupConfig *copy;
-
-	config.name = local_key(key, config.pool, config.name);
-	if (find(&t->locals, key))
-		return;
-	copy = msg_clone(&config);
-	roster_add(&by_name, &t->locals,
-		   &(struct entry){ .name = copy->name, .config = &copy->base });
 }
 
 void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *self,
@@ -178,14 +157,24 @@ void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *se
 	for (size_t i = 0; i < page->n_trunk; i++)
 		if (!find(&t->trunks, page->trunk[i]->name))
 			load_trunk(plan, self, page->trunk[i]);
-	for (size_t i = 0; i < page->n_route_group; i++)
-		if (!find(&t->groups, page->route_group[i]->name))
-			load_group(t, page->route_group[i]);
-	for (size_t i = 0; i < page->n_route_list; i++)
-		if (!find(&t->lists, page->route_list[i]->name))
-			load_list(t, page->route_list[i]);
-	for (size_t i = 0; i < page->n_local_route_group; i++)
-		load_local_group(t, *page->local_route_group[i]);
+	for (size_t i = 0; i < page->n_route_group; i++) {
+		RouteGroupConfig *copy = msg_clone(page->route_group[i]);
+
+		add(&t->groups, copy->name, &copy->base);
+	}
+	for (size_t i = 0; i < page->n_route_list; i++) {
+		RouteListConfig *copy = msg_clone(page->route_list[i]);
+
+		add(&t->lists, copy->name, &copy->base);
+	}
+	for (size_t i = 0; i < page->n_local_route_group; i++) {
+		LocalRouteGroupConfig config = *page->local_route_group[i], *copy;
+		char key[LOCAL_KEY_SIZE];
+
+		config.name = local_key(key, config.pool, config.name);
+		copy = msg_clone(&config);
+		add(&t->locals, copy->name, &copy->base);
+	}
 }
 
 /* Calls that are already queued read the trunk before its SIPD does. */

@@ -385,12 +385,7 @@ static int on_incoming(struct sdl_process *self, const struct sdl_signal *sig)
 static int on_invite(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sip_cdpc *c = sdl_data(self);
-	const uint32_t status = sip_call_unacceptable(sig->msg);
 
-	if (status) {
-		sip_call_refuse(self, sig->from, sig->msg, status, sip_cause_of_status(status));
-		return SDL_STOP;
-	}
 	if (cm_throttle_call(self)) {
 		sip_call_refuse(self, sig->from, sig->msg, sip_status_of_cause(CM_THROTTLED_CAUSE),
 				CM_THROTTLED_CAUSE);

@@ -123,6 +123,7 @@ static void start_call(struct sdl_process *self, const struct sdl_signal *sig,
 		call.name = (char *)SIP_ANONYMOUS_NAME;
 	call.css = config->css;
 	call.n_css = config->n_css;
+	/* SIPHandler has refused an INVITE with no hops left. */
 	call.max_forwards = invite->has_max_forwards && invite->max_forwards < CM_MAX_FORWARDS
 				    ? invite->max_forwards - 1
 				    : CM_MAX_FORWARDS - 1;
@@ -150,8 +151,6 @@ static uint32_t admit(struct sdl_process *self, const struct sdl_signal *sig,
 
 	if (sdl_pid_none(trunk->sipd))
 		return 503;
-	if (invite->has_max_forwards && invite->max_forwards == 0)
-		return 483;
 	if (invite->replaces) {
 		struct cm_trunk_call *call = cm_trunk_call(self, request->replaces, trunk->sipd);
 
