@@ -14,7 +14,7 @@ enum { SILENCE_MS = 700, EXPIRES_MS = 6000, PING_UP_MS = 1000, PING_DOWN_MS = 25
 static const struct response {
 	const char *name;
 	unsigned cause;
-} responses[] = { { "503", 41 }, { "ring", 0 }, { "ring", 0 },	   { "404", 1 },   { "486", 17 },
+} responses[] = { { "503", 41 }, { "ring", 0 }, { "answer", 0 },   { "404", 1 },   { "486", 17 },
 		  { "603", 21 }, { "483", 25 }, { "trying", 102 }, { "408", 102 }, { "502", 38 } };
 
 struct routing {
@@ -30,7 +30,8 @@ struct routing {
 	struct probe_order members[2], list;
 	unsigned turn[PROBE_NODES][2]; /* of each route group */
 	bool circular[2];
-	unsigned unstopped; /* the cause whose Stop Routing flag is false */
+	bool disabled, wan_down; /* the list; the site of the gateway */
+	unsigned unstopped;	 /* the cause whose Stop Routing flag is false */
 	/* The probe call. */
 	char parties[80];
 	unsigned attempts, ms, cause;
@@ -95,7 +96,7 @@ static unsigned change(struct routing *r)
 {
 	struct probe *p = r->p;
 	struct trunk *t = &r->trunks[probe_roll(p, TRUNKS)];
-	const unsigned node = probe_roll(p, PROBE_NODES), what = probe_roll(p, 11);
+	const unsigned node = probe_roll(p, PROBE_NODES), what = probe_roll(p, 13);
 
 	if (what < 5) {
 		t->response = &responses[probe_roll(p, sizeof(responses) / sizeof(responses[0]))];
@@ -113,6 +114,13 @@ static unsigned change(struct routing *r)
 			memset(r->turn[node], 0, sizeof(r->turn[node]));
 	} else if (what == 9) {
 		probe_regroup(p, probe_roll(p, 2));
+	} else if (what == 10) {
+		r->disabled = !r->disabled && probe_roll(p, 2);
+		probe_do(p, "", "administer", "change routelist rl --routelistenabled %s",
+			 r->disabled ? "f" : "t");
+	} else if (what == 11) {
+		r->wan_down = !r->wan_down;
+		probe_do(p, "", r->wan_down ? "fail_wan" : "restore_wan", "branch");
 	} else {
 		t->udp = t->cut || probe_roll(p, 2);
 		t->destinations = t->far_end + 1 + probe_roll(p, 3 - t->far_end);
@@ -130,7 +138,7 @@ static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned 
 {
 	enum outcome outcome = SKIPPED;
 
-	if (!runs(r, t, node))
+	if (!runs(r, t, node) || (t == &r->trunks[GATEWAY] && r->wan_down))
 		return SKIPPED;
 	if (t == &r->trunks[GATEWAY]) {
 		probe_expect(r->p, "%u. ccm%u gateway at %u ms: *", ++r->attempts, node + 1, r->ms);
@@ -146,6 +154,8 @@ static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned 
 		probe_expect(r->p, "%u. ccm%u INVITE *.%u:5060 %s at %u ms: %s", ++r->attempts,
 			     node + 1, host_of(r, t, i), t->udp ? "UDP" : "TCP", r->ms, r->parties);
 		r->cause = responds ? t->response->cause : t->udp ? 102 : 41;
+		if (responds && !strcmp(t->response->name, "answer") && *r->parties == '1')
+			probe_expect(r->p, "%.4s talks to *", r->parties); /* a phone calls */
 		if (r->cause < 38)
 			return r->cause == r->unstopped ? NEXT_TRUNK : OVER;
 		if (responds ? !strcmp(t->response->name, "trying") : t->udp)
@@ -168,7 +178,8 @@ static enum outcome try_trunk(struct routing *r, const struct trunk *t, unsigned
 static void try_list(struct routing *r, unsigned caller, unsigned pool)
 {
 	const unsigned turns[] = { r->turn[caller][0], r->turn[caller][1] };
-	const bool in_service = probe_first(&r->p->groups[1], r->p->up) != PROBE_NONE;
+	const bool in_service =
+		!r->disabled && probe_first(&r->p->groups[1], r->p->up) != PROBE_NONE;
 	enum outcome outcome = SKIPPED;
 	unsigned tried = 0;
 
@@ -236,6 +247,7 @@ static void call_in(struct routing *r, unsigned node)
 
 static const char tables[] =
 	"\t\t{ 'SEP000000001090', dn = '1090', pool = 'n1', cfa = '4000' },\n\t},\n"
+	"\tsites = { branch = { pools = { 'g3' } } },\n"
 	"\tlocal_route_groups = { { 'rg3' } },\n"
 	"\tgateways = { { 'trunk4', protocol = 'H.323', pool = 'g3', group = 'g1' } },\n"
 	"\tpool_route_groups = { { 'n1', local_group = 'rg3', route_group = 'rg1' },\n"
