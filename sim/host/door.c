@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/core/core.h"
@@ -25,20 +26,9 @@ static void *one_more(void *list, size_t n, size_t size)
 {
 	/* Grows at powers of two. */
 	if ((n & (n - 1)) == 0)
-		list = realloc(list, (n ? n * 2 : 1) * size);
-	if (!list)
-		abort();
+		list = checked_realloc(list, (n ? n * 2 : 1) * size);
 	memset((char *)list + n * size, 0, size);
 	return list;
-}
-
-static char *copy(const char *text)
-{
-	char *c = strdup(text);
-
-	if (!c)
-		abort();
-	return c;
 }
 
 static void take_process(struct sim_door *door, const DoorProcess *m)
@@ -54,8 +44,8 @@ static void take_process(struct sim_door *door, const DoorProcess *m)
 	snprintf(p->label, sizeof(p->label), "%s", m->label ? m->label : "");
 	p->since_ns = m->since_ns;
 	p->born_ns = m->born_ns;
-	p->waits = m->waits && *m->waits ? copy(m->waits) : NULL;
-	p->about = m->about ? copy(m->about) : NULL;
+	p->waits = m->waits && *m->waits ? checked_strdup(m->waits) : NULL;
+	p->about = m->about ? checked_strdup(m->about) : NULL;
 	for (size_t i = 0; i < m->n_timers && n < sizeof(p->timers); i++)
 		n += (size_t)snprintf(p->timers + n, sizeof(p->timers) - n, "%s%s", i ? ", " : "",
 				      m->timers[i]);
@@ -215,11 +205,11 @@ static void look_at_process(void *arg, struct sdl_process *process)
 	if (!l->about)
 		return;
 	if (type->states[process->state].waits && *type->states[process->state].waits)
-		p->waits = copy(type->states[process->state].waits);
+		p->waits = checked_strdup(type->states[process->state].waits);
 	if (type->about)
 		type->about(process, &t);
 	if (t.wanted)
-		p->about = copy(about);
+		p->about = checked_strdup(about);
 }
 
 void sim_door_look(struct sim_host *host, const struct sim_program *program, int what,

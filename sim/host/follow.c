@@ -12,6 +12,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_sip.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -39,9 +40,7 @@ static void add_name(struct name **set, const char *text)
 	HASH_FIND_STR(*set, text, n);
 	if (n || !*text)
 		return;
-	n = calloc(1, sizeof(*n));
-	if (!n)
-		abort();
+	n = checked_calloc(1, sizeof(*n));
 	snprintf(n->name, sizeof(n->name), "%s", text);
 	HASH_ADD_STR(*set, name, n);
 }
@@ -102,9 +101,7 @@ static struct sim_reading writing(struct sim_host *host, struct sim_error *err)
 		t->pools = sim_topology_alloc(t, (from->pools_n + 1) * sizeof(*t->pools));
 		if (from->pools_n)
 			memcpy(t->pools, from->pools, from->pools_n * sizeof(*t->pools));
-		t->devices = calloc(from->devices_n + 1, sizeof(*t->devices));
-		if (!t->devices)
-			abort();
+		t->devices = checked_calloc(from->devices_n + 1, sizeof(*t->devices));
 		if (from->devices_n)
 			memcpy(t->devices, from->devices, from->devices_n * sizeof(*t->devices));
 		host->live_room = from->devices_n + 1;
@@ -160,10 +157,8 @@ static struct place *places_new(const struct sim_topology *t)
 
 	for (size_t i = 0; i < t->devices_n; i++) {
 		size_t n = strlen(t->devices[i].name);
-		struct place *p = calloc(1, sizeof(*p) + n + 1);
+		struct place *p = checked_calloc(1, sizeof(*p) + n + 1);
 
-		if (!p)
-			abort();
 		p->at = i;
 		memcpy(p->name, t->devices[i].name, n);
 		HASH_ADD_KEYPTR(hh, places, p->name, (unsigned)n, p);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/roster.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -153,10 +154,8 @@ size_t sim_phones_home(struct sim_host *host, struct sim_history *history, int64
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	struct homes h = { .topology = t,
 			   .history = history,
-			   .home = calloc(t->devices_n + 1, sizeof(bool)) };
+			   .home = checked_calloc(t->devices_n + 1, sizeof(bool)) };
 
-	if (!h.home)
-		abort();
 	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
 		if (sim_device_simulated(d) && home_of(t, d) > 0) {
 			roster_add(&devices, &h.by_name, (const void *)&d);

@@ -5,19 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/app/kind.h"
 #include "sim/clock/rate.h"
 #include "sim/host/activation.h"
 #include "sim/topology/topology.h"
-
-static char *copy(const char *text)
-{
-	char *c = strdup(text);
-
-	if (!c)
-		abort();
-	return c;
-}
 
 /* Ends with NULL, as the list does. */
 static char **copy_list(const char *const *list)
@@ -27,11 +19,9 @@ static char **copy_list(const char *const *list)
 
 	while (list && list[n])
 		n++;
-	copies = calloc(n + 1, sizeof(*copies));
-	if (!copies)
-		abort();
+	copies = checked_calloc(n + 1, sizeof(*copies));
 	for (size_t i = 0; i < n; i++)
-		copies[i] = copy(list[i]);
+		copies[i] = checked_strdup(list[i]);
 	return copies;
 }
 
@@ -106,7 +96,7 @@ static int read_kind(const struct sim_app_spec *spec, struct sim_app *app, struc
 	app->memory = setup.memory;
 	app->settings = setup.settings;
 	app->config = setup.config;
-	app->clock = spec->clock ? copy(spec->clock) : NULL;
+	app->clock = spec->clock ? checked_strdup(spec->clock) : NULL;
 	if (app->shipped)
 		app->lasting = sim_memory_alloc(app->memory, app->shipped->lasting_size + 1);
 	return result;
@@ -159,11 +149,11 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 					spec->name, spec->ctimanagers[i]);
 		app->ctimanagers[app->ctimanagers_n++] = (uint8_t)node;
 	}
-	app->user = copy(spec->user ? spec->user : "");
-	app->password = copy(password ? password : "");
-	app->name = copy(spec->name);
-	app->instance = copy(spec->instance ? spec->instance : spec->name);
-	app->key = spec->key ? copy(spec->key) : NULL;
+	app->user = checked_strdup(spec->user ? spec->user : "");
+	app->password = checked_strdup(password ? password : "");
+	app->name = checked_strdup(spec->name);
+	app->instance = checked_strdup(spec->instance ? spec->instance : spec->name);
+	app->key = spec->key ? checked_strdup(spec->key) : NULL;
 	app->heartbeat_s = spec->heartbeat_s;
 	app->extended = spec->extended;
 	app->callbacks = spec->callbacks;
@@ -213,9 +203,7 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 		return sim_fail(err, SIM_USAGE,
 				"application %s: with --host=real it must be a separate program",
 				spec->name);
-	app = calloc(1, sizeof(*app));
-	if (!app)
-		abort();
+	app = checked_calloc(1, sizeof(*app));
 	if (app_make(host, spec, app, err) < 0) {
 		sim_app_free(app);
 		return -1;
@@ -262,9 +250,7 @@ int sim_host_service(struct sim_host *host, struct sim_program *p, const char *k
 		if (t->nodes[at].ctimanager)
 			managers[spec.ctimanagers_n++] = t->nodes[at].name;
 	}
-	app = calloc(1, sizeof(*app));
-	if (!app)
-		abort();
+	app = checked_calloc(1, sizeof(*app));
 	if (app_make(host, &spec, app, err) < 0) {
 		sim_app_free(app);
 		return -1;

@@ -123,9 +123,7 @@ static char *real_alarms(struct sim_host *host)
 	snprintf(path, sizeof(path), "%s/alarms.log", host->options.dir);
 	text = sdl_log_read(path);
 	if (!text)
-		text = strdup("");
-	if (!text)
-		abort();
+		text = checked_strdup("");
 	return text;
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "callmanager/base/callmanager.h"
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "common/msg/address.h"
 #include "ctimanager/ctimanager.h"
@@ -61,15 +62,6 @@ static void strike(struct sim_host *host, const struct sim_program *p)
 	busy_end(&virtual_of(host)->busy, (size_t)(p - host->programs), sim_host_now(host));
 }
 
-static void *zeroed(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
-
 static struct sim_app *app_of(struct maker *m)
 {
 	return sim_host_app_of(&m->v->host, m->program);
@@ -120,7 +112,7 @@ static void make(void *arg, struct sdl_config *config)
 
 	switch (m->program->app) {
 	case SDL_APP_CALLMANAGER:
-		cm_program(config, zeroed(sizeof(struct cm_context)));
+		cm_program(config, checked_calloc(1, sizeof(struct cm_context)));
 		return;
 	case SDL_APP_CTIMANAGER:
 		ctim_program(config);
@@ -129,7 +121,7 @@ static void make(void *arg, struct sdl_config *config)
 		management_program(config);
 		return;
 	case SDL_APP_PHONES:
-		phones = zeroed(sizeof(*phones));
+		phones = checked_calloc(1, sizeof(*phones));
 		phones->cluster = VIRTUAL_C;
 		phones_program(config, phones);
 		return;
@@ -417,9 +409,7 @@ static void on_alarm(void *arg, int program, const char *line)
 	(void)program;
 	if (v->alarms_n + n + 2 > v->alarms_size) {
 		v->alarms_size = (v->alarms_n + n + 2) * 2;
-		v->alarms = realloc(v->alarms, v->alarms_size);
-		if (!v->alarms)
-			abort();
+		v->alarms = checked_realloc(v->alarms, v->alarms_size);
 	}
 	memcpy(v->alarms + v->alarms_n, line, n);
 	memcpy(v->alarms + v->alarms_n + n, "\n", 2);
@@ -437,11 +427,8 @@ static void on_stepped(void *arg)
 static char *virtual_alarms(struct sim_host *host)
 {
 	struct host_virtual *v = virtual_of(host);
-	char *text = strdup(v->alarms ? v->alarms : "");
 
-	if (!text)
-		abort();
-	return text;
+	return checked_strdup(v->alarms ? v->alarms : "");
 }
 
 /* ---- time ---------------------------------------------------------------------------- */
@@ -604,7 +591,7 @@ static size_t record_size(const struct sim_topology *t)
 int sim_host_virtual(struct sim_host **host, const struct sim_host_options *options,
 		     struct sim_error *err)
 {
-	struct host_virtual *v = zeroed(sizeof(*v));
+	struct host_virtual *v = checked_calloc(1, sizeof(*v));
 	struct sdl_virt_options o = {
 		.seed = options->seed,
 		.jitter_ns = JITTER_NS,

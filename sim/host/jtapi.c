@@ -7,6 +7,7 @@
 
 #include <utlist.h>
 
+#include "common/base/checked.h"
 #include "common/base/cause.h"
 #include "common/msg/signal.h"
 
@@ -79,18 +80,9 @@ struct sim_jtapi {
 	uint32_t cause;
 };
 
-static void *must_calloc(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
-
 struct sim_jtapi *sim_jtapi_new(void)
 {
-	return must_calloc(sizeof(struct sim_jtapi));
+	return checked_calloc(1, sizeof(struct sim_jtapi));
 }
 
 static void remove_call(struct sim_jtapi *j, struct call *call)
@@ -222,7 +214,7 @@ static struct call *call_of(struct sim_jtapi *j, uint8_t app, uint64_t gci)
 	DL_FOREACH(j->calls, call)
 	if (call->app == app && call->gci == gci)
 		return call;
-	call = must_calloc(sizeof(*call));
+	call = checked_calloc(1, sizeof(*call));
 	call->app = app;
 	call->gci = gci;
 	DL_APPEND(j->calls, call);
@@ -232,7 +224,7 @@ static struct call *call_of(struct sim_jtapi *j, uint8_t app, uint64_t gci)
 
 static struct party *add_party(struct call *call, const char *number, bool caller)
 {
-	struct party *p = must_calloc(sizeof(*p));
+	struct party *p = checked_calloc(1, sizeof(*p));
 
 	snprintf(p->number, sizeof(p->number), "%s", number);
 	p->caller = caller;
@@ -278,7 +270,7 @@ static struct terminal *own_terminal(struct call *call, const CallEvent *m)
 
 	LL_SEARCH_SCALAR(call->terminals, t, leg, m->call_handle);
 	if (!t) {
-		t = must_calloc(sizeof(*t));
+		t = checked_calloc(1, sizeof(*t));
 		t->party = own_party(call, m);
 		t->leg = m->call_handle;
 		t->line = m->line_handle;
@@ -454,7 +446,7 @@ static void stop_observing(struct sim_jtapi *j, uint8_t app, struct unobserved u
 static void note_device(struct sim_jtapi *j, uint8_t app, const DeviceEvent *m)
 {
 	size_t size = strlen(m->device) + 1;
-	struct device_name *d = must_calloc(sizeof(*d) + size);
+	struct device_name *d = checked_calloc(1, sizeof(*d) + size);
 
 	d->handle = m->device_handle;
 	d->app = app;

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/host/door.h"
 #include "sim/host/host_private.h"
 
@@ -85,9 +86,7 @@ enum sim_until sim_host_meet(struct sim_host *host, int64_t deadline_ns)
 	struct mesh m = { .host = host, .reader = sim_reader_new(host) };
 	enum sim_until until;
 
-	m.met = calloc(SIM_PROGRAMS_MAX, sizeof(*m.met));
-	if (!m.met)
-		abort();
+	m.met = checked_calloc(SIM_PROGRAMS_MAX, sizeof(*m.met));
 	until = sim_host_until(host, all_met_or_lost, &m, deadline_ns);
 	while (until == SIM_DONE && !all_met(&m)) {
 		ask_links(&m, deadline_ns);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/real.h"
@@ -215,9 +216,8 @@ void sim_host_add_barrier(struct sim_host *host, sim_barrier *blocks, const void
 	while (i < n->barriers_n && (n->barriers[i].blocks != blocks || n->barriers[i].arg != arg))
 		i++;
 	if (i == n->barriers_n) {
-		n->barriers = realloc(n->barriers, (n->barriers_n + 1) * sizeof(*n->barriers));
-		if (!n->barriers)
-			abort();
+		n->barriers =
+			checked_realloc(n->barriers, (n->barriers_n + 1) * sizeof(*n->barriers));
 		n->barriers[n->barriers_n++] = (struct sim_barrier_entry){ blocks, arg };
 	}
 	evaluate_all(host);

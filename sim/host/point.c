@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 
@@ -100,9 +101,7 @@ int sim_host_at(struct sim_host *host, struct sim_program *program,
 {
 	struct sim_point *p;
 
-	host->points = realloc(host->points, (host->points_n + 1) * sizeof(*host->points));
-	if (!host->points)
-		abort();
+	host->points = checked_realloc(host->points, (host->points_n + 1) * sizeof(*host->points));
 	p = &host->points[host->points_n++];
 	*p = (struct sim_point){ .program = program,
 				 .incarnation = program->incarnation,
@@ -181,9 +180,7 @@ void sim_host_point_met(struct sim_host *host, struct sim_program *program,
 
 	if (!m)
 		return;
-	host->met = realloc(host->met, (host->met_n + 1) * sizeof(*host->met));
-	if (!host->met)
-		abort();
+	host->met = checked_realloc(host->met, (host->met_n + 1) * sizeof(*host->met));
 	host->met[host->met_n].program = program;
 	host->met[host->met_n++].point = m->point;
 	point_met__free_unpacked(m, NULL);

@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/clock/preload.h"
 #include "sim/clock/rate.h"
 #include "sim/topology/topology.h"
@@ -53,9 +54,7 @@ __attribute__((format(printf, 2, 3))) static void put(struct variables *v, const
 		free(variable);
 		return;
 	}
-	v->list = realloc(v->list, (v->n + 2) * sizeof(*v->list));
-	if (!v->list)
-		abort();
+	v->list = checked_realloc(v->list, (v->n + 2) * sizeof(*v->list));
 	v->list[v->n++] = variable;
 	v->list[v->n] = NULL;
 }

@@ -212,7 +212,7 @@ static void schedule(struct sim_host *host, unsigned site, int64_t at_ns)
 			wan->next_ns = wan->links[i].next_ns;
 }
 
-static int order(struct sim_host *host, unsigned site, bool failed, struct sim_error *err)
+int sim_wan_set(struct sim_host *host, unsigned site, bool failed, struct sim_error *err)
 {
 	const struct sim_wan_link *link = &host->wan.links[site];
 
@@ -224,22 +224,12 @@ static int order(struct sim_host *host, unsigned site, bool failed, struct sim_e
 	return 0;
 }
 
-int sim_wan_fail(struct sim_host *host, unsigned site, struct sim_error *err)
-{
-	return order(host, site, true, err);
-}
-
-int sim_wan_restore(struct sim_host *host, unsigned site, struct sim_error *err)
-{
-	return order(host, site, false, err);
-}
-
 void sim_wan_restore_all(struct sim_host *host)
 {
 	struct sim_error already_up;
 
 	for (unsigned site = 1; site <= host->options.topology->sites_n; site++)
-		sim_wan_restore(host, site, &already_up);
+		sim_wan_set(host, site, false, &already_up);
 }
 
 int sim_wan_flap(struct sim_host *host, unsigned site, const struct sim_flap *flap,

@@ -23,9 +23,8 @@ struct sim_wan_link {
 	struct sim_flap flap; /* count includes the current outage */
 };
 
-/* These fail with an input error if the link is already in that state. The first two end flapping. */
-int sim_wan_fail(struct sim_host *host, unsigned site, struct sim_error *err);
-int sim_wan_restore(struct sim_host *host, unsigned site, struct sim_error *err);
+/* Fails or restores the link, and ends flapping. It is an input error if nothing would change. */
+int sim_wan_set(struct sim_host *host, unsigned site, bool failed, struct sim_error *err);
 /* Fails the link now; the further changes happen as time passes. The link is up afterwards. */
 int sim_wan_flap(struct sim_host *host, unsigned site, const struct sim_flap *flap,
 		 struct sim_error *err);

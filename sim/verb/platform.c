@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "common/db/db_cluster.h"
 #include "common/log/alarm_stamp.h"
@@ -172,9 +173,7 @@ static int tell_lines(const struct sim_call *call)
 	size_t size;
 	int result;
 
-	gathers.out = open_memstream(&text, &size);
-	if (!gathers.out)
-		abort();
+	gathers.out = checked_memstream(&text, &size);
 	result = run_line(&gathers);
 	fclose(gathers.out);
 	for (rest = text; (line = strsep(&rest, "\n"));)
@@ -222,10 +221,8 @@ char *platform_rows(const struct platform *p, const char *statement)
 	struct db_error err = { 0 };
 	char *text = NULL, *at;
 	size_t size = 0;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	if (!sim_host_options(p->call->host)->db)
 		sim_fail(p->call->err, SIM_FAILED, NO_DATABASE);
 	else if (sql_run(sim_host_database(p->call->host, p->number), statement, out, &err) < 0)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sim/app/kind.h"
 #include "sim/host/door.h"
@@ -177,9 +178,7 @@ static struct station *stations_of(const struct look *l, size_t *n)
 
 	for (size_t i = 0; i < l->n; i++)
 		room += l->doors[i].processes_n;
-	stations = calloc(room, sizeof(*stations));
-	if (!stations)
-		abort();
+	stations = checked_calloc(room, sizeof(*stations));
 	*n = 0;
 	for (size_t i = 0; i < l->n; i++)
 		for (size_t k = 0; k < l->doors[i].processes_n; k++)
@@ -276,9 +275,7 @@ int sim_do_status(struct sim_call *call)
 		sim_snapshot_write(call->host, call->args[1] != NULL, call->interactive, call->out);
 		return 0;
 	}
-	l = calloc(1, sizeof(*l));
-	if (!l)
-		abort();
+	l = checked_calloc(1, sizeof(*l));
 	l->call = call;
 	l->programs = sim_host_programs(call->host, &l->n);
 	ask_all(l);

@@ -8,6 +8,7 @@
 #include "sim/host/outside_cut.h"
 #include "sim/host/wan.h"
 #include "sim/verb/outside_peer.h"
+#include "sim/verb/why_private.h"
 
 #define FLAP_MIN_NS INT64_C(10000000)
 
@@ -57,14 +58,14 @@ int sim_do_fail_wan(struct sim_call *call)
 	if (site < 0)
 		return -1;
 	locate_outside_peers(call->host);
-	return sim_wan_fail(call->host, (unsigned)site, call->err);
+	return sim_wan_set(call->host, (unsigned)site, true, call->err);
 }
 
 int sim_do_restore_wan(struct sim_call *call)
 {
 	const int site = site_of(call);
 
-	return site < 0 ? -1 : sim_wan_restore(call->host, (unsigned)site, call->err);
+	return site < 0 ? -1 : sim_wan_set(call->host, (unsigned)site, false, call->err);
 }
 
 int sim_do_flap_wan(struct sim_call *call)
@@ -87,13 +88,6 @@ int sim_do_flap_wan(struct sim_call *call)
 
 /* ---- status and why ---------------------------------------------------------------------- */
 
-static void put_age(struct sdl_text *text, const struct sim_host *host, int64_t since_ns)
-{
-	const long long tenths = (sim_host_now(host) - since_ns) / 100000000;
-
-	sdl_text_put(text, "%lld.%lld s", tenths / 10, tenths % 10);
-}
-
 bool sim_wan_explain(struct sdl_text *text, struct sim_host *host, unsigned a, unsigned b)
 {
 	const unsigned site = sim_wan_between(host, a, b);
@@ -104,7 +98,7 @@ bool sim_wan_explain(struct sdl_text *text, struct sim_host *host, unsigned a, u
 	sdl_text_put(text, "; the WAN link of %s %shas been down for ",
 		     sim_site_name(topology_of(host), site),
 		     link->next_ns ? "is flapping, and " : "");
-	put_age(text, host, link->since_ns);
+	sim_why_put_seconds(text, sim_host_now(host) - link->since_ns);
 	return true;
 }
 
@@ -171,7 +165,7 @@ void sim_sites_print(struct sim_host *host, FILE *out)
 			     link->failed ? "down" : "up", link->next_ns ? ", flapping" : "",
 			     link->since_ns ? "" : "-");
 		if (link->since_ns)
-			put_age(&text, host, link->since_ns);
+			sim_why_put_seconds(&text, sim_host_now(host) - link->since_ns);
 		put_names(&text, json, "nodes");
 		put_names(&text, json, "pools");
 		put_names(&text, json, "apps");

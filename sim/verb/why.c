@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
@@ -273,12 +274,10 @@ static void say_overloads(struct sim_why *w)
 
 int sim_do_why(struct sim_call *call)
 {
-	struct sim_why *w = calloc(1, sizeof(*w));
+	struct sim_why *w = checked_calloc(1, sizeof(*w));
 	struct sim_program *app;
 	int result;
 
-	if (!w)
-		abort();
 	w->call = call;
 	w->name = e164_plain(call->args[0]);
 	if (call->args[1])

@@ -133,7 +133,7 @@ int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struc
 		else if (disconnect(c, d, err) < 0)
 			return -1;
 	}
-	if (sim_wan_fail(c->host, ISOLATED, err) < 0)
+	if (sim_wan_set(c->host, ISOLATED, true, err) < 0)
 		return -1;
 	return audit_cluster_advance(c,
 				     at_once ? param_ns(&params, PARAM_STATION_BOOT_TIME)
