@@ -207,7 +207,7 @@ static int end(struct sdl_process *self, uint32_t reason)
 	return SDL_STOP;
 }
 
-static void tell_closed(struct sdl_process *self, uint32_t reason)
+int ctim_handler_shut(struct sdl_process *self, uint32_t reason)
 {
 	struct cti_handler *h = sdl_data(self);
 	ProviderEvent closed = PROVIDER_EVENT__INIT;
@@ -218,11 +218,6 @@ static void tell_closed(struct sdl_process *self, uint32_t reason)
 	closed.node = sdl_self(self).node;
 	sdl_send(self, h->app, SIG_ProviderClosed, &closed);
 	sdl_conn_close(self, h->app);
-}
-
-int ctim_handler_shut(struct sdl_process *self, uint32_t reason)
-{
-	tell_closed(self, reason);
 	return end(self, reason);
 }
 
@@ -267,8 +262,7 @@ static int on_provider_close(struct sdl_process *self, const struct sdl_signal *
 	const ProviderRequest *req = sig->msg;
 
 	ctim_handler_respond(self, req->seq, CTIERR_SUCCESS);
-	tell_closed(self, CTIERR_SUCCESS);
-	return end(self, CTIERR_SUCCESS);
+	return ctim_handler_shut(self, CTIERR_SUCCESS);
 }
 
 /* ---- heartbeats (APF-01, APF-02, APF-06) ---------------------------------------------------- */
@@ -287,10 +281,8 @@ void ctim_handler_heard(struct sdl_process *self)
 
 	h->heard_ns = sdl_now(self);
 	h->silent = 0;
-	if (h->provider.pending.n < max || h->floods)
-		return;
-	h->floods = true;
-	sdl_send(self, sdl_self(self), SIG_CtiProviderFloods, NULL);
+	if (h->provider.pending.n >= max) /* this signal overtakes the next request */
+		sdl_send(self, sdl_self(self), SIG_CtiProviderFloods, NULL);
 }
 
 void ctim_handler_begin_heartbeats(struct sdl_process *self)
@@ -323,8 +315,7 @@ static int on_heartbeat_timer(struct sdl_process *self, const struct sdl_signal 
 		ctim_alarm(self, ALARM_CtiProviderCloseHeartbeatTimeout, { "LoginUserId", h->user },
 			   { "CTIconnectionId", ctim_decimal(h->provider_id).text },
 			   { "IPAddress", ctim_address(h->ip).text });
-		tell_closed(self, CTIERR_TIMEOUT);
-		return end(self, CTIERR_TIMEOUT);
+		return ctim_handler_shut(self, CTIERR_TIMEOUT);
 	}
 	sdl_timer_start(self, SIG_CtiHeartbeatTimer,
 			silence >= interval ? interval : interval - silence);

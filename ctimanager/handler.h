@@ -56,7 +56,6 @@ struct cti_handler {
 	uint32_t refusal;
 	char *identity; /* whose key it has; NULL = in the clear */
 	bool suspect;	/* it sent what cannot be understood, or too much */
-	bool floods;	/* and is about to be ended for it */
 	uint32_t provider_id;
 	uint32_t open_seq; /* of the ProviderOpen under way */
 	bool open_delayed; /* that open has waited for the Provider Open Time */

@@ -33,9 +33,9 @@
 #define BEATS_SILENT_MAX   9
 #define NS_PER_S	   INT64_C(1000000000)
 
-static sdl_handler on_open, on_conn_up, on_conn_down, on_connect_timer, on_answer_timer,
-	on_open_timer, on_open_response, on_retry_timer, on_provider_closed, on_heartbeat_timer,
-	on_server_heartbeat, on_close, on_close_response, on_close_timer;
+static sdl_handler on_open, on_conn_up, on_conn_down, on_no_answer, on_open_timer, on_open_response,
+	on_retry_timer, on_provider_closed, on_heartbeat_timer, on_server_heartbeat, on_close,
+	on_close_response, on_close_timer;
 
 static const struct sdl_state states[] = {
 	[PROVIDER_NEW] = { "new", SIG_NONE, PARAM_NONE, "ClientProviderOpen" },
@@ -55,9 +55,9 @@ static const struct sdl_state states[] = {
 static const struct sdl_row rows[] = {
 	{ PROVIDER_NEW, SIG_ClientProviderOpen, on_open, TO(PROVIDER_CONNECTING) },
 	{ PROVIDER_CONNECTING, SIG_SdlConnUp, on_conn_up, TO(PROVIDER_OPENING) },
-	{ PROVIDER_CONNECTING, SIG_ClientConnectTimer, on_connect_timer, TO_ANY },
+	{ PROVIDER_CONNECTING, SIG_ClientConnectTimer, on_no_answer, TO_ANY },
 	{ PROVIDER_OPENING, SIG_Response, on_open_response, TO_ANY },
-	{ PROVIDER_OPENING, SIG_ClientAnswerTimer, on_answer_timer, TO_ANY },
+	{ PROVIDER_OPENING, SIG_ClientAnswerTimer, on_no_answer, TO_ANY },
 	{ PROVIDER_RETRY, SIG_ClientRetryTimer, on_retry_timer,
 	  TO(PROVIDER_CONNECTING) | TO(PROVIDER_RETRY) },
 	{ PROVIDER_CLOSING, SIG_Response, on_close_response, TO_STOP },
@@ -293,13 +293,7 @@ static int on_conn_up(struct sdl_process *self, const struct sdl_signal *sig)
 	return PROVIDER_OPENING;
 }
 
-static int on_connect_timer(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	(void)sig;
-	return try_next(self);
-}
-
-static int on_answer_timer(struct sdl_process *self, const struct sdl_signal *sig)
+static int on_no_answer(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
 	return try_next(self);
@@ -348,7 +342,6 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 
 		sdl_timer_stop(self, SIG_ClientOpenTimer);
 		answer.seq = p->open_seq;
-		answer.has_heartbeat_s = true;
 		p->capabilities = m->capabilities;
 		cti_provider_tell(self, SIG_Response, &answer);
 		p->open_seq = 0;
