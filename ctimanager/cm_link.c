@@ -74,6 +74,7 @@ struct cm_link {
 	size_t waiting_first, waiting_n, waiting_size;
 	uint32_t tickets;
 	int64_t held;
+	int64_t told;	 /* devices that have been notified of the last change */
 	uint32_t untold; /* the first instance that has not been told of the loss; 0 = none */
 };
 
@@ -99,13 +100,12 @@ static struct sdl_pid device_pid(const struct sdl_process *self, const struct wa
 
 static void tell_change(struct sdl_process *self, size_t place, bool in_service)
 {
-	const struct cm_link *l = sdl_data(self);
-	size_t window = (size_t)param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
-	bool backlog = place >= window && l->watchers_n - l->gone > window;
+	struct cm_link *l = sdl_data(self);
+	int64_t window = param_value(sdl_params(self), PARAM_OPENS_OUTSTANDING_MAX);
 
 	if (l->watchers[place].turn != TURN_GONE)
 		tell(self, device_pid(self, &l->watchers[place]), in_service,
-		     backlog && !sdl_released_timing(self));
+		     l->told++ >= window && !sdl_released_timing(self));
 }
 
 /* ---- who watches ---------------------------------------------------------------------------- */
@@ -183,12 +183,6 @@ static void queue_up(struct cm_link *l, struct watcher *w)
 {
 	w->turn = TURN_QUEUED;
 	w->ticket = ++l->tickets;
-	/* Moved up when that frees as much as it moves. */
-	if (l->waiting_first > l->waiting_n && l->waiting_first + l->waiting_n == l->waiting_size) {
-		memmove(l->waiting, l->waiting + l->waiting_first,
-			l->waiting_n * sizeof(*l->waiting));
-		l->waiting_first = 0;
-	}
 	l->waiting = room(l->waiting, &l->waiting_size, l->waiting_first + l->waiting_n + 1,
 			  sizeof(*l->waiting));
 	l->waiting[l->waiting_first + l->waiting_n++] = (struct waiting){ w->inst, w->ticket };
@@ -300,6 +294,7 @@ static int on_ccm_in_service(struct sdl_process *self, const struct sdl_signal *
 
 	(void)sig;
 	l->met = true;
+	l->told = 0;
 	for (size_t i = 0; i < l->watchers_n; i++)
 		tell_change(self, i, true);
 	return IN_SERVICE;
@@ -314,6 +309,7 @@ static int on_link_out_of_service(struct sdl_process *self, const struct sdl_sig
 		if (l->watchers[i].turn != TURN_GONE)
 			end_turn(l, &l->watchers[i]);
 	if (sdl_state(self) == IN_SERVICE) {
+		l->told = 0;
 		l->untold = 1;
 		on_tell_more(self, sig);
 	}
