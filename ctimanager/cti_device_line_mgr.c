@@ -162,17 +162,10 @@ static int member_up(struct sdl_process *self, struct member *m)
 {
 	struct device *d = sdl_data(self);
 
-	m->no_rehome = m->refused = m->elsewhere = false;
 	m->newer = true;
-	if (d->lost == m->node)
-		d->lost = 0;
 	switch (sdl_state(self)) {
-	case WATCHING:
 	case OPENING:
-	case LINES_OPENING:
-		return ctim_device_is_phone(d) && sdl_state(self) == OPENING
-			       ? ctim_device_seek(self)
-			       : sdl_state(self);
+		return ctim_device_is_phone(d) ? ctim_device_seek(self) : OPENING;
 	case WAITING:
 		if (sdl_mutant(self, MUTANT_WAITS_FOR_EVER))
 			return WAITING;
@@ -244,8 +237,13 @@ static int on_cm_status(struct sdl_process *self, const struct sdl_signal *sig)
 	m->link = sig->from;
 	m->in_service = status->in_service;
 	m->met = status->met;
-	if (sdl_state(self) == WATCHING)
+	if (m->in_service && d->lost == m->node)
+		d->lost = 0;
+	if (sdl_state(self) == WATCHING) {
+		if (was && !m->in_service)
+			member_down(self, m);
 		return all_known(d) ? ctim_device_seek(self) : WATCHING;
+	}
 	if (was == m->in_service)
 		return sdl_state(self);
 	d->backlog = status->backlog;

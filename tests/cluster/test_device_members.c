@@ -166,6 +166,39 @@ START_TEST(cmf_07_a_phone_is_sought_in_its_new_group_whatever_the_old_one_says_m
 }
 END_TEST
 
+/* The phone holds a turn at ccm2, which fails before the new member's CmLink has responded. */
+START_TEST(cmf_02_a_member_that_fails_while_a_new_one_is_watched_is_asked_again)
+{
+	static uint32_t group[] = { 1, 2, 3 };
+	const struct sdl_pid db = {
+		.node = 1, .type = CTIM_DB_ACCESS, .app = SDL_APP_CTIMANAGER, .inst = 1
+	};
+	DeviceConfig config = DEVICE_CONFIG__INIT;
+	CtiDbDeviceRes res = CTI_DB_DEVICE_RES__INIT;
+
+	fx->ccm[1].phone_here = fx->ccm[2].mute = true;
+	cti_moment_post_open(0, 2, PHONE, -1);
+	cti_moment_asked("ccm2");
+	ck_assert(app_told(0, "DeviceInService " PHONE " 1\n"));
+	cti_moment_changed(PHONE);
+	cti_moment_status(PHONE, 1, false);
+	config.name = (char *)(uintptr_t)PHONE;
+	config.kind = DEVICE_KIND__DEVICE_SCCP_PHONE;
+	config.group = group;
+	config.n_group = 3;
+	res.cookie = 1;
+	res.name = config.name;
+	res.device = &config;
+	cti_moment_say(db, PHONE, SIG_CtiDbDeviceRes, &res);
+	ck_assert(sdl_program_step(cluster_program(fx->c, "cti1")));
+	cti_moment_status(PHONE, 2, false);
+	cluster_mark(fx->c);
+	cti_moment_status(PHONE, 2, true);
+	ck_assert_uint_eq(
+		cluster_count_signal(fx->c, "cti1", "CM 2", SIG_CmOpenTurnReq, NULL, NULL), 1);
+}
+END_TEST
+
 START_TEST(cmf_10_a_device_that_nobody_takes_is_looked_up_again_if_its_group_has_changed_meanwhile)
 {
 	fx->ccm[1].mute = true;
@@ -269,6 +302,7 @@ int main(int argc, char **argv)
 		CASE(usr_07_a_callmanager_that_is_no_member_any_more_has_no_say),
 		CASE(cmf_15_a_phone_that_registers_further_down_its_group_has_lost_its_callmanager),
 		CASE(cmf_07_a_phone_is_sought_in_its_new_group_whatever_the_old_one_says_meanwhile),
+		CASE(cmf_02_a_member_that_fails_while_a_new_one_is_watched_is_asked_again),
 		CASE(cmf_10_a_device_that_nobody_takes_is_looked_up_again_if_its_group_has_changed_meanwhile),
 		LOOP(usr_07_a_waiting_device_that_is_removed_or_forbidden_is_closed, 2),
 		CASE(usr_07_a_device_that_a_change_names_is_looked_up_and_all_if_it_names_none),
