@@ -218,6 +218,15 @@ static void on_watched_alarm(struct watch *w, const struct alarm_line *a, const 
 	    ms_since(w, w->predicted->began_ns), values);
 }
 
+/* `rest` follows the name in a "watch" item, and may begin with "@PROCESS". */
+static bool is_receiver(struct watch *w, const struct sdl_record_entry *e, const char *rest)
+{
+	const struct sdl_type *type = *rest == '@' ? watch_type_of(w, e) : NULL;
+	const size_t n = strcspn(rest, " ");
+
+	return type ? strlen(type->name) == n - 1 && !strncmp(rest + 1, type->name, n - 1) : !n;
+}
+
 static void on_watched(struct watch *w, const struct sdl_record_entry *e)
 {
 	const struct strings *watched = &w->predicted->watched;
@@ -242,7 +251,7 @@ static void on_watched(struct watch *w, const struct sdl_record_entry *e)
 		const char *spec = watched->all[i];
 		char *rest = item;
 
-		if (strncmp(spec, name, n) != 0 || (spec[n] && spec[n] != ' '))
+		if (strncmp(spec, name, n) != 0 || !is_receiver(w, e, spec + n))
 			continue;
 		snprintf(item, sizeof(item), "%s", spec);
 		strsep(&rest, " ");

@@ -11,7 +11,7 @@
 
 #define PLAN_APPS_MAX	 3
 #define PLAN_STEPS_MAX	 320
-#define PLAN_STEPS_USUAL 160 /* the limit of all plans but those of races, whose steps are cheap */
+#define PLAN_STEPS_USUAL 160 /* the limit except for races and models, whose steps are cheap */
 #define PLAN_ARGS_MAX	 16
 #define PLAN_ARG_SIZE	 192 /* predictions are long */
 

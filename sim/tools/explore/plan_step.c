@@ -19,7 +19,8 @@ void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, c
 	const char *text;
 	unsigned i = 0;
 
-	if (p->steps_n == (s->d->races ? PLAN_STEPS_MAX : PLAN_STEPS_USUAL))
+	if (p->steps_n == PLAN_STEPS_MAX ||
+	    (p->steps_n == PLAN_STEPS_USUAL && !s->d->races && !plan_seed_model(p->seed)))
 		return;
 	step = &p->steps[p->steps_n++];
 	memset(step, 0, sizeof(*step));
