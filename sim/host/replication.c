@@ -133,6 +133,15 @@ static void make_file(struct sim_host *host, uint8_t node, struct db_origin *ori
 	}
 }
 
+static void seal_file(struct sim_host *host, uint8_t node)
+{
+	char link[256];
+
+	link_path(host, node, link);
+	unlink(link);
+	db_replica_seal(host->replication->stores[node].db, NULL);
+}
+
 static int make_replica(struct sim_host *host, uint8_t node, struct db_origin *origin,
 			struct sim_error *err)
 {
@@ -175,28 +184,34 @@ static void discard(struct sim_host *host, uint8_t node)
 static bool catch_up(struct sim_host *host, uint8_t node)
 {
 	struct store *s = &host->replication->stores[node];
-	char link[256];
 
 	if (db_begin(s->db, NULL) < 0 || sim_forwards_collect(host, node) < 0 ||
 	    sim_forwards_deliver(host, SHARED, node) < 0) {
 		db_rollback(s->db);
 		return false;
 	}
-	if (*s->path) {
-		link_path(host, node, link);
-		unlink(link);
-		db_replica_seal(s->db, NULL);
-	}
+	if (*s->path)
+		seal_file(host, node);
 	db_commit(s->db, NULL);
 	discard(host, node);
 	return true;
+}
+
+static void link_refusal(struct sim_host *host, uint8_t node, const char *text)
+{
+	char path[256];
+
+	snprintf(path, sizeof(path), READ_ONLY_LINK, host->options.dir, node);
+	unlink(path);
+	if (*text && symlink(text, path) < 0)
+		sim_host_note(host, "not_done replication: %s: %s", path, strerror(errno));
 }
 
 static void set_refusal(struct sim_host *host, uint8_t node, bool refused)
 {
 	const uint8_t publisher = sim_host_publisher(host);
 	struct store *s = &host->replication->stores[node];
-	char text[REFUSAL_SIZE] = "", path[256];
+	char text[REFUSAL_SIZE] = "";
 
 	if (refused && !sim_host_nodes_connected(host, publisher, publisher))
 		snprintf(text, sizeof(text),
@@ -209,12 +224,8 @@ static void set_refusal(struct sim_host *host, uint8_t node, bool refused)
 	if (!strcmp(text, s->refusal))
 		return;
 	memcpy(s->refusal, text, sizeof(text));
-	if (sim_host_is_virtual(host))
-		return;
-	snprintf(path, sizeof(path), READ_ONLY_LINK, host->options.dir, node);
-	unlink(path);
-	if (refused && symlink(text, path) < 0)
-		sim_host_note(host, "not_done replication: %s: %s", path, strerror(errno));
+	if (!sim_host_is_virtual(host))
+		link_refusal(host, node, text);
 }
 
 /* Decides the state of each node, and makes the replicas that are missing. */
