@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/clauses.h"
 #include "sim/base/places.h"
 
@@ -90,9 +91,7 @@ static int look(const char *path, const struct stat *st, int kind, struct FTW *f
 	if (kind != FTW_F || !dot || strcmp(dot, ".lua") != 0 || strstr(path, "/regressions/"))
 		return 0;
 	f = fopen(path, "re");
-	text = calloc(size + 1, 1);
-	if (!text)
-		abort();
+	text = checked_calloc(size + 1, 1);
 	if (f && fread(text, 1, size, f) == size)
 		take(path, text);
 	if (f)
@@ -110,9 +109,7 @@ const char *sim_clause_scenario(const char *id)
 		return NULL;
 	if (!shown.read) {
 		sim_clauses(&shown.n);
-		shown.best = calloc(shown.n, sizeof(*shown.best));
-		if (!shown.best)
-			abort();
+		shown.best = checked_calloc(shown.n, sizeof(*shown.best));
 		if (sim_place(folder, sizeof(folder), "sim/scenarios", "scenarios"))
 			nftw(folder, look, 16, FTW_PHYS);
 		shown.read = true;

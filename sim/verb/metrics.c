@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/host/door.h"
 #include "sim/host/replication.h"
 #include "sim/verb/replication.h"
@@ -171,10 +172,8 @@ static void tell_alarms(const struct metrics *m)
 
 int sim_do_metrics(struct sim_call *call)
 {
-	struct metrics *m = calloc(1, sizeof(*m));
+	struct metrics *m = checked_calloc(1, sizeof(*m));
 
-	if (!m)
-		abort();
 	m->out = call->out;
 	ask(m, call->host);
 	tell_programs(m);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/replication.h"
 
@@ -53,9 +54,7 @@ static void look(struct query *q, uint16_t app, const char *types)
 	q->n = 0;
 	/* A service that is down has nothing, and that is no error. */
 	platform_ask(q->p, app, SIM_DOOR_PROCESSES, &q->door);
-	q->list = calloc(q->door.processes_n + 1, sizeof(*q->list));
-	if (!q->list)
-		abort();
+	q->list = checked_calloc(q->door.processes_n + 1, sizeof(*q->list));
 	for (size_t i = 0; i < q->door.processes_n; i++)
 		if (is_type(q->door.processes[i].type, types) && *q->door.processes[i].label)
 			q->list[q->n++] = &q->door.processes[i];

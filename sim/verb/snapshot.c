@@ -5,6 +5,7 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 #include "sim/base/json_text.h"
 #include "sim/host/door.h"
@@ -122,9 +123,7 @@ static void add_leg(struct snapshot *s, const struct sim_door_process *p)
 
 	if (!call || !gci)
 		return;
-	leg = calloc(1, sizeof(*leg));
-	if (!leg)
-		abort();
+	leg = checked_calloc(1, sizeof(*leg));
 	leg->gci = gci;
 	HASH_ADD_KEYPTR(hh, s->legs, call, strcspn(call, "\n"), leg);
 }
@@ -150,9 +149,7 @@ static void find_places(struct snapshot *s)
 				add_leg(s, p);
 			if (!is_place(p) || !*p->label)
 				continue;
-			place = calloc(1, sizeof(*place));
-			if (!place)
-				abort();
+			place = checked_calloc(1, sizeof(*place));
 			*place = (struct place){ .device = p->label,
 						 .program = &s->programs[i],
 						 .process = p };
@@ -390,10 +387,8 @@ static void put_providers(struct snapshot *s)
 
 void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci, FILE *out)
 {
-	struct snapshot *s = calloc(1, sizeof(*s));
+	struct snapshot *s = checked_calloc(1, sizeof(*s));
 
-	if (!s)
-		abort();
 	s->host = host;
 	s->out = out;
 	s->with_gci = with_gci;
