@@ -183,7 +183,8 @@ static void send_invite(struct sdl_process *self, struct peer_call *call)
 	add_headers(peer, memcpy(headers, call->headers, sizeof(headers)), &head, &invite);
 	target.wants_refusal = !peer_is_trunk(peer);
 	if (call->challenges)
-		peer_authorize(self, peer_binding_at(peer, call->node), &head, &credentials);
+		peer_authorize(self, &peer_binding_at(peer, call->node)->digest, peer->plug->user,
+			       peer->plug->password, &head, &credentials);
 	invite.call_id = call->id;
 	invite.cseq = ++call->cseq;
 	invite.from = peer->plug->number;
@@ -233,7 +234,7 @@ void peer_call_challenged(struct sdl_process *self, const struct sdl_signal *sig
 	struct peer_call *call = call_of(self, sig);
 
 	if (!call || call->challenges == CHALLENGES_MAX ||
-	    !peer_take_challenge(peer_binding_at(sdl_data(self), call->node), sig->msg))
+	    !peer_take_challenge(&peer_binding_at(sdl_data(self), call->node)->digest, sig->msg))
 		return;
 	call->challenges++;
 	send_invite(self, call);

@@ -5,6 +5,7 @@
  */
 #include "sim/outside/peer.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -110,6 +111,8 @@ static int switch_off(struct sdl_process *self)
 		peer_call_end(self, &peer->calls[0], 0);
 	}
 	wire_close(self, peer->handler);
+	while (peer->script.handlers_n)
+		wire_close(self, peer->script.handlers[--peer->script.handlers_n]);
 	peer_forget_registrations(self);
 	return PEER_OFF;
 }
@@ -175,6 +178,7 @@ void peer_result(struct sdl_process *self, struct sdl_pid to, const char *verb, 
 
 static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 {
+	struct peer *peer = sdl_data(self);
 	const PhoneCommand *command = sig->msg;
 	uint32_t result = CTIERR_SUCCESS;
 	int next = sdl_state(self);
@@ -195,9 +199,9 @@ static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 		next = switch_on(self);
 	} else if (!strcmp(command->verb, "unplug")) {
 		next = switch_off(self);
-	} else if (!strcmp(command->verb, "send_register") && command->number &&
-		   !peer_is_trunk(sdl_data(self))) {
-		peer_register_unusually(self, command->number);
+	} else if (!strcmp(command->verb, "send_sip") && command->number) {
+		snprintf(peer->script.text, sizeof(peer->script.text), "%s", command->number);
+		peer_script_send(self, false);
 	} else {
 		result = peer_press(self, command, &why);
 	}
@@ -241,7 +245,12 @@ static int on_request(struct sdl_process *self, const struct sdl_signal *sig)
 
 static int on_response(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	if (!peer_register_response(self, sig))
+	const struct peer_script *s = &((struct peer *)sdl_data(self))->script;
+
+	if (sdl_pid_equal(sig->from, s->request) && s->challenge &&
+	    peer_take_challenge(s->challenge, sig->msg) && s->answers_challenge)
+		peer_script_send(self, true);
+	else if (!peer_register_response(self, sig))
 		peer_call_challenged(self, sig);
 	return PEER_ON;
 }

@@ -8,7 +8,7 @@
 
 enum { PEER_NEW, PEER_ON, PEER_OFF };
 enum { PEER_CALLS_MAX = 8, PEER_NUMBER_SIZE = 64, PEER_HEADERS_SIZE = 256 };
-enum { PEER_FIRST_PORT = 20000 };
+enum { PEER_FIRST_PORT = 20000, PEER_SCRIPT_PORTS = 6, PEER_SCRIPT_NONCES = 4 };
 
 enum peer_phase {
 	PEER_CALLING,
@@ -57,7 +57,6 @@ struct peer_binding {
 	int64_t due_ns;
 	uint32_t cseq, expires_s;
 	char call_id[40];
-	char unusual[16]; /* about the current REGISTER, as given to send_register; or "" */
 	struct peer_digest {
 		char realm[64], nonce[128]; /* "": not challenged yet */
 		bool qop;
@@ -75,6 +74,13 @@ struct peer {
 	struct peer_binding bindings[SDL_NODES_MAX];
 	struct peer_call calls[PEER_CALLS_MAX]; /* oldest first */
 	unsigned calls_n;
+	struct peer_script { /* the state of send_sip */
+		char text[PEER_HEADERS_SIZE];
+		struct sdl_pid handlers[PEER_SCRIPT_PORTS], request, dialog;
+		struct peer_digest digests[PEER_SCRIPT_NONCES], *challenge; /* for the next 401 */
+		uint32_t handlers_n, cseq;
+		bool answers_challenge;
+	} script;
 };
 
 static inline bool peer_is_trunk(const struct peer *peer)
@@ -92,7 +98,6 @@ uint8_t peer_node_at(struct sdl_process *self, uint32_t ip, uint32_t port);
 
 /* registration.c */
 void peer_register(struct sdl_process *self);
-void peer_register_unusually(struct sdl_process *self, const char *how);
 void peer_forget_registrations(struct sdl_process *self);
 /* Sends the REGISTERs that are due. */
 void peer_refresh(struct sdl_process *self);
@@ -101,16 +106,19 @@ void peer_connection_lost(struct sdl_process *self, uint8_t node);
 bool peer_register_response(struct sdl_process *self, const struct sdl_signal *sig);
 struct peer_binding *peer_binding_at(struct peer *peer, uint8_t node);
 
-/* The credentials of one request. They point into this structure and the binding. */
+/* The credentials of one request. They point into this structure and the challenge. */
 struct peer_credentials {
 	WireDigest digest, *list[1];
 	char nc[9], cnonce[17], response[SIP_DIGEST_SIZE];
 };
 /* Keeps the challenge of a 401. Returns false if the response has no usable one. */
-bool peer_take_challenge(struct peer_binding *binding, const SipWireResponse *response);
+bool peer_take_challenge(struct peer_digest *d, const SipWireResponse *response);
 /* Adds credentials to a request whose URI has text, if the node has sent a challenge. */
-void peer_authorize(struct sdl_process *self, struct peer_binding *binding, WireMessage *request,
-		    struct peer_credentials *credentials);
+void peer_authorize(struct sdl_process *self, struct peer_digest *d, char *user, const char *ha1,
+		    WireMessage *request, struct peer_credentials *credentials);
+
+/* script.c: sends script.text, with credentials if it has been challenged. */
+void peer_script_send(struct sdl_process *self, bool challenged);
 
 /* media.c */
 void peer_media_init(struct sdl_process *self, struct peer_call *call);

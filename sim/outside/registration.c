@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #define SECOND_NS INT64_C(1000000000)
 /* --speed does not scale SIP's own timers, so a faster refresh would only pile up transactions. */
@@ -21,16 +20,10 @@ struct peer_binding *peer_binding_at(struct peer *peer, uint8_t node)
 	return NULL;
 }
 
-static bool is(const struct peer_binding *binding, const char *unusual)
-{
-	return !strcasecmp(binding->unusual, unusual);
-}
-
-bool peer_take_challenge(struct peer_binding *binding, const SipWireResponse *response)
+bool peer_take_challenge(struct peer_digest *d, const SipWireResponse *response)
 {
 	const WireMessage *m = response->message;
 	const WireDigest *c = m && m->status == 401 && m->n_challenge ? m->challenge[0] : NULL;
-	struct peer_digest *d = &binding->digest;
 
 	if (!c || !c->realm || !c->nonce)
 		return false;
@@ -41,17 +34,15 @@ bool peer_take_challenge(struct peer_binding *binding, const SipWireResponse *re
 	return true;
 }
 
-void peer_authorize(struct sdl_process *self, struct peer_binding *binding, WireMessage *request,
-		    struct peer_credentials *credentials)
+void peer_authorize(struct sdl_process *self, struct peer_digest *d, char *user, const char *ha1,
+		    WireMessage *request, struct peer_credentials *credentials)
 {
-	const struct peer *peer = sdl_data(self);
-	struct peer_digest *d = &binding->digest;
 	WireDigest *digest = &credentials->digest;
 
 	if (!*d->nonce || (d->uses && !d->qop))
 		return;
 	wire_digest__init(digest);
-	digest->username = is(binding, "wrong_user") ? (char *)"?" : peer->plug->user;
+	digest->username = user;
 	digest->realm = d->realm;
 	digest->nonce = d->nonce;
 	digest->uri = request->uri->text;
@@ -64,7 +55,7 @@ void peer_authorize(struct sdl_process *self, struct peer_binding *binding, Wire
 		digest->nc = credentials->nc;
 		digest->cnonce = credentials->cnonce;
 	}
-	sip_digest_response(is(binding, "wrong_password") ? "0" : peer->plug->password,
+	sip_digest_response(ha1,
 			    request->method == WIRE_METHOD__WIRE_INVITE ? "INVITE" : "REGISTER",
 			    digest, credentials->response);
 	digest->response = credentials->response;
@@ -88,24 +79,22 @@ static void send_register(struct sdl_process *self, struct peer_binding *binding
 	snprintf(instance, sizeof(instance), "<urn:uuid:00000000-0000-4000-8000-%012" PRIu32 ">",
 		 peer->plug->host);
 	registrar.text = uri;
-	line.user = own.user = is(binding, "wrong_number") ? (char *)"?" : peer->plug->number;
+	line.user = own.user = peer->plug->number;
 	line.host = sdl_address_text((struct sdl_address){ .ip = target.flow.remote.ip }, host);
 	record.uri = &line;
-	contact.star = is(binding, "remove_all");
-	contact.uri = contact.star ? NULL : &own;
+	contact.uri = &own;
 	contact.instance = instance;
 	request.method = WIRE_METHOD__WIRE_REGISTER;
 	request.uri = &registrar;
 	request.from = request.to = &record;
 	request.contact = contacts;
-	request.n_contact = !is(binding, "query");
+	request.n_contact = 1;
 	request.call_id = binding->call_id;
-	request.cseq = is(binding, "outdated") ? 1 : ++binding->cseq;
+	request.cseq = ++binding->cseq;
 	request.has_expires_s = true;
-	request.expires_s = is(binding, "brief") ? 1 : binding->expires_s;
-	if (contact.star || is(binding, "remove"))
-		request.expires_s = 0;
-	peer_authorize(self, binding, &request, &credentials);
+	request.expires_s = binding->expires_s;
+	peer_authorize(self, &binding->digest, peer->plug->user, peer->plug->password, &request,
+		       &credentials);
 	binding->transaction = wire_request(self, &target, &request);
 }
 
@@ -141,17 +130,6 @@ void peer_register(struct sdl_process *self)
 			 sdl_random(self, "outside", UINT64_MAX));
 	}
 	peer_refresh(self);
-}
-
-void peer_register_unusually(struct sdl_process *self, const char *how)
-{
-	struct peer *peer = sdl_data(self);
-
-	for (struct peer_binding *b = peer->bindings; b < peer->bindings + peer->plug->n_node;
-	     b++) {
-		snprintf(b->unusual, sizeof(b->unusual), "%s", how);
-		send_register(self, b);
-	}
 }
 
 static void report(struct sdl_process *self, struct peer_binding *binding, bool registered,
@@ -213,15 +191,13 @@ static int64_t take_response(struct sdl_process *self, struct peer_binding *bind
 	bool answered_challenge = binding->answers_challenge;
 
 	binding->answers_challenge = false;
-	if (m && peer_take_challenge(binding, response) &&
+	if (m && peer_take_challenge(&binding->digest, response) &&
 	    (!answered_challenge || m->challenge[0]->stale)) {
 		binding->answers_challenge = true;
 		return 0;
 	}
-	if (!m)
+	if (!m) {
 		report(self, binding, false, 0, response->error);
-	if (!m || *binding->unusual) {
-		*binding->unusual = '\0';
 		return RETRY_NS;
 	}
 	if (m->status == 423 && m->min_expires_s > binding->expires_s) {

@@ -55,8 +55,7 @@ static const struct omission {
 	{ PLAN_ROUTING, WATCH_TRUNK_STATUS, "start" },
 	{ PLAN_ROUTING, WATCH_TRUNK_CALLED, "call" },
 	{ PLAN_ROUTING, WATCH_ROUTED, "call" },
-	{ PLAN_REGISTRATION, WATCH_REGISTERS, "send_register" },
-	{ PLAN_REGISTRATION, WATCH_BINDING_ENDS, "administer" },
+	{ PLAN_REGISTRATION, WATCH_BINDING_ENDS, "heal" },
 	{ PLAN_REGISTRATION, WATCH_BEST_SERVES, "start_outside" },
 	{ PLAN_REGISTRATION, WATCH_TAKES_OVER, "freeze" },
 	{ PLAN_REGISTRATION, WATCH_PHONE_CALLED, "call" },
@@ -70,7 +69,6 @@ static struct plan_step *find_action(const struct omission *o)
 	for (struct plan_step *s = plan.steps; s + 1 < plan.steps + plan.steps_n; s++)
 		if (!strcmp(s->verb->name, o->verb) &&
 		    !strcmp(s[1].args[0], watch_rule_def(o->rule)->name) &&
-		    strcmp(s->args[0], "query") != 0 && /* a refresh gets the same response */
 		    strcmp(s[1].args[1], "nothing else") != 0)
 			return s;
 	return NULL;
@@ -146,7 +144,7 @@ START_TEST(an_event_that_was_not_predicted_is_a_violation)
 	expect_failure("local c = cluster 'sip-lab'\n"
 		       "local o = c:outside '2001'\n"
 		       "c:predicted('REGISTERS', 'always * responds *|maybe * Device*')\n"
-		       "o:send_register 'wrong_password'\n"
+		       "o:send_sip 'REGISTER 2001 user=2001 password=wrong'\n"
 		       "advance '500ms'\n"
 		       "c:predicted('REGISTERS', 'ccm1 responds 403*|nothing else')\n"
 		       "c:rest()\n",

@@ -3,7 +3,6 @@
 #include "sim/tools/explore/probe.h"
 
 #define PHONE "SEP000000002001"
-#define START PHONE "|%s|||||ccm1,ccm2,ccm3"
 
 enum { DN = 2001, REFRESH_MS = 5000, ENDS_MS = 13000, TAKEOVER_MS = 800, LINK_MS = 4200 };
 
@@ -106,47 +105,6 @@ static void freeze(struct registration *r)
 	}
 }
 
-static void send_register(struct registration *r)
-{
-	static const struct {
-		const char *how, *response;
-	} requests[] = {
-		{ "remove", "200: expires 0, contact 0*" },
-		{ "remove_all", "200: expires 0, contact 0*" },
-		{ "query", "200: expires [1-9]*, contact [1-9]*" },
-		{ "outdated", "500*" },
-		{ "brief", "423*minimum 10" },
-		{ "wrong_password", "403*" },
-		{ "wrong_user", "404*" },
-		{ "wrong_number", "404*" },
-	};
-	const unsigned i = probe_roll(r->p, sizeof(requests) / sizeof(requests[0]));
-
-	probe_do(r->p, PHONE, "send_register", "%s", requests[i].how);
-	probe_expect(r->p, "ccm%u responds %s", r->serving + 1, requests[i].response);
-	probe_expect(r->p, "maybe ccm? responds %s", requests[i].response);
-	if (i < 2)
-		expect_alarm(r, r->serving, "deviceUnregistered");
-	probe_check(r->p, WATCH_REGISTERS, 900);
-	if (i < 2)
-		registers_again(r, 200);
-	r->p->wait_ms = 1200; /* until it is no longer retransmitted to silent nodes */
-}
-
-/* All bindings end at once. */
-static void lose_phone(struct registration *r)
-{
-	probe_press(r->p, DN, "unplug", 0);
-	if (!r->tcp)
-		probe_do(r->p, "", "administer", "change enduser 2001 --digest-password s%zu",
-			 r->p->steps.d->plan->steps_n);
-	expect_alarm(r, r->serving, r->tcp ? "connectivityError" : "configurationMismatch");
-	probe_check(r->p, WATCH_BINDING_ENDS, TAKEOVER_MS);
-	r->tcp = !r->cut && probe_roll(r->p, 2);
-	probe_do(r->p, "", "start_outside", START, r->tcp ? "tcp" : "udp");
-	registers_again(r, 200);
-}
-
 static void call_phone(struct registration *r)
 {
 	const unsigned caller = 1001 + probe_running_node(r->p);
@@ -171,21 +129,17 @@ void probe_registration(struct probe *p, FILE *topology)
 	probe_expect(p, "always * 200: expires 12, contact 12*|always * responds 40[13]*");
 	probe_expect(p, "always * EndPointTransient*|always * DeviceReset*|always * ringback");
 	probe_check(p, WATCH_REGISTERS, 0);
-	probe_do(p, "", "start_outside", START, r.tcp ? "tcp" : "udp");
+	probe_do(p, "", "start_outside", PHONE "|%s|||||ccm1,ccm2,ccm3", r.tcp ? "tcp" : "udp");
 	registers_again(&r, 200);
 	while (probe_goes_on(p)) {
 		const unsigned node = probe_roll(p, PROBE_NODES);
-		const unsigned what = probe_roll(p, r.serving == PROBE_NONE ? 6 : 11);
+		const unsigned what = probe_roll(p, r.serving == PROBE_NONE ? 6 : 7);
 		const bool can_cut = !r.tcp && p->up >> node & 1;
 
 		if (what < 6)
 			move(&r, what % 3 == CUT && !can_cut ? TOGGLE : what % 3, node);
-		else if (what == 6)
-			freeze(&r);
-		else if (what < 10)
-			send_register(&r);
 		else
-			lose_phone(&r);
+			freeze(&r);
 		if (what < 6 && what % 3 == REGROUP && r.serving != PROBE_NONE) { /* see USR-07 */
 			probe_do(p, "", "reset", PHONE);
 			expect_alarm(&r, r.serving, "callManagerReset");
