@@ -3,9 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 #include <uthash.h>
+#include <utlist.h>
 
 #include "callmanager/route/admission.h"
 #include "callmanager/base/db_alarm.h"
+#include "common/base/checked.h"
 
 struct door_phone {
 	UT_hash_handle hh;
@@ -14,13 +16,24 @@ struct door_phone {
 };
 
 struct door_waiting {
-	struct door_waiting *next;
+	struct door_waiting *prev, *next;
 	uint64_t cookie;
 	struct sdl_pid phone;
 	uint32_t ip;
 	uint64_t connection;
 	bool token; /* asked for, not a registration */
 };
+
+/* Removes a request from the list, and returns a copy. */
+static struct door_waiting answered(struct cm_phone_door *d, struct door_waiting *w)
+{
+	const struct door_waiting copy = *w;
+
+	DL_DELETE(d->waiting, w);
+	d->returning -= w->token;
+	free(w);
+	return copy;
+}
 
 void cm_door_free(struct cm_phone_door *d)
 {
@@ -30,30 +43,21 @@ void cm_door_free(struct cm_phone_door *d)
 		HASH_DEL(d->phones, p);
 		free(p);
 	}
-	while (d->waiting) {
-		struct door_waiting *w = d->waiting;
-
-		d->waiting = w->next;
-		free(w);
-	}
+	while (d->waiting)
+		answered(d, d->waiting);
 }
 
 /* Asks the database for the device; asker: who wants what. */
 static void look_up(struct sdl_process *self, const struct door_waiting *asker, char *name)
 {
 	struct cm_phone_door *d = sdl_data(self);
-	struct door_waiting **end = &d->waiting;
-	struct door_waiting *w = malloc(sizeof *w);
+	struct door_waiting *w = checked_malloc(sizeof *w);
 	DbDeviceReq req = DB_DEVICE_REQ__INIT;
 
-	if (!w)
-		abort();
 	*w = *asker;
 	d->returning += w->token;
 	w->cookie = ++d->cookie;
-	while (*end)
-		end = &(*end)->next;
-	*end = w;
+	DL_APPEND(d->waiting, w);
 	req.name = name;
 	req.has_cookie = true;
 	req.cookie = w->cookie;
@@ -72,18 +76,6 @@ void cm_door_register(struct sdl_process *self, struct sdl_pid phone, char *name
 			name);
 	else
 		d->protocol->reject(self, phone, CAUSE_REGFAIL_INITIALIZATION_ERROR, NULL);
-}
-
-/* Takes out who waits at `at`. */
-static struct door_waiting answered(struct cm_phone_door *d, struct door_waiting **at)
-{
-	struct door_waiting *w = *at;
-	struct door_waiting copy = *w;
-
-	*at = w->next;
-	d->returning -= w->token;
-	free(w);
-	return copy;
 }
 
 static bool queue_has_room(struct sdl_process *self)
@@ -138,9 +130,7 @@ static struct door_phone *phone_get(struct cm_phone_door *d, const char *name)
 	HASH_FIND(hh, d->phones, name, (unsigned)len, p);
 	if (p)
 		return p;
-	p = calloc(1, sizeof *p + len + 1);
-	if (!p)
-		abort();
+	p = checked_calloc(1, sizeof *p + len + 1);
 	memcpy(p->name, name, len + 1);
 	HASH_ADD_KEYPTR(hh, d->phones, p->name, (unsigned)len, p);
 	return p;
@@ -170,15 +160,13 @@ int cm_door_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_phone_door *d = sdl_data(self);
 	const DbDeviceRes *res = sig->msg;
-	struct door_waiting **at = &d->waiting;
-	struct door_waiting w;
+	struct door_waiting *at, w;
 	struct door_phone *p;
 	CcStationInit up = CC_STATION_INIT__INIT;
 	int why;
 
-	while (*at && (*at)->cookie != res->cookie)
-		at = &(*at)->next;
-	if (!*at)
+	DL_SEARCH_SCALAR(d->waiting, at, cookie, res->cookie);
+	if (!at)
 		return sdl_state(self); /* the phone's program has gone meanwhile */
 	w = answered(d, at);
 	if (w.token) {
@@ -227,13 +215,11 @@ int cm_door_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_phone_door *d = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
-	struct door_waiting **at = &d->waiting;
+	struct door_waiting *w, *next;
 
-	while (*at)
-		if ((*at)->phone.node == status->node)
-			answered(d, at);
-		else
-			at = &(*at)->next;
+	DL_FOREACH_SAFE (d->waiting, w, next)
+		if (w->phone.node == status->node)
+			answered(d, w);
 	return sdl_state(self);
 }
 
@@ -247,14 +233,12 @@ int cm_door_on_closed(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_phone_door *d = sdl_data(self);
 	const StationClosed *closed = sig->msg;
-	struct door_waiting **at = &d->waiting;
+	struct door_waiting *w, *next;
 	struct door_phone *p;
 
-	while (*at)
-		if (sdl_pid_equal((*at)->phone, sig->from) && (*at)->connection < closed->below)
-			answered(d, at);
-		else
-			at = &(*at)->next;
+	DL_FOREACH_SAFE (d->waiting, w, next)
+		if (sdl_pid_equal(w->phone, sig->from) && w->connection < closed->below)
+			answered(d, w);
 	HASH_FIND_STR(d->phones, closed->device_name, p);
 	if (p)
 		sdl_relay(self, p->station, sig);
