@@ -328,10 +328,7 @@ static int on_register_done(struct sdl_process *self, const struct sdl_signal *s
 {
 	struct phone_init *init = sdl_data(self);
 
-	if (((const PhoneRegistration *)sig->msg)->node)
-		sim_turns_done(self, &init->turns, sig->msg);
-	else
-		sim_turns_withdraw(&init->turns, sig->from);
+	sim_turns_done(self, &init->turns, sig);
 	return READY;
 }
 
@@ -339,7 +336,7 @@ bool sim_phone_init_busy(struct sdl_process *init, uint8_t node)
 {
 	const struct phone_window *w = &((struct phone_init *)sdl_data(init))->turns.window[node];
 
-	return w->length || w->under_way;
+	return w->queue || w->under_way;
 }
 
 static int on_pace(struct sdl_process *self, const struct sdl_signal *sig)

@@ -57,8 +57,6 @@ void sim_place_set(struct sdl_process *self, struct phone_place *p, uint8_t *whi
 {
 	uint8_t before = *which;
 
-	if (before == node)
-		return;
 	*which = node;
 	if (before && before != p->at && before != p->target)
 		sdl_unwatch(self, before, SDL_APP_CALLMANAGER);
@@ -70,7 +68,6 @@ static void ask_turn(struct sdl_process *self, struct phone_place *p, uint8_t no
 {
 	PhoneRegistration r = PHONE_REGISTRATION__INIT;
 
-	p->asked |= PHONE_NODE_BIT(node);
 	r.node = node;
 	r.has_paced = r.paced =
 		p->paced && param_value(sdl_params(self), PARAM_STATION_REGISTRATION_RATE);
@@ -86,17 +83,6 @@ void sim_place_done(struct sdl_process *self, struct phone_place *p, bool silent
 	if (p->turn)
 		sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone, &r);
 	p->turn = 0;
-}
-
-void sim_place_withdraw(struct sdl_process *self, struct phone_place *p)
-{
-	PhoneRegistration r = PHONE_REGISTRATION__INIT;
-
-	sim_place_done(self, p, false);
-	for (r.node = 0; p->asked && r.node <= PHONE_NODES_MAX; r.node++)
-		if (!r.node || p->asked & PHONE_NODE_BIT(r.node))
-			sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone,
-				 &r);
 }
 
 /* It is nowhere, and waits for nothing. */
@@ -194,7 +180,6 @@ void sim_place_move(struct sdl_process *self, struct phone_place *p)
 	uint8_t target = p->target;
 
 	sim_connection_end(self);
-	sdl_timer_stop(self, SIG_StationTokenTimer);
 	p->reset_due = p->starts_anew = false;
 	sim_place_set(self, p, &p->at, target);
 	sim_place_set(self, p, &p->target, 0);

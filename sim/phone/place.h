@@ -17,7 +17,6 @@ struct phone_place {
 	uint8_t target;			/* node that it would fall back to; 0 = none */
 	uint8_t turn;			/* node for which it holds a grant; 0 = none */
 	bool paced;			/* this is not the first start of the cluster */
-	uint64_t asked;			/* bit per node whose grant has not come yet */
 	uint64_t refused;		/* bit per node that rejected it in this round */
 	struct sdl_pid station;		/* its process in the CallManager */
 	bool reset_due;			/* to register anew, when its calls have ended */
@@ -35,9 +34,6 @@ unsigned sim_place_rank(const struct phone_place *p, uint8_t node);
 void sim_place_set(struct sdl_process *self, struct phone_place *p, uint8_t *which, uint8_t node);
 /* Ends its turn, if it has one. silent: the CallManager did not answer. */
 void sim_place_done(struct sdl_process *self, struct phone_place *p, bool silent);
-
-/* The phone is being removed: gives up its turn, and those that it has asked for. */
-void sim_place_withdraw(struct sdl_process *self, struct phone_place *p);
 
 /* Registers anew from the top of the group: false = there is no member to be had. Otherwise it
  * has asked for its turn at `at`, if it reaches that node. */

@@ -92,8 +92,9 @@ int sim_phone_choose(struct sdl_process *self)
 
 	if (phone->unplug_due) {
 		PhoneUnplug gone = PHONE_UNPLUG__INIT;
+		const PhoneRegistration all = PHONE_REGISTRATION__INIT;
 
-		sim_place_withdraw(self, &phone->place);
+		sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone, &all);
 		gone.phone = phone->name;
 		sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneUnplugged, &gone);
 		return SDL_STOP;
@@ -323,7 +324,6 @@ int sim_phone_on_grant(struct sdl_process *self, const struct sdl_signal *sig)
 		return sim_phone_choose(self);
 	}
 	phone->place.turn = phone->place.at;
-	phone->place.asked &= ~PHONE_NODE_BIT(phone->place.at);
 	return enrol(self);
 }
 
@@ -344,7 +344,6 @@ int sim_phone_on_fallback_grant(struct sdl_process *self, const struct sdl_signa
 		return sim_phone_on_useless_grant(self, sig);
 	}
 	phone->place.turn = target;
-	phone->place.asked &= ~PHONE_NODE_BIT(target);
 	phone->protocol->ask_token(self);
 	return await_answer(self, PHONE_TOKEN);
 }
@@ -352,11 +351,8 @@ int sim_phone_on_fallback_grant(struct sdl_process *self, const struct sdl_signa
 /* The place in the queue is of no use any more: it is given back. */
 int sim_phone_on_useless_grant(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	struct sim_phone *phone = sdl_data(self);
 	const PhoneRegistration *granted = sig->msg;
 
-	if (granted->node <= PHONE_NODES_MAX)
-		phone->place.asked &= ~PHONE_NODE_BIT(granted->node);
 	if (!granted->silent)
 		sdl_send(self, sdl_local(self, PHONES_PHONE_INIT), SIG_PhoneRegisterDone, granted);
 	return sdl_state(self);

@@ -2,41 +2,54 @@
 #include "sim/phone/turns.h"
 
 #include <stdlib.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
 
 #define REGISTRATIONS_MAX 256
 #define NS_PER_S	  INT64_C(1000000000)
 
-static void push(struct phone_window *w, struct phone_turn turn)
-{
-	if (w->length == w->size) {
-		uint32_t size = w->size ? 2 * w->size : 64;
-		struct phone_turn *queue = calloc(size, sizeof(*queue));
+struct phone_turn {
+	struct phone_turn *prev, *next;
+	struct sdl_pid phone;
+	bool paced;
+};
 
-		if (!queue)
-			abort();
-		for (uint32_t i = 0; i < w->length; i++)
-			queue[i] = w->queue[(w->head + i) % w->size];
-		free(w->queue);
-		w->queue = queue;
-		w->size = size;
-		w->head = 0;
-	}
-	w->queue[(w->head + w->length++) % w->size] = turn;
+static void discard(struct phone_turn **list, struct phone_turn *turn)
+{
+	DL_DELETE(*list, turn);
+	free(turn);
+}
+
+/* Removes the phone's oldest turn from a list. Returns whether it had one. */
+static bool take(struct phone_turn **list, struct sdl_pid phone)
+{
+	struct phone_turn *turn = *list;
+
+	while (turn && !sdl_pid_equal(turn->phone, phone))
+		turn = turn->next;
+	if (turn)
+		discard(list, turn);
+	return turn != NULL;
 }
 
 static void answer_first(struct sdl_process *self, struct phone_window *w, uint8_t node,
 			 bool silent)
 {
-	const struct phone_turn turn = w->queue[w->head];
+	struct phone_turn *turn = w->queue;
 	PhoneRegistration grant = PHONE_REGISTRATION__INIT;
 
-	w->head = (w->head + 1) % w->size;
-	w->length--;
-	w->under_way += !silent;
 	grant.node = node;
-	grant.has_paced = grant.paced = turn.paced;
+	grant.has_paced = grant.paced = turn->paced;
 	grant.has_silent = grant.silent = silent;
-	sdl_send(self, turn.phone, SIG_PhoneRegisterGrant, &grant);
+	sdl_send(self, turn->phone, SIG_PhoneRegisterGrant, &grant);
+	if (silent) {
+		discard(&w->queue, turn);
+		return;
+	}
+	DL_DELETE(w->queue, turn);
+	DL_APPEND(w->granted, turn);
+	w->under_way++;
 }
 
 /* Whether a paced turn may begin now. If not, the timer runs until one may. */
@@ -74,61 +87,55 @@ static void grant(struct sdl_process *self, struct phone_turns *turns, uint8_t n
 {
 	struct phone_window *w = &turns->window[node];
 
-	while (w->length > 0 && w->under_way < concurrency(self, &w->queue[w->head]) &&
-	       (!w->queue[w->head].paced || take_slot(self, turns, w)))
+	while (w->queue && w->under_way < concurrency(self, w->queue) &&
+	       (!w->queue->paced || take_slot(self, turns, w)))
 		answer_first(self, w, node, false);
-}
-
-/* Phones ask for members of their groups, which were checked. Other requests are ignored. */
-static struct phone_window *window_of(struct sdl_process *self, struct phone_turns *turns,
-				      const PhoneRegistration *about)
-{
-	if (about->node > 0 && about->node <= PHONE_NODES_MAX)
-		return &turns->window[about->node];
-	sdl_info(self, "there is no node %u", (unsigned)about->node);
-	return NULL;
 }
 
 void sim_turns_request(struct sdl_process *self, struct phone_turns *turns,
 		       const struct sdl_signal *sig)
 {
 	const PhoneRegistration *req = sig->msg;
-	struct phone_window *w = window_of(self, turns, req);
+	const uint8_t node = (uint8_t)req->node;
+	struct phone_turn *turn;
 
 	/* If the link was lost since the phone asked, the phone has been told or is about to be. */
-	if (!w || !sim_phone_cm_usable(self, (uint8_t)req->node))
+	if (!sim_phone_cm_usable(self, node))
 		return;
-	push(w, (struct phone_turn){ sig->from, req->paced });
-	grant(self, turns, (uint8_t)req->node);
+	turn = checked_malloc(sizeof(*turn));
+	*turn = (struct phone_turn){ .phone = sig->from, .paced = req->paced };
+	DL_APPEND(turns->window[node].queue, turn);
+	grant(self, turns, node);
+}
+
+static void withdraw(struct sdl_process *self, struct phone_turns *turns, struct sdl_pid phone)
+{
+	for (struct phone_window *w = turns->window; w <= &turns->window[PHONE_NODES_MAX]; w++) {
+		while (take(&w->queue, phone))
+			;
+		while (take(&w->granted, phone))
+			w->under_way--;
+	}
+	sim_turns_resume(self, turns);
 }
 
 void sim_turns_done(struct sdl_process *self, struct phone_turns *turns,
-		    const PhoneRegistration *done)
+		    const struct sdl_signal *sig)
 {
-	struct phone_window *w = window_of(self, turns, done);
+	const PhoneRegistration *done = sig->msg;
+	struct phone_window *w;
 
-	if (!w)
+	if (!done->node || done->node > PHONE_NODES_MAX) {
+		withdraw(self, turns, sig->from);
 		return;
-	if (w->under_way > 0)
-		w->under_way--;
+	}
+	w = &turns->window[done->node];
+	w->under_way -= take(&w->granted, sig->from);
 	if (done->paced)
 		w->next_ns = sdl_now(self);
-	while (done->silent && w->length > 0)
+	while (done->silent && w->queue)
 		answer_first(self, w, (uint8_t)done->node, true);
 	grant(self, turns, (uint8_t)done->node);
-}
-
-void sim_turns_withdraw(struct phone_turns *turns, struct sdl_pid phone)
-{
-	for (struct phone_window *w = turns->window; w <= &turns->window[PHONE_NODES_MAX]; w++) {
-		uint32_t kept = 0;
-
-		for (uint32_t i = 0; i < w->length; i++)
-			if (!sdl_pid_equal(w->queue[(w->head + i) % w->size].phone, phone))
-				w->queue[(w->head + kept++) % w->size] =
-					w->queue[(w->head + i) % w->size];
-		w->length = kept;
-	}
 }
 
 void sim_turns_resume(struct sdl_process *self, struct phone_turns *turns)
@@ -139,12 +146,17 @@ void sim_turns_resume(struct sdl_process *self, struct phone_turns *turns)
 
 void sim_turns_clear(struct phone_turns *turns, uint8_t node)
 {
-	turns->window[node].under_way = 0;
-	turns->window[node].length = 0;
+	struct phone_window *w = &turns->window[node];
+
+	w->under_way = 0;
+	while (w->queue)
+		discard(&w->queue, w->queue);
+	while (w->granted)
+		discard(&w->granted, w->granted);
 }
 
 void sim_turns_free(struct phone_turns *turns)
 {
-	for (size_t i = 0; i <= PHONE_NODES_MAX; i++)
-		free(turns->window[i].queue);
+	for (uint8_t node = 1; node <= PHONE_NODES_MAX; node++)
+		sim_turns_clear(turns, node);
 }

@@ -4,27 +4,20 @@
  * A phone asks with PhoneRegisterReq, gets PhoneRegisterGrant and ends its turn with
  * PhoneRegisterDone. At most 256 turns are under way at one CallManager, and paced ones begin no faster
  * than the Station Registration Rate. If a CallManager leaves a phone without an answer, all that wait
- * for it are told to look elsewhere. A phone that is removed first sends PhoneRegisterDone for node 0,
- * which takes it out of all queues, and then for each grant that may be on its way. A zeroed struct is empty.
+ * for it are told to look elsewhere. A phone that is removed sends PhoneRegisterDone for node 0, which
+ * ends all its turns. A zeroed struct is empty.
  */
 #ifndef SIM_PHONE_TURNS_H
 #define SIM_PHONE_TURNS_H
 
 #include "sim/phone/phone.h"
 
-struct phone_turn {
-	struct sdl_pid phone;
-	bool paced;
-};
+struct phone_turn;
 
-/* The queue is a ring that grows. */
 struct phone_window {
-	uint32_t under_way;
-	uint32_t head;
-	uint32_t length;
-	uint32_t size;
-	struct phone_turn *queue;
-	int64_t next_ns; /* no paced turn begins earlier */
+	struct phone_turn *queue, *granted; /* oldest first; owned */
+	uint32_t under_way;		    /* the length of `granted` */
+	int64_t next_ns;		    /* no paced turn begins earlier */
 };
 
 struct phone_turns {
@@ -35,8 +28,7 @@ struct phone_turns {
 void sim_turns_request(struct sdl_process *self, struct phone_turns *turns,
 		       const struct sdl_signal *sig);
 void sim_turns_done(struct sdl_process *self, struct phone_turns *turns,
-		    const PhoneRegistration *done);
-void sim_turns_withdraw(struct phone_turns *turns, struct sdl_pid phone);
+		    const struct sdl_signal *sig);
 /* Handles PhonePaceTimer. */
 void sim_turns_resume(struct sdl_process *self, struct phone_turns *turns);
 /* Empties the queue of a CallManager whose link is lost. The phones watch the link themselves. */
