@@ -29,7 +29,8 @@ bool sim_srst_active(struct sdl_process *self)
 
 void sim_srst_registered(struct sdl_process *self, char *const *numbers, size_t n)
 {
-	struct phone_srst *srst = &((struct sim_phone *)sdl_data(self))->srst;
+	struct sim_phone *phone = sdl_data(self);
+	struct phone_srst *srst = &phone->srst;
 	size_t size = 0;
 
 	memset(srst->answers_since_ns, 0, sizeof(srst->answers_since_ns));
@@ -38,6 +39,7 @@ void sim_srst_registered(struct sdl_process *self, char *const *numbers, size_t 
 		return;
 	}
 	srst->due = false;
+	phone->connection.down &= ~PHONE_NODE_BIT(srst->node); /* no poll would clear it */
 	sdl_timer_stop(self, SIG_StationSrstTimer);
 	sdl_timer_stop(self, SIG_StationConnectionMonitorTimer);
 	srst->numbers_n = (uint8_t)(n < PHONE_LINES_MAX ? n : PHONE_LINES_MAX);

@@ -77,8 +77,6 @@ int sim_phone_on_link_out(struct sdl_process *self, const struct sdl_signal *sig
 	const uint8_t node = (uint8_t)((const SdlLinkStatus *)sig->msg)->node;
 	const int state = sdl_state(self);
 
-	if (node == phone->place.turn) /* PhoneInit has forgotten it */
-		phone->place.turn = 0;
 	if (node == phone->place.target) /* another member may also be better */
 		return sim_phone_settle_in(self, sim_phone_drop_target(self));
 	if (node != phone->place.at)
@@ -112,7 +110,6 @@ int sim_phone_on_network(struct sdl_process *self, const struct sdl_signal *sig)
 	struct sim_phone *phone = sdl_data(self);
 	const int state = sdl_state(self);
 
-	(void)sig;
 	if (phone->place.at && sim_connection_reaches(self, phone->place.at)) {
 		if (phone->connection.closed)
 			return give_up(self);
@@ -121,9 +118,13 @@ int sim_phone_on_network(struct sdl_process *self, const struct sdl_signal *sig)
 			return sim_phone_choose(self);
 		sim_connection_resume(self);
 	}
-	if (sim_phones_independent(self) || state == PHONE_OFF || state == PHONE_UNPLUGGED)
+	if (state == PHONE_OFF || state == PHONE_UNPLUGGED)
 		return state;
-	sim_connection_poll(self);
+	/* An independent phone learns of its network only by polling, but it is told its router. */
+	if (!sim_phones_independent(self))
+		sim_connection_poll(self);
+	else if (sig->number != SIG_PhoneWiring)
+		return state;
 	return reconsider(self);
 }
 
