@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "callmanager/route/admission.h"
+#include "callmanager/route/registry.h"
 #include "common/base/phone_model.h"
 #include "common/base/station_timer.h"
 
@@ -84,6 +85,17 @@ int cm_phone_leave(struct sdl_process *self, OutOfServiceCause cause, int reason
 	return STATION_LEAVING;
 }
 
+/* Another node may still have the phone. The numbers of the connections show which is current (PHN-08). */
+static void close_earlier(struct sdl_process *self)
+{
+	const struct cm_phone *p = sdl_data(self);
+	const struct cm_registration *other = cm_registry_device(
+		cm_context(self)->registry, p->station.name, sdl_self(self).node);
+
+	if (other)
+		say_closed(self, cm_singleton(other->node, p->protocol->door), p->connection);
+}
+
 int cm_phone_on_init(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_phone *p = sdl_data(self);
@@ -111,6 +123,8 @@ int cm_phone_on_init(struct sdl_process *self, const struct sdl_signal *sig)
 		return cm_phone_leave(self, OUT_OF_SERVICE_CAUSE__DEVICE_FAILURE,
 				      CAUSE_UNREG_CONNECTIVITY_ERROR);
 	p->protocol->acknowledge(self, init->device);
+	if (p->connection)
+		close_earlier(self);
 	for (size_t i = 0; p->protocol->show_forward && i < p->station.lines_n; i++)
 		if (p->station.lines[i].cfa)
 			p->protocol->show_forward(self, &p->station.lines[i], 0);
