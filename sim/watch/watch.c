@@ -404,6 +404,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	w->now_ns = e->time_ns;
 	if (w->progress)
 		watch_progress_entry(w, e);
+	watch_predicted_entry(w, e);
 	if (watch_wan_entry(w, e))
 		return;
 	common_entry(w, e);
@@ -414,7 +415,6 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	watch_request_entry(w, e);
 	watch_voice_entry(w, e);
 	watch_outside_entry(w, e);
-	watch_predicted_entry(w, e);
 	watch_replica_entry(w, e);
 	watch_power_entry(w, e);
 	if (e->app == SDL_APP_CALLMANAGER) {

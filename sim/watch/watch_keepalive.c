@@ -2,13 +2,17 @@
  * parameters that the phones program has logged. */
 #include "sim/watch/watch_private.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
+#include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "sim/phone/registration.h"
 
-#define NS_PER_MS INT64_C(1000000)
-#define SLACK_NS  (100 * NS_PER_MS)
+#define NS_PER_MS	INT64_C(1000000)
+#define SIP_POLL_MAX_NS (300000 * NS_PER_MS)
+#define SLACK_NS	(100 * NS_PER_MS)
 
 static bool is_independent(const struct watch *w)
 {
@@ -65,10 +69,27 @@ static void gives_up(struct watch *w, const struct sdl_record_entry *e, struct w
 	k->left_ns = now_ns;
 }
 
+/* A timer that expires during a freeze is handled at the thaw. */
+static void recurs(struct watch *w, const struct sdl_record_entry *e, int64_t *last_ns,
+		   int64_t period_ns)
+{
+	const int64_t now_ns = watch_own_ns(w, e->to, e->time_ns);
+
+	if (*last_ns && w->troubled_ns != w->now_ns && !w->administered_ns &&
+	    !sim_host_options(w->host)->busy_ns)
+		watch_check(w, WATCH_PHONE_INTERVALS,
+			    llabs(now_ns - *last_ns - period_ns) < NS_PER_MS,
+			    "%s of %s expires after %lld ms", signal_def(e->number)->name,
+			    name_of(w, watch_place_of(w, e->to)),
+			    (long long)((now_ns - *last_ns) / NS_PER_MS));
+	*last_ns = now_ns;
+}
+
 static void handles(struct watch *w, const struct sdl_record_entry *e, struct watch_place *p)
 {
 	struct watch_keepalive *k = &p->keepalive;
 	const int64_t now_ns = watch_own_ns(w, e->to, e->time_ns);
+	const int64_t delta_ns = param_ns(&w->phone_params, PARAM_SIP_STATION_KEEPALIVE_DELTA);
 
 	k->sip = e->to.type == PHONES_SIP_PHONE;
 	switch (e->number) {
@@ -80,6 +101,16 @@ static void handles(struct watch *w, const struct sdl_record_entry *e, struct wa
 		break;
 	case SIG_StationKeepAliveTimer:
 		k->asked_ns = k->asked_ns ? k->asked_ns : now_ns;
+		recurs(w, e, &k->sent_ns,
+		       interval_ns(w, k) - k->sip * MIN(delta_ns, interval_ns(w, k) / 2));
+		break;
+	case SIG_StationPollTimer:
+		if (is_independent(w) && p->node && !srst_is_router(p->node))
+			recurs(w, e, &k->polled_ns,
+			       k->sip ? MIN(interval_ns(w, k),
+					    SIP_POLL_MAX_NS / w->phone_params.speed)
+				      : param_ns(&w->phone_params,
+						 PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL));
 		break;
 	case SIG_StationSilenceTimer:
 	case SIG_StationRetransmitTimer:
@@ -135,7 +166,7 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 		p->keepalive =
 			(struct watch_keepalive){ .sip = p->keepalive.sip, .off_ns = e->time_ns };
 	else if (e->kind == SDL_REC_STATE)
-		p->keepalive.off_ns = 0;
+		p->keepalive.off_ns = p->keepalive.sent_ns = p->keepalive.polled_ns = 0;
 }
 
 static int64_t later(int64_t a, int64_t b)

@@ -9,9 +9,10 @@ struct watch;
 /* Of one phone. Times are those of the phone's own clock; 0 = never. */
 struct watch_keepalive {
 	bool sip;
-	int64_t heard_ns; /* its registration, or the last answer to a keepalive */
-	int64_t asked_ns; /* the first keepalive since then */
-	int64_t left_ns;  /* when it left `hung` for missed keepalives */
+	int64_t heard_ns;	    /* its registration, or the last answer to a keepalive */
+	int64_t asked_ns;	    /* the first keepalive since then */
+	int64_t sent_ns, polled_ns; /* its last keepalive and poll in the present state */
+	int64_t left_ns;	    /* when it left `hung` for missed keepalives */
 	uint8_t hung;
 	uint64_t lost;	/* a bit per node that it has left and that has not answered a poll since */
 	int64_t off_ns; /* by the host's clock: since when it is unplugged */

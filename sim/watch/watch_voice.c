@@ -196,6 +196,8 @@ void watch_voice_entry(struct watch *w, const struct sdl_record_entry *e)
 	/* The phone also ends a call that is answered after it was cancelled. */
 	if (e->kind == SDL_REC_OUT && e->number == SIG_SipBye && is_phone(e->from))
 		voice_of(l, e->from)->speaks = 0;
+	if (e->kind == SDL_REC_STATE && is_phone(e->to) && !strcmp(state_name(w, e), "off"))
+		*voice_of(l, e->to) = (struct voice){ .pid = e->to };
 	if (e->kind != SDL_REC_STATE || !l->must_keep || !sdl_pid_equal(e->to, l->running))
 		return;
 	watch_check(w, WATCH_STREAM_STAYS, !strcmp(state_name(w, e), "preserved"),
