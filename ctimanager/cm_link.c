@@ -19,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/messages.h"
 
 enum { OUT_OF_SERVICE = 0, LINK_UP = 1, IN_SERVICE = 2 };
@@ -141,10 +142,7 @@ static void *room(void *array, size_t *size, size_t wanted, size_t each)
 	if (wanted <= *size)
 		return array;
 	*size = wanted + wanted / 2 + 16;
-	array = realloc(array, *size * each);
-	if (!array)
-		abort();
-	return array;
+	return checked_realloc(array, *size * each);
 }
 
 static void add_watcher(struct cm_link *l, uint32_t inst)
@@ -265,8 +263,10 @@ static void tell_loss(struct sdl_process *self, int64_t most)
 {
 	struct cm_link *l = sdl_data(self);
 	size_t i = l->untold ? place_of(l, l->untold) : l->watchers_n;
+	const int64_t before = l->told;
 
-	for (; i < l->watchers_n && most > 0; i++, most--)
+	for (; i < l->watchers_n && (l->told - before < most || l->watchers[i].turn == TURN_GONE);
+	     i++)
 		tell_change(self, i, false);
 	l->untold = i < l->watchers_n ? l->watchers[i].inst : 0;
 	if (l->untold)

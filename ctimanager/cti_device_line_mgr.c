@@ -194,7 +194,10 @@ static int member_down(struct sdl_process *self, struct member *m)
 	ctim_device_forget_opens(d, m->node);
 	if (ctim_device_attached(self) && d->node == m->node) {
 		d->lost = m->node;
-		ctim_device_leave(self, ctim_device_cause_of_failure(d),
+		ctim_device_leave(self,
+				  ctim_device_member_in_service(d)
+					  ? OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE
+					  : OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE,
 				  CTIERR_CLUSTER_LINK_FAILURE, CAUSE_CALL_CALLMANAGER_FAILURE);
 		return ctim_device_seek_anew(self);
 	}

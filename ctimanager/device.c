@@ -8,15 +8,6 @@
 #include "common/base/phone_model.h"
 #include "common/base/same_text.h"
 
-static void *must_calloc(size_t size)
-{
-	void *p = calloc(1, size);
-
-	if (!p)
-		abort();
-	return p;
-}
-
 /* ---- rules ----------------------------------------------------------------------------------- */
 
 /* DEV-02 */
@@ -134,7 +125,7 @@ DeviceConfig *ctim_device_unpack_config(const struct device *d)
 static void keep_config(struct device *d, const DeviceConfig *config)
 {
 	free(d->config);
-	d->config = must_calloc(device_config__get_packed_size(config) + 1);
+	d->config = checked_calloc(1, device_config__get_packed_size(config) + 1);
 	d->config_len = (uint32_t)device_config__pack(config, d->config);
 }
 
@@ -220,7 +211,7 @@ void ctim_opener_set_request(struct opener *o, const CtiHandlerDeviceOpen *reque
 	o->has_registration = request->open->has_registration;
 	o->registration = (uint8_t)request->open->registration;
 	free(o->request);
-	o->request = must_calloc(cti_handler_device_open__get_packed_size(request));
+	o->request = checked_calloc(1, cti_handler_device_open__get_packed_size(request));
 	o->request_len = (uint32_t)cti_handler_device_open__pack(request, o->request);
 }
 
@@ -235,7 +226,7 @@ void ctim_opener_drop_change(struct opener *o)
 struct opener *ctim_device_add_opener(struct device *d, struct sdl_pid handler,
 				      const CtiHandlerDeviceOpen *request)
 {
-	struct opener *o = must_calloc(sizeof(*o));
+	struct opener *o = checked_calloc(1, sizeof(*o));
 
 	o->id = ++d->last_id;
 	o->handler = handler;
@@ -246,11 +237,8 @@ struct opener *ctim_device_add_opener(struct device *d, struct sdl_pid handler,
 	o->tapi = request->extended && request->kind == PROVIDER_KIND__TAPI;
 	o->remote_calls = request->remote_calls;
 	o->combined = request->combined;
-	if (request->name) {
-		size_t size = strlen(request->open->device) + 1;
-
-		o->spelling = memcpy(must_calloc(size), request->open->device, size);
-	}
+	if (request->name)
+		o->spelling = checked_strdup(request->open->device);
 	ctim_opener_set_request(o, request);
 	DL_APPEND(d->openers, o);
 	return o;
@@ -334,14 +322,14 @@ struct line *ctim_device_line(const struct device *d, const char *dn, const char
 struct line_user *ctim_device_add_line_user(struct device *d, struct opener *o,
 					    const LineOpen *request, uint64_t handle)
 {
-	struct line_user *u = must_calloc(sizeof(*u));
+	struct line_user *u = checked_calloc(1, sizeof(*u));
 	struct line *l = ctim_device_line(d, request->dn, request->partition);
 
 	if (!l) {
 		const char *partition = request->partition ? request->partition : "";
 		size_t size = strlen(request->dn) + 1;
 
-		l = must_calloc(offsetof(struct line, dn) + size + strlen(partition) + 1);
+		l = checked_calloc(1, offsetof(struct line, dn) + size + strlen(partition) + 1);
 		memcpy(l->dn, request->dn, size);
 		l->partition = strcpy(l->dn + size, partition);
 		DL_APPEND(d->lines, l);
@@ -407,7 +395,7 @@ uint64_t ctim_device_call_handle(const struct device *d, uint32_t ci)
 
 uint32_t *ctim_device_ci_of(const uint64_t *handles, size_t n)
 {
-	uint32_t *ci = must_calloc((n + 1) * sizeof(ci[0]));
+	uint32_t *ci = checked_calloc(n + 1, sizeof(ci[0]));
 
 	for (size_t i = 0; i < n; i++)
 		ci[i] = (uint32_t)handles[i];
@@ -432,7 +420,7 @@ struct call *ctim_device_note_call(struct device *d, const CtiCallNotify *n)
 		/* Before the CallManager grants the line, it speaks of an earlier opening. */
 		if (!l || l->state == LINE_CLOSED || l->state == LINE_OPENING)
 			return NULL;
-		c = must_calloc(sizeof(*c));
+		c = checked_calloc(1, sizeof(*c));
 		c->ci = n->ci;
 		c->line = l;
 		DL_APPEND(d->calls, c);
@@ -460,7 +448,7 @@ void ctim_device_remove_call(struct device *d, struct call *c)
 
 struct pending *ctim_device_add_pending(struct device *d, enum pending_kind kind, uint8_t node)
 {
-	struct pending *p = must_calloc(sizeof(*p));
+	struct pending *p = checked_calloc(1, sizeof(*p));
 
 	p->async = ++d->last_id;
 	p->kind = kind;

@@ -10,6 +10,7 @@
 #define CTIMANAGER_DEVICE_H
 
 #include "common/base/cause.h"
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/msg/call_details.h"
 #include "common/msg/cti_relay.h"
@@ -329,8 +330,6 @@ void ctim_device_send_close(struct sdl_process *self, uint8_t node, const struct
 /* The device is nowhere any more: pending requests fail, calls end, openers are told. */
 void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32_t request_error,
 		       uint32_t call_cause);
-/* 1001, or 1003 when no member is in service (CMF-04). */
-OutOfServiceCause ctim_device_cause_of_failure(const struct device *d);
 /* Nobody takes it: it is closed for all (CMF-11). */
 int ctim_device_give_up(struct sdl_process *self);
 /* Lines that it has no longer are closed for all; it is registered nowhere. */
@@ -350,8 +349,6 @@ bool ctim_device_attached(const struct sdl_process *self);
 void ctim_device_send_line_open(struct sdl_process *self, struct line *l);
 /* Its last user closes a line at the CallManager. */
 void ctim_device_leave_line(struct sdl_process *self, const struct line_user *u);
-/* Takes a line away from an opener, in that way. */
-void ctim_device_close_line(struct sdl_process *self, struct opener *o, struct line_user *u);
 sdl_handler ctim_device_on_line_open, ctim_device_on_line_close, ctim_device_on_snapshot;
 /* All of cti_relay.def. */
 sdl_handler ctim_device_on_request, ctim_device_on_res, ctim_device_on_request_timer;

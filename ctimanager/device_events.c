@@ -56,9 +56,7 @@ static void answer_opened(struct sdl_process *self, const struct opener *o)
 	res.has_device_handle = true;
 	res.device_handle = o->handle;
 	res.n_dn = config->n_line;
-	res.dn = calloc(res.n_dn + 1, sizeof(char *));
-	if (!res.dn)
-		abort();
+	res.dn = checked_calloc(res.n_dn + 1, sizeof(char *));
 	for (size_t i = 0; i < res.n_dn; i++)
 		res.dn[i] = config->line[i]->dn;
 	sdl_send(self, o->handler, SIG_Response, &res);
@@ -453,10 +451,8 @@ void ctim_device_ask_for_media(struct sdl_process *self, const struct opener *o,
 static uint64_t *add_feature_calls(const struct device *d, const CtiLineFeatureNotify *notify,
 				   LineFeatureEvent *e)
 {
-	uint64_t *others = calloc(notify->n_other_ci + 1, sizeof(others[0]));
+	uint64_t *others = checked_calloc(notify->n_other_ci + 1, sizeof(others[0]));
 
-	if (!others)
-		abort();
 	for (size_t i = 0; i < notify->n_other_ci; i++)
 		others[i] = ctim_device_call_handle(d, notify->other_ci[i]);
 	e->has_call_handle = notify->has_ci;

@@ -15,7 +15,10 @@ void ctim_device_send_close(struct sdl_process *self, uint8_t node, const struct
 			    bool failed)
 {
 	struct device *d = sdl_data(self);
-	CtiHandlerDeviceOpen *asked = o ? ctim_opener_unpack(o) : NULL;
+	const CtiHandlerDeviceOpen *asked =
+		o ? sdl_unpack(self, &cti_handler_device_open__descriptor, o->request,
+			       o->request_len)
+		  : NULL;
 	CtiDeviceCloseDeviceReq req = CTI_DEVICE_CLOSE_DEVICE_REQ__INIT;
 
 	req.async_response = ++d->last_id;
@@ -24,8 +27,6 @@ void ctim_device_send_close(struct sdl_process *self, uint8_t node, const struct
 	req.has_application_failed = true;
 	req.application_failed = failed;
 	sdl_send(self, ctim_device_registrar(node), SIG_CtiDeviceCloseDeviceReq, &req);
-	if (asked)
-		cti_handler_device_open__free_unpacked(asked, NULL);
 }
 
 /* The device is nowhere any more: what was asked there fails, its calls end, and openers are told.
@@ -68,12 +69,6 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 	ctim_device_tell_out_of_service(self);
 }
 
-OutOfServiceCause ctim_device_cause_of_failure(const struct device *d)
-{
-	return ctim_device_member_in_service(d) ? OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE
-						: OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE;
-}
-
 /* ---- from its openers ----------------------------------------------------------------------- */
 
 /* What only this opener has at the CallManager ends there; others stay. */
@@ -91,29 +86,21 @@ static void withdraw(struct sdl_process *self, const struct opener *o)
 
 /* APF-03: when the last one goes, by whatever way, its unterminated calls are for the CallManager
  * to redirect; while others stay, only its media end. */
-static int part(struct sdl_process *self, struct opener *o)
+static int part(struct sdl_process *self, struct opener *o, const CtiHandlerDeviceRelease *release)
 {
 	struct device *d = sdl_data(self);
 	bool last = o == d->openers && !o->next;
+	bool taken = release && release->has_reason;
 
-	if (!last)
-		withdraw(self, o);
-	ctim_device_remove_opener(d, o);
-	return last ? ctim_device_retire(self) : ctim_device_arrive(self);
-}
-
-/* USR-04: the opener may have the device no longer. One whose own question to the database is not
- * answered yet gets that answer, which is newer. */
-static int taken_away(struct sdl_process *self, struct opener *o, uint32_t reason)
-{
-	struct device *d = sdl_data(self);
-	bool last = o == d->openers && !o->next;
-
-	if (o->state == OPENER_LOOKUP)
+	/* USR-04. An opener that still waits for the database gets that response, which is newer. */
+	if (taken && o->state == OPENER_LOOKUP)
 		return sdl_state(self);
 	if (!last)
 		withdraw(self, o);
-	ctim_device_tell_closed(self, o, reason);
+	if (taken)
+		ctim_device_tell_closed(self, o, release->reason);
+	else
+		ctim_device_remove_opener(d, o);
 	return last ? ctim_device_retire(self) : ctim_device_arrive(self);
 }
 
@@ -124,7 +111,7 @@ int ctim_device_on_release(struct sdl_process *self, const struct sdl_signal *si
 
 	if (!o || (release->has_device_handle && release->device_handle != o->handle))
 		return sdl_state(self);
-	return release->has_reason ? taken_away(self, o, release->reason) : part(self, o);
+	return part(self, o, release);
 }
 
 int ctim_device_on_close(struct sdl_process *self, const struct sdl_signal *sig)
@@ -140,7 +127,7 @@ int ctim_device_on_close(struct sdl_process *self, const struct sdl_signal *sig)
 		   { "SeqNumber", ctim_decimal(req->seq).text },
 		   { "DeviceId", ctim_handle_text(o->handle).text },
 		   { "CTIconnectionId", ctim_decimal(o->provider_id).text }, { "Reason", "0" });
-	return sdl_mutant(self, MUTANT_NEVER_CLOSED) ? sdl_state(self) : part(self, o);
+	return sdl_mutant(self, MUTANT_NEVER_CLOSED) ? sdl_state(self) : part(self, o, NULL);
 }
 
 /* CMF-11: nobody takes it. Who has just asked for it, and is not admitted yet, has it tried anew. */

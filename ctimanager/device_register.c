@@ -77,9 +77,7 @@ int ctim_device_on_register(struct sdl_process *self, const struct sdl_signal *s
 
 	if (!o || o->state != OPENER_OPEN)
 		return sdl_state(self);
-	c = calloc(1, sizeof(*c) + req->n_codec * sizeof(c->codec[0]));
-	if (!c)
-		abort();
+	c = checked_calloc(1, sizeof(*c) + req->n_codec * sizeof(c->codec[0]));
 	c->request = *req;
 	c->request.codec = c->codec;
 	for (size_t i = 0; i < req->n_codec; i++)

@@ -70,12 +70,6 @@ void ctim_device_leave_line(struct sdl_process *self, const struct line_user *u)
 	}
 }
 
-void ctim_device_close_line(struct sdl_process *self, struct opener *o, struct line_user *u)
-{
-	ctim_device_leave_line(self, u);
-	ctim_device_remove_line_user(sdl_data(self), o, u);
-}
-
 static void refuse_line(struct sdl_process *self, const struct opener *o, const LineOpen *req,
 			uint32_t result)
 {
@@ -148,7 +142,8 @@ int ctim_device_on_line_close(struct sdl_process *self, const struct sdl_signal 
 		   { "DirNum", u->line->dn }, { "Partition", u->line->partition },
 		   { "DeviceName", ((const struct device *)sdl_data(self))->name },
 		   { "CTIconnectionId", ctim_decimal(o->provider_id).text }, { "Reason", "0" });
-	ctim_device_close_line(self, o, u);
+	ctim_device_leave_line(self, u);
+	ctim_device_remove_line_user(sdl_data(self), o, u);
 	ctim_device_respond(self, o, req->seq, CTIERR_SUCCESS);
 	return ctim_device_arrive(self); /* it may have waited for that line */
 }
