@@ -1,6 +1,8 @@
 /* The census of a CTIManager's devices against the applications and the running CallManagers. */
 #include "sim/watch/census.h"
 
+#include <string.h>
+
 #include "ctimanager/device.h"
 #include "ctimanager/process.h"
 #include "sim/watch/watch_app_private.h"
@@ -8,6 +10,15 @@
 static bool callmanager_runs(const struct census *c, uint8_t node)
 {
 	return watch_ran(c->watch, node, SDL_APP_CALLMANAGER, INT64_MAX);
+}
+
+/* Traces and `rehome why` show this label. */
+static bool is_link_to(const struct sdl_process *link, uint8_t node)
+{
+	char label[8];
+
+	snprintf(label, sizeof(label), "CM %u", node);
+	return link && !strcmp(sdl_process_label(link), label);
 }
 
 static void check_registration(struct census *c, const struct watch_app *a,
@@ -61,7 +72,8 @@ static void check_device(struct census *c, const struct sim_program *p, struct s
 	const struct device *d = sdl_data(process);
 	int state = sdl_state(process);
 	bool settled = state == (d->node ? IN_SERVICE : WAITING) && d->openers && !d->pending &&
-		       !d->calls && !d->vacating && (!d->node || (!d->target && !d->candidate));
+		       !d->calls && !d->vacating && !d->candidate &&
+		       (!d->node || (!d->target && !d->last_error));
 
 	census_expect(c, WATCH_REST_OPENS, settled, "%s: %s is %s and has not settled", p->name,
 		      d->name, sdl_process_type(process)->states[state].name);
@@ -71,7 +83,9 @@ static void check_device(struct census *c, const struct sim_program *p, struct s
 		      "%s: %s is not registered where it is believed to be", p->name, d->name);
 	for (const struct member *m = d->members; m < d->members + d->members_n; m++)
 		census_expect(c, WATCH_REST_OPENS,
-			      m->in_service == callmanager_runs(c, m->node) && m->turn == TURN_NONE,
+			      m->in_service == callmanager_runs(c, m->node) &&
+				      m->turn == TURN_NONE && (m->met || !m->in_service) &&
+				      is_link_to(census_find(c, m->link), m->node),
 			      "%s: %s has a wrong state or a turn for node %u", p->name, d->name,
 			      m->node);
 	for (const struct line *l = d->lines; l; l = l->next)

@@ -23,8 +23,8 @@ struct device {
 	enum cause cause, told[APPS];
 	struct probe_order group;  /* as it was when the device last moved (USR-07) */
 	unsigned at, target, lost; /* nodes, or PROBE_NONE */
-	unsigned refused;	   /* members, as bits */
-	bool backlog;
+	unsigned refused, newer;   /* members, as bits; newer: it came up after that was read */
+	bool stale, backlog;
 };
 
 struct devices {
@@ -33,7 +33,8 @@ struct devices {
 	unsigned n, window, ranks;
 	unsigned cut, full; /* nodes, as bits */
 	bool crowded, extended;
-	bool stalled; /* CallManagers are frozen, so only the applications' events are known */
+	bool administered; /* it is not known which devices are stale */
+	bool stalled;	   /* CallManagers are frozen, so only the applications' events are known */
 };
 
 #define EACH_OPEN(m, d)                                                                            \
@@ -112,11 +113,17 @@ static void expect_open(struct devices *m, const struct device *d, unsigned node
 	expect_at(m, node, "OpenD*: %s %c %s %s", d->name,
 		  d->kind == SIM_PHONE ? '?' : "123-"[d->lost],
 		  first && d->kind == SIM_PORT ? passive : "-",
-		  lines ? (d->kind == SIM_PORT ? "" : "pt") : "-");
+		  lines ? (d->kind == SIM_PORT ? "5??? " : "5??? pt") : "- -");
+	if (first && !lines)
+		probe_expect(m->p, "maybe *OpenLine*: %u??", d->dn / 100);
 }
 
 static void read_group(struct devices *m, struct device *d)
 {
+	if (d->stale && !m->administered && d->kind != SIM_PHONE)
+		probe_expect(m->p, "*DbDeviceReq*: %s", d->name);
+	d->newer = d->stale ? 0 : d->newer;
+	d->stale = false;
 	d->group = m->p->groups[d->pool];
 	d->refused &= members(d);
 	d->lost = reachable(m, d) >> d->lost & 1 ? PROBE_NONE : d->lost;
@@ -125,6 +132,7 @@ static void read_group(struct devices *m, struct device *d)
 static void leave(struct devices *m, struct device *d, enum cause cause)
 {
 	d->at = d->target = PROBE_NONE;
+	d->stale |= cause == UNREGISTERED;
 	tell(m, d, cause);
 	read_group(m, d);
 	if (!reachable(m, d))
@@ -184,8 +192,6 @@ static void follow_phone(struct devices *m, struct device *d)
 /* CMF-07, CMF-08, CMF-10 */
 static void settle(struct devices *m, struct device *d)
 {
-	if (d->at == PROBE_NONE)
-		read_group(m, d);
 	if (d->kind == SIM_PHONE)
 		follow_phone(m, d);
 	else if (d->at == PROBE_NONE)
@@ -222,6 +228,7 @@ static void link_changed(struct devices *m, unsigned node)
 		d->backlog = before[d - m->all] >= m->window;
 		d->refused &= ~(1u << node);
 		if (reachable(m, d) >> node & 1) {
+			d->newer |= 1u << node;
 			d->lost = d->lost == node ? PROBE_NONE : d->lost;
 			if (d->kind == SIM_PHONE)
 				expect_open(m, d, node, true);
@@ -237,6 +244,8 @@ static void check(struct devices *m, unsigned ms)
 {
 	EACH_OPEN (m, d)
 		settle(m, d);
+	if (m->administered)
+		probe_expect(m->p, "maybe *DaCheck*|maybe *DbDeviceReq*");
 	probe_check(m->p, WATCH_DEVICE_MOVES, ms);
 }
 
@@ -246,9 +255,10 @@ static void open_device(struct devices *m, struct device *d, unsigned app)
 {
 	const bool was_passive = is_passive(m, d), first = !d->openers;
 
+	probe_expect(m->p, "*DbDeviceReq*: %s|maybe *OpenLine*", d->name);
 	if (first) {
 		d->at = d->target = d->lost = PROBE_NONE;
-		d->refused = d->cause = d->backlog = 0;
+		d->refused = d->newer = d->cause = d->stale = d->backlog = 0;
 		d->rank = ++m->ranks;
 		read_group(m, d);
 	}
@@ -288,9 +298,25 @@ static void compete(struct devices *m, struct device *d)
 {
 	probe_do(m->p, "b", "open", "%s||static", d->name);
 	expect_open(m, d, d->at, false);
-	probe_expect(m->p, "%s*OpenFailure*: %s", m->extended ? "*OwnerCheck*: true|" : "",
-		     d->name);
+	probe_expect(m->p, "*DbDeviceReq*|%s*OpenFailure*: %s",
+		     m->extended ? "*OwnerCheck*: true|" : "", d->name);
 }
+
+/* CMF-19. A device without a CallManager reads its new group at once. */
+static void regroup(struct devices *m)
+{
+	probe_regroup(m->p, 1);
+	EACH_OPEN (m, d) {
+		if (d->newer >> d->at & 1 && !d->stale && d->kind != SIM_PHONE && !m->administered)
+			expect_at(m, d->at, "DaCheck*: %s", d->name);
+		d->stale = true;
+		if (d->at == PROBE_NONE)
+			read_group(m, d);
+	}
+}
+
+#define administer(m, ...)                                                                         \
+	(probe_do((m)->p, "", "administer", __VA_ARGS__), (m)->administered = true)
 
 /* A node that starts with a limit of one device is full, if its own phone registers first. */
 static void toggle(struct devices *m, unsigned node)
@@ -301,8 +327,7 @@ static void toggle(struct devices *m, unsigned node)
 		return;
 	if (starts ? m->crowded && probe_roll(m->p, 2) : m->full >> node & 1) {
 		m->full ^= 1u << node;
-		probe_do(m->p, "", "administer", starts ? "add " LIMIT " 1" : "remove " LIMIT,
-			 node + 1);
+		administer(m, starts ? "add " LIMIT " 1" : "remove " LIMIT, node + 1);
 	}
 	probe_toggle(m->p, node);
 	if (m->full >> node & 1) {
@@ -361,7 +386,7 @@ static void reset(struct devices *m, struct device *d)
 	const bool removes = d->lines == 2 && !probe_roll(m->p, 3);
 
 	if (removes)
-		probe_do(m->p, "", "administer", "remove line %s %u", d->name, d->lines--);
+		administer(m, "remove line %s %u", d->name, d->lines--);
 	else
 		probe_do(m->p, "", "reset", "%s", d->name);
 	for (unsigned i = 0; i < APPS && removes; i++)
@@ -384,8 +409,8 @@ static void change(struct devices *m)
 		(d->openers >> app & 1 ? close_device : open_device)(m, d, app);
 	} else if (what == 15 && idle && d->kind == SIM_PORT && d->openers == A) {
 		compete(m, d);
-	} else if (what == 2) {
-		probe_regroup(p, 1);
+	} else if (what == 2 || what == 14) {
+		regroup(m);
 	} else if (what < 5 && idle) {
 		reset(m, d);
 	} else if (what < 8 && idle && !m->busy && d->kind == SIM_PORT && d->openers & A) {
@@ -437,9 +462,8 @@ static void write_cluster(struct devices *m, FILE *f)
 	write_devices(m, SIM_PORT, "route_points", f);
 	write_devices(m, SIM_ROUTE_POINT, "users", f);
 	for (struct plan_app *a = plan->apps; plan->apps_n < APPS; a++, plan->apps_n++) {
-		*a = (struct plan_app){ .managers = { "ccm1" },
-					.managers_n = 1,
-					.heartbeat_s = 60 };
+		*a = (struct plan_app){ .managers = { "ccm1" }, .managers_n = 1 };
+		a->heartbeat_s = 60;
 		a->name[0] = a->user[0] = *apps[plan->apps_n];
 		a->extended = m->extended && plan->apps_n;
 		fprintf(f,
@@ -470,7 +494,10 @@ void probe_device(struct probe *p, FILE *topology)
 			"watch LineClosed@CtiApplication device reason|"
 			"watch DeviceServiceChanged@CtiProvider device|always *Changed*: SEP*|"
 			"watch CtiDeviceOpenDeviceReq@CTIRegistrar device.name lost_node passive "
-			"line.1.partition|watch CtiLineCloseLineReq|"
+			"line.1.dn line.1.partition|watch CtiLineCloseLineReq|"
+			"watch CtiLineOpenLineReq dn|always *OpenLine*: 5[67]??|"
+			"watch CtiDbDeviceReq device|always *DbDeviceReq*: SEP*|watch "
+			"DaCheckDeviceInd name|"
 			"watch CtiDeviceCloseDeviceReq@CTIRegistrar device application_failed|"
 			"watch CtiDeviceRehomeReq@CTIRegistrar device target_node cancel|"
 			"watch CtiDeviceCloseDeviceRes|watch CtiPortPassiveNotify passive|"
