@@ -72,9 +72,10 @@ bool watch_census(const struct watch *w, enum watch_rule *rule, char *why, size_
 		if (is_running(w, &p[i], SDL_APP_CALLMANAGER) ||
 		    is_running(w, &p[i], SDL_APP_CTIMANAGER) || is_running(w, &p[i], SDL_APP_CTI))
 			sdl_program_each(sim_host_running(w->host, &p[i]), collect, &c);
-	if (w->asked_n)
-		census_expect(&c, WATCH_REST_ANSWERS, false, "node %u has not responded to %s",
-			      w->asked->node, signal_def(w->asked->signal)->name);
+	for (size_t i = 0; i < w->asked_n; i++)
+		census_expect(&c, WATCH_REST_ANSWERS, !w->asked[i].due,
+			      "node %u has not responded to %s", w->asked[i].node,
+			      signal_def(w->asked[i].signal)->name);
 	for (size_t i = 0; i < n && !c.failed; i++) {
 		if (is_running(w, &p[i], SDL_APP_CTIMANAGER))
 			census_ctimanager(&c, &p[i]);

@@ -410,6 +410,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	common_entry(w, e);
 	watch_life_entry(w, e);
 	watch_timeout_entry(w, e);
+	watch_signal_entry(w, e);
 	if (w->proof)
 		watch_proof_entry(w, e);
 	watch_request_entry(w, e);
@@ -421,7 +422,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 		watch_call_entry(w, e);
 		watch_hunt_entry(w, e);
 		watch_media_entry(w, e);
-		watch_answer_entry(w, e);
+		if (w->strict)
+			watch_answer_entry(w, e);
 		watch_overload_entry(w, e);
 	}
 	if (e->app == SDL_APP_CALLMANAGER)

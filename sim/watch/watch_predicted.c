@@ -59,6 +59,8 @@ static void judge(struct watch *w, enum watch_rule rule, const char *item)
 		add(&p->always, "%s", item + 7);
 	else if (!strcmp(item, "watch only"))
 		p->only_watched = true;
+	else if (!strcmp(item, "watch nothing"))
+		p->watched.n = 0;
 	else if (!strncmp(item, "watch ", 6))
 		add(&p->watched, "%s", item + 6);
 	else if (!strncmp(item, "saw ", 4))

@@ -114,11 +114,13 @@ struct watch {
 	struct watch_calls *calls;
 	struct watch_lives *lives;
 	struct watch_requests *requests;
-	struct watch_asked { /* a request that a CallManager has not yet responded to */
+	struct watch_asked { /* a request without a response so far, or an open device */
 		uint8_t node;
 		struct sdl_pid asker;
 		uint16_t signal;
 		int64_t id;
+		char device[SIM_NAME_SIZE];
+		bool due, opens, closes, registered;
 	} * asked;
 	size_t asked_n;
 	bool unlinked[SDL_NODES_MAX + 1][SDL_NODES_MAX + 1]; /* by CallManager, then CTIManager */
@@ -221,7 +223,8 @@ void watch_predicted_entry(struct watch *w, const struct sdl_record_entry *e);
 /* watch_overload.c: entries of CallManagers. */
 void watch_overload_entry(struct watch *w, const struct sdl_record_entry *e);
 
-/* watch_timeout.c: entries of all programs. */
+/* watch_signal.c, watch_timeout.c: entries of all programs. */
+void watch_signal_entry(struct watch *w, const struct sdl_record_entry *e);
 void watch_timeout_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* census.c: compares what the programs hold at rest. Returns as watch_app_rests() does. */

@@ -132,7 +132,8 @@ START_TEST(the_first_seeds_check_the_state_of_all_programs_and_call_the_open_lin
 	static const enum watch_rule rules[] = { WATCH_TRUE_CAUSE,    WATCH_EVENT_NAMES,
 						 WATCH_PROVIDER_LOST, WATCH_HEARTBEATS,
 						 WATCH_REST_OPENS,    WATCH_REST_SETTINGS,
-						 WATCH_PROOF_OFFERED, WATCH_PROOF_MEDIA };
+						 WATCH_PROOF_OFFERED, WATCH_PROOF_MEDIA,
+						 WATCH_SIGNAL_FIELDS, WATCH_SIGNAL_ASKED };
 
 	for (uint64_t seed = 1; seed <= 10; seed++) {
 		struct trial t = { .plan = &plan, .coverage = &coverage };

@@ -60,6 +60,11 @@ static const struct omission {
 	{ PLAN_REGISTRATION, WATCH_BEST_SERVES, "start_outside" },
 	{ PLAN_REGISTRATION, WATCH_TAKES_OVER, "freeze" },
 	{ PLAN_REGISTRATION, WATCH_PHONE_CALLED, "call" },
+	{ PLAN_PROVIDER, WATCH_FAILS_OVER, "kill" },
+	{ PLAN_PROVIDER, WATCH_PROVIDER_OPENS, "provider_open" },
+	{ PLAN_PROVIDER, WATCH_PROVIDER_ENDS, "leave_group" },
+	{ PLAN_PROVIDER, WATCH_PROVIDER_REOPENS, "drop_link" },
+	{ PLAN_PROVIDER, WATCH_OWNER_CHANGES, "register" },
 	{ PLAN_HUNTING, WATCH_HUNT_ORDER, "answer" },
 	{ PLAN_HUNTING, WATCH_HUNT_ENDS, "call" },
 };
@@ -70,6 +75,7 @@ static struct plan_step *find_action(const struct omission *o)
 	for (struct plan_step *s = plan.steps; s + 1 < plan.steps + plan.steps_n; s++)
 		if (!strcmp(s->verb->name, o->verb) &&
 		    !strcmp(s[1].args[0], watch_rule_def(o->rule)->name) &&
+		    strncmp(s[1].args[1], "maybe ", 6) != 0 &&
 		    strcmp(s[1].args[1], "nothing else") != 0)
 			return s;
 	return NULL;
