@@ -55,7 +55,7 @@ static const struct omission {
 	{ PLAN_ROUTING, WATCH_TRUNK_STATUS, "start" },
 	{ PLAN_ROUTING, WATCH_TRUNK_CALLED, "call" },
 	{ PLAN_ROUTING, WATCH_ROUTED, "call" },
-	{ PLAN_TRUNK_CALLS, WATCH_TRUNK_CALLED, "send_invite" },
+	{ PLAN_TRUNK_CALLS, WATCH_TRUNK_IN_CALL, "send_invite" },
 	{ PLAN_REGISTRATION, WATCH_BINDING_ENDS, "heal" },
 	{ PLAN_REGISTRATION, WATCH_BEST_SERVES, "start_outside" },
 	{ PLAN_REGISTRATION, WATCH_TAKES_OVER, "freeze" },

@@ -48,7 +48,7 @@ static const struct scene {
 	struct row rows[6];
 } scenes[] = {
 	/* This one is played only once, at the start. */
-	{ WATCH_TRUNK_CALLED,
+	{ WATCH_TRUNK_IN_CALL,
 	  { { "$A call 3000;$A hangup;trunk1 call 00$a;inspect $T trunk1",
 	      TO_TRUNK "|*: Ended -|$A rings *|*Attempted=2|*InProgress=1" },
 	    { "$A answer;$A hold;inspect $T trunk1", "*Attempted=2|*InProgress=1|*Active=1" },
@@ -94,7 +94,7 @@ static const struct scene {
 	      "1. *: anonymous to 1800|2. *: anonymous to 1800|FarEnd gw1 *|FarEnd gw2 *" },
 	    { "test_call ccm$t|1091;wait 1000;inspect $T FarEnd",
 	      "1091 rings *|" TO_TRUNK " anonymous to 3002, *|*: Ended -" } } },
-	{ WATCH_TRUNK_CALLED,
+	{ WATCH_TRUNK_IN_CALL,
 	  { { "$A call 3000;trunk1 answer", TO_TRUNK "|*: 3000 CONNECTED $A *" },
 	    { "trunk1 send_invite 1?Replaces", "*: Ended -|*: Connected -" },
 	    { "trunk1 transfer 00$b;$B answer", "$B rings *" },
@@ -103,15 +103,15 @@ static const struct scene {
 	      "*: Ended 481|SIPCdpc trunk1 ended: " },
 	    { "wait 1000;inspect $T SIPCdpc", "" } } },
 	/* The replacement crosses the end of the call. */
-	{ WATCH_TRUNK_CALLED,
+	{ WATCH_TRUNK_IN_CALL,
 	  { { "$A call 3000;trunk1 answer;freeze $T;$A hangup", TO_TRUNK },
 	    { "trunk1 send_invite 1?Replaces;thaw $T||true;wait 1000",
 	      "*: Ended *|*: Ended *" } } },
-	{ WATCH_TRUNK_CALLED,
+	{ WATCH_TRUNK_IN_CALL,
 	  { { "$A call 3000;trunk1 answer;trunk1 blind_transfer 1900;$A hangup",
 	      TO_TRUNK "|2. ccm$a gateway *: $A to 1900|*: Ended -" } } },
 	/* A call outlives its trunk, and keeps the SIP port open. */
-	{ WATCH_TRUNK_CALLED,
+	{ WATCH_TRUNK_IN_CALL,
 	  { { "$A call 3000;trunk1 answer;set_group g2|ccm$u",
 	      TO_TRUNK "|ccm$t SIPStopped trunk1|ccm$t SIPStopped trunk2|ccm$u SIPStarted trunk1" },
 	    { "$A hangup;inspect $T SIPRegistrar", "*: Ended -|SIPRegistrar * closed: *" },
