@@ -363,25 +363,21 @@ static void watch_members(struct sdl_process *self)
 	}
 }
 
-static void forget_interest(struct device *d)
-{
-	for (uint8_t i = 0; i < d->members_n; i++)
-		d->members[i].interest = false;
-}
-
 /* Members that are not in the group any more are not listened to any longer. */
 static void adopt(struct sdl_process *self, const DeviceConfig *config)
 {
 	struct device *d = sdl_data(self);
 	struct member old[GROUP_MAX];
 	uint8_t old_n = d->members_n;
+	bool changed = false;
 
 	memcpy(old, d->members, sizeof(old));
 	ctim_device_adopt(d, config);
 	/* CallManagers that know of the interest in a phone hear of its new group. */
 	for (uint8_t i = 0; i < d->members_n; i++)
-		if (d->members_n != old_n || d->members[i].node != old[i].node)
-			forget_interest(d);
+		changed |= d->members_n != old_n || d->members[i].node != old[i].node;
+	for (uint8_t i = 0; i < d->members_n && changed; i++)
+		d->members[i].interest = false;
 	for (uint8_t i = 0; i < old_n; i++) {
 		if (ctim_device_member(d, old[i].node))
 			continue;

@@ -231,10 +231,8 @@ struct line_user *ctim_opener_line_of(const struct opener *o, const struct line 
 bool ctim_device_remove_line_user(struct device *d, struct opener *o, struct line_user *u);
 
 /* ---- calls ---------------------------------------------------------------------------------- */
-/* The handle of a call at the present CallManager, and what that calls those of handles: a new
- * array, to be freed. */
+/* The handle of a call at the present CallManager. */
 uint64_t ctim_device_call_handle(const struct device *d, uint32_t ci);
-uint32_t *ctim_device_ci_of(const uint64_t *handles, size_t n);
 struct call *ctim_device_call(const struct device *d, uint32_t ci);
 /* Takes over what a notify says of the call; makes it known if it is not. NULL: its line is not
  * open. While its opening is not granted, a notify is what is left of an earlier one: a call of

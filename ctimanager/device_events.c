@@ -12,12 +12,6 @@ static struct ctim_number connection_of(const struct opener *o)
 	return ctim_decimal(o->provider_id);
 }
 
-/* protobuf-c's texts are not const; the messages made here are only read. */
-static char *text_of(const char *text)
-{
-	return (char *)(uintptr_t)text;
-}
-
 static const char *kind_name(const struct device *d)
 {
 	switch (d->kind) {
@@ -42,7 +36,7 @@ void ctim_device_respond(struct sdl_process *self, const struct opener *o, uint3
 	res.seq = seq;
 	res.result = result;
 	if (result)
-		res.text = text_of(cti_error_text(result));
+		res.text = (char *)(uintptr_t)cti_error_text(result);
 	sdl_send(self, o->handler, SIG_Response, &res);
 }
 

@@ -274,11 +274,9 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
 	/* Members that sent us here are asked again, or we would wait for them forever. */
 	for (uint8_t i = 0; i < d->members_n; i++)
 		d->members[i].elsewhere = false;
-	if (m) {
-		m->refused = m->no_rehome = true;
-		m->full = error == CTIERR_RESOURCE_NOT_AVAILABLE;
-		ctim_device_end_turn(self, m);
-	}
+	m->refused = m->no_rehome = true;
+	m->full = error == CTIERR_RESOURCE_NOT_AVAILABLE;
+	ctim_device_end_turn(self, m);
 	sdl_info(self, "node %u refuses: %s", node, cti_error_name(error));
 	return ctim_device_seek(self);
 }
@@ -306,10 +304,8 @@ static int sent_elsewhere(struct sdl_process *self, uint8_t node, uint8_t other)
 		ctim_device_send_open(self, node, lead_opener(d), PENDING_OPEN);
 		return OPENING;
 	}
-	if (m) {
-		m->elsewhere = true;
-		ctim_device_end_turn(self, m);
-	}
+	m->elsewhere = true;
+	ctim_device_end_turn(self, m);
 	d->target = other;
 	return ctim_device_seek(self);
 }
@@ -321,8 +317,6 @@ static int on_phone_answer(struct sdl_process *self, uint8_t node,
 	struct member *m = ctim_device_member(d, node);
 
 	ctim_device_end_turn(self, m);
-	if (!m)
-		return sdl_state(self);
 	m->interest = res->result == CTIERR_SUCCESS;
 	m->refused = res->result != CTIERR_SUCCESS;
 	m->phone = m->interest && res->registered && res->has_device_pid ? res->device_pid : 0;
@@ -332,8 +326,6 @@ static int on_phone_answer(struct sdl_process *self, uint8_t node,
 	/* Its group is being asked for, and may be another one: what was said counts then. */
 	if (ctim_device_attached(self) || sdl_state(self) == LOOKING_UP)
 		return sdl_state(self);
-	if (m->phone)
-		return ctim_device_attach(self, node, m->phone);
 	return ctim_device_seek(self);
 }
 
@@ -466,6 +458,7 @@ int ctim_device_on_open_res(struct sdl_process *self, const struct sdl_signal *s
 	struct pending *p = ctim_device_pending(d, res->async_response);
 	struct pending asked;
 
+	/* A pending open is always at a member; see ctim_device_forget_opens(). */
 	if (!p || p->node != sig->from.node ||
 	    (p->kind != PENDING_OPEN && p->kind != PENDING_JOIN)) {
 		give_up_unasked(self, sig->from.node, res);

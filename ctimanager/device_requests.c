@@ -259,8 +259,9 @@ static void relay(struct sdl_process *self, const struct opener *o, const struct
 	if (req->base.descriptor == &call_with_others__descriptor) {
 		const CallWithOthers *others = sig->msg;
 
-		other_ci =
-			ctim_device_ci_of(others->other_call_handle, others->n_other_call_handle);
+		other_ci = checked_calloc(others->n_other_call_handle + 1, sizeof(*other_ci));
+		for (size_t i = 0; i < others->n_other_call_handle; i++)
+			other_ci[i] = (uint32_t)others->other_call_handle[i];
 		cm.others.n_other_ci = others->n_other_call_handle;
 		cm.others.other_ci = other_ci;
 	}
