@@ -133,6 +133,10 @@ static void add_register(struct plan_steps *s, const struct plan_app *a, const c
 	else
 		plan_add(s, SIM_ON_APP, a->name, "register", device, media[plan_roll(&s->dice, 4)],
 			 NULL);
+	if (plan_chance(&s->dice, 40)) { /* another change, before that one has its response */
+		plan_add(s, SIM_ON_APP, a->name, "register", device, NULL);
+		plan_wait(s, 0);
+	}
 }
 
 void plan_app_register(struct plan_steps *s)

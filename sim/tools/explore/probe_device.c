@@ -4,8 +4,6 @@
  * over, or CallManagers that can be full. */
 #include "sim/tools/explore/probe.h"
 
-#include <string.h>
-
 #define LINK  "ccm1:ctimanager|ccm%u:callmanager"
 #define LIMIT "parameter callmanager 'Maximum Number of Registered Devices' ccm%u"
 
@@ -183,10 +181,8 @@ static void follow_phone(struct devices *m, struct device *d)
 	d->at = reachable(m, d) >> node & 1 ? node : PROBE_NONE;
 	if (d->at != PROBE_NONE)
 		tell(m, d, NONE);
-	else if (reachable(m, d))
-		tell(m, d, d->cause ? d->cause : UNREGISTERED);
 	else
-		tell(m, d, NO_MEMBER);
+		tell(m, d, !reachable(m, d) ? NO_MEMBER : d->cause ? d->cause : UNREGISTERED);
 }
 
 /* CMF-07, CMF-08, CMF-10 */
@@ -302,7 +298,7 @@ static void compete(struct devices *m, struct device *d)
 		     m->extended ? "*OwnerCheck*: true|" : "", d->name);
 }
 
-/* CMF-19. A device without a CallManager reads its new group at once. */
+/* USR-07. A device without a CallManager reads its new group at once. */
 static void regroup(struct devices *m)
 {
 	probe_regroup(m->p, 1);
@@ -337,6 +333,15 @@ static void toggle(struct devices *m, unsigned node)
 	}
 	link_changed(m, node);
 	m->p->wait_ms = starts ? 2000 : 0;
+}
+
+/* A slow link changes no event, although a phone's new CallManager may report it first (CMF-15). */
+static void toggle_slowly(struct devices *m, unsigned node, unsigned slow)
+{
+	probe_do(m->p, "", "slow", LINK "|200ms", slow + 1);
+	toggle(m, node);
+	m->p->wait_ms += 8000;
+	probe_do(m->p, "", "slow", LINK "|0", slow + 1);
 }
 
 /* The registrations of a node that is cut off would compete with new ones for a while (CMF-17). */
@@ -405,7 +410,8 @@ static void change(struct devices *m)
 	const unsigned node = probe_roll(p, PROBE_NODES);
 	const bool idle = d->openers && d->at != PROBE_NONE && d->kind != SIM_PHONE && d != m->busy;
 
-	if ((what < 2 || !d->openers) && d != m->busy) {
+	if ((what < 2 || !d->openers || (m->ranks < m->n && !(d->openers >> app & 1))) &&
+	    d != m->busy) {
 		(d->openers >> app & 1 ? close_device : open_device)(m, d, app);
 	} else if (what == 15 && idle && d->kind == SIM_PORT && d->openers == A) {
 		compete(m, d);
@@ -420,6 +426,8 @@ static void change(struct devices *m)
 		stall(m, d);
 	} else if (what == 10 && p->up >> node & 1) {
 		toggle_cut(m, node);
+	} else if (what > 11 && what < 14 && !m->crowded && !m->busy && !m->cut) {
+		toggle_slowly(m, node, probe_running_node(p));
 	} else {
 		toggle(m, node);
 	}
@@ -428,16 +436,6 @@ static void change(struct devices *m)
 }
 
 /* ---- the cluster ---------------------------------------------------------------------------- */
-
-static const struct device devices[DEVICES] = {
-	{ .name = "P1", .kind = SIM_PORT, .pool = 1, .dn = 5100, .lines = 2 },
-	{ .name = "P2", .kind = SIM_PORT, .pool = 0, .dn = 5200, .lines = 2 },
-	{ .name = "P3", .kind = SIM_PORT, .pool = 1, .dn = 5300, .lines = 1 },
-	{ .name = "R1", .kind = SIM_ROUTE_POINT, .pool = 1, .dn = 5400, .lines = 2 },
-	{ .name = "R2", .kind = SIM_ROUTE_POINT, .pool = 0, .dn = 5500, .lines = 2 },
-	{ .name = "SEP000000000001", .kind = SIM_PHONE, .dn = 5600, .lines = 2 },
-	{ .name = "SEP000000000002", .kind = SIM_PHONE, .dn = 5700, .lines = 1 },
-};
 
 static void write_devices(struct devices *m, enum sim_kind kind, const char *then, FILE *f)
 {
@@ -480,39 +478,53 @@ static void write_cluster(struct devices *m, FILE *f)
 
 void probe_device(struct probe *p, FILE *topology)
 {
-	struct devices m = { .p = p, .window = 1 + probe_roll(p, 3) };
+	struct devices
+		m = { .p = p,
+		      .all = {
+			      { .name = "P1", .kind = SIM_PORT, .pool = 1, .dn = 5100, .lines = 2 },
+			      { .name = "P2", .kind = SIM_PORT, .pool = 0, .dn = 5200, .lines = 2 },
+			      { .name = "P3", .kind = SIM_PORT, .pool = 1, .dn = 5300, .lines = 1 },
+			      { .name = "R1",
+				.kind = SIM_ROUTE_POINT,
+				.pool = 1,
+				.dn = 5400,
+				.lines = 2 },
+			      { .name = "R2",
+				.kind = SIM_ROUTE_POINT,
+				.pool = 0,
+				.dn = 5500,
+				.lines = 2 },
+			      { .name = "SEP000000000001",
+				.kind = SIM_PHONE,
+				.dn = 5600,
+				.lines = 2 },
+			      { .name = "SEP000000000002",
+				.kind = SIM_PHONE,
+				.dn = 5700,
+				.lines = 1 },
+		      } };
 
+	m.window = 1 + probe_roll(p, 3);
 	m.crowded = !probe_roll(p, 3);
 	m.extended = probe_roll(p, 2);
 	m.n = m.crowded ? DEVICES - 2 : DEVICES;
-	memcpy(m.all, devices, sizeof(devices));
 	m.all[4].lines = probe_roll(p, 4) ? 2 : COMBINED_MAX + probe_roll(p, 2);
 	write_cluster(&m, topology);
-	probe_expect(p, "watch only|watch DeviceInService@CtiApplication device node ip|"
-			"watch DeviceOutOfService@CtiApplication device cause|"
-			"watch DeviceClosed@CtiApplication device reason|"
-			"watch LineClosed@CtiApplication device reason|"
-			"watch DeviceServiceChanged@CtiProvider device|always *Changed*: SEP*|"
-			"watch CtiDeviceOpenDeviceReq@CTIRegistrar device.name lost_node passive "
-			"line.1.dn line.1.partition|watch CtiLineCloseLineReq|"
-			"watch CtiLineOpenLineReq dn|always *OpenLine*: 5[67]??|"
-			"watch CtiDbDeviceReq device|always *DbDeviceReq*: SEP*|watch "
-			"DaCheckDeviceInd name|"
-			"watch CtiDeviceCloseDeviceReq@CTIRegistrar device application_failed|"
-			"watch CtiDeviceRehomeReq@CTIRegistrar device target_node cancel|"
-			"watch CtiDeviceCloseDeviceRes|watch CtiPortPassiveNotify passive|"
-			"watch CtiOwnerCheckRes@CTIDeviceLineMgr registered|"
-			"watch CtiDeviceOpenFailure DeviceName");
+	probe_expect(p,
+		     "watch only|watch DeviceInService@CtiApplication device node ip|"
+		     "watch DeviceOutOfService@CtiApplication device cause|"
+		     "watch DeviceClosed@CtiApplication device reason|watch CtiLineOpenLineReq dn|"
+		     "watch LineClosed@CtiApplication device reason|watch CtiDbDeviceReq device|"
+		     "watch DeviceServiceChanged@CtiProvider device|watch CtiLineCloseLineReq|"
+		     "watch CtiDeviceOpenDeviceReq@CTIRegistrar device.name lost_node passive "
+		     "line.1.dn line.1.partition|watch DaCheckDeviceInd name|"
+		     "watch CtiDeviceCloseDeviceReq@CTIRegistrar device application_failed|"
+		     "watch CtiDeviceRehomeReq@CTIRegistrar device target_node cancel|"
+		     "watch CtiDeviceCloseDeviceRes|watch CtiPortPassiveNotify passive|"
+		     "watch CtiOwnerCheckRes@CTIDeviceLineMgr registered|always *Changed*: SEP*|"
+		     "watch CtiDeviceOpenFailure DeviceName|always *OpenLine*: 5[67]??|"
+		     "always *DbDeviceReq*: SEP*");
 	check(&m, 200);
-	for (unsigned i = 0; i < 2 * m.n; i++) {
-		struct device *d = &m.all[probe_roll(p, m.n)];
-		const unsigned app = !probe_roll(p, 3);
-
-		if (!(d->openers >> app & 1)) {
-			open_device(&m, d, app);
-			check(&m, 20);
-		}
-	}
 	for (unsigned age = 0; p->steps.d->plan->steps_n < PLAN_STEPS_MAX - 130;) {
 		age = m.busy ? age + 1 : 0;
 		if (age > 2 + probe_roll(p, 8)) { /* before T301 expires */
