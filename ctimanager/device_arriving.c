@@ -147,7 +147,6 @@ static int line_refused(struct sdl_process *self, struct line *l, uint32_t error
 	struct opener *o, *next;
 	uint8_t node = d->node;
 
-	l->state = LINE_CLOSED;
 	if (ctim_device_in_service(self) || ctim_device_is_phone(d)) {
 		DL_FOREACH_SAFE (d->openers, o, next) {
 			struct line_user *u = ctim_opener_line_of(o, l);
