@@ -155,14 +155,8 @@ static int seek_phone(struct sdl_process *self)
 		return OPENING;
 	if (!ctim_device_member_in_service(d))
 		return ctim_device_wait(self, OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE);
-	if (!asking && d->last_error) {
-		bool all = true;
-
-		for (uint8_t i = 0; i < d->members_n; i++)
-			all &= !d->members[i].in_service || d->members[i].refused;
-		if (all)
-			return ctim_device_give_up(self);
-	}
+	if (!asking && !ctim_device_best_member(d))
+		return ctim_device_give_up(self);
 	return ctim_device_wait(self,
 				d->cause ? d->cause : OUT_OF_SERVICE_CAUSE__DEVICE_UNREGISTERED);
 }
