@@ -24,6 +24,8 @@ static const struct contract {
 	{ SIG_CtiDeviceUnregisterNotify, CM_CTI_STATION_D, "target_node", SET, "cause", "REHOME*" },
 	{ SIG_CtiDeviceRehomeReq, 0, "device", ANY, NULL, NULL },
 	{ SIG_CtiDeviceRehomeReq, 0, "target_node", SET, NULL, NULL },
+	{ SIG_CtiLineCloseLineReq, 0, "async_response", SET, NULL, NULL },
+	{ SIG_CtiLineCloseLineReq, 0, "dn", ANY, NULL, NULL },
 	{ SIG_CtiOwnerCheckReq, 0, "device", ANY, NULL, NULL },
 	{ SIG_CtiOwnerCheckRes, 0, "owner_node", SET, NULL, NULL },
 	{ SIG_CcCtiInit, 0, "generation", SET, NULL, NULL },
