@@ -65,6 +65,10 @@ static const struct omission {
 	{ PLAN_PROVIDER, WATCH_PROVIDER_ENDS, "leave_group" },
 	{ PLAN_PROVIDER, WATCH_PROVIDER_REOPENS, "drop_link" },
 	{ PLAN_PROVIDER, WATCH_OWNER_CHANGES, "register" },
+	{ PLAN_POWER, WATCH_STARTS, "start_outside" },
+	{ PLAN_POWER, WATCH_CODE_YELLOW, "relieve" },
+	{ PLAN_REPLICATION, WATCH_REPLICATED, "call" },
+	{ PLAN_WAN, WATCH_WAN_FOLLOWS, "call" },
 	{ PLAN_HUNTING, WATCH_HUNT_ORDER, "answer" },
 	{ PLAN_HUNTING, WATCH_HUNT_ENDS, "call" },
 };
@@ -86,7 +90,8 @@ static struct watch_breach omit(const struct omission *o)
 	struct plan_step *action = NULL;
 
 	for (uint64_t seed = 0; !action; action = find_action(o)) {
-		ck_assert_uint_lt(seed, 2000);
+		ck_assert_msg(seed < 2000, "no seed has %s before %s", o->verb,
+			      watch_rule_def(o->rule)->name);
 		draw_next(&seed, o->model);
 	}
 	action[1].after_ns += action->after_ns;

@@ -19,7 +19,7 @@ static bool stop(struct probe *p, unsigned n, bool off)
 	const bool cut = probe_roll(p, 2), healed = cut && probe_roll(p, 2);
 
 	probe_do(p, "", "start_outside", "SEP000000002001|tcp");
-	probe_expect(p, "maybe phones SocketDown*");
+	probe_expect(p, "ccm%u responds 200*|maybe phones SocketDown*", n);
 	probe_check(p, WATCH_STARTS, 300);
 	probe_run(p, ";%s;ccm%u;outside", cut ? "cut" : "heal", n);
 	probe_run(p, ";%s;ccm%u", off ? "power_off" : "kill", n);
