@@ -56,6 +56,7 @@ static const struct omission {
 	{ PLAN_ROUTING, WATCH_TRUNK_CALLED, "call" },
 	{ PLAN_ROUTING, WATCH_ROUTED, "call" },
 	{ PLAN_TRUNK_CALLS, WATCH_TRUNK_IN_CALL, "send_invite" },
+	{ PLAN_REQUESTS, WATCH_REGISTERS, "send_sip" },
 	{ PLAN_REGISTRATION, WATCH_BINDING_ENDS, "heal" },
 	{ PLAN_REGISTRATION, WATCH_BEST_SERVES, "start_outside" },
 	{ PLAN_REGISTRATION, WATCH_TAKES_OVER, "freeze" },
