@@ -126,7 +126,7 @@ int sim_do_stray_requests(struct sim_call *call)
 
 	if (!p || p->app != SDL_APP_CTIMANAGER)
 		return sim_fail(call->err, SIM_USAGE, "%s is not a CTIManager", call->args[0]);
-	for (uint16_t n = 1; n < SIGNAL_COUNT; n++) {
+	for (uint16_t n = 1; signal_def(n); n++) {
 		max_align_t req[16]; /* room for any of them */
 
 		if (n == SIG_ProviderOpen || signal_def(n)->reach != REACH_CTI_REQ)

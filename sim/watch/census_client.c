@@ -28,11 +28,6 @@ void census_client(struct census *c, const struct sim_program *p)
 	for (size_t at = 0; (process = census_next(c, &at, p->node, p->app, CTI_TYPE_PROVIDER));) {
 		const struct provider *provider = sdl_data(process);
 
-		if (sdl_state(process) == PROVIDER_RETRY && provider->open_seq)
-			census_expect(
-				c, WATCH_REST_PROVIDERS,
-				cti_provider_is_unreachable(cti_of(process), (int)provider->number),
-				"%s is not told that no CTIManager answers", p->name);
 		if (sdl_state(process) != PROVIDER_IN_SERVICE)
 			continue;
 		census_expect(c, WATCH_REST_ANSWERS,

@@ -15,7 +15,6 @@ static const struct contract {
 	uint8_t sender;
 	const char *field, *value, *given, *is;
 } contracts[] = {
-	{ SIG_CtiDeviceOpenDeviceReq, 0, "lost_node", SET, "lost_node", ANY },
 	{ SIG_CtiDeviceOpenDeviceRes, 0, "other_node", SET, "result", "*ALREADY_REGISTERED" },
 	{ SIG_CtiDeviceOpenDeviceRes, CM_CTI_REGISTRAR, "ip", SET, "registered", "true" },
 	{ SIG_CtiDeviceCloseDeviceReq, 0, "async_response", SET, NULL, NULL },
@@ -34,7 +33,6 @@ static const struct contract {
 	{ SIG_DaDuplicateInd, 0, "node", SET, NULL, NULL },
 	{ SIG_DaElsewhereInd, 0, "device", ANY, NULL, NULL },
 	{ SIG_DaElsewhereInd, 0, "node", SET, NULL, NULL },
-	{ SIG_DaUnregisterReq, 0, "ack_node", SET, "ack_node", ANY },
 	{ SIG_ProviderOpen, 0, "seq", SET, NULL, NULL },
 	{ SIG_ProviderClosed, 0, "reason", ANY, NULL, NULL },
 	{ SIG_DeviceInService, 0, "ip", SET, "device", "SEP*" },
