@@ -164,9 +164,13 @@ static uint64_t hash_of_variation(uint64_t seed, bool vary)
 
 START_TEST(a_variation_of_a_seed_is_another_run_and_is_reproducible)
 {
-	for (uint64_t seed = 1; seed <= 4; seed++) {
-		uint64_t varied = hash_of_variation(seed, true);
+	for (uint64_t seed = 1, n = 0; n < 4; seed++) {
+		uint64_t varied;
 
+		if (plan_seed_model(seed)) /* its steps cannot be varied */
+			continue;
+		n++;
+		varied = hash_of_variation(seed, true);
 		ck_assert_uint_eq(hash_of_variation(seed, true), varied);
 		ck_assert_uint_ne(hash_of_variation(seed, false), varied);
 	}
