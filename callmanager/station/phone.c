@@ -77,7 +77,6 @@ int cm_phone_leave(struct sdl_process *self, OutOfServiceCause cause, int reason
 		p->protocol->leaving(self);
 	for (struct cm_station_call *call = s->calls; call; call = call->next)
 		sdl_send(self, call->leg, SIG_CcDeviceLostInd, NULL);
-	sdl_timer_stop(self, SIG_StationKeepAliveTimer);
 	count(self, &p->station, -1);
 	cm_admission_leave(self);
 	cm_station_alarm(self, s, p->ip, false, reason);

@@ -78,19 +78,12 @@ void cm_door_register(struct sdl_process *self, struct sdl_pid phone, char *name
 		d->protocol->reject(self, phone, CAUSE_REGFAIL_INITIALIZATION_ERROR, NULL);
 }
 
-static bool queue_has_room(struct sdl_process *self)
-{
-	const struct cm_phone_door *d = sdl_data(self);
-
-	return d->returning < param_value(sdl_params(self), PARAM_FALLBACK_QUEUE_DEPTH);
-}
-
 void cm_door_token(struct sdl_process *self, struct sdl_pid phone, char *name)
 {
 	const struct cm_phone_door *d = sdl_data(self);
 
 	if (cm_context(self)->initialization_state == CM_INITIALIZED && cm_admission_room(self) &&
-	    queue_has_room(self))
+	    d->returning < param_value(sdl_params(self), PARAM_FALLBACK_QUEUE_DEPTH))
 		look_up(self, &(struct door_waiting){ .phone = phone, .token = true }, name);
 	else
 		d->protocol->token(self, phone, false);

@@ -2,6 +2,7 @@
 #include "sim/phone/connection.h"
 
 #include <stdlib.h>
+#include <utlist.h>
 
 #include "common/base/checked.h"
 #include "common/base/station_timer.h"
@@ -105,7 +106,7 @@ void sim_connection_open(struct sdl_process *self)
 		phone->connection.number++;
 }
 
-void sim_connection_send(struct sdl_process *self, uint16_t number, const void *msg)
+void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void *msg)
 {
 	struct sim_phone *phone = sdl_data(self);
 	struct phone_connection *c = &phone->connection;
@@ -119,11 +120,11 @@ void sim_connection_send(struct sdl_process *self, uint16_t number, const void *
 	}
 	len = msg ? protobuf_c_message_get_packed_size(msg) : 0;
 	held = checked_malloc(sizeof(*held) + len);
-	*held = (struct phone_held){ c->held, number, len };
+	*held = (struct phone_held){ NULL, number, len };
 	sdl_pack(number, msg, held->bytes, len);
 	if (!c->held)
 		sdl_timer_start(self, SIG_StationRetransmitTimer, retransmit_ns(self));
-	c->held = held;
+	LL_APPEND(c->held, held);
 	sdl_info(self, PHONE_NOTE_HELD);
 }
 
@@ -140,17 +141,10 @@ void sim_connection_free(struct phone_connection *connection)
 void sim_connection_resume(struct sdl_process *self)
 {
 	struct sim_phone *phone = sdl_data(self);
-	struct phone_held *oldest = NULL, *next;
 
-	for (struct phone_held *held = phone->connection.held; held; held = next) {
-		next = held->next;
-		held->next = oldest;
-		oldest = held;
-	}
-	phone->connection.held = oldest;
-	if (oldest)
+	if (phone->connection.held)
 		sdl_info(self, PHONE_NOTE_SENT);
-	for (const struct phone_held *held = oldest; held; held = held->next)
+	for (const struct phone_held *held = phone->connection.held; held; held = held->next)
 		sdl_send(self, phone->place.station, held->number,
 			 sdl_unpack(self, signal_def(held->number)->message, held->bytes,
 				    held->len));
@@ -192,7 +186,6 @@ void sim_connection_reset(struct sdl_process *self)
 	struct sim_phone *phone = sdl_data(self);
 
 	begin_numbering(self);
-	sim_connection_end(self);
 	phone->connection = (struct phone_connection){ .number = phone->connection.number };
 	sdl_timer_stop(self, SIG_StationPollTimer);
 }

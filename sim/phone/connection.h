@@ -28,7 +28,7 @@ struct phone_connection {
 	uint64_t number;	 /* see StationClosed; 0 until one may have been left behind */
 	uint64_t down;		 /* a bit per node */
 	uint64_t polled;	 /* a bit per node whose answer is outstanding */
-	struct phone_held *held; /* outgoing signals, newest first; owned */
+	struct phone_held *held; /* outgoing signals, oldest first; owned */
 	int64_t avoid_until_ns[PHONE_GROUP_MAX]; /* by rank in the group */
 	bool closed; /* by the CallManager, which the phone cannot know yet */
 };
@@ -47,14 +47,14 @@ int64_t sim_connection_answer_ns(struct sdl_process *self);
 /* Begins a new connection to `at`. */
 void sim_connection_open(struct sdl_process *self);
 /* Sends to the phone's process in its CallManager, or holds the signal. */
-void sim_connection_send(struct sdl_process *self, uint16_t number, const void *msg);
+void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void *msg);
 /* The path to `at` is open again: sends what is held. */
 void sim_connection_resume(struct sdl_process *self);
 /* The connection is over: discards what is held, and stops its timers. */
 void sim_connection_end(struct sdl_process *self);
 /* The phone gives `at` up, and says so if it can. */
 void sim_connection_abandon(struct sdl_process *self);
-/* The phone has lost power, and forgets what it knew. */
+/* The phone has lost power, and forgets what it knew. Its connection must have ended. */
 void sim_connection_reset(struct sdl_process *self);
 void sim_connection_free(struct phone_connection *connection);
 

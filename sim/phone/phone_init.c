@@ -20,8 +20,10 @@
 #include <string.h>
 #include <uthash.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/phone_model.h"
+#include "common/msg/clone.h"
 #include "common/msg/messages.h"
 #include "sim/outside/outside.h"
 #include "sim/phone/turns.h"
@@ -48,8 +50,7 @@ struct phone_init {
 };
 
 static sdl_handler on_plug, on_outside_plug, on_unplug, on_unplugged, on_command, on_ccm_in_service,
-	on_link_in_service, on_link_out_of_service, on_register_req, on_register_done, on_pace,
-	on_network, on_wiring;
+	on_link_out_of_service, on_register_req, on_register_done, on_pace, on_network, on_wiring;
 
 static const struct sdl_state states[] = {
 	[READY] = { .name = "ready", .waits = "" },
@@ -62,7 +63,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_PhoneUnplugged, on_unplugged, 0 },
 	{ READY, SIG_PhoneCommand, on_command, 0 },
 	{ READY, SIG_CcmInService, on_ccm_in_service, 0 },
-	{ READY, SIG_SdlLinkInService, on_link_in_service, 0 },
+	{ READY, SIG_SdlLinkInService, sdl_ignore, 0 }, /* CcmInService follows */
 	{ READY, SIG_SdlLinkOutOfService, on_link_out_of_service, 0 },
 	{ READY, SIG_PhoneRegisterReq, on_register_req, 0 },
 	{ READY, SIG_PhoneRegisterDone, on_register_done, 0 },
@@ -134,10 +135,8 @@ static void plug_in(struct sdl_process *self, const PhonePlug *plug)
 	PhoneStart start = PHONE_START__INIT;
 	const struct phone_model *model = phone_model(plug->model);
 	bool bridge = plug->model == BRIDGE_MODEL;
-	struct entry *e = calloc(1, sizeof(*e));
+	struct entry *e = checked_calloc(1, sizeof(*e));
 
-	if (!e)
-		abort();
 	memcpy(e->name, plug->phone, strlen(plug->phone));
 	e->bridge = bridge;
 	e->pid = sdl_create(self, bridge      ? &sim_conference_bridge
@@ -163,23 +162,8 @@ static void plug_in(struct sdl_process *self, const PhonePlug *plug)
 
 static void forget_again(struct entry *e)
 {
-	if (e->again)
-		phone_plug__free_unpacked(e->again, NULL);
+	free(e->again);
 	e->again = NULL;
-}
-
-/* The former one still has a call: the new one comes when it is gone. */
-static void remember(struct entry *e, const PhonePlug *plug)
-{
-	size_t size = phone_plug__get_packed_size(plug);
-	uint8_t *bytes = malloc(size + 1);
-
-	if (!bytes)
-		abort();
-	forget_again(e);
-	phone_plug__pack(plug, bytes);
-	e->again = phone_plug__unpack(NULL, size, bytes);
-	free(bytes);
 }
 
 static int on_plug(struct sdl_process *self, const struct sdl_signal *sig)
@@ -193,10 +177,12 @@ static int on_plug(struct sdl_process *self, const struct sdl_signal *sig)
 		sim_phone_result(self, sig->from, "plug", plug->phone, refused, why);
 		return READY;
 	}
-	if (e)
-		remember(e, plug);
-	else
+	if (!e) {
 		plug_in(self, plug);
+		return READY;
+	}
+	free(e->again);
+	e->again = msg_clone(sig->msg); /* until the calls of the former phone have ended */
 	return READY;
 }
 
@@ -213,9 +199,7 @@ static int on_outside_plug(struct sdl_process *self, const struct sdl_signal *si
 		return READY;
 	}
 	if (!e) {
-		e = calloc(1, sizeof(*e));
-		if (!e)
-			abort();
+		e = checked_calloc(1, sizeof(*e));
 		snprintf(e->name, sizeof(e->name), "%s", plug->phone);
 		e->pid = sdl_create(self, &sim_outside_peer);
 		HASH_ADD_STR(init->phones, name, e);
@@ -254,7 +238,7 @@ static int on_unplugged(struct sdl_process *self, const struct sdl_signal *sig)
 	free(e);
 	if (again)
 		plug_in(self, again);
-	phone_plug__free_unpacked(again, NULL);
+	free(again);
 	return READY;
 }
 
@@ -291,14 +275,6 @@ static int on_ccm_in_service(struct sdl_process *self, const struct sdl_signal *
 	HASH_ITER (hh, init->phones, e, next)
 		if (e->bridge || (everybody && e->pid.type != PHONES_OUTSIDE_PEER))
 			sdl_send(self, e->pid, SIG_PhoneCmInService, &news);
-	return READY;
-}
-
-/* Nothing yet: it has to say CcmInService first. */
-static int on_link_in_service(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	(void)self;
-	(void)sig;
 	return READY;
 }
 

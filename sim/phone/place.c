@@ -150,13 +150,6 @@ void sim_place_improve(struct sdl_process *self, struct phone_place *p)
 	ask_turn(self, p, better);
 }
 
-bool sim_place_better(struct phone_place *p, uint8_t node, bool queued)
-{
-	if (queued && sim_place_rank(p, node) >= sim_place_rank(p, p->at))
-		return false;
-	return sim_place_rank(p, node) < p->group_n;
-}
-
 void sim_place_registered(struct sdl_process *self, struct phone_place *p, struct sdl_pid station,
 			  uint32_t keepalive_s)
 {
@@ -177,11 +170,9 @@ void sim_place_stay(struct sdl_process *self, struct phone_place *p, int64_t wai
 
 void sim_place_move(struct sdl_process *self, struct phone_place *p)
 {
-	uint8_t target = p->target;
-
 	sim_connection_end(self);
 	p->reset_due = p->starts_anew = false;
-	sim_place_set(self, p, &p->at, target);
+	sim_place_set(self, p, &p->at, p->target);
 	sim_place_set(self, p, &p->target, 0);
 }
 

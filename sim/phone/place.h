@@ -42,9 +42,6 @@ bool sim_place_choose(struct sdl_process *self, struct phone_place *p);
 bool sim_place_boot(struct sdl_process *self, struct phone_place *p);
 /* Idle, and not at the best member: asks for its turn there (CMF-15). */
 void sim_place_improve(struct sdl_process *self, struct phone_place *p);
-/* A member came into service. Is that a reason to choose anew? queued: it waits for its turn at
- * `at`. */
-bool sim_place_better(struct phone_place *p, uint8_t node, bool queued);
 /* Registered by that process, which wants to hear of the phone at that interval. */
 void sim_place_registered(struct sdl_process *self, struct phone_place *p, struct sdl_pid station,
 			  uint32_t keepalive_s);

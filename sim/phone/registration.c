@@ -60,11 +60,6 @@ bool sim_phone_awaits(struct sdl_process *self, const struct sdl_signal *sig, ui
 	return sig->from.node == phone->place.at && connection == phone->connection.number;
 }
 
-void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void *msg)
-{
-	sim_connection_send(self, number, msg);
-}
-
 static int await_answer(struct sdl_process *self, int state)
 {
 	sdl_timer_start(self, SIG_StationAnswerTimer, sim_connection_answer_ns(self));
@@ -150,7 +145,6 @@ int sim_phone_lose(struct sdl_process *self)
 		phone->protocol->streaming(self) && !sdl_mutant(self, MUTANT_PHONE_MOVES_STREAMING);
 
 	phone->place.paced = true;
-	sim_place_done(self, &phone->place, false);
 	phone->protocol->clear_calls(self, streaming);
 	if (!streaming)
 		return sim_phone_choose(self);
@@ -281,26 +275,19 @@ int sim_phone_on_unplug(struct sdl_process *self, const struct sdl_signal *sig)
 int sim_phone_on_cm_in_service(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sim_phone *phone = sdl_data(self);
-	const PhoneCmInService *news = sig->msg;
-	uint8_t node = (uint8_t)news->node;
+	const uint8_t node = (uint8_t)((const PhoneCmInService *)sig->msg)->node;
 	int state = sdl_state(self);
 
-	if (news->node == 0 || news->node > PHONE_NODES_MAX) {
-		sdl_info(self, "there is no node %u", (unsigned)news->node);
-		return state;
-	}
 	phone->place.refused &= ~PHONE_NODE_BIT(node); /* it may have been started anew */
 	if (sim_connection_reaches(self, node))
 		phone->connection.down &= ~PHONE_NODE_BIT(node);
 	sim_srst_interrupted(self, node);
-	if (state != PHONE_UNREGISTERED && state != PHONE_QUEUED && state != PHONE_REGISTERED)
-		return state;
-	if (state == PHONE_REGISTERED)
-		return sim_phone_settle_in(self, state);
-	if (phone->place.booting)
-		return state;
-	return sim_place_better(&phone->place, node, state == PHONE_QUEUED) ? sim_phone_choose(self)
-									    : state;
+	if ((state != PHONE_UNREGISTERED && state != PHONE_QUEUED) || phone->place.booting)
+		return sim_phone_settle(self);
+	/* Without a member, `at` ranks last. */
+	if (sim_place_rank(&phone->place, node) < sim_place_rank(&phone->place, phone->place.at))
+		return sim_phone_choose(self);
+	return state;
 }
 
 int sim_phone_on_retry(struct sdl_process *self, const struct sdl_signal *sig)
@@ -398,13 +385,6 @@ int sim_phone_on_stream_started(struct sdl_process *self, const struct sdl_signa
 
 	(void)sig;
 	sim_voice_heard(self, &phone->voice);
-	return sdl_state(self);
-}
-
-/* Its user hears them. */
-int sim_phone_on_words(struct sdl_process *self, const struct sdl_signal *sig)
-{
-	(void)sig;
 	return sdl_state(self);
 }
 

@@ -97,10 +97,6 @@ bool sim_phone_from_station(struct sdl_process *self, const struct sdl_signal *s
 /* While REGISTERING: is that the answer to the present attempt? */
 bool sim_phone_awaits(struct sdl_process *self, const struct sdl_signal *sig, uint64_t connection);
 
-/* ---- acts ---------------------------------------------------------------------------------- */
-/* To the phone's process in its CallManager. */
-void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void *msg);
-
 /* ---- what the CallManager's messages mean: each returns the next state ----------------------- */
 /* Whatever may have ended a call has been handled: what waits for an idle phone goes on. */
 int sim_phone_settle(struct sdl_process *self);
@@ -136,8 +132,7 @@ sdl_handler sim_phone_on_start, sim_phone_on_unplug, sim_phone_on_cm_in_service,
 	sim_phone_on_grant, sim_phone_on_fallback_grant, sim_phone_on_useless_grant,
 	sim_phone_on_keepalive_due, sim_phone_on_link_out, sim_phone_on_token_retry,
 	sim_phone_on_preserved_stream_stopped, sim_phone_on_stream_stopped,
-	sim_phone_on_stream_started, sim_phone_on_words, sim_phone_on_media_failure,
-	sim_phone_on_command;
+	sim_phone_on_stream_started, sim_phone_on_media_failure, sim_phone_on_command;
 /* supervision.c */
 sdl_handler sim_phone_on_silence, sim_phone_on_no_answer, sim_phone_on_closed,
 	sim_phone_on_poll_due, sim_phone_on_poll_ack, sim_phone_on_network, sim_phone_on_wiring;
