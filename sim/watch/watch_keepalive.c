@@ -169,18 +169,13 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 		p->keepalive.off_ns = p->keepalive.sent_ns = p->keepalive.polled_ns = 0;
 }
 
-static int64_t later(int64_t a, int64_t b)
-{
-	return a > b ? a : b;
-}
-
 static void look_at_station(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
 	const int64_t most = param_value(&w->phone_params, PARAM_STATION_KEEPALIVES_MISSED_MAX);
 	const int64_t limit_ns = is_independent(w) ? interval_ns(w, k) + patience_ns(w, k)
 						   : (most + 1) * interval_ns(w, k);
-	const int64_t since_ns = later(later(k->off_ns, w->troubled_ns), w->delayed_ns);
+	const int64_t since_ns = MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns);
 
 	/* A skewed clock runs a few percent slow. */
 	if (k->off_ns && !watch_troubled(w))
@@ -203,7 +198,7 @@ void watch_keepalive_look(struct watch *w)
 		const struct watch_keepalive *k = &p->keepalive;
 		const int64_t silent_ns =
 			watch_own_ns(w, phones, w->now_ns) -
-			later(k->heard_ns, watch_own_ns(w, phones, program->since_ns));
+			MAX(k->heard_ns, watch_own_ns(w, phones, program->since_ns));
 
 		if (p->node)
 			watch_check(w, WATCH_PHONE_LEAVES,

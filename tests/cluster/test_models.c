@@ -70,6 +70,9 @@ static const struct omission {
 	{ PLAN_POWER, WATCH_CODE_YELLOW, "relieve" },
 	{ PLAN_REPLICATION, WATCH_REPLICATED, "call" },
 	{ PLAN_WAN, WATCH_WAN_FOLLOWS, "call" },
+	{ PLAN_PHONES, WATCH_PHONE_MOVES, "term" },
+	{ PLAN_PHONES, WATCH_PHONE_ADMITTED, "plug" },
+	{ PLAN_PHONES, WATCH_SRST_SERVES, "answer" },
 	{ PLAN_HUNTING, WATCH_HUNT_ORDER, "answer" },
 	{ PLAN_HUNTING, WATCH_HUNT_ENDS, "call" },
 };
@@ -123,6 +126,24 @@ START_TEST(hnt_06_the_model_notices_a_hunt_that_does_not_move_on)
 	}
 	ck_assert_msg(breach.rule == WATCH_HUNT_ORDER || breach.rule == WATCH_HUNT_ENDS, "%s",
 		      breach.text);
+	plan_free(&plan);
+}
+END_TEST
+
+START_TEST(phn_10_phones_register_again_as_predicted_and_keep_their_intervals)
+{
+	static struct watch_coverage coverage;
+	uint64_t seed = 0;
+
+	for (unsigned n = 0; n < 4; n++) {
+		struct trial t = { .plan = &plan, .coverage = &coverage };
+
+		draw_next(&seed, PLAN_PHONES);
+		trial_run(&t);
+		ck_assert_msg(!t.breach.broken, "%s", t.breach.text);
+	}
+	ck_assert_uint_gt(coverage.reached[WATCH_PHONE_ADMITTED], 50);
+	ck_assert_uint_gt(coverage.reached[WATCH_PHONE_INTERVALS], 50);
 	plan_free(&plan);
 }
 END_TEST
@@ -192,6 +213,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE(the_cluster_behaves_as_each_model_predicts),
 		SUITE_CASE(each_invariant_notices_an_event_that_does_not_happen),
+		SUITE_CASE(phn_10_phones_register_again_as_predicted_and_keep_their_intervals),
 		SUITE_CASE(hnt_06_the_model_notices_a_hunt_that_does_not_move_on),
 		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
 				scenario_set_up, scenario_tear_down),

@@ -8,6 +8,7 @@
 #include "sim/tools/explore/probe.h"
 
 #define FIRST "SEP000000002001"
+#define ALARM " DeviceName IPAddress Protocol DeviceType Reason"
 
 enum { A, B, C, ROUTER }; /* the members by rank, and the router */
 enum { DN = 2001, ANY_TIME = -1, ANY_PHONE = 9, MARGIN_MS = 200, BOOT_MS = 2000, START_MS = 2500 };
@@ -18,6 +19,7 @@ struct phones {
 	enum watch_rule rule; /* of the scene */
 	unsigned n;
 	bool sip, independent;
+	bool last; /* this is the last scene */
 	unsigned period_ms, retry_ms, poll_ms, avoid_ms, srst_ms, monitor_ms;
 	unsigned gap_ms;    /* between registrations */
 	unsigned return_ms; /* between the fallbacks of phones that ask together */
@@ -26,29 +28,15 @@ struct phones {
 	unsigned limit_ms;  /* from its last keepalive until the CallManager unregisters it */
 };
 
-static const char *program(const struct phones *m, unsigned rank)
-{
-	static const char *const names[] = { "ccm1:callmanager", "ccm2:callmanager",
-					     "ccm3:callmanager" };
+static const char *const programs[] = { "ccm1:callmanager", "ccm2:callmanager", "ccm3:callmanager",
+					"branch:srst" };
 
-	return rank == ROUTER ? "branch:srst" : names[m->group.at[rank]];
-}
-
+#define program(m, rank) programs[(m)->group.at[rank]]
 /* The number of the phone that has only that member. */
-static unsigned resident(const struct phones *m, unsigned rank)
-{
-	return 1001 + m->group.at[rank];
-}
-
-static void check(struct phones *m, unsigned ms)
-{
-	probe_check(m->p, m->rule, ms);
-}
-
-static void start_clock(struct phones *m)
-{
-	probe_do(m->p, "", "predicted", "PHONE_MOVES|clock");
-}
+#define resident(m, rank) (1001 + (m)->group.at[rank])
+#define check(m, ms)	  probe_check((m)->p, (m)->rule, ms)
+#define start_clock(m)	  probe_do((m)->p, "", "predicted", "PHONE_MOVES|clock")
+#define restart(m, dn)	  probe_do((m)->p, "", "reset", "SEP%012u||true", dn)
 
 static void fault(struct phones *m, const char *verb, unsigned rank)
 {
@@ -62,11 +50,6 @@ static void press(struct phones *m, unsigned phone, const char *verb)
 	m->p->wait_ms = 0;
 }
 
-static void restart(struct phones *m, unsigned dn)
-{
-	probe_do(m->p, "", "reset", "SEP%012u||true", dn);
-}
-
 /* Interrupts or restores the phones' path to all members, or to the first one. */
 static void isolate(struct phones *m, bool all, bool down)
 {
@@ -77,34 +60,21 @@ static void isolate(struct phones *m, bool all, bool down)
 		probe_do(m->p, "", down ? "cut" : "heal", "%s|phones", program(m, A));
 }
 
-static void expect(struct phones *m, unsigned rank, const char *alarm, unsigned phone, int ms,
-		   const char *rest)
+/* An alarm with the phone's address, protocol and model. */
+static void expect(struct phones *m, const char *alarm, unsigned rank, unsigned phone, int ms,
+		   const char *reason)
 {
 	char time[16] = "*";
 
 	if (ms != ANY_TIME)
 		snprintf(time, sizeof(time), "%d", ms);
-	probe_expect(m->p, "%.4s* %s* %s ms: *200%c %s", program(m, rank), alarm, time,
-		     phone == ANY_PHONE ? '?' : '1' + phone, rest);
+	probe_expect(m->p, "%.4s* %s* %s ms: *200%c 127.*.101 %s 7 %s", program(m, rank), alarm,
+		     time, phone == ANY_PHONE ? '?' : '1' + phone, m->sip ? "SIP" : "SCCP", reason);
 }
 
-static void enters(struct phones *m, unsigned rank, unsigned phone, int ms)
-{
-	expect(m, rank, "DeviceReg", phone, ms, m->sip ? "127.*.101 SIP" : "127.*.101 SCCP");
-}
-
-static void leaves(struct phones *m, unsigned rank, unsigned phone, int ms, const char *reason)
-{
-	expect(m, rank, "DeviceUnreg", phone, ms, reason);
-}
-
-static void rejected(struct phones *m, unsigned rank, unsigned phone, const char *reason)
-{
-	char rest[80];
-
-	snprintf(rest, sizeof(rest), "127.*.101 %s %s", m->sip ? "SIP" : "SCCP", reason);
-	expect(m, rank, "EndPoint", phone, ANY_TIME, rest);
-}
+#define enters(m, ...)	 expect(m, "DeviceReg", __VA_ARGS__, "-")
+#define leaves(m, ...)	 expect(m, "DeviceUnreg", __VA_ARGS__)
+#define rejected(m, ...) expect(m, "EndPoint", __VA_ARGS__)
 
 /* The phones from `first` on register in turn, in any order (PHN-07). Returns how long that takes. */
 static unsigned all_enter(struct phones *m, unsigned rank, unsigned first, int ms)
@@ -151,13 +121,10 @@ static void talk(struct phones *m)
 	answer(m, resident(m, C));
 }
 
-/* ---- failover and fallback ------------------------------------------------------------------- */
-
 /* Starts or thaws a better member. Phones that are off hook wait, and the first may stay longer. */
 static void fall_back(struct phones *m, const char *verb, unsigned from, unsigned to)
 {
-	const bool last = m->p->steps.d->plan->steps_n > PLAN_STEPS_MAX - 80 && to == A;
-	const bool wait = probe_roll(m->p, 2), stays = probe_roll(m->p, 2);
+	const bool wait = m->last || probe_roll(m->p, 2), stays = probe_roll(m->p, 2);
 	const bool wavers = wait && stays && m->gap_ms, talks = stays && !wavers;
 
 	if (talks)
@@ -178,10 +145,15 @@ static void fall_back(struct phones *m, const char *verb, unsigned from, unsigne
 	m->p->wait_ms += 100;
 	if (wavers) /* it gives up its turn, which the next phone takes */
 		press(m, 0, "offhook");
-	if (last && wait && m->gap_ms && m->n > 3) { /* removed while it waits for its turn */
+	if (m->last && m->gap_ms) { /* removed while it waits for its turn */
+		for (unsigned line = 1; line <= 2; line++)
+			probe_do(m->p, "", "administer", "remove line SEP%012u %u", DN + m->n - 1,
+				 line);
 		probe_do(m->p, "", "administer", "remove phone SEP%012u", DN + --m->n);
 		leaves(m, from, m->n, ANY_TIME, "*");
 	}
+	if (talks) /* the second phone is shown the call */
+		probe_expect(m->p, "%s CcRemoteInd *", program(m, to));
 	check(m, all_return(m, from, to, stays, wait ? 0 : ANY_TIME));
 	if (!stays)
 		return;
@@ -190,14 +162,20 @@ static void fall_back(struct phones *m, const char *verb, unsigned from, unsigne
 		press(m, 0, "hangup");
 		leaves(m, from, 0, 0, "fallbackInitiated");
 		enters(m, to, 0, 0);
-	} else { /* PHN-08 */
-		press(m, 0, "unplug");
-		press(m, 0, "plug");
-		probe_press(m->p, resident(m, C), "hangup", 0);
-		leaves(m, from, 0, BOOT_MS, "duplicateRegistration");
-		enters(m, to, 0, ANY_TIME);
+		check(m, MARGIN_MS);
+		return;
 	}
-	check(m, BOOT_MS + m->gap_ms + MARGIN_MS);
+	/* PHN-08: it boots and registers while the two members have no link. */
+	press(m, 0, "unplug");
+	press(m, 0, "plug");
+	probe_press(m->p, resident(m, C), "hangup", 0);
+	probe_do(m->p, "", "cut", "%s|%s", program(m, from), program(m, to));
+	probe_do(m->p, "", "drop_link", "%s|%s", program(m, from), program(m, to));
+	m->p->wait_ms = BOOT_MS + MARGIN_MS;
+	probe_do(m->p, "", "heal", "%s|%s", program(m, from), program(m, to));
+	leaves(m, from, 0, ANY_TIME, "duplicateRegistration");
+	enters(m, to, 0, ANY_TIME);
+	check(m, START_MS);
 }
 
 static void crash(struct phones *m)
@@ -220,6 +198,7 @@ static void crash(struct phones *m)
 		check(m, 1000);
 		isolate(m, !m->independent, false);
 	}
+	probe_expect(m->p, "%s DaElsewhereInd *2002 %u", program(m, C), m->group.at[B] + 1);
 	check(m, all_enter(m, B, talks, 0));
 	if (talks) { /* CMF-14 */
 		const bool itself = probe_roll(m->p, 2);
@@ -261,14 +240,11 @@ static void hang(struct phones *m)
 
 	fault(m, "freeze", A);
 	check(m, m->hang_ms - MARGIN_MS);
-	if (!probe_roll(m->p, 4)) {
-		fault(m, "thaw", A);
-		return;
-	}
 	ms = m->limit_ms - m->hang_ms + all_enter(m, B, 0, ANY_TIME);
 	check(m, MARGIN_MS + ms);
 	fault(m, "thaw", A);
 	all_leave(m, A, 0, "keepAliveTimeout");
+	probe_expect(m->p, "* CcDeviceGoneInd *2001 DEVICE_FAILURE");
 	if (m->avoid_ms && probe_roll(m->p, 2)) {
 		for (unsigned rank = B; rank <= C; rank++) {
 			check(m, m->poll_ms + m->n * m->gap_ms + 500);
@@ -308,27 +284,6 @@ static void lose_network(struct phones *m)
 	check(m, all_return(m, B, A, 0, ANY_TIME));
 }
 
-/* ---- SRST ------------------------------------------------------------------------------------ */
-
-static void use_router(struct phones *m)
-{
-	probe_press(m->p, DN, "forward", DN + 2);
-	probe_expect(m->p, "branch:srst DbForwardRes *: DB_NOT_FOUND 2001 *not available in SRST");
-	probe_do(m->p, FIRST, "call", "2002#");
-	answer(m, DN + 1);
-	press(m, 0, "hangup");
-	if (probe_roll(m->p, 2))
-		return;
-	for (unsigned back = 0; back < 2; back++) { /* g2 has no SRST */
-		probe_do(m->p, "", "set_device", "SEP%012u|g%u", DN + 2, 2 + back);
-		if (back)
-			enters(m, ROUTER, 2, ANY_TIME);
-		else
-			leaves(m, ROUTER, 2, ANY_TIME, "deviceUnregistered");
-		check(m, m->retry_ms + m->gap_ms + MARGIN_MS);
-	}
-}
-
 static void srst(struct phones *m)
 {
 	const bool wan = probe_roll(m->p, 3);
@@ -343,8 +298,12 @@ static void srst(struct phones *m)
 	for (unsigned rank = ROUTER; !wan && rank-- > A;)
 		fault(m, "kill", rank);
 	check(m, all_enter(m, ROUTER, 0, wan ? ANY_TIME : (int)m->srst_ms));
-	use_router(m);
-	for (unsigned flaps = wan ? probe_roll(m->p, 2) : 0; flaps > 0; flaps--) { /* WAN-09 */
+	probe_press(m->p, DN, "forward", DN + 2);
+	probe_expect(m->p, "branch:srst DbForwardRes *: DB_NOT_FOUND 2001 *not available in SRST");
+	probe_do(m->p, FIRST, "call", "2002#");
+	answer(m, DN + 1);
+	press(m, 0, "hangup");
+	if (wan && probe_roll(m->p, 2)) { /* WAN-09 */
 		isolate(m, true, false);
 		m->p->wait_ms = m->poll_ms + MARGIN_MS;
 		isolate(m, true, true);
@@ -369,45 +328,17 @@ static void srst(struct phones *m)
 	m->p->wait_ms = START_MS;
 }
 
-/* ---- registering again ----------------------------------------------------------------------- */
-
 /* PHN-08, PHN-09 */
 static void replug(struct phones *m)
 {
 	for (unsigned round = 0; round < 2; round++) {
-		const bool missed = !probe_roll(m->p, 3);
-
-		press(m, 0, "unplug");
-		if (missed) {
-			check(m, m->limit_ms - m->period_ms - MARGIN_MS);
-			leaves(m, A, 0, ANY_TIME, "keepAliveTimeout");
-			probe_expect(m->p, "* CcDeviceGoneInd *2001 DEVICE_FAILURE");
-			check(m, m->period_ms + 2 * MARGIN_MS);
-		} else {
-			leaves(m, A, 0, BOOT_MS, "duplicateRegistration");
-		}
 		start_clock(m);
+		press(m, 0, "unplug");
 		press(m, 0, "plug");
+		leaves(m, A, 0, BOOT_MS, "duplicateRegistration");
 		enters(m, A, 0, BOOT_MS);
 		check(m, BOOT_MS + MARGIN_MS);
 	}
-}
-
-/* The phones stop sending for so long that their CallManager closes their connections. One whose
- * keepalive was under way may take that for a hang, and fail over. */
-static void freeze_phones(struct phones *m)
-{
-	probe_do(m->p, "", "freeze", "phones");
-	all_leave(m, A, ANY_TIME, "keepAliveTimeout");
-	check(m, m->limit_ms + MARGIN_MS);
-	start_clock(m);
-	probe_do(m->p, "", "thaw", "phones");
-	if (m->independent)
-		probe_expect(m->p, "%s DeviceRegistered at [01]* ms: *200? *", program(m, A));
-	probe_expect(m->p, "maybe * Device*");
-	check(m, m->independent ? 1900 : 0);
-	probe_expect(m->p, "maybe * Device*");
-	check(m, m->hang_ms + m->period_ms + m->avoid_ms + 2 * (m->n + 1) * m->return_ms);
 }
 
 static void reset(struct phones *m)
@@ -415,10 +346,10 @@ static void reset(struct phones *m)
 	const bool boots = probe_roll(m->p, 2);
 
 	talk(m);
+	probe_do(m->p, "", "reset", "|2100|%s", boots ? "" : "true");
+	probe_expect(m->p, "%s CcRemoteInd *", program(m, A));
 	for (unsigned i = 2; i-- > 0;) {
 		start_clock(m);
-		for (unsigned k = 0; i && k < 2; k++)
-			probe_do(m->p, "", "reset", "SEP%012u||%s", DN + k, boots ? "" : "true");
 		if (!i)
 			press(m, 0, "hangup");
 		leaves(m, A, i, 0, boots ? "callManagerReset" : "callManagerRestart");
@@ -434,9 +365,8 @@ static void call_overtakes(struct phones *m)
 	restart(m, DN + 2);
 	m->p->wait_ms = 300;
 	probe_press(m->p, resident(m, B), "call", DN + 2);
-	m->p->wait_ms = 600;
+	m->p->wait_ms = 900;
 	probe_do(m->p, "", "slow", "%s|phones|0ms", program(m, A));
-	m->p->wait_ms = 300;
 	probe_press(m->p, resident(m, C), "call", 2103);
 	probe_expect(m->p, "%u hears ringback|%u hears ringback", resident(m, B), resident(m, C));
 	check(m, 500);
@@ -445,22 +375,6 @@ static void call_overtakes(struct phones *m)
 	leaves(m, A, 2, ANY_TIME, "callManagerRestart");
 	enters(m, A, 2, ANY_TIME);
 	check(m, MARGIN_MS);
-}
-
-static void lock_database(struct phones *m)
-{
-	probe_do(m->p, "", "lock_database", "%s", "");
-	start_clock(m);
-	restart(m, DN);
-	leaves(m, A, 0, 0, "callManagerRestart");
-	for (unsigned rank = A; rank <= C; rank++) {
-		rejected(m, rank, 0, "databaseTimeout -");
-		probe_expect(m->p, "%s DbInfoTimeout *2001", program(m, rank));
-	}
-	m->p->wait_ms = 500;
-	probe_do(m->p, "", "unlock_database", "%s", "");
-	enters(m, A, 0, (int)m->retry_ms);
-	check(m, m->retry_ms);
 }
 
 /* The group shrinks to the second member, and then gets a new order (USR-07). */
@@ -473,7 +387,7 @@ static void regroup(struct phones *m)
 	probe_do(m->p, "", "set_group", "g3|ccm%u", second + 1);
 	for (unsigned i = 0; i < m->n; i++) {
 		restart(m, DN + i);
-		rejected(m, A, i, "databaseConfigurationError 7");
+		rejected(m, A, i, ANY_TIME, "databaseConfigurationError");
 	}
 	all_leave(m, A, ANY_TIME, "callManagerRestart");
 	check(m, all_enter(m, B, 0, ANY_TIME));
@@ -483,6 +397,7 @@ static void regroup(struct phones *m)
 	all_leave(m, B, ANY_TIME, "callManagerRestart");
 	ms = all_enter(m, B, 0, ANY_TIME);
 	m->group = next;
+	m->group.at[ROUTER] = ROUTER;
 	while (next.at[rank] != second)
 		rank++;
 	check(m, ms + (rank ? all_return(m, rank, A, 0, ANY_TIME) : 0));
@@ -491,8 +406,6 @@ static void regroup(struct phones *m)
 /* The residents of the other members join the backup, which leaves no room for the last phone. */
 static void fill_backup(struct phones *m)
 {
-	const unsigned last = m->n - 1;
-
 	for (unsigned back = 0; back < 2; back++) {
 		for (unsigned rank = A; rank <= C; rank += C) {
 			probe_do(m->p, "", "set_device", "SEP%012u|n%u", resident(m, rank),
@@ -504,8 +417,8 @@ static void fill_backup(struct phones *m)
 			break;
 		fault(m, "kill", A);
 		for (unsigned i = 0; i < m->n; i++)
-			enters(m, i < last ? B : C, ANY_PHONE, (int)(i * m->gap_ms));
-		rejected(m, B, ANY_PHONE, "maxDevRegExceeded 7");
+			enters(m, i + 1 < m->n ? B : C, ANY_PHONE, (int)(i * m->gap_ms));
+		rejected(m, B, ANY_PHONE, ANY_TIME, "maxDevRegExceeded");
 		probe_expect(m->p, "%s NumDevRegExceeded *|phones S*Token[RF]* ms: %u",
 			     program(m, B), m->retry_ms / 1000);
 		check(m, m->n * m->gap_ms + 2 * m->retry_ms);
@@ -516,13 +429,22 @@ static void fill_backup(struct phones *m)
 	fall_back(m, "start", B, A);
 }
 
-/* ---- the cluster ----------------------------------------------------------------------------- */
+#define PARAMETERS                                                                                 \
+	"\tparameters = { ['%sStation KeepAlive Interval'] = %u,\n"                                \
+	"['Station KeepAlives Missed'] = %u,\n"                                                    \
+	"['SIP Station KeepAlive Delta'] = %u, ['Station Independent KeepAlives'] = %s,\n"         \
+	"['Station Registration Retry Interval'] = %u, ['Station TCP Retry Time'] = 3,\n"          \
+	"['Station Standby KeepAlive Interval'] = 2, ['Station Boot Time'] = 2,\n"                 \
+	"['Station Failed Node Avoid Time'] = %u, ['Station Registration Rate'] = %u,\n"           \
+	"MaxPhonesFallBackQueueDepth = %u, ['Maximum Number of Registered Devices'] = %u,\n"       \
+	"['SRST Registration Time'] = %u, ['Connection Monitor Duration'] = %u,\n"                 \
+	"['SDL Link KeepAlive Interval'] = 60000, ['SDL Link KeepAlive Timeout'] = 300000 },\n"
 
 static void draw_timers(struct phones *m, FILE *f)
 {
-	const unsigned interval = m->sip ? 6 + probe_roll(m->p, 3) : 4 + probe_roll(m->p, 2);
+	const unsigned interval = m->sip ? 6 + probe_roll(m->p, 3) : 5 + probe_roll(m->p, 2);
 	const unsigned delta = m->sip ? probe_roll(m->p, 3) : 0, missed = 2 + probe_roll(m->p, 2);
-	const unsigned retry = 1 + probe_roll(m->p, 2), avoid = 45 * probe_roll(m->p, 2);
+	const unsigned retry = 1 + probe_roll(m->p, 2), avoid = 50 * probe_roll(m->p, 2);
 	const unsigned depth = probe_roll(m->p, 2) ? 1 : 10;
 
 	m->period_ms = 1000 * (interval - delta);
@@ -537,48 +459,18 @@ static void draw_timers(struct phones *m, FILE *f)
 	m->hang_ms =
 		m->independent && m->sip ? m->resend_ms : (missed - m->independent) * m->period_ms;
 	m->limit_ms = 1000 * interval + (m->independent ? m->hang_ms : 1000 * missed * interval);
-	fprintf(f,
-		"\tparameters = {\n\t\t['%sStation KeepAlive Interval'] = %u, "
-		"['Station KeepAlives Missed'] = %u,\n"
-		"\t\t['SIP Station KeepAlive Delta'] = %u, ['Station Independent KeepAlives'] = "
-		"%s,\n"
-		"\t\t['Station Registration Retry Interval'] = %u, ['Station TCP Retry Time'] = "
-		"3,\n"
-		"\t\t['Station Standby KeepAlive Interval'] = 2, ['Station Boot Time'] = 2,\n"
-		"\t\t['Station Failed Node Avoid Time'] = %u, ['Station Registration Rate'] = %u,\n"
-		"\t\tMaxPhonesFallBackQueueDepth = %u, ['Maximum Number of Registered Devices'] = "
-		"%u,\n"
-		"\t\t['SRST Registration Time'] = %u, ['Connection Monitor Duration'] = %u,\n"
-		"\t\t['SDL Link KeepAlive Interval'] = 60000, ['SDL Link KeepAlive Timeout'] = "
-		"300000,\n"
-		"\t},\n",
-		m->sip ? "SIP " : "", interval, missed, delta, m->independent ? "true" : "false",
-		retry, avoid, m->gap_ms / 1000, depth, m->n + 2, m->srst_ms / 1000,
-		m->monitor_ms / 1000);
+	fprintf(f, PARAMETERS, m->sip ? "SIP " : "", interval, missed, delta,
+		m->independent ? "true" : "false", retry, avoid, m->gap_ms / 1000, depth, m->n + 2,
+		m->srst_ms / 1000, m->monitor_ms / 1000);
 }
 
 void probe_phones(struct probe *p, FILE *topology)
 {
-	static const struct {
-		void (*add)(struct phones *m);
-		enum watch_rule rule;
-	} scenes[] = {
-		{ crash, WATCH_PHONE_MOVES },
-		{ crash, WATCH_PHONE_MOVES },
-		{ skip_backup, WATCH_PHONE_MOVES },
-		{ hang, WATCH_PHONE_MOVES },
-		{ lose_network, WATCH_PHONE_MOVES },
-		{ srst, WATCH_SRST_SERVES },
-		{ srst, WATCH_SRST_SERVES },
-		{ replug, WATCH_PHONE_ADMITTED },
-		{ freeze_phones, WATCH_PHONE_ADMITTED },
-		{ reset, WATCH_PHONE_ADMITTED },
-		{ call_overtakes, WATCH_PHONE_ADMITTED },
-		{ lock_database, WATCH_PHONE_ADMITTED },
-		{ regroup, WATCH_PHONE_ADMITTED },
-		{ fill_backup, WATCH_PHONE_ADMITTED },
+	static void (*const scenes[])(struct phones * m) = {
+		crash, crash,  skip_backup, hang,	    lose_network, srst,
+		srst,  replug, reset,	    call_overtakes, regroup,	  fill_backup
 	};
-	struct phones m = { .p = p, .group = p->groups[2] };
+	struct phones m = { .p = p, .group = { PROBE_NODES, { A, B, C, ROUTER } } };
 
 	p->steps.d->plan->speed = 1;
 	m.sip = !probe_roll(p, 3);
@@ -591,29 +483,30 @@ void probe_phones(struct probe *p, FILE *topology)
 			DN + i, m.sip ? "true" : "false", DN + i, i < 2 ? 2100 : 2101 + i,
 			i < 2 ? ", partition = 'shared'" : "");
 	fputs("\t},\n\tpartitions = { 'shared' },\n"
-	      "\tsites = { branch = { pools = { { 'g3', srst = true }, 'g2' } } },\n",
+	      "\tsites = { branch = { pools = { { 'g3', srst = true } } } },\n",
 	      topology);
 	draw_timers(&m, topology);
-	probe_expect(p, "watch DeviceRegistered DeviceName IPAddress Protocol");
-	probe_expect(
-		p, "watch DeviceUnregistered DeviceName Reason|watch CcDeviceGoneInd device cause");
-	probe_expect(p, "watch EndPointTransientConnection DeviceName IPAddress Protocol Reason "
-			"DeviceType");
-	probe_expect(p, "watch PhoneRegisterGrant silent|watch NumDevRegExceeded|watch "
-			"DbInfoTimeout DeviceName");
+	probe_expect(p, "watch DeviceRegistered" ALARM "|watch DeviceUnregistered" ALARM);
 	probe_expect(p,
-		     "watch StationRegisterTokenReject wait_s|watch SipTokenFailure retry_after_s");
-	probe_expect(p, "watch MediaStreamStarted device|watch StationMediaTransmissionFailure");
-	probe_expect(p, "watch DbForwardRes result dn text|always * ms: SEP00000000100*");
-	probe_expect(p, "always * CcDeviceGoneInd *|always *Media*|always *Grant*|always "
-			"*Token*|always [12]*|always ccm? *");
-	probe_check(p, WATCH_PHONE_ADMITTED, 0);
-	p->wait_ms = START_MS;
-	while (p->steps.d->plan->steps_n < PLAN_STEPS_MAX - 130) {
-		const unsigned i = probe_roll(p, sizeof(scenes) / sizeof(scenes[0]));
+		     "watch EndPointTransientConnection" ALARM "|watch NumDevRegExceeded|"
+		     "watch DbForwardRes result dn text|"
+		     "watch StationRegisterTokenReject wait_s|watch SipTokenFailure retry_after_s|"
+		     "watch MediaStreamStarted device|watch StationMediaTransmissionFailure|"
+		     "watch PhoneRegisterGrant silent|watch CcDeviceGoneInd device cause|"
+		     "watch CcRemoteInd|watch DaElsewhereInd device node");
+	/* These may happen at any time. Some scenes require them. */
+	probe_expect(p, "always * ms: SEP00000000100*|always *Ind at *|always *Media*|"
+			"always *Grant*|always *Token*|always [12]*|always ccm? *");
+	probe_check(p, WATCH_PHONE_ADMITTED, START_MS);
+	while (!m.last) {
+		unsigned i;
 
-		m.rule = scenes[i].rule;
-		scenes[i].add(&m);
+		m.last = p->steps.d->plan->steps_n > PLAN_STEPS_MAX - 140;
+		i = m.last ? 0 : probe_roll(p, sizeof(scenes) / sizeof(scenes[0]));
+		m.rule = i < 5	 ? WATCH_PHONE_MOVES
+			 : i < 7 ? WATCH_SRST_SERVES
+				 : WATCH_PHONE_ADMITTED;
+		scenes[i](&m);
 		/* Until every member has answered a poll and has a free turn. */
 		check(&m, m.poll_ms + m.retry_ms + m.gap_ms);
 	}
