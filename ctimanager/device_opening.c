@@ -210,7 +210,7 @@ int ctim_device_seek(struct sdl_process *self)
 		ctim_device_ask_turn(self, m);
 		return OPENING;
 	}
-	d->candidate = 0;
+	d->candidate = d->target = 0; /* the next round begins with the best member */
 	if (somebody_is(d, true)) {
 		/* Registered where we cannot reach it: the answer may change without a sign. */
 		sdl_timer_start_param(self, SIG_CtiDeviceRetryTimer, PARAM_STATION_RETRY_INTERVAL);
