@@ -36,8 +36,8 @@ struct devices {
 };
 
 #define EACH_OPEN(m, d)                                                                            \
-	for (struct device *d = (m)->all; d < (m)->all + (m)->n; d++)                              \
-		if (d->openers)
+	for (struct device * (d) = (m)->all; (d) < (m)->all + (m)->n; (d)++)                       \
+		if ((d)->openers)
 
 /* A signal that a CallManager receives. */
 #define expect_at(m, node, format, ...)                                                            \
