@@ -66,6 +66,7 @@ static const struct omission {
 	{ PLAN_PROVIDER, WATCH_PROVIDER_ENDS, "leave_group" },
 	{ PLAN_PROVIDER, WATCH_PROVIDER_REOPENS, "drop_link" },
 	{ PLAN_PROVIDER, WATCH_OWNER_CHANGES, "register" },
+	{ PLAN_DEVICE, WATCH_DEVICE_MOVES, "reset" },
 	{ PLAN_POWER, WATCH_STARTS, "start_outside" },
 	{ PLAN_POWER, WATCH_CODE_YELLOW, "relieve" },
 	{ PLAN_REPLICATION, WATCH_REPLICATED, "call" },
