@@ -181,6 +181,12 @@ static void queue_up(struct cm_link *l, struct watcher *w)
 {
 	w->turn = TURN_QUEUED;
 	w->ticket = ++l->tickets;
+	/* Moved up when that frees as much as it moves. */
+	if (l->waiting_first > l->waiting_n && l->waiting_first + l->waiting_n == l->waiting_size) {
+		memmove(l->waiting, l->waiting + l->waiting_first,
+			l->waiting_n * sizeof(*l->waiting));
+		l->waiting_first = 0;
+	}
 	l->waiting = room(l->waiting, &l->waiting_size, l->waiting_first + l->waiting_n + 1,
 			  sizeof(*l->waiting));
 	l->waiting[l->waiting_first + l->waiting_n++] = (struct waiting){ w->inst, w->ticket };

@@ -381,6 +381,7 @@ static void lose_line(struct sdl_process *self, struct cti_line *line)
 	while (line->calls)
 		cti_opened_remove_call(&p->opened, line->calls->handle);
 	line->state = CTI_LOST;
+	line->wire = 0;
 	line->retries = 0;
 	if (!cti_service_out(&line->service, CTI_CTIMANAGER_FAILURE) &&
 	    !sdl_mutant(self, MUTANT_SECOND_OOS))
@@ -402,6 +403,7 @@ static void lose_device(struct sdl_process *self, struct cti_device *device)
 	DL_FOREACH(device->lines, line)
 	lose_line(self, line);
 	device->state = CTI_LOST;
+	device->wire = 0;
 	device->retries = 0;
 	if (!cti_service_out(&device->service, CTI_CTIMANAGER_FAILURE) &&
 	    !sdl_mutant(self, MUTANT_SECOND_OOS))
