@@ -40,7 +40,7 @@ struct platform_command {
 };
 
 /* The table; returns how many there are. */
-size_t platform_commands(const struct platform_command **commands);
+size_t platform_commands(const struct platform_command **list);
 /* The one that the line begins with; NULL: none. */
 const struct platform_command *platform_find(const struct shell_words *words);
 

@@ -126,13 +126,14 @@ int sim_do_stray_requests(struct sim_call *call)
 
 	if (!p || p->app != SDL_APP_CTIMANAGER)
 		return sim_fail(call->err, SIM_USAGE, "%s is not a CTIManager", call->args[0]);
-	for (uint16_t n = 1; signal_def(n); n++) {
+	for (int n = 1; n < SIGNAL_COUNT; n++) {
 		max_align_t req[16]; /* room for any of them */
 
-		if (n == SIG_ProviderOpen || signal_def(n)->reach != REACH_CTI_REQ)
+		if (n == SIG_ProviderOpen || signal_def((uint16_t)n)->reach != REACH_CTI_REQ)
 			continue;
-		msg_cti_init(n, req);
-		if (sim_host_post_action(call->host, p, CTIM_CTI_HANDLER, n, req, 0, call->err) < 0)
+		msg_cti_init((uint16_t)n, req);
+		if (sim_host_post_action(call->host, p, CTIM_CTI_HANDLER, (uint16_t)n, req, 0,
+					 call->err) < 0)
 			return -1;
 	}
 	return 0;
