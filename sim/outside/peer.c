@@ -17,7 +17,8 @@
 /* How long a node may take to respond before the next one is tried. */
 enum { NODE_TIMEOUT_MS = 2000 };
 
-static sdl_handler on_plug, on_command, on_unplug, on_refresh, on_request, on_response, on_down;
+static sdl_handler on_plug, on_command, on_unplug, on_refresh, on_request, on_response, on_up,
+	on_down;
 
 static const struct sdl_state states[] = {
 	[PEER_NEW] = { .name = "new", .waits = "its configuration" },
@@ -36,6 +37,7 @@ static const struct sdl_row rows[] = {
 	{ PEER_OFF, SIG_SipWireRequest, sdl_ignore, 0 },
 	{ PEER_OFF, SIG_SipWireResponse, sdl_ignore, 0 },
 	{ PEER_OFF, SIG_SipWireDown, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_SipWireUp, on_up, 0 },
 	{ SDL_ANY, SIG_RtpStatistics, peer_on_statistics, 0 },
 	{ SDL_ANY, SIG_RtpDone, peer_on_audio_done, 0 },
 	{ SDL_ANY, SIG_SipInvite, peer_on_invite, 0 },
@@ -49,7 +51,6 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_SipReferRes, peer_on_refer_response, 0 },
 	{ SDL_ANY, SIG_SipNotify, peer_on_notify, 0 },
 	/* These matter only to scenarios, which find them in the event log. */
-	{ SDL_ANY, SIG_SipWireUp, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_SipTrying, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_SipInfo, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_RtpPeerChanged, sdl_ignore, 0 },
@@ -111,6 +112,7 @@ static int switch_off(struct sdl_process *self)
 		peer_call_end(self, &peer->calls[0], 0);
 	}
 	wire_close(self, peer->handler);
+	peer->reopening = true;
 	while (peer->script.handlers_n)
 		wire_close(self, peer->script.handlers[--peer->script.handlers_n]);
 	peer_forget_registrations(self);
@@ -231,7 +233,9 @@ static int on_request(struct sdl_process *self, const struct sdl_signal *sig)
 	/* A gateway that is out of service says so to OPTIONS as well. */
 	uint32_t alive = peer->plug->respond == 503 ? 503 : 200;
 
-	if (method == WIRE_METHOD__WIRE_INVITE)
+	if (peer->reopening) /* a dialog of the previous handler stops without telling its user */
+		wire_respond_status(self, sig->from, 503, true);
+	else if (method == WIRE_METHOD__WIRE_INVITE)
 		peer_call_offered(self, sig);
 	else
 		wire_respond_status(self, sig->from,
@@ -253,6 +257,15 @@ static int on_response(struct sdl_process *self, const struct sdl_signal *sig)
 	else if (!peer_register_response(self, sig))
 		peer_call_challenged(self, sig);
 	return PEER_ON;
+}
+
+static int on_up(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct peer *peer = sdl_data(self);
+
+	if (sdl_pid_equal(sig->from, peer->handler))
+		peer->reopening = false;
+	return sdl_state(self);
 }
 
 static int on_down(struct sdl_process *self, const struct sdl_signal *sig)

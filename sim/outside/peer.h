@@ -67,6 +67,7 @@ struct peer_binding {
 struct peer {
 	OutsidePlug *plug;
 	struct sdl_pid handler;
+	bool reopening; /* the handler has been closed, and the next one is not up yet */
 	struct sdl_address address;
 	uint32_t serial;		  /* of the latest call */
 	char replaces[PEER_HEADERS_SIZE]; /* the header that names the latest incoming call */
