@@ -278,8 +278,12 @@ static void lose_network(struct phones *m)
 		return;
 	}
 	check(m, m->resend_ms - MARGIN_MS);
-	all_leave(m, A, ANY_TIME, overtaken ? "duplicateRegistration" : "[dk]*");
-	check(m, m->period_ms + MARGIN_MS + all_enter(m, B, 0, ANY_TIME));
+	/* A phone whose keepalive was on its way does not retransmit it, and leaves as after a hang. */
+	for (unsigned i = 0; i < m->n; i++)
+		leaves(m, A, ANY_PHONE, ANY_TIME,
+		       overtaken && !i ? "duplicateRegistration" : "[dk]*");
+	check(m, MAX(m->period_ms, m->hang_ms - m->resend_ms) + MARGIN_MS +
+			 all_enter(m, B, 0, ANY_TIME));
 	isolate(m, false, false);
 	check(m, all_return(m, B, A, 0, ANY_TIME));
 }
