@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define ALL_DEVICES "Standard CTI Allow Control of All Devices"
+
 static const struct sim_device *any_device(struct plan_steps *s)
 {
 	const struct sim_topology *t = s->d->plan->topology;
@@ -118,8 +120,8 @@ void plan_activation(struct plan_steps *s)
 void plan_user_group(struct plan_steps *s)
 {
 	static const char *const groups[] = {
-		"Standard CTI Allow Control of All Devices",
-		"Standard CTI Allow Control of All Devices",
+		ALL_DEVICES,
+		ALL_DEVICES,
 		"Standard CTI Allow Call Park Monitoring",
 		"Standard CTI Allow Reception of SRTP Key Material",
 		"Standard CTI Secure Connection",
@@ -135,6 +137,17 @@ void plan_user_group(struct plan_steps *s)
 		group = user->groups[1 + plan_roll(&s->dice, (unsigned)user->groups_n - 1)];
 	plan_add(s, SIM_ON_CLUSTER, "", join ? "join_group" : "leave_group", user->name, group,
 		 NULL);
+}
+
+/* The user of an application controls all devices for a while (GRP-04). */
+void plan_demote(struct plan_steps *s)
+{
+	const struct plan *p = s->d->plan;
+	const char *user = p->apps[plan_roll(&s->dice, (unsigned)p->apps_n)].user;
+
+	plan_add(s, SIM_ON_CLUSTER, "", "join_group", user, ALL_DEVICES, NULL);
+	plan_add(s, SIM_ON_CLUSTER, "", "leave_group", user, ALL_DEVICES, NULL);
+	plan_wait(s, PLAN_CHANGE_NS);
 }
 
 void plan_associate(struct plan_steps *s)

@@ -29,7 +29,8 @@ struct plan_drawn {
 	struct prng line_dice, second_dice;
 	const struct plan_shipped *shipped; /* an application that ships; NULL = none */
 	struct prng shipped_dice;
-	bool hunting; /* there are hunt pilots */
+	unsigned shipped_manager; /* the node, from 0, of its first CTIManager */
+	bool hunting;		  /* there are hunt pilots */
 	struct prng hunt_dice;
 	unsigned outside_phones, trunks;
 	struct prng outside_dice;
@@ -84,7 +85,7 @@ struct plan_kind {
 };
 
 /* The table of kinds (plan_kind.c); returns how many there are. */
-#define PLAN_KINDS_MAX 96
+#define PLAN_KINDS_MAX 112
 size_t plan_kinds(const struct plan_kind **kinds);
 
 /* ---- dice ---------------------------------------------------------------------------- */
@@ -163,6 +164,8 @@ void plan_add(struct plan_steps *s, enum sim_subject subject, const char *who, c
 
 /* Sets the wait before the step that was added last. */
 void plan_wait(struct plan_steps *s, int64_t ns);
+/* The programs have usually read a change of the database after this time. */
+#define PLAN_CHANGE_NS INT64_C(1500000000)
 
 /* ---- kinds of steps ------------------------------------------------------------------ */
 typedef void plan_act(struct plan_steps *s);
@@ -212,7 +215,8 @@ bool plan_is_redundant(const struct plan_steps *s);
 /* plan_backlog.c */
 plan_act plan_backlog;
 /* plan_shipped.c */
-plan_act plan_shipped_called, plan_shipped_used, plan_desk_interrupted;
+plan_act plan_shipped_called, plan_shipped_used, plan_desk_interrupted, plan_shipped_abandoned,
+	plan_shipped_revoked;
 void plan_shipped_called_by(struct plan_steps *s, const char *phone);
 bool plan_has_desk(const struct plan_steps *s);
 /* plan_replica.c */
@@ -228,7 +232,7 @@ plan_act plan_outside_key, plan_outside_call, plan_outside_app, plan_outside_pre
 	plan_outside_noise, plan_outside_cut;
 /* plan_config.c: an administrator */
 plan_act plan_set_group, plan_set_pool, plan_set_device_pool, plan_set_cti, plan_set_line,
-	plan_associate, plan_user_group, plan_reset, plan_activation;
+	plan_associate, plan_user_group, plan_demote, plan_reset, plan_activation;
 void plan_change_line(struct plan_steps *s, const struct sim_device *d);
 /* plan_unplug.c */
 plan_act plan_fault_unplug;

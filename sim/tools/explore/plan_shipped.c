@@ -6,7 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PHONE "SEP000000000081"
+#define PHONE  "SEP000000000081"
+#define CALLER "SEP000000000001"
+/* Longer than an application waits for a caller whom it has sent on. */
+#define ABANDONED_NS INT64_C(6000000000)
 
 /* Lines of a topology. */
 #define DEVICE(name, dn) "\t\t{ \"" name "\", pool = \"p1\", dn = \"" dn "\" },\n"
@@ -110,6 +113,7 @@ void plan_shipped_apps(struct plan_drawn *d, FILE *f)
 	if (!d->shipped || !d->shipped->kind)
 		return;
 	plan_members(d, &d->shipped_dice, managers, sizeof(managers));
+	d->shipped_manager = (unsigned)(managers[3] - '1');
 	fprintf(f, "\tapps = {\n\t\tdesk = { kind = \"%s\", ctimanagers = {", d->shipped->kind);
 	for (const char *at = managers; *at; at += strcspn(at, ",") + (strchr(at, ',') != NULL))
 		fprintf(f, "%s \"%.4s\"", at > managers ? "," : "", at);
@@ -193,13 +197,50 @@ bool plan_has_desk(const struct plan_steps *s)
 	return shipped && (shipped->user == SIM_ON_SOFTPHONE || shipped->user == SIM_ON_ATTENDANT);
 }
 
-/* A program dies while the user of a softphone or console has a call. */
+/* A program dies while the user of a softphone or console has a call, which may end meanwhile. */
 void plan_desk_interrupted(struct plan_steps *s)
 {
 	const struct plan_shipped *shipped = s->d->shipped;
+	const unsigned manager = 2 * s->d->shipped_manager + 1;
 
-	plan_shipped_called(s);
+	plan_shipped_called_by(s, CALLER);
 	plan_add(s, shipped->user, "desk", shipped->user == SIM_ON_ATTENDANT ? "take" : "answer",
 		 NULL);
-	plan_fault_kill(s);
+	if (plan_chance(&s->dice, 50)) {
+		plan_fault_kill(s);
+		return;
+	}
+	plan_add(s, SIM_ON_CLUSTER, "", "kill", s->programs[manager].name, NULL);
+	s->programs[manager].down = true;
+	plan_add(s, SIM_ON_PHONE, CALLER, "hangup", NULL);
+	plan_wait(s, 0);
+}
+
+/* A caller hangs up just after pressing a key, and another one follows. */
+void plan_shipped_abandoned(struct plan_steps *s)
+{
+	for (unsigned i = 0; i < 2; i++) {
+		const char *phone = i ? "SEP000000000002" : CALLER;
+
+		plan_add(s, SIM_ON_PHONE, phone, "call", s->d->shipped->number, NULL);
+		plan_wait(s, i * ABANDONED_NS);
+		plan_add(s, SIM_ON_PHONE, phone, "dial", "1", NULL);
+		plan_wait(s, ABANDONED_NS / 20);
+		if (i)
+			break;
+		plan_add(s, SIM_ON_PHONE, phone, "hangup", NULL);
+		plan_wait(s, 0);
+	}
+}
+
+/* Its user loses one of its devices for a while. */
+void plan_shipped_revoked(struct plan_steps *s)
+{
+	char device[20];
+
+	snprintf(device, sizeof(device), "%.*s", (int)strcspn(s->d->shipped->devices + 1, "\""),
+		 s->d->shipped->devices + 1);
+	plan_add(s, SIM_ON_CLUSTER, "", "dissociate", "desk", device, NULL);
+	plan_add(s, SIM_ON_CLUSTER, "", "associate", "desk", device, NULL);
+	plan_wait(s, PLAN_CHANGE_NS);
 }
