@@ -60,6 +60,7 @@ void peer_line_close(struct links *l, struct peer *peer)
 		return;
 	peer->line_open = false;
 	peer->line_up = peer->line_closed = peer->line_back = false;
+	peer->acked = false; /* so that the next hello is answered, which opens the line again */
 	c->world->line_close(c->world_data, peer->node, peer->app);
 }
 
