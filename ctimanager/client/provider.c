@@ -88,6 +88,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_##request, cti_provider_on_request, 0 },
 #include "common/msg/cti_relay.def"
 	{ PROVIDER_IN_SERVICE, SIG_Response, cti_provider_on_response, 0 },
+	{ SDL_ANY, SIG_Response, sdl_ignore, 0 }, /* to a login that has timed out */
 	{ SDL_ANY, SIG_ClientRequestTimer, cti_provider_on_request_timer, 0 },
 	/* events */
 	{ SDL_ANY, SIG_ProviderDeviceConfigurationChanged, cti_provider_on_device_changed, 0 },
