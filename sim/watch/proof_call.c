@@ -249,19 +249,15 @@ static bool is_offered(struct proof_call *c)
 	return true;
 }
 
-/* Auto-accept belongs to the line, so other applications can override an application's choice. So can
- * the open of a CTIManager without power, until its link times out. */
+/* Auto-accept belongs to the line, so other applications can override an application's choice. */
 static bool accepts_as_asked(struct proof_call *c)
 {
 	const struct watch_use *use = &c->watch->uses[c->device - c->watch->topology->devices];
-	bool shared = use->shared;
 
-	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
-		shared |= c->watch->power.dark[node];
 	for (struct watch_app *a = c->watch->apps; a; a = a->next) {
 		const struct app_line *l = line_in_service(c, a);
 		const struct app_call *call = watch_any_call(a, c->device->name, c->dn);
-		bool overridden = l && shared &&
+		bool overridden = l && use->shared &&
 				  (l->auto_accept ? use->auto_accept_off : use->auto_accept_on);
 
 		if (l && !l->uncertain && !overridden &&
