@@ -76,8 +76,8 @@ static void add_watcher(struct cm_station_line *line, struct sdl_pid watcher,
 	if (!cm_pids_has(&line->watchers, watcher))
 		cm_pids_add(&line->watchers, watcher);
 	/* Who does not ask for it does not take it from others that have the line open (USR-02). */
-	if (req->has_auto_accept && line->watchers.n == 1)
-		line->auto_accept = 0;
+	if (req->has_auto_accept)
+		line->auto_accept &= line->watchers.n == 1 ? 0 : ~(1u << watcher.node);
 	if (req->auto_accept)
 		line->auto_accept |= 1u << watcher.node;
 }
