@@ -15,6 +15,8 @@
 #define TRIAL_S	   120 /* by the clock on the wall; a life takes milliseconds */
 #define UP_NS	   30000000000LL
 #define EVENTS_MAX 20000 /* at one instant: many times what so small a cluster has */
+/* The same in realistic mode, where a frozen program can collect many minutes of media. */
+#define BACKLOG_MAX 400000
 
 struct running {
 	struct trial *trial;
@@ -57,7 +59,8 @@ static int up(struct running *r, struct sim_error *err)
 				      .speed = p->speed,
 				      .mutants = r->trial->mutants,
 				      .asked = r->trial->asked,
-				      .events_max = EVENTS_MAX,
+				      .events_max =
+					      p->topology->realistic ? BACKLOG_MAX : EVENTS_MAX,
 				      .record_size = TRIAL_RECORD_SIZE };
 	struct db_error why = { 0 };
 
