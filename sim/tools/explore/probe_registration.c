@@ -89,6 +89,8 @@ static void move(struct registration *r, enum change what, unsigned node)
 		expect_alarm(r, before, reason);
 	if (r->serving != before && what != TOGGLE) /* the third node may serve for a moment */
 		probe_expect(p, "maybe ccm[!%u] Device*", before + 1);
+	if (what == TOGGLE && p->up >> node & 1 && node != r->serving) /* until its links are up */
+		probe_expect(p, "maybe ccm%u Device*", node + 1);
 	probe_check(p, what == CUT ? WATCH_BINDING_ENDS : WATCH_BEST_SERVES, ms);
 }
 
