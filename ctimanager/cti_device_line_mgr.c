@@ -112,7 +112,7 @@ static const struct sdl_row rows[] = {
 	{ GONE, SIG_CtiHandlerDeviceOpen, ctim_device_on_opener_too_late, 0 },
 	{ GONE, SIG_CtiHandlerDeviceRelease, ctim_device_on_opener_too_late, 0 },
 	{ GONE, SIG_CtiDeviceIdleAck, ctim_device_on_idle_ack, TO_STOP },
-	{ GONE, SIG_CmStatusNotify, sdl_ignore, 0 },
+	{ GONE, SIG_CmStatusNotify, ctim_device_on_unwanted_status, 0 },
 	{ GONE, SIG_CmOpenTurn, sdl_ignore, 0 },
 	{ GONE, SIG_CtiDeviceOpenDeviceRes, ctim_device_on_opened_too_late, 0 },
 	{ GONE, SIG_CtiDeviceRegisterNotifyWithLineInfo, sdl_ignore, 0 },
@@ -235,7 +235,7 @@ static int on_cm_status(struct sdl_process *self, const struct sdl_signal *sig)
 	bool was;
 
 	if (!m)
-		return sdl_state(self);
+		return ctim_device_on_unwanted_status(self, sig);
 	was = m->in_service;
 	m->link = sig->from;
 	m->in_service = status->in_service;

@@ -338,7 +338,7 @@ int ctim_device_retire(struct sdl_process *self);
 sdl_handler ctim_device_on_release, ctim_device_on_close;
 sdl_handler ctim_device_on_close_res, ctim_device_on_status_when_closing,
 	ctim_device_on_close_timeout, ctim_device_on_opened_too_late,
-	ctim_device_on_opener_too_late, ctim_device_on_idle_ack;
+	ctim_device_on_opener_too_late, ctim_device_on_idle_ack, ctim_device_on_unwanted_status;
 
 /* ---- requests and events of a device in service (device_requests.c): handlers --------------- */
 bool ctim_device_in_service(const struct sdl_process *self);

@@ -236,8 +236,20 @@ int ctim_device_on_close_res(struct sdl_process *self, const struct sdl_signal *
 int ctim_device_on_status_when_closing(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const CmStatusNotify *status = sig->msg;
+	struct member *m = ctim_device_member(sdl_data(self), (uint8_t)status->node);
 
-	return status->in_service ? CLOSING : closed_at(self, (uint8_t)status->node);
+	if (!m)
+		return ctim_device_on_unwanted_status(self, sig);
+	m->link = sig->from;
+	return status->in_service ? CLOSING : closed_at(self, m->node);
+}
+
+/* The device learns a link's address from its first status, and cannot cancel the watch before that.
+ * The status precedes CtiDeviceIdleAck, because both requests pass through CtiManager. */
+int ctim_device_on_unwanted_status(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_send(self, sig->from, SIG_CmUnwatchReq, NULL);
+	return sdl_state(self);
 }
 
 int ctim_device_on_close_timeout(struct sdl_process *self, const struct sdl_signal *sig)
