@@ -398,6 +398,8 @@ static void ctimanager_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	watch_limit_entry(w, e);
 	watch_guess_entry(w, e);
+	if (w->strict)
+		watch_link_entry(w, e);
 }
 
 static void entry(void *arg, const struct sdl_record_entry *e)
@@ -490,6 +492,7 @@ void watch_destroy(struct watch **watch)
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);
 	free(w->asked);
+	free(w->watchers);
 	free(w->progress);
 	watch_voices_free(w->voices);
 	watch_media_free(w->media);

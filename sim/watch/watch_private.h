@@ -123,6 +123,8 @@ struct watch {
 		bool due, opens, closes, registered;
 	} * asked;
 	size_t asked_n;
+	struct watch_watcher *watchers; /* devices at each CmLink */
+	size_t watchers_n;
 	bool unlinked[SDL_NODES_MAX + 1][SDL_NODES_MAX + 1]; /* by CallManager, then CTIManager */
 	struct watch_throttle {
 		bool on; /* the CallManager must be in Code Yellow */
@@ -285,6 +287,9 @@ struct watch_guesses *watch_guesses_new(void);
 void watch_guesses_free(struct watch_guesses *g);
 void watch_guesses_node_gone(struct watch_guesses *g, uint8_t node);
 void watch_guess_entry(struct watch *w, const struct sdl_record_entry *e);
+
+/* watch_link.c: entries of CTIManagers. */
+void watch_link_entry(struct watch *w, const struct sdl_record_entry *e);
 
 /* watch_limit.c: entries of CTIManagers. */
 struct watch_limits *watch_limits_new(void);
