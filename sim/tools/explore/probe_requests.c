@@ -281,6 +281,9 @@ static void play(struct probe *p, const char *action, const char *events)
 		probe_do(p, "peer", "send_sip", "%s", action);
 	else
 		probe_do(p, sim_verb(SIM_ON_CLUSTER, verb) ? "" : "a", verb, "%s", action + n + 1);
+	p->wait_ms = events ? 0 : 50;
+	if (!events)
+		return;
 	sdl_text_put(&p->expected, "%s%s", events,
 		     *events && events[strlen(events) - 1] != '|' ? "|" : "");
 	probe_check(p, WATCH_REGISTERS, TICK_MS);

@@ -261,7 +261,8 @@ static void write_args(FILE *out, const struct plan_step *s)
 			if (a->type == SIM_ARG_FLAG)
 				fputs("true", out);
 			else
-				fprintf(out, "\"%s\"", s->args[i]);
+				fprintf(out, strchr(s->args[i], '"') ? "[=[%s]=]" : "\"%s\"",
+					s->args[i]);
 		}
 	fputs(options ? " })\n" : ")\n", out);
 }
