@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/hash.h"
 
 struct report_flight {
@@ -12,6 +13,13 @@ struct report_flight {
 		uint64_t what; /* number and bytes */
 	} key;
 	uint32_t first, last;
+	UT_hash_handle hh;
+};
+
+/* A signal that has arrived, and the process that handled it last. */
+struct report_arrival {
+	uint64_t key;
+	uint32_t process;
 	UT_hash_handle hh;
 };
 
@@ -83,5 +91,48 @@ void report_flights_forget(struct report_model *m, struct sdl_pid from, struct s
 
 		if ((f->key.ends & mask) == (ends_of(from, to) & mask))
 			flight_free(m, f);
+	}
+}
+
+/* A relayed signal keeps its sender, its bytes and its tag. */
+static uint64_t arrival_key(const struct sdl_record_entry *e)
+{
+	const uint64_t parts[] = { ends_of(e->from, e->to), sdl_pid_pack(e->from),
+				   sdl_pid_pack(e->tag.origin), e->tag.seq };
+
+	return hash64(hash64(e->number, parts, sizeof(parts)), e->payload, e->payload_len);
+}
+
+uint32_t report_arrival_find(const struct report_model *m, const struct sdl_record_entry *e)
+{
+	const uint64_t key = arrival_key(e);
+	struct report_arrival *a;
+
+	HASH_FIND(hh, m->arrivals, &key, sizeof(key), a);
+	return a ? a->process : REPORT_NONE;
+}
+
+void report_arrival_set(struct report_model *m, const struct sdl_record_entry *e, uint32_t process)
+{
+	const uint64_t key = arrival_key(e);
+	struct report_arrival *a;
+
+	HASH_FIND(hh, m->arrivals, &key, sizeof(key), a);
+	if (!a) {
+		a = checked_calloc(1, sizeof(*a));
+		a->key = key;
+		HASH_ADD(hh, m->arrivals, key, sizeof(a->key), a);
+	}
+	a->process = process;
+}
+
+void report_arrivals_free(struct report_model *m)
+{
+	struct report_arrival *a = m->arrivals, *next;
+
+	HASH_CLEAR(hh, m->arrivals);
+	for (; a; a = next) {
+		next = a->hh.next;
+		free(a);
 	}
 }

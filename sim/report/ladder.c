@@ -20,6 +20,7 @@
 struct ladder {
 	struct report_model *m;
 	char text[FIELDS_MAX];
+	bool app_logged[UINT8_MAX + 1]; /* by node: the application has an event log */
 };
 
 /* ---- names --------------------------------------------------------------------------------- */
@@ -175,15 +176,34 @@ static struct report_row *signal_new(struct ladder *l, enum report_kind kind,
 }
 
 /* ---- in flight ----------------------------------------------------------------------------- */
+/* The harness and applications that it did not start do not log what they receive. */
+static bool logs_arrivals(const struct ladder *l, struct sdl_pid to)
+{
+	return to.app == SDL_APP_CTI ? l->app_logged[to.node] : to.app != SDL_APP_HARNESS;
+}
+
 static void depart(struct ladder *l, const struct sdl_record_entry *e)
 {
 	struct report_row *row =
-		signal_new(l, e->to.app == SDL_APP_HARNESS ? REPORT_SIGNAL : REPORT_VANISHED, e);
+		signal_new(l, logs_arrivals(l, e->to) ? REPORT_VANISHED : REPORT_SIGNAL, e);
 
-	if (row->kind == REPORT_SIGNAL) /* the harness keeps no record of what it got */
+	if (row->kind == REPORT_SIGNAL)
 		return;
 	row->sent_ns = e->time_ns;
 	report_flight_begin(l->m, e, row);
+}
+
+/* A signal that one process relays to another has crossed the network only once. */
+static void relayed(struct ladder *l, struct report_row *row, const struct sdl_record_entry *e)
+{
+	const uint32_t by = report_arrival_find(l->m, e);
+
+	if (by == REPORT_NONE || by == row->to)
+		return;
+	report_arrival_set(l->m, e, row->to);
+	row->from = by;
+	if (row->kind == REPORT_SIGNAL)
+		row->kind = REPORT_INSIDE;
 }
 
 /* What was sent arrived: its row goes, and the new one knows when and by whom it was sent. */
@@ -191,8 +211,11 @@ static void arrive(struct ladder *l, struct report_row *row, const struct sdl_re
 {
 	struct report_row *sent = report_flight_end(l->m, e);
 
-	if (!sent)
+	if (!sent) {
+		relayed(l, row, e);
 		return;
+	}
+	report_arrival_set(l->m, e, row->to);
 	row->sent_ns = sent->sent_ns;
 	row->from = sent->from;
 	sent->kind = REPORT_GONE;
@@ -458,6 +481,12 @@ void report_ladder(struct report_model *m)
 	size_t max = m->in->signals_max ? m->in->signals_max : ROWS_MAX;
 	struct report_sip sip;
 
+	for (size_t i = 0; i < m->history.n; i++) {
+		const struct sdl_record_entry *e = m->history.items[i].entry;
+
+		if (e && e->app == SDL_APP_CTI)
+			l.app_logged[e->node] = true;
+	}
 	report_sip_begin(&sip, m);
 	for (size_t i = 0; i < m->history.n; i++) {
 		const struct report_item *item = &m->history.items[i];
@@ -469,6 +498,7 @@ void report_ladder(struct report_model *m)
 	}
 	report_sip_end(&sip);
 	report_flights_forget(m, (struct sdl_pid){ 0 }, (struct sdl_pid){ 0 });
+	report_arrivals_free(m);
 	add_lines(m);
 	if (m->rows_n)
 		qsort(m->rows, m->rows_n, sizeof(*m->rows), by_time);

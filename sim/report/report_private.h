@@ -219,6 +219,7 @@ struct report_model {
 	size_t processes_n, processes_size;
 	struct report_label *labels;
 	struct report_flight *flights;
+	struct report_arrival *arrivals;
 	struct report_row *rows;
 	size_t rows_n, rows_size;
 	struct report_fold *folds;
@@ -250,6 +251,10 @@ void report_flight_begin(struct report_model *m, const struct sdl_record_entry *
 struct report_row *report_flight_end(struct report_model *m, const struct sdl_record_entry *e);
 /* What is under way between these programs never arrives. app 0: from or to anybody. */
 void report_flights_forget(struct report_model *m, struct sdl_pid from, struct sdl_pid to);
+/* The process of the receiving program that last handled this signal, or REPORT_NONE. */
+uint32_t report_arrival_find(const struct report_model *m, const struct sdl_record_entry *e);
+void report_arrival_set(struct report_model *m, const struct sdl_record_entry *e, uint32_t process);
+void report_arrivals_free(struct report_model *m);
 
 /* A new row, valid until the next one; the number of a process; and the name of a tag's chain. */
 struct report_row *report_row_new(struct report_model *m, enum report_kind kind, int64_t at_ns);

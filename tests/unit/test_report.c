@@ -268,6 +268,32 @@ START_TEST(what_was_never_handled_not_sent_or_discarded_is_told_apart)
 }
 END_TEST
 
+START_TEST(a_relayed_signal_crosses_the_network_once)
+{
+	struct sim_report report = plain_report();
+	const struct sdl_pid station = { .node = 1, .app = 100, .type = 10, .inst = 4 };
+
+	across(MS(1), phone, cm, SIG_StationUnregister, NULL);
+	message(SDL_REC_IN, MS(4), phone, station, SIG_StationUnregister, NULL);
+	across(MS(5), phone, station, SIG_StationUnregister, NULL); /* sent a second time */
+	write_report(&report);
+	ck_assert_str_eq(part("\"k\":[", "]"), "\"k\":[0,1,0");
+}
+END_TEST
+
+START_TEST(an_event_is_shown_as_lost_only_if_the_application_has_an_event_log)
+{
+	struct sim_report report = plain_report();
+
+	if (_i)
+		text(SDL_REC_LABEL, MS(9), app, "ivr");
+	message(SDL_REC_OUT, MS(1), cm, app, SIG_ProviderInService, NULL);
+	write_report(&report);
+	ck_assert_int_eq(rows_of(0), !_i);
+	ck_assert_int_eq(rows_of(2), _i);
+}
+END_TEST
+
 START_TEST(what_was_sent_to_a_program_that_started_anew_is_not_taken_for_what_it_handles)
 {
 	struct sim_report report = plain_report();
@@ -606,6 +632,12 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(
 			what_was_sent_to_a_program_that_started_anew_is_not_taken_for_what_it_handles,
 			setup, teardown),
+		SUITE_CASE_WITH(a_relayed_signal_crosses_the_network_once, setup, teardown),
+		{ .name = "an_event_is_shown_as_lost_only_if_the_application_has_an_event_log",
+		  .test = an_event_is_shown_as_lost_only_if_the_application_has_an_event_log,
+		  .setup = setup,
+		  .teardown = teardown,
+		  .loop_to = 2 },
 		SUITE_CASE_WITH(keepalives_are_folded_between_two_other_things, setup, teardown),
 		SUITE_CASE_WITH(media_from_a_program_to_itself_arrives_too, setup, teardown),
 		SUITE_CASE_WITH(a_fault_is_drawn_on_the_programs_that_it_struck, setup, teardown),
