@@ -2,9 +2,9 @@
  * alarms.c - appends a program's alarms to alarms.log.
  *
  * The first alarms of a turn are written at once. A mass failover raises thousands, so the rest are
- * collected and written when the buffer is full or the turn ends. If the program is killed in such a
- * turn, they are only in its event log. A burst takes many turns, and while it lasts, their first
- * alarms are collected too.
+ * collected and written when the buffer is full, a frame is sent or the turn ends. An alarm thus
+ * precedes those that it causes in other programs. If the program is killed meanwhile, they are only in
+ * its event log. A burst takes many turns, and while it lasts, their first alarms are collected too.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -37,7 +37,7 @@ int alarms_open(struct sdl_real *r, char *why, size_t why_size)
 }
 
 /* Each write has whole lines, so the lines of several programs do not mix. */
-static void write_buffer(struct sdl_real *r)
+void alarms_write(struct sdl_real *r)
 {
 	struct alarms *a = &r->alarms;
 
@@ -76,12 +76,12 @@ void alarms_raise(void *w, const char *line)
 	a->buffer[a->len++] = '\n';
 	if ((++a->in_turn <= UNBUFFERED_PER_TURN && !a->burst) ||
 	    a->len + ALARM_STAMPED_MAX > BUFFER_SIZE)
-		write_buffer(r);
+		alarms_write(r);
 }
 
 void alarms_flush(struct sdl_real *r)
 {
-	write_buffer(r);
+	alarms_write(r);
 	if (r->alarms.in_turn)
 		r->alarms.burst = r->alarms.in_turn > BURST_PER_TURN;
 	r->alarms.in_turn = 0;
@@ -91,7 +91,7 @@ void alarms_close(struct sdl_real *r)
 {
 	if (r->alarms.fd < 0)
 		return;
-	write_buffer(r);
+	alarms_write(r);
 	close(r->alarms.fd);
 	free(r->alarms.buffer);
 }

@@ -389,6 +389,7 @@ int conn_send(void *w, uint32_t number, const void *frame, size_t len)
 
 	if (!c || c->closed || !c->up)
 		return SDL_SEND_DOWN;
+	alarms_write(r);
 	if (c->port)
 		return send_accepted(c, frame, len);
 	c->sent = true;

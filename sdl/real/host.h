@@ -304,6 +304,7 @@ void database_close(struct sdl_real *r);
 /* ---- alarms.c ---- */
 int alarms_open(struct sdl_real *r, char *why, size_t why_size);
 void alarms_raise(void *w, const char *line);
+void alarms_write(struct sdl_real *r); /* before a frame is sent */
 /* Call it at the end of a turn, and before the program pauses or crashes on purpose. */
 void alarms_flush(struct sdl_real *r);
 void alarms_close(struct sdl_real *r);

@@ -197,6 +197,7 @@ int line_send(void *w, uint8_t node, uint16_t app, const void *frame, size_t len
 	if (!is_at(r, i, node, app) || !r->lines.line[i]->connected)
 		return SDL_SEND_DOWN;
 	struct line *l = r->lines.line[i];
+	alarms_write(r);
 	if (zmq_send(l->dealer, frame, len, ZMQ_DONTWAIT) >= 0)
 		return SDL_SENT;
 	/* Room that the peer has made is only noticed when the socket is asked. */

@@ -47,10 +47,37 @@ START_TEST(alarms_have_their_time_and_traces_follow_a_call)
 }
 END_TEST
 
+START_TEST(in_a_burst_an_alarm_precedes_those_that_it_causes)
+{
+	rehome_write("ports.lua",
+		     "local names = {}\n"
+		     "for i = 1, 600 do names[i] = 'CTIP_' .. 1000 + i end\n"
+		     "return { nodes = { 'ccm1', 'ccm2' },\n"
+		     "  groups = { main = { 'ccm1', 'ccm2' } }, pools = { office = 'main' },\n"
+		     "  ports = { { 'CTIP_1001', count = 600, dn = '1001' } },\n"
+		     "  users = { ivr = { application = true, password = 'ivr', devices = names,\n"
+		     "    groups = { 'Standard CTI Enabled' } } } }\n");
+	rehome_write(
+		"burst.lua",
+		"local c = cluster 'ports.lua'\n"
+		"local ivr = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm2' } })\n"
+		"for i = 1001, 1600 do ivr:open('CTIP_' .. i) end\n"
+		"expect(ivr, 'LineInService', { dn = '1600', node = 'ccm1' }, within '60s')\n"
+		"c:kill('ccm1', 'callmanager')\n"
+		"expect(ivr, 'LineInService', { dn = '1600', node = 'ccm2' }, within '60s')\n");
+	rehome_script("", "\"$program\" run burst.lua --host=real --report r >log\n"
+			  "awk -F '[][]' '/-DeviceRegistered:/ { registered[$2]++ }\n"
+			  "  /-CtiDeviceInService:/ { n++; if (--registered[$6] < 0) early++ }\n"
+			  "  END { exit !(n >= 600 && !early) }' r/*/alarms.log\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(alarms_have_their_time_and_traces_follow_a_call, up,
+				rehome_tear_down),
+		SUITE_CASE_WITH(in_a_burst_an_alarm_precedes_those_that_it_causes, rehome_set_up,
 				rehome_tear_down),
 	};
 
