@@ -130,7 +130,7 @@ static bool print_trunk(const struct hint *h, const struct db_trunk *trunk)
 	const struct db_destination *d = trunk->destinations;
 	const char *transport = trunk->udp ? "" : " -t t1";
 	const char *pings = trunk->ping.enabled ? " -aa" : ""; /* answer OPTIONS */
-	char ip[DB_ADDRESS_SIZE], node[SDL_ADDRESS_SIZE];
+	char ip[DB_ADDRESS_SIZE], node[SDL_ADDRESS_SIZE], options[4 * DB_ADDRESS_SIZE + 64];
 
 	if (!trunk->destinations_n || strncmp(d->address, "127.", strlen("127.")) != 0)
 		return false;
@@ -138,17 +138,18 @@ static bool print_trunk(const struct hint *h, const struct db_trunk *trunk)
 		snprintf(ip, sizeof(ip), "127.%u.0.%u", h->cluster, db_cluster_host(d->address));
 	else
 		snprintf(ip, sizeof(ip), "%s", d->address);
+	/* Without -mi and -ci, sipp's media and control ports are not limited to loopback. */
+	snprintf(options, sizeof(options), "%s%s -i %s -p %d -bind_local -mi %s -ci %s", transport,
+		 pings, ip, d->port, ip, ip);
 	fprintf(h->out, "\nThe far end of trunk %s is %s:%d. To call in from there:\n", trunk->name,
 		ip, d->port);
-	fprintf(h->out, "  sipp -sn uac%s%s -i %s -p %d -bind_local -m 1 -s %s %s\n", transport,
-		pings, ip, d->port, answering_number(h->t),
+	fprintf(h->out, "  sipp -sn uac%s -m 1 -s %s %s\n", options, answering_number(h->t),
 		server(h, sim_topology_group_of(h->t, &place), 0, node));
 	for (const struct sim_pattern *p = h->t->patterns; p < h->t->patterns + h->t->patterns_n;
 	     p++)
 		if (reaches(h->t, p, trunk->name)) {
 			fprintf(h->out, "To answer calls to %s there:\n", p->pattern);
-			fprintf(h->out, "  sipp -sn uas%s%s -i %s -p %d -bind_local -rtp_echo\n",
-				transport, pings, ip, d->port);
+			fprintf(h->out, "  sipp -sn uas%s -rtp_echo\n", options);
 			break;
 		}
 	return true;

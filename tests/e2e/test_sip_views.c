@@ -79,6 +79,8 @@ START_TEST(wrong_arguments_are_explained)
 	ck_assert_int_eq(rehome_run("pcap %s/x.pcap --bundle %s", rehome_place, rehome_place), 2);
 	rehome_says("has no event logs");
 	ck_assert_msg(rehome_run("up sip-lab") == 0, "%s", rehome_output);
+	rehome_tells((const char *[]){ "sipp -sn uac ", " -mi 127.", " -ci 127.", "sipp -sn uas ",
+				       " -mi 127.", " -ci 127.", NULL });
 	ck_assert_int_eq(rehome_run("cut ccm1 2001"), 2);
 	rehome_says("SEP000000002001 has no known address");
 	ck_assert_int_eq(rehome_run("cut lab-trunk outside"), 2);
