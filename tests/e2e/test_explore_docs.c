@@ -175,6 +175,16 @@ START_TEST(resume_counts_each_seed_once_and_reports_what_it_ignores)
 }
 END_TEST
 
+START_TEST(resume_runs_a_seed_that_only_a_mutant_search_has_used)
+{
+	ck_assert_int_eq(shell("rehome explore --mutant no-oos-before-is --out m >said 2>&1"), 0);
+	ck_assert_int_eq(
+		shell("seed=$(sed 's/.*\"seed\":\"\\([0-9]*\\).*/\\1/' m) && "
+		      "rehome explore --seeds $seed --resume m 2>&1 | grep -q ': 1 seeds in'"),
+		0);
+}
+END_TEST
+
 START_TEST(an_interrupted_run_says_so)
 {
 	ck_assert_int_eq(shell("rehome explore --time 10m --out r.jsonl >said 2>&1 & "
@@ -191,6 +201,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(gnu_parallel_spreads_the_seeds_over_processes, set_up, tear_down),
 		SUITE_CASE_WITH(a_task_of_a_job_array_does_its_share_and_goes_on_where_it_ended,
 				set_up, tear_down),
+		SUITE_CASE_WITH(resume_runs_a_seed_that_only_a_mutant_search_has_used, set_up,
+				tear_down),
 		SUITE_CASE_WITH(resume_counts_each_seed_once_and_reports_what_it_ignores, set_up,
 				tear_down),
 		SUITE_CASE_WITH(an_interrupted_run_says_so, set_up, tear_down),

@@ -48,9 +48,10 @@ static bool take_line(struct explore *x, const char *line)
 	const char *seed = json_string_value(json_object_get(o, "seed"));
 	const char *verdict = json_string_value(json_object_get(o, "verdict"));
 	uint64_t number = seed ? strtoull(seed, NULL, 10) : 0;
+	const bool of_mutant = json_object_get(o, "mutant"); /* says nothing about its seed */
 	bool result;
 
-	if (commit && seed && !strcmp(commit, x->commit) && number >= x->first &&
+	if (commit && seed && !of_mutant && !strcmp(commit, x->commit) && number >= x->first &&
 	    number <= x->last) {
 		x->known = watch_more(x->known, x->known_n, sizeof(*x->known));
 		x->known[x->known_n++] = number;
