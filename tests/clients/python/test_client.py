@@ -89,7 +89,7 @@ def test_transfer_and_conference(cluster, direct):
 
 
 @pytest.mark.rehome("park-and-pickup")
-def test_super_provider_park_pickup_and_sip_phones(cluster):
+def test_super_provider_park_pickup_and_sip_phones(cluster, monkeypatch):
     watcher, provider = cluster.connect("watch", "watch"), cluster.connect("all", "all")
     watcher.set_event_filter(park_monitoring=True)
     assert rehome.Capability.CONTROL_ALL_DEVICES in provider.capabilities()
@@ -112,6 +112,13 @@ def test_super_provider_park_pickup_and_sip_phones(cluster):
         press()
         sip.wait_for_state(state)
     provider.deacquire("SEP000000000001")
+    provider.acquire("CTIP_6002")
+    assert provider.open_device("CTIP_6002").in_service
+    # Nobody registers the other port, so there is no need to wait for the real timeout.
+    monkeypatch.setattr(rehome.Device, "_wait_in_service",
+                        lambda device, kind: device.wait_for(kind, timeout=0))
+    with pytest.raises(rehome.Timeout, match=r"only watched.*acquire\(\) first"):
+        provider.open_device("CTIP_7001")
     line.device.wait_for(ev.DeviceClosed)
     assert not line.in_service
 

@@ -15,7 +15,7 @@ from ._schema import decode
 from ._session import Session
 from ._source import EventSource
 from .device import Device, Line, Registration, media_fields, plain_number
-from .errors import Error, InvalidRequest
+from .errors import Error, InvalidRequest, Timeout
 from .events import DeviceInfo, DeviceInService, ProviderInService
 
 __tracebackhide__ = True  # for pytest
@@ -125,16 +125,24 @@ class Provider(EventSource):
 
         By default a CTI port gets static media, a route point no media, and a phone is watched.
         """
+        unlisted = False
         if registration is None:
             if name.upper() not in self._session.known:
                 self.devices()
             info = self._session.known.get(name.upper())
+            unlisted = info is None
             registration = REGISTRATIONS.get(info.kind, "watch") if info else "watch"
         device: Device = self._request(
             "DeviceOpen", convert=lambda response: Device(self._session, name, response),
             device=name, **media_fields(registration, ip, port, codecs))
-        if wait:
-            device._wait_in_service(DeviceInService)
+        try:
+            if wait:
+                device._wait_in_service(DeviceInService)
+        except Timeout as error:
+            if not unlisted:
+                raise
+            raise Timeout(f"{error}\n{name} is only watched, because devices() does not list it. "
+                          "To register it, call acquire() first or pass a registration.") from None
         return device
 
     def open_line(self, dn: str, *, auto_accept: bool = False, wait: bool = True) -> Line:
