@@ -402,7 +402,10 @@ int sim_host_break_replication(struct sim_host *host, uint8_t node, bool broken,
 				broken ? "already broken" : "not broken");
 	s->broken = broken;
 	sim_host_note(host, "%s %s", verb, name);
-	return sim_host_replicate(host, err);
+	if (sim_host_replicate(host, err) == 0)
+		return 0;
+	s->broken &= s->db != NULL; /* or the next fault would make the node stale */
+	return -1;
 }
 
 struct sim_replication *sim_replication_new(void)
