@@ -3,9 +3,13 @@
 
 #include <fnmatch.h>
 #include <jansson.h>
+#include <signal.h>
+#include <sqlite3.h>
 #include <string.h>
+#include <sys/resource.h>
 
 #include "common/base/checked.h"
+#include "common/db/db.h"
 #include "common/log/counter.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/process.h"
@@ -107,8 +111,40 @@ static int note_result(struct sim_call *call, const char *what)
 	return 0;
 }
 
+/* The same with a resource limit of 0, so that the command's system calls fail. */
+static int note_limited(struct sim_call *call, int resource, const char *what)
+{
+	struct sigaction action;
+	struct rlimit limit;
+	int rc;
+
+	getrlimit(resource, &limit);
+	sigaction(SIGXFSZ, &(struct sigaction){ .sa_handler = SIG_IGN }, &action);
+	setrlimit(resource, &(struct rlimit){ 0, limit.rlim_max });
+	rc = note_result(call, what);
+	setrlimit(resource, &limit);
+	sigaction(SIGXFSZ, &action, NULL);
+	return rc;
+}
+
+/* "sqlite STATEMENT" bypasses the SQL dialect, as another program that opens the file would. */
+static int run_sqlite(struct sim_call *call, const char *sql)
+{
+	struct db *db = sim_host_options(call->host)->db;
+
+	if (!db || sqlite3_exec(db_sqlite(db), sql, NULL, NULL, NULL) != SQLITE_OK)
+		return sim_fail(call->err, SIM_USAGE, "predicted: cannot execute '%s'", sql);
+	return 0;
+}
+
 int sim_do_predicted(struct sim_call *call)
 {
+	if (!strncmp(call->args[1], "no-files ", 9))
+		return note_limited(call, RLIMIT_NOFILE, call->args[1] + 9);
+	if (!strncmp(call->args[1], "no-space ", 9))
+		return note_limited(call, RLIMIT_FSIZE, call->args[1] + 9);
+	if (!strncmp(call->args[1], "sqlite ", 7))
+		return run_sqlite(call, call->args[1] + 7);
 	if (!strncmp(call->args[1], "run ", 4))
 		return note_result(call, call->args[1] + 4);
 	if (!strncmp(call->args[1], "inspect ", 8))

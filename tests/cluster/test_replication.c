@@ -193,6 +193,70 @@ START_TEST(rep_05_a_removed_node_leaves_no_replica)
 }
 END_TEST
 
+START_TEST(rep_05_a_break_that_cannot_copy_the_database_has_no_effect)
+{
+	verbs_up_as(SIMULATED);
+	run("predicted", "REPLICATED", "no-files ;break_replication;sub");
+	verbs_advance(1);
+	ck_assert(!sim_host_has_replicas(verbs.host));
+	run("break_replication", "sub", NULL);
+	ck_assert(sim_host_has_replicas(verbs.host));
+	verbs_down();
+}
+END_TEST
+
+START_TEST(rep_03_the_lowest_remaining_node_is_the_publisher)
+{
+	verbs_up_as("return { nodes = { 'old', 'pub', 'sub' }, groups = { p = { 'pub' } }, "
+		    "pools = { p = 'p' } }");
+	run("administer", "remove node old", NULL);
+	refused("break_replication", "pub", NULL, SIM_USAGE, "pub is the publisher");
+	verbs_down();
+}
+END_TEST
+
+static void forward_at_a_stale_node(void)
+{
+	verbs_up_as(SIMULATED);
+	verbs_advance(5);
+	run("platform", "pub", "run sql delete from callforwarddynamic");
+	run("break_replication", "sub", NULL);
+	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "forward", "SEP000000000011", "2002", NULL), 0);
+	verbs_advance(1);
+}
+
+START_TEST(rep_04_a_shutdown_saves_forwards_despite_a_simulated_lock)
+{
+	char to[DB_DN], css[DB_NAME];
+	struct db *shared;
+
+	forward_at_a_stale_node();
+	shared = sim_host_options(verbs.host)->db;
+	run("lock_database", NULL, NULL);
+	sim_host_destroy(&verbs.host);
+	ck_assert_int_eq(db_forward_all(shared, "2001", NULL, to, css, NULL), 0);
+	ck_assert_str_eq(to, "2002");
+	verbs_down();
+}
+END_TEST
+
+START_TEST(the_keys_that_a_replica_generates_depend_only_on_the_seed)
+{
+	char *keys[2];
+
+	for (int i = 0; i < 2; i++) {
+		forward_at_a_stale_node();
+		shows("sub", "run sql select pkid, cfadestination from callforwarddynamic", "2002");
+		keys[i] = strdup(verbs.text);
+		verbs_down();
+		verbs.text = NULL;
+	}
+	ck_assert_str_eq(keys[0], keys[1]);
+	free(keys[0]);
+	free(keys[1]);
+}
+END_TEST
+
 START_TEST(rep_03_changes_need_the_publisher)
 {
 	verbs_up_as(SIMULATED);
@@ -305,6 +369,10 @@ int main(int argc, char **argv)
 		SUITE_CASE(rep_04_replicas_that_were_made_together_are_independent),
 		SUITE_CASE(rep_01_rep_02_a_node_is_stale_while_its_wan_is_down),
 		SUITE_CASE(rep_05_a_removed_node_leaves_no_replica),
+		SUITE_CASE(rep_05_a_break_that_cannot_copy_the_database_has_no_effect),
+		SUITE_CASE(rep_03_the_lowest_remaining_node_is_the_publisher),
+		SUITE_CASE(rep_04_a_shutdown_saves_forwards_despite_a_simulated_lock),
+		SUITE_CASE(the_keys_that_a_replica_generates_depend_only_on_the_seed),
 		SUITE_CASE(rep_03_changes_need_the_publisher),
 		SUITE_CASE(rep_03_a_publisher_without_services_can_lose_power),
 		SUITE_CASE(rep_03_by_default_no_node_is_stale_and_commands_need_no_publisher),

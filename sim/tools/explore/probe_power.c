@@ -6,7 +6,7 @@
 #define SHARED	" ExpectedAverageDelay EntryLatency ExitLatency SampleSize "
 #define REFUSED " NumberofCallsRejectedDuetoCallThrottling "
 
-enum { RECOVERY_MS = 3500 };
+enum { RECOVERY_MS = 3500, STEPS = 150 };
 
 struct power {
 	unsigned boot_ms, cm_ms, cti_ms, red_ms;
@@ -22,13 +22,29 @@ static bool stop(struct probe *p, unsigned n, bool off)
 	probe_expect(p, "ccm%u responds 200*|maybe phones SocketDown*", n);
 	probe_check(p, WATCH_STARTS, 300);
 	probe_run(p, ";%s;ccm%u;outside", cut ? "cut" : "heal", n);
-	probe_run(p, ";%s;ccm%u", off ? "power_off" : "kill", n);
+	if (off && probe_roll(p, 3) == 0) { /* just before a crashed service would be restarted */
+		probe_run(p,
+			  ";at;ccm%u:callmanager;CcOverloadInd;kill "
+			  "ccm%u:ctimanager;1;before_handled",
+			  n, n);
+		probe_run(p, ";at;ccm%u:callmanager;CcOverloadInd;power_off ccm%u;1;after_handled",
+			  n, n);
+		probe_run(p, ";overload;ccm%u;1ms", n);
+		probe_expect(p, "overload *");
+		p->wait_ms = 5;
+	} else {
+		probe_run(p, ";%s;ccm%u", off ? "power_off" : "kill", n);
+	}
 	if (off) {
 		probe_run(p, ";%s;ccm%u%s", cut ? "kill" : "power_off", n,
 			  cut ? ";ctimanager" : "");
 		probe_run(p, "*callm* powered off;status");
 		probe_expect(p, "refused: ccm%u* is [ad]* power*|ccm%u:* powered off", n, n);
 		probe_expect(p, "* CFB_%u true|maybe * CFB_%u true", n, n); /* its bridge */
+	} else if (cut) { /* another service has no part in the CallManager's connections */
+		probe_run(p, ";start;ccm%u:ctimanager", n);
+		probe_run(p, ";term;ccm%u:ctimanager", n);
+		probe_expect(p, "maybe *:cti* runs *");
 	}
 	p->wait_ms = 200;
 	if (healed)
@@ -43,14 +59,17 @@ static void outage(struct probe *p, const struct power *m, unsigned n)
 {
 	const bool off = probe_roll(p, 3), silent = stop(p, n, off);
 	unsigned boot = off * m->boot_ms, cm = boot + m->cm_ms, cti = boot + m->cti_ms;
-	const unsigned now = 100 * probe_roll(p, cm / 100), pause = 100 * probe_roll(p, 9);
+	const unsigned now = cm ? 100 * probe_roll(p, cm / 100) : 0, pause = 100 * probe_roll(p, 9);
 
 	probe_run(p, ";start;ccm%u", n);
 	p->wait_ms = now;
 	probe_run(p, "*callm* ready in *;status");
-	probe_expect(p, "* %s, ready in %u s", now < boot ? "booting" : "starting",
-		     (cm - now + 999) / 1000);
-	if (pause > 200) {
+	if (cm)
+		probe_expect(p, "* %s, ready in %u s", now < boot ? "booting" : "starting",
+			     (cm - now + 999) / 1000);
+	if (!cm) { /* the command has waited for it */
+		probe_run(p, ";reaches;phones;ccm%u:callmanager", n);
+	} else if (pause > 200) {
 		probe_run(p, ";freeze;ccm%u:callmanager", n);
 		p->wait_ms = pause;
 		probe_run(p, ";thaw;ccm%u:callmanager", n);
@@ -107,12 +126,37 @@ static void overload(struct probe *p, struct power *m, unsigned n)
 	probe_check(p, WATCH_CODE_YELLOW, m->red_ms + m->cm_ms + RECOVERY_MS);
 }
 
+/* A node without services boots as any other. */
+static void boot_spare_node(struct probe *p, unsigned boot_ms)
+{
+	probe_run(p, ";administer;add node ccm4");
+	probe_run(p, ";deactivate;ccm4;callmanager");
+	probe_run(p, ";power_off;ccm4");
+	probe_expect(p, "watch note booted *");
+	probe_check(p, WATCH_STARTS, 0);
+	probe_run(p, ";start;ccm4");
+	probe_expect(p, "booted ccm4 at %u ms|watch nothing", boot_ms);
+	probe_check(p, WATCH_STARTS, boot_ms + 100);
+	probe_run(p, ";administer;remove node ccm4");
+}
+
+/* A cut that is made while the CallManager starts holds when it runs. */
+static void cut_while_starting(struct probe *p, unsigned n, unsigned cm_ms)
+{
+	probe_run(p, ";restart;ccm%u:callmanager", n);
+	probe_run(p, ";cut;ccm%u;outside", n);
+	p->wait_ms = cm_ms + RECOVERY_MS;
+	probe_do(p, "", "start_outside", "SEP000000002001|tcp");
+	probe_check(p, WATCH_STARTS, 300);
+	probe_run(p, ";heal;ccm%u;outside", n);
+}
+
 void probe_power(struct probe *p, FILE *topology)
 {
-	struct power m = { .boot_ms = 700 * probe_roll(p, 4) };
+	struct power m = { .cm_ms = probe_roll(p, 4) ? 100 + 600 * probe_roll(p, 3) : 0 };
 	const unsigned n = 1 + probe_roll(p, PROBE_NODES);
 
-	m.cm_ms = 100 + 600 * probe_roll(p, 3);
+	m.boot_ms = 700 * probe_roll(p, m.cm_ms ? 4 : 2);
 	m.cti_ms = 500 * probe_roll(p, 3);
 	m.red_ms = 600 + 100 * probe_roll(p, 10);
 	fprintf(topology,
@@ -122,6 +166,8 @@ void probe_power(struct probe *p, FILE *topology)
 		"\t\t['CallManager Start Time'] = %u, ['CTIManager Start Time'] = %u,\n"
 		"\t\t['Web Service Start Time'] = 9 },\n",
 		n, m.boot_ms / 100, m.red_ms / 100, m.cm_ms / 100, m.cti_ms / 100);
+	boot_spare_node(p, m.boot_ms);
+	cut_while_starting(p, n, m.cm_ms);
 	probe_expect(p, "watch CodeYellowEntry" SHARED "TotalCodeYellowEntry");
 	probe_expect(p, "watch CodeYellowExit" SHARED "TimeSpentinCodeYellow" REFUSED
 			"TotalCodeYellowExit");
@@ -134,8 +180,9 @@ void probe_power(struct probe *p, FILE *topology)
 	probe_run(p, ";restart;phones"); /* which is no service, and has no start time */
 	probe_expect(p, "phones runs at 0 ms");
 	probe_check(p, WATCH_STARTS, 1000);
-	while (probe_goes_on(p)) {
-		for (m.entries = m.refused = 0; probe_goes_on(p) && probe_roll(p, 2);)
+	while (p->steps.d->plan->steps_n < STEPS) {
+		for (m.entries = m.refused = 0;
+		     p->steps.d->plan->steps_n < STEPS && probe_roll(p, 2);)
 			overload(p, &m, n);
 		outage(p, &m, n);
 	}

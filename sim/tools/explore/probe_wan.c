@@ -1,10 +1,12 @@
 /* The model of WAN links (WAN). Node n is at site n, and 0 is the main site. The sites also have two
- * trunks, whose far ends have the same IP address, and a gateway. */
+ * trunks, whose far ends have the same IP address or port, a gateway, an application at site 1, and
+ * a phone that moves. */
 #include "sim/tools/explore/probe.h"
 
-#define TRUNK "all_nodes = true, transport = 'udp'"
+#define TRUNK	"all_nodes = true, transport = 'udp'"
+#define WATCHED "watch note [fr]*_wan s?|watch PhoneWiring@PhoneInit phone site"
 
-enum { LINK_MS = 4200, SILENCE_MS = 700 };
+enum { LINK_MS = 4200, SILENCE_MS = 700, STEPS = 155 };
 
 static void set_link(struct probe *p, bool *failed, unsigned site, bool fails, unsigned at_ms)
 {
@@ -46,6 +48,8 @@ static void change(struct probe *p, bool *failed)
 		       site = 1 + what % 2;
 
 	if (what < 4) {
+		probe_expect(p, "watch SimNetwork@Media isolated");
+		probe_check(p, WATCH_WAN_FOLLOWS, 0);
 		set_link(p, failed, site, !failed[site], 0);
 		for (unsigned i = 0; i < 2; i++)
 			probe_run(p, ";%s_wan;s%u", failed[site] ? "fail" : "restore", site);
@@ -53,6 +57,10 @@ static void change(struct probe *p, bool *failed)
 		probe_run(p, "s%u *;status", site);
 		probe_expect(p, "refused: * already *|s? * %s * 0.3 s *",
 			     failed[site] ? "down" : "up");
+		probe_expect(p, "app:a SimNetwork at 0 ms: %d", 2 * failed[1] + 4 * failed[2]);
+		probe_expect(p, "phones SimNetwork *");
+		probe_run(p, ";reaches;app:a;ccm1");
+		probe_expect(p, "%swatch nothing|" WATCHED, failed[1] ? "refused: *|" : "");
 	} else if (what < 6) {
 		flap(p, failed);
 	} else if (what == 6) {
@@ -62,6 +70,18 @@ static void change(struct probe *p, bool *failed)
 		probe_run(p, ";heal;ccm%u;trunk%u", n, site);
 	}
 	probe_check(p, WATCH_WAN_FOLLOWS, LINK_MS);
+}
+
+/* Phone 1004 is at the site of its present pool. */
+static void move(struct probe *p, unsigned *site)
+{
+	const unsigned to = probe_roll(p, PROBE_NODES);
+
+	probe_run(p, ";set_device;SEP000000001004;n%u", to + 1);
+	if (to != *site)
+		probe_expect(p, "phones PhoneWiring at 0 ms: SEP*1004 %c", "-12"[to]);
+	*site = to;
+	probe_check(p, WATCH_WAN_FOLLOWS, 100);
 }
 
 /* 2000 and 2001 lead to the trunks, and 2002 to the gateway. */
@@ -79,29 +99,39 @@ static void call(struct probe *p, const bool *failed, unsigned peer, unsigned to
 }
 
 static const char tables[] =
-	"\t},\n\tsip_trunks = {\n"
+	"\t\t{ 'SEP000000001004', dn = '1004', pool = 'n1' },\n\t},\n"
+	"\tusers = { a = { application = true, password = 'a',\n"
+	"\t\tgroups = { 'Standard CTI Enabled' } } },\n\tsip_trunks = {\n"
 	"\t\t{ 'trunk1', destinations = { '127.c.0.71:5061' }, pool = 'n%u', " TRUNK " },\n"
-	"\t\t{ 'trunk2', destinations = { '127.c.0.71:5062' }, pool = 'n%u', " TRUNK " },\n\t},\n"
+	"\t\t{ 'trunk2', destinations = { '127.c.0.%s' }, pool = 'n%u', " TRUNK " },\n\t},\n"
 	"\tgateways = { { 'gateway', protocol = 'H.323', pool = 'n%u', group = 'g3' } },\n"
 	"\troute_groups = { { 'rg', trunks = { 'gateway' } } },\n"
 	"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
 	"\troute_patterns = { { '2000', trunk = 'trunk1' }, { '2001', trunk = 'trunk2' },\n"
 	"\t\t{ '2002', route_list = 'rl' } },\n"
-	"\tsites = { s1 = { nodes = { 'ccm2' }, pools = { 'n2' } },\n"
+	"\tsites = { s1 = { nodes = { 'ccm2' }, pools = { 'n2' }, apps = { 'a' } },\n"
 	"\t\ts2 = { nodes = { 'ccm3' }, pools = { 'n3' } } },\n"
 	"\tparameters = { ['SIP Trying Timer'] = 100, ['Retry Count for SIP Invite'] = 2 },\n";
 
 void probe_wan(struct probe *p, FILE *topology)
 {
 	const struct probe_order sites = probe_order(p, PROBE_NODES, PROBE_NODES);
+	struct plan *plan = p->steps.d->plan;
 	bool failed[PROBE_NODES] = { false };
+	unsigned site = 0;
 
-	fprintf(topology, tables, sites.at[0] + 1, sites.at[1] + 1, sites.at[2] + 1);
+	plan->apps[plan->apps_n++] = (struct plan_app){
+		.name = "a", .user = "a", .managers = { "ccm1" }, .managers_n = 1, .heartbeat_s = 30
+	};
+	fprintf(topology, tables, sites.at[0] + 1, probe_roll(p, 2) ? "71:5062" : "72:5061",
+		sites.at[1] + 1, sites.at[2] + 1);
 	probe_do(p, "", "start_outside", "trunk1");
 	probe_do(p, "", "start_outside", "trunk2");
-	probe_expect(p, "watch note [fr]*_wan s?|always ccm? SIPSt*|always * RouteListExhausted *");
+	probe_expect(p, WATCHED "|always ccm? SIPSt*|always * RouteListExhausted *");
 	probe_check(p, WATCH_WAN_FOLLOWS, 0);
-	for (unsigned i = 0; probe_goes_on(p); i++) {
+	for (unsigned i = 0; i < 4; i++)
+		move(p, &site);
+	for (unsigned i = 0; plan->steps_n < STEPS; i++) {
 		if (i % 2 == 0)
 			change(p, failed);
 		call(p, failed, i % 3, sites.at[i % 3]);
