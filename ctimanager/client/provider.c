@@ -514,6 +514,8 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 		     open, out);
 	if (p->last_refusal)
 		sdl_text_put(text, "refused %s\n", cti_error_name(p->last_refusal));
+	if (p->open_seq && cti_of(self)->providers[p->number - 1].unreachable)
+		sdl_text_put(text, "login unanswered\n");
 }
 
 static void stop(struct sdl_process *self)
