@@ -24,6 +24,7 @@ struct plan_app {
 	char key[16]; /* of the encrypted connection; "" = in the clear */
 	bool wrong_password;
 	bool extended;
+	bool tapi;
 };
 
 /* A verb of the table, that long after the step before it. */

@@ -8,6 +8,7 @@
 
 /* Each heartbeat interval divides SETTLE_MS into whole quarters, so that wait keeps their phase. */
 enum { CONNECT_MS = 1500, RETRY_MS = 3000, SETTLE_MS = 1200, SIGNALS_MS = 30 };
+enum { STEPS = 200 }; /* after which no scene begins */
 
 static const struct scene {
 	enum watch_rule rule;
@@ -24,7 +25,7 @@ struct providers {
 	unsigned down, frozen;	 /* CTIManagers, as bits */
 	unsigned at;		 /* the CTIManager of d, or PROBE_NONE */
 	unsigned values[128];	 /* of the variables in scenes, by letter */
-	char text[600];
+	char text[1000];
 };
 
 /* Replaces each $LETTER. Valid until the next call. */
@@ -66,6 +67,11 @@ static void name_events(struct providers *m, const char *events, bool watch)
 		char fields[PLAN_ARG_SIZE], start[80];
 		struct sdl_text text = sdl_text_in(fields, sizeof(fields));
 
+		if (*name == '=') {
+			if (!watch)
+				probe_expect(m->p, "%s %s %s", name + 1, ms, event);
+			continue;
+		}
 		while (event) {
 			const char *field = strsep(&event, "="), *value = strsep(&event, " ");
 
@@ -105,7 +111,10 @@ static void play(struct providers *m, const struct scene *s)
 	probe_expect(m->p, "watch nothing");
 	probe_check(m->p, s->rule, 100);
 	run(m, s->undo, 100);
-	run(m, "a provider_close;b provider_close;d provider_close;1200", 0);
+	for (char open[] = "a provider_open"; *open <= 'd'; ++*open)
+		if (strstr(s->setup, open) || strstr(s->action, open))
+			probe_do(m->p, (char[]){ *open, '\0' }, "provider_close", "%s", "");
+	m->p->wait_ms += SETTLE_MS;
 }
 
 /* Tries the CTIManagers in order, except those bits. Returns the time at the end (CTF-02). */
@@ -185,18 +194,26 @@ void probe_provider(struct probe *p, FILE *topology)
 	v['G'] = 4 + 4 * choice; /* APF-01 */
 	v['H'] = 100 * v['G'];
 	v['D'] = 2 * v['H'];
+	v['B'] = v['H'] / 4;
+	v['C'] = 2 * v['B'];
+	v['F'] = 4 * v['H'];
+	v['N'] = 9 * v['B'];
+	v['S'] = v['1'] == 2 ? 3 : 2;
 	v['X'] = v['D'] + (extended ? 0 : 100);
 	m.list.n = 1 + probe_roll(p, PROBE_NODES);
 	add_app(&m, "a", m.list.at, 2, extended);
 	add_app(&m, "b", m.list.at + 2, 1, true);
 	add_app(&m, "d", m.list.at, m.list.n, false);
-	fputs("\t},\n\tports = { { 'PORT', dn = '6001', pool = 'g1' } },\n"
-	      "\troute_points = { { 'ROUTE', dn = '5000', pool = 'g1' } },\n"
+	p->steps.d->plan->apps[2].tapi = true;
+	fputs(expand(&m, "\t},\n\tports = { { 'PORT', dn = '6001', pool = 'g1' },\n"
+			 "\t\t{ 'LEFT', dn = '6002', pool = 'n$P' },\n"
+			 "\t\t{ 'RIGHT', dn = '6002', pool = 'n$Q' } },\n"),
+	      topology);
+	fputs("\troute_points = { { 'ROUTE', dn = '5000', pool = 'g1' } },\n"
 	      "\tusers = { u = { application = true, password = 'u', groups = {\n"
-	      "\t\t'Standard CTI Enabled', 'Standard CTI Allow Call Park Monitoring' }, devices = "
-	      "{\n"
-	      "\t\t'PORT', 'ROUTE', 'SEP000000001001', 'SEP000000001002', 'SEP000000001003' } } "
-	      "},\n"
+	      "\t\t'Standard CTI Enabled', 'Standard CTI Allow Call Park Monitoring' },\n"
+	      "\t\tdevices = { 'PORT', 'LEFT', 'RIGHT', 'ROUTE',\n"
+	      "\t\t'SEP000000001001', 'SEP000000001002', 'SEP000000001003' } } },\n"
 	      "\tparameters = { ['Application Heartbeat Minimum Interval'] = 4,\n"
 	      "\t\t['Application Heartbeat Maximum Interval'] = 12, ['Owner Alive Timer'] = 30,\n"
 	      "\t\t['Maximum CTI Connections'] = 1, ['Connection Refusal Timer'] = 1,\n"
@@ -214,6 +231,6 @@ void probe_provider(struct probe *p, FILE *topology)
 	for (unsigned node = 0; node < PROBE_NODES; node++)
 		repair(&m, node);
 	p->wait_ms += SETTLE_MS;
-	while (probe_goes_on(p))
+	while (p->steps.d->plan->steps_n < STEPS)
 		play(&m, &scenes[probe_roll(p, sizeof(scenes) / sizeof(scenes[0]))]);
 }

@@ -223,6 +223,8 @@ static void write_app(FILE *out, const struct plan_app *a)
 	fprintf(out, " }, ");
 	if (a->extended)
 		fputs("extended = true, ", out);
+	if (a->tapi)
+		fputs("kind = \"TAPI\", ", out);
 	if (*a->key)
 		fprintf(out, "key = \"%s\", ", a->key);
 	if (a->wrong_password)

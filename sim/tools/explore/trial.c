@@ -97,6 +97,7 @@ static int start_apps(struct running *r, struct sim_error *err)
 					     .heartbeat_s = a->heartbeat_s,
 					     .key = *a->key ? a->key : NULL,
 					     .extended = a->extended,
+					     .kind = a->tapi ? "TAPI" : NULL,
 					     .password = a->wrong_password ? "guess" : NULL };
 		struct sim_program *program;
 
