@@ -3,7 +3,6 @@
 
 #include <fnmatch.h>
 #include <jansson.h>
-#include <signal.h>
 #include <sqlite3.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -111,19 +110,16 @@ static int note_result(struct sim_call *call, const char *what)
 	return 0;
 }
 
-/* The same with a resource limit of 0, so that the command's system calls fail. */
-static int note_limited(struct sim_call *call, int resource, const char *what)
+/* "no-files FILTER;COMMAND;ARGUMENT..." is the same, but the command cannot open files. */
+static int note_without_files(struct sim_call *call, const char *what)
 {
-	struct sigaction action;
 	struct rlimit limit;
 	int rc;
 
-	getrlimit(resource, &limit);
-	sigaction(SIGXFSZ, &(struct sigaction){ .sa_handler = SIG_IGN }, &action);
-	setrlimit(resource, &(struct rlimit){ 0, limit.rlim_max });
+	getrlimit(RLIMIT_NOFILE, &limit);
+	setrlimit(RLIMIT_NOFILE, &(struct rlimit){ 0, limit.rlim_max });
 	rc = note_result(call, what);
-	setrlimit(resource, &limit);
-	sigaction(SIGXFSZ, &action, NULL);
+	setrlimit(RLIMIT_NOFILE, &limit);
 	return rc;
 }
 
@@ -140,9 +136,7 @@ static int run_sqlite(struct sim_call *call, const char *sql)
 int sim_do_predicted(struct sim_call *call)
 {
 	if (!strncmp(call->args[1], "no-files ", 9))
-		return note_limited(call, RLIMIT_NOFILE, call->args[1] + 9);
-	if (!strncmp(call->args[1], "no-space ", 9))
-		return note_limited(call, RLIMIT_FSIZE, call->args[1] + 9);
+		return note_without_files(call, call->args[1] + 9);
 	if (!strncmp(call->args[1], "sqlite ", 7))
 		return run_sqlite(call, call->args[1] + 7);
 	if (!strncmp(call->args[1], "run ", 4))

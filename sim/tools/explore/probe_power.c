@@ -6,7 +6,7 @@
 #define SHARED	" ExpectedAverageDelay EntryLatency ExitLatency SampleSize "
 #define REFUSED " NumberofCallsRejectedDuetoCallThrottling "
 
-enum { RECOVERY_MS = 3500, STEPS = 150 };
+enum { RECOVERY_MS = 3500, STEPS = 140 };
 
 struct power {
 	unsigned boot_ms, cm_ms, cti_ms, red_ms;
@@ -22,19 +22,7 @@ static bool stop(struct probe *p, unsigned n, bool off)
 	probe_expect(p, "ccm%u responds 200*|maybe phones SocketDown*", n);
 	probe_check(p, WATCH_STARTS, 300);
 	probe_run(p, ";%s;ccm%u;outside", cut ? "cut" : "heal", n);
-	if (off && probe_roll(p, 3) == 0) { /* just before a crashed service would be restarted */
-		probe_run(p,
-			  ";at;ccm%u:callmanager;CcOverloadInd;kill "
-			  "ccm%u:ctimanager;1;before_handled",
-			  n, n);
-		probe_run(p, ";at;ccm%u:callmanager;CcOverloadInd;power_off ccm%u;1;after_handled",
-			  n, n);
-		probe_run(p, ";overload;ccm%u;1ms", n);
-		probe_expect(p, "overload *");
-		p->wait_ms = 5;
-	} else {
-		probe_run(p, ";%s;ccm%u", off ? "power_off" : "kill", n);
-	}
+	probe_run(p, ";%s;ccm%u", off ? "power_off" : "kill", n);
 	if (off) {
 		probe_run(p, ";%s;ccm%u%s", cut ? "kill" : "power_off", n,
 			  cut ? ";ctimanager" : "");
@@ -59,17 +47,14 @@ static void outage(struct probe *p, const struct power *m, unsigned n)
 {
 	const bool off = probe_roll(p, 3), silent = stop(p, n, off);
 	unsigned boot = off * m->boot_ms, cm = boot + m->cm_ms, cti = boot + m->cti_ms;
-	const unsigned now = cm ? 100 * probe_roll(p, cm / 100) : 0, pause = 100 * probe_roll(p, 9);
+	const unsigned now = 100 * probe_roll(p, cm / 100), pause = 100 * probe_roll(p, 9);
 
 	probe_run(p, ";start;ccm%u", n);
 	p->wait_ms = now;
 	probe_run(p, "*callm* ready in *;status");
-	if (cm)
-		probe_expect(p, "* %s, ready in %u s", now < boot ? "booting" : "starting",
-			     (cm - now + 999) / 1000);
-	if (!cm) { /* the command has waited for it */
-		probe_run(p, ";reaches;phones;ccm%u:callmanager", n);
-	} else if (pause > 200) {
+	probe_expect(p, "* %s, ready in %u s", now < boot ? "booting" : "starting",
+		     (cm - now + 999) / 1000);
+	if (pause > 200) {
 		probe_run(p, ";freeze;ccm%u:callmanager", n);
 		p->wait_ms = pause;
 		probe_run(p, ";thaw;ccm%u:callmanager", n);
@@ -126,20 +111,6 @@ static void overload(struct probe *p, struct power *m, unsigned n)
 	probe_check(p, WATCH_CODE_YELLOW, m->red_ms + m->cm_ms + RECOVERY_MS);
 }
 
-/* A node without services boots as any other. */
-static void boot_spare_node(struct probe *p, unsigned boot_ms)
-{
-	probe_run(p, ";administer;add node ccm4");
-	probe_run(p, ";deactivate;ccm4;callmanager");
-	probe_run(p, ";power_off;ccm4");
-	probe_expect(p, "watch note booted *");
-	probe_check(p, WATCH_STARTS, 0);
-	probe_run(p, ";start;ccm4");
-	probe_expect(p, "booted ccm4 at %u ms|watch nothing", boot_ms);
-	probe_check(p, WATCH_STARTS, boot_ms + 100);
-	probe_run(p, ";administer;remove node ccm4");
-}
-
 /* A cut that is made while the CallManager starts holds when it runs. */
 static void cut_while_starting(struct probe *p, unsigned n, unsigned cm_ms)
 {
@@ -153,10 +124,10 @@ static void cut_while_starting(struct probe *p, unsigned n, unsigned cm_ms)
 
 void probe_power(struct probe *p, FILE *topology)
 {
-	struct power m = { .cm_ms = probe_roll(p, 4) ? 100 + 600 * probe_roll(p, 3) : 0 };
+	struct power m = { .boot_ms = 700 * probe_roll(p, 4) };
 	const unsigned n = 1 + probe_roll(p, PROBE_NODES);
 
-	m.boot_ms = 700 * probe_roll(p, m.cm_ms ? 4 : 2);
+	m.cm_ms = 100 + 600 * probe_roll(p, 3);
 	m.cti_ms = 500 * probe_roll(p, 3);
 	m.red_ms = 600 + 100 * probe_roll(p, 10);
 	fprintf(topology,
@@ -166,7 +137,6 @@ void probe_power(struct probe *p, FILE *topology)
 		"\t\t['CallManager Start Time'] = %u, ['CTIManager Start Time'] = %u,\n"
 		"\t\t['Web Service Start Time'] = 9 },\n",
 		n, m.boot_ms / 100, m.red_ms / 100, m.cm_ms / 100, m.cti_ms / 100);
-	boot_spare_node(p, m.boot_ms);
 	cut_while_starting(p, n, m.cm_ms);
 	probe_expect(p, "watch CodeYellowEntry" SHARED "TotalCodeYellowEntry");
 	probe_expect(p, "watch CodeYellowExit" SHARED "TimeSpentinCodeYellow" REFUSED

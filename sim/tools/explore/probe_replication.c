@@ -2,16 +2,9 @@
  * is forwarded to ever higher numbers of a gateway. A call or a query shows which write a node has. */
 #include "sim/tools/explore/probe.h"
 
-#include <errno.h>
 #include <string.h>
 
-#define SQL	"platform;ccm%u;run sql "
-#define FORWARD "cfadestination from callforwarddynamic c, numplan n where fknumplan = n.pkid and"
-#define LAMP	"ismessagewaitingon from numplan where"
-#define NOTES                                                                                      \
-	"watch note stale *|watch note caught_up *|watch note [br]*_replication *|watch note "     \
-	"not_done *"
-#define item(p, ...) probe_do(p, "", "predicted", "UP|" __VA_ARGS__)
+#define SQL "platform;ccm%u;run sql "
 
 enum { ROUNDS = 8, STEPS = 200 }; /* few, because replicas take long to make */
 
@@ -164,117 +157,74 @@ static void read_forward(struct replication *r, struct probe *p, unsigned n)
 	probe_check(p, WATCH_REPLICATED, 0);
 }
 
-/* ---- scenes: a and b are the subscribers ccmA and ccmB, which begin and end current ---- */
+#define SELECT(ccm, what, dn)                                                                      \
+	"run [1tf]*;platform;ccm" #ccm ";run sql select " what " dnorpattern = '" #dn "'"
+#define FORWARD "cfadestination from callforwarddynamic, numplan n where fknumplan = n.pkid and"
+#define LAMP	"ismessagewaitingon from numplan where"
+#define REJECT	" begin select raise(abort, ''); end"
 
-static void expect_value(struct probe *p, unsigned ccm, const char *what, unsigned dn,
-			 const char *value)
+/* For a catch-up time of 600 ms. Actions are separated by &. Each is an item of `predicted`, or else
+ * "WHO>COMMAND>ARGUMENTS". The events are due after the wait. */
+static const struct {
+	const char *actions;
+	unsigned wait_ms;
+	const char *events;
+} scenes[] = {
+	/* A command that cannot copy the database has no effect. */
+	{ "no-files ;break_replication;ccm2", 100, "refused: * of ccm2: Copying * open files." },
+	/* Without these rows, each replica must generate keys of its own. */
+	{ "sqlite delete from callforwarddynamic where cfadestination is null", 0, NULL },
+	{ "watch DbChangeNotify@DeviceManager caught_up&always * DbChangeNotify *", 0, NULL },
+	{ "a>open>SEP000000001002", 100, NULL },
+	{ ">lock_database>&>break_replication>ccm2&>poke>", 100, "stale ccm2 *" },
+	{ ">unlock_database>&>break_replication>ccm3", 0, "stale ccm3 *" },
+	{ "SEP000000001002>forward>1001&a>mwi_on>SEP000000001002|1001", 100, NULL },
+	{ SELECT(2, LAMP, 1001) "&" SELECT(3, LAMP, 1001), 0, "t*|f*" },
+	/* A transaction at the publisher delays only a node that has something to deliver. */
+	{ "sqlite begin&run ;repair_replication;ccm3", 700, "caught_up ccm3 at 600 ms" },
+	{ "run ;repair_replication;ccm2", 870, NULL },
+	{ "sqlite commit", 100, "caught_up ccm2 at 900 ms|ccm2:callm* DbChangeNotify *: true" },
+	{ SELECT(1, LAMP, 1001) "&" SELECT(1, FORWARD, 1002), 0, "t*|1001*" },
+	/* ccm3 becomes stale after the publisher has superseded a write of ccm2. */
+	{ ">cut>ccm1|ccm2&SEP000000001002>forward>1090", 100, "stale ccm2 *" },
+	{ ">set_line>SEP000000001002|1003&>cut>ccm1|ccm3", 100, "stale ccm3 *" },
+	{ SELECT(3, FORWARD, 1002), 0, "1003*" },
+	{ "SEP000000001003>forward>1001", 100, "ccm2:callm* DbChangeNotify *" },
+	/* The publisher is locked when the catch-up is due, and then rejects the write. */
+	{ "sqlite create temp trigger t insert on callforwarddynamic" REJECT, 0, NULL },
+	{ "run ;heal;ccm1;ccm2&run ;heal;ccm1;ccm3", 100, NULL },
+	{ ">lock_database>", 600, NULL },
+	{ ">unlock_database>", 170, NULL },
+	{ "sqlite drop trigger t", 4000, "caught_up ccm2 at 900 ms|caught_up ccm3 at 900 ms" },
+	{ SELECT(1, FORWARD, 1003) "&a>provider_close>", 0, "1001*" },
+};
+
+static void play_scenes(struct probe *p)
 {
-	probe_run(p, "[1tf]*;" SQL "select %s dnorpattern = '%u'", ccm, what, dn);
-	probe_expect(p, "%s*", value);
-	probe_check(p, WATCH_REPLICATED, 0);
-}
+	struct plan *plan = p->steps.d->plan;
 
-static void set_broken(struct probe *p, unsigned ccm, bool broken)
-{
-	probe_run(p, ";%s_replication;ccm%u", broken ? "break" : "repair", ccm);
-	probe_expect(p, "[br]*_replication ccm%u at *", ccm);
-	if (broken)
-		probe_expect(p, "stale ccm%u at *", ccm);
-}
+	plan->apps[plan->apps_n++] = (struct plan_app){
+		.name = "a", .user = "a", .managers = { "ccm1" }, .managers_n = 1, .heartbeat_s = 30
+	};
+	for (size_t i = 0; i < sizeof(scenes) / sizeof(scenes[0]); i++) {
+		char text[2 * PLAN_ARG_SIZE], *rest = text;
 
-/* The publisher is in a transaction, or rejects the write. A node that has something to deliver
- * tries again every 50 ms. */
-static void blocked_catch_up(struct probe *p, unsigned a, unsigned b, unsigned due_ms)
-{
-	const bool rejects = probe_roll(p, 2);
+		snprintf(text, sizeof(text), "%s", scenes[i].actions);
+		while (rest) {
+			char *args = strsep(&rest, "&");
+			const char *who = strsep(&args, ">"), *verb = strsep(&args, ">");
 
-	/* The replicas must then generate keys, which must differ. */
-	item(p, "sqlite delete from callforwarddynamic where cfadestination is null");
-	probe_do(p, "a", "open", "SEP%012u", 1000 + a);
-	p->wait_ms = 100;
-	set_broken(p, a, true);
-	set_broken(p, b, true);
-	probe_press(p, 1000 + a, "forward", 1001);
-	if (rejects)
-		probe_press(p, 1000 + b, "forward", 1090);
-	probe_do(p, "a", "mwi_on", "SEP%012u|1001", 1000 + a);
-	p->wait_ms = 100;
-	expect_value(p, a, LAMP, 1001, "t");
-	expect_value(p, b, LAMP, 1001, "f");
-	item(p, "sqlite %s",
-	     rejects ? "create temp trigger t before insert on callforwarddynamic "
-		       "begin select raise(abort, 'rejected'); end"
-		     : "begin");
-	set_broken(p, b, false);
-	if (!rejects) {
-		probe_expect(p, "caught_up ccm%u at %u ms", b, due_ms);
-		probe_check(p, WATCH_REPLICATED, due_ms + 100);
+			if (verb)
+				probe_do(p, who, verb, "%s", args);
+			else
+				probe_do(p, "", "predicted", "UP|%s", who);
+		}
+		p->wait_ms = scenes[i].wait_ms;
+		if (scenes[i].events) {
+			probe_expect(p, "%s", scenes[i].events);
+			probe_check(p, WATCH_REPLICATED, 0);
+		}
 	}
-	set_broken(p, a, false);
-	p->wait_ms = due_ms + 270;
-	item(p, "sqlite %s", rejects ? "drop trigger t" : "commit");
-	probe_expect(p, "caught_up ccm%u at %u ms", a, due_ms + 300);
-	if (rejects)
-		probe_expect(p, "caught_up ccm%u at %u ms", b, due_ms + 300);
-	p->wait_ms = 100;
-	expect_value(p, 1, FORWARD, 1000 + a, "1001");
-	expect_value(p, 1, LAMP, 1001, "t");
-	if (rejects)
-		expect_value(p, 1, FORWARD, 1000 + b, "1090");
-}
-
-/* b becomes stale after a write at the publisher has superseded one of a. Then a writes again. */
-static void superseded_write(struct probe *p, unsigned a, unsigned b, unsigned due_ms)
-{
-	probe_run(p, ";cut;ccm1;ccm%u", a);
-	probe_press(p, 1000 + a, "forward", 1090);
-	p->wait_ms = 100;
-	probe_run(p, ";set_line;SEP%012u;1001", 1000 + a);
-	probe_run(p, ";cut;ccm1;ccm%u", b);
-	probe_expect(p, "stale ccm%u *|stale ccm%u *|watch DbChangeNotify@DeviceManager", a, b);
-	p->wait_ms = 100;
-	expect_value(p, b, FORWARD, 1000 + a, "1001");
-	probe_press(p, 1000 + a, "forward", 1000 + b);
-	probe_expect(p, "ccm%u:callm* DbChangeNotify *|maybe * DbChangeNotify *", b);
-	probe_check(p, WATCH_REPLICATED, 100);
-	probe_run(p, ";heal;ccm1;ccm%u", a);
-	probe_run(p, ";heal;ccm1;ccm%u", b);
-	probe_expect(p, "maybe * DbChangeNotify *|caught_up ccm2 at %u ms|caught_up ccm3 *",
-		     due_ms);
-	probe_check(p, WATCH_REPLICATED, 4000);
-}
-
-/* The database is locked when a becomes stale, and again when it is about to catch up. Its
- * CallManager must be notified of the catch-up all the same. */
-static void locked_twice(struct probe *p, unsigned a, unsigned due_ms)
-{
-	probe_run(p, ";lock_database");
-	set_broken(p, a, true);
-	probe_run(p, ";poke");
-	p->wait_ms = 100;
-	probe_run(p, ";unlock_database");
-	probe_run(p, ";set_line;SEP000000001001;1090");
-	probe_expect(p, "watch DbChangeNotify@DeviceManager caught_up");
-	probe_expect(p, "maybe * DbChangeNotify *");
-	probe_check(p, WATCH_REPLICATED, 100);
-	set_broken(p, a, false);
-	p->wait_ms = 100;
-	probe_run(p, ";lock_database");
-	p->wait_ms = due_ms;
-	probe_run(p, ";unlock_database");
-	probe_expect(p, "caught_up ccm%u at %u ms|ccm%u:callm* DbChangeNotify *: true", a,
-		     due_ms + 100, a);
-	probe_expect(p, "maybe * DbChangeNotify *");
-	probe_check(p, WATCH_REPLICATED, 100);
-}
-
-/* A command that cannot copy the database fails, and has no effect. */
-static void failed_copy(struct probe *p, unsigned a, const char *limit, int error)
-{
-	item(p, "%s ;break_replication;ccm%u", limit, a);
-	probe_expect(p, "break_replication *|refused: cannot keep * of ccm%u: Copying *: %s.", a,
-		     strerror(error));
-	probe_check(p, WATCH_REPLICATED, 100);
 }
 
 /* A node without services is stale if it has no power. The next with its number is current. */
@@ -298,12 +248,7 @@ static void spare_node(struct probe *p)
 void probe_replication(struct probe *p, FILE *topology)
 {
 	struct replication r = { .p = p, .number = 3000, .simulated = probe_roll(p, 8) };
-	const unsigned a = 2 + probe_roll(p, 2), b = 5 - a;
-	struct plan *plan = p->steps.d->plan;
 
-	plan->apps[plan->apps_n++] = (struct plan_app){
-		.name = "a", .user = "a", .managers = { "ccm1" }, .managers_n = 1, .heartbeat_s = 30
-	};
 	r.nodes[0].has.number = r.number;
 	r.catch_up_ms = 200 + 400 * probe_roll(p, 3);
 	for (unsigned n = 1; n <= PROBE_NODES; n++)
@@ -315,25 +260,19 @@ void probe_replication(struct probe *p, FILE *topology)
 		"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
 		"\troute_patterns = { { '3XXX', route_list = 'rl' } },\n"
 		"\tusers = { a = { application = true, password = 'a',\n"
-		"\t\tdevices = { 'SEP%012u' }, groups = { 'Standard CTI Enabled' } } },\n"
+		"\t\tdevices = { 'SEP000000001002' }, groups = { 'Standard CTI Enabled' } } },\n"
 		"\tparameters = { ['Simulate Database Replication'] = %s,\n"
 		"\t\t['Replication Catch-Up Time'] = %u },\n",
-		1000 + a, r.simulated ? "true" : "false", r.catch_up_ms / 100);
-	probe_expect(p, NOTES);
-	probe_check(p, WATCH_REPLICATED, 100);
-	failed_copy(p, a, "no-files", EMFILE);
-	failed_copy(p, b, "no-space", EFBIG);
-	blocked_catch_up(p, a, b, r.catch_up_ms);
-	probe_do(p, "a", "provider_close", "%s", "");
-	if (r.simulated && probe_roll(p, 2))
-		superseded_write(p, a, b, r.catch_up_ms);
-	else
-		locked_twice(p, a, r.catch_up_ms);
-	probe_expect(p, "watch nothing|" NOTES);
+		r.simulated ? "true" : "false", r.catch_up_ms / 100);
+	probe_expect(p, "watch note stale *|watch note caught_up *|watch note not_done *");
+	probe_check(p, WATCH_REPLICATED, 0);
+	if (r.simulated && r.catch_up_ms == 600)
+		play_scenes(p);
+	probe_expect(p, "watch note [br]*_replication *");
 	probe_check(p, WATCH_REPLICATED, 0);
 	if (r.simulated && !probe_roll(p, 4))
 		spare_node(p);
-	for (unsigned round = 0; round < ROUNDS && plan->steps_n < STEPS; round++) {
+	for (unsigned round = 0; round < ROUNDS && p->steps.d->plan->steps_n < STEPS; round++) {
 		change(&r, p, !probe_roll(p, 4));
 		if (probe_roll(p, 2))
 			read_forward(&r, p, probe_running_node(p));

@@ -3,8 +3,7 @@
  * a phone that moves. */
 #include "sim/tools/explore/probe.h"
 
-#define TRUNK	"all_nodes = true, transport = 'udp'"
-#define WATCHED "watch note [fr]*_wan s?|watch PhoneWiring@PhoneInit phone site"
+#define TRUNK "all_nodes = true, transport = 'udp'"
 
 enum { LINK_MS = 4200, SILENCE_MS = 700, STEPS = 155 };
 
@@ -48,8 +47,6 @@ static void change(struct probe *p, bool *failed)
 		       site = 1 + what % 2;
 
 	if (what < 4) {
-		probe_expect(p, "watch SimNetwork@Media isolated");
-		probe_check(p, WATCH_WAN_FOLLOWS, 0);
 		set_link(p, failed, site, !failed[site], 0);
 		for (unsigned i = 0; i < 2; i++)
 			probe_run(p, ";%s_wan;s%u", failed[site] ? "fail" : "restore", site);
@@ -58,9 +55,9 @@ static void change(struct probe *p, bool *failed)
 		probe_expect(p, "refused: * already *|s? * %s * 0.3 s *",
 			     failed[site] ? "down" : "up");
 		probe_expect(p, "app:a SimNetwork at 0 ms: %d", 2 * failed[1] + 4 * failed[2]);
-		probe_expect(p, "phones SimNetwork *");
 		probe_run(p, ";reaches;app:a;ccm1");
-		probe_expect(p, "%swatch nothing|" WATCHED, failed[1] ? "refused: *|" : "");
+		if (failed[1])
+			probe_expect(p, "refused: *");
 	} else if (what < 6) {
 		flap(p, failed);
 	} else if (what == 6) {
@@ -127,7 +124,9 @@ void probe_wan(struct probe *p, FILE *topology)
 		sites.at[1] + 1, sites.at[2] + 1);
 	probe_do(p, "", "start_outside", "trunk1");
 	probe_do(p, "", "start_outside", "trunk2");
-	probe_expect(p, WATCHED "|always ccm? SIPSt*|always * RouteListExhausted *");
+	probe_expect(p, "watch PhoneWiring@PhoneInit phone site");
+	probe_expect(p, "watch SimNetwork@Media isolated|always * SimNetwork *");
+	probe_expect(p, "watch note [fr]*_wan s?|always ccm? SIPSt*|always * RouteListExhausted *");
 	probe_check(p, WATCH_WAN_FOLLOWS, 0);
 	for (unsigned i = 0; i < 4; i++)
 		move(p, &site);
