@@ -63,7 +63,7 @@ static const char sibling[] = "\t\t{ 'SEP%012u', lines = { { dn = '%u' }, { dn =
 			      "\t\t\tpool = 'g3', digest_user = 'u3', " SECRET;
 
 enum { SIBLINGS = 5, REMOVAL, SCENES }; /* the last scenes */
-enum { TICK_MS = 1081, LONGEST_S = 30, CISCO = 4 /* its port */ };
+enum { STEPS = 220, TICK_MS = 1081, LONGEST_S = 30, CISCO = 4 /* its port */ };
 
 struct contact {
 	unsigned granted_s; /* 0: none */
@@ -256,7 +256,7 @@ static void tick(struct registrar *r)
 			expires = true;
 		}
 	}
-	if (!expires && probe_goes_on(r->p))
+	if (!expires && r->p->steps.d->plan->steps_n < STEPS - 14)
 		act(r);
 	for (unsigned node = 0; node < 2; node++) {
 		struct node *n = &r->nodes[node];
@@ -306,6 +306,6 @@ void probe_requests(struct probe *p, FILE *topology)
 	for (size_t i = 0, at = 0; at <= scene; at += !rows[i++].action)
 		if (at == scene && rows[i].action)
 			play(p, rows[i].action, rows[i].events);
-	while (scene != REMOVAL && plan->steps_n < PLAN_STEPS_USUAL - 16)
+	while (scene != REMOVAL && plan->steps_n < STEPS)
 		tick(&r);
 }
