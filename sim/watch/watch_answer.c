@@ -24,12 +24,6 @@ static bool is_request(const struct sdl_record_entry *e)
 	       e->number == SIG_CtiOwnerCheckReq;
 }
 
-/* A request that is saved or relayed can be handled after its link has failed. */
-static bool is_orphan(const struct watch *w, const struct sdl_record_entry *e)
-{
-	return e->from.app == SDL_APP_CTIMANAGER && w->unlinked[e->node][e->from.node];
-}
-
 static bool is_response(uint16_t signal)
 {
 	return signal == SIG_CtiDeviceOpenDeviceRes || signal == SIG_CtiDeviceCloseDeviceRes ||
@@ -133,7 +127,9 @@ void watch_answer_entry(struct watch *w, const struct sdl_record_entry *e)
 	} else if (e->kind == SDL_REC_IN && is_request(e)) {
 		struct watch_asked asked = read_asked(e, e->from);
 
-		asked.due = !is_orphan(w, e);
+		/* A request that is saved or relayed can be handled after its link has failed. */
+		asked.due =
+			e->from.app != SDL_APP_CTIMANAGER || !w->unlinked[e->node][e->from.node];
 		update(w, asked); /* a relayed request is logged again */
 		if (!is_of_device(e->number) || e->to.type == CM_CTI_REGISTRAR)
 			add(w, asked);

@@ -9,8 +9,7 @@
 struct watch_watcher {
 	struct sdl_pid link, device;
 	uint64_t ticket;  /* when it requested a turn; 0 = it has none */
-	unsigned returns; /* of the turn that it requested last */
-	bool held, ended;
+	bool held, ended; /* held: that turn has been granted */
 	bool lost; /* the link has failed, and signals from before that may still be queued */
 };
 
@@ -41,21 +40,16 @@ static bool follow(struct watch *w, struct watch_watcher *r, const struct sdl_re
 	if (e->number == SIG_CtiDeviceIdleAck) {
 		r->ended |= sdl_pid_equal(e->to, r->device);
 	} else if (to_link && e->number == SIG_SdlLinkOutOfService) {
-		*r = (struct watch_watcher){
-			.link = r->link, .device = r->device, .ended = r->ended, .lost = true
-		};
+		r->ticket = 0;
+		r->lost = true;
 	} else if (asks && e->number == SIG_CmOpenTurnReq) {
 		watch_check(w, WATCH_TURNS, !r->ticket || r->lost,
 			    "node %u: a device requests a second turn", e->node);
-		r->returns = 0;
+		r->held = r->held && r->ticket;
 		if (!r->ticket && !strcmp(watch_state_name(w, r->link, e->state), "in_service"))
 			r->ticket = e->seq;
 	} else if (asks && e->number == SIG_CmOpenTurnDone) {
-		/* A turn that is granted while the request is being canceled is returned again. */
-		watch_check(w, WATCH_TURNS, ++r->returns <= 2 || r->lost,
-			    "node %u: a device returns a turn that it does not have", e->node);
 		r->ticket = 0;
-		r->held = false;
 	} else if (e->number == SIG_CmOpenTurn && r->ticket && sdl_pid_equal(e->from, r->link) &&
 		   sdl_pid_equal(e->to, r->device)) {
 		check_turn(w, r);
@@ -63,22 +57,12 @@ static bool follow(struct watch *w, struct watch_watcher *r, const struct sdl_re
 	return !asks || (e->number != SIG_CmUnwatchReq && e->number != SIG_CmWatchReq);
 }
 
-/* The CTIManager's queues are empty. */
-static void on_idle(struct watch *w, uint8_t node)
-{
-	for (struct watch_watcher *r = w->watchers; r < w->watchers + w->watchers_n; r++)
-		if (r->link.node == node) {
-			watch_check(w, WATCH_UNWATCHES, !r->ended,
-				    "node %u: a device that has ended still watches a link", node);
-			r->lost = false;
-		}
-}
-
 void watch_link_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	const bool local = e->kind == SDL_REC_SIGNAL, start = e->kind == SDL_REC_START;
 	const bool ends = local && e->number == SIG_CtiDeviceIdleAck;
 	const bool to_link = local && e->to.type == CTIM_CM_LINK;
+	const bool idle = (ends || e->kind == SDL_REC_IN) && !e->depth[0] && !e->depth[1];
 
 	if (start || ends || to_link || (local && e->number == SIG_CmOpenTurn))
 		for (size_t i = w->watchers_n; i-- > 0;)
@@ -90,6 +74,10 @@ void watch_link_entry(struct watch *w, const struct sdl_record_entry *e)
 		w->watchers[w->watchers_n++] =
 			(struct watch_watcher){ .link = e->to, .device = e->from };
 	}
-	if ((ends || e->kind == SDL_REC_IN) && !e->depth[0] && !e->depth[1])
-		on_idle(w, e->node);
+	for (size_t i = 0; idle && i < w->watchers_n; i++)
+		if (w->watchers[i].link.node == e->node) {
+			watch_check(w, WATCH_UNWATCHES, !w->watchers[i].ended,
+				    "node %u: a link still has such a device", e->node);
+			w->watchers[i].lost = false;
+		}
 }

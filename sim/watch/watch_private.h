@@ -288,10 +288,8 @@ void watch_guesses_free(struct watch_guesses *g);
 void watch_guesses_node_gone(struct watch_guesses *g, uint8_t node);
 void watch_guess_entry(struct watch *w, const struct sdl_record_entry *e);
 
-/* watch_link.c: entries of CTIManagers. */
+/* watch_limit.c, watch_link.c: entries of CTIManagers. */
 void watch_link_entry(struct watch *w, const struct sdl_record_entry *e);
-
-/* watch_limit.c: entries of CTIManagers. */
 struct watch_limits *watch_limits_new(void);
 void watch_limits_free(struct watch_limits *l);
 void watch_limits_node_gone(struct watch_limits *l, uint8_t node);

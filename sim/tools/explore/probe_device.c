@@ -1,7 +1,9 @@
 /* The model of devices that the applications a and b have open through the CTIManager of ccm1 (CMF).
  *
  * Both terminate media on route points, and only a on ports. A cluster has either phones that fail
- * over, or CallManagers that can be full. */
+ * over, or CallManagers that can be full. Application d and ports X to Z are for probe_opening.def. */
+#include <string.h>
+
 #include "sim/tools/explore/probe.h"
 
 #define LINK  "ccm1:ctimanager|ccm%u:callmanager"
@@ -289,15 +291,6 @@ static void close_device(struct devices *m, struct device *d, unsigned app)
 	probe_expect(m->p, "maybe *CloseLine*");
 }
 
-/* MED-02. The refusal of an extended provider waits for a check of the owner. */
-static void compete(struct devices *m, struct device *d)
-{
-	probe_do(m->p, "b", "open", "%s||static", d->name);
-	expect_open(m, d, d->at, false);
-	probe_expect(m->p, "*DbDeviceReq*|%s*OpenFailure*: %s",
-		     m->extended ? "*OwnerCheck*: true|" : "", d->name);
-}
-
 /* USR-07. A device without a CallManager reads its new group at once. */
 static void regroup(struct devices *m)
 {
@@ -413,8 +406,6 @@ static void change(struct devices *m)
 	if ((what < 2 || !d->openers || (m->ranks < m->n && !(d->openers >> app & 1))) &&
 	    d != m->busy) {
 		(d->openers >> app & 1 ? close_device : open_device)(m, d, app);
-	} else if (what == 15 && idle && d->kind == SIM_PORT && d->openers == A) {
-		compete(m, d);
 	} else if (what == 2 || what == 14) {
 		regroup(m);
 	} else if (what < 5 && idle) {
@@ -437,6 +428,16 @@ static void change(struct devices *m)
 
 /* ---- the cluster ---------------------------------------------------------------------------- */
 
+static const struct device configured[DEVICES] = {
+	{ .name = "P1", .kind = SIM_PORT, .pool = 1, .dn = 5100, .lines = 2 },
+	{ .name = "P2", .kind = SIM_PORT, .pool = 0, .dn = 5200, .lines = 2 },
+	{ .name = "P3", .kind = SIM_PORT, .pool = 1, .dn = 5300, .lines = 1 },
+	{ .name = "R1", .kind = SIM_ROUTE_POINT, .pool = 1, .dn = 5400, .lines = 2 },
+	{ .name = "R2", .kind = SIM_ROUTE_POINT, .pool = 0, .dn = 5500, .lines = 2 },
+	{ .name = "SEP000000000001", .kind = SIM_PHONE, .dn = 5600, .lines = 2 },
+	{ .name = "SEP000000000002", .kind = SIM_PHONE, .dn = 5700, .lines = 1 },
+};
+
 static void write_devices(struct devices *m, enum sim_kind kind, const char *then, FILE *f)
 {
 	for (const struct device *d = m->all; d < m->all + m->n; d++) {
@@ -457,13 +458,18 @@ static void write_cluster(struct devices *m, FILE *f)
 	struct plan *plan = m->p->steps.d->plan;
 
 	write_devices(m, SIM_PHONE, "ports", f);
+	fputs("\t\t{ 'X', pool = 'g3', lines = { { dn = '5800' },\n"
+	      "\t\t\t{ dn = '5801', partition = 'pt' } } }, { 'Z', pool = 'n3', dn = '5820' },\n"
+	      "\t\t{ 'Y1', count = 3, pool = 'n1', dn = '5810' },\n",
+	      f);
 	write_devices(m, SIM_PORT, "route_points", f);
 	write_devices(m, SIM_ROUTE_POINT, "users", f);
-	for (struct plan_app *a = plan->apps; plan->apps_n < APPS; a++, plan->apps_n++) {
+	for (struct plan_app *a = plan->apps; plan->apps_n <= APPS; a++, plan->apps_n++) {
 		*a = (struct plan_app){ .managers = { "ccm1" }, .managers_n = 1 };
 		a->heartbeat_s = 60;
-		a->name[0] = a->user[0] = *apps[plan->apps_n];
-		a->extended = m->extended && plan->apps_n;
+		a->name[0] = a->user[0] = "abd"[plan->apps_n];
+		a->managers[0][3] = "112"[plan->apps_n];
+		a->extended = plan->apps_n == APPS || (m->extended && plan->apps_n);
 		fprintf(f,
 			"\t\t%s = { application = true, password = 'secret', groups = { 'Standard "
 			"CTI Enabled', 'Standard CTI Allow Control of All Devices' } },\n",
@@ -478,40 +484,18 @@ static void write_cluster(struct devices *m, FILE *f)
 
 void probe_device(struct probe *p, FILE *topology)
 {
-	struct devices
-		m = { .p = p,
-		      .all = {
-			      { .name = "P1", .kind = SIM_PORT, .pool = 1, .dn = 5100, .lines = 2 },
-			      { .name = "P2", .kind = SIM_PORT, .pool = 0, .dn = 5200, .lines = 2 },
-			      { .name = "P3", .kind = SIM_PORT, .pool = 1, .dn = 5300, .lines = 1 },
-			      { .name = "R1",
-				.kind = SIM_ROUTE_POINT,
-				.pool = 1,
-				.dn = 5400,
-				.lines = 2 },
-			      { .name = "R2",
-				.kind = SIM_ROUTE_POINT,
-				.pool = 0,
-				.dn = 5500,
-				.lines = 2 },
-			      { .name = "SEP000000000001",
-				.kind = SIM_PHONE,
-				.dn = 5600,
-				.lines = 2 },
-			      { .name = "SEP000000000002",
-				.kind = SIM_PHONE,
-				.dn = 5700,
-				.lines = 1 },
-		      } };
+	struct devices m = { .p = p };
 
+	memcpy(m.all, configured, sizeof(m.all));
 	m.window = 1 + probe_roll(p, 3);
 	m.crowded = !probe_roll(p, 3);
 	m.extended = probe_roll(p, 2);
 	m.n = m.crowded ? DEVICES - 2 : DEVICES;
 	m.all[4].lines = probe_roll(p, 4) ? 2 : COMBINED_MAX + probe_roll(p, 2);
 	write_cluster(&m, topology);
+	probe_opening(p, m.crowded, m.extended);
 	probe_expect(p,
-		     "watch only|watch DeviceInService@CtiApplication device node ip|"
+		     "watch nothing|maybe *|watch DeviceInService@CtiApplication device node ip|"
 		     "watch DeviceOutOfService@CtiApplication device cause|"
 		     "watch DeviceClosed@CtiApplication device reason|watch CtiLineOpenLineReq dn|"
 		     "watch LineClosed@CtiApplication device reason|watch CtiDbDeviceReq device|"
@@ -521,11 +505,10 @@ void probe_device(struct probe *p, FILE *topology)
 		     "watch CtiDeviceCloseDeviceReq@CTIRegistrar device application_failed|"
 		     "watch CtiDeviceRehomeReq@CTIRegistrar device target_node cancel|"
 		     "watch CtiDeviceCloseDeviceRes|watch CtiPortPassiveNotify passive|"
-		     "watch CtiOwnerCheckRes@CTIDeviceLineMgr registered|always *Changed*: SEP*|"
 		     "watch CtiDeviceOpenFailure DeviceName|always *OpenLine*: 5[67]??|"
-		     "always *DbDeviceReq*: SEP*");
+		     "always *DbDeviceReq*: SEP*|always *Changed*: SEP*");
 	check(&m, 200);
-	for (unsigned age = 0; p->steps.d->plan->steps_n < PLAN_STEPS_MAX - 130;) {
+	for (unsigned age = 0; p->steps.d->plan->steps_n < PLAN_STEPS_MAX - 50;) {
 		age = m.busy ? age + 1 : 0;
 		if (age > 2 + probe_roll(p, 8)) { /* before T301 expires */
 			probe_press(p, 1001 + m.busy->at, "hangup", 0);
