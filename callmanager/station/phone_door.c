@@ -6,6 +6,7 @@
 #include <utlist.h>
 
 #include "callmanager/route/admission.h"
+#include "callmanager/route/registry.h"
 #include "callmanager/base/db_alarm.h"
 #include "common/base/checked.h"
 
@@ -153,6 +154,7 @@ int cm_door_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cm_phone_door *d = sdl_data(self);
 	const DbDeviceRes *res = sig->msg;
+	const struct cm_registration *old = cm_registry_here(cm_context(self)->registry, res->name);
 	struct door_waiting *at, w;
 	struct door_phone *p;
 	CcStationInit up = CC_STATION_INIT__INIT;
@@ -177,11 +179,14 @@ int cm_door_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 	p = phone_get(d, res->name);
 	if (!sdl_pid_none(p->station))
 		sdl_send(self, p->station, SIG_CcReplacedInd, NULL);
+	if (old && cm_is_phone(old->kind) && old->kind != d->protocol->kind) /* PHN-11 */
+		sdl_send(self, old->device_pid, SIG_CcReplacedInd, NULL);
 	cm_admission_enter(self);
 	p->station = sdl_create(self, d->protocol->station);
 	up.device = res->device;
 	up.phone = sdl_pid_pack(w.phone);
-	up.generation = ++d->generation;
+	/* The type keeps it distinct from the generations of the other registrars. */
+	up.generation = (uint32_t)p->station.type << 24 | (++d->generation & 0xffffff);
 	up.has_ip = true;
 	up.ip = w.ip;
 	up.has_connection = w.connection != 0;
