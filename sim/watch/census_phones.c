@@ -15,8 +15,8 @@ static void check_phone(struct census *c, const struct sim_phone *p)
 	const struct cm_station *s = station ? sdl_data(station) : NULL;
 	const struct sim_site_pool *pool;
 
-	census_expect(c, WATCH_REST_PHONES, !p->place.turn && !p->connection.held,
-		      "%s still has a turn to register, or unsent signals", p->name);
+	census_expect(c, WATCH_REST_PHONES, !p->place.turn && !p->connection.held && !p->unplug_due,
+		      "%s still has a turn or unsent signals, or was removed", p->name);
 	if (d)
 		census_expect(c, WATCH_REST_PHONES,
 			      p->voice.site == sim_wan_site_of_device(c->watch->host, d, &pool) &&

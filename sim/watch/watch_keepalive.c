@@ -8,7 +8,8 @@
 
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
-#include "sim/phone/registration.h"
+#include "sim/phone/sccp_phone.h"
+#include "sim/phone/sip_phone.h"
 
 #define NS_PER_MS	INT64_C(1000000)
 #define SIP_POLL_MAX_NS (300000 * NS_PER_MS)
@@ -143,8 +144,40 @@ static void sends(struct watch *w, const struct sdl_record_entry *e, struct watc
 		    (long long)(since_ns / NS_PER_MS));
 }
 
+static void check_state(void *w, struct sdl_process *process)
+{
+	const struct sim_phone *p = sdl_data(process);
+	const int type = sdl_self(process).type, state = sdl_state(process);
+	const char *has = "";
+
+	if (type != PHONES_SCCP_PHONE && type != PHONES_SIP_PHONE)
+		return;
+	if (state == PHONE_REGISTERED || state == PHONE_TOKEN || state == PHONE_UNREGISTERING) {
+		if (*p->refused || p->place.refused >> p->place.target & 1)
+			has = "a rejection";
+		if (!srst_is_router(p->place.at) &&
+		    (p->srst.answers_since_ns[0] ||
+		     sdl_timer_running(process, SIG_StationSrstTimer) ||
+		     sdl_timer_running(process, SIG_StationConnectionMonitorTimer)))
+			has = "an SRST timer";
+	} else if (p->place.target || sdl_timer_running(process, SIG_StationTokenTimer)) {
+		has = "a fallback";
+	} else if (!sdl_pid_none(p->place.station) ||
+		   (p->place.at && state != PHONE_QUEUED && state != PHONE_REGISTERING)) {
+		has = "a connection";
+	} else if (type == PHONES_SIP_PHONE ? ((const struct sip_phone *)p)->calls_n
+					    : ((const struct sccp_phone *)p)->calls_n) {
+		has = state == PHONE_PRESERVED ? "" : "a call";
+	} else if (p->place.booting && !p->place.paced) {
+		has = "an exemption from the Station Registration Rate";
+	}
+	watch_check(w, WATCH_PHONE_STATE, !*has, "%s is %s, but has %s", p->name,
+		    sim_phone_states[state].name, has);
+}
+
 void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 {
+	const struct sim_program *phones = sim_host_program_at(w->host, e->node, e->app);
 	const bool out = e->kind == SDL_REC_OUT;
 	struct watch_place *p;
 	char why[200];
@@ -158,6 +191,8 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 	p = w->phone_params.speed ? watch_place_of(w, out ? e->from : e->to) : NULL;
 	if (!p)
 		return;
+	if (e->kind == SDL_REC_STATE && w->strict && sim_host_running(w->host, phones))
+		sdl_program_each(sim_host_running(w->host, phones), check_state, w);
 	if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN)
 		handles(w, e, p);
 	else if (out && e->to.app == SDL_APP_CALLMANAGER)

@@ -29,6 +29,11 @@ static const struct contract {
 	{ SIG_CtiOwnerCheckRes, 0, "owner_node", SET, NULL, NULL },
 	{ SIG_CcCtiInit, 0, "generation", SET, NULL, NULL },
 	{ SIG_DbDeviceReq, CM_CTI_REGISTRAR, "cookie", SET, NULL, NULL },
+	{ SIG_DbDeviceReq, CM_STATION_INIT, "cookie", SET, NULL, NULL },
+	{ SIG_CcStationInit, 0, "generation", SET, NULL, NULL },
+	{ SIG_StationClosed, 0, "device_name", ANY, NULL, NULL },
+	{ SIG_StationClosed, 0, "below", "??*", "below", SET }, /* numbers begin at 2^32 */
+	{ SIG_PhoneRegisterReq, 0, "node", SET, NULL, NULL },
 	{ SIG_DaCheckDeviceInd, 0, "name", ANY, NULL, NULL },
 	{ SIG_DaDuplicateInd, 0, "node", SET, NULL, NULL },
 	{ SIG_DaElsewhereInd, 0, "device", ANY, NULL, NULL },

@@ -186,7 +186,7 @@ static void phone_sends(struct watch *w, const struct sdl_record_entry *e, struc
 	watch_check(w, WATCH_WAN_SILENT,
 		    separated_since(w, phone->site, sim_wan_site_of(w->host, e->to.node)) >
 				    w->now_ns - IN_FLIGHT_NS ||
-			    may_be_late(w, 0),
+			    may_be_late(w, 1),
 		    "a phone sends %s to node %u across a failed WAN link",
 		    signal_def(e->number)->name, e->to.node);
 	if (e->number == SIG_StationRegister || e->number == SIG_SipRegister) {

@@ -145,6 +145,17 @@ START_TEST(phn_10_phones_register_again_as_predicted_and_keep_their_intervals)
 	}
 	ck_assert_uint_gt(coverage.reached[WATCH_PHONE_ADMITTED], 50);
 	ck_assert_uint_gt(coverage.reached[WATCH_PHONE_INTERVALS], 50);
+	ck_assert_uint_gt(coverage.reached[WATCH_PHONE_STATE], 50);
+	plan_free(&plan);
+}
+END_TEST
+
+START_TEST(phn_11_a_phone_is_rejected_until_the_database_is_unlocked)
+{
+	const struct watch_breach breach =
+		omit(&(struct omission){ PLAN_PHONES, WATCH_PHONE_ADMITTED, "unlock_database" });
+
+	ck_assert_msg(breach.broken && strstr(breach.text, "databaseTimeout"), "%s", breach.text);
 	plan_free(&plan);
 }
 END_TEST
@@ -215,6 +226,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_cluster_behaves_as_each_model_predicts),
 		SUITE_CASE(each_invariant_notices_an_event_that_does_not_happen),
 		SUITE_CASE(phn_10_phones_register_again_as_predicted_and_keep_their_intervals),
+		SUITE_CASE(phn_11_a_phone_is_rejected_until_the_database_is_unlocked),
 		SUITE_CASE(hnt_06_the_model_notices_a_hunt_that_does_not_move_on),
 		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
 				scenario_set_up, scenario_tear_down),

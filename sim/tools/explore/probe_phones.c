@@ -1,124 +1,22 @@
-/* The model of simulated phones (PHN, WAN-05..09). Phones 2001 and up are in the pool g3, at a site with
- * SRST. They are all SCCP or all SIP. Each scene begins and ends with them idle at their first member.
- *
- * The seed runs at speed 1, and its links do not time out, so only the phones' own timers detect silence.
- * Keepalives and polls have random phases; what depends on them is predicted between two checks. */
-#include <sys/param.h>
+/* The cluster of the phones model, and its scenes of failover, fallback and SRST. */
+#include "sim/tools/explore/probe_phones.h"
 
-#include "sim/tools/explore/probe.h"
-
-#define FIRST "SEP000000002001"
-#define ALARM " DeviceName IPAddress Protocol DeviceType Reason"
-
-enum { A, B, C, ROUTER }; /* the members by rank, and the router */
-enum { DN = 2001, ANY_TIME = -1, ANY_PHONE = 9, MARGIN_MS = 200, BOOT_MS = 2000, START_MS = 2500 };
-
-struct phones {
-	struct probe *p;
-	struct probe_order group;
-	enum watch_rule rule; /* of the scene */
-	unsigned n;
-	bool sip, independent;
-	bool last; /* this is the last scene */
-	unsigned period_ms, retry_ms, poll_ms, avoid_ms, srst_ms, monitor_ms;
-	unsigned gap_ms;    /* between registrations */
-	unsigned return_ms; /* between the fallbacks of phones that ask together */
-	unsigned resend_ms; /* how long a phone retransmits */
-	unsigned hang_ms;   /* from its first unanswered keepalive until it leaves */
-	unsigned limit_ms;  /* from its last keepalive until the CallManager unregisters it */
-};
-
-static const char *const programs[] = { "ccm1:callmanager", "ccm2:callmanager", "ccm3:callmanager",
-					"branch:srst" };
-
-#define program(m, rank) programs[(m)->group.at[rank]]
-/* The number of the phone that has only that member. */
-#define resident(m, rank) (1001 + (m)->group.at[rank])
-#define check(m, ms)	  probe_check((m)->p, (m)->rule, ms)
-#define start_clock(m)	  probe_do((m)->p, "", "predicted", "PHONE_MOVES|clock")
-#define restart(m, dn)	  probe_do((m)->p, "", "reset", "SEP%012u||true", dn)
-
-static void fault(struct phones *m, const char *verb, unsigned rank)
+/* The phones hang up when the better member hangs, answers too late or is cut off (PHN-06). */
+static void return_late(struct phones *m, unsigned from, unsigned to)
 {
-	start_clock(m);
-	probe_do(m->p, "", verb, "%s", program(m, rank));
-}
+	static const char *const faults[] = { "freeze", "slow", "cut", "thaw", "slow", "heal" };
+	const unsigned how = probe_roll(m->p, 2 + m->independent);
+	const unsigned delay_ms = how == 1 ? m->answer_ms * 3 / 5 : 0;
+	const char *peer = how ? "phones" : "", *unit = delay_ms ? "ms" : "";
 
-static void press(struct phones *m, unsigned phone, const char *verb)
-{
-	probe_press(m->p, DN + phone, verb, 0);
-	m->p->wait_ms = 0;
-}
-
-/* Interrupts or restores the phones' path to all members, or to the first one. */
-static void isolate(struct phones *m, bool all, bool down)
-{
-	start_clock(m);
-	if (all)
-		probe_do(m->p, "", down ? "fail_wan" : "restore_wan", "branch");
-	else
-		probe_do(m->p, "", down ? "cut" : "heal", "%s|phones", program(m, A));
-}
-
-/* An alarm with the phone's address, protocol and model. */
-static void expect(struct phones *m, const char *alarm, unsigned rank, unsigned phone, int ms,
-		   const char *reason)
-{
-	char time[16] = "*";
-
-	if (ms != ANY_TIME)
-		snprintf(time, sizeof(time), "%d", ms);
-	probe_expect(m->p, "%.4s* %s* %s ms: *200%c 127.*.101 %s 7 %s", program(m, rank), alarm,
-		     time, phone == ANY_PHONE ? '?' : '1' + phone, m->sip ? "SIP" : "SCCP", reason);
-}
-
-#define enters(m, ...)	 expect(m, "DeviceReg", __VA_ARGS__, "-")
-#define leaves(m, ...)	 expect(m, "DeviceUnreg", __VA_ARGS__)
-#define rejected(m, ...) expect(m, "EndPoint", __VA_ARGS__)
-
-/* The phones from `first` on register in turn, in any order (PHN-07). Returns how long that takes. */
-static unsigned all_enter(struct phones *m, unsigned rank, unsigned first, int ms)
-{
-	for (unsigned i = first; i < m->n; i++)
-		enters(m, rank, ms == ANY_TIME ? i : ANY_PHONE,
-		       ms == ANY_TIME ? ms : ms + (int)((i - first) * m->gap_ms));
-	return (unsigned)MAX(ms, 0) + (m->n + 1) * m->gap_ms + MARGIN_MS;
-}
-
-static void all_leave(struct phones *m, unsigned rank, int ms, const char *reason)
-{
+	probe_do(m->p, "", faults[how], "%s|%s|%.0u%s", program(m, to), peer, delay_ms, unit);
 	for (unsigned i = 0; i < m->n; i++)
-		leaves(m, rank, i, ms, reason);
-}
-
-/* Likewise for a fallback, which phones ask for together or after their polls. */
-static unsigned all_return(struct phones *m, unsigned from, unsigned to, unsigned first, int at)
-{
-	if (m->return_ms != m->gap_ms) /* the fallback queue turns some away */
-		at = ANY_TIME;
-	for (unsigned i = first; i < m->n; i++) {
-		const int ms = at == ANY_TIME ? at : at + (int)((i - first) * m->return_ms);
-
-		leaves(m, from, i, ms, "fallbackInitiated");
-		enters(m, to, i, ms);
-	}
-	probe_expect(m->p, "%s CcDeviceGoneInd *%u REHOME*", program(m, from), DN + first);
-	return (at == ANY_TIME ? m->poll_ms : (unsigned)at) + (m->n + 1) * m->return_ms + MARGIN_MS;
-}
-
-static void answer(struct phones *m, unsigned dn)
-{
-	m->p->wait_ms = 100;
-	probe_press(m->p, dn, "answer", 0);
-	probe_expect(m->p, "phones MediaStreamStarted *%u", dn);
-	check(m, 1000);
-}
-
-/* The first phone calls another node on the line that it shares with the second phone. */
-static void talk(struct phones *m)
-{
-	probe_do(m->p, FIRST, "call", "%u#|2", resident(m, C));
-	answer(m, resident(m, C));
+		press(m, i, "hangup");
+	m->p->wait_ms = (how == 2 ? 0 : m->answer_ms) + 3 * delay_ms;
+	know_down(m, how ? m->n : timed_out(m), "registered:*target 0;", to);
+	check(m, 0);
+	probe_do(m->p, "", faults[3 + how], "%s|%s|%s", program(m, to), peer, *unit ? "0ms" : "");
+	check(m, delay_ms + m->retry_ms + m->gap_ms + all_return(m, from, to, 0, ANY_TIME));
 }
 
 /* Starts or thaws a better member. Phones that are off hook wait, and the first may stay longer. */
@@ -137,6 +35,10 @@ static void fall_back(struct phones *m, const char *verb, unsigned from, unsigne
 		check(m, MAX(m->poll_ms, m->retry_ms) + m->gap_ms);
 		start_clock(m);
 	}
+	if (wait && !stays && !m->last && probe_roll(m->p, 3)) {
+		return_late(m, from, to);
+		return;
+	}
 	for (unsigned i = stays; wait && i < m->n; i++) {
 		press(m, i, "hangup");
 		if (wavers && i == 1)
@@ -146,10 +48,7 @@ static void fall_back(struct phones *m, const char *verb, unsigned from, unsigne
 	if (wavers) /* it gives up its turn, which the next phone takes */
 		press(m, 0, "offhook");
 	if (m->last && m->gap_ms) { /* removed while it waits for its turn */
-		for (unsigned line = 1; line <= 2; line++)
-			probe_do(m->p, "", "administer", "remove line SEP%012u %u", DN + m->n - 1,
-				 line);
-		probe_do(m->p, "", "administer", "remove phone SEP%012u", DN + --m->n);
+		remove_phone(m, --m->n);
 		leaves(m, from, m->n, ANY_TIME, "*");
 	}
 	if (talks) /* the second phone is shown the call */
@@ -199,7 +98,10 @@ static void crash(struct phones *m)
 		isolate(m, !m->independent, false);
 	}
 	probe_expect(m->p, "%s DaElsewhereInd *2002 %u", program(m, C), m->group.at[B] + 1);
-	check(m, all_enter(m, B, talks, 0));
+	know_down(m, m->independent ? m->n : 0, "", A);
+	if (!m->independent && !hidden) /* they follow the link instead */
+		probe_expect(m->p, "*200? *known;");
+	check(m, all_enter(m, B, talks, 0) - MARGIN_MS);
 	if (talks) { /* CMF-14 */
 		const bool itself = probe_roll(m->p, 2);
 
@@ -216,9 +118,9 @@ static void crash(struct phones *m)
 /* The backup has failed too (PHN-05). */
 static void skip_backup(struct phones *m)
 {
-	const bool dead = !probe_roll(m->p, 3);
-	const bool known = dead || (m->independent && probe_roll(m->p, 2));
-	const unsigned timeout_ms = known ? 0 : MAX(m->resend_ms, 5000);
+	const bool dead = !crowded(m) && !probe_roll(m->p, 3);
+	const bool known = dead || (!crowded(m) && m->independent && probe_roll(m->p, 2));
+	const unsigned timeout_ms = known ? 0 : m->answer_ms;
 
 	fault(m, dead ? "kill" : "freeze", B);
 	m->p->wait_ms = known && !dead ? 2 * m->poll_ms + MARGIN_MS : 100;
@@ -226,9 +128,11 @@ static void skip_backup(struct phones *m)
 	m->p->wait_ms = 100;
 	if (!known && (m->independent || m->gap_ms)) /* keys do not work meanwhile */
 		press(m, 0, "offhook");
-	if (!known && (m->n - 1) * m->gap_ms > timeout_ms) /* the first timeout empties the queue */
+	m->p->wait_ms += timeout_ms;
+	know_down(m, !known ? timed_out(m) : m->independent ? m->n : 0, "", B);
+	if (crowded(m)) /* the first timeout empties the queue */
 		probe_expect(m->p, "phones PhoneRegisterGrant *: true");
-	check(m, all_enter(m, C, 0, (int)timeout_ms));
+	check(m, all_enter(m, C, 0, (int)timeout_ms) - timeout_ms);
 	fall_back(m, dead ? "start" : "thaw", C, B);
 	fall_back(m, "start", B, A);
 }
@@ -272,6 +176,8 @@ static void lose_network(struct phones *m)
 		m->p->wait_ms = 100;
 		probe_do(m->p, own ? FIRST : "SEP000000001002", "call", own ? "2002#" : "2002");
 		check(m, 2500);
+		inspect_phones(m); /* the call has not reached it */
+		probe_expect(m->p, "*2002 *target 0;srst*unreachable yes*");
 		isolate(m, !m->independent, false);
 		answer(m, DN + 1);
 		press(m, 1, "hangup");
@@ -293,6 +199,7 @@ static void srst(struct phones *m)
 	const bool wan = probe_roll(m->p, 3);
 	const unsigned first_ms = MIN(m->resend_ms, m->hang_ms);
 
+	m->rule = WATCH_SRST_SERVES;
 	if (wan) {
 		isolate(m, true, true);
 		check(m, MIN(first_ms + m->srst_ms, m->limit_ms - m->period_ms) - MARGIN_MS);
@@ -307,6 +214,15 @@ static void srst(struct phones *m)
 	probe_do(m->p, FIRST, "call", "2002#");
 	answer(m, DN + 1);
 	press(m, 0, "hangup");
+	if (!wan) { /* a phone is moved out of the site and back, and the router restarts */
+		probe_do(m->p, "", "set_device", "SEP%012u|g2", DN + 2);
+		leaves(m, ROUTER, 2, ANY_TIME, "deviceUnregistered");
+		check(m, START_MS);
+		fault(m, "kill", ROUTER);
+		probe_do(m->p, "", "set_device", "SEP%012u|g3", DN + 2);
+		fault(m, "start", ROUTER);
+		check(m, START_MS + m->srst_ms + m->retry_ms + all_enter(m, ROUTER, 0, ANY_TIME));
+	}
 	if (wan && probe_roll(m->p, 2)) { /* WAN-09 */
 		isolate(m, true, false);
 		m->p->wait_ms = m->poll_ms + MARGIN_MS;
@@ -330,81 +246,6 @@ static void srst(struct phones *m)
 	for (unsigned rank = B; !wan && rank <= C; rank++)
 		fault(m, "start", rank);
 	m->p->wait_ms = START_MS;
-}
-
-/* PHN-08, PHN-09 */
-static void replug(struct phones *m)
-{
-	for (unsigned round = 0; round < 2; round++) {
-		start_clock(m);
-		press(m, 0, "unplug");
-		press(m, 0, "plug");
-		leaves(m, A, 0, BOOT_MS, "duplicateRegistration");
-		enters(m, A, 0, BOOT_MS);
-		check(m, BOOT_MS + MARGIN_MS);
-	}
-}
-
-static void reset(struct phones *m)
-{
-	const bool boots = probe_roll(m->p, 2);
-
-	talk(m);
-	probe_do(m->p, "", "reset", "|2100|%s", boots ? "" : "true");
-	probe_expect(m->p, "%s CcRemoteInd *", program(m, A));
-	for (unsigned i = 2; i-- > 0;) {
-		start_clock(m);
-		if (!i)
-			press(m, 0, "hangup");
-		leaves(m, A, i, 0, boots ? "callManagerReset" : "callManagerRestart");
-		enters(m, A, i, boots ? BOOT_MS : 0);
-		check(m, 2 * BOOT_MS);
-	}
-}
-
-/* A call reaches the third phone's line while its request to unregister is on the way. */
-static void call_overtakes(struct phones *m)
-{
-	probe_do(m->p, "", "slow", "%s|phones|200ms", program(m, A));
-	restart(m, DN + 2);
-	m->p->wait_ms = 300;
-	probe_press(m->p, resident(m, B), "call", DN + 2);
-	m->p->wait_ms = 900;
-	probe_do(m->p, "", "slow", "%s|phones|0ms", program(m, A));
-	probe_press(m->p, resident(m, C), "call", 2103);
-	probe_expect(m->p, "%u hears ringback|%u hears ringback", resident(m, B), resident(m, C));
-	check(m, 500);
-	probe_press(m->p, resident(m, B), "hangup", 0);
-	probe_press(m->p, resident(m, C), "hangup", 0);
-	leaves(m, A, 2, ANY_TIME, "callManagerRestart");
-	enters(m, A, 2, ANY_TIME);
-	check(m, MARGIN_MS);
-}
-
-/* The group shrinks to the second member, and then gets a new order (USR-07). */
-static void regroup(struct phones *m)
-{
-	const struct probe_order next = probe_order(m->p, PROBE_NODES, PROBE_NODES);
-	const unsigned second = m->group.at[B];
-	unsigned ms, rank = A;
-
-	probe_do(m->p, "", "set_group", "g3|ccm%u", second + 1);
-	for (unsigned i = 0; i < m->n; i++) {
-		restart(m, DN + i);
-		rejected(m, A, i, ANY_TIME, "databaseConfigurationError");
-	}
-	all_leave(m, A, ANY_TIME, "callManagerRestart");
-	check(m, all_enter(m, B, 0, ANY_TIME));
-	probe_do(m->p, "", "set_group", "g3|%s", probe_list(m->p, &next, "ccm", ""));
-	for (unsigned i = 0; i < m->n; i++)
-		restart(m, DN + i);
-	all_leave(m, B, ANY_TIME, "callManagerRestart");
-	ms = all_enter(m, B, 0, ANY_TIME);
-	m->group = next;
-	m->group.at[ROUTER] = ROUTER;
-	while (next.at[rank] != second)
-		rank++;
-	check(m, ms + (rank ? all_return(m, rank, A, 0, ANY_TIME) : 0));
 }
 
 /* The residents of the other members join the backup, which leaves no room for the last phone. */
@@ -457,9 +298,9 @@ static void draw_timers(struct phones *m, FILE *f)
 	m->avoid_ms = m->sip ? 0 : 1000 * avoid;
 	m->srst_ms = 3000 * probe_roll(m->p, 2);
 	m->monitor_ms = m->poll_ms + 5000;
-	m->gap_ms = 1000 * probe_roll(m->p, 2);
 	m->return_ms = m->gap_ms ? m->gap_ms : depth == 1 ? m->retry_ms : 0;
 	m->resend_ms = m->sip ? 32000 : 3000;
+	m->answer_ms = MAX(m->resend_ms, 5000);
 	m->hang_ms =
 		m->independent && m->sip ? m->resend_ms : (missed - m->independent) * m->period_ms;
 	m->limit_ms = 1000 * interval + (m->independent ? m->hang_ms : 1000 * missed * interval);
@@ -470,16 +311,19 @@ static void draw_timers(struct phones *m, FILE *f)
 
 void probe_phones(struct probe *p, FILE *topology)
 {
-	static void (*const scenes[])(struct phones * m) = {
-		crash, crash,  skip_backup, hang,	    lose_network, srst,
-		srst,  replug, reset,	    call_overtakes, regroup,	  fill_backup
+	static phones_scene *const scenes[] = {
+		crash,		crash,	    skip_backup,   hang,	 lose_network,
+		srst,		srst,	    phones_replug, phones_reset, phones_call_overtakes,
+		phones_regroup, fill_backup
 	};
+	const unsigned n = sizeof(scenes) / sizeof(scenes[0]);
 	struct phones m = { .p = p, .group = { PROBE_NODES, { A, B, C, ROUTER } } };
 
 	p->steps.d->plan->speed = 1;
 	m.sip = !probe_roll(p, 3);
 	m.independent = probe_roll(p, 3);
-	m.n = m.sip || probe_roll(p, 4) ? 4 : 7;
+	m.gap_ms = 1000 * probe_roll(p, 2);
+	m.n = m.sip || probe_roll(p, m.gap_ms ? 2 : 6) ? 4 : 7;
 	for (unsigned i = 0; i < m.n; i++)
 		fprintf(topology,
 			"\t\t{ 'SEP%012u', pool = 'g3', sip = %s, lines = { { dn = '%u' }, { dn = "
@@ -497,21 +341,24 @@ void probe_phones(struct probe *p, FILE *topology)
 		     "watch StationRegisterTokenReject wait_s|watch SipTokenFailure retry_after_s|"
 		     "watch MediaStreamStarted device|watch StationMediaTransmissionFailure|"
 		     "watch PhoneRegisterGrant silent|watch CcDeviceGoneInd device cause|"
+		     "watch DbInfoError DeviceName|watch DbInfoTimeout DeviceName|"
 		     "watch CcRemoteInd|watch DaElsewhereInd device node");
 	/* These may happen at any time. Some scenes require them. */
 	probe_expect(p, "always * ms: SEP00000000100*|always *Ind at *|always *Media*|"
-			"always *Grant*|always *Token*|always [12]*|always ccm? *");
+			"always *Grant*|always *Token*|always [12]*|always ccm? *|"
+			"always *Phone SEP*|always * DbInfo*|always  *=*|always Park*");
+	inspect(&m, "phones "); /* its counters without an instance */
+	inspect(&m, "%s ParkManager", programs[ROUTER]);
+	probe_expect(p, " Registrations=*|ParkManager * ready*");
 	probe_check(p, WATCH_PHONE_ADMITTED, START_MS);
-	while (!m.last) {
-		unsigned i;
-
+	/* Few seeds are crowded, so they all begin with skip_backup. */
+	for (unsigned i = crowded(&m) ? 2 : probe_roll(p, n); !m.last; i = probe_roll(p, n)) {
 		m.last = p->steps.d->plan->steps_n > PLAN_STEPS_MAX - 140;
-		i = m.last ? 0 : probe_roll(p, sizeof(scenes) / sizeof(scenes[0]));
-		m.rule = i < 5	 ? WATCH_PHONE_MOVES
-			 : i < 7 ? WATCH_SRST_SERVES
-				 : WATCH_PHONE_ADMITTED;
+		i = m.last ? 0 : i;
+		m.rule = i < 5 ? WATCH_PHONE_MOVES : WATCH_PHONE_ADMITTED;
 		scenes[i](&m);
 		/* Until every member has answered a poll and has a free turn. */
 		check(&m, m.poll_ms + m.retry_ms + m.gap_ms);
 	}
+	phones_replace(&m);
 }
