@@ -1,5 +1,6 @@
 #include "sim/tools/explore/trial.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -165,8 +166,10 @@ static bool wait_after(struct running *r, size_t steps, int64_t ns)
 static void live(struct running *r)
 {
 	const struct plan *p = r->trial->plan;
+	const int unused = open("/", O_RDONLY | O_CLOEXEC); /* the next to be allocated */
 	unsigned rare = watch_rare(r->watch);
 
+	close(unused);
 	for (size_t i = 0; i < p->steps_n; i++) {
 		if (!wait_after(r, i, p->steps[i].after_ns))
 			return;
@@ -178,6 +181,9 @@ static void live(struct running *r)
 	if (p->rest_ns && !wait_after(r, p->steps_n, p->rest_ns))
 		return;
 	proof_run(r->host, r->watch);
+	if (plan_seed_model(p->seed) == PLAN_REPLICATION)
+		watch_check(r->watch, WATCH_REST_REPLICAS, fcntl(unused, F_GETFD) < 0,
+			    "the image of a replica is still open");
 }
 
 static void leave_pending(struct running *r)
