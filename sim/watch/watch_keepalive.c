@@ -147,10 +147,11 @@ static void sends(struct watch *w, const struct sdl_record_entry *e, struct watc
 static void check_state(void *w, struct sdl_process *process)
 {
 	const struct sim_phone *p = sdl_data(process);
+	const struct phones_context *context = sdl_context(process);
 	const int type = sdl_self(process).type, state = sdl_state(process);
 	const char *has = "";
 
-	if (type != PHONES_SCCP_PHONE && type != PHONES_SIP_PHONE)
+	if ((type != PHONES_SCCP_PHONE && type != PHONES_SIP_PHONE) || state == PHONE_UNPLUGGED)
 		return;
 	if (state == PHONE_REGISTERED || state == PHONE_TOKEN || state == PHONE_UNREGISTERING) {
 		if (*p->refused || p->place.refused >> p->place.target & 1)
@@ -168,7 +169,7 @@ static void check_state(void *w, struct sdl_process *process)
 	} else if (type == PHONES_SIP_PHONE ? ((const struct sip_phone *)p)->calls_n
 					    : ((const struct sccp_phone *)p)->calls_n) {
 		has = state == PHONE_PRESERVED ? "" : "a call";
-	} else if (p->place.booting && !p->place.paced) {
+	} else if (!p->place.paced && (p->place.booting || context->incarnation > 1)) {
 		has = "an exemption from the Station Registration Rate";
 	}
 	watch_check(w, WATCH_PHONE_STATE, !*has, "%s is %s, but has %s", p->name,

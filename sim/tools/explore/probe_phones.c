@@ -128,10 +128,8 @@ static void skip_backup(struct phones *m)
 	m->p->wait_ms = 100;
 	if (!known && (m->independent || m->gap_ms)) /* keys do not work meanwhile */
 		press(m, 0, "offhook");
-	m->p->wait_ms += timeout_ms;
-	know_down(m, !known ? timed_out(m) : m->independent ? m->n : 0, "", B);
-	if (crowded(m)) /* the first timeout empties the queue */
-		probe_expect(m->p, "phones PhoneRegisterGrant *: true");
+	m->p->wait_ms += timeout_ms; /* the first timeout also empties the queue */
+	know_down(m, !known ? timed_out(m) : m->independent ? m->n : 0, "*ed: ", B);
 	check(m, all_enter(m, C, 0, (int)timeout_ms) - timeout_ms);
 	fall_back(m, dead ? "start" : "thaw", C, B);
 	fall_back(m, "start", B, A);
@@ -340,12 +338,12 @@ void probe_phones(struct probe *p, FILE *topology)
 		     "watch DbForwardRes result dn text|"
 		     "watch StationRegisterTokenReject wait_s|watch SipTokenFailure retry_after_s|"
 		     "watch MediaStreamStarted device|watch StationMediaTransmissionFailure|"
-		     "watch PhoneRegisterGrant silent|watch CcDeviceGoneInd device cause|"
+		     "watch CcDeviceGoneInd device cause|"
 		     "watch DbInfoError DeviceName|watch DbInfoTimeout DeviceName|"
 		     "watch CcRemoteInd|watch DaElsewhereInd device node");
 	/* These may happen at any time. Some scenes require them. */
 	probe_expect(p, "always * ms: SEP00000000100*|always *Ind at *|always *Media*|"
-			"always *Grant*|always *Token*|always [12]*|always ccm? *|"
+			"always *Token*|always [12]*|always ccm? *|"
 			"always *Phone SEP*|always * DbInfo*|always  *=*|always Park*");
 	inspect(&m, "phones "); /* its counters without an instance */
 	inspect(&m, "%s ParkManager", programs[ROUTER]);
