@@ -130,7 +130,12 @@ int da_on_unregister(struct sdl_process *self, const struct sdl_signal *sig)
 	struct da *da = sdl_data(self);
 	DaUnregister *u = (DaUnregister *)sig->msg;
 	uint8_t ack = u->has_ack_node && u->ack_node <= SDL_NODES_MAX ? (uint8_t)u->ack_node : 0;
+	const struct cm_registration *here = cm_registry_here(da->registry, u->device);
 
+	/* Each registrar counts from 1, so a successor of another type can have the same generation. */
+	if (here && here->generation == u->generation &&
+	    !sdl_pid_equal(here->device_pid, sig->from))
+		u->generation = 0;
 	cm_registry_remove(da->registry, sdl_self(self).node, u->device, u->generation);
 	da_tell_others(self, SIG_DaUnregisterInd, u);
 	if (!ack || !da->up[ack])

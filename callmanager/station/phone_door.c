@@ -185,8 +185,7 @@ int cm_door_on_device(struct sdl_process *self, const struct sdl_signal *sig)
 	p->station = sdl_create(self, d->protocol->station);
 	up.device = res->device;
 	up.phone = sdl_pid_pack(w.phone);
-	/* The type keeps it distinct from the generations of the other registrars. */
-	up.generation = (uint32_t)p->station.type << 24 | (++d->generation & 0xffffff);
+	up.generation = ++d->generation;
 	up.has_ip = true;
 	up.ip = w.ip;
 	up.has_connection = w.connection != 0;
