@@ -127,8 +127,15 @@ static int note_without_files(struct sim_call *call, const char *what)
 static int run_sqlite(struct sim_call *call, const char *sql)
 {
 	struct db *db = sim_host_options(call->host)->db;
+	int rc = SQLITE_ERROR;
 
-	if (!db || sqlite3_exec(db_sqlite(db), sql, NULL, NULL, NULL) != SQLITE_OK)
+	if (db) { /* ATTACH and VACUUM INTO would let a scenario write any file */
+		const int attached = sqlite3_limit(db_sqlite(db), SQLITE_LIMIT_ATTACHED, 0);
+
+		rc = sqlite3_exec(db_sqlite(db), sql, NULL, NULL, NULL);
+		sqlite3_limit(db_sqlite(db), SQLITE_LIMIT_ATTACHED, attached);
+	}
+	if (rc != SQLITE_OK)
 		return sim_fail(call->err, SIM_USAGE, "predicted: cannot execute '%s'", sql);
 	return 0;
 }

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "common/base/mutant.h"
 #include "sim/tools/explore/shrink.h"
@@ -185,6 +186,26 @@ START_TEST(the_scenario_of_a_violated_prediction_fails_in_the_same_way)
 }
 END_TEST
 
+START_TEST(a_statement_of_a_model_cannot_open_a_file)
+{
+	static const char *const statements[] = { "attach 'written.db' as w",
+						  "vacuum into 'written.db'" };
+
+	for (size_t i = 0; i < sizeof(statements) / sizeof(statements[0]); i++) {
+		char text[200];
+
+		snprintf(text, sizeof(text),
+			 "local c = cluster 'three-nodes'\nc:predicted('ROUTED', \"sqlite %s\")\n",
+			 statements[i]);
+		struct sim_run *result = scenario_run(text, 1);
+
+		ck_assert_msg(strstr(result->err.text, "cannot execute"), "%s", result->err.text);
+		ck_assert_int_ne(access("written.db", F_OK), 0);
+		scenario_done(result);
+	}
+}
+END_TEST
+
 START_TEST(an_event_that_was_not_predicted_is_a_violation)
 {
 	expect_failure("local c = cluster 'sip-lab'\n"
@@ -230,6 +251,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(hnt_06_the_model_notices_a_hunt_that_does_not_move_on),
 		SUITE_CASE_WITH(the_scenario_of_a_violated_prediction_fails_in_the_same_way,
 				scenario_set_up, scenario_tear_down),
+		SUITE_CASE_WITH(a_statement_of_a_model_cannot_open_a_file, scenario_set_up,
+				scenario_tear_down),
 		SUITE_CASE_WITH(an_event_that_was_not_predicted_is_a_violation, scenario_set_up,
 				scenario_tear_down),
 		SUITE_CASE_WITH(watched_signals_and_alarms_and_counters_are_events, scenario_set_up,
