@@ -13,7 +13,8 @@
 struct voice {
 	struct sdl_pid pid;
 	uint32_t hears, speaks, connected;
-	bool silent; /* the other side's stream has ended, and none has begun */
+	uint64_t offered; /* SIP: the call that has the phone's port */
+	bool silent;	  /* the other side's stream has ended, and none has begun */
 };
 
 struct watch_voices {
@@ -88,9 +89,9 @@ static void sip_handles(struct voice *v, const struct sdl_record_entry *e,
 {
 	const SipSdp *sdp = NULL;
 
-	if (e->number == SIG_SipAck)
+	if (e->number == SIG_SipAck && ((const SipDialog *)m)->call_id == v->offered)
 		sdp = ((const SipDialog *)m)->sdp;
-	else if (e->number == SIG_SipOk)
+	else if (e->number == SIG_SipOk && ((const SipResponse *)m)->call_id == v->offered)
 		sdp = ((const SipResponse *)m)->sdp;
 	v->hears = sdp && sdp->direction == SIP_DIRECTION__SIP_SENDRECV;
 	if (e->number == SIG_SipInvite || e->number == SIG_SipTrying)
@@ -99,6 +100,22 @@ static void sip_handles(struct voice *v, const struct sdl_record_entry *e,
 		 e->number == SIG_SipFailure || (e->number == SIG_PhoneCommand && is_hang_up(m)))
 		v->speaks = 0;
 	v->connected = v->hears;
+}
+
+/* A SIP phone has one port, which belongs to the call that it last offered it to. */
+static void sip_offers(struct voice *v, const struct sdl_record_entry *e)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	const bool invite = e->number == SIG_SipInvite;
+	const SipSdp *sdp;
+
+	if (!m)
+		return;
+	sdp = invite ? ((const SipInvite *)m)->sdp : ((const SipResponse *)m)->sdp;
+	if (sdp && sdp->direction == SIP_DIRECTION__SIP_SENDRECV)
+		v->offered = invite ? ((const SipInvite *)m)->call_id
+				    : ((const SipResponse *)m)->call_id;
+	sdl_fields_free(&m);
 }
 
 static void phone_handles(struct watch *w, const struct sdl_record_entry *e,
@@ -193,6 +210,9 @@ void watch_voice_entry(struct watch *w, const struct sdl_record_entry *e)
 
 	if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN)
 		begins(w, e);
+	if (e->kind == SDL_REC_OUT && is_phone(e->from) &&
+	    (e->number == SIG_SipInvite || e->number == SIG_SipOk))
+		sip_offers(voice_of(l, e->from), e);
 	/* The phone also ends a call that is answered after it was cancelled. */
 	if (e->kind == SDL_REC_OUT && e->number == SIG_SipBye && is_phone(e->from))
 		voice_of(l, e->from)->speaks = 0;
