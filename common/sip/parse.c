@@ -66,12 +66,19 @@ static char *end_start_line(char *line)
 	return line + 1;
 }
 
+/* Ignores white space, as content_type does; RFC 3261 25.1 allows it around the slash. */
 static bool is_sdp_type(const char *type, size_t len)
 {
-	size_t n = strlen(SDP_TYPE);
+	const char *expected = SDP_TYPE;
 
-	return len >= n && strncasecmp(type, SDP_TYPE, n) == 0 &&
-	       (len == n || type[n] == ';' || type[n] == ' ');
+	for (; len && *type != ';'; type++, len--) {
+		if (*type == ' ' || *type == '\t' || *type == '\r' || *type == '\n')
+			continue;
+		if (!*expected ||
+		    (*type >= 'A' && *type <= 'Z' ? *type | 0x20 : *type) != *expected++)
+			return false;
+	}
+	return !*expected;
 }
 
 /* The next line that starts with --boundary, or NULL. at is the start of a line. */

@@ -483,6 +483,32 @@ START_TEST(sdp_is_found_in_a_multipart_body)
 }
 END_TEST
 
+#define AUDIO SDP "m=audio 9 RTP/AVP 0\r\n"
+#define TYPED(type)                                                                                \
+	INVITE "c: " type "\r\n\r\n" AUDIO,                                                        \
+		INVITE "c: multipart/mixed;boundary=b\r\n\r\n--b\r\nc: " type "\r\n\r\n" AUDIO     \
+		       "\r\n--b--\r\n"
+static const struct {
+	const char *whole, *part;
+	bool sdp;
+} content_types[] = {
+	{ TYPED("Application/SDP"), true },
+	{ TYPED("application / sdp"), true },
+	{ TYPED("application/\r\n sdp\t;x=1"), true },
+	{ TYPED("application/sd"), false },
+	{ TYPED("application/sdp2"), false },
+	{ TYPED("text/plain;x=application/sdp"), false },
+};
+
+START_TEST(a_media_type_may_contain_white_space)
+{
+	for (size_t i = 0; i < N(content_types); i++) {
+		ck_assert_int_eq(parse(content_types[i].whole)->sdp != NULL, content_types[i].sdp);
+		ck_assert_int_eq(parse(content_types[i].part)->sdp != NULL, content_types[i].sdp);
+	}
+}
+END_TEST
+
 /* The values with qop are those of RFC 2617 3.5. */
 START_TEST(digest_matches_the_reference_values)
 {
@@ -543,6 +569,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(sdp_without_plain_g711_over_ipv4_is_unusable, NULL, release),
 		SUITE_CASE_WITH(a_stream_inherits_only_from_the_session, NULL, release),
 		SUITE_CASE_WITH(sdp_is_found_in_a_multipart_body, NULL, release),
+		SUITE_CASE_WITH(a_media_type_may_contain_white_space, NULL, release),
 		SUITE_CASE_WITH(digest_matches_the_reference_values, NULL, release),
 		SUITE_CASE_WITH(causes_and_statuses_map_both_ways, NULL, release),
 	};
