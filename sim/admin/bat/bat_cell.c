@@ -14,8 +14,7 @@
 
 /* ---- cells --------------------------------------------------------------------------- */
 
-const struct bat_slot *bat_slot_from(const struct bat_table *table, enum bat_field field,
-				     uint32_t index)
+size_t bat_slot_from(const struct bat_table *table, enum bat_field field, uint32_t index)
 {
 	size_t low = 0, high = table->n;
 
@@ -28,15 +27,16 @@ const struct bat_slot *bat_slot_from(const struct bat_table *table, enum bat_fie
 		else
 			high = middle;
 	}
-	return table->slots + low;
+	return low;
 }
 
 static const struct bat_slot *slot_of(const struct bat_table *table, enum bat_field field,
 				      uint32_t index)
 {
-	const struct bat_slot *s = bat_slot_from(table, field, index);
+	const size_t at = bat_slot_from(table, field, index);
+	const struct bat_slot *s = at < table->n ? &table->slots[at] : NULL;
 
-	return s < table->slots + table->n && s->field == field && s->index == index ? s : NULL;
+	return s && s->field == field && s->index == index ? s : NULL;
 }
 
 static int compare_cell(const void *slot, const void *cell)

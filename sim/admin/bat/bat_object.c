@@ -92,11 +92,12 @@ static int copy_cell(struct bat *bat, struct bat_draft *d, int column, struct ba
 int bat_copy(struct bat *bat, struct bat_draft *d, const struct bat_row *row, enum bat_part part,
 	     uint32_t index, struct db_error *e)
 {
-	const struct bat_slot *end = row->table->slots + row->table->n;
+	const struct bat_table *table = row->table;
 	int rc = 0;
 
-	for (const struct bat_slot *s = bat_slot_from(row->table, 0, index);
-	     !rc && s < end && s->index == index; s++) {
+	for (size_t i = bat_slot_from(table, 0, index);
+	     !rc && i < table->n && table->slots[i].index == index; i++) {
+		const struct bat_slot *s = &table->slots[i];
 		const struct bat_column *c = &bat_columns[s->field];
 		int column;
 

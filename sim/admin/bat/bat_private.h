@@ -105,7 +105,7 @@ struct bat_row {
 struct bat_table {
 	enum bat_file file;
 	const char *name;
-	struct bat_slot *slots; /* by index, then field */
+	struct bat_slot *slots; /* by index, then field; NULL in the table of a placeholder */
 	size_t n;
 	struct bat *bat;
 	const char *section; /* of gateway.csv, or NULL */
@@ -116,9 +116,8 @@ const char *bat_get(const struct bat_row *row, enum bat_field field, uint32_t in
 /* Whether the table has such a column, and the row has a value or the flag "t" in it. */
 bool bat_has(const struct bat_row *row, enum bat_field field, uint32_t index);
 bool bat_is_set(const struct bat_row *row, enum bat_field field, uint32_t index);
-/* The first slot that is not less than the given one; may be the end of the table's slots. */
-const struct bat_slot *bat_slot_from(const struct bat_table *table, enum bat_field field,
-				     uint32_t index);
+/* The position of the first slot that is not less than the given one, or table->n. */
+size_t bat_slot_from(const struct bat_table *table, enum bat_field field, uint32_t index);
 
 /* Replaces control characters, such as the line breaks of a description, by single spaces. */
 void bat_flatten(char *text);
