@@ -237,12 +237,16 @@ static int measure_growth(struct bench *b, struct sim_error *err)
 
 	if (b->growth[0].open_us.n)
 		return 0;
-	for (size_t i = 0; i < n && result == 0; i++) {
+	for (size_t turn = 0; turn < n * b->repeat && result == 0; turn++) {
+		const size_t i = turn % n;
+
+		if (clusters[i])
+			bench_cluster_destroy(&clusters[i]);
 		result = open_size(&clusters[i], b->devices_max / 50 * growth_times[i],
 				   &b->growth[i].open_us, err);
-		if (result == 0)
-			result = strike(clusters[i], &warm_up, err);
 	}
+	for (size_t i = 0; i < n && result == 0; i++)
+		result = strike(clusters[i], &warm_up, err);
 	for (size_t turn = 0; turn < n * b->repeat && result == 0; turn++)
 		result = recover_size(clusters[turn % n], &b->growth[turn % n].recovery_us, err);
 	for (size_t i = 0; i < n; i++)
