@@ -6,6 +6,7 @@
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -35,10 +36,32 @@ static struct host_child *child_of(struct sim_host *host, const struct sim_progr
 
 /* ---- starting ------------------------------------------------------------------------ */
 
+/* A CallManager allocates and frees in bursts, which overflow glibc's default cache of 7 blocks of
+ * each size. The cache can be enlarged only through the environment. The user's setting wins.
+ * The caller frees the list, but not its strings. */
+static char **environment_of(const struct sim_program *p)
+{
+	static char tunables[] =
+		"GLIBC_TUNABLES=glibc.malloc.tcache_count=128:glibc.malloc.mxfast=0";
+	size_t n = 0;
+	char **list;
+
+	while (environ[n])
+		n++;
+	list = calloc(n + 2, sizeof(*list));
+	if (!list)
+		abort();
+	memcpy(list, environ, n * sizeof(*list));
+	if (p->app == SDL_APP_CALLMANAGER && !getenv("GLIBC_TUNABLES"))
+		list[n] = tunables;
+	return list;
+}
+
 static int spawn(struct sim_host *host, struct sim_program *p, int control, int log,
 		 struct sim_error *err)
 {
 	struct arguments a = { .n = 0 };
+	char **environment = environment_of(p);
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attr;
 	sigset_t none;
@@ -58,7 +81,8 @@ static int spawn(struct sim_host *host, struct sim_program *p, int control, int 
 	posix_spawnattr_setsigmask(&attr, &none);
 	posix_spawnattr_setpgroup(&attr, 0);
 	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-	result = posix_spawn(&p->pid, a.argv[0], &actions, &attr, a.argv, environ);
+	result = posix_spawn(&p->pid, a.argv[0], &actions, &attr, a.argv, environment);
+	free(environment);
 	posix_spawn_file_actions_destroy(&actions);
 	posix_spawnattr_destroy(&attr);
 	if (result != 0) {
