@@ -60,6 +60,7 @@ static void set_value(const ProtobufCFieldDescriptor *f, void *at, enum stranger
 		break;
 	case PROTOBUF_C_TYPE_UINT64:
 	case PROTOBUF_C_TYPE_INT64:
+	case PROTOBUF_C_TYPE_FIXED64:
 		*(uint64_t *)at = wild ? UINT64_MAX : 9999;
 		break;
 	default:
@@ -80,6 +81,7 @@ static size_t value_size(const ProtobufCFieldDescriptor *f)
 		return sizeof(protobuf_c_boolean);
 	case PROTOBUF_C_TYPE_UINT64:
 	case PROTOBUF_C_TYPE_INT64:
+	case PROTOBUF_C_TYPE_FIXED64:
 		return sizeof(uint64_t);
 	default:
 		return sizeof(uint32_t);
