@@ -32,6 +32,9 @@ static void set_up(void)
 			     "callmanager sim/base sim/app sim/apps/ivr && git init -q . 2>&1"),
 			 0);
 	ck_assert_int_eq(setenv("ROOT", root, 1), 0);
+	/* make asan and scripts/coverage export their own build directory. */
+	ck_assert_int_eq(unsetenv("B"), 0);
+	ck_assert_int_eq(unsetenv("MAKEFLAGS"), 0);
 	ck_assert_int_eq(run("cp \"$ROOT\"/scripts/* scripts/ && cp \"$ROOT\"/.clang-format ."), 0);
 	ck_assert_int_eq(run("echo '- USR-05 A clause' >docs/clauses.md"), 0);
 }
