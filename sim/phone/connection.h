@@ -33,7 +33,8 @@ struct phone_connection {
 	bool closed; /* by the CallManager, which the phone cannot know yet */
 };
 
-#define PHONE_NODE_BIT(node) (UINT64_C(1) << (node))
+/* 0 for a number that cannot be a node of a phone. */
+#define PHONE_NODE_BIT(node) ((node) < 64 ? UINT64_C(1) << (node) : 0)
 
 /* Whether packets get from this phone to that node, and back. */
 bool sim_connection_reaches(struct sdl_process *self, uint8_t node);
