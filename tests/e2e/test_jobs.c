@@ -217,12 +217,16 @@ START_TEST(a_job_that_checks_nothing_does_not_pass)
 }
 END_TEST
 
-/* A limit on the file size stands for a full disk. In a coverage build, it would also apply to
- * gcov's files, so those are discarded. */
+#ifdef REHOME_COVERAGE /* gcov writes at exit, when rehome no longer catches SIGXFSZ */
+#define WITHOUT_GCOV "trap '' XFSZ; export GCOV_PREFIX=/dev/null; "
+#else
+#define WITHOUT_GCOV ""
+#endif
+
+/* A limit on the file size stands for a full disk. */
 START_TEST(a_result_that_cannot_be_written_is_not_a_pass)
 {
-	script("limited() { (ulimit -f 8; export GCOV_PREFIX=/dev/null GCOV_ERROR_FILE=/dev/null\n"
-	       "rehome \"$@\"); }\n"
+	script("limited() { (ulimit -f 8; " WITHOUT_GCOV "rehome \"$@\"); }\n"
 	       "exits 3 limited run ok.lua --junit j.xml\n"
 	       "has j.xml 'type=\"harness\" message=\"unknown: ok.lua: the bundle is incomplete'\n"
 	       "exits 3 rehome run ok.lua --no-report --junit /dev/full --summary s.md\n"
