@@ -10,10 +10,11 @@
 
 /* In an order in which they can be imported. */
 #define KINDS                                                                                      \
-	"node service group devicepool partition searchspace dialrules number pickupgroup phone "  \
-	"port routepoint line linegroup huntlist huntpilot sipprofile siptrunk routegroup "        \
-	"routelist parknumber routepattern translation groupmember parameter usergroup enduser "   \
-	"applicationuser membership controlled"
+	"node service group location srst devicepool partition searchspace dialrules number "      \
+	"pickupgroup phone port routepoint voicemailport line linegroup huntlist huntpilot "       \
+	"sipprofile siptrunk gateway routegroup localroutegroup poolroutegroup routelist "         \
+	"parknumber routepattern translation voicemailpilot groupmember parameter usergroup "      \
+	"enduser applicationuser membership controlled"
 /* Runs a shell command with $k set to each kind that the release exported. */
 #define EACH_KIND(command) "for k in " KINDS "; do [ ! -f exports/$k.csv ] || " command "; done; "
 
@@ -27,10 +28,12 @@ static const struct {
 	{ 7, "/^\\||AppInfo  \\|(Digit analysis|\\|)/d; s/CI=[0-9]+ (GCI=[0-9@]+ )?//", "CTIP_6001",
 	  "ctip_6001", "DeviceOutOfService", "5 programs from their event logs, 1 fault" },
 	{ 9, "", "SEPC", "sepc", "SipInvite", "7 programs from their event logs, 1 fault" },
+	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 6 faults" },
 };
 
 /* Every row of the released exports is in the database, which may have gained rows and columns.
- * An apostrophe that guards a cell against spreadsheets is not part of the value. */
+ * An apostrophe that guards a cell against spreadsheets is not part of the value, and an import
+ * gives a gateway without a location the default one. */
 static void has_the_exported_rows(const char *database)
 {
 	rehome_write(
@@ -41,7 +44,8 @@ static void has_the_exported_rows(const char *database)
 		"              for p in (f'exports/{name}', f'now-{name}'))\n"
 		"  assert old\n"
 		"  for row in old:\n"
-		"    assert any(all(n[k] in (v, chr(39) + v) for k, v in row.items())\n"
+		"    assert any(all(n[k] in (v, chr(39) + v) or (v, n[k]) == ('', 'Hub_None') and\n"
+		"                   name == 'gateway.csv' for k, v in row.items())\n"
 		"               for n in new), row\n");
 	released_sh(
 		EACH_KIND(
@@ -68,8 +72,8 @@ START_TEST(the_exports_import_unchanged)
 {
 	released_enter(released_commits[_i]);
 	DONE("admin create new.db");
-	if (_i) {
-		/* Locations have no export, and phones and their owners refer to each other. */
+	if (_i == RELEASE_0_1_0_SECOND) {
+		/* Locations had no export, and phones and their owners refer to each other. */
 		DONE("sql --database new.db \"INSERT INTO location (name) VALUES ('Branch')\"");
 		released_sh("cut -d, -f1 exports/enduser.csv | rehome admin --database new.db "
 			    "import enduser >log");
@@ -136,11 +140,41 @@ END_TEST
 /* Such a scenario states what should happen, so it fails at its last check and nowhere else. */
 START_TEST(a_saved_audit_scenario_shows_its_finding)
 {
-	released_enter("8c779bb5");
+	static const char *const last_checks[RELEASES][2] = {
+		[RELEASE_0_1_0_SECOND] = { "finding-1.lua:28: MGR-09:",
+					   "finding-2.lua:25: CTF-01:" },
+		[RELEASE_0_2_0] = { "finding-1.lua:29: MGR-09:", "finding-2.lua:26: CTF-01:" },
+	};
+
+	released_enter(released_commits[_i]);
 	ck_assert_int_eq(rehome_run("run audit --no-report"), 1);
-	rehome_says("audit/finding-1.lua:28: MGR-09:");
-	rehome_says("audit/finding-2.lua:25: CTF-01:");
+	rehome_says(last_checks[_i][0]);
+	rehome_says(last_checks[_i][1]);
 	rehome_says("0 passed, 2 failed, 0 unknown");
+}
+END_TEST
+
+/* A later audit may have additional findings, but must recognize each one of the baseline. */
+START_TEST(an_audit_baseline_keeps_its_findings_and_keys)
+{
+	released_enter(released_commits[_i]);
+	rehome_write("compare.py",
+		     "import json\n"
+		     "old, new = (json.load(open(f)) for f in ('baseline.json', 'now.json'))\n"
+		     "unchanged = new['baseline']['unchanged']\n"
+		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n"
+		     "new['findings'] += unchanged\n"
+		     "json.dump(new, open('all.json', 'w'))\n");
+	released_sh("xz -d baseline.json.xz; rehome audit --database cluster.db --no-report --json "
+		    "--baseline baseline.json >now.json; python3 -S compare.py; "
+		    "python3 -S \"$SOURCE\"/tests/compat/json_keys.py baseline.json all.json");
+}
+END_TEST
+
+START_TEST(a_class_resumes_with_its_links_students_and_grades)
+{
+	released_enter(released_commits[_i]);
+	released_sh("tar -xmf class.tar.xz; python3 -S \"$SOURCE\"/tests/compat/classroom.py");
 }
 END_TEST
 
@@ -184,9 +218,11 @@ int main(int argc, char **argv)
 		RELEASED_CASE(bundles_of_both_hosts_can_be_drawn_compared_and_replayed, 0),
 		CASE(a_lesson_is_graded_and_appended_to_the_released_grades),
 		RELEASED_CASE(a_transcript_passes, 0),
-		SUITE_CASE_WITH(a_saved_audit_scenario_shows_its_finding, rehome_set_up,
-				rehome_tear_down),
-		RELEASED_CASE(axl_returns_the_objects_that_were_added_through_it, 1),
+		RELEASED_CASE(a_saved_audit_scenario_shows_its_finding, RELEASE_0_1_0_SECOND),
+		RELEASED_CASE(an_audit_baseline_keeps_its_findings_and_keys, RELEASE_0_2_0),
+		RELEASED_CASE(a_class_resumes_with_its_links_students_and_grades, RELEASE_0_2_0),
+		RELEASED_CASE(axl_returns_the_objects_that_were_added_through_it,
+			      RELEASE_0_1_0_SECOND),
 		SUITE_CASE_WITH(transcripts_keep_their_event_order, rehome_set_up,
 				rehome_tear_down),
 		CASE(the_keys_and_the_stored_password_open_an_encrypted_connection),

@@ -4,7 +4,8 @@
 
 #include "tests/lib/rehome.h"
 
-#define RELEASES 2
+/* Indexes of released_commits. */
+enum { RELEASE_0_1_0_FIRST, RELEASE_0_1_0_SECOND, RELEASE_0_2_0, RELEASES };
 
 /* The folders of tests/compat, oldest first. */
 extern const char *const released_commits[RELEASES];

@@ -46,15 +46,22 @@ static void after_upgrade(const char *const *conditions)
 	OK(db_open(&db, path, DB_READ_WRITE, &err));
 }
 
-/* Replaces the file with the stored database of version 5. */
-static void take_version_5(void)
+static void unpack(const char *release, const char *suffix)
 {
-	char command[200];
+	char command[300];
 
-	snprintf(command, sizeof(command), "xz -dc tests/compat/8c779bb5/cluster.db.xz >%s", path);
+	snprintf(command, sizeof(command), "xz -dc tests/compat/%s/cluster.db.xz >%s%s", release,
+		 path, suffix);
 	ck_assert_int_eq(system(command), 0);
 }
 
+/* Replaces the file with the stored database of version 5. */
+static void take_version_5(void)
+{
+	unpack("8c779bb5", "");
+}
+
+/* Compares the file, once opened, with its backup of that version. */
 static void keeps_every_row(int version)
 {
 	char attach[200];
@@ -96,6 +103,14 @@ START_TEST(every_row_of_version_5_keeps_its_values)
 {
 	take_version_5();
 	keeps_every_row(5);
+}
+END_TEST
+
+START_TEST(every_row_of_version_7_keeps_its_values)
+{
+	unpack("1d5cae2a", "");
+	unpack("1d5cae2a", ".v7.bak"); /* only an upgrade would write it */
+	keeps_every_row(7);
 }
 END_TEST
 
@@ -366,6 +381,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(every_released_row_keeps_its_values),
 		CASE(every_row_of_version_5_keeps_its_values),
+		CASE(every_row_of_version_7_keeps_its_values),
 		{ .name = "version_5_is_marked_if_an_import_may_have_left_something_out",
 		  .test = version_5_is_marked_if_an_import_may_have_left_something_out,
 		  .setup = set_up,
