@@ -80,7 +80,7 @@ START_TEST(the_page_starts_with_the_sites_that_can_call)
 }
 END_TEST
 
-START_TEST(a_baseline_of_version_0_2_0_shows_what_changed)
+START_TEST(an_old_baseline_shows_what_changed)
 {
 	rehome_write(
 		"lab.lua",
@@ -130,12 +130,13 @@ int main(int argc, char **argv)
 		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
 		CASE(the_page_starts_with_the_sites_that_can_call),
 		CASE(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked),
-		CASE(a_baseline_of_version_0_2_0_shows_what_changed),
+		CASE(an_old_baseline_shows_what_changed),
 	};
 	char released[PATH_MAX];
 
-	/* That version's output for the topology of its test, with number 5000 and one phone in q. */
-	if (!realpath("tests/e2e/audit-0.2.0.json", released) ||
+	/* The output of a build before the release of 0.2.0, for the topology of its test
+	 * with number 5000 and one phone in q. */
+	if (!realpath("tests/e2e/audit-baseline.json", released) ||
 	    setenv("RELEASED", released, 1) < 0)
 		return 2;
 	return suite_main(argc, argv, "e2e/test_audit_output", cases,

@@ -60,7 +60,7 @@ static const struct comparison {
 	{ POINT("50/A") "," POINT("51"), "", POINT("50/B") "," POINT("51"), "", "1 1 1 0" },
 	{ APPS("x, y", "'about':['x','y'],"), "", APPS("y", "'about':['y'],"), "", "0 1 0 0" },
 	{ APPS("y", "'about':['y'],"), "", APPS("x, y", "'about':['x','y'],"), "", "1 0 0 0" },
-	/* Version 0.2.0 has no `about`. */
+	/* A baseline from before the release of 0.2.0 has no `about`. */
 	{ APPS("x, y", ""), "", APPS("y", "'about':['y'],"), "", "0 1 0 0" },
 	{ APPS("xy", ""), "", APPS("y", "'about':['y'],"), "", "1 0 1 0" },
 	{ FINDING("warning", "no-failure-forward", "RP",
