@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "tests/lib/rehome.h"
+#include "tests/lib/released.h"
 #include "tests/lib/sip_client.h"
 #include "tests/lib/suite.h"
 
@@ -167,14 +168,16 @@ START_TEST(only_the_compatibility_page_names_commits)
 	for (char **page = pages.gl_pathv; *page; page++) {
 		char *text = read_prose(*page);
 
-		/* testing.md is for contributors, and names the directories of tests/compat. */
-		if (strcmp(*page, "docs/compatibility.md") != 0 &&
-		    strcmp(*page, "docs/testing.md") != 0)
+		if (strcmp(*page, "docs/compatibility.md") != 0)
 			ck_assert_msg(!has_commit_hash(text), "%s names a commit; give the version",
 				      *page);
 		free(text);
 	}
 	globfree(&pages);
+	for (size_t i = 0; i < RELEASES; i++)
+		ck_assert_msg(shell("test $(grep -o $2 docs/compatibility.md | wc -l) = 1",
+				    released_commits[i]) == 0,
+			      "docs/compatibility.md must name %s once", released_commits[i]);
 }
 END_TEST
 
