@@ -58,7 +58,7 @@ GEN_O := $(patsubst common/proto/%.proto,$B/gen/%.pb-c.o,$(PROTO))
 # The database's schema, as lines of a C string.
 SQL_INC := $(patsubst common/db/%.sql,$B/gen/%.sql.inc,$(wildcard common/db/*.sql))
 
-in_sim = $(wildcard $(addprefix sim/*/,$(1)) $(addprefix sim/*/*/,$(1)))
+in_sim = $(wildcard $(addprefix sim/*/,$(1)) $(addprefix sim/*/*/,$(1)) $(addprefix sim/tools/explore/*/,$(1)))
 
 # Pages, likewise: that of a run's report, and page/FOLDER/NAME of the others; and scenarios of the benchmarks.
 PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html sim/report/*.css \

@@ -15,7 +15,7 @@
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 #include "sim/base/words.h"

@@ -17,7 +17,7 @@
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
 #include "sim/base/sql.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/verb/control.h"
 #include "sim/host/alarm_log.h"
 #include "sim/host/run_dir.h"

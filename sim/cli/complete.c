@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "sim/cli/completion.h"
-#include "sim/verb/platform.h"
+#include "sim/verb/show/platform.h"
 #include "sim/cli/shell.h"
 #include "sim/base/words.h"
 

@@ -21,7 +21,7 @@
 #include "sim/base/output.h"
 #include "sim/verb/control.h"
 #include "sim/verb/listen.h"
-#include "sim/verb/metrics.h"
+#include "sim/verb/show/metrics.h"
 #include "sim/host/run_dir.h"
 #include "sim/verb/supervisor.h"
 #include "sim/tools/audit/audit.h"

@@ -1,5 +1,5 @@
 /* rehome metrics --listen PORT: the same text over HTTP, for this machine only. */
-#include "sim/verb/metrics.h"
+#include "sim/verb/show/metrics.h"
 
 #include <stdlib.h>
 

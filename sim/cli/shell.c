@@ -10,11 +10,11 @@
 #include "common/db/db.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/base/wrap.h"
-#include "sim/verb/platform.h"
+#include "sim/verb/show/platform.h"
 #include "sim/cli/cli.h"
 
 #define HELP_COLUMN 36

@@ -2,7 +2,7 @@
  * shell.h - `rehome shell`: the administrator's prompt.
  *
  * It belongs to one node of the cluster. A line is one of: the shell's own commands (help, node,
- * quit, run sql ...), a command of the platform (sim/verb/platform.h), a verb of the harness as
+ * quit, run sql ...), a command of the platform (sim/verb/show/platform.h), a verb of the harness as
  * after `rehome`. At a terminal it has a history, which is kept in $XDG_STATE_HOME/rehome/history
  * (lines that contain "password" are not), and completion. From a pipe it echoes each line behind
  * the prompt, so that what comes out reads like a captured session; with -c it shows the answers

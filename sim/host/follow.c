@@ -17,8 +17,8 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/host/host_private.h"
-#include "sim/host/wiring.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/wiring.h"
+#include "sim/host/fault/replication.h"
 #include "sim/topology/topology_private.h"
 
 struct name {

@@ -13,12 +13,10 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/database.h"
-#include "sdl/prepared.h"
 #include "sdl/real.h"
-#include "sim/host/collector_private.h"
-#include "sim/host/replication.h"
-#include "sim/host/wiring.h"
-#include "sim/topology/topology_bulk.h"
+#include "sim/host/fault/replication.h"
+#include "sim/host/fault/wiring.h"
+#include "sim/topology/topology.h"
 
 const char *sim_state_name(enum sim_state state)
 {
@@ -83,7 +81,8 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 void sim_host_free(struct sim_host *host)
 {
 	sim_replication_free(host);
-	collector_destroy(&host->collector);
+	if (host->collector)
+		host->collecting->destroy(&host->collector);
 	for (size_t i = 0; i < host->programs_n; i++)
 		sim_app_free(host->apps[i]);
 	for (size_t i = 0; i < host->logs_n; i++)
@@ -311,10 +310,10 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 	program->state = state;
 	sim_replication_changed(host);
 	program->since_ns = sim_host_now(host);
-	if (program->app == SDL_APP_MANAGEMENT)
-		collector_start(host);
+	if (program->app == SDL_APP_MANAGEMENT && host->collecting)
+		host->collecting->start(host);
 	if (host->collector && state == SIM_DOWN)
-		collector_follow(host->collector);
+		host->collecting->follow(host->collector);
 }
 
 struct sdl_address sim_host_public_address(const struct sim_host *host, uint8_t node, uint16_t port)
@@ -380,7 +379,7 @@ static void plug_bridge(struct sim_host *host, struct sim_program *program, uint
 }
 
 /* Phones exist from when their program is ready and can read of them; not from within its own turn. */
-static void plug_phones(struct sim_host *host)
+void sim_host_plug_phones(struct sim_host *host)
 {
 	const struct sim_topology *t = host->options.topology;
 	struct sim_program *p = sim_host_program(host, "phones");
@@ -398,7 +397,7 @@ static void plug_phones(struct sim_host *host)
 			sim_host_plug(host, p, &t->devices[i]);
 		/* The first phones register meanwhile, and the logs must not overflow unread. */
 		if (host->collector && i % 256 == 255)
-			collector_follow(host->collector);
+			host->collecting->follow(host->collector);
 	}
 	if (p)
 		sim_host_outside_plug(host, p);
@@ -495,13 +494,13 @@ static void catch_up(struct sim_host *host)
 	if (sim_host_replicate(host, &err) < 0)
 		sim_host_note(host, "not_done replication: %s", err.text);
 	if (host->plug && !host->plug_held)
-		plug_phones(host);
+		sim_host_plug_phones(host);
 	if (host->restart)
 		sim_host_restart(host);
 	if (host->met_n)
 		sim_host_do_points(host);
 	if (host->collector)
-		collector_follow(host->collector);
+		host->collecting->follow(host->collector);
 }
 
 bool sim_host_interrupted(const struct sim_host *host)
@@ -537,72 +536,4 @@ enum sim_until sim_host_until(struct sim_host *host, bool (*done)(void *arg), vo
 			return SIM_DONE;
 		return host->broken ? SIM_BROKEN : turn == SIM_AT_REST ? SIM_AT_REST : SIM_DEADLINE;
 	}
-}
-
-static bool all_ready(void *arg)
-{
-	struct sim_host *host = arg;
-
-	for (size_t i = 0; i < host->programs_n; i++)
-		if (host->programs[i].state == SIM_STARTING)
-			return false;
-	return true;
-}
-
-/* late: a program that is not ready, or NULL. */
-static int not_met(struct sim_host *host, const struct sim_program *late, struct sim_error *err)
-{
-	char names[200];
-
-	if (!sim_host_interrupted(host) && host->ops->differ &&
-	    host->ops->differ(host, names, sizeof(names)))
-		return sim_fail(err, SIM_USAGE,
-				"%s: not from the same build as rehome; rebuild or reinstall all "
-				"programs (make)",
-				names);
-	if (late)
-		return sim_fail(err, SIM_FAILED, "%s was not ready in time", late->name);
-	return sim_fail(err, SIM_FAILED,
-			"the programs are ready, but their links did not all come up in time");
-}
-
-int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)
-{
-	const bool large = !host->ops->is_virtual && sim_topology_is_large(host->options.topology);
-	struct sdl_prepared numbers = { .run_dir = host->options.dir, .server = &cm_db };
-	int64_t begun = sim_host_now(host);
-	struct sim_program *p;
-	enum sim_until until;
-
-	if (large)
-		sdl_prepared_begin(&numbers);
-	for (size_t i = 0; i < host->programs_n; i++)
-		if (sim_host_start(host, &host->programs[i], err) < 0) {
-			sdl_prepared_end(&numbers);
-			return -1;
-		}
-	/* Otherwise thousands of phones would register with their backups first, and then move. */
-	host->plug_held = large;
-	until = sim_host_until(host, all_ready, host, deadline_ns);
-	if (until == SIM_DONE)
-		until = host->broken ? SIM_BROKEN : sim_host_meet(host, deadline_ns);
-	host->plug_held = false;
-	sdl_prepared_end(&numbers);
-	if (large && until == SIM_DONE)
-		plug_phones(host);
-	host->pace.ready_ns = sim_host_now(host) - begun;
-	if (until == SIM_DONE && sim_host_start_apps(host, deadline_ns, err) < 0)
-		return -1;
-	if (until == SIM_DONE)
-		return host->ops->up ? host->ops->up(host, err) : 0;
-	if (until == SIM_BROKEN) {
-		p = sim_host_broken(host);
-		/* A program that refuses to start has said why, and says so by status 2. */
-		return sim_fail(err, sim_exited_with(p, SIM_USAGE) ? SIM_USAGE : SIM_FAILED,
-				"%s did not start: %s", p->name, p->end);
-	}
-	for (size_t i = 0; i < host->programs_n; i++)
-		if (host->programs[i].state == SIM_STARTING)
-			return not_met(host, &host->programs[i], err);
-	return not_met(host, NULL, err);
 }

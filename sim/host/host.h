@@ -8,7 +8,7 @@
  * header: verbs, scenarios, reports, exploration.
  *
  *	sim_host_virtual(&host, &options, &err) or sim_host_real(...)
- *	sim_host_up(host, deadline, &err)		every program of the topology says Ready
+ *	sim_host_up(host, deadline, &err)		all programs are ready (sim/state/mesh.h)
  *	sim_host_app(host, &spec, &program, &err)	an application joins
  *	sim_host_kill(host, program, &err) ...		faults
  *	sim_host_until(host, done, arg, deadline)	time passes; nowhere else
@@ -158,9 +158,6 @@ void sim_host_destroy(struct sim_host **host);
 
 bool sim_host_is_virtual(const struct sim_host *host);
 const struct sim_host_options *sim_host_options(const struct sim_host *host);
-
-/* Starts all programs of the topology, plugs the phones in, and waits until all are ready. */
-int sim_host_up(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
 
 /* Plugs a phone into the program phones. Its pool must be in the topology. */
 void sim_host_plug(struct sim_host *host, struct sim_program *phones, const struct sim_device *d);

@@ -3,13 +3,13 @@
 #define SIM_HARNESS_HOST_PRIVATE_H
 
 #include "sim/host/host.h"
-#include "sim/host/network.h"
+#include "sim/host/fault/network.h"
 #include "sim/host/outside.h"
-#include "sim/host/power_private.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/power_private.h"
+#include "sim/host/fault/wan.h"
 #include "sim/host/wine.h"
 #include "sim/outside/outside.h"
-#include "sim/host/outside_cut.h"
+#include "sim/host/fault/outside_cut.h"
 
 /* The only times at which a program is waited for inside a fault: it was told by a signal of the
  * operating system that cannot be refused. */
@@ -102,6 +102,14 @@ struct sim_log {
 	const struct sim_program *program; /* its writer; NULL = the harness, or all */
 };
 
+/* How the host drives the collector, which belongs to a higher layer (sim/state/collector.h). */
+struct sim_collector;
+struct sim_collecting {
+	void (*start)(struct sim_host *host);
+	void (*follow)(struct sim_collector *collector);
+	void (*destroy)(struct sim_collector **collector);
+};
+
 struct sim_device;
 struct sim_app_kind;
 struct sim_memory;
@@ -117,6 +125,7 @@ struct sim_host {
 	struct sim_log *logs; /* the first one is the harness's own, or the one that all share */
 	size_t logs_n;
 	struct sim_reader *readers;
+	const struct sim_collecting *collecting;
 	struct sim_collector *collector; /* NULL until it is needed */
 	struct sim_replication *replication;
 	struct sim_wiring *wiring; /* NULL until it is needed */
@@ -221,8 +230,8 @@ int sim_host_make_administrator(struct sim_host *host, struct sim_error *err);
 /* Starts the applications of the topology, and waits until they run. */
 int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
 
-/* Waits until all programs that link to each other have met. */
-enum sim_until sim_host_meet(struct sim_host *host, int64_t deadline_ns);
+/* Plugs the bridges and phones of the topology in, if the program phones is ready. */
+void sim_host_plug_phones(struct sim_host *host);
 
 /* point.c: what a program that stands there waits for; the same for all that have said so; PointMet. */
 void sim_host_do_point(struct sim_host *host, struct sim_program *program, uint32_t number);

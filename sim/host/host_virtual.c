@@ -16,7 +16,7 @@
 #include "sim/app/kind.h"
 #include "sim/host/arguments.h"
 #include "sim/host/busy.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/topology/topology.h"
 #include "sim/host/management.h"
 #include "sim/phone/phones.h"

@@ -3,7 +3,7 @@
  *
  * Every node number (servers, routers, applications) and every phone belongs to a site; site 0 is the
  * default. Nothing passes between two different sites if either is isolated. The harness owns this
- * state (sim/host/wiring.h) and sends all of it in one SimNetwork signal: to PhoneInit for the
+ * state (sim/host/fault/wiring.h) and sends all of it in one SimNetwork signal: to PhoneInit for the
  * phones, their streams and the conference bridges, and to an application's Media process for its
  * streams. SDL links and CTI connections are not affected, nor is RTP.
  */

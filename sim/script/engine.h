@@ -9,7 +9,7 @@
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
-#include "sim/host/history.h"
+#include "sim/state/history.h"
 #include "sim/script/script.h"
 
 enum engine_mode {

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "sim/base/wrap.h"
-#include "sim/host/outside_cut.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/script/engine.h"
-#include "sim/verb/snapshot.h"
+#include "sim/verb/show/snapshot.h"
 
 static bool is_frozen_or_cut(const struct sim_program *p)
 {

@@ -11,7 +11,7 @@
 #include "common/sip/digest.h"
 #include "common/sip/message.h"
 #include "sdl/view/fields.h"
-#include "sim/host/history.h"
+#include "sim/state/history.h"
 #include "sim/host/outside.h"
 #include "sim/media/rtp.h"
 #include "sim/outside/outside.h"

@@ -7,8 +7,8 @@
 
 #include "common/base/srst.h"
 #include "common/db/db_sip.h"
-#include "sim/host/door.h"
-#include "sim/host/outside_cut.h"
+#include "sim/state/door.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/media/media.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"

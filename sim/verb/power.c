@@ -1,9 +1,9 @@
 #include "sim/verb/power.h"
 
-#include "sim/host/clear.h"
-#include "sim/host/power.h"
+#include "sim/state/recovery.h"
+#include "sim/host/fault/power.h"
 #include "sim/topology/topology.h"
-#include "sim/verb/why_private.h"
+#include "sim/verb/show/why_private.h"
 
 static uint8_t node_number(const struct sim_call *call, const char *name)
 {

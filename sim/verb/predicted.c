@@ -13,7 +13,7 @@
 #include "common/msg/cti_relay.h"
 #include "ctimanager/process.h"
 #include "sdl/view/text.h"
-#include "sim/host/door.h"
+#include "sim/state/door.h"
 
 /* "count PROGRAM COUNTER..." must be read now, because the log has no counters. */
 static int note_counters(struct sim_call *call, const char *what)

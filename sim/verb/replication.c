@@ -5,7 +5,7 @@
 
 #include "common/db/db_replica.h"
 #include "sim/base/json_text.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 
 enum { NOT_STARTED = 0, GOOD = 2, BAD = 3 }; /* values of Replicate_State */
 

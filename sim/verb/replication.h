@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "sim/verb/platform.h"
+#include "sim/verb/show/platform.h"
 
 int sim_do_replication(struct sim_call *call);
 /* utils dbreplication runtimestate */

@@ -15,14 +15,15 @@
 
 #include "common/db/db.h"
 #include "sim/host/activation.h"
-#include "sim/host/collector.h"
+#include "sim/state/collector.h"
+#include "sim/state/mesh.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
-#include "sim/host/history.h"
-#include "sim/host/home.h"
+#include "sim/state/history.h"
+#include "sim/state/home.h"
 #include "sim/topology/topology_bulk.h"
 #include "sim/verb/listen.h"
-#include "sim/verb/outside_state.h"
+#include "sim/verb/show/outside_state.h"
 #include "sim/verb/sip_hint.h"
 
 #define READY_NS 30000000000LL

@@ -6,7 +6,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/host/activation.h"
-#include "sim/host/power.h"
+#include "sim/host/fault/power.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/outside_peer.h"
 #include "sim/watch/rest.h"

@@ -12,8 +12,8 @@
 #include "common/msg/messages.h"
 #include "sim/admin/admin.h"
 #include "sim/host/activation.h"
-#include "sim/host/replication.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/replication.h"
+#include "sim/host/fault/wan.h"
 
 static struct db *database(struct sim_call *call)
 {

@@ -1,7 +1,7 @@
 /* The overload and relieve commands. */
 #include "sim/verb/verb.h"
 
-#include "sim/host/overload.h"
+#include "sim/host/fault/overload.h"
 
 #define MS		 1000000
 #define DELAY_MAX_MS	 3600000

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/host/wiring.h"
+#include "sim/host/fault/wiring.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 

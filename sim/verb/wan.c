@@ -5,10 +5,10 @@
 #include "common/db/db_sip.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
-#include "sim/host/outside_cut.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/outside_cut.h"
+#include "sim/host/fault/wan.h"
 #include "sim/verb/outside_peer.h"
-#include "sim/verb/why_private.h"
+#include "sim/verb/show/why_private.h"
 
 #define FLAP_MIN_NS INT64_C(10000000)
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "callmanager/station/station.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/wan.h"
 #include "sim/phone/registration.h"
 #include "sim/phone/turns.h"
 

@@ -9,7 +9,7 @@
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 #include "sim/host/barrier.h"
-#include "sim/host/power.h"
+#include "sim/host/fault/power.h"
 #include "sim/watch/watch_app_private.h"
 
 #define TRANSIT_NS	   INT64_C(250000000)  /* far more than any exchange that needs no timer */

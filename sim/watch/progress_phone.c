@@ -7,8 +7,8 @@
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "common/msg/address.h"
-#include "sim/host/wan.h"
-#include "sim/host/wiring.h"
+#include "sim/host/fault/wan.h"
+#include "sim/host/fault/wiring.h"
 #include "sim/phone/registration.h"
 
 #define NS_PER_S       INT64_C(1000000000)

@@ -6,7 +6,7 @@
 #include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/outside.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/watch/proof_call.h"
 #include "sim/watch/rest.h"
 

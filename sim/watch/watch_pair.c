@@ -6,7 +6,7 @@
 
 #include "callmanager/call/leg.h"
 #include "sim/host/barrier.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/wan.h"
 #include "sim/watch/watch_hunt.h"
 
 #define LOOK_NS	       INT64_C(5000000000)

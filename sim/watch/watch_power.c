@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/host/power.h"
+#include "sim/host/fault/power.h"
 #include "sim/watch/watch_private.h"
 
 static void judge_close(struct watch *w)

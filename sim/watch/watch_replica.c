@@ -7,7 +7,7 @@
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "sim/watch/census.h"
 
 #define RELOAD_NS 500000000LL /* for a CallManager to read the changes that it missed */

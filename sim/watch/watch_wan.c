@@ -9,7 +9,7 @@
 #include "common/base/roster.h"
 #include "common/base/srst.h"
 #include "sdl/view/fields.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/wan.h"
 #include "sim/phone/phone.h"
 #include "sim/watch/watch_private.h"
 

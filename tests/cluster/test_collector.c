@@ -1,12 +1,13 @@
 /* The RIS collector agrees with the servers after random faults, and after lost log entries. */
 #include "tests/lib/live.h"
+#include "sim/state/mesh.h"
 #include "tests/lib/suite.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/prng.h"
-#include "sim/host/door.h"
+#include "sim/state/door.h"
 #include "sim/topology/topology.h"
 
 static int64_t counter(struct sim_program *p, enum counter_id id)

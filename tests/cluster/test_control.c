@@ -1,5 +1,6 @@
 /* The control socket's requests: whatever is asked, there is one answer, and nothing breaks. */
 #include "sim/verb/control.h"
+#include "sim/state/mesh.h"
 #include "tests/lib/suite.h"
 
 #include <jansson.h>

@@ -1,5 +1,5 @@
 /* +E.164 numbers behave like any others: the same calls produce the same events and output. */
-#include "sim/host/history.h"
+#include "sim/state/history.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"

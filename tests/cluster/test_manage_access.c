@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/host/door.h"
+#include "sim/state/door.h"
 #include "sim/web/session.h"
 
 #define MINUTE_MS INT64_C(60000)

@@ -1,6 +1,7 @@
 /* Counters and alarms of a cluster, as Prometheus reads them: the form of the text, and that each
  * number is the program's own. */
-#include "sim/verb/metrics.h"
+#include "sim/verb/show/metrics.h"
+#include "sim/state/mesh.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

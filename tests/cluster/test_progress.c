@@ -8,6 +8,7 @@
 #include "callmanager/base/process.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
+#include "sim/state/mesh.h"
 #include "sim/verb/verb.h"
 #include "sim/watch/watch_private.h"
 

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 #include "tests/lib/manage.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"

@@ -3,6 +3,7 @@
 #include "sim/admin/admin.h"
 #include "sim/admin/kind.h"
 #include "sim/host/run_dir.h"
+#include "sim/state/mesh.h"
 #include "sim/verb/supervisor.h"
 #include "sim/verb/verb.h"
 #include "tests/lib/rehome.h"

@@ -8,6 +8,7 @@
 
 #include "sim/host/host.h"
 #include "sim/manage/live/services.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/control.h"
 #include "sim/web/envelope.h"

@@ -4,7 +4,7 @@
 #define TESTS_LIB_FAILURE_BED_PRIVATE_H
 
 #include "sim/watch/watch.h"
-#include "sim/host/history.h"
+#include "sim/state/history.h"
 #include "tests/lib/failure_bed.h"
 
 #define SECONDS(n) ((int64_t)(n)*1000000000)

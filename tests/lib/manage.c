@@ -11,6 +11,7 @@
 
 #include "sim/admin/admin.h"
 #include "sim/manage/services.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/control.h"
 

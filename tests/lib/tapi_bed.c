@@ -8,6 +8,7 @@
 #include "ctimanager/client/program.h"
 #include "sim/base/words.h"
 #include "sim/host/host.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
 

@@ -9,6 +9,7 @@
 #include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
 
 #define PATIENCE MS(8000)

@@ -1,4 +1,5 @@
 #include "tests/lib/verbs.h"
+#include "sim/state/mesh.h"
 
 #include <check.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/host/replication.h"
+#include "sim/host/fault/replication.h"
 
 char *manage_command(struct manage_call *call, const char *verb, json_t *args,
 		     struct sim_error *err)

@@ -3,9 +3,9 @@
 
 #include "common/db/db_sip.h"
 #include "sdl/view/fields.h"
-#include "sim/host/outside_cut.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/base/nearest.h"
-#include "sim/host/wan.h"
+#include "sim/host/fault/wan.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
 #include "sim/topology/site.h"

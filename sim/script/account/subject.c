@@ -8,7 +8,7 @@
 #include "common/base/e164.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/host/wiring.h"
+#include "sim/host/fault/wiring.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
 #include "sim/script/matcher.h"

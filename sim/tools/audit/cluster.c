@@ -6,8 +6,8 @@
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "common/msg/address.h"
-#include "sim/host/door.h"
-#include "sim/host/power.h"
+#include "sim/state/door.h"
+#include "sim/host/fault/power.h"
 #include "sim/tools/audit/sites.h"
 
 #define READY_NS     (5 * AUDIT_SECOND_NS)

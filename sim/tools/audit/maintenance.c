@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "sim/host/power.h"
+#include "sim/host/fault/power.h"
 #include "sim/tools/audit/simulation.h"
 #include "sim/tools/audit/sites.h"
 

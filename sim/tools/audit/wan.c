@@ -10,8 +10,8 @@
 #include "common/base/srst.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/host/wan.h"
-#include "sim/host/wiring.h"
+#include "sim/host/fault/wan.h"
+#include "sim/host/fault/wiring.h"
 #include "sim/tools/audit/sites.h"
 
 #define ISOLATED    1

@@ -7,6 +7,7 @@
 
 #include "common/db/db.h"
 #include "sim/base/proc.h"
+#include "sim/state/mesh.h"
 #include "sim/verb/supervisor.h"
 #include "sim/topology/topology.h"
 

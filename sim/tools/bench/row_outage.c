@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/proc.h"
-#include "sim/host/power.h"
+#include "sim/host/fault/power.h"
 #include "sim/tools/bench/bench.h"
 #include "sim/tools/bench/cluster.h"
 

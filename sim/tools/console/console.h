@@ -1,7 +1,7 @@
 /*
  * console.h - `rehome console`: the cluster as a living picture in a browser.
  *
- * The page gets a snapshot (sim/verb/snapshot.h) and then what happens (news.h), draws it, and sends
+ * The page gets a snapshot (sim/verb/show/snapshot.h) and then what happens (news.h), draws it, and sends
  * requests of the control socket's form back; each is shown and kept as the scenario's line that it stands
  * for (session.h). docs/console.md is for its users.
  */

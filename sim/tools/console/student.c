@@ -13,7 +13,7 @@
 #include "sim/base/json_text.h"
 #include "sim/script/sandbox.h"
 #include "sim/tools/console/console_private.h"
-#include "sim/verb/snapshot.h"
+#include "sim/verb/show/snapshot.h"
 
 #define TICK_MS	     40
 #define SETTLE_TICKS 10			/* until everything about a change has been sent */

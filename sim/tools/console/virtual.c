@@ -10,6 +10,7 @@
 #include <time.h>
 
 #include "common/db/db.h"
+#include "sim/state/mesh.h"
 #include "sim/verb/control.h"
 #include "sim/topology/topology.h"
 

@@ -22,9 +22,9 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
-#include "sim/host/clear.h"
-#include "sim/host/door.h"
-#include "sim/host/history.h"
+#include "sim/state/recovery.h"
+#include "sim/state/door.h"
+#include "sim/state/history.h"
 #include "sim/host/host_private.h"
 #include "sim/verb/control.h"
 

@@ -2,7 +2,7 @@
  * drill.h - `rehome drill`: tests the failover of any application without a hand-written scenario.
  *
  * matrix.c lists the rows, and numbers.c the further numbers to call. scenario.c writes each as a
- * scenario around probe() (sim/script/probe/probe.h), and schedule.c runs them with the runner of
+ * scenario around probe() (sim/script/drill/probe.h), and schedule.c runs them with the runner of
  * `rehome run`. result.c and summary.c derive what table.c, page.c and the JSON and JUnit output show.
  * command.c reads the options. See docs/drill.md.
  */
@@ -10,7 +10,7 @@
 #define SIM_DRILL_DRILL_H
 
 #include "sim/host/run_dir.h"
-#include "sim/script/probe/probe_limits.h"
+#include "sim/script/drill/probe_limits.h"
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 

@@ -7,7 +7,7 @@
 #ifndef SIM_EXPLORE_SWEEP_H
 #define SIM_EXPLORE_SWEEP_H
 
-#include "sim/tools/explore/plan.h"
+#include "sim/tools/explore/plan/plan.h"
 
 #define SWEEP_POINTS_MAX   1024
 #define SWEEP_PROGRAMS_MAX 16

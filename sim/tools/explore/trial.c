@@ -9,6 +9,7 @@
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/base/output.h"
+#include "sim/state/mesh.h"
 #include "sim/watch/proof.h"
 #include "sim/watch/rest.h"
 #include "sim/watch/watch_private.h"

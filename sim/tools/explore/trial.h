@@ -4,7 +4,7 @@
 #ifndef SIM_EXPLORE_TRIAL_H
 #define SIM_EXPLORE_TRIAL_H
 
-#include "sim/tools/explore/plan.h"
+#include "sim/tools/explore/plan/plan.h"
 #include "sim/tools/explore/sweep.h"
 #include "sim/watch/watch.h"
 

@@ -15,7 +15,7 @@ import javax.telephony.Provider;
 
 /**
  * The calls of a cluster's first provider according to the jtapi.* events of scenarios
- * (sim/host/jtapi.c). They must equal the jar's, except as "Differences from the jar" in
+ * (sim/state/jtapi.c). They must equal the jar's, except as "Differences from the jar" in
  * docs/events.md lists.
  */
 final class ScenarioModel {

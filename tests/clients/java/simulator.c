@@ -17,7 +17,8 @@
 #include "common/msg/messages.h"
 #include "ctimanager/client/program.h"
 #include "sim/base/words.h"
-#include "sim/host/history.h"
+#include "sim/state/history.h"
+#include "sim/state/mesh.h"
 #include "sim/tools/bridge/bridge.h"
 
 #define MS	 1000000LL

@@ -1,0 +1,219 @@
+/* Power and network of the simulated phones. */
+#include "sim/host/fault/wiring.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <uthash.h>
+
+#include "common/base/checked.h"
+#include "common/msg/address.h"
+#include "sim/host/barrier.h"
+#include "sim/host/host_private.h"
+#include "sim/topology/topology.h"
+
+struct unplugged {
+	UT_hash_handle hh;
+	char name[];
+};
+
+struct sim_wiring {
+	struct sim_isolation network;
+	struct unplugged *unplugged;
+	bool independent; /* Station Independent KeepAlives, as the running phones have it */
+	bool announced;	  /* `network` has differed from its default */
+};
+
+static struct sim_wiring *wiring_of(struct sim_host *host)
+{
+	if (!host->wiring)
+		host->wiring = checked_calloc(1, sizeof(*host->wiring));
+	return host->wiring;
+}
+
+/* NULL if the program has no phones yet. It gets everything with them then. */
+static struct sim_program *running_phones(struct sim_host *host)
+{
+	struct sim_program *p = sim_host_program_at(host, SIM_NODE_PHONES, SDL_APP_PHONES);
+
+	return p && !host->plug && p->was_ready ? p : NULL;
+}
+
+/* ---- single phones ---- */
+
+static struct unplugged *find(const struct sim_host *host, const char *phone)
+{
+	struct unplugged *u = NULL;
+
+	if (host->wiring)
+		HASH_FIND_STR(host->wiring->unplugged, phone, u);
+	return u;
+}
+
+bool sim_host_is_unplugged(const struct sim_host *host, const char *phone)
+{
+	return find(host, phone) != NULL;
+}
+
+bool sim_wiring_describe(struct sim_host *host, const struct sim_device *phone,
+			 struct sim_wiring_message *m)
+{
+	const struct sim_site_pool *pool;
+	const unsigned site = sim_wan_site_of_device(host, phone, &pool);
+
+	*m = (struct sim_wiring_message){ PHONE_WIRING__INIT, PHONE_SRST__INIT };
+	m->wiring.has_site = site != 0;
+	m->wiring.site = site;
+	if (pool && pool->srst && !sim_device_is_voice_mail(phone)) {
+		m->srst.node = host->options.topology->sites[site - 1].router;
+		m->srst.has_monitor_s = pool->connection_monitor_s >= 0;
+		m->srst.monitor_s = (uint32_t)pool->connection_monitor_s;
+		m->wiring.srst = &m->srst;
+	}
+	m->wiring.phone = (char *)(uintptr_t)phone->name;
+	m->wiring.has_off = m->wiring.off = sim_host_is_unplugged(host, phone->name);
+	return m->wiring.has_off || m->wiring.has_site || m->wiring.srst;
+}
+
+void sim_host_rewire(struct sim_host *host, const struct sim_device *phone)
+{
+	struct sim_program *p = running_phones(host);
+	struct sim_wiring_message m;
+	struct sim_error unread;
+
+	sim_wiring_describe(host, phone, &m);
+	if (p)
+		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneWiring, &m.wiring, &unread);
+}
+
+void sim_wiring_power_off_bridge(struct sim_host *host, uint8_t node)
+{
+	struct sim_program *p = running_phones(host);
+	PhoneWiring m = PHONE_WIRING__INIT;
+	struct sim_error unread;
+	char name[16];
+
+	snprintf(name, sizeof(name), SIM_BRIDGE_NAME, (unsigned)node);
+	m.phone = name;
+	m.has_off = m.off = true;
+	if (p)
+		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneWiring, &m, &unread);
+}
+
+void sim_wiring_forget(struct sim_host *host, const char *phone)
+{
+	struct unplugged *u = find(host, phone);
+
+	if (u)
+		HASH_DEL(host->wiring->unplugged, u);
+	free(u);
+}
+
+int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool unplugged,
+		    struct sim_error *err)
+{
+	const size_t len = strlen(phone->name);
+	struct unplugged *u;
+
+	if (sim_host_is_unplugged(host, phone->name) == unplugged)
+		return sim_fail(err, SIM_USAGE, "%s is already %s", phone->name,
+				unplugged ? "unplugged" : "plugged in");
+	sim_host_note(host, "%s %s", unplugged ? "unplug" : "plug", phone->name);
+	if (unplugged) {
+		u = checked_calloc(1, sizeof(*u) + len + 1);
+		memcpy(u->name, phone->name, len);
+		wiring_of(host);
+		HASH_ADD_KEYPTR(hh, host->wiring->unplugged, u->name, (unsigned)len, u);
+	} else {
+		sim_wiring_forget(host, phone->name);
+	}
+	sim_host_rewire(host, phone);
+	return 0;
+}
+
+void sim_host_plug_all(struct sim_host *host)
+{
+	const struct sim_topology *t = host->options.topology;
+	struct sim_error unread;
+
+	for (size_t i = 0; host->wiring && host->wiring->unplugged && i < t->devices_n; i++)
+		if (sim_host_is_unplugged(host, t->devices[i].name))
+			sim_host_unplug(host, &t->devices[i], false, &unread);
+}
+
+/* ---- the network ---- */
+
+struct sim_isolation *sim_host_network(struct sim_host *host)
+{
+	return &wiring_of(host)->network;
+}
+
+void sim_host_post_network(struct sim_host *host, struct sim_program *program, uint8_t type)
+{
+	struct sim_isolation *network = sim_host_network(host);
+	SimNetwork m = SIM_NETWORK__INIT;
+	struct sim_error unread;
+
+	m.site = (ProtobufCBinaryData){ sizeof(network->site), network->site };
+	while (m.site.len > 0 && !network->site[m.site.len - 1])
+		m.site.len--;
+	m.has_site = m.site.len > 0;
+	m.has_isolated = m.has_lost = true;
+	m.isolated = network->isolated;
+	m.lost = network->lost;
+	sim_host_post(host, program, type, SIG_SimNetwork, &m, &unread);
+}
+
+void sim_host_network_changed(struct sim_host *host)
+{
+	struct sim_program *p = running_phones(host);
+
+	wiring_of(host)->announced = true;
+	if (p)
+		sim_host_post_network(host, p, PHONES_PHONE_INIT);
+}
+
+/* Other phones follow the link, which times out. TCP needs both directions. */
+static uint64_t lost_nodes(struct sim_host *host, const struct sim_program *phones)
+{
+	uint64_t lost = 0;
+
+	for (size_t i = 0; wiring_of(host)->independent && i < host->programs_n; i++) {
+		const struct sim_program *p = &host->programs[i];
+
+		if (p->app == SDL_APP_CALLMANAGER &&
+		    (sim_host_is_blocked(host, phones, p) || sim_host_is_blocked(host, p, phones)))
+			lost |= UINT64_C(1) << p->node;
+	}
+	return lost;
+}
+
+void sim_wiring_paths_changed(struct sim_host *host)
+{
+	const struct sim_program *phones = running_phones(host);
+	struct sim_isolation *network = sim_host_network(host);
+
+	if (!phones || lost_nodes(host, phones) == network->lost)
+		return;
+	network->lost = lost_nodes(host, phones);
+	sim_host_network_changed(host);
+}
+
+void sim_wiring_begin(struct sim_host *host, struct sim_program *phones)
+{
+	struct sim_wiring *w = wiring_of(host);
+	struct param_set params;
+
+	sim_host_params(host, phones->node, &params);
+	w->independent = param_value(&params, PARAM_STATION_OWN_KEEPALIVES) != 0;
+	w->network.lost = lost_nodes(host, phones);
+	if (w->announced || w->network.lost)
+		sim_host_network_changed(host);
+}
+
+void sim_wiring_free(struct sim_host *host)
+{
+	while (host->wiring && host->wiring->unplugged)
+		sim_wiring_forget(host, host->wiring->unplugged->name);
+	free(host->wiring);
+	host->wiring = NULL;
+}

@@ -1,0 +1,549 @@
+/* The Lua interface of probe(), and what its steps share. */
+#include "sim/script/drill/probe.h"
+
+#include <lauxlib.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "sim/base/json_text.h"
+#include "sim/clock/rate.h"
+#include "sim/host/host_private.h"
+#include "sim/host/pace.h"
+#include "sim/script/fiber.h"
+
+#define TICK_NS (PROBE_SECOND / 50)
+/* Most of a long outage passes without an event. */
+#define LONG_TICK_NS (PROBE_SECOND / 2)
+#define CALM_NS	     (20 * PROBE_SECOND)
+#define STALL_NS     (PROBE_SECOND * 3 / 4)
+
+/* ---- time ---------------------------------------------------------------------------- */
+
+int64_t probe_now(const struct probe *p)
+{
+	return sim_host_now(p->e->host);
+}
+
+static int ticked(lua_State *L, int status, lua_KContext ctx)
+{
+	(void)status;
+	(void)ctx;
+	engine_interrupted(L);
+	return 0;
+}
+
+static bool is_calm(const struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+	int64_t since = probe_now(p) - CALM_NS;
+
+	return v->period.began_ns < since && v->changed_ns < since && v->call->dialed_ns < since &&
+	       probe_call_active_ns(v->call) < since && p->step_ns < since;
+}
+
+void probe_tick(struct probe *p)
+{
+	const struct sim_program *app = p->view.program;
+
+	engine_wait(p->e->L, NULL, NULL, probe_now(p) + (is_calm(p) ? LONG_TICK_NS : TICK_NS),
+		    ticked);
+	if (p->e->run->options.serve)
+		p->e->run->options.serve(p->e->run->options.over_arg);
+	probe_view_update(&p->view);
+	/* A remote application may connect again. */
+	if (app->state == SIM_DOWN && !sim_host_remote(p->e->host, app) &&
+	    (app->ordered || !sim_killed_by(app, SIGKILL)))
+		probe_fail_exited(p);
+	engine_broken(p->e->L, p->e->until);
+	probe_press_keys(p);
+}
+
+bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns)
+{
+	int64_t over = probe_now(p) - since_ns - span_ns;
+
+	/* The extension is limited, because a program with busy threads never stops waiting. */
+	return over >= 0 && (over >= 2 * span_ns || over >= sim_host_stalled(p->e->host, &p->pace));
+}
+
+void probe_pause(struct probe *p, int64_t span_ns)
+{
+	for (int64_t since = probe_now(p); !probe_expired(p, since, span_ns);)
+		probe_tick(p);
+}
+
+/* ---- findings ------------------------------------------------------------------------ */
+
+void probe_found(struct probe *p, const char *key, json_t *value)
+{
+	json_object_set_new(p->e->run->probe, key, value);
+}
+
+json_t *probe_ms(int64_t ns)
+{
+	return json_integer(ns > 0 ? (ns + 999999) / 1000000 : 0);
+}
+
+void probe_unchecked(struct probe *p, const char *format, ...)
+{
+	json_t *all = json_object_get(p->e->run->probe, "unchecked");
+	char text[500];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	if (!all)
+		probe_found(p, "unchecked", all = json_array());
+	json_array_append_new(all, sim_json_text(text));
+}
+
+const char *probe_refusal_text(const struct probe *p, char text[PROBE_TEXT_SIZE])
+{
+	text[0] = '\0';
+	if (p->view.refused)
+		snprintf(text, PROBE_TEXT_SIZE, " %s was refused with %s.", p->view.refused,
+			 cti_error_name(p->view.refusal));
+	return text;
+}
+
+__attribute__((noreturn)) static void end_run(struct probe *p, enum sim_exit verdict,
+					      const char *code, const char *cause)
+{
+	struct sim_judged *j = &p->e->run->judged[p->step];
+
+	j->verdict = verdict;
+	snprintf(j->seen, sizeof(j->seen), "%.199s", cause);
+	engine_show_judged(p->e, j);
+	probe_found(p, "code", json_string(code));
+	probe_found(p, "cause", sim_json_text(cause));
+	probe_found(p, "not_reopened", probe_missing_devices(p));
+	engine_raise(p->e->L, verdict, "%s", cause);
+}
+
+void probe_check_load(struct probe *p)
+{
+	/* Deadlines are extended for the load, but the accept timer of a healthy run is not. */
+	int part = p->view.call->dialed_ns && !p->faulted ? 4 : 2;
+	int64_t stalled = sim_host_stalled(p->e->host, &p->pace);
+	bool slow = stalled > STALL_NS && stalled > (probe_now(p) - p->pace.began_ns) / part;
+	char cause[300];
+
+	if (slow && sim_clock_rate() > 1)
+		snprintf(cause, sizeof(cause), PACE_TOO_SLOW, sim_clock_rate(),
+			 (double)stalled / 1e9);
+	else if (slow)
+		snprintf(cause, sizeof(cause),
+			 "The machine is overloaded: a program waited %.1f s for a processor.",
+			 (double)stalled / 1e9);
+	else if (p->view.period.disturbed)
+		snprintf(cause, sizeof(cause),
+			 "Contact was lost with a server that had not failed. The machine is "
+			 "overloaded, or the application blocked for two heartbeat intervals of %u "
+			 "s (--heartbeat).",
+			 p->view.heartbeat_s);
+	else
+		return;
+	p->e->run->blame = SIM_BLAME_OVERLOAD;
+	end_run(p, SIM_UNKNOWN, "overload", cause);
+}
+
+void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...)
+{
+	char cause[1500] = "", slow[1800];
+	va_list ap;
+
+	if (p->faults > 1)
+		snprintf(cause, sizeof(cause), "After fault %u of the row: ", p->faults);
+	va_start(ap, format);
+	vsnprintf(cause + strlen(cause), sizeof(cause) - strlen(cause), format, ap);
+	va_end(ap);
+	if (p->view.program->state == SIM_DOWN && sim_host_remote(p->e->host, p->view.program) &&
+	    probe_view_login(&p->view) == PROBE_LOGGED_OUT) {
+		code = "exited";
+		strcpy(cause, "The application disconnected from the relay, and did not return.");
+	}
+	probe_explain_tapi(p, code, cause, sizeof(cause));
+	/* Wine's start keeps the processors busy, but that does not make a program exit. */
+	if (p->view.program->state == SIM_DOWN && !*p->view.user &&
+	    sim_host_app_of(p->e->host, p->view.program)->wine.used)
+		end_run(p, verdict, code, cause);
+	probe_check_load(p);
+	if (sim_host_outpaced(p->e->host, p->view.period.began_ns, slow, sizeof(slow))) {
+		snprintf(slow + strlen(slow), sizeof(slow) - strlen(slow),
+			 " That may have caused the following: %s", cause);
+		p->e->run->blame = SIM_BLAME_OVERLOAD;
+		end_run(p, SIM_UNKNOWN, "overload", slow);
+	}
+	if (sim_history_lost(p->e->history, 0))
+		end_run(p, SIM_UNKNOWN, "overload",
+			"Events were overwritten before they were read.");
+	if (verdict == SIM_FAILED && p->interrupted.dependent && !probe_call_leg(p->view.call))
+		probe_found(p, "calls_lost", json_integer(p->lost + 1));
+	end_run(p, verdict, code, cause);
+}
+
+/* ---- steps --------------------------------------------------------------------------- */
+
+/* Returns NULL in the check pass. */
+static struct probe *running(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+
+	if (L != e->L)
+		engine_raise(
+			L, SIM_USAGE,
+			"a probe cannot be used in a handler, a condition or a parallel function");
+	if (e->mode == ENGINE_CHECK)
+		return NULL;
+	/* The view refers to the devices of the topology, which move when it changes. */
+	if (e->probe->topology != engine_topology(e) ||
+	    e->probe->devices != engine_topology(e)->devices)
+		engine_raise(L, SIM_USAGE,
+			     "add or remove devices, nodes and users before calling probe");
+	probe_view_update(&e->probe->view);
+	return e->probe;
+}
+
+static struct probe *begin_step(lua_State *L, const char *text)
+{
+	struct engine *e = engine_of(L);
+	struct probe *p = running(L);
+	struct sim_judged *j = engine_judge(e, engine_line(L));
+
+	snprintf(j->text, sizeof(j->text), "%s", text);
+	if (!p)
+		return NULL;
+	snprintf(j->actor, sizeof(j->actor), "%s", p->view.program->name);
+	p->step = e->run->judged_n - 1;
+	p->step_ns = probe_now(p);
+	engine_doing(e, j->line, "checking that", text);
+	return p;
+}
+
+static int end_step(struct probe *p)
+{
+	if (p) {
+		struct sim_judged *j = &p->e->run->judged[p->step];
+
+		snprintf(j->seen, sizeof(j->seen), "as expected");
+		engine_show_judged(p->e, j);
+		engine_passed(p->e);
+	}
+	return 0;
+}
+
+static void begin_period(struct probe *p)
+{
+	const struct sim_topology *t = p->topology;
+	struct probe_view *v = &p->view;
+
+	v->period = (struct probe_period){ .began_ns = probe_now(p),
+					   .stranded = v->last_list &&
+						       !(v->last_list & v->ctimanagers) };
+	v->refused = NULL;
+	for (unsigned i = 0; i < t->nodes_n; i++) {
+		v->callmanagers |= t->nodes[i].callmanager ? PROBE_NODE(i + 1) : 0;
+		v->ctimanagers |= t->nodes[i].ctimanager ? PROBE_NODE(i + 1) : 0;
+	}
+	sim_host_pace_begin(p->e->host, &p->pace);
+}
+
+static void exclude(struct probe *p, const char *target)
+{
+	struct sim_program *found[SIM_PROGRAMS_MAX];
+	struct sim_error err;
+	int n = sim_host_target(p->e->host, target, found, &err);
+
+	for (int i = 0; i < n; i++)
+		if (found[i]->app == SDL_APP_CALLMANAGER)
+			p->view.callmanagers &= ~PROBE_NODE(found[i]->node);
+		else if (found[i]->app == SDL_APP_CTIMANAGER)
+			p->view.ctimanagers &= ~PROBE_NODE(found[i]->node);
+	/* Such a phone does not register again as soon as its CallManager is back. */
+	for (struct probe_phone *phone = p->view.phones; phone; phone = phone->hh.next)
+		if (param_value(&p->params, PARAM_STATION_OWN_KEEPALIVES) &&
+		    phone->node <= SDL_NODES_MAX &&
+		    !(p->view.callmanagers & PROBE_NODE(phone->node)))
+			phone->node = 0;
+}
+
+static const char *const times[] = { "detected_ms", "service_ms" };
+
+/* p:without(TARGET, ...), and p:restored() with no target. */
+static int do_without(lua_State *L)
+{
+	struct probe *p = running(L);
+	const struct probe_leg *leg;
+
+	for (int i = 2; i <= lua_gettop(L); i++)
+		engine_check_target(L, "kill", luaL_checkstring(L, i));
+	if (!p)
+		return 0;
+	leg = probe_call_leg(p->view.call);
+	p->interrupted.callmanager = leg ? leg->line->callmanager : 0;
+	p->interrupted.connected = leg && leg->connected;
+	p->interrupted.incarnation = p->view.program->incarnation;
+	p->interrupted.dependent = leg && p->work->actions &&
+				   !(leg->connected && leg->line->device->kind == SIM_PHONE);
+	p->interrupted.finished = probe_is_normal(p, p->view.call, false);
+	p->interrupted.unseen = false;
+	p->interrupted.acts_n = p->view.call->acts_n;
+	p->faults += lua_gettop(L) > 1;
+	p->lost = json_integer_value(json_object_get(p->e->run->probe, "calls_lost"));
+	json_object_clear(p->used);
+	probe_found(p, "faulted", json_true());
+	probe_found(p, "heartbeat_s", json_integer(p->view.heartbeat_s));
+	for (size_t i = 0; i < 2; i++) {
+		if (p->faulted)
+			p->earlier_ms[i] =
+				json_integer_value(json_object_get(p->e->run->probe, times[i]));
+		json_object_del(p->e->run->probe, times[i]);
+	}
+	p->faulted = true;
+	begin_period(p);
+	p->view.period.repair = lua_gettop(L) == 1;
+	for (int i = 2; i <= lua_gettop(L); i++)
+		exclude(p, lua_tostring(L, i));
+	return 0;
+}
+
+static int do_starts(lua_State *L)
+{
+	int64_t within_ns = engine_time(L, 2, "starts");
+	struct probe *p = begin_step(L, "the application comes into service");
+
+	if (p) {
+		/* A running application has a past, which is not part of this run. */
+		if (p->e->run->options.attached) {
+			begin_period(p);
+			p->view.unprompted = 0;
+			for (const struct probe_line *l = p->view.lines; l; l = l->hh.next)
+				if (l->callmanager)
+					p->view.period.served_ns = p->view.period.began_ns;
+		}
+		probe_await_start(p, within_ns);
+		/* The processor time that startup took says nothing about later steps. */
+		sim_host_pace_begin(p->e->host, &p->pace);
+		probe_await_service(p);
+	}
+	return end_step(p);
+}
+
+static int do_call(lua_State *L)
+{
+	static const char *const states[] = { "ringing", "connected",	 "redirected",
+					      "queued",	 "simultaneous", NULL };
+	int state = luaL_checkoption(L, 2, NULL, states);
+	bool connected = state == 1;
+	struct probe *p = begin_step(L, connected ? "a call is connected" : "a call is offered");
+
+	if (p && state >= 3)
+		probe_begin_burst(p, state == 3);
+	else if (p && state == 2)
+		probe_begin_redirected(p);
+	else if (p)
+		probe_begin_call(p, connected);
+	return end_step(p);
+}
+
+static int do_survives(lua_State *L)
+{
+	int64_t span_ns = engine_time(L, 2, "survives");
+	struct probe *p = begin_step(L, "the application survives the outage");
+
+	if (p) {
+		probe_await_detection(p);
+		probe_pause(p, span_ns);
+	}
+	return end_step(p);
+}
+
+static int do_idles(lua_State *L)
+{
+	int64_t span_ns = engine_time(L, 2, "idles");
+	struct probe *p = begin_step(L, "the application keeps running");
+
+	if (p) {
+		probe_pause(p, span_ns);
+		probe_found(p, "throttled", json_boolean(p->view.period.throttled));
+	}
+	return end_step(p);
+}
+
+static int run_step(lua_State *L, const char *text, void (*step)(struct probe *p))
+{
+	struct probe *p = begin_step(L, text);
+
+	if (p)
+		step(p);
+	return end_step(p);
+}
+
+static int do_recovers(lua_State *L)
+{
+	return run_step(L, "the application returns to service", probe_recover);
+}
+
+/* The times of the last fault that the application noticed remain the result. */
+static void settle(struct probe *p)
+{
+	p->view.period.optional = true;
+	probe_recover(p);
+	for (size_t i = 0; i < 2; i++)
+		if (p->earlier_ms[i] && (p->view.period.repair || !p->view.period.notice))
+			probe_found(p, times[i], json_integer(p->earlier_ms[i]));
+}
+
+static int do_settles(lua_State *L)
+{
+	return run_step(L, "the application stays in service or returns to it", settle);
+}
+
+static int do_handles_call(lua_State *L)
+{
+	struct probe *p = begin_step(L, "the application handles a new call");
+
+	if (p)
+		probe_check_call(p, 0);
+	return end_step(p);
+}
+
+static int do_works(lua_State *L)
+{
+	return run_step(L, "the application does the same work", probe_check_work);
+}
+
+/* p:hangup() and p:dial(): what the caller does during an outage. */
+static int act_unseen(lua_State *L, void (*act)(struct probe *p))
+{
+	struct probe *p = running(L);
+
+	if (p) {
+		act(p);
+		engine_passed(p->e);
+	}
+	return 0;
+}
+
+static int do_hangup(lua_State *L)
+{
+	return act_unseen(L, probe_leave_unseen);
+}
+
+static int do_dial(lua_State *L)
+{
+	return act_unseen(L, probe_arrive_unseen);
+}
+
+/* p:ctimanager(DEVICE): the one that serves the latest call, or else a line of the device, or any. */
+static int do_ctimanager(lua_State *L)
+{
+	const struct probe *p = running(L);
+	const struct sim_topology *t = engine_topology(engine_of(L));
+	const struct probe_call *call = p ? p->view.call : NULL;
+	unsigned node = 0;
+
+	for (size_t i = 0; call && i < call->legs_n; i++)
+		if (!node || (call->legs[i].connected && call->legs[i].line->ctimanager))
+			node = call->legs[i].line->ctimanager;
+	for (const struct probe_line *l = p ? p->view.lines : NULL; l && !node; l = l->hh.next)
+		if (!lua_isstring(L, 2) || !strcmp(l->device->name, lua_tostring(L, 2)))
+			node = l->ctimanager;
+	for (unsigned i = 0; !p && !node && i < t->nodes_n; i++)
+		node = t->nodes[i].ctimanager ? i + 1 : 0;
+	if (!node)
+		engine_raise(L, SIM_USAGE,
+			     "probe: no line is in service; use starts or recovers first");
+	lua_pushfstring(L, "%s:ctimanager", t->nodes[node - 1].name);
+	return 1;
+}
+
+static int do_learn(lua_State *L)
+{
+	return run_step(L, "the application handles calls", probe_learn);
+}
+
+/* ---- probe(APP, OPTIONS) ------------------------------------------------------------- */
+
+static int do_probe(lua_State *L)
+{
+	static const luaL_Reg steps[] = {
+		{ "starts", do_starts },
+		{ "learn", do_learn },
+		{ "call", do_call },
+		{ "without", do_without },
+		{ "restored", do_without },
+		{ "survives", do_survives },
+		{ "recovers", do_recovers },
+		{ "settles", do_settles },
+		{ "idles", do_idles },
+		{ "handles_call", do_handles_call },
+		{ "works", do_works },
+		{ "hangup", do_hangup },
+		{ "dial", do_dial },
+		{ "ctimanager", do_ctimanager },
+		{ NULL, NULL },
+	};
+	struct engine *e = engine_of(L);
+	const struct actor *app = actor_at(L, 1);
+	char name[SIM_NAME_SIZE + 4];
+	struct probe *p;
+
+	if (!app || app->kind != ACTOR_APP || !lua_istable(L, 2) || e->probe)
+		engine_raise(L, SIM_USAGE,
+			     "write probe(app, { number = \"5000\" }), once in a scenario");
+	p = e->probe = checked_calloc(1, sizeof(*p));
+	p->e = e;
+	p->view.call = p->view.calls;
+	p->work = p->works;
+	p->used = json_object();
+	p->topology = engine_topology(e);
+	p->devices = p->topology->devices;
+	if (e->host) {
+		sim_app_full_name(app->name, name, sizeof(name));
+		p->view.host = e->host;
+		p->view.history = e->history;
+		p->view.program = sim_host_program(e->host, name);
+		if (!p->view.program)
+			engine_raise(L, SIM_USAGE, "probe: %s is not running", name);
+		sim_host_params(e->host, 0, &p->params);
+		e->run->probe = json_object();
+		begin_period(p);
+	}
+	probe_read_options(L, p);
+	lua_newtable(L);
+	luaL_setfuncs(L, steps, 0);
+	return 1;
+}
+
+void probe_open(struct engine *e)
+{
+	lua_register(e->L, "probe", do_probe);
+}
+
+const struct sim_program *probe_program(const struct engine *e)
+{
+	return e->probe ? e->probe->view.program : NULL;
+}
+
+void probe_end(struct engine *e)
+{
+	if (!e->probe)
+		return;
+	if (probe_program(e) && !e->run->options.attached)
+		sim_host_app_dismiss(e->host, e->probe->view.program);
+	for (struct probe_work *w = e->probe->works; w < e->probe->works + e->probe->works_n; w++) {
+		json_decref(w->forms);
+		json_decref(w->steps);
+		json_decref(w->overflow);
+		json_decref(w->uses);
+	}
+	json_decref(e->probe->used);
+	probe_sample_free(e->probe);
+	probe_view_free(&e->probe->view);
+	free(e->probe);
+	e->probe = NULL;
+}

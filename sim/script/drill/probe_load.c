@@ -1,0 +1,328 @@
+/* Series of calls: whether the application serves every number, destination and caller as before. */
+#include "sim/script/drill/probe.h"
+
+#include <string.h>
+
+#include "common/base/cti_error.h"
+
+/* The next call of a burst is placed after this long, even if the last one is still ringing. */
+#define STAGGER_NS   (PROBE_SECOND * 3 / 10)
+#define SINGLE_CALLS 3
+#define SEARCH_NS    (30 * PROBE_SECOND) /* for a destination that has not been used yet */
+
+/* ---- simultaneous calls -------------------------------------------------------------- */
+
+/* When the application connected the call, or else passed it on. */
+static int64_t taken_ns(const struct probe_call *call)
+{
+	return call->connected_ns ? call->connected_ns : probe_call_active_ns(call);
+}
+
+void probe_add_call(struct probe *p, const struct sim_device *caller, bool first)
+{
+	const struct probe_call *call;
+
+	if (first)
+		sim_host_pace_begin(p->e->host, &p->pace);
+	probe_place(p, caller, first);
+	call = p->view.call;
+	probe_await_offer(p, STAGGER_NS);
+	while (call->offered_ns && !call->connected_ns && !call->dropped_ns &&
+	       !probe_is_handled(p, call) && !probe_expired(p, call->offered_ns, STAGGER_NS))
+		probe_tick(p);
+}
+
+/* The application tried to pass the call on, but the destination was busy. */
+static bool is_bounced(const struct probe_call *call)
+{
+	for (const struct probe_act *a = call->acts; a < call->acts + call->acts_n; a++)
+		if (a->result == CTIERR_REDIRECT_CALL_DESTINATION_BUSY ||
+		    a->result == CTIERR_TRANSFERFAILED_DESTINATION_BUSY ||
+		    a->result == CTIERR_DESTINATION_BUSY)
+			return true;
+	return false;
+}
+
+static void sum_up(const struct probe *p,
+		   bool (*served)(const struct probe *p, const struct probe_call *call),
+		   struct probe_burst *b)
+{
+	const struct probe_view *v = &p->view;
+	int64_t usual_ns = taken_ns(v->calls) - v->calls->offered_ns;
+	const struct probe_call *good[PROBE_CALLS_MAX];
+	unsigned good_n = 0;
+
+	*b = (struct probe_burst){ 0 };
+	for (const struct probe_call *call = v->calls; call <= v->call; call++, b->placed++)
+		if (served(p, call))
+			good[good_n++] = call;
+		else if (is_bounced(call))
+			b->bounced = true;
+		else if (!b->unserved)
+			b->unserved = call;
+	b->served = good_n;
+	b->limited = b->unserved;
+	for (unsigned i = 0; i < good_n; i++) {
+		int64_t ns = taken_ns(good[i]);
+		unsigned n = 0;
+
+		for (unsigned k = 0; k < good_n; k++)
+			n += taken_ns(good[k]) <= ns &&
+			     (!good[k]->released_ns || good[k]->released_ns >= ns);
+		b->peak = n > b->peak ? n : b->peak;
+		b->limited = b->limited || ns - good[i]->offered_ns > 2 * usual_ns + STAGGER_NS;
+	}
+}
+
+void probe_await_burst(struct probe *p, int64_t patience_ns,
+		       bool (*served)(const struct probe *p, const struct probe_call *call),
+		       struct probe_burst *b)
+{
+	struct probe_view *v = &p->view;
+	int64_t began = probe_now(p);
+	bool waiting = true;
+
+	for (struct probe_call *call = v->calls; call <= v->call; call++)
+		call->keys = p->work->keys;
+	while (waiting && !probe_expired(p, began, patience_ns * (v->call - v->calls + 1))) {
+		int64_t active_ns = began;
+
+		probe_tick(p);
+		waiting = false;
+		for (const struct probe_call *call = v->calls; call <= v->call; call++) {
+			bool pending = probe_call_leg(call) && !served(p, call);
+
+			waiting = waiting || pending || !probe_is_quiet(p, call);
+			/* Any call that makes progress may free a port for one that waits. */
+			if (probe_call_active_ns(call) > active_ns)
+				active_ns = probe_call_active_ns(call);
+		}
+		waiting = waiting && !probe_expired(p, active_ns, patience_ns);
+	}
+	sum_up(p, served, b);
+}
+
+/* ---- queues -------------------------------------------------------------------------- */
+
+uint32_t probe_waiting(const struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+	uint32_t waiting = 0;
+
+	for (const struct probe_call *call = v->calls; call <= v->call; call++)
+		if (probe_call_leg(call) && !call->connected_ns &&
+		    !(call->done & ~(unsigned)PROBE_ACCEPT))
+			waiting |= UINT32_C(1) << (call - v->calls);
+	return waiting;
+}
+
+bool probe_serves_queue(struct probe *p, uint32_t waiting, int64_t patience_ns)
+{
+	struct probe_view *v = &p->view;
+
+	for (struct probe_call *call = v->calls; call <= v->call; call++)
+		if (!(waiting >> (call - v->calls) & 1))
+			probe_end_call(p, call);
+	for (int64_t since = probe_now(p); !probe_expired(p, since, patience_ns); probe_tick(p))
+		for (const struct probe_call *call = v->calls; call <= v->call; call++)
+			if (waiting >> (call - v->calls) & 1 &&
+			    call->done & ~(unsigned)PROBE_ACCEPT)
+				return true;
+	return false;
+}
+
+void probe_begin_burst(struct probe *p, bool queue)
+{
+	for (size_t i = 0; i < p->work->callers_n || !i; i++)
+		probe_add_call(p, p->work->callers[i], i == 0);
+	probe_pause(p, PROBE_RELEASE_NS);
+	p->interrupted.burst = true;
+	p->interrupted.waiting = queue ? probe_waiting(p) : 0;
+	if (queue && !p->interrupted.waiting)
+		probe_unchecked(p, "No call was waiting in the application's queue at the fault.");
+}
+
+/* ---- the checks ---------------------------------------------------------------------- */
+
+void probe_note_use(struct probe *p, const struct probe_call *call)
+{
+	struct probe_outline o;
+
+	probe_outline(p, call, &o);
+	for (size_t i = 0; i < o.steps_n; i++)
+		json_object_set_new_nocheck(p->used, o.steps[i].text, json_true());
+}
+
+/* A step that is due in a burst, or else in single calls, and has not been seen; NULL = none. */
+static const char *first_unused(const struct probe *p, bool burst)
+{
+	json_t *uses = p->work->uses;
+
+	for (void *at = json_object_iter(uses); at; at = json_object_iter_next(uses, at))
+		if (!json_object_get(p->used, json_object_iter_key(at)) &&
+		    burst == !json_integer_value(json_object_iter_value(at)))
+			return json_object_iter_key(at);
+	return NULL;
+}
+
+static bool is_served(const struct probe *p, const struct probe_call *call)
+{
+	return probe_is_normal(p, call, true);
+}
+
+static bool is_reduced(const struct probe *p, const struct probe_burst *b)
+{
+	return b->limited && b->peak < p->work->capacity;
+}
+
+/* A call of the burst with a destination or digits that the healthy run never had; NULL = none. */
+static struct probe_call *first_stray(struct probe *p)
+{
+	struct probe_outline o;
+
+	for (struct probe_call *call = p->view.calls; call <= p->view.call; call++) {
+		probe_outline(p, call, &o);
+		if (probe_wrong_step(p, &o, true))
+			return call;
+	}
+	return NULL;
+}
+
+static bool try_burst(struct probe *p, struct probe_burst *b)
+{
+	const struct probe_work *w = p->work;
+	bool good = false;
+
+	for (size_t i = 0; i < w->callers_n; i++)
+		probe_add_call(p, w->callers[i], i == 0);
+	for (int round = 0; round < 2 && !good; round++) {
+		probe_await_burst(p, w->takes_ns + (round ? p->pause_ns / 2 : PROBE_RELEASE_NS),
+				  is_served, b);
+		for (const struct probe_call *call = p->view.calls; call <= p->view.call; call++)
+			probe_note_use(p, call);
+		good = !is_reduced(p, b) && !first_unused(p, true) && !first_stray(p);
+	}
+	return good;
+}
+
+__attribute__((noreturn)) static void fail_unused(struct probe *p, const char *step,
+						  const char *calls)
+{
+	probe_fail(p, SIM_FAILED, "unused-destination",
+		   "The application no longer does '%s' with %s to %s, as it did in the healthy "
+		   "run. It probably still regards that destination as busy or out of service.",
+		   step, calls, p->work->number);
+}
+
+/* What is lost stays lost, whereas an application may free a port late or misjudge a race. */
+static void check_capacity(struct probe *p)
+{
+	int64_t began = probe_now(p);
+	struct probe_outline o = { .text = "" };
+	struct probe_burst b;
+
+	for (int tries = 1; !try_burst(p, &b); tries++) {
+		if (tries > 1 && probe_expired(p, p->view.period.served_ns, p->recovery_ns)) {
+			if (first_stray(p)) {
+				p->view.call = first_stray(p);
+				probe_fail_work(p, "one of several simultaneous calls", true);
+			}
+			if (!is_reduced(p, &b))
+				fail_unused(p, first_unused(p, true), "simultaneous calls");
+			if (b.unserved)
+				probe_outline(p, b.unserved, &o);
+			probe_fail(
+				p, SIM_FAILED, "lost-capacity",
+				"The application takes only %u of the calls to %s at once, but "
+				"took "
+				"%u in the healthy run (seen on another call: %s). It has probably "
+				"not freed or resumed a port. Release a call's state however the "
+				"call, or its observation, ends.",
+				b.peak, p->work->number, p->work->capacity,
+				*o.text	     ? o.text
+				: b.unserved ? "nothing"
+					     : "it had to wait");
+		}
+		probe_end_calls(p);
+		probe_pause(p, PROBE_SETTLE_NS);
+		if (p->view.changed_ns > began)
+			probe_await_service(p);
+	}
+	probe_end_calls(p);
+}
+
+/* A line or phone that the work needs, but that has no working CallManager; NULL = none. */
+static const struct sim_device *first_stranded(const struct probe *p)
+{
+	const struct probe_work *w = p->work;
+
+	for (size_t i = 0; i < w->callers_n; i++)
+		if (!probe_view_home(&p->view, w->callers[i]))
+			return w->callers[i];
+	for (size_t i = 0; i < w->needs_n; i++)
+		if (!probe_view_home(&p->view, w->needs[i]))
+			return w->needs[i];
+	return NULL;
+}
+
+/* Returns whether the call had more repeated requests than any of the healthy run. */
+static bool check_single(struct probe *p, int64_t watch_ns)
+{
+	probe_check_call(p, watch_ns);
+	return probe_repeats(p->view.call) > p->work->repeats;
+}
+
+static void check_destinations(struct probe *p)
+{
+	int64_t began = probe_now(p);
+	const char *step;
+
+	for (json_int_t calls = 0; (step = first_unused(p, false)); calls++) {
+		if (calls >= json_integer_value(json_object_get(p->work->uses, step)))
+			fail_unused(p, step, "calls");
+		if (probe_expired(p, began, SEARCH_NS)) {
+			probe_unchecked(p, "There was no time to wait for '%s' on a call to %s.",
+					step, p->work->number);
+			return;
+		}
+		probe_check_call(p, 0);
+	}
+}
+
+static void check_number(struct probe *p)
+{
+	const struct probe_work *w = p->work;
+	const struct sim_device *stranded = first_stranded(p);
+	bool compares = json_object_size(w->forms), first = w == p->works, repeats;
+
+	if (stranded) {
+		if (first)
+			probe_check_call(p, 0);
+		probe_unchecked(p,
+				"The work on %s was not fully checked, because %s had no working "
+				"CallManager.",
+				w->number, stranded->name);
+		return;
+	}
+	repeats = check_single(p, first && compares ? p->pause_ns / 2 : 0);
+	if (w->capacity)
+		check_capacity(p);
+	/* A repeated request can be the result of a race, but not on every call. */
+	for (int i = 1; compares && i < SINGLE_CALLS && (repeats || i < 2); i++)
+		repeats = check_single(p, 0) && repeats;
+	if (compares && repeats)
+		probe_fail(p, SIM_FAILED, "repeated-request",
+			   "The application now repeats requests for each call to %s. It has "
+			   "probably added an observer, or opened a provider, a second time.",
+			   w->number);
+	check_destinations(p);
+}
+
+void probe_check_work(struct probe *p)
+{
+	for (p->work = p->works; p->work < p->works + p->works_n; p->work++) {
+		check_number(p);
+		json_object_clear(p->used);
+	}
+	p->work = p->works;
+}

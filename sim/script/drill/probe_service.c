@@ -1,0 +1,294 @@
+/* Whether the application's providers and lines are in service, and the likely cause if they are not. */
+#include "sim/script/drill/probe.h"
+
+#include "sdl/view/text.h"
+#include "sim/base/json_text.h"
+#include "sim/host/host_child.h"
+#include "sim/host/fault/power.h"
+
+#define WINE_BOOT_NS (300 * PROBE_SECOND) /* at most this is not counted against --startup */
+#define STALE_STATE  "Look for a lock file or other state that its previous process left behind."
+
+static const char *notice(const struct probe *p)
+{
+	return p->view.period.notice ? p->view.period.notice : "the outage";
+}
+
+bool probe_is_restarted(const struct probe *p)
+{
+	return p->view.program->incarnation > 1 && !p->e->run->options.attached;
+}
+
+/* A device without a working CallManager stays out of service (CMF-05). */
+static bool is_missing(const struct probe *p, const struct probe_line *line)
+{
+	return line->wanted && !line->callmanager && probe_view_home(&p->view, line->device);
+}
+
+static const struct probe_line *first_missing(const struct probe *p)
+{
+	const struct probe_line *line = p->view.lines;
+
+	while (line && !is_missing(p, line))
+		line = line->hh.next;
+	return line;
+}
+
+json_t *probe_missing_devices(const struct probe *p)
+{
+	json_t *names = json_array(), *seen = json_object();
+
+	for (const struct probe_line *line = p->view.lines; line; line = line->hh.next)
+		if (is_missing(p, line) && !json_object_get(seen, line->device->name)) {
+			json_object_set_new(seen, line->device->name, json_true());
+			json_array_append_new(names, sim_json_text(line->device->name));
+		}
+	json_decref(seen);
+	return names;
+}
+
+/* A device that the cluster has yet to move; NULL = none. */
+static const struct sim_device *first_away(const struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+
+	for (const struct probe_phone *phone = v->phones; phone; phone = phone->hh.next) {
+		unsigned home = probe_view_home(v, phone->device);
+
+		if (home && home != phone->node)
+			return phone->device;
+	}
+	for (const struct probe_line *line = v->lines; line; line = line->hh.next)
+		if (line->callmanager && line->callmanager != probe_view_home(v, line->device))
+			return line->device;
+	return NULL;
+}
+
+/* ---- causes -------------------------------------------------------------------------- */
+
+void probe_fail_exited(struct probe *p)
+{
+	const struct sim_fate *fate = &p->view.program->fate;
+	char how[60], refusal[PROBE_TEXT_SIZE];
+
+	snprintf(how, sizeof(how), "%s %d",
+		 fate->how == SIM_EXITED ? "exited with status" : "was terminated by signal",
+		 fate->number);
+	probe_refusal_text(p, refusal);
+	if (probe_is_restarted(p))
+		probe_fail(p, SIM_FAILED, "no-restart",
+			   "The application %s when it was started again.%s " STALE_STATE, how,
+			   refusal);
+	if (p->faulted)
+		probe_fail(p, SIM_FAILED, "exited",
+			   "The application %s after %s.%s It must keep running and wait for the "
+			   "in-service events.",
+			   how, notice(p), refusal);
+	if (!p->view.login_ns && first_missing(p))
+		probe_fail(
+			p, SIM_FAILED, "no-restart",
+			"The application %s at startup, unlike in the healthy run.%s " STALE_STATE,
+			how, refusal);
+	probe_fail(p, SIM_FAILED, "exited", "The application %s before any fault.%s%s", how,
+		   refusal,
+		   fate->number || *refusal ? "" : " It must keep running, in the foreground.");
+}
+
+__attribute__((noreturn)) static void fail_stranded(struct probe *p)
+{
+	char names[500] = "";
+	struct sdl_text text = sdl_text_in(names, sizeof(names));
+
+	for (unsigned i = 0; i < p->topology->nodes_n; i++)
+		if (p->view.last_list & PROBE_NODE(i + 1))
+			sdl_text_put(&text, "%s%s", *names ? " and " : "",
+				     p->topology->nodes[i].name);
+	if (!p->faulted)
+		probe_fail(
+			p, SIM_FAILED, "no-login",
+			"The application tries to log in at %s, where no CTIManager is activated.",
+			*names ? names : "an unknown node");
+	probe_fail(p, SIM_FAILED, "no-backup",
+		   "The application has no backup CTIManager: it only tries %s. List a second "
+		   "CTIManager when it opens its provider (MGR-06).",
+		   names);
+}
+
+__attribute__((noreturn)) static void fail_start(struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+	const struct probe_line *line = first_missing(p);
+	enum probe_login login = probe_view_login(v);
+	double waited = (double)(probe_now(p) - v->period.began_ns) / 1e9;
+	char refusal[PROBE_TEXT_SIZE];
+
+	probe_refusal_text(p, refusal);
+	if (probe_is_restarted(p))
+		probe_fail(p, SIM_FAILED, "no-restart",
+			   "The application was not in service %.0f s after it was started "
+			   "again.%s " STALE_STATE,
+			   waited, refusal);
+	if (login == PROBE_STRANDED)
+		fail_stranded(p);
+	if (!v->login_ns && v->refused)
+		probe_fail(p, SIM_FAILED, "no-login",
+			   "The application cannot log in as '%s'.%s Check its password "
+			   "(--password) and the user's groups.",
+			   v->user, refusal);
+	if (!v->login_ns)
+		probe_fail(p, SIM_FAILED, "no-login",
+			   "The application did not log in within %.0f s (--startup). If it has "
+			   "host names built in, map them to nodes with REHOME_HOSTS.%s",
+			   waited,
+			   p->e->run->options.attached ? " If it logged in long ago, restart it."
+						       : "");
+	if (line)
+		probe_fail(p, SIM_FAILED, "not-opened",
+			   "The application logged in, but did not open %s within %.0f s.%s",
+			   line->name, waited, refusal);
+	probe_fail(p, SIM_FAILED, "not-opened",
+		   "The application logged in as '%s', but had no line in service after %.0f s.%s",
+		   v->user, waited, refusal);
+}
+
+__attribute__((noreturn)) static void fail_line(struct probe *p, const struct probe_line *line)
+{
+	const struct probe_view *v = &p->view;
+	enum probe_login login = probe_view_login(v);
+	double allowed = (double)p->recovery_ns / 1e9;
+	const char *device = line->device->name;
+	char refusal[PROBE_TEXT_SIZE], late[200];
+
+	probe_refusal_text(p, refusal);
+	if (login == PROBE_STRANDED ||
+	    (login == PROBE_LOGGED_OUT && v->period.logged_in && !(v->last_list & v->ctimanagers)))
+		fail_stranded(p);
+	if (login == PROBE_LOGGED_OUT)
+		probe_fail(p, SIM_FAILED, "shut-down",
+			   "The application shut its provider down after %s, and did not log in "
+			   "again within %g s.%s A provider that is left open recovers by itself.",
+			   notice(p), allowed, refusal);
+	if (line->closed_reason)
+		probe_fail(p, SIM_UNKNOWN, "cluster",
+			   "The cluster closed %s with %s (CMF-11). Check the limits of its backup "
+			   "CallManager.",
+			   device, cti_error_name(line->closed_reason));
+	if (!line->open)
+		probe_fail(p, SIM_FAILED, "not-reopened",
+			   "The application %s after %s, and did not reopen %s within %g s.%s",
+			   v->period.logged_in ? "logged in again" : "closed a device or line",
+			   notice(p), device, allowed, refusal);
+	/* An open line waits for the servers, so any sign of overload excuses the application. */
+	if (sim_host_overloaded(p->e->host, &p->pace, late, sizeof(late)))
+		probe_fail(p, SIM_UNKNOWN, "overload",
+			   "%s stayed out of service, but the machine is overloaded: %s.", device,
+			   late);
+	probe_fail(p, SIM_FAILED, "stuck",
+		   "%s was still out of service after %g s.%s The application has unregistered it, "
+		   "or is blocked in an event handler.",
+		   device, allowed, refusal);
+}
+
+/* ---- waiting ------------------------------------------------------------------------- */
+
+/* There is no point in waiting for an application that does nothing more after an error. */
+static bool has_given_up(const struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+
+	return v->period.logged_in && (v->refused || probe_view_login(v) == PROBE_STRANDED) &&
+	       probe_expired(p, v->changed_ns, PROBE_IDLE_NS);
+}
+
+void probe_await_start(struct probe *p, int64_t within_ns)
+{
+	const struct probe_view *v = &p->view;
+	int64_t since = v->period.began_ns, looked = since;
+
+	while (!v->period.served_ns || first_missing(p)) {
+		const int64_t now = probe_now(p);
+
+		if (!v->period.logged_in && now - looked > PROBE_SECOND &&
+		    now - v->period.began_ns < WINE_BOOT_NS) {
+			looked = now;
+			since = sim_host_app_booting(p->e->host, v->program) ? now : since;
+		}
+		if (probe_expired(p, since, within_ns + probe_opening_ns(p)) ||
+		    (!p->faulted && has_given_up(p)))
+			fail_start(p);
+		probe_tick(p);
+	}
+}
+
+static bool is_starting(const struct probe *p)
+{
+	size_t n;
+	const struct sim_program *all = sim_host_programs(p->e->host, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (all[i].state == SIM_STARTING && sim_host_start_pending(p->e->host, &all[i]) &&
+		    ((all[i].app == SDL_APP_CALLMANAGER &&
+		      p->view.callmanagers >> all[i].node & 1) ||
+		     (all[i].app == SDL_APP_CTIMANAGER && p->view.ctimanagers >> all[i].node & 1)))
+			return true;
+	return false;
+}
+
+void probe_await_servers(struct probe *p)
+{
+	if (!is_starting(p))
+		return;
+	while (is_starting(p))
+		probe_tick(p);
+	probe_pause(p,
+		    param_ns(&p->params, PARAM_SDL_LINK_KEEPALIVE_INTERVAL)); /* for their links */
+}
+
+void probe_await_detection(struct probe *p)
+{
+	const struct probe_period *period = &p->view.period;
+
+	while (!period->notice && !period->served_ns && (!period->optional || first_missing(p)) &&
+	       probe_view_login(&p->view) != PROBE_LOGGED_OUT &&
+	       !probe_expired(p, period->began_ns, probe_detection_ns(p)))
+		probe_tick(p);
+	if (period->notice)
+		probe_found(p, "detected_ms", probe_ms(period->detected_ns - period->began_ns));
+}
+
+static bool is_settled(const struct probe *p)
+{
+	return !first_missing(p) && !first_away(p) &&
+	       probe_expired(p, p->view.changed_ns, PROBE_SETTLE_NS);
+}
+
+void probe_await_service(struct probe *p)
+{
+	const struct probe_view *v = &p->view;
+	int64_t began = probe_now(p), since = began;
+
+	/* The clock does not run while the cluster or libcti is still at work. */
+	while (!is_settled(p) && !probe_expired(p, since, p->recovery_ns + PROBE_SETTLE_NS)) {
+		int64_t waited = probe_now(p) - began;
+
+		if ((probe_view_login(v) == PROBE_CONNECTING && waited < probe_connecting_ns(p)) ||
+		    (first_away(p) && waited < probe_rehoming_ns(p)) ||
+		    (v->period.stranded && probe_now(p) - v->period.began_ns < probe_retry_ns(p)))
+			since = probe_now(p);
+		probe_tick(p);
+	}
+	if (first_missing(p) && first_missing(p)->device != first_away(p))
+		fail_line(p, first_missing(p));
+	if (first_away(p))
+		probe_fail(p, SIM_UNKNOWN, "cluster",
+			   "%s did not move to its best CallManager. It may have a call of its own "
+			   "(CMF-08), or the CallManager may be full.",
+			   first_away(p)->name);
+	if (!v->period.served_ns && v->period.optional)
+		return;
+	if (!v->period.served_ns && !v->period.notice)
+		probe_fail(p, SIM_UNKNOWN, "unaffected",
+			   "The fault did not affect the application. It must use the same "
+			   "CTIManager at each start.");
+	probe_found(p, "service_ms", probe_ms(v->period.served_ns - v->period.began_ns));
+}

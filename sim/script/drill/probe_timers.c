@@ -1,0 +1,67 @@
+/* The deadlines of a probe. They are upper bounds, which delay only a step that does not pass. */
+#include "sim/script/drill/probe.h"
+
+/* libcti may spend this long on CTIManagers that do not respond, with its default timers. */
+#define CONNECTING_NS (60 * PROBE_SECOND)
+
+static int64_t ns(const struct probe *p, enum param_id id)
+{
+	return param_ns(&p->params, id);
+}
+
+int64_t probe_detection_ns(const struct probe *p)
+{
+	int64_t link =
+		ns(p, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) + ns(p, PARAM_SDL_LINK_KEEPALIVE_INTERVAL);
+
+	if (probe_view_login(&p->view) != PROBE_UNAWARE)
+		return link;
+	return link + 3 * PROBE_SECOND * p->view.heartbeat_s / p->params.speed;
+}
+
+int64_t probe_rehoming_ns(const struct probe *p)
+{
+	int64_t rate = param_value(&p->params, PARAM_STATION_REGISTRATION_RATE);
+	int64_t total = probe_detection_ns(p) + ns(p, PARAM_STATION_RETRY_INTERVAL);
+
+	if (rate)
+		total += 2 * PROBE_SECOND * (int64_t)p->topology->devices_n / rate;
+	if (!param_value(&p->params, PARAM_STATION_OWN_KEEPALIVES))
+		return total;
+	/* A phone detects the failure, avoids the node or stays in SRST, and then polls for it. */
+	return total +
+	       (param_value(&p->params, PARAM_STATION_KEEPALIVES_MISSED_MAX) + 1) *
+		       ns(p, PARAM_STATION_KEEPALIVE_INTERVAL) +
+	       ns(p, PARAM_STATION_TCP_RETRY_TIME) + ns(p, PARAM_STATION_AVOID_TIME) +
+	       ns(p, PARAM_CONNECTION_MONITOR_DURATION) +
+	       ns(p, PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL) +
+	       2 * ns(p, PARAM_SIP_STATION_KEEPALIVE_INTERVAL);
+}
+
+int64_t probe_opening_ns(const struct probe *p)
+{
+	return ns(p, PARAM_PROVIDER_OPEN_TIME) +
+	       (int64_t)p->topology->devices_n * ns(p, PARAM_PROVIDER_OPEN_DEVICE_TIME);
+}
+
+/* The longer of a timer that the application has set, and its default. */
+static int64_t own_ns(const struct probe *p, unsigned seconds, enum param_id id)
+{
+	int64_t own = seconds * PROBE_SECOND / p->params.speed;
+
+	return own > ns(p, id) ? own : ns(p, id);
+}
+
+int64_t probe_retry_ns(const struct probe *p)
+{
+	return own_ns(p, p->view.retry_s, PARAM_PROVIDER_RETRY_INTERVAL);
+}
+
+int64_t probe_connecting_ns(const struct probe *p)
+{
+	int64_t round = probe_retry_ns(p) +
+			__builtin_popcount(p->view.last_list) *
+				own_ns(p, p->view.connect_timeout_s, PARAM_SOCKET_CONNECT_TIMEOUT);
+
+	return (round > CONNECTING_NS ? round : CONNECTING_NS) + probe_opening_ns(p);
+}

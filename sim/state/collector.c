@@ -1,0 +1,240 @@
+#include "sim/state/collector_private.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "common/base/checked.h"
+#include "sim/host/host_private.h"
+
+#define ANSWER_NS	 5000000000LL
+#define VIRTUAL_EPOCH_NS (36000 * 1000000000LL)
+
+static bool wants(const struct sdl_record_entry *e)
+{
+	if (e->app == SDL_APP_CALLMANAGER &&
+	    (e->kind == SDL_REC_LABEL || (e->kind == SDL_REC_SIGNAL && e->number == SIG_CcCallInd)))
+		return true;
+	return (e->app == SDL_APP_CALLMANAGER || e->app == SDL_APP_CTIMANAGER) &&
+	       (e->kind == SDL_REC_ALARM || e->kind == SDL_REC_START);
+}
+
+static struct collector_server *server_of(struct collector_node *node, uint16_t app)
+{
+	return app == SDL_APP_CALLMANAGER ? &node->callmanager : &node->ctimanager;
+}
+
+static void server_ended(struct sim_collector *c, struct collector_node *node, uint16_t app,
+			 int64_t time_ns)
+{
+	if (app == SDL_APP_CALLMANAGER) {
+		collector_device_set(c, node, NULL, 0, time_ns);
+		collector_trunk_set(node, &(struct sim_door){ 0 }, time_ns);
+	} else {
+		collector_cti_set(node, &(struct sim_door){ 0 }, time_ns);
+	}
+	*server_of(node, app) = (struct collector_server){ 0 };
+}
+
+static void take_alarm(struct sim_collector *c, struct collector_node *node,
+		       const struct sdl_record_entry *e)
+{
+	char line[ALARM_LINE_MAX];
+	struct alarm_line alarm;
+
+	if (e->payload_len >= sizeof(line))
+		return;
+	memcpy(line, e->payload, e->payload_len);
+	line[e->payload_len] = '\0';
+	if (alarm_parse(&alarm, line) < 0)
+		return;
+	if (e->app == SDL_APP_CALLMANAGER) {
+		collector_device_alarm(node, &alarm, e->time_ns);
+		collector_trunk_alarm(node, &alarm, e->time_ns);
+	} else {
+		collector_cti_alarm(c, node, &alarm, e->time_ns);
+	}
+}
+
+static void visit(void *arg, const struct sdl_record_entry *e)
+{
+	struct sim_collector *c = arg;
+	struct collector_node *node;
+
+	if (e->node > SDL_NODES_MAX)
+		return;
+	node = &c->nodes[e->node];
+	if (!node->powered)
+		node->is.started_ns = e->time_ns;
+	node->powered = true;
+	if (e->kind == SDL_REC_START)
+		server_ended(c, node, e->app, e->time_ns);
+	else if (e->kind == SDL_REC_ALARM)
+		take_alarm(c, node, e);
+	else if (e->kind == SDL_REC_LABEL)
+		collector_device_label(node, e);
+	else
+		collector_device_call(node, e);
+	server_of(node, e->app)->runs = true;
+}
+
+static void forget(struct collector_node *node)
+{
+	/* The times and addresses stay, for registrationdynamic. */
+	for (struct sim_registration *r = node->is.devices; r; r = r->hh.next) {
+		r->status = SIM_NOT_SEEN;
+		r->attempts = 0;
+	}
+	collector_trunk_free(node);
+	collector_cti_free(&node->is.providers);
+	node->powered = false;
+}
+
+static bool is_server(const struct sim_program *p)
+{
+	return p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER;
+}
+
+static void collector_follow(struct sim_collector *c)
+{
+	if (c->paused || c->host->ending)
+		return;
+	sim_reader_read(c->reader, visit, c);
+	for (size_t i = 0; i < c->host->programs_n; i++) {
+		const struct sim_program *p = &c->host->programs[i];
+		struct collector_server *server;
+		uint64_t lost;
+
+		if (!is_server(p))
+			continue;
+		server = server_of(&c->nodes[p->node], p->app);
+		lost = sim_reader_lost_of(c->reader, p);
+		if (p->state != SIM_DOWN && lost > c->lost[i])
+			server->runs = server->stale = true;
+		c->lost[i] = lost;
+		if (p->state != SIM_DOWN || !server->runs)
+			continue;
+		server_ended(c, &c->nodes[p->node], p->app, p->since_ns);
+		if (p->unplugged || p->removed)
+			forget(&c->nodes[p->node]);
+	}
+}
+
+static bool ask_trunks(struct sim_collector *c, struct sim_program *p)
+{
+	struct sim_door door;
+	bool complete = sim_door_ask_type(c->host, p, SIM_DOOR_ABOUT, "SIPD", ANSWER_NS, &door);
+
+	if (complete)
+		collector_trunk_set(&c->nodes[p->node], &door, sim_host_now(c->host));
+	sim_door_free(&door);
+	return complete;
+}
+
+static bool ask_callmanager(struct sim_collector *c, struct sim_program *p)
+{
+	static const char *const types[] = { "StationD", "SIPStationD", "CTIStationD" };
+	struct sim_door doors[3] = { 0 };
+	bool complete = true;
+
+	for (size_t i = 0; i < 3 && complete; i++)
+		complete = sim_door_ask_type(c->host, p, 0, types[i], ANSWER_NS, &doors[i]);
+	if (complete)
+		collector_device_set(c, &c->nodes[p->node], doors, 3, sim_host_now(c->host));
+	for (size_t i = 0; i < 3; i++)
+		sim_door_free(&doors[i]);
+	return complete && ask_trunks(c, p);
+}
+
+static bool ask_ctimanager(struct sim_collector *c, struct sim_program *p)
+{
+	struct sim_door door;
+	bool complete = sim_door_ask_type(c->host, p, SIM_DOOR_ABOUT, NULL, ANSWER_NS, &door);
+
+	if (complete)
+		collector_cti_set(&c->nodes[p->node], &door, sim_host_now(c->host));
+	sim_door_free(&door);
+	return complete;
+}
+
+/* Entries that are logged meanwhile are applied after the response, so the newest state wins. */
+static void resynchronize(struct sim_collector *c, struct sim_program *p)
+{
+	struct collector_server *server = server_of(&c->nodes[p->node], p->app);
+
+	if (!server->stale || p->state != SIM_READY)
+		return;
+	c->paused = true;
+	server->stale =
+		!(p->app == SDL_APP_CALLMANAGER ? ask_callmanager(c, p) : ask_ctimanager(c, p));
+	c->paused = false;
+	collector_follow(c);
+}
+
+static void collector_start(struct sim_host *host)
+{
+	struct sim_collector *c;
+	struct timespec wall;
+
+	if (host->collector)
+		return;
+	c = checked_calloc(1, sizeof(*c));
+	c->host = host;
+	c->reader = sim_reader_of_servers(host, wants);
+	c->epoch_ns = VIRTUAL_EPOCH_NS;
+	if (!sim_host_is_virtual(host)) {
+		clock_gettime(CLOCK_REALTIME, &wall);
+		c->epoch_ns = wall.tv_sec * 1000000000LL + wall.tv_nsec - sim_host_now(host);
+	}
+	host->collector = c;
+}
+
+static void collector_destroy(struct sim_collector **collector)
+{
+	struct sim_collector *c = *collector;
+
+	if (!c)
+		return;
+	for (size_t i = 0; i <= SDL_NODES_MAX; i++) {
+		forget(&c->nodes[i]);
+		collector_device_free(&c->nodes[i]);
+	}
+	collector_cti_free(&c->openers);
+	sim_reader_destroy(&c->reader);
+	free(c);
+	*collector = NULL;
+}
+
+void collector_attach(struct sim_host *host)
+{
+	static const struct sim_collecting hooks = { collector_start, collector_follow,
+						     collector_destroy };
+
+	host->collecting = &hooks;
+}
+
+struct sim_collector *sim_collector(struct sim_host *host)
+{
+	collector_attach(host);
+	collector_start(host);
+	collector_follow(host->collector);
+	for (size_t i = 0; i < host->programs_n; i++)
+		if (is_server(&host->programs[i]))
+			resynchronize(host->collector, &host->programs[i]);
+	return host->collector;
+}
+
+const struct sim_collected *sim_collected(const struct sim_collector *c, uint8_t node)
+{
+	return &c->nodes[node].is;
+}
+
+long long sim_collector_time(const struct sim_collector *c, int64_t at_ns)
+{
+	return (c->epoch_ns + at_ns) / 1000000000;
+}
+
+bool sim_collector_runs(const struct sim_host *host)
+{
+	return host->collector != NULL;
+}

@@ -1,0 +1,148 @@
+/* The collector's records of trunks, gateways and hunt lists. A node has one for each that it has run. */
+#include "sim/state/collector_private.h"
+
+#include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "common/db/db.h"
+#include "sim/host/fault/wan.h"
+
+#define MODEL_SIP_TRUNK 131
+
+static struct sim_registration *record_of(struct collector_node *node, const char *name, int model)
+{
+	const size_t length = strlen(name);
+	struct sim_registration *r;
+
+	HASH_FIND(hh, node->is.trunks, name, length, r);
+	if (!r) {
+		r = checked_calloc(1, sizeof(*r) + length + 1);
+		r->name = memcpy(r->key, name, length + 1);
+		HASH_ADD_KEYPTR(hh, node->is.trunks, r->key, length, r);
+	}
+	r->model = model;
+	r->trunk = true;
+	r->sip = model == MODEL_SIP_TRUNK;
+	return r;
+}
+
+static void set_status(struct sim_registration *r, enum sim_registration_status status,
+		       int64_t time_ns)
+{
+	if (r->status != status)
+		r->time_ns = time_ns;
+	r->status = status;
+}
+
+static const enum sim_registration_status status_of_alarm[ALARM_IDS] = {
+	[ALARM_SIPStarted] = SIM_STATUS_UNKNOWN,
+	[ALARM_SIPTrunkISV] = SIM_REGISTERED,
+	[ALARM_SIPTrunkPartiallyISV] = SIM_PARTIALLY_REGISTERED,
+	[ALARM_SIPTrunkOOS] = SIM_UNREGISTERED,
+	[ALARM_SIPStopped] = SIM_UNREGISTERED,
+};
+
+void collector_trunk_alarm(struct collector_node *node, const struct alarm_line *alarm,
+			   int64_t time_ns)
+{
+	const enum sim_registration_status status = status_of_alarm[alarm->id];
+	const char *name = alarm_value(alarm, "DeviceName");
+	const char *address = alarm_value(alarm, "IPAddress");
+	struct sim_registration *r;
+
+	if (!name || status == SIM_NOT_SEEN)
+		return;
+	r = record_of(node, name, MODEL_SIP_TRUNK);
+	set_status(r, status, time_ns);
+	if (alarm->id == ALARM_SIPStarted)
+		snprintf(r->address, sizeof(r->address), "%s", address ? address : "");
+}
+
+static void confirm(struct collector_node *node, const struct sim_door_process *sipd,
+		    int64_t time_ns)
+{
+	const char *service = sim_door_fact(sipd, "service", 0);
+	const char *first = sim_door_fact(sipd, "destination", 0);
+	struct sim_registration *r = record_of(node, sipd->label, MODEL_SIP_TRUNK);
+	enum sim_registration_status status = SIM_STATUS_UNKNOWN;
+
+	if (service && !strncmp(service, "full", strlen("full")))
+		status = SIM_REGISTERED;
+	else if (service && !strncmp(service, "partial", strlen("partial")))
+		status = SIM_PARTIALLY_REGISTERED;
+	else if (service && !strncmp(service, "none", strlen("none")))
+		status = SIM_UNREGISTERED;
+	set_status(r, status, time_ns);
+	if (first && first[strspn(first, "0123456789.")] == ':')
+		snprintf(r->address, sizeof(r->address), "%.*s", (int)strcspn(first, ":"), first);
+	r->confirmed = true;
+}
+
+static void end_unconfirmed(struct collector_node *node, bool sip_too, int64_t time_ns)
+{
+	for (struct sim_registration *r = node->is.trunks; r; r = r->hh.next) {
+		if (!r->confirmed && (sip_too || !r->sip))
+			set_status(r, SIM_UNREGISTERED, time_ns);
+		r->confirmed = false;
+	}
+}
+
+void collector_trunk_set(struct collector_node *node, const struct sim_door *door, int64_t time_ns)
+{
+	for (size_t i = 0; i < door->processes_n; i++)
+		confirm(node, &door->processes[i], time_ns);
+	end_unconfirmed(node, true, time_ns);
+}
+
+#define MEMBERS_SQL(classes)                                                                       \
+	"SELECT d.name, p.name, c.ctiid, iif(d.tkclass = 7, 90, d.tkmodel) FROM device d"          \
+	" LEFT JOIN devicepool p ON p.pkid = d.fkdevicepool JOIN callmanagergroupmember m"         \
+	" ON m.fkcallmanagergroup = coalesce(d.fkcallmanagergroup, p.fkcallmanagergroup)"          \
+	" JOIN callmanager c ON c.pkid = m.fkcallmanager WHERE d.tkproduct IS NOT 100090"          \
+	" AND routelistenabled = 't' AND d.tkclass " classes " ORDER BY +d.name, priority"
+
+/* Each goes to the first node that can serve it. An H.323 gateway does not register, and uses all. */
+void sim_collector_place(struct sim_collector *c, bool hunt_lists)
+{
+	const struct sim_host_options *o = sim_host_options(c->host);
+	const char *sql = hunt_lists ? MEMBERS_SQL("IN (2, 7)") : MEMBERS_SQL("= 2");
+	struct sim_registration *r = NULL;
+	sqlite3_stmt *rows = NULL;
+	int rc = sqlite3_prepare_v2(db_sqlite(o->db), sql, -1, &rows, NULL);
+
+	while (rows && (rc = sqlite3_step(rows)) == SQLITE_ROW) {
+		const char *name = (const char *)sqlite3_column_text(rows, 0);
+		const char *pool = (const char *)sqlite3_column_text(rows, 1);
+		const uint8_t node = (uint8_t)sqlite3_column_int(rows, 2);
+		const int model = sqlite3_column_int(rows, 3);
+		const struct sim_program *p =
+			sim_host_program_at(c->host, node, SDL_APP_CALLMANAGER);
+		const bool cut = sim_wan_between(c->host, sim_wan_site_of(c->host, node),
+						 sim_site_of_pool(o->topology, pool, NULL));
+
+		if (!p || p->state != SIM_READY || (cut && model != SIM_MODEL_HUNT_LIST) ||
+		    (r && model != SIM_MODEL_H323 && !strcmp(r->name, name)))
+			continue;
+		r = record_of(&c->nodes[node], name, model);
+		r->confirmed = true;
+		set_status(r, model == SIM_MODEL_H323 ? SIM_STATUS_UNKNOWN : SIM_REGISTERED,
+			   sim_host_now(c->host));
+	}
+	for (size_t i = 0; rc == SQLITE_DONE && i <= SDL_NODES_MAX; i++)
+		end_unconfirmed(&c->nodes[i], false, sim_host_now(c->host));
+	sqlite3_finalize(rows);
+}
+
+void collector_trunk_free(struct collector_node *node)
+{
+	struct sim_registration *r = node->is.trunks, *next;
+
+	HASH_CLEAR(hh, node->is.trunks);
+	for (; r; r = next) {
+		next = r->hh.next;
+		free(r);
+	}
+}

@@ -1,0 +1,367 @@
+#include "sim/verb/show/trunk_state.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sdl/view/text.h"
+#include "sim/base/json_text.h"
+#include "sim/base/table.h"
+#include "sim/host/fault/wan.h"
+
+#define CELL_SIZE 400
+
+enum service { NONE, PARTIAL, UNKNOWN, FULL, SERVICES };
+
+static const char *const service_names[SERVICES] = { "No Service", "Partial Service", "Unknown",
+						     "Full Service" };
+
+static const struct sim_topology *topology_of(const struct sim_trunk_view *view)
+{
+	return sim_host_options(view->host)->topology;
+}
+
+/* NULL, with the reason, if the node's CallManager has not answered. */
+static const struct sim_door *door_of(const struct sim_trunk_view *view, unsigned node,
+				      const char **reason)
+{
+	size_t n;
+	const struct sim_program *programs = sim_host_programs(view->host, &n);
+	const struct sim_program *p =
+		sim_host_program_at(view->host, (uint8_t)node, SDL_APP_CALLMANAGER);
+
+	if (!p || p->deactivated)
+		*reason = "CallManager is not activated";
+	else if (p->state == SIM_FROZEN)
+		*reason = "CallManager is frozen";
+	else if (p->state != SIM_READY)
+		*reason = p->state == SIM_STARTING ? "CallManager is starting"
+						   : "CallManager is down";
+	else if (!view->doors[p - programs].complete)
+		*reason = "CallManager does not answer";
+	else
+		return &view->doors[p - programs];
+	return NULL;
+}
+
+/* ---- trunks --------------------------------------------------------------------------------- */
+
+/* The fact is "ADDRESS STATE SINCE_NS REASON", where the reason is optional. */
+static json_t *destination_of(const char *fact)
+{
+	char address[64] = "", state[16] = "", since[24] = "";
+	const char *reason;
+	int length = 0;
+
+	sscanf(fact, "%63s %15s %23s%n", address, state, since, &length);
+	reason = fact + length + (fact[length] == ' ');
+	return json_pack("{s:o, s:s, s:I, s:s%}", "address", sim_json_text(address), "state", state,
+			 "since", (json_int_t)(strtoll(since, NULL, 10) / 1000000), "reason",
+			 reason, strcspn(reason, "\n"));
+}
+
+/* The fact is "CALL STATE OUTSIDE_PARTY OTHER_PARTY". */
+static json_t *call_of(const struct sim_door_process *p, const char *fact)
+{
+	char word[4][64] = { "", "", "", "" };
+	const char *gci = sim_door_fact(p, "gci", 0);
+
+	sscanf(fact, "%63s %63s %63s %63[^\n]", word[0], word[1], word[2], word[3]);
+	return json_pack("{s:s, s:s, s:o, s:o, s:s%, s:o}", "call", word[0], "state", word[1],
+			 "line", sim_json_text(word[2]), "party", sim_json_text(word[3]), "gci",
+			 gci ? gci : "", gci ? strcspn(gci, "\n") : 0, "process",
+			 json_sprintf("%u,%u,%u,%u", p->pid.node, p->pid.app, p->pid.type,
+				      (unsigned)p->pid.inst));
+}
+
+static enum service service_of(const struct sim_door_process *sipd)
+{
+	static const char *const facts[SERVICES] = { "none", "partial", "unknown", "full" };
+	const char *fact = sim_door_fact(sipd, "service", 0);
+
+	for (enum service s = NONE; fact && s < SERVICES; s++)
+		if (!strncmp(fact, facts[s], strlen(facts[s])))
+			return s;
+	return NONE;
+}
+
+/* Calls go on at a node that no longer runs the trunk, so every node is searched for them. */
+static enum service describe_node(const struct sim_trunk_view *view, const char *trunk,
+				  unsigned node, json_t *nodes, json_t *calls)
+{
+	const char *reason = "the trunk has not started yet", *fact;
+	const struct sim_door *door = door_of(view, node, &reason);
+	json_t *destinations = json_array();
+	enum service service = NONE;
+
+	for (size_t i = 0; door && i < door->processes_n; i++) {
+		const struct sim_door_process *p = &door->processes[i];
+
+		if (strcmp(p->label, trunk) != 0)
+			continue;
+		if (!strcmp(p->type, "SIPCdpc") && (fact = sim_door_fact(p, "call", 0)))
+			json_array_append_new(calls, call_of(p, fact));
+		if (strcmp(p->type, "SIPD") != 0)
+			continue;
+		service = service_of(p);
+		for (size_t k = 0; (fact = sim_door_fact(p, "destination", k)); k++)
+			json_array_append_new(destinations, destination_of(fact));
+		reason = json_array_size(destinations) ? "" : "the trunk has no destination";
+	}
+	if (nodes)
+		json_array_append_new(
+			nodes, json_pack("{s:o, s:s, s:s, s:O}", "node",
+					 sim_json_text(topology_of(view)->nodes[node - 1].name),
+					 "service", service_names[service], "reason", reason,
+					 "destinations", destinations));
+	json_decref(destinations);
+	return service;
+}
+
+json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk *trunk)
+{
+	const struct sim_topology *t = topology_of(view);
+	const uint32_t runs = sim_trunk_nodes(t, trunk);
+	json_t *nodes = json_array(), *calls = json_array();
+	size_t count[SERVICES] = { 0 };
+	enum service service = FULL;
+
+	for (unsigned node = 1; node <= t->nodes_n; node++)
+		if (runs >> node & 1)
+			count[describe_node(view, trunk->name, node, nodes, calls)]++;
+		else
+			describe_node(view, trunk->name, node, NULL, calls);
+	if (count[NONE] == json_array_size(nodes))
+		service = NONE;
+	else if (count[NONE] || count[PARTIAL])
+		service = PARTIAL;
+	else if (count[UNKNOWN])
+		service = UNKNOWN;
+	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o}", "name", sim_json_text(trunk->name),
+			 "service", service_names[service], "transport", trunk->udp ? "UDP" : "TCP",
+			 "ping", trunk->ping.enabled, "nodes", nodes, "calls", calls);
+}
+
+/* ---- gateways ------------------------------------------------------------------------------- */
+
+static bool describe_gateway(const struct sim_trunk_view *view, const struct db_gateway *gateway,
+			     unsigned node, json_t *nodes, json_t *calls)
+{
+	const struct sim_topology *t = topology_of(view);
+	const char *reason = "", *fact;
+	const struct sim_door *door = door_of(view, node, &reason);
+
+	if (door && sim_wan_between(view->host, sim_wan_site_of(view->host, (uint8_t)node),
+				    sim_site_of_pool(t, gateway->pool, NULL)))
+		reason = "a WAN link is down";
+	for (size_t i = 0; door && i < door->processes_n; i++)
+		if (!strcmp(door->processes[i].label, gateway->name) &&
+		    (fact = sim_door_fact(&door->processes[i], "gateway", 0)))
+			json_array_append_new(calls, call_of(&door->processes[i], fact));
+	json_array_append_new(nodes, json_pack("{s:o, s:s, s:s, s:[]}", "node",
+					       sim_json_text(t->nodes[node - 1].name), "service",
+					       service_names[*reason ? NONE : FULL], "reason",
+					       reason, "destinations"));
+	return !*reason;
+}
+
+json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gateway *gateway)
+{
+	struct db *db = sim_host_options(view->host)->db;
+	json_t *nodes = json_array(), *calls = json_array();
+	struct db_group group = { .n_members = 0 };
+	size_t up = 0;
+
+	if (db)
+		db_gateway_group(db, gateway, &group, NULL);
+	for (int i = 0; i < group.n_members; i++)
+		if ((size_t)group.members[i] <= topology_of(view)->nodes_n)
+			up += describe_gateway(view, gateway, (unsigned)group.members[i], nodes,
+					       calls);
+	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b}", "name",
+			 sim_json_text(gateway->name), "service",
+			 service_names[!up			     ? NONE
+				       : up < json_array_size(nodes) ? PARTIAL
+								     : FULL],
+			 "transport", toupper(*gateway->protocol) == 'H' ? "H.323" : "MGCP", "ping",
+			 false, "nodes", nodes, "calls", calls, "gateway", true);
+}
+
+json_t *sim_member_state(const struct sim_trunk_view *view, const char *name)
+{
+	const struct db_trunk *trunk = sim_topology_trunk(topology_of(view), name);
+	const struct db_gateway *gateway = sim_topology_gateway(topology_of(view), name);
+
+	if (trunk)
+		return sim_trunk_state(view, trunk);
+	return gateway ? sim_gateway_state(view, gateway) : NULL;
+}
+
+/* ---- route lists ---------------------------------------------------------------------------- */
+
+/* Adds the group's trunks and gateways that `seen` lacks. Returns whether one of them has service. */
+static bool add_members(const struct sim_trunk_view *view, const struct db_route_group *g,
+			json_t *seen, json_t *trunks)
+{
+	bool usable = false;
+
+	for (size_t i = 0; i < g->trunks_n; i++) {
+		json_t *member = json_object_get(seen, g->trunks[i])
+					 ? NULL
+					 : sim_member_state(view, g->trunks[i]);
+		const char *service = sim_json_string(member, "service");
+
+		if (!member)
+			continue;
+		usable = usable || strcmp(service, service_names[NONE]) != 0;
+		json_array_append_new(trunks, json_pack("{s:O, s:s}", "name",
+							json_object_get(member, "name"), "service",
+							service));
+		json_object_set_new(seen, g->trunks[i], member);
+	}
+	return usable;
+}
+
+json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_route_list *list)
+{
+	const struct sim_topology *t = topology_of(view);
+	json_t *nodes = json_array(), *trunks = json_array(), *seen = json_object();
+	const struct db_route_group *g;
+	const char *reason, *pool;
+	bool usable = false, local = false;
+
+	for (unsigned node = 1; node <= t->nodes_n; node++)
+		if (sim_route_list_nodes(t, list) >> node & 1 && door_of(view, node, &reason))
+			json_array_append_new(nodes, sim_json_text(t->nodes[node - 1].name));
+	for (size_t i = 0; i < list->route_groups_n; i++) {
+		local = local || !sim_topology_route_group(t, list->route_groups[i]);
+		for (size_t at = 0;
+		     (g = sim_route_member_next(t, list->route_groups[i], &at, &pool));)
+			usable = add_members(view, g, seen, trunks) || usable;
+	}
+	json_decref(seen);
+	if (!list->enabled)
+		reason = "it is disabled";
+	else if (!json_array_size(nodes))
+		reason = "no CallManager of its group is running";
+	else if (!json_array_size(trunks))
+		reason = local ? "no device pool gives its local route group a trunk or gateway"
+			       : "it has no trunks";
+	else if (!usable)
+		reason = "none of its trunks has service";
+	else
+		reason = "";
+	return json_pack("{s:o, s:b, s:s, s:o, s:o}", "name", sim_json_text(list->name),
+			 "in_service", !*reason, "reason", reason, "nodes", nodes, "trunks",
+			 trunks);
+}
+
+/* ---- rehome status -------------------------------------------------------------------------- */
+
+/* Joins strings, or one member of objects. */
+static const char *joined(const json_t *array, const char *key, char cell[CELL_SIZE])
+{
+	struct sdl_text text = sdl_text_in(cell, CELL_SIZE);
+
+	for (size_t i = 0; i < json_array_size(array); i++) {
+		const json_t *element = json_array_get(array, i);
+
+		sdl_text_put(&text, "%s%s", i ? ", " : "",
+			     key ? sim_json_string(element, key) : json_string_value(element));
+	}
+	return json_array_size(array) ? cell : "-";
+}
+
+static const char *node_details(const json_t *node, char cell[CELL_SIZE])
+{
+	const json_t *destinations = json_object_get(node, "destinations");
+	struct sdl_text text = sdl_text_in(cell, CELL_SIZE);
+
+	for (size_t i = 0; i < json_array_size(destinations); i++) {
+		const json_t *to = json_array_get(destinations, i);
+		const char *state = sim_json_string(to, "state");
+
+		sdl_text_put(&text, "%s%s", i ? ", " : "", sim_json_string(to, "address"));
+		if (strcmp(state, "unknown") != 0)
+			sdl_text_put(&text, " %s", state);
+	}
+	return json_array_size(destinations) ? cell : sim_json_string(node, "reason");
+}
+
+static void add_trunk(struct sim_table *table, const json_t *trunk)
+{
+	const json_t *nodes = json_object_get(trunk, "nodes");
+	const char *service = sim_json_string(trunk, "service");
+	const bool unpinged = !json_is_true(json_object_get(trunk, "ping")) &&
+			      !strcmp(service, service_names[UNKNOWN]);
+	char cell[CELL_SIZE];
+
+	for (size_t i = 0; i == 0 || i < json_array_size(nodes); i++) {
+		const json_t *node = json_array_get(nodes, i);
+
+		if (i == 0)
+			sim_table_row(table, "%s\t%s%s\t%zu\t%s\t%s",
+				      sim_json_string(trunk, "name"), service,
+				      unpinged ? " (no ping)" : "",
+				      json_array_size(json_object_get(trunk, "calls")),
+				      node ? sim_json_string(node, "node") : "-",
+				      node_details(node, cell));
+		else
+			sim_table_row(table, "\t\t\t%s\t%s", sim_json_string(node, "node"),
+				      node_details(node, cell));
+	}
+}
+
+static void add_route_list(struct sim_table *table, const json_t *list)
+{
+	const char *reason = sim_json_string(list, "reason");
+	char nodes[CELL_SIZE], trunks[CELL_SIZE];
+
+	sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(list, "name"),
+		      *reason ? "out of service" : "in service",
+		      joined(json_object_get(list, "nodes"), NULL, nodes),
+		      joined(json_object_get(list, "trunks"), "name", trunks), reason);
+}
+
+void sim_trunks_print(const struct sim_trunk_view *view, FILE *out)
+{
+	const struct sim_topology *t = topology_of(view);
+	struct sim_table *table;
+
+	if (t->sip_trunks_n) {
+		table = sim_table_new();
+		sim_table_row(table, "TRUNK\tSERVICE\tCALLS\tNODE\tDESTINATIONS");
+		for (size_t i = 0; i < t->sip_trunks_n; i++) {
+			json_t *trunk = sim_trunk_state(view, &t->sip_trunks[i]);
+
+			add_trunk(table, trunk);
+			json_decref(trunk);
+		}
+		fputc('\n', out);
+		sim_table_print(&table, out);
+	}
+	if (t->gateways_n) {
+		table = sim_table_new();
+		sim_table_row(table, "GATEWAY\tSERVICE\tCALLS\tNODE\t");
+		for (size_t i = 0; i < t->gateways_n; i++) {
+			json_t *gateway = sim_gateway_state(view, &t->gateways[i]);
+
+			add_trunk(table, gateway);
+			json_decref(gateway);
+		}
+		fputc('\n', out);
+		sim_table_print(&table, out);
+	}
+	if (t->route_lists_n) {
+		table = sim_table_new();
+		sim_table_row(table, "ROUTE LIST\tSTATE\tRUNS ON\tTRUNKS\t");
+		for (size_t i = 0; i < t->route_lists_n; i++) {
+			json_t *list = sim_route_list_state(view, &t->route_lists[i]);
+
+			add_route_list(table, list);
+			json_decref(list);
+		}
+		fputc('\n', out);
+		sim_table_print(&table, out);
+	}
+}

@@ -1,0 +1,336 @@
+/* rehome why TRUNK, GATEWAY, ROUTE LIST, or a NUMBER that leaves the cluster. */
+#include "sim/verb/show/why_private.h"
+
+#include <sqlite3.h>
+#include <string.h>
+
+#include "callmanager/route/registry.h"
+#include "common/db/db_message.h"
+#include "common/log/pattern_note.h"
+#include "sim/base/json_text.h"
+#include "sim/verb/show/outside_state.h"
+#include "sim/verb/show/trunk_state.h"
+
+static struct sim_trunk_view view_of(struct sim_why *w)
+{
+	for (size_t i = 0; i < w->n; i++)
+		sim_door_free(&w->doors[i]);
+	sim_why_ask_all(w, NULL);
+	return (struct sim_trunk_view){ w->call->host, w->doors };
+}
+
+static const struct sim_topology *topology_of(const struct sim_why *w)
+{
+	return sim_host_options(w->call->host)->topology;
+}
+
+/* ---- what an import left out ---------------------------------------------------------------- */
+
+#define UNCHECKED                                                                                  \
+	"SELECT name || iif(partition = '', '', '/' || partition) AS key, reason FROM "            \
+	"rehomeunchecked WHERE "
+#define OF_OBJECT(kinds) UNCHECKED "kind IN (" kinds ") AND name = ?1"
+#define OF_PATTERN	 UNCHECKED "kind IN ('routepattern', 'translation') AND ltrim(key, '\\') = ?1"
+/* The database lacks these objects. Only the digits before an @ can be compared. */
+#define OF_MISSING_NUMBER                                                                          \
+	UNCHECKED "(kind IN ('number', 'huntpilot') AND ltrim(name, '\\') = ?1)"                   \
+		  " OR (kind IN ('routepattern', 'translation') AND name GLOB '*@*' AND ?1 GLOB"   \
+		  " replace(replace(ltrim(substr(name, 1, instr(name, '@') - 1), '\\'), '.', "     \
+		  "''), 'X', '?') || '*')"
+
+/* Returns the number of rows. */
+static size_t say_unchecked(struct sim_why *w, const char *sql, const char *name)
+{
+	struct db *db = sim_host_options(w->call->host)->db;
+	sqlite3_stmt *rows = NULL;
+	size_t n = 0;
+
+	if (!db || sqlite3_prepare_v2(db_sqlite(db), sql, -1, &rows, NULL))
+		return 0;
+	sqlite3_bind_text(rows, 1, name, -1, SQLITE_STATIC);
+	for (; sqlite3_step(rows) == SQLITE_ROW; n++)
+		sim_why_say(w, "%s: the import could not represent all of %s: %s", w->name,
+			    sqlite3_column_text(rows, 0), sqlite3_column_text(rows, 1));
+	sqlite3_finalize(rows);
+	return n;
+}
+
+/* ---- trunks --------------------------------------------------------------------------------- */
+
+static void add_node(struct sim_table *table, const struct sim_why *w, const json_t *node)
+{
+	const json_t *destinations = json_object_get(node, "destinations"), *to;
+	size_t i;
+
+	if (!json_array_size(destinations))
+		sim_table_row(table, "%s\t-\t-\t-\t%s", sim_json_string(node, "node"),
+			      sim_json_string(node, "reason"));
+	json_array_foreach(destinations, i, to)
+	{
+		char since[32];
+		struct sdl_text text = sdl_text_in(since, sizeof(since));
+
+		sim_why_put_since(&text, w,
+				  json_integer_value(json_object_get(to, "since")) * 1000000);
+		sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(node, "node"),
+			      sim_json_string(to, "address"), sim_json_string(to, "state"), since,
+			      sim_json_string(to, "reason"));
+	}
+}
+
+static void show_calls(struct sim_why *w, const json_t *calls)
+{
+	struct sim_table *table = sim_table_new();
+	const json_t *call;
+	size_t i;
+
+	sim_table_row(table, "CALL\tSTATE\tLINE\tOTHER PARTY");
+	json_array_foreach(calls, i, call)
+		sim_table_row(table, "%s\t%s\t%s\t%s", sim_json_string(call, "call"),
+			      sim_json_string(call, "state"), sim_json_string(call, "line"),
+			      sim_json_string(call, "party"));
+	sim_why_show(w, "calls", &table, "tttt");
+}
+
+static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
+			  const struct db_trunk *trunk, const json_t *ports)
+{
+	json_t *state = sim_trunk_state(view, trunk), *node;
+	struct sim_table *table = sim_table_new();
+	char ping[SIM_WHY_TEXT_SIZE] =
+		"OPTIONS ping is off, so only a call finds a destination down";
+	size_t i;
+
+	if (trunk->ping.enabled)
+		snprintf(ping, sizeof(ping),
+			 "pings each destination every %d s, or every %d s while it is down",
+			 trunk->ping.up_s, trunk->ping.down_s);
+	sim_why_say(w, "%s: SIP trunk over %s, %s; %s", trunk->name,
+		    sim_json_string(state, "transport"), sim_json_string(state, "service"), ping);
+	sim_why_sip_ports(w, ports, true);
+	sim_table_row(table, "NODE\tDESTINATION\tSTATE\tSINCE\tREASON");
+	json_array_foreach(json_object_get(state, "nodes"), i, node) add_node(table, w, node);
+	sim_why_show(w, "destinations", &table, "ttttt");
+	if (json_array_size(json_object_get(state, "calls")))
+		show_calls(w, json_object_get(state, "calls"));
+	json_decref(state);
+}
+
+static void explain_gateway(struct sim_why *w, const struct sim_trunk_view *view,
+			    const struct db_gateway *gateway)
+{
+	json_t *state = sim_gateway_state(view, gateway), *node;
+	struct sim_table *table = sim_table_new();
+	size_t i;
+
+	sim_why_say(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
+		    gateway->name, sim_json_string(state, "transport"), gateway->pool,
+		    sim_json_string(state, "service"));
+	sim_table_row(table, "NODE\tSERVICE\tREASON");
+	json_array_foreach(json_object_get(state, "nodes"), i, node)
+		sim_table_row(table, "%s\t%s\t%s", sim_json_string(node, "node"),
+			      sim_json_string(node, "service"), sim_json_string(node, "reason"));
+	sim_why_show(w, "nodes", &table, "ttt");
+	if (json_array_size(json_object_get(state, "calls")))
+		show_calls(w, json_object_get(state, "calls"));
+	json_decref(state);
+}
+
+/* ---- route lists ---------------------------------------------------------------------------- */
+
+static void add_group(struct sim_table *table, const struct sim_trunk_view *view, const char *label,
+		      const struct db_route_group *g)
+{
+	const char *order = g->algorithm == DB_TOP_DOWN ? "top down" : "circular";
+
+	if (!g->trunks_n)
+		sim_table_row(table, "%s\t%s\t-\t-", label, order);
+	for (size_t i = 0; i < g->trunks_n; i++) {
+		json_t *state = sim_member_state(view, g->trunks[i]);
+
+		sim_table_row(table, "%s\t%s\t%s\t%s", label, order, g->trunks[i],
+			      sim_json_string(state, "service"));
+		json_decref(state);
+	}
+}
+
+static void add_member(struct sim_why *w, struct sim_table *table,
+		       const struct sim_trunk_view *view, const char *member)
+{
+	const struct db_route_group *g;
+	const char *pool;
+	char label[3 * DB_NAME + 20];
+	size_t n = 0;
+
+	for (size_t at = 0; (g = sim_route_member_next(topology_of(w), member, &at, &pool)); n++) {
+		if (pool)
+			snprintf(label, sizeof(label), "%s (%s in pool %s)", g->name, member, pool);
+		add_group(table, view, pool ? label : g->name, g);
+		say_unchecked(w, OF_OBJECT("'routegroup'"), g->name);
+	}
+	if (!n)
+		sim_table_row(table, "%s (set in no pool)\t-\t-\t-", member);
+}
+
+static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
+			 const struct db_route_list *list)
+{
+	json_t *state = sim_route_list_state(view, list);
+	const char *reason = sim_json_string(state, "reason");
+	struct sim_table *table = sim_table_new();
+
+	sim_why_say(w, "%s: route list, %s%s", list->name,
+		    *reason ? "out of service, because " : "in service", reason);
+	sim_table_row(table, "ROUTE GROUP\tORDER\tTRUNK\tSERVICE");
+	for (size_t i = 0; i < list->route_groups_n; i++)
+		add_member(w, table, view, list->route_groups[i]);
+	sim_why_show(w, "trunks", &table, "tttt");
+	json_decref(state);
+}
+
+static bool explain(struct sim_why *w, const char *name)
+{
+	struct sim_trunk_view view;
+	const struct db_trunk *trunk;
+	const struct db_gateway *gateway;
+	const struct db_route_list *list;
+	json_t *ports;
+
+	if (!sim_topology_trunk(topology_of(w), name) &&
+	    !sim_topology_gateway(topology_of(w), name) &&
+	    !sim_topology_route_list(topology_of(w), name))
+		return false;
+	ports = sim_sip_ports(w->call->host);
+	view = view_of(w); /* time passes, so the topology can change */
+	trunk = sim_topology_trunk(topology_of(w), name);
+	list = sim_topology_route_list(topology_of(w), name);
+	gateway = sim_topology_gateway(topology_of(w), name);
+	say_unchecked(w, OF_OBJECT("'siptrunk', 'routelist'"),
+		      trunk  ? trunk->name
+		      : list ? list->name
+			     : name);
+	if (trunk)
+		explain_trunk(w, &view, trunk, ports);
+	else if (gateway)
+		explain_gateway(w, &view, gateway);
+	else if (list)
+		explain_list(w, &view, list);
+	json_decref(ports);
+	return trunk || gateway || list;
+}
+
+bool sim_why_trunk(struct sim_why *w)
+{
+	return explain(w, w->name);
+}
+
+/* ---- numbers -------------------------------------------------------------------------------- */
+
+struct analysis {
+	struct cm_registry *registry;
+	json_t *partitions;	       /* the keys are those that have a pattern; "" is none */
+	char blocked[DB_DN + DB_NAME]; /* the pattern that rejected the last number, or "" */
+	size_t unchecked;	       /* how many of those an import could not represent */
+};
+
+static int load_pattern(void *arg, const struct db_pattern *row)
+{
+	struct analysis *a = arg;
+	struct db_pattern_config config;
+
+	db_pattern_config_make(&config, row);
+	cm_registry_load(a->registry, &config.number);
+	json_object_set_new(a->partitions, row->partition, json_true());
+	return 0;
+}
+
+static int load_space(void *arg, const char *name, const char *partition)
+{
+	const struct analysis *a = arg;
+	SearchSpaceConfig space = SEARCH_SPACE_CONFIG__INIT;
+
+	space.name = (char *)name;
+	space.partition = (char **)&partition;
+	space.n_partition = partition && *partition;
+	cm_registry_load_space(a->registry, &space);
+	return 0;
+}
+
+static void note_step(void *arg, const struct cm_pattern_step *step)
+{
+	struct analysis *a = arg;
+
+	if (!strcmp(step->kind, PATTERN_NOTE_BLOCKED))
+		snprintf(a->blocked, sizeof(a->blocked), "%s%s%s", step->pattern,
+			 step->partition ? "/" : "", step->partition ? step->partition : "");
+}
+
+/* The caller is not known, so the number is analyzed once for each partition. Returns the trunk or
+ * route list, or NULL. */
+static const char *analyze(struct sim_why *w, struct analysis *a, const char *partition,
+			   json_t *told)
+{
+	const struct cm_query query = { .digits = w->name,
+					.complete = true,
+					.scope = { .partition = *partition ? partition : NULL },
+					.step = note_step,
+					.arg = a };
+	const struct cm_route route = cm_registry_route(a->registry, &query);
+	char key[DB_DN + DB_NAME];
+	const char *target;
+
+	if (*a->blocked && !json_object_get(told, a->blocked) &&
+	    say_unchecked(w, OF_PATTERN, a->blocked)) {
+		sim_why_say(w, "%s: CallManagers reject the calls that match %s", w->name,
+			    a->blocked);
+		json_object_set_new(told, a->blocked, json_true());
+		a->unchecked++;
+	}
+	*a->blocked = '\0';
+	if (route.result != DA_RESULT__DA_TRUNK)
+		return NULL;
+	snprintf(key, sizeof(key), "%s%s%s", route.dn, route.partition ? "/" : "",
+		 route.partition ? route.partition : "");
+	if (json_object_get(told, key))
+		return NULL;
+	json_object_set_new(told, key, json_true());
+	target = route.pattern->trunk ? route.pattern->trunk : route.pattern->route_list;
+	sim_why_say(w, "%s: route pattern %s sends it to %s %s as %s", w->name, key,
+		    !route.pattern->trunk			   ? "route list"
+		    : sim_topology_gateway(topology_of(w), target) ? "gateway"
+								   : "trunk",
+		    target, route.called);
+	return target;
+}
+
+bool sim_why_routed_number(struct sim_why *w)
+{
+	struct db *db = sim_host_options(w->call->host)->db;
+	const char *partition, *first = NULL;
+	struct db_error unread;
+	struct analysis a;
+	json_t *told, *value;
+
+	if (!db || strlen(w->name) >= CM_DN_SIZE)
+		return false;
+	a = (struct analysis){ .registry = cm_registry_new(0), .partitions = json_object() };
+	told = json_object();
+	cm_registry_load_begin(a.registry);
+	db_each_search_space(db, load_space, &a, &unread);
+	db_each_pattern(db, load_pattern, &a, &unread);
+	cm_registry_load_end(a.registry);
+	json_object_foreach(a.partitions, partition, value)
+	{
+		const char *target = analyze(w, &a, partition, told);
+
+		first = first ? first : target;
+	}
+	if (!json_object_size(told))
+		a.unchecked = say_unchecked(w, OF_MISSING_NUMBER, w->name);
+	if (first && json_object_size(told) == 1)
+		explain(w, first);
+	json_decref(told);
+	json_decref(a.partitions);
+	cm_registry_destroy(&a.registry);
+	return first || a.unchecked;
+}
