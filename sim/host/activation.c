@@ -148,7 +148,7 @@ static int retire(struct sim_host *host, struct sim_program *p, struct sim_error
 	if (p->removed)
 		return 0;
 	p->removed = true;
-	sim_host_note(host, "remove %s", p->name);
+	sim_fault_log(host, FAULT_REMOVE, .a = p->name);
 	tell_peer(host, p, false);
 	return deactivate(host, p, err);
 }
@@ -254,7 +254,7 @@ int sim_host_activate(struct sim_host *host, const char *node, const char *servi
 		return sim_fail(err, SIM_USAGE, "%s: the cluster's database is not open", verb);
 	if (db_set_service(db, node, services[s].service, active, &e) < 0)
 		return sim_fail_db(err, verb, &e);
-	sim_host_note(host, "set service/%s/%s %s", node, services[s].name, active ? "on" : "off");
+	sim_fault_log(host, active ? FAULT_ACTIVATE : FAULT_DEACTIVATE, .a = node, .b = service);
 	sim_host_poke(host);
 	return sim_host_follow(host, err);
 }

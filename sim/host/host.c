@@ -440,10 +440,10 @@ void sim_host_ended(struct sim_host *host, struct sim_program *program, struct s
 	if (program->doomed && (!program->ordered || program->stopping) &&
 	    sim_killed_by(program, SIGKILL)) {
 		program->ordered = true;
-		sim_host_note(host, "crash %s", program->name);
+		sim_fault_log(host, FAULT_CRASH, .a = program->name);
 	}
 	if (program->app == SDL_APP_CALLMANAGER && sim_exited_with(program, CM_EXIT_CODE_RED)) {
-		sim_host_note(host, "code_red %s", program->name);
+		sim_fault_log(host, FAULT_CODE_RED, .a = program->name);
 		if (!program->ordered && !host->ending)
 			program->restart = host->restart = true;
 		program->ordered = true;
@@ -492,7 +492,7 @@ static void catch_up(struct sim_host *host)
 	struct sim_error err;
 
 	if (sim_host_replicate(host, &err) < 0)
-		sim_host_note(host, "not_done replication: %s", err.text);
+		sim_host_note(host, FAULT_NOT_DONE, "replication: %s", err.text);
 	if (host->plug && !host->plug_held)
 		sim_host_plug_phones(host);
 	if (host->restart)

@@ -359,10 +359,6 @@ struct sdl_program *sim_host_running(struct sim_host *host, const struct sim_pro
 uint64_t sim_host_trace_hash(const struct sim_host *host);
 /* Signals that all programs have handled so far; virtual host only. */
 uint64_t sim_host_signals(const struct sim_host *host);
-/* Puts a line about a fault into the harness's own record (SDL_REC_FAULT): what was struck, when.
- */
-void sim_host_note(struct sim_host *host, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
 
 /* The alarm lines so far, oldest first, each ending in a line feed; owned by the caller (free). */
 char *sim_host_alarms(struct sim_host *host);

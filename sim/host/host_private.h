@@ -2,6 +2,7 @@
 #ifndef SIM_HARNESS_HOST_PRIVATE_H
 #define SIM_HARNESS_HOST_PRIVATE_H
 
+#include "sim/host/fault/fault.h"
 #include "sim/host/host.h"
 #include "sim/host/fault/network.h"
 #include "sim/host/outside.h"

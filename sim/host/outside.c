@@ -85,8 +85,7 @@ int sim_host_noise(struct sim_host *host, const struct sim_noise *noise, struct 
 	if (!host->ops->noise)
 		return sim_fail(err, SIM_USAGE,
 				"noise needs the simulation backend (--host=virtual)");
-	sim_host_note(host, "noise %u%% lost, %u%% duplicated, %u%% late", noise->lost,
-		      noise->duplicated, noise->late);
+	sim_fault_log(host, FAULT_NOISE, .values = { noise->lost, noise->duplicated, noise->late });
 	host->ops->noise(host, noise);
 	return 0;
 }

@@ -7,6 +7,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/base/json_text.h"
+#include "sim/host/fault/fault.h"
 #include "sim/report/report_private.h"
 
 #define SERVERS		 (SRST_NODE_LAST + 1) /* by node number; 0 stands for none */
@@ -288,21 +289,21 @@ static void on_start_or_end(struct report_chart *c, const struct sdl_record_entr
 
 void report_chart_fault(struct report_chart *c, int64_t at_ns, const char *text)
 {
-	const enum report_verb verb = report_verb_of(text);
-	const char *target = strchr(text, ' ');
+	struct sim_fault f;
 	uint8_t node;
 
+	sim_fault_parse(&f, text, strlen(text));
 	if (json_array_size(c->faults) == REPORT_CHART_FAULTS_MAX)
 		json_array_remove(c->faults, 0);
 	json_array_append_new(c->faults,
 			      json_pack("[I, o, b]", (json_int_t)at_ns, sim_json_text(text),
-					report_verb_restores(verb)));
+					sim_fault_role(&f) == FAULT_ENDS));
 	c->changed = true;
-	if (!target || (verb != REPORT_KILL && verb != REPORT_FREEZE && verb != REPORT_THAW))
+	if (!sim_fault_has(&f, FAULT_KILLS | FAULT_SUSPENDS) && f.kind != FAULT_THAW)
 		return;
-	node = server_named(c, target + 1);
-	c->servers[node].stopped = verb != REPORT_THAW;
-	if (verb == REPORT_KILL)
+	node = server_named(c, f.a);
+	c->servers[node].stopped = f.kind != FAULT_THAW;
+	if (sim_fault_has(&f, FAULT_KILLS))
 		release_all(c, node);
 	take_sample(c, at_ns);
 }

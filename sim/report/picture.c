@@ -1,4 +1,5 @@
 /* Which rows a picture has. */
+#include "sim/host/fault/fault.h"
 #include "sim/report/picture.h"
 
 #include <stdlib.h>
@@ -87,12 +88,13 @@ static bool alike(const struct picture *p, const struct saved_row *a, const stru
 /* "cut A B" and "cut B A": one line is enough. */
 static bool other_way(const struct saved_row *a, const struct saved_row *b)
 {
-	char one[3][128] = { "" }, two[3][128] = { "" };
+	struct sim_fault one, two;
 
-	return a->kind == REPORT_FAULT && b->kind == REPORT_FAULT && a->at_ns == b->at_ns &&
-	       sscanf(a->text, "%127s %127s %127s", one[0], one[1], one[2]) == 3 &&
-	       sscanf(b->text, "%127s %127s %127s", two[0], two[1], two[2]) == 3 &&
-	       !strcmp(one[0], two[0]) && !strcmp(one[1], two[2]) && !strcmp(one[2], two[1]);
+	if (a->kind != REPORT_FAULT || b->kind != REPORT_FAULT || a->at_ns != b->at_ns)
+		return false;
+	sim_fault_parse(&one, a->text, strlen(a->text));
+	sim_fault_parse(&two, b->text, strlen(b->text));
+	return one.kind == two.kind && !strcmp(one.a, two.b) && !strcmp(one.b, two.a) && *one.b;
 }
 
 static void add(struct picture *p, const struct saved_row *row, const uint8_t *lives, size_t max)

@@ -1,4 +1,6 @@
 /* Programs: their lives, and what struck them. */
+#include "sim/host/fault/fault.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/report/report_private.h"
 
 #include <stdlib.h>
@@ -97,98 +99,39 @@ void report_label_set(struct report_model *m, const struct sdl_record_entry *e)
 }
 
 /* ---- faults --------------------------------------------------------------------------------- */
-static const struct verb {
-	const char *word;
-	enum report_verb verb;
-	unsigned targets;
-} verbs[] = {
-	{ "kill", REPORT_KILL, 1 },
-	{ "crash", REPORT_KILL, 1 },
-	{ "term", REPORT_TERM, 1 },
-	{ "freeze", REPORT_FREEZE, 1 },
-	{ "thaw", REPORT_THAW, 1 },
-	{ "start", REPORT_START, 1 },
-	{ "restart", REPORT_START, 1 },
-	{ "cut", REPORT_CUT, 2 },
-	{ "drop_link", REPORT_CUT, 2 },
-	{ "heal", REPORT_HEAL, 2 },
-	{ "slow", REPORT_SLOW, 2 },
-	{ "overload", REPORT_OTHER, 1 },
-	{ "relieve", REPORT_RESTORE, 1 },
-	{ "booted", REPORT_RESTORE, 1 },
-	{ "plug", REPORT_RESTORE, 0 },
-	{ "restore_wan", REPORT_RESTORE, 0 },
-	{ "repair_replication", REPORT_RESTORE, 0 },
-	{ "caught_up", REPORT_RESTORE, 0 },
-	{ "unlock_database", REPORT_RESTORE, 0 },
-	{ "free_disk", REPORT_RESTORE, 0 },
-};
-
-static const struct verb *find_verb(const char *fault)
+static enum report_verb mark_of(const struct sim_fault *f)
 {
-	static const struct verb other = { "", REPORT_OTHER, 0 };
-	const char *start = fault + strspn(fault, " ");
-	const size_t len = strcspn(start, " ");
+	const bool pair = sim_fault_def(f->kind)->target == FAULT_ON_PAIR;
 
-	for (size_t i = 0; i < sizeof(verbs) / sizeof(verbs[0]); i++)
-		if (strlen(verbs[i].word) == len && !memcmp(verbs[i].word, start, len))
-			return &verbs[i];
-	return &other;
-}
-
-enum report_verb report_verb_of(const char *fault)
-{
-	return find_verb(fault)->verb;
-}
-
-bool report_verb_restores(enum report_verb verb)
-{
-	return verb == REPORT_THAW || verb == REPORT_START || verb == REPORT_HEAL ||
-	       verb == REPORT_RESTORE;
-}
-
-/* "ccm1:callmanager", or "ccm1" for all programs of the node. */
-static uint8_t find_struck(const struct report_model *m, const char *target, size_t len,
-			   uint8_t struck[REPORT_STRUCK_MAX])
-{
-	const bool all_outside = len == strlen("outside") && !strncmp(target, "outside", len);
-	uint8_t n = 0;
-
-	for (size_t i = 0; i < m->programs_n && n < REPORT_STRUCK_MAX; i++) {
-		const char *name = report_text(&m->names, m->programs[i].name);
-
-		if ((all_outside && m->programs[i].app == SDL_APP_OUTSIDE) ||
-		    (!strncmp(name, target, len) && (name[len] == '\0' || name[len] == ':')))
-			struck[n++] = (uint8_t)i;
-	}
-	return n;
-}
-
-/* The next word of a line; *len is 0 at its end. */
-static const char *word(const char **line, size_t *len)
-{
-	const char *start = *line + strspn(*line, " ");
-
-	*len = strcspn(start, " ");
-	*line = start + *len;
-	return start;
+	if (sim_fault_role(f) == FAULT_ENDS)
+		return f->kind == FAULT_THAW	? REPORT_THAW
+		       : f->kind == FAULT_START ? REPORT_START
+		       : pair			? REPORT_HEAL
+						: REPORT_RESTORE;
+	if (pair)
+		return sim_fault_has(f, FAULT_LOSES | FAULT_DIVIDES) ? REPORT_CUT : REPORT_SLOW;
+	return sim_fault_has(f, FAULT_KILLS)	    ? REPORT_KILL
+	       : sim_fault_has(f, FAULT_SHUTS_DOWN) ? REPORT_TERM
+	       : sim_fault_has(f, FAULT_SUSPENDS)   ? REPORT_FREEZE
+						    : REPORT_OTHER;
 }
 
 void report_fault_read(struct report_model *m, const char *text, struct report_fault *fault)
 {
-	const char *line = text;
-	const unsigned targets = find_verb(text)->targets;
-	const char *w;
-	size_t len;
+	struct sim_fault f;
 
-	memset(fault, 0, sizeof(*fault));
-	fault->text = report_name(&m->names, text);
-	fault->verb = (uint8_t)report_verb_of(text);
-	word(&line, &len);
-	w = word(&line, &len);
-	if (targets >= 1 && len)
-		fault->a_n = find_struck(m, w, len, fault->a);
-	w = word(&line, &len);
-	if (targets == 2 && len)
-		fault->b_n = find_struck(m, w, len, fault->b);
+	sim_fault_parse(&f, text, strlen(text));
+	*fault = (struct report_fault){ .text = report_name(&m->names, text),
+					.verb = (uint8_t)mark_of(&f) };
+	for (size_t i = 0; i < m->programs_n; i++) {
+		const bool outside = m->programs[i].app == SDL_APP_OUTSIDE;
+		int side = sim_fault_names(&f, report_text(&m->names, m->programs[i].name));
+
+		if (!side && outside)
+			side = sim_fault_names(&f, SIM_OUTSIDE);
+		if (side == 1 && fault->a_n < REPORT_STRUCK_MAX)
+			fault->a[fault->a_n++] = (uint8_t)i;
+		if (side == 2 && fault->b_n < REPORT_STRUCK_MAX)
+			fault->b[fault->b_n++] = (uint8_t)i;
+	}
 }

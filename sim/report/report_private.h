@@ -239,8 +239,6 @@ void report_life_change(struct report_program *p, int64_t at_ns, enum report_lif
 /* What a process is called at this place of the history; 0 = nothing. */
 uint32_t report_label(const struct report_model *m, struct sdl_pid pid);
 void report_label_set(struct report_model *m, const struct sdl_record_entry *entry);
-enum report_verb report_verb_of(const char *fault);
-bool report_verb_restores(enum report_verb verb);
 /* What a verb line struck; the programs of a target are found by their names. */
 void report_fault_read(struct report_model *m, const char *text, struct report_fault *fault);
 

@@ -476,17 +476,23 @@ static uint32_t tagged_action(struct actions *all, const struct sdl_record_entry
 	return number && number <= all->n && actions_at(all, number)->verb ? number : 0;
 }
 
-static bool is_outage(const struct sdl_record_entry *e)
+static void on_fault(struct actions *all, const struct sdl_record_entry *e)
 {
-	static const char *const faults[] = { "kill ",	 "term ",   "freeze ",
-					      "crash ",	 "cut ",    "drop_link ",
-					      "remove ", "unplug ", "fail_wan " };
-	char note[400];
+	struct sim_fault f;
+	char *why;
 
-	for (size_t i = 0; i < sizeof(faults) / sizeof(faults[0]); i++)
-		if (split_note(e, faults[i], "", note))
-			return true;
-	return false;
+	sim_fault_parse(&f, e->payload, e->payload_len);
+	if (sim_fault_has(&f, FAULT_STOPS | FAULT_LOSES | FAULT_DIVIDES) &&
+	    sim_fault_def(f.kind)->target != FAULT_ON_DATAGRAMS)
+		all->outage_seq = e->seq;
+	if (f.kind == FAULT_NOT_DONE && (why = strstr(f.a, ": "))) {
+		uint32_t number;
+
+		*why = '\0';
+		number = get(all, named(FAULT, 0, f.a));
+		if (number)
+			action_refuse(actions_at(all, number), ACTION_NOT_DONE, why + 2);
+	}
 }
 
 uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
@@ -497,12 +503,8 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 	char note[400];
 	const char *why;
 
-	if (e->kind == SDL_REC_FAULT && e->from.app == SDL_APP_HARNESS && is_outage(e))
-		all->outage_seq = e->seq;
-	if (e->kind == SDL_REC_FAULT && (why = split_note(e, "not_done ", ": ", note))) {
-		number = get(all, named(FAULT, 0, note));
-		if (number)
-			action_refuse(actions_at(all, number), ACTION_NOT_DONE, why);
+	if (e->kind == SDL_REC_FAULT) {
+		on_fault(all, e);
 		return 0;
 	}
 	if (a)

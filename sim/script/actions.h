@@ -19,6 +19,7 @@ struct action {
 	int64_t at_ns;
 	char *text;		     /* "SEP000000000001 call 1002" */
 	const struct sim_verb *verb; /* NULL: the login of an application */
+	enum sim_fault_kind fault;   /* that it injects, or places at a signal */
 	unsigned block;		     /* the expect_refused call that it is in; 0 = none */
 	uint64_t fault_seq;	     /* of the last fault record before the action */
 	bool expected;		     /* the scenario has checked for its refusal */

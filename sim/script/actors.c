@@ -340,7 +340,7 @@ static void act(lua_State *L, const char *name, const char *target)
 	call.subject = "";
 	snprintf(what, sizeof(what), "%s %.160s", name, target);
 	engine_act(e, what, true);
-	account_command(L, verb);
+	account_command(L, &call);
 	if (sim_verb_run(&call) < 0 && (err.status != SIM_USAGE || !is_up(e, target)))
 		engine_raise(L, (enum sim_exit)err.status, "%s", err.text);
 }
@@ -368,13 +368,9 @@ static int down_done(lua_State *L, int status, lua_KContext ctx)
 /* with_down("ccm1", function() ... end); with_down("ccm1", { by = "term" }, function() ... end) */
 static int do_with_down(lua_State *L)
 {
-	static const char *const ways[][2] = { { "kill", "start" },
-					       { "term", "start" },
-					       { "freeze", "thaw" },
-					       { "power_off", "start" } };
 	struct engine *e = engine_of(L);
 	const char *way = "kill";
-	size_t k = 0;
+	const struct sim_fault_def *fault;
 	struct down *d;
 
 	if (lua_gettop(L) == 2) {
@@ -389,9 +385,9 @@ static int do_with_down(lua_State *L)
 	if (lua_istable(L, 2) && lua_getfield(L, 2, "by") == LUA_TSTRING)
 		way = lua_tostring(L, -1);
 	lua_settop(L, 3);
-	while (k < 4 && strcmp(ways[k][0], way) != 0)
-		k++;
-	if (k == 4)
+	fault = sim_fault_def(sim_fault_of_command(way));
+	if (!(fault->properties & FAULT_STOPS) || !fault->end ||
+	    !(sim_verb(SIM_ON_CLUSTER, way)->where & SIM_FAULT))
 		engine_blame(L, way,
 			     "with_down: by must be kill, term, freeze or power_off, not '%s'",
 			     way);
@@ -401,7 +397,7 @@ static int do_with_down(lua_State *L)
 		return 0;
 	}
 	d = lua_newuserdatauv(L, sizeof(*d), 0);
-	*d = (struct down){ .target = lua_tostring(L, 1), .up = ways[k][1] };
+	*d = (struct down){ .target = lua_tostring(L, 1), .up = sim_fault_command(fault->end) };
 	luaL_setmetatable(L, DOWN);
 	lua_toclose(L, 4);
 	act(L, way, d->target);

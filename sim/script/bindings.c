@@ -235,6 +235,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	account_acted(L, a, call);
 	call->subject = a->name;
 	call->action = refusals_track(L, verb, what);
+	actions_at(e->actions, call->action)->fault = sim_call_injects(verb, call->args);
 	e->administered = e->administered || verb->run == sim_do_administer;
 	if (verb->run == sim_do_at)
 		actions_await_fault(e->actions, call->action, call->args[2]);

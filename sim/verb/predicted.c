@@ -13,6 +13,7 @@
 #include "common/msg/cti_relay.h"
 #include "ctimanager/process.h"
 #include "sdl/view/text.h"
+#include "sim/host/fault/fault.h"
 #include "sim/state/door.h"
 
 /* "count PROGRAM COUNTER..." must be read now, because the log has no counters. */
@@ -40,7 +41,7 @@ static int note_counters(struct sim_call *call, const char *what)
 					name);
 		sdl_text_put(&text, " %s=%lld", name, (long long)sdl_program_counter(running, id));
 	}
-	sim_host_note(call->host, "predicted %s saw %s%s", call->args[0], words, values);
+	sim_host_note(call->host, FAULT_PREDICTED, "%s saw %s%s", call->args[0], words, values);
 	return 0;
 }
 
@@ -66,16 +67,17 @@ static int note_status(struct sim_call *call, const char *what)
 		for (char *c = p->about; c && (c = strpbrk(c, "\n|"));)
 			*c = *c == '|' ? '/' : ';';
 		if (!strcmp(p->type, name))
-			sim_host_note(call->host, "predicted %s saw %s %s %s: %s", call->args[0],
-				      name, p->label, p->state, p->about ? p->about : "");
+			sim_host_note(call->host, FAULT_PREDICTED, "%s saw %s %s %s: %s",
+				      call->args[0], name, p->label, p->state,
+				      p->about ? p->about : "");
 	}
 	json_object_foreach(door.tallies, key, value)
 	{
 		const char *counter = strchr(key, '\\') + 1, *end = strchr(counter, '\\');
 
 		if (!strcmp(end + 1, name) && json_integer_value(value))
-			sim_host_note(call->host, "predicted %s saw %s %.*s=%lld", call->args[0],
-				      name, (int)(end - counter), counter,
+			sim_host_note(call->host, FAULT_PREDICTED, "%s saw %s %.*s=%lld",
+				      call->args[0], name, (int)(end - counter), counter,
 				      json_integer_value(value));
 	}
 	sim_door_free(&door);
@@ -96,16 +98,17 @@ static int note_result(struct sim_call *call, const char *what)
 		return sim_fail(call->err, SIM_USAGE, "predicted: expected run FILTER;COMMAND");
 	for (unsigned i = 0; rest && i < SIM_ARGS_MAX; i++)
 		run.args[i] = strsep(&rest, ";");
-	sim_host_note(call->host, "predicted %s run", call->args[0]);
+	sim_host_note(call->host, FAULT_PREDICTED, "%s run", call->args[0]);
 	run.out = checked_memstream(&output, &size);
 	if (sim_verb_run(&run) < 0)
-		sim_host_note(call->host, "predicted %s saw refused: %s", call->args[0],
+		sim_host_note(call->host, FAULT_PREDICTED, "%s saw refused: %s", call->args[0],
 			      run.err->text);
 	fclose(run.out);
 	for (const char *line = strtok_r(output, "\n", &rest); line;
 	     line = strtok_r(NULL, "\n", &rest))
 		if (fnmatch(words, line, 0) == 0)
-			sim_host_note(call->host, "predicted %s saw %s", call->args[0], line);
+			sim_host_note(call->host, FAULT_PREDICTED, "%s saw %s", call->args[0],
+				      line);
 	free(output);
 	return 0;
 }
@@ -152,7 +155,7 @@ int sim_do_predicted(struct sim_call *call)
 		return note_status(call, call->args[1] + 8);
 	if (!strncmp(call->args[1], "count ", 6))
 		return note_counters(call, call->args[1] + 6);
-	sim_host_note(call->host, "predicted %s %s", call->args[0], call->args[1]);
+	sim_host_note(call->host, FAULT_PREDICTED, "%s %s", call->args[0], call->args[1]);
 	return 0;
 }
 

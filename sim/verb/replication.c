@@ -14,7 +14,7 @@ int sim_do_replication(struct sim_call *call)
 	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
 
 	return sim_host_break_replication(call->host, (uint8_t)node,
-					  !strcmp(call->verb->name, "break_replication"),
+					  sim_verb_fault(call->verb) == FAULT_BREAK_REPLICATION,
 					  call->err);
 }
 

@@ -10,6 +10,7 @@
 
 #include <stdio.h>
 
+#include "sim/host/fault/fault.h"
 #include "sim/host/host.h"
 #include "sim/topology/topology.h"
 
@@ -94,6 +95,7 @@ enum { /* where a verb is known */
        SIM_SCENARIO = 8, /* in scenarios */
        SIM_HERE = 16,	 /* on the command line, done by the command itself */
        SIM_FAULT = 32,	 /* may be placed at a signal ("at"): it does not wait there */
+       SIM_WAITS = 64,	 /* lets time pass until programs have started, ended or quiesced */
 };
 
 /* One use of a verb. */
@@ -180,6 +182,11 @@ struct sim_words {
 };
 /* Only verbs with SIM_FAULT. The arguments are not checked further. */
 int sim_words_parse(struct sim_words *words, const char *text, struct sim_error *err);
+
+/* The row of the fault table that the command causes, or FAULT_NONE. */
+enum sim_fault_kind sim_verb_fault(const struct sim_verb *verb);
+/* The fault that the call injects or places at a signal, or FAULT_NONE. */
+enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *const *args);
 
 /* "kill TARGET": how a verb is written on the command line. */
 void sim_verb_usage(const struct sim_verb *verb, char *buf, size_t size);

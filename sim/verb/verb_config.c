@@ -12,6 +12,7 @@
 #include "common/msg/messages.h"
 #include "sim/admin/admin.h"
 #include "sim/host/activation.h"
+#include "sim/host/fault/fault.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
 
@@ -61,7 +62,7 @@ int sim_do_set_group(struct sim_call *call)
 		nodes[spec.n_nodes++] = name;
 	if (written(call, db_set_group(db, &spec, &e), &e) < 0)
 		return -1;
-	sim_host_note(call->host, "set group/%s %s", call->args[0], call->args[1]);
+	sim_host_note(call->host, FAULT_SET, "group/%s %s", call->args[0], call->args[1]);
 	return 0;
 }
 
@@ -73,7 +74,7 @@ int sim_do_set_pool(struct sim_call *call)
 	if (!db ||
 	    written(call, db_change_device_pool(db, call->args[0], call->args[1], &e), &e) < 0)
 		return -1;
-	sim_host_note(call->host, "set pool/%s %s", call->args[0], call->args[1]);
+	sim_host_note(call->host, FAULT_SET, "pool/%s %s", call->args[0], call->args[1]);
 	return 0;
 }
 
@@ -117,9 +118,11 @@ int sim_do_set_device(struct sim_call *call)
 	if (!db || written(call, change_device(call, db, &e), &e) < 0)
 		return -1;
 	if (call->args[1])
-		sim_host_note(call->host, "set device/%s/pool %s", call->args[0], call->args[1]);
+		sim_host_note(call->host, FAULT_SET, "device/%s/pool %s", call->args[0],
+			      call->args[1]);
 	if (call->args[2])
-		sim_host_note(call->host, "set device/%s/cti %s", call->args[0], call->args[2]);
+		sim_host_note(call->host, FAULT_SET, "device/%s/cti %s", call->args[0],
+			      call->args[2]);
 	return 0;
 }
 
@@ -169,8 +172,8 @@ int sim_do_set_line(struct sim_call *call)
 	}
 	for (unsigned i = 0; i < sizeof(names) / sizeof(names[0]); i++)
 		if (args[1 + i])
-			sim_host_note(call->host, "set line/%s/%d/%s %s", args[0], spec.index,
-				      names[i], args[1 + i]);
+			sim_host_note(call->host, FAULT_SET, "line/%s/%d/%s %s", args[0],
+				      spec.index, names[i], args[1 + i]);
 	return 0;
 }
 
@@ -195,7 +198,7 @@ int sim_do_associate(struct sim_call *call)
 		    : db_dissociate(db, call->args[0], call->args[1], &e);
 	if (written(call, result, &e) < 0)
 		return -1;
-	sim_host_note(call->host, "set user/%s/%s %s", call->args[0], call->args[1],
+	sim_host_note(call->host, FAULT_SET, "user/%s/%s %s", call->args[0], call->args[1],
 		      on ? "controls" : "not");
 	if (on)
 		warn(call, db, call->args[1]);
@@ -222,7 +225,8 @@ int sim_do_user_group(struct sim_call *call)
 		if (*c != ' ')
 			group[n++] = *c;
 	group[n] = '\0';
-	sim_host_note(call->host, "set user/%s/%s %s", call->args[0], group, in ? "in" : "out");
+	sim_host_note(call->host, FAULT_SET, "user/%s/%s %s", call->args[0], group,
+		      in ? "in" : "out");
 	warn(call, db, NULL);
 	return 0;
 }
@@ -234,7 +238,7 @@ int sim_do_administer(struct sim_call *call)
 
 	if (!db || sim_admin_line(db, call->args[0], call->err) < 0)
 		return -1;
-	sim_host_note(call->host, "administer %s", call->args[0]);
+	sim_host_note(call->host, FAULT_ADMINISTER, "%s", call->args[0]);
 	sim_host_poke(call->host);
 	return sim_host_follow(call->host, call->err);
 }
@@ -296,5 +300,5 @@ int sim_do_activate(struct sim_call *call)
 	if (sim_host_may_configure(call->host, (uint8_t)node, call->verb->name, call->err) < 0)
 		return -1;
 	return sim_host_activate(call->host, call->args[0], call->args[1],
-				 !strcmp(call->verb->name, "activate"), call->err);
+				 sim_verb_fault(call->verb) == FAULT_ACTIVATE, call->err);
 }

@@ -8,6 +8,7 @@
 #include "common/msg/messages.h"
 #include "sim/base/blank.h"
 #include "sim/base/spelling.h"
+#include "sim/host/fault/fault.h"
 #include "sim/verb/usage.h"
 
 /* ---- a fault in words ---------------------------------------------------------------- */
@@ -67,6 +68,30 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 	return 0;
 }
 
+enum sim_fault_kind sim_verb_fault(const struct sim_verb *verb)
+{
+	return verb && verb->subject == SIM_ON_CLUSTER ? sim_fault_of_command(verb->name)
+						       : FAULT_NONE;
+}
+
+enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *const *args)
+{
+	struct sim_error unread;
+	struct sim_words words;
+	struct sim_fault f = { 0 };
+
+	if (verb->run == sim_do_at && sim_words_parse(&words, args[2], &unread) == 0) {
+		verb = words.verb;
+		args = words.args;
+	}
+	f.kind = sim_verb_fault(verb);
+	for (unsigned i = 0; f.kind && i < sim_verb_args(verb); i++)
+		if (verb->args[i].type == SIM_ARG_TIME || verb->args[i].type == SIM_ARG_RATE ||
+		    verb->args[i].type == SIM_ARG_COUNT)
+			f.values[0] |= args[i] && strpbrk(args[i], "123456789");
+	return sim_fault_role(&f) == FAULT_BEGINS ? f.kind : FAULT_NONE;
+}
+
 /* ---- at a signal --------------------------------------------------------------------- */
 
 /* In the order of enum sim_moment. */
@@ -123,7 +148,7 @@ static void strike(struct sim_host *host, void *arg)
 		if (sim_verb_run(&call) == 0)
 			return;
 	}
-	sim_host_note(host, "not_done %s: %.200s", text, err.text);
+	sim_host_note(host, FAULT_NOT_DONE, "%s: %.200s", text, err.text);
 }
 
 /* A program that is to kill itself needs nobody for it. */
@@ -133,7 +158,7 @@ static bool kills_itself(struct sim_call *call, const struct sim_words *words,
 	struct sim_program *found[SIM_PROGRAMS_MAX];
 	struct sim_error err;
 
-	return !strcmp(words->verb->name, "kill") && !words->args[1] &&
+	return sim_verb_fault(words->verb) == FAULT_KILL && !words->args[1] &&
 	       sim_host_target(call->host, words->args[0], found, &err) == 1 && found[0] == p;
 }
 
@@ -157,7 +182,8 @@ int sim_do_at(struct sim_call *call)
 	copy = strdup(fault);
 	if (!copy)
 		abort();
-	sim_host_note(call->host, "point %s %s %u: %s", p->name, call->args[1], place.nth, fault);
+	sim_host_note(call->host, FAULT_POINT, "%s %s %u: %s", p->name, call->args[1], place.nth,
+		      fault);
 	return sim_host_at(call->host, p, &place, strike, copy, call->err);
 }
 
@@ -175,26 +201,19 @@ int sim_do_drop_link(struct sim_call *call)
 
 int sim_do_database(struct sim_call *call)
 {
-	static const struct {
-		const char *verb;
-		unsigned bit;
-		bool begins;
-	} kinds[] = { { "lock_database", DB_LOCKED, true },
-		      { "unlock_database", DB_LOCKED, false },
-		      { "fill_disk", DB_FULL, true },
-		      { "free_disk", DB_FULL, false } };
-	unsigned now = sim_host_damaged(call->host);
-	size_t i = 0;
+	const enum sim_fault_kind kind = sim_verb_fault(call->verb);
+	const bool begins = sim_fault_def(kind)->role == FAULT_BEGINS;
+	const unsigned bit =
+		kind == FAULT_FILL_DISK || kind == FAULT_FREE_DISK ? DB_FULL : DB_LOCKED;
+	const unsigned now = sim_host_damaged(call->host);
 
-	while (strcmp(kinds[i].verb, call->verb->name) != 0)
-		i++;
-	if (((now & kinds[i].bit) != 0) == kinds[i].begins)
+	if (((now & bit) != 0) == begins)
 		return sim_fail(call->err, SIM_USAGE, "%s: %s", call->verb->name,
 				sim_call_wording(call,
-						 kinds[i].begins ? "the fault is already active"
-								 : "the fault is not active",
+						 begins ? "the fault is already active"
+							: "the fault is not active",
 						 "it is so already"));
-	sim_host_damage(call->host, now ^ kinds[i].bit);
+	sim_host_damage(call->host, now ^ bit);
 	return 0;
 }
 

@@ -19,7 +19,7 @@ int sim_do_unplug(struct sim_call *call)
 		return -1;
 	d = sim_topology_device(o->topology, name);
 	if (d && sim_device_simulated(d))
-		return sim_host_unplug(call->host, d, !strcmp(call->verb->name, "unplug"),
+		return sim_host_unplug(call->host, d, sim_verb_fault(call->verb) == FAULT_UNPLUG,
 				       call->err);
 	if (of_phone)
 		return sim_do_outside(call);

@@ -189,12 +189,7 @@ static bool is_predictable(const struct watch *w)
 	       sim_host_is_virtual(w->host) && !sim_host_options(w->host)->busy_ns;
 }
 
-static bool mentions(const struct sdl_record_entry *e, const char *word)
-{
-	return memmem(e->payload, e->payload_len, word, strlen(word)) != NULL;
-}
-
-static void on_fault(struct watch *w, const struct sdl_record_entry *e)
+static void on_fault(struct watch *w, const struct sim_fault *f)
 {
 	struct watch_progress *g = w->progress;
 	int64_t unsure_ns = 0;
@@ -202,12 +197,12 @@ static void on_fault(struct watch *w, const struct sdl_record_entry *e)
 	progress_step(w, &g->fault_ns);
 	if (!w->phone_params.speed)
 		return;
-	if (mentions(e, "_database") || mentions(e, "_disk"))
+	if (sim_fault_def(f->kind)->target == FAULT_ON_DATABASE)
 		unsure_ns = 2 * progress_timer(w, PARAM_DATABASE_POLL_INTERVAL);
 	/* Only a later heartbeat reveals a frame that was lost with its connection. */
-	if (mentions(e, "drop_link"))
+	if (f->kind == FAULT_DROP_LINK)
 		unsure_ns = detection_ns(w);
-	if (mentions(e, "drop_link") && mentions(e, "app:"))
+	if (f->kind == FAULT_DROP_LINK && (strstr(f->a, "app:") || strstr(f->b, "app:")))
 		g->dropped_ns = w->now_ns;
 	g->unsure_ns = MAX(g->unsure_ns, w->now_ns + unsure_ns);
 }
@@ -229,7 +224,7 @@ void watch_progress_entry(struct watch *w, const struct sdl_record_entry *e)
 	const bool server = e->app == SDL_APP_CALLMANAGER && e->node <= SDL_NODES_MAX;
 
 	if (e->kind == SDL_REC_FAULT) {
-		on_fault(w, e);
+		on_fault(w, &w->fault);
 	} else if (e->kind == SDL_REC_START || e->kind == SDL_REC_END) {
 		progress_step(w, &g->fault_ns);
 		if (server)

@@ -219,25 +219,25 @@ static struct watch_program *program_named(struct watch *w, const char *name)
 	return NULL;
 }
 
-static void struck(struct watch *w, const char *verb, const char *name)
+static void struck(struct watch *w, const struct sim_fault *f)
 {
-	struct watch_program *p = program_named(w, name);
+	struct watch_program *p = program_named(w, f->a);
 
 	if (!p)
 		return;
-	if (!strcmp(verb, "freeze") && p->thawed_ns != w->now_ns)
+	if (f->kind == FAULT_FREEZE && p->thawed_ns != w->now_ns)
 		p->frozen_ns = w->now_ns;
-	if (!strcmp(verb, "thaw"))
+	if (f->kind == FAULT_THAW)
 		p->thawed_ns = w->now_ns;
-	if (!strcmp(verb, "term"))
+	if (f->kind == FAULT_TERM)
 		p->ending = p->up;
-	else if (!strcmp(verb, "kill") || !strcmp(verb, "crash"))
+	else if (f->kind == FAULT_KILL || f->kind == FAULT_CRASH)
 		gone(w, p->node, p->app);
-	else
-		watch_life_struck(w, verb, p->node, p->app);
+	else if (f->kind == FAULT_FREEZE || f->kind == FAULT_THAW)
+		watch_life_struck(w, f->kind == FAULT_FREEZE, p->node, p->app);
 }
 
-static void skewed(struct watch *w, const char *name, const char *ppm)
+static void skewed(struct watch *w, const char *name, long long ppm)
 {
 	struct watch_program *p = program_named(w, name);
 
@@ -245,7 +245,7 @@ static void skewed(struct watch *w, const char *name, const char *ppm)
 		return;
 	p->clock.base = sdl_skewed(&p->clock, w->now_ns);
 	p->clock.true_base = w->now_ns;
-	p->clock.ppm = (int32_t)strtol(ppm, NULL, 10);
+	p->clock.ppm = (int32_t)ppm;
 	/* A frozen program's new rate applies from its last turn, so current intervals are inexact. */
 	for (size_t i = 0; p->app == SDL_APP_PHONES && i < w->topology->devices_n; i++)
 		w->places[i].keepalive.sent_ns = w->places[i].keepalive.polled_ns = 0;
@@ -258,15 +258,12 @@ int64_t watch_own_ns(struct watch *w, struct sdl_pid pid, int64_t ns)
 	return p ? sdl_skewed(&p->clock, ns) : ns;
 }
 
-/* "cut A B", "heal A B", "slow A B 20 ms" */
-static void line_struck(struct watch *w, const char *text)
+static void line_struck(struct watch *w, const struct sim_fault *f)
 {
-	char verb[20], a[SIM_NAME_SIZE], b[SIM_NAME_SIZE];
+	const char *a = f->a, *b = f->b;
+	const int delay_ms = (int)f->values[0];
 	struct watch_line *line = NULL;
-	int delay_ms = 0;
 
-	if (sscanf(text, "%19s %127s %127s %d", verb, a, b, &delay_ms) < 3)
-		return;
 	for (size_t i = 0; i < w->lines_n; i++)
 		if (!strcmp(w->lines[i].a, a) && !strcmp(w->lines[i].b, b))
 			line = &w->lines[i];
@@ -278,42 +275,37 @@ static void line_struck(struct watch *w, const char *text)
 	}
 	if (w->now_ns + line->delay_ms * INT64_C(1000000) > w->delayed_ns)
 		w->delayed_ns = w->now_ns + line->delay_ms * INT64_C(1000000);
-	if (!strcmp(verb, "slow")) {
+	if (f->kind == FAULT_SLOW) {
 		line->slow = delay_ms > 0;
 		line->delay_ms = delay_ms;
 	} else {
-		line->cut = !strcmp(verb, "cut");
+		line->cut = f->kind == FAULT_CUT;
 	}
 	w->troubled_ns = w->now_ns;
 }
 
-static void fault(struct watch *w, const struct sdl_record_entry *e)
+static void fault(struct watch *w, const struct sim_fault *f)
 {
-	char text[SIM_NOTE_SIZE], verb[20] = "", a[SIM_NAME_SIZE] = "", b[SIM_NAME_SIZE] = "";
+	const enum sim_fault_target target = sim_fault_def(f->kind)->target;
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	if (sscanf(text, "%19s %127s %127s", verb, a, b) < 1)
-		return;
 	/* What is configured is learnt late then, and who was lost for an instant was lost. */
-	if (!strcmp(verb, "drop_link") || !strcmp(verb, "lock_database") ||
-	    !strcmp(verb, "fill_disk") || !strcmp(verb, "power_off"))
+	if (target == FAULT_ON_DATABASE
+		    ? sim_fault_has(f, FAULT_HIDES_CHANGES)
+		    : target != FAULT_ON_DATAGRAMS &&
+			      sim_fault_has(f, FAULT_LOSES | FAULT_DELAYS | FAULT_DIVIDES))
 		w->split = true;
-	if (!strcmp(verb, "set"))
-		watch_config_set(w, text);
-	if (!strcmp(verb, "administer"))
-		watch_config_administered(w, text);
-	if (!strcmp(verb, "kill") || !strcmp(verb, "crash") || !strcmp(verb, "freeze") ||
-	    !strcmp(verb, "thaw") || !strcmp(verb, "term"))
-		struck(w, verb, a);
-	if (!strcmp(verb, "skew"))
-		skewed(w, a, b);
-	if (!strcmp(verb, "freeze") || !strcmp(verb, "cut") || !strcmp(verb, "slow") ||
-	    !strcmp(verb, "unplug"))
-		w->split = true;
-	if (!strcmp(verb, "thaw") || !strcmp(verb, "drop_link"))
+	if (f->kind == FAULT_SET)
+		watch_config_set(w, f->a);
+	if (f->kind == FAULT_ADMINISTER)
+		watch_config_administered(w, f->a);
+	if (target == FAULT_ON_PROGRAM)
+		struck(w, f);
+	if (f->kind == FAULT_SKEW)
+		skewed(w, f->a, f->values[0]);
+	if (f->kind == FAULT_THAW || f->kind == FAULT_DROP_LINK)
 		w->troubled_ns = w->now_ns;
-	if (!strcmp(verb, "cut") || !strcmp(verb, "heal") || !strcmp(verb, "slow"))
-		line_struck(w, text);
+	if (f->kind == FAULT_CUT || f->kind == FAULT_HEAL || f->kind == FAULT_SLOW)
+		line_struck(w, f);
 }
 
 /* ---- reading ------------------------------------------------------------------------- */
@@ -366,7 +358,7 @@ static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 		gone(w, e->node, e->app);
 		break;
 	case SDL_REC_FAULT:
-		fault(w, e);
+		fault(w, &w->fault);
 		break;
 	case SDL_REC_SIGNAL:
 	case SDL_REC_IN:
@@ -406,6 +398,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 {
 	struct watch *w = arg;
 
+	if (e->kind == SDL_REC_FAULT)
+		sim_fault_parse(&w->fault, e->payload, e->payload_len);
 	w->now_ns = e->time_ns;
 	if (w->progress)
 		watch_progress_entry(w, e);

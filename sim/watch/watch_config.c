@@ -41,7 +41,7 @@ void watch_config_set(struct watch *w, const char *text)
 	struct watch_setting *s;
 	struct version *v;
 
-	if (sscanf(text, "set %79s %399s", key, value) != 2)
+	if (sscanf(text, "%79s %399s", key, value) != 2)
 		return;
 	s = setting(w, key);
 	if (!s) {
@@ -62,11 +62,11 @@ void watch_config_administered(struct watch *w, const char *text)
 	const char *options = strstr(text, " --");
 	bool device, known;
 
-	sscanf(text, "administer %11s %19s %39s", verb, kind, name);
+	sscanf(text, "%11s %19s %39s", verb, kind, name);
 	if (!strcmp(kind, "linegroup") || !strcmp(kind, "huntlist")) /* no setting here changes */
 		return;
 	if (!strcmp(kind, "line"))
-		watch_config_set(w, "set lines changed");
+		watch_config_set(w, "lines changed");
 	if (options && !strcmp(kind, "line") &&
 	    (!strcmp(options, " --allowcticontrolflag t") ||
 	     !strcmp(options, " --allowcticontrolflag f")))
@@ -77,7 +77,7 @@ void watch_config_administered(struct watch *w, const char *text)
 		w->administered_ns = w->now_ns;
 	if (!known || !device)
 		return;
-	snprintf(set, sizeof(set), "set device/%s/there %s", name,
+	snprintf(set, sizeof(set), "device/%s/there %s", name,
 		 strcmp(verb, "remove") != 0 ? "yes" : "no");
 	watch_config_set(w, set);
 }

@@ -165,11 +165,11 @@ static void was_silent(struct watch *w, const struct program *p)
 	}
 }
 
-void watch_life_struck(struct watch *w, const char *verb, uint8_t node, uint16_t app)
+void watch_life_struck(struct watch *w, bool frozen, uint8_t node, uint16_t app)
 {
 	struct program p = *program_at(w->lives, node, app);
 
-	if (!strcmp(verb, "freeze")) {
+	if (frozen) {
 		program_at(w->lives, node, app)->frozen_ns = w->now_ns;
 		return;
 	}

@@ -59,16 +59,14 @@ static void acted(struct watch *w)
 		w->outside.listeners[i].must_hear = false;
 }
 
-static void on_fault(struct watch *w, const struct sdl_record_entry *e)
+static void on_fault(struct watch *w, const struct sim_fault *f)
 {
 	struct watch_outside *o = &w->outside;
-	char text[SIM_NOTE_SIZE];
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	o->noisy |= !strncmp(text, "noise ", 6) && strpbrk(text, "123456789");
-	if (!strncmp(text, "start ", 6) || !strncmp(text, "noise ", 6))
+	o->noisy |= f->kind == FAULT_NOISE && sim_fault_role(f) == FAULT_BEGINS;
+	if (f->kind == FAULT_START || f->kind == FAULT_NOISE)
 		return;
-	if (strncmp(text, "kill ", 5) != 0 || !strstr(text, ":callmanager")) {
+	if (f->kind != FAULT_KILL || !strstr(f->a, sim_server_suffix(SDL_APP_CALLMANAGER))) {
 		acted(w);
 		return;
 	}
@@ -177,7 +175,7 @@ void watch_outside_entry(struct watch *w, const struct sdl_record_entry *e)
 	bool handled = e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN;
 
 	if (e->kind == SDL_REC_FAULT)
-		on_fault(w, e);
+		on_fault(w, &w->fault);
 	else if (handled && (e->number == SIG_PhoneCommand || e->number == SIG_AppCommand))
 		acted(w);
 	if (e->to.type == WIRE_TRANSACTION &&

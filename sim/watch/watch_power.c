@@ -17,26 +17,22 @@ static void judge_close(struct watch *w)
 	p->closed_ns = 0;
 }
 
-static void on_note(struct watch *w, const struct sdl_record_entry *e)
+static void on_note(struct watch *w, const struct sim_fault *f)
 {
-	char text[SIM_NOTE_SIZE], verb[20], name[SIM_NAME_SIZE];
 	const struct sim_program *removed;
 	int node = 0;
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	if (sscanf(text, "%19s %127s", verb, name) != 2)
-		return;
-	if (!strcmp(verb, "drop_link"))
+	if (f->kind == FAULT_DROP_LINK)
 		w->power.dropped_ns = w->now_ns;
-	else if (!strcmp(verb, "power_off") || !strcmp(verb, "booted"))
-		node = sim_topology_node(w->topology, name);
-	else if (!strcmp(verb, "remove") && (removed = sim_host_program(w->host, name)))
+	else if (f->kind == FAULT_POWER_OFF || f->kind == FAULT_BOOTED)
+		node = sim_topology_node(w->topology, f->a);
+	else if (f->kind == FAULT_REMOVE && (removed = sim_host_program(w->host, f->a)))
 		node = removed->node;
 	if (node < 1 || node > SDL_NODES_MAX)
 		return;
-	if (!strcmp(verb, "booted") && w->power.closed_ns)
+	if (f->kind == FAULT_BOOTED && w->power.closed_ns)
 		judge_close(w);
-	w->power.dark[node] = !strcmp(verb, "power_off");
+	w->power.dark[node] = f->kind == FAULT_POWER_OFF;
 	w->power.since_ns[node] = w->troubled_ns = w->now_ns;
 }
 
@@ -61,7 +57,7 @@ static void on_link_down(struct watch *w, const struct sdl_record_entry *e)
 void watch_power_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	if (e->kind == SDL_REC_FAULT)
-		on_note(w, e);
+		on_note(w, &w->fault);
 	else if (is_dark(w, e->node))
 		watch_check(w, WATCH_POWER_SILENT, false,
 			    "node %u application %u runs without power", e->node, e->app);

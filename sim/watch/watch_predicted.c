@@ -81,14 +81,14 @@ static void judge(struct watch *w, enum watch_rule rule, const char *item)
 		p->began_ns = p->attempts = 0;
 }
 
-static void on_note(struct watch *w, const struct sdl_record_entry *e)
+static void on_note(struct watch *w, const struct sim_fault *f)
 {
 	char text[SIM_NOTE_SIZE], *rest = text;
 	enum watch_rule rule = 0;
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	if (strcmp(strsep(&rest, " "), "predicted") != 0)
+	if (f->kind != FAULT_PREDICTED)
 		return;
+	snprintf(text, sizeof(text), "%s", f->a);
 	if (!w->predicted)
 		w->predicted = checked_calloc(1, sizeof(*w->predicted));
 	for (const char *name = strsep(&rest, " "); rule + 1 < WATCH_RULES; rule++)
@@ -283,7 +283,7 @@ static void on_watched_note(struct watch *w, const struct sdl_record_entry *e)
 void watch_predicted_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	if (e->kind == SDL_REC_FAULT)
-		on_note(w, e);
+		on_note(w, &w->fault);
 	if (!w->predicted)
 		return;
 	if (e->kind == SDL_REC_FAULT || e->kind == SDL_REC_START)

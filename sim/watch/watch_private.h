@@ -3,6 +3,7 @@
 #ifndef SIM_EXPLORE_WATCH_PRIVATE_H
 #define SIM_EXPLORE_WATCH_PRIVATE_H
 
+#include "sim/host/fault/fault.h"
 #include "sim/watch/watch.h"
 
 #include "common/base/checked.h"
@@ -81,6 +82,7 @@ struct watch {
 	struct sim_host *host;
 	const struct sim_topology *topology;
 	struct sim_reader *reader;
+	struct sim_fault fault; /* of the current entry, if that is an SDL_REC_FAULT */
 	struct watch_coverage *coverage;
 	unsigned rare;
 	struct watch_breach breach;
@@ -165,9 +167,9 @@ int64_t watch_registered(const struct watch *w, const struct sim_device *d, uint
 /* watch_config.c: what is configured, in force shortly before at_ns or since (ever, if somebody may
  * not have heard of a change). */
 struct watch_setting;
-/* Takes a note "set KEY VALUE". */
+/* Takes "KEY VALUE". */
 void watch_config_set(struct watch *w, const char *text);
-/* Takes a note "administer OPERATION KIND NAME ..." */
+/* Takes "OPERATION KIND NAME ..." */
 void watch_config_administered(struct watch *w, const char *text);
 /* A device that was not there at first: is it now? */
 bool watch_there(const struct watch *w, const char *device);
@@ -325,8 +327,8 @@ void watch_voice_entry(struct watch *w, const struct sdl_record_entry *e);
 struct watch_lives *watch_lives_new(void);
 void watch_lives_free(struct watch_lives *l);
 void watch_life_gone(struct watch_lives *l, uint8_t node, uint16_t app);
-/* verb: freeze or thaw, of that program. */
-void watch_life_struck(struct watch *w, const char *verb, uint8_t node, uint16_t app);
+/* That program is frozen or thawed. */
+void watch_life_struck(struct watch *w, bool frozen, uint8_t node, uint16_t app);
 void watch_life_entry(struct watch *w, const struct sdl_record_entry *e);
 
 #endif

@@ -12,20 +12,15 @@
 
 #define RELOAD_NS 500000000LL /* for a CallManager to read the changes that it missed */
 
-static void note(struct watch *w, const struct sdl_record_entry *e)
+static void note(struct watch *w, const struct sim_fault *f)
 {
-	char text[SIM_NOTE_SIZE], verb[20], name[SIM_NAME_SIZE];
+	const int node = sim_topology_node(sim_host_options(w->host)->topology, f->a);
 	struct watch_replicas *r = &w->replicas;
-	int node;
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	if (sscanf(text, "%19s %127s", verb, name) != 2)
-		return;
-	node = sim_topology_node(sim_host_options(w->host)->topology, name);
-	if (!strcmp(verb, "stale")) {
+	if (f->kind == FAULT_STALE) {
 		r->any = r->stale[node] = true;
 		r->since_ns[node] = w->now_ns;
-	} else if (!strcmp(verb, "caught_up")) {
+	} else if (f->kind == FAULT_CAUGHT_UP) {
 		r->stale[node] = false;
 		r->caught_up_ns = w->now_ns;
 	}
@@ -76,7 +71,7 @@ void watch_replica_entry(struct watch *w, const struct sdl_record_entry *e)
 	ProtobufCMessage *m;
 
 	if (e->kind == SDL_REC_FAULT)
-		note(w, e);
+		note(w, &w->fault);
 	/* Only a strict watch has followed the cluster from its start. */
 	if (e->kind != SDL_REC_SIGNAL || e->number != SIG_DbDeviceRes || !w->strict ||
 	    e->node > SDL_NODES_MAX || !w->replicas.stale[e->node])

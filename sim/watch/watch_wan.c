@@ -64,26 +64,22 @@ static int64_t parameter_ns(const struct watch *w, enum param_id id)
 	return param_ns(&params, id);
 }
 
-static void note(struct watch *w, const struct sdl_record_entry *e)
+static void note(struct watch *w, const struct sim_fault *f)
 {
-	char text[SIM_NOTE_SIZE], verb[20], name[SIM_NAME_SIZE];
 	struct sim_error unknown;
 	int site;
 
-	snprintf(text, sizeof(text), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	if (sscanf(text, "%19s %127s", verb, name) < 2)
-		return;
-	if (!strcmp(verb, "drop_link"))
+	if (f->kind == FAULT_DROP_LINK)
 		w->wan->dropped_until_ns = w->now_ns + IN_FLIGHT_NS;
-	if (strcmp(verb, "fail_wan") != 0 && strcmp(verb, "restore_wan") != 0)
+	if (f->kind != FAULT_FAIL_WAN && f->kind != FAULT_RESTORE_WAN)
 		return;
-	site = sim_site_number(w->topology, name, &unknown);
+	site = sim_site_number(w->topology, f->a, &unknown);
 	if (site < 0)
 		return;
 	w->split = true;
 	w->troubled_ns = w->now_ns;
-	w->wan->links[site].failed = *verb == 'f';
-	if (*verb == 'f')
+	w->wan->links[site].failed = f->kind == FAULT_FAIL_WAN;
+	if (f->kind == FAULT_FAIL_WAN)
 		w->wan->links[site].failed_ns = w->now_ns;
 	else if (w->now_ns - w->wan->links[site].failed_ns >
 		 2 * parameter_ns(w, PARAM_STATION_RETRY_INTERVAL))
@@ -236,7 +232,7 @@ bool watch_wan_entry(struct watch *w, const struct sdl_record_entry *e)
 	if (!w->wan)
 		w->wan = checked_calloc(1, sizeof(*w->wan));
 	if (e->kind == SDL_REC_FAULT)
-		note(w, e);
+		note(w, &w->fault);
 	else if (e->app == SDL_APP_PHONES)
 		phone_entry(w, e);
 	else if (e->kind == SDL_REC_IN && e->from.app != SDL_APP_PHONES &&

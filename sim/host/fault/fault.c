@@ -2,34 +2,12 @@
  * by the host. */
 #include "sim/host/host_private.h"
 
-#include <stdarg.h>
-#include <stdio.h>
-#include <string.h>
-
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/host/fault/replication.h"
 
 /* ---- faults -------------------------------------------------------------------------- */
-
-void sim_host_note(struct sim_host *host, const char *format, ...)
-{
-	struct sdl_record_entry entry = { .kind = SDL_REC_FAULT,
-					  .node = SDL_HARNESS_NODE,
-					  .app = SDL_APP_HARNESS };
-	char text[SIM_NOTE_SIZE];
-	va_list ap;
-
-	va_start(ap, format);
-	vsnprintf(text, sizeof(text), format, ap);
-	va_end(ap);
-	entry.time_ns = sim_host_now(host);
-	entry.seq = ++host->fault_seq;
-	entry.from = (struct sdl_pid){ .node = SDL_HARNESS_NODE, .app = SDL_APP_HARNESS };
-	if (host->logs_n && host->logs[0].record)
-		sdl_record_append(host->logs[0].record, &entry, text, strlen(text));
-}
 
 int sim_host_start(struct sim_host *host, struct sim_program *program, struct sim_error *err)
 {
@@ -62,7 +40,7 @@ int sim_host_start(struct sim_host *host, struct sim_program *program, struct si
 	program->fate = (struct sim_fate){ SIM_ALIVE, 0 };
 	program->incarnation++;
 	if (program->incarnation > 1)
-		sim_host_note(host, "start %s", program->name);
+		sim_fault_log(host, FAULT_START, .a = program->name);
 	sim_host_state(host, program, SIM_STARTING);
 	return sim_power_schedule(host, program, err);
 }
@@ -86,7 +64,7 @@ int sim_host_kill(struct sim_host *host, struct sim_program *program, struct sim
 		return is_down(program, err);
 	program->ordered = true;
 	program->stopping = false;
-	sim_host_note(host, "kill %s", program->name);
+	sim_fault_log(host, FAULT_KILL, .a = program->name);
 	sim_power_hold_closes(host, program);
 	if (!sim_host_start_pending(host, program))
 		return host->ops->kill(host, program, err);
@@ -116,7 +94,7 @@ int sim_host_term(struct sim_host *host, struct sim_program *program, struct sim
 	if (program->state == SIM_FROZEN)
 		return sim_fail(err, SIM_USAGE, "%s is frozen: thaw or kill it", program->name);
 	program->ordered = program->stopping = true;
-	sim_host_note(host, "term %s", program->name);
+	sim_fault_log(host, FAULT_TERM, .a = program->name);
 	if (!sim_host_start_pending(host, program))
 		return host->ops->term(host, program, err);
 	sim_power_cancel(host, program, (struct sim_fate){ SIM_EXITED, 0 });
@@ -129,7 +107,7 @@ int sim_host_freeze(struct sim_host *host, struct sim_program *program, struct s
 		return is_down(program, err);
 	if (program->state == SIM_FROZEN)
 		return sim_fail(err, SIM_USAGE, "%s is frozen already", program->name);
-	sim_host_note(host, "freeze %s", program->name);
+	sim_fault_log(host, FAULT_FREEZE, .a = program->name);
 	if (!sim_host_start_pending(host, program) && host->ops->freeze(host, program, err) < 0)
 		return -1;
 	sim_host_state(host, program, SIM_FROZEN);
@@ -141,7 +119,7 @@ static int thaw(struct sim_host *host, struct sim_program *program, bool batch,
 {
 	if (program->state != SIM_FROZEN)
 		return sim_fail(err, SIM_USAGE, "%s is not frozen", program->name);
-	sim_host_note(host, "thaw %s", program->name);
+	sim_fault_log(host, FAULT_THAW, .a = program->name);
 	if (sim_host_start_pending(host, program)) {
 		sim_power_resume(host, program);
 		sim_host_state(host, program, SIM_STARTING);
@@ -205,16 +183,10 @@ int sim_host_post_action(struct sim_host *host, struct sim_program *program, uin
 
 void sim_host_damage(struct sim_host *host, unsigned how)
 {
-	static const struct {
-		unsigned bit;
-		const char *begins, *ends;
-	} kinds[] = { { DB_LOCKED, "lock_database", "unlock_database" },
-		      { DB_FULL, "fill_disk", "free_disk" } };
-
-	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++)
-		if ((how ^ host->damage) & kinds[i].bit)
-			sim_host_note(host, "%s",
-				      how & kinds[i].bit ? kinds[i].begins : kinds[i].ends);
+	if ((how ^ host->damage) & DB_LOCKED)
+		sim_fault_log(host, how & DB_LOCKED ? FAULT_LOCK_DATABASE : FAULT_UNLOCK_DATABASE);
+	if ((how ^ host->damage) & DB_FULL)
+		sim_fault_log(host, how & DB_FULL ? FAULT_FILL_DISK : FAULT_FREE_DISK);
 	host->damage = how;
 	sim_replication_damage(host, how);
 	for (size_t i = 0; host->ops->damage && i < host->programs_n; i++)
@@ -232,7 +204,7 @@ int sim_host_skew(struct sim_host *host, struct sim_program *program, int32_t pp
 	if (!host->ops->skew)
 		return sim_fail(err, SIM_USAGE,
 				"clock skew needs the simulation backend (--host=virtual)");
-	sim_host_note(host, "skew %s %d ppm", program->name, (int)ppm);
+	sim_fault_log(host, FAULT_SKEW, .a = program->name, .values = { ppm });
 	program->skew_ppm = ppm;
 	host->ops->skew(host, program, ppm);
 	return 0;

@@ -146,15 +146,15 @@ static int set_path(struct sim_host *host, struct sim_program *a, struct sim_pro
 int sim_host_cut(struct sim_host *host, struct sim_program *a, struct sim_program *b, bool cut,
 		 struct sim_error *err)
 {
-	sim_host_note(host, "%s %s %s", cut ? "cut" : "heal", a->name, b->name);
+	sim_fault_log(host, cut ? FAULT_CUT : FAULT_HEAL, .a = a->name, .b = b->name);
 	return set_path(host, a, b, cut, 0, err);
 }
 
 int sim_host_slow(struct sim_host *host, struct sim_program *a, struct sim_program *b,
 		  int64_t delay_ns, struct sim_error *err)
 {
-	sim_host_note(host, "slow %s %s %lld ms", a->name, b->name,
-		      (long long)(delay_ns / 1000000));
+	sim_fault_log(host, FAULT_SLOW, .a = a->name, .b = b->name,
+		      .values = { delay_ns / 1000000 });
 	return set_path(host, a, b, false, delay_ns, err);
 }
 
@@ -167,7 +167,7 @@ int sim_host_drop(struct sim_host *host, struct sim_program *a, struct sim_progr
 	fault.app = b->app;
 	fault.has_drop = true;
 	fault.drop = true;
-	sim_host_note(host, "drop_link %s %s", a->name, b->name);
+	sim_fault_log(host, FAULT_DROP_LINK, .a = a->name, .b = b->name);
 	return sim_host_link_fault(host, a, b, &fault, err);
 }
 

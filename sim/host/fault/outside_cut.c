@@ -26,11 +26,11 @@ static int apply(struct sim_host *host, const struct sim_outside_cut *c, bool cu
 	return sim_host_link_fault(host, c->program, NULL, &fault, err);
 }
 
-static void note(struct sim_host *host, const char *verb, const struct sim_program *program,
+static void note(struct sim_host *host, enum sim_fault_kind kind, const struct sim_program *program,
 		 const char *name, bool received)
 {
-	sim_host_note(host, "%s %s %s", verb, received ? name : program->name,
-		      received ? program->name : name);
+	sim_fault_log(host, kind, .a = received ? name : program->name,
+		      .b = received ? program->name : name);
 }
 
 static bool same(const struct sim_outside_cut *a, const struct sim_outside_cut *b)
@@ -63,7 +63,7 @@ int sim_host_cut_outside(struct sim_host *host, struct sim_program *program,
 				       .received = received };
 
 	snprintf(cut.name, sizeof(cut.name), "%s", peer->name);
-	note(host, "cut", program, peer->name, received);
+	note(host, FAULT_CUT, program, peer->name, received);
 	for (size_t i = 0; i < peer->addresses_n; i++) {
 		struct sim_outside_cut *entry;
 
@@ -101,7 +101,7 @@ int sim_host_heal_outside(struct sim_host *host, struct sim_program *program, co
 		    (strcmp(name, SIM_OUTSIDE) != 0 && strcmp(name, cut.name) != 0))
 			continue;
 		host->outside_cuts[i].program = NULL;
-		note(host, "heal", program, cut.name, cut.received);
+		note(host, FAULT_HEAL, program, cut.name, cut.received);
 		if (!still_wanted(host, &cut) && apply(host, &cut, false, err) < 0)
 			return -1;
 	}

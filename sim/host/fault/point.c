@@ -91,7 +91,7 @@ int sim_host_crash_at(struct sim_host *host, struct sim_program *program,
 		return 0;
 	program->doomed_at = place->signal;
 	program->doomed_nth = place->nth;
-	sim_host_note(host, "crash_point %s %s %u %s", program->name,
+	sim_host_note(host, FAULT_CRASH_POINT, "%s %s %u %s", program->name,
 		      signal_def(place->signal)->name, place->nth, moments[place->moment]);
 	return 0;
 }

@@ -115,7 +115,7 @@ int sim_host_power_off(struct sim_host *host, uint8_t node, struct sim_error *er
 	if (sim_host_power(host, node) == SIM_POWER_OFF)
 		return sim_fail(err, SIM_USAGE, "%s is already powered off; 'start' boots it",
 				name);
-	sim_host_note(host, "power_off %s", name);
+	sim_fault_log(host, FAULT_POWER_OFF, .a = name);
 	host->power.nodes[node].state = SIM_POWER_OFF;
 	sim_host_add_barrier(host, without_power, NULL);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
@@ -143,7 +143,7 @@ void sim_power_forget(struct sim_host *host, uint8_t node)
 
 static void complete_boot(struct sim_host *host, uint8_t node)
 {
-	sim_host_note(host, "booted %s", host->options.topology->nodes[node - 1].name);
+	sim_fault_log(host, FAULT_BOOTED, .a = host->options.topology->nodes[node - 1].name);
 	sim_power_forget(host, node);
 }
 

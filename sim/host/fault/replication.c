@@ -162,7 +162,7 @@ static int make_replica(struct sim_host *host, uint8_t node, struct db_origin *o
 		r->stores[SHARED].cursor = s->base;
 	sim_forwards_inherit(r, node);
 	s->replica.since_ns = sim_host_now(host);
-	sim_host_note(host, "stale %s", node_name(host, node));
+	sim_fault_log(host, FAULT_STALE, .a = node_name(host, node));
 	return 0;
 }
 
@@ -204,7 +204,7 @@ static void link_refusal(struct sim_host *host, uint8_t node, const char *text)
 	snprintf(path, sizeof(path), READ_ONLY_LINK, host->options.dir, node);
 	unlink(path);
 	if (*text && symlink(text, path) < 0)
-		sim_host_note(host, "not_done replication: %s: %s", path, strerror(errno));
+		sim_host_note(host, FAULT_NOT_DONE, "replication: %s: %s", path, strerror(errno));
 }
 
 static void set_refusal(struct sim_host *host, uint8_t node, bool refused)
@@ -289,7 +289,7 @@ static bool catch_up_all(struct sim_host *host)
 			continue;
 		if (replica->due_ns <= now && catch_up(host, node)) {
 			if (*node_name(host, node))
-				sim_host_note(host, "caught_up %s", node_name(host, node));
+				sim_fault_log(host, FAULT_CAUGHT_UP, .a = node_name(host, node));
 			any = true;
 			continue;
 		}
@@ -388,7 +388,9 @@ bool sim_run_dir_has_replicas(const char *dir)
 int sim_host_break_replication(struct sim_host *host, uint8_t node, bool broken,
 			       struct sim_error *err)
 {
-	const char *verb = broken ? "break_replication" : "repair_replication";
+	const enum sim_fault_kind kind =
+		broken ? FAULT_BREAK_REPLICATION : FAULT_REPAIR_REPLICATION;
+	const char *verb = sim_fault_command(kind);
 	const char *name = node_name(host, node);
 	struct store *s = &host->replication->stores[node];
 
@@ -401,7 +403,7 @@ int sim_host_break_replication(struct sim_host *host, uint8_t node, bool broken,
 		return sim_fail(err, SIM_USAGE, "%s: replication to %s is %s", verb, name,
 				broken ? "already broken" : "not broken");
 	s->broken = broken;
-	sim_host_note(host, "%s %s", verb, name);
+	sim_fault_log(host, kind, .a = name);
 	if (sim_host_replicate(host, err) == 0)
 		return 0;
 	s->broken &= s->db != NULL; /* or the next fault would make the node stale */

@@ -197,7 +197,7 @@ static void set_failed(struct sim_host *host, unsigned site, bool failed)
 		return;
 	link->failed = failed;
 	link->since_ns = sim_host_now(host);
-	sim_host_note(host, "%s %s", failed ? "fail_wan" : "restore_wan", name_of(host, site));
+	sim_fault_log(host, failed ? FAULT_FAIL_WAN : FAULT_RESTORE_WAN, .a = name_of(host, site));
 	apply(host);
 }
 

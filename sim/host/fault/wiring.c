@@ -117,7 +117,7 @@ int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool 
 	if (sim_host_is_unplugged(host, phone->name) == unplugged)
 		return sim_fail(err, SIM_USAGE, "%s is already %s", phone->name,
 				unplugged ? "unplugged" : "plugged in");
-	sim_host_note(host, "%s %s", unplugged ? "unplug" : "plug", phone->name);
+	sim_fault_log(host, unplugged ? FAULT_UNPLUG : FAULT_PLUG, .a = phone->name);
 	if (unplugged) {
 		u = checked_calloc(1, sizeof(*u) + len + 1);
 		memcpy(u->name, phone->name, len);

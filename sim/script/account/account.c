@@ -335,10 +335,10 @@ void account_heard(lua_State *L, size_t event, bool gap_at_once)
 		return;
 	fields_judge(e, site_here(L, "expect_audio"), event);
 	a = actions_count(e->actions) ? actions_at(e->actions, actions_count(e->actions)) : NULL;
-	if (gap_at_once && e->view.acted && a && a->verb &&
-	    matcher_in_list("kill, power_off, freeze, cut, drop_link, fail_wan, flap_wan, unplug, "
-			    "hangup, hold",
-			    a->verb->name, NULL))
+	if (gap_at_once && e->view.acted && a && a->verb && !(a->verb->where & SIM_WAITS) &&
+	    (sim_fault_def(sim_verb_fault(a->verb))->properties &
+		     (FAULT_KILLS | FAULT_LOSES | FAULT_DIVIDES) ||
+	     matcher_in_list("hangup, hold", a->verb->name, NULL)))
 		account_flawed(L, ACCOUNT_EARLY);
 }
 
@@ -407,18 +407,14 @@ static bool may_be_dialed(const struct engine *e, const char *number)
 	return subject_number_exists(e, digits) || subject_number_exists(e, number);
 }
 
-void account_command(lua_State *L, const struct sim_verb *verb)
+void account_command(lua_State *L, const struct sim_call *call)
 {
 	struct engine *e = engine_of(L);
 	struct account *a = e->account;
 
-	if (a && matcher_in_list("start, restart, term, rest", verb->name, NULL))
+	if (a && call->verb->where & SIM_WAITS)
 		a->blocked_ns = sim_host_now(e->host);
-	if (!a || e->current ||
-	    !matcher_in_list(
-		    "kill, power_off, term, freeze, restart, cut, drop_link, break_replication, "
-		    "fail_wan, flap_wan, overload, unplug",
-		    verb->name, NULL))
+	if (!a || e->current || !sim_call_injects(call->verb, call->args))
 		return;
 	sim_history_update(e->history);
 	a->last_fault = (struct fault){ engine_line(L), e->view.from, sim_history_n(e->history) };
@@ -438,7 +434,7 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 	const char *number = call->args[actor->subject == SIM_ON_APP];
 	struct fact *f;
 
-	account_command(L, call->verb);
+	account_command(L, call);
 	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
 	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number ||
 	    !*number || may_be_dialed(e, e164_plain(number)))

@@ -46,7 +46,7 @@ void account_cut(struct engine *e, size_t judged, bool on_purpose);
 /* The scenario has read a field that the event never has, or (own) has stored one in it. */
 void account_field(lua_State *L, const char *event, const char *field, bool own);
 /* A command is about to run. account_acted includes this, for one that the scenario names. */
-void account_command(lua_State *L, const struct sim_verb *verb);
+void account_command(lua_State *L, const struct sim_call *call);
 void account_acted(lua_State *L, const struct actor *actor, const struct sim_call *call);
 
 /* on (with its matcher) or every (NULL) has installed the function at that stack index. */

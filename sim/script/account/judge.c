@@ -237,14 +237,15 @@ static void judge_wan_failures(struct engine *e)
 
 	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
 		const struct action *a = actions_at(e->actions, i);
-		char name[SIM_NAME_SIZE];
 		struct sim_error unread;
+		struct sim_words words;
 		int site;
 
-		if (*a->error || (sscanf(a->text, "fail_wan %100s", name) != 1 &&
-				  sscanf(a->text, "flap_wan %100s", name) != 1))
+		if (*a->error || sim_words_parse(&words, a->text, &unread) < 0 ||
+		    sim_fault_def(sim_call_injects(words.verb, words.args))->target !=
+			    FAULT_ON_SITE)
 			continue;
-		site = sim_site_number(engine_topology(e), name, &unread);
+		site = sim_site_number(engine_topology(e), words.args[0], &unread);
 		if (site > 0 && !judged[site]) {
 			judged[site] = true;
 			judge_wan_failure(e, (unsigned)site, a->line);

@@ -177,7 +177,7 @@ static bool is_unplugged(const struct engine *e, const struct subject *s)
 	/* It may have had power for a part of the time. */
 	for (uint32_t i = actions_count(e->actions);
 	     i > 0 && actions_at(e->actions, i)->at_ns > s->from_ns; i--)
-		if (strstr(actions_at(e->actions, i)->text, "unplug "))
+		if (actions_at(e->actions, i)->fault == FAULT_UNPLUG)
 			return false;
 	return true;
 }

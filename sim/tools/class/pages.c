@@ -8,6 +8,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/csv.h"
 #include "sim/base/json_text.h"
+#include "sim/verb/verb.h"
 
 #define TABS_MAX 4 /* a browser opens at most 6 connections to a server */
 
@@ -18,11 +19,10 @@ static const char script[] =
 #include "page/tools/class/class.js.inc"
 	;
 
-/* The commands that the console's page uses. None of them has an argument that names a file. */
+/* The commands that the console's page uses, besides faults. None has an argument that names a file. */
 static const char commands[] =
-	" status why kill term freeze thaw start power_off cut heal overload relieve plug unplug "
-	"break_replication repair_replication fail_wan flap_wan restore_wan dial answer take call "
-	"hangup hold resume retrieve transfer conference park pickup redirect note search history ";
+	" status why dial answer take call hangup hold resume retrieve transfer "
+	"conference park pickup redirect note search history ";
 
 /* The reason not to admit a student, if any. The pattern matches control characters. */
 static const char admission[] =
@@ -98,6 +98,7 @@ static void on_student(void *arg, const struct web_request *r)
 	const bool stream = !strcmp(r->path, "/events"), lesson = !strcmp(r->path, "/lesson");
 	const size_t tabs = stream && *channel ? web_followers(r->web, channel) : 0;
 	char *name = member(r, lesson ? "name" : "verb"), word[64];
+	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
 
 	snprintf(word, sizeof(word), " %.60s ", name);
 	if (lesson) /* the console gets a path from the class's own list, never the request */
@@ -109,7 +110,8 @@ static void on_student(void *arg, const struct web_request *r)
 	else if (!strcmp(r->path, "/lessons"))
 		respond(room, r, class_sql(room, lessons, student));
 	else if (!body || (lesson && !*body) ||
-		 (!strcmp(r->path, "/do") && !strstr(commands, word)))
+		 (!strcmp(r->path, "/do") && !strstr(commands, word) &&
+		  !(verb && verb->where & SIM_FAULT)))
 		respond(room, r, "That is not available in this class.");
 	else if (tabs / 2 >= TABS_MAX || !class_pass(room, student, r->id, r->path, body))
 		web_say(r, 503, "Your cluster is busy. Try again in a moment.");

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/srst.h"
+#include "sim/host/fault/fault.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/site.h"
 
@@ -257,12 +258,15 @@ static struct recorded_start *next(const struct recorded *r, int64_t *at)
 	return first;
 }
 
-static void strike(struct recorded *r, const char *verb)
+static void strike(struct recorded *r, const struct sdl_record_entry *e)
 {
+	struct sim_fault f;
+
+	sim_fault_parse(&f, e->payload, e->payload_len);
 	for (size_t i = 0; i < r->n; i++) {
 		struct recorded_start *s = &r->starts[i];
 
-		if (s->repeat && !strncmp(verb, "kill ", 5) && !strcmp(verb + 5, s->name) &&
+		if (s->repeat && f.kind == FAULT_KILL && !strcmp(f.a, s->name) &&
 		    sdl_repeat_next(s->repeat) == INT64_MAX)
 			take_down(s);
 	}
@@ -277,14 +281,12 @@ static void take_faults(struct recorded *r, int64_t until)
 
 	while (r->faults && (e = sdl_record_next(r->faults, &cursor)) && e->time_ns <= until) {
 		struct sdl_record_entry copy = *e;
-		char verb[SIM_NOTE_SIZE];
 
 		h->faults = cursor;
 		if (e->kind != SDL_REC_FAULT)
 			continue;
-		snprintf(verb, sizeof(verb), "%.*s", (int)e->payload_len, (const char *)e->payload);
 		sdl_record_append(h->record, &copy, e->payload, e->payload_len);
-		strike(r, verb);
+		strike(r, e);
 	}
 }
 

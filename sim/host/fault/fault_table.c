@@ -1,0 +1,163 @@
+#include "sim/host/fault/fault.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "common/msg/address.h"
+#include "sim/host/host_private.h"
+
+/* The value formats come from the table, and a test writes and reads each of them. */
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+
+/* Activation is logged as a setting. */
+#define SERVICE_FORMAT "set service/%s/%s %s"
+#define SERVICE_PREFIX "set service/"
+
+static const struct sim_fault_def rows[FAULT_KINDS] = {
+	[FAULT_NONE] = { .name = "", .wording = "", .command = "" },
+#define ROW(id, text, part, on, words, ...)                                                        \
+	[FAULT_##id] = {                                                                           \
+		.name = text, .role = part, .target = FAULT_ON_##on, .wording = words, __VA_ARGS__ \
+	},
+#define FAULT(id, text, on, until, bits, words, ...)                                               \
+	ROW(id, text, FAULT_BEGINS, on, words, .end = FAULT_##until, .properties = bits,           \
+	    __VA_ARGS__)
+#define REPAIR(id, text, on, words, ...) ROW(id, text, FAULT_ENDS, on, words, __VA_ARGS__)
+#define NOTE(id, text, on, words)	 ROW(id, text, FAULT_INFORMS, on, words, .command = "")
+#include "sim/host/fault/fault.def"
+};
+
+const struct sim_fault_def *sim_fault_def(enum sim_fault_kind kind)
+{
+	return &rows[kind];
+}
+
+const char *sim_fault_command(enum sim_fault_kind kind)
+{
+	return rows[kind].command ? rows[kind].command : rows[kind].name;
+}
+
+enum sim_fault_kind sim_fault_of_command(const char *command)
+{
+	for (enum sim_fault_kind kind = FAULT_NONE; kind < FAULT_KINDS; kind++)
+		if (!strcmp(sim_fault_command(kind), command))
+			return kind;
+	return FAULT_NONE;
+}
+
+/* ---- writing ---- */
+
+void sim_fault_write(struct sim_host *host, const struct sim_fault *f)
+{
+	const struct sim_fault_def *row = &rows[f->kind];
+	const struct sdl_pid harness = { .node = SDL_HARNESS_NODE, .app = SDL_APP_HARNESS };
+	struct sdl_record_entry entry = { .kind = SDL_REC_FAULT,
+					  .node = harness.node,
+					  .app = harness.app,
+					  .from = harness,
+					  .time_ns = sim_host_now(host),
+					  .seq = ++host->fault_seq };
+	char text[SIM_NOTE_SIZE], values[100] = "";
+
+	if (row->values)
+		snprintf(values, sizeof(values), row->values, f->values[0], f->values[1],
+			 f->values[2]);
+	if (row->target == FAULT_ON_SERVICE)
+		snprintf(text, sizeof(text), SERVICE_FORMAT, f->a, f->b,
+			 row->role == FAULT_ENDS ? "on" : "off");
+	else
+		snprintf(text, sizeof(text), "%s%s%s%s%s%s%s", row->name, f->a ? " " : "",
+			 f->a ? f->a : "", f->b ? " " : "", f->b ? f->b : "", *values ? " " : "",
+			 values);
+	if (host->logs_n && host->logs[0].record)
+		sdl_record_append(host->logs[0].record, &entry, text, strlen(text));
+}
+
+void sim_host_note(struct sim_host *host, enum sim_fault_kind kind, const char *format, ...)
+{
+	char text[SIM_NOTE_SIZE];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	sim_fault_log(host, kind, .a = text);
+}
+
+/* ---- reading ---- */
+
+/* Takes what precedes the separator, or all of the rest. */
+static const char *take(char **rest, const char *separator)
+{
+	return *rest ? strsep(rest, separator) : "";
+}
+
+void sim_fault_parse(struct sim_fault *f, const void *line, size_t len)
+{
+	const struct sim_fault_def *row;
+	char *rest = f->text;
+	const char *name;
+
+	*f = (struct sim_fault){ .a = "", .b = "" };
+	memcpy(f->text, line, len < sizeof(f->text) ? len : sizeof(f->text) - 1);
+	if (!strncmp(rest, SERVICE_PREFIX, strlen(SERVICE_PREFIX))) {
+		rest += strlen(SERVICE_PREFIX);
+		f->a = take(&rest, "/");
+		f->b = take(&rest, " ");
+		f->kind = strcmp(take(&rest, ""), "on") != 0 ? FAULT_DEACTIVATE : FAULT_ACTIVATE;
+		return;
+	}
+	name = take(&rest, " ");
+	for (enum sim_fault_kind kind = FAULT_NONE; kind < FAULT_KINDS && !f->kind; kind++)
+		if (!strcmp(rows[kind].name, name))
+			f->kind = kind;
+	row = &rows[f->kind];
+	if (row->target == FAULT_ON_PAIR) {
+		f->a = take(&rest, " ");
+		f->b = take(&rest, row->values ? " " : "");
+	} else if (row->target < FAULT_ON_DATABASE) {
+		f->a = take(&rest, row->values ? " " : "");
+	}
+	if (rest && row->values)
+		sscanf(rest, row->values, &f->values[0], &f->values[1], &f->values[2]);
+}
+
+enum sim_fault_role sim_fault_role(const struct sim_fault *f)
+{
+	const bool zero = !f->values[0] && !f->values[1] && !f->values[2];
+
+	return f->kind && rows[f->kind].end == f->kind && zero ? FAULT_ENDS : rows[f->kind].role;
+}
+
+bool sim_fault_has(const struct sim_fault *f, unsigned properties)
+{
+	return (rows[f->kind].properties & properties) && sim_fault_role(f) == FAULT_BEGINS;
+}
+
+/* The rest of a program's name after the target, or NULL if the target is not it or its node. */
+static const char *after(const char *program, const char *target)
+{
+	const size_t n = strlen(target);
+
+	return n && !strncmp(program, target, n) && (!program[n] || program[n] == ':') ? program + n
+										       : NULL;
+}
+
+int sim_fault_names(const struct sim_fault *f, const char *program)
+{
+	const char *rest = after(program, f->a);
+
+	switch (rows[f->kind].target) {
+	case FAULT_ON_PROGRAM:
+	case FAULT_ON_CALLMANAGER:
+	case FAULT_ON_NODE:
+		return rest != NULL;
+	case FAULT_ON_SERVICE:
+		return rest && *rest && !strcmp(rest + 1, f->b);
+	case FAULT_ON_PAIR:
+		return rest ? 1 : after(program, f->b) ? 2 : 0;
+	default:
+		return 0;
+	}
+}
