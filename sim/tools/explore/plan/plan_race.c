@@ -3,7 +3,6 @@
  * and pausing a CallManager at a signal reaches those that last only a few signals. */
 #include "sim/tools/explore/plan/plan_private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #define MS_NS	 INT64_C(1000000)
@@ -11,53 +10,142 @@
 
 #define SETTLED_NS (150 * MS_NS) /* several round trips on the slow link */
 #define SLOW_MS	   15
-#define ROLES	   "ABCDST"
 
-/* Steps are "ROLE action" or "ROLE action NUMBER". S and T are two phones that ring for the number G,
- * a shared line or a hunt pilot. A number is also a role, P for B's park number, or digits. A * marks
- * the steps at which a race can begin, and a ~ those before which a timer of PLAN_RACE_TIMER_S is
- * about to expire. The rivals are the interruptions that suit the scene best. */
-#define TALK "A call B,B answer,"
-#define BOTH TALK "A consult D,D answer,B consult C,"
-static const struct scene {
-	const char *steps, *rivals;
-} scenes[] = {
-	{ "*A call B,*B answer,*A dtmf 5,*B drop", "A drop,B drop,B dtmf 7" },
-	{ "*A offhook,*A dial 1,*A dial 0,A dial 05", "A drop,A offhook,A call B" },
-	{ "*A restart", "A offhook,A call B,A unpark P,A drop,A restart,B call A" },
-	{ "*A call B", "A restart,A drop,A dtmf 5,A call C" },
-	{ TALK "B hold,B call C,C answer,B offhook,*B drop", "A drop,C drop" },
-	{ TALK "*B hold,*B resume", "A hold,A redirect C,A drop" },
-	{ TALK "*B redirect C,*C answer", "A redirect D,A hold,A drop,B hold,B drop" },
-	{ TALK "A hold,B hold,~B redirect C,C answer", "A resume,B resume,C redirect D" },
-	{ TALK "*B consult C,C answer,*B transfer",
-	  "A hold,A drop,A redirect D,B hold,C hold,C drop" },
-	{ TALK "A hold,B consult C,C answer,*B transfer", "A resume,C hold,C redirect D" },
-	{ TALK "B consult C,*B transfer,*C answer", "A hold,A drop,C accept,C redirect D,C drop" },
-	{ TALK "*B consult C,*B transfer,C accept,C answer", "A hold,A consult D,B drop" },
-	{ TALK "A hold,B consult C,C answer,~B transfer", "A resume,A drop,C hold" },
-	{ BOTH "C answer,*B transfer,A transfer", "A drop,C drop,D drop,D hold" },
-	{ BOTH "B transfer,*C answer,A transfer", "A drop,C drop,D drop" },
-	{ TALK "B hold,B call C,C answer,B select A,*B direct", "A drop,C drop,B drop,B join" },
-	{ TALK "B hold,B call C,C answer,B select A,*B join,*B remove", "A drop,C drop,B drop" },
-	{ TALK "B invite C,C answer,*B conference,*A drop", "B remove,C drop,C consult D,C park" },
-	{ TALK "B invite C,C answer,B conference,B invite D,D answer,*B conference,*C drop",
-	  "A drop,A blind S,A hold,B remove,C drop" },
-	{ TALK "*B park,*C call P", "A drop,A hold,B drop,C drop,D call P" },
-	{ TALK "B park,~C call P", "A drop,D call P,B answer" },
-	{ TALK "B park,A consult C,C answer,*A transfer,*D call P", "C drop,C consult S,S call P" },
-	{ TALK "B park,A consult C,*A transfer,*C answer", "C drop,D call P" },
-	{ "A call B,*C pickup,*C answer", "A drop,B answer,D pickup" },
-	{ "*A call G,*S answer,T answer", "A drop,S drop,T drop,T redirect B" },
-	{ "T call D,D answer,*A call G,*S answer", "A drop,S redirect B" },
-	{ "T call D,D answer,*A call G,*S redirect B", "A drop,S drop" },
-	{ TALK "T call D,D answer,*B consult G,*B transfer,*S answer", "A drop,S drop" },
-	{ "*A call G,*S redirect B,T answer", "A drop,T drop,T redirect C" },
-	{ "A call G,S answer,*S hold,*T resume", "A drop,S resume,T blind B,T drop,T redirect B" },
-	{ TALK "*B consult G,*B transfer,*S answer,T answer", "A drop,S drop,T drop,T redirect C" },
-	{ TALK "A consult D,D answer,*B consult G,*B transfer,*S answer,A transfer",
-	  "A transfer,A drop,D drop,T answer,T redirect C" },
+/* The roles, and the numbers that can be called. S and T are two phones that ring for GROUP, a shared
+ * line or a hunt pilot. PARKED is the park number of B. */
+enum party { A, B, C, D, S, T, ROLES, GROUP, PARKED };
+
+/* clang-format off */
+enum action {
+	ACCEPT, ANSWER, AUTO, BLIND, CALL, CONFERENCE, CONSULT, DETECT, DIAL, DIRECT, DROP, DTMF, FORWARD,
+	FORWARDED, HOLD, INVITE, JOIN, LAMP, OFFHOOK, PARK, PICKUP, REDIRECT, REMOVE, RESTART, RESUME, RTP,
+	SELECT, SEND, TRANSFER, UNLAMP, UNPARK, ACTIONS
 };
+
+struct move {
+	enum { END, PREPARES, RACES, RACES_TIMER } kind;
+	enum party role;
+	enum action action;
+	enum party to; /* if the action dials, and there are no digits */
+	const char *digits;
+};
+
+/* A race can begin at RACE and LATE. Before LATE, a timer of PLAN_RACE_TIMER_S is about to expire. */
+#define DO(...)   { .kind = PREPARES, __VA_ARGS__ }
+#define RACE(...) { .kind = RACES, __VA_ARGS__ }
+#define LATE(...) { .kind = RACES_TIMER, __VA_ARGS__ }
+#define TALK      DO(A, CALL, B), DO(B, ANSWER)
+#define BOTH      TALK, DO(A, CONSULT, D), DO(D, ANSWER), DO(B, CONSULT, C)
+
+/* The steps of a feature, and the interruptions that suit it best. */
+static const struct scene {
+	struct move steps[10], rivals[7];
+} scenes[] = {
+	/* A call is answered, gets a digit and ends. */
+	{ { RACE(A, CALL, B), RACE(B, ANSWER), RACE(A, DTMF, .digits = "5"), RACE(B, DROP) },
+	  { DO(A, DROP), DO(B, DROP), DO(B, DTMF, .digits = "7") } },
+	/* A number is dialed digit by digit. */
+	{ { RACE(A, OFFHOOK), RACE(A, DIAL, .digits = "1"), RACE(A, DIAL, .digits = "0"),
+	    DO(A, DIAL, .digits = "05") },
+	  { DO(A, DROP), DO(A, OFFHOOK), DO(A, CALL, B) } },
+	/* A device restarts. */
+	{ { RACE(A, RESTART) },
+	  { DO(A, OFFHOOK), DO(A, CALL, B), DO(A, UNPARK, PARKED), DO(A, DROP), DO(A, RESTART),
+	    DO(B, CALL, A) } },
+	/* A call is placed. */
+	{ { RACE(A, CALL, B) },
+	  { DO(A, RESTART), DO(A, DROP), DO(A, DTMF, .digits = "5"), DO(A, CALL, C) } },
+	/* A line with a held call, an active call and dial tone drops one. */
+	{ { TALK, DO(B, HOLD), DO(B, CALL, C), DO(C, ANSWER), DO(B, OFFHOOK), RACE(B, DROP) },
+	  { DO(A, DROP), DO(C, DROP) } },
+	/* A call is held and resumed. */
+	{ { TALK, RACE(B, HOLD), RACE(B, RESUME) },
+	  { DO(A, HOLD), DO(A, REDIRECT, C), DO(A, DROP) } },
+	/* A call is redirected. */
+	{ { TALK, RACE(B, REDIRECT, C), RACE(C, ANSWER) },
+	  { DO(A, REDIRECT, D), DO(A, HOLD), DO(A, DROP), DO(B, HOLD), DO(B, DROP) } },
+	/* A call that both sides hold is redirected. */
+	{ { TALK, DO(A, HOLD), DO(B, HOLD), LATE(B, REDIRECT, C), DO(C, ANSWER) },
+	  { DO(A, RESUME), DO(B, RESUME), DO(C, REDIRECT, D) } },
+	/* A call is transferred after a consultation. */
+	{ { TALK, RACE(B, CONSULT, C), DO(C, ANSWER), RACE(B, TRANSFER) },
+	  { DO(A, HOLD), DO(A, DROP), DO(A, REDIRECT, D), DO(B, HOLD), DO(C, HOLD), DO(C, DROP) } },
+	/* A call that the other side holds is transferred. */
+	{ { TALK, DO(A, HOLD), DO(B, CONSULT, C), DO(C, ANSWER), RACE(B, TRANSFER) },
+	  { DO(A, RESUME), DO(C, HOLD), DO(C, REDIRECT, D) } },
+	/* A call is transferred to a ringing line. */
+	{ { TALK, DO(B, CONSULT, C), RACE(B, TRANSFER), RACE(C, ANSWER) },
+	  { DO(A, HOLD), DO(A, DROP), DO(C, ACCEPT), DO(C, REDIRECT, D), DO(C, DROP) } },
+	/* A call is transferred before its target accepts. */
+	{ { TALK, RACE(B, CONSULT, C), RACE(B, TRANSFER), DO(C, ACCEPT), DO(C, ANSWER) },
+	  { DO(A, HOLD), DO(A, CONSULT, D), DO(B, DROP) } },
+	/* A held call is transferred just before its timer expires. */
+	{ { TALK, DO(A, HOLD), DO(B, CONSULT, C), DO(C, ANSWER), LATE(B, TRANSFER) },
+	  { DO(A, RESUME), DO(A, DROP), DO(C, HOLD) } },
+	/* Both sides transfer a call. */
+	{ { BOTH, DO(C, ANSWER), RACE(B, TRANSFER), DO(A, TRANSFER) },
+	  { DO(A, DROP), DO(C, DROP), DO(D, DROP), DO(D, HOLD) } },
+	/* Both sides transfer a call, one of them to a ringing line. */
+	{ { BOTH, DO(B, TRANSFER), RACE(C, ANSWER), DO(A, TRANSFER) },
+	  { DO(A, DROP), DO(C, DROP), DO(D, DROP) } },
+	/* Two calls are joined by a direct transfer. */
+	{ { TALK, DO(B, HOLD), DO(B, CALL, C), DO(C, ANSWER), DO(B, SELECT, A), RACE(B, DIRECT) },
+	  { DO(A, DROP), DO(C, DROP), DO(B, DROP), DO(B, JOIN) } },
+	/* Two calls are joined in a conference, and the last party is removed. */
+	{ { TALK, DO(B, HOLD), DO(B, CALL, C), DO(C, ANSWER), DO(B, SELECT, A), RACE(B, JOIN),
+	    RACE(B, REMOVE) },
+	  { DO(A, DROP), DO(C, DROP), DO(B, DROP) } },
+	/* A conference of three loses a party. */
+	{ { TALK, DO(B, INVITE, C), DO(C, ANSWER), RACE(B, CONFERENCE), RACE(A, DROP) },
+	  { DO(B, REMOVE), DO(C, DROP), DO(C, CONSULT, D), DO(C, PARK) } },
+	/* A conference of four loses a party. */
+	{ { TALK, DO(B, INVITE, C), DO(C, ANSWER), DO(B, CONFERENCE), DO(B, INVITE, D),
+	    DO(D, ANSWER), RACE(B, CONFERENCE), RACE(C, DROP) },
+	  { DO(A, DROP), DO(A, BLIND, S), DO(A, HOLD), DO(B, REMOVE), DO(C, DROP) } },
+	/* A call is parked and retrieved. */
+	{ { TALK, RACE(B, PARK), RACE(C, CALL, PARKED) },
+	  { DO(A, DROP), DO(A, HOLD), DO(B, DROP), DO(C, DROP), DO(D, CALL, PARKED) } },
+	/* A parked call is retrieved just before it reverts. */
+	{ { TALK, DO(B, PARK), LATE(C, CALL, PARKED) },
+	  { DO(A, DROP), DO(D, CALL, PARKED), DO(B, ANSWER) } },
+	/* A parked party transfers its call, which is then retrieved. */
+	{ { TALK, DO(B, PARK), DO(A, CONSULT, C), DO(C, ANSWER), RACE(A, TRANSFER),
+	    RACE(D, CALL, PARKED) },
+	  { DO(C, DROP), DO(C, CONSULT, S), DO(S, CALL, PARKED) } },
+	/* A parked party transfers its call to a ringing line. */
+	{ { TALK, DO(B, PARK), DO(A, CONSULT, C), RACE(A, TRANSFER), RACE(C, ANSWER) },
+	  { DO(C, DROP), DO(D, CALL, PARKED) } },
+	/* A ringing call is picked up. */
+	{ { DO(A, CALL, B), RACE(C, PICKUP), RACE(C, ANSWER) },
+	  { DO(A, DROP), DO(B, ANSWER), DO(D, PICKUP) } },
+	/* Two phones answer a call to the group. */
+	{ { RACE(A, CALL, GROUP), RACE(S, ANSWER), DO(T, ANSWER) },
+	  { DO(A, DROP), DO(S, DROP), DO(T, DROP), DO(T, REDIRECT, B) } },
+	/* One phone of the group is busy, and the other answers. */
+	{ { DO(T, CALL, D), DO(D, ANSWER), RACE(A, CALL, GROUP), RACE(S, ANSWER) },
+	  { DO(A, DROP), DO(S, REDIRECT, B) } },
+	/* One phone of the group is busy, and the other redirects. */
+	{ { DO(T, CALL, D), DO(D, ANSWER), RACE(A, CALL, GROUP), RACE(S, REDIRECT, B) },
+	  { DO(A, DROP), DO(S, DROP) } },
+	/* One phone of the group is busy, and a call is transferred to the group. */
+	{ { TALK, DO(T, CALL, D), DO(D, ANSWER), RACE(B, CONSULT, GROUP), RACE(B, TRANSFER),
+	    RACE(S, ANSWER) },
+	  { DO(A, DROP), DO(S, DROP) } },
+	/* One phone of the group redirects, and the other answers. */
+	{ { RACE(A, CALL, GROUP), RACE(S, REDIRECT, B), DO(T, ANSWER) },
+	  { DO(A, DROP), DO(T, DROP), DO(T, REDIRECT, C) } },
+	/* One phone of the group holds a call, and the other resumes it. */
+	{ { DO(A, CALL, GROUP), DO(S, ANSWER), RACE(S, HOLD), RACE(T, RESUME) },
+	  { DO(A, DROP), DO(S, RESUME), DO(T, BLIND, B), DO(T, DROP), DO(T, REDIRECT, B) } },
+	/* A call is transferred to the group, and two phones answer. */
+	{ { TALK, RACE(B, CONSULT, GROUP), RACE(B, TRANSFER), RACE(S, ANSWER), DO(T, ANSWER) },
+	  { DO(A, DROP), DO(S, DROP), DO(T, DROP), DO(T, REDIRECT, C) } },
+	/* Both sides transfer a call, one of them to the group. */
+	{ { TALK, DO(A, CONSULT, D), DO(D, ANSWER), RACE(B, CONSULT, GROUP), RACE(B, TRANSFER),
+	    RACE(S, ANSWER), DO(A, TRANSFER) },
+	  { DO(A, TRANSFER), DO(A, DROP), DO(D, DROP), DO(T, ANSWER), DO(T, REDIRECT, C) } },
+};
+/* clang-format on */
 
 #define PLACED	 "CcLegInit,DaReq,DaRes,CcSetupReq,CcSetupAck,CcAlertInd"
 #define ANSWERED "CcConnectInd,CcTakeInd,CcTransferReq,CcTransferRes,CcMediaOpenReq"
@@ -66,58 +154,51 @@ static const struct scene {
 #define JOINED	 "CcTransferLockReq,CcTransferLockRes,CcTransferReq,CcTransferRes,CcTransferCommit"
 
 /* An action's key and CTI request (neither: the administrator), and the signals that follow. */
-static const struct action {
-	const char *name, *key, *request;
+static const struct command {
+	const char *key, *request;
 	bool dials;
 	const char *signals;
-} actions[] = {
-	{ "accept", NULL, "accept", false, "CcAlertInd" },
-	{ "answer", "answer", "answer", false, ANSWERED },
-	{ "auto", NULL, "autoaccept", true, NULL },
-	{ "blind", NULL, "transfer", true, MOVED },
-	{ "call", "call", "call", true, PLACED },
-	{ "conference", "conference", "complete", false, JOINED },
-	{ "consult", "transfer", "consult", true, "CcConsultReq,CcConsultRes," PLACED },
-	{ "detect", NULL, "detect_dtmf", true, NULL },
-	{ "dial", "dial", "dial", true, "CcDigitsInd,DaRes" },
-	{ "direct", "dirtrfr", "direct_transfer", false, JOINED },
-	{ "drop", "hangup", "drop", false, RELEASED },
-	{ "dtmf", "dial", "dtmf", true, "CcDtmfInd" },
-	{ "forward", NULL, "forward", false, NULL },
-	{ "forwarded", NULL, "forwarded", false, NULL },
-	{ "hold", "hold", "hold", false, "CtiLineCallHoldReq,CcHoldInd" },
-	{ "invite", "conference", "conference", true, PLACED },
-	{ "join", "join", "join", false, JOINED },
-	{ "lamp", NULL, "mwi_on", true, NULL },
-	{ "offhook", "offhook", "call", false, "CcLegInit" },
-	{ "park", "park", "park", false, "CcParkNumberRes," JOINED },
-	{ "pickup", "pickup", "pickup", false, "CcPickupQueryRes,CcPickupTakeReq," MOVED },
-	{ "redirect", NULL, "redirect", true, MOVED },
-	{ "remove", "rmlstc", NULL, false, RELEASED },
-	{ "restart", NULL, NULL, false,
-	  "CcResetInd,CcLineCloseReq,CcLineCloseRes,DaUnregisterRes" },
-	{ "resume", "resume", "retrieve", false, "CcPullReq,CcRetrieveInd,CcRedirectReq" },
-	{ "rtp", NULL, "setrtp", false, NULL },
-	{ "select", "select", NULL, true, NULL },
-	{ "send", NULL, "passthrough", true, NULL },
-	{ "transfer", "transfer", "complete", false, JOINED },
-	{ "unlamp", NULL, "mwi_off", true, NULL },
-	{ "unpark", NULL, "unpark", true, NULL },
-};
-
-struct move {
-	unsigned role;
-	const struct action *action;
-	char number[8];
-	bool begins, timed;
+} actions[ACTIONS] = {
+	[ACCEPT] = { NULL, "accept", false, "CcAlertInd" },
+	[ANSWER] = { "answer", "answer", false, ANSWERED },
+	[AUTO] = { NULL, "autoaccept", true, NULL },
+	[BLIND] = { NULL, "transfer", true, MOVED },
+	[CALL] = { "call", "call", true, PLACED },
+	[CONFERENCE] = { "conference", "complete", false, JOINED },
+	[CONSULT] = { "transfer", "consult", true, "CcConsultReq,CcConsultRes," PLACED },
+	[DETECT] = { NULL, "detect_dtmf", true, NULL },
+	[DIAL] = { "dial", "dial", true, "CcDigitsInd,DaRes" },
+	[DIRECT] = { "dirtrfr", "direct_transfer", false, JOINED },
+	[DROP] = { "hangup", "drop", false, RELEASED },
+	[DTMF] = { "dial", "dtmf", true, "CcDtmfInd" },
+	[FORWARD] = { NULL, "forward", false, NULL },
+	[FORWARDED] = { NULL, "forwarded", false, NULL },
+	[HOLD] = { "hold", "hold", false, "CtiLineCallHoldReq,CcHoldInd" },
+	[INVITE] = { "conference", "conference", true, PLACED },
+	[JOIN] = { "join", "join", false, JOINED },
+	[LAMP] = { NULL, "mwi_on", true, NULL },
+	[OFFHOOK] = { "offhook", "call", false, "CcLegInit" },
+	[PARK] = { "park", "park", false, "CcParkNumberRes," JOINED },
+	[PICKUP] = { "pickup", "pickup", false, "CcPickupQueryRes,CcPickupTakeReq," MOVED },
+	[REDIRECT] = { NULL, "redirect", true, MOVED },
+	[REMOVE] = { "rmlstc", NULL, false, RELEASED },
+	[RESTART] = { NULL, NULL, false,
+		      "CcResetInd,CcLineCloseReq,CcLineCloseRes,DaUnregisterRes" },
+	[RESUME] = { "resume", "retrieve", false, "CcPullReq,CcRetrieveInd,CcRedirectReq" },
+	[RTP] = { NULL, "setrtp", false, NULL },
+	[SELECT] = { "select", NULL, true, NULL },
+	[SEND] = { NULL, "passthrough", true, NULL },
+	[TRANSFER] = { "transfer", "complete", false, JOINED },
+	[UNLAMP] = { NULL, "mwi_off", true, NULL },
+	[UNPARK] = { NULL, "unpark", true, NULL },
 };
 
 struct race {
 	struct plan_steps *s;
 	const char *app;
-	const struct sim_device *device[sizeof(ROLES) - 1];
-	bool by_app[sizeof(ROLES) - 1]; /* otherwise the user presses keys */
-	bool used[sizeof(ROLES) - 1];
+	const struct sim_device *device[ROLES];
+	bool by_app[ROLES]; /* otherwise the user presses keys */
+	bool used[ROLES];
 	const char *group;
 	const struct sim_device *closed; /* by an interruption */
 	bool damaged;
@@ -173,48 +254,38 @@ static void cast(struct race *r)
 		r->by_app[role] = chance(r, 60) || r->device[role]->kind != SIM_PHONE;
 }
 
-static unsigned role_of(char letter)
-{
-	return (unsigned)(strchr(ROLES, letter) - ROLES);
-}
-
-static void resolve(const struct race *r, const char *word, struct move *m)
-{
-	if (*word == 'P')
-		snprintf(m->number, sizeof(m->number), "88%u0", 1 + callmanager_of(r, 1) / 2 % 9);
-	else
-		snprintf(m->number, sizeof(m->number), "%.7s",
-			 *word == 'G'	? r->group
-			 : *word >= 'A' ? r->device[role_of(*word)]->lines[0].dn
-					: word);
-}
-
-static size_t parse(const struct race *r, const char *text, struct move *moves)
+static size_t count(const struct move *moves)
 {
 	size_t n = 0;
 
-	for (; *text; text += strcspn(text, ","), text += *text == ',') {
-		struct move *m = &moves[n++];
-		char name[12] = "", word[8] = "";
-
-		*m = (struct move){ .action = actions, .timed = *text == '~' };
-		m->begins = m->timed || *text == '*';
-		m->role = role_of(text[m->begins]);
-		sscanf(text + m->begins + 2, "%11[a-z] %7[0-9A-Z]", name, word);
-		while (strcmp(m->action->name, name) != 0)
-			if (++m->action == actions + COUNT(actions))
-				abort();
-		resolve(r, word, m);
-	}
+	while (moves[n].kind != END)
+		n++;
 	return n;
+}
+
+static bool calls_group(const struct move *m)
+{
+	while (m->kind != END && m->to != GROUP)
+		m++;
+	return m->kind != END;
+}
+
+static const char *number_of(const struct race *r, const struct move *m, char park[8])
+{
+	snprintf(park, 8, "88%u0", 1 + callmanager_of(r, B) / 2 % 9);
+	if (m->action == AUTO || m->action == DETECT)
+		return "on";
+	if (m->digits || !actions[m->action].dials)
+		return m->digits;
+	return m->to == PARKED ? park : m->to == GROUP ? r->group : r->device[m->to]->lines[0].dn;
 }
 
 static void perform(struct race *r, const struct move *m, bool by_app, int64_t wait_ns)
 {
-	const struct action *a = m->action;
+	const struct command *a = &actions[m->action];
 	const struct sim_device *d = r->device[m->role];
-	const bool switches = !strcmp(a->name, "auto") || !strcmp(a->name, "detect");
-	const char *number = switches ? "on" : a->dials ? m->number : NULL;
+	char park[8];
+	const char *number = number_of(r, m, park);
 
 	r->damaged |= !a->key && !a->request;
 	if (!a->key && !a->request)
@@ -244,11 +315,10 @@ static void flurry(struct race *r, unsigned role)
 {
 	const bool by_app = chance(r, 80);
 
-	for (size_t n = 10, i = roll(r, COUNT(actions)); n > 0; n--, i += 1 + roll(r, 4)) {
-		struct move m = { .role = role, .action = &actions[i % COUNT(actions)] };
+	for (size_t n = 10, i = roll(r, ACTIONS); n > 0; n--, i += 1 + roll(r, 4)) {
+		const struct move m = DO(role, i % ACTIONS, D);
 
-		resolve(r, "D", &m);
-		if (by_app ? m.action->request : m.action->key)
+		if (by_app ? actions[m.action].request : actions[m.action].key)
 			perform(r, &m, by_app, 0);
 	}
 }
@@ -274,7 +344,7 @@ static void fault(struct race *r, unsigned role)
 static const char *pause_for(struct race *r, const struct move *m, unsigned role)
 {
 	const char *name = r->s->programs[callmanager_of(r, role)].name;
-	const char *at = m->action->signals;
+	const char *at = actions[m->action].signals;
 	char signal[40], freeze[PLAN_ARG_SIZE];
 	unsigned n = 1;
 
@@ -293,19 +363,18 @@ static const char *pause_for(struct race *r, const struct move *m, unsigned role
 }
 
 /* Performs the moves from `first` on in quick succession, and interrupts them. */
-static void run(struct race *r, const struct scene *scene, const struct move *moves, size_t first,
-		size_t n)
+static void run(struct race *r, const struct scene *scene, size_t first)
 {
-	const struct move *m = &moves[first];
+	const struct move *moves = scene->steps, *m = &moves[first];
+	const size_t n = count(moves);
 	const int64_t timer_ns = PLAN_RACE_TIMER_S * (1000 * MS_NS) / r->s->d->plan->speed;
-	int64_t lead_ns = m->timed ? timer_ns - roll(r, 2) * SETTLED_NS - moment(r) : SETTLED_NS;
-	struct move rivals[8];
-	const size_t rivals_n = parse(r, scene->rivals, rivals);
+	int64_t lead_ns = m->kind == RACES_TIMER ? timer_ns - roll(r, 2) * SETTLED_NS - moment(r)
+						 : SETTLED_NS;
 	size_t next = first;
 	const char *paused = NULL;
 
 	/* The race may overtake the steps before it, whose signals are still on the slow link. */
-	for (; next + 1 < n && m[1].begins && chance(r, 60);
+	for (; next + 1 < n && m[1].kind != PREPARES && chance(r, 60);
 	     lead_ns = 4 * MS_NS, m = &moves[++next])
 		perform(r, m, r->by_app[m->role], lead_ns);
 	if (chance(r, 80)) {
@@ -326,7 +395,7 @@ static void run(struct race *r, const struct scene *scene, const struct move *mo
 		if (what < 80) {
 			const bool by_app = chance(r, 50);
 
-			m = &rivals[roll(r, rivals_n)];
+			m = &scene->rivals[roll(r, count(scene->rivals))];
 			perform(r, m, by_app, moment(r));
 		} else {
 			fault(r, role);
@@ -346,22 +415,20 @@ static void race(struct plan_steps *s)
 {
 	struct race r = { .s = s, .app = s->d->plan->apps[0].name };
 	const struct scene *scene = &scenes[roll(&r, COUNT(scenes))];
-	struct move moves[12] = { 0 }, drop = { 0 };
-	size_t n, first;
+	struct move drop = DO(A, DROP);
+	size_t first;
 
-	if (!strchr(scene->steps, 'G')) /* those have the most states */
+	if (!calls_group(scene->steps)) /* those have the most states */
 		scene = &scenes[roll(&r, COUNT(scenes))];
 	cast(&r);
-	n = parse(&r, scene->steps, moves);
 	do
-		first = roll(&r, n);
-	while (!moves[first].begins);
-	for (size_t i = 0; i < first; i++)
-		perform(&r, &moves[i], r.by_app[moves[i].role], SETTLED_NS);
-	run(&r, scene, moves, first, n);
+		first = roll(&r, count(scene->steps));
+	while (scene->steps[first].kind == PREPARES);
+	for (const struct move *m = scene->steps; m < scene->steps + first; m++)
+		perform(&r, m, r.by_app[m->role], SETTLED_NS);
+	run(&r, scene, first);
 
-	parse(&r, "A drop", &drop);
-	for (int64_t wait_ns = SETTLED_NS; drop.role < COUNT(r.used); drop.role++)
+	for (int64_t wait_ns = SETTLED_NS; drop.role < ROLES; drop.role++)
 		if (r.used[drop.role]) {
 			perform(&r, &drop, !r.damaged, wait_ns);
 			wait_ns = 30 * MS_NS;
