@@ -14,7 +14,8 @@
 #include "sim/tools/explore/trial.h"
 #include "sim/watch/watch.h"
 
-#define SCENES "tests/cluster/scenes/"
+#define SCENES	"tests/cluster/scenes/"
+#define SCENE_S 60 /* in real time; a scene takes milliseconds unless a program loops */
 
 static void append_file(FILE *to, const char *name)
 {
@@ -136,11 +137,13 @@ static void play(const char *subject)
 							 .over_arg = &found };
 
 		write_scenario(path, subject, number);
+		alarm(SCENE_S);
 		sim_scenario_run(&run, path, &options);
 		require_pass(&run, &found);
 		more = run.said_n > 0;
 		sim_run_free(&run);
 	}
+	alarm(0);
 	unlink(path);
 	rmdir(directory);
 }

@@ -161,6 +161,12 @@ scene("Wrong credentials lock out an address, and alarms about them are limited"
 		counter("", "NewRegRejected", 7),
 		unrelated_counters,
 	})
+
+	-- A new password ends the lockout.
+	administer("change enduser u1 --digest-password new", {})
+	send("REGISTER 2001 user=u1 password=new from=2 m:<sip:a>", { granted "sip:a", registered(ccm1, SECOND) })
+	send("REGISTER 2001 user=u1 password=new from=2 m:* Expires:0",
+		{ NO_CONTACT, unregistered(ccm1, "deviceUnregistered") })
 end)
 
 scene("A wrong number, name, contact, expiry or node is refused, and a full node is unavailable",

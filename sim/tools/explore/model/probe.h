@@ -66,7 +66,5 @@ typedef void probe_model(struct probe *p, FILE *topology);
 #define MODEL(id, name, ...) probe_model probe_##name;
 #include "sim/tools/explore/model/model.def"
 #undef MODEL
-/* The scenes with which a seed of the device model begins. */
-void probe_opening(struct probe *p, bool crowded, bool extended);
 
 #endif

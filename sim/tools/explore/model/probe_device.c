@@ -1,7 +1,7 @@
 /* The model of devices that the applications a and b have open through the CTIManager of ccm1 (CMF).
  *
  * Both terminate media on route points, and only a on ports. A cluster has either phones that fail
- * over, or CallManagers that can be full. Application d and ports X to Z are for probe_opening.def. */
+ * over, or CallManagers that can be full. */
 #include <string.h>
 
 #include "sim/tools/explore/model/probe.h"
@@ -458,18 +458,13 @@ static void write_cluster(struct devices *m, FILE *f)
 	struct plan *plan = m->p->steps.d->plan;
 
 	write_devices(m, SIM_PHONE, "ports", f);
-	fputs("\t\t{ 'X', pool = 'g3', lines = { { dn = '5800' },\n"
-	      "\t\t\t{ dn = '5801', partition = 'pt' } } }, { 'Z', pool = 'n3', dn = '5820' },\n"
-	      "\t\t{ 'Y1', count = 3, pool = 'n1', dn = '5810' },\n",
-	      f);
 	write_devices(m, SIM_PORT, "route_points", f);
 	write_devices(m, SIM_ROUTE_POINT, "users", f);
-	for (struct plan_app *a = plan->apps; plan->apps_n <= APPS; a++, plan->apps_n++) {
+	for (struct plan_app *a = plan->apps; plan->apps_n < APPS; a++, plan->apps_n++) {
 		*a = (struct plan_app){ .managers = { "ccm1" }, .managers_n = 1 };
 		a->heartbeat_s = 60;
-		a->name[0] = a->user[0] = "abd"[plan->apps_n];
-		a->managers[0][3] = "112"[plan->apps_n];
-		a->extended = plan->apps_n == APPS || (m->extended && plan->apps_n);
+		a->name[0] = a->user[0] = *apps[plan->apps_n];
+		a->extended = m->extended && plan->apps_n;
 		fprintf(f,
 			"\t\t%s = { application = true, password = 'secret', groups = { 'Standard "
 			"CTI Enabled', 'Standard CTI Allow Control of All Devices' } },\n",
@@ -493,9 +488,8 @@ void probe_device(struct probe *p, FILE *topology)
 	m.n = m.crowded ? DEVICES - 2 : DEVICES;
 	m.all[4].lines = probe_roll(p, 4) ? 2 : COMBINED_MAX + probe_roll(p, 2);
 	write_cluster(&m, topology);
-	probe_opening(p, m.crowded, m.extended);
 	probe_expect(p,
-		     "watch nothing|maybe *|watch DeviceInService@CtiApplication device node ip|"
+		     "watch only|watch DeviceInService@CtiApplication device node ip|"
 		     "watch DeviceOutOfService@CtiApplication device cause|"
 		     "watch DeviceClosed@CtiApplication device reason|watch CtiLineOpenLineReq dn|"
 		     "watch LineClosed@CtiApplication device reason|watch CtiDbDeviceReq device|"

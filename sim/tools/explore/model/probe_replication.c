@@ -2,8 +2,6 @@
  * is forwarded to ever higher numbers of a gateway. A call or a query shows which write a node has. */
 #include "sim/tools/explore/model/probe.h"
 
-#include <string.h>
-
 #define SQL "platform;ccm%u;run sql "
 
 enum { ROUNDS = 8, STEPS = 200 }; /* few, because replicas take long to make */
@@ -157,77 +155,6 @@ static void read_forward(struct replication *r, struct probe *p, unsigned n)
 	probe_check(p, WATCH_REPLICATED, 0);
 }
 
-#define SELECT(ccm, what, dn)                                                                      \
-	"run [1tf]*;platform;ccm" #ccm ";run sql select " what " dnorpattern = '" #dn "'"
-#define FORWARD "cfadestination from callforwarddynamic, numplan n where fknumplan = n.pkid and"
-#define LAMP	"ismessagewaitingon from numplan where"
-#define REJECT	" begin select raise(abort, ''); end"
-
-/* For a catch-up time of 600 ms. Actions are separated by &. Each is an item of `predicted`, or else
- * "WHO>COMMAND>ARGUMENTS". The events are due after the wait. */
-static const struct {
-	const char *actions;
-	unsigned wait_ms;
-	const char *events;
-} scenes[] = {
-	/* A command that cannot copy the database has no effect. */
-	{ "no-files ;break_replication;ccm2", 100, "refused: * of ccm2: Copying * open files." },
-	/* Without these rows, each replica must generate keys of its own. */
-	{ "sqlite delete from callforwarddynamic where cfadestination is null", 0, NULL },
-	{ "watch DbChangeNotify@DeviceManager caught_up&always * DbChangeNotify *", 0, NULL },
-	{ "a>open>SEP000000001002", 100, NULL },
-	{ ">lock_database>&>break_replication>ccm2&SEP000000001002>forward>1003", 100,
-	  "stale ccm2 *" },
-	{ ">unlock_database>&>break_replication>ccm3", 0, "stale ccm3 *" },
-	{ "SEP000000001002>forward>1001&a>mwi_on>SEP000000001002|1001", 100, NULL },
-	{ SELECT(2, LAMP, 1001) "&" SELECT(3, LAMP, 1001), 0, "t*|f*" },
-	/* A transaction at the publisher delays only a node that has something to deliver. */
-	{ "sqlite begin&run ;repair_replication;ccm3", 700, "caught_up ccm3 at 600 ms" },
-	{ "run ;repair_replication;ccm2", 870, NULL },
-	{ "sqlite commit", 100, "caught_up ccm2 at 900 ms|ccm2:callm* DbChangeNotify *: true" },
-	{ SELECT(1, LAMP, 1001) "&" SELECT(1, FORWARD, 1002), 0, "t*|1001*" },
-	/* ccm3 becomes stale after the publisher has superseded a write of ccm2. */
-	{ ">cut>ccm1|ccm2&SEP000000001002>forward>1090", 100, "stale ccm2 *" },
-	{ ">set_line>SEP000000001002|1003&>cut>ccm1|ccm3", 100, "stale ccm3 *" },
-	{ SELECT(3, FORWARD, 1002), 0, "1003*" },
-	{ "SEP000000001003>forward>1001", 100, "ccm2:callm* DbChangeNotify *" },
-	/* The publisher is locked when the catch-up is due, and then rejects the write. */
-	{ "sqlite create temp trigger t insert on callforwarddynamic" REJECT, 0, NULL },
-	{ "run ;heal;ccm1;ccm2&run ;heal;ccm1;ccm3", 100, NULL },
-	{ ">lock_database>", 600, NULL },
-	{ ">unlock_database>", 170, NULL },
-	{ "sqlite drop trigger t", 4000, "caught_up ccm2 at 900 ms|caught_up ccm3 at 900 ms" },
-	{ SELECT(1, FORWARD, 1003) "&a>provider_close>", 0, "1001*" },
-};
-
-static void play_scenes(struct probe *p)
-{
-	struct plan *plan = p->steps.d->plan;
-
-	plan->apps[plan->apps_n++] = (struct plan_app){
-		.name = "a", .user = "a", .managers = { "ccm1" }, .managers_n = 1, .heartbeat_s = 30
-	};
-	for (size_t i = 0; i < sizeof(scenes) / sizeof(scenes[0]); i++) {
-		char text[2 * PLAN_ARG_SIZE], *rest = text;
-
-		snprintf(text, sizeof(text), "%s", scenes[i].actions);
-		while (rest) {
-			char *args = strsep(&rest, "&");
-			const char *who = strsep(&args, ">"), *verb = strsep(&args, ">");
-
-			if (verb)
-				probe_do(p, who, verb, "%s", args);
-			else
-				probe_do(p, "", "predicted", "UP|%s", who);
-		}
-		p->wait_ms = scenes[i].wait_ms;
-		if (scenes[i].events) {
-			probe_expect(p, "%s", scenes[i].events);
-			probe_check(p, WATCH_REPLICATED, 0);
-		}
-	}
-}
-
 /* A node without services is stale if it has no power. The next with its number is current. */
 static void spare_node(struct probe *p)
 {
@@ -260,16 +187,11 @@ void probe_replication(struct probe *p, FILE *topology)
 		"\troute_groups = { { 'rg', trunks = { 'gateway' } } },\n"
 		"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
 		"\troute_patterns = { { '3XXX', route_list = 'rl' } },\n"
-		"\tusers = { a = { application = true, password = 'a',\n"
-		"\t\tdevices = { 'SEP000000001002' }, groups = { 'Standard CTI Enabled' } } },\n"
 		"\tparameters = { ['Simulate Database Replication'] = %s,\n"
 		"\t\t['Replication Catch-Up Time'] = %u },\n",
 		r.simulated ? "true" : "false", r.catch_up_ms / 100);
-	probe_expect(p, "watch note stale *|watch note caught_up *|watch note not_done *");
-	probe_check(p, WATCH_REPLICATED, 0);
-	if (r.simulated && r.catch_up_ms == 600)
-		play_scenes(p);
-	probe_expect(p, "watch note [br]*_replication *");
+	probe_expect(p, "watch note stale *|watch note caught_up *|watch note not_done *|"
+			"watch note [br]*_replication *");
 	probe_check(p, WATCH_REPLICATED, 0);
 	if (r.simulated && !probe_roll(p, 4))
 		spare_node(p);

@@ -1,11 +1,8 @@
-/* The model of single SIP requests, sent with send_sip (REG). A seed plays one scene, and then registers
- * the lines 2001 and 2002 of an outside phone at random with its group, ccm1 and ccm2. ccm3 is full.
+/* The model of single SIP requests, sent with send_sip (REG). A seed registers the lines 2001 and 2002
+ * of an outside phone at random with its group, ccm1 and ccm2.
  *
  * Each action takes one tick. A binding for n seconds ends just after n ticks, and a tick is long
  * enough for a station to leave and for the standby to take over. */
-#include <ctype.h>
-#include <string.h>
-
 #include "sim/tools/explore/model/probe.h"
 
 #define PHONE	    "SEP000000002001"
@@ -13,25 +10,6 @@
 #define HOST(port)  (85 + (port) / 2)
 #define PORT(port)  HOST(port), 5060 + (port) % 2
 #define EXPECT(...) probe_expect(r->p, __VA_ARGS__)
-
-#define OWN_LINE		    "REGISTER 2001 user=u1 "
-#define INSPECT			    "predicted REGISTERS|inspect ccm1:callmanager "
-#define OWN			    PHONE " 374"
-#define REFUSED(status, text)	    "*: " #status " 0 - Warning: 399*" text "*|"
-#define ALARM(device, host, reason) "*Transient*: " device " 127.1.0." #host " " reason "*|"
-#define UP(node, host)		    "ccm" #node "*DeviceRegistered*: " PHONE " 127.1.0." #host "|"
-#define DOWN(node, reason)	    "ccm" #node "*Unregistered*: " reason "|"
-#define GRANTED			    "*: 200 true 30 30 sip:a -|"
-#define NO_CONTACT		    "*: 200 true 0 - - -|"
-#define STALE			    "*: 401 0 - - MD5 auth true"
-#define UNAVAILABLE		    "ccm3*: 503 0 5 - - - -|"
-#define SUMMARY			    "phones*.85 5060 sip:a 2002 message-summary active */simple-* *3a20"
-
-static const struct row {
-	const char *action, *events;
-} rows[] = {
-#include "sim/tools/explore/model/probe_scene.def"
-};
 
 static const char watched[] =
 	"watch only|watch SipWireRespond message.status known message.expires_s "
@@ -45,24 +23,16 @@ static const char watched[] =
 	"watch DeviceUnregistered Reason|always ccm*Request at*|always phones*Respond at*|"
 	"always phones*Admit at*|always *: ??? 0 - - - - -|always *: [45]?? - - - - -|"
 	"always *: 401 0 - - MD5 auth false|always  [!NSP]*=*|always  Phones=*|"
-	"always SIPBinding SEP00000000202*|watch SipWireRequest message.contact.uri.host|"
+	"watch SipWireRequest message.contact.uri.host|"
 	"always phones*Request at*ms: 127.1.0.[12]";
 
-#define SECRET "digest_password = 'secret' },\n"
 static const char tables[] =
-	"\t\t{ 'SEP000000001004', dn = '1004', pool = 'n3' },\n"
-	"\t\t{ 'SEP000000002009', dn = '2009', pool = 'n3', digest_user = 'u9', " SECRET
 	"\t\t{ 'SEP000000002001', lines = { { dn = '2001' }, { dn = '2002' } }, pool = 'g3',\n"
-	"\t\t\tdigest_user = 'u1', " SECRET
+	"\t\t\tdigest_user = 'u1', digest_password = 'secret' },\n"
 	"\t},\n\tsip_trunks = { { 'peer', destinations = { '127.c.0.90' }, pool = 'g3' } },\n"
-	"\tusers = { a = { application = true, password = 'a', devices = { 'SEP000000001001' },\n"
-	"\t\tgroups = { 'Standard CTI Enabled' } } },\n"
-	"\tparameters = { ['SIP Station KeepAlive Interval'] = 30, ['Failed Login Timer'] = 9000,\n"
-	"\t\t['Maximum Failed Logins'] = 2, ['Maximum Number of Registered Devices'] = 2 },\n";
-static const char sibling[] = "\t\t{ 'SEP%012u', lines = { { dn = '%u' }, { dn = '2006' } },\n"
-			      "\t\t\tpool = 'g3', digest_user = 'u3', " SECRET;
+	"\tparameters = { ['SIP Station KeepAlive Interval'] = 30, ['Maximum Failed Logins'] = 2,\n"
+	"\t\t['Maximum Number of Registered Devices'] = 2 },\n";
 
-enum { SIBLINGS = 5, REMOVAL, SCENES }; /* the last scenes */
 enum { STEPS = 220, TICK_MS = 1081, LONGEST_S = 30, CISCO = 4 /* its port */ };
 
 struct contact {
@@ -202,7 +172,7 @@ static void inspect(struct registrar *r, unsigned node)
 
 static void act(struct registrar *r)
 {
-	const unsigned what = r->tick ? probe_roll(r->p, 18) : 16; /* first end any lockout */
+	const unsigned what = probe_roll(r->p, 18);
 	const unsigned node = probe_roll(r->p, 2), line = probe_roll(r->p, 2);
 	const struct node *n = &r->nodes[node], *serving = &r->nodes[!r->nodes[0].serves];
 	const struct contact *called =
@@ -272,40 +242,15 @@ static void tick(struct registrar *r)
 	r->tick++;
 }
 
-static void play(struct probe *p, const char *action, const char *events)
-{
-	char verb[20];
-	const int n = snprintf(verb, sizeof(verb), "%.*s", (int)strcspn(action, " "), action);
-
-	if (isupper((unsigned char)*action))
-		probe_do(p, "peer", "send_sip", "%s", action);
-	else
-		probe_do(p, sim_verb(SIM_ON_CLUSTER, verb) ? "" : "a", verb, "%s", action + n + 1);
-	p->wait_ms = events ? 0 : 50;
-	if (!events)
-		return;
-	sdl_text_put(&p->expected, "%s%s", events,
-		     *events && events[strlen(events) - 1] != '|' ? "|" : "");
-	probe_check(p, WATCH_REGISTERS, TICK_MS);
-}
-
 void probe_requests(struct probe *p, FILE *topology)
 {
 	struct registrar r = { .p = p };
-	struct plan *plan = p->steps.d->plan;
-	const unsigned scene = probe_roll(p, SCENES);
 
-	for (unsigned i = 0, dn = 2024 - probe_roll(p, 3); i < 3 && scene == SIBLINGS; i++, dn++)
-		fprintf(topology, sibling, dn, dn);
 	fputs(tables, topology);
-	plan->apps[plan->apps_n++] = (struct plan_app){
-		.name = "a", .user = "a", .managers = { "ccm1" }, .managers_n = 1, .heartbeat_s = 30
-	};
 	probe_do(p, "", "set_group", "g3|ccm1,ccm2");
-	play(p, "start_outside peer|||||486", watched);
-	for (size_t i = 0, at = 0; at <= scene; at += !rows[i++].action)
-		if (at == scene && rows[i].action)
-			play(p, rows[i].action, rows[i].events);
-	while (scene != REMOVAL && plan->steps_n < STEPS)
+	probe_do(p, "", "start_outside", "peer|||||486");
+	probe_expect(p, "%s", watched);
+	probe_check(p, WATCH_REGISTERS, TICK_MS);
+	while (p->steps.d->plan->steps_n < STEPS)
 		tick(&r);
 }
