@@ -193,6 +193,8 @@ int sdl_real_key_each(const char *dir, enum sdl_key_kind kind, sdl_key_visit *vi
 #define SDL_CONTROL_GO_ON 'g'
 /* Followed by a byte with a param_id, and an int64_t: the parameter's value from now on. */
 #define SDL_CONTROL_PARAM 'v'
+/* Followed by a node and an application number / 100: that peer is starting, so dial it now. */
+#define SDL_CONTROL_STARTING 's'
 /* LinkFaults and CrashPoints are in force as soon as they are read. This packet comes back when all
  * before it have been. */
 #define SDL_CONTROL_ECHO 'e'

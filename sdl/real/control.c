@@ -168,6 +168,10 @@ static void take_packet(struct sdl_real *r, const uint8_t *bytes, size_t len)
 			r->options->beside_damage(r->options->beside_arg, bytes[1]);
 		return;
 	}
+	if (len == 3 && bytes[0] == SDL_CONTROL_STARTING) {
+		line_resume(r, bytes[1], (uint16_t)(bytes[2] * 100));
+		return;
+	}
 	if (len == 10 && bytes[0] == SDL_CONTROL_PARAM && bytes[1] < PARAM_TEXTS_FIRST) {
 		memcpy(&r->program->params.value[bytes[1]], bytes + 2, sizeof(int64_t));
 		return;

@@ -42,13 +42,15 @@ enum monitor_event {
 };
 
 /* ---- line.c: outgoing lines to peers, and the port where theirs arrive ---- */
+#define LINE_DIALS_MAX 50 /* failed attempts before a line pauses */
 struct line {
 	uint8_t node;
 	uint16_t app;
 	bool connected;
 	bool lost;    /* and the program has not been told yet */
-	void *dealer; /* NULL = there was no descriptor for it, until retry_at */
+	void *dealer; /* NULL = paused, or there was no descriptor for it, until retry_at */
 	struct monitor monitor;
+	unsigned failures; /* since it was last connected or resumed */
 };
 
 struct lines {
@@ -215,7 +217,9 @@ void lines_frames(struct sdl_real *r);
 void lines_close(struct sdl_real *r, int farewell_ms);
 void line_open(void *w, uint8_t node, uint16_t app);
 void line_close(void *w, uint8_t node, uint16_t app);
-/* Tries again for what there was no descriptor, when it is time. */
+/* The peer is there or about to be: dials it at the full rate again. Ignores an unknown peer. */
+void line_resume(struct sdl_real *r, uint8_t node, uint16_t app);
+/* Dials the lines that have no socket, when it is time. */
 void lines_retry(struct sdl_real *r, int64_t now);
 int line_send(void *w, uint8_t node, uint16_t app, const void *frame, size_t len);
 

@@ -3,6 +3,9 @@
  *
  * Lines carry one way only. Each DEALER has its own monitor, so a disconnection names its peer. The
  * socket is thrown away with the line: nothing that was queued can reach a later session by it.
+ *
+ * ZeroMQ redials every 10 ms. After LINE_DIALS_MAX failures the line pauses and has no socket. It
+ * resumes when a hello of the peer arrives or the supervisor announces the peer's start.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -10,6 +13,7 @@
 #include <string.h>
 #include <zmq.h>
 
+#include "sdl/link/frame.h"
 #include "sdl/real/host.h"
 
 /* Per turn; what is left comes next turn, after time and control were looked at again. */
@@ -17,6 +21,8 @@
 #define BYTES_PER_TURN	(4 * 1024 * 1024)
 /* Until a line for which there was no descriptor is tried again. */
 #define RETRY_NS SECOND_NS
+/* Between single attempts of a paused line, for a peer that returns unannounced. */
+#define PAUSE_NS (5 * SECOND_NS)
 
 void sdl_real_address(uint8_t cluster, uint8_t node, uint16_t app, char *buffer, size_t size)
 {
@@ -83,9 +89,8 @@ static int encrypt_line(struct sdl_real *r, struct line *l)
 /* Connects from this program's own address, so that a trace of the network shows who it is. */
 static int connect_line(struct sdl_real *r, struct line *l, const char *address)
 {
-	/* Retries start 10 ms apart. Slow links back off, so that a long outage costs little CPU. */
-	const int retry_max_ms =
-		(int)(param_value(r->config.params, PARAM_SDL_LINK_KEEPALIVE_INTERVAL) / 100);
+	/* Redialing a frozen peer would fill its backlog, and TCP's backoff would delay its return. */
+	const int no_timeout = 0;
 	char id[32], endpoint[96];
 
 	l->dealer = socket_new(r, ZMQ_DEALER);
@@ -95,8 +100,7 @@ static int connect_line(struct sdl_real *r, struct line *l, const char *address)
 	snprintf(endpoint, sizeof(endpoint), "tcp://127.%u.0.%u:0;%s",
 		 (unsigned)r->options->cluster, (unsigned)r->config.node, address);
 	if ((r->options->secure_links && encrypt_line(r, l)) ||
-	    (retry_max_ms > 10 && zmq_setsockopt(l->dealer, ZMQ_RECONNECT_IVL_MAX, &retry_max_ms,
-						 sizeof(retry_max_ms))) ||
+	    zmq_setsockopt(l->dealer, ZMQ_HANDSHAKE_IVL, &no_timeout, sizeof(no_timeout)) ||
 	    zmq_setsockopt(l->dealer, ZMQ_ROUTING_ID, id, strlen(id)) ||
 	    monitor_open(r, &l->monitor, l->dealer) || zmq_connect(l->dealer, endpoint))
 		return -1;
@@ -143,6 +147,17 @@ void lines_retry(struct sdl_real *r, int64_t now)
 	for (unsigned i = 0; i < r->lines.n; i++)
 		if (!r->lines.line[i]->dealer)
 			try_line(r, r->lines.line[i]);
+}
+
+void line_resume(struct sdl_real *r, uint8_t node, uint16_t app)
+{
+	unsigned i = place(r, node, app);
+
+	if (!is_at(r, i, node, app))
+		return;
+	r->lines.line[i]->failures = 0;
+	if (!r->lines.line[i]->dealer)
+		try_line(r, r->lines.line[i]);
 }
 
 static void line_free(struct sdl_real *r, struct line *l, int farewell_ms)
@@ -230,9 +245,13 @@ void lines_frames(struct sdl_real *r)
 
 	while (r->lines.arrival.ready && frames < FRAMES_PER_TURN && bytes < BYTES_PER_TURN) {
 		zmq_msg_t frame;
+		struct frame f;
 
 		zmq_msg_init(&frame);
 		if (take(r->lines.router, &frame)) {
+			if (!frame_read(&f, zmq_msg_data(&frame), zmq_msg_size(&frame)) &&
+			    f.kind == FRAME_HELLO)
+				line_resume(r, f.node, f.app);
 			/* A program that slept may have done so since its turn began. */
 			sdl_program_wake(r->program, sdl_real_now());
 			sdl_program_frame(r->program, key_identity(&frame), zmq_msg_data(&frame),
@@ -251,17 +270,25 @@ static bool line_events(struct sdl_real *r, struct line *l)
 {
 	uint64_t changes = r->lines.changes;
 	enum monitor_event event;
+	bool failed = false; /* counts once: after a long turn, most of the events are stale */
 
 	while (!l->lost && (event = monitor_next(&l->monitor)) != MONITOR_NONE) {
 		if (event != MONITOR_UP) {
 			l->lost = l->connected;
+			failed = true;
 		} else if (!l->connected) {
 			l->connected = true;
+			l->failures = 0;
 			socket_readable(l->dealer); /* attaches the new connection */
 			sdl_program_line_up(r->program, l->node, l->app);
 			if (r->lines.changes != changes)
 				return false;
 		}
+	}
+	if (failed && !l->connected && ++l->failures >= LINE_DIALS_MAX) {
+		disconnect(r, l, 0);
+		if (r->lines.retry_at == INT64_MAX)
+			r->lines.retry_at = sdl_real_now() + PAUSE_NS;
 	}
 	return true;
 }

@@ -34,6 +34,15 @@ static struct host_child *child_of(struct sim_host *host, const struct sim_progr
 	return &host_real_of(host)->children[p - host->programs];
 }
 
+/* A packet that is not an envelope. One that has no room is a program that reads nothing. */
+static void say(struct sim_host *host, const struct sim_program *p, const char *bytes, size_t len)
+{
+	struct host_child *c = child_of(host, p);
+
+	if (c->control >= 0)
+		send(c->control, bytes, len, MSG_NOSIGNAL | MSG_DONTWAIT);
+}
+
 /* ---- starting ------------------------------------------------------------------------ */
 
 /* A CallManager allocates and frees in bursts, which overflow glibc's default cache of 7 blocks of
@@ -185,6 +194,16 @@ static int start_spawned(struct sim_host *host, struct sim_program *p, int log,
 	return 0;
 }
 
+/* Peers stop dialing a dead program. Its hellos wake those that it links to; this wakes the rest. */
+static void announce_start(struct sim_host *host, const struct sim_program *p)
+{
+	const char packet[] = { SDL_CONTROL_STARTING, (char)p->node, (char)(p->app / 100) };
+
+	for (struct sim_program *q = host->programs; q < host->programs + host->programs_n; q++)
+		if (sim_host_links_to(host, q, p) && !sim_host_links_to(host, p, q))
+			say(host, q, packet, sizeof(packet));
+}
+
 int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
 	struct host_real *r = host_real_of(host);
@@ -217,6 +236,7 @@ int host_child_start(struct sim_host *host, struct sim_program *p, struct sim_er
 	watch(r, c->pidfd, (size_t)(p - host->programs), false);
 	watch(r, c->control, (size_t)(p - host->programs), true);
 	expect_record(host, p, p->incarnation);
+	announce_start(host, p);
 	return 0;
 }
 
@@ -281,7 +301,7 @@ static void receive(struct sim_host *host, struct sim_program *p)
 
 	while (c->control >= 0) {
 		ssize_t n = recv(c->control, packet, sizeof(packet), MSG_DONTWAIT);
-		struct sdl_envelope e;
+		struct sdl_envelope e = { 0 };
 
 		if (n == 0) { /* its end is told by the pidfd, with the reason */
 			forget_control(host_real_of(host), c);
@@ -295,6 +315,9 @@ static void receive(struct sim_host *host, struct sim_program *p)
 			c->echoes++;
 		else if (envelope_read(&e, packet, (size_t)n) == n)
 			sim_host_control(host, p, &e);
+		if (e.number ==
+		    SIG_Ready) /* in case the start took so long that they stopped again */
+			announce_start(host, p);
 	}
 }
 
@@ -508,15 +531,6 @@ int host_child_post(struct sim_host *host, struct sim_program *p, const struct s
 					p->name);
 	}
 	return 0;
-}
-
-/* A packet that is not an envelope. One that has no room is a program that reads nothing. */
-static void say(struct sim_host *host, const struct sim_program *p, const char *bytes, size_t len)
-{
-	struct host_child *c = child_of(host, p);
-
-	if (c->control >= 0)
-		send(c->control, bytes, len, MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
 void host_child_taken(struct sim_host *host, struct sim_program *p)
