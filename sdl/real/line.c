@@ -125,8 +125,11 @@ static void try_line(struct sdl_real *r, struct line *l)
 	int error;
 
 	sdl_real_address(r->options->cluster, l->node, l->app, address, sizeof(address));
-	if (connect_line(r, l, address) == 0)
+	if (connect_line(r, l, address) == 0) {
+		sdl_real_wakeup(
+			r); /* a monitor wakes the program only after it has been read once */
 		return;
+	}
 	error = errno;
 	disconnect(r, l, 0);
 	if (error != EMFILE && error != ENFILE) {

@@ -91,13 +91,11 @@ START_TEST(a_paused_line_dials_once_per_pause)
 
 	lines_retry(dialer, FAR_AWAY);
 	ck_assert(!is_paused());
-	sdl_real_wakeup(dialer);
 	run_until(is_paused);
 	ck_assert_uint_eq(line->failures, LINE_DIALS_MAX + 1);
 	ck_assert_int_lt(dialer->lines.retry_at, FAR_AWAY);
 	peer_start(&peer, &passive);
 	lines_retry(dialer, FAR_AWAY);
-	sdl_real_wakeup(dialer);
 	run_until(is_linked);
 	peer_kill(&peer);
 }
