@@ -32,7 +32,7 @@ static const struct bench_row rows[] = {
 	  bench_row_callers },
 	{ "clicks", "time from a WebDialer request to the first ring", bench_row_clicks },
 	{ "startup", "time to start a cluster", bench_row_startup },
-	{ "idle", "CPU use of an idle cluster", bench_row_idle },
+	{ "idle", "CPU use of an idle cluster, also during an outage", bench_row_idle },
 	{ "memory", "memory per open device, call and link", bench_row_memory },
 	{ "hours", "simulated hours per second", bench_row_hours },
 	{ "database", "time to create an in-memory database", bench_row_database },

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "common/db/db.h"
+#include "common/msg/address.h"
 #include "sim/tools/bench/cluster.h"
 #include "sim/base/proc.h"
 
@@ -81,6 +82,8 @@ static struct idle look(struct bench_cluster *c)
 	struct sim_program *p = sim_host_programs(c->host, &n);
 
 	for (size_t i = 0; i < n; i++) {
+		if (p[i].state == SIM_DOWN)
+			continue;
 		sum.cpu_s += sim_proc_cpu_s(p[i].pid);
 		sum.switches += sim_proc_switches(p[i].pid);
 	}
@@ -90,6 +93,83 @@ static struct idle look(struct bench_cluster *c)
 /* Heartbeats a second of a mesh: 6 programs, from each to each but between CTIManagers. */
 #define IDLE_NODES	3
 #define IDLE_HEARTBEATS (IDLE_NODES * (IDLE_NODES - 1) + 2 * IDLE_NODES * IDLE_NODES)
+
+struct comeback {
+	struct sim_reader *reader;
+	unsigned peers; /* that have seen the CallManager come into service */
+	int64_t start_ns, last_ns;
+};
+
+static void see_in_service(void *arg, const struct sdl_record_entry *e)
+{
+	struct comeback *back = arg;
+
+	if (e->kind == SDL_REC_IN && e->number == SIG_CcmInService && e->time_ns > back->start_ns) {
+		back->peers++;
+		back->last_ns = e->time_ns;
+	}
+}
+
+static bool is_back(void *arg)
+{
+	struct comeback *back = arg;
+
+	sim_reader_read(back->reader, see_in_service, back);
+	return back->peers > IDLE_NODES; /* the CTIManagers and the phones */
+}
+
+/* Kills a CallManager, samples the CPU use for that many seconds if any, and starts it again. */
+static int outage(struct bench_cluster *c, int64_t seconds, struct bench_samples *cpu,
+		  struct bench_samples *ms, struct sim_error *err)
+{
+	struct sim_program *dead = sim_host_program_at(c->host, 1, SDL_APP_CALLMANAGER);
+	struct comeback back = { .reader = c->reader };
+	double before;
+
+	if (sim_host_kill(c->host, dead, err) < 0 ||
+	    bench_cluster_rest(c, seconds ? 2000000000 : 50000000, err) < 0)
+		return -1;
+	before = look(c).cpu_s;
+	if (bench_cluster_rest(c, seconds * 1000000000, err) < 0)
+		return -1;
+	if (seconds)
+		bench_sample(cpu, (look(c).cpu_s - before) / (double)seconds * 100);
+	back.start_ns = bench_now_ns();
+	if (sim_host_start(c->host, dead, err) < 0)
+		return -1;
+	if (sim_host_until(c->host, is_back, &back, back.start_ns + 60000000000) != SIM_DONE)
+		return sim_fail(err, SIM_FAILED, "bench: %s did not return to service", dead->name);
+	bench_sample(ms, (double)(back.last_ns - back.start_ns) / 1e6);
+	return 0;
+}
+
+static int idle_outage(struct bench *b, const struct bench_samples *healthy, struct sim_error *err)
+{
+	const struct bench_cluster_spec spec = { .nodes = IDLE_NODES,
+						 .real = true,
+						 .bridges = true };
+	struct bench_samples cpu = { 0 }, after_long = { 0 }, after_short = { 0 };
+	struct bench_cluster *c = bench_cluster_new(&spec, err);
+	struct bench_figure *f;
+	bool failed = false;
+
+	if (!c)
+		return -1;
+	c->reader = sim_reader_new(c->host);
+	for (unsigned i = 0; i < b->repeat && !failed; i++)
+		failed = outage(c, 0, NULL, &after_short, err) < 0 ||
+			 outage(c, b->quick ? 1 : 5, &cpu, &after_long, err) < 0;
+	bench_cluster_destroy(&c);
+	if (failed)
+		return -1;
+	f = bench_figure(&b->report, "idle.outage.cpu", "% of a core", BENCH_LOWER, &cpu);
+	bench_yardstick(f, "without the outage", healthy);
+	bench_aim(f, "1.5");
+	f = bench_figure(&b->report, "idle.outage.return", "ms", BENCH_LOWER, &after_long);
+	bench_yardstick(f, "after an outage of 50 ms", &after_short);
+	bench_aim(f, "250");
+	return 0;
+}
 
 int bench_row_idle(struct bench *bench, struct sim_error *err)
 {
@@ -125,7 +205,7 @@ int bench_row_idle(struct bench *bench, struct sim_error *err)
 	bench_yardstick(f, "24 bare messages a second", &bare_cpu);
 	f = bench_figure(&bench->report, "idle.switches", "1/s", BENCH_LOWER, &switches);
 	bench_yardstick(f, "24 bare messages a second", &bare_switches);
-	return 0;
+	return idle_outage(bench, &cpu, err);
 }
 
 /* ---- memory -------------------------------------------------------------------------- */
