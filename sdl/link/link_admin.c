@@ -52,7 +52,7 @@ static void tell_process(void *arg, struct sdl_process *process)
 	const DoorQuery *q = look->query;
 	DoorProcess d = DOOR_PROCESS__INIT;
 	char text[TIMERS_SHOWN][96];
-	char *timers[TIMERS_SHOWN];
+	char *timers[TIMERS_SHOWN + 1];
 	char about[ABOUT_SIZE];
 	int64_t now = process->type->program->now;
 	const char *label = sdl_process_label(process);
@@ -71,7 +71,8 @@ static void tell_process(void *arg, struct sdl_process *process)
 		snprintf(text[d.n_timers], sizeof text[0], "%s %lld ms",
 			 signal_def(t->number)->name, (long long)(t->at - now) / 1000000);
 		timers[d.n_timers] = text[d.n_timers];
-		d.n_timers++;
+		if (++d.n_timers == TIMERS_SHOWN && t->next)
+			timers[d.n_timers++] = (char *)"...";
 	}
 	d.timers = timers;
 	if (q->about) {

@@ -92,6 +92,30 @@ void sim_table_print(struct sim_table **table, FILE *out)
 	end(table);
 }
 
+void sim_table_fit(struct sim_table **table, FILE *out, size_t columns)
+{
+	const struct sim_table *t = *table;
+	size_t width = 0;
+
+	for (size_t c = 0; c < COLUMNS_MAX; c++)
+		width += t->width[c] ? t->width[c] + (c ? 2 : 0) : 0;
+	if (width <= columns) {
+		sim_table_print(table, out);
+		return;
+	}
+	for (size_t r = 1; r < t->n; r++)
+		for (const char *head = t->rows[0], *cell = t->rows[r]; head && cell;) {
+			if (*cell && *cell != '\t')
+				fprintf(out, "%s%-12.*s  %.*s\n",
+					r > 1 && head == t->rows[0] ? "\n" : "",
+					(int)strcspn(head, "\t"), head, (int)strcspn(cell, "\t"),
+					cell);
+			head = strchr(head, '\t') ? strchr(head, '\t') + 1 : NULL;
+			cell = strchr(cell, '\t') ? strchr(cell, '\t') + 1 : NULL;
+		}
+	end(table);
+}
+
 /* ---- JSON -------------------------------------------------------------------------------- */
 
 static void make_key(char *head)

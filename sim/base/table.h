@@ -12,6 +12,8 @@ void sim_table_row(struct sim_table *table, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 /* Prints all rows, two blanks between columns, and ends the table. */
 void sim_table_print(struct sim_table **table, FILE *out);
+/* The same, but if the table is wider than that, each cell gets a line of its own, after its heading. */
+void sim_table_fit(struct sim_table **table, FILE *out, size_t columns);
 /* An array with an object for each row but the first, whose words are the keys ("OTHER PARTY" is
  * other_party), and ends the table. Types has a letter for each column: t text, n whole number, l list
  * parted by commas; an empty cell, or -, is null. */

@@ -1,6 +1,7 @@
 #include "sim/base/wrap.h"
 
 #include <stdarg.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,7 +42,7 @@ static unsigned last_column(const char *line, unsigned columns)
 	return begin;
 }
 
-static void put_line(const char *line, size_t n, unsigned columns)
+static void put_line(FILE *out, const char *line, size_t n, unsigned columns)
 {
 	unsigned indent = last_column(line, columns), at = 0;
 	const char *end = line + n;
@@ -51,26 +52,31 @@ static void put_line(const char *line, size_t n, unsigned columns)
 		size_t word = blanks + strcspn(line + blanks, " \n");
 
 		if (at > indent && at + letters(line, word) > columns) {
-			printf("\n%*s", (int)indent, "");
+			fprintf(out, "\n%*s", (int)indent, "");
 			at = indent;
 			line += blanks;
 			word -= blanks;
 		}
-		fwrite(line, 1, word, stdout);
+		for (size_t i = 0; i < word; i++) {
+			const bool no_break = !strncmp(line + i, "\u00a0", 2);
+
+			fputc(no_break ? ' ' : line[i], out);
+			i += no_break;
+		}
 		at += letters(line, word);
 		line += word;
 	}
 }
 
-static void put(const char *text, unsigned columns)
+void sim_wrap_to(FILE *out, const char *text, unsigned columns)
 {
 	while (*text) {
 		size_t n = strcspn(text, "\n");
 
-		put_line(text, n, columns);
+		put_line(out, text, n, columns);
 		text += n;
 		if (*text)
-			putchar(*text++);
+			fputc(*text++, out);
 	}
 }
 
@@ -84,7 +90,7 @@ void sim_wrap(const char *format, ...)
 		abort();
 	va_end(ap);
 	if (isatty(STDOUT_FILENO))
-		put(text, sim_wrap_columns());
+		sim_wrap_to(stdout, text, sim_wrap_columns());
 	else
 		fputs(text, stdout);
 	fflush(stdout);
@@ -95,7 +101,7 @@ void sim_wrap_help(const char *text)
 {
 	unsigned columns = isatty(STDOUT_FILENO) ? sim_wrap_columns() : COLUMNS_HELP;
 
-	put(text, columns < COLUMNS_HELP ? columns : COLUMNS_HELP);
+	sim_wrap_to(stdout, text, columns < COLUMNS_HELP ? columns : COLUMNS_HELP);
 	fflush(stdout);
 }
 

@@ -2,6 +2,8 @@
 #ifndef SIM_HARNESS_WRAP_H
 #define SIM_HARNESS_WRAP_H
 
+#include <stdio.h>
+
 /* Prints the text to standard output, at once. At a terminal lines that are too long are parted between words,
  * and go on below where their last column begins; elsewhere all stays as it is. */
 void sim_wrap(const char *format, ...) __attribute__((format(printf, 1, 2)));
@@ -11,5 +13,7 @@ void sim_wrap_prose(const char *text);
 void sim_wrap_help(const char *text);
 /* How wide the terminal is. */
 unsigned sim_wrap_columns(void);
+/* Wraps at that width. A no-break space is written as a plain one. */
+void sim_wrap_to(FILE *out, const char *text, unsigned columns);
 
 #endif

@@ -93,6 +93,7 @@ struct sim_program {
 	pid_t pid;	  /* real host while it runs, else 0 */
 	char end[300];	  /* how it ended: "killed by signal 9 (Killed)"; "" while it runs */
 	struct sim_fate fate;
+	uint8_t fault;		   /* the enum sim_fault_kind that has stopped it */
 	struct sdl_record *record; /* of this incarnation; on the virtual host all share one */
 	char record_path[200];	   /* real host */
 };

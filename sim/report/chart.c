@@ -4,38 +4,13 @@
 #include <string.h>
 
 #include "common/base/srst.h"
-#include "common/msg/messages.h"
-#include "sdl/view/fields.h"
 #include "sim/base/json_text.h"
-#include "sim/host/fault/fault.h"
 #include "sim/report/report_private.h"
+#include "sim/state/state.h"
 
 #define SERVERS		 (SRST_NODE_LAST + 1) /* by node number; 0 stands for none */
-#define HOLDERS_MAX	 3		      /* the members of a group */
 #define MERGED_SAMPLES	 (REPORT_CHART_SAMPLES_MAX / 4 * 3)
 #define MERGED_INTERVALS (REPORT_CHART_SAMPLES_MAX / 8)
-
-struct holder {
-	uint64_t station; /* the device's process at the node; 0 = not known */
-	uint8_t node;
-};
-
-struct device {
-	uint64_t phone; /* its process in the phones program */
-	/* The newest first. During a partition, several nodes can register a CTI device. */
-	struct holder holders[HOLDERS_MAX];
-	int64_t changed_ns;
-	uint8_t counted_at;
-	bool phone_out;
-	UT_hash_handle hh, by_phone;
-	char name[];
-};
-
-struct server {
-	char *name;
-	uint32_t devices;
-	bool stopped; /* down or frozen */
-};
 
 struct sample {
 	int64_t at_ns;
@@ -43,12 +18,12 @@ struct sample {
 };
 
 struct report_chart {
-	struct device *devices, *phones;
-	struct server servers[SERVERS];
+	struct cluster_state *state;
 	struct sample *samples;
 	size_t samples_n, samples_size;
 	json_t *faults; /* as in the result, but with times in nanoseconds */
 	bool incomplete, changed;
+	bool unsampled; /* a device has changed since the last sample */
 };
 
 static void *must(void *p)
@@ -58,30 +33,37 @@ static void *must(void *p)
 	return p;
 }
 
+static void note_change(void *arg, const struct state_process *p, enum state_phase before)
+{
+	(void)p;
+	(void)before;
+	((struct report_chart *)arg)->unsampled = true;
+}
+
+static bool is_server(unsigned node, unsigned app)
+{
+	return app == SDL_APP_CALLMANAGER && node > 0 && node < SERVERS;
+}
+
 struct report_chart *report_chart_new(void)
 {
 	struct report_chart *c = must(calloc(1, sizeof(*c)));
 
 	c->faults = must(json_array());
+	c->state = state_new(NULL);
+	c->state->ignored = ~(1U << ROLE_STATION | 1U << ROLE_PHONE);
+	c->state->changed = note_change;
+	c->state->changed_arg = c;
 	return c;
 }
 
 void report_chart_destroy(struct report_chart **chart)
 {
 	struct report_chart *c = *chart;
-	struct device *d, *next;
 
 	if (!c)
 		return;
-	HASH_CLEAR(by_phone, c->phones);
-	d = c->devices;
-	HASH_CLEAR(hh, c->devices);
-	for (; d; d = next) {
-		next = d->hh.next;
-		free(d);
-	}
-	for (size_t i = 0; i < SERVERS; i++)
-		free(c->servers[i].name);
+	state_destroy(&c->state);
 	json_decref(c->faults);
 	free(c->samples);
 	free(c);
@@ -118,10 +100,12 @@ static void take_sample(struct report_chart *c, int64_t at_ns)
 	const struct sample *last = c->samples_n ? &c->samples[c->samples_n - 1] : NULL;
 	struct sample s = { .at_ns = at_ns };
 
-	for (size_t i = 1; i < SERVERS; i++) {
-		s.counts[i] = c->servers[i].stopped ? 0 : c->servers[i].devices;
-		s.total += s.counts[i];
-	}
+	c->unsampled = false;
+	for (const struct state_program *p = c->state->programs; p; p = p->next)
+		if (is_server(p->node, p->app)) {
+			s.counts[p->node] = p->serving;
+			s.total += p->serving;
+		}
 	if (last && !memcmp(last->counts, s.counts, sizeof(s.counts)))
 		return;
 	/* The event logs of real-time programs are not read in exact order. */
@@ -136,161 +120,33 @@ static void take_sample(struct report_chart *c, int64_t at_ns)
 	c->changed = true;
 }
 
-/* ---- devices ---- */
-
-static struct device *device_named(struct report_chart *c, const char *name, size_t len)
-{
-	struct device *d;
-
-	HASH_FIND(hh, c->devices, name, (unsigned)len, d);
-	if (d)
-		return d;
-	d = must(calloc(1, sizeof(*d) + len));
-	memcpy(d->name, name, len);
-	HASH_ADD(hh, c->devices, name, (unsigned)len, d);
-	return d;
-}
-
-/* The views of the nodes and the phone are kept apart, because they can arrive in either order. */
-static void recount(struct report_chart *c, struct device *d)
-{
-	c->servers[d->counted_at].devices--;
-	d->counted_at = d->phone_out ? 0 : d->holders[0].node;
-	c->servers[d->counted_at].devices++;
-}
-
-/* Removes a node's registration, unless it belongs to another station. */
-static void release(struct report_chart *c, struct device *d, struct holder h)
-{
-	struct holder kept[HOLDERS_MAX] = { 0 };
-	size_t n = 0;
-
-	for (const struct holder *old = d->holders; old < d->holders + HOLDERS_MAX; old++)
-		if (old->node != h.node || (h.station && old->station && old->station != h.station))
-			kept[n++] = *old;
-	memcpy(d->holders, kept, sizeof(kept));
-	recount(c, d);
-}
-
-static void hold(struct report_chart *c, struct device *d, struct holder h)
-{
-	release(c, d, (struct holder){ .node = h.node });
-	if (d->phone) /* it has left any other node, whether or not that knows */
-		memset(d->holders, 0, sizeof(d->holders));
-	memmove(d->holders + 1, d->holders, (HOLDERS_MAX - 1) * sizeof(h));
-	d->holders[0] = h;
-	recount(c, d);
-}
-
-static void release_all(struct report_chart *c, uint8_t node)
-{
-	for (struct device *d = c->devices; d && node; d = d->hh.next)
-		release(c, d, (struct holder){ .node = node });
-}
-
-static void on_registration(struct report_chart *c, const struct sdl_record_entry *e)
-{
-	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-	const bool registers = e->number == SIG_DaRegisterReq;
-	const struct holder h = { sdl_pid_pack(e->from), e->node };
-	const char *name;
-	struct device *d;
-
-	if (!m)
-		return;
-	name = registers ? ((DaRegistration *)m)->device : ((DaUnregister *)m)->device;
-	d = device_named(c, name, strlen(name));
-	sdl_fields_free(&m);
-	if (registers)
-		hold(c, d, h);
-	else
-		release(c, d, h);
-	d->changed_ns = e->time_ns;
-	take_sample(c, e->time_ns);
-}
-
-static void on_phone(struct report_chart *c, const struct sdl_record_entry *e)
-{
-	const uint64_t pid = sdl_pid_pack(e->to);
-	struct device *d;
-
-	HASH_FIND(by_phone, c->phones, &pid, sizeof(pid), d);
-	if (d && e->kind == SDL_REC_STATE) {
-		d->phone_out = !report_phone_registered(e->state);
-		recount(c, d);
-		take_sample(c, e->time_ns);
-	} else if (d) { /* the process has stopped, or its number is used again */
-		HASH_DELETE(by_phone, c->phones, d);
-		d->phone = 0;
-		if (d->phone_out)
-			memset(d->holders, 0, sizeof(d->holders));
-		d->phone_out = false;
-	}
-	if (e->kind != SDL_REC_LABEL)
-		return;
-	d = device_named(c, (const char *)e->payload, e->payload_len);
-	if (d->phone)
-		HASH_DELETE(by_phone, c->phones, d);
-	d->phone = pid;
-	HASH_ADD(by_phone, c->phones, phone, sizeof(d->phone), d);
-}
-
-/* ---- programs and faults ---- */
-
-static bool is_server(unsigned node, unsigned app)
-{
-	return app == SDL_APP_CALLMANAGER && node > 0 && node < SERVERS;
-}
-
-/* A CallManager goes by the name of its node. */
-static size_t name_length(const char *name, size_t len)
-{
-	static const char suffix[] = ":callmanager";
-	const size_t n = sizeof(suffix) - 1;
-
-	return len > n && !memcmp(name + len - n, suffix, n) ? len - n : len;
-}
-
-static void name_server(struct report_chart *c, uint8_t node, const char *name, size_t len)
-{
-	free(c->servers[node].name);
-	c->servers[node].name = must(strndup(name, name_length(name, len)));
-	c->changed = true;
-}
+/* ---- entries ---- */
 
 void report_chart_program(struct report_chart *c, uint8_t node, uint16_t app, const char *name)
 {
-	if (name && is_server(node, app))
-		name_server(c, node, name, strlen(name));
+	if (!name || !is_server(node, app))
+		return;
+	snprintf(state_program_add(c->state, node, app, NULL)->name, SIM_NAME_SIZE, "%s", name);
+	c->changed = true;
 }
 
-/* 0 if there is none. */
-static uint8_t server_named(const struct report_chart *c, const char *name)
+/* A CallManager goes by the name of its node. NULL if there is none. */
+static json_t *server_name(const struct report_chart *c, uint8_t node)
 {
-	const size_t len = name_length(name, strcspn(name, " "));
+	const struct state_program *p = state_program_at(c->state, node, SDL_APP_CALLMANAGER);
+	const char *suffix = p ? strstr(p->name, sim_server_suffix(p->app)) : NULL;
+	char name[SIM_NAME_SIZE];
 
-	for (uint8_t node = 1; node < SERVERS; node++) {
-		const char *own = c->servers[node].name;
-
-		if (own && strlen(own) == len && !memcmp(own, name, len))
-			return node;
-	}
-	return 0;
-}
-
-static void on_start_or_end(struct report_chart *c, const struct sdl_record_entry *e)
-{
-	if (e->kind == SDL_REC_START && !c->servers[e->node].name)
-		name_server(c, e->node, (const char *)e->payload, e->payload_len);
-	release_all(c, e->node);
-	c->servers[e->node].stopped = e->kind == SDL_REC_END;
-	take_sample(c, e->time_ns);
+	if (!p || !*p->name)
+		return NULL;
+	snprintf(name, sizeof(name), "%.*s", suffix ? (int)(suffix - p->name) : SIM_NAME_SIZE - 1,
+		 p->name);
+	return sim_json_text(name);
 }
 
 void report_chart_fault(struct report_chart *c, int64_t at_ns, const char *text)
 {
 	struct sim_fault f;
-	uint8_t node;
 
 	sim_fault_parse(&f, text, strlen(text));
 	if (json_array_size(c->faults) == REPORT_CHART_FAULTS_MAX)
@@ -299,44 +155,26 @@ void report_chart_fault(struct report_chart *c, int64_t at_ns, const char *text)
 			      json_pack("[I, o, b]", (json_int_t)at_ns, sim_json_text(text),
 					sim_fault_role(&f) == FAULT_ENDS));
 	c->changed = true;
-	if (!sim_fault_has(&f, FAULT_KILLS | FAULT_SUSPENDS) && f.kind != FAULT_THAW)
-		return;
-	node = server_named(c, f.a);
-	c->servers[node].stopped = f.kind != FAULT_THAW;
-	if (sim_fault_has(&f, FAULT_KILLS))
-		release_all(c, node);
-	take_sample(c, at_ns);
+	state_follow_fault(c->state, at_ns, &f);
+	if (c->samples_n)
+		take_sample(c, at_ns);
 }
 
 void report_chart_add(struct report_chart *c, const struct sdl_record_entry *e)
 {
+	const bool starts = e->kind == SDL_REC_START && is_server(e->node, e->app);
 	char *text;
 
-	switch (e->kind) {
-	case SDL_REC_SIGNAL:
-		if ((e->number == SIG_DaRegisterReq || e->number == SIG_DaUnregisterReq) &&
-		    is_server(e->node, e->app))
-			on_registration(c, e);
-		break;
-	case SDL_REC_LABEL:
-	case SDL_REC_STATE:
-	case SDL_REC_STOPPED:
-		if (report_is_phone(e->to))
-			on_phone(c, e);
-		break;
-	case SDL_REC_START:
-	case SDL_REC_END:
-		if (is_server(e->node, e->app))
-			on_start_or_end(c, e);
-		break;
-	case SDL_REC_FAULT:
+	if (e->kind == SDL_REC_FAULT) {
 		text = must(strndup((const char *)e->payload, e->payload_len));
 		report_chart_fault(c, e->time_ns, text);
 		free(text);
-		break;
-	default:
-		break;
+		return;
 	}
+	state_follow(c->state, e);
+	c->changed |= starts;
+	if (c->unsampled || starts)
+		take_sample(c, e->time_ns);
 }
 
 /* ---- lost entries ---- */
@@ -350,34 +188,39 @@ void report_chart_lose(struct report_chart *c)
 void report_chart_recover(struct report_chart *c, const json_t *status, int64_t asked_ns)
 {
 	const json_t *item;
+	json_t *nodes, *name;
 	size_t i;
 
 	if (!c->incomplete || !json_object_get(status, "devices"))
 		return;
+	nodes = json_object();
 	json_array_foreach(json_object_get(status, "programs"), i, item)
 	{
-		const char *name = sim_json_string(item, "name");
+		const uint8_t node = (uint8_t)json_integer_value(json_object_get(item, "node"));
+		const uint16_t app = (uint16_t)json_integer_value(json_object_get(item, "app"));
 
-		report_chart_program(c, (uint8_t)json_integer_value(json_object_get(item, "node")),
-				     (uint16_t)json_integer_value(json_object_get(item, "app")),
-				     name);
-		c->servers[server_named(c, name)].stopped =
-			strcmp(sim_json_string(item, "state"), "ready") != 0 &&
-			strcmp(sim_json_string(item, "state"), "starting") != 0;
+		if (!is_server(node, app))
+			continue;
+		report_chart_program(c, node, app, sim_json_string(item, "name"));
+		state_program_at(c->state, node, app)->state =
+			strcmp(sim_json_string(item, "state"), sim_state_name(SIM_FROZEN)) != 0
+				? SIM_READY
+				: SIM_FROZEN;
+		name = server_name(c, node);
+		json_object_set_new(nodes, json_string_value(name), json_integer(node));
+		json_decref(name);
 	}
 	json_array_foreach(json_object_get(status, "devices"), i, item)
 	{
 		const json_t *at = json_array_get(json_object_get(item, "at"), 0);
-		const char *name = sim_json_string(item, "name");
-		struct device *d = device_named(c, name, strlen(name));
 
-		if (d->changed_ns > asked_ns)
-			continue; /* the event log knows better */
-		memset(d->holders, 0, sizeof(d->holders));
-		d->holders[0].node = server_named(c, sim_json_string(at, "node"));
-		d->phone_out = false;
-		recount(c, d);
+		at = at ? at : json_array_get(json_object_get(item, "last_known"), 0);
+		state_correct(c->state, sim_json_string(item, "name"),
+			      (uint8_t)json_integer_value(
+				      json_object_get(nodes, sim_json_string(at, "node"))),
+			      asked_ns);
 	}
+	json_decref(nodes);
 	c->samples_n = 0;
 	c->incomplete = false;
 	take_sample(c, asked_ns);
@@ -403,20 +246,22 @@ static json_t *milliseconds(int64_t ns)
 json_t *report_chart_json(const struct report_chart *c, int64_t zero_ns)
 {
 	json_t *nodes = json_array(), *samples = json_array(), *faults = json_deep_copy(c->faults);
+	bool named[SERVERS];
 	json_t *fault;
 	size_t i;
 
-	for (int node = 1; node < SERVERS; node++)
-		if (c->servers[node].name)
-			json_array_append_new(
-				nodes,
-				json_pack("[i, o]", node, sim_json_text(c->servers[node].name)));
+	for (int node = 1; node < SERVERS; node++) {
+		json_t *name = server_name(c, (uint8_t)node);
+
+		if ((named[node] = name != NULL))
+			json_array_append_new(nodes, json_pack("[i, o]", node, name));
+	}
 	for (const struct sample *s = c->samples; s && s < c->samples + c->samples_n; s++) {
 		json_t *row =
 			json_pack("[o]", milliseconds(s->at_ns > zero_ns ? s->at_ns - zero_ns : 0));
 
 		for (int node = 1; node < SERVERS; node++)
-			if (c->servers[node].name)
+			if (named[node])
 				json_array_append_new(row, json_integer(s->counts[node]));
 		if (s->at_ns < zero_ns)
 			json_array_clear(samples);

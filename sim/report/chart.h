@@ -2,9 +2,7 @@
  * chart.h - the number of devices in service over time, per node, and the faults. chart.js draws it
  * for the report and the console.
  *
- * A device counts once, at the CallManager or SRST router with its newest registration.
- * It does not count while that program is down or frozen, or while the simulated
- * phone itself is not registered.
+ * A device counts once, at its state_server() (sim/state/state.h).
  *
  * Entries are added as they are read, so the chart outlasts an event log that wraps. Its size is
  * bounded: old samples are merged, and the lowest total of each merged interval is kept.

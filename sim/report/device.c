@@ -1,22 +1,19 @@
-/*
- * device.c - where every device was, from three points of view.
- *
- * The CallManagers: from DaRegisterReq (a device process tells its Da that it is registered) to
- * DaUnregisterReq or the program's end; during a partition two of them may have it. The phone: from
- * StationRegisterAck to StationUnregisterAck, StationReset, or until it gives up its
- * CallManager. Applications: what DeviceInService, DeviceOutOfService and DeviceClosed told them.
- */
+/* device.c - the timelines of each device: one for the CallManagers, of which two may have it during a
+ * partition, one for the phone, and one for each application. They record the changes of sim/state. */
 #include "sim/report/report_private.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/msg/messages.h"
-#include "sdl/view/fields.h"
-#include "sim/phone/phone.h"
-#include "sim/phone/registration.h"
+#include "common/base/cti_error.h"
+#include "sim/state/state.h"
 
 #define CALLMANAGERS (-1)
+
+struct follower {
+	struct report_model *model;
+	struct cluster_state *state;
+};
 
 static struct report_device *device_of(struct report_model *m, const char *name)
 {
@@ -84,211 +81,80 @@ static struct report_span *held_by(struct report_device *d, uint8_t node)
 	return NULL;
 }
 
-static void move(struct report_device *d, int64_t at_ns, uint8_t to, const DaRegistration *r)
+static void on_station(struct report_device *d, const struct state_process *p, int64_t at_ns)
 {
-	size_t old = r->n_group, new = r->n_group;
+	struct report_span *span = held_by(d, p->at);
 
-	for (size_t i = 0; i < r->n_group; i++) {
-		if (r->group[i] == d->last_node)
-			old = i;
-		if (r->group[i] == to)
-			new = i;
-	}
-	REPORT_GROW(d->moves, d->moves_n, d->moves_size);
-	d->moves[d->moves_n++] = (struct report_move){
-		.at_ns = at_ns, .from = d->last_node, .to = to, .home = new < old
-	};
-}
-
-static void on_registered(struct report_model *m, const struct sdl_record_entry *e,
-			  const ProtobufCMessage *msg)
-{
-	const DaRegistration *r = (const DaRegistration *)msg;
-	struct report_device *d = device_of(m, r->device);
-
-	if (!d)
-		return;
-	d->kind = r->kind;
-	if (held_by(d, e->node))
-		return;
-	if (d->last_node && d->last_node != e->node)
-		move(d, e->time_ns, e->node, r);
-	d->last_node = e->node;
-	span_new(track_of(d, CALLMANAGERS, true), e->time_ns, REPORT_HELD, e->node);
-}
-
-static void let_go(struct report_device *d, uint8_t node, int64_t at_ns)
-{
-	struct report_span *span = held_by(d, node);
-
-	if (span)
+	if (span && !state_is_registered(p))
 		span->to_ns = at_ns;
-}
-
-static void on_unregistered(struct report_model *m, const struct sdl_record_entry *e,
-			    const ProtobufCMessage *msg)
-{
-	struct report_device *d = device_of(m, ((const DaUnregister *)msg)->device);
-
-	if (d)
-		let_go(d, e->node, e->time_ns);
-}
-
-/* ---- the phone's view ---------------------------------------------------------------------- */
-bool report_is_phone(struct sdl_pid pid)
-{
-	return pid.app == SDL_APP_PHONES &&
-	       (pid.type == PHONES_SCCP_PHONE || pid.type == PHONES_SIP_PHONE);
-}
-
-bool report_phone_registered(uint16_t state)
-{
-	return state == PHONE_REGISTERED || state == PHONE_TOKEN || state == PHONE_UNREGISTERING;
-}
-
-static struct report_track *phone_track(struct report_model *m, const struct sdl_record_entry *e,
-					bool make)
-{
-	struct report_device *d = device_of(m, report_text(&m->names, report_label(m, e->to)));
-
-	return d ? track_of(d, (int)report_program(m, e->node, e->app), make) : NULL;
-}
-
-static void on_phone(struct report_model *m, const struct sdl_record_entry *e,
-		     const ProtobufCMessage *msg)
-{
-	bool sip = e->number == SIG_SipRegisterOk;
-	struct report_track *t = phone_track(m, e, sip || e->number == SIG_StationRegisterAck);
-
-	if (!t)
+	if (span || !state_is_registered(p))
 		return;
-	if (sip && ((const SipRegisterOk *)msg)->expires_s)
-		see(t, e->time_ns, REPORT_IN, (uint8_t)((const SipRegisterOk *)msg)->node, 0);
-	else if (sip)
-		see(t, e->time_ns, REPORT_OUT, 0, report_name(&m->names, "unregistered"));
-	else if (e->number == SIG_StationRegisterAck)
-		see(t, e->time_ns, REPORT_IN, (uint8_t)((const StationRegisterAck *)msg)->node, 0);
-	else if (e->number == SIG_StationReset)
-		see(t, e->time_ns, REPORT_OUT, 0, report_name(&m->names, "reset"));
-	else if (((const StationUnregisterAck *)msg)->status ==
-		 STATION_UNREGISTER_STATUS__UnregisterOK)
-		see(t, e->time_ns, REPORT_OUT, 0, report_name(&m->names, "unregistered"));
+	if (d->last_node && d->last_node != p->at) {
+		REPORT_GROW(d->moves, d->moves_n, d->moves_size);
+		d->moves[d->moves_n++] =
+			(struct report_move){ at_ns, d->last_node, p->at,
+					      state_rank(p, p->at) < state_rank(p, d->last_node) };
+	}
+	d->kind = p->kind;
+	d->last_node = p->at;
+	span_new(track_of(d, CALLMANAGERS, true), at_ns, REPORT_HELD, p->at);
 }
 
-/* With its own keepalives, a phone does not notice a failure when the shared link does. */
-static void on_phone_state(struct report_model *m, const struct sdl_record_entry *e)
+static const char *reason_of(const struct state_process *p, enum state_phase before)
 {
-	struct report_track *t = phone_track(m, e, false);
-
-	if (t && t->n && t->spans[t->n - 1].service == REPORT_IN &&
-	    !report_phone_registered(e->state))
-		see(t, e->time_ns, REPORT_OUT, 0,
-		    report_name(&m->names, e->state == PHONE_OFF ? "unplugged" : "link lost"));
+	if (p->role == ROLE_PHONE)
+		return p->phase == PHASE_OFF	 ? "unplugged"
+		       : before == PHASE_LEAVING ? "unregistered"
+						 : "link lost";
+	if (p->phase == PHASE_CLOSED)
+		return p->cause ? cti_error_name(p->cause) : "";
+	return p->cause ? state_enum_name(&out_of_service_cause__descriptor, (int)p->cause) : "";
 }
 
-/* ---- an application's view ----------------------------------------------------------------- */
-static void on_device_event(struct report_model *m, const struct sdl_record_entry *e,
-			    const ProtobufCMessage *msg)
+static void on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
-	const DeviceEvent *event = (const DeviceEvent *)msg;
-	struct report_device *d = device_of(m, event->device);
+	const struct follower *f = arg;
+	struct report_model *m = f->model;
+	const int64_t at_ns = f->state->now_ns;
+	const bool in = state_is_registered(p);
+	struct report_device *d = device_of(m, p->label);
 	struct report_track *t;
-	char why[80] = "";
 
-	if (!d)
+	if (d && p->role == ROLE_STATION)
+		on_station(d, p, at_ns);
+	if (!d || p->role == ROLE_STATION)
 		return;
-	t = track_of(d, (int)report_program(m, e->node, e->app), true);
-	if (e->number == SIG_DeviceInService) {
-		see(t, e->time_ns, REPORT_IN, (uint8_t)event->node, 0);
-		return;
-	}
-	sdl_field_text(msg, e->number == SIG_DeviceClosed ? "reason" : "cause", why, sizeof(why));
-	see(t, e->time_ns, e->number == SIG_DeviceClosed ? REPORT_CLOSED : REPORT_OUT, 0,
-	    report_name(&m->names, why));
-}
-
-/* ---- the end of a program ends what it held or knew ----------------------------------------- */
-static void on_program_end(struct report_model *m, size_t program, int64_t at_ns)
-{
-	const struct report_program *p = &m->programs[program];
-
-	for (struct report_device *d = m->devices; d; d = d->hh.next) {
-		struct report_track *t = track_of(d, (int)program, false);
-
-		if (t)
-			see(t, at_ns, REPORT_NOTHING, 0, 0);
-		if (p->app == SDL_APP_CALLMANAGER)
-			let_go(d, p->node, at_ns);
-	}
-}
-
-static void on_fault(struct report_model *m, int64_t at_ns, uint32_t text)
-{
-	struct report_fault fault;
-
-	report_fault_read(m, report_text(&m->names, text), &fault);
-	if (fault.verb == REPORT_KILL)
-		for (uint8_t i = 0; i < fault.a_n; i++)
-			on_program_end(m, fault.a[i], at_ns);
-}
-
-typedef void on_message(struct report_model *m, const struct sdl_record_entry *e,
-			const ProtobufCMessage *msg);
-
-static on_message *handler_of(const struct sdl_record_entry *e)
-{
-	switch (e->number) {
-	case SIG_DaRegisterReq:
-		return e->app == SDL_APP_CALLMANAGER ? on_registered : NULL;
-	case SIG_DaUnregisterReq:
-		return e->app == SDL_APP_CALLMANAGER ? on_unregistered : NULL;
-	case SIG_StationRegisterAck:
-	case SIG_StationUnregisterAck:
-	case SIG_StationReset:
-	case SIG_SipRegisterOk:
-		return e->app == SDL_APP_PHONES ? on_phone : NULL;
-	case SIG_DeviceInService:
-	case SIG_DeviceOutOfService:
-	case SIG_DeviceClosed:
-		return e->app == SDL_APP_CTI ? on_device_event : NULL;
-	default:
-		return NULL;
-	}
-}
-
-static void on_entry(struct report_model *m, const struct sdl_record_entry *e)
-{
-	ProtobufCMessage *msg;
-	on_message *handler;
-
-	if (e->kind == SDL_REC_LABEL) {
-		report_label_set(m, e);
-	} else if (e->kind == SDL_REC_START || e->kind == SDL_REC_END) {
-		on_program_end(m, report_program(m, e->node, e->app), e->time_ns);
-	} else if (e->kind == SDL_REC_STATE && report_is_phone(e->to)) {
-		on_phone_state(m, e);
-	} else if (e->kind == SDL_REC_FAULT) {
-		on_fault(m, e->time_ns,
-			 report_name_n(&m->names, (const char *)e->payload, e->payload_len));
-	} else if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN) {
-		handler = handler_of(e);
-		msg = handler ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
-		if (msg)
-			handler(m, e, msg);
-		sdl_fields_free(&msg);
-	}
+	t = track_of(d, (int)report_program(m, p->program->node, p->program->app),
+		     in || p->role == ROLE_OBSERVER);
+	if (t && (in || p->phase == PHASE_ENDED))
+		see(t, at_ns, in ? REPORT_IN : REPORT_NOTHING, p->at, 0);
+	else if (t && (p->role == ROLE_OBSERVER || t->spans[t->n - 1].service == REPORT_IN))
+		see(t, at_ns, p->phase == PHASE_CLOSED ? REPORT_CLOSED : REPORT_OUT, 0,
+		    report_name(&m->names, reason_of(p, before)));
 }
 
 void report_devices(struct report_model *m)
 {
+	struct follower f = { m, state_new(NULL) };
+	struct sim_fault fault;
+
+	f.state->ignored = ~(1U << ROLE_STATION | 1U << ROLE_PHONE | 1U << ROLE_OBSERVER);
+	f.state->changed = on_change;
+	f.state->changed_arg = &f;
+	for (const struct report_program *p = m->programs; p && p < m->programs + m->programs_n;
+	     p++)
+		state_program_add(f.state, p->node, p->app, report_text(&m->names, p->name));
 	for (size_t i = 0; i < m->history.n; i++) {
 		const struct report_item *item = &m->history.items[i];
 
-		if (item->entry)
-			on_entry(m, item->entry);
-		else
-			on_fault(m, item->at_ns, report_name(&m->names, item->text));
+		if (item->entry) {
+			state_follow(f.state, item->entry);
+		} else {
+			sim_fault_parse(&fault, item->text, strlen(item->text));
+			state_follow_fault(f.state, item->at_ns, &fault);
+		}
 	}
+	state_destroy(&f.state);
 }
 
 void report_devices_free(struct report_model *m)

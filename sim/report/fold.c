@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/state/state.h"
+
 /* ---- calls --------------------------------------------------------------------------------- */
 struct leg {
 	uint64_t key;
@@ -48,14 +50,11 @@ static uint64_t known(struct leg *const *legs, uint64_t key)
 }
 
 /* A process that is one leg of one call: what it says belongs to that call. */
-static bool is_leg(const struct report_model *m, uint64_t pid)
+static bool is_leg(uint64_t pid)
 {
-	struct sdl_pid p = sdl_pid_unpack(pid);
-	const struct sdl_type *type =
-		m->in->type_of ? m->in->type_of(m->in->type_arg, p.app, p.type) : NULL;
-	size_t len = type ? strlen(type->name) : 0;
+	const enum state_role role = state_role_of(sdl_pid_unpack(pid));
 
-	return len > 4 && !strcmp(type->name + len - 4, "Cdpc");
+	return role == ROLE_LEG || role == ROLE_TRUNK_CALL;
 }
 
 void report_calls(struct report_model *m)
@@ -79,7 +78,7 @@ void report_calls(struct report_model *m)
 		ends[0] = m->process_at[row->from]->key.pid;
 		ends[1] = m->process_at[row->to]->key.pid;
 		for (size_t k = 0; k < 2; k++) {
-			if (!is_leg(m, ends[k]))
+			if (!is_leg(ends[k]))
 				continue;
 			if (row->gci)
 				learn(&pids, ends[k], row->gci);

@@ -13,10 +13,6 @@
  * Everything in struct sim_report is borrowed until the call returns, and may be NULL or 0 where
  * nothing is known. Call it when the programs have come to rest or are gone: records are read, not
  * copied. Times are nanoseconds of the host's clock, as in the records.
- *
- * Where a device was is derived from signals: a CallManager holds it from the DaRegisterReq that it
- * handled until DaUnregisterReq or its end; a phone tells by StationRegisterAck and what ends the
- * registration; an application by DeviceInService, DeviceOutOfService and DeviceClosed.
  */
 #ifndef SIM_REPORT_REPORT_H
 #define SIM_REPORT_REPORT_H

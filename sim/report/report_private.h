@@ -264,9 +264,6 @@ void report_calls(struct report_model *m);
 void report_fold(struct report_model *m);
 void report_devices(struct report_model *m);
 void report_devices_free(struct report_model *m);
-/* Whether a process is a simulated phone, and whether a phone in that state is registered. */
-bool report_is_phone(struct sdl_pid pid);
-bool report_phone_registered(uint16_t state);
 
 /* Everything but the page; in is borrowed while the model lives. */
 void report_model_make(struct report_model *m, const struct sim_report *in);

@@ -8,7 +8,7 @@
 #include "sim/base/wrap.h"
 #include "sim/host/fault/outside_cut.h"
 #include "sim/script/engine.h"
-#include "sim/verb/show/snapshot.h"
+#include "sim/state/state.h"
 
 static bool is_frozen_or_cut(const struct sim_program *p)
 {
@@ -19,43 +19,19 @@ static bool is_frozen_or_cut(const struct sim_program *p)
 	return p->state == SIM_FROZEN || (cut && p->state != SIM_DOWN);
 }
 
-static bool has_ringing_call(const json_t *place)
-{
-	const json_t *calls = json_object_get(place, "calls");
-
-	for (size_t i = 0; i < json_array_size(calls); i++) {
-		const json_t *call = json_array_get(calls, i);
-		const char *state = json_string_value(json_object_get(call, "state"));
-
-		if (!strcmp(state, "OFFERING") || !strcmp(state, "ACCEPTED") ||
-		    !strcmp(state, "RINGBACK"))
-			return true;
-	}
-	return false;
-}
-
 static bool a_call_rings(struct sim_host *host)
 {
-	char *text = NULL;
-	size_t size;
-	FILE *out = open_memstream(&text, &size);
-	json_t *snapshot, *devices;
+	struct cluster_state *s = state_new(host);
 	bool rings = false;
 
-	if (!out)
-		abort();
-	sim_snapshot_write(host, false, false, out);
-	fclose(out);
-	snapshot = json_loads(text, 0, NULL);
-	devices = json_object_get(snapshot, "devices");
-	for (size_t i = 0; i < json_array_size(devices); i++) {
-		const json_t *places = json_object_get(json_array_get(devices, i), "at");
-
-		for (size_t k = 0; k < json_array_size(places); k++)
-			rings |= has_ringing_call(json_array_get(places, k));
-	}
-	json_decref(snapshot);
-	free(text);
+	for (struct state_program *p = s->programs; p; p = p->next)
+		state_look(s, p, SIM_DOOR_ABOUT, ROLE_STATION, NULL);
+	STATE_EACH (station, s, NULL, ROLE_STATION)
+		for (const struct state_call *c = station->calls; c; c = c->next)
+			rings |= c->state == CTI_CALL_STATE__OFFERING ||
+				 c->state == CTI_CALL_STATE__ACCEPTED ||
+				 c->state == CTI_CALL_STATE__RINGBACK;
+	state_destroy(&s);
 	return rings;
 }
 

@@ -187,6 +187,7 @@ static void run(struct engine *e, const struct sim_command *c, FILE *out)
 				 .subject = c->subject,
 				 .out = out,
 				 .watch = true,
+				 .compared = true,
 				 .interactive = !is_format_1(e),
 				 .err = &err };
 	char what[200];

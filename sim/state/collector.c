@@ -27,11 +27,13 @@ static struct collector_server *server_of(struct collector_node *node, uint16_t 
 static void server_ended(struct sim_collector *c, struct collector_node *node, uint16_t app,
 			 int64_t time_ns)
 {
+	const struct cluster_state none = { 0 };
+
 	if (app == SDL_APP_CALLMANAGER) {
-		collector_device_set(c, node, NULL, 0, time_ns);
-		collector_trunk_set(node, &(struct sim_door){ 0 }, time_ns);
+		collector_device_set(c, node, &none, time_ns);
+		collector_trunk_set(node, &none, time_ns);
 	} else {
-		collector_cti_set(node, &(struct sim_door){ 0 }, time_ns);
+		collector_cti_set(node, &none, time_ns);
 	}
 	*server_of(node, app) = (struct collector_server){ 0 };
 }
@@ -120,40 +122,25 @@ static void collector_follow(struct sim_collector *c)
 	}
 }
 
-static bool ask_trunks(struct sim_collector *c, struct sim_program *p)
+static bool ask(struct sim_collector *c, const struct sim_program *server)
 {
-	struct sim_door door;
-	bool complete = sim_door_ask_type(c->host, p, SIM_DOOR_ABOUT, "SIPD", ANSWER_NS, &door);
+	struct collector_node *node = &c->nodes[server->node];
+	struct cluster_state *s = state_new(c->host);
+	struct state_program *p = state_program_at(s, server->node, server->app);
+	bool complete;
 
-	if (complete)
-		collector_trunk_set(&c->nodes[p->node], &door, sim_host_now(c->host));
-	sim_door_free(&door);
-	return complete;
-}
-
-static bool ask_callmanager(struct sim_collector *c, struct sim_program *p)
-{
-	static const char *const types[] = { "StationD", "SIPStationD", "CTIStationD" };
-	struct sim_door doors[3] = { 0 };
-	bool complete = true;
-
-	for (size_t i = 0; i < 3 && complete; i++)
-		complete = sim_door_ask_type(c->host, p, 0, types[i], ANSWER_NS, &doors[i]);
-	if (complete)
-		collector_device_set(c, &c->nodes[p->node], doors, 3, sim_host_now(c->host));
-	for (size_t i = 0; i < 3; i++)
-		sim_door_free(&doors[i]);
-	return complete && ask_trunks(c, p);
-}
-
-static bool ask_ctimanager(struct sim_collector *c, struct sim_program *p)
-{
-	struct sim_door door;
-	bool complete = sim_door_ask_type(c->host, p, SIM_DOOR_ABOUT, NULL, ANSWER_NS, &door);
-
-	if (complete)
-		collector_cti_set(&c->nodes[p->node], &door, sim_host_now(c->host));
-	sim_door_free(&door);
+	if (p->app == SDL_APP_CTIMANAGER) {
+		complete = state_ask(s, p, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, ROLE_ANY, NULL,
+				     ANSWER_NS);
+		if (complete)
+			collector_cti_set(node, s, s->now_ns);
+	} else if ((complete = state_ask(s, p, 0, ROLE_STATION, NULL, ANSWER_NS))) {
+		collector_device_set(c, node, s, s->now_ns);
+		complete = state_ask(s, p, SIM_DOOR_ABOUT, ROLE_TRUNK, NULL, ANSWER_NS);
+		if (complete)
+			collector_trunk_set(node, s, s->now_ns);
+	}
+	state_destroy(&s);
 	return complete;
 }
 
@@ -165,8 +152,7 @@ static void resynchronize(struct sim_collector *c, struct sim_program *p)
 	if (!server->stale || p->state != SIM_READY)
 		return;
 	c->paused = true;
-	server->stale =
-		!(p->app == SDL_APP_CALLMANAGER ? ask_callmanager(c, p) : ask_ctimanager(c, p));
+	server->stale = !ask(c, p);
 	c->paused = false;
 	collector_follow(c);
 }

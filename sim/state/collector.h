@@ -41,7 +41,8 @@ struct sim_registration {
 
 enum sim_cti_status { SIM_CTI_OPEN, SIM_CTI_CLOSED, SIM_CTI_OPEN_FAILED };
 
-/* A provider, a device of a provider, or a line of a device. */
+/* A provider, a device of a provider, or a line of a device. A table that has lost records also has one
+ * closed item whose name is NULL. */
 struct sim_cti_item {
 	enum sim_cti_status status;
 	uint32_t reason; /* a CTIERR code, or 0 */

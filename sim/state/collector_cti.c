@@ -204,37 +204,20 @@ static struct sim_cti_item *confirm(struct sim_cti_item **items, const char *key
 	return item;
 }
 
-/* Reads "ID REST\n". Returns that provider, or NULL. */
-static struct sim_cti_item *read_fact(struct collector_node *node, const char *fact,
-				      char rest[KEY_SIZE])
+static void confirm_device(struct collector_node *node, const struct state_process *p)
 {
-	size_t n = strcspn(fact, " \n");
-	char id[16];
+	for (const struct state_item *item = p->details->items; item; item = item->next) {
+		struct sim_cti_item *provider = find(node->is.providers, item->provider);
+		struct sim_cti_item *device = provider ? find(provider->items, p->label) : NULL;
+		char key[KEY_SIZE];
 
-	if (fact[n] != ' ')
-		return NULL;
-	snprintf(id, sizeof(id), "%.*s", (int)n, fact);
-	snprintf(rest, KEY_SIZE, "%.*s", (int)strcspn(fact + n + 1, "\n"), fact + n + 1);
-	return find(node->is.providers, id);
-}
-
-static void confirm_device(struct collector_node *node, const struct sim_door_process *p)
-{
-	struct sim_cti_item *provider, *device;
-	char rest[KEY_SIZE], number[DB_DN];
-	const char *fact;
-
-	for (size_t i = 0; (fact = sim_door_fact(p, "opener", i)); i++)
-		if ((provider = read_fact(node, fact, rest)))
+		if (provider && item->kind == ITEM_OPEN_DEVICE) {
 			confirm(&provider->items, p->label, p->label, p->born_ns)->media =
-				*rest == '1';
-	for (size_t i = 0; (fact = sim_door_fact(p, "opened", i)); i++) {
-		provider = read_fact(node, fact, rest);
-		device = provider ? find(provider->items, p->label) : NULL;
-		if (!device)
-			continue;
-		snprintf(number, sizeof(number), "%.*s", (int)strcspn(rest, " "), rest);
-		confirm(&device->items, rest, number, p->born_ns);
+				item->media;
+		} else if (device) {
+			snprintf(key, sizeof(key), "%s %s", item->number, item->partition);
+			confirm(&device->items, key, item->number, p->born_ns);
+		}
 	}
 }
 
@@ -248,18 +231,16 @@ static void close_unconfirmed(struct sim_cti_item *items, int64_t time_ns)
 	}
 }
 
-void collector_cti_set(struct collector_node *node, const struct sim_door *door, int64_t time_ns)
+void collector_cti_set(struct collector_node *node, const struct cluster_state *s, int64_t time_ns)
 {
-	for (size_t i = 0; i < door->processes_n; i++) {
-		const struct sim_door_process *p = &door->processes[i];
+	STATE_EACH (p, s, NULL, ROLE_HANDLER) {
 		char id[16];
 
 		snprintf(id, sizeof(id), "%u", ctim_provider_id(p->pid));
-		if (!strcmp(p->type, "CTIHandler") && !strcmp(p->state, "ready"))
+		if (state_is_registered(p))
 			confirm(&node->is.providers, id, p->label, p->since_ns);
 	}
-	for (size_t i = 0; i < door->processes_n; i++)
-		if (!strcmp(door->processes[i].type, "CTIDeviceLineMgr"))
-			confirm_device(node, &door->processes[i]);
+	STATE_EACH (p, s, NULL, ROLE_CONTROLLER)
+		confirm_device(node, p);
 	close_unconfirmed(node->is.providers, time_ns);
 }

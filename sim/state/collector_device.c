@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "callmanager/base/process.h"
 #include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/db/db.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/host/process_types.h"
 #include "sim/topology/topology.h"
 
 /* Returns the key's length. */
@@ -111,10 +111,9 @@ void collector_device_alarm(struct collector_node *node, const struct alarm_line
 
 void collector_device_label(struct collector_node *node, const struct sdl_record_entry *entry)
 {
-	const struct sdl_type *type = sim_type_of(NULL, SDL_APP_CALLMANAGER, entry->to.type);
 	char name[DB_NAME];
 
-	if (!type || !sim_door_is_station(type->name))
+	if (state_role_of(entry->to) != ROLE_STATION)
 		return;
 	snprintf(name, sizeof(name), "%.*s", (int)entry->payload_len, entry->payload);
 	set_station(node, record_of(node, name), sdl_pid_pack(entry->to));
@@ -140,38 +139,34 @@ void collector_device_call(struct collector_node *node, const struct sdl_record_
 }
 
 static void confirm(struct sim_collector *c, struct collector_node *node,
-		    const struct sim_door_process *process)
+		    const struct state_process *process)
 {
 	struct sim_registration *r;
 	const struct sim_device *device;
-	struct db_error unread;
 	struct db_device d;
 
-	if (!strcmp(process->state, "initial") || !strcmp(process->state, "leaving") ||
-	    !strcmp(process->state, "gone"))
+	if (!state_is_registered(process))
 		return;
 	r = record_of(node, process->label);
 	r->confirmed = true;
-	r->sip = !strcmp(process->type, "SIPStationD");
+	r->sip = process->pid.type == CM_SIP_STATION_D;
 	if (r->status != SIM_REGISTERED || r->time_ns < process->born_ns)
 		set_status(r, SIM_REGISTERED, 0, process->born_ns);
 	set_station(node, r, sdl_pid_pack(process->pid));
 	device = sim_topology_device(sim_host_options(c->host)->topology, r->name);
-	if (strcmp(process->type, "CTIStationD") != 0 && !(device && device->outside))
+	if (process->pid.type != CM_CTI_STATION_D && !(device && device->outside))
 		sim_host_address(c->host, SIM_NODE_PHONES, r->address);
-	if (!r->model &&
-	    db_device_by_name(sim_host_options(c->host)->db, r->name, &d, &unread) == 0) {
+	if (!r->model && state_configured(sim_host_options(c->host)->db, r->name, &d)) {
 		r->model = d.model;
 		db_device_free(&d);
 	}
 }
 
 void collector_device_set(struct sim_collector *c, struct collector_node *node,
-			  const struct sim_door *doors, size_t n, int64_t time_ns)
+			  const struct cluster_state *s, int64_t time_ns)
 {
-	for (size_t i = 0; i < n; i++)
-		for (size_t k = 0; k < doors[i].processes_n; k++)
-			confirm(c, node, &doors[i].processes[k]);
+	STATE_EACH (station, s, NULL, ROLE_STATION)
+		confirm(c, node, station);
 	for (struct sim_registration *r = node->is.devices; r; r = r->hh.next) {
 		if (!r->confirmed && r->status == SIM_REGISTERED)
 			set_status(r, SIM_UNREGISTERED, CAUSE_UNREG_UNKNOWN, time_ns);

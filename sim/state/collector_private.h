@@ -3,7 +3,7 @@
 #define SIM_HOST_COLLECTOR_PRIVATE_H
 
 #include "sim/state/collector.h"
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 
 struct collector_node {
 	struct sim_collected is;
@@ -35,21 +35,22 @@ void collector_device_label(struct collector_node *node, const struct sdl_record
 void collector_device_call(struct collector_node *node, const struct sdl_record_entry *entry);
 /* Takes the registrations from a CallManager's station processes. With none, all have ended. */
 void collector_device_set(struct sim_collector *c, struct collector_node *node,
-			  const struct sim_door *doors, size_t n, int64_t time_ns);
+			  const struct cluster_state *s, int64_t time_ns);
 void collector_device_free(struct collector_node *node);
 
 /* collector_trunk.c */
 void collector_trunk_alarm(struct collector_node *node, const struct alarm_line *alarm,
 			   int64_t time_ns);
 /* Takes the states from a CallManager's SIPD processes. With none, all have ended. */
-void collector_trunk_set(struct collector_node *node, const struct sim_door *door, int64_t time_ns);
+void collector_trunk_set(struct collector_node *node, const struct cluster_state *s,
+			 int64_t time_ns);
 void collector_trunk_free(struct collector_node *node);
 
 /* collector_cti.c */
 void collector_cti_alarm(struct sim_collector *c, struct collector_node *node,
 			 const struct alarm_line *alarm, int64_t time_ns);
 /* Takes what is open from a CTIManager's processes. With none, all has been closed. */
-void collector_cti_set(struct collector_node *node, const struct sim_door *door, int64_t time_ns);
+void collector_cti_set(struct collector_node *node, const struct cluster_state *s, int64_t time_ns);
 void collector_cti_free(struct sim_cti_item **items);
 
 #endif

@@ -61,21 +61,15 @@ void collector_trunk_alarm(struct collector_node *node, const struct alarm_line 
 		snprintf(r->address, sizeof(r->address), "%s", address ? address : "");
 }
 
-static void confirm(struct collector_node *node, const struct sim_door_process *sipd,
-		    int64_t time_ns)
+static void confirm(struct collector_node *node, const struct state_process *trunk, int64_t time_ns)
 {
-	const char *service = sim_door_fact(sipd, "service", 0);
-	const char *first = sim_door_fact(sipd, "destination", 0);
-	struct sim_registration *r = record_of(node, sipd->label, MODEL_SIP_TRUNK);
-	enum sim_registration_status status = SIM_STATUS_UNKNOWN;
+	static const enum sim_registration_status statuses[SERVICES] = {
+		SIM_UNREGISTERED, SIM_PARTIALLY_REGISTERED, SIM_STATUS_UNKNOWN, SIM_REGISTERED
+	};
+	const char *first = trunk->details->items ? trunk->details->items->address : NULL;
+	struct sim_registration *r = record_of(node, trunk->label, MODEL_SIP_TRUNK);
 
-	if (service && !strncmp(service, "full", strlen("full")))
-		status = SIM_REGISTERED;
-	else if (service && !strncmp(service, "partial", strlen("partial")))
-		status = SIM_PARTIALLY_REGISTERED;
-	else if (service && !strncmp(service, "none", strlen("none")))
-		status = SIM_UNREGISTERED;
-	set_status(r, status, time_ns);
+	set_status(r, statuses[trunk->details->service], time_ns);
 	if (first && first[strspn(first, "0123456789.")] == ':')
 		snprintf(r->address, sizeof(r->address), "%.*s", (int)strcspn(first, ":"), first);
 	r->confirmed = true;
@@ -90,10 +84,11 @@ static void end_unconfirmed(struct collector_node *node, bool sip_too, int64_t t
 	}
 }
 
-void collector_trunk_set(struct collector_node *node, const struct sim_door *door, int64_t time_ns)
+void collector_trunk_set(struct collector_node *node, const struct cluster_state *s,
+			 int64_t time_ns)
 {
-	for (size_t i = 0; i < door->processes_n; i++)
-		confirm(node, &door->processes[i], time_ns);
+	STATE_EACH (trunk, s, NULL, ROLE_TRUNK)
+		confirm(node, trunk, time_ns);
 	end_unconfirmed(node, true, time_ns);
 }
 

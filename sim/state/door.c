@@ -12,9 +12,9 @@
 #include "sdl/link/link.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
-#include "sim/host/process_types.h"
 
-#define ABOUT_SIZE 2000
+#define ABOUT_SIZE  2000
+#define TIMERS_SIZE 800
 
 struct asking {
 	struct sim_door *door;
@@ -34,7 +34,8 @@ static void *one_more(void *list, size_t n, size_t size)
 static void take_process(struct sim_door *door, const DoorProcess *m)
 {
 	struct sim_door_process *p;
-	size_t n = 0;
+	char timers[TIMERS_SIZE];
+	struct sdl_text t = sdl_text_in(timers, sizeof(timers));
 
 	door->processes = one_more(door->processes, door->processes_n, sizeof(*p));
 	p = &door->processes[door->processes_n++];
@@ -44,11 +45,10 @@ static void take_process(struct sim_door *door, const DoorProcess *m)
 	snprintf(p->label, sizeof(p->label), "%s", m->label ? m->label : "");
 	p->since_ns = m->since_ns;
 	p->born_ns = m->born_ns;
-	p->waits = m->waits && *m->waits ? checked_strdup(m->waits) : NULL;
 	p->about = m->about ? checked_strdup(m->about) : NULL;
-	for (size_t i = 0; i < m->n_timers && n < sizeof(p->timers); i++)
-		n += (size_t)snprintf(p->timers + n, sizeof(p->timers) - n, "%s%s", i ? ", " : "",
-				      m->timers[i]);
+	for (size_t i = 0; i < m->n_timers; i++)
+		sdl_text_put(&t, "%s%s", i ? ", " : "", m->timers[i]);
+	p->timers = checked_strdup(timers);
 }
 
 static void take_link(struct sim_door *door, const DoorLink *m)
@@ -157,32 +157,13 @@ int sim_door_ask(struct sim_host *host, struct sim_program *program, int what, u
 	return 0;
 }
 
-static uint8_t type_number(uint16_t app, const char *name)
-{
-	for (unsigned number = 1; name && number <= UINT8_MAX; number++) {
-		const struct sdl_type *type = sim_type_of(NULL, app, (uint8_t)number);
-
-		if (type && !strcmp(type->name, name))
-			return (uint8_t)number;
-	}
-	return 0;
-}
-
-bool sim_door_ask_type(struct sim_host *host, struct sim_program *program, int what,
-		       const char *type, int64_t timeout_ns, struct sim_door *door)
-{
-	struct sim_error unread;
-
-	sim_door_ask(host, program, what | SIM_DOOR_PROCESSES, type_number(program->app, type),
-		     NULL, sim_host_now(host) + timeout_ns, door, &unread);
-	return door->complete;
-}
-
 /* ---- looking ------------------------------------------------------------------------------ */
 
 struct looking {
 	struct sim_door *door;
 	bool about;
+	const char *label;
+	int64_t now_ns; /* by the program's clock */
 };
 
 static void look_at_process(void *arg, struct sdl_process *process)
@@ -191,9 +172,12 @@ static void look_at_process(void *arg, struct sdl_process *process)
 	const struct sdl_type *type = process->type->def;
 	struct sim_door *door = l->door;
 	struct sim_door_process *p;
-	char about[ABOUT_SIZE];
-	struct sdl_text t = sdl_text_in(about, sizeof(about));
+	char about[ABOUT_SIZE], list[TIMERS_SIZE];
+	struct sdl_text t = sdl_text_in(about, sizeof(about)),
+			timers = sdl_text_in(list, sizeof(list));
 
+	if (l->label && strcmp(l->label, sdl_process_label(process)) != 0)
+		return;
 	door->processes = one_more(door->processes, door->processes_n, sizeof(*p));
 	p = &door->processes[door->processes_n++];
 	p->pid = process->pid;
@@ -202,10 +186,14 @@ static void look_at_process(void *arg, struct sdl_process *process)
 	snprintf(p->label, sizeof(p->label), "%s", sdl_process_label(process));
 	p->since_ns = process->since;
 	p->born_ns = process->born;
+	for (const struct timer *r = process->timers; r; r = r->next)
+		sdl_text_put(&timers, "%s%s %lld ms", timers.wanted ? ", " : "",
+			     signal_def(r->number)->name, (long long)(r->at - l->now_ns) / 1000000);
+	if (timers.wanted >= sizeof(list))
+		strcpy(list + sizeof(list) - sizeof("..."), "...");
+	p->timers = checked_strdup(list);
 	if (!l->about)
 		return;
-	if (type->states[process->state].waits && *type->states[process->state].waits)
-		p->waits = checked_strdup(type->states[process->state].waits);
 	if (type->about)
 		type->about(process, &t);
 	if (t.wanted)
@@ -213,10 +201,11 @@ static void look_at_process(void *arg, struct sdl_process *process)
 }
 
 void sim_door_look(struct sim_host *host, const struct sim_program *program, int what,
-		   struct sim_door *door)
+		   const char *label, struct sim_door *door)
 {
 	struct sdl_program *running = sim_host_running(host, program);
-	struct looking l = { door, (what & SIM_DOOR_ABOUT) != 0 };
+	struct looking l = { door, (what & SIM_DOOR_ABOUT) != 0, label,
+			     running ? sdl_skewed(&running->skew, sim_host_now(host)) : 0 };
 
 	memset(door, 0, sizeof(*door));
 	if (!running)
@@ -245,75 +234,21 @@ void sim_door_look(struct sim_host *host, const struct sim_program *program, int
 	door->complete = true;
 }
 
-bool sim_door_is_station(const char *type)
+void sim_door_free_processes(struct sim_door *door)
 {
-	return !strcmp(type, "StationD") || !strcmp(type, "SIPStationD") ||
-	       !strcmp(type, "CTIStationD");
-}
-
-struct stations {
-	sim_station_visit *visit;
-	void *arg;
-};
-
-static void look_at_station(void *arg, struct sdl_process *process)
-{
-	const struct stations *s = arg;
-	const struct sdl_type *type = process->type->def;
-
-	if (sim_door_is_station(type->name))
-		s->visit(s->arg, sdl_process_label(process), type->states[process->state].name,
-			 process->born);
-}
-
-void sim_door_each_station(struct sim_host *host, const struct sim_program *callmanager,
-			   sim_station_visit *visit, void *arg)
-{
-	struct sdl_program *running = sim_host_running(host, callmanager);
-
-	if (running)
-		sdl_program_each(running, look_at_station, &(struct stations){ visit, arg });
+	for (size_t i = 0; i < door->processes_n; i++) {
+		free(door->processes[i].about);
+		free(door->processes[i].timers);
+	}
+	free(door->processes);
+	door->processes = NULL;
+	door->processes_n = 0;
 }
 
 void sim_door_free(struct sim_door *door)
 {
-	for (size_t i = 0; i < door->processes_n; i++) {
-		free(door->processes[i].waits);
-		free(door->processes[i].about);
-	}
-	free(door->processes);
+	sim_door_free_processes(door);
 	free(door->links);
 	json_decref(door->tallies);
 	memset(door, 0, sizeof(*door));
-}
-
-const char *sim_door_fact(const struct sim_door_process *process, const char *name, size_t nth)
-{
-	size_t len = strlen(name);
-
-	for (const char *line = process->about; line && *line;) {
-		const char *end = strchr(line, '\n');
-
-		if (!strncmp(line, name, len) && line[len] == ' ' && nth-- == 0)
-			return line + len + 1;
-		line = end ? end + 1 : NULL;
-	}
-	return NULL;
-}
-
-bool sim_in_code_yellow(const struct sim_door *door)
-{
-	for (size_t i = 0; i < door->processes_n; i++)
-		if (!strcmp(door->processes[i].type, "Cc"))
-			return !strcmp(door->processes[i].state, "code_yellow");
-	return false;
-}
-
-const char *sim_overload_text(const struct sim_program *program, const struct sim_door *door,
-			      char *text, size_t size)
-{
-	snprintf(text, size, "overloaded (delay %u ms); %s", program->overload_ms,
-		 sim_in_code_yellow(door) ? "Code Yellow: new calls are refused"
-					  : "not throttling");
-	return text;
 }

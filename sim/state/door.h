@@ -1,6 +1,6 @@
 /*
  * door.h - what a program holds, asked through its door: processes with states and timers, links,
- * counters, alarms.
+ * counters, alarms. Processes come as text here; state.h gives them their meaning.
  */
 #ifndef SIM_HARNESS_DOOR_H
 #define SIM_HARNESS_DOOR_H
@@ -14,9 +14,8 @@ struct sim_door_process {
 	char label[64];
 	int64_t since_ns; /* in that state */
 	int64_t born_ns;
-	char timers[160]; /* "name 1234 ms, ..." */
-	char *waits;	  /* what its state waits for; NULL: nothing, or not asked */
-	char *about;	  /* what it says of itself, lines of "name value"; NULL likewise */
+	char *timers; /* "name 1234 ms, ..." */
+	char *about; /* what it says of itself, lines of "name value"; NULL: nothing, or not asked */
 };
 
 struct sim_door_link {
@@ -55,30 +54,11 @@ enum {
 int sim_door_ask(struct sim_host *host, struct sim_program *program, int what, uint8_t type,
 		 const char *label, int64_t deadline_ns, struct sim_door *door,
 		 struct sim_error *err);
-/* Asks for the processes of the named type, or for all if it is NULL. The program visits no others.
- * Returns door->complete. */
-bool sim_door_ask_type(struct sim_host *host, struct sim_program *program, int what,
-		       const char *type, int64_t timeout_ns, struct sim_door *door);
 /* Virtual host: the same, looked at instead of asked: it changes nothing and takes no time. Counters and
  * alarms are not looked at. */
 void sim_door_look(struct sim_host *host, const struct sim_program *program, int what,
-		   struct sim_door *door);
-/* Whether processes of that type represent a registered device, and have its name as their label. */
-bool sim_door_is_station(const char *type);
-/* Virtual host: visits each of those in a CallManager, without copying anything. */
-typedef void sim_station_visit(void *arg, const char *device, const char *state, int64_t born_ns);
-void sim_door_each_station(struct sim_host *host, const struct sim_program *callmanager,
-			   sim_station_visit *visit, void *arg);
+		   const char *label, struct sim_door *door);
+void sim_door_free_processes(struct sim_door *door);
 void sim_door_free(struct sim_door *door);
-/* The value of the nth line "name value" of what a process says of itself, up to the line's end; NULL:
- * there is none. */
-const char *sim_door_fact(const struct sim_door_process *process, const char *name, size_t nth);
-
-/* Whether a list of a program's processes shows its Cc in Code Yellow. */
-bool sim_in_code_yellow(const struct sim_door *door);
-
-/* Describes an overloaded program, for status and why. Returns text. */
-const char *sim_overload_text(const struct sim_program *program, const struct sim_door *door,
-			      char *text, size_t size);
 
 #endif

@@ -1,7 +1,5 @@
 #include "sim/state/recovery.h"
 
-#include <stdlib.h>
-#include <string.h>
 #include <sys/param.h>
 
 #include "common/msg/address.h"
@@ -10,11 +8,10 @@
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/host_private.h"
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 #include "sim/topology/topology.h"
 
 #define ROUND_NS      INT64_C(20000000)
-#define ANSWER_NS     INT64_C(2000000000)
 #define CALLS_NS      INT64_C(10000000000) /* for calls that nothing else delays */
 #define TIMEOUT_NS    INT64_C(300000000000)
 #define RESTART_ROUND 15
@@ -32,32 +29,28 @@ static void add(struct survey *s, const char *who, const char *problem, const ch
 }
 
 /* Whether a phone, or a device of a CTIManager, is at the first activated member of its group. */
-static bool is_home(struct sim_host *host, const struct sim_door_process *d)
+static bool is_home(struct sim_host *host, const struct state_process *d)
 {
-	char *group = (char *)sim_door_fact(d, "group", 0);
+	for (unsigned i = 0; i < d->group_n; i++) {
+		const struct sim_program *p =
+			sim_host_program_at(host, d->group[i], SDL_APP_CALLMANAGER);
 
-	while (group && *group != '\n') {
-		const uint8_t node = (uint8_t)strtoul(group, &group, 10);
-		const struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
-
-		if (!node || (p && !p->deactivated))
-			return node == strtoul(sim_door_fact(d, "at", 0), NULL, 10);
+		if (p && !p->deactivated)
+			return d->at == p->node;
 	}
-	return true;
+	return d->group_n || !d->at;
 }
 
-static void survey_process(struct survey *s, struct sim_program *p,
-			   const struct sim_door_process *d)
+static void survey_process(struct survey *s, struct sim_program *p, const struct state_process *d)
 {
-	const bool is_phone = !strcmp(d->type, "SccpPhone") || !strcmp(d->type, "SipPhone");
-	const bool settled = !strcmp(d->state, is_phone ? "registered" : "in_service");
+	const bool is_phone = d->role == ROLE_PHONE;
 	const struct sim_device *known;
 	struct sim_error unread;
 
-	if (!strcmp(d->type, "OutsidePeer")) {
-		sim_host_press(s->host, d->label, strcmp(d->state, "off") ? "hangup" : "plug");
+	if (d->role == ROLE_OUTSIDE_PEER) {
+		sim_host_press(s->host, d->label, d->phase == PHASE_OFF ? "plug" : "hangup");
 		sim_host_press(s->host, d->label, "reject");
-	} else if (sim_door_fact(d, sim_door_is_station(d->type) ? "call" : "busy", 0)) {
+	} else if (d->role == ROLE_STATION ? d->calls != NULL : d->details->busy) {
 		add(s, d->label, "has a call", "");
 		s->calls++;
 		/* A ringing call can be ended only after it has been answered. */
@@ -67,42 +60,38 @@ static void survey_process(struct survey *s, struct sim_program *p,
 			sim_host_press(s->host, d->label, "hangup");
 		else if (s->round == RESTART_ROUND) /* no phone can end it */
 			sim_host_kill(s->host, p, &unread);
-	} else if (sim_door_fact(d, "at", 0) && !sim_door_fact(d, "refused", 0) &&
-		   !sim_door_fact(d, "call", 0) && (is_phone || p->app == SDL_APP_CTIMANAGER)) {
+	} else if ((is_phone || d->role == ROLE_CONTROLLER) && !d->details->refused.text &&
+		   !d->calls) {
 		known = sim_topology_device(s->host->options.topology, d->label);
 		/* An outside phone, or a port that is only watched, may never register. */
 		if ((known && known->outside) ||
-		    (!strcmp(d->state, "waiting") && !(known && sim_device_simulated(known))))
+		    (!is_phone && d->phase == PHASE_OUT && !(known && sim_device_simulated(known))))
 			return;
-		if (!is_home(s->host, d) ||
-		    (!settled && strtoul(sim_door_fact(d, "at", 0), NULL, 10)))
+		if (!is_home(s->host, d) || (d->phase != PHASE_IN_SERVICE && d->at))
 			add(s, d->label, "is not in service at its primary CallManager", "");
 	}
 }
 
 static void survey_program(struct survey *s, struct sim_program *p)
 {
-	struct sim_host *host = s->host;
-	struct sim_error unread;
-	struct sim_door door;
+	struct cluster_state *state = state_new(s->host);
+	struct state_program *asked = state_program_at(state, p->node, p->app);
 
-	sim_door_ask(host, p, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT | SIM_DOOR_LINKS, 0, NULL,
-		     sim_host_now(host) + ANSWER_NS, &door, &unread);
-	if (!door.complete)
+	if (!state_ask(state, asked, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT | SIM_DOOR_LINKS, ROLE_ANY,
+		       NULL, STATE_ANSWER_NS))
 		add(s, p->name, "does not respond", "");
-	if (sim_in_code_yellow(&door))
+	if (asked->code_yellow)
 		add(s, p->name, "is in Code Yellow", "");
-	for (size_t i = 0; i < door.links_n; i++) {
-		const struct sim_program *to =
-			sim_host_program_at(host, door.links[i].node, door.links[i].app);
+	for (const struct state_program *to = state->programs; to; to = to->next) {
+		const struct sim_door_link *link = state_link(asked, to);
 
-		if (to && !to->deactivated && sim_host_links_to(host, p, to) &&
-		    !door.links[i].in_service)
+		if (link && !link->in_service && !to->is->deactivated &&
+		    sim_host_links_to(s->host, p, to->is))
 			add(s, p->name, "has no link to ", to->name);
 	}
-	for (size_t i = 0; i < door.processes_n; i++)
-		survey_process(s, p, &door.processes[i]);
-	sim_door_free(&door);
+	STATE_EACH (d, state, NULL, ROLE_ANY)
+		survey_process(s, p, d);
+	state_destroy(&state);
 }
 
 static void survey(struct survey *s)

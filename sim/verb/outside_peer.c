@@ -7,13 +7,11 @@
 
 #include "common/base/srst.h"
 #include "common/db/db_sip.h"
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 #include "sim/host/fault/outside_cut.h"
 #include "sim/media/media.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
-
-#define ANSWER_NS 2000000000LL
 
 /* ---- names ---------------------------------------------------------------------------------- */
 
@@ -111,39 +109,19 @@ static void visit_trunks(struct search *s, const struct sim_host *host)
 		}
 }
 
-static void visit_contacts(struct search *s, const struct sim_door_process *binding)
-{
-	const char *contact;
-
-	for (size_t i = 0; (contact = sim_door_fact(binding, "contact", i)); i++) {
-		char text[SDL_ADDRESS_SIZE];
-		struct sdl_address address;
-
-		if (sscanf(contact, "%*s %21s", text) == 1 && parse_address(text, &address))
-			visit(s, binding->label, address);
-	}
-}
-
 static void visit_phones(struct search *s, struct sim_host *host)
 {
-	size_t n;
-	struct sim_program *programs = sim_host_programs(host, &n);
+	struct cluster_state *state = state_new(host);
+	struct sdl_address address;
 
-	for (struct sim_program *p = programs; p < programs + n; p++) {
-		struct sim_door door = { 0 };
-
-		if (p->app != SDL_APP_CALLMANAGER || p->state != SIM_READY)
-			continue;
-		if (sim_host_is_virtual(host))
-			sim_door_look(host, p, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, &door);
-		else
-			sim_door_ask_type(host, p, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT,
-					  "SIPBinding", ANSWER_NS, &door);
-		for (size_t i = 0; i < door.processes_n; i++)
-			if (!strcmp(door.processes[i].type, "SIPBinding"))
-				visit_contacts(s, &door.processes[i]);
-		sim_door_free(&door);
-	}
+	for (struct state_program *p = state->programs; p; p = p->next)
+		if (p->app == SDL_APP_CALLMANAGER && p->state == SIM_READY)
+			state_look(state, p, SIM_DOOR_ABOUT, ROLE_BINDING, NULL);
+	STATE_EACH (binding, state, NULL, ROLE_BINDING)
+		for (const struct state_item *c = binding->details->items; c; c = c->next)
+			if (parse_address(c->address, &address))
+				visit(s, binding->label, address);
+	state_destroy(&state);
 }
 
 /* A device's RTP and new connections use other ports, so the port counts only on a shared address. */

@@ -60,7 +60,7 @@ static int note_status(struct sim_call *call, const char *what)
 	if (!program || !name)
 		return sim_fail(call->err, SIM_USAGE, "predicted: expected inspect PROGRAM NAME");
 	sim_door_look(call->host, program, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT | SIM_DOOR_TALLIES,
-		      &door);
+		      NULL, &door);
 	for (size_t i = 0; i < door.processes_n; i++) {
 		const struct sim_door_process *p = &door.processes[i];
 
@@ -88,7 +88,9 @@ static int note_status(struct sim_call *call, const char *what)
 static int note_result(struct sim_call *call, const char *what)
 {
 	char words[SIM_NOTE_SIZE], *rest = words, *output;
-	struct sim_call run = { .host = call->host, .subject = "", .err = call->err };
+	struct sim_call run = {
+		.host = call->host, .subject = "", .compared = true, .err = call->err
+	};
 	size_t size;
 
 	snprintf(words, sizeof(words), "%s", what);

@@ -252,13 +252,13 @@ static void serve(struct supervisor *s)
 static void note_port_errors(const struct supervisor *s, struct report *r)
 {
 	FILE *text = fmemopen(r->port_errors, sizeof(r->port_errors) - 1, "w");
-	json_t *ports = sim_sip_ports(s->host);
+	struct cluster_state *ports = sim_sip_ports(s->host);
 
 	if (!text)
 		abort();
 	sim_sip_port_errors(ports, text);
 	fclose(text);
-	json_decref(ports);
+	state_destroy(&ports);
 }
 
 static void fill_report(const struct supervisor *s, struct report *r)

@@ -110,7 +110,8 @@ struct sim_call {
 	bool watch; /* somebody waits for what comes of it: tell it (command line) */
 	bool patient; /* and for what an application is answered, too: not in transcripts or consoles */
 	bool interactive; /* as on the command line: not in a scenario or a format 1 transcript */
-	uint32_t action;  /* of a scenario: see sim_host_post_action; 0 = none */
+	bool compared; /* by a transcript or prediction, so released wording and timing must stay */
+	uint32_t action; /* of a scenario: see sim_host_post_action; 0 = none */
 	const char
 		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
 	struct sim_error *err;

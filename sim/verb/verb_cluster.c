@@ -256,7 +256,7 @@ int sim_do_term(struct sim_call *call)
 
 int sim_do_rest(struct sim_call *call)
 {
-	return rest_check(call->host, call->args[0] != NULL, call->err);
+	return rest_check(call->host, call->args[0] != NULL, call->args[1] != NULL, call->err);
 }
 
 /* ---- lines --------------------------------------------------------------------------- */

@@ -63,15 +63,24 @@ int sim_words_parse(struct sim_words *w, const char *text, struct sim_error *err
 				 option ? "there is no option" : "unexpected argument", word);
 			return sim_usage_append(w->verb, "usage: ", err);
 		}
-		w->args[k] = option ? "true" : word;
+		if (option && w->verb->args[k].type != SIM_ARG_FLAG &&
+		    !(word = strtok_r(NULL, " ", &rest)))
+			return sim_fail(err, SIM_USAGE, "%s: --%s needs a value",
+					sim_hyphenated(w->verb->name).text, w->verb->args[k].name);
+		w->args[k] = w->verb->args[k].type == SIM_ARG_FLAG ? "true" : word;
 	}
 	return 0;
 }
 
 enum sim_fault_kind sim_verb_fault(const struct sim_verb *verb)
 {
-	return verb && verb->subject == SIM_ON_CLUSTER ? sim_fault_of_command(verb->name)
-						       : FAULT_NONE;
+	const enum sim_fault_kind kind = verb ? sim_fault_of_command(verb->name) : FAULT_NONE;
+	const bool of_phone = sim_fault_def(kind)->target == FAULT_ON_PHONE;
+
+	return kind && (verb->subject == SIM_ON_CLUSTER ||
+			(verb->subject == SIM_ON_PHONE && of_phone))
+		       ? kind
+		       : FAULT_NONE;
 }
 
 enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *const *args)
@@ -84,6 +93,9 @@ enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *co
 		verb = words.verb;
 		args = words.args;
 	}
+	if (verb->run == sim_do_administer &&
+	    !strncmp(args[0], "remove node ", strlen("remove node ")))
+		return FAULT_REMOVE;
 	f.kind = sim_verb_fault(verb);
 	for (unsigned i = 0; f.kind && i < sim_verb_args(verb); i++)
 		if (verb->args[i].type == SIM_ARG_TIME || verb->args[i].type == SIM_ARG_RATE ||

@@ -8,7 +8,7 @@
 #include "sim/host/fault/outside_cut.h"
 #include "sim/host/fault/wan.h"
 #include "sim/verb/outside_peer.h"
-#include "sim/verb/show/why_private.h"
+#include "sim/state/explain.h"
 
 #define FLAP_MIN_NS INT64_C(10000000)
 
@@ -86,21 +86,7 @@ int sim_do_flap_wan(struct sim_call *call)
 	return sim_wan_flap(call->host, (unsigned)site, &flap, call->err);
 }
 
-/* ---- status and why ---------------------------------------------------------------------- */
-
-bool sim_wan_explain(struct sdl_text *text, struct sim_host *host, unsigned a, unsigned b)
-{
-	const unsigned site = sim_wan_between(host, a, b);
-	const struct sim_wan_link *link = sim_wan_link(host, site);
-
-	if (!site)
-		return false;
-	sdl_text_put(text, "; the WAN link of %s %shas been down for ",
-		     sim_site_name(topology_of(host), site),
-		     link->next_ns ? "is flapping, and " : "");
-	sim_why_put_seconds(text, sim_host_now(host) - link->since_ns);
-	return true;
-}
+/* ---- status ------------------------------------------------------------------------------ */
 
 /* The nodes and applications that are at the site now. */
 static json_t *members(struct sim_host *host, unsigned site, bool apps)
@@ -165,7 +151,8 @@ void sim_sites_print(struct sim_host *host, FILE *out)
 			     link->failed ? "down" : "up", link->next_ns ? ", flapping" : "",
 			     link->since_ns ? "" : "-");
 		if (link->since_ns)
-			sim_why_put_seconds(&text, sim_host_now(host) - link->since_ns);
+			sdl_text_put(&text, "%s",
+				     state_seconds(sim_host_now(host) - link->since_ns).text);
 		put_names(&text, json, "nodes");
 		put_names(&text, json, "pools");
 		put_names(&text, json, "apps");

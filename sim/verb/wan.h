@@ -15,8 +15,5 @@ int sim_do_flap_wan(struct sim_call *call);
 void sim_sites_print(struct sim_host *host, FILE *out);
 /* One element of "sites" in `status --json`. */
 json_t *sim_site_json(struct sim_host *host, unsigned site);
-/* For `why`: "; the WAN link of branch has been down for 12.0 s", if a failed link separates the two
- * sites. Returns whether it does. */
-bool sim_wan_explain(struct sdl_text *text, struct sim_host *host, unsigned a, unsigned b);
 
 #endif

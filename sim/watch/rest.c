@@ -394,7 +394,7 @@ void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns)
 	}
 }
 
-int rest_check(struct sim_host *host, bool prove, struct sim_error *err)
+int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *err)
 {
 	struct watch *w = watch_new(host, NULL);
 	const struct watch_breach *b = watch_breach(w);
@@ -403,6 +403,8 @@ int rest_check(struct sim_host *host, bool prove, struct sim_error *err)
 	if (prove)
 		watch_be_strict(w);
 	watch_look(w);
+	if (why)
+		watch_why(w);
 	if (!b->broken && !prove && watch_suspects_ns(w))
 		sim_host_until(host, look, w, sim_host_now(host) + watch_suspects_ns(w));
 	if (!b->broken && prove)

@@ -14,7 +14,7 @@
 void rest_run(struct sim_host *host, struct watch *w, int64_t deadline_ns);
 /* Checks the invariants over the run so far, then calls rest_run, or proof_run with a strict watch.
  * Returns -1 on a violation. */
-int rest_check(struct sim_host *host, bool prove, struct sim_error *err);
+int rest_check(struct sim_host *host, bool prove, bool why, struct sim_error *err);
 /* The longest that this may take with the timers of that speed. */
 int64_t rest_bound(int speed);
 /* Who waits for what: program, process, state, label, timers. */

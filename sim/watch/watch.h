@@ -58,6 +58,8 @@ void watch_destroy(struct watch **watch);
 void watch_be_strict(struct watch *w);
 /* Takes what is new in the records. */
 void watch_look(struct watch *w);
+/* Checks what `rehome why` says now about each device and application. */
+void watch_why(struct watch *w);
 /* How many signals of this run were rare in the coverage when they were handled. */
 unsigned watch_rare(const struct watch *w);
 const struct watch_breach *watch_breach(const struct watch *w);

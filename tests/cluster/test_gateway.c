@@ -148,11 +148,12 @@ START_TEST(status_and_why_show_gateways_and_local_route_groups)
 	shows(WEST " Full Service 0 ccm3");
 	shows("local in service ccm1, ccm2, ccm3 " HQ ", " WEST);
 	ask("why", "911");
-	shows("rg-west (Local in pool west) circular " WEST " Full Service\n");
+	verb_explains("rg-west (Local in pool west) ORDER         circular TRUNK         " WEST
+		      " SERVICE       Full Service");
 	ask("fail_wan", "far");
 	ask("why", "83");
-	shows("sends it to gateway " WEST " as 83\n" WEST
-	      ": H.323 gateway in pool west, Partial Service");
+	verb_explains("sends it to gateway " WEST " as 83. " WEST
+		      " is an H.323 gateway in pool west, and its status is Partial Service.");
 	shows("ccm1 No Service a WAN link is down\n");
 	administer("add gateway gw3 MGCP --pool hq");
 	administer("add localroutegroup Other");
@@ -160,7 +161,7 @@ START_TEST(status_and_why_show_gateways_and_local_route_groups)
 	ask("status", "true");
 	verb_says("{\"name\":\"gw3\",\"service\":\"Full Service\",\"transport\":\"MGCP\"");
 	ask("why", "unset");
-	shows("because no device pool gives its local route group a trunk or gateway");
+	verb_explains("because no device pool gives its local route group a trunk or gateway");
 }
 END_TEST
 
@@ -175,7 +176,7 @@ START_TEST(an_unchecked_pattern_rejects_calls_until_it_gets_a_target)
 	administer("add partition Unused");
 	reaches("SEP1", "83", NULL, 0);
 	ask("why", "83");
-	verb_says("all of 83: it has a route filter\n83: CallManagers reject the calls");
+	verb_explains("all of 83: it has a route filter. CallManagers reject calls to 83");
 	ask("why", "95550100");
 	verb_says("all of 9.@: it uses @");
 	administer("change routepattern 83 --destination " HQ);

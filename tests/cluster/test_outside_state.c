@@ -39,8 +39,8 @@ START_TEST(a_phone_that_nobody_has_started_is_not_awaited)
 	verb_says("SEP000000002001  alice  -     not seen");
 	verb_says("127.1.0.2:5060  ccm2  listening");
 	CLUSTER("why", "2001", NULL);
-	verb_says("registered nowhere; an outside phone");
-	verb_says("with ccm1 or ccm2 as number 2001 and user alice");
+	verb_explains("is not registered. It is an outside phone");
+	verb_explains("with ccm1 and ccm2 as number 2001 and user alice");
 }
 END_TEST
 
@@ -49,11 +49,11 @@ START_TEST(why_names_the_nodes_that_are_down)
 	CLUSTER("kill", "ccm1", NULL);
 	verbs_advance(2);
 	CLUSTER("why", "2001", NULL);
-	verb_says("ccm1: the CallManager has been down for 2");
+	verb_explains("The CallManager on ccm1 was killed 2");
 	verb_says("with ccm2 as number 2001");
 	CLUSTER("freeze", "ccm2", NULL);
 	CLUSTER("why", "2001", NULL);
-	verb_says("ccm2: the CallManager has been frozen for ");
+	verb_explains("The CallManager on ccm2 was frozen ");
 	verb_says_not("Register a SIP phone");
 }
 END_TEST
@@ -64,7 +64,7 @@ START_TEST(a_refusal_is_explained_without_the_password)
 	CLUSTER("status", NULL, NULL);
 	verb_says("refused: wrong password");
 	CLUSTER("why", "2001", NULL);
-	verb_says("as user 'alice', number '2001', got 403, wrong password");
+	verb_explains("as user 'alice', number '2001', got 403, wrong password");
 	verb_says_not("guess");
 	CLUSTER("live", "devices", NULL);
 	verb_says("\"status\":\"Rejected\",\"reason\":10");
@@ -81,8 +81,8 @@ START_TEST(the_serving_node_and_the_standby_are_shown)
 	verb_says("\"bindings\":[{\"node\":\"ccm1\",\"state\":\"registered\",\"contacts\":[{"
 		  "\"number\"");
 	CLUSTER("why", "2001", NULL);
-	verb_says(
-		"ccm2: standby, because a higher node of its group serves it; 2001 is at 127.1.0.");
+	verb_explains("ccm2 is on standby for it, because a preferred CallManager serves it. ccm2 "
+		      "reaches 2001 at 127.1.0.");
 	CLUSTER("live", "devices", NULL);
 	verb_says("\"protocol\":\"SIP\",\"status\":\"Registered\"");
 	verb_says_not("127.1.0.101");
@@ -95,7 +95,7 @@ START_TEST(why_tells_how_the_registration_ended)
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "unplug", "2001", NULL, NULL), 0);
 	verbs_advance(140);
 	CLUSTER("why", "2001", NULL);
-	verb_says("ccm1: unregistered; its registration ended ");
+	verb_explains("Its registration on ccm1 ended ");
 	verb_says(" ago (keepAliveTimeout)");
 }
 END_TEST

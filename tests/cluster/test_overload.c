@@ -29,9 +29,10 @@ START_TEST(ovl_04_counters_status_and_why_show_code_yellow)
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "call", "SEP000000000001", "1002", NULL), 0);
 	verbs_advance(1);
 	ck_assert_int_eq(command("why", "SEP000000000001", NULL), 0);
-	verb_says("ccm1:callmanager: overloaded (delay 50 ms); Code Yellow: new calls are refused");
+	verb_explains(
+		"ccm1:callmanager is overloaded, with a delay of 50 ms. It is in Code Yellow");
 	ck_assert_int_eq(command("why", "ccm1", NULL), 0);
-	verb_says("Code Yellow: new calls are refused");
+	verb_explains("in Code Yellow, and refuses new calls");
 	ck_assert_int_eq(command("status", "true", NULL), 0);
 	verb_says("\"overload_ms\":50,\"code_yellow\":true");
 	ck_assert_int_eq(command("platform", "ccm1",

@@ -88,8 +88,8 @@ START_TEST(pwr_04_pwr_05_status_and_why_show_each_phase)
 	refused("platform", "ccm1", "show status", "ccm1 is booting");
 	verbs_advance(240);
 	done("why", "ccm1", NULL);
-	verb_says("ccm1:callmanager is starting, ready in 20 s: connections to it are refused.");
-	verb_says_not("ctimanager");
+	verb_explains("The CallManager on ccm1 is starting, and will be ready in 19.9 s. The "
+		      "CTIManager on ccm1 has been running");
 	done("platform", "ccm1", "utils service list");
 	verb_says("Cisco CTIManager[STARTED]\nCisco CallManager[STARTING]\n");
 }

@@ -8,6 +8,7 @@
 #include "callmanager/base/process.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
+#include "sim/host/fault/fault.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/verb.h"
 #include "sim/watch/watch_private.h"
@@ -279,6 +280,19 @@ START_TEST(cal_07_a_registered_line_that_another_node_does_not_know_is_found)
 }
 END_TEST
 
+/* The checker is told of a fault that did not happen, so that the two disagree. */
+START_TEST(an_explanation_that_contradicts_the_checker_is_found)
+{
+	up(false, MUTANTS_NONE);
+	watch_why(k.watch);
+	assert_holds();
+	sim_fault_log(k.host, FAULT_KILL, .a = "ccm1:callmanager");
+	watch_why(k.watch);
+	assert_broken(WATCH_WHY);
+	down();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -297,6 +311,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(wan_05_a_phone_that_does_not_enter_srst_is_found),
 		SUITE_CASE(wan_08_a_phone_that_does_not_leave_srst_is_found),
 		SUITE_CASE(cal_07_a_registered_line_that_another_node_does_not_know_is_found),
+		SUITE_CASE(an_explanation_that_contradicts_the_checker_is_found),
 	};
 
 	return suite_main(argc, argv, "cluster/test_progress", cases,

@@ -153,7 +153,7 @@ START_TEST(rep_04_replicas_that_were_made_together_are_independent)
 	has_forward(2, "2002");
 	has_forward(3, "");
 	run("why", "far", NULL);
-	verb_says("the publisher pub is down");
+	verb_explains("the publisher pub is down");
 	ck_assert(!strstr(verbs.text, "sub uses"));
 	verbs_down();
 }
@@ -327,7 +327,7 @@ START_TEST(rep_05_rep_06_broken_replication_is_visible)
 	run("why", "2001", NULL);
 	verb_says("sub uses its configuration of 0.0 s ago and has missed 1 row change");
 	run("why", "sub", NULL);
-	verb_says("until repair-replication");
+	verb_explains("until repair-replication");
 	run("status", NULL, NULL);
 	verb_says("its replication is broken");
 	run("repair_replication", "sub", NULL);

@@ -66,14 +66,15 @@ END_TEST
 START_TEST(why_explains_a_trunk_with_its_destinations_and_calls)
 {
 	ask("why", "Named");
-	verb_says("named: SIP trunk over TCP, No Service; OPTIONS ping is off");
+	verb_explains(
+		"named is a SIP trunk over TCP, and its status is No Service. OPTIONS ping is off");
 	verb_says("host names are not resolved");
 	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "call", "SEP1", "7123", NULL), 0);
 	verbs_advance(2);
 	ask("why", "quiet");
 	shows("OFFERING 7123 1001\n");
 	ask("why", "partial");
-	verb_says("pings each destination every 60 s, or every 2 s while it is down");
+	verb_explains("pings each destination every 60 s, or every 2 s while it is down");
 	verb_says("no connection");
 }
 END_TEST
@@ -81,12 +82,12 @@ END_TEST
 START_TEST(why_follows_a_number_to_its_route)
 {
 	ask("why", "0");
-	verb_says("0: route pattern 9.XXXX sends it to route list out as 5555\n"
-		  "out: route list, in service\n");
+	verb_explains("0 matches the route pattern 9.XXXX, which sends it to route list out as "
+		      "5555. The route list out is in service.");
 	shows("both top down partial Partial Service\n");
 	ask("why", "7000");
-	verb_says("7000: route pattern 7XXX sends it to trunk quiet as 7000\n");
-	verb_says("7000: route pattern 7000/Far sends it to trunk named as 7000\n");
+	verb_explains("route pattern 7XXX, which sends it to trunk quiet as 7000.");
+	verb_explains("route pattern 7000/Far, which sends it to trunk named as 7000.");
 	ck_assert_int_ne(verb_do(SIM_ON_CLUSTER, "why", "", "8000", NULL), 0);
 }
 END_TEST

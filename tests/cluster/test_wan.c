@@ -194,12 +194,12 @@ START_TEST(wan_07_status_and_why_explain_the_fallback)
 	verb_says("{\"name\":\"branch\",\"wan\":\"down\",\"flapping\":false");
 	command("why", "2001");
 	verb_says("on branch:srst since");
-	verb_says("the WAN link of branch has been down for 600.0 s");
+	verb_explains("The WAN link of branch has been down for 10 min 0 s.");
 	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "reaches", "", "branch:srst", "ccm1"), -1);
 	command("restore_wan", "branch");
 	verbs_advance(20);
 	command("why", "2001");
-	verb_says("Connection Monitor Duration ends in 99.9 s");
+	verb_explains("Connection Monitor Duration ends, in 100.0 s");
 }
 END_TEST
 

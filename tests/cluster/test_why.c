@@ -40,10 +40,11 @@ START_TEST(cmf_11_why_names_the_refusal_for_which_a_port_is_opened_at_the_next_m
 	done(SIM_ON_APP, "open", "ivr", "CTIP_2");
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("CTIP_1: on ccm1 since");
-	verb_says_not("refusal");
+	verb_explains("CTIP_1 has been registered on ccm1 since");
+	verb_says_not("refused");
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_2");
-	verb_says("; is being opened at ccm2; last refusal: RESOURCE_NOT_AVAILABLE");
+	verb_explains("was refused with RESOURCE_NOT_AVAILABLE");
+	verb_explains("is opening it on ccm2, and waits for the answer.");
 }
 END_TEST
 
@@ -51,14 +52,15 @@ START_TEST(why_explains_a_site_and_a_node_and_faults_name_a_missing_power)
 {
 	up_with("sites = { far = { nodes = { 'ccm2' }, pools = { { 'p', srst = true } } } },");
 	done(SIM_ON_CLUSTER, "why", "", "far");
-	verb_says("far:srst has been ready for");
-	verb_says("its WAN link is up");
+	verb_explains("The SRST router far:srst has been running for");
+	verb_explains("The WAN link of far is up.");
 	done(SIM_ON_CLUSTER, "fail-wan", "", "far");
 	done(SIM_ON_CLUSTER, "kill", "", "ccm2:ctimanager");
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "ccm2");
-	verb_says("ccm2:ctimanager has been down for 1.0 s");
-	verb_says("the WAN link of far has been down for 1.0 s");
+	verb_explains("The CTIManager on ccm2 was killed 1.0 s ago. To undo that, run 'rehome "
+		      "start ccm2:ctimanager'.");
+	verb_explains("The WAN link of far has been down for 1.0 s");
 	done(SIM_ON_CLUSTER, "power-off", "", "ccm2");
 	ck_assert_int_lt(verb_do(SIM_ON_CLUSTER, "restart", "", "ccm2", NULL), 0);
 	ck_assert_ptr_nonnull(strstr(verbs.err.text, "ccm2 is powered off"));
@@ -73,20 +75,21 @@ START_TEST(cmf_06_why_names_the_cause_for_which_a_port_is_out_of_service)
 	done(SIM_ON_CLUSTER, "kill", "", "ccm2:callmanager");
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("(out of service: NOCALLMANAGER_AVAILABLE)");
+	verb_explains("out of service with the cause NOCALLMANAGER_AVAILABLE. The CTIManager on "
+		      "ccm1 opens it again when a member of its group is available.");
 }
 END_TEST
 
 START_TEST(ctf_02_why_names_the_refusal_of_a_provider_that_no_ctimanager_takes)
 {
 	done(SIM_ON_CLUSTER, "why", "", "ivr");
-	verb_says_not("refusal");
+	verb_says_not("refused");
 	done(SIM_ON_CLUSTER, "lock_database", "", NULL);
 	done(SIM_ON_CLUSTER, "kill", "", "ccm1:ctimanager");
 	verbs_advance(5);
 	done(SIM_ON_CLUSTER, "why", "", "ivr");
-	verb_says("app:ivr, provider of ivr: ");
-	verb_says("; last refusal: DIRECTORY_TEMPORARY_UNAVAILABLE");
+	verb_explains("The application ivr (user ivr) is out of service.");
+	verb_explains("Its last login was refused with DIRECTORY_TEMPORARY_UNAVAILABLE");
 }
 END_TEST
 
@@ -98,7 +101,8 @@ START_TEST(why_says_that_an_application_has_no_provider)
 	done(SIM_ON_CLUSTER, "start", "", "app:ivr");
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "ivr");
-	verb_says("app:ivr: has no provider; its last one was refused or closed\n");
+	verb_explains("is running, but has no provider. Its last login was refused with "
+		      "DIRECTORY_TEMPORARY_UNAVAILABLE");
 }
 END_TEST
 
@@ -109,17 +113,17 @@ START_TEST(why_says_that_the_callmanager_of_a_port_is_frozen_and_does_not_answer
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "freeze", "", "ccm1:callmanager");
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("CTIP_1: not known; the CallManager of ccm1, where it was, is frozen and does "
-		  "not answer");
-	verb_says_not("registered nowhere");
+	verb_explains("CTIP_1 was last known to be registered on ccm1, which cannot be asked now. "
+		      "The CallManager on ccm1 was frozen");
+	verb_says_not("not registered");
 	verbs_advance(5);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("CTIP_1: on ccm2 since");
+	verb_explains("CTIP_1 has been registered on ccm2 since");
 }
 END_TEST
 
-/* Who knows the call by its number does not answer. */
-START_TEST(cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_when_its_callmanager_is_frozen)
+START_TEST(
+	cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_until_its_callmanager_is_frozen)
 {
 	up_with("");
 	done(SIM_ON_CLUSTER, "kill", "", "ccm1:callmanager");
@@ -133,10 +137,10 @@ START_TEST(cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_when_its_ca
 	done(SIM_ON_CLUSTER, "start", "", "ccm1:callmanager");
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("; waits for the end of call ");
+	verb_explains("It waits for the end of call 2|");
 	done(SIM_ON_CLUSTER, "freeze", "", "ccm2:callmanager");
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("; waits for the end of its call");
+	verb_explains("The CTIManager on ccm1 has not noticed yet.");
 }
 END_TEST
 
@@ -148,8 +152,9 @@ START_TEST(ctf_09_why_says_how_long_a_port_still_waits_for_its_owner)
 	done(SIM_ON_CLUSTER, "kill", "", "ccm2:ctimanager");
 	verbs_advance(4);
 	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
-	verb_says("; waits for its owner, whose CTIManager is lost, for another 11");
-	verb_says_not("no application has it open");
+	verb_explains("keeps it registered for another 116.0 s in case its application returns. "
+		      "The application ivr has it open, but its provider is out of service.");
+	verb_says_not("No application");
 }
 END_TEST
 
@@ -158,14 +163,14 @@ START_TEST(why_names_the_refusal_of_a_phone_that_no_callmanager_takes)
 	verbs_up();
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "SEP000000000001");
-	verb_says_not("refusal");
+	verb_says_not("refused");
 	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "set_pool", "", "devices", "Default") == 0, "%s",
 		      verbs.err.text); /* a group without members */
 	done(SIM_ON_CLUSTER, "reset", "", "SEP000000000001");
 	verbs_advance(60);
 	done(SIM_ON_CLUSTER, "why", "", "SEP000000000001");
-	verb_says("registered nowhere; ");
-	verb_says("; last refusal: databaseConfigurationError\n");
+	verb_explains("The CallManager group Default of its device pool devices has no members.");
+	verb_explains("refused it (databaseConfigurationError)");
 }
 END_TEST
 
@@ -176,7 +181,7 @@ START_TEST(why_says_since_when_a_phone_is_there_whatever_it_calls_meanwhile)
 	done(SIM_ON_PHONE, "offhook", "SEP000000000001", NULL);
 	verbs_advance(1);
 	done(SIM_ON_CLUSTER, "why", "", "SEP000000000001");
-	verb_says("SEP000000000001: on ccm1 since 6.0 s\n");
+	verb_explains("has been registered on ccm1 since 10:00:00 (6.0 s ago).");
 	verb_says("DIALTONE");
 }
 END_TEST
@@ -193,7 +198,7 @@ START_TEST(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call)
 	verbs_advance(1);
 	for (int member = 0; member < 2; member++) {
 		done(SIM_ON_CLUSTER, "why", "", member ? "1|2" : "1|1");
-		verb_says("hunting in hunt list Support");
+		verb_explains("hunting in hunt list Support");
 		verb_says("RnaReversionTimer");
 		verb_says("SEP1");
 		verb_says("SEP2");
@@ -203,6 +208,92 @@ START_TEST(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call)
 	done(SIM_ON_CLUSTER, "why", "", "1|1");
 	verb_says("SEP2");
 	verb_says_not("hunting");
+}
+END_TEST
+
+static void administer(const char *command)
+{
+	done(SIM_ON_CLUSTER, "administer", "", command);
+	verbs_advance(3);
+}
+
+START_TEST(why_names_the_empty_group_of_a_new_phone)
+{
+	verbs_up();
+	administer("add phone SEP000000000020 --model 7960 --pool Default");
+	administer("add line SEP000000000020 1 1020");
+	done(SIM_ON_CLUSTER, "why", "", "1020");
+	verb_explains("SEP000000000020 is not registered. The CallManager group Default of its "
+		      "device pool "
+		      "Default has no members. It cannot register until the group has a member");
+	administer("change group Default --members ccm1");
+	done(SIM_ON_CLUSTER, "why", "", "1020");
+	verb_explains("has been registered on ccm1 since");
+}
+END_TEST
+
+START_TEST(usr_07_why_says_that_a_change_of_group_awaits_a_reset)
+{
+	up_with("phones = { { 'SEP1', dn = '1001' } },");
+	done(SIM_ON_APP, "open", "ivr", "CTIP_1");
+	verbs_advance(1);
+	administer("change group g --members ccm2");
+	for (int i = 0; i < 2; i++) {
+		done(SIM_ON_CLUSTER, "why", "", i ? "SEP1" : "CTIP_1");
+		verb_explains("Its CallManager group g consists of ccm2, but the ");
+		verb_explains("still uses ccm1 and ccm2. The change takes effect when it next "
+			      "registers; 'rehome reset ");
+		done(SIM_ON_CLUSTER, "reset", "", i ? "SEP1" : "CTIP_1");
+		verbs_advance(10);
+		done(SIM_ON_CLUSTER, "why", "", i ? "SEP1" : "CTIP_1");
+		verb_explains("has been registered on ccm2 since");
+		verb_says_not("group");
+	}
+}
+END_TEST
+
+START_TEST(why_names_removed_nodes_and_what_brings_a_stranded_phone_back)
+{
+	verbs_up_as(
+		"return { nodes = { 'ccm1', 'ccm2', 'ccm3' }, groups = { g = { 'ccm2', 'ccm3' } },"
+		" pools = { p = 'g' }, phones = { { 'SEP1', dn = '1001' } } }");
+	verbs_advance(1);
+	administer("change group g --members ccm1");
+	administer("remove node ccm3");
+	administer("remove node ccm2");
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("SEP1 is not registered. The CallManager on ccm2 was removed with its node "
+		      "3.0 s ago. "
+		      "The CallManager on ccm3 was removed with its node 6.0 s ago.");
+	verb_explains("stays unregistered until you remove it and its lines, and add them again.");
+	verb_says_not("available again");
+	administer("remove line SEP1 1");
+	administer("remove phone SEP1");
+	administer("add phone SEP1 --model 7960 --pool p");
+	administer("add line SEP1 1 1001");
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("has been registered on ccm1 since");
+}
+END_TEST
+
+START_TEST(why_does_not_speak_for_a_frozen_ctimanager_application_or_phone)
+{
+	up_with("phones = { { 'SEP1', dn = '1001' } },");
+	done(SIM_ON_APP, "open", "ivr", "CTIP_1");
+	verbs_advance(1);
+	done(SIM_ON_CLUSTER, "freeze", "", "ccm1:ctimanager");
+	done(SIM_ON_CLUSTER, "why", "", "CTIP_1");
+	verb_explains("That CTIManager was last known to have it open.");
+	done(SIM_ON_CLUSTER, "why", "", "CTIP_2");
+	verb_explains("No application is known to have it open.");
+	done(SIM_ON_CLUSTER, "why", "", "ivr");
+	verb_explains("believes that it has been in service on ccm1");
+	done(SIM_ON_CLUSTER, "freeze", "", "app:ivr");
+	done(SIM_ON_CLUSTER, "why", "", "ivr");
+	verb_explains("Its provider was last known to be in service on ccm1.");
+	done(SIM_ON_CLUSTER, "freeze", "", "phones");
+	done(SIM_ON_CLUSTER, "why", "", "1001");
+	verb_explains("The program 'phones' was frozen");
 }
 END_TEST
 
@@ -236,7 +327,7 @@ int main(int argc, char **argv)
 		CASE(why_says_that_the_callmanager_of_a_port_is_frozen_and_does_not_answer),
 		CASE(ctf_09_why_says_how_long_a_port_still_waits_for_its_owner),
 		SUITE_CASE_WITH(
-			cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_when_its_callmanager_is_frozen,
+			cmf_08_why_says_that_a_port_waits_for_the_end_of_its_call_until_its_callmanager_is_frozen,
 			NULL, verbs_down),
 		SUITE_CASE_WITH(why_explains_a_site_and_a_node_and_faults_name_a_missing_power,
 				NULL, verbs_down),
@@ -245,6 +336,13 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(why_says_since_when_a_phone_is_there_whatever_it_calls_meanwhile,
 				NULL, verbs_down),
 		SUITE_CASE_WITH(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call,
+				NULL, verbs_down),
+		SUITE_CASE_WITH(why_names_the_empty_group_of_a_new_phone, NULL, verbs_down),
+		SUITE_CASE_WITH(usr_07_why_says_that_a_change_of_group_awaits_a_reset, NULL,
+				verbs_down),
+		SUITE_CASE_WITH(why_names_removed_nodes_and_what_brings_a_stranded_phone_back, NULL,
+				verbs_down),
+		SUITE_CASE_WITH(why_does_not_speak_for_a_frozen_ctimanager_application_or_phone,
 				NULL, verbs_down),
 		SUITE_CASE_WITH(applications_of_one_user_are_shown_where_each_has_its_provider,
 				NULL, verbs_down),

@@ -59,13 +59,13 @@ START_TEST(cal_02_the_tone_continues_after_the_callmanager_is_killed)
 	alice_calls_bob();
 	ck_assert_int_eq(rehome_processes("callmanager", "--node=1", &callmanager), 1);
 	ck_assert_int_eq(kill(callmanager, SIGKILL), 0);
-	rehome_until(0, "why 2002", "on ccm2");
+	rehome_until(0, "why 2002", "on ccm2 since");
 	both_hear(1000);
 	ck_assert(!baresip_saw(&alice, "CALL_CLOSED") && !baresip_saw(&bob, "CALL_CLOSED"));
 
 	/* Bob's standby registration takes new calls. */
 	baresip_do(&bob, "hangup", "");
-	rehome_until(0, "why 1001", "on ccm2");
+	rehome_until(0, "why 1001", "on ccm2 since");
 	ck_assert_int_eq(rehome_run("phone 1001 call 2002"), 0);
 	baresip_await(&bob, "CALL_ESTABLISHED");
 	check_capture();
@@ -74,7 +74,7 @@ END_TEST
 
 START_TEST(baresip_hears_the_attendant_and_dials_an_extension)
 {
-	rehome_until(0, "why CTIP_6004", "on ccm1");
+	rehome_until(0, "why CTIP_6004", "on ccm1 since");
 	baresip_do(&alice, "dial", "5000");
 	baresip_await(&alice, "CALL_ESTABLISHED");
 	baresip_hears(&alice, 0, MOMENT_MS);

@@ -247,8 +247,8 @@ START_TEST(why_knows_an_application_from_outside_by_its_user)
 	c = spawn(argv);
 	wait_for(&c, "LineInService ccm1");
 	done("why ivr");
-	rehome_says("provider of ivr: ready since");
-	rehome_says(", at the CTIManager of ccm3; devices open: 1\n");
+	rehome_says("A provider of user ivr has been in the state 'ready'");
+	rehome_says("ccm3. The number of its open devices is 1.\n");
 	end(&c);
 }
 END_TEST

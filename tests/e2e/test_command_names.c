@@ -61,7 +61,7 @@ START_TEST(both_spellings_work_on_a_running_cluster)
 		  0, "" },
 		{ "shell -c lock-database", 0, "" },
 		{ "lock_database", 2, "lock-database: the fault is already active" },
-		{ "why 1002", 0, "SEP000000000002: " },
+		{ "why 1002", 0, "SEP000000000002 " },
 		{ "unlock-database", 0, "" },
 		{ "completion words set", 0, "set-group\n" },
 		{ "completion words set_", 0, "set_group\n" },
@@ -162,15 +162,15 @@ START_TEST(a_directory_number_stands_for_its_device)
 	administer("add phone SEP000000000099 --model 7960 --pool devices");
 	administer("add line SEP000000000099 1 1099");
 	administer("add line SEP000000000099 2 2099");
-	stands_for("1099", "SEP000000000099: ");
-	stands_for("2099", "SEP000000000099: ");
+	stands_for("1099", "SEP000000000099 ");
+	stands_for("2099", "SEP000000000099 ");
 	administer("add line SEP000000000099 3 1004");
 	is_ambiguous("1004", "valid choices: SEP000000000004, SEP000000000099");
 	administer("add partition lab");
 	administer("add line SEP000000000099 4 1005 --partition lab");
 	is_ambiguous("1005", "valid choices: SEP000000000005, SEP000000000099");
 	administer("add port 1006 --pool devices");
-	stands_for("1006", "1006: ");
+	stands_for("1006", "1006 is ");
 }
 END_TEST
 

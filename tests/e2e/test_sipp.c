@@ -86,7 +86,7 @@ START_TEST(trunk_calls_reach_an_application_before_and_after_a_failover)
 {
 	const int sink = rtp_sink_open(TRUNK, 40000);
 
-	rehome_until(0, "why CTIP_6004", "on ccm1");
+	rehome_until(0, "why CTIP_6004", "on ccm1 since");
 	sipp_start(&other, "long", TRUNK,
 		   "-sf $SIPP/delayed-offer.xml -m 1 -p 5070 -key rtp 40000 -s 5000 " CCM2);
 	rtp_sink_await(sink, 8);
@@ -94,8 +94,8 @@ START_TEST(trunk_calls_reach_an_application_before_and_after_a_failover)
 	sip_client_finish(&sipp);
 
 	ck_assert_int_eq(rehome_run("kill ccm1"), 0);
-	rehome_until(0, "why CTIRP_5000", "on ccm2");
-	rehome_until(0, "why CTIP_6004", "on ccm2");
+	rehome_until(0, "why CTIRP_5000", "on ccm2 since");
+	rehome_until(0, "why CTIP_6004", "on ccm2 since");
 	sipp_start(&sipp, "after", TRUNK, "-sn uac -m 3 -l 1 -r 100 -p 5060 -s 5000 " CCM2);
 	sip_client_finish(&sipp);
 	check_capture();

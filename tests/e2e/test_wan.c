@@ -20,11 +20,11 @@ START_TEST(wan_02_wan_04_wan_05_a_site_is_isolated_and_returns)
 		      "r fail-wan branch\n"
 		      "await '1001  *branch:srst  *registered' status\n"
 		      "await 'hq:callmanager  *far:callmanager  *out of service' status\n"
-		      "r why 1001 | grep 'the WAN link of branch has been down'\n"
+		      "r why 1001 | grep 'The WAN link of branch has been down'\n"
 		      "r flap-wan branch 100ms 100ms 2\n"
 		      "await '^branch  *up  ' status\n"
 		      "await 'hq:callmanager  *far:callmanager  *in service' status\n"
-		      "await 'SEP000000000001: on hq' why 1001\n"
+		      "await 'registered on hq since' why 1001\n"
 		      "r down\n");
 }
 END_TEST

@@ -32,30 +32,29 @@ START_TEST(cmf_08_why_names_the_call_that_a_port_waits_for)
 
 	done("up three-nodes");
 	done("start-app ivr --ctimanagers ccm3,ccm1");
-	why_says("ivr", "app:ivr, provider of ivr: in service since");
-	rehome_says("at the CTIManager of ccm3 (its list: ccm3, ccm1)");
-	why_says("CTIP_6001", "CTIP_6001: registered nowhere; no application has it open");
+	why_says("ivr", "The application ivr (user ivr) has been in service on ccm3");
+	why_says("CTIP_6001", "CTIP_6001 is not registered.\nNo application has it open");
 	done("app ivr open CTIP_6001");
-	why_says("CTIP_6001", "CTIP_6001: on ccm1 since");
+	why_says("CTIP_6001", "CTIP_6001 has been registered on ccm1 since");
 	done("kill ccm1");
-	why_says("CTIP_6001", "CTIP_6001: on ccm2 since");
-	rehome_says("; ccm1 down since");
-	why_says("SEP000000000003", "SEP000000000003: on ccm2 since");
+	why_says("CTIP_6001", "CTIP_6001 has been registered on ccm2 since");
+	rehome_says("The CallManager on ccm1 was killed");
+	why_says("SEP000000000003", "SEP000000000003 has been registered on ccm2 since");
 	call_1003();
 	why_says("SEP000000000003", "ACCEPTED");
 	rehome_press(3, "answer");
 	why_says("SEP000000000003", "CONNECTED");
 	done("start ccm1");
-	why_says("CTIP_6001", "; waits for the end of call 2|");
-	rehome_says("; ccm1 in service since");
-	ck_assert_int_eq(sscanf(strstr(rehome_output, "call 2|") + 5, "%63[0-9|]", call), 1);
+	why_says("CTIP_6001", "rehomes only when it is idle");
+	rehome_says("ccm1 is available");
+	ck_assert_int_eq(sscanf(strstr(rehome_output, "2|"), "%63[0-9|]", call), 1);
 	ck_assert_int_eq(rehome_run("why %s", call), 0);
-	rehome_says("CTIP_6001        6001  1003");
-	rehome_says("SEP000000000003  1003  6001");
-	why_says("SEP000000000003", "; waits for the end of call 2|");
+	rehome_says("is on line 6001 of CTIP_6001");
+	rehome_says("is on line 1003 of SEP000000000003");
+	why_says("SEP000000000003", "moves only when it is idle");
 	done("phone SEP000000000003 hangup");
-	why_says("CTIP_6001", "CTIP_6001: on ccm1 since");
-	why_says("SEP000000000003", "SEP000000000003: on ccm1 since");
+	why_says("CTIP_6001", "CTIP_6001 has been registered on ccm1 since");
+	why_says("SEP000000000003", "SEP000000000003 has been registered on ccm1 since");
 	ck_assert_int_eq(rehome_run("why %s", call), 2);
 	rehome_says("there is no call 2|");
 }
@@ -65,35 +64,51 @@ START_TEST(why_says_what_has_no_member_left_and_what_nobody_knows)
 {
 	done("up three-nodes");
 	done("start-app ivr --ctimanagers ccm3");
-	why_says("ivr", "in service since");
+	why_says("ivr", "has been in service");
 	done("app ivr open CTIP_6001");
 	done("kill ccm1");
 	done("kill ccm2");
-	why_says("CTIP_6001", "CTIP_6001: registered nowhere; ccm1 down since");
-	why_says("CTIP_6001", "; waits for a member of its group");
-	why_says("SEP000000000001", "SEP000000000001: registered nowhere; ccm1 down since");
+	why_says("CTIP_6001", "CTIP_6001 is not registered.\nThe CallManager on ccm1 was killed");
+	why_says("CTIP_6001", "opens it again when a member of its group is available");
+	why_says("SEP000000000001",
+		 "SEP000000000001 is not registered.\nThe CallManager on ccm1 was killed");
 	done("kill ccm3");
-	why_says("ivr", "out of service: 1");
+	why_says("ivr", "of which 1 is out of service");
 	done("kill app:ivr");
-	why_says("ivr", "app:ivr: down since");
+	why_says("ivr", "The application ivr was killed");
 	ck_assert_int_eq(rehome_run("why nonsense"), 2);
 	rehome_says("'nonsense' is not a device, application or call");
 	ck_assert_int_eq(rehome_run("why 1002"), 0);
-	rehome_says("SEP000000000002: ");
+	rehome_says("SEP000000000002 is not registered.");
 }
 END_TEST
 
 START_TEST(cmf_15_why_knows_sip_phones_and_their_calls)
 {
 	done("up sip-phones");
-	why_says("SEP000000000001", "SEP000000000001: on ccm1 since");
-	rehome_says("SIPStationD");
+	why_says("SEP000000000001", "SEP000000000001 has been registered on ccm1 since");
+	why_says("SEP000000000001 --processes", "SIPStationD");
 	done("phone SEP000000000001 call 1002");
 	why_says("SEP000000000001", "OTHER PARTY\n1|");
 	done("kill ccm1");
-	why_says("SEP000000000001", "; ccm1 down since");
+	why_says("SEP000000000001", "The CallManager on ccm1 was killed");
 	done("start ccm1");
-	why_says("SEP000000000001", "SEP000000000001: on ccm1 since");
+	why_says("SEP000000000001", "SEP000000000001 has been registered on ccm1 since");
+}
+END_TEST
+
+/* These facts come from the log file of a process that is stopped. */
+START_TEST(a_frozen_callmanager_is_described_from_its_log)
+{
+	done("up three-nodes --realistic");
+	done("freeze ccm1");
+	why_says("1001", "was last known to be registered on ccm1");
+	done("status");
+	rehome_says("ccm1           registered (last known)");
+	done("status --json");
+	rehome_says("\"last_known\":[{\"node\":\"ccm1\"");
+	done("platform ccm1 'show risdb query phone'");
+	rehome_says("Total count in phone table = 8");
 }
 END_TEST
 
@@ -103,6 +118,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(cmf_08_why_names_the_call_that_a_port_waits_for),
 		CASE(why_says_what_has_no_member_left_and_what_nobody_knows),
+		CASE(a_frozen_callmanager_is_described_from_its_log),
 		CASE(cmf_15_why_knows_sip_phones_and_their_calls),
 	};
 

@@ -1,5 +1,4 @@
 #include "tests/lib/verbs.h"
-#include "sim/state/mesh.h"
 
 #include <check.h>
 #include <stdio.h>
@@ -8,6 +7,7 @@
 
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
+#include "sim/state/mesh.h"
 
 struct verbs verbs;
 
@@ -76,6 +76,18 @@ void verb_says(const char *what)
 {
 	ck_assert_msg(strstr(verbs.text, what) != NULL, "this does not say '%s':\n%s", what,
 		      verbs.text);
+}
+
+void verb_explains(const char *what)
+{
+	char *text = strdup(verbs.text);
+
+	for (char *line = text, *end; (end = strchr(line, '\n')); line = end + 1) {
+		ck_assert_msg(end - line <= 80, "a line is too long:\n%s", verbs.text);
+		*end = ' ';
+	}
+	ck_assert_msg(strstr(text, what) != NULL, "this does not say '%s':\n%s", what, verbs.text);
+	free(text);
 }
 
 void verb_says_not(const char *what)

@@ -30,6 +30,8 @@ int verb_do(enum sim_subject subject, const char *name, const char *who, const c
 void verbs_advance(int seconds);
 /* The last text has that, or has it not. */
 void verb_says(const char *what);
+/* The same, wherever its lines are broken. They must fit 80 columns. */
+void verb_explains(const char *what);
 void verb_says_not(const char *what);
 
 #endif

@@ -423,12 +423,15 @@ START_TEST(the_phone_itself_tells_where_it_is_registered)
 	struct sim_report report = plain_report();
 	StationRegisterAck ack = STATION_REGISTER_ACK__INIT;
 	struct sdl_record_entry link = entry(SDL_REC_LINK, MS(30), phone);
+	struct sdl_record_entry registers = entry(SDL_REC_STATE, MS(10), phone);
 	struct sdl_record_entry gives_up = entry(SDL_REC_STATE, MS(50), phone);
 
 	ack.keepalive_s = 30;
 	ack.node = 1;
 	text(SDL_REC_LABEL, 0, phone, "SEP000000000001");
 	across(MS(8), cm, phone, SIG_StationRegisterAck, &ack);
+	registers.state = PHONE_REGISTERED;
+	sdl_record_append(record, &registers, NULL, 0);
 	link.to = (struct sdl_pid){ .node = 1, .app = 100 };
 	link.number = 2;
 	sdl_record_append(record, &link, NULL, 0);

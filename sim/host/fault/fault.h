@@ -90,5 +90,7 @@ enum sim_fault_role sim_fault_role(const struct sim_fault *fault);
 bool sim_fault_has(const struct sim_fault *fault, unsigned properties);
 /* Whether the entry names the program, or its node: 0 = no, 1 = as a, 2 = as b. */
 int sim_fault_names(const struct sim_fault *fault, const char *program);
+/* What has stopped a program after an entry that names it, if it was `stopped_by` before. */
+enum sim_fault_kind sim_fault_after(enum sim_fault_kind stopped_by, const struct sim_fault *fault);
 
 #endif

@@ -72,6 +72,9 @@ void sim_fault_write(struct sim_host *host, const struct sim_fault *f)
 			 values);
 	if (host->logs_n && host->logs[0].record)
 		sdl_record_append(host->logs[0].record, &entry, text, strlen(text));
+	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++)
+		if (f->a && sim_fault_names(f, p->name) == 1)
+			p->fault = (uint8_t)sim_fault_after(p->fault, f);
 }
 
 void sim_host_note(struct sim_host *host, enum sim_fault_kind kind, const char *format, ...)
@@ -160,4 +163,15 @@ int sim_fault_names(const struct sim_fault *f, const char *program)
 	default:
 		return 0;
 	}
+}
+
+enum sim_fault_kind sim_fault_after(enum sim_fault_kind stopped_by, const struct sim_fault *f)
+{
+	/* These go on to kill or shut down their programs, and remain the reason. */
+	const bool deeper =
+		stopped_by == FAULT_POWER_OFF || rows[stopped_by].properties & FAULT_CONFIGURES;
+
+	if (f->kind == FAULT_START || (f->kind && f->kind == rows[stopped_by].end))
+		return FAULT_NONE;
+	return sim_fault_has(f, deeper ? FAULT_CONFIGURES : FAULT_STOPS) ? f->kind : stopped_by;
 }

@@ -6,7 +6,7 @@
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "common/msg/address.h"
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 #include "sim/host/fault/power.h"
 #include "sim/tools/audit/sites.h"
 
@@ -126,7 +126,7 @@ struct looking {
 	bool stale; /* a CallManager keeps a device that is cut off, or whose CTIManager is (CTF-09) */
 };
 
-static void look_at_station(void *arg, const char *device, const char *state, int64_t born_ns)
+static void look_at_station(void *arg, const char *device, enum state_phase phase, int64_t born_ns)
 {
 	struct looking *l = arg;
 	const struct audit_cluster *c = l->cluster;
@@ -144,7 +144,7 @@ static void look_at_station(void *arg, const char *device, const char *state, in
 		return;
 	}
 	l->state->load[l->node].registered++;
-	if (!strcmp(state, "owner_alive") ||
+	if (phase == PHASE_KEPT ||
 	    (d->is->kind == SIM_PHONE &&
 	     audit_has(audit_cut_off(&wan, d->pool->place->site), l->node))) {
 		l->stale = true;
@@ -170,7 +170,7 @@ static bool look(const struct audit_cluster *c, struct audit_state *state)
 
 		l.node = p->node;
 		if (p->app == SDL_APP_CALLMANAGER)
-			sim_door_each_station(c->host, p, look_at_station, &l);
+			state_each_station(c->host, p, look_at_station, &l);
 		if (p->app == SDL_APP_CTIMANAGER && running) {
 			state->load[p->node].devices_open =
 				sdl_program_counter(running, COUNTER_DEVICES_OPEN);

@@ -159,7 +159,7 @@ function deviceMenu(from, d) {
 			const answer = await post('do', { verb: 'why', args: { name: d.name } });
 			why.hidden = false;
 			why.textContent = answer.output || answer.error;
-			$('menu').classList.add('wide'); // it is a table
+			$('menu').classList.add('wide'); // its lines have 80 columns
 			placeMenu();
 		}), why);
 }

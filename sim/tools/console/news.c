@@ -7,8 +7,8 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/base/json_text.h"
-#include "sim/host/process_types.h"
 #include "sim/report/report.h"
+#include "sim/state/state.h"
 #include "sim/tools/console/rows.h"
 
 static const size_t batch_rows[ROWS_CLASSES] = {
@@ -39,9 +39,6 @@ struct told_call {
 	UT_hash_handle hh;
 };
 
-/* What a process type is to the picture. */
-enum part { PART_UNKNOWN, PART_NONE, PART_STATION, PART_PHONE, PART_PROVIDER };
-
 struct news {
 	json_t *lists[LISTS];
 	struct rows *batch, *history;
@@ -53,11 +50,6 @@ struct news {
 	bool programs, any;
 	void (*alarm)(void *arg, const struct sdl_record_entry *entry);
 	void *alarm_arg;
-	/* The tables of types are asked once for each. */
-	struct known {
-		const struct sdl_type *type;
-		uint8_t part;
-	} types[3][256];
 };
 
 static void *must(void *p)
@@ -117,31 +109,9 @@ void news_destroy(struct news **news)
 
 /* ---- processes ----------------------------------------------------------------------------- */
 
-static const struct known *known(struct news *n, struct sdl_pid pid)
+static bool is_station(struct sdl_pid pid)
 {
-	int program = pid.app == SDL_APP_CALLMANAGER  ? 0
-		      : pid.app == SDL_APP_CTIMANAGER ? 1
-		      : pid.app == SDL_APP_PHONES     ? 2
-						      : -1;
-	struct known *k;
-
-	if (program < 0)
-		return NULL;
-	k = &n->types[program][pid.type];
-	if (k->part)
-		return k;
-	k->type = sim_type_of(NULL, pid.app, pid.type);
-	k->part = PART_NONE;
-	if (k->type &&
-	    (!strcmp(k->type->name, "StationD") || !strcmp(k->type->name, "SIPStationD") ||
-	     !strcmp(k->type->name, "CTIStationD") || !strcmp(k->type->name, "SIPCdpc")))
-		k->part = PART_STATION;
-	else if (k->type &&
-		 (!strcmp(k->type->name, "SccpPhone") || !strcmp(k->type->name, "SipPhone")))
-		k->part = PART_PHONE;
-	else if (k->type && !strcmp(k->type->name, "CTIHandler"))
-		k->part = PART_PROVIDER;
-	return k;
+	return state_role_of(pid) == ROLE_STATION || state_role_of(pid) == ROLE_TRUNK_CALL;
 }
 
 /* The next element of a list. */
@@ -157,27 +127,26 @@ static json_t *pid_json(struct sdl_pid p)
 }
 
 /* A phone's other states are those of its station. */
-static bool is_own_state(const struct known *k, uint16_t state)
+static bool is_own_state(struct sdl_pid phone, uint16_t state)
 {
-	const char *name = state < k->type->states_n ? k->type->states[state].name : "";
-
-	return !strcmp(name, "preserved") || !strcmp(name, "off");
+	return state_phase_of(phone, state) == PHASE_PRESERVED ||
+	       state_phase_of(phone, state) == PHASE_OFF;
 }
 
 /* Where a device is, or who a provider is: its process was named, changed its state, or went. */
 static void on_process(struct news *n, const struct sdl_record_entry *e)
 {
-	const struct known *k = known(n, e->to);
+	const enum state_role role = state_role_of(e->to);
 	const char *state = e->kind == SDL_REC_STOPPED ? NULL : "";
 
-	if (!k || k->part < PART_STATION)
+	if (!is_station(e->to) && role != ROLE_PHONE && role != ROLE_HANDLER)
 		return;
-	if (k->part == PART_PHONE && e->kind == SDL_REC_STATE && !is_own_state(k, e->state) &&
-	    !is_own_state(k, e->number))
+	if (role == ROLE_PHONE && e->kind == SDL_REC_STATE && !is_own_state(e->to, e->state) &&
+	    !is_own_state(e->to, e->number))
 		return;
-	if (e->kind == SDL_REC_STATE && e->state < k->type->states_n)
-		state = k->type->states[e->state].name;
-	one_more(n, k->part == PART_PROVIDER ? PROVIDERS : AT,
+	if (e->kind == SDL_REC_STATE)
+		state = state_name_of(e->to, e->state);
+	one_more(n, role == ROLE_HANDLER ? PROVIDERS : AT,
 		 json_pack("[o, o?, s?]", pid_json(e->to),
 			   e->kind == SDL_REC_LABEL ? rows_payload(e) : NULL, state));
 }
@@ -212,12 +181,11 @@ static void note_connected(struct news *n, struct sdl_pid station, const CcCallI
 /* Many of a call may come at once: the last one counts, and only that is read. */
 static void on_call(struct news *n, const struct sdl_record_entry *e)
 {
-	const struct known *k = known(n, e->to);
 	ProtobufCMessage *m;
 	struct told_call *c;
 	uint64_t key;
 
-	if (!k || k->part != PART_STATION)
+	if (!is_station(e->to))
 		return;
 	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 	if (!m)

@@ -23,7 +23,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/state/recovery.h"
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 #include "sim/state/history.h"
 #include "sim/host/host_private.h"
 #include "sim/verb/control.h"
@@ -235,19 +235,16 @@ static int count_connections(struct sim_host *host, struct sim_program *app, con
 
 	for (unsigned i = 0; i < SDL_JOIN_LIBRARIES; i++) {
 		struct sim_program *p = i ? sim_host_connection(host, app, i) : app;
-		struct sim_door door = { 0 };
+		struct cluster_state *s = state_new(host);
 		bool found = p && p->state != SIM_DOWN && !*user;
 
 		if (p && *user)
-			sim_door_ask_type(host, p, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, NULL,
-					  SECOND_NS, &door);
-		for (size_t k = 0; k < door.processes_n; k++) {
-			const char *own = sim_door_fact(&door.processes[k], "user", 0);
-
-			found |= own && !strncasecmp(own, user, strlen(user)) &&
-				 own[strlen(user)] == '\n';
-		}
-		sim_door_free(&door);
+			state_ask(s, state_program_at(s, p->node, p->app), SIM_DOOR_ABOUT,
+				  ROLE_PROVIDER, NULL, SECOND_NS);
+		STATE_EACH (provider, s, NULL, ROLE_PROVIDER)
+			found |= provider->details->user &&
+				 !strcasecmp(provider->details->user, user);
+		state_destroy(&s);
 		n += found;
 	}
 	return n;

@@ -167,7 +167,7 @@ static void stop_at_deadline(struct shrinking *s)
 	struct trial t = { .plan = s->plan, .mutants = s->mutants };
 	struct plan try = *s->plan;
 
-	if (s->rule < WATCH_LINK_RETURNS || s->rule > WATCH_SRST_LEAVES)
+	if ((s->rule < WATCH_LINK_RETURNS || s->rule > WATCH_SRST_LEAVES) && s->rule != WATCH_WHY)
 		return;
 	trial_run(&t);
 	try.steps_n = t.steps_done;
@@ -192,6 +192,8 @@ void shrink_plan(struct plan *plan, enum watch_rule rule, struct mutant_set muta
 	if (rule >= WATCH_TRUNK_STATUS &&
 	    rule <= WATCH_HUNT_ENDS) /* any other change would make the predictions wrong */
 		return;
+	if (rule == WATCH_WHY) /* it is checked after some steps, but always at the end */
+		stop_at_deadline(&s);
 	fewer_steps(&s);
 	shrink_cluster(&s);
 	shorter_waits(&s);
@@ -303,5 +305,8 @@ void shrink_write(const struct plan *plan, const struct watch_breach *breach, bo
 		write_step(out, &plan->steps[i]);
 	}
 	write_time(out, plan->rest_ns);
-	fputs(prove ? "c:rest({ prove = true })\n" : "c:rest()\n", out);
+	fputs(breach->rule == WATCH_WHY ? "c:rest({ why = true })\n"
+	      : prove			? "c:rest({ prove = true })\n"
+					: "c:rest()\n",
+	      out);
 }

@@ -15,6 +15,7 @@
 #include "sim/watch/watch_private.h"
 
 #define TRIAL_S	   120 /* by the clock on the wall; a life takes milliseconds */
+#define WHY_EVERY  32  /* steps between two checks of rehome why */
 #define UP_NS	   30000000000LL
 #define EVENTS_MAX 20000 /* at one instant: many times what so small a cluster has */
 /* The same in realistic mode, where a frozen program can collect many minutes of media. */
@@ -146,6 +147,12 @@ static bool pass(struct running *r, int64_t ns)
 	}
 }
 
+static bool explains(struct running *r)
+{
+	watch_why(r->watch);
+	return !look(r);
+}
+
 /* The wait after that many steps. False: it is over. */
 static bool wait_after(struct running *r, size_t steps, int64_t ns)
 {
@@ -155,7 +162,7 @@ static bool wait_after(struct running *r, size_t steps, int64_t ns)
 	t->steps_done = steps;
 	if (t->sweep && steps)
 		sweep_record(t->sweep, r->host, t->plan, steps, true);
-	if (!pass(r, ns)) {
+	if (!pass(r, ns) || (steps && (t->plan->seed + steps) % WHY_EVERY == 0 && !explains(r))) {
 		t->waited_ns = sim_host_now(r->host) - began_ns;
 		return false;
 	}
@@ -180,6 +187,8 @@ static void live(struct running *r)
 		rare = watch_rare(r->watch);
 	}
 	if (p->rest_ns && !wait_after(r, p->steps_n, p->rest_ns))
+		return;
+	if (!explains(r))
 		return;
 	proof_run(r->host, r->watch);
 	if (plan_seed_model(p->seed) == PLAN_REPLICATION)

@@ -1,28 +1,14 @@
 /* rehome applications: who runs, as which user, with which CTIManagers, and where its provider is. */
-#include <stdlib.h>
 #include <string.h>
 
 #include "common/msg/address.h"
-#include "sim/state/door.h"
+#include "sim/state/explain.h"
 #include "sim/host/host_private.h"
 #include "sim/base/table.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/verb.h"
 
-#define ANSWER_NS 2000000000LL
 #define CELL_SIZE 400
-
-/* The node at whose CTIManager the process has a provider open; NULL: it has none. */
-static const char *open_at(const struct sim_topology *t, const struct sim_door_process *p)
-{
-	const char *at = sim_door_fact(p, "at", 0);
-	unsigned long node = at ? strtoul(at, NULL, 10) : 0;
-
-	if (strcmp(p->type, "CtiProvider") != 0 || strcmp(p->state, "in service") != 0 || !node ||
-	    node > t->nodes_n)
-		return NULL;
-	return t->nodes[node - 1].name;
-}
 
 struct row {
 	char user[CELL_SIZE], managers[CELL_SIZE], providers[CELL_SIZE];
@@ -35,43 +21,29 @@ static void add_node(char cell[CELL_SIZE], const char *node)
 	snprintf(cell + n, CELL_SIZE - n, "%s%s", n ? "," : "", node);
 }
 
-/* The harness does not know a remote application's login, so that of its first provider is shown. */
-static void take_login(const struct sim_topology *t, const struct sim_door_process *p,
-		       struct row *row)
-{
-	const char *user = sim_door_fact(p, "user", 0);
-	char *nodes = (char *)sim_door_fact(p, "ctimanagers", 0);
-
-	if (*row->user || !user || !nodes)
-		return;
-	snprintf(row->user, sizeof(row->user), "%.*s", (int)strcspn(user, "\t\n"), user);
-	for (unsigned long node; *nodes != '\n' && (node = strtoul(nodes, &nodes, 10));)
-		if (node <= t->nodes_n)
-			add_node(row->managers, t->nodes[node - 1].name);
-}
-
 static void describe(struct sim_host *host, struct sim_program *program, struct row *row)
 {
-	const struct sim_topology *t = host->options.topology;
 	const struct sim_app *app = sim_host_app_of(host, program);
-	struct sim_door door = { 0 };
-	struct sim_error unread;
+	struct cluster_state *s = state_new(host);
 
 	snprintf(row->user, sizeof(row->user), "%s", app->user);
 	for (size_t i = 0; i < app->ctimanagers_n; i++)
-		add_node(row->managers, t->nodes[app->ctimanagers[i] - 1].name);
+		add_node(row->managers, state_node_name(s, app->ctimanagers[i]).text);
 	if (program->state == SIM_READY)
-		sim_door_ask(host, program, SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, 0, NULL,
-			     sim_host_now(host) + ANSWER_NS, &door, &unread);
-	for (size_t i = 0; i < door.processes_n; i++) {
-		const char *node = open_at(t, &door.processes[i]);
-
-		if (node)
-			add_node(row->providers, node);
-		if (app->remote)
-			take_login(t, &door.processes[i], row);
+		state_ask(s, state_program_at(s, program->node, program->app),
+			  SIM_DOOR_PROCESSES | SIM_DOOR_ABOUT, ROLE_ANY, NULL, STATE_ANSWER_NS);
+	STATE_EACH (p, s, NULL, ROLE_PROVIDER) {
+		if (state_is_registered(p))
+			add_node(row->providers, state_node_name(s, p->at).text);
+		/* The harness does not know a remote application's login, so its first one is shown. */
+		if (!app->remote || *row->user || !p->details->user)
+			continue;
+		snprintf(row->user, sizeof(row->user), "%.*s", (int)strcspn(p->details->user, "\t"),
+			 p->details->user);
+		for (unsigned i = 0; i < p->group_n; i++)
+			add_node(row->managers, state_node_name(s, p->group[i]).text);
 	}
-	sim_door_free(&door);
+	state_destroy(&s);
 }
 
 int sim_do_applications(struct sim_call *call)

@@ -7,6 +7,7 @@
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/phone/phone.h"
+#include "sim/state/state.h"
 #include "sim/verb/show/metrics.h"
 #include "sim/verb/show/platform.h"
 #include "sim/verb/replication.h"
@@ -250,36 +251,30 @@ static int counters(struct live_query *q)
 	return 0;
 }
 
-static json_t *fact(const struct sim_door_process *process, const char *name)
+static json_t *text_of(const char *text)
 {
-	const char *text = sim_door_fact(process, name, 0);
-	char copy[DB_NAME];
-
-	snprintf(copy, sizeof(copy), "%.*s", text ? (int)strcspn(text, "\n") : 0, text ? text : "");
-	return sim_json_text(copy);
+	return sim_json_text(text ? text : "");
 }
 
-/* One row for each call on a line. */
 static int calls(struct live_query *q)
 {
 	for (struct live_query_node *n = q->nodes; n < q->nodes + q->nodes_n; n++) {
-		struct sim_program *p = server(q, n, SDL_APP_CALLMANAGER);
-		struct sim_door door = { 0 };
+		struct cluster_state *s = state_new(q->call->host);
 
-		n->reachable = p && sim_door_ask_type(q->call->host, p, SIM_DOOR_ABOUT, "LineCdpc",
-						      ANSWER_NS, &door);
-		for (size_t i = 0; n->reachable && i < door.processes_n; i++) {
-			const struct sim_door_process *leg = &door.processes[i];
-
-			if (sim_door_fact(leg, "line", 0))
+		n->reachable = server(q, n, SDL_APP_CALLMANAGER) &&
+			       state_ask(s, state_program_at(s, n->number, SDL_APP_CALLMANAGER),
+					 SIM_DOOR_ABOUT, ROLE_LEG, NULL, ANSWER_NS);
+		STATE_EACH (leg, s, NULL, ROLE_LEG)
+			if (n->reachable && leg->calls)
 				json_object_update_new(
 					live_query_row(q, n),
 					json_pack("{s:o, s:o, s:o, s:o, s:s}", "pilot",
-						  fact(leg, "pilot"), "device", fact(leg, "device"),
-						  "number", fact(leg, "line"), "partition",
-						  fact(leg, "partition"), "state", leg->state));
-		}
-		sim_door_free(&door);
+						  text_of(leg->details->pilot), "device",
+						  text_of(leg->details->device), "number",
+						  text_of(leg->calls->line), "partition",
+						  text_of(leg->details->partition), "state",
+						  leg->state));
+		state_destroy(&s);
 	}
 	return 0;
 }

@@ -1,6 +1,8 @@
 /* show risdb ...: what is registered on a node, as its RIS data collector would have it. Each table
  * is a head, lines of comma-separated values, and its total. The columns of phone and phoneextn are
  * those that scripts of the field look for; those of the others follow CISCO-CCM-MIB. */
+#include "callmanager/base/process.h"
+#include "sim/state/explain.h"
 #include "sim/verb/show/platform.h"
 #include "sim/state/collector.h"
 
@@ -15,8 +17,8 @@
 /* One query: what the doors said, and how many rows were shown. */
 struct query {
 	struct platform *p;
-	struct sim_door door;
-	struct sim_door_process **list; /* those of one kind, by name */
+	struct cluster_state *state;
+	const struct state_process **list; /* those of one kind, by name */
 	size_t n;
 	unsigned rows;
 	bool failed; /* the call's error says why */
@@ -31,39 +33,36 @@ static struct db *database(const struct query *q)
 
 static int by_label(const void *a, const void *b)
 {
-	const struct sim_door_process *const *x = a, *const *y = b;
+	const struct state_process *const *x = a, *const *y = b;
 	int order = strcmp((*x)->label, (*y)->label);
 
 	return order ? order : (*x)->pid.inst < (*y)->pid.inst ? -1 : 1;
 }
 
-/* Whether the type is one of the words, which are parted by blanks. */
-static bool is_type(const char *type, const char *words)
+/* The node's phones, its CTI devices, or what its CTIManager has. As in RisPort, a service that is down
+ * has nothing, and one that does not answer has what it was last known to have. */
+static void look(struct query *q, uint16_t app, bool cti)
 {
-	const char *at = strstr(words, type);
-	size_t n = strlen(type);
+	struct state_program *program;
 
-	return at && (at == words || at[-1] == ' ') && (!at[n] || at[n] == ' ');
-}
-
-/* The processes of these types in the node's program of that application; none if it is down. */
-static void look(struct query *q, uint16_t app, const char *types)
-{
 	free(q->list);
-	sim_door_free(&q->door);
 	q->n = 0;
-	/* A service that is down has nothing, and that is no error. */
-	platform_ask(q->p, app, SIM_DOOR_PROCESSES, &q->door);
-	q->list = checked_calloc(q->door.processes_n + 1, sizeof(*q->list));
-	for (size_t i = 0; i < q->door.processes_n; i++)
-		if (is_type(q->door.processes[i].type, types) && *q->door.processes[i].label)
-			q->list[q->n++] = &q->door.processes[i];
+	q->state = state_new(q->p->call->host);
+	program = state_program_at(q->state, q->p->number, app);
+	if (!state_ask(q->state, program, SIM_DOOR_PROCESSES, ROLE_ANY, NULL, STATE_ANSWER_NS) &&
+	    program && (program->state == SIM_FROZEN || program->state == SIM_READY))
+		state_recall(q->state, program);
+	q->list = checked_calloc(HASH_COUNT(q->state->processes) + 1, sizeof(*q->list));
+	STATE_EACH (p, q->state, NULL, app == SDL_APP_CALLMANAGER ? ROLE_STATION : ROLE_ANY)
+		if (*p->label &&
+		    (p->role != ROLE_STATION || cti == (p->pid.type == CM_CTI_STATION_D)))
+			q->list[q->n++] = p;
 	qsort(q->list, q->n, sizeof(*q->list), by_label);
 }
 
-static const char *status(const struct sim_door_process *process)
+static const char *status(const struct state_process *process)
 {
-	return strcmp(process->state, "registered") ? "unr" : "reg";
+	return state_is_registered(process) ? "reg" : "unr";
 }
 
 /* A value that would break the line is quoted. */
@@ -97,8 +96,7 @@ static void total(struct query *q, const char *table)
 /* ---- the tables -------------------------------------------------------------------------- */
 
 /* A station lives as long as the registration; its state is another for each call that the phone begins. */
-static void outside_address(struct query *q, const struct sim_door_process *station,
-			    char address[32])
+static void outside_address(struct query *q, const struct state_process *station, char address[32])
 {
 	const struct sim_registration *r = sim_collected_device(
 		sim_collected(sim_collector(q->p->call->host), station->pid.node), station->label);
@@ -106,14 +104,13 @@ static void outside_address(struct query *q, const struct sim_door_process *stat
 	snprintf(address, 32, "%s", r ? r->address : "");
 }
 
-static void phone_row(struct query *q, const struct sim_door_process *process)
+static void phone_row(struct query *q, const struct state_process *process)
 {
-	bool up = !strcmp(status(process), "reg");
-	struct db_error err;
+	bool up = state_is_registered(process);
 	struct db_device d;
 	char address[32];
 
-	if (db_device_by_name(database(q), process->label, &d, &err))
+	if (!state_configured(database(q), process->label, &d))
 		return;
 	if (d.outside_user[0])
 		outside_address(q, process, address);
@@ -133,12 +130,12 @@ static void phone(struct query *q)
 {
 	unsigned sip = 0, registered = 0;
 
-	look(q, SDL_APP_CALLMANAGER, "StationD SIPStationD");
+	look(q, SDL_APP_CALLMANAGER, false);
 	for (size_t i = 0; i < q->n; i++) {
-		bool up = !strcmp(status(q->list[i]), "reg");
+		bool up = state_is_registered(q->list[i]);
 
 		registered += up;
-		sip += up && !strcmp(q->list[i]->type, "SIPStationD");
+		sip += up && q->list[i]->pid.type == CM_SIP_STATION_D;
 	}
 	title(q, "Phone", NULL);
 	fprintf(q->p->out,
@@ -158,10 +155,9 @@ static void extensions(struct query *q)
 {
 	fputs("ExtnTblSeq, Name, DirNum, LineIndex, Partition, RegStatus\n", q->p->out);
 	for (size_t i = 0; i < q->n; i++) {
-		struct db_error err;
 		struct db_device d;
 
-		if (db_device_by_name(database(q), q->list[i]->label, &d, &err))
+		if (!state_configured(database(q), q->list[i]->label, &d))
 			continue;
 		for (size_t k = 0; k < d.n_lines; k++) {
 			fprintf(q->p->out, "%u, ", ++q->rows);
@@ -175,28 +171,27 @@ static void extensions(struct query *q)
 
 static void phoneextn(struct query *q)
 {
-	look(q, SDL_APP_CALLMANAGER, "StationD SIPStationD");
+	look(q, SDL_APP_CALLMANAGER, false);
 	title(q, "PhoneExtn", NULL);
 	extensions(q);
 }
 
 static void ctiextn(struct query *q)
 {
-	look(q, SDL_APP_CALLMANAGER, "CTIStationD");
+	look(q, SDL_APP_CALLMANAGER, true);
 	title(q, "CtiExtn", NULL);
 	extensions(q);
 }
 
 static void cti(struct query *q)
 {
-	look(q, SDL_APP_CALLMANAGER, "CTIStationD");
+	look(q, SDL_APP_CALLMANAGER, true);
 	title(q, "Cti",
 	      "CtiDeviceName, Type, Descr, DevicePool, RegStatus, RegStatusChg TimeStamp");
 	for (size_t i = 0; i < q->n; i++) {
-		struct db_error err;
 		struct db_device d;
 
-		if (db_device_by_name(database(q), q->list[i]->label, &d, &err))
+		if (!state_configured(database(q), q->list[i]->label, &d))
 			continue;
 		put(q, d.name, ", ");
 		fprintf(q->p->out, "%s, ",
@@ -204,7 +199,9 @@ static void cti(struct query *q)
 		put(q, d.description, ", ");
 		put(q, d.device_pool, ", ");
 		fprintf(q->p->out, "%s, %lld\n", status(q->list[i]),
-			platform_epoch(q->p, q->list[i]->since_ns));
+			platform_epoch(q->p, state_is_registered(q->list[i])
+						     ? q->list[i]->born_ns
+						     : q->list[i]->since_ns));
 		db_device_free(&d);
 		q->rows++;
 	}
@@ -214,11 +211,11 @@ static void cti(struct query *q)
 static void ctimlist(struct query *q)
 {
 	title(q, "CtimList", "CtiMgrClass, Name, CTIconnectionId, State, StateChg TimeStamp");
-	look(q, SDL_APP_CTIMANAGER, "CTIHandler CTIDeviceLineMgr");
+	look(q, SDL_APP_CTIMANAGER, true);
 	for (int devices = 0; devices <= 1; devices++)
 		for (size_t i = 0; i < q->n; i++) {
-			const struct sim_door_process *process = q->list[i];
-			bool device = !strcmp(process->type, "CTIDeviceLineMgr");
+			const struct state_process *process = q->list[i];
+			bool device = process->role == ROLE_CONTROLLER;
 
 			if (device != devices)
 				continue;
@@ -336,8 +333,10 @@ int platform_risdb_query(struct platform *p)
 
 		tables[t].show(&q);
 		total(&q, tables[t].name);
+		if (q.state)
+			state_print_gaps(q.state, p->out);
+		state_destroy(&q.state);
 	}
 	free(q.list);
-	sim_door_free(&q.door);
 	return q.failed ? -1 : 0;
 }

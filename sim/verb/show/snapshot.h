@@ -10,6 +10,7 @@
  *	  "links": [{ "from", "to", "in_service", "since", "reason" }]	as "from" sees it
  *	  "devices": [{ "name", "kind", "number", "at": [{ "node", "process", "state",
  *			"calls": [{ "call", "state", "line", "party", "gci" }] }],
+ *			"last_known": [...],	like "at", from the logs of real programs that do not answer
  *			"bindings": [...],	only for an outside phone; see outside_state.h
  *			"phone": { "process", "state" } }],	itself, as it may keep a call without CallManager
  *	  "providers": [{ "process", "user", "state" }] }

@@ -1,7 +1,6 @@
 #include "sim/verb/show/trunk_state.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sdl/view/text.h"
@@ -11,24 +10,21 @@
 
 #define CELL_SIZE 400
 
-enum service { NONE, PARTIAL, UNKNOWN, FULL, SERVICES };
-
 static const char *const service_names[SERVICES] = { "No Service", "Partial Service", "Unknown",
 						     "Full Service" };
 
-static const struct sim_topology *topology_of(const struct sim_trunk_view *view)
+static const struct sim_topology *topology_of(const struct cluster_state *view)
 {
 	return sim_host_options(view->host)->topology;
 }
 
 /* NULL, with the reason, if the node's CallManager has not answered. */
-static const struct sim_door *door_of(const struct sim_trunk_view *view, unsigned node,
-				      const char **reason)
+static const struct state_program *answered(const struct cluster_state *view, unsigned node,
+					    const char **reason)
 {
-	size_t n;
-	const struct sim_program *programs = sim_host_programs(view->host, &n);
-	const struct sim_program *p =
-		sim_host_program_at(view->host, (uint8_t)node, SDL_APP_CALLMANAGER);
+	const struct state_program *known =
+		state_program_at(view, (uint8_t)node, SDL_APP_CALLMANAGER);
+	const struct sim_program *p = known ? known->is : NULL;
 
 	if (!p || p->deactivated)
 		*reason = "CallManager is not activated";
@@ -37,75 +33,58 @@ static const struct sim_door *door_of(const struct sim_trunk_view *view, unsigne
 	else if (p->state != SIM_READY)
 		*reason = p->state == SIM_STARTING ? "CallManager is starting"
 						   : "CallManager is down";
-	else if (!view->doors[p - programs].complete)
+	else if (known->source != SOURCE_ANSWER)
 		*reason = "CallManager does not answer";
 	else
-		return &view->doors[p - programs];
+		return known;
 	return NULL;
 }
 
 /* ---- trunks --------------------------------------------------------------------------------- */
 
-/* The fact is "ADDRESS STATE SINCE_NS REASON", where the reason is optional. */
-static json_t *destination_of(const char *fact)
+static json_t *destination_of(const struct state_item *to)
 {
-	char address[64] = "", state[16] = "", since[24] = "";
-	const char *reason;
-	int length = 0;
-
-	sscanf(fact, "%63s %15s %23s%n", address, state, since, &length);
-	reason = fact + length + (fact[length] == ' ');
-	return json_pack("{s:o, s:s, s:I, s:s%}", "address", sim_json_text(address), "state", state,
-			 "since", (json_int_t)(strtoll(since, NULL, 10) / 1000000), "reason",
-			 reason, strcspn(reason, "\n"));
+	return json_pack("{s:o, s:s, s:I, s:s}", "address", sim_json_text(to->address), "state",
+			 to->service == SERVICE_FULL   ? "up"
+			 : to->service == SERVICE_NONE ? "down"
+						       : "unknown",
+			 "since", (json_int_t)(to->ns / 1000000), "reason", to->reason);
 }
 
-/* The fact is "CALL STATE OUTSIDE_PARTY OTHER_PARTY". */
-static json_t *call_of(const struct sim_door_process *p, const char *fact)
+static void add_calls(const struct cluster_state *view, const struct state_program *server,
+		      const char *name, enum state_role role, json_t *calls)
 {
-	char word[4][64] = { "", "", "", "" };
-	const char *gci = sim_door_fact(p, "gci", 0);
-
-	sscanf(fact, "%63s %63s %63s %63[^\n]", word[0], word[1], word[2], word[3]);
-	return json_pack("{s:s, s:s, s:o, s:o, s:s%, s:o}", "call", word[0], "state", word[1],
-			 "line", sim_json_text(word[2]), "party", sim_json_text(word[3]), "gci",
-			 gci ? gci : "", gci ? strcspn(gci, "\n") : 0, "process",
-			 json_sprintf("%u,%u,%u,%u", p->pid.node, p->pid.app, p->pid.type,
-				      (unsigned)p->pid.inst));
-}
-
-static enum service service_of(const struct sim_door_process *sipd)
-{
-	static const char *const facts[SERVICES] = { "none", "partial", "unknown", "full" };
-	const char *fact = sim_door_fact(sipd, "service", 0);
-
-	for (enum service s = NONE; fact && s < SERVICES; s++)
-		if (!strncmp(fact, facts[s], strlen(facts[s])))
-			return s;
-	return NONE;
+	STATE_EACH (p, view, name, role)
+		if (p->program == server && p->calls)
+			json_array_append_new(
+				calls,
+				json_pack("{s:s, s:s, s:o, s:o, s:s, s:o}", "call", p->calls->id,
+					  "state",
+					  state_enum_name(&cti_call_state__descriptor,
+							  (int)p->calls->state),
+					  "line", sim_json_text(p->calls->line), "party",
+					  sim_json_text(p->calls->party), "gci", p->calls->gci,
+					  "process",
+					  json_sprintf("%u,%u,%u,%u", p->pid.node, p->pid.app,
+						       p->pid.type, (unsigned)p->pid.inst)));
 }
 
 /* Calls go on at a node that no longer runs the trunk, so every node is searched for them. */
-static enum service describe_node(const struct sim_trunk_view *view, const char *trunk,
-				  unsigned node, json_t *nodes, json_t *calls)
+static enum state_service describe_node(const struct cluster_state *view, const char *trunk,
+					unsigned node, json_t *nodes, json_t *calls)
 {
-	const char *reason = "the trunk has not started yet", *fact;
-	const struct sim_door *door = door_of(view, node, &reason);
+	const char *reason = "the trunk has not started yet";
+	const struct state_program *server = answered(view, node, &reason);
 	json_t *destinations = json_array();
-	enum service service = NONE;
+	enum state_service service = SERVICE_NONE;
 
-	for (size_t i = 0; door && i < door->processes_n; i++) {
-		const struct sim_door_process *p = &door->processes[i];
-
-		if (strcmp(p->label, trunk) != 0)
+	add_calls(view, server, trunk, ROLE_TRUNK_CALL, calls);
+	STATE_EACH (p, view, trunk, ROLE_TRUNK) {
+		if (p->program != server)
 			continue;
-		if (!strcmp(p->type, "SIPCdpc") && (fact = sim_door_fact(p, "call", 0)))
-			json_array_append_new(calls, call_of(p, fact));
-		if (strcmp(p->type, "SIPD") != 0)
-			continue;
-		service = service_of(p);
-		for (size_t k = 0; (fact = sim_door_fact(p, "destination", k)); k++)
-			json_array_append_new(destinations, destination_of(fact));
+		service = p->details->service;
+		for (const struct state_item *to = p->details->items; to; to = to->next)
+			json_array_append_new(destinations, destination_of(to));
 		reason = json_array_size(destinations) ? "" : "the trunk has no destination";
 	}
 	if (nodes)
@@ -118,25 +97,25 @@ static enum service describe_node(const struct sim_trunk_view *view, const char 
 	return service;
 }
 
-json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk *trunk)
+json_t *sim_trunk_state(const struct cluster_state *view, const struct db_trunk *trunk)
 {
 	const struct sim_topology *t = topology_of(view);
 	const uint32_t runs = sim_trunk_nodes(t, trunk);
 	json_t *nodes = json_array(), *calls = json_array();
 	size_t count[SERVICES] = { 0 };
-	enum service service = FULL;
+	enum state_service service = SERVICE_FULL;
 
 	for (unsigned node = 1; node <= t->nodes_n; node++)
 		if (runs >> node & 1)
 			count[describe_node(view, trunk->name, node, nodes, calls)]++;
 		else
 			describe_node(view, trunk->name, node, NULL, calls);
-	if (count[NONE] == json_array_size(nodes))
-		service = NONE;
-	else if (count[NONE] || count[PARTIAL])
-		service = PARTIAL;
-	else if (count[UNKNOWN])
-		service = UNKNOWN;
+	if (count[SERVICE_NONE] == json_array_size(nodes))
+		service = SERVICE_NONE;
+	else if (count[SERVICE_NONE] || count[SERVICE_PARTIAL])
+		service = SERVICE_PARTIAL;
+	else if (count[SERVICE_UNKNOWN])
+		service = SERVICE_UNKNOWN;
 	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o}", "name", sim_json_text(trunk->name),
 			 "service", service_names[service], "transport", trunk->udp ? "UDP" : "TCP",
 			 "ping", trunk->ping.enabled, "nodes", nodes, "calls", calls);
@@ -144,28 +123,25 @@ json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk
 
 /* ---- gateways ------------------------------------------------------------------------------- */
 
-static bool describe_gateway(const struct sim_trunk_view *view, const struct db_gateway *gateway,
+static bool describe_gateway(const struct cluster_state *view, const struct db_gateway *gateway,
 			     unsigned node, json_t *nodes, json_t *calls)
 {
 	const struct sim_topology *t = topology_of(view);
-	const char *reason = "", *fact;
-	const struct sim_door *door = door_of(view, node, &reason);
+	const char *reason = "";
+	const struct state_program *server = answered(view, node, &reason);
 
-	if (door && sim_wan_between(view->host, sim_wan_site_of(view->host, (uint8_t)node),
-				    sim_site_of_pool(t, gateway->pool, NULL)))
+	if (server && sim_wan_between(view->host, sim_wan_site_of(view->host, (uint8_t)node),
+				      sim_site_of_pool(t, gateway->pool, NULL)))
 		reason = "a WAN link is down";
-	for (size_t i = 0; door && i < door->processes_n; i++)
-		if (!strcmp(door->processes[i].label, gateway->name) &&
-		    (fact = sim_door_fact(&door->processes[i], "gateway", 0)))
-			json_array_append_new(calls, call_of(&door->processes[i], fact));
+	add_calls(view, server, gateway->name, ROLE_GATEWAY_CALL, calls);
 	json_array_append_new(nodes, json_pack("{s:o, s:s, s:s, s:[]}", "node",
 					       sim_json_text(t->nodes[node - 1].name), "service",
-					       service_names[*reason ? NONE : FULL], "reason",
-					       reason, "destinations"));
+					       service_names[*reason ? SERVICE_NONE : SERVICE_FULL],
+					       "reason", reason, "destinations"));
 	return !*reason;
 }
 
-json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gateway *gateway)
+json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gateway *gateway)
 {
 	struct db *db = sim_host_options(view->host)->db;
 	json_t *nodes = json_array(), *calls = json_array();
@@ -180,14 +156,14 @@ json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gat
 					       calls);
 	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b}", "name",
 			 sim_json_text(gateway->name), "service",
-			 service_names[!up			     ? NONE
-				       : up < json_array_size(nodes) ? PARTIAL
-								     : FULL],
+			 service_names[!up			     ? SERVICE_NONE
+				       : up < json_array_size(nodes) ? SERVICE_PARTIAL
+								     : SERVICE_FULL],
 			 "transport", toupper(*gateway->protocol) == 'H' ? "H.323" : "MGCP", "ping",
 			 false, "nodes", nodes, "calls", calls, "gateway", true);
 }
 
-json_t *sim_member_state(const struct sim_trunk_view *view, const char *name)
+json_t *sim_member_state(const struct cluster_state *view, const char *name)
 {
 	const struct db_trunk *trunk = sim_topology_trunk(topology_of(view), name);
 	const struct db_gateway *gateway = sim_topology_gateway(topology_of(view), name);
@@ -200,7 +176,7 @@ json_t *sim_member_state(const struct sim_trunk_view *view, const char *name)
 /* ---- route lists ---------------------------------------------------------------------------- */
 
 /* Adds the group's trunks and gateways that `seen` lacks. Returns whether one of them has service. */
-static bool add_members(const struct sim_trunk_view *view, const struct db_route_group *g,
+static bool add_members(const struct cluster_state *view, const struct db_route_group *g,
 			json_t *seen, json_t *trunks)
 {
 	bool usable = false;
@@ -213,7 +189,7 @@ static bool add_members(const struct sim_trunk_view *view, const struct db_route
 
 		if (!member)
 			continue;
-		usable = usable || strcmp(service, service_names[NONE]) != 0;
+		usable = usable || strcmp(service, service_names[SERVICE_NONE]) != 0;
 		json_array_append_new(trunks, json_pack("{s:O, s:s}", "name",
 							json_object_get(member, "name"), "service",
 							service));
@@ -222,7 +198,7 @@ static bool add_members(const struct sim_trunk_view *view, const struct db_route
 	return usable;
 }
 
-json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_route_list *list)
+json_t *sim_route_list_state(const struct cluster_state *view, const struct db_route_list *list)
 {
 	const struct sim_topology *t = topology_of(view);
 	json_t *nodes = json_array(), *trunks = json_array(), *seen = json_object();
@@ -231,7 +207,7 @@ json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_
 	bool usable = false, local = false;
 
 	for (unsigned node = 1; node <= t->nodes_n; node++)
-		if (sim_route_list_nodes(t, list) >> node & 1 && door_of(view, node, &reason))
+		if (sim_route_list_nodes(t, list) >> node & 1 && answered(view, node, &reason))
 			json_array_append_new(nodes, sim_json_text(t->nodes[node - 1].name));
 	for (size_t i = 0; i < list->route_groups_n; i++) {
 		local = local || !sim_topology_route_group(t, list->route_groups[i]);
@@ -293,7 +269,7 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 	const json_t *nodes = json_object_get(trunk, "nodes");
 	const char *service = sim_json_string(trunk, "service");
 	const bool unpinged = !json_is_true(json_object_get(trunk, "ping")) &&
-			      !strcmp(service, service_names[UNKNOWN]);
+			      !strcmp(service, service_names[SERVICE_UNKNOWN]);
 	char cell[CELL_SIZE];
 
 	for (size_t i = 0; i == 0 || i < json_array_size(nodes); i++) {
@@ -323,7 +299,7 @@ static void add_route_list(struct sim_table *table, const json_t *list)
 		      joined(json_object_get(list, "trunks"), "name", trunks), reason);
 }
 
-void sim_trunks_print(const struct sim_trunk_view *view, FILE *out)
+void sim_trunks_print(const struct cluster_state *view, FILE *out)
 {
 	const struct sim_topology *t = topology_of(view);
 	struct sim_table *table;

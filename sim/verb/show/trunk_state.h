@@ -1,19 +1,14 @@
 /* trunk_state.h - the live state of trunks and route lists, for `status`, `why` and the console.
  *
- * docs/trunks.md describes the JSON. The doors must have been asked with SIM_DOOR_ABOUT.
+ * docs/trunks.md describes the JSON. The programs must have been asked with SIM_DOOR_ABOUT.
  */
 #ifndef SIM_VERB_TRUNK_STATE_H
 #define SIM_VERB_TRUNK_STATE_H
 
 #include <jansson.h>
 
-#include "sim/state/door.h"
+#include "sim/state/state.h"
 #include "sim/topology/trunk_place.h"
-
-struct sim_trunk_view {
-	struct sim_host *host;
-	const struct sim_door *doors; /* one for each program of the host */
-};
 
 static inline bool sim_has_trunks(const struct sim_topology *t)
 {
@@ -21,13 +16,13 @@ static inline bool sim_has_trunks(const struct sim_topology *t)
 }
 
 /* The caller owns the results. */
-json_t *sim_trunk_state(const struct sim_trunk_view *view, const struct db_trunk *trunk);
-json_t *sim_gateway_state(const struct sim_trunk_view *view, const struct db_gateway *gateway);
+json_t *sim_trunk_state(const struct cluster_state *view, const struct db_trunk *trunk);
+json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gateway *gateway);
 /* Of the trunk or gateway with that name; NULL if there is none. */
-json_t *sim_member_state(const struct sim_trunk_view *view, const char *name);
-json_t *sim_route_list_state(const struct sim_trunk_view *view, const struct db_route_list *list);
+json_t *sim_member_state(const struct cluster_state *view, const char *name);
+json_t *sim_route_list_state(const struct cluster_state *view, const struct db_route_list *list);
 
 /* Prints the tables of `rehome status`, each after an empty line. */
-void sim_trunks_print(const struct sim_trunk_view *view, FILE *out);
+void sim_trunks_print(const struct cluster_state *view, FILE *out);
 
 #endif

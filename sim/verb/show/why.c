@@ -1,27 +1,34 @@
-/* rehome why: where a device, a call or an application's provider is, since when, and what it waits
- * for. Everything comes through the doors of the programs. */
+/* rehome why: finds out what a name stands for, and prints its explanation. */
 #include "sim/verb/show/why_private.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
-#include "sim/host/fault/overload.h"
+#include "sim/base/wrap.h"
+#include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wan.h"
 #include "sim/topology/nearest.h"
-#include "sim/topology/site.h"
-#include "sim/verb/device_number.h"
 #include "sim/topology/trunk_place.h"
-#include "sim/verb/power.h"
+#include "sim/verb/device_number.h"
 #include "sim/verb/replication.h"
-#include "sim/verb/wan.h"
+#include "sim/verb/show/outside_state.h"
+
+#define COLUMNS 80
 
 /* ---- telling ------------------------------------------------------------------------------ */
+
+static void print(struct sim_why *w, const char *text)
+{
+	if (w->terse)
+		fputs(text, w->call->out);
+	else
+		sim_wrap_to(w->call->out, text, COLUMNS);
+}
 
 void sim_why_say(struct sim_why *w, const char *format, ...)
 {
@@ -32,102 +39,75 @@ void sim_why_say(struct sim_why *w, const char *format, ...)
 	if (vasprintf(&text, format, ap) < 0)
 		abort();
 	va_end(ap);
-	if (w->json)
+	if (w->json) {
+		for (char *c = text; (c = strstr(c, STATE_NBSP)); *c = ' ')
+			memmove(c, c + 1, strlen(c));
 		json_array_append_new(json_object_get(w->json, "says"), sim_json_text(text));
-	else
-		fprintf(w->call->out, "%s\n", text);
+	} else {
+		print(w, w->after_table ? "\n" : "");
+		print(w, text);
+		print(w, "\n");
+		w->after_table = false;
+	}
 	free(text);
 	w->said = true;
 }
 
 void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, const char *types)
 {
+	char *text = NULL;
+	size_t size;
+	FILE *out;
+
 	if (w->json) {
 		json_object_set_new(w->json, key, sim_table_json(table, types));
 		return;
 	}
-	if (w->said)
-		fputc('\n', w->call->out);
-	sim_table_print(table, w->call->out);
+	if (!(out = open_memstream(&text, &size)))
+		abort();
+	fputs(w->said ? "\n" : "", out);
+	sim_table_fit(table, out, w->terse ? SIZE_MAX : COLUMNS);
+	w->after_table = !w->terse;
+	fclose(out);
+	print(w, text);
+	free(text);
 }
 
-void sim_why_put_fact(struct sdl_text *t, const char *value)
+static void say_all(struct sim_why *w, struct state_explanation *x)
 {
-	sdl_text_put(t, "%.*s", value ? (int)strcspn(value, "\n") : 0, value ? value : "");
+	for (const struct state_reason *r = x->reasons; r; r = r->next)
+		sim_why_say(w, "%s", r->text);
+	state_explanation_free(x);
 }
 
-void sim_why_put_refusal(struct sdl_text *t, const struct sim_why_found *f)
+void sim_why_read(struct sim_why *w, const char *label)
 {
-	const char *refused = sim_door_fact(f->process, "refused", 0);
-
-	if (!refused)
-		return;
-	sdl_text_put(t, "; last refusal: ");
-	sim_why_put_fact(t, refused);
+	state_destroy(&w->state);
+	w->state = w->terse ? state_new(w->call->host) : state_read(w->call->host, label);
+	for (struct state_program *p = w->state->programs; p && w->terse; p = p->next)
+		if (p->is->state == SIM_READY)
+			state_ask(w->state, p, SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT,
+				  ROLE_ANY, label, STATE_ANSWER_NS);
 }
 
-void sim_why_put_seconds(struct sdl_text *t, int64_t ns)
+void sim_why_sip_ports(struct sim_why *w, const struct cluster_state *ports, bool strangers)
 {
-	if (ns < 0)
-		ns = 0;
-	sdl_text_put(t, "%lld.%01lld s", (long long)(ns / 1000000000),
-		     (long long)(ns / 100000000 % 10));
-}
+	STATE_EACH (port, ports, NULL, ROLE_SIP_PORT) {
+		const struct state_event *stranger = &port->details->stranger;
 
-void sim_why_put_since(struct sdl_text *t, const struct sim_why *w, int64_t since_ns)
-{
-	sim_why_put_seconds(t, sim_host_now(w->call->host) - since_ns);
-}
-
-const char *sim_why_node_name(const struct sim_why *w, uint8_t node)
-{
-	const char *name = sim_server_name(sim_host_options(w->call->host)->topology, node);
-
-	return name ? name : "nowhere";
-}
-
-/* ---- asking ------------------------------------------------------------------------------- */
-
-void sim_why_ask_all(struct sim_why *w, const char *label)
-{
-	for (size_t i = 0; i < w->n; i++) {
-		struct sim_error unread;
-
-		if (w->programs[i].state == SIM_READY)
-			sim_door_ask(w->call->host, &w->programs[i],
-				     SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT, 0, label,
-				     sim_host_now(w->call->host) + SIM_WHY_ANSWER_NS, &w->doors[i],
-				     &unread);
+		if (port->details->error)
+			SIM_WHY_SAY(w, "%s", "%s.", sim_sip_port_error(ports, port).text);
+		if (strangers && stranger->text)
+			SIM_WHY_SAY(
+				w, "%s refused a call from %s %s ago: no trunk has that address",
+				"%s refused a call from %s %s ago, because no trunk has that "
+				"address.",
+				state_node_name(ports, port->program->node).text, stranger->text,
+				SIM_WHY_SINCE(w, stranger->at_ns / 1000000 * 1000000));
 	}
 }
 
-bool sim_why_next(const struct sim_why *w,
-		  bool (*is)(const struct sim_why *w, const struct sim_why_found *f), size_t *i,
-		  size_t *k, struct sim_why_found *f)
-{
-	for (; *i < w->n; (*i)++, *k = 0)
-		while (*k < w->doors[*i].processes_n) {
-			f->at = &w->programs[*i];
-			f->process = &w->doors[*i].processes[(*k)++];
-			if (is(w, f))
-				return true;
-		}
-	return false;
-}
-
-uint8_t sim_why_node_fact(const struct sim_door_process *p, const char *name)
-{
-	const char *value = sim_door_fact(p, name, 0);
-
-	return (uint8_t)(value ? strtoul(value, NULL, 10) : 0);
-}
-
-bool sim_why_is_type(const struct sim_why_found *f, const char *type)
-{
-	return !strcmp(f->process->type, type);
-}
-
-/* ---- the verb ----------------------------------------------------------------------------- */
+/* ---- what a name can be ------------------------------------------------------------------- */
 
 /* "2|17" */
 static bool is_call_name(const char *name)
@@ -136,16 +116,6 @@ static bool is_call_name(const char *name)
 
 	return node && name[node] == '|' && name[node + 1] &&
 	       strspn(name + node + 1, "0123456789") == strlen(name + node + 1);
-}
-
-static struct sim_program *app_of(struct sim_why *w)
-{
-	char name[SIM_NAME_SIZE];
-	struct sim_program *p;
-
-	sim_app_full_name(w->name, name, sizeof(name));
-	p = sim_host_program(w->call->host, name);
-	return p && p->app == SDL_APP_CTI ? p : NULL;
 }
 
 static int unknown_name(const struct sim_why *w)
@@ -173,20 +143,6 @@ static int unknown_name(const struct sim_why *w)
 			sim_nearest_hint(&near));
 }
 
-static int why_number(struct sim_why *w)
-{
-	const struct sim_host_options *o = sim_host_options(w->call->host);
-
-	if (sim_device_resolve(o->topology, o->db, &w->name, w->call->err) < 0)
-		return -1;
-	if (!sim_topology_device(o->topology, w->name))
-		return sim_why_routed_number(w) ? 0 : unknown_name(w);
-	for (size_t i = 0; i < w->n; i++)
-		sim_door_free(&w->doors[i]);
-	sim_why_ask_all(w, w->name);
-	return sim_why_device(w);
-}
-
 static uint8_t named_node(const struct sim_why *w)
 {
 	return (uint8_t)sim_topology_node(sim_host_options(w->call->host)->topology, w->name);
@@ -205,99 +161,240 @@ static void why_stale(struct sim_why *w)
 			sim_why_say(w, "%s", text);
 }
 
-/* Returns false unless the name is that of a node with something to explain. */
-static bool explains_node(struct sim_why *w)
+/* With a node other than 0, only that one. */
+static void say_power(struct sim_why *w, uint8_t only)
+{
+	const struct sim_host *host = w->call->host;
+	char phase[SIM_PHASE_SIZE];
+
+	for (uint8_t node = only ? only : 1; node <= (only ? only : SDL_NODES_MAX); node++) {
+		const enum sim_power power = sim_host_power(host, node);
+		const struct state_text name = state_node_name(w->state, node);
+
+		if (power == SIM_POWER_OFF)
+			sim_why_say(w,
+				    "%s is powered off: its peers hear nothing and wait for their "
+				    "own timers. 'start %s' boots it.",
+				    name.text, name.text);
+		for (const struct state_program *p = w->state->programs;
+		     p && power != SIM_POWER_OFF; p = p->next)
+			if (p->node == node && sim_host_phase(host, p->is, phase))
+				sim_why_say(w, "%s is %s: connections to it %s.", p->name, phase,
+					    power == SIM_POWER_ON ? "are refused" : "time out");
+	}
+}
+
+/* An overload can explain a failed call of any device or application. */
+static void say_overloads(struct sim_why *w)
+{
+	for (struct state_program *p = w->state->programs; p; p = p->next) {
+		if (!p->is->overload_ms || p->is->state != SIM_READY)
+			continue;
+		if (w->terse ? state_ask(w->state, p, 0, ROLE_CALL_CONTROL, NULL, STATE_ANSWER_NS)
+			     : state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
+			SIM_WHY_SAY(w, "%s: overloaded (delay %u ms); %s",
+				    "%s is overloaded, with a delay of %u ms. %s", p->name,
+				    p->is->overload_ms,
+				    w->terse ? p->code_yellow ? "Code Yellow: new calls are refused"
+							      : "not throttling"
+				    : p->code_yellow ? "It is in Code Yellow, and refuses new "
+						       "calls until 'rehome relieve'."
+						     : "It still accepts new calls.");
+	}
+}
+
+static bool is_party(const struct state_process *p)
+{
+	return p->role >= ROLE_STATION && p->role <= ROLE_BINDING &&
+	       p->program->source == SOURCE_ANSWER && p->role != ROLE_OBSERVER;
+}
+
+static void show_processes(struct sim_why *w)
+{
+	struct sim_table *processes = NULL, *calls = NULL;
+
+	STATE_EACH (p, w->state, w->name, ROLE_ANY) {
+		if (!is_party(p))
+			continue;
+		if (!processes && (w->terse || w->json || w->call->args[2]))
+			sim_table_row(processes = sim_table_new(),
+				      "PROGRAM\tPROCESS\tSTATE\tSINCE\tTIMERS");
+		if (processes)
+			sim_table_row(processes, "%s\t%s\t%s\t%s\t%s", p->program->name, p->type,
+				      p->state, SIM_WHY_SINCE(w, p->since_ns), p->timers);
+		for (const struct state_call *c = p->calls; c && p->role == ROLE_STATION;
+		     c = c->next) {
+			if (!calls)
+				sim_table_row(calls = sim_table_new(),
+					      "CALL\tSTATE\tLINE\tOTHER PARTY");
+			sim_table_row(calls, "%s\t%s\t%s\t%s", c->id,
+				      state_enum_name(&cti_call_state__descriptor, (int)c->state),
+				      c->line, c->party);
+		}
+	}
+	if (processes)
+		sim_why_show(w, "processes", &processes, "ttttt");
+	if (calls)
+		sim_why_show(w, "calls", &calls, "tttt");
+}
+
+/* One that was added while the cluster runs may be known only to the programs. */
+static bool why_device(struct sim_why *w)
+{
+	const struct sim_device *device;
+	struct state_explanation x;
+	struct cluster_state *ports;
+	bool known, outside;
+
+	sim_why_read(w, w->name);
+	device = sim_topology_device(sim_host_options(w->call->host)->topology, w->name);
+	known = device != NULL;
+	outside = device && device->outside;
+	STATE_EACH (p, w->state, w->name, ROLE_ANY)
+		known |= is_party(p);
+	if (!known)
+		return false;
+	x = (struct state_explanation){ .state = w->state };
+	if (w->terse)
+		sim_why_terse_device(w);
+	else
+		state_explain_device(&x, w->name);
+	say_all(w, &x);
+	if (outside) {
+		ports = sim_sip_ports(w->call->host);
+		sim_why_sip_ports(w, ports, false);
+		state_destroy(&ports);
+	}
+	if (outside && w->json)
+		json_object_set_new(w->json, "bindings", sim_bindings_json(w->state, w->name));
+	show_processes(w);
+	return true;
+}
+
+static bool why_application(struct sim_why *w)
+{
+	struct state_explanation x = { 0 };
+	const struct sim_program *p;
+	char name[SIM_NAME_SIZE];
+
+	sim_app_full_name(w->name, name, sizeof(name));
+	p = sim_host_program(w->call->host, name);
+	if (!p || p->app != SDL_APP_CTI)
+		return false;
+	if (w->terse) {
+		sim_why_terse_app(w, state_program_at(w->state, p->node, p->app));
+		return true;
+	}
+	sim_why_read(w, w->name);
+	x.state = w->state;
+	state_explain_application(&x, state_program_at(w->state, p->node, p->app));
+	say_all(w, &x);
+	return true;
+}
+
+/* An application that the cluster has not started is known to its CTIManager alone, by its user. */
+static bool why_user(struct sim_why *w)
+{
+	STATE_EACH (p, w->state, w->name, ROLE_HANDLER) {
+		const struct state_text node = state_node_name(w->state, p->at);
+
+		if (p->program->source != SOURCE_ANSWER)
+			sim_why_say(w,
+				    "User %s was last known to have a provider on %s, whose "
+				    "CTIManager cannot be asked now.",
+				    w->name, node.text);
+		else
+			SIM_WHY_SAY(
+				w,
+				"provider of %s: %s since %s, at the CTIManager of %s; devices "
+				"open: %u%s%s",
+				"A provider of user %s has been in the state '%s' for %s at the "
+				"CTIManager on %s. The number of its open devices is %u%s%s.",
+				w->name, p->state, SIM_WHY_SINCE(w, p->since_ns), node.text,
+				p->details->devices,
+				!p->waits  ? ""
+				: w->terse ? "; waits for "
+					   : ", and it waits for ",
+				p->waits ? p->waits : "");
+		if (w->terse && *p->timers)
+			sim_why_say(w, "timers: %s", p->timers);
+	}
+	return w->said;
+}
+
+/* A node, a router or a site; outside transcripts, also a program. */
+static bool why_place(struct sim_why *w)
+{
+	struct sim_host *host = w->call->host;
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	const struct sim_program *program = w->terse ? NULL : sim_host_program(host, w->name);
+	const uint8_t server = program ? program->node : (uint8_t)sim_server_number(t, w->name);
+	struct sim_error unread;
+	const int named = server ? 0 : sim_site_number(t, w->name, &unread);
+	const unsigned site = named > 0 ? (unsigned)named : sim_wan_site_of(host, server);
+	const uint8_t node = named > 0 ? t->sites[site - 1].router : server;
+	struct state_explanation x = { .state = w->state };
+
+	if (!server && named <= 0)
+		return false;
+	if (w->terse) {
+		sim_why_terse_place(w, node, site);
+		return true;
+	}
+	for (const struct state_program *p = w->state->programs; p; p = p->next)
+		if (program ? p->is == program : p->node == node)
+			state_explain_program(&x, p);
+	if (site)
+		state_explain_site(&x, site);
+	if (!x.reasons)
+		sim_why_say(w, "No service is activated on %s.", w->name);
+	say_all(w, &x);
+	return true;
+}
+
+/* In a transcript, a node that has no power, is overloaded or is stale gets no other line. */
+static bool why_terse_node(struct sim_why *w)
 {
 	const uint8_t node = named_node(w);
 	const struct sim_program *cm =
 		sim_host_program_at(w->call->host, node, SDL_APP_CALLMANAGER);
 
 	if (node)
-		sim_why_power(w, node);
+		say_power(w, node);
 	return w->said || (cm && cm->overload_ms && cm->state == SIM_READY) ||
 	       sim_host_replica(w->call->host, node).state != SIM_REPLICA_CURRENT;
 }
 
-static void say_programs(struct sim_why *w, uint8_t node)
+static int why_name(struct sim_why *w)
 {
-	for (const struct sim_program *p = w->programs; p < w->programs + w->n; p++) {
-		char since[32];
-		struct sdl_text t = sdl_text_in(since, sizeof(since));
+	const struct sim_host_options *o = sim_host_options(w->call->host);
 
-		if (p->node != node)
-			continue;
-		sim_why_put_since(&t, w, p->since_ns);
-		sim_why_say(w, "%s has been %s for %s.", p->name, sim_state_name(p->state), since);
-	}
-}
-
-/* Returns false unless the name is that of a node, a router or a site. */
-static bool explains_place(struct sim_why *w)
-{
-	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
-	const uint8_t server = (uint8_t)sim_server_number(t, w->name);
-	struct sim_error unread;
-	const int named = server ? 0 : sim_site_number(t, w->name, &unread);
-	const unsigned site = named > 0 ? (unsigned)named : sim_wan_site_of(w->call->host, server);
-	char text[SIM_WHY_TEXT_SIZE];
-	struct sdl_text line = sdl_text_in(text, sizeof(text));
-
-	if (!server && named <= 0)
-		return false;
-	if (server || t->sites[site - 1].router)
-		say_programs(w, server ? server : t->sites[site - 1].router);
-	if (!site)
-		return true;
-	sdl_text_put(&line, "Site %s", sim_site_name(t, site));
-	if (!sim_wan_explain(&line, w->call->host, site, 0))
-		sdl_text_put(&line, "; its WAN link is up%s",
-			     sim_wan_link(w->call->host, site)->next_ns ? ", but flapping" : "");
-	sim_why_say(w, "%s.", text);
-	return true;
-}
-
-/* An overload can explain a failed call of any device or application. */
-static void say_overloads(struct sim_why *w)
-{
-	for (struct sim_program *p = w->programs; p < w->programs + w->n; p++) {
-		struct sim_door door = { 0 };
-		char text[SIM_WHY_TEXT_SIZE];
-
-		if (p->overload_ms && p->state == SIM_READY &&
-		    sim_door_ask_type(w->call->host, p, SIM_DOOR_PROCESSES, "Cc", SIM_WHY_ANSWER_NS,
-				      &door))
-			sim_why_say(w, "%s: %s", p->name,
-				    sim_overload_text(p, &door, text, sizeof(text)));
-		sim_door_free(&door);
-	}
+	if (is_call_name(w->name))
+		return sim_why_call(w);
+	if (why_application(w) || sim_why_trunk(w) || why_device(w) ||
+	    (w->terse && why_terse_node(w)) || why_user(w) || why_place(w))
+		return 0;
+	if (sim_device_resolve(o->topology, o->db, &w->name, w->call->err) < 0)
+		return -1;
+	if (sim_topology_device(o->topology, w->name) ? why_device(w) : sim_why_routed_number(w))
+		return 0;
+	return unknown_name(w);
 }
 
 int sim_do_why(struct sim_call *call)
 {
-	struct sim_why *w = checked_calloc(1, sizeof(*w));
-	struct sim_program *app;
+	struct sim_why why = { .call = call,
+			       .name = e164_plain(call->args[0]),
+			       .state = state_new(call->host),
+			       .terse = call->compared };
+	struct sim_why *w = &why;
 	int result;
 
-	w->call = call;
-	w->name = e164_plain(call->args[0]);
 	if (call->args[1])
 		w->json = json_pack("{s:[], s:[], s:[]}", "says", "processes", "calls");
-	w->programs = sim_host_programs(call->host, &w->n);
-	app = app_of(w);
-	if (is_call_name(w->name))
-		result = sim_why_call(w);
-	else if (app)
-		result = sim_why_app(w, app);
-	else if (sim_why_trunk(w))
-		result = 0;
-	else if (sim_why_known_device(w))
-		result = sim_why_device(w);
-	else if (explains_node(w))
-		result = 0;
-	else
-		result = sim_why_user(w) || explains_place(w) ? 0 : why_number(w);
-	if (result == 0 && !named_node(w))
-		sim_why_power(w, 0);
+	result = why_name(w);
+	if (result == 0 && w->terse && !named_node(w))
+		say_power(w, 0);
 	if (result == 0) {
 		why_stale(w);
 		say_overloads(w);
@@ -305,8 +402,6 @@ int sim_do_why(struct sim_call *call)
 	if (w->json && result == 0)
 		sim_json_print(call->out, json_incref(w->json));
 	json_decref(w->json);
-	for (size_t i = 0; i < w->n; i++)
-		sim_door_free(&w->doors[i]);
-	free(w);
+	state_destroy(&w->state);
 	return result;
 }

@@ -11,14 +11,6 @@
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/show/trunk_state.h"
 
-static struct sim_trunk_view view_of(struct sim_why *w)
-{
-	for (size_t i = 0; i < w->n; i++)
-		sim_door_free(&w->doors[i]);
-	sim_why_ask_all(w, NULL);
-	return (struct sim_trunk_view){ w->call->host, w->doors };
-}
-
 static const struct sim_topology *topology_of(const struct sim_why *w)
 {
 	return sim_host_options(w->call->host)->topology;
@@ -49,7 +41,8 @@ static size_t say_unchecked(struct sim_why *w, const char *sql, const char *name
 		return 0;
 	sqlite3_bind_text(rows, 1, name, -1, SQLITE_STATIC);
 	for (; sqlite3_step(rows) == SQLITE_ROW; n++)
-		sim_why_say(w, "%s: the import could not represent all of %s: %s", w->name,
+		SIM_WHY_SAY(w, "%s: the import could not represent all of %s: %s",
+			    "For %s, the import could not represent all of %s: %s.", w->name,
 			    sqlite3_column_text(rows, 0), sqlite3_column_text(rows, 1));
 	sqlite3_finalize(rows);
 	return n;
@@ -65,17 +58,11 @@ static void add_node(struct sim_table *table, const struct sim_why *w, const jso
 	if (!json_array_size(destinations))
 		sim_table_row(table, "%s\t-\t-\t-\t%s", sim_json_string(node, "node"),
 			      sim_json_string(node, "reason"));
-	json_array_foreach(destinations, i, to)
-	{
-		char since[32];
-		struct sdl_text text = sdl_text_in(since, sizeof(since));
-
-		sim_why_put_since(&text, w,
-				  json_integer_value(json_object_get(to, "since")) * 1000000);
-		sim_table_row(table, "%s\t%s\t%s\t%s\t%s", sim_json_string(node, "node"),
-			      sim_json_string(to, "address"), sim_json_string(to, "state"), since,
-			      sim_json_string(to, "reason"));
-	}
+	json_array_foreach(destinations, i, to) sim_table_row(
+		table, "%s\t%s\t%s\t%s\t%s", sim_json_string(node, "node"),
+		sim_json_string(to, "address"), sim_json_string(to, "state"),
+		SIM_WHY_SINCE(w, json_integer_value(json_object_get(to, "since")) * 1000000),
+		sim_json_string(to, "reason"));
 }
 
 static void show_calls(struct sim_why *w, const json_t *calls)
@@ -92,8 +79,8 @@ static void show_calls(struct sim_why *w, const json_t *calls)
 	sim_why_show(w, "calls", &table, "tttt");
 }
 
-static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
-			  const struct db_trunk *trunk, const json_t *ports)
+static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
+			  const struct db_trunk *trunk, const struct cluster_state *ports)
 {
 	json_t *state = sim_trunk_state(view, trunk), *node;
 	struct sim_table *table = sim_table_new();
@@ -103,11 +90,15 @@ static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
 
 	if (trunk->ping.enabled)
 		snprintf(ping, sizeof(ping),
-			 "pings each destination every %d s, or every %d s while it is down",
-			 trunk->ping.up_s, trunk->ping.down_s);
-	sim_why_say(w, "%s: SIP trunk over %s, %s; %s", trunk->name,
+			 "%spings each destination every %d s, or every %d s while it is down",
+			 w->terse ? "" : "It ", trunk->ping.up_s, trunk->ping.down_s);
+	SIM_WHY_SAY(w, "%s: SIP trunk over %s, %s; %s",
+		    "%s is a SIP trunk over %s, and its status is %s. %s.", trunk->name,
 		    sim_json_string(state, "transport"), sim_json_string(state, "service"), ping);
 	sim_why_sip_ports(w, ports, true);
+	if (!w->terse && trunk->ping.enabled)
+		sim_why_say(
+			w, "A destination that is down returns to service when it answers a ping.");
 	sim_table_row(table, "NODE\tDESTINATION\tSTATE\tSINCE\tREASON");
 	json_array_foreach(json_object_get(state, "nodes"), i, node) add_node(table, w, node);
 	sim_why_show(w, "destinations", &table, "ttttt");
@@ -116,14 +107,16 @@ static void explain_trunk(struct sim_why *w, const struct sim_trunk_view *view,
 	json_decref(state);
 }
 
-static void explain_gateway(struct sim_why *w, const struct sim_trunk_view *view,
+static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 			    const struct db_gateway *gateway)
 {
 	json_t *state = sim_gateway_state(view, gateway), *node;
 	struct sim_table *table = sim_table_new();
 	size_t i;
 
-	sim_why_say(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
+	SIM_WHY_SAY(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
+		    "%s is an %s gateway in pool %s, and its status is %s. Its calls ring and are "
+		    "never answered.",
 		    gateway->name, sim_json_string(state, "transport"), gateway->pool,
 		    sim_json_string(state, "service"));
 	sim_table_row(table, "NODE\tSERVICE\tREASON");
@@ -138,7 +131,7 @@ static void explain_gateway(struct sim_why *w, const struct sim_trunk_view *view
 
 /* ---- route lists ---------------------------------------------------------------------------- */
 
-static void add_group(struct sim_table *table, const struct sim_trunk_view *view, const char *label,
+static void add_group(struct sim_table *table, const struct cluster_state *view, const char *label,
 		      const struct db_route_group *g)
 {
 	const char *order = g->algorithm == DB_TOP_DOWN ? "top down" : "circular";
@@ -154,8 +147,8 @@ static void add_group(struct sim_table *table, const struct sim_trunk_view *view
 	}
 }
 
-static void add_member(struct sim_why *w, struct sim_table *table,
-		       const struct sim_trunk_view *view, const char *member)
+static void add_member(struct sim_why *w, struct sim_table *table, const struct cluster_state *view,
+		       const char *member)
 {
 	const struct db_route_group *g;
 	const char *pool;
@@ -172,14 +165,14 @@ static void add_member(struct sim_why *w, struct sim_table *table,
 		sim_table_row(table, "%s (set in no pool)\t-\t-\t-", member);
 }
 
-static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
+static void explain_list(struct sim_why *w, const struct cluster_state *view,
 			 const struct db_route_list *list)
 {
 	json_t *state = sim_route_list_state(view, list);
 	const char *reason = sim_json_string(state, "reason");
 	struct sim_table *table = sim_table_new();
 
-	sim_why_say(w, "%s: route list, %s%s", list->name,
+	SIM_WHY_SAY(w, "%s: route list, %s%s", "The route list %s is %s%s.", list->name,
 		    *reason ? "out of service, because " : "in service", reason);
 	sim_table_row(table, "ROUTE GROUP\tORDER\tTRUNK\tSERVICE");
 	for (size_t i = 0; i < list->route_groups_n; i++)
@@ -190,18 +183,17 @@ static void explain_list(struct sim_why *w, const struct sim_trunk_view *view,
 
 static bool explain(struct sim_why *w, const char *name)
 {
-	struct sim_trunk_view view;
 	const struct db_trunk *trunk;
 	const struct db_gateway *gateway;
 	const struct db_route_list *list;
-	json_t *ports;
+	struct cluster_state *ports;
 
 	if (!sim_topology_trunk(topology_of(w), name) &&
 	    !sim_topology_gateway(topology_of(w), name) &&
 	    !sim_topology_route_list(topology_of(w), name))
 		return false;
 	ports = sim_sip_ports(w->call->host);
-	view = view_of(w); /* time passes, so the topology can change */
+	sim_why_read(w, NULL); /* time passes, so the topology can change */
 	trunk = sim_topology_trunk(topology_of(w), name);
 	list = sim_topology_route_list(topology_of(w), name);
 	gateway = sim_topology_gateway(topology_of(w), name);
@@ -210,12 +202,12 @@ static bool explain(struct sim_why *w, const char *name)
 		      : list ? list->name
 			     : name);
 	if (trunk)
-		explain_trunk(w, &view, trunk, ports);
+		explain_trunk(w, w->state, trunk, ports);
 	else if (gateway)
-		explain_gateway(w, &view, gateway);
+		explain_gateway(w, w->state, gateway);
 	else if (list)
-		explain_list(w, &view, list);
-	json_decref(ports);
+		explain_list(w, w->state, list);
+	state_destroy(&ports);
 	return trunk || gateway || list;
 }
 
@@ -281,7 +273,8 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 
 	if (*a->blocked && !json_object_get(told, a->blocked) &&
 	    say_unchecked(w, OF_PATTERN, a->blocked)) {
-		sim_why_say(w, "%s: CallManagers reject the calls that match %s", w->name,
+		SIM_WHY_SAY(w, "%s: CallManagers reject the calls that match %s",
+			    "CallManagers reject calls to %s, which matches %s.", w->name,
 			    a->blocked);
 		json_object_set_new(told, a->blocked, json_true());
 		a->unchecked++;
@@ -295,7 +288,8 @@ static const char *analyze(struct sim_why *w, struct analysis *a, const char *pa
 		return NULL;
 	json_object_set_new(told, key, json_true());
 	target = route.pattern->trunk ? route.pattern->trunk : route.pattern->route_list;
-	sim_why_say(w, "%s: route pattern %s sends it to %s %s as %s", w->name, key,
+	SIM_WHY_SAY(w, "%s: route pattern %s sends it to %s %s as %s",
+		    "%s matches the route pattern %s, which sends it to %s %s as %s.", w->name, key,
 		    !route.pattern->trunk			   ? "route list"
 		    : sim_topology_gateway(topology_of(w), target) ? "gateway"
 								   : "trunk",

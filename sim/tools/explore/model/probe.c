@@ -148,11 +148,6 @@ void probe_check(struct probe *p, enum watch_rule rule, unsigned ms)
 	p->expected = sdl_text_in(p->items, sizeof(p->items));
 }
 
-void probe_count(struct probe *p, const char *program, const char *counters)
-{
-	probe_do(p, "", "predicted", "REST_COUNTERS|count %s %s", program, counters);
-}
-
 int plan_modeled(struct plan_drawn *d, struct sim_error *err)
 {
 	const struct model *model = &models[plan_seed_model(d->plan->seed)];

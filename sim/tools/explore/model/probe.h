@@ -54,8 +54,6 @@ void probe_regroup(struct probe *p, unsigned group);
 	(sdl_text_put(&(p)->expected, __VA_ARGS__), sdl_text_put(&(p)->expected, "|"))
 /* After that time, the events since the last check must be exactly those that were expected. */
 void probe_check(struct probe *p, enum watch_rule rule, unsigned ms);
-/* Adds the event "PROGRAM NAME=VALUE ..." for those counters, which are separated by spaces. */
-void probe_count(struct probe *p, const char *program, const char *counters);
 /* Runs "FILTER;COMMAND;ARGUMENT...". Its error and the lines that match the filter are events. */
 #define probe_run(p, ...) probe_do(p, "", "predicted", "UP|run " __VA_ARGS__)
 /* Whether the plan has room for another change and probe call. */

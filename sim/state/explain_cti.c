@@ -1,0 +1,310 @@
+/* Applications, and the ports and route points that they open. */
+#include "sim/state/explain_private.h"
+
+#include <string.h>
+
+#include "common/base/cti_error.h"
+#include "sim/host/host_private.h"
+
+#define NAMED_MAX 3 /* devices that the explanation of an application names */
+
+static void say_refusal(struct state_explanation *x, const char *what, uint32_t error)
+{
+	BECAUSE(REFUSED, NULL, "%s was refused with %s: %s.", what, cti_error_name(error),
+		cti_error_text(error));
+}
+
+static void say_last_refusal(struct state_explanation *x, const char *what,
+			     const struct state_process *p)
+{
+	uint32_t error;
+
+	if (p->details->refused.text && cti_error_by_name(p->details->refused.text, &error) == 0)
+		say_refusal(x, what, error);
+}
+
+/* ---- applications ---- */
+
+static bool blocks(struct state_explanation *x, const struct state_program *app, uint8_t node)
+{
+	return explain_obstacle(x, app, sim_wan_site_of(x->state->host, app->node), node,
+				SDL_APP_CTIMANAGER);
+}
+
+static void say_outage(struct state_explanation *x, const struct state_process *p)
+{
+	const int64_t retry_ns = state_timer(p, SIG_ClientRetryTimer);
+	const int64_t answer_ns = state_timer(p, SIG_ClientConnectTimer) >= 0
+					  ? state_timer(p, SIG_ClientConnectTimer)
+					  : state_timer(p, SIG_ClientAnswerTimer);
+	uint8_t usable = 0;
+
+	for (unsigned i = 0; i < p->group_n; i++)
+		if (!blocks(x, p->program, p->group[i]) && !usable)
+			usable = p->group[i];
+	say_last_refusal(x, "Its last login", p);
+	explain_database(x);
+	if (p->phase == PHASE_OUT && usable && !p->details->refused.text)
+		BECAUSE(DISTRUST, NULL,
+			"The CTIManager on %s works now, but did not at the last attempt.",
+			NODE(usable));
+	if (p->phase == PHASE_OUT)
+		NEXT(TIMER, retry_ns, "The provider tries %s again in %s.",
+		     explain_nodes(x, p->group, p->group_n).text, LASTS(retry_ns));
+	else if (p->phase == PHASE_JOINING)
+		STEP(UNDER_WAY, ANSWER, answer_ns,
+		     "The provider is logging in on %s, and waits up to %s more for an answer.",
+		     NODE(p->at), LASTS(answer_ns));
+	else
+		STEP(UNDER_WAY, ANSWER, -1, "The application is %s the provider.",
+		     p->phase == PHASE_CLOSED ? "closing" : "opening");
+}
+
+static void say_provider(struct state_explanation *x, const struct state_process *p)
+{
+	struct state_explanation trial = { .state = x->state };
+	const bool blocked = state_is_registered(p) && blocks(&trial, p->program, p->at);
+
+	state_explanation_free(&trial);
+	if (!state_is_registered(p)) {
+		x->standing = STANDING_OUT;
+		FACT("%s (user %s) is out of service.", TITLE(p->program), p->details->user);
+		say_outage(x, p);
+		return;
+	}
+	FACT("%s (user %s) %s in service on %s for %s.", TITLE(p->program), p->details->user,
+	     blocked ? "believes that it has been" : "has been", NODE(p->at), AGO(p->since_ns));
+	x->server = state_program_at(x->state, p->at, SDL_APP_CTIMANAGER);
+	if (blocks(x, p->program, p->at)) {
+		x->standing = STANDING_OUT;
+		NEXT(TIMER, -1,
+		     "The provider has not noticed yet. It %s when its connection closes or "
+		     "heartbeats go unanswered.",
+		     p->group_n > 1 ? "tries another CTIManager" : "goes out of service");
+	} else if (p->at != p->group[0]) {
+		blocks(x, p->program, p->group[0]);
+		FACT("Its CTIManagers are %s. A provider does not return to the first while "
+		     "another works.",
+		     explain_nodes(x, p->group, p->group_n).text);
+	}
+}
+
+static void say_devices(struct state_explanation *x, struct state_program *app, unsigned open,
+			unsigned out)
+{
+	unsigned named = 0;
+
+	if (out)
+		FACT("It has %u device%s open, of which %u %s out of service.", open,
+		     open == 1 ? "" : "s", out, out == 1 ? "is" : "are");
+	else
+		FACT("It has %u device%s open.", open, open == 1 ? "" : "s");
+	if (!out || x->standing == STANDING_OUT)
+		return;
+	state_recall(x->state, app);
+	STATE_EACH (o, x->state, NULL, ROLE_OBSERVER)
+		if (o->program == app && o->phase == PHASE_OUT && named++ < NAMED_MAX)
+			FACT("%s has been out of service for %s; see 'rehome" STATE_NBSP
+			     "why" STATE_NBSP "%s'.",
+			     o->label, AGO(o->since_ns), o->label);
+	if (named > NAMED_MAX)
+		FACT("The other %u are not listed.", named - NAMED_MAX);
+}
+
+static void say_no_provider(struct state_explanation *x, struct state_program *app)
+{
+	const struct sim_app *spec = sim_host_app_of(x->state->host, app->is);
+
+	x->standing = STANDING_OUT;
+	state_recall(x->state, app);
+	BECAUSE(NOT_OPEN, app, "%s is running, but has no provider.", TITLE(app));
+	if (app->login_error)
+		say_refusal(x, "Its last login", app->login_error);
+	for (size_t i = 0; spec && i < spec->ctimanagers_n; i++)
+		blocks(x, app, spec->ctimanagers[i]);
+	explain_database(x);
+	NEXT(APPLICATION, -1, "It stays so until the application opens a provider.");
+}
+
+void state_explain_application(struct state_explanation *x, struct state_program *app)
+{
+	unsigned providers = 0, open = 0, out = 0;
+
+	if (explain_failure(x, app)) {
+		x->standing = STANDING_OUT;
+		state_recall(x->state, app);
+		if (app->login_error)
+			say_refusal(x, "Its last login", app->login_error);
+		STATE_EACH (p, x->state, NULL, ROLE_PROVIDER)
+			if (p->program == app && app->state != SIM_DOWN && state_is_registered(p))
+				FACT("Its provider was last known to be in service on %s.",
+				     NODE(p->at));
+		NEXT(APPLICATION, -1, "%s",
+		     app->state == SIM_FROZEN ? "Its CTIManager closes its provider when two "
+						"heartbeat intervals pass in silence."
+					      : "It logs in and opens its devices when it runs.");
+		return;
+	}
+	STATE_EACH (p, x->state, NULL, ROLE_PROVIDER)
+		if (p->program == app) {
+			say_provider(x, p);
+			providers++;
+			open += p->details->devices;
+			out += p->details->devices_out;
+		}
+	if (providers)
+		say_devices(x, app, open, out);
+	else
+		say_no_provider(x, app);
+}
+
+/* ---- ports and route points ---- */
+
+static void say_in_service(struct state_explanation *x, const struct state_process *c,
+			   unsigned usable)
+{
+	const unsigned rank = state_rank(c, c->at);
+
+	if (explain_obstacle(x, c->program, sim_wan_site_of(x->state->host, c->program->node),
+			     c->at, SDL_APP_CALLMANAGER)) {
+		x->standing = STANDING_OUT;
+		NEXT(TIMER, -1,
+		     "%s has not noticed yet. It tries the next member of the group when its link "
+		     "to %s fails.",
+		     TITLE(c->program), NODE(c->at));
+	} else if (c->phase == PHASE_RETURNING && c->calls) {
+		STEP(CALL, CALL, -1,
+		     "%s is available, but a device rehomes only when it is idle. It waits for the "
+		     "end of %s.",
+		     NODE(c->details->target), state_calls_text(x->state, c->label).text);
+	} else if (c->phase == PHASE_RETURNING) {
+		STEP(UNDER_WAY, ANSWER, -1, "It is rehoming to %s, and waits for %s to release it.",
+		     NODE(c->details->target), NODE(c->at));
+	} else if (!x->server || x->server->node != c->at) {
+		STEP(UNDER_WAY, ANSWER, -1,
+		     "%s opens it again when it learns that its registration on %s has ended.",
+		     TITLE(c->program), NODE(c->at));
+	} else if (usable < rank && !explain_recent(x, c->program, c->group[usable])) {
+		say_last_refusal(x, "An attempt to open it", c);
+		STEP(REFUSED, ADMINISTRATOR, -1,
+		     "%s has refused it, so it stays on %s until it fails over, or %s restarts.",
+		     NODE(c->group[usable]), NODE(c->at), NODE(c->group[usable]));
+	} else if (rank && usable == rank) {
+		NEXT(SERVER, -1, "It rehomes when %s is available again.",
+		     rank > 1 ? "a preferred CallManager" : NODE(c->group[0]));
+	}
+}
+
+static void say_controller(struct state_explanation *x, const struct state_process *c)
+{
+	const unsigned site = sim_wan_site_of(x->state->host, c->program->node);
+	const unsigned rank = state_is_registered(c) ? state_rank(c, c->at) : c->group_n;
+	const int64_t retry_ns = state_timer(c, SIG_CtiDeviceRetryTimer);
+	unsigned usable = rank;
+
+	if (explain_failure(x, c->program)) {
+		NEXT(APPLICATION, -1,
+		     "That CTIManager was last known to have it open. Its application opens it "
+		     "again after it has moved to another CTIManager.");
+		return;
+	}
+	for (unsigned i = 0; i < rank && usable == rank; i++)
+		if (!explain_obstacle(x, c->program, site, c->group[i], SDL_APP_CALLMANAGER))
+			usable = i;
+	if (state_is_registered(c)) {
+		say_in_service(x, c, usable);
+		return;
+	}
+	if (c->cause && c->phase == PHASE_OUT)
+		FACT("%s reports it out of service with the cause %s.", TITLE(c->program),
+		     state_enum_name(&out_of_service_cause__descriptor, (int)c->cause));
+	say_last_refusal(x, "An attempt to open it", c);
+	if (c->phase == PHASE_JOINING) {
+		const uint8_t node = c->at ? c->at : c->details->candidate;
+
+		if (node)
+			explain_obstacle(x, c->program, site, node, SDL_APP_CALLMANAGER);
+		STEP(UNDER_WAY, ANSWER, -1, "%s is opening it on %s, and waits for the answer.",
+		     TITLE(c->program), NODE(node));
+	} else if (c->phase != PHASE_OUT) {
+		STEP(UNDER_WAY, ANSWER, -1, "%s is %s.", TITLE(c->program),
+		     c->phase == PHASE_CLOSED ? "closing it" : "looking up its configuration");
+	} else if (retry_ns >= 0) {
+		STEP(REFUSED, TIMER, retry_ns,
+		     "%s could not open it at any member, and tries again in %s.",
+		     TITLE(c->program), LASTS(retry_ns));
+	} else if (usable == rank || !explain_recent(x, c->program, c->group[usable])) {
+		NEXT(SERVER, -1, "%s opens it again when %s is available.", TITLE(c->program),
+		     c->group_n == 1 ? NODE(c->group[0]) : "a member of its group");
+	}
+}
+
+/* No CTIManager has it open. Returns whether an application has. */
+static bool say_observers(struct state_explanation *x, const char *device)
+{
+	bool open = false;
+
+	for (struct state_program *app = x->state->programs; app; app = app->next)
+		if (app->app == SDL_APP_CTI && app->source == SOURCE_ANSWER)
+			state_recall(x->state, app);
+	STATE_EACH (o, x->state, device, ROLE_OBSERVER) {
+		if (o->phase == PHASE_CLOSED) {
+			BECAUSE(REFUSED, o->program, "It was closed for %s %s ago with %s: %s.",
+				TITLE(o->program), AGO(o->since_ns), cti_error_name(o->cause),
+				cti_error_text(o->cause));
+			continue;
+		}
+		STATE_EACH (p, x->state, NULL, ROLE_PROVIDER) {
+			if (p->program != o->program ||
+			    (p->program->source == SOURCE_ANSWER && !p->details->devices))
+				continue;
+			open = true;
+			if (explain_failure(x, p->program)) {
+				NEXT(APPLICATION, -1,
+				     "That application was last known to have it open, and opens "
+				     "it again when it runs.");
+			} else if (!state_is_registered(p)) {
+				FACT("%s has it open, but its provider is out of service.",
+				     TITLE(p->program));
+				say_outage(x, p);
+			} else {
+				blocks(x, p->program, p->at);
+				STEP(UNDER_WAY, APPLICATION, state_timer(p, SIG_ClientReopenTimer),
+				     "%s has it open, and has yet to open it again at a "
+				     "CTIManager.",
+				     TITLE(p->program));
+			}
+		}
+	}
+	return open;
+}
+
+void explain_cti_device(struct state_explanation *x, const char *device)
+{
+	bool open = false, served = false, unasked = false;
+
+	STATE_EACH (c, x->state, device, ROLE_CONTROLLER) {
+		say_controller(x, c);
+		open = true;
+		served |= state_is_registered(c) && c->program->source == SOURCE_ANSWER;
+	}
+	if (!served)
+		x->standing = STANDING_OUT;
+	STATE_EACH (station, x->state, device, ROLE_STATION)
+		if (station->phase == PHASE_KEPT && station->program->source == SOURCE_ANSWER) {
+			const int64_t left_ns = state_timer(station, SIG_OwnerAliveTimer);
+
+			STEP(DOWN, TIMER, left_ns,
+			     "%s has lost the CTIManager that had it open, and keeps it registered "
+			     "for another %s in case its application returns.",
+			     TITLE(station->program), LASTS(left_ns));
+		}
+	if (open || say_observers(x, device))
+		return;
+	for (const struct state_program *p = x->state->programs; p; p = p->next)
+		unasked |= (p->app == SDL_APP_CTIMANAGER || p->app == SDL_APP_CTI) &&
+			   p->source == SOURCE_LOG;
+	STEP(NOT_OPEN, APPLICATION, -1,
+	     "No application %s it open. A port or route point registers only when one opens it.",
+	     unasked ? "is known to have" : "has");
+}

@@ -1,0 +1,32 @@
+/* state_private.h - what the two sources of a cluster_state share. */
+#ifndef SIM_STATE_STATE_PRIVATE_H
+#define SIM_STATE_STATE_PRIVATE_H
+
+#include "sim/state/state.h"
+
+/* The processes that have one label. */
+struct state_subject {
+	struct state_process *first;
+	struct state_program *server; /* that counts it in `serving` */
+	int64_t changed_ns;
+	UT_hash_handle hh;
+	char name[];
+};
+
+/* The id is the packed pid, or an observer's device handle. */
+struct state_process *state_add(struct cluster_state *s, struct state_program *program, uint64_t id,
+				enum state_role role, const char *label);
+struct state_process *state_find(const struct cluster_state *s, const struct state_program *program,
+				 uint64_t id);
+void state_remove(struct cluster_state *s, struct state_process *p);
+
+/* Reads a new process's description of itself, which may be NULL, and keeps that memory. */
+void state_describe(struct state_process *p, char *lines);
+/* Sets the process's type, state, phase and what it waits for. */
+void state_enter(struct state_process *p, uint16_t state);
+/* The number of the state with that name. */
+uint16_t state_number(struct sdl_pid pid, const char *name);
+/* The nth process type of a program that has the role, or 0. */
+uint8_t state_type_with(uint16_t app, enum state_role role, unsigned nth);
+
+#endif
