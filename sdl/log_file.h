@@ -1,19 +1,23 @@
 /*
  * log_file.h - text logs of bounded size, to which several processes may append.
  *
- * A log that has reached SDL_LOG_MAX bytes is renamed to PATH.1, replacing the one before.
+ * A log that has reached SDL_LOG_MAX bytes is renamed to PATH.1, replacing the one before. If
+ * there was one, PATH.lost is created with the line SDL_LOG_LOST.
  */
 #ifndef SDL_LOG_FILE_H
 #define SDL_LOG_FILE_H
 
-#define SDL_LOG_MAX (4 << 20)
+#define SDL_LOG_MAX  (4 << 20)
+#define SDL_LOG_LOST "(older lines were deleted when this log was rotated)\n"
 
 /* Opens a log for appending, rotating it first if it is full. Returns -1 with errno set. */
 int sdl_log_open(const char *path);
 /* Call before a write. If the file behind fd is full, fd refers to a new one afterwards. */
 void sdl_log_rotate(int fd, const char *path);
-/* PATH.1 and PATH as one string, which the caller frees. A missing file counts as empty; on other
- * errors, returns NULL with errno set. */
+/* Suspends rotation until the returned descriptor is closed. Returns -1 with errno set. */
+int sdl_log_hold(const char *path);
+/* PATH.lost, PATH.1 and PATH as one string, which the caller frees. A missing file counts as empty;
+ * on other errors, returns NULL with errno set. */
 char *sdl_log_read(const char *path);
 
 #endif

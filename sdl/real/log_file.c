@@ -9,8 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define OLDER "%s.1"
-
 static int open_current(const char *path)
 {
 	return open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -25,18 +23,39 @@ int sdl_log_open(const char *path)
 	return fd;
 }
 
+int sdl_log_hold(const char *path)
+{
+	int fd = open_current(path);
+
+	if (fd >= 0)
+		flock(fd, LOCK_SH | LOCK_NB);
+	return fd;
+}
+
+static void make_older(const char *path)
+{
+	char older[PATH_MAX], lost[PATH_MAX];
+	FILE *note;
+
+	snprintf(older, sizeof(older), "%s.1", path);
+	snprintf(lost, sizeof(lost), "%s.lost", path);
+	if (!access(older, F_OK) && (note = fopen(lost, "wxe"))) {
+		fputs(SDL_LOG_LOST, note);
+		fclose(note);
+	}
+	rename(path, older);
+}
+
 void sdl_log_rotate(int fd, const char *path)
 {
 	struct stat own, named;
-	char older[PATH_MAX];
 	int next;
 
 	if (fstat(fd, &own) < 0 || own.st_size < SDL_LOG_MAX)
 		return;
 	/* Only one writer renames. The others do not wait for it: it may be frozen. */
-	snprintf(older, sizeof(older), OLDER, path);
 	if (!flock(fd, LOCK_EX | LOCK_NB) && !stat(path, &named) && named.st_ino == own.st_ino)
-		rename(path, older);
+		make_older(path);
 	next = open_current(path);
 	if (next >= 0) {
 		dup3(next, fd, O_CLOEXEC);
@@ -61,17 +80,18 @@ static int copy(const char *path, FILE *to)
 
 char *sdl_log_read(const char *path)
 {
-	char older[PATH_MAX], *text = NULL;
+	static const char *const endings[] = { ".lost", ".1", "" };
+	char file[PATH_MAX], *text = NULL;
 	size_t size;
 	FILE *all = open_memstream(&text, &size);
-	int error;
+	int error = 0;
 
 	if (!all)
 		abort();
-	snprintf(older, sizeof(older), OLDER, path);
-	error = copy(older, all);
-	if (!error)
-		error = copy(path, all);
+	for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]) && !error; i++) {
+		snprintf(file, sizeof(file), "%s%s", path, endings[i]);
+		error = copy(file, all);
+	}
 	fclose(all);
 	if (!error)
 		return text;

@@ -31,13 +31,19 @@ const char *checklist_step_name(int step)
 
 void check_say(struct checklist *c, int step, enum check_state state, const char *format, ...)
 {
+	const struct check_line omitted = { .step = step,
+					    .state = CHECK_NOTE,
+					    .text = "further findings are omitted" };
 	struct check_line *line = &c->lines[c->lines_n];
 	va_list ap;
 
 	c->latest = NULL;
-	/* Room is kept for one line of each step. */
-	if (c->lines_n >= CHECK_LINES_MAX - 18 && check_said(c, step))
+	/* Room is kept for one line of each step, and for that note. */
+	if (c->lines_n >= CHECK_LINES_MAX - 18 && check_said(c, step)) {
+		if (strcmp(line[-1].text, omitted.text) != 0)
+			c->lines[c->lines_n++] = omitted;
 		return;
+	}
 	c->lines_n++;
 	c->latest = line;
 	*line = (struct check_line){ .step = step, .state = state };

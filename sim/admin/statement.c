@@ -42,6 +42,8 @@ void admin_warn(struct admin *a, const char *format, ...)
 
 	if (a->warnings_n == ADMIN_WARNINGS_MAX)
 		return;
+	if (a->warnings_n == ADMIN_WARNINGS_MAX - 1)
+		format = "further warnings are omitted";
 	va_start(ap, format);
 	if (vasprintf(&a->warnings[a->warnings_n++], format, ap) < 0)
 		abort();

@@ -20,6 +20,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/verb/control.h"
 #include "sim/host/alarm_log.h"
+#include "sim/host/record_dir.h"
 #include "sim/host/run_dir.h"
 #include "sim/host/process_types.h"
 #include "sim/base/table.h"
@@ -153,6 +154,9 @@ static void tell_alarms(char *text)
 int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
 {
 	char dir[SIM_RUN_DIR_SIZE], path[SIM_RUN_DIR_SIZE + 16];
+	const bool json = sim_command_value(command, "json") != NULL;
+	const bool syslog = sim_command_value(command, "syslog") != NULL;
+	size_t note = 0;
 	char *text;
 
 	if (find(command, dir, err) < 0)
@@ -161,10 +165,14 @@ int sim_cmd_alarms(struct sim_command *command, struct sim_error *err)
 	text = sdl_log_read(path);
 	if (!text)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
-	if (sim_command_value(command, "json"))
-		tell_alarms(text);
+	if (!strncmp(text, SDL_LOG_LOST, strlen(SDL_LOG_LOST))) {
+		note = strlen(SDL_LOG_LOST);
+		fputs(SDL_LOG_LOST, json || syslog ? stderr : stdout);
+	}
+	if (json)
+		tell_alarms(text + note);
 	else
-		print_alarms(text, sim_command_value(command, "syslog") != NULL);
+		print_alarms(text + note, syslog);
 	free(text);
 	return 0;
 }
@@ -357,6 +365,7 @@ int sim_cmd_trace(struct sim_command *command, struct sim_error *err)
 	if (find(command, dir, err) < 0)
 		return -1;
 	list(dir, &r);
+	sim_record_dir_incomplete(dir, stderr);
 	for (size_t i = 0; program && i < r.n; i++)
 		named = named || is_of(r.names[i], program);
 	if (!program)

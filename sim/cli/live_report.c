@@ -98,6 +98,7 @@ static int write_with_records(struct sim_report report, const char *dir, const c
 		return sim_fail(err, SIM_UNKNOWN, "report: the cluster has shut down");
 	report.records = (const struct sdl_record *const *)d.records;
 	report.records_n = d.n;
+	report.records_deleted = sim_record_dir_incomplete(dir, NULL);
 	result = sim_report_write(&report, file, why, sizeof(why));
 	sim_record_dir_close(&d);
 	return result < 0 ? sim_fail(err, SIM_USAGE, "%s", why) : 0;

@@ -28,6 +28,7 @@ struct host_real {
 	int64_t looked_ns; /* for stops */
 	int timer;	   /* a timerfd in that set, and when it expires */
 	int64_t timer_ns;
+	int alarms;	   /* holds alarms.log with options.all_alarms, or -1 */
 	struct host_kept { /* sockets that the supervisor keeps open for a node without power */
 		int fds[16];
 		size_t n;

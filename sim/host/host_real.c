@@ -166,6 +166,7 @@ static void real_destroy(struct sim_host *host)
 	end_all(host);
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
 		host_silence(host, node, false);
+	close(r->alarms);
 	close(r->timer);
 	close(r->epoll);
 	sim_host_free(host);
@@ -295,6 +296,8 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 	epoll_ctl(r->epoll, EPOLL_CTL_ADD, r->timer,
 		  &(struct epoll_event){ .events = EPOLLIN, .data.u64 = TIMER_EVENT });
 	sim_host_init(&r->host, &real_ops, options);
+	snprintf(path, sizeof(path), "%s/alarms.log", options->dir);
+	r->alarms = options->all_alarms ? sdl_log_hold(path) : -1;
 	snprintf(path, sizeof(path), "%s/harness.rec", options->dir);
 	sim_host_log(&r->host, sdl_record_create(path, OWN_RECORD), path, "harness");
 	if (r->epoll < 0 || find_programs(r, err) < 0 || make_keys(options, true, err) < 0 ||

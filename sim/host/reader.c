@@ -8,7 +8,9 @@
 #include <unistd.h>
 #include <utlist.h>
 
+#include "sdl/log_file.h"
 #include "sdl/real.h"
+#include "sim/host/record_dir.h"
 
 /* Of a program's earlier starts: at most this many records, in the space of this many full ones. */
 #define OLD_RECORDS_MAX 16
@@ -204,7 +206,13 @@ int sim_host_save_records(struct sim_host *host, const char *dir, struct sim_err
 static void remove_log(struct sim_host *host, size_t i)
 {
 	size_t after = host->logs_n - i - 1;
+	char path[PATH_MAX];
+	int list;
 
+	snprintf(path, sizeof(path), "%s/" SIM_DELETED_LOG, host->options.dir);
+	list = sdl_log_open(path);
+	dprintf(list, "the event log %s was deleted\n", host->logs[i].name);
+	close(list);
 	for (struct sim_reader *r = host->readers; r; r = r->next) {
 		grow(r);
 		drain(r, i);

@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "common/base/checked.h"
 #include "sim/base/output.h"
@@ -39,4 +40,16 @@ void sim_record_dir_close(struct sim_record_dir *d)
 	for (size_t i = 0; i < d->n; i++)
 		sdl_record_destroy(&d->records[i]);
 	free(d->records);
+}
+
+bool sim_record_dir_incomplete(const char *path, FILE *out)
+{
+	char list[PATH_MAX];
+
+	snprintf(list, sizeof(list), "%s/" SIM_DELETED_LOG, path);
+	if (access(list, F_OK) != 0)
+		return false;
+	if (out)
+		fprintf(out, "(event logs of earlier starts were deleted; %s lists them)\n", list);
+	return true;
 }

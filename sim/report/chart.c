@@ -22,7 +22,7 @@ struct report_chart {
 	struct sample *samples;
 	size_t samples_n, samples_size;
 	json_t *faults; /* as in the result, but with times in nanoseconds */
-	bool incomplete, changed;
+	bool incomplete, changed, faults_omitted;
 	bool unsampled; /* a device has changed since the last sample */
 };
 
@@ -150,7 +150,7 @@ void report_chart_fault(struct report_chart *c, int64_t at_ns, const char *text)
 
 	sim_fault_parse(&f, text, strlen(text));
 	if (json_array_size(c->faults) == REPORT_CHART_FAULTS_MAX)
-		json_array_remove(c->faults, 0);
+		c->faults_omitted = json_array_remove(c->faults, 0) == 0;
 	json_array_append_new(c->faults,
 			      json_pack("[I, o, b]", (json_int_t)at_ns, sim_json_text(text),
 					sim_fault_role(&f) == FAULT_ENDS));
@@ -272,6 +272,6 @@ json_t *report_chart_json(const struct report_chart *c, int64_t zero_ns)
 		json_array_remove(faults, 0);
 	json_array_foreach(faults, i, fault) json_array_set_new(
 		fault, 0, milliseconds(json_integer_value(json_array_get(fault, 0)) - zero_ns));
-	return json_pack("{s:o, s:o, s:o, s:b}", "nodes", nodes, "samples", samples, "faults",
-			 faults, "complete", !c->incomplete);
+	return json_pack("{s:o, s:o, s:o, s:b, s:b}", "nodes", nodes, "samples", samples, "faults",
+			 faults, "complete", !c->incomplete, "faults_omitted", c->faults_omitted);
 }

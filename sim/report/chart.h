@@ -40,7 +40,8 @@ bool report_chart_changed(struct report_chart *chart);
 /* Times are milliseconds since zero_ns. The caller owns the result.
  *
  *	{ "nodes": [[number, name]], "samples": [[time, a count for each of the nodes]],
- *	  "faults": [[time, text, whether it ends a fault]], "complete": false after a loss } */
+ *	  "faults": [[time, text, whether it ends a fault]], "complete": false after a loss,
+ *	  "faults_omitted": true once the oldest faults were dropped } */
 json_t *report_chart_json(const struct report_chart *chart, int64_t zero_ns);
 
 #endif

@@ -100,5 +100,6 @@ function drawChart(box, chart, view) {
 	box.onpointerleave = e => e.pointerType === 'touch' || point(-1);
 	point(box.pointed);
 	box.replaceChildren(picture, legend, chart.complete ? '' : el('p', { class: 'r2', role: 'note' },
-		'Part of the event log was overwritten before it was read, so these counts may be wrong.'));
+		'Part of the event log was overwritten before it was read, so these counts may be wrong.'),
+	chart.faults_omitted ? el('p', { class: 'r2', role: 'note' }, 'Older faults are not marked.') : '');
 }

@@ -50,6 +50,7 @@ static void head(struct report_writer *w, const struct report_model *m)
 		      json_integer(((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns));
 	report_member(w, "to", json_integer(since(m, m->to_ns)));
 	report_member(w, "lost", json_integer((json_int_t)m->history.lost));
+	report_member(w, "deleted", json_boolean(in->records_deleted));
 	report_member(w, "leftOut", json_integer((json_int_t)m->left_out));
 	report_array(w, "nodes");
 	for (size_t i = 0; i < in->nodes_n; i++)

@@ -122,6 +122,7 @@ struct sim_report {
 	 * app, seq). NULLs are passed over. */
 	const struct sdl_record *const *records;
 	size_t records_n;
+	bool records_deleted; /* those of some earlier starts are missing */
 	/* Made from all entries as they were written (chart.h); NULL = make it from the records. */
 	const struct report_chart *chart;
 	sim_report_type_of *type_of;

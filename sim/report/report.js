@@ -117,6 +117,8 @@ function showHead() {
 	if (data.lost)
 		warnings.push('The event log was too small: its oldest ' + data.lost.toLocaleString('en') +
 			' bytes were overwritten before this page was written.');
+	if (data.deleted)
+		warnings.push('The event logs of some earlier starts were deleted before this page was written.');
 	if (data.leftOut)
 		warnings.push(data.leftOut.toLocaleString('en') + ' rows were omitted: signals within ' +
 			'programs first, then the oldest.');

@@ -158,6 +158,10 @@ int saved_report_read(struct saved_report *r, const char *path, struct sim_error
 		saved_report_free(r);
 		return sim_fail(err, SIM_USAGE, "%s is not a Rehome run report", file);
 	}
+	if (json_integer_value(json_object_get(r->data, "lost")) ||
+	    json_integer_value(json_object_get(r->data, "leftOut")) ||
+	    json_is_true(json_object_get(r->data, "deleted")))
+		fprintf(stderr, "(%s omits some signals of the run)\n", file);
 	r->title = json_string_value(json_object_get(r->data, "title"));
 	read_programs(r);
 	read_rows(r);

@@ -423,6 +423,7 @@ static void make_host(lua_State *L, struct engine *e)
 		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
 		.timing = e->run->options.timing,
 		.relay = e->run->options.relay,
+		.all_alarms = e->bundle,
 		.dir = e->dir.path,
 		.cluster = e->dir.cluster,
 		.number = e->dir.number,

@@ -18,6 +18,7 @@
 #include "sim/host/host_private.h"
 #include "sim/base/places.h"
 #include "sim/host/process_types.h"
+#include "sim/host/record_dir.h"
 #include "sim/report/chart.h"
 #include "sim/report/failure.h"
 #include "sim/script/engine.h"
@@ -170,6 +171,8 @@ static void write_events(const struct engine *e)
 	size_t n = sim_history_n(e->history);
 	size_t older = n > LINES_MAX ? n - LINES_MAX : 0;
 
+	if (f && sim_history_lost(e->history, 0))
+		fputs("(some events are missing: an event log wrapped before it was read)\n", f);
 	if (f && older)
 		fprintf(f, "(%zu older events are not shown here)\n", older);
 	for (size_t i = older; f && i < n; i++) {
@@ -389,6 +392,7 @@ static void fill_cluster(struct page *p, struct engine *e)
 	p->report.programs_n = host->programs_n;
 	p->report.records = p->records;
 	p->report.records_n = host->logs_n;
+	p->report.records_deleted = *e->dir.path && sim_record_dir_incomplete(e->dir.path, NULL);
 	p->report.nodes = p->nodes;
 	p->report.nodes_n = engine_topology(e)->nodes_n;
 }

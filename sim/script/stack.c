@@ -1,6 +1,7 @@
 #include "sim/script/stack.h"
 
 #include <dirent.h>
+#include <fnmatch.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -76,12 +77,11 @@ bool stack_copy_logs(const char *from, const char *to, struct sim_error *err)
 
 	while (dir && (e = readdir(dir))) {
 		char source[600], target[900];
-		size_t n = strlen(e->d_name);
 		struct stat st;
 
 		snprintf(source, sizeof(source), "%.300s/%.255s", from, e->d_name);
-		if (n < 5 || strcmp(e->d_name + n - 4, ".log") != 0 ||
-		    !strcmp(e->d_name, "alarms.log") || stat(source, &st) < 0 || st.st_size == 0)
+		if (fnmatch("!(alarms).log?(.1|.lost)", e->d_name, FNM_EXTMATCH) != 0 ||
+		    stat(source, &st) < 0 || st.st_size == 0)
 			continue;
 		snprintf(target, sizeof(target), "%.600s/%.255s", to, e->d_name);
 		any = copy(source, target, err) || any;

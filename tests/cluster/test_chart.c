@@ -221,6 +221,19 @@ START_TEST(after_lost_entries_the_chart_starts_again_from_the_status)
 }
 END_TEST
 
+START_TEST(a_chart_says_when_it_omits_faults)
+{
+	up(false, 1);
+	for (int i = 0; i < REPORT_CHART_FAULTS_MAX; i++)
+		report_chart_fault(chart, i, "heal");
+	update();
+	ck_assert(json_is_false(json_object_get(data, "faults_omitted")));
+	report_chart_fault(chart, REPORT_CHART_FAULTS_MAX, "heal");
+	update();
+	ck_assert(json_is_true(json_object_get(data, "faults_omitted")));
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, NULL, down)
 
 int main(int argc, char **argv)
@@ -231,6 +244,7 @@ int main(int argc, char **argv)
 		CASE(a_port_that_two_nodes_register_counts_once_until_both_release_it),
 		CASE(merged_samples_keep_the_shortest_outage),
 		CASE(after_lost_entries_the_chart_starts_again_from_the_status),
+		CASE(a_chart_says_when_it_omits_faults),
 	};
 
 	return suite_main(argc, argv, "cluster/test_chart", cases,

@@ -350,6 +350,22 @@ START_TEST(every_check_is_found_at_its_line_whatever_surrounds_it)
 }
 END_TEST
 
+START_TEST(one_note_replaces_the_warnings_beyond_the_limit)
+{
+	struct sim_run *run = calloc(1, sizeof(*run));
+	char text[4000], *end = text;
+
+	ck_assert_ptr_nonnull(run);
+	for (int line = 1; line <= 300; line++)
+		end = stpcpy(end, "assert(x)\n");
+	judge_text(text, 301, run);
+	ck_assert_uint_eq(run->warnings_n, 201);
+	ck_assert_str_eq(run->warnings[200].code, "omitted");
+	ck_assert(run->warnings[200].note);
+	scenario_done(run);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, scenario_set_up, scenario_tear_down)
 
 int main(int argc, char **argv)
@@ -364,6 +380,7 @@ int main(int argc, char **argv)
 		CASE(assert_rejects_a_count_of_zero_in_any_mode),
 		CASE(never_and_always_in_a_handler_are_decided_after_the_last_line),
 		SUITE_LOOP(every_check_is_found_at_its_line_whatever_surrounds_it, 0, 4),
+		CASE(one_note_replaces_the_warnings_beyond_the_limit),
 	};
 
 	return suite_main(argc, argv, "cluster/test_warnings", cases, N(cases));

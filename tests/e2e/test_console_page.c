@@ -768,6 +768,17 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 }
 END_TEST
 
+START_TEST(lists_say_when_they_omit_entries)
+{
+	open_console();
+	browser_shows("(drawAlarms(), !$('pane-alarms').textContent.includes('not shown'))");
+	browser_ask("onNews({ now: model.now, lost: 0, omitted: { rows: 0, alarms: 1 } })");
+	browser_shows("(drawAlarms(), $('pane-alarms').textContent.includes('not shown'))");
+	browser_shows("(model.session = Array(201).fill([0, 'c:heal()']), drawSession(), "
+		      "$('session').firstChild.textContent.includes('not shown'))");
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
 
 int main(int argc, char **argv)
@@ -805,6 +816,7 @@ int main(int argc, char **argv)
 		SUITE_STRESS(ten_thousand_devices_under_load_stay_fluid, set_up, tear_down),
 		SUITE_CASE_WITH(the_running_cluster_is_shown_and_a_click_kills_a_program,
 				set_up_real, tear_down),
+		CASE(lists_say_when_they_omit_entries),
 	};
 
 	return suite_main(argc, argv, "e2e/test_console_page", cases,

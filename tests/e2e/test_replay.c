@@ -247,7 +247,7 @@ START_TEST(states_and_timers_of_processes_are_shown_by_label_type_and_program)
 	char *label, *type, *program, *trace;
 
 	ck_assert_int_eq(replay("fault\\nstates CTIRP_5000\\nstates ctihandler\\n"
-				"states ccm1:ctimanager\\nstates nobody\\ntrace 3\\n"),
+				"states ccm1:ctimanager\\nstates nobody\\ntrace 3\\ntrace 1001\\n"),
 			 0);
 	label = answer(1);
 	type = answer(2);
@@ -263,6 +263,7 @@ START_TEST(states_and_timers_of_processes_are_shown_by_label_type_and_program)
 	ck_assert_ptr_null(strstr(program, "ccm1:callmanager"));
 	says("there is no process with label, type or program 'nobody' at this point");
 	ck_assert_ptr_nonnull(strstr(trace, "|SdlSig"));
+	says("at most the last 1000 lines are shown");
 	free(label);
 	free(type);
 	free(program);

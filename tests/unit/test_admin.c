@@ -466,6 +466,15 @@ START_TEST(a_translation_in_a_partition_can_be_empty)
 }
 END_TEST
 
+START_TEST(the_last_of_too_many_warnings_says_that_others_are_omitted)
+{
+	for (int i = 0; i <= ADMIN_WARNINGS_MAX; i++)
+		admin_warn(&admin, "warning %d", i);
+	ck_assert_uint_eq(admin.warnings_n, ADMIN_WARNINGS_MAX);
+	ck_assert_str_eq(admin.warnings[ADMIN_WARNINGS_MAX - 1], "further warnings are omitted");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
@@ -492,6 +501,8 @@ int main(int argc, char **argv)
 				tear_down),
 		SUITE_CASE_WITH(a_full_database_keeps_nothing_and_says_so, set_up, tear_down),
 		SUITE_CASE_WITH(a_list_is_of_what_has_a_name_in_its_key_that_matches, set_up,
+				tear_down),
+		SUITE_CASE_WITH(the_last_of_too_many_warnings_says_that_others_are_omitted, set_up,
 				tear_down),
 	};
 

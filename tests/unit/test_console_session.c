@@ -124,6 +124,18 @@ START_TEST(after_a_step_back_only_what_is_still_so_is_expected)
 }
 END_TEST
 
+START_TEST(a_full_recording_says_that_later_actions_are_missing)
+{
+	char *text;
+
+	while (session_begin(session, 0, "c:heal()", false))
+		;
+	text = session_text(session);
+	ck_assert_ptr_nonnull(strstr(text, "after the first 10000 were not recorded"));
+	free(text);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
 
 int main(int argc, char **argv)
@@ -135,6 +147,7 @@ int main(int argc, char **argv)
 		CASE(what_was_refused_is_no_line),
 		CASE(what_a_node_noticed_of_it_is_expected),
 		CASE(after_a_step_back_only_what_is_still_so_is_expected),
+		CASE(a_full_recording_says_that_later_actions_are_missing),
 	};
 
 	return suite_main(argc, argv, "unit/test_console_session", cases,

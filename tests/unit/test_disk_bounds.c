@@ -14,7 +14,7 @@
 #include "tests/lib/suite.h"
 
 static const struct sim_host_ops real_files = { .is_virtual = false };
-static struct sim_host host = { .ops = &real_files };
+static struct sim_host host = { .ops = &real_files, .options.dir = "." };
 static int64_t written, visited;
 
 static void set_up(void)
@@ -93,6 +93,7 @@ START_TEST(of_full_records_the_current_one_and_two_more_stay)
 		start(0, i, 17000);
 	ck_assert_uint_eq(bytes_of("p0.*"), bytes_of("p0.[234].rec"));
 	ck_assert_uint_eq(bytes_of("p0.*") / SDL_REAL_RECORD_SIZE, 3);
+	ck_assert(rehome_wrote("deleted.log", "p0.1.rec was deleted"));
 }
 END_TEST
 
@@ -108,8 +109,10 @@ START_TEST(a_log_of_two_writers_keeps_its_newest_lines_in_order)
 		sdl_log_rotate(fd, "a.log");
 		ck_assert_int_eq(dprintf(fd, "%*d\n", LINE - 1, i), LINE);
 	}
-	ck_assert_uint_eq(bytes_of("a.log*"), SDL_LOG_MAX + 5 * LINE);
-	text = at = sdl_log_read("a.log");
+	ck_assert_uint_eq(bytes_of("a.log*"), SDL_LOG_MAX + 5 * LINE + strlen(SDL_LOG_LOST));
+	text = sdl_log_read("a.log");
+	ck_assert_mem_eq(text, SDL_LOG_LOST, strlen(SDL_LOG_LOST));
+	at = text + strlen(SDL_LOG_LOST);
 	for (int i = 2 * PER_FILE; i < LINES; i++)
 		ck_assert_int_eq(strtol(at, &at, 10), i);
 	ck_assert_str_eq(at, "\n");
@@ -133,6 +136,21 @@ START_TEST(an_endless_repeat_stops_keeping_passed_bundles)
 }
 END_TEST
 
+START_TEST(a_held_log_is_not_rotated_and_one_rotation_loses_nothing)
+{
+	const int hold = sdl_log_hold("a.log"), fd = sdl_log_open("a.log");
+
+	ck_assert_int_eq(ftruncate(fd, SDL_LOG_MAX), 0);
+	sdl_log_rotate(fd, "a.log");
+	ck_assert_uint_eq(bytes_of("a.log"), SDL_LOG_MAX);
+	close(hold);
+	sdl_log_rotate(fd, "a.log");
+	ck_assert_uint_eq(bytes_of("a.log"), 0);
+	ck_assert_uint_eq(bytes_of("a.log*"), SDL_LOG_MAX);
+	close(fd);
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, set_up, rehome_tear_down)
 
 int main(int argc, char **argv)
@@ -142,6 +160,7 @@ int main(int argc, char **argv)
 		CASE(of_full_records_the_current_one_and_two_more_stay),
 		CASE(an_endless_repeat_stops_keeping_passed_bundles),
 		CASE(a_log_of_two_writers_keeps_its_newest_lines_in_order),
+		CASE(a_held_log_is_not_rotated_and_one_rotation_loses_nothing),
 	};
 
 	return suite_main(argc, argv, "unit/test_disk_bounds", cases,

@@ -76,6 +76,13 @@ START_TEST(only_logs_with_something_in_them_are_copied)
 	ck_assert_ptr_null(copy_of("ccm1-callmanager.log"));
 	ck_assert_ptr_null(copy_of("alarms.log"));
 	ck_assert_ptr_null(copy_of("token"));
+	write_log("a.log.1", "older\n");
+	write_log("a.log.lost", "a note\n");
+	write_log("alarms.log.1", "an alarm\n");
+	ck_assert(!stack_copy_logs(from, to, &(struct sim_error){ 0 }));
+	ck_assert_str_eq(copy_of("a.log.1"), "older\n");
+	ck_assert_str_eq(copy_of("a.log.lost"), "a note\n");
+	ck_assert_ptr_null(copy_of("alarms.log.1"));
 }
 END_TEST
 

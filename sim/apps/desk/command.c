@@ -430,6 +430,8 @@ static void tell_history(const struct sim_desk *desk, struct cti *cti)
 			     *p->party ? p->party : "somebody", *p->name ? " " : "", p->name,
 			     p->seconds / 60, p->seconds % 60, *p->note ? ", " : "", p->note);
 	}
+	if (desk->past_n > TOLD_MAX)
+		sim_app_show(cti, NULL, "older calls are not shown");
 	if (!desk->past_n)
 		sim_app_show(cti, NULL, "no calls yet");
 }

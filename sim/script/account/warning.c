@@ -34,8 +34,14 @@ void warning_add(struct engine *e, enum severity severity, int line, const char 
 			run->warnings[i] = w;
 		return;
 	}
-	if (run->warnings_n >= (w.note ? NOTES_MAX : WARNINGS_MAX))
-		return;
+	if (run->warnings_n >= (w.note ? NOTES_MAX : WARNINGS_MAX)) {
+		for (size_t i = 0; i < run->warnings_n; i++)
+			if (!strcmp(run->warnings[i].code, "omitted"))
+				return;
+		w.code = "omitted";
+		w.note = true;
+		snprintf(w.message, sizeof(w.message), "further notes or warnings are omitted");
+	}
 	run->warnings = checked_realloc(run->warnings, ++run->warnings_n * sizeof(w));
 	for (; at > 0 && run->warnings[at - 1].line > line; at--)
 		run->warnings[at] = run->warnings[at - 1];

@@ -11,6 +11,7 @@
 #include "common/msg/address.h"
 #include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
+#include "sim/host/record_dir.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/bridge/bridge.h"
 
@@ -62,6 +63,9 @@ static void print_new_events(struct follower *f, struct log *log)
 		cti_event_free(&event);
 		sdl_fields_free(&message);
 	}
+	if (log->cursor.lost)
+		fprintf(stderr, "(older events may be missing: %s has wrapped)\n", log->file);
+	log->cursor.lost = 0;
 }
 
 static void open_if_new(struct follower *f, const char *file)
@@ -141,6 +145,7 @@ int sim_events_command(struct sim_command *command, struct sim_error *err)
 	if (sim_topology_read(&topology, path, err) < 0)
 		return -1;
 	snprintf(f.prefix, sizeof(f.prefix), "%s-%d.", name, SDL_APP_CTI);
+	sim_record_dir_incomplete(f.dir, stderr);
 	f.bridge.topology = topology;
 	f.bridge.cti = cti_new(&app);
 	while (catch_up(&f) && follow && poll(&hangup, 1, FOLLOW_MS) <= 0)

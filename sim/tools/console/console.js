@@ -257,8 +257,9 @@ function drawLinks() {
 }
 
 function drawAlarms() {
-	const list = model.alarms.slice(-100).reverse();
-	$('pane-alarms').replaceChildren(list.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['time', 'alarm', 'details']
+	const list = model.alarms.slice(-100).reverse(), more = model.alarmsGone || model.alarms.length > 100;
+	$('pane-alarms').replaceChildren(more ? el('p', { class: 'hint' }, 'Some older alarms are not shown.') : '',
+		list.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['time', 'alarm', 'details']
 		.map(t => el('th', {}, t)))), el('tbody', {}, ...list.map(a => el('tr', { class: a.severity < 5 ? 'grave' : '' },
 		el('td', { class: 'time' }, clock(a.time)), el('td', {}, a.name), el('td', {}, a.text + ' ',
 			el('small', {}, a.fields.filter(f => !/^(AppID|ClusterID)=/.test(f)).join('  '))))))) :
@@ -269,6 +270,8 @@ function drawSession() {
 	const start = model.session.length ? model.session[0][0] : 0;
 	$('session').replaceChildren(...model.session.slice(-200).map(([at, line]) => el('li', {},
 		el('time', {}, '+' + ((at - start) / 1000).toFixed(1) + ' s'), ' ', el('code', {}, line))));
+	if (model.session.length > 200)
+		$('session').prepend(el('li', { class: 'empty' }, 'Older actions are recorded, but not shown.'));
 	if (!model.session.length)
 		$('session').append(el('li', { class: 'empty' }, 'No actions yet.'));
 	$('session').scrollTop = 1e9;

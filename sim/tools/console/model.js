@@ -18,7 +18,7 @@ const model = {
 	connected: new Map(), // device name: its most recent connected call leg
 	trunks: [], routeLists: [], trunksStale: false, // as in `rehome status --json`
 	chart: { nodes: [], samples: [], faults: [], complete: true }, // see sim/report/chart.h
-	rows: [], rowsGone: 0, alarms: [], session: [], cuts: new Set(),
+	rows: [], rowsGone: 0, alarms: [], alarmsGone: 0, session: [], cuts: new Set(),
 	unreplicated: new Set(), // the names of nodes whose replication is broken
 };
 const changed = new Set(); // parts of the page that have to be drawn anew
@@ -188,7 +188,8 @@ function onConnected(calls) {
 
 // Earlier rows are only displayed: the snapshot that follows already reflects them.
 function onHistory(history) {
-	Object.assign(model, { ready: false, early: [], rows: [], alarms: [], rowsGone: history.more });
+	Object.assign(model, { ready: false, early: [], rows: [], alarms: [], rowsGone: history.omitted.rows,
+		alarmsGone: history.omitted.alarms });
 	history.rows.forEach(addRow);
 	model.connected.clear();
 	onConnected(history.connected);
@@ -240,6 +241,8 @@ function onNews(n) {
 		return;
 	}
 	model.now = n.now;
+	model.rowsGone += n.omitted.rows + n.lost; // only tested for 0, as lost counts bytes
+	model.alarmsGone += n.omitted.alarms + n.lost;
 	if (n.more)
 		model.rows.push([n.rows[0][0], 'more', '', '', '', '', n.more]);
 	(n.rows || []).forEach(onRow);

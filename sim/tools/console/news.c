@@ -379,6 +379,7 @@ json_t *news_tell(struct news *n, int64_t now_ns)
 		return NULL;
 	batch = json_pack("{s:o, s:I, s:I}", "now", rows_ms(now_ns), "lost", (json_int_t)n->lost,
 			  "more", (json_int_t)rows_dropped(n->batch));
+	json_object_set_new(batch, "omitted", rows_omitted(n->batch));
 	set_unless_empty(batch, "n", take_flows(n));
 	set_unless_empty(batch, "rows", rows_json(n->batch));
 	for (int i = 0; i < LISTS; i++) {
@@ -398,9 +399,9 @@ json_t *news_tell(struct news *n, int64_t now_ns)
 
 json_t *news_history(const struct news *n)
 {
-	return json_pack("{s:o, s:I, s:o}", "rows", rows_json(n->history), "more",
+	return json_pack("{s:o, s:I, s:o, s:o}", "rows", rows_json(n->history), "more",
 			 (json_int_t)rows_dropped(n->history), "connected",
-			 json_copy(n->connected_history));
+			 json_copy(n->connected_history), "omitted", rows_omitted(n->history));
 }
 
 struct report_chart *news_chart(const struct news *n)

@@ -5,7 +5,7 @@
  * counted, and only the last ones of each batch are told one by one; what the picture is made of (where
  * devices are, links, calls, programs, alarms that matter) is told in full. A batch is one JSON object:
  *
- *	{ "now": ms, "lost": bytes, "more": signals not told one by one,
+ *	{ "now": ms, "lost": bytes, "more": signals not told one by one, "omitted": see rows.h,
  *	  "n": [[from, to, signals]]			between programs, "1,100" each
  *	  "rows": [[ms, kind, from, to, name, device, text]]	kind: signal, unsent, link, alarm, fault, program;
  *							shown: what a phone or an application shows its user

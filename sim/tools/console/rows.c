@@ -74,6 +74,16 @@ size_t rows_dropped(const struct rows *rows)
 	return ring->added > ring->capacity ? ring->added - ring->capacity : 0;
 }
 
+json_t *rows_omitted(const struct rows *rows)
+{
+	size_t n[2] = { 0 };
+
+	for (int c = 0; c < ROWS_CLASSES; c++)
+		if (rows->rings[c].added > rows->rings[c].capacity)
+			n[c >= ROWS_ALARM] += rows->rings[c].added - rows->rings[c].capacity;
+	return json_pack("{s:I, s:I}", "rows", (json_int_t)n[0], "alarms", (json_int_t)n[1]);
+}
+
 /* ---- values ---------------------------------------------------------------------------------- */
 
 json_t *rows_ms(int64_t ns)

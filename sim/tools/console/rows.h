@@ -30,6 +30,8 @@ void rows_clear(struct rows *rows);
 void rows_add(struct rows *rows, enum rows_class class, const struct sdl_record_entry *entry);
 /* The number of signals that were overwritten. */
 size_t rows_dropped(const struct rows *rows);
+/* {"rows": N, "alarms": N}: how many rows of the ladder, and how many alarms, were overwritten. */
+json_t *rows_omitted(const struct rows *rows);
 /* [[ms, kind, from, to, name, device, text], ...] in time order. */
 json_t *rows_json(const struct rows *rows);
 

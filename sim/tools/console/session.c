@@ -442,6 +442,8 @@ char *session_text(const struct session *s)
 		if (*a->expect)
 			fprintf(f, "%s\n", a->expect);
 	}
+	if (s->n == ACTS_MAX)
+		fprintf(f, "-- Any actions after the first %d were not recorded.\n", ACTS_MAX);
 	fputs("settle \"30s\"\n", f);
 	fclose(f);
 	return text;

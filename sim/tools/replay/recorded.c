@@ -9,6 +9,7 @@
 #include "common/base/srst.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/host_private.h"
+#include "sim/host/record_dir.h"
 #include "sim/topology/site.h"
 
 #define RECORD_SIZE (64u << 20)
@@ -175,7 +176,10 @@ static int add_all(struct recorded *r, const char *dir, struct sim_error *err)
 int recorded_open(struct recorded *r, const char *dir, struct sim_error *err)
 {
 	struct host *h = must(calloc(1, sizeof(*h)));
+	char logs[PATH_MAX];
 
+	snprintf(logs, sizeof(logs), "%s/logs", dir);
+	sim_record_dir_incomplete(logs, stderr);
 	h->host.ops = &ops;
 	h->recorded = r;
 	r->host = &h->host;

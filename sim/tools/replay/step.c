@@ -205,6 +205,8 @@ static void trace(struct step *s, const char *rest)
 {
 	uint64_t n = number(s, rest, TRACE_LINES);
 
+	if (n > TRACE_MAX)
+		fprintf(s->out, "(at most the last %d lines are shown)\n", TRACE_MAX);
 	if (n)
 		show_trace(s, n > TRACE_MAX ? TRACE_MAX : (size_t)n);
 }

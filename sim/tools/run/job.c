@@ -109,16 +109,19 @@ int job_start(struct series *s, struct series_job *job)
 /* Takes what has come; the descriptor is -1 at its end. */
 static void take(int *fd, char **text, size_t *n)
 {
+	static const char note[] = "\n(further output is omitted)\n";
 	char bytes[16384];
 	ssize_t got;
 
-	while (*fd >= 0 && (got = read(*fd, bytes, sizeof(bytes))) != 0) {
+	while (*fd >= 0 && (got = read(*fd, bytes, sizeof(bytes) - sizeof(note))) != 0) {
 		if (got < 0 && errno == EINTR)
 			continue;
 		if (got < 0)
 			return;
-		if (*n + (size_t)got > OUTPUT_MAX)
+		if (*n > OUTPUT_MAX)
 			continue;
+		if (*n + (size_t)got > OUTPUT_MAX) /* the note takes the text over the limit */
+			got = stpcpy(bytes + got, note) - bytes;
 		*text = realloc(*text, *n + (size_t)got + 1);
 		if (!*text)
 			abort();
