@@ -46,7 +46,7 @@ static struct sim_cti_item *add(struct sim_cti_item **items, const char *key, co
 				int64_t time_ns)
 {
 	size_t key_size = strlen(key) + 1, name_size = strlen(name) + 1;
-	struct sim_cti_item *old = find(*items, key);
+	struct sim_cti_item *old = *items ? find(*items, key) : NULL;
 	struct sim_cti_item *item = checked_calloc(1, sizeof(*item) + key_size + name_size);
 
 	if (old)
@@ -56,6 +56,19 @@ static struct sim_cti_item *add(struct sim_cti_item **items, const char *key, co
 	item->time_ns = time_ns;
 	HASH_ADD_KEYPTR(hh, *items, item->key, (unsigned)key_size - 1, item);
 	return item;
+}
+
+/* A table that has lost records has one closed item without a name. Its key is a zero byte. */
+static void mark_incomplete(struct sim_cti_item **items)
+{
+	struct sim_cti_item *mark;
+
+	HASH_FIND(hh, *items, "", 1, mark);
+	if (mark)
+		return;
+	mark = checked_calloc(1, sizeof(*mark) + 1);
+	mark->status = SIM_CTI_CLOSED;
+	HASH_ADD_KEYPTR(hh, *items, mark->key, 1, mark);
 }
 
 static void close_item(struct sim_cti_item *item, uint32_t reason, int64_t time_ns)
@@ -87,8 +100,12 @@ static struct sim_cti_item *add_failure(struct sim_cti_item **items, const char 
 {
 	struct sim_cti_item *item = find(*items, key);
 
-	if (item ? item->status == SIM_CTI_OPEN : HASH_COUNT(*items) >= FAILED_ITEMS_BELOW)
+	if (item && item->status == SIM_CTI_OPEN)
 		return NULL;
+	if (!item && HASH_COUNT(*items) >= FAILED_ITEMS_BELOW) {
+		mark_incomplete(items);
+		return NULL;
+	}
 	item = add(items, key, name, time_ns);
 	item->status = SIM_CTI_OPEN_FAILED;
 	item->reason = reason_of(alarm);
@@ -97,20 +114,22 @@ static struct sim_cti_item *add_failure(struct sim_cti_item **items, const char 
 
 /* The ended provider that a new one replaces: one of the same user and address or, if there are too
  * many, the oldest. May be NULL. */
-static struct sim_cti_item *replaced(struct sim_cti_item *providers, const struct sim_cti_item *by)
+static struct sim_cti_item *replaced(struct sim_cti_item *providers, const struct sim_cti_item *by,
+				     bool *full)
 {
 	struct sim_cti_item *oldest = NULL;
 	size_t ended = 0;
 
 	for (struct sim_cti_item *item = providers; item; item = item->hh.next) {
-		if (item == by || item->status == SIM_CTI_OPEN)
+		if (item == by || !item->name || item->status == SIM_CTI_OPEN)
 			continue;
 		if (!strcmp(item->name, by->name) && !strcmp(item->address, by->address))
 			return item;
 		if (!ended++)
 			oldest = item;
 	}
-	return ended >= ENDED_PROVIDERS_MAX ? oldest : NULL;
+	*full = ended >= ENDED_PROVIDERS_MAX;
+	return *full ? oldest : NULL;
 }
 
 static void provider_came(struct collector_node *node, const struct alarm_line *alarm,
@@ -118,6 +137,7 @@ static void provider_came(struct collector_node *node, const struct alarm_line *
 {
 	const char *id = value(alarm, "CTIconnectionId"), *user = value(alarm, "LoginUserId");
 	struct sim_cti_item *provider, *old;
+	bool full = false;
 
 	provider = alarm->id == ALARM_CtiProviderOpened
 			   ? add(&node->is.providers, id, user, time_ns)
@@ -125,9 +145,11 @@ static void provider_came(struct collector_node *node, const struct alarm_line *
 	if (!provider)
 		return;
 	snprintf(provider->address, sizeof(provider->address), "%s", value(alarm, "IPAddress"));
-	old = replaced(node->is.providers, provider);
+	old = replaced(node->is.providers, provider, &full);
 	if (old)
 		drop(&node->is.providers, old);
+	if (full)
+		mark_incomplete(&node->is.providers);
 }
 
 /* A phone may be watched by anybody. The address of a CTI device is that of its owner. */

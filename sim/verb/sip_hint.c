@@ -97,6 +97,8 @@ static void print_numbers(const struct hint *h)
 		    n++ < NUMBERS_SHOWN)
 			fprintf(h->out, "%s  %s: %s\n", n == 1 ? "Then call:\n" : "",
 				d->lines[0].dn, kind_of(h->t, d));
+	if (n > NUMBERS_SHOWN)
+		fprintf(h->out, "  and %zu more\n", n - NUMBERS_SHOWN);
 }
 
 /* A number that a test call reaches without anybody's help, if there is one. */
@@ -123,8 +125,7 @@ static bool reaches(const struct sim_topology *t, const struct sim_pattern *p, c
 	return false;
 }
 
-/* Only for a far end on this machine, which is where the commands can run. */
-static bool print_trunk(const struct hint *h, const struct db_trunk *trunk)
+static void print_trunk(const struct hint *h, const struct db_trunk *trunk)
 {
 	const struct sim_device place = { .pool = trunk->pool };
 	const struct db_destination *d = trunk->destinations;
@@ -132,8 +133,6 @@ static bool print_trunk(const struct hint *h, const struct db_trunk *trunk)
 	const char *pings = trunk->ping.enabled ? " -aa" : ""; /* answer OPTIONS */
 	char ip[DB_ADDRESS_SIZE], node[SDL_ADDRESS_SIZE], options[4 * DB_ADDRESS_SIZE + 64];
 
-	if (!trunk->destinations_n || strncmp(d->address, "127.", strlen("127.")) != 0)
-		return false;
 	if (db_cluster_host(d->address))
 		snprintf(ip, sizeof(ip), "127.%u.0.%u", h->cluster, db_cluster_host(d->address));
 	else
@@ -152,7 +151,6 @@ static bool print_trunk(const struct hint *h, const struct db_trunk *trunk)
 			fprintf(h->out, "  sipp -sn uas%s -rtp_echo\n", options);
 			break;
 		}
-	return true;
 }
 
 void sim_sip_hint(const struct sim_topology *topology, const struct public_addresses *listen,
@@ -168,6 +166,15 @@ void sim_sip_hint(const struct sim_topology *topology, const struct public_addre
 		print_phones(&h);
 		print_numbers(&h);
 	}
-	for (size_t i = 0; i < topology->sip_trunks_n && trunks < TRUNKS_SHOWN; i++)
-		trunks += print_trunk(&h, &topology->sip_trunks[i]);
+	for (size_t i = 0; i < topology->sip_trunks_n; i++) {
+		const struct db_trunk *t = &topology->sip_trunks[i];
+
+		/* Only for a far end on this machine, which is where the commands can run. */
+		if (t->destinations_n &&
+		    !strncmp(t->destinations->address, "127.", strlen("127.")) &&
+		    trunks++ < TRUNKS_SHOWN)
+			print_trunk(&h, t);
+	}
+	if (trunks > TRUNKS_SHOWN)
+		fprintf(out, "\nTrunks not shown: %zu\n", trunks - TRUNKS_SHOWN);
 }

@@ -2,6 +2,7 @@
  * slow on purpose. */
 #include "sim/apps/webdialer/directory.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -21,12 +22,13 @@
 struct finding {
 	struct db *db;
 	WebdialerRecord record;
-	WebdialerPhone phones[PHONES_MAX];
+	WebdialerPhone phones[PHONES_MAX + 1]; /* the last one is examined, but never listed */
 	WebdialerPhone *list[PHONES_MAX];
-	struct db_device devices[PHONES_MAX];
+	struct db_device devices[PHONES_MAX + 1];
 	char *lines[LINES_MAX];
 	char *partitions[LINES_MAX];
 	size_t lines_n;
+	bool omitted;
 	char primary[DB_DN];
 };
 
@@ -40,21 +42,24 @@ static int add_phone(void *arg, const char *name)
 	const struct phone_model *model;
 	struct db_error err;
 
-	if (at == PHONES_MAX || db_device_by_name(f->db, name, d, &err))
+	if (f->omitted || db_device_by_name(f->db, name, d, &err))
 		return 0;
 	webdialer_phone__init(p);
 	p->lines = f->lines + f->lines_n;
 	p->partitions = f->partitions + f->lines_n;
-	for (size_t i = 0; i < d->n_lines && f->lines_n + p->n_lines < LINES_MAX; i++) {
-		if (!d->lines[i].allow_cti)
+	for (size_t i = 0; i < d->n_lines; i++) {
+		if (d->device_class != DB_CLASS_PHONE || d->model == DB_MODEL_CTI_PORT ||
+		    !d->allow_cti || !d->lines[i].allow_cti)
 			continue;
+		f->omitted = at == PHONES_MAX || f->lines_n + p->n_lines == LINES_MAX;
+		if (f->omitted)
+			break;
 		p->partitions[p->n_lines] = d->lines[i].partition;
 		p->lines[p->n_lines++] = d->lines[i].dn;
 		if (*d->lines[i].partition)
 			p->n_partitions = p->n_lines;
 	}
-	if (d->device_class != DB_CLASS_PHONE || d->model == DB_MODEL_CTI_PORT || !d->allow_cti ||
-	    !p->n_lines) {
+	if (!p->n_lines) {
 		db_device_free(d);
 		return 0;
 	}
@@ -109,6 +114,11 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 	if (db_each_controlled(f->db, owner, add_phone, f, &err) < 0 ||
 	    db_primary_line(f->db, owner, f->primary, &err) < 0)
 		return WD_DIRECTORY;
+	if (f->omitted)
+		fprintf(stderr,
+			"webdialer: user %s has more than %d phones or %d lines; the rest are "
+			"omitted\n",
+			owner, PHONES_MAX, LINES_MAX);
 	return WD_SUCCESS;
 }
 

@@ -307,11 +307,16 @@ static void read_source(struct call_view *v, struct source *s)
 {
 	const struct sdl_record_entry *e;
 
-	while ((e = sdl_record_next(s->record, &s->cursor)))
+	for (uint64_t at = s->cursor.at; (e = sdl_record_next(s->record, &s->cursor));
+	     at = s->cursor.at) {
+		if (s->cursor.lost && at + s->cursor.lost > s->shown_from)
+			show(v, e->time_ns, s->name, "has wrapped; some changes may be missing");
+		s->cursor.lost = 0;
 		if (e->kind == SDL_REC_LABEL && e->app == SDL_APP_PHONES)
 			on_label(v, e);
 		else if (s->cursor.at > s->shown_from)
 			look_at(v, e);
+	}
 }
 
 /* ---- what is asked of it ---------------------------------------------------------------- */

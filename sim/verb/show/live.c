@@ -103,6 +103,9 @@ static json_t *describe_nodes(const struct live_query *q)
 						       n->reachable, "started",
 						       sim_collector_time(q->collector, started_ns),
 						       "found", (json_int_t)n->found));
+		if (n->omitted)
+			json_object_set_new(json_array_get(nodes, (size_t)(n - q->nodes)),
+					    "omitted", json_true());
 	}
 	return nodes;
 }

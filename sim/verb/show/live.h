@@ -16,6 +16,7 @@ struct live_query_node {
 	uint8_t number;
 	const char *name;
 	bool reachable;
+	bool omitted; /* the collector has discarded records that might match */
 	size_t found; /* rows, including those beyond the limit */
 };
 

@@ -59,7 +59,8 @@ static void walk(struct search *s, enum level level, const struct sim_cti_item *
 {
 	for (const struct sim_cti_item *item = items; item; item = item->hh.next) {
 		s->path[level] = item;
-		if (!is_selected(s, level, item))
+		s->node->omitted |= !item->name; /* see mark_incomplete() in collector_cti.c */
+		if (!item->name || !is_selected(s, level, item))
 			continue;
 		if (level < s->wanted)
 			walk(s, level == PROVIDER ? DEVICE : LINE, item->items);

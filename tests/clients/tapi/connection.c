@@ -185,12 +185,29 @@ static void a_silent_server_times_out(void)
 
 static void the_log_is_bounded(void)
 {
-	static char full[1 << 20];
+	static char full[1 << 20], tail[1000];
+	const char *note;
+	FILE *viewer;
 
 	write_file("tapi32.log", full, sizeof(full) - 1);
 	lineShutdown(0);
 	lineShutdown(0);
-	CHECK(DeleteFileA("tapi32.old.log") && logged("lineShutdown: LINEERR_INVALAPPHANDLE"));
+	CHECK(!log_has("were deleted") && logged("lineShutdown: LINEERR_INVALAPPHANDLE"));
+
+	write_file("tapi32.log", full, sizeof(full) - 1);
+	lineShutdown(0);
+	CHECK(DeleteFileA("tapi32.old.log") && logged("older than tapi32.old.log were deleted"));
+
+	/* The C library opens files in a mode that prevents renaming. */
+	viewer = fopen("tapi32.log", "w+b");
+	CHECK(viewer && !fseek(viewer, 2 * sizeof(full) - 2, SEEK_SET) &&
+	      fputc('x', viewer) == 'x' && !fflush(viewer));
+	lineShutdown(0);
+	lineShutdown(0);
+	CHECK(!fseek(viewer, 0, SEEK_CUR) && fread(tail, 1, sizeof(tail) - 1, viewer) > 0);
+	note = strstr(tail, "further lines are omitted");
+	CHECK(note && !strstr(note, "lineShutdown"));
+	CHECK(!fclose(viewer) && DeleteFileA("tapi32.log"));
 }
 
 int main(void)

@@ -12,6 +12,8 @@
 
 static bool append(const WCHAR *path, const WCHAR *old_path, const char *line, DWORD n)
 {
+	static const char full[] = "(this file cannot be renamed; further lines are omitted)\r\n";
+	static const char lost[] = "(lines older than tapi32.old.log were deleted)\r\n";
 	HANDLE file = CreateFileW(path, FILE_APPEND_DATA | FILE_READ_ATTRIBUTES,
 				  FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, NULL,
 				  OPEN_ALWAYS, FILE_ATTRIBUTE_NORMAL, NULL);
@@ -23,9 +25,12 @@ static bool append(const WCHAR *path, const WCHAR *old_path, const char *line, D
 	size = GetFileSize(file, NULL);
 	if (size < 2 * FILE_MAX)
 		WriteFile(file, line, n, &written, NULL);
+	if (size < 2 * FILE_MAX && size + n >= 2 * FILE_MAX)
+		WriteFile(file, full, sizeof(full) - 1, &written, NULL);
 	CloseHandle(file);
-	if (size + n >= FILE_MAX)
-		MoveFileExW(path, old_path, MOVEFILE_REPLACE_EXISTING);
+	if (size + n >= FILE_MAX && !MoveFileW(path, old_path) &&
+	    MoveFileExW(path, old_path, MOVEFILE_REPLACE_EXISTING))
+		append(path, old_path, lost, sizeof(lost) - 1);
 	return true;
 }
 
