@@ -2,7 +2,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
@@ -87,16 +86,14 @@ static bool count_lines(void *arg, uint16_t number, const void *message)
 	return true;
 }
 
-START_TEST(webdialer_logs_omitted_phones_and_lines)
+START_TEST(webdialer_reports_omitted_phones_and_lines)
 {
 	static const struct {
 		int phones, lines_each;
 		size_t listed;
 	} cases[] = { { 100, 4, 400 }, { 101, 1, 100 }, { 67, 6, 400 } };
 	WebdialerQuery q = WEBDIALER_QUERY__INIT;
-	char members[1000], log[200] = "";
-	FILE *file = tmpfile();
-	const int saved = dup(STDERR_FILENO);
+	char members[1000];
 	struct sim_topology *t;
 	struct sim_error err;
 	struct db_error e;
@@ -115,15 +112,10 @@ START_TEST(webdialer_logs_omitted_phones_and_lines)
 	ck_assert_int_eq(db_memory(&db, &e), 0);
 	ck_assert_msg(sim_topology_fill(t, db, &err) == 0, "%s", err.text);
 	q.user = (char *)"ada";
-	dup2(fileno(file), STDERR_FILENO);
-	wd_directory_answer(db, &q, NULL, &(struct sdl_answer){ count_lines, &lines });
-	dup2(saved, STDERR_FILENO);
-	ck_assert_int_ge(pread(fileno(file), log, sizeof(log) - 1, 0), 0);
+	ck_assert_int_eq(
+		wd_directory_answer(db, &q, NULL, &(struct sdl_answer){ count_lines, &lines }),
+		_i == 0);
 	ck_assert_uint_eq(lines, cases[_i].listed);
-	ck_assert_int_eq(strstr(log, "user ada has more than 100 phones or 400 lines") != NULL,
-			 _i > 0);
-	close(saved);
-	fclose(file);
 	db_close(&db);
 	sim_topology_destroy(&t);
 }
@@ -201,7 +193,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		LIVE_CASE(live_reports_discarded_providers),
 		LIVE_CASE(live_reports_discarded_failures),
-		SUITE_LOOP(webdialer_logs_omitted_phones_and_lines, 0, 3),
+		SUITE_LOOP(webdialer_reports_omitted_phones_and_lines, 0, 3),
 		SUITE_LOOP(the_sip_hint_counts_omitted_numbers_and_trunks, 0, 2),
 		SUITE_LOOP(the_call_command_reports_a_wrap_only_after_it_has_started, 0, 2),
 	};

@@ -2,7 +2,6 @@
  * slow on purpose. */
 #include "sim/apps/webdialer/directory.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -114,18 +113,14 @@ static enum wd_result find(struct finding *f, const WebdialerQuery *q, const cha
 	if (db_each_controlled(f->db, owner, add_phone, f, &err) < 0 ||
 	    db_primary_line(f->db, owner, f->primary, &err) < 0)
 		return WD_DIRECTORY;
-	if (f->omitted)
-		fprintf(stderr,
-			"webdialer: user %s has more than %d phones or %d lines; the rest are "
-			"omitted\n",
-			owner, PHONES_MAX, LINES_MAX);
 	return WD_SUCCESS;
 }
 
-void wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
+bool wd_directory_answer(void *resource, const WebdialerQuery *q, const char *password,
 			 struct sdl_answer *a)
 {
 	struct finding *f = calloc(1, sizeof(*f));
+	bool complete;
 
 	if (!f)
 		abort();
@@ -141,7 +136,9 @@ void wd_directory_answer(void *resource, const WebdialerQuery *q, const char *pa
 	sdl_answer(a, SIG_WebdialerRecord, &f->record);
 	for (size_t i = 0; i < f->record.n_phones; i++)
 		db_device_free(&f->devices[i]);
+	complete = !f->omitted;
 	free(f);
+	return complete;
 }
 
 static void serve(void *resource, const struct sdl_signal *request, struct sdl_answer *a)

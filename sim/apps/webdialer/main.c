@@ -1,4 +1,5 @@
 /* main.c - the program webdialer on the real host. */
+#include <stdio.h>
 #include <string.h>
 
 #include "sim/apps/webdialer/directory.h"
@@ -14,7 +15,10 @@ static void serve_sealed(void *resource, const struct sdl_signal *request, struc
 	char password[SECRET_MAX + 1];
 	bool opened = q->password && secret_open(q->password, password);
 
-	wd_directory_answer(resource, q, opened ? password : NULL, a);
+	if (!wd_directory_answer(resource, q, opened ? password : NULL, a))
+		fprintf(stderr,
+			"webdialer: user %s has too many phones or lines; some are omitted\n",
+			q->party ? q->party : q->user);
 	explicit_bzero(password, sizeof(password));
 }
 
