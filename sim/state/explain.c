@@ -115,13 +115,15 @@ void state_explanation_free(struct state_explanation *x)
 }
 
 /* Names the command that ends the fault, if there is one. */
-static void say_remedy(struct state_explanation *x, enum sim_fault_kind fault, const char *a, const char *b)
+static void say_remedy(struct state_explanation *x, enum sim_fault_kind fault, const char *a,
+		       const char *b)
 {
 	const enum sim_fault_kind end = sim_fault_def(fault)->end;
 
 	if (end)
 		FACT("To undo that, run 'rehome" STATE_NBSP "%s%s%s%s%s'.",
-		     sim_hyphenated(sim_fault_command(end)).text, *a ? STATE_NBSP : "", a, *b ? STATE_NBSP : "", b);
+		     sim_hyphenated(sim_fault_command(end)).text, *a ? STATE_NBSP : "", a,
+		     *b ? STATE_NBSP : "", b);
 }
 
 /* ---- obstacles ---- */
@@ -140,8 +142,10 @@ static void explain_stop(struct state_explanation *x, const struct state_program
 	if (p->fault)
 		explain_add(x, reason, "%s %s %s ago.", TITLE(p), fault->wording, AGO(p->since_ns));
 	else
-		explain_add(x, reason, "%s ended %s ago (%s).", TITLE(p), AGO(p->since_ns), p->is->end);
-	say_remedy(x, p->fault ? p->fault : FAULT_KILL, service ? NODE(p->node) : p->name, service ? strchr(p->name, ':') + 1 : "");
+		explain_add(x, reason, "%s ended %s ago (%s).", TITLE(p), AGO(p->since_ns),
+			    p->is->end);
+	say_remedy(x, p->fault ? p->fault : FAULT_KILL, service ? NODE(p->node) : p->name,
+		   service ? strchr(p->name, ':') + 1 : "");
 }
 
 bool explain_failure(struct state_explanation *x, const struct state_program *p)
@@ -151,7 +155,8 @@ bool explain_failure(struct state_explanation *x, const struct state_program *p)
 	const int64_t launch_ns = host->power.launch_ns[p->is - host->programs];
 
 	if (power == SIM_POWER_OFF && p->fault != FAULT_REMOVE) {
-		BECAUSE(DOWN, p, "%s is powered off, so its peers hear nothing from it.", NODE(p->node));
+		BECAUSE(DOWN, p, "%s is powered off, so its peers hear nothing from it.",
+			NODE(p->node));
 		say_remedy(x, FAULT_POWER_OFF, NODE(p->node), "");
 		return true;
 	}
@@ -191,7 +196,8 @@ static bool explain_wan(struct state_explanation *x, const struct state_program 
 			    "in %s.",
 			    name, AGO(link->since_ns), LASTS(link->next_ns - x->state->now_ns));
 	else
-		BECAUSE(NO_PATH, to, "The WAN link of %s has been down for %s.", name, AGO(link->since_ns));
+		BECAUSE(NO_PATH, to, "The WAN link of %s has been down for %s.", name,
+			AGO(link->since_ns));
 	say_remedy(x, FAULT_FAIL_WAN, name, "");
 	return true;
 }
@@ -212,7 +218,8 @@ static bool explain_cut(struct state_explanation *x, const struct state_program 
 		   in = b->is->cut[a->is - host->programs];
 
 	if (out || in)
-		BECAUSE(NO_PATH, b, "%s is cut off from %s%s.", TITLE(out ? a : b), TITLE(out ? b : a), out && in ? "" : " in one direction");
+		BECAUSE(NO_PATH, b, "%s is cut off from %s%s.", TITLE(out ? a : b),
+			TITLE(out ? b : a), out && in ? "" : " in one direction");
 	else if (delay_ns(host, a, b))
 		BECAUSE(SLOW, b, "Traffic between %s and %s is delayed by %lld" STATE_NBSP "ms.",
 			TITLE(a), TITLE(b), (long long)(delay_ns(host, a, b) / 1000000));
@@ -269,7 +276,8 @@ void explain_database(struct state_explanation *x)
 {
 	if (!(sim_host_damaged(x->state->host) & DB_LOCKED))
 		return;
-	BECAUSE(DATABASE, NULL, "The database is locked, so servers cannot read the configuration.");
+	BECAUSE(DATABASE, NULL,
+		"The database is locked, so servers cannot read the configuration.");
 	say_remedy(x, FAULT_LOCK_DATABASE, "", "");
 }
 
@@ -307,6 +315,8 @@ void state_explain_site(struct state_explanation *x, unsigned site)
 void state_print_gaps(const struct cluster_state *s, FILE *out)
 {
 	for (const struct state_program *p = s->programs; p; p = p->next)
-		if (p->incomplete && (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER))
-			fprintf(out, "%s cannot be asked, and its log lacks older registrations.\n", p->name);
+		if (p->incomplete &&
+		    (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER))
+			fprintf(out, "%s cannot be asked, and its log lacks older registrations.\n",
+				p->name);
 }

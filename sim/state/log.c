@@ -280,8 +280,9 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 	case SIG_DeviceClose:
 		return observer ? on_device_close : NULL;
 	case SIG_Response:
-		return e->app == SDL_APP_CTI && state_phase_of(e->to, e->state) == PHASE_JOINING ? on_login
-										    : NULL;
+		return e->app == SDL_APP_CTI && state_phase_of(e->to, e->state) == PHASE_JOINING
+			       ? on_login
+			       : NULL;
 	default:
 		return NULL;
 	}

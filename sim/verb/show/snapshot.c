@@ -101,16 +101,18 @@ static void put_programs(struct snapshot *s)
 		if (p->removed)
 			continue;
 		put(s, n++,
-		    json_pack(
-			    "{s:o, s:s?, s:s?, s:i, s:i, s:s, s:i, s:o, s:o, s:b, s:s, s:i, s:o?, s:o*}",
-			    "name", text(p->name), "kind", sim_host_app_kind(s->host, p), "device",
-			    sim_host_app_device(s->host, p), "node", p->node, "app", p->app,
-			    "state", sim_state_name(p->state), "pid", (int)p->pid, "since",
-			    ms(p->since_ns), "end", text(p->end), "active", !p->deactivated,
-			    "power", power_names[sim_host_power(s->host, p->node)], "overload_ms",
-			    (int)p->overload_ms, "code_yellow",
-			    known->source == SOURCE_ANSWER ? json_boolean(known->code_yellow)
-							   : NULL, "last_known_incomplete", known->incomplete ? json_true() : NULL));
+		    json_pack("{s:o, s:s?, s:s?, s:i, s:i, s:s, s:i, s:o, s:o, s:b, s:s, s:i, "
+			      "s:o?, s:o*}",
+			      "name", text(p->name), "kind", sim_host_app_kind(s->host, p),
+			      "device", sim_host_app_device(s->host, p), "node", p->node, "app",
+			      p->app, "state", sim_state_name(p->state), "pid", (int)p->pid,
+			      "since", ms(p->since_ns), "end", text(p->end), "active",
+			      !p->deactivated, "power",
+			      power_names[sim_host_power(s->host, p->node)], "overload_ms",
+			      (int)p->overload_ms, "code_yellow",
+			      known->source == SOURCE_ANSWER ? json_boolean(known->code_yellow)
+							     : NULL,
+			      "last_known_incomplete", known->incomplete ? json_true() : NULL));
 	}
 	fputs("]", s->out);
 }
