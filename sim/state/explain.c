@@ -13,6 +13,7 @@
 #include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/base/spelling.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/host/host_private.h"
 
 #define SECOND_NS INT64_C(1000000000)
@@ -218,8 +219,9 @@ static bool explain_cut(struct state_explanation *x, const struct state_program 
 		   in = b->is->cut[a->is - host->programs];
 
 	if (out || in)
-		BECAUSE(NO_PATH, b, "%s is cut off from %s%s.", TITLE(out ? a : b),
-			TITLE(out ? b : a), out && in ? "" : " in one direction");
+		BECAUSE(NO_PATH, b,
+			out && in ? "%s is cut off from %s." : "Traffic from %s to %s is cut off.",
+			TITLE(out ? a : b), TITLE(out ? b : a));
 	else if (delay_ns(host, a, b))
 		BECAUSE(SLOW, b, "Traffic between %s and %s is delayed by %lld" STATE_NBSP "ms.",
 			TITLE(a), TITLE(b), (long long)(delay_ns(host, a, b) / 1000000));
@@ -256,6 +258,30 @@ bool explain_obstacle(struct state_explanation *x, const struct state_program *f
 	return true;
 }
 
+bool explain_outside_obstacle(struct state_explanation *x, const char *peer, unsigned site,
+			      uint8_t node)
+{
+	const struct state_program *p = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
+	const bool blocked = explain_obstacle(x, NULL, site, node, SDL_APP_CALLMANAGER);
+	const bool named = p && sim_host_is_cut_outside(x->state->host, p->is, peer);
+
+	if (!named && !(p && sim_host_is_cut_outside(x->state->host, p->is, SIM_OUTSIDE)))
+		return blocked;
+	BECAUSE(NO_PATH, p, "%s is cut off from it.", TITLE(p));
+	say_remedy(x, FAULT_CUT, p->name, named ? peer : SIM_OUTSIDE);
+	return true;
+}
+
+bool explain_is_blocked(struct cluster_state *s, const struct state_program *from, unsigned site,
+			uint8_t node, uint16_t app)
+{
+	struct state_explanation trial = { .state = s };
+	const bool blocked = explain_obstacle(&trial, from, site, node, app);
+
+	state_explanation_free(&trial);
+	return blocked;
+}
+
 bool explain_recent(struct state_explanation *x, const struct state_program *from, uint8_t node)
 {
 	const struct state_program *to = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
@@ -267,7 +293,7 @@ bool explain_recent(struct state_explanation *x, const struct state_program *fro
 						    sim_host_path_since(host, from->is, to->is)))
 		return false;
 	STEP(UNDER_WAY, ANSWER, -1,
-	     "%s has only just become available, and its first messages are on their way.",
+	     "The path to %s has only just changed, and its first messages are on their way.",
 	     TITLE(to));
 	return true;
 }
@@ -295,6 +321,14 @@ void state_explain_program(struct state_explanation *x, const struct state_progr
 		     sim_host_links_to(x->state->host, other->is, p->is) ||
 		     (p->app == SDL_APP_CTIMANAGER && other->app == SDL_APP_CTI)))
 			explain_cut(x, p, other);
+}
+
+void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes)
+{
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+		if ((nodes >> node & 1) && explain_outside_obstacle(x, trunk, 0, node))
+			NEXT(SERVER, -1, "%s carries no calls of the trunk until that has ended.",
+			     NODE(node));
 }
 
 void state_explain_site(struct state_explanation *x, unsigned site)

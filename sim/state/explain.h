@@ -71,6 +71,8 @@ void state_explain_device(struct state_explanation *x, const char *device);
 void state_explain_application(struct state_explanation *x, struct state_program *app);
 /* Its state, and the cuts that affect it. */
 void state_explain_program(struct state_explanation *x, const struct state_program *p);
+/* What keeps those nodes, a bit for each, from using the trunk. */
+void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes);
 void state_explain_site(struct state_explanation *x, unsigned site);
 void state_explanation_free(struct state_explanation *x);
 

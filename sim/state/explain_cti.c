@@ -31,6 +31,15 @@ static bool blocks(struct state_explanation *x, const struct state_program *app,
 				SDL_APP_CTIMANAGER);
 }
 
+/* The provider believes in a CTIManager that it cannot use. */
+static bool is_cut_off(const struct state_explanation *x, const struct state_process *p)
+{
+	return state_is_registered(p) &&
+	       explain_is_blocked(x->state, p->program,
+				  sim_wan_site_of(x->state->host, p->program->node), p->at,
+				  SDL_APP_CTIMANAGER);
+}
+
 static void say_outage(struct state_explanation *x, const struct state_process *p)
 {
 	const int64_t retry_ns = state_timer(p, SIG_ClientRetryTimer);
@@ -62,10 +71,8 @@ static void say_outage(struct state_explanation *x, const struct state_process *
 
 static void say_provider(struct state_explanation *x, const struct state_process *p)
 {
-	struct state_explanation trial = { .state = x->state };
-	const bool blocked = state_is_registered(p) && blocks(&trial, p->program, p->at);
+	const bool blocked = is_cut_off(x, p);
 
-	state_explanation_free(&trial);
 	if (!state_is_registered(p)) {
 		x->standing = STANDING_OUT;
 		FACT("%s (user %s) is out of service.", TITLE(p->program), p->details->user);
@@ -94,11 +101,12 @@ static void say_devices(struct state_explanation *x, struct state_program *app, 
 {
 	unsigned named = 0;
 
-	if (out)
-		FACT("It has %u device%s open, of which %u %s out of service.", open,
-		     open == 1 ? "" : "s", out, out == 1 ? "is" : "are");
+	if (out && open > 1)
+		FACT("It has %u devices open, of which %u %s out of service.", open, out,
+		     out == 1 ? "is" : "are");
 	else
-		FACT("It has %u device%s open.", open, open == 1 ? "" : "s");
+		FACT("It has %u device%s open%s.", open, open == 1 ? "" : "s",
+		     out ? ", which is out of service" : "");
 	if (!out || x->standing == STANDING_OUT)
 		return;
 	state_recall(x->state, app);
@@ -118,31 +126,42 @@ static void say_no_provider(struct state_explanation *x, struct state_program *a
 	x->standing = STANDING_OUT;
 	state_recall(x->state, app);
 	BECAUSE(NOT_OPEN, app, "%s is running, but has no provider.", TITLE(app));
-	if (app->login_error)
+	if (app->provider_closed)
+		BECAUSE(REFUSED, NULL, "Its provider was closed with %s: %s.",
+			cti_error_name(app->login_error), cti_error_text(app->login_error));
+	else if (app->login_error)
 		say_refusal(x, "Its last login", app->login_error);
 	for (size_t i = 0; spec && i < spec->ctimanagers_n; i++)
 		blocks(x, app, spec->ctimanagers[i]);
 	explain_database(x);
-	NEXT(APPLICATION, -1, "It stays so until the application opens a provider.");
+	NEXT(APPLICATION, -1, "It is out of service until it opens a new provider.");
 }
 
 void state_explain_application(struct state_explanation *x, struct state_program *app)
 {
 	unsigned providers = 0, open = 0, out = 0;
 
+	if (app->source != SOURCE_ANSWER)
+		state_recall(x->state, app);
+	/* start-app ends an application whose login fails, so that kill is not the cause. */
+	if (app->state == SIM_DOWN && app->login_error && !app->provider_closed) {
+		x->standing = STANDING_OUT;
+		BECAUSE(DOWN, app, "%s is not running.", TITLE(app));
+		say_refusal(x, "Its last login", app->login_error);
+		NEXT(ADMINISTRATOR, -1, "Correct that, and then start it again.");
+		return;
+	}
 	if (explain_failure(x, app)) {
 		x->standing = STANDING_OUT;
-		state_recall(x->state, app);
-		if (app->login_error)
-			say_refusal(x, "Its last login", app->login_error);
 		STATE_EACH (p, x->state, NULL, ROLE_PROVIDER)
 			if (p->program == app && app->state != SIM_DOWN && state_is_registered(p))
 				FACT("Its provider was last known to be in service on %s.",
 				     NODE(p->at));
 		NEXT(APPLICATION, -1, "%s",
-		     app->state == SIM_FROZEN ? "Its CTIManager closes its provider when two "
-						"heartbeat intervals pass in silence."
-					      : "It logs in and opens its devices when it runs.");
+		     app->state == SIM_FROZEN
+			     ? "Its CTIManager closes its provider when two "
+			       "heartbeat intervals pass in silence."
+			     : "When it runs again, it has to log in and open its devices.");
 		return;
 	}
 	STATE_EACH (p, x->state, NULL, ROLE_PROVIDER)
@@ -245,9 +264,14 @@ static bool say_observers(struct state_explanation *x, const char *device)
 	bool open = false;
 
 	for (struct state_program *app = x->state->programs; app; app = app->next)
-		if (app->app == SDL_APP_CTI && app->source == SOURCE_ANSWER)
+		if (app->app == SDL_APP_CTI)
 			state_recall(x->state, app);
 	STATE_EACH (o, x->state, device, ROLE_OBSERVER) {
+		if (o->program->state == SIM_DOWN && o->phase != PHASE_CLOSED) {
+			FACT("%s had it open.", TITLE(o->program));
+			explain_failure(x, o->program);
+			continue;
+		}
 		if (o->phase == PHASE_CLOSED) {
 			BECAUSE(REFUSED, o->program, "It was closed for %s %s ago with %s: %s.",
 				TITLE(o->program), AGO(o->since_ns), cti_error_name(o->cause),
@@ -270,13 +294,45 @@ static bool say_observers(struct state_explanation *x, const char *device)
 			} else {
 				blocks(x, p->program, p->at);
 				STEP(UNDER_WAY, APPLICATION, state_timer(p, SIG_ClientReopenTimer),
-				     "%s has it open, and has yet to open it again at a "
-				     "CTIManager.",
-				     TITLE(p->program));
+				     "%s has yet to reopen it at a CTIManager.", TITLE(p->program));
 			}
 		}
 	}
 	return open;
+}
+
+/* A CTIManager has it open for an application that cannot act on it. */
+static void say_absent_owners(struct state_explanation *x, const char *device)
+{
+	STATE_EACH (p, x->state, NULL, ROLE_PROVIDER) {
+		if (p->program->source == SOURCE_ANSWER && !is_cut_off(x, p))
+			continue;
+		state_recall(x->state, p->program);
+		STATE_EACH (o, x->state, device, ROLE_OBSERVER)
+			if (o->program == p->program && o->phase == PHASE_IN_SERVICE) {
+				FACT("%s has it open, but cannot handle its calls now.",
+				     TITLE(p->program));
+				if (!explain_failure(x, p->program))
+					blocks(x, p->program, p->at);
+			}
+	}
+}
+
+void explain_controllers(struct state_explanation *x, const char *phone)
+{
+	STATE_EACH (c, x->state, phone, ROLE_CONTROLLER) {
+		const unsigned site = sim_wan_site_of(x->state->host, c->program->node);
+
+		if (c->program->source != SOURCE_ANSWER ||
+		    !explain_is_blocked(x->state, c->program, site, x->server->node,
+					SDL_APP_CALLMANAGER))
+			continue;
+		NEXT(SERVER, -1,
+		     "Applications that use %s cannot control it until that reaches %s again.",
+		     TITLE(c->program), NODE(x->server->node));
+		explain_obstacle(x, c->program, site, x->server->node, SDL_APP_CALLMANAGER);
+	}
+	say_absent_owners(x, phone);
 }
 
 void explain_cti_device(struct state_explanation *x, const char *device)
@@ -299,6 +355,8 @@ void explain_cti_device(struct state_explanation *x, const char *device)
 			     "for another %s in case its application returns.",
 			     TITLE(station->program), LASTS(left_ns));
 		}
+	if (served)
+		say_absent_owners(x, device);
 	if (open || say_observers(x, device))
 		return;
 	for (const struct state_program *p = x->state->programs; p; p = p->next)

@@ -76,13 +76,15 @@ static void say_place(struct state_explanation *x, const char *name,
 	}
 }
 
-static void say_other_places(struct state_explanation *x, const char *name)
+static void say_other_places(struct state_explanation *x, const char *name,
+			     const struct state_process *party)
 {
 	STATE_EACH (station, x->state, name, ROLE_STATION) {
 		const int64_t left_ns = state_timer(station, SIG_StationKeepAliveTimer);
 
 		if (!state_is_registered(station) || station->program == x->server ||
-		    station->program->source != SOURCE_ANSWER)
+		    station->program->source != SOURCE_ANSWER ||
+		    (party && party->phase == PHASE_JOINING && party->at == station->at))
 			continue;
 		if (left_ns >= 0 && station->phase != PHASE_LEAVING)
 			FACT("%s still lists it as registered, for up to %s more.",
@@ -106,7 +108,8 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 			"The CallManager group %s of its device pool %s has no members.",
 			d->group.name, d->device_pool);
 		NEXT(ADMINISTRATOR, -1,
-		     "%s until the group has a member; run 'rehome admin change group %s --members "
+		     "%s until the group has a member; run 'rehome" STATE_NBSP "admin" STATE_NBSP
+		     "change" STATE_NBSP "group" STATE_NBSP "%s" STATE_NBSP "--members" STATE_NBSP
 		     "NODE'.",
 		     x->server ? "When it next registers, it stays out of service"
 			       : "It cannot register",
@@ -133,11 +136,25 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 	else if (x->server)
 		NEXT(ADMINISTRATOR, -1,
 		     "The change takes effect when it next registers; 'rehome" STATE_NBSP
-		     "reset" STATE_NBSP "%s' makes it do so.",
+		     "reset" STATE_NBSP "%s' makes it do so as soon as it is idle.",
 		     d->name);
 	else
 		NEXT(SERVER, -1,
 		     "It learns of the change when it next reaches a member of its old group.");
+}
+
+/* Nobody is trying to register the device. If no member works, that is a second cause. */
+static void say_members(struct state_explanation *x, const struct state_process *group,
+			unsigned site)
+{
+	for (unsigned i = 0; i < group->group_n; i++)
+		if (!explain_is_blocked(x->state, NULL, site, group->group[i], SDL_APP_CALLMANAGER))
+			return;
+	for (unsigned i = 0; i < group->group_n; i++)
+		explain_obstacle(x, NULL, site, group->group[i], SDL_APP_CALLMANAGER);
+	if (group->group_n)
+		NEXT(SERVER, -1,
+		     "It also needs a member of its CallManager group to be available.");
 }
 
 /* The phone itself, or else a CTIManager that has the device in service, or any that has it open. */
@@ -201,7 +218,11 @@ void state_explain_device(struct state_explanation *x, const char *name)
 		explain_simulated(x, name, party, configured.group_n, site);
 	else
 		explain_cti_device(x, name);
-	say_other_places(x, name);
+	if (phone && x->standing != STANDING_OUT)
+		explain_controllers(x, name);
+	if (!outside && !x->server && (!party || is_silent(party->program)))
+		say_members(x, &configured, site);
+	say_other_places(x, name, party);
 	if (known) {
 		say_group(x, &d, &configured, party);
 		db_device_free(&d);

@@ -5,7 +5,6 @@
 
 #include "common/base/cause.h"
 #include "common/base/srst.h"
-#include "sim/host/fault/outside_cut.h"
 #include "sim/topology/topology.h"
 
 static const char *refusal_text(const char *name)
@@ -17,7 +16,7 @@ static const char *refusal_text(const char *name)
 	case CAUSE_REGFAIL_MAX_DEV_REG_EXCEEDED:
 		return ", because it has its Maximum Number of Registered Devices";
 	case CAUSE_REGFAIL_DATABASE_CONFIGURATION_ERROR:
-		return ", because it is not in the phone's group according to its database";
+		return ", because its database does not list that node in the phone's group";
 	case CAUSE_REGFAIL_NO_ENTRY_IN_DATABASE:
 		return ", because its database does not have the phone";
 	case CAUSE_REGFAIL_DATABASE_TIMEOUT:
@@ -27,11 +26,28 @@ static const char *refusal_text(const char *name)
 	}
 }
 
+/* The timeout of the link that all phones share with a silent CallManager; -1 if it does not apply. */
+static int64_t shared_timeout_ns(const struct state_explanation *x,
+				 const struct state_process *phone)
+{
+	const struct state_program *to = state_program_at(x->state, phone->at, SDL_APP_CALLMANAGER);
+	const struct sim_program *from = phone->program->is, *programs = x->state->programs->is;
+	struct param_set params;
+
+	sim_host_params(x->state->host, SIM_NODE_PHONES, &params);
+	if (!to || param_value(&params, PARAM_STATION_OWN_KEEPALIVES) ||
+	    (to->source == SOURCE_ANSWER && !from->cut[to->is - programs] &&
+	     !to->is->cut[from - programs]))
+		return -1;
+	return param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
+}
+
 /* The phone believes in a registration that does not work. */
 static void say_unnoticed(struct state_explanation *x, const struct state_process *phone)
 {
 	static const uint16_t timers[] = { SIG_StationRetransmitTimer, SIG_StationAnswerTimer,
 					   SIG_StationSilenceTimer };
+	const int64_t shared_ns = shared_timeout_ns(x, phone);
 	int64_t left_ns = -1;
 
 	for (size_t i = 0; i < sizeof(timers) / sizeof(timers[0]); i++) {
@@ -39,7 +55,12 @@ static void say_unnoticed(struct state_explanation *x, const struct state_proces
 
 		left_ns = ns >= 0 && (left_ns < 0 || ns < left_ns) ? ns : left_ns;
 	}
-	if (left_ns >= 0)
+	if (shared_ns >= 0)
+		NEXT(TIMER, shared_ns,
+		     "The phone has not noticed yet. All phones share one link to %s, and leave "
+		     "that node when the link has been silent for %s.",
+		     NODE(phone->at), LASTS(shared_ns));
+	else if (left_ns >= 0)
 		NEXT(TIMER, left_ns, "The phone gives up on %s in %s, unless it gets an answer.",
 		     NODE(phone->at), LASTS(left_ns));
 	else if ((left_ns = state_timer(phone, SIG_StationKeepAliveTimer)) >= 0)
@@ -49,6 +70,9 @@ static void say_unnoticed(struct state_explanation *x, const struct state_proces
 		     LASTS(left_ns));
 	else
 		NEXT(ANSWER, -1, "The phone has not noticed yet.");
+	if (phone->details->busy)
+		FACT("It has a call. If that is connected, the phone keeps it, and registers "
+		     "elsewhere only afterward.");
 }
 
 /* The member works, but the phone does not use it yet. Returns false if it has no reason. */
@@ -148,7 +172,8 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 	if (usable == phone->group_n) {
 		say_router(x, phone, site);
 		if (!removed)
-			NEXT(SERVER, -1, "The phone registers when %s is available again.",
+			NEXT(SERVER, -1,
+			     "The phone registers with the cluster when %s is available again.",
 			     phone->group_n > 1 ? "a member of its group" : NODE(phone->group[0]));
 	} else if (retry_ns >= 0) {
 		STEP(REFUSED, TIMER, retry_ns, "The phone tries again in %s.", LASTS(retry_ns));
@@ -177,8 +202,11 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 	} else if (usable < rank || phone->details->target) {
 		say_return(x, phone, usable);
 	} else if (rank) {
-		NEXT(SERVER, -1, "The phone returns when %s is available again.",
-		     rank > 1 ? "a preferred CallManager" : NODE(phone->group[0]));
+		NEXT(SERVER, -1, "The phone returns when %s is available again%s.",
+		     rank > 1 ? "a preferred CallManager" : NODE(phone->group[0]),
+		     srst_is_router(phone->at)
+			     ? ", and has answered for the Connection Monitor Duration"
+			     : "");
 	}
 }
 
@@ -193,7 +221,7 @@ void explain_phone(struct state_explanation *x, const struct state_process *phon
 				      SDL_APP_CALLMANAGER))
 			usable = i;
 	if (phone->details->refused.text && !state_is_registered(phone))
-		BECAUSE(REFUSED, NULL, "The last CallManager that it asked refused it (%s)%s.",
+		BECAUSE(REFUSED, NULL, "A CallManager refused the phone's last attempt (%s)%s.",
 			phone->details->refused.text, refusal_text(phone->details->refused.text));
 	if (phone->phase == PHASE_QUEUED || phone->phase == PHASE_JOINING)
 		explain_obstacle(x, phone->program, site, phone->at, SDL_APP_CALLMANAGER);
@@ -222,8 +250,13 @@ static void say_binding(struct state_explanation *x, const struct state_process 
 {
 	const struct state_details *d = b->details;
 
-	if (b->phase == PHASE_STANDBY)
+	if (b->phase == PHASE_STANDBY && x->standing != STANDING_OUT)
 		FACT("%s is on standby for it, because a preferred CallManager serves it.",
+		     NODE(b->at));
+	else if (b->phase == PHASE_STANDBY)
+		STEP(DISTRUST, SERVER, -1,
+		     "%s is on standby for it, and takes over when it finds that no preferred "
+		     "CallManager serves it.",
 		     NODE(b->at));
 	if (d->waiting)
 		STEP(CALL, CALL, -1, "Its registration on %s changes when its calls end.",
@@ -243,31 +276,29 @@ static void say_binding(struct state_explanation *x, const struct state_process 
 void explain_outside(struct state_explanation *x, const struct sim_device *device,
 		     const struct state_process *group, unsigned site)
 {
-	struct sim_host *host = x->state->host;
+	const struct state_process *first = NULL; /* the binding at the best member that works */
 	uint8_t usable[STATE_GROUP_MAX];
 	bool seen = false;
 	size_t n = 0;
 
 	FACT("It is an outside phone, which registers over SIP.");
-	for (const uint8_t *node = group->group; node < group->group + group->group_n; node++) {
-		const struct state_program *p =
-			state_program_at(x->state, *node, SDL_APP_CALLMANAGER);
-		bool blocked = explain_obstacle(x, NULL, site, *node, SDL_APP_CALLMANAGER);
-
-		if (p && (sim_host_is_cut_outside(host, p->is, device->name) ||
-			  sim_host_is_cut_outside(host, p->is, SIM_OUTSIDE))) {
-			BECAUSE(NO_PATH, p, "%s is cut off from it until 'rehome heal'.", TITLE(p));
-			blocked = true;
-		}
-		if (!blocked)
+	for (const uint8_t *node = group->group; node < group->group + group->group_n; node++)
+		if (!explain_outside_obstacle(x, device->name, site, *node))
 			usable[n++] = *node;
-		else if (p == x->server)
+		else if (x->server && x->server->node == *node)
 			x->standing = STANDING_OUT;
-	}
 	STATE_EACH (binding, x->state, device->name, ROLE_BINDING)
 		if (binding->program->source == SOURCE_ANSWER) {
 			say_binding(x, binding);
 			seen = true;
+			first = n && binding->at == usable[0] ? binding : first;
+		}
+	STATE_EACH (peer, x->state, device->name, ROLE_OUTSIDE_PEER)
+		if (peer->phase == PHASE_OFF) {
+			STEP(UNPLUGGED, ADMINISTRATOR, -1,
+			     "The simulated phone is unplugged, and sends nothing until it is "
+			     "plugged in.");
+			return;
 		}
 	if (x->standing == STANDING_HOME || !group->group_n)
 		return;
@@ -285,9 +316,12 @@ void explain_outside(struct state_explanation *x, const struct sim_device *devic
 	else if (x->server && x->server->node == usable[0])
 		NEXT(SERVER, -1,
 		     "It returns when it can register with a preferred CallManager again.");
-	else
+	else if (!first || first->phase != PHASE_STANDBY || x->standing != STANDING_OUT)
 		STEP(UNDER_WAY, ANSWER, -1,
 		     "%s does not serve it yet. That takes a valid REGISTER, which the phone sends "
-		     "at a time of its own choosing.",
-		     NODE(usable[0]));
+		     "at a time of its own choosing.%s",
+		     NODE(usable[0]),
+		     first && first->details->refused.text
+			     ? " If it is refused again, correct the phone's settings."
+			     : "");
 }

@@ -35,7 +35,12 @@ struct state_text explain_nodes(const struct state_explanation *x, const uint8_t
 bool explain_failure(struct state_explanation *x, const struct state_program *p);
 bool explain_obstacle(struct state_explanation *x, const struct state_program *from, unsigned site,
 		      uint8_t node, uint16_t app);
-/* The same if signals from the server may still be on their way. */
+bool explain_outside_obstacle(struct state_explanation *x, const char *peer, unsigned site,
+			      uint8_t node);
+/* The result of explain_obstacle(), without its sentences. */
+bool explain_is_blocked(struct cluster_state *s, const struct state_program *from, unsigned site,
+			uint8_t node, uint16_t app);
+/* Adds a sentence and returns true if signals from the server may still be on their way. */
 bool explain_recent(struct state_explanation *x, const struct state_program *from, uint8_t node);
 void explain_database(struct state_explanation *x);
 
@@ -43,5 +48,7 @@ void explain_phone(struct state_explanation *x, const struct state_process *phon
 void explain_outside(struct state_explanation *x, const struct sim_device *device,
 		     const struct state_process *group, unsigned site);
 void explain_cti_device(struct state_explanation *x, const char *device);
+/* What keeps applications from controlling a phone that is in service. */
+void explain_controllers(struct state_explanation *x, const char *phone);
 
 #endif

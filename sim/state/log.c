@@ -254,8 +254,10 @@ static void on_login(struct cluster_state *s, struct state_program *program,
 		     const struct sdl_record_entry *e, const ProtobufCMessage *m)
 {
 	(void)s;
-	(void)e;
-	program->login_error = ((const Response *)m)->result;
+	program->provider_closed = e->number == SIG_ProviderClosed;
+	program->login_error = program->provider_closed ? ((const ProviderEvent *)m)->reason
+							: ((const Response *)m)->result;
+	program->provider_closed &= program->login_error != 0;
 }
 
 typedef void on_message(struct cluster_state *s, struct state_program *program,
@@ -279,6 +281,8 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 		return observer && e->to.type == APP_CTI_APPLICATION ? on_device_event : NULL;
 	case SIG_DeviceClose:
 		return observer ? on_device_close : NULL;
+	case SIG_ProviderClosed:
+		return e->app == SDL_APP_CTI ? on_login : NULL;
 	case SIG_Response:
 		return e->app == SDL_APP_CTI && state_phase_of(e->to, e->state) == PHASE_JOINING
 			       ? on_login
@@ -391,7 +395,7 @@ void state_recall(struct cluster_state *s, struct state_program *p)
 	struct sdl_record_cursor cursor = { 0 };
 	const struct sdl_record_entry *e;
 
-	s->ignored = p->source ? ~(1U << ROLE_OBSERVER) : p->state == SIM_DOWN ? ~0U : 0;
+	s->ignored = p->source || p->state == SIM_DOWN ? ~(1U << ROLE_OBSERVER) : 0;
 	while (record && !p->recalled && (e = sdl_record_next(record, &cursor)))
 		if (e->node == p->node && e->app == p->app && e->time_ns >= p->is->started_ns &&
 		    e->kind != SDL_REC_START && e->kind != SDL_REC_END &&
@@ -399,7 +403,7 @@ void state_recall(struct cluster_state *s, struct state_program *p)
 			state_follow(s, e);
 	sdl_record_destroy(&own);
 	p->recalled = true;
-	p->incomplete |= cursor.lost && !p->source;
+	p->incomplete |= cursor.lost && !p->source && p->state != SIM_DOWN;
 	p->source = p->source || p->state == SIM_DOWN ? p->source : SOURCE_LOG;
 	s->ignored = whole.ignored;
 	s->now_ns = whole.now_ns;

@@ -75,6 +75,7 @@ struct state_program {
 	bool recalled, incomplete; /* its log has been read; older entries were overwritten */
 	bool code_yellow;
 	uint32_t login_error; /* from the log: the CTIERR code of an application's last login */
+	bool provider_closed; /* instead, that code is why its CTIManager closed the provider */
 	unsigned serving;     /* from the log: the devices whose state_server() it is */
 	struct sim_door door; /* its links and counters, without processes */
 	const struct sim_program *is; /* NULL without a host */
@@ -189,7 +190,7 @@ void state_follow_fault(struct cluster_state *s, int64_t at_ns, const struct sim
 /* After lost entries: the device was in service at that node (0 = nowhere) at that time. */
 void state_correct(struct cluster_state *s, const char *device, uint8_t node, int64_t at_ns);
 /* Reads a program's own log. Of one that has answered, it takes only what an answer lacks, and of one
- * that is down, only its last login. */
+ * that is down, only its last login and open devices. */
 void state_recall(struct cluster_state *s, struct state_program *p);
 /* Recalls each program that runs, but has not answered. */
 void state_recall_silent(struct cluster_state *s);

@@ -170,7 +170,7 @@ START_TEST(why_names_the_refusal_of_a_phone_that_no_callmanager_takes)
 	verbs_advance(60);
 	done(SIM_ON_CLUSTER, "why", "", "SEP000000000001");
 	verb_explains("The CallManager group Default of its device pool devices has no members.");
-	verb_explains("refused it (databaseConfigurationError)");
+	verb_explains("refused the phone's last attempt (databaseConfigurationError)");
 }
 END_TEST
 
@@ -316,6 +316,104 @@ START_TEST(applications_of_one_user_are_shown_where_each_has_its_provider)
 }
 END_TEST
 
+static void why_says(const char *name, const char *what)
+{
+	done(SIM_ON_CLUSTER, "why", "", name);
+	verb_explains(what);
+}
+
+static void cut(const char *a, const char *b)
+{
+	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "cut", "", a, b) == 0, "%s", verbs.err.text);
+}
+
+static void up_with_ivr(void)
+{
+	verbs_up();
+	done(SIM_ON_CLUSTER, "start-app", "", "ivr");
+	verbs_advance(1);
+	done(SIM_ON_APP, "open", "ivr", "CTIRP_5000");
+	done(SIM_ON_APP, "open", "ivr", "SEP000000000001");
+	verbs_advance(1);
+}
+
+START_TEST(why_names_what_keeps_an_application_from_a_registered_device)
+{
+	done(SIM_ON_CLUSTER, "freeze", "", "app:ivr");
+	why_says(
+		"5000",
+		"ivr has it open, but cannot handle its calls now. The application ivr was frozen");
+	done(SIM_ON_CLUSTER, "thaw", "", "app:ivr");
+	cut("ccm1:ctimanager", "ccm1:callmanager");
+	verbs_advance(5);
+	why_says("1001", "The CTIManager on ccm1 is cut off from the CallManager on ccm1.");
+	done(SIM_ON_CLUSTER, "kill", "", "app:ivr");
+	verbs_advance(60);
+	why_says("5000", "The application ivr had it open. The application ivr was killed");
+}
+END_TEST
+
+START_TEST(why_names_the_cause_of_a_refused_or_closed_provider)
+{
+	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "start-app"),
+				 .host = verbs.host,
+				 .subject = "",
+				 .args = { "second", "ivr" },
+				 .out = stdout,
+				 .err = &verbs.err,
+				 .watch = true,
+				 .interactive = true };
+
+	ck_assert_int_eq(verb_do(SIM_ON_CLUSTER, "leave-group", "", "ivr", "Standard CTI Enabled"),
+			 0);
+	verbs_advance(10);
+	why_says("ivr", "Its provider was closed with DIRECTORY_LOGIN_NOT_ALLOWED");
+	ck_assert_int_lt(sim_verb_run(&call), 0);
+	why_says("second",
+		 "is not running. Its last login was refused with DIRECTORY_LOGIN_NOT_ALLOWED");
+}
+END_TEST
+
+START_TEST(why_predicts_the_failover_of_phones_that_share_a_link)
+{
+	done(SIM_ON_PHONE, "call", "SEP000000000002", "1003");
+	verbs_advance(1);
+	done(SIM_ON_PHONE, "answer", "SEP000000000003", NULL);
+	verbs_advance(1);
+	done(SIM_ON_CLUSTER, "freeze", "", "ccm1:callmanager");
+	why_says("1001", "leave that node when the link has been silent for 3.0 s.");
+	why_says("1002", "the phone keeps it, and registers elsewhere only afterward.");
+	verbs_advance(4);
+	why_says("1001", "has been registered on ccm2");
+	why_says("1002", "during a call, which is preserved.");
+	ck_assert_int_lt(verb_do(SIM_ON_CLUSTER, "why", "", "1|999", NULL), 0);
+	ck_assert_ptr_nonnull(strstr(verbs.err.text, "ccm1:callmanager cannot be asked"));
+}
+END_TEST
+
+START_TEST(why_names_a_second_cause_and_a_removed_node)
+{
+	done(SIM_ON_CLUSTER, "administer", "", "remove node ccm3");
+	verbs_advance(1);
+	why_says("ccm3", "was removed with its node");
+	done(SIM_ON_CLUSTER, "kill", "", "ccm1");
+	done(SIM_ON_CLUSTER, "kill", "", "ccm2");
+	verbs_advance(1);
+	why_says("5000", "The CallManager on ccm2 was killed");
+}
+END_TEST
+
+START_TEST(why_names_the_cut_of_a_trunk)
+{
+	verbs_up_as("return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } }, pools = { p = 'g' },"
+		    " sip_trunks = { { 'lab-trunk', pool = 'p', destinations = { '127.0.0.1:5070' "
+		    "} } } }");
+	cut("ccm1:callmanager", "lab-trunk");
+	why_says("lab-trunk", "The CallManager on ccm1 is cut off from it. To undo that, run "
+			      "'rehome heal ccm1:callmanager lab-trunk'.");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, up, verbs_down)
@@ -338,6 +436,15 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(hnt_06_why_shows_the_hunt_list_and_the_ringing_member_of_a_call,
 				NULL, verbs_down),
 		SUITE_CASE_WITH(why_names_the_empty_group_of_a_new_phone, NULL, verbs_down),
+		SUITE_CASE_WITH(why_names_what_keeps_an_application_from_a_registered_device,
+				up_with_ivr, verbs_down),
+		SUITE_CASE_WITH(why_names_the_cause_of_a_refused_or_closed_provider, up_with_ivr,
+				verbs_down),
+		SUITE_CASE_WITH(why_predicts_the_failover_of_phones_that_share_a_link, up_with_ivr,
+				verbs_down),
+		SUITE_CASE_WITH(why_names_a_second_cause_and_a_removed_node, up_with_ivr,
+				verbs_down),
+		SUITE_CASE_WITH(why_names_the_cut_of_a_trunk, NULL, verbs_down),
 		SUITE_CASE_WITH(usr_07_why_says_that_a_change_of_group_awaits_a_reset, NULL,
 				verbs_down),
 		SUITE_CASE_WITH(why_names_removed_nodes_and_what_brings_a_stranded_phone_back, NULL,

@@ -73,7 +73,7 @@ void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, 
 	free(text);
 }
 
-static void say_all(struct sim_why *w, struct state_explanation *x)
+void sim_why_say_all(struct sim_why *w, struct state_explanation *x)
 {
 	for (const struct state_reason *r = x->reasons; r; r = r->next)
 		sim_why_say(w, "%s", r->text);
@@ -190,16 +190,19 @@ static void say_overloads(struct sim_why *w)
 	for (struct state_program *p = w->state->programs; p; p = p->next) {
 		if (!p->is->overload_ms || p->is->state != SIM_READY)
 			continue;
-		if (w->terse ? state_ask(w->state, p, 0, ROLE_CALL_CONTROL, NULL, STATE_ANSWER_NS)
-			     : state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
-			SIM_WHY_SAY(w, "%s: overloaded (delay %u ms); %s",
-				    "%s is overloaded, with a delay of %u ms. %s", p->name,
+		if (w->terse && state_ask(w->state, p, 0, ROLE_CALL_CONTROL, NULL, STATE_ANSWER_NS))
+			sim_why_say(w, "%s: overloaded (delay %u ms); %s", p->name,
 				    p->is->overload_ms,
-				    w->terse ? p->code_yellow ? "Code Yellow: new calls are refused"
-							      : "not throttling"
-				    : p->code_yellow ? "It is in Code Yellow, and refuses new "
-						       "calls until 'rehome relieve'."
-						     : "It still accepts new calls.");
+				    p->code_yellow ? "Code Yellow: new calls are refused"
+						   : "not throttling");
+		else if (!w->terse && state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
+			sim_why_say(w,
+				    "%s is overloaded, with a delay of %u ms. %s To undo that, run "
+				    "'rehome" STATE_NBSP "relieve" STATE_NBSP "%s'.",
+				    p->name, p->is->overload_ms,
+				    p->code_yellow ? "It is in Code Yellow, and refuses new calls."
+						   : "It still accepts new calls.",
+				    state_node_name(w->state, p->node).text);
 	}
 }
 
@@ -259,7 +262,7 @@ static bool why_device(struct sim_why *w)
 		sim_why_terse_device(w);
 	else
 		state_explain_device(&x, w->name);
-	say_all(w, &x);
+	sim_why_say_all(w, &x);
 	if (outside) {
 		ports = sim_sip_ports(w->call->host);
 		sim_why_sip_ports(w, ports, false);
@@ -288,7 +291,7 @@ static bool why_application(struct sim_why *w)
 	sim_why_read(w, w->name);
 	x.state = w->state;
 	state_explain_application(&x, state_program_at(w->state, p->node, p->app));
-	say_all(w, &x);
+	sim_why_say_all(w, &x);
 	return true;
 }
 
@@ -322,13 +325,27 @@ static bool why_user(struct sim_why *w)
 	return w->said;
 }
 
+/* Outside transcripts, also a node that has been removed. */
+static uint8_t server_named(const struct sim_why *w)
+{
+	const uint8_t server =
+		(uint8_t)sim_server_number(sim_host_options(w->call->host)->topology, w->name);
+
+	for (const struct state_program *p = w->state->programs; p && !server && !w->terse;
+	     p = p->next)
+		if (p->fault == FAULT_REMOVE &&
+		    !strcmp(state_node_name(w->state, p->node).text, w->name))
+			return p->node;
+	return server;
+}
+
 /* A node, a router or a site; outside transcripts, also a program. */
 static bool why_place(struct sim_why *w)
 {
 	struct sim_host *host = w->call->host;
 	const struct sim_topology *t = sim_host_options(host)->topology;
 	const struct sim_program *program = w->terse ? NULL : sim_host_program(host, w->name);
-	const uint8_t server = program ? program->node : (uint8_t)sim_server_number(t, w->name);
+	const uint8_t server = program ? program->node : server_named(w);
 	struct sim_error unread;
 	const int named = server ? 0 : sim_site_number(t, w->name, &unread);
 	const unsigned site = named > 0 ? (unsigned)named : sim_wan_site_of(host, server);
@@ -348,7 +365,7 @@ static bool why_place(struct sim_why *w)
 		state_explain_site(&x, site);
 	if (!x.reasons)
 		sim_why_say(w, "No service is activated on %s.", w->name);
-	say_all(w, &x);
+	sim_why_say_all(w, &x);
 	return true;
 }
 

@@ -1,27 +1,71 @@
 /* rehome why CALL: both of its ends. */
 #include "sim/verb/show/why_private.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static void show_leg(struct sim_table *table, struct sim_why *w, const struct state_process *leg)
 {
 	const struct state_call *c = leg->calls;
+	struct state_explanation x = { .state = w->state };
+	const char *state = leg->state;
 
 	sim_table_row(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", c->id, leg->details->device,
 		      c->line, c->party, c->gci, leg->state, SIM_WHY_SINCE(w, leg->since_ns),
 		      leg->waits ? leg->waits : "", leg->timers);
 	if (w->terse)
 		return;
+	STATE_EACH (station, w->state, leg->details->device, ROLE_STATION)
+		for (const struct state_call *own = station->calls; own; own = own->next)
+			if (!strcmp(own->id, c->id))
+				state = state_enum_name(&cti_call_state__descriptor,
+							(int)own->state);
 	sim_why_say(w,
 		    "Call %s is on line %s of %s%s%s. Its global call ID is %s, and it has been in "
 		    "the state %s for %s.",
 		    c->id, c->line, leg->details->device,
-		    *c->party ? ", and its other party is " : "", c->party, c->gci, leg->state,
+		    *c->party ? ", and its other party is " : "", c->party, c->gci, state,
 		    state_duration(w->state->now_ns - leg->since_ns).text);
 	if (leg->waits)
 		sim_why_say(w, "It waits for %s.", leg->waits);
-	if (*leg->timers)
-		sim_why_say(w, "Its timers are %s.", leg->timers);
+	if (sim_topology_device(sim_host_options(w->call->host)->topology, leg->details->device))
+		state_explain_device(&x, leg->details->device);
+	if (x.standing == STANDING_OUT)
+		sim_why_say_all(w, &x);
+	state_explanation_free(&x);
+}
+
+/* No CallManager that answers has the call. Its ID begins with the number of its node. */
+static int not_found(struct sim_why *w)
+{
+	const unsigned long node = strtoul(w->name, NULL, 10);
+	const struct state_program *p =
+		node > UINT8_MAX ? NULL
+				 : state_program_at(w->state, (uint8_t)node, SDL_APP_CALLMANAGER);
+	struct state_explanation x = { .state = w->state };
+	bool known = false;
+
+	STATE_EACH (station, w->state, NULL, ROLE_STATION)
+		for (const struct state_call *c = station->calls; c; c = c->next)
+			known |= station->program->source == SOURCE_LOG && !strcmp(c->id, w->name);
+	if (p && known) {
+		sim_why_say(w, "Call %s was last known to be on %s, which cannot be asked now.",
+			    w->name, p->name);
+		state_explain_program(&x, p);
+		sim_why_say_all(w, &x);
+		sim_why_say(w,
+			    "If it was connected, its phones keep it until one of them hangs up.");
+		return 0;
+	}
+	if (p && p->source != SOURCE_ANSWER && !w->terse)
+		return sim_fail(w->call->err, SIM_USAGE,
+				"why: %s cannot be asked for call %s; phones may have preserved "
+				"it, see rehome why DEVICE",
+				p->name, w->name);
+	return sim_fail(w->call->err, SIM_USAGE,
+			"why: there is no call %s now; rehome why DEVICE shows the calls "
+			"of a device",
+			w->name);
 }
 
 static bool has_peer(const struct state_process *leg, const struct state_process *other)
@@ -32,27 +76,14 @@ static bool has_peer(const struct state_process *leg, const struct state_process
 int sim_why_call(struct sim_why *w)
 {
 	const struct state_process *leg = NULL;
-	const struct state_program *silent = NULL;
 	struct sim_table *table;
 
 	sim_why_read(w, NULL);
 	STATE_EACH (p, w->state, NULL, ROLE_LEG)
 		if (!leg && p->calls && !strcmp(p->calls->id, w->name))
 			leg = p;
-	STATE_EACH (p, w->state, NULL, ROLE_STATION)
-		for (const struct state_call *c = p->calls; c && p->program->source == SOURCE_LOG;
-		     c = c->next)
-			silent = strcmp(c->id, w->name) != 0 ? silent : p->program;
-	if (!leg && silent) {
-		sim_why_say(w, "Call %s was last known to be on %s, which cannot be asked now.",
-			    w->name, silent->name);
-		return 0;
-	}
 	if (!leg)
-		return sim_fail(w->call->err, SIM_USAGE,
-				"why: there is no call %s now; rehome why DEVICE shows the calls "
-				"of a device",
-				w->name);
+		return not_found(w);
 	table = sim_table_new();
 	sim_table_row(table,
 		      "CALL\tDEVICE\tLINE\tOTHER PARTY\tGCI\tSTATE\tSINCE\tWAITS FOR\tTIMERS");
@@ -71,7 +102,7 @@ int sim_why_call(struct sim_why *w)
 			if (other != leg && has_peer(other, hunt))
 				show_leg(table, w, other);
 	}
-	if (w->terse || w->json)
+	if (w->terse || w->json || w->call->args[2])
 		sim_why_show(w, "calls", &table, "ttttttttt");
 	else
 		json_decref(sim_table_json(&table, "ttttttttt"));

@@ -25,7 +25,9 @@ struct sim_why {
 void sim_why_read(struct sim_why *w, const char *label);
 /* A sentence, with its line's end. */
 void sim_why_say(struct sim_why *w, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* The same with two wordings, which take the same arguments. */
+/* Says its sentences, and frees it. */
+void sim_why_say_all(struct sim_why *w, struct state_explanation *x);
+/* sim_why_say() with two wordings, which take the same arguments. */
 #define SIM_WHY_SAY(w, terse_format, format, ...)                                                  \
 	((w)->terse ? sim_why_say(w, terse_format, __VA_ARGS__)                                    \
 		    : sim_why_say(w, format, __VA_ARGS__))

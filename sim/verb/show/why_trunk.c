@@ -8,6 +8,7 @@
 #include "common/db/db_message.h"
 #include "common/log/pattern_note.h"
 #include "sim/base/json_text.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/show/trunk_state.h"
 
@@ -84,6 +85,7 @@ static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 {
 	json_t *state = sim_trunk_state(view, trunk), *node;
 	struct sim_table *table = sim_table_new();
+	struct state_explanation x = { .state = w->state };
 	char ping[SIM_WHY_TEXT_SIZE] =
 		"OPTIONS ping is off, so only a call finds a destination down";
 	size_t i;
@@ -96,6 +98,9 @@ static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 		    "%s is a SIP trunk over %s, and its status is %s. %s.", trunk->name,
 		    sim_json_string(state, "transport"), sim_json_string(state, "service"), ping);
 	sim_why_sip_ports(w, ports, true);
+	if (!w->terse)
+		state_explain_trunk(&x, trunk->name, sim_trunk_nodes(topology_of(w), trunk));
+	sim_why_say_all(w, &x);
 	if (!w->terse && trunk->ping.enabled)
 		sim_why_say(
 			w, "A destination that is down returns to service when it answers a ping.");
