@@ -121,24 +121,31 @@ static bool take_value(struct state_process *p, struct state_details *d, const c
 			*values[i].node = (uint8_t)number(&line);
 		else if (values[i].count)
 			*values[i].count = (unsigned)number(&line);
-		else
+		else if (values[i].flag)
 			*values[i].flag = true;
 		return true;
 	}
 	return false;
 }
 
+/* Only a CallManager gives the time. */
+static struct state_event event_of(const struct state_process *p, char *line)
+{
+	const int64_t at_ns = p->program->app == SDL_APP_CALLMANAGER ? number(&line) : 0;
+
+	return (struct state_event){ rest(&line), at_ns };
+}
+
 static void take_line(struct state_process *p, struct state_details *d, char *line)
 {
 	const char *key = word(&line);
-	struct state_event *event = !strcmp(key, "refused")    ? &d->refused
-				    : !strcmp(key, "ended")    ? &d->ended
-				    : !strcmp(key, "stranger") ? &d->stranger
-							       : NULL;
 
-	if (event) {
-		event->at_ns = p->program->app == SDL_APP_CALLMANAGER ? number(&line) : 0;
-		event->text = rest(&line);
+	if (!strcmp(key, "refused")) {
+		d->refused = event_of(p, line);
+	} else if (!strcmp(key, "ended")) {
+		d->ended = event_of(p, line);
+	} else if (!strcmp(key, "stranger")) {
+		d->stranger = event_of(p, line);
 	} else if (!strcmp(key, "group") || !strcmp(key, "ctimanagers")) {
 		while (line && p->group_n < STATE_GROUP_MAX)
 			p->group[p->group_n++] = (uint8_t)number(&line);

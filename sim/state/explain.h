@@ -67,7 +67,7 @@ struct state_explanation {
 };
 
 /* Each adds to an explanation that is zero except for its state. */
-void state_explain_device(struct state_explanation *x, const char *device);
+void state_explain_device(struct state_explanation *x, const char *name);
 void state_explain_application(struct state_explanation *x, struct state_program *app);
 /* Its state, and the cuts that affect it. */
 void state_explain_program(struct state_explanation *x, const struct state_program *p);

@@ -194,10 +194,10 @@ void state_correct(struct cluster_state *s, const char *device, uint8_t node, in
 void state_recall(struct cluster_state *s, struct state_program *p);
 /* Recalls each program that runs, but has not answered. */
 void state_recall_silent(struct cluster_state *s);
-/* The state at until_ns, as far as the logs reach back. changed, which may be NULL, gets the changes
+/* The state at until_ns, as far as the logs reach back. on_change, which may be NULL, gets the changes
  * after from_ns. */
 struct cluster_state *state_at(struct sim_host *host, int64_t from_ns, int64_t until_ns,
-			       state_change *changed, void *arg);
+			       state_change *on_change, void *arg);
 
 /* ---- questions: state.c ---- */
 
@@ -213,7 +213,7 @@ const struct sim_door_link *state_link(const struct state_program *from,
 struct state_process *state_next(const struct cluster_state *s, const struct state_process *after,
 				 const char *label, enum state_role role);
 #define STATE_EACH(p, s, label, role)                                                              \
-	for (const struct state_process *p = state_next(s, NULL, label, role); p;                  \
+	for (const struct state_process *(p) = state_next(s, NULL, label, role); (p);              \
 	     (p) = state_next(s, p, label, role))
 
 /* Whether this party regards the device or provider as registered or in service. */

@@ -77,7 +77,7 @@ enum sim_fault_kind sim_fault_of_command(const char *command);
 
 /* sim_fault_log(host, FAULT_CUT, .a = from, .b = to) */
 #define sim_fault_log(host, ...) sim_fault_write(host, &(struct sim_fault){ .kind = __VA_ARGS__ })
-void sim_fault_write(struct sim_host *host, const struct sim_fault *fault);
+void sim_fault_write(struct sim_host *host, const struct sim_fault *given);
 /* Logs a row whose target is FAULT_ON_TEXT. */
 void sim_host_note(struct sim_host *host, enum sim_fault_kind kind, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));

@@ -48,8 +48,14 @@ enum sim_fault_kind sim_fault_of_command(const char *command)
 
 /* ---- writing ---- */
 
-void sim_fault_write(struct sim_host *host, const struct sim_fault *f)
+void sim_fault_write(struct sim_host *host, const struct sim_fault *given)
 {
+	const struct sim_fault *f =
+		&(struct sim_fault){ .kind = given->kind,
+				     .a = given->a ? given->a : "",
+				     .b = given->b ? given->b : "",
+				     .values = { given->values[0], given->values[1],
+						 given->values[2] } };
 	const struct sim_fault_def *row = &rows[f->kind];
 	const struct sdl_pid harness = { .node = SDL_HARNESS_NODE, .app = SDL_APP_HARNESS };
 	struct sdl_record_entry entry = { .kind = SDL_REC_FAULT,
@@ -67,13 +73,12 @@ void sim_fault_write(struct sim_host *host, const struct sim_fault *f)
 		snprintf(text, sizeof(text), SERVICE_FORMAT, f->a, f->b,
 			 row->role == FAULT_ENDS ? "on" : "off");
 	else
-		snprintf(text, sizeof(text), "%s%s%s%s%s%s%s", row->name, f->a ? " " : "",
-			 f->a ? f->a : "", f->b ? " " : "", f->b ? f->b : "", *values ? " " : "",
-			 values);
+		snprintf(text, sizeof(text), "%s%s%s%s%s%s%s", row->name, given->a ? " " : "", f->a,
+			 given->b ? " " : "", f->b, *values ? " " : "", values);
 	if (host->logs_n && host->logs[0].record)
 		sdl_record_append(host->logs[0].record, &entry, text, strlen(text));
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++)
-		if (f->a && sim_fault_names(f, p->name) == 1)
+		if (sim_fault_names(f, p->name) == 1)
 			p->fault = (uint8_t)sim_fault_after(p->fault, f);
 }
 
