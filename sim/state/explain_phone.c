@@ -110,6 +110,7 @@ static void say_return(struct state_explanation *x, const struct state_process *
 		       unsigned rank)
 {
 	const int64_t token_ns = state_timer(phone, SIG_StationTokenTimer);
+	const int64_t poll_ns = state_timer(phone, SIG_StationPollTimer);
 	const uint8_t node = phone->details->target ? phone->details->target : phone->group[rank];
 
 	if (phone->phase == PHASE_IN_SERVICE && phone->details->busy)
@@ -129,8 +130,10 @@ static void say_return(struct state_explanation *x, const struct state_process *
 		STEP(REFUSED, TIMER, token_ns,
 		     "The phone's last attempt to move to %s was declined. It asks again in %s.",
 		     NODE(node), LASTS(token_ns));
-	else
-		explain_recent(x, phone->program, node);
+	else if (!explain_recent(x, phone->program, node) && poll_ns >= 0)
+		STEP(DISTRUST, TIMER, poll_ns,
+		     "%s is available. The phone asks to return after its next poll, in %s.",
+		     NODE(node), LASTS(poll_ns));
 }
 
 static void say_router(struct state_explanation *x, const struct state_process *phone,
