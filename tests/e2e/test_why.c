@@ -73,7 +73,7 @@ START_TEST(why_says_what_has_no_member_left_and_what_nobody_knows)
 	why_says("SEP000000000001",
 		 "SEP000000000001 is not registered.\nThe CallManager on ccm1 was killed");
 	done("kill ccm3");
-	why_says("ivr", "of which 1 is out of service");
+	why_says("ivr", "which is out of service");
 	done("kill app:ivr");
 	why_says("ivr", "The application ivr was killed");
 	ck_assert_int_eq(rehome_run("why nonsense"), 2);
