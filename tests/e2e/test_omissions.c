@@ -141,7 +141,8 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(a_running_cluster_reports_rotated_alarms_and_deleted_event_logs),
-		CASE(a_bundle_has_all_alarms_and_reports_deleted_event_logs),
+		SUITE_STRESS(a_bundle_has_all_alarms_and_reports_deleted_event_logs, rehome_set_up,
+			     rehome_tear_down),
 		CASE(the_events_of_an_application_report_a_wrapped_event_log),
 		CASE(a_long_checklist_has_a_note_in_place_of_further_findings),
 		CASE(the_history_command_reports_older_calls),
