@@ -21,6 +21,8 @@ static uint32_t check_login(struct db *db, const char *userid, const char *passw
 		return CTIERR_DIRECTORY_LOGIN_FAILED;
 	if (rc < 0)
 		return CTIERR_DIRECTORY_TEMPORARY_UNAVAILABLE;
+	if (db_session_password_matches(db, &user, password))
+		return CTIERR_SUCCESS;
 	return db_password_matches(&user, password) ? CTIERR_SUCCESS
 						    : CTIERR_DIRECTORY_LOGIN_FAILED;
 }

@@ -23,7 +23,8 @@ struct sdl_database {
 	char path[SDL_DATABASE_PATH_SIZE];
 	char file[SDL_DATABASE_PATH_SIZE]; /* the one that is open: path, or a replica */
 	uint8_t node;
-	int64_t base;	 /* db_replica_base of the database in use */
+	const char *token; /* of the cluster, or NULL; borrowed */
+	int64_t base;	   /* db_replica_base of the database in use */
 	bool writes;	 /* set by the caller first: some of its served types write, if they may */
 	int64_t version; /* db_data_version when last looked */
 	int64_t change;	 /* the last change told */

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/srst.h"
 #include "common/base/quick_text.h"
 #include "common/log/pattern_note.h"
 
@@ -34,6 +35,9 @@ static void reach(struct cm_registry *r, const struct cm_scope *scope)
 
 		for (size_t k = 0; space && k < space->n; k++)
 			reach_partition(r, space->partitions[k]);
+		/* A router has no search spaces. Its lines name the partition of their site. */
+		if (srst_is_router(r->node))
+			reach_partition(r, registry_partition(r, scope->css[i]));
 	}
 }
 

@@ -85,6 +85,15 @@ enum param_id param_by_name(const char *service, const char *name)
 	return PARAM_IDS;
 }
 
+enum param_id param_stored(const char *service, const char *name)
+{
+	const enum param_id id = param_by_name(service, name);
+
+	if (id != PARAM_IDS || strcasecmp(service, param_service_name(PARAM_ENTERPRISE)) != 0)
+		return id;
+	return param_by_name(param_service_name(PARAM_JTAPI_INI), name);
+}
+
 void param_set_defaults(struct param_set *set)
 {
 	memset(set, 0, sizeof(*set));

@@ -77,6 +77,8 @@ const char *param_unit_name(enum param_unit unit);
 /* Finds a parameter by its service's and its own name, both without regard to case. `service`
  * may be NULL when any will do; the first one of the table is taken then. PARAM_IDS if none. */
 enum param_id param_by_name(const char *service, const char *name);
+/* The same for a row of a database, which stores the values of jtapi.ini as enterprise parameters. */
+enum param_id param_stored(const char *service, const char *name);
 
 /* All defaults, speed 1. */
 void param_set_defaults(struct param_set *set);

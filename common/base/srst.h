@@ -5,7 +5,10 @@
 #include <stdbool.h>
 
 #define SRST_NODE_FIRST 21
-#define SRST_NODE_LAST	60
+#define SRST_NODE_LAST	61
+/* This one serves all sites that have no router of their own. It is reachable from each of them, and
+ * keeps their numbers in separate partitions. */
+#define SRST_NODE_SHARED SRST_NODE_LAST
 
 static inline bool srst_is_router(unsigned node)
 {

@@ -429,11 +429,13 @@ struct db_device {
 	size_t n_dial_rules;
 	char outside_user[DB_NAME]; /* the digest user of an outside phone (db_sip.h), or "" */
 	bool local_routes;	    /* its pool maps a local route group */
+	bool enbloc;		    /* the simulated phone sends a whole number at once */
 };
 /* DB_ENOTFOUND if there is none; free with db_device_free on success. */
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err);
 void db_device_free(struct db_device *dev);
-/* Every device by name, without group members. Of its lines, only the first dn is read. */
+/* Every device in the order of its addition, without group members. Of its lines, only the first dn
+ * is read. */
 int db_each_device(struct db *db, int (*each)(void *arg, const struct db_device *d), void *arg,
 		   struct db_error *err);
 
@@ -498,6 +500,12 @@ int db_user_has_role(struct db *db, const struct db_user *user, const char *role
 		     struct db_error *err);
 /* Slow by intent (10 us to 100 ms by its cost): not on a thread that keeps links alive. */
 bool db_password_matches(const struct db_user *user, const char *password);
+/* A second password of the user, with which the applications of a running cluster log in to a
+ * CTIManager. It is derived from the stored hash and the cluster's key (db_cluster.h), so it changes
+ * with either. "" if the user has no password. */
+#define DB_SESSION_PASSWORD 33
+void db_session_password(struct db *db, const struct db_user *user, char text[DB_SESSION_PASSWORD]);
+bool db_session_password_matches(struct db *db, const struct db_user *user, const char *password);
 /* The user's Controlled Devices, by name. */
 int db_each_controlled(struct db *db, const char *userid,
 		       int (*each)(void *arg, const char *device), void *arg, struct db_error *err);

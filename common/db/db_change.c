@@ -1,6 +1,7 @@
 /* Change notification, and the keyed stream of pkids. */
 #include "common/base/guid.h"
 #include "common/db/db_private.h"
+#include "common/db/db_snapshot.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -42,6 +43,11 @@ static const struct {
 	{ 5, "sipdevice", "fkdevice", "device", "name" },
 	{ 5, "siptrunkdestination", "address", NULL, NULL },
 	{ 6, "devicepoolroutegroupmap", "fkdevicepool", "devicepool", "name" },
+	{ 8, "location", "name", NULL, NULL },
+	{ 8, "srst", "name", NULL, NULL },
+	{ 8, "rehomenodelocation", "fkprocessnode", "processnode", "name" },
+	{ 8, "rehomephone", "fkdevice", "device", "name" },
+	{ 8, "rehomeapplication", "name", NULL, NULL },
 };
 
 /* The SQL of whose the row is that the trigger calls NEW or OLD. */
@@ -173,6 +179,19 @@ int64_t db_data_version(struct db *db)
 		version = sqlite3_column_int64(stmt, 0);
 		sqlite3_reset(stmt);
 	}
+	return version;
+}
+
+int64_t db_commits(struct db *db)
+{
+	const unsigned broken = db->broken;
+	unsigned version = 0;
+
+	/* SQLite notices other connections only when it begins to read. */
+	db_break(db, 0);
+	db_data_version(db);
+	db_break(db, broken);
+	sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_DATA_VERSION, &version);
 	return version;
 }
 

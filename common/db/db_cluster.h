@@ -1,4 +1,4 @@
-/* db_cluster: what users' queries need to know about the running cluster. */
+/* db_cluster: what a connection needs to know about the running cluster. */
 #ifndef COMMON_DB_DB_CLUSTER_H
 #define COMMON_DB_DB_CLUSTER_H
 
@@ -9,6 +9,7 @@ struct db;
 struct db_cluster {
 	int number; /* the SQL function ifx_address() puts it into 127.c.0.N, unless it is 0 */
 	bool realistic;
+	char key[33]; /* for db_session_password: the token of the run; empty in a simulation */
 };
 
 /* The connection's settings, for reading and writing. They are zero at first. */

@@ -90,7 +90,7 @@ struct admin_column {
 	const char *message; /* its name in config.proto, if not that of the member */
 };
 
-#define LOCATION_HELP "location, for the sites of the audit; Hub_None means that of the device pool"
+#define LOCATION_HELP "location; it decides the site of a pool that has none"
 
 #define ADMIN_COLUMNS_MAX 48
 

@@ -182,6 +182,7 @@ static void read_device(sqlite3_stmt *stmt, struct db_device *dev)
 	db_column(stmt, 11, dev->group.name, sizeof(dev->group.name));
 	db_column(stmt, 13, dev->outside_user, sizeof(dev->outside_user));
 	dev->local_routes = sqlite3_column_int(stmt, 14);
+	dev->enbloc = db_column_flag(stmt, 16);
 }
 
 int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err)
@@ -228,7 +229,7 @@ int db_each_device(struct db *db, int (*each)(void *arg, const struct db_device 
 
 	while (db_row(stmt, &rc)) {
 		read_device(stmt, &dev);
-		db_column_number(stmt, 16, first.dn);
+		db_column_number(stmt, 17, first.dn);
 		dev.lines = &first;
 		dev.n_lines = *first.dn != '\0';
 		rc = each(arg, &dev);

@@ -6,6 +6,7 @@
 
 #include "common/db/db_hunt_statements.h"
 #include "common/db/db_sip_statements.h"
+#include "common/db/db_site_statements.h"
 
 #include "common/base/e164.h"
 
@@ -40,7 +41,7 @@
 	"d.pkid, d.name, d.description, d.tkmodel, d.tkdeviceprotocol, s.tktransport, d.tkclass,"  \
 	" p.name, css.name, u.userid, d.allowcticontrolflag, g.name, g.pkid," DB_OUTSIDE_USER      \
 	", EXISTS (SELECT 1 FROM devicepoolroutegroupmap WHERE fkdevicepool = p.pkid)"             \
-	", d.fkdialrules IS NOT NULL"
+	", d.fkdialrules IS NOT NULL, (SELECT enbloc FROM rehomephone WHERE fkdevice = d.pkid)"
 #define DB_DEVICE_TABLES                                                                           \
 	" FROM device AS d LEFT JOIN devicepool AS p ON p.pkid = d.fkdevicepool"                   \
 	" LEFT JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"                        \
@@ -256,7 +257,7 @@
 	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS ", (SELECT n.dnorpattern"                           \
 		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
 		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
-		   " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.name")                           \
+		   " WHERE d.tkclass NOT IN (2, 7, 18) ORDER BY d.ctiid")                          \
 	X(CTI_USERS,                                                                               \
 	  "SELECT name FROM applicationuser UNION SELECT u.userid FROM enduser AS u"               \
 	  " JOIN enduserdirgroupmap AS m ON m.fkenduser = u.pkid WHERE m.fkdirgroup IN"            \
@@ -381,6 +382,7 @@
 		    " (SELECT 1 FROM applicationuserdevicemap AS m WHERE m.fkdevice = d.pkid"      \
 		    " AND m.fkapplicationuser = ?1 AND m.tkuserassociation = 1))")                 \
 	DB_SIP_STATEMENTS(X)                                                                       \
+	DB_SITE_STATEMENTS(X)                                                                      \
 	DB_HUNT_STATEMENTS(X)                                                                      \
 	/* change notification */                                                                  \
 	X(LAST_CHANGE, "SELECT coalesce(max(id), 0) FROM rehomechange")                            \
@@ -443,6 +445,9 @@
 	X(ALL_LOCATIONS, "SELECT name FROM location ORDER BY name")                                \
 	X(USES_LOCATION,                                                                           \
 	  "SELECT 'device pool', name FROM devicepool WHERE fklocation = ?1"                       \
+	  " UNION ALL SELECT 'application', name FROM rehomeapplication WHERE fklocation = ?1"     \
+	  " UNION ALL SELECT 'node', n.name FROM rehomenodelocation AS l"                          \
+	  " JOIN processnode AS n ON n.pkid = l.fkprocessnode WHERE l.fklocation = ?1"             \
 	  " UNION ALL SELECT " DB_DEVICE_TYPE ", name FROM device WHERE fklocation = ?1"           \
 	  " ORDER BY 1, 2")                                                                        \
 	X(USES_DEVICE, "SELECT 'directory number', n.dnorpattern || coalesce('/' || r.name, '')"   \

@@ -105,6 +105,25 @@ bool db_password_matches(const struct db_user *user, const char *password)
 	       crypto_pwhash_str_verify(user->secret, password, strlen(password)) == 0;
 }
 
+void db_session_password(struct db *db, const struct db_user *user, char text[DB_SESSION_PASSWORD])
+{
+	unsigned char hash[(DB_SESSION_PASSWORD - 1) / 2];
+
+	crypto_generichash(hash, sizeof(hash), (const unsigned char *)user->secret,
+			   strlen(user->secret), (const unsigned char *)db->cluster.key,
+			   sizeof(db->cluster.key));
+	sodium_bin2hex(text, DB_SESSION_PASSWORD, hash, *user->secret ? sizeof(hash) : 0);
+}
+
+bool db_session_password_matches(struct db *db, const struct db_user *user, const char *password)
+{
+	char right[DB_SESSION_PASSWORD];
+
+	db_session_password(db, user, right);
+	return *right && strlen(password) == strlen(right) &&
+	       sodium_memcmp(password, right, strlen(right)) == 0;
+}
+
 /* What a real user's password costs is two enterprise parameters. */
 static int take_parameter(void *arg, const struct db_parameter *p)
 {

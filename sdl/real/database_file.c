@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/db/db_cluster.h"
 #include "common/db/db_replica.h"
 #include "common/msg/messages.h"
 #include "sdl/real.h"
@@ -89,10 +90,13 @@ static int open_file(struct db **db, struct sdl_database *place, struct db_error
 
 	if (rc == DB_EREADONLY || rc == DB_EACCESS) /* what it would write is refused, no more */
 		rc = db_open(db, file, DB_READ_ONLY, err);
-	if (!rc)
+	if (!rc) {
 		memcpy(place->file, file, sizeof(file));
-	else if (replica && !sdl_database_file(place->path, place->node, file))
+		snprintf(db_cluster(*db)->key, sizeof(db_cluster(*db)->key), "%s",
+			 place->token ? place->token : "");
+	} else if (replica && !sdl_database_file(place->path, place->node, file)) {
 		return open_file(db, place, err); /* the node has just caught up */
+	}
 	return rc;
 }
 
@@ -194,7 +198,7 @@ static int fill(void *arg, const struct db_parameter *p)
 {
 	struct filling *f = arg;
 	const char *service = service_name(p->service);
-	enum param_id id = service ? param_by_name(service, p->name) : PARAM_IDS;
+	enum param_id id = service ? param_stored(service, p->name) : PARAM_IDS;
 	char why[256];
 
 	if (id != PARAM_IDS && p->value && (!p->node_id || p->node_id == f->node) &&
@@ -224,6 +228,7 @@ int sdl_database_of_run(struct sdl_real_options *o, struct sdl_database *place, 
 	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, o->run_dir);
 	sdl_database_resource(&o->resource, place, path, notify_type);
 	place->node = o->config.node;
+	place->token = o->config.token;
 	if (open_file(&place->read, place, &err) ||
 	    sdl_database_params(place->read, o->config.node, &o->params, &err) < 0) {
 		snprintf(why, why_size, "%s", err.text);

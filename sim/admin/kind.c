@@ -34,6 +34,8 @@ const struct admin_kind *admin_kind(const char *name)
 {
 	const struct admin_kind *k;
 
+	if (!strcmp(name, "site"))
+		name = "location";
 	for (size_t i = 0; (k = admin_kind_at(i)); i++)
 		if (admin_same_name(k->name, name, strlen(name)))
 			return k;
@@ -112,6 +114,8 @@ int admin_column(const struct admin_kind *kind, const char *name, size_t length)
 	int found = find_column(kind, name, length);
 	char underscored[64];
 
+	if (found < 0 && admin_same_name("site", name, length))
+		return find_column(kind, "fklocation", strlen("fklocation"));
 	if (found >= 0 || length > sizeof(underscored))
 		return found;
 	for (size_t i = 0; kind->columns[i].name; i++)

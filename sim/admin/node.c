@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_site.h"
+
 int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err)
 {
 	static const enum db_service services[] = { DB_SERVICE_CALLMANAGER };
@@ -29,6 +31,20 @@ int admin_node_add(struct admin *a, struct admin_object *o, struct db_error *err
 				    "Node '%s' cannot have the number '%s'; the range is 1 to %d.",
 				    spec.name, number, DB_NODES_MAX);
 	return db_add_node(a->db, &spec, err);
+}
+
+int admin_node_place(struct admin *a, struct admin_object *o, struct db_error *err)
+{
+	const int column = admin_column(o->kind, "fklocation", strlen("fklocation"));
+	const char *key = o->bound[column];
+	char location[2 * DB_NAME];
+	int rc;
+
+	if (!o->text[column])
+		return 0;
+	rc = admin_look(a, "SELECT name FROM location WHERE pkid = ?1", 1, &key, location,
+			sizeof(location), err);
+	return rc ? rc : db_place_node(a->db, admin_text(o, "name"), location, err);
 }
 
 int admin_node_remove(struct admin *a, struct admin_object *o, struct db_error *err)

@@ -31,7 +31,8 @@ struct admin {
 	struct db_fact member; /* of a list, while it is written: for sentences */
 	char keys[300];	       /* the directory of keys; "" = none */
 	bool keys_changed;
-	bool exposed; /* the cluster runs with --listen, and so refuses default passwords */
+	bool reads_files; /* a value may name a file, because the caller is a local user */
+	bool exposed;	  /* the cluster runs with --listen, and so refuses default passwords */
 	/* Optional, borrowed: a JSON object that caches the keys of pools and other shared objects, for
 	 * a caller that neither removes nor renames them. */
 	struct json_t *known_keys;

@@ -75,17 +75,6 @@ int work_kinds(struct work *w, struct db_error *e)
 	return 0;
 }
 
-static void warn_of_settings_not_stored(const struct sim_topology *t)
-{
-	if (t->realistic)
-		fputs("warning: a database does not store realistic mode; use --realistic\n",
-		      stderr);
-	if (t->sites_n)
-		fputs("warning: a database does not store sites or SRST; in a scenario, give them "
-		      "in the sites option of cluster\n",
-		      stderr);
-}
-
 int work_create(struct work *w, struct db_error *e)
 {
 	const char *path = w->words_n ? w->words[0] : "";
@@ -96,6 +85,16 @@ int work_create(struct work *w, struct db_error *e)
 	if (w->words_n != 1)
 		return db_error_set(e, DB_EINPUT,
 				    "create needs one file name: rehome admin create FILE.");
+	if (w->cluster)
+		return db_error_set(e, DB_EINPUT,
+				    "create makes a new database; to copy a running cluster, use "
+				    "'rehome save FILE --cluster %.80s'.",
+				    w->cluster);
+	if (w->database || (w->topology && sim_is_database(w->topology)))
+		return db_error_set(
+			e, DB_EINPUT,
+			"create does not read a database; to copy one that is not in use, "
+			"copy the file.");
 	if (access(path, F_OK) != 0 && sim_output_prepare(path, w->err) < 0)
 		return db_error_set(e, DB_EACCESS, "%.500s.", w->err->text);
 	if (w->topology && sim_topology_load(&topology, w->topology, w->err) < 0)
@@ -106,8 +105,6 @@ int work_create(struct work *w, struct db_error *e)
 		remove(path);
 	}
 	db_close(&db);
-	if (!rc && topology)
-		warn_of_settings_not_stored(topology);
 	sim_topology_destroy(&topology);
 	if (!rc && !w->json)
 		fprintf(w->out, "%s: created; configure it with 'rehome admin --database %s ...'\n",

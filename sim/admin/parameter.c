@@ -9,10 +9,9 @@
 #include "sim/admin/node.h"
 
 static const enum db_service services[] = {
-	[PARAM_CALLMANAGER] = DB_SERVICE_CALLMANAGER,
-	[PARAM_CTIMANAGER] = DB_SERVICE_CTIMANAGER,
-	[PARAM_WEBDIALER] = DB_SERVICE_WEBDIALER,
-	[PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
+	[PARAM_CALLMANAGER] = DB_SERVICE_CALLMANAGER, [PARAM_CTIMANAGER] = DB_SERVICE_CTIMANAGER,
+	[PARAM_WEBDIALER] = DB_SERVICE_WEBDIALER,     [PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
+	[PARAM_JTAPI_INI] = DB_SERVICE_ENTERPRISE,
 };
 
 void admin_parameter_range(const struct param_def *d, char *buf, size_t size)
@@ -39,8 +38,6 @@ static int fill(sqlite3_stmt *stmt, bool realistic)
 		const struct param_def *d = param_def((enum param_id)id);
 		char preset[PARAM_TEXT_MAX + 1], range[80];
 
-		if (d->service == PARAM_JTAPI_INI)
-			continue;
 		param_print(&set, (enum param_id)id, preset, sizeof(preset));
 		admin_parameter_range(d, range, sizeof(range));
 		sqlite3_reset(stmt);
@@ -113,7 +110,7 @@ int admin_parameter_set(struct admin *a, struct admin_object *o, struct db_error
 
 	if (rc)
 		return rc;
-	id = param_by_name(title, name);
+	id = param_stored(title, name);
 	if (id == PARAM_IDS)
 		return db_error_set(
 			err, DB_ENOTFOUND,
@@ -135,7 +132,7 @@ int admin_parameter_remove(struct admin *a, struct admin_object *o, struct db_er
 
 	if (rc)
 		return rc;
-	id = param_by_name(title, admin_text(o, "paramname"));
+	id = param_stored(title, admin_text(o, "paramname"));
 	return db_set_parameter(a->db, service,
 				id == PARAM_IDS ? admin_text(o, "paramname") : param_def(id)->name,
 				NULL, node_of(o), err);

@@ -48,8 +48,11 @@ const char *sim_app_read_sound(struct sim_data *d, const char *what, const char 
 		return NULL;
 	if (!folder)
 		data_stop(d, name,
-			  "%s: %s needs an absolute path, unless the configuration is a file", what,
-			  key);
+			  ((struct reading *)d)->file->folder
+				  ? "%s: %s is relative to a folder that does not exist"
+				  : "%s: %s needs an absolute path, unless the configuration is a "
+				    "file",
+			  what, key);
 	snprintf(path, sizeof(path), "%s%s%s", folder, *folder ? "/" : "", name);
 	if (sim_wav_check(path, &err) < 0)
 		data_stop(d, name, "%s: %s: %s", what, key, err.text);

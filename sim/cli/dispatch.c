@@ -19,8 +19,10 @@
 #include "sim/tools/class/class.h"
 #include "sim/tools/console/console.h"
 #include "sim/base/output.h"
+#include "sim/base/quote.h"
 #include "sim/verb/control.h"
 #include "sim/verb/listen.h"
+#include "sim/verb/save.h"
 #include "sim/verb/show/metrics.h"
 #include "sim/host/run_dir.h"
 #include "sim/verb/supervisor.h"
@@ -101,9 +103,16 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 			     .foreground = sim_command_value(command, "foreground") != NULL };
 	int status;
 
+	if (name && !database && sim_topology_names_database(name)) {
+		database = name;
+		name = NULL;
+	}
 	if (database && (name || sim_command_value(command, "nodes")))
-		return sim_fail(err, SIM_USAGE,
-				"up: --database cannot be combined with a topology or --nodes");
+		return sim_fail(
+			err, SIM_USAGE,
+			sim_command_value(command, "database")
+				? "up: --database cannot be combined with a topology or --nodes"
+				: "up: a database cannot be combined with --nodes");
 	if (database && !realpath(database, file))
 		return sim_fail(err, SIM_USAGE,
 				"up: %s: %s; 'rehome admin create FILE' creates one", database,
@@ -147,7 +156,9 @@ static void wait_end(int pidfd)
 
 int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 {
-	char dir[SIM_RUN_DIR_SIZE];
+	char dir[SIM_RUN_DIR_SIZE], folder[PATH_MAX];
+	const char *given = sim_command_value(command, "directory");
+	const char *args[SIM_ARGS_MAX] = { sim_command_value(command, "discard"), folder };
 	int status, supervisor;
 
 	if (find(command, dir, err) < 0)
@@ -155,7 +166,10 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 	supervisor = sim_control_supervisor(dir, err);
 	if (supervisor < 0)
 		return err->status;
-	status = sim_control_ask(dir, command->verb, "", command->args, stdout, err);
+	sim_keep_folder(folder);
+	if (given || !*folder)
+		args[1] = given;
+	status = sim_control_ask(dir, command->verb, "", args, stdout, err);
 	if (status == 0) {
 		wait_end(supervisor);
 		if (access(dir, F_OK) == 0) {
@@ -166,6 +180,25 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 	}
 	close(supervisor);
 	return status;
+}
+
+static int save(struct sim_command *command, struct sim_error *err)
+{
+	const char *file = sim_command_value(command, "file");
+	char dir[SIM_RUN_DIR_SIZE], *quoted;
+	int result = find(command, dir, err);
+
+	if (result == 0)
+		result = sim_save(dir, file, sim_command_value(command, "force") != NULL, err);
+	if (result < 0)
+		return err->status;
+	quoted = sim_shell_quoted(file);
+	if (result)
+		printf("%s already has every change, because the cluster runs on it\n", file);
+	else
+		printf("%s: saved; start it with: rehome up %s\n", file, quoted);
+	free(quoted);
+	return 0;
 }
 
 static int in_cluster(struct sim_command *command, struct sim_error *err)
@@ -213,6 +246,7 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 	} here[] = {
 		{ "up", sim_cmd_up },
 		{ "down", sim_cmd_down },
+		{ "save", save },
 		{ "env", sim_cmd_env },
 		{ "sql", sim_cmd_sql },
 		{ "admin", sim_admin_command },

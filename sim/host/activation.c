@@ -7,7 +7,7 @@
 #include "common/db/db_stock.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/host/host_private.h"
+#include "sim/host/follow_private.h"
 #include "sim/topology/topology.h"
 
 #define SETTLE_NS 20000000000LL
@@ -22,8 +22,6 @@ static const struct {
 	{ DB_SERVICE_MANAGEMENT, SDL_APP_MANAGEMENT, "management" },
 	{ DB_SERVICE_WEBDIALER, SDL_APP_CTI, "webdialer" },
 };
-
-static void tell_peer(struct sim_host *host, const struct sim_program *peer, bool wanted);
 
 static int note_device(void *arg, const struct db_dependent *d)
 {
@@ -92,7 +90,7 @@ static int activate(struct sim_host *host, struct sim_program *p, uint8_t node, 
 	if (sim_host_power(host, node) != SIM_POWER_OFF && sim_host_start(host, p, err) < 0)
 		return -1;
 	if (is_new)
-		tell_peer(host, p, true);
+		follow_tell_peer(host, p, true);
 	if (is_new && p->app == SDL_APP_CALLMANAGER)
 		sim_host_plug_bridge(host, node);
 	return 0;
@@ -125,7 +123,7 @@ static bool settled(void *arg)
 }
 
 /* Programs that run hear of one that they link to from now on, or no longer. */
-static void tell_peer(struct sim_host *host, const struct sim_program *peer, bool wanted)
+void follow_tell_peer(struct sim_host *host, const struct sim_program *peer, bool wanted)
 {
 	LinkPeer msg = LINK_PEER__INIT;
 
@@ -149,7 +147,7 @@ static int retire(struct sim_host *host, struct sim_program *p, struct sim_error
 		return 0;
 	p->removed = true;
 	sim_fault_log(host, FAULT_REMOVE, .a = p->name);
-	tell_peer(host, p, false);
+	follow_tell_peer(host, p, false);
 	return deactivate(host, p, err);
 }
 
@@ -165,6 +163,28 @@ static int shut_down(struct sim_host *host, struct sim_program *p, struct sim_er
 	if (p && !is_down(p))
 		sim_host_until(host, is_down, p, sim_host_now(host) + SETTLE_NS);
 	return 0;
+}
+
+int follow_remove_program(struct sim_host *host, struct sim_program *p, struct sim_error *err)
+{
+	if (!p->removed)
+		sim_fault_log(host, FAULT_REMOVE, .a = p->name);
+	p->removed = true;
+	return shut_down(host, p, err);
+}
+
+static bool has_started(void *arg)
+{
+	return ((const struct sim_program *)arg)->state != SIM_STARTING;
+}
+
+int follow_await_start(struct sim_host *host, struct sim_program *p, struct sim_error *err)
+{
+	sim_host_until(host, has_started, p, sim_host_now(host) + SETTLE_NS);
+	if (p->state == SIM_READY)
+		return 0;
+	sim_host_broken(host);
+	return sim_fail(err, SIM_FAILED, "%s did not start: %s", p->name, p->end);
 }
 
 /* Port 8443 belongs to the management service if that is activated, and otherwise to WebDialer.

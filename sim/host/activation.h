@@ -11,9 +11,13 @@
 
 #include "sim/host/host.h"
 
-/* Follows the database in all that is outside of the programs: nodes, services, phones (follow.c).
+/* Follows the database in all that is outside of the programs: nodes, services, sites, phones and
+ * applications (follow.c).
  * Waits until what was started is ready and what was ended has ended. */
 int sim_host_follow(struct sim_host *host, struct sim_error *err);
+/* Follows a change to the pool of that device or, for NULL, to groups and the groups of pools. It does
+ * not wait, so it can be called at a breakpoint. */
+void sim_host_follow_pools(struct sim_host *host, const char *device);
 /* The services alone. */
 int sim_host_follow_services(struct sim_host *host, struct sim_error *err);
 

@@ -16,10 +16,9 @@
 #include "common/db/db_sip.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/host/host_private.h"
+#include "sim/host/follow_private.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/fault/replication.h"
-#include "sim/topology/topology_private.h"
 
 struct name {
 	char name[DB_NAME];
@@ -29,8 +28,8 @@ struct name {
 /* What has changed since the last look. */
 struct changes {
 	int64_t last;
-	bool nodes, groups, users, trunks, pools;
-	struct name *devices;
+	bool nodes, groups, users, trunks, pools, sites, auto_restart;
+	struct name *devices, *apps;
 };
 
 static void add_name(struct name **set, const char *text)
@@ -66,8 +65,16 @@ static int collect(void *arg, const struct db_change *c)
 		all->groups = true;
 	else if (!strcmp(c->table, "enduser") || !strcmp(c->table, "applicationuser"))
 		all->users = true;
-	else if (!strcmp(c->table, "device") || !strcmp(c->table, "devicenumplanmap"))
+	else if (!strcmp(c->table, "device") || !strcmp(c->table, "devicenumplanmap") ||
+		 !strcmp(c->table, "rehomephone"))
 		add_name(&all->devices, c->name);
+	else if (!strcmp(c->table, "location") || !strcmp(c->table, "srst") ||
+		 !strcmp(c->table, "rehomenodelocation"))
+		all->sites = true;
+	else if (!strcmp(c->table, "rehomeapplication"))
+		add_name(&all->apps, c->name);
+	else if (!strcmp(c->table, "processconfig"))
+		all->auto_restart |= param_by_name(NULL, c->name) == PARAM_AUTO_RESTART;
 	else if (!strcmp(c->table, "devicepool"))
 		all->pools = true;
 	else if (!strncmp(c->table, "sip", 3) || !strncmp(c->table, "routegroup", 10) ||
@@ -84,7 +91,7 @@ static const struct sim_topology *topology_of(const struct sim_host *host)
 }
 
 /* The host's own, for changes; texts of the first one go on being used. */
-static struct sim_reading writing(struct sim_host *host, struct sim_error *err)
+struct sim_reading follow_writing(struct sim_host *host, struct sim_error *err)
 {
 	const struct sim_topology *from = host->options.topology;
 	struct sim_topology *t = host->live;
@@ -98,9 +105,6 @@ static struct sim_reading writing(struct sim_host *host, struct sim_error *err)
 		t->memory = memory;
 		t->nodes = sim_topology_alloc(t, (from->nodes_n + 1) * sizeof(*t->nodes));
 		memcpy(t->nodes, from->nodes, from->nodes_n * sizeof(*t->nodes));
-		t->pools = sim_topology_alloc(t, (from->pools_n + 1) * sizeof(*t->pools));
-		if (from->pools_n)
-			memcpy(t->pools, from->pools, from->pools_n * sizeof(*t->pools));
 		t->devices = checked_calloc(from->devices_n + 1, sizeof(*t->devices));
 		if (from->devices_n)
 			memcpy(t->devices, from->devices, from->devices_n * sizeof(*t->devices));
@@ -179,7 +183,7 @@ static void places_free(struct place **places)
 static bool same_hardware(const struct sim_device *a, const struct sim_device *b)
 {
 	return a->kind == b->kind && a->sip == b->sip && a->udp == b->udp &&
-	       a->outside == b->outside &&
+	       a->enbloc == b->enbloc && a->outside == b->outside &&
 	       (!a->outside || !strcmp(a->digest_user, b->digest_user)) &&
 	       (a->kind != SIM_PHONE || a->model == b->model);
 }
@@ -188,7 +192,7 @@ static bool same_hardware(const struct sim_device *a, const struct sim_device *b
 static int came(struct sim_host *host, const struct db_device *d, const struct place *place,
 		struct sim_error *err)
 {
-	struct sim_reading r = writing(host, err);
+	struct sim_reading r = follow_writing(host, err);
 	struct sim_device now;
 	struct sim_device *to;
 
@@ -204,11 +208,6 @@ static int came(struct sim_host *host, const struct db_device *d, const struct p
 	*to = now;
 	if (!place)
 		host->live->devices_n++;
-	if (host->groups_stale || !sim_topology_group_of(host->live, to)) {
-		if (sim_reading_groups(&r) < 0)
-			return -1;
-		host->groups_stale = false;
-	}
 	return sim_device_simulated(&now) ? plug(host, to, err) : 0;
 }
 
@@ -218,7 +217,7 @@ static void went(struct sim_host *host, const struct place *place)
 	struct sim_error unread;
 	struct sim_device *d;
 
-	writing(host, &unread);
+	follow_writing(host, &unread);
 	d = &host->live->devices[place->at];
 	if (sim_device_simulated(d))
 		unplug(host, d->name);
@@ -254,22 +253,29 @@ static void follow_line(struct sim_host *host, const struct db_device *d, const 
 	struct sim_error unread;
 
 	if (strcmp(topology_of(host)->devices[place->at].lines[0].dn, dn) != 0) {
-		struct sim_reading r = writing(host, &unread);
+		struct sim_reading r = follow_writing(host, &unread);
 
 		sim_reading_line(&r, dn, &host->live->devices[place->at]);
 	}
 }
 
-static void follow_pool(struct sim_host *host, const struct sim_device *known,
-			const struct db_device *d)
+static void follow_pool(struct sim_host *host, const struct sim_topology *before, size_t at,
+			const char *pool)
 {
-	if (sim_wan_follow_pool(host, known, d->name, d->device_pool) && known &&
-	    sim_device_simulated(known))
-		sim_host_rewire(host, known);
+	const char *was = topology_of(host)->devices[at].pool;
+	struct sim_error unread;
+
+	if (strcmp(was, pool) != 0) {
+		struct sim_reading r = follow_writing(host, &unread);
+
+		host->live->devices[at].pool = sim_reading_pool(&r, pool);
+	}
+	if (sim_device_simulated(&topology_of(host)->devices[at]))
+		follow_phone(host, before, &topology_of(host)->devices[at], was);
 }
 
-static int follow_device(struct sim_host *host, const char *name, const struct place *place,
-			 struct sim_error *err)
+static int follow_device(struct sim_host *host, const struct sim_topology *before, const char *name,
+			 const struct place *place, struct sim_error *err)
 {
 	struct db_error e = { 0 };
 	struct db_device d;
@@ -282,7 +288,6 @@ static int follow_device(struct sim_host *host, const char *name, const struct p
 	}
 	if (rc)
 		return sim_fail_db(err, NULL, &e);
-	follow_pool(host, place ? &topology_of(host)->devices[place->at] : NULL, &d);
 	if (place) {
 		const struct sim_device now = {
 			.kind = d.device_class == DB_CLASS_ROUTE_POINT ? SIM_ROUTE_POINT
@@ -291,10 +296,12 @@ static int follow_device(struct sim_host *host, const char *name, const struct p
 			.model = d.model,
 			.sip = d.protocol == DB_PROTOCOL_SIP,
 			.udp = d.transport == DB_TRANSPORT_UDP,
+			.enbloc = d.enbloc,
 			.outside = *d.outside_user,
 			.digest_user = d.outside_user,
 		};
 
+		follow_pool(host, before, place->at, d.device_pool);
 		if (!is_known(topology_of(host), &now, place->at) ||
 		    (d.group.n_members && json_object_get(host->groupless, name)))
 			rc = came(host, &d, place, err);
@@ -307,7 +314,8 @@ static int follow_device(struct sim_host *host, const char *name, const struct p
 	return rc;
 }
 
-static int follow_devices(struct sim_host *host, const struct name *devices, struct sim_error *err)
+static int follow_devices(struct sim_host *host, const struct sim_topology *before,
+			  const struct name *devices, struct sim_error *err)
 {
 	struct place *places = places_new(topology_of(host));
 	int rc = 0;
@@ -316,7 +324,7 @@ static int follow_devices(struct sim_host *host, const struct name *devices, str
 		struct place *place;
 
 		HASH_FIND_STR(places, n->name, place);
-		rc = follow_device(host, n->name, place, err);
+		rc = follow_device(host, before, n->name, place, err);
 	}
 	places_free(&places);
 	if (host->live)
@@ -376,7 +384,7 @@ static int follow_nodes(struct sim_host *host, struct sim_error *err)
 		return unreadable(&e, err);
 	if (!nodes_differ(topology_of(host), nodes, n))
 		return 0;
-	r = writing(host, err);
+	r = follow_writing(host, err);
 	before = r.t->nodes;
 	before_n = r.t->nodes_n;
 	if (sim_reading_nodes(&r) < 0 || sim_reading_groups(&r) < 0)
@@ -430,7 +438,7 @@ static int follow_trunks(struct sim_host *host, const struct changes *changes,
 	changed = changed || (changes->devices && gateways_changed(host, changes->devices));
 	if (!changed)
 		return 0;
-	r = writing(host, err);
+	r = follow_writing(host, err);
 	if (sim_reading_trunks(&r) < 0)
 		return -1;
 	for (size_t i = 0; r.t->gateways_n && i < host->programs_n; i++)
@@ -440,70 +448,142 @@ static int follow_trunks(struct sim_host *host, const struct changes *changes,
 
 static int follow_users(struct sim_host *host, struct sim_error *err)
 {
-	struct sim_reading r = writing(host, err);
+	struct sim_reading r = follow_writing(host, err);
 
 	if (sim_reading_users(&r) < 0)
 		return -1;
 	return host->ops->grown ? host->ops->grown(host, err) : 0;
 }
 
-static int follow_objects(struct sim_host *host, struct sim_error *err)
+/* Reads the groups and pools again and, with `sites`, the sites. Tells the phones what has changed for
+ * them, except those in changes->devices, to which it adds the devices of renamed pools. */
+static int follow_layout(struct sim_host *host, const struct sim_topology *before, bool sites,
+			 struct changes *changes, struct sim_error *err)
 {
-	struct db *db = host->options.db;
-	struct changes changes = { .last = host->change };
-	struct db_error e = { 0 };
-	int64_t last = db_last_change(db);
+	struct sim_reading r = follow_writing(host, err);
 	int rc = 0;
 
-	if (last == host->change)
-		return 0;
-	/* The table of changes was emptied: what is in it now is all new. */
-	if (last >= 0 && last < host->change)
-		host->change = 0;
-	if (db_changes_since(db, host->change, collect, &changes, &e) < 0)
-		return unreadable(&e, err);
-	host->groups_stale = host->groups_stale || changes.groups;
-	if (changes.groups || changes.pools)
-		for (void *i = json_object_iter(host->groupless); i;
-		     i = json_object_iter_next(host->groupless, i))
-			add_name(&changes.devices, json_object_iter_key(i));
-	if (changes.nodes)
-		rc = follow_nodes(host, err);
-	if (!rc && changes.users)
+	if (sim_reading_groups(&r) < 0 || sim_reading_pools(&r, sites) < 0)
+		return -1;
+	if (sites)
+		rc = follow_sites(host, before, err);
+	for (size_t i = 0; i < r.t->devices_n; i++) {
+		const struct sim_device *d = &r.t->devices[i];
+
+		if (!sim_topology_pool(r.t, d->pool) || json_object_get(host->groupless, d->name))
+			add_name(&changes->devices, d->name);
+		else if (sim_device_simulated(d) && !has_name(changes->devices, d->name))
+			follow_phone(host, before, d, d->pool);
+	}
+	return rc;
+}
+
+static bool sites_changed(struct sim_host *host, const struct changes *changes)
+{
+	const struct sim_topology *t = topology_of(host);
+
+	if (t->sites_fixed)
+		return false;
+	return changes->sites || changes->pools || changes->apps ||
+	       (t->sites_n && (changes->nodes || (changes->devices && follow_pools_moved(host))));
+}
+
+static int follow_auto_restart(struct sim_host *host, struct sim_error *err)
+{
+	struct param_set params;
+
+	sim_host_params(host, 0, &params);
+	follow_writing(host, err).t->auto_restart = param_value(&params, PARAM_AUTO_RESTART) != 0;
+	return 0;
+}
+
+static int follow_objects(struct sim_host *host, const struct sim_topology *before,
+			  struct changes *changes, struct sim_error *err)
+{
+	int rc = changes->nodes ? follow_nodes(host, err) : 0;
+	const bool sites = sites_changed(host, changes);
+
+	if (!rc && (sites || changes->groups || changes->pools))
+		rc = follow_layout(host, before, sites, changes, err);
+	if (!rc && changes->users)
 		rc = follow_users(host, err);
-	if (!rc && changes.devices)
-		rc = follow_devices(host, changes.devices, err);
+	if (!rc && changes->devices)
+		rc = follow_devices(host, before, changes->devices, err);
 	if (!rc)
-		rc = follow_trunks(host, &changes, err);
+		rc = follow_trunks(host, changes, err);
+	if (!rc && changes->auto_restart)
+		rc = follow_auto_restart(host, err);
 	if (!rc && !host->ops->is_virtual && topology_of(host)->sip_trunks_n &&
 	    topology_of(host)->devices_n && !sim_host_program(host, "phones"))
 		rc = plug(host, NULL, err); /* only starts the program, for its MTP */
-	free_names(&changes.devices);
-	if (!rc)
-		host->change = changes.last;
 	return rc;
+}
+
+/* One that does not start keeps no other from starting, and is tried again only when it changes. */
+static int follow_applications(struct sim_host *host, const struct sim_topology *before,
+			       const struct name *apps, struct sim_error *err)
+{
+	struct sim_reading r = follow_writing(host, err);
+	int rc = 0;
+
+	if (sim_reading_apps(&r) < 0)
+		return -1;
+	for (const struct name *n = apps; n; n = n->hh.next)
+		if (follow_application(host, before, n->name, err) < 0)
+			rc = -1;
+	return rc;
+}
+
+static int read_changes(struct sim_host *host, struct changes *changes, struct sim_error *err)
+{
+	struct db_error e = { 0 };
+	const int64_t last = db_last_change(host->options.db);
+
+	/* The table of changes was emptied: what is in it now is all new. */
+	if (last >= 0 && last < host->change)
+		host->change = 0;
+	changes->last = host->change;
+	if (last == host->change ||
+	    db_changes_since(host->options.db, host->change, collect, changes, &e) == 0)
+		return 0;
+	return unreadable(&e, err);
 }
 
 int sim_host_follow(struct sim_host *host, struct sim_error *err)
 {
+	const struct sim_topology before = *topology_of(host);
+	struct changes changes = { 0 };
+	int rc;
+
 	if (!host->options.db)
 		return 0;
-	return follow_objects(host, err) < 0 ? -1 : sim_host_follow_services(host, err);
-}
-
-void sim_host_follow_pools(struct sim_host *host)
-{
-	struct changes changes = { 0 };
-	struct db_error e = { 0 };
-
-	db_changes_since(host->options.db, host->change, collect, &changes, &e);
-	for (const struct name *n = changes.devices; n; n = n->hh.next) {
-		struct db_device d;
-
-		if (db_device_by_name(host->options.db, n->name, &d, &e))
-			continue;
-		follow_pool(host, sim_topology_device(topology_of(host), n->name), &d);
-		db_device_free(&d);
+	rc = read_changes(host, &changes, err);
+	if (!rc && changes.last != host->change)
+		rc = follow_objects(host, &before, &changes, err);
+	if (!rc) {
+		host->change = changes.last;
+		rc = sim_host_follow_services(host, err);
+		if (changes.apps && follow_applications(host, &before, changes.apps, err) < 0)
+			rc = -1;
 	}
 	free_names(&changes.devices);
+	free_names(&changes.apps);
+	return rc;
+}
+
+void sim_host_follow_pools(struct sim_host *host, const char *device)
+{
+	const struct sim_topology before = *topology_of(host);
+	const struct sim_device *known = device ? sim_topology_device(&before, device) : NULL;
+	struct changes changes = { 0 };
+	struct sim_error unread;
+	struct db_device d;
+
+	if (known && db_device_by_name(host->options.db, device, &d, NULL) == 0) {
+		follow_pool(host, &before, (size_t)(known - before.devices), d.device_pool);
+		db_device_free(&d);
+	} else if (!device) {
+		follow_layout(host, &before, false, &changes, &unread);
+		free_names(&changes.devices);
+	}
 }

@@ -53,6 +53,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	       ops->now && ops->turn && ops->poke && ops->alarms);
 	host->ops = ops;
 	host->options = *options;
+	host->first = t;
 	host->replication = sim_replication_new();
 	host->groupless = json_object();
 	host->options.realistic |= t->realistic;
@@ -136,6 +137,11 @@ bool sim_host_is_virtual(const struct sim_host *host)
 const struct sim_host_options *sim_host_options(const struct sim_host *host)
 {
 	return &host->options;
+}
+
+const struct sim_topology *sim_host_first_topology(const struct sim_host *host)
+{
+	return host->first;
 }
 
 int64_t sim_host_now(const struct sim_host *host)
@@ -291,14 +297,16 @@ void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set
 	params->speed = host->options.speed;
 	params->listen = host->options.listen;
 	from_database = host->options.db && database_params(host, node, params);
-	for (size_t i = 0; i < t->parameters_n; i++) {
+	for (size_t i = 0; !from_database && i < t->parameters_n; i++) {
 		char why[200];
 		enum param_id id = param_by_name(NULL, t->parameters[i].name);
 
-		if (id != PARAM_IDS &&
-		    (!from_database || param_def(id)->service == PARAM_JTAPI_INI))
+		if (id != PARAM_IDS)
 			param_set_parse(params, id, t->parameters[i].value, why, sizeof(why));
 	}
+	if (node == SRST_NODE_SHARED)
+		params->value[PARAM_MAX_REGISTERED_DEVICES] =
+			param_def(PARAM_MAX_REGISTERED_DEVICES)->max;
 }
 
 /* ---- what programs say --------------------------------------------------------------- */

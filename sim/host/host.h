@@ -161,10 +161,13 @@ void sim_host_destroy(struct sim_host **host);
 bool sim_host_is_virtual(const struct sim_host *host);
 const struct sim_host_options *sim_host_options(const struct sim_host *host);
 
+/* The topology that the cluster started with. That of the options follows the database. */
+const struct sim_topology *sim_host_first_topology(const struct sim_host *host);
+
 /* Plugs a phone into the program phones. Its pool must be in the topology. */
 void sim_host_plug(struct sim_host *host, struct sim_program *phones, const struct sim_device *d);
 /* The parameters for a program that starts on `node` now, on either host: the database's values for
- * the cluster and that node, the topology's jtapi.ini values, and the speed. */
+ * the cluster and that node, and the speed. */
 void sim_host_params(const struct sim_host *host, uint8_t node, struct param_set *params);
 
 /* The application user of WebDialer, which is created on demand. */

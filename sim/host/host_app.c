@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/db/db.h"
 #include "sim/app/kind.h"
 #include "sim/clock/rate.h"
 #include "sim/host/activation.h"
+#include "sim/host/fault/wan.h"
 #include "sim/topology/topology.h"
 
 /* Ends with NULL, as the list does. */
@@ -122,14 +124,29 @@ static int check_wine(const struct sim_host *host, const struct sim_app_spec *sp
 	return 0;
 }
 
+/* NULL if the database has no such user, or no password for it. */
+static const char *session_password(struct sim_host *host, const char *name,
+				    char text[DB_SESSION_PASSWORD])
+{
+	struct db *db = host->options.db;
+	struct db_user user;
+
+	if (!name || !db || db_user_by_id(db, name, &user, NULL) < 0)
+		return NULL;
+	db_session_password(db, &user, text);
+	return *text ? text : NULL;
+}
+
 static int app_make(struct sim_host *host, const struct sim_app_spec *spec, struct sim_app *app,
 		    struct sim_error *err)
 {
 	const struct sim_topology *t = host->options.topology;
 	const struct sim_user *user = spec->user ? sim_topology_user(t, spec->user) : NULL;
-	const char *password = spec->password		? spec->password
-			       : user && user->password ? user->password
-							: NULL;
+	char session[DB_SESSION_PASSWORD];
+	const char *password = spec->password ? spec->password
+			       : user && user->password
+				       ? user->password
+				       : session_password(host, spec->user, session);
 
 	if (read_kind(spec, app, err) < 0 || check_wine(host, spec, &app->wine, err) < 0)
 		return -1;
@@ -183,7 +200,8 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	char name[SIM_NAME_SIZE];
 	uint8_t node = SIM_NODE_APP_FIRST;
 	int result;
-	const int site = sim_site_for_app(host->options.topology, spec->name, spec->site, err);
+	const struct sim_topology *t = host->options.topology;
+	int site = sim_site_for_app(t, spec->name, spec->site, err);
 
 	if (site < 0)
 		return -1;
@@ -220,6 +238,9 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 		return sim_fail(err, SIM_USAGE, "more than %d programs", SIM_PROGRAMS_MAX);
 	}
 	host->apps[p - host->programs] = app;
+	p->removed = p->deactivated = false;
+	if (!site && !spec->site && !t->sites_declared && app->ctimanagers_n)
+		site = (int)sim_wan_site_of(host, app->ctimanagers[0]);
 	sim_wan_place(host, p->node, (unsigned)site);
 	*program = p;
 	result = sim_host_start(host, p, err);
@@ -268,6 +289,34 @@ static bool left_start(void *arg)
 	return p->state != SIM_STARTING;
 }
 
+int sim_host_stored_app(struct sim_host *host, const struct sim_application *app,
+			struct sim_program **program, struct sim_error *err)
+{
+	const struct sim_topology *t = host->options.topology;
+	const struct sim_user *user = sim_topology_user(t, app->user);
+	char session[DB_SESSION_PASSWORD];
+	struct db_node nodes[DB_NODES_MAX];
+	const char *managers[10];
+	struct sim_app_spec spec;
+
+	sim_app_spec_of(app, &spec);
+	/* As in CUCM, a missing user or password fails the login, and nothing else. */
+	if (!spec.password && !(user && user->password) &&
+	    !session_password(host, app->user, session))
+		spec.password = "none";
+	if (!app->ctimanagers_n) {
+		const int n = db_nodes(host->options.db, nodes, NULL);
+
+		spec.ctimanagers = managers;
+		for (int i = 0; i < n && spec.ctimanagers_n < 10; i++)
+			if (nodes[i].services & (1u << DB_SERVICE_CTIMANAGER))
+				managers[spec.ctimanagers_n++] = nodes[i].name;
+		if (n > 0 && !spec.ctimanagers_n)
+			managers[spec.ctimanagers_n++] = nodes[0].name;
+	}
+	return sim_host_app(host, &spec, program, err);
+}
+
 int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err)
 {
 	const struct sim_topology *t = host->options.topology;
@@ -278,12 +327,17 @@ int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_e
 	if (services && sim_host_follow_services(host, err) < 0)
 		return -1;
 	for (size_t i = 0; i < t->apps_n; i++) {
-		struct sim_app_spec spec;
 		struct sim_program *p;
 
-		sim_app_spec_of(&t->apps[i], &spec);
-		if (sim_host_app(host, &spec, &p, err) < 0)
+		if (sim_host_stored_app(host, &t->apps[i], &p, err) < 0) {
+			if (t->from_database)
+				sim_error_append(
+					err,
+					"\nThe database starts this application; correct it with "
+					"'rehome admin --database FILE change application', or "
+					"set --autostart f there.");
 			return -1;
+		}
 		sim_host_until(host, left_start, p, deadline_ns);
 		if (p->state != SIM_READY) {
 			sim_host_broken(host);

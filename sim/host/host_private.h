@@ -152,7 +152,8 @@ struct sim_host {
 	 * were followed. */
 	struct sim_topology *live;
 	size_t live_room;
-	bool groups_stale;
+	const struct sim_topology *first; /* the one that the cluster started with */
+	uint64_t pool_locations;	  /* a hash; see follow_pools_moved */
 	int64_t change;
 	bool plug;	/* the phones program has become ready: its phones are to be plugged in */
 	bool plug_held; /* ... but not before all servers are in service */
@@ -228,6 +229,10 @@ int sim_host_service(struct sim_host *host, struct sim_program *program, const c
 /* accounts.c: these create the user, or give an existing one a new password, once per run. */
 int sim_host_make_service_user(struct sim_host *host, struct sim_error *err);
 int sim_host_make_administrator(struct sim_host *host, struct sim_error *err);
+/* sim_host_app for an application of the topology. */
+struct sim_application;
+int sim_host_stored_app(struct sim_host *host, const struct sim_application *app,
+			struct sim_program **program, struct sim_error *err);
 /* Starts the applications of the topology, and waits until they run. */
 int sim_host_start_apps(struct sim_host *host, int64_t deadline_ns, struct sim_error *err);
 

@@ -16,6 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/db/db_cluster.h"
 #include "common/base/checked.h"
 #include "common/db/db_bulk.h"
 #include "sdl/deferred_keys.h"
@@ -296,6 +297,8 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 	epoll_ctl(r->epoll, EPOLL_CTL_ADD, r->timer,
 		  &(struct epoll_event){ .events = EPOLLIN, .data.u64 = TIMER_EVENT });
 	sim_host_init(&r->host, &real_ops, options);
+	if (options->db)
+		sim_run_dir_token(options->dir, db_cluster(options->db)->key);
 	snprintf(path, sizeof(path), "%s/alarms.log", options->dir);
 	r->alarms = options->all_alarms ? sdl_log_hold(path) : -1;
 	snprintf(path, sizeof(path), "%s/harness.rec", options->dir);

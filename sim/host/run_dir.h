@@ -46,6 +46,8 @@ int sim_run_dir_find_number(char path[SIM_RUN_DIR_SIZE], int cluster, struct sim
 /* The cluster's --speed. External applications need it to send their heartbeats in time. */
 int sim_run_dir_set_speed(const char *path, int speed, struct sim_error *err);
 int sim_run_dir_speed(const char *path);
+/* The secret of the run; "" if it cannot be read. */
+void sim_run_dir_token(const char *path, char token[33]);
 /* Whether the cluster runs in realistic mode. */
 int sim_run_dir_set_realistic(const char *path, bool realistic, struct sim_error *err);
 bool sim_run_dir_realistic(const char *path);

@@ -79,7 +79,7 @@ static struct stream *find_or_add(struct media *m, const struct sdl_signal *sig)
 	}
 	s->owner = sig->from;
 	s->ip = req->ip;
-	s->site = (uint8_t)req->site;
+	s->site = (uint16_t)req->site;
 	if (req->device) {
 		strncpy(s->device, req->device, sizeof(s->device) - 1);
 		s->device[sizeof(s->device) - 1] = '\0';
@@ -117,7 +117,7 @@ static bool is_separated(struct sdl_process *self, const struct stream *s, uint3
 	const uint8_t here = sdl_self(self).node, there = (uint8_t)ip;
 	const struct stream *other;
 
-	if (!m->network.isolated || (there == PHONES_NODE && here != PHONES_NODE))
+	if (!m->network.any_isolated || (there == PHONES_NODE && here != PHONES_NODE))
 		return false;
 	other = there == here ? find(m, port) : NULL;
 	if (there == here && !other)

@@ -39,7 +39,7 @@ struct sim_stream {
 	uint32_t ip;
 	uint32_t port;
 	const char *device; /* borrowed; for the events */
-	uint8_t site;	    /* see network.h; 0 = that of the program's node */
+	uint16_t site;	    /* see network.h; 0 = that of the program's node */
 };
 
 /* The other end, as the CallManager describes it. */

@@ -25,7 +25,7 @@ struct stream {
 	uint32_t ip;
 	char device[16];
 	struct sdl_pid owner;
-	uint8_t site; /* as in struct sim_stream */
+	uint16_t site; /* as in struct sim_stream */
 	bool transmitting;
 	uint32_t to_ip;
 	uint32_t to_port;

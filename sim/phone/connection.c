@@ -5,6 +5,7 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "sdl/program.h"
 #include "sim/phone/registration.h"
@@ -45,7 +46,8 @@ bool sim_connection_reaches(struct sdl_process *self, uint8_t node)
 	const struct sim_isolation *network = &context->network;
 
 	return node <= PHONE_NODES_MAX && !(network->lost & PHONE_NODE_BIT(node)) &&
-	       !sim_isolation_separates(network, phone->voice.site, network->site[node]);
+	       (node == SRST_NODE_SHARED ||
+		!sim_isolation_separates(network, phone->voice.site, network->site[node]));
 }
 
 bool sim_connection_usable(struct sdl_process *self, uint8_t node)

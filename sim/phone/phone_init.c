@@ -50,7 +50,8 @@ struct phone_init {
 };
 
 static sdl_handler on_plug, on_outside_plug, on_unplug, on_unplugged, on_command, on_ccm_in_service,
-	on_link_out_of_service, on_register_req, on_register_done, on_pace, on_network, on_wiring;
+	on_link_out_of_service, on_register_req, on_register_done, on_pace, on_network, on_wiring,
+	on_group;
 
 static const struct sdl_state states[] = {
 	[READY] = { .name = "ready", .waits = "" },
@@ -70,6 +71,7 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_PhonePaceTimer, on_pace, 0 },
 	{ READY, SIG_SimNetwork, on_network, 0 },
 	{ READY, SIG_PhoneWiring, on_wiring, 0 },
+	{ READY, SIG_PhoneGroup, on_group, 0 },
 	{ READY, SIG_MtpOpen, sim_mtp_on_request, 0 },
 	{ READY, SIG_MtpClose, sim_mtp_on_request, 0 },
 	{ READY, SIG_RtpDigit, sim_mtp_on_digit, 0 },
@@ -349,6 +351,15 @@ static int on_wiring(struct sdl_process *self, const struct sdl_signal *sig)
 	const struct entry *e = find(sdl_data(self), ((const PhoneWiring *)sig->msg)->phone);
 
 	if (e && (is_phone(e) || e->pid.type == PHONES_CONFERENCE_BRIDGE))
+		sdl_relay(self, e->pid, sig);
+	return READY;
+}
+
+static int on_group(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const struct entry *e = find(sdl_data(self), ((const PhoneGroup *)sig->msg)->phone);
+
+	if (e && is_phone(e))
 		sdl_relay(self, e->pid, sig);
 	return READY;
 }

@@ -2,7 +2,9 @@
 
 #include <string.h>
 
+#include "common/base/srst.h"
 #include "sim/phone/connection.h"
+#include "sim/phone/registration.h"
 #include "sim/phone/srst.h"
 
 unsigned sim_place_rank(const struct phone_place *p, uint8_t node)
@@ -51,6 +53,47 @@ bool sim_place_take_group(struct phone_place *p, const uint32_t *group, size_t n
 	/* Who has rejected it by another configuration may take it now. */
 	p->refused = 0;
 	return true;
+}
+
+void sim_place_configure(struct phone_place *p, const uint32_t *group, size_t n)
+{
+	for (size_t i = 0; i < PHONE_GROUP_MAX; i++)
+		p->configured[i] = i < n && group[i] <= SDL_NODES_MAX ? (uint8_t)group[i] : 0;
+}
+
+static bool is_unknown_member(const struct phone_place *p, unsigned rank)
+{
+	return p->configured[rank] && sim_place_rank(p, p->configured[rank]) == p->group_n;
+}
+
+void sim_place_plan_reboot(struct sdl_process *self, const struct phone_place *p)
+{
+	for (unsigned i = 0; i < PHONE_GROUP_MAX; i++)
+		if (is_unknown_member(p, i) && !sdl_timer_running(self, SIG_StationRebootTimer))
+			sdl_timer_start_param(self, SIG_StationRebootTimer,
+					      PARAM_STATION_REBOOT_TIME);
+}
+
+bool sim_place_reboot_helps(struct sdl_process *self, const struct phone_place *p)
+{
+	for (unsigned i = 0; i < PHONE_GROUP_MAX; i++)
+		if (is_unknown_member(p, i) && sim_connection_reaches(self, p->configured[i]) &&
+		    sim_phone_cm_usable(self, p->configured[i]))
+			return true;
+	return false;
+}
+
+static void read_configuration(struct sdl_process *self, struct phone_place *p)
+{
+	struct phone_connection *connection = &((struct sim_phone *)sdl_data(self))->connection;
+	uint32_t group[PHONE_GROUP_MAX];
+	size_t n = 0;
+
+	for (; n < PHONE_GROUP_MAX && p->configured[n]; n++)
+		group[n] = p->configured[n];
+	if (sim_place_take_group(p, group, n))
+		memset(connection->avoid_until_ns, 0, sizeof(connection->avoid_until_ns));
+	sdl_timer_stop(self, SIG_StationRebootTimer);
 }
 
 void sim_place_set(struct sdl_process *self, struct phone_place *p, uint8_t *which, uint8_t node)
@@ -106,6 +149,8 @@ bool sim_place_choose(struct sdl_process *self, struct phone_place *p)
 		best = sim_srst_choose(self);
 	leave(self, p);
 	sim_place_set(self, p, &p->at, best);
+	if (!best || srst_is_router(best))
+		sim_place_plan_reboot(self, p);
 	if (best && sim_connection_reaches(self, best))
 		ask_turn(self, p, best);
 	if (best)
@@ -121,6 +166,7 @@ bool sim_place_boot(struct sdl_process *self, struct phone_place *p)
 	if (!p->starts_anew)
 		return false;
 	sim_place_none(self, p);
+	read_configuration(self, p);
 	p->refused = 0;
 	p->booting = true;
 	sdl_timer_start_param(self, SIG_StationRetryTimer, PARAM_STATION_BOOT_TIME);
@@ -155,6 +201,8 @@ void sim_place_registered(struct sdl_process *self, struct phone_place *p, struc
 {
 	++*sdl_tally(self, "Rehome", "", "Registrations"); /* rehome up waits for these */
 	p->station = station;
+	if (!srst_is_router(station.node))
+		sdl_timer_stop(self, SIG_StationRebootTimer);
 	p->missed = 0;
 	p->keepalive_s = keepalive_s > 0 ? keepalive_s : 1;
 	sim_place_done(self, p, false);

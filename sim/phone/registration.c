@@ -253,8 +253,9 @@ int sim_phone_on_start(struct sdl_process *self, const struct sdl_signal *sig)
 	phone->voice.device = phone->name;
 	phone->protocol->start(self, start);
 	sim_place_take_group(&phone->place, start->group, start->n_group);
+	sim_place_configure(&phone->place, start->group, start->n_group);
 	sdl_label(self, phone->name);
-	phone->voice.site = start->wiring ? (uint8_t)start->wiring->site : 0;
+	phone->voice.site = start->wiring ? (uint16_t)start->wiring->site : 0;
 	sim_srst_configure(self, start->wiring ? start->wiring->srst : NULL);
 	phone->place.paced = context->incarnation > 1;
 	return start->wiring && start->wiring->off ? PHONE_OFF : sim_phone_choose(self);

@@ -1,5 +1,6 @@
 #include "sim/phone/srst.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -91,11 +92,18 @@ void sim_srst_send_numbers(struct sdl_process *self)
 	LineConfig lines[PHONE_LINES_MAX], *list[PHONE_LINES_MAX];
 	uint32_t router = phone->place.at;
 	char *number = phone->srst.numbers;
+	char name[16], *site = name;
 
+	snprintf(name, sizeof(name), "site%u", (unsigned)phone->voice.site);
 	for (uint32_t i = 0; i < phone->srst.numbers_n; i++, number += strlen(number) + 1) {
 		line_config__init(&lines[i]);
 		lines[i].index = i + 1;
 		lines[i].dn = number;
+		if (router == SRST_NODE_SHARED) {
+			lines[i].partition = site;
+			lines[i].css = &site;
+			lines[i].n_css = 1;
+		}
 		list[i] = &lines[i];
 	}
 	config.name = phone->name;

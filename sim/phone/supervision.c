@@ -147,7 +147,7 @@ int sim_phone_on_wiring(struct sdl_process *self, const struct sdl_signal *sig)
 	struct sim_phone *phone = sdl_data(self);
 	const PhoneWiring *wiring = sig->msg;
 
-	phone->voice.site = (uint8_t)wiring->site;
+	phone->voice.site = (uint16_t)wiring->site;
 	sim_srst_configure(self, wiring->srst);
 	if (wiring->off)
 		return power_off(self);
@@ -155,5 +155,39 @@ int sim_phone_on_wiring(struct sdl_process *self, const struct sdl_signal *sig)
 		return sim_phone_on_network(self, sig);
 	phone->place.starts_anew = true;
 	sim_place_boot(self, &phone->place);
+	return PHONE_UNREGISTERED;
+}
+
+static bool has_no_callmanager(struct sdl_process *self)
+{
+	return sdl_state(self) == PHONE_UNREGISTERED || sim_srst_active(self);
+}
+
+int sim_phone_on_group(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct sim_phone *phone = sdl_data(self);
+	const PhoneGroup *m = sig->msg;
+
+	sim_place_configure(&phone->place, m->group, m->n_group);
+	if (has_no_callmanager(self))
+		sim_place_plan_reboot(self, &phone->place);
+	return sdl_state(self);
+}
+
+/* A real phone keeps rebooting. That shows only if it then finds a CallManager, so this one waits. */
+int sim_phone_on_reboot_due(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct phone_place *place = &((struct sim_phone *)sdl_data(self))->place;
+
+	(void)sig;
+	if (!has_no_callmanager(self))
+		return sdl_state(self);
+	sim_place_plan_reboot(self, place);
+	if (!sim_place_reboot_helps(self, place))
+		return sdl_state(self);
+	place->starts_anew = place->reset_due = true;
+	if (sdl_state(self) != PHONE_UNREGISTERED)
+		return sim_phone_settle(self);
+	sim_place_boot(self, place);
 	return PHONE_UNREGISTERED;
 }

@@ -13,7 +13,7 @@
 struct phone_voice {
 	const char *device; /* borrowed: the phone's name */
 	uint32_t port;	    /* its own in this program */
-	uint8_t site;	    /* see sim/media/network.h */
+	uint16_t site;	    /* see sim/media/network.h */
 	uint64_t call;	    /* that it belongs to; 0 = none */
 	bool receiving;	    /* our channel is open */
 	bool transmitting;

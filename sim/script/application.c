@@ -202,10 +202,12 @@ void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec)
 	const unsigned kinds = NAME_DEVICE | NAME_NUMBER | NAME_PARTITION | NAME_USER;
 	char path[SIM_APP_PATH];
 	struct sim_error unread;
-	char *config = spec->config ? sim_app_file_find(spec->config, path, &unread) : NULL;
+	char *config = spec->config && !spec->config_text
+			       ? sim_app_file_find(spec->config, path, &unread)
+			       : NULL;
 
 	names_introduce(e, NAME_USER, spec->user);
-	names_introduce_words(e, kinds, config);
+	names_introduce_words(e, kinds, config ? config : spec->config_text);
 	free(config);
 	for (const char *const *word = spec->command; word && *word; word++)
 		names_introduce_words(e, kinds, *word);

@@ -115,7 +115,7 @@ bool engine_app_known(void *arg, const char *name)
 	for (size_t i = 0; i < e->apps_n; i++)
 		if (!strcmp(e->apps[i], name))
 			return true;
-	return false;
+	return e->topology && sim_topology_app(engine_topology(e), name);
 }
 
 /* ---- calling a verb ------------------------------------------------------------------ */
@@ -536,17 +536,19 @@ static void cluster_options(lua_State *L, struct engine *e)
 /* A name, a path, or the text of a topology itself. */
 static int load_topology(struct engine *e, const char *name)
 {
-	e->on_database = sim_is_database(name);
-	if (e->on_database) {
-		sim_output_protect(name);
-		return sim_topology_read_only(&e->topology, name, &e->err);
+	if (strncmp(name + sim_blank_span(name), "return", 6) != 0 || sim_is_database(name)) {
+		e->on_database = sim_topology_names_database(name);
+		return sim_topology_open(&e->topology, name, &e->err);
 	}
-	if (strncmp(name + sim_blank_span(name), "return", 6) != 0)
-		return sim_topology_load(&e->topology, name, &e->err);
 	if (sim_topology_parse(&e->topology, "the scenario's cluster", name, &e->err) < 0)
 		return -1;
 	e->topology->name = "own";
 	return 0;
+}
+
+static int by_device_name(const void *a, const void *b)
+{
+	return strcmp(((const struct sim_device *)a)->name, ((const struct sim_device *)b)->name);
 }
 
 static int new_cluster(lua_State *L)
@@ -576,6 +578,10 @@ static int new_cluster(lua_State *L)
 	e->cluster_line = engine_line(L);
 	e->topology->realistic |= e->run->options.realistic;
 	cluster_options(L, e);
+	/* A transcript lists the devices of a database by name. */
+	if (e->on_database && e->transcript)
+		qsort(e->topology->devices, e->topology->devices_n, sizeof(*e->topology->devices),
+		      by_device_name);
 	if (e->mode == ENGINE_RUN && e->run->options.attached) {
 		borrow_host(L, e);
 	} else if (e->mode == ENGINE_RUN) {

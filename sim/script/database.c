@@ -11,40 +11,30 @@ static int copy_file(struct engine *e)
 	struct db_error why = { 0 };
 	struct db *source = NULL;
 	char path[SIM_RUN_DIR_SIZE + 16];
-	int rc = e->run->options.real ? db_open_snapshot(&source, e->topology->path, &why)
-				      : db_open_scratch(&e->db, e->topology->path, &why);
+	int rc = db_open_snapshot(&source, e->topology->path, &why);
 
-	if (rc == 0 && e->run->options.real) {
-		snprintf(path, sizeof(path), "%s/cluster.db", e->dir.path);
+	snprintf(path, sizeof(path), "%s/cluster.db", e->dir.path);
+	if (rc == 0)
 		rc = db_copy_to(source, path, &why);
-		if (rc == 0)
-			rc = db_open(&e->db, path, DB_READ_WRITE, &why);
-	} else if (rc == 0) {
-		db_seed(e->db, e->run->options.seed);
-	}
+	if (rc == 0)
+		rc = db_open(&e->db, path, DB_READ_WRITE, &why);
 	db_close(&source);
 	return rc ? sim_fail(&e->err, SIM_USAGE, "%s", why.text) : 0;
 }
 
 static int create(struct engine *e)
 {
-	struct db_error why = { 0 };
-
-	if (e->run->options.real && sim_run_dir_new(&e->dir, NULL, &e->err) < 0)
+	if (!e->run->options.real) {
+		if (sim_topology_scratch(e->topology, e->run->options.seed, &e->db, &e->err) < 0)
+			return -1;
+		return e->on_database ? sim_topology_read_details(e->topology, e->db, &e->err) : 0;
+	}
+	if (sim_run_dir_new(&e->dir, NULL, &e->err) < 0)
 		return -1;
 	if (e->on_database)
 		return copy_file(e);
-	if (e->run->options.real) {
-		e->db = sim_database_make(e->dir.path, e->topology, &e->err);
-		return e->db ? 0 : -1;
-	}
-	if (db_memory(&e->db, &why) < 0)
-		return sim_fail(&e->err, SIM_UNKNOWN, "cannot create the database: %s", why.text);
-	db_seed(e->db, e->run->options.seed);
-	if (sim_topology_fill(e->topology, e->db, &e->err) == 0)
-		return 0;
-	e->err.status = SIM_USAGE;
-	return -1;
+	e->db = sim_database_make(e->dir.path, e->topology, &e->err);
+	return e->db ? 0 : -1;
 }
 
 void database_make(lua_State *L, int options)
@@ -71,6 +61,7 @@ static void set_parameter(lua_State *L, const struct sim_parameter *p)
 	param_set_defaults(&scratch);
 	if (param_set_parse(&scratch, id, p->value, why, sizeof(why)) < 0)
 		engine_blame(L, p->name, "%s", why);
+	sim_topology_apply(e->topology, p);
 	if (e->host && id < PARAM_TEXTS_FIRST) { /* an attached cluster keeps its database */
 		e->host->overrides[id] = scratch.value[id];
 		for (size_t i = 0; i < e->host->programs_n; i++)

@@ -199,7 +199,8 @@ static bool explain_wan(struct state_explanation *x, const struct state_program 
 	else
 		BECAUSE(NO_PATH, to, "The WAN link of %s has been down for %s.", name,
 			AGO(link->since_ns));
-	say_remedy(x, FAULT_FAIL_WAN, name, "");
+	say_remedy(x, FAULT_FAIL_WAN,
+		   sim_host_options(x->state->host)->topology->sites[site - 1].id, "");
 	return true;
 }
 
@@ -246,7 +247,8 @@ bool explain_obstacle(struct state_explanation *x, const struct state_program *f
 	blocked = explain_failure(x, to);
 	if (to->fault == FAULT_REMOVE)
 		return true;
-	blocked |= explain_wan(x, to, sim_wan_between(host, site, sim_wan_site_of(host, node)));
+	blocked |= explain_wan(x, to,
+			       sim_wan_between(host, site, sim_wan_site_seen(host, node, site)));
 	blocked |= from && explain_cut(x, from, to);
 	if (blocked || !from || app != SDL_APP_CALLMANAGER || from->source != SOURCE_ANSWER)
 		return blocked;

@@ -136,6 +136,18 @@ static void say_return(struct state_explanation *x, const struct state_process *
 		     NODE(node), LASTS(poll_ns));
 }
 
+static void say_reboot(struct state_explanation *x, const struct state_process *phone)
+{
+	const int64_t left_ns = state_timer(phone, SIG_StationRebootTimer);
+
+	if (left_ns >= 0)
+		NEXT(TIMER, left_ns,
+		     "The phone's group has changed. It reboots to read the new one in %s, if a "
+		     "new "
+		     "member is available then.",
+		     LASTS(left_ns));
+}
+
 static void say_router(struct state_explanation *x, const struct state_process *phone,
 		       unsigned site)
 {
@@ -174,6 +186,7 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 	}
 	if (usable == phone->group_n) {
 		say_router(x, phone, site);
+		say_reboot(x, phone);
 		if (!removed)
 			NEXT(SERVER, -1,
 			     "The phone registers with the cluster when %s is available again.",
@@ -205,6 +218,7 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 	} else if (usable < rank || phone->details->target) {
 		say_return(x, phone, usable);
 	} else if (rank) {
+		say_reboot(x, phone);
 		NEXT(SERVER, -1, "The phone returns when %s is available again%s.",
 		     rank > 1 ? "a preferred CallManager" : NODE(phone->group[0]),
 		     srst_is_router(phone->at)

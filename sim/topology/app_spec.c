@@ -1,8 +1,11 @@
 #include "sim/topology/app_spec.h"
 
+#include <libgen.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/app/kind.h"
 #include "sim/base/nearest.h"
 #include "sim/topology/topology.h"
@@ -61,10 +64,18 @@ int sim_app_spec_read(const struct sim_app_spec *spec, struct sim_app_setup *set
 				 spec->clock);
 	setup->shipped = sim_app_kind(spec->kind);
 	setup->memory = sim_memory_new();
-	setup->config = sim_app_file_find(spec->config ? spec->config : "return {}", path, err);
+	if (spec->config && spec->config_text) {
+		snprintf(path, sizeof(path), "%s", spec->config);
+		setup->config = checked_strdup(spec->config_text);
+		file = (struct sim_app_file){ .name = spec->config, .folder = dirname(path) };
+	} else {
+		setup->config =
+			sim_app_file_find(spec->config ? spec->config : "return {}", path, err);
+		file = (struct sim_app_file){ .name = path };
+	}
 	if (!setup->config)
 		return -1;
-	file = (struct sim_app_file){ .name = path, .text = setup->config };
+	file.text = setup->config;
 	setup->settings = sim_app_settings(setup->shipped, setup->memory, &file, err);
 	return setup->settings ? 0 : -1;
 }
@@ -108,6 +119,7 @@ void sim_app_spec_of(const struct sim_application *app, struct sim_app_spec *spe
 				       .ctimanagers_n = app->ctimanagers_n,
 				       .kind = app->kind,
 				       .config = app->config,
+				       .config_text = app->config_text,
 				       .clock = app->clock,
 				       .key = app->key };
 }

@@ -23,7 +23,8 @@ struct sim_app_spec {
 	/* "JTAPI", "TAPI", "DIRECT" (MGR-11): an application that does what verbs tell it; or one that ships
 	 * with the cluster (sim/app/kind.h): "autoattendant" ... NULL = JTAPI. */
 	const char *kind;
-	const char *config; /* of a kind that ships: sim_app_file_find; NULL = none */
+	const char *config;	 /* of a kind that ships: sim_app_file_find; NULL = none */
+	const char *config_text; /* replaces the contents of the file that config names; or NULL */
 	const char
 		*clock; /* what time it is there when it starts: "Sun 03:00"; NULL = the host's */
 	/* Virtual host: the application itself, borrowed while the host lives, in place of the one

@@ -6,7 +6,7 @@
 #include "common/base/node_name.h"
 #include "common/base/srst.h"
 #include "sim/topology/nearest.h"
-#include "sim/topology/topology_private.h"
+#include "sim/topology/topology_list.h"
 
 /* The index of the first name that equals `name`, or n. */
 static size_t index_in(const char *const *names, size_t n, const char *name)
@@ -45,14 +45,34 @@ static unsigned site_of_app(const struct sim_topology *t, const char *app)
 unsigned sim_site_of_pool(const struct sim_topology *t, const char *pool,
 			  const struct sim_site_pool **entry)
 {
-	const struct sim_site_pool *found = NULL;
-	unsigned site = 0;
+	const struct sim_pool *found = pool ? sim_topology_pool(t, pool) : NULL;
 
-	while (pool && !found && site < t->sites_n)
-		found = pool_in(&t->sites[site++], pool);
 	if (entry)
-		*entry = found;
-	return found ? site : 0;
+		*entry = found ? found->entry : NULL;
+	return found ? found->site : 0;
+}
+
+static void link_site(struct sim_topology *t, unsigned number)
+{
+	const struct sim_site *site = &t->sites[number - 1];
+
+	for (size_t i = 0; i < site->pools_n; i++) {
+		const struct sim_pool *pool = sim_topology_pool(t, site->pools[i].name);
+
+		if (pool) {
+			t->pools[pool - t->pools].site = number;
+			t->pools[pool - t->pools].entry = &site->pools[i];
+		}
+	}
+}
+
+void sim_sites_link(struct sim_topology *t)
+{
+	for (size_t i = 0; i < t->pools_n; i++)
+		t->pools[i] =
+			(struct sim_pool){ .name = t->pools[i].name, .group = t->pools[i].group };
+	for (unsigned number = 1; number <= t->sites_n; number++)
+		link_site(t, number);
 }
 
 unsigned sim_site_of_router(const struct sim_topology *t, unsigned node)
@@ -85,19 +105,31 @@ const char *sim_site_name(const struct sim_topology *t, unsigned site)
 	return site ? t->sites[site - 1].name : SIM_MAIN_SITE;
 }
 
+bool sim_has_sites(const struct sim_topology *t)
+{
+	for (size_t i = 0; i < t->sites_n; i++)
+		if (*t->sites[i].name)
+			return true;
+	return false;
+}
+
 int sim_site_number(const struct sim_topology *t, const char *name, struct sim_error *err)
 {
 	struct sim_nearest near;
 
+	for (int exact = 1; exact >= 0 && *name; exact--)
+		for (size_t i = 0; i < t->sites_n; i++)
+			if (exact ? !strcmp(t->sites[i].name, name) || !strcmp(t->sites[i].id, name)
+				  : !t->sites_declared && !strcasecmp(t->sites[i].name, name))
+				return (int)i + 1;
 	sim_nearest_begin(&near, name);
-	for (size_t i = 0; i < t->sites_n; i++) {
-		if (!strcmp(t->sites[i].name, name))
-			return (int)i + 1;
-		sim_nearest_try(&near, t->sites[i].name);
-	}
+	for (size_t i = 0; i < t->sites_n; i++)
+		if (*t->sites[i].name)
+			sim_nearest_try(&near, t->sites[i].name);
 	return sim_blame(err, name, "there is no site '%s' in %s%s", name, t->name,
-			 t->sites_n ? sim_nearest_says(&near)
-				    : "; declare it with sites = { NAME = { ... } }");
+			 sim_has_sites(t)   ? sim_nearest_says(&near)
+			 : t->from_database ? "; add it with 'rehome admin add site NAME'"
+					    : "; declare it with sites = { NAME = { ... } }");
 }
 
 int sim_site_for_app(const struct sim_topology *t, const char *app, const char *wanted,
@@ -131,16 +163,11 @@ static int check_pool_exists(const struct sim_topology *t, const struct sim_site
 {
 	struct sim_nearest near;
 
+	if (sim_topology_pool(t, name))
+		return 0;
 	sim_nearest_begin(&near, name);
-	for (size_t i = 0; i < t->pools_n + t->pool_names_n; i++) {
-		const char *known =
-			i < t->pools_n ? t->pools[i].name : t->pool_names[i - t->pools_n];
-
-		if (!strcmp(known, name))
-			return 0;
-		if (i >= t->pools_n || !t->pool_names_n)
-			sim_nearest_try(&near, known);
-	}
+	for (size_t i = 0; i < t->pools_n; i++)
+		sim_nearest_try(&near, t->pools[i].name);
 	return sim_blame(err, name, "site %s: there is no pool %s%s", site->name, name,
 			 sim_nearest_says(&near));
 }
@@ -185,15 +212,13 @@ static int check_members(const struct sim_topology *t, const struct sim_site *si
 
 static int check_name(const struct sim_topology *t, const char *name, struct sim_error *err)
 {
-	struct sim_error unknown;
-
 	if (!node_name_valid(name) || !strcmp(name, SIM_MAIN_SITE) || name[strcspn(name, "\t\r\n")])
 		return sim_blame(err, name,
 				 "'%.200s' cannot be the name of a site: use 1 to %d characters "
 				 "with no colon, comma, space, quotation mark or slash; 'main', "
 				 "'phones' and 'app' are reserved",
 				 name, NODE_NAME_MAX);
-	if (sim_topology_node(t, name) || sim_site_number(t, name, &unknown) > 0)
+	if (sim_topology_node(t, name))
 		return sim_blame(err, name, "site %s: a node or site already has this name", name);
 	if (t->sites_n == SIM_SITES_MAX)
 		return sim_blame(err, name, "site %s: a cluster has at most %d sites", name,
@@ -210,19 +235,12 @@ static const char **copy_names(struct sim_topology *t, const char *const *names,
 	return copy;
 }
 
-static int add_router(struct sim_topology *t, struct sim_site *site, struct sim_error *err)
+static const char *router_name(struct sim_topology *t, const char *id)
 {
 	char name[PROGRAM_NAME_SIZE];
 
-	site->router = SRST_NODE_FIRST;
-	while (sim_site_of_router(t, site->router))
-		site->router++;
-	if (!srst_is_router(site->router))
-		return sim_blame(err, site->name, "site %s: at most %d sites can have SRST",
-				 site->name, SRST_NODE_LAST - SRST_NODE_FIRST + 1);
-	snprintf(name, sizeof(name), "%s" SIM_ROUTER_SUFFIX, site->name);
-	site->router_name = sim_topology_text(t, name);
-	return 0;
+	snprintf(name, sizeof(name), "%s" SIM_ROUTER_SUFFIX, id);
+	return sim_topology_text(t, name);
 }
 
 int sim_topology_add_site(struct sim_topology *t, const struct sim_site *site,
@@ -232,20 +250,58 @@ int sim_topology_add_site(struct sim_topology *t, const struct sim_site *site,
 
 	if (check_name(t, site->name, err) < 0 || check_members(t, site, err) < 0)
 		return -1;
-	copy.name = sim_topology_text(t, site->name);
+	copy.name = copy.id = sim_topology_text(t, site->name);
 	copy.nodes = copy_names(t, site->nodes, site->nodes_n);
 	copy.apps = copy_names(t, site->apps, site->apps_n);
 	copy.pools = sim_topology_alloc(t, (site->pools_n + 1) * sizeof(*copy.pools));
-	copy.router = 0;
-	copy.router_name = NULL;
 	for (size_t i = 0; i < site->pools_n; i++) {
 		copy.pools[i] = site->pools[i];
 		copy.pools[i].name = sim_topology_text(t, site->pools[i].name);
-		if (site->pools[i].srst && !copy.router && add_router(t, &copy, err) < 0)
-			return -1;
+		copy.pools[i].srst = site->pools[i].srst ? router_name(t, copy.id) : NULL;
 	}
-	if (!t->sites)
-		t->sites = sim_topology_alloc(t, SIM_SITES_MAX * sizeof(*t->sites));
+	t->sites = topology_grown(t, t->sites, t->sites_n, sizeof(*t->sites));
 	t->sites[t->sites_n++] = copy;
+	t->sites_declared = true;
+	link_site(t, (unsigned)t->sites_n);
 	return 0;
+}
+
+/* ---- routers ----------------------------------------------------------------------------- */
+
+static bool has_srst(const struct sim_site *site)
+{
+	for (size_t i = 0; i < site->pools_n; i++)
+		if (site->pools[i].srst)
+			return true;
+	return false;
+}
+
+/* A number that a site gives up is not used again at once, because its program still runs. */
+void sim_sites_assign_routers(struct sim_topology *t)
+{
+	uint64_t taken = 0;
+	size_t needed = 0;
+
+	for (size_t i = 0; i < t->sites_n; i++) {
+		taken |= UINT64_C(1) << t->sites[i].router;
+		needed += has_srst(&t->sites[i]);
+	}
+	for (size_t i = 0; i < t->sites_n; i++) {
+		struct sim_site *site = &t->sites[i];
+
+		if (!has_srst(site)) {
+			site->router = 0;
+			continue;
+		}
+		if (!site->router) {
+			site->router = needed > SRST_NODE_SHARED - SRST_NODE_FIRST
+					       ? SRST_NODE_SHARED
+					       : SRST_NODE_FIRST;
+			while (site->router < SRST_NODE_SHARED && (taken >> site->router & 1))
+				site->router++;
+			taken |= UINT64_C(1) << site->router;
+		}
+		site->router_name = router_name(
+			t, site->router == SRST_NODE_SHARED ? SIM_SHARED_ROUTER_SITE : site->id);
+	}
 }

@@ -11,7 +11,9 @@
 
 #include "sim/base/data.h"
 #include "sim/base/nearest.h"
+#include "sim/base/output.h"
 #include "sim/base/places.h"
+#include "sim/topology/site.h"
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_sip.h"
 
@@ -139,6 +141,23 @@ int sim_topology_load(struct sim_topology **topology, const char *name, struct s
 	return result;
 }
 
+bool sim_topology_names_database(const char *name)
+{
+	const char *dot = strrchr(name, '.');
+
+	if (dot && !strcasecmp(dot, ".db"))
+		return sim_is_database(name) || !strchr(name, '/') || access(name, F_OK) != 0;
+	return sim_is_database(name);
+}
+
+int sim_topology_open(struct sim_topology **topology, const char *name, struct sim_error *err)
+{
+	if (!sim_topology_names_database(name))
+		return sim_topology_load(topology, name, err);
+	sim_output_protect(name);
+	return sim_topology_read_only(topology, name, err);
+}
+
 /* ---- the usual cluster of n nodes ---------------------------------------------------- */
 
 int sim_topology_generate(struct sim_topology **topology, int nodes, struct sim_error *err)
@@ -186,13 +205,48 @@ static void expect_node(struct sim_topology *t, const char *name)
 	t->nodes = nodes;
 }
 
+/* Whether it will have SRST depends on its pools, so every site may get a router. */
+static void expect_site(struct sim_topology *t, const char *name)
+{
+	struct sim_site *sites = sim_topology_alloc(t, (t->sites_n + 1) * sizeof(*sites));
+	static struct sim_site_pool any = { .name = "", .srst = "" };
+
+	for (size_t i = 0; i < t->sites_n; i++)
+		sites[i] = t->sites[i];
+	t->sites = sites;
+	if (name) {
+		name = sim_topology_text(t, name);
+		sites[t->sites_n++] = (struct sim_site){ .name = name, .id = name };
+	}
+	for (size_t i = 0; i < t->sites_n; i++)
+		if (!sites[i].router) {
+			sites[i].pools = &any;
+			sites[i].pools_n = 1;
+		}
+	sim_sites_assign_routers(t);
+}
+
+static void expect_application(struct sim_topology *t, const char *name)
+{
+	struct sim_application *apps = sim_topology_alloc(t, (t->apps_n + 1) * sizeof(*apps));
+
+	for (size_t i = 0; i < t->apps_n; i++)
+		apps[i] = t->apps[i];
+	apps[t->apps_n++].name = sim_topology_text(t, name);
+	t->apps = apps;
+}
+
 void sim_topology_expect(struct sim_topology *topology, const char *kind, const char *name)
 {
 	static const char *const kinds[] = { "phone", "port", "routepoint" };
 	struct sim_topology *t = topology;
 
+	if (!strcmp(kind, "location") || !strcmp(kind, "srst") || !strcmp(kind, "devicepool"))
+		expect_site(t, strcmp(kind, "devicepool") ? name : NULL);
 	if (!name)
 		return;
+	if (!strcmp(kind, "application"))
+		expect_application(t, name);
 	if (!strcmp(kind, "node") && !sim_topology_node(t, name))
 		expect_node(t, name);
 	if (!strcmp(kind, "siptrunk") || !strcmp(kind, "gateway"))
@@ -270,15 +324,35 @@ const struct sim_user *sim_topology_user(const struct sim_topology *topology, co
 	return NULL;
 }
 
+const struct sim_application *sim_topology_app(const struct sim_topology *topology,
+					       const char *name)
+{
+	for (size_t i = 0; i < topology->apps_n; i++)
+		if (!strcmp(topology->apps[i].name, name))
+			return &topology->apps[i];
+	return NULL;
+}
+
+static int by_pool_name(const void *name, const void *pool)
+{
+	return strcmp(name, ((const struct sim_pool *)pool)->name);
+}
+
+const struct sim_pool *sim_topology_pool(const struct sim_topology *topology, const char *name)
+{
+	return topology->pools_n ? bsearch(name, topology->pools, topology->pools_n,
+					   sizeof(*topology->pools), by_pool_name)
+				 : NULL;
+}
+
 const struct sim_group *sim_topology_group_of(const struct sim_topology *topology,
 					      const struct sim_device *device)
 {
-	for (size_t i = 0; i < topology->pools_n; i++) {
-		if (strcmp(topology->pools[i].name, device->pool) != 0)
-			continue;
-		for (size_t g = 0; g < topology->groups_n; g++)
-			if (!strcmp(topology->groups[g].name, topology->pools[i].group))
-				return &topology->groups[g];
-	}
+	const struct sim_pool *pool =
+		device->pool ? sim_topology_pool(topology, device->pool) : NULL;
+
+	for (size_t g = 0; pool && g < topology->groups_n; g++)
+		if (!strcmp(topology->groups[g].name, pool->group))
+			return &topology->groups[g];
 	return NULL;
 }

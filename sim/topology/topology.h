@@ -1,9 +1,10 @@
 /*
  * topology.h - what a cluster consists of: nodes, groups, pools, devices, users, parameters.
  *
- * Source is a Lua file that returns one table and does nothing else (sim/topologies/three-nodes.lua
- * shows every field), or sim_topology_generate for `up --nodes N`. It is checked as a whole when it
- * is loaded; errors name file and line. sim_topology_fill writes it into an empty database.
+ * The source is a Lua file that returns one table and does nothing else, or sim_topology_generate for
+ * `up --nodes N`. It is checked as a whole when it is loaded; errors name file and line.
+ * sim_topology_fill writes all of it into an empty database. sim_topology_read reads from a database
+ * the parts that the harness needs; the servers read the rest themselves.
  *
  * Texts belong to the topology and live as long as it does.
  */
@@ -12,6 +13,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "common/base/phone_model.h"
 #include "sim/base/error.h"
@@ -27,6 +29,7 @@ struct db_route_group;
 struct db_route_list;
 struct db_trunk;
 struct sim_site;
+struct sim_site_pool;
 
 #define SIM_TOPOLOGY_NODES   20
 #define SIM_TOPOLOGY_MEMBERS 3
@@ -50,6 +53,8 @@ struct sim_group {
 struct sim_pool {
 	const char *name;
 	const char *group;
+	unsigned site;			   /* see site.h */
+	const struct sim_site_pool *entry; /* in that site; NULL at the main site */
 };
 
 struct sim_line {
@@ -62,6 +67,7 @@ struct sim_line {
 	const char *cfb_int, *cfna_int, *cfur_int; /* of internal calls; not set: as those above */
 	const char *css; /* calling search spaces: of the line, of its forwards */
 	const char *cfa_css, *cfb_css, *cfna_css, *cfur_css, *cfof_css;
+	int index;	 /* 0: its position among the lines of the device */
 	int auto_answer; /* typeautoanswer; 0 = off */
 	int ring_s;	 /* Call Forward No Answer Ring Duration */
 	int max_calls;
@@ -129,7 +135,8 @@ struct sim_pickup_group {
 
 struct sim_user {
 	const char *name;
-	const char *password;
+	const char *password;	   /* NULL if it was read from a database */
+	const char *password_hash; /* see sim_topology_read_details */
 	bool application;
 	const char *display; /* a person's name in the directory; NULL = as he logs in */
 	const char **groups; /* "Standard CTI Enabled" ... */
@@ -144,8 +151,9 @@ struct sim_application { /* one that starts with the cluster */
 	const char *user;
 	const char *password; /* NULL = the user's of this topology */
 	const char **ctimanagers;
-	size_t ctimanagers_n;
-	const char *config; /* as struct sim_app_spec has it; a table is written as a text */
+	size_t ctimanagers_n;	 /* 0 = all nodes that have one */
+	const char *config;	 /* as struct sim_app_spec has it; a table is written as a text */
+	const char *config_text; /* of a path: the copy in a database, or NULL */
 	const char *clock;
 	const char *key;
 };
@@ -156,22 +164,23 @@ struct sim_parameter {
 };
 
 struct sim_topology {
-	const char *name;   /* "three-nodes" */
-	bool auto_restart;  /* a service that died is started again, three times in a row */
-	bool realistic;	    /* parameters start from common/base/param_realistic.def */
-	const char *path;   /* NULL = generated */
-	bool from_database; /* it lacks the users' passwords and rights, and the lines' forwards */
+	const char *name;  /* "three-nodes" */
+	bool auto_restart; /* a service that died is started again, three times in a row */
+	bool realistic;	   /* parameters start from common/base/param_realistic.def */
+	const char *path;  /* NULL = generated */
+	bool from_database;
 	const char *source; /* the text of the file, for the bundle; NULL = generated */
 	struct sim_node *nodes;
 	size_t nodes_n;
 	struct sim_group *groups;
 	size_t groups_n;
-	struct sim_pool *pools;
+	struct sim_pool *pools; /* in strcmp() order */
 	size_t pools_n;
-	const char **pool_names; /* of a database: all pools, including those without devices */
-	size_t pool_names_n;
 	struct sim_site *sites; /* see site.h */
 	size_t sites_n;
+	bool sites_declared; /* by a topology, so whatever they do not list is at the main site */
+	bool sites_fixed;    /* they are not those of the database, and do not follow it */
+	uint32_t nodes_assumed; /* a bit for each node number whose site is only assumed */
 	const char **partitions;
 	size_t partitions_n;
 	struct sim_dial_rules *dial_rules;
@@ -227,18 +236,29 @@ int sim_topology_generate(struct sim_topology **topology, int nodes, struct sim_
 int sim_topology_read(struct sim_topology **topology, const char *path, struct sim_error *err);
 /* The same, but a file of an older version is not upgraded. */
 int sim_topology_read_only(struct sim_topology **topology, const char *path, struct sim_error *err);
+/* Adds what the invariants check: all lines with their forwards, and the users' password hashes and
+ * rights. Call it once, with a copy of the topology's database. */
+int sim_topology_read_details(struct sim_topology *t, struct db *db, struct sim_error *err);
+/* Whether the name is meant for a database: the file is one, or its name ends in .db. */
+bool sim_topology_names_database(const char *name);
+/* sim_topology_read_only for such a name, and sim_topology_load for any other. */
+int sim_topology_open(struct sim_topology **topology, const char *name, struct sim_error *err);
+/* A database in memory: a copy of the topology's, or a new one that it fills. */
+int sim_topology_scratch(const struct sim_topology *t, uint64_t seed, struct db **db,
+			 struct sim_error *err);
 void sim_topology_destroy(struct sim_topology **topology);
 /* Makes the config paths of applications absolute, for a process that leaves its working directory. */
 void sim_topology_anchor_configs(struct sim_topology *topology);
 
 /* Writes all of it into an empty database, in one transaction. */
 int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err);
+/* Sets realistic or auto_restart, if that is what the parameter stands for. */
+void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter);
 /* Sets a valid service parameter for the whole cluster, and removes the values of single nodes. */
 int sim_topology_override(const struct sim_topology *topology, struct db *db,
 			  const struct sim_parameter *parameter, struct sim_error *err);
 
-/* A node, phone, port or route point of that name will be added: checks know it. Other kinds are
- * nothing to a topology. */
+/* An object of that `rehome admin` type and name will be added, so checks must accept the name. */
 void sim_topology_expect(struct sim_topology *topology, const char *kind, const char *name);
 
 /* Looks; NULL or 0 when there is none. */
@@ -248,6 +268,9 @@ const struct sim_device *sim_topology_device(const struct sim_topology *topology
 const struct sim_device *sim_topology_find_device(const struct sim_topology *t, const char *name);
 /* If name is a device's name in another case, overwrites it and returns true. It may be NULL. */
 bool sim_topology_respell(const struct sim_topology *topology, char *name);
+const struct sim_pool *sim_topology_pool(const struct sim_topology *topology, const char *name);
+const struct sim_application *sim_topology_app(const struct sim_topology *topology,
+					       const char *name);
 const struct sim_user *sim_topology_user(const struct sim_topology *topology, const char *name);
 /* Whether the phones program runs this device. */
 static inline bool sim_device_simulated(const struct sim_device *d)

@@ -10,6 +10,11 @@
 #include "common/base/phone_model.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_name.h"
+#include "common/db/db_site.h"
+#include "common/db/db_snapshot.h"
+#include "sim/app/kind.h"
+#include "sim/base/places.h"
+#include "sim/topology/site.h"
 #include "sim/topology/topology_bulk.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
@@ -207,6 +212,8 @@ static int fill_devices(const struct sim_topology *t, struct db *db, struct sim_
 		for (size_t k = 0; k < d->lines_n; k++)
 			if (fill_line(db, d, k, e) < 0)
 				return -1;
+		if (d->enbloc && db_set_enbloc(db, d->name, true, e) < 0)
+			return -1;
 	}
 	return 0;
 }
@@ -235,12 +242,109 @@ static int fill_users(const struct sim_topology *t, struct db *db, struct sim_pr
 	return 0;
 }
 
+static int fill_sites(const struct sim_topology *t, struct db *db, struct db_error *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; i < t->sites_n && !rc; i++) {
+		const struct sim_site *site = &t->sites[i];
+
+		rc = db_declare_site(db, site->name, e);
+		for (size_t k = 0; k < site->nodes_n && !rc; k++)
+			rc = db_place_node(db, site->nodes[k], site->name, e);
+		for (size_t k = 0; k < site->pools_n && !rc; k++) {
+			const struct sim_site_pool *p = &site->pools[k];
+
+			rc = db_place_pool(db,
+					   &(struct db_pool){ .name = p->name,
+							      .location = site->name,
+							      .srst = p->srst,
+							      .connection_monitor_s =
+								      p->connection_monitor_s },
+					   e);
+		}
+		for (size_t k = 0; k < site->apps_n && !rc; k++)
+			if (!sim_topology_app(t, site->apps[k]))
+				rc = db_add_application(
+					db,
+					&(struct db_application){ .name = site->apps[k],
+								  .location = site->name },
+					e);
+	}
+	return rc;
+}
+
+static int fill_app(const struct sim_topology *t, const struct sim_application *a, struct db *db,
+		    struct db_error *e)
+{
+	const struct sim_user *user = sim_topology_user(t, a->user);
+	struct sim_error err;
+	const int site = sim_site_for_app(t, a->name, NULL, &err);
+	struct db_application row = {
+		.name = a->name,
+		.kind = a->kind,
+		.user = a->user,
+		.wrong_password = a->password && user && strcmp(a->password, user->password) != 0,
+		.config = a->config,
+		.clock = a->clock,
+		.key = a->key,
+		.location = site > 0 ? sim_site_name(t, (unsigned)site) : NULL,
+		.autostart = true,
+		.ctimanagers_n = a->ctimanagers_n,
+	};
+	char path[SIM_APP_PATH], *text = NULL;
+	int rc;
+
+	memcpy((void *)row.ctimanagers, (const void *)a->ctimanagers,
+	       a->ctimanagers_n * sizeof(*a->ctimanagers));
+	if (a->config && sim_app_config_is_path(a->config)) {
+		row.config_text = text = sim_app_file_find(a->config, path, &err);
+		if (!text)
+			return db_error_set(e, DB_EINPUT, "application %s: %.400s", a->name,
+					    err.text);
+		if (sim_place_absolute(path, sizeof(path), a->config))
+			row.config = path;
+	}
+	rc = db_add_application(db, &row, e);
+	free(text);
+	return rc;
+}
+
+static int fill_apps(const struct sim_topology *t, struct db *db, struct db_error *e)
+{
+	int rc = 0;
+
+	for (size_t i = 0; i < t->apps_n && !rc; i++)
+		rc = fill_app(t, &t->apps[i], db, e);
+	return rc;
+}
+
 static const enum db_service services[] = {
-	[PARAM_CALLMANAGER] = DB_SERVICE_CALLMANAGER,
-	[PARAM_CTIMANAGER] = DB_SERVICE_CTIMANAGER,
-	[PARAM_WEBDIALER] = DB_SERVICE_WEBDIALER,
-	[PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
+	[PARAM_CALLMANAGER] = DB_SERVICE_CALLMANAGER, [PARAM_CTIMANAGER] = DB_SERVICE_CTIMANAGER,
+	[PARAM_WEBDIALER] = DB_SERVICE_WEBDIALER,     [PARAM_ENTERPRISE] = DB_SERVICE_ENTERPRISE,
+	[PARAM_JTAPI_INI] = DB_SERVICE_ENTERPRISE,
 };
+
+void sim_topology_apply(struct sim_topology *topology, const struct sim_parameter *parameter)
+{
+	const enum param_id id = param_by_name(NULL, parameter->name);
+	struct param_set set;
+	char unread[200];
+
+	if (id != PARAM_REALISTIC_MODE && id != PARAM_AUTO_RESTART)
+		return;
+	param_set_defaults(&set);
+	param_set_parse(&set, id, parameter->value, unread, sizeof(unread));
+	*(id == PARAM_REALISTIC_MODE ? &topology->realistic : &topology->auto_restart) =
+		param_value(&set, id) != 0;
+}
+
+static int fill_flag(struct db *db, enum param_id id, bool on, struct db_error *e)
+{
+	return on ? db_set_parameter(db, DB_SERVICE_ENTERPRISE, param_def(id)->name, "True", NULL,
+				     e)
+		  : 0;
+}
 
 static int fill_parameters(const struct sim_topology *t, struct db *db, struct db_error *e)
 {
@@ -248,13 +352,12 @@ static int fill_parameters(const struct sim_topology *t, struct db *db, struct d
 		const struct sim_parameter *p = &t->parameters[i];
 		const struct param_def *def = param_def(param_by_name(NULL, p->name));
 
-		/* What an application's jtapi.ini holds is given to the application itself. */
-		if (def->service == PARAM_JTAPI_INI)
-			continue;
 		if (db_set_parameter(db, services[def->service], def->name, p->value, NULL, e) < 0)
 			return -1;
 	}
-	return 0;
+	if (fill_flag(db, PARAM_REALISTIC_MODE, t->realistic, e) < 0)
+		return -1;
+	return fill_flag(db, PARAM_AUTO_RESTART, t->auto_restart, e);
 }
 
 /* bulk is set during a bulk load, which cannot continue after a failed write. */
@@ -270,6 +373,7 @@ static int fill(const struct sim_topology *topology, struct db *db, struct sim_p
 	    fill_devices(topology, db, bulk, &e) < 0 || fill_users(topology, db, bulk, &e) < 0 ||
 	    topology_fill_digest_users(topology, db, &e) < 0 ||
 	    topology_fill_records(topology, TOPOLOGY_AFTER_DEVICES, db, &e, &line) < 0 ||
+	    fill_sites(topology, db, &e) < 0 || fill_apps(topology, db, &e) < 0 ||
 	    fill_parameters(topology, db, &e) < 0) {
 		db_rollback(db);
 		if (line)
@@ -284,6 +388,17 @@ static int fill(const struct sim_topology *topology, struct db *db, struct sim_p
 int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct sim_error *err)
 {
 	return fill(topology, db, NULL, err);
+}
+
+int sim_topology_scratch(const struct sim_topology *t, uint64_t seed, struct db **db,
+			 struct sim_error *err)
+{
+	struct db_error e = { 0 };
+
+	if ((t->from_database ? db_open_scratch(db, t->path, &e) : db_memory(db, &e)) < 0)
+		return sim_fail(err, t->from_database ? SIM_USAGE : SIM_UNKNOWN, "%s", e.text);
+	db_seed(*db, seed);
+	return t->from_database ? 0 : sim_topology_fill(t, *db, err);
 }
 
 bool sim_topology_is_large(const struct sim_topology *topology)

@@ -253,6 +253,8 @@ static void read_topology(struct sim_data *d, void *arg)
 	topology_read_apps(l);
 	topology_read_sites(l);
 	read_parameters(l);
+	for (size_t i = 0; i < l->t->parameters_n; i++)
+		sim_topology_apply(l->t, &l->t->parameters[i]);
 }
 
 int sim_topology_parse(struct sim_topology **topology, const char *name, const char *text,

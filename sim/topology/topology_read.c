@@ -7,7 +7,9 @@
 
 #include "common/base/phone_model.h"
 #include "common/db/db_bulk.h"
+#include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
+#include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
@@ -16,9 +18,11 @@ static const char *kept(struct sim_reading *r, const char *text)
 	return sim_topology_text(r->t, text);
 }
 
-static int broken(struct sim_reading *r, const struct db_error *e)
+/* SIM_UNKNOWN tells a running cluster to try again. */
+int sim_reading_failed(struct sim_reading *r, const struct db_error *e)
 {
-	return sim_fail(r->err, SIM_USAGE, "%s: %s", r->t->path, e->text);
+	return sim_fail(r->err, e->code == DB_ELOCKED ? SIM_UNKNOWN : SIM_USAGE, "%s: %s",
+			r->t->path, e->text);
 }
 
 /* ---- nodes and groups ---------------------------------------------------------------- */
@@ -32,7 +36,7 @@ int sim_reading_nodes(struct sim_reading *r)
 	size_t last = r->t->nodes_n;
 
 	if (n < 0)
-		return broken(r, &e);
+		return sim_reading_failed(r, &e);
 	for (int i = 0; i < n; i++)
 		if ((size_t)nodes[i].node_id > last)
 			last = (size_t)nodes[i].node_id;
@@ -65,7 +69,8 @@ static int read_group(void *arg, const struct db_group *g)
 
 	to->name = kept(r, g->name);
 	for (int i = 0; i < g->n_members; i++)
-		to->nodes[to->nodes_n++] = r->t->nodes[g->members[i] - 1].name;
+		if ((size_t)g->members[i] <= r->t->nodes_n)
+			to->nodes[to->nodes_n++] = r->t->nodes[g->members[i] - 1].name;
 	return 0;
 }
 
@@ -75,33 +80,19 @@ int sim_reading_groups(struct sim_reading *r)
 	size_t n = 0;
 
 	if (db_each_group(r->db, count_group, &n, &e))
-		return broken(r, &e);
+		return sim_reading_failed(r, &e);
 	r->t->groups_n = 0;
 	r->t->groups = sim_topology_alloc(r->t, (n + 1) * sizeof(*r->t->groups));
-	return db_each_group(r->db, read_group, r, &e) ? broken(r, &e) : 0;
+	return db_each_group(r->db, read_group, r, &e) ? sim_reading_failed(r, &e) : 0;
 }
 
 /* ---- devices ------------------------------------------------------------------------- */
 
-/* Pools are known by their devices: the others serve nobody. */
-static const char *pool_of(struct sim_reading *r, const struct db_device *d)
+const char *sim_reading_pool(struct sim_reading *r, const char *name)
 {
-	struct sim_topology *t = r->t;
-	struct sim_pool *more;
+	const struct sim_pool *pool = sim_topology_pool(r->t, name);
 
-	for (size_t i = 0; i < t->pools_n; i++)
-		if (!strcmp(t->pools[i].name, d->device_pool)) {
-			if (strcmp(t->pools[i].group, d->group.name) != 0)
-				t->pools[i].group = kept(r, d->group.name);
-			return t->pools[i].name;
-		}
-	more = sim_topology_alloc(t, (t->pools_n + 1) * sizeof(*more));
-	if (t->pools_n)
-		memcpy(more, t->pools, t->pools_n * sizeof(*more));
-	more[t->pools_n] = (struct sim_pool){ .name = kept(r, d->device_pool),
-					      .group = kept(r, d->group.name) };
-	t->pools = more;
-	return t->pools[t->pools_n++].name;
+	return pool ? pool->name : kept(r, name);
 }
 
 void sim_reading_line(struct sim_reading *r, const char *dn, struct sim_device *to)
@@ -115,8 +106,6 @@ void sim_reading_line(struct sim_reading *r, const char *dn, struct sim_device *
 
 bool sim_reading_device(struct sim_reading *r, const struct db_device *d, struct sim_device *to)
 {
-	const struct phone_model *model = phone_model((uint32_t)d->model);
-
 	if (d->device_class != DB_CLASS_PHONE && d->device_class != DB_CLASS_ROUTE_POINT &&
 	    !(d->device_class == DB_CLASS_VOICE_MAIL && d->model == PHONE_MODEL_VOICE_MAIL))
 		return false;
@@ -129,9 +118,9 @@ bool sim_reading_device(struct sim_reading *r, const struct db_device *d, struct
 		.sip = d->protocol == DB_PROTOCOL_SIP,
 		.udp = d->transport == DB_TRANSPORT_UDP,
 		.encrypted = d->transport == DB_TRANSPORT_TLS,
-		.enbloc = d->protocol == DB_PROTOCOL_SCCP && model && model->enbloc,
+		.enbloc = d->enbloc,
 		.cti_restricted = !d->allow_cti,
-		.pool = pool_of(r, d),
+		.pool = sim_reading_pool(r, d->device_pool),
 		.outside = *d->outside_user,
 		.digest_user = *d->outside_user ? kept(r, d->outside_user) : NULL,
 	};
@@ -165,7 +154,7 @@ int sim_reading_trunks(struct sim_reading *r)
 {
 	struct db_error e = { 0 };
 
-	return topology_load_trunks(r->t, r->db, &e) ? broken(r, &e) : 0;
+	return topology_load_trunks(r->t, r->db, &e) ? sim_reading_failed(r, &e) : 0;
 }
 
 /* ---- users and parameters ------------------------------------------------------------ */
@@ -206,20 +195,40 @@ int sim_reading_users(struct sim_reading *r)
 	t->users = users;
 	t->users_n = n;
 	free(names.names);
-	return rc ? broken(r, &e) : 0;
+	return rc ? sim_reading_failed(r, &e) : 0;
 }
 
-static int read_pool_names(struct sim_reading *r)
+static int read_app(void *arg, const struct db_application *a)
 {
-	struct names names = { .r = r };
-	struct db_error e = { 0 };
-	int rc = db_each_name(r->db, DB_KIND_POOL, keep_name, &names, &e);
+	struct sim_topology *t = arg;
+	const char *names[DB_APPLICATION_NODES];
 
-	r->t->pool_names = sim_topology_alloc(r->t, (names.n + 1) * sizeof(*names.names));
-	for (size_t i = 0; i < names.n; i++)
-		r->t->pool_names[r->t->pool_names_n++] = names.names[i];
-	free(names.names);
-	return rc ? broken(r, &e) : 0;
+	if (!a->autostart)
+		return 0;
+	memcpy((void *)names, (const void *)a->ctimanagers, sizeof(names));
+	t->apps = topology_grown(t, t->apps, t->apps_n, sizeof(*t->apps));
+	t->apps[t->apps_n++] = (struct sim_application){
+		.name = topology_kept(t, a->name),
+		.kind = topology_kept(t, a->kind),
+		.user = topology_kept(t, a->user ? a->user : a->name),
+		.password = a->wrong_password ? "not the user's password" : NULL,
+		.ctimanagers = topology_kept_list(t, names, a->ctimanagers_n),
+		.ctimanagers_n = a->ctimanagers_n,
+		.config = topology_kept(t, a->config),
+		.config_text = topology_kept(t, a->config_text),
+		.clock = topology_kept(t, a->clock),
+		.key = topology_kept(t, a->key),
+	};
+	return 0;
+}
+
+int sim_reading_apps(struct sim_reading *r)
+{
+	struct db_error e = { 0 };
+
+	r->t->apps = NULL;
+	r->t->apps_n = 0;
+	return db_each_application(r->db, read_app, r->t, &e) ? sim_reading_failed(r, &e) : 0;
 }
 
 static int read_parameter(void *arg, const struct db_parameter *p)
@@ -237,6 +246,14 @@ static int read_parameter(void *arg, const struct db_parameter *p)
 		(struct sim_parameter){ .name = kept(r, p->name), .value = kept(r, p->value) };
 	t->parameters = more;
 	return 0;
+}
+
+int sim_reading_parameters(struct sim_reading *r)
+{
+	struct db_error e = { 0 };
+
+	r->t->parameters_n = 0;
+	return db_each_parameter(r->db, read_parameter, r, &e) ? sim_reading_failed(r, &e) : 0;
 }
 
 static int read_file(struct sim_topology **topology, const char *path, enum db_mode mode,
@@ -263,18 +280,22 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 			path);
 	if (result >= 0)
 		result = sim_reading_groups(&r);
-	if (result == 0 && db_each_device(r.db, read_device, &r, &e))
-		result = broken(&r, &e);
 	if (result == 0)
-		result = read_pool_names(&r);
+		result = sim_reading_pools(&r, true);
+	if (result == 0 && db_each_device(r.db, read_device, &r, &e))
+		result = sim_reading_failed(&r, &e);
+	if (result == 0)
+		result = sim_reading_apps(&r);
 	if (result == 0)
 		result = sim_reading_users(&r);
 	if (result == 0 && topology_load_records(r.t, TOPOLOGY_AFTER_DEVICES, r.db, &e))
-		result = broken(&r, &e);
+		result = sim_reading_failed(&r, &e);
 	if (result == 0)
 		result = sim_reading_trunks(&r);
-	if (result == 0 && db_each_parameter(r.db, read_parameter, &r, &e))
-		result = broken(&r, &e);
+	if (result == 0)
+		result = sim_reading_parameters(&r);
+	for (size_t i = 0; i < r.t->parameters_n; i++)
+		sim_topology_apply(r.t, &r.t->parameters[i]);
 	db_close(&r.db);
 	if (result < 0)
 		sim_topology_destroy(&r.t);

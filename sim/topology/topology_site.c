@@ -14,7 +14,7 @@ static void read_pool(struct loader *l, const char *what, struct sim_site_pool *
 	pool->connection_monitor_s = -1;
 	if (lua_istable(L, -1)) {
 		topology_only(l, what, "site_pool", 1);
-		pool->srst = topology_flag(l, what, "site_pool", "srst");
+		pool->srst = topology_flag(l, what, "site_pool", "srst") ? "" : NULL;
 		pool->connection_monitor_s = topology_integer(l, what, "connection_monitor", -1, 0,
 							      SIM_CONNECTION_MONITOR_MAX);
 		if (pool->connection_monitor_s >= 0 && !pool->srst)
@@ -85,6 +85,7 @@ void topology_read_sites(struct loader *l)
 		read_site(l, names[i]);
 		lua_pop(l->d.L, 1);
 	}
+	sim_sites_assign_routers(l->t);
 	l->d.anchor = l->d.section = NULL;
 	lua_pop(l->d.L, 1);
 }
@@ -103,7 +104,11 @@ int sim_topology_parse_sites(struct sim_topology *t, const char *text, struct si
 		.t = t,
 	};
 
-	t->sites_n = 0;
+	t->sites = NULL;
+	t->sites_n = t->nodes_assumed = 0;
+	t->sites_declared = false;
+	t->sites_fixed = t->from_database;
+	sim_sites_link(t);
 	if (sim_data_read(&l.d, read_only_sites, &l) == 0)
 		return 0;
 	if (!l.culprit)

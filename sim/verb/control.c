@@ -160,6 +160,8 @@ int sim_control_args(json_t *object, const struct sim_verb *verb, const char **a
 	return 0;
 }
 
+int (*sim_control_before_down)(struct sim_call *call);
+
 static char *do_request(const json_t *request, struct sim_host *host, bool *down)
 {
 	struct sim_error err = { 0 };
@@ -172,10 +174,6 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 	call.verb = verb_of(request, &err);
 	if (!call.verb)
 		return reply(err.status, NULL, err.text);
-	if (!strcmp(call.verb->name, "down")) {
-		*down = true;
-		return reply(0, NULL, NULL);
-	}
 	if (host->drilled && call.verb->task == SIM_TASK_FAULTS)
 		return reply(SIM_USAGE, NULL, "a drill is using this cluster; wait, or end it");
 	call.from = sim_host_program_at(
@@ -189,8 +187,13 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 	if (!call.out)
 		abort();
 	result = sim_control_args(json_object_get(request, "args"), call.verb, call.args, &err);
-	if (result == 0)
+	if (result == 0 && !strcmp(call.verb->name, "down")) {
+		if (sim_control_before_down)
+			result = sim_control_before_down(&call);
+		*down = result == 0;
+	} else if (result == 0) {
 		result = sim_verb_run(&call);
+	}
 	fclose(call.out);
 	text = reply(result < 0 ? err.status : 0, output, result < 0 ? err.text : NULL);
 	free(output);

@@ -52,4 +52,7 @@ int sim_control_args(struct json_t *object, const struct sim_verb *verb, const c
 /* Whether blanks around the value of an argument are ignored. */
 bool sim_control_is_token(const struct sim_arg *arg);
 
+/* If set, it is called before `down` is answered. The cluster keeps running if it fails. */
+extern int (*sim_control_before_down)(struct sim_call *call);
+
 #endif

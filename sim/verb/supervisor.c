@@ -13,7 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "common/db/db.h"
+#include "common/db/db_snapshot.h"
 #include "sim/host/activation.h"
 #include "sim/state/collector.h"
 #include "sim/state/mesh.h"
@@ -23,6 +23,7 @@
 #include "sim/state/home.h"
 #include "sim/topology/topology_bulk.h"
 #include "sim/verb/listen.h"
+#include "sim/verb/save.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/sip_hint.h"
 
@@ -44,6 +45,7 @@ struct supervisor {
 	int64_t ready_ns; /* how long readiness took */
 	size_t away;	  /* phones that are not registered yet */
 	struct sim_progress progress;
+	int64_t commits; /* db_commits when the cluster became ready */
 };
 
 /* What the supervisor tells the command that started it: readiness, or why not. */
@@ -189,6 +191,7 @@ static int begin(struct supervisor *s, struct sim_error *err)
 		return -1;
 	wait_phones(s);
 	s->ready_ns = sim_host_now(s->host) - start;
+	s->commits = db_commits(s->db);
 	return 0;
 }
 
@@ -221,12 +224,39 @@ static void follow(struct supervisor *s, int64_t *version)
 		*version = now;
 }
 
+static const struct supervisor *serving;
+
+/* A cluster with an owner belongs to a test or a tool. */
+static int keep_changes(const char *folder, FILE *out, struct sim_error *err)
+{
+	const struct supervisor *s = serving;
+	char usual[PATH_MAX];
+
+	if (s->up->database || s->up->owner || db_commits(s->db) == s->commits)
+		return 0;
+	sim_keep_folder(usual);
+	return sim_keep(s->dir.path, folder ? folder : usual, out, err);
+}
+
+static int before_down(struct sim_call *call)
+{
+	if (call->args[0] || keep_changes(call->args[1], call->out, call->err) == 0)
+		return 0;
+	sim_error_append(call->err,
+			 "\nThe cluster is still running, because it has unsaved changes. "
+			 "Use 'rehome save FILE' first, or 'rehome down --discard'.");
+	return -1;
+}
+
 /* Serves until the end. An unordered death of a program is shown by status, and ends nothing. */
 static void serve(struct supervisor *s)
 {
 	int64_t version = db_data_version(s->db);
+	struct sim_error err;
 	bool down = false;
 
+	serving = s;
+	sim_control_before_down = before_down;
 	while (!down) {
 		struct pollfd fds[4] = {
 			{ .fd = s->control, .events = POLLIN },
@@ -247,6 +277,11 @@ static void serve(struct supervisor *s)
 			sim_control_serve(s->control, s->host, &down);
 		follow(s, &version);
 	}
+	if (!down && keep_changes(NULL, stdout, &err) < 0)
+		fprintf(stderr, "rehome: the unsaved changes are lost: %s\n", err.text);
+	fflush(stdout);
+	serving = NULL;
+	sim_control_before_down = NULL;
 }
 
 static void note_port_errors(const struct supervisor *s, struct report *r)

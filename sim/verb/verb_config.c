@@ -14,7 +14,7 @@
 #include "sim/host/activation.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/fault/replication.h"
-#include "sim/host/fault/wan.h"
+#include "sim/topology/topology.h"
 
 static struct db *database(struct sim_call *call)
 {
@@ -40,9 +40,6 @@ static int written(struct sim_call *call, int result, const struct db_error *e)
 	if (result < 0)
 		return sim_fail_db(call->err, call->verb->name, e);
 	sim_host_poke(call->host);
-	/* A phone may have moved to another site. */
-	if (sim_host_options(call->host)->topology->sites_n)
-		sim_host_follow_pools(call->host);
 	return 0;
 }
 
@@ -62,6 +59,7 @@ int sim_do_set_group(struct sim_call *call)
 		nodes[spec.n_nodes++] = name;
 	if (written(call, db_set_group(db, &spec, &e), &e) < 0)
 		return -1;
+	sim_host_follow_pools(call->host, NULL);
 	sim_host_note(call->host, FAULT_SET, "group/%s %s", call->args[0], call->args[1]);
 	return 0;
 }
@@ -74,6 +72,7 @@ int sim_do_set_pool(struct sim_call *call)
 	if (!db ||
 	    written(call, db_change_device_pool(db, call->args[0], call->args[1], &e), &e) < 0)
 		return -1;
+	sim_host_follow_pools(call->host, NULL);
 	sim_host_note(call->host, FAULT_SET, "pool/%s %s", call->args[0], call->args[1]);
 	return 0;
 }
@@ -117,6 +116,7 @@ int sim_do_set_device(struct sim_call *call)
 				"nothing is said to be different; --pool others is an example"));
 	if (!db || written(call, change_device(call, db, &e), &e) < 0)
 		return -1;
+	sim_host_follow_pools(call->host, call->args[0]);
 	if (call->args[1])
 		sim_host_note(call->host, FAULT_SET, "device/%s/pool %s", call->args[0],
 			      call->args[1]);

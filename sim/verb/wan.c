@@ -51,6 +51,25 @@ static void locate_outside_peers(struct sim_host *host)
 	}
 }
 
+/* In an export, many locations may be those of single devices. */
+static void warn_if_empty(const struct sim_call *call, unsigned site)
+{
+	const struct sim_site *s = &topology_of(call->host)->sites[site - 1];
+	size_t n;
+	const struct sim_program *programs = sim_host_programs(call->host, &n);
+	bool used = s->pools_n > 0;
+
+	for (size_t i = 0; i < n; i++)
+		used |= !programs[i].removed &&
+			sim_wan_site_of(call->host, programs[i].node) == site;
+	if (!used && call->interactive && !call->compared)
+		fprintf(call->out,
+			"warning: no node, pool or application is at %s, so nothing is isolated.\n"
+			"A device is at the site of its pool: rehome admin change devicepool POOL "
+			"--site NAME\n",
+			s->name);
+}
+
 int sim_do_fail_wan(struct sim_call *call)
 {
 	const int site = site_of(call);
@@ -58,6 +77,7 @@ int sim_do_fail_wan(struct sim_call *call)
 	if (site < 0)
 		return -1;
 	locate_outside_peers(call->host);
+	warn_if_empty(call, (unsigned)site);
 	return sim_wan_set(call->host, (unsigned)site, true, call->err);
 }
 
@@ -83,6 +103,7 @@ int sim_do_flap_wan(struct sim_call *call)
 		return sim_fail(call->err, SIM_USAGE, "%s: down and up must be at least 10ms",
 				call->verb->name);
 	locate_outside_peers(call->host);
+	warn_if_empty(call, (unsigned)site);
 	return sim_wan_flap(call->host, (unsigned)site, &flap, call->err);
 }
 
@@ -100,7 +121,7 @@ static json_t *members(struct sim_host *host, unsigned site, bool apps)
 		if (sim_wan_site_of(host, (uint8_t)(i + 1)) == site)
 			json_array_append_new(names, sim_json_text(t->nodes[i].name));
 	for (size_t i = 0; apps && i < n; i++)
-		if (programs[i].node >= SIM_NODE_APP_FIRST &&
+		if (programs[i].node >= SIM_NODE_APP_FIRST && !programs[i].removed &&
 		    sim_wan_site_of(host, programs[i].node) == site)
 			json_array_append_new(names, sim_json_text(programs[i].name));
 	return names;
@@ -137,16 +158,19 @@ void sim_sites_print(struct sim_host *host, FILE *out)
 	const struct sim_topology *t = topology_of(host);
 	struct sim_table *table;
 
-	if (!t->sites_n)
+	if (!sim_has_sites(t))
 		return;
 	table = sim_table_new();
 	sim_table_row(table, "SITE\tWAN\tSINCE\tNODES\tPOOLS\tAPPLICATIONS");
 	for (unsigned site = 1; site <= t->sites_n; site++) {
 		const struct sim_wan_link *link = sim_wan_link(host, site);
-		json_t *json = sim_site_json(host, site);
 		char row[900];
 		struct sdl_text text = sdl_text_in(row, sizeof(row));
+		json_t *json;
 
+		if (!*sim_site_name(t, site))
+			continue;
+		json = sim_site_json(host, site);
 		sdl_text_put(&text, "%s\t%s%s\t%s", sim_site_name(t, site),
 			     link->failed ? "down" : "up", link->next_ns ? ", flapping" : "",
 			     link->since_ns ? "" : "-");
@@ -161,4 +185,10 @@ void sim_sites_print(struct sim_host *host, FILE *out)
 	}
 	fputc('\n', out);
 	sim_table_print(&table, out);
+	for (uint8_t node = 1; node <= t->nodes_n; node++)
+		if ((t->nodes_assumed >> node & 1) && sim_wan_site_of(host, node))
+			fprintf(out,
+				"%s is assumed to be at %s, because of its name or description.\n",
+				t->nodes[node - 1].name,
+				sim_site_name(t, sim_wan_site_of(host, node)));
 }

@@ -65,7 +65,8 @@ static enum progress_path path_to(const struct subject *s, uint8_t node)
 {
 	struct sim_host *host = s->w->host;
 
-	if (sim_wan_between(host, s->phone->voice.site, sim_wan_site_of(host, node)))
+	if (sim_wan_between(host, s->phone->voice.site,
+			    sim_wan_site_seen(host, node, s->phone->voice.site)))
 		return PROGRESS_SILENT;
 	return progress_path(s->w, sim_host_program_at(host, SIM_NODE_PHONES, SDL_APP_PHONES), node,
 			     SDL_APP_CALLMANAGER);

@@ -133,7 +133,7 @@ bool watch_config_had(const struct watch *w, const char *key, const char *first,
 	for (size_t i = 0; s && i < s->versions_n && s->versions[i].from_ns <= until_ns; i++)
 		if (!strcmp(s->versions[i].value, value))
 			return true;
-	return w->administered_ns || w->topology->from_database || !strcmp(first, value);
+	return w->administered_ns || !strcmp(first, value);
 }
 
 void watch_each_added(const struct watch *w, void (*device)(void *arg, const char *name), void *arg)
@@ -200,7 +200,7 @@ static bool in_members(const struct watch *w, void *arg, const char *members)
 static bool in_group(const struct watch *w, void *arg, const char *name)
 {
 	const struct looking *l = arg;
-	const struct sim_topology *t = w->topology;
+	const struct sim_topology *t = sim_host_first_topology(w->host);
 	char key[80], members[VALUE_SIZE] = "";
 	size_t n = 0;
 
@@ -217,7 +217,7 @@ static bool in_group(const struct watch *w, void *arg, const char *name)
 static bool in_pool(const struct watch *w, void *arg, const char *name)
 {
 	const struct looking *l = arg;
-	const struct sim_topology *t = w->topology;
+	const struct sim_topology *t = sim_host_first_topology(w->host);
 	const char *group = "";
 	char key[80];
 
@@ -259,12 +259,14 @@ static bool in_database(const struct watch *w, const struct sim_device *d, const
 
 static bool looked(const struct watch *w, const struct sim_device *d, struct looking *l)
 {
+	const struct sim_device *first =
+		sim_topology_device(sim_host_first_topology(w->host), d->name);
 	char key[80];
 
 	if (w->administered_ns)
 		return l->since_ns <= w->administered_ns || in_database(w, d, l);
 	snprintf(key, sizeof(key), "device/%.50s/pool", d->name);
-	return any(w, key, d->pool, l->since_ns, in_pool, l);
+	return any(w, key, (first ? first : d)->pool, l->since_ns, in_pool, l);
 }
 
 bool watch_in_group(const struct watch *w, const struct sim_device *d, uint32_t node, int64_t at_ns)
@@ -300,13 +302,22 @@ bool watch_regrouped(const struct watch *w)
 
 /* ---- users, lines -------------------------------------------------------------------- */
 
+static bool is_password(const struct watch *w, const struct sim_user *u, const char *password)
+{
+	struct db_user stored = { 0 };
+
+	if (!u->password_hash)
+		return u->password && !strcmp(u->password, password);
+	snprintf(stored.secret, sizeof(stored.secret), "%s", u->password_hash);
+	return db_session_password_matches(sim_host_options(w->host)->db, &stored, password) ||
+	       db_password_matches(&stored, password);
+}
+
 /* Who has come since has none that is known. */
 bool watch_password(const struct watch *w, const struct sim_user *u, const char *password,
 		    bool that)
 {
-	bool is = u && u->password && password && !strcmp(u->password, password);
-
-	return w->administered_ns || w->topology->from_database || is == that;
+	return w->administered_ns || (u && password && is_password(w, u, password)) == that;
 }
 
 static bool was_in(const struct watch *w, const struct sim_user *u, const char *group,
@@ -322,7 +333,7 @@ static bool was_in(const struct watch *w, const struct sim_user *u, const char *
 		if (*c != ' ')
 			key[n++] = *c;
 	key[n] = '\0';
-	return w->topology->from_database || was(w, key, in ? "in" : "out", since_ns, where);
+	return was(w, key, in ? "in" : "out", since_ns, where);
 }
 
 static bool controlled(const struct watch *w, const struct sim_user *u, const char *device,
@@ -396,9 +407,9 @@ bool watch_forwarded(const struct watch *w, const struct sim_device *d, const st
 	const char *first = !strcmp(forward, "cfof") ? l->cfof : l->cfna;
 	char key[80];
 
-	snprintf(key, sizeof(key), "line/%.40s/%d/%.8s", d->name, (int)(l - d->lines) + 1, forward);
-	return w->topology->from_database ||
-	       was(w, key, or_off(first), watch_since(w, at_ns), or_off(dn));
+	snprintf(key, sizeof(key), "line/%.40s/%d/%.8s", d->name,
+		 l->index ? l->index : (int)(l - d->lines) + 1, forward);
+	return was(w, key, or_off(first), watch_since(w, at_ns), or_off(dn));
 }
 
 /* ---- services, parameters ------------------------------------------------------------ */

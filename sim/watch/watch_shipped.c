@@ -147,9 +147,9 @@ static bool may_open(const struct watch *w, const struct watch_app *a, const cha
 {
 	const struct sim_device *d = sim_topology_device(w->topology, name);
 
-	return d && !w->administered_ns && !w->topology->from_database && a->user &&
-	       a->in_service && watch_controls_now(w, a->user, name) &&
-	       watch_unrestricted_now(w, d) && !watch_openers(w, name);
+	return d && !w->administered_ns && a->user && a->in_service &&
+	       watch_controls_now(w, a->user, name) && watch_unrestricted_now(w, d) &&
+	       !watch_openers(w, name);
 }
 
 bool watch_shipped_rests(const struct watch *w, uint8_t app_node, struct sdl_program *running,

@@ -19,7 +19,8 @@
 
 struct phone {
 	uint64_t pid;
-	uint8_t site, router; /* as it was last wired */
+	uint16_t site; /* as it was last wired, like router */
+	uint8_t router;
 	int64_t monitor_ns;
 	int64_t wired_ns;
 	int64_t in_srst_ns; /* when it registered with a router; 0 = it is not there */
@@ -27,12 +28,15 @@ struct phone {
 	bool turned_away;
 };
 
+struct link {
+	bool failed;
+	int64_t failed_ns;
+	int64_t long_outage_ended_ns; /* of one that no phone can have missed */
+};
+
 struct watch_wan {
-	struct {
-		bool failed;
-		int64_t failed_ns;
-		int64_t long_outage_ended_ns; /* of one that no phone can have missed */
-	} links[SIM_SITES_MAX + 1];
+	struct link *links; /* by site; see link_of */
+	size_t links_n;
 	struct roster phones;
 	int64_t dropped_until_ns; /* until then, the end of a connection may be due to drop_link */
 };
@@ -46,9 +50,20 @@ static const struct roster_kind phones = { sizeof(struct phone), pid_of };
 
 void watch_wan_free(struct watch_wan *wan)
 {
-	if (wan)
-		roster_free(&wan->phones);
+	if (!wan)
+		return;
+	roster_free(&wan->phones);
+	free(wan->links);
 	free(wan);
+}
+
+static struct link *link_of(const struct watch *w, unsigned site)
+{
+	while (w->wan->links_n <= site) {
+		w->wan->links = watch_more(w->wan->links, w->wan->links_n, sizeof(struct link));
+		w->wan->links_n++;
+	}
+	return &w->wan->links[site];
 }
 
 static int64_t scaled_ns(const struct watch *w, int64_t seconds)
@@ -67,30 +82,31 @@ static int64_t parameter_ns(const struct watch *w, enum param_id id)
 static void note(struct watch *w, const struct sim_fault *f)
 {
 	struct sim_error unknown;
+	struct link *link;
 	int site;
 
 	if (f->kind == FAULT_DROP_LINK)
 		w->wan->dropped_until_ns = w->now_ns + IN_FLIGHT_NS;
 	if (f->kind != FAULT_FAIL_WAN && f->kind != FAULT_RESTORE_WAN)
 		return;
-	site = sim_site_number(w->topology, f->a, &unknown);
+	site = sim_site_number(sim_host_options(w->host)->topology, f->a, &unknown);
 	if (site < 0)
 		return;
+	link = link_of(w, (unsigned)site);
 	w->split = true;
 	w->troubled_ns = w->now_ns;
-	w->wan->links[site].failed = f->kind == FAULT_FAIL_WAN;
+	link->failed = f->kind == FAULT_FAIL_WAN;
 	if (f->kind == FAULT_FAIL_WAN)
-		w->wan->links[site].failed_ns = w->now_ns;
-	else if (w->now_ns - w->wan->links[site].failed_ns >
-		 2 * parameter_ns(w, PARAM_STATION_RETRY_INTERVAL))
-		w->wan->links[site].long_outage_ended_ns = w->now_ns;
+		link->failed_ns = w->now_ns;
+	else if (w->now_ns - link->failed_ns > 2 * parameter_ns(w, PARAM_STATION_RETRY_INTERVAL))
+		link->long_outage_ended_ns = w->now_ns;
 }
 
 /* When the earlier of the failed links between two sites went down; INT64_MAX if neither is. */
 static int64_t separated_since(const struct watch *w, unsigned a, unsigned b)
 {
-	const int64_t a_ns = w->wan->links[a].failed ? w->wan->links[a].failed_ns : INT64_MAX;
-	const int64_t b_ns = w->wan->links[b].failed ? w->wan->links[b].failed_ns : INT64_MAX;
+	const int64_t a_ns = link_of(w, a)->failed ? link_of(w, a)->failed_ns : INT64_MAX;
+	const int64_t b_ns = link_of(w, b)->failed ? link_of(w, b)->failed_ns : INT64_MAX;
 
 	return a == b ? INT64_MAX : a_ns < b_ns ? a_ns : b_ns;
 }
@@ -121,7 +137,8 @@ static bool is_key_error(const struct sdl_record_entry *e)
 
 static void check_silence(struct watch *w, const struct sdl_record_entry *e, unsigned site)
 {
-	const int64_t since_ns = separated_since(w, site, sim_wan_site_of(w->host, e->from.node));
+	const int64_t since_ns =
+		separated_since(w, site, sim_wan_site_seen(w->host, e->from.node, site));
 	const bool dropped = e->number == SIG_SdlConnDown && w->now_ns < w->wan->dropped_until_ns;
 
 	if (since_ns != INT64_MAX && !dropped && !is_key_error(e))
@@ -141,7 +158,7 @@ static void wired(struct watch *w, const struct sdl_record_entry *e, struct phon
 	const PhoneSrst *srst = wiring ? wiring->srst : NULL;
 	struct phone now = { .pid = sdl_pid_pack(e->to), .wired_ns = w->now_ns };
 
-	now.site = wiring ? (uint8_t)wiring->site : 0;
+	now.site = wiring ? (uint16_t)wiring->site : 0;
 	if (srst) {
 		now.router = (uint8_t)srst->node;
 		now.monitor_ns = srst->has_monitor_s
@@ -164,8 +181,8 @@ static void check_return(struct watch *w, const struct sdl_record_entry *e,
 	int64_t since_ns = phone->in_srst_ns;
 
 	for (size_t i = 0; i < 2 && sites[0] != sites[1]; i++)
-		if (w->wan->links[sites[i]].long_outage_ended_ns > since_ns)
-			since_ns = w->wan->links[sites[i]].long_outage_ended_ns;
+		if (link_of(w, sites[i])->long_outage_ended_ns > since_ns)
+			since_ns = link_of(w, sites[i])->long_outage_ended_ns;
 	/* A fifth is allowed for clock skew. A frozen phones program does not poll. */
 	watch_check(w, WATCH_SRST_MONITOR,
 		    w->now_ns - since_ns >= phone->monitor_ns * 4 / 5 ||
@@ -180,7 +197,8 @@ static void phone_sends(struct watch *w, const struct sdl_record_entry *e, struc
 	const bool router = srst_is_router(e->to.node);
 
 	watch_check(w, WATCH_WAN_SILENT,
-		    separated_since(w, phone->site, sim_wan_site_of(w->host, e->to.node)) >
+		    separated_since(w, phone->site,
+				    sim_wan_site_seen(w->host, e->to.node, phone->site)) >
 				    w->now_ns - IN_FLIGHT_NS ||
 			    may_be_late(w, 1),
 		    "a phone sends %s to node %u across a failed WAN link",

@@ -29,6 +29,21 @@ static bool ends_in(const char *text, const char *end)
 	return n >= k && !strcmp(text + n - k, end);
 }
 
+/* A database from somebody else can name the script, so it must not write to other files. */
+static int authorize(void *arg, int action, const char *a, const char *b, const char *schema,
+		     const char *trigger)
+{
+	(void)arg;
+	(void)b;
+	(void)trigger;
+	if (action == SQLITE_ALTER_TABLE)
+		schema = a;
+	return action == SQLITE_READ || !schema || !strcmp(schema, "main") ||
+			       !strcmp(schema, "temp")
+		       ? SQLITE_OK
+		       : SQLITE_DENY;
+}
+
 static bool load(struct customers *c, const char *path, char *why, size_t why_size)
 {
 	struct sim_error err;
@@ -47,7 +62,8 @@ static bool load(struct customers *c, const char *path, char *why, size_t why_si
 		return false;
 	}
 	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_SQL);
-	done = sqlite3_open(":memory:", &c->db) == SQLITE_OK &&
+	done = sqlite3_open_v2(":memory:", &c->db, SQLITE_OPEN_READWRITE, NULL) == SQLITE_OK &&
+	       sqlite3_set_authorizer(c->db, authorize, NULL) == SQLITE_OK &&
 	       sqlite3_exec(c->db, text, NULL, NULL, &message) == SQLITE_OK;
 	if (!done)
 		snprintf(why, why_size, "%s: %s", path, message ? message : sqlite3_errmsg(c->db));

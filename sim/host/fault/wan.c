@@ -17,48 +17,18 @@
 /* Keeps the WAN's cuts of outside peers apart from the user's; see LinkFault. */
 #define CUT_OWNER UINT8_MAX
 
-struct moved {
-	char device[DB_NAME];
-	char pool[DB_NAME];
-};
+_Static_assert(SIM_SITES_MAX < SIM_NETWORK_SITES, "SimNetwork has a bit for each site");
 
-static struct roster_key device_of(const void *row)
-{
-	const char *name = ((const struct moved *)row)->device;
-
-	return (struct roster_key){ name, strlen(name) };
-}
-
-static const struct roster_kind moved_devices = { sizeof(struct moved), device_of };
-
+/* The device may be one of an earlier topology. */
 unsigned sim_wan_site_of_device(const struct sim_host *host, const struct sim_device *device,
 				const struct sim_site_pool **pool)
 {
-	const struct moved *moved =
-		roster_find(&moved_devices, &host->wan.moved, device->name, strlen(device->name));
+	const struct sim_topology *t = host->options.topology, *first = host->first;
 
-	return sim_site_of_pool(host->options.topology, moved ? moved->pool : device->pool, pool);
-}
-
-bool sim_wan_follow_pool(struct sim_host *host, const struct sim_device *known, const char *device,
-			 const char *pool)
-{
-	struct moved now,
-		*moved = roster_find(&moved_devices, &host->wan.moved, device, strlen(device));
-	const struct sim_site_pool *before = NULL, *after;
-
-	if (!host->options.topology->sites_n)
-		return false;
-	if (known)
-		sim_wan_site_of_device(host, known, &before);
-	snprintf(now.device, sizeof(now.device), "%s", device);
-	snprintf(now.pool, sizeof(now.pool), "%s", pool);
-	if (moved)
-		*moved = now;
-	else
-		roster_add(&moved_devices, &host->wan.moved, &now);
-	sim_site_of_pool(host->options.topology, pool, &after);
-	return before != after;
+	if (t != first && device >= first->devices && device < first->devices + first->devices_n &&
+	    sim_topology_device(t, device->name))
+		device = sim_topology_device(t, device->name);
+	return sim_site_of_pool(t, device->pool, pool);
 }
 
 const struct sim_wan_link *sim_wan_link(const struct sim_host *host, unsigned site)
@@ -69,6 +39,11 @@ const struct sim_wan_link *sim_wan_link(const struct sim_host *host, unsigned si
 unsigned sim_wan_site_of(const struct sim_host *host, uint8_t node)
 {
 	return host->wan.site_of[node];
+}
+
+unsigned sim_wan_site_seen(const struct sim_host *host, uint8_t node, unsigned from)
+{
+	return node == SRST_NODE_SHARED ? from : host->wan.site_of[node];
 }
 
 unsigned sim_wan_between(const struct sim_host *host, unsigned a, unsigned b)
@@ -168,9 +143,10 @@ static void apply(struct sim_host *host)
 
 	host->wan.used = true;
 	memcpy(isolation->site, host->wan.site_of, sizeof(isolation->site));
-	isolation->isolated = 0;
-	for (unsigned site = 1; site <= SIM_SITES_MAX; site++)
-		isolation->isolated |= (uint64_t)host->wan.links[site].failed << site;
+	memset(isolation->isolated, 0, sizeof(isolation->isolated));
+	for (unsigned site = 1; site < host->wan.links_n; site++)
+		isolation->isolated[site / 8] |=
+			(uint8_t)(host->wan.links[site].failed << site % 8);
 	sim_host_add_barrier(host, blocks, NULL);
 	sim_host_network_changed(host);
 	for (size_t i = 0; i < host->programs_n; i++)
@@ -197,7 +173,8 @@ static void set_failed(struct sim_host *host, unsigned site, bool failed)
 		return;
 	link->failed = failed;
 	link->since_ns = sim_host_now(host);
-	sim_fault_log(host, failed ? FAULT_FAIL_WAN : FAULT_RESTORE_WAN, .a = name_of(host, site));
+	sim_fault_log(host, failed ? FAULT_FAIL_WAN : FAULT_RESTORE_WAN,
+		      .a = host->options.topology->sites[site - 1].id);
 	apply(host);
 }
 
@@ -207,7 +184,7 @@ static void schedule(struct sim_host *host, unsigned site, int64_t at_ns)
 
 	wan->links[site].next_ns = at_ns;
 	wan->next_ns = 0;
-	for (size_t i = 1; i <= SIM_SITES_MAX; i++)
+	for (size_t i = 1; i < wan->links_n; i++)
 		if (wan->links[i].next_ns && wan->links[i].next_ns < sim_wan_next(host))
 			wan->next_ns = wan->links[i].next_ns;
 }
@@ -249,7 +226,7 @@ int sim_wan_flap(struct sim_host *host, unsigned site, const struct sim_flap *fl
 
 void sim_wan_advance(struct sim_host *host)
 {
-	for (unsigned site = 1; site <= SIM_SITES_MAX; site++) {
+	for (unsigned site = 1; site < host->wan.links_n; site++) {
 		struct sim_wan_link *link = &host->wan.links[site];
 
 		if (!link->next_ns || link->next_ns > sim_host_now(host))
@@ -269,29 +246,60 @@ void sim_wan_place(struct sim_host *host, uint8_t node, unsigned site)
 {
 	if (host->wan.site_of[node] == site)
 		return;
-	host->wan.site_of[node] = (uint8_t)site;
+	host->wan.site_of[node] = (uint16_t)site;
 	if (host->wan.used)
 		apply(host);
+}
+
+static void place_servers(struct sim_host *host)
+{
+	const struct sim_topology *t = host->options.topology;
+	struct sim_wan *wan = &host->wan;
+
+	wan->links = checked_realloc(wan->links, (t->sites_n + 1) * sizeof(*wan->links));
+	while (wan->links_n <= t->sites_n)
+		wan->links[wan->links_n++] = (struct sim_wan_link){ 0 };
+	for (size_t i = 0; i < t->nodes_n; i++)
+		wan->site_of[i + 1] = (uint16_t)sim_site_of_node(t, t->nodes[i].name);
+	for (unsigned router = SRST_NODE_FIRST; router < SRST_NODE_SHARED; router++)
+		wan->site_of[router] = (uint16_t)sim_site_of_router(t, router);
 }
 
 void sim_wan_init(struct sim_host *host)
 {
 	const struct sim_topology *t = host->options.topology;
 
-	for (size_t i = 0; i < t->nodes_n; i++)
-		host->wan.site_of[i + 1] = (uint8_t)sim_site_of_node(t, t->nodes[i].name);
-	for (size_t i = 0; i < t->sites_n; i++) {
-		const struct sim_site *site = &t->sites[i];
+	place_servers(host);
+	for (size_t i = 0; i < t->sites_n; i++)
+		if (t->sites[i].router &&
+		    !sim_host_program_at(host, t->sites[i].router, SDL_APP_CALLMANAGER))
+			sim_host_declare(host, t->sites[i].router, SDL_APP_CALLMANAGER,
+					 t->sites[i].router_name, "");
+}
 
-		if (!site->router)
+void sim_wan_follow_sites(struct sim_host *host, const struct sim_topology *before)
+{
+	const struct sim_topology *t = host->options.topology;
+	struct sim_wan *wan = &host->wan;
+
+	place_servers(host);
+	for (unsigned site = 1; site <= before->sites_n; site++) {
+		if (*t->sites[site - 1].name)
 			continue;
-		host->wan.site_of[site->router] = (uint8_t)(i + 1);
-		sim_host_declare(host, site->router, SDL_APP_CALLMANAGER, site->router_name, "");
+		if (wan->links[site].failed)
+			sim_fault_log(host, FAULT_RESTORE_WAN, .a = before->sites[site - 1].id);
+		wan->links[site].failed = false;
+		schedule(host, site, 0);
 	}
+	for (unsigned node = SIM_NODE_APP_FIRST; node <= UINT8_MAX; node++)
+		if (wan->site_of[node] && !*sim_site_name(t, wan->site_of[node]))
+			wan->site_of[node] = 0;
+	if (wan->used)
+		apply(host);
 }
 
 void sim_wan_free(struct sim_host *host)
 {
-	roster_free(&host->wan.moved);
+	free(host->wan.links);
 	free(host->wan.peers);
 }

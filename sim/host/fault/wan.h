@@ -6,7 +6,6 @@
 #ifndef SIM_HOST_WAN_H
 #define SIM_HOST_WAN_H
 
-#include "common/base/roster.h"
 #include "sdl/socket.h"
 #include "sim/host/host.h"
 #include "sim/topology/site.h"
@@ -35,6 +34,8 @@ void sim_wan_add_peer(struct sim_host *host, struct sdl_address address, unsigne
 const struct sim_wan_link *sim_wan_link(const struct sim_host *host, unsigned site);
 /* The site of a node, router or application, by its node number. */
 unsigned sim_wan_site_of(const struct sim_host *host, uint8_t node);
+/* The same for a server or router, as seen from that site. The shared router is at every site. */
+unsigned sim_wan_site_seen(const struct sim_host *host, uint8_t node, unsigned from);
 /* The site of a device by its present pool; see sim_site_of_pool. */
 unsigned sim_wan_site_of_device(const struct sim_host *host, const struct sim_device *device,
 				const struct sim_site_pool **pool);
@@ -43,24 +44,22 @@ unsigned sim_wan_between(const struct sim_host *host, unsigned a, unsigned b);
 /* Never true of the phones program, in which each phone has its own site. */
 bool sim_wan_separates(const struct sim_host *host, const struct sim_program *a,
 		       const struct sim_program *b);
-/* follow.c: moves the phones whose pools have changed in the database, and does nothing else. */
-void sim_host_follow_pools(struct sim_host *host);
 /* When a flapping link changes next; INT64_MAX = never. */
 int64_t sim_wan_next(const struct sim_host *host);
 
 /* ---- for sim/host ------------------------------------------------------------------------ */
 
 struct sim_wan {
-	struct sim_wan_link links[SIM_SITES_MAX + 1];
-	uint8_t site_of[UINT8_MAX + 1]; /* by node number */
-	int64_t next_ns;		/* the earliest of the links; 0 = none */
+	struct sim_wan_link *links; /* by site */
+	size_t links_n;
+	uint16_t site_of[UINT8_MAX + 1]; /* by node number */
+	int64_t next_ns;		 /* the earliest of the links; 0 = none */
 	bool used; /* a link has failed; until then no program needs to know of sites */
 	struct sim_wan_peer {
 		struct sdl_address address;
 		unsigned site;
 	} * peers;
 	size_t peers_n;
-	struct roster moved; /* devices that have changed since the start, with their pools */
 };
 
 /* Places the nodes and routers, and declares the routers' programs. */
@@ -68,9 +67,8 @@ void sim_wan_init(struct sim_host *host);
 /* Places a node or application that is new, before it starts. */
 void sim_wan_place(struct sim_host *host, uint8_t node, unsigned site);
 void sim_wan_free(struct sim_host *host);
-/* The database has the device in that pool. Returns true if that is another site or another SRST. */
-bool sim_wan_follow_pool(struct sim_host *host, const struct sim_device *known, const char *device,
-			 const char *pool);
+/* The sites have been read again. Restores the links of those that are gone. */
+void sim_wan_follow_sites(struct sim_host *host, const struct sim_topology *before);
 /* Tells a program that has just been launched what the WAN separates it from. */
 void sim_wan_announce(struct sim_host *host, struct sim_program *program);
 /* Makes the changes of flapping links that are due. */

@@ -85,6 +85,20 @@ void sim_host_rewire(struct sim_host *host, const struct sim_device *phone)
 		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneWiring, &m.wiring, &unread);
 }
 
+void sim_host_regroup(struct sim_host *host, const struct sim_device *phone, const uint32_t *group,
+		      size_t n)
+{
+	struct sim_program *p = running_phones(host);
+	PhoneGroup m = PHONE_GROUP__INIT;
+	struct sim_error unread;
+
+	m.phone = (char *)phone->name;
+	m.group = (uint32_t *)group;
+	m.n_group = n;
+	if (p)
+		sim_host_post(host, p, PHONES_PHONE_INIT, SIG_PhoneGroup, &m, &unread);
+}
+
 void sim_wiring_power_off_bridge(struct sim_host *host, uint8_t node)
 {
 	struct sim_program *p = running_phones(host);
@@ -151,14 +165,18 @@ void sim_host_post_network(struct sim_host *host, struct sim_program *program, u
 {
 	struct sim_isolation *network = sim_host_network(host);
 	SimNetwork m = SIM_NETWORK__INIT;
+	uint32_t sites[UINT8_MAX + 1];
 	struct sim_error unread;
 
-	m.site = (ProtobufCBinaryData){ sizeof(network->site), network->site };
-	while (m.site.len > 0 && !network->site[m.site.len - 1])
-		m.site.len--;
-	m.has_site = m.site.len > 0;
-	m.has_isolated = m.has_lost = true;
-	m.isolated = network->isolated;
+	for (size_t i = 0; i <= UINT8_MAX; i++)
+		if ((sites[i] = network->site[i]))
+			m.n_node_site = i + 1;
+	m.node_site = sites;
+	m.isolated_sites = (ProtobufCBinaryData){ sizeof(network->isolated), network->isolated };
+	while (m.isolated_sites.len > 0 && !network->isolated[m.isolated_sites.len - 1])
+		m.isolated_sites.len--;
+	m.has_isolated_sites = m.isolated_sites.len > 0;
+	m.has_lost = true;
 	m.lost = network->lost;
 	sim_host_post(host, program, type, SIG_SimNetwork, &m, &unread);
 }

@@ -18,6 +18,9 @@ bool sim_host_is_unplugged(const struct sim_host *host, const char *phone);
 void sim_host_plug_all(struct sim_host *host);
 /* Sends a running phone its present PhoneWiring. */
 void sim_host_rewire(struct sim_host *host, const struct sim_device *phone);
+/* Sends it the node numbers of the group that it reads when it next boots. */
+void sim_host_regroup(struct sim_host *host, const struct sim_device *phone, const uint32_t *group,
+		      size_t n);
 
 /* The caller may change `site` and `isolated`, and then calls sim_host_network_changed(). */
 struct sim_isolation *sim_host_network(struct sim_host *host);

@@ -45,8 +45,9 @@ static int use_file(const struct manage *m, struct manage_connection *c, const c
 		/* The page cache is small, and each miss would be a system call and a copy. */
 		db_map(opened.db, true);
 	}
-	*db_cluster(opened.db) = (struct db_cluster){ m->options.cluster ? m->options.cluster : 1,
-						      m->options.realistic };
+	*db_cluster(opened.db) =
+		(struct db_cluster){ .number = m->options.cluster ? m->options.cluster : 1,
+				     .realistic = m->options.realistic };
 	admin_open(&opened.admin, opened.db);
 	opened.admin.exposed = m->options.exposed;
 	rc = admin_parameter_table(opened.db, m->options.realistic, err);

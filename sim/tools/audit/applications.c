@@ -129,6 +129,18 @@ static void check_login(struct audit *a, struct audit_app *app, const struct sim
 		app->login = AUDIT_NO_ROLE;
 }
 
+/* As a running cluster does for a stored application that lists none. */
+static void use_all_ctimanagers(const struct audit *a, struct audit_app *app)
+{
+	size_t n = 0;
+
+	memset(app->ctimanagers, 0, sizeof(app->ctimanagers));
+	app->source = AUDIT_FROM_TOPOLOGY;
+	for (unsigned node = 1; node <= a->topology->nodes_n && n < CTI_CTIMANAGERS_MAX; node++)
+		if (audit_has(audit_ctimanagers(a), node))
+			app->ctimanagers[n++] = (uint8_t)node;
+}
+
 int audit_find_applications(struct audit *a, struct sim_error *err)
 {
 	const struct sim_topology *t = a->topology;
@@ -144,8 +156,12 @@ int audit_find_applications(struct audit *a, struct sim_error *err)
 	for (const struct sim_application *s = t->apps; s < t->apps + t->apps_n; s++) {
 		struct audit_app *app = add_application(a, s->name, s->user ? s->user : s->name);
 
-		app->source = AUDIT_FROM_TOPOLOGY;
 		check_login(a, app, s);
+		if (!s->ctimanagers_n) {
+			use_all_ctimanagers(a, app);
+			continue;
+		}
+		app->source = AUDIT_FROM_TOPOLOGY;
 		for (size_t i = 0; i < CTI_CTIMANAGERS_MAX; i++)
 			app->ctimanagers[i] =
 				i < s->ctimanagers_n

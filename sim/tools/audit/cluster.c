@@ -48,10 +48,10 @@ static int configure(struct audit_cluster *c, struct sim_error *err)
 	for (size_t i = 0; i < t->nodes_n; i++)
 		t->nodes[i].webdialer = t->nodes[i].management = false;
 	c->since_ns = audit_alloc(a, a->devices_n, sizeof(*c->since_ns));
+	audit_wan_configure(c);
 	db_seed(a->db, 1);
-	if (db_begin(a->db, &why) < 0 || audit_wan_configure(c, &why) < 0 ||
-	    audit_stand_ins_configure(a, &why) < 0 || audit_callers_configure(a, &why) < 0 ||
-	    share_database(a, &why) < 0)
+	if (db_begin(a->db, &why) < 0 || audit_stand_ins_configure(a, &why) < 0 ||
+	    audit_callers_configure(a, &why) < 0 || share_database(a, &why) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"audit: %s\nThe audit needs the names that start with " AUDIT_NAME
 				" for its test calls.",

@@ -1,7 +1,6 @@
 /* The options, output files and exit status of `rehome audit`. */
 #include "sim/tools/audit/finding.h"
 
-#include <fnmatch.h>
 #include <glob.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -61,8 +60,7 @@ static int read_source(struct audit *a, const struct sim_command *c, char *datab
 	if (!!topology + !!sim_command_value(c, "database") + !!c->cluster > 1)
 		return sim_fail(err, SIM_USAGE,
 				"audit: give only one of a topology, --database and --cluster");
-	a->on_database =
-		!topology || sim_is_database(topology) || fnmatch("*.db", topology, 0) == 0;
+	a->on_database = !topology || sim_topology_names_database(topology);
 	if (a->source && !sim_is_database(a->source) && is_export(a->source))
 		return sim_fail(
 			err, SIM_USAGE,

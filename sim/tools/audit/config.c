@@ -7,7 +7,6 @@
 #include <sys/mman.h>
 
 #include "common/base/phone_model.h"
-#include "common/db/db_snapshot.h"
 #include "sdl/database.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
@@ -296,19 +295,10 @@ static void read_pilots(struct audit *a)
 
 static int read_source(struct audit *a, struct sim_error *err)
 {
-	struct db_error why = { 0 };
-
-	if (a->on_database) {
-		if (sim_topology_read_only(&a->topology, a->source, err) < 0)
-			return -1;
-		return db_open_scratch(&a->db, a->source, &why) < 0 ? sim_fail_db(err, NULL, &why)
-								    : 0;
-	}
-	if (sim_topology_load(&a->topology, a->source, err) < 0)
+	if ((a->on_database ? sim_topology_read_only(&a->topology, a->source, err)
+			    : sim_topology_load(&a->topology, a->source, err)) < 0)
 		return -1;
-	if (db_memory(&a->db, &why) < 0)
-		return sim_fail_db(err, "audit", &why);
-	return sim_topology_fill(a->topology, a->db, err);
+	return sim_topology_scratch(a->topology, 0, &a->db, err);
 }
 
 static bool all_excluded(const struct audit *a)

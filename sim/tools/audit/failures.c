@@ -87,7 +87,7 @@ int audit_add_site(struct audit *a, const char *option, struct sim_error *err)
  * link of its own, unless all CallManagers are at other proposed sites. */
 static void add_wan_failures(struct audit *a)
 {
-	uint32_t central = a->topology->sites_n ? UINT32_MAX : a->sites->nodes;
+	uint32_t central = a->topology->sites_declared ? UINT32_MAX : a->sites->nodes;
 
 	for (const struct audit_site *s = a->sites; s < a->sites + a->sites_n; s++)
 		central |= strcmp(s->from, "option") ? 0 : s->nodes;
@@ -108,7 +108,7 @@ void audit_add_topology_sites(struct audit *a)
 {
 	const struct sim_topology *t = a->topology;
 
-	for (size_t i = 0; i < t->sites_n; i++) {
+	for (size_t i = 0; t->sites_declared && i < t->sites_n; i++) {
 		const struct sim_site *site = &t->sites[i];
 		const char *name = audit_format(a, "site %s", site->name);
 		uint32_t bits = 0;

@@ -9,6 +9,7 @@
 #include "sim/tools/audit/service.h"
 #include "sim/tools/audit/sites.h"
 #include "sim/tools/audit/view.h"
+#include "sim/topology/site.h"
 
 /* ---- reservations -------------------------------------------------------------------- */
 
@@ -119,6 +120,20 @@ void audit_mention_placeholders(struct audit *a)
 
 /* ---- phones -------------------------------------------------------------------------- */
 
+/* Whether the topology or database has that site, with the same nodes. */
+static bool is_stored(const struct audit *a, const struct audit_site *site)
+{
+	struct sim_error unknown;
+	const int number =
+		site == a->sites ? -1 : sim_site_number(a->topology, site->name, &unknown);
+
+	for (unsigned node = 1; number > 0 && node <= a->topology->nodes_n; node++)
+		if (audit_has(site->nodes, node) !=
+		    (sim_site_of_node(a->topology, audit_node(a, node)) == (unsigned)number))
+			return false;
+	return number > 0;
+}
+
 /* With `declared`, the scenario uses the sites of the topology. */
 static void write_scenario(struct audit *a, struct audit_finding *finding,
 			   const struct audit_site *site, bool declared)
@@ -132,7 +147,7 @@ static void write_scenario(struct audit *a, struct audit_finding *finding,
 	      "\t\t[\"SIP Station KeepAlive Interval\"] = 5 },\n",
 	      out);
 	if (!declared) {
-		fputs("\t-- A scenario does not read SRST references. If SRST is the fix, set it "
+		fputs("\t-- This replaces the sites of the database. If SRST is the fix, set it "
 		      "here.\n"
 		      "\tsites = { isolated = { nodes = {",
 		      out);
@@ -200,24 +215,24 @@ static void check_srst(struct audit *a, const struct audit_failure *f)
 {
 	bool *pools = audit_alloc(a, a->pools_n, sizeof(bool));
 	struct audit_finding *finding = add_phones(a, f, NULL, pools);
-	const char *reference = AUDIT_DEFAULT_GATEWAY;
+	const char *reference = DB_SRST_DEFAULT_GATEWAY;
 
 	if (!finding)
 		return;
 	finding->advice =
-		a->topology->sites_n
+		a->topology->sites_declared && !a->on_database
 			? "Set srst = true for the site's pools in the topology."
 			: "Configure SRST on the site's router, and give its pools an SRST "
 			  "reference.";
 	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++)
 		reference = p->site == f->wan && p->srst ? p->srst : reference;
 	for (size_t i = 0; i < a->pools_n; i++)
-		if (pools[i] && a->topology->sites_n)
+		if (pools[i] && a->topology->sites_declared && !a->on_database)
 			audit_fix_menu(a, finding, "devicepool", a->pools[i].name, "fksrst");
 		else if (pools[i])
 			AUDIT_FIX(a, finding, "change", "devicepool", a->pools[i].name, "--srst",
 				  reference);
-	write_scenario(a, finding, f->wan, a->topology->sites_n > 0);
+	write_scenario(a, finding, f->wan, is_stored(a, f->wan));
 }
 
 /* A group that other sites use stays as it is, and the site's pools get a new one. */
@@ -318,7 +333,7 @@ static void check_router(struct audit *a, const struct audit_place *p)
 	const struct audit_place *first = a->places;
 	struct audit_finding *finding;
 
-	if (!p->srst || !strcasecmp(p->srst, AUDIT_DEFAULT_GATEWAY))
+	if (!p->srst || !strcasecmp(p->srst, DB_SRST_DEFAULT_GATEWAY))
 		return;
 	while (!first->srst || strcmp(first->srst, p->srst) != 0)
 		first++;

@@ -120,7 +120,7 @@ static void assume_sites(struct audit *a, json_t *result)
 		srst = srst || a->pools[i].place->srst;
 	for (size_t i = 0; i < a->apps_n; i++)
 		apps = apps || a->apps[i].site_assumed;
-	assume(result, wan && !a->topology->sites_n,
+	assume(result, wan && !a->topology->sites_declared,
 	       "The sites are proposed from the locations and SRST references of the device pools. "
 	       "Each has one WAN link, and no backup path.");
 	assume(result, wan && places,

@@ -47,7 +47,7 @@ int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error 
 /* ---- wan.c, recovery.c --------------------------------------------------------------- */
 
 /* Gives c->topology its sites and SRST routers. */
-int audit_wan_configure(struct audit_cluster *c, struct db_error *why);
+void audit_wan_configure(struct audit_cluster *c);
 /* Isolates the site, and waits until its phones and applications have noticed. A process can do so only
  * once. */
 int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err);

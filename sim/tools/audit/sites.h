@@ -1,17 +1,16 @@
 /*
  * sites.h - where the pools, nodes and applications of an audit are.
  *
- * A topology declares its sites. For a database they are proposed from its locations and SRST
- * references, and the places of the nodes come from --site or are assumed. audit.sites[0] is the main
- * site. The simulated cluster numbers its sites differently; see wan.c.
+ * The sites are those of the topology or database (sim/topology/site.h). --site can place nodes and add
+ * sites. audit.sites[0] is the main site.
  */
 #ifndef SIM_AUDIT_SITES_H
 #define SIM_AUDIT_SITES_H
 
+#include "common/db/db_site.h"
 #include "sim/tools/audit/audit.h"
 
-#define AUDIT_HUB	      "Hub_None" /* the location of everything that has no other */
-#define AUDIT_DEFAULT_GATEWAY "Use Default Gateway" /* an SRST reference that names no router */
+#define AUDIT_HUB "Hub_None" /* the location of everything that has no other */
 
 struct audit_site {
 	const char *name;

@@ -1,10 +1,5 @@
-/*
- * The sites of the simulated cluster, and their WAN failures.
- *
- * A company can have more sites than the simulator. That does not matter, because only one link fails
- * at a time, in a fork: everything at that site moves to the spare site ISOLATED, whose link then fails.
- * Until then the simulator's sites only assign SRST routers, which are shared if there are too many.
- */
+/* The sites of the simulated cluster, and their WAN failures. Site i of the audit has the number i + 1,
+ * so that the main site has a link too. All sites share one SRST router. */
 #include "sim/tools/audit/simulation.h"
 
 #include "common/base/srst.h"
@@ -14,72 +9,37 @@
 #include "sim/host/fault/wiring.h"
 #include "sim/tools/audit/sites.h"
 
-#define ISOLATED    1
-#define ROUTERS_MAX 24 /* leaves enough programs for the applications */
-
-static void add_router(struct audit *a, struct sim_site *site, size_t index)
-{
-	site->router = (uint8_t)(SRST_NODE_FIRST + index);
-	site->router_name = audit_format(a, "%s" SIM_ROUTER_SUFFIX, site->name);
-}
-
-static void add_pool(struct sim_site *site, const struct audit_place *p)
-{
-	site->pools[site->pools_n++] =
-		(struct sim_site_pool){ p->pool, p->srst != NULL, p->monitor_s };
-}
-
-static struct sim_site *add_site(struct audit_cluster *c)
-{
-	struct audit *a = c->audit;
-	struct sim_site *site = &c->topology.sites[c->topology.sites_n++];
-
-	site->name = audit_format(a, AUDIT_NAME "-site%zu", c->topology.sites_n);
-	site->pools = audit_alloc(a, a->places_n, sizeof(*site->pools));
-	site->nodes = (const char **)audit_alloc(a, AUDIT_NODES, sizeof(*site->nodes));
-	return site;
-}
-
-/* A router would use the cluster's limit of registered devices, which does not apply to it. */
-static int lift_router_limit(struct audit *a, struct db_error *why)
-{
-	const struct param_def *limit = param_def(PARAM_MAX_REGISTERED_DEVICES);
-
-	for (unsigned node = 0; node <= a->topology->nodes_n; node++)
-		if ((!node || *audit_node(a, node)) &&
-		    db_set_parameter(a->db, DB_SERVICE_CALLMANAGER, limit->name,
-				     audit_format(a, "%lld",
-						  (long long)(node ? a->limits[node].registered
-								   : limit->max)),
-				     node ? audit_node(a, node) : NULL, why) < 0)
-			return -1;
-	return 0;
-}
-
-int audit_wan_configure(struct audit_cluster *c, struct db_error *why)
+void audit_wan_configure(struct audit_cluster *c)
 {
 	struct audit *a = c->audit;
 	struct sim_topology *t = &c->topology;
-	size_t *slots = audit_alloc(a, a->sites_n, sizeof(*slots)), routers = 0;
+	struct sim_site_pool *pools = audit_alloc(a, a->places_n, sizeof(*pools));
 
-	t->sites = audit_alloc(a, ROUTERS_MAX + 1, sizeof(*t->sites));
-	t->sites_n = 0;
-	add_site(c);
-	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++) {
-		size_t *slot = &slots[p->site - a->sites];
+	t->pools = memcpy(audit_alloc(a, t->pools_n, sizeof(*t->pools)), t->pools,
+			  t->pools_n * sizeof(*t->pools));
+	t->sites = audit_alloc(a, a->sites_n, sizeof(*t->sites));
+	t->sites_n = a->sites_n;
+	t->sites_declared = t->sites_fixed = true;
+	for (size_t i = 0; i < a->places_n; i++)
+		t->sites[a->places[i].site - a->sites].pools_n++;
+	for (size_t i = 0; i < t->sites_n; i++) {
+		const char *name = audit_format(a, AUDIT_NAME "-site%zu", i + 1);
+		const size_t n = t->sites[i].pools_n;
 
-		if (!p->srst)
-			continue;
-		if (!*slot)
-			*slot = ISOLATED + routers++ % ROUTERS_MAX;
-		if (*slot == t->sites_n)
-			add_router(a, add_site(c), *slot);
-		add_pool(&t->sites[*slot], p);
+		t->sites[i] = (struct sim_site){ .name = name, .id = name, .pools = pools };
+		pools += n;
 	}
-	if (!routers)
-		return 0;
-	add_router(a, t->sites, 0);
-	return lift_router_limit(a, why);
+	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++) {
+		struct sim_site *site = &t->sites[p->site - a->sites];
+
+		site->pools[site->pools_n++] =
+			(struct sim_site_pool){ p->pool, p->srst, p->monitor_s };
+		if (p->srst) {
+			site->router = SRST_NODE_SHARED;
+			site->router_name = SIM_SHARED_ROUTER_SITE SIM_ROUTER_SUFFIX;
+		}
+	}
+	sim_sites_link(t);
 }
 
 /* Does at once what the missed keepalives would do: the CallManager closes the connection, and the phone
@@ -100,11 +60,10 @@ static int disconnect(struct audit_cluster *c, const struct audit_device *d, str
 		       : sim_host_unplug(c->host, d->is, false, err);
 }
 
-/* ISOLATED is the first site, so it takes precedence over a pool's earlier one. */
 int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struct sim_error *err)
 {
 	const struct audit *a = c->audit;
-	struct sim_site *isolated = c->topology.sites;
+	const unsigned isolated = (unsigned)(site - a->sites) + 1;
 	struct param_set params;
 	bool at_once;
 
@@ -112,28 +71,19 @@ int audit_wan_fail(struct audit_cluster *c, const struct audit_site *site, struc
 	sim_host_params(c->host, 0, &params);
 	at_once = !c->topology.realistic && !site->nodes &&
 		  !param_value(&params, PARAM_STATION_OWN_KEEPALIVES);
-	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++)
-		if (p->site == site)
-			add_pool(isolated, p);
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
-		if (audit_has(site->nodes, node)) {
-			isolated->nodes[isolated->nodes_n++] = audit_node(a, node);
-			sim_wan_place(c->host, (uint8_t)node, ISOLATED);
-		}
+		if (audit_has(site->nodes, node))
+			sim_wan_place(c->host, (uint8_t)node, isolated);
 	for (size_t i = 0; i < a->apps_n; i++)
 		if (a->apps[i].site == site) {
-			sim_wan_place(c->host, audit_stand_in_node(c, i), ISOLATED);
+			sim_wan_place(c->host, audit_stand_in_node(c, i), isolated);
 			at_once = false;
 		}
-	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++) {
-		if (d->pool->place->site != site || d->is->kind != SIM_PHONE || d->excluded)
-			continue;
-		if (!at_once)
-			sim_host_rewire(c->host, d->is);
-		else if (disconnect(c, d, err) < 0)
+	for (const struct audit_device *d = a->devices; d < a->devices + a->devices_n; d++)
+		if (at_once && d->pool->place->site == site && d->is->kind == SIM_PHONE &&
+		    !d->excluded && disconnect(c, d, err) < 0)
 			return -1;
-	}
-	if (sim_wan_set(c->host, ISOLATED, true, err) < 0)
+	if (sim_wan_set(c->host, isolated, true, err) < 0)
 		return -1;
 	return audit_cluster_advance(c,
 				     at_once ? param_ns(&params, PARAM_STATION_BOOT_TIME)

@@ -130,7 +130,7 @@ static bool open_room(const struct sim_command *command)
 		lesson_each(add_lesson, &room, &room.error);
 	for (size_t i = 0; i < command->rest_n; i++)
 		add_lesson(&room, command->rest[i], NULL);
-	if (room.topology && sim_topology_load(&topology, room.topology, &room.error) == 0)
+	if (room.topology && sim_topology_open(&topology, room.topology, &room.error) == 0)
 		sim_topology_destroy(&topology);
 	o.port = (uint16_t)number(command, "port", class_sql(&room, "SELECT port FROM class"), 0,
 				  65535);

@@ -144,12 +144,8 @@ static void end_run(struct virtual *v)
 static int make_cluster(struct virtual *v, struct sim_error *err)
 {
 	struct sim_host_options o = { .topology = v->topology, .seed = SEED, .speed = 1 };
-	struct db_error why = { 0 };
 
-	if (db_memory(&v->db, &why) < 0)
-		return sim_fail(err, SIM_UNKNOWN, "cannot create the database: %s", why.text);
-	db_seed(v->db, SEED);
-	if (sim_topology_fill(v->topology, v->db, err) < 0)
+	if (sim_topology_scratch(v->topology, SEED, &v->db, err) < 0)
 		return -1;
 	o.db = v->db;
 	if (sim_host_virtual(&v->host, &o, err) < 0)
@@ -393,7 +389,7 @@ int stage_virtual(struct stage **stage, const char *topology, bool realistic, st
 {
 	struct virtual *v = virtual_new(news);
 
-	if ((topology ? sim_topology_load(&v->topology, topology, err)
+	if ((topology ? sim_topology_open(&v->topology, topology, err)
 		      : sim_topology_generate(&v->topology, 3, err)) < 0) {
 		virtual_destroy(&v->stage);
 		return -1;

@@ -124,9 +124,8 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 	d->cluster = database ? database : topology ? topology : "three-nodes";
 	if (sim_command_value(c, "attach") && drill_connect(d, c, err) < 0)
 		return -1;
-	if ((database || sim_is_database(d->cluster)
-		     ? sim_topology_read_only(&d->topology, d->cluster, err)
-		     : sim_topology_load(&d->topology, d->cluster, err)) < 0) {
+	if ((database ? sim_topology_read_only(&d->topology, d->cluster, err)
+		      : sim_topology_open(&d->topology, d->cluster, err)) < 0) {
 		err->status = SIM_USAGE;
 		return -1;
 	}
@@ -155,8 +154,9 @@ static bool is_realistic(const struct sim_command *c)
 	if (drill_finds_cluster(c) &&
 	    sim_run_dir_find(dir, sim_cluster_name(c->cluster), &unread) == 0)
 		realistic |= sim_run_dir_realistic(dir);
-	if (!realistic && name && !sim_is_database(name) &&
-	    sim_topology_load(&t, name, &unread) == 0)
+	if (!name)
+		name = sim_command_value(c, "database");
+	if (!realistic && name && sim_topology_open(&t, name, &unread) == 0)
 		realistic = t->realistic;
 	sim_topology_destroy(&t);
 	return realistic;

@@ -10,6 +10,7 @@
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/replication.h"
 #include "sim/verb/show/trunk_state.h"
+#include "sim/topology/site.h"
 #include "sim/verb/wan.h"
 
 static const char *const power_names[] = {
@@ -119,11 +120,12 @@ static void put_programs(struct snapshot *s)
 
 static void put_sites(struct snapshot *s)
 {
-	if (!s->topology->sites_n)
+	if (!sim_has_sites(s->topology))
 		return;
 	begin_array(s, "sites");
-	for (unsigned i = 0; i < s->topology->sites_n; i++)
-		put(s, i, sim_site_json(s->host, i + 1));
+	for (unsigned site = 1, n = 0; site <= s->topology->sites_n; site++)
+		if (*sim_site_name(s->topology, site))
+			put(s, n++, sim_site_json(s->host, site));
 	fputs("]", s->out);
 }
 

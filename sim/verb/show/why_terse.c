@@ -37,7 +37,7 @@ static bool put_wan(struct sdl_text *t, const struct sim_why *w, unsigned site,
 
 	for (size_t i = 0; i < n; i++) {
 		const unsigned failed =
-			sim_wan_between(host, site, sim_wan_site_of(host, nodes[i]));
+			sim_wan_between(host, site, sim_wan_site_seen(host, nodes[i], site));
 		const struct sim_wan_link *link = sim_wan_link(host, failed);
 
 		if (!failed)

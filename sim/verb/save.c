@@ -1,0 +1,375 @@
+#include "sim/verb/save.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <libgen.h>
+#include <signal.h>
+#include <sqlite3.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "common/base/checked.h"
+#include "common/db/db_snapshot.h"
+#include "sdl/database.h"
+#include "sim/base/output.h"
+#include "sim/base/quote.h"
+
+#define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
+#define STAMP	   "%Y%m%d-%H%M%S"
+#define STAMP_GLOB "[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]"
+
+struct image {
+	struct db *db;
+	const unsigned char *bytes; /* belong to db */
+	size_t size;
+};
+
+static int take_image(const char *dir, struct image *image, struct sim_error *err)
+{
+	struct db_error e = { 0 };
+	char path[PATH_MAX];
+	sqlite3_int64 size = 0;
+
+	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, dir);
+	if (db_open_scratch(&image->db, path, &e) < 0 || db_forget_changes(image->db, &e) < 0) {
+		db_close(&image->db);
+		return sim_fail_db(err, NULL, &e);
+	}
+	image->bytes =
+		sqlite3_serialize(db_sqlite(image->db), "main", &size, SQLITE_SERIALIZE_NOCOPY);
+	image->size = (size_t)size;
+	return 0;
+}
+
+/* ---- writing ------------------------------------------------------------------------------- */
+
+static int cannot_write(const char *path, struct sim_error *err)
+{
+	const bool full = errno == ENOSPC || errno == EDQUOT;
+
+	return sim_fail(err, full ? SIM_FAILED : SIM_USAGE, "cannot write %s: %s", path,
+			full ? "the disk is full; free some space, or choose another disk"
+			     : strerror(errno));
+}
+
+static bool write_all(int fd, const struct image *image)
+{
+	for (size_t done = 0; done < image->size;) {
+		const ssize_t n = write(fd, image->bytes + done, image->size - done);
+
+		if (n < 0 && errno != EINTR)
+			return false;
+		done += n > 0 ? (size_t)n : 0;
+	}
+	return fsync(fd) == 0;
+}
+
+/* Writes the image under the name `temporary`. Where the file system allows it, the file has no name
+ * until it is complete. */
+static bool write_temporary(const struct image *image, const char *folder, const char *temporary,
+			    const struct stat *old)
+{
+	int fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0644), saved;
+	char self[40];
+	bool named, done;
+
+	snprintf(self, sizeof(self), "/proc/self/fd/%d", fd);
+	named = fd < 0 || access(self, F_OK) != 0;
+	if (named && fd >= 0)
+		close(fd);
+	if (named)
+		fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+	if (fd < 0)
+		return false;
+	done = (!old || fchmod(fd, old->st_mode & 0777) == 0 || errno == EPERM) &&
+	       write_all(fd, image) &&
+	       (named || linkat(AT_FDCWD, self, AT_FDCWD, temporary, AT_SYMLINK_FOLLOW) == 0);
+	saved = errno;
+	close(fd);
+	errno = saved;
+	return done;
+}
+
+/* Removes the temporary files of saves that were killed. */
+static void remove_leftovers(const char *folder)
+{
+	DIR *dir = opendir(folder);
+	const struct dirent *entry;
+
+	while (dir && (entry = readdir(dir))) {
+		const size_t n = strlen(".rehome-save-");
+		char *end;
+		const long pid = strncmp(entry->d_name, ".rehome-save-", n)
+					 ? 0
+					 : strtol(entry->d_name + n, &end, 10);
+
+		if (pid > 0 && !*end &&
+		    (pid == getpid() || (kill((pid_t)pid, 0) && errno == ESRCH)))
+			unlinkat(dirfd(dir), entry->d_name, 0);
+	}
+	if (dir)
+		closedir(dir);
+}
+
+/* SQLite would apply the log of the old database to the new one. Closing the last connection moves the
+ * log into the old file, so that file is whole at every moment. False: a program has it open. */
+static bool remove_logs(const char *path)
+{
+	static const char *const suffixes[] = { "-wal", "-journal", "-shm" };
+	char log[PATH_MAX + 16];
+	sqlite3 *old = NULL;
+	bool opened = false;
+
+	for (size_t i = 0; i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
+		snprintf(log, sizeof(log), "%s%s", path, suffixes[i]);
+		if (access(log, F_OK) != 0)
+			continue;
+		if (!old && sim_is_database(path)) {
+			opened = !sqlite3_open_v2(path, &old, SQLITE_OPEN_READWRITE, NULL) &&
+				 !sqlite3_exec(old, "PRAGMA schema_version", NULL, NULL, NULL);
+			sqlite3_close(old);
+		}
+		if (opened && i == 0 && access(log, F_OK) == 0)
+			return false;
+		unlink(log);
+	}
+	return true;
+}
+
+static int write_image(const struct image *image, const char *path, const struct stat *old,
+		       struct sim_error *err)
+{
+	char copy[PATH_MAX], temporary[PATH_MAX + 32];
+	const char *folder;
+	int result = 0, fd;
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	folder = dirname(copy);
+	snprintf(temporary, sizeof(temporary), "%s/.rehome-save-%d", folder, (int)getpid());
+	remove_leftovers(folder);
+	if (!write_temporary(image, folder, temporary, old))
+		result = cannot_write(path, err);
+	else if ((old || access(path, F_OK) != 0) && !remove_logs(path))
+		result = sim_fail(err, SIM_USAGE,
+				  "another program has %s open; close it, or choose another name",
+				  path);
+	else if (renameat2(AT_FDCWD, temporary, AT_FDCWD, path, old ? 0 : RENAME_NOREPLACE) < 0 &&
+		 (errno != EINVAL || rename(temporary, path) < 0))
+		result = cannot_write(path, err);
+	unlink(temporary);
+	if (!result && (fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) >= 0) {
+		fsync(fd);
+		close(fd);
+	}
+	return result;
+}
+
+/* ---- rehome save --------------------------------------------------------------------------- */
+
+static bool ends_in(const char *text, const char *end)
+{
+	return strlen(text) >= strlen(end) && !strcmp(text + strlen(text) - strlen(end), end);
+}
+
+/* Returns a descriptor that keeps clusters from starting on the old file, or -1. */
+static int hold_old_file(const char *path, const struct stat *old, bool replace,
+			 struct sim_error *err)
+{
+	int fd;
+
+	if (!S_ISREG(old->st_mode))
+		return sim_fail(err, SIM_USAGE,
+				"%s is not a regular file; give a name such as lab.db", path);
+	if (!replace)
+		return sim_fail(err, SIM_USAGE, "%s already exists; add --force to replace it",
+				path);
+	fd = open(path, O_RDWR | O_CLOEXEC);
+	if (fd < 0)
+		return cannot_write(path, err);
+	if (flock(fd, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK)
+		return fd;
+	close(fd);
+	return sim_fail(err, SIM_USAGE,
+			"a cluster is using %s; shut it down, or choose another name", path);
+}
+
+static void note_saved(const char *dir, const char *path)
+{
+	char link[PATH_MAX], real[PATH_MAX];
+
+	snprintf(link, sizeof(link), "%s/" SAVED_LINK, dir);
+	unlink(link);
+	if (realpath(path, real) && symlink(real, link) < 0)
+		return; /* the only consequence is a copy at shutdown */
+}
+
+int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err)
+{
+	char own[PATH_MAX], real[PATH_MAX];
+	struct image image = { 0 };
+	struct stat old, running;
+	const bool exists = stat(path, &old) == 0;
+	int held = -1, result;
+
+	snprintf(own, sizeof(own), "%s/" SDL_DATABASE_FILE, dir);
+	if (exists && stat(own, &running) == 0 && old.st_dev == running.st_dev &&
+	    old.st_ino == running.st_ino)
+		return replace ? 1
+			       : sim_fail(err, SIM_USAGE,
+					  "the cluster runs on %s, which already has every change; "
+					  "give another name to make a copy",
+					  path);
+	if (ends_in(path, ".lua") || ends_in(path, ".transcript"))
+		return sim_fail(err, SIM_USAGE,
+				"%s: the copy is a database, not a text file; give a name such as "
+				"lab.db",
+				path);
+	if (exists ? (held = hold_old_file(path, &old, replace, err)) < 0
+		   : sim_output_prepare(path, err) < 0)
+		return -1;
+	result = take_image(dir, &image, err);
+	if (result == 0)
+		result = write_image(&image, exists && realpath(path, real) ? real : path,
+				     exists ? &old : NULL, err);
+	if (result == 0)
+		note_saved(dir, path);
+	db_close(&image.db);
+	if (held >= 0)
+		close(held);
+	return result;
+}
+
+/* ---- the copy at shutdown ------------------------------------------------------------------ */
+
+void sim_keep_folder(char folder[PATH_MAX])
+{
+	const char *state = getenv("XDG_STATE_HOME"), *home = getenv("HOME");
+
+	if (state && *state == '/')
+		snprintf(folder, PATH_MAX, "%s/rehome", state);
+	else if (home && *home == '/')
+		snprintf(folder, PATH_MAX, "%s/.local/state/rehome", home);
+	else
+		*folder = '\0';
+}
+
+static bool is_saved(const char *dir, const struct image *image)
+{
+	char path[PATH_MAX], block[65536];
+	size_t at = 0, n;
+	FILE *f;
+
+	snprintf(path, sizeof(path), "%s/" SAVED_LINK, dir);
+	f = fopen(path, "re");
+	while (f && (n = fread(block, 1, sizeof(block), f)) > 0 && n <= image->size - at &&
+	       !memcmp(block, image->bytes + at, n))
+		at += n;
+	if (f)
+		fclose(f);
+	return at == image->size;
+}
+
+struct copy {
+	const char *path;
+	struct timespec changed;
+};
+
+static int newest_first(const void *left, const void *right)
+{
+	const struct timespec *a = &((const struct copy *)left)->changed,
+			      *b = &((const struct copy *)right)->changed;
+
+	return a->tv_sec != b->tv_sec ? (a->tv_sec < b->tv_sec) - (a->tv_sec > b->tv_sec)
+				      : (a->tv_nsec < b->tv_nsec) - (a->tv_nsec > b->tv_nsec);
+}
+
+/* A copy that a cluster runs on stays. */
+static void remove_copy(const char *path)
+{
+	const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0 && remove_logs(path))
+		unlink(path);
+	if (fd >= 0)
+		close(fd);
+}
+
+static void remove_oldest(const char *folder, const char *newest)
+{
+	struct dirent **files = NULL;
+	const int found = scandir(folder, &files, NULL, NULL);
+	struct copy *copies = checked_calloc(found > 0 ? (size_t)found : 1, sizeof(*copies));
+	size_t n = 0;
+
+	for (int i = 0; i < found; i++) {
+		char path[PATH_MAX + NAME_MAX + 2];
+		struct stat st;
+
+		snprintf(path, sizeof(path), "%s/%s", folder, files[i]->d_name);
+		if (!fnmatch("*-" STAMP_GLOB ".db", files[i]->d_name, 0) &&
+		    strcmp(path, newest) != 0 && stat(path, &st) == 0)
+			copies[n++] = (struct copy){ checked_strdup(path), st.st_mtim };
+		free(files[i]);
+	}
+	qsort(copies, n, sizeof(*copies), newest_first);
+	for (size_t i = 0; i < n; i++) {
+		if (i + 1 >= SIM_KEPT_COPIES)
+			remove_copy(copies[i].path);
+		free((void *)copies[i].path);
+	}
+	free(copies);
+	free((void *)files);
+}
+
+static int keep_in(const char *folder, const char *cluster, const struct image *image, FILE *out,
+		   struct sim_error *err)
+{
+	char path[PATH_MAX], stamp[32], *quoted;
+	time_t now = time(NULL);
+	struct tm local;
+
+	if (!*folder)
+		return sim_fail(err, SIM_USAGE, "neither XDG_STATE_HOME nor HOME is set");
+	if (sim_output_folder(folder, err) < 0)
+		return -1;
+	do {
+		strftime(stamp, sizeof(stamp), STAMP, localtime_r(&now, &local));
+		snprintf(path, sizeof(path), "%.3900s/%.64s-%s.db", folder, cluster, stamp);
+		now++;
+	} while (access(path, F_OK) == 0);
+	if (write_image(image, path, NULL, err) < 0)
+		return -1;
+	chmod(path, 0600);
+	remove_oldest(folder, path);
+	quoted = sim_shell_quoted(path);
+	fprintf(out,
+		"The cluster had unsaved changes. To start it again:\n    rehome up %s\n"
+		"Only the last %d such copies are kept; 'rehome save FILE' keeps one for good.\n",
+		quoted, SIM_KEPT_COPIES);
+	free(quoted);
+	return 0;
+}
+
+int sim_keep(const char *dir, const char *folder, FILE *out, struct sim_error *err)
+{
+	const char *cluster = strrchr(dir, '/') + 1;
+	struct image image = { 0 };
+	char beside[PATH_MAX];
+	int result = 0;
+
+	if (take_image(dir, &image, err) < 0) {
+		fprintf(out, "warning: the changes cannot be kept: %s\n", err->text);
+	} else if (!is_saved(dir, &image) && keep_in(folder, cluster, &image, out, err) < 0) {
+		fprintf(out, "warning: %s\n", err->text);
+		snprintf(beside, sizeof(beside), "%.*s.kept", (int)(cluster - dir), dir);
+		result = keep_in(beside, cluster, &image, out, err);
+	}
+	db_close(&image.db);
+	return result;
+}

@@ -1,0 +1,27 @@
+/* save.h - copies of a running cluster's database.
+ *
+ * A copy is one consistent snapshot, whoever is writing. It gets its name only when it is complete and
+ * on disk, so a crash or a full disk leaves no part of it, and leaves an old file of that name whole. */
+#ifndef SIM_VERB_SAVE_H
+#define SIM_VERB_SAVE_H
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "sim/base/error.h"
+
+#define SIM_KEPT_COPIES 5 /* in one folder, of all clusters together */
+
+/* Saves the cluster that has that run directory. Returns 0, or 1 if the file is the one that the
+ * cluster runs on, or -1. */
+int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err);
+
+/* The default folder for sim_keep: rehome in XDG_STATE_HOME or ~/.local/state. "" if there is none. */
+void sim_keep_folder(char folder[PATH_MAX]);
+/* Saves a copy in the folder under a new name, unless sim_save has saved the same contents. Deletes
+ * the oldest copies, and prints how to start the new one. If the folder cannot be written, it uses
+ * one beside the run directory. */
+int sim_keep(const char *dir, const char *folder, FILE *out, struct sim_error *err);
+
+#endif
