@@ -1,23 +1,9 @@
 #include "sim/script/lexer.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
-static const char *long_bracket_end(const char *p)
-{
-	size_t level = strspn(p + 1, "=");
-	char close[66] = "]";
-	const char *end;
-
-	if (*p != '[' || p[1 + level] != '[' || level > 60)
-		return NULL;
-	memset(close + 1, '=', level);
-	close[1 + level] = ']';
-	close[2 + level] = '\0';
-	end = strstr(p + 2 + level, close);
-	return end ? end + level + 2 : p + strlen(p);
-}
+#include "sim/base/lua_token.h"
 
 static void skip_to(struct lexer *l, const char *to)
 {
@@ -25,65 +11,36 @@ static void skip_to(struct lexer *l, const char *to)
 		l->line += *l->p == '\n';
 }
 
-static void skip_blanks(struct lexer *l)
+static void read_text(const struct sim_lua_token *from, struct token *t)
 {
-	for (;;) {
-		const char *end = l->p + strspn(l->p, " \t\r\n");
+	const bool closed = from->n > 1 && from->at[from->n - 1] == *from->at;
+	const size_t n = from->n - 1 - closed;
 
-		if (!strncmp(end, "--", 2)) {
-			const char *bracket = long_bracket_end(end + 2);
-
-			end = bracket ? bracket : end + strcspn(end, "\n");
-		}
-		if (end == l->p)
-			return;
-		skip_to(l, end);
-	}
-}
-
-static void read_text(struct lexer *l, struct token *t)
-{
-	char quote = *l->p;
-	const char *end = l->p + 1;
-	size_t n;
-
-	t->whole = true;
-	while (*end && *end != quote && *end != '\n') {
-		t->whole = t->whole && *end != '\\';
-		end += *end == '\\' && end[1] ? 2 : 1;
-	}
-	n = (size_t)(end - l->p - 1);
-	t->whole = t->whole && *end == quote && n < sizeof(t->text);
+	t->whole = closed && !memchr(from->at, '\\', from->n) && n < sizeof(t->text);
 	snprintf(t->text, sizeof(t->text), "%.*s",
-		 (int)(n < sizeof(t->text) ? n : sizeof(t->text) - 1), l->p + 1);
-	skip_to(l, end + (*end == quote));
+		 (int)(n < sizeof(t->text) ? n : sizeof(t->text) - 1), from->at + 1);
 }
 
 static struct token read_token(struct lexer *l)
 {
-	struct token t = { .kind = OTHER };
-	const char *bracket;
-	size_t n = 0;
+	struct sim_lua_token from = sim_lua_token(l->p);
+	struct token t = { .kind = OTHER, .at = from.at };
 
-	skip_blanks(l);
-	t.at = l->p;
+	skip_to(l, from.at);
 	t.line = l->line;
-	if (!*l->p) {
+	if (from.kind == SIM_LUA_END) {
 		t.kind = END;
-	} else if (isalpha((unsigned char)*l->p) || *l->p == '_') {
+	} else if (from.kind == SIM_LUA_NAME) {
 		t.kind = NAME;
-		while (isalnum((unsigned char)l->p[n]) || l->p[n] == '_')
-			n++;
-		snprintf(t.text, sizeof(t.text), "%.*s", (int)(n < 100 ? n : 100), l->p);
-		l->p += n;
-	} else if (*l->p == '"' || *l->p == '\'') {
+		snprintf(t.text, sizeof(t.text), "%.*s", (int)(from.n < 100 ? from.n : 100), l->p);
+	} else if (from.kind == SIM_LUA_STRING) {
 		t.kind = TEXT;
-		read_text(l, &t);
-	} else if ((bracket = long_bracket_end(l->p))) {
-		skip_to(l, bracket);
-	} else {
-		t.text[0] = *l->p++;
+		read_text(&from, &t);
+	} else if (from.kind != SIM_LUA_LONG_STRING) {
+		t.text[0] = *l->p;
+		from.n = 1;
 	}
+	skip_to(l, from.at + from.n);
 	return t;
 }
 
