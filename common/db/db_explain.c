@@ -2,9 +2,11 @@
  */
 #include "common/db/db_private.h"
 
+#include <errno.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/statvfs.h>
 
 #include "common/base/node_name.h"
 #include "common/db/db_field.h"
@@ -101,7 +103,8 @@ struct cause {
 static const struct cause causes[] = {
 	{ SQLITE_BUSY, DB_ELOCKED, "another program holds it locked; try again" },
 	{ SQLITE_LOCKED, DB_ELOCKED, "another statement holds a table locked; try again" },
-	{ SQLITE_FULL, DB_EFULL, "there is no space left; nothing was changed; make room" },
+	{ SQLITE_FULL, DB_EFULL,
+	  "the disk is full, with no space left; nothing was changed; free some space" },
 	{ SQLITE_READONLY, DB_EREADONLY, "the database is read-only" },
 	{ SQLITE_CANTOPEN, DB_EACCESS,
 	  "it cannot be opened; its folder must exist and be writable for the write-ahead log" },
@@ -162,6 +165,23 @@ static int explain_constraint(struct db *db, struct db_error *err, const char *m
 	return DB_ECONSTRAINT;
 }
 
+/* SQLite reports a full disk as such only for ordinary writes, and not when it creates a file or
+ * extends the shared memory. It can also lose errno, so the file system is asked too. */
+static bool is_disk_full(struct db *db, int rc)
+{
+	const char *file;
+	struct statvfs disk;
+	int error;
+
+	if (rc != SQLITE_IOERR && rc != SQLITE_CANTOPEN)
+		return false;
+	error = sqlite3_system_errno(db->sq);
+	file = sqlite3_db_filename(db->sq, "main");
+	return error == ENOSPC || error == EDQUOT ||
+	       (file && statvfs(file, &disk) == 0 && !(disk.f_flag & ST_RDONLY) &&
+		((disk.f_blocks && !disk.f_bavail) || (disk.f_files && !disk.f_favail)));
+}
+
 int db_explain(struct db *db, struct db_error *err, const char *doing,
 	       const struct db_fact facts[DB_FACTS_MAX])
 {
@@ -172,6 +192,8 @@ int db_explain(struct db *db, struct db_error *err, const char *doing,
 
 	if (rc == SQLITE_INTERRUPT && db->broken & DB_LOCKED)
 		rc = SQLITE_BUSY;
+	if (is_disk_full(db, rc))
+		rc = SQLITE_FULL;
 
 	if (!err)
 		err = &unread;

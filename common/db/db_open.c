@@ -572,6 +572,8 @@ int db_create(struct db **out, const char *path, struct db_error *err)
 	if (fd < 0 && errno == EEXIST)
 		return db_error_set(err, DB_EEXISTS,
 				    "'%s' already exists; remove it or choose another path.", path);
+	if (fd < 0 && (errno == ENOSPC || errno == EDQUOT))
+		return db_error_set(err, DB_EFULL, "Cannot create '%s': the disk is full.", path);
 	if (fd >= 0)
 		close(fd);
 	db = db_new();
