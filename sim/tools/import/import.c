@@ -6,6 +6,8 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <sqlite3.h>
@@ -136,29 +138,69 @@ static void remove_orphans(const char *path)
 	}
 }
 
+/* Where a new database is written. The names are fixed, so that the next import finds what a killed
+ * one has left; the lock tells those files from the ones of a running import. */
+struct draft {
+	char path[PATH_MAX], lock_path[PATH_MAX];
+	int lock;
+};
+
+static void remove_draft(const struct draft *d)
+{
+	unlink(d->path);
+	remove_orphans(d->path);
+}
+
+/* Waits for the lock and removes an earlier draft. Returns 0, or -1 with errno. */
+static int begin_draft(struct draft *d, const char *database, int open_flags)
+{
+	struct stat file;
+
+	snprintf(d->path, sizeof(d->path), "%s.import-new", database);
+	snprintf(d->lock_path, sizeof(d->lock_path), "%s.import-lock", database);
+	for (;;) {
+		d->lock = open(d->lock_path, open_flags | O_RDWR | O_NOFOLLOW | O_CLOEXEC, 0666);
+		if (d->lock < 0)
+			return -1;
+		flock(d->lock, LOCK_EX); /* a file system without locks is still usable */
+		if (fstat(d->lock, &file) < 0 || file.st_nlink)
+			break;
+		close(d->lock); /* its holder has removed it */
+	}
+	remove_draft(d);
+	return 0;
+}
+
+static void end_draft(const struct draft *d)
+{
+	remove_draft(d);
+	unlink(d->lock_path);
+	close(d->lock);
+}
+
 /* The file gets its name only when it is complete. */
 static int publish(struct db *memory, const char *path, struct db_error *e)
 {
-	char temporary[PATH_MAX];
+	struct draft draft;
 	struct sim_error err;
 	struct db *db = NULL;
 	int rc;
 
 	if (sim_output_prepare(path, &err) < 0)
 		return db_error_set(e, DB_EACCESS, "%.500s.", err.text);
-	snprintf(temporary, sizeof(temporary), "%s.%d.new", path, (int)getpid());
-	rc = db_copy_to(memory, temporary, e);
-	if (rc == DB_EEXISTS)
-		return rc;
+	if (begin_draft(&draft, path, O_CREAT) < 0)
+		return db_error_set(e, DB_EIO, "Cannot create '%.300s': %s.", path,
+				    strerror(errno));
+	rc = db_copy_to(memory, draft.path, e);
 	if (!rc)
-		rc = db_open(&db, temporary, DB_READ_WRITE, e); /* sets the journal mode */
+		rc = db_open(&db, draft.path, DB_READ_WRITE, e); /* sets the journal mode */
 	db_close(&db);
 	if (!rc)
 		remove_orphans(path);
-	if (!rc && renameat2(AT_FDCWD, temporary, AT_FDCWD, path, RENAME_NOREPLACE) < 0 &&
-	    (errno != EINVAL || link(temporary, path) < 0))
+	if (!rc && renameat2(AT_FDCWD, draft.path, AT_FDCWD, path, RENAME_NOREPLACE) < 0 &&
+	    (errno != EINVAL || link(draft.path, path) < 0))
 		rc = db_error_set(e, DB_EIO, "Cannot create '%.300s': %s.", path, strerror(errno));
-	unlink(temporary);
+	end_draft(&draft);
 	return rc;
 }
 
@@ -196,9 +238,12 @@ int import_export(const char *export, const char *database, unsigned flags, json
 	const bool exists = access(database, F_OK) == 0, dry_run = flags & IMPORT_DRY_RUN;
 	struct bat *bat = bat_new();
 	struct db_error e = { 0 };
+	struct draft left;
 	bool could_skip;
 	int rc;
 
+	if (!dry_run && begin_draft(&left, database, 0) == 0)
+		end_draft(&left);
 	if (flags & IMPORT_SKIP_INVALID)
 		bat_skip_invalid(bat);
 	rc = import_read(bat, export, &e);
