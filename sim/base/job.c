@@ -154,9 +154,8 @@ static void write_unfinished(const char *path, enum sim_job_format format, const
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, &unread) < 0)
 		return;
 	print_unfinished(out.file, format, why);
-	/* An empty file needs no space, and is no pass either. */
-	if (sim_output_commit(&out, &unread) < 0)
-		(void)!truncate(path, 0);
+	/* After a failure the old file remains, and writing the result reports the cause. */
+	sim_output_commit(&out, &unread);
 }
 
 int sim_job_expect(const char *path, enum sim_job_format format, struct sim_error *err)

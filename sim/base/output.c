@@ -345,16 +345,28 @@ static int replace_by_rename(const struct sim_output *out)
 	return error;
 }
 
+/* Finds a lack of space before the old contents are overwritten, if the file system can. */
+static int reserve(int fd, size_t size)
+{
+	if (!size || fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, (off_t)size) == 0)
+		return 0;
+	return errno == ENOSPC || errno == EDQUOT ? errno : 0;
+}
+
 static int replace(const struct sim_output *out)
 {
 	int fd, error = replace_by_rename(out);
 
 	if (error != EACCES && error != EPERM && error != EBUSY && error != EROFS)
 		return error;
-	fd = open(out->target, O_WRONLY | O_TRUNC | O_CLOEXEC);
+	fd = open(out->target, O_WRONLY | O_CLOEXEC);
 	if (fd < 0)
 		return error;
-	error = write_bytes(out, fd);
+	error = reserve(fd, out->size);
+	if (!error)
+		error = write_bytes(out, fd);
+	if (!error && ftruncate(fd, (off_t)out->size) < 0)
+		error = errno;
 	return close(fd) < 0 && !error ? errno : error;
 }
 

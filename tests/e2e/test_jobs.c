@@ -242,6 +242,16 @@ START_TEST(a_result_that_cannot_be_written_is_not_a_pass)
 }
 END_TEST
 
+START_TEST(a_job_that_can_write_nothing_keeps_the_old_junit_file)
+{
+	script("old_junit; cp j.xml before\n"
+	       "full() { (set +ex; ulimit -f 0; " WITHOUT_GCOV
+	       "rehome \"$@\" 2>&1; echo status $?) | cat >said; }\n"
+	       "full audit three-nodes --no-report --brief --junit j.xml\n"
+	       "has said 'j.xml cannot be written'; has said 'status 3'; cmp before j.xml\n");
+}
+END_TEST
+
 START_TEST(an_interrupted_mutant_search_reports_no_mutant_as_missed)
 {
 	script("start explore --mutants --out r\n"
@@ -322,6 +332,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(only_results_are_invalidated_and_only_by_a_job),
 		SUITE_CASE(a_job_that_checks_nothing_does_not_pass),
 		SUITE_CASE(a_result_that_cannot_be_written_is_not_a_pass),
+		SUITE_CASE(a_job_that_can_write_nothing_keeps_the_old_junit_file),
 		SUITE_CASE(an_interrupted_mutant_search_reports_no_mutant_as_missed),
 		SUITE_CASE(an_interrupted_bench_prints_the_finished_figures),
 		SUITE_CASE(parallel_jobs_keep_their_own_reports),
