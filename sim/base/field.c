@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sdl/view/text.h"
+#include "sim/base/data_check.h"
 
 /* The first place that is not in a comment, if there is one. */
 static const char *place_of(const char *source, const char *text)
@@ -111,6 +112,8 @@ void data_only(struct sim_data *d, const char *what, const char *const *keys, in
 				  what);
 		}
 	}
+	if (positions < 0 && !*keys)
+		data_list_length(d, what);
 }
 
 /* A text or a whole number as text; NULL when absent. */
@@ -118,6 +121,7 @@ const char *data_text(struct sim_data *d, const char *what, const char *key)
 {
 	const char *text = NULL;
 
+	data_check_text(d, key);
 	lua_getfield(d->L, -1, key);
 	if (lua_type(d->L, -1) == LUA_TSTRING || lua_isinteger(d->L, -1)) {
 		text = sim_memory_text(d->memory, lua_tostring(d->L, -1));
@@ -147,6 +151,7 @@ int data_number(struct sim_data *d, const char *what, const char *key, int none,
 			  luaL_typename(d->L, -1));
 	}
 	lua_pop(d->L, 1);
+	data_check_number(d, key);
 	return value;
 }
 
@@ -154,6 +159,7 @@ bool data_flag(struct sim_data *d, const char *what, const char *key, bool none)
 {
 	bool value = none;
 
+	data_check_flag(d, key, none);
 	lua_getfield(d->L, -1, key);
 	if (lua_isboolean(d->L, -1))
 		value = lua_toboolean(d->L, -1);

@@ -8,6 +8,7 @@
 
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
+#include "sim/base/data_check.h"
 #include "sim/base/input.h"
 
 #define INSTRUCTIONS_MAX 20000000
@@ -70,21 +71,31 @@ static int failed(const struct sim_data *d)
 			placed ? "" : ":1: ", placed ? text + strlen(CHUNK) : text);
 }
 
-static int run(struct reading *r)
+static bool compile(const struct sim_data *d, const char *code)
+{
+	return luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t") == LUA_OK;
+}
+
+/* The stack holds the compiled code and what data_check_begin has pushed. */
+static int run(struct reading *r, const char *code, const char *rewritten)
 {
 	struct sim_data *d = r->d;
-	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
-	int loaded = luaL_loadbufferx(d->L, code, strlen(code), "=" CHUNK, "t");
 
-	free(code);
-	if (loaded != LUA_OK)
+	if (rewritten && !compile(d, rewritten))
 		return failed(d);
-	lua_newtable(d->L);
-	if (!lua_setupvalue(d->L, -2, 1))
+	if (rewritten)
+		lua_replace(d->L, 1);
+	else
 		lua_pop(d->L, 1);
+	lua_pushvalue(d->L, 2);
+	lua_setupvalue(d->L, 1, 1);
+	lua_remove(d->L, 2);
 	lua_sethook(d->L, too_long, LUA_MASKCOUNT, INSTRUCTIONS_MAX);
-	if (lua_pcall(d->L, 0, 1, 0) != LUA_OK)
-		return failed(d);
+	if (lua_pcall(d->L, rewritten != NULL, 1, 0) != LUA_OK) {
+		failed(d);
+		data_explain(d, code, true);
+		return -1;
+	}
 	lua_pushcfunction(d->L, read_table);
 	lua_insert(d->L, -2);
 	lua_pushlightuserdata(d->L, r);
@@ -101,6 +112,7 @@ static int run(struct reading *r)
 int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg), void *arg)
 {
 	struct reading r = { d, read, arg };
+	char *code = sim_blank_normalized(d->text, SIM_SYNTAX_LUA);
 	int result;
 
 	if (!d->source)
@@ -108,7 +120,16 @@ int sim_data_read(struct sim_data *d, void (*read)(struct sim_data *d, void *arg
 	d->L = lua_newstate(allocate, d);
 	if (!d->L)
 		abort();
-	result = run(&r);
+	if (compile(d, code)) {
+		const char *rewritten;
+		struct data_check *check = data_check_begin(d, code, &rewritten);
+
+		result = data_check_end(&check, run(&r, code, rewritten));
+	} else {
+		result = failed(d);
+		data_explain(d, code, false);
+	}
+	free(code);
 	lua_close(d->L);
 	d->L = NULL;
 	return result;

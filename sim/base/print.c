@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/data.h"
+#include "sim/base/data_check.h"
 
 #define DEPTH_MAX 20
 #define NAMES_MAX 200
@@ -53,7 +54,7 @@ static bool print_table(lua_State *L, FILE *out, int depth)
 {
 	const char *names[NAMES_MAX];
 	size_t n;
-	bool data = depth < DEPTH_MAX && lua_checkstack(L, 4) && names_of(L, names, &n);
+	bool data = depth < DEPTH_MAX && lua_checkstack(L, 6) && names_of(L, names, &n);
 
 	fputs("{ ", out);
 	for (lua_Integer i = 1; data && i <= (lua_Integer)lua_rawlen(L, -1); i++) {
@@ -63,11 +64,17 @@ static bool print_table(lua_State *L, FILE *out, int depth)
 		lua_pop(L, 1);
 	}
 	for (size_t i = 0; data && i < n; i++) {
+		size_t length;
+		const char *spelling = data_take_spelling(L, names[i], &length);
+
 		fputc('[', out);
 		print_text(out, names[i], strlen(names[i]));
 		fputs("] = ", out);
-		lua_getfield(L, -1, names[i]);
-		data = print(L, out, depth + 1);
+		if (lua_getfield(L, -1, names[i]) == LUA_TNUMBER && spelling)
+			fwrite(spelling, 1, length,
+			       out); /* only its reader knows whether 0123 is valid */
+		else
+			data = print(L, out, depth + 1);
 		fputs(", ", out);
 		lua_pop(L, 1);
 	}

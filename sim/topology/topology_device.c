@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "common/base/e164.h"
+#include "sim/base/data_check.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/topology_field.h"
 #include "sim/topology/topology_sip.h"
@@ -90,7 +91,7 @@ static void read_lines(struct loader *l, const char *what, struct sim_device *d)
 	lua_pop(l->d.L, 1);
 	if (!lua_istable(l->d.L, -1))
 		data_stop(&l->d, "lines", "%s: lines must be a list of tables", what);
-	d->lines_n = lua_rawlen(l->d.L, -1);
+	d->lines_n = data_list_length(&l->d, "lines");
 	if (d->lines_n < 1 || d->lines_n > SIM_TOPOLOGY_LINES)
 		data_stop(&l->d, "lines", "%s has %zu lines; it must have 1 to %d", what,
 			  d->lines_n, SIM_TOPOLOGY_LINES);
@@ -189,6 +190,7 @@ static void read_model(struct loader *l, struct sim_device *d)
 		data_stop(&l->d, "model", "%s: model must be a number or a name, not a %s", d->name,
 			  lua_typename(l->d.L, type));
 	lua_pop(l->d.L, 1);
+	data_check_number(&l->d, "model");
 	if (d->kind == SIM_PHONE) {
 		model = phone_model_named(text);
 		if (!model)
@@ -232,6 +234,11 @@ static void read_device(struct loader *l, enum sim_kind kind, const char *key)
 	if (!d.name || !*d.name)
 		data_stop(&l->d, key, "%s: a device needs a name", key);
 	l->d.anchor = d.name;
+	if (lua_getfield(l->d.L, -1, "name") == LUA_TSTRING &&
+	    strcasecmp(d.name, lua_tostring(l->d.L, -1)) != 0)
+		data_stop(&l->d, "name", "%s has a second name, %s; remove one of them", d.name,
+			  lua_tostring(l->d.L, -1));
+	lua_pop(l->d.L, 1);
 	if (!strcmp(key, "voice_mail_ports"))
 		read_voice_mail(l, &d);
 	else
@@ -268,9 +275,8 @@ void topology_read_devices(struct loader *l, enum sim_kind kind, const char *key
 	lua_getfield(l->d.L, -1, key);
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
 		data_stop(&l->d, key, "%s must be a list", key);
-	for (lua_Integer i = 1; !lua_isnil(l->d.L, -1) && i <= (lua_Integer)lua_rawlen(l->d.L, -1);
-	     i++) {
-		lua_rawgeti(l->d.L, -1, i);
+	for (size_t i = 1, n = data_list_length(&l->d, key); i <= n; i++) {
+		lua_rawgeti(l->d.L, -1, (lua_Integer)i);
 		read_device(l, kind, key);
 		lua_pop(l->d.L, 1);
 	}

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/base/dial_rule.h"
+#include "sim/base/data_check.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_record.h"
 
@@ -87,6 +88,7 @@ int topology_integer(struct loader *l, const char *what, const char *name, int n
 	lua_Integer n = lua_tointegerx(l->d.L, -1, &whole);
 
 	lua_pop(l->d.L, 1);
+	data_check_number(&l->d, name);
 	if (type == LUA_TNIL)
 		return none;
 	if (type != LUA_TNUMBER)
@@ -98,10 +100,23 @@ int topology_integer(struct loader *l, const char *what, const char *name, int n
 	return (int)n;
 }
 
+static bool has_default(const char *name)
+{
+	for (const struct topology_field *f = topology_fields; f->name; f++)
+		if (!strcmp(f->name, name) && strcmp(f->default_text, "none") != 0 &&
+		    strcmp(f->default_text, "required") != 0)
+			return true;
+	return false;
+}
+
 const char *topology_string(struct loader *l, const char *what, const char *name)
 {
-	int type = lua_getfield(l->d.L, -1, name);
+	int type;
 
+	data_check_text(&l->d, name);
+	if (data_is_unquoted(&l->d, name) && has_default(name))
+		data_check_default(&l->d, name);
+	type = lua_getfield(l->d.L, -1, name);
 	if (type != LUA_TNIL && type != LUA_TSTRING && !lua_isinteger(l->d.L, -1))
 		data_stop(&l->d, name, "%s: %s must be a string, not a %s", what, name,
 			  lua_typename(l->d.L, type));

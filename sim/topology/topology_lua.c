@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/data_check.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 #include "sim/topology/topology_unused.h"
@@ -15,7 +16,7 @@ static void read_nodes(struct loader *l)
 	lua_getfield(l->d.L, -1, "nodes");
 	if (!lua_istable(l->d.L, -1) || lua_rawlen(l->d.L, -1) == 0)
 		data_stop(&l->d, "nodes", "a topology needs nodes = { \"ccm1\", ... }");
-	l->t->nodes_n = lua_rawlen(l->d.L, -1);
+	l->t->nodes_n = data_list_length(&l->d, "nodes");
 	if (l->t->nodes_n > SIM_TOPOLOGY_NODES)
 		data_stop(&l->d, "nodes", "%zu nodes: a cluster has at most %d", l->t->nodes_n,
 			  SIM_TOPOLOGY_NODES);
@@ -85,8 +86,28 @@ static void read_pools(struct loader *l)
 	lua_pop(l->d.L, 1);
 }
 
+/* Names of parameters ignore case, so Lua does not see every repetition. */
+static void check_parameter(struct loader *l, size_t i, size_t given[PARAM_IDS])
+{
+	const char *name = l->t->parameters[i].name, *value = l->t->parameters[i].value;
+	const enum param_id id = param_by_name(NULL, name);
+
+	if (id == PARAM_IDS)
+		return;
+	if (param_def(id)->text)
+		data_check_text(&l->d, name);
+	else
+		data_check_number(&l->d, name);
+	if (given[id] && strcasecmp(l->t->parameters[given[id] - 1].value, value) != 0)
+		data_stop(&l->d, name,
+			  "parameter '%s' is given twice, also as '%s'; remove one of them", name,
+			  l->t->parameters[given[id] - 1].name);
+	given[id] = i + 1;
+}
+
 static void read_parameters(struct loader *l)
 {
+	size_t given[PARAM_IDS] = { 0 };
 	const char **names = data_names(&l->d, "parameters", &l->t->parameters_n);
 
 	l->t->parameters =
@@ -105,6 +126,7 @@ static void read_parameters(struct loader *l)
 				"parameter %s must be a string, whole number or boolean, not a %s",
 				names[i], luaL_typename(l->d.L, -1));
 		lua_pop(l->d.L, 1);
+		check_parameter(l, i, given);
 	}
 	lua_pop(l->d.L, 1);
 }
@@ -207,7 +229,7 @@ static void read_patterns(struct loader *l, const char *key, bool route)
 	lua_getfield(l->d.L, -1, key);
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
 		data_stop(&l->d, key, "%s must be a list", key);
-	n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
+	n = data_list_length(&l->d, key);
 	t->patterns = sim_topology_alloc(t, (t->patterns_n + n + 1) * sizeof(*t->patterns));
 	if (t->patterns_n)
 		memcpy(t->patterns, old, t->patterns_n * sizeof(*old));

@@ -3,6 +3,7 @@
 
 #include <lauxlib.h>
 
+#include "sim/base/data_check.h"
 #include "sim/topology/nearest.h"
 
 static void read_park_number(struct loader *l, struct sim_park_number *p)
@@ -36,7 +37,7 @@ void topology_read_park_numbers(struct loader *l)
 	lua_getfield(l->d.L, -1, "park_numbers");
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
 		data_stop(&l->d, "park_numbers", "park_numbers must be a list");
-	t->park_numbers_n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
+	t->park_numbers_n = data_list_length(&l->d, "park_numbers");
 	t->park_numbers = sim_topology_alloc(t, (t->park_numbers_n + 1) * sizeof(*t->park_numbers));
 	for (size_t i = 0; i < t->park_numbers_n; i++) {
 		lua_rawgeti(l->d.L, -1, (lua_Integer)i + 1);
@@ -71,7 +72,7 @@ void topology_read_pickup_groups(struct loader *l)
 	lua_getfield(l->d.L, -1, "pickup_groups");
 	if (!lua_isnil(l->d.L, -1) && !lua_istable(l->d.L, -1))
 		data_stop(&l->d, "pickup_groups", "pickup_groups must be a list");
-	t->pickup_groups_n = lua_isnil(l->d.L, -1) ? 0 : lua_rawlen(l->d.L, -1);
+	t->pickup_groups_n = data_list_length(&l->d, "pickup_groups");
 	t->pickup_groups =
 		sim_topology_alloc(t, (t->pickup_groups_n + 1) * sizeof(*t->pickup_groups));
 	for (size_t i = 0; i < t->pickup_groups_n; i++) {

@@ -168,9 +168,11 @@ START_TEST(an_unknown_name_in_a_topology_lists_the_choices)
 	char text[600];
 
 	snprintf(text, sizeof(text),
-		 "return { nodes = { 'ccm1' }, groups = { main = { 'ccm1' } },"
-		 "pools = { office = 'main' }, users = { ivr = { password = 'p' } },"
-		 "partitions = { 'Staff' }, search_spaces = { Inside = { 'Staff' } }, %s }",
+		 "local t = { nodes = { 'ccm1' }, partitions = { 'Staff' }, %s }"
+		 "t.groups = t.groups or { main = { 'ccm1' } }"
+		 "t.pools = t.pools or { office = 'main' }"
+		 "t.users = t.users or { ivr = { password = 'p' } }"
+		 "t.search_spaces = t.search_spaces or { Inside = { 'Staff' } } return t",
 		 unknown_names[_i][0]);
 	ck_assert_int_eq(sim_topology_parse(&t, "t.lua", text, &err), -1);
 	ck_assert_msg(strstr(err.text, unknown_names[_i][1]), "%s", err.text);

@@ -1,0 +1,133 @@
+/* Reports findings and explains the errors of Lua. */
+#include "sim/base/data_finding.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define WARNINGS_MAX 10
+
+static int line_at(const char *code, const char *at)
+{
+	int line = 1;
+
+	for (; code < at; code++)
+		line += *code == '\n' || (*code == '\r' && code[1] != '\n');
+	return line;
+}
+
+/* Omits a recent warning, because a command can read a file once for each seed. */
+__attribute__((format(printf, 3, 4))) static void warn(const struct sim_data *d, int line,
+						       const char *format, ...)
+{
+	static _Thread_local char said[4000];
+	char text[500], whole[1000];
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(text, sizeof(text), format, ap);
+	va_end(ap);
+	snprintf(whole, sizeof(whole), "warning: %.400s:%d: %s\n", d->name, line, text);
+	if (strstr(said, whole))
+		return;
+	fputs(whole, stderr);
+	if (strlen(said) + strlen(whole) >= sizeof(said))
+		*said = '\0';
+	memcpy(said + strlen(said), whole, strlen(whole) + 1);
+}
+
+static int line_of(const struct data_check *c, int item)
+{
+	const struct data_item *f = &c->scan.items[item];
+
+	return line_at(c->code, f->key.n ? f->key.at : f->value.at);
+}
+
+static void report(const struct data_check *c, int item, bool fatal)
+{
+	const struct finding *f = &c->findings[item];
+	char first[40] = "";
+
+	if (f->earlier)
+		snprintf(first, sizeof(first), " (the first is on line %d)",
+			 line_of(c, f->earlier - 1));
+	if (fatal)
+		sim_fail(c->d->err, SIM_USAGE, "%s:%d: %s%s", c->d->name, line_of(c, item), f->text,
+			 first);
+	else
+		warn(c->d, line_of(c, item), "%s%s", f->text, first);
+}
+
+static void report_warnings(const struct data_check *c, bool complete)
+{
+	lua_State *L = c->d->L;
+	int n = 0;
+
+	for (int i = 0; i < c->scan.items_n && n < WARNINGS_MAX; i++)
+		if (c->findings[i].level) {
+			report(c, i, false);
+			n++;
+		}
+	if (c->ignored_line)
+		warn(c->d, c->ignored_line, "%s", c->ignored);
+	if (!complete && strstr(c->d->err->text, "(global '"))
+		return; /* Lua has named it */
+	lua_settop(L, 0);
+	lua_getfield(L, LUA_REGISTRYINDEX, UNDEFINED);
+	for (lua_pushnil(L); lua_next(L, 1); lua_pop(L, 1))
+		if (lua_tointeger(L, -1) && n++ < WARNINGS_MAX)
+			warn(c->d, (int)lua_tointeger(L, -1),
+			     "%s is not defined, so it is nil; put a name in quotes: \"%s\"",
+			     lua_tostring(L, -2), lua_tostring(L, -2));
+}
+
+int data_check_end(struct data_check **check, int result)
+{
+	struct data_check *c = *check;
+	int fatal = 0;
+
+	while (fatal < c->scan.items_n && c->findings[fatal].level < (result ? DOUBT : ERROR))
+		fatal++;
+	if (fatal < c->scan.items_n) {
+		report(c, fatal, true);
+		result = -1;
+	} else {
+		report_warnings(c, result == 0);
+	}
+	for (int i = 0; i < c->scan.items_n; i++)
+		free(c->findings[i].text);
+	free(c->findings);
+	data_scan_free(&c->scan);
+	free(c);
+	*check = NULL;
+	return result;
+}
+
+void data_explain(const struct sim_data *d, const char *code, bool compiled)
+{
+	static const char *const unquoted[] = { "near '+'",
+						"near '*'",
+						"near '@'",
+						"near '!'",
+						"malformed number",
+						"length of a number",
+						"arithmetic on a nil value (global" };
+	char message[300];
+	const char *at = compiled ? NULL : data_find_typography(code, message, sizeof(message));
+
+	if (at) {
+		sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, line_at(code, at), message);
+		return;
+	}
+	for (size_t i = 0; i < sizeof(unquoted) / sizeof(unquoted[0]); i++)
+		if (strstr(d->err->text, unquoted[i])) {
+			sim_error_append(d->err, "; put names and phone numbers in quotes, such as "
+						 "\"+14085550100\"");
+			return;
+		}
+	if (strstr(d->err->text, "'}' expected") && !strstr(d->err->text, "<eof>"))
+		sim_error_append(
+			d->err,
+			"; separate fields with commas, and put names and phone numbers in quotes");
+}
