@@ -302,3 +302,8 @@ int sim_reading_pools(struct sim_reading *from, bool sites)
 	sim_sites_link(t);
 	return 0;
 }
+
+int sim_topology_read_sites(struct sim_topology *t, struct db *db, struct sim_error *err)
+{
+	return sim_reading_pools(&(struct sim_reading){ .t = t, .db = db, .err = err }, true);
+}

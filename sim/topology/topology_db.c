@@ -16,6 +16,7 @@
 #include "sim/base/places.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_bulk.h"
+#include "sim/topology/topology_list.h"
 #include "sim/topology/topology_record.h"
 #include "sim/topology/topology_sip.h"
 
@@ -24,7 +25,34 @@ static int broken(const struct sim_topology *t, const struct db_error *e, struct
 	return sim_fail(err, SIM_USAGE, "topology %s: %s", t->name, e->text);
 }
 
-static int fill_nodes(const struct sim_topology *t, struct db *db, struct db_error *e)
+/* The line of partition i, which earlier ones of the same name do not have. */
+static int partition_line(const struct sim_topology *t, size_t i)
+{
+	const char *at = t->source ? strstr(t->source, "partitions") : NULL;
+	const size_t n = strlen(t->partitions[i]);
+	size_t namesakes = 0;
+	int line = 1;
+
+	for (size_t k = 0; k < i; k++)
+		namesakes += !strcmp(t->partitions[k], t->partitions[i]);
+	while (at && n && (at = strstr(at + 1, t->partitions[i])))
+		if (strchr("\"'", at[-1]) && at[n] == at[-1] && namesakes-- == 0)
+			break;
+	if (!at)
+		return t->source ? sim_data_line(t->source, NULL, "partitions") : 0;
+	for (const char *c = t->source; c < at; c++)
+		line += *c == '\n';
+	return line;
+}
+
+/* Sets *line, and returns -1. */
+static int failed_at(int *line, int at)
+{
+	*line = at;
+	return -1;
+}
+
+static int fill_nodes(const struct sim_topology *t, struct db *db, struct db_error *e, int *line)
 {
 	for (size_t i = 0; i < t->nodes_n; i++) {
 		enum db_service services[4];
@@ -56,7 +84,7 @@ static int fill_nodes(const struct sim_topology *t, struct db *db, struct db_err
 			return -1;
 	for (size_t i = 0; i < t->partitions_n; i++)
 		if (db_add_partition(db, t->partitions[i], e) < 0)
-			return -1;
+			return failed_at(line, partition_line(t, i));
 	return 0;
 }
 
@@ -83,13 +111,14 @@ static int fill_dial_plan(const struct sim_topology *t, struct db *db, struct db
 	for (size_t i = 0; i < t->spaces_n; i++)
 		if (db_add_search_space(db, t->spaces[i].name, t->spaces[i].partitions,
 					t->spaces[i].partitions_n, e) < 0)
-			return -1;
+			return failed_at(
+				line, sim_data_line(t->source, "search_spaces", t->spaces[i].name));
 	for (size_t i = 0; i < t->dial_rules_n; i++)
 		if (fill_rules(&t->dial_rules[i], db, e) < 0)
 			return -1;
 	if (topology_fill_trunks(t, db, e, line) < 0)
 		return -1;
-	for (size_t i = 0; i < t->patterns_n; i++) {
+	for (size_t i = 0, translations = 0; i < t->patterns_n; i++) {
 		const struct sim_pattern *p = &t->patterns[i];
 		const struct db_pattern_spec spec = {
 			.pattern = p->pattern,
@@ -105,18 +134,24 @@ static int fill_dial_plan(const struct sim_topology *t, struct db *db, struct db
 			.route = p->trunk ? p->trunk : p->route_list,
 		};
 
+		translations += !p->route;
 		if (db_add_pattern(db, &spec, e) < 0)
-			return -1;
+			return failed_at(
+				line, p->route ? topology_entry_line(t->source, "route_patterns",
+								     t->patterns + translations,
+								     i - translations, sizeof(*p))
+					       : topology_entry_line(t->source, "translations",
+								     t->patterns, i, sizeof(*p)));
 	}
 	for (size_t i = 0; i < t->pickup_groups_n; i++)
 		if (db_add_pickup_group(db, t->pickup_groups[i].name, t->pickup_groups[i].number,
 					e) < 0)
-			return -1;
+			return failed_at(line, ENTRY_LINE(t, pickup_groups, i));
 	for (size_t i = 0; i < t->park_numbers_n; i++) {
 		const struct sim_park_number *p = &t->park_numbers[i];
 
 		if (db_add_park_number(db, p->pattern, p->partition, p->node, e) < 0)
-			return -1;
+			return failed_at(line, ENTRY_LINE(t, park_numbers, i));
 	}
 	return 0;
 }
@@ -369,7 +404,8 @@ static int fill(const struct sim_topology *topology, struct db *db, struct sim_p
 
 	if (db_begin(db, &e) < 0)
 		return broken(topology, &e, err);
-	if (fill_nodes(topology, db, &e) < 0 || fill_dial_plan(topology, db, &e, &line) < 0 ||
+	if (fill_nodes(topology, db, &e, &line) < 0 ||
+	    fill_dial_plan(topology, db, &e, &line) < 0 ||
 	    fill_devices(topology, db, bulk, &e) < 0 || fill_users(topology, db, bulk, &e) < 0 ||
 	    topology_fill_digest_users(topology, db, &e) < 0 ||
 	    topology_fill_records(topology, TOPOLOGY_AFTER_DEVICES, db, &e, &line) < 0 ||
@@ -377,7 +413,7 @@ static int fill(const struct sim_topology *topology, struct db *db, struct sim_p
 	    fill_parameters(topology, db, &e) < 0) {
 		db_rollback(db);
 		if (line)
-			return sim_fail(err, SIM_USAGE, "%s:%d: %s", topology->name, line, e.text);
+			return sim_fail(err, SIM_USAGE, "%s:%d: %s", topology->path, line, e.text);
 		return broken(topology, &e, err);
 	}
 	if (db_commit(db, &e) < 0 || db_forget_changes(db, &e) < 0)

@@ -298,7 +298,9 @@ static int read_source(struct audit *a, struct sim_error *err)
 	if ((a->on_database ? sim_topology_read_only(&a->topology, a->source, err)
 			    : sim_topology_load(&a->topology, a->source, err)) < 0)
 		return -1;
-	return sim_topology_scratch(a->topology, 0, &a->db, err);
+	if (sim_topology_scratch(a->topology, 0, &a->db, err) < 0)
+		return -1;
+	return a->on_database ? 0 : sim_topology_read_sites(a->topology, a->db, err);
 }
 
 static bool all_excluded(const struct audit *a)

@@ -243,9 +243,7 @@ void audit_complete_sites(struct audit *a)
 		if (*audit_node(a, node) && !audit_node_site(a, node)) {
 			site = site_of(a, sim_site_of_node(t, audit_node(a, node)));
 			site->nodes |= 1u << node;
-			if (!t->sites_declared &&
-			    (!t->from_database || audit_has(t->nodes_assumed, node)))
-				site->assumed |= 1u << node;
+			site->assumed |= t->nodes_assumed & 1u << node;
 		}
 	if (!t->sites_declared && a->sites->nodes && !a->sites->alias &&
 	    (site = headquarters(a)) != a->sites)
