@@ -4,6 +4,7 @@
 #include "callmanager/cti/owner_check.h"
 #include "callmanager/route/admission.h"
 #include "callmanager/route/registry.h"
+#include "callmanager/route/trunk_plan.h"
 
 #include <stddef.h>
 #include <string.h>
@@ -437,6 +438,29 @@ static int on_up(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+static void reset_listed(struct sdl_process *self, const DeviceReset *reset)
+{
+	DeviceReset ind = DEVICE_RESET__INIT;
+
+	ind.has_restart = true;
+	ind.restart = reset->restart;
+	for (size_t i = 0; i < reset->n_devices; i++) {
+		const struct device *d = device_find(sdl_data(self), reset->devices[i]);
+
+		ind.device = reset->devices[i];
+		if (d && !sdl_pid_none(d->pid))
+			sdl_send(self, d->pid, SIG_CcResetInd, &ind);
+	}
+	for (size_t i = 0; i < reset->n_trunks; i++) {
+		const struct cm_trunk *trunk =
+			cm_trunk_plan_find(cm_context(self)->trunk_plan, reset->trunks[i]);
+
+		ind.device = reset->trunks[i];
+		if (trunk && cm_trunk_started(trunk))
+			sdl_send(self, trunk->sipd, SIG_CcResetInd, &ind);
+	}
+}
+
 /* Of devices that are here; who is elsewhere is reset there. */
 static int on_reset(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -445,6 +469,10 @@ static int on_reset(struct sdl_process *self, const struct sdl_signal *sig)
 	const struct device *named = reset->device ? device_find(r, reset->device) : NULL;
 	struct device **row;
 
+	if (reset->n_devices || reset->n_trunks) {
+		reset_listed(self, reset);
+		return READY;
+	}
 	if (named && !sdl_pid_none(named->pid))
 		sdl_send(self, named->pid, SIG_CcResetInd, reset);
 	for (uint32_t at = 0; !reset->device && (row = roster_next(&by_name, &r->devices, &at));)

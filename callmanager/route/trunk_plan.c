@@ -181,6 +181,7 @@ void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *se
 static void carry_over(struct cm_trunk *trunk, const struct cm_trunk *before)
 {
 	trunk->sipd = before->sipd;
+	trunk->resetting = before->resetting;
 	for (size_t i = 0; i < trunk->destinations_n; i++)
 		for (size_t k = 0; k < before->destinations_n; k++)
 			if (sdl_address_equal(trunk->destination[i], before->destination[k]))

@@ -28,6 +28,7 @@ struct cm_trunk {
 	struct cm_trunk_tallies tallies; /* looked up by the first call after a load */
 	/* Written by callmanager/trunk, and kept across loads for as long as the trunk runs here. */
 	struct sdl_pid sipd;
+	bool resetting;
 	uint32_t
 		down; /* a bit for each destination that calls skip; 1 for a gateway that is cut off */
 };
@@ -53,11 +54,17 @@ struct cm_trunk *cm_trunk_plan_next(const struct cm_trunk_plan *plan, uint32_t *
 struct cm_trunk *cm_trunk_plan_by_source(const struct cm_trunk_plan *plan,
 					 struct sdl_address source, uint32_t via_port);
 
+/* Whether a SIP trunk runs on this node and is not being reset. */
+static inline bool cm_trunk_started(const struct cm_trunk *trunk)
+{
+	return !sdl_pid_none(trunk->sipd) && !trunk->resetting;
+}
+
 static inline bool cm_trunk_available(const struct cm_trunk *trunk)
 {
 	if (trunk->config->gateway)
 		return trunk->runs_here && !trunk->down;
-	return !sdl_pid_none(trunk->sipd) && trunk->down != (1u << trunk->destinations_n) - 1;
+	return cm_trunk_started(trunk) && trunk->down != (1u << trunk->destinations_n) - 1;
 }
 
 /* The trunks to try for a pattern that names a trunk or a route list. The route has no steps if the

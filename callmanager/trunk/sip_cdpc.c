@@ -95,6 +95,24 @@ struct cm_trunk_call *cm_trunk_call(const struct sdl_process *self, uint64_t id,
 	return call && sdl_pid_equal(call->sipd, sipd) ? call : NULL;
 }
 
+static void drop(struct sdl_process *self, struct sdl_pid leg)
+{
+	CcDeviceRelease req = CC_DEVICE_RELEASE__INIT;
+
+	req.cause = CAUSE_CALL_TEMPORARYFAILURE;
+	sdl_send(self, leg, SIG_CcDeviceReleaseReq, &req);
+}
+
+void cm_trunk_calls_drop(struct sdl_process *self, struct sdl_pid sipd)
+{
+	struct roster *calls = cm_trunk_plan_calls(cm_context(self)->trunk_plan);
+	const struct cm_trunk_call *call;
+
+	for (uint32_t at = 0; (call = roster_next(&by_id, calls, &at));)
+		if (sdl_pid_equal(call->sipd, sipd))
+			drop(self, call->leg);
+}
+
 /* With id 0, the call is only removed. */
 static void list_as(struct sdl_process *self, uint64_t id)
 {
@@ -213,7 +231,7 @@ static bool try_destination(struct sdl_process *self)
 	const struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, c->trunk);
 	struct wire_target target;
 
-	if (!trunk || sdl_pid_none(trunk->sipd) || sdl_pid_none(cm_context(self)->sip_handler))
+	if (!trunk || !cm_trunk_started(trunk) || sdl_pid_none(cm_context(self)->sip_handler))
 		return false;
 	while (c->next < trunk->destinations_n && trunk->down >> c->next & 1)
 		c->next++;
@@ -411,7 +429,13 @@ static int on_leg_created(struct sdl_process *self, const struct sdl_signal *sig
 	c->gci = ((const CcCallInd *)sig->msg)->call->gci;
 	sip_call_signal(self, &c->call, sig);
 	if (c->incoming) {
-		sip_call_dial(self, &c->call, c->incoming->called);
+		const struct cm_trunk *trunk =
+			cm_trunk_plan_find(cm_context(self)->trunk_plan, c->trunk);
+
+		if (trunk && trunk->resetting) /* the reset came before the call was listed */
+			drop(self, c->call.leg);
+		else
+			sip_call_dial(self, &c->call, c->incoming->called);
 		free(c->incoming);
 		c->incoming = NULL;
 	} else if (!try_destination(self)) {

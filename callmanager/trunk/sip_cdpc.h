@@ -1,4 +1,4 @@
-/* sip_cdpc.h - finds the call that a Replaces header names. */
+/* sip_cdpc.h - the calls of a trunk, for Replaces headers and resets. */
 #ifndef CALLMANAGER_SIP_CDPC_H
 #define CALLMANAGER_SIP_CDPC_H
 
@@ -14,5 +14,7 @@ struct cm_trunk_call {
 /* NULL if the trunk of that SIPD has no such call. Valid until the handler returns. */
 struct cm_trunk_call *cm_trunk_call(const struct sdl_process *self, uint64_t id,
 				    struct sdl_pid sipd);
+/* Disconnects all calls of the trunk of that SIPD. */
+void cm_trunk_calls_drop(struct sdl_process *self, struct sdl_pid sipd);
 
 #endif

@@ -1,22 +1,28 @@
 /* SIPD: one SIP trunk on one node. It pings the destinations, raises the alarms of the trunk's
- * service state, and creates a SIPCdpc for each outgoing call. */
+ * service state, and creates a SIPCdpc for each outgoing call. A reset drops the trunk's calls and
+ * stops it for RESET_NS. */
 #include "callmanager/trunk/trunk.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "callmanager/route/trunk_plan.h"
+#include "callmanager/trunk/sip_cdpc.h"
 #include "callmanager/wire/wire.h"
 #include "sdl/view/text.h"
 
-enum { INITIAL = 0, RUNNING = 1 };
+enum { INITIAL = 0, RUNNING = 1, RESETTING = 2 };
+
+#define RESET_NS INT64_C(2000000000)
 
 static const struct sdl_state states[] = {
 	[INITIAL] = { "initial", 0, PARAM_NONE, "its name, sent with its creation" },
 	[RUNNING] = { "running", 0, PARAM_NONE, "" },
+	[RESETTING] = { "resetting", 0, PARAM_NONE, "the end of its reset, for 2 s" },
 };
 
-static sdl_handler on_start, on_config, on_setup, on_ping_due, on_ping_response;
+static sdl_handler on_start, on_config, on_setup, on_ping_due, on_ping_response, on_reset,
+	on_config_in_reset, on_reset_over;
 
 static const struct sdl_row rows[] = {
 	{ INITIAL, SIG_CcTrunkConfigInd, on_start, TO(RUNNING) | TO_STOP },
@@ -24,6 +30,12 @@ static const struct sdl_row rows[] = {
 	{ RUNNING, SIG_CcSetupReq, on_setup, 0 },
 	{ RUNNING, SIG_SipOptionsPingTimer, on_ping_due, 0 },
 	{ RUNNING, SIG_SipWireResponse, on_ping_response, 0 },
+	{ RUNNING, SIG_CcResetInd, on_reset, TO(RESETTING) },
+	{ RESETTING, SIG_CcTrunkConfigInd, on_config_in_reset, TO_STOP },
+	{ RESETTING, SIG_SipTrunkResetTimer, on_reset_over, TO(RUNNING) | TO_STOP },
+	{ RESETTING, SIG_CcSetupReq, on_setup, 0 }, /* it was queued; its SIPCdpc reroutes it */
+	{ RESETTING, SIG_SipWireResponse, sdl_ignore, 0 },
+	{ RESETTING, SIG_CcResetInd, sdl_ignore, 0 },
 };
 
 #define T2_MS	  4000
@@ -125,6 +137,8 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 	const struct sipd *d = sdl_data(self);
 
 	sdl_text_put(text, "service %s\nping %s\n", service(d), d->ping ? "on" : "off");
+	if (sdl_state(self) == RESETTING)
+		sdl_text_put(text, "resetting 1\n");
 	for (const struct destination *to = d->destination; to < d->destination + d->n; to++) {
 		sdl_text_put(text, "destination %s %s %lld", to->text, words[to->health],
 			     (long long)to->changed_ns);
@@ -325,7 +339,7 @@ static int on_config(struct sdl_process *self, const struct sdl_signal *sig)
 		return SDL_STOP;
 	}
 	configure(self, trunk);
-	if (sdl_state(self) == INITIAL || reported != d->reported)
+	if (sdl_state(self) != RUNNING || reported != d->reported)
 		announce(self, trunk);
 	publish(self, trunk);
 	ping(self, trunk->config);
@@ -335,7 +349,7 @@ static int on_config(struct sdl_process *self, const struct sdl_signal *sig)
 static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	sdl_relay(self, sdl_create(self, &cm_sip_cdpc), sig);
-	return RUNNING;
+	return sdl_state(self);
 }
 
 static int on_ping_due(struct sdl_process *self, const struct sdl_signal *sig)
@@ -372,6 +386,42 @@ static int on_ping_response(struct sdl_process *self, const struct sdl_signal *s
 		ping(self, trunk->config);
 	}
 	return RUNNING;
+}
+
+/* A restart does the same. The destinations are forgotten, so that each is pinged again afterward. */
+static int on_reset(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct sipd *d = sdl_data(self);
+	struct cm_trunk *trunk = trunk_of(self);
+
+	(void)sig;
+	if (!trunk)
+		return RUNNING;
+	trunk->resetting = true;
+	d->n = 0;
+	d->reported = false;
+	cm_trunk_calls_drop(self, sdl_self(self));
+	sdl_alarm(self, ALARM_SIPStopped, &(struct alarm_param){ "DeviceName", d->name }, 1);
+	sdl_timer_stop(self, SIG_SipOptionsPingTimer);
+	sdl_timer_start(self, SIG_SipTrunkResetTimer, RESET_NS / sdl_params(self)->speed);
+	return RESETTING;
+}
+
+/* The configuration is read when the reset ends. */
+static int on_config_in_reset(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	(void)sig;
+	return trunk_of(self) ? RESETTING : SDL_STOP;
+}
+
+static int on_reset_over(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct cm_trunk *trunk = trunk_of(self);
+
+	if (!trunk)
+		return SDL_STOP;
+	trunk->resetting = false;
+	return on_config(self, sig);
 }
 
 const struct sdl_type cm_sipd = {

@@ -149,7 +149,7 @@ static uint32_t admit(struct sdl_process *self, const struct sdl_signal *sig,
 	char called[CM_DN_SIZE];
 	uint32_t status;
 
-	if (sdl_pid_none(trunk->sipd))
+	if (!cm_trunk_started(trunk))
 		return 503;
 	if (invite->replaces) {
 		struct cm_trunk_call *call = cm_trunk_call(self, request->replaces, trunk->sipd);

@@ -101,6 +101,7 @@ static bool take_value(struct state_process *p, struct state_details *d, const c
 		{ "out", .count = &d->devices_out },
 		{ "busy", .flag = &d->busy },
 		{ "booting", .flag = &d->booting },
+		{ "resetting", .flag = &d->resetting },
 		{ "unreachable", .flag = &d->unreachable },
 		{ "waiting", .flag = &d->waiting },
 		{ "user", .text = &d->user },

@@ -120,6 +120,7 @@ struct state_details {
 	const char *device, *partition, *pilot; /* of a leg */
 	uint64_t peer;
 	enum state_service service; /* of a trunk */
+	bool resetting;		    /* a trunk */
 	struct state_item *items;
 	char *text; /* private */
 };

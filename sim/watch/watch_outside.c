@@ -176,7 +176,8 @@ void watch_outside_entry(struct watch *w, const struct sdl_record_entry *e)
 
 	if (e->kind == SDL_REC_FAULT)
 		on_fault(w, &w->fault);
-	else if (handled && (e->number == SIG_PhoneCommand || e->number == SIG_AppCommand))
+	else if (handled && (e->number == SIG_PhoneCommand || e->number == SIG_AppCommand ||
+			     (e->number == SIG_CcResetInd && e->to.type == CM_SIPD)))
 		acted(w);
 	if (e->to.type == WIRE_TRANSACTION &&
 	    (e->app == SDL_APP_CALLMANAGER || e->app == SDL_APP_PHONES))

@@ -408,6 +408,74 @@ START_TEST(trk_05_an_unrelated_change_keeps_the_state_of_a_trunk)
 }
 END_TEST
 
+/* ---- resets --------------------------------------------------------------------------------- */
+
+static void reset_trunk(const char *node, char *name)
+{
+	DeviceReset reset = DEVICE_RESET__INIT;
+
+	reset.trunks = &name;
+	reset.n_trunks = 1;
+	cluster_post(k->c, node, CM_CTI_REGISTRAR, SIG_DeviceReset, &reset);
+	trunk_wait(MS(10));
+}
+
+START_TEST(trk_01_a_reset_drops_the_calls_of_a_trunk_and_new_ones_use_the_next_group)
+{
+	struct sip_call call;
+
+	trunk_add(trunk_to("t0", "0"));
+	trunk_add(trunk_to("t1", "1"));
+	trunk_add_group("first", DB_TOP_DOWN, "t0");
+	trunk_add_group("second", DB_TOP_DOWN, "t1");
+	trunk_add_list("list", "first second");
+	trunk_route("list");
+	trunk_start();
+	cm_press(k, PHONE_A, "call", "95555");
+	trunk_answer(&call, 0, invite_at(0));
+	reset_trunk("ccm1", "t0");
+	reset_trunk("ccm2", "t0");
+	ck_assert_uint_eq(trunk_gets_bye(0), CAUSE_CALL_TEMPORARYFAILURE);
+	CM_SEES(k, PHONE_A, OnHook);
+	trunk_reload(); /* does not end the reset */
+	ck_assert_uint_eq(trunk_refusal(peer[0], "1001", NULL), 503);
+	call_through(1, PHONE_A);
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_SIPStopped), 1);
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_SIPStarted), 2);
+	trunk_wait(SECONDS(2));
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_SIPStarted), 3);
+	call_through(0, PHONE_A);
+}
+END_TEST
+
+START_TEST(trk_04_a_reset_pings_a_destination_that_was_down_again)
+{
+	add_pinged("P3", "0");
+	trunk_start();
+	pong(0, 503);
+	reset_trunk("ccm3", "t");
+	trunk_wait(SECONDS(2));
+	pong(0, 200);
+	ck_assert_uint_eq(trunk_alarms("ccm3", ALARM_SIPTrunkISV), 1);
+	call_through(0, PHONE_A);
+}
+END_TEST
+
+START_TEST(trk_01_a_trunk_that_is_moved_during_its_reset_stops_only_once)
+{
+	trunk_add(trunk_to("t", "0"));
+	trunk_start();
+	reset_trunk("ccm1", "t");
+	trunk_sql("UPDATE device SET fkdevicepool = (SELECT pkid FROM devicepool WHERE name = 'P3')"
+		  " WHERE name = 't'");
+	trunk_reload();
+	ck_assert_uint_eq(cm_processes(k, 1, "SIPD"), 0);
+	trunk_wait(SECONDS(3));
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_SIPStopped), 1);
+	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_SIPStarted), 1);
+}
+END_TEST
+
 #define CASE(name) SUITE_CASE_WITH(name, trunk_set_up, trunk_tear_down)
 
 int main(int argc, char **argv)
@@ -430,6 +498,9 @@ int main(int argc, char **argv)
 		CASE(rte_03_one_node_that_reaches_a_destination_keeps_the_trunk_in_service),
 		CASE(trk_01_a_trunk_is_added_changed_and_moved_while_the_cluster_runs),
 		CASE(trk_05_an_unrelated_change_keeps_the_state_of_a_trunk),
+		CASE(trk_01_a_reset_drops_the_calls_of_a_trunk_and_new_ones_use_the_next_group),
+		CASE(trk_04_a_reset_pings_a_destination_that_was_down_again),
+		CASE(trk_01_a_trunk_that_is_moved_during_its_reset_stops_only_once),
 	};
 
 	return suite_main(argc, argv, "cluster/test_trunk_routing", cases,

@@ -86,6 +86,8 @@ static enum state_service describe_node(const struct cluster_state *view, const 
 		for (const struct state_item *to = p->details->items; to; to = to->next)
 			json_array_append_new(destinations, destination_of(to));
 		reason = json_array_size(destinations) ? "" : "the trunk has no destination";
+		if (p->details->resetting)
+			reason = "the trunk is being reset";
 	}
 	if (nodes)
 		json_array_append_new(
