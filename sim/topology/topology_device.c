@@ -2,12 +2,12 @@
 #include "sim/topology/topology_reader.h"
 
 #include <lauxlib.h>
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/e164.h"
+#include "sim/base/counted.h"
 #include "sim/base/data_check.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/topology_field.h"
@@ -121,21 +121,13 @@ static struct sim_device *add_device(struct loader *l)
 	return &l->t->devices[l->t->devices_n++];
 }
 
-/* The text with its last digits counted up; as many digits as they were, or more. Phones count in
- * hexadecimal where the text ends in such digits only from a decimal start, so decimal it is. */
 static const char *counted(struct loader *l, const char *text, int by)
 {
-	size_t n = strlen(text);
-	size_t digits = 0;
-	char out[200];
+	char out[SIM_COUNTED_SIZE];
 
-	while (digits < n && digits < 9 && isdigit((unsigned char)text[n - digits - 1]))
-		digits++;
-	if (digits == 0)
+	if (!sim_counted(out, text, by))
 		data_stop(&l->d, text,
 			  "'%s' does not end in a number, so count cannot increment it", text);
-	snprintf(out, sizeof(out), "%.*s%0*ld", (int)(n - digits), text, (int)digits,
-		 strtol(text + n - digits, NULL, 10) + by);
 	return sim_topology_text(l->t, out);
 }
 
