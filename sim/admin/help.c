@@ -58,6 +58,13 @@ static void help_of_kind(const struct admin_kind *kind, FILE *out)
 	fputs("\nColumns:\n", out);
 	for (const struct admin_column *c = kind->columns; c->name; c++)
 		help_of_column(c, out);
+	if (admin_series_applies(kind)) {
+		fputs("\nOptions of add:\n", out);
+		for (const struct admin_series_option *o = admin_series_options; o->name; o++) {
+			term(out, "--", o->name, o->value);
+			fprintf(out, "%s\n", o->help);
+		}
+	}
 	fputs("\n'rehome admin --help' lists the other operations and options.\n", out);
 }
 

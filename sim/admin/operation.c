@@ -26,6 +26,8 @@ int work_add(struct work *w, struct db_error *e)
 {
 	int rc = work_key(w, true, e);
 
+	if (!rc && admin_series_applies(w->kind))
+		return admin_series_add(&w->admin, &w->series, &w->object, e);
 	return rc ? rc : admin_add(&w->admin, &w->object, e);
 }
 

@@ -192,21 +192,56 @@ static json_t *warnings_json(const struct work *w)
 
 	for (size_t i = 0; i < w->admin.warnings_n; i++)
 		json_array_append_new(warnings, sim_json_text(w->admin.warnings[i]));
+	for (size_t i = 0; i < w->impact.warnings.n; i++)
+		json_array_append_new(warnings, sim_json_text(w->impact.warnings.name[i]));
 	return warnings;
+}
+
+/* Prints the result of a change, with the devices that wait for a reset, if there are any. */
+static void print_json_result(const struct work *w, json_t *result)
+{
+	json_t *commands = json_array();
+
+	for (size_t i = 0; i < w->impact.resets.n; i++)
+		json_array_append_new(commands, sim_json_text(w->impact.resets.name[i]));
+	if (w->impact.waiting)
+		json_object_set_new(result, "reset",
+				    json_pack("{s:I, s:O}", "devices",
+					      (json_int_t)w->impact.waiting, "commands", commands));
+	json_decref(commands);
+	sim_json_print(w->out, result);
+}
+
+static void print_impact(const struct work *w)
+{
+	fflush(w->out); /* it follows the result, also in a pipe */
+	admin_impact_print(&w->impact, stderr);
 }
 
 void work_done(struct work *w)
 {
+	const struct admin_series *series = &w->series;
+	json_t *result;
 	char key[300];
 
 	admin_key_text(&w->object, key, sizeof(key));
 	if (!w->json) {
 		print_warnings(w);
-		fprintf(w->out, "%s %s: %s\n", w->kind->title, key, w->operation->done);
+		if (series->n > 1)
+			fprintf(w->out, "%s %s to %s: %d added\n", w->kind->plural, key,
+				series->last, series->n);
+		else
+			fprintf(w->out, "%s %s: %s\n", w->kind->title, key, w->operation->done);
+		print_impact(w);
 		return;
 	}
-	sim_json_print(w->out, json_pack("{s:s, s:s, s:s, s:o}", "kind", w->kind->name, "key", key,
-					 "done", w->operation->done, "warnings", warnings_json(w)));
+	result = json_pack("{s:s, s:s, s:s, s:o}", "kind", w->kind->name, "key", key, "done",
+			   w->operation->done, "warnings", warnings_json(w));
+	if (series->count) {
+		json_object_set_new(result, "added", json_integer(series->n));
+		json_object_set_new(result, "last", sim_json_text(series->last));
+	}
+	print_json_result(w, result);
 }
 
 /* A BAT row can hold objects of other types too, such as a phone's lines. */
@@ -237,6 +272,7 @@ void work_imported(struct work *w)
 		fprintf(w->out, "%s: %zu added, %zu changed\n", w->kind->plural, w->added,
 			w->changed);
 		print_bat_report(w);
+		print_impact(w);
 		json_decref(w->bat_report);
 		return;
 	}
@@ -245,5 +281,5 @@ void work_imported(struct work *w)
 			   warnings_json(w));
 	if (w->bat_report)
 		json_object_set_new(result, "summary", w->bat_report);
-	sim_json_print(w->out, result);
+	print_json_result(w, result);
 }

@@ -15,6 +15,7 @@
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
+#include "sim/base/quote.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -147,6 +148,9 @@ static int set_column(struct work *w, const char *name, size_t n, const char *va
 			e, DB_EINPUT,
 			"There is no option --%.*s here; 'rehome admin --help' lists the options.",
 			(int)n, name);
+	if (column < 0 && w->operation->run == work_add &&
+	    admin_series_option(&w->series, w->kind, name, n, value))
+		return 0;
 	if (column < 0)
 		return no_column(w, name, n, e);
 	w->object.text[column] = value;
@@ -309,6 +313,7 @@ static void close_database(struct work *w)
 {
 	if (w->in && w->in != stdin)
 		fclose(w->in);
+	admin_impact_free(&w->impact);
 	admin_close(&w->admin);
 	db_close(&w->db);
 }
@@ -319,13 +324,37 @@ static int tell(struct work *w)
 	return w->ask(w->dir, "poke", w->out, w->err);
 }
 
-static int do_writing(struct work *w, struct db_error *e)
+/* Runs the operation, and finds what it does to the CallManagers of devices. */
+static int run_with_impact(struct work *w, struct db_error *e)
+{
+	struct admin_placement *before = admin_placement_read(w->db);
+	const char *selected = w->database ? w->database : w->cluster;
+	const int rc = w->operation->run(w, e);
+	char options[1300] = "";
+
+	if (rc) {
+		admin_placement_destroy(&before);
+		return rc;
+	}
+	if (selected) {
+		char *quoted = sim_shell_quoted(selected);
+
+		snprintf(options, sizeof(options), " --%s %s", w->database ? "database" : "cluster",
+			 quoted);
+		free(quoted);
+	}
+	admin_impact_find(&w->impact, &before, w->db, options, *w->dir != '\0');
+	return 0;
+}
+
+static int do_writing(struct work *w, int (*run)(struct work *w, struct db_error *e),
+		      struct db_error *e)
 {
 	int rc = db_begin(w->db, e);
 
 	if (rc)
 		return rc;
-	rc = w->operation->run(w, e);
+	rc = run(w, e);
 	if (!rc)
 		rc = db_commit(w->db, e);
 	else
@@ -375,7 +404,7 @@ int work_run(struct work *w, const char *const *words, size_t n)
 		status = w->operation->run(w, &e);
 		if (status < 0)
 			status = complain(w, &e);
-	} else if (do_writing(w, &e)) {
+	} else if (do_writing(w, run_with_impact, &e)) {
 		if (e.code == DB_EINUSE)
 			work_in_use(w, &e);
 		status = complain(w, &e);
@@ -441,13 +470,15 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 		rc = work_key(w, w->operation->run == work_add, &e);
 		if (w->operation->run == work_add)
 			name = admin_text(&w->object, "name");
-		if (!rc && name && w->operation->run != work_remove)
+		if (!rc && w->operation->run == work_add && admin_series_applies(w->kind))
+			rc = admin_series_expect(&w->series, &w->object, topology, &e);
+		else if (!rc && name && w->operation->run != work_remove)
 			sim_topology_expect(topology, w->kind->name, name);
 	} else if (!rc) {
 		admin_open(&w->admin, db);
 		rc = admin_parameter_table(db, false, &e);
 		if (!rc)
-			rc = do_writing(w, &e);
+			rc = do_writing(w, w->operation->run, &e);
 		if (rc == DB_EINUSE)
 			work_in_use(w, &e);
 		for (size_t i = 0; !rc && !quiet && i < w->admin.warnings_n; i++)

@@ -5,7 +5,9 @@
 #include <jansson.h>
 
 #include "sim/admin/admin.h"
+#include "sim/admin/impact.h"
 #include "sim/admin/object.h"
+#include "sim/admin/series.h"
 #include "sim/host/host.h"
 
 #define WORK_WORDS_MAX 8
@@ -17,7 +19,9 @@ struct work {
 	size_t words_n;
 	struct admin_object object; /* texts of the options */
 	const char *cluster, *database, *columns, *topology, *ctimanagers, *keys;
-	FILE *in; /* what is imported */
+	struct admin_series series; /* --dn and --count */
+	struct admin_impact impact; /* of a change */
+	FILE *in;		    /* what is imported */
 	bool json, details, update;
 	size_t added, changed; /* by an import */
 	json_t *bat_report;    /* of an import from Bulk Administration; work_imported frees it */
