@@ -223,6 +223,7 @@ static void tell_value(struct look *l, const struct sim_arg *a)
 		{ SIM_ARG_PARTY, DB_KIND_NUMBER, tell_number },
 		{ SIM_ARG_GROUP, DB_KIND_GROUP, tell_name },
 		{ SIM_ARG_POOL, DB_KIND_POOL, tell_name },
+		{ SIM_ARG_TRUNK, DB_KIND_TRUNK, tell_name },
 		{ SIM_ARG_USER, DB_KIND_USER, tell_name },
 		{ SIM_ARG_USER_GROUP, DB_KIND_USER_GROUP, tell_name },
 		{ SIM_ARG_ANYBODY, DB_KIND_DEVICE, tell_name },
@@ -400,6 +401,11 @@ static void complete_kind(struct look *l, const struct work_operation *o,
 	}
 	if (o->sets)
 		tell_columns(l, kind);
+	for (const struct admin_series_option *s = admin_series_options; s->name; s++) {
+		if (o->run != work_add || !admin_series_applies(kind))
+			break;
+		tell_option(l, s->name);
+	}
 	for (size_t i = 0; i < l->n && n < sizeof(words) / sizeof(words[0]); i++)
 		if (strncmp(l->words[i], "--", 2) != 0)
 			words[n++] = l->words[i];

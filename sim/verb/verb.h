@@ -51,6 +51,7 @@ enum sim_arg_type {
 	SIM_ARG_NODES, /* several, with commas */
 	SIM_ARG_GROUP, /* of CallManagers */
 	SIM_ARG_POOL,
+	SIM_ARG_TRUNK,
 	SIM_ARG_USER,
 	SIM_ARG_USER_GROUP,
 	SIM_ARG_ANYBODY, /* a device or an application, or what else a verb knows */
@@ -225,10 +226,10 @@ int sim_do_set_pool(struct sim_call *call);
 int sim_do_set_device(struct sim_call *call);
 int sim_do_set_line(struct sim_call *call);
 int sim_do_associate(struct sim_call *call);
-int sim_do_reset(struct sim_call *call);
 int sim_do_user_group(struct sim_call *call);
 int sim_do_administer(struct sim_call *call);
 int sim_do_activate(struct sim_call *call);
+int sim_do_reset(struct sim_call *call); /* verb_reset.c */
 int sim_do_phone(struct sim_call *call); /* verb_endpoint.c */
 int sim_do_app(struct sim_call *call);
 int sim_do_start_app(struct sim_call *call);

@@ -6,11 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/srst.h"
 #include "common/db/db.h"
-#include "common/msg/address.h"
-#include "common/msg/messages.h"
 #include "sim/admin/admin.h"
+#include "sim/admin/impact.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/fault/replication.h"
@@ -43,7 +41,26 @@ static int written(struct sim_call *call, int result, const struct db_error *e)
 	return 0;
 }
 
-int sim_do_set_group(struct sim_call *call)
+/* Runs a command that can change the CallManagers of devices, and tells a user who typed it what
+ * follows. Scenarios and transcripts stay silent. */
+static int with_impact(struct sim_call *call, int (*change)(struct sim_call *call))
+{
+	struct db *db = sim_host_options(call->host)->db;
+	struct admin_placement *before =
+		db && call->watch && !call->compared ? admin_placement_read(db) : NULL;
+	struct admin_impact impact;
+
+	if (change(call) < 0) {
+		admin_placement_destroy(&before);
+		return -1;
+	}
+	admin_impact_find(&impact, &before, db, "", true);
+	admin_impact_print(&impact, call->out);
+	admin_impact_free(&impact);
+	return 0;
+}
+
+static int set_group(struct sim_call *call)
 {
 	char names[SIM_NOTE_SIZE];
 	const char *nodes[DB_GROUP_MAX + 1];
@@ -64,7 +81,12 @@ int sim_do_set_group(struct sim_call *call)
 	return 0;
 }
 
-int sim_do_set_pool(struct sim_call *call)
+int sim_do_set_group(struct sim_call *call)
+{
+	return with_impact(call, set_group);
+}
+
+static int set_pool(struct sim_call *call)
 {
 	struct db *db = writable(call);
 	struct db_error e = { 0 };
@@ -75,6 +97,11 @@ int sim_do_set_pool(struct sim_call *call)
 	sim_host_follow_pools(call->host, NULL);
 	sim_host_note(call->host, FAULT_SET, "pool/%s %s", call->args[0], call->args[1]);
 	return 0;
+}
+
+int sim_do_set_pool(struct sim_call *call)
+{
+	return with_impact(call, set_pool);
 }
 
 /* Pool and restriction; the rest stays as it is. */
@@ -103,7 +130,7 @@ static int change_device(struct sim_call *call, struct db *db, struct db_error *
 	return result;
 }
 
-int sim_do_set_device(struct sim_call *call)
+static int set_device(struct sim_call *call)
 {
 	struct db *db = writable(call);
 	struct db_error e = { 0 };
@@ -124,6 +151,11 @@ int sim_do_set_device(struct sim_call *call)
 		sim_host_note(call->host, FAULT_SET, "device/%s/cti %s", call->args[0],
 			      call->args[2]);
 	return 0;
+}
+
+int sim_do_set_device(struct sim_call *call)
+{
+	return with_impact(call, set_device);
 }
 
 /* "off" takes a forward away. */
@@ -241,56 +273,6 @@ int sim_do_administer(struct sim_call *call)
 	sim_host_note(call->host, FAULT_ADMINISTER, "%s", call->args[0]);
 	sim_host_poke(call->host);
 	return sim_host_follow(call->host, call->err);
-}
-
-static int is_line(void *dn, const struct db_number *n)
-{
-	return *n->device && !strcmp(n->dn, dn);
-}
-
-static int need_line(struct sim_call *call, const char *dn)
-{
-	struct db *db = database(call);
-	struct db_error e = { 0 };
-	int found;
-
-	if (!db)
-		return -1;
-	found = db_each_number(db, is_line, (void *)(uintptr_t)dn, &e);
-	if (found < 0)
-		return sim_fail_db(call->err, "reset", &e);
-	return found ? 0
-		     : sim_fail(
-			       call->err, SIM_USAGE, "reset: no device has a line '%s'%s", dn,
-			       sim_call_wording(call, "; 'rehome admin list line' lists them", ""));
-}
-
-/* Told to all CallManagers: the one that has the device does it. */
-int sim_do_reset(struct sim_call *call)
-{
-	DeviceReset reset = DEVICE_RESET__INIT;
-	struct sim_program *p;
-	size_t n;
-
-	if (!call->args[0] == !call->args[1])
-		return sim_fail(call->err, SIM_USAGE, "reset: %s",
-				sim_call_wording(call, "give either a device or --line NUMBER",
-						 "a device, or the number of a line"));
-	if (call->args[1] && need_line(call, call->args[1]) < 0)
-		return -1;
-	reset.device = (char *)(uintptr_t)call->args[0];
-	reset.dn = (char *)(uintptr_t)call->args[1];
-	reset.has_restart = true;
-	reset.restart = call->args[2] != NULL;
-	p = sim_host_programs(call->host, &n);
-	for (size_t i = 0; i < n; i++)
-		if (p[i].app == SDL_APP_CALLMANAGER && p[i].state == SIM_READY &&
-		    !srst_is_router(p[i].node) &&
-		    (!call->from || sim_host_reaches(call->host, call->from, &p[i])) &&
-		    sim_host_post(call->host, &p[i], CM_CTI_REGISTRAR, SIG_DeviceReset, &reset,
-				  call->err) < 0)
-			return -1;
-	return 0;
 }
 
 int sim_do_activate(struct sim_call *call)

@@ -47,6 +47,8 @@ static const struct {
 	{ "admin ''", "checklist\n", "phone" },
 	{ "admin add route", "routepoint\nroutepattern\n", "phone" },
 	{ "admin add dev", "devicepool\n", "device\n" },
+	{ "admin add port P1 --c", "--count\n", "--dn" },
+	{ "admin change port P1 --d", "--devicepool\n", "--dn" },
 	{ "admin add phone SEP9 --de", "--devicepool\n", "--lines" },
 	{ "admin add phone SEP9 --allowcticontrolflag ''", "t\nf\n", "--json" },
 	{ "admin --database $F show phone SEP", "SEP000000000008\n", "CTIP" },
@@ -72,6 +74,7 @@ static const struct {
 static const char *const named[][2] = {
 	{ "join_group iv", "ivr\n" },
 	{ "join_group ivr Sta", "Standard CTI Enabled\n" },
+	{ "reset --group de", "devices\n" },
 	{ "set_pool de", "devices\n" },
 	{ "set_pool devices D", "Default\n" },
 	{ "set_device CTIP_6001 --pool de", "devices\n" },

@@ -5,18 +5,20 @@
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/name_list.h"
+#include "sim/admin/impact.h"
+#include "sim/base/json_text.h"
 
-/* These select the names of the devices that depend on the object ?1. Only phones, ports and route
- * points register. */
+/* These select what depends on the object ?1, as the name and value of an argument of `reset`. */
 #define DEVICES(condition)                                                                         \
-	"SELECT name FROM device WHERE tkclass IN (1, 10) AND " condition " ORDER BY name"
+	"SELECT iif(tkclass = 18, 'trunk', 'device'), name FROM device"                            \
+	" WHERE (" ADMIN_REGISTERS " OR tkclass = 18) AND " condition " ORDER BY name"
 #define ITSELF DEVICES("pkid = ?1")
 #define OF_LINES(condition)                                                                        \
 	DEVICES("pkid IN (SELECT fkdevice FROM devicenumplanmap AS m JOIN numplan AS n"            \
 		" ON n.pkid = m.fknumplan WHERE " condition ")")
-#define OF_POOLS(condition)                                                                        \
-	DEVICES("fkdevicepool IN (SELECT pkid FROM devicepool WHERE " condition ")")
+#define POOLS(condition) "SELECT 'pool', name FROM devicepool WHERE " condition " ORDER BY name"
+#define GROUPS(condition)                                                                          \
+	"SELECT 'group', name FROM callmanagergroup WHERE " condition " ORDER BY name"
 
 enum action { RESET = 1 << 0, RESTART = 1 << 1, APPLY = 1 << 2, ALL = RESET | RESTART | APPLY };
 
@@ -43,13 +45,13 @@ static const struct target {
 	{ "Line", ALL, OF_LINES("n.pkid = ?1") },
 	{ "RoutePartition", RESTART | APPLY, OF_LINES("n.fkroutepartition = ?1") },
 	{ "VoiceMailProfile", ALL, OF_LINES("n.fkvoicemessagingprofile = ?1") },
-	{ "DevicePool", ALL, DEVICES("fkdevicepool = ?1") },
-	{ "Region", RESTART | APPLY, OF_POOLS("fkregion = ?1") },
-	{ "DateTimeGroup", RESET | APPLY, OF_POOLS("fkdatetimesetting = ?1") },
-	{ "CallManagerGroup", RESET | APPLY, OF_POOLS("fkcallmanagergroup = ?1") },
+	{ "DevicePool", ALL, POOLS("pkid = ?1") },
+	{ "Region", RESTART | APPLY, POOLS("fkregion = ?1") },
+	{ "DateTimeGroup", RESET | APPLY, POOLS("fkdatetimesetting = ?1") },
+	{ "CallManagerGroup", RESET | APPLY, GROUPS("pkid = ?1") },
 	{ "CallManager", ALL,
-	  OF_POOLS("fkcallmanagergroup IN (SELECT fkcallmanagergroup FROM callmanagergroupmember"
-		   " WHERE fkcallmanager = ?1)") },
+	  GROUPS("pkid IN (SELECT fkcallmanagergroup FROM callmanagergroupmember"
+		 " WHERE fkcallmanager = ?1)") },
 	{ "CommonDeviceConfig", RESET | APPLY, DEVICES("fkcommondeviceconfig = ?1") },
 	{ "CommonPhoneConfig", RESET | APPLY, DEVICES("fkcommonphoneconfig = ?1") },
 	{ "PhoneButtonTemplate", RESTART | APPLY, DEVICES("fkphonetemplate = ?1") },
@@ -59,8 +61,9 @@ static const struct target {
 	{ "SipProfile", RESTART | APPLY, DEVICES("fksipprofile = ?1") },
 };
 
-static int list_devices(struct axl_request *request, const char *sql, const char *pkid,
-			struct name_list *names)
+/* Appends the arguments of one `reset` command for each row. */
+static int list_resets(struct axl_request *request, const char *sql, const char *pkid,
+		       json_t *resets)
 {
 	struct db_error err;
 	sqlite3_stmt *rows = admin_sql(request->call->admin, sql, 1, &pkid, &err);
@@ -69,7 +72,10 @@ static int list_devices(struct axl_request *request, const char *sql, const char
 	if (!rows)
 		return axl_database_fault(request, &err);
 	while ((rc = sqlite3_step(rows)) == SQLITE_ROW)
-		name_list_add(names, (const char *)sqlite3_column_text(rows, 0));
+		json_array_append_new(
+			resets,
+			json_pack("{s:o}", sqlite3_column_text(rows, 0),
+				  sim_json_text((const char *)sqlite3_column_text(rows, 1))));
 	if (rc == SQLITE_DONE)
 		return 0;
 	db_last_error(request->call->db, "Finding the devices", &err);
@@ -78,27 +84,28 @@ static int list_devices(struct axl_request *request, const char *sql, const char
 
 /* Most changes reach a device at once, and the others when it registers. Applying them is therefore
  * a restart. */
-static int reset_device(struct axl_request *request, const char *name, enum action action)
+static int reset(struct axl_request *request, json_t *args, enum action action)
 {
+	const char *name = json_string_value(json_object_iter_value(json_object_iter(args)));
 	struct sim_error err;
-	char *output = manage_command(request->call, "reset",
-				      json_pack("{s:s, s:o*}", "device", name, "restart",
-						action == RESET ? NULL : json_true()),
-				      &err);
+	char *output;
 
+	if (action != RESET)
+		json_object_set_new(args, "restart", json_true());
+	output = manage_command(request->call, "reset", json_incref(args), &err);
 	free(output);
 	return output ? 0 : axl_fault(request, AXL_GENERAL, "Cannot reset %s: %s", name, err.text);
 }
 
 static void act(struct axl_request *request, const char *sql, const char *pkid, enum action action)
 {
-	struct name_list devices = { 0 };
+	json_t *resets = json_array();
 	char uuid[AXL_UUID_SIZE];
-	int rc = list_devices(request, sql, pkid, &devices);
+	int rc = list_resets(request, sql, pkid, resets);
 
-	for (size_t i = 0; !rc && i < devices.n; i++)
-		rc = reset_device(request, devices.name[i], action);
-	name_list_free(&devices);
+	for (size_t i = 0; !rc && i < json_array_size(resets); i++)
+		rc = reset(request, json_array_get(resets, i), action);
+	json_decref(resets);
 	if (!rc)
 		fputs(axl_uuid(pkid, uuid), request->out);
 }

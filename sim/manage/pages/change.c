@@ -185,12 +185,40 @@ static int apply_steps(struct manage_call *call, void *arg, struct db_error *err
 	return rc ? rc : check_own_rights(call, err);
 }
 
+struct attempt {
+	struct page *page;
+	struct change_step *first;
+};
+
+/* Applies the steps, and notes what they do to the CallManagers of devices. */
+static int apply_with_impact(struct manage_call *call, void *arg, struct db_error *err)
+{
+	const struct attempt *attempt = arg;
+	struct page *p = attempt->page;
+	struct admin_placement *before = admin_placement_read(call->db);
+	const int rc = apply_steps(call, attempt->first, err);
+	struct admin_impact impact;
+
+	if (rc) {
+		admin_placement_destroy(&before);
+		return rc;
+	}
+	admin_impact_find(&impact, &before, call->db, change_cluster_option(p), true);
+	for (size_t i = 0; i < impact.warnings.n; i++)
+		admin_warn(call->admin, "%s", impact.warnings.name[i]);
+	if (impact.note)
+		p->reset_note = sim_memory_text(p->memory, impact.note);
+	admin_impact_free(&impact);
+	return 0;
+}
+
 bool change_apply(struct page *p, const struct change *change, const char *message, const char *url)
 {
 	const char *checklist = form_get(&p->query, "checklist");
 	struct names commands = { .memory = p->memory };
 
-	if (change->n && manage_write(p->call, apply_steps, change->first, &p->error)) {
+	if (change->n && manage_write(p->call, apply_with_impact,
+				      &(struct attempt){ p, change->first }, &p->error)) {
 		p->call->reply->status = page_status_of(&p->error);
 		return false;
 	}

@@ -288,12 +288,8 @@ static void write_actions(struct page *p, const struct admin_object *o)
 
 		html_status(p, name, status_of_devices(p, &one));
 	}
-	if (status_applies(kind) && p->writable) {
-		page_form(p, page_object_url(p, kind, "reset", o->text));
-		html(p, "<button title=\"Reboot the device and register it again\">Reset</button> "
-			"<button name=\"restart\" value=\"t\" title=\"Register the device again, "
-			"without a reboot\">Restart</button></form>\n");
-	}
+	if (p->writable)
+		html_reset_buttons(p, o);
 	if (kind->depends == DB_KIND_USER)
 		html(p, "<a class=\"button\" href=\"%s\">CTI Checklist</a>\n",
 		     page_url(p, PAGES "/checklist", "user", name));

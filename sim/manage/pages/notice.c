@@ -11,7 +11,7 @@
 struct notice {
 	unsigned long number;
 	char token[MANAGE_TOKEN_SIZE];
-	char *message, *warnings, *commands;
+	char *message, *warnings, *reset_note, *commands;
 };
 
 struct notices {
@@ -24,6 +24,7 @@ static void clear(struct notice *n)
 {
 	free(n->message);
 	free(n->warnings);
+	free(n->reset_note);
 	free(n->commands);
 }
 
@@ -50,6 +51,7 @@ void notice_redirect(struct page *p, const char *url, const char *message, const
 	struct notices *all = p->call->state;
 	struct names warnings = { .memory = p->memory };
 	struct notice n = { .message = checked_strdup(message),
+			    .reset_note = checked_strdup(p->reset_note ? p->reset_note : ""),
 			    .commands = checked_strdup(commands) };
 
 	for (size_t i = 0; i < p->admin->warnings_n; i++)
@@ -73,6 +75,8 @@ static void show(struct page *p, const struct notice *n)
 	html(p, "<div class=\"notice done\" role=\"status\"><p><b>%s</b></p>\n", n->message);
 	for (size_t i = 0; i < warnings.n; i++)
 		html(p, "<p class=\"warning\">Warning: %s.</p>\n", warnings.at[i]);
+	if (*n->reset_note)
+		html(p, "<p class=\"warning\" id=\"reset\">%s</p>\n", n->reset_note);
 	if (*n->commands)
 		html(p,
 		     "<p class=\"hint\">Equivalent command%s:</p>"

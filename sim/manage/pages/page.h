@@ -20,7 +20,8 @@ struct page {
 	struct form query, form;
 	const struct admin_kind *kind; /* from the path, or NULL */
 	bool post, writable;
-	struct db_error error; /* why a change was refused; page_begin shows it */
+	struct db_error error;	/* why a change was refused; page_begin shows it */
+	const char *reset_note; /* which devices a change leaves waiting for a reset, or NULL */
 };
 
 struct names {
@@ -124,6 +125,8 @@ void page_suggest(struct page *p); /* field.c */
 
 /* ---- status.c ---- */
 bool status_applies(const struct admin_kind *kind);
+/* Writes the buttons Reset and Restart, if the object's type has them. */
+void html_reset_buttons(struct page *p, const struct admin_object *o);
 /* The registration status of each device, as a class and a text. */
 struct status {
 	const char *class, *text;

@@ -1,4 +1,4 @@
-/* The live registration status of devices, and Reset. */
+/* The live registration status of devices. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -63,36 +63,4 @@ void page_status(struct page *p)
 						       "text", sim_json_text(status[i].text)));
 	p->call->reply->type = "application/json";
 	sim_json_print(p->call->out, array);
-}
-
-void page_reset(struct page *p)
-{
-	const bool restart = form_get(&p->form, "restart");
-	const char *values[ADMIN_COLUMNS_MAX];
-	struct admin_object o;
-	struct sim_error err;
-	json_t *args;
-	char *output;
-
-	if (!status_applies(p->kind)) {
-		page_fail(p, 404, "Only devices can be reset.");
-		return;
-	}
-	if (!page_read_object(p, &o, values))
-		return;
-	args = json_pack("{s:o}", "device", sim_json_text(values[0]));
-	if (restart)
-		json_object_set_new(args, "restart", json_true());
-	output = manage_command(p->call, "reset", args, &err);
-	if (!output) {
-		page_fail(p, 503, "%.500s", err.text);
-		return;
-	}
-	free(output);
-	notice_redirect(p, page_object_url(p, p->kind, "edit", values),
-			page_text(p, "%s will %s as soon as it has no calls.", values[0],
-				  restart ? "restart" : "reset"),
-			page_text(p, "%s %s%s%s", change_program(p, "reset"),
-				  restart ? "--restart " : "", *values[0] == '-' ? "-- " : "",
-				  change_quoted(p, values[0])));
 }

@@ -72,3 +72,12 @@ for _, device in ipairs { POINT, PORT, PHONE } do
 	comes_back(device, m, "ccm2")
 	expect(ivr, "DeviceInService", { device = device, node = "ccm2" }, within "5s", from(m), clause "USR-07")
 end
+
+say "A pool or a CallManager group resets all of its devices."
+for _, which in ipairs { { pool = "devices", restart = true }, { group = "devices", restart = true } } do
+	m = mark()
+	c:reset(which)
+	for _, device in ipairs { POINT, PORT, PHONE } do
+		comes_back(device, m, "ccm2")
+	end
+end

@@ -523,6 +523,32 @@ scene("A call outlives its trunk, and keeps the SIP port open until it ends", "T
 	})
 end)
 
+scene("A reset drops a trunk's calls, whether they are connected, held or ringing", "TRK-01", function()
+	local stopped = sip_alarm("SIPStopped", { node = host, trunk = "trunk1" })
+	local function reset(restart)
+		c:reset { trunk = "trunk1", restart = restart }
+		advance "2s"
+	end
+	check(function()
+		a_talks_to_trunk1()
+		reset(false)
+	end, { to_trunk1(), stopped, ended(), fails(A.dn, { cause = 41 }) })
+	check(function()
+		a_talks_to_trunk1()
+		a:hold()
+		reset(true)
+	end, { to_trunk1(), stopped, ended(), fails(A.dn, { cause = 41 }) })
+	check(function()
+		trunk1:call(short(B))
+		reset(false)
+	end, { rings(B.dn), stopped, ended(503), fails("5550100", { cause = 41 }) })
+	check(function()
+		a:call "3000"
+		reset(false)
+		a:hangup()
+	end, { to_trunk1(), stopped, ended(), fails(A.dn, { cause = 41 }) })
+end)
+
 -- Status -------------------------------------------------------------------------------------------
 
 local function service(state, reason)
