@@ -6,6 +6,7 @@
 #include "common/base/phone_model.h"
 #include "common/db/db_name.h"
 #include "common/db/db_sip.h"
+#include "common/db/db_site.h"
 
 #define COLUMN(o, name) admin_column((o)->kind, name, sizeof(name) - 1)
 
@@ -194,18 +195,21 @@ int admin_phone_check(struct admin *a, struct admin_object *o, struct db_error *
 
 int admin_phone_after(struct admin *a, struct admin_object *o, struct db_error *err)
 {
-	const int column = COLUMN(o, "digestuser");
+	const int column = COLUMN(o, "digestuser"), enbloc = COLUMN(o, "enbloc");
 	char name[DB_NAME], user[DB_NAME];
 	struct db_device d;
 	int rc;
 
-	if (!o->text[column])
+	if (!o->text[column] && !o->text[enbloc])
 		return 0;
 	rc = admin_look(a, "SELECT name FROM device WHERE pkid = ?1", 1,
 			(const char *[]){ o->pkid }, name, sizeof(name), err);
-	if (!rc)
-		rc = admin_look(a, "SELECT userid FROM enduser WHERE pkid = ?1", 1,
-				(const char *[]){ o->bound[column] }, user, sizeof(user), err);
+	if (!rc && o->text[enbloc])
+		rc = db_set_enbloc(a->db, name, o->bound[enbloc][0] == 't', err);
+	if (rc || !o->text[column])
+		return rc;
+	rc = admin_look(a, "SELECT userid FROM enduser WHERE pkid = ?1", 1,
+			(const char *[]){ o->bound[column] }, user, sizeof(user), err);
 	if (!rc)
 		rc = db_set_digest_user(a->db, name, user, err);
 	if (rc || !*user)

@@ -110,6 +110,13 @@ static const struct admin_column phone_columns[] = {
 	  .expression = "(SELECT u.userid FROM enduserdevicemap AS m JOIN enduser AS u ON u.pkid ="
 			" m.fkenduser WHERE m.fkdevice = t.pkid AND m.tkuserassociation = 3)",
 	  .help = "end user whose digest credentials a real SIP phone registers with" },
+	{ .name = "enbloc",
+	  .type = ADMIN_FLAG,
+	  .how = ADMIN_LATER,
+	  .place = 'x',
+	  .expression = "coalesce((SELECT enbloc FROM rehomephone WHERE fkdevice = t.pkid), 'f')",
+	  .label = "En Bloc Dialing",
+	  .help = "whether a simulated SCCP phone sends a whole number at once" },
 	{ .name = "outside",
 	  .type = ADMIN_SHOWN,
 	  .how = ADMIN_LATER,

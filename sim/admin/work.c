@@ -165,10 +165,14 @@ static int take_option(struct work *w, const char *const *words, size_t n, size_
 	size_t length = strcspn(name, "=");
 	const char *value = name[length] ? name + length + 1 : NULL;
 	const struct work_option *o = work_options;
+	const struct work_option column = { 0 };
 	const char *given = words[*i];
 
 	while (o->name && !admin_same_name(o->name, name, length))
 		o++;
+	/* An application has a column with the name of an option of checklist. */
+	if (o->place == offsetof(struct work, ctimanagers) && w->kind && w->operation->sets)
+		o = &column;
 	if (o->name && !o->value) {
 		*(bool *)((char *)w + o->place) = true;
 		return value ? db_error_set(e, DB_EINPUT, "--%s takes no value.", o->name) : 0;
@@ -290,6 +294,7 @@ static int open_database(struct work *w, struct db_error *e)
 	if (rc)
 		return rc;
 	admin_open(&w->admin, w->db);
+	w->admin.reads_files = true;
 	if (*w->dir)
 		sim_run_dir_listen(w->dir, &listen);
 	w->admin.exposed = listen.n > 0;
@@ -472,10 +477,11 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 			name = admin_text(&w->object, "name");
 		if (!rc && w->operation->run == work_add && admin_series_applies(w->kind))
 			rc = admin_series_expect(&w->series, &w->object, topology, &e);
-		else if (!rc && name && w->operation->run != work_remove)
+		else if (!rc && w->operation->run != work_remove)
 			sim_topology_expect(topology, w->kind->name, name);
 	} else if (!rc) {
 		admin_open(&w->admin, db);
+		w->admin.reads_files = true;
 		rc = admin_parameter_table(db, false, &e);
 		if (!rc)
 			rc = do_writing(w, w->operation->run, &e);

@@ -150,7 +150,8 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 
 	if (read_kind(spec, app, err) < 0 || check_wine(host, spec, &app->wine, err) < 0)
 		return -1;
-	if (!password && spec->user)
+	/* An external program may know the password of a user for whom a database has none. */
+	if (!password && spec->user && !(spec->command && user))
 		return sim_fail(err, SIM_USAGE,
 				"application %s: the topology has no %s %s, so it needs a password",
 				spec->name, user ? "password of user" : "user", spec->user);

@@ -12,6 +12,7 @@
 #include "sim/host/activation.h"
 #include "sim/host/fault/fault.h"
 #include "sim/host/fault/replication.h"
+#include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
 
 static struct db *database(struct sim_call *call)
@@ -48,13 +49,17 @@ static int with_impact(struct sim_call *call, int (*change)(struct sim_call *cal
 	struct db *db = sim_host_options(call->host)->db;
 	struct admin_placement *before =
 		db && call->watch && !call->compared ? admin_placement_read(db) : NULL;
+	const char *dir = sim_host_options(call->host)->dir;
 	struct admin_impact impact;
+	char options[64] = "";
 
 	if (change(call) < 0) {
 		admin_placement_destroy(&before);
 		return -1;
 	}
-	admin_impact_find(&impact, &before, db, "", true);
+	if (dir && strcmp(strrchr(dir, '/') + 1, SIM_CLUSTER_DEFAULT) != 0)
+		snprintf(options, sizeof(options), " --cluster %s", strrchr(dir, '/') + 1);
+	admin_impact_find(&impact, &before, db, options, true);
 	admin_impact_print(&impact, call->out);
 	admin_impact_free(&impact);
 	return 0;
@@ -275,7 +280,7 @@ int sim_do_administer(struct sim_call *call)
 	return sim_host_follow(call->host, call->err);
 }
 
-int sim_do_activate(struct sim_call *call)
+static int activate(struct sim_call *call)
 {
 	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
 
@@ -283,4 +288,9 @@ int sim_do_activate(struct sim_call *call)
 		return -1;
 	return sim_host_activate(call->host, call->args[0], call->args[1],
 				 sim_verb_fault(call->verb) == FAULT_ACTIVATE, call->err);
+}
+
+int sim_do_activate(struct sim_call *call)
+{
+	return with_impact(call, activate);
 }

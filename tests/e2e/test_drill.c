@@ -90,8 +90,8 @@ START_TEST(errors_say_what_is_wrong)
 	runs(2, DRILL "--numbers 99 -- x", "--numbers must be 0 to");
 	runs(2, DRILL "--from 4711 -- x", "4711");
 	runs(2, DRILL "-- no-such-program", "no-such-program cannot be started");
-	runs(2, DRILL "--database cluster.db --startup 2s -- ./menu", "DIRECTORY_LOGIN_FAILED");
-	rehome_says("Give --password");
+	runs(2, DRILL "--database cluster.db --password no --startup 2s -- ./menu",
+	     "DIRECTORY_LOGIN_FAILED");
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
 	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"32\""));

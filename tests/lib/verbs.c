@@ -17,10 +17,11 @@ static struct db *db;
 static void up(void)
 {
 	struct sim_host_options o = { .seed = 1, .speed = 1 };
-	struct db_error e;
 
-	ck_assert_int_eq(db_memory(&db, &e), 0);
-	ck_assert_msg(sim_topology_fill(topology, db, &verbs.err) == 0, "%s", verbs.err.text);
+	ck_assert_msg(sim_topology_scratch(topology, 1, &db, &verbs.err) == 0 &&
+			      (!topology->from_database ||
+			       sim_topology_read_details(topology, db, &verbs.err) == 0),
+		      "%s", verbs.err.text);
 	o.topology = topology;
 	o.db = db;
 	ck_assert_int_eq(sim_host_virtual(&verbs.host, &o, &verbs.err), 0);
@@ -40,12 +41,21 @@ void verbs_up_as(const char *source)
 	up();
 }
 
+void verbs_up_on(const char *name)
+{
+	ck_assert_msg(sim_topology_open(&topology, name, &verbs.err) == 0, "%s", verbs.err.text);
+	up();
+}
+
 void verbs_down(void)
 {
 	sim_host_destroy(&verbs.host);
+	if (topology && topology->from_database)
+		db_close(&db);
 	db_recycle(&db);
 	sim_topology_destroy(&topology);
 	free(verbs.text);
+	verbs.text = NULL;
 }
 
 int verb_do(enum sim_subject subject, const char *name, const char *who, const char *first,

@@ -23,6 +23,8 @@ extern struct verbs verbs;
 void verbs_up(void);
 /* Of a topology that stands there as text. */
 void verbs_up_as(const char *source);
+/* Of a built-in topology, a topology file or a database. */
+void verbs_up_on(const char *name);
 void verbs_down(void);
 /* who: the phone or application; arguments may be NULL. What the verb returns. */
 int verb_do(enum sim_subject subject, const char *name, const char *who, const char *first,

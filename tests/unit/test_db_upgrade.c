@@ -109,7 +109,6 @@ END_TEST
 START_TEST(every_row_of_version_7_keeps_its_values)
 {
 	unpack("1d5cae2a", "");
-	unpack("1d5cae2a", ".v7.bak"); /* only an upgrade would write it */
 	keeps_every_row(7);
 }
 END_TEST

@@ -41,7 +41,8 @@ static void collect_read_columns(void)
 	for (size_t i = 0; i < sizeof(statements) / sizeof(statements[0]); i++) {
 		sqlite3_stmt *stmt;
 
-		if (strncmp(statements[i][1], "SELECT", 6) != 0 ||
+		if ((strncmp(statements[i][1], "SELECT", 6) != 0 &&
+		     strncmp(statements[i][1], "WITH", 4) != 0) ||
 		    !strncmp(statements[i][0], "USES_", 5))
 			continue;
 		ck_assert_int_eq(
@@ -67,8 +68,7 @@ START_TEST(each_column_is_read_by_a_program_or_is_marked_as_not_simulated)
 {
 	static const char descriptive[] = " description department mailid ";
 	/* The audit reads these with queries of its own. */
-	static const char audited[] =
-		" fklocation fksrst connectionmonitorduration ipaddr1 port1 isdefault ";
+	static const char audited[] = " ipaddr1 port1 isdefault ";
 	const struct admin_kind *kind;
 	size_t checked = 0;
 

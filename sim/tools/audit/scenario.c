@@ -39,7 +39,7 @@ FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 	char path[PATH_MAX];
 
 	write_comment(out, finding->summary);
-	fputs("--\n-- Written by rehome audit. It states what should happen, so it fails until "
+	fputs("--\n-- From rehome audit. It states what should happen, so it fails until "
 	      "that "
 	      "is fixed.\n\n",
 	      out);

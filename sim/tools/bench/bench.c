@@ -37,7 +37,7 @@ static const struct bench_row rows[] = {
 	{ "hours", "simulated hours per second", bench_row_hours },
 	{ "database", "time to create an in-memory database", bench_row_database },
 	{ "import", "time to import the export of a cluster with 8 nodes", bench_row_import },
-	{ "up", "time to start that cluster with rehome up", bench_row_up },
+	{ "up", "time to start that cluster with rehome up, and to save it", bench_row_up },
 	{ "audit", "time and memory to audit the single failures of that cluster",
 	  bench_row_audit },
 	{ "outage", "time and memory to simulate a realistic power loss with many phones",

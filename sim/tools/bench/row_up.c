@@ -1,6 +1,8 @@
-/* The time that `rehome up` takes with a large imported database, and how it grows with the size. */
+/* The time that `rehome up` takes with a large imported database, and how it grows with the size; and
+ * the time of `rehome save`. */
 #include <stdio.h>
 #include <string.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "sim/tools/bench/bench.h"
@@ -9,8 +11,42 @@
 
 #define DEVICES 40000
 
-/* Adds the seconds until the cluster is ready, times `scale`. */
-static int sample(size_t devices, double scale, struct bench_samples *seconds,
+struct saves {
+	struct bench_samples save, copy;
+};
+
+static int time_command(char **argv, struct bench_samples *seconds, struct sim_error *err)
+{
+	const int64_t start = bench_now_ns();
+	struct bench_external command = { 0 };
+	int status = -1;
+
+	if (bench_external_start(&command, argv, err) < 0)
+		return -1;
+	waitpid(command.pid, &status, 0);
+	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9);
+	close(command.socket);
+	return status ? sim_fail(err, SIM_FAILED, "bench: %s %s failed", argv[0], argv[1]) : 0;
+}
+
+/* `ready` is the output of `rehome up`, whose second word is the name of the cluster. */
+static int sample_save(const char *ready, const char *dir, struct saves *saves,
+		       struct sim_error *err)
+{
+	char cluster[32] = "", file[SIM_RUN_DIR_SIZE + 20], in[sizeof(file) + 3], out[sizeof(in)];
+	char *save[] = { "/proc/self/exe", "save", file, "--cluster", cluster, NULL };
+	char *copy[] = { "dd", in, out, "bs=1M", "conv=fsync", "status=none", NULL };
+
+	sscanf(ready, "cluster %31s", cluster);
+	snprintf(file, sizeof(file), "%s/saved.db", dir);
+	snprintf(in, sizeof(in), "if=%s", file);
+	snprintf(out, sizeof(out), "of=%s/copy.db", dir);
+	return time_command(save, &saves->save, err) < 0 ? -1
+							 : time_command(copy, &saves->copy, err);
+}
+
+/* Adds the seconds until the cluster is ready, times `scale`. saves may be NULL. */
+static int sample(size_t devices, double scale, struct bench_samples *seconds, struct saves *saves,
 		  struct sim_error *err)
 {
 	char database[SIM_RUN_DIR_SIZE + 20], owner[16], output[1024] = "";
@@ -34,6 +70,8 @@ static int sample(size_t devices, double scale, struct bench_samples *seconds,
 	    (read(up.socket, output, sizeof(output) - 1) <= 0 || strstr(output, "not registered")))
 		result = sim_fail(err, SIM_FAILED, "bench: the cluster did not start. %s", output);
 	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9 * scale);
+	if (result == 0 && saves)
+		result = sample_save(output, dir.path, saves, err);
 	bench_external_stop(&up);
 	sim_run_dir_remove(&dir);
 	return result;
@@ -44,12 +82,13 @@ int bench_row_up(struct bench *bench, struct sim_error *err)
 	const size_t large = bench->devices_max < DEVICES ? bench->devices_max : DEVICES;
 	const size_t small = (large + 9) / 10;
 	struct bench_samples seconds = { 0 }, baseline = { 0 };
+	struct saves saves = { 0 };
 	struct bench_figure *f;
 	char name[64];
 
 	for (unsigned i = 0; i < bench->repeat; i++)
-		if (sample(small, (double)large / (double)small, &baseline, err) < 0 ||
-		    sample(large, 1, &seconds, err) < 0)
+		if (sample(small, (double)large / (double)small, &baseline, NULL, err) < 0 ||
+		    sample(large, 1, &seconds, &saves, err) < 0)
 			return -1;
 	snprintf(name, sizeof(name), "up.%zu", large);
 	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &seconds);
@@ -57,5 +96,10 @@ int bench_row_up(struct bench *bench, struct sim_error *err)
 	bench_yardstick(f, name, &baseline);
 	if (large == DEVICES)
 		bench_aim(f, "7.5");
+	snprintf(name, sizeof(name), "save.%zu", large);
+	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &saves.save);
+	bench_yardstick(f, "copying the file with dd", &saves.copy);
+	if (large == DEVICES)
+		bench_aim(f, "2");
 	return 0;
 }

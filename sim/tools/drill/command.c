@@ -134,9 +134,6 @@ static int read_cluster(struct drill *d, const struct sim_command *c, struct sim
 	if (d->user && !user)
 		return sim_fail(err, SIM_USAGE, "drill: there is no user '%s' in %s%s", d->user,
 				d->topology->name, sim_nearest_user(&near, d->topology, d->user));
-	/* A database has only hashes, but most applications know their password. */
-	if (!d->supervisor && user && !d->password && !user->password)
-		d->password = "";
 	for (const char *const *word = d->command; *word; word++)
 		sim_output_protect(*word);
 	return 0;
@@ -185,10 +182,6 @@ static int explain_healthy(const struct drill *d, struct sim_error *err)
 	fprintf(stderr,
 		"rehome: drill: the healthy run did not pass, so no fault was injected.\n%.*s\n%s",
 		(int)strcspn(cells.cause, "\n"), cells.cause, series_text(r, "log"));
-	if (d->password && !*d->password && strstr(cells.cause, "DIRECTORY_LOGIN_FAILED"))
-		fputs("A database stores no readable passwords. Give --password to set "
-		      "REHOME_PASSWORD.\n",
-		      stderr);
 	return sim_fail(err, r->verdict == SIM_UNKNOWN ? SIM_UNKNOWN : SIM_USAGE, "%s", "");
 }
 

@@ -58,7 +58,7 @@ int sim_do_applications(struct sim_call *call)
 		const struct sim_app *app = sim_host_app_of(host, p);
 		struct row row = { 0 };
 
-		if (!app)
+		if (!app || (p->removed && p->node >= SIM_NODE_APP_FIRST))
 			continue;
 		describe(host, p, &row);
 		sim_table_row(t, "%s\t%s\t%s\t%s\t%s%s%s", app->name, row.user, row.managers,

@@ -1,0 +1,166 @@
+-- A topology that uses every field, for test_stored_topology.c. That test sets CHANGED to the name
+-- of one field, which then gets its other value.
+local function v(field, usual, other)
+	if field == CHANGED then return other end
+	return usual
+end
+local function on(field) return v(field, false, true) end
+local function off(field) return v(field, true, false) end
+local function add(field, entry) return v(field, nil, entry) end
+
+return {
+	realistic = on "topology.realistic",
+	auto_restart = on "topology.auto_restart",
+	management = on "topology.management",
+	parameters = { ["T302 Timer"] = 5000, ProviderRetryInterval = v("topology.parameters", 7, 8) },
+	nodes = {
+		"ccm1", "ccm2",
+		{ "far-ccm3", callmanager = off "node.callmanager", ctimanager = off "node.ctimanager",
+		  webdialer = on "node.webdialer", management = on "node.management" },
+		add("topology.nodes", "ccm4"),
+	},
+	groups = { g1 = { "ccm1", "ccm2" }, g2 = { v("topology.groups", "ccm2", "ccm1") } },
+	pools = { p1 = "g1", p2 = "g2", p3 = v("topology.pools", "g1", "g2") },
+	sites = {
+		far = {
+			nodes = { add("site.nodes", "far-ccm3") },
+			apps = { v("site.apps", "desk", "later") },
+			pools = {
+				{ "p2", srst = true, connection_monitor = v("site_pool.connection_monitor", nil, 0) },
+				add("site.pools", "p1"),
+			},
+		},
+		near = { pools = { { "p3", srst = on "site_pool.srst" } } },
+		Shadow = add("topology.sites", {}),
+	},
+	partitions = { "P", "Q", add("topology.partitions", "R") },
+	search_spaces = { S = { "P" }, T = { v("topology.search_spaces", "Q", "P") } },
+	dial_rules = { short = { v("topology.dial_rules", ".... 0", "... 0") } },
+	phones = {
+		{ name = v("device.name", "SEP90", "SEP91"), dn = "1090", pool = "p1" },
+		{ "SEP10", dn = "1010", count = v("device.count", 1, 2), model = v("device.model", 7961, 7970),
+		  sip = on "device.sip", enbloc = on "device.enbloc", pool = v("device.pool", "p1", "p2"),
+		  device_css = add("device.device_css", "S"), encrypted = on "device.encrypted",
+		  cti_restricted = on "device.cti_restricted" },
+		{ "SEP20", dn = "1020", pool = "p2", model = 7961, sip = true,
+		  transport = add("device.transport", "udp"), dial_rules = add("device.dial_rules", "short") },
+		{ "SEP30", dn = "1030", pool = "p3", digest_user = v("device.digest_user", "d1", "d2"),
+		  digest_password = v("device.digest_password", "clear-text-1", "clear-text-2") },
+		{ "SEP40", pool = "p1", lines = {
+			{ dn = v("line.dn", "1040", "1041"), partition = add("line.partition", "P"),
+			  display = add("line.display", "A"), alerting_name = add("line.alerting_name", "B"),
+			  cfa = add("line.cfa", "1"), cfb = add("line.cfb", "1"), cfb_int = add("line.cfb_int", "1"),
+			  cfna = add("line.cfna", "1"), cfna_int = add("line.cfna_int", "1"),
+			  cfur = add("line.cfur", "1"), cfur_int = add("line.cfur_int", "1"),
+			  css = add("line.css", "S"), cfa_css = add("line.cfa_css", "S"),
+			  cfb_css = add("line.cfb_css", "S"), cfna_css = add("line.cfna_css", "S"),
+			  cfur_css = add("line.cfur_css", "S"), auto_answer = add("line.auto_answer", "headset"),
+			  ring = add("line.ring", 9), max_calls = add("line.max_calls", 9),
+			  busy_trigger = add("line.busy_trigger", 1), cti_restricted = on "line.cti_restricted",
+			  pickup_group = add("line.pickup_group", "sales") },
+			add("device.lines", { dn = "1042" }),
+		} },
+		add("topology.phones", { "SEP50", dn = "1050", pool = "p1" }),
+	},
+	ports = {
+		{ "PORT1", dn = "6001", pool = "p1", cfof = v("line.cfof", "1010", "1020"),
+		  cfof_css = add("line.cfof_css", "S") },
+		add("topology.ports", { "PORT2", dn = "6002", pool = "p1" }),
+	},
+	route_points = { add("topology.route_points", { "RP", dn = "5000", pool = "p1" }) },
+	voice_mail_ports = { add("topology.voice_mail_ports", { "VM1", dn = "8001", pool = "p1" }) },
+	users = {
+		u1 = { password = "clear-text-3", groups = { "Standard CTI Enabled" }, devices = { "PORT1" } },
+		u2 = { password = v("user.password", "clear-text-4", "clear-text-5"),
+		       application = on "user.application", display = add("user.display", "C"),
+		       groups = { add("user.groups", "Standard CTI Enabled") },
+		       devices = { add("user.devices", "SEP10") } },
+		u3 = add("topology.users", { password = "clear-text-6" }),
+	},
+	apps = {
+		desk = { kind = add("app.kind", "TAPI"), user = v("app.user", "u1", "u2"),
+		         password = add("app.password", "clear-text-7"), key = add("app.key", "u1"),
+		         ctimanagers = v("app.ctimanagers", { "ccm1", "ccm2" }, { "ccm2", "ccm1" }) },
+		soft = { kind = "softphone", user = "u1", ctimanagers = { "ccm1" }, clock = add("app.clock", "18:30"),
+		         config = v("app.config", { device = "PORT1" }, { phone = "SEP10" }) },
+		u1 = add("topology.apps", { ctimanagers = { "ccm1" } }),
+	},
+	translations = {
+		{ "0.X", partition = add("pattern.partition", "P"), discard = add("pattern.discard", "PreDot"),
+		  mask = add("pattern.mask", "1010"), prefix = add("pattern.prefix", "1"),
+		  calling_mask = add("pattern.calling_mask", "9XXX"), css = add("pattern.css", "S"),
+		  block = on "pattern.block", urgent = on "pattern.urgent" },
+		add("topology.translations", { "00" }),
+	},
+	route_patterns = {
+		{ "91", trunk = add("pattern.trunk", "t1") },
+		{ "92", gateway = add("pattern.gateway", "gw1") },
+		{ "93", route_list = add("pattern.route_list", "rl") },
+		add("topology.route_patterns", { "94" }),
+	},
+	park_numbers = {
+		{ "77XX", node = v("park.node", "ccm1", "ccm2"), partition = add("park.partition", "P") },
+		add("topology.park_numbers", { "78XX", node = "ccm1" }),
+	},
+	pickup_groups = {
+		{ "sales", number = v("pickup.number", "7900", "7901") },
+		add("topology.pickup_groups", { "other", number = "7902" }),
+	},
+	line_groups = {
+		{ "lg", members = { "1010", add("line_group.members", "1020") },
+		  algorithm = add("line_group.algorithm", "broadcast"), rna_timeout = add("line_group.rna_timeout", 5),
+		  no_answer = add("line_group.no_answer", "stop"), busy = add("line_group.busy", "stop"),
+		  not_available = add("line_group.not_available", "stop") },
+		add("topology.line_groups", { "lg2" }),
+	},
+	hunt_lists = {
+		{ "hl", line_groups = { add("hunt_list.line_groups", "lg") },
+		  group = v("hunt_list.group", "g1", "g2"), enabled = off "hunt_list.enabled" },
+		{ "hl2", group = "g1" },
+		add("topology.hunt_lists", { "hl3", group = "g1" }),
+	},
+	hunt_pilots = {
+		{ "7000", hunt_list = v("hunt_pilot.hunt_list", "hl", "hl2"),
+		  partition = add("hunt_pilot.partition", "P"), alerting_name = add("hunt_pilot.alerting_name", "D"),
+		  cfna = add("hunt_pilot.cfna", "1"), cfna_css = add("hunt_pilot.cfna_css", "S"),
+		  cfb = add("hunt_pilot.cfb", "1"), cfb_css = add("hunt_pilot.cfb_css", "S"),
+		  max_hunt = add("hunt_pilot.max_hunt", 9), urgent = on "hunt_pilot.urgent",
+		  block = on "hunt_pilot.block" },
+		add("topology.hunt_pilots", { "7001", hunt_list = "hl" }),
+	},
+	sip_trunks = {
+		{ "t1", destinations = { "127.c.0.85", add("sip_trunk.destinations", "127.c.0.86") },
+		  pool = v("sip_trunk.pool", "p1", "p2"), all_nodes = on "sip_trunk.all_nodes",
+		  transport = add("sip_trunk.transport", "udp"), css = add("sip_trunk.css", "S"),
+		  significant_digits = add("sip_trunk.significant_digits", 4),
+		  prefix = add("sip_trunk.prefix", "1"), ping = on "sip_trunk.ping" },
+		{ "t2", destinations = { "127.c.0.87" }, pool = "p1", ping = true,
+		  ping_up = add("sip_trunk.ping_up", 9), ping_down = add("sip_trunk.ping_down", 9),
+		  ping_retry_ms = add("sip_trunk.ping_retry_ms", 200), ping_retries = add("sip_trunk.ping_retries", 2) },
+		add("topology.sip_trunks", { "t3", destinations = { "127.c.0.88" }, pool = "p1" }),
+	},
+	gateways = {
+		{ "gw1", protocol = v("gateway.protocol", "MGCP", "H.323"), pool = v("gateway.pool", "p1", "p2"),
+		  group = add("gateway.group", "g2"), css = add("gateway.css", "S"),
+		  significant_digits = add("gateway.significant_digits", 4), prefix = add("gateway.prefix", "1") },
+		add("topology.gateways", { "gw2", protocol = "MGCP", pool = "p1" }),
+	},
+	route_groups = {
+		{ "rg", trunks = { "t2", add("route_group.trunks", "t1") },
+		  algorithm = add("route_group.algorithm", "top_down") },
+		{ "rg2" },
+		add("topology.route_groups", { "rg3" }),
+	},
+	local_route_groups = { { "l1" }, { "l2" }, add("topology.local_route_groups", { "l3" }) },
+	pool_route_groups = {
+		{ "p1", local_group = v("pool_route_group.local_group", "l1", "l2"),
+		  route_group = v("pool_route_group.route_group", "rg", "rg2") },
+		add("topology.pool_route_groups", { "p2", local_group = "l1", route_group = "rg" }),
+	},
+	route_lists = {
+		{ "rl", route_groups = { "rg", add("route_list.route_groups", "l1") },
+		  group = v("route_list.group", "g1", "g2"), enabled = off "route_list.enabled",
+		  all_nodes = on "route_list.all_nodes" },
+		add("topology.route_lists", { "rl2", group = "g1" }),
+	},
+}
