@@ -107,12 +107,11 @@ static void check_repetition(struct data_check *c, lua_State *L, int item)
 	same = lua_isnil(L, -1); /* nothing is lost */
 	lua_pushvalue(L, VALUE);
 	same = pop_equal(c, L, 0) || same;
-	if (data_find(
-		    c, item, same ? WARNING : ERROR, "'%.100s' is given twice%s",
-		    luaL_tolstring(L, KEY, NULL),
-		    same ? "; remove one of them"
-			 : ", and only one value would be used; merge the two, or rename or remove "
-			   "one"))
+	/* Not an error: a generated file may override a field in this way. */
+	if (data_find(c, item, WARNING, "'%.100s' is given twice%s", luaL_tolstring(L, KEY, NULL),
+		      same ? "; remove one of them"
+			   : ", and only one value is used; merge the two, or rename or remove "
+			     "one"))
 		c->findings[item].earlier = earlier;
 }
 

@@ -546,11 +546,6 @@ static int load_topology(struct engine *e, const char *name)
 	return 0;
 }
 
-static int by_device_name(const void *a, const void *b)
-{
-	return strcmp(((const struct sim_device *)a)->name, ((const struct sim_device *)b)->name);
-}
-
 static int new_cluster(lua_State *L)
 {
 	struct engine *e = engine_of(L);
@@ -583,9 +578,9 @@ static int new_cluster(lua_State *L)
 		sim_topology_parse_sites(e->topology, "return {}", &e->err);
 	cluster_options(L, e);
 	/* A transcript lists the devices of a database by name. */
-	if (e->on_database && e->transcript)
+	if (e->on_database && e->transcript && e->topology->devices_n)
 		qsort(e->topology->devices, e->topology->devices_n, sizeof(*e->topology->devices),
-		      by_device_name);
+		      sim_device_by_name);
 	if (e->mode == ENGINE_RUN && e->run->options.attached) {
 		borrow_host(L, e);
 	} else if (e->mode == ENGINE_RUN) {

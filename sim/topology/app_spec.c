@@ -77,6 +77,11 @@ int sim_app_spec_read(const struct sim_app_spec *spec, struct sim_app_setup *set
 		return -1;
 	file.text = setup->config;
 	setup->settings = sim_app_settings(setup->shipped, setup->memory, &file, err);
+	if (!setup->settings && !spec->config)
+		return sim_fail(err, SIM_USAGE,
+				"an application of kind %s needs a configuration; "
+				"give config a file or the name of a built-in one",
+				spec->kind);
 	return setup->settings ? 0 : -1;
 }
 

@@ -356,3 +356,8 @@ const struct sim_group *sim_topology_group_of(const struct sim_topology *topolog
 			return &topology->groups[g];
 	return NULL;
 }
+
+int sim_device_by_name(const void *a, const void *b)
+{
+	return strcmp(((const struct sim_device *)a)->name, ((const struct sim_device *)b)->name);
+}

@@ -284,6 +284,8 @@ static inline bool sim_device_is_voice_mail(const struct sim_device *d)
 {
 	return d->kind == SIM_PHONE && d->model == PHONE_MODEL_VOICE_MAIL;
 }
+/* Compares two devices for qsort(). */
+int sim_device_by_name(const void *a, const void *b);
 /* The group of a device, through its pool. */
 const struct sim_group *sim_topology_group_of(const struct sim_topology *topology,
 					      const struct sim_device *device);

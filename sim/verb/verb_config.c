@@ -57,7 +57,8 @@ static int with_impact(struct sim_call *call, int (*change)(struct sim_call *cal
 		admin_placement_destroy(&before);
 		return -1;
 	}
-	if (dir && strcmp(strrchr(dir, '/') + 1, SIM_CLUSTER_DEFAULT) != 0)
+	if (dir && !sim_host_is_virtual(call->host) &&
+	    strcmp(strrchr(dir, '/') + 1, SIM_CLUSTER_DEFAULT) != 0)
 		snprintf(options, sizeof(options), " --cluster %s", strrchr(dir, '/') + 1);
 	admin_impact_find(&impact, &before, db, options, true);
 	admin_impact_print(&impact, call->out);

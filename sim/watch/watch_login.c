@@ -5,9 +5,18 @@
 #include <string.h>
 
 #include "common/base/cti_error.h"
+#include "sim/host/host_private.h"
 
 #define ENABLED_GROUP "Standard CTI Enabled"
 #define SECURE_GROUP  "Standard CTI Secure Connection"
+
+/* The harness creates it, or gives it a new password, when the cluster starts. */
+static const struct sim_user service_user = {
+	.name = SIM_SERVICE_USER,
+	.application = true,
+	.groups = (const char *[]){ ENABLED_GROUP, "Standard CTI Allow Control of All Devices" },
+	.groups_n = 2,
+};
 
 static struct app_login *login_of(struct watch_app *a, uint32_t provider)
 {
@@ -22,6 +31,11 @@ void watch_login_asked(struct watch *w, struct watch_app *a, const ClientProvide
 	l->user = sim_topology_user(w->topology, m->user);
 	l->right = watch_password(w, l->user, m->password, true);
 	l->wrong = watch_password(w, l->user, m->password, false);
+	if (!strcmp(m->user, SIM_SERVICE_USER) && !w->administered_ns) {
+		l->user = &service_user;
+		l->right = !strcmp(m->password, w->host->service_password);
+		l->wrong = !l->right;
+	}
 	l->encrypted = m->key && *m->key;
 	l->another = l->encrypted && strcmp(m->key, m->user) != 0;
 	l->lost_ns = w->now_ns;

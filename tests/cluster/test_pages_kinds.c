@@ -173,6 +173,8 @@ static const char *const samples[][3] = {
 	{ "voicemailpilot", "directorynumber", "7000" },
 	{ "routelist", "name", "Route list" },
 	{ "node", "name", "ccm4" },
+	{ "application", "name", "<b>$(b)&" },
+	{ "application", "kind", "webdialer" },
 	{ "group", "members", "ccm2\r\n\r\nccm1\r\n" },
 	{ "groupmember", "fkcallmanager", "ccm3" },
 	{ "groupmember", "fkcallmanagergroup", "devices" },
@@ -227,6 +229,7 @@ static bool alter(const struct admin_column *c)
 		return false;
 	else
 		pages_set(name, !strcmp(name, "description") ? HOSTILE
+				: !strcmp(name, "clock")     ? "Sun 03:00"
 				: c->type == ADMIN_WHOLE     ? "3"
 							     : "4321");
 	return true;

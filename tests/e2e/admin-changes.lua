@@ -149,11 +149,29 @@ hang_up(a)
 admin("remove line VM-VI1 1", "remove voicemailport VM-VI1")
 unreachable "2250"
 
-say "objects that only the audit reads"
-admin("add srst r1 192.0.2.1", "add location l1", "add voicemailpilot 2250", "change srst r1 --name r2",
-	"change location l1 --name l2", "change voicemailpilot 2250 --isdefault t", "change devicepool p --srst r2 --location l2")
+say "sites and SRST"
+admin("add srst r1 192.0.2.1", "add location l1", "change srst r1 --name r2", "change location l1 --name l2",
+	"change devicepool p --srst r2 --location l2")
+m = mark()
+c:kill "ccm1:callmanager"
+sees(a, "StationRegisterAck", { node = "l2:srst" })
+m = mark()
+c:start "ccm1:callmanager"
+admin("change devicepool p --srst '' --location ''", "remove srst r2", "remove location l2")
+for _, phone in ipairs { a, b, d, probe } do sees(phone, "StationRegisterAck", { node = "ccm1" }) end
 rings("1002", b)
-admin("change devicepool p --srst '' --location ''", "remove srst r2", "remove location l2", "remove voicemailpilot 2250")
+
+say "an application"
+m = mark()
+admin("add application stored --user all")
+sees(c:app "stored", "ProviderInService")
+m = mark()
+admin("change application stored --ctimanagers ccm1")
+sees(c:app "stored", "ProviderInService")
+admin("remove application stored")
+
+say "an object that only the audit reads"
+admin("add voicemailpilot 2250", "change voicemailpilot 2250 --isdefault t", "remove voicemailpilot 2250")
 
 say "an outside phone"
 admin("add enduser jörg --password none --digest-password 'p \"ä'",

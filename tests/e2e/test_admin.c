@@ -505,9 +505,9 @@ START_TEST(a_cluster_runs_on_a_database_and_leaves_what_was_changed)
 	ck_assert_int_eq(rehome_run("up --database %s --cluster two", file), 2);
 	rehome_says("another cluster is using it");
 	status_says("SEP000000000009  phone        1009    ccm1           registered");
-	ck_assert_int_eq(rehome_run("start-app ivr"), 2);
-	rehome_says("so it needs a password");
-	ck_assert_msg(rehome_run("start-app ivr --password ivr") == 0, "%s", rehome_output);
+	ck_assert_msg(rehome_run("start-app ivr") == 0, "%s", rehome_output);
+	ck_assert_msg(rehome_run("start-app own --user ivr --password ivr") == 0, "%s",
+		      rehome_output);
 	ck_assert_int_eq(rehome_run("admin change phone SEP000000000009 --description moved"), 0);
 	ck_assert_int_eq(rehome_run("admin change service ccm3 ctimanager --isactive t"), 0);
 	ck_assert_int_eq(rehome_run("status"), 0);

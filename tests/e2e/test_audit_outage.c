@@ -362,7 +362,7 @@ START_TEST(a_step_without_a_backup_fails_the_audit)
 	audit_assert(r, "maintenance",
 		     "{'steps':['restart of a + b','restart of c'],'omitted':[],'passed':false}");
 	audit_assert(state(r, "restart of a + b"), "in_srst", "['Q1']");
-	audit_assert(finding(r, "maintenance-outage"), "devices", "['P1','Q1','PORT']");
+	audit_assert(finding(r, "maintenance-outage"), "devices", "['P1','PORT','Q1']");
 	assert_has(finding(r, "maintenance-outage"), "advice", "one at a time");
 	finding(r, "maintenance-stops-application");
 	step = json_object_get(state(r, "restart of a + b"), "step");

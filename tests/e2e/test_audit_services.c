@@ -6,7 +6,7 @@
 
 #define CLUSTER                                                                                    \
 	"nodes = { 'a', 'b', 'c' }, groups = { g = { 'a', 'b' }, h = { 'c' } }, "                  \
-	"pools = { p = 'g', q = 'h', r = 'g' }, partitions = { 'In', 'Out', 'None' }, "            \
+	"pools = { p = 'g', q = 'h', r = 'g' }, partitions = { 'In', 'Out', 'None', 'Park' }, "    \
 	"search_spaces = { All = { 'In', 'Out' }, Local = { 'In' }, Empty = { 'None' } }, "
 #define PHONE(fields)                                                                              \
 	"phones = { { 'SEP1', dn = '1001', pool = 'p', css = 'All' }, "                            \
@@ -30,10 +30,12 @@
 	"users = { ivr = { application = true, password = 'x', groups = { " groups                 \
 	" }, devices = { 'RP' } } }, "
 #define IVR USER("'Standard CTI Enabled'")
-#define HUNT(members, list)                                                                        \
+#define HUNT_LIST(members, list)                                                                   \
 	"line_groups = { { 'M', members = { " members                                              \
 	" } } }, hunt_lists = { { 'H', group = 'g', "                                              \
-	"line_groups = { 'M' }, " list " } }, hunt_pilots = { { '7000', hunt_list = 'H' } }, "
+	"line_groups = { 'M' }, " list " } }, "
+#define HUNT(members, list)                                                                        \
+	HUNT_LIST(members, list) "hunt_pilots = { { '7000', hunt_list = 'H' } }, "
 
 static const struct row {
 	const char *topology, *options;
@@ -113,11 +115,11 @@ static const struct row {
 	  "forward-without-search-space:forwards", "RP forwards to 1002" },
 	{ PHONES POINT("cfna = '1002', cfna_css = 'Local'") IVR, "", 0, "", NULL },
 	/* hunting and park */
-	{ PHONES HUNT("'1001'", "") "hunt_pilots = { { '7000', hunt_list = 'H', cfb = '4444' } }",
+	{ PHONES HUNT_LIST("'1001'",
+			   "") "hunt_pilots = { { '7000', hunt_list = 'H', cfb = '4444' } }",
 	  "", 0, "forward-fails:forwards", "pilot 7000 forwards to 4444" },
-	{ PHONES "partitions = { 'In', 'Out', 'None', 'Park' }, park_numbers = { { '77XX', node = "
-		 "'a', partition = 'Park' } }",
-	  "", 0, "partition-unreachable:Park", NULL },
+	{ PHONES "park_numbers = { { '77XX', node = 'a', partition = 'Park' } }", "", 0,
+	  "partition-unreachable:Park", NULL },
 	{ PHONES HUNT("'1001'", ""), "", 0, "", NULL },
 	{ PHONES HUNT("", ""), "", 0, "hunt-pilot-fails:7000", "rings no member" },
 	{ PHONES HUNT("'1001'", "enabled = false"), "", 0, "hunt-pilot-fails:7000", "Enable" },

@@ -40,10 +40,12 @@ static const char *value_of(enum param_id id, enum source source)
 	return d->unit != PARAM_BOOL ? text : value ? "True" : "False";
 }
 
-/* A topology gives no service, so it can set only the first parameter of a name. */
+/* A topology gives no service, so it can set only the first parameter of a name. Realistic mode would
+ * change the defaults, and automatic restarts would come before those of this test. */
 static bool in_topology(enum param_id id)
 {
-	return param_by_name(NULL, param_def(id)->name) == id;
+	return param_by_name(NULL, param_def(id)->name) == id && id != PARAM_REALISTIC_MODE &&
+	       id != PARAM_AUTO_RESTART;
 }
 
 static void start_cluster(bool real)
@@ -100,12 +102,14 @@ static void set_all(enum source source, const char *node)
 				 source == DEFAULT ? "remove"
 				 : source == NODE  ? "add"
 						   : "change",
-				 param_service_name(d->service), d->name, node);
+				 param_service_name(d->service == PARAM_JTAPI_INI ? PARAM_ENTERPRISE
+										  : d->service),
+				 d->name, node);
 
 		if (source != DEFAULT)
 			snprintf(line + n, sizeof(line) - (size_t)n, " --paramvalue '%s'",
 				 value_of(id, source));
-		if (d->service != PARAM_JTAPI_INI)
+		if (id != PARAM_AUTO_RESTART)
 			OK(sim_admin_line(db, line, &verbs.err));
 	}
 }
@@ -158,8 +162,7 @@ static void assert_params(struct sim_program *p, enum source source)
 	sim_reader_destroy(&reader);
 	ck_assert_int_eq(r.params.speed, 2);
 	for (enum param_id id = 0; id < PARAM_IDS; id++) {
-		const enum source from =
-			param_def(id)->service == PARAM_JTAPI_INI ? TOPOLOGY : source;
+		const enum source from = id == PARAM_AUTO_RESTART ? DEFAULT : source;
 		const char *wanted =
 			value_of(id, from == TOPOLOGY && !in_topology(id) ? DEFAULT : from);
 		char got[PARAM_TEXT_MAX + 1];

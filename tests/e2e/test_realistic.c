@@ -90,14 +90,14 @@ START_TEST(an_option_of_the_wrong_type_is_an_input_error)
 }
 END_TEST
 
-START_TEST(admin_create_warns_of_what_the_database_cannot_store)
+START_TEST(a_database_keeps_realistic_mode)
 {
 	write_scenario("realistic = true, sites = { far = { pools = { 'p' } } }", "");
 	ck_assert_int_eq(rehome_run("admin create %s/lab.db --topology %s/lab.lua", rehome_place,
 				    rehome_place),
 			 0);
-	rehome_says("does not store realistic mode");
-	rehome_says("does not store sites");
+	ck_assert_int_eq(rehome_run("up %s/lab.db", rehome_place), 0);
+	rehome_says("realistic mode");
 }
 END_TEST
 
@@ -114,7 +114,7 @@ int main(int argc, char **argv)
 		  .loop_to = sizeof(selections) / sizeof(selections[0]) },
 		CASE(a_replay_uses_the_mode_of_its_bundle),
 		CASE(an_option_of_the_wrong_type_is_an_input_error),
-		CASE(admin_create_warns_of_what_the_database_cannot_store),
+		CASE(a_database_keeps_realistic_mode),
 		CASE(up_starts_a_realistic_cluster_and_says_so),
 	};
 

@@ -29,12 +29,12 @@ static const struct {
 	enum outcome outcome;
 	const char *text, *says;
 } files[] = {
-	{ REFUSED, TOP("pools = { q = 'g' }"), ":3: 'pools' is given twice" },
-	{ REFUSED, TOP("['pools'] = {}"), "(the first is on line 2)" },
-	{ REFUSED, TOP("users = { u = { password = 'x' }, [\"\\117\"] = { password = 'y' } }"),
+	{ WARNED, TOP("pools = { q = 'g' }"), ":3: 'pools' is given twice" },
+	{ WARNED, TOP("['pools'] = {}"), "(the first is on line 2)" },
+	{ WARNED, TOP("users = { u = { password = 'x' }, [\"\\117\"] = { password = 'y' } }"),
 	  ":3: 'u' is given twice" },
-	{ REFUSED, PHONE("dn = '1', ['d' .. 'n'] = '2'"), ":3: 'dn' is given twice" },
-	{ REFUSED, PHONE("dn = '1', [1] = 'SEP2'"), ":3: '1' is given twice" },
+	{ WARNED, PHONE("dn = '1', ['d' .. 'n'] = '2'"), ":3: 'dn' is given twice" },
+	{ WARNED, PHONE("dn = '1', [1] = 'SEP2'"), ":3: '1' is given twice" },
 	{ REFUSED, PHONE("dn = '1', name = 'SEP2'"), ":3: SEP1 has a second name" },
 	{ REFUSED, TOP("parameters = { ['Cluster ID'] = 'x', ['cluster id'] = 'y' }"),
 	  ":3: parameter 'cluster id' is given twice" },
@@ -175,17 +175,21 @@ static void print_data(struct sim_data *d, void *arg)
 	*(char **)arg = sim_data_print(d->L, -1);
 }
 
-START_TEST(a_random_table_is_read_as_lua_reads_it_unless_it_repeats_a_key)
+START_TEST(a_random_table_is_read_as_lua_reads_it_with_a_warning_for_a_repeated_key)
 {
 	lua_State *L = luaL_newstate();
+	FILE *log = tmpfile();
 	struct prng prng;
 
+	dup2(fileno(log), STDERR_FILENO);
 	for (uint64_t seed = 1; seed <= 1000; seed++) {
 		char *text, *read = NULL, *expected;
 		size_t size;
 		FILE *out = checked_memstream(&text, &size);
 		struct sim_error err = { 0 };
 		bool repeat = seed % 2;
+		char warning[200] = "", name[30];
+		off_t logged;
 
 		prng_key(&prng, seed, "", "table");
 		fputs("local v = 7 local function id(...) return ... end return ", out);
@@ -194,18 +198,21 @@ START_TEST(a_random_table_is_read_as_lua_reads_it_unless_it_repeats_a_key)
 		ck_assert_msg(luaL_dostring(L, text) == LUA_OK, "%s", text);
 		expected = sim_data_print(L, -1);
 		lua_settop(L, 0);
-		sim_data_read(&(struct sim_data){ .err = &err, .name = "t", .text = text },
+		logged = lseek(fileno(log), 0, SEEK_END);
+		snprintf(name, sizeof(name), "t%d", (int)seed); /* a repeated warning is omitted */
+		sim_data_read(&(struct sim_data){ .err = &err, .name = name, .text = text },
 			      print_data, &read);
-		if (seed % 2 && !repeat)
-			ck_assert_msg(strstr(err.text, "is given twice"), "%s\n%s", text, err.text);
-		else
-			ck_assert_msg(!*err.text && !strcmp(read, expected), "%s\n%s", text,
-				      err.text);
+		ck_assert_int_ge(pread(fileno(log), warning, sizeof(warning) - 1, logged), 0);
+		ck_assert_msg(!*err.text && !strcmp(read, expected), "%s\n%s", text, err.text);
+		ck_assert_msg(seed % 2 && !repeat ? strstr(warning, "is given twice") != NULL
+						  : !*warning,
+			      "%s\n%s", text, warning);
 		free(text);
 		free(read);
 		free(expected);
 	}
 	lua_close(L);
+	fclose(log);
 }
 END_TEST
 
@@ -214,7 +221,8 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_LOOP(a_doubtful_topology_gets_a_message_with_the_line_and_the_fix, 0,
 			   sizeof(files) / sizeof(files[0])),
-		SUITE_CASE(a_random_table_is_read_as_lua_reads_it_unless_it_repeats_a_key),
+		SUITE_CASE(
+			a_random_table_is_read_as_lua_reads_it_with_a_warning_for_a_repeated_key),
 	};
 
 	return suite_main(argc, argv, "unit/test_data_check", cases,

@@ -166,17 +166,26 @@ void sim_host_post_network(struct sim_host *host, struct sim_program *program, u
 	struct sim_isolation *network = sim_host_network(host);
 	SimNetwork m = SIM_NETWORK__INIT;
 	uint32_t sites[UINT8_MAX + 1];
+	uint8_t small[UINT8_MAX + 1];
+	bool wide = false;
 	struct sim_error unread;
 
-	for (size_t i = 0; i <= UINT8_MAX; i++)
-		if ((sites[i] = network->site[i]))
-			m.n_node_site = i + 1;
+	for (size_t i = 0; i <= UINT8_MAX; i++) {
+		small[i] = (uint8_t)(sites[i] = network->site[i]);
+		m.site.len = sites[i] ? i + 1 : m.site.len;
+		wide = wide || sites[i] > UINT8_MAX;
+	}
+	m.site.data = small;
+	m.has_site = m.site.len > 0;
 	m.node_site = sites;
-	m.isolated_sites = (ProtobufCBinaryData){ sizeof(network->isolated), network->isolated };
-	while (m.isolated_sites.len > 0 && !network->isolated[m.isolated_sites.len - 1])
-		m.isolated_sites.len--;
+	m.n_node_site = wide ? m.site.len : 0;
+	for (size_t i = 0; i < sizeof(network->isolated); i++)
+		if (i < sizeof(m.isolated))
+			m.isolated |= (uint64_t)network->isolated[i] << 8 * i;
+		else if (network->isolated[i])
+			m.isolated_sites = (ProtobufCBinaryData){ i + 1, network->isolated };
 	m.has_isolated_sites = m.isolated_sites.len > 0;
-	m.has_lost = true;
+	m.has_isolated = m.has_lost = true;
 	m.lost = network->lost;
 	sim_host_post(host, program, type, SIG_SimNetwork, &m, &unread);
 }

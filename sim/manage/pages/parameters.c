@@ -70,7 +70,7 @@ static void write_control(struct page *p, const struct view *v, size_t i)
 		return;
 	}
 	html_hidden(p, page_text(p, "was.%s", row[NAME]), was);
-	if (param_def(param_by_name(v->service, row[NAME]))->unit != PARAM_BOOL) {
+	if (param_def(param_stored(v->service, row[NAME]))->unit != PARAM_BOOL) {
 		html(p,
 		     "<input id=\"p%zu\" name=\"%s\" value=\"%s\" placeholder=\"%s\""
 		     " autocomplete=\"off\">",

@@ -189,6 +189,8 @@ static void read_devices(struct audit *a)
 	for (; a->pools_n < t->pools_n; a->pools_n++)
 		a->pools[a->pools_n].name = t->pools[a->pools_n].name;
 	qsort(a->pools, a->pools_n, sizeof(*a->pools), by_pool_name);
+	if (t->devices_n)
+		qsort(t->devices, t->devices_n, sizeof(*t->devices), sim_device_by_name);
 	a->devices = audit_alloc(a, t->devices_n, sizeof(*a->devices));
 	for (; a->devices_n < t->devices_n; a->devices_n++) {
 		struct audit_device *d = &a->devices[a->devices_n];
