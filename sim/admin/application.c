@@ -78,6 +78,10 @@ static int check_row(void *arg, const struct db_application *row)
 		return db_error_set(c->err, DB_EINPUT,
 				    "The name of an application can have at most %d bytes.",
 				    NAME_MAX_BYTES);
+	if (row->kind && !strcmp(row->kind, "webdialer"))
+		return db_error_set(c->err, DB_EINPUT,
+				    "WebDialer is a service of a node, not an application; run: "
+				    "rehome activate NODE webdialer");
 	if (sim_app_spec_check(&spec, &why) < 0)
 		return db_error_set(c->err, DB_EINPUT, "Application '%s': %.500s", row->name,
 				    why.text);

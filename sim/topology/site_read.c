@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <jansson.h>
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -209,7 +210,7 @@ static const char *make_id(struct sim_topology *t, const json_t *ids, const char
 	memcpy(id, name, n);
 	id[n] = '\0';
 	for (char *c = id; *c; c++)
-		if ((unsigned char)*c <= ' ' || strchr(":,\"'/\\\177", *c))
+		if ((unsigned char)*c < 0x80 && !isalnum((unsigned char)*c) && !strchr("-.+@", *c))
 			*c = '_';
 	for (n = n < ID_MAX ? n : ID_MAX; n && ((unsigned char)name[n] & 0xc0) == 0x80;)
 		n--;

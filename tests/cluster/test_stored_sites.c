@@ -234,6 +234,7 @@ START_TEST(a_database_cannot_name_a_program)
 {
 	create("three-nodes");
 	admin(2, "add application x --kind /bin/sh");
+	admin(2, "add application x --kind webdialer");
 	rehome_says("no application type");
 	db_fixture_edit(database,
 			"INSERT INTO rehomeapplication (name, kind) VALUES ('x', '../../bin/sh')");
