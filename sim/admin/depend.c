@@ -157,8 +157,11 @@ void work_in_use(struct work *w, struct db_error *e)
 		else
 			print_details(&r, w->out);
 		db_error_set(e, DB_EINUSE,
-			     "%s '%.200s' is in use, as listed (%zu); change or remove %s first.",
-			     w->kind->title, key, r.n, r.n > 1 ? "those" : "that");
+			     "%s '%.200s' is in use, as listed (%zu); change or remove %s first.%s",
+			     w->kind->title, key, r.n, r.n > 1 ? "those" : "that",
+			     admin_series_applies(w->kind)
+				     ? " 'rehome admin remove line DEVICE INDEX' removes a line."
+				     : "");
 	}
 	json_decref(r.details);
 }

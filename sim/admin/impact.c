@@ -9,26 +9,37 @@
 #include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/base/quote.h"
+#include "sim/topology/site.h"
 
 #define RESETS_SHOWN 5
+#define MOVES_SHOWN  5
 
 /* A pool, with one row for each member of its group in order, or one row without a member. */
 static const char pools_sql[] =
 	"SELECT p.pkid, p.name, g.pkid, g.name, c.ctiid, n.name, EXISTS (SELECT 1"
 	" FROM processnodeservice WHERE fkprocessnode = n.pkid AND tkservice = 0 AND isactive = "
-	"'t')"
+	"'t'), (SELECT name FROM location WHERE pkid = p.fklocation)"
 	" FROM devicepool AS p JOIN callmanagergroup AS g ON g.pkid = p.fkcallmanagergroup"
 	" LEFT JOIN callmanagergroupmember AS m ON m.fkcallmanagergroup = g.pkid"
 	" LEFT JOIN callmanager AS c ON c.pkid = m.fkcallmanager"
 	" LEFT JOIN processnode AS n ON n.pkid = c.fkprocessnode ORDER BY p.pkid, m.priority";
-enum { POOL_PKID, POOL_NAME, GROUP_PKID, GROUP_NAME, NODE_NUMBER, NODE_NAME, NODE_ACTIVATED };
+enum {
+	POOL_PKID,
+	POOL_NAME,
+	GROUP_PKID,
+	GROUP_NAME,
+	NODE_NUMBER,
+	NODE_NAME,
+	NODE_ACTIVATED,
+	POOL_LOCATION
+};
 
 static const char devices_sql[] =
 	"SELECT ctiid, fkdevicepool FROM device WHERE " ADMIN_REGISTERS " ORDER BY ctiid";
 
 struct pool {
 	char pkid[DB_PKID], group_pkid[DB_PKID];
-	char *name, *group;
+	char *name, *group, *location;
 	char *primary; /* NULL if the group is empty */
 	uint8_t members[DB_GROUP_MAX];
 	size_t members_n;
@@ -50,6 +61,7 @@ struct admin_placement {
 	size_t pools_n;
 	struct device *devices; /* in order of id */
 	size_t devices_n;
+	struct sim_topology *sites; /* NULL if they cannot be read */
 };
 
 /* ---- reading --------------------------------------------------------------------------------- */
@@ -75,7 +87,8 @@ static void take_member(struct admin_placement *p, sqlite3_stmt *row)
 		p->pools = grown(p->pools, p->pools_n, sizeof(*p->pools));
 		pool = &p->pools[p->pools_n++];
 		*pool = (struct pool){ .name = checked_strdup(text_of(row, POOL_NAME)),
-				       .group = checked_strdup(text_of(row, GROUP_NAME)) };
+				       .group = checked_strdup(text_of(row, GROUP_NAME)),
+				       .location = checked_strdup(text_of(row, POOL_LOCATION)) };
 		snprintf(pool->pkid, DB_PKID, "%s", text_of(row, POOL_PKID));
 		snprintf(pool->group_pkid, DB_PKID, "%s", text_of(row, GROUP_PKID));
 	}
@@ -121,6 +134,7 @@ struct admin_placement *admin_placement_read(struct db *db)
 {
 	struct admin_placement *p = checked_calloc(1, sizeof(*p));
 
+	p->sites = sim_topology_only_sites(db);
 	if (!read_rows(p, db, pools_sql, take_member) ||
 	    !read_rows(p, db, devices_sql, take_device))
 		admin_placement_destroy(&p);
@@ -136,8 +150,10 @@ void admin_placement_destroy(struct admin_placement **placement)
 	for (size_t i = 0; i < p->pools_n; i++) {
 		free(p->pools[i].name);
 		free(p->pools[i].group);
+		free(p->pools[i].location);
 		free(p->pools[i].primary);
 	}
+	sim_topology_destroy(&p->sites);
 	free(p->pools);
 	free(p->devices);
 	free(p);
@@ -280,6 +296,44 @@ static void add_warning(struct admin_impact *impact, const struct admin_placemen
 	free(name);
 }
 
+static void add_move(struct admin_impact *impact, const char *kind, const char *name,
+		     const char *was, const char *now, const char *options)
+{
+	char *quoted = sim_shell_quoted(name);
+
+	if (strcmp(was, now) != 0 && impact->warnings.n < MOVES_SHOWN)
+		add(&impact->warnings,
+		    "%s '%s' has no site of its own, and is now assumed to be at %s instead of %s; "
+		    "\"rehome admin%s change %s --site SITE %s%s\" places it",
+		    kind, name, now, was, options, kind, *quoted == '-' ? "-- " : "", quoted);
+	free(quoted);
+}
+
+/* Warns of nodes and pools that the change has moved to another site without naming that site. */
+static void add_moves(struct admin_impact *impact, const struct sim_topology *was,
+		      const struct admin_placement *after, const char *options)
+{
+	const struct sim_topology *now = after->sites;
+
+	for (size_t i = 0; i < now->nodes_n && i < was->nodes_n; i++)
+		if (now->nodes_assumed & was->nodes_assumed & 1u << (i + 1))
+			add_move(impact, "node", now->nodes[i].name,
+				 sim_site_name(was, sim_site_of_node(was, was->nodes[i].name)),
+				 sim_site_name(now, sim_site_of_node(now, now->nodes[i].name)),
+				 options);
+	for (size_t i = 0; i < after->pools_n; i++) {
+		const struct pool *pool = &after->pools[i];
+		const unsigned site = sim_site_of_pool(now, pool->name, NULL);
+
+		if (site && now->sites[site - 1].origin == SIM_SITE_LOCATION &&
+		    strcmp(pool->location, sim_site_name(now, site)) != 0 &&
+		    sim_topology_pool(was, pool->name))
+			add_move(impact, "devicepool", pool->name,
+				 sim_site_name(was, sim_site_of_pool(was, pool->name, NULL)),
+				 sim_site_name(now, site), options);
+	}
+}
+
 void admin_impact_find(struct admin_impact *impact, struct admin_placement **before, struct db *db,
 		       const char *options, bool running)
 {
@@ -295,6 +349,8 @@ void admin_impact_find(struct admin_impact *impact, struct admin_placement **bef
 		if (running && (pool->members_changed || pool->group_changed || pool->moved_in))
 			add_reset(impact, pool, db, options);
 	}
+	if (after && after->sites && (*before)->sites)
+		add_moves(impact, (*before)->sites, after, options);
 	if (impact->waiting)
 		impact->note = note_of(impact);
 	admin_placement_destroy(&after);

@@ -1,5 +1,5 @@
 /*
- * impact.h - what a change does to the CallManagers of devices.
+ * impact.h - what a change does to the CallManagers of devices, and to assumed sites.
  *
  *	struct admin_placement *before = admin_placement_read(db);
  *	... any change ...
@@ -26,8 +26,8 @@ struct admin_impact {
 	size_t waiting;		 /* devices whose new CallManagers apply only after a reset */
 	struct name_list resets; /* the commands that reset them */
 	char *note;		 /* both as a message; NULL if no device waits */
-	struct name_list
-		warnings; /* one for each group in which a device has lost its last CallManager */
+	/* Of groups in which a device has lost its last CallManager, and of assumed sites that differ. */
+	struct name_list warnings;
 };
 
 /* NULL if the database cannot be read. */

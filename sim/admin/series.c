@@ -94,16 +94,40 @@ static int add_device(struct admin *a, const struct admin_object *first, const c
 	return admin_add(a, &device, err);
 }
 
+/* Warns of the first number of a series that another device has too. */
+static int warn_if_shared(struct admin *a, const char *device, const char *dn, bool *warned,
+			  struct db_error *err)
+{
+	char other[DB_NAME] = "";
+	const int rc =
+		*warned ? 0
+			: admin_look(a,
+				     "SELECT coalesce(min(o.name), '') FROM device AS d"
+				     " JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"
+				     " JOIN devicenumplanmap AS s ON s.fknumplan = m.fknumplan AND "
+				     "s.fkdevice <> d.pkid"
+				     " JOIN device AS o ON o.pkid = s.fkdevice WHERE d.name = ?1",
+				     1, &device, other, sizeof(other), err);
+
+	if (*other)
+		admin_warn(a, "%s already has the number %s, so it is a shared line on %s", other,
+			   dn, device);
+	*warned |= *other != '\0';
+	return rc;
+}
+
 static int add_line(struct admin *a, const struct admin_object *first, const char *device, int i,
-		    struct db_error *err)
+		    bool *warned, struct db_error *err)
 {
 	struct admin_object line = *first;
 	const char **dn = &line.text[column(first, "dnorpattern")];
 	char room[SIM_COUNTED_SIZE];
+	int rc;
 
 	line.text[column(first, "fkdevice")] = device;
 	*dn = nth(room, *dn, i);
-	return admin_add(a, &line, err);
+	rc = admin_add(a, &line, err);
+	return rc ? rc : warn_if_shared(a, device, *dn, warned, err);
 }
 
 int admin_series_add(struct admin *a, struct admin_series *series, const struct admin_object *first,
@@ -113,6 +137,7 @@ int admin_series_add(struct admin *a, struct admin_series *series, const struct 
 	struct admin_object line;
 	const int n = read_options(series, first_name, &line, err);
 	int rc = n < 0 ? n : 0;
+	bool warned = false;
 
 	if (n >= LARGE_SERIES) /* otherwise the transaction spills to the file again and again */
 		sqlite3_exec(db_sqlite(a->db), "PRAGMA cache_size = -131072", NULL, NULL, NULL);
@@ -122,7 +147,7 @@ int admin_series_add(struct admin *a, struct admin_series *series, const struct 
 
 		rc = add_device(a, first, name, err);
 		if (!rc && series->dn)
-			rc = add_line(a, &line, name, i, err);
+			rc = add_line(a, &line, name, i, &warned, err);
 		snprintf(series->last, sizeof(series->last), "%s", name);
 	}
 	if (rc && n > 1) {

@@ -109,9 +109,10 @@ static void check_repetition(struct data_check *c, lua_State *L, int item)
 	same = pop_equal(c, L, 0) || same;
 	/* Not an error: a generated file may override a field in this way. */
 	if (data_find(c, item, WARNING, "'%.100s' is given twice%s", luaL_tolstring(L, KEY, NULL),
-		      same ? "; remove one of them"
-			   : ", and only one value is used; merge the two, or rename or remove "
-			     "one"))
+		      same	? "; remove one of them"
+		      : earlier ? ", and only the last value is used; merge the two, or rename or "
+				  "remove one"
+				: ", and only one value is used; remove one of them"))
 		c->findings[item].earlier = earlier;
 }
 

@@ -34,6 +34,8 @@ struct data_check;
 struct data_check *data_check_begin(struct sim_data *d, const char *code, const char **rewritten);
 /* Takes the result of the reading, reports the findings, and returns the final result. */
 int data_check_end(struct data_check **check, int result);
+/* Sets the error for code that returns more values after its table, and returns -1. */
+int data_ends_early(const struct sim_data *d, const char *code);
 /* Adds the fix to the error that Lua gave for the code, if the cause is a common one. */
 void data_explain(const struct sim_data *d, const char *code, bool compiled);
 

@@ -104,15 +104,48 @@ int data_check_end(struct data_check **check, int result)
 	return result;
 }
 
+int data_ends_early(const struct sim_data *d, const char *code)
+{
+	const char *end = code;
+	int depth = 0;
+
+	for (struct sim_lua_token t = sim_lua_token(code); t.kind != SIM_LUA_END;
+	     t = sim_lua_token(t.at + t.n)) {
+		if (sim_lua_token_in(&t, "return"))
+			end = depth ? end : code;
+		depth += sim_lua_token_in(&t, "{ (") - sim_lua_token_in(&t, "} )");
+		if (!depth && end == code && sim_lua_token_in(&t, "}"))
+			end = t.at;
+	}
+	return sim_fail(d->err, SIM_USAGE,
+			"%s:%d: the table ends here, so the entries after it would be ignored; "
+			"move a closing brace (}) behind them",
+			d->name, line_at(code, end));
+}
+
+#define USE_QUOTES "; put names and phone numbers in quotes, such as \"+14085550100\""
+
 void data_explain(const struct sim_data *d, const char *code, bool compiled)
 {
-	static const char *const unquoted[] = { "near '+'",
-						"near '*'",
-						"near '@'",
-						"near '!'",
-						"malformed number",
-						"length of a number",
-						"arithmetic on a nil value (global" };
+	static const struct {
+		const char *error, *fix;
+	} fixes[] = {
+		{ "near '+'", USE_QUOTES },
+		{ "near '*'", USE_QUOTES },
+		{ "near '@'", USE_QUOTES },
+		{ "near '!'", USE_QUOTES },
+		{ "malformed number", USE_QUOTES },
+		{ "length of a number", USE_QUOTES },
+		{ "arithmetic on a nil value (global", USE_QUOTES },
+		{ "length of a nil value (global",
+		  "; start a comment with two hyphens (--), not with #" },
+		{ "invalid escape sequence", "; double a backslash, as in \"\\\\+14085550100\"" },
+		{ "<eof>", "" },
+		{ "near '='", "; separate fields with commas, and write a name that has other "
+			      "characters than letters, digits and _ as [\"new-york\"] = ..." },
+		{ "'}' expected",
+		  "; separate fields with commas, and put names and phone numbers in quotes" },
+	};
 	char message[300];
 	const char *at = compiled ? NULL : data_find_typography(code, message, sizeof(message));
 
@@ -120,14 +153,9 @@ void data_explain(const struct sim_data *d, const char *code, bool compiled)
 		sim_fail(d->err, SIM_USAGE, "%s:%d: %s", d->name, line_at(code, at), message);
 		return;
 	}
-	for (size_t i = 0; i < sizeof(unquoted) / sizeof(unquoted[0]); i++)
-		if (strstr(d->err->text, unquoted[i])) {
-			sim_error_append(d->err, "; put names and phone numbers in quotes, such as "
-						 "\"+14085550100\"");
+	for (size_t i = 0; i < sizeof(fixes) / sizeof(fixes[0]); i++)
+		if (strstr(d->err->text, fixes[i].error)) {
+			sim_error_append(d->err, fixes[i].fix);
 			return;
 		}
-	if (strstr(d->err->text, "'}' expected") && !strstr(d->err->text, "<eof>"))
-		sim_error_append(
-			d->err,
-			"; separate fields with commas, and put names and phone numbers in quotes");
 }

@@ -108,8 +108,15 @@ void data_only(struct sim_data *d, const char *what, const char *const *keys, in
 				unknown_field(d, what, lua_tostring(d->L, -1), keys);
 		} else if (!lua_isinteger(d->L, -1) || lua_tointeger(d->L, -1) < 1 ||
 			   (positions >= 0 && lua_tointeger(d->L, -1) > positions)) {
-			data_stop(d, NULL, "%s: what has no field name does not belong there",
-				  what);
+			const char *value;
+
+			lua_rawget(d->L, -2);
+			value = lua_isstring(d->L, -1) ? lua_tostring(d->L, -1) : NULL;
+			data_stop(d, value,
+				  "%s: %s%.100s%s has no field name; write it as NAME = VALUE, or "
+				  "check the braces around it",
+				  what, value ? "'" : "an entry", value ? value : "",
+				  value ? "'" : "");
 		}
 	}
 	if (positions < 0 && !*keys)

@@ -91,11 +91,14 @@ static int run(struct reading *r, const char *code, const char *rewritten)
 	lua_setupvalue(d->L, 1, 1);
 	lua_remove(d->L, 2);
 	lua_sethook(d->L, too_long, LUA_MASKCOUNT, INSTRUCTIONS_MAX);
-	if (lua_pcall(d->L, rewritten != NULL, 1, 0) != LUA_OK) {
+	if (lua_pcall(d->L, rewritten != NULL, LUA_MULTRET, 0) != LUA_OK) {
 		failed(d);
 		data_explain(d, code, true);
 		return -1;
 	}
+	if (lua_gettop(d->L) > 1 && lua_istable(d->L, 1))
+		return data_ends_early(d, code);
+	lua_settop(d->L, 1);
 	lua_pushcfunction(d->L, read_table);
 	lua_insert(d->L, -2);
 	lua_pushlightuserdata(d->L, r);

@@ -519,6 +519,23 @@ static int follow_objects(struct sim_host *host, const struct sim_topology *befo
 	return rc;
 }
 
+/* An application of the cluster whose nodes have all been removed starts again with the current ones. */
+static void add_stranded(struct sim_host *host, struct name **apps)
+{
+	const struct sim_topology *t = topology_of(host);
+
+	for (size_t i = 0; i < host->programs_n; i++) {
+		const struct sim_app *app = host->apps[i];
+		bool stranded = app && host->programs[i].state != SIM_DOWN &&
+				sim_topology_app(t, app->name);
+
+		for (size_t k = 0; stranded && k < app->ctimanagers_n; k++)
+			stranded = !*t->nodes[app->ctimanagers[k] - 1].name;
+		if (stranded)
+			add_name(apps, app->name);
+	}
+}
+
 /* One that does not start keeps no other from starting, and is tried again only when it changes. */
 static int follow_applications(struct sim_host *host, const struct sim_topology *before,
 			       const struct name *apps, struct sim_error *err)
@@ -563,6 +580,8 @@ int sim_host_follow(struct sim_host *host, struct sim_error *err)
 	if (!rc) {
 		host->change = changes.last;
 		rc = sim_host_follow_services(host, err);
+		if (changes.nodes)
+			add_stranded(host, &changes.apps);
 		if (changes.apps && follow_applications(host, &before, changes.apps, err) < 0)
 			rc = -1;
 	}

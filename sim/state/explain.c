@@ -144,7 +144,10 @@ static void explain_stop(struct state_explanation *x, const struct state_program
 		explain_add(x, reason, "%s disconnected %s ago.", TITLE(p), AGO(p->since_ns));
 		return;
 	}
-	if (p->fault)
+	if (p->fault == FAULT_REMOVE && srst_is_router(p->node))
+		explain_add(x, reason, "%s was removed %s ago, because no pool uses it.", TITLE(p),
+			    AGO(p->since_ns));
+	else if (p->fault)
 		explain_add(x, reason, "%s %s %s ago.", TITLE(p), fault->wording, AGO(p->since_ns));
 	else
 		explain_add(x, reason, "%s ended %s ago (%s).", TITLE(p), AGO(p->since_ns),
@@ -204,7 +207,7 @@ static bool explain_wan(struct state_explanation *x, const struct state_program 
 		BECAUSE(NO_PATH, to, "The WAN link of %s has been down for %s.", name,
 			AGO(link->since_ns));
 	say_remedy(x, FAULT_FAIL_WAN,
-		   sim_host_options(x->state->host)->topology->sites[site - 1].id, "");
+		   sim_site_argument(sim_host_options(x->state->host)->topology, site), "");
 	return true;
 }
 

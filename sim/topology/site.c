@@ -117,10 +117,10 @@ int sim_site_number(const struct sim_topology *t, const char *name, struct sim_e
 {
 	struct sim_nearest near;
 
-	for (int exact = 1; exact >= 0 && *name; exact--)
+	for (int pass = 0; pass < 3 && *name; pass++)
 		for (size_t i = 0; i < t->sites_n; i++)
-			if (exact ? !strcmp(t->sites[i].name, name) || !strcmp(t->sites[i].id, name)
-				  : !t->sites_declared && !strcasecmp(t->sites[i].name, name))
+			if (pass < 2 ? !strcmp(pass ? t->sites[i].id : t->sites[i].name, name)
+				     : !t->sites_declared && !strcasecmp(t->sites[i].name, name))
 				return (int)i + 1;
 	sim_nearest_begin(&near, name);
 	for (size_t i = 0; i < t->sites_n; i++)
@@ -130,6 +130,14 @@ int sim_site_number(const struct sim_topology *t, const char *name, struct sim_e
 			 sim_has_sites(t)   ? sim_nearest_says(&near)
 			 : t->from_database ? "; add it with 'rehome admin add site NAME'"
 					    : "; declare it with sites = { NAME = { ... } }");
+}
+
+const char *sim_site_argument(const struct sim_topology *t, unsigned site)
+{
+	const struct sim_site *s = &t->sites[site - 1];
+	struct sim_error unread;
+
+	return sim_site_number(t, s->id, &unread) == (int)site ? s->id : s->name;
 }
 
 int sim_site_for_app(const struct sim_topology *t, const char *app, const char *wanted,

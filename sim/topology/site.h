@@ -56,6 +56,8 @@ bool sim_has_sites(const struct sim_topology *t);
 /* The number of a site, by its name or id, preferably in the same case; -1 with an input error that lists the sites. */
 int sim_site_number(const struct sim_topology *t, const char *name, struct sim_error *err);
 const char *sim_site_name(const struct sim_topology *t, unsigned site);
+/* The id of a site other than the main one, or its name if the id has become the name of another. */
+const char *sim_site_argument(const struct sim_topology *t, unsigned site);
 unsigned sim_site_of_node(const struct sim_topology *t, const char *node);
 /* The site of an application that asks for the site `wanted`, which may be NULL. -1 with an input error
  * if that does not exist, or if another site lists the application. */

@@ -4,7 +4,6 @@
 
 #include <ctype.h>
 #include <jansson.h>
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -302,6 +301,16 @@ int sim_reading_pools(struct sim_reading *from, bool sites)
 	}
 	sim_sites_link(t);
 	return 0;
+}
+
+struct sim_topology *sim_topology_only_sites(struct db *db)
+{
+	struct sim_error unread;
+	struct sim_reading r = { .t = sim_topology_new(), .db = db, .err = &unread };
+
+	if (sim_reading_nodes(&r) < 0 || sim_reading_pools(&r, true) < 0)
+		sim_topology_destroy(&r.t);
+	return r.t;
 }
 
 int sim_topology_read_sites(struct sim_topology *t, struct db *db, struct sim_error *err)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/data.h"
@@ -110,8 +111,17 @@ static void try_name(void *near, const char *name)
 
 static int no_topology(const char *name, struct sim_error *err)
 {
+	static const char *const endings[] = { "db", "lua" };
 	struct sim_nearest near;
+	char file[PATH_MAX];
 
+	for (size_t i = 0; i < 2; i++) {
+		snprintf(file, sizeof(file), "%s.%s", name, endings[i]);
+		if (access(file, F_OK) == 0)
+			return sim_fail(err, SIM_USAGE,
+					"there is no topology '%s'; did you mean the file %s?",
+					name, file);
+	}
 	sim_nearest_begin(&near, name);
 	topology_each_shipped(try_name, &near);
 	return sim_fail(
@@ -120,14 +130,30 @@ static int no_topology(const char *name, struct sim_error *err)
 		name, sim_nearest_says(&near));
 }
 
+static bool is_export(const char *name)
+{
+	const char *dot = strrchr(name, '.');
+	struct stat st;
+
+	return stat(name, &st) == 0 && (S_ISDIR(st.st_mode) || (dot && (!strcasecmp(dot, ".csv") ||
+									!strcasecmp(dot, ".tar"))));
+}
+
 int sim_topology_load(struct sim_topology **topology, const char *name, struct sim_error *err)
 {
 	char path[PATH_MAX];
 	char *text;
+	bool found;
 	int result;
 
 	*topology = NULL;
-	if (!find(path, sizeof(path), name))
+	found = find(path, sizeof(path), name);
+	if (is_export(found ? path : name))
+		return sim_fail(err, SIM_USAGE,
+				"%s is not a topology or a database; if it is a CUCM export, first "
+				"run 'rehome import' with --database FILE",
+				name);
+	if (!found)
 		return no_topology(name, err);
 	text = sim_data_file(path, "topology", err);
 	if (!text)

@@ -241,6 +241,8 @@ int sim_topology_read_only(struct sim_topology **topology, const char *path, str
 int sim_topology_read_details(struct sim_topology *t, struct db *db, struct sim_error *err);
 /* Reads the pools and sites again, from a database that the topology has filled. */
 int sim_topology_read_sites(struct sim_topology *t, struct db *db, struct sim_error *err);
+/* A new topology with only the nodes, pools and sites of a database, or NULL if they cannot be read. */
+struct sim_topology *sim_topology_only_sites(struct db *db);
 /* Whether the name is meant for a database: the file is one, or its name ends in .db. */
 bool sim_topology_names_database(const char *name);
 /* sim_topology_read_only for such a name, and sim_topology_load for any other. */

@@ -3,7 +3,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <libgen.h>
 #include <signal.h>
 #include <sqlite3.h>
@@ -22,7 +21,7 @@
 
 #define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
 #define STAMP	   "%Y%m%d-%H%M%S"
-#define STAMP_GLOB "[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]-[0-9][0-9][0-9][0-9][0-9][0-9]"
+#define STAMP_SIZE 40
 
 struct image {
 	struct db *db;
@@ -209,6 +208,15 @@ static void note_saved(const char *dir, const char *path)
 		return; /* the only consequence is a copy at shutdown */
 }
 
+static bool is_inside(const char *path, const char *dir)
+{
+	char copy[PATH_MAX], folder[PATH_MAX], real[PATH_MAX];
+
+	snprintf(copy, sizeof(copy), "%s", path);
+	return realpath(dirname(copy), folder) && realpath(dir, real) &&
+	       !strncmp(folder, real, strlen(real)) && strchr("/", folder[strlen(real)]);
+}
+
 int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err)
 {
 	char own[PATH_MAX], real[PATH_MAX];
@@ -233,7 +241,11 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 	if (exists ? (held = hold_old_file(path, &old, replace, err)) < 0
 		   : sim_output_prepare(path, err) < 0)
 		return -1;
-	result = take_image(dir, &image, err);
+	result = is_inside(path, dir) ? sim_fail(err, SIM_USAGE,
+						 "%s is in the cluster's run directory, which "
+						 "'rehome down' deletes; choose another place",
+						 path)
+				      : take_image(dir, &image, err);
 	if (result == 0)
 		result = write_image(&image, exists && realpath(path, real) ? real : path,
 				     exists ? &old : NULL, err);
@@ -277,16 +289,36 @@ static bool is_saved(const char *dir, const struct image *image)
 
 struct copy {
 	const char *path;
-	struct timespec changed;
+	time_t made;
 };
 
 static int newest_first(const void *left, const void *right)
 {
-	const struct timespec *a = &((const struct copy *)left)->changed,
-			      *b = &((const struct copy *)right)->changed;
+	const struct copy *a = left, *b = right;
 
-	return a->tv_sec != b->tv_sec ? (a->tv_sec < b->tv_sec) - (a->tv_sec > b->tv_sec)
-				      : (a->tv_nsec < b->tv_nsec) - (a->tv_nsec > b->tv_nsec);
+	return (a->made < b->made) - (a->made > b->made);
+}
+
+static void stamp_of(time_t when, char stamp[STAMP_SIZE])
+{
+	struct tm local;
+
+	strftime(stamp, STAMP_SIZE, STAMP ".db", localtime_r(&when, &local));
+}
+
+/* A new copy has the time in its name as its modification time. One that has been changed since is
+ * somebody's cluster. The changes of a killed cluster can be in the log alone. */
+static bool is_unchanged_copy(const char *path, struct stat *st)
+{
+	char stamp[STAMP_SIZE], log[PATH_MAX + NAME_MAX + 8];
+	struct stat logged;
+
+	if (stat(path, st) < 0)
+		return false;
+	stamp_of(st->st_mtime, stamp);
+	snprintf(log, sizeof(log), "%s-wal", path);
+	return ends_in(path, stamp) && !st->st_mtim.tv_nsec &&
+	       (stat(log, &logged) < 0 || !logged.st_size);
 }
 
 /* A copy that a cluster runs on stays. */
@@ -312,9 +344,8 @@ static void remove_oldest(const char *folder, const char *newest)
 		struct stat st;
 
 		snprintf(path, sizeof(path), "%s/%s", folder, files[i]->d_name);
-		if (!fnmatch("*-" STAMP_GLOB ".db", files[i]->d_name, 0) &&
-		    strcmp(path, newest) != 0 && stat(path, &st) == 0)
-			copies[n++] = (struct copy){ checked_strdup(path), st.st_mtim };
+		if (strcmp(path, newest) != 0 && is_unchanged_copy(path, &st))
+			copies[n++] = (struct copy){ checked_strdup(path), st.st_mtime };
 		free(files[i]);
 	}
 	qsort(copies, n, sizeof(*copies), newest_first);
@@ -330,27 +361,26 @@ static void remove_oldest(const char *folder, const char *newest)
 static int keep_in(const char *folder, const char *cluster, const struct image *image, FILE *out,
 		   struct sim_error *err)
 {
-	char path[PATH_MAX], stamp[32], *quoted;
-	time_t now = time(NULL);
-	struct tm local;
+	char path[PATH_MAX], stamp[STAMP_SIZE], *quoted;
+	time_t now = time(NULL) - 1;
 
 	if (!*folder)
 		return sim_fail(err, SIM_USAGE, "neither XDG_STATE_HOME nor HOME is set");
 	if (sim_output_folder(folder, err) < 0)
 		return -1;
 	do {
-		strftime(stamp, sizeof(stamp), STAMP, localtime_r(&now, &local));
-		snprintf(path, sizeof(path), "%.3900s/%.64s-%s.db", folder, cluster, stamp);
-		now++;
+		stamp_of(++now, stamp);
+		snprintf(path, sizeof(path), "%.3900s/%.64s-%s", folder, cluster, stamp);
 	} while (access(path, F_OK) == 0);
 	if (write_image(image, path, NULL, err) < 0)
 		return -1;
 	chmod(path, 0600);
+	utimensat(AT_FDCWD, path, (struct timespec[]){ { now, 0 }, { now, 0 } }, 0);
 	remove_oldest(folder, path);
 	quoted = sim_shell_quoted(path);
 	fprintf(out,
 		"The cluster had unsaved changes. To start it again:\n    rehome up %s\n"
-		"Only the last %d such copies are kept; 'rehome save FILE' keeps one for good.\n",
+		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
 		quoted, SIM_KEPT_COPIES);
 	free(quoted);
 	return 0;

@@ -320,12 +320,16 @@ static void show_relay(const char *dir)
 
 static int show(const struct report *r, const struct sim_up *up, struct sim_error *err)
 {
+	size_t nodes = 0;
+
 	*err = r->err;
 	if (r->err.status)
 		return r->err.status;
+	for (size_t i = 0; i < up->topology->nodes_n; i++)
+		nodes += *up->topology->nodes[i].name != '\0';
 	printf("cluster %s is ready after %lld ms: %zu nodes, %zu programs, %s on 127.%d.0.0/24\n",
-	       strrchr(r->dir, '/') + 1, (long long)(r->ready_ns / 1000000), up->topology->nodes_n,
-	       r->programs, r->dir, r->cluster);
+	       strrchr(r->dir, '/') + 1, (long long)(r->ready_ns / 1000000), nodes, r->programs,
+	       r->dir, r->cluster);
 	if (up->topology->realistic)
 		puts("realistic mode: failures take up to minutes to detect, and restarts take "
 		     "minutes");

@@ -8,6 +8,7 @@
 #include "common/base/cti_error.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
+#include "common/db/db_sip.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "common/rtp/tone.h"
@@ -537,6 +538,12 @@ static int resolve_numbers(struct sim_call *call)
 			return -1;
 		if (sim_topology_device(o->topology, *name))
 			continue;
+		for (size_t k = 0;
+		     k < o->topology->sip_trunks_n && !strcmp(call->verb->name, "reset"); k++)
+			if (!strcmp(o->topology->sip_trunks[k].name, *name))
+				return sim_blame(call->err, *name,
+						 "reset: '%s' is a SIP trunk; give it with --trunk",
+						 *name);
 		/* sim_verb_check would accept a number that only the topology still has. */
 		sim_nearest_begin(&near, *name);
 		for (size_t k = 0; k < o->topology->devices_n; k++)

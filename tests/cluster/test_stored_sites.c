@@ -195,6 +195,34 @@ START_TEST(a_declared_site_stays_as_it_is_when_another_is_added)
 }
 END_TEST
 
+START_TEST(a_name_selects_its_own_site_even_if_it_is_the_id_of_another)
+{
+	verbs_up();
+	administer("add site 'New York'");
+	administer("add site New_York");
+	does("fail-wan", "New_York", NULL);
+	ck_assert(shows("status", NULL, "^New York +up") &&
+		  shows("status", NULL, "^New_York +down"));
+}
+END_TEST
+
+START_TEST(a_change_warns_of_what_it_moves_or_shares_unasked)
+{
+	ck_assert_int_eq(rehome_run("import docs/examples/three-sites --database %s", database), 0);
+	admin(0, "change site East --name Boston");
+	rehome_says("node 'east-sub.example.com' has no site of its own, and is now assumed to be "
+		    "at main instead of East");
+	admin(0, "add devicepool annex CMG-HQ --site Boston --srst SRST-West");
+	ck_assert_ptr_null(strstr(rehome_output, "warning"));
+	admin(0, "change devicepool annex --site ''");
+	rehome_says("is now assumed to be at West instead of Boston");
+	admin(0, "add phone B1 --pool annex --dn 71 --count 2");
+	ck_assert_ptr_null(strstr(rehome_output, "warning"));
+	admin(0, "add phone C1 --pool annex --dn 70 --count 3");
+	rehome_says("B1 already has the number 71, so it is a shared line on C2");
+}
+END_TEST
+
 /* ---- applications ---------------------------------------------------------------------------- */
 
 START_TEST(an_application_starts_restarts_and_stops_with_its_row)
@@ -211,6 +239,20 @@ START_TEST(an_application_starts_restarts_and_stops_with_its_row)
 	administer("add application aa --user ivr");
 	await("applications", NULL, "^aa .* ready +ccm1", 5);
 	does("rest", NULL, NULL);
+}
+END_TEST
+
+START_TEST(an_application_follows_the_cluster_to_new_nodes)
+{
+	create("three-nodes");
+	verbs_up_on(database);
+	administer("add application aa --user ivr --ctimanagers ccm3");
+	await("applications", NULL, "^aa .* ready +ccm3", 5);
+	administer("change node ccm3 --name old");
+	await("applications", NULL, "^aa .* ready +old", 0);
+	does("term", "old", NULL);
+	administer("remove node old");
+	await("applications", NULL, "^aa +ivr +ccm1,ccm2 +ready +ccm1", 5);
 }
 END_TEST
 
@@ -234,8 +276,9 @@ START_TEST(a_database_cannot_name_a_program)
 {
 	create("three-nodes");
 	admin(2, "add application x --kind /bin/sh");
-	admin(2, "add application x --kind webdialer");
 	rehome_says("no application type");
+	admin(2, "add application x --kind webdialer");
+	rehome_says("rehome activate NODE webdialer");
 	db_fixture_edit(database,
 			"INSERT INTO rehomeapplication (name, kind) VALUES ('x', '../../bin/sh')");
 	ck_assert_int_eq(rehome_run("up %s", database), 2);
@@ -382,6 +425,9 @@ int main(int argc, char **argv)
 		CASE(wan_06_any_of_1500_sites_is_isolated_and_its_router_serves_only_that_site),
 		CASE(a_site_and_its_router_come_and_go_while_the_cluster_runs),
 		CASE(a_declared_site_stays_as_it_is_when_another_is_added),
+		CASE(a_name_selects_its_own_site_even_if_it_is_the_id_of_another),
+		CASE(a_change_warns_of_what_it_moves_or_shares_unasked),
+		CASE(an_application_follows_the_cluster_to_new_nodes),
 		CASE(an_application_starts_restarts_and_stops_with_its_row),
 		CASE(usr_05_the_password_of_a_stored_application_ends_with_that_of_its_user),
 		CASE(a_database_cannot_name_a_program),

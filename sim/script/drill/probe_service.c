@@ -1,6 +1,7 @@
 /* Whether the application's providers and lines are in service, and the likely cause if they are not. */
 #include "sim/script/drill/probe.h"
 
+#include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_child.h"
@@ -114,6 +115,14 @@ __attribute__((noreturn)) static void fail_stranded(struct probe *p)
 		   names);
 }
 
+static bool has_no_password(const struct probe *p)
+{
+	struct db *db = sim_host_options(p->e->host)->db;
+	struct db_user user;
+
+	return db && db_user_by_id(db, p->view.user, &user, NULL) == 0 && !*user.secret;
+}
+
 __attribute__((noreturn)) static void fail_start(struct probe *p)
 {
 	const struct probe_view *v = &p->view;
@@ -130,6 +139,12 @@ __attribute__((noreturn)) static void fail_start(struct probe *p)
 			   waited, refusal);
 	if (login == PROBE_STRANDED)
 		fail_stranded(p);
+	if (!v->login_ns && v->refused && has_no_password(p))
+		probe_fail(p, SIM_FAILED, "no-login",
+			   "The application cannot log in as '%s', because that user has no "
+			   "password; a CUCM export contains none. Set one with 'rehome admin "
+			   "--database FILE change applicationuser NAME --password -'.",
+			   v->user);
 	if (!v->login_ns && v->refused)
 		probe_fail(p, SIM_FAILED, "no-login",
 			   "The application cannot log in as '%s'.%s Check its password "
