@@ -37,7 +37,7 @@ int sim_reading_nodes(struct sim_reading *r);
 /* The groups, in place of those that were there. */
 int sim_reading_groups(struct sim_reading *r);
 /* The pools and, with `sites`, the sites, likewise. A site that remains keeps its number. */
-int sim_reading_pools(struct sim_reading *r, bool sites);
+int sim_reading_pools(struct sim_reading *from, bool sites);
 /* The applications, likewise. */
 int sim_reading_apps(struct sim_reading *r);
 /* The parameters, likewise. */

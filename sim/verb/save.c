@@ -147,19 +147,20 @@ static int write_image(const struct image *image, const char *path, const struct
 	char copy[PATH_MAX], temporary[PATH_MAX + 32];
 	const char *folder;
 	int result = 0, fd;
+	bool written;
 
 	snprintf(copy, sizeof(copy), "%s", path);
 	folder = dirname(copy);
 	snprintf(temporary, sizeof(temporary), "%s/.rehome-save-%d", folder, (int)getpid());
 	remove_leftovers(folder);
-	if (!write_temporary(image, folder, temporary, old))
-		result = cannot_write(path, err);
-	else if ((old || access(path, F_OK) != 0) && !remove_logs(path))
+	written = write_temporary(image, folder, temporary, old);
+	if (written && (old || access(path, F_OK) != 0) && !remove_logs(path))
 		result = sim_fail(err, SIM_USAGE,
 				  "another program has %s open; close it, or choose another name",
 				  path);
-	else if (renameat2(AT_FDCWD, temporary, AT_FDCWD, path, old ? 0 : RENAME_NOREPLACE) < 0 &&
-		 (errno != EINVAL || rename(temporary, path) < 0))
+	else if (!written ||
+		 (renameat2(AT_FDCWD, temporary, AT_FDCWD, path, old ? 0 : RENAME_NOREPLACE) < 0 &&
+		  (errno != EINVAL || rename(temporary, path) < 0)))
 		result = cannot_write(path, err);
 	unlink(temporary);
 	if (!result && (fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)) >= 0) {

@@ -24,7 +24,8 @@ static const char *field; /* the one that is being changed */
 	do {                                                                                       \
 		SAME(a, b, member##_n);                                                            \
 		for (size_t item = 0; item < (a)->member##_n; item++)                              \
-			SAME_TEXT(a, b, member[item]);                                             \
+			ck_assert_msg(same_text((a)->member[item], (b)->member[item]),             \
+				      "%s: " #member " differs", field);                           \
 	} while (0)
 
 static bool same_text(const char *a, const char *b)
