@@ -92,9 +92,11 @@ static void forget(struct collector_node *node)
 	node->powered = false;
 }
 
+/* An SRST router is not a node of the cluster. */
 static bool is_server(const struct sim_program *p)
 {
-	return p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER;
+	return p->node <= SDL_NODES_MAX &&
+	       (p->app == SDL_APP_CALLMANAGER || p->app == SDL_APP_CTIMANAGER);
 }
 
 static void collector_follow(struct sim_collector *c)

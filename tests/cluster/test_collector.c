@@ -86,22 +86,42 @@ START_TEST(records_agree_with_the_counters_after_random_faults)
 }
 END_TEST
 
-/* Without management the collector starts at its first use, when the small log has wrapped. */
-START_TEST(the_servers_are_asked_when_the_log_has_overflowed)
+static void up_without_management(const char *topology, size_t record_size)
 {
-	struct sim_host_options o = { .seed = 1, .speed = 1, .record_size = 1 };
+	struct sim_host_options o = { .seed = 1, .speed = 1, .record_size = record_size };
 	struct sim_error err = { 0 };
 	struct db_error e;
-	json_t *result;
 
 	live = calloc(1, sizeof(*live));
-	ck_assert_int_eq(sim_topology_load(&live->topology, "three-nodes", &err), 0);
+	ck_assert_int_eq(sim_topology_load(&live->topology, topology, &err), 0);
 	ck_assert_int_eq(db_memory(&live->db, &e), 0);
 	ck_assert_int_eq(sim_topology_fill(live->topology, live->db, &err), 0);
 	o.topology = live->topology;
 	o.db = live->db;
 	ck_assert_int_eq(sim_host_virtual(&live->host, &o, &err), 0);
 	ck_assert_int_eq(sim_host_up(live->host, 10000000000, &err), 0);
+}
+
+START_TEST(an_srst_router_is_not_collected)
+{
+	up_without_management("branch-office", 0);
+	managed_wait(live, 2000);
+	check();
+	managed_do(live, "fail-wan", "site", "branch", NULL);
+	managed_wait(live, 300000);
+	check();
+	managed_do(live, "kill", "target", "branch:srst", NULL);
+	managed_wait(live, 1000);
+	check();
+}
+END_TEST
+
+/* Without management the collector starts at its first use, when the small log has wrapped. */
+START_TEST(the_servers_are_asked_when_the_log_has_overflowed)
+{
+	json_t *result;
+
+	up_without_management("three-nodes", 1);
 	start_application();
 	managed_wait(live, 3600000);
 	check();
@@ -117,6 +137,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		LIVE_LOOP(records_agree_with_the_counters_after_random_faults, 8),
+		SUITE_CASE_WITH(an_srst_router_is_not_collected, NULL, live_tear_down),
 		SUITE_CASE_WITH(the_servers_are_asked_when_the_log_has_overflowed, NULL,
 				live_tear_down),
 	};
