@@ -163,6 +163,7 @@ int sim_topology_load(struct sim_topology **topology, const char *name, struct s
 	if (result == 0) {
 		(*topology)->path = sim_topology_text(*topology, path);
 		(*topology)->name = base_name(*topology, path);
+		sim_topology_warn_of_shared_lines(*topology);
 	}
 	return result;
 }

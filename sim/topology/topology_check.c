@@ -358,7 +358,7 @@ static const char *conflict(const struct sim_line *a, const struct sim_line *b)
 }
 
 /* Released versions accept such a conflict, so it is not an error. */
-static void warn_of_shared_lines(const struct sim_topology *t)
+void sim_topology_warn_of_shared_lines(const struct sim_topology *t)
 {
 	struct appearance *all;
 	const char *field = NULL;
@@ -455,6 +455,5 @@ int sim_topology_check(const struct sim_topology *topology, struct sim_error *er
 	    check_dial_plan(topology, err) < 0 || check_devices(topology, err) < 0 ||
 	    check_device_names(topology, err) < 0 || check_users(topology, err) < 0)
 		return -1;
-	warn_of_shared_lines(topology);
 	return check_parameters(topology, err);
 }

@@ -10,6 +10,8 @@ const char *sim_topology_text(struct sim_topology *topology, const char *text);
 
 /* Checks what refers to what. */
 int sim_topology_check(const struct sim_topology *topology, struct sim_error *err);
+/* For files only: explore gives the devices of a shared line different values on purpose. */
+void sim_topology_warn_of_shared_lines(const struct sim_topology *t);
 
 struct sim_topology *sim_topology_new(void);
 

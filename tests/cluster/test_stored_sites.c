@@ -223,6 +223,30 @@ START_TEST(a_change_warns_of_what_it_moves_or_shares_unasked)
 }
 END_TEST
 
+START_TEST(a_topology_file_warns_of_different_values_for_a_shared_line)
+{
+	static const char *const seconds[] = { "cfna = '2', cfb = '3'", "cfna = '3'" };
+	char text[300];
+
+	for (int i = 0; i < 2; i++) {
+		snprintf(
+			text, sizeof(text),
+			"return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },\n"
+			"phones = { { 'A', dn = '1', cfna = '2' },\n{ 'B', dn = '1', %s } } }",
+			seconds[i]);
+		rehome_write("t.lua", text);
+		ck_assert_int_eq(rehome_run("admin create %s.%d --topology %s/t.lua", database, i,
+					    rehome_place),
+				 0);
+		if (i)
+			rehome_says("t.lua:3: A and B share the number 1, so only one of their "
+				    "values of cfna");
+		else
+			ck_assert_ptr_null(strstr(rehome_output, "warning"));
+	}
+}
+END_TEST
+
 /* ---- applications ---------------------------------------------------------------------------- */
 
 START_TEST(an_application_starts_restarts_and_stops_with_its_row)
@@ -427,6 +451,7 @@ int main(int argc, char **argv)
 		CASE(a_declared_site_stays_as_it_is_when_another_is_added),
 		CASE(a_name_selects_its_own_site_even_if_it_is_the_id_of_another),
 		CASE(a_change_warns_of_what_it_moves_or_shares_unasked),
+		CASE(a_topology_file_warns_of_different_values_for_a_shared_line),
 		CASE(an_application_follows_the_cluster_to_new_nodes),
 		CASE(an_application_starts_restarts_and_stops_with_its_row),
 		CASE(usr_05_the_password_of_a_stored_application_ends_with_that_of_its_user),

@@ -105,12 +105,6 @@ static const struct {
 	{ REFUSED, TOP("# comment"), "start a comment with two hyphens" },
 	{ REFUSED, PHONE("dn = '\\+1408'"), "double a backslash" },
 	{ REFUSED, TOP("sites = { new-york = {} }"), "as [\"new-york\"] =" },
-	{ WARNED, TOP("phones = { { 'A', dn = '1', cfna = '2' }, { 'B', dn = '1', cfna = '3' } }"),
-	  ":3: A and B share the number 1, so only one of their values of cfna" },
-	{ QUIET,
-	  TOP("phones = { { 'A', dn = '1', cfna = '2' }, { 'B', dn = '1', cfna = '2', cfb = '3' } "
-	      "}"),
-	  "" },
 	{ REFUSED, TOP("partitions = { 'A', [3] = 'C' }"), ":3: topology: partitions: entry 3" },
 	{ REFUSED, PHONE("lines = { { dn = '1' }, [3] = { dn = '3' } }"), ":3: lines: entry 3" },
 	{ WARNED, TOP("phones = { { 'SEP1', dn = '1' }, n = 1 }"), ":3: phones is a list" },
