@@ -59,11 +59,15 @@ static bool has_registrant(const struct cti_station_d *d, struct sdl_pid mgr,
 	return same;
 }
 
-/* The cancellation of a rehome to a failed CallManager is lost with a link or its CTIManager. */
+/* The cancellation of a rehome to a failed CallManager is lost with a link or its CTIManager, or
+ * with the application for which that CTIManager had the device open. The device then moves when the
+ * CallManager returns, as it would anyway. */
 static bool may_lose_cancel(const struct watch *w)
 {
 	for (size_t i = 0; i < w->programs_n; i++)
-		if (w->programs[i].app == SDL_APP_CTIMANAGER && w->programs[i].down_ns)
+		if ((w->programs[i].app == SDL_APP_CTIMANAGER ||
+		     w->programs[i].app == SDL_APP_CTI) &&
+		    w->programs[i].down_ns)
 			return true;
 	return w->split;
 }
