@@ -59,17 +59,15 @@ static bool has_registrant(const struct cti_station_d *d, struct sdl_pid mgr,
 	return same;
 }
 
-/* The cancellation of a rehome to a failed CallManager is lost with a link or its CTIManager, or
- * with the application for which that CTIManager had the device open. The device then moves when the
- * CallManager returns, as it would anyway. */
-static bool may_lose_cancel(const struct watch *w)
+/* The cancellation of a rehome to a failed CallManager is lost with a link or its CTIManager, and
+ * is never sent if that CTIManager has closed the device. The device then moves when the CallManager
+ * returns, as it would anyway. */
+static bool may_lose_cancel(const struct watch *w, struct sdl_pid station)
 {
 	for (size_t i = 0; i < w->programs_n; i++)
-		if ((w->programs[i].app == SDL_APP_CTIMANAGER ||
-		     w->programs[i].app == SDL_APP_CTI) &&
-		    w->programs[i].down_ns)
+		if (w->programs[i].app == SDL_APP_CTIMANAGER && w->programs[i].down_ns)
 			return true;
-	return w->split;
+	return w->split || watch_rehomer_left(w, station);
 }
 
 static void check_openers(struct census *c, struct sdl_process *station)
@@ -77,7 +75,7 @@ static void check_openers(struct census *c, struct sdl_process *station)
 	const struct cti_station_d *d = sdl_data(station);
 	const char *name = d->station.name;
 	size_t openers = 0, registrants = 0, passive = 0;
-	bool moves = d->target && (!may_lose_cancel(c->watch) ||
+	bool moves = d->target && (!may_lose_cancel(c->watch, sdl_self(station)) ||
 				   watch_ran(c->watch, d->target, SDL_APP_CALLMANAGER, INT64_MAX));
 	struct sdl_process *mgr;
 

@@ -17,7 +17,7 @@
 
 /* ---- what CallManagers hold ---------------------------------------------------------- */
 
-static struct watch_station *station_of(struct watch *w, struct sdl_pid pid)
+static struct watch_station *station_of(const struct watch *w, struct sdl_pid pid)
 {
 	for (size_t i = 0; i < w->stations_n; i++)
 		if (sdl_pid_equal(w->stations[i].pid, pid))
@@ -64,6 +64,28 @@ static void station_reset(struct watch *w, const struct sdl_record_entry *e)
 	if (s && m && !((const DeviceReset *)m)->dn)
 		s->reset = true;
 	sdl_fields_free(&m);
+}
+
+static void station_asked(struct watch *w, const struct sdl_record_entry *e)
+{
+	struct watch_station *s = station_of(w, e->to);
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+
+	if (s && m && e->number == SIG_CtiDeviceRehomeReq) {
+		s->rehomer = e->from;
+		s->rehomer_left = false;
+	} else if (s && m && sdl_pid_equal(s->rehomer, e->from) &&
+		   !((const CtiDeviceCloseDeviceReq *)m)->owner) {
+		s->rehomer_left = true;
+	}
+	sdl_fields_free(&m);
+}
+
+bool watch_rehomer_left(const struct watch *w, struct sdl_pid station)
+{
+	const struct watch_station *s = station_of(w, station);
+
+	return s && s->rehomer_left;
 }
 
 static void station_answered_line(struct watch *w, const struct sdl_record_entry *e)
@@ -158,6 +180,10 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 
 	if (e->to.type == CM_SIP_STATION_D)
 		watch_sip_station(w, e);
+	if (e->to.type == CM_CTI_STATION_D &&
+	    (e->kind == SDL_REC_IN || e->kind == SDL_REC_SIGNAL) &&
+	    (e->number == SIG_CtiDeviceRehomeReq || e->number == SIG_CtiDeviceCloseDeviceReq))
+		station_asked(w, e);
 	switch (e->kind) {
 	case SDL_REC_CREATED:
 		w->legs[e->node] += leg;

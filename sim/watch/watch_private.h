@@ -30,8 +30,10 @@ struct watch_station {
 	bool serves;			 /* in a state in which calls are offered to it */
 	bool leaves;			 /* is about to, if it is idle */
 	int64_t since_ns;		 /* it is registered */
-	bool reset;	    /* a port or route point that has been told to register again */
-	int64_t refused_ns; /* when it last refused to open a line; 0 = never */
+	bool reset;		/* a port or route point that has been told to register again */
+	int64_t refused_ns;	/* when it last refused to open a line; 0 = never */
+	struct sdl_pid rehomer; /* the last one to ask for a rehome */
+	bool rehomer_left;	/* that one has closed the device since */
 };
 
 struct watch_place {
@@ -163,6 +165,8 @@ const char *watch_state_name(struct watch *w, struct sdl_pid pid, int state);
 
 /* Since when it has been registered there; now, if it is not. */
 int64_t watch_registered(const struct watch *w, const struct sim_device *d, uint32_t node);
+/* Whether the CTIManager that last asked the station to rehome has closed the device since. */
+bool watch_rehomer_left(const struct watch *w, struct sdl_pid station);
 
 /* watch_config.c: what is configured, in force shortly before at_ns or since (ever, if somebody may
  * not have heard of a change). */
