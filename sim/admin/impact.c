@@ -8,6 +8,7 @@
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
+#include "sim/base/grow.h"
 #include "sim/base/quote.h"
 #include "sim/topology/site.h"
 
@@ -73,18 +74,12 @@ static const char *text_of(sqlite3_stmt *row, int column)
 	return text ? text : "";
 }
 
-/* Makes room for element n. The capacity is the next power of two. */
-static void *grown(void *array, size_t n, size_t size)
-{
-	return n & (n - 1) ? array : checked_realloc(array, (n ? 2 * n : 1) * size);
-}
-
 static void take_member(struct admin_placement *p, sqlite3_stmt *row)
 {
 	struct pool *pool = p->pools_n ? &p->pools[p->pools_n - 1] : NULL;
 
 	if (!pool || strcmp(pool->pkid, text_of(row, POOL_PKID)) != 0) {
-		p->pools = grown(p->pools, p->pools_n, sizeof(*p->pools));
+		p->pools = sim_grow(p->pools, p->pools_n, sizeof(*p->pools));
 		pool = &p->pools[p->pools_n++];
 		*pool = (struct pool){ .name = checked_strdup(text_of(row, POOL_NAME)),
 				       .group = checked_strdup(text_of(row, GROUP_NAME)),
@@ -114,7 +109,7 @@ static void take_device(struct admin_placement *p, sqlite3_stmt *row)
 	if (!pool)
 		return;
 	pool->devices_n++;
-	p->devices = grown(p->devices, p->devices_n, sizeof(*p->devices));
+	p->devices = sim_grow(p->devices, p->devices_n, sizeof(*p->devices));
 	p->devices[p->devices_n++] = (struct device){ sqlite3_column_int64(row, 0), pool };
 }
 

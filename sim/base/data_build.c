@@ -189,15 +189,13 @@ static void check_token(struct data_check *c, int item)
 			  SPAN(t->value));
 	else if (t->form == DATA_RUN_ON)
 		data_find(c, item, ERROR,
-			  "%.*s is one string, because curly quotes do not end a string; replace "
-			  "them "
-			  "with straight quotes (\")",
+			  "%.*s is one string, because curly quotes do not end a string; "
+			  "replace them with straight quotes (\")",
 			  SPAN(t->value));
 	else if (t->form == DATA_CURLY)
 		data_find(c, item, WARNING,
-			  "the curly quotes in %.*s are part of the string; remove them unless "
-			  "that is "
-			  "intended",
+			  "the curly quotes in %.*s are part of the string; remove them "
+			  "unless that is intended",
 			  SPAN(t->value));
 }
 

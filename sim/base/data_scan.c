@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "sim/base/grow.h"
 
 #define BUILD "rehome_build_"
 /* A constructor with more names is always rewritten, which avoids comparing all pairs. */
@@ -27,15 +28,9 @@ struct scanner {
 	size_t edits_n;
 };
 
-/* Makes room for element n. The capacity is the next power of two. */
-static void *grown(void *array, size_t n, size_t size)
-{
-	return n & (n - 1) ? array : checked_realloc(array, (n ? 2 * n : 1) * size);
-}
-
 static int add_item(struct scanner *s, struct data_item item)
 {
-	s->out->items = grown(s->out->items, (size_t)s->out->items_n, sizeof(item));
+	s->out->items = sim_grow(s->out->items, (size_t)s->out->items_n, sizeof(item));
 	s->out->items[s->out->items_n] = item;
 	return s->out->items_n++;
 }
@@ -45,7 +40,7 @@ static void add_edit(struct scanner *s, const char *at, size_t n, const char *be
 {
 	struct edit *e;
 
-	s->edits = grown(s->edits, s->edits_n, sizeof(*e));
+	s->edits = sim_grow(s->edits, s->edits_n, sizeof(*e));
 	e = &s->edits[s->edits_n++];
 	*e = (struct edit){ at, n, "" };
 	if (after)

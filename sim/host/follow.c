@@ -488,13 +488,12 @@ static bool sites_changed(struct sim_host *host, const struct changes *changes)
 	       (t->sites_n && (changes->nodes || (changes->devices && follow_pools_moved(host))));
 }
 
-static int follow_auto_restart(struct sim_host *host, struct sim_error *err)
+static void follow_auto_restart(struct sim_host *host, struct sim_error *err)
 {
 	struct param_set params;
 
 	sim_host_params(host, 0, &params);
 	follow_writing(host, err).t->auto_restart = param_value(&params, PARAM_AUTO_RESTART) != 0;
-	return 0;
 }
 
 static int follow_objects(struct sim_host *host, const struct sim_topology *before,
@@ -512,7 +511,7 @@ static int follow_objects(struct sim_host *host, const struct sim_topology *befo
 	if (!rc)
 		rc = follow_trunks(host, changes, err);
 	if (!rc && changes->auto_restart)
-		rc = follow_auto_restart(host, err);
+		follow_auto_restart(host, err);
 	if (!rc && !host->ops->is_virtual && topology_of(host)->sip_trunks_n &&
 	    topology_of(host)->devices_n && !sim_host_program(host, "phones"))
 		rc = plug(host, NULL, err); /* only starts the program, for its MTP */

@@ -13,19 +13,20 @@
 struct phone_place {
 	uint8_t group_n;
 	uint8_t group[PHONE_GROUP_MAX]; /* first = primary */
-	uint8_t configured
-		[PHONE_GROUP_MAX]; /* the group that it reads when it boots; 0 = no member */
-	uint8_t at;		   /* node where it is registered, or tries to be; 0 = none */
-	uint8_t target;		   /* node that it would fall back to; 0 = none */
-	uint8_t turn;		   /* node for which it holds a grant; 0 = none */
-	bool paced;		   /* this is not the first start of the cluster */
-	uint64_t refused;	   /* bit per node that rejected it in this round */
-	struct sdl_pid station;	   /* its process in the CallManager */
-	bool reset_due;		   /* to register anew, when its calls have ended */
-	bool starts_anew;	   /* ... and to start anew before */
-	bool booting;		   /* does so */
-	uint8_t missed;		   /* keepalives without an answer */
+	uint8_t at;			/* node where it is registered, or tries to be; 0 = none */
+	uint8_t target;			/* node that it would fall back to; 0 = none */
+	uint8_t turn;			/* node for which it holds a grant; 0 = none */
+	bool paced;			/* this is not the first start of the cluster */
+	uint64_t refused;		/* bit per node that rejected it in this round */
+	struct sdl_pid station;		/* its process in the CallManager */
+	bool reset_due;			/* to register anew, when its calls have ended */
+	bool starts_anew;		/* ... and to start anew before */
+	bool booting;			/* does so */
+	uint8_t missed;			/* keepalives without an answer */
 	uint32_t keepalive_s;
+
+	/* The group that it reads when it boots; 0 = no member. */
+	uint8_t configured[PHONE_GROUP_MAX];
 };
 
 /* True if that is another group than before. */

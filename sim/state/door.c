@@ -10,6 +10,7 @@
 #include "common/msg/messages.h"
 #include "sdl/core/core.h"
 #include "sdl/link/link.h"
+#include "sim/base/grow.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 
@@ -22,22 +23,13 @@ struct asking {
 	uint32_t cookie;
 };
 
-static void *one_more(void *list, size_t n, size_t size)
-{
-	/* Grows at powers of two. */
-	if ((n & (n - 1)) == 0)
-		list = checked_realloc(list, (n ? n * 2 : 1) * size);
-	memset((char *)list + n * size, 0, size);
-	return list;
-}
-
 static void take_process(struct sim_door *door, const DoorProcess *m)
 {
 	struct sim_door_process *p;
 	char timers[TIMERS_SIZE];
 	struct sdl_text t = sdl_text_in(timers, sizeof(timers));
 
-	door->processes = one_more(door->processes, door->processes_n, sizeof(*p));
+	door->processes = sim_grow(door->processes, door->processes_n, sizeof(*p));
 	p = &door->processes[door->processes_n++];
 	p->pid = sdl_pid_unpack(m->pid);
 	snprintf(p->type, sizeof(p->type), "%s", m->type);
@@ -55,7 +47,7 @@ static void take_link(struct sim_door *door, const DoorLink *m)
 {
 	struct sim_door_link *l;
 
-	door->links = one_more(door->links, door->links_n, sizeof(*l));
+	door->links = sim_grow(door->links, door->links_n, sizeof(*l));
 	l = &door->links[door->links_n++];
 	l->node = (uint8_t)m->node;
 	l->app = (uint16_t)m->app;
@@ -178,7 +170,7 @@ static void look_at_process(void *arg, struct sdl_process *process)
 
 	if (l->label && strcmp(l->label, sdl_process_label(process)) != 0)
 		return;
-	door->processes = one_more(door->processes, door->processes_n, sizeof(*p));
+	door->processes = sim_grow(door->processes, door->processes_n, sizeof(*p));
 	p = &door->processes[door->processes_n++];
 	p->pid = process->pid;
 	snprintf(p->type, sizeof(p->type), "%s", type->name);
@@ -216,7 +208,7 @@ void sim_door_look(struct sim_host *host, const struct sim_program *program, int
 	     peer = peer->next) {
 		if (!peer->incarnation && !peer->wanted)
 			continue;
-		door->links = one_more(door->links, door->links_n, sizeof(*door->links));
+		door->links = sim_grow(door->links, door->links_n, sizeof(*door->links));
 		door->links[door->links_n++] = (struct sim_door_link){
 			.node = peer->node,
 			.app = peer->app,

@@ -142,9 +142,8 @@ static void say_reboot(struct state_explanation *x, const struct state_process *
 
 	if (left_ns >= 0)
 		NEXT(TIMER, left_ns,
-		     "The phone's group has changed. It reboots to read the new one in %s, if a "
-		     "new "
-		     "member is available then.",
+		     "The phone's group has changed. It reboots to read the new one in %s, "
+		     "if a new member is available then.",
 		     LASTS(left_ns));
 }
 

@@ -2,6 +2,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -130,13 +131,26 @@ static int no_topology(const char *name, struct sim_error *err)
 		name, sim_nearest_says(&near));
 }
 
-static bool is_export(const char *name)
+bool sim_topology_names_export(const char *path)
 {
-	const char *dot = strrchr(name, '.');
-	struct stat st;
+	static const char *const endings[] = { ".tar", ".tgz", ".gz", ".zip", ".csv" };
+	const char *dot = strrchr(path, '.');
+	char inside[PATH_MAX];
+	struct stat file;
+	glob_t files = { 0 };
+	bool found;
 
-	return stat(name, &st) == 0 && (S_ISDIR(st.st_mode) || (dot && (!strcasecmp(dot, ".csv") ||
-									!strcasecmp(dot, ".tar"))));
+	if (stat(path, &file) < 0)
+		return false;
+	for (size_t i = 0; dot && i < sizeof(endings) / sizeof(endings[0]); i++)
+		if (!strcasecmp(dot, endings[i]))
+			return true;
+	if (!S_ISDIR(file.st_mode))
+		return false;
+	snprintf(inside, sizeof(inside), "%s/*.[cC][sS][vV]", path);
+	found = glob(inside, 0, NULL, &files) == 0;
+	globfree(&files);
+	return found;
 }
 
 int sim_topology_load(struct sim_topology **topology, const char *name, struct sim_error *err)
@@ -148,7 +162,7 @@ int sim_topology_load(struct sim_topology **topology, const char *name, struct s
 
 	*topology = NULL;
 	found = find(path, sizeof(path), name);
-	if (is_export(found ? path : name))
+	if (sim_topology_names_export(found ? path : name))
 		return sim_fail(err, SIM_USAGE,
 				"%s is not a topology or a database; if it is a CUCM export, first "
 				"run 'rehome import' with --database FILE",

@@ -245,7 +245,9 @@ int sim_topology_read_sites(struct sim_topology *t, struct db *db, struct sim_er
 struct sim_topology *sim_topology_only_sites(struct db *db);
 /* Whether the name is meant for a database: the file is one, or its name ends in .db. */
 bool sim_topology_names_database(const char *name);
-/* sim_topology_read_only for such a name, and sim_topology_load for any other. */
+/* Whether the path looks like a CUCM export: an archive, a CSV file or a folder that contains one. */
+bool sim_topology_names_export(const char *path);
+/* sim_topology_read_only for a database, and sim_topology_load for any other name. */
 int sim_topology_open(struct sim_topology **topology, const char *name, struct sim_error *err);
 /* A database in memory: a copy of the topology's, or a new one that it fills. */
 int sim_topology_scratch(const struct sim_topology *t, uint64_t seed, struct db **db,

@@ -42,8 +42,6 @@ int sim_reading_groups(struct sim_reading *r);
 int sim_reading_pools(struct sim_reading *from, bool sites);
 /* The applications, likewise. */
 int sim_reading_apps(struct sim_reading *r);
-/* The parameters, likewise. */
-int sim_reading_parameters(struct sim_reading *r);
 /* The users, behind those that are known. */
 int sim_reading_users(struct sim_reading *r);
 /* The trunks, route groups and route lists, in place of those that were there. */

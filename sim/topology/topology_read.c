@@ -248,14 +248,6 @@ static int read_parameter(void *arg, const struct db_parameter *p)
 	return 0;
 }
 
-int sim_reading_parameters(struct sim_reading *r)
-{
-	struct db_error e = { 0 };
-
-	r->t->parameters_n = 0;
-	return db_each_parameter(r->db, read_parameter, r, &e) ? sim_reading_failed(r, &e) : 0;
-}
-
 static int read_file(struct sim_topology **topology, const char *path, enum db_mode mode,
 		     struct sim_error *err)
 {
@@ -292,8 +284,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		result = sim_reading_failed(&r, &e);
 	if (result == 0)
 		result = sim_reading_trunks(&r);
-	if (result == 0)
-		result = sim_reading_parameters(&r);
+	if (result == 0 && db_each_parameter(r.db, read_parameter, &r, &e))
+		result = sim_reading_failed(&r, &e);
 	for (size_t i = 0; i < r.t->parameters_n; i++)
 		sim_topology_apply(r.t, &r.t->parameters[i]);
 	db_close(&r.db);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "common/msg/address.h"
+#include "sim/base/grow.h"
 #include "sim/host/process_types.h"
 
 static const struct watch_rule_def rules[] = {
@@ -29,11 +30,7 @@ const char *watch_rule_clause(enum watch_rule rule)
 
 void *watch_more(void *list, size_t n, size_t size)
 {
-	/* Grows at powers of two. */
-	if ((n & (n - 1)) == 0)
-		list = checked_realloc(list, (n ? n * 2 : 1) * size);
-	memset((char *)list + n * size, 0, size);
-	return list;
+	return sim_grow(list, n, size);
 }
 
 __attribute__((format(printf, 3, 0))) static void break_va(struct watch *w, enum watch_rule rule,

@@ -1,7 +1,6 @@
 /* The options, output files and exit status of `rehome audit`. */
 #include "sim/tools/audit/finding.h"
 
-#include <glob.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -27,28 +26,6 @@ unsigned audit_default_jobs(void)
 					      : (unsigned)processors;
 }
 
-static bool is_export(const char *path)
-{
-	static const char *const endings[] = { ".tar", ".tgz", ".gz", ".zip", ".csv" };
-	const char *dot = strrchr(path, '.');
-	char inside[PATH_MAX];
-	struct stat file;
-	glob_t files = { 0 };
-	bool found;
-
-	if (stat(path, &file) < 0)
-		return false;
-	for (size_t i = 0; dot && i < sizeof(endings) / sizeof(endings[0]); i++)
-		if (!strcasecmp(dot, endings[i]))
-			return true;
-	if (!S_ISDIR(file.st_mode))
-		return false;
-	snprintf(inside, sizeof(inside), "%s/*.[cC][sS][vV]", path);
-	found = glob(inside, 0, NULL, &files) == 0;
-	globfree(&files);
-	return found;
-}
-
 /* database receives the path of a running cluster's database. */
 static int read_source(struct audit *a, const struct sim_command *c, char *database, size_t size,
 		       struct sim_error *err)
@@ -61,7 +38,7 @@ static int read_source(struct audit *a, const struct sim_command *c, char *datab
 		return sim_fail(err, SIM_USAGE,
 				"audit: give only one of a topology, --database and --cluster");
 	a->on_database = !topology || sim_topology_names_database(topology);
-	if (a->source && !sim_is_database(a->source) && is_export(a->source))
+	if (a->source && !sim_is_database(a->source) && sim_topology_names_export(a->source))
 		return sim_fail(
 			err, SIM_USAGE,
 			"audit: %s is not a topology or database; to audit an export, first "

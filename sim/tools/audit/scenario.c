@@ -39,9 +39,8 @@ FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 	char path[PATH_MAX];
 
 	write_comment(out, finding->summary);
-	fputs("--\n-- From rehome audit. It states what should happen, so it fails until "
-	      "that "
-	      "is fixed.\n\n",
+	fputs("--\n-- From rehome audit. It states what should happen, so it fails "
+	      "until that is fixed.\n\n",
 	      out);
 	sim_lua_print(out, "local c = cluster(\"$\", {\n$",
 		      is_file && realpath(a->source, path) ? path : a->source,

@@ -480,9 +480,8 @@ static int open_stage(struct console *c, struct sim_command *command, struct sim
 		return stage_virtual(&c->now.stage, topology, realistic, c->now.news, err);
 	if (topology)
 		return sim_fail(err, SIM_USAGE,
-				"console: a topology or database requires --host=virtual; omit it "
-				"to show the "
-				"running cluster");
+				"console: a topology or database requires --host=virtual; "
+				"omit it to show the running cluster");
 	return stage_real(&c->now.stage, sim_cluster_name(command->cluster), c->now.news, err);
 }
 
