@@ -10,6 +10,7 @@
 
 #include "common/db/db.h"
 #include "sim/tools/import/import.h"
+#include "sim/topology/topology.h"
 #include "tests/lib/suite.h"
 
 static char folder[] = "/tmp/test_import_faults.XXXXXX", export[100], database[100];
@@ -104,6 +105,22 @@ static ssize_t failing_write(void)
 	return -1;
 }
 
+START_TEST(an_export_given_as_a_topology_points_to_import)
+{
+	char archive[100];
+	const char *const paths[] = { export, folder, archive };
+	struct sim_topology *t;
+
+	snprintf(archive, sizeof(archive), "%s/export.ZIP", folder);
+	ck_assert_int_eq(link(export, archive), 0);
+	for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
+		ck_assert_int_eq(sim_topology_open(&t, paths[i], &err), -1);
+		ck_assert_msg(strstr(err.text, "run 'rehome import'"), "%s", err.text);
+	}
+	unlink(archive);
+}
+END_TEST
+
 START_TEST(a_full_disk_is_named_and_other_failures_are_not_called_that)
 {
 	static const int errors[] = { ENOSPC, EDQUOT, EIO };
@@ -130,6 +147,7 @@ int main(int argc, char **argv)
 	}
 	const struct suite_case cases[] = {
 		LOOP(a_retry_removes_the_files_of_a_killed_import, 2),
+		LOOP(an_export_given_as_a_topology_points_to_import, 1),
 		LOOP(a_full_disk_is_named_and_other_failures_are_not_called_that, 6),
 	};
 
