@@ -1,7 +1,5 @@
 /* The cluster, its phones and its applications as a scenario sees them: the verbs of the table. */
 #include "sim/script/engine.h"
-#include "sim/report/chart.h"
-#include "sim/script/live_trace.h"
 
 #include <ctype.h>
 #include <lauxlib.h>
@@ -12,27 +10,20 @@
 
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
-#include "sim/base/blank.h"
 #include "sim/base/data.h"
 #include "sim/base/spelling.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
-#include "sim/base/output.h"
 #include "sim/base/wrap.h"
-#include "sim/clock/rate.h"
 #include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
-#include "sim/state/home.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"
 #include "sim/script/option.h"
 #include "sim/script/refusal.h"
-#include "sim/topology/site.h"
-#include "sim/verb/listen.h"
 
-#define READY_NS (30000000000LL * sim_clock_rate()) /* in real time */
-#define ACTOR	 "rehome.actor"
+#define ACTOR "rehome.actor"
 /* Of a calm run. */
 #define CALM_NS	     250000000LL
 #define CALM_MOST_NS 5000000000LL
@@ -399,208 +390,6 @@ static int actor_tostring(lua_State *L)
 	return 1;
 }
 
-static uint32_t observe(void *arg, const struct sdl_record_entry *entry)
-{
-	struct engine *e = arg;
-
-	if (e->chart)
-		report_chart_add(e->chart, entry);
-	return actions_observe(e->actions, entry);
-}
-
-/* ---- cluster ------------------------------------------------------------------------- */
-
-static void make_host(lua_State *L, struct engine *e)
-{
-	struct sim_host_options o = {
-		.topology = e->topology,
-		.db = e->db,
-		.seed = e->run->options.seed,
-		.mutants = e->run->options.mutants,
-		.speed = e->run->options.speed,
-		.record_size = e->run->options.record_size,
-		.watch = e->run->options.watch,
-		.busy_ns = e->run->options.busy_ms * INT64_C(1000000),
-		.timing = e->run->options.timing,
-		.relay = e->run->options.relay,
-		.all_alarms = e->bundle,
-		.dir = e->dir.path,
-		.cluster = e->dir.cluster,
-		.number = e->dir.number,
-		.interrupted = e->run->options.interrupted,
-	};
-	int result;
-
-	if (o.relay.listen &&
-	    sim_listen_check_passwords(e->db, "run", !e->on_database, &e->err) < 0)
-		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
-	if (e->run->options.trace && !e->run->options.real) {
-		e->live = live_trace_new(e->run->options.trace, o.watch);
-		o.watch = live_trace_watch(e->live);
-	}
-	result = e->run->options.real ? sim_host_real(&e->host, &o, &e->err)
-				      : sim_host_virtual(&e->host, &o, &e->err);
-	if (result < 0)
-		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
-	e->history = sim_history_new(e->host);
-	e->chart = e->bundle ? report_chart_new() : NULL;
-	sim_history_observe(e->history, observe, e);
-	if (e->bundle)
-		bundle_begin(e);
-	if (sim_host_up(e->host, sim_host_now(e->host) + READY_NS, &e->err) < 0)
-		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
-}
-
-static void borrow_host(lua_State *L, struct engine *e)
-{
-	e->host = e->run->options.attached;
-	e->history = e->run->options.history;
-	e->db = sim_host_options(e->host)->db;
-	snprintf(e->dir.path, sizeof(e->dir.path), "%s", sim_host_options(e->host)->dir);
-	sim_history_restart(e->history);
-	database_parameters(L, 2);
-	bundle_begin(e);
-}
-
-static void wait_phones(lua_State *L, struct engine *e)
-{
-	size_t away = sim_phones_home(e->host, e->history, sim_host_now(e->host) + READY_NS);
-
-	if (away)
-		engine_raise(L, SIM_FAILED,
-			     "%zu phones have not registered with their primary CallManager after "
-			     "30 s (CMF-15)",
-			     away);
-}
-
-static void read_sites(lua_State *L, struct engine *e)
-{
-	char *text;
-	int result;
-
-	lua_newtable(L);
-	if (lua_getfield(L, 2, "sites") == LUA_TNIL) {
-		lua_pop(L, 2);
-		return;
-	}
-	lua_setfield(L, -2, "sites");
-	text = sim_data_print(L, lua_gettop(L));
-	lua_pop(L, 1);
-	if (!text)
-		engine_blame(L, "sites",
-			     "sites may contain only strings, numbers, booleans and tables");
-	result = sim_topology_parse_sites(e->topology, text, &e->err);
-	free(text);
-	if (result < 0)
-		engine_raise_error(L, &e->err);
-}
-
-static void read_speed(lua_State *L, struct engine *e)
-{
-	if (lua_getfield(L, 2, "speed") != LUA_TNIL) {
-		const lua_Integer speed = lua_tointeger(L, -1);
-
-		if (speed < 1 || speed > 1000)
-			engine_blame(L, "speed", "speed must be an integer from 1 to 1000");
-		e->run->options.speed = (int)speed;
-	}
-	lua_pop(L, 1);
-}
-
-/* { seed = "12", speed = 10 }: of the virtual host; for scenarios that come from exploration. */
-static void cluster_options(lua_State *L, struct engine *e)
-{
-	static const char *const known[] = { "seed",	  "speed", "parameters", "auto_restart",
-					     "realistic", "sites", "virtual",	 NULL };
-	const char *seed;
-
-	if (lua_isnoneornil(L, 2))
-		return;
-	if (!lua_istable(L, 2))
-		engine_raise(L, SIM_USAGE,
-			     "cluster: the options must be a table, such as { realistic = true }");
-	engine_check_options(L, 2, known);
-	seed = engine_option_text(L, 2, "seed");
-	e->run->seeded = e->run->seeded || seed;
-	if (seed && !e->run->options.real)
-		e->run->options.seed = strtoull(seed, NULL, 10);
-	read_speed(L, e);
-	e->topology->auto_restart =
-		engine_option_flag(L, 2, "auto_restart", e->topology->auto_restart);
-	e->topology->realistic = engine_option_flag(L, 2, "realistic", e->topology->realistic);
-	e->run->virtual_only |= engine_option_flag(L, 2, "virtual", false);
-	database_parameters(L, 2);
-	read_sites(L, e);
-}
-
-/* A name, a path, or the text of a topology itself. */
-static int load_topology(struct engine *e, const char *name)
-{
-	if (strncmp(name + sim_blank_span(name), "return", 6) != 0 || sim_is_database(name)) {
-		e->on_database = sim_topology_names_database(name);
-		return sim_topology_open(&e->topology, name, &e->err);
-	}
-	if (sim_topology_parse(&e->topology, "the scenario's cluster", name, &e->err) < 0)
-		return -1;
-	e->topology->name = "own";
-	return 0;
-}
-
-static int new_cluster(lua_State *L)
-{
-	struct engine *e = engine_of(L);
-	const char *name = lua_tostring(L, 1);
-
-	if (!name)
-		engine_raise(
-			L, SIM_USAGE,
-			"cluster: write the name of a topology, its path, or its text: [[ return { "
-			"nodes = ... } ]]");
-	if (e->run->options.topology && !sim_is_database(name))
-		name = e->run->options.topology;
-	if (e->topology)
-		engine_raise(L, SIM_USAGE, "a scenario can have only one cluster");
-	if (load_topology(e, name) < 0)
-		engine_blame(L, name, "%.2000s", e->err.text);
-	for (size_t i = 0; i < e->topology->apps_n && e->apps_n < ENGINE_APPS_MAX; i++)
-		snprintf(e->apps[e->apps_n++], SIM_NAME_SIZE, "%s", e->topology->apps[i].name);
-	for (size_t i = 0; i < e->topology->apps_n; i++) {
-		struct sim_app_spec spec;
-
-		sim_app_spec_of(&e->topology->apps[i], &spec);
-		engine_introduce_app(e, &spec);
-	}
-	e->cluster_line = engine_line(L);
-	e->topology->realistic |= e->run->options.realistic;
-	/* The audit of releases before 0.3.0 assumed that a database has no SRST. With it, the scenario
-	 * of a phone that loses service would pass. */
-	if (e->on_database && e->source && strstr(e->source, "\n-- Written by rehome audit. "))
-		sim_topology_parse_sites(e->topology, "return {}", &e->err);
-	cluster_options(L, e);
-	/* A transcript lists the devices of a database by name. */
-	if (e->on_database && e->transcript && e->topology->devices_n)
-		qsort(e->topology->devices, e->topology->devices_n, sizeof(*e->topology->devices),
-		      sim_device_by_name);
-	if (e->mode == ENGINE_RUN && e->run->options.attached) {
-		borrow_host(L, e);
-	} else if (e->mode == ENGINE_RUN) {
-		engine_doing(e, engine_line(L), "starting cluster", e->topology->name);
-		database_make(L, 2);
-		make_host(L, e);
-		wait_phones(L, e);
-	}
-	if (e->host) {
-		e->run->ready_ns = sim_host_now(e->host);
-		/* What happened while it came up may be expected, too. */
-		e->view.from_ns = sim_host_now(e->host);
-		e->view.acted = true;
-		if (e->run->options.ready)
-			e->run->options.ready(e->run->options.over_arg, e->host);
-	}
-	engine_push_actor(L, ACTOR_CLUSTER, "");
-	return 1;
-}
-
 void bindings_open(struct engine *e)
 {
 	lua_State *L = e->L;
@@ -611,6 +400,6 @@ void bindings_open(struct engine *e)
 	lua_pushcfunction(L, actor_tostring);
 	lua_setfield(L, -2, "__tostring");
 	lua_pop(L, 1);
-	lua_register(L, "cluster", new_cluster);
+	lua_register(L, "cluster", engine_new_cluster);
 	lua_register(L, "beside", engine_beside);
 }

@@ -215,6 +215,8 @@ const struct sim_program *probe_program(const struct engine *e);
 /* Stops that application before its cluster, so that it sees no further failure. */
 void probe_end(struct engine *e);
 
+int engine_new_cluster(lua_State *L); /* cluster.c */
+
 /* database.c: options is the stack index of the cluster's options, which may be absent. */
 void database_make(lua_State *L, int options);
 /* Checks the option "parameters" and, once there is a database, applies it. */
