@@ -105,6 +105,21 @@ static ssize_t failing_write(void)
 	return -1;
 }
 
+/* An import can be killed after the database has got its name. */
+START_TEST(an_import_into_an_existing_database_removes_an_old_draft)
+{
+	static const char *const endings[] = { "import-lock", "import-new", "import-new-wal" };
+	char path[120];
+
+	reset_database(true);
+	for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
+		snprintf(path, sizeof(path), "%s.%s", database, endings[i]);
+		ck_assert_int_eq(link(export, path), 0);
+	}
+	retry_leaves_only_the_database();
+}
+END_TEST
+
 START_TEST(an_export_given_as_a_topology_points_to_import)
 {
 	char archive[100];
@@ -147,6 +162,7 @@ int main(int argc, char **argv)
 	}
 	const struct suite_case cases[] = {
 		LOOP(a_retry_removes_the_files_of_a_killed_import, 2),
+		LOOP(an_import_into_an_existing_database_removes_an_old_draft, 1),
 		LOOP(an_export_given_as_a_topology_points_to_import, 1),
 		LOOP(a_full_disk_is_named_and_other_failures_are_not_called_that, 6),
 	};
