@@ -9,7 +9,7 @@
 /* Returns the array with a zeroed element n. It is reallocated when n is 0 or a power of two. */
 static inline void *sim_grow(void *array, size_t n, size_t size)
 {
-	if ((n & (n - 1)) == 0)
+	if (!array || (n & (n - 1)) == 0)
 		array = checked_realloc(array, (n ? 2 * n : 1) * size);
 	memset((char *)array + n * size, 0, size);
 	return array;

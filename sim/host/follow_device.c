@@ -67,10 +67,11 @@ static struct place *places_new(const struct sim_topology *t)
 
 static void places_free(struct place **places)
 {
-	struct place *p, *next;
+	struct place *p = *places, *next;
 
-	HASH_ITER (hh, *places, p, next) {
-		HASH_DEL(*places, p);
+	HASH_CLEAR(hh, *places);
+	for (; p; p = next) {
+		next = p->hh.next;
 		free(p);
 	}
 }
