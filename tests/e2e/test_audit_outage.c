@@ -330,12 +330,14 @@ END_TEST
 
 START_TEST(a_placeholder_has_unknown_redundancy)
 {
-	const json_t *k;
+	const json_t *result, *k;
 
 	rehome_write("phone.csv", "Device Name,Device Pool,Device Type,Directory Number 1\n"
 				  "P1,Sales,Cisco 7960,1001\n");
 	ck_assert_int_eq(rehome_run("import . --database lab.db"), 0);
-	k = finding(audit_json(1, "lab.db"), "group-of-one");
+	k = finding(result = audit_json(1, "lab.db"), "group-of-one");
+	assert_has(audit_element(result, "decisions", "check", "group-redundancy"), "title",
+		   "Import the definition of device pool Sales");
 	assert_has(k, "summary",
 		   "is unknown, because the export does not define device pool Sales");
 	audit_assert(k, "commands", "[]");

@@ -351,6 +351,49 @@ START_TEST(the_sizes_of_the_design_guides_are_checked)
 }
 END_TEST
 
+/* Node a has the most room, but can back up only two of the three groups. */
+START_TEST(a_suggested_backup_does_not_become_a_shared_one)
+{
+	const json_t *findings, *k;
+	size_t i;
+
+	audit_lab("nodes = { 'a', 'b', 'c', 'd' }, "
+		  "groups = { a = { 'a', 'b' }, b = { 'b' }, c = { 'c' }, d = { 'd' } }, "
+		  "pools = { a = 'a', b = 'b', c = 'c', d = 'd' }, "
+		  "phones = { { 'SEP1', dn = '1001', pool = 'a' }, "
+		  "{ 'SEP200', dn = '2000', pool = 'b', count = 20 }, "
+		  "{ 'SEP300', dn = '3000', pool = 'c', count = 20 }, "
+		  "{ 'SEP400', dn = '4000', pool = 'd', count = 20 } }");
+	findings = json_object_get(audit_json(1, "--database lab.db --no-report"), "findings");
+	json_array_foreach(findings, i, k)
+	{
+		const json_t *command = json_array_get(json_object_get(k, "commands"), 0);
+
+		ck_assert_int_eq(rehome_run("%s", json_string_value(command) + strlen("rehome ")),
+				 0);
+	}
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")), "");
+}
+END_TEST
+
+/* The file's name suggests phones or users, but its heading says what it has. */
+START_TEST(an_invalid_row_counts_by_its_type)
+{
+	const char *file = _i ? "user-911.csv" : "phone-911.csv";
+
+	audit_set_up();
+	lab(PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY));
+	rehome_write(file, "ROUTE PATTERN,ROUTE PARTITION,URGENT PRIORITY,GATEWAY/ROUTE LIST\n"
+			   "911,In,perhaps,t\n5555,In,f,t\n");
+	ck_assert_msg(rehome_run("import %s --database lab.db --skip-invalid", file) == 0, "%s",
+		      rehome_output);
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")), "");
+	rehome_run("audit --database lab.db --no-report");
+	rehome_says("mergency calls were not checked");
+	rehome_tear_down();
+}
+END_TEST
+
 START_TEST(a_number_that_cannot_be_dialed_is_refused)
 {
 	static const char *const bad[] = { "''", "9X1", "911,112", "'<b>'",
@@ -376,6 +419,8 @@ int main(int argc, char **argv)
 		CASE(an_export_can_mark_emergency_numbers_and_require_codes),
 		CASE(a_router_at_another_location_and_a_line_without_cti_control_are_found),
 		CASE(the_sizes_of_the_design_guides_are_checked),
+		CASE(a_suggested_backup_does_not_become_a_shared_one),
+		SUITE_LOOP(an_invalid_row_counts_by_its_type, 0, 2),
 		CASE(a_number_that_cannot_be_dialed_is_refused),
 	};
 

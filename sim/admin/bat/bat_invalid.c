@@ -64,7 +64,7 @@ static int record(struct bat *bat, struct db_error *e)
 		if (!row->invalid)
 			continue;
 		snprintf(text, sizeof(text), "%s row %zu", row->table->name, row->number);
-		rc = admin_unchecked_add(bat->admin, "row", text, NULL,
+		rc = admin_unchecked_add(bat->admin, "row", text, bat_kind(row->table->file)->name,
 					 "it is invalid, so the import left it out", e);
 	}
 	return rc;

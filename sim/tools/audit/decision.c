@@ -10,15 +10,21 @@
 #define NAMES_MAX 2
 
 /* "Set up SRST at site North", or "Set up SRST at 21 sites". */
-static json_t *title_of(const struct audit_check *c, const json_t *objects)
+static json_t *title_of(const json_t *decision)
 {
-	const size_t n = json_array_size(objects);
-	char *names = audit_join(objects, NAMES_MAX);
-	json_t *title = !c->noun	? json_string(c->action)
-			: n > NAMES_MAX ? json_sprintf("%s %zu %ss", c->action, n, c->noun)
-					: json_sprintf("%s %s%s %s", c->action, c->noun,
-						       n > 1 ? "s" : "", names);
+	const struct audit_check *c = audit_check_named(audit_text(decision, "check"));
+	const size_t n = audit_size(decision, "objects");
+	char *names = audit_names(decision, "objects", NAMES_MAX);
+	json_t *title;
 
+	if (audit_flag(decision, "placeholder"))
+		title = json_sprintf("Import the definition of %s", names);
+	else if (!c->noun)
+		title = json_string(c->action);
+	else if (n > NAMES_MAX)
+		title = json_sprintf("%s %zu %ss", c->action, n, c->noun);
+	else
+		title = json_sprintf("%s %s%s %s", c->action, c->noun, n > 1 ? "s" : "", names);
 	free(names);
 	return title;
 }
@@ -42,6 +48,8 @@ static void join(json_t *decision, const json_t *k, size_t index, bool leads, js
 		}
 }
 
+#define SEVERITIES 3
+
 /* Emergency calls come first. The findings are sorted, so the order is otherwise that of their severity
  * and their devices. */
 static json_t *sorted(json_t *decisions)
@@ -49,18 +57,25 @@ static json_t *sorted(json_t *decisions)
 	json_t *list = json_array(), *d;
 	const char *key;
 
-	for (int rank = 0; rank < 6; rank++)
-		json_object_foreach(decisions, key,
-				    d) if (audit_rank(audit_text(d, "severity")) +
-						   3 * !audit_flag(d, "emergency") ==
-					   rank)
+	for (int rank = 0; rank < 2 * SEVERITIES; rank++)
+		json_object_foreach(decisions, key, d)
 		{
-			json_object_set_new(d, "title",
-					    title_of(audit_check_named(audit_text(d, "check")),
-						     json_object_get(d, "objects")));
+			const int behind = audit_flag(d, "emergency") ? 0 : SEVERITIES;
+
+			if (audit_rank(audit_text(d, "severity")) + behind != rank)
+				continue;
+			json_object_set_new(d, "title", title_of(d));
 			json_array_append(list, d);
 		}
 	return list;
+}
+
+static json_t *new_decision(const json_t *k)
+{
+	return json_pack("{s:n, s:s, s:b, s:s, s:b, s:[], s:[], s:[]}", "title", "severity",
+			 audit_text(k, "severity"), "emergency", false, "check",
+			 audit_text(k, "check"), "placeholder", audit_flag(k, "placeholder"),
+			 "objects", "findings", "consequences");
 }
 
 void audit_decide(json_t *result)
@@ -80,16 +95,14 @@ void audit_decide(json_t *result)
 		const json_t *root = cause <= most && by_number[cause] ? by_number[cause] : k;
 		char key[100];
 
-		snprintf(key, sizeof(key), "%s %s", audit_text(root, "check"),
-			 audit_text(root, "severity"));
+		if (audit_flag(root, "placeholder"))
+			snprintf(key, sizeof(key), "placeholder");
+		else
+			snprintf(key, sizeof(key), "%s %s", audit_text(root, "check"),
+				 audit_text(root, "severity"));
 		if (!json_object_get(decisions, key)) {
 			json_object_set_new(seen, key, json_object());
-			json_object_set_new(decisions, key,
-					    json_pack("{s:n, s:s, s:b, s:s, s:[], s:[], s:[]}",
-						      "title", "severity",
-						      audit_text(root, "severity"), "emergency",
-						      false, "check", audit_text(root, "check"),
-						      "objects", "findings", "consequences"));
+			json_object_set_new(decisions, key, new_decision(root));
 		}
 		join(json_object_get(decisions, key), k, k_index, root == k,
 		     json_object_get(seen, key));

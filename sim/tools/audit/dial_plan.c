@@ -168,9 +168,9 @@ static const char unchecked_sql[] =
 static const char patterns_sql[] =
 	"SELECT n.dnorpattern, p.name, n.description, d.name, s.name, n.tkpatternusage = 3, "
 	"n.blockenable = 't', n.useoriginatorcss = 't' OR n.tkpatternusage = 5, u.reason, "
-	"'t' IN (n.authorizationcoderequired, n.clientcoderequired), EXISTS (SELECT 1 FROM "
-	"rehomeaxl "
-	"WHERE owner = n.pkid AND element = 'isEmergencyServiceNumber' AND value IN ('t', 'true')) "
+	"'t' IN (n.authorizationcoderequired, n.clientcoderequired), "
+	"EXISTS (SELECT 1 FROM rehomeaxl WHERE owner = n.pkid "
+	"AND element = 'isEmergencyServiceNumber' AND value IN ('t', 'true')) "
 	"FROM numplan n LEFT JOIN routepartition p ON p.pkid = n.fkroutepartition "
 	"LEFT JOIN devicenumplanmap m ON m.fknumplan = n.pkid "
 	"LEFT JOIN device d ON d.pkid = m.fkdevice "
@@ -178,9 +178,9 @@ static const char patterns_sql[] =
 	"LEFT JOIN rehomeunchecked u ON u.kind = iif(n.tkpatternusage = 3, 'translation', "
 	"'routepattern') AND u.name = n.dnorpattern AND u.partition = coalesce(p.name, '') "
 	"WHERE n.tkpatternusage IN (3, 5) UNION ALL "
-	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason, 0, 0 FROM "
-	"rehomeunchecked "
-	"WHERE kind IN ('routepattern', 'translation') AND name LIKE '%@%' ORDER BY 1, 2";
+	"SELECT name, partition, '', '', '', kind = 'translation', 0, 0, reason, 0, 0 "
+	"FROM rehomeunchecked WHERE kind IN ('routepattern', 'translation') "
+	"AND name LIKE '%@%' ORDER BY 1, 2";
 
 static void read_patterns(struct audit *a)
 {
@@ -244,8 +244,24 @@ static void read_search_spaces(struct audit *a)
 	}
 }
 
-/* The name of such a row starts with that of its file. */
-#define INVALID_ROWS "SELECT 1 FROM rehomeunchecked WHERE kind = 'row' AND "
+/* Earlier imports did not record the type of an invalid row. Its name starts with that of its file. */
+static const char invalid_rows_sql[] = "SELECT DISTINCT CASE WHEN partition <> '' THEN partition "
+				       "WHEN name LIKE '%phone.csv row %' THEN 'phone' "
+				       "WHEN name LIKE '%user.csv row %' THEN 'enduser' END "
+				       "FROM rehomeunchecked WHERE kind = 'row'";
+
+static void read_invalid_rows(struct audit *a)
+{
+	size_t n;
+	const char **types = audit_query(a, invalid_rows_sql, NULL, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (!strcmp(types[i], "phone"))
+			a->plan->lacks_lines = true;
+		else if (strcmp(types[i], "enduser") != 0 &&
+			 strcmp(types[i], "applicationuser") != 0)
+			a->plan->lacks_patterns = true;
+}
 
 void audit_read_plan(struct audit *a)
 {
@@ -268,8 +284,5 @@ void audit_read_plan(struct audit *a)
 		      "JOIN routepartition p ON h.kind = 'partition' AND p.name = h.name "
 		      "JOIN callingsearchspacemember m ON m.fkroutepartition = p.pkid "
 		      "JOIN callingsearchspace s ON s.pkid = m.fkcallingsearchspace");
-	audit_query(a, INVALID_ROWS "name LIKE '%phone%'", NULL, &n);
-	a->plan->lacks_lines = n > 0;
-	audit_query(a, INVALID_ROWS "name NOT LIKE '%phone%' AND name NOT LIKE '%user%'", NULL, &n);
-	a->plan->lacks_patterns = n > 0;
+	read_invalid_rows(a);
 }

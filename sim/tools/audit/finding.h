@@ -23,8 +23,10 @@ struct audit_finding {
 	json_t *cucm, *about;		/* the same; see menu.c and audit_finding_about */
 	json_t *listed;			/* see audit_finding_device */
 	json_t *objects;		/* the same: what its decision names, if not the subject */
-	const struct audit_finding
-		*cause;	    /* whose fix is likely to resolve this one too, or NULL */
+	/* Another, whose fix is likely to resolve this one too, or NULL. */
+	const struct audit_finding *cause;
+	bool no_route;	    /* its subject is a way out that carries no calls at all */
+	bool undefined;	    /* it follows from placeholders alone, which are its objects */
 	const char *settle; /* if the summary has a condition: how to settle that */
 	bool placed; /* the summary has what conditions it needs about the sites of servers */
 	struct audit_raise {
@@ -109,6 +111,10 @@ struct audit_finding *audit_cause_of(const struct audit *a, const struct audit_f
 /* finding_service.c: the finding about dialed numbers that has the loss of that service, or NULL. */
 struct audit_finding *audit_dialed_loss(const struct audit *a, const struct audit_failure *f,
 					size_t service);
+
+/* finding_design.c: the nodes whose first backup is that one. The guides limit their number. */
+uint32_t audit_primaries_of(const struct audit *a, unsigned backup);
+#define AUDIT_PRIMARIES_MAX 2
 
 /* ---- reservations.c: these change the summary, and need finding->devices -------------- */
 

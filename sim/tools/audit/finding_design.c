@@ -11,7 +11,6 @@
 #define LARGE_CLUSTER	1250 /* users, above which the SRND wants a dedicated publisher */
 #define MANY_PHONES	100
 #define SUBSCRIBERS_MAX 8
-#define PRIMARIES_MAX	2    /* of one backup */
 #define SRST_PHONES_MAX 2000 /* on the largest router */
 
 /* ---- nodes --------------------------------------------------------------------------- */
@@ -32,11 +31,10 @@ static unsigned named_publisher(struct audit *a)
 	size_t n;
 	const char **names = audit_query(
 		a,
-		"SELECT name FROM (SELECT n.name, lower(printf('%s %s %s %s ', n.name, "
-		"n.description, "
-		"c.name, c.description)) AS words FROM processnode n JOIN callmanager c "
-		"ON c.fkprocessnode = n.pkid) WHERE words GLOB '*pub[^a-z]*' OR words GLOB "
-		"'*publisher*'",
+		"SELECT name FROM (SELECT n.name, "
+		"lower(printf('%s %s %s %s ', n.name, n.description, c.name, c.description)) "
+		"AS words FROM processnode n JOIN callmanager c ON c.fkprocessnode = n.pkid) "
+		"WHERE words GLOB '*pub[^a-z]*' OR words GLOB '*publisher*'",
 		NULL, &n);
 
 	return n == 1 ? (unsigned)sim_topology_node(a->topology, names[0]) : 0;
@@ -65,8 +63,7 @@ struct audit_outcome audit_check_publisher(struct audit *a, const struct audit_s
 	finding->summary = audit_format(
 		a,
 		"The publisher is %s, in a cluster of %s. The guides keep it free for the "
-		"database. "
-		"It is taken to be %s, because %s.",
+		"database. It is taken to be %s, because %s.",
 		own ? audit_format(a, "the primary CallManager of %s", audit_count(a, own, "phone"))
 		    : "a backup CallManager",
 		audit_count(a, phones, "phone"), finding->subject,
@@ -95,15 +92,23 @@ struct audit_outcome audit_check_subscribers(struct audit *a, const struct audit
 	return audit_failed(finding);
 }
 
-struct audit_outcome audit_check_shared_backup(struct audit *a, const struct audit_subject *s)
+uint32_t audit_primaries_of(const struct audit *a, unsigned backup)
 {
-	struct audit_finding *finding;
 	uint32_t primaries = 0;
 
 	for (const struct audit_pool *p = a->pools; p < a->pools + a->pools_n; p++)
-		if (p->group && p->group->nodes_n > 1 && !strcmp(p->group->nodes[1], s->name))
+		if (p->group && p->group->nodes_n > 1 &&
+		    !strcmp(p->group->nodes[1], audit_node(a, backup)))
 			primaries |= 1u << sim_topology_node(a->topology, p->group->nodes[0]);
-	if (__builtin_popcount(primaries) <= PRIMARIES_MAX)
+	return primaries;
+}
+
+struct audit_outcome audit_check_shared_backup(struct audit *a, const struct audit_subject *s)
+{
+	const uint32_t primaries = audit_primaries_of(a, (unsigned)s->i);
+	struct audit_finding *finding;
+
+	if (__builtin_popcount(primaries) <= AUDIT_PRIMARIES_MAX)
 		return audit_passed();
 	finding = audit_finding_add(a, AUDIT_PAIR, "shared-backup", s->name);
 	finding->summary = audit_format(a,
@@ -178,15 +183,12 @@ enum { POOL, LACKING, EXAMPLE, ANY_HAS };
 /* For each pool with SRST: the phones whose first line lacks the forward, and whether any line has one. */
 const char audit_unregistered_sql[] =
 	"WITH line AS MATERIALIZED (SELECT d.fkdevicepool AS pool, d.name, "
-	"coalesce(n.cfurdestination, '') || "
-	"coalesce(n.cfurintdestination, '') <> '' OR n.cfurvoicemailenabled IS 't' OR "
-	"n.cfurintvoicemailenabled IS 't' AS has FROM device d JOIN devicenumplanmap m ON "
-	"m.fkdevice = d.pkid "
-	"AND m.numplanindex = 1 JOIN numplan n ON n.pkid = m.fknumplan WHERE d.tkclass = 1 AND "
-	"d.tkmodel <> 72) "
+	"coalesce(n.cfurdestination, '') || coalesce(n.cfurintdestination, '') <> '' "
+	"OR n.cfurvoicemailenabled IS 't' OR n.cfurintvoicemailenabled IS 't' AS has "
+	"FROM device d JOIN devicenumplanmap m ON m.fkdevice = d.pkid AND m.numplanindex = 1 "
+	"JOIN numplan n ON n.pkid = m.fknumplan WHERE d.tkclass = 1 AND d.tkmodel <> 72) "
 	"SELECT p.name, iif(max(has), 0, count(*)), min(line.name), (SELECT max(has) FROM line) "
-	"FROM line "
-	"JOIN devicepool p ON p.pkid = line.pool JOIN srst s ON s.pkid = p.fksrst "
+	"FROM line JOIN devicepool p ON p.pkid = line.pool JOIN srst s ON s.pkid = p.fksrst "
 	"WHERE s.name <> 'Disable' GROUP BY 1";
 
 /* Single lines may have no outside number, so only a pool in which none has the forward is reported. */

@@ -175,13 +175,6 @@ void audit_fix_route(struct audit *a, struct audit_finding *finding, const struc
 			       "destination");
 }
 
-/* Whether a finding says that its subject carries no calls at all. */
-static bool is_dead(const struct audit_finding *k)
-{
-	return strstr(k->kind, "-empty") || strstr(k->kind, "-disabled") ||
-	       strstr(k->kind, "without-destination") || strstr(k->kind, "without-callmanager");
-}
-
 struct audit_finding *audit_cause_of(const struct audit *a, const struct audit_failure *f,
 				     const struct audit_call *call,
 				     const struct audit_call *healthy)
@@ -196,7 +189,7 @@ struct audit_finding *audit_cause_of(const struct audit *a, const struct audit_f
 	for (size_t i = 0; i < 2 && subjects[i]; i++)
 		for (struct audit_finding *k = a->findings; k; k = k->next)
 			if (!strcmp(k->subject, subjects[i]) &&
-			    (f->scope ? audit_finding_shows(k, f) : is_dead(k)))
+			    (f->scope ? audit_finding_shows(k, f) : k->no_route))
 				return k;
 	return NULL;
 }
@@ -288,8 +281,7 @@ static const char *doubt_about(const struct audit *a, size_t i)
 
 	if (a->plan->needs[i] == AUDIT_PERHAPS_REPLACED)
 		return "these phones cannot call that number, but can call another that may serve "
-		       "instead; "
-		       "name the right one with --dial";
+		       "instead; name the right one with --dial";
 	return call->made ? call->unchecked : "these phones have no service";
 }
 

@@ -145,20 +145,20 @@ struct audit_outcome audit_check_access_code(struct audit *a, const struct audit
 void *audit_prepare_emergency_site(struct audit *a)
 {
 	const struct sim_topology *t = a->topology;
-	bool *public = audit_alloc(a, a->ways_n, sizeof(bool));
+	bool *to_pstn = audit_alloc(a, a->ways_n, sizeof(bool));
 	const struct audit_way *way;
 
-	memset(public, true, t->gateways_n);
+	memset(to_pstn, true, t->gateways_n);
 	for (const struct db_route_group *g = t->route_groups;
 	     g && g < t->route_groups + t->route_groups_n; g++)
 		for (size_t i = 0; i < g->trunks_n; i++)
 			if ((way = audit_way(a, g->trunks[i])))
-	public[way - a->ways] = true;
+				to_pstn[way - a->ways] = true;
 	for (size_t i = 0; i < a->plan->services_n; i++)
 		if ((way = audit_service_call(a, audit_healthy(a), i)->way) && way->trunk &&
 		    a->plan->services[i].kind == AUDIT_VOICE_MAIL)
-	public[way - a->ways] = false;
-	return public;
+			to_pstn[way - a->ways] = false;
+	return to_pstn;
 }
 
 static bool is_at(const struct audit_way *way, const struct audit_site *site)
@@ -203,7 +203,7 @@ struct audit_outcome audit_check_emergency_site(struct audit *a, const struct au
 {
 	const struct dialed d = dialed(a, s);
 	const struct audit_site *site = d.caller->site;
-	const bool *public = s->prepared;
+	const bool *to_pstn = s->prepared;
 	const struct audit_way *far = d.call->way && is_at(d.call->way, site) ? d.call->in_turn
 									      : d.call->way,
 			       *own = NULL;
@@ -213,7 +213,7 @@ struct audit_outcome audit_check_emergency_site(struct audit *a, const struct au
 	if (!far || is_at(far, site))
 		return audit_passed();
 	AUDIT_EACH_INDEX (i, &site->ways)
-		if (!own && public[i])
+		if (!own && to_pstn[i])
 			own = &a->ways[i];
 	if (!own)
 		return audit_outcome(NULL, site->ways.n

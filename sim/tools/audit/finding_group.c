@@ -10,8 +10,9 @@ struct capacity {
 	/* By failure and node: the devices that would register there if it had no limit and the fixes so
 	 * far were applied. It only sizes the fixes. */
 	int64_t (*demand)[AUDIT_NODES];
-	int64_t needed[AUDIT_NODES]; /* the limits that the fixes need */
-	uint32_t *full;		     /* by failure: the nodes that refuse devices */
+	int64_t needed[AUDIT_NODES];	 /* the limits that the fixes need */
+	uint32_t primaries[AUDIT_NODES]; /* whose first backup the fixes make each node */
+	uint32_t *full;			 /* by failure: the nodes that refuse devices */
 };
 
 /* The first member that is not down, or 0. */
@@ -190,8 +191,16 @@ static int64_t peak(const struct audit *a, const struct capacity *c, const struc
 	return most;
 }
 
+static bool is_overused(const struct audit *a, const struct capacity *c, const struct sim_group *g,
+			unsigned backup)
+{
+	return g->nodes_n == 1 &&
+	       __builtin_popcount(audit_primaries_of(a, backup) | c->primaries[backup] |
+				  audit_members(a, g)) > AUDIT_PRIMARIES_MAX;
+}
+
 /* The running CallManager with the most room, or 0. One that is in no group, typically the publisher, is
- * chosen only if no other has enough. */
+ * chosen only if no other has enough. So is one that would be the first backup of too many. */
 static unsigned roomiest(const struct audit *a, const struct capacity *c, const struct sim_group *g,
 			 enum audit_scope scope, uint32_t avoid)
 {
@@ -207,7 +216,7 @@ static unsigned roomiest(const struct audit *a, const struct capacity *c, const 
 		int64_t room = a->limits[node].registered - peak(a, c, g, scope, node);
 
 		if (audit_has(in_use, node) && room >= needed)
-			room += INT32_MAX;
+			room += (int64_t)INT32_MAX * (is_overused(a, c, g, node) ? 1 : 2);
 
 		if (audit_has(audit_callmanagers(a) & ~avoid, node) && room > most) {
 			best = node;
@@ -269,6 +278,8 @@ static void add_member(struct audit *a, struct capacity *c, struct audit_finding
 		AUDIT_FIX(a, finding, "change", "group", g->name, "--members",
 			  audit_format(a, "%s%s", members, name));
 	node = node ? node : (unsigned)sim_topology_node(a->topology, name);
+	if (node && g->nodes_n == 1)
+		c->primaries[node] |= audit_members(a, g);
 	if (node)
 		reserve(a, c, g, scope, node, finding);
 }

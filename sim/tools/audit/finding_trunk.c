@@ -1,5 +1,5 @@
-/* Findings about SIP trunks, gateways, route groups and route lists. The far ends of trunks are not simulated,
- * so these follow from the configuration alone, and have no scenario. */
+/* Findings about SIP trunks, gateways, route groups and route lists. They follow from the configuration
+ * alone, and have no scenario; finding_dial.c and finding_service.c report the calls that are lost. */
 #include "sim/tools/audit/check.h"
 
 #include <string.h>
@@ -49,9 +49,8 @@ static void fix_gateway(struct audit *a, struct audit_finding *finding, const st
 		a,
 		"SELECT n.name FROM callmanagergroup g JOIN callmanagergroupmember m ON "
 		"m.fkcallmanagergroup = g.pkid JOIN callmanager c ON c.pkid = m.fkcallmanager "
-		"JOIN processnode n ON n.pkid = c.fkprocessnode WHERE g.name = ?1 ORDER BY "
-		"m.priority "
-		"LIMIT 2",
+		"JOIN processnode n ON n.pkid = c.fkprocessnode WHERE g.name = ?1 "
+		"ORDER BY m.priority LIMIT 2",
 		p->group, &n);
 	const char *members = "";
 
@@ -102,6 +101,7 @@ static struct audit_outcome check_nodes(struct audit *a, const struct placed *p)
 		return audit_passed();
 	finding = add(a, first->scope == AUDIT_PAIR ? AUDIT_NOTE : AUDIT_WARNING,
 		      audit_format(a, "%s-%s", p->kind, placements[first->scope][0]), p->name);
+	finding->no_route = first->scope == AUDIT_HEALTHY;
 	for (const struct audit_failure *f = first; f < end && f->scope == first->scope; f++)
 		if (takes_down(a, p->nodes, f))
 			audit_finding_failure(a, finding, f);
@@ -230,6 +230,7 @@ struct audit_outcome audit_check_destinations(struct audit *a, const struct audi
 		return audit_passed();
 	if (!trunk->destinations_n) {
 		finding = add(a, AUDIT_WARNING, "trunk-without-destination", trunk->name);
+		finding->no_route = true;
 		finding->summary = audit_format(
 			a, "Trunk %s has no destination, so it carries no calls.", trunk->name);
 		finding->advice = "Add the address of its far end, or remove the trunk.";
@@ -316,6 +317,7 @@ struct audit_outcome audit_check_route_list(struct audit *a, const struct audit_
 
 	if (!list->enabled) {
 		finding = add(a, AUDIT_NOTE, "route-list-disabled", list->name);
+		finding->no_route = true;
 		finding->summary = audit_format(
 			a, "Route list %s is disabled, so calls through it fail.", list->name);
 		finding->advice = "Enable it, unless that is intended.";
@@ -327,6 +329,7 @@ struct audit_outcome audit_check_route_list(struct audit *a, const struct audit_
 	if (member_doubt(a, "routelist", list->name))
 		return audit_not_checked(member_doubt(a, "routelist", list->name));
 	finding = add(a, AUDIT_WARNING, "route-list-empty", list->name);
+	finding->no_route = true;
 	finding->summary = audit_format(a, "Route list %s has no trunks, so calls through it fail.",
 					list->name);
 	finding->advice = "Add a route group that has a trunk.";

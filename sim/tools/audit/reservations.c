@@ -111,6 +111,10 @@ static void mention_placeholders(struct audit *a, struct audit_finding *k, const
 	k->summary = audit_format(a, "%s The import's placeholder does not keep %s in service.",
 				  text, n == 1 ? "it" : "them");
 	k->advice = "Import the device pools, CallManager groups and servers, and audit again.";
+	k->undefined = true;
+	json_array_clear(k->objects);
+	for (size_t i = 0; i < n; i++)
+		audit_add_name(k->objects, names[audit_nth_device(a, k, i)->pool - a->pools]);
 	json_array_clear(k->commands);
 	json_array_clear(k->cucm);
 	audit_fix_menu(a, k, "Bulk Administration > Import/Export > Export", NULL, NULL);

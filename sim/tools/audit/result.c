@@ -309,12 +309,12 @@ static json_t *finding_json(const struct audit_finding *k)
 			 "cucm", k->cucm, "scenario", sim_json_text(k->path));
 	json_object_update_new(
 		json,
-		json_pack("{s:o, s:s, s:s?, s:o, s:o, s:o}", "number", integer(k->number), "check",
-			  k->check->name, "source", k->check->source, "objects",
+		json_pack("{s:o, s:s, s:s?, s:o, s:o, s:o, s:b}", "number", integer(k->number),
+			  "check", k->check->name, "source", k->check->source, "objects",
 			  json_array_size(k->objects) ? json_incref(k->objects)
 						      : json_pack("[o]", sim_json_text(k->subject)),
 			  "caused_by", root == k ? json_null() : integer(root->number), "settle",
-			  sim_json_text(k->settle)));
+			  sim_json_text(k->settle), "placeholder", k->undefined));
 	return json;
 }
 

@@ -192,9 +192,8 @@ static void list_voice_mail(struct audit *a)
 	const char **row =
 		audit_query(a,
 			    "SELECT v.directorynumber, s.name FROM voicemessagingpilot v LEFT JOIN "
-			    "callingsearchspace s ON s.pkid = v.fkcallingsearchspace WHERE "
-			    "v.directorynumber <> '' "
-			    "ORDER BY 1, 2",
+			    "callingsearchspace s ON s.pkid = v.fkcallingsearchspace "
+			    "WHERE v.directorynumber <> '' ORDER BY 1, 2",
 			    NULL, &n);
 
 	for (size_t i = 0; i < n; i++, row += 2)
