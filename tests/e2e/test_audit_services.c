@@ -52,6 +52,9 @@ static const struct row {
 	  "!emergency-call-lost:911 trunk-on-one-node:t", "2 phones cannot call 911 when c fails" },
 	{ PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 0,
 	  "!emergency-call-fails:911", "1 phone cannot call 911 even without a failure" },
+	{ PHONE("pool = 'q', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY), "", 1,
+	  "group-of-one:h !emergency-call-fails:911",
+	  "1. warning, emergency calls: Make emergency" },
 	{ PHONES ROUTES("{ '911' }"), "", 0, "!emergency-call-fails:911", "has no destination" },
 	{ PHONES SOUND_TRUNK ROUTES(EMERGENCY "{ '91XXX', trunk = 't' }"), "", 0,
 	  "emergency-call-waits:911", "T302" },
@@ -348,6 +351,18 @@ START_TEST(the_sizes_of_the_design_guides_are_checked)
 				"return t");
 	ck_assert_str_eq(findings_of(audit_json(0, "lab.lua --no-report")),
 			 "srst-overloaded:far too-many-subscribers:cluster shared-backup:n10");
+	for (int phones = 1250; phones <= 1251; phones++) {
+		char text[300];
+
+		snprintf(text, sizeof(text),
+			 "return { nodes = { 'a', 'b' }, groups = { g = { 'b', 'a' } }, "
+			 "pools = { p = 'g' }, "
+			 "phones = { { 'SEP1', count = %d, dn = '1001', pool = 'p' } } }",
+			 phones);
+		rehome_write("lab.lua", text);
+		ck_assert_str_eq(findings_of(audit_json(0, "lab.lua --no-report")),
+				 phones > 1250 ? "publisher-serves-phones:a" : "");
+	}
 }
 END_TEST
 
