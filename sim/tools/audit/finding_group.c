@@ -191,16 +191,19 @@ static int64_t peak(const struct audit *a, const struct capacity *c, const struc
 	return most;
 }
 
-static bool is_overused(const struct audit *a, const struct capacity *c, const struct sim_group *g,
-			unsigned backup)
+/* Whether it is at the main site, and would not be the first backup of too many. */
+static bool is_good_backup(const struct audit *a, const struct capacity *c,
+			   const struct sim_group *g, unsigned node)
 {
-	return g->nodes_n == 1 &&
-	       __builtin_popcount(audit_primaries_of(a, backup) | c->primaries[backup] |
-				  audit_members(a, g)) > AUDIT_PRIMARIES_MAX;
+	const uint32_t primaries =
+		audit_primaries_of(a, node) | c->primaries[node] | audit_members(a, g);
+
+	return audit_has(a->sites->nodes, node) &&
+	       (g->nodes_n != 1 || __builtin_popcount(primaries) <= AUDIT_PRIMARIES_MAX);
 }
 
 /* The running CallManager with the most room, or 0. One that is in no group, typically the publisher, is
- * chosen only if no other has enough. So is one that would be the first backup of too many. */
+ * chosen only if no other has enough. Among those that have enough, a good backup comes first. */
 static unsigned roomiest(const struct audit *a, const struct capacity *c, const struct sim_group *g,
 			 enum audit_scope scope, uint32_t avoid)
 {
@@ -216,7 +219,7 @@ static unsigned roomiest(const struct audit *a, const struct capacity *c, const 
 		int64_t room = a->limits[node].registered - peak(a, c, g, scope, node);
 
 		if (audit_has(in_use, node) && room >= needed)
-			room += (int64_t)INT32_MAX * (is_overused(a, c, g, node) ? 1 : 2);
+			room += (int64_t)INT32_MAX * (is_good_backup(a, c, g, node) ? 2 : 1);
 
 		if (audit_has(audit_callmanagers(a) & ~avoid, node) && room > most) {
 			best = node;
