@@ -409,6 +409,18 @@ START_TEST(an_invalid_row_counts_by_its_type)
 }
 END_TEST
 
+START_TEST(an_invalid_phone_does_not_hide_a_missing_emergency_pattern)
+{
+	lab(PHONE("pool = 'p', css = 'Local'") SOUND_TRUNK ROUTES(EMERGENCY));
+	rehome_write("desks.csv", "Device Name,Device Pool,CSS,Device Type,Directory Number 1\n"
+				  "SEP3,p,All,Cisco 7960,1003\nSEP4,p,All,Cisco 7960,<none?>\n");
+	ck_assert_msg(rehome_run("import desks.csv --database lab.db --skip-invalid") == 0, "%s",
+		      rehome_output);
+	ck_assert_str_eq(findings_of(audit_json(0, "--database lab.db --no-report")),
+			 "!emergency-call-fails:911");
+}
+END_TEST
+
 START_TEST(a_number_that_cannot_be_dialed_is_refused)
 {
 	static const char *const bad[] = { "''", "9X1", "911,112", "'<b>'",
@@ -436,6 +448,7 @@ int main(int argc, char **argv)
 		CASE(the_sizes_of_the_design_guides_are_checked),
 		CASE(a_suggested_backup_does_not_become_a_shared_one),
 		SUITE_LOOP(an_invalid_row_counts_by_its_type, 0, 2),
+		CASE(an_invalid_phone_does_not_hide_a_missing_emergency_pattern),
 		CASE(a_number_that_cannot_be_dialed_is_refused),
 	};
 
