@@ -2,39 +2,60 @@
 lesson {
 	title = "A CallManager fails",
 	clause = "CMF-01",
-	text = [[
-The cluster has three nodes. The devices belong to a CallManager group of two: ccm1 first, then
-ccm2. The application ivr is connected to the CTIManager on ccm3. It has opened the port
-CTIP_6001, which is registered with ccm1. The CallManager on ccm1 is about to be killed.]],
+	text = "What an application sees when the CallManager of its device fails.",
 }
 
-local c = cluster "three-nodes"
-local ivr = c:app("ivr", { ctimanagers = { "ccm3" } })
-ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2", "ccm3" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000000001", count = 2, dn = "1001" } },
+	ports = { { "CTIP_6001", dn = "6001" } },
+	users = { menu = { application = true, password = "menu", devices = { "CTIP_6001" },
+		groups = { "Standard CTI Enabled" } } },
+} ]]
 
-local where = ask("Where will CTIP_6001 be registered afterwards?",
-	{ "ccm1", "ccm2", "ccm3", "nowhere" })
-local provider = ask("What happens to the application's provider?",
+step("The cast", [[The application menu is a voice menu. It connects to the CTIManager on ccm3 and
+	opens port 6001, a phone that exists only in software.
+
+	The port registers with the first CallManager of its group: ccm1, then ccm2.]])
+local menu = c:app("menu", { ctimanagers = { "ccm3" } })
+menu:open "CTIP_6001"
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+settle "5s"
+
+step("The CallManager crashes", [[The CallManager on ccm1 is about to crash.
+
+	A port has a line, which is its number. The application is told when either goes out of
+	service or returns.]])
+local where = ask("Where will port 6001 be registered afterwards?", { "ccm1", "ccm2", "ccm3", "nowhere" })
+local provider = ask("What happens to the application's session with its CTIManager?",
 	{ "it goes out of service and comes back", "it stays in service", "it is closed" })
-local told = ask_order("In which order does the application receive these events?",
-	{ "LineInService", "DeviceOutOfService", "DeviceInService", "LineOutOfService" })
-
+local told = ask_order("In which order is the application told?",
+	{ "the line is back", "the port is out of service", "the port is back", "the line is out of service" })
 local m = mark()
-c:kill("ccm1", "callmanager")
-expect(ivr, sequence {
+c:kill "ccm1:callmanager"
+expect(menu, sequence {
 	{ "LineOutOfService", device = "CTIP_6001", cause = "CALLMANAGER_FAILURE" },
 	{ "DeviceOutOfService", device = "CTIP_6001", cause = "CALLMANAGER_FAILURE" },
 	{ "DeviceInService", device = "CTIP_6001", node = "ccm2" },
 	{ "LineInService", device = "CTIP_6001", node = "ccm2" },
 }, within "10s", from(m), clause "CMF-06")
-never(ivr, "ProviderOutOfService", {}, within "1s", from(m), clause "CMF-04")
+never(menu, "ProviderOutOfService", within "1s", from(m), clause "CMF-04")
+settle "10s"
+reveal(where, "ccm2", [[The port moves to the next working member of its group. ccm3 is running,
+	but it is not a member.]])
+reveal(provider, "it stays in service", [[The session is with the CTIManager on ccm3, which is still
+	running. Only the devices of the failed CallManager go out of service.]])
+reveal(told, { "the line is out of service", "the port is out of service", "the port is back", "the line is back" },
+	"A line goes out of service before its device, and returns after it.")
 
-reveal(where, "ccm2",
-	"CTIManager reopens a port on the next available member of its group. ccm3 is not a " ..
-	"member.")
-reveal(provider, "it stays in service",
-	"A provider is a session with a CTIManager, and the CTIManager on ccm3 is still " ..
-	"running. Only the devices on the failed CallManager go out of service.")
-reveal(told, { "LineOutOfService", "DeviceOutOfService", "DeviceInService", "LineInService" },
-	"Lines go out of service before their device, and return to service after it.")
+step("Calls work again", [[Phone 1001 has also moved to ccm2. It calls 6001, and the application
+	answers.
+
+	Nobody had to repair or reopen anything. This automatic move to a backup is a failover.]])
+c:phone "1001":call "6001"
+expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+advance "1s"
+menu:answer "CTIP_6001"
+expect(c:phone "1001", "MediaStreamStarted", within "5s")
+settle "5s"

@@ -2,57 +2,85 @@
 lesson {
 	title = "A branch office in SRST",
 	clause = "WAN-05",
-	text = [[
-The CallManagers ccm1 and ccm2 are at headquarters. The phones 2001 to 2004 are at a branch whose
-router provides Survivable Remote Site Telephony (SRST). 2001 forwards to 1001 when it is
-unregistered, and an application at headquarters monitors it. The timers are realistic.
-The branch's WAN link is about to fail.]],
+	text = "What still works at a branch office that is cut off from its CallManagers.",
 }
 
-local c = cluster("branch-office", { realistic = true, virtual = true })
+local c = cluster([[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { central = { "ccm1", "ccm2" } },
+	pools = { headquarters = "central", branch = "central" },
+	sites = { branch = { pools = { { "branch", srst = true } } } },
+	phones = {
+		{ "SEP000000001001", count = 2, dn = "1001", pool = "headquarters" },
+		{ "SEP000000002001", dn = "2001", pool = "branch", cfur = "1001" },
+		{ "SEP000000002002", dn = "2002", pool = "branch" },
+	},
+	users = { monitor = { application = true, password = "monitor", devices = { "SEP000000002001" },
+		groups = { "Standard CTI Enabled" } } },
+} ]], { realistic = true, virtual = true })
 local operator, caller = c:phone "1001", c:phone "1002"
 local desk, colleague = c:phone "2001", c:phone "2002"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
 local DESK, ROUTER = { device = "SEP000000002001" }, { node = "branch:srst" }
-ivr:open(DESK.device)
-expect(ivr, "LineInService", DESK, within "5s")
 
+step("The cast", [[Phones 2001 and 2002 are at a branch. They reach the CallManagers at headquarters
+	over a long-distance link, the WAN. The application monitor watches 2001.
+
+	The branch's router has a fallback service: Survivable Remote Site Telephony (SRST).]])
+local monitor = c:app("monitor", { ctimanagers = { "ccm1", "ccm2" } })
+monitor:open(DESK.device)
+expect(monitor, "LineInService", DESK, within "5s")
+settle "5s"
+
+step("The WAN fails", [[The WAN link is about to fail. Nothing tells the phones; they find out when
+	their regular keepalive messages get no answer.
+
+	Whenever 2001 is not registered, its calls are set to go to 1001.]])
 local inside = ask("Once the phones have noticed, can 2002 call 2001?",
 	{ "yes, through ccm1", "yes, through the router", "no" })
-local outside = ask("Where does a call from headquarters to 2001 ring?",
-	{ "at 2001", "at 1001", "nowhere" })
-local seen_as = ask("How does the application see 2001?", { "in service", "out of service" })
-local back = ask("When does 2001 return to ccm1 after the link is restored?",
-	{ "at once", "after two to three minutes", "when it is reset" })
-
+local outside = ask("Where will a call from headquarters to 2001 ring?", { "at 2001", "at 1001", "nowhere" })
+local seen_as = ask("How will the application see 2001?", { "in service", "out of service" })
 local m = mark()
 c:fail_wan "branch"
 expect(desk, "StationRegisterAck", ROUTER, from(m), within "3m", clause "WAN-05")
 expect(colleague, "StationRegisterAck", ROUTER, from(m), within "3m", clause "WAN-05")
-expect(ivr, "DeviceOutOfService", DESK, from(m), within "3m", clause "WAN-07")
-
+expect(monitor, "DeviceOutOfService", DESK, from(m), within "3m", clause "WAN-07")
+settle "10s"
 colleague:call "2001"
 expect(desk, "StationCallState", { state = "RingIn" }, within "3s", clause "WAN-06")
-colleague:hangup()
-expect(desk, "StationCallState", { state = "OnHook" }, within "3s")
+advance "2s"
 caller:call "2001"
 expect(operator, "StationCallState", { state = "RingIn" }, within "3s", clause "WAN-07")
-caller:hangup()
+settle "5s"
+reveal(inside, "yes, through the router", [[After about a minute, each phone has given up both
+	CallManagers and registers with the router, which connects calls within the branch.]])
+reveal(outside, "at 1001", [[The cluster does not know about the router. For it, 2001 is
+	unregistered, so the call is forwarded. Real sites forward to the branch's public number.]])
+reveal(seen_as, "out of service", [[Applications cannot connect to the router. The phone works for its
+	user, but no application can see or control it.]])
 
+step("Two separate phone systems", [[Both calls are answered, and later they end.
+
+	Until the link is repaired, headquarters and the branch each work on their own.]])
+desk:answer()
+operator:answer()
+expect(colleague, "MediaStreamStarted", within "3s")
+expect(caller, "MediaStreamStarted", within "3s")
+advance "5s"
+colleague:hangup()
+caller:hangup()
+expect(desk, "StationCallState", { state = "OnHook" }, within "3s")
+settle "5s"
+
+step("The WAN returns", [[The link is about to be repaired. The branch's phones are idle, and still
+	registered with the router.]])
+local back = ask("When does 2001 return to ccm1?", { "at once", "after two to three minutes", "when it is reset" })
 m = mark()
 c:restore_wan "branch"
 never(desk, "StationRegisterAck", from(m), within(scaled "110s"), clause "WAN-08")
 expect(desk, "StationRegisterAck", { node = "ccm1" }, from(m), within "190s", clause "WAN-08")
-expect(ivr, "DeviceInService", DESK, from(m), within "10s", clause "WAN-07")
-
-reveal(inside, "yes, through the router",
-	"A phone notices the failure only when a keepalive gets no answer. After about a minute it " ..
-	"has given up both CallManagers, registers with the router and sends it its numbers.")
-reveal(outside, "at 1001",
-	"The cluster does not know about the router. For it, 2001 is unregistered, so Forward " ..
-	"Unregistered applies. Real sites forward to the branch's public number.")
-reveal(seen_as, "out of service",
-	"The router has no CTI. The phone works for its user, but no application can see or control it.")
-reveal(back, "after two to three minutes",
-	"The phone finds ccm1 at its next poll, within 60 s. It then waits for the Connection Monitor " ..
-	"Duration of 120 s, so that a flapping link does not move it back and forth.")
+expect(colleague, "StationRegisterAck", { node = "ccm1" }, from(m), within "190s", clause "WAN-08")
+expect(monitor, "DeviceInService", DESK, from(m), within "10s", clause "WAN-07")
+settle "10s"
+reveal(back, "after two to three minutes", [[The phone finds ccm1 within a minute. It then waits until
+	the link has been stable for two minutes, so that an unreliable link does not move it back and
+	forth.]])

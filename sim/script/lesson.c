@@ -1,8 +1,11 @@
-/* Lessons: lesson, ask, ask_order, reveal. In a plain run nobody answers, and it is only checked that an
- * answer is one of those that could be given. docs/lessons.md is the manual. */
+/* The functions of lessons (docs/lessons.md). In a plain run nobody answers: settings take their reference
+ * solutions, and every goal must be met. */
+#include <ctype.h>
 #include <lauxlib.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/wrap.h"
 #include "sim/script/engine.h"
 
 #define QUESTION "rehome.question"
@@ -39,6 +42,56 @@ static int do_lesson(lua_State *L)
 	return 0;
 }
 
+/* Turns each run of whitespace into one space or, if it has a blank line, into "\n\n". To free(). */
+static char *reflow(const char *text)
+{
+	char *all = malloc(strlen(text) + 1), *end = all;
+
+	if (!all)
+		abort();
+	while (*text) {
+		const char *word = text;
+		int lines = 0;
+
+		for (; isspace((unsigned char)*word); word++)
+			lines += *word == '\n';
+		if (word == text)
+			*end++ = *word++;
+		else if (end > all && *word)
+			end = stpcpy(end, lines > 1 ? "\n\n" : " ");
+		text = word;
+	}
+	*end = '\0';
+	return all;
+}
+
+/* step(title, text) */
+static int do_step(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	struct sim_run *run = e->run;
+	const char *title = luaL_checkstring(L, 1), *text = luaL_checkstring(L, 2);
+	struct sim_step *step;
+
+	if (e->mode == ENGINE_CHECK) {
+		run->steps_total++;
+		return 0;
+	}
+	run->steps = realloc(run->steps, (run->steps_n + 1) * sizeof(*step));
+	if (!run->steps)
+		abort();
+	step = &run->steps[run->steps_n];
+	*step = (struct sim_step){ e->host ? sim_host_now(e->host) : 0, reflow(title),
+				   reflow(text) };
+	/* The check pass cannot count steps that depend on events. */
+	if (++run->steps_n > run->steps_total)
+		run->steps_total = run->steps_n;
+	if (!run->options.quiet)
+		sim_wrap("\nStep %zu of %zu: %s\n%s\n", run->steps_n, run->steps_total, step->title,
+			 step->text);
+	return 0;
+}
+
 /* The texts of the list at i, which stays on the stack while they are used. */
 static size_t read_list(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
 {
@@ -58,10 +111,36 @@ static size_t read_list(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
 	return n;
 }
 
+/* Every question, setting and goal passes through here. Returns its number for disclose(). */
+static size_t pose(struct engine *e, const struct sim_question *q, size_t *chosen)
+{
+	const struct sim_lesson_taker *t = e->run->options.lesson;
+
+	if (e->mode == ENGINE_CHECK) {
+		e->run->questions_total += q->kind != SIM_SETTING;
+		e->run->challenge = e->run->challenge || q->kind == SIM_GOAL;
+		return 0;
+	}
+	return t ? t->ask(t->arg, q, chosen) : 0;
+}
+
+/* Every correct answer and goal passes through here. */
+static void disclose(struct engine *e, size_t number, const char *const *answer, size_t n,
+		     const char *why)
+{
+	const struct sim_lesson_taker *t = e->run->options.lesson;
+	char *text;
+
+	if (e->mode == ENGINE_CHECK || !t)
+		return;
+	/* In a lesson without steps, an explanation keeps its line breaks. */
+	text = e->run->steps_n ? reflow(why) : NULL;
+	t->reveal(t->arg, number, answer, n, text ? text : why);
+	free(text);
+}
+
 static int ask(lua_State *L, bool order)
 {
-	struct engine *e = engine_of(L);
-	const struct sim_lesson_taker *t = e->run->options.lesson;
 	const char *text = luaL_checkstring(L, 1);
 	struct question *q;
 
@@ -77,8 +156,7 @@ static int ask(lua_State *L, bool order)
 	q->is.text = text;
 	q->is.order = order;
 	q->is.choices_n = read_list(L, 2, q->is.choices);
-	if (t && e->mode == ENGINE_RUN)
-		q->number = t->ask(t->arg, &q->is);
+	q->number = pose(engine_of(L), &q->is, &(size_t){ 0 });
 	lua_settop(L, 3);
 	return 1;
 }
@@ -93,19 +171,52 @@ static int do_ask_order(lua_State *L)
 	return ask(L, true);
 }
 
-static bool is_choice(const struct sim_question *q, const char *text)
+static size_t find_choice(lua_State *L, const struct sim_question *q, const char *text)
 {
 	for (size_t i = 0; i < q->choices_n; i++)
 		if (!strcmp(q->choices[i], text))
-			return true;
-	return false;
+			return i;
+	engine_blame(L, text, "'%s' is not among the answers of '%s'", text, q->text);
+}
+
+/* choose(question, choices, reference): returns the student's choice and its position. */
+static int do_choose(lua_State *L)
+{
+	struct sim_question q = { .kind = SIM_SETTING, .text = luaL_checkstring(L, 1) };
+	const char *reference = luaL_checkstring(L, 3);
+	size_t chosen;
+
+	luaL_checktype(L, 2, LUA_TTABLE);
+	q.choices_n = read_list(L, 2, q.choices);
+	chosen = find_choice(L, &q, reference);
+	pose(engine_of(L), &q, &chosen);
+	lua_pushstring(L, q.choices[chosen]);
+	lua_pushinteger(L, (lua_Integer)chosen + 1);
+	return 2;
+}
+
+/* goal(text, met, "why"): as in eventually, a count of 0 is false. */
+static int do_goal(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	const struct sim_question q = { .kind = SIM_GOAL,
+					.text = luaL_checkstring(L, 1),
+					.choices = { "met", "not met" },
+					.choices_n = 2 };
+	const char *why = luaL_checkstring(L, 3);
+	size_t missed =
+		lua_type(L, 2) == LUA_TNUMBER ? lua_tonumber(L, 2) == 0 : !lua_toboolean(L, 2);
+
+	e->run->checks = true;
+	if (missed && e->mode == ENGINE_RUN && !e->run->options.lesson)
+		engine_raise(L, SIM_FAILED, "the reference solution misses the goal '%s'", q.text);
+	disclose(e, pose(e, &q, &missed), q.choices, 1, why);
+	return 0;
 }
 
 /* reveal(question, answer, "why"): answer is one of its choices, or the list in the right order. */
 static int do_reveal(lua_State *L)
 {
-	struct engine *e = engine_of(L);
-	const struct sim_lesson_taker *t = e->run->options.lesson;
 	const struct question *q = luaL_checkudata(L, 1, QUESTION);
 	const char *answer[SIM_CHOICES_MAX];
 	size_t n = 1;
@@ -116,23 +227,27 @@ static int do_reveal(lua_State *L)
 	else
 		answer[0] = luaL_checkstring(L, 2);
 	for (size_t i = 0; i < n; i++)
-		if (!is_choice(&q->is, answer[i]))
-			engine_blame(L, answer[i], "'%s' is not among the answers of '%s'",
-				     answer[i], q->is.text);
+		find_choice(L, &q->is, answer[i]);
 	if (q->is.order && n != q->is.choices_n)
 		engine_raise(L, SIM_USAGE, "the correct order for '%s' must include every answer",
 			     q->is.text);
-	if (t && e->mode == ENGINE_RUN)
-		t->reveal(t->arg, q->number, answer, n, why);
+	disclose(engine_of(L), q->number, answer, n, why);
 	return 0;
 }
 
 void lesson_open(struct engine *e)
 {
+	if (e->mode == ENGINE_CHECK) {
+		e->run->steps_total = e->run->questions_total = 0;
+		e->run->challenge = false;
+	}
 	luaL_newmetatable(e->L, QUESTION);
 	lua_pop(e->L, 1);
 	lua_register(e->L, "lesson", do_lesson);
 	lua_register(e->L, "ask", do_ask);
 	lua_register(e->L, "ask_order", do_ask_order);
 	lua_register(e->L, "reveal", do_reveal);
+	lua_register(e->L, "step", do_step);
+	lua_register(e->L, "choose", do_choose);
+	lua_register(e->L, "goal", do_goal);
 }

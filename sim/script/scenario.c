@@ -216,6 +216,12 @@ static void forget(struct sim_run *run)
 	sim_saw_destroy(&run->saw);
 	forget_told(&run->said, &run->said_n);
 	forget_told(&run->times, &run->times_n);
+	while (run->steps_n) {
+		free(run->steps[--run->steps_n].title);
+		free(run->steps[run->steps_n].text);
+	}
+	free(run->steps);
+	run->steps = NULL;
 }
 
 void sim_run_free(struct sim_run *run)

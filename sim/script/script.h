@@ -28,7 +28,13 @@ struct sim_command;
 struct sim_lesson {
 	const char *title, *clause, *text;
 };
+enum sim_question_kind {
+	SIM_PREDICTION, /* ask, ask_order */
+	SIM_SETTING,	/* choose: it changes the run, and has no points */
+	SIM_GOAL,	/* goal: the simulation answers it with "met" or "not met" */
+};
 struct sim_question {
+	enum sim_question_kind kind;
 	const char *text;
 	const char *choices[SIM_CHOICES_MAX];
 	size_t choices_n;
@@ -38,8 +44,9 @@ struct sim_question {
 struct sim_lesson_taker {
 	/* check: nothing runs, it is only looked at. */
 	void (*begin)(void *arg, const struct sim_lesson *lesson, bool check);
-	/* Returns the number by which reveal will call the question. */
-	size_t (*ask)(void *arg, const struct sim_question *question);
+	/* Returns the number by which reveal will call the question. *chosen is the index of a goal's
+	 * outcome, or of a setting's reference solution, which the taker may replace. */
+	size_t (*ask)(void *arg, const struct sim_question *question, size_t *chosen);
 	/* The right answer: one choice, or all in the right order. */
 	void (*reveal)(void *arg, size_t question, const char *const *answer, size_t n,
 		       const char *why);
@@ -124,6 +131,13 @@ struct sim_told {
 	int64_t budget_ns; /* -1 = none */
 };
 
+/* It lasts until the next one begins. */
+struct sim_step {
+	int64_t at_ns;
+	char *title;
+	char *text; /* one line per paragraph, with a blank line between them */
+};
+
 struct sim_run {
 	char path[512];
 	char title[64]; /* file name without .lua */
@@ -156,6 +170,11 @@ struct sim_run {
 	json_t *probe;	/* the findings of probe(); may be NULL */
 	struct sim_told *said;
 	size_t said_n;
+	struct sim_step *steps; /* that have begun */
+	size_t steps_n;
+	/* From the check pass. Questions include goals but not settings; each is worth 100 points. */
+	size_t steps_total, questions_total;
+	bool challenge; /* it has a goal */
 	struct sim_told *times;
 	size_t times_n;
 	struct sim_saw *saw; /* of a run that passed, if it was asked for; owned */

@@ -31,7 +31,7 @@ static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
 		  lesson->clause, path);
 }
 
-static size_t on_ask(void *arg, const struct sim_question *q)
+static size_t on_ask(void *arg, const struct sim_question *q, size_t *chosen)
 {
 	char *id = console_question_id(path, questions_n++, q);
 	const char *n = class_sql(
@@ -40,6 +40,7 @@ static size_t on_ask(void *arg, const struct sim_question *q)
 		" WHERE id = %Q), %Q, name, clause, 1 FROM lesson WHERE path = %Q RETURNING n",
 		id, id, path);
 
+	(void)chosen;
 	free(id);
 	if (!run.ready_ns)
 		sim_fail(&room.error, SIM_USAGE,

@@ -180,7 +180,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 	const char *report = sim_command_value(c, "report");
 	struct sim_run *run = calloc(1, sizeof(*run));
 	struct sim_lesson_taker taker;
-	struct sim_run_options o = { .seed = 1, .narrate = true, .lesson = &taker };
+	struct sim_run_options o = { .seed = 1, .lesson = &taker };
 	char lesson[64];
 	int result;
 

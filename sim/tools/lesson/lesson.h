@@ -21,6 +21,7 @@ int sim_lesson_command(struct sim_command *command, struct sim_error *err);
 
 /* One question, as it was answered. Texts are its own. */
 struct lesson_answer {
+	enum sim_question_kind kind;
 	char *question;
 	char *given; /* "ccm2", or "DeviceOutOfService, DeviceInService"; "" = not answered */
 	char *right; /* NULL: not revealed */
@@ -88,6 +89,8 @@ void lesson_forget(struct student *s);
  * be. order gets indices into the choices. */
 bool lesson_read(const struct sim_question *q, const char *line, size_t order[SIM_CHOICES_MAX],
 		 char *why, size_t why_size);
+/* Whether `old` is `text`, or its wording in an earlier release (alias.def). */
+bool lesson_same_text(const char *old, const char *text);
 /* Points of an order: the share of neighbours that are in the right order, all or part. */
 unsigned lesson_grade(const char *const *given, const char *const *right, size_t n);
 

@@ -20,10 +20,25 @@ static char *copy(const char *text)
 /* ---- answers --------------------------------------------------------------------------------- */
 
 static const struct {
-	const char *alias, *choice;
+	const char *old, *text;
 } aliases[] = {
 #include "sim/tools/lesson/alias.def"
 };
+
+/* Follows the table downward, because a text may have been reworded more than once. */
+static bool became(const char *old, const char *text, size_t from)
+{
+	for (size_t k = from; k < sizeof(aliases) / sizeof(aliases[0]); k++)
+		if (!strcasecmp(aliases[k].old, old) &&
+		    (!strcmp(aliases[k].text, text) || became(aliases[k].text, text, k + 1)))
+			return true;
+	return false;
+}
+
+bool lesson_same_text(const char *old, const char *text)
+{
+	return !strcmp(old, text) || became(old, text, 0);
+}
 
 /* "b" or "b)" is the second choice, unless some choice is itself a letter. */
 static size_t lettered(const struct sim_question *q, const char *word)
@@ -47,11 +62,9 @@ static size_t choice(const struct sim_question *q, const char *word)
 	for (size_t i = 0; i < q->choices_n; i++)
 		if (!strcasecmp(q->choices[i], word))
 			return i;
-	for (size_t k = 0; k < sizeof(aliases) / sizeof(aliases[0]); k++)
-		for (size_t i = 0; i < q->choices_n; i++)
-			if (!strcasecmp(aliases[k].alias, word) &&
-			    !strcmp(aliases[k].choice, q->choices[i]))
-				return i;
+	for (size_t i = 0; i < q->choices_n; i++)
+		if (lesson_same_text(word, q->choices[i]))
+			return i;
 	return lettered(q, word);
 }
 
@@ -141,7 +154,7 @@ static void begin(void *arg, const struct sim_lesson *lesson, bool check)
 		s->seat->begun(s);
 }
 
-static size_t question(void *arg, const struct sim_question *q)
+static size_t question(void *arg, const struct sim_question *q, size_t *chosen)
 {
 	struct student *s = arg;
 	struct lesson_answer *a = &s->answers[s->n];
@@ -149,12 +162,19 @@ static size_t question(void *arg, const struct sim_question *q)
 	size_t order[SIM_CHOICES_MAX];
 	size_t n = q->order ? q->choices_n : 1;
 
+	/* A missing answer must not earn the reference solution. */
+	if (q->kind == SIM_SETTING)
+		*chosen = 0;
 	if (s->n == LESSON_QUESTIONS_MAX)
 		return s->n;
+	a->kind = q->kind;
 	a->question = copy(q->text);
 	a->choices_n = n;
 	a->order = q->order;
-	if (s->seat->hear(s, q, order)) {
+	if (q->kind == SIM_GOAL) {
+		a->given = copy(q->choices[*chosen]);
+	} else if (s->seat->hear(s, q, order)) {
+		*chosen = order[0];
 		for (size_t i = 0; i < n; i++)
 			given[i] = q->choices[order[i]];
 		a->given = join(given, n);
