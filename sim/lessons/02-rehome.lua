@@ -2,53 +2,70 @@
 lesson {
 	title = "The primary CallManager returns",
 	clause = "CMF-08",
-	text = [[
-The CallManager on ccm1 is down, so the ports CTIP_6001 and CTIP_6002 are registered with ccm2.
-CTIP_6001 has a connected call, and CTIP_6002 is idle. The application is connected to the
-CTIManager on ccm3. The CallManager on ccm1, the first member of the group, is about to be
-started.]],
+	text = "When devices return to a CallManager that has recovered.",
 }
 
-local c = cluster "two-groups"
-local anna = c:phone "SEP000000000011"
-local ivr = c:app("ivr", { ctimanagers = { "ccm3" } })
-c:kill("ccm1", "callmanager")
-ivr:open "CTIP_6001"
-ivr:open "CTIP_6002"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm2" }, within "5s")
-expect(ivr, "LineInService", { device = "CTIP_6002", node = "ccm2" }, within "5s")
-anna:call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "3s")
-ivr:answer "CTIP_6001"
-expect(anna, "MediaStreamStarted", within "3s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2", "ccm3" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000000001", dn = "1001" } },
+	ports = { { "CTIP_6001", count = 2, dn = "6001" } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIP_6001", "CTIP_6002" } } },
+} ]]
+local caller = c:phone "1001"
+c:kill "ccm1:callmanager"
+expect(caller, "StationRegisterAck", { node = "ccm2" }, within "60s")
+settle "10s"
 
+step("On the backup", [[The application menu opens ports 6001 and 6002, phones that exist only in
+	software. Their primary CallManager, on ccm1, is down, so they register with ccm2.
+
+	Phone 1001 calls 6001, and the application answers. 6002 stays idle.]])
+local menu = c:app("menu", { ctimanagers = { "ccm3" } })
+menu:open "CTIP_6001"
+menu:open "CTIP_6002"
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm2" }, within "5s")
+expect(menu, "LineInService", { device = "CTIP_6002", node = "ccm2" }, within "5s")
+advance "1s"
+caller:call "6001"
+expect(menu, "NewCall", { device = "CTIP_6001" }, within "3s")
+menu:answer "CTIP_6001"
+expect(caller, "MediaStreamStarted", within "3s")
+settle "5s"
+
+step("The primary returns", [[The CallManager on ccm1, the first member of the group, is about to start
+	again.
+
+	A port is briefly out of service whenever it moves, and the application is given a reason.]])
 local home = ask("Which port returns to ccm1 immediately?",
-	{ "both", "CTIP_6001 only", "CTIP_6002 only", "neither: a port stays where it is" })
-local cause = ask("Which cause does the application receive when a port goes out of service to move back?",
-	{ "CALLMANAGER_FAILURE", "REHOME_TO_HIGHER_PRIORITY_CM", "DEVICE_UNREGISTERED" })
-local busy = ask("When does CTIP_6001 return to ccm1?",
-	{ "immediately, and the call continues", "immediately, and the call is dropped", "when its call has ended", "never" })
-
+	{ "both", "6001 only", "6002 only", "neither: a port stays where it is" })
+local cause = ask("Which reason is given when a port moves back?",
+	{ "its CallManager failed", "it is moving to a preferred CallManager", "it was unregistered" })
 local m = mark()
-c:start("ccm1", "callmanager")
-expect(ivr, sequence {
+c:start "ccm1:callmanager"
+expect(menu, sequence {
 	{ "DeviceOutOfService", device = "CTIP_6002", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService", device = "CTIP_6002", node = "ccm1" },
 }, within "10s", from(m), clause "CMF-07")
-never(ivr, "DeviceOutOfService", { device = "CTIP_6001" }, within "2s", from(m), clause "CMF-08")
+never(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "2s", from(m), clause "CMF-08")
+reveal(home, "6002 only", [[An idle port returns as soon as an earlier member of its group works again.
+	This is called rehoming.]])
+reveal(cause, "it is moving to a preferred CallManager",
+	"The reason lets the application tell a planned move from a failure.")
+
+step("The busy port", [[Port 6001 is still on ccm2, with its call. The caller talks for a few more
+	seconds, and then hangs up.]])
+local busy = ask("When does 6001 return to ccm1?",
+	{ "immediately, and the call continues", "immediately, and the call is dropped", "when its call has ended", "never" })
+never(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "3s", from(m), clause "CMF-08")
 m = mark()
-anna:hangup()
-expect(ivr, sequence {
+caller:hangup()
+expect(menu, sequence {
 	{ "CallClosed", device = "CTIP_6001" },
 	{ "DeviceOutOfService", device = "CTIP_6001", cause = "REHOME_TO_HIGHER_PRIORITY_CM" },
 	{ "DeviceInService", device = "CTIP_6001", node = "ccm1" },
 }, within "10s", from(m), clause "CMF-08")
-
-reveal(home, "CTIP_6002 only",
-	"A port rehomes when it is idle and a higher-priority member of its group is in " ..
-	"service.")
-reveal(cause, "REHOME_TO_HIGHER_PRIORITY_CM",
-	"Cause 1002 indicates a planned move, not a failure.")
-reveal(busy, "when its call has ended",
-	"There is no time limit. A route point that always has a call never rehomes, and keeps " ..
-	"working on the backup.")
+settle "10s"
+reveal(busy, "when its call has ended", [[Rehoming never interrupts a call, and there is no time limit.
+	A device that always has a call keeps working on the backup.]])

@@ -2,40 +2,58 @@
 lesson {
 	title = "Every CallManager in the group fails",
 	clause = "CMF-05",
-	text = [[
-The CallManager group of CTIP_6001 is ccm1, ccm2. The application is connected to the CTIManager
-on ccm3, which also runs a CallManager. The CallManagers on ccm1 and ccm2 are about to be killed,
-one after the other.]],
+	text = "What happens to a device that has no CallManager left.",
 }
 
-local c = cluster "three-nodes"
-local ivr = c:app("ivr", { ctimanagers = { "ccm3" } })
-ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2", "ccm3" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	ports = { { "CTIP_6001", dn = "6001" } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIP_6001" } } },
+} ]]
 
-local where = ask("Where is CTIP_6001 registered when both are down?",
-	{ "ccm1", "ccm2", "ccm3", "nowhere" })
-local closed = ask("Does the application have to reopen CTIP_6001 when ccm2 returns?",
-	{ "yes: it was closed", "no: it stays open and returns to service automatically" })
-local cause = ask("What is the last out-of-service cause that the application receives?",
-	{ "CALLMANAGER_FAILURE", "NOCALLMANAGER_AVAILABLE", "DEVICE_FAILURE" })
+step("The cast", [[The application menu connects to the CTIManager on ccm3 and opens port 6001, a phone
+	that exists only in software.
 
-c:kill("ccm1", "callmanager")
-expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", clause "CMF-01")
+	All three nodes run a CallManager. The port's group is ccm1, then ccm2.]])
+local menu = c:app("menu", { ctimanagers = { "ccm3" } })
+menu:open "CTIP_6001"
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+settle "5s"
+
+step("The primary crashes", "The CallManager on ccm1 crashes, and the port fails over to its backup, ccm2.")
+c:kill "ccm1:callmanager"
+expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", clause "CMF-01")
+settle "5s"
+
+step("The backup crashes", "Now the CallManager on ccm2 is about to crash too. The one on ccm3 keeps running.")
+local where = ask("Where is 6001 registered when both are down?", { "ccm1", "ccm2", "ccm3", "nowhere" })
 local m = mark()
-c:kill("ccm2", "callmanager")
-expect(ivr, "DeviceOutOfService", { device = "CTIP_6001", cause = "NOCALLMANAGER_AVAILABLE" }, within "10s", from(m), clause "CMF-05")
-never(ivr, "DeviceClosed", within "5s", from(m), clause "CMF-10")
-m = mark()
-c:start("ccm2", "callmanager")
-expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-10")
+c:kill "ccm2:callmanager"
+expect(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(m), clause "CMF-05")
+never(menu, "DeviceInService", within "3s", from(m), clause "CMF-05")
+reveal(where, "nowhere", [[A device can register only with a member of its own group. ccm3 is running,
+	but it is not a member.]])
 
-reveal(where, "nowhere",
-	"A device can register only with a member of its own group. ccm3 is running, but it is " ..
-	"not a member.")
-reveal(closed, "no: it stays open and returns to service automatically",
-	"The device is out of service while CTIManager waits for a member of the group. " ..
-	"CTIManager closes a device only if running CallManagers reject it.")
-reveal(cause, "NOCALLMANAGER_AVAILABLE",
-	"Cause 1003 means that the device's CallManager has failed and no other member of the " ..
-	"group is in service.")
+step("The backup returns", "The CallManager on ccm2 is about to start again.")
+local closed = ask("Does the application have to open 6001 again?",
+	{ "yes: it was closed", "no: it stays open and returns to service automatically" })
+c:start "ccm2:callmanager"
+expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-10")
+never(menu, "DeviceClosed", within "1s", from(m), clause "CMF-10")
+reveal(closed, "no: it stays open and returns to service automatically", [[CTIManager waits for a member
+	of the group, however long that takes. It closes a device only if running CallManagers reject it.]])
+
+step("The reason", [[The CallManager on ccm2 is about to crash again, while ccm1 is still down.
+
+	Whenever a device goes out of service, the application is given a reason.]])
+local cause = ask("What is the last reason that the application is given?",
+	{ "its CallManager failed", "no CallManager is available", "the device failed" })
+m = mark()
+c:kill "ccm2:callmanager"
+expect(menu, "DeviceOutOfService", { device = "CTIP_6001", cause = "NOCALLMANAGER_AVAILABLE" },
+	within "10s", from(m), clause "CMF-05")
+settle "5s"
+reveal(cause, "no CallManager is available", [[This reason tells the application that no failover is
+	under way, and that the outage will last until somebody repairs a node.]])

@@ -2,47 +2,63 @@
 lesson {
 	title = "A CTIManager fails",
 	clause = "CTF-01",
-	text = [[
-The application's CTIManager list is ccm1, ccm2, and it is connected to ccm1. It has opened the
-port CTIP_6001, which is registered with the CallManager on ccm1 and has a connected call. The
-CTIManager on ccm1 is about to be killed; the CallManager keeps running.]],
+	text = "What an application loses, and gets back, when its CTIManager fails.",
 }
 
-local c = cluster "three-nodes"
-local anna = c:phone "SEP000000000001"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
-ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
-anna:call "6001"
-expect(ivr, "NewCall", { device = "CTIP_6001" }, within "5s")
-ivr:answer "CTIP_6001"
-expect(anna, "MediaStreamStarted", within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000000001", dn = "1001" } },
+	ports = { { "CTIP_6001", dn = "6001" } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIP_6001" } } },
+} ]]
+local caller = c:phone "1001"
 
-local told = ask_order("In which order does the application receive these events?",
-	{ "ProviderOutOfService", "CallObservationEnded", "DeviceOutOfService", "ProviderInService" })
-local where = ask("Where is CTIP_6001 registered afterwards?",
-	{ "ccm1", "ccm2", "nowhere" })
-local call = ask("What happens to the call?",
-	{ "it ends", "it continues, but the application never sees it again", "it continues, and is reported to the application as an existing call" })
+step("The cast", [[An application reaches the cluster through a session with a CTIManager. The
+	application menu uses the one on ccm1, and has ccm2 as its backup.
 
+	It opens port 6001, a software phone, which registers with the CallManager on ccm1.]])
+local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
+menu:open "CTIP_6001"
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+settle "5s"
+
+step("A call", "Phone 1001 calls 6001, and the application answers.")
+caller:call "6001"
+expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+advance "1s"
+menu:answer "CTIP_6001"
+expect(caller, "MediaStreamStarted", within "5s")
+settle "5s"
+
+step("The CTIManager crashes", "The CTIManager on ccm1 is about to crash. The CallManager on the same node keeps running.")
+local told = ask_order("In which order is the application told?",
+	{ "the session is out of service", "the call is no longer visible", "the port is out of service", "the session is back" })
+local where = ask("Where is 6001 registered afterwards?", { "ccm1", "ccm2", "nowhere" })
+local call = ask("What happens to the call?", { "it ends", "it continues, but the application never sees it again",
+	"it continues, and is reported to the application as an existing call" })
 local m = mark()
-c:kill("ccm1", "ctimanager")
-expect(ivr, sequence {
+c:kill "ccm1:ctimanager"
+expect(menu, sequence {
 	{ "CallObservationEnded", device = "CTIP_6001" },
 	{ "DeviceOutOfService", device = "CTIP_6001", cause = "CTIMANAGER_FAILURE" },
 	{ "ProviderOutOfService" },
 	{ "ProviderInService", node = "ccm2" },
 }, within "10s", from(m), clause "CTF-01")
-expect(ivr, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "10s", from(m), clause "CTF-03")
-expect(ivr, "ExistingCall", { device = "CTIP_6001", state = "CONNECTED" }, within "10s", from(m), clause "CTF-03")
-never(anna, "MediaStreamStopped", within "1s", from(m), clause "CTF-07")
+expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "10s", from(m), clause "CTF-03")
+expect(menu, "ExistingCall", { device = "CTIP_6001", state = "CONNECTED" }, within "10s", from(m), clause "CTF-03")
+never(caller, "MediaStreamStopped", within "1s", from(m), clause "CTF-07")
+reveal(told, { "the call is no longer visible", "the port is out of service", "the session is out of service", "the session is back" },
+	[[The loss is reported for calls, then devices, then the session. The session then reopens on the
+	backup CTIManager.]])
+reveal(where, "ccm1", "Its CallManager has not failed. Only the CTIManager that controls the port has changed.")
+reveal(call, "it continues, and is reported to the application as an existing call", [[CallManager keeps
+	the devices of a failed CTIManager for a limited time, so their calls survive while the
+	application reopens them.]])
 
-reveal(told, { "CallObservationEnded", "DeviceOutOfService", "ProviderOutOfService", "ProviderInService" },
-	"The loss is reported for calls, then devices, then the provider. The provider then " ..
-	"reopens on the next CTIManager in the list.")
-reveal(where, "ccm1",
-	"Its CallManager has not failed. Only the CTIManager that controls the port has " ..
-	"changed.")
-reveal(call, "it continues, and is reported to the application as an existing call",
-	"CallManager keeps the devices of a failed CTIManager until the Owner Alive timer " ..
-	"expires, so their calls survive while the application reopens them.")
+step("In control again", [[The application now works through ccm2. To show that it controls the call
+	again, it puts the caller on hold.]])
+menu:hold "CTIP_6001"
+expect(menu, "CallStateChanged", { device = "CTIP_6001", state = "ONHOLD" }, within "5s")
+settle "5s"

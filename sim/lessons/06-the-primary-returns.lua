@@ -2,34 +2,46 @@
 lesson {
 	title = "The primary CTIManager returns",
 	clause = "CTF-05",
-	text = [[
-The application's CTIManager list is ccm1, ccm2. The CTIManager on ccm1 has failed, and the
-application is connected to ccm2. The CTIManager on ccm1 is about to be started. Later, the one
-on ccm2 will be killed.]],
+	text = "Whether an application returns to a CTIManager that has recovered.",
 }
 
-local c = cluster "three-nodes"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
-ivr:open "CTIP_6001"
-expect(ivr, "LineInService", { device = "CTIP_6001" }, within "5s")
-c:kill("ccm1", "ctimanager")
-expect(ivr, "ProviderInService", { node = "ccm2" }, within "10s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	ports = { { "CTIP_6001", dn = "6001" } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIP_6001" } } },
+} ]]
 
-local back = ask("What does the application do when its primary CTIManager returns?",
+step("The cast", [[An application reaches the cluster through a CTIManager. The application menu uses
+	the one on ccm1, its primary, and has ccm2 as its backup.
+
+	It opens port 6001, a phone that exists only in software.]])
+local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
+menu:open "CTIP_6001"
+expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+settle "5s"
+
+step("The primary crashes", "The CTIManager on ccm1 crashes, and the application fails over to ccm2.")
+c:kill "ccm1:ctimanager"
+expect(menu, "ProviderInService", { node = "ccm2" }, within "10s")
+settle "5s"
+
+step("The primary returns", "The CTIManager on ccm1 is about to start again. The application has no calls.")
+local back = ask("What does the application do?",
 	{ "it goes back immediately", "it goes back when it has no calls", "it stays where it is" })
-local second = ask("What does it do when the CTIManager on ccm2 then fails?",
-	{ "it goes to ccm1", "it is out of service until ccm2 is back", "it is closed" })
-
 local m = mark()
-c:start("ccm1", "ctimanager")
-never(ivr, "ProviderOutOfService", within "10s", from(m), clause "CTF-05")
-m = mark()
-c:kill("ccm2", "ctimanager")
-expect(ivr, "ProviderInService", { node = "ccm1" }, within "10s", from(m), clause "CTF-06")
+c:start "ccm1:ctimanager"
+never(menu, "ProviderOutOfService", within "10s", from(m), clause "CTF-05")
+reveal(back, "it stays where it is", [[Unlike devices, applications do not return to their primary,
+	because each move interrupts their view of every call.]])
 
-reveal(back, "it stays where it is",
-	"Unlike devices, applications do not rehome, because each move interrupts their view of " ..
-	"every call.")
-reveal(second, "it goes to ccm1",
-	"An application returns to its primary CTIManager when the backup fails or when the " ..
-	"application restarts.")
+step("The backup crashes", "Now the CTIManager on ccm2, the last one in the application's list, is about to crash.")
+local second = ask("What does the application do now?",
+	{ "it goes to ccm1", "it is out of service until ccm2 is back", "it is closed" })
+m = mark()
+c:kill "ccm2:ctimanager"
+expect(menu, "ProviderInService", { node = "ccm1" }, within "10s", from(m), clause "CTF-06")
+settle "5s"
+reveal(second, "it goes to ccm1", [[An application returns to its primary CTIManager when the backup fails,
+	or when the application restarts.]])

@@ -2,40 +2,51 @@
 lesson {
 	title = "The application crashes",
 	clause = "APF-03",
-	text = [[
-On the route point CTIRP_5000, Call Forward No Answer (CFNA) is 1007 and Call Forward On Failure
-(CFOF) is 1008. The application has accepted a call from 1001, which is still ringing. The
-application is about to be killed. Then 1002 will call 5000.]],
+	text = "Where calls go when the application that should answer them is gone.",
 }
 
-local c = cluster "three-nodes"
-local anna = c:phone "SEP000000000001"
-local ben = c:phone "SEP000000000002"
-local cfna = c:phone "SEP000000000007"
-local cfof = c:phone "SEP000000000008"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1" } })
-ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "5s")
-anna:call "5000"
-expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "5s")
-ivr:accept "CTIRP_5000"
-expect(anna, "StationCallState", { state = "RingOut" }, within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000000001", count = 2, dn = "1001" }, { "SEP000000000007", count = 2, dn = "1007" } },
+	route_points = { { "CTIRP_5000", dn = "5000", cfna = "1007", cfof = "1008", ring = 60 } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIRP_5000" } } },
+} ]]
+local caller, later = c:phone "1001", c:phone "1002"
+local no_answer, on_failure = c:phone "1007", c:phone "1008"
 
+step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes.
+
+	The route point has two fallback numbers: 1007 is its "forward on no answer", and 1008 its
+	"forward on failure".]])
+local menu = c:app("menu", { ctimanagers = { "ccm1" } })
+menu:open "CTIRP_5000"
+expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
+settle "5s"
+
+step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
+caller:call "5000"
+expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+menu:accept "CTIRP_5000"
+expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+settle "5s"
+
+step("The application crashes", "The application is about to crash while the call is still ringing.")
 local first = ask("Where does the call from 1001 go?",
-	{ "1007, the CFNA number", "1008, the CFOF number", "it is dropped", "it keeps ringing" })
-local second = ask("Where does the later call from 1002 go?",
-	{ "1007, the CFNA number", "1008, the CFOF number", "the caller hears a busy tone" })
+	{ "1007, the no-answer number", "1008, the failure number", "it is dropped", "it keeps ringing" })
+c:kill "app:menu"
+expect(on_failure, "StationCallState", { state = "RingIn" }, within "10s", clause "APF-03")
+settle "5s"
+reveal(first, "1008, the failure number", [[Forward on failure rescues the calls that were waiting at the
+	route point, still unanswered, when the application failed.]])
 
-local m = mark()
-c:kill "app:ivr"
-expect(cfof, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "APF-03")
-m = mark()
-ben:call "5000"
-expect(cfna, "StationCallState", { state = "RingIn" }, within "10s", from(m), clause "APF-04")
-
-reveal(first, "1008, the CFOF number",
-	"CFOF applies to calls that were waiting at the route point, without terminated media, " ..
-	"when the application failed.")
-reveal(second, "1007, the CFNA number",
-	"CFNA applies to calls that arrive while no application has the route point open. They " ..
-	"are forwarded immediately, without ringing.")
+step("A new call", "The application is still down. Now phone 1002 calls 5000.")
+local second = ask("Where does the call from 1002 go?",
+	{ "1007, the no-answer number", "1008, the failure number", "the caller hears a busy tone" })
+later:call "5000"
+expect(no_answer, "StationCallState", { state = "RingIn" }, within "10s", clause "APF-04")
+settle "5s"
+reveal(second, "1007, the no-answer number", [[Forward on no answer applies to calls that arrive while no
+	application has the route point open. They are forwarded immediately, so a route point needs both
+	numbers.]])

@@ -2,41 +2,67 @@
 lesson {
 	title = "The application hangs",
 	clause = "APF-02",
-	text = [[
-The application has requested a heartbeat interval of 5 s. It has accepted a call at CTIRP_5000,
-whose Call Forward On Failure number is 1008. The application is about to be frozen: its
-connection will stay open, but it will send nothing.]],
+	text = "How the cluster notices an application that has stopped responding.",
 }
 
-local c = cluster "three-nodes"
-local anna = c:phone "SEP000000000001"
-local cfof = c:phone "SEP000000000008"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
-ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000" }, within "5s")
-anna:call "5000"
-expect(ivr, "NewCall", { device = "CTIRP_5000" }, within "5s")
-ivr:accept "CTIRP_5000"
-expect(anna, "StationCallState", { state = "RingOut" }, within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000000001", dn = "1001" }, { "SEP000000000008", dn = "1008" } },
+	route_points = { { "CTIRP_5000", dn = "5000", cfof = "1008", ring = 60 } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIRP_5000" } } },
+} ]]
+local caller, on_failure = c:phone "1001", c:phone "1008"
+local RINGS = { state = "RingIn" }
 
-local early = ask("What happens in the first 5 s?",
-	{ "nothing", "the call goes to 1008", "the provider is closed" })
+step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes. If
+	it fails, waiting calls go to 1008.
+
+	Every 5 s, it sends its CTIManager a heartbeat: a message that says it is alive.]])
+local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
+menu:open "CTIRP_5000"
+expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
+settle "5s"
+
+step("A call waits", "Phone 1001 calls 5000. The application lets the call ring while it decides where to send it.")
+caller:call "5000"
+expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+menu:accept "CTIRP_5000"
+expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+advance(scaled "500ms")
+
+step("The application hangs", "The application is about to freeze. Its connection stays open, but it sends nothing more.")
+local early = ask("What happens in the first 5 s?", { "nothing", "the call goes to 1008", "its session is closed" })
 local when = ask("When does 1008 ring?",
 	{ "immediately", "after 5 s", "after about 10 s", "never: the connection is still open" })
-local how = ask("When would 1008 ring if the application were killed instead?",
-	{ "immediately", "after 5 s", "after about 10 s" })
-
 local m = mark()
-c:freeze "app:ivr"
-never(cfof, "StationCallState", { state = "RingIn" }, within(scaled "5s"), after(m), clause "APF-06")
+c:freeze "app:menu"
+never(on_failure, "StationCallState", RINGS, within(scaled "5s"), after(m), clause "APF-06")
 expect(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "12s"), from(m), clause "APF-02")
-expect(cfof, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause "APF-03")
+expect(on_failure, "StationCallState", RINGS, within "5s", from(m), clause "APF-03")
+settle "5s"
+reveal(early, "nothing", "One missed heartbeat does not count as a failure.")
+reveal(when, "after about 10 s", [[After two heartbeat intervals without a message, CTIManager declares the
+	application failed and raises an alarm.]])
 
-reveal(early, "nothing",
-	"One missed heartbeat does not count as a failure.")
-reveal(when, "after about 10 s",
-	"After two intervals without a message, CTIManager declares the application failed and " ..
-	"raises the alarm CtiProviderCloseHeartbeatTimeout.")
-reveal(how, "immediately",
-	"A killed program's connection closes, which is detected within milliseconds. Only a " ..
-	"hang requires a timeout.")
+step("A second try", [[The caller hangs up. The application wakes up, connects again and reopens the
+	route point. Then 1001 calls 5000 once more.]])
+m = mark()
+caller:hangup()
+c:thaw "app:menu"
+expect(menu, "LineInService", { device = "CTIRP_5000" }, within "60s", from(m))
+settle "5s"
+caller:call "5000"
+expect(menu, "NewCall", { device = "CTIRP_5000" }, within "5s")
+menu:accept "CTIRP_5000"
+expect(caller, "StationCallState", { state = "RingOut" }, within "5s")
+settle "5s"
+
+step("The application crashes", "This time the application does not freeze. It is about to crash.")
+local how = ask("When does 1008 ring this time?", { "immediately", "after 5 s", "after about 10 s" })
+c:kill "app:menu"
+expect(on_failure, "StationCallState", RINGS, within "2s", clause "APF-03")
+settle "5s"
+reveal(how, "immediately", [[The connection of a crashed program closes, which is noticed within
+	milliseconds. Only a hang has to be detected by a timeout.]])

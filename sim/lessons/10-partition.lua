@@ -2,52 +2,51 @@
 lesson {
 	title = "The network is partitioned",
 	clause = "CMF-17",
-	text = [[
-CTIP_6001 is registered with ccm1, and its group is ccm1, ccm2. Two applications have opened it
-for monitoring and control: 'near' is connected to the CTIManager on ccm1, and 'far' to the one
-on ccm2. The network between the two nodes is about to be cut. All programs keep running.]],
+	text = "What happens when two working nodes cannot reach each other.",
 }
 
-local c = cluster([[
-return {
+local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2" },
-	groups = { g = { "ccm1", "ccm2" } },
-	pools = { p = "g" },
-	ports = { { "CTIP_6001", pool = "p", dn = "6001" } },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	ports = { { "CTIP_6001", dn = "6001" } },
 	users = {
-		near = { application = true, password = "near", devices = { "CTIP_6001" }, groups = { "Standard CTI Enabled" } },
-		far = { application = true, password = "far", devices = { "CTIP_6001" }, groups = { "Standard CTI Enabled" } },
+		near = { application = true, password = "near", groups = { "Standard CTI Enabled" },
+			devices = { "CTIP_6001" } },
+		far = { application = true, password = "far", groups = { "Standard CTI Enabled" },
+			devices = { "CTIP_6001" } },
 	},
-}
-]])
-local near = c:app("near", { user = "near", ctimanagers = { "ccm1" } })
-local far = c:app("far", { user = "far", ctimanagers = { "ccm2" } })
+} ]]
+
+step("The cast", [[Port 6001 is a software phone whose group is ccm1, then ccm2. Two applications open it.
+
+	The application near connects to the CTIManager on ccm1, and far to the one on ccm2. Both see the
+	port on ccm1.]])
+local near = c:app("near", { ctimanagers = { "ccm1" } })
+local far = c:app("far", { ctimanagers = { "ccm2" } })
 near:open("CTIP_6001", { media = "none" })
 expect(near, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 far:open("CTIP_6001", { media = "none" })
 expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
+settle "5s"
 
-local sees = ask("Once the partition is detected, where does 'far' see CTIP_6001 registered?",
-	{ "ccm1", "ccm2", "nowhere" })
-local two = ask("Where does 'near' see it registered?",
-	{ "ccm1", "ccm2", "nowhere" })
-local healed = ask("Where is the port registered after the partition heals?",
-	{ "ccm1", "ccm2", "each side keeps its own registration" })
-
+step("The network is cut", [[The network between the two nodes is about to be cut. This is a partition:
+	all programs keep running, but each node hears nothing from the other.]])
+local sees = ask("Once the cut is noticed, where does the application far see 6001?", { "ccm1", "ccm2", "nowhere" })
+local two = ask("Where does the application near see it?", { "ccm1", "ccm2", "nowhere" })
 local m = mark()
 c:cut("ccm1", "ccm2")
 expect(far, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(m), clause "CMF-12")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-17")
 never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
+reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.")
+reveal(two, "ccm1", [[Its CTIManager can still reach the CallManager on ccm1. The port is now registered
+	twice: the cluster prefers staying available to staying consistent.]])
+
+step("The network heals", "The network is about to be repaired. Each node will learn that the other also has port 6001.")
+local healed = ask("Where is the port registered afterwards?", { "ccm1", "ccm2", "each side keeps its own registration" })
 m = mark()
 c:heal("ccm1", "ccm2")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "20s", from(m), clause "CMF-17")
-
-reveal(sees, "ccm2",
-	"ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.")
-reveal(two, "ccm1",
-	"Its CTIManager can still reach ccm1. The port is now registered twice: the cluster " ..
-	"favors availability over consistency.")
-reveal(healed, "ccm1",
-	"The registration on the higher-priority node wins. The other is removed once it has no " ..
-	"calls.")
+settle "10s"
+reveal(healed, "ccm1", [[The registration on the earlier member of the group wins. The other is removed
+	once it has no calls.]])

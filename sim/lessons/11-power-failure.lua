@@ -2,44 +2,54 @@
 lesson {
 	title = "Both programs of a node crash",
 	clause = "CTF-08",
-	text = [[
-The application's CTIManager list is ccm1, ccm2, and it is connected to ccm1. It has opened
-CTIRP_5000, which is also registered with ccm1. The CallManager and the CTIManager on ccm1 are
-about to be killed at the same time.]],
+	text = "What an application sees when it loses its CTIManager and its CallManager together.",
 }
 
-local c = cluster "three-nodes"
-local ivr = c:app("ivr", { ctimanagers = { "ccm1", "ccm2" } })
-ivr:open "CTIRP_5000"
-expect(ivr, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	route_points = { { "CTIRP_5000", dn = "5000" } },
+	users = { menu = { application = true, password = "menu", groups = { "Standard CTI Enabled" },
+		devices = { "CTIRP_5000" } } },
+} ]]
 
-local cause = ask("Which out-of-service cause does the application receive for the route point?",
-	{ "CALLMANAGER_FAILURE", "CTIMANAGER_FAILURE", "both, one after the other" })
-local told = ask_order("In which order does the application receive these events?",
-	{ "ProviderInService", "DeviceInService", "DeviceOutOfService", "ProviderOutOfService" })
-local returns = ask("ccm1 is restarted. What returns to it?",
-	{ "the application and the route point", "the route point only", "the application only", "nothing" })
+step("The cast", [[The application menu has a session with the CTIManager on ccm1. It opens route point
+	5000, a number whose calls it distributes, which registers with the CallManager on ccm1.
 
+	The backup for both is ccm2.]])
+local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })
+menu:open "CTIRP_5000"
+expect(menu, "LineInService", { device = "CTIRP_5000", node = "ccm1" }, within "5s")
+settle "5s"
+
+step("Both programs crash", [[The CallManager and the CTIManager on ccm1 are about to crash together.
+
+	Whenever a device goes out of service, the application is given a reason.]])
+local cause = ask("Which reason is given for the route point?",
+	{ "its CallManager failed", "the CTIManager failed", "both, one after the other" })
+local told = ask_order("In which order is the application told?",
+	{ "the session is back", "the route point is back", "the route point is out of service", "the session is out of service" })
 local m = mark()
 c:kill "ccm1"
-expect(ivr, sequence {
+expect(menu, sequence {
 	{ "DeviceOutOfService", device = "CTIRP_5000", cause = "CTIMANAGER_FAILURE" },
 	{ "ProviderOutOfService" },
 	{ "ProviderInService", node = "ccm2" },
 	{ "DeviceInService", device = "CTIRP_5000", node = "ccm2" },
 }, within "10s", from(m), clause "CTF-08")
-never(ivr, "DeviceOutOfService", { cause = "CALLMANAGER_FAILURE" }, within "1s", from(m), clause "CTF-08")
+never(menu, "DeviceOutOfService", { cause = "CALLMANAGER_FAILURE" }, within "1s", from(m), clause "CTF-08")
+reveal(cause, "the CTIManager failed", [[The CTIManager that would have reported the CallManager's failure
+	is also down, so the application sees only the loss of its CTIManager.]])
+reveal(told, { "the route point is out of service", "the session is out of service", "the session is back", "the route point is back" },
+	[[The application first needs a session with the backup CTIManager. Only then can it reopen the route
+	point, which registers with ccm2.]])
+
+step("The node returns", "The application and the route point are both on ccm2. The two programs on ccm1 are about to start again.")
+local returns = ask("What returns to ccm1?",
+	{ "the application and the route point", "the route point only", "the application only", "nothing" })
 m = mark()
 c:start "ccm1"
-expect(ivr, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
-never(ivr, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
-
-reveal(cause, "CTIMANAGER_FAILURE",
-	"The CTIManager that would have reported the CallManager failure is also down, so the " ..
-	"application sees only the CTIManager failure.")
-reveal(told, { "DeviceOutOfService", "ProviderOutOfService", "ProviderInService", "DeviceInService" },
-	"libcti reports the loss, connects to the next CTIManager and reopens the route point, " ..
-	"which registers with the next CallManager in its group.")
-reveal(returns, "the route point only",
-	"Devices rehome to a higher-priority CallManager. Applications stay with their current " ..
-	"CTIManager.")
+expect(menu, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
+never(menu, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
+reveal(returns, "the route point only", [[Devices return to the earliest working member of their group.
+	Applications stay with their current CTIManager.]])

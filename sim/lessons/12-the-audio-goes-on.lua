@@ -2,44 +2,54 @@
 lesson {
 	title = "The audio goes on",
 	clause = "CAL-02",
-	text = [[
-2001 and 2002 are third-party SIP phones. Each has registered with ccm1, which owns its line, and
-with ccm2 as a standby. They are in a call that ccm1 set up. 2001 plays a tone of 600 Hz, and 2002
-one of 900 Hz. The CallManager on ccm1 is about to be killed.]],
+	text = "What two SIP phones hear when their CallManager fails during a call.",
 }
 
-local c = cluster "sip-lab"
+local c = cluster [[ return {
+	nodes = { "ccm1", "ccm2" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	phones = { { "SEP000000002001", count = 2, model = "Third-party SIP Device (Advanced)", dn = "2001",
+		digest_user = "2001", digest_password = "2001" } },
+} ]]
+
+step("The cast", [[Phones 2001 and 2002 come from another vendor and use SIP, the standard protocol for
+	Internet telephony.
+
+	Each registers with the CallManager on ccm1, and also with ccm2 as a standby.]])
 local a = c:outside("2001", { tone = 600, transport = "tcp" })
 local b = c:outside("2002", { tone = 900, transport = "tcp", respond = "answer" })
+settle "5s"
+
+step("A call", "2001 calls 2002, and ccm1 sets up the call. In place of speech, each phone plays a steady tone to the other.")
 a:call "2002"
 expect_audio(a, { tone = 900 }, within "5s")
+advance "1s"
 
-local audio = ask("What does 2001 hear after the kill?",
+step("The CallManager crashes", "The CallManager on ccm1 is about to crash in the middle of the call.")
+local audio = ask("What does 2001 hear after the crash?",
 	{ "silence", "a gap, until ccm2 takes the call over", "the tone, without a gap" })
-local bye = ask("Then 2001 hangs up. What happens at 2002?",
-	{ "it receives BYE from ccm2", "it receives BYE from 2001", "the audio stops, but no BYE arrives" })
-local next_call = ask("Both hang up, and 2001 calls 2002 again. What happens?",
-	{ "the call fails until ccm1 is back", "ccm2 connects the call" })
-
-c:kill("ccm1", "callmanager")
+c:kill "ccm1:callmanager"
 advance "1s"
 expect_audio(a, { tone = 900, gap = "400ms" }, within "1s", clause "CAL-02")
+reveal(audio, "the tone, without a gap", [[Audio flows directly between the phones. The CallManager only
+	told each of them the other's address.]])
 
+step("One side hangs up", "The user of 2001 is about to hang up. Normally, the other phone is then told that the call is over.")
+local bye = ask("What happens at 2002?",
+	{ "ccm2 tells it that the call is over", "2001 tells it that the call is over", "the audio stops, but nobody tells it" })
 a:hangup()
 expect(b, "RtpPeerChanged", { state = "RTP_GONE" }, within "5s", clause "CAL-04")
-assert(seen(b, "SipBye") == 0)
-b:hangup()
+never(b, "SipBye", within "1s")
+reveal(bye, "the audio stops, but nobody tells it", [[Each phone manages the call only with ccm1, and ccm2
+	knows nothing about it. Hold and transfer are impossible for the same reason.]])
 
+step("A new call", "The user of 2002 hangs up too. The CallManager on ccm1 is still down, and 2001 calls 2002 again.")
+local next_call = ask("What happens to the new call?", { "the call fails until ccm1 is back", "ccm2 connects the call" })
+b:hangup()
+advance "1s"
 a:call "2002"
 expect(a, "OutsideCall", { state = "Connected", node = "ccm2" }, within "5s")
 expect_audio(b, { tone = 600 }, within "2s")
-
-reveal(audio, "the tone, without a gap",
-	"RTP flows directly between the phones. CallManager only told each of them the other's " ..
-	"address.")
-reveal(bye, "the audio stops, but no BYE arrives",
-	"Each phone has its SIP dialog with ccm1, not with the other phone, and ccm2 knows " ..
-	"nothing about the call. Hold and transfer are impossible for the same reason.")
-reveal(next_call, "ccm2 connects the call",
-	"ccm2 already had the address of each phone. When its link to ccm1 went down, it turned " ..
-	"the standby registrations into active ones.")
+settle "5s"
+reveal(next_call, "ccm2 connects the call", [[ccm2 already had the address of each phone. When its link to
+	ccm1 went down, it turned the standby registrations into active ones.]])

@@ -2,10 +2,7 @@
 lesson {
 	title = "The publisher is down",
 	clause = "REP-03",
-	text = [[
-The publisher, pub, has the only database that administrators can change. The subscribers sub1 and
-sub2 each have a replica of it. Phones 1001 and 1002 are registered with sub1, and 2001 with sub2.
-The publisher is about to lose power.]],
+	text = "What still works without the node that holds the configuration.",
 }
 
 local c = cluster [[ return {
@@ -18,37 +15,42 @@ local c = cluster [[ return {
 	parameters = { ["Simulate Database Replication"] = true },
 } ]]
 local ada, ben, cleo = c:phone "1001", c:phone "1002", c:phone "2001"
+local RINGS = { state = "RingIn" }
 
-local call = ask("2001 calls 1001. What happens?",
-	{ "1001 rings", "the call fails, because the number cannot be looked up" })
-local change = ask("An administrator changes a line. What happens?",
-	{ "sub1 becomes the publisher and stores the change", "the change waits for the publisher",
-	  "the change is refused" })
-local forward = ask("The user of 1001 forwards all calls to 1002. Then 2001 calls 1001. What happens?",
-	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward",
-	  "1002 rings" })
+step("The cast", [[One node, the publisher pub, holds the configuration database. The other nodes are
+	subscribers, and each has a copy of it.
 
-local function rings(called, why)
-	local m = mark()
-	cleo:call "1001"
-	expect(called, "StationCallState", { state = "RingIn" }, within "5s", from(m), clause(why))
-	cleo:hangup()
-	expect(called, "StationCallState", { state = "OnHook" }, within "5s", from(m))
-end
+	Phones 1001 and 1002 are registered with sub1, and 2001 with sub2.]])
+settle "5s"
 
+step("The publisher loses power", "The publisher is about to lose power. A few seconds later, 2001 calls 1001.")
+local call = ask("What happens to the call?", { "1001 rings", "the call fails, because the number cannot be looked up" })
 c:power_off "pub"
-rings(ada, "REP-01")
+advance "5s"
+cleo:call "1001"
+expect(ada, "StationCallState", RINGS, within "5s", clause "REP-01")
+settle "5s"
+reveal(call, "1001 rings", "Each subscriber works from its own copy. Calls and registrations do not need the publisher.")
+
+step("An administrator's change", [[The caller hangs up. With the publisher still down, an administrator
+	tries to change a setting of phone 1001.]])
+local change = ask("What happens to the change?",
+	{ "sub1 becomes the publisher and stores the change", "the change waits for the publisher", "the change is refused" })
+cleo:hangup()
+expect(ada, "StationCallState", { state = "OnHook" }, within "5s")
 expect_refused(function() c:set_line("SEP000000000001", { cfb = "1002" }) end,
 	"the publisher pub is down", clause "REP-03")
+settle "5s"
+reveal(change, "the change is refused", [[No subscriber can take over. With a single writer, the copies never
+	disagree, but nobody can change the configuration during the outage.]])
+
+step("A user's change", "The user of 1001 presses a key on the phone to forward all calls to 1002. Then 2001 calls 1001 again.")
+local forward = ask("Which phone rings?",
+	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward", "1002 rings" })
 ada:forward "1002"
 settle "5s"
-rings(ben, "REP-04")
-
-reveal(call, "1001 rings",
-	"Each subscriber works from its own replica. Calls and registrations do not need the publisher.")
-reveal(change, "the change is refused",
-	"No subscriber can be promoted. With a single writer the replicas never disagree about the " ..
-	"configuration, at the price that nobody can change it during the outage.")
-reveal(forward, "1002 rings",
-	"User features are the exception: any node accepts them and sends them to the nodes that " ..
-	"it reaches. If both sides of a partition change the same forward, the last write wins.")
+cleo:call "1001"
+expect(ben, "StationCallState", RINGS, within "5s", clause "REP-04")
+settle "5s"
+reveal(forward, "1002 rings", [[User features are the exception: any node accepts them and passes them to
+	the nodes that it reaches. If two nodes change the same forward, the later change wins.]])

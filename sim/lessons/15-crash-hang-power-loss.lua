@@ -2,45 +2,34 @@
 lesson {
 	title = "Crash, hang and power loss",
 	clause = "PWR-02",
-	text = [[
-The nodes ccm2, ccm3 and ccm4 each serve one SCCP phone and one application. The backup for all of
-them is ccm1. The timers are realistic: phones send a keepalive every 30 s, and applications have
-a heartbeat interval of 30 s. In a moment the programs of ccm2 will crash, those of ccm3 will
-hang, and ccm4 will lose power.]],
+	text = "Why the same outage lasts a second or a minute and a half, depending on how a node fails.",
 }
 
 local c = cluster([[ return {
 	nodes = { "ccm1", "ccm2", "ccm3", "ccm4" },
-	groups = { two = { "ccm2", "ccm1" }, three = { "ccm3", "ccm1" }, four = { "ccm4", "ccm1" } },
-	pools = { two = "two", three = "three", four = "four" },
+	groups = { sales = { "ccm2", "ccm1" }, support = { "ccm3", "ccm1" }, billing = { "ccm4", "ccm1" } },
+	pools = { sales = "sales", support = "support", billing = "billing" },
 	phones = {
-		{ "SEP000000000002", dn = "1002", pool = "two" },
-		{ "SEP000000000003", dn = "1003", pool = "three" },
-		{ "SEP000000000004", dn = "1004", pool = "four" },
+		{ "SEP000000000002", dn = "1002", pool = "sales" },
+		{ "SEP000000000003", dn = "1003", pool = "support" },
+		{ "SEP000000000004", dn = "1004", pool = "billing" },
 	},
-	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" } } },
+	users = {
+		sales = { application = true, password = "sales", groups = { "Standard CTI Enabled" } },
+		support = { application = true, password = "support", groups = { "Standard CTI Enabled" } },
+		billing = { application = true, password = "billing", groups = { "Standard CTI Enabled" } },
+	},
 } ]], { realistic = true, speed = 1, virtual = true })
 
-local function clients(n)
-	return { phone = c:phone("100" .. n),
-		app = c:app("app" .. n, { user = "ivr", ctimanagers = { "ccm" .. n, "ccm1" } }) }
-end
-local crashed, hung, dark = clients(2), clients(3), clients(4)
-
 local TIMES = { "within a second", "after 20 to 55 s", "after 60 to 90 s", "after more than 5 minutes" }
-local crash = ask("When does the phone of the crashed node register with ccm1?", TIMES)
-local hang = ask("When does the phone of the hung node?", TIMES)
-local loss = ask("When does the phone of the node without power?", TIMES)
-local apps = ask("Which applications are still waiting for their old CTIManager after 45 s?",
-	{ "none", "that of the hung node", "those of the hung node and the node without power", "all" })
-local back = ask("The power returns. When does the phone return to ccm4?", TIMES)
+local REGISTERED, CONNECTED = "StationRegisterAck", "ProviderInService"
+local m
 
-local m = mark()
-c:kill "ccm2"
-c:freeze "ccm3"
-c:power_off "ccm4"
+local function clients(name, n)
+	return { phone = c:phone("100" .. n), app = c:app(name, { ctimanagers = { "ccm" .. n, "ccm1" } }) }
+end
 
--- Checks that the event comes in that range of seconds, and returns its time as text.
+-- Checks that the event comes in that range of seconds after the mark m, and returns its time as text.
 local function timed(label, actor, name, node, earliest, latest, requirement)
 	local event = expect(actor, name, { node = node }, from(m), within(latest .. "s"), clause(requirement))
 	assert(event.took >= 1000 * earliest, label .. " came too early")
@@ -48,30 +37,52 @@ local function timed(label, actor, name, node, earliest, latest, requirement)
 	return string.format("%.0f s", event.took / 1000)
 end
 
-local REGISTERED, CONNECTED = "StationRegisterAck", "ProviderInService"
-timed("crash: phone", crashed.phone, REGISTERED, "ccm1", 0, 1, "PHN-02")
-timed("crash: application", crashed.app, CONNECTED, "ccm1", 0, 3, "CTF-08")
-local loss_time = timed("power loss: phone", dark.phone, REGISTERED, "ccm1", 20, 55, "PHN-04")
-local hang_time = timed("hang: phone", hung.phone, REGISTERED, "ccm1", 60, 91, "PHN-03")
-timed("hang: application", hung.app, CONNECTED, "ccm1", 45, 95, "CTF-01")
-local app_time = timed("power loss: application", dark.app, CONNECTED, "ccm1", 45, 95, "PWR-02")
+step("The cast", [[The nodes ccm2, ccm3 and ccm4 each serve one phone and one application. The backup for
+	all of them is ccm1.
 
+	As in a real system, phones and applications check on their node every 30 s.]])
+local sales, support, billing = clients("sales", 2), clients("support", 3), clients("billing", 4)
+settle "5s"
+
+step("A crash", "Both programs on ccm2 are about to crash. The machine and its operating system keep running.")
+local crash = ask("When does phone 1002 register with ccm1?", TIMES)
+m = mark()
+c:kill "ccm2"
+timed("crash: phone", sales.phone, REGISTERED, "ccm1", 0, 1, "PHN-02")
+timed("crash: application", sales.app, CONNECTED, "ccm1", 0, 3, "CTF-08")
+settle "5s"
+reveal(crash, TIMES[1], [[The operating system closes the connections of a dead program, so its peers know
+	at once. A test that only kills programs sees this best case.]])
+
+step("A hang and a power loss", [[Two faults are about to happen together. The programs on ccm3 hang, while
+	its operating system keeps running. The node ccm4 loses power.
+
+	Watch which countdown ends first.]])
+local hang = ask("When does 1003, the phone of the hung node, register with ccm1?", TIMES)
+local loss = ask("When does 1004, the phone of the node without power?", TIMES)
+local apps = ask("Which applications are still waiting for their old node after 45 s?",
+	{ "none", "that of the hung node", "those of the hung node and the node without power", "all" })
+m = mark()
+c:freeze "ccm3"
+c:power_off "ccm4"
+local loss_time = timed("power loss: phone", billing.phone, REGISTERED, "ccm1", 20, 55, "PHN-04")
+local hang_time = timed("hang: phone", support.phone, REGISTERED, "ccm1", 60, 91, "PHN-03")
+timed("hang: application", support.app, CONNECTED, "ccm1", 45, 95, "CTF-01")
+local app_time = timed("power loss: application", billing.app, CONNECTED, "ccm1", 45, 95, "PWR-02")
+settle "5s"
+reveal(hang, TIMES[3], "It took " .. hang_time .. [[. The operating system still acknowledges every packet,
+	so the phone must count three unanswered checks.]])
+reveal(loss, TIMES[2], "It took " .. loss_time .. [[. A node without power closes nothing. The phone's next
+	check is not even acknowledged, and the phone gives up after about 22 s of retries.]])
+reveal(apps, "those of the hung node and the node without power", [[Both faults look the same to an
+	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session appears to
+	work, but requests get no response.]])
+
+step("The power returns", "The node ccm4 is about to be switched on again.")
+local back = ask("When does phone 1004 return to ccm4?", TIMES)
 m = mark()
 c:start "ccm4"
-local back_time = timed("power on: phone", dark.phone, REGISTERED, "ccm4", 300, 600, "PWR-04")
-
-reveal(crash, TIMES[1],
-	"The operating system closes the connections of a dead process, so its peers know at once. " ..
-	"A test that only kills programs sees this best case.")
-reveal(hang, TIMES[3],
-	"It took " .. hang_time .. ". The operating system still acknowledges every packet, so the phone " ..
-	"must count three unanswered keepalives.")
-reveal(loss, TIMES[2],
-	"It took " .. loss_time .. ". A node without power closes nothing. The phone's next keepalive " ..
-	"gets no TCP acknowledgment, and the phone gives up after about 22 s of retries.")
-reveal(apps, "those of the hung node and the node without power",
-	"Both look the same to an application: two heartbeat intervals of silence. It took " .. app_time ..
-	" here. Until then, the provider appears to be in service, but requests get no response.")
-reveal(back, TIMES[4],
-	"It took " .. back_time .. ". The node boots for 5 minutes, CallManager starts for another, and " ..
-	"the phone finds it at its next poll.")
+local back_time = timed("power on: phone", billing.phone, REGISTERED, "ccm4", 300, 600, "PWR-04")
+settle "5s"
+reveal(back, TIMES[4], "It took " .. back_time .. [[. The node boots for 5 minutes, CallManager needs another
+	minute to start, and the phone finds it at its next check.]])

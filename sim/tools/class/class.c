@@ -11,18 +11,30 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
 static struct class_room room;
 static char path[PATH_MAX]; /* of the lesson that is being loaded */
 static size_t questions_n;
+static bool graded; /* it has more than settings */
 static struct sim_run run;
 
 /* Why a lesson that passes cannot be graded, if so. Bytes that are not UTF-8 are U+FFFD in an ID. */
 static const char defect[] =
 	"SELECT iif(instr(id, char(0xfffd)), 'must be in UTF-8, and so must its name',"
 	" 'has no reveal for: ' || (id ->> 2)) FROM question JOIN lesson ON name = lesson"
-	" WHERE path = %Q AND offered AND (instr(id, char(0xfffd)) OR solution = '')";
+	" WHERE path = %Q AND offered AND (instr(id, char(0xfffd)) OR solution = ''"
+	" AND id ->> 5 IS NULL)";
+
+/* Gives the current ID to a stored question that a release has only reworded. */
+static const char reword[] =
+	"WITH new(wording) AS (SELECT %Q) UPDATE OR IGNORE question SET id = wording FROM new"
+	" WHERE NOT offered AND json_remove(id, '$[4]', '$[2]') = json_remove(wording, '$[4]', "
+	"'$[2]')"
+	" AND same_text(id ->> 2, wording ->> 2)"
+	" AND json_array_length(choices) = json_array_length(wording, '$[4]') AND (SELECT"
+	" min(same_text(value, wording -> 4 ->> key)) FROM json_each(choices))";
 
 static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
 {
@@ -34,14 +46,20 @@ static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
 static size_t on_ask(void *arg, const struct sim_question *q, size_t *chosen)
 {
 	char *id = console_question_id(path, questions_n++, q);
-	const char *n = class_sql(
+	const char *n;
+
+	class_sql(arg, reword, id);
+	n = class_sql(
 		arg,
 		"REPLACE INTO question(n,id,lesson,clause,offered) SELECT (SELECT n FROM question"
 		" WHERE id = %Q), %Q, name, clause, 1 FROM lesson WHERE path = %Q RETURNING n",
 		id, id, path);
 
-	(void)chosen;
 	free(id);
+	graded = graded || q->kind != SIM_SETTING;
+	if (q->kind == SIM_GOAL && *chosen)
+		sim_fail(&room.error, SIM_USAGE,
+			 "class: %s: the reference solution misses the goal '%s'", path, q->text);
 	if (!run.ready_ns)
 		sim_fail(&room.error, SIM_USAGE,
 			 "class: %s must create its cluster before the first question", path);
@@ -77,30 +95,30 @@ static int try_limits(void)
 	return 0;
 }
 
-/* A lesson cannot see the answers and has a fixed seed, so one run gives everybody's questions. */
-static void add_lesson(void *arg, const char *name, const struct student *unused)
+/* A lesson has a fixed seed, and its questions must not depend on settings, so one run gives them all. */
+static void add_lesson(const char *name)
 {
-	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, arg };
+	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, &room };
 	const char *file, *dot;
 
-	(void)unused;
 	if (room.error.status || lesson_find(name, path, &room.error) < 0 ||
 	    (!strcmp(name, path) && try_limits() < 0))
 		return;
 	file = basename(path);
 	dot = strrchr(file, '.');
 	questions_n = 0;
-	if (!class_sql(arg, "INSERT INTO lesson VALUES (%.*Q, %Q, %Q, '')",
+	graded = false;
+	if (!class_sql(&room, "INSERT INTO lesson VALUES (%.*Q, %Q, %Q, '')",
 		       dot ? (int)(dot - file) : NAME_MAX, file, path, file))
 		sim_fail(&room.error, SIM_USAGE, "class: two lessons are named %s", file);
 	sim_scenario_run(&run, path,
 			 &(struct sim_run_options){ .seed = 1, .quiet = true, .lesson = &taker });
 	if (run.verdict != SIM_PASSED)
 		sim_fail(&room.error, SIM_USAGE, "class: %s does not pass: %s", name, run.err.text);
-	else if (!questions_n || questions_n > LESSON_QUESTIONS_MAX)
+	else if (!graded || questions_n > LESSON_QUESTIONS_MAX)
 		sim_fail(&room.error, SIM_USAGE, "class: %s must have 1 to %d questions", path,
 			 LESSON_QUESTIONS_MAX);
-	else if (class_sql(arg, defect, path) && room.result)
+	else if (class_sql(&room, defect, path) && room.result)
 		sim_fail(&room.error, SIM_USAGE, "class: %s %s", path, room.result);
 	sim_run_free(&run);
 }
@@ -125,12 +143,14 @@ static bool open_room(const struct sim_command *command)
 				 .arg = &room,
 				 .body_max = STUDENT_PACKET_MAX / 2,
 				 .clients_max = 10 * CLASS_SEATS };
+	json_t *built_in = command->rest_n ? NULL : lesson_list(NULL, &room.error);
 	struct sim_topology *topology;
 
-	if (!command->rest_n)
-		lesson_each(add_lesson, &room, &room.error);
+	for (size_t i = 0; i < json_array_size(built_in); i++)
+		add_lesson(sim_json_string(json_array_get(built_in, i), "name"));
+	json_decref(built_in);
 	for (size_t i = 0; i < command->rest_n; i++)
-		add_lesson(&room, command->rest[i], NULL);
+		add_lesson(command->rest[i]);
 	if (room.topology && sim_topology_open(&topology, room.topology, &room.error) == 0)
 		sim_topology_destroy(&topology);
 	o.port = (uint16_t)number(command, "port", class_sql(&room, "SELECT port FROM class"), 0,

@@ -41,16 +41,19 @@ async function startJoin() {
 const change = (path, body) => request(path, secret, JSON.stringify(body)).catch(error => alert(error.message));
 const link = key => new URL('./#' + state.code + (key ? '.' + key : ''), location.href).href;
 const title = lesson => (/^\d/.test(lesson.name) ? parseInt(lesson.name, 10) + '. ' : '') + lesson.title;
+const isGraded = q => q.kind !== 'setting';
+const heading = q => ({ setting: 'Setting: ', goal: 'Goal: ' }[q.kind] || `${q.number + 1}. `) + q.text;
 const words = (q, given) => [...given].map(letter => q.choices[letter.charCodeAt(0) - 97]).join(', ');
 
 function studentRow(s, questions, marks) {
-	const open = state.lessons.find(l => l.path === s.lesson), given = state.questions.map(q => s.answers[q.n]).filter(a => a);
+	const open = state.lessons.find(l => l.path === s.lesson), graded = state.questions.filter(isGraded);
+	const given = graded.map(q => s.answers[q.n]).filter(a => a);
 	const mark = (q, a = s.answers[q.n]) => !a || !marks ? el('span', { className: 'badge' }, a ? '•' : '–') :
 		el('span', { title: `${words(q, a.given)}: ${a.points} points`, className: 'badge ' + (a.points === 100 ? 'r0' : a.points ? 'r2' : 'r1') },
 			a.points === 100 ? '✓' : a.points ? '◐' : '✗');
 	return el('tr', {}, ...[[el('b', {}, el('bdi', {}, s.name))],
 		[state.online[s.id] !== '1' ? el('small', {}, 'away') : open ? title(open) + (s.finished ? ' (finished)' : '') : 'exploring'],
-		questions.map(q => mark(q)), [`${given.length} of ${state.questions.length}`], [marks ? given.reduce((sum, a) => sum + a.points, 0) : ''],
+		questions.filter(isGraded).map(q => mark(q)), [`${given.length} of ${graded.length}`], [marks ? given.reduce((sum, a) => sum + a.points, 0) : ''],
 		[el('button', { type: 'button', className: 'link', onclick: () => prompt(`Whoever opens this link continues as ${s.name}.`, link(s.key)) }, 'Link')],
 		[el('button', { type: 'button', className: 'link', onclick: () => confirm(`Remove ${s.name} and delete all their answers? This cannot be undone.`) &&
 			change('remove', { key: s.key }) }, 'Remove')],
@@ -61,7 +64,7 @@ function questionCard(q, marks) {
 	const answered = state.students.filter(s => s.answers[q.n]);
 	const options = q.order ? [...new Set([marks && q.right, ...answered.map(s => s.answers[q.n].given).sort()])].filter(o => o) :
 		q.choices.map((choice, k) => String.fromCharCode(97 + k));
-	return el('div', { className: 'card' }, el('h3', {}, `${q.number + 1}. ${q.text}`, el('span', { className: 'count' }, `${answered.length} of ${state.students.length}`)),
+	return el('div', { className: 'card' }, el('h3', {}, heading(q), el('span', { className: 'count' }, `${answered.length} of ${state.students.length}`)),
 		...options.map(option => {
 			const who = answered.filter(s => s.answers[q.n].given === option), right = marks && option === q.right;
 			return el('div', { className: 'option' + (right ? ' r0' : '') }, el('span', {}, words(q, option) + (right ? ' ✓' : '')),
@@ -90,7 +93,7 @@ async function refresh() {
 	if (text !== received) {
 		state = JSON.parse(received = text);
 		state.lessons = state.lessons.map(([name, path, title]) => ({ name, path, title }));
-		state.questions = state.questions.map(([n, lesson, right, [, number, text, order, choices]]) => ({ n, lesson, right, number, text, order, choices }));
+		state.questions = state.questions.map(([n, lesson, right, [, number, text, order, choices, kind]]) => ({ n, lesson, right, number, text, order, choices, kind }));
 		state.students = state.students.map(([id, name, key, lesson, finished]) => ({ id, name, key, lesson, finished,
 			answers: Object.fromEntries(state.answers.filter(a => a[0] === id).map(([, n, given, points]) => [n, { given, points }])) }))
 			.sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));

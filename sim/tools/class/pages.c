@@ -39,11 +39,17 @@ static const char join[] =
 	" FROM student EXCEPT SELECT id FROM student) RETURNING json_object('key', secret)";
 static const char reopen[] = "DELETE FROM closed; SELECT '{}'";
 static const char close_joining[] = "REPLACE INTO closed VALUES (1); SELECT '{}'";
+/* A lesson is done when all its questions and goals have an answer. */
 static const char lessons[] =
 	"SELECT json_object('student', (SELECT name FROM student WHERE id = %ld), 'lessons',"
-	" json_group_array(json_object('name',name, 'title',title, 'clause',clause))) FROM lesson";
-static const char lesson_path[] =
-	"SELECT json_object('name', path) FROM lesson WHERE name = %Q ->> 'name'";
+	" json_group_array(json_object('name', name, 'title', title, 'clause', clause, 'max', max,"
+	" 'challenge', json(iif(goals, 'true', 'false')), 'done', json(iif(done, 'true', 'false')),"
+	" 'points', iif(done, points, NULL)))) FROM (SELECT name, title, l.clause,"
+	" 100 * count(*) AS max, count(id ->> 5) AS goals, count(points) = count(*) AS done,"
+	" sum(points) AS points FROM lesson l JOIN question q ON q.lesson = name LEFT JOIN"
+	" (SELECT * FROM scored WHERE student = %ld) USING (n) WHERE offered"
+	" AND id ->> 5 IS NOT 'setting' GROUP BY l.rowid ORDER BY l.rowid)";
+static const char lesson_path[] = "SELECT body FROM opening WHERE name = %Q ->> 'name'";
 static const char state[] =
 	"SELECT json_object('code', code, 'limit', %ld, 'problem', %Q, 'online', %Q, 'lessons', "
 	"(SELECT json_group_array(json_array(name, path, title)) FROM lesson), 'questions', "
@@ -108,7 +114,7 @@ static void on_student(void *arg, const struct web_request *r)
 	if (student <= 0)
 		respond(room, r, id ? "You have not joined this class." : NULL);
 	else if (!strcmp(r->path, "/lessons"))
-		respond(room, r, class_sql(room, lessons, student));
+		respond(room, r, class_sql(room, lessons, student, student));
 	else if (!body || (lesson && !*body) ||
 		 (!strcmp(r->path, "/do") && !strstr(commands, word) &&
 		  !(verb && verb->where & SIM_FAULT)))

@@ -38,8 +38,7 @@ static void start(struct class_room *room, long student)
 	snprintf(seat->channel, sizeof(seat->channel), "%d",
 		 room->removed[student] << 8 | (uint8_t)student);
 	lesson = class_sql(room,
-			   "SELECT json_object('name', path) FROM lesson JOIN student"
-			   " ON path = lesson WHERE id = %ld",
+			   "SELECT body FROM opening JOIN student ON path = lesson WHERE id = %ld",
 			   student);
 	if (seat->pid && lesson && *lesson)
 		class_pass(room, student, 0, "/lesson", lesson);
@@ -94,6 +93,42 @@ static void on_end(struct class_room *room, long student)
 		start(room, student);
 }
 
+/* `stored` is the result of class_sql: "" if the lesson has no such question. */
+static void note_problem(struct class_room *room, const char *stored)
+{
+	snprintf(room->problem, sizeof(room->problem), "%.299s",
+		 !stored   ? room->error.text
+		 : *stored ? ""
+			   : "a lesson file has changed; restart the class");
+	if (*room->problem)
+		fprintf(stderr, "rehome: an answer could not be stored: %s\n", room->problem);
+}
+
+/* Replaces the student's settings and goals, all together, unless the stored ones have more points. */
+static void on_attempt(struct class_room *room, long student, const char *letters, int points,
+		       const char *path)
+{
+	static const char fits[] =
+		"SELECT 1 FROM question JOIN lesson ON name = lesson, (SELECT %Q AS letters)"
+		" WHERE path = %Q AND offered GROUP BY name HAVING count(*) = length(letters)"
+		" AND min((id ->> 5 IS NULL) = (substr(letters, (id ->> 1) + 1, 1) = '-'))";
+	static const char replace[] =
+		"WITH part AS (SELECT n, id ->> 1 AS position FROM question JOIN lesson"
+		" ON name = lesson WHERE path = %Q AND offered AND id ->> 5 IS NOT NULL)"
+		" REPLACE INTO answer SELECT %ld, n, substr(%Q, position + 1, 1) FROM part WHERE "
+		"%d >="
+		" (SELECT total(points) FROM scored JOIN part USING (n) WHERE student = %ld); "
+		"SELECT 1";
+	const char *stored = class_sql(room, fits, letters, path);
+
+	if (stored && *stored)
+		stored = class_sql(room, replace, path, student, letters, points, student);
+	note_problem(room, stored);
+	if (*room->problem)
+		web_tell(room->web, room->seats[student].channel, "message",
+			 "Your result was not stored. Tell the teacher, and try again.");
+}
+
 static void on_answer(struct class_room *room, long student, const char *given, const char *id)
 {
 	const char *first = class_sql(
@@ -103,12 +138,7 @@ static void on_answer(struct class_room *room, long student, const char *given, 
 		student, given, id, *given, student, id);
 
 	if (*given)
-		snprintf(room->problem, sizeof(room->problem), "%.299s",
-			 !first	  ? room->error.text
-			 : *first ? ""
-				  : "a lesson file has changed; restart the class");
-	if (*given && *room->problem)
-		fprintf(stderr, "rehome: an answer could not be stored: %s\n", room->problem);
+		note_problem(room, first);
 	send(room->seats[student].messages, first ? first : "", strlen(first ? first : "") + 1,
 	     NO_WAIT);
 }
@@ -128,6 +158,8 @@ static void on_message(struct class_room *room, long student, char *text)
 			  text, id > 0, student, text, id > 0);
 	else if (*word == '?')
 		on_answer(room, student, word + 1, text);
+	else if (*word == '!')
+		on_attempt(room, student, word + 1, (int)id, text);
 	else if (id)
 		web_tell_one(room->web, id, word, text);
 	else if (web_followers(room->web, channel))

@@ -9,6 +9,7 @@
 
 #include "common/base/utf8.h"
 #include "common/library/tls.h"
+#include "sim/tools/lesson/lesson.h"
 
 #define FORMAT "1380467505" /* the application ID, "RHC1" */
 #define SECRET " DEFAULT (lower(hex(randomblob(16))))"
@@ -20,7 +21,8 @@
 #define ANSWERS WORDS("given") WORDS("solution")
 
 /* Questions that have answers outlive their lesson. Points are computed as in lesson_grade() when they
- * are read, so correcting a solution regrades the answers. */
+ * are read, so correcting a solution regrades the answers. The settings and goals of a challenge are
+ * questions too, whose answers are those of the student's best attempt. */
 static const char schema[] =
 	"PRAGMA synchronous = EXTRA; BEGIN; PRAGMA application_id = " FORMAT ";"
 	"CREATE TABLE IF NOT EXISTS class(code" SECRET ", teacher" SECRET ", port);"
@@ -36,12 +38,18 @@ static const char schema[] =
 	"DELETE FROM question WHERE n NOT IN (SELECT n FROM answer);"
 	"UPDATE question SET offered = 0;"
 	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause);"
-	"CREATE TEMP VIEW scored AS SELECT student, n, given, iif(length(given) = 1,"
+	/* The body of a student's request for each lesson; see console/student.h. */
+	"CREATE TEMP VIEW opening AS SELECT name, path, json_object('name', path, 'lesson', name,"
+	" 'next', json((SELECT json_object('name', name, 'title', title) FROM lesson"
+	" WHERE rowid = l.rowid + 1))) AS body FROM lesson l;"
+	"CREATE TEMP VIEW scored AS SELECT student, n, given,"
+	" iif(id ->> 5 = 'setting', NULL, iif(length(given) = 1,"
 	" 100 * (given = solution), (SELECT 100 * count(*) FROM json_each(choices) WHERE key > 0"
-	" AND instr(solution, substr(given, key, 2))) / (length(given) - 1)) AS points"
+	" AND instr(solution, substr(given, key, 2))) / (length(given) - 1))) AS points"
 	" FROM answer JOIN question USING (n);"
 	"CREATE TEMP VIEW grades AS SELECT name, q.lesson, clause, json_extract(q.id, "
-	"'$[2]')," ANSWERS " ifnull(points, 0) FROM student s, question q LEFT JOIN scored a"
+	"'$[2]')," ANSWERS " iif(q.id ->> 5 = 'setting', NULL, ifnull(points, 0))"
+	" FROM student s, question q LEFT JOIN scored a"
 	" ON a.student = s.id AND a.n = q.n WHERE q.lesson IN (SELECT lesson FROM question"
 	" JOIN answer USING (n)) ORDER BY name, q.lesson, json_extract(q.id, '$[1]');";
 
@@ -91,6 +99,15 @@ static void fold(sqlite3_context *context, int n, sqlite3_value **args)
 	gnutls_free(nfc.data);
 }
 
+/* The SQL function same_text(old, new). */
+static void same_text(sqlite3_context *context, int n, sqlite3_value **args)
+{
+	const char *old = (const char *)sqlite3_value_text(args[0]);
+	const char *text = (const char *)sqlite3_value_text(args[n - 1]);
+
+	sqlite3_result_int(context, old && text && lesson_same_text(old, text));
+}
+
 int class_store_open(struct class_room *room, int lock)
 {
 	const char *foreign;
@@ -102,6 +119,7 @@ int class_store_open(struct class_room *room, int lock)
 	sqlite3_open(room->store, &room->db);
 	sqlite3_busy_timeout(room->db, 1000);
 	sqlite3_create_function(room->db, "fold", 1, SQLITE_UTF8, NULL, fold, NULL, NULL);
+	sqlite3_create_function(room->db, "same_text", 2, SQLITE_UTF8, NULL, same_text, NULL, NULL);
 	foreign = class_sql(room, "SELECT 1 FROM sqlite_master, pragma_application_id"
 				  " WHERE application_id != " FORMAT);
 	/* SQLite takes a file of one byte for an empty database. */

@@ -8,19 +8,12 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
-static void add(void *arg, const char *name, const struct student *s)
-{
-	json_array_append_new(arg, json_pack("{s:s, s:s, s:s}", "name", name, "clause", s->clause,
-					     "title", s->title));
-}
-
 void console_on_lessons(void *arg, const struct web_request *request)
 {
-	json_t *all = json_array();
 	struct sim_error err;
+	json_t *all = lesson_list(lesson_progress(), &err);
 
-	if (lesson_each(add, all, &err) < 0) {
-		json_decref(all);
+	if (!all) {
 		console_refuse(arg, request->id, &err);
 		return;
 	}
@@ -73,6 +66,8 @@ void console_on_lesson(void *arg, const struct web_request *request)
 	if ((name ? take(c, name, &err) : go_home(c, &err)) < 0) {
 		console_refuse(c, request->id, &err);
 	} else {
+		if (name && c->student)
+			story_set_place(c->now.stage->story, o);
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 		console_show(c);
 	}

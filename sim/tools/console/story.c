@@ -15,6 +15,8 @@
 struct story {
 	char path[PATH_MAX];
 	struct play *play;
+	json_t *place; /* in the list of lessons */
+	bool recorded; /* its results; once, however often it is replayed */
 	/* The student at the page. */
 	struct student student;
 	struct sim_lesson_taker taker;
@@ -29,11 +31,7 @@ struct story {
 /* ---- where the student sits ------------------------------------------------------------------ */
 
 bool (*story_book)(const char *, size_t, const struct sim_question *, size_t *, bool);
-
-static void begun(struct student *s)
-{
-	(void)s;
-}
+void (*story_results)(const char *, const struct student *);
 
 static bool hear(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
 {
@@ -42,7 +40,7 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	story->asked = q;
 	/* The narration stays above the question, so it needs no pause for reading. */
 	story->said_before[s->n] = story->read_n = play_run(story->play)->said_n;
-	if (story_book && s->n == story->heard_n)
+	if (story_book && q->kind == SIM_PREDICTION && s->n == story->heard_n)
 		story->heard_n += story_book(story->path, s->n, q, story->heard[s->n], false);
 	/* Also when the answer is known: a run that is lived through again has the same turns. */
 	while (play_stand(story->play) && s->n >= story->heard_n)
@@ -54,10 +52,16 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	return true;
 }
 
+/* A goal takes a place among the answers without being asked. */
 static void revealed(struct student *s, const struct lesson_answer *a)
 {
-	(void)s;
-	(void)a;
+	struct story *story = s->arg;
+
+	if (a->kind != SIM_GOAL)
+		return;
+	story->said_before[s->n - 1] = play_run(story->play)->said_n;
+	if (story->heard_n < s->n)
+		story->heard_n = s->n;
 }
 
 static bool waits(const struct story *s)
@@ -76,7 +80,8 @@ int story_answer(struct story *s, size_t question, const char *words, struct sim
 		return sim_fail(err, SIM_USAGE, "that question already has an answer");
 	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "%s", why);
-	if (story_book && !story_book(s->path, s->heard_n, s->asked, order, true))
+	if (story_book && s->asked->kind == SIM_PREDICTION &&
+	    !story_book(s->path, s->heard_n, s->asked, order, true))
 		return sim_fail(err, SIM_UNKNOWN, "your answer was not stored; tell the teacher");
 	memcpy(s->heard[s->heard_n++], order, sizeof(order));
 	return 0;
@@ -86,7 +91,7 @@ int story_answer(struct story *s, size_t question, const char *words, struct sim
 
 int story_new(struct story **story, const char *name, bool lesson, struct sim_error *err)
 {
-	static const struct lesson_seat seat = { begun, hear, revealed };
+	static const struct lesson_seat seat = { .hear = hear, .revealed = revealed };
 	struct story *s = calloc(1, sizeof(*s));
 
 	if (!s)
@@ -96,10 +101,18 @@ int story_new(struct story **story, const char *name, bool lesson, struct sim_er
 	s->student.arg = s;
 	lesson_taker(&s->student, &s->taker);
 	*story = s;
-	if (!lesson || lesson_find(name, s->path, err) == 0)
-		return 0;
-	story_destroy(story);
-	return -1;
+	if (lesson && lesson_find(name, s->path, err) < 0) {
+		story_destroy(story);
+		return -1;
+	}
+	s->place = lesson_place(s->path);
+	return 0;
+}
+
+void story_set_place(struct story *s, const json_t *from)
+{
+	json_object_set(s->place, "lesson", json_object_get(from, "lesson"));
+	json_object_set(s->place, "next", json_object_get(from, "next"));
 }
 
 static void end(struct story *s)
@@ -113,6 +126,7 @@ void story_destroy(struct story **story)
 	if (!*story)
 		return;
 	end(*story);
+	json_decref((*story)->place);
 	free((*story)->told);
 	free(*story);
 	*story = NULL;
@@ -142,11 +156,25 @@ struct sim_host *story_host(const struct story *s)
 	return play_host(s->play);
 }
 
+static void record(struct story *s)
+{
+	const char *name = sim_json_string(s->place, "lesson");
+
+	if (s->recorded || !story_over(s) || play_run(s->play)->verdict != SIM_PASSED)
+		return;
+	s->recorded = true;
+	if (story_results)
+		story_results(s->path, &s->student);
+	else if (*name)
+		lesson_record(name, lesson_points(&s->student));
+}
+
 bool story_turn(struct story *s)
 {
 	while (!waits(s) && !story_over(s))
 		if (play_turn(s->play) == PLAY_RUNS)
 			return true;
+	record(s);
 	return false;
 }
 
@@ -188,8 +216,8 @@ static json_t *question(const struct sim_question *q)
 
 	for (size_t i = 0; i < q->choices_n; i++)
 		json_array_append_new(choices, sim_json_text(q->choices[i]));
-	return json_pack("{s:o, s:b, s:o}", "text", sim_json_text(q->text), "order", q->order,
-			 "choices", choices);
+	return json_pack("{s:o, s:b, s:b, s:o}", "text", sim_json_text(q->text), "order", q->order,
+			 "setting", q->kind == SIM_SETTING, "choices", choices);
 }
 
 static json_t *answers(const struct story *story)
@@ -201,11 +229,12 @@ static json_t *answers(const struct story *story)
 		const struct lesson_answer *a = &s->answers[i];
 
 		json_array_append_new(
-			all, json_pack("{s:o, s:o, s:o, s:o, s:i, s:i}", "question",
-				       sim_json_text(a->question), "given", sim_json_text(a->given),
-				       "right", sim_json_text(a->right), "why",
-				       sim_json_text(a->why), "points", (int)a->points,
-				       "said_before", (int)story->said_before[i]));
+			all, json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:i}", "kind",
+				       lesson_kind(a->kind), "question", sim_json_text(a->question),
+				       "given", sim_json_text(a->given), "right",
+				       sim_json_text(a->right), "why", sim_json_text(a->why),
+				       "points", lesson_points_json(a), "said_before",
+				       (int)story->said_before[i]));
 	}
 	return all;
 }
@@ -242,10 +271,14 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 		sim_json_text(run->title), "title", sim_json_text(student->title), "clause",
 		sim_json_text(student->clause), "text", sim_json_text(student->text), "answers",
 		answers(s), "events", events(run, now_ns), "points", (int)lesson_points(student),
-		"of", (int)student->n * 100, "over", over, "verdict", over ? (int)run->verdict : 0,
-		"error", sim_json_text(over ? run->err.text : ""));
+		"of", (int)lesson_maximum(student), "over", over, "verdict",
+		over ? (int)run->verdict : 0, "error", sim_json_text(over ? run->err.text : ""));
 	char *text;
 
+	json_object_update(o, s->place);
+	json_object_update_new(o, json_pack("{s:i, s:i, s:b}", "steps", (int)run->steps_total,
+					    "max", (int)run->questions_total * 100, "challenge",
+					    run->challenge));
 	if (reached && waits(s))
 		json_object_set_new(o, "asks", question(s->asked));
 	text = json_dumps(o, JSON_COMPACT);

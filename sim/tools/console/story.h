@@ -11,6 +11,7 @@
 #include "sim/script/script.h"
 
 struct story;
+struct student;
 
 /* A file; or a lesson, by its name as well. -1 with *err: there is none. */
 int story_new(struct story **story, const char *name, bool lesson, struct sim_error *err);
@@ -31,6 +32,10 @@ int64_t story_reading_ns(struct story *story);
 /* Optional: offers the answer in `order`, if `given`, and gets the first answer to question n, if any. */
 extern bool (*story_book)(const char *, size_t n, const struct sim_question *, size_t *order,
 			  bool given);
+/* Optional: gets the results when the story has passed, in place of the user's progress file. */
+extern void (*story_results)(const char *path, const struct student *student);
+/* Copies "lesson" and "next" (see lesson_place) from an object, for a class with its own list. */
+void story_set_place(struct story *story, const json_t *from);
 /* A number or a text, or all numbers in order. Questions count from 1; 0 is whichever is waiting. */
 int story_answer(struct story *story, size_t question, const char *words, struct sim_error *err);
 /* Why it stands: "" = it does not. */

@@ -13,6 +13,7 @@
 #include "sim/base/json_text.h"
 #include "sim/script/sandbox.h"
 #include "sim/tools/console/console_private.h"
+#include "sim/tools/lesson/lesson.h"
 #include "sim/verb/show/snapshot.h"
 
 #define TICK_MS	     40
@@ -35,6 +36,8 @@ char *console_question_id(const char *path, size_t n, const struct sim_question 
 
 	for (size_t i = 0; i < q->choices_n; i++)
 		json_array_append_new(json_array_get(id, 4), sim_json_text(q->choices[i]));
+	if (q->kind != SIM_PREDICTION)
+		json_array_append_new(id, json_string(lesson_kind(q->kind)));
 	text = json_dumps(id, JSON_COMPACT);
 	json_decref(id);
 	return text;
@@ -55,6 +58,21 @@ static bool book(const char *path, size_t n, const struct sim_question *q, size_
 	for (size_t i = 0; i < q->choices_n && first[i]; i++)
 		order[i] = (size_t)(first[i] - 'a') % q->choices_n;
 	return *first;
+}
+
+static void report_attempt(const char *path, const struct student *s)
+{
+	char word[LESSON_QUESTIONS_MAX + 2] = "!";
+	unsigned points = 0;
+
+	for (size_t i = 0; i < s->n; i++) {
+		const struct lesson_answer *a = &s->answers[i];
+
+		word[i + 1] = (char)(a->kind == SIM_PREDICTION ? '-' : 'a' + a->chosen);
+		points += a->kind == SIM_GOAL ? a->points : 0;
+	}
+	if (strspn(word + 1, "-") < s->n)
+		console_tell_class(points, word, path);
 }
 
 /* Runs before `more` bytes are allocated, and every 10 ms of CPU time with a negligible argument.
@@ -106,6 +124,7 @@ void console_student(const char *topology)
 
 	sim_snapshot_omits_source = true; /* a topology has passwords and comments */
 	story_book = book;
+	story_results = report_attempt;
 	if (stage_virtual(&c.now.stage, topology, false, c.now.news, &err) < 0) {
 		fprintf(stderr, "rehome: cannot start a student's cluster: %s\n", err.text);
 		_exit(1);

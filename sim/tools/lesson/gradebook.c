@@ -138,12 +138,13 @@ static char *format_rows(const struct layout *l, const struct student *s, const 
 		csv_write_as(f, &l->style, headings, COLUMNS);
 	for (size_t i = 0; i < s->n; i++) {
 		const struct lesson_answer *a = &s->answers[i];
-		char points[16];
+		char points[16] = "";
 		const char *values[COLUMNS] = { name,	  lesson,   s->clause, a->question,
 						a->given, a->right, points };
 		const char *cells[CSV_CELLS_MAX] = { 0 };
 
-		snprintf(points, sizeof(points), "%u", a->points);
+		if (a->kind != SIM_SETTING)
+			snprintf(points, sizeof(points), "%u", a->points);
 		for (int c = 0; c < COLUMNS; c++)
 			if (l->position[c] >= 0)
 				cells[l->position[c]] = values[c];

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 #include "sim/base/output.h"
 #include "sim/base/places.h"
@@ -41,64 +42,141 @@ static void name_of(const char *path, char name[64])
 		*strrchr(name, '.') = '\0';
 }
 
-/* As it says of itself when it is only looked at. */
-static int look(struct student *s, const char *path, struct sim_error *err)
+static void note_lesson(void *arg, const struct sim_lesson *lesson, bool check)
+{
+	(void)check;
+	json_object_set_new(arg, "clause", sim_json_text(lesson->clause));
+	json_object_set_new(arg, "title", sim_json_text(lesson->title));
+}
+
+/* An element of lesson_list, from the check pass. It has no title if the file is not a lesson. */
+static json_t *describe(const char *path, const json_t *progress, struct sim_error *err)
 {
 	struct sim_run *run = calloc(1, sizeof(*run));
-	struct sim_lesson_taker taker;
-	int result;
+	json_t *o = json_object();
+	const struct sim_lesson_taker taker = { .begin = note_lesson, .arg = o };
+	long points, max;
+	char name[64];
 
 	if (!run)
 		abort();
-	lesson_taker(s, &taker);
+	name_of(path, name);
+	json_object_set_new(o, "name", sim_json_text(name));
 	run->options.lesson = &taker;
-	result = sim_scenario_check(run, path, err);
+	if (sim_scenario_check(run, path, err) < 0) {
+		json_decref(o);
+		o = NULL;
+	}
+	points = lesson_score(progress, name);
+	max = 100 * (long)run->questions_total;
+	json_object_update_new(
+		o, json_pack("{s:i, s:b, s:b, s:o}", "max", (int)max, "challenge", run->challenge,
+			     "done", points >= 0, "points",
+			     points < 0 ? json_null() : json_integer(points < max ? points : max)));
 	sim_run_free(run);
 	free(run);
-	return result;
+	return o;
 }
 
-int lesson_each(lesson_visit *visit, void *arg, struct sim_error *err)
+json_t *lesson_list(json_t *progress, struct sim_error *err)
 {
-	struct student *s = calloc(1, sizeof(*s));
-	char **paths;
-	size_t n;
-	int result = 0;
+	char **paths = NULL;
+	size_t n = 0;
+	json_t *all = find_all(&paths, &n, err) < 0 ? NULL : json_array();
 
-	if (!s)
-		abort();
-	if (find_all(&paths, &n, err) < 0) {
-		free(s);
-		return -1;
-	}
-	for (size_t i = 0; i < n && !result; i++) {
-		char name[64];
+	for (size_t i = 0; all && i < n; i++) {
+		json_t *one = describe(paths[i], progress, err);
 
-		name_of(paths[i], name);
-		result = look(s, paths[i], err);
-		if (!result && s->title)
-			visit(arg, name, s);
-		lesson_forget(s);
+		if (json_object_get(one, "title"))
+			json_array_append(all, one);
+		if (!one) {
+			json_decref(all);
+			all = NULL;
+		}
+		json_decref(one);
 	}
 	forget_paths(paths, n);
-	free(s);
-	return result;
+	json_decref(progress);
+	return all;
 }
 
-static void put_row(void *arg, const char *name, const struct student *s)
+static bool is_same_file(const char *a, const char *b)
 {
-	sim_table_row(arg, "%s\t%s\t%s", name, s->clause, s->title);
+	struct stat x, y;
+
+	return stat(a, &x) == 0 && stat(b, &y) == 0 && x.st_dev == y.st_dev && x.st_ino == y.st_ino;
+}
+
+json_t *lesson_place(const char *path)
+{
+	json_t *place = json_pack("{s:n, s:n}", "lesson", "next");
+	struct sim_error ignored;
+	char **paths, name[64];
+	size_t n, i = 0;
+
+	if (find_all(&paths, &n, &ignored) < 0)
+		return place;
+	while (i < n && !is_same_file(paths[i], path))
+		i++;
+	if (i < n) {
+		name_of(paths[i], name);
+		json_object_set_new(place, "lesson", sim_json_text(name));
+	}
+	while (++i < n && json_is_null(json_object_get(place, "next"))) {
+		json_t *next = describe(paths[i], NULL, &ignored);
+
+		if (json_object_get(next, "title"))
+			json_object_set_new(place, "next",
+					    json_pack("{s:O, s:O}", "name",
+						      json_object_get(next, "name"), "title",
+						      json_object_get(next, "title")));
+		json_decref(next);
+	}
+	forget_paths(paths, n);
+	return place;
+}
+
+static void print_list(const json_t *all)
+{
+	struct sim_table *t = sim_table_new();
+	const char *mark = "  <- next";
+	json_t *one;
+	size_t i;
+
+	sim_table_row(t, "LESSON\tCLAUSE\tTITLE\tSCORE");
+	json_array_foreach(all, i, one)
+	{
+		const json_t *points = json_object_get(one, "points");
+		const bool done = json_is_integer(points);
+		char score[24] = "-";
+
+		if (done)
+			snprintf(score, sizeof(score), "%lld", json_integer_value(points));
+		sim_table_row(t, "%s\t%s\t%s\t%s/%lld%s", sim_json_string(one, "name"),
+			      sim_json_string(one, "clause"), sim_json_string(one, "title"), score,
+			      json_integer_value(json_object_get(one, "max")), done ? "" : mark);
+		if (!done)
+			mark = "";
+	}
+	sim_table_print(&t, stdout);
 }
 
 static int list(bool json, struct sim_error *err)
 {
-	struct sim_table *t = sim_table_new();
-	int result;
+	json_t *all = lesson_list(lesson_progress(), err), *one;
+	size_t i;
 
-	sim_table_row(t, "LESSON\tCLAUSE\tTITLE");
-	result = lesson_each(put_row, t, err);
-	sim_table_show(&t, json ? "ttt" : NULL, stdout);
-	return result < 0 ? err->status : SIM_PASSED;
+	if (!all)
+		return err->status;
+	if (json) {
+		json_array_foreach(all, i, one)
+			json_object_set(one, "lesson", json_object_get(one, "name"));
+		sim_json_print(stdout, json_incref(all));
+	} else {
+		print_list(all);
+	}
+	json_decref(all);
+	return SIM_PASSED;
 }
 
 /* Keeps the last digit of a number that is zero. */
@@ -171,6 +249,24 @@ static void collect_questions(struct lesson_terminal *at, const char *path)
 	free(run);
 }
 
+/* Records a built-in lesson that the user has answered completely, and names the next one. */
+static void go_on(const struct sim_command *c, const struct student *s, const char *path)
+{
+	const struct lesson_terminal *at = s->arg;
+	json_t *place = lesson_place(path);
+	const json_t *next = json_object_get(place, "next");
+	const char *name = sim_json_string(place, "lesson");
+
+	if (json_is_object(next))
+		printf("next: rehome lesson %s (%s)\n", sim_json_string(next, "name"),
+		       sim_json_string(next, "title"));
+	fflush(stdout);
+	if (*name && at->answered == at->asked && !sim_command_value(c, "answers") &&
+	    !sim_command_value(c, "student"))
+		lesson_record(name, lesson_points(s));
+	json_decref(place);
+}
+
 /* The scenario itself, and what it comes to. */
 static int take(struct sim_command *c, struct student *s, const char *path, struct sim_error *err)
 {
@@ -189,6 +285,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 	if (!at->typing)
 		collect_questions(at, path);
 	lesson_taker(s, &taker);
+	o.narrate = sim_command_value(c, "narrate") != NULL;
 	o.report = report ? report : "rehome-report";
 	sim_scenario_run(run, path, &o);
 	result = (int)run->verdict;
@@ -196,7 +293,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 		result = err->status;
 	} else if (result != SIM_PASSED) {
 		*err = run->err;
-	} else if (!s->n) {
+	} else if (!lesson_maximum(s)) {
 		result = sim_fail(err, SIM_USAGE,
 				  "%s has no questions; use 'rehome run' to run it as a scenario",
 				  path);
@@ -206,6 +303,7 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 		lesson_report_unused(at);
 		if (*run->bundle)
 			printf("report: %s/report.html\n", run->bundle);
+		go_on(c, s, path);
 		name_of(path, lesson);
 		if (export && lesson_export(s, export, name ? name : "", lesson, err) < 0)
 			result = SIM_UNKNOWN;
@@ -213,10 +311,10 @@ static int take(struct sim_command *c, struct student *s, const char *path, stru
 			result = sim_fail(err, SIM_USAGE,
 					  "%s: %u of %zu answers matched no choice and got 0 "
 					  "points; the others were graded%s",
-					  at->in.name, at->invalid, s->n,
+					  at->in.name, at->invalid, at->asked,
 					  export ? " and exported" : "");
 		else
-			result = lesson_points(s) == s->n * 100 ? SIM_PASSED : SIM_FAILED;
+			result = lesson_points(s) == lesson_maximum(s) ? SIM_PASSED : SIM_FAILED;
 	}
 	sim_run_free(run);
 	free(run);

@@ -19,7 +19,7 @@ int sim_lesson_command(struct sim_command *command, struct sim_error *err);
 #define LESSON_QUESTIONS_MAX 64
 #define LESSON_LINES_MAX     200 /* that are read from an answer file, without blank ones */
 
-/* One question, as it was answered. Texts are its own. */
+/* One question, setting or goal, as it was answered. Texts are its own. */
 struct lesson_answer {
 	enum sim_question_kind kind;
 	char *question;
@@ -27,8 +27,9 @@ struct lesson_answer {
 	char *right; /* NULL: not revealed */
 	char *why;   /* likewise */
 	size_t choices_n;
+	size_t chosen; /* of a setting or a goal: the index of `given` */
 	bool order;
-	unsigned points; /* of 100 */
+	unsigned points; /* of 100; a setting has none */
 };
 
 struct student;
@@ -50,11 +51,18 @@ struct student {
 };
 
 /* ---- lesson.c: which there are ------------------------------------------------------------------ */
-/* Each of sim/lessons, in order: its name, and the student who has looked at it. 0, or -1 with *err. */
-typedef void lesson_visit(void *arg, const char *name, const struct student *s);
-int lesson_each(lesson_visit *visit, void *arg, struct sim_error *err);
+/* The built-in lessons in order, each with name, clause, title, max, challenge, and with done and points
+ * from `progress`, which it takes and which may be NULL. Returns NULL with *err. */
+json_t *lesson_list(json_t *progress, struct sim_error *err);
+/* {"lesson": NAME, "next": {"name", "title"}} for a built-in lesson's file. Either can be null. */
+json_t *lesson_place(const char *path);
 /* A file, or one of ours by its name or number; path has PATH_MAX bytes. */
 int lesson_find(const char *name, char *path, struct sim_error *err);
+
+/* ---- progress.c: the user's best scores. Problems with the file are warnings on stderr. ---------- */
+json_t *lesson_progress(void);				     /* may be NULL */
+long lesson_score(const json_t *progress, const char *name); /* -1: not finished yet */
+void lesson_record(const char *name, unsigned points);
 
 /* ---- terminal.c --------------------------------------------------------------------------------- */
 struct lesson_terminal {
@@ -63,6 +71,7 @@ struct lesson_terminal {
 	struct sim_error *err;
 	bool unreadable;  /* *err is set; nothing more is asked, revealed or exported */
 	unsigned invalid; /* answers in the file that match no choice */
+	size_t asked, answered;
 	/* The rest is for answers from a file or a pipe. */
 	struct sim_memory *memory;
 	struct sim_question questions[LESSON_QUESTIONS_MAX];
@@ -84,6 +93,11 @@ void lesson_report_unused(const struct lesson_terminal *t);
 void lesson_taker(struct student *s, struct sim_lesson_taker *taker);
 /* Points of all questions, of 100 each. */
 unsigned lesson_points(const struct student *s);
+unsigned lesson_maximum(const struct student *s);
+/* "question", "setting" or "goal" */
+const char *lesson_kind(enum sim_question_kind kind);
+/* a->points as JSON: null for a setting. */
+json_t *lesson_points_json(const struct lesson_answer *a);
 void lesson_forget(struct student *s);
 /* What was answered by words: "2" or "ccm2"; "3 1 2" for an order. False: it is none, why says what would
  * be. order gets indices into the choices. */

@@ -9,12 +9,15 @@
 
 void lesson_show(const struct student *s)
 {
+	bool only_goals = true;
 	size_t right = 0;
 
-	for (size_t i = 0; i < s->n; i++)
+	for (size_t i = 0; i < s->n; i++) {
 		right += s->answers[i].points == 100;
-	printf("\n%zu of %zu correct, %u of %zu points\n", right, s->n, lesson_points(s),
-	       s->n * 100);
+		only_goals = only_goals && s->answers[i].kind != SIM_PREDICTION;
+	}
+	printf("\n%zu of %u %s, %u of %u points\n", right, lesson_maximum(s) / 100,
+	       only_goals ? "goals met" : "correct", lesson_points(s), lesson_maximum(s));
 }
 
 static void json(FILE *f, const struct student *s, const char *name, const char *lesson)
@@ -25,13 +28,14 @@ static void json(FILE *f, const struct student *s, const char *name, const char 
 	for (size_t i = 0; i < s->n; i++) {
 		const struct lesson_answer *a = &s->answers[i];
 
-		json_array_append_new(answers, json_pack("{s:s, s:s, s:s?, s:i}", "question",
+		json_array_append_new(answers, json_pack("{s:s, s:s, s:s?, s:o, s:s}", "question",
 							 a->question, "given", a->given, "right",
-							 a->right, "points", (int)a->points));
+							 a->right, "points", lesson_points_json(a),
+							 "kind", lesson_kind(a->kind)));
 	}
 	all = json_pack("{s:o, s:s, s:s, s:i, s:i, s:o}", "name", sim_json_text(name), "lesson",
 			lesson, "clause", s->clause, "points", (int)lesson_points(s), "of",
-			(int)s->n * 100, "answers", answers);
+			(int)lesson_maximum(s), "answers", answers);
 	json_dumpf(all, f, JSON_INDENT(1));
 	fputc('\n', f);
 	json_decref(all);

@@ -181,6 +181,7 @@ static size_t question(void *arg, const struct sim_question *q, size_t *chosen)
 	} else {
 		a->given = copy("");
 	}
+	a->chosen = *chosen;
 	return s->n++;
 }
 
@@ -239,6 +240,25 @@ unsigned lesson_points(const struct student *s)
 	for (size_t i = 0; i < s->n; i++)
 		sum += s->answers[i].points;
 	return sum;
+}
+
+unsigned lesson_maximum(const struct student *s)
+{
+	unsigned sum = 0;
+
+	for (size_t i = 0; i < s->n; i++)
+		sum += s->answers[i].kind == SIM_SETTING ? 0 : 100;
+	return sum;
+}
+
+const char *lesson_kind(enum sim_question_kind kind)
+{
+	return kind == SIM_SETTING ? "setting" : kind == SIM_GOAL ? "goal" : "question";
+}
+
+json_t *lesson_points_json(const struct lesson_answer *a)
+{
+	return a->kind == SIM_SETTING ? json_null() : json_integer(a->points);
 }
 
 void lesson_forget(struct student *s)

@@ -114,10 +114,13 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	if (t->unreadable)
 		return false;
 	put(q);
-	line = t->typing ? NULL : line_for(t, q, s->n);
+	line = t->typing ? NULL : line_for(t, q, t->asked);
 	heard = t->typing ? read_typed(t, q, order) : line && read_answer(t, q, line, order);
 	if (!heard)
-		puts("  (no answer)");
+		puts(q->kind == SIM_SETTING ? "  (no answer; the first choice applies)"
+					    : "  (no answer)");
+	t->asked++;
+	t->answered += heard;
 	return heard;
 }
 
@@ -127,6 +130,10 @@ static void revealed(struct student *s, const struct lesson_answer *a)
 
 	if (t->unreadable)
 		return;
+	if (a->kind == SIM_GOAL) {
+		sim_wrap("\nGoal: %s\n= %s\n  %s\n", a->question, a->given, a->why);
+		return;
+	}
 	sim_wrap("\n%s\n", a->question);
 	sim_wrap("%s %s\n", a->points == 100 ? "= correct:" : "= the correct answer is:", a->right);
 	if (a->points < 100)

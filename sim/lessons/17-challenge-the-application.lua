@@ -1,0 +1,92 @@
+-- The student gives an application a backup CTIManager, and its route point a fallback.
+lesson {
+	title = "Challenge: keep the hotline open",
+	clause = "CTF-01",
+	text = "Repair the configuration of an application, so that its callers always reach somebody.",
+}
+
+local c = cluster([[ return {
+	nodes = { "ccm1", "ccm2", "ccm3" },
+	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
+	sites = { remote = { nodes = { "ccm3" } } },
+	phones = { { "SEP000000000001", count = 2, dn = "1001" } },
+	route_points = { { "CTIRP_5000", dn = "5000" } },
+	ports = { { "CTIP_6001", dn = "6001" } },
+	users = { hotline = { application = true, password = "hotline", groups = { "Standard CTI Enabled" },
+		devices = { "CTIRP_5000", "CTIP_6001" } } },
+	apps = { hotline = { ctimanagers = { "ccm1" } } },
+} ]], { virtual = true })
+local caller, operator, hotline = c:phone "1001", c:phone "1002", c:app "hotline"
+
+local function open_devices()
+	hotline:open "CTIRP_5000"
+	hotline:open "CTIP_6001"
+	expect(hotline, "LineInService", { device = "CTIRP_5000" }, within "10s")
+	settle "10s"
+end
+
+-- Lets the cluster recover, and calls the hotline. Returns whether the actor then gets the event.
+local function call_reaches(actor, event, fields)
+	advance "40s"
+	local m = mark()
+	caller:call "5000"
+	advance "2s"
+	return seen(actor, event, fields, from(m)) > 0
+end
+
+local function call_reaches_application()
+	return call_reaches(hotline, "NewCall", { device = "CTIRP_5000" })
+end
+
+local function hang_up()
+	caller:hangup()
+	settle "10s"
+end
+
+step("The cast", [[Customers, such as 1001, call route point 5000. The application hotline takes their
+	calls, and has port 6001 for its announcements. An operator sits at 1002.
+
+	The application knows only one CTIManager, on ccm1.]])
+open_devices()
+
+step("A weak configuration", "The CTIManager on ccm1 crashes. Two others are running, but the next call to 5000 reaches nobody.")
+c:kill "ccm1:ctimanager"
+assert(not call_reaches_application())
+
+step("Your repair", [[You can change two settings. Calls must then reach the application when ccm1 or
+	ccm2 loses its CTIManager, even while the link to the remote site is down.
+
+	If the application itself crashes, they must reach a person.]])
+local list = choose("Which CTIManagers does the application use?",
+	{ "ccm1", "ccm2", "ccm1, then ccm2", "ccm1, then ccm3", "ccm2, then ccm1", "ccm3, then ccm2" }, "ccm1, then ccm2")
+local fallback = choose("Where does 5000 forward calls that nobody answers?", { "nowhere", "to 6001", "to 1002" }, "to 1002")
+hang_up()
+c:start "ccm1:ctimanager"
+advance "40s"
+c:set_line("CTIRP_5000", { cfna = fallback:match "%d+" or "off" })
+c:administer("change application hotline --ctimanagers " .. list:gsub(" then ", ""))
+advance "5s"
+open_devices()
+
+step("Test 1: ccm1 and the link fail", [[The link to the remote site fails, and the CTIManager on ccm1
+	crashes. Then 1001 calls 5000.]])
+c:fail_wan "remote"
+c:kill "ccm1:ctimanager"
+goal("The application works without ccm1's CTIManager", call_reaches_application(), [[The application needs a
+	second CTIManager that it can reach. With the link down, that is only the one on ccm2.]])
+
+step("Test 2: ccm2 fails", [[The CTIManager on ccm1 starts again, but the link is still down. Now the
+	CTIManager on ccm2 crashes, and 1001 calls again.]])
+hang_up()
+c:start "ccm1:ctimanager"
+advance "5s"
+c:kill "ccm2:ctimanager"
+goal("The application works without ccm2's CTIManager", call_reaches_application(), [[Any node can fail, so the
+	application needs both of the office's CTIManagers, in either order.]])
+
+step("Test 3: the application crashes", "The application itself crashes, and 1001 calls once more.")
+hang_up()
+c:kill "app:hotline"
+goal("Callers reach a person without the application", call_reaches(operator, "StationCallState", { state = "RingIn" }),
+	[[The forward must lead to a phone that does not depend on the application: 1002. Port 6001
+	disappears together with the application.]])
