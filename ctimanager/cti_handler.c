@@ -337,7 +337,11 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 {
 	const struct cti_handler *h = sdl_data(self);
 
-	sdl_text_put(text, "devices %u\n", h->provider.devices_open);
+	sdl_text_put(text, "devices %u\nclient %u\n", h->provider.devices_open, h->app.node);
+	if (sdl_state(self) == READY)
+		sdl_text_put(
+			text, "patience %lld\n",
+			(long long)(h->heard_ns + SILENT_MAX * heartbeat_ns(self) - sdl_now(self)));
 }
 
 const struct sdl_type ctim_cti_handler = {

@@ -82,6 +82,8 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 void sim_host_free(struct sim_host *host)
 {
 	sim_replication_free(host);
+	if (host->film)
+		host->filming.destroy(host->film);
 	if (host->collector)
 		host->collecting->destroy(&host->collector);
 	for (size_t i = 0; i < host->programs_n; i++)
@@ -509,6 +511,8 @@ static void catch_up(struct sim_host *host)
 		sim_host_do_points(host);
 	if (host->collector)
 		host->collecting->follow(host->collector);
+	if (host->filming.follow)
+		host->filming.follow(host->film);
 }
 
 bool sim_host_interrupted(const struct sim_host *host)

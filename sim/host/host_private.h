@@ -111,6 +111,13 @@ struct sim_collecting {
 	void (*destroy)(struct sim_collector **collector);
 };
 
+/* The same for the film (sim/state/film.h). */
+struct sim_film;
+struct sim_filming {
+	void (*follow)(struct sim_film *film);
+	void (*destroy)(struct sim_film *film);
+};
+
 struct sim_device;
 struct sim_app_kind;
 struct sim_memory;
@@ -128,6 +135,8 @@ struct sim_host {
 	struct sim_reader *readers;
 	const struct sim_collecting *collecting;
 	struct sim_collector *collector; /* NULL until it is needed */
+	struct sim_film *film;		 /* likewise */
+	struct sim_filming filming;
 	struct sim_replication *replication;
 	struct sim_wiring *wiring; /* NULL until it is needed */
 	struct sim_program *broken;

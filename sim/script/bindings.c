@@ -22,6 +22,7 @@
 #include "sim/script/names.h"
 #include "sim/script/option.h"
 #include "sim/script/refusal.h"
+#include "sim/state/film.h"
 
 #define ACTOR "rehome.actor"
 /* Of a calm run. */
@@ -47,6 +48,7 @@ const struct sim_topology *engine_names(const struct engine *e)
 
 void engine_doing(struct engine *e, int line, const char *what, const char *whom)
 {
+	sim_film_line(e->host, line);
 	if (e->run->options.doing)
 		snprintf(e->run->options.doing, SIM_DOING_SIZE, "line %d: %.60s %.110s", line, what,
 			 whom);

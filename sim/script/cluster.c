@@ -14,6 +14,7 @@
 #include "sim/script/actions.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/option.h"
+#include "sim/state/film.h"
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
 #include "sim/topology/site.h"
@@ -65,6 +66,8 @@ static void make_host(lua_State *L, struct engine *e)
 	e->history = sim_history_new(e->host);
 	e->chart = e->bundle ? report_chart_new() : NULL;
 	sim_history_observe(e->history, observe, e);
+	if (e->bundle || e->run->options.film)
+		sim_film(e->host, true);
 	if (e->bundle)
 		bundle_begin(e);
 	if (sim_host_up(e->host, sim_host_now(e->host) + READY_NS, &e->err) < 0)
@@ -79,6 +82,7 @@ static void borrow_host(lua_State *L, struct engine *e)
 	snprintf(e->dir.path, sizeof(e->dir.path), "%s", sim_host_options(e->host)->dir);
 	sim_history_restart(e->history);
 	database_parameters(L, 2);
+	sim_film(e->host, false);
 	bundle_begin(e);
 }
 
@@ -214,6 +218,7 @@ int engine_new_cluster(lua_State *L)
 		/* What happened while it came up may be expected, too. */
 		e->view.from_ns = sim_host_now(e->host);
 		e->view.acted = true;
+		sim_film_mark(e->host, json_pack("{s:b}", "ready", true));
 		if (e->run->options.ready)
 			e->run->options.ready(e->run->options.over_arg, e->host);
 	}

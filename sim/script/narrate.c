@@ -6,11 +6,13 @@
 
 #include "common/msg/messages.h"
 #include "common/msg/released.h"
+#include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 #include "sim/script/account/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
+#include "sim/state/film.h"
 
 #define QUIET_NS 500000000LL /* nothing new for so long: at rest */
 
@@ -37,6 +39,7 @@ static int do_say(lua_State *L)
 		return 0;
 	engine_tell(&e->run->said, &e->run->said_n, e->host ? sim_host_now(e->host) : 0, text, -1,
 		    -1);
+	sim_film_mark(e->host, json_pack("{s:o}", "say", sim_json_text(text)));
 	if (!e->run->options.quiet)
 		sim_wrap("%s\n", text);
 	return 0;

@@ -92,6 +92,7 @@ static bool take_value(struct state_process *p, struct state_details *d, const c
 		bool *flag;
 	} values[] = {
 		{ "at", .node = &p->at },
+		{ "client", .node = &p->client },
 		{ "candidate", .node = &d->candidate },
 		{ "target", .node = &d->target },
 		{ "srst", .node = &d->router },
@@ -169,6 +170,8 @@ static void take_line(struct state_process *p, struct state_details *d, char *li
 		d->knows_numbers = !strcmp(rest(&line), "known");
 	} else if (!strcmp(key, "monitor")) {
 		d->monitor_ns = number(&line);
+	} else if (!strcmp(key, "patience")) {
+		d->patience_ns = number(&line);
 	} else if (!strcmp(key, "peer")) {
 		d->peer = strtoull(rest(&line), NULL, 10);
 	} else if (!strcmp(key, "service")) {
@@ -184,7 +187,7 @@ void state_describe(struct state_process *p, char *lines)
 
 	if (!lines)
 		return;
-	p->details = d = checked_calloc(1, sizeof(*d));
+	d = state_details_of(p);
 	for (d->text = lines; lines && *lines;)
 		take_line(p, d, strsep(&lines, "\n"));
 }

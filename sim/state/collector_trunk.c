@@ -9,6 +9,7 @@
 #include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/fault/wan.h"
+#include "sim/state/state_private.h"
 
 #define MODEL_SIP_TRUNK 131
 
@@ -37,18 +38,15 @@ static void set_status(struct sim_registration *r, enum sim_registration_status 
 	r->status = status;
 }
 
-static const enum sim_registration_status status_of_alarm[ALARM_IDS] = {
-	[ALARM_SIPStarted] = SIM_STATUS_UNKNOWN,
-	[ALARM_SIPTrunkISV] = SIM_REGISTERED,
-	[ALARM_SIPTrunkPartiallyISV] = SIM_PARTIALLY_REGISTERED,
-	[ALARM_SIPTrunkOOS] = SIM_UNREGISTERED,
-	[ALARM_SIPStopped] = SIM_UNREGISTERED,
+/* The last is for an alarm that is not about a trunk. */
+static const enum sim_registration_status statuses[SERVICES + 1] = {
+	SIM_UNREGISTERED, SIM_PARTIALLY_REGISTERED, SIM_STATUS_UNKNOWN, SIM_REGISTERED, SIM_NOT_SEEN
 };
 
 void collector_trunk_alarm(struct collector_node *node, const struct alarm_line *alarm,
 			   int64_t time_ns)
 {
-	const enum sim_registration_status status = status_of_alarm[alarm->id];
+	const enum sim_registration_status status = statuses[state_service_of(alarm->id)];
 	const char *name = alarm_value(alarm, "DeviceName");
 	const char *address = alarm_value(alarm, "IPAddress");
 	struct sim_registration *r;
@@ -63,9 +61,6 @@ void collector_trunk_alarm(struct collector_node *node, const struct alarm_line 
 
 static void confirm(struct collector_node *node, const struct state_process *trunk, int64_t time_ns)
 {
-	static const enum sim_registration_status statuses[SERVICES] = {
-		SIM_UNREGISTERED, SIM_PARTIALLY_REGISTERED, SIM_STATUS_UNKNOWN, SIM_REGISTERED
-	};
 	const char *first = trunk->details->items ? trunk->details->items->address : NULL;
 	struct sim_registration *r = record_of(node, trunk->label, MODEL_SIP_TRUNK);
 

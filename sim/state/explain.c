@@ -169,13 +169,13 @@ bool explain_failure(struct state_explanation *x, const struct state_program *p)
 		return true;
 	}
 	if (p->state == SIM_STARTING && launch_ns)
-		explain_add(
-			x,
-			(struct state_reason){ BECAUSE_CHANGING, p,
-					       .until_ns = MAX(launch_ns - x->state->now_ns, 0) },
-			"%s is %s, and will be ready in %s.", TITLE(p),
-			power == SIM_POWER_BOOTING ? "booting" : "starting",
-			LASTS(launch_ns - x->state->now_ns));
+		explain_add(x,
+			    (struct state_reason){ BECAUSE_CHANGING, p,
+						   .until_ns = MAX(launch_ns - x->state->now_ns, 0),
+						   .brief = "ready" },
+			    "%s is %s, and will be ready in %s.", TITLE(p),
+			    power == SIM_POWER_BOOTING ? "booting" : "starting",
+			    LASTS(launch_ns - x->state->now_ns));
 	else if (p->state == SIM_DOWN || p->state == SIM_FROZEN)
 		explain_stop(x, p);
 	else if (p->state == SIM_STARTING || p->is->stopping)
@@ -196,13 +196,14 @@ static bool explain_wan(struct state_explanation *x, const struct state_program 
 	if (!site || !link->failed)
 		return false;
 	if (link->next_ns)
-		explain_add(x,
-			    (struct state_reason){
-				    BECAUSE_NO_PATH, to,
-				    .until_ns = MAX(link->next_ns - x->state->now_ns, 0) },
-			    "The WAN link of %s is flapping: it has been down for %s, and returns "
-			    "in %s.",
-			    name, AGO(link->since_ns), LASTS(link->next_ns - x->state->now_ns));
+		explain_add(
+			x,
+			(struct state_reason){ BECAUSE_NO_PATH, to,
+					       .until_ns = MAX(link->next_ns - x->state->now_ns, 0),
+					       .brief = "link returns" },
+			"The WAN link of %s is flapping: it has been down for %s, and returns "
+			"in %s.",
+			name, AGO(link->since_ns), LASTS(link->next_ns - x->state->now_ns));
 	else
 		BECAUSE(NO_PATH, to, "The WAN link of %s has been down for %s.", name,
 			AGO(link->since_ns));
@@ -307,6 +308,24 @@ bool explain_recent(struct state_explanation *x, const struct state_program *fro
 	return true;
 }
 
+int64_t explain_link_timeout(const struct state_explanation *x, const struct state_program *from,
+			     unsigned site, uint8_t node)
+{
+	const struct sim_host *host = x->state->host;
+	const struct state_program *to = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
+	const unsigned wan = sim_wan_between(host, site, sim_wan_site_seen(host, node, site));
+	struct param_set params;
+	int64_t left_ns;
+
+	if (!to)
+		return -1;
+	sim_host_params(host, from->node, &params);
+	left_ns = MAX(sim_host_path_since(host, from->is, to->is),
+		      wan ? sim_wan_link(host, wan)->since_ns : 0) +
+		  param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) - x->state->now_ns;
+	return MAX(left_ns, -1);
+}
+
 void explain_database(struct state_explanation *x)
 {
 	if (!(sim_host_damaged(x->state->host) & DB_LOCKED))
@@ -348,9 +367,9 @@ void state_explain_site(struct state_explanation *x, unsigned site)
 	if (explain_wan(x, NULL, site))
 		return;
 	if (link->next_ns)
-		NEXT(TIMER, link->next_ns - x->state->now_ns,
-		     "The WAN link of %s is up, but flapping: it fails again in %s.", name,
-		     LASTS(link->next_ns - x->state->now_ns));
+		DUE(NOTHING, "link fails", link->next_ns - x->state->now_ns,
+		    "The WAN link of %s is up, but flapping: it fails again in %s.", name,
+		    LASTS(link->next_ns - x->state->now_ns));
 	else
 		FACT("The WAN link of %s is up.", name);
 }

@@ -54,7 +54,8 @@ struct state_reason {
 	enum state_cause cause;
 	const struct state_program *program; /* may be NULL */
 	enum state_awaited awaited;
-	int64_t until_ns; /* 0 = no timer is known to end the wait */
+	int64_t until_ns;  /* 0 = no timer is known to end the wait */
+	const char *brief; /* what happens then, for a countdown: "gives up"; may be NULL */
 	char *text;
 	struct state_reason *next;
 };

@@ -58,8 +58,8 @@ static void say_outage(struct state_explanation *x, const struct state_process *
 			"The CTIManager on %s works now, but did not at the last attempt.",
 			NODE(usable));
 	if (p->phase == PHASE_OUT)
-		NEXT(TIMER, retry_ns, "The provider tries %s again in %s.",
-		     explain_nodes(x, p->group, p->group_n).text, LASTS(retry_ns));
+		DUE(NOTHING, "tries again", retry_ns, "The provider tries %s again in %s.",
+		    explain_nodes(x, p->group, p->group_n).text, LASTS(retry_ns));
 	else if (p->phase == PHASE_JOINING)
 		STEP(UNDER_WAY, ANSWER, answer_ns,
 		     "The provider is logging in on %s, and waits up to %s more for an answer.",
@@ -84,10 +84,11 @@ static void say_provider(struct state_explanation *x, const struct state_process
 	x->server = state_program_at(x->state, p->at, SDL_APP_CTIMANAGER);
 	if (blocks(x, p->program, p->at)) {
 		x->standing = STANDING_OUT;
-		NEXT(TIMER, -1,
-		     "The provider has not noticed yet. It %s when its connection closes or "
-		     "heartbeats go unanswered.",
-		     p->group_n > 1 ? "tries another CTIManager" : "goes out of service");
+		DUE(NOTHING, "gives up",
+		    p->details->patience_ns + state_timer(p, SIG_ClientHeartbeatTimer),
+		    "The provider has not noticed yet. It %s when its connection closes or "
+		    "heartbeats go unanswered.",
+		    p->group_n > 1 ? "tries another CTIManager" : "goes out of service");
 	} else if (p->at != p->group[0]) {
 		blocks(x, p->program, p->group[0]);
 		FACT("Its CTIManagers are %s. A provider does not return to the first while "
@@ -157,6 +158,11 @@ void state_explain_application(struct state_explanation *x, struct state_program
 			if (p->program == app && app->state != SIM_DOWN && state_is_registered(p))
 				FACT("Its provider was last known to be in service on %s.",
 				     NODE(p->at));
+		STATE_EACH (h, x->state, NULL, ROLE_HANDLER)
+			if (h->client == app->node && h->details->patience_ns)
+				DUE(NOTHING, "is given up", h->details->patience_ns,
+				    "%s gives it up in %s.", TITLE(h->program),
+				    LASTS(h->details->patience_ns));
 		NEXT(APPLICATION, -1, "%s",
 		     app->state == SIM_FROZEN
 			     ? "Its CTIManager closes its provider when two "
@@ -187,10 +193,12 @@ static void say_in_service(struct state_explanation *x, const struct state_proce
 	if (explain_obstacle(x, c->program, sim_wan_site_of(x->state->host, c->program->node),
 			     c->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
-		NEXT(TIMER, -1,
-		     "%s has not noticed yet. It tries the next member of the group when its link "
-		     "to %s fails.",
-		     TITLE(c->program), NODE(c->at));
+		DUE(NOTHING, "gives up",
+		    explain_link_timeout(x, c->program,
+					 sim_wan_site_of(x->state->host, c->program->node), c->at),
+		    "%s has not noticed yet. It tries the next member of the group when its link "
+		    "to %s fails.",
+		    TITLE(c->program), NODE(c->at));
 	} else if (c->phase == PHASE_RETURNING && c->calls) {
 		STEP(CALL, CALL, -1,
 		     "%s is available, but a device rehomes only when it is idle. It waits for the "
@@ -249,9 +257,9 @@ static void say_controller(struct state_explanation *x, const struct state_proce
 		STEP(UNDER_WAY, ANSWER, -1, "%s is %s.", TITLE(c->program),
 		     c->phase == PHASE_CLOSED ? "closing it" : "looking up its configuration");
 	} else if (retry_ns >= 0) {
-		STEP(REFUSED, TIMER, retry_ns,
-		     "%s could not open it at any member, and tries again in %s.",
-		     TITLE(c->program), LASTS(retry_ns));
+		DUE(REFUSED, "tries again", retry_ns,
+		    "%s could not open it at any member, and tries again in %s.", TITLE(c->program),
+		    LASTS(retry_ns));
 	} else if (usable == rank || !explain_recent(x, c->program, c->group[usable])) {
 		NEXT(SERVER, -1, "%s opens it again when %s is available.", TITLE(c->program),
 		     c->group_n == 1 ? NODE(c->group[0]) : "a member of its group");
@@ -350,10 +358,10 @@ void explain_cti_device(struct state_explanation *x, const char *device)
 		if (station->phase == PHASE_KEPT && station->program->source == SOURCE_ANSWER) {
 			const int64_t left_ns = state_timer(station, SIG_OwnerAliveTimer);
 
-			STEP(DOWN, TIMER, left_ns,
-			     "%s has lost the CTIManager that had it open, and keeps it registered "
-			     "for another %s in case its application returns.",
-			     TITLE(station->program), LASTS(left_ns));
+			DUE(DOWN, "is released", left_ns,
+			    "%s has lost the CTIManager that had it open, and keeps it registered "
+			    "for another %s in case its application returns.",
+			    TITLE(station->program), LASTS(left_ns));
 		}
 	if (served)
 		say_absent_owners(x, device);

@@ -56,18 +56,19 @@ static void say_unnoticed(struct state_explanation *x, const struct state_proces
 		left_ns = ns >= 0 && (left_ns < 0 || ns < left_ns) ? ns : left_ns;
 	}
 	if (shared_ns >= 0)
-		NEXT(TIMER, shared_ns,
-		     "The phone has not noticed yet. All phones share one link to %s, and leave "
-		     "that node when the link has been silent for %s.",
-		     NODE(phone->at), LASTS(shared_ns));
+		DUE(NOTHING, "gives up", explain_link_timeout(x, phone->program, 0, phone->at),
+		    "The phone has not noticed yet. All phones share one link to %s, and leave "
+		    "that node when the link has been silent for %s.",
+		    NODE(phone->at), LASTS(shared_ns));
 	else if (left_ns >= 0)
-		NEXT(TIMER, left_ns, "The phone gives up on %s in %s, unless it gets an answer.",
-		     NODE(phone->at), LASTS(left_ns));
+		DUE(NOTHING, "gives up", left_ns,
+		    "The phone gives up on %s in %s, unless it gets an answer.", NODE(phone->at),
+		    LASTS(left_ns));
 	else if ((left_ns = state_timer(phone, SIG_StationKeepAliveTimer)) >= 0)
-		NEXT(TIMER, left_ns,
-		     "The phone has not noticed yet. Its next keepalive is due in %s, and it fails "
-		     "over when keepalives go unanswered or its connection closes.",
-		     LASTS(left_ns));
+		DUE(NOTHING, "sends keepalive", left_ns,
+		    "The phone has not noticed yet. Its next keepalive is due in %s, and it fails "
+		    "over when keepalives go unanswered or its connection closes.",
+		    LASTS(left_ns));
 	else
 		NEXT(ANSWER, -1, "The phone has not noticed yet.");
 	if (phone->details->busy)
@@ -85,21 +86,21 @@ static bool say_distrust(struct state_explanation *x, const struct state_process
 	const uint8_t node = phone->group[rank];
 
 	if (avoid_ns > 0 && state_is_registered(phone))
-		STEP(DISTRUST, TIMER, avoid_ns,
-		     "%s works again, but it missed keepalives, so the phone avoids it for another "
-		     "%s.",
-		     NODE(node), LASTS(avoid_ns));
+		DUE(DISTRUST, "may return", avoid_ns,
+		    "%s works again, but it missed keepalives, so the phone avoids it for another "
+		    "%s.",
+		    NODE(node), LASTS(avoid_ns));
 	else if (poll_ns >= 0 &&
 		 (phone->details->down[rank] || (srst_is_router(phone->at) && !monitor_ns)))
-		STEP(DISTRUST, TIMER, poll_ns,
-		     "%s works again, but the phone has yet to get an answer to a poll from it. "
-		     "The next poll is in %s.",
-		     NODE(node), LASTS(poll_ns));
+		DUE(DISTRUST, "polls", poll_ns,
+		    "%s works again, but the phone has yet to get an answer to a poll from it. "
+		    "The next poll is in %s.",
+		    NODE(node), LASTS(poll_ns));
 	else if (monitor_ns > 0)
-		STEP(DISTRUST, TIMER, monitor_ns,
-		     "%s answers again. The phone returns when the Connection Monitor Duration "
-		     "ends, in %s.",
-		     NODE(node), LASTS(monitor_ns));
+		DUE(DISTRUST, "returns", monitor_ns,
+		    "%s answers again. The phone returns when the Connection Monitor Duration "
+		    "ends, in %s.",
+		    NODE(node), LASTS(monitor_ns));
 	else
 		return false;
 	return true;
@@ -127,13 +128,13 @@ static void say_return(struct state_explanation *x, const struct state_process *
 	else if (say_distrust(x, phone, rank))
 		return;
 	else if (token_ns >= 0)
-		STEP(REFUSED, TIMER, token_ns,
-		     "The phone's last attempt to move to %s was declined. It asks again in %s.",
-		     NODE(node), LASTS(token_ns));
+		DUE(REFUSED, "asks again", token_ns,
+		    "The phone's last attempt to move to %s was declined. It asks again in %s.",
+		    NODE(node), LASTS(token_ns));
 	else if (!explain_recent(x, phone->program, node) && poll_ns >= 0)
-		STEP(DISTRUST, TIMER, poll_ns,
-		     "%s is available. The phone asks to return after its next poll, in %s.",
-		     NODE(node), LASTS(poll_ns));
+		DUE(DISTRUST, "polls", poll_ns,
+		    "%s is available. The phone asks to return after its next poll, in %s.",
+		    NODE(node), LASTS(poll_ns));
 }
 
 static void say_reboot(struct state_explanation *x, const struct state_process *phone)
@@ -141,10 +142,10 @@ static void say_reboot(struct state_explanation *x, const struct state_process *
 	const int64_t left_ns = state_timer(phone, SIG_StationRebootTimer);
 
 	if (left_ns >= 0)
-		NEXT(TIMER, left_ns,
-		     "The phone's group has changed. It reboots to read the new one in %s, "
-		     "if a new member is available then.",
-		     LASTS(left_ns));
+		DUE(NOTHING, "reboots", left_ns,
+		    "The phone's group has changed. It reboots to read the new one in %s, "
+		    "if a new member is available then.",
+		    LASTS(left_ns));
 }
 
 static void say_router(struct state_explanation *x, const struct state_process *phone,
@@ -161,8 +162,8 @@ static void say_router(struct state_explanation *x, const struct state_process *
 	else if (!explain_obstacle(x, phone->program, site, phone->details->router,
 				   SDL_APP_CALLMANAGER) &&
 		 left_ns >= 0)
-		NEXT(TIMER, left_ns, "The phone registers with its SRST router in %s.",
-		     LASTS(left_ns));
+		DUE(NOTHING, "joins router", left_ns,
+		    "The phone registers with its SRST router in %s.", LASTS(left_ns));
 }
 
 /* usable: the rank of the first member that works, or group_n. */
@@ -179,8 +180,8 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 		removed = removed && (!p || p->fault == FAULT_REMOVE);
 	}
 	if (phone->details->booting) {
-		STEP(UNDER_WAY, TIMER, retry_ns, "The phone is booting, and registers in %s.",
-		     LASTS(retry_ns));
+		DUE(UNDER_WAY, "has booted", retry_ns, "The phone is booting, and registers in %s.",
+		    LASTS(retry_ns));
 		return;
 	}
 	if (usable == phone->group_n) {
@@ -191,7 +192,8 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 			     "The phone registers with the cluster when %s is available again.",
 			     phone->group_n > 1 ? "a member of its group" : NODE(phone->group[0]));
 	} else if (retry_ns >= 0) {
-		STEP(REFUSED, TIMER, retry_ns, "The phone tries again in %s.", LASTS(retry_ns));
+		DUE(REFUSED, "tries again", retry_ns, "The phone tries again in %s.",
+		    LASTS(retry_ns));
 	} else if (!say_distrust(x, phone, usable)) {
 		explain_recent(x, phone->program, phone->group[usable]);
 	}

@@ -22,8 +22,14 @@ void explain_add(struct state_explanation *x, struct state_reason reason, const 
 #define STEP(why, what, left_ns, ...)                                                              \
 	explain_add(                                                                               \
 		x,                                                                                 \
-		(struct state_reason){ BECAUSE_##why, NULL, AWAITS_##what, left_ns, NULL, NULL },  \
+		(struct state_reason){ BECAUSE_##why, NULL, AWAITS_##what, .until_ns = left_ns },  \
 		__VA_ARGS__)
+/* A timer. The cause may be NOTHING. */
+#define DUE(why, words, left_ns, ...)                                                              \
+	explain_add(x,                                                                             \
+		    (struct state_reason){ BECAUSE_##why, NULL, AWAITS_TIMER, left_ns,             \
+					   .brief = words },                                       \
+		    __VA_ARGS__)
 
 /* "the CallManager on ccm1", "the application ivr" */
 struct state_text explain_title(const struct state_explanation *x, const struct state_program *p);
@@ -42,6 +48,9 @@ bool explain_is_blocked(struct cluster_state *s, const struct state_program *fro
 			uint8_t node, uint16_t app);
 /* Adds a sentence and returns true if signals from the server may still be on their way. */
 bool explain_recent(struct state_explanation *x, const struct state_program *from, uint8_t node);
+/* The longest time until `from` gives up its link to a CallManager that has fallen silent. */
+int64_t explain_link_timeout(const struct state_explanation *x, const struct state_program *from,
+			     unsigned site, uint8_t node);
 void explain_database(struct state_explanation *x);
 
 void explain_phone(struct state_explanation *x, const struct state_process *phone, unsigned site);

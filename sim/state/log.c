@@ -7,12 +7,13 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 
 static bool follows(const struct cluster_state *s, enum state_role role)
 {
-	return role && role <= ROLE_LEG && !(s->ignored >> role & 1);
+	return role && role <= ROLE_GATEWAY_CALL && role != ROLE_HUNT && !(s->ignored >> role & 1);
 }
 
 static void recount(struct cluster_state *s, struct state_subject *subject)
@@ -65,6 +66,13 @@ static void set_program(struct cluster_state *s, struct state_program *program,
 		program->door.links_n = 0;
 		program->code_yellow = false;
 	}
+}
+
+void state_follow_program(struct cluster_state *s, int64_t at_ns, struct state_program *program,
+			  enum sim_state state)
+{
+	s->now_ns = at_ns;
+	set_program(s, program, state);
 }
 
 void state_follow_fault(struct cluster_state *s, int64_t at_ns, const struct sim_fault *f)
@@ -159,6 +167,25 @@ static struct state_process *add_station(struct cluster_state *s, struct state_p
 	p->state = "registered";
 	p->waits = NULL;
 	return p;
+}
+
+/* A trunk reports each change of its service in an alarm. */
+static void on_alarm(struct cluster_state *s, const struct sdl_record_entry *e)
+{
+	char line[ALARM_LINE_MAX];
+	struct alarm_line alarm;
+	struct state_process *p;
+	const char *trunk;
+
+	if (!follows(s, ROLE_TRUNK) || !memmem(e->payload, e->payload_len, "-SIP", 4))
+		return;
+	snprintf(line, sizeof(line), "%.*s", (int)e->payload_len, e->payload);
+	if (alarm_parse(&alarm, line) < 0 || state_service_of(alarm.id) == SERVICES ||
+	    !(trunk = alarm_value(&alarm, "DeviceName")) ||
+	    !(p = view_of(s, state_program_at(s, e->node, e->app), trunk, ROLE_TRUNK)))
+		return;
+	state_details_of(p)->service = state_service_of(alarm.id);
+	changed(s, p, p->phase);
 }
 
 /* ---- signals ---- */
@@ -312,6 +339,20 @@ static void on_signal(struct cluster_state *s, const struct sdl_record_entry *e)
 		p->at = e->from.node;
 }
 
+/* A handler's label is a user, so only its signals tell which application it serves. */
+static void on_sent(struct cluster_state *s, const struct sdl_record_entry *e)
+{
+	struct state_process *p =
+		e->app == SDL_APP_CTIMANAGER && e->to.app == SDL_APP_CTI && follows(s, ROLE_HANDLER)
+			? state_find(s, state_program_at(s, e->node, e->app), sdl_pid_pack(e->from))
+			: NULL;
+
+	if (p && p->role == ROLE_HANDLER && !p->client) {
+		p->client = e->to.node;
+		changed(s, p, p->phase);
+	}
+}
+
 void state_follow(struct cluster_state *s, const struct sdl_record_entry *e)
 {
 	struct state_program *program;
@@ -333,6 +374,12 @@ void state_follow(struct cluster_state *s, const struct sdl_record_entry *e)
 				state_phase_of(e->to, e->state) == PHASE_THROTTLED;
 		else if (role != ROLE_LEG && follows(s, role))
 			on_process(s, state_program_add(s, e->node, e->app, NULL), e, role);
+		break;
+	case SDL_REC_OUT:
+		on_sent(s, e);
+		break;
+	case SDL_REC_ALARM:
+		on_alarm(s, e);
 		break;
 	case SDL_REC_LINK:
 		on_link(state_program_add(s, e->node, e->app, NULL), e);

@@ -144,6 +144,15 @@ void state_enter(struct state_process *p, uint16_t state)
 	p->waits = waits && *waits ? waits : NULL;
 }
 
+enum state_service state_service_of(enum alarm_id alarm)
+{
+	return alarm == ALARM_SIPStarted				 ? SERVICE_UNKNOWN
+	       : alarm == ALARM_SIPTrunkISV				 ? SERVICE_FULL
+	       : alarm == ALARM_SIPTrunkPartiallyISV			 ? SERVICE_PARTIAL
+	       : alarm == ALARM_SIPTrunkOOS || alarm == ALARM_SIPStopped ? SERVICE_NONE
+									 : SERVICES;
+}
+
 struct stations {
 	state_station_visit *visit;
 	void *arg;

@@ -146,6 +146,13 @@ struct state_process *state_add(struct cluster_state *s, struct state_program *p
 	return p;
 }
 
+struct state_details *state_details_of(struct state_process *p)
+{
+	if (p->details == &no_details)
+		p->details = checked_calloc(1, sizeof(*p->details));
+	return (struct state_details *)(uintptr_t)p->details;
+}
+
 struct state_process *state_find(const struct cluster_state *s, const struct state_program *program,
 				 uint64_t id)
 {

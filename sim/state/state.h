@@ -106,10 +106,11 @@ struct state_details {
 	/* phones and controllers; these are nodes */
 	uint8_t candidate, target, router;
 	bool busy, booting, unreachable, knows_numbers;
-	unsigned missed;			    /* keepalives */
-	bool down[STATE_GROUP_MAX];		    /* by rank: it has not answered a poll */
-	int64_t avoid_ns[STATE_GROUP_MAX];	    /* by rank: for how much longer */
-	int64_t monitor_ns;			    /* left of the Connection Monitor Duration */
+	unsigned missed;		   /* keepalives */
+	bool down[STATE_GROUP_MAX];	   /* by rank: it has not answered a poll */
+	int64_t avoid_ns[STATE_GROUP_MAX]; /* by rank: for how much longer */
+	int64_t monitor_ns;		   /* left of the Connection Monitor Duration */
+	int64_t patience_ns; /* until a handler, or after its next beat a provider, gives up */
 	unsigned devices, devices_out;		    /* of a provider */
 	const char *user, *agent, *address, *error; /* providers, bindings and SIP ports */
 	struct state_event {
@@ -134,7 +135,8 @@ struct state_process {
 	const char *type, *state, *waits; /* for display; the last may be NULL */
 	char *timers;			  /* for display; see state_timer() */
 	int64_t since_ns, born_ns;
-	uint8_t at; /* the node at which it is in service, or tries to be */
+	uint8_t at;	/* the node at which it is in service, or tries to be */
+	uint8_t client; /* of a handler: the node of its application; 0 = not known */
 	uint8_t group[STATE_GROUP_MAX], group_n;
 	uint32_t cause;	 /* an OutOfServiceCause or, if it is closed, a CTIERR code */
 	DeviceKind kind; /* of a station from the log */
@@ -188,6 +190,9 @@ struct cluster_state *state_read(struct sim_host *host, const char *label);
 
 void state_follow(struct cluster_state *s, const struct sdl_record_entry *entry);
 void state_follow_fault(struct cluster_state *s, int64_t at_ns, const struct sim_fault *fault);
+/* A change that no entry reports, such as the end of a program that was killed from outside. */
+void state_follow_program(struct cluster_state *s, int64_t at_ns, struct state_program *program,
+			  enum sim_state state);
 /* After lost entries: the device was in service at that node (0 = nowhere) at that time. */
 void state_correct(struct cluster_state *s, const char *device, uint8_t node, int64_t at_ns);
 /* Reads a program's own log. Of one that has answered, it takes only what an answer lacks, and of one

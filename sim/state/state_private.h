@@ -20,6 +20,11 @@ struct state_process *state_find(const struct cluster_state *s, const struct sta
 				 uint64_t id);
 void state_remove(struct cluster_state *s, struct state_process *p);
 
+/* The process's details, to be changed. */
+struct state_details *state_details_of(struct state_process *p);
+/* The service of a trunk after that alarm; SERVICES if the alarm is about something else. */
+enum state_service state_service_of(enum alarm_id alarm);
+
 /* Reads a new process's description of itself, which may be NULL, and keeps that memory. */
 void state_describe(struct state_process *p, char *lines);
 /* Sets the process's type, state, phase and what it waits for. */

@@ -85,6 +85,8 @@ void sim_host_note(struct sim_host *host, enum sim_fault_kind kind, const char *
 /* Reads len bytes, which need not be terminated. */
 void sim_fault_parse(struct sim_fault *fault, const void *line, size_t len);
 
+/* Its numbers as they are logged, such as "200 ms", or "". */
+void sim_fault_values(const struct sim_fault *fault, char *text, size_t size);
 enum sim_fault_role sim_fault_role(const struct sim_fault *fault);
 /* Whether the entry begins a fault that has any of those properties. */
 bool sim_fault_has(const struct sim_fault *fault, unsigned properties);

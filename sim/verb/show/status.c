@@ -1,12 +1,14 @@
 /* rehome status, as tables. */
 #include "sim/verb/verb.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/app/kind.h"
 #include "sim/base/table.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/wiring.h"
+#include "sim/state/film.h"
 #include "sim/state/explain.h"
 #include "sim/topology/site.h"
 #include "sim/verb/replication.h"
@@ -158,6 +160,14 @@ int sim_do_status(struct sim_call *call)
 			 (sim_has_trunks(o->topology) ? SIM_DOOR_ABOUT : 0);
 	struct cluster_state *s;
 
+	if (call->args[2]) {
+		char *film = sim_film_json(sim_film(call->host, false),
+					   strtoull(call->args[2], NULL, 10));
+
+		fprintf(call->out, "%s\n", film);
+		free(film);
+		return 0;
+	}
 	if (call->args[0] || call->args[1]) {
 		sim_snapshot_write(call->host, call->args[1] != NULL, call->interactive, call->out);
 		return 0;

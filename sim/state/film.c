@@ -1,0 +1,435 @@
+/* Follows the event logs, and records programs, links, applications, faults and marks. */
+#include "sim/state/film_private.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
+#include "common/base/srst.h"
+#include "sdl/view/fields.h"
+#include "sim/base/json_text.h"
+#include "sim/host/host_private.h"
+
+#define MARK_NS	  1000 /* a mark is this much later than what came before it */
+#define RESYNC_NS INT64_C(2000000000)
+
+/* ---- programs, their links and their providers ---- */
+
+static const char *role_of(const struct state_program *p)
+{
+	return srst_is_router(p->node)	       ? "router"
+	       : p->app == SDL_APP_CALLMANAGER ? "callmanager"
+	       : p->app == SDL_APP_CTIMANAGER  ? "ctimanager"
+	       : p->app == SDL_APP_PHONES      ? "phones"
+	       : p->node >= SIM_NODE_APP_FIRST ? "application"
+					       : "service";
+}
+
+static void record_links(struct sim_film *f, const struct state_program *p)
+{
+	for (const struct state_program *peer = f->state->programs; peer; peer = peer->next) {
+		const struct sim_door_link *link = state_link(p, peer);
+		struct film_thing *thing;
+		char name[SIM_NOTE_SIZE];
+
+		snprintf(name, sizeof(name), "%s %s", p->name, peer->name);
+		thing = film_find(f, FILM_LINK, name);
+		if (!thing && link && peer->is)
+			thing = film_thing(f, FILM_LINK, name,
+					   json_pack("[s, o, o]", "link", sim_json_text(p->name),
+						     sim_json_text(peer->name)));
+		if (thing) {
+			const char *value = !link	       ? NULL
+					    : link->in_service ? "{\"up\":true}"
+							       : "{\"up\":false}";
+
+			film_set(f, thing, value, value ? strlen(value) + 1 : 0);
+		}
+	}
+}
+
+/* An external application may have no log; then only its CTIManager's view is known. */
+static void record_provider(struct sim_film *f, const struct state_program *app)
+{
+	const struct sim_app *spec = sim_host_app_of(f->host, app->is);
+	uint8_t group[STATE_GROUP_MAX] = { 0 }, at = 0, newest = 0;
+	uint64_t listed = 0;
+	bool logged = false;
+
+	for (size_t i = 0; i < f->sessions_n; i++) {
+		const struct state_process *p = f->sessions[i];
+
+		if (p->role == ROLE_PROVIDER && p->program == app) {
+			logged = true;
+			at = state_is_registered(p) ? p->at : at;
+		} else if (p->client == app->node && state_is_registered(p)) {
+			listed |= UINT64_C(1) << p->at;
+			newest = p->at;
+		}
+	}
+	if (spec)
+		memcpy(group, spec->ctimanagers, spec->ctimanagers_n);
+	film_set_json(f,
+		      film_thing(f, FILM_PROVIDER, app->name,
+				 json_pack("[s, o]", "provider", sim_json_text(app->name))),
+		      json_pack("{s:i, s:o, s:o}", "at",
+				logged || app->state == SIM_DOWN ? at : newest, "listed",
+				film_nodes_json(listed), "group", film_group_json(group)));
+}
+
+static void record_program(struct sim_film *f, const struct state_program *p)
+{
+	const struct sim_topology *t = f->host->options.topology;
+	const bool app = p->node >= SIM_NODE_APP_FIRST;
+	struct film_thing *thing;
+
+	if (!p->is || (app && !p->since_ns && p->state == SIM_DOWN))
+		return;
+	thing = film_thing(
+		f, FILM_PROGRAM, p->name,
+		json_pack("[s, o, i, s]", "program", sim_json_text(p->name), p->node, role_of(p)));
+	thing->cast = true;
+	if (film_set_json(
+		    f, thing,
+		    p->fault == FAULT_REMOVE || (p->is->removed && !p->since_ns) ||
+				    (p->is->deactivated && !p->since_ns)
+			    ? NULL
+			    : json_pack("{s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*}", "site",
+					sim_json_text(sim_site_name(
+						t, sim_wan_site_of(f->host, p->node))),
+					"state", sim_state_name(p->state), "fault",
+					p->fault ? sim_fault_def(p->fault)->name : NULL, "booting",
+					p->node < 64 && f->booting >> p->node & 1 ? json_true()
+										  : NULL,
+					"yellow", p->code_yellow ? json_true() : NULL, "kind",
+					sim_host_app_kind(f->host, p->is), "device",
+					sim_host_app_device(f->host, p->is))) &&
+	    p->app == SDL_APP_CALLMANAGER)
+		film_touch_all(f);
+	if (app)
+		record_provider(f, p);
+	else
+		record_links(f, p);
+}
+
+/* Records what the entries of one instant have changed. */
+static void flush(struct sim_film *f)
+{
+	for (const struct state_program *p = f->state->programs; p && f->programs_dirty;
+	     p = p->next)
+		record_program(f, p);
+	f->programs_dirty = false;
+	film_devices(f);
+}
+
+static void on_change(void *arg, const struct state_process *p, enum state_phase before)
+{
+	struct sim_film *f = arg;
+	size_t i = 0;
+
+	(void)before;
+	if (p->role != ROLE_PROVIDER && p->role != ROLE_HANDLER) {
+		film_touch(f, film_find(f, FILM_DEVICE, p->label));
+		return;
+	}
+	while (i < f->sessions_n && f->sessions[i] != p)
+		i++;
+	if (i == f->sessions_n)
+		f->sessions = checked_realloc(f->sessions,
+					      ++f->sessions_n * sizeof(struct state_process *));
+	f->sessions[i] = p;
+	if (p->phase == PHASE_ENDED)
+		memmove(f->sessions + i, f->sessions + i + 1,
+			(--f->sessions_n - i) * sizeof(struct state_process *));
+	f->programs_dirty = true;
+}
+
+static void use_state(struct sim_film *f, struct cluster_state *s)
+{
+	state_destroy(&f->state);
+	f->state = s;
+	s->ignored = 1U << ROLE_BINDING;
+	s->changed = on_change;
+	s->changed_arg = f;
+	f->sessions_n = 0;
+	STATE_EACH (p, s, NULL, ROLE_ANY)
+		on_change(f, p, p->phase);
+}
+
+/* ---- marks and faults ---- */
+
+static void mark(struct sim_film *f, json_t *value)
+{
+	flush(f);
+	f->now_ns = MAX(f->now_ns, f->last_ns + MARK_NS);
+	film_set_json(f, film_thing(f, FILM_MARK, "", json_pack("[s, s]", "mark", "story")), value);
+}
+
+static json_t *fault_json(const struct sim_fault *fault)
+{
+	static const char *const targets[] = {
+		"text", "program", "program", "service",  "node",
+		"pair", "site",	   "phone",   "database", "datagrams"
+	};
+	const struct sim_fault_def *def = sim_fault_def(fault->kind);
+	char detail[100];
+
+	sim_fault_values(fault, detail, sizeof(detail));
+	return json_pack("{s:s, s:s, s:s, s:s}", "on", targets[def->target], "wording",
+			 def->wording, "detail", detail, "end", sim_fault_command(def->end));
+}
+
+static bool ends(const struct sim_film *f, const struct sim_fault *now, const struct sim_fault *old)
+{
+	const struct sim_fault_def *def = sim_fault_def(old->kind);
+
+	if (now->kind == def->end && !strcmp(now->a, old->a) && !strcmp(now->b, old->b))
+		return true;
+	/* These belong to one start of a program. */
+	return now->kind == FAULT_START && !strcmp(now->a, old->a) &&
+	       (def->target == FAULT_ON_CALLMANAGER ||
+		(def->target == FAULT_ON_PAIR && sim_host_program(f->host, old->b)));
+}
+
+static void keep_fault(struct sim_film *f, const struct sdl_record_entry *e)
+{
+	struct film_fault *fault = checked_calloc(1, sizeof(*fault));
+	const char *name;
+	char key[SIM_NOTE_SIZE];
+
+	sim_fault_parse(&fault->is, e->payload, e->payload_len);
+	name = sim_fault_def(fault->is.kind)->name;
+	snprintf(key, sizeof(key), "%s %s %s", name, fault->is.a, fault->is.b);
+	fault->thing =
+		film_thing(f, FILM_FAULT, key,
+			   json_pack("[s, s, o, o]", "fault", name, sim_json_text(fault->is.a),
+				     sim_json_text(fault->is.b)));
+	film_set_json(f, fault->thing, fault_json(&fault->is));
+	LL_PREPEND(f->faults, fault);
+}
+
+static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
+{
+	static const char *const roles[] = { "informs", "begins", "ends" };
+	struct film_fault *old, *next;
+	struct sim_fault fault;
+	json_t *value;
+
+	sim_fault_parse(&fault, e->payload, e->payload_len);
+	if (!fault.kind)
+		return;
+	value = fault_json(&fault);
+	json_object_update_new(
+		value, json_pack("{s:s, s:s, s:o, s:o}", "fault", sim_fault_def(fault.kind)->name,
+				 "role", roles[sim_fault_role(&fault)], "a", sim_json_text(fault.a),
+				 "b", sim_json_text(fault.b)));
+	mark(f, value);
+	LL_FOREACH_SAFE(f->faults, old, next)
+	if (ends(f, &fault, &old->is) ||
+	    (fault.kind == old->is.kind && !strcmp(fault.a, old->is.a) &&
+	     !strcmp(fault.b, old->is.b))) {
+		film_set(f, old->thing, NULL, 0);
+		LL_DELETE(f->faults, old);
+		free(old);
+	}
+	if (sim_fault_role(&fault) == FAULT_BEGINS && sim_fault_def(fault.kind)->end &&
+	    !sim_fault_has(&fault, FAULT_STOPS))
+		keep_fault(f, e);
+	for (struct state_program *p = f->state->programs; p; p = p->next) {
+		if (sim_fault_names(&fault, p->name) != 1)
+			continue;
+		if (fault.kind == FAULT_START)
+			state_follow_program(f->state, e->time_ns, p, SIM_STARTING);
+		if (fault.kind == FAULT_POWER_OFF)
+			f->booting |= UINT64_C(1) << p->node;
+		if (fault.kind == FAULT_BOOTED)
+			f->booting &= ~(UINT64_C(1) << p->node);
+	}
+	if (sim_fault_def(fault.kind)->target == FAULT_ON_SITE)
+		film_touch_all(f);
+	f->sampled_ns = 0;
+}
+
+/* ---- following ---- */
+
+/* A simulated outside phone logs its own calls, under the label of its process. */
+static void on_peer(struct sim_film *f, const struct sdl_record_entry *e)
+{
+	char key[24], label[SIM_NAME_SIZE];
+	struct film_thing *device;
+	ProtobufCMessage *m;
+
+	snprintf(key, sizeof(key), "%u", (unsigned)e->to.inst);
+	if (e->kind == SDL_REC_LABEL) {
+		snprintf(label, sizeof(label), "%.*s", (int)e->payload_len, e->payload);
+		json_object_set_new(f->peers, key, sim_json_text(label));
+		return;
+	}
+	device = film_find(f, FILM_DEVICE, sim_json_string(f->peers, key));
+	m = device ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
+	if (m) {
+		device->peer = true;
+		device->hung_up = ((const OutsideCall *)m)->state == OUTSIDE_CALL__STATE__Ended;
+		film_touch(f, device);
+	}
+	sdl_fields_free(&m);
+}
+
+static void on_entry(void *arg, const struct sdl_record_entry *e)
+{
+	struct sim_film *f = arg;
+
+	if (e->time_ns > f->now_ns) {
+		if (f->dirty || f->programs_dirty)
+			flush(f);
+		f->now_ns = e->time_ns;
+	}
+	if (!f->things_n)
+		film_cast(f);
+	if (e->kind == SDL_REC_FAULT)
+		on_fault(f, e);
+	state_follow(f->state, e);
+	if (e->kind == SDL_REC_FAULT || e->kind == SDL_REC_START || e->kind == SDL_REC_END ||
+	    e->kind == SDL_REC_LINK ||
+	    (e->kind == SDL_REC_STATE && state_role_of(e->to) == ROLE_CALL_CONTROL))
+		f->programs_dirty = true;
+	else if ((e->kind == SDL_REC_LABEL ||
+		  (e->kind == SDL_REC_SIGNAL && e->number == SIG_OutsideCall)) &&
+		 state_role_of(e->to) == ROLE_OUTSIDE_PEER)
+		on_peer(f, e);
+}
+
+/* The host knows of programs that have no log, or that died without a word. */
+static void follow_host(struct sim_film *f)
+{
+	for (struct state_program *p = f->state->programs; p; p = p->next) {
+		const struct sim_program *is = p->is;
+
+		if (!is || is->state == p->state || is->since_ns <= p->since_ns ||
+		    (is->state == SIM_STARTING && p->state == SIM_READY))
+			continue;
+		flush(f);
+		f->now_ns = MAX(f->now_ns, is->since_ns);
+		state_follow_program(f->state, is->since_ns, p, is->state);
+		f->programs_dirty = true;
+	}
+}
+
+/* Replaces a state that has missed entries with the answers of the programs. */
+static void resynchronize(struct sim_film *f)
+{
+	struct cluster_state *s = state_read(f->host, NULL);
+
+	for (struct state_program *p = s->programs; p; p = p->next)
+		if (p->app == SDL_APP_CTI && p->state != SIM_DOWN)
+			state_recall(s, p);
+	f->lost = sim_reader_lost(f->reader);
+	f->lost_ns = f->now_ns = MAX(f->now_ns, sim_host_now(f->host));
+	f->programs_dirty = true;
+	use_state(f, s);
+	film_touch_all(f);
+}
+
+/* may_ask: time may pass on a real host. */
+static void follow(struct sim_film *f, bool may_ask, bool finally)
+{
+	if (f->busy)
+		return;
+	f->busy = true;
+	sim_reader_read(f->reader, on_entry, f);
+	if (f->cast_change != f->host->change || f->cast_programs != f->host->programs_n) {
+		flush(f);
+		film_cast(f);
+	}
+	follow_host(f);
+	may_ask |= sim_host_is_virtual(f->host);
+	if (may_ask && sim_reader_lost(f->reader) != f->lost &&
+	    (finally || sim_host_now(f->host) > f->lost_ns + RESYNC_NS))
+		resynchronize(f);
+	flush(f);
+	if (may_ask)
+		film_waits(f, finally);
+	f->busy = false;
+}
+
+static void follow_continuously(struct sim_film *f)
+{
+	follow(f, false, false);
+}
+
+static void destroy(struct sim_film *f)
+{
+	for (struct film_fault *next; f->faults; f->faults = next) {
+		next = f->faults->next;
+		free(f->faults);
+	}
+	film_store_free(f);
+	state_destroy(&f->state);
+	sim_reader_destroy(&f->reader);
+	json_decref(f->peers);
+	free(f->sessions);
+	free(f);
+}
+
+struct sim_film *sim_film(struct sim_host *host, bool continuously)
+{
+	if (!host->film) {
+		host->film = checked_calloc(1, sizeof(*host->film));
+		*host->film = (struct sim_film){ .host = host,
+						 .reader = sim_reader_new(host),
+						 .peers = json_object() };
+		use_state(host->film, state_new(NULL));
+		host->filming.destroy = destroy;
+	}
+	if (continuously)
+		host->filming.follow = follow_continuously;
+	return host->film;
+}
+
+static struct sim_film *present(struct sim_host *host)
+{
+	struct sim_film *f = host ? host->film : NULL;
+
+	if (f) {
+		follow(f, false, false);
+		f->now_ns = MAX(f->now_ns, sim_host_now(host));
+	}
+	return f;
+}
+
+void sim_film_mark(struct sim_host *host, json_t *value)
+{
+	struct sim_film *f = present(host);
+
+	if (f)
+		mark(f, value);
+	else
+		json_decref(value);
+}
+
+void sim_film_line(struct sim_host *host, int line)
+{
+	struct sim_film *f = present(host);
+	struct film_thing *thing = f ? film_find(f, FILM_LINE, "") : NULL;
+	char text[16];
+
+	if (f && !thing)
+		thing = film_thing(f, FILM_LINE, "", json_pack("[s, s]", "mark", "line"));
+	if (f)
+		film_set(f, thing, text, (size_t)snprintf(text, sizeof(text), "%d", line) + 1);
+}
+
+uint64_t sim_film_events(struct sim_film *f)
+{
+	follow(f, false, false);
+	return f->events;
+}
+
+char *sim_film_json(struct sim_film *f, uint64_t since)
+{
+	follow(f, true, !since);
+	return film_print(f, since);
+}

@@ -1,0 +1,56 @@
+/*
+ * film.h - the state of a cluster over time, which is all that the map (sim/map) reads.
+ *
+ * A film has things, each with a fixed description and a value that changes. It follows the event
+ * logs. Only the countdowns, and the state after a log has overflowed, come from asking the programs:
+ * in a simulation whenever something has changed, and in real time when sim_film_json() is called.
+ * It never changes a simulation.
+ *
+ *	{ "since": N, "next": N, "now": ms, "lost": ms, "merged": ms,
+ *	  "things": [[kind, name, ...]], "values": [null, ...],
+ *	  "changes": [microseconds, thing, value, ...] }
+ *
+ * The time and the thing of a change are differences from those of the change before. Things are
+ * numbered over all results, and values within one. Value 0 means that the thing does not exist. Up
+ * to "lost", events are missing; up to "merged", some were dropped to bound the film's size.
+ *
+ *	thing                                 value
+ *	["site", name]                        {id}
+ *	["node", name, number]                {site}
+ *	["pool", name]                        {site, group, router}
+ *	["program", name, node, role]         {site, state, fault, booting, yellow, kind, device}
+ *	["link", program, peer]               {up}
+ *	["provider", program]                 {at, listed, group}
+ *	[kind of device, name, number, pool]  {phase, at, listed, seen, group}
+ *	["calls", device]                     [[gci, state, line, party]]
+ *	["wait", device or program]           {awaits, brief, until}
+ *	["fault", name, a, b]                 {on, wording, detail, end}
+ *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with its "role"
+ *
+ * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
+ * that believe to serve it. "seen" has [node of an application, node where it sees the device].
+ */
+#ifndef SIM_STATE_FILM_H
+#define SIM_STATE_FILM_H
+
+#include <jansson.h>
+
+#include "sim/host/host.h"
+
+struct sim_film;
+
+/* The host's film, which begins as far back as the logs reach. If `continuously`, it follows them from
+ * now on whenever time passes; otherwise only in the calls below. */
+struct sim_film *sim_film(struct sim_host *host, bool continuously);
+
+/* These do nothing if the host, which may be NULL, has no film. Takes the object. */
+void sim_film_mark(struct sim_host *host, json_t *mark);
+void sim_film_line(struct sim_host *host, int line);
+
+/* Grows when something other than a countdown or a mark changes. */
+uint64_t sim_film_events(struct sim_film *film);
+
+/* What has been added since an earlier result's "next", or everything for 0. Free the result. */
+char *sim_film_json(struct sim_film *film, uint64_t since);
+
+#endif

@@ -1,0 +1,155 @@
+/* The sites, nodes, pools and devices of a film, as they are configured. */
+#include "sim/state/film_private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "common/db/db_sip.h"
+#include "sim/base/json_text.h"
+#include "sim/host/host_private.h"
+
+static struct film_thing *cast(struct sim_film *f, enum film_kind kind, const char *name,
+			       json_t *description)
+{
+	struct film_thing *thing = film_thing(f, kind, name, description);
+
+	thing->cast = true;
+	return thing;
+}
+
+static void copy_group(uint8_t to[STATE_GROUP_MAX], const struct db_group *group)
+{
+	memset(to, 0, STATE_GROUP_MAX);
+	for (int i = 0; i < group->n_members; i++)
+		to[i] = (uint8_t)group->members[i];
+}
+
+/* Only the database follows changes of groups. A pool that has no devices is left out. */
+static const struct film_thing *cast_pool(struct sim_film *f, const char *name, const char *device,
+					  const struct db_group *group)
+{
+	const struct sim_topology *t = f->host->options.topology;
+	struct film_thing *pool = film_find(f, FILM_POOL, name);
+	const struct sim_site_pool *entry;
+	struct db_device d;
+
+	if (pool && pool->cast)
+		return pool;
+	pool = cast(f, FILM_POOL, name, json_pack("[s, o]", "pool", sim_json_text(name)));
+	pool->site = sim_site_of_pool(t, name, &entry);
+	if (group) {
+		copy_group(pool->group, group);
+	} else if (state_configured(f->host->options.db, device, &d)) {
+		copy_group(pool->group, &d.group);
+		db_device_free(&d);
+	}
+	film_set_json(f, pool,
+		      json_pack("{s:o, s:o, s:i}", "site",
+				sim_json_text(sim_site_name(t, pool->site)), "group",
+				film_group_json(pool->group), "router",
+				entry && entry->srst ? t->sites[pool->site - 1].router : 0));
+	return pool;
+}
+
+static struct film_thing *cast_device(struct sim_film *f, enum film_device_kind kind,
+				      const char *name, const char *number,
+				      const struct film_thing *pool)
+{
+	static const char *const kinds[] = { "phone",	      "port",  "route point",
+					     "outside phone", "trunk", "gateway" };
+	struct film_thing *device = cast(f, FILM_DEVICE, name,
+					 json_pack("[s, o, o, i]", kinds[kind], sim_json_text(name),
+						   sim_json_text(number), (int)pool->number));
+
+	device->device = kind;
+	device->pool = pool;
+	device->site = pool->site;
+	memcpy(device->group, pool->group, sizeof(device->group));
+	film_touch(f, device);
+	f->devices_n++;
+	return device;
+}
+
+static void cast_devices(struct sim_film *f, const struct sim_topology *t)
+{
+	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
+		cast_device(f, d->outside ? FILM_OUTSIDE : (enum film_device_kind)d->kind, d->name,
+			    d->lines_n ? d->lines[0].dn : "",
+			    cast_pool(f, d->pool ? d->pool : "", d->name, NULL));
+	for (size_t i = 0; i < t->sip_trunks_n; i++) {
+		const struct db_trunk *trunk = &t->sip_trunks[i];
+
+		cast_device(f, FILM_TRUNK, trunk->name, "",
+			    cast_pool(f, trunk->pool ? trunk->pool : "", "", &trunk->group));
+	}
+	for (size_t i = 0; i < t->gateways_n; i++) {
+		const struct db_gateway *gateway = &t->gateways[i];
+		struct db_group group = { .n_members = 0 };
+
+		if (f->host->options.db)
+			db_gateway_group(f->host->options.db, gateway, &group, NULL);
+		copy_group(cast_device(f, FILM_GATEWAY, gateway->name, "",
+				       cast_pool(f, gateway->pool ? gateway->pool : "", "", &group))
+				   ->group,
+			   &group);
+	}
+}
+
+static void cast_configuration(struct sim_film *f)
+{
+	const struct sim_topology *t = f->host->options.topology;
+
+	for (size_t i = 0; i < f->things_n; i++)
+		f->things[i]->cast = false;
+	f->devices_n = 0;
+	for (unsigned site = 0; site <= t->sites_n; site++) {
+		const char *name = sim_site_name(t, site);
+
+		if (*name)
+			film_set_json(f,
+				      cast(f, FILM_SITE, name,
+					   json_pack("[s, o]", "site", sim_json_text(name))),
+				      json_pack("{s:o}", "id",
+						sim_json_text(site ? t->sites[site - 1].id : "")));
+	}
+	for (uint8_t node = 1; node <= t->nodes_n; node++) {
+		const char *name = t->nodes[node - 1].name;
+
+		if (*name)
+			film_set_json(
+				f,
+				cast(f, FILM_NODE, name,
+				     json_pack("[s, o, i]", "node", sim_json_text(name), node)),
+				json_pack("{s:o}", "site",
+					  sim_json_text(sim_site_name(
+						  t, sim_wan_site_of(f->host, node)))));
+	}
+	cast_devices(f, t);
+	for (size_t i = 0; i < f->things_n; i++)
+		if ((f->things[i]->kind <= FILM_POOL || f->things[i]->kind == FILM_DEVICE) &&
+		    !f->things[i]->cast)
+			film_set(f, f->things[i], NULL, 0);
+}
+
+void film_cast(struct sim_film *f)
+{
+	const struct sim_host *host = f->host;
+	const bool configured = !f->things_n || f->cast_change != host->change;
+
+	if (!configured && f->cast_programs == host->programs_n)
+		return;
+	for (const struct sim_program *is = host->programs; is < host->programs + host->programs_n;
+	     is++) {
+		const bool known = state_program_at(f->state, is->node, is->app);
+		struct state_program *p = state_program_add(f->state, is->node, is->app, NULL);
+
+		memcpy(p->name, is->name, sizeof(p->name));
+		p->is = is;
+		p->state = known ? p->state : SIM_DOWN;
+	}
+	if (configured)
+		cast_configuration(f);
+	f->cast_programs = host->programs_n;
+	f->cast_change = host->change;
+	f->programs_dirty = true;
+}

@@ -1,0 +1,248 @@
+/* What a film records of a device: the views of the device itself, the CallManagers and the
+ * applications, and its calls. */
+#include "sim/state/film_private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/json_text.h"
+#include "sim/host/host_private.h"
+
+#define CALLS_MAX 16 /* of one device; a route point or a trunk can have more */
+
+void film_touch(struct sim_film *f, struct film_thing *device)
+{
+	if (!device || device->dirty)
+		return;
+	device->dirty = true;
+	device->next_dirty = f->dirty;
+	f->dirty = device;
+}
+
+void film_touch_all(struct sim_film *f)
+{
+	for (size_t i = 0; i < f->things_n; i++)
+		if (f->things[i]->kind == FILM_DEVICE && f->things[i]->cast)
+			film_touch(f, f->things[i]);
+}
+
+bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node)
+{
+	const struct sim_topology *t = f->host->options.topology;
+	const unsigned ends[2] = { site, sim_wan_site_seen(f->host, node, site) };
+
+	for (const struct film_fault *fault = f->faults; fault; fault = fault->next)
+		for (int i = 0; i < 2 && ends[0] != ends[1]; i++)
+			if (fault->is.kind == FAULT_FAIL_WAN && ends[i] && ends[i] <= t->sites_n &&
+			    !strcmp(fault->is.a, t->sites[ends[i] - 1].id))
+				return true;
+	return false;
+}
+
+/* ---- where it is ---- */
+
+/* A trunk runs on several nodes at once, and a gateway can be used from each member of its group. */
+static void place_route(const struct sim_film *f, const struct film_thing *thing,
+			struct film_device *d)
+{
+	memcpy(d->group, thing->group, sizeof(d->group));
+	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_TRUNK)
+		if (p->details->service != SERVICE_NONE && p->program->state == SIM_READY)
+			d->listed |= UINT64_C(1) << p->at;
+	for (const uint8_t *node = thing->group; thing->device == FILM_GATEWAY && *node; node++) {
+		const struct state_program *p =
+			state_program_at(f->state, *node, SDL_APP_CALLMANAGER);
+
+		if (p && p->state == SIM_READY && !film_is_cut_off(f, thing->site, *node))
+			d->listed |= UINT64_C(1) << *node;
+	}
+	for (const uint8_t *node = thing->group; *node && !d->at; node++)
+		d->at = d->listed >> *node & 1 ? *node : 0;
+	if (d->listed && !d->at)
+		d->at = (uint8_t)__builtin_ctzll(d->listed);
+	d->phase = d->at ? PHASE_IN_SERVICE : PHASE_OUT;
+}
+
+static void place(const struct sim_film *f, const struct film_thing *thing, struct film_device *d)
+{
+	const struct state_process *phone = NULL, *server = NULL, *controller = NULL;
+	unsigned seen = 0;
+
+	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_ANY) {
+		if (p->role == ROLE_PHONE)
+			phone = p;
+		if (p->role == ROLE_STATION && state_is_registered(p))
+			d->listed |= UINT64_C(1) << p->at;
+		if (p->role == ROLE_CONTROLLER && (!controller || state_is_registered(p)))
+			controller = p;
+		if (p->role == ROLE_OBSERVER && p->phase != PHASE_CLOSED && seen < FILM_SEEN_MAX) {
+			d->seen[seen][0] = p->program->node;
+			d->seen[seen++][1] = p->at;
+		}
+	}
+	if (thing->device == FILM_PHONE) {
+		d->at = phone && state_is_registered(phone) ? phone->at : 0;
+		d->phase = d->at ? PHASE_IN_SERVICE
+			   : phone && (phone->phase == PHASE_PRESERVED || phone->phase == PHASE_OFF)
+				   ? (uint8_t)phone->phase
+				   : PHASE_OUT;
+		return;
+	}
+	server = d->listed ? state_server(f->state, FILM_NAME(thing)) : NULL;
+	/* A frozen CallManager has the device until its CTIManager gives that node up. */
+	if (server)
+		d->at = server->at;
+	else if (controller && state_is_registered(controller) && d->listed >> controller->at & 1)
+		d->at = controller->at;
+	if (d->at)
+		d->phase = server && server->phase == PHASE_KEPT ? PHASE_KEPT : PHASE_IN_SERVICE;
+	else
+		d->phase = controller || seen || thing->device == FILM_OUTSIDE ? PHASE_OUT
+									       : PHASE_CLOSED;
+}
+
+/* ---- its calls ---- */
+
+static size_t known_calls(const struct sim_film *f, const struct film_thing *thing, uint8_t at,
+			  struct film_call calls[CALLS_MAX], bool *served)
+{
+	size_t n = 0;
+
+	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_ANY) {
+		if (p->role == ROLE_STATION
+			    ? p->at != at
+			    : p->role != ROLE_TRUNK_CALL && p->role != ROLE_GATEWAY_CALL)
+			continue;
+		*served = true;
+		for (const struct state_call *c = p->calls; c && n < CALLS_MAX; c = c->next) {
+			if (c->state == CTI_CALL_STATE__IDLE)
+				continue;
+			calls[n] = (struct film_call){ .state = (uint8_t)c->state };
+			memcpy(calls[n].gci, c->gci, strnlen(c->gci, sizeof(calls->gci) - 1));
+			memcpy(calls[n].line, c->line, strnlen(c->line, sizeof(calls->line) - 1));
+			memcpy(calls[n++].party, c->party,
+			       strnlen(c->party, sizeof(calls->party) - 1));
+		}
+	}
+	return n;
+}
+
+/* No CallManager knows a call that has lost its own, so it is carried over from the last value. Only
+ * a simulated phone tells when it ends. */
+static size_t orphaned_calls(const struct film_thing *thing, const struct film_device *d,
+			     const struct film_device *before, bool served,
+			     struct film_call calls[CALLS_MAX])
+{
+	const struct film_value *last = thing->calls ? thing->calls->value : NULL;
+	const bool phone = thing->device == FILM_PHONE;
+	const bool lost = before->at && !(d->listed >> before->at & 1);
+	size_t n = 0;
+
+	for (size_t i = 0; last && i < last->size / sizeof(*calls); i++) {
+		struct film_call *c = memcpy(&calls[n], last->bytes + i * sizeof(*c), sizeof(*c));
+		const bool talked = c->state == CTI_CALL_STATE__CONNECTED;
+
+		if (phone ? !served && (d->at || d->phase == PHASE_PRESERVED) &&
+				    (talked || c->state == FILM_CALL_PRESERVED)
+			  : !thing->hung_up && (talked ? lost : c->state == FILM_CALL_PRESERVED)) {
+			c->state = phone || thing->peer ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
+			n++;
+		}
+	}
+	return n;
+}
+
+static void record(struct sim_film *f, struct film_thing *thing)
+{
+	struct film_device d, before;
+	struct film_call calls[CALLS_MAX];
+	bool served = false;
+	size_t n;
+
+	memset(&d, 0, sizeof(d)); /* its padding is compared too */
+	before = thing->value ? *(const struct film_device *)(const void *)thing->value->bytes : d;
+	if (thing->device >= FILM_TRUNK)
+		place_route(f, thing, &d);
+	else
+		place(f, thing, &d);
+	film_set(f, thing, &d, sizeof(d));
+	n = known_calls(f, thing, d.at, calls, &served);
+	if (!n)
+		n = orphaned_calls(thing, &d, &before, served, calls);
+	thing->hung_up = false;
+	if (n && !thing->calls)
+		thing->calls =
+			film_thing(f, FILM_CALLS, FILM_NAME(thing),
+				   json_pack("[s, o]", "calls", sim_json_text(FILM_NAME(thing))));
+	if (thing->calls)
+		film_set(f, thing->calls, calls, n * sizeof(*calls));
+}
+
+void film_devices(struct sim_film *f)
+{
+	struct film_thing *ordered = NULL, *next;
+
+	for (; f->dirty; f->dirty = next) {
+		next = f->dirty->next_dirty;
+		f->dirty->next_dirty = ordered;
+		ordered = f->dirty;
+	}
+	for (; ordered; ordered = ordered->next_dirty) {
+		ordered->dirty = false;
+		if (ordered->cast)
+			record(f, ordered);
+	}
+}
+
+/* ---- JSON ---- */
+
+json_t *film_group_json(const uint8_t group[STATE_GROUP_MAX])
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < STATE_GROUP_MAX && group[i]; i++)
+		json_array_append_new(list, json_integer(group[i]));
+	return list;
+}
+
+json_t *film_nodes_json(uint64_t nodes)
+{
+	json_t *list = json_array();
+
+	for (; nodes; nodes &= nodes - 1)
+		json_array_append_new(list, json_integer(__builtin_ctzll(nodes)));
+	return list;
+}
+
+json_t *film_device_json(const struct film_value *value)
+{
+	static const char *const phases[PHASE_ENDED] = {
+		[PHASE_IN_SERVICE] = "in",	 [PHASE_KEPT] = "kept", [PHASE_OUT] = "out",
+		[PHASE_PRESERVED] = "preserved", [PHASE_OFF] = "off",	[PHASE_CLOSED] = "closed",
+	};
+	const struct film_device *d = (const void *)value->bytes;
+	json_t *seen = json_array();
+
+	for (size_t i = 0; i < FILM_SEEN_MAX && d->seen[i][0]; i++)
+		json_array_append_new(seen, json_pack("[i, i]", d->seen[i][0], d->seen[i][1]));
+	return json_pack("{s:s, s:i, s:o, s:o, s:o*}", "phase", phases[d->phase], "at", d->at,
+			 "listed", film_nodes_json(d->listed), "seen", seen, "group",
+			 *d->group ? film_group_json(d->group) : NULL);
+}
+
+json_t *film_calls_json(const struct film_value *value)
+{
+	const struct film_call *calls = (const void *)value->bytes;
+	json_t *list = json_array();
+
+	for (const struct film_call *c = calls; c < calls + value->size / sizeof(*c); c++)
+		json_array_append_new(
+			list,
+			json_pack("[s, s, o, o]", c->gci,
+				  c->state == FILM_CALL_PRESERVED ? "PRESERVED"
+				  : c->state == FILM_CALL_UNKNOWN
+					  ? "UNKNOWN"
+					  : state_enum_name(&cti_call_state__descriptor, c->state),
+				  sim_json_text(c->line), sim_json_text(c->party)));
+	return list;
+}

@@ -1,0 +1,160 @@
+/* film_private.h - what the parts of a film share. */
+#ifndef SIM_STATE_FILM_PRIVATE_H
+#define SIM_STATE_FILM_PRIVATE_H
+
+#include "sim/state/film.h"
+#include "sim/state/state.h"
+
+enum film_kind {
+	FILM_SITE,
+	FILM_NODE,
+	FILM_POOL,
+	FILM_PROGRAM,
+	FILM_LINK,
+	FILM_PROVIDER,
+	FILM_DEVICE,
+	FILM_FAULT,
+	FILM_MARK,
+	FILM_CALLS, /* this and the following are details, which are dropped first */
+	FILM_WAIT,
+	FILM_LINE,
+};
+
+/* The first three are those of enum sim_kind. */
+enum film_device_kind {
+	FILM_PHONE,
+	FILM_PORT,
+	FILM_ROUTE_POINT,
+	FILM_OUTSIDE,
+	FILM_TRUNK,
+	FILM_GATEWAY
+};
+
+/* Equal values are stored once. The bytes are a film_device, a film_call array, or JSON text. */
+struct film_value {
+	uint32_t users;
+	uint32_t number; /* in the JSON that is being written; 0 = not yet */
+	size_t size;
+	UT_hash_handle hh;
+	_Alignas(8) char bytes[];
+};
+
+#define FILM_SEEN_MAX 4
+struct film_device {
+	uint64_t listed; /* a bit for each node */
+	uint8_t phase, at;
+	uint8_t seen[FILM_SEEN_MAX][2];
+	uint8_t group[STATE_GROUP_MAX]; /* of a trunk or gateway; ends with 0 */
+};
+
+/* After those of CtiCallState: the call goes on without a CallManager, or nothing is known of it. */
+enum { FILM_CALL_PRESERVED = 100, FILM_CALL_UNKNOWN };
+struct film_call {
+	char gci[24], line[32], party[32];
+	uint8_t state;
+};
+
+struct film_thing {
+	enum film_kind kind;
+	uint32_t number;
+	uint64_t seq;
+	char *description; /* JSON */
+	struct film_value *value;
+	int64_t changed_ns;
+	bool cast;    /* it is in the configuration */
+	bool kept;    /* while old changes are dropped */
+	bool dirty;   /* a device whose processes have changed */
+	bool hung_up; /* an outside phone has ended its call */
+	bool peer;    /* an outside phone is simulated */
+	enum film_device_kind device;
+	unsigned site; /* of a device */
+	uint8_t group[STATE_GROUP_MAX];
+	const struct film_thing *pool;
+	struct film_thing *calls, *next_dirty;
+	UT_hash_handle hh;
+	char key[]; /* the kind as a letter, and the name */
+};
+#define FILM_NAME(thing) ((thing)->key + 1)
+
+struct film_change {
+	int64_t at_ns;
+	uint64_t seq;
+	struct film_thing *thing;
+	struct film_value *value;
+};
+
+/* A fault that lasts, and that is not a state of a program. */
+struct film_fault {
+	struct sim_fault is;
+	struct film_thing *thing;
+	struct film_fault *next;
+};
+
+struct sim_film {
+	struct sim_host *host;
+	struct sim_reader *reader;
+	struct cluster_state *state;
+	bool busy; /* asking real programs lets time pass */
+	int64_t now_ns;
+	/* film_store.c */
+	struct film_thing *names, **things;
+	size_t things_n;
+	struct film_value *values;
+	struct film_change *changes;
+	size_t changes_n, changes_size, details_n, details_kept;
+	uint64_t seq, events;
+	int64_t last_ns, merged_ns;
+	/* film.c */
+	uint64_t lost, booting; /* bytes; a bit for each node */
+	int64_t lost_ns;
+	struct film_fault *faults;
+	struct film_thing *dirty;
+	const struct state_process **sessions; /* providers and handlers, oldest first */
+	size_t sessions_n;
+	json_t *peers; /* the labels of simulated outside phones, by instance */
+	bool programs_dirty;
+	
+	/* film_cast.c */
+	int64_t cast_change;
+	size_t cast_programs, devices_n;
+	/* film_wait.c */
+	int64_t stale_ns, due_ns, sampled_ns; /* stale_ns: 0 = the countdowns are current */
+};
+
+/* ---- film_store.c ---- */
+
+struct film_thing *film_find(const struct sim_film *f, enum film_kind kind, const char *name);
+/* Takes the description. If the thing has another one, it ends and a new thing takes its name. */
+struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const char *name,
+			      json_t *description);
+/* Size 0 and NULL end the thing. These return whether the value has changed. */
+bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size);
+bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value);
+char *film_print(struct sim_film *f, uint64_t since);
+void film_store_free(struct sim_film *f);
+json_t *film_ms(int64_t ns);
+
+/* ---- film_cast.c: what is configured ---- */
+
+void film_cast(struct sim_film *f);
+
+/* ---- film_device.c ---- */
+
+void film_touch(struct sim_film *f, struct film_thing *device);
+void film_touch_all(struct sim_film *f);
+/* Records the devices that were touched. */
+void film_devices(struct sim_film *f);
+json_t *film_device_json(const struct film_value *value);
+json_t *film_calls_json(const struct film_value *value);
+/* Whether a failed WAN link lies between the site and the node. */
+bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node);
+/* The nodes of a list that ends with 0, and of a set of bits. */
+json_t *film_group_json(const uint8_t group[STATE_GROUP_MAX]);
+json_t *film_nodes_json(uint64_t nodes);
+
+/* ---- film_wait.c ---- */
+
+/* Brings the countdowns up to date, unless that was done a moment ago and need not be done `now`. */
+void film_waits(struct sim_film *f, bool now);
+
+#endif

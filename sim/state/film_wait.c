@@ -1,0 +1,162 @@
+/* The countdowns of a film. No log has them, so they are taken from explanations (explain.h). */
+#include "sim/state/film_private.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+#include "sim/base/json_text.h"
+#include "sim/host/host_private.h"
+#include "sim/state/explain.h"
+
+#define MS_NS	      INT64_C(1000000)
+#define SETTLE_NS     (20 * MS_NS) /* after a change, for what follows from it at once */
+#define PAUSE_NS      (100 * MS_NS)
+#define PER_DEVICE_NS (MS_NS / 4) /* a larger cluster is asked less often */
+#define ALL_MAX	      64	  /* devices that are explained one by one */
+#define EXAMPLES_MAX  12	  /* in a larger cluster: one for each pool and value */
+
+/* Unlike state_read(), this reads no logs. */
+static struct cluster_state *look(struct sim_film *f, const char *label)
+{
+	struct cluster_state *s = state_new(f->host);
+
+	for (struct state_program *p = s->programs; p; p = p->next) {
+		if (p->state == SIM_READY && p->app != SDL_APP_MANAGEMENT)
+			state_look(s, p, SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT,
+				   ROLE_ANY, p->app == SDL_APP_CTI ? NULL : label);
+		p->recalled = true;
+	}
+	return s;
+}
+
+/* A timer of the thing itself comes first, then anything else that it awaits. */
+static int weight(const struct state_reason *r, const struct film_thing *thing)
+{
+	if (r->until_ns && (r->awaited || thing->kind == FILM_PROGRAM))
+		return 2;
+	return r->awaited != AWAITS_NOTHING;
+}
+
+/* The wait counts from the change that has caused it. Frees the explanation. */
+static void record(struct sim_film *f, const struct film_thing *thing, struct state_explanation *x)
+{
+	static const char *const names[] = { "timer",  "server", "timer",	"turn",
+					     "answer", "call",	 "application", "administrator" };
+	struct film_thing *wait = film_find(f, FILM_WAIT, FILM_NAME(thing));
+	const struct state_reason *best = NULL;
+	const int64_t now_ns = f->now_ns;
+
+	for (const struct state_reason *r = x->reasons; r; r = r->next)
+		if (weight(r, thing) > (best ? weight(best, thing) : 0))
+			best = r;
+	if (best && !wait)
+		wait = film_thing(f, FILM_WAIT, FILM_NAME(thing),
+				  json_pack("[s, o]", "wait", sim_json_text(FILM_NAME(thing))));
+	if (wait) {
+		f->now_ns = MAX(MAX(f->stale_ns, thing->changed_ns), wait->changed_ns);
+		film_set_json(f, wait,
+			      !best ? NULL
+				    : json_pack("{s:s, s:s*, s:o*}", "awaits", names[best->awaited],
+						"brief", best->brief, "until",
+						best->until_ns ? film_ms(best->until_ns) : NULL));
+		f->now_ns = now_ns;
+	}
+	if (best && best->until_ns)
+		f->due_ns = MIN(f->due_ns, MAX(best->until_ns, x->state->now_ns + SETTLE_NS));
+	state_explanation_free(x);
+}
+
+static bool is_ready(const struct sim_film *f, uint8_t node, uint16_t app)
+{
+	const struct state_program *p = state_program_at(f->state, node, app);
+
+	return p && p->state == SIM_READY;
+}
+
+static bool may_wait(const struct sim_film *f, const struct film_thing *thing)
+{
+	const struct film_device *d = (const void *)thing->value->bytes;
+
+	if (thing->device >= FILM_TRUNK || d->phase == PHASE_CLOSED || d->phase == PHASE_OFF)
+		return false;
+	if (d->phase != PHASE_IN_SERVICE || d->at != thing->group[0] ||
+	    !is_ready(f, d->at, SDL_APP_CALLMANAGER) || film_is_cut_off(f, thing->site, d->at))
+		return true;
+	for (const struct film_fault *fault = f->faults; fault; fault = fault->next)
+		if (fault->is.kind == FAULT_CUT)
+			return true;
+	return false;
+}
+
+/* Adds the device to the examples, unless they have one like it or are full. */
+static bool is_example(const struct film_thing *thing, const struct film_thing **examples,
+		       size_t *n)
+{
+	for (size_t i = 0; i < *n; i++)
+		if (examples[i]->pool == thing->pool && examples[i]->value == thing->value)
+			return false;
+	if (*n == EXAMPLES_MAX)
+		return false;
+	examples[(*n)++] = thing;
+	return true;
+}
+
+/* all: the state of the whole cluster, or NULL if that is too large. */
+static void sample_devices(struct sim_film *f, struct cluster_state *all)
+{
+	const struct film_thing *examples[EXAMPLES_MAX];
+	size_t n = 0;
+
+	for (size_t i = 0; i < f->things_n; i++) {
+		const struct film_thing *thing = f->things[i];
+		struct state_explanation x = { 0 };
+
+		if (thing->kind != FILM_DEVICE || !thing->value)
+			continue;
+		if (may_wait(f, thing) && (all || is_example(thing, examples, &n))) {
+			x.state = all ? all : look(f, FILM_NAME(thing));
+			state_explain_device(&x, FILM_NAME(thing));
+		}
+		record(f, thing, &x);
+		if (!all)
+			state_destroy(&x.state);
+	}
+}
+
+static void sample(struct sim_film *f)
+{
+	const bool small = f->devices_n <= ALL_MAX;
+	struct cluster_state *s = look(f, small ? NULL : "-");
+
+	for (struct state_program *p = s->programs; p; p = p->next) {
+		const struct film_thing *thing = film_find(f, FILM_PROGRAM, p->name);
+		struct state_explanation x = { .state = s };
+
+		if (!thing || !thing->value)
+			continue;
+		if (p->node >= SIM_NODE_APP_FIRST && p->state != SIM_DOWN)
+			state_explain_application(&x, p);
+		else if (p->state == SIM_STARTING)
+			state_explain_program(&x, p);
+		record(f, thing, &x);
+	}
+	sample_devices(f, small ? s : NULL);
+	state_destroy(&s);
+}
+
+void film_waits(struct sim_film *f, bool now)
+{
+	const int64_t now_ns = sim_host_now(f->host);
+	const bool real = !sim_host_is_virtual(f->host);
+	const int64_t pause_ns = PAUSE_NS * (real ? 4 : 1) + (int64_t)f->devices_n * PER_DEVICE_NS;
+
+	if (!f->stale_ns && f->due_ns && now_ns > f->due_ns)
+		f->stale_ns = f->due_ns;
+	if (!f->stale_ns || (!now && (now_ns < f->stale_ns + SETTLE_NS ||
+				      (f->sampled_ns && now_ns < f->sampled_ns + pause_ns))))
+		return;
+	f->due_ns = INT64_MAX;
+	sample(f);
+f->sampled_ns = now_ns;
+	f->stale_ns = 0;
+}
