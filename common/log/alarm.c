@@ -53,7 +53,7 @@ const char *alarm_facility_name(enum alarm_facility facility)
 enum alarm_id alarm_by_name(const char *name)
 {
 	for (int i = 0; i < ALARM_IDS; i++)
-		if (strcmp(defs[i].name, name) == 0)
+		if (*defs[i].name == *name && strcmp(defs[i].name, name) == 0)
 			return (enum alarm_id)i;
 	return ALARM_IDS;
 }
@@ -176,9 +176,11 @@ static int hex_digit(char c)
 /* Undoes alarm_escape in place; -1 at a sequence that alarm_escape does not make. */
 static int unescape(char *value)
 {
-	char *to = value;
+	char *to = strchr(value, '\\');
 
-	for (const char *s = value; *s; s++) {
+	if (!to)
+		return 0;
+	for (const char *s = to; *s; s++) {
 		int high;
 		int low;
 
@@ -196,9 +198,9 @@ static int unescape(char *value)
 }
 
 /* Ends the text at the first `what` after s; returns what follows, NULL if it is not there. */
-static char *split(char *s, const char *what)
+static inline char *split(char *s, const char *what)
 {
-	char *at = strstr(s, what);
+	char *at = what[1] ? strstr(s, what) : strchr(s, *what);
 
 	if (!at)
 		return NULL;
@@ -246,10 +248,11 @@ int alarm_parse(struct alarm_line *alarm, const char *line)
 	size_t len = strcspn(line, "\n");
 	char *s;
 
-	memset(alarm, 0, sizeof(*alarm));
+	memset(alarm, 0, offsetof(struct alarm_line, bytes));
 	if (len >= ALARM_LINE_MAX)
 		return -1;
 	memcpy(alarm->bytes, line, len);
+	alarm->bytes[len] = '\0';
 	s = parse_head(alarm, alarm->bytes);
 	while (s && *s == '[')
 		s = parse_param(alarm, s);
@@ -262,7 +265,7 @@ int alarm_parse(struct alarm_line *alarm, const char *line)
 const char *alarm_value(const struct alarm_line *alarm, const char *param)
 {
 	for (size_t i = 0; i < alarm->params_n; i++)
-		if (strcmp(alarm->params[i].name, param) == 0)
+		if (*alarm->params[i].name == *param && strcmp(alarm->params[i].name, param) == 0)
 			return alarm->params[i].value;
 	return NULL;
 }

@@ -1,13 +1,11 @@
 #include "common/log/alarm_syslog.h"
 
-#include <inttypes.h>
-#include <stdarg.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/quick_text.h"
 
 enum { LOCAL7 = 23, INFORMATIONAL = 6 };
 
@@ -19,14 +17,27 @@ struct output {
 	size_t length;
 };
 
-__attribute__((format(printf, 2, 3))) static void put(struct output *out, const char *format, ...)
+/* A mass failover has many alarms for each device, and printf() would take most of the time. */
+static inline void put_n(struct output *out, const char *text, size_t len)
 {
-	va_list args;
+	if (len >= ALARM_SYSLOG_MAX - out->length)
+		len = ALARM_SYSLOG_MAX - out->length - 1;
+	memcpy(out->bytes + out->length, text, len);
+	out->length += len;
+}
 
-	va_start(args, format);
-	vsnprintf(out->bytes + out->length, ALARM_SYSLOG_MAX - out->length, format, args);
-	va_end(args);
-	out->length += strlen(out->bytes + out->length);
+static inline void put(struct output *out, const char *text)
+{
+	put_n(out, text, strlen(text));
+}
+
+static void put_number(struct output *out, const char *before, uint64_t number, const char *after)
+{
+	char digits[TEXT_DECIMAL_MAX + 1];
+
+	put(out, before);
+	put_n(out, digits, text_decimal(digits, number));
+	put(out, after);
 }
 
 /* alarm_parse has removed the escapes. */
@@ -34,7 +45,7 @@ static void put_value(struct output *out, const char *value)
 {
 	char escaped[ALARM_VALUE_MAX];
 
-	put(out, "%.*s", (int)alarm_escape(escaped, value), escaped);
+	put_n(out, escaped, alarm_escape(escaped, value));
 }
 
 static bool is_integer(const char *text)
@@ -102,18 +113,26 @@ static void put_header(struct output *out, const struct alarm_stamp *stamp, cons
 					  "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
 	const char *time = stamp->time;
 
-	put(out, "<%d>%" PRIu64 ": ", LOCAL7 * 8 + severity, stamp->sequence);
+	put_number(out, "<", (uint64_t)(LOCAL7 * 8 + severity), ">");
+	put_number(out, "", stamp->sequence, ": ");
 	put_value(out, host);
-	put(out, ": %s %.2s %.4s %.12s UTC : ", months[strtol(time + 5, NULL, 10) - 1], time + 8,
-	    time, time + 11);
+	put(out, ": ");
+	put(out, months[strtol(time + 5, NULL, 10) - 1]);
+	put(out, " ");
+	put_n(out, time + 8, 2);
+	put(out, " ");
+	put_n(out, time, 4);
+	put(out, " ");
+	put_n(out, time + 11, 12);
+	put(out, " UTC : ");
 }
 
-static void put_parameter(struct output *out, const struct alarm_line *alarm, struct alarm_param p)
+static void put_parameter(struct output *out, const struct alarm_line *alarm, const char *model,
+			  struct alarm_param p)
 {
-	const char *model = alarm_value(alarm, "Model");
 	const char *bar = strchr(p.value, '|');
 
-	if (!strcmp(p.name, "Model"))
+	if (model && !strcmp(p.name, "Model"))
 		return;
 	if (model && !strcmp(p.name, "DeviceType"))
 		p.value = model;
@@ -123,7 +142,9 @@ static void put_parameter(struct output *out, const struct alarm_line *alarm, st
 	/* CUCM spells it this way in this one alarm. */
 	if (alarm->id == ALARM_CtiProviderOpenFailure && !strcmp(p.name, "IPAddress"))
 		p.name = "IPaddress";
-	put(out, "[%s=", p.name);
+	put(out, "[");
+	put(out, p.name);
+	put(out, "=");
 	put_value(out, p.value);
 	put(out, "]");
 }
@@ -131,7 +152,7 @@ static void put_parameter(struct output *out, const struct alarm_line *alarm, st
 int alarm_syslog(char out[ALARM_SYSLOG_MAX], const char *stamped)
 {
 	struct output line = { out, 0 };
-	const char *detail = NULL;
+	const char *detail = NULL, *model;
 	struct alarm_stamp stamp;
 	struct alarm_line alarm;
 	enum alarm_id id;
@@ -143,22 +164,29 @@ int alarm_syslog(char out[ALARM_SYSLOG_MAX], const char *stamped)
 		return -1;
 	id = cucm_alarm(&alarm);
 	reason = reason_number(&alarm);
+	model = alarm_value(&alarm, "Model");
 	put_header(&line, &stamp, alarm_value(&alarm, "NodeID"), severity_of(id, reason));
-	put(&line, "%%%s-%d-%s: %%", alarm.facility, severity_of(id, reason), alarm_def(id)->name);
+	put(&line, "%");
+	put(&line, alarm.facility);
+	put_number(&line, "-", (uint64_t)severity_of(id, reason), "-");
+	put(&line, alarm_def(id)->name);
+	put(&line, ": %");
 	for (size_t i = 0; i < alarm.params_n; i++) {
 		const struct alarm_param p = alarm.params[i];
 
 		if (strcmp(p.name, "Reason") != 0 || is_integer(p.value))
-			put_parameter(&line, &alarm, p);
+			put_parameter(&line, &alarm, model, p);
 		else if (reason >= 0)
-			put(&line, "[Reason=%d]", reason);
+			put_number(&line, "[Reason=", (uint64_t)reason, "]");
 		else
 			detail = p.value;
 	}
-	put(&line, ": %s", alarm_def(id)->text);
+	put(&line, ": ");
+	put(&line, alarm_def(id)->text);
 	if (detail) {
 		put(&line, ": ");
 		put_value(&line, detail);
 	}
+	out[line.length] = '\0';
 	return 0;
 }

@@ -9,6 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 static int open_current(const char *path)
 {
 	return open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -63,17 +65,21 @@ void sdl_log_rotate(int fd, const char *path)
 	}
 }
 
+#define CHUNK (1 << 20)
+
 /* Returns 0 or an errno value. */
-static int copy(const char *path, FILE *to)
+static int append(const char *path, char **text, size_t *len)
 {
 	FILE *from = fopen(path, "re");
-	char bytes[8192];
 	size_t n;
 
 	if (!from)
 		return errno == ENOENT ? 0 : errno;
-	while ((n = fread(bytes, 1, sizeof(bytes), from)) > 0)
-		fwrite(bytes, 1, n, to);
+	do {
+		*text = checked_realloc(*text, *len + CHUNK + 1);
+		*len += n = fread(*text + *len, 1, CHUNK, from);
+	} while (n > 0);
+	(*text)[*len] = '\0';
 	fclose(from);
 	return 0;
 }
@@ -81,18 +87,14 @@ static int copy(const char *path, FILE *to)
 char *sdl_log_read(const char *path)
 {
 	static const char *const endings[] = { ".lost", ".1", "" };
-	char file[PATH_MAX], *text = NULL;
-	size_t size;
-	FILE *all = open_memstream(&text, &size);
+	char file[PATH_MAX], *text = checked_strdup("");
+	size_t len = 0;
 	int error = 0;
 
-	if (!all)
-		abort();
 	for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]) && !error; i++) {
 		snprintf(file, sizeof(file), "%s%s", path, endings[i]);
-		error = copy(file, all);
+		error = append(file, &text, &len);
 	}
-	fclose(all);
 	if (!error)
 		return text;
 	free(text);

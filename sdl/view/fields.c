@@ -177,10 +177,12 @@ static void put_number(struct sdl_text *t, const struct place *p, int64_t value)
 		sdl_text_put(t, "%u,%u,%u,%u", (unsigned)(v >> 56), (unsigned)(v >> 32 & 0xffff),
 			     (unsigned)(v >> 48 & 0xff), (unsigned)(v & 0xffffffff));
 	else if (meaning == HANDLE)
-		sdl_text_put(t, "%" PRIu64 "|%" PRIu64, v >> 32, v & 0xffffffff);
+		sdl_text_put(t, "%u|%u", (unsigned)(v >> 32), (unsigned)v);
 	else if (meaning == ADDRESS)
 		sdl_text_put(t, "%u.%u.%u.%u", (unsigned)(v >> 24 & 255), (unsigned)(v >> 16 & 255),
 			     (unsigned)(v >> 8 & 255), (unsigned)(v & 255));
+	else if (v <= UINT32_MAX) /* the fast conversion */
+		sdl_text_put(t, "%u", (unsigned)v);
 	else if (p->field->type == PROTOBUF_C_TYPE_UINT64)
 		sdl_text_put(t, "%" PRIu64, v);
 	else

@@ -28,7 +28,7 @@ enum meaning sdl_meaning(const ProtobufCMessageDescriptor *type,
 			 const ProtobufCFieldDescriptor *field)
 {
 	for (size_t i = 0; i < sizeof(meanings) / sizeof(meanings[0]); i++)
-		if (!strcmp(meanings[i].field, field->name) &&
+		if (*meanings[i].field == *field->name && !strcmp(meanings[i].field, field->name) &&
 		    (!meanings[i].message || !strcmp(meanings[i].message, type->short_name)))
 			return meanings[i].meaning;
 	return PLAIN;

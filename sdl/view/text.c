@@ -85,6 +85,9 @@ void sdl_text_put_clean(struct sdl_text *t, const char *text, size_t len)
 
 void sdl_text_pad(struct sdl_text *t, size_t column)
 {
+	static const char blanks[] = "                                ";
+
 	while (t->wanted < column)
-		sdl_text_put_clean(t, " ", 1);
+		append(t, blanks,
+		       column - t->wanted < strlen(blanks) ? column - t->wanted : strlen(blanks));
 }

@@ -13,25 +13,31 @@ char *sim_host_alarm_log(struct sim_host *host)
 	return host->ops->alarms(host);
 }
 
+void sim_alarm_log_write(FILE *out, const char *log, enum sim_alarm_form form)
+{
+	for (const char *end; *log; log = end + (*end == '\n')) {
+		char syslog[ALARM_SYSLOG_MAX];
+		struct alarm_stamp stamp;
+		const char *plain = alarm_unstamp(log, &stamp);
+
+		end = strchrnul(plain, '\n');
+		if (form == SIM_ALARM_SYSLOG && alarm_syslog(syslog, log) == 0)
+			fputs(syslog, out);
+		else
+			fwrite(plain, 1, (size_t)(end - plain), out);
+		putc('\n', out);
+	}
+}
+
 char *sim_alarm_log_as(const char *log, enum sim_alarm_form form)
 {
-	char *copy = checked_strdup(log), *text = NULL;
+	char *text = NULL;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
 
-	for (char *rest = copy; rest && *rest;) {
-		const char *line = strsep(&rest, "\n");
-		char syslog[ALARM_SYSLOG_MAX];
-		struct alarm_stamp stamp;
-
-		if (form == SIM_ALARM_SYSLOG && alarm_syslog(syslog, line) == 0)
-			fprintf(out, "%s\n", syslog);
-		else
-			fprintf(out, "%s\n", alarm_unstamp(line, &stamp));
-	}
+	sim_alarm_log_write(out, log, form);
 	if (fclose(out) != 0)
 		abort();
-	free(copy);
 	return text;
 }
 

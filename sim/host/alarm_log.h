@@ -2,6 +2,8 @@
 #ifndef SIM_HOST_ALARM_LOG_H
 #define SIM_HOST_ALARM_LOG_H
 
+#include <stdio.h>
+
 struct sim_host;
 
 enum sim_alarm_form {
@@ -12,7 +14,9 @@ enum sim_alarm_form {
 /* The log so far. The caller frees it. */
 char *sim_host_alarm_log(struct sim_host *host);
 
-/* Returns a log in that form; the caller frees it. A line that cannot be converted is kept. */
+/* Writes a log in that form. A line that cannot be converted is kept. */
+void sim_alarm_log_write(FILE *out, const char *log, enum sim_alarm_form form);
+/* The same as a string, which the caller frees. */
 char *sim_alarm_log_as(const char *log, enum sim_alarm_form form);
 
 #endif
