@@ -87,6 +87,9 @@ int sdl_record_save(const struct sdl_record *r, const char *path);
 size_t sdl_record_size(const struct sdl_record *r);
 size_t sdl_record_saved_size(const struct sdl_record *r);
 
+/* Whether it was made by sdl_record_new(). */
+bool sdl_record_in_memory(const struct sdl_record *r);
+
 /* A reader's place. Zero = from the oldest. */
 struct sdl_record_cursor {
 	uint64_t at;

@@ -163,6 +163,11 @@ uint64_t sdl_record_hash(const struct sdl_record *r)
 	return r->ring->hash;
 }
 
+bool sdl_record_in_memory(const struct sdl_record *r)
+{
+	return !r->mapped;
+}
+
 uint64_t sdl_record_head(const struct sdl_record *r)
 {
 	return atomic_load_explicit(&r->ring->head, memory_order_acquire);

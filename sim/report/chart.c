@@ -228,6 +228,14 @@ void report_chart_recover(struct report_chart *c, const json_t *status, int64_t 
 
 /* ---- output ---- */
 
+const char *report_chart_fault_at(const struct report_chart *c, size_t back, int64_t *at_ns)
+{
+	const json_t *fault = json_array_get(c->faults, json_array_size(c->faults) - 1 - back);
+
+	*at_ns = json_integer_value(json_array_get(fault, 0));
+	return json_string_value(json_array_get(fault, 1));
+}
+
 bool report_chart_changed(struct report_chart *c)
 {
 	const bool changed = c->changed;

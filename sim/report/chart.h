@@ -34,6 +34,9 @@ void report_chart_lose(struct report_chart *chart);
 /* After such a loss, starts again from the output of `status --json`, requested at asked_ns. */
 void report_chart_recover(struct report_chart *chart, const json_t *status, int64_t asked_ns);
 
+/* The text and time of the fault that is `back` places before the latest one, or NULL. */
+const char *report_chart_fault_at(const struct report_chart *chart, size_t back, int64_t *at_ns);
+
 /* Whether anything has changed since the previous call. */
 bool report_chart_changed(struct report_chart *chart);
 

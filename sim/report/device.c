@@ -17,7 +17,7 @@ struct follower {
 
 static struct report_device *device_of(struct report_model *m, const char *name)
 {
-	uint32_t number = report_name(&m->names, name);
+	uint32_t number = report_name_of_row(&m->names, name);
 	struct report_device *d;
 
 	if (!number)

@@ -168,7 +168,8 @@ function findDevices() {
 	deviceView.tops = [0];
 	for (const d of deviceView.list)
 		deviceView.tops.push(top += d.height);
-	$('device-count').textContent = deviceView.list.length + ' of ' + deviceRows.length;
+	$('device-count').textContent = deviceView.list.length + ' of ' + deviceRows.length +
+		(data.devicesLeftOut ? '; ' + data.devicesLeftOut.toLocaleString('en') + ' more were omitted' : '');
 	// Room for the axis and all rows, up to what the style allows.
 	$('device-box').style.height = Math.max(top, 20) + AXIS_H + 4 + 'px';
 	drawDevices();

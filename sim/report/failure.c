@@ -374,9 +374,11 @@ static char *picture(struct report_model *m, const struct sim_report_concern *c)
 void sim_report_failure(const struct sim_report *report, const struct sim_report_concern *concern,
 			struct sim_report_failure *failure)
 {
+	struct sim_report whole = *report;
 	struct report_model m;
 
-	report_model_make(&m, report);
+	whole.signals_max = SIZE_MAX;
+	report_model_make(&m, &whole);
 	failure->last = last_records(&m, concern);
 	failure->state = where_devices(&m, concern);
 	failure->ladder = picture(&m, concern);

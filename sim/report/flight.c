@@ -67,6 +67,13 @@ void report_flight_begin(struct report_model *m, const struct sdl_record_entry *
 	f->last = row->order;
 }
 
+struct report_row *report_flight_first(struct report_model *m, const struct sdl_record_entry *e)
+{
+	const struct report_flight *f = flight_of(m, e, false);
+
+	return f ? &m->rows[f->first] : NULL;
+}
+
 struct report_row *report_flight_end(struct report_model *m, const struct sdl_record_entry *e)
 {
 	struct report_flight *f = flight_of(m, e, false);

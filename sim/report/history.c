@@ -4,11 +4,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+#include "sim/report/chart.h"
+
+#define BLOCK_BYTES (1 << 20)
+
+struct report_block {
+	struct report_block *next;
+	size_t used;
+	unsigned char bytes[];
+};
+
 static void add(struct report_history *h, const struct report_item *item)
 {
 	REPORT_GROW(h->items, h->n, h->size);
 	h->items[h->n] = *item;
-	h->items[h->n].order = h->n;
+	h->items[h->n].order = (uint32_t)h->n;
 	h->n++;
 }
 
@@ -64,14 +75,48 @@ static bool recorded(const struct report_history *h, const struct sim_report_lin
 	return false;
 }
 
-/* Entries are valid only while they are read. */
-static struct sdl_record_entry *copy_of(const struct sdl_record_entry *e)
+/* The entries of a file are valid only while they are read. */
+static const struct sdl_record_entry *copy_of(struct report_history *h,
+					      const struct sdl_record_entry *e)
 {
-	struct sdl_record_entry *copy = malloc(e->len);
+	struct report_block *b = h->copies;
 
-	if (!copy)
-		abort();
-	return memcpy(copy, e, e->len);
+	if (!b || b->used + e->len > BLOCK_BYTES) {
+		b = checked_realloc(NULL, sizeof(*b) + BLOCK_BYTES + e->len);
+		*b = (struct report_block){ .next = h->copies };
+		h->copies = b;
+	}
+	b->used += e->len;
+	return memcpy(b->bytes + b->used - e->len, e, e->len);
+}
+
+/* The chart was made during the run, so it still has the faults that the record has lost. */
+static void add_overwritten_faults(struct report_history *h, const struct report_chart *chart)
+{
+	struct report_item item = { .overwritten = true };
+	size_t back = 0, kept;
+
+	for (size_t i = 0; i < h->n; i++)
+		back += h->items[i].entry && h->items[i].entry->kind == SDL_REC_FAULT;
+	for (kept = back; report_chart_fault_at(chart, back, &item.at_ns);)
+		back++;
+	h->items = checked_realloc(h->items, (h->size = h->n + back - kept + 1) * sizeof(item));
+	memmove(h->items + back - kept, h->items, h->n * sizeof(item));
+	h->n += back - kept;
+	for (size_t i = 0; back-- > kept; i++) {
+		item.text = report_chart_fault_at(chart, back, &item.at_ns);
+		h->items[i] = item;
+	}
+	for (size_t i = 0; i < h->n; i++)
+		h->items[i].order = (uint32_t)i;
+}
+
+static bool in_order(const struct report_history *h)
+{
+	for (size_t i = 1; i < h->n; i++)
+		if (h->items[i].at_ns < h->items[i - 1].at_ns)
+			return false;
+	return true;
 }
 
 void report_history_read(struct report_history *h, const struct sim_report *in)
@@ -86,21 +131,28 @@ void report_history_read(struct report_history *h, const struct sim_report *in)
 			continue;
 		records++;
 		while ((e = sdl_record_next(in->records[i], &cursor)))
-			add(h, &(struct report_item){ .at_ns = e->time_ns, .entry = copy_of(e) });
+			add(h, &(struct report_item){ .at_ns = e->time_ns,
+						      .entry = sdl_record_in_memory(in->records[i])
+								       ? e
+								       : copy_of(h, e) });
 		h->lost += cursor.lost;
 	}
+	if (h->lost && records == 1 && in->chart)
+		add_overwritten_faults(h, in->chart);
 	for (size_t i = 0; i < in->faults_n; i++)
 		if (in->faults[i].text && !recorded(h, &in->faults[i]))
 			add(h, &(struct report_item){ .at_ns = in->faults[i].at_ns,
 						      .text = in->faults[i].text });
-	if (h->n)
+	if (h->n && (records > 1 || !in_order(h)))
 		qsort(h->items, h->n, sizeof(*h->items),
 		      records > 1 ? by_time_and_program : by_time);
 }
 
 void report_history_free(struct report_history *h)
 {
-	for (size_t i = 0; i < h->n; i++)
-		free((void *)(uintptr_t)h->items[i].entry);
+	for (struct report_block *b = h->copies, *next; b; b = next) {
+		next = b->next;
+		free(b);
+	}
 	free(h->items);
 }

@@ -14,7 +14,6 @@
 #include "sdl/view/fields.h"
 #include "sim/report/ladder_sip.h"
 
-#define ROWS_MAX   100000
 #define FIELDS_MAX 400
 
 struct ladder {
@@ -166,8 +165,8 @@ static struct report_row *signal_new(struct ladder *l, enum report_kind kind,
 	row->name = report_name(&l->m->names, def ? def->name : number);
 	row->from = from;
 	row->to = to;
-	row->chain = report_chain(l->m, &e->tag);
 	row->keepalive = report_is_keepalive(e->number);
+	row->chain = row->keepalive ? 0 : report_chain(l->m, &e->tag);
 	if (kind == REPORT_SIGNAL || kind == REPORT_INSIDE)
 		row->state = state_name(l->m, e);
 	if (!row->keepalive && def)
@@ -217,7 +216,7 @@ static void arrive(struct ladder *l, struct report_row *row, const struct sdl_re
 	}
 	report_arrival_set(l->m, e, row->to);
 	row->sent_ns = sent->sent_ns;
-	row->from = sent->from;
+	row->from = sent->omitted ? report_process(l->m, sdl_pid_unpack(sent->leg)) : sent->from;
 	sent->kind = REPORT_GONE;
 }
 
@@ -342,7 +341,8 @@ static void strike(struct report_model *m, const struct report_fault *fault, int
 			report_life_change(&m->programs[fault->a[i]], at_ns, life[fault->verb]);
 }
 
-static void on_fault(struct ladder *l, int64_t at_ns, const char *text, size_t len)
+static const struct report_fault *add_fault(struct ladder *l, int64_t at_ns, const char *text,
+					    size_t len)
 {
 	struct report_model *m = l->m;
 	uint32_t name = report_name_n(&m->names, text, len);
@@ -350,10 +350,10 @@ static void on_fault(struct ladder *l, int64_t at_ns, const char *text, size_t l
 
 	REPORT_GROW(m->faults, m->faults_n, m->faults_size);
 	report_fault_read(m, report_text(&m->names, name), &m->faults[m->faults_n]);
-	strike(m, &m->faults[m->faults_n], at_ns);
 	m->faults[m->faults_n].row = row->order;
 	row->text = name;
 	row->extra = (uint32_t)m->faults_n++;
+	return &m->faults[row->extra];
 }
 
 static void on_entry(struct ladder *l, const struct sdl_record_entry *e)
@@ -394,7 +394,8 @@ static void on_entry(struct ladder *l, const struct sdl_record_entry *e)
 		on_text(l, REPORT_ALARM, e);
 		break;
 	case SDL_REC_FAULT:
-		on_fault(l, e->time_ns, (const char *)e->payload, e->payload_len);
+		strike(l->m, add_fault(l, e->time_ns, (const char *)e->payload, e->payload_len),
+		       e->time_ns);
 		break;
 	case SDL_REC_END:
 		on_end(l, e);
@@ -402,6 +403,46 @@ static void on_entry(struct ladder *l, const struct sdl_record_entry *e)
 	default: /* states, timers, draws: the trace has them */
 		break;
 	}
+}
+
+/* Omitted signals are still paired, or the others would get the wrong partners. One whose departure is
+ * selected is shown when it arrives. */
+static void on_omitted(struct ladder *l, const struct sdl_record_entry *e)
+{
+	const bool discarded = e->kind == SDL_REC_UNEXPECTED || e->kind == SDL_REC_STALE ||
+			       e->kind == SDL_REC_MALFORMED;
+	struct report_row *row = NULL;
+
+	if (e->kind == SDL_REC_OUT && logs_arrivals(l, e->to)) {
+		row = report_row_new(l->m, REPORT_VANISHED, e->time_ns);
+		row->omitted = true;
+		row->sent_ns = e->time_ns;
+		row->leg = sdl_pid_pack(e->from);
+		report_flight_begin(l->m, e, row);
+		return;
+	}
+	if (e->kind == SDL_REC_IN || (e->kind == SDL_REC_SIGNAL && is_media(e)) ||
+	    (discarded && from_outside(e)))
+		row = report_flight_first(l->m, e);
+	else if (e->kind == SDL_REC_SIGNAL && e->number == SIG_SdlConnDown)
+		report_flights_forget(l->m, e->from, e->to);
+	if (row && !row->omitted) {
+		on_entry(l, e);
+		return;
+	}
+	if (row)
+		report_flight_end(l->m, e)->kind = REPORT_GONE;
+	l->m->left_out += e->time_ns >= l->m->in->from_ns;
+}
+
+/* What followed an overwritten fault is not known, so it does not change the state of a program. */
+static void on_listed_fault(struct ladder *l, const struct report_item *item)
+{
+	const struct report_fault *fault =
+		add_fault(l, item->at_ns, item->text, strlen(item->text));
+
+	if (!item->overwritten)
+		strike(l->m, fault, item->at_ns);
 }
 
 /* ---- the whole ----------------------------------------------------------------------------- */
@@ -449,36 +490,24 @@ static int by_time(const void *a, const void *b)
 	return x->extra < y->extra ? -1 : x->extra > y->extra;
 }
 
-/* Takes up to `excess` rows away, the oldest first; returns how many are still too many. */
-static size_t thin(struct report_model *m, bool inside, size_t excess)
-{
-	for (size_t i = 0; i < m->rows_n && excess; i++) {
-		struct report_row *row = &m->rows[i];
-
-		if (inside ? row->kind == REPORT_INSIDE || row->kind == REPORT_INFO
-			   : row->kind <= REPORT_DISCARDED) {
-			row->kind = REPORT_GONE;
-			excess--;
-			m->left_out++;
-		}
-	}
-	return excess;
-}
-
 static void compact(struct report_model *m)
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < m->rows_n; i++)
-		if (m->rows[i].kind != REPORT_GONE && m->rows[i].at_ns >= m->in->from_ns)
+	for (size_t i = 0; i < m->rows_n; i++) {
+		if (m->rows[i].kind == REPORT_GONE || m->rows[i].at_ns < m->in->from_ns)
+			continue;
+		if (m->rows[i].omitted)
+			m->left_out++;
+		else
 			m->rows[n++] = m->rows[i];
+	}
 	m->rows_n = n;
 }
 
 void report_ladder(struct report_model *m)
 {
 	struct ladder l = { .m = m };
-	size_t max = m->in->signals_max ? m->in->signals_max : ROWS_MAX;
 	struct report_sip sip;
 
 	for (size_t i = 0; i < m->history.n; i++) {
@@ -492,20 +521,17 @@ void report_ladder(struct report_model *m)
 		const struct report_item *item = &m->history.items[i];
 
 		if (!item->entry)
-			on_fault(&l, item->at_ns, item->text, strlen(item->text));
+			on_listed_fault(&l, item);
 		else if (!report_sip_take(&sip, i))
-			on_entry(&l, item->entry);
+			(item->omitted ? on_omitted : on_entry)(&l, item->entry);
 	}
 	report_sip_end(&sip);
 	report_flights_forget(m, (struct sdl_pid){ 0 }, (struct sdl_pid){ 0 });
 	report_arrivals_free(m);
 	add_lines(m);
+	compact(m);
 	if (m->rows_n)
 		qsort(m->rows, m->rows_n, sizeof(*m->rows), by_time);
-	compact(m);
-	if (m->rows_n > max)
-		thin(m, false, thin(m, true, m->rows_n - max));
-	compact(m);
 	for (size_t i = 0; i < m->rows_n; i++)
 		report_name_keep(&m->names, m->rows[i].text);
 }

@@ -225,7 +225,8 @@ function filter() {
 	}
 	view.shown = shown;
 	$('row-count').textContent = signals.toLocaleString('en') + ' signals in ' +
-		shown.length.toLocaleString('en') + ' rows';
+		shown.length.toLocaleString('en') + ' rows' +
+		(data.leftOut ? '; ' + data.leftOut.toLocaleString('en') + ' more were omitted' : '');
 	makeLanes();
 	drawHead();
 	draw();

@@ -21,6 +21,9 @@ static struct report_row *add_row(struct report_sip *s, enum report_kind kind, s
 
 	row->from = report_process(m, from);
 	row->to = report_process(m, to);
+	row->omitted = m->history.items[s->item].omitted;
+	if (row->omitted)
+		return row;
 	row->chain = report_chain(m, &e->tag);
 	row->keepalive = sdl_sip_is_keepalive(message);
 	sdl_sip_put_title(&t, message);

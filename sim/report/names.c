@@ -8,7 +8,7 @@ void *report_grow(void *array, size_t n, size_t *size, size_t element)
 {
 	if (n < *size)
 		return array;
-	*size = *size ? *size * 2 : 16;
+	*size = *size ? *size * 2 : 2;
 	array = realloc(array, *size * element);
 	if (!array)
 		abort();

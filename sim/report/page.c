@@ -52,6 +52,8 @@ static void head(struct report_writer *w, const struct report_model *m)
 	report_member(w, "lost", json_integer((json_int_t)m->history.lost));
 	report_member(w, "deleted", json_boolean(in->records_deleted));
 	report_member(w, "leftOut", json_integer((json_int_t)m->left_out));
+	report_member(w, "devicesLeftOut",
+		      json_integer((json_int_t)(HASH_COUNT(m->devices) - m->devices_shown)));
 	report_array(w, "nodes");
 	for (size_t i = 0; i < in->nodes_n; i++)
 		report_element(w, text(in->nodes[i]));
@@ -156,8 +158,12 @@ static void devices(struct report_writer *w, const struct report_model *m)
 {
 	report_array(w, "devices");
 	for (const struct report_device *d = m->devices; d; d = d->hh.next) {
-		json_t *tracks = json_array(), *moves = json_array();
+		json_t *tracks, *moves;
 
+		if (!d->shown)
+			continue;
+		tracks = json_array();
+		moves = json_array();
 		for (size_t i = 0; i < d->tracks_n; i++)
 			json_array_append_new(tracks, track(m, &d->tracks[i]));
 		for (size_t i = 0; i < d->moves_n; i++)

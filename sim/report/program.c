@@ -67,7 +67,7 @@ void report_life_change(struct report_program *p, int64_t at_ns, enum report_lif
 }
 
 /* ---- labels --------------------------------------------------------------------------------- */
-uint32_t report_label(const struct report_model *m, struct sdl_pid pid)
+uint32_t report_label(struct report_model *m, struct sdl_pid pid)
 {
 	uint64_t key = sdl_pid_pack(pid);
 	struct report_label *label;
@@ -76,8 +76,10 @@ uint32_t report_label(const struct report_model *m, struct sdl_pid pid)
 	if (!label)
 		return 0;
 	for (size_t i = 0; i < m->programs_n; i++)
-		if (m->programs[i].node == pid.node && m->programs[i].app == pid.app)
-			return m->programs[i].starts == label->starts ? label->label : 0;
+		if (m->programs[i].node == pid.node && m->programs[i].app == pid.app &&
+		    m->programs[i].starts == label->starts)
+			return report_name_n(&m->names, (const char *)label->entry->payload,
+					     label->entry->payload_len);
 	return 0;
 }
 
@@ -95,7 +97,7 @@ void report_label_set(struct report_model *m, const struct sdl_record_entry *e)
 		HASH_ADD(hh, m->labels, pid, sizeof(label->pid), label);
 	}
 	label->starts = report_program_of(m, e)->starts;
-	label->label = report_name_n(&m->names, (const char *)e->payload, e->payload_len);
+	label->entry = e;
 }
 
 /* ---- faults --------------------------------------------------------------------------------- */

@@ -62,8 +62,10 @@ void report_model_make(struct report_model *m, const struct sim_report *in)
 	for (size_t i = 0; i < in->programs_n; i++)
 		report_program(m, in->programs[i].node, in->programs[i].app);
 	report_history_read(&m->history, in);
+	report_select_rows(m);
 	report_ladder(m);
 	report_devices(m);
+	report_select_devices(m);
 	report_calls(m);
 	report_fold(m);
 	find_span(m);

@@ -52,6 +52,7 @@ struct sim_report_verdict {
 	int64_t deadline_ns; /* how long it had; 0 = none */
 	int64_t took_ns;     /* how long it took; -1 = it did not happen */
 	int64_t at_ns;	     /* when it was judged */
+	const char *device;  /* that it names; NULL = none */
 };
 
 /* An action that was refused unexpectedly. */
@@ -141,8 +142,7 @@ struct sim_report {
 
 	int64_t from_ns;	/* the page's time zero; 0 = the first entry's */
 	int64_t time_of_day_ns; /* of the clock's zero, since midnight; virtual host: 10:00 */
-	size_t signals_max; /* rows of the ladder; 0 = 100,000. Beyond, signals inside programs go
-			       first, then the oldest, and the page says so */
+	size_t signals_max;	/* with more rows, the page shows a selection; 0 = 100,000 */
 };
 
 /* Replaces the file atomically (see sim/base/output.h). Returns 0, or -1 with a message in why. */

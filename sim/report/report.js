@@ -116,12 +116,20 @@ function showHead() {
 		warnings.push('A fault was never injected: ' + data.unstruck + '.');
 	if (data.lost)
 		warnings.push('The event log was too small: its oldest ' + data.lost.toLocaleString('en') +
-			' bytes were overwritten before this page was written.');
+			' bytes were overwritten before this page was written.' +
+			' To keep more of a scenario, use rehome run --record-size.');
 	if (data.deleted)
 		warnings.push('The event logs of some earlier starts were deleted before this page was written.');
 	if (data.leftOut)
-		warnings.push(data.leftOut.toLocaleString('en') + ' rows were omitted: signals within ' +
-			'programs first, then the oldest.');
+		warnings.push('This run is large, so the ladder omits ' + data.leftOut.toLocaleString('en') +
+			' signals, alarms and notes. It shows faults, verdicts, narration, link changes, the first' +
+			' and last alarms of severity Error or worse, and the signals just after faults, just' +
+			' before the end, and of the last 10 devices that expectations name. For the rest, run' +
+			' rehome trace on a .rec file of the bundle, or on a program of the running cluster.');
+	if (data.devicesLeftOut)
+		warnings.push('The timelines omit ' + data.devicesLeftOut.toLocaleString('en') + ' of ' +
+			(data.devices.length + data.devicesLeftOut).toLocaleString('en') + ' devices. Those that' +
+			' expectations name come first, then those that lost service. The chart counts all.');
 	$('warning').textContent = warnings.join(' ');
 	$('warning').hidden = !warnings.length;
 }

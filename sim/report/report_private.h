@@ -1,7 +1,7 @@
 /*
  * report_private.h - what the parts of the report share.
  *
- * history.c brings records and faults into one order; ladder.c makes rows of it (flight.c finds
+ * history.c brings records and faults into one order; select.c chooses from a large run; ladder.c makes rows of it (flight.c finds
  * what arrived), fold.c folds the keepalives among them; device.c derives where devices were;
  * page.c writes all that as JSON into the page, failure.c tells the end of it as text. Texts are numbered once (names.c) and referred to
  * by number everywhere.
@@ -46,13 +46,16 @@ struct report_item {
 	int64_t at_ns;
 	const struct sdl_record_entry *entry; /* NULL: a fault that the caller listed */
 	const char *text;
-	size_t order;
+	uint32_t order;
+	bool omitted;	  /* it gets no row */
+	bool overwritten; /* a fault that is older than the records */
 };
 
 struct report_history {
 	struct report_item *items;
 	size_t n, size;
 	uint64_t lost; /* bytes of records that were overwritten */
+	struct report_block *copies;
 };
 
 void report_history_read(struct report_history *history, const struct sim_report *in);
@@ -93,7 +96,7 @@ struct report_process {
 struct report_label {
 	uint64_t pid;
 	uint32_t starts; /* of its program: a label dies with it */
-	uint32_t label;
+	const struct sdl_record_entry *entry;
 	UT_hash_handle hh;
 };
 
@@ -130,6 +133,7 @@ struct report_row {
 	uint8_t kind;
 	uint8_t rank; /* among rows of one order */
 	bool keepalive;
+	bool omitted; /* it only waits for its arrival; unless it is SIP, leg is the sender's pid */
 	uint32_t order; /* within an instant */
 };
 
@@ -203,6 +207,7 @@ struct report_device {
 	struct report_move *moves;
 	size_t moves_n, moves_size;
 	uint8_t last_node;
+	bool shown;
 	UT_hash_handle hh;
 };
 
@@ -229,7 +234,9 @@ struct report_model {
 	struct report_fault *faults;
 	size_t faults_n, faults_size;
 	struct report_device *devices; /* in the order of their first mention */
-	size_t left_out;	       /* rows beyond the limit */
+	bool large;
+	size_t left_out; /* rows */
+	size_t devices_shown;
 };
 
 /* The number of a program, made when it is new: the array may move then. */
@@ -237,7 +244,7 @@ size_t report_program(struct report_model *m, uint8_t node, uint16_t app);
 struct report_program *report_program_of(struct report_model *m, const struct sdl_record_entry *e);
 void report_life_change(struct report_program *p, int64_t at_ns, enum report_life life);
 /* What a process is called at this place of the history; 0 = nothing. */
-uint32_t report_label(const struct report_model *m, struct sdl_pid pid);
+uint32_t report_label(struct report_model *m, struct sdl_pid pid);
 void report_label_set(struct report_model *m, const struct sdl_record_entry *entry);
 /* What a verb line struck; the programs of a target are found by their names. */
 void report_fault_read(struct report_model *m, const char *text, struct report_fault *fault);
@@ -247,6 +254,8 @@ void report_flight_begin(struct report_model *m, const struct sdl_record_entry *
 			 struct report_row *row);
 /* The row of the oldest like it that is still under way, which it no longer is; NULL = none. */
 struct report_row *report_flight_end(struct report_model *m, const struct sdl_record_entry *e);
+/* The same row, but it stays under way. */
+struct report_row *report_flight_first(struct report_model *m, const struct sdl_record_entry *e);
 /* What is under way between these programs never arrives. app 0: from or to anybody. */
 void report_flights_forget(struct report_model *m, struct sdl_pid from, struct sdl_pid to);
 /* The process of the receiving program that last handled this signal, or REPORT_NONE. */
@@ -259,6 +268,8 @@ struct report_row *report_row_new(struct report_model *m, enum report_kind kind,
 uint32_t report_process(struct report_model *m, struct sdl_pid pid);
 uint32_t report_chain(struct report_model *m, const struct sdl_tag *tag);
 
+void report_select_rows(struct report_model *m);
+void report_select_devices(struct report_model *m);
 void report_ladder(struct report_model *m);
 void report_calls(struct report_model *m);
 void report_fold(struct report_model *m);

@@ -162,6 +162,8 @@ int saved_report_read(struct saved_report *r, const char *path, struct sim_error
 	    json_integer_value(json_object_get(r->data, "leftOut")) ||
 	    json_is_true(json_object_get(r->data, "deleted")))
 		fprintf(stderr, "(%s omits some signals of the run)\n", file);
+	if (json_integer_value(json_object_get(r->data, "devicesLeftOut")))
+		fprintf(stderr, "(%s omits some devices of the run)\n", file);
 	r->title = json_string_value(json_object_get(r->data, "title"));
 	read_programs(r);
 	read_rows(r);

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <jansson.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,7 +27,8 @@
 
 /* Of a long run the texts show the end, which is what is read; the records have the rest (`rehome trace
  * FILE.rec`), as far as their rings go. */
-#define LINES_MAX 20000
+#define LINES_MAX	 20000
+#define THREAD_BYTES_MIN (1 << 20) /* of alarms */
 
 /* Whether a user has put a database into a bundle, or has opened the bundle's own for writing. That
  * switches it to write-ahead logging, which byte 18 of its header records. */
@@ -346,6 +348,7 @@ static void fill_verdicts(struct page *p, const struct sim_run *run)
 			.file = run->path,
 			.line = j->line,
 			.text = j->text,
+			.device = j->device,
 			.seen = j->seen,
 			.deadline_ns = j->deadline_ns > 0 ? j->deadline_ns : 0,
 			.took_ns = j->took_ns,
@@ -488,22 +491,63 @@ void bundle_begin(struct engine *e)
 	run->err.text[0] = '\0';
 }
 
-static void write_alarms(const struct engine *e)
-{
-	char *log = sim_host_alarm_log(e->host);
-	char *plain = sim_alarm_log_as(log, SIM_ALARM_PLAIN);
-	char *syslog = sim_alarm_log_as(log, SIM_ALARM_SYSLOG);
+/* A mass failover raises tens of megabytes of alarms. A second thread writes them while the other files
+ * are written; it uses nothing but this struct. */
+struct alarm_files {
+	char *log;
+	FILE *files[SIM_ALARM_SYSLOG + 1]; /* by form */
+	char buffers[SIM_ALARM_SYSLOG + 1][1 << 16];
+	int error;
+	bool threaded;
+	pthread_t thread;
+};
 
-	write_text(e, "alarms.log", plain);
-	write_text(e, "alarms.syslog", syslog);
-	free(syslog);
-	free(plain);
-	free(log);
+static void *write_alarms(void *arg)
+{
+	struct alarm_files *a = arg;
+
+	for (int form = 0; form <= SIM_ALARM_SYSLOG; form++) {
+		if (!a->files[form])
+			continue;
+		setvbuf(a->files[form], a->buffers[form], _IOFBF, sizeof(a->buffers[form]));
+		sim_alarm_log_write(a->files[form], a->log, (enum sim_alarm_form)form);
+		if (ferror(a->files[form]))
+			a->error = errno;
+	}
+	free(a->log);
+	return NULL;
+}
+
+static struct alarm_files *begin_alarms(const struct engine *e)
+{
+	struct alarm_files *a = list(0, sizeof(*a));
+
+	a->log = sim_host_alarm_log(e->host);
+	a->files[SIM_ALARM_PLAIN] = open_in(e, "alarms.log");
+	a->files[SIM_ALARM_SYSLOG] = open_in(e, "alarms.syslog");
+	a->threaded = strnlen(a->log, THREAD_BYTES_MIN) == THREAD_BYTES_MIN &&
+		      pthread_create(&a->thread, NULL, write_alarms, a) == 0;
+	if (!a->threaded)
+		write_alarms(a);
+	return a;
+}
+
+static void end_alarms(const struct engine *e, struct alarm_files *a)
+{
+	if (a->threaded)
+		pthread_join(a->thread, NULL);
+	for (int form = 0; form <= SIM_ALARM_SYSLOG; form++) {
+		errno = a->error;
+		if (a->files[form])
+			close_in(e, a->files[form]);
+	}
+	free(a);
 }
 
 void bundle_write(struct engine *e)
 {
 	char commit[64];
+	struct alarm_files *alarms;
 	struct sim_error err;
 
 	if (!*e->run->bundle)
@@ -511,9 +555,9 @@ void bundle_write(struct engine *e)
 	sim_place_commit(commit, sizeof(commit));
 	/* Whoever is late with its file is attached now. */
 	sim_history_update(e->history);
+	alarms = begin_alarms(e);
 	if (sim_host_save_records(e->host, e->run->bundle, &err) < 0)
 		unwritten(e, "", err.text);
-	write_alarms(e);
 	write_events(e);
 	copy_database(e);
 	for (size_t i = 0; i < e->host->logs_n; i++)
@@ -522,6 +566,7 @@ void bundle_write(struct engine *e)
 	write_run(e, commit);
 	write_times(e);
 	write_page(e, commit);
+	end_alarms(e, alarms);
 }
 
 /* ---- a run that did not pass --------------------------------------------------------------- */

@@ -83,6 +83,28 @@ START_TEST(the_events_of_an_application_report_a_wrapped_event_log)
 }
 END_TEST
 
+/* The event log wraps between the two faults, and there are enough alarms for the second thread. */
+START_TEST(the_report_of_a_large_run_is_small_and_has_all_faults)
+{
+	char text[4000] = "local N = 2000\n";
+	FILE *f = fopen("sim/tools/bench/report.lua", "re");
+
+	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
+	fclose(f);
+	rehome_write("s.lua", text);
+	rehome_script("", "\"$program\" run s.lua --record-size 32 --report r >out\n"
+			  "cd r/s-*\n"
+			  "test \"$(wc -c <report.html)\" -lt 3000000\n"
+			  "grep -q '\"lost\":[1-9]' report.html\n"
+			  "grep -q '\"devicesLeftOut\":1700' report.html\n"
+			  "grep '^\"s\":' report.html | grep -q 'kill ccm1:callmanager'\n"
+			  "test \"$(grep -c CtiLineInService alarms.log)\" = 6000\n"
+			  "test \"$(grep -c '^<190>.*CtiLineInService' alarms.syslog)\" = 6000\n"
+			  "\"$program\" ladder . --svg l.svg 2>note >out\n"
+			  "grep -q 'omits some devices' note\n");
+}
+END_TEST
+
 START_TEST(events_txt_and_the_ladder_report_a_wrapped_event_log)
 {
 	rehome_write("s.lua",
@@ -147,6 +169,7 @@ int main(int argc, char **argv)
 		CASE(a_long_checklist_has_a_note_in_place_of_further_findings),
 		CASE(the_history_command_reports_older_calls),
 		CASE(events_txt_and_the_ladder_report_a_wrapped_event_log),
+		CASE(the_report_of_a_large_run_is_small_and_has_all_faults),
 		CASE(the_output_of_a_run_ends_with_a_note_at_its_limit),
 	};
 

@@ -11,6 +11,7 @@
 #include "sdl/program.h"
 #include "sim/phone/registration.h"
 #include "sim/report/json.h"
+#include "sim/report/report_private.h"
 #include "tests/lib/suite.h"
 
 #define N(a)  (sizeof(a) / sizeof((a)[0]))
@@ -450,9 +451,9 @@ START_TEST(verdicts_come_with_clause_source_line_and_times)
 	struct sim_report report = plain_report();
 	struct sim_report_verdict v[] = {
 		{ SIM_REPORT_PASSED, "CMF-01", "story.lua", 12, "CTIRP_5000 in service at ccm2",
-		  NULL, MS(10000), MS(850), MS(2000) },
+		  NULL, MS(10000), MS(850), MS(2000), NULL },
 		{ SIM_REPORT_FAILED, "CMF-06", "story.lua", 14, "OOS before IS",
-		  "nothing of the kind", MS(10000), -1, MS(12000) },
+		  "nothing of the kind", MS(10000), -1, MS(12000), NULL },
 	};
 
 	struct sim_report_clause clauses[] = {
@@ -543,24 +544,139 @@ START_TEST(signals_without_a_call_of_their_own_are_found_by_the_handle_of_their_
 }
 END_TEST
 
-START_TEST(beyond_its_limit_the_ladder_leaves_out_what_is_inside_programs_first)
-{
-	struct sim_report report = plain_report();
+/* ---- large runs ---------------------------------------------------------------------------- */
+#define FLOOD 10000 /* signals; more than the page of a large run shows */
 
+static void large_record(void)
+{
+	sdl_record_destroy(&record);
+	record = sdl_record_new(16 << 20);
+}
+
+static void flood(int64_t at_ns)
+{
+	for (int i = 0; i < FLOOD; i++)
+		across(at_ns, phone, cm, SIG_StationOffHook, NULL);
+}
+
+/* A signal that the page's texts show as "call_reference=N". */
+static void marker(enum sdl_record_kind kind, int64_t at_ns, uint32_t n)
+{
 	StationOpenReceiveChannel open = STATION_OPEN_RECEIVE_CHANNEL__INIT;
 
-	report.signals_max = 3;
-	for (int i = 0; i < 4; i++)
-		message(SDL_REC_SIGNAL, MS(i), cm, cm, SIG_T302Timer, NULL);
-	open.call_reference = 4711; /* its words go with it */
-	across(MS(5), cm, phone, SIG_StationOpenReceiveChannel, &open);
-	for (int i = 0; i < 4; i++)
-		across(MS(10 * (i + 1)), phone, cm, SIG_StationOffHook, NULL);
+	open.call_reference = n;
+	message(kind, at_ns, cm, phone, SIG_StationOpenReceiveChannel, &open);
+}
+
+static bool has_marker(uint32_t n)
+{
+	char words[40];
+
+	snprintf(words, sizeof(words), "call_reference=%u", n);
+	return strstr(page, words) != NULL;
+}
+
+START_TEST(a_large_run_keeps_what_matters_and_counts_the_rest)
+{
+	const struct sim_report_verdict verdict = { .text = "expected",
+						    .device = "SEP000000000001",
+						    .at_ns = MS(90) };
+	struct sim_report report = plain_report();
+	struct report_model m;
+	size_t signals = 0;
+
+	large_record();
+	text(SDL_REC_FAULT, MS(1), cm, "kill ccm2:callmanager");
+	marker(SDL_REC_IN, MS(2), 4701);
+	marker(SDL_REC_OUT, MS(3), 4702);
+	flood(MS(10));
+	marker(SDL_REC_IN, MS(20), 4702); /* sent just after the fault */
+	marker(SDL_REC_IN, MS(21), 4703);
+	marker(SDL_REC_OUT, MS(22), 4704); /* never arrives */
+	marker(SDL_REC_OUT, MS(23), 4705);
+	unregistered(MS(24), cm);
+	text(SDL_REC_ALARM, MS(25), cm, "%UC_CALLMANAGER-3-Serious: %");
+	text(SDL_REC_ALARM, MS(26), cm, "%UC_CALLMANAGER-4-Minor: %");
+	flood(MS(30));
+	marker(SDL_REC_IN, MS(40), 4705);
+	report.verdicts = &verdict;
+	report.verdicts_n = 1;
 	write_report(&report);
-	ck_assert_int_eq(rows_of(1), 0);
-	ck_assert_int_eq(rows_of(0), 3);
-	ck_assert_ptr_nonnull(strstr(page, "\"leftOut\":6"));
-	ck_assert_ptr_null(strstr(page, "4711"));
+	ck_assert(has_marker(4703) && has_marker(4704) && strstr(page, "\"leftOut\":0"));
+
+	report.signals_max = FLOOD;
+	write_report(&report);
+	ck_assert(has_marker(4701) && has_marker(4702) && has_marker(4705));
+	ck_assert(!has_marker(4703) && !has_marker(4704));
+	ck_assert(strstr(page, "3-Serious") && !strstr(page, "4-Minor"));
+	ck_assert_ptr_nonnull(strstr(page, "device=SEP000000000001"));
+	report_model_make(&m, &report);
+	for (const struct report_row *row = m.rows; row < m.rows + m.rows_n; row++) {
+		ck_assert_int_ne(row->kind, REPORT_VANISHED);
+		signals += row->kind != REPORT_FAULT && row->kind != REPORT_VERDICT;
+		if (row->at_ns == MS(40))
+			ck_assert_int_eq(row->sent_ns, MS(23));
+	}
+	ck_assert_uint_eq(m.rows_n - signals, 2);
+	ck_assert_uint_lt(signals, FLOOD);
+	ck_assert_uint_eq(signals + m.left_out, 2 * FLOOD + 8);
+	ck_assert_uint_eq(strtoul(part("\"leftOut\":", ",") + 10, NULL, 10), m.left_out);
+	report_model_free(&m);
+}
+END_TEST
+
+START_TEST(a_large_run_prefers_the_timelines_of_named_and_affected_devices)
+{
+	const struct sim_report_verdict verdict = { .text = "expected", .device = "P399" };
+	struct sim_report report = plain_report();
+	DaRegistration r = DA_REGISTRATION__INIT;
+	struct report_model m;
+	char name[16];
+
+	r.device = name;
+	for (uint32_t i = 0; i < 400; i++) {
+		snprintf(name, sizeof(name), "P%u", i);
+		message(SDL_REC_SIGNAL, MS(1),
+			(struct sdl_pid){ .node = 1, .app = 100, .inst = i + 2 }, cm,
+			SIG_DaRegisterReq, &r);
+	}
+	registered(MS(2), cm);
+	unregistered(MS(3), cm);
+	report.verdicts = &verdict;
+	report.verdicts_n = 1;
+	write_report(&report);
+	ck_assert_ptr_nonnull(strstr(page, "\"devicesLeftOut\":0"));
+
+	report.signals_max = 100;
+	write_report(&report);
+	ck_assert_ptr_nonnull(strstr(page, "\"devicesLeftOut\":101"));
+	report_model_make(&m, &report);
+	for (const struct report_device *d = m.devices; d; d = d->hh.next) {
+		const char *is = report_text(&m.names, d->name);
+
+		ck_assert_msg(d->shown == (*is == 'S' || atoi(is + 1) < 298 || atoi(is + 1) == 399),
+			      "%s", is);
+	}
+	report_model_free(&m);
+}
+END_TEST
+
+START_TEST(the_explanation_of_a_failure_uses_what_the_page_omits)
+{
+	const struct sim_report_concern concern = { "app:ivr", "SEP000000000001", 5, 5 };
+	struct sim_report report = plain_report();
+	struct sim_report_failure failure;
+
+	large_record();
+	device_event(MS(1), SIG_DeviceInService, 1, 0);
+	flood(MS(10));
+	report.signals_max = 100;
+	sim_report_failure(&report, &concern, &failure);
+	ck_assert_msg(strstr(failure.ladder, "DeviceInService SEP000000000001"), "%s",
+		      failure.ladder);
+	free(failure.last);
+	free(failure.state);
+	free(failure.ladder);
 }
 END_TEST
 
@@ -657,9 +773,12 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(
 			signals_without_a_call_of_their_own_are_found_by_the_handle_of_their_leg,
 			setup, teardown),
-		SUITE_CASE_WITH(
-			beyond_its_limit_the_ladder_leaves_out_what_is_inside_programs_first, setup,
-			teardown),
+		SUITE_CASE_WITH(a_large_run_keeps_what_matters_and_counts_the_rest, setup,
+				teardown),
+		SUITE_CASE_WITH(a_large_run_prefers_the_timelines_of_named_and_affected_devices,
+				setup, teardown),
+		SUITE_CASE_WITH(the_explanation_of_a_failure_uses_what_the_page_omits, setup,
+				teardown),
 		SUITE_CASE_WITH(programs_that_nobody_listed_are_named_by_their_node_and_kind, setup,
 				teardown),
 		SUITE_CASE_WITH(a_place_that_cannot_be_written_is_named, setup, teardown),
