@@ -95,6 +95,19 @@ START_TEST(a_recovery_with_calls_in_progress_is_measured)
 }
 END_TEST
 
+START_TEST(a_run_is_measured_with_and_without_its_report)
+{
+	const char *size;
+
+	ck_assert_msg(rehome_run("bench report --quick --devices 20") == 0, "%s", rehome_output);
+	size = strstr(rehome_output, "report.size.20 ");
+	ck_assert_msg(size && strtod(size + strlen("report.size.20 "), NULL) > 0, "%s",
+		      rehome_output);
+	rehome_says("report.run.20 ");
+	rehome_says("the same run without a bundle");
+}
+END_TEST
+
 START_TEST(an_unknown_benchmark_is_reported_with_the_valid_choices)
 {
 	ck_assert_int_eq(rehome_run("bench calls,x"), 2);
@@ -126,6 +139,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(an_open_device_takes_memory_with_small_sizes_too),
 		SUITE_CASE(a_recovery_with_calls_in_progress_is_measured),
 		SUITE_LOOP(the_busy_recovery_fails_if_calls_are_not_preserved, 0, 2),
+		SUITE_CASE(a_run_is_measured_with_and_without_its_report),
 		SUITE_CASE(each_figure_stands_beside_its_yardstick),
 		SUITE_CASE(a_progress_label_is_a_whole_line_and_names_no_size),
 		SUITE_CASE(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run),

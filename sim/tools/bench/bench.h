@@ -88,6 +88,7 @@ int bench_row_provider(struct bench *bench, struct sim_error *err);
 int bench_row_callers(struct bench *bench, struct sim_error *err); /* row_applications.c */
 int bench_row_clicks(struct bench *bench, struct sim_error *err);
 int bench_row_busy(struct bench *bench, struct sim_error *err);
+int bench_row_report(struct bench *bench, struct sim_error *err);
 int bench_row_jtapi(struct bench *bench, struct sim_error *err);   /* row_jtapi.c */
 int bench_row_tapi(struct bench *bench, struct sim_error *err);	   /* row_tapi.c */
 int bench_row_sip(struct bench *bench, struct sim_error *err);	   /* row_sip.c */
