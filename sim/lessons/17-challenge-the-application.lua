@@ -27,7 +27,7 @@ end
 
 -- Lets the cluster recover, and calls the hotline. Returns whether the actor then gets the event.
 local function call_reaches(actor, event, fields)
-	advance "40s"
+	advance "2m"
 	local m = mark()
 	caller:call "5000"
 	advance "2s"

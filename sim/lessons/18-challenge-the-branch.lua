@@ -53,7 +53,7 @@ if forward ~= "nowhere" then
 	c:administer("change line SEP000000002001 1 --cfurintdestination " .. forward:match "%d+")
 end
 m = mark()
-c:reset { pool = "branch", restart = true }
+c:reset { pool = "branch" }
 wait_for_ccm1(m)
 
 step("Test 1: within the branch", "The WAN link fails again. After two minutes, 2002 tries to call 2001.")

@@ -178,6 +178,13 @@ START_TEST(a_class_resumes_with_its_links_students_and_grades)
 }
 END_TEST
 
+START_TEST(stored_answers_count_for_reworded_questions)
+{
+	released_enter(released_commits[_i]);
+	released_sh("tar -xmf class.tar.xz; python3 -S \"$SOURCE\"/tests/compat/lessons.py");
+}
+END_TEST
+
 START_TEST(axl_returns_the_objects_that_were_added_through_it)
 {
 	released_enter(released_commits[_i]);
@@ -216,6 +223,7 @@ int main(int argc, char **argv)
 		RELEASED_CASE(the_exports_import_unchanged, 0),
 		RELEASED_CASE(each_record_gives_the_trace_that_the_release_wrote, 0),
 		RELEASED_CASE(bundles_of_both_hosts_can_be_drawn_compared_and_replayed, 0),
+		RELEASED_CASE(stored_answers_count_for_reworded_questions, RELEASE_0_2_0),
 		CASE(a_lesson_is_graded_and_appended_to_the_released_grades),
 		RELEASED_CASE(a_transcript_passes, 0),
 		RELEASED_CASE(a_saved_audit_scenario_shows_its_finding, RELEASE_0_1_0_SECOND),

@@ -423,6 +423,66 @@ START_TEST(a_repeated_answer_does_not_go_to_the_next_question)
 }
 END_TEST
 
+/* Each of its two goals is met by one of the settings "first" and "second", and by "both". */
+static void write_challenge(const char *reference)
+{
+	char text[600];
+
+	snprintf(text, sizeof(text),
+		 "lesson { title = 'Own', clause = 'CMF-01', text = 'Text' }\n"
+		 "cluster [[ return { nodes = { 'ccm1' } } ]] step('Repair', 'Text')\n"
+		 "local set = choose('Which?', { 'none', 'first', 'second', 'both' }, '%s')\n"
+		 "goal('First', set == 'first' or set == 'both', 'why')\n"
+		 "goal('Second', set == 'second' or set == 'both', 'why')\n",
+		 reference);
+	rehome_write("own.lua", text);
+}
+
+static void attempt(const char *key, const char *setting)
+{
+	ask(key, "/lesson", OWN, FINE);
+	answer(key, setting, FINE);
+	ask(key, "/events", NULL, "\"over\":true");
+}
+
+START_TEST(the_best_attempt_at_a_challenge_counts_as_a_whole)
+{
+	write_challenge("first");
+	ck_assert_int_eq(rehome_run("class own.lua --memory 8000"), 2);
+	rehome_says("the reference solution misses the goal 'Second'");
+	write_challenge("both");
+	start("own.lua 6");
+	join(s1, "s1");
+	join(s2, "s2");
+	ask(s1, "/lessons", NULL,
+	    "\"max\":200,\"challenge\":true,\"done\":false,\"points\":null},");
+	rehome_says("\"max\":200,\"challenge\":false,\"done\":false,\"points\":null}]");
+	attempt(s1, "first");
+	ask(s1, "/events", NULL,
+	    "\"lesson\":\"own\",\"next\":{\"name\":\"06-the-primary-returns\",\"title\":\"The "
+	    "primary "
+	    "CTIManager returns\"},\"steps\":1,\"max\":200,\"challenge\":true");
+	attempt(s1, "second");
+	attempt(s1, "none");
+	ask(teacher, "/grades.csv", NULL,
+	    "\ns1,own,CMF-01,Which?,second,,\r\ns1,own,CMF-01,First,not met,met,0\r\n"
+	    "s1,own,CMF-01,Second,met,met,100\r\ns2,own,CMF-01,Which?,,,\r\n"
+	    "s2,own,CMF-01,First,,met,0\r\n");
+	stop(SIGKILL);
+
+	start("own.lua");
+	ask(s1, "/lessons", NULL, "\"done\":true,\"points\":100}");
+	attempt(s1, "both");
+	ask(s1, "/lessons", NULL, "\"done\":true,\"points\":200}");
+	ask(s2, "/lessons", NULL, "\"done\":false,\"points\":null}");
+	ck_assert_int_eq(access("rehome/lessons.json", F_OK), -1);
+	rehome_write("own.lua",
+		     "cluster 'three-nodes' goal('Edited', choose('?', { 'a', 'b' }, 'a'), '')");
+	attempt(s2, "a");
+	ask(teacher, "/state", NULL, "\"problem\":\"a lesson file has changed");
+}
+END_TEST
+
 START_TEST(a_lesson_beyond_the_limits_is_refused)
 {
 	struct rusage used;
@@ -579,6 +639,25 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 }
 END_TEST
 
+START_TEST(the_teacher_sees_the_settings_and_goals_of_a_challenge)
+{
+	write_challenge("both");
+	browser_begin();
+	start("own.lua");
+	join(s1, "s1");
+	attempt(s1, "second");
+	visit("teacher", teacher);
+	browser_shows("document.querySelectorAll('#students tr').length === 1");
+	ck_assert_str_eq(browser_ask("[...$('students').rows[0].cells].slice(2, 5).map(c => "
+				     "c.textContent).join()"),
+			 "\u2717\u2713,2 of 2,100");
+	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('.card h3')].map(h => "
+				     "h.firstChild.data).join()"),
+			 "Setting: Which?,Goal: First,Goal: Second");
+	browser_end();
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
 
 int main(int argc, char **argv)
@@ -593,6 +672,8 @@ int main(int argc, char **argv)
 		CASE(names_that_look_alike_are_one_name),
 		CASE(closing_and_removal_survive_a_kill),
 		CASE(a_repeated_answer_does_not_go_to_the_next_question),
+		CASE(the_best_attempt_at_a_challenge_counts_as_a_whole),
+		CASE(the_teacher_sees_the_settings_and_goals_of_a_challenge),
 		CASE(a_lesson_beyond_the_limits_is_refused),
 		{ "a_process_that_reaches_a_limit_is_replaced",
 		  a_process_that_reaches_a_limit_is_replaced, set_up, tear_down,

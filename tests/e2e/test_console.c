@@ -167,6 +167,29 @@ START_TEST(a_console_for_other_machines_has_no_access_to_files)
 }
 END_TEST
 
+START_TEST(a_challenge_is_described_graded_and_recorded)
+{
+	get("/lessons");
+	rehome_says("\"max\":200,\"challenge\":true,\"done\":false,\"points\":null}");
+	post("/lesson", token, "{\"name\":\"16\"}");
+	post("/time", token, "{\"time\":\"100\"}");
+	follow("\"setting\":true");
+	rehome_says("\"lesson\":\"16-challenge-the-group\",\"next\":{\"name\":\"17-challenge-");
+	rehome_says("\"steps\":5,\"max\":200,\"challenge\":true");
+	post("/answer", token, "{\"question\":1,\"answer\":\"ccm2\"}");
+	follow("second backup");
+	post("/answer", token, "{\"question\":2,\"answer\":\"none\"}");
+	follow("\"points\":100,\"of\":200,\"over\":true");
+	rehome_tells((const char *[]){ "{\"kind\":\"setting\"", "\"points\":null",
+				       "{\"kind\":\"goal\"",
+				       "\"given\":\"not met\",\"right\":\"met\"", NULL });
+	get("/lessons");
+	rehome_says("\"challenge\":true,\"done\":true,\"points\":100}");
+	ck_assert_int_eq(rehome_run("lesson"), 0);
+	rehome_says(" 100/200\n17-");
+}
+END_TEST
+
 enum { NO_LESSON, LESSON, PAUSED_LESSON, CLUSTER_REPLACED, ENDINGS };
 
 START_TEST(it_ends_with_its_cluster)
@@ -203,6 +226,7 @@ int main(int argc, char **argv)
 		CASE(the_stream_begins_with_all_there_is_and_goes_on_with_what_happens),
 		CASE(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host),
 		CASE(a_console_for_other_machines_has_no_access_to_files),
+		CASE(a_challenge_is_described_graded_and_recorded),
 		{ "it_ends_with_its_cluster", it_ends_with_its_cluster, set_up, tear_down,
 		  .loop_to = ENDINGS },
 	};

@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -31,8 +32,9 @@ static int take(const char *options)
 START_TEST(lessons_are_listed_with_what_they_are_about)
 {
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_says("TITLE\n00-introduction               PHN-02  Introduction to the terms\n"
-		    "01-callmanager-dies           CMF-01  A CallManager fails\n");
+	rehome_tells((const char *[]){ "SCORE\n00-introduction  ",
+				       "PHN-02  Introduction to the terms",
+				       "-/600  <- next\n01-callmanager-dies  ", "-/300\n", NULL });
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
 	rehome_says("there is no lesson 'moon', and no such file; valid choices: 00-introduction,");
@@ -82,7 +84,7 @@ START_TEST(the_introduction_is_lesson_0)
 		ck_assert_int_eq(rehome_run("lesson %s --report %s/r --answers %s", names[i],
 					    rehome_place, answers),
 				 0);
-		rehome_tells((const char *[]){ "\n\n2. Signals and the ladder\n", "6 of 6 correct",
+		rehome_tells((const char *[]){ "\n\nStep 2 of 7: Registration\n", "6 of 6 correct",
 					       NULL });
 	}
 }
@@ -120,10 +122,12 @@ START_TEST(who_knows_it_all_passes)
 {
 	answer("2\nit stays in service\n4 2 3 1\n");
 	ck_assert_int_eq(take(""), 0);
-	rehome_says("? Where will CTIP_6001 be registered afterwards?\n    1  ccm1\n");
+	rehome_says("? Where will port 6001 be registered afterwards?\n    1  ccm1\n");
 	rehome_says("= correct: ccm2\n");
 	rehome_says("3 of 3 correct, 300 of 300 points\n");
-	rehome_says("/report.html");
+	rehome_says(
+		"/report.html\nnext: rehome lesson 02-rehome (The primary CallManager returns)\n");
+	ck_assert(!rehome_said("CTIP_6001") && !rehome_said("OutOfService"));
 	answer("\ufeffAnna\r\n3. 4 2 3 1\r\n1) b\r\nQ2: it stays in service\r\n");
 	ck_assert_int_eq(take(""), 0);
 	rehome_says("answers:1: the line is not graded, because it is taken as a name or title");
@@ -141,14 +145,14 @@ START_TEST(no_word_is_broken_at_the_edge_of_a_terminal)
 			       report,
 			       (char *)"--answers",
 			       answers,
+			       (char *)"--narrate",
 			       NULL };
 
 	answer("2\nit stays in service\n4 2 3 1\n");
 	snprintf(report, sizeof(report), "%s/r", rehome_place);
 	terminal_start(&t, argv);
-	terminal_shows(
-		&t, "group of two:\r\nccm1 first, then ccm2. The application ivr is connected to");
-	terminal_shows(&t, "ivr: LineOutOfService CTIP_6001\r\n                           cause=");
+	terminal_shows(&t, "to the CTIManager on ccm3 and\r\nopens port 6001");
+	terminal_shows(&t, "menu: LineOutOfService CTIP_6001\r\n                           cause=");
 	terminal_shows(&t, "3 of 3 correct");
 	while (read(t.fd, t.shown, sizeof(t.shown)) > 0)
 		;
@@ -161,8 +165,7 @@ START_TEST(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points)
 {
 	answer("1\n2\n4,2,1,3\n");
 	ck_assert_int_eq(take(""), 1);
-	rehome_says(
-		"= the correct answer is: ccm2\n  your answer: ccm1\n  CTIManager reopens a port");
+	rehome_says("= the correct answer is: ccm2\n  your answer: ccm1\n  The port moves");
 	rehome_says("1 of 3 correct, 133 of 300 points\n");
 	answer("2\n");
 	ck_assert_int_eq(take(""), 1);
@@ -211,7 +214,7 @@ START_TEST(a_class_is_one_csv_file_and_a_student_one_json_file)
 	ck_assert_int_eq(strncmp(text, "name,lesson,clause,question,given,right,points\nanna,", 51),
 			 0);
 	ck_assert_ptr_nonnull(strstr(text,
-				     "\nben,01-callmanager-dies,CMF-01,Where will CTIP_6001 be "
+				     "\nben,01-callmanager-dies,CMF-01,Where will port 6001 be "
 				     "registered afterwards?,ccm1,ccm2,0\n"));
 	snprintf(csv, sizeof(csv), "--export %s/ben.json --student ben", rehome_place);
 	ck_assert_int_eq(take(csv), 1);
@@ -233,6 +236,9 @@ static const struct {
 	{ "local q = ask_order('x', { 'a', 'b', 'c' })\nreveal(q, { 'a', 'b' }, '')\n",
 	  "must include every answer" },
 	{ "local c = cluster 'three-nodes'\n", "has no questions" },
+	{ "cluster 'three-nodes' choose('x', { 'a', 'b' }, 'a')\n", "has no questions" },
+	{ "choose('x', { 'a', 'b' }, 'c')\n", "'c' is not among the answers of 'x'" },
+	{ "step('title')\n", "mine.lua:1:" },
 };
 
 START_TEST(a_teachers_slip_is_told_with_its_line)
@@ -249,6 +255,85 @@ START_TEST(a_teachers_slip_is_told_with_its_line)
 	ck_assert_int_eq(
 		rehome_run("lesson %s --report %s/r --answers %s", path, rehome_place, answers), 2);
 	rehome_says(wrong[_i].says);
+}
+END_TEST
+
+START_TEST(steps_are_reflowed_and_a_scenario_can_have_its_own_step)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("steps.lua", "cluster 'three-nodes'\n"
+				  "step('One', ' a\\n\\tb \\n \\n\\n c\\n') step('Two', 'd')\n");
+	ck_assert_int_eq(rehome_run("run steps.lua"), 0);
+	rehome_says("\nStep 1 of 2: One\na b\n\nc\n\nStep 2 of 2: Two\nd\n");
+	rehome_write("own.lua", "cluster 'three-nodes'\n"
+				"function step(n) return n + 1 end goal, choose = step(1), 3\n"
+				"step = goal + choose say('own ' .. step)\n");
+	ck_assert_int_eq(rehome_run("run own.lua"), 0);
+	rehome_says("own 5\n");
+}
+END_TEST
+
+START_TEST(a_missed_goal_costs_points_but_fails_only_the_reference_solution)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("c.lua", "lesson { title = 't', clause = 'CMF-01', text = 't' }\n"
+			      "cluster 'three-nodes'\n"
+			      "goal('First', choose('One?', { 'x', 'y' }, 'y') == 'y', 'why')\n"
+			      "local _, n = choose('Two?', { 'x', 'y' }, 'x')\n"
+			      "goal('Second', n - 1, 'why')\n");
+	answer("1. y\n2. y\n");
+	ck_assert_int_eq(rehome_run("lesson c.lua --answers answers"), 0);
+	answer("x\ny\n");
+	ck_assert_int_eq(rehome_run("lesson c.lua --answers answers --export c.csv"), 1);
+	rehome_tells((const char *[]){ "Goal: First\n= not met\n", "Goal: Second\n= met\n",
+				       "1 of 2 goals met, 100 of 200 points", NULL });
+	ck_assert(rehome_wrote("c.csv", "One?,x,,\n,c,CMF-01,First,not met,met,0\n"));
+	answer("");
+	ck_assert_int_eq(rehome_run("lesson c.lua --answers answers"), 1);
+	rehome_says("0 of 2 goals met");
+	ck_assert_int_eq(rehome_run("run c.lua"), 1);
+	rehome_says("c.lua:5: the reference solution misses the goal 'Second'");
+}
+END_TEST
+
+START_TEST(the_best_score_of_the_users_own_answers_is_kept)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	answer("3\n1\n");
+	ck_assert_int_eq(rehome_run("lesson 6 --answers answers"), 0);
+	ck_assert_int_eq(rehome_typed("3\n1\n", "lesson 6 --student s1"), 0);
+	ck_assert_int_eq(rehome_typed("3\n", "lesson 6"), 1);
+	ck_assert_int_eq(access("rehome/lessons.json", F_OK), -1);
+	ck_assert_int_eq(rehome_typed("3\n2\n", "lesson 6"), 1);
+	ck_assert(rehome_wrote("rehome/lessons.json", "\"06-the-primary-returns\": 100"));
+	ck_assert_int_eq(rehome_typed("3\n1\n", "lesson 6"), 0);
+	ck_assert_int_eq(rehome_typed("1\n2\n", "lesson 6"), 1);
+	ck_assert_int_eq(rehome_typed("2\n1\n2\n1\n1\n1\n", "lesson 0"), 1);
+	ck_assert_int_eq(rehome_run("lesson"), 0);
+	rehome_tells(
+		(const char *[]){ " 0/600\n01-", "-/300  <- next\n02-", " 200/200\n07-", NULL });
+}
+END_TEST
+
+START_TEST(an_unusable_progress_file_is_reported_and_left_alone)
+{
+	static const char *const damaged[] = { "{\"points\": {\"x\": 1", "[]", "{\"points\": []}",
+					       "{\"points\": {\"x\": \"many\"}}" };
+
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("rehome", "not a folder");
+	ck_assert_int_eq(rehome_typed("3\n1\n", "lesson 6"), 0);
+	rehome_says("warning: your score is not saved: ");
+	ck_assert(unlink("rehome") == 0 && mkdir("rehome", 0700) == 0);
+	for (size_t i = 0; i < sizeof(damaged) / sizeof(damaged[0]); i++) {
+		rehome_write("rehome/lessons.json", damaged[i]);
+		ck_assert_int_eq(rehome_typed("3\n1\n", "lesson 6"), 0);
+		rehome_tells((const char *[]){ "your score is not saved: ", "lessons.json", NULL });
+		ck_assert(rehome_wrote("rehome/lessons.json", damaged[i]));
+	}
+	ck_assert_int_eq(rehome_run("lesson"), 0);
+	rehome_says("warning: your scores are not shown: ");
+	rehome_says("-/600  <- next");
 }
 END_TEST
 
@@ -281,6 +366,10 @@ int main(int argc, char **argv)
 		CASE(no_word_is_broken_at_the_edge_of_a_terminal),
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),
 		CASE(a_class_is_one_csv_file_and_a_student_one_json_file),
+		CASE(steps_are_reflowed_and_a_scenario_can_have_its_own_step),
+		CASE(a_missed_goal_costs_points_but_fails_only_the_reference_solution),
+		CASE(the_best_score_of_the_users_own_answers_is_kept),
+		CASE(an_unusable_progress_file_is_reported_and_left_alone),
 		CASE(lessons_are_true),
 	};
 
