@@ -55,6 +55,7 @@ step("Calls work again", [[Phone 1001 has also moved to ccm2. It calls 6001, and
 	Nobody had to repair or reopen anything. This automatic move to a backup is a failover.]])
 c:phone "1001":call "6001"
 expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+menu:accept "CTIP_6001"
 advance "1s"
 menu:answer "CTIP_6001"
 expect(c:phone "1001", "MediaStreamStarted", within "5s")

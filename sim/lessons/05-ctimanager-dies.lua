@@ -27,6 +27,7 @@ settle "5s"
 step("A call", "Phone 1001 calls 6001, and the application answers.")
 caller:call "6001"
 expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
+menu:accept "CTIP_6001"
 advance "1s"
 menu:answer "CTIP_6001"
 expect(caller, "MediaStreamStarted", within "5s")

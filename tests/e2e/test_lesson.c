@@ -37,7 +37,7 @@ START_TEST(lessons_are_listed_with_what_they_are_about)
 				       "-/600  <- next\n01-callmanager-dies  ", "-/300\n", NULL });
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
-	rehome_says("there is no lesson 'moon', and no such file; valid choices: 00-introduction,");
+	rehome_says("there is no lesson 'moon', and no such file; 'rehome lesson' lists them");
 }
 END_TEST
 
@@ -105,15 +105,15 @@ START_TEST(the_choices_of_an_ordering_question_can_contain_commas)
 }
 END_TEST
 
-START_TEST(an_unknown_lesson_lists_the_lessons)
+START_TEST(an_unknown_lesson_points_to_the_list)
 {
 	static const char *const commands[] = { "lesson 0-", "lesson 99", "lesson 1x",
 						"lesson 4294967297", "console --play 99" };
 
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++) {
 		ck_assert_int_eq(rehome_run("%s", commands[i]), 2);
-		rehome_tells((const char *[]){ "there is no lesson", "01-callmanager-dies",
-					       "11-power-failure", NULL });
+		rehome_tells((const char *[]){ "there is no lesson", "'rehome lesson' lists them",
+					       NULL });
 	}
 }
 END_TEST
@@ -361,7 +361,7 @@ int main(int argc, char **argv)
 		CASE(lessons_are_found_by_number_or_name_and_accept_released_answers),
 		CASE(the_introduction_is_lesson_0),
 		CASE(the_choices_of_an_ordering_question_can_contain_commas),
-		CASE(an_unknown_lesson_lists_the_lessons),
+		CASE(an_unknown_lesson_points_to_the_list),
 		CASE(who_knows_it_all_passes),
 		CASE(no_word_is_broken_at_the_edge_of_a_terminal),
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),

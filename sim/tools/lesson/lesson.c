@@ -228,7 +228,7 @@ int lesson_find(const char *name, char *path, struct sim_error *err)
 	forget_paths(paths, n);
 	return found ? 0
 		     : sim_fail(err, SIM_USAGE, "there is no lesson '%s', and no such file%s", name,
-				sim_nearest_says(&nearest));
+				sim_nearest_listed_by(&nearest, "rehome lesson"));
 }
 
 /* An answer file is matched with all the questions at once, and only a run tells what they are. */
