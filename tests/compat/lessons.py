@@ -16,7 +16,7 @@ QUESTIONS = json.loads(Path("questions.json").read_bytes())
 
 
 def fill_store() -> list[tuple[str, str]]:
-    """Student 1 answers every question correctly, and student 2 wrongly. Returns names and secrets."""
+    """Student 1 answers everything correctly, student 2 wrongly. Returns names and secrets."""
     db = sqlite3.connect("rehome-class.db")
     db.execute("DELETE FROM answer")
     for question, clause, solution in QUESTIONS:
