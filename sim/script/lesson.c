@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 #include "sim/script/engine.h"
+#include "sim/state/film.h"
 
 #define QUESTION "rehome.question"
 
@@ -86,6 +88,8 @@ static int do_step(lua_State *L)
 	/* The check pass cannot count steps that depend on events. */
 	if (++run->steps_n > run->steps_total)
 		run->steps_total = run->steps_n;
+	sim_film_mark(e->host, json_pack("{s:o, s:o}", "step", sim_json_text(step->title), "text",
+					 sim_json_text(step->text)));
 	if (!run->options.quiet)
 		sim_wrap("\nStep %zu of %zu: %s\n%s\n", run->steps_n, run->steps_total, step->title,
 			 step->text);
@@ -121,6 +125,8 @@ static size_t pose(struct engine *e, const struct sim_question *q, size_t *chose
 		e->run->challenge = e->run->challenge || q->kind == SIM_GOAL;
 		return 0;
 	}
+	if (t)
+		sim_film_mark(e->host, json_pack("{s:b}", "ask", true));
 	return t ? t->ask(t->arg, q, chosen) : 0;
 }
 
@@ -133,6 +139,7 @@ static void disclose(struct engine *e, size_t number, const char *const *answer,
 
 	if (e->mode == ENGINE_CHECK || !t)
 		return;
+	sim_film_mark(e->host, json_pack("{s:I}", "reveal", (json_int_t)number));
 	/* In a lesson without steps, an explanation keeps its line breaks. */
 	text = e->run->steps_n ? reflow(why) : NULL;
 	t->reveal(t->arg, number, answer, n, text ? text : why);

@@ -48,6 +48,13 @@ enum sim_fault_kind sim_fault_of_command(const char *command)
 
 /* ---- writing ---- */
 
+void sim_fault_values(const struct sim_fault *f, char *text, size_t size)
+{
+	*text = '\0';
+	if (rows[f->kind].values)
+		snprintf(text, size, rows[f->kind].values, f->values[0], f->values[1], f->values[2]);
+}
+
 void sim_fault_write(struct sim_host *host, const struct sim_fault *given)
 {
 	const struct sim_fault *f =
@@ -64,11 +71,9 @@ void sim_fault_write(struct sim_host *host, const struct sim_fault *given)
 					  .from = harness,
 					  .time_ns = sim_host_now(host),
 					  .seq = ++host->fault_seq };
-	char text[SIM_NOTE_SIZE], values[100] = "";
+	char text[SIM_NOTE_SIZE], values[100];
 
-	if (row->values)
-		snprintf(values, sizeof(values), row->values, f->values[0], f->values[1],
-			 f->values[2]);
+	sim_fault_values(f, values, sizeof(values));
 	if (row->target == FAULT_ON_SERVICE)
 		snprintf(text, sizeof(text), SERVICE_FORMAT, f->a, f->b,
 			 row->role == FAULT_ENDS ? "on" : "off");

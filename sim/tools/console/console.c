@@ -17,6 +17,8 @@
 
 #define BATCH_NS      40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS   1000000000LL
+#define FILM_BATCHES 3 /* a real cluster is asked less often */
+#define FILM_SENT_MAX (16 << 20) /* then pages start again from the film, whose size is bounded */
 #define CHART_BATCHES 8 /* the whole chart is sent, so less often */
 
 const char console_page[] =
@@ -24,18 +26,21 @@ const char console_page[] =
 	;
 const char console_style[] =
 #include "report.css.inc"
+#include "page/map/map.css.inc"
 #include "page/tools/console/console.css.inc"
 #include "page/tools/console/class.css.inc"
 	;
 const char console_script[] =
+#include "sim/map/scripts.def"
 #include "page/tools/console/model.js.inc"
-#include "page/tools/console/picture.js.inc"
+#include "page/tools/console/menus.js.inc"
 #include "chart.js.inc"
 #include "page/tools/console/ladder.js.inc"
 #include "page/tools/console/calls.js.inc"
 #include "page/tools/console/trunks.js.inc"
 #include "page/tools/console/phone.js.inc"
 #include "page/tools/console/lesson.js.inc"
+#include "page/tools/console/story.js.inc"
 #include "page/tools/console/student.js.inc"
 #include "page/tools/console/console.js.inc"
 	;
@@ -177,6 +182,40 @@ static void ask_programs(struct console *c)
 	ask_status(c, "programs", 0, "programs");
 }
 
+static void on_film(void *arg, json_t *o)
+{
+	struct pending *p = arg;
+	struct console *c = p->console;
+	const char *output = sim_json_string(o, "output");
+	json_t *film = p->id == c->film_asked ? json_loads(output, 0, NULL) : NULL;
+	const json_int_t next = json_integer_value(json_object_get(film, "next"));
+
+	c->film_due &= p->id != c->film_asked;
+	if (film && next != c->film_next) {
+		c->film_sent = c->film_next ? c->film_sent + strlen(output) : 0;
+		c->film_next = c->film_sent < FILM_SENT_MAX ? next : 0;
+		console_send(c, 0, "film", output);
+	}
+	json_decref(film);
+	free(p);
+}
+
+/* All pages get the same parts of the film. When one of them needs the whole, they all get that. */
+static void ask_film(struct console *c, bool whole)
+{
+	json_t *request;
+
+	if (c->film_due && !whole)
+		return;
+	c->film_next = whole ? 0 : c->film_next;
+	c->film_due = true;
+	request = json_pack("{s:s, s:{s:o}}", "verb", "status", "args", "film",
+			    json_sprintf("%" JSON_INTEGER_FORMAT, c->film_next));
+	c->now.stage->ops->ask(c->now.stage, request, on_film,
+			       pending_new(c, ++c->film_asked, NULL, NULL));
+	json_decref(request);
+}
+
 static void ask_snapshot(struct console *c, uint64_t follower)
 {
 	ask_status(c, "json", follower, "snapshot");
@@ -204,6 +243,7 @@ static void on_events(void *arg, const struct web_request *request)
 	console_tell_story(c, request->id);
 	send_history(c, request->id);
 	ask_snapshot(c, request->id);
+	ask_film(c, true);
 }
 
 void console_answer(struct console *c, uint64_t id, json_t *o)
@@ -381,6 +421,7 @@ void console_show(struct console *c)
 	json_object_clear(c->time);
 	console_tell_story(c, 0);
 	ask_snapshot(c, 0);
+	ask_film(c, true);
 	c->programs_ns = c->now.stage->now_ns; /* which may be earlier than it was */
 }
 
@@ -403,6 +444,8 @@ void console_tick(struct console *c)
 	if (++c->ticks % CHART_BATCHES == 0 && is_watched(c) &&
 	    report_chart_changed(news_chart(c->now.news)))
 		send_chart(c, 0);
+	if (is_watched(c) && (c->now.stage->ops->move || c->ticks % FILM_BATCHES == 0))
+		ask_film(c, false);
 	console_follow_story(c);
 	if (c->stale || c->now.stage->now_ns - c->programs_ns > PROGRAMS_NS)
 		ask_programs(c);

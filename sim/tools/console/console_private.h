@@ -23,6 +23,10 @@ struct console {
 	int64_t programs_ns;
 	json_t *time; /* as it was told */
 	unsigned ticks;
+	json_int_t film_next; /* the first change that pages lack */
+	size_t film_sent;     /* bytes, since the whole film */
+	uint64_t film_asked;  /* counts the requests; only the last one's answer is used */
+	bool film_due;
 	bool stale;  /* programs are not as they were told */
 	bool asking; /* for them */
 	bool remote; /* the page may be on another machine, so it names and writes no files */

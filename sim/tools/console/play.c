@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/state/film.h"
+
 #define SEED 1
 
 struct play {
@@ -72,6 +74,7 @@ static void over(void *arg, struct sim_run *run, struct sim_host *host,
 	(void)run;
 	(void)dir;
 	p->ended_ns = sim_host_now(host);
+	sim_film_mark(host, json_pack("{s:b}", "over", true));
 	stand(p, PLAY_OVER);
 }
 
@@ -101,6 +104,7 @@ struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 					       .seed = SEED,
 					       .watch = &p->watch,
 					       .quiet = true,
+.film = true,
 					       .interrupted = &p->quits,
 					       .ready = ready,
 					       .over = over,

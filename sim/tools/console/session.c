@@ -158,7 +158,7 @@ static bool is_allowed(const struct sim_verb *verb)
 	if (verb->args[0].type == SIM_ARG_FILE)
 		return false;
 	return (verb->where & SIM_COMMAND) &&
-	       ((verb->where & SIM_SCENARIO) || !strcmp(verb->name, "why") ||
+	       ((verb->where & SIM_SCENARIO) || verb->run == sim_do_start_app || !strcmp(verb->name, "why") ||
 		!strcmp(verb->name, "status"));
 }
 
@@ -174,6 +174,44 @@ static int unknown_command(enum sim_subject subject, const char *name, struct si
 			sim_nearest_try(&nearest, sim_hyphenated(verbs[i].name).text);
 	return sim_fail(err, SIM_USAGE, "the console has no command '%.60s'%s", name,
 			sim_nearest_says(&nearest));
+}
+
+/* A scenario starts an application with c:app. The options that can name a file are refused. */
+static int app_line(const struct sim_verb *verb, const char *const *args, char **line,
+		    struct sim_error *err)
+{
+	size_t size;
+	FILE *f = must(open_memstream(line, &size));
+
+	fputs("c:app(", f);
+	put_text(f, args[0]);
+	fputs(", { user = ", f);
+	put_text(f, args[1] ? args[1] : args[0]);
+	if (args[2]) {
+		char *list = must(strdup(args[2])), *rest;
+
+		fputs(", ctimanagers = {", f);
+		for (char *node = strtok_r(list, ", ", &rest); node; node = strtok_r(NULL, ", ", &rest)) {
+			fputs(node == list ? " " : ", ", f);
+			put_text(f, node);
+		}
+		fputs(" }", f);
+		free(list);
+	}
+	if (args[3]) {
+		fputs(", password = ", f);
+		put_text(f, args[3]);
+	}
+	fputs(" })", f);
+	fclose(f);
+	for (unsigned i = 4; i < sim_verb_args(verb); i++)
+		if (args[i]) {
+			free(*line);
+			*line = NULL;
+			return sim_fail(err, SIM_USAGE, "the console's start-app has no option --%s",
+					verb->args[i].name);
+		}
+	return 0;
 }
 
 int session_line(const json_t *request, char **line, struct sim_error *err)
@@ -193,6 +231,8 @@ int session_line(const json_t *request, char **line, struct sim_error *err)
 	if (sim_control_args(json_object_get(request, "args"), verb, args, err) < 0 ||
 	    sim_verb_check(verb, args, NULL, NULL, NULL, err) < 0)
 		return -1;
+	if (verb->run == sim_do_start_app)
+		return app_line(verb, args, line, err);
 	if (!(verb->where & SIM_SCENARIO))
 		return 0;
 	f = must(open_memstream(line, &size));

@@ -48,8 +48,8 @@ struct stage_ops {
 	/* Becomes readable when dispatch has something to do; -1 = never. */
 	int (*fd)(const struct stage *stage);
 	void (*dispatch)(struct stage *stage);
-	/* "pause", "go", "step", "back", or how many times as fast as the clock; -1 with *err. NULL: time cannot
-	 * be held. */
+	/* "pause", "go", "step", "back", "skip" (to the next change), "ahead" (a story runs on quickly, then
+	 * pauses), or a speed; -1 with *err. NULL if time cannot be controlled. */
 	int (*move)(struct stage *stage, const char *how, struct sim_error *err);
 	/* Whether the cluster has shut down. NULL if it cannot. */
 	bool (*gone)(const struct stage *stage);

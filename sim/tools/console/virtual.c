@@ -10,6 +10,7 @@
 #include <time.h>
 
 #include "common/db/db.h"
+#include "sim/state/film.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/control.h"
 #include "sim/topology/topology.h"
@@ -18,6 +19,9 @@
 #define BUDGET_NS      25000000LL    /* of the machine's time, between two looks at the page */
 #define QUIET_NS       60000000000LL /* a step goes no further than this when nothing happens */
 #define QUIET_STORY_NS 500000000LL
+#define SKIP_NS 900000000000LL /* the longest skip to the next change */
+#define BURST_NS 100000000LL /* changes that belong to it */
+#define HURRY_NS 500000000LL /* of the machine's time, for one request to hurry */
 #define SEED	       1
 
 /* The turns of programs that were had before; from when all was ready. */
@@ -46,7 +50,6 @@ struct virtual
 	 * when that has come. */
 	int64_t ahead_ns;
 	bool unread;
-	int64_t reading_ns; /* until then, of the machine's time, it stands for somebody to read what is said */
 };
 
 static struct virtual *virtual_of(const struct stage *stage)
@@ -150,6 +153,7 @@ static int make_cluster(struct virtual *v, struct sim_error *err)
 	o.db = v->db;
 	if (sim_host_virtual(&v->host, &o, err) < 0)
 		return -1;
+	sim_film(v->host, true);
 	return sim_host_up(v->host, sim_host_now(v->host) + READY_NS, err);
 }
 
@@ -228,6 +232,27 @@ static void step(struct virtual *v)
 		;
 }
 
+/* To the next change on the map. */
+static void skip(struct virtual *v)
+{
+	struct sim_film *film = sim_film(v->host, true);
+	const uint64_t events = sim_film_events(film);
+	const int64_t end_ns = sim_host_now(v->host) + SKIP_NS;
+
+	while (sim_film_events(film) == events && wall_ns() - v->wall_ns < 4 * HURRY_NS &&
+	       turn(v, end_ns))
+		;
+	for (const int64_t until_ns = sim_host_now(v->host) + BURST_NS; turn(v, until_ns);)
+		;
+}
+
+/* A page plays a story from the film, so the simulation only has to be ahead of it. */
+static void run_ahead(struct virtual *v)
+{
+	while (acts(v) && wall_ns() - v->wall_ns < HURRY_NS / 4 && turn(v, INT64_MAX))
+		;
+}
+
 /* On to where it was after so many turns; at_ns: where something was done, for which a story has to be over. */
 static void reach(struct virtual *v, uint64_t turns, int64_t at_ns)
 {
@@ -278,9 +303,14 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 
 	v->wall_ns = wall_ns();
 	catch_up(v);
-	v->reading_ns = 0;
 	if (!strcmp(how, "pause") || !strcmp(how, "go")) {
 		stage->paused = !strcmp(how, "pause");
+		return 0;
+	}
+	if (!strcmp(how, "skip") || !strcmp(how, "ahead")) {
+		stage->paused |= *how == 'a';
+		(*how == 'a' ? run_ahead : skip)(v);
+		v->wall_ns = wall_ns();
 		return 0;
 	}
 	if (!strcmp(how, "step") || !strcmp(how, "back")) {
@@ -296,21 +326,9 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 	if (!(speed >= 0.001 && speed <= 1000))
 		return sim_fail(
 			err, SIM_USAGE,
-			"time must be pause, go, step, back, or a speed from 0.001 to 1000");
+			"time must be pause, go, step, back, skip, ahead, or a speed from 0.001 to 1000");
 	stage->speed = speed;
 	return 0;
-}
-
-/* Faster time is for faster readers. */
-static bool is_reading(struct virtual *v)
-{
-	int64_t more = v->stage.story && !v->unread ? story_reading_ns(v->stage.story) : 0;
-
-	if (more)
-		v->reading_ns =
-			wall_ns() +
-			(v->stage.speed > 1 ? (int64_t)((double)more / v->stage.speed) : more);
-	return wall_ns() < v->reading_ns;
 }
 
 static void virtual_read(struct stage *stage, struct news *news)
@@ -324,10 +342,10 @@ static void virtual_read(struct stage *stage, struct news *news)
 
 	(void)news;
 	v->wall_ns = now;
-	if (!stage->paused && !is_reading(v)) {
+	if (!stage->paused) {
 		goal += (int64_t)((double)(passed < 200000000 ? passed : 200000000) * quick *
 				  stage->speed);
-		while (turn(v, goal) && !is_reading(v) && wall_ns() - now < BUDGET_NS)
+		while (turn(v, goal) && wall_ns() - now < BUDGET_NS)
 			;
 		v->ahead_ns = sim_host_now(v->host) > goal ? sim_host_now(v->host) - goal : 0;
 	}

@@ -229,6 +229,17 @@ static void put_providers(struct snapshot *s)
 	fputs("]", s->out);
 }
 
+static void put_users(struct snapshot *s)
+{
+	size_t n = 0;
+
+	begin_array(s, "application_users");
+	for (size_t i = 0; i < s->topology->users_n; i++)
+		if (s->topology->users[i].application)
+			put(s, n++, text(s->topology->users[i].name));
+	fputs("]", s->out);
+}
+
 static void ask(struct cluster_state *state)
 {
 	for (struct state_program *p = state->programs; p; p = p->next) {
@@ -268,6 +279,8 @@ void sim_snapshot_write(struct sim_host *host, bool programs_only, bool with_gci
 		put_trunks(s);
 		put_providers(s);
 	}
+	if (!programs_only && with_gci)
+		put_users(s);
 	fputs("}\n", out);
 	state_destroy(&s->state);
 }

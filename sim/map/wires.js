@@ -1,0 +1,63 @@
+// The lines of the map. The browser lays out the boxes and all text, so a line needs no label and covers none.
+/* global svg, setAttributes, setChildren */
+/* exported Wires */
+const wirePoint = (x, y) => x.toFixed(1) + ' ' + y.toFixed(1);
+
+// A curve that leaves and arrives vertically (v) or horizontally (h).
+function wireBend(from, to, leaves, arrives) {
+	const handle = ([x, y], [otherX, otherY], how) => how === 'v' ? wirePoint(x, y + (otherY - y) * 0.6) : wirePoint(x + (otherX - x) * 0.6, y);
+	return `C${handle(from, to, leaves)} ${handle(to, from, arrives)} ${wirePoint(...to)}`;
+}
+
+const WIRE_SHAPES = {
+	// From a group's member to its server: up from a pool, or down from an application.
+	member(a, b, via, wire) {
+		const up = a.top > b.top, from = [a.x, up ? a.top : a.bottom];
+		const to = [b.x + Math.max(-0.35, Math.min(0.35, (a.x - b.x) / (b.width * 5))) * b.width, up ? b.bottom : b.top];
+		const gate = via && [via.x, via.y + (wire.lane || 0) * 3];
+		return 'M' + wirePoint(...from) + (via ? wireBend(from, gate, 'v', 'h') + wireBend(gate, to, 'h', 'v') : wireBend(from, to, 'v', 'v'));
+	},
+	// Neighbors are joined directly, and other nodes by an arch.
+	link(first, second, via, wire) {
+		const [a, b] = first.x < second.x ? [first, second] : [second, first];
+		if (via)
+			return 'M' + wirePoint(a.right, a.y) + wireBend([a.right, a.y], [via.x, via.y], 'h', 'h') + wireBend([via.x, via.y], [b.left, b.y], 'h', 'h');
+		if (wire.near || Math.abs(a.top - b.top) > 8)
+			return `M${wirePoint(a.x, a.y)}L${wirePoint(b.x, b.y)}`;
+		const top = a.top - 14;
+		return `M${wirePoint(a.right - 14, a.top)}Q${wirePoint(a.right - 14, top)} ${wirePoint(a.right, top)}H${b.left.toFixed(1)}` +
+			`Q${wirePoint(b.left + 14, top)} ${wirePoint(b.left + 14, b.top)}`;
+	},
+	// Between two devices, above their row.
+	call(a, b, via, wire) {
+		const top = Math.min(a.top, b.top) - 8 - wire.lane % 3 * 4, turn = Math.sign(b.x - a.x) * 8;
+		return `M${wirePoint(a.x, a.top)}V${top + 6}Q${wirePoint(a.x, top)} ${wirePoint(a.x + turn, top)}H${(b.x - turn).toFixed(1)}` +
+			`Q${wirePoint(b.x, top)} ${wirePoint(b.x, top + 6)}V${b.top.toFixed(1)}`;
+	},
+};
+
+class Wires {
+	constructor(layer) {
+		this.svg = svg('svg', { class: 'wires ' + layer, 'aria-hidden': 'true' });
+		this.paths = new Map();
+	}
+
+	// A wire is { key, shape, from, to, via, look, width, onclick }; from, to and via are elements.
+	draw(wires) {
+		const origin = this.svg.getBoundingClientRect(), paths = new Map();
+		const box = e => {
+			const r = e.getBoundingClientRect(), left = r.left - origin.left, top = r.top - origin.top;
+			return { left, top, right: left + r.width, bottom: top + r.height, x: left + r.width / 2, y: top + r.height / 2, width: r.width };
+		};
+		const shapes = wires.filter(w => w.from?.isConnected && w.to?.isConnected)
+			.map(w => [w, WIRE_SHAPES[w.shape](box(w.from), box(w.to), w.via?.isConnected && box(w.via), w)]);
+		for (const [wire, d] of shapes) {
+			const path = setAttributes(this.paths.get(wire.key) || svg('path'), { d, class: wire.shape + ' ' + wire.look });
+			path.style.strokeWidth = wire.width || '';
+			path.onclick = wire.onclick || null;
+			paths.set(wire.key, path);
+		}
+		this.paths = paths;
+		setChildren(this.svg, [...paths.values()]);
+	}
+}
