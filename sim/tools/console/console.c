@@ -374,6 +374,11 @@ static void on_time(void *arg, const struct web_request *request)
 		console_refuse(c, request->id, &err);
 	else
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));
+	/* A batch has only the last few of the signals that were just simulated. */
+	if (how && (!strcmp(how, "ahead") || !strcmp(how, "skip"))) {
+		send_news(c);
+		send_history(c, 0);
+	}
 	json_decref(o);
 	console_tick(c);
 }

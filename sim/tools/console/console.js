@@ -1,9 +1,9 @@
 // What ties the page together: the stream of news, frames, menus and requests.
 const token = studentSecret || location.hash.slice(1);
-const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'], ['links', 'Links'], ['alarms', 'Alarms'], ['lessons', 'Lessons']];
+const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'], ['links', 'Links'], ['alarms', 'Alarms'], ['session', 'Actions'], ['lessons', 'Lessons']];
 const DEVICE_ROW = 26;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
-let tab = 'signals', frame = 0, paneDrawn = 0, paneTimer = 0;
+let tab = '', frame = 0, paneDrawn = 0, paneTimer = 0;
 
 // ---- requests --------------------------------------------------------------------------------
 async function post(path, body) {
@@ -16,210 +16,112 @@ async function post(path, body) {
 	}
 }
 
-function say(text, bad) {
+function say(text) {
 	$('said').textContent = text;
-	$('said').className = bad ? 'bad' : '';
 	clearTimeout(say.timer);
-	say.timer = setTimeout(() => { $('said').textContent = ''; }, bad ? 12000 : 5000);
+	say.timer = setTimeout(() => { $('said').textContent = ''; }, 12000);
 }
 
 // who: { subject, name }, whose verb it is; the cluster's, unless told.
 async function act(verb, args, who) {
 	closeMenu();
+	await showPresent();
 	const answer = await post('do', { verb, args, subject: 'cluster', name: '', ...who });
-	say(answer.status ? answer.error : answer.line, answer.status);
-}
-
-// ---- menus -----------------------------------------------------------------------------------
-let menuFrom = null;
-
-function closeMenu() {
-	if ($('menu').hidden)
-		return;
-	$('menu').hidden = true;
-	if (menuFrom && menuFrom.isConnected)
-		menuFrom.focus();
-}
-
-// Beside what was clicked, and whole in the window; again when it has grown.
-function placeMenu() {
-	const menu = $('menu'), at = menuFrom.getBoundingClientRect();
-	menu.style.left = Math.max(8, Math.min(at.left, innerWidth - menu.offsetWidth - 8)) + 'px';
-	menu.style.top = Math.max(8, at.bottom + menu.offsetHeight + 8 < innerHeight || at.top < menu.offsetHeight ?
-		Math.min(at.bottom + 4, innerHeight - menu.offsetHeight - 8) : at.top - menu.offsetHeight - 4) + 'px';
-}
-
-function openMenu(from, title, note, ...items) {
-	const menu = $('menu');
-	menu.replaceChildren(el('h3', {}, title), el('p', {}, note), ...items.filter(i => i));
-	menu.hidden = false;
-	menuFrom = from;
-	menu.classList.remove('wide');
-	placeMenu();
-	const first = menu.querySelector('button, input') || menu;
-	first.focus();
-	if (first.select)
-		first.select(); // what is typed takes the place of what it proposes
-}
-
-const action = (label, help, does, kind) => el('button', { type: 'button', class: 'action ' + (kind || ''), onclick: does },
-	el('b', {}, label), ' ', el('span', {}, help));
-
-function since(p) {
-	const s = Math.max(0, (model.now - p.since) / 1000);
-	return s < 100 ? Math.round(s) + ' s' : Math.round(s / 60) + ' min';
-}
-
-function faults(target, states) {
-	const runs = states.some(s => s === 'ready' || s === 'starting');
-	return [
-		runs && action('Kill', 'stop immediately (SIGKILL)', () => act('kill', { target }), 'bad'),
-		runs && action('Freeze', 'suspend (SIGSTOP)', () => act('freeze', { target }), 'cold'),
-		states.includes('frozen') && action('Thaw', 'resume (SIGCONT)', () => act('thaw', { target }), 'good'),
-		runs && action('Shut down', 'stop gracefully (SIGTERM)', () => act('term', { target })),
-		states.includes('down') && action('Start', '', () => act('start', { target }), 'good'),
-	];
-}
-
-function replicationButton(node) {
-	if (node === model.nodes.find(name => name))
-		return false; // the publisher
-	return model.unreplicated.has(node) ?
-		action('Repair replication', '', () => act('repair_replication', { node }), 'good') :
-		action('Break replication', 'miss configuration changes', () => act('break_replication', { node }), 'cold');
-}
-
-function overloadButton(p) {
-	if (p?.app !== APP.callmanager || p.state !== 'ready')
-		return false;
-	return p.overload_ms ? action('Relieve', 'end the overload', () => act('relieve', { node: serverName(p.node) }), 'good') :
-		action('Overload', 'refuse new calls (Code Yellow)', () => act('overload', { node: serverName(p.node) }), 'cold');
-}
-
-const bootButton = target => action('Start', 'boot ' + target, () => act('start', { target }), 'good');
-
-function nodeMenu(from, node) {
-	const name = model.nodes[node - 1], own = [...model.programs.values()].filter(p => p.node === node && p.active);
-	const off = [...model.programs.values()].some(p => p.node === node && p.power === 'off');
-	openMenu(from, name, 'Applies to every program on this node.', ...(off ? [bootButton(name)] : faults(name, own.map(p => p.state))),
-		!off && action('Power off', 'peers hear only silence', () => act('power_off', { node: name }), 'bad'),
-		overloadButton(own.find(p => p.app === APP.callmanager)), replicationButton(name));
-}
-
-function siteMenu(from, name) {
-	const s = model.sites.find(other => other.name === name), site = { site: name };
-	openMenu(from, 'Site ' + name, wanWords(s) + '. ' + siteMembers(s),
-		(s.wan === 'up' || s.flapping) && action('Fail WAN', 'isolate the site', () => act('fail_wan', site), 'bad'),
-		!s.flapping && action('Flap WAN', 'down for 60 s and up for 30 s, until restored',
-			() => act('flap_wan', { ...site, down: '60s', up: '30s' }), 'cold'),
-		(s.wan === 'down' || s.flapping) && action('Restore WAN', '', () => act('restore_wan', site), 'good'));
-}
-
-function cutButton(a, b, link) {
-	const cut = model.cuts.has([a, b].sort().join(' '));
-	return action(cut ? 'Heal' : 'Cut', 'link to ' + b + (link.up ? '' : ', out of service'),
-		() => act(cut ? 'heal' : 'cut', { a, b }), cut ? 'good' : '');
-}
-
-function programMenu(from, key) {
-	const p = model.programs.get(key);
-	const links = [...model.links.values()].filter(l => l.from === key && model.programs.has(l.to));
-	const out = links.filter(l => !l.up).length;
-	openMenu(from, p.name, stateWord(p) + ' for ' + since(p) + (p.pid ? ', PID ' + p.pid : '') + (p.end ? ', ' + p.end : '') +
-		(links.length ? ', ' + plural(links.length, 'link') + (out ? ', ' + out + ' out of service' : '') : ''),
-		HANDS[p.kind] && p.state === 'ready' && useButton({ subject: p.kind, name: p.name.slice(4) }, p.device, p.name.slice(4)),
-		...(p.power === 'off' ? [bootButton(model.nodes[p.node - 1])] : faults(p.name, [p.state])), overloadButton(p),
-		links.length && el('details', {}, el('summary', {}, 'Cut or heal a link'),
-			...links.map(l => cutButton(p.name, programName(l.to), l))));
-}
-
-const useButton = (who, device, title) => action('Open keypad', '', () => takeInHand(who, device, title), 'good');
-
-function deviceMenu(from, d) {
-	const off = [...d.stations].some(key => model.stations.get(key)?.state === 'off');
-	const at = off ? 'unplugged' : d.node ? 'registered with ' + serverName(d.node) : d.kind === 'phone' ? 'out of service' :
-		d.kind === 'outside phone' ? 'not registered: no SIP phone is using its credentials' :
-		'not registered: no application has it open, or no CallManager in its group is available';
-	const number = el('input', { id: 'call-number', size: 8, value: callee(d), inputmode: 'tel', autocomplete: 'off' });
-	const why = el('pre', { hidden: true });
-	const who = { subject: 'phone', name: d.name }, phone = verb => () => act(verb, {}, who);
-	openMenu(from, d.number + '  ' + d.name, d.kind + ', ' + at + d.calls.map(c => '; ' + callWords(c)).join(''),
-		d.kind === 'phone' && rings(d.calls) && action('Answer', '', phone('answer'), 'good'),
-		d.kind === 'phone' && d.calls.length > 0 && action('Hang up', '', phone('hangup'), 'bad'),
-		d.kind === 'phone' && talks(d.calls) && action('Hold', '', phone('hold')),
-		d.kind === 'phone' && holds(d.calls) && action('Resume', '', phone('resume')),
-		d.kind === 'phone' && !d.calls.length && el('form', { class: 'action', onsubmit: e => {
-			e.preventDefault();
-			act('call', { number: number.value }, who);
-		} }, el('label', {}, 'Call ', number), ' ', el('button', { type: 'submit' }, 'Call')),
-		d.kind === 'phone' && useButton(who, d.name, 'Phone ' + d.number),
-		d.kind === 'phone' && (off ? action('Plug in', 'boot and register', () => act('plug', { phone: d.name }), 'good') :
-			action('Unplug', 'remove power and network', () => act('unplug', { phone: d.name }), 'bad')),
-		action('Why?', 'explain its registration state', async () => {
-			const answer = await post('do', { verb: 'why', args: { name: d.name } });
-			why.hidden = false;
-			why.textContent = answer.output || answer.error;
-			$('menu').classList.add('wide'); // its lines have 80 columns
-			placeMenu();
-		}), why);
-}
-
-// Somebody who is free.
-function callee(d) {
-	const other = model.devices.find(o => o.kind.endsWith('phone') && o !== d && o.node && !o.calls.length && o.number !== d.number);
-	return other ? other.number : '';
+	if (answer.status)
+		say(answer.error);
+	return !answer.status;
 }
 
 // ---- time ------------------------------------------------------------------------------------
 async function moveTime(how) {
 	const answer = await post('time', { time: how });
 	if (answer.status)
-		say(answer.error, true);
+		say(answer.error);
 }
 
-// It may come before what tells how the clock is read.
-function onTime(t) {
-	model.time = t;
-	if (!model.ready)
+const isVirtual = () => model.host === 'virtual';
+const player = new Player($('player'), {
+	actions: actionsFor,
+	isLive: () => !storyPlays(),
+	isPaused: () => isVirtual() && model.paused,
+	onPlay: () => player.live && isVirtual() && moveTime(model.paused ? 'go' : 'pause'),
+	onSkip: () => isVirtual() && !storyPlays() && showPresent().then(() => moveTime('skip')),
+	onMove() {
+		$('now').hidden = player.live || storyPlays();
+		if (film.version !== player.drawn || !player.live)
+			changed.add('devices').add('calls').add('links').add('ladder');
+		player.drawn = film.version;
+		storyMoved();
+		draw();
+	},
+});
+player.live = true;
+
+// The timeline reaches the present, unless a story is being played.
+function extendTimeline() {
+	if (!model.ready || !film.things.length || storyPlays())
 		return;
-	model.now = t.now;
+	const passed = isVirtual() ? 0 : performance.now() - model.heard;
+	player.zero = isVirtual() ? 0 : film.start;
+	player.load(film, film.start, Math.max(film.now, model.now + Math.min(passed, 1500), film === player.film ? player.to : 0));
+}
+
+async function showPresent() {
+	if (story?.over)
+		await leaveSteps();
+	if (!storyPlays() && !player.live)
+		player.goTo(Infinity);
+}
+
+function onFilm(part) {
+	if (!part.since) {
+		film = new Film();
+		closeMenu();
+	}
+	if (!film.add(part))
+		return;
+	if (!part.since)
+		checkHands();
+	drawHands();
+	changed.add('head');
+	extendTimeline();
+	refreshStory();
+}
+
+function onTime(t) {
+	Object.assign(model, { now: t.now, paused: t.paused });
 	changed.add('chart');
-	model.paused = t.paused;
-	$('time').hidden = false;
-	$('clock').textContent = clock(t.now);
-	$('pause').textContent = t.paused ? 'Continue' : 'Pause';
 	if (document.activeElement !== $('speed'))
 		$('speed').value = t.speed;
+	extendTimeline();
 }
 
 function startTime() {
-	$('pause').addEventListener('click', () => moveTime(model.paused ? 'go' : 'pause'));
+	player.controls.append($('time'));
+	$('now').addEventListener('click', showPresent);
 	for (const b of document.querySelectorAll('[data-time]'))
 		b.addEventListener('click', () => moveTime(b.dataset.time));
 	$('speed').addEventListener('change', () => moveTime($('speed').value));
+	setInterval(() => isVirtual() || extendTimeline(), 200);
 }
 
 // ---- the panes -------------------------------------------------------------------------------
 function drawList() {
-	const box = $('device-list'), find = $('device-find').value.trim().toLowerCase();
-	const where = d => d.node ? serverName(d.node) : d.kind === 'phone' ? 'out of service' : 'not registered';
-	const list = find ? model.devices.filter(d => (d.name + ' ' + d.number + ' ' + d.kind + ' ' + where(d)).toLowerCase()
-		.includes(find)) : model.devices;
+	const box = $('device-list'), find = $('device-find').value.trim().toLowerCase(), all = film.present('device');
+	const list = find ? all.filter(d => (d.name + ' ' + d.a + ' ' + d.type + ' ' + placeOf(film, d).word).toLowerCase().includes(find)) : all;
 	const first = Math.max(0, Math.floor(box.scrollTop / DEVICE_ROW) - 3), n = Math.ceil(box.clientHeight / DEVICE_ROW) + 6;
-	const space = $('device-space'), focus = document.activeElement.dataset && document.activeElement.dataset.row;
+	const space = $('device-space');
 	space.style.height = list.length * DEVICE_ROW + 'px';
 	setChildren(space, list.slice(first, first + n).map((d, i) => {
-		d.row = d.row || el('button', { type: 'button', role: 'option', 'data-row': d.i, onclick: e => deviceMenu(e.currentTarget, d) },
-			el('b', {}, d.number), el('span', {}, d.name), el('span', {}, d.kind), el('span'), el('span'));
-		d.row.className = 'device-row' + callClass(d.calls);
+		d.row = d.row || el('button', { type: 'button', role: 'option', class: 'device-row', onclick: e => player.map.onPick(d, e.currentTarget) },
+			el('b', {}, d.a), el('span', {}, d.name), el('span', {}, d.type), el('span'), el('span'));
 		d.row.setAttribute('aria-setsize', list.length);
 		d.row.setAttribute('aria-posinset', first + i + 1);
-		d.row.children[3].textContent = where(d);
-		d.row.children[4].textContent = d.calls.map(callWords).join(', ');
+		d.row.children[3].textContent = placeOf(film, d).word;
+		d.row.children[4].textContent = callsOf(film, d).map(callWords).join(', ');
 		d.row.style.transform = 'translateY(' + (first + i) * DEVICE_ROW + 'px)';
 		return d.row;
 	}));
-	focusAgain('row', focus);
 	$('device-count').textContent = plural(list.length, 'device');
 }
 
@@ -237,27 +139,30 @@ function drawChartPane() {
 
 function drawLinks() {
 	// One that is down has no links itself: the others tell.
-	const programs = [...model.programs.values()].filter(p => [...model.links.values()].some(l => l.from === p.key || l.to === p.key));
+	const links = new Map(film.present('link').map(l => [l.name + '>' + l.a, l.value]));
+	const programs = film.present('program').filter(p => film.present('link').some(l => l.name === p.name || l.a === p.name));
+	const focus = document.activeElement.dataset.link;
 	const cell = (a, b) => {
-		const link = model.links.get(a.key + '>' + b.key), back = model.links.get(b.key + '>' + a.key);
+		const link = links.get(a.name + '>' + b.name), back = links.get(b.name + '>' + a.name);
 		if (a === b || !link && !back)
 			return el('td');
 		const up = (!link || link.up) && (!back || back.up), half = !up && ((link && link.up) || (back && back.up));
-		const cut = model.cuts.has([a.name, b.name].sort().join(' '));
+		const cut = lastingFault('cut', a.name, b.name);
 		const words = a.name + ' to ' + b.name + ': ' + (up ? 'in service' : half ? 'one side only' : 'out of service') +
 			(cut ? ', cut' : '');
 		return el('td', {}, el('button', { type: 'button', class: 'link-cell ' + (up ? 'up' : half ? 'half' : 'oos') + (cut ? ' cut' : ''),
-			title: words + '. Click to ' + (cut ? 'heal' : 'cut') + '.', 'aria-label': words,
+			title: words + '. Click to ' + (cut ? 'heal' : 'cut') + '.', 'aria-label': words, 'data-link': a.name + ' ' + b.name,
 			onclick: () => act(cut ? 'heal' : 'cut', { a: a.name, b: b.name }) }, up ? '●' : half ? '◐' : '○'));
 	};
 	$('pane-links').replaceChildren(el('p', { class: 'hint' }, '● in service, ◐ one side only, ○ out of service. Click a link to cut or heal it.'),
 		el('div', { class: 'wide' }, el('table', { class: 'matrix' }, el('thead', {}, el('tr', {}, el('td'),
 			...programs.map(p => el('th', { scope: 'col' }, el('span', {}, p.name))))), el('tbody', {}, ...programs.map(a =>
 			el('tr', {}, el('th', { scope: 'row' }, a.name), ...programs.map(b => cell(a, b))))))));
+	[...$('pane-links').querySelectorAll('button')].find(b => b.dataset.link === focus)?.focus();
 }
 
 function drawAlarms() {
-	const list = model.alarms.slice(-100).reverse(), more = model.alarmsGone || model.alarms.length > 100;
+	const list = model.alarms.filter(a => player.live || a.time <= player.t).slice(-100).reverse(), more = model.alarmsGone || model.alarms.length > 100;
 	$('pane-alarms').replaceChildren(more ? el('p', { class: 'hint' }, 'Some older alarms are not shown.') : '',
 		list.length ? el('table', {}, el('thead', {}, el('tr', {}, ...['time', 'alarm', 'details']
 		.map(t => el('th', {}, t)))), el('tbody', {}, ...list.map(a => el('tr', { class: a.severity < 5 ? 'grave' : '' },
@@ -278,31 +183,24 @@ function drawSession() {
 	$('save').hidden = !model.session.length;
 }
 
-const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks, alarms: drawAlarms, lessons: drawLessons };
-const PARTS = { signals: 'ladder', calls: 'calls', devices: 'devices', chart: 'chart', trunks: 'trunks', links: 'links', alarms: 'alarms', lessons: 'lessons' };
+const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks, alarms: drawAlarms, session: drawSession, lessons: drawLessons };
+const PARTS = { signals: 'ladder', calls: 'calls', devices: 'devices', chart: 'chart', trunks: 'trunks', links: 'links', alarms: 'alarms', session: 'session', lessons: 'lessons' };
 
+// Opens a pane below the map, or with '' none.
 function choose(name) {
 	tab = name;
 	for (const [key] of TABS) {
 		$('pane-' + key).hidden = key !== name;
-		$('tab-' + key).setAttribute('aria-selected', key === name);
-		$('tab-' + key).tabIndex = key === name ? 0 : -1;
+		$('tab-' + key).setAttribute('aria-expanded', key === name);
 	}
+	$('panes').hidden = !name;
 	changed.add(PARTS[name]).add('at once');
 	draw();
 }
 
 function makeTabs() {
-	$('tabs').replaceChildren(...TABS.map(([key, title]) => el('button', { type: 'button', role: 'tab', id: 'tab-' + key,
-		'aria-controls': 'pane-' + key, onclick: () => choose(key) }, title, el('span', { class: 'tally' }))));
-	$('tabs').addEventListener('keydown', e => {
-		const step = { ArrowRight: 1, ArrowLeft: -1 }[e.key], shown = TABS.filter(([key]) => !$('tab-' + key).hidden);
-		const i = shown.findIndex(t => t[0] === tab);
-		if (!step)
-			return;
-		choose(shown[(i + step + shown.length) % shown.length][0]);
-		$('tab-' + tab).focus();
-	});
+	$('tabs').replaceChildren(...TABS.map(([key, title]) => el('button', { type: 'button', id: 'tab-' + key,
+		'aria-controls': 'pane-' + key, onclick: () => choose(key === tab ? '' : key) }, title, el('span', { class: 'tally' }))));
 }
 
 // ---- frames ----------------------------------------------------------------------------------
@@ -322,29 +220,32 @@ function drawAdmin() {
 		box.replaceChildren('The administration pages are starting');
 		return;
 	}
-	const command = model.host === 'virtual' ? 'rehome up --management' : own.length ?
-		'rehome ' + (own[0].state === 'frozen' ? 'thaw ' : 'start ') + (own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name) :
-		'rehome activate ' + model.nodes.find(n => n) + ' management';
+	if (model.host === 'virtual' || !own.length) {
+		box.replaceChildren();
+		return;
+	}
+	const command =
+		'rehome ' + (own[0].state === 'frozen' ? 'thaw ' : 'start ') + (own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name);
 	if (!box.textContent.endsWith(command))
 		box.replaceChildren('For administration pages, run ', el('code', {}, command));
 }
 
 function drawHead() {
-	const out = new Set([...model.links.values()].filter(l => !l.up && model.programs.has(l.to))
-		.map(l => [l.from, l.to].sort().join(' '))).size;
-	const tally = { calls: listCalls().length || '', devices: model.devices.length.toLocaleString('en'), links: out ? out + ' out' : '',
-		trunks: trunksTally(), alarms: model.alarms.filter(a => a.severity < 5).length || '' };
+	const out = new Set(film.present('link').filter(l => !l.value.up).map(l => [l.name, l.a].sort().join(' '))).size;
+	const tally = { calls: listCalls(film).length || '', links: out ? out + ' out' : '', trunks: trunksTally(), session: model.session.length || '' };
 	for (const [key, text] of Object.entries(tally)) {
 		const e = $('tab-' + key).lastChild;
-		e.textContent = text;
+		setText(e, String(text));
 		e.classList.toggle('grave', (key === 'links' || key === 'trunks') && !!text);
 	}
 	$('tab-trunks').hidden = !model.trunks.length && !model.routeLists.length && tab !== 'trunks';
 	drawAdmin();
 	$('cluster').textContent = model.topology;
 	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24') + (model.realistic ? ', realistic mode' : '');
-	$('counts').textContent = plural(model.nodes.filter(n => n).length, 'node') + ', ' + plural(model.programs.size, 'program') + ', ' +
-		plural(model.devices.length, 'device');
+	$('virtual').hidden = !isVirtual() || storyPlays();
+	$('signal-time').hidden = !isVirtual() || !!story;
+	$('start-app').hidden = storyPlays();
+	drawSuggestion();
 }
 
 // At most once a frame, and only what has changed.
@@ -357,19 +258,10 @@ function drawNow() {
 	frame = 0;
 	if (!model.ready || !changed.size)
 		return;
-	const all = changed.has('all');
-	if (all)
-		makeCards();
-	if (all || changed.has('nodes'))
-		drawPrograms();
-	if (all || changed.has('devices')) {
-		drawDevices(all);
-		drawHands();
-	}
 	drawHead();
 	refreshTrunks();
-	const part = PARTS[tab], wanted = changed.has(part), now = performance.now();
-	const late = wanted && !all && !changed.has('at once') && now - paneDrawn < PANE_MS;
+	const part = PARTS[tab], wanted = tab && changed.has(part), now = performance.now();
+	const late = wanted && !changed.has('at once') && now - paneDrawn < PANE_MS;
 	changed.clear();
 	if (late) {
 		changed.add(part);
@@ -405,13 +297,10 @@ function listen() {
 		if (s.host === 'real') { // its clock counts from the machine's start
 			const now = new Date();
 			model.day = now - new Date(now).setHours(0, 0, 0, 0) - s.now;
-			$('time').hidden = true;
+			model.heard = performance.now();
 		}
-		if (model.time)
-			onTime(model.time);
-		if (model.story)
-			onStory(model.story);
-		checkHands();
+		extendTimeline();
+		refreshStory();
 		live('live', true);
 		notice('');
 	});
@@ -419,22 +308,23 @@ function listen() {
 		onHistory(h);
 		$('story-leave').hidden = !h.can_leave;
 	});
-	on('news', onNews);
+	on('news', n => { onNews(n); model.heard = performance.now(); });
+	on('film', onFilm);
 	on('time', onTime);
 	on('chart', chart => { model.chart = chart; changed.add('chart'); });
 	on('anew', () => { // lived through again: what comes next tells all
-		model.time = null;
-		model.cuts.clear();
+		model.ready = false;
+		film = new Film();
 		forgetStory();
 	});
 	on('programs', p => {
 		onPrograms(p.programs, p.sites);
 		if (model.host === 'real') // an idle cluster sends no news
-			model.now = Math.max(model.now, p.now);
+			Object.assign(model, { now: Math.max(model.now, p.now), heard: performance.now() });
 		changed.add('chart');
 	});
 	on('story', onStory);
-	on('session', s => { model.session = s; drawSession(); });
+	on('session', s => { model.session = s; changed.add('session'); });
 	on('gone', g => {
 		events.close();
 		live('shut down', false);
@@ -446,15 +336,13 @@ function start() {
 	makeTabs();
 	startLadder();
 	startTime();
-	choose('signals');
-	drawSession();
+	choose('');
+	startStory();
+	$('start-app').addEventListener('click', e => applicationMenu(e.currentTarget));
 	for (const id of ['device-find', 'device-list'])
 		$(id).addEventListener(id === 'device-find' ? 'input' : 'scroll', () => { changed.add('devices').add('at once'); draw(); }, { passive: true });
-	document.addEventListener('keydown', e => { if (e.key === 'Escape') closeMenu(); });
-	document.addEventListener('pointerdown', e => { if (!$('menu').contains(e.target)) $('menu').hidden = true; });
 	addEventListener('resize', () => { changed.add('devices').add('ladder').add('chart'); draw(); });
 	$('chart-span').addEventListener('change', () => { changed.add('chart').add('at once'); draw(); });
-	matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { colours = null; changed.add('all'); draw(); });
 	$('save').addEventListener('submit', async e => {
 		e.preventDefault();
 		const answer = await post('save', { name: $('save-name').value });
@@ -462,10 +350,6 @@ function start() {
 			el('a', { href: 'scenario?token=' + token, download: $('save-name').value + '.lua' }).click();
 		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
 	});
-	// The second click of a double-click, or a key that is held down, would answer the next question.
-	$('story-asks').addEventListener('keydown', e => { if (e.repeat && e.key === 'Enter') e.preventDefault(); });
-	$('story-asks').addEventListener('click', e => { if (e.detail > 1) e.stopPropagation(); }, true);
-	$('story-leave').addEventListener('click', () => tell('lesson', {}));
 	$('clear').addEventListener('click', () => post('clear', {}));
 	if (token) {
 		listen();

@@ -9,7 +9,7 @@ function makeLanes() {
 	// The management program has no links, and so no column.
 	const programs = [...model.programs.values()].filter(p => p.app !== APP.management)
 		.sort((a, b) => ORDER[a.app] - ORDER[b.app] || a.node - b.node);
-	if (ladder.lanes.includes(OUTSIDE) || model.devices.some(d => d.kind === 'outside phone') ||
+	if (ladder.lanes.includes(OUTSIDE) || film.of.device.some(d => d.type === 'outside phone') ||
 	    model.rows.some(row => row[2] === OUTSIDE.key || row[3] === OUTSIDE.key))
 		programs.unshift(OUTSIDE);
 	const key = programs.map(p => p.key).join(' ') + $('ladder').clientWidth;
@@ -85,9 +85,10 @@ function fillRow(r, row, top) {
 
 function chosenRows() {
 	const find = $('find').value.trim().toLowerCase();
+	const rows = model.rows.filter(row => player.live || row[0] <= player.t);
 	if (!find)
-		return model.rows;
-	return model.rows.filter(([, kind, from, to, name, device, text]) => kind !== 'more' &&
+		return rows;
+	return rows.filter(([, kind, from, to, name, device, text]) => kind !== 'more' &&
 		(name + ' ' + device + ' ' + text + ' ' + programName(from) + ' ' + programName(to)).toLowerCase().includes(find));
 }
 
@@ -97,7 +98,7 @@ function drawLadder() {
 		return;
 	makeLanes();
 	if (!ladder.held)
-		ladder.shown = $('find').value.trim() ? chosenRows() : model.rows.slice();
+		ladder.shown = chosenRows();
 	const rows = ladder.shown, height = box.clientHeight - 36;
 	$('ladder-lines').style.setProperty('--height', height + 'px');
 	$('ladder-space').style.height = rows.length * ROW + 'px';

@@ -1,27 +1,27 @@
-// Lessons, and other scenarios that are played: what they say and ask, and what came of the answers.
-let story = null;
+// The list of lessons, and their questions and answers.
 
 async function tell(path, body) {
 	const answer = await post(path, body);
 	if (answer.status)
-		say(answer.error, true);
+		say(answer.error);
 	return !answer.status;
 }
 
+const startLesson = async name => await tell('lesson', { name }) && choose('');
+const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
+
 async function drawLessons() {
-	const pane = $('pane-lessons');
-	if (pane.childElementCount)
-		return;
-	pane.append(el('p', { class: 'hint' }, 'A lesson asks you to predict the effect of a fault, injects it, and grades your answers. It runs on its own simulated cluster.'));
-	const answer = await (await fetch('lessons', { headers: { 'X-Rehome-Token': token } })).json();
+	const pane = $('pane-lessons'), answer = await (await fetch('lessons', { headers: { 'X-Rehome-Token': token } })).json();
 	if (answer.status) {
 		pane.replaceChildren(el('p', { class: 'hint' }, answer.error));
 		return;
 	}
-	pane.append(el('table', {}, el('thead', {}, el('tr', {}, ...['', 'lesson', 'requirement', ''].map(t => el('th', {}, t)))),
-		el('tbody', {}, ...answer.lessons.map(l => el('tr', {}, el('td', {}, /^\d/.test(l.name) ? parseInt(l.name, 10) : ''), el('td', {}, l.title), el('td', {}, l.clause),
-			el('td', {}, el('button', { type: 'button', 'data-lesson': l.name, 'aria-label': 'Start: ' + l.title,
-				onclick: async () => await tell('lesson', { name: l.name }) && choose('signals') }, 'Start')))))));
+	const { lessons } = answer, next = lessons.find(l => !l.done), sum = key => lessons.reduce((n, l) => n + (l[key] || 0), 0);
+	pane.replaceChildren(el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
+		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
+	el('ol', { class: 'lessons' }, lessons.map(l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
+		class: l === next ? 'next' : l.done && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
+	el('small', {}, l.done ? `\u2713 ${l.points} of ${l.max}` : l === next ? 'next' : l.max + ' points'))))));
 }
 
 function choiceForm(q, question) {
@@ -30,86 +30,28 @@ function choiceForm(q, question) {
 		return el('div', { class: 'choices' }, ...q.choices.map((c, i) => el('button', { type: 'button',
 			onclick: () => tell('answer', { question, answer: String(i + 1) }) }, c)));
 	// All are put in order by pressing one after another.
-	const order = [], list = el('ol', { 'aria-label': 'Your order' });
+	const order = [];
 	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
 	const buttons = all.map(n => el('button', { type: 'button', onclick: () => { order.push(n); show(); } }, q.choices[n - 1]));
 	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {
-		list.replaceChildren(...order.map(n => el('li', {}, q.choices[n - 1])));
-		buttons.forEach((b, i) => { b.disabled = order.includes(i + 1); });
+		buttons.forEach((b, i) => {
+			b.disabled = order.includes(i + 1);
+			b.textContent = (b.disabled ? order.indexOf(i + 1) + 1 + '. ' : '') + q.choices[i];
+		});
 		done.disabled = order.length < all.length;
 		again.disabled = !order.length;
 		(done.disabled ? buttons.find(b => !b.disabled) : done).focus();
 	}
 	again.disabled = true;
-	list.style.minHeight = all.length * 1.45 + 'em'; // so that no button moves
-	return el('div', { class: 'choices' }, ...buttons, list, done, ' ', again);
+	return el('div', { class: 'choices order' }, el('small', {}, 'Choose them in order, first to last.'), ...buttons, el('div', {}, done, ' ', again));
 }
 
-function answerRow(a, i) {
-	const said = 'Your answer: ' + (a.given || 'none') + '.';
-	const words = a.right === null ? said : a.points === 100 ? 'Correct: ' + a.right + '.' : 'The correct answer is: ' + a.right + '. ' + said;
-	return el('li', { value: i + 1, class: a.right === null ? '' : a.points === 100 ? 'good' : 'bad' }, el('b', {}, a.question), ' ', words,
-		a.why ? el('span', {}, a.why) : null);
-}
-
-// The narration of a lesson appears between its questions, as in a terminal.
-function drawAnswers(answers, narration) {
-	const before = i => narration.slice(answers[i - 1]?.said_before, answers[i]?.said_before).join('\n');
-	$('story-answers').replaceChildren(...answers.flatMap((a, i) =>
-		[...before(i) ? [el('li', { class: 'step' }, before(i))] : [], answerRow(a, i)]));
-	if ($('story-step').textContent !== before(answers.length))
-		$('story-step').textContent = before(answers.length);
-}
-
-function result(s) {
-	if (!s.over)
-		return null;
-	if (s.verdict)
-		return el('p', { class: 'bad' }, 'The scenario did not finish: ' + s.error);
-	return el('p', {}, s.of ? el('b', {}, s.points + ' of ' + s.of + ' points. ') : 'The scenario passed. ',
-		'You can now control the cluster: click a program or a phone.');
-}
-
-const showQuestion = () => story?.asks && $('story-asks').scrollIntoView({ block: 'nearest' });
-new ResizeObserver(showQuestion).observe(document.getElementById('story-flow'));
-
-// It may come before what tells how the clock is read.
-function onStory(s) {
-	model.story = s;
-	if (!model.ready)
-		return;
-	const had = story;
-	story = s;
-	$('story').hidden = false;
-	document.body.classList.add('playing');
-	$('story-title').textContent = s.title || s.name;
-	$('story-clause').textContent = s.clause || '';
-	const said = s.events.filter(e => e[1] === 'said').map(e => e[2].trim());
-	$('story-text').textContent = (s.text || said.at(-1) || '').trim();
-	$('story-text').classList.toggle('said', !s.text);
-	const next = !had || s.asks?.text !== had.asks?.text || s.answers.length !== had.answers.length;
-	if (next)
-		$('story-asks').replaceChildren(...s.asks ? [el('h3', {}, s.asks.text), choiceForm(s.asks, s.answers.length + 1)] : []);
-	drawAnswers(s.answers, s.text ? said : []);
-	$('story-result').replaceChildren(...[result(s)].filter(r => r));
-	$('story-events').replaceChildren(...s.events.filter(e => !s.text || e[1] !== 'said').sort((a, b) => a[0] - b[0]).map(([at, kind, text, clause]) =>
-		el('li', { class: kind }, el('time', {}, clock(at)), ' ', text, clause ? el('small', {}, ' ' + clause) : null)));
-	$('story-events').scrollTop = 1e9;
-	if (!had)
-		$('story').scrollIntoView({ block: 'nearest' });
-	const revealed = s.answers.findIndex((a, i) => a.right !== null && !had?.answers[i]?.right);
-	if (next && s.asks) {
-		$('story-asks').querySelector('button').focus({ preventScroll: true });
-		showQuestion();
-	} else if (revealed >= 0) {
-		$('story-flow').scrollTop = $('story-answers').querySelector(`[value="${revealed + 1}"]`).offsetTop;
-	}
-}
-
-function forgetStory() {
-	story = model.story = null;
-	ladder.lanes = ladder.lanes.filter(p => p !== OUTSIDE); // the next cluster may have no outside peers
-	$('story').hidden = true;
-	document.body.classList.remove('playing');
+// A question with the student's answer and, once the map has shown it, the outcome. A goal has only the outcome.
+function answerCard(a, revealed) {
+	const met = a.points === 100, given = a.kind === 'setting' ? a.given : 'Your answer: ' + (a.given || 'none');
+	const verdict = a.kind === 'goal' ? met ? 'Goal met' : 'Goal not met' : met ? 'Correct: ' + a.right : 'The answer is: ' + a.right;
+	return el('div', { class: 'answer ' + (!revealed ? '' : met ? 'good' : 'bad') }, el('p', { class: 'asked' }, a.question),
+		revealed && el('p', {}, el('b', {}, (met ? '\u2713 ' : '\u2717 ') + verdict)),
+		a.kind !== 'goal' && !(revealed && met) && el('p', {}, given + (revealed && a.points ? ` (${a.points} points)` : '')), revealed && el('p', {}, a.why));
 }

@@ -52,8 +52,7 @@ function shownLine(hand, text) {
 function makeHand(hand) {
 	const { who } = hand, own = HANDS[who.subject], takes = who.subject === 'phone' ? 'number' : 'number or text';
 	const press = digit => {
-		const d = model.byName.get(hand.device);
-		if (d && talks(d.calls) && digit !== '+') // + has no tone
+		if (talks(latestCalls(hand.device)) && digit !== '+') // + has no tone
 			act('dial', { [own.digits]: digit }, who);
 		else
 			hand.number.value += digit;
@@ -101,7 +100,7 @@ function putAway(name) {
 function checkHands() {
 	for (const [name, hand] of hands) {
 		hand.said.replaceChildren();
-		if (hand.who.subject === 'phone' ? !model.byName.has(name) : ![...model.programs.values()].some(p => p.name === 'app:' + name))
+		if (hand.who.subject === 'phone' ? !film.named.device.has(name) : !film.named.program.has('app:' + name))
 			putAway(name);
 	}
 }
@@ -120,9 +119,9 @@ function onShown(program, device, text) {
 function drawHands() {
 	$('hands').hidden = !hands.size;
 	for (const hand of hands.values()) {
-		const d = model.byName.get(hand.device), calls = d ? d.calls : [];
-		const at = d && d.node ? 'on ' + serverName(d.node) : 'out of service';
-		const words = !d ? '' : hand.who.subject === 'phone' ? at : d.number + ' ' + at;
+		const d = film.named.device.get(hand.device), calls = latestCalls(hand.device);
+		const at = d?.last?.at ? 'on ' + film.nodeName(d.last.at) : 'out of service';
+		const words = !d ? '' : hand.who.subject === 'phone' ? at : d.a + ' ' + at;
 		if (hand.place.textContent !== words)
 			hand.place.textContent = words;
 		const lines = calls.map(callWords);

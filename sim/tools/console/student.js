@@ -10,11 +10,10 @@ async function startStudent(events) {
 	document.body.classList.add('student');
 	$('notice').after(message);
 	events.onerror = () => offline('The class is not responding. Your answers are kept. If this message stays, reload the page.');
-	const end = text => { events.close(); $('story-asks').inert = true; offline(text); };
+	const end = text => { events.close(); $('story').inert = true; offline(text); };
 	events.addEventListener('replaced', () => end('The console is open in another tab. Reload this page to use it here.'));
 	events.addEventListener('removed', e => end(e.data));
 	events.onmessage = e => Object.assign(message, { hidden: false, textContent: e.data + ' (Click to dismiss.)' });
-	events.addEventListener('story', () => choose('signals'), { once: true });
 	choose('lessons');
 	const answer = await fetch('lessons?token=' + studentSecret);
 	if (answer.status === 403)

@@ -1,5 +1,5 @@
 // The Trunks tab. It reads the state again whenever a trunk raises an alarm or a program changes its state.
-/* global model, el, $, post, changed, draw, openMenu, placeMenu */
+/* global model, el, $, post, changed, draw, openMenu */
 /* exported drawTrunks, refreshTrunks, trunksTally */
 let trunksAsked = false;
 
@@ -31,11 +31,9 @@ function trunksTally() {
 function whyButton(name) {
 	return el('button', { type: 'button', 'aria-haspopup': 'dialog', title: 'Explain its state', onclick: async e => {
 		const text = el('pre');
-		openMenu(e.currentTarget, name, '', text);
+		openMenu(e.currentTarget, name, text);
 		const answer = await post('do', { verb: 'why', args: { name } });
 		text.textContent = answer.output || answer.error;
-		$('menu').classList.add('wide');
-		placeMenu();
 	} }, name);
 }
 

@@ -1,0 +1,143 @@
+// What can be done to each part of the map. The actions apply to the present, so they read the film's last values.
+/* global film, model, player, el, $, plural, post, say, act, choose, tell, openMenu, closeMenu, latestCalls, lastingFault, rings, talks, holds,
+   takeInHand, HANDS, story, storyPlays */
+/* exported actionsFor, applicationMenu, drawSuggestion */
+const OPENED_MAX = 20; // devices that an application from the page opens
+
+const action = (label, help, does, kind) => el('button', { type: 'button', class: 'action ' + (kind || ''), onclick: does },
+	el('b', {}, label), ' ', el('span', {}, help));
+const keypadAction = (who, device, title) => action('Open keypad', '', () => takeInHand(who, device, title), 'good');
+
+function stopActions(target, programs) {
+	const states = programs.map(p => p.last.state), runs = states.some(s => s === 'ready' || s === 'starting');
+	return [
+		runs && action('Kill', 'crash at once', () => act('kill', { target }), 'bad'),
+		runs && action('Freeze', 'hang, with connections open', () => act('freeze', { target }), 'cold'),
+		states.includes('frozen') && action('Thaw', 'resume', () => act('thaw', { target }), 'good'),
+		runs && action('Shut down', 'stop gracefully', () => act('term', { target })),
+		states.includes('down') && action('Start', '', () => act('start', { target }), 'good'),
+	];
+}
+
+function overloadAction(program) {
+	if (program?.b !== 'callmanager' || program.last.state !== 'ready')
+		return false;
+	const node = film.nodeName(program.a);
+	return lastingFault('overload', program.name) ? action('Relieve', 'end the overload', () => act('relieve', { node }), 'good') :
+		action('Overload', 'refuse new calls (Code Yellow)', () => act('overload', { node }), 'cold');
+}
+
+const cutAction = (a, b, cut) => action(cut ? 'Heal' : 'Cut', 'link to ' + b, () => act(cut ? 'heal' : 'cut', { a, b }), cut ? 'good' : '');
+const bootAction = target => action('Start', 'power ' + target + ' on', () => act('start', { target }), 'good');
+const nodesAreCut = (a, b) => [...film.lasting].some(f => f.name === 'cut' && [f.a, f.b].map(name => name.split(':')[0]).sort().join() === [a, b].sort().join());
+const folded = (title, actions) => actions.length > 0 && el('details', {}, el('summary', {}, title), actions);
+
+function nodeActions({ name, a }) {
+	const own = film.of.program.filter(p => p.a === a && p.last && p.last.fault !== 'deactivate'), broken = lastingFault('break_replication', name);
+	const others = film.of.node.filter(node => node.last && node.a !== a);
+	if (own.some(p => p.last.fault === 'power_off'))
+		return [bootAction(name)];
+	return [...stopActions(name, own), action('Power off', 'peers hear only silence', () => act('power_off', { node: name }), 'bad'),
+		overloadAction(film.program(a)), others.some(node => node.a < a) && (broken ?
+			action('Repair replication', '', () => act('repair_replication', { node: name }), 'good') :
+			action('Break replication', 'miss configuration changes', () => act('break_replication', { node: name }), 'cold')),
+		folded('Cut or heal a link', others.map(node => cutAction(name, node.name, nodesAreCut(name, node.name))))];
+}
+
+function programActions(program) {
+	const { name, last } = program, user = name.slice(4);
+	const peers = program.b === 'application' ? film.of.program.filter(p => p.b === 'ctimanager' && p.last).map(p => p.name) :
+		[...new Set(film.of.link.filter(l => l.last && (l.name === name || l.a === name)).map(l => l.name === name ? l.a : l.name))];
+	if (last.fault === 'power_off')
+		return [bootAction(film.nodeName(program.a))];
+	return [HANDS[last.kind] && last.state === 'ready' && keypadAction({ subject: last.kind, name: user }, last.device, user),
+		...stopActions(name, [program]), overloadAction(program),
+		folded('Cut or heal a link', peers.map(peer => cutAction(name, peer, lastingFault('cut', name, peer))))];
+}
+
+function siteActions({ name, last }) {
+	const down = lastingFault('fail_wan', last.id), flapping = model.sites.find(s => s.name === name)?.flapping, site = { site: name };
+	return [(!down || flapping) && action('Fail WAN', 'isolate the site', () => act('fail_wan', site), 'bad'),
+		!flapping && action('Flap WAN', 'down for 60 s and up for 30 s, until restored', () => act('flap_wan', { ...site, down: '60s', up: '30s' }), 'cold'),
+		(down || flapping) && action('Restore WAN', '', () => act('restore_wan', site), 'good')];
+}
+
+function phoneActions(device) {
+	const calls = latestCalls(device.name), who = { subject: 'phone', name: device.name }, press = verb => () => act(verb, {}, who);
+	const free = film.of.device.find(d => d.type.endsWith('phone') && d.last?.at && d.a !== device.a && !latestCalls(d.name).length);
+	const number = el('input', { id: 'call-number', size: 8, value: free?.a || '', inputmode: 'tel', autocomplete: 'off' });
+	if (device.last.phase === 'off')
+		return [action('Plug in', 'boot and register', () => act('plug', { phone: device.name }), 'good')];
+	return [rings(calls) && action('Answer', '', press('answer'), 'good'), calls.length > 0 && action('Hang up', '', press('hangup'), 'bad'),
+		talks(calls) && action('Hold', '', press('hold')), holds(calls) && action('Resume', '', press('resume')),
+		!calls.length && el('form', { class: 'action', onsubmit: e => {
+			e.preventDefault();
+			act('call', { number: number.value }, who);
+		} }, el('label', {}, 'Call ', number), ' ', el('button', { type: 'submit' }, 'Call')),
+		keypadAction(who, device.name, 'Phone ' + device.a), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad')];
+}
+
+const ACTIONS = {
+	node: nodeActions,
+	program: programActions,
+	site: siteActions,
+	pool: () => [],
+	pair: ({ a, b }) => [cutAction(film.nodeName(a), film.nodeName(b), nodesAreCut(film.nodeName(a), film.nodeName(b)))],
+	device: device => device.type === 'phone' ? phoneActions(device) : device.last.phase === 'closed' ?
+		[action('Start an application', 'which opens it', () => applicationMenu($('start-app'), device), 'good')] : [],
+};
+
+function actionsFor(part) {
+	const named = ['device', 'program', 'node', 'site'].includes(part.kind), why = el('pre', { hidden: true });
+	const signals = named && part.kind !== 'site' && action('Signals', 'show its messages', () => {
+		closeMenu();
+		$('find').value = part.name;
+		choose('signals');
+	});
+	if (storyPlays() && !story.over || part.kind !== 'pair' && !part.last)
+		return [signals];
+	return [!player.live && el('p', { class: 'hint' }, 'An action returns to the present.'), ...ACTIONS[part.kind](part), signals,
+		named && action('Details', 'ask the programs now', async () => {
+			const answer = await post('do', { verb: 'why', args: { name: part.name } });
+			Object.assign(why, { hidden: false, textContent: answer.output || answer.error });
+		}), why];
+}
+
+// Starts an application, which opens the ports and route points that no other has open.
+function applicationMenu(from, wanted) {
+	const nodes = film.of.program.filter(p => p.b === 'ctimanager' && p.last).map(p => film.nodeName(p.a));
+	const idle = film.of.device.filter(d => d.last?.phase === 'closed' && d !== wanted), devices = [...wanted ? [wanted] : [], ...idle].slice(0, OPENED_MAX);
+	const choice = (names, first) => el('select', {}, names.map(name => el('option', { selected: name === first }, name)));
+	const user = choice(model.users), active = choice(nodes), backup = choice([...nodes, 'none'], nodes[1] || 'none');
+	const password = el('input', { type: 'password', size: 12, autocomplete: 'off', placeholder: 'from the topology' });
+	const start = async e => {
+		e.preventDefault();
+		let name = user.value;
+		for (let i = 2; film.named.program.has('app:' + name); i++)
+			name = user.value + i;
+		const ctimanagers = [...new Set([active.value, backup.value])].filter(node => nodes.includes(node)).join();
+		if (!await act('start-app', { name, user: user.value, ctimanagers, password: password.value || undefined }))
+			return;
+		for (const device of devices) {
+			const answer = await post('do', { verb: 'open', args: { device: device.name }, subject: 'app', name });
+			if (answer.status)
+				say(answer.error);
+		}
+	};
+	openMenu(from, 'Start an application', !model.users.length ? el('p', {}, 'This cluster has no application user.') : [
+		el('p', {}, devices.length ? `It logs in and opens ${plural(devices.length, 'port or route point', 'ports and route points')}.` : 'It logs in.'),
+		el('form', { class: 'fields', onsubmit: start }, [['User', user], ['Password', password], ['CTIManager', active], ['Backup', backup]]
+			.map(([label, field]) => el('label', {}, el('span', {}, label), field)), el('button', { type: 'submit', class: 'primary' }, 'Start'))]);
+}
+
+// Until something has been done, the page suggests a first failover.
+function drawSuggestion() {
+	const box = $('suggestion'), pool = film.of.pool.find(p => p.last?.group.length > 1 && p.counts.get(p.last.group[0]));
+	box.hidden = box.dismissed || !pool || !!story || model.session.length > 0 || film.beats.some(beat => beat.fault);
+	if (box.hidden || box.childElementCount)
+		return;
+	const target = film.program(pool.last.group[0]).name;
+	box.append('Try this: ', el('button', { type: 'button', class: 'primary', onclick: () => act('kill', { target }) }, 'Kill the CallManager on ' + target.split(':')[0]),
+		' and watch where its devices go. New to CUCM? ', el('button', { type: 'button', onclick: () => box.closest('.student') ? choose('lessons') : tell('lesson', { name: '0' }) }, 'Take a lesson'),
+		el('button', { type: 'button', class: 'close', 'aria-label': 'Dismiss', onclick: () => { box.hidden = box.dismissed = true; } }, '×'));
+}

@@ -1,0 +1,229 @@
+// Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
+// that it leaves, so going back changes nothing on the server.
+/* global film, model, player, ladder, OUTSIDE, el, $, post, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
+   faultLabel, capital, choiceForm, answerCard, startLesson, lessonNumber */
+/* exported story, storyPlays, onStory, forgetStory, refreshStory, storyMoved, leaveSteps, startStory */
+const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
+const READING_MS = 1200, WORD_MS = 200;
+
+let story = null; // as the server tells it
+// The step that is shown; steps.length for the result. `wanted`: the student has asked to see its change.
+const telling = { steps: [], at: 0, wanted: false, played: -1, seen: -1, left: false, auto: false, begun: false };
+
+const storyPlays = () => !!story && !telling.left;
+
+// Without steps of its own, a story has one for each fault, with what is said and asked before it.
+function beginsStep(mark, step) {
+	if (story.steps)
+		return 'step' in mark;
+	if (!step)
+		return mark.ready;
+	if (mark.fault)
+		return mark.role !== 'informs' && mark.t - step.fault?.t > 50;
+	return (mark.ask || 'say' in mark) && (!!step.fault || step.reveals.length > 0 || 'say' in mark && step.said.length > 0 && mark.t - step.from > 1);
+}
+
+function findSteps() {
+	const steps = [];
+	let asked = 0;
+	for (const mark of film.marks) {
+		if (steps.length && (mark.over || beginsStep(mark, steps.at(-1))))
+			steps.at(-1).to = mark.t - BEFORE_MARK;
+		if (mark.over)
+			break;
+		if (beginsStep(mark, steps.at(-1)))
+			steps.push({ from: mark.t - BEFORE_MARK, title: mark.step, said: mark.text ? [mark.text] : [], asks: [], reveals: [] });
+		const step = steps.at(-1);
+		if (mark.ask)
+			(step || { asks: [] }).asks.push({ n: asked++, t: mark.t });
+		if (step && 'say' in mark)
+			step.said.push(mark.say.trim());
+		if (step && 'reveal' in mark)
+			step.reveals.push(mark.reveal);
+		if (step && mark.fault && mark.role !== 'informs')
+			step.fault = step.fault || mark;
+	}
+	return steps;
+}
+
+const pendingAsk = step => story.asks && step?.asks.find(ask => ask.n === story.answers.length);
+const isShown = step => step.to !== undefined && telling.seen >= step.to;
+const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.end <= to);
+
+// ---- the column ----
+
+function stepContents(step) {
+	const shown = isShown(step), ask = pendingAsk(step), beat = step.fault && film.beats.find(b => b.fault && b.end >= step.fault.t);
+	const said = [...story.steps || telling.at || !story.text ? [] : [story.text.trim().replace(/\s+/g, ' ')], ...step.said];
+	const title = step.title || beat && capital(faultLabel(film, beat));
+	const numbers = [...new Set([...step.asks.map(a => a.n), ...shown ? step.reveals : []])].filter(n => story.answers[n] && (shown || story.answers[n].kind !== 'goal'));
+	const cards = ask ? [] : numbers.map(n => answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)));
+	const count = step.asks.length > 1 ? ` ${step.asks.findIndex(a => a === ask) + 1}` : '';
+	return [title && el('h3', {}, title), ...said.flatMap(text => text.split(/\n\s*\n/)).map(text => el('p', {}, text)), ...cards,
+		ask && el('div', { class: 'question' }, el('b', {}, story.asks.setting ? 'Your choice' : 'Predict' + count), el('p', {}, story.asks.text),
+			choiceForm(story.asks, ask.n + 1))];
+}
+
+function resultContents() {
+	const way = (text, onclick, primary) => el('button', { type: 'button', class: primary && 'primary', onclick }, text);
+	const again = story.challenge && story.lesson && story.points < story.max;
+	if (story.verdict)
+		return [el('h3', {}, 'The scenario did not finish'), el('p', { class: 'bad' }, story.error)];
+	return [el('h3', {}, !story.max ? 'The scenario passed' : again ? 'The cluster did not survive every test' : 'Done'),
+		story.max > 0 && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
+		el('div', { class: 'choices ways' }, again && way('Try again', () => startLesson(story.lesson), true),
+			story.next && way(`Next lesson: ${story.next.title}`, () => startLesson(story.next.name), !again),
+			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', leaveSteps)),
+		telling.left && el('p', { class: 'hint' }, 'Click anything on the map to break or repair it.')];
+}
+
+function drawStory() {
+	const { steps, at } = telling, step = steps[at], total = story.steps || (story.over ? steps.length : 0), flow = $('story-flow');
+	const shown = step && isShown(step), ask = pendingAsk(step), done = !step && story.over;
+	const points = steps.filter(isShown).flatMap(s => s.reveals).reduce((sum, n) => sum + (story.answers[n]?.points || 0), 0);
+	const key = [at, shown, ask?.n, story.answers.length, step?.said.length, step?.fault?.t, done, telling.left].join();
+	const next = $('story-next'), focused = $('story').contains(document.activeElement) || document.activeElement === document.body;
+	setText($('story-title'), (lessonNumber(story.lesson) && `Lesson ${lessonNumber(story.lesson)}: `) + (story.title || story.name));
+	$('story-place').replaceChildren(el('span', {}, done ? 'Result' : `Step ${at + 1}` + (total ? ' of ' + total : '')),
+		story.max ? el('span', {}, `${points} of ${story.max} points`) : '');
+	setChildren($('story-progress'), Array.from({ length: total > 30 ? 0 : total }, (_, i) => el('i', { class: i <= at && 'done' })));
+	$('story-back').disabled = !at;
+	next.hidden = done;
+	next.disabled = !!ask || !step || telling.wanted && step.to === undefined;
+	setText(next, ask ? 'Answer first' : next.disabled ? 'Simulating\u2026' : shown ? at + 1 < steps.length || !story.over ? 'Next step' : 'Result' :
+		telling.wanted ? 'Skip to its end' : 'Show it');
+	if (key === telling.key)
+		return;
+	telling.key = key;
+	flow.replaceChildren(...(step ? stepContents(step) : done ? resultContents() : []).filter(e => e));
+	const last = flow.querySelector('.question') || flow.querySelector('.answer:is(.good, .bad)');
+	flow.scrollTop = last ? last.offsetTop - 4 : 0;
+	if (focused || telling.answering)
+		(flow.querySelector('button') || next).focus({ preventScroll: true });
+	telling.answering = !!ask || telling.answering && next.disabled;
+}
+
+// ---- playing ----
+
+async function runAhead() {
+	if (telling.pulling)
+		return;
+	telling.pulling = true;
+	const { status } = await post('time', { time: 'ahead' });
+	telling.pulling = false;
+	if (!status)
+		setTimeout(refreshStory, 20);
+}
+
+// Plays the step as far as it is known: to its end, or to a question.
+function refreshStory() {
+	if (!story || !model.ready || !film.things.length)
+		return;
+	const steps = telling.steps = findSteps();
+	if (!telling.begun && (story.asks || story.over || steps[0]?.to !== undefined && !story.max)) {
+		// After a reload, a lesson goes on with the last step that has an answer.
+		const at = Math.max(steps.findLastIndex(s => s.asks.some(ask => ask.n < story.answers.length)), 0);
+		Object.assign(telling, { begun: true, auto: !story.max, seen: steps[at]?.from ?? -1 });
+		return goToStep(at);
+	}
+	const step = steps[telling.at], ask = pendingAsk(step), limit = step?.to ?? ask?.t;
+	if (!story.over && !story.asks && (!telling.begun || !model.paused || limit === undefined))
+		runAhead();
+	if (telling.begun && storyPlays() && steps.length) {
+		telling.wanted = telling.wanted || !!step && (step.asks.some(a => story.answers[a.n]?.kind !== 'goal') || step.to !== undefined && !changes(step.from, step.to));
+		const to = !step ? steps.at(-1).to : telling.wanted && limit !== undefined ? limit : Math.max(step.from, telling.played);
+		const from = Math.max(step?.from ?? to, telling.played), fresh = to > telling.played || film !== player.film;
+		player.zero = 0;
+		player.live = false;
+		player.load(film, steps[0].from, to);
+		telling.played = to;
+		if (fresh && changes(from, to))
+			player.play(from, true);
+		else if (fresh)
+			player.goTo(to);
+	}
+	drawStory();
+}
+
+function goToStep(at) {
+	clearTimeout(telling.timer);
+	Object.assign(telling, { at, played: -1, left: false, timer: 0, wanted: !at || telling.steps[at]?.to <= telling.seen });
+	refreshStory();
+	if (telling.auto && !telling.wanted)
+		telling.timer = setTimeout(onNext, READING_MS + WORD_MS * (telling.steps[at]?.said.join(' ').split(' ').length || 0));
+}
+
+function storyMoved() {
+	const step = storyPlays() && telling.begun && telling.steps[telling.at];
+	if (!step || !telling.wanted || !(player.t >= step.to) || player.rate)
+		return;
+	telling.seen = Math.max(telling.seen, step.to);
+	if (telling.auto && !telling.timer)
+		telling.timer = setTimeout(onNext, READING_MS);
+	drawStory();
+}
+
+function onNext() {
+	const step = telling.steps[telling.at];
+	clearTimeout(telling.timer);
+	telling.timer = 0;
+	if (!step)
+		return;
+	if (isShown(step)) {
+		goToStep(telling.at + 1);
+	} else if (telling.wanted) {
+		player.goTo(player.to);
+	} else {
+		telling.wanted = true;
+		refreshStory();
+	}
+}
+
+// The story is over, and its cluster goes on under the user's control.
+async function leaveSteps() {
+	if (telling.left)
+		return;
+	clearTimeout(telling.timer);
+	Object.assign(telling, { left: true, auto: false, at: telling.steps.length, seen: Infinity });
+	player.rate = 0;
+	player.live = true;
+	extendTimeline();
+	drawStory();
+	await moveTime('go');
+}
+
+function onStory(s) {
+	story = s;
+	$('story').hidden = false;
+	changed.add('head');
+	if (s.over)
+		changed.add('lessons');
+	refreshStory();
+}
+
+function forgetStory() {
+	clearTimeout(telling.timer);
+	Object.assign(telling, { steps: [], at: 0, wanted: false, played: -1, seen: -1, left: false, begun: false, key: '' });
+	story = null;
+	ladder.lanes = ladder.lanes.filter(p => p !== OUTSIDE); // the next cluster may have no outside peers
+	$('story').hidden = true;
+	$('story-flow').replaceChildren();
+	player.rate = 0;
+	player.live = true;
+	draw();
+}
+
+function startStory() {
+	const manual = () => {
+		telling.auto = false;
+		clearTimeout(telling.timer);
+	};
+	$('story-next').addEventListener('click', onNext);
+	$('story-back').addEventListener('click', () => goToStep(telling.at - 1));
+	$('story-leave').addEventListener('click', () => tell('lesson', {}));
+	for (const id of ['story-back', 'player'])
+		$(id).addEventListener('click', manual, true);
+	// The second click of a double-click, or a key that is held down, would answer the next question.
+	$('story').addEventListener('keydown', e => { if (e.repeat && e.key === 'Enter') e.preventDefault(); });
+	$('story-flow').addEventListener('click', e => { if (e.detail > 1) e.stopPropagation(); }, true);
+}
