@@ -15,19 +15,29 @@
 #include "sim/script/stack.h"
 #include "sim/verb/control.h"
 
-/* Returns the result of `rehome status --json`, or NULL with *err. */
-static json_t *ask_status(const char *dir, struct sim_error *err)
+/* Returns the output of `rehome status` with those arguments, to be freed, or NULL with *err. */
+static char *ask(const char *dir, const char *args[SIM_ARGS_MAX], struct sim_error *err)
 {
-	const char *args[SIM_ARGS_MAX] = { "true" };
-	json_t *status = NULL;
 	char *text = NULL;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
-	int result;
+	const int result =
+		sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, "status"), "", args, out, err);
 
-	result = sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, "status"), "", args, out, err);
 	fclose(out);
-	if (result == 0 && !(status = json_loads(text, 0, NULL)))
+	if (result == 0)
+		return text;
+	free(text);
+	return NULL;
+}
+
+/* Returns the result of `rehome status --json`, or NULL with *err. */
+static json_t *ask_status(const char *dir, struct sim_error *err)
+{
+	char *text = ask(dir, (const char *[SIM_ARGS_MAX]){ "true" }, err);
+	json_t *status = text ? json_loads(text, 0, NULL) : NULL;
+
+	if (text && !status)
 		sim_fail(err, SIM_UNKNOWN, "report: the cluster's status is not valid JSON");
 	free(text);
 	return status;
@@ -111,7 +121,7 @@ int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 	const char *failure = sim_command_value(command, "failure");
 	struct sim_report_program programs[SIM_PROGRAMS_MAX];
 	const char *nodes[SIM_TOPOLOGY_NODES];
-	char dir[SIM_RUN_DIR_SIZE], commit[64], *output;
+	char dir[SIM_RUN_DIR_SIZE], commit[64], *output, *film;
 	const struct sim_report_verdict verdict = {
 		.result = SIM_REPORT_FAILED, .text = failure, .took_ns = -1, .at_ns = sdl_real_now()
 	};
@@ -134,7 +144,10 @@ int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 	sim_place_commit(commit, sizeof(commit));
 	describe_cluster(&report, status, programs, nodes);
 	report.log = output = application_output(&report, dir);
-	result = write_with_records(report, dir, sim_command_value(command, "file"), err);
+	report.film = film = ask(dir, (const char *[SIM_ARGS_MAX]){ [2] = "0" }, err);
+	result = film ? write_with_records(report, dir, sim_command_value(command, "file"), err)
+		      : -1;
+	free(film);
 	free(output);
 	json_decref(status);
 	return result;

@@ -15,7 +15,12 @@ const ABOUT = {
 	gateway: 'A gateway leads to the public telephone network.',
 };
 
-const waitWords = (film, wait) => wait.words + (wait.until ? ' in ' + countdown(wait.until - film.time) : '');
+// The longer forms of the words at a countdown.
+const WAITS = { 'gives up': 'gives up its silent server', 'sends keepalive': 'checks on its server with a keepalive', polls: 'checks whether its preferred server is back',
+	'joins router': 'registers with the SRST router', returns: 'ends its wait for a stable link, and returns', ready: 'is ready',
+	'needs an answer': 'asks a server, and needs an answer', notices: 'notices the failure', 'is given up': 'is given up by its CTIManager' };
+
+const waitWords = (film, wait, long) => (long && WAITS[wait.words] || wait.words) + (wait.until ? ' in ' + countdown(wait.until - film.time) : '');
 
 function whyBlocked(film, site, server, client) {
 	const blocked = obstacle(viewOf(film), site, server, client);
@@ -37,7 +42,7 @@ function explainDevice(film, device) {
 	return [capital(device.type) + ' ' + deviceLabel(device) + (device.a ? ' (' + device.name + ')' : ''), state,
 		...group.slice(0, rank < 0 ? group.length : rank + 1).map(node => whyBlocked(film, pool.site, film.program(node), device.type === 'phone' && 'phones')),
 		...device.value.group ? [] : listed.filter(node => node !== place.node).map(node => `${name(node)} still lists it as registered.`),
-		wait && `It ${waitWords(film, wait)}.`, ...callsOf(film, device).map(call => `Call: ${callWords(call)}.`),
+		wait && `It ${waitWords(film, wait, true)}.`, ...callsOf(film, device).map(call => `Call: ${callWords(call)}.`),
 		...seen.map(([app, at]) => capital(programTitle(film, film.program(app, 'application'))) + ' sees it ' +
 			(at ? `in service on ${name(at)}.` : 'out of service.')), ABOUT[device.type]];
 }
@@ -52,20 +57,20 @@ function explainProgram(film, program) {
 	return [capital(programTitle(film, program)), stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` :
 		word ? `Its state: ${word}.` : 'It is running.', ...lastingFaults(film, program.name),
 		...sessions ? [...sessions.members.map(m => `CTIManager on ${film.nodeName(m.node)}: ${m.word}.`), `It has ${sessions.summary}.`] : [],
-		wait?.until && `Next: ${waitWords(film, wait)}.`, ABOUT[program.b]];
+		wait?.until && `It ${waitWords(film, wait, true)}.`, ABOUT[program.b]];
 }
 
 const LINK_WORDS = { use: 'works', belief: 'is silent, which has not been noticed yet', broken: 'has been given up', dead: 'is down with the node' };
-const linkSentence = (film, pair) => `The link between ${film.nodeName(pair.a)} and ${film.nodeName(pair.b)} ${LINK_WORDS[pair.look]}.`;
+const pairSentence = (film, pair) => `The link between ${film.nodeName(pair.a)} and ${film.nodeName(pair.b)} ${LINK_WORDS[pair.look]}.`;
 
 const EXPLAINERS = {
 	device: explainDevice,
 	program: explainProgram,
 	node: (film, node) => ['Node ' + node.name, ...film.present('program').filter(p => p.a === node.a)
 		.map(p => `${capital(programTitle(film, p))}: ${programWord(film, p) || 'running'}.`), ...lastingFaults(film, node.name),
-	...nodePairs(film).filter(pair => (pair.a === node.a || pair.b === node.a) && pair.look !== 'use').slice(0, 4).map(pair => linkSentence(film, pair)),
+	...nodePairs(film).filter(pair => (pair.a === node.a || pair.b === node.a) && pair.look !== 'use').slice(0, 4).map(pair => pairSentence(film, pair)),
 	'A node is one server of the cluster.'],
-	pair: (film, pair) => ['SDL link', pair.cut && 'The network between the nodes is cut.', linkSentence(film, pair),
+	pair: (film, pair) => ['SDL link', pair.cut && 'The network between the nodes is cut.', pairSentence(film, pair),
 		'The programs of a cluster exchange messages over these links, and give one up when it stays silent.'],
 	site: (film, site) => ['Site ' + site.name, wanFault(viewOf(film), site.name) ?
 		'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.'],

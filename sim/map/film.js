@@ -4,9 +4,9 @@
 /* exported Film, EVENT */
 
 // What a beat can contain, in the order of a caption. The key of an event also has up to two node numbers.
-const EVENT = { fault: 0, ready: 1, exits: 2, throttles: 3, recovers: 4, linkLost: 5, linkBack: 6, disconnects: 7, connects: 8,
-	givenUp: 9, preserved: 10, leaves: 11, kept: 12, closes: 13, failsOver: 14, returns: 15, registers: 16, unlisted: 17,
-	seenOut: 18, seenIn: 19, rings: 20, talks: 21, holds: 22, refused: 23, hangsUp: 24, untracked: 25, regrouped: 26 };
+const EVENT = Object.fromEntries(['fault', 'ready', 'exits', 'throttles', 'recovers', 'disconnects', 'connects', 'moves', 'givenUp', 'preserved',
+	'leaves', 'closes', 'failsOver', 'returns', 'registers', 'unlisted', 'linkLost', 'linkBack', 'rings', 'talks', 'holds', 'refused', 'seenOut', 'seenIn',
+	'kept', 'hangsUp', 'untracked', 'regrouped'].map((name, i) => [name, i]));
 const DEVICE_KINDS = ['phone', 'outside phone', 'port', 'route point', 'trunk', 'gateway'];
 const CALL_EVENTS = { OFFERING: EVENT.rings, ACCEPTED: EVENT.rings, CONNECTED: EVENT.talks, ONHOLD: EVENT.holds,
 	BUSY: EVENT.refused, REORDER: EVENT.refused, UNKNOWN: EVENT.untracked };
@@ -27,7 +27,7 @@ class Film {
 	// A thing's `value` is that at the film's position, and `last` the newest.
 	addThing([type, name, a, b]) {
 		const kind = DEVICE_KINDS.includes(type) ? 'device' : type;
-		const thing = { kind, type, name, a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, beat: null, pool: null };
+		const thing = { kind, type, name, a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, firstAt: 0, pool: null };
 		if (kind === 'device')
 			(thing.pool = this.things[b]).devices.push(thing);
 		if (kind === 'pool')
@@ -103,28 +103,25 @@ class Film {
 					beat.counts.set(node, (beat.counts.get(node) || 0) + n);
 	}
 
-	// A fault has a beat of its own. In a small cluster, so has each move of a device, up to a limit.
-	beatAt(t, fault, again) {
-		const last = this.beats.at(-1), small = this.of.device.length <= 64;
-		const near = last && !last.closed && t - last.start < (small ? 400 : 3000);
-		if (near && (fault ? last.fault && t - last.end < 50 : last.fault ? t - last.end < 0.01 : !again || !small || last.nth > 1))
+	// Faults have a beat of their own. Other events share one if they are close together.
+	beatAt(t, fault) {
+		const last = this.beats.at(-1), span = this.of.device.length <= 64 ? 400 : 3000;
+		if (last && !last.closed && (fault ? last.fault && t - last.end < 50 : last.fault ? t - last.end < 0.0005 :
+			t - last.start < span || t - last.end < 50 && t - last.start < 4 * span))
 			return last;
 		this.count();
-		this.beats.push({ start: t, end: t, fault, events: new Map(), nth: near && !fault && !last.fault ? last.nth + 1 : 0 });
+		this.beats.push({ start: t, end: t, fault, events: new Map() });
 		return this.beats.at(-1);
 	}
 
-	// With `turn`, a second event of that thing begins a new beat.
-	happen(t, type, subject, a = 0, b = 0, turn = false) {
-		const beat = this.beatAt(t, type === EVENT.fault, turn && subject.beat === this.beats.at(-1));
+	happen(t, type, subject, a = 0, b = 0) {
+		const beat = this.beatAt(t, type === EVENT.fault);
 		const key = type << 16 | a << 8 | b, subjects = beat.events.get(key);
 		if (subjects)
 			subjects.push(subject);
 		else
 			beat.events.set(key, [subject]);
 		beat.end = t;
-		if (turn)
-			subject.beat = beat;
 	}
 
 	notice(t, thing, old, now) {
@@ -158,20 +155,20 @@ class Film {
 		const old = before || NO_DEVICE, now = after || NO_DEVICE, { counts, last: pool } = device.pool;
 		if (now.at !== old.at) {
 			const group = now.group || pool?.group || [], from = group.indexOf(device.lastAt), to = group.indexOf(now.at);
-			if (!now.at)
+			if (!now.at && now.phase !== 'off')
 				this.happen(t, now.phase === 'preserved' ? EVENT.preserved : now.phase === 'closed' ? EVENT.closes : EVENT.leaves,
-					device, old.at, 0, true);
-			else
-				this.happen(t, !device.lastAt || device.lastAt === now.at || to < 0 ? EVENT.registers :
-					from < 0 || to < from ? EVENT.returns : EVENT.failsOver, device, now.at, 0, true);
+					device, old.at);
+			else if (now.at)
+				this.happen(t, !device.lastAt || t - device.firstAt < 400 && device.type === 'outside phone' || device.lastAt === now.at || to < 0 ? EVENT.registers :
+					from < 0 || to < from ? EVENT.returns : EVENT.failsOver, device, now.at);
 			counts.set(old.at, (counts.get(old.at) || 0) - 1).set(now.at, (counts.get(now.at) || 0) + 1);
+			device.firstAt = device.lastAt ? device.firstAt : t;
 			device.lastAt = now.at || device.lastAt;
 		} else if (now.phase === 'kept' && old.phase !== 'kept') {
 			this.happen(t, EVENT.kept, device, now.at);
 		}
 		for (const node of old.listed)
-			if (!now.listed.includes(node) && now.at === old.at && !now.group && t - device.times.at(-1) > 400 &&
-			    this.program(node).last?.state === 'ready')
+			if (!now.listed.includes(node) && now.at === old.at && !now.group && this.program(node).last?.state === 'ready')
 				this.happen(t, EVENT.unlisted, device, node);
 		for (const [app, at] of now.seen) {
 			const was = old.seen.find(seen => seen[0] === app);
@@ -183,7 +180,7 @@ class Film {
 	noticeCalls(t, device, old, now) {
 		for (const [gci, state] of now)
 			if (state in CALL_EVENTS && CALL_EVENTS[old.find(call => call[0] === gci)?.[1]] !== CALL_EVENTS[state])
-				this.happen(t, CALL_EVENTS[state], device, 0, 0, true);
+				this.happen(t, CALL_EVENTS[state], device);
 		if (old.length && !now.length && old.some(call => call[1] !== 'UNKNOWN'))
 			this.happen(t, EVENT.hangsUp, device);
 	}
@@ -199,7 +196,8 @@ class Film {
 
 	noticeProvider(t, app, old, now) {
 		if (now.at !== old.at && app.last?.state !== 'down')
-			this.happen(t, now.at ? EVENT.connects : EVENT.disconnects, app, now.at || old.at, 0, true);
+			this.happen(t, !now.at ? EVENT.disconnects : app.lastAt && app.lastAt !== now.at ? EVENT.moves : EVENT.connects, app, now.at || old.at);
+		app.lastAt = app.last?.state === 'down' ? 0 : now.at || app.lastAt;
 		for (const node of old.listed)
 			if (!now.listed.includes(node) && app.last?.state === 'frozen')
 				this.happen(t, EVENT.givenUp, app, node);
@@ -211,9 +209,9 @@ class Film {
 		if (!from?.last || !to?.last || from.a === to.a || from.b === 'phones' || to.b === 'phones')
 			return;
 		if (now.up && link.lost)
-			this.happen(t, EVENT.linkBack, link, Math.min(from.a, to.a), Math.max(from.a, to.a));
+			this.happen(t, EVENT.linkBack, [from.a, to.a]);
 		link.lost = !now.up && (to.last.state !== 'down' || to.last.booting);
 		if (link.lost)
-			this.happen(t, EVENT.linkLost, from, to.a);
+			this.happen(t, EVENT.linkLost, [from.a, to.a]);
 	}
 }

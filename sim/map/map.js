@@ -4,7 +4,7 @@
 /* exported ClusterMap */
 const POOL_DEVICES_MAX = 36, MAP_DEVICES_MAX = 120; // above these, a pool is a bar
 const SITES_BESIDE = 2, SITES_UNFOLDED = 12, WIRED_POOLS_MAX = 8, LINKED_NODES_MAX = 4, OPEN_STEP = 60;
-const MAP_SCALES = [1.3, 1.15, 1, 0.93, 0.86, 0.79];
+const MAP_SCALES = [1.15, 1.07, 1, 0.93, 0.86, 0.79];
 const ICONS = {
 	phone: ['M12 1a11 11 0 1 0 0 22a11 11 0 1 0 0-22', 'M6.5 10.5q5.5-5.5 11 0M9.5 13.5h5v3.5h-5z'],
 	port: ['M6 2h12q4 0 4 4v12q0 4-4 4H6q-4 0-4-4V6q0-4 4-4', 'M8 9h8M8 12h8M8 15h5'],
@@ -45,12 +45,12 @@ class ClusterMap {
 
 	color(node) { return !node ? '' : this.film.program(node)?.b === 'router' ? ' m0' : ' m' + ((node - 1) % 8 + 1); }
 
-	// Text that tick() keeps current. `ring` also shows the part of the time that is left.
-	timer(key, who, wait, ring) {
+	// Text that tick() keeps current. `ring` also shows the part of the time that is left. With `brief`, only the timeline tells it.
+	timer(key, who, wait, ring, brief) {
 		const e = this.part(key, () => el('span', { class: 'wait' }));
 		if (wait)
 			this.timers.push({ e, who, wait, ring });
-		return wait ? e : null;
+		return wait && !brief ? e : null;
 	}
 
 	// ---- devices and pools ----
@@ -69,7 +69,7 @@ class ClusterMap {
 			this.div(key + ' name', 'name', [kind && this.text(key + ' kind', 'small', kind + ' '), this.text(key + ' label', 'b', deviceLabel(device))]),
 			this.div(key + ' state', 'state', [this.text(key + ' place', 'span', place.word + ' ', 'place'),
 				call && this.text(key + ' call', 'span', callWords(call) + ' ', 'call ' + call.state.toLowerCase()),
-				this.timer(key + ' wait', deviceLabel(device), wait, icon)])], place.look + place.node);
+				this.timer(key + ' wait', deviceLabel(device), wait, icon, !wait?.until && (call || place.look === 'unaware'))])], place.look + place.node);
 	}
 
 	bar(key, places) {
@@ -104,8 +104,8 @@ class ClusterMap {
 			{ onclick: () => this.open(key, n) });
 		const example = large && pool.devices.find(d => d.value && film.named.wait.get(d.name)?.value?.until > film.time);
 		return this.div(key, 'pool' + (large ? ' large' : ''), [
-			this.div(key + ' head', 'head', [this.group(key, pool, summary.members, pool.value.site, '', this.wirePools),
-				this.button(key + ' name', pool, { class: 'title' }, [this.text(key + ' title', 'span', 'Pool ' + pool.name)])]),
+			this.div(key + ' head', 'head', [this.button(key + ' name', pool, { class: 'title' }, [this.text(key + ' title', 'span', 'Pool ' + pool.name)]),
+				this.group(key, pool, summary.members, pool.value.site, '', this.wirePools)]),
 			large && Object.assign(this.bar(key, summary.places), { onclick: () => this.open(key, shown ? 0 : OPEN_STEP) }),
 			large && this.div(key + ' counts', 'counts', [...summary.places.map(place => this.text(`${key} count ${place.look} ${place.word}`, 'span',
 				place.n.toLocaleString('en') + ' ' + (place.n > 1 ? place.word.replace('has ', 'have ') : place.word), place.look + this.color(place.node))),
@@ -128,7 +128,7 @@ class ClusterMap {
 		const wait = state === 'starting' && waitOf(this.film, program.name, program, 'ready');
 		return this.button(key, program, { class: 'program ' + (state === 'ready' && word ? 'strained' : state), 'data-program': program.name,
 			'data-state': state, title: capital(programTitle(this.film, program)) }, [this.text(key + ' name', 'span', label + ' ', 'name'),
-			this.text(key + ' word', 'b', word && word + ' '), wait?.until && this.timer(key + ' wait', programTitle(this.film, program), wait)], state + word);
+			program.b === 'application' && this.text(key + ' kind', 'small', 'application '), this.text(key + ' word', 'b', word && word + ' '), wait?.until && this.timer(key + ' wait', programTitle(this.film, program), wait)], state + word);
 	}
 
 	notes(key, names, more = []) {
@@ -156,8 +156,9 @@ class ClusterMap {
 		const sees = !ready ? '' : !at ? 'no CTIManager' : !open.length ? '' : open.length > 2 ? summary + (out ? `, ${out.toLocaleString('en')} out of service` : '') :
 			'sees ' + open.map(([d, where]) => deviceLabel(d) + (where ? ' on ' + serverTitle(film, where) : ' out of service')).join(', ');
 		const wait = provider?.value && waitOf(film, app.name, provider, ready && (unaware ? 'notices' : !at && 'connects'));
-		return this.div(key, 'application', [this.div(key + ' head', 'head', [this.program(app, 'Application ' + name),
-			this.text(key + ' sees', 'span', sees + ' ', out || !at ? 'sees bad' : 'sees'), wait?.until && this.timer(key + ' wait', name, wait)]),
+		return this.div(key, 'application', [this.div(key + ' head', 'head', [this.program(app, name),
+			this.div(key + ' status', 'status', [this.text(key + ' sees', 'span', sees + ' ', out || !at ? 'sees bad' : 'sees'),
+				wait?.until && this.timer(key + ' wait', name, wait)])]),
 		this.film.faults.some(f => f.a === app.name) && this.notes(key, [app.name]), this.group(key, app, members, app.value.site, 'ctimanager', true)]);
 	}
 
@@ -275,11 +276,16 @@ class ClusterMap {
 			return this.draw(this.film);
 		this.scale = resized || cast !== this.cast ? this.parts.size > 900 ? 2 : 0 : this.scale;
 		this.cast = cast;
+		box.querySelectorAll('.gate').forEach(gate => { gate.style.paddingTop = ''; });
 		for (; ; this.scale++) {
 			this.inner.style.fontSize = 14 * MAP_SCALES[this.scale] + 'px';
 			if (this.scale === MAP_SCALES.length - 1 || box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth)
 				break;
 		}
+		// A WAN link is drawn between the nodes and the pools, where the wires run.
+		const pools = this.parts.get(`site ${this.main} pools`);
+		for (const gate of box.querySelectorAll('.gate'))
+			gate.style.paddingTop = Math.max(pools.getBoundingClientRect().top - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight - 6, 0) + 'px';
 		this.below.draw(this.wires.map(wire => ({ ...wire, to: this.parts.get(wire.to), via: this.parts.get(wire.via) })));
 		this.above.draw(this.calls);
 	}
@@ -297,6 +303,7 @@ class ClusterMap {
 		}
 		for (const [e, since] of this.ages)
 			setText(e, 'for ' + countdown(film.time - since - 999));
-		return first ? first.who + ' ' + waitWords(film, first.wait) : '';
+		const alike = this.timers.filter(timer => timer.wait.words === first?.wait.words).length - 1;
+		return first ? (first.wait.until ? 'Next: ' : '') + first.who + ' ' + waitWords(film, first.wait, true) + (alike ? ` (and ${alike} more)` : '') : '';
 	}
 }

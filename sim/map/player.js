@@ -154,7 +154,7 @@ class Player {
 		const awaited = map.tick(), i = lastAtMost(this.knots, this.x, knot => knot[1]), [a, b] = this.knots.slice(i, i + 2);
 		const speed = this.rate && b ? (b[0] - a[0]) / (b[1] - a[1]) * this.rate : 0;
 		this.drawCaption();
-		setText(this.next, awaited && 'Next: ' + awaited);
+		setText(this.next, awaited);
 		setText(this.clock, clockOf(t - this.zero, true));
 		setText(this.fast, speed > 1.9 ? `\u00bb ${Math.round(speed)}\u00d7 faster` : '');
 		setAttributes(setText(this.toggle, moving ? '\u275a\u275a' : '\u25b6'), { 'aria-label': moving ? 'Pause' : 'Play', title: moving ? 'Pause' : 'Play' });
@@ -168,6 +168,8 @@ class Player {
 		const told = beat && beat.end >= this.from ? beat : null;
 		if (told !== this.told || told?.end !== this.toldEnd || film !== this.toldFilm) {
 			this.cause = told && !told.fault && film.beats.slice(0, i).findLast(b => b.fault && b.end >= this.from);
+			if (this.cause && !this.cause.events.get(0).some(mark => mark.role === 'begins') && film.marks.some(m => m.step && m.t > this.cause.end && m.t < told.start))
+				this.cause = null; // a repair explains only its own step
 			this.causeText = this.cause && caption(film, this.cause);
 			Object.assign(this, { told, toldEnd: told?.end, toldFilm: film });
 			setText(this.said, told ? caption(film, told) : '');

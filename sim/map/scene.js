@@ -44,7 +44,7 @@ function placeOf(film, device) {
 		return { look: 'in', node: at, word: phase === 'kept' ? 'no application' : server.b === 'router' ? 'on the router' : 'on ' + serverTitle(film, at) };
 	const never = device.type === 'outside phone' && !device.values.slice(0, device.index).some(value => value?.at);
 	return { node: 0, look: never ? 'closed' : phase,
-		word: { closed: 'not open', off: 'unplugged', preserved: 'no server' }[phase] || (never ? 'not registered' : 'no service') };
+		word: { closed: 'not open', off: 'unplugged', preserved: 'call preserved' }[phase] || (never ? 'not registered' : 'no service') };
 }
 
 // Counts a pool's devices by place, and by node those that use it, only believe so, or are only listed there.
@@ -100,7 +100,7 @@ function waitOf(film, name, track, ending) {
 		let i = wait.index;
 		while (Math.abs(wait.values[i - 1]?.until - is.until) < 1500)
 			i--;
-		return { words: is.brief || 'stops trying', from: wait.times[i], until: is.until };
+		return { words: is.brief || 'needs an answer', from: wait.times[i], until: is.until };
 	}
 	return ending && hindsight(film, track, ending) || (AWAITED[is?.awaits] && (ending || is.awaits === 'call') ? { words: AWAITED[is.awaits] } : null);
 }
@@ -157,7 +157,7 @@ const callsOf = (film, device) => (film.named.calls.get(device.name)?.value || [
 
 function callWords({ state, party }) {
 	const words = { OFFERING: 'rings from', ACCEPTED: 'rings from', PROCEEDING: 'calls', RINGBACK: 'calls', CONNECTED: 'talks to',
-		ONHOLD: 'holds', PRESERVED: 'preserved call with' }[state];
+		ONHOLD: 'holds', PRESERVED: 'still talks to' }[state];
 	return words ? party ? words + ' ' + party : words.replace(/ \w+$/, '') : state === 'BUSY' || state === 'REORDER' ? 'busy tone' :
 		state === 'DISCONNECTED' ? 'call ended' : 'dials';
 }

@@ -1,5 +1,5 @@
 // Captions: what a beat of the film means, in words for somebody who is new to CUCM.
-/* global EVENT, plural, listOf */
+/* global EVENT, lastAtMost, plural, listOf */
 /* exported caption, faultLabel, clockOf, countdown, deviceLabel, programTitle, serverTitle, ROLE_NAMES */
 const ROLE_NAMES = { callmanager: 'CallManager', ctimanager: 'CTIManager' };
 const SENTENCES_MAX = 3;
@@ -25,7 +25,7 @@ function programTitle(film, program) {
 
 function devicesTitle(devices) {
 	const all = [...new Set(devices)];
-	if (all.length <= 3)
+	if (all.length <= 4)
 		return listOf(all.map(deviceLabel).sort());
 	return plural(all.length, all.every(d => d.type === all[0].type) ? all[0].type : 'device');
 }
@@ -57,7 +57,7 @@ function faultSubjects(film, mark, names) {
 function faultSentences(film, marks) {
 	const dark = marks.filter(mark => mark.fault === 'power_off').map(mark => mark.a + ':'), kinds = new Map();
 	for (const mark of marks)
-		if (mark.fault !== 'kill' || !dark.some(node => mark.a.startsWith(node)))
+		if (mark.fault === 'remove' ? !mark.a.startsWith('app:') || marks.length === 1 : mark.fault !== 'kill' || !dark.some(node => mark.a.startsWith(node)))
 			kinds.set(mark.fault + mark.role, [...kinds.get(mark.fault + mark.role) || [], mark]);
 	return [...kinds.values()].map(all => {
 		const [mark] = all, pair = mark.on === 'pair';
@@ -84,10 +84,9 @@ const SENTENCES = {
 	[EVENT.exits]: (who, v) => `${who} ${v('has', 'have')} ended`,
 	[EVENT.throttles]: (who, v) => `${who} ${v('refuse')} new calls (Code Yellow)`,
 	[EVENT.recovers]: (who, v) => `${who} ${v('accept')} new calls again`,
-	[EVENT.linkLost]: (who, v, a) => `${who} ${v('hear')} nothing from ${a}, and ${v('give')} up the link`,
-	[EVENT.linkBack]: (who, v, a, b) => `the link between ${a} and ${b} works again`,
 	[EVENT.disconnects]: (who, v, a) => `${who} ${v('lose')} the CTIManager on ${a}`,
 	[EVENT.connects]: (who, v, a) => `${who} ${v('connect')} to the CTIManager on ${a}`,
+	[EVENT.moves]: (who, v, a) => `${who} ${v('switches', 'switch')} to the CTIManager on ${a}`,
 	[EVENT.givenUp]: (who, v, a) => `the CTIManager on ${a} hears nothing from ${who}, and gives it up`,
 	[EVENT.preserved]: (who, v, a) => `${who} ${v('lose')} ${a}, but the call goes on`,
 	[EVENT.leaves]: (who, v, a) => `${who} ${v('is', 'are')} no longer registered with ${a}`,
@@ -98,37 +97,53 @@ const SENTENCES = {
 	[EVENT.registers]: (who, v, a) => `${who} ${v('register')} with ${a}`,
 	[EVENT.unlisted]: (who, v, a) => `${a} stops listing ${who} as registered`,
 	[EVENT.seenOut]: (who, v, a) => `${a} sees ${who} go out of service`,
-	[EVENT.seenIn]: (who, v, a, b) => `${a} sees ${who} in service on ${b}`,
+	[EVENT.seenIn]: (who, v, a, b) => `${a} sees ${who} back in service on ${b}`,
 	[EVENT.rings]: (who, v) => `${who} ${v('ring')}`,
 	[EVENT.talks]: (who, v) => `${who} ${v('is', 'are')} in a call`,
 	[EVENT.holds]: (who, v) => `${who} ${v('put')} a call on hold`,
 	[EVENT.refused]: (who, v) => `${who} ${v('get')} a busy tone`,
-	[EVENT.hangsUp]: (who, v) => `${who} no longer ${v('has', 'have')} a call`,
+	[EVENT.hangsUp]: who => `the call ends for ${who}`,
 	[EVENT.untracked]: who => `no CallManager knows the call of ${who} any more`,
 };
+
+// A link is [the node that reports it, its peer].
+function linkSentence(film, type, links) {
+	const names = nodes => listOf([...new Set(nodes)].sort((a, b) => a - b).map(node => film.nodeName(node)));
+	const [from, to] = [0, 1].map(end => new Set(links.map(link => link[end]))), two = new Set(links.flat()).size === 2;
+	if (type === EVENT.linkBack)
+		return two ? `the link between ${names(links.flat())} works again` : 'the links between the nodes work again';
+	return to.size > 1 ? `${names(from)} ${from.size > 1 ? 'give up their' : 'gives up its'} silent links` :
+		`${names(from)} ${from.size > 1 ? 'hear' : 'hears'} nothing from ${names(to)}, and ${from.size > 1 ? 'give' : 'gives'} up the link`;
+}
 
 function sentence(film, key, subjects) {
 	const type = key >> 16, all = [...new Set(subjects)];
 	const name = node => node > 100 ? programTitle(film, film.program(node, 'application')) : serverTitle(film, node);
 	if (type === EVENT.regrouped)
 		return `pool ${all[0].pool.name} now uses ${[...all[0].group, ...all[0].router ? [all[0].router] : []].map(name).join(', then ') || 'no CallManager'}`;
-	const titles = all[0].kind !== 'program' ? null : type === EVENT.linkLost ? [...new Set(all.map(p => film.nodeName(p.a)))] :
-		faultSubjects(film, {}, all.map(p => p.name));
+	if (type === EVENT.linkLost || type === EVENT.linkBack)
+		return linkSentence(film, type, all);
+	const titles = all[0].kind === 'program' && faultSubjects(film, {}, all.map(p => p.name));
 	const several = (titles || all).length > 1;
 	return SENTENCES[type](titles ? listOf(titles) : devicesTitle(all), (one, more) => several ? more || one : more ? one : one + 's',
 		name(key >> 8 & 255), name(key & 255));
 }
 
-// Leaves out that a device has left if the same beat says where it has arrived.
+// An event is not told if the same beat has one of these about the same subject.
+const ARRIVALS = [EVENT.failsOver, EVENT.returns, EVENT.registers];
+const IMPLIED_BY = { [EVENT.leaves]: ARRIVALS, [EVENT.unlisted]: [...ARRIVALS, EVENT.leaves, EVENT.closes], [EVENT.kept]: [EVENT.closes, EVENT.seenIn],
+	[EVENT.seenOut]: [EVENT.seenIn], [EVENT.disconnects]: [EVENT.connects, EVENT.moves], [EVENT.rings]: [EVENT.talks] };
+
+// A device that arrives at two nodes within a beat is told only at the second.
+const passesThrough = (device, key, beat) => ARRIVALS.includes(key >> 16) &&
+	(device.values[lastAtMost(device.times, beat.end)]?.at || key >> 8 & 255) !== (key >> 8 & 255);
+
 function caption(film, beat) {
-	const keys = [...beat.events.keys()].sort((a, b) => a - b);
-	const arrived = new Set(keys.filter(key => key >> 16 >= EVENT.failsOver && key >> 16 <= EVENT.registers).flatMap(key => beat.events.get(key)));
-	const seenIn = new Set(keys.filter(key => key >> 16 === EVENT.seenIn).flatMap(key => beat.events.get(key)));
-	const sentences = [];
+	const keys = [...beat.events.keys()].sort((a, b) => a - b), sentences = [];
 	for (const key of keys) {
-		const told = key >> 16 === EVENT.leaves ? arrived : key >> 16 === EVENT.seenOut ? seenIn : null;
-		const subjects = told ? beat.events.get(key).filter(subject => !told.has(subject)) : beat.events.get(key);
-		if (subjects.length && sentences.length < SENTENCES_MAX)
+		const told = new Set(keys.filter(other => IMPLIED_BY[key >> 16]?.includes(other >> 16)).flatMap(other => beat.events.get(other)));
+		const subjects = beat.events.get(key).filter(subject => !told.has(subject) && !passesThrough(subject, key, beat));
+		if (subjects.length && sentences.length < SENTENCES_MAX && !(beat.fault && key >> 16 === EVENT.ready))
 			sentences.push(...key ? [sentence(film, key, subjects)] : faultSentences(film, subjects));
 	}
 	// Names keep their case.

@@ -1,17 +1,8 @@
 // The chart of devices in service, for the report and the console; chart.h describes its data. Names and
 // faults only ever become text nodes.
-/* global el */
+/* global el, svg */
 /* exported drawChart */
 const CHART = { height: 250, top: 50, bottom: 22, lanes: 3, lane: 15, letter: 6.2 };
-
-function svg(tag, attributes, ...children) {
-	const node = document.createElementNS('http://www.w3.org/2000/svg', tag);
-	for (const [key, value] of Object.entries(attributes || {}))
-		if (value !== undefined && value !== null && value !== false)
-			node.setAttribute(key, value);
-	node.append(...children.flat().filter(child => child !== undefined && child !== null));
-	return node;
-}
 
 const chartColor = node => 'n' + ((node - 1) % 8 + 1);
 const chartNumber = n => n.toLocaleString('en');

@@ -17,12 +17,8 @@ static void put(FILE *f, const unsigned char *p, size_t n)
 }
 
 /* jansson leaves markup and U+2028/9 unescaped. In JSON they can occur only inside strings. */
-static void dump(FILE *f, json_t *value, size_t flags)
+void report_json_text(FILE *f, const char *text)
 {
-	char *text = json_dumps(value, flags | JSON_COMPACT | JSON_ENCODE_ANY);
-
-	if (!text)
-		abort();
 	for (const char *p = text; *p;) {
 		size_t n = strcspn(p, "<>&'\x7f\xe2");
 
@@ -37,6 +33,15 @@ static void dump(FILE *f, json_t *value, size_t flags)
 			fprintf(f, "\\u%04x", *p++);
 		}
 	}
+}
+
+static void dump(FILE *f, json_t *value, size_t flags)
+{
+	char *text = json_dumps(value, flags | JSON_COMPACT | JSON_ENCODE_ANY);
+
+	if (!text)
+		abort();
+	report_json_text(f, text);
 	free(text);
 	json_decref(value);
 }

@@ -48,6 +48,8 @@ static void head(struct report_writer *w, const struct report_model *m)
 	report_member(w, "unstruck", text(in->unstruck));
 	report_member(w, "day",
 		      json_integer(((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns));
+	report_member(w, "source", text(in->source));
+	report_member(w, "zero", json_integer(m->from_ns / 1000));
 	report_member(w, "to", json_integer(since(m, m->to_ns)));
 	report_member(w, "lost", json_integer((json_int_t)m->history.lost));
 	report_member(w, "deleted", json_boolean(in->records_deleted));

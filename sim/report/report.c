@@ -12,9 +12,14 @@ static const char page[] =
 	;
 static const char style[] =
 #include "report.css.inc"
+#include "page/map/map.css.inc"
 	;
 static const char *const scripts[] = {
+#include "sim/map/scripts.def"
+	,
 #include "report.js.inc"
+	,
+#include "film_view.js.inc"
 	,
 #include "chart.js.inc"
 	,
@@ -187,6 +192,8 @@ static void fill(FILE *f, const char *place, size_t len, const struct report_mod
 		crash(f, m->in);
 	} else if (!strncmp(place, "DATA", len)) {
 		report_json(f, m);
+	} else if (!strncmp(place, "FILM", len)) {
+		report_json_text(f, m->in->film ? m->in->film : "null");
 	} else if (!strncmp(place, "SCRIPT", len)) {
 		for (size_t i = 0; i < sizeof(scripts) / sizeof(scripts[0]); i++)
 			fputs(scripts[i], f);

@@ -1,4 +1,3 @@
-'use strict';
 // The page of one run: its data, what all parts share, and the story. Text of the run only ever becomes
 // text nodes and attributes, never markup.
 const data = JSON.parse(document.getElementById('data').textContent);
@@ -9,21 +8,6 @@ const SIGNAL = 0, INSIDE = 1, VANISHED = 2, NOT_SENT = 3, DISCARDED = 4, FOLD = 
 const APP = { callmanager: 100, ctimanager: 200, phones: 300, cti: 400, outside: 600, harness: 900 };
 const RESULTS = ['passed', 'failed', 'unknown'];
 const RESULT_MARKS = ['\u2714', '\u2718', '?'];
-
-const $ = id => document.getElementById(id);
-
-// An element with attributes and children (texts or nodes); undefined and null are left out.
-function fill(node, attributes, children) {
-	for (const [key, value] of Object.entries(attributes || {}))
-		if (value !== undefined && value !== null && value !== false)
-			node.setAttribute(key, value);
-	for (const child of children.flat())
-		if (child !== undefined && child !== null)
-			node.append(child);
-	return node;
-}
-const el = (tag, attributes, ...children) =>
-	fill(document.createElement(tag), attributes, children);
 
 // Times of the data are nanoseconds from the page's time zero.
 const seconds = ns => (ns / 1e9).toFixed(3);
@@ -74,8 +58,8 @@ let goToTime = () => {};
 
 function timeButton(ns) {
 	const b = el('button', { type: 'button', class: 'link', title: clock(ns) +
-		' - show in the signal ladder' }, seconds(ns));
-	b.addEventListener('click', () => goToTime(ns));
+		' - show on the map' }, seconds(ns));
+	b.addEventListener('click', () => showOnMap(ns));
 	return b;
 }
 

@@ -282,6 +282,8 @@ void report_model_free(struct report_model *m);
 /* ---- output -------------------------------------------------------------------------------- */
 /* Text between tags. */
 void report_html_text(FILE *f, const char *text);
+/* JSON text within a script element. */
+void report_json_text(FILE *f, const char *text);
 void report_json(FILE *f, const struct report_model *m);
 
 #endif

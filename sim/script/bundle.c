@@ -24,6 +24,7 @@
 #include "sim/report/failure.h"
 #include "sim/script/engine.h"
 #include "sim/script/stack.h"
+#include "sim/state/film.h"
 
 /* Of a long run the texts show the end, which is what is read; the records have the rest (`rehome trace
  * FILE.rec`), as far as their rings go. */
@@ -443,13 +444,15 @@ static void page_free(struct page *p)
 	free(p->nodes);
 }
 
-static void write_page(struct engine *e, const char *commit)
+static void write_page(struct engine *e, const char *commit, const char *film)
 {
 	const struct sim_run *run = e->run;
 	struct page p;
 	char path[800], why[300];
 
 	page_fill(&p, e, commit);
+	p.report.film = film;
+	p.report.source = e->text;
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
 	if (sim_report_write(&p.report, path, why, sizeof(why)) < 0)
 		unwritten(e, "", why);
@@ -546,13 +549,14 @@ static void end_alarms(const struct engine *e, struct alarm_files *a)
 
 void bundle_write(struct engine *e)
 {
-	char commit[64];
+	char commit[64], *film;
 	struct alarm_files *alarms;
 	struct sim_error err;
 
 	if (!*e->run->bundle)
 		return;
 	sim_place_commit(commit, sizeof(commit));
+	film = sim_film_json(sim_film(e->host, false), 0);
 	/* Whoever is late with its file is attached now. */
 	sim_history_update(e->history);
 	alarms = begin_alarms(e);
@@ -565,7 +569,8 @@ void bundle_write(struct engine *e)
 			write_trace(e, &e->host->logs[i]);
 	write_run(e, commit);
 	write_times(e);
-	write_page(e, commit);
+	write_page(e, commit, film);
+	free(film);
 	end_alarms(e, alarms);
 }
 

@@ -54,6 +54,7 @@ struct engine {
 	const char *path;
 	char chunk[50];	    /* what Lua calls it in its errors, which have no room for a path */
 	const char *source; /* the file's text while it runs */
+	char *text;	    /* the same, kept for the bundle */
 	bool bundle;	    /* it leaves one */
 	lua_State *L;
 	struct prng random; /* math.random */

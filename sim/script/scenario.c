@@ -126,7 +126,7 @@ static int execute(struct engine *e)
 	account_free(e);
 	e->source = NULL;
 	free(code);
-	free(text);
+	e->text = text;
 	return e->fatal ? -1 : 0;
 }
 
@@ -179,6 +179,7 @@ static void engine_end(struct engine *e)
 	if (e->dir.lock >= 0)
 		sim_run_dir_remove(&e->dir);
 	sim_topology_destroy(&e->topology);
+	free(e->text);
 	free(e->pauses);
 	free(e->lines);
 	names_free(e);

@@ -91,7 +91,6 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 	thing = film_thing(
 		f, FILM_PROGRAM, p->name,
 		json_pack("[s, o, i, s]", "program", sim_json_text(p->name), p->node, role_of(p)));
-	thing->cast = true;
 	if (film_set_json(
 		    f, thing,
 		    p->fault == FAULT_REMOVE || (p->is->removed && !p->since_ns) ||

@@ -129,6 +129,9 @@ static void cast_configuration(struct sim_film *f)
 		if ((f->things[i]->kind <= FILM_POOL || f->things[i]->kind == FILM_DEVICE) &&
 		    !f->things[i]->cast)
 			film_set(f, f->things[i], NULL, 0);
+		else if (f->things[i]->kind == FILM_PROGRAM &&
+			 !sim_host_program(f->host, FILM_NAME(f->things[i])))
+			film_set(f, f->things[i], NULL, 0); /* its node has been renamed */
 }
 
 void film_cast(struct sim_film *f)

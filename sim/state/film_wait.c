@@ -11,9 +11,10 @@
 #define MS_NS	      INT64_C(1000000)
 #define SETTLE_NS     (20 * MS_NS) /* after a change, for what follows from it at once */
 #define PAUSE_NS      (100 * MS_NS)
-#define PER_DEVICE_NS (MS_NS / 4) /* a larger cluster is asked less often */
-#define ALL_MAX	      64	  /* devices that are explained one by one */
-#define EXAMPLES_MAX  12	  /* in a larger cluster: one for each pool and value */
+#define PER_DEVICE_NS (MS_NS / 4)    /* a larger cluster is asked less often */
+#define LATE_NS	      (2000 * MS_NS) /* what is found later was not awaited all that time */
+#define ALL_MAX	      64	     /* devices that are explained one by one */
+#define EXAMPLES_MAX  12	     /* in a larger cluster: one for each pool and value */
 
 /* Unlike state_read(), this reads no logs. */
 static struct cluster_state *look(struct sim_film *f, const char *label)
@@ -156,7 +157,8 @@ void film_waits(struct sim_film *f, bool now)
 				      (f->sampled_ns && now_ns < f->sampled_ns + pause_ns))))
 		return;
 	f->due_ns = INT64_MAX;
+	f->stale_ns = MAX(f->stale_ns, now_ns - pause_ns - LATE_NS);
 	sample(f);
-f->sampled_ns = now_ns;
+	f->sampled_ns = now_ns;
 	f->stale_ns = 0;
 }

@@ -240,7 +240,7 @@ function drawHead() {
 	}
 	$('tab-trunks').hidden = !model.trunks.length && !model.routeLists.length && tab !== 'trunks';
 	drawAdmin();
-	$('cluster').textContent = model.topology;
+	$('cluster').textContent = story || model.topology === 'own' ? '' : model.topology;
 	$('where').textContent = (model.host === 'virtual' ? 'virtual time' : model.address + '.0/24') + (model.realistic ? ', realistic mode' : '');
 	$('virtual').hidden = !isVirtual() || storyPlays();
 	$('signal-time').hidden = !isVirtual() || !!story;

@@ -9,9 +9,6 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
-#define READING_NS 1000000000LL
-#define LETTER_NS  30000000LL
-
 struct story {
 	char path[PATH_MAX];
 	struct play *play;
@@ -25,7 +22,6 @@ struct story {
 	size_t heard_n;
 	size_t said_before[LESSON_QUESTIONS_MAX]; /* lines of narration before each question */
 	char *told;				  /* last */
-	size_t read_n;				  /* of what was said */
 };
 
 /* ---- where the student sits ------------------------------------------------------------------ */
@@ -38,8 +34,7 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	struct story *story = s->arg;
 
 	story->asked = q;
-	/* The narration stays above the question, so it needs no pause for reading. */
-	story->said_before[s->n] = story->read_n = play_run(story->play)->said_n;
+	story->said_before[s->n] = play_run(story->play)->said_n;
 	if (story_book && q->kind == SIM_PREDICTION && s->n == story->heard_n)
 		story->heard_n += story_book(story->path, s->n, q, story->heard[s->n], false);
 	/* Also when the answer is known: a run that is lived through again has the same turns. */
@@ -137,7 +132,6 @@ int story_begin(struct story *s, struct sim_error *err)
 	const struct sim_run *run;
 
 	end(s);
-	s->read_n = 0;
 	s->play = play_new(s->path, &s->taker);
 	run = play_run(s->play);
 	if (play_turn(s->play) == PLAY_RUNS)
@@ -196,16 +190,6 @@ const char *story_waits(const struct story *s)
 const char *story_path(const struct story *s)
 {
 	return s->path;
-}
-
-int64_t story_reading_ns(struct story *s)
-{
-	const struct sim_run *run = play_run(s->play);
-	size_t letters = 0;
-
-	while (s->read_n < run->said_n)
-		letters += strlen(run->said[s->read_n++].text);
-	return letters ? READING_NS + (int64_t)letters * LETTER_NS : 0;
 }
 
 /* ---- what the page is told ----------------------------------------------------------------------- */

@@ -26,9 +26,6 @@ bool story_turn(struct story *story);
 bool story_over(const struct story *story);
 int64_t story_ended_ns(const struct story *story);
 
-/* How long it takes to read what it has said since the last time; 0: nothing. */
-int64_t story_reading_ns(struct story *story);
-
 /* Optional: offers the answer in `order`, if `given`, and gets the first answer to question n, if any. */
 extern bool (*story_book)(const char *, size_t n, const struct sim_question *, size_t *order,
 			  bool given);

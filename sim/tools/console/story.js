@@ -135,6 +135,7 @@ function refreshStory() {
 		const from = Math.max(step?.from ?? to, telling.played), fresh = to > telling.played || film !== player.film;
 		player.zero = 0;
 		player.live = false;
+		player.t = fresh ? from : player.t;
 		player.load(film, steps[0].from, to);
 		telling.played = to;
 		if (fresh && changes(from, to))
