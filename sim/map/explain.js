@@ -16,7 +16,7 @@ const ABOUT = {
 };
 
 // The longer forms of the words at a countdown.
-const WAITS = { 'gives up': 'gives up its silent server', 'sends keepalive': 'checks on its server with a keepalive', polls: 'checks whether its preferred server is back',
+const WAITS = { 'gives up': 'gives up its silent server', keepalive: 'checks on its server with a keepalive', polls: 'checks whether its preferred server is back',
 	'joins router': 'registers with the SRST router', returns: 'ends its wait for a stable link, and returns', ready: 'is ready',
 	'needs an answer': 'asks a server, and needs an answer', notices: 'notices the failure', 'is given up': 'is given up by its CTIManager' };
 

@@ -131,11 +131,15 @@ class ClusterMap {
 			program.b === 'application' && this.text(key + ' kind', 'small', 'application '), this.text(key + ' word', 'b', word && word + ' '), wait?.until && this.timer(key + ' wait', programTitle(this.film, program), wait)], state + word);
 	}
 
+	// A note is [words, whom they are about]. Those with the same words are joined.
 	notes(key, names, more = []) {
-		const faults = this.film.faults.filter(f => names.includes(f.a) && f.name !== 'overload').map(f => f.value.wording.replace(/^(was|got a) /, '') +
-			(f.b ? ' ' + (f.b.startsWith('app:') ? f.b.slice(4) : f.b.split(':')[0]) : '') + (f.value.detail ? ' (' + f.value.detail + ')' : ''));
-		const all = [...new Set([...faults, ...more])];
-		return this.text(key + ' notes', 'p', all.slice(0, 2).join('; ') + (all.length > 2 ? '; \u2026' : ''), 'notes');
+		const faults = this.film.faults.filter(f => names.includes(f.a) && f.name !== 'overload').map(f =>
+			[f.value.wording.replace(/^(was|got a) /, ''), f.b.replace(/^app:/, '').split(':')[0] + (f.value.detail ? ` (${f.value.detail})` : '')]);
+		const all = new Map();
+		for (const [words, whom] of [...faults, ...more])
+			all.set(words, (all.get(words) || new Set()).add(whom));
+		return this.text(key + ' notes', 'p', [...all].map(([words, whom]) =>
+			words + ' ' + (whom.size > 2 ? whom.size + ' others' : [...whom].join(', '))).join('; '), 'notes');
 	}
 
 	node(node, pairs) {

@@ -170,7 +170,7 @@ class Player {
 			this.cause = told && !told.fault && film.beats.slice(0, i).findLast(b => b.fault && b.end >= this.from);
 			if (this.cause && !this.cause.events.get(0).some(mark => mark.role === 'begins') && film.marks.some(m => m.step && m.t > this.cause.end && m.t < told.start))
 				this.cause = null; // a repair explains only its own step
-			this.causeText = this.cause && caption(film, this.cause);
+			this.causeText = this.cause && caption(film, { ...this.cause, events: new Map([[0, this.cause.events.get(0)]]) });
 			Object.assign(this, { told, toldEnd: told?.end, toldFilm: film });
 			setText(this.said, told ? caption(film, told) : '');
 		}

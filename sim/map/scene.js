@@ -129,7 +129,7 @@ function sessionsOf(film, app) {
 
 // ---- links between nodes ----
 
-// For each pair of nodes: { a, b, look, cut, links, notes }. The notes are [node, words].
+// For each pair of nodes: { a, b, look, cut, notes }. The notes have [words, peer] by node.
 function nodePairs(film) {
 	const pairs = new Map(), view = viewOf(film);
 	for (const link of film.of.link) {
@@ -144,8 +144,8 @@ function nodePairs(film) {
 			continue;
 		const look = !link.value.up ? 'broken' : blocked ? 'belief' : 'use';
 		pair.looks.add(look);
-		if (look !== 'use')
-			pair.notes.set(from.a, (look === 'broken' ? 'has given up ' : 'still relies on ') + peer);
+		if (look === 'belief' || look === 'broken' && !pair.cut)
+			pair.notes.set(from.a, [look === 'broken' ? 'has given up' : 'still relies on', peer]);
 	}
 	return [...pairs.values()].map(pair => ({ ...pair, look: ['belief', 'broken', 'use'].find(look => pair.looks.has(look)) || 'dead' }));
 }

@@ -15,7 +15,10 @@ function clockOf(ms, tenths) {
 		(tenths ? '.' + Math.floor(Math.max(ms, 0) / 100) % 10 : '');
 }
 
-const countdown = ms => ms > 99000 ? clockOf(ms + 999) + '\u00a0min' : Math.max(Math.ceil(ms / 1000), 0) + '\u00a0s';
+function countdown(ms) {
+	const s = Math.max(Math.ceil(ms / 1000), 0), [h, min] = [Math.floor(s / 3600), Math.floor(s / 60) % 60];
+	return h ? `${h}\u00a0h ${min}\u00a0min` : s < 100 ? s + '\u00a0s' : `${min}\u00a0min` + (s % 60 ? ` ${s % 60}\u00a0s` : '');
+}
 
 function programTitle(film, program) {
 	const [owner, service] = program.name.split(':');

@@ -65,7 +65,7 @@ static void say_unnoticed(struct state_explanation *x, const struct state_proces
 		    "The phone gives up on %s in %s, unless it gets an answer.", NODE(phone->at),
 		    LASTS(left_ns));
 	else if ((left_ns = state_timer(phone, SIG_StationKeepAliveTimer)) >= 0)
-		DUE(NOTHING, "sends keepalive", left_ns,
+		DUE(NOTHING, "keepalive", left_ns,
 		    "The phone has not noticed yet. Its next keepalive is due in %s, and it fails "
 		    "over when keepalives go unanswered or its connection closes.",
 		    LASTS(left_ns));

@@ -186,7 +186,7 @@ function drawSession() {
 const PANES = { signals: drawLadder, calls: drawCalls, devices: drawList, chart: drawChartPane, trunks: drawTrunks, links: drawLinks, alarms: drawAlarms, session: drawSession, lessons: drawLessons };
 const PARTS = { signals: 'ladder', calls: 'calls', devices: 'devices', chart: 'chart', trunks: 'trunks', links: 'links', alarms: 'alarms', session: 'session', lessons: 'lessons' };
 
-// Opens a pane below the map, or with '' none.
+// Opens a pane, or with '' none.
 function choose(name) {
 	tab = name;
 	for (const [key] of TABS) {
