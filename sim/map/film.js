@@ -15,7 +15,7 @@ const NO_DEVICE = { phase: 'closed', at: 0, listed: [], seen: [] };
 class Film {
 	constructor() {
 		Object.assign(this, { things: [], beats: [], marks: [], next: 0, now: 0, start: Infinity, lost: 0, merged: 0, time: -1,
-			servers: new Map(), lasting: new Set(), faults: [], version: 0, line: null });
+			servers: new Map(), lasting: new Set(), faults: [], version: 0, disturbed: false, line: null });
 		this.of = {}; // the things of each kind
 		this.named = {}; // the newest of each name
 		for (const kind of ['site', 'node', 'pool', 'program', 'link', 'provider', 'device', 'calls', 'wait', 'fault', 'mark']) {
@@ -27,7 +27,7 @@ class Film {
 	// A thing's `value` is that at the film's position, and `last` the newest.
 	addThing([type, name, a, b]) {
 		const kind = DEVICE_KINDS.includes(type) ? 'device' : type;
-		const thing = { kind, type, name, a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, firstAt: 0, pool: null };
+		const thing = { kind, type, name, a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, pool: null };
 		if (kind === 'device')
 			(thing.pool = this.things[b]).devices.push(thing);
 		if (kind === 'pool')
@@ -45,7 +45,8 @@ class Film {
 	add(part) {
 		if (part.since !== this.next)
 			return false;
-		Object.assign(this, { next: part.next, now: part.now, lost: part.lost, merged: part.merged });
+		Object.assign(this, { next: part.next, now: part.now, lost: part.lost, merged: part.merged,
+			disturbed: this.disturbed || part.lost > 0 || part.merged > 0 });
 		part.things.forEach(this.addThing, this);
 		for (let i = 0, us = 0, n = 0, { changes } = part; i < changes.length; i += 3) {
 			const t = (us += changes[i]) / 1000, thing = this.things[n += changes[i + 1]], value = part.values[changes[i + 2]];
@@ -122,6 +123,7 @@ class Film {
 		else
 			beat.events.set(key, [subject]);
 		beat.end = t;
+		this.disturbed = this.disturbed || type === EVENT.fault || type === EVENT.exits;
 	}
 
 	notice(t, thing, old, now) {
@@ -159,10 +161,9 @@ class Film {
 				this.happen(t, now.phase === 'preserved' ? EVENT.preserved : now.phase === 'closed' ? EVENT.closes : EVENT.leaves,
 					device, old.at);
 			else if (now.at)
-				this.happen(t, !device.lastAt || t - device.firstAt < 400 && device.type === 'outside phone' || device.lastAt === now.at || to < 0 ? EVENT.registers :
+				this.happen(t, !device.lastAt || !this.disturbed || device.lastAt === now.at || to < 0 ? EVENT.registers :
 					from < 0 || to < from ? EVENT.returns : EVENT.failsOver, device, now.at);
 			counts.set(old.at, (counts.get(old.at) || 0) - 1).set(now.at, (counts.get(now.at) || 0) + 1);
-			device.firstAt = device.lastAt ? device.firstAt : t;
 			device.lastAt = now.at || device.lastAt;
 		} else if (now.phase === 'kept' && old.phase !== 'kept') {
 			this.happen(t, EVENT.kept, device, now.at);

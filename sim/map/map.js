@@ -89,7 +89,7 @@ class ClusterMap {
 				this.text(id + ' name', 'b', (m.rank ? m.rank + '. ' : '') + (router ? 'SRST' : film.nodeName(m.node))),
 				this.text(id + ' word', 'span', ' ' + m.word)], m.look);
 			const far = !router && server?.value && server.value.site !== site;
-			if (server?.value && m.look !== 'dead' && !m.spare && (wired || m.look === 'belief') && (!far || this.beside))
+			if (server?.value && m.look !== 'dead' && !m.spare && (wired || m.look === 'belief') && (this.beside || !far && !router))
 				this.wires.push({ key: id, shape: 'member', from: chip, to: router ? 'router ' + site : 'node ' + m.node, lane, look: m.look + this.color(m.node),
 					via: far && 'wan ' + (site === this.main ? server.value.site : site), width: m.using ? Math.min(2 + Math.log2(m.using), 6) : 0 });
 			return chip;
@@ -103,15 +103,15 @@ class ClusterMap {
 		const toggle = (id, text, n) => Object.assign(setText(this.part(id, () => el('button', { type: 'button', class: 'more' })), text),
 			{ onclick: () => this.open(key, n) });
 		const example = large && pool.devices.find(d => d.value && film.named.wait.get(d.name)?.value?.until > film.time);
-		return this.div(key, 'pool' + (large ? ' large' : ''), [
+		return this.div(key, 'pool' + (large ? ' large' : '') + (shown ? ' open' : ''), [
 			this.div(key + ' head', 'head', [this.button(key + ' name', pool, { class: 'title' }, [this.text(key + ' title', 'span', 'Pool ' + pool.name)]),
 				this.group(key, pool, summary.members, pool.value.site, '', this.wirePools)]),
 			large && Object.assign(this.bar(key, summary.places), { onclick: () => this.open(key, shown ? 0 : OPEN_STEP) }),
-			large && this.div(key + ' counts', 'counts', [...summary.places.map(place => this.text(`${key} count ${place.look} ${place.word}`, 'span',
+			large && this.div(key + ' counts', 'counts', [...summary.places.filter(place => place.look !== 'in').map(place => this.text(`${key} count ${place.look} ${place.word}`, 'span',
 				place.n.toLocaleString('en') + ' ' + (place.n > 1 ? place.word.replace('has ', 'have ') : place.word), place.look + this.color(place.node))),
-			example && this.text(key + ' example', 'span', 'e.g. ' + deviceLabel(example), 'example'),
-			example && this.timer(key + ' wait', deviceLabel(example), waitOf(film, example.name)),
-			toggle(key + ' open', shown ? 'Hide devices' : 'Show devices', shown ? 0 : OPEN_STEP)]),
+			example && this.div(key + ' example', 'example', [this.text(key + ' who', 'span', deviceLabel(example) + ' '),
+				this.timer(key + ' wait', deviceLabel(example), waitOf(film, example.name))]),
+			toggle(key + ' open', shown ? 'Hide devices' : plural(summary.size, 'device'), shown ? 0 : OPEN_STEP)]),
 			shown && this.div(key + ' devices', 'units', [...devices.map(d => this.device(d)),
 				summary.size > shown && toggle(key + ' more', 'Show more of ' + summary.size.toLocaleString('en'), shown + 4 * OPEN_STEP)])]);
 	}
@@ -195,18 +195,23 @@ class ClusterMap {
 		return this.div('servers ' + site.name, 'servers', row);
 	}
 
-	site(site, pools, pairs, folded) {
+	// Among many sites, each has a tile that stays in its place.
+	tile(site, pools, unfolded) {
+		const key = 'tile ' + site.name, places = new Map(), down = wanFault(viewOf(this.film), site.name);
+		for (const place of pools.flatMap(([, summary]) => summary.places))
+			places.set(place.look + place.word, { ...place, n: place.n + (places.get(place.look + place.word)?.n || 0) });
+		const e = Object.assign(this.part(key, () => el('button', { type: 'button' })), { onclick: () => this.open('site ' + site.name, !this.opened.get('site ' + site.name)) });
+		return setChildren(setAttributes(e, { class: 'folded' + (down ? ' down' : ''), 'aria-expanded': unfolded,
+			title: [...places.values()].map(place => plural(place.n, 'device') + ' ' + place.word).join(', ') }),
+		[this.text(key + ' name', 'b', (down ? '\u2715 ' : '') + site.name), this.bar(key, [...places.values()])]);
+	}
+
+	site(site, pools, pairs) {
 		const key = 'site ' + site.name, remote = site.name !== this.main;
-		if (folded) {
-			const e = this.part(key + ' folded', () => el('button', { type: 'button', class: 'folded', 'aria-expanded': 'false', onclick: () => this.open(key, 1) }));
-			return setChildren(e, [this.text(key + ' name', 'b', site.name), this.text(key + ' size', 'small', ' ' + plural(pools.reduce((n, [, s]) => n + s.size, 0), 'device')),
-				this.bar(key, pools.flatMap(([, summary]) => summary.places).filter((p, i, all) => all.findIndex(o => o.word === p.word) === i))]);
-		}
 		const apps = this.programs.filter(p => p.b === 'application' && p.value.site === site.name);
-		const fold = this.opened.get(key) && this.part(key + ' fold', () => el('button', { type: 'button', class: 'more', onclick: () => this.open(key, 0) }, 'Fold'));
 		return this.div(key, 'site' + (remote ? ' remote' : '') + (wanFault(viewOf(this.film), site.name) ? ' isolated' : ''), [
 			this.div(key + ' head', 'head', [this.sites.length > 1 && this.text(key + ' name', 'b', remote ? site.name : 'main site'),
-				remote && !this.beside && this.wan(site), fold]),
+				remote && !this.beside && this.wan(site)]),
 			this.div(key + ' apps', 'applications', apps.map(app => this.application(app))), this.servers(site, pools, pairs),
 			this.div(key + ' pools', 'pools', pools.map(([pool, summary]) => this.pool(pool, summary)))]);
 	}
@@ -217,14 +222,14 @@ class ClusterMap {
 			pools.get(pool.value.site)?.push([pool, poolSummary(this.film, pool)]);
 		this.crowded = [...pools.values()].flat().reduce((n, [, summary]) => n + summary.size, 0) > MAP_DEVICES_MAX;
 		this.wirePools = (this.beside ? [...pools.values()].flat() : pools.get(this.main)).length <= WIRED_POOLS_MAX;
+		const folds = this.sites.length > SITES_UNFOLDED + 1;
 		let room = SITES_UNFOLDED;
-		const [main, ...others] = this.sites.map((site, i) => {
-			const wanted = !i || this.sites.length <= SITES_UNFOLDED + 1 || this.opened.get('site ' + site.name) || wanFault(viewOf(this.film), site.name) ||
-				this.nodes.some(node => node.value.site === site.name) || pools.get(site.name).some(([, summary]) => summary.troubled) && room-- > 0;
-			return this.site(site, pools.get(site.name), pairs, !wanted);
-		});
+		const shown = this.sites.filter((site, i) => !i || !folds || this.opened.get('site ' + site.name) || this.nodes.some(node => node.value.site === site.name) ||
+			(wanFault(viewOf(this.film), site.name) || pools.get(site.name).some(([, summary]) => summary.troubled)) && room-- > 0);
+		const [main, ...others] = shown.map(site => this.site(site, pools.get(site.name), pairs));
 		if (!this.beside)
-			return [main, this.div('remote', 'remote-sites', others)];
+			return [main, this.div('remote', 'remote-sites', [folds && this.div('tiles', 'tiles',
+				this.sites.slice(1).map(site => this.tile(site, pools.get(site.name), shown.includes(site)))), ...others])];
 		const gates = this.sites.slice(1).map(site => this.div('gate ' + site.name, 'gate', [this.wan(site)]));
 		return [others[1], gates[1], main, gates[0], others[0]];
 	}
@@ -252,12 +257,17 @@ class ClusterMap {
 		}) : [];
 	}
 
+	fitsBeside() {
+		const width = this.box.clientWidth, others = this.sites.length - 1;
+		return !others || width > 560 && others <= (width < 900 ? 1 : SITES_BESIDE) && this.nodes.length <= LINKED_NODES_MAX;
+	}
+
 	// Draws the film's position.
 	draw(film) {
 		const sites = film.present('site');
 		Object.assign(this, { film, old: this.film === film ? this.parts : new Map(), parts: new Map(), wires: [], timers: [], ages: [], icons: new Map(),
-			sites, main: sites[0]?.name, nodes: film.present('node'), programs: film.present('program'),
-			beside: sites.length <= (this.box.clientWidth < 900 ? 1 : SITES_BESIDE) + 1 && this.box.clientWidth > 560 });
+			sites, main: sites[0]?.name, nodes: film.present('node'), programs: film.present('program') });
+		this.beside = this.fitsBeside();
 		const pairs = nodePairs(film), phones = this.programs.find(p => p.b === 'phones' && p.value.state !== 'ready' && p.value.fault);
 		const everywhere = film.faults.filter(f => !f.a).map(f => `The ${f.value.on === 'database' ? 'database' : 'network'} ${f.value.wording}. `);
 		const omitted = film.time < film.lost ? 'An event log overflowed, so this moment may be incomplete. ' :
@@ -265,7 +275,7 @@ class ClusterMap {
 		const banner = [...everywhere, omitted].join('');
 		setChildren(this.inner, [this.below.svg, (banner || phones) && this.div('banner', 'banner', [this.text('banner text', 'span', banner),
 			phones && this.program(phones, 'Phone simulator')]),
-		sites.length && this.div('sites', 'sites' + (this.beside ? ' beside' : ''), this.drawSites(pairs)), this.above.svg]);
+		sites.length && this.div('sites', 'sites' + (this.beside ? ' beside' : '') + (this.nodes.length > LINKED_NODES_MAX ? ' dense' : ''), this.drawSites(pairs)), this.above.svg]);
 		this.addLinks(pairs);
 		this.addCalls();
 		this.old = new Map();
@@ -275,10 +285,10 @@ class ClusterMap {
 
 	// Picks the largest text size at which all fits. It only grows when there are other things, so that none moves needlessly.
 	fit(resized) {
-		const { box } = this, beside = this.beside, cast = [this.sites.length, this.programs.length, this.icons.size].join();
-		if (resized && beside !== (this.sites.length <= (box.clientWidth < 900 ? 1 : SITES_BESIDE) + 1 && box.clientWidth > 560))
+		const { box } = this, cast = [this.sites.length, this.programs.length, this.icons.size].join();
+		if (resized && this.beside !== this.fitsBeside())
 			return this.draw(this.film);
-		this.scale = resized || cast !== this.cast ? this.parts.size > 900 ? 2 : 0 : this.scale;
+		this.scale = resized || cast !== this.cast ? this.crowded ? 2 : 0 : this.scale;
 		this.cast = cast;
 		box.querySelectorAll('.gate').forEach(gate => { gate.style.paddingTop = ''; });
 		for (; ; this.scale++) {
@@ -290,7 +300,9 @@ class ClusterMap {
 		const pools = this.parts.get(`site ${this.main} pools`);
 		for (const gate of box.querySelectorAll('.gate'))
 			gate.style.paddingTop = Math.max(pools.getBoundingClientRect().top - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight - 6, 0) + 'px';
-		this.below.draw(this.wires.map(wire => ({ ...wire, to: this.parts.get(wire.to), via: this.parts.get(wire.via) })));
+		// A wire that passes behind another node or pool would seem to end there.
+		this.below.draw(this.wires.map(wire => ({ ...wire, to: this.parts.get(wire.to), via: this.parts.get(wire.via) })),
+			this.nodes.length > LINKED_NODES_MAX || this.crowded ? [...box.querySelectorAll('.server, .pool')] : []);
 		this.above.draw(this.calls);
 	}
 

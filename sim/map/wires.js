@@ -22,9 +22,11 @@ const WIRE_SHAPES = {
 		const [a, b] = first.x < second.x ? [first, second] : [second, first];
 		if (via)
 			return 'M' + wirePoint(a.right, a.y) + wireBend([a.right, a.y], [via.x, via.y], 'h', 'h') + wireBend([via.x, via.y], [b.left, b.y], 'h', 'h');
-		if (wire.near || Math.abs(a.top - b.top) > 8)
+		if (a.bottom < b.top || b.bottom < a.top)
+			return wire.look.includes('cut') ? `M${wirePoint(a.x, a.y)}L${wirePoint(b.x, b.y)}` : '';
+		if (wire.near)
 			return `M${wirePoint(a.x, a.y)}L${wirePoint(b.x, b.y)}`;
-		const top = a.top - 14;
+		const top = Math.min(a.top, b.top) - 14;
 		return `M${wirePoint(a.right - 14, a.top)}Q${wirePoint(a.right - 14, top)} ${wirePoint(a.right, top)}H${b.left.toFixed(1)}` +
 			`Q${wirePoint(b.left + 14, top)} ${wirePoint(b.left + 14, b.top)}`;
 	},
@@ -42,14 +44,17 @@ class Wires {
 		this.paths = new Map();
 	}
 
-	// A wire is { key, shape, from, to, via, look, width, onclick }; from, to and via are elements.
-	draw(wires) {
+	// A wire is { key, shape, from, to, via, look, width, onclick }; from, to and via are elements. It is left out
+	// if one of the obstacles is in its way.
+	draw(wires, obstacles = []) {
 		const origin = this.svg.getBoundingClientRect(), paths = new Map();
 		const box = e => {
 			const r = e.getBoundingClientRect(), left = r.left - origin.left, top = r.top - origin.top;
 			return { left, top, right: left + r.width, bottom: top + r.height, x: left + r.width / 2, y: top + r.height / 2, width: r.width };
 		};
-		const shapes = wires.filter(w => w.from?.isConnected && w.to?.isConnected)
+		const walls = obstacles.map(e => [e, box(e)]);
+		const isBlocked = (w, a, b) => !w.via && walls.some(([e, r]) => e !== w.to && !e.contains(w.from) && r.y > Math.min(a.bottom, b.bottom) && r.y < Math.max(a.top, b.top));
+		const shapes = wires.filter(w => w.from?.isConnected && w.to?.isConnected && !isBlocked(w, box(w.from), box(w.to)))
 			.map(w => [w, WIRE_SHAPES[w.shape](box(w.from), box(w.to), w.via?.isConnected && box(w.via), w)]);
 		for (const [wire, d] of shapes) {
 			const path = setAttributes(this.paths.get(wire.key) || svg('path'), { d, class: wire.shape + ' ' + wire.look });

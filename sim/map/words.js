@@ -144,6 +144,12 @@ const passesThrough = (device, key, beat) => ARRIVALS.includes(key >> 16) &&
 function caption(film, beat) {
 	const keys = [...beat.events.keys()].sort((a, b) => a - b), sentences = [];
 	for (const key of keys) {
+		const alike = keys.filter(other => other >> 16 === key >> 16);
+		if (alike.length > 2 && ARRIVALS.includes(key >> 16)) {
+			if (key === alike[0])
+				sentences.push(SENTENCES[key >> 16](devicesTitle(alike.flatMap(other => beat.events.get(other))), verb => verb, alike.length + ' servers'));
+			continue;
+		}
 		const told = new Set(keys.filter(other => IMPLIED_BY[key >> 16]?.includes(other >> 16)).flatMap(other => beat.events.get(other)));
 		const subjects = beat.events.get(key).filter(subject => !told.has(subject) && !passesThrough(subject, key, beat));
 		if (subjects.length && sentences.length < SENTENCES_MAX && !(beat.fault && key >> 16 === EVENT.ready))

@@ -166,6 +166,8 @@ static void record(struct sim_film *f, struct film_thing *thing)
 	else
 		place(f, thing, &d);
 	film_set(f, thing, &d, sizeof(d));
+	if (thing->wait && (d.at != before.at || d.phase != before.phase))
+		film_set(f, thing->wait, NULL, 0);
 	n = known_calls(f, thing, d.at, calls, &served);
 	if (!n)
 		n = orphaned_calls(thing, &d, &before, served, calls);

@@ -70,7 +70,7 @@ struct film_thing {
 	unsigned site; /* of a device */
 	uint8_t group[STATE_GROUP_MAX];
 	const struct film_thing *pool;
-	struct film_thing *calls, *next_dirty;
+	struct film_thing *calls, *wait, *next_dirty;
 	UT_hash_handle hh;
 	char key[]; /* the kind as a letter, and the name */
 };
@@ -113,7 +113,7 @@ struct sim_film {
 	size_t sessions_n;
 	json_t *peers; /* the labels of simulated outside phones, by instance */
 	bool programs_dirty;
-	
+
 	/* film_cast.c */
 	int64_t cast_change;
 	size_t cast_programs, devices_n;

@@ -39,11 +39,11 @@ static int weight(const struct state_reason *r, const struct film_thing *thing)
 }
 
 /* The wait counts from the change that has caused it. Frees the explanation. */
-static void record(struct sim_film *f, const struct film_thing *thing, struct state_explanation *x)
+static void record(struct sim_film *f, struct film_thing *thing, struct state_explanation *x)
 {
 	static const char *const names[] = { "timer",  "server", "timer",	"turn",
 					     "answer", "call",	 "application", "administrator" };
-	struct film_thing *wait = film_find(f, FILM_WAIT, FILM_NAME(thing));
+	struct film_thing *wait = thing->wait;
 	const struct state_reason *best = NULL;
 	const int64_t now_ns = f->now_ns;
 
@@ -51,8 +51,9 @@ static void record(struct sim_film *f, const struct film_thing *thing, struct st
 		if (weight(r, thing) > (best ? weight(best, thing) : 0))
 			best = r;
 	if (best && !wait)
-		wait = film_thing(f, FILM_WAIT, FILM_NAME(thing),
-				  json_pack("[s, o]", "wait", sim_json_text(FILM_NAME(thing))));
+		wait = thing->wait =
+			film_thing(f, FILM_WAIT, FILM_NAME(thing),
+				   json_pack("[s, o]", "wait", sim_json_text(FILM_NAME(thing))));
 	if (wait) {
 		f->now_ns = MAX(MAX(f->stale_ns, thing->changed_ns), wait->changed_ns);
 		film_set_json(f, wait,
@@ -109,7 +110,7 @@ static void sample_devices(struct sim_film *f, struct cluster_state *all)
 	size_t n = 0;
 
 	for (size_t i = 0; i < f->things_n; i++) {
-		const struct film_thing *thing = f->things[i];
+		struct film_thing *thing = f->things[i];
 		struct state_explanation x = { 0 };
 
 		if (thing->kind != FILM_DEVICE || !thing->value)
@@ -130,7 +131,7 @@ static void sample(struct sim_film *f)
 	struct cluster_state *s = look(f, small ? NULL : "-");
 
 	for (struct state_program *p = s->programs; p; p = p->next) {
-		const struct film_thing *thing = film_find(f, FILM_PROGRAM, p->name);
+		struct film_thing *thing = film_find(f, FILM_PROGRAM, p->name);
 		struct state_explanation x = { .state = s };
 
 		if (!thing || !thing->value)
