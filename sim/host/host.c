@@ -511,7 +511,7 @@ static void catch_up(struct sim_host *host)
 		sim_host_do_points(host);
 	if (host->collector)
 		host->collecting->follow(host->collector);
-	if (host->filming.follow)
+	if (host->filming.continuous)
 		host->filming.follow(host->film);
 }
 

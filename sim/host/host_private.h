@@ -116,6 +116,7 @@ struct sim_film;
 struct sim_filming {
 	void (*follow)(struct sim_film *film);
 	void (*destroy)(struct sim_film *film);
+	bool continuous; /* it follows whenever time passes */
 };
 
 struct sim_device;

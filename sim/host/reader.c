@@ -244,6 +244,9 @@ void sim_host_prune_logs(struct sim_host *host, const struct sim_program *progra
 								       : SDL_REAL_RECORD_SIZE;
 	size_t records = 0, bytes = 0;
 
+	/* A film that nobody asks for would otherwise keep a copy of each deleted log. */
+	if (host->film)
+		host->filming.follow(host->film);
 	for (size_t i = host->logs_n; i-- > 0;) {
 		if (host->logs[i].program != program)
 			continue;

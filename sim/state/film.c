@@ -131,7 +131,13 @@ static void on_change(void *arg, const struct state_process *p, enum state_phase
 
 	(void)before;
 	if (p->role != ROLE_PROVIDER && p->role != ROLE_HANDLER) {
-		film_touch(f, film_find(f, FILM_DEVICE, p->label));
+		struct film_thing **device = &p->subject->filmed;
+
+		if (!*device || !(*device)->cast)
+			*device = film_find(f, FILM_DEVICE, p->label);
+		if (*device)
+			(*device)->subject = p->subject;
+		film_touch(f, *device);
 		return;
 	}
 	while (i < f->sessions_n && f->sessions[i] != p)
@@ -154,6 +160,8 @@ static void use_state(struct sim_film *f, struct cluster_state *s)
 	s->changed = on_change;
 	s->changed_arg = f;
 	f->sessions_n = 0;
+	for (size_t i = 0; i < f->things_n; i++)
+		f->things[i]->subject = NULL;
 	STATE_EACH (p, s, NULL, ROLE_ANY)
 		on_change(f, p, p->phase);
 }
@@ -346,7 +354,7 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 	follow_host(f);
 	may_ask |= sim_host_is_virtual(f->host);
 	if (may_ask && sim_reader_lost(f->reader) != f->lost &&
-	    (finally || sim_host_now(f->host) > f->lost_ns + RESYNC_NS))
+	    (finally || sim_host_now(f->host) > f->lost_ns + RESYNC_NS + film_pause_ns(f)))
 		resynchronize(f);
 	flush(f);
 	if (may_ask)
@@ -354,7 +362,7 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 	f->busy = false;
 }
 
-static void follow_continuously(struct sim_film *f)
+static void follow_logs(struct sim_film *f)
 {
 	follow(f, false, false);
 }
@@ -381,10 +389,9 @@ struct sim_film *sim_film(struct sim_host *host, bool continuously)
 						 .reader = sim_reader_new(host),
 						 .peers = json_object() };
 		use_state(host->film, state_new(NULL));
-		host->filming.destroy = destroy;
+		host->filming = (struct sim_filming){ follow_logs, destroy, false };
 	}
-	if (continuously)
-		host->filming.follow = follow_continuously;
+	host->filming.continuous |= continuously;
 	return host->film;
 }
 

@@ -61,6 +61,7 @@ static struct film_thing *cast_device(struct sim_film *f, enum film_device_kind 
 					 json_pack("[s, o, o, i]", kinds[kind], sim_json_text(name),
 						   sim_json_text(number), (int)pool->number));
 
+	HASH_FIND_STR(f->state->subjects, name, device->subject);
 	device->device = kind;
 	device->pool = pool;
 	device->site = pool->site;

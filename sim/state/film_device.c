@@ -39,6 +39,11 @@ bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node)
 	return false;
 }
 
+static const struct state_process *first_of(const struct film_thing *device)
+{
+	return device->subject ? device->subject->first : NULL;
+}
+
 /* ---- where it is ---- */
 
 /* A trunk runs on several nodes at once, and a gateway can be used from each member of its group. */
@@ -63,12 +68,12 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 	d->phase = d->at ? PHASE_IN_SERVICE : PHASE_OUT;
 }
 
-static void place(const struct sim_film *f, const struct film_thing *thing, struct film_device *d)
+static void place(const struct film_thing *thing, struct film_device *d)
 {
 	const struct state_process *phone = NULL, *server = NULL, *controller = NULL;
 	unsigned seen = 0;
 
-	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_ANY) {
+	for (const struct state_process *p = first_of(thing); p; p = p->next) {
 		if (p->role == ROLE_PHONE)
 			phone = p;
 		if (p->role == ROLE_STATION && state_is_registered(p))
@@ -88,7 +93,7 @@ static void place(const struct sim_film *f, const struct film_thing *thing, stru
 				   : PHASE_OUT;
 		return;
 	}
-	server = d->listed ? state_server(f->state, FILM_NAME(thing)) : NULL;
+	server = d->listed ? state_server_of(thing->subject) : NULL;
 	/* A frozen CallManager has the device until its CTIManager gives that node up. */
 	if (server)
 		d->at = server->at;
@@ -103,12 +108,12 @@ static void place(const struct sim_film *f, const struct film_thing *thing, stru
 
 /* ---- its calls ---- */
 
-static size_t known_calls(const struct sim_film *f, const struct film_thing *thing, uint8_t at,
+static size_t known_calls(const struct film_thing *thing, uint8_t at,
 			  struct film_call calls[CALLS_MAX], bool *served)
 {
 	size_t n = 0;
 
-	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_ANY) {
+	for (const struct state_process *p = first_of(thing); p; p = p->next) {
 		if (p->role == ROLE_STATION
 			    ? p->at != at
 			    : p->role != ROLE_TRUNK_CALL && p->role != ROLE_GATEWAY_CALL)
@@ -164,11 +169,11 @@ static void record(struct sim_film *f, struct film_thing *thing)
 	if (thing->device >= FILM_TRUNK)
 		place_route(f, thing, &d);
 	else
-		place(f, thing, &d);
+		place(thing, &d);
 	film_set(f, thing, &d, sizeof(d));
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
 		film_set(f, thing->wait, NULL, 0);
-	n = known_calls(f, thing, d.at, calls, &served);
+	n = known_calls(thing, d.at, calls, &served);
 	if (!n)
 		n = orphaned_calls(thing, &d, &before, served, calls);
 	thing->hung_up = false;

@@ -3,7 +3,7 @@
 #define SIM_STATE_FILM_PRIVATE_H
 
 #include "sim/state/film.h"
-#include "sim/state/state.h"
+#include "sim/state/state_private.h"
 
 enum film_kind {
 	FILM_SITE,
@@ -70,6 +70,7 @@ struct film_thing {
 	unsigned site; /* of a device */
 	uint8_t group[STATE_GROUP_MAX];
 	const struct film_thing *pool;
+	struct state_subject *subject; /* of a device; NULL while it has had no process */
 	struct film_thing *calls, *wait, *next_dirty;
 	UT_hash_handle hh;
 	char key[]; /* the kind as a letter, and the name */
@@ -154,6 +155,8 @@ json_t *film_nodes_json(uint64_t nodes);
 
 /* ---- film_wait.c ---- */
 
+/* The least time between two rounds of questions to the programs. */
+int64_t film_pause_ns(const struct sim_film *f);
 /* Brings the countdowns up to date, unless that was done a moment ago and need not be done `now`. */
 void film_waits(struct sim_film *f, bool now);
 

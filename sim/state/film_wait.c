@@ -13,19 +13,26 @@
 #define PAUSE_NS      (100 * MS_NS)
 #define PER_DEVICE_NS (MS_NS / 4)    /* a larger cluster is asked less often */
 #define LATE_NS	      (2000 * MS_NS) /* what is found later was not awaited all that time */
-#define ALL_MAX	      64	     /* devices that are explained one by one */
-#define EXAMPLES_MAX  12	     /* in a larger cluster: one for each pool and value */
+#define ANSWER_NS     (200 * MS_NS)
+#define ALL_MAX	      64 /* devices that are explained one by one */
+#define EXAMPLES_MAX  12 /* in a larger cluster: one for each pool and value */
 
-/* Unlike state_read(), this reads no logs. */
-static struct cluster_state *look(struct sim_film *f, const char *label)
+/* Unlike state_read(), this reads no logs, and does not wait long for a busy program. */
+static struct cluster_state *look(struct sim_film *f, const char *device)
 {
+	const int what = SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT;
 	struct cluster_state *s = state_new(f->host);
 
 	for (struct state_program *p = s->programs; p; p = p->next) {
-		if (p->state == SIM_READY && p->app != SDL_APP_MANAGEMENT)
-			state_look(s, p, SIM_DOOR_PROCESSES | SIM_DOOR_LINKS | SIM_DOOR_ABOUT,
-				   ROLE_ANY, p->app == SDL_APP_CTI ? NULL : label);
+		const char *label = p->app == SDL_APP_CTI ? NULL : device;
+
 		p->recalled = true;
+		if (p->state != SIM_READY || p->app == SDL_APP_MANAGEMENT)
+			continue;
+		if (sim_host_is_virtual(f->host))
+			state_look(s, p, what, ROLE_ANY, label);
+		else
+			state_ask(s, p, what, ROLE_ANY, label, ANSWER_NS);
 	}
 	return s;
 }
@@ -146,11 +153,16 @@ static void sample(struct sim_film *f)
 	state_destroy(&s);
 }
 
+int64_t film_pause_ns(const struct sim_film *f)
+{
+	return PAUSE_NS * (sim_host_is_virtual(f->host) ? 1 : 4) +
+	       (int64_t)f->devices_n * PER_DEVICE_NS;
+}
+
 void film_waits(struct sim_film *f, bool now)
 {
 	const int64_t now_ns = sim_host_now(f->host);
-	const bool real = !sim_host_is_virtual(f->host);
-	const int64_t pause_ns = PAUSE_NS * (real ? 4 : 1) + (int64_t)f->devices_n * PER_DEVICE_NS;
+	const int64_t pause_ns = film_pause_ns(f);
 
 	if (!f->stale_ns && f->due_ns && now_ns > f->due_ns)
 		f->stale_ns = f->due_ns;

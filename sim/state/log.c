@@ -16,9 +16,9 @@ static bool follows(const struct cluster_state *s, enum state_role role)
 	return role && role <= ROLE_GATEWAY_CALL && role != ROLE_HUNT && !(s->ignored >> role & 1);
 }
 
-static void recount(struct cluster_state *s, struct state_subject *subject)
+static void recount(struct state_subject *subject)
 {
-	const struct state_process *server = state_server(s, subject->name);
+	const struct state_process *server = state_server_of(subject);
 
 	if (subject->server)
 		subject->server->serving--;
@@ -31,7 +31,7 @@ static void changed(struct cluster_state *s, struct state_process *p, enum state
 {
 	if (p->role == ROLE_STATION || p->role == ROLE_PHONE) {
 		p->subject->changed_ns = s->now_ns;
-		recount(s, p->subject);
+		recount(p->subject);
 	}
 	if (s->changed)
 		s->changed(s->changed_arg, p, before);
@@ -45,7 +45,7 @@ static void end(struct cluster_state *s, struct state_process *p)
 	p->phase = PHASE_ENDED;
 	changed(s, p, before);
 	state_remove(s, p);
-	recount(s, subject);
+	recount(subject);
 }
 
 /* ---- programs and links ---- */
@@ -60,7 +60,7 @@ static void set_program(struct cluster_state *s, struct state_program *program,
 		if (p->program == program && state == SIM_DOWN)
 			end(s, p);
 		else if (p->program == program)
-			recount(s, p->subject);
+			recount(p->subject);
 	}
 	if (state == SIM_DOWN) {
 		program->door.links_n = 0;
@@ -114,8 +114,8 @@ static struct state_process *view_of(struct cluster_state *s, const struct state
 {
 	struct state_process *p = state_next(s, NULL, device, role);
 
-	while (p && p->program != program)
-		p = state_next(s, p, device, role);
+	while (p && (p->program != program || p->role != role))
+		p = p->next;
 	return p;
 }
 

@@ -194,18 +194,28 @@ bool state_is_registered(const struct state_process *p)
 	       p->phase == PHASE_LEAVING || p->phase == PHASE_KEPT;
 }
 
-const struct state_process *state_server(const struct cluster_state *s, const char *device)
+const struct state_process *state_server_of(const struct state_subject *device)
 {
-	const struct state_process *phone = state_next(s, NULL, device, ROLE_PHONE), *newest = NULL;
+	const struct state_process *phone = device->first, *newest = NULL;
 
+	while (phone && phone->role != ROLE_PHONE)
+		phone = phone->next;
 	if (phone && !state_is_registered(phone))
 		return NULL;
-	STATE_EACH (station, s, device, ROLE_STATION)
-		if (state_is_registered(station) && station->program->state != SIM_FROZEN &&
+	for (const struct state_process *station = device->first; station; station = station->next)
+		if (station->role == ROLE_STATION && state_is_registered(station) &&
+		    station->program->state != SIM_FROZEN &&
 		    (!phone || !phone->at || phone->at == station->at) &&
 		    (!newest || station->born_ns >= newest->born_ns))
 			newest = station;
 	return newest;
+}
+
+const struct state_process *state_server(const struct cluster_state *s, const char *device)
+{
+	const struct state_process *any = state_next(s, NULL, device, ROLE_ANY);
+
+	return any ? state_server_of(any->subject) : NULL;
 }
 
 unsigned state_rank(const struct state_process *p, uint8_t node)

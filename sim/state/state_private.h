@@ -4,10 +4,15 @@
 
 #include "sim/state/state.h"
 
+/* Lookups in a large cluster mostly wait for memory, so tables grow before their chains get long. */
+#undef HASH_BKT_CAPACITY_THRESH
+#define HASH_BKT_CAPACITY_THRESH 4U
+
 /* The processes that have one label. */
 struct state_subject {
 	struct state_process *first;
 	struct state_program *server; /* that counts it in `serving` */
+	struct film_thing *filmed; /* the device in a film that follows this state; may be NULL */
 	int64_t changed_ns;
 	UT_hash_handle hh;
 	char name[];
@@ -20,6 +25,7 @@ struct state_process *state_find(const struct cluster_state *s, const struct sta
 				 uint64_t id);
 void state_remove(struct cluster_state *s, struct state_process *p);
 
+const struct state_process *state_server_of(const struct state_subject *device);
 /* The process's details, to be changed. */
 struct state_details *state_details_of(struct state_process *p);
 /* The service of a trunk after that alarm; SERVICES if the alarm is about something else. */
