@@ -103,6 +103,7 @@ class ClusterMap {
 		const toggle = (id, text, n) => Object.assign(setText(this.part(id, () => el('button', { type: 'button', class: 'more' })), text),
 			{ onclick: () => this.open(key, n) });
 		const example = large && pool.devices.find(d => d.value && film.named.wait.get(d.name)?.value?.until > film.time);
+		this.part(key, () => el('div')).style.setProperty('--size', summary.size);
 		return this.div(key, 'pool' + (large ? ' large' : '') + (shown ? ' open' : ''), [
 			this.div(key + ' head', 'head', [this.button(key + ' name', pool, { class: 'title' }, [this.text(key + ' title', 'span', 'Pool ' + pool.name)]),
 				this.group(key, pool, summary.members, pool.value.site, '', this.wirePools)]),

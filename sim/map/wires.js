@@ -30,11 +30,11 @@ const WIRE_SHAPES = {
 		return `M${wirePoint(a.right - 14, a.top)}Q${wirePoint(a.right - 14, top)} ${wirePoint(a.right, top)}H${b.left.toFixed(1)}` +
 			`Q${wirePoint(b.left + 14, top)} ${wirePoint(b.left + 14, b.top)}`;
 	},
-	// Between two devices, above their row.
-	call(a, b, via, wire) {
-		const top = Math.min(a.top, b.top) - 8 - wire.lane % 3 * 4, turn = Math.sign(b.x - a.x) * 8;
-		return `M${wirePoint(a.x, a.top)}V${top + 6}Q${wirePoint(a.x, top)} ${wirePoint(a.x + turn, top)}H${(b.x - turn).toFixed(1)}` +
-			`Q${wirePoint(b.x, top)} ${wirePoint(b.x, top + 6)}V${b.top.toFixed(1)}`;
+	// Between two devices, above their rows. It changes rows beside the upper device, where there is no text.
+	call(first, second, via, wire) {
+		const [a, b] = first.top <= second.top ? [first, second] : [second, first], above = box => box.top - 7 - wire.lane % 3 * 3;
+		const side = b.x < a.x ? a.cell.left : a.cell.right;
+		return `M${wirePoint(a.x, a.top)}V${above(a)}` + (b.top - a.top > 8 ? `H${side}V${above(b)}` : '') + `H${b.x}V${b.top}`;
 	},
 };
 
@@ -50,7 +50,8 @@ class Wires {
 		const origin = this.svg.getBoundingClientRect(), paths = new Map();
 		const box = e => {
 			const r = e.getBoundingClientRect(), left = r.left - origin.left, top = r.top - origin.top;
-			return { left, top, right: left + r.width, bottom: top + r.height, x: left + r.width / 2, y: top + r.height / 2, width: r.width };
+			return { left, top, right: left + r.width, bottom: top + r.height, x: left + r.width / 2, y: top + r.height / 2, width: r.width,
+				cell: e.matches('.icon') && box(e.parentNode) };
 		};
 		const walls = obstacles.map(e => [e, box(e)]);
 		const isBlocked = (w, a, b) => !w.via && walls.some(([e, r]) => e !== w.to && !e.contains(w.from) && r.y > Math.min(a.bottom, b.bottom) && r.y < Math.max(a.top, b.top));

@@ -8,6 +8,7 @@ async function tell(path, body) {
 }
 
 const startLesson = async name => await tell('lesson', { name }) && choose('');
+const isSolved = l => l.done && (!l.challenge || l.points === l.max);
 const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
 
 async function drawLessons() {
@@ -20,8 +21,8 @@ async function drawLessons() {
 	pane.replaceChildren(el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
 		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
 	el('ol', { class: 'lessons' }, lessons.map(l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
-		class: l === next ? 'next' : l.done && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
-	el('small', {}, l.done ? `\u2713 ${l.points} of ${l.max}` : l === next ? 'next' : l.max + ' points'))))));
+		class: l === next ? 'next' : isSolved(l) && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
+	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : l === next ? 'next' : l.max + ' points'))))));
 }
 
 function choiceForm(q, question) {
