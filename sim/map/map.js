@@ -87,7 +87,7 @@ class ClusterMap {
 			const id = key + ' member ' + m.node, server = film.program(m.node, role), router = server?.b === 'router';
 			const chip = this.button(id, part, { class: 'member ' + m.look + this.color(m.node) }, [
 				this.text(id + ' name', 'b', (m.rank ? m.rank + '. ' : '') + (router ? 'SRST' : film.nodeName(m.node))),
-				this.text(id + ' word', 'span', ' ' + m.word)], m.look);
+				this.text(id + ' word', 'span', ': ' + m.word)], m.look);
 			const far = !router && server?.value && server.value.site !== site;
 			if (server?.value && m.look !== 'dead' && !m.spare && (wired || m.look === 'belief') && (this.beside || !far && !router))
 				this.wires.push({ key: id, shape: 'member', from: chip, to: router ? 'router ' + site : 'node ' + m.node, lane, look: m.look + this.color(m.node),
@@ -162,7 +162,7 @@ class ClusterMap {
 			'sees ' + open.map(([d, where]) => deviceLabel(d) + (where ? ' on ' + serverTitle(film, where) : ' out of service')).join(', ');
 		const wait = provider?.value && waitOf(film, app.name, provider, ready && (unaware ? 'notices' : !at && 'connects'));
 		return this.div(key, 'application', [this.div(key + ' head', 'head', [this.program(app, name),
-			this.div(key + ' status', 'status', [this.text(key + ' sees', 'span', sees + ' ', out || !at ? 'sees bad' : 'sees'),
+			this.div(key + ' status', 'status', [this.text(key + ' sees', 'span', sees + (sees && wait?.until ? '; ' : ''), out || !at ? 'sees bad' : 'sees'),
 				wait?.until && this.timer(key + ' wait', name, wait)])]),
 		this.film.faults.some(f => f.a === app.name) && this.notes(key, [app.name]), this.group(key, app, members, app.value.site, 'ctimanager', true)]);
 	}
@@ -284,7 +284,8 @@ class ClusterMap {
 		this.fit();
 	}
 
-	// Picks the largest text size at which all fits. It only grows when there are other things, so that none moves needlessly.
+	// Picks the largest text size at which all fits, if possible in single rows.
+	// It only grows when there are other things, so that none moves needlessly.
 	fit(resized) {
 		const { box } = this, cast = [this.sites.length, this.programs.length, this.icons.size].join();
 		if (resized && this.beside !== this.fitsBeside())
@@ -294,13 +295,15 @@ class ClusterMap {
 		box.querySelectorAll('.gate').forEach(gate => { gate.style.paddingTop = ''; });
 		for (; ; this.scale++) {
 			this.inner.style.fontSize = 14 * MAP_SCALES[this.scale] + 'px';
-			if (this.scale === MAP_SCALES.length - 1 || box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth)
+			const wraps = this.scale < MAP_SCALES.length - 2 && [...box.querySelectorAll('.beside .units, .beside .pools')]
+				.some(row => row.firstChild && row.firstChild.offsetTop !== row.lastChild.offsetTop);
+			if (this.scale === MAP_SCALES.length - 1 || !wraps && box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth)
 				break;
 		}
 		// A WAN link is drawn between the nodes and the pools, where the wires run.
-		const pools = this.parts.get(`site ${this.main} pools`);
+		const top = Math.min(...[...box.querySelectorAll('.beside .pools:not(:empty)')].map(e => e.getBoundingClientRect().top), box.getBoundingClientRect().bottom);
 		for (const gate of box.querySelectorAll('.gate'))
-			gate.style.paddingTop = Math.max(pools.getBoundingClientRect().top - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight - 6, 0) + 'px';
+			gate.style.paddingTop = Math.max(top - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight - 10, 0) + 'px';
 		// A wire that passes behind another node or pool would seem to end there.
 		this.below.draw(this.wires.map(wire => ({ ...wire, to: this.parts.get(wire.to), via: this.parts.get(wire.via) })),
 			this.nodes.length > LINKED_NODES_MAX || this.crowded ? [...box.querySelectorAll('.server, .pool')] : []);
