@@ -18,7 +18,7 @@ const ABOUT = {
 // The longer forms of the words at a countdown.
 const WAITS = { 'gives up': 'gives up its silent server', keepalive: 'checks on its server with a keepalive', polls: 'checks whether its preferred server is back',
 	'joins router': 'registers with the SRST router', returns: 'ends its wait for a stable link, and returns', ready: 'is ready',
-	'needs an answer': 'asks a server, and needs an answer', notices: 'notices the failure', 'is given up': 'is given up by its CTIManager' };
+	'needs an answer': 'asks a server, and needs an answer', notices: 'notices the failure', 'times out': 'is given up by its CTIManager', 'link times out': 'gives up its silent link' };
 
 const waitWords = (film, wait, long) => (long && WAITS[wait.words] || wait.words) + (wait.until ? ' in ' + countdown(wait.until - film.time) : '');
 
@@ -73,7 +73,8 @@ const EXPLAINERS = {
 	pair: (film, pair) => ['SDL link', pair.cut && 'The network between the nodes is cut.', pairSentence(film, pair),
 		'The programs of a cluster exchange messages over these links, and give one up when it stays silent.'],
 	site: (film, site) => ['Site ' + site.name, wanFault(viewOf(film), site.name) ?
-		'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.'],
+		'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.',
+	waitOf(film, site.name) && `The ${waitWords(film, waitOf(film, site.name))}.`],
 	pool: (film, pool) => {
 		const { size, places, members } = poolSummary(film, pool);
 		return ['Pool ' + pool.name, `It has ${plural(size, 'device')}: ${listOf(places.map(p => p.n.toLocaleString('en') + ' ' + p.word))}.`,

@@ -110,8 +110,8 @@ class ClusterMap {
 			large && Object.assign(this.bar(key, summary.places), { onclick: () => this.open(key, shown ? 0 : OPEN_STEP) }),
 			large && this.div(key + ' counts', 'counts', [...summary.places.filter(place => place.look !== 'in').map(place => this.text(`${key} count ${place.look} ${place.word}`, 'span',
 				place.n.toLocaleString('en') + ' ' + (place.n > 1 ? place.word.replace('has ', 'have ') : place.word), place.look + this.color(place.node))),
-			example && this.div(key + ' example', 'example', [this.text(key + ' who', 'span', deviceLabel(example) + ' '),
-				this.timer(key + ' wait', deviceLabel(example), waitOf(film, example.name))]),
+			example && this.div(key + ' example', 'example', [this.text(key + ' who', 'span', example.type + ' ' + deviceLabel(example) + ' '),
+				this.timer(key + ' wait', example.type + ' ' + deviceLabel(example), waitOf(film, example.name))]),
 			toggle(key + ' open', shown ? 'Hide devices' : plural(summary.size, 'device'), shown ? 0 : OPEN_STEP)]),
 			shown && this.div(key + ' devices', 'units', [...devices.map(d => this.device(d)),
 				summary.size > shown && toggle(key + ' more', 'Show more of ' + summary.size.toLocaleString('en'), shown + 4 * OPEN_STEP)])]);
@@ -151,7 +151,8 @@ class ClusterMap {
 			this.button(key + ' name', node, { class: 'title', 'data-server': node.name }, [this.text(key + ' title', 'b', node.name),
 				node === this.nodes[0] && this.text(key + ' role', 'small', ' publisher')]),
 			...own.map(p => this.program(p, ROLE_NAMES[p.b] || p.name.split(':')[1])),
-			this.notes(key, [node.name, ...own.map(p => p.name)], pairs.map(pair => pair.notes.get(node.a)).filter(note => note))]);
+			this.notes(key, [node.name, ...own.map(p => p.name)], pairs.map(pair => pair.notes.get(node.a)).filter(note => note)),
+			this.timer(key + ' wait', node.name, own.map(p => p.value.state === 'ready' && waitOf(this.film, p.name)).find(wait => wait?.until))]);
 	}
 
 	application(app) {
@@ -175,7 +176,7 @@ class ClusterMap {
 		if (fault)
 			this.ages.push([age, fault.times[fault.index]]);
 		return this.button(key, site, { class: 'wan' + (fault ? ' down' : ''), 'data-wan': site.name },
-			[this.text(key + ' name', 'b', fault ? 'WAN down ' : 'WAN'), age], !!fault);
+			[this.text(key + ' name', 'b', fault ? 'WAN failed ' : 'WAN'), age, this.timer(key + ' wait', 'the WAN', waitOf(this.film, site.name))], !!fault);
 	}
 
 	servers(site, pools, pairs) {
@@ -322,8 +323,8 @@ class ClusterMap {
 				first = timer;
 		}
 		for (const [e, since] of this.ages)
-			setText(e, 'for ' + countdown(film.time - since - 999));
+			setText(e, countdown(film.time - since - 999) + ' ago');
 		const alike = this.timers.filter(timer => timer.wait.words === first?.wait.words).length - 1;
-		return first ? (first.wait.until ? 'Next: ' : '') + first.who + ' ' + waitWords(film, first.wait, true) + (alike ? ` (and ${alike} more)` : '') : '';
+		return first ? (first.wait.until ? 'Next: ' : '') + first.who + ' ' + waitWords(film, first.wait, true) + (alike && !first.wait.until ? ` (and ${alike} more)` : '') : '';
 	}
 }

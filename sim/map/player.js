@@ -45,8 +45,9 @@ class Player {
 		box.classList.add('player');
 		box.append(stage, el('div', { class: 'timeline' },
 			el('p', { id: 'caption', 'aria-live': 'polite' }, this.said, ' ', this.before), this.controls, el('div', { class: 'track' }, this.chart, this.slider)));
-		stage.after(el('p', { class: 'key', 'aria-hidden': 'true' }, [['use', 'in use'], ['standby', 'standby'], ['belief', 'not noticed yet'], ['talk', 'call']]
-			.map(([look, text]) => el('span', {}, el('i', { class: look }), text)), 'Click anything to see why.'));
+		stage.after(el('p', { class: 'key', 'aria-hidden': 'true' }, [['use', 'in use'], ['standby', 'standby'], ['belief', 'not noticed yet'], ['talk', 'call'],
+			['timer', 'timer']].map(([look, text]) => el('span', {}, el('i', { class: look }), text)), el('b', {}, 'Click anything to see why.'),
+		el('span', { class: 'chart-key' }, 'Timeline: devices in service at each server; \u00bb is a shortened wait')));
 		new ResizeObserver(() => this.film && this.drawTrack()).observe(this.slider);
 	}
 

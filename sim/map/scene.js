@@ -1,7 +1,7 @@
 // What the map shows at the film's position: whether each connection works, and what is awaited.
 /* global lastAtMost, serverTitle, plural */
 /* exported obstacle, viewOf, placeOf, waitOf, poolSummary, programWord, nodePairs, callsOf, callWords, listCalls, sessionsOf, wanFault */
-const AWAITED = { server: 'waits for a server', call: 'waits for the call to end', turn: 'waits its turn',
+const AWAITED = { server: 'waits for a server of its group', call: 'waits for the call to end', turn: 'waits its turn',
 	application: 'waits for an application', administrator: 'needs an administrator' };
 const STOP_WORDS = { power_off: 'no power', term: 'shut down', deactivate: 'not activated', code_red: 'Code Red' };
 

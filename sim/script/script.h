@@ -71,7 +71,7 @@ struct sim_run_options {
 	size_t record_size; /* virtual host: bytes of the record's ring; 0 = as the host has it */
 	int busy_ms;  /* virtual host: programs, and the run itself, wait so long for a processor */
 	bool rewrite; /* transcripts get what came of them; they are not compared */
-	bool film; /* a film is recorded, as it is for a bundle */
+	bool film;    /* a film is recorded, as it is for a bundle */
 	bool quiet;   /* narration is not shown */
 	bool narrate; /* expectations are shown as they are met, too */
 	bool step;    /* waits for Enter before each fault */

@@ -351,6 +351,25 @@ void state_explain_program(struct state_explanation *x, const struct state_progr
 			explain_cut(x, p, other);
 }
 
+void state_explain_links(struct state_explanation *x, const struct state_program *p)
+{
+	const unsigned site = sim_wan_site_of(x->state->host, p->node);
+
+	for (const struct sim_door_link *l = p->door.links;
+	     l && l < p->door.links + p->door.links_n; l++) {
+		const int64_t left_ns =
+			l->in_service && l->app == SDL_APP_CALLMANAGER &&
+					explain_is_blocked(x->state, p, site, l->node, l->app)
+				? explain_link_timeout(x, p, site, l->node)
+				: -1;
+
+		if (left_ns >= 0)
+			DUE(NOTHING, "link times out", left_ns,
+			    "%s hears nothing from %s, and gives up that link within %s.", TITLE(p),
+			    NODE(l->node), LASTS(left_ns));
+	}
+}
+
 void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes)
 {
 	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)

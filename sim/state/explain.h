@@ -72,6 +72,8 @@ void state_explain_device(struct state_explanation *x, const char *name);
 void state_explain_application(struct state_explanation *x, struct state_program *app);
 /* Its state, and the cuts that affect it. */
 void state_explain_program(struct state_explanation *x, const struct state_program *p);
+/* The links of a server that are about to time out. */
+void state_explain_links(struct state_explanation *x, const struct state_program *p);
 /* What keeps those nodes, a bit for each, from using the trunk. */
 void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes);
 void state_explain_site(struct state_explanation *x, unsigned site);

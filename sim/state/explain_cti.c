@@ -160,7 +160,7 @@ void state_explain_application(struct state_explanation *x, struct state_program
 				     NODE(p->at));
 		STATE_EACH (h, x->state, NULL, ROLE_HANDLER)
 			if (h->client == app->node && h->details->patience_ns)
-				DUE(NOTHING, "is given up", h->details->patience_ns,
+				DUE(NOTHING, "times out", h->details->patience_ns,
 				    "%s gives it up in %s.", TITLE(h->program),
 				    LASTS(h->details->patience_ns));
 		NEXT(APPLICATION, -1, "%s",

@@ -23,7 +23,7 @@
  *	["provider", program]                 {at, listed, group}
  *	[kind of device, name, number, pool]  {phase, at, listed, seen, group}
  *	["calls", device]                     [[gci, state, line, party]]
- *	["wait", device or program]           {awaits, brief, until}
+ *	["wait", name of a thing]             {awaits, brief, until}
  *	["fault", name, a, b]                 {on, wording, detail, end}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with its "role"
  *

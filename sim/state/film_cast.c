@@ -105,13 +105,17 @@ static void cast_configuration(struct sim_film *f)
 	f->devices_n = 0;
 	for (unsigned site = 0; site <= t->sites_n; site++) {
 		const char *name = sim_site_name(t, site);
+		struct film_thing *thing =
+			*name ? cast(f, FILM_SITE, name,
+				     json_pack("[s, o]", "site", sim_json_text(name)))
+			      : NULL;
 
-		if (*name)
-			film_set_json(f,
-				      cast(f, FILM_SITE, name,
-					   json_pack("[s, o]", "site", sim_json_text(name))),
-				      json_pack("{s:o}", "id",
-						sim_json_text(site ? t->sites[site - 1].id : "")));
+		if (!thing)
+			continue;
+		thing->site = site;
+		film_set_json(
+			f, thing,
+			json_pack("{s:o}", "id", sim_json_text(site ? t->sites[site - 1].id : "")));
 	}
 	for (uint8_t node = 1; node <= t->nodes_n; node++) {
 		const char *name = t->nodes[node - 1].name;

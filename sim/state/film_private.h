@@ -67,7 +67,7 @@ struct film_thing {
 	bool hung_up; /* an outside phone has ended its call */
 	bool peer;    /* an outside phone is simulated */
 	enum film_device_kind device;
-	unsigned site; /* of a device */
+	unsigned site;
 	uint8_t group[STATE_GROUP_MAX];
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */

@@ -40,7 +40,7 @@ static struct cluster_state *look(struct sim_film *f, const char *device)
 /* A timer of the thing itself comes first, then anything else that it awaits. */
 static int weight(const struct state_reason *r, const struct film_thing *thing)
 {
-	if (r->until_ns && (r->awaited || thing->kind == FILM_PROGRAM))
+	if (r->until_ns && (r->awaited || thing->kind != FILM_DEVICE))
 		return 2;
 	return r->awaited != AWAITS_NOTHING;
 }
@@ -147,7 +147,17 @@ static void sample(struct sim_film *f)
 			state_explain_application(&x, p);
 		else if (p->state == SIM_STARTING)
 			state_explain_program(&x, p);
+		else if (p->state == SIM_READY && p->node <= SDL_NODES_MAX)
+			state_explain_links(&x, p);
 		record(f, thing, &x);
+	}
+	for (size_t i = 0; i < f->things_n; i++) {
+		struct state_explanation x = { .state = s };
+
+		if (f->things[i]->kind != FILM_SITE || !f->things[i]->value || !f->things[i]->site)
+			continue;
+		state_explain_site(&x, f->things[i]->site);
+		record(f, f->things[i], &x);
 	}
 	sample_devices(f, small ? s : NULL);
 	state_destroy(&s);

@@ -52,7 +52,8 @@ void sim_fault_values(const struct sim_fault *f, char *text, size_t size)
 {
 	*text = '\0';
 	if (rows[f->kind].values)
-		snprintf(text, size, rows[f->kind].values, f->values[0], f->values[1], f->values[2]);
+		snprintf(text, size, rows[f->kind].values, f->values[0], f->values[1],
+			 f->values[2]);
 }
 
 void sim_fault_write(struct sim_host *host, const struct sim_fault *given)

@@ -17,9 +17,9 @@
 
 #define BATCH_NS      40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS   1000000000LL
-#define FILM_BATCHES 3 /* a real cluster is asked less often */
+#define FILM_BATCHES  3		 /* a real cluster is asked less often */
 #define FILM_SENT_MAX (16 << 20) /* then pages start again from the film, whose size is bounded */
-#define CHART_BATCHES 8 /* the whole chart is sent, so less often */
+#define CHART_BATCHES 8		 /* the whole chart is sent, so less often */
 
 const char console_page[] =
 #include "page/tools/console/console.html.inc"

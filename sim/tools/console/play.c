@@ -104,7 +104,7 @@ struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 					       .seed = SEED,
 					       .watch = &p->watch,
 					       .quiet = true,
-.film = true,
+					       .film = true,
 					       .interrupted = &p->quits,
 					       .ready = ready,
 					       .over = over,

@@ -158,8 +158,8 @@ static bool is_allowed(const struct sim_verb *verb)
 	if (verb->args[0].type == SIM_ARG_FILE)
 		return false;
 	return (verb->where & SIM_COMMAND) &&
-	       ((verb->where & SIM_SCENARIO) || verb->run == sim_do_start_app || !strcmp(verb->name, "why") ||
-		!strcmp(verb->name, "status"));
+	       ((verb->where & SIM_SCENARIO) || verb->run == sim_do_start_app ||
+		!strcmp(verb->name, "why") || !strcmp(verb->name, "status"));
 }
 
 static int unknown_command(enum sim_subject subject, const char *name, struct sim_error *err)
@@ -191,7 +191,8 @@ static int app_line(const struct sim_verb *verb, const char *const *args, char *
 		char *list = must(strdup(args[2])), *rest;
 
 		fputs(", ctimanagers = {", f);
-		for (char *node = strtok_r(list, ", ", &rest); node; node = strtok_r(NULL, ", ", &rest)) {
+		for (char *node = strtok_r(list, ", ", &rest); node;
+		     node = strtok_r(NULL, ", ", &rest)) {
 			fputs(node == list ? " " : ", ", f);
 			put_text(f, node);
 		}
@@ -208,7 +209,8 @@ static int app_line(const struct sim_verb *verb, const char *const *args, char *
 		if (args[i]) {
 			free(*line);
 			*line = NULL;
-			return sim_fail(err, SIM_USAGE, "the console's start-app has no option --%s",
+			return sim_fail(err, SIM_USAGE,
+					"the console's start-app has no option --%s",
 					verb->args[i].name);
 		}
 	return 0;

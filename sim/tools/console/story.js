@@ -105,14 +105,12 @@ function drawStory() {
 
 // ---- playing ----
 
-async function runAhead() {
-	if (telling.pulling)
-		return;
-	telling.pulling = true;
-	const { status } = await post('time', { time: 'ahead' });
-	telling.pulling = false;
-	if (!status)
-		setTimeout(refreshStory, 20);
+function runAhead() {
+	telling.pulling = telling.pulling || post('time', { time: 'ahead' }).then(({ status }) => {
+		telling.pulling = null;
+		if (!status)
+			setTimeout(refreshStory, 20);
+	});
 }
 
 // Plays the step as far as it is known: to its end, or to a question.

@@ -19,9 +19,9 @@
 #define BUDGET_NS      25000000LL    /* of the machine's time, between two looks at the page */
 #define QUIET_NS       60000000000LL /* a step goes no further than this when nothing happens */
 #define QUIET_STORY_NS 500000000LL
-#define SKIP_NS 900000000000LL /* the longest skip to the next change */
-#define BURST_NS 100000000LL /* changes that belong to it */
-#define HURRY_NS 500000000LL /* of the machine's time, for one request to hurry */
+#define SKIP_NS	       900000000000LL /* the longest skip to the next change */
+#define BURST_NS       100000000LL    /* changes that belong to it */
+#define HURRY_NS       500000000LL    /* of the machine's time, for one request to hurry */
 #define SEED	       1
 
 /* The turns of programs that were had before; from when all was ready. */
@@ -324,9 +324,9 @@ static int virtual_move(struct stage *stage, const char *how, struct sim_error *
 	}
 	speed = strtod(how, NULL);
 	if (!(speed >= 0.001 && speed <= 1000))
-		return sim_fail(
-			err, SIM_USAGE,
-			"time must be pause, go, step, back, skip, ahead, or a speed from 0.001 to 1000");
+		return sim_fail(err, SIM_USAGE,
+				"time must be pause, go, step, back, skip, ahead, or a speed from "
+				"0.001 to 1000");
 	stage->speed = speed;
 	return 0;
 }
