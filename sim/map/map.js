@@ -86,7 +86,7 @@ class ClusterMap {
 		return this.div(key + ' group', 'group', members.map((m, lane) => {
 			const id = key + ' member ' + m.node, server = film.program(m.node, role), router = server?.b === 'router';
 			const chip = this.button(id, part, { class: 'member ' + m.look + this.color(m.node) }, [
-				this.text(id + ' name', 'b', (m.rank ? m.rank + '. ' : '') + (router ? 'SRST' : film.nodeName(m.node))),
+				this.text(id + ' name', 'b', (m.rank ? m.rank + '.\u00a0' : '') + (router ? 'SRST' : film.nodeName(m.node))),
 				this.text(id + ' word', 'span', ': ' + m.word)], m.look);
 			const far = !router && server?.value && server.value.site !== site;
 			if (server?.value && m.look !== 'dead' && !m.spare && (wired || m.look === 'belief') && (this.beside || !far && !router))
@@ -261,7 +261,7 @@ class ClusterMap {
 
 	fitsBeside() {
 		const width = this.box.clientWidth, others = this.sites.length - 1;
-		return !others || width > 560 && others <= (width < 900 ? 1 : SITES_BESIDE) && this.nodes.length <= LINKED_NODES_MAX;
+		return !others || width > 560 && others <= (width < 900 ? 1 : SITES_BESIDE) && this.nodes.length <= (width < 900 ? 3 : LINKED_NODES_MAX);
 	}
 
 	// Draws the film's position.

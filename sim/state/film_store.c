@@ -115,7 +115,9 @@ static void merge_old(struct sim_film *f, bool details)
 		old -= is_detail(f->changes[end++].thing) == details;
 	for (size_t i = 0; i < f->things_n; i++)
 		f->things[i]->kept = false;
-	for (struct film_change *c = f->changes + end; c-- > f->changes;) {
+	for (size_t i = end; i-- > 0;) {
+		struct film_change *c = &f->changes[i];
+
 		if (is_detail(c->thing) != details || !c->thing->kept) {
 			c->thing->kept = true;
 			continue;
