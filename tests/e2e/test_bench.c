@@ -105,6 +105,18 @@ START_TEST(a_run_is_measured_with_and_without_its_report)
 		      rehome_output);
 	rehome_says("report.run.20 ");
 	rehome_says("the same run without a bundle");
+	if (rehome_said("the map is skipped"))
+		suite_skip("the map's figures need Chromium");
+	rehome_says("report.redraw.20 ");
+	rehome_says("report.update.20 ");
+}
+END_TEST
+
+START_TEST(the_map_is_skipped_without_a_browser)
+{
+	rehome_script("", "PATH=$PWD \"$program\" bench report --quick --devices 20 >out 2>&1\n"
+			  "grep -q 'the map is skipped: chromium is not in PATH' out\n"
+			  "grep -q report.size.20 out\n");
 }
 END_TEST
 
@@ -140,6 +152,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(a_recovery_with_calls_in_progress_is_measured),
 		SUITE_LOOP(the_busy_recovery_fails_if_calls_are_not_preserved, 0, 2),
 		SUITE_CASE(a_run_is_measured_with_and_without_its_report),
+		SUITE_CASE(the_map_is_skipped_without_a_browser),
 		SUITE_CASE(each_figure_stands_beside_its_yardstick),
 		SUITE_CASE(a_progress_label_is_a_whole_line_and_names_no_size),
 		SUITE_CASE(the_files_of_an_interrupted_benchmark_are_removed_by_the_next_run),

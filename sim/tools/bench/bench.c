@@ -44,8 +44,9 @@ static const struct bench_row rows[] = {
 	  bench_row_outage },
 	{ "axl", "rate of getPhone over HTTPS, in a small and a large cluster", bench_row_axl },
 	{ "pages", "administration pages that list and find devices", bench_row_pages },
-	{ "report", "size and cost of the report of a mass failover", bench_row_report },
-	{ "class", "memory of a class in the middle of a lesson", bench_row_class },
+	{ "report", "size, cost and redraw time of the report of a mass failover",
+	  bench_row_report },
+	{ "class", "memory of a class that has taken a lesson", bench_row_class },
 	{ "seeds", "seeded simulations, as run by 'rehome explore'", bench_row_seeds },
 };
 

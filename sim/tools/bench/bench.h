@@ -14,6 +14,8 @@
 
 #define BENCH_GROWTH_SIZES 3
 
+struct sim_run_options;
+
 struct bench {
 	struct bench_report report;
 	bool quick;
@@ -47,6 +49,11 @@ size_t bench_rows(const struct bench_row **rows);
 /* A temporary directory that can exist beside the cluster of a row. If the benchmark is interrupted,
  * the next start of a cluster removes it. Otherwise call sim_run_dir_remove(). */
 int bench_scratch_dir(struct sim_run_dir *dir, struct sim_error *err);
+
+/* Runs the text in `dir`, with `local N = n` before it. The times that it reports, in ms, go to the
+ * `kinds` elements of `ms` in turn. */
+int bench_play(const char *dir, const struct sim_run_options *o, const char *text, size_t n,
+	       struct bench_samples *ms, size_t kinds, struct sim_error *err);
 
 /* Wall clock. */
 int64_t bench_now_ns(void);
@@ -88,7 +95,7 @@ int bench_row_provider(struct bench *bench, struct sim_error *err);
 int bench_row_callers(struct bench *bench, struct sim_error *err); /* row_applications.c */
 int bench_row_clicks(struct bench *bench, struct sim_error *err);
 int bench_row_busy(struct bench *bench, struct sim_error *err);
-int bench_row_report(struct bench *bench, struct sim_error *err);
+int bench_row_report(struct bench *bench, struct sim_error *err);  /* row_report.c */
 int bench_row_jtapi(struct bench *bench, struct sim_error *err);   /* row_jtapi.c */
 int bench_row_tapi(struct bench *bench, struct sim_error *err);	   /* row_tapi.c */
 int bench_row_sip(struct bench *bench, struct sim_error *err);	   /* row_sip.c */

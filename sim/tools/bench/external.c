@@ -14,6 +14,22 @@
 
 #define TIMEOUT_S 120
 
+bool bench_find_program(const char *name, char path[PATH_MAX])
+{
+	const char *const lists[] = { getenv("PATH"), "/usr/local/sbin:/usr/sbin" };
+
+	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
+		for (const char *at = lists[i]; at && *at; at += strspn(at, ":")) {
+			const size_t len = strcspn(at, ":");
+
+			snprintf(path, PATH_MAX, "%.*s/%s", (int)len, at, name);
+			if (*at == '/' && access(path, X_OK) == 0)
+				return true;
+			at += len;
+		}
+	return false;
+}
+
 static bool write_source(const char *source, const char *path)
 {
 	FILE *f = fopen(path, "we");

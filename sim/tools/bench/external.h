@@ -2,6 +2,8 @@
 #ifndef SIM_TOOLS_BENCH_EXTERNAL_H
 #define SIM_TOOLS_BENCH_EXTERNAL_H
 
+#include <limits.h>
+#include <stdbool.h>
 #include <sys/types.h>
 
 #include "sim/base/error.h"
@@ -11,6 +13,8 @@ struct bench_external {
 	int socket; /* its standard input and output */
 };
 
+/* Searches PATH and then sbin, which the PATH of an ordinary user lacks. */
+bool bench_find_program(const char *name, char path[PATH_MAX]);
 /* Writes the source to path and runs the compiler. Returns BENCH_SKIPPED, with *err unchanged, if
  * that is not in PATH. */
 int bench_external_compile(const char *source, const char *path, char **argv,

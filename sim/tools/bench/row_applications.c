@@ -1,17 +1,14 @@
-/* Benchmarks that run a scenario: the shipped applications, a busy recovery, and the cost of a report. */
+/* Benchmarks that run a scenario: the shipped applications and a busy recovery. */
 #include "sim/tools/bench/bench.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "sim/script/script.h"
 
-/* Runs the text in `dir`, with `local N = n` before it. The times that it reports, in ms, go to the
- * `kinds` elements of `ms` in turn. */
-static int play_in(const char *dir, const struct sim_run_options *o, const char *text, size_t n,
-		   struct bench_samples *ms, size_t kinds, struct sim_error *err)
+int bench_play(const char *dir, const struct sim_run_options *o, const char *text, size_t n,
+	       struct bench_samples *ms, size_t kinds, struct sim_error *err)
 {
 	char path[SIM_RUN_DIR_SIZE + 20];
 	struct sim_run *run = calloc(1, sizeof(*run));
@@ -36,7 +33,7 @@ static int play_in(const char *dir, const struct sim_run_options *o, const char 
 	return result;
 }
 
-/* The same in real time, in a temporary directory. */
+/* bench_play() in real time, in a temporary directory. */
 static int play(const char *text, size_t n, struct bench_samples *ms, size_t kinds,
 		struct sim_error *err)
 {
@@ -46,7 +43,7 @@ static int play(const char *text, size_t n, struct bench_samples *ms, size_t kin
 
 	if (bench_scratch_dir(&dir, err) < 0)
 		return -1;
-	result = play_in(dir.path, &o, text, n, ms, kinds, err);
+	result = bench_play(dir.path, &o, text, n, ms, kinds, err);
 	sim_run_dir_remove(&dir);
 	return result;
 }
@@ -121,71 +118,6 @@ int bench_row_busy(struct bench *b, struct sim_error *err)
 	for (size_t i = 0; i < 3; i++) {
 		snprintf(name, sizeof(name), "recovery.busy.%zu%s", n, suffixes[i]);
 		bench_figure(&b->report, name, "ms", BENCH_LOWER, &ms[i]);
-	}
-	return 0;
-}
-
-/* ---- the report of a mass failover ------------------------------------------------------- */
-
-#define REPORT_PORTS 10000
-
-static const char failover[] =
-#include "page/tools/bench/report.lua.inc"
-	;
-
-/* Each array is indexed by whether the run leaves a bundle. */
-struct report_samples {
-	struct bench_samples ms[2], cpu_ms[2], mb;
-};
-
-static int sample_report(struct report_samples *s, size_t n, bool with_bundle,
-			 struct sim_error *err)
-{
-	char bundle[SIM_RUN_DIR_SIZE + 20], page[sizeof(bundle) + 20];
-	const struct sim_run_options o = {
-		.seed = 1, .speed = 1, .quiet = true, .bundle = with_bundle ? bundle : NULL
-	};
-	const int64_t start = bench_now_ns(), cpu = bench_cpu_ns();
-	struct sim_run_dir dir;
-	struct stat st;
-	int result;
-
-	if (bench_scratch_dir(&dir, err) < 0)
-		return -1;
-	snprintf(bundle, sizeof(bundle), "%s/bundle", dir.path);
-	snprintf(page, sizeof(page), "%s/report.html", bundle);
-	result = play_in(dir.path, &o, failover, n, NULL, 0, err);
-	bench_sample(&s->ms[with_bundle], (double)(bench_now_ns() - start) / 1e6);
-	bench_sample(&s->cpu_ms[with_bundle], (double)(bench_cpu_ns() - cpu) / 1e6);
-	if (stat(page, &st) == 0)
-		bench_sample(&s->mb, (double)st.st_size / 1e6);
-	sim_remove_tree(bundle);
-	sim_run_dir_remove(&dir);
-	return result;
-}
-
-int bench_row_report(struct bench *b, struct sim_error *err)
-{
-	const size_t wanted = b->quick ? 100 : REPORT_PORTS;
-	const size_t n = b->devices_max < wanted ? b->devices_max : wanted;
-	struct report_samples s = { 0 };
-	struct bench_figure *size, *time;
-	char name[48];
-
-	for (unsigned i = 0; i < b->repeat; i++)
-		if (sample_report(&s, n, false, err) < 0 || sample_report(&s, n, true, err) < 0)
-			return -1;
-	snprintf(name, sizeof(name), "report.size.%zu", n);
-	size = bench_figure(&b->report, name, "MB", BENCH_LOWER, &s.mb);
-	snprintf(name, sizeof(name), "report.run.%zu", n);
-	time = bench_figure(&b->report, name, "ms", BENCH_LOWER, &s.ms[true]);
-	bench_yardstick(time, "the same run without a bundle", &s.ms[false]);
-	snprintf(name, sizeof(name), "report.cpu.%zu", n);
-	bench_yardstick(bench_figure(&b->report, name, "ms", BENCH_LOWER, &s.cpu_ms[true]),
-			"the same run without a bundle", &s.cpu_ms[false]);
-	if (n == REPORT_PORTS) {
-		bench_aim(size, "3");
-		bench_aim(time, "ratio 0.75 or more");
 	}
 	return 0;
 }

@@ -1,4 +1,4 @@
-/* The memory of a class whose students have all answered the first question of lesson 1. */
+/* The memory of a class whose students have all taken lesson 1, and still have its page open. */
 #include <arpa/inet.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -29,10 +29,43 @@ static bool ask(FILE **f, const char *request, const char *body, const char *tex
 	return false;
 }
 
+#define SUCCESS	   "\"status\":0"
+#define ROUNDS_MAX 100
+
+static bool post(const char *request, const char *body, const char *text)
+{
+	FILE *f;
+	const bool found = ask(&f, request, body, text);
+
+	if (f)
+		fclose(f);
+	return found;
+}
+
+/* Like the page, this lets the simulation run ahead to each question and to the end. The cluster accepts
+ * "why" only when the lesson is over. */
+static bool take_lesson(FILE **events)
+{
+	static const char *const answers[] = { "{\"answer\":\"2\"}", "{\"answer\":\"2\"}",
+					       "{\"answer\":\"4 2 3 1\"}", NULL };
+	const char *const *answer = answers;
+
+	if (!post("POST /lesson", "{\"name\":\"01-callmanager-dies\"}", SUCCESS) ||
+	    !ask(events, "GET /events", "", "event: film"))
+		return false;
+	for (int i = 0; i < ROUNDS_MAX && post("POST /time", "{\"time\":\"ahead\"}", SUCCESS); i++)
+		if (*answer)
+			answer += post("POST /answer", *answer, SUCCESS);
+		else if (post("POST /do", "{\"verb\":\"why\",\"args\":{\"name\":\"ccm1\"}}",
+			      SUCCESS))
+			return true;
+	return false;
+}
+
 int bench_row_class(struct bench *bench, struct sim_error *err)
 {
 	const size_t students = bench->quick ? 3 : 40;
-	FILE *files[4 * 40 + 1] = { 0 }, **f = files;
+	FILE *files[40 + 1] = { 0 }, **f = files;
 	struct bench_samples mib[2] = { 0 }; /* with one student, and with all */
 	struct bench_figure *figure;
 	struct sim_run_dir dir;
@@ -52,18 +85,15 @@ int bench_row_class(struct bench *bench, struct sim_error *err)
 	for (size_t i = 1; fine && i <= students; i++) {
 		snprintf(text, sizeof(text), "{\"name\":\"s%zu\"}", i);
 		memcpy(token, code, sizeof(token));
-		fine = ask(++f, "POST /join", text, "\"key\"") &&
-		       sscanf(line, "{\"key\":\"%32s", token) == 1 &&
-		       ask(++f, "POST /lesson", "{\"name\":\"01-callmanager-dies\"}", "\":0}") &&
-		       ask(++f, "GET /events", "", "\"asks\"") &&
-		       ask(++f, "POST /answer", "{\"answer\":\"2\"}", "\":0}");
+		fine = post("POST /join", text, "\"key\"") &&
+		       sscanf(line, "{\"key\":\"%32s", token) == 1 && take_lesson(++f);
 		if (i == 1 || i == students)
 			bench_sample(&mib[i > 1],
 				     sim_proc_tree(pid, sim_proc_proportional_memory) / 0x1p20);
 	}
 	kill(pid, SIGTERM);
 	waitpid(pid, NULL, 0);
-	for (f = files; f < files + 4 * students + 1 && *f; f++)
+	for (f = files; f < files + students + 1 && *f; f++)
 		fclose(*f);
 	sim_run_dir_remove(&dir);
 	if (!fine)

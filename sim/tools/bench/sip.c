@@ -1,4 +1,5 @@
 #include "sim/tools/bench/sip.h"
+#include "sim/tools/bench/external.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -31,30 +32,13 @@ static const char kamailio_cfg[] =
 #include "page/tools/bench/sip_kamailio.cfg.inc"
 	;
 
-/* Kamailio is in sbin, which the PATH of an ordinary user lacks. */
-static bool find_program(const char *name, char path[PATH_MAX])
-{
-	const char *const lists[] = { getenv("PATH"), "/usr/local/sbin:/usr/sbin" };
-
-	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
-		for (const char *at = lists[i]; at && *at; at += strspn(at, ":")) {
-			const size_t len = strcspn(at, ":");
-
-			snprintf(path, PATH_MAX, "%.*s/%s", (int)len, at, name);
-			if (*at == '/' && access(path, X_OK) == 0)
-				return true;
-			at += len;
-		}
-	return false;
-}
-
 int bench_sip_check(struct sim_error *err)
 {
 	char path[PATH_MAX];
 
-	if (!find_program("sipp", path))
+	if (!bench_find_program("sipp", path))
 		sim_fail(err, SIM_USAGE, "sipp is not in PATH; install the package sip-tester");
-	else if (!find_program("kamailio", path))
+	else if (!bench_find_program("kamailio", path))
 		sim_fail(err, SIM_USAGE, "kamailio is not in PATH; install the package kamailio");
 	else
 		return 0;
@@ -95,7 +79,7 @@ __attribute__((format(printf, 4, 5))) static pid_t spawn(const struct bench_clus
 	va_end(args);
 	for (size_t n = 0; rest && n < WORDS_MAX - 1; n++)
 		argv[n] = strsep(&rest, " ");
-	if (!find_program(line, path))
+	if (!bench_find_program(line, path))
 		return sim_fail(err, SIM_USAGE, "bench: %s is not in PATH", line);
 	pid = fork();
 	if (pid < 0)
