@@ -23,7 +23,7 @@ function splitFilm(ms) {
 }
 
 function measureMap() {
-	const before = film.marks.find(mark => mark.fault).t - 1, [early, late] = splitFilm(before), text = JSON.stringify(late);
+	const fault = film.beats.find(beat => beat.fault), before = fault.start - 1, [early, late] = splitFilm(before), text = JSON.stringify(late);
 	const all = test => film.present('device').filter(device => test(device.value.at)).length === PHONES;
 	return Array.from({ length: RUNS }, () => {
 		stopwatch(() => player.goTo(before));
@@ -31,8 +31,10 @@ function measureMap() {
 		if (!began || !all(node => node > 1))
 			throw new Error('no failover');
 		const unchanged = stopwatch(() => player.map.draw(film));
+		stopwatch(() => player.goTo(before));
+		const failed = stopwatch(() => player.goTo(fault.end));
 		live.add(early);
-		return [redraw, unchanged, stopwatch(() => live.add(late)), stopwatch(() => JSON.parse(text))];
+		return [redraw, failed, unchanged, stopwatch(() => live.add(late)), stopwatch(() => JSON.parse(text))];
 	}).flat();
 }
 

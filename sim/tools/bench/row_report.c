@@ -86,7 +86,7 @@ static const char stopwatch[] =
 	;
 
 /* The order in which map.js prints the times of a run. */
-enum { MAP_REDRAW, MAP_UNCHANGED, MAP_ADD, MAP_PARSE, MAP_TIMES };
+enum { MAP_REDRAW, MAP_FAULT, MAP_UNCHANGED, MAP_ADD, MAP_PARSE, MAP_TIMES };
 
 static int append_script(const char *page, size_t n, struct sim_error *err)
 {
@@ -159,7 +159,6 @@ static int measure_map(struct bench *b, struct sim_error *err)
 	const size_t most = b->devices_max < wanted ? b->devices_max : wanted;
 	const size_t n = (most + MAP_SITES - 1) / MAP_SITES * MAP_SITES;
 	struct bench_samples ms[MAP_TIMES] = { 0 };
-	struct bench_figure *redraw;
 	char browser[PATH_MAX], name[48];
 
 	if (!bench_find_program("chromium-headless-shell", browser) &&
@@ -172,11 +171,16 @@ static int measure_map(struct bench *b, struct sim_error *err)
 	}
 	if (sample_map(browser, n, ms, err) < 0)
 		return -1;
-	snprintf(name, sizeof(name), "report.redraw.%zu", n);
-	redraw = bench_figure(&b->report, name, "ms", BENCH_LOWER, &ms[MAP_REDRAW]);
-	bench_yardstick(redraw, "a redraw without changes", &ms[MAP_UNCHANGED]);
-	if (n == MAP_PHONES)
-		bench_aim(redraw, "100");
+	for (size_t i = MAP_REDRAW; i <= MAP_FAULT; i++) {
+		struct bench_figure *redraw;
+
+		snprintf(name, sizeof(name), "report.redraw.%zu%s", n,
+			 i == MAP_FAULT ? ".fault" : "");
+		redraw = bench_figure(&b->report, name, "ms", BENCH_LOWER, &ms[i]);
+		bench_yardstick(redraw, "a redraw without changes", &ms[MAP_UNCHANGED]);
+		if (n == MAP_PHONES)
+			bench_aim(redraw, "100");
+	}
 	snprintf(name, sizeof(name), "report.update.%zu", n);
 	bench_yardstick(bench_figure(&b->report, name, "ms", BENCH_LOWER, &ms[MAP_ADD]),
 			"parsing the same changes as JSON", &ms[MAP_PARSE]);
