@@ -5,8 +5,8 @@
 
 // What a beat can contain, in the order of a caption. The key of an event also has up to two node numbers.
 const EVENT = Object.fromEntries(['fault', 'ready', 'exits', 'throttles', 'recovers', 'disconnects', 'connects', 'moves', 'givenUp', 'preserved',
-	'leaves', 'closes', 'failsOver', 'returns', 'registers', 'unlisted', 'linkLost', 'linkBack', 'rings', 'talks', 'holds', 'refused', 'seenOut', 'seenIn',
-	'kept', 'hangsUp', 'untracked', 'regrouped'].map((name, i) => [name, i]));
+	'hangsUp', 'leaves', 'closes', 'failsOver', 'returns', 'registers', 'unlisted', 'linkLost', 'linkBack', 'rings', 'talks', 'holds', 'refused', 'seenOut', 'seenIn',
+	'kept', 'untracked', 'regrouped'].map((name, i) => [name, i]));
 const DEVICE_KINDS = ['phone', 'outside phone', 'port', 'route point', 'trunk', 'gateway'];
 const CALL_EVENTS = { OFFERING: EVENT.rings, ACCEPTED: EVENT.rings, CONNECTED: EVENT.talks, ONHOLD: EVENT.holds,
 	BUSY: EVENT.refused, REORDER: EVENT.refused, UNKNOWN: EVENT.untracked };

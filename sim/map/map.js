@@ -13,6 +13,9 @@ const ICONS = {
 	gateway: ['M12 1L23 9v13H1V9z', 'M7 13h10l-3-3M17 17H7'],
 };
 
+const nameOrder = new Intl.Collator('en', { numeric: true });
+const byName = (a, b) => nameOrder.compare(a.name, b.name);
+
 class ClusterMap {
 	// onPick(part, element) is called for a click on a part; see explainPart().
 	constructor(box, onPick) {
@@ -220,7 +223,7 @@ class ClusterMap {
 
 	drawSites(pairs) {
 		const pools = new Map(this.sites.map(site => [site.name, []]));
-		for (const pool of this.film.present('pool'))
+		for (const pool of this.film.present('pool').sort(byName))
 			pools.get(pool.value.site)?.push([pool, poolSummary(this.film, pool)]);
 		this.crowded = [...pools.values()].flat().reduce((n, [, summary]) => n + summary.size, 0) > MAP_DEVICES_MAX;
 		this.wirePools = (this.beside ? [...pools.values()].flat() : pools.get(this.main)).length <= WIRED_POOLS_MAX;
@@ -266,7 +269,7 @@ class ClusterMap {
 
 	// Draws the film's position.
 	draw(film) {
-		const sites = film.present('site');
+		const [main, ...others] = film.present('site'), sites = main ? [main, ...others.sort(byName)] : [];
 		Object.assign(this, { film, old: this.film === film ? this.parts : new Map(), parts: new Map(), wires: [], timers: [], ages: [], icons: new Map(),
 			sites, main: sites[0]?.name, nodes: film.present('node'), programs: film.present('program') });
 		this.beside = this.fitsBeside();

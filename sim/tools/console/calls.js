@@ -1,4 +1,4 @@
-// The Calls tab. A device holds call legs; all legs with the same global call ID (GCI) form one call.
+// The Calls pane. A device holds call legs; all legs with the same global call ID (GCI) form one call.
 /* global film, el, $, plural, listCalls */
 /* exported drawCalls */
 const CALLS_MAX = 50;
@@ -17,5 +17,5 @@ function drawCalls() {
 	$('pane-calls').replaceChildren(
 		calls.length ? el('table', {}, el('thead', {}, el('tr', {}, ...headings)), ...calls.slice(0, CALLS_MAX).map(callRows)) :
 			hint('No active calls. Click a phone to place one.'),
-		more > 0 ? hint(plural(more, 'more call') + ' not shown. Search the Devices tab by name or number.') : '');
+		more > 0 ? hint(plural(more, 'more call') + ' not shown. Search the Devices pane by name or number.') : '');
 }

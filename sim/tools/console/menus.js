@@ -109,7 +109,7 @@ function applicationMenu(from, wanted) {
 	const idle = film.of.device.filter(d => d.last?.phase === 'closed' && d !== wanted), devices = [...wanted ? [wanted] : [], ...idle].slice(0, OPENED_MAX);
 	const choice = (names, first) => el('select', {}, names.map(name => el('option', { selected: name === first }, name)));
 	const user = choice(model.users), active = choice(nodes), backup = choice([...nodes, 'none'], nodes[1] || 'none');
-	const password = el('input', { type: 'password', size: 12, autocomplete: 'off', placeholder: 'from the topology' });
+	const password = el('input', { type: 'password', size: 12, autocomplete: 'off', placeholder: 'optional' });
 	const start = async e => {
 		e.preventDefault();
 		let name = user.value;
@@ -124,7 +124,7 @@ function applicationMenu(from, wanted) {
 				say(answer.error);
 		}
 	};
-	openMenu(from, 'Start an application', !model.users.length ? el('p', {}, 'This cluster has no application user.') : [
+	openMenu(from, 'Start an application', !model.users.length ? el('p', {}, 'This cluster has no user who may use CTI.') : [
 		el('p', {}, devices.length ? `It logs in and opens ${plural(devices.length, 'port or route point', 'ports and route points')}.` : 'It logs in.'),
 		el('form', { class: 'fields', onsubmit: start }, [['User', user], ['Password', password], ['CTIManager', active], ['Backup', backup]]
 			.map(([label, field]) => el('label', {}, el('span', {}, label), field)), el('button', { type: 'submit', class: 'primary' }, 'Start'))]);

@@ -146,7 +146,7 @@ function refreshStory() {
 
 function goToStep(at) {
 	clearTimeout(telling.timer);
-	Object.assign(telling, { at, played: -1, left: false, timer: 0, wanted: !at || telling.steps[at]?.to <= telling.seen });
+	Object.assign(telling, { at, played: -1, left: false, timer: 0, wanted: !at && !telling.steps[0]?.fault || telling.steps[at]?.to <= telling.seen });
 	refreshStory();
 	if (telling.auto && !telling.wanted)
 		telling.timer = setTimeout(onNext, READING_MS + WORD_MS * (telling.steps[at]?.said.join(' ').split(' ').length || 0));

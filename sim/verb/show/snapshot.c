@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/state/explain.h"
 #include "sim/host/fault/power.h"
@@ -12,6 +13,8 @@
 #include "sim/verb/show/trunk_state.h"
 #include "sim/topology/site.h"
 #include "sim/verb/wan.h"
+
+#define USERS_MAX 50
 
 static const char *const power_names[] = {
 	[SIM_POWER_ON] = "on", [SIM_POWER_OFF] = "off", [SIM_POWER_BOOTING] = "booting"
@@ -229,14 +232,24 @@ static void put_providers(struct snapshot *s)
 	fputs("]", s->out);
 }
 
+/* Those as whom an application can log in; application users come first if the topology tells them. */
 static void put_users(struct snapshot *s)
 {
+	struct db *db = sim_host_options(s->host)->db;
+	struct db_error unread;
+	struct db_user user;
 	size_t n = 0;
 
-	begin_array(s, "application_users");
-	for (size_t i = 0; i < s->topology->users_n; i++)
-		if (s->topology->users[i].application)
-			put(s, n++, text(s->topology->users[i].name));
+	begin_array(s, "cti_users");
+	for (int application = 1; db && application >= 0; application--)
+		for (size_t i = 0; i < s->topology->users_n && n < USERS_MAX; i++) {
+			const struct sim_user *u = &s->topology->users[i];
+
+			if (u->application == application &&
+			    db_user_by_id(db, u->name, &user, &unread) == 0 &&
+			    db_user_has_role(db, &user, "Standard CTI Enabled", &unread) > 0)
+				put(s, n++, text(u->name));
+		}
 	fputs("]", s->out);
 }
 
