@@ -215,6 +215,12 @@ void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec)
 		names_introduce_words(e, kinds, *word);
 }
 
+/* Pushes the table of the applications that the scenario has started, by name. */
+static void push_started(lua_State *L)
+{
+	luaL_getsubtable(L, LUA_REGISTRYINDEX, "started applications");
+}
+
 /* options: the place of the table that may say wait = false. Returns the application. */
 static int start(lua_State *L, const struct sim_app_spec *spec, int options, const char *what)
 {
@@ -237,6 +243,10 @@ static int start(lua_State *L, const struct sim_app_spec *spec, int options, con
 	actor = engine_push_actor(L, ACTOR_APP, spec->name);
 	actor->spawned = spec->command != NULL;
 	actor->subject = sim_subject_of_kind(spec->kind);
+	push_started(L);
+	lua_pushvalue(L, -2);
+	lua_setfield(L, -2, spec->name);
+	lua_pop(L, 1);
 	return p && wait ? engine_wait_app(L, p) : 1;
 }
 
@@ -269,8 +279,8 @@ static bool is_service(const struct sim_topology *t, const char *name)
 	return colon && !strcmp(colon, ":webdialer") && sim_topology_node(t, node) > 0;
 }
 
-/* One that the topology has begins with the cluster. */
-static int app_of_topology(lua_State *L, const char *name)
+/* An application that the topology or the scenario has started. */
+static int existing_app(lua_State *L, const char *name)
 {
 	const struct sim_topology *t = engine_topology(engine_of(L));
 	struct sim_nearest near;
@@ -279,6 +289,10 @@ static int app_of_topology(lua_State *L, const char *name)
 		engine_push_actor(L, ACTOR_APP, name)->subject = SIM_ON_WEBDIALER;
 		return 1;
 	}
+	push_started(L);
+	if (lua_getfield(L, -1, name) != LUA_TNIL)
+		return 1;
+	lua_pop(L, 2);
 	sim_nearest_begin(&near, name);
 	for (size_t i = 0; i < t->apps_n; i++) {
 		sim_nearest_try(&near, t->apps[i].name);
@@ -311,7 +325,7 @@ int engine_new_app(lua_State *L)
 	spec.name = luaL_checkstring(L, 2);
 	engine_line_at(e, engine_line(L))->introductions--;
 	if (!lua_istable(L, 3))
-		return app_of_topology(L, spec.name);
+		return existing_app(L, spec.name);
 	engine_check_options(L, 3, known);
 	spec.user = engine_option_text(L, 3, "user");
 	spec.password = engine_option_text(L, 3, "password");
