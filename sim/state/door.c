@@ -202,8 +202,14 @@ void sim_door_look(struct sim_host *host, const struct sim_program *program, int
 	memset(door, 0, sizeof(*door));
 	if (!running)
 		return;
-	if (what & SIM_DOOR_PROCESSES)
+	if (what & SIM_DOOR_PROCESSES) {
+		/* Processes report times relative to their program's clock, which stops between turns. */
+		const int64_t last_turn_ns = running->now;
+
+		running->now = l.now_ns;
 		sdl_program_each(running, look_at_process, &l);
+		running->now = last_turn_ns;
+	}
 	for (const struct peer *peer = running->links->peers; peer && (what & SIM_DOOR_LINKS);
 	     peer = peer->next) {
 		if (!peer->incarnation && !peer->wanted)
