@@ -257,6 +257,8 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	}
 	if (sim_fault_def(fault.kind)->target == FAULT_ON_SITE)
 		film_touch_all(f);
+	if (fault.kind == FAULT_SET)
+		f->cast_change = -1; /* set_group and the like leave host->change as it is */
 	f->sampled_ns = 0;
 }
 
