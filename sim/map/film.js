@@ -160,6 +160,8 @@ class Film {
 			if (!now.at && now.phase !== 'off')
 				this.happen(t, now.phase === 'preserved' ? EVENT.preserved : now.phase === 'closed' ? EVENT.closes : EVENT.leaves,
 					device, old.at);
+			else if (!now.at && this.beats.at(-1)?.fault && t - this.beats.at(-1).end < 50)
+				this.beats.at(-1).end = t; // the plug is pulled a moment after its mark
 			else if (now.at)
 				this.happen(t, !device.lastAt || !this.disturbed || device.lastAt === now.at || to < 0 ? EVENT.registers :
 					from < 0 || to < from ? EVENT.returns : EVENT.failsOver, device, now.at);

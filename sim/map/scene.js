@@ -27,7 +27,7 @@ function obstacle(view, site, server, client) {
 function programWord(film, program) {
 	const { state, fault, booting, yellow } = program.value;
 	if (state === 'ready')
-		return yellow ? 'Code Yellow' : film.faults.some(f => f.name === 'overload' && f.a === program.name) ? 'overloaded' : '';
+		return fault ? 'shutting down' : yellow ? 'Code Yellow' : film.faults.some(f => f.name === 'overload' && f.a === program.name) ? 'overloaded' : '';
 	return state === 'down' ? STOP_WORDS[fault] || 'down' : state === 'starting' && booting ? 'booting' : state;
 }
 
