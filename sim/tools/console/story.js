@@ -89,9 +89,12 @@ function drawStory() {
 	setChildren($('story-progress'), Array.from({ length: total > 30 ? 0 : total }, (_, i) => el('i', { class: i <= at && 'done' })));
 	$('story-back').disabled = !at;
 	next.hidden = done;
+	const waited = next.disabled;
 	next.disabled = !!ask || !step || telling.wanted && step.to === undefined;
 	setText(next, ask ? 'Answer first' : next.disabled ? 'Simulating\u2026' : shown ? at + 1 < steps.length || !story.over ? 'Next step' : 'Result' :
 		telling.wanted ? 'Skip to its end' : 'Show it');
+	if (waited && document.activeElement === document.body) // a disabled button loses the focus
+		next.focus({ preventScroll: true });
 	if (key === telling.key)
 		return;
 	telling.key = key;
