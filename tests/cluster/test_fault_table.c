@@ -1,5 +1,4 @@
 /* Every row of sim/host/fault/fault.def, through everything that handles faults or shows their effect.
- * A command's arguments follow from their types, so a new row needs no change here.
  *
  * --document prints the table of faults in docs/scenarios.md. */
 #include <stdio.h>
@@ -13,149 +12,18 @@
 #include "sim/report/report_private.h"
 #include "sim/state/explain.h"
 #include "sim/topology/topology.h"
+#include "tests/lib/fault_rows.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 
-/* ccm2 is the primary and the usual victim. The publisher ccm1 has the application's CTIManager. */
-static const char topology[] =
-	"return { nodes = { 'ccm1', 'ccm2', 'ccm3', 'spare' }, groups = { g = { 'ccm2', 'ccm3' } },"
-	" pools = { hq = 'g', far = 'g' }, sites = { branch = { pools = { { 'far', srst = true } } "
-	"} },"
-	" phones = { { 'SEPA', dn = '1001', pool = 'hq' }, { 'SEPB', dn = '1002', pool = 'hq' },"
-	" { 'SEPC', dn = '1003', pool = 'hq', model = 7961, sip = true }, { 'SEPF', dn = '2001', "
-	"pool = 'far' } },"
-	" ports = { { 'PORT', dn = '6001', pool = 'hq' } }, parameters = { ['Code Yellow "
-	"Duration'] = 5 },"
-	" users = { ivr = { application = true, password = 'ivr', groups = { 'Standard CTI "
-	"Enabled' },"
-	" devices = { 'PORT', 'SEPC' } } }, apps = { ivr = { ctimanagers = { 'ccm1', 'ccm3' } } } "
-	"}";
-
-/* ---- injecting a row ---- */
-
-struct injection {
-	const struct sim_verb *verb;
-	const char *args[SIM_ARGS_MAX];
-};
-
-/* The rows that have no command of their own. */
-static const struct {
-	enum sim_fault_kind kind;
-	const char *command, *argument;
-} provoked[] = {
-	{ FAULT_CODE_RED, "overload", "ccm2" },
-	{ FAULT_REMOVE, "administer", "remove node spare" },
-};
-
-static const char *argument(const struct sim_arg *arg, unsigned position)
-{
-	switch (arg->type) {
-	case SIM_ARG_TARGET:
-	case SIM_ARG_SIDE:
-		return position ? "phones" : "ccm2:callmanager";
-	case SIM_ARG_NODE:
-		return "ccm2";
-	case SIM_ARG_SITE:
-		return "branch";
-	case SIM_ARG_DEVICE:
-		return "SEPA";
-	case SIM_ARG_CHOICE:
-		return "callmanager";
-	case SIM_ARG_SIGNAL:
-		return "StationKeepAlive";
-	case SIM_ARG_TIME:
-		return "20s";
-	case SIM_ARG_RATE:
-		return "20%";
-	default:
-		ck_abort_msg("no value is known for the argument '%s'", arg->name);
-	}
-}
-
-static enum sim_fault_kind nth_fault(int n)
-{
-	for (enum sim_fault_kind kind = FAULT_NONE; kind < FAULT_KINDS; kind++)
-		if (sim_fault_def(kind)->role == FAULT_BEGINS && n-- == 0)
-			return kind;
-	return FAULT_NONE;
-}
-
-static struct injection injection_of(enum sim_fault_kind kind)
-{
-	struct injection j = { sim_verb(SIM_ON_CLUSTER, sim_fault_command(kind)), { NULL } };
-
-	for (size_t i = 0; i < N(provoked); i++)
-		if (provoked[i].kind == kind)
-			return (struct injection){ sim_verb(SIM_ON_CLUSTER, provoked[i].command),
-						   { provoked[i].argument } };
-	ck_assert_msg(j.verb, "%s has no command; add it to provoked[]", sim_fault_def(kind)->name);
-	for (unsigned i = 0; i < sim_verb_args(j.verb); i++)
-		if (j.verb->args[i].use == SIM_NEEDED)
-			j.args[i] = argument(&j.verb->args[i], i);
-		else if (j.verb->args[i].type == SIM_ARG_COUNT)
-			j.args[i] = "10";
-	return j;
-}
-
-/* As a line of a scenario, or as the argument of `at`. */
-static const char *spelled(const struct injection *j, bool lua)
-{
-	static char text[300];
-	FILE *f = fmemopen(text, sizeof(text), "w");
-	unsigned given = 0, options = 0;
-
-	fprintf(f, lua ? "c:%s(" : "%s", j->verb->name);
-	for (unsigned i = 0; i < sim_verb_args(j->verb); i++) {
-		if (j->args[i] && j->verb->args[i].use != SIM_OPTION)
-			fprintf(f, lua ? "%s'%s'" : "%.0s %s", given++ ? ", " : "", j->args[i]);
-		else if (j->args[i] && lua)
-			fprintf(f, "%s%s = %s,", options++ ? "" : "{ ", j->verb->args[i].name,
-				j->args[i]);
-		else if (j->args[i])
-			fprintf(f, " --%s %s", j->verb->args[i].name, j->args[i]);
-	}
-	fputs(!lua ? "" : options ? " })" : ")", f);
-	fclose(f);
-	return text;
-}
-
-static int run(const struct injection *j)
-{
-	struct sim_call call = {
-		.verb = j->verb, .host = verbs.host, .subject = "", .out = stdout, .err = &verbs.err
-	};
-
-	memcpy(call.args, j->args, sizeof(call.args));
-	return sim_verb_run(&call);
-}
-
 static const char *ask(const char *command, const char *first, const char *second)
 {
 	ck_assert_msg(verb_do(SIM_ON_CLUSTER, command, "", first, second) == 0, "%s: %s", command,
 		      verbs.err.text);
 	return verbs.text;
-}
-
-static void up(void)
-{
-	verbs_up_as(topology);
-	verbs_advance(1);
-	ck_assert_int_eq(verb_do(SIM_ON_APP, "open", "ivr", "PORT", NULL), 0);
-	ck_assert_int_eq(verb_do(SIM_ON_APP, "open", "ivr", "SEPC", NULL), 0);
-	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "call", "SEPA", "1002", NULL), 0);
-	verbs_advance(1);
-	ck_assert_int_eq(verb_do(SIM_ON_PHONE, "answer", "SEPB", NULL, NULL), 0);
-	verbs_advance(1);
-}
-
-static void inject(enum sim_fault_kind kind)
-{
-	const struct injection j = injection_of(kind);
-
-	ck_assert_msg(run(&j) == 0, "%s: %s", spelled(&j, false), verbs.err.text);
 }
 
 struct tally {
@@ -174,15 +42,10 @@ static void count_entry(void *arg, const struct sdl_record_entry *e)
 	t->count += f.kind == t->kind && (sim_fault_role(&f) == sim_fault_def(f.kind)->role);
 }
 
-static enum sim_fault_kind logged_as(enum sim_fault_kind kind)
-{
-	return sim_fault_def(kind)->logs ? sim_fault_def(kind)->logs : kind;
-}
-
 static unsigned entries(enum sim_fault_kind kind)
 {
 	struct sim_reader *reader = sim_reader_new(verbs.host);
-	struct tally t = { logged_as(kind), 0 };
+	struct tally t = { fault_logged_as(kind), 0 };
 
 	sim_reader_read(reader, count_entry, &t);
 	sim_reader_destroy(&reader);
@@ -193,7 +56,7 @@ static unsigned entries(enum sim_fault_kind kind)
 
 START_TEST(a_strict_scenario_fails_on_an_event_from_before_the_fault)
 {
-	const struct injection j = injection_of(nth_fault(_i));
+	const struct fault_injection j = fault_injection(fault_row(_i));
 	char *text;
 
 	scenario_set_up();
@@ -203,9 +66,9 @@ START_TEST(a_strict_scenario_fails_on_an_event_from_before_the_fault)
 				 "strict() local c = cluster [[ %s ]]\n%s%s%s\n"
 				 "expect(c:phone '1001', 'StationRegisterAck', within '10s') "
 				 "advance '60s'",
-				 topology,
+				 fault_topology,
 				 placed ? "c:at('ccm2:callmanager', 'StationKeepAlive', '" : "",
-				 spelled(&j, !placed), placed ? "')" : ""),
+				 fault_spelled(&j, !placed), placed ? "')" : ""),
 			0);
 		scenario_ends(text, SIM_FAILED, 3, "before the fault at line 2");
 		free(text);
@@ -216,7 +79,7 @@ END_TEST
 
 START_TEST(the_report_draws_the_fault_at_its_target)
 {
-	const enum sim_fault_kind kind = logged_as(nth_fault(_i));
+	const enum sim_fault_kind kind = fault_logged_as(fault_row(_i));
 	const enum sim_fault_target target = sim_fault_def(kind)->target;
 	struct sim_report_program programs[SIM_PROGRAMS_MAX];
 	struct sim_report report = { .programs = programs, .records_n = 1 };
@@ -225,8 +88,8 @@ START_TEST(the_report_draws_the_fault_at_its_target)
 	struct report_model m;
 	unsigned drawn = 0;
 
-	up();
-	inject(nth_fault(_i));
+	fault_cluster_up(false);
+	fault_inject(fault_row(_i));
 	verbs_advance(40);
 	all = sim_host_programs(verbs.host, &report.programs_n);
 	for (size_t i = 0; i < report.programs_n; i++)
@@ -258,16 +121,16 @@ END_TEST
 /* crash_at is itself a fault at a signal, and a configuration change waits for its effect. */
 START_TEST(the_fault_can_be_placed_at_a_signal)
 {
-	const enum sim_fault_kind kind = nth_fault(_i);
-	const struct injection j = injection_of(kind);
-	const struct injection at = { sim_verb(SIM_ON_CLUSTER, "at"),
-				      { "ccm3:callmanager", "DaUnregisterInd",
-					spelled(&j, false) } };
+	const enum sim_fault_kind kind = fault_row(_i);
+	const struct fault_injection j = fault_injection(kind);
+	const struct fault_injection at = { sim_verb(SIM_ON_CLUSTER, "at"),
+					    { "ccm3:callmanager", "DaUnregisterInd",
+					      fault_spelled(&j, false) } };
 	const bool possible =
 		kind != FAULT_CRASH && !(sim_fault_def(kind)->properties & FAULT_CONFIGURES);
 
-	up();
-	ck_assert_msg((run(&at) == 0) == possible, "%s: %s", at.args[2], verbs.err.text);
+	fault_cluster_up(false);
+	ck_assert_msg((fault_run(&at) == 0) == possible, "%s: %s", at.args[2], verbs.err.text);
 	if (possible) {
 		ck_assert_uint_eq(entries(kind), 0);
 		ask("reset", "SEPF", NULL);
@@ -293,12 +156,12 @@ static enum state_standing standing_of(const char *device)
 
 START_TEST(clear_faults_ends_the_fault_unless_it_is_a_configuration_change)
 {
-	const enum sim_fault_kind kind = nth_fault(_i);
+	const enum sim_fault_kind kind = fault_row(_i);
 	const struct sim_fault_def *def = sim_fault_def(kind);
-	const struct injection again = injection_of(kind);
+	const struct fault_injection again = fault_injection(kind);
 
-	up();
-	inject(kind);
+	fault_cluster_up(false);
+	fault_inject(kind);
 	verbs_advance(40);
 	ck_assert_msg(entries(kind), "%s was not logged", def->name);
 	ask("clear_faults", NULL, NULL);
@@ -315,7 +178,7 @@ START_TEST(clear_faults_ends_the_fault_unless_it_is_a_configuration_change)
 				      sim_fault_def(def->end)->name);
 		verbs_advance(100);
 		ck_assert_msg(entries(kind) == before, "%s goes on", def->name);
-		ck_assert_msg(run(&again) == 0, "%s: %s", def->name, verbs.err.text);
+		ck_assert_msg(fault_run(&again) == 0, "%s: %s", def->name, verbs.err.text);
 	}
 	verbs_down();
 }
@@ -570,11 +433,11 @@ START_TEST(all_views_agree_after_the_fault_except_where_they_are_meant_to_differ
 {
 	static const int seconds[] = { 1, 11, 139 };
 
-	up();
-	inject(nth_fault(_i));
+	fault_cluster_up(false);
+	fault_inject(fault_row(_i));
 	for (size_t i = 0; i < N(seconds); i++) {
 		verbs_advance(seconds[i]);
-		compare_views(nth_fault(_i));
+		compare_views(fault_row(_i));
 	}
 	verbs_down();
 }
@@ -582,7 +445,7 @@ END_TEST
 
 START_TEST(ctf_09_all_views_agree_while_a_port_waits_for_its_lost_ctimanager)
 {
-	up();
+	fault_cluster_up(false);
 	ask("kill", "ccm1:ctimanager", NULL);
 	ask("kill", "ccm3:ctimanager", NULL);
 	verbs_advance(1);
@@ -609,7 +472,7 @@ START_TEST(the_log_gives_the_state_at_any_time_and_the_changes_between_two_times
 	size_t size;
 	FILE *f = checked_memstream(&changes, &size);
 
-	up();
+	fault_cluster_up(false);
 	for (int i = 0; i < 3; i++) {
 		at[i] = sim_host_now(verbs.host);
 		verbs_advance(1);
@@ -741,8 +604,8 @@ static void document(FILE *f)
 					       "changes the configuration" };
 
 	fputs("| Fault | Target | Effect | Ended by |\n|---|---|---|---|\n", f);
-	for (int i = 0; nth_fault(i); i++) {
-		const enum sim_fault_kind kind = nth_fault(i);
+	for (int i = 0; fault_row(i); i++) {
+		const enum sim_fault_kind kind = fault_row(i);
 		const struct sim_fault_def *def = sim_fault_def(kind);
 		const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, sim_fault_command(kind));
 		const char *comma = "";
@@ -797,7 +660,7 @@ int main(int argc, char **argv)
 {
 	int faults = 0;
 
-	while (nth_fault(faults))
+	while (fault_row(faults))
 		faults++;
 	const struct suite_case cases[] = {
 		SUITE_LOOP(a_strict_scenario_fails_on_an_event_from_before_the_fault, 0, faults),

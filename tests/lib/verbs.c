@@ -16,7 +16,10 @@ static struct db *db;
 
 static void up(void)
 {
-	struct sim_host_options o = { .seed = 1, .speed = 1 };
+	struct sim_host_options o = { .seed = 1,
+				      .speed = 1,
+				      .realistic = verbs.realistic,
+				      .record_size = verbs.record_size };
 
 	ck_assert_msg(sim_topology_scratch(topology, 1, &db, &verbs.err) == 0 &&
 			      (!topology->from_database ||
