@@ -323,6 +323,35 @@ START_TEST(a_student_reaches_only_their_own_console)
 }
 END_TEST
 
+START_TEST(a_student_starts_an_application_without_the_other_options)
+{
+	static const char *const options[][2] = { { "kind", "TAPI" },
+						  { "config", "/own.lua" },
+						  { "clock", "18:30" },
+						  { "key", "/own.key" },
+						  { "instance", "one" } };
+	char body[200];
+
+	start("1");
+	join(s1, "s1");
+	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++) {
+		snprintf(body, sizeof(body),
+			 "{\"verb\":\"start-app\",\"args\":{\"name\":\"ivr\",\"%s\":\"%s\"}}",
+			 options[i][0], options[i][1]);
+		ask(s1, "/do", body, "start-app has no option --");
+	}
+	ask(s1, "/do", STATUS, FINE);
+	ck_assert(!rehome_said("app:ivr"));
+	ask(s1, "/do",
+	    "{\"verb\":\"start-app\",\"args\":{\"name\":\"ivr\",\"ctimanagers\":\"ccm2\"}}", FINE);
+	ask(s1, "/do",
+	    "{\"verb\":\"open\",\"subject\":\"app\",\"name\":\"ivr\",\"args\":{\"device\":\"CTIP_"
+	    "6001\"}}",
+	    FINE);
+	ask(s1, "/do", STATUS, "app:ivr");
+}
+END_TEST
+
 START_TEST(names_and_seats_are_limited)
 {
 	char name[200] = "", body[300];
@@ -595,6 +624,12 @@ static void visit(const char *page, const char *token)
 	browser_open(address);
 }
 
+static void shows_the_full_score(void)
+{
+	browser_shows("document.querySelector('.score')?.textContent.includes('100 of 100') || "
+		      "void $('story-next').click()");
+}
+
 START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 {
 	write_lesson("Sure?", "yes", "");
@@ -609,14 +644,14 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 	browser_press("Enter");
 	browser_shows("document.getElementById('student').textContent === '<b>s1</b>'");
 	browser_click("[data-lesson=own]");
-	browser_shows("!!story.asks");
-	ck_assert_str_eq(browser_ask("$('story-asks').dispatchEvent(new KeyboardEvent('keydown', "
+	browser_shows("!!document.querySelector('.question')");
+	ck_assert_str_eq(browser_ask("$('story').dispatchEvent(new KeyboardEvent('keydown', "
 				     "{ key: 'Enter', repeat: true, cancelable: true }))"),
 			 "false");
 	browser_click_button("yes");
-	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	shows_the_full_score();
 	browser_reload();
-	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	shows_the_full_score();
 	visit("teacher", teacher);
 	browser_shows("document.querySelectorAll('#students tr').length === 2");
 	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('.option')].map(o => "
@@ -632,7 +667,12 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 	browser_shows("asked.startsWith('Remove s2') && $('students').children.length === 1");
 	visit("", code);
 	browser_click_button("Continue as <b>s1</b>");
-	browser_shows("$('story-result').textContent.includes('100 of 100')");
+	shows_the_full_score();
+	browser_click_button("Leave");
+	browser_shows("!story");
+	browser_click("#start-app");
+	browser_click("#menu [type=submit]");
+	browser_shows("document.querySelector('[data-device=CTIP_6001]').dataset.node === 'ccm1'");
 	remove_student(teacher, browser_ask("studentSecret"), " 200 ");
 	browser_shows("$('notice').textContent === 'Your teacher has removed you.'");
 	browser_end();
@@ -668,6 +708,7 @@ int main(int argc, char **argv)
 		CASE(an_interrupted_write_is_rolled_back),
 		CASE(an_answer_that_cannot_be_stored_is_not_accepted),
 		CASE(a_student_reaches_only_their_own_console),
+		CASE(a_student_starts_an_application_without_the_other_options),
 		CASE(names_and_seats_are_limited),
 		CASE(names_that_look_alike_are_one_name),
 		CASE(closing_and_removal_survive_a_kill),

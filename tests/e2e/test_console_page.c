@@ -1,7 +1,7 @@
 /* The console's page in a browser: over a cluster in virtual time, which stands still while one looks, unless it is
  * about a real one. */
 #include "tests/lib/browser.h"
-#include "tests/lib/http.h"
+#include "tests/lib/console_page.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -12,73 +12,29 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static pid_t console;
-static char root[PATH_MAX]; /* where the tests began */
-
-static void open_with(const char *option, const char *topology)
-{
-	const char *const words[] = { "console", option, topology, NULL };
-	char address[100];
-	uint16_t port;
-
-	console = http_serve(words, &port);
-	ck_assert_int_eq(sscanf(strstr(rehome_output, "http://"), "%99s", address), 1);
-	browser_open(address);
-	browser_shows("model.ready && (many() || document.querySelectorAll('.device').length === "
-		      "model.devices.length)");
-}
-
 /* Its applications have opened what they need by then: the same seed, and nobody has done anything. */
 static void open_virtual(const char *topology)
 {
-	open_with("--host=virtual", topology);
+	console_page_open("--host=virtual", topology);
 	browser_shows("model.now > 500");
 }
 
 static void open_console(void)
 {
-	open_with("--host=virtual", NULL);
-	browser_shows("model.devices.every(d => d.node || d.kind !== 'phone')");
-	ck_assert_str_eq(browser_ask("model.devices.length"), "13");
+	console_page_open("--host=virtual", NULL);
+	browser_shows(DEVICES("1") " === 8");
+	ck_assert_str_eq(browser_ask("document.querySelectorAll('[data-device]').length"), "13");
 }
 
-static void set_up_real(void)
-{
-	rehome_set_up_cluster();
-	ck_assert_int_eq(chdir(rehome_place), 0);
-	browser_begin();
-}
+#define HAND(part) TEXT(".hand" part)
+#define DONE(line) "model.session.some(([, line]) => line.includes('" line "'))"
 
-static void set_up(void)
-{
-	ck_assert_ptr_nonnull(getcwd(root, sizeof(root)));
-	rehome_set_up();
-	ck_assert_int_eq(chdir(rehome_place), 0);
-	browser_begin();
-}
-
-static void tear_down(void)
-{
-	browser_end();
-	if (console) {
-		kill(console, SIGTERM);
-		waitpid(console, NULL, 0);
-	}
-	rehome_tear_down();
-}
-
-#define TEXT(selector) "document.querySelector('" selector "').textContent"
-#define STATE(key)     TEXT("[data-key=\"" key "\"] .state")
-#define HAND(part)     TEXT(".hand" part)
-#define DONE(line)     TEXT("#session") ".includes('" line "')"
-#define DEVICES(node)  "document.querySelectorAll('.c" node " .device').length"
-
-/* Each step back ends with a snapshot, which replaces model.devices. The page can lag behind the
+/* Each step back ends with a snapshot, which replaces model.nodes. The page can lag behind the
  * responses, so the script is evaluated only when no snapshot is due. */
 static void go_back_until(const char *script)
 {
-	browser_ask("window.due = 0, window.latest = model.devices, "
-		    "void Object.defineProperty(model, 'devices', "
+	browser_ask("window.due = 0, window.latest = model.nodes, "
+		    "void Object.defineProperty(model, 'nodes', "
 		    "{ get: () => latest, set: d => { latest = d; due-- } })");
 	for (int i = 0; i < 200 && strcmp(browser_ask(script), "true") != 0; i++) {
 		browser_ask("await Promise.all(Array(8).fill({ time: 'back' }).map("
@@ -107,34 +63,32 @@ static void answer(const char *phone)
 START_TEST(a_fault_by_keyboard_moves_the_phones_and_time_goes_step_by_step_and_back)
 {
 	open_console();
-	browser_shows(DEVICES("1") " === 8");
-	browser_click("#pause");
+	browser_click("#play");
 	browser_shows("model.paused");
-	browser_ask("document.querySelector('[data-key=\"1,100\"]').focus()");
+	console_page_tab_to(PROGRAM("ccm1:callmanager"));
 	browser_press("Enter");
 	browser_shows("document.activeElement.textContent.startsWith('Kill')");
 	browser_press("Enter");
-	browser_shows(STATE("1,100") " === 'down'");
+	browser_shows(STATE("ccm1:callmanager") " === 'down'");
 	browser_shows(DONE("c:kill(\"ccm1:callmanager\")"));
-	ck_assert_str_eq(browser_ask(DEVICES("2")), "0"); /* time stands */
-	/* Whoever comes now can let it go on. */
+	ck_assert_str_eq(browser_ask(DEVICES("2")), "0"); /* time is paused */
 	browser_reload();
-	browser_shows("model.paused && "
-		      "document.getElementById('pause').checkVisibility() && "
-		      "document.querySelectorAll('.device').length === model.devices.length");
-	/* The time may come before what tells how to read it. */
-	ck_assert_str_eq(browser_ask("model.ready = false, model.host = '', onTime(model.time), "
-				     "model.ready = true, model.host = 'virtual', " TEXT(
-					     "#clock") ".includes('NaN')"),
+	browser_shows("model.paused && $('play').title === 'Play' && " STATE(
+		"ccm1:callmanager") " === 'down'");
+	/* The time may arrive before the snapshot. */
+	ck_assert_str_eq(browser_ask("model.ready = false, model.host = '', "
+				     "onTime({ now: model.now, paused: true, speed: 1 }), "
+				     "model.ready = true, model.host = 'virtual', "
+				     "$('position').textContent.includes('NaN')"),
 			 "false");
-	browser_click("#pause");
+	browser_click("#play");
 	browser_shows(DEVICES("2") " === 8");
-	browser_click("#pause");
+	browser_click("#play");
 	browser_shows("model.paused");
-	/* Back to before the kill, which is not done then. */
+	/* Going back to before the kill undoes it. */
 	go_back_until("!model.session.length");
-	browser_shows(STATE("1,100") " === 'ready' && " DEVICES("1") " === 8");
-	browser_shows("!" DONE("kill"));
+	browser_shows(STATE("ccm1:callmanager") " === 'ready' && " DEVICES("1") " === 8");
+	browser_shows("!film.marks.some(mark => mark.fault === 'kill')");
 }
 END_TEST
 
@@ -142,14 +96,14 @@ START_TEST(ovl_03_an_overloaded_node_says_so_and_keeps_its_devices_in_the_chart)
 {
 	open_console();
 	browser_click("#tab-chart");
-	browser_click(".c1 .node-name");
+	browser_click("[data-server=ccm1]");
 	browser_click_button("Overload");
-	browser_shows(STATE("1,100") " === 'overloaded: Code Yellow'");
+	browser_shows(WORD("ccm1:callmanager") " === 'Code Yellow'");
 	browser_shows(TEXT(".chart-fault text") ".includes('overload ccm1')");
 	browser_shows(TEXT("#chart .legend") ".includes('ccm1 8')");
-	browser_click("[data-key=\"1,100\"]");
+	browser_click(PROGRAM("ccm1:callmanager"));
 	browser_click_button("Relieve");
-	browser_shows(STATE("1,100") " === 'ready'");
+	browser_shows(WORD("ccm1:callmanager") " === ''");
 	browser_shows(TEXT(".chart-fault.mends text") ".includes('relieve ccm1')");
 }
 END_TEST
@@ -157,38 +111,38 @@ END_TEST
 START_TEST(rep_05_replication_is_broken_and_repaired_from_the_node_menu)
 {
 	open_console();
-	browser_click(".c2 .node-name");
+	browser_click("[data-server=ccm2]");
 	browser_click_button("Break replication");
 	browser_shows(DONE("c:break_replication(\"ccm2\")"));
 	browser_reload();
-	browser_shows("model.ready && model.unreplicated.has('ccm2')");
-	browser_click(".c2 .node-name");
+	browser_shows("$('map').textContent.includes('lost database replication')");
+	browser_click("[data-server=ccm2]");
 	browser_click_button("Repair replication");
-	browser_shows("!model.unreplicated.size");
+	browser_shows("!$('map').textContent.includes('replication')");
 }
 END_TEST
 
 START_TEST(pwr_04_a_node_is_powered_off_and_booted_from_the_menus)
 {
-	open_with("--realistic", NULL);
-	browser_click(".c2 .node-name");
+	console_page_open("--realistic", NULL);
+	browser_click("[data-server=ccm2]");
 	browser_click_button("Power off");
-	browser_shows(STATE("2,100") " === 'powered off'");
-	browser_click("[data-key=\"2,200\"]");
-	browser_click_button("Start");
-	browser_shows(STATE("2,100") " === 'booting' && " DONE("c:start(\"ccm2\")"));
+	browser_shows(WORD("ccm2:callmanager") " === 'no power'");
+	browser_click(PROGRAM("ccm2:ctimanager"));
+	browser_click("#menu .action.good");
+	browser_shows(WORD("ccm2:callmanager") " === 'booting' && " DONE("c:start(\"ccm2\")"));
 }
 END_TEST
 
 START_TEST(phn_09_a_phone_is_unplugged_and_plugged_in_from_its_menu)
 {
 	open_console();
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	browser_click_button("Unplug");
-	browser_shows("[...model.stations.values()].some(s => s.state === 'off')");
+	browser_shows(TEXT(PHONE("2")) ".includes('unplugged')");
 	browser_reload();
-	browser_shows("model.ready && document.querySelectorAll('.device').length === 13");
-	browser_click("[data-device=\"1\"]");
+	browser_shows(TEXT(PHONE("2")) ".includes('unplugged')");
+	browser_click(PHONE("2"));
 	browser_shows(TEXT("#menu") ".includes('unplugged')");
 	browser_click_button("Plug in");
 	browser_shows(DONE("c:plug(\"SEP000000000002\")"));
@@ -198,12 +152,14 @@ END_TEST
 START_TEST(what_was_clicked_is_saved_and_runs)
 {
 	open_console();
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	/* What is typed takes the place of the number that is proposed. */
 	browser_shows("document.activeElement.id === 'call-number' && "
 		      "getSelection().toString() === document.activeElement.value");
 	browser_click("#menu form button");
-	browser_shows("model.devices[0].calls.length === 1 && model.devices[1].calls.length === 1");
+	browser_shows("document.querySelectorAll('.unit .call').length === 2");
+	browser_click("#tab-session");
+	browser_shows(TEXT("#session") ".includes('call(\"1001\")')");
 	browser_click("#save button");
 	browser_shows("document.getElementById('saved').textContent.startsWith('Saved.')");
 	ck_assert_msg(rehome_run("run my-session.lua --host=virtual") == 0, "%s", rehome_output);
@@ -213,8 +169,8 @@ END_TEST
 START_TEST(why_a_device_is_where_it_is_stands_in_whole_rows)
 {
 	open_console();
-	browser_click("[data-device=\"1\"]");
-	browser_click_button("Why?");
+	browser_click(PHONE("2"));
+	browser_click_button("Details");
 	browser_shows("!document.querySelector('#menu pre').hidden");
 	browser_ask("window.rows = new Range(), "
 		    "rows.selectNodeContents(document.querySelector('#menu pre'))");
@@ -240,12 +196,18 @@ END_TEST
 START_TEST(names_with_markup_are_shown_and_not_run)
 {
 	open_console();
-	/* Administration takes no such names; the page does not rely on that. */
-	browser_ask("Object.assign(model.devices[0], { name: '<u>x</u>', number: '<u>1</u>' }), "
-		    "changed.add('all'), draw()");
-	browser_shows("document.querySelector('.device').title.includes('<u>x</u>')");
-	browser_click("#tab-devices");
-	browser_shows("document.querySelector('.device-row').textContent.includes('<u>x</u>')");
+	browser_ask("await act('kill', { target: 'ccm1:callmanager' })");
+	browser_shows(DEVICES("2") " === 8");
+	browser_ask("await moveTime('pause')");
+	/* Administration refuses most such names; the page does not rely on that. */
+	console_page_add_checks();
+	browser_ask("onFilm(withMarkup(JSON.parse((await post('do', { verb: 'status', "
+		    "args: { film: '0' } })).output)))");
+	browser_shows("$('map').textContent.includes(MARKUP)");
+	ck_assert_str_eq(browser_ask("markupProblems()"), "");
+	for (const char *const *pane = (const char *[]){ "devices", "links", NULL }; *pane; pane++)
+		browser_showsf("choose('%s'), drawNow(), $('panes').innerText.includes(MARKUP)",
+			       *pane);
 	ck_assert_str_eq(browser_ask("document.querySelectorAll('u').length"), "0");
 }
 END_TEST
@@ -253,12 +215,12 @@ END_TEST
 START_TEST(a_phone_in_hand_calls_and_its_keys_are_lines)
 {
 	open_console();
-	browser_click("[data-device=\"0\"]");
+	browser_click(PHONE("1"));
 	browser_click_button("Open keypad");
 	browser_type("1002");
 	browser_press("Enter");
-	browser_shows(HAND(" ul") " === 'ringback with 1002'");
-	browser_shows("document.querySelector('[data-device=\"1\"]').classList.contains('rings')");
+	browser_shows(HAND(" ul") " === 'calls 1002'");
+	browser_shows(TEXT(PHONE("2")) ".includes('rings from 1001')");
 	browser_shows(DONE("c:phone(\"SEP000000000001\"):call(\"1002\")"));
 	browser_click_button("Hang up");
 	browser_shows(HAND(" ul") " === 'no calls'");
@@ -274,24 +236,24 @@ END_TEST
 /* Its phones know of it, nobody else. */
 static void lose_the_callmanager_of_a_call(void)
 {
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	browser_click_button("Open keypad");
 	browser_type("1001");
 	browser_press("Enter");
-	browser_shows(HAND(" ul") " === 'ringback with 1001'");
+	browser_shows(HAND(" ul") " === 'calls 1001'");
 	answer("SEP000000000001");
-	browser_shows(HAND(" ul") " === 'connected with 1001'");
+	browser_shows(HAND(" ul") " === 'talks to 1001'");
 	/* A call without a voice ends with its CallManager. */
 	browser_shows("model.rows.filter(r => r[4] === 'StationStartMediaTransmission').length === "
 		      "2");
 	browser_ask("await act('kill', { target: 'ccm1:callmanager' })");
-	browser_shows(HAND(" ul") " === 'preserved with 1001'");
+	browser_shows(HAND(" ul") " === 'still talks to 1001'");
 	browser_keep("console-preserved");
 	browser_reload();
 	browser_shows("model.ready");
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	browser_click_button("Open keypad");
-	browser_shows(HAND(" ul") " === 'preserved with 1001'");
+	browser_shows(HAND(" ul") " === 'still talks to 1001'");
 	browser_click_button("Hang up");
 	browser_shows(HAND(" ul") " === 'no calls' && " DEVICES("2") " === 8");
 }
@@ -305,7 +267,7 @@ END_TEST
 
 START_TEST(cal_04_so_it_is_in_the_running_cluster)
 {
-	open_with(NULL, NULL);
+	console_page_open(NULL, NULL);
 	lose_the_callmanager_of_a_call();
 }
 END_TEST
@@ -313,13 +275,13 @@ END_TEST
 START_TEST(app_01_a_softphone_in_hand_shows_what_it_says_and_numbers_in_it_can_be_called)
 {
 	open_virtual("softphones");
-	browser_click("[data-key=\"102,400\"]");
+	browser_click(PROGRAM("app:ada"));
 	browser_click_button("Open keypad");
 	browser_type("Cleo");
 	browser_click_button("Directory");
 	browser_shows(HAND(" .said") " === '1003 Cleo Marsh'");
 	browser_click(".said .dials");
-	browser_shows(HAND(" ul") " === 'ringback with 1003'");
+	browser_shows(HAND(" ul") " === 'calls 1003'");
 	browser_shows(DONE("c:app(\"ada\"):call(\"1003\")"));
 	browser_click(".hand input");
 	browser_ask("document.querySelector('.hand input').value = ''");
@@ -332,9 +294,9 @@ START_TEST(app_01_a_softphone_in_hand_shows_what_it_says_and_numbers_in_it_can_b
 	browser_shows(HAND(" .said") ".endsWith(', new offer')");
 	browser_ask("await act('call', { destination: '1002' }, { subject: 'softphone', name: "
 		    "'ada' })");
-	browser_shows("rings(model.byName.get('SEP000000000002').calls)");
+	browser_shows("rings(latestCalls('SEP000000000002'))");
 	answer("SEP000000000002");
-	browser_shows(HAND(" ul") " === 'connected with 1002'");
+	browser_shows(HAND(" ul") " === 'talks to 1002'");
 	browser_shows("model.rows.some(r => r[3] === '102,400' && r[4] === 'StartTransmission')");
 	browser_ask("await act('kill', { target: 'ccm1:callmanager' })");
 	browser_shows(HAND(" .said") ".includes('you can go on talking, and hang up')");
@@ -348,11 +310,11 @@ static void heal_what_was_cut(void)
 {
 	browser_ask("await act('cut', { a: 'ccm1:callmanager', b: 'ccm2:callmanager' })");
 	browser_reload();
-	browser_shows("model.ready && [...model.links.values()].some(l => !l.up)");
+	browser_shows("film.present('link').some(l => !l.value.up)");
 	browser_click("#tab-links");
 	browser_click(".link-cell.cut");
 	browser_shows(DONE("c:heal(\"ccm1:callmanager\", \"ccm2:callmanager\")"));
-	browser_shows("[...model.links.values()].every(l => l.up)");
+	browser_shows("film.present('link').every(l => l.value.up)");
 	browser_shows("!document.querySelector('.link-cell.cut')");
 }
 
@@ -365,7 +327,7 @@ END_TEST
 
 START_TEST(so_it_does_in_the_running_cluster)
 {
-	open_with(NULL, NULL);
+	console_page_open(NULL, NULL);
 	heal_what_was_cut();
 }
 END_TEST
@@ -373,7 +335,7 @@ END_TEST
 START_TEST(app_03_who_calls_an_application_reads_what_it_says_to_him)
 {
 	open_virtual("front-desk");
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	browser_click_button("Open keypad");
 	browser_type("5000");
 	browser_press("Enter");
@@ -384,7 +346,7 @@ END_TEST
 START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 {
 	open_virtual("hotline");
-	browser_click("[data-device=\"1\"]");
+	browser_click(PHONE("2"));
 	browser_click_button("Open keypad");
 	browser_type("5100");
 	browser_press("Enter");
@@ -392,7 +354,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 	browser_ask("await act('dial', { number: '4711#' }, { subject: 'phone', name: "
 		    "'SEP000000000002' })");
 	browser_shows(HAND(" .said") ".includes('press 1')");
-	browser_click("[data-device=\"2\"]");
+	browser_click(PHONE("3"));
 	browser_click_button("Open keypad");
 	browser_ask("await act('dial', { number: '1' }, { subject: 'phone', name: "
 		    "'SEP000000000002' })");
@@ -401,48 +363,7 @@ START_TEST(app_07_an_agent_with_his_phone_in_hand_reads_who_calls)
 }
 END_TEST
 
-START_TEST(a_lesson_asks_strikes_and_grades_and_one_comes_home_from_it)
-{
-	open_console();
-	browser_click("#tab-lessons");
-	browser_shows("!!document.querySelector('[data-lesson]')");
-	browser_click("[data-lesson=\"01-callmanager-dies\"]");
-	/* By keyboard: the first answer has the focus, the second is right. */
-	browser_shows("document.activeElement.textContent === 'ccm1'");
-	browser_press("Tab");
-	browser_press("Enter");
-	browser_shows("document.activeElement.textContent.startsWith('it goes out')");
-	browser_press("Enter");
-	browser_shows("document.activeElement.textContent === 'LineInService'");
-	ck_assert_str_eq(browser_ask(STATE("1,100")), "ready");
-	for (int i = 0; i < 4; i++) /* the focus goes on to the next one by itself */
-		browser_press("Enter");
-	browser_shows("document.activeElement.textContent === 'Submit'");
-	browser_press("Enter");
-	browser_shows(STATE("1,100") " === 'down' && " DEVICES("2") " === 9");
-	browser_shows(TEXT("#story-result") ".startsWith('133 of 300 points.')");
-	browser_shows(TEXT("#story-answers li") ".endsWith('is not a member.')");
-	browser_click_button("Leave");
-	browser_shows(DEVICES("1") " === 8 && document.getElementById('story').hidden");
-}
-END_TEST
-
-START_TEST(a_double_click_answers_one_question_of_a_lesson)
-{
-	open_console();
-	browser_ask("await tell('lesson', { name: '01-callmanager-dies' })");
-	browser_shows("document.activeElement.textContent === 'ccm1'");
-	browser_click(".choices button:nth-child(2)");
-	browser_shows("document.activeElement.textContent.startsWith('it goes out')");
-	browser_ask("(window.told = 0, window.tell = () => window.told++)");
-	browser_click_again();
-	ck_assert_str_eq(browser_ask("told"), "0");
-	browser_click_button("it goes out");
-	ck_assert_str_eq(browser_ask("told"), "1");
-}
-END_TEST
-
-/* It has its time: nothing of it is seen before that, and all may be taken back. */
+/* Its steps advance by themselves, until the user takes over. */
 START_TEST(a_scenario_is_played_and_what_is_done_after_it_runs_after_it)
 {
 	rehome_write("story.lua",
@@ -451,24 +372,24 @@ START_TEST(a_scenario_is_played_and_what_is_done_after_it_runs_after_it)
 		     "c:kill \"ccm1:callmanager\"\n"
 		     "expect(c, \"SDLLinkOOS\", { NodeID = \"ccm2\" }, within \"5s\")\n"
 		     "advance \"1h\"\n");
-	open_with("--play", "story.lua");
-	browser_shows(TEXT("#story-text") " === 'It is killed.'");
-	browser_shows(STATE("1,100") " === 'down' && " DEVICES("2") " === 8");
-	browser_ask("await post('do', { verb: 'kill', args: { target: 'ccm3' }, x: { verb: "
-		    "'status' } })");
-	ck_assert_str_eq(browser_ask("model.session.length"), "0"); /* it acts, nobody else */
-	browser_click("#pause");
-	browser_shows("model.paused");
+	console_page_open("--play", "story.lua");
+	browser_shows(STATE("ccm1:callmanager") " === 'down'");
 	browser_reload();
-	browser_shows("model.ready && !!story && story.events.length > 0");
-	ck_assert_str_eq(browser_ask(TEXT("#story-events") ".includes('NaN')"), "false");
-	go_back_until("!!story && !story.events.length");
-	browser_shows(STATE("1,100") " === 'ready' && " DEVICES("1") " === 8");
-	browser_ask("await moveTime('1000'), await moveTime('go')");
-	browser_shows("story.over");
-	browser_click("[data-key=\"2,100\"]");
+	browser_shows("telling.begun && story.over");
+	browser_click("#caption");
+	browser_ask("goToStep(0)");
+	browser_click("#previous");
+	browser_ask("player.goTo(player.from)");
+	browser_shows(STATE("ccm1:callmanager") " === 'ready' && !telling.auto");
+	browser_shows("$('story-flow').textContent.includes('It is killed.')");
+	ck_assert_str_eq(browser_ask("document.body.innerText.includes('NaN')"), "false");
+	browser_shows("telling.at === telling.steps.length || void onNext()");
+	browser_shows(
+		DEVICES("2") " === 8 && $('story-flow').textContent.includes('scenario passed')");
+	browser_click(PROGRAM("ccm2:callmanager"));
 	browser_click_button("Kill");
 	browser_shows(DONE("c:kill(\"ccm2:callmanager\")"));
+	browser_click("#tab-session");
 	browser_click("#save button");
 	browser_shows(TEXT("#saved") ".startsWith('Saved.')");
 	ck_assert(rehome_wrote("my-session.lua", "say \"It is killed.\""));
@@ -483,7 +404,7 @@ START_TEST(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it
 	FILE *demo;
 	int pid;
 
-	setenv("ROOT", root, 1);
+	setenv("ROOT", console_page_root, 1);
 	setenv("PROGRAM", rehome_program, 1);
 	demo = popen("mkdir scripts && cp \"$ROOT\"/scripts/demo \"$ROOT\"/scripts/usage scripts "
 		     "&& ln -s \"$ROOT\"/sim . && "
@@ -497,7 +418,8 @@ START_TEST(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it
 		if (strstr(line, "http://"))
 			ck_assert_int_eq(sscanf(strstr(line, "http://"), "%99s", address), 1);
 	browser_open(address);
-	browser_shows("story.events.some(e => e[2].startsWith('1. Phone 1001 calls the route'))");
+	browser_shows("$('story-flow').textContent.includes('1. Phone 1001 calls the route') || "
+		      "void (telling.auto = false, onNext())");
 	ck_assert_int_eq(rehome_processes("rehome", "--play", NULL), 1);
 	kill(-pid, SIGINT); /* Ctrl-C */
 	while (fgets(line, sizeof(line), demo))
@@ -526,11 +448,11 @@ END_TEST
 
 START_TEST(the_running_cluster_is_shown_and_a_click_kills_a_program)
 {
-	open_with(NULL, NULL);
-	browser_shows(DEVICES("1") " === 8 && " STATE("2,200") " === 'ready'");
-	browser_click("[data-key=\"1,100\"]");
+	console_page_open(NULL, NULL);
+	browser_shows(DEVICES("1") " === 8 && " STATE("ccm2:ctimanager") " === 'ready'");
+	browser_click(PROGRAM("ccm1:callmanager"));
 	browser_click_button("Kill");
-	browser_shows(STATE("1,100") " === 'down' && " DEVICES("2") " === 8");
+	browser_shows(STATE("ccm1:callmanager") " === 'down' && " DEVICES("2") " === 8");
 	browser_shows(DONE("c:kill(\"ccm1:callmanager\")"));
 	/* What the tab counts can be seen there: each link is in two places. */
 	browser_click("#tab-links");
@@ -578,8 +500,8 @@ static void shows_calls(const char *calls)
 	snprintf(script, sizeof(script),
 		 "choose('calls'), drawNow(), $('tab-calls').lastChild.textContent + ': ' + "
 		 "[...$('pane-calls').querySelectorAll('tbody')].map(call => [...call.rows]"
-		 ".map(leg => /SEP0*(...)/.exec(leg.textContent)[1]).join(' '))"
-		 ".join(', ') === '%s'",
+		 ".map(leg => /SEP0*(...)/.exec(leg.textContent)[1]).sort().join(' '))"
+		 ".sort().join(', ') === '%s'",
 		 calls);
 	browser_shows(script);
 }
@@ -596,8 +518,9 @@ START_TEST(the_trunks_tab_follows_a_failure_and_the_calls_tab_lists_trunk_legs)
 	browser_click("#tab-trunks");
 	browser_shows(TEXT("#pane-trunks") ".includes('Full Service')");
 	press("SEP1", "call", "number: '91002'");
-	browser_shows("listCalls().flatMap(c => c.legs).filter(([d]) => d.name === 'loop').length "
-		      "=== 2");
+	browser_shows(
+		"listCalls(film).flatMap(c => c.legs).filter(([d]) => d.name === 'loop').length "
+		"=== 2");
 	browser_ask("act('kill', { target: 'ccm2' }), 1");
 	browser_shows(TEXT("#pane-trunks") ".includes('Partial Service')");
 	browser_shows(TEXT("#tab-trunks .tally") " === '1 impaired'");
@@ -629,38 +552,11 @@ START_TEST(a_call_counts_once_however_many_legs_it_has)
 }
 END_TEST
 
-/* Puts a ring on every device. Returns the pairs of devices and labels that then touch. */
-static const char touching[] =
-	"{ for (const e of document.querySelectorAll('.device')) e.className = 'device talks';"
-	"const boxes = [...document.querySelectorAll('.device, .group > span, .card .empty')]"
-	"  .map(e => [e.textContent, e.getBoundingClientRect(), Math.max(0,"
-	"    ...(getComputedStyle(e).boxShadow.match(/\\d+(?=px)/g) || []))]);"
-	"boxes.flatMap(([one, a, r], i) => boxes.slice(0, i).filter(([, b, s]) =>"
-	"  Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom)"
-	"  <= r + s).map(([other]) => one + '/' + other)).slice(0, 5).join() }";
-
-START_TEST(rings_never_touch_at_any_window_width)
-{
-	static const int widths[] = { 320, 721, 1024, 1920 };
-
-	/* 200 devices are the most that are drawn individually. */
-	rehome_write("full.lua",
-		     "return { nodes = { 'ccm1', 'ccm2' }, groups = { a = { 'ccm1' } },\n"
-		     "  pools = { a = 'a' }, route_points = { { 'RP', dn = '5000' } },\n"
-		     "  phones = { { 'SEP000000000001', count = 150, dn = '1001' } },\n"
-		     "  ports = { { 'CTIP_6001', count = 49, dn = '6001' } } }\n");
-	open_with("--host=virtual", "full.lua");
-	browser_shows(DEVICES("1") " === 150");
-	for (size_t i = 0; i < sizeof(widths) / sizeof(widths[0]); i++) {
-		browser_size(widths[i], 400);
-		ck_assert_str_eq(browser_ask(touching), "");
-	}
-}
-END_TEST
-
 static void shows_the_failover_once(void)
 {
-	browser_shows("model.ready && !story && ladder.shown.filter(r => r[1] === 'fault' && "
+	browser_shows("model.ready && !story");
+	browser_ask("choose('signals')");
+	browser_shows("ladder.shown.filter(r => r[1] === 'fault' && "
 		      "r[6].startsWith('kill')).map(r => r[6]).join() === 'kill ccm1:callmanager'");
 	browser_shows("ladder.shown.some(r => r[2] === '2,100' && r[4] === 'StationRegisterAck')");
 	browser_shows("!!document.querySelector('.signal:not([hidden])') && "
@@ -700,20 +596,20 @@ START_TEST(a_console_started_after_a_fault_shows_it_and_exits_during_a_lesson)
 	rehome_talk(1);
 	rehome_talk(2);
 	ck_assert_int_eq(rehome_run("kill ccm1:callmanager"), 0);
-	open_with(NULL, NULL);
+	console_page_open(NULL, NULL);
 	reload_and_visit_a_lesson();
 	shows_calls("1: 1pr 2pr");
-	ck_assert_str_eq(browser_ask("model.devices[0].calls[0].party"), "1002");
+	ck_assert_str_eq(browser_ask("latestCalls('SEP000000000001')[0].party"), "1002");
 	browser_ask("await tell('lesson', { name: '2' })");
 	ck_assert_int_eq(rehome_run("down"), 0);
 	browser_shows(TEXT("#notice") ".includes('has shut down')");
-	ck_assert_int_eq(waitpid(console, NULL, 0), console);
-	console = 0;
+	ck_assert_int_eq(waitpid(console_page_pid, NULL, 0), console_page_pid);
+	console_page_pid = 0;
 }
 END_TEST
 
 /* 10,000 phones; a hundred calls a second from node to node, each of which rings for 0.2 s and lasts for one;
- * and every few seconds 3,400 phones fail over, or go home. */
+ * and 3,400 phones that fail over and return. */
 static const char busy[] =
 	"local c = cluster [[return { nodes = { 'ccm1', 'ccm2', 'ccm3' },\n"
 	"  groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2', 'ccm3' }, c = { 'ccm3', 'ccm1' } },\n"
@@ -730,41 +626,34 @@ static const char busy[] =
 	"  if n >= 120 then phone(n - 120, 20000):hangup() end\n"
 	"  n = n + 1\n"
 	"end)\n"
-	"for _ = 1, 100 do\n"
-	"  advance '1500ms'; c:kill 'ccm1:callmanager'; advance '1s'; c:start 'ccm1:callmanager'\n"
-	"end\n";
-
-/* Counts the frames until that many phones of the first group are on that node. */
-static int frames_until_on(int node, int phones)
-{
-	char script[300];
-
-	snprintf(script, sizeof(script),
-		 "await (async () => { let n = 0; "
-		 "for (; model.devices.slice(0, 3400).filter(d => d.node === %d).length < %d; n++) "
-		 "await new Promise(requestAnimationFrame); return n; })()",
-		 node, phones);
-	return atoi(browser_ask(script));
-}
+	"advance '1500ms'; c:kill 'ccm1:callmanager'; advance '1s'; c:start 'ccm1:callmanager'\n"
+	"advance '1500ms'\n";
 
 /* How many frames there are depends on what else the machine does; how much the page works for one does not. */
 START_TEST(ten_thousand_devices_under_load_stay_fluid)
 {
 	double worked;
-	int n = 0;
+	int n;
 
 	rehome_write("busy.lua", busy);
-	open_with("--play", "busy.lua");
-	browser_shows("model.devices.length === 10000 && model.devices.some(d => d.calls.length)");
+	console_page_open("--play", "busy.lua");
+	browser_shows("telling.begun && (telling.auto = false, runAhead(), story.over)");
+	browser_ask("await leaveSteps(), await moveTime('pause'), choose('signals')");
+	ck_assert_str_eq(browser_ask("film.of.device.length"), "10000");
 	worked = browser_worked();
-	/* They see phones fail over and go home. */
-	n += frames_until_on(2, 1700); /* then ccm2 is full */
-	n += frames_until_on(1, 3400);
+	/* Each frame shows another moment of the failovers. */
+	n = atoi(browser_ask(
+		"await (async () => { const seen = new Set(); let calls = 0, n = 0;"
+		"for (const t of film.beats.flatMap(b => [(b.start + b.end) / 2, b.end])) {"
+		"player.goTo(t), n++; await new Promise(requestAnimationFrame);"
+		"seen.add(document.querySelector('.pool .member.use b')?.textContent.slice(-4));"
+		"calls += listCalls(film).length }"
+		"return seen.has('ccm1') && seen.has('ccm2') && calls ? n : 0 })()"));
+	ck_assert_int_gt(n, 0);
 	worked = (browser_worked() - worked) / n * 1000;
 	printf("%.1f ms of work for a frame\n", worked);
 	ck_assert_double_gt(worked, 0);
 	ck_assert_double_lt(worked, 1000.0 / 15);
-	ck_assert_str_eq(browser_ask("story.over"), "false"); /* the load was there all the time */
 }
 END_TEST
 
@@ -779,7 +668,7 @@ START_TEST(lists_say_when_they_omit_entries)
 }
 END_TEST
 
-#define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
+#define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
 
 int main(int argc, char **argv)
 {
@@ -795,27 +684,28 @@ int main(int argc, char **argv)
 		CASE(names_with_markup_are_shown_and_not_run),
 		CASE(a_phone_in_hand_calls_and_its_keys_are_lines),
 		CASE(cal_04_a_call_without_its_callmanager_is_shown_and_can_be_hung_up),
-		SUITE_CASE_WITH(cal_04_so_it_is_in_the_running_cluster, set_up_real, tear_down),
+		SUITE_CASE_WITH(cal_04_so_it_is_in_the_running_cluster, console_page_set_up_real,
+				console_page_tear_down),
 		CASE(app_01_a_softphone_in_hand_shows_what_it_says_and_numbers_in_it_can_be_called),
 		CASE(a_page_that_is_opened_later_heals_what_was_cut),
-		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, set_up_real, tear_down),
+		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, console_page_set_up_real,
+				console_page_tear_down),
 		CASE(app_03_who_calls_an_application_reads_what_it_says_to_him),
 		CASE(app_07_an_agent_with_his_phone_in_hand_reads_who_calls),
-		CASE(a_lesson_asks_strikes_and_grades_and_one_comes_home_from_it),
-		CASE(a_double_click_answers_one_question_of_a_lesson),
 		CASE(a_scenario_is_played_and_what_is_done_after_it_runs_after_it),
 		CASE(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it),
 		CASE(without_its_key_the_page_shows_and_does_nothing),
 		{ "a_call_counts_once_however_many_legs_it_has",
-		  a_call_counts_once_however_many_legs_it_has, set_up, tear_down, .loop_to = 2 },
+		  a_call_counts_once_however_many_legs_it_has, console_page_set_up,
+		  console_page_tear_down, .loop_to = 2 },
 		CASE(the_trunks_tab_follows_a_failure_and_the_calls_tab_lists_trunk_legs),
-		CASE(rings_never_touch_at_any_window_width),
 		CASE(the_ladder_survives_a_reload_a_lesson_and_a_step_back),
 		SUITE_CASE_WITH(a_console_started_after_a_fault_shows_it_and_exits_during_a_lesson,
-				set_up_real, tear_down),
-		SUITE_STRESS(ten_thousand_devices_under_load_stay_fluid, set_up, tear_down),
+				console_page_set_up_real, console_page_tear_down),
+		SUITE_STRESS(ten_thousand_devices_under_load_stay_fluid, console_page_set_up,
+			     console_page_tear_down),
 		SUITE_CASE_WITH(the_running_cluster_is_shown_and_a_click_kills_a_program,
-				set_up_real, tear_down),
+				console_page_set_up_real, console_page_tear_down),
 		CASE(lists_say_when_they_omit_entries),
 	};
 

@@ -55,6 +55,11 @@ START_TEST(a_failed_row_is_reported_everywhere_and_its_scenario_fails_alike)
 			       "href=\"ctimanager-killed-idle-real-1/report.html\""));
 	ck_assert(rehome_wrote("rehome-report/drill/ctimanager-killed-idle-real-1/report.html",
 			       "only tries ccm2"));
+	/* The row's film, with the application and the fault. */
+	ck_assert(rehome_wrote("rehome-report/drill/ctimanager-killed-idle-real-1/report.html",
+			       "[\"provider\",\"app:drill\"]"));
+	ck_assert(rehome_wrote("rehome-report/drill/ctimanager-killed-idle-real-1/report.html",
+			       "\"state\":\"down\",\"fault\":\"kill\""));
 	runs(1, "run saved --name ctimanager --host=real --allow-spawn --retry-unknown 3",
 	     "only tries ccm2");
 }

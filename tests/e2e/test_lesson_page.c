@@ -1,129 +1,329 @@
-/* The layout of the console during each built-in lesson, in a browser. */
+/* Lessons in the console, in a browser. No test waits for a step to play: it skips to the step's end. */
 #include "tests/lib/browser.h"
-#include "tests/lib/http.h"
+#include "tests/lib/console_page.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
 #include <glob.h>
-#include <signal.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/wait.h>
 
-static pid_t console;
+#define FOCUS "document.activeElement.textContent"
+#define FLOW  "$('story-flow').textContent"
 
-/* Names whatever is cut off, covered or too small; "" if the layout is good. */
-static const char layout[] =
-	"await (async () => { for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);"
-	"const page = document.documentElement, bad = [];"
-	"const shown = e => { const r = e.getBoundingClientRect();"
-	"  return [r.top + 3, r.bottom - 3].every(y => "
-	"    e.contains(document.elementFromPoint(r.left + r.width / 2, y))) };"
-	"const parts = '#story-asks :is(h3, button, li), #story-step:not(:empty), #story-result p,"
-	"  .card, #ladder, #time';"
-	"if (page.scrollHeight > innerHeight || page.scrollWidth > innerWidth) bad.push('scrolls');"
-	"if ($('ladder').clientHeight < 36 + 6 * ROW) bad.push('ladder ' + "
-	"$('ladder').clientHeight);"
-	"for (const e of document.querySelectorAll(parts)) if (!shown(e)) bad.push(e.textContent);"
-	"if (story.over && ![...document.querySelectorAll('#story-answers :is(.good, .bad)')]"
-	"  .some(shown)) bad.push('answers');"
-	"return bad.join('|') })()";
+/* stage() tells what the lesson needs next, or '' while the page waits for the simulation. `lasted` has the
+ * screen time of the current step, summed over its plays. */
+static const char functions[] =
+	"function stage() { const step = telling.steps[telling.at];"
+	"  if (!story || story === window.old || !telling.begun || story.answers.length < "
+	"answered) return '';"
+	"  return !step ? story.over ? 'result' : '' : pendingAsk(step) ? 'question' :"
+	"    $('story-next').disabled ? '' : isShown(step) ? 'shown' : telling.wanted ? 'plays' : "
+	"'begins' }"
+	"async function reached() { while (!stage()) await new Promise(r => setTimeout(r, 2)); "
+	"return stage() }"
+	"function pick(words) { const buttons = [...document.querySelectorAll('.question button')];"
+	"  answered++; if (story.asks.order) story.asks.choices.forEach((c, i) => "
+	"buttons[i].click());"
+	"  buttons.find(b => story.asks.order ? b.textContent === 'Submit' : "
+	"b.textContent.startsWith(words)).click() }"
+	"window.answered = 0, window.lasted = [];"
+	"player.play = function (from, fitted) { Player.prototype.play.call(this, from, fitted);"
+	"  lasted[telling.at] = (lasted[telling.at] || 0) + (this.length - this.x) / this.rate }, "
+	"0";
+
+static void add_functions(void)
+{
+	console_page_add_checks();
+	browser_ask(functions);
+}
 
 static void set_up(void)
 {
-	const char *const words[] = { "console", "--host=virtual", NULL };
-	char address[100];
-	uint16_t port;
-
-	rehome_set_up();
-	browser_begin();
-	browser_size(1366, 650); /* what a browser leaves of a 1366x768 screen */
-	console = http_serve(words, &port);
-	ck_assert_int_eq(sscanf(strstr(rehome_output, "http://"), "%99s", address), 1);
-	browser_open(address);
-	browser_shows("model.ready");
+	console_page_set_up();
+	console_page_open("--host=virtual", NULL);
+	add_functions();
 }
 
-static void tear_down(void)
+static bool is(const char *stage, const char *name)
 {
-	browser_end();
-	if (console) {
-		kill(console, SIGTERM);
-		waitpid(console, NULL, 0);
-	}
-	rehome_tear_down();
+	return !strcmp(stage, name);
 }
 
-static void check_layout(const char *lesson, int question)
+static const char *stage(void)
 {
-	const char *bad = browser_ask(layout);
-	char name[100];
+	static char word[20];
 
-	ck_assert_msg(!*bad, "%s, after %d answers: %s", lesson, question, bad);
-	snprintf(name, sizeof(name), "%s-%d", lesson, question);
+	snprintf(word, sizeof(word), "%s", browser_ask("await reached()"));
+	return word;
+}
+
+static void expect_another_lesson(void)
+{
+	browser_ask("window.old = story, answered = 0, lasted = []");
+}
+
+static void begin(const char *lesson)
+{
+	expect_another_lesson();
+	ck_assert_str_eq(browser_askf("await tell('lesson', { name: '%s' })", lesson), "true");
+	ck_assert_str_ne(stage(), "result");
+}
+
+/* Goes on to the next question or to the result. */
+static const char *skip_to_decision(void)
+{
+	const char *at;
+
+	while (at = stage(), !is(at, "question") && !is(at, "result"))
+		browser_ask("$('story-next').click()");
+	return at;
+}
+
+/* ---- every lesson ---- */
+
+static void check_layout(const char *lesson, const char *at, bool whole)
+{
+	char name[150];
+
+	snprintf(name, sizeof(name), "%s-%s-%s", lesson,
+		 browser_ask("telling.at + 1 + '-' + answered"), at);
 	browser_keep(name);
+	if (*browser_askf("window.bad = await layoutProblems(%d)", whole))
+		browser_askf("problems.push('%s: ' + bad)", name);
 }
 
 /* Gives the first choice, or the listed order, for each question. */
-static void take(const char *lesson)
+static void take(const char *lesson, bool whole)
 {
-	char script[200];
+	const char *at;
 
-	snprintf(script, sizeof(script),
-		 "(window.old = story, await tell('lesson', { name: '%s' }))", lesson);
-	ck_assert_str_eq(browser_ask(script), "true");
-	browser_shows("story !== old && !story.answers.length");
-	browser_ask("await moveTime('1000')");
-	for (int i = 0;; i++) {
-		snprintf(script, sizeof(script),
-			 "story.answers.length === %d && (!!story.asks || story.over)", i);
-		browser_shows(script);
-		if (!strcmp(browser_ask("!!story.asks?.order"), "true"))
-			browser_ask(
-				"story.asks.choices.forEach(() => document.activeElement.click())");
-		check_layout(lesson, i);
-		if (!strcmp(browser_ask("story.over"), "true"))
-			break;
-		browser_press("Enter");
-	}
+	begin(lesson);
+	do {
+		at = stage();
+		if (!is(at, "begins") && !is(at, "plays"))
+			check_layout(lesson, at, whole);
+		browser_ask(is(at, "question") ? "pick('')"
+			    : is(at, "plays")  ? "player.goTo(player.to)"
+					       : "$('story-next').click()");
+	} while (!is(at, "result"));
 	ck_assert_str_eq(browser_ask("story.verdict"), "0");
+	ck_assert_str_eq(browser_ask("story.steps === telling.steps.length && lasted.length > 0"),
+			 "true");
+	/* A step in which nothing changes is only read. */
+	browser_askf("telling.steps.forEach((step, i) => changes(step.from, step.to) && "
+		     "!(lasted[i] > 1999 && lasted[i] < 15001) && "
+		     "problems.push(`%s: step ${i + 1} lasts ${lasted[i]} ms`))",
+		     lesson);
 }
 
-START_TEST(question_cluster_and_ladder_fit_a_laptop_screen_in_every_lesson)
+static void report_problems(void)
 {
+	const char *problems = browser_ask("problems.join('\\n')");
+
+	ck_assert_msg(!*problems, "%.3000s", problems);
+}
+
+START_TEST(each_step_of_each_lesson_fits_a_laptop_screen_and_lasts_2_to_15_seconds)
+{
+	char pattern[PATH_MAX + 30];
 	glob_t files;
 
-	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &files), 0);
+	snprintf(pattern, sizeof(pattern), "%s/sim/lessons/*.lua", console_page_root);
+	ck_assert_int_eq(glob(pattern, 0, NULL, &files), 0);
+	browser_ask("window.problems = []");
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		*strrchr(files.gl_pathv[i], '.') = '\0';
-		take(strrchr(files.gl_pathv[i], '/') + 1);
+		take(strrchr(files.gl_pathv[i], '/') + 1, true);
 	}
+	report_problems();
+	browser_ask("choose('lessons')");
+	browser_showsf("$('pane-lessons').textContent.includes('Done: %zu of %zu,')",
+		       files.gl_pathc, files.gl_pathc);
 	globfree(&files);
 }
 END_TEST
 
-START_TEST(the_introduction_is_listed_first_and_keeps_its_steps_between_the_answers)
+START_TEST(no_labels_overlap_at_the_width_of_a_tablet)
 {
-	browser_click("#tab-lessons");
-	browser_shows("document.querySelector('#pane-lessons td')?.textContent === '0'");
-	browser_click("[data-lesson]");
-	browser_shows("$('story-step').textContent.startsWith('1. Nodes')");
-	browser_shows("tab === 'signals'");
+	browser_size(768, 950);
+	browser_ask("window.problems = []");
+	take("05-ctimanager-dies", false);
+	take("14-a-branch-in-srst", false);
+	take("15-crash-hang-power-loss", false);
+	report_problems();
+	/* The check can fail. */
+	browser_ask("document.querySelector('.unit .state').style.transform = 'translateY(-1em)'");
+	ck_assert_ptr_nonnull(strstr(browser_ask("await layoutProblems(false)"), "overlaps"));
+}
+END_TEST
+
+/* ---- one lesson ---- */
+
+/* Presses Enter on the button that has the focus. */
+static void press(const char *label)
+{
+	browser_showsf(FOCUS ".startsWith('%s')", label);
 	browser_press("Enter");
-	browser_shows("$('story-step').textContent.startsWith('2. Signals')");
-	browser_reload();
-	browser_shows("$('story-step').textContent.startsWith('2. Signals')");
+}
+
+/* Unless a test calls player.goTo(), a step then stays at its beginning for any length of time. */
+static void stop_the_player(void)
+{
+	browser_ask("void (player.advance = () => {})");
+}
+
+static void finish_step(const char *then)
+{
+	press("Skip to its end");
+	press(then);
+}
+
+START_TEST(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change)
+{
+	stop_the_player();
+	console_page_tab_to("#tab-lessons");
+	browser_press("Enter");
+	browser_shows("document.querySelector('.lessons .next b').textContent === '0'");
+	console_page_tab_to("[data-lesson^='01']");
+	browser_press("Enter");
+	browser_shows("$('story-place').textContent === 'Step 1 of 30 of 300 points' && !tab");
+	ck_assert_str_eq(browser_ask("$('story-back').disabled"), "true");
+	finish_step("Next step");
+
+	/* The first choice has the focus. One answer is correct, one wrong, and one partly correct. */
+	browser_shows(FOCUS " === 'ccm1'");
+	browser_press("Tab");
+	press("ccm2");
+	press("it goes out");
+	browser_shows(FOCUS " === 'the line is back'");
+	for (int i = 0; i < 4; i++)
+		browser_press("Enter");
+	ck_assert_str_eq(browser_ask(STATE("ccm1:callmanager")), "ready");
+	press("Submit");
+	browser_shows("story.answers[2].right !== null && " FOCUS " === 'Skip to its end'");
+	browser_shows(FLOW ".includes('Your answer: ccm2')");
 	ck_assert_str_eq(
 		browser_ask(
-			"[...$('story-answers').children].map(e => e.textContent.slice(0, 10))"),
-		"[\"1. Nodes, \",\"Phone 1001\"]");
+			"/Correct|The answer is|not a member|133/.test(document.body.innerText)"),
+		"false");
+	ck_assert_str_eq(browser_ask(DEVICES("2")), "0");
+	press("Skip to its end");
+	browser_shows(STATE("ccm1:callmanager") " === 'down' && " DEVICES("2") " === 3");
+	browser_shows(FLOW ".includes('Correct: ccm2') && " FLOW
+			   ".includes('The answer is: it stays')");
+	browser_shows("$('story-place').textContent === 'Step 2 of 3133 of 300 points'");
+
+	/* Back plays the earlier step again, and the answers stay. */
+	browser_press("Shift+Tab");
+	press("Back");
+	browser_shows(FLOW ".startsWith('The cast') && player.rate > 0 && " STATE(
+		"ccm1:callmanager") " === 'ready'");
+	press("Next step");
+	browser_shows(FLOW ".includes('Correct: ccm2') && !document.querySelector('.question')");
+	press("Next step");
+	press("Show it");
+	finish_step("Result");
+
+	browser_shows(TEXT(".score") " === '133 of 300 points'");
+	press("Next lesson: The primary CallManager returns");
+	browser_shows("$('story-title').textContent.startsWith('Lesson 2:')");
+	browser_click("#tab-lessons");
+	browser_shows(TEXT("[data-lesson^=\"01\"].done small") " === '\u2713 133 of 300'");
+	ck_assert_str_eq(browser_ask("document.querySelectorAll('.lessons .done').length"), "1");
+	browser_click_button("Leave");
+	browser_shows(DEVICES("1") " === 8 && $('story').hidden");
+}
+END_TEST
+
+START_TEST(a_double_click_answers_one_question_and_a_reload_keeps_the_step)
+{
+	begin("01-callmanager-dies");
+	skip_to_decision();
+	browser_click(".choices button:nth-child(2)");
+	browser_shows(FOCUS ".startsWith('it goes out')");
+	browser_ask("(window.told = 0, window.tell = () => window.told++)");
+	browser_click_again();
+	ck_assert_str_eq(browser_ask("told"), "0");
+	browser_click_button("it goes out");
+	ck_assert_str_eq(browser_ask("told"), "1");
+	browser_reload();
+	browser_shows(FLOW ".startsWith('The CallManager crashes') && " FOCUS
+			   ".startsWith('it goes out')");
+}
+END_TEST
+
+static void attempt(const char *first, const char *second)
+{
+	ck_assert_str_eq(skip_to_decision(), "question");
+	browser_askf("pick('%s')", first);
+	ck_assert_str_eq(skip_to_decision(), "question");
+	browser_askf("pick('%s')", second);
+	ck_assert_str_eq(skip_to_decision(), "result");
+}
+
+START_TEST(a_challenge_is_failed_and_then_passed)
+{
+	begin("16-challenge-the-group");
+	attempt("ccm2", "none");
+	browser_shows(FLOW
+		      ".startsWith('The cluster did not survive every test100 of 200 points')");
+	browser_click("#story-back");
+	browser_shows(FLOW ".includes('Goal not met')");
+	skip_to_decision();
+	expect_another_lesson();
+	browser_click_button("Try again");
+	attempt("ccm2", "ccm3");
+	browser_shows(FLOW ".startsWith('Done200 of 200 points') && !" FLOW
+			   ".includes('Try again')");
+	browser_click_button("All lessons");
+	browser_shows(TEXT("[data-lesson^=\"16\"].done small") " === '\u2713 200 of 200'");
+}
+END_TEST
+
+START_TEST(a_lesson_without_steps_is_played_one_fault_at_a_time)
+{
+	char path[PATH_MAX + 30];
+	glob_t files;
+
+	snprintf(path, sizeof(path), "%s/tests/compat/*/lesson.lua", console_page_root);
+	ck_assert_int_eq(glob(path, 0, NULL, &files), 0);
+	for (size_t i = 0; i < files.gl_pathc; i++) {
+		begin(files.gl_pathv[i]);
+		browser_shows(FLOW ".includes('is about to be killed')");
+		while (is(skip_to_decision(), "question")) {
+			ck_assert_str_eq(browser_ask(STATE("ccm1:callmanager")), "ready");
+			browser_ask("pick('')");
+		}
+		browser_shows(STATE("ccm1:callmanager") " === 'down' && " TEXT(
+			".score") ".endsWith(' of 300 points')");
+	}
+	globfree(&files);
+
+	rehome_write("two.lua",
+		     "lesson { title = 'Two', clause = 'PHN-02', text = 'Two faults.' }\n"
+		     "local c = cluster 'three-nodes' advance '5s'\n"
+		     "local q = ask('Where?', { 'ccm2', 'ccm3' })\n"
+		     "c:kill 'ccm1:callmanager' advance '10s' reveal(q, 'ccm2', 'It is next.')\n"
+		     "c:kill 'ccm2' advance '10s' c:start 'ccm1:callmanager' advance '60s'\n");
+	begin("two.lua");
+	skip_to_decision();
+	browser_ask("pick('ccm2'), window.ends = []");
+	for (const char *at; !is(at = stage(), "result");)
+		browser_askf("%s$('story-next').click()",
+			     !is(at, "shown")
+				     ? ""
+				     : "ends.push([" STATE("ccm1:callmanager") ", " STATE(
+					       "ccm2:callmanager") ", " DEVICES("2") "]), ");
+	ck_assert_str_eq(browser_ask("ends.join(' ')"), "down,ready,8 down,down,0 ready,down,0");
 }
 END_TEST
 
 START_TEST(the_header_shows_realistic_mode)
 {
 	browser_shows("$('where').textContent === 'virtual time'");
-	browser_ask("await tell('lesson', { name: '15' })");
+	begin("15");
 	browser_shows("$('where').textContent === 'virtual time, realistic mode'");
 	browser_click_button("Leave");
 	browser_shows("$('where').textContent === 'virtual time'");
@@ -132,10 +332,14 @@ END_TEST
 
 int main(int argc, char **argv)
 {
-#define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
+#define CASE(t) SUITE_CASE_WITH(t, set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
-		CASE(question_cluster_and_ladder_fit_a_laptop_screen_in_every_lesson),
-		CASE(the_introduction_is_listed_first_and_keeps_its_steps_between_the_answers),
+		CASE(each_step_of_each_lesson_fits_a_laptop_screen_and_lasts_2_to_15_seconds),
+		CASE(no_labels_overlap_at_the_width_of_a_tablet),
+		CASE(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change),
+		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),
+		CASE(a_challenge_is_failed_and_then_passed),
+		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),
 		CASE(the_header_shows_realistic_mode),
 	};
 

@@ -73,9 +73,9 @@ static void open_from_console(void)
 	console = http_serve(words, &port);
 	copy_after(rehome_output, "is at ", address, sizeof(address));
 	browser_open(address);
-	browser_shows(TEXT("#admin code") " === 'rehome activate ccm1 management'");
+	browser_shows("!!document.querySelector('[data-program]') && " TEXT("#admin") " === ''");
 	ck_assert_int_eq(rehome_run("activate ccm1 management --cluster lab"), 0);
-	browser_shows(TEXT(".c1 [data-key=\"1,500\"] b") " === 'management'");
+	browser_shows(TEXT("[data-program=\"ccm1:management\"] .name") " === 'management '");
 	browser_shows("document.querySelector('#admin a') !== null");
 	browser_keep("pages-console");
 	snprintf(address, sizeof(address), "%s",

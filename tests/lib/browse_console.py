@@ -50,9 +50,10 @@ def main(program: str, directory: str, screenshot: str = "") -> None:
     call("Browser.setDownloadBehavior", behavior="allow", downloadPath=directory)
     target = call("Target.createTarget", url=os.environ["REHOME_CONSOLE"])
     session.update(call("Target.attachToTarget", flatten=True, **target))
-    click(".c1 .program", "")
+    click("[data-program=\"ccm1:callmanager\"]", "")
     click("#menu button", "Kill")
-    wait_for("!document.getElementById('save').hidden")
+    click("#tab-session", "")
+    wait_for("document.getElementById('session').textContent.includes('c:kill')")
     click("#save button", "Save scenario")
     saved = Path(directory, "my-session.lua")
     while not saved.exists() or 'c:kill("ccm1:callmanager")' not in saved.read_text():

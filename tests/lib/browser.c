@@ -9,6 +9,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <sodium.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -316,7 +317,7 @@ const char *browser_ask(const char *script)
 {
 	bool ok = evaluate(script);
 
-	ck_assert_msg(ok, "%s: %s", script, browser.answer);
+	ck_assert_msg(ok, "%.1000s: %.2000s", script, browser.answer);
 	return browser.answer;
 }
 
@@ -338,6 +339,45 @@ void browser_shows(const char *script)
 		/* What the page itself would wait for gets lost when it goes elsewhere. */
 		poll(&(struct pollfd){ .fd = browser.from, .events = POLLIN }, 1, AGAIN_MS);
 	}
+}
+
+const char *browser_askf(const char *format, ...)
+{
+	va_list args;
+	char *script;
+
+	va_start(args, format);
+	ck_assert_int_ge(vasprintf(&script, format, args), 0);
+	va_end(args);
+	browser_ask(script);
+	free(script);
+	return browser.answer;
+}
+
+void browser_showsf(const char *format, ...)
+{
+	va_list args;
+	char *script;
+
+	va_start(args, format);
+	ck_assert_int_ge(vasprintf(&script, format, args), 0);
+	va_end(args);
+	browser_shows(script);
+	free(script);
+}
+
+void browser_run(const char *path)
+{
+	FILE *f = fopen(path, "re");
+	char *script = NULL;
+	size_t size = 0;
+	bool ok;
+
+	ck_assert_msg(f && getdelim(&script, &size, '\0', f) > 0, "cannot read %s", path);
+	fclose(f);
+	ok = evaluate(script);
+	ck_assert_msg(ok, "%s: %.2000s", path, browser.answer);
+	free(script);
 }
 
 /* What is asked meanwhile is answered by the page before, which is marked for that. */

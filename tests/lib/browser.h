@@ -26,6 +26,11 @@ void browser_reload(void);
 const char *browser_ask(const char *script);
 /* Waits until the script's value is true; what throws is not true yet. */
 void browser_shows(const char *script);
+/* The same two, with a format. */
+__attribute__((format(printf, 1, 2))) const char *browser_askf(const char *format, ...);
+__attribute__((format(printf, 1, 2))) void browser_showsf(const char *format, ...);
+/* Runs a JavaScript file in the page. Its functions last until the next page is loaded. */
+void browser_run(const char *path);
 
 /* Real keys: a character, or "Tab", "Shift+Tab", "Enter", "Escape", "Space", "ArrowDown" ... */
 void browser_press(const char *key);

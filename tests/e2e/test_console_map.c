@@ -1,0 +1,133 @@
+/* The console's timeline, its suggestion and its applications, in a browser. */
+#include "tests/lib/browser.h"
+#include "tests/lib/console_page.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+#define HEALTHY	 STATE("ccm1:callmanager") " === 'ready' && " DEVICES("1") " === 8"
+#define MOVED	 STATE("ccm1:callmanager") " === 'down' && " DEVICES("2") " === 8"
+#define NODE(of) "document.querySelector('[data-device=" of "]').dataset.node"
+
+/* Presses a key until the map shows that. Each press must move the timeline. */
+static void press_until(const char *key, const char *script)
+{
+	while (*browser_askf("window.before = player.t, (%s) ? '' : 'not yet'", script)) {
+		browser_press(key);
+		ck_assert_msg(*browser_ask("player.t !== before ? 'moved' : ''"),
+			      "%s does not reach %s", key, script);
+	}
+}
+
+static void follow_the_suggestion_and_go_back(void)
+{
+	browser_shows(HEALTHY);
+	browser_click_button("Kill the CallManager on ccm1");
+	browser_shows(MOVED " && $('suggestion').hidden && player.live && $('now').hidden");
+	browser_shows("/fails? over to ccm2/.test($('caption').textContent)");
+
+	console_page_tab_to("#slider");
+	press_until("ArrowLeft", HEALTHY);
+	browser_shows("!player.live && !$('now').hidden");
+	press_until("ArrowRight", STATE("ccm1:callmanager") " === 'down'");
+	browser_shows("$('caption').textContent.startsWith('The CallManager on ccm1 was killed.')");
+	browser_press("Home");
+	browser_shows("player.t === player.from && " DEVICES("2") " === 0");
+	browser_click("#now");
+	browser_shows(MOVED " && player.live");
+
+	/* As a drag does. The past stays on the map while the cluster changes. */
+	browser_ask("$('slider').value = 1000 * (alongPace(player.knots, 0, film.beats.find(b => "
+		    "b.fault).start) - 1) / player.length,"
+		    "$('slider').dispatchEvent(new Event('input'))");
+	browser_shows(HEALTHY);
+	browser_ask("await post('do', { verb: 'kill', args: { target: 'ccm2:ctimanager' } })");
+	browser_shows("film.named.program.get('ccm2:ctimanager').last.state === 'down'");
+	ck_assert_str_eq(browser_ask(HEALTHY " && " STATE("ccm2:ctimanager")), "ready");
+
+	/* An action applies to the present, and returns to it. */
+	browser_click(PROGRAM("ccm1:callmanager"));
+	browser_click("#menu .action.good");
+	browser_shows(HEALTHY " && player.live && " STATE("ccm2:ctimanager") " === 'down'");
+	browser_reload();
+	browser_shows(HEALTHY " && $('cluster').textContent !== '' && $('suggestion').hidden");
+}
+
+START_TEST(the_timeline_goes_back_to_before_the_suggested_fault)
+{
+	console_page_open("--host=virtual", NULL);
+	follow_the_suggestion_and_go_back();
+}
+END_TEST
+
+START_TEST(so_it_does_in_the_running_cluster)
+{
+	console_page_open(NULL, NULL);
+	follow_the_suggestion_and_go_back();
+}
+END_TEST
+
+/* In realistic mode, the phones need a minute or more to notice a frozen CallManager. */
+START_TEST(a_paused_simulation_skips_to_the_next_change)
+{
+	console_page_open("--realistic", NULL);
+	browser_shows(HEALTHY);
+	browser_click("#suggestion .close");
+	browser_click("#play");
+	browser_shows("model.paused && $('suggestion').hidden");
+	browser_ask("await act('freeze', { target: 'ccm1:callmanager' })");
+	browser_shows("document.querySelectorAll('.unit.unaware[data-node=ccm1]').length === 8");
+	browser_ask("window.frozen = film.marks.at(-1).t");
+	for (int i = 0; *browser_ask("film.of.pool[0].counts.get(2) === 8 ? '' : 'not yet'"); i++) {
+		ck_assert_int_lt(i, 40);
+		browser_shows("window.known = film.next, player.t === player.to");
+		browser_click("#skip");
+		browser_shows("film.next > known");
+	}
+	browser_shows(DEVICES("2") " === 8 && model.paused && player.t > frozen + 30000");
+}
+END_TEST
+
+START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
+{
+	console_page_open("--host=virtual", NULL);
+	browser_shows(HEALTHY);
+	console_page_tab_to("[data-device=CTIP_6001]");
+	browser_press("Enter");
+	browser_shows(TEXT("#menu .why") ".includes('It is not registered')");
+	browser_press("Escape");
+	browser_shows("$('menu').hidden && document.activeElement.dataset.device === 'CTIP_6001'");
+	browser_press("Space");
+	browser_shows("document.activeElement.textContent.startsWith('Start an application')");
+	browser_press("Enter");
+	console_page_tab_to("#menu [type=submit]");
+	browser_press("Enter");
+	browser_shows(
+		DEVICES("1") " === 13 && " TEXT(".application .member.use b") ".endsWith('ccm1')");
+	browser_ask("await act('kill', { target: 'ccm1' })");
+	browser_shows(NODE("CTIRP_5000") " === 'ccm2' && " TEXT(
+		".application .member.use b") ".endsWith('ccm2')");
+	console_page_tab_to("#tab-session");
+	browser_press("Enter");
+	console_page_tab_to("#save-name");
+	browser_press("Enter");
+	browser_shows(TEXT("#saved") ".startsWith('Saved.')");
+	ck_assert(rehome_wrote("my-session.lua", ":open(\"CTIRP_5000\")"));
+	ck_assert_msg(rehome_run("run my-session.lua --host=virtual --no-report") == 0, "%s",
+		      rehome_output);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+#define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
+	const struct suite_case cases[] = {
+		CASE(the_timeline_goes_back_to_before_the_suggested_fault),
+		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, console_page_set_up_real,
+				console_page_tear_down),
+		CASE(a_paused_simulation_skips_to_the_next_change),
+		CASE(an_application_is_started_by_keyboard_and_the_saved_scenario_runs),
+	};
+
+	return suite_main(argc, argv, "e2e/test_console_map", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
