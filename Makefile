@@ -136,14 +136,15 @@ PLAIN_BASE := $(call plain,$(LIB_sdl)) $(LIB_common)
 
 # What applications link: the client and just what it needs of the runtime, as one object in which
 # only cti_ names are visible, so that no name of ours meets one of theirs. Its allocations
-# go through common/base/checked.h.
+# go through common/base/checked.h, which is linked after the renaming so that it does not call itself.
 CHECKED := malloc calloc realloc strdup protobuf_c_message_unpack
 $B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	@mkdir -p $(@D)
-	$(LD) -r -o $@ --whole-archive $< --no-whole-archive --start-group $(PLAIN_BASE) --end-group
+	cp $(LIB_common) $@.common && $(AR) d $@.common checked.o
+	$(LD) -r -o $@ --whole-archive $< --no-whole-archive --start-group $(call plain,$(LIB_sdl)) $@.common --end-group
 	$(OBJCOPY) $(foreach f,$(CHECKED),--redefine-sym $f=checked_$f) $@ $@.unchecked
 	$(LD) -r -o $@ $@.unchecked $(LIB_common)
-	@rm $@.unchecked
+	@rm $@.unchecked $@.common
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
 $(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
