@@ -7,7 +7,12 @@ async function tell(path, body) {
 	return !answer.status;
 }
 
-const startLesson = async name => await tell('lesson', { name }) && choose('');
+async function startLesson(name) {
+	document.activeElement.blur(); // the first step takes the focus only if nothing else has it
+	if (await tell('lesson', { name }))
+		choose('');
+}
+
 const isSolved = l => l.done && (!l.challenge || l.points === l.max);
 const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
 
