@@ -320,6 +320,22 @@ START_TEST(a_lesson_without_steps_is_played_one_fault_at_a_time)
 }
 END_TEST
 
+START_TEST(only_the_lesson_acts_until_it_is_over)
+{
+	begin("01-callmanager-dies");
+	skip_to_decision();
+	browser_click(PROGRAM("ccm3:callmanager"));
+	ck_assert_str_eq(browser_ask("[...$('menu').querySelectorAll('.action b')].map(e => "
+				     "e.textContent).join()"),
+			 "Signals");
+	ck_assert_ptr_nonnull(
+		strstr(browser_ask("(await post('do', { verb: 'kill', args: { target: 'ccm3' }, "
+				   "x: { verb: 'status' } })).error"),
+		       "read-only"));
+	ck_assert_str_eq(browser_ask("model.session.length"), "0");
+}
+END_TEST
+
 START_TEST(the_header_shows_realistic_mode)
 {
 	browser_shows("$('where').textContent === 'virtual time'");
@@ -340,6 +356,7 @@ int main(int argc, char **argv)
 		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),
 		CASE(a_challenge_is_failed_and_then_passed),
 		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),
+		CASE(only_the_lesson_acts_until_it_is_over),
 		CASE(the_header_shows_realistic_mode),
 	};
 
