@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
@@ -321,11 +322,10 @@ START_TEST(a_countdown_ends_when_the_awaited_change_happens)
 	}
 	ck_assert_msg(shown_s > 1, "there was no countdown; now: %s", now(kind, who));
 	changed = json_number_value(json_array_get(last_change(kind, who), 0));
-	for (int i = 0; i < 2; i++, until = first)
-		ck_assert_msg(changed > until - countdowns[_i].early_ms &&
-				      changed < until + countdowns[_i].late_ms,
-			      "%s %s until %.0f ms, but the change is at %.0f ms", who,
-			      countdowns[_i].brief, until, changed);
+	ck_assert_msg(changed > MAX(first, until) - countdowns[_i].early_ms &&
+			      changed < MIN(first, until) + countdowns[_i].late_ms,
+		      "%s %s at %.0f ms, later at %.0f ms, but the change is at %.0f ms", who,
+		      countdowns[_i].brief, first, until, changed);
 	verbs_advance(1);
 	ck_assert_msg(!strstr(now("wait", who), countdowns[_i].brief), "%s", now("wait", who));
 	down();

@@ -7,6 +7,7 @@
 #include <glob.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define FOCUS "document.activeElement.textContent"
@@ -37,6 +38,9 @@ static void add_functions(void)
 {
 	console_page_add_checks();
 	browser_ask(functions);
+	/* This saves the painting, and changes neither layout nor clicks. */
+	if (!getenv("REHOME_PICTURES"))
+		browser_ask("document.body.style.opacity = 0");
 }
 
 static void set_up(void)

@@ -128,10 +128,11 @@ static void compare(const char *moment, bool keep)
 	free(facts);
 }
 
-/* At once, before anybody has noticed, after the first reactions, and after the slower timers. */
+/* At once, before anybody has noticed, after the first reactions, and after the slower timers. No moment
+ * is exactly 60 s after a start: the log then has a program as ready just before it says so itself. */
 static void compare_over_time(const char *event)
 {
-	static const int seconds[] = { 0, 1, 11, 48, 290 };
+	static const int seconds[] = { 0, 1, 11, 49, 290 };
 	char moment[60];
 	int sum = 0;
 
@@ -209,6 +210,8 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	browser_open(path);
 	console_page_add_checks();
 	browser_ask(functions);
+	/* Painting would take most of the time. */
+	browser_ask("document.querySelector('main').remove(), document.body.style.opacity = 0");
 	problem = checked_memstream(&problems, &size);
 	ck_assert(fault_row(0));
 	for (int i = 0; fault_row(i); i++)
