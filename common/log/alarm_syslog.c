@@ -113,7 +113,7 @@ static void put_header(struct output *out, const struct alarm_stamp *stamp, cons
 					  "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
 	const char *time = stamp->time;
 
-	put_number(out, "<", (uint64_t)(LOCAL7 * 8 + severity), ">");
+	put_number(out, "<", LOCAL7 * 8U + (unsigned)severity, ">");
 	put_number(out, "", stamp->sequence, ": ");
 	put_value(out, host);
 	put(out, ": ");

@@ -14,6 +14,7 @@
 #include "sim/host/host_private.h"
 
 #define MARK_NS	  1000 /* a mark is this much later than what came before it */
+#define SMALL_MAX 200  /* devices */
 #define RESYNC_NS INT64_C(2000000000)
 
 /* ---- programs, their links and their providers ---- */
@@ -349,7 +350,11 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 		return;
 	f->busy = true;
 	sim_reader_read(f->reader, on_entry, f);
-	if (f->cast_change != f->host->change || f->cast_programs != f->host->programs_n) {
+	/* Reading a large configuration after each of many changes would take too long. */
+	if (f->cast_programs != f->host->programs_n ||
+	    (f->cast_change != f->host->change &&
+	     (may_ask || f->devices_n <= SMALL_MAX ||
+	      sim_host_now(f->host) > f->cast_ns + film_pause_ns(f)))) {
 		flush(f);
 		film_cast(f);
 	}

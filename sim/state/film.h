@@ -44,7 +44,7 @@ struct sim_film;
 struct sim_film *sim_film(struct sim_host *host, bool continuously);
 
 /* These do nothing if the host, which may be NULL, has no film. Takes the object. */
-void sim_film_mark(struct sim_host *host, json_t *mark);
+void sim_film_mark(struct sim_host *host, json_t *value);
 void sim_film_line(struct sim_host *host, int line);
 
 /* Grows when something other than a countdown or a mark changes. */

@@ -96,6 +96,14 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 	}
 }
 
+/* A program gets a new name when its node does. */
+static bool is_gone(struct sim_film *f, const struct film_thing *thing)
+{
+	if (thing->kind == FILM_PROGRAM)
+		return !sim_host_program(f->host, FILM_NAME(thing));
+	return (thing->kind <= FILM_POOL || thing->kind == FILM_DEVICE) && !thing->cast;
+}
+
 static void cast_configuration(struct sim_film *f)
 {
 	const struct sim_topology *t = f->host->options.topology;
@@ -131,12 +139,8 @@ static void cast_configuration(struct sim_film *f)
 	}
 	cast_devices(f, t);
 	for (size_t i = 0; i < f->things_n; i++)
-		if ((f->things[i]->kind <= FILM_POOL || f->things[i]->kind == FILM_DEVICE) &&
-		    !f->things[i]->cast)
+		if (is_gone(f, f->things[i]))
 			film_set(f, f->things[i], NULL, 0);
-		else if (f->things[i]->kind == FILM_PROGRAM &&
-			 !sim_host_program(f->host, FILM_NAME(f->things[i])))
-			film_set(f, f->things[i], NULL, 0); /* its node has been renamed */
 }
 
 void film_cast(struct sim_film *f)
@@ -159,5 +163,6 @@ void film_cast(struct sim_film *f)
 		cast_configuration(f);
 	f->cast_programs = host->programs_n;
 	f->cast_change = host->change;
+	f->cast_ns = sim_host_now(host);
 	f->programs_dirty = true;
 }

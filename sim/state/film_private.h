@@ -116,7 +116,7 @@ struct sim_film {
 	bool programs_dirty;
 
 	/* film_cast.c */
-	int64_t cast_change;
+	int64_t cast_change, cast_ns;
 	size_t cast_programs, devices_n;
 	/* film_wait.c */
 	int64_t stale_ns, due_ns, sampled_ns; /* stale_ns: 0 = the countdowns are current */

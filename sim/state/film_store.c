@@ -141,7 +141,7 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 
 	/* The same mark can be set twice. */
 	if (thing->kind != FILM_MARK &&
-	    (old ? old->size == size && !memcmp(old->bytes, bytes, size) : !size))
+	    (old && size ? old->size == size && !memcmp(old->bytes, bytes, size) : !old && !size))
 		return false;
 	if (f->changes_n == f->changes_size) {
 		f->changes_size = 2 * f->changes_size + 256;
@@ -175,8 +175,13 @@ bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value)
 
 void film_store_free(struct sim_film *f)
 {
-	for (size_t i = 0; i < f->changes_n; i++)
-		release(f, f->changes[i].value);
+	struct film_value *value = f->values;
+
+	HASH_CLEAR(hh, f->values);
+	for (struct film_value *next; value; value = next) {
+		next = value->hh.next;
+		free(value);
+	}
 	HASH_CLEAR(hh, f->names);
 	for (size_t i = 0; i < f->things_n; i++) {
 		free(f->things[i]->description);
