@@ -507,14 +507,14 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 		open++;
 		out += d->service.told && !d->service.in_service;
 	}
+	if (sdl_state(self) == PROVIDER_IN_SERVICE) /* after the current beat */
+		sdl_text_put(text, "patience %lld\n",
+			     (long long)((BEATS_SILENT_MAX - 1 - (int)p->silent) * p->beat_ns));
 	sdl_text_put(text, "user %s\nctimanagers", p->user);
 	for (unsigned i = 0; i < p->nodes_n; i++)
 		sdl_text_put(text, " %u", p->nodes[i]);
 	sdl_text_put(text, "\nat %u\ndevices %u\nout %u\n", p->nodes_n ? p->nodes[p->current] : 0,
 		     open, out);
-	if (sdl_state(self) == PROVIDER_IN_SERVICE) /* after the current beat */
-		sdl_text_put(text, "patience %lld\n",
-			     (long long)((BEATS_SILENT_MAX - 1 - (int)p->silent) * p->beat_ns));
 	if (p->last_refusal)
 		sdl_text_put(text, "refused %s\n", cti_error_name(p->last_refusal));
 	if (p->open_seq && cti_of(self)->providers[p->number - 1].unreachable)

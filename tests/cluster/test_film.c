@@ -294,6 +294,8 @@ static const struct {
 	  "'listed':[1]", 1000, 1000 },
 	{ false, "freeze", "ccm1:ctimanager", NULL, NULL, "app:ivr", "gives up", "provider",
 	  "'at':1,", 1000, 1000 },
+	{ true, "freeze", "ccm2:callmanager", NULL, NULL, "ccm1:callmanager", "link times out",
+	  "link", "'up':true", 10000, 1000 },
 };
 
 START_TEST(a_countdown_ends_when_the_awaited_change_happens)

@@ -117,6 +117,16 @@ START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
 }
 END_TEST
 
+START_TEST(an_application_can_be_started_in_a_cluster_from_a_database)
+{
+	ck_assert_int_eq(rehome_run("admin create lab.db --topology three-nodes"), 0);
+	console_page_open("--host=virtual", "lab.db");
+	browser_click("#start-app");
+	browser_click("#menu [type=submit]");
+	browser_shows(DEVICES("1") " === 13");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
@@ -124,6 +134,7 @@ int main(int argc, char **argv)
 		CASE(the_timeline_goes_back_to_before_the_suggested_fault),
 		SUITE_CASE_WITH(so_it_does_in_the_running_cluster, console_page_set_up_real,
 				console_page_tear_down),
+		CASE(an_application_can_be_started_in_a_cluster_from_a_database),
 		CASE(a_paused_simulation_skips_to_the_next_change),
 		CASE(an_application_is_started_by_keyboard_and_the_saved_scenario_runs),
 	};

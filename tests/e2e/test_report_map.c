@@ -118,6 +118,19 @@ START_TEST(names_and_the_scenario_stay_text)
 }
 END_TEST
 
+START_TEST(passwords_in_the_scenario_are_hidden)
+{
+	rehome_write("secret.lua",
+		     "cluster 'three-nodes' advance '1s' local t = { password = \"x\\\"hunter\",\n"
+		     "digest_password='hunter', ['Password'] = 'hunter', '--password', 'hunter',\n"
+		     "'a --password hunter b', 'ccm1;login=ivr;passwd=hunter;appinfo=kept' }\n");
+	ck_assert_int_eq(rehome_run("run secret.lua --report r"), 0);
+	keep_only_the_report();
+	ck_assert(rehome_wrote("a copy.html", "passwd=***;appinfo=kept"));
+	ck_assert(!rehome_wrote("a copy.html", "hunter"));
+}
+END_TEST
+
 static void wait_for_phones(const char *what)
 {
 	char words[30];
@@ -157,6 +170,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(a_copied_report_opens_at_its_failure_or_at_the_time_in_its_address),
 		CASE(names_and_the_scenario_stay_text),
+		CASE(passwords_in_the_scenario_are_hidden),
 		SUITE_CASE_WITH(the_reports_of_a_lesson_and_of_the_running_cluster_have_the_map,
 				console_page_set_up_real, console_page_tear_down),
 	};
