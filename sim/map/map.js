@@ -15,6 +15,8 @@ const ICONS = {
 
 const nameOrder = new Intl.Collator('en', { numeric: true });
 const byName = (a, b) => nameOrder.compare(a.name, b.name);
+// Few wires cross in this order. It uses a pool's first group, so that the pool stays in its place.
+const byPrimary = (a, b) => (a.values[0].group[0] || 0) - (b.values[0].group[0] || 0) || byName(a, b);
 
 class ClusterMap {
 	// onPick(part, element) is called for a click on a part; see explainPart().
@@ -223,7 +225,7 @@ class ClusterMap {
 
 	drawSites(pairs) {
 		const pools = new Map(this.sites.map(site => [site.name, []]));
-		for (const pool of this.film.present('pool').sort(byName))
+		for (const pool of this.film.present('pool').sort(byPrimary))
 			pools.get(pool.value.site)?.push([pool, poolSummary(this.film, pool)]);
 		this.crowded = [...pools.values()].flat().reduce((n, [, summary]) => n + summary.size, 0) > MAP_DEVICES_MAX;
 		this.wirePools = (this.beside ? [...pools.values()].flat() : pools.get(this.main)).length <= WIRED_POOLS_MAX;
@@ -305,9 +307,11 @@ class ClusterMap {
 				break;
 		}
 		// A WAN link is drawn between the nodes and the pools, where the wires run.
-		const top = Math.min(...[...box.querySelectorAll('.beside .pools:not(:empty)')].map(e => e.getBoundingClientRect().top), box.getBoundingClientRect().bottom);
+		const edge = (selector, side) => [...box.querySelectorAll(selector)].map(e => e.getBoundingClientRect()[side]);
+		const level = Math.max(...edge('.beside .site:not(.remote) .server', 'bottom').map(y => y + 14),
+			Math.min(...edge('.beside .pool', 'top'), box.getBoundingClientRect().bottom) - 32);
 		for (const gate of box.querySelectorAll('.gate'))
-			gate.style.paddingTop = Math.max(top - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight - 10, 0) + 'px';
+			gate.style.paddingTop = Math.max(level - gate.getBoundingClientRect().top - gate.firstChild.offsetHeight / 2, 0) + 'px';
 		// A wire that passes behind another node or pool would seem to end there.
 		this.below.draw(this.wires.map(wire => ({ ...wire, to: this.parts.get(wire.to), via: this.parts.get(wire.via) })),
 			this.nodes.length > LINKED_NODES_MAX || this.crowded ? [...box.querySelectorAll('.server, .pool')] : []);

@@ -135,7 +135,8 @@ function sentence(film, key, subjects) {
 // An event is not told if the same beat has one of these about the same subject.
 const ARRIVALS = [EVENT.failsOver, EVENT.returns, EVENT.registers];
 const IMPLIED_BY = { [EVENT.leaves]: ARRIVALS, [EVENT.unlisted]: [...ARRIVALS, EVENT.leaves, EVENT.closes], [EVENT.kept]: [EVENT.closes, EVENT.seenIn],
-	[EVENT.seenOut]: [EVENT.seenIn], [EVENT.disconnects]: [EVENT.connects, EVENT.moves], [EVENT.rings]: [EVENT.talks] };
+	[EVENT.seenOut]: [EVENT.seenIn], [EVENT.disconnects]: [EVENT.connects, EVENT.moves], [EVENT.rings]: [EVENT.talks],
+	[EVENT.hangsUp]: [EVENT.leaves, EVENT.closes] };
 
 // A device that arrives at two nodes within a beat is told only at the second.
 const passesThrough = (device, key, beat) => ARRIVALS.includes(key >> 16) &&
