@@ -15,7 +15,9 @@ const WIRE_SHAPES = {
 		const up = a.top > b.top, from = [a.x, up ? a.top : a.bottom];
 		const to = [b.x + Math.max(-0.35, Math.min(0.35, (a.x - b.x) / (b.width * 5))) * b.width, up ? b.bottom : b.top];
 		const gate = via && [via.x, via.y + (wire.lane || 0) * 3];
-		return 'M' + wirePoint(...from) + (via ? wireBend(from, gate, 'v', 'h') + wireBend(gate, to, 'h', 'v') : wireBend(from, to, 'v', 'v'));
+		// A pool that is level with the WAN link is reached over the members before this one.
+		const arch = via && up && gate[1] > from[1] - 12 && `C${wirePoint(a.x, a.top - 22)} ${wirePoint(via.x < a.x ? via.right : via.left, a.top - 30)} ${wirePoint(...gate)}`;
+		return 'M' + wirePoint(...from) + (via ? (arch || wireBend(from, gate, 'v', 'h')) + wireBend(gate, to, 'h', 'v') : wireBend(from, to, 'v', 'v'));
 	},
 	// Neighbors are joined directly, and other nodes by an arch.
 	link(first, second, via, wire) {
