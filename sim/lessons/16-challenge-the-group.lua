@@ -39,8 +39,8 @@ local m = mark()
 c:kill "ccm1:callmanager"
 never(caller, "StationRegisterAck", within "10s", from(m), clause "PHN-02")
 
-step("Your repair", [[ccm1 starts again, and you can add two backups to the group. The phones must then
-	survive two tests:
+step("Your repair", [[ccm1 starts again. Add up to two backups to the group; the phones restart to learn
+	them. They must then survive two tests:
 
 	First, ccm1 crashes while the WAN is down.
 

@@ -5,17 +5,17 @@
 
 // What a beat can contain, in the order of a caption. The key of an event also has up to two node numbers.
 const EVENT = Object.fromEntries(['fault', 'ready', 'exits', 'throttles', 'recovers', 'disconnects', 'connects', 'moves', 'givenUp', 'preserved',
-	'hangsUp', 'leaves', 'closes', 'failsOver', 'returns', 'registers', 'unlisted', 'linkLost', 'linkBack', 'rings', 'talks', 'holds', 'refused', 'seenOut', 'seenIn',
+	'hangsUp', 'leaves', 'closes', 'failsOver', 'returns', 'registers', 'unlisted', 'linkLost', 'linkBack', 'rings', 'talks', 'holds', 'refused', 'fails', 'seenOut', 'seenIn',
 	'kept', 'untracked', 'regrouped'].map((name, i) => [name, i]));
 const DEVICE_KINDS = ['phone', 'outside phone', 'port', 'route point', 'trunk', 'gateway'];
 const CALL_EVENTS = { OFFERING: EVENT.rings, ACCEPTED: EVENT.rings, CONNECTED: EVENT.talks, ONHOLD: EVENT.holds,
-	BUSY: EVENT.refused, REORDER: EVENT.refused, UNKNOWN: EVENT.untracked };
+	BUSY: EVENT.refused, REORDER: EVENT.fails, UNKNOWN: EVENT.untracked };
 const NO_DEVICE = { phase: 'closed', at: 0, listed: [], seen: [] };
 
 class Film {
 	constructor() {
 		Object.assign(this, { things: [], beats: [], marks: [], next: 0, now: 0, start: Infinity, lost: 0, merged: 0, time: -1,
-			servers: new Map(), lasting: new Set(), faults: [], version: 0, disturbed: false, line: null });
+			servers: new Map(), lasting: new Set(), faults: [], version: 0, wanted: 0, disturbed: false, line: null });
 		this.of = {}; // the things of each kind
 		this.named = {}; // the newest of each name
 		for (const kind of ['site', 'node', 'pool', 'program', 'link', 'provider', 'device', 'calls', 'wait', 'fault', 'mark']) {
@@ -27,7 +27,7 @@ class Film {
 	// A thing's `value` is that at the film's position, and `last` the newest.
 	addThing([type, name, a, b]) {
 		const kind = DEVICE_KINDS.includes(type) ? 'device' : type;
-		const thing = { kind, type, name, a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, pool: null };
+		const thing = { kind, type, name, a: a === '-' ? '' : a, b, times: [], values: [], index: -1, value: null, last: null, lastAt: 0, wanted: false, pool: null };
 		if (kind === 'device')
 			(thing.pool = this.things[b]).devices.push(thing);
 		if (kind === 'pool')
@@ -97,7 +97,7 @@ class Film {
 		const beat = this.beats.at(-1), view = { film: this, key: 'last', faults: [...this.lasting] };
 		if (!beat)
 			return;
-		beat.counts = new Map();
+		Object.assign(beat, { counts: new Map(), wanted: this.wanted });
 		for (const pool of this.of.pool)
 			for (const [node, n] of pool.last ? pool.counts : [])
 				if (node && n && !obstacle(view, pool.last.site, this.program(node)))
@@ -157,7 +157,7 @@ class Film {
 		const old = before || NO_DEVICE, now = after || NO_DEVICE, { counts, last: pool } = device.pool;
 		if (now.at !== old.at) {
 			const group = now.group || pool?.group || [], from = group.indexOf(device.lastAt), to = group.indexOf(now.at);
-			if (!now.at && now.phase !== 'off')
+			if (after && !now.at && now.phase !== 'off')
 				this.happen(t, now.phase === 'preserved' ? EVENT.preserved : now.phase === 'closed' ? EVENT.closes : EVENT.leaves,
 					device, old.at);
 			else if (!now.at && this.beats.at(-1)?.fault && t - this.beats.at(-1).end < 50)
@@ -170,6 +170,10 @@ class Film {
 		} else if (now.phase === 'kept' && old.phase !== 'kept') {
 			this.happen(t, EVENT.kept, device, now.at);
 		}
+		// A port that nobody has open, or a SIP phone that nobody has started, is not missing.
+		const wanted = now.phase !== 'closed' && (device.type === 'phone' || device.lastAt > 0);
+		this.wanted += wanted - device.wanted;
+		device.wanted = wanted;
 		for (const node of old.listed)
 			if (!now.listed.includes(node) && now.at === old.at && !now.group && this.program(node).last?.state === 'ready')
 				this.happen(t, EVENT.unlisted, device, node);

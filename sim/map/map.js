@@ -145,7 +145,7 @@ class ClusterMap {
 		for (const [words, whom] of [...faults, ...more])
 			all.set(words, (all.get(words) || new Set()).add(whom));
 		return this.text(key + ' notes', 'p', [...all].map(([words, whom]) =>
-			words + ' ' + (whom.size > 2 ? whom.size + ' others' : [...whom].join(', '))).join('; '), 'notes');
+			words + ' ' + (whom.size > 2 ? whom.size + ' others' : [...whom].sort().join(', '))).join('; '), 'notes');
 	}
 
 	node(node, pairs) {

@@ -47,7 +47,7 @@ class Player {
 			el('p', { id: 'caption', 'aria-live': 'polite' }, this.said, ' ', this.before), this.controls, el('div', { class: 'track' }, this.chart, this.slider)));
 		stage.after(el('p', { class: 'key', 'aria-hidden': 'true' }, [['use', 'in use'], ['standby', 'standby'], ['belief', 'not noticed yet'], ['talk', 'call'],
 			['timer', 'timer']].map(([look, text]) => el('span', {}, el('i', { class: look }), text)), el('b', {}, 'Click anything to see why.'),
-		el('span', { class: 'chart-key' }, 'Timeline: devices in service at each server; \u00bb is a shortened wait')));
+		el('span', { class: 'chart-key' }, 'Timeline: devices at each server (red: no service); \u00bb a shortened wait')));
 		new ResizeObserver(() => this.film && this.drawTrack()).observe(this.slider);
 	}
 
@@ -172,10 +172,13 @@ class Player {
 			if (this.cause && !this.cause.events.get(0).some(mark => mark.role === 'begins') && film.marks.some(m => m.step && m.t > this.cause.end && m.t < told.start))
 				this.cause = null; // a repair explains only its own step
 			this.causeText = this.cause && caption(film, { ...this.cause, events: new Map([[0, this.cause.events.get(0)]]) });
+			// One failure can reach devices in several beats.
+			const last = film.beats[i - 1], recent = this.cause && last !== this.cause && told.start - last.end < 5000 && !last.closed;
+			this.lastText = recent && caption(film, told).length < 90 ? caption(film, last).replace(/\. .*/, '.') : '';
 			Object.assign(this, { told, toldEnd: told?.end, toldFilm: film });
 			setText(this.said, told ? caption(film, told) : '');
 		}
-		setText(this.before, this.cause ? `${t - this.cause.end < 1000 ? 'Just before' : countdown(t - this.cause.end - 999) + ' ago'}: ${this.causeText}` : '');
+		setText(this.before, this.cause ? `${this.lastText} ${t - this.cause.end < 1000 ? 'Just before' : countdown(t - this.cause.end - 999) + ' ago'}: ${this.causeText}` : '');
 	}
 
 	// The devices in service at each node, the faults, and the waits that are compressed.
@@ -185,20 +188,20 @@ class Player {
 		const beats = film.beats.slice(Math.max(lastAtMost(film.beats, this.from, b => b.end), 0), lastAtMost(film.beats, this.to, b => b.end) + 1);
 		const nodes = [...new Set(beats.flatMap(beat => [...beat.counts.keys()]))].sort((a, b) => a - b);
 		const sum = (beat, n) => nodes.slice(0, n).reduce((total, node) => total + (beat.counts.get(node) || 0), 0);
-		const most = beats.reduce((n, beat) => Math.max(n, sum(beat, nodes.length)), 1);
+		const most = beats.reduce((n, beat) => Math.max(n, beat.wanted), 1);
 		const columns = beats.map(beat => [x(beat.end), beat]).filter(([at], i, all) => i === all.length - 1 || all[i + 1][0] >> 0 !== at >> 0);
-		const bands = nodes.map((node, n) => svg('path', { class: 'band ' + (film.program(node)?.b === 'router' ? 'm0' : 'm' + ((node - 1) % 8 + 1)),
-			d: `M6 ${bottom}` + columns.map(([at, beat]) => `H${at}V${(bottom - sum(beat, n + 1) / most * (bottom - TRACK.top - 2)).toFixed(1)}`).join('') + `H${width + 6}V${bottom}Z` }));
+		const band = (look, count) => svg('path', { class: look, d: `M6 ${bottom}` +
+			columns.map(([at, beat]) => `H${at}V${(bottom - count(beat) / most * (bottom - TRACK.top - 2)).toFixed(1)}`).join('') + `H${width + 6}V${bottom}Z` });
+		const bands = nodes.map((node, n) => band('band ' + (film.program(node)?.b === 'router' ? 'm0' : 'm' + ((node - 1) % 8 + 1)), beat => sum(beat, n + 1)));
 		const waits = knots.slice(1).map((b, i) => [knots[i], b]).filter(([a, b]) => b[0] - a[0] > 5000 && px(b[1]) - px(a[1]) > 56)
-			.map(([a, b]) => svg('text', { class: 'gap', x: (px(a[1]) + px(b[1])) / 2, y: bottom - 6 }, '\u00bb ' + countdown(b[0] - a[0])));
+			.map(([a, b]) => svg('text', { class: 'gap', x: (px(a[1]) + px(b[1])) / 2, y: bottom - 6 }, '\u00bb ' + countdown(b[0] - a[0] - 500)));
 		const marks = beats.filter(beat => beat.fault && beat.end >= this.from).map(beat => {
 			const repair = beat.events.get(0).every(mark => mark.role !== 'begins');
 			return { at: x(beat.end), look: repair ? 'repair' : 'fault', text: () => (repair ? '\u21ba ' : '\u26a1') + faultLabel(film, beat) };
 		});
 		if (this.failure !== null)
 			marks.push({ at: x(this.failure), look: 'failure', text: () => '\u2718 check failed' });
-		this.chart.replaceChildren(svg('rect', { class: 'empty', x: 6, y: TRACK.top + 2, width: Math.max(width, 0), height: bottom - TRACK.top - 2 }),
-			...bands.reverse(), ...waits, ...this.trackMarks(marks.sort((a, b) => a.at - b.at), width + 12));
+		this.chart.replaceChildren(band('missing', beat => beat.wanted), ...bands.reverse(), ...waits, ...this.trackMarks(marks.sort((a, b) => a.at - b.at), width + 12));
 	}
 
 	// Each label has the room up to the next mark. The last one may stand to the left of its line.

@@ -158,8 +158,8 @@ const callsOf = (film, device) => (film.named.calls.get(device.name)?.value || [
 function callWords({ state, party }) {
 	const words = { OFFERING: 'rings from', ACCEPTED: 'rings from', PROCEEDING: 'calls', RINGBACK: 'calls', CONNECTED: 'talks to',
 		ONHOLD: 'holds', PRESERVED: 'still talks to' }[state];
-	return words ? party ? words + ' ' + party : words.replace(/ \w+$/, '') : state === 'BUSY' || state === 'REORDER' ? 'busy tone' :
-		state === 'DISCONNECTED' ? 'call ended' : 'dials';
+	return words ? party ? words + ' ' + party : words.replace(/ \w+$/, '') :
+		{ BUSY: 'busy tone', REORDER: 'call failed', DISCONNECTED: 'call ended' }[state] || 'dials';
 }
 
 // One { gci, legs: [[device, leg]], look } for each global call ID.

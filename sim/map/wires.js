@@ -23,7 +23,8 @@ const WIRE_SHAPES = {
 	link(first, second, via, wire) {
 		const [a, b] = first.x < second.x ? [first, second] : [second, first];
 		if (via)
-			return 'M' + wirePoint(a.right, a.y) + wireBend([a.right, a.y], [via.x, via.y], 'h', 'h') + wireBend([via.x, via.y], [b.left, b.y], 'h', 'h');
+			return 'M' + wirePoint(a.right - 16, a.bottom) + wireBend([a.right - 16, a.bottom], [via.x, via.y], 'v', 'h') + 'M' + wirePoint(b.left + 16, b.bottom) +
+				`C${wirePoint(b.left + 16, Math.max(b.bottom + 30, via.y))} ${wirePoint(via.right + 30, Math.max(b.bottom + 24, via.y))} ${wirePoint(via.x, via.y)}`;
 		if (a.bottom < b.top || b.bottom < a.top)
 			return wire.look.includes('cut') ? `M${wirePoint(a.x, a.y)}L${wirePoint(b.x, b.y)}` : '';
 		if (wire.near)
@@ -34,7 +35,7 @@ const WIRE_SHAPES = {
 	},
 	// Between two devices, above their rows. It changes rows beside the upper device, where there is no text.
 	call(first, second, via, wire) {
-		const [a, b] = first.top <= second.top ? [first, second] : [second, first], above = box => box.top - 7 - wire.lane % 3 * 3;
+		const [a, b] = first.top <= second.top ? [first, second] : [second, first], above = box => box.top - 6 - wire.lane % 3 * 5;
 		const side = b.x < a.x ? a.cell.left : a.cell.right;
 		return `M${wirePoint(a.x, a.top)}V${above(a)}` + (b.top - a.top > 8 ? `H${side}V${above(b)}` : '') + `H${b.x}V${b.top}`;
 	},

@@ -51,7 +51,7 @@ function faultSubject(film, mark, name) {
 // Several programs of a node are told as the node.
 function faultSubjects(film, mark, names) {
 	const owner = name => film.named.program.get(name)?.a <= 20 ? name.split(':')[0] : name;
-	const distinct = [...new Set(names)];
+	const distinct = [...new Set(names)].sort();
 	const titles = [...new Set(distinct.map(name =>
 		distinct.some(other => other !== name && owner(other) === owner(name)) ? owner(name) : faultSubject(film, mark, name)))];
 	return titles.length > 4 ? [...titles.slice(0, 3), plural(titles.length - 3, 'other')] : titles;
@@ -105,6 +105,7 @@ const SENTENCES = {
 	[EVENT.talks]: (who, v) => `${who} ${v('is', 'are')} in a call`,
 	[EVENT.holds]: (who, v) => `${who} ${v('put')} a call on hold`,
 	[EVENT.refused]: (who, v) => `${who} ${v('get')} a busy tone`,
+	[EVENT.fails]: who => `the call from ${who} cannot be connected`,
 	[EVENT.hangsUp]: who => `the call ends for ${who}`,
 	[EVENT.untracked]: who => `no CallManager knows the call of ${who} any more`,
 };

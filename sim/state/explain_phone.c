@@ -180,7 +180,7 @@ static void say_unregistered(struct state_explanation *x, const struct state_pro
 		removed = removed && (!p || p->fault == FAULT_REMOVE);
 	}
 	if (phone->details->booting) {
-		DUE(UNDER_WAY, "has booted", retry_ns, "The phone is booting, and registers in %s.",
+		DUE(UNDER_WAY, "boots up", retry_ns, "The phone is booting, and registers in %s.",
 		    LASTS(retry_ns));
 		return;
 	}

@@ -22,7 +22,8 @@ static void follow_the_suggestion_and_go_back(void)
 {
 	browser_shows(HEALTHY);
 	browser_click_button("Kill the CallManager on ccm1");
-	browser_shows(MOVED " && $('suggestion').hidden && player.live && $('now').hidden");
+	browser_shows(MOVED " && $('suggestion').innerText.includes('Start it again') && "
+			    "player.live && $('now').hidden");
 	browser_shows("/fails? over to ccm2/.test($('caption').textContent)");
 
 	console_page_tab_to("#slider");
@@ -111,7 +112,7 @@ START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
 	console_page_tab_to("#save-name");
 	browser_press("Enter");
 	browser_shows(TEXT("#saved") ".startsWith('Saved.')");
-	ck_assert(rehome_wrote("my-session.lua", ":open(\"CTIRP_5000\")"));
+	ck_assert(rehome_wrote("my-session.lua", ":open(\"CTIRP_5000\", { auto_accept = true })"));
 	ck_assert_msg(rehome_run("run my-session.lua --host=virtual --no-report") == 0, "%s",
 		      rehome_output);
 }
@@ -121,9 +122,25 @@ START_TEST(an_application_can_be_started_in_a_cluster_from_a_database)
 {
 	ck_assert_int_eq(rehome_run("admin create lab.db --topology three-nodes"), 0);
 	console_page_open("--host=virtual", "lab.db");
+	browser_shows("model.now > 500"); /* after the first beat */
 	browser_click("#start-app");
 	browser_click("#menu [type=submit]");
 	browser_shows(DEVICES("1") " === 13");
+
+	/* Its port rings until the user answers for it. */
+	browser_ask("await moveTime('0.05')");
+	browser_ask("await act('call', { number: '6001' }, { subject: 'phone', name: "
+		    "'SEP000000000001' })");
+	browser_shows("latestCalls('CTIP_6001')[0]?.state === 'ACCEPTED'");
+	browser_click("[data-device=CTIP_6001]");
+	browser_click_button("Answer");
+	browser_shows(TEXT("[data-device=CTIP_6001] .call") ".startsWith('talks to 1001')");
+	browser_click("[data-device=CTIP_6001]");
+	browser_click_button("Hang up");
+	browser_shows("!latestCalls('CTIP_6001').length");
+	/* The ports were not missing before the application opened them. */
+	ck_assert_str_eq(browser_ask("[film.beats[0].wanted, film.beats.at(-1).wanted].join()"),
+			 "8,13");
 }
 END_TEST
 

@@ -275,6 +275,10 @@ START_TEST(a_challenge_is_failed_and_then_passed)
 		      ".startsWith('The cluster did not survive every test100 of 200 points')");
 	browser_click("#story-back");
 	browser_shows(FLOW ".includes('Goal not met')");
+	/* A reload goes on from the last choice, and skips no test. */
+	browser_reload();
+	browser_shows(FLOW ".startsWith('Your repair')");
+	add_functions();
 	skip_to_decision();
 	expect_another_lesson();
 	browser_click_button("Try again");

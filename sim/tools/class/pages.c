@@ -20,9 +20,9 @@ static const char script[] =
 	;
 
 /* The commands that the console's page uses, besides faults. None has an argument that names a file. */
-static const char commands[] =
-	" status why start-app open dial answer take call hangup hold resume retrieve transfer "
-	"conference park pickup redirect note search history ";
+static const char commands[] = " status why start-app open drop dial answer take call hangup "
+			       "hold resume retrieve transfer "
+			       "conference park pickup redirect note search history ";
 
 /* The reason not to admit a student, if any. The pattern matches control characters. */
 static const char admission[] =

@@ -48,6 +48,7 @@ const player = new Player($('player'), {
 	onSkip: () => isVirtual() && !storyPlays() && showPresent().then(() => moveTime('skip')),
 	onMove() {
 		$('now').hidden = player.live || storyPlays();
+		document.body.classList.toggle('replaying', !$('now').hidden);
 		if (film.version !== player.drawn || !player.live)
 			changed.add('devices').add('calls').add('links').add('ladder');
 		player.drawn = film.version;
@@ -328,6 +329,8 @@ function listen() {
 	on('gone', g => {
 		events.close();
 		live('shut down', false);
+		document.body.classList.add('gone');
+		model.ready = false;
 		notice('The cluster has shut down. To start again, run "rehome up" and then "rehome console".');
 	});
 }

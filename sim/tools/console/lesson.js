@@ -27,7 +27,7 @@ async function drawLessons() {
 		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
 	el('ol', { class: 'lessons' }, lessons.map(l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
 		class: l === next ? 'next' : isSolved(l) && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
-	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : l === next ? 'next' : l.max + ' points'))))));
+	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : (l === next ? 'next, ' : '') + l.max + ' points'))))));
 }
 
 function choiceForm(q, question) {

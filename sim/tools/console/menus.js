@@ -11,11 +11,11 @@ const keypadAction = (who, device, title) => action('Open keypad', '', () => tak
 function stopActions(target, programs) {
 	const states = programs.map(p => p.last.state), runs = states.some(s => s === 'ready' || s === 'starting');
 	return [
+		states.includes('down') && action('Start', 'run it again', () => act('start', { target }), 'good'),
 		runs && action('Kill', 'crash at once', () => act('kill', { target }), 'bad'),
 		runs && action('Freeze', 'hang, with connections open', () => act('freeze', { target }), 'cold'),
 		states.includes('frozen') && action('Thaw', 'resume', () => act('thaw', { target }), 'good'),
 		runs && action('Shut down', 'stop gracefully', () => act('term', { target })),
-		states.includes('down') && action('Start', '', () => act('start', { target }), 'good'),
 	];
 }
 
@@ -77,14 +77,22 @@ function phoneActions(device) {
 		keypadAction(who, device.name, 'Phone ' + device.a), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad')];
 }
 
+// The application that the page starts does nothing by itself.
+function portActions(device) {
+	const app = device.last.seen.map(([node]) => film.program(node, 'application')).find(p => p.last?.state === 'ready' && !p.last.kind);
+	const calls = app ? latestCalls(device.name) : [], command = verb => () => act(verb, { device: device.name }, { subject: 'app', name: app.name.slice(4) });
+	if (device.last.phase === 'closed')
+		return [action('Start an application', 'which opens it', () => applicationMenu($('start-app'), device), 'good')];
+	return [rings(calls) && action('Answer', 'as ' + app.name.slice(4), command('answer'), 'good'), calls.length > 0 && action('Hang up', '', command('drop'), 'bad')];
+}
+
 const ACTIONS = {
 	node: nodeActions,
 	program: programActions,
 	site: siteActions,
 	pool: () => [],
 	pair: ({ a, b }) => [cutAction(film.nodeName(a), film.nodeName(b), nodesAreCut(film.nodeName(a), film.nodeName(b)))],
-	device: device => device.type === 'phone' ? phoneActions(device) : device.last.phase === 'closed' ?
-		[action('Start an application', 'which opens it', () => applicationMenu($('start-app'), device), 'good')] : [],
+	device: device => device.type === 'phone' ? phoneActions(device) : portActions(device),
 };
 
 function actionsFor(part) {
@@ -119,7 +127,7 @@ function applicationMenu(from, wanted) {
 		if (!await act('start-app', { name, user: user.value, ctimanagers, password: password.value || undefined }))
 			return;
 		for (const device of devices) {
-			const answer = await post('do', { verb: 'open', args: { device: device.name }, subject: 'app', name });
+			const answer = await post('do', { verb: 'open', args: { device: device.name, auto_accept: 'true' }, subject: 'app', name });
 			if (answer.status)
 				say(answer.error);
 		}
@@ -130,14 +138,21 @@ function applicationMenu(from, wanted) {
 			.map(([label, field]) => el('label', {}, el('span', {}, label), field)), el('button', { type: 'submit', class: 'primary' }, 'Start'))]);
 }
 
-// Until something has been done, the page suggests a first failover.
+// Until something else has been done, the page suggests a first failover, and then its repair.
 function drawSuggestion() {
 	const box = $('suggestion'), pool = film.of.pool.find(p => p.last?.group.length > 1 && p.counts.get(p.last.group[0]));
-	box.hidden = box.dismissed || !pool || !!story || model.session.length > 0 || film.beats.some(beat => beat.fault);
-	if (box.hidden || box.childElementCount)
+	const repair = box.followed && model.session.length <= 1;
+	const button = (text, onclick, look) => el('button', { type: 'button', class: look, onclick }, text);
+	box.hidden = box.dismissed || !!story || !repair && (!pool || model.session.length > 0 || film.beats.some(beat => beat.fault));
+	if (box.hidden || box.repair === !!repair)
 		return;
-	const target = film.program(pool.last.group[0]).name;
-	box.append('Try this: ', el('button', { type: 'button', class: 'primary', onclick: () => act('kill', { target }) }, 'Kill the CallManager on ' + target.split(':')[0]),
-		' and watch where its devices go. New to CUCM? ', el('button', { type: 'button', onclick: () => box.closest('.student') ? choose('lessons') : tell('lesson', { name: '0' }) }, 'Take a lesson'),
+	box.repair = !!repair;
+	const target = box.target = repair ? box.target : film.program(pool.last.group[0]).name;
+	box.replaceChildren(repair ? 'Now ' : 'Try this: ',
+		button(repair ? 'Start it again' : 'Kill the CallManager on ' + target.split(':')[0], () => {
+			box.followed = true;
+			act(repair ? 'start' : 'kill', { target });
+		}, 'primary'), repair ? ' and watch them return. New to CUCM? ' : ' and watch where its devices go. New to CUCM? ',
+		button('Take a lesson', () => box.closest('.student') ? choose('lessons') : tell('lesson', { name: '0' })),
 		el('button', { type: 'button', class: 'close', 'aria-label': 'Dismiss', onclick: () => { box.hidden = box.dismissed = true; } }, '×'));
 }

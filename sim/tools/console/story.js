@@ -47,6 +47,7 @@ function findSteps() {
 }
 
 const pendingAsk = step => story.asks && step?.asks.find(ask => ask.n === story.answers.length);
+const isAnswered = n => n < story.answers.length && story.answers[n].kind !== 'goal';
 const isShown = step => step.to !== undefined && telling.seen >= step.to;
 const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.end <= to);
 
@@ -123,7 +124,7 @@ function refreshStory() {
 	const steps = telling.steps = findSteps();
 	if (!telling.begun && (story.asks || story.over || steps[0]?.to !== undefined && !story.max)) {
 		// After a reload, a lesson goes on with the last step that has an answer.
-		const at = Math.max(steps.findLastIndex(s => s.asks.some(ask => ask.n < story.answers.length)), 0);
+		const at = Math.max(steps.findLastIndex(s => s.asks.some(ask => isAnswered(ask.n))), 0);
 		Object.assign(telling, { begun: true, auto: !story.max, seen: steps[at]?.from ?? -1 });
 		return goToStep(at);
 	}
@@ -195,6 +196,8 @@ async function leaveSteps() {
 }
 
 function onStory(s) {
+	if (!story && !$('pane-lessons').hidden)
+		choose('');
 	story = s;
 	$('story').hidden = false;
 	changed.add('head');
