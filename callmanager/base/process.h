@@ -78,6 +78,14 @@ static inline struct cm_context *cm_context(const struct sdl_process *self)
 	return sdl_context(self);
 }
 
+/* The CcLineCall.id of the call that a process of this node begins. A preserved call outlives the
+ * node, so the address alone would be given to another call after a restart. */
+static inline uint64_t cm_line_call_id(const struct sdl_process *self, struct sdl_pid owner)
+{
+	owner.inst += cm_context(self)->ci_base;
+	return sdl_pid_pack(owner);
+}
+
 static inline struct sdl_pid cm_singleton(uint8_t node, uint8_t type)
 {
 	return (struct sdl_pid){

@@ -234,7 +234,7 @@ static void offer_to_member(struct sdl_process *self, const char *member, bool i
 	id.app = (uint16_t)(0x8000 | ++h->members);
 	o.setup.pilot = h->pilot.pilot;
 	o.setup.has_hunted = true;
-	o.setup.hunted = sdl_pid_pack(id);
+	o.setup.hunted = cm_line_call_id(self, id);
 	if (transferred) {
 		o.setup.gci = transferred->gci;
 		o.setup.calling = transferred->number;

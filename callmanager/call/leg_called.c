@@ -47,7 +47,7 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		leg->reason = setup->reason;
 	leg_set_peer(self, sig->from);
 	if (leg->shared)
-		leg->line_call.id = leg->hunted ? setup->hunted : sdl_pid_pack(sig->from);
+		leg->line_call.id = leg->hunted ? setup->hunted : setup->line_call;
 	if (setup->resumed)
 		leg_resume(leg, setup->resumed);
 	else

@@ -29,7 +29,8 @@ int leg_on_pull(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->answer = SIG_CcPullRes;
 	leg->async_response = call.ci = pull->ci;
 
-	line_call.id = leg->line_call.id ? leg->line_call.id : sdl_pid_pack(sdl_self(self));
+	line_call.id =
+		leg->line_call.id ? leg->line_call.id : cm_line_call_id(self, sdl_self(self));
 	line_call.moves = leg->line_call.moves + 1;
 	resumed.line_call = &line_call;
 	resumed.call = &call;

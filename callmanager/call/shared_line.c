@@ -165,7 +165,8 @@ void shared_line_offer(struct sdl_process *self, const CcSetup *call, uint8_t no
 		(struct appearance){ .place = ASKED, .node = node, .hunted = call->hunted };
 	setup.setup = (uint32_t)s->n;
 	setup.device = (char *)device;
-	setup.has_shared = setup.shared = true;
+	setup.has_shared = setup.shared = setup.has_line_call = true;
+	setup.line_call = cm_line_call_id(self, sdl_self(self));
 	sdl_send(self, cm_singleton(node, CM_DA), SIG_CcSetupReq, &setup);
 }
 

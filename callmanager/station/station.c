@@ -259,9 +259,10 @@ void cm_station_tell(struct sdl_process *self, const struct cm_station_line *lin
 		sdl_send(self, cm_pids_at(&line->watchers, i), number, msg);
 }
 
-static struct cm_station_call *call_new(struct cm_station *s, struct cm_station_line *line,
+static struct cm_station_call *call_new(struct sdl_process *self, struct cm_station_line *line,
 					const struct sdl_signal *sig, const CcCallInd *ind)
 {
+	struct cm_station *s = sdl_data(self);
 	struct cm_station_call *call = must(calloc(1, sizeof *call));
 	struct cm_station_call **end = &s->calls;
 
@@ -272,7 +273,7 @@ static struct cm_station_call *call_new(struct cm_station *s, struct cm_station_
 	call->leg = sig->from;
 	call->ci = ind->call->ci;
 	cc_line_call__init(&call->line_call);
-	call->line_call.id = ind->line_call ? ind->line_call->id : sdl_pid_pack(call->leg);
+	call->line_call.id = ind->line_call ? ind->line_call->id : cm_line_call_id(self, call->leg);
 	call->line_call.moves = ind->line_call ? ind->line_call->moves : 0;
 	return call;
 }
@@ -328,7 +329,7 @@ struct cm_station_call *cm_station_on_call(struct sdl_process *self, struct cm_s
 	if (!line)
 		return NULL;
 	if (!call)
-		call = call_new(s, line, sig, ind);
+		call = call_new(self, line, sig, ind);
 	remember(call, ind->call);
 	call->held = ind->held;
 	if (ind->has_consult_of) {
