@@ -139,6 +139,7 @@ struct member {
 	bool refused;	/* it answered an error in this round */
 	bool elsewhere; /* it named another CallManager in this round */
 	bool no_rehome; /* it has refused the device since it came into service */
+	bool for_line;	/* with no_rehome: it refused only a line */
 	bool interest;	/* a phone: it knows that we want to hear of it */
 	uint32_t ip;	/* a phone: its address, as the member told last */
 	uint64_t phone; /* a phone: its process there, as the member told last; 0 = not there */
@@ -271,7 +272,7 @@ int ctim_device_seek(struct sdl_process *self);
 /* Out of service until something happens; who waits for the device gets it as it is. */
 int ctim_device_wait(struct sdl_process *self, OutOfServiceCause cause);
 /* The member does not take the device, or not its lines: the next one (CMF-11). */
-int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error);
+int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error, bool for_line);
 sdl_handler ctim_device_on_retry, ctim_device_on_open_turn, ctim_device_on_open_res,
 	ctim_device_on_owner_check, ctim_device_on_owner_checked;
 

@@ -90,6 +90,9 @@ int ctim_device_arrive(struct sdl_process *self)
 	ctim_device_report_passive(self);
 	if (sdl_state(self) == LINES_OPENING && !ctim_device_opening(sdl_data(self)))
 		return enter_service(self);
+	/* A line has gone, which a better member may have refused. */
+	if (ctim_device_in_service(self) && !sdl_mutant(self, MUTANT_NEVER_REHOMES))
+		return ctim_device_rehome_or_stay(self);
 	return sdl_state(self);
 }
 
@@ -162,7 +165,7 @@ static int line_refused(struct sdl_process *self, struct line *l, uint32_t error
 	ctim_device_send_close(self, node, NULL, false);
 	ctim_device_leave(self, d->cause, CTIERR_CLUSTER_LINK_FAILURE,
 			  CAUSE_CALL_DESTINATIONOUTOFORDER);
-	return ctim_device_refused(self, node, error);
+	return ctim_device_refused(self, node, error, true);
 }
 
 int ctim_device_on_line_open_res(struct sdl_process *self, const struct sdl_signal *sig)

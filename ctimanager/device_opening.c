@@ -259,7 +259,7 @@ int ctim_device_on_open_turn(struct sdl_process *self, const struct sdl_signal *
 /* ---- what they answer ----------------------------------------------------------------------- */
 
 /* The member that was asked has refused: CMF-11, the next one. */
-int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
+int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error, bool for_line)
 {
 	struct device *d = sdl_data(self);
 	struct member *m = ctim_device_member(d, node);
@@ -269,6 +269,7 @@ int ctim_device_refused(struct sdl_process *self, uint8_t node, uint32_t error)
 	for (uint8_t i = 0; i < d->members_n; i++)
 		d->members[i].elsewhere = false;
 	m->refused = m->no_rehome = true;
+	m->for_line = for_line;
 	m->full = error == CTIERR_RESOURCE_NOT_AVAILABLE;
 	ctim_device_end_turn(self, m);
 	sdl_info(self, "node %u refuses: %s", node, cti_error_name(error));
@@ -292,7 +293,7 @@ static int sent_elsewhere(struct sdl_process *self, uint8_t node, uint8_t other)
 	/* CMF-11: the member that has refused a line still holds the device, at least until it has
 	 * handled our close. Asking again would repeat that forever. */
 	if (there && there->refused)
-		return ctim_device_refused(self, node, d->last_error);
+		return ctim_device_refused(self, node, d->last_error, there->for_line);
 	if (there && out_of_reach(self, there) && d->lost != other) {
 		d->lost = other;
 		ctim_device_send_open(self, node, lead_opener(d), PENDING_OPEN);
@@ -370,7 +371,7 @@ static int on_open_answer(struct sdl_process *self, const struct pending *asked,
 	if (res->result && (asked->kind == PENDING_JOIN || ctim_device_error_is_media(res->result)))
 		return media_refused(self, asked, res->result);
 	if (res->result)
-		return ctim_device_refused(self, asked->node, res->result);
+		return ctim_device_refused(self, asked->node, res->result, false);
 	if (o)
 		o->registered = true;
 	ctim_device_set_vacant(self, res->vacant);
