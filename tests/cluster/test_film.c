@@ -192,7 +192,7 @@ START_TEST(the_parts_add_up_to_the_whole)
 	add_part(&reel);
 	ck_assert(json_equal(reel.things, whole.things));
 	ck_assert(json_equal(reel.changes, whole.changes));
-	ck_assert(!number(whole.part, "lost") && !number(whole.part, "merged"));
+	ck_assert(number(whole.part, "lost") == 0 && number(whole.part, "merged") == 0);
 	add_part(&whole);
 	ck_assert_uint_eq(json_array_size(json_object_get(whole.part, "changes")), 0);
 	ck_assert_uint_eq(json_array_size(json_object_get(whole.part, "things")), 0);
@@ -250,7 +250,7 @@ START_TEST(a_log_that_has_wrapped_is_corrected_from_the_programs)
 	fault_cluster_up(false);
 	verbs.record_size = 0;
 	HAS("phone", "SEPF", "'at':2");
-	ck_assert(!number(reel.part, "lost"));
+	ck_assert(number(reel.part, "lost") == 0);
 	does("kill", "ccm2:callmanager", NULL);
 	does("fail_wan", "branch", NULL);
 	add_part(&reel); /* in real time, faults have a log of their own */
@@ -317,7 +317,7 @@ START_TEST(a_countdown_ends_when_the_awaited_change_happens)
 		ck_assert_msg(s < 1000, "nothing happens: %s", now("wait", who));
 		if (!strcmp(sim_json_string(wait, "brief"), countdowns[_i].brief)) {
 			until = number(wait, "until");
-			first = first ? first : until;
+			first = first > 0 ? first : until;
 			shown_s++;
 		}
 		verbs_advance(1);
