@@ -21,7 +21,8 @@ START_TEST(rep_01_rep_03_rep_04_all_interfaces_of_a_stale_node_use_its_replica)
 {
 	rehome_write("lab.lua", "return { nodes = { 'pub', { 'sub', management = true } },\n"
 				"groups = { s = { 'sub' } }, pools = { s = 's' },\n"
-				"phones = { { 'SEP000000000001', count = 2, dn = '1001' } },\n"
+				"phones = { { 'SEP000000000001', count = 2, dn = '1001' },\n"
+				"  { 'SEP000000000009', dn = '1009' } },\n"
 				"parameters = { ['Simulate Database Replication'] = true } }");
 	rehome_script(functions,
 		      "r admin create lab.db --topology lab.lua\n"
@@ -54,10 +55,11 @@ START_TEST(rep_01_rep_03_rep_04_all_interfaces_of_a_stale_node_use_its_replica)
 		      "r lock-database\n"
 		      "r break-replication sub\n"
 		      "r unlock-database\n"
-		      "r phone 1002 forward 1003\n"
-		      "wanted=1003 await sql sub \"$forwards\"\n"
+		      /* Not 1003: the lock may have kept the CallManager from reading it yet. */
+		      "r phone 1002 forward 1009\n"
+		      "wanted=1009 await sql sub \"$forwards\"\n"
 		      "r down\n"
-		      "r sql --database lab.db \"$forwards\" | grep 1003\n");
+		      "r sql --database lab.db \"$forwards\" | grep 1009\n");
 }
 END_TEST
 
