@@ -31,10 +31,11 @@ static char *ask(const char *dir, const char *args[SIM_ARGS_MAX], struct sim_err
 	return NULL;
 }
 
-/* Returns the result of `rehome status --json`, or NULL with *err. */
-static json_t *ask_status(const char *dir, struct sim_error *err)
+/* Returns the result of `rehome status --json`, perhaps with --effects, or NULL with *err. */
+static json_t *ask_status(const char *dir, bool effects, struct sim_error *err)
 {
-	char *text = ask(dir, (const char *[SIM_ARGS_MAX]){ "true" }, err);
+	char *text = ask(dir, (const char *[SIM_ARGS_MAX]){ "true", [3] = effects ? "true" : NULL },
+			 err);
 	json_t *status = text ? json_loads(text, 0, NULL) : NULL;
 
 	if (text && !status)
@@ -136,19 +137,22 @@ int sim_cmd_report(struct sim_command *command, struct sim_error *err)
 		.type_of = sim_type_of,
 		.time_of_day_ns = sim_record_day_ns(),
 	};
-	json_t *status;
+	json_t *status, *effects;
 	int result;
 
-	if (sim_run_dir_find(dir, cluster, err) < 0 || !(status = ask_status(dir, err)))
+	if (sim_run_dir_find(dir, cluster, err) < 0 || !(status = ask_status(dir, false, err)))
 		return -1;
 	sim_place_commit(commit, sizeof(commit));
 	describe_cluster(&report, status, programs, nodes);
+	effects = ask_status(dir, true, err);
+	report.effects = json_object_get(effects, "effects");
 	report.log = output = application_output(&report, dir);
 	report.film = film = ask(dir, (const char *[SIM_ARGS_MAX]){ [2] = "0" }, err);
 	result = film ? write_with_records(report, dir, sim_command_value(command, "file"), err)
 		      : -1;
 	free(film);
 	free(output);
+	json_decref(effects);
 	json_decref(status);
 	return result;
 }

@@ -84,6 +84,8 @@ void sim_host_free(struct sim_host *host)
 	sim_replication_free(host);
 	if (host->film)
 		host->filming.destroy(host->film);
+	if (host->effects)
+		host->tracking.destroy(host->effects);
 	if (host->collector)
 		host->collecting->destroy(&host->collector);
 	for (size_t i = 0; i < host->programs_n; i++)
@@ -513,6 +515,8 @@ static void catch_up(struct sim_host *host)
 		host->collecting->follow(host->collector);
 	if (host->filming.continuous)
 		host->filming.follow(host->film);
+	if (host->tracking.continuous)
+		host->tracking.follow(host->effects, false);
 }
 
 bool sim_host_interrupted(const struct sim_host *host)

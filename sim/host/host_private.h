@@ -119,6 +119,14 @@ struct sim_filming {
 	bool continuous; /* it follows whenever time passes */
 };
 
+/* The same for the effects of faults (sim/state/effects.h). Without `now`, follow may skip a turn. */
+struct effects;
+struct sim_tracking {
+	void (*follow)(struct effects *effects, bool now);
+	void (*destroy)(struct effects *effects);
+	bool continuous;
+};
+
 struct sim_device;
 struct sim_app_kind;
 struct sim_memory;
@@ -138,6 +146,8 @@ struct sim_host {
 	struct sim_collector *collector; /* NULL until it is needed */
 	struct sim_film *film;		 /* likewise */
 	struct sim_filming filming;
+	struct effects *effects; /* likewise */
+	struct sim_tracking tracking;
 	struct sim_replication *replication;
 	struct sim_wiring *wiring; /* NULL until it is needed */
 	struct sim_program *broken;

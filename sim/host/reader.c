@@ -247,6 +247,8 @@ void sim_host_prune_logs(struct sim_host *host, const struct sim_program *progra
 	/* A film that nobody asks for would otherwise keep a copy of each deleted log. */
 	if (host->film)
 		host->filming.follow(host->film);
+	if (host->effects)
+		host->tracking.follow(host->effects, true);
 	for (size_t i = host->logs_n; i-- > 0;) {
 		if (host->logs[i].program != program)
 			continue;

@@ -13,6 +13,7 @@
 #include "common/base/cti_error.h"
 #include "common/base/public_address.h"
 #include "sdl/view/text.h"
+#include "sim/phone/display.h"
 
 /* How long a node may take to respond before the next one is tried. */
 enum { NODE_TIMEOUT_MS = 2000 };
@@ -299,6 +300,20 @@ bool sim_outside_view(struct sdl_process *peer, unsigned index, struct sim_outsi
 	return true;
 }
 
+static void about(struct sdl_process *self, struct sdl_text *text)
+{
+	static const enum display_state states_shown[] = {
+		[PEER_CALLING] = DISPLAY_DIALING,     [PEER_RING_OUT] = DISPLAY_RINGBACK,
+		[PEER_RING_IN] = DISPLAY_RINGING,     [PEER_ANSWERED] = DISPLAY_CHANGING,
+		[PEER_CONNECTED] = DISPLAY_CONNECTED,
+	};
+	const struct peer *peer = sdl_data(self);
+
+	for (const struct peer_call *c = peer->calls; c < peer->calls + peer->calls_n; c++)
+		display_put(text, c->serial, c->hold ? DISPLAY_ONHOLD : states_shown[c->phase],
+			    c->media.open ? DISPLAY_OPEN : DISPLAY_SILENT);
+}
+
 static void stop(struct sdl_process *self)
 {
 	struct peer *peer = sdl_data(self);
@@ -315,4 +330,5 @@ const struct sdl_type sim_outside_peer = {
 	.rows = rows,
 	.rows_n = sizeof(rows) / sizeof(rows[0]),
 	.stop = stop,
+	.about = about,
 };

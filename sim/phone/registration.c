@@ -476,6 +476,7 @@ void sim_phone_about(struct sdl_process *self, struct sdl_text *text)
 	if (*phone->refused)
 		sdl_text_put(text, "refused %s\n", phone->refused);
 	sim_srst_about(self, text);
+	phone->protocol->display(self, text);
 	if (phone->place.booting)
 		sdl_text_put(text, "booting yes\n");
 	if (at->at && at->missed)

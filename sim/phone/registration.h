@@ -73,6 +73,8 @@ struct sim_phone_protocol {
 			  char *why, size_t why_size);
 	/* Its calls, tones and display as a user sees them, for the verb show. */
 	void (*describe)(struct sdl_process *self, struct sdl_text *text);
+	/* The same for tests, with display_put(). */
+	void (*display)(struct sdl_process *self, struct sdl_text *text);
 };
 
 struct sim_phone {

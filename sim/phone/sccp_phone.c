@@ -138,6 +138,7 @@ static const struct sim_phone_protocol protocol = {
 	.clear_calls = sim_sccp_clear_calls,
 	.press = sim_sccp_press,
 	.describe = sim_sccp_describe,
+	.display = sim_sccp_display,
 };
 
 /* ---- rows, in their order ------------------------------------------------------------------ */

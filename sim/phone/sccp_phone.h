@@ -49,6 +49,7 @@ bool sim_sccp_streaming(struct sdl_process *self);
 void sim_sccp_clear_calls(struct sdl_process *self, bool keep_streaming);
 void sim_sccp_media_failure(struct sdl_process *self);
 void sim_sccp_describe(struct sdl_process *self, struct sdl_text *text);
+void sim_sccp_display(struct sdl_process *self, struct sdl_text *text);
 
 /* ---- sccp_keys.c --------------------------------------------------------------------------- */
 /* Presses a key of a registered phone: 0, or a CTIERR code with a sentence in why. */

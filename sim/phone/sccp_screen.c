@@ -316,3 +316,42 @@ void sim_sccp_describe(struct sdl_process *self, struct sdl_text *text)
 	if (phone->tone)
 		sdl_text_put(text, ", %s", name_in(&station_tone__descriptor, phone->tone));
 }
+
+static enum display_state display_of(uint8_t state)
+{
+	switch (state) {
+	case STATION_CALL_STATE_VALUE__OffHook:
+	case STATION_CALL_STATE_VALUE__Proceed:
+		return DISPLAY_DIALING;
+	case STATION_CALL_STATE_VALUE__RingOut:
+		return DISPLAY_RINGBACK;
+	case STATION_CALL_STATE_VALUE__RingIn:
+	case STATION_CALL_STATE_VALUE__CallWaiting:
+		return DISPLAY_RINGING;
+	case STATION_CALL_STATE_VALUE__Connected:
+		return DISPLAY_CONNECTED;
+	case STATION_CALL_STATE_VALUE__Hold:
+		return DISPLAY_ONHOLD;
+	case STATION_CALL_STATE_VALUE__Busy:
+		return DISPLAY_BUSY;
+	case STATION_CALL_STATE_VALUE__Congestion:
+	case STATION_CALL_STATE_VALUE__InvalidNumber:
+		return DISPLAY_REORDER;
+	case STATION_CALL_STATE_VALUE__CallRemoteMultiline:
+		return DISPLAY_REMOTE;
+	default:
+		return DISPLAY_CHANGING;
+	}
+}
+
+void sim_sccp_display(struct sdl_process *self, struct sdl_text *text)
+{
+	const struct sccp_phone *phone = sdl_data(self);
+
+	if (phone->lifted)
+		display_put(text, 0, DISPLAY_DIALING, DISPLAY_SILENT);
+	for (unsigned i = 0; i < phone->calls_n; i++)
+		display_put(text, phone->calls[i].reference, display_of(phone->calls[i].state),
+			    sim_voice_audio(&phone->base.voice, phone->calls[i].reference));
+	sim_voice_display_tone(phone->tone, text);
+}

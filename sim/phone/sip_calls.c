@@ -124,3 +124,22 @@ void sim_sip_describe(struct sdl_process *self, struct sdl_text *text)
 	if (phone->tone)
 		sdl_text_put(text, ", %s", tone ? tone->name : "tone");
 }
+
+void sim_sip_display(struct sdl_process *self, struct sdl_text *text)
+{
+	static const enum display_state states[] = {
+		[SIP_CALLING] = DISPLAY_DIALING,     [SIP_RINGBACK] = DISPLAY_RINGBACK,
+		[SIP_CANCELLING] = DISPLAY_CHANGING, [SIP_RINGING] = DISPLAY_RINGING,
+		[SIP_ANSWERED] = DISPLAY_CHANGING,   [SIP_CONNECTED] = DISPLAY_CONNECTED,
+		[SIP_HOLDING] = DISPLAY_CHANGING,    [SIP_HELD] = DISPLAY_ONHOLD,
+		[SIP_RESUMING] = DISPLAY_CHANGING,
+	};
+	const struct sip_phone *phone = sdl_data(self);
+
+	if (phone->off_hook)
+		display_put(text, 0, DISPLAY_DIALING, DISPLAY_SILENT);
+	for (unsigned i = 0; i < phone->calls_n; i++)
+		display_put(text, phone->calls[i].id, states[phone->calls[i].state],
+			    sim_voice_audio(&phone->base.voice, phone->calls[i].id));
+	sim_voice_display_tone(phone->tone, text);
+}

@@ -151,6 +151,7 @@ static const struct sim_phone_protocol protocol = {
 	.clear_calls = sim_sip_clear_calls,
 	.press = sim_sip_press,
 	.describe = sim_sip_describe,
+	.display = sim_sip_display,
 };
 
 /* ---- rows, in their order ------------------------------------------------------------------ */

@@ -89,6 +89,7 @@ bool sim_sip_streaming(struct sdl_process *self);
 void sim_sip_clear_calls(struct sdl_process *self, bool keep_streaming);
 void sim_sip_media_failure(struct sdl_process *self);
 void sim_sip_describe(struct sdl_process *self, struct sdl_text *text);
+void sim_sip_display(struct sdl_process *self, struct sdl_text *text);
 
 /* ---- sip_dialog.c --------------------------------------------------------------------------- */
 /* INVITE to that number. */

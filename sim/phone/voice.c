@@ -145,3 +145,18 @@ void sim_voice_describe(const struct phone_voice *v, struct sdl_text *text)
 		sdl_text_put(text, ", stream%s%s", v->transmitting ? " out" : "",
 			     v->hearing ? " in" : "");
 }
+
+enum display_audio sim_voice_audio(const struct phone_voice *v, uint64_t call)
+{
+	if (v->call != call || !sim_voice_streaming(v))
+		return DISPLAY_SILENT;
+	return v->hearing ? DISPLAY_HEARD : DISPLAY_OPEN;
+}
+
+void sim_voice_display_tone(uint8_t tone, struct sdl_text *text)
+{
+	if (tone == STATION_TONE__LineBusyTone || tone == STATION_TONE__ReorderTone)
+		display_put(text, 0,
+			    tone == STATION_TONE__ReorderTone ? DISPLAY_REORDER : DISPLAY_BUSY,
+			    DISPLAY_SILENT);
+}

@@ -8,6 +8,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/text.h"
 #include "sim/media/media.h"
+#include "sim/phone/display.h"
 #include "sim/phone/phone.h"
 
 struct phone_voice {
@@ -54,6 +55,10 @@ void sim_voice_stopped(struct sdl_process *self, struct phone_voice *v,
 /* That timer: is something to be told? It fires again until the call has ended, for the CallManager
  * may come to know only later that the other side is lost. */
 bool sim_voice_failed(struct sdl_process *self, struct phone_voice *v);
+enum display_audio sim_voice_audio(const struct phone_voice *v, uint64_t call);
+/* Adds the state that a StationTone stands for, if any. */
+void sim_voice_display_tone(uint8_t tone, struct sdl_text *text);
+
 /* ", stream out in", or nothing: for the verb show. */
 void sim_voice_describe(const struct phone_voice *v, struct sdl_text *text);
 

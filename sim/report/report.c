@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/host.h"
 
@@ -169,6 +170,24 @@ static void warnings(FILE *f, const struct sim_report *in)
 	fputs("</tbody></table></section>\n", f);
 }
 
+static void effects(FILE *f, const struct sim_report *in)
+{
+	if (!json_array_size(in->effects))
+		return;
+	fputs("<section id=\"effects\"><h2>Faults and their "
+	      "effects</h2><table><thead><tr><th>fault</th>"
+	      "<th>effect</th></tr></thead><tbody>\n",
+	      f);
+	for (size_t i = 0; i < json_array_size(in->effects); i++) {
+		fputs("<tr><td class=\"mono\">", f);
+		report_html_text(f, sim_json_string(json_array_get(in->effects, i), "fault"));
+		fputs("</td><td>", f);
+		report_html_text(f, sim_json_string(json_array_get(in->effects, i), "effect"));
+		fputs("</td></tr>\n", f);
+	}
+	fputs("</tbody></table></section>\n", f);
+}
+
 static void crash(FILE *f, const struct sim_report *in)
 {
 	if (!in->log || !*in->log)
@@ -189,6 +208,7 @@ static void fill(FILE *f, const char *place, size_t len, const struct report_mod
 	} else if (!strncmp(place, "PROBLEMS", len)) {
 		refusals(f, m->in);
 		warnings(f, m->in);
+		effects(f, m->in);
 		crash(f, m->in);
 	} else if (!strncmp(place, "DATA", len)) {
 		report_json(f, m);

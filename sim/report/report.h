@@ -115,9 +115,10 @@ struct sim_report {
 	size_t refusals_n;
 	const struct sim_report_warning *warnings;
 	size_t warnings_n;
-	const char *film;   /* as from sim_film_json(); NULL = the page has no map */
-	const char *source; /* the text of the scenario */
-	const char *log;    /* output of crashed applications; may be NULL */
+	const struct json_t *effects; /* as from effects_json() */
+	const char *film;	      /* as from sim_film_json(); NULL = the page has no map */
+	const char *source;	      /* the text of the scenario */
+	const char *log;	      /* output of crashed applications; may be NULL */
 
 	const struct sim_report_program *programs;
 	size_t programs_n;

@@ -338,6 +338,7 @@ static void act(lua_State *L, const char *name, const char *target)
 
 	call.args[0] = target;
 	call.subject = "";
+	call.line = engine_line(L);
 	snprintf(what, sizeof(what), "%s %.160s", name, target);
 	engine_act(e, what, true);
 	account_command(L, &call);

@@ -139,24 +139,6 @@ static bool hears(void *arg)
 	return x->heard;
 }
 
-__attribute__((noreturn)) static void miss(lua_State *L, const struct listening *x,
-					   struct sim_judged *j)
-{
-	struct engine *e = x->e;
-	char late[200];
-	bool overloaded = sim_host_overloaded(e->host, &x->pace, late, sizeof(late));
-
-	j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
-	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
-	engine_show_judged(e, j);
-	if (overloaded)
-		engine_raise(L, SIM_UNKNOWN,
-			     "the machine is overloaded (%s): expected that %s, but %s", late,
-			     j->text, x->report);
-	engine_raise(L, SIM_FAILED, "%s%sexpected that %s, but %s", j->clause,
-		     *j->clause ? ": " : "", j->text, x->report);
-}
-
 static int polled(lua_State *L, int status, lua_KContext ctx);
 
 static int ask(lua_State *L, struct listening *x)
@@ -190,7 +172,9 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 		return ask(L, x);
 	snprintf(j->seen, sizeof(j->seen), "%s", x->report);
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
-		miss(L, x, j);
+		engine_miss(L, j, &x->pace, x->phone, "expected that %s, but %s", j->text,
+			    x->report);
+	account_checked(e, actor_at(L, 1));
 	account_heard(L, x->last, x->gap_ns >= 0 && !x->waited);
 	account_late(L, now - POLL_NS - x->deadline_ns, &x->pace);
 	j->took_ns = engine_took(e, x->began_ns, now);

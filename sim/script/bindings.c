@@ -227,6 +227,7 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 	engine_act(e, what, verb->subject == SIM_ON_CLUSTER);
 	account_acted(L, a, call);
 	call->subject = a->name;
+	call->line = engine_line(L);
 	call->action = refusals_track(L, verb, what);
 	actions_at(e->actions, call->action)->fault = sim_call_injects(verb, call->args);
 	e->administered = e->administered || verb->run == sim_do_administer;
@@ -236,6 +237,22 @@ static void perform(lua_State *L, const struct actor *a, struct sim_call *call)
 		refusals_raise(L, call->action, call->err);
 	else if (call->ignored)
 		action_refuse(actions_at(e->actions, call->action), ACTION_NOT_DONE, call->ignored);
+}
+
+void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subject,
+		    const char *argument)
+{
+	struct actor a = { .kind = verb->subject == SIM_ON_PHONE ? ACTOR_PHONE : ACTOR_APP,
+			   .subject = verb->subject };
+	struct sim_error err = { 0 };
+
+	snprintf(a.name, sizeof(a.name), "%s", subject);
+	perform(L, &a,
+		&(struct sim_call){ .verb = verb,
+				    .host = engine_of(L)->host,
+				    .args = { argument },
+				    .out = stdout,
+				    .err = &err });
 }
 
 static int call_verb(lua_State *L)
@@ -302,7 +319,9 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 	const struct sim_verb *verbs;
 	size_t n = sim_verbs(&verbs);
 
-	sim_nearest_of(near, subject == SIM_ON_CLUSTER ? "app phone outside spawn attach" : "",
+	sim_nearest_of(near,
+		       subject == SIM_ON_CLUSTER ? "app phone outside spawn attach talk why node"
+						 : failover_methods(subject),
 		       word);
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
@@ -358,6 +377,10 @@ static int actor_index(lua_State *L)
 	const char *key = luaL_checkstring(L, 2);
 	const struct sim_verb *verb = sim_verb(a->subject, key);
 
+	if (failover_has_method(a->subject, key)) {
+		failover_push_method(L, key);
+		return 1;
+	}
 	if (a->spawned)
 		engine_blame(L, key,
 			     "%s is an external program and has no commands; inject faults through "

@@ -270,6 +270,7 @@ static void write_run(const struct engine *e, const char *commit)
 	json_object_set_new(o, "timing", json_integer(run->options.timing));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	json_object_set_new(o, "warnings", sim_run_warnings(run));
+	json_object_set_new(o, "effects", run->effects ? json_incref(run->effects) : json_array());
 	if (f) {
 		if (o)
 			json_dumpf(o, f, JSON_INDENT(1));
@@ -418,6 +419,7 @@ static void page_fill(struct page *p, struct engine *e, const char *commit)
 					.refusals_n = run->refusals_n,
 					.warnings = run->warnings,
 					.warnings_n = run->warnings_n,
+					.effects = run->effects,
 					.log = run->log,
 					.from_ns = sim_history_start(e->history),
 					.type_of = sim_type_of,

@@ -14,6 +14,7 @@
 #include "sim/script/actions.h"
 #include "sim/script/live_trace.h"
 #include "sim/script/option.h"
+#include "sim/state/effects.h"
 #include "sim/state/film.h"
 #include "sim/state/home.h"
 #include "sim/state/mesh.h"
@@ -83,6 +84,7 @@ static void borrow_host(lua_State *L, struct engine *e)
 	sim_history_restart(e->history);
 	database_parameters(L, 2);
 	sim_film(e->host, false);
+	e->effects_from = effects_count(effects_of(e->host, false));
 	bundle_begin(e);
 }
 

@@ -197,7 +197,7 @@ __attribute__((noreturn)) static void raise_at(lua_State *L, enum sim_exit statu
 
 void engine_raise(lua_State *L, enum sim_exit status, const char *format, ...)
 {
-	char text[2400];
+	char text[3800];
 	va_list ap;
 
 	va_start(ap, format);

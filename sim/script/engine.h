@@ -66,6 +66,7 @@ struct engine {
 	struct report_chart *chart; /* NULL without a bundle */
 	struct live_trace *live;
 	struct probe *probe;
+	size_t effects_from; /* the first fault of this run, in a cluster that is older */
 	struct db *db;
 	bool on_database;			   /* db is a copy of the file topology->path */
 	struct sim_run_dir dir;			   /* real host */
@@ -169,6 +170,25 @@ int64_t engine_time(lua_State *L, int i, const char *what);
 void engine_push_event(lua_State *L, size_t i, int64_t from_ns);
 /* Raises what is wrong with a target for that verb. */
 void engine_check_target(lua_State *L, const char *verb, const char *target);
+
+/* bindings.c: runs a command as if the scenario had. argument may be NULL. */
+void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subject,
+		    const char *argument);
+
+/* miss.c: ends the scenario because a check was not met, and adds the `why` of subject unless that is
+ * "". pace is NULL if the check has not failed by waiting too long. */
+__attribute__((noreturn, format(printf, 5, 6))) void engine_miss(lua_State *L, struct sim_judged *j,
+								 const struct sim_pace *pace,
+								 const char *subject,
+								 const char *format, ...);
+/* Writes "" if the name is unknown. */
+void engine_why(struct engine *e, const char *name, char *text, size_t size);
+
+/* failover.c: the methods that it adds to actors, separated by spaces. */
+void failover_open(struct engine *e);
+const char *failover_methods(enum sim_subject subject);
+bool failover_has_method(enum sim_subject subject, const char *key);
+void failover_push_method(lua_State *L, const char *key);
 
 /* By file. */
 void sandbox_open(struct engine *e); /* sandbox.c */

@@ -124,7 +124,7 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 					   const struct sim_pace *pace)
 {
 	struct engine *e = engine_of(L);
-	char seen[2000], nearest[220] = "", missing[600], late[200];
+	char seen[1600], nearest[220] = "", missing[600], late[200];
 	size_t at = search_nearest(s);
 
 	if (at != SIZE_MAX)
@@ -132,25 +132,15 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 	search_missing(s, nearest, missing, sizeof(missing));
 	tell_seen(s, seen, sizeof(seen) - strlen(j->text) - strlen(missing));
 	snprintf(j->seen, sizeof(j->seen), "%.190s", *nearest ? nearest : strrchr(seen, '\n') + 3);
-	if (e->run->options.interrupted && *e->run->options.interrupted) {
-		j->verdict = SIM_UNKNOWN;
-		engine_raise(L, SIM_UNKNOWN, "interrupted");
-	}
-	if (pace && sim_host_overloaded(e->host, pace, late, sizeof(late))) {
-		j->verdict = SIM_UNKNOWN;
-		e->run->blame = SIM_BLAME_OVERLOAD;
-		engine_show_judged(e, j);
-		engine_raise(L, SIM_UNKNOWN,
-			     "the machine is overloaded (%s): %s%s%s\nlast events:%s", late, what,
-			     j->text, missing, seen);
-	}
-	j->verdict = SIM_FAILED;
-	if (pace)
+	j->verdict = SIM_UNKNOWN;
+	engine_interrupted(L);
+	if (pace && !sim_host_overloaded(e->host, pace, late, sizeof(late)))
 		need_records(L, s->wanted->from);
-	e->run->blame = SIM_BLAME_PRODUCT;
-	engine_show_judged(e, j);
-	engine_raise(L, SIM_FAILED, "%s%s%s%s%s\nlast events:%s", j->clause, *j->clause ? ": " : "",
-		     what, j->text, missing, seen);
+	engine_miss(L, j, pace,
+		    !pace	 ? ""
+		    : *j->device ? j->device
+				 : j->actor,
+		    "%s%s%s\nlast events:%s", what, j->text, missing, seen);
 }
 
 /* ---- waiting ------------------------------------------------------------------------- */
@@ -399,7 +389,6 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	struct condition *c = (struct condition *)ctx;
 	struct sim_judged *j = &e->run->judged[c->judged];
 	int64_t later = c->always ? 0 : until_later(e, &c->until);
-	char late[200];
 
 	(void)status;
 	if (later)
@@ -411,21 +400,9 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	engine_broken(L, e->until);
 	if (e->until != SIM_DONE)
 		engine_interrupted(L);
-	if ((e->until == SIM_DONE) == c->always) {
-		bool overloaded = !c->always &&
-				  sim_host_overloaded(e->host, &c->until.pace, late, sizeof(late));
-
-		j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
-		e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
-		if (overloaded)
-			engine_raise(
-				L, SIM_UNKNOWN,
-				"the machine is overloaded (%s): the condition did not become true",
-				late);
-		engine_raise(L, SIM_FAILED, "%s%s%s: the condition %s", j->clause,
-			     *j->clause ? ": " : "", j->text,
-			     c->always ? "did not stay true" : "did not become true");
-	}
+	if ((e->until == SIM_DONE) == c->always)
+		engine_miss(L, j, c->always ? NULL : &c->until.pace, "", "%s: the condition %s",
+			    j->text, c->always ? "did not stay true" : "did not become true");
 	if (!c->always)
 		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
 	if (is_always_true(c->L))

@@ -123,6 +123,8 @@ static void no_verb(struct lexer *l, int subject, const struct token *verb)
 {
 	struct sim_nearest near;
 
+	if (failover_has_method((enum sim_subject)subject, verb->text))
+		return;
 	if (subject == SIM_ON_CLUSTER &&
 	    (token_is(verb, "app") || token_is(verb, "phone") || token_is(verb, "spawn") ||
 	     token_is(verb, "attach") || token_is(verb, "outside")))

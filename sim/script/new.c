@@ -50,49 +50,44 @@ static void find_cast(const struct sim_topology *t, struct cast *c)
 static void write_application(FILE *f, const struct sim_topology *t, const struct cast *c)
 {
 	const char *device = c->controlled->name;
-	const struct sim_group *group = sim_topology_group_of(t, c->controlled);
 
 	/* Some clusters come with an application of the user's name. */
 	fprintf(f, "\nlocal app = c:app(\"app\", { user = \"%s\", ctimanagers = {", c->user->name);
 	for (size_t i = 0, n = 0; i < t->nodes_n && n < 2; i++)
 		if (t->nodes[i].ctimanager)
 			fprintf(f, "%s\"%s\"", n++ ? ", " : " ", t->nodes[i].name);
-	fprintf(f, " } })\n\nsay \"The application opens %s.\"\napp:open \"%s\"\n", device, device);
+	fprintf(f, " } })\napp:open \"%s\"\n", device);
 	fprintf(f,
-		"expect(app, \"DeviceInService\", { device = \"%s\", node = \"%s\" }, within "
-		"\"5s\","
-		" clause \"CMF-01\")\n",
-		device, group->nodes[0]);
-	if (group->nodes_n < 2)
-		return;
-	fprintf(f,
-		"\n"
-		"say \"The CallManager of %s is killed, and the device fails over.\"\n"
-		"local m = mark()\n"
-		"c:kill(\"%s\", \"callmanager\")\n"
-		"expect(app, sequence {\n"
-		"\t{ \"DeviceOutOfService\", device = \"%s\", cause = \"CALLMANAGER_FAILURE\" },\n"
-		"\t{ \"DeviceInService\", device = \"%s\", node = \"%s\" },\n"
-		"}, within \"10s\", from(m), clause \"CMF-06\")\n",
-		group->nodes[0], group->nodes[0], device, device, group->nodes[1]);
+		"expect(app, \"DeviceInService\", { device = \"%s\" }, within \"5s\", clause "
+		"\"CMF-01\")\n",
+		device);
 }
 
-static void write_call(FILE *f, const struct cast *c)
+static bool starts_at(const struct sim_topology *t, const struct sim_device *d, const char *node)
 {
-	fprintf(f,
-		"local a = c:phone \"%s\" -- %s\n"
-		"local b = c:phone \"%s\" -- %s\n\n"
-		"say \"A phone calls another.\"\n"
-		"a:call \"%s\"\n"
-		"expect(b, %s, within \"5s\", clause \"CAL-01\")\n"
-		"%s"
-		"expect(a, \"MediaStreamStarted\", within \"5s\", clause \"CAL-01\")\n"
-		"a:hangup()\n"
-		"settle \"10s\"\n",
-		c->caller->name, c->caller->lines[0].dn, c->called->name, c->called->lines[0].dn,
-		c->called->lines[0].dn,
-		c->called->sip ? "\"SipInvite\"" : "\"StationCallState\", { state = \"RingIn\" }",
-		c->called->lines[0].auto_answer ? "" : "b:answer()\n");
+	return d && !strcmp(sim_topology_group_of(t, d)->nodes[0], node);
+}
+
+static void write_failover(FILE *f, const struct sim_topology *t, const struct cast *c)
+{
+	const struct sim_group *group =
+		sim_topology_group_of(t, c->controlled ? c->controlled : c->caller);
+	const char *first = group->nodes[0];
+	const bool touched =
+		c->called && (starts_at(t, c->caller, first) || starts_at(t, c->called, first));
+
+	if (group->nodes_n < 2)
+		return;
+	fprintf(f, "\nsay \"The CallManager of %s is killed.\"\nc:kill \"%s:callmanager\"\n", first,
+		first);
+	if (c->controlled)
+		fprintf(f,
+			"expect_failover(app, \"%s\", \"%s\", within \"10s\", clause \"CMF-06\")\n",
+			c->controlled->name, group->nodes[1]);
+	if (touched)
+		fputs("call:expect_preserved(within \"2s\")\n\ncall:hangup()\n", f);
+	if (c->called && sim_topology_group_of(t, c->caller) == group)
+		fprintf(f, "caller:wait_for_node \"%s\"\n", group->nodes[1]);
 }
 
 static void write_scenario(FILE *f, const struct sim_topology *t, const struct cast *c)
@@ -105,11 +100,16 @@ static void write_scenario(FILE *f, const struct sim_topology *t, const struct c
 		"strict() -- a refused action or a warning fails the scenario\n\n"
 		"local c = cluster \"%s\"\n",
 		c->topology);
-	if (c->caller && c->called)
-		write_call(f, c);
 	if (c->controlled)
 		write_application(f, t, c);
-	if (!c->called && !c->controlled)
+	if (c->called)
+		fprintf(f,
+			"\nsay \"A phone calls another.\"\nlocal caller = c:phone \"%s\" -- %s\n"
+			"local call = c:talk(caller, \"%s\", clause \"CAL-01\")\n",
+			c->caller->name, c->caller->lines[0].dn, c->called->name);
+	if (c->called || c->controlled)
+		write_failover(f, t, c);
+	else
 		fputs("\nsettle \"10s\"\n", f);
 }
 

@@ -20,6 +20,7 @@
 #include "sim/script/refusal.h"
 #include "sim/script/saw.h"
 #include "sim/script/transcript.h"
+#include "sim/state/effects.h"
 
 /* The value that the file returned is on top of the stack. */
 static void require_cluster(struct engine *e)
@@ -71,6 +72,8 @@ static void judge_run(struct engine *e)
 		lua_pcall(e->L, 0, 0, 0);
 	}
 	refusals_judge(e);
+	if (e->account && effects_seq(e->host))
+		e->run->effects = effects_json(effects_of(e->host, false), e->effects_from);
 	account_judge(e);
 }
 
@@ -94,6 +97,7 @@ static int execute(struct engine *e)
 	bindings_open(e);
 	expect_open(e);
 	audio_open(e);
+	failover_open(e);
 	narrate_open(e);
 	lesson_open(e);
 	actors_open(e);
@@ -208,7 +212,10 @@ static void forget(struct sim_run *run)
 	run->warnings = NULL;
 	run->warnings_n = 0;
 	json_decref(run->probe);
-	run->probe = NULL;
+	json_decref(run->effects);
+	run->probe = run->effects = NULL;
+	run->explained = false;
+	run->missed_line = 0;
 	free(run->log);
 	free(run->last);
 	free(run->state);
@@ -420,6 +427,7 @@ void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_ru
 		sim_run_repeat(run);
 		if (run->verdict == SIM_USAGE || run->blame == SIM_BLAME_ENDED)
 			return;
+		run->rehearsal_line = run->spawns ? 0 : run->missed_line;
 		run->rehearsed = run->verdict == SIM_PASSED && !run->spawns;
 		memset(&run->err, 0, sizeof(run->err));
 		run->trace_hash = 0;

@@ -166,9 +166,13 @@ struct sim_run {
 	size_t refusals_n;
 	struct sim_report_warning *warnings; /* by line */
 	size_t warnings_n;
-	bool rehearsed; /* real host: all of it has passed in virtual time */
-	char *log;	/* last output and log path of crashed applications; may be NULL */
-	json_t *probe;	/* the findings of probe(); may be NULL */
+	json_t *effects; /* see effects_json(); may be NULL */
+	bool explained;	 /* err has the `why` of its subject */
+	int missed_line,
+		rehearsal_line; /* of the check that failed, in this run and in virtual time */
+	bool rehearsed;		/* real host: all of it has passed in virtual time */
+	char *log;		/* last output and log path of crashed applications; may be NULL */
+	json_t *probe;		/* the findings of probe(); may be NULL */
 	struct sim_told *said;
 	size_t said_n;
 	struct sim_step *steps; /* that have begun */

@@ -41,6 +41,16 @@ static void take_call(struct state_process *p, char *line)
 	LL_APPEND(p->calls, call);
 }
 
+static void take_shown(struct state_details *d, char *line)
+{
+	struct state_shown *shown = checked_calloc(1, sizeof(*shown));
+
+	shown->id = strtoull(word(&line), NULL, 10);
+	shown->state = (enum display_state)number(&line);
+	shown->audio = (enum display_audio)number(&line);
+	LL_APPEND(d->shown, shown);
+}
+
 static enum state_service service_of(const char *name)
 {
 	return !strcmp(name, "full") || !strcmp(name, "up") ? SERVICE_FULL
@@ -166,6 +176,8 @@ static void take_line(struct state_process *p, struct state_details *d, char *li
 		COPY(p->calls->line, rest(&line));
 	} else if (p->calls && !strcmp(key, "far")) {
 		COPY(p->calls->party, rest(&line));
+	} else if (!strcmp(key, "shows")) {
+		take_shown(d, line);
 	} else if (!strcmp(key, "numbers")) {
 		d->knows_numbers = !strcmp(rest(&line), "known");
 	} else if (!strcmp(key, "monitor")) {

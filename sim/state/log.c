@@ -217,13 +217,21 @@ static void on_unregistration(struct cluster_state *s, struct state_program *pro
 		end(s, p);
 }
 
+static void call_changed(struct cluster_state *s, struct state_process *p,
+			 const struct state_call *c)
+{
+	p->changed_call = c;
+	changed(s, p, p->phase);
+	p->changed_call = NULL;
+}
+
 static void on_call(struct cluster_state *s, struct state_program *program,
 		    const struct sdl_record_entry *e, const ProtobufCMessage *m)
 {
 	struct state_process *p = state_find(s, program, sdl_pid_pack(e->to));
 	const CtiCallNotify *is = ((const CcCallInd *)m)->call;
 	const char *party = is->outgoing ? is->called : is->calling;
-	struct state_call now = { .state = is->state }, **call;
+	struct state_call now = { .state = is->state, .cause = is->cause }, **call;
 
 	if (!p)
 		return;
@@ -240,8 +248,9 @@ static void on_call(struct cluster_state *s, struct state_program *program,
 	if (((const CcCallInd *)m)->kind == CALL_IND_KIND__CALL_CLOSED) {
 		free(*call);
 		*call = now.next;
+		now.state = CTI_CALL_STATE__IDLE;
 	}
-	changed(s, p, p->phase);
+	call_changed(s, p, &now);
 }
 
 static void on_device_event(struct cluster_state *s, struct state_program *program,
@@ -429,6 +438,43 @@ void state_correct(struct cluster_state *s, const char *device, uint8_t node, in
 	p = add_station(s, state_program_add(s, node, SDL_APP_CALLMANAGER, NULL),
 			(struct sdl_pid){ 0 }, device);
 	changed(s, p, PHASE_STARTING);
+}
+
+void state_replace(struct cluster_state *s, struct cluster_state **answers)
+{
+	s->now_ns = (*answers)->now_ns;
+	for (struct state_process *p = s->processes, *next; p; p = next) {
+		next = p->hh.next;
+		if (!state_find(*answers,
+				state_program_at(*answers, p->program->node, p->program->app),
+				p->key.id))
+			end(s, p);
+	}
+	STATE_EACH (is, *answers, NULL, ROLE_ANY) {
+		struct state_program *program = state_program_add(
+			s, is->program->node, is->program->app, is->program->name);
+		struct state_process *p = state_find(s, program, is->key.id);
+
+		if (!follows(s, is->role) || is->role == ROLE_LEG)
+			continue;
+		program->state = is->program->state;
+		p = p ? p : state_add(s, program, is->key.id, is->role, is->label);
+		p->pid = is->pid;
+		p->phase = is->phase;
+		p->at = is->at;
+		p->client = is->client;
+		p->born_ns = is->born_ns;
+		FREE_LIST(p->calls);
+		changed(s, p, p->phase);
+		for (const struct state_call *c = is->calls; c && is->role == ROLE_STATION;
+		     c = c->next) {
+			struct state_call *copy = memcpy(checked_malloc(sizeof(*c)), c, sizeof(*c));
+
+			LL_PREPEND(p->calls, copy);
+			call_changed(s, p, copy);
+		}
+	}
+	state_destroy(answers);
 }
 
 /* ---- reading the logs of a host ---- */

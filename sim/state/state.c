@@ -11,13 +11,6 @@
 
 static const struct state_details no_details;
 
-/* Frees a list whose elements have a member `next`. */
-#define FREE_LIST(head)                                                                            \
-	for (void *next_; (head); (head) = next_) {                                                \
-		next_ = (head)->next;                                                              \
-		free(head);                                                                        \
-	}
-
 struct cluster_state *state_new(struct sim_host *host)
 {
 	struct cluster_state *s = checked_calloc(1, sizeof(*s));
@@ -46,6 +39,7 @@ static void free_process(struct state_process *p)
 
 	if (details != &no_details) {
 		FREE_LIST(details->items);
+		FREE_LIST(details->shown);
 		free(details->text);
 		free(details);
 	}

@@ -20,6 +20,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/host/fault/fault.h"
+#include "sim/phone/display.h"
 #include "sim/state/door.h"
 
 #define STATE_GROUP_MAX 10 /* members of a CallManager group, or of a list of CTIManagers */
@@ -85,6 +86,7 @@ struct state_program {
 struct state_call {
 	char id[24], gci[24];	  /* "2|17" */
 	CtiCallState state;	  /* of a station's or trunk's call */
+	uint32_t cause;		  /* from the log: of its last change */
 	char line[64], party[64]; /* numbers */
 	struct state_call *next;
 };
@@ -99,6 +101,14 @@ struct state_item {
 	int64_t ns;		    /* until a contact expires; when a destination changed */
 	bool media;
 	struct state_item *next;
+};
+
+/* A call as its phone shows it. */
+struct state_shown {
+	uint64_t id; /* 0 = the handset itself */
+	enum display_state state;
+	enum display_audio audio;
+	struct state_shown *next;
 };
 
 /* What only a running program can tell. Text that does not apply is NULL. */
@@ -123,7 +133,8 @@ struct state_details {
 	enum state_service service; /* of a trunk */
 	bool resetting;		    /* a trunk */
 	struct state_item *items;
-	char *text; /* private */
+	struct state_shown *shown; /* of a phone or outside peer */
+	char *text;		   /* private */
 };
 
 struct state_process {
@@ -141,7 +152,8 @@ struct state_process {
 	uint32_t cause;	 /* an OutOfServiceCause or, if it is closed, a CTIERR code */
 	DeviceKind kind; /* of a station from the log */
 	struct state_call *calls;
-	const struct state_details *details; /* never NULL */
+	const struct state_call *changed_call; /* during a state_change; IDLE if it was closed */
+	const struct state_details *details;   /* never NULL */
 	/* private */
 	struct state_subject *subject;
 	struct state_process *next;

@@ -8,6 +8,13 @@
 #undef HASH_BKT_CAPACITY_THRESH
 #define HASH_BKT_CAPACITY_THRESH 4U
 
+/* Frees a list whose elements have a member `next`. */
+#define FREE_LIST(head)                                                                            \
+	for (void *next_; (head); (head) = next_) {                                                \
+		next_ = (head)->next;                                                              \
+		free(head);                                                                        \
+	}
+
 /* The processes that have one label. */
 struct state_subject {
 	struct state_process *first;
@@ -26,6 +33,10 @@ struct state_process *state_find(const struct cluster_state *s, const struct sta
 void state_remove(struct cluster_state *s, struct state_process *p);
 
 const struct state_process *state_server_of(const struct state_subject *device);
+/* Replaces the processes of a state that follows the log with those of *answers, which is destroyed.
+ * Reports the ends of those that are gone, and then each process and call as a change. */
+void state_replace(struct cluster_state *s, struct cluster_state **answers);
+
 /* The process's details, to be changed. */
 struct state_details *state_details_of(struct state_process *p);
 /* The service of a trunk after that alarm; SERVICES if the alarm is about something else. */

@@ -113,6 +113,7 @@ struct sim_call {
 	bool interactive; /* as on the command line: not in a scenario or a format 1 transcript */
 	bool compared; /* by a transcript or prediction, so released wording and timing must stay */
 	uint32_t action; /* of a scenario: see sim_host_post_action; 0 = none */
+	int line;	 /* of a scenario; 0 = none */
 	const char
 		*ignored; /* result: why a verb that succeeded had no effect; NULL = it had one */
 	struct sim_error *err;
@@ -187,6 +188,8 @@ int sim_words_parse(struct sim_words *words, const char *text, struct sim_error 
 
 /* The row of the fault table that the command causes, or FAULT_NONE. */
 enum sim_fault_kind sim_verb_fault(const struct sim_verb *verb);
+/* Whether the command can take devices out of service, or bring them back. */
+bool sim_verb_has_effect(const struct sim_verb *verb);
 /* The fault that the call injects or places at a signal, or FAULT_NONE. */
 enum sim_fault_kind sim_call_injects(const struct sim_verb *verb, const char *const *args);
 

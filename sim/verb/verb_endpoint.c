@@ -18,6 +18,7 @@
 #include "sim/state/door.h"
 #include "sim/host/fault/replication.h"
 #include "sim/topology/nearest.h"
+#include "sim/state/effects.h"
 #include "sim/state/history.h"
 #include "sim/host/outside.h"
 #include "sim/verb/device_number.h"
@@ -570,6 +571,41 @@ static void add_hint(const struct sim_call *call)
 		sim_error_append(err, "; 'rehome help app auto' lists the actions");
 }
 
+/* Tells the tracker of effects which log entries belong to a command. */
+static int run_tracked(struct sim_call *call)
+{
+	const struct sim_verb *verb = call->verb;
+	const bool places = verb->run == sim_do_at || verb->run == sim_do_crash_at;
+	char line[SIM_NOTE_SIZE];
+	struct sdl_text words = sdl_text_in(line, sizeof(line));
+	int result;
+
+	if (!sim_verb_has_effect(verb))
+		return verb->run(call);
+	sdl_text_put(&words, "%s%s%s", verb->name, verb->subject ? " " : "",
+		     verb->subject ? call->subject : "");
+	for (unsigned i = 0; i < sim_verb_args(verb); i++)
+		if (call->args[i] && verb->args[i].use != SIM_OPTION &&
+		    verb->run != sim_do_administer)
+			sdl_text_put(&words, " %s", call->args[i]);
+		else if (call->args[i] && verb->args[i].type == SIM_ARG_FLAG)
+			sdl_text_put(&words, " --%s", verb->args[i].name);
+	effects_begin(call->host,
+		      places				 ? EFFECT_PLACES
+		      : verb->task == SIM_TASK_CONFIGURE ? EFFECT_CONFIGURES
+							 : EFFECT_INJECTS,
+		      line, call->line);
+	result = verb->run(call);
+	effects_end(call->host);
+	return result;
+}
+
+bool sim_verb_has_effect(const struct sim_verb *verb)
+{
+	return verb->task == SIM_TASK_FAULTS || verb->task == SIM_TASK_CONFIGURE ||
+	       verb->run == sim_do_rest || sim_verb_fault(verb);
+}
+
 int sim_verb_run(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
@@ -585,7 +621,7 @@ int sim_verb_run(struct sim_call *call)
 		add_hint(call);
 		return -1;
 	}
-	result = call->verb->run(call);
+	result = run_tracked(call);
 	if (result == 0)
 		result = sim_host_replicate(call->host, call->err);
 	if (result < 0)

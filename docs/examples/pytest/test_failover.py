@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from rehome import Cluster
-from rehome.events import LineInService, LineOutOfService, ProviderInService
+from rehome.events import LineInService, ProviderInService
 
 pytestmark = pytest.mark.rehome("three-nodes")
 PASSWORD = os.environ.get("REHOME_PASSWORD", "ivr").rstrip("\r")
@@ -18,21 +18,16 @@ def test_port_fails_over_and_returns(cluster: Cluster) -> None:
     provider = cluster.connect("ivr", PASSWORD)
     line = provider.open_line("6001")
 
-    cluster.kill("ccm1:callmanager")
-    line.wait_for(LineOutOfService, cause="CALLMANAGER_FAILURE")
-    line.wait_for(LineInService, node="ccm2")
+    call = cluster.talk("1001", "1002")
 
-    caller = cluster.phone("1002")
-    caller.wait_for_node("ccm2")
-    caller.call("6001")
-    call = line.wait_for_call()
-    call.answer()
-    caller.wait_for_state("CONNECTED")
-    assert call.calling == "1002"
-    call.disconnect()
+    cluster.kill("ccm1:callmanager")
+    cluster.expect_failover(provider, "CTIP_6001", "ccm2")
+    call.expect_preserved(within=1)
+    cluster.phone("1003").wait_for_node("ccm2")
+    cluster.talk("1003", line).hangup()
 
     cluster.start("ccm1:callmanager")
-    line.wait_for(LineInService, node="ccm1")
+    cluster.expect_failover(provider, "CTIP_6001", "ccm1")
 
 
 def test_program_survives_its_ctimanager(cluster: Cluster) -> None:
@@ -44,7 +39,5 @@ def test_program_survives_its_ctimanager(cluster: Cluster) -> None:
     app.wait_for(ProviderInService, node="ccm2")
     app.wait_for(LineInService, dn="6001")
 
-    caller = cluster.phone("1002")
-    caller.call("6001")
-    caller.wait_for_state("CONNECTED")
+    cluster.talk("1002", "6001")
     app.wait_for_output("answered 1002")

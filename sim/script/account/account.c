@@ -9,6 +9,7 @@
 #include "sim/script/actions.h"
 #include "sim/script/fiber.h"
 #include "sim/script/matcher.h"
+#include "sim/state/effects.h"
 
 #define FACTS_MAX 20000
 #define MS_NS	  1000000
@@ -147,6 +148,31 @@ static void observe(struct account *a, const struct actor *actor)
 	}
 }
 
+static void witness(struct engine *e, const struct actor *actor, uint64_t seq)
+{
+	char name[SIM_NAME_SIZE];
+	struct fact *f;
+
+	if (actor->kind == ACTOR_APP)
+		sim_app_full_name(actor->name, name, sizeof(name));
+	else
+		snprintf(name, sizeof(name), "%s", actor->name);
+	f = account_fact(e->account, FACT_WITNESS, true, "%s", name);
+	if (f)
+		memcpy(f->who, name, sizeof(name));
+	e->account->unlisted |= !f;
+	if (f && f->seq < seq)
+		f->seq = seq;
+}
+
+void account_checked(struct engine *e, const struct actor *actor)
+{
+	if (!e->account)
+		return;
+	observe(e->account, actor);
+	witness(e, actor, effects_seq(e->host));
+}
+
 /* A check has passed because something did not happen. */
 static void rely(struct account *a)
 {
@@ -220,6 +246,7 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count, size_
 	e->queries++;
 	if (!e->account)
 		return;
+	witness(e, &w->actor, effects_seq(e->host));
 	if (!count && site && site->truth)
 		warning_add(e, WARNING, site->line, "count-as-truth",
 			    "seen returned 0, which this condition takes for true; write seen(...) "
@@ -264,7 +291,7 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 
 	if (!e->account)
 		return;
-	observe(e->account, &w->actor);
+	account_checked(e, &w->actor);
 	check_age(L, w, event, WARNING);
 	fields_judge(e, site_here(L, "expect"), event);
 	wanted_print(w, text, sizeof(text));
@@ -292,12 +319,15 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	struct engine *e = engine_of(L);
 	struct fact *f = e->account ? absent(L, w, false) : NULL;
 
+	if (e->account)
+		witness(e, &w->actor, effects_seq(e->host));
 	if (!f)
 		return;
 	f->until = sim_history_n(e->history);
 	f->actions = actions_count(e->actions);
 	f->subject->from_ns = w->from_ns;
-	f->down = f->down && subject_is_down(e, f->subject);
+	f->because = f->down ? subject_obstacle(e, f->subject) : NULL;
+	f->down = f->because != NULL;
 	if (!w->within_ns && until_ns <= w->from_ns)
 		warning_add(e, WARNING, f->line, "empty-window",
 			    "never has checked a time span of zero length");
@@ -412,6 +442,10 @@ void account_command(lua_State *L, const struct sim_call *call)
 	struct engine *e = engine_of(L);
 	struct account *a = e->account;
 
+	if (a && sim_verb_has_effect(call->verb) && call->verb->task != SIM_TASK_CONFIGURE)
+		effects_of(e->host, true);
+	if (a && call->verb->run == sim_do_rest)
+		witness(e, &(struct actor){ .kind = ACTOR_CLUSTER }, effects_seq(e->host));
 	if (a && call->verb->where & SIM_WAITS)
 		a->blocked_ns = sim_host_now(e->host);
 	if (!a || e->current || !sim_call_injects(call->verb, call->args))
@@ -461,6 +495,8 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 
 	if (!a)
 		return NULL;
+	if (w)
+		witness(engine_of(L), &w->actor, UINT64_MAX);
 	for (h = a->handlers; h; h = h->next)
 		if (h->line == line && h->absent == f)
 			return h;

@@ -18,6 +18,8 @@ void account_free(struct engine *e);
 
 /* The scenario has called that function. w is its matcher, or NULL. */
 void account_called(lua_State *L, const char *function, const struct wanted *w);
+/* A check of that actor has ended, so it could have noticed the faults so far. */
+void account_checked(struct engine *e, const struct actor *actor);
 /* The first argument of assert is at the bottom of the stack. Returns whether
  * it is a count of seen that is 0. */
 bool account_asserted(lua_State *L);

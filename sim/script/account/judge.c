@@ -1,14 +1,16 @@
 /* The end of a run: compares what the scenario did with what its text has. */
+#include <stdlib.h>
 #include <string.h>
 
-#include "common/db/db_sip.h"
+#include "common/base/checked.h"
 #include "sdl/view/fields.h"
 #include "sim/host/fault/outside_cut.h"
-#include "sim/base/nearest.h"
-#include "sim/host/fault/wan.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
+#include "sim/state/effects.h"
 #include "sim/topology/site.h"
+
+#define FAULTS_MAX 1000 /* that are examined */
 
 /* ---- checks that did not run --------------------------------------------------------- */
 
@@ -158,7 +160,7 @@ static void judge_fact(struct engine *e, struct fact *f)
 		return;
 	if (f->kind == FACT_ABSENT) {
 		if (f->until == SIZE_MAX)
-			f->down = subject_is_down(e, f->subject);
+			f->because = subject_obstacle(e, f->subject);
 		subject_judge(e, f);
 		if (f->instant)
 			warning_add(e, WARNING, f->line, "empty-window",
@@ -185,72 +187,31 @@ static void judge_fact(struct engine *e, struct fact *f)
 	}
 }
 
-static bool has_devices(const struct sim_topology *t, unsigned site)
+/* A probe has its own verdict on whether the application has noticed. */
+static void judge_faults(struct engine *e)
 {
-	for (size_t i = 0; i < t->gateways_n; i++)
-		if (sim_site_of_pool(t, t->gateways[i].pool, NULL) == site)
-			return true;
-	for (size_t i = 0; i < t->sip_trunks_n; i++)
-		if (t->sip_trunks[i].pool &&
-		    sim_site_of_pool(t, t->sip_trunks[i].pool, NULL) == site)
-			return true;
-	for (size_t i = 0; i < t->devices_n; i++)
-		if (t->devices[i].kind == SIM_PHONE &&
-		    sim_site_of_pool(t, t->devices[i].pool, NULL) == site)
-			return true;
-	return false;
-}
+	struct effect_witness *witnesses;
+	char text[EFFECT_TEXT_SIZE];
+	struct effects *all;
+	size_t n = 0;
 
-/* A site can list applications that start later, so a wrong name shows only at the end. */
-static void judge_wan_failure(struct engine *e, unsigned number, int line)
-{
-	const struct sim_site *site = &engine_topology(e)->sites[number - 1];
-	bool used = site->nodes_n || has_devices(e->topology, number) ||
-		    has_devices(engine_topology(e), number);
-	size_t n;
-	const struct sim_program *programs = sim_host_programs(e->host, &n);
+	if (!e->run->effects || e->probe || e->account->unlisted)
+		return;
+	all = effects_of(e->host, false);
+	witnesses = checked_calloc(HASH_COUNT(e->account->facts) + 1, sizeof(*witnesses));
+	for (const struct fact *f = e->account->facts; f; f = f->hh.next)
+		if (f->kind == FACT_WITNESS)
+			witnesses[n++] = (struct effect_witness){ f->who, f->seq };
+	for (size_t i = e->effects_from;
+	     i < effects_count(all) && i < e->effects_from + FAULTS_MAX &&
+	     (e->run->judged_n || e->run->asserts);
+	     i++) {
+		const int line = effects_unnoticed(all, i, witnesses, n, text);
 
-	for (size_t i = 0; i < n; i++)
-		used |= programs[i].app == SDL_APP_CTI &&
-			sim_wan_site_of(e->host, programs[i].node) == number;
-	if (!used)
-		warning_add(e, WARNING, line, "empty-site",
-			    "the WAN failure isolated nothing, because no node, phone or "
-			    "application was at %s",
-			    site->name);
-	for (size_t i = 0; i < site->apps_n; i++) {
-		struct sim_nearest near;
-
-		sim_nearest_begin(&near, site->apps[i]);
-		for (size_t k = 0; k < e->apps_n; k++)
-			sim_nearest_try(&near, e->apps[k]);
-		if (!engine_app_known(e, site->apps[i]) && *sim_nearest_hint(&near))
-			warning_add(e, NOTE, line, "empty-site",
-				    "%s lists the application %s, which never ran%s", site->name,
-				    site->apps[i], near.says);
+		if (line)
+			warning_add(e, NOTE, line, "unnoticed-fault", "%s", text);
 	}
-}
-
-static void judge_wan_failures(struct engine *e)
-{
-	bool judged[SIM_SITES_MAX + 1] = { 0 };
-
-	for (uint32_t i = 1; i <= actions_count(e->actions); i++) {
-		const struct action *a = actions_at(e->actions, i);
-		struct sim_error unread;
-		struct sim_words words;
-		int site;
-
-		if (*a->error || sim_words_parse(&words, a->text, &unread) < 0 ||
-		    sim_fault_def(sim_call_injects(words.verb, words.args))->target !=
-			    FAULT_ON_SITE)
-			continue;
-		site = sim_site_number(engine_topology(e), words.args[0], &unread);
-		if (site > 0 && !judged[site]) {
-			judged[site] = true;
-			judge_wan_failure(e, (unsigned)site, a->line);
-		}
-	}
+	free(witnesses);
 }
 
 static void judge_whole(struct engine *e)
@@ -292,7 +253,7 @@ void account_judge(struct engine *e)
 		judge_handler(e, h);
 	judge_decided(e);
 	judge_whole(e);
-	judge_wan_failures(e);
+	judge_faults(e);
 	for (struct fact *f = a->facts; f; f = f->hh.next)
 		judge_fact(e, f);
 	warnings_judge(e);

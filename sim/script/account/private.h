@@ -6,7 +6,7 @@
 
 #include "sim/script/account/account.h"
 
-#define SITE_NAME_SIZE 16
+#define SITE_NAME_SIZE 20
 #define SITE_KEY_SIZE  48
 
 /* A field that is written in a matcher. */
@@ -100,6 +100,7 @@ enum fact_kind {
 	FACT_NODE,     /* a line compares the node of an event with a name */
 	FACT_FAILED,   /* an assert has failed, by line */
 	FACT_CALL,     /* a call to a number that does not exist */
+	FACT_WITNESS,  /* an actor that was checked */
 };
 
 struct fact {
@@ -108,12 +109,14 @@ struct fact {
 	bool settled; /* it needs no warning */
 	bool relied;  /* FACT_CALL: a never has passed since */
 	bool instant; /* FACT_ABSENT: it was only asserted directly after an action */
-	bool down;    /* FACT_ABSENT: the actor did not run during any window */
+	bool down;    /* FACT_ABSENT: the event could not have occurred in any window */
 	size_t until; /* FACT_ABSENT: the end of the last window in the history; SIZE_MAX = open */
 	uint32_t actions; /* at that time */
 	size_t judged;	  /* FACT_FOUND: the expectation */
+	uint64_t seq;	  /* FACT_WITNESS: see struct effect_witness */
 	struct subject *subject;
 	char what[SIM_NAME_SIZE], who[SIM_NAME_SIZE];
+	const char *because; /* with down: follows the actor's name in a sentence */
 	UT_hash_handle hh;
 	char key[];
 };
@@ -144,6 +147,8 @@ struct account {
 	int64_t blocked_ns;  /* when the last command that waits began */
 	int skipped_rest;    /* the line of a c:rest() on the real host */
 	bool ignores_errors; /* the result of a pcall is discarded */
+	bool own_methods;    /* the scenario defines methods, which may have the names of checks */
+	bool unlisted;	     /* there were too many facts for a FACT_WITNESS */
 	unsigned calls_open; /* FACT_CALL that are not settled */
 };
 
@@ -161,8 +166,8 @@ void fields_judge(struct engine *e, const struct site *site, size_t index);
 
 /* subject.c */
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s);
-/* Has the actor's program been down or frozen since the matcher's mark? */
-bool subject_is_down(const struct engine *e, const struct subject *s);
+/* Why the event cannot have occurred between the matcher's mark and now, or NULL if it can. */
+const char *subject_obstacle(struct engine *e, const struct subject *s);
 /* Warns if the matcher of a FACT_ABSENT could not have matched. */
 void subject_judge(struct engine *e, const struct fact *f);
 /* Does the topology have the number, or a pattern or mask that may stand for it? */

@@ -4,7 +4,9 @@
 #include "common/base/checked.h"
 #include "sim/script/account/survey.h"
 
-#define CHECKS	 "expect, never, always, eventually, assert, expect_refused, expect_audio"
+#define CHECKS                                                                                     \
+	"expect, never, always, eventually, assert, expect_refused, expect_audio, expect_failover"
+#define METHODS	 "talk, expect_preserved, expect_dropped, wait_for_state, wait_for_node"
 #define MATCHING "expect, never, seen, on, expect_audio"
 
 /* ---- blocks and variables ------------------------------------------------------------ */
@@ -38,6 +40,7 @@ static void declare_function(struct survey *s)
 	struct lexer ahead = s->l;
 	size_t function = 0;
 
+	s->a->own_methods |= is_sign(&ahead.third, ".:");
 	if (ahead.next.kind == NAME && token_is(&ahead.third, "(")) {
 		function = s->blocks[s->depth].function = add_function(s->a);
 		s->blocks[s->depth].defines = true;
@@ -167,12 +170,12 @@ static void add_site(struct survey *s)
 		*site = (struct site){ .line = t->line,
 				       .branch = s->blocks[s->depth].branch,
 				       .function = s->blocks[s->depth].function };
-		snprintf(site->name, sizeof(site->name), "%.15s", t->text);
+		snprintf(site->name, sizeof(site->name), "%.19s", t->text);
 	}
 	site->guard = token_is(t, "assert") &&
 		      (computes(&s->before) || is_sign(&s->before, "(,{[") ||
 		       token_is(&s->before, "return") || is_one_of(&s->l.third, "tonumber, math"));
-	site->is_check = is_one_of(t, CHECKS);
+	site->is_check = is_one_of(t, CHECKS ", " METHODS);
 	if (token_is(t, "assert"))
 		survey_assert(s, site);
 	if (!is_one_of(t, MATCHING))
@@ -247,6 +250,8 @@ static void follow_name(struct survey *s)
 	if (token_is(&s->before, ":")) {
 		if (s->blocks[s->depth].in_function)
 			s->a->lines[t->line] |= method_flags(t->text);
+		if (is_one_of(t, METHODS) && !s->a->own_methods)
+			add_site(s);
 	} else if (token_is(&s->before, ".") && !token_is(&s->earlier, ".")) {
 		follow_field(s, &after);
 	} else if (token_is(t, "not")) {

@@ -9,13 +9,16 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/host/fault/wiring.h"
+#include "sim/host/outside.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
 #include "sim/script/matcher.h"
 #include "sim/script/names.h"
 #include "sim/script/search.h"
+#include "sim/state/effects.h"
 
 #define CODE	"impossible-event"
+#define STEP_NS 1000000	  /* until a simulated program has handled a command */
 #define KILL_NS 100000000 /* until the harness has seen the end of a real process */
 
 /* ---- kinds of events ----------------------------------------------------------------- */
@@ -156,7 +159,7 @@ void subject_read(struct engine *e, const struct wanted *w, struct subject *s)
 	}
 }
 
-/* ---- what the actor has received ----------------------------------------------------- */
+/* ---- the actor's state --------------------------------------------------------------- */
 
 /* absent: the result if there is no such program. */
 static bool is_down(const struct engine *e, const struct subject *s, const char *name, bool absent)
@@ -170,34 +173,94 @@ static bool is_down(const struct engine *e, const struct subject *s, const char 
 	       p->since_ns <= s->from_ns + (e->run->options.real ? KILL_NS : 0);
 }
 
-static bool is_unplugged(const struct engine *e, const struct subject *s)
+static bool was_in_service(const struct effect_service *service, const struct subject *s)
 {
-	if (!sim_host_is_unplugged(e->host, s->actor.name))
-		return false;
-	/* It may have had power for a part of the time. */
-	for (uint32_t i = actions_count(e->actions);
-	     i > 0 && actions_at(e->actions, i)->at_ns > s->from_ns; i--)
-		if (actions_at(e->actions, i)->fault == FAULT_UNPLUG)
-			return false;
-	return true;
+	return service && (service->at || (service->was_at && service->left_ns >= s->from_ns));
 }
 
-bool subject_is_down(const struct engine *e, const struct subject *s)
+static const char *without_call(const struct effect_calls *calls, const struct subject *s)
+{
+	if (calls->live)
+		return NULL;
+	if (calls->ended_ns < s->from_ns)
+		return calls->ended_ns < 0 ? "has had no call" : "has no call any more";
+	return NULL;
+}
+
+static const char *phone_obstacle(struct engine *e, const struct subject *s, struct effects *all)
+{
+	const struct effect_service *service = effects_service(all, s->actor.name, NULL);
+	const struct effect_calls calls = effects_calls(all, s->actor.name, NULL);
+
+	/* The far end of a trunk has no state in the cluster. */
+	if (!sim_topology_device(engine_topology(e), s->actor.name))
+		return sim_host_outside(e->host, s->actor.name) ? NULL : "has not been started";
+	if (!service && !sim_host_outside(e->host, s->actor.name))
+		return "has not been started";
+	if (sim_host_is_unplugged(e->host, s->actor.name) && service &&
+	    service->left_ns <= s->from_ns + (e->run->options.real ? KILL_NS : STEP_NS))
+		return "is not running";
+	if (s->steps->ends_call && !calls.live && calls.dropped_ns >= s->from_ns && service &&
+	    !service->at)
+		return "has lost its CallManager and its call";
+	if (s->steps->signal == SIG_MediaStreamStopped && !calls.live &&
+	    calls.dropped_ns >= s->from_ns)
+		return "has lost its call and has no stream";
+	if (s->steps->ends_call)
+		return without_call(&calls, s);
+	if (is_about_call(s->steps->signal) && !calls.live && !was_in_service(service, s) &&
+	    !sim_host_outside(e->host, s->actor.name))
+		return "is not registered";
+	return NULL;
+}
+
+static const char *application_obstacle(const struct subject *s, const char *program,
+					struct effects *all)
+{
+	const struct subject_step *step = s->steps;
+	const struct effect_service *provider = effects_service(all, NULL, program);
+	const struct effect_service *device =
+		*step->device ? effects_service(all, step->device, program) : NULL;
+	const struct effect_calls calls = effects_calls(all, device ? step->device : NULL, program);
+
+	if (needs_provider(step->signal) && (!provider || !provider->was_at))
+		return "has not logged in";
+	if (strstr(name_of(step->signal), "OutOfService")) {
+		if (strstr(name_of(step->signal), "Prov") && !was_in_service(provider, s))
+			return "has no provider in service";
+		if (device && !device->closed && !was_in_service(device, s))
+			return "does not have the device in service";
+	}
+	/* Opening a device that was closed or refused is judged by what the application has received. */
+	return step->ends_call && (!*step->device || device) ? without_call(&calls, s) : NULL;
+}
+
+const char *subject_obstacle(struct engine *e, const struct subject *s)
 {
 	char name[SIM_NAME_SIZE + 16] = "phones", other[sizeof(name)];
+	struct effects *all;
 
+	if (s->actor.kind == ACTOR_CLUSTER) {
+		snprintf(name, sizeof(name), "%s:callmanager", s->node);
+		snprintf(other, sizeof(other), "%s:ctimanager", s->node);
+		return is_down(e, s, name, false) && is_down(e, s, other, true) ? "is not running"
+										: NULL;
+	}
 	if (s->actor.kind == ACTOR_APP)
 		sim_app_full_name(s->actor.name, name, sizeof(name));
-	if (s->actor.kind != ACTOR_CLUSTER)
-		return is_down(e, s, name, false) ||
-		       (s->actor.kind == ACTOR_PHONE && is_unplugged(e, s));
-	snprintf(name, sizeof(name), "%s:callmanager", s->node);
-	snprintf(other, sizeof(other), "%s:ctimanager", s->node);
-	return is_down(e, s, name, false) && is_down(e, s, other, true);
+	if (is_down(e, s, name, false))
+		return "is not running";
+	all = effects_of(e->host, true);
+	if (effects_incomplete(all))
+		return NULL;
+	return s->actor.kind == ACTOR_APP ? application_obstacle(s, name, all)
+					  : phone_obstacle(e, s, all);
 }
 
+/* ---- what the actor has received ----------------------------------------------------- */
+
 struct received {
-	bool anything, provider, call, device, line;
+	bool device, line;
 	bool longer_text; /* such an event has the wanted text as a part of its own */
 };
 
@@ -255,11 +318,10 @@ static struct received look_back(struct engine *e, const struct fact *f,
 
 		if (event->kind != SIM_EVENT_SIGNAL || !search_actor(&search, event))
 			continue;
-		r.anything = true;
-		r.provider = r.provider || event->number == SIG_ProviderOpenCompleted;
+
 		r.longer_text = r.longer_text || (event->number == step->signal &&
 						  has_longer_text(event, step->text));
-		r.call = r.call || is_about_call(event->number);
+
 		if (r.line || w->actor.kind != ACTOR_APP || !needs_device(event->number))
 			continue;
 		m = sdl_fields_unpack(event->number, event->bytes, event->len);
@@ -298,9 +360,6 @@ static void judge_application(struct engine *e, const struct fact *f,
 	bool may_open = (app->spawned || app->subject != SIM_ON_APP) &&
 			strstr(name_of(step->signal), "InService");
 
-	if (needs_provider(step->signal) && !r->provider)
-		warning_add(e, WARNING, f->line, CODE,
-			    "%s cannot occur, because %s has not logged in", f->what, app->name);
 	if (!needs_device(step->signal) || r->line || may_open)
 		return;
 	if (!r->device && !tried_to_open(e, f, step->device, ""))
@@ -317,23 +376,12 @@ void subject_judge(struct engine *e, const struct fact *f)
 {
 	const struct subject *s = f->subject;
 
-	if (f->down)
-		warning_add(e, WARNING, f->line, CODE, "%s cannot occur, because %s is not running",
-			    f->what, *s->node ? s->node : s->actor.name);
 	for (unsigned i = 0; i < s->steps_n && !sim_history_lost(e->history, 0); i++) {
 		const struct subject_step *step = &s->steps[i];
 		struct received r = look_back(e, f, step);
 
 		if (s->actor.kind == ACTOR_APP)
 			judge_application(e, f, step, &r);
-		else if (!r.anything)
-			warning_add(e, WARNING, f->line, CODE,
-				    "%s cannot occur, because %s has not been started", f->what,
-				    s->actor.name);
-		if (step->ends_call && !r.call && !i)
-			warning_add(e, WARNING, f->line, CODE,
-				    "%s cannot occur, because %s has had no call", f->what,
-				    s->actor.name);
 		if (r.longer_text)
 			warning_add(e, NOTE, f->line, CODE,
 				    "text must match as a whole, and \"%s\" is only a part of a "
@@ -346,4 +394,7 @@ void subject_judge(struct engine *e, const struct fact *f)
 				"the number %s is not in the dial plan, and no call has used it",
 				step->number);
 	}
+	if (f->because)
+		warning_add(e, WARNING, f->line, CODE, "%s cannot occur, because %s %s", f->what,
+			    *s->node ? s->node : s->actor.name, f->because);
 }

@@ -20,20 +20,23 @@ static void first_line(FILE *f, const char *text)
 static void output(FILE *f, const struct series_result *r)
 {
 	const char *bundle = r->verdict == SIM_PASSED ? "" : series_text(r, "bundle");
-	char *remarks = show_remarks(r), *refusals = show_problems(r);
+	char *remarks = show_remarks(r), *refusals = show_problems(r),
+	     *effects = show_faults(r, 1000);
 
-	if (*bundle || *remarks || *refusals || *series_text(r, "remark")) {
+	if (*bundle || *remarks || *refusals || *effects || *series_text(r, "remark")) {
 		fputs("\n    <system-out>", f);
 		xml_text(f, series_text(r, "remark"));
 		if (*bundle)
 			fputs("bundle: ", f);
 		xml_text(f, bundle);
-		if (*bundle && (*remarks || *refusals))
+		if (*bundle && (*remarks || *refusals || *effects))
 			fputc('\n', f);
+		xml_text(f, effects);
 		xml_text(f, refusals);
 		xml_text(f, remarks);
 		fputs("</system-out>", f);
 	}
+	free(effects);
 	free(refusals);
 	free(remarks);
 }

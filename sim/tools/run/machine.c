@@ -71,7 +71,7 @@ void tap_begin(void)
 void tap_result(const struct series_result *r)
 {
 	char *failure, *remarks = show_remarks(r), *refusals = show_refusals(r);
-	char *warnings = show_warnings(r);
+	char *warnings = show_warnings(r), *effects = show_faults(r, 1000);
 
 	printf("%sok %u - ", r->verdict == SIM_PASSED ? "" : "not ", ++tap_n);
 	tap_name(r->item->path, r->seed);
@@ -85,6 +85,8 @@ void tap_result(const struct series_result *r)
 		yaml_block("repeat", series_text(r, "repeat"));
 		free(failure);
 	}
+	yaml_block("effects", effects);
+	free(effects);
 	yaml_block("refusals", refusals);
 	free(refusals);
 	yaml_block("warnings", warnings);

@@ -221,6 +221,8 @@ char *show_refusals(const struct series_result *r);
 /* The same for its warnings and notes, and for both lists. */
 char *show_warnings(const struct series_result *r);
 char *show_problems(const struct series_result *r);
+/* The same for its faults and their effects. */
+char *show_faults(const struct series_result *r, size_t lines_max);
 
 /* ---- machine.c ----------------------------------------------------------------------------- */
 

@@ -6,10 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/shell_text.h"
+#include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 
-#define RUNNING_MAX 8 /* lines of what runs */
+#define EFFECTS_MAX 20 /* lines of one run */
+#define RUNNING_MAX 8  /* lines of what runs */
 
 static unsigned status_lines; /* that stand on the terminal, to be taken away */
 
@@ -113,6 +116,7 @@ static void section(FILE *f, const char *title, const char *text, unsigned colum
 
 char *show_failure(const struct series_result *r, unsigned columns)
 {
+	const bool explained = json_is_true(json_object_get(r->told, "explained"));
 	char *text = NULL;
 	size_t n;
 	FILE *f = open_memstream(&text, &n);
@@ -120,11 +124,12 @@ char *show_failure(const struct series_result *r, unsigned columns)
 	if (!f)
 		abort();
 	fprintf(f, "%s\n%s", series_text(r, "why"), series_text(r, "log"));
-	if (r->verdict != SIM_USAGE) /* it is about the scenario */
+	if (r->verdict != SIM_USAGE && !explained)
 		section(f,
 			"last event log entries of the programs involved:", series_text(r, "last"),
 			columns);
-	section(f, "cluster state:", series_text(r, "state"), 0);
+	if (!explained)
+		section(f, "cluster state:", series_text(r, "state"), 0);
 	if (*series_text(r, "crash"))
 		fprintf(f, "crash output: %s\n", series_text(r, "crash"));
 	if (r->verdict == SIM_UNKNOWN && *series_text(r, "class"))
@@ -222,6 +227,23 @@ char *show_warnings(const struct series_result *r)
 	return text;
 }
 
+char *show_faults(const struct series_result *r, size_t lines_max)
+{
+	const json_t *list = json_object_get(r->told, "effects");
+	const size_t total = json_array_size(list);
+	char *text = NULL;
+	size_t n;
+	FILE *f = checked_memstream(&text, &n);
+
+	for (size_t i = 0; i < total && i < lines_max; i++)
+		fprintf(f, "%s: %s\n", sim_json_string(json_array_get(list, i), "fault"),
+			sim_json_string(json_array_get(list, i), "effect"));
+	if (total > lines_max)
+		fprintf(f, "(%zu more faults are in the report)\n", total - lines_max);
+	fclose(f);
+	return text;
+}
+
 char *show_problems(const struct series_result *r)
 {
 	char *refusals = show_refusals(r), *warnings = show_warnings(r), *text;
@@ -293,9 +315,11 @@ static void remarks(const struct series_result *r)
 
 static void refusals(const struct series_result *r, const char *by)
 {
-	char *text = show_problems(r);
+	char *effects = show_faults(r, EFFECTS_MAX), *text = show_problems(r);
 
+	indented(effects, by);
 	indented(text, by);
+	free(effects);
 	free(text);
 }
 

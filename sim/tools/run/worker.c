@@ -108,6 +108,8 @@ void worker_tell(const struct sim_run *run, const char *kept, int to)
 	json_object_set_new(o, "judged", judged_of(run));
 	json_object_set_new(o, "refusals", sim_run_refusals(run));
 	json_object_set_new(o, "warnings", sim_run_warnings(run));
+	json_object_set_new(o, "effects", run->effects ? json_incref(run->effects) : json_array());
+	json_object_set_new(o, "explained", json_boolean(run->explained));
 	json_object_set_new(o, "log", sim_json_text(run->log ? run->log : ""));
 	json_object_set_new(o, "asserts", json_boolean(run->asserts));
 	json_object_set_new(o, "unstruck", sim_json_text(run->unstruck));

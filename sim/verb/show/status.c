@@ -5,9 +5,11 @@
 #include <string.h>
 
 #include "sim/app/kind.h"
+#include "sim/base/json_text.h"
 #include "sim/base/table.h"
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/wiring.h"
+#include "sim/state/effects.h"
 #include "sim/state/film.h"
 #include "sim/state/explain.h"
 #include "sim/topology/site.h"
@@ -153,6 +155,23 @@ static void show_stale(const struct sim_call *call)
 			fprintf(call->out, "%s\n", text);
 }
 
+static void show_effects(const struct sim_call *call)
+{
+	struct effects *all = effects_of(call->host, false);
+	json_t *list = effects_json(all, 0);
+
+	if (call->args[0]) {
+		sim_json_print(call->out,
+			       json_pack("{s:I, s:o}", "next", (json_int_t)effects_count(all),
+					 "effects", list));
+		return;
+	}
+	for (size_t i = 0; i < json_array_size(list); i++)
+		fprintf(call->out, "%s: %s\n", sim_json_string(json_array_get(list, i), "fault"),
+			sim_json_string(json_array_get(list, i), "effect"));
+	json_decref(list);
+}
+
 int sim_do_status(struct sim_call *call)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
@@ -160,6 +179,10 @@ int sim_do_status(struct sim_call *call)
 			 (sim_has_trunks(o->topology) ? SIM_DOOR_ABOUT : 0);
 	struct cluster_state *s;
 
+	if (call->args[3]) {
+		show_effects(call);
+		return 0;
+	}
 	if (call->args[2]) {
 		char *film = sim_film_json(sim_film(call->host, false),
 					   strtoull(call->args[2], NULL, 10));

@@ -15,6 +15,7 @@
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
+#include "sim/verb/expectation.h"
 #include "sim/verb/replication.h"
 #include "sim/verb/show/outside_state.h"
 
@@ -268,6 +269,11 @@ static bool why_device(struct sim_why *w)
 		sim_why_sip_ports(w, ports, false);
 		state_destroy(&ports);
 	}
+	if (w->json && state_server(w->state, w->name))
+		json_object_set_new(
+			w->json, "node",
+			sim_json_text(state_node_name(w->state, state_server(w->state, w->name)->at)
+					      .text));
 	if (outside && w->json)
 		json_object_set_new(w->json, "bindings", sim_bindings_json(w->state, w->name));
 	show_processes(w);
@@ -398,7 +404,7 @@ static int why_name(struct sim_why *w)
 	return unknown_name(w);
 }
 
-int sim_do_why(struct sim_call *call)
+static int explain(struct sim_call *call)
 {
 	struct sim_why why = { .call = call,
 			       .name = e164_plain(call->args[0]),
@@ -421,4 +427,21 @@ int sim_do_why(struct sim_call *call)
 	json_decref(w->json);
 	state_destroy(&w->state);
 	return result;
+}
+
+int sim_do_why(struct sim_call *call)
+{
+	return call->args[3] ? sim_why_check(call, call->args[3]) : explain(call);
+}
+
+void sim_why_print(struct sim_host *host, const char *name, FILE *out)
+{
+	struct sim_error unread = { 0 };
+
+	explain(&(struct sim_call){ .verb = sim_verb(SIM_ON_CLUSTER, "why"),
+				    .host = host,
+				    .args = { name },
+				    .out = out,
+				    .interactive = true,
+				    .err = &unread });
 }

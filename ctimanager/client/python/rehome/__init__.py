@@ -2,15 +2,16 @@
 from . import events
 from .call import Call
 from .cluster import Cluster
+from .conversation import Conversation
 from .device import Device, Line
-from .errors import (BridgeError, CommandError, Error, InvalidRequest, LoginError, RequestError,
-                     Timeout, Unreachable)
+from .errors import (BridgeError, CommandError, Error, ExpectationFailed, InvalidRequest,
+                     LoginError, RequestError, Timeout, Unreachable)
 from .phone import Phone
 from .program import Program
 from .provider import Capability, Provider, connect
 
 __all__ = [
-    "BridgeError", "Call", "Capability", "Cluster", "CommandError", "Device", "Error",
-    "InvalidRequest", "Line", "LoginError", "Phone", "Program", "Provider", "RequestError",
-    "Timeout", "Unreachable", "connect", "events",
+    "BridgeError", "Call", "Capability", "Cluster", "CommandError", "Conversation", "Device",
+    "Error", "ExpectationFailed", "InvalidRequest", "Line", "LoginError", "Phone", "Program",
+    "Provider", "RequestError", "Timeout", "Unreachable", "connect", "events",
 ]

@@ -7,15 +7,19 @@ import re
 import shlex
 import socket
 import subprocess
+from contextlib import suppress
 from pathlib import Path
-from typing import Any, Literal, Mapping, Sequence, Union
+from typing import Any, Literal, Mapping, Sequence, Union, cast
 
 from ._channel import Channel, ProcessChannel
+from ._check import check
 from ._command import (DEFAULT_TIMEOUT, arguments, attempts, command_line, describe_exit, reap, run,
                        variable)
 from ._relay import open_bridge
 from ._remote import Remote
 from ._source import EventSource
+from .conversation import Conversation
+from .device import Line
 from .errors import BridgeError, CommandError, InvalidRequest
 from .phone import Phone
 from .program import Program
@@ -46,12 +50,15 @@ class Cluster:
                  speed: int = ANY_SPEED, timeout: float = DEFAULT_TIMEOUT,
                  realistic: bool | None = None) -> None:
         self.timeout = timeout
+        self._earlier_faults = 0
         self._applications: dict[EventSource, str] = {}
         self._remote = Remote(variable("REHOME_RELAY"), topology, database=database,
                               speed=None if speed is ANY_SPEED else speed,
                               realistic=realistic) if variable("REHOME_RELAY") else None
         if self._remote:
             self.name, self.directory = self._remote.name, self._remote.directory
+            with suppress(CommandError):  # the cluster may be of an older release
+                self._earlier_faults = self._effects()["next"]
             return
         self._environment = dict(os.environ)
         up = command_line("up", topology or (None if database else "three-nodes"),
@@ -112,6 +119,43 @@ class Cluster:
     def phone(self, name: str, *, line: int | None = None) -> Phone:
         """Returns a phone by number or device name. `line` is the position of the line to use."""
         return Phone(self, name, line)
+
+    def talk(self, caller: Phone | str, callee: Phone | Line | str, *,
+             timeout: float | None = None) -> Conversation:
+        """Makes a call, and returns once both parties are connected and audio flows.
+
+        A phone or a `Line` is answered. Any other number must be answered by its application.
+        """
+        name = caller.name if isinstance(caller, Phone) else caller
+        wanted = (callee.dn if isinstance(callee, Line) else
+                  callee.name if isinstance(callee, Phone) else callee)
+
+        def answer() -> None:
+            if isinstance(callee, Line):
+                callee.wait_for_call(timeout=timeout).answer()
+
+        return Conversation(self, name,
+                            check(self, name, {"check": "talk", "wanted": wanted}, timeout, answer))
+
+    def expect_failover(self, application: Provider | Program | str, device: str, node: str,
+                        within: float | None = None) -> None:
+        """Waits until the application's device has gone out of service because of a fault or
+        repair, and is back in service at the CallManager on this node."""
+        check(self, device, {"check": "expect_failover", "other": self._word(application),
+                             "wanted": node}, within)
+
+    def node(self, device: str) -> str | None:
+        """Returns the node or router with which a device is registered."""
+        return cast("str | None", json.loads(self.run("why", device, json=True)).get("node"))
+
+    def why(self, subject: Target) -> str:
+        """Explains the state of a device, application, node or call."""
+        return self.run("why", subject).strip()
+
+    def effects(self) -> list[str]:
+        """Returns a line for each fault so far: "kill ccm1: 8 phones moved to ccm2 in 4 ms"."""
+        return [f"{effect['fault']}: {effect['effect']}" for effect in self._effects()["effects"]
+                if effect["index"] >= self._earlier_faults]
 
     def connect(self, user: str, password: str, ctimanagers: str | Sequence[str] | None = None, *,
                 name: str | None = None, **options: str | int | bool) -> Provider:
@@ -274,6 +318,9 @@ class Cluster:
         if word not in self._applications:
             raise InvalidRequest(f"{word!r} is not a result of this cluster's connect() or spawn()")
         return f"app:{self._applications[word]}"
+
+    def _effects(self) -> dict[str, Any]:
+        return dict(json.loads(self.run("status", effects=True, json=True)))
 
     def _programs(self) -> list[dict[str, Any]]:
         return list(json.loads(self.run("status", programs=True))["programs"])

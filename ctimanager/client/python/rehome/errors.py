@@ -40,3 +40,7 @@ class CommandError(Error):
 
 class Timeout(Error, TimeoutError):
     """Something did not happen in time. The message says what happened instead."""
+
+
+class ExpectationFailed(Error, AssertionError):
+    """A check can no longer be met, or would have proved nothing."""

@@ -1,12 +1,10 @@
 """The keys and the display of a simulated phone."""
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Literal, get_args
 
-from ._command import attempts
+from ._check import check
 from ._schema import check_choice
-from .errors import Timeout
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -15,18 +13,6 @@ __tracebackhide__ = True  # for pytest
 
 PhoneState = Literal["IDLE", "DIALING", "RINGBACK", "RINGING", "CONNECTED", "ONHOLD", "BUSY",
                      "REORDER", "REMOTE"]
-
-# The call states of SCCP and SIP phones, and the tones, in `rehome phone NAME show`.
-STATES: dict[PhoneState, str] = {
-    "DIALING": "OffHook|Proceed|calling|off hook",
-    "RINGBACK": "RingOut|ringback",
-    "RINGING": r"RingIn|CallWaiting|\d ringing",
-    "CONNECTED": "Connected|connected",
-    "ONHOLD": "Hold|held",
-    "BUSY": "Busy|LineBusyTone",
-    "REORDER": "Congestion|InvalidNumber|ReorderTone",
-    "REMOTE": "CallRemoteMultiline",
-}
 
 
 class Phone:
@@ -72,9 +58,7 @@ class Phone:
     def wait_for_state(self, state: PhoneState, *, timeout: float | None = None) -> None:
         """Waits until any call is in this state or, for "IDLE", until there is none."""
         check_choice("phone state", state, get_args(PhoneState))
-        pattern = (r"^(?!.*, (call \d|off hook))" if state == "IDLE"
-                   else rf"({STATES[state]})([,:]|$)")
-        self._wait(pattern, f"state {state}", timeout)
+        check(self._cluster, self.name, {"check": "wait_for_state", "wanted": state}, timeout)
 
     def wait_for_node(self, node: str, *, timeout: float | None = None) -> None:
         """Waits until the phone is registered with the CallManager on this node, or with an SRST
@@ -83,18 +67,11 @@ class Phone:
         nodes = status["nodes"]
         routers = [site["router"] for site in status.get("sites", []) if site.get("router")]
         check_choice("node", node, nodes + routers)
-        if node in nodes:
-            self._wait(rf"^registered at {nodes.index(node) + 1}\b", f"node {node}", timeout)
-            return
-        self._wait("^registered at its SRST router", f"node {node}", timeout)
-        # The display does not name the router.
-        if len(routers) > 1 and f"on {node} since" not in self._cluster.run("why", self.name):
-            raise ValueError(f"{self!r} is registered with a router other than {node}")
+        check(self._cluster, self.name, {"check": "wait_for_node", "wanted": node}, timeout)
 
-    def _wait(self, pattern: str, expected: str, timeout: float | None) -> None:
-        timeout = self._cluster.timeout if timeout is None else timeout
-        for _ in attempts(timeout):
-            shown = self.show()
-            if re.search(pattern, shown):
-                return
-        raise Timeout(f"{self!r}: expected {expected} within {timeout:g} s; it shows: {shown}")
+    def node(self) -> str | None:
+        """Returns the node or router with which the phone is registered."""
+        return self._cluster.node(self.name)
+
+    def why(self) -> str:
+        return self._cluster.why(self.name)

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import re
 import zlib
-from contextlib import closing
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any, Callable, Generator, Iterator
 
@@ -52,6 +52,8 @@ def pytest_runtest_makereport(item: pytest.Item,
                               call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
     started = _running.get(item)
+    if started is not None and report.when == "call":
+        _add_effects(started, report, item)
     if not report.failed or started is None:
         return
     path = _report_path(item)
@@ -68,7 +70,22 @@ def pytest_runtest_makereport(item: pytest.Item,
         holder.user_properties.append(("rehome_report", str(path)))
 
 
+def _add_effects(started: Cluster, report: pytest.TestReport, item: pytest.Item) -> None:
+    with suppress(Error, OSError):  # the test may have closed its cluster
+        for line in started.effects():
+            for properties in (report.user_properties, item.user_properties):
+                properties.append(("rehome_fault", line))
+
+
 def pytest_terminal_summary(terminalreporter: Any) -> None:
+    faults = {report.nodeid: lines for outcome in ("passed", "failed")
+              for report in terminalreporter.stats.get(outcome, ())
+              if (lines := [value for key, value in getattr(report, "user_properties", ())
+                            if key == "rehome_fault"])}
+    if faults:
+        terminalreporter.section("Rehome faults")
+    for test, lines in faults.items():
+        terminalreporter.line("\n  ".join([test, *lines]))
     paths = {value for outcome in ("failed", "error")
              for report in terminalreporter.stats.get(outcome, ())
              for key, value in getattr(report, "user_properties", ()) if key == "rehome_report"}

@@ -8,6 +8,7 @@ import com.cisco.jtapi.extensions.CiscoMediaCapability;
 import com.cisco.jtapi.extensions.CiscoMediaTerminal;
 import com.cisco.jtapi.extensions.CiscoOutOfServiceEv;
 import java.net.InetAddress;
+import java.time.Duration;
 import javax.telephony.Address;
 import javax.telephony.Provider;
 import javax.telephony.callcontrol.CallControlConnection;
@@ -42,11 +43,15 @@ class FailoverTest {
 
     @Test
     void portSurvivesItsCallManager() throws Exception {
+        RehomeCluster.Conversation call = cluster.talk("1003", "1004");
+
         cluster.run("kill", "ccm1:callmanager");
+        cluster.expectFailover("ivr", "CTIP_6001", "ccm2", RehomeCluster.TIMEOUT);
+        call.expectPreserved(Duration.ofSeconds(1));
         assertEquals(CiscoOutOfServiceEv.CAUSE_CALLMANAGER_FAILURE,
                 events.await(CiscoAddrOutOfServiceEv.class).getCause());
         events.await(CiscoAddrInServiceEv.class);
-        cluster.awaitOutput("registered at 2", "phone", "1002", "show");
+        cluster.phone("1002").waitForNode("ccm2");
         answerCall();
     }
 
@@ -65,6 +70,6 @@ class FailoverTest {
         assertEquals("1002", offered.getCallingAddress().getName());
         ((CallControlConnection) offered.getConnection()).accept();
         events.await(TermConnRingingEv.class).getTerminalConnection().answer();
-        cluster.awaitOutput("Connected", "phone", "1002", "show");
+        cluster.phone("1002").waitForState("CONNECTED");
     }
 }

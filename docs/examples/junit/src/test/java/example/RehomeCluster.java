@@ -36,12 +36,18 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
     private static final Pattern READY =
             Pattern.compile("cluster (\\S+) is ready .* on (127\\.\\d+\\.0\\.)0/24");
 
+    private static final Pattern RUN = Pattern.compile("\"run\":\\[\"(.*?)\"\\]");
+    private static final Pattern NEXT = Pattern.compile("\"next\": (\\d+)");
+    private static final Pattern EFFECT = Pattern.compile("(?s)(\"fault\":.*?)\"index\": (\\d+)");
+    private static final String STRING = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
+
     private final String[] upArguments;
     private final List<Provider> providers = new ArrayList<>();
     private Process supervisor;
     private RelayConnection relay;
     private String name;
     private String network;
+    private int earlierFaults;
 
     /** Takes the arguments of {@code rehome up}, such as "three-nodes", "--speed=2". */
     public RehomeCluster(String... upArguments) {
@@ -98,6 +104,119 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         }
     }
 
+    /** Makes a call, and returns once both parties are connected and audio flows. */
+    public Conversation talk(String caller, String callee)
+            throws IOException, InterruptedException {
+        return new Conversation(caller, check(caller, request("talk", callee, "", TIMEOUT)));
+    }
+
+    /** Returns a simulated phone by number or device name. */
+    public Phone phone(String phone) {
+        return new Phone(phone);
+    }
+
+    /**
+     * Waits until the user's device has gone out of service because of a fault or repair, and is
+     * back in service at the CallManager on this node.
+     */
+    public void expectFailover(String user, String device, String node, Duration within)
+            throws IOException, InterruptedException {
+        check(device, request("expect_failover", node, user, within));
+    }
+
+    /** Explains the state of a device, user, node or call. */
+    public String why(String subject) throws IOException, InterruptedException {
+        return run("why", subject);
+    }
+
+    /** Returns the node or router with which a device is registered, or null. */
+    public String node(String device) throws IOException, InterruptedException {
+        return member(run("why", device, "--json"), "node");
+    }
+
+    /** A simulated phone. Press its keys with {@link RehomeCluster#run}. */
+    public final class Phone {
+        private final String phone;
+
+        private Phone(String phone) {
+            this.phone = phone;
+        }
+
+        /** Waits for a state such as "RINGING", "CONNECTED" or "IDLE". */
+        public void waitForState(String state) throws IOException, InterruptedException {
+            check(phone, request("wait_for_state", state, "", TIMEOUT));
+        }
+
+        /** Waits until the phone is registered with this node or router. */
+        public void waitForNode(String node) throws IOException, InterruptedException {
+            check(phone, request("wait_for_node", node, "", TIMEOUT));
+        }
+    }
+
+    /** A call made by {@link RehomeCluster#talk}. */
+    public final class Conversation {
+        private final String caller;
+        private final String state;
+
+        private Conversation(String caller, String state) {
+            this.caller = caller;
+            this.state = state;
+        }
+
+        /** Watches the call for that long. It must outlast a fault that has touched it. */
+        public void expectPreserved(Duration within) throws IOException, InterruptedException {
+            expect("expect_preserved", within);
+        }
+
+        /** Waits until a fault has ended the call on both phones. */
+        public void expectDropped(Duration within) throws IOException, InterruptedException {
+            expect("expect_dropped", within);
+        }
+
+        /** Hangs up the caller. */
+        public void hangup() throws IOException, InterruptedException {
+            run("phone", caller, "hangup");
+        }
+
+        private void expect(String kind, Duration within) throws IOException, InterruptedException {
+            // Of two members with one name, the later one counts.
+            check(caller, state.substring(0, state.lastIndexOf('}')) + ",\"check\":\"" + kind
+                    + "\",\"began\":0,\"within\":" + within.toMillis() / 1000.0 + "}");
+        }
+    }
+
+    private static String request(String kind, String wanted, String other, Duration within) {
+        return "{\"check\":\"" + kind + "\",\"wanted\":" + quote(wanted) + ",\"other\":"
+                + quote(other) + ",\"within\":" + within.toMillis() / 1000.0 + "}";
+    }
+
+    private static String quote(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    /** Returns a string member of a flat JSON object, or null. */
+    private static String member(String json, String key) {
+        Matcher m = Pattern.compile('"' + key + "\":\\s*" + STRING).matcher(json);
+        return m.find() ? m.group(1).replace("\\n", "\n").replaceAll("\\\\(.)", "$1") : null;
+    }
+
+    /** Polls a check of the cluster until it is decided, and returns the last answer. */
+    private String check(String subject, String request) throws IOException, InterruptedException {
+        String state = run("why", subject, "--check=" + request);
+        while ("pending".equals(member(state, "verdict"))) {
+            Matcher keys = RUN.matcher(state);
+            if (keys.find()) {
+                run(keys.group(1).split("\",\""));
+            }
+            Thread.sleep(25);
+            state = run("why", subject, "--check=" + state);
+        }
+        if (!"met".equals(member(state, "verdict"))) {
+            throw new AssertionError(member(state, "message"));
+        }
+        return state;
+    }
+
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, NoSuchAlgorithmException {
         relay = RelayConnection.open(true);
@@ -108,6 +227,8 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
         try {
             checkRemoteCluster();
             relay.run("clear-faults");
+            Matcher next = NEXT.matcher(relay.run("status", "--effects", "--json"));
+            earlierFaults = next.find() ? Integer.parseInt(next.group(1)) : 0;
         } catch (IOException e) {
             relay.close();
             relay = null;
@@ -169,6 +290,7 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
             return;
         }
         try {
+            printFaults();
             if (context.getExecutionException().isPresent()) {
                 report(context, context.getExecutionException().get());
             }
@@ -176,6 +298,17 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
             providers.forEach(Provider::shutdown);
             providers.clear();
             release();
+        }
+    }
+
+    /** Build tools copy a test's output into their XML reports. */
+    private void printFaults() throws IOException, InterruptedException {
+        Matcher m = EFFECT.matcher(run("status", "--effects", "--json"));
+        while (m.find()) {
+            if (Integer.parseInt(m.group(2)) >= earlierFaults) {
+                String one = m.group(1);
+                System.out.println(member(one, "fault") + ": " + member(one, "effect"));
+            }
         }
     }
 

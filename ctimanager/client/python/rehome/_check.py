@@ -1,0 +1,36 @@
+"""Polls a check of the cluster (`rehome why --check`). Lua and Java tests use the same checks."""
+
+from __future__ import annotations
+
+import json
+import math
+from typing import TYPE_CHECKING, Any, Callable
+
+from ._command import attempts
+from .errors import ExpectationFailed, Timeout
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+__tracebackhide__ = True  # for pytest
+
+
+def check(cluster: Cluster, subject: str, request: dict[str, Any], seconds: float | None,
+          dialed: Callable[[], object] | None = None) -> dict[str, Any]:
+    """Returns the last answer. `dialed` is called after the first key press."""
+    state = {**request, "began": 0,
+             "within": min(max(cluster.timeout if seconds is None else seconds, 0), 1e6)}
+    for _ in attempts(math.inf):  # the cluster keeps the time
+        state = json.loads(cluster.run("why", subject, check=json.dumps(state)))
+        if state["verdict"] != "pending":
+            break
+        if "run" in state:
+            cluster.run(*state["run"])
+            if dialed:
+                dialed()
+                dialed = None
+    if state["verdict"] == "timeout" and state["check"] != "expect_preserved":
+        raise Timeout(state["message"])
+    if state["verdict"] != "met":
+        raise ExpectationFailed(state["message"])
+    return state

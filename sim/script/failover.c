@@ -1,0 +1,356 @@
+/* The Lua side of sim/verb/expectation.h, and the questions c:why and c:node. */
+#include <lauxlib.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/script/account/account.h"
+#include "sim/script/fiber.h"
+#include "sim/script/loops.h"
+#include "sim/script/option.h"
+#include "sim/state/effects.h"
+#include "sim/topology/site.h"
+#include "sim/verb/expectation.h"
+
+#define CALL		     "rehome.call"
+#define DEFAULT_NS	     INT64_C(30000000000)
+#define DEFAULT_REALISTIC_NS INT64_C(600000000000)
+#define PAUSE_NS	     INT64_C(10000000) /* between two looks in real time */
+
+struct waiting {
+	struct sim_expectation x;
+	struct engine *e;
+	struct actor actors[2]; /* whose events can change the result */
+	struct sim_pace pace;
+	size_t judged, next; /* in the run's checks, and in the history */
+	int64_t looked_ns;
+	bool news;
+};
+
+static const char *const usages[EXPECTED_KINDS] = {
+	"phone:wait_for_state \"RINGING\"",
+	"phone:wait_for_node \"ccm2\"",
+	"c:talk(\"1001\", \"1002\")",
+	"call:expect_preserved(within \"10s\")",
+	"call:expect_dropped(within \"10s\")",
+	"expect_failover(app, \"CTIRP_5000\", \"ccm2\", within \"10s\")",
+};
+
+__attribute__((noreturn)) static void misuse(lua_State *L, enum sim_expected kind)
+{
+	engine_blame(L, sim_expected_name(kind), "%s: write %s", sim_expected_name(kind),
+		     usages[kind]);
+}
+
+/* A string, a whole number or an actor. NULL for anything else. */
+static const char *name_at(lua_State *L, int i)
+{
+	const struct actor *a = actor_at(L, i);
+
+	if (a)
+		return *a->name ? a->name : NULL;
+	if (lua_type(L, i) == LUA_TNUMBER) {
+		engine_push_number(L, i);
+		lua_replace(L, i);
+	}
+	return lua_type(L, i) == LUA_TSTRING ? engine_plain_text(L, i) : NULL;
+}
+
+static void read_name(lua_State *L, int i, enum sim_expected kind, char name[SIM_NAME_SIZE])
+{
+	const char *text = name_at(L, i);
+
+	if (!text)
+		misuse(L, kind);
+	snprintf(name, SIM_NAME_SIZE, "%s", text);
+}
+
+/* ---- waiting ---- */
+
+static bool has_news(void *arg)
+{
+	struct waiting *w = arg;
+	struct sim_history *h = w->e->history;
+
+	sim_history_update(h);
+	for (; w->next < sim_history_n(h); w->next++) {
+		const char *label = sim_history_at(h, w->next)->label;
+
+		w->news = w->news || !strcmp(label, w->x.subject) ||
+			  (*label && !strcmp(label, w->x.other));
+	}
+	return w->news &&
+	       (!w->e->run->options.real || sim_host_now(w->e->host) > w->looked_ns + PAUSE_NS);
+}
+
+static int finish(lua_State *L, struct waiting *w)
+{
+	if (w->x.kind != EXPECT_TALK)
+		return 0;
+	*(struct sim_expectation *)lua_newuserdatauv(L, sizeof(w->x), 0) = w->x;
+	luaL_setmetatable(L, CALL);
+	return 1;
+}
+
+static int look(lua_State *L, int status, lua_KContext ctx)
+{
+	struct waiting *w = (struct waiting *)ctx;
+	struct sim_expectation *x = &w->x;
+	struct engine *e = w->e;
+	struct sim_error err = { 0 };
+	struct sim_judged *j = &e->run->judged[w->judged];
+
+	(void)status;
+	engine_broken(L, e->until);
+	engine_interrupted(L);
+	has_news(w);
+	w->news = false;
+	if (sim_expectation_look(x, e->host, sim_host_slack(e->host, &w->pace), &err) < 0)
+		engine_raise_error(L, &err);
+	w->looked_ns = sim_host_now(e->host);
+	if (x->verdict == EXPECTATION_PENDING) {
+		if (x->key.verb)
+			engine_perform(L, x->key.verb, x->key.subject,
+				       *x->key.argument ? x->key.argument : NULL);
+		e->view.expecting = true;
+		return engine_wait(L, has_news, w, x->next_ns, look);
+	}
+	snprintf(j->seen, sizeof(j->seen), "%s", x->seen);
+	if (x->verdict != EXPECTATION_MET)
+		engine_miss(L, j, x->verdict == EXPECTATION_TIMEOUT ? &w->pace : NULL, x->culprit,
+			    "%sexpected that %s, but %s",
+			    x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED
+				    ? "timed out: "
+				    : "",
+			    j->text, x->seen);
+	j->took_ns = engine_took(e, x->began_ns, w->looked_ns);
+	if (x->kind != EXPECT_PRESERVED)
+		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);
+	for (int i = 0; i < 2; i++)
+		if (*w->actors[i].name)
+			account_checked(e, &w->actors[i]);
+	engine_show_judged(e, j);
+	engine_passed(e);
+	return finish(L, w);
+}
+
+static void read_options(lua_State *L, int first, int last, struct sim_expectation *x,
+			 struct sim_judged *j)
+{
+	x->within_ns = -1;
+	for (int i = first; i <= last; i++) {
+		const struct option *o = option_at(L, i);
+
+		if (o && o->kind == OPTION_WITHIN)
+			x->within_ns = o->ns;
+		else if (o && o->kind == OPTION_CLAUSE)
+			snprintf(j->clause, sizeof(j->clause), "%s", o->text);
+		else
+			misuse(L, x->kind);
+	}
+	if (x->within_ns < 0 && x->kind == EXPECT_PRESERVED)
+		misuse(L, x->kind);
+	if (x->within_ns < 0)
+		x->within_ns = engine_topology(engine_of(L))->realistic ? DEFAULT_REALISTIC_NS
+									: DEFAULT_NS;
+}
+
+/* The arguments from `options` on are within and clause. */
+static int begin(lua_State *L, const struct sim_expectation *x, int options)
+{
+	struct engine *e = engine_of(L);
+	const int last = lua_gettop(L);
+	struct waiting *w = lua_newuserdatauv(L, sizeof(*w), 0);
+	struct sim_error err = { 0 };
+	struct sim_judged *j;
+
+	*w = (struct waiting){ .x = *x, .e = e };
+	loops_step(L);
+	j = engine_judge(e, engine_line(L));
+	w->judged = e->run->judged_n - 1;
+	read_options(L, options, last, &w->x, j);
+	if ((e->mode == ENGINE_RUN || !(e->may_administer || !strcmp(x->subject, SIM_VALUE_ANY) ||
+					!strcmp(x->wanted, SIM_VALUE_ANY))) &&
+	    sim_expectation_prepare(&w->x, engine_topology(e), e->db, &err) < 0)
+		engine_raise_error(L, &err);
+	account_called(L, sim_expected_name(x->kind), NULL);
+	sim_expectation_print(&w->x, engine_topology(e), j->text, sizeof(j->text));
+	snprintf(j->device, sizeof(j->device), "%s", w->x.subject);
+	j->deadline_ns = w->x.within_ns;
+	if (e->mode == ENGINE_CHECK)
+		return finish(L, w);
+	w->actors[0].kind = ACTOR_PHONE;
+	w->actors[1].kind = x->kind == EXPECT_FAILOVER ? ACTOR_APP : ACTOR_PHONE;
+	if (x->kind != EXPECT_FAILOVER)
+		memcpy(w->actors[0].name, w->x.subject, SIM_NAME_SIZE);
+	memcpy(w->actors[1].name, w->x.other, SIM_NAME_SIZE);
+	memcpy(j->actor, w->actors[x->kind == EXPECT_FAILOVER].name, SIM_NAME_SIZE);
+	effects_of(e->host, true);
+	engine_doing(e, j->line, x->kind == EXPECT_PRESERVED ? "checking that" : "waiting until",
+		     j->text);
+	sim_history_update(e->history);
+	w->next = sim_history_n(e->history);
+	sim_host_pace_begin(e->host, &w->pace);
+	e->until = SIM_DONE;
+	return look(L, LUA_OK, (lua_KContext)w);
+}
+
+/* ---- the functions ---- */
+
+static void need_actor(lua_State *L, enum actor_kind kind, const char *method)
+{
+	if (!actor_at(L, 1) || actor_at(L, 1)->kind != kind)
+		engine_blame(L, method, "write x:%s(...), with a colon", method);
+}
+
+/* c:talk(a, b), phone:wait_for_state(state) and phone:wait_for_node(node) */
+static int do_with_names(lua_State *L)
+{
+	struct sim_expectation x = { .kind = (enum sim_expected)lua_tointeger(
+					     L, lua_upvalueindex(1)) };
+	const int first = x.kind == EXPECT_TALK ? 2 : 1;
+
+	need_actor(L, x.kind == EXPECT_TALK ? ACTOR_CLUSTER : ACTOR_PHONE,
+		   sim_expected_name(x.kind));
+	read_name(L, first, x.kind, x.subject);
+	read_name(L, first + 1, x.kind, x.wanted);
+	return begin(L, &x, first + 2);
+}
+
+static int do_expect_failover(lua_State *L)
+{
+	struct sim_expectation x = { .kind = EXPECT_FAILOVER };
+
+	if (!actor_at(L, 1) || actor_at(L, 1)->kind != ACTOR_APP)
+		misuse(L, x.kind);
+	read_name(L, 1, x.kind, x.other);
+	read_name(L, 2, x.kind, x.subject);
+	read_name(L, 3, x.kind, x.wanted);
+	return begin(L, &x, 4);
+}
+
+static int do_fate(lua_State *L)
+{
+	const enum sim_expected kind = (enum sim_expected)lua_tointeger(L, lua_upvalueindex(1));
+	const struct sim_expectation *call = luaL_testudata(L, 1, CALL);
+	struct sim_expectation x;
+
+	if (!call)
+		misuse(L, kind);
+	x = *call;
+	x.kind = kind;
+	x.began_ns = 0;
+	x.step = 0;
+	return begin(L, &x, 2);
+}
+
+static int do_hangup(lua_State *L)
+{
+	const struct sim_expectation *call = luaL_testudata(L, 1, CALL);
+
+	if (!call)
+		engine_blame(L, "hangup", "write call:hangup(), with a colon");
+	loops_step(L);
+	if (engine_of(L)->mode == ENGINE_RUN)
+		engine_perform(L, sim_verb(SIM_ON_PHONE, "hangup"), call->subject, NULL);
+	return 0;
+}
+
+/* c:why(name), c:node(device), and the same for a phone or application without an argument. */
+static int do_question(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	const char *method = lua_tostring(L, lua_upvalueindex(1));
+	const struct actor *self = actor_at(L, 1);
+	const char *name = self ? name_at(L, self->kind == ACTOR_CLUSTER ? 2 : 1) : NULL;
+	struct sim_expectation x = { .kind = EXPECT_NODE };
+	struct sim_error err = { 0 };
+	char text[4000];
+	uint8_t node;
+
+	if (!name)
+		engine_blame(L, method, "write c:%s(\"1001\") or phone:%s()", method, method);
+	loops_step(L);
+	if (e->mode == ENGINE_CHECK) {
+		e->guessed = e->queried = true;
+		lua_pushstring(L, SIM_VALUE_ANY);
+		return 1;
+	}
+	if (e->looking && e->run->options.real && !strcmp(method, "why"))
+		engine_raise(L, SIM_USAGE,
+			     "a condition of eventually or always cannot call why in real time");
+	e->queries++;
+	if (!strcmp(method, "why")) {
+		engine_why(e, name, text, sizeof(text));
+		if (!*text)
+			engine_blame(L, name,
+				     "why: '%s' is not a device, application, node or call", name);
+		account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER });
+		lua_pushstring(L, text);
+		return 1;
+	}
+	snprintf(x.subject, sizeof(x.subject), "%s", name);
+	snprintf(x.wanted, sizeof(x.wanted), "%s", engine_topology(e)->nodes[0].name);
+	if (sim_expectation_prepare(&x, engine_topology(e), e->db, &err) < 0)
+		engine_blame(L, name, "node: there is no single device '%s'", name);
+	effects_of(e->host, true);
+	node = sim_device_node(e->host, x.subject);
+	account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER });
+	lua_pushstring(L, node ? sim_server_name(engine_topology(e), node) : NULL);
+	return 1;
+}
+
+const char *failover_methods(enum sim_subject subject)
+{
+	return subject == SIM_ON_CLUSTER ? "talk why node"
+	       : subject == SIM_ON_PHONE ? "wait_for_state wait_for_node why node"
+					 : "why";
+}
+
+bool failover_has_method(enum sim_subject subject, const char *key)
+{
+	const size_t n = strlen(key);
+
+	for (const char *p = failover_methods(subject); n && (p = strstr(p, key)); p += n)
+		if ((p == failover_methods(subject) || p[-1] == ' ') && (!p[n] || p[n] == ' '))
+			return true;
+	return false;
+}
+
+void failover_push_method(lua_State *L, const char *key)
+{
+	for (enum sim_expected kind = EXPECT_STATE; kind <= EXPECT_TALK; kind++)
+		if (!strcmp(key, sim_expected_name(kind))) {
+			lua_pushinteger(L, kind);
+			lua_pushcclosure(L, do_with_names, 1);
+			return;
+		}
+	lua_pushstring(L, key);
+	lua_pushcclosure(L, do_question, 1);
+}
+
+static int call_index(lua_State *L)
+{
+	const char *key = luaL_checkstring(L, 2);
+
+	for (enum sim_expected kind = EXPECT_PRESERVED; kind <= EXPECT_DROPPED; kind++)
+		if (!strcmp(key, sim_expected_name(kind))) {
+			lua_pushinteger(L, kind);
+			lua_pushcclosure(L, do_fate, 1);
+			return 1;
+		}
+	if (strcmp(key, "hangup") != 0)
+		engine_blame(L, key,
+			     "a call has expect_preserved, expect_dropped and hangup, but not '%s'",
+			     key);
+	lua_pushcfunction(L, do_hangup);
+	return 1;
+}
+
+void failover_open(struct engine *e)
+{
+	luaL_newmetatable(e->L, CALL);
+	lua_pushcfunction(e->L, call_index);
+	lua_setfield(e->L, -2, "__index");
+	lua_pop(e->L, 1);
+	lua_register(e->L, "expect_failover", do_expect_failover);
+}

@@ -1,0 +1,468 @@
+/* Follows the event logs, and groups their fault entries by command. */
+#include "sim/state/effects_private.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
+#include "common/msg/address.h"
+#include "sdl/view/fields.h"
+#include "sim/host/host_private.h"
+
+#define REAL_PAUSE_NS INT64_C(50000000) /* between two reads that nobody has asked for */
+#define ORDERS_MAX    10000		/* unread ones; their entries are overwritten by then */
+#define RECENT_MAX    200		/* faults that a repair can end */
+
+struct device *effects_device(struct effects *all, const char *name, bool make)
+{
+	const size_t len = strlen(name);
+	struct device *d;
+
+	HASH_FIND(hh, all->devices, name, len, d);
+	if (d || !make)
+		return d;
+	d = checked_calloc(1, sizeof(*d) + len + 1);
+	memcpy(d->name, name, len);
+	d->noun = NOUN_NONE;
+	d->calls.ended_ns = d->calls.dropped_ns = -1;
+	HASH_ADD_KEYPTR(hh, all->devices, d->name, len, d);
+	return d;
+}
+
+void effect_feel(struct felt *felt, const struct effect *e)
+{
+	if (!e || (felt->n && felt->effects[felt->n - 1] == e))
+		return;
+	felt->effects = checked_realloc(felt->effects, ++felt->n * sizeof(struct effect *));
+	felt->effects[felt->n - 1] = e;
+}
+
+/* ---- what a fault concerns ---- */
+
+static bool has_program(const struct uses *u, const struct state_program *p)
+{
+	for (unsigned i = 0; i < u->programs_n; i++)
+		if (u->programs[i] == p)
+			return true;
+	return false;
+}
+
+static bool has_device(const struct uses *u, const char *name)
+{
+	for (unsigned i = 0; i < u->devices_n; i++)
+		if (!strcmp(u->devices[i], name))
+			return true;
+	return false;
+}
+
+void uses_add(struct uses *u, const struct state_program *p)
+{
+	if (p && !has_program(u, p) && u->programs_n < sizeof(u->programs) / sizeof(u->programs[0]))
+		u->programs[u->programs_n++] = p;
+}
+
+/* Whether some of the things are at the site, and some are not. */
+static bool spans(const struct effects *all, const struct uses *u, unsigned site)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	bool sides[2] = { u->outside, false };
+
+	for (unsigned i = 0; i < u->programs_n; i++)
+		if (u->programs[i]->app != SDL_APP_PHONES)
+			sides[sim_wan_site_seen(all->host, u->programs[i]->node, site) == site] =
+				true;
+	for (unsigned i = 0; i < u->devices_n; i++) {
+		const struct sim_device *d = sim_topology_device(t, u->devices[i]);
+
+		if (d && d->kind == SIM_PHONE)
+			sides[sim_wan_site_of_device(all->host, d, NULL) == site] = true;
+	}
+	return sides[0] && sides[1];
+}
+
+static bool is_used(const struct effects *all, const struct target *t, const struct uses *u)
+{
+	if (t->site)
+		return spans(all, u, t->site);
+	if (!t->a)
+		return t->name && has_device(u, t->name);
+	return has_program(u, t->a) && (!t->b || has_program(u, t->b)) &&
+	       (!t->name || u->outside || has_device(u, t->name));
+}
+
+bool effect_concerns(const struct effects *all, const struct effect *e, const struct uses *u,
+		     bool repairs, bool lasting)
+{
+	for (const struct target *t = e->targets; t; t = t->next)
+		if (t->repairs == repairs && !(lasting && t->ended_ns) && is_used(all, t, u))
+			return true;
+	return false;
+}
+
+bool effect_lasts(const struct effect *e, unsigned properties)
+{
+	for (const struct target *t = e->targets; t; t = t->next)
+		if (!t->repairs && !t->ended_ns &&
+		    (!properties || (sim_fault_def(t->kind)->properties & properties)))
+			return true;
+	return false;
+}
+
+/* ---- fault entries ---- */
+
+static void drop_order(struct effects *all)
+{
+	struct order *o = all->orders;
+
+	DL_DELETE(all->orders, o);
+	free(o->text);
+	free(o);
+}
+
+/* Takes the commands that were over before that entry. */
+static void pass_orders(struct effects *all, int64_t now_ns, uint64_t seq)
+{
+	while (all->orders && all->orders->last < seq && all->orders->at_ns <= now_ns) {
+		if (all->orders->kind == EFFECT_CONFIGURES)
+			all->configured_ns = all->orders->at_ns;
+		else if (all->orders->kind == EFFECT_PLACES)
+			all->placed_line = all->orders->line;
+		drop_order(all);
+	}
+}
+
+static struct effect *effect_of(struct effects *all, const struct sdl_record_entry *entry,
+				const struct sim_fault *f)
+{
+	struct order *o = all->orders && all->orders->after < entry->seq ? all->orders : NULL;
+	char text[SIM_NOTE_SIZE];
+	struct effect *e;
+
+	if (o && o->effect)
+		return o->effect;
+	snprintf(text, sizeof(text), "%.*s", (int)entry->payload_len, entry->payload);
+	e = checked_calloc(1, sizeof(*e));
+	*e = (struct effect){ .index = all->n,
+			      .text = checked_strdup(o && o->kind == EFFECT_INJECTS ? o->text
+										    : text),
+			      .line = o && o->line		    ? o->line
+				      : o || f->kind == FAULT_CRASH ? all->placed_line
+								    : 0,
+			      .seq = entry->seq,
+			      .at_ns = entry->time_ns };
+	all->list = checked_realloc(all->list, ++all->n * sizeof(struct effect *));
+	all->list[e->index] = e;
+	if (o)
+		o->effect = e;
+	return e;
+}
+
+static bool undoes(const struct target *repair, const struct target *t)
+{
+	const struct sim_fault_def *def = sim_fault_def(t->kind);
+
+	if (repair->kind == FAULT_START && t->kind != FAULT_BREAK_REPLICATION &&
+	    t->kind != FAULT_SKEW)
+		return t->a == repair->a;
+	return def->end == repair->kind && t->a == repair->a && t->b == repair->b &&
+	       t->site == repair->site &&
+	       (!t->name || (repair->name && !strcmp(t->name, repair->name)));
+}
+
+static void add_target(struct effects *all, struct effect *e, struct target like, const char *name)
+{
+	struct target *t = memcpy(checked_malloc(sizeof(like)), &like, sizeof(like));
+	const int64_t now_ns = all->state->now_ns;
+
+	t->name = name ? checked_strdup(name) : NULL;
+	if (!t->repairs && !sim_fault_def(t->kind)->end)
+		t->ended_ns = now_ns;
+	for (size_t i = all->n; t->repairs && i-- > 0 && i + RECENT_MAX > all->n;)
+		for (struct target *old = all->list[i]->targets; old; old = old->next)
+			if (!old->repairs && !old->ended_ns && undoes(t, old))
+				old->ended_ns = now_ns;
+	LL_PREPEND(e->targets, t);
+}
+
+static void add_targets(struct effects *all, struct effect *e, const struct sim_fault *f)
+{
+	const enum sim_fault_target on = sim_fault_def(f->kind)->target;
+	struct target t = { .kind = f->kind, .repairs = sim_fault_role(f) == FAULT_ENDS };
+	struct sim_error unread;
+	int site;
+
+	for (const struct state_program *p = all->state->programs; p; p = p->next) {
+		const int side = sim_fault_names(f, p->name);
+
+		*(side == 1 ? &t.a : &t.b) = side ? p : t.b;
+		if (side && on != FAULT_ON_PAIR)
+			add_target(all, e, t, NULL);
+	}
+	if (on == FAULT_ON_PAIR) {
+		const char *outside = !t.a ? f->a : !t.b ? f->b : NULL;
+
+		if (!t.a) {
+			t.a = t.b;
+			t.b = NULL;
+		}
+		add_target(all, e, t, outside);
+	} else if (on == FAULT_ON_SITE) {
+		site = sim_site_number(sim_host_options(all->host)->topology, f->a, &unread);
+		t.site = site > 0 ? (unsigned)site : 0;
+		add_target(all, e, t, NULL);
+	} else if (!t.a) {
+		add_target(all, e, t, on == FAULT_ON_PHONE ? f->a : NULL);
+	}
+}
+
+static void on_fault(struct effects *all, const struct sdl_record_entry *entry)
+{
+	struct sim_fault f;
+	struct effect *e;
+
+	all->seq = entry->seq;
+	all->state->now_ns = entry->time_ns;
+	pass_orders(all, INT64_MAX, entry->seq);
+	sim_fault_parse(&f, entry->payload, entry->payload_len);
+	if (!f.kind || sim_fault_role(&f) == FAULT_INFORMS || f.kind == FAULT_BOOTED)
+		return;
+	e = effect_of(all, entry, &f);
+	add_targets(all, e, &f);
+	if (sim_fault_role(&f) == FAULT_BEGINS) {
+		e->is_fault = true;
+		calls_touch(all, e);
+	}
+}
+
+/* ---- other entries ---- */
+
+static struct effect *newest_on(struct effects *all, const struct uses *u)
+{
+	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
+		if (effect_concerns(all, all->list[i], u, false, false))
+			return all->list[i];
+	return NULL;
+}
+
+/* A link counts once, when the first of its ends loses it. */
+static void on_link_lost(struct effects *all, const struct sdl_record_entry *entry)
+{
+	const struct state_program *a = state_program_at(all->state, entry->node, entry->app);
+	const struct state_program *b = state_program_at(all->state, entry->to.node, entry->to.app);
+	const struct sim_door_link *own = a && b ? state_link(a, b) : NULL;
+	const struct sim_door_link *other = own ? state_link(b, a) : NULL;
+	struct effect *e;
+
+	if (!own || !own->in_service || (other && !other->in_service))
+		return;
+	e = newest_on(all, &(struct uses){ .programs = { a, b }, .programs_n = 2 });
+	if (e)
+		e->links++;
+}
+
+static void on_command(struct effects *all, const struct sdl_record_entry *entry)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(entry->number, entry->payload, entry->payload_len);
+	const PhoneCommand *command = (const PhoneCommand *)m;
+
+	if (m && (!strcmp(command->verb, "hangup") || !strcmp(command->verb, "onhook")))
+		calls_hung_up(all, command->phone);
+	sdl_fields_free(&m);
+}
+
+static void on_entry(void *arg, const struct sdl_record_entry *entry)
+{
+	struct effects *all = arg;
+	struct effect *e;
+
+	if (entry->kind == SDL_REC_FAULT)
+		on_fault(all, entry);
+	else if (all->orders)
+		pass_orders(all, entry->time_ns, all->seq + 1);
+	if (entry->kind == SDL_REC_LINK && !entry->state)
+		on_link_lost(all, entry);
+	else if ((entry->kind == SDL_REC_SIGNAL || entry->kind == SDL_REC_IN) &&
+		 entry->number == SIG_PhoneCommand)
+		on_command(all, entry);
+	state_follow(all->state, entry);
+	if (entry->kind != SDL_REC_STATE || state_role_of(entry->to) != ROLE_CALL_CONTROL ||
+	    state_phase_of(entry->to, entry->state) != PHASE_THROTTLED)
+		return;
+	e = newest_on(all, &(struct uses){ .programs = { state_program_at(all->state, entry->node,
+									  entry->app) },
+					   .programs_n = 1 });
+	if (e)
+		e->code_yellow = true;
+}
+
+static void on_change(void *arg, const struct state_process *p, enum state_phase before)
+{
+	(void)before;
+	if (p->role == ROLE_STATION)
+		calls_changed(arg, p);
+	service_changed(arg, p);
+}
+
+/* ---- following ---- */
+
+/* The host knows the names of the programs, and the end of those that could not log it. */
+static void follow_host(struct effects *all, bool states)
+{
+	for (size_t i = 0; i < all->host->programs_n; i++) {
+		const struct sim_program *is = &all->host->programs[i];
+		struct state_program *p =
+			state_program_add(all->state, is->node, is->app, is->name);
+
+		if (states && is->state == SIM_DOWN && p->state != SIM_DOWN)
+			state_follow_program(all->state, is->since_ns, p, SIM_DOWN);
+		p->is = is;
+	}
+}
+
+static void follow(struct effects *all)
+{
+	const int64_t before_ns = all->read_ns;
+	const uint64_t lost = sim_reader_lost(all->reader);
+
+	all->read_ns = sim_host_now(all->host);
+	follow_host(all, false);
+	sim_reader_read(all->reader, on_entry, all);
+	follow_host(all, true);
+	if (sim_reader_lost(all->reader) == lost)
+		return;
+	all->ever_lost = true;
+	for (size_t i = all->n; i-- > 0 && all->list[i]->at_ns >= before_ns;)
+		all->list[i]->incomplete = before_ns != 0;
+	if (all->n && before_ns)
+		all->list[all->n - 1]->incomplete = true;
+}
+
+static void follow_logs(struct effects *all, bool now)
+{
+	if (all->reader && !all->busy &&
+	    (now || sim_host_is_virtual(all->host) ||
+	     sim_host_now(all->host) > all->read_ns + REAL_PAUSE_NS))
+		follow(all);
+}
+
+static void resynchronize(struct effects *all)
+{
+	struct cluster_state *answers;
+
+	all->busy = true;
+	answers = state_read(all->host, NULL);
+	for (struct state_program *p = answers->programs; p; p = p->next)
+		if (p->app == SDL_APP_CTI && p->state != SIM_DOWN)
+			state_recall(answers, p);
+	all->busy = false;
+	all->lost = sim_reader_lost(all->reader);
+	calls_forget(all);
+	state_replace(all->state, &answers);
+}
+
+static void destroy(struct effects *all)
+{
+	struct device *d = all->devices;
+
+	calls_free(all);
+	HASH_CLEAR(hh, all->devices);
+	for (struct device *next; d; d = next) {
+		next = d->hh.next;
+		FREE_LIST(d->views);
+		free(d->felt.effects);
+		free(d);
+	}
+	for (size_t i = 0; i < all->n; i++) {
+		struct effect *e = all->list[i];
+
+		for (const struct target *t = e->targets; t; t = t->next)
+			free(t->name);
+		FREE_LIST(e->targets);
+		FREE_LIST(e->tallies);
+		free(e->text);
+		free(e);
+	}
+	while (all->orders)
+		drop_order(all);
+	free(all->list);
+	state_destroy(&all->state);
+	sim_reader_destroy(&all->reader);
+	free(all);
+}
+
+static struct effects *tracker(struct sim_host *host)
+{
+	if (!host->effects) {
+		host->effects = checked_calloc(1, sizeof(*host->effects));
+		host->effects->host = host;
+		host->tracking = (struct sim_tracking){ follow_logs, destroy, false };
+	}
+	return host->effects;
+}
+
+struct effects *effects_of(struct sim_host *host, bool continuously)
+{
+	struct effects *all = tracker(host);
+
+	if (!all->reader) {
+		all->reader = sim_reader_new(host);
+		all->state = state_new(NULL);
+		all->state->host = host;
+		all->state->ignored = 1U << ROLE_BINDING | 1U << ROLE_TRUNK |
+				      1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
+		all->state->changed = on_change;
+		all->state->changed_arg = all;
+	}
+	host->tracking.continuous |= continuously;
+	follow_logs(all, true);
+	if (!all->busy && !sim_host_standing(host) && sim_reader_lost(all->reader) != all->lost)
+		resynchronize(all);
+	return all;
+}
+
+void effects_begin(struct sim_host *host, enum effect_command kind, const char *text, int line)
+{
+	struct effects *all = tracker(host);
+	struct order *o;
+
+	if (all->depth++)
+		return;
+	if (all->orders && host->fault_seq > all->orders->after + ORDERS_MAX)
+		drop_order(all);
+	o = checked_calloc(1, sizeof(*o));
+	*o = (struct order){ .kind = kind,
+			     .text = checked_strdup(text),
+			     .line = line,
+			     .at_ns = sim_host_now(host),
+			     .after = host->fault_seq,
+			     .last = UINT64_MAX };
+	DL_APPEND(all->orders, o);
+}
+
+void effects_end(struct sim_host *host)
+{
+	if (!--host->effects->depth)
+		host->effects->orders->prev->last = host->fault_seq;
+}
+
+size_t effects_count(const struct effects *all)
+{
+	return all->n;
+}
+
+uint64_t effects_seq(const struct sim_host *host)
+{
+	return host->fault_seq;
+}
+
+const struct cluster_state *effects_state(const struct effects *all)
+{
+	return all->state;
+}
+
+bool effects_incomplete(const struct effects *all)
+{
+	return all->ever_lost;
+}

@@ -1,0 +1,108 @@
+/*
+ * effects.h - what each fault has done to devices, providers and calls.
+ *
+ * The tracker follows the event logs. A fault is one command, such as "kill ccm1", with all entries
+ * that it has logged. An outage of a device or provider is charged to the newest fault that concerns a
+ * program or link that it was using, and its return to the repair that made it possible. Outages that
+ * follow a configuration command belong to no fault.
+ *
+ * A host has one tracker, which reads nothing until effects_of() is first called. It never changes a
+ * simulation. Pointers that it returns are valid until time passes.
+ */
+#ifndef SIM_STATE_EFFECTS_H
+#define SIM_STATE_EFFECTS_H
+
+#include <jansson.h>
+
+#include "sim/state/state.h"
+
+#define EFFECT_TEXT_SIZE 600
+
+struct effects;
+struct effect;
+
+/* ---- input ---- */
+
+enum effect_command {
+	EFFECT_INJECTS,	   /* a fault or a repair */
+	EFFECT_PLACES,	   /* a fault that is injected later, at a signal */
+	EFFECT_CONFIGURES, /* devices may register again because of it */
+};
+
+/* Call these around a command. line is that of a scenario, or 0. Nested commands are ignored. */
+void effects_begin(struct sim_host *host, enum effect_command kind, const char *text, int line);
+void effects_end(struct sim_host *host);
+
+/* Brings the tracker up to date. If a log has overflowed, it asks the programs, which takes time on a
+ * real host. With `continuously`, it follows the logs from now on whenever time passes. */
+struct effects *effects_of(struct sim_host *host, bool continuously);
+
+/* ---- faults ---- */
+
+/* The faults and repairs so far. */
+size_t effects_count(const struct effects *all);
+/* Those from that index on, without repairs that had no effect, as a new array:
+ *
+ *	[{ "fault": "kill ccm1", "effect": "8 phones moved to ccm2 in 4 ms", "line": 3, "index": 0 }] */
+json_t *effects_json(struct effects *all, size_t from);
+
+/* A phone, an application or (with an empty name) the whole cluster that a test has looked at. */
+struct effect_witness {
+	const char *name; /* of the device, or the application's program */
+	uint64_t seq;	  /* effects_seq() at the end of the last check */
+};
+
+/* Grows with each fault. */
+uint64_t effects_seq(const struct sim_host *host);
+/* If no witness has noticed the fault with that index, writes a sentence with the reason and returns
+ * the fault's line. Otherwise, and for a repair, returns 0. */
+int effects_unnoticed(struct effects *all, size_t index, const struct effect_witness *witnesses,
+		      size_t n, char text[EFFECT_TEXT_SIZE]);
+
+/* ---- devices and providers ---- */
+
+const struct cluster_state *effects_state(const struct effects *all);
+/* Whether entries have been lost since the start, so that what is not known may have happened. */
+bool effects_incomplete(const struct effects *all);
+
+/* One party's view of a device or provider. */
+struct effect_service {
+	uint8_t at;	/* the node; 0 = it is out of service or closed */
+	uint8_t was_at; /* the last node; 0 = it has never been in service */
+	bool closed;
+	int64_t left_ns;  /* when it was last in service */
+	unsigned returns; /* from outages that a fault or repair has caused */
+	unsigned claimed; /* of those, by checks */
+	bool late;	  /* it was opened only after the newest fault */
+};
+
+/* A device as it sees itself (app is NULL) or as an application's program sees it, or that program's
+ * provider (device is NULL). app may also be the user of an application that has no event log. NULL if
+ * there has never been one. */
+struct effect_service *effects_service(struct effects *all, const char *device, const char *app);
+
+/* ---- calls ---- */
+
+enum effect_outcome { CALL_GOES_ON, CALL_ENDED, CALL_DROPPED, CALL_NOT_KNOWN };
+
+struct effect_fate {
+	enum effect_outcome outcome;
+	const char *fault; /* the newest that concerned the call; NULL = none */
+	bool unnoticed;	   /* that fault lasts, and has not reached the parties yet */
+	char uses[200];	   /* the programs that the call depends on */
+};
+
+/* Returns a number for the device's newest call that also has the other device, which may be NULL.
+ * Returns 0 if there is none. With `keep`, effects_fate() knows the call after its end. */
+unsigned effects_call(struct effects *all, const char *device, const char *other, bool keep);
+/* False if there is no such call. */
+bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate);
+
+/* The calls of a device, or of all devices that the application's program has opened (device is NULL). */
+struct effect_calls {
+	unsigned live;
+	int64_t ended_ns, dropped_ns; /* the last time; -1 = never */
+};
+struct effect_calls effects_calls(struct effects *all, const char *device, const char *app);
+
+#endif

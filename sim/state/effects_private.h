@@ -1,0 +1,160 @@
+/* effects_private.h - what the parts of the tracker share. */
+#ifndef SIM_STATE_EFFECTS_PRIVATE_H
+#define SIM_STATE_EFFECTS_PRIVATE_H
+
+#include "sdl/view/text.h"
+#include "sim/state/effects.h"
+#include "sim/state/state_private.h"
+
+/* What a device, provider or call depends on. */
+struct uses {
+	const struct state_program *programs[12];
+	const char *devices[4];
+	unsigned programs_n, devices_n;
+	bool outside; /* it may have a party outside the cluster */
+};
+
+/* What one log entry of a fault or repair names. */
+struct target {
+	enum sim_fault_kind kind;
+	const struct state_program *a, *b; /* b: the other end of a link */
+	char *name;			   /* of a phone, or of the outside end of a link */
+	unsigned site;
+	bool repairs;
+	int64_t ended_ns; /* 0 = it lasts */
+	struct target *next;
+};
+
+enum noun { NOUN_PHONE, NOUN_PORT, NOUN_ROUTE_POINT, NOUN_PROVIDER, NOUN_NONE };
+
+/* Devices or providers that had the same fate. */
+struct tally {
+	enum noun noun;
+	enum tally_fate {
+		MOVED,
+		RETURNED,
+		MOVED_AFTER_CALL,
+		OUT_FOR,
+		OUT,
+		OUT_IN_CALL,
+		UNAWARE
+	} fate;
+	uint8_t node;
+	unsigned count;
+	int64_t longest_ns;
+	struct tally *next;
+};
+
+struct effect {
+	size_t index;
+	char *text;
+	int line;
+	uint64_t seq; /* of its first entry */
+	int64_t at_ns;
+	struct target *targets;
+	bool is_fault, incomplete, code_yellow;
+	bool met; /* a call began while something was out of service because of it */
+	struct tally *tallies;
+	unsigned open; /* outages that last */
+	unsigned links, preserved, dropped;
+};
+
+struct order {
+	enum effect_command kind;
+	char *text;
+	int line;
+	int64_t at_ns;
+	uint64_t after, last; /* the sequence numbers of its entries: after < seq <= last */
+	struct effect *effect;
+	struct order *prev, *next;
+};
+
+/* The effects that something has felt, in the order of time. */
+struct felt {
+	const struct effect **effects;
+	size_t n;
+};
+
+struct view {
+	struct effect_service is;
+	struct device *device;
+	enum state_role role;
+	const struct state_program *program; /* the newest that held it */
+	uint64_t id;			     /* of a provider */
+	bool preserved;			     /* during this outage, the phone has kept a call */
+	int64_t first_ns, since_ns;	     /* of its first and its last arrival */
+	uint64_t opened_seq;
+	struct effect *blamed; /* for this outage */
+	struct view *next;
+};
+
+/* Providers are filed under their program's name, and those without a log under their user. */
+struct device {
+	struct view *views;
+	struct party *parties;
+	enum noun noun;
+	struct effect_calls calls;
+	struct felt felt;
+	UT_hash_handle hh;
+	char name[];
+};
+
+struct effects {
+	struct sim_host *host;
+	struct sim_reader *reader; /* NULL until the first question */
+	struct cluster_state *state;
+	bool busy, ever_lost;
+	uint64_t lost, seq; /* bytes; of the newest fault entry that has been read */
+	int64_t read_ns;
+	struct order *orders; /* those that have not been read yet, oldest first */
+	unsigned depth;	      /* of effects_begin() */
+	int placed_line;
+	int64_t configured_ns;
+	struct effect **list;
+	size_t n;
+	struct device *devices;
+	struct party *parties; /* by call ID */
+	struct call *calls;    /* those that go on, by global call ID */
+	struct call *kept;
+	unsigned calls_made;
+};
+
+/* ---- effects.c ---- */
+
+struct device *effects_device(struct effects *all, const char *name, bool make);
+void uses_add(struct uses *u, const struct state_program *p);
+/* Whether a target of the effect, a repair or not, is among the things used. With `lasting`, a fault
+ * that has ended does not count. */
+bool effect_concerns(const struct effects *all, const struct effect *e, const struct uses *u,
+		     bool repairs, bool lasting);
+/* Whether a fault of the effect with any of those properties lasts. */
+bool effect_lasts(const struct effect *e, unsigned properties);
+void effect_feel(struct felt *felt, const struct effect *e);
+
+/* ---- effects_service.c ---- */
+
+void service_changed(struct effects *all, const struct state_process *p);
+/* Adds what the view depends on when it is at that node. */
+void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u);
+/* NOUN_NONE if another view counts for it. */
+enum noun view_noun(const struct view *v);
+void tally_add(struct tally **list, struct tally like);
+
+/* ---- effects_call.c ---- */
+
+void calls_changed(struct effects *all, const struct state_process *station);
+/* A phone's own view has changed. */
+void calls_phone_changed(struct effects *all, const struct view *v);
+void calls_hung_up(struct effects *all, const char *device);
+void calls_touch(struct effects *all, struct effect *e);
+/* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index]. */
+void calls_count_preserved(struct effects *all, unsigned *counts);
+void calls_forget(struct effects *all);
+void calls_free(struct effects *all);
+
+/* ---- effects_text.c ---- */
+
+/* "ccm1:callmanager and ccm2:ctimanager", without the phones and the program `except`. */
+void uses_print(const struct uses *u, const char *except, struct sdl_text *text);
+
+#endif

@@ -1,0 +1,302 @@
+/* The outages of devices and providers, and the faults to which they are charged. */
+#include "sim/state/effects_private.h"
+
+#include <string.h>
+#include <sys/param.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
+#include "common/msg/address.h"
+#include "sim/host/host_private.h"
+
+#define BLAME_MAX 64 /* faults that are searched */
+
+static struct view *view_of(const struct device *d, enum state_role role,
+			    const struct state_program *program)
+{
+	struct view *found = NULL;
+
+	for (struct view *v = d ? d->views : NULL; v; v = v->next)
+		if (v->role == role && (!program || v->program == program) &&
+		    (!found || v->is.at || (!found->is.at && v->is.left_ns > found->is.left_ns)))
+			found = v;
+	return found;
+}
+
+static bool is_provider(const struct view *v)
+{
+	return v->role == ROLE_PROVIDER || v->role == ROLE_HANDLER;
+}
+
+void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u)
+{
+	const struct view *provider =
+		v->role == ROLE_OBSERVER
+			? view_of(effects_device(all, v->program->name, false), ROLE_PROVIDER, NULL)
+			: NULL;
+
+	uses_add(u, state_program_at(all->state, node,
+				     is_provider(v) ? SDL_APP_CTIMANAGER : SDL_APP_CALLMANAGER));
+	if (provider)
+		uses_add(u, state_program_at(all->state, provider->is.was_at, SDL_APP_CTIMANAGER));
+	if (v->role != ROLE_STATION && v->role != ROLE_HANDLER)
+		uses_add(u, v->program);
+	if (!is_provider(v) && u->devices_n < sizeof(u->devices) / sizeof(u->devices[0]) &&
+	    (!u->devices_n || u->devices[u->devices_n - 1] != v->device->name))
+		u->devices[u->devices_n++] = v->device->name;
+}
+
+enum noun view_noun(const struct view *v)
+{
+	if (is_provider(v))
+		return NOUN_PROVIDER;
+	if (v->role == ROLE_PHONE || v->role == ROLE_STATION)
+		return NOUN_PHONE;
+	if (v->device->noun == NOUN_PHONE)
+		return NOUN_NONE;
+	/* The first application that opened the device speaks for it. */
+	for (const struct view *other = v->device->views; other; other = other->next)
+		if (other->role == ROLE_OBSERVER && !other->is.closed)
+			return other == v ? v->device->noun : NOUN_NONE;
+	return v->role == ROLE_OBSERVER ? NOUN_NONE : v->device->noun;
+}
+
+void tally_add(struct tally **list, struct tally like)
+{
+	struct tally **t = list;
+
+	if (like.noun == NOUN_NONE)
+		return;
+	while (*t &&
+	       ((*t)->noun < like.noun ||
+		((*t)->noun == like.noun && ((*t)->fate != like.fate || (*t)->node != like.node))))
+		t = &(*t)->next;
+	if (*t && (*t)->noun == like.noun) {
+		(*t)->count += like.count;
+		(*t)->longest_ns = MAX((*t)->longest_ns, like.longest_ns);
+		return;
+	}
+	like.next = *t;
+	*t = memcpy(checked_malloc(sizeof(like)), &like, sizeof(like));
+}
+
+/* ---- blame ---- */
+
+/* A program that is down explains an outage better than anything that came later. */
+static struct effect *fault_of(struct effects *all, const struct view *v)
+{
+	struct effect *newest = NULL;
+	struct uses u = { 0 };
+
+	view_uses(all, v, v->is.was_at, &u);
+	for (size_t i = all->n; i-- > 0 && i + BLAME_MAX > all->n;) {
+		struct effect *e = all->list[i];
+
+		if (!e->is_fault || !effect_concerns(all, e, &u, false, e->at_ns < v->since_ns))
+			continue;
+		if (effect_lasts(e, FAULT_STOPS) && effect_concerns(all, e, &u, false, true))
+			return e;
+		if (!newest && (e->at_ns >= all->configured_ns || effect_lasts(e, FAULT_DIVIDES)))
+			newest = e;
+	}
+	return newest;
+}
+
+static struct effect *repair_of(struct effects *all, const struct view *v, uint8_t node)
+{
+	const size_t first = v->blamed ? v->blamed->index : 0;
+	struct uses u = { 0 };
+
+	view_uses(all, v, node, &u);
+	for (size_t i = all->n; i-- > first && i + BLAME_MAX > all->n;) {
+		struct effect *e = all->list[i];
+
+		if (!v->blamed && (e->at_ns < all->configured_ns ||
+				   (node == v->is.was_at && e->at_ns < v->is.left_ns)))
+			break;
+		if (effect_concerns(all, e, &u, true, false))
+			return e;
+	}
+	return NULL;
+}
+
+static void feel(struct effects *all, struct view *v, const struct effect *e)
+{
+	effect_feel(v->role == ROLE_OBSERVER ? &effects_device(all, v->program->name, true)->felt
+					     : &v->device->felt,
+		    e);
+}
+
+static void end_outage(struct view *v)
+{
+	if (v->blamed)
+		v->blamed->open--;
+	v->blamed = NULL;
+	v->preserved = false;
+}
+
+static void leave(struct effects *all, struct view *v)
+{
+	v->is.at = 0;
+	v->is.left_ns = all->state->now_ns;
+	v->blamed = all->n ? fault_of(all, v) : NULL;
+	if (v->blamed)
+		v->blamed->open++;
+	feel(all, v, v->blamed);
+}
+
+static void arrive(struct effects *all, struct view *v, uint8_t node)
+{
+	const int64_t now_ns = all->state->now_ns;
+	struct effect *repair = v->is.was_at && all->n ? repair_of(all, v, node) : NULL;
+	struct effect *fault = v->blamed, *e = repair ? repair : fault;
+	const enum noun noun = view_noun(v);
+
+	if (fault && e != fault && v->is.left_ns <= e->at_ns)
+		tally_add(&fault->tallies, (struct tally){ .noun = noun,
+							   .fate = OUT_FOR,
+							   .count = 1,
+							   .longest_ns = now_ns - v->is.left_ns });
+	else if (fault && node == v->is.was_at)
+		e = fault;
+	if (e) {
+		tally_add(&e->tallies, (struct tally){ .noun = noun,
+						       .fate = v->preserved ? MOVED_AFTER_CALL
+							       : node == v->is.was_at ? RETURNED
+										      : MOVED,
+						       .node = node,
+						       .count = 1,
+						       .longest_ns = now_ns - e->at_ns });
+		v->is.returns++;
+		feel(all, v, e);
+	}
+	end_outage(v);
+	if (!v->is.was_at)
+		v->first_ns = now_ns;
+	v->is.at = v->is.was_at = node;
+	v->since_ns = now_ns;
+}
+
+/* ---- changes ---- */
+
+static struct view *add_view(struct effects *all, struct device *d, const struct state_process *p)
+{
+	const bool own = p->role == ROLE_OBSERVER || p->role == ROLE_PROVIDER;
+	const uint64_t id = p->role == ROLE_PROVIDER ? p->key.id : 0;
+	struct view *v;
+
+	/* A provider that is opened again has another ID. */
+	for (v = d->views; v; v = v->next)
+		if (v->role == p->role && (!own || v->program == p->program) && v->id == id)
+			return v;
+	for (v = d->views; v && id; v = v->next)
+		if (v->role == p->role && !state_find(all->state, v->program, v->id)) {
+			v->id = id;
+			return v;
+		}
+	v = checked_calloc(1, sizeof(*v));
+	*v = (struct view){ .device = d, .role = p->role, .program = p->program, .id = id };
+	v->opened_seq = all->seq;
+	LL_APPEND(d->views, v);
+	return v;
+}
+
+/* Several servers can have a process for one thing. The newest that is in service counts. */
+static const struct state_process *newest_of(const struct state_process *p)
+{
+	const struct state_process *newest = NULL;
+
+	for (const struct state_process *other = p->subject->first; other; other = other->next)
+		if (other->role == p->role && state_is_registered(other) &&
+		    other->program->state != SIM_DOWN &&
+		    (!newest || other->born_ns >= newest->born_ns))
+			newest = other;
+	return newest;
+}
+
+static bool has_log(struct effects *all, uint8_t node)
+{
+	const struct state_program *app = state_program_at(all->state, node, SDL_APP_CTI);
+
+	return app && view_of(effects_device(all, app->name, false), ROLE_PROVIDER, NULL);
+}
+
+/* Whether the process is the best view there is. Stations also tell the kind of their device. */
+static bool is_view(struct effects *all, const struct state_process *p)
+{
+	const struct sim_device *configured;
+	struct device *d;
+
+	if (p->role == ROLE_HANDLER)
+		return p->client && !has_log(all, p->client);
+	if (p->role != ROLE_STATION)
+		return p->role >= ROLE_PHONE && p->role <= ROLE_PROVIDER && p->role != ROLE_BINDING;
+	d = effects_device(all, p->label, true);
+	if (d->noun == NOUN_NONE && !view_of(d, ROLE_PHONE, NULL)) {
+		configured = sim_topology_device(sim_host_options(all->host)->topology, p->label);
+		d->noun = !configured			  ? NOUN_NONE
+			  : configured->kind == SIM_PORT  ? NOUN_PORT
+			  : configured->kind == SIM_PHONE ? NOUN_PHONE
+							  : NOUN_ROUTE_POINT;
+		return configured && configured->outside;
+	}
+	return view_of(d, ROLE_STATION, NULL);
+}
+
+void service_changed(struct effects *all, const struct state_process *p)
+{
+	const bool shared =
+		p->role == ROLE_STATION || p->role == ROLE_CONTROLLER || p->role == ROLE_HANDLER;
+	const struct state_process *best;
+	struct device *d;
+	struct view *v;
+	uint8_t at;
+
+	if (!is_view(all, p))
+		return;
+	d = effects_device(all, p->role == ROLE_PROVIDER ? p->program->name : p->label, true);
+	if (p->role == ROLE_PHONE)
+		d->noun = NOUN_PHONE;
+	v = add_view(all, d, p);
+	best = shared ? newest_of(p) : state_is_registered(p) ? p : NULL;
+	at = best ? best->at : 0;
+	if (v->is.at && at != v->is.at)
+		leave(all, v);
+	if (best)
+		v->program = best->program;
+	if (at && !v->is.at)
+		arrive(all, v, at);
+	v->preserved |= p->phase == PHASE_PRESERVED;
+	/* What its owner closes is not out of service, but a server closes things when it fails. */
+	v->is.closed = !at && (p->phase == PHASE_CLOSED || p->phase == PHASE_ENDED) &&
+		       !(v->blamed && effect_lasts(v->blamed, FAULT_STOPS | FAULT_DIVIDES) &&
+			 (shared || p->program->state == SIM_DOWN));
+	if (v->is.closed && !shared && p->program->state != SIM_DOWN)
+		end_outage(v);
+	if (p->role == ROLE_PHONE && !at)
+		calls_phone_changed(all, v);
+}
+
+struct effect_service *effects_service(struct effects *all, const char *device, const char *app)
+{
+	const struct device *d = effects_device(all, device ? device : app, false);
+	const struct state_program *program = all->state->programs;
+	struct view *v;
+
+	while (app && program && strcmp(program->name, app) != 0)
+		program = program->next;
+	if (!app)
+		v = view_of(d, ROLE_PHONE, NULL)     ? view_of(d, ROLE_PHONE, NULL)
+		    : view_of(d, ROLE_STATION, NULL) ? view_of(d, ROLE_STATION, NULL)
+						     : view_of(d, ROLE_CONTROLLER, NULL);
+	else if (program && has_log(all, program->node))
+		v = view_of(d, device ? ROLE_OBSERVER : ROLE_PROVIDER, program);
+	else if (program && !sim_host_spawned(all->host, program->is))
+		v = NULL;
+	else
+		v = view_of(d, device ? ROLE_CONTROLLER : ROLE_HANDLER, NULL);
+	if (v)
+		v->is.late =
+			all->n && !v->is.returns && v->first_ns >= all->list[all->n - 1]->at_ns;
+	return v ? &v->is : NULL;
+}

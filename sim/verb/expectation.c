@@ -1,0 +1,600 @@
+#include "sim/verb/expectation.h"
+
+#include <stdarg.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "common/base/e164.h"
+#include "sim/host/host_private.h"
+#include "sim/state/effects.h"
+#include "sim/state/explain.h"
+#include "sim/topology/nearest.h"
+#include "sim/verb/device_number.h"
+#include "sim/verb/outside.h"
+
+#define MS_NS INT64_C(1000000)
+/* Commands are asynchronous, so what holds at the first look may be from before the last one. */
+#define HOLD_NS		  (100 * MS_NS)
+#define ANSWER_NS	  (500 * MS_NS) /* that an application has to answer by itself */
+#define POLL_NS		  (500 * MS_NS)
+#define COPY(array, text) snprintf(array, sizeof(array), "%s", text)
+
+enum { TALK_READY, TALK_DIAL, TALK_RING, TALK_CONNECT, TALK_FLOW };
+
+struct look {
+	struct sim_expectation *x;
+	struct sim_host *host;
+	const struct sim_topology *topology;
+	struct cluster_state *phones; /* their own answers */
+	struct effects *effects;
+	int64_t now_ns, hold_ns;
+	struct sim_error *err;
+};
+
+const char *sim_expected_name(enum sim_expected kind)
+{
+	static const char *const names[EXPECTED_KINDS] = { "wait_for_state", "wait_for_node",
+							   "talk",	     "expect_preserved",
+							   "expect_dropped", "expect_failover" };
+
+	return names[kind];
+}
+
+/* ---- names ---- */
+
+/* People know phones by their numbers. */
+static const char *label(const struct sim_topology *t, const char *device)
+{
+	const struct sim_device *d = sim_topology_device(t, device);
+
+	return d && d->kind == SIM_PHONE && d->lines_n ? d->lines[0].dn : device;
+}
+
+static const char *short_name(const char *app)
+{
+	return strncmp(app, "app:", 4) ? app : app + 4;
+}
+
+static int state_named(const char *name)
+{
+	int state = DISPLAY_IDLE;
+
+	while (state < DISPLAY_CHANGING &&
+	       strcmp(display_name((enum display_state)state), name) != 0)
+		state++;
+	return state;
+}
+
+static int check_wanted(const struct sim_expectation *x, const struct sim_topology *t,
+			struct sim_error *err)
+{
+	const char *name = sim_expected_name(x->kind);
+	struct sim_nearest near;
+
+	if (x->kind == EXPECT_STATE && state_named(x->wanted) == DISPLAY_CHANGING)
+		return sim_blame(err, x->wanted,
+				 "%s: there is no phone state '%s'; use IDLE, DIALING, RINGBACK, "
+				 "RINGING, CONNECTED, ONHOLD, BUSY, REORDER or REMOTE",
+				 name, x->wanted);
+	if ((x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER) &&
+	    !sim_server_number(t, x->wanted))
+		return sim_blame(err, x->wanted, "%s: there is no node '%s'%s", name, x->wanted,
+				 sim_nearest_node(&near, t, x->wanted));
+	return 0;
+}
+
+/* A number that several devices share, or none has, is only dialed. */
+static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			struct sim_error *err)
+{
+	const char *callee = e164_plain(x->wanted);
+	const bool is_number = *callee && !callee[strspn(callee, "0123456789*#+")];
+	struct sim_error shared;
+	const struct sim_device *d = sim_device_resolve(t, db, &callee, &shared) == 0
+					     ? sim_topology_device(t, callee)
+					     : NULL;
+	struct sim_nearest near;
+
+	if (!is_number && (!d || !d->lines_n))
+		return sim_blame(err, x->wanted,
+				 "talk: '%s' is neither a number nor a device with a line%s",
+				 x->wanted, sim_nearest_device(&near, t, x->wanted));
+	if (d && !strcmp(d->name, x->subject))
+		return sim_blame(err, x->wanted, "talk: %s cannot call itself", label(t, d->name));
+	COPY(x->other, d ? d->name : "");
+	if (!is_number)
+		COPY(x->wanted, d->lines[0].dn);
+	return 0;
+}
+
+int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			    struct sim_error *err)
+{
+	const bool of_phone = x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER;
+	const char *name = e164_plain(x->subject), *trunk = sim_outside_trunk(t, name);
+	const struct sim_device *d;
+	struct sim_nearest near;
+	char copy[SIM_NAME_SIZE];
+
+	if ((of_phone ? sim_phone_resolve : sim_device_resolve)(t, db, &name, err) < 0)
+		return -1;
+	d = sim_topology_device(t, name);
+	if (of_phone && !trunk && (!d || d->kind != SIM_PHONE))
+		return sim_phone_unknown(t, name, err);
+	if (!of_phone && !d)
+		return sim_blame(err, name, "%s: there is no device '%s'%s",
+				 sim_expected_name(x->kind), name,
+				 sim_nearest_device(&near, t, name));
+	COPY(copy, d ? d->name : trunk);
+	COPY(x->subject, copy);
+	return x->kind == EXPECT_TALK ? prepare_talk(x, t, db, err) : check_wanted(x, t, err);
+}
+
+void sim_expectation_print(const struct sim_expectation *x, const struct sim_topology *t,
+			   char *text, size_t size)
+{
+	const char *who = label(t, x->subject);
+
+	if (x->kind == EXPECT_STATE)
+		snprintf(text, size, "%s is %s", who, x->wanted);
+	else if (x->kind == EXPECT_NODE)
+		snprintf(text, size, "%s is registered with %s", who, x->wanted);
+	else if (x->kind == EXPECT_TALK)
+		snprintf(text, size, "%s talks with %s", who, x->wanted);
+	else if (x->kind == EXPECT_FAILOVER)
+		snprintf(text, size, "%s of %s fails over to %s", x->subject, short_name(x->other),
+			 x->wanted);
+	else
+		snprintf(text, size, "the call from %s to %s is %s", who, x->wanted,
+			 x->kind == EXPECT_PRESERVED ? "preserved" : "dropped");
+}
+
+/* ---- results ---- */
+
+__attribute__((format(printf, 4, 5))) static int say(struct look *l,
+						     enum sim_expectation_verdict verdict,
+						     const char *culprit, const char *format, ...)
+{
+	va_list ap;
+
+	va_start(ap, format);
+	vsnprintf(l->x->seen, sizeof(l->x->seen), format, ap);
+	va_end(ap);
+	COPY(l->x->culprit, culprit);
+	l->x->verdict = verdict;
+	return 0;
+}
+
+static void go_to(struct look *l, unsigned step)
+{
+	l->x->step = step;
+	l->x->step_ns = l->now_ns;
+}
+
+/* Whether the present step has lasted that long. */
+static bool has_lasted(struct look *l, int64_t ns)
+{
+	if (l->now_ns >= l->x->step_ns + ns)
+		return true;
+	l->x->next_ns = MIN(l->x->next_ns, l->x->step_ns + ns);
+	return false;
+}
+
+/* What becomes true during the wait counts at once. */
+static enum sim_expectation_verdict settle(struct look *l, bool holds)
+{
+	if (!holds)
+		l->x->step = 1;
+	return holds && (l->x->step || has_lasted(l, MIN(l->hold_ns, l->x->within_ns)))
+		       ? EXPECTATION_MET
+		       : EXPECTATION_PENDING;
+}
+
+static void press(struct look *l, enum sim_subject subject, const char *name, const char *verb,
+		  const char *argument)
+{
+	l->x->key.verb = sim_verb(subject, verb);
+	COPY(l->x->key.subject, name);
+	COPY(l->x->key.argument, argument);
+}
+
+/* ---- phones ---- */
+
+/* NULL if the phone is not simulated, or does not answer. */
+static const struct state_process *phone_of(struct look *l, const char *name)
+{
+	struct state_program *phones = state_program_at(l->phones, SIM_NODE_PHONES, SDL_APP_PHONES);
+	const enum state_role role =
+		sim_host_outside(l->host, name) ? ROLE_OUTSIDE_PEER : ROLE_PHONE;
+
+	if (!*name || !phones || phones->state != SIM_READY)
+		return NULL;
+	if (!state_next(l->phones, NULL, name, role))
+		state_look(l->phones, phones, SIM_DOOR_ABOUT, role, name);
+	return state_next(l->phones, NULL, name, role);
+}
+
+static bool is_simulated(const struct look *l, const char *name)
+{
+	const struct sim_device *d = sim_topology_device(l->topology, name);
+
+	return sim_host_outside(l->host, name) || (d && sim_device_simulated(d));
+}
+
+static const struct state_shown *shown_in(const struct state_process *phone,
+					  enum display_state state)
+{
+	const struct state_shown *s = phone->details->shown;
+
+	while (s && s->state != state)
+		s = s->next;
+	return s;
+}
+
+static const struct state_shown *shown_call(const struct state_process *phone, uint64_t id)
+{
+	const struct state_shown *s = phone->details->shown;
+
+	while (s && (s->id != id || s->state == DISPLAY_REORDER))
+		s = s->next;
+	return s;
+}
+
+/* A SIP phone plays the tone of a failed call after that call has ended. */
+static bool is_free(const struct state_process *phone, bool may_hold)
+{
+	for (const struct state_shown *s = phone->details->shown; s; s = s->next)
+		if ((s->id || s->state == DISPLAY_DIALING) &&
+		    !(may_hold && (s->state == DISPLAY_ONHOLD || s->state == DISPLAY_REMOTE)))
+			return false;
+	return true;
+}
+
+static const char *state_of(const struct state_process *phone)
+{
+	const struct state_shown *s = phone->details->shown;
+
+	while (s && s->next)
+		s = s->next;
+	return display_name(s ? s->state : DISPLAY_IDLE);
+}
+
+static int is_silent(struct look *l, const char *name)
+{
+	return say(l, EXPECTATION_PENDING, name, "%s is not running", label(l->topology, name));
+}
+
+uint8_t sim_device_node(struct sim_host *host, const char *device)
+{
+	const struct state_process *server =
+		state_server(effects_state(effects_of(host, false)), device);
+
+	return server ? server->at : 0;
+}
+
+static int look_state(struct look *l)
+{
+	const enum display_state wanted = (enum display_state)state_named(l->x->wanted);
+	const struct state_process *phone = phone_of(l, l->x->subject);
+
+	if (!phone)
+		return is_silent(l, l->x->subject);
+	return say(l,
+		   settle(l, wanted == DISPLAY_IDLE ? is_free(phone, false)
+						    : !!shown_in(phone, wanted)),
+		   l->x->subject, "it is %s", state_of(phone));
+}
+
+static int look_node(struct look *l)
+{
+	const uint8_t node = sim_device_node(l->host, l->x->subject);
+
+	return say(l, settle(l, node && node == sim_server_number(l->topology, l->x->wanted)),
+		   l->x->subject, "it is %s%s", node ? "registered with " : "not registered",
+		   node ? state_node_name(l->phones, node).text : "");
+}
+
+/* ---- talk ---- */
+
+static bool is_ready(struct look *l, const char *name)
+{
+	const struct sim_device *d = sim_topology_device(l->topology, name);
+	const struct state_process *phone = is_simulated(l, name) ? phone_of(l, name) : NULL;
+	const struct effect_service *port =
+		d && d->kind != SIM_PHONE ? effects_service(l->effects, name, NULL) : NULL;
+	const char *who = label(l->topology, name);
+
+	if (is_simulated(l, name) && !phone)
+		is_silent(l, name);
+	else if (d && (phone || (port && !port->closed)) && !sim_device_node(l->host, name))
+		say(l, EXPECTATION_PENDING, name, "%s is not registered", who);
+	else if (phone && d && !is_free(phone, true))
+		say(l, EXPECTATION_PENDING, name, "%s is %s in another call", who, state_of(phone));
+	else
+		return true;
+	return false;
+}
+
+/* An application of the scenario has nobody else to answer for it. */
+static bool answer_port(struct look *l)
+{
+	STATE_EACH (p, effects_state(l->effects), l->x->other, ROLE_OBSERVER) {
+		const struct sim_program *app = p->program->is;
+
+		if (app && state_is_registered(p) && !sim_host_spawned(l->host, app) &&
+		    sim_subject_of_kind(sim_host_app_kind(l->host, app)) == SIM_ON_APP) {
+			press(l, SIM_ON_APP, short_name(app->name), "answer", l->x->other);
+			return true;
+		}
+	}
+	return false;
+}
+
+static void answer(struct look *l, const struct state_process *caller,
+		   const struct state_process *callee)
+{
+	const struct sim_expectation *x = l->x;
+	const bool arrived = !sim_topology_device(l->topology, x->subject) ||
+			     effects_call(l->effects, x->subject, x->other, false);
+
+	if (!arrived || shown_in(caller, DISPLAY_CONNECTED))
+		return;
+	if (callee && shown_in(callee, DISPLAY_RINGING) && has_lasted(l, l->hold_ns))
+		press(l, SIM_ON_PHONE, x->other, "answer", "");
+	else if (callee || !has_lasted(l, ANSWER_NS + l->hold_ns) || !answer_port(l))
+		return;
+	go_to(l, TALK_CONNECT);
+}
+
+static bool hears(const struct state_process *phone, const struct state_shown *call,
+		  const struct state_process *other)
+{
+	/* Only between two simulated phones is the other side known to send. */
+	const bool both = other && other->role == ROLE_PHONE && phone->role == ROLE_PHONE;
+
+	return call && call->audio >= (both ? DISPLAY_HEARD : DISPLAY_OPEN);
+}
+
+static int look_connected(struct look *l, const struct state_process *caller,
+			  const struct state_process *callee)
+{
+	struct sim_expectation *x = l->x;
+	const struct state_shown *a = shown_in(caller, DISPLAY_CONNECTED);
+	const struct state_shown *b = callee ? shown_in(callee, DISPLAY_CONNECTED) : NULL;
+	const bool is_trunk = !sim_topology_device(l->topology, x->subject);
+	const char *who = label(l->topology, x->subject);
+
+	if (!a || (callee && !b) || !hears(caller, a, callee) ||
+	    (callee && !hears(callee, b, caller))) {
+		x->step = MIN(x->step, TALK_CONNECT);
+		if (callee)
+			return say(l, EXPECTATION_PENDING, x->other, "%s is %s and %s is %s%s", who,
+				   state_of(caller), x->wanted, state_of(callee),
+				   a && b ? ", without audio" : "");
+		return say(l, EXPECTATION_PENDING, *x->other ? x->other : x->subject, "%s is %s%s",
+			   who, state_of(caller),
+			   a ? ", without audio"
+			     : "; only a simulated phone with that number is answered for you");
+	}
+	if (x->step != TALK_FLOW)
+		go_to(l, TALK_FLOW);
+	if (!has_lasted(l, l->hold_ns))
+		return say(l, EXPECTATION_PENDING, x->subject, "the audio has only just started");
+	x->call = is_trunk ? effects_call(l->effects, x->other, NULL, true)
+			   : effects_call(l->effects, x->subject, callee ? x->other : NULL, true);
+	x->ids[0] = a->id;
+	x->ids[1] = b ? b->id : 0;
+	if (!x->call)
+		return say(l, EXPECTATION_FAILED, x->subject, "%s is connected to another party",
+			   who);
+	return say(l, EXPECTATION_MET, "", "both are connected, and audio flows");
+}
+
+static int look_talk(struct look *l)
+{
+	struct sim_expectation *x = l->x;
+	const struct state_process *caller = phone_of(l, x->subject);
+	const struct state_process *callee =
+		is_simulated(l, x->other) ? phone_of(l, x->other) : NULL;
+	const char *who = label(l->topology, x->subject);
+
+	if (x->step <= TALK_DIAL) {
+		if (!is_ready(l, x->subject) || (*x->other && !is_ready(l, x->other))) {
+			x->step = TALK_READY;
+			return 0;
+		}
+		if (x->step == TALK_READY)
+			go_to(l, TALK_DIAL);
+		if (has_lasted(l, l->hold_ns)) {
+			press(l, SIM_ON_PHONE, x->subject, "call", x->wanted);
+			go_to(l, TALK_RING);
+			has_lasted(l, l->hold_ns);
+		}
+		return say(l, EXPECTATION_PENDING, x->subject, "there was no time to dial");
+	}
+	if (!caller)
+		return is_silent(l, x->subject);
+	if ((shown_in(caller, DISPLAY_BUSY) || shown_in(caller, DISPLAY_REORDER)) &&
+	    has_lasted(l, l->hold_ns))
+		return say(l, EXPECTATION_FAILED, *x->other ? x->other : x->subject,
+			   "%s hears %s tone", who,
+			   shown_in(caller, DISPLAY_BUSY) ? "busy" : "reorder");
+	if (x->step == TALK_RING)
+		answer(l, caller, callee);
+	return look_connected(l, caller, callee);
+}
+
+/* ---- the fate of a call ---- */
+
+struct ends {
+	const char *lost, *silent,
+		*mute; /* the phone that has lost the call, does not run, has no audio */
+	bool kept;     /* a phone still has the call */
+};
+
+static struct ends look_ends(struct look *l)
+{
+	const char *const names[2] = { l->x->subject, l->x->other };
+	const struct state_process *phones[2] = { phone_of(l, names[0]),
+						  l->x->ids[1] ? phone_of(l, names[1]) : NULL };
+	struct ends ends = { 0 };
+	bool held = false;
+
+	for (int i = 0; i < 2 && l->x->ids[i]; i++) {
+		const struct state_shown *call =
+			phones[i] ? shown_call(phones[i], l->x->ids[i]) : NULL;
+
+		if (!phones[i])
+			ends.silent = names[i];
+		else if (!call)
+			ends.lost = names[i];
+		else if (!hears(phones[i], call, phones[!i]))
+			ends.mute = names[i];
+		ends.kept |= call != NULL;
+		held |= call && call->state == DISPLAY_ONHOLD;
+	}
+	ends.mute = held ? NULL : ends.mute;
+	return ends;
+}
+
+static int look_preserved(struct look *l, const struct effect_fate *fate, const struct ends *ends)
+{
+	const struct sim_expectation *x = l->x;
+	const char *who = ends->lost ? ends->lost : x->subject;
+
+	/* The explanation is better once a phone knows. */
+	if (fate->outcome == CALL_DROPPED)
+		return say(l, ends->lost ? EXPECTATION_FAILED : EXPECTATION_PENDING, who,
+			   "it was dropped after '%s'", fate->fault);
+	if (ends->lost || fate->outcome == CALL_ENDED)
+		return say(l, EXPECTATION_FAILED, who,
+			   "it has ended: a party has hung up or left it");
+	if (!has_lasted(l, x->within_ns))
+		return say(l, EXPECTATION_PENDING, x->subject, "it goes on");
+	if (!fate->fault)
+		return say(l, EXPECTATION_FAILED, x->subject,
+			   "no fault has touched the call, so nothing was tested; it uses %s",
+			   fate->uses);
+	if (fate->unnoticed)
+		return say(l, EXPECTATION_PENDING, x->subject,
+			   "its parties have not detected '%s' yet, so nothing was tested; watch "
+			   "it for longer",
+			   fate->fault);
+	if (ends->silent)
+		return is_silent(l, ends->silent);
+	if (ends->mute)
+		return say(l, EXPECTATION_PENDING, ends->mute, "%s has no audio",
+			   label(l->topology, ends->mute));
+	return say(l, EXPECTATION_MET, "", "it has outlasted '%s'", fate->fault);
+}
+
+static int look_dropped(struct look *l, const struct effect_fate *fate, const struct ends *ends)
+{
+	const char *who = l->x->subject;
+
+	if (fate->outcome == CALL_ENDED)
+		return say(l, EXPECTATION_FAILED, who, "%s",
+			   fate->fault ? "a party has hung up or left it"
+				       : "it ended before any fault touched it");
+	if (fate->outcome == CALL_DROPPED && !ends->kept)
+		return say(l, EXPECTATION_MET, "", "it was dropped after '%s'", fate->fault);
+	if (!fate->fault)
+		return say(l, EXPECTATION_PENDING, who,
+			   "no fault has touched the call, which uses %s", fate->uses);
+	return say(l, EXPECTATION_PENDING, who, "%s after '%s'",
+		   ends->lost ? "one phone still has it" : "it goes on", fate->fault);
+}
+
+static int look_fate(struct look *l)
+{
+	const struct ends ends = look_ends(l);
+	struct effect_fate fate;
+
+	/* Asking the phones has taken time. */
+	if (!effects_fate(effects_of(l->host, false), l->x->call, &fate))
+		return sim_fail(l->err, SIM_USAGE,
+				"%s: this cluster has no such call; make one with talk",
+				sim_expected_name(l->x->kind));
+	if (fate.outcome == CALL_NOT_KNOWN)
+		return sim_fail(
+			l->err, SIM_UNKNOWN,
+			"%s: event log entries of the call were overwritten before they were read",
+			sim_expected_name(l->x->kind));
+	return (l->x->kind == EXPECT_PRESERVED ? look_preserved : look_dropped)(l, &fate, &ends);
+}
+
+/* ---- failover ---- */
+
+static int look_failover(struct look *l)
+{
+	const struct sim_expectation *x = l->x;
+	const char *app = short_name(x->other);
+	char program[SIM_NAME_SIZE + 8];
+	struct effect_service *s;
+
+	sim_app_full_name(app, program, sizeof(program));
+	if (!sim_host_program(l->host, program) && !effects_service(l->effects, NULL, app))
+		return sim_fail(l->err, SIM_USAGE,
+				"expect_failover: there is no application or logged-in user '%s'",
+				app);
+	s = effects_service(l->effects, x->subject,
+			    sim_host_program(l->host, program) ? program : app);
+	if (!s || (s->closed && !s->at))
+		return say(
+			l, EXPECTATION_PENDING, app,
+			"%s does not have the device open; it must be in service before the fault",
+			app);
+	if (!s->at)
+		return say(l, EXPECTATION_PENDING, x->subject, "it is out of service");
+	if (s->late)
+		return say(l, EXPECTATION_PENDING, x->subject,
+			   "it first came into service, at %s, after the fault; wait for it before "
+			   "the fault",
+			   state_node_name(l->phones, s->at).text);
+	if (s->returns == s->claimed)
+		return say(l, EXPECTATION_PENDING, x->subject, "it has stayed in service at %s%s",
+			   state_node_name(l->phones, s->at).text,
+			   s->claimed ? " since the last expect_failover" : "");
+	if (s->at != sim_server_number(l->topology, x->wanted))
+		return say(l, EXPECTATION_PENDING, x->subject,
+			   "it is back in service at the CallManager on %s",
+			   state_node_name(l->phones, s->at).text);
+	if (s->at != sim_device_node(l->host, x->subject))
+		return say(l, EXPECTATION_PENDING, x->subject, "%s no longer has it registered",
+			   x->wanted);
+	s->claimed = s->returns;
+	return say(l, EXPECTATION_MET, "", "it went out of service, and came back at %s",
+		   x->wanted);
+}
+
+int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
+			 struct sim_error *err)
+{
+	static int (*const looks[EXPECTED_KINDS])(struct look *) = { look_state, look_node,
+								     look_talk,	 look_fate,
+								     look_fate,	 look_failover };
+	struct look l = { .x = x, .host = host, .err = err, .hold_ns = HOLD_NS };
+	int result;
+
+	l.effects = effects_of(host, false);
+	l.topology = sim_host_options(host)->topology;
+	l.now_ns = sim_host_now(host);
+	if (!x->began_ns)
+		x->began_ns = x->step_ns = l.now_ns;
+	x->key.verb = NULL;
+	x->next_ns = l.now_ns + POLL_NS;
+	if (x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER && !is_simulated(&l, x->subject))
+		return sim_fail(err, SIM_USAGE,
+				"%s: %s is outside the cluster; simulate it with start-outside or "
+				"c:outside",
+				sim_expected_name(x->kind), label(l.topology, x->subject));
+	l.phones = state_new(host);
+	result = looks[x->kind](&l);
+	state_destroy(&l.phones);
+	if (x->verdict != EXPECTATION_PENDING)
+		return result;
+	if (l.now_ns >= x->began_ns + x->within_ns + slack_ns)
+		x->verdict = EXPECTATION_TIMEOUT;
+	x->next_ns = MIN(x->next_ns, x->began_ns + x->within_ns + slack_ns);
+	return result;
+}

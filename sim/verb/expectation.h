@@ -1,0 +1,71 @@
+/*
+ * expectation.h - the checks that Lua, Python and Java tests share: talk, expect_preserved,
+ * expect_dropped, expect_failover, wait_for_state and wait_for_node.
+ *
+ * A caller fills a sim_expectation, calls sim_expectation_look() until the verdict is no longer
+ * pending, and presses the key that a look asks for. All that a check remembers is in the struct, so
+ * `rehome why --check` can hand it to a client between two looks.
+ */
+#ifndef SIM_VERB_EXPECTATION_H
+#define SIM_VERB_EXPECTATION_H
+
+#include "sim/verb/verb.h"
+
+enum sim_expected {
+	EXPECT_STATE,	  /* subject: a phone; wanted: a state of display.h */
+	EXPECT_NODE,	  /* subject: a device; wanted: a node or router */
+	EXPECT_TALK,	  /* subject: a phone; wanted: a phone or number */
+	EXPECT_PRESERVED, /* these two continue an EXPECT_TALK that was met */
+	EXPECT_DROPPED,
+	EXPECT_FAILOVER, /* subject: a device; other: an application; wanted: a node */
+	EXPECTED_KINDS,
+};
+
+enum sim_expectation_verdict {
+	EXPECTATION_PENDING,
+	EXPECTATION_MET,
+	EXPECTATION_FAILED,
+	EXPECTATION_TIMEOUT
+};
+
+struct sim_expectation {
+	enum sim_expected kind;
+	char subject[SIM_NAME_SIZE], other[SIM_NAME_SIZE], wanted[SIM_NAME_SIZE];
+	int64_t within_ns;
+
+	/* Remembered between looks, and 0 at first. A talk also sets `other` to the device that it calls. */
+	int64_t began_ns, step_ns;
+	unsigned step;
+	unsigned call;	 /* see effects_call() */
+	uint64_t ids[2]; /* of that call on the two phones; 0 = that end is not simulated */
+
+	/* The result of a look. */
+	enum sim_expectation_verdict verdict;
+	char seen[400];
+	char culprit[SIM_NAME_SIZE]; /* the device or application whose `why` explains a timeout */
+	int64_t next_ns;	     /* look again by then, even if nothing happens */
+	struct sim_key {
+		const struct sim_verb *verb; /* NULL = none */
+		char subject[SIM_NAME_SIZE], argument[SIM_NAME_SIZE];
+	} key;
+};
+
+/* The function's name, such as "wait_for_state". */
+const char *sim_expected_name(enum sim_expected kind);
+
+/* Checks the names and replaces numbers with device names. db may be NULL. */
+int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
+			    struct sim_error *err);
+/* "1003 is registered with ccm2" */
+void sim_expectation_print(const struct sim_expectation *x, const struct sim_topology *t,
+			   char *text, size_t size);
+/* The deadline is extended by slack_ns. Takes a moment on a real host. -1 is an input error. */
+int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
+			 struct sim_error *err);
+
+/* The node that serves a device, or 0. */
+uint8_t sim_device_node(struct sim_host *host, const char *device);
+/* Writes what `rehome why` says, or nothing if the name is unknown. */
+void sim_why_print(struct sim_host *host, const char *name, FILE *out);
+
+#endif

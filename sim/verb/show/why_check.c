@@ -1,0 +1,110 @@
+/* rehome why NAME --check JSON: one look of a check, for test libraries. docs/python.md has the format. */
+#include "sim/verb/show/why_private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "sim/base/json_text.h"
+#include "sim/verb/expectation.h"
+
+#define SECONDS_MAX 1e6
+
+static int read_check(struct sim_expectation *x, json_t *request, struct sim_error *err)
+{
+	const char *kind, *wanted = "", *other = "", *ids[2] = { "0", "0" };
+	json_int_t began = 0, step_ns = 0;
+	int step = 0, call = 0;
+	json_error_t why;
+	double seconds;
+
+	if (json_unpack_ex(request, &why, 0, "{s:s, s:F, s?s, s?s, s?I, s?I, s?i, s?i, s?[s, s]}",
+			   "check", &kind, "within", &seconds, "wanted", &wanted, "other", &other,
+			   "began", &began, "since", &step_ns, "step", &step, "call", &call, "ids",
+			   &ids[0], &ids[1]) < 0)
+		return sim_fail(err, SIM_USAGE, "why: --check: %s", why.text);
+	while (x->kind < EXPECTED_KINDS && strcmp(sim_expected_name(x->kind), kind) != 0)
+		x->kind++;
+	if (x->kind == EXPECTED_KINDS)
+		return sim_fail(err, SIM_USAGE, "why: --check: there is no check '%s'", kind);
+	if (!(seconds >= 0 && seconds <= SECONDS_MAX) || began < 0 || step_ns < 0 ||
+	    began > INT64_MAX / 2 || step_ns > INT64_MAX / 2)
+		return sim_fail(err, SIM_USAGE, "%s: the time must be from 0 to %.0f seconds", kind,
+				SECONDS_MAX);
+	snprintf(x->wanted, sizeof(x->wanted), "%s", wanted);
+	snprintf(x->other, sizeof(x->other), "%s", other);
+	x->within_ns = (int64_t)(seconds * 1e9);
+	x->began_ns = began;
+	x->step_ns = step_ns;
+	x->step = began ? (unsigned)step : 0;
+	x->call = (unsigned)call;
+	for (int i = 0; i < 2; i++)
+		x->ids[i] = strtoull(ids[i], NULL, 10);
+	return 0;
+}
+
+static json_t *message(struct sim_host *host, const struct sim_expectation *x)
+{
+	char expected[400], *text = NULL;
+	size_t size;
+	FILE *out = checked_memstream(&text, &size);
+	json_t *json;
+
+	sim_expectation_print(x, sim_host_options(host)->topology, expected, sizeof(expected));
+	fprintf(out, "expected that %s", expected);
+	if (x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED)
+		fprintf(out, " within %g s", (double)x->within_ns / 1e9);
+	fprintf(out, ", but %s\n", x->seen);
+	sim_why_print(host, x->culprit, out);
+	fclose(out);
+	text[size - 1] = '\0';
+	json = sim_json_text(text);
+	free(text);
+	return json;
+}
+
+static void write_check(struct sim_call *call, const struct sim_expectation *x)
+{
+	static const char *const verdicts[] = { "pending", "met", "failed", "timeout" };
+	const struct sim_key *key = &x->key;
+	char ids[2][24];
+	json_t *answer;
+
+	for (int i = 0; i < 2; i++)
+		snprintf(ids[i], sizeof(ids[i]), "%llu", (unsigned long long)x->ids[i]);
+	answer = json_pack("{s:s, s:s, s:f, s:o, s:o, s:I, s:I, s:i, s:i, s:[s, s]}", "verdict",
+			   verdicts[x->verdict], "check", sim_expected_name(x->kind), "within",
+			   (double)x->within_ns / 1e9, "wanted", sim_json_text(x->wanted), "other",
+			   sim_json_text(x->other), "began", (json_int_t)x->began_ns, "since",
+			   (json_int_t)x->step_ns, "step", (int)x->step, "call", (int)x->call,
+			   "ids", ids[0], ids[1]);
+	if (key->verb)
+		json_object_set_new(
+			answer, "run",
+			json_pack("[s, o, s, o*]", sim_subject_def(key->verb->subject)->word,
+				  sim_json_text(key->subject), key->verb->name,
+				  *key->argument ? sim_json_text(key->argument) : NULL));
+	if (x->verdict > EXPECTATION_MET)
+		json_object_set_new(answer, "message", message(call->host, x));
+	json_dumpf(answer, call->out, JSON_COMPACT);
+	fputc('\n', call->out);
+	json_decref(answer);
+}
+
+int sim_why_check(struct sim_call *call, const char *text)
+{
+	const struct sim_host_options *o = sim_host_options(call->host);
+	struct sim_expectation x = { 0 };
+	json_error_t why;
+	json_t *request = sim_json_parse(text, strlen(text), 0, &why);
+	int result = request ? read_check(&x, request, call->err)
+			     : sim_fail(call->err, SIM_USAGE, "why: --check: %s", why.text);
+
+	json_decref(request);
+	snprintf(x.subject, sizeof(x.subject), "%s", call->args[0]);
+	if (result < 0 || sim_expectation_prepare(&x, o->topology, o->db, call->err) < 0 ||
+	    sim_expectation_look(&x, call->host, 0, call->err) < 0)
+		return -1;
+	write_check(call, &x);
+	return 0;
+}
