@@ -7,9 +7,12 @@
 #undef _FORTIFY_SOURCE /* its inline wrappers have the names that are defined here */
 #include "sim/clock/preload.h"
 
+#include <aio.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <linux/futex.h>
+#include <mqueue.h>
+#include <netdb.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -22,6 +25,7 @@
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/select.h>
+#include <sys/sem.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -62,7 +66,8 @@ int epoll_pwait2(int fd, struct epoll_event *events, int n, const struct timespe
 	X(pthread_rwlock_clockrdlock) X(pthread_rwlock_clockwrlock) X(pthread_clockjoin_np) \
 	X(sem_clockwait) X(cnd_timedwait) X(mtx_timedlock) X(timerfd_settime) X(timerfd_gettime) \
 	X(timer_settime) X(timer_gettime) X(setitimer) X(getitimer) X(setsockopt) X(getsockopt) \
-	X(syscall)
+	X(syscall) X(semtimedop) X(mq_timedsend) X(mq_timedreceive) X(recvmmsg) X(aio_suspend) \
+	X(aio_suspend64) X(gai_suspend)
 /* clang-format on */
 
 #define DECLARE(name) __typeof__(name) *(name);
@@ -194,7 +199,8 @@ static const struct timespec *deadline(clockid_t clock, const struct timespec *t
 	return real;
 }
 
-/* Condition variables and timers do not reveal their clock, but the two are decades apart. */
+/* Timers do not reveal their clock. If a time is taken for the wrong one, it stays in the past of the
+ * real-time clock, and in the distant future of the monotonic one. */
 static clockid_t nearest_clock(const struct timespec *t)
 {
 	return t->tv_sec > real_ns(CLOCK_REALTIME) / SECOND / 2 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
@@ -377,6 +383,51 @@ int getsockopt(int fd, int level, int name, void *value, socklen_t *size)
 	return result;
 }
 
+int recvmmsg(int fd, struct mmsghdr *messages, unsigned n, int flags, struct timespec *timeout)
+{
+	int result;
+
+	if (timeout)
+		*timeout = *SHORTEN(timeout);
+	result = LIBC(recvmmsg)(fd, messages, n, flags, timeout);
+	lengthen(timeout);
+	return result;
+}
+
+/* ---- queues, semaphores and asynchronous requests ------------------------------------ */
+
+int semtimedop(int id, struct sembuf *operations, size_t n, const struct timespec *timeout)
+{
+	return LIBC(semtimedop)(id, operations, n, SHORTEN(timeout));
+}
+
+int mq_timedsend(mqd_t queue, const char *bytes, size_t size, unsigned priority,
+		 const struct timespec *t)
+{
+	return LIBC(mq_timedsend)(queue, bytes, size, priority, DEADLINE(CLOCK_REALTIME, t));
+}
+
+ssize_t mq_timedreceive(mqd_t queue, char *bytes, size_t size, unsigned *priority,
+			const struct timespec *t)
+{
+	return LIBC(mq_timedreceive)(queue, bytes, size, priority, DEADLINE(CLOCK_REALTIME, t));
+}
+
+int aio_suspend(const struct aiocb *const list[], int n, const struct timespec *timeout)
+{
+	return LIBC(aio_suspend)(list, n, SHORTEN(timeout));
+}
+
+int aio_suspend64(const struct aiocb64 *const list[], int n, const struct timespec *timeout)
+{
+	return LIBC(aio_suspend64)(list, n, SHORTEN(timeout));
+}
+
+int gai_suspend(const struct gaicb *const list[], int n, const struct timespec *timeout)
+{
+	return LIBC(gai_suspend)(list, n, SHORTEN(timeout));
+}
+
 /* ---- threads ------------------------------------------------------------------------- */
 
 /* Defines a function that takes a clock, and its older form without one. */
@@ -402,7 +453,10 @@ int pthread_cond_clockwait(pthread_cond_t *cond, pthread_mutex_t *mutex, clockid
 
 int pthread_cond_timedwait(pthread_cond_t *cond, pthread_mutex_t *mutex, const struct timespec *t)
 {
-	return pthread_cond_clockwait(cond, mutex, nearest_clock(t), t);
+	/* The C library keeps the variable's clock in this bit. */
+	const bool monotonic = __atomic_load_n(&cond->__data.__wrefs, __ATOMIC_RELAXED) & 2;
+
+	return pthread_cond_clockwait(cond, mutex, monotonic ? CLOCK_MONOTONIC : CLOCK_REALTIME, t);
 }
 
 int pthread_clockjoin_np(pthread_t thread, void **value, clockid_t clock, const struct timespec *t)
@@ -519,6 +573,15 @@ int getitimer(__itimer_which_t which, struct itimerval *t)
 
 	scale_itimer(which, result == 0 ? t : NULL, false);
 	return result;
+}
+
+useconds_t ualarm(useconds_t us, useconds_t interval_us)
+{
+	struct itimerval t = { { 0, interval_us }, { 0, us } }, old = { 0 };
+
+	if (setitimer(ITIMER_REAL, &t, &old) < 0)
+		return (useconds_t)-1;
+	return (useconds_t)(old.it_value.tv_sec * 1000000 + old.it_value.tv_usec);
 }
 
 unsigned alarm(unsigned seconds)

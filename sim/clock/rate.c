@@ -53,12 +53,17 @@ static const char *unsupported(void)
 	return NULL;
 }
 
+/* A drill runs its long rows on a faster clock, unless it attaches to an application. */
 static bool is_requested(char **argv)
 {
-	for (; *argv && strcmp(*argv, "--") != 0; argv++)
+	bool drills = argv[0] && argv[1] && !strcmp(argv[1], "drill");
+
+	for (; *argv && strcmp(*argv, "--") != 0; argv++) {
 		if (strcasestr(*argv, "-clock-rate") || strcasestr(*argv, "-clock_rate"))
 			return true;
-	return false;
+		drills = drills && !strcasestr(*argv, "-attach");
+	}
+	return drills;
 }
 
 void sim_clock_preload(char **argv)
@@ -98,11 +103,30 @@ int sim_clock_available(const char *verb, struct sim_error *err)
 	return why ? sim_fail(err, SIM_USAGE, "%s: --clock-rate %s", verb, why) : 0;
 }
 
+/* The library is the last of the list. */
+static void keep_from_children(void)
+{
+	const char *library = getenv(PATH_VARIABLE), *list = getenv("LD_PRELOAD");
+	char *others = library && list ? strdup(list) : NULL;
+	char *own = others ? strstr(others, library) : NULL;
+
+	if (own == others && own) {
+		unsetenv("LD_PRELOAD");
+	} else if (own) {
+		own[-1] = '\0';
+		setenv("LD_PRELOAD", others, 1);
+	}
+	unsetenv(PATH_VARIABLE);
+	free(others);
+}
+
 void sim_clock_start(int rate)
 {
 	struct timespec now;
 	char setting[48];
 
+	if (rate < 2 && current_rate == 1)
+		keep_from_children();
 	if (rate < 2 || current_rate > 1)
 		return;
 	clock_gettime(CLOCK_MONOTONIC, &now);

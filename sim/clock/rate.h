@@ -13,12 +13,12 @@
 
 #include "sim/base/error.h"
 
-/* Executes this program again with the library, if argv has --clock-rate. Otherwise, or if that is not
+/* Executes this program again with the library, if argv has --clock-rate or is a drill. Otherwise, or if that is not
  * possible, it returns. */
 void sim_clock_preload(char **argv);
 /* Returns 0 if sim_clock_start can work, or else -1 with the reason. */
 int sim_clock_available(const char *verb, struct sim_error *err);
-/* Makes this process and its future children run faster. A rate below 2 changes nothing. */
+/* Makes this process and its future children run faster. With a rate below 2, they do not load the library. */
 void sim_clock_start(int rate);
 /* The rate of this process; 1 unless sim_clock_start has changed it. */
 int sim_clock_rate(void);

@@ -279,7 +279,7 @@ void sim_host_restart(struct sim_host *host);
 
 /* The harness was woken so much later than it had asked for. */
 void sim_host_late(struct sim_host *host, int64_t late_ns);
-/* Real host, ten times a second: looks how long everybody waits for a processor. */
+/* Real host, several times a second: looks how long everybody waits for a processor. */
 void sim_host_pace_look(struct sim_host *host);
 
 /* What hosts report. */

@@ -27,6 +27,7 @@
 #include "sim/topology/topology.h"
 
 #define LOOK_NS	    2000000   /* how often records are looked at while somebody waits for them */
+#define PACE_NS	    450000000 /* how often the waits for a processor are read */
 #define STOPS_NS    100000000 /* how often stops that nobody ordered are looked for */
 #define OWN_RECORD  (1u << 20)
 #define TIMER_EVENT UINT64_MAX
@@ -97,7 +98,8 @@ static enum sim_until real_turn(struct sim_host *host, int64_t deadline_ns, bool
 	if (host_real_now(host) - r->looked_ns > (int64_t)STOPS_NS * sim_clock_rate()) {
 		r->looked_ns = host_real_now(host);
 		host_child_look_for_stops(host);
-		sim_host_pace_look(host);
+		if (sim_clock_rate() > 1 || r->looked_ns - host->pace.lost.looked_ns > PACE_NS)
+			sim_host_pace_look(host);
 		clock_check_sample(host);
 	}
 	return n > 0 || watched || host_real_now(host) < deadline_ns ? SIM_DONE : SIM_DEADLINE;

@@ -166,6 +166,8 @@ static void fill(struct variables *v, const struct spawned *s, const struct sim_
 	for (char **own = environ; *own; own++)
 		if (strncmp(*own, "REHOME_", 7) != 0 || !strncmp(*own, "REHOME_HOSTS=", 13))
 			put(v, "%s", *own);
+	/* Python would lose its buffered output when it is stopped. */
+	put(v, "PYTHONUNBUFFERED=1");
 }
 
 /* ---- its processes ------------------------------------------------------------------- */

@@ -39,8 +39,9 @@ static bool is_calm(const struct probe *p)
 	const struct probe_view *v = &p->view;
 	int64_t since = probe_now(p) - CALM_NS;
 
-	return v->period.began_ns < since && v->changed_ns < since && v->call->dialed_ns < since &&
-	       probe_call_active_ns(v->call) < since && p->step_ns < since;
+	return !p->traffic.on && v->period.began_ns < since && v->changed_ns < since &&
+	       v->call->dialed_ns < since && probe_call_active_ns(v->call) < since &&
+	       p->step_ns < since;
 }
 
 void probe_tick(struct probe *p)
@@ -52,12 +53,15 @@ void probe_tick(struct probe *p)
 	if (p->e->run->options.serve)
 		p->e->run->options.serve(p->e->run->options.over_arg);
 	probe_view_update(&p->view);
+	if (p->supervised && app->state == SIM_DOWN && p->e->host->broken == app)
+		sim_host_broken(p->e->host);
 	/* A remote application may connect again. */
-	if (app->state == SIM_DOWN && !sim_host_remote(p->e->host, app) &&
+	if (app->state == SIM_DOWN && !p->supervised && !sim_host_remote(p->e->host, app) &&
 	    (app->ordered || !sim_killed_by(app, SIGKILL)))
 		probe_fail_exited(p);
 	engine_broken(p->e->L, p->e->until);
 	probe_press_keys(p);
+	probe_traffic_tick(p);
 }
 
 bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns)
@@ -65,7 +69,15 @@ bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns)
 	int64_t over = probe_now(p) - since_ns - span_ns;
 
 	/* The extension is limited, because a program with busy threads never stops waiting. */
-	return over >= 0 && (over >= 2 * span_ns || over >= sim_host_stalled(p->e->host, &p->pace));
+	if (over < 0 || over >= 2 * span_ns)
+		return over >= 0;
+	/* Measuring is expensive, and needed only once the extension so far has passed. */
+	if (p->stalled.at_ns < p->pace.began_ns ||
+	    (over >= p->stalled.ns && p->stalled.at_ns < since_ns + span_ns)) {
+		p->e->probe->stalled.ns = sim_host_stalled(p->e->host, &p->pace);
+		p->e->probe->stalled.at_ns = probe_now(p);
+	}
+	return over >= p->stalled.ns;
 }
 
 void probe_pause(struct probe *p, int64_t span_ns)
@@ -119,6 +131,8 @@ __attribute__((noreturn)) static void end_run(struct probe *p, enum sim_exit ver
 	engine_show_judged(p->e, j);
 	probe_found(p, "code", json_string(code));
 	probe_found(p, "cause", sim_json_text(cause));
+	if (verdict == SIM_FAILED)
+		probe_report_missed(p, code);
 	probe_found(p, "not_reopened", probe_missing_devices(p));
 	engine_raise(p->e->L, verdict, "%s", cause);
 }
@@ -282,6 +296,9 @@ static int do_without(lua_State *L)
 		engine_check_target(L, "kill", luaL_checkstring(L, i));
 	if (!p)
 		return 0;
+	probe_traffic_end(p);
+	if (!p->faulted)
+		p->faulted_ns = probe_now(p);
 	leg = probe_call_leg(p->view.call);
 	p->interrupted.callmanager = leg ? leg->line->callmanager : 0;
 	p->interrupted.connected = leg && leg->connected;
@@ -325,11 +342,37 @@ static int do_starts(lua_State *L)
 					p->view.period.served_ns = p->view.period.began_ns;
 		}
 		probe_await_start(p, within_ns);
+		probe_find_api(p);
 		/* The processor time that startup took says nothing about later steps. */
 		sim_host_pace_begin(p->e->host, &p->pace);
 		probe_await_service(p);
 	}
 	return end_step(p);
+}
+
+static int do_tries(lua_State *L)
+{
+	int64_t within_ns = engine_time(L, 2, "tries");
+	struct probe *p = begin_step(L, "the application tries to log in");
+
+	if (p)
+		probe_try_start(p, within_ns);
+	return end_step(p);
+}
+
+/* Until p:restored(), any server may fail. */
+static int do_traffic(lua_State *L)
+{
+	struct probe *p;
+
+	lua_settop(L, 1);
+	do_without(L);
+	p = running(L);
+	if (p) {
+		p->view.callmanagers = p->view.ctimanagers = 0;
+		probe_traffic_begin(p);
+	}
+	return 0;
 }
 
 static int do_call(lua_State *L)
@@ -366,7 +409,10 @@ static int do_idles(lua_State *L)
 	int64_t span_ns = engine_time(L, 2, "idles");
 	struct probe *p = begin_step(L, "the application keeps running");
 
-	if (p) {
+	/* The pauses between random faults are not deadlines, so a busy machine does not extend them. */
+	while (p && p->traffic.on && probe_now(p) < p->step_ns + span_ns)
+		probe_tick(p);
+	if (p && !p->traffic.on) {
 		probe_pause(p, span_ns);
 		probe_found(p, "throttled", json_boolean(p->view.period.throttled));
 	}
@@ -452,7 +498,9 @@ static int do_ctimanager(lua_State *L)
 	for (const struct probe_line *l = p ? p->view.lines : NULL; l && !node; l = l->hh.next)
 		if (!lua_isstring(L, 2) || !strcmp(l->device->name, lua_tostring(L, 2)))
 			node = l->ctimanager;
-	for (unsigned i = 0; !p && !node && i < t->nodes_n; i++)
+	if (p && !node && p->traffic.on)
+		node = p->view.providers[0][0].node;
+	for (unsigned i = 0; (!p || p->traffic.on) && !node && i < t->nodes_n; i++)
 		node = t->nodes[i].ctimanager ? i + 1 : 0;
 	if (!node)
 		engine_raise(L, SIM_USAGE,
@@ -472,6 +520,8 @@ static int do_probe(lua_State *L)
 {
 	static const luaL_Reg steps[] = {
 		{ "starts", do_starts },
+		{ "tries", do_tries },
+		{ "traffic", do_traffic },
 		{ "learn", do_learn },
 		{ "call", do_call },
 		{ "without", do_without },

@@ -50,6 +50,9 @@ struct probe_work {
 	unsigned repeats;  /* requests per call that only repeat an earlier one */
 };
 
+/* The interface that the application uses. Python and the JSON bridge have the names of the events. */
+enum probe_api { PROBE_EVENTS, PROBE_LIBCTI, PROBE_JTAPI, PROBE_TAPI, PROBE_APIS };
+
 struct probe {
 	struct engine *e;
 	const struct sim_topology *topology;
@@ -80,6 +83,22 @@ struct probe {
 		uint32_t waiting; /* a bit for each call of a burst that was in a queue */
 		size_t acts_n;
 	} interrupted;
+	struct {
+		bool on, was_on;
+		struct probe_caller {
+			bool calling;
+			int64_t due_ns;
+		} callers[PROBE_CALLS_MAX];
+	} traffic;
+	bool supervised;   /* it may exit, and is then started again */
+	unsigned revivals; /* how often that was done */
+	bool served;	   /* it has been in service */
+	enum probe_api api;
+	int64_t faulted_ns; /* the first fault */
+	struct {
+		int64_t ns, at_ns; /* the last result of sim_host_stalled, and its time */
+	} stalled;
+
 	const char *answered; /* the phone that the probe has answered; NULL = none */
 	bool faulted;
 	unsigned faults;
@@ -187,8 +206,26 @@ __attribute__((noreturn)) void probe_fail_exited(struct probe *p);
 /* Appends to the cause of a failure with that code. */
 void probe_explain_tapi(const struct probe *p, const char *code, char *cause, size_t size);
 
+/* ---- probe_missed.c ------------------------------------------------------------------ */
+
+void probe_find_api(struct probe *p);
+/* Adds the finding "missed" if the application has received an event that explains the code. */
+void probe_report_missed(struct probe *p, const char *code);
+
+/* ---- probe_traffic.c ----------------------------------------------------------------- */
+
+/* All callers call and hang up at random, in probe_tick, until the end. */
+void probe_traffic_begin(struct probe *p);
+void probe_traffic_tick(struct probe *p);
+void probe_traffic_end(struct probe *p);
+/* Waits until an application that is started during an outage has tried to log in, or has exited. */
+void probe_try_start(struct probe *p, int64_t within_ns);
+/* Starts such an application again if it has exited. */
+void probe_revive(struct probe *p);
+
 /* ---- probe_call.c -------------------------------------------------------------------- */
 
+void probe_key(struct probe *p, const char *phone, const char *key, const char *number);
 /* Places a call, alone or in addition to those in progress. Its caller presses no keys yet. */
 void probe_place(struct probe *p, const struct sim_device *caller, bool alone);
 /* Waits until the latest call is offered, or has been elsewhere for grace_ns. Returns the former. */

@@ -8,7 +8,7 @@
 /* The link that holds a request back can time out after two seconds. */
 #define REQUEST_NS (PROBE_SECOND * 5 / 4)
 
-static void press(struct probe *p, const char *phone, const char *key, const char *number)
+void probe_key(struct probe *p, const char *phone, const char *key, const char *number)
 {
 	struct sim_error err = { 0 };
 	struct sim_call call = { .verb = sim_verb(SIM_ON_PHONE, key),
@@ -31,7 +31,7 @@ void probe_place(struct probe *p, const struct sim_device *caller, bool alone)
 	v->call = alone ? v->calls : v->call + 1;
 	*v->call = (struct probe_call){ .caller = caller, .dialed_ns = probe_now(p) };
 	v->refused = NULL;
-	press(p, caller->name, "call", p->work->number);
+	probe_key(p, caller->name, "call", p->work->number);
 }
 
 bool probe_await_offer(struct probe *p, int64_t grace_ns)
@@ -75,7 +75,7 @@ void probe_press_keys(struct probe *p)
 				   *call->keys == ',' ? PROBE_SECOND : wait_ns))
 			continue;
 		if (*call->keys != ',')
-			press(p, call->caller->name, "dial", (char[]){ *call->keys, '\0' });
+			probe_key(p, call->caller->name, "dial", (char[]){ *call->keys, '\0' });
 		call->keys++;
 		call->key_ns = probe_now(p);
 	}
@@ -127,7 +127,7 @@ bool probe_connect(struct probe *p)
 	     !call->caller_connected && !probe_expired(p, since, PROBE_SETTLE_NS); probe_tick(p))
 		if (call->ringing && !p->answered && !(p->work->actions & PROBE_ANSWER)) {
 			p->answered = call->ringing;
-			press(p, p->answered, "answer", NULL);
+			probe_key(p, p->answered, "answer", NULL);
 		}
 	return call->caller_connected;
 }
@@ -138,16 +138,16 @@ static void end_consultation(struct probe *p, const struct probe_call *call)
 	if (!call->ringing || !(call->done & PROBE_CONSULT) ||
 	    call->done & (PROBE_TRANSFER | PROBE_CONFERENCE))
 		return;
-	press(p, call->ringing, "answer", NULL);
+	probe_key(p, call->ringing, "answer", NULL);
 	probe_pause(p, QUIET_NS);
-	press(p, call->ringing, "hangup", NULL);
+	probe_key(p, call->ringing, "hangup", NULL);
 	probe_pause(p, QUIET_NS);
 }
 
 void probe_end_call(struct probe *p, struct probe_call *call)
 {
 	if (call->dialed_ns)
-		press(p, call->caller->name, "hangup", NULL);
+		probe_key(p, call->caller->name, "hangup", NULL);
 	call->dialed_ns = 0;
 }
 
@@ -167,7 +167,7 @@ void probe_hang_up(struct probe *p)
 	for (size_t i = (size_t)(v->call - v->calls) + 1; i-- > 0;)
 		probe_end_call(p, &v->calls[i]);
 	if (p->answered)
-		press(p, p->answered, "hangup", NULL);
+		probe_key(p, p->answered, "hangup", NULL);
 	p->answered = NULL;
 	probe_pause(p, PROBE_RELEASE_NS);
 	for (const struct probe_call *call = v->calls; call <= v->call; call++)
@@ -232,6 +232,12 @@ __attribute__((noreturn)) static void fail_call(struct probe *p)
 	if (probe_is_restarted(p))
 		probe_fail(p, SIM_FAILED, "no-restart",
 			   "%s Look for state that its previous process left behind.", what);
+	if (p->traffic.was_on)
+		probe_fail(p, SIM_FAILED, "stale-call",
+			   "%s It is probably still busy with calls that the faults interrupted, "
+			   "or did "
+			   "not resume on the in-service events.",
+			   what);
 	if (p->interrupted.callmanager)
 		probe_fail(p, SIM_FAILED, "stale-call",
 			   "%s It is probably still busy with the call that the fault interrupted. "

@@ -8,7 +8,9 @@
 #include "sim/host/fault/power.h"
 
 #define WINE_BOOT_NS (300 * PROBE_SECOND) /* at most this is not counted against --startup */
-#define STALE_STATE  "Look for a lock file or other state that its previous process left behind."
+#define START_ADVICE                                                                               \
+	"It must try all of its CTIManagers, and open its devices when they become available."
+#define STALE_STATE "Look for a lock file or other state that its previous process left behind."
 
 static const char *notice(const struct probe *p)
 {
@@ -17,7 +19,7 @@ static const char *notice(const struct probe *p)
 
 bool probe_is_restarted(const struct probe *p)
 {
-	return p->view.program->incarnation > 1 && !p->e->run->options.attached;
+	return p->view.program->incarnation > 1 + p->revivals && !p->e->run->options.attached;
 }
 
 /* A device without a working CallManager stays out of service (CMF-05). */
@@ -80,6 +82,11 @@ void probe_fail_exited(struct probe *p)
 		probe_fail(p, SIM_FAILED, "no-restart",
 			   "The application %s when it was started again.%s " STALE_STATE, how,
 			   refusal);
+	if (p->faulted && !p->served)
+		probe_fail(p, SIM_FAILED, "no-start",
+			   "The application %s when it was started %s.%s " START_ADVICE, how,
+			   p->view.period.repair ? "after an outage" : "while a server was down",
+			   refusal);
 	if (p->faulted)
 		probe_fail(p, SIM_FAILED, "exited",
 			   "The application %s after %s.%s It must keep running and wait for the "
@@ -139,6 +146,13 @@ __attribute__((noreturn)) static void fail_start(struct probe *p)
 			   waited, refusal);
 	if (login == PROBE_STRANDED)
 		fail_stranded(p);
+	if (p->faulted && !p->served)
+		probe_fail(p, SIM_FAILED, "no-start",
+			   "The application was started during an outage, and %s %.0f s after a "
+			   "server was available.%s " START_ADVICE,
+			   login == PROBE_LOGGED_IN ? "did not have its lines in service"
+						    : "had not logged in",
+			   waited, refusal);
 	if (!v->login_ns && v->refused && has_no_password(p))
 		probe_fail(p, SIM_FAILED, "no-login",
 			   "The application cannot log in as '%s', because that user has no "
@@ -220,9 +234,17 @@ void probe_await_start(struct probe *p, int64_t within_ns)
 	const struct probe_view *v = &p->view;
 	int64_t since = v->period.began_ns, looked = since;
 
+	/* libcti tries again only after its retry interval. */
+	within_ns += p->supervised ? probe_retry_ns(p) : 0;
 	while (!v->period.served_ns || first_missing(p)) {
 		const int64_t now = probe_now(p);
 
+		if (p->supervised && v->program->state == SIM_DOWN) {
+			probe_await_servers(p);
+			probe_revive(p);
+			p->supervised = false;
+			since = probe_now(p);
+		}
 		if (!v->period.logged_in && now - looked > PROBE_SECOND &&
 		    now - v->period.began_ns < WINE_BOOT_NS) {
 			looked = now;
@@ -233,6 +255,8 @@ void probe_await_start(struct probe *p, int64_t within_ns)
 			fail_start(p);
 		probe_tick(p);
 	}
+	p->supervised = false;
+	p->served = true;
 }
 
 static bool is_starting(const struct probe *p)

@@ -26,6 +26,7 @@ struct act {
 	size_t deeds;
 	int64_t seen_ns; /* when an alarm told of it */
 	char expect[300];
+	bool moved; /* expect is about a phone, which says more than a link */
 };
 
 struct session {
@@ -276,8 +277,10 @@ void session_end(struct session *s, size_t number, int64_t now_ns, size_t deeds,
 
 void session_forget_alarms(struct session *s)
 {
-	for (size_t i = 0; i < s->n; i++)
+	for (size_t i = 0; i < s->n; i++) {
 		*s->acts[i].expect = '\0';
+		s->acts[i].moved = false;
+	}
 }
 
 void session_cut(struct session *s, size_t deeds)
@@ -329,20 +332,29 @@ static const char *alarm_of(const char *line)
 
 void session_alarm(struct session *s, int64_t now_ns, const char *line, size_t len)
 {
-	char alarm[900], key[NAME_SIZE], node[SIM_NAME_SIZE], peer[SIM_NAME_SIZE];
+	char alarm[900], key[NAME_SIZE], node[SIM_NAME_SIZE], peer[SIM_NAME_SIZE],
+		phone[SIM_NAME_SIZE];
 	struct act *act = NULL;
 	const char *name;
 
 	for (size_t i = 0; i < s->n && s->acts[i].began_ns < now_ns; i++)
 		act = &s->acts[i];
-	name = act && !*act->expect ? alarm_of(act->line) : NULL;
+	name = act && !act->moved ? alarm_of(act->line) : NULL;
 	if (!name)
 		return;
 	snprintf(alarm, sizeof(alarm), "%.*s", (int)(len < 899 ? len : 899), line);
 	snprintf(key, sizeof(key), "-%s:", name);
 	field_of(alarm, "NodeID", node);
 	field_of(alarm, "RemoteNodeID", peer);
-	if (!strstr(alarm, key) || !*node || !*peer)
+	field_of(alarm, "DeviceName", phone);
+	if (strstr(alarm, "Registered:") && !strncmp(phone, "SEP", 3) && *node) {
+		act->seen_ns = now_ns;
+		act->moved = true;
+		snprintf(act->expect, sizeof(act->expect),
+			 "c:phone(\"%.20s\"):wait_for_node(\"%.128s\", within \"%ds\")", phone,
+			 node, 10 + (int)((now_ns - act->began_ns) / 1000000000));
+	}
+	if (*act->expect || !strstr(alarm, key) || !*node || !*peer)
 		return;
 	act->seen_ns = now_ns;
 	snprintf(act->expect, sizeof(act->expect),
@@ -380,6 +392,18 @@ static void put_gap(FILE *f, const struct act *a, const struct act *next)
 	else if (ns >= STEP_NS)
 		fprintf(f, "advance \"%lld.%llds\"\n", (long long)(ns / 1000000000),
 			(long long)(ns / STEP_NS % 10));
+}
+
+/* A phone that has rung for a while is checked before it is answered. Returns the length of its subject
+ * in the line, or 0. */
+static int answering(const struct act *last, const struct act *a)
+{
+	const char *key = strstr(a->line, "):answer(");
+
+	return last && key && !a->held && !strncmp(a->line, "c:phone(", 8) && !*last->expect &&
+			       a->began_ns - last->ended_ns >= 2 * STEP_NS
+		       ? (int)(key + 1 - a->line)
+		       : 0;
 }
 
 /* Is there a topology of that name, and is it this one? */
@@ -479,6 +503,9 @@ char *session_text(const struct session *s)
 			continue;
 		if (last)
 			put_gap(f, last, a);
+		if (answering(last, a))
+			fprintf(f, "%.*s:wait_for_state \"RINGING\"\n", answering(last, a),
+				a->line);
 		last = a;
 		fprintf(f, "%s\n", a->line);
 		if (*a->expect)

@@ -7,11 +7,14 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/clock/rate.h"
 #include "sim/host/wine.h"
 #include "sim/topology/nearest.h"
 #include "sim/verb/listen.h"
 
 #define NUMBERS_DEFAULT 8
+#define JOBS_DEFAULT	24
+#define RANDOM_MAX	10000
 #define KEYS_MAX	8
 #define NUMBERS_MAX	(DRILL_OTHERS - (KEYS_MAX - 1))
 #define EXAMPLE		"rehome drill --user ivr --call 5000 -- java -cp jtapi.jar:. Ivr"
@@ -93,6 +96,8 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 		return -1;
 	if (sim_wine_inspect(&wine, d->command))
 		d->relay.on = true;
+	d->can_hurry = !attach && !wine.used &&
+		       sim_clock_available("drill", &(struct sim_error){ 0 }) == 0;
 	if (d->realistic && sim_command_value(c, "heartbeat"))
 		return sim_fail(err, SIM_USAGE,
 				"drill: --heartbeat cannot be used in realistic mode, which keeps "
@@ -108,7 +113,7 @@ static int read_options(struct drill *d, const struct sim_command *c, struct sim
 	    read_time(c, "heartbeat", "1s", &heartbeat_ms, err) < 0)
 		return -1;
 	d->heartbeat_s = (unsigned)((heartbeat_ms + 999) / 1000);
-	return series_read_count(c, "jobs", 16, SERIES_JOBS_MAX, &d->jobs, err);
+	return series_read_count(c, "jobs", JOBS_DEFAULT, SERIES_JOBS_MAX, &d->jobs, err);
 }
 
 static int read_cluster(struct drill *d, const struct sim_command *c, struct sim_error *err)
@@ -226,27 +231,59 @@ static int run(struct drill *d, const struct sim_command *c, struct sim_error *e
 	return conclude(d, page, junit, err);
 }
 
-static void free_rows(struct drill_row *rows, size_t n)
+void drill_free_rows(struct drill_row *rows, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		free(rows[i].path);
+		free(rows[i].shortest_path);
 		json_decref(rows[i].result.told);
 	}
 }
 
 void drill_free(struct drill *d)
 {
-	free_rows(&d->healthy, 1);
-	free_rows(d->others, d->others_n);
-	free_rows(d->rows, d->rows_n);
+	drill_free_rows(&d->healthy, 1);
+	drill_free_rows(d->others, d->others_n);
+	drill_free_rows(d->rows, d->rows_n);
+	free(d->rows);
+	d->rows = NULL;
+	d->rows_n = 0;
 	sim_topology_destroy(&d->topology);
+}
+
+static int select_rows(struct drill *d, const struct sim_command *c, struct sim_error *err)
+{
+	const char *seed = sim_command_value(c, "seed");
+	struct series_choice part;
+	unsigned random = 0;
+	size_t n = 0;
+
+	if (drill_select(d, sim_command_value(c, "rows"), err) < 0 ||
+	    series_read_shard(c, &part, err) < 0 ||
+	    (sim_command_value(c, "random") &&
+	     series_read_count(c, "random", 1, RANDOM_MAX, &random, err) < 0))
+		return -1;
+	if (random && (sim_command_value(c, "rows") || sim_command_value(c, "attach")))
+		return sim_fail(err, SIM_USAGE,
+				"drill: --random cannot be combined with --rows or --attach");
+	if (seed && !random)
+		return sim_fail(err, SIM_USAGE, "drill: --seed requires --random");
+	if (random)
+		drill_select_random(d, random, seed ? strtoull(seed, NULL, 10) : 1);
+	for (size_t i = part.shard - 1; i < d->rows_n; i += part.shards)
+		d->rows[n++] = d->rows[i];
+	if (!n)
+		return sim_fail(err, SIM_USAGE, "drill: --shard %u/%u has none of the %zu rows",
+				part.shard, part.shards, d->rows_n);
+	d->rows_n = n;
+	return 0;
 }
 
 int drill_command(struct sim_command *command, struct sim_error *err)
 {
 	struct drill d = { .json = sim_command_value(command, "json") != NULL,
 			   .realistic = is_realistic(command) };
-	int status = drill_select(&d, sim_command_value(command, "rows"), err);
+	int status = select_rows(&d, command, err);
 
 	if (status == 0 && sim_command_value(command, "list"))
 		list(&d);

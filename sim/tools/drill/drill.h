@@ -14,9 +14,11 @@
 #include "sim/tools/run/series.h"
 #include "sim/verb/command.h"
 
-#define DRILL_ROWS	   36
-#define DRILL_NOT_ATTACHED "Not possible with --attach: the drill must start the application."
-#define DRILL_OTHERS	   (PROBE_NUMBERS_MAX - 1)
+#define DRILL_LONG_RATE	     15 /* of the clock in rows that mostly wait */
+#define DRILL_MATRIX_LINES   9
+#define DRILL_MATRIX_COLUMNS 3
+#define DRILL_NOT_ATTACHED   "Not possible with --attach: the drill must start the application."
+#define DRILL_OTHERS	     (PROBE_NUMBERS_MAX - 1)
 
 enum drill_kind {
 	DRILL_HEALTHY,
@@ -24,7 +26,12 @@ enum drill_kind {
 	DRILL_FALLBACK,
 	DRILL_GROUP_DOWN,
 	DRILL_RESTART,
+	DRILL_START,
+	DRILL_START_IN_OUTAGE, /* this and the following rows are long */
 	DRILL_REPEATED,
+	DRILL_MANY,
+	DRILL_LONG,
+	DRILL_RANDOM,
 	/* In realistic mode only. */
 	DRILL_POWER_LOSS,
 	DRILL_WAN_FAILURE,
@@ -43,6 +50,12 @@ struct drill_row {
 	enum drill_state state;
 
 	const char *number, *keys; /* of a healthy run; keys may be NULL */
+
+	uint64_t seed; /* of a random row */
+	unsigned steps,
+		shortest; /* a bit for each of its steps: those to run, and those that repeat its failure */
+	bool tried;	     /* to repeat it */
+	char *shortest_path; /* owned; may be NULL */
 
 	/* From drill_plan: where the call is, in that state. */
 	const struct sim_device *device;
@@ -84,15 +97,19 @@ struct drill {
 	const char *scenarios; /* the directory of the scenarios */
 	bool json, terminal;
 
-	struct drill_row healthy, rows[DRILL_ROWS];
+	struct drill_row healthy, *rows;
 	struct drill_row others[DRILL_OTHERS]; /* the healthy runs of further numbers and keys */
-	size_t rows_n, others_n, shown_n;
-	bool exclusive; /* two instances of the application got in each other's way */
+	size_t rows_n, others_n;
+	bool can_hurry;	    /* long rows can use a faster clock */
+	char shrinking[80]; /* for the progress; "" = the rows are running */
+	int64_t shown_ns;   /* of the last progress line, without a terminal */
+	bool exclusive;	    /* two instances of the application got in each other's way */
 	int64_t began_ns;
 };
 
 int drill_command(struct sim_command *command, struct sim_error *err);
 void drill_free(struct drill *d);
+void drill_free_rows(struct drill_row *rows, size_t n);
 
 /* ---- attach.c ------------------------------------------------------------------------ */
 
@@ -117,6 +134,11 @@ void drill_plan(struct drill *d);
 unsigned drill_callmanagers(const struct drill *d, const struct sim_device *device,
 			    const char *except);
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row);
+/* The rate of the row's clock; 1 = the real one. */
+int drill_clock_rate(const struct drill *d, const struct drill_row *row);
+/* The nodes of the device's group and of the application's CTIManagers. Returns their number. */
+size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
+			const struct sim_node *nodes[SIM_TOPOLOGY_NODES]);
 /* The names of the nodes that the rolling restart reboots, in order. Returns their number. */
 size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 			   const char *nodes[SIM_TOPOLOGY_NODES]);
@@ -135,11 +157,41 @@ void drill_unchecked_numbers(const struct drill *d, json_t *sentences);
 
 #define DRILL_RERUN_SIZE 80
 /* The command that runs a scenario as the drill does, without the file name; returns text. */
-const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE]);
+const char *drill_rerun(const struct drill *d, int clock_rate, char text[DRILL_RERUN_SIZE]);
 void drill_write_scenario(const struct drill *d, const struct drill_row *row, FILE *f);
 /* Runs the healthy scenarios and, if the first passes, the rows. After a signal or the timeout, all that
  * have not finished are unknown. Fails only if a file cannot be written. */
 int drill_run(struct drill *d, struct sim_error *err);
+
+/* Writes the row's scenario into the directory, and sets its path. */
+int drill_save(const struct drill *d, struct drill_row *row, const char *directory,
+	       struct sim_error *err);
+/* Runs rows that are not part of the result, and leaves no files of them. */
+int drill_run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err);
+/* Why nothing more is run; NULL = it goes on. */
+const char *drill_stopped(const struct drill *d);
+
+/* ---- random.c ------------------------------------------------------------------------ */
+
+void drill_select_random(struct drill *d, unsigned n, uint64_t seed);
+/* Writes the row's faults and then the repairs that are left, as Lua. */
+void drill_write_steps(const struct drill *d, const struct drill_row *row, FILE *f);
+/* The chosen steps as an array of commands. */
+json_t *drill_steps_json(const struct drill *d, const struct drill_row *row, unsigned chosen);
+/* Finds and saves the shortest sequence for each cause of failure. */
+int drill_shrink(struct drill *d, struct sim_error *err);
+
+/* ---- failure.c ----------------------------------------------------------------------- */
+
+/* An array with an object for each cause; docs/drill.md lists the keys. */
+json_t *drill_failures(const struct drill *d);
+/* One of them as sentences, one paragraph per line, without its rows and output. Free the result. */
+char *drill_failure_text(const json_t *group);
+bool drill_in_matrix(const struct drill_row *row);
+/* NULL if that row was not selected. */
+const struct drill_row *drill_matrix_cell(const struct drill *d, unsigned line, unsigned column);
+/* Returns the length of the line's label in *name, or 0 if it has no row. */
+int drill_matrix_label(const struct drill *d, unsigned line, const char **name);
 
 /* ---- result.c ------------------------------------------------------------------------ */
 
@@ -153,7 +205,8 @@ struct drill_cells {
 	const char *verdict; /* passed, failed, unknown or skipped */
 	const char *result;  /* the same for the table */
 	char detected[24], service[24], lost[32], not_reopened[48];
-	const char *code, *cause; /* "" if it has passed */
+	const char *code, *cause;	      /* "" if it has passed */
+	const struct drill_row *explained_by; /* the row that has found that cause */
 };
 void drill_cells(const struct drill *d, const struct drill_row *row, struct drill_cells *cells);
 unsigned drill_count(const struct drill *d, const char *verdict);
@@ -172,11 +225,7 @@ json_t *drill_unchecked(const struct drill *d);
 /* ---- table.c, page.c ----------------------------------------------------------------- */
 
 void drill_show_begin(const struct drill *d);
-void drill_show_profile(const struct drill *d);
-void drill_show_progress(const struct drill *d, const struct series *s,
-			 const struct series_job *jobs);
-/* Prints the rows that have become final, in order. */
-void drill_show_rows(struct drill *d);
+void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs);
 void drill_show_end(const struct drill *d, const char *page);
 int drill_write_page(const struct drill *d, const char *path, struct sim_error *err);
 

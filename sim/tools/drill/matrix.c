@@ -3,6 +3,10 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
+
+#define DRILL_ROWS 41
+
 static void list_rows(struct drill_row rows[DRILL_ROWS])
 {
 	static const char *const targets[][2] = { { "callmanager", "CallManager" },
@@ -23,6 +27,17 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		  .kind = DRILL_REPEATED },
 		{ "full-load", "The CTIManager is killed during simultaneous calls.",
 		  .kind = DRILL_FAILOVER, .target = DRILL_CTIMANAGER, .state = DRILL_LOADED },
+		{ "start-without-ctimanager",
+		  "The application starts while its first CTIManager is down.", .kind = DRILL_START,
+		  .target = DRILL_CTIMANAGER },
+		{ "start-without-callmanager",
+		  "The application starts while its first CallManager is down.",
+		  .kind = DRILL_START },
+		{ "start-in-outage", "The application starts while all servers are down.",
+		  .kind = DRILL_START_IN_OUTAGE },
+		{ "long-outage", "All servers are down for minutes.", .kind = DRILL_LONG },
+		{ "many-failovers", "Servers fail 16 times during continuous calls.",
+		  .kind = DRILL_MANY },
 		{ "power-loss", "The node loses power during a call, and boots again.",
 		  .kind = DRILL_POWER_LOSS, .target = DRILL_NODE },
 		{ "wan-failure", "The application is cut off from the cluster for minutes.",
@@ -55,6 +70,7 @@ int drill_select(struct drill *d, const char *names, struct sim_error *err)
 	bool chosen[DRILL_ROWS] = { false };
 
 	d->healthy = (struct drill_row){ "healthy", "Nothing fails.", .kind = DRILL_HEALTHY };
+	d->rows = checked_calloc(DRILL_ROWS, sizeof(*d->rows));
 	list_rows(d->rows);
 	do {
 		size_t n = strcspn(rest, ", ");
@@ -85,10 +101,20 @@ int drill_select(struct drill *d, const char *names, struct sim_error *err)
 
 bool drill_shortens_heartbeat(const struct drill *d, const struct drill_row *row)
 {
-	const bool silent = row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED;
+	const bool silent = (row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED) ||
+			    row->kind == DRILL_RANDOM;
 
 	/* An attached application negotiates it in one row, and keeps it for the next. */
 	return !d->realistic && (d->app ? row->kind != DRILL_HEALTHY : silent);
+}
+
+int drill_clock_rate(const struct drill *d, const struct drill_row *row)
+{
+	if (d->clock_rate > 1)
+		return d->clock_rate;
+	return d->can_hurry && (row->kind == DRILL_LONG || row->kind == DRILL_START_IN_OUTAGE)
+		       ? DRILL_LONG_RATE
+		       : 1;
 }
 
 unsigned drill_callmanagers(const struct drill *d, const struct sim_device *device,
@@ -166,6 +192,17 @@ static bool is_used(const struct drill *d, const struct drill_row *row, size_t n
 	return drill_number(&d->healthy, "ctimanagers") >> node & 1;
 }
 
+size_t drill_used_nodes(const struct drill *d, const struct drill_row *row,
+			const struct sim_node *nodes[SIM_TOPOLOGY_NODES])
+{
+	size_t n = 0;
+
+	for (size_t node = 1; node <= d->topology->nodes_n; node++)
+		if (*d->topology->nodes[node - 1].name && is_used(d, row, node))
+			nodes[n++] = &d->topology->nodes[node - 1];
+	return n;
+}
+
 /* Other subscribers are left out: each takes minutes, and the application would not notice. */
 size_t drill_rolling_order(const struct drill *d, const struct drill_row *row,
 			   const char *nodes[SIM_TOPOLOGY_NODES])
@@ -211,12 +248,12 @@ static void plan_row(const struct drill *d, struct drill_row *row)
 	row->device = sim_topology_device(d->topology, device);
 	row->callmanager = d->topology->nodes[callmanager - 1].name;
 	row->ctimanager = d->topology->nodes[ctimanager - 1].name;
-	if (row->kind == DRILL_REPEATED)
+	if (row->kind == DRILL_REPEATED || row->kind == DRILL_MANY)
 		plan_repeated(d, row);
 	if (row->kind == DRILL_ROLLING_RESTART)
 		plan_rolling(d, row);
 	if (row->kind != DRILL_FAILOVER && row->kind != DRILL_FALLBACK &&
-	    row->kind != DRILL_POWER_LOSS)
+	    row->kind != DRILL_POWER_LOSS && row->kind != DRILL_START)
 		return;
 	if (row->target != DRILL_CTIMANAGER)
 		require_backup_callmanager(d, row, row->callmanager);
@@ -233,7 +270,8 @@ void drill_plan(struct drill *d)
 		    drill_finding(&d->healthy, "connected"))
 			row->state = DRILL_CONNECTED;
 		plan_row(d, row);
-		if (d->app && (row->kind == DRILL_RESTART || row->kind == DRILL_WAN_FAILURE))
+		if (d->app && (row->kind == DRILL_RESTART || row->kind == DRILL_WAN_FAILURE ||
+			       row->kind == DRILL_START || row->kind == DRILL_START_IN_OUTAGE))
 			strcpy(row->skipped, DRILL_NOT_ATTACHED);
 	}
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/shell_text.h"
 #include "common/base/xml_text.h"
+#include "sim/base/json_text.h"
 #include "sim/base/output.h"
 
 static const char style[] =
@@ -91,6 +92,91 @@ static void put_unchecked(FILE *f, const struct drill *d)
 	json_decref(all);
 }
 
+static void put_link(FILE *f, const struct drill_row *row, const char *text)
+{
+	const char *bundle = series_text(&row->result, "bundle");
+
+	if (*bundle)
+		fprintf(f, "<a href=\"%s/report.html\" title=\"%s\">%s</a>", basename(bundle),
+			row->title, text);
+	else
+		fputs(text, f);
+}
+
+static void put_failure(FILE *f, const struct drill *d, const json_t *group)
+{
+	const json_t *rows = json_object_get(group, "rows");
+	const char *verdict = sim_json_string(group, "verdict");
+	const struct drill_row *row = d->rows;
+
+	fprintf(f, "<section class=\"cause %s\"><h2><span class=\"badge\">%s</span> %s</h2>\n",
+		verdict, verdict, sim_json_string(group, "code"));
+	put_paragraphs(f, "<p>", drill_failure_text(group));
+	for (size_t i = 0; i < json_array_size(rows); i++) {
+		while (strcmp(row->name, json_string_value(json_array_get(rows, i))) != 0)
+			row++;
+		fputs(i ? ", " : "<p>Rows: ", f);
+		put_link(f, row, row->name);
+	}
+	fputs("</p>\n", f);
+	if (*sim_json_string(group, "output"))
+		xml_put(f, "<p>Last output:</p><pre>", sim_json_string(group, "output"), "</pre>");
+	fputs("</section>\n", f);
+}
+
+static void put_cell(FILE *f, const struct drill *d, const struct drill_row *row)
+{
+	struct drill_cells c = { .verdict = "" };
+
+	if (row)
+		drill_cells(d, row, &c);
+	fprintf(f, "<td class=\"%s\">", c.verdict);
+	if (row)
+		put_link(f, row, c.result);
+	fputs("</td>", f);
+}
+
+static void put_matrix(FILE *f, const struct drill *d)
+{
+	unsigned lines = 0, others = 0;
+
+	fputs("<h2>Matrix</h2>\n<div class=\"matrix\">", f);
+	for (unsigned line = 0; line < DRILL_MATRIX_LINES; line++) {
+		const char *name;
+		const int length = drill_matrix_label(d, line, &name);
+
+		if (!length)
+			continue;
+		if (!lines++)
+			fputs("<table><tr><th>Fault</th><th>idle</th><th>ringing</"
+			      "th><th>connected</th></tr>\n",
+			      f);
+		fprintf(f, "<tr><th scope=\"row\">%.*s</th>", length, name);
+		for (unsigned column = 0; column < DRILL_MATRIX_COLUMNS; column++)
+			put_cell(f, d, drill_matrix_cell(d, line, column));
+		fputs("</tr>\n", f);
+	}
+	fputs(lines ? "</table>\n" : "", f);
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (!drill_in_matrix(row)) {
+			fprintf(f, "%s<tr><th scope=\"row\">%s</th>", others++ ? "" : "<table>",
+				row->name);
+			put_cell(f, d, row);
+			fputs("</tr>\n", f);
+		}
+	fputs(others ? "</table></div>\n" : "</div>\n", f);
+}
+
+static void put_results(FILE *f, const struct drill *d)
+{
+	json_t *failures = drill_failures(d);
+
+	for (size_t i = 0; i < json_array_size(failures); i++)
+		put_failure(f, d, json_array_get(failures, i));
+	json_decref(failures);
+	put_matrix(f, d);
+}
+
 int drill_write_page(const struct drill *d, const char *path, struct sim_error *err)
 {
 	struct sim_output out;
@@ -98,6 +184,8 @@ int drill_write_page(const struct drill *d, const char *path, struct sim_error *
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
 	put_head(out.file, d);
+	if (d->healthy.device)
+		put_results(out.file, d);
 	fputs("<h2>Healthy run</h2>\n", out.file);
 	if (d->healthy.device) {
 		put_paragraphs(out.file, "<p>", drill_profile(d));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 
 json_t *drill_finding(const struct drill_row *row, const char *key)
@@ -81,8 +82,8 @@ void drill_cells(const struct drill *d, const struct drill_row *row, struct dril
 	const struct drill_row *why = explaining_row(d, row);
 
 	*cells = (struct drill_cells){
-		verdict_of(row),	 verdict_of(row),	  "-", "-", "-", "-",
-		drill_text(why, "code"), drill_text(why, "cause")
+		verdict_of(row),	 verdict_of(row),	   "-", "-", "-", "-",
+		drill_text(why, "code"), drill_text(why, "cause"), why
 	};
 	if (!strcmp(cells->verdict, "skipped")) {
 		cells->cause = *row->skipped ? row->skipped : "The row was not run.";
@@ -160,6 +161,7 @@ json_t *drill_json(const struct drill *d)
 	json_object_set_new(all, "attached", json_pack("s?", d->app));
 	json_object_set_new(all, "clock_rate", json_integer(d->clock_rate));
 	json_object_set_new(all, "numbers", numbers_json(d));
+	json_object_set_new(all, "failures", drill_failures(d));
 	json_object_set_new(all, "unchecked", drill_unchecked(d));
 	json_object_set_new(all, "took_ms", json_integer((series_now() - d->began_ns) / 1000000));
 	return all;
@@ -180,9 +182,9 @@ static void add_notes(const struct drill *d, json_t *told)
 
 int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
 {
-	struct series_item items[DRILL_ROWS + 1];
-	struct series_result results[DRILL_ROWS + 1];
-	struct series_skip skips[DRILL_ROWS + 1];
+	struct series_item *items = checked_calloc(d->rows_n + 1, sizeof(*items));
+	struct series_result *results = checked_calloc(d->rows_n + 1, sizeof(*results));
+	struct series_skip *skips = checked_calloc(d->rows_n + 1, sizeof(*skips));
 	struct series s = { .options.clock_rate = d->clock_rate,
 			    .junit = path,
 			    .junit_class = "drill",
@@ -209,6 +211,13 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
 		r->told = json_copy(r->told);
 		json_object_set_new(r->told, "why", json_string(cells.cause));
 		json_object_set_new(r->told, "class", json_string(cells.code));
+		if (row->shortest_path)
+			json_object_set_new(r->told, "remark",
+					    json_sprintf("shortest sequence that repeats: %s\n",
+							 row->shortest_path));
+		else if (row->tried)
+			json_object_set_new(r->told, "remark",
+					    json_string("the failure did not repeat\n"));
 		if (!i)
 			add_notes(d, r->told);
 		s.count[r->verdict]++;
@@ -217,5 +226,8 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err)
 	status = junit_write(&s, err);
 	for (size_t i = 0; i < s.results_n; i++)
 		json_decref(results[i].told);
+	free(items);
+	free(results);
+	free(skips);
 	return status;
 }

@@ -5,11 +5,15 @@
 
 #include "sim/base/lua_text.h"
 
-#define ITEMS_PER_LINE 4
-#define FAILOVERS      5
-#define TARGET_SIZE    200
-#define APP(d)	       ((d)->app ? (d)->app : "drill")
-#define SITE	       "drill-application"
+#define ITEMS_PER_LINE	 4
+#define FAILOVERS	 5
+#define MANY_FAILOVERS	 16
+#define LONG_OUTAGE_S	 300
+#define REAL_OUTAGE_S	 40    /* at most, on the real clock */
+#define LONG_RECOVERY_MS 75000 /* the application may back off between its attempts */
+#define TARGET_SIZE	 200
+#define APP(d)		 ((d)->app ? (d)->app : "drill")
+#define SITE		 "drill-application"
 
 static void emit_time(FILE *f, const char *before, long long ms, const char *after)
 {
@@ -36,6 +40,11 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 			"\t\t[\"Application Heartbeat Minimum Interval\"] = 1,\n"
 			"\t\t[\"Application Heartbeat Maximum Interval\"] = %u,\n",
 			d->heartbeat_s);
+	if (drill_clock_rate(d, row) > 1 && d->clock_rate < 2 && !d->realistic)
+		fputs("\t\t-- On the faster clock, a busy machine must not break links.\n"
+		      "\t\t[\"SDL Link KeepAlive Interval\"] = 15000,\n"
+		      "\t\t[\"SDL Link KeepAlive Timeout\"] = 45000,\n",
+		      f);
 	if (row->kind != DRILL_HEALTHY && !d->realistic)
 		fputs("\t\t-- An offered call must outlast an outage, and delays on a busy "
 		      "machine.\n"
@@ -134,6 +143,13 @@ static void write_behavior(const struct drill *d, FILE *f)
 		fputs("\t} },\n", f);
 }
 
+static long long recovery_ms(const struct drill *d, const struct drill_row *row)
+{
+	const bool waits = row->kind == DRILL_LONG || row->kind == DRILL_START_IN_OUTAGE;
+
+	return waits && d->recovery_ms < LONG_RECOVERY_MS ? LONG_RECOVERY_MS : d->recovery_ms;
+}
+
 static void write_start(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	long long usual_s = (drill_number(&d->healthy, "service_ms") + 999) / 1000;
@@ -142,7 +158,10 @@ static void write_start(const struct drill *d, const struct drill_row *row, FILE
 	emit_time(f, "p:starts(within ",
 		  row->kind == DRILL_HEALTHY
 			  ? d->startup_ms
-			  : (d->app ? d->startup_ms : 3000 * usual_s) + d->recovery_ms,
+			  : (d->app ? d->startup_ms
+				    : 3000 * usual_s *
+					      (d->clock_rate > 1 ? 1 : drill_clock_rate(d, row))) +
+				    recovery_ms(d, row),
 		  ")\n");
 }
 
@@ -228,7 +247,7 @@ static void write_failover(const struct drill *d, const struct drill_row *row, F
 		sim_lua_print(f, "\np:restored()\nc:start \"$\"\np:recovers()\n", target);
 }
 
-static void write_group_down(const struct drill *d, const struct drill_row *row, FILE *f)
+static void write_group(const struct drill *d, const struct drill_row *row, FILE *f)
 {
 	const struct sim_topology *t = d->topology;
 	const struct sim_group *g = sim_topology_group_of(t, row->device);
@@ -237,14 +256,109 @@ static void write_group_down(const struct drill *d, const struct drill_row *row,
 	for (size_t i = 0, n = 0; i < g->nodes_n; i++)
 		if (t->nodes[sim_topology_node(t, g->nodes[i]) - 1].callmanager)
 			sim_lua_print(f, "$ \"$:callmanager\"", n++ ? "," : "", g->nodes[i]);
-	fputs(" }\n"
-	      "p:without(table.unpack(group))\n"
+	fputs(" }\n", f);
+}
+
+static void write_group_down(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	write_group(d, row, f);
+	fputs("p:without(table.unpack(group))\n"
 	      "for i = #group, 1, -1 do c:kill(group[i]) end\n"
 	      "p:survives \"5s\"\n\n"
 	      "p:restored()\n"
 	      "for i = 1, #group do c:start(group[i]) end\n"
 	      "p:recovers()\n",
 	      f);
+}
+
+/* Defines `servers`, and kills them. */
+static void write_blackout(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	const struct sim_topology *t = d->topology;
+
+	write_group(d, row, f);
+	fputs("local managers = {", f);
+	for (size_t i = 0, n = 0; i < t->nodes_n; i++)
+		if (t->nodes[i].ctimanager)
+			sim_lua_print(f, "$ \"$:ctimanager\"", n++ ? "," : "", t->nodes[i].name);
+	fputs(" }\nlocal servers = table.move(managers, 1, #managers, #group + 1, { "
+	      "table.unpack(group) })\n",
+	      f);
+	fputs(row->kind == DRILL_LONG ? "p:without(table.unpack(servers))\n" : "", f);
+	fputs("for i = #servers, 1, -1 do c:kill(servers[i]) end\n", f);
+}
+
+/* The CTIManagers return first, so that the application also sees a provider without devices. */
+static void write_return_of_servers(const char *before, const char *between, FILE *f)
+{
+	fprintf(f,
+		"%s\n\np:without(table.unpack(group))\n"
+		"for _, manager in ipairs(managers) do c:start(manager, { no_wait = true }) end\n"
+		"%s\n\np:restored()\n"
+		"for i = 1, #group do c:start(group[i], { no_wait = true }) end\n",
+		before, between);
+}
+
+static void write_long_outage(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	const int longest_s = REAL_OUTAGE_S * drill_clock_rate(d, row);
+	const int total_s = longest_s < LONG_OUTAGE_S ? longest_s : LONG_OUTAGE_S;
+	char first[40], second[40];
+
+	snprintf(first, sizeof(first), "p:survives \"%ds\"", total_s * 3 / 5);
+	snprintf(second, sizeof(second), "p:survives \"%ds\"", total_s * 2 / 5);
+	write_blackout(d, row, f);
+	write_return_of_servers(first, second, f);
+	fputs("p:recovers()\n", f);
+}
+
+static void write_start_target(const struct drill_row *row, const char *format, FILE *f)
+{
+	const bool manager = row->target == DRILL_CTIMANAGER;
+
+	sim_lua_print(f, format, manager ? row->ctimanager : row->callmanager,
+		      manager ? "ctimanager" : "callmanager");
+}
+
+static void write_tries(const struct drill *d, FILE *f)
+{
+	char tries[60];
+
+	snprintf(tries, sizeof(tries), "p:tries(within \"%lldms\")", (long long)d->startup_ms);
+	fputs("p:without(table.unpack(servers))\n", f);
+	write_return_of_servers(tries, tries, f);
+}
+
+static void write_many(const struct drill_row *row, FILE *f)
+{
+	fprintf(f, "for _ = 1, %d do\n",
+		MANY_FAILOVERS / (row->spare_callmanager + row->spare_ctimanager));
+	if (row->spare_ctimanager)
+		fputs("\tp:idles \"400ms\"\n\tlocal manager = p:ctimanager()\n"
+		      "\t-- Some calls end while the application cannot see it.\n"
+		      "\tc:freeze(manager)\n\tp:idles \"300ms\"\n\tc:kill(manager)\n"
+		      "\tp:idles \"100ms\"\n\tc:start(manager, { no_wait = true })\n",
+		      f);
+	if (row->spare_callmanager)
+		sim_lua_print(
+			f,
+			"\tp:idles \"700ms\"\n\tc:kill \"$:callmanager\"\n\tp:idles \"200ms\"\n"
+			"\tc:start(\"$:callmanager\", { no_wait = true })\n",
+			row->callmanager, row->callmanager);
+	fputs(row->spare_callmanager && row->spare_ctimanager ? "end\n"
+							      : "\tp:idles \"400ms\"\nend\n",
+	      f);
+}
+
+static void write_storm(const struct drill *d, const struct drill_row *row, FILE *f)
+{
+	fputs("p:handles_call()\np:traffic()\np:idles \"500ms\"\n", f);
+	if (row->kind == DRILL_MANY)
+		write_many(row, f);
+	else
+		drill_write_steps(d, row, f);
+	fprintf(f, "p:idles \"%s\"\n\np:restored()\np:settles()\n",
+		row->kind == DRILL_MANY ? "1s" : "3s");
 }
 
 static void write_ctimanager_start(const struct drill *d, FILE *f)
@@ -349,13 +463,13 @@ static void write_rolling_restart(const struct drill *d, const struct drill_row 
 	      f);
 }
 
-const char *drill_rerun(const struct drill *d, char text[DRILL_RERUN_SIZE])
+const char *drill_rerun(const struct drill *d, int clock_rate, char text[DRILL_RERUN_SIZE])
 {
 	int n = snprintf(text, DRILL_RERUN_SIZE, "rehome run --host=real --allow-spawn%s",
 			 d->app || d->relay.on ? " --relay" : "");
 
-	if (d->clock_rate > 1)
-		snprintf(text + n, DRILL_RERUN_SIZE - (size_t)n, " --clock-rate %d", d->clock_rate);
+	if (clock_rate > 1)
+		snprintf(text + n, DRILL_RERUN_SIZE - (size_t)n, " --clock-rate %d", clock_rate);
 	return text;
 }
 
@@ -368,8 +482,12 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		"-- %s\n--\n"
 		"-- Written by rehome drill. Run it from the directory in which the drill ran:\n"
 		"--     %s PATH/%s.lua\n\n",
-		row->title, drill_rerun(d, rerun), row->name);
+		row->title, drill_rerun(d, drill_clock_rate(d, row), rerun), row->name);
 	write_cluster(d, row, f);
+	if (row->kind == DRILL_START)
+		write_start_target(row, "c:kill \"$:$\"\n", f);
+	if (row->kind == DRILL_START_IN_OUTAGE)
+		write_blackout(d, row, f);
 	if (d->application)
 		fputs(d->application, f);
 	else if (d->supervisor)
@@ -379,13 +497,17 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 	sim_lua_print(f, "local p = probe(app, {\n\tnumber = \"$\",\n",
 		      other ? row->number : d->number);
 	write_text(f, "\t", "keys", other ? row->keys : d->keys[0]);
-	emit_time(f, "\trecovery = ", d->recovery_ms, ",\n");
+	emit_time(f, "\trecovery = ", recovery_ms(d, row), ",\n");
 	emit_time(f, "\tpause = ", d->pause_ms, ",\n");
 	if (row->kind != DRILL_HEALTHY)
 		write_behavior(d, f);
 	else if (d->caller)
 		sim_lua_print(f, "\tcaller = \"$\",\n", d->caller);
 	fputs("})\n", f);
+	if (row->kind == DRILL_START)
+		write_start_target(row, "p:without \"$:$\"\n", f);
+	if (row->kind == DRILL_START_IN_OUTAGE)
+		write_tries(d, f);
 	write_start(d, row, f);
 	if (d->app && (row->target != DRILL_CALLMANAGER || row->state == DRILL_RINGING ||
 		       row->kind >= DRILL_REPEATED))
@@ -406,6 +528,16 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 	case DRILL_RESTART:
 		fputs("p:without \"app:drill\"\nc:restart \"app:drill\"\n", f);
 		write_start(d, row, f);
+		break;
+	case DRILL_START:
+	case DRILL_START_IN_OUTAGE:
+		break;
+	case DRILL_LONG:
+		write_long_outage(d, row, f);
+		break;
+	case DRILL_MANY:
+	case DRILL_RANDOM:
+		write_storm(d, row, f);
 		break;
 	case DRILL_REPEATED:
 		write_repeated(d, row, f);

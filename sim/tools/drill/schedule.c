@@ -1,6 +1,6 @@
 /*
  * Runs the rows. They mostly wait for timers, so several run at once, each in its own cluster. A row whose
- * result may be due to the others runs again alone. So does the restart, which can leave state behind.
+ * result may be due to the others runs again alone. The restart, which can leave state behind, starts last.
  */
 #include "sim/tools/drill/drill.h"
 
@@ -11,25 +11,26 @@
 #include "sim/base/output.h"
 #include "sim/base/proc.h"
 
-#define BATCH_MAX	   (DRILL_ROWS + DRILL_OTHERS)
-#define SAMPLE_S	   0.5
+#define SAMPLE_S	   0.25
 #define WAITING_MAX	   3.0 /* threads, on average */
 #define WAITING_MAX_FASTER 0.5 /* with --clock-rate */
 
 struct batch {
 	struct drill *d;
-	struct drill_row *rows[BATCH_MAX];
+	const char *report;
+	struct drill_row **rows;
 	size_t n;
 	unsigned jobs;
 	int64_t sampled_ns;
 	double waited_s[SERIES_JOBS_MAX]; /* by job, until then */
 };
 
-static int save(const struct drill *d, struct drill_row *row, struct sim_error *err)
+int drill_save(const struct drill *d, struct drill_row *row, const char *directory,
+	       struct sim_error *err)
 {
 	struct sim_output out;
 
-	if (asprintf(&row->path, "%s/%s.lua", d->scenarios, row->name) < 0)
+	if (asprintf(&row->path, "%s/%s.lua", directory, row->name) < 0)
 		abort();
 	if (sim_output_open(&out, row->path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
@@ -53,8 +54,7 @@ static int64_t remaining_ns(const struct drill *d)
 	return d->began_ns + d->timeout_ms * 1000000 - series_now();
 }
 
-/* Why nothing more is run; NULL = it goes on. */
-static const char *stop_of(const struct drill *d)
+const char *drill_stopped(const struct drill *d)
 {
 	return *sim_job_signal			       ? "the drill was interrupted"
 	       : d->timeout_ms && remaining_ns(d) <= 0 ? "--timeout expired"
@@ -65,7 +65,8 @@ static const char *stop_of(const struct drill *d)
 static void give_up(const struct drill *d, struct drill_row *row)
 {
 	json_t *why = json_sprintf("It %s%s%s.", *d->stopped ? "was not run" : "did not finish",
-				   stop_of(d) ? ", because " : "", stop_of(d) ? stop_of(d) : "");
+				   drill_stopped(d) ? ", because " : "",
+				   drill_stopped(d) ? drill_stopped(d) : "");
 
 	if (!row->result.told)
 		row->result.told = json_object();
@@ -87,9 +88,9 @@ static void check_restored(struct drill *d, struct drill_row *row)
 {
 	json_t *probe = json_object_get(row->result.told, "probe");
 
-	if (!strcmp(series_text(&row->result, "class"), "ended") && !stop_of(d))
+	if (!strcmp(series_text(&row->result, "class"), "ended") && !drill_stopped(d))
 		snprintf(d->stopped, sizeof(d->stopped), "the cluster was shut down");
-	else if (!probe && !stop_of(d))
+	else if (!probe && !drill_stopped(d))
 		snprintf(d->stopped, sizeof(d->stopped), "%s could not start", row->name);
 	if (row->kind == DRILL_HEALTHY || row->result.verdict != SIM_FAILED ||
 	    !drill_finding(row, "code") || drill_finding(row, "faulted"))
@@ -117,14 +118,17 @@ static bool on_result(void *arg, const struct series_result *r)
 	if (b->d->supervisor)
 		check_restored(b->d, row);
 	b->d->exclusive = b->d->exclusive || (shared && is_conflict(row));
-	if (!strcmp(series_text(r, "class"), "ended") && (stop_of(b->d) || !shared))
+	/* An application whose clock cannot follow gets a shorter outage. */
+	if (r->verdict == SIM_USAGE && r->item->clock_rate) {
+		b->d->can_hurry = false;
+		row->result.told = NULL;
+	} else if (!strcmp(series_text(r, "class"), "ended") && (drill_stopped(b->d) || !shared))
 		give_up(b->d, row);
 	else if (shared && r->verdict != SIM_PASSED &&
 		 (r->verdict != SIM_FAILED || b->d->exclusive))
 		row->result.told = NULL;
 	json_incref(row->result.told);
-	if (row->kind != DRILL_HEALTHY)
-		drill_show_rows(b->d);
+
 	return !(shared && b->d->exclusive) && !*b->d->stopped;
 }
 
@@ -165,8 +169,8 @@ static void run_batch(struct batch *b)
 			     .speed = 1,
 			     .clock_rate = b->d->clock_rate,
 			     .relay = b->d->relay,
-			     .report = b->d->report },
-		.items = checked_calloc(BATCH_MAX, sizeof(*s.items)),
+			     .report = b->report },
+		.items = checked_calloc(b->n + 1, sizeof(*s.items)),
 		.items_n = b->n,
 		.jobs = b->jobs,
 		.rounds = 1,
@@ -176,9 +180,13 @@ static void run_batch(struct batch *b)
 		.observer = &observer,
 	};
 
-	for (size_t i = 0; i < b->n; i++)
+	for (size_t i = 0; i < b->n; i++) {
+		const int rate = drill_clock_rate(b->d, b->rows[i]);
+
 		s.items[i].path = checked_strdup(b->rows[i]->path);
-	if (!stop_of(b->d))
+		s.items[i].clock_rate = rate > 1 && rate != b->d->clock_rate ? rate : 0;
+	}
+	if (!drill_stopped(b->d))
 		series_run(&s, sim_job_signal);
 	series_forget(&s);
 }
@@ -188,36 +196,69 @@ static bool is_due(const struct drill_row *row)
 	return !*row->skipped && !row->result.told;
 }
 
-static void run_remaining(struct drill *d, struct drill_row *rows, size_t n, unsigned jobs)
+/* The longest rows start first. */
+static int rank_of(const struct drill_row *row, unsigned jobs)
 {
-	struct batch b = { .d = d, .jobs = jobs, .sampled_ns = series_now() };
+	return row->kind == DRILL_RESTART			? 3
+	       : jobs == 1 || row->kind < DRILL_START_IN_OUTAGE ? 2
+								: row->kind != DRILL_LONG;
+}
 
-	/* The longest rows start first. */
-	for (size_t i = n; jobs > 1 && i-- > 0;)
-		if (is_due(&rows[i]) && rows[i].kind >= DRILL_REPEATED)
-			b.rows[b.n++] = &rows[i];
-	for (struct drill_row *row = rows; row < rows + n; row++)
-		if (is_due(row) &&
-		    (jobs == 1 || (row->kind < DRILL_REPEATED && row->kind != DRILL_RESTART)))
-			b.rows[b.n++] = row;
-	run_batch(&b);
+static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const char *scenarios,
+			 struct sim_error *err)
+{
+	int status = 0;
+
+	b.rows = checked_calloc(n + 1, sizeof(struct drill_row *));
+	b.sampled_ns = series_now();
+	for (int rank = 0; rank <= 3; rank++)
+		for (struct drill_row *row = rows;
+		     row < rows + n && status == 0 && !drill_stopped(b.d); row++)
+			if (is_due(row) && rank_of(row, b.jobs) == rank) {
+				free(row->path);
+				status = drill_save(b.d, b.rows[b.n++] = row, scenarios, err);
+			}
+	if (status == 0 && b.n)
+		run_batch(&b);
+	free(b.rows);
+	return status;
+}
+
+static int run_in(struct drill *d, struct drill_row *rows, size_t n, const char *scenarios,
+		  const char *report, struct sim_error *err)
+{
+	struct batch b = { .d = d, .report = report, .jobs = d->jobs };
+	const bool hurried = d->can_hurry;
+	int status = 0;
+
+	/* A faster clock leaves more rows unknown, and the long ones would take minutes alone. */
+	for (int pass = 0; pass < (d->clock_rate > 1 || d->can_hurry != hurried ? 2 : 1); pass++)
+		if (status == 0 && d->jobs > 1 && !d->exclusive)
+			status = run_remaining(b, rows, n, scenarios, err);
+	b.jobs = 1;
+	/* The second pass is for a row whose clock could not run faster. */
+	for (int pass = 0;
+	     pass < 2 && status == 0 && (!*d->shrinking || d->jobs == 1 || d->exclusive); pass++)
+		status = run_remaining(b, rows, n, scenarios, err);
+	for (size_t i = 0; i < n; i++)
+		if (is_due(&rows[i]))
+			give_up(d, &rows[i]);
+	return status;
 }
 
 static int run_rows(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
 {
-	int status = 0;
+	return run_in(d, rows, n, d->scenarios, d->report, err);
+}
 
-	for (size_t i = 0; i < n && status == 0 && !stop_of(d); i++)
-		status = *rows[i].skipped ? 0 : save(d, &rows[i], err);
-	/* A faster clock leaves more rows unknown, and the long ones would take minutes alone. */
-	for (int pass = 0; pass < (d->clock_rate > 1 ? 2 : 1); pass++)
-		if (status == 0 && d->jobs > 1 && !d->exclusive)
-			run_remaining(d, rows, n, d->jobs);
-	if (status == 0)
-		run_remaining(d, rows, n, 1);
-	for (size_t i = 0; i < n; i++)
-		if (is_due(&rows[i]))
-			give_up(d, &rows[i]);
+int drill_run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
+{
+	char directory[sizeof(d->report) + 16];
+	int status;
+
+	snprintf(directory, sizeof(directory), "%s/trials", d->report);
+	status = run_in(d, rows, n, directory, directory, err);
+	sim_remove_tree(directory);
 	return status;
 }
 
@@ -229,17 +270,14 @@ int drill_run(struct drill *d, struct sim_error *err)
 	drill_show_begin(d);
 	status = run_rows(d, &d->healthy, 1, err);
 	if (d->healthy.result.verdict != SIM_PASSED) {
-		for (size_t i = 0; stop_of(d) && i < d->rows_n; i++)
+		for (size_t i = 0; drill_stopped(d) && i < d->rows_n; i++)
 			give_up(d, &d->rows[i]);
 		return status;
 	}
 	drill_plan_others(d);
 	status = run_rows(d, d->others, d->others_n, err);
 	drill_plan(d);
-	drill_show_profile(d);
-	drill_show_rows(d);
 	if (status == 0)
 		status = run_rows(d, d->rows, d->rows_n, err);
-	drill_show_rows(d);
-	return status;
+	return status == 0 ? drill_shrink(d, err) : status;
 }

@@ -101,6 +101,13 @@ static void print_notes(const struct drill *d, FILE *f)
 			"The clocks ran %d times as fast. The times in the table are those that "
 			"the application saw.\n",
 			d->clock_rate);
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (row->kind == DRILL_LONG && row->result.told && d->clock_rate < 2)
+			fputs(d->can_hurry ? "long-outage ran on a faster clock, on which it "
+					     "lasted 5 minutes.\n"
+					   : "long-outage lasted only 40 s, because it could not "
+					     "use a faster clock.\n",
+			      f);
 	if (d->exclusive)
 		fputs("The application does not seem to run twice at once, so the rows ran one at "
 		      "a time.\n",

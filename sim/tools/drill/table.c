@@ -1,26 +1,18 @@
-/* The terminal output of a drill: a table of at most 100 columns, with the progress below it. */
+/* The terminal output of a drill: its progress, and then its failures, the matrix and the details. */
 #include "sim/tools/drill/drill.h"
 
 #include <string.h>
 
+#include "common/base/checked.h"
+#include "sdl/view/text.h"
+#include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
 
-#define ROW	    "%-33s  %s%-9s%s  %8s  %10s  "
-#define ROW_COLUMNS 96
+#define ROW	    "%-33s  %-9s  %8s  %10s  %-10s  %s\n"
 #define CHECKING    " checking that"
 #define RUNNING_MAX 8
-
-/* A narrow terminal has no room for the last column. Returns whether it was printed. */
-static bool end_row(const struct drill *d, const char *lost, const char *not_reopened)
-{
-	bool wide = !d->terminal || sim_wrap_columns() >= ROW_COLUMNS;
-
-	if (wide)
-		printf("%-10s  %s\n", lost, not_reopened);
-	else
-		puts(lost);
-	return wide;
-}
+#define NAMES_MAX   6			 /* of the rows with one cause */
+#define PROGRESS_NS INT64_C(30000000000) /* between two lines, without a terminal */
 
 void drill_show_begin(const struct drill *d)
 {
@@ -29,34 +21,28 @@ void drill_show_begin(const struct drill *d)
 			 d->topology->name, d->realistic ? ", realistic mode" : "");
 }
 
-void drill_show_profile(const struct drill *d)
-{
-	char *profile;
-
-	if (d->json)
-		return;
-	profile = drill_profile(d);
-	sim_wrap_help(profile);
-	free(profile);
-	printf("\n" ROW, "ROW", "", "RESULT", "", "DETECTED", "IN SERVICE");
-	end_row(d, "CALLS LOST", "NOT REOPENED");
-}
-
-void drill_show_progress(const struct drill *d, const struct series *s,
-			 const struct series_job *jobs)
+void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs)
 {
 	unsigned columns = sim_wrap_columns(), shown = 0;
 	int seconds = (int)((series_now() - d->began_ns) / 1000000000);
 	char line[400];
 	size_t done = 0;
 
-	if (!d->terminal)
+	if (!d->terminal &&
+	    (d->json || series_now() - (d->shown_ns ? d->shown_ns : d->began_ns) < PROGRESS_NS))
 		return;
 	for (size_t i = 0; i < d->rows_n; i++)
 		done += d->rows[i].result.told || *d->rows[i].skipped;
+	snprintf(line, sizeof(line), "-- %d:%02d  %zu of %zu rows done, %u failed%s%s",
+		 seconds / 60, seconds % 60, done, d->rows_n, drill_count(d, "failed"),
+		 *d->shrinking ? "; " : "", d->shrinking);
+	d->shown_ns = series_now();
+	if (!d->terminal) {
+		puts(line);
+		fflush(stdout);
+		return;
+	}
 	show_clear();
-	snprintf(line, sizeof(line), "-- %d:%02d  %zu of %zu rows done, %u failed", seconds / 60,
-		 seconds % 60, done, d->rows_n, drill_count(d, "failed"));
 	show_status_line(columns, line);
 	for (const struct series_job *job = jobs; job < jobs + s->jobs; job++) {
 		char doing[SIM_DOING_SIZE] = "";
@@ -83,49 +69,111 @@ static const char *color_of(const char *verdict)
 					    : "\033[33m";
 }
 
-static void show_cause(const struct drill *d, const struct drill_row *row, const char *cause)
+/* Frees the text. */
+static void show_indented(char *text)
 {
-	char text[1200];
+	for (char *rest = text, *line; (line = strtok_r(rest, "\n", &rest));) {
+		char indented[2000];
 
-	snprintf(text, sizeof(text), "    %.1000s\n", cause);
-	for (const struct drill_row *other = d->rows; other < row; other++) {
-		struct drill_cells cells;
-
-		drill_cells(d, other, &cells);
-		if (!strcmp(cells.cause, cause)) {
-			snprintf(text, sizeof(text), "    See %s.\n", other->name);
-			break;
-		}
+		snprintf(indented, sizeof(indented), "    %.1900s\n", line);
+		sim_wrap_help(indented);
 	}
-	sim_wrap_help(text);
+	free(text);
 }
 
-void drill_show_rows(struct drill *d)
+static void show_group(const struct drill *d, const json_t *group)
 {
-	for (; !d->json && d->shown_n < d->rows_n; d->shown_n++) {
-		const struct drill_row *row = &d->rows[d->shown_n];
+	const json_t *rows = json_object_get(group, "rows");
+	const char *verdict = sim_json_string(group, "verdict"),
+		   *code = sim_json_string(group, "code");
+	const char *output = sim_json_string(group, "output");
+	const size_t n = json_array_size(rows);
+	char names[400];
+	struct sdl_text text = sdl_text_in(names, sizeof(names));
+
+	printf("\n%s%s%s%s%s in %zu row%s\n", d->terminal ? color_of(verdict) : "",
+	       strcmp(verdict, "failed") ? verdict : "FAILED", d->terminal ? "\033[0m" : "",
+	       *code ? ": " : "", code, n, n > 1 ? "s" : "");
+	show_indented(drill_failure_text(group));
+	for (size_t i = 0; i < n && i < NAMES_MAX; i++)
+		sdl_text_put(&text, "%s%s",
+			     i ? ", " : "Rows: ", json_string_value(json_array_get(rows, i)));
+	if (n > NAMES_MAX)
+		sdl_text_put(&text, " and %zu more", n - NAMES_MAX);
+	show_indented(checked_strdup(names));
+	if (*output)
+		puts("    Last output:");
+	for (size_t length; *output; output += length + (output[length] != '\0')) {
+		char line[400];
+
+		length = strcspn(output, "\n");
+		text = sdl_text_in(line, sizeof(line));
+		sdl_text_put_clean(&text, output + (*output == '\t'), length - (*output == '\t'));
+		printf("      %s%s\n", *output == '\t' ? "    " : "", length ? line : "");
+	}
+}
+
+static void show_cell(const struct drill *d, const struct drill_row *row, int width)
+{
+	struct drill_cells c = { .verdict = "", .result = "" };
+
+	if (row)
+		drill_cells(d, row, &c);
+	printf("  %s%-*s%s", d->terminal ? color_of(c.verdict) : "", width,
+	       !strcmp(c.verdict, "passed") ? "ok" : c.result, d->terminal ? "\033[0m" : "");
+}
+
+static void show_matrix(const struct drill *d)
+{
+	unsigned lines = 0, others = 0;
+
+	for (unsigned line = 0; line < DRILL_MATRIX_LINES; line++) {
+		const char *name;
+		const int length = drill_matrix_label(d, line, &name);
+
+		if (length && !lines++)
+			printf("\n%-25s  %-9s  %-9s  %s\n", "", "idle", "ringing", "connected");
+		if (length)
+			printf("%-25.*s", length, name);
+		for (unsigned column = 0; length && column < DRILL_MATRIX_COLUMNS; column++)
+			show_cell(d, drill_matrix_cell(d, line, column),
+				  column + 1 < DRILL_MATRIX_COLUMNS ? 9 : 0);
+		fputs(length ? "\n" : "", stdout);
+	}
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (!drill_in_matrix(row)) {
+			printf("%s%-25s", others++ % 2 ? "  " : "\n", row->name);
+			show_cell(d, row, others % 2 ? 9 : 0);
+		}
+	fputs(others ? "\n" : "", stdout);
+}
+
+/* On a terminal, it would push the failures out of sight. The page has it too. */
+static void show_table(const struct drill *d)
+{
+	printf("\n" ROW, "ROW", "RESULT", "DETECTED", "IN SERVICE", "CALLS LOST", "NOT REOPENED");
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
 		struct drill_cells c;
 
-		if (!row->result.told && !*row->skipped)
-			break;
 		drill_cells(d, row, &c);
-		show_clear();
-		printf(ROW, row->name, d->terminal ? color_of(c.verdict) : "", c.result,
-		       d->terminal ? "\033[0m" : "", c.detected, c.service);
-		if (!end_row(d, c.lost, c.not_reopened) && !strcmp(c.verdict, "failed") &&
-		    json_array_size(drill_finding(row, "not_reopened")))
-			printf("    Not reopened: %s.\n", c.not_reopened);
-		if (*c.cause)
-			show_cause(d, row, c.cause);
+		printf(ROW, row->name, c.result, c.detected, c.service, c.lost, c.not_reopened);
 	}
-	fflush(stdout);
 }
 
 void drill_show_end(const struct drill *d, const char *page)
 {
-	char *notes = drill_notes(d), rerun[DRILL_RERUN_SIZE];
-	json_t *unchecked = drill_unchecked(d);
+	char *notes = drill_notes(d), *profile = drill_profile(d), rerun[DRILL_RERUN_SIZE];
+	json_t *unchecked = drill_unchecked(d), *failures = drill_failures(d);
 
+	for (size_t i = 0; i < json_array_size(failures); i++)
+		show_group(d, json_array_get(failures, i));
+	json_decref(failures);
+	show_matrix(d);
+	putchar('\n');
+	sim_wrap_help(profile);
+	free(profile);
+	if (!d->terminal)
+		show_table(d);
 	putchar('\n');
 	for (size_t i = 0; i < json_array_size(unchecked); i++) {
 		char text[1000];
@@ -139,7 +187,7 @@ void drill_show_end(const struct drill *d, const char *page)
 	json_decref(unchecked);
 	sim_wrap_help(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (%s)\n", *notes ? "\n" : "", page, d->scenarios,
-	       drill_rerun(d, rerun));
+	       drill_rerun(d, d->clock_rate, rerun));
 	printf("%u recovered, %u failed, %u unknown, %u skipped in %.0f s\n",
 	       drill_count(d, "passed"), drill_count(d, "failed"), drill_count(d, "unknown"),
 	       drill_count(d, "skipped"), (double)(series_now() - d->began_ns) / 1e9);

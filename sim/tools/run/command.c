@@ -147,7 +147,7 @@ static int read_relay(const struct sim_command *c, struct series *s, struct sim_
 	return 0;
 }
 
-static int read_shard(const struct sim_command *c, struct series_choice *choice,
+int series_read_shard(const struct sim_command *c, struct series_choice *choice,
 		      struct sim_error *err)
 {
 	const char *text = sim_command_value(c, "shard");
@@ -157,8 +157,8 @@ static int read_shard(const struct sim_command *c, struct series_choice *choice,
 	if (text && (sscanf(text, "%u/%u%c", &choice->shard, &choice->shards, &rest) != 2 ||
 		     choice->shard < 1 || choice->shard > choice->shards))
 		return sim_fail(err, SIM_USAGE,
-				"run: --shard %.40s: expected I/N with I from 1 to N, such as 1/4",
-				text);
+				"%s: --shard %.40s: expected I/N with I from 1 to N, such as 1/4",
+				c->verb->name, text);
 	return 0;
 }
 
@@ -353,7 +353,8 @@ int sim_run_command(struct sim_command *command, struct sim_error *err)
 	read_options(command, &s.options);
 	if (s.options.speed < 1 || s.options.speed > 1000)
 		return sim_fail(err, SIM_USAGE, "run: --speed must be 1 to 1000");
-	if (read_mutants(command, &s.options, err) < 0 || read_shard(command, &choice, err) < 0 ||
+	if (read_mutants(command, &s.options, err) < 0 ||
+	    series_read_shard(command, &choice, err) < 0 ||
 	    read_clock(command, &s.options, err) < 0)
 		return -1;
 	if (read_looks(command, &s.options, err) == 0 && read_series(command, &s, err) == 0 &&

@@ -21,6 +21,7 @@ struct series_item {
 	char *bundle; /* the name of its bundles where others are called the same; NULL = its own */
 	bool seeded;  /* it sets the seed of its virtual runs itself */
 	uint64_t seed;
+	int clock_rate; /* 0 = that of the series */
 };
 
 /* A scenario that was selected but not run. */
@@ -118,6 +119,9 @@ struct series_choice {
 	const char *clauses; /* "CMF-06,CTF": ids, or areas; NULL = all */
 	unsigned shard, shards;
 };
+
+int series_read_shard(const struct sim_command *c, struct series_choice *choice,
+		      struct sim_error *err); /* command.c */
 
 /* Checks all and keeps the chosen. After an error, items and skips have what was found. */
 int series_select(struct series *s, const struct series_choice *choice, const char *const *paths,

@@ -194,6 +194,8 @@ void worker_run(const struct series *s, const struct series_job *job, int told)
 				    told, 0));
 	crash_tell("rehome");
 	o.seed = job->result.seed;
+	if (job->result.item->clock_rate)
+		o.clock_rate = job->result.item->clock_rate;
 	o.doing = job->page->doing;
 	o.explain = true;
 	for (int real = o.real && !s->parity; o.report && real <= o.real; real++)

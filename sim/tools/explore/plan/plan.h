@@ -52,6 +52,9 @@ int plan_draw(struct plan *plan, uint64_t seed, struct sim_error *err);
 /* Changes a few of the steps shortly before that many are done: their waits and order, and which
  * other steps of the plan come between them. */
 void plan_vary(struct plan *plan, size_t after, struct prng *dice);
+/* Fills only the steps, with faults and repairs of those nodes and of the application's links. */
+void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *const *nodes,
+		       size_t n, const char *application, size_t steps_max);
 void plan_free(struct plan *plan);
 /* Whether the cluster of that seed has outside phones. */
 bool plan_seed_has_outside(uint64_t seed);

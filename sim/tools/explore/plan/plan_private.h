@@ -44,7 +44,7 @@ struct plan_steps {
 	struct prng dice;
 	unsigned hurry; /* 0: a second between steps or more, 2: mostly milliseconds */
 	struct {
-		char name[32];
+		char name[SIM_NAME_SIZE];
 		bool down, frozen;
 		bool doomed; /* it has a crash point, and may be down */
 		bool skewed;

@@ -1,0 +1,86 @@
+/* Steps in which the probe judges nothing but that the application keeps running: continuous calls, and
+ * a start during an outage. */
+#include "sim/script/drill/probe.h"
+
+#define SHORTEST_CALL_NS (PROBE_SECOND / 5)
+#define LONGEST_CALL_NS	 (PROBE_SECOND * 3 / 2)
+#define HANGUPS		 3 /* a phone can also have calls that were forwarded to it */
+#define TRY_NS		 (5 * PROBE_SECOND)
+
+static size_t callers_of(const struct probe *p)
+{
+	return p->works->callers_n;
+}
+
+void probe_traffic_begin(struct probe *p)
+{
+	probe_hang_up(p);
+	p->traffic.on = p->traffic.was_on = true;
+	for (size_t i = 0; i < callers_of(p); i++)
+		p->traffic.callers[i] =
+			(struct probe_caller){ .due_ns = probe_now(p) +
+							 (int64_t)i * PROBE_RELEASE_NS / 2 };
+}
+
+void probe_traffic_tick(struct probe *p)
+{
+	const struct probe_work *w = p->works;
+
+	for (size_t i = 0; p->traffic.on && i < callers_of(p); i++) {
+		struct probe_caller *c = &p->traffic.callers[i];
+
+		if (probe_now(p) < c->due_ns)
+			continue;
+		c->calling = !c->calling;
+		probe_key(p, w->callers[i]->name, c->calling ? "call" : "hangup",
+			  c->calling ? w->number : NULL);
+		c->due_ns = probe_now(p) + SHORTEST_CALL_NS;
+		if (c->calling)
+			c->due_ns += (int64_t)prng_below(&p->e->random,
+							 (uint64_t)(LONGEST_CALL_NS + w->takes_ns));
+	}
+}
+
+void probe_traffic_end(struct probe *p)
+{
+	if (!p->traffic.on)
+		return;
+	p->traffic.on = false;
+	for (int round = 0; round < HANGUPS; round++) {
+		for (size_t i = 0; i < callers_of(p); i++)
+			probe_key(p, p->works->callers[i]->name, "hangup", NULL);
+		probe_pause(p, PROBE_RELEASE_NS);
+	}
+	probe_pause(p, p->works->takes_ns + p->works->rests_ns);
+}
+
+void probe_revive(struct probe *p)
+{
+	struct sim_error err = { 0 };
+
+	if (!p->supervised || p->view.program->state != SIM_DOWN)
+		return;
+	probe_unchecked(
+		p, "The application exits if it is started while no CTIManager or no "
+		   "CallManager works. The drill started it again, as a service manager must.");
+	if (sim_host_start(p->e->host, p->view.program, &err) < 0)
+		engine_raise_error(p->e->L, &err);
+	p->revivals++;
+	p->view.last_list = 0;
+}
+
+void probe_try_start(struct probe *p, int64_t within_ns)
+{
+	const struct probe_view *v = &p->view;
+	const int64_t began = probe_now(p);
+
+	p->supervised = true;
+	probe_revive(p);
+	while (v->program->state != SIM_DOWN &&
+	       (v->ctimanagers ? probe_view_login(v) != PROBE_LOGGED_IN : !v->last_list) &&
+	       !probe_expired(p, began, within_ns + (v->ctimanagers ? probe_retry_ns(p) : 0)))
+		probe_tick(p);
+	for (const int64_t since = probe_now(p);
+	     v->program->state != SIM_DOWN && !probe_expired(p, since, TRY_NS);)
+		probe_tick(p);
+}

@@ -1,0 +1,157 @@
+/* The rows that did not pass, grouped by cause, and the layout of the matrix. */
+#include "sim/tools/drill/drill.h"
+
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "sim/base/json_text.h"
+
+#define OUTPUT_LINES 12
+
+static bool has_same_cause(const struct drill_cells *a, const struct drill_cells *b)
+{
+	return !strcmp(a->verdict, b->verdict) && !strcmp(a->code, b->code) &&
+	       (*a->code || !strcmp(a->cause, b->cause));
+}
+
+/* The log has a heading, and ends with the path of the whole file. */
+static json_t *last_output(const struct drill_row *row)
+{
+	const char *log = series_text(&row->result, "log"), *end = strstr(log, "\nfull log: ");
+	const char *from = strchr(log, '\n');
+	size_t lines = 0;
+	json_t *json;
+	char *text;
+
+	if (!from || !end || end <= from)
+		return json_string("");
+	for (const char *p = end - 1; p > from; p--)
+		if (*p == '\n' && ++lines == OUTPUT_LINES)
+			from = p;
+	text = checked_strdup(from + 1);
+	text[end - from - 1] = '\0';
+	json = sim_json_text(text);
+	free(text);
+	return json;
+}
+
+static json_t *group_of(const struct drill *d, const struct drill_row *row,
+			const struct drill_cells *c)
+{
+	const bool failed = !strcmp(c->verdict, "failed");
+	json_t *group = json_pack("{s:s, s:s, s:o, s:[], s:O?, s:o}", "verdict", c->verdict, "code",
+				  c->code, "cause", sim_json_text(c->cause), "rows", "missed",
+				  drill_finding(c->explained_by, "missed"), "output",
+				  failed ? last_output(row) : json_string(""));
+
+	if (row->tried)
+		json_object_set_new(group, "repeats", json_boolean(row->shortest));
+	if (row->kind == DRILL_RANDOM && failed)
+		json_object_set_new(
+			group, "steps",
+			drill_steps_json(d, row, row->shortest ? row->shortest : row->steps));
+	json_object_set_new(group, "scenario",
+			    sim_json_text(row->shortest_path ? row->shortest_path
+					  : row->path	     ? row->path
+							     : ""));
+	return group;
+}
+
+/* The row that speaks for a cause is the first, or the one whose sequence was shrunk. */
+static void add_group(const struct drill *d, const struct drill_row *first, bool *taken,
+		      json_t *all)
+{
+	const struct drill_row *example = first;
+	json_t *names = json_array(), *group;
+	struct drill_cells a, b;
+
+	drill_cells(d, first, &a);
+	for (const struct drill_row *row = first; row < d->rows + d->rows_n; row++) {
+		drill_cells(d, row, &b);
+		if (!has_same_cause(&a, &b))
+			continue;
+		taken[row - d->rows] = true;
+		example = row->shortest && !example->shortest ? row : example;
+		json_array_append_new(names, json_string(row->name));
+	}
+	drill_cells(d, example, &a);
+	group = group_of(d, example, &a);
+	json_object_set_new(group, "rows", names);
+	json_array_append_new(all, group);
+}
+
+json_t *drill_failures(const struct drill *d)
+{
+	static const char *const order[] = { "failed", "unknown", "skipped" };
+	bool *taken = checked_calloc(d->rows_n + 1, sizeof(*taken));
+	json_t *all = json_array();
+
+	for (size_t k = 0; k < sizeof(order) / sizeof(order[0]); k++)
+		for (size_t i = 0; i < d->rows_n; i++) {
+			struct drill_cells c;
+
+			drill_cells(d, &d->rows[i], &c);
+			if (!taken[i] && !strcmp(c.verdict, order[k]))
+				add_group(d, &d->rows[i], taken, all);
+		}
+	free(taken);
+	return all;
+}
+
+static void print_list(FILE *f, const json_t *list, const char *separator)
+{
+	for (size_t i = 0; i < json_array_size(list); i++)
+		fprintf(f, "%s%s", i ? separator : "", json_string_value(json_array_get(list, i)));
+}
+
+char *drill_failure_text(const json_t *group)
+{
+	const json_t *missed = json_object_get(group, "missed"),
+		     *steps = json_object_get(group, "steps");
+	const json_t *repeats = json_object_get(group, "repeats");
+	char *text;
+	size_t size;
+	FILE *f = checked_memstream(&text, &size);
+
+	fprintf(f, "%s\n", sim_json_string(group, "cause"));
+	if (json_is_object(missed))
+		fprintf(f, "Look at how it handles %s, which %s.\n",
+			sim_json_string(missed, "event"), sim_json_string(missed, "meaning"));
+	if (steps) {
+		fputs(json_is_true(repeats) ? "Shortest sequence that repeats: "
+		      : repeats		    ? "The failure did not repeat. Its sequence was: "
+					    : "Sequence (not shrunk): ",
+		      f);
+		print_list(f, steps, "; ");
+		fprintf(f, ".\nScenario: %s\n", sim_json_string(group, "scenario"));
+	}
+	fclose(f);
+	return text;
+}
+
+const struct drill_row *drill_matrix_cell(const struct drill *d, unsigned line, unsigned column)
+{
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (drill_in_matrix(row) && row->target * 3 + row->fault == line &&
+		    row->state == column)
+			return row;
+	return NULL;
+}
+
+bool drill_in_matrix(const struct drill_row *row)
+{
+	return row->kind == DRILL_FAILOVER && row->state != DRILL_LOADED;
+}
+
+int drill_matrix_label(const struct drill *d, unsigned line, const char **name)
+{
+	for (unsigned column = 0; column < DRILL_MATRIX_COLUMNS; column++) {
+		const struct drill_row *row = drill_matrix_cell(d, line, column);
+
+		if (row) {
+			*name = row->name;
+			return (int)(strrchr(row->name, '-') - row->name);
+		}
+	}
+	return 0;
+}
