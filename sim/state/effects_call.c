@@ -193,6 +193,7 @@ static struct party *join(struct effects *all, const struct state_process *stati
 	p->node = station->at;
 	p->device->calls.live++;
 	LL_APPEND(c->parties, p);
+	feel(all, p, c->fault);
 	DL_PREPEND2(p->device->parties, p, device_prev, device_next);
 	HASH_ADD_STR(all->parties, id, p);
 	return p;

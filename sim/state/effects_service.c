@@ -37,6 +37,8 @@ void view_uses(struct effects *all, const struct view *v, uint8_t node, struct u
 
 	uses_add(u, state_program_at(all->state, node,
 				     is_provider(v) ? SDL_APP_CTIMANAGER : SDL_APP_CALLMANAGER));
+	if (v->device->noun == NOUN_PHONE)
+		uses_add(u, state_program_at(all->state, SIM_NODE_PHONES, SDL_APP_PHONES));
 	if (provider)
 		uses_add(u, state_program_at(all->state, provider->is.was_at, SDL_APP_CTIMANAGER));
 	if (v->role != ROLE_STATION && v->role != ROLE_HANDLER)

@@ -164,7 +164,7 @@ static struct witness examine(struct effects *all, const struct effect *e, const
 		for (const struct view *v = d->views; v; v = v->next) {
 			struct uses own = { 0 };
 
-			if (v->role == ROLE_CONTROLLER ||
+			if (v->role == ROLE_CONTROLLER || v->is.closed ||
 			    strcmp(v->role == ROLE_OBSERVER ? v->program->name : d->name, name) !=
 				    0)
 				continue;

@@ -1,10 +1,12 @@
 /* The rows and verdicts of `rehome drill`, in virtual time, with applications that are scripted in Lua. */
+#include "sim/base/json_text.h"
 #include "sim/tools/drill/drill.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
 #include <fnmatch.h>
 #include <string.h>
+#include <unistd.h>
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define SAMPLE	     "callm*-frozen-ringing,cti*-partitioned-ringing,cti*-frozen-connected"
@@ -479,9 +481,10 @@ START_TEST(a_ringing_row_without_a_request_on_its_way_is_unknown)
 		{ HANDLE("advance '2s' app:answer(call.device)"), "had not reacted" },
 		{ "managers = { 'ccm2', 'ccm1' }", "handled the call before the fault" },
 	};
-	struct drill_row *row = drill.rows;
+	struct drill_row *row;
 
 	run_healthy(&examples[0], "ctimanager-killed-ringing");
+	row = drill.rows;
 	drill_plan(&drill);
 	for (size_t i = 0; i < COUNT(changes); i++) {
 		snprintf(application, sizeof(application), APPLICATION, changes[i][0]);
@@ -597,6 +600,81 @@ START_TEST(the_times_are_those_of_the_last_fault_that_was_noticed)
 }
 END_TEST
 
+/* It has 6 slots, and loses one with each call that does not end normally. */
+#define SLOTS                                                                                      \
+	" local free, held = 6, {} " HANDLE(                                                       \
+		"if free > 0 then free = free - 1 held[call.call_handle] = true "                  \
+		"app:answer(call.device) end")                                                     \
+		ON("CallClosed", "if held[e.call_handle] and e.cause == 'NORMALCALLCLEARING' "     \
+				 "then free = free + 1 end")
+
+static const struct example rare[] = {
+	{ AFTER_OUTAGE("30s", "app:provider_close()"), .rows = "long*", "shut-down",
+	  .sample = "long,group-down" },
+	{ SLOTS, .rows = "many*", "stale-call", .sample = "many,callm*-killed-connected" },
+	{ ON("ProviderInService",
+	     "if not lost and e.node ~= '1' then app:provider_close() end lost = true"),
+	  .rows = "start-without-cti*", "no-start", .sample = "start-without,cti*-killed-idle" },
+};
+
+START_TEST(starts_long_outages_and_leaks_have_rows)
+{
+	check_example(&rare[_i], NULL);
+}
+END_TEST
+
+static int run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
+{
+	(void)d;
+	(void)err;
+	for (size_t i = 0; i < n; i++)
+		run_row(&rows[i]);
+	return 0;
+}
+
+static json_t *run_random(const char *behavior, unsigned n)
+{
+	run_healthy(&(struct example){ .behavior = behavior }, NULL);
+	drill_select_random(&drill, n, 1);
+	drill_plan(&drill);
+	run_trials(&drill, drill.rows, drill.rows_n, NULL);
+	return drill_failures(&drill);
+}
+
+START_TEST(a_correct_application_passes_random_sequences)
+{
+	json_t *failures = run_random("", 25);
+
+	ck_assert_msg(!json_array_size(failures), "%s", json_dumps(failures, 0));
+	json_decref(failures);
+}
+END_TEST
+
+START_TEST(a_failure_is_shrunk_or_reported_as_not_repeating)
+{
+	char directory[] = "/tmp/drill-XXXXXX";
+	struct sim_error err;
+	json_t *failures, *group;
+
+	json_decref(run_random(ON("ProviderOutOfService", "app:provider_close()"), 3));
+	drill.scenarios = mkdtemp(directory);
+	if (_i)
+		snprintf(application, sizeof(application), APPLICATION, "");
+	ck_assert_int_eq(drill_shrink(&drill, run_trials, &err), 0);
+	failures = drill_failures(&drill);
+	group = json_array_get(failures, 0);
+	ck_assert_uint_eq(json_array_size(failures), 1);
+	ck_assert_str_eq(sim_json_string(group, "code"), "shut-down");
+	ck_assert_str_eq(sim_json_string(json_object_get(group, "missed"), "event"),
+			 "ProviderOutOfService");
+	ck_assert(json_equal(json_object_get(group, "repeats"), json_boolean(!_i)));
+	ck_assert_int_eq(json_array_size(json_object_get(group, "steps")) == 1, !_i);
+	ck_assert_int_eq(access(sim_json_string(group, "scenario"), R_OK) == 0, !_i);
+	json_decref(failures);
+	sim_remove_tree(directory);
+}
+END_TEST
+
 START_TEST(only_the_default_drill_changes_timers)
 {
 	run_drill(&(struct example){ "", .realistic = _i }, "ctimanager-frozen-ringing");
@@ -658,6 +736,12 @@ int main(int argc, char **argv)
 				tear_down),
 		SUITE_CASE_WITH(a_failure_after_an_unplanned_outage_is_unknown, scenario_set_up,
 				tear_down),
+		EACH(starts_long_outages_and_leaks_have_rows, rare),
+		SUITE_CASE_WITH(a_correct_application_passes_random_sequences, scenario_set_up,
+				tear_down),
+		{ "a_failure_is_shrunk_or_reported_as_not_repeating",
+		  a_failure_is_shrunk_or_reported_as_not_repeating, scenario_set_up, tear_down,
+		  .loop_to = 2 },
 		EACH(realistic_rows_fail_only_for_bugs, realistic),
 		{ "only_the_default_drill_changes_timers", only_the_default_drill_changes_timers,
 		  scenario_set_up, tear_down, .loop_to = 2 },

@@ -64,8 +64,7 @@ static const struct mistake {
 	  "c:freeze 'app:ivr' " KILL "\nnever(ivr, 'DeviceOutOfService', within '1s')" },
 	{ "impossible-event", "c:kill 'phones'\nnever(a, 'StationRegisterAck', within '1s')" },
 	{ "impossible-event", "c:unplug 'A'\nnever(a, 'StationCallState', within '1s')" },
-	{ "empty-site", "\nc:fail_wan 'empty' advance '1s'" },
-	{ "empty-site", "\nc:flap_wan('empty', '1s', '1s') advance '1s'" },
+
 	{ "impossible-event", KILL "\nnever(a, 'MediaStreamStopped', within '1s')" },
 	{ "impossible-event",
 	  "c:kill 'ccm2'\nnever(c, 'SDLLinkOOS', { NodeID = 'ccm2' }, within '1s')" },
@@ -135,11 +134,15 @@ static const struct mistake notes[] = {
 			 "assert(x) end same(1, 1)" },
 	{ "nil-value", KILL "local function back(n)\n" BACK("{ node = n }") "end back()" },
 	{ "unknown-number", "\na:call '1009' advance '1s'" },
-	{ "empty-site", "\nc:fail_wan 'far' advance '1s'" },
+	{ "unnoticed-fault", "\nc:fail_wan 'far' advance '1s'" },
+	{ "unnoticed-fault", "\nc:fail_wan 'empty' never(ivr, 'NewCall', within '9s')" },
+	{ "unnoticed-fault",
+	  "\nc:flap_wan('empty', '1s', '1s') never(ivr, 'NewCall', within '9s')" },
 };
 
 static const char *const correct[] = {
-	"c:app('x', { user = 'ivr', ctimanagers = { 'ccm1' } }) c:fail_wan 'empty' advance '1s'",
+	"c:app('x', { user = 'ivr', ctimanagers = { 'ccm1' } }) c:fail_wan 'empty' "
+	"expect(c:app 'x', 'ProviderOutOfService', within '2m')",
 	"local m = mark() advance '1s' c:unplug 'A' "
 	"never(a, 'StationCallState', from(m), within '1s')",
 	"local function check(more) assert(a) if not more then return end assert(b) end check()",
@@ -181,10 +184,17 @@ static struct sim_run *run_with(const char *mode, const char *text)
 
 static void check_only_finding(const struct sim_run *run, const struct mistake *m, bool note)
 {
-	const struct sim_report_warning *w = run->warnings;
+	const struct sim_report_warning *w = NULL;
+	size_t n = 0;
 
-	ck_assert_msg(run->warnings_n == 1, "%s: %zu warnings; %s", m->text, run->warnings_n,
-		      run->err.text);
+	/* A check that proves nothing often leaves its fault unnoticed too. */
+	for (size_t i = 0; i < run->warnings_n; i++)
+		if (!strcmp(m->code, "unnoticed-fault") ||
+		    strcmp(run->warnings[i].code, "unnoticed-fault") != 0) {
+			w = &run->warnings[i];
+			n++;
+		}
+	ck_assert_msg(n == 1, "%s: %zu warnings; %s", m->text, run->warnings_n, run->err.text);
 	ck_assert_msg(w->line == 2 && w->note == note && !strcmp(w->code, m->code),
 		      "%s: line %d, %s: %s", m->text, w->line, w->code, w->message);
 }
@@ -228,12 +238,16 @@ START_TEST(a_note_does_not_fail_in_strict_mode)
 }
 END_TEST
 
-START_TEST(correct_checks_get_neither_warning_nor_note)
+START_TEST(correct_checks_get_no_finding_of_their_own)
 {
 	for (size_t i = 0; i < N(correct); i++) {
 		struct sim_run *run = run_with("strict()", correct[i]);
 
-		ck_assert_msg(run->verdict == SIM_PASSED && !run->warnings_n, "%s: %s", correct[i],
+		ck_assert_msg(run->verdict == SIM_PASSED &&
+				      (!run->warnings_n ||
+				       (run->warnings_n == 1 &&
+					!strcmp(run->warnings->code, "unnoticed-fault"))),
+			      "%s: %s", correct[i],
 			      run->warnings_n ? run->warnings->message : run->err.text);
 		scenario_done(run);
 	}
@@ -374,7 +388,7 @@ int main(int argc, char **argv)
 		CASE(a_check_that_proved_nothing_fails_at_its_line_in_strict_mode),
 		CASE(without_strict_mode_the_run_passes_but_the_check_does_not),
 		CASE(a_note_does_not_fail_in_strict_mode),
-		CASE(correct_checks_get_neither_warning_nor_note),
+		CASE(correct_checks_get_no_finding_of_their_own),
 		CASE(an_event_of_the_startup_does_not_show_the_effect_of_a_fault),
 		CASE(audio_checks_and_empty_scenarios_get_warnings),
 		CASE(assert_rejects_a_count_of_zero_in_any_mode),

@@ -4,6 +4,7 @@
 #include "tests/lib/suite.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <errno.h>
 #include <limits.h>
 #include <linux/futex.h>
@@ -17,6 +18,8 @@
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <mqueue.h>
+#include <sys/sem.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
 #include <threads.h>
@@ -171,6 +174,46 @@ START_TEST(waits_for_other_threads_are_faster)
 }
 END_TEST
 
+static void *signal_until_woken(void *cond)
+{
+	for (;; usleep(1000))
+		pthread_cond_broadcast(cond);
+	return NULL;
+}
+
+START_TEST(queues_and_system_v_semaphores_are_faster_and_never_is_not_now)
+{
+	const int id = semget(IPC_PRIVATE, 1, 0600);
+	pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+	static pthread_cond_t monotonic;
+	pthread_condattr_t attr;
+	pthread_t other;
+	char name[32];
+	mqd_t queue;
+
+	WAITS(FAST(semtimedop)(id, &(struct sembuf){ 0, -1, 0 }, 1, SPAN));
+	semctl(id, 0, IPC_RMID);
+	snprintf(name, sizeof(name), "/rehome-%d", (int)getpid());
+	queue = mq_open(name, O_CREAT | O_RDWR, 0600,
+			&(struct mq_attr){ .mq_maxmsg = 1, .mq_msgsize = 8 });
+	mq_unlink(name);
+	WAITS(FAST(mq_timedreceive)(queue, name, 8, NULL, UNTIL(CLOCK_REALTIME)));
+	mq_send(queue, "", 1, 0);
+	WAITS(FAST(mq_timedsend)(queue, "", 1, 0, UNTIL(CLOCK_REALTIME)));
+	pthread_condattr_init(&attr);
+	pthread_condattr_setclock(&attr, CLOCK_MONOTONIC);
+	pthread_cond_init(&monotonic, &attr);
+	pthread_mutex_lock(&mutex);
+	pthread_create(&other, NULL, signal_until_woken, &monotonic);
+	ck_assert_int_eq(FAST(pthread_cond_timedwait)(&monotonic, &mutex,
+						      &(struct timespec){ .tv_sec = 1000000000 }),
+			 0);
+	pthread_cancel(other);
+	pthread_join(other, NULL);
+	pthread_mutex_unlock(&mutex);
+}
+END_TEST
+
 static ssize_t await_timer(clockid_t clock, int flags, const struct timespec *value)
 {
 	int fd = timerfd_create(clock, 0);
@@ -265,6 +308,7 @@ int main(int argc, char **argv)
 		CASE(all_clocks_gain_the_same_except_processor_time),
 		CASE(sleeps_and_polls_are_faster),
 		CASE(waits_for_other_threads_are_faster),
+		CASE(queues_and_system_v_semaphores_are_faster_and_never_is_not_now),
 		CASE(timers_and_socket_timeouts_are_faster),
 		CASE(remaining_times_are_those_of_the_faster_clock),
 		CASE(invalid_and_endless_times_keep_their_meaning),

@@ -92,6 +92,22 @@ START_TEST(what_was_refused_is_no_line)
 }
 END_TEST
 
+START_TEST(phones_are_checked_after_a_fault_and_before_they_answer)
+{
+	act(1000, 1000, "c:kill(\"ccm1\")", false);
+	alarm_at(
+		1002,
+		"%UC_CALLMANAGER-6-EndPointRegistered: %[DeviceName=SEP000000000001][NodeID=ccm2]");
+	act(1002, 1002, "c:phone(\"A\"):call(\"1002\")", false);
+	act(2002, 2002, "c:phone(\"B\"):answer()", false);
+	reads("c:kill(\"ccm1\")\nc:phone(\"SEP000000000001\"):wait_for_node(\"ccm2\", within "
+	      "\"10s\")\n"
+	      "c:phone(\"A\"):call(\"1002\")\nadvance \"1.0s\"\nc:phone(\"B\"):wait_for_state "
+	      "\"RINGING\"\n"
+	      "c:phone(\"B\"):answer()\n");
+}
+END_TEST
+
 #define SEEN                                                                                       \
 	"expect(c, \"SDLLinkOOS\", { NodeID = \"ccm2\", RemoteNodeID = \"1\" }, within \"10s\")\n"
 
@@ -145,6 +161,7 @@ int main(int argc, char **argv)
 		CASE(what_was_done_while_time_stood_is_done_at_that_very_moment),
 		CASE(what_is_undone_first_had_been_done_before),
 		CASE(what_was_refused_is_no_line),
+		CASE(phones_are_checked_after_a_fault_and_before_they_answer),
 		CASE(what_a_node_noticed_of_it_is_expected),
 		CASE(after_a_step_back_only_what_is_still_so_is_expected),
 		CASE(a_full_recording_says_that_later_actions_are_missing),

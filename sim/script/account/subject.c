@@ -193,15 +193,13 @@ static const char *phone_obstacle(struct engine *e, const struct subject *s, str
 	const struct effect_calls calls = effects_calls(all, s->actor.name, NULL);
 
 	/* The far end of a trunk has no state in the cluster. */
-	if (!sim_topology_device(engine_topology(e), s->actor.name))
+	if (!service)
 		return sim_host_outside(e->host, s->actor.name) ? NULL : "has not been started";
-	if (!service && !sim_host_outside(e->host, s->actor.name))
-		return "has not been started";
-	if (sim_host_is_unplugged(e->host, s->actor.name) && service &&
+
+	if (sim_host_is_unplugged(e->host, s->actor.name) &&
 	    service->left_ns <= s->from_ns + (e->run->options.real ? KILL_NS : STEP_NS))
 		return "is not running";
-	if (s->steps->ends_call && !calls.live && calls.dropped_ns >= s->from_ns && service &&
-	    !service->at)
+	if (s->steps->ends_call && !calls.live && calls.dropped_ns >= s->from_ns && !service->at)
 		return "has lost its CallManager and its call";
 	if (s->steps->signal == SIG_MediaStreamStopped && !calls.live &&
 	    calls.dropped_ns >= s->from_ns)

@@ -2,6 +2,8 @@
  * a start during an outage. */
 #include "sim/script/drill/probe.h"
 
+#include "sim/state/state.h"
+
 #define SHORTEST_CALL_NS (PROBE_SECOND / 5)
 #define LONGEST_CALL_NS	 (PROBE_SECOND * 3 / 2)
 #define HANGUPS		 3 /* a phone can also have calls that were forwarded to it */
@@ -41,17 +43,68 @@ void probe_traffic_tick(struct probe *p)
 	}
 }
 
+/* Hangs up the phones that a CallManager has calls for. Returns whether it has any call. */
+static bool hang_up_at(struct probe *p, const struct sim_program *callmanager)
+{
+	struct cluster_state *s = state_new(p->e->host);
+	bool any = false;
+
+	state_look(s, state_program_at(s, callmanager->node, callmanager->app), SIM_DOOR_ABOUT,
+		   ROLE_STATION, NULL);
+	STATE_EACH (station, s, NULL, ROLE_STATION) {
+		const struct sim_device *d =
+			station->calls ? sim_topology_device(p->topology, station->label) : NULL;
+
+		any = any || station->calls;
+		if (d && sim_device_simulated(d))
+			probe_key(p, d->name, "hangup", NULL);
+	}
+	state_destroy(&s);
+	return any;
+}
+
+/* Only the end of its audio tells an application that a preserved call is over (CAL-04), and the callers
+ * send none. So a CallManager that still has such a call is restarted. */
+static void clear_preserved(struct probe *p)
+{
+	size_t n;
+	struct sim_program *all = sim_host_programs(p->e->host, &n);
+	struct sim_error err = { 0 };
+
+	for (struct sim_program *cm = all; cm < all + n; cm++) {
+		int tries = 0;
+
+		if (cm->app != SDL_APP_CALLMANAGER || cm->state != SIM_READY)
+			continue;
+		while (tries < HANGUPS && hang_up_at(p, cm) && ++tries)
+			probe_pause(p, PROBE_SETTLE_NS / 2);
+		if (tries < HANGUPS)
+			continue;
+		if (sim_verb_run(&(struct sim_call){ .verb = sim_verb(SIM_ON_CLUSTER, "restart"),
+						     .host = p->e->host,
+						     .subject = "",
+						     .args = { cm->name },
+						     .out = stdout,
+						     .err = &err }) < 0)
+			engine_raise_error(p->e->L, &err);
+		probe_pause(p, PROBE_SETTLE_NS);
+	}
+}
+
 void probe_traffic_end(struct probe *p)
 {
 	if (!p->traffic.on)
 		return;
 	p->traffic.on = false;
+	sim_host_pace_begin(p->e->host, &p->pace);
 	for (int round = 0; round < HANGUPS; round++) {
 		for (size_t i = 0; i < callers_of(p); i++)
 			probe_key(p, p->works->callers[i]->name, "hangup", NULL);
 		probe_pause(p, PROBE_RELEASE_NS);
 	}
-	probe_pause(p, p->works->takes_ns + p->works->rests_ns);
+	probe_pause(p, p->works->takes_ns);
+	clear_preserved(p);
+	probe_pause(p, p->works->rests_ns);
 }
 
 void probe_revive(struct probe *p)

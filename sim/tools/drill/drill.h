@@ -166,8 +166,6 @@ int drill_run(struct drill *d, struct sim_error *err);
 /* Writes the row's scenario into the directory, and sets its path. */
 int drill_save(const struct drill *d, struct drill_row *row, const char *directory,
 	       struct sim_error *err);
-/* Runs rows that are not part of the result, and leaves no files of them. */
-int drill_run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err);
 /* Why nothing more is run; NULL = it goes on. */
 const char *drill_stopped(const struct drill *d);
 
@@ -178,8 +176,10 @@ void drill_select_random(struct drill *d, unsigned n, uint64_t seed);
 void drill_write_steps(const struct drill *d, const struct drill_row *row, FILE *f);
 /* The chosen steps as an array of commands. */
 json_t *drill_steps_json(const struct drill *d, const struct drill_row *row, unsigned chosen);
+/* Runs rows that are not part of the result, and leaves no files of them. */
+typedef int drill_runner(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err);
 /* Finds and saves the shortest sequence for each cause of failure. */
-int drill_shrink(struct drill *d, struct sim_error *err);
+int drill_shrink(struct drill *d, drill_runner *run, struct sim_error *err);
 
 /* ---- failure.c ----------------------------------------------------------------------- */
 

@@ -11,9 +11,9 @@
 #define STEPS_MAX   12
 #define PAUSE_MS    1200 /* at most, unless the planner wants more */
 #define DETECTED_MS 3500 /* until a silent fault has been detected */
-#define ROUNDS_MAX  6
+#define ROUNDS_MAX  8
 #define SHRUNK_MAX  3 /* failures, each with another cause */
-#define TRIALS_MAX  (2 * STEPS_MAX + 4)
+#define TRIALS_MAX  (2 * STEPS_MAX + 5)
 #define ALL_STEPS   ((1U << STEPS_MAX) - 1)
 
 struct step {
@@ -209,15 +209,17 @@ static void add_shorter(struct trials *t, const struct drill_row *row, const str
 		add_trial(t, row, steps);
 }
 
-/* The first two trials repeat the best sequence so far. */
+/* The first two trials repeat the best sequence so far. common: the steps that all failing trials of the
+ * last round had. */
 static void plan_trials(struct trials *t, const struct drill_row *row, const struct sequence *q,
-			unsigned best, bool first)
+			unsigned best, unsigned common, bool first)
 {
 	const unsigned half = (1U << q->n / 2) - 1;
 
 	t->n = 0;
 	add_trial(t, row, best);
 	add_trial(t, row, best);
+	add_shorter(t, row, q, best, common);
 	add_shorter(t, row, q, best, half);
 	add_shorter(t, row, q, best, ~half);
 	for (size_t i = 0; i < q->n; i++) {
@@ -234,11 +236,11 @@ static bool fails_alike(const struct drill_row *trial, const struct drill_row *r
 }
 
 /* A sequence counts once it has failed in two rounds. */
-static int shrink(struct drill *d, struct drill_row *row, struct sim_error *err)
+static int shrink(struct drill *d, drill_runner *run, struct drill_row *row, struct sim_error *err)
 {
 	struct trials *t = checked_calloc(1, sizeof(*t));
 	struct sequence q;
-	unsigned lasting, best;
+	unsigned lasting, best, common = ALL_STEPS;
 	int status = 0;
 
 	draw(d, row, &q);
@@ -249,11 +251,13 @@ static int shrink(struct drill *d, struct drill_row *row, struct sim_error *err)
 
 		snprintf(d->shrinking, sizeof(d->shrinking), "shrinking %s from %d steps",
 			 row->name, __builtin_popcount(best));
-		plan_trials(t, row, &q, best, round == 0);
-		status = drill_run_trials(d, t->rows, t->n, err);
+		plan_trials(t, row, &q, best, common, round == 0);
+		common = ALL_STEPS;
+		status = run(d, t->rows, t->n, err);
 		for (size_t i = 0; i < t->n; i++) {
 			const unsigned steps = t->rows[i].steps;
 
+			common &= fails_alike(&t->rows[i], row) ? steps : ALL_STEPS;
 			if (fails_alike(&t->rows[i], row) && steps == best)
 				row->shortest = best;
 			else if (fails_alike(&t->rows[i], row) &&
@@ -285,7 +289,7 @@ static int save_shortest(const struct drill *d, struct drill_row *row, struct si
 	return status;
 }
 
-int drill_shrink(struct drill *d, struct sim_error *err)
+int drill_shrink(struct drill *d, drill_runner *run, struct sim_error *err)
 {
 	unsigned shrunk = 0;
 
@@ -300,7 +304,8 @@ int drill_shrink(struct drill *d, struct sim_error *err)
 		    !drill_finding(row, "code") || !drill_finding(row, "faulted") || same < row)
 			continue;
 		shrunk++;
-		if (shrink(d, row, err) < 0 || (row->shortest && save_shortest(d, row, err) < 0))
+		if (shrink(d, run, row, err) < 0 ||
+		    (row->shortest && save_shortest(d, row, err) < 0))
 			return -1;
 	}
 	return 0;

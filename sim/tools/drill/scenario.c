@@ -277,11 +277,11 @@ static void write_blackout(const struct drill *d, const struct drill_row *row, F
 	const struct sim_topology *t = d->topology;
 
 	write_group(d, row, f);
-	fputs("local managers = {", f);
+	fputs("local ctimanagers = {", f);
 	for (size_t i = 0, n = 0; i < t->nodes_n; i++)
 		if (t->nodes[i].ctimanager)
 			sim_lua_print(f, "$ \"$:ctimanager\"", n++ ? "," : "", t->nodes[i].name);
-	fputs(" }\nlocal servers = table.move(managers, 1, #managers, #group + 1, { "
+	fputs(" }\nlocal servers = table.move(ctimanagers, 1, #ctimanagers, #group + 1, { "
 	      "table.unpack(group) })\n",
 	      f);
 	fputs(row->kind == DRILL_LONG ? "p:without(table.unpack(servers))\n" : "", f);
@@ -293,7 +293,8 @@ static void write_return_of_servers(const char *before, const char *between, FIL
 {
 	fprintf(f,
 		"%s\n\np:without(table.unpack(group))\n"
-		"for _, manager in ipairs(managers) do c:start(manager, { no_wait = true }) end\n"
+		"for _, manager in ipairs(ctimanagers) do c:start(manager, { no_wait = true }) "
+		"end\n"
 		"%s\n\np:restored()\n"
 		"for i = 1, #group do c:start(group[i], { no_wait = true }) end\n",
 		before, between);

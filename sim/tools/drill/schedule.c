@@ -251,7 +251,7 @@ static int run_rows(struct drill *d, struct drill_row *rows, size_t n, struct si
 	return run_in(d, rows, n, d->scenarios, d->report, err);
 }
 
-int drill_run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
+static int run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
 {
 	char directory[sizeof(d->report) + 16];
 	int status;
@@ -279,5 +279,5 @@ int drill_run(struct drill *d, struct sim_error *err)
 	drill_plan(d);
 	if (status == 0)
 		status = run_rows(d, d->rows, d->rows_n, err);
-	return status == 0 ? drill_shrink(d, err) : status;
+	return status == 0 ? drill_shrink(d, run_trials, err) : status;
 }

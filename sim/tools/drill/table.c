@@ -108,8 +108,9 @@ static void show_group(const struct drill *d, const json_t *group)
 
 		length = strcspn(output, "\n");
 		text = sdl_text_in(line, sizeof(line));
-		sdl_text_put_clean(&text, output + (*output == '\t'), length - (*output == '\t'));
-		printf("      %s%s\n", *output == '\t' ? "    " : "", length ? line : "");
+		for (size_t i = 0; i < length; i++)
+			sdl_text_put_clean(&text, output[i] == '\t' ? " " : output + i, 1);
+		printf("  %s\n", length ? line : "");
 	}
 }
 

@@ -53,6 +53,24 @@ def test_every_fault_reaches_the_cluster_and_its_report(cluster, tmp_path):
     assert [fault for fault in faults if fault not in page] == [] and "<b>mine" not in page
 
 
+def test_checks_do_not_pass_vacuously_and_faults_have_effects(cluster):
+    provider = cluster.connect("ivr", "ivr")
+    line = provider.open_line("6001")
+    call = cluster.talk("1002", line)
+    with pytest.raises(rehome.ExpectationFailed, match="no fault has touched the call"):
+        call.expect_preserved(0)
+    with pytest.raises(rehome.Timeout, match=r"stayed in service at ccm1\nCTIP_6001 has been"):
+        cluster.expect_failover(provider, "6001", "ccm2", within=0)
+    cluster.phone("1002").hold()
+    cluster.phone("1002").wait_for_state("ONHOLD")
+    cluster.kill("ccm1:callmanager")
+    call.expect_dropped()
+    cluster.expect_failover(provider, "6001", "ccm2")
+    assert cluster.node("6001") == "ccm2" and "ccm1 was killed" in cluster.why("6001")
+    [effect] = cluster.effects()
+    assert effect.startswith("kill ccm1:callmanager: ") and effect.endswith("; 1 call dropped")
+
+
 @pytest.mark.rehome("branch-office")
 def test_a_phone_can_be_awaited_at_its_srst_router(cluster):
     cluster.kill("ccm1")

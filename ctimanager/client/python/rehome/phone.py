@@ -1,10 +1,12 @@
 """The keys and the display of a simulated phone."""
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Literal, get_args
 
 from ._check import check
 from ._schema import check_choice
+from .errors import Timeout
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -58,7 +60,7 @@ class Phone:
     def wait_for_state(self, state: PhoneState, *, timeout: float | None = None) -> None:
         """Waits until any call is in this state or, for "IDLE", until there is none."""
         check_choice("phone state", state, get_args(PhoneState))
-        check(self._cluster, self.name, {"check": "wait_for_state", "wanted": state}, timeout)
+        self._wait("state", state, timeout)
 
     def wait_for_node(self, node: str, *, timeout: float | None = None) -> None:
         """Waits until the phone is registered with the CallManager on this node, or with an SRST
@@ -67,7 +69,7 @@ class Phone:
         nodes = status["nodes"]
         routers = [site["router"] for site in status.get("sites", []) if site.get("router")]
         check_choice("node", node, nodes + routers)
-        check(self._cluster, self.name, {"check": "wait_for_node", "wanted": node}, timeout)
+        self._wait("node", node, timeout)
 
     def node(self) -> str | None:
         """Returns the node or router with which the phone is registered."""
@@ -75,3 +77,12 @@ class Phone:
 
     def why(self) -> str:
         return self._cluster.why(self.name)
+
+    def _wait(self, what: str, wanted: str, timeout: float | None) -> None:
+        timeout = self._cluster.timeout if timeout is None else timeout
+        with suppress(Timeout):
+            check(self._cluster, self.name, {"check": f"wait_for_{what}", "wanted": wanted},
+                  timeout)
+            return
+        raise Timeout(f"{self!r}: expected {what} {wanted} within {timeout:g} s; "
+                      f"it shows: {self.show()}\n{self.why()}")

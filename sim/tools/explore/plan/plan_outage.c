@@ -11,15 +11,23 @@ static void cut_application(struct plan_steps *s)
 	plan_impair(s, s->servers_n + 1, 2 * plan_roll(&s->dice, s->d->nodes) + 1, NULL);
 }
 
-/* The phones are no part of the cluster, and one of its services may not be activated. */
+static bool is_callmanager(const struct plan_steps *s, const char *name)
+{
+	for (unsigned i = 0; i < s->servers_n; i += 2)
+		if (!strcmp(s->programs[i].name, name))
+			return true;
+	return false;
+}
+
+/* Only servers fail, and only links that exist. A service that is not activated has no name. */
 static bool is_possible(const struct plan_steps *s, const struct plan_step *step)
 {
-	const bool pair = sim_fault_def(sim_verb_fault(step->verb))->target == FAULT_ON_PAIR;
+	const char *a = step->args[0], *b = step->args[1];
+	const bool application = !strcmp(a, s->programs[s->servers_n + 1].name);
 
-	return *step->args[0] &&
-	       (pair ? *step->args[1] != 0
-		     : strcmp(step->args[0], s->programs[s->servers_n].name) != 0 &&
-				strcmp(step->args[0], s->programs[s->servers_n + 1].name) != 0);
+	if (sim_fault_def(sim_verb_fault(step->verb))->target == FAULT_ON_PAIR)
+		return *a && *b && (application || is_callmanager(s, a) || is_callmanager(s, b));
+	return *a && !application && strcmp(a, s->programs[s->servers_n].name) != 0;
 }
 
 void plan_draw_outages(struct plan *plan, uint64_t seed, const struct sim_node *const *nodes,

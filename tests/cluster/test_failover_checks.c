@@ -1,0 +1,316 @@
+/* talk, expect_preserved, expect_dropped, expect_failover and the waits of phones; the effect of each
+ * fault, and the note about one that nobody noticed. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/json_text.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+#include "tests/lib/verbs.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+#define ON(topology) "strict() local c = cluster '" topology "' "
+#define THREE	     ON("three-nodes")
+#define IVR                                                                                        \
+	THREE "local ivr = c:app('ivr', { ctimanagers = { 'ccm1', 'ccm2' } }) "                    \
+	      "ivr:open 'CTIP_6001' expect(ivr, 'LineInService', within '2s') "
+#define TALK	  "local call = c:talk('1001', '1002') "
+#define PRESERVED "call:expect_preserved(within '10s') "
+#define DROPPED	  "call:expect_dropped(within '10s') "
+#define FAILOVER  "expect_failover(ivr, 'CTIP_6001', 'ccm2', within '10s') "
+
+/* Two phones whose first CallManager is ccm1: SCCP, SIP, and outside. */
+static const char *const pairs[] = {
+	THREE "local a, b = c:phone '1001', c:phone '1002' ",
+	ON("sip-phones") "local a, b = c:phone '1001', c:phone '1004' ",
+	ON("sip-lab") "local a, b = c:outside '2001', c:outside '2002' ",
+	ON("sip-lab") "local a, b = c:outside '2001', c:phone '1001' ",
+};
+
+static void passes(const char *cast, const char *text)
+{
+	char all[1500];
+
+	snprintf(all, sizeof(all), "%s%s", cast, text);
+	scenario_passes(all);
+}
+
+START_TEST(all_phones_have_the_same_states)
+{
+	passes(pairs[_i],
+	       "a:wait_for_state 'IDLE' local call = c:talk(a, b) "
+	       "a:wait_for_state 'CONNECTED' b:hold() b:wait_for_state 'ONHOLD' b:resume() "
+	       "b:wait_for_state 'CONNECTED' call:hangup() b:wait_for_state 'IDLE' "
+	       "c:talk(b, a):hangup() a:wait_for_state 'IDLE'");
+	passes(pairs[_i], "local call = c:talk(a, b) c:kill 'ccm1' " PRESERVED
+			  "a:hangup() b:hangup() a:wait_for_node 'ccm2' b:wait_for_node 'ccm2' "
+			  "assert(a:node() == 'ccm2') c:talk(a, b)");
+}
+END_TEST
+
+START_TEST(a_held_call_is_dropped_with_its_callmanager)
+{
+	char text[600];
+
+	passes(pairs[_i], "local call = c:talk(a, b) a:hold() a:wait_for_state 'ONHOLD' c:kill "
+			  "'ccm1' " DROPPED);
+	snprintf(text, sizeof(text),
+		 "%slocal call = c:talk(a, b) a:hold() a:wait_for_state 'ONHOLD' c:kill "
+		 "'ccm1' " PRESERVED,
+		 pairs[_i]);
+	scenario_ends(text, SIM_FAILED, 1, "it was dropped after 'kill ccm1'");
+}
+END_TEST
+
+static const struct {
+	const char *text, *says;
+} failures[] = {
+	{ THREE TALK PRESERVED, "no fault has touched the call" },
+	{ THREE TALK "c:kill 'ccm2' " PRESERVED, "it uses ccm1:callmanager" },
+	{ THREE "c:kill 'ccm1' " TALK PRESERVED, "it uses ccm2:callmanager" },
+	{ THREE TALK "c:power_off 'ccm1' call:expect_preserved(within '1s')", "have not detected" },
+	{ THREE TALK "c:kill 'ccm1' advance '1s' call:hangup() " PRESERVED, "a party has hung up" },
+	{ THREE TALK "c:kill 'ccm1' " DROPPED, "it goes on after 'kill ccm1'" },
+	{ THREE TALK "c:kill 'ccm1' advance '1s' call:hangup() " DROPPED, "a party has hung up" },
+	{ THREE TALK "call:hangup() advance '1s' c:kill 'ccm1' " DROPPED, "before any fault" },
+	{ THREE "c:talk('1001', '1099')", "1001 hears reorder tone" },
+	{ THREE TALK "c:talk('1003', '1002', within '2s')", "1002 is CONNECTED in another call" },
+	{ THREE "c:phone('1002'):forward '1003' advance '1s' " TALK, "1002 is IDLE" },
+	{ THREE "local a = c:phone '1001' a:call '1002' a:wait_for_state('IDLE', within '1s')",
+	  "it is RINGBACK" },
+	{ THREE "c:freeze 'ccm1' c:phone('1001'):wait_for_node('ccm1', within '1s')",
+	  "it is not registered" },
+	{ THREE "c:kill 'ccm1' c:phone('1001'):wait_for_node 'ccm3'",
+	  "\nwhy SEP000000000001:\n  SEP" },
+	{ IVR FAILOVER, "it has stayed in service at ccm1" },
+	{ IVR "c:kill 'ccm1' " FAILOVER FAILOVER, "since the last expect_failover" },
+	{ IVR "c:kill 'ccm1:ctimanager' " FAILOVER, "back in service at the CallManager on ccm1" },
+	{ IVR "c:kill 'ccm1' expect_failover(ivr, '6002', 'ccm2')",
+	  "does not have the device open" },
+	{ IVR "c:kill 'ccm1:callmanager' ivr:open '6002' expect_failover(ivr, '6002', 'ccm2')",
+	  "first came into service, at ccm2, after the fault" },
+	{ IVR "c:set_group('devices', 'ccm2') c:reset '6001' " FAILOVER,
+	  "it has stayed in service" },
+	{ IVR "c:freeze 'ccm1' expect(ivr, 'NewCall', { device = 'CTIP_6001' }, within '1s')",
+	  "\nwhy CTIP_6001:\n" },
+	{ THREE "local a = c:phone '1001' a:call '1002' expect(c:phone '1002', 'StationCallState', "
+		"within '1s') "
+		"c:phone('1002'):answer() expect(a, 'StationCallState', { state = 'Connected' }, "
+		"within '1s') "
+		"c:kill 'ccm1' never(a, 'MediaStreamStopped', within '9s')",
+	  "has lost its call and has no stream" },
+	{ THREE TALK "call:hangup() advance '1s' c:kill 'ccm1' never(c:phone '1002', "
+		     "'MediaStreamStopped', within '9s')",
+	  "has no call any more" },
+	{ THREE "c:kill 'ccm1' c:kill 'ccm2' advance '1s' c:kill 'ccm3' never(c:phone '1001', "
+		"'StationCallState', within '1s')",
+	  "is not registered" },
+	{ IVR "c:kill 'ccm1:callmanager' c:kill 'ccm2:callmanager' advance '1s' c:kill 'ccm3' "
+	      "never(ivr, 'DeviceOutOfService', { device = 'CTIP_6001' }, within '1s')",
+	  "does not have the device in service" },
+	{ THREE "for _ = 1, 0 do c:talk('1001', '1002') end advance '1s'",
+	  "talk was never reached" },
+};
+
+START_TEST(a_check_does_not_pass_vacuously)
+{
+	scenario_ends(failures[_i].text, SIM_FAILED, 1, failures[_i].says);
+}
+END_TEST
+
+START_TEST(mistakes_are_found_before_the_run)
+{
+	scenario_refused(THREE "c:phone('1001'):wait_for_state 'Ringing'", 1, "use IDLE, DIALING");
+	scenario_refused(THREE "c:phone('1001'):wait_for_node 'ccm9'", 1,
+			 "there is no node 'ccm9'");
+	scenario_refused(THREE "c:talk('1001', 1001)", 1, "cannot call itself");
+	scenario_refused(THREE "c:talk('6001', '1001')", 1, "6001");
+	scenario_refused(THREE TALK "call:expect_preserved()", 1,
+			 "write call:expect_preserved(within");
+	scenario_refused(THREE TALK "call:expect_kept()", 1, "but not 'expect_kept'");
+	scenario_refused(IVR "expect_failover('ivr', '6001', 'ccm2')", 1,
+			 "write expect_failover(app");
+	scenario_refused(IVR "expect_failover(ivr, 'CTIP_601', 'ccm2')", 1, "did you mean");
+}
+END_TEST
+
+static const struct {
+	const char *text, *effects; /* without times */
+	const char *note;
+} runs[] = {
+	{ IVR TALK "c:kill 'ccm1' " PRESERVED FAILOVER,
+	  "kill ccm1: 6 phones moved to ccm2; 1 port moved to ccm2; 1 provider moved to ccm2; 2 "
+	  "phones "
+	  "unregistered during their calls; 1 call preserved|",
+	  NULL },
+	{ THREE TALK
+	  "c:kill 'ccm1' advance '1s' call:hangup() advance '1s' c:start 'ccm1' advance '1s' "
+	  "assert(c:node '1001' == 'ccm1')",
+	  "kill ccm1: 6 phones moved to ccm2; 2 phones registered with ccm2 after their calls; 1 "
+	  "call "
+	  "preserved|start ccm1: 8 phones moved to ccm1|",
+	  NULL },
+	{ THREE
+	  "c:phone('1001'):call '1002' c:phone('1002'):wait_for_state 'RINGING' c:kill 'ccm1' "
+	  "c:phone('1002'):wait_for_state 'IDLE' advance '1s'",
+	  "kill ccm1: 8 phones moved to ccm2; 1 call dropped|", NULL },
+	{ IVR "local call = c:talk('1002', '6001') c:kill 'app:ivr' " DROPPED,
+	  "kill app:ivr: 1 port still out of service; 1 provider still out of service; 1 call "
+	  "dropped|",
+	  NULL },
+	{ THREE "c:kill 'ccm2' c:kill 'ccm1' advance '5s' c:start 'ccm2' " TALK,
+	  "kill ccm2: 4 links lost|kill ccm1: 8 phones lost service|start ccm2: 8 phones moved to "
+	  "ccm2|",
+	  NULL },
+	{ THREE "c:slow('ccm1', 'phones', '1ms') advance '1s' c:reset '1001' advance '1m' " TALK,
+	  "slow ccm1 phones 1ms: no device, provider or call was affected|", NULL },
+	{ THREE "c:at('ccm1:callmanager', 'CcSetupReq', 'kill ccm1') c:phone('1001'):call '1002' "
+		"c:phone('1003'):wait_for_node 'ccm2' advance '1s'",
+	  "kill ccm1: 8 phones moved to ccm2; 1 call dropped|", NULL },
+	{ ON("branch-office") "c:fail_wan 'branch' c:phone('2001'):wait_for_node('branch:srst', "
+			      "within '5m') advance '2m'",
+	  "fail_wan branch: 4 phones moved to branch:srst|", NULL },
+	{ THREE TALK "c:power_off 'ccm1'", "power_off ccm1: 8 phones not yet aware of it|",
+	  "no check follows it" },
+	{ THREE
+	  "c:freeze 'ccm1' never(c:phone '1001', 'StationRegisterAck', after(mark()), within '1s')",
+	  "freeze ccm1: 8 phones not yet aware of it|", "the run ended 1.0 s later" },
+	{ THREE "c:freeze 'ccm1' advance '1s' c:thaw 'ccm1' " TALK,
+	  "freeze ccm1: no device, provider or call was affected|", "it ended before" },
+	{ IVR "c:kill 'ccm2:ctimanager' never(ivr, 'ProviderOutOfService', within '5s')",
+	  "kill ccm2:ctimanager: 3 links lost|", "ivr uses ccm1:ctimanager and ccm1:callmanager" },
+};
+
+/* Drops " in 4 ms" and " for 5.0 s". */
+static void put_effect(FILE *f, const json_t *effect)
+{
+	fprintf(f, "%s: ", sim_json_string(effect, "fault"));
+	for (const char *p = sim_json_string(effect, "effect"); *p;)
+		if (!strncmp(p, " in ", 4) || !strncmp(p, " for ", 5))
+			p += strcspn(p, ";");
+		else
+			fputc(*p++, f);
+	fputc('|', f);
+}
+
+START_TEST(each_fault_has_a_line_and_an_unnoticed_one_a_note)
+{
+	struct sim_run *run = scenario_run(runs[_i].text, 1);
+	char text[1000] = "";
+	FILE *f = fmemopen(text, sizeof(text), "w");
+
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	for (size_t i = 0; i < json_array_size(run->effects); i++)
+		put_effect(f, json_array_get(run->effects, i));
+	fclose(f);
+	ck_assert_str_eq(text, runs[_i].effects);
+	ck_assert_msg(run->warnings_n == !!runs[_i].note, "%s",
+		      run->warnings_n ? run->warnings->message : "no note");
+	ck_assert_msg(!runs[_i].note || (run->warnings->note &&
+					 strstr(run->warnings->message, runs[_i].note)),
+		      "%s", run->warnings->message);
+	scenario_done(run);
+}
+END_TEST
+
+static json_t *check(const char *subject, const char *request)
+{
+	char *text = NULL;
+	size_t size;
+	struct sim_call call = { .verb = sim_verb(SIM_ON_CLUSTER, "why"),
+				 .host = verbs.host,
+				 .args = { subject, [3] = request },
+				 .err = &verbs.err,
+				 .out = open_memstream(&text, &size) };
+	const int result = sim_verb_run(&call);
+	json_t *answer;
+
+	fclose(call.out);
+	answer = result == 0 ? json_loads(text, 0, NULL) : NULL;
+	ck_assert_msg(answer || verbs.err.status == SIM_USAGE, "%s", request);
+	free(text);
+	return answer;
+}
+
+START_TEST(any_request_of_a_test_library_gets_a_verdict_or_an_input_error)
+{
+	static const char *const keys[] = { "check", "within", "wanted", "other", "began",
+					    "since", "step",   "call",	 "ids" };
+	static const char *const values[] = { "\"talk\"",
+					      "\"expect_dropped\"",
+					      "\"expect_failover\"",
+					      "\"ccm2\"",
+					      "\"1002\"",
+					      "\"\"",
+					      "-1",
+					      "3",
+					      "1e300",
+					      "9223372036854775807",
+					      "null",
+					      "[\"1\", \"x\"]" };
+	unsigned seed = 1, verdicts = 0;
+
+	verbs_up();
+	for (int round = 0; round < 500; round++) {
+		char request[400] = "{\"check\": \"talk\", \"within\": 1, \"wanted\": \"1002\"";
+		json_t *answer;
+
+		for (int i = rand_r(&seed) % 4; i >= 0; i--) {
+			const char *key = keys[(size_t)rand_r(&seed) % COUNT(keys)];
+
+			snprintf(request + strlen(request), 100, ", \"%s\": %s%s", key,
+				 values[(size_t)rand_r(&seed) % COUNT(values)], i ? "" : "}");
+		}
+		answer = check("1001", request);
+		verdicts += answer && *sim_json_string(answer, "verdict");
+		json_decref(answer);
+	}
+	ck_assert_uint_gt(verdicts, 20);
+	verbs_down();
+}
+END_TEST
+
+START_TEST(the_tracker_recovers_from_an_overflow_of_the_log)
+{
+	json_t *answer;
+
+	verbs.record_size = 1 << 16;
+	verbs_up();
+	verbs_advance(120);
+	answer = check("1001",
+		       "{\"check\": \"wait_for_node\", \"within\": 0, \"wanted\": \"ccm1\"}");
+	ck_assert_str_eq(sim_json_string(answer, "verdict"), "met");
+	json_decref(answer);
+	verb_do(SIM_ON_CLUSTER, "kill", "", "ccm1", NULL);
+	verbs_advance(120);
+	answer = check("1001",
+		       "{\"check\": \"wait_for_node\", \"within\": 0, \"wanted\": \"ccm2\"}");
+	ck_assert_str_eq(sim_json_string(answer, "verdict"), "met");
+	json_decref(answer);
+	verbs_down();
+	verbs.record_size = 0;
+}
+END_TEST
+
+#define EACH(test, n)                                                                              \
+	{                                                                                          \
+#test, test, scenario_set_up, scenario_tear_down, .loop_to = (int)(n)              \
+	}
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		EACH(all_phones_have_the_same_states, COUNT(pairs)),
+		EACH(a_held_call_is_dropped_with_its_callmanager, 2),
+		EACH(a_check_does_not_pass_vacuously, COUNT(failures)),
+		SUITE_CASE_WITH(mistakes_are_found_before_the_run, scenario_set_up,
+				scenario_tear_down),
+		EACH(each_fault_has_a_line_and_an_unnoticed_one_a_note, COUNT(runs)),
+		SUITE_CASE(any_request_of_a_test_library_gets_a_verdict_or_an_input_error),
+		SUITE_CASE(the_tracker_recovers_from_an_overflow_of_the_log),
+	};
+
+	return suite_main(argc, argv, "cluster/test_failover_checks", cases, COUNT(cases));
+}
