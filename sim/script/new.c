@@ -86,7 +86,7 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 			c->controlled->name, group->nodes[1]);
 	if (touched)
 		fputs("call:expect_preserved(within \"2s\")\n\ncall:hangup()\n", f);
-	if (c->called && sim_topology_group_of(t, c->caller) == group)
+	if (c->called && sim_topology_group_of(t, c->caller) == group && !t->auto_restart)
 		fprintf(f, "caller:wait_for_node \"%s\"\n", group->nodes[1]);
 }
 

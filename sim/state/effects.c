@@ -175,14 +175,23 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 {
 	struct target *t = memcpy(checked_malloc(sizeof(like)), &like, sizeof(like));
 	const int64_t now_ns = all->state->now_ns;
+	bool undid = false;
 
 	t->name = name ? checked_strdup(name) : NULL;
 	if (!t->repairs && !sim_fault_def(t->kind)->end)
 		t->ended_ns = now_ns;
 	for (size_t i = all->n; t->repairs && i-- > 0 && i + RECENT_MAX > all->n;)
 		for (struct target *old = all->list[i]->targets; old; old = old->next)
-			if (!old->repairs && !old->ended_ns && undoes(t, old))
+			if (!old->repairs && !old->ended_ns && undoes(t, old)) {
 				old->ended_ns = now_ns;
+				undid = true;
+			}
+	/* An application that starts is no repair, unless a fault had ended it. */
+	if (t->kind == FAULT_START && !undid && t->a && t->a->app == SDL_APP_CTI) {
+		free(t->name);
+		free(t);
+		return;
+	}
 	LL_PREPEND(e->targets, t);
 }
 

@@ -93,6 +93,7 @@ struct device {
 	struct view *views;
 	struct party *parties;
 	enum noun noun;
+	uint8_t client; /* of a user: the node number of the last program with a log that logged in */
 	struct effect_calls calls;
 	struct felt felt;
 	UT_hash_handle hh;

@@ -229,8 +229,13 @@ static bool is_view(struct effects *all, const struct state_process *p)
 	const struct sim_device *configured;
 	struct device *d;
 
-	if (p->role == ROLE_HANDLER)
-		return p->client && !has_log(all, p->client);
+	if (p->role == ROLE_HANDLER) {
+		const bool logs = p->client && has_log(all, p->client);
+
+		if (p->client && state_is_registered(p))
+			effects_device(all, p->label, true)->client = logs ? p->client : 0;
+		return p->client && !logs;
+	}
 	if (p->role != ROLE_STATION)
 		return p->role >= ROLE_PHONE && p->role <= ROLE_PROVIDER && p->role != ROLE_BINDING;
 	d = effects_device(all, p->label, true);
@@ -281,12 +286,20 @@ void service_changed(struct effects *all, const struct state_process *p)
 
 struct effect_service *effects_service(struct effects *all, const char *device, const char *app)
 {
-	const struct device *d = effects_device(all, device ? device : app, false);
+	const struct device *user = app ? effects_device(all, app, false) : NULL, *d;
 	const struct state_program *program = all->state->programs;
 	struct view *v;
 
 	while (app && program && strcmp(program->name, app) != 0)
 		program = program->next;
+	if (!program && user && user->client)
+		program = state_program_at(all->state, user->client, SDL_APP_CTI);
+	d = effects_device(all,
+			   device			     ? device
+			   : program && user && user->client ? program->name
+							     : app,
+			   false);
+
 	if (!app)
 		v = view_of(d, ROLE_PHONE, NULL)     ? view_of(d, ROLE_PHONE, NULL)
 		    : view_of(d, ROLE_STATION, NULL) ? view_of(d, ROLE_STATION, NULL)

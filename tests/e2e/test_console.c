@@ -107,7 +107,7 @@ START_TEST(what_was_done_is_saved_as_a_scenario_that_runs_on_the_virtual_host)
 	rehome_says("ccm1:callmanager  down");
 	do { /* somebody has noticed */
 		get("/scenario");
-	} while (!rehome_said("expect(c, \"SDLLinkOOS\""));
+	} while (!rehome_said(":wait_for_node(\"ccm2\""));
 	post("/do", token, "{\"verb\":\"start\",\"args\":{\"target\":\"ccm1:callmanager\"}}");
 	do /* the phone may be on its way home */
 		post("/do", token,

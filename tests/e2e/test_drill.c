@@ -99,7 +99,7 @@ START_TEST(errors_say_what_is_wrong)
 	     "DIRECTORY_LOGIN_FAILED");
 	runs(2, DRILL "--junit out.xml -- sh -c 'echo no license; exit 4'", "exited with status 4");
 	rehome_says("| no license");
-	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"32\""));
+	ck_assert(rehome_wrote("out.xml", "failures=\"1\" errors=\"0\" skipped=\"37\""));
 }
 END_TEST
 
@@ -121,14 +121,14 @@ START_TEST(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up)
 	ck_assert_int_eq(system("read line <started"), 0);
 	/* Meanwhile, a second drill in the same directory runs out of time. */
 	runs(3, DRILL "--timeout 1ms --json -- sleep 999", "because --timeout expired");
-	rehome_says("\"unknown\": 32");
+	rehome_says("\"unknown\": 37");
 	ck_assert(rehome_wrote("rehome-report/drill-job2/index.html", "--timeout expired"));
 	kill(-(pid_t)strtol(line, NULL, 10), SIGINT);
 	status = pclose(f);
 	ck_assert(WIFSIGNALED(status) && WTERMSIG(status) == SIGINT);
 	ck_assert_int_ne(access("started", F_OK), 0);
 	ck_assert_int_eq(rehome_servers(), 0);
-	ck_assert(rehome_wrote("out.xml", "tests=\"33\" failures=\"0\" errors=\"33\""));
+	ck_assert(rehome_wrote("out.xml", "tests=\"38\" failures=\"0\" errors=\"38\""));
 	ck_assert(rehome_wrote("rehome-report/drill/index.html", "the drill was interrupted"));
 	ck_assert_int_eq(access("rehome-report/drill/healthy-real-1/logs/app-drill.log", F_OK), 0);
 }

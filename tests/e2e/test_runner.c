@@ -72,10 +72,11 @@ START_TEST(a_folder_runs_with_a_line_for_each_and_all_that_is_known_of_a_failure
 	rehome_says("2 passed, 1 failed, 0 unknown");
 	rehome_says("/s/wrong.lua:7: CMF-06: timed out waiting for ivr: DeviceInService CTIRP_5000 "
 		    "at ccm3");
-	rehome_says("    | ccm1 goes");		/* what it said by then */
-	rehome_says("|LineInService |running"); /* a record of the application's */
-	rehome_says("ccm1:callmanager: down for 5.0");
-	rehome_says("CTIRP_5000: registered at ccm2 since");
+	rehome_says("    | ccm1 goes"); /* what it said by then */
+	rehome_says("kill ccm1 callmanager: 8 phones moved to ccm2");
+	rehome_says("CTIRP_5000 has been registered on ccm2 since");
+	rehome_says("The CallManager on ccm1 was killed 5.0 s ago");
+	ck_assert(!rehome_said("|running")); /* a raw trace line */
 	rehome_says("wrong.lua --host=virtual --seed 1");
 	has("r/wrong-virtual-1/last.txt", "ExistingCallCompleted");
 	has("r/wrong-virtual-1/state.txt", "7 of 8 programs are ready");

@@ -366,8 +366,9 @@ static int do_traffic(lua_State *L)
 	struct probe *p;
 
 	lua_settop(L, 1);
-	do_without(L);
 	p = running(L);
+	if (!p || !p->traffic.on)
+		do_without(L);
 	if (p) {
 		p->view.callmanagers = p->view.ctimanagers = 0;
 		probe_traffic_begin(p);

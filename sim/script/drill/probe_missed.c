@@ -23,10 +23,14 @@ static const struct meaning {
 	    "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
 	  "stale-call, lost-capacity, unused-destination",
 	  "may be the last event of a call" },
+	{ SIG_CallClosed,
+	  { NULL, "CTI_CALL_CLOSED", "CallInvalidEv", "LINE_CALLSTATE with LINECALLSTATE_IDLE" },
+	  "stale-call, lost-capacity, unused-destination",
+	  "ends a call in any state, also before it rings" },
 	{ SIG_LineInService,
 	  { NULL, "CTI_LINE_IN_SERVICE", "CiscoAddrInServiceEv",
 	    "LINE_LINEDEVSTATE with LINEDEVSTATE_INSERVICE" },
-	  "not-resumed, stale-call, lost-capacity, unused-destination",
+	  "not-resumed, lost-capacity, unused-destination",
 	  "says that a line works again" },
 	{ SIG_ProviderInService,
 	  { NULL, "CTI_PROVIDER_IN_SERVICE", "ProvInServiceEv",
@@ -61,8 +65,11 @@ void probe_find_api(struct probe *p)
 				      : PROBE_LIBCTI;
 }
 
-static const struct sim_event *last_of(const struct probe *p, uint16_t signal)
+/* The first such signal to the application since the fault. */
+static const struct sim_event *first_of(const struct probe *p, uint16_t signal)
 {
+	const struct sim_event *first = NULL;
+
 	for (size_t i = sim_history_n(p->e->history); i-- > 0;) {
 		const struct sim_event *e = sim_history_at(p->e->history, i);
 
@@ -71,9 +78,9 @@ static const struct sim_event *last_of(const struct probe *p, uint16_t signal)
 		if (e->kind == SIM_EVENT_SIGNAL && e->number == signal &&
 		    e->to.app == SDL_APP_CTI && e->to.type == APP_CTI_APPLICATION &&
 		    e->to.node == p->view.program->node)
-			return e;
+			first = e;
 	}
-	return NULL;
+	return first;
 }
 
 void probe_report_missed(struct probe *p, const char *code)
@@ -81,7 +88,7 @@ void probe_report_missed(struct probe *p, const char *code)
 	for (size_t i = 0; p->faulted && i < sizeof(meanings) / sizeof(meanings[0]); i++) {
 		const struct meaning *m = &meanings[i];
 		const struct sim_event *e =
-			matcher_in_list(m->codes, code, NULL) ? last_of(p, m->signal) : NULL;
+			matcher_in_list(m->codes, code, NULL) ? first_of(p, m->signal) : NULL;
 
 		if (!e)
 			continue;

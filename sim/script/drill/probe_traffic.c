@@ -16,12 +16,19 @@ static size_t callers_of(const struct probe *p)
 
 void probe_traffic_begin(struct probe *p)
 {
-	probe_hang_up(p);
+	const int64_t gap_ns = PROBE_RELEASE_NS / 2, first_ns = p->traffic.on ? gap_ns : 0;
+
+	if (!p->traffic.on)
+		probe_hang_up(p);
+	for (size_t i = 0; i < callers_of(p); i++) {
+		struct probe_caller *c = &p->traffic.callers[i];
+
+		if (p->traffic.on && c->calling)
+			probe_key(p, p->works->callers[i]->name, "hangup", NULL);
+		*c = (struct probe_caller){ .due_ns =
+						    probe_now(p) + first_ns + (int64_t)i * gap_ns };
+	}
 	p->traffic.on = p->traffic.was_on = true;
-	for (size_t i = 0; i < callers_of(p); i++)
-		p->traffic.callers[i] =
-			(struct probe_caller){ .due_ns = probe_now(p) +
-							 (int64_t)i * PROBE_RELEASE_NS / 2 };
 }
 
 void probe_traffic_tick(struct probe *p)

@@ -36,7 +36,7 @@ static void list_rows(struct drill_row rows[DRILL_ROWS])
 		{ "start-in-outage", "The application starts while all servers are down.",
 		  .kind = DRILL_START_IN_OUTAGE },
 		{ "long-outage", "All servers are down for minutes.", .kind = DRILL_LONG },
-		{ "many-failovers", "Servers fail 16 times during continuous calls.",
+		{ "many-failovers", "Servers fail 24 times during continuous calls.",
 		  .kind = DRILL_MANY },
 		{ "power-loss", "The node loses power during a call, and boots again.",
 		  .kind = DRILL_POWER_LOSS, .target = DRILL_NODE },
@@ -266,7 +266,8 @@ void drill_plan(struct drill *d)
 {
 	plan_row(d, &d->healthy);
 	for (struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
-		if ((row->kind == DRILL_REPEATED || row->kind == DRILL_POWER_LOSS) &&
+		if ((row->kind == DRILL_REPEATED || row->kind == DRILL_MANY ||
+		     row->kind == DRILL_POWER_LOSS) &&
 		    drill_finding(&d->healthy, "connected"))
 			row->state = DRILL_CONNECTED;
 		plan_row(d, row);

@@ -7,7 +7,7 @@
 
 #define ITEMS_PER_LINE	 4
 #define FAILOVERS	 5
-#define MANY_FAILOVERS	 16
+#define MANY_FAILOVERS	 24
 #define LONG_OUTAGE_S	 300
 #define REAL_OUTAGE_S	 40    /* at most, on the real clock */
 #define LONG_RECOVERY_MS 75000 /* the application may back off between its attempts */
@@ -332,23 +332,26 @@ static void write_tries(const struct drill *d, FILE *f)
 
 static void write_many(const struct drill_row *row, FILE *f)
 {
-	fprintf(f, "for _ = 1, %d do\n",
+	static const char new_calls[] = "\tp:idles \"300ms\"\n\tp:traffic()\n\tp:idles \"250ms\"\n";
+
+	fprintf(f, "-- Each fault comes just after new calls have begun.\nfor round = 1, %d do\n",
 		MANY_FAILOVERS / (row->spare_callmanager + row->spare_ctimanager));
 	if (row->spare_ctimanager)
-		fputs("\tp:idles \"400ms\"\n\tlocal manager = p:ctimanager()\n"
-		      "\t-- Some calls end while the application cannot see it.\n"
-		      "\tc:freeze(manager)\n\tp:idles \"300ms\"\n\tc:kill(manager)\n"
-		      "\tp:idles \"100ms\"\n\tc:start(manager, { no_wait = true })\n",
-		      f);
-	if (row->spare_callmanager)
-		sim_lua_print(
-			f,
-			"\tp:idles \"700ms\"\n\tc:kill \"$:callmanager\"\n\tp:idles \"200ms\"\n"
-			"\tc:start(\"$:callmanager\", { no_wait = true })\n",
-			row->callmanager, row->callmanager);
-	fputs(row->spare_callmanager && row->spare_ctimanager ? "end\n"
-							      : "\tp:idles \"400ms\"\nend\n",
-	      f);
+		fprintf(f,
+			"%s\tlocal manager = p:ctimanager()\n\tc:freeze(manager)\n"
+			"\tif round %% 2 == 0 then p:traffic() end -- the calls end unseen\n"
+			"\tp:idles \"50ms\"\n\tc:kill(manager)\n"
+			"\tp:idles \"100ms\"\n\tc:start(manager, { no_wait = true })\n",
+			new_calls);
+	if (row->spare_callmanager) {
+		fputs(new_calls, f);
+		sim_lua_print(f,
+			      "\tlocal node = c:node \"$\" or \"$\"\n"
+			      "\tc:kill(node, \"callmanager\")\n\tp:idles \"200ms\"\n"
+			      "\tc:start(node, \"callmanager\", { no_wait = true })\n",
+			      row->device->name, row->callmanager);
+	}
+	fputs("end\n", f);
 }
 
 static void write_storm(const struct drill *d, const struct drill_row *row, FILE *f)

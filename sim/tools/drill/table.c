@@ -10,6 +10,7 @@
 
 #define ROW	    "%-33s  %-9s  %8s  %10s  %-10s  %s\n"
 #define CHECKING    " checking that"
+#define CELL_WIDTH  11
 #define RUNNING_MAX 8
 #define NAMES_MAX   6			 /* of the rows with one cause */
 #define PROGRESS_NS INT64_C(30000000000) /* between two lines, without a terminal */
@@ -114,37 +115,48 @@ static void show_group(const struct drill *d, const json_t *group)
 	}
 }
 
-static void show_cell(const struct drill *d, const struct drill_row *row, int width)
+/* Prints the row's result, if there is a row, after `gap` spaces. Returns the gap before the next cell. */
+static int show_cell(const struct drill *d, const struct drill_row *row, int gap)
 {
-	struct drill_cells c = { .verdict = "", .result = "" };
+	struct drill_cells c;
+	const char *text;
 
-	if (row)
-		drill_cells(d, row, &c);
-	printf("  %s%-*s%s", d->terminal ? color_of(c.verdict) : "", width,
-	       !strcmp(c.verdict, "passed") ? "ok" : c.result, d->terminal ? "\033[0m" : "");
+	if (!row)
+		return gap + CELL_WIDTH;
+	drill_cells(d, row, &c);
+	text = !strcmp(c.verdict, "passed") ? "ok" : c.result;
+	printf("%*s%s%s%s", gap, "", d->terminal ? color_of(c.verdict) : "", text,
+	       d->terminal ? "\033[0m" : "");
+	return CELL_WIDTH - (int)strlen(text);
 }
 
 static void show_matrix(const struct drill *d)
 {
 	unsigned lines = 0, others = 0;
+	int gap = 0;
 
 	for (unsigned line = 0; line < DRILL_MATRIX_LINES; line++) {
 		const char *name;
 		const int length = drill_matrix_label(d, line, &name);
 
-		if (length && !lines++)
-			printf("\n%-25s  %-9s  %-9s  %s\n", "", "idle", "ringing", "connected");
-		if (length)
-			printf("%-25.*s", length, name);
-		for (unsigned column = 0; length && column < DRILL_MATRIX_COLUMNS; column++)
-			show_cell(d, drill_matrix_cell(d, line, column),
-				  column + 1 < DRILL_MATRIX_COLUMNS ? 9 : 0);
-		fputs(length ? "\n" : "", stdout);
+		if (!length)
+			continue;
+		if (!lines++)
+			printf("\n%-27s%-*s%-*s%s\n", "", CELL_WIDTH, "idle", CELL_WIDTH, "ringing",
+			       "connected");
+		printf("%-25.*s", length, name);
+		gap = 2;
+		for (unsigned column = 0; column < DRILL_MATRIX_COLUMNS; column++)
+			gap = show_cell(d, drill_matrix_cell(d, line, column), gap);
+		putchar('\n');
 	}
 	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
 		if (!drill_in_matrix(row)) {
-			printf("%s%-25s", others++ % 2 ? "  " : "\n", row->name);
-			show_cell(d, row, others % 2 ? 9 : 0);
+			if (others++ % 2)
+				printf("%*s%-25s", gap, "", row->name);
+			else
+				printf("\n%-25s", row->name);
+			gap = show_cell(d, row, 2);
 		}
 	fputs(others ? "\n" : "", stdout);
 }
