@@ -623,6 +623,20 @@ START_TEST(starts_long_outages_and_leaks_have_rows)
 }
 END_TEST
 
+START_TEST(repeated_lines_of_output_are_counted)
+{
+	json_t *failures;
+
+	run_drill(&(struct example){ .behavior = "managers = { 'ccm1' }" }, "cti*-killed-idle");
+	json_object_set_new(drill.rows[0].result.told, "log",
+			    json_string("log:\n| a\n| b\n| b\n| bc\n| a\n| a\n| a\nfull log: x"));
+	failures = drill_failures(&drill);
+	ck_assert_str_eq(json_string_value(json_object_get(json_array_get(failures, 0), "output")),
+			 "| a\n| b (2 times)\n| bc\n| a (3 times)");
+	json_decref(failures);
+}
+END_TEST
+
 static int run_trials(struct drill *d, struct drill_row *rows, size_t n, struct sim_error *err)
 {
 	(void)d;
@@ -737,6 +751,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_failure_after_an_unplanned_outage_is_unknown, scenario_set_up,
 				tear_down),
 		EACH(starts_long_outages_and_leaks_have_rows, rare),
+		SUITE_CASE_WITH(repeated_lines_of_output_are_counted, scenario_set_up, tear_down),
 		SUITE_CASE_WITH(a_correct_application_passes_random_sequences, scenario_set_up,
 				tear_down),
 		{ "a_failure_is_shrunk_or_reported_as_not_repeating",

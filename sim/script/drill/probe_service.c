@@ -4,6 +4,7 @@
 #include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
+#include "sim/clock/rate.h"
 #include "sim/host/host_child.h"
 #include "sim/host/fault/power.h"
 
@@ -207,8 +208,9 @@ __attribute__((noreturn)) static void fail_line(struct probe *p, const struct pr
 			   "The application %s after %s, and did not reopen %s within %g s.%s",
 			   v->period.logged_in ? "logged in again" : "closed a device or line",
 			   notice(p), device, allowed, refusal);
-	/* An open line waits for the servers, so any sign of overload excuses the application. */
-	if (sim_host_overloaded(p->e->host, &p->pace, late, sizeof(late)))
+	/* An open line waits for the servers, so any sign of overload excuses the application. On a faster
+	 * clock, every start of a server is such a sign, and probe_fail() has a better test. */
+	if (sim_clock_rate() == 1 && sim_host_overloaded(p->e->host, &p->pace, late, sizeof(late)))
 		probe_fail(p, SIM_UNKNOWN, "overload",
 			   "%s stayed out of service, but the machine is overloaded: %s.", device,
 			   late);

@@ -14,23 +14,44 @@ static bool has_same_cause(const struct drill_cells *a, const struct drill_cells
 	       (*a->code || !strcmp(a->cause, b->cause));
 }
 
+/* Prints each run of equal lines once. Returns the number of lines printed. */
+static size_t print_distinct(const char *from, const char *end, FILE *f)
+{
+	size_t lines = 0;
+
+	while (from < end) {
+		const size_t length = strcspn(from, "\n");
+		const char *next = from + length + 1;
+		unsigned times = 1;
+
+		for (; next < end && !strncmp(next, from, length + 1); next += length + 1)
+			times++;
+		fprintf(f, "%s%.*s", lines++ ? "\n" : "", (int)length, from);
+		if (times > 1)
+			fprintf(f, " (%u times)", times);
+		from = next;
+	}
+	return lines;
+}
+
 /* The log has a heading, and ends with the path of the whole file. */
 static json_t *last_output(const struct drill_row *row)
 {
 	const char *log = series_text(&row->result, "log"), *end = strstr(log, "\nfull log: ");
 	const char *from = strchr(log, '\n');
-	size_t lines = 0;
+	size_t lines, size;
 	json_t *json;
 	char *text;
+	FILE *f;
 
 	if (!from || !end || end <= from)
 		return json_string("");
-	for (const char *p = end - 1; p > from; p--)
-		if (*p == '\n' && ++lines == OUTPUT_LINES)
-			from = p;
-	text = checked_strdup(from + 1);
-	text[end - from - 1] = '\0';
-	json = sim_json_text(text);
+	f = checked_memstream(&text, &size);
+	lines = print_distinct(from + 1, end, f);
+	fclose(f);
+	for (from = text; lines > OUTPUT_LINES; lines--)
+		from = strchr(from, '\n') + 1;
+	json = sim_json_text(from);
 	free(text);
 	return json;
 }
