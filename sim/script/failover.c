@@ -125,6 +125,8 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	j->took_ns = engine_took(e, x->began_ns, w->looked_ns);
 	if (x->kind != EXPECT_PRESERVED)
 		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);
+	if (x->kind == EXPECT_STATE && !strcmp(x->wanted, "IDLE"))
+		account_idle(L, x->subject);
 	for (int i = 0; i < 2; i++)
 		if (*w->actors[i].name)
 			account_checked(e, &w->actors[i]);

@@ -95,8 +95,10 @@ static bool is_used(const struct effects *all, const struct target *t, const str
 bool effect_concerns(const struct effects *all, const struct effect *e, const struct uses *u,
 		     bool repairs, bool lasting)
 {
+	/* A replica catches up as a result of a start, which is what moves the devices. */
 	for (const struct target *t = e->targets; t; t = t->next)
-		if (t->repairs == repairs && !(lasting && t->ended_ns) && is_used(all, t, u))
+		if (t->repairs == repairs && t->kind != FAULT_CAUGHT_UP &&
+		    !(lasting && t->ended_ns) && is_used(all, t, u))
 			return true;
 	return false;
 }

@@ -181,6 +181,16 @@ static const struct {
 	  "freeze ccm1: no device, provider or call was affected|", "it ended before" },
 	{ IVR "c:kill 'ccm2:ctimanager' never(ivr, 'ProviderOutOfService', within '5s')",
 	  "kill ccm2:ctimanager: 3 links lost|", "ivr uses ccm1:ctimanager and ccm1:callmanager" },
+	{ THREE "c:kill 'ccm1' c:phone('1002'):wait_for_state 'IDLE' advance '1s'",
+	  "kill ccm1: 8 phones moved to ccm2|", "has had no call" },
+	{ THREE "local p, m = c:phone '1001', mark() c:reset '1001' advance '1m' c:kill 'ccm1' "
+		"p:wait_for_node 'ccm2' c:start 'ccm1' "
+		"expect(p, 'StationRegisterAck', from(m), within '5s')",
+	  "kill ccm1: 8 phones moved to ccm2|", "the event is from before the fault" },
+	{ "local c = cluster('three-nodes', { realistic = true }) c:power_off 'ccm1' advance '2m' "
+	  "c:start 'ccm1' advance '20m' c:phone('1001'):wait_for_node 'ccm1'",
+	  "power_off ccm1: 8 phones moved to ccm2|start ccm1: 8 phones moved to ccm1|", NULL },
+
 };
 
 /* Drops " in 4 ms" and " for 5.0 s". */

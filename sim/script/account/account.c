@@ -356,6 +356,16 @@ void account_flawed(lua_State *L, enum account_flaw flaw)
 			    flaws[flaw].message);
 }
 
+void account_idle(lua_State *L, const char *phone)
+{
+	struct engine *e = engine_of(L);
+	const struct effect_calls calls = effects_calls(effects_of(e->host, true), phone, NULL);
+
+	if (e->account && e->account->last_fault.line && calls.ended_ns < 0 && !calls.live)
+		warning_add(e, NOTE, engine_line(L), "constant-condition",
+			    "%s has had no call, so no call has ended", phone);
+}
+
 void account_heard(lua_State *L, size_t event, bool gap_at_once)
 {
 	struct engine *e = engine_of(L);
@@ -448,8 +458,14 @@ void account_command(lua_State *L, const struct sim_call *call)
 		witness(e, &(struct actor){ .kind = ACTOR_CLUSTER }, effects_seq(e->host));
 	if (a && call->verb->where & SIM_WAITS)
 		a->blocked_ns = sim_host_now(e->host);
-	if (!a || e->current || !sim_call_injects(call->verb, call->args))
+	if (!a || e->current)
 		return;
+	if (!sim_call_injects(call->verb, call->args)) {
+		/* What precedes a fault cannot show the effect of its repair either. */
+		if (call->verb->task == SIM_TASK_FAULTS)
+			a->last_fault.mark = e->view.from;
+		return;
+	}
 	sim_history_update(e->history);
 	a->last_fault = (struct fault){ engine_line(L), e->view.from, sim_history_n(e->history) };
 	if (!a->first_fault.line || a->first_fault.mark != e->view.from)

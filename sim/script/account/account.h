@@ -37,6 +37,8 @@ enum account_flaw {
 	ACCOUNT_NEGATIVE, /* took has measured a negative time */
 };
 void account_flawed(lua_State *L, enum account_flaw flaw);
+/* wait_for_state "IDLE" has passed. */
+void account_idle(lua_State *L, const char *phone);
 /* expect_audio has passed with that report. gap_at_once: it checked a gap, and did not wait. */
 void account_heard(lua_State *L, size_t event, bool gap_at_once);
 /* The host cannot run this c:rest(). */
