@@ -219,6 +219,8 @@ int drill_write_junit(struct drill *d, const char *path, struct sim_error *err);
  * read the results. */
 char *drill_profile(const struct drill *d);
 char *drill_notes(const struct drill *d);
+/* A line that explains the table of rows, or "". */
+const char *drill_table_note(const struct drill *d);
 /* An array of sentences that say what the verdicts do not cover. The caller frees it. */
 json_t *drill_unchecked(const struct drill *d);
 

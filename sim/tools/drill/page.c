@@ -5,6 +5,7 @@
 
 #include "common/base/shell_text.h"
 #include "common/base/xml_text.h"
+#include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 
@@ -204,6 +205,7 @@ int drill_write_page(const struct drill *d, const char *path, struct sim_error *
 	for (size_t i = 0; i < d->rows_n; i++)
 		put_row(out.file, d, &d->rows[i]);
 	fputs("</table></div>\n", out.file);
+	put_paragraphs(out.file, "<p class=\"hint\">", checked_strdup(drill_table_note(d)));
 	put_paragraphs(out.file, "<p class=\"hint\">", drill_notes(d));
 	fputs("</main>\n</body>\n</html>\n", out.file);
 	return sim_output_commit(&out, err);

@@ -12,7 +12,7 @@
 #include "sim/base/proc.h"
 
 #define SAMPLE_S	   0.25
-#define WAITING_MAX	   3.0 /* threads, on average */
+#define WAITING_MAX	   5.0 /* threads, on average */
 #define WAITING_MAX_FASTER 0.5 /* with --clock-rate */
 
 struct batch {

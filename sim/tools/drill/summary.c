@@ -79,17 +79,12 @@ static void print_unprotected(const struct drill *d, FILE *f)
 static void print_notes(const struct drill *d, FILE *f)
 {
 	long long usual_s = drill_number(&d->healthy, "heartbeat_s");
-	bool shortened = false, required = false;
+	bool shortened = false;
 
-	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++) {
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
 		shortened |= row->target != DRILL_CALLMANAGER && row->fault != DRILL_KILLED &&
 			     !d->realistic && drill_number(row, "heartbeat_s") == d->heartbeat_s;
-		required = required || *drill_text(row, "required_by");
-	}
-	if (required)
-		fputs("A lost call with a requirement in parentheses is not counted against the "
-		      "application.\n",
-		      f);
+
 	if (shortened && usual_s > d->heartbeat_s)
 		fprintf(f,
 			"Frozen and partitioned CTIManagers and nodes were tested with a heartbeat "
@@ -131,6 +126,16 @@ static char *printed(const struct drill *d, void (*print)(const struct drill *d,
 char *drill_profile(const struct drill *d)
 {
 	return printed(d, print_profile);
+}
+
+const char *drill_table_note(const struct drill *d)
+{
+	for (const struct drill_row *row = d->rows; row < d->rows + d->rows_n; row++)
+		if (*drill_text(row, "required_by"))
+			return "A lost call with a requirement in parentheses is not counted "
+			       "against the "
+			       "application.\n";
+	return "";
 }
 
 char *drill_notes(const struct drill *d)

@@ -171,6 +171,7 @@ static void show_table(const struct drill *d)
 		drill_cells(d, row, &c);
 		printf(ROW, row->name, c.result, c.detected, c.service, c.lost, c.not_reopened);
 	}
+	fputs(drill_table_note(d), stdout);
 }
 
 void drill_show_end(const struct drill *d, const char *page)
