@@ -13,7 +13,7 @@
 #include "common/base/cti_error.h"
 #include "common/base/public_address.h"
 #include "sdl/view/text.h"
-#include "sim/phone/display.h"
+#include "sim/base/display.h"
 
 /* How long a node may take to respond before the next one is tried. */
 enum { NODE_TIMEOUT_MS = 2000 };

@@ -8,7 +8,7 @@
 #include "common/msg/messages.h"
 #include "sdl/view/text.h"
 #include "sim/media/media.h"
-#include "sim/phone/display.h"
+#include "sim/base/display.h"
 #include "sim/phone/phone.h"
 
 struct phone_voice {

@@ -20,7 +20,7 @@
 
 #include "common/msg/messages.h"
 #include "sim/host/fault/fault.h"
-#include "sim/phone/display.h"
+#include "sim/base/display.h"
 #include "sim/state/door.h"
 
 #define STATE_GROUP_MAX 10 /* members of a CallManager group, or of a list of CTIManagers */

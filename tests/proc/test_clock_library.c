@@ -176,7 +176,7 @@ END_TEST
 
 static void *signal_until_woken(void *cond)
 {
-	for (;; usleep(1000))
+	for (;; sched_yield())
 		pthread_cond_broadcast(cond);
 	return NULL;
 }

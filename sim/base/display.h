@@ -1,6 +1,6 @@
 /* display.h - the state of a call as a phone's user sees it, the same for every protocol. */
-#ifndef SIM_PHONE_DISPLAY_H
-#define SIM_PHONE_DISPLAY_H
+#ifndef SIM_BASE_DISPLAY_H
+#define SIM_BASE_DISPLAY_H
 
 #include <stdbool.h>
 #include <stdint.h>

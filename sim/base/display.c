@@ -1,4 +1,4 @@
-#include "sim/phone/display.h"
+#include "sim/base/display.h"
 
 const char *display_name(enum display_state state)
 {
