@@ -57,7 +57,7 @@ uint64_t effects_seq(const struct sim_host *host);
 /* If no witness has noticed the fault with that index, writes a sentence with the reason and returns
  * the fault's line. Otherwise, and for a repair, returns 0. */
 int effects_unnoticed(struct effects *all, size_t index, const struct effect_witness *witnesses,
-		      size_t n, char text[EFFECT_TEXT_SIZE]);
+		      size_t n, char line[EFFECT_TEXT_SIZE]);
 
 /* ---- devices and providers ---- */
 

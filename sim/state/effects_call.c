@@ -317,8 +317,10 @@ void calls_count_preserved(struct effects *all, unsigned *counts)
 
 void calls_forget(struct effects *all)
 {
-	while (all->calls)
-		finish(all, all->calls, CALL_NOT_KNOWN);
+	struct call *c, *next;
+
+	HASH_ITER (hh, all->calls, c, next)
+		finish(all, c, CALL_NOT_KNOWN);
 }
 
 void calls_free(struct effects *all)

@@ -176,7 +176,7 @@ END_TEST
 
 static void *signal_until_woken(void *cond)
 {
-	for (;; sched_yield())
+	for (;; pthread_testcancel())
 		pthread_cond_broadcast(cond);
 	return NULL;
 }

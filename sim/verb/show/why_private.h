@@ -41,7 +41,7 @@ void sim_why_sip_ports(struct sim_why *w, const struct cluster_state *ports, boo
 
 /* ---- the questions ---- */
 int sim_why_call(struct sim_why *w);			    /* why_call.c */
-int sim_why_check(struct sim_call *call, const char *json); /* why_check.c */
+int sim_why_check(struct sim_call *call, const char *text); /* why_check.c */
 /* why_trunk.c. False if the name is not a trunk or route list, or not a number that leads to one. */
 bool sim_why_trunk(struct sim_why *w);
 bool sim_why_routed_number(struct sim_why *w);
