@@ -23,11 +23,11 @@ bug=(--call 6001 --numbers 0 --recovery 3s --rows)
 
 check example 0 "redirect, answer, media.* 3 recovered" --call 5000 \
 	--rows ctimanager-killed-ringing,node-killed-connected,application-restart -- ./wrapper &
-check ignores 1 "FAILED .*still ringing after the failover.*new handle" "${bug[@]}" ctimanager-killed-ringing \
+check ignores 1 "FAILED: .*still ringing after the failover.*new handle" "${bug[@]}" ctimanager-killed-ringing \
 	-- env BUG=ignores wine good/ivr.exe &
-check closes 1 "FAILED .*did not reopen.*LINEDEVSTATE_OUTOFSERVICE" "${bug[@]}" callmanager-killed-idle \
+check closes 1 "FAILED: .*did not reopen.*LINEDEVSTATE_OUTOFSERVICE" "${bug[@]}" callmanager-killed-idle \
 	-- env BUG=closes wine good/ivr.exe &
-check no-backup 1 "FAILED .*no backup CTIManager.*tapi32.ini" "${bug[@]}" ctimanager-killed-idle -- wine single/ivr.exe &
+check no-backup 1 "FAILED: .*no backup CTIManager.*tapi32.ini" "${bug[@]}" ctimanager-killed-idle -- wine single/ivr.exe &
 check no-dll 2 "bare/ivr.exe is a ..-bit program, but has no tapi32.dll beside it" --call 5000 -- wine bare/ivr.exe
 check other-width 2 "the tapi32.dll beside it is not. Copy Rehome's tapi/$REHOME_TEST_TAPI/" --call 5000 -- wine mixed/ivr.exe
 WINEDLLOVERRIDES+=';tapi32=b' check stubs 2 "status 7 .*silently runs its own stubs" --call 5000 -- wine good/ivr.exe
