@@ -187,9 +187,16 @@ static const struct {
 		"p:wait_for_node 'ccm2' c:start 'ccm1' "
 		"expect(p, 'StationRegisterAck', from(m), within '5s')",
 	  "kill ccm1: 8 phones moved to ccm2|", "the event is from before the fault" },
-	{ "local c = cluster('three-nodes', { realistic = true }) c:power_off 'ccm1' advance '2m' "
-	  "c:start 'ccm1' advance '20m' c:phone('1001'):wait_for_node 'ccm1'",
-	  "power_off ccm1: 8 phones moved to ccm2|start ccm1: 8 phones moved to ccm1|", NULL },
+	/* The port rehomes after the replicas have caught up. */
+	{ "local c = cluster('three-nodes', { realistic = true }) "
+	  "local ivr = c:app('ivr', { ctimanagers = { 'ccm2' } }) "
+	  "ivr:open 'CTIP_6001' expect(ivr, 'LineInService', within '1m') c:power_off 'ccm1' "
+	  "expect_failover(ivr, 'CTIP_6001', 'ccm2') c:start 'ccm1' "
+	  "expect_failover(ivr, 'CTIP_6001', 'ccm1', within '30m') advance '10m'",
+	  "power_off ccm1: 8 phones moved to ccm2; 1 port moved to ccm2|start ccm1: 8 phones moved "
+	  "to "
+	  "ccm1; 1 port moved to ccm1|",
+	  NULL },
 
 };
 

@@ -98,3 +98,4 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
         run("rehome", "down", *name)
     assert " 2 tests successful" in output and " 1 tests failed" in output, output
     assert "the test needs 'rehome up --nodes=1'" in output
+    assert "kill ccm1:callmanager: " in output and "start app:" not in output, output
