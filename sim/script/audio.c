@@ -174,7 +174,7 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
 		engine_miss(L, j, &x->pace, x->phone, "expected that %s, but %s", j->text,
 			    x->report);
-	account_checked(e, actor_at(L, 1));
+	account_checked(e, actor_at(L, 1), 0);
 	account_heard(L, x->last, x->gap_ns >= 0 && !x->waited);
 	account_late(L, now - POLL_NS - x->deadline_ns, &x->pace);
 	j->took_ns = engine_took(e, x->began_ns, now);

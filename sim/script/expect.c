@@ -254,6 +254,8 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 	if (is_late(e, &x->until, event))
 		miss(L, j, &x->search, "arrived too late: ", &x->until.pace);
 	account_late(L, event->time_ns - x->until.protocol_ns, &x->until.pace);
+	account_met(L, event->time_ns, x->until.protocol_ns - x->wanted.within_ns,
+		    x->wanted.within_ns);
 	account_found(L, &x->wanted, x->search.last);
 	j->took_ns = engine_took(e, x->wanted.from_ns, event->time_ns);
 	sim_history_print(e->history, x->search.last, j->seen, sizeof(j->seen));

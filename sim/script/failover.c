@@ -24,6 +24,7 @@ struct waiting {
 	size_t judged, next; /* in the run's checks, and in the history */
 	int64_t looked_ns;
 	bool news;
+	bool timed; /* the scenario has given the deadline */
 };
 
 static const char *const usages[EXPECTED_KINDS] = {
@@ -91,6 +92,24 @@ static int finish(lua_State *L, struct waiting *w)
 	return 1;
 }
 
+static void account(lua_State *L, const struct waiting *w)
+{
+	const struct sim_expectation *x = &w->x;
+	const bool looks_back = x->kind > EXPECT_TALK;
+
+	if (x->kind != EXPECT_PRESERVED)
+		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);
+	if (x->kind == EXPECT_STATE && !strcmp(x->wanted, "IDLE"))
+		account_idle(L, x->subject);
+	if (x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER) {
+		account_moved(w->e, &w->actors[x->kind == EXPECT_FAILOVER]);
+		account_met(L, x->arrived_ns, x->began_ns, w->timed ? x->within_ns : INT64_MAX);
+	}
+	for (int i = 0; i < 2; i++)
+		if (*w->actors[i].name)
+			account_checked(w->e, &w->actors[i], looks_back ? 0 : x->began_ns);
+}
+
 static int look(lua_State *L, int status, lua_KContext ctx)
 {
 	struct waiting *w = (struct waiting *)ctx;
@@ -123,13 +142,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 				    : "",
 			    j->text, x->seen);
 	j->took_ns = engine_took(e, x->began_ns, w->looked_ns);
-	if (x->kind != EXPECT_PRESERVED)
-		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);
-	if (x->kind == EXPECT_STATE && !strcmp(x->wanted, "IDLE"))
-		account_idle(L, x->subject);
-	for (int i = 0; i < 2; i++)
-		if (*w->actors[i].name)
-			account_checked(e, &w->actors[i]);
+	account(L, w);
 	engine_show_judged(e, j);
 	engine_passed(e);
 	return finish(L, w);
@@ -151,9 +164,6 @@ static void read_options(lua_State *L, int first, int last, struct sim_expectati
 	}
 	if (x->within_ns < 0 && x->kind == EXPECT_PRESERVED)
 		misuse(L, x->kind);
-	if (x->within_ns < 0)
-		x->within_ns = engine_topology(engine_of(L))->realistic ? DEFAULT_REALISTIC_NS
-									: DEFAULT_NS;
 }
 
 /* The arguments from `options` on are within and clause. */
@@ -170,6 +180,9 @@ static int begin(lua_State *L, const struct sim_expectation *x, int options)
 	j = engine_judge(e, engine_line(L));
 	w->judged = e->run->judged_n - 1;
 	read_options(L, options, last, &w->x, j);
+	w->timed = w->x.within_ns >= 0;
+	if (!w->timed)
+		w->x.within_ns = engine_topology(e)->realistic ? DEFAULT_REALISTIC_NS : DEFAULT_NS;
 	if ((e->mode == ENGINE_RUN || !(e->may_administer || !strcmp(x->subject, SIM_VALUE_ANY) ||
 					!strcmp(x->wanted, SIM_VALUE_ANY))) &&
 	    sim_expectation_prepare(&w->x, engine_topology(e), e->db, &err) < 0)
@@ -266,6 +279,7 @@ static int do_question(lua_State *L)
 	const char *name = self ? name_at(L, self->kind == ACTOR_CLUSTER ? 2 : 1) : NULL;
 	struct sim_expectation x = { .kind = EXPECT_NODE };
 	struct sim_error err = { 0 };
+	struct actor device = { .kind = ACTOR_PHONE };
 	char text[4000];
 	uint8_t node;
 
@@ -286,7 +300,7 @@ static int do_question(lua_State *L)
 		if (!*text)
 			engine_blame(L, name,
 				     "why: '%s' is not a device, application, node or call", name);
-		account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER });
+		account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER }, sim_host_now(e->host));
 		lua_pushstring(L, text);
 		return 1;
 	}
@@ -296,7 +310,8 @@ static int do_question(lua_State *L)
 		engine_blame(L, name, "node: there is no single device '%s'", name);
 	effects_of(e->host, true);
 	node = sim_device_node(e->host, x.subject);
-	account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER });
+	memcpy(device.name, x.subject, SIM_NAME_SIZE);
+	account_checked(e, &device, sim_host_now(e->host));
 	lua_pushstring(L, node ? sim_server_name(engine_topology(e), node) : NULL);
 	return 1;
 }

@@ -58,7 +58,7 @@ static void write_application(FILE *f, const struct sim_topology *t, const struc
 			fprintf(f, "%s\"%s\"", n++ ? ", " : " ", t->nodes[i].name);
 	fprintf(f, " } })\napp:open \"%s\"\n", device);
 	fprintf(f,
-		"expect(app, \"DeviceInService\", { device = \"%s\" }, within \"5s\", clause "
+		"expect(app, \"LineInService\", { device = \"%s\" }, within \"5s\", clause "
 		"\"CMF-01\")\n",
 		device);
 }

@@ -108,7 +108,7 @@ bool search_look(struct search *s)
 		    !step_is(engine_topology(s->engine), &s->wanted->steps[s->step], event))
 			continue;
 		s->last = s->next;
-		if (event->refused && names_error(&s->wanted->steps[s->step]))
+		if (event->refused && !s->passive && names_error(&s->wanted->steps[s->step]))
 			actions_at(s->engine->actions, event->refused)->expected = true;
 		if (++s->step == s->wanted->steps_n && ++s->count < s->wanted->times)
 			s->step = 0;

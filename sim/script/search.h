@@ -12,6 +12,7 @@ struct search {
 	size_t last;	    /* the event that the last step met */
 	unsigned count;	    /* how often all of it was met (seen) */
 	int64_t until_ns;   /* later events do not count; 0 = all do */
+	bool passive;	    /* a refusal that it finds does not count as expected */
 	struct sdl_pid app; /* the application's CtiApplication */
 };
 

@@ -46,18 +46,30 @@ size_t effects_count(const struct effects *all);
  *	[{ "fault": "kill ccm1", "effect": "8 phones moved to ccm2 in 4 ms", "line": 3, "index": 0 }] */
 json_t *effects_json(struct effects *all, size_t from);
 
-/* A phone, an application or (with an empty name) the whole cluster that a test has looked at. */
+/* A phone, an application or (with an empty name) the servers that a test has looked at. The servers
+ * count only if nothing else is checked, because they notice every fault. */
 struct effect_witness {
 	const char *name; /* of the device, or the application's program */
 	uint64_t seq;	  /* effects_seq() at the end of the last check */
 };
 
+struct effect_span {
+	int64_t from_ns, to_ns;
+};
+
+struct effect_checks {
+	const struct effect_witness *witnesses;
+	const struct effect_span *spans; /* the times that any check has covered */
+	size_t witnesses_n, spans_n;
+	uint64_t whole_seq; /* effects_seq() when everything was last checked */
+};
+
 /* Grows with each fault. */
 uint64_t effects_seq(const struct sim_host *host);
-/* If no witness has noticed the fault with that index, writes a sentence with the reason and returns
+/* If no check has noticed the fault with that index, writes a sentence with the reason and returns
  * the fault's line. Otherwise, and for a repair, returns 0. */
-int effects_unnoticed(struct effects *all, size_t index, const struct effect_witness *witnesses,
-		      size_t n, char line[EFFECT_TEXT_SIZE]);
+int effects_unnoticed(struct effects *all, size_t index, const struct effect_checks *checks,
+		      char line[EFFECT_TEXT_SIZE]);
 
 /* ---- devices and providers ---- */
 
@@ -70,6 +82,7 @@ struct effect_service {
 	uint8_t at;	/* the node; 0 = it is out of service or closed */
 	uint8_t was_at; /* the last node; 0 = it has never been in service */
 	bool closed;
+	int64_t since_ns; /* when it last came into service */
 	int64_t left_ns;  /* when it was last in service */
 	unsigned returns; /* from outages that a fault or repair has caused */
 	unsigned claimed; /* of those, by checks */

@@ -82,7 +82,7 @@ struct view {
 	const struct state_program *program; /* the newest that held it */
 	uint64_t id;			     /* of a provider */
 	bool preserved;			     /* during this outage, the phone has kept a call */
-	int64_t first_ns, since_ns;	     /* of its first and its last arrival */
+	int64_t first_ns;		     /* of its first arrival */
 	uint64_t opened_seq;
 	struct effect *blamed; /* for this outage */
 	struct view *next;

@@ -94,7 +94,7 @@ static struct effect *fault_of(struct effects *all, const struct view *v)
 	for (size_t i = all->n; i-- > 0 && i + BLAME_MAX > all->n;) {
 		struct effect *e = all->list[i];
 
-		if (!e->is_fault || !effect_concerns(all, e, &u, false, e->at_ns < v->since_ns))
+		if (!e->is_fault || !effect_concerns(all, e, &u, false, e->at_ns < v->is.since_ns))
 			continue;
 		if (effect_lasts(e, FAULT_STOPS) && effect_concerns(all, e, &u, false, true))
 			return e;
@@ -176,7 +176,7 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 	if (!v->is.was_at)
 		v->first_ns = now_ns;
 	v->is.at = v->is.was_at = node;
-	v->since_ns = now_ns;
+	v->is.since_ns = now_ns;
 }
 
 /* ---- changes ---- */

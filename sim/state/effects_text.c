@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
@@ -10,8 +11,9 @@
 #include "sim/state/explain.h"
 
 #define MS_NS	      INT64_C(1000000)
-#define HIDDEN_MAX    16 /* faults that are searched for each view */
-#define WITNESSES_MAX 3	 /* in a sentence */
+#define BRIEF_NS      (1000 * MS_NS) /* after a shorter fault, only the recovery can be checked */
+#define HIDDEN_MAX    16	     /* faults that are searched for each view */
+#define WITNESSES_MAX 3		     /* in a sentence */
 
 static struct state_text duration(int64_t ns)
 {
@@ -99,7 +101,7 @@ static const struct effect *hidden_from(struct effects *all, const struct view *
 
 	view_uses(all, v, v->is.at, &u);
 	for (size_t i = all->n;
-	     i-- > 0 && i + HIDDEN_MAX > all->n && all->list[i]->at_ns >= v->since_ns;)
+	     i-- > 0 && i + HIDDEN_MAX > all->n && all->list[i]->at_ns >= v->is.since_ns;)
 		if (effect_lasts(all->list[i], FAULT_STOPS | FAULT_DIVIDES) &&
 		    effect_concerns(all, all->list[i], &u, false, true))
 			return all->list[i];
@@ -178,15 +180,23 @@ static struct witness examine(struct effects *all, const struct effect *e, const
 	return w;
 }
 
-/* A fault that still lasts when another one is noticed may have prepared that one. */
-static bool is_noticed(struct effects *all, const struct effect *e, const char *name)
+/* INT64_MAX if the fault lasts. */
+static int64_t end_of(const struct effect *e)
 {
-	const struct device *d = effects_device(all, name, false);
 	int64_t ended_ns = 0;
 
 	for (const struct target *t = e->targets; t; t = t->next)
 		if (!t->repairs)
-			ended_ns = t->ended_ns && ended_ns != INT64_MAX ? t->ended_ns : INT64_MAX;
+			ended_ns = MAX(ended_ns, t->ended_ns ? t->ended_ns : INT64_MAX);
+	return ended_ns;
+}
+
+/* A fault that still lasts when another one is noticed may have prepared that one. */
+static bool is_noticed(struct effects *all, const struct effect *e, const char *name)
+{
+	const struct device *d = effects_device(all, name, false);
+	const int64_t ended_ns = end_of(e);
+
 	for (size_t i = 0; d && i < d->felt.n; i++)
 		if (d->felt.effects[i] == e ||
 		    (d->felt.effects[i]->is_fault && d->felt.effects[i]->at_ns >= e->at_ns &&
@@ -211,45 +221,77 @@ static const char *short_name(const char *name)
 	return strncmp(name, "app:", 4) ? name : name + 4;
 }
 
-int effects_unnoticed(struct effects *all, size_t index, const struct effect_witness *witnesses,
-		      size_t n, char line[EFFECT_TEXT_SIZE])
+/* False if a witness has noticed the fault, or may have. */
+static bool explain_unnoticed(struct effects *all, const struct effect *e,
+			      const struct effect_checks *checks, struct sdl_text *text)
 {
-	const struct effect *e = all->list[index];
-	struct sdl_text text = sdl_text_in(line, EFFECT_TEXT_SIZE);
+	char list[EFFECT_TEXT_SIZE];
+	struct sdl_text uses = sdl_text_in(list, sizeof(list));
 	const char *exposed = NULL;
+	bool servers = false;
 	unsigned shown = 0;
 
-	if (!e->is_fault || e->incomplete)
-		return 0;
-	sdl_text_put(&text, "no checked actor noticed '%s': ", e->text);
-	for (size_t i = 0; i < n; i++) {
-		const char *name = witnesses[i].name;
+	for (size_t i = 0; i < checks->witnesses_n; i++) {
+		const char *name = checks->witnesses[i].name;
 		struct witness w;
 
-		if (witnesses[i].seq < e->seq)
+		if (checks->witnesses[i].seq < e->seq)
 			continue;
-		if (!*name || e->met || !interrupts_service(e) || is_noticed(all, e, name))
-			return 0;
+		servers |= !*name;
+		if (!*name)
+			continue;
+		if (e->met || !interrupts_service(e) || is_noticed(all, e, name))
+			return false;
 		w = examine(all, e, name);
 		if (!w.known || w.later)
-			return 0;
+			return false;
 		exposed = w.exposed ? short_name(name) : exposed;
 		if (shown++ >= WITNESSES_MAX)
 			continue;
-		sdl_text_put(&text, "%s%s uses ", shown > 1 ? "; " : "", short_name(name));
-		uses_print(&w.uses, name, &text);
+		sdl_text_put(&uses, "%s%s uses ", shown > 1 ? "; " : "", short_name(name));
+		uses_print(&w.uses, name, &uses);
 	}
-	if (shown && !exposed)
-		return e->line;
-	text = sdl_text_in(line, EFFECT_TEXT_SIZE);
-	sdl_text_put(&text, "no checked actor noticed '%s': ", e->text);
+	if (servers && !shown)
+		return false;
+	sdl_text_put(text,
+		     "no checked %s noticed '%s': ", servers ? "phone or application" : "actor",
+		     e->text);
 	if (!shown)
-		sdl_text_put(&text, "no check follows it");
+		sdl_text_put(text, "no check follows it");
+	else if (!exposed)
+		sdl_text_put(text, "%s", list);
 	else if (effect_lasts(e, 0))
-		sdl_text_put(&text,
-			     "the run ended %s later, before %s had detected it; wait longer",
+		sdl_text_put(text, "the run ended %s later, before %s had detected it; wait longer",
 			     duration(sim_host_now(all->host) - e->at_ns).text, exposed);
 	else
-		sdl_text_put(&text, "it ended before %s had detected it", exposed);
+		sdl_text_put(text, "it ended before %s had detected it", exposed);
+	return true;
+}
+
+static bool is_covered(const struct effect *e, const struct effect_checks *checks)
+{
+	const int64_t ended_ns = end_of(e);
+
+	for (size_t i = 0; i < checks->spans_n; i++)
+		if (checks->spans[i].from_ns <= ended_ns && checks->spans[i].to_ns > e->at_ns)
+			return true;
+	return ended_ns == INT64_MAX || ended_ns - e->at_ns < BRIEF_NS;
+}
+
+int effects_unnoticed(struct effects *all, size_t index, const struct effect_checks *checks,
+		      char line[EFFECT_TEXT_SIZE])
+{
+	const struct effect *e = all->list[index];
+	struct sdl_text text = sdl_text_in(line, EFFECT_TEXT_SIZE);
+
+	if (!e->is_fault || e->incomplete || checks->whole_seq >= e->seq)
+		return 0;
+	if (explain_unnoticed(all, e, checks, &text))
+		return e->line;
+	if (!e->tallies || is_covered(e, checks))
+		return 0;
+	sdl_text_put(&text,
+		     "nothing was checked while '%s' lasted, so only the recovery was tested",
+		     e->text);
 	return e->line;
 }

@@ -288,7 +288,9 @@ static int look_state(struct look *l)
 static int look_node(struct look *l)
 {
 	const uint8_t node = sim_device_node(l->host, l->x->subject);
+	const struct effect_service *s = effects_service(l->effects, l->x->subject, NULL);
 
+	l->x->arrived_ns = s ? s->since_ns : 0;
 	return say(l, settle(l, node && node == sim_server_number(l->topology, l->x->wanted)),
 		   l->x->subject, "it is %s%s", node ? "registered with " : "not registered",
 		   node ? state_node_name(l->phones, node).text : "");
@@ -563,6 +565,7 @@ static int look_failover(struct look *l)
 		return say(l, EXPECTATION_PENDING, x->subject, "%s no longer has it registered",
 			   x->wanted);
 	s->claimed = s->returns;
+	l->x->arrived_ns = s->since_ns;
 	return say(l, EXPECTATION_MET, "", "it went out of service, and came back at %s",
 		   x->wanted);
 }

@@ -44,6 +44,7 @@ struct sim_expectation {
 	char seen[400];
 	char culprit[SIM_NAME_SIZE]; /* the device or application whose `why` explains a timeout */
 	int64_t next_ns;	     /* look again by then, even if nothing happens */
+	int64_t arrived_ns; /* when the device came into service at its node; 0 = not known */
 	struct sim_key {
 		const struct sim_verb *verb; /* NULL = none */
 		char subject[SIM_NAME_SIZE], argument[SIM_NAME_SIZE];

@@ -145,9 +145,9 @@ static const struct {
 	  "phones "
 	  "unregistered during their calls; 1 call preserved|",
 	  NULL },
-	{ THREE TALK
-	  "c:kill 'ccm1' advance '1s' call:hangup() advance '1s' c:start 'ccm1' advance '1s' "
-	  "assert(c:node '1001' == 'ccm1')",
+	{ THREE TALK "c:kill 'ccm1' " PRESERVED
+		     "call:hangup() advance '1s' c:start 'ccm1' advance '1s' "
+		     "assert(c:node '1001' == 'ccm1')",
 	  "kill ccm1: 6 phones moved to ccm2; 2 phones registered with ccm2 after their calls; 1 "
 	  "call "
 	  "preserved|start ccm1: 8 phones moved to ccm1|",
@@ -160,7 +160,8 @@ static const struct {
 	  "kill app:ivr: 1 port still out of service; 1 provider still out of service; 1 call "
 	  "dropped|",
 	  NULL },
-	{ THREE "c:kill 'ccm2' c:kill 'ccm1' advance '5s' c:start 'ccm2' " TALK,
+	{ THREE
+	  "c:kill 'ccm2' c:kill 'ccm1' advance '5s' assert(not c:node '1001') c:start 'ccm2' " TALK,
 	  "kill ccm2: 4 links lost|kill ccm1: 8 phones lost service|start ccm2: 8 phones moved to "
 	  "ccm2|",
 	  NULL },
@@ -229,6 +230,63 @@ START_TEST(each_fault_has_a_line_and_an_unnoticed_one_a_note)
 					 strstr(run->warnings->message, runs[_i].note)),
 		      "%s", run->warnings->message);
 	scenario_done(run);
+}
+END_TEST
+
+#define NO_OUTAGE	"never(ivr, 'ProviderOutOfService', from(mark()), within '1s') "
+#define AT_BACKUP(time) "c:phone('1001'):wait_for_node('ccm2', within '" time "') "
+
+/* A test that proves less than it seems to, and the same test after its correction. */
+static const struct {
+	const char *start, *faulty, *correct, *note;
+} slips[] = {
+	{ THREE "c:freeze 'ccm1' ", "assert(c:node '1001' ~= 'ccm3')",
+	  "advance '9s' assert(c:node '1001' == 'ccm2')", "the run ended 0 ms later" },
+	{ THREE TALK "c:cut('ccm1', 'ccm2') expect(c, 'SDLLinkOOS', within '9s') ",
+	  "c:phone('1001'):wait_for_state 'CONNECTED'", "", "no checked phone or application" },
+	{ THREE "with_down('ccm1', function() advance '9s' ", "end) " TALK, TALK "end)",
+	  "nothing was checked while 'kill ccm1' lasted" },
+	{ THREE "c:freeze 'ccm1' " AT_BACKUP("9s") "c:thaw 'ccm1' ", "advance '1m'",
+	  "c:phone('1001'):wait_for_node 'ccm1'", "no check follows this repair" },
+	{ IVR "c:kill 'ccm1' " FAILOVER, NO_OUTAGE,
+	  "expect(ivr, 'ProviderOutOfService', within '1s') " NO_OUTAGE, "before the mark" },
+	{ IVR "c:kill 'ccm1' ",
+	  "advance '9s' " TALK "never(ivr, 'DeviceOutOfService', within '1s')",
+	  FAILOVER TALK "never(ivr, 'DeviceOutOfService', within '1s')", "before the mark" },
+	{ IVR "c:kill 'ccm1:callmanager' ",
+	  "never(ivr, 'DeviceOutOfService', { cause = 'CTIMANAGER_FAILURE' }, within '1s')",
+	  "never(ivr, 'DeviceInService', { node = 'ccm3' }, within '1s')", "with another cause" },
+	{ THREE "c:freeze 'ccm1' advance '9s' ", AT_BACKUP("1s"), AT_BACKUP("4s"),
+	  "within counts only from the check" },
+	{ IVR "c:freeze 'ccm1:callmanager' advance '9s' ",
+	  "expect_failover(ivr, '6001', 'ccm2', within '1s')", FAILOVER, "3.0 s after the fault" },
+	{ IVR "c:freeze 'ccm1:callmanager' advance '9s' expect(ivr, 'DeviceInService', ",
+	  "within '1s')", "within '4s')", "3.0 s after the fault" },
+	{ IVR "ivr:open '6002' ",
+	  "expect(ivr, 'DeviceInService', within '1s') c:kill 'ccm1' " FAILOVER,
+	  "expect(ivr, 'LineInService', within '1s') c:kill 'ccm1' " FAILOVER,
+	  "a fault interrupted 'ivr open" },
+	{ IVR, "if not seen(ivr, 'LineInService') then error 'closed' end",
+	  "if seen(ivr, 'LineInService') == 0 then error 'closed' end", "a count of 0 for true" },
+};
+
+static void has_note(const char *start, const char *rest, const char *note)
+{
+	char text[1000];
+	struct sim_run *run;
+
+	snprintf(text, sizeof(text), "%s%s", start, rest);
+	run = scenario_run(text, 1);
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	ck_assert_msg(run->warnings_n == !!note && (!note || strstr(run->warnings->message, note)),
+		      "%s: %s", rest, run->warnings_n ? run->warnings->message : "no note");
+	scenario_done(run);
+}
+
+START_TEST(a_slip_gets_a_note_and_its_correction_none)
+{
+	has_note(slips[_i].start, slips[_i].faulty, slips[_i].note);
+	has_note(slips[_i].start, slips[_i].correct, NULL);
 }
 END_TEST
 
@@ -325,6 +383,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(mistakes_are_found_before_the_run, scenario_set_up,
 				scenario_tear_down),
 		EACH(each_fault_has_a_line_and_an_unnoticed_one_a_note, COUNT(runs)),
+		EACH(a_slip_gets_a_note_and_its_correction_none, COUNT(slips)),
 		SUITE_CASE(any_request_of_a_test_library_gets_a_verdict_or_an_input_error),
 		SUITE_CASE(the_tracker_recovers_from_an_overflow_of_the_log),
 	};

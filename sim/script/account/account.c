@@ -45,6 +45,7 @@ void account_free(struct engine *e)
 		free(a->sites[i].keys);
 		free(a->sites[i].fields);
 	}
+	free(a->spans);
 	free(a->sites);
 	free(a->branches);
 	free(a->functions);
@@ -148,29 +149,13 @@ static void observe(struct account *a, const struct actor *actor)
 	}
 }
 
-static void witness(struct engine *e, const struct actor *actor, uint64_t seq)
-{
-	char name[SIM_NAME_SIZE];
-	struct fact *f;
-
-	if (actor->kind == ACTOR_APP)
-		sim_app_full_name(actor->name, name, sizeof(name));
-	else
-		snprintf(name, sizeof(name), "%s", actor->name);
-	f = account_fact(e->account, FACT_WITNESS, true, "%s", name);
-	if (f)
-		memcpy(f->who, name, sizeof(name));
-	e->account->unlisted |= !f;
-	if (f && f->seq < seq)
-		f->seq = seq;
-}
-
-void account_checked(struct engine *e, const struct actor *actor)
+void account_checked(struct engine *e, const struct actor *actor, int64_t from_ns)
 {
 	if (!e->account)
 		return;
-	observe(e->account, actor);
-	witness(e, actor, effects_seq(e->host));
+	if (actor)
+		observe(e->account, actor);
+	faults_witness(e, actor, from_ns, false);
 }
 
 /* A check has passed because something did not happen. */
@@ -246,11 +231,17 @@ void account_counted(lua_State *L, const struct wanted *w, unsigned count, size_
 	e->queries++;
 	if (!e->account)
 		return;
-	witness(e, &w->actor, effects_seq(e->host));
+	faults_witness(e, &w->actor, w->from_ns, false);
 	if (!count && site && site->truth)
 		warning_add(e, WARNING, site->line, "count-as-truth",
 			    "seen returned 0, which this condition takes for true; write seen(...) "
 			    "> 0");
+	else if (site && site->truth)
+		warning_add(e, NOTE, site->line, "count-as-truth",
+			    "this condition would also take a count of 0 for true; write seen(...) "
+			    "> 0");
+	if (count)
+		faults_expected(e->account, &w->actor, w->steps->name);
 	if (site && site->unused)
 		warning_add(e, WARNING, site->line, "unused-result",
 			    "seen only counts, and its result is not used; did you mean expect?");
@@ -291,7 +282,9 @@ void account_found(lua_State *L, const struct wanted *w, size_t event)
 
 	if (!e->account)
 		return;
-	account_checked(e, &w->actor);
+	account_checked(e, &w->actor, w->from_ns);
+	for (unsigned i = 0; i < w->steps_n; i++)
+		faults_expected(e->account, &w->actor, w->steps[i].name);
 	check_age(L, w, event, WARNING);
 	fields_judge(e, site_here(L, "expect"), event);
 	wanted_print(w, text, sizeof(text));
@@ -320,7 +313,7 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	struct fact *f = e->account ? absent(L, w, false) : NULL;
 
 	if (e->account)
-		witness(e, &w->actor, effects_seq(e->host));
+		faults_witness(e, &w->actor, w->from_ns, false);
 	if (!f)
 		return;
 	f->until = sim_history_n(e->history);
@@ -328,6 +321,7 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	f->subject->from_ns = w->from_ns;
 	f->because = f->down ? subject_obstacle(e, f->subject) : NULL;
 	f->down = f->because != NULL;
+	faults_look_beside(e, w, f);
 	if (!w->within_ns && until_ns <= w->from_ns)
 		warning_add(e, WARNING, f->line, "empty-window",
 			    "never has checked a time span of zero length");
@@ -455,19 +449,25 @@ void account_command(lua_State *L, const struct sim_call *call)
 	if (a && sim_verb_has_effect(call->verb) && call->verb->task != SIM_TASK_CONFIGURE)
 		effects_of(e->host, true);
 	if (a && call->verb->run == sim_do_rest)
-		witness(e, &(struct actor){ .kind = ACTOR_CLUSTER }, effects_seq(e->host));
+		faults_witness(e, NULL, 0, false);
 	if (a && call->verb->where & SIM_WAITS)
 		a->blocked_ns = sim_host_now(e->host);
 	if (!a || e->current)
 		return;
 	if (!sim_call_injects(call->verb, call->args)) {
 		/* What precedes a fault cannot show the effect of its repair either. */
-		if (call->verb->task == SIM_TASK_FAULTS)
+		if (call->verb->task == SIM_TASK_FAULTS) {
 			a->last_fault.mark = e->view.from;
+			a->last_fault.repaired = true;
+		}
 		return;
 	}
 	sim_history_update(e->history);
-	a->last_fault = (struct fault){ engine_line(L), e->view.from, sim_history_n(e->history) };
+	a->last_fault = (struct fault){ .line = engine_line(L),
+					.mark = e->view.from,
+					.from = sim_history_n(e->history),
+					.at_ns = sim_host_now(e->host),
+					.action = actions_count(e->actions) + 1 };
 	if (!a->first_fault.line || a->first_fault.mark != e->view.from)
 		a->first_fault = a->last_fault;
 }
@@ -485,6 +485,9 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 	struct fact *f;
 
 	account_command(L, call);
+	if (e->account && !e->current && !e->view.block && e->account->last_fault.line &&
+	    sim_verb_fault(call->verb) && !sim_call_injects(call->verb, call->args))
+		e->account->unchecked_repair = engine_line(L);
 	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
 	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number ||
 	    !*number || may_be_dialed(e, e164_plain(number)))
@@ -512,7 +515,7 @@ struct account_handler *account_handler(lua_State *L, int function, const struct
 	if (!a)
 		return NULL;
 	if (w)
-		witness(engine_of(L), &w->actor, UINT64_MAX);
+		faults_witness(engine_of(L), &w->actor, w->from_ns, true);
 	for (h = a->handlers; h; h = h->next)
 		if (h->line == line && h->absent == f)
 			return h;

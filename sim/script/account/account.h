@@ -18,8 +18,12 @@ void account_free(struct engine *e);
 
 /* The scenario has called that function. w is its matcher, or NULL. */
 void account_called(lua_State *L, const char *function, const struct wanted *w);
-/* A check of that actor has ended, so it could have noticed the faults so far. */
-void account_checked(struct engine *e, const struct actor *actor);
+/* A check of that actor (NULL = of everything) has covered the time from from_ns until now. */
+void account_checked(struct engine *e, const struct actor *actor, int64_t from_ns);
+/* What a check has waited for since began_ns happened at met_ns, which may be earlier. */
+void account_met(lua_State *L, int64_t met_ns, int64_t began_ns, int64_t within_ns);
+/* A check has found the phone, or a device of the application, at the wanted node. */
+void account_moved(struct engine *e, const struct actor *actor);
 /* The first argument of assert is at the bottom of the stack. Returns whether
  * it is a count of seen that is 0. */
 bool account_asserted(lua_State *L);

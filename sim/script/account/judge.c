@@ -1,16 +1,11 @@
 /* The end of a run: compares what the scenario did with what its text has. */
-#include <stdlib.h>
 #include <string.h>
 
-#include "common/base/checked.h"
 #include "sdl/view/fields.h"
 #include "sim/host/fault/outside_cut.h"
 #include "sim/script/account/private.h"
 #include "sim/script/actions.h"
-#include "sim/state/effects.h"
 #include "sim/topology/site.h"
-
-#define FAULTS_MAX 1000 /* that are examined */
 
 /* ---- checks that did not run --------------------------------------------------------- */
 
@@ -187,33 +182,6 @@ static void judge_fact(struct engine *e, struct fact *f)
 	}
 }
 
-/* A probe has its own verdict on whether the application has noticed. */
-static void judge_faults(struct engine *e)
-{
-	struct effect_witness *witnesses;
-	char text[EFFECT_TEXT_SIZE];
-	struct effects *all;
-	size_t n = 0;
-
-	if (!e->run->effects || e->probe || e->account->unlisted)
-		return;
-	all = effects_of(e->host, false);
-	witnesses = checked_calloc(HASH_COUNT(e->account->facts) + 1, sizeof(*witnesses));
-	for (const struct fact *f = e->account->facts; f; f = f->hh.next)
-		if (f->kind == FACT_WITNESS)
-			witnesses[n++] = (struct effect_witness){ f->who, f->seq };
-	for (size_t i = e->effects_from;
-	     i < effects_count(all) && i < e->effects_from + FAULTS_MAX &&
-	     (e->run->judged_n || e->run->asserts);
-	     i++) {
-		const int line = effects_unnoticed(all, i, witnesses, n, text);
-
-		if (line)
-			warning_add(e, NOTE, line, "unnoticed-fault", "%s", text);
-	}
-	free(witnesses);
-}
-
 static void judge_whole(struct engine *e)
 {
 	const struct sim_run *run = e->run;
@@ -242,6 +210,7 @@ void account_judge(struct engine *e)
 		return;
 	for (size_t i = 0; i < a->sites_n; i++)
 		judge_keys(e, &a->sites[i]);
+	faults_judge_opens(e);
 	/* A run that ended early has not reached the rest for that reason. */
 	if (e->fatal)
 		return;
@@ -253,7 +222,7 @@ void account_judge(struct engine *e)
 		judge_handler(e, h);
 	judge_decided(e);
 	judge_whole(e);
-	judge_faults(e);
+	faults_judge(e);
 	for (struct fact *f = a->facts; f; f = f->hh.next)
 		judge_fact(e, f);
 	warnings_judge(e);

@@ -5,6 +5,7 @@
 #include <uthash.h>
 
 #include "sim/script/account/account.h"
+#include "sim/state/effects.h"
 
 #define SITE_NAME_SIZE 20
 #define SITE_KEY_SIZE  48
@@ -101,6 +102,7 @@ enum fact_kind {
 	FACT_FAILED,   /* an assert has failed, by line */
 	FACT_CALL,     /* a call to a number that does not exist */
 	FACT_WITNESS,  /* an actor that was checked */
+	FACT_EXPECTED, /* an event that a check has found, by actor and name */
 };
 
 struct fact {
@@ -117,6 +119,10 @@ struct fact {
 	struct subject *subject;
 	char what[SIM_NAME_SIZE], who[SIM_NAME_SIZE];
 	const char *because; /* with down: follows the actor's name in a sentence */
+	struct {
+		int fault;	 /* its line */
+		const char *how; /* NULL = there is none */
+	} beside;		 /* FACT_ABSENT: an event after a fault that nearly matches */
 	UT_hash_handle hh;
 	char key[];
 };
@@ -143,13 +149,22 @@ struct account {
 	struct fault {
 		int line;
 		size_t mark, from; /* in the history */
+		int64_t at_ns;
+		uint32_t action;
+		bool repaired;
+		bool timed; /* a check with a deadline has followed it */
 	} last_fault, first_fault;
-	int64_t blocked_ns;  /* when the last command that waits began */
-	int skipped_rest;    /* the line of a c:rest() on the real host */
-	bool ignores_errors; /* the result of a pcall is discarded */
-	bool own_methods;    /* the scenario defines methods, which may have the names of checks */
-	bool unlisted;	     /* there were too many facts for a FACT_WITNESS */
-	unsigned calls_open; /* FACT_CALL that are not settled */
+	/* See struct effect_checks. */
+	struct effect_span *spans;
+	size_t spans_n;
+	uint64_t whole_seq;
+	int unchecked_repair; /* its line */
+	int64_t blocked_ns;   /* when the last command that waits began */
+	int skipped_rest;     /* the line of a c:rest() on the real host */
+	bool ignores_errors;  /* the result of a pcall is discarded */
+	bool own_methods;     /* the scenario defines methods, which may have the names of checks */
+	bool unlisted;	      /* there were too many facts for a FACT_WITNESS */
+	unsigned calls_open;  /* FACT_CALL that are not settled */
 };
 
 /* account.c. With make, a missing fact is added, unless there are too many. May return NULL. */
@@ -163,6 +178,16 @@ struct site *site_at(const struct account *a, int line, const char *name);
 
 /* fields.c. The site, which may be NULL, has got the event at that index of the history. */
 void fields_judge(struct engine *e, const struct site *site, size_t index);
+
+/* faults.c. As account_checked; with lasting, the check goes on until the end of the run. */
+void faults_witness(struct engine *e, const struct actor *actor, int64_t from_ns, bool lasting);
+/* The scenario knows that the actor gets such events. */
+void faults_expected(struct account *a, const struct actor *actor, const char *event);
+/* A never has passed. Sets f->beside. */
+void faults_look_beside(struct engine *e, const struct wanted *w, struct fact *f);
+/* The first is also for a run that has failed, which it may explain. */
+void faults_judge_opens(struct engine *e);
+void faults_judge(struct engine *e);
 
 /* subject.c */
 void subject_read(struct engine *e, const struct wanted *w, struct subject *s);
