@@ -33,13 +33,12 @@ static const struct sdl_type *of_app(struct sdl_config *config, uint8_t number)
 	return type;
 }
 
-const struct sdl_type *sim_type_of(void *arg, uint16_t app, uint8_t number)
+static const struct sdl_type *look_up(uint16_t app, uint8_t number)
 {
 	struct sdl_config config = { .node = 1, .app = app, .incarnation = 1, .name = "" };
 	struct cm_context cm = { 0 };
 	struct phones_context phones = { 0 };
 
-	(void)arg;
 	switch (app) {
 	case SDL_APP_CALLMANAGER:
 		cm_program(&config, &cm);
@@ -58,6 +57,22 @@ const struct sdl_type *sim_type_of(void *arg, uint16_t app, uint8_t number)
 	default:
 		return NULL;
 	}
+}
+
+/* A trace asks for every entry, and look_up() sets up a whole program. */
+const struct sdl_type *sim_type_of(void *arg, uint16_t app, uint8_t number)
+{
+	static _Thread_local struct cached_type {
+		uint32_t key;
+		const struct sdl_type *type;
+	} cache[257];
+	const uint32_t key = (uint32_t)app << 8 | number;
+	struct cached_type *slot = &cache[key % (sizeof(cache) / sizeof(cache[0]))];
+
+	(void)arg;
+	if (slot->key != key || !slot->type)
+		*slot = (struct cached_type){ key, look_up(app, number) };
+	return slot->type;
 }
 
 int64_t sim_record_day_ns(void)

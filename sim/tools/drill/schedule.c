@@ -196,12 +196,22 @@ static bool is_due(const struct drill_row *row)
 	return !*row->skipped && !row->result.told;
 }
 
-/* The longest rows start first. */
-static int rank_of(const struct drill_row *row, unsigned jobs)
+/* The longest rows start first, so that no processor is idle for long at the end. */
+enum rank { LONGEST, LONG, WAITS, USUAL, SHORT, LAST };
+
+static enum rank rank_of(const struct drill_row *row, unsigned jobs)
 {
-	return row->kind == DRILL_RESTART			? 3
-	       : jobs == 1 || row->kind < DRILL_START_IN_OUTAGE ? 2
-								: row->kind != DRILL_LONG;
+	if (row->kind == DRILL_RESTART)
+		return LAST;
+	if (jobs == 1)
+		return USUAL;
+	if (row->kind >= DRILL_START_IN_OUTAGE)
+		return row->kind == DRILL_LONG ? LONGEST : LONG;
+	if (row->kind == DRILL_START)
+		return SHORT;
+	if (row->kind == DRILL_GROUP_DOWN || row->fault != DRILL_KILLED)
+		return WAITS;
+	return row->kind == DRILL_FAILOVER && row->state == DRILL_IDLE ? SHORT : USUAL;
 }
 
 static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const char *scenarios,
@@ -211,7 +221,7 @@ static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const
 
 	b.rows = checked_calloc(n + 1, sizeof(struct drill_row *));
 	b.sampled_ns = series_now();
-	for (int rank = 0; rank <= 3; rank++)
+	for (enum rank rank = LONGEST; rank <= LAST; rank++)
 		for (struct drill_row *row = rows;
 		     row < rows + n && status == 0 && !drill_stopped(b.d); row++)
 			if (is_due(row) && rank_of(row, b.jobs) == rank) {
