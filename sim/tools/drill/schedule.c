@@ -214,6 +214,13 @@ static enum rank rank_of(const struct drill_row *row, unsigned jobs)
 	return row->kind == DRILL_FAILOVER && row->state == DRILL_IDLE ? SHORT : USUAL;
 }
 
+/* The restart can leave a lock file that stops all later rows. It joins the others only if some of them
+ * must end first, and so have shown that instances do not exclude each other. */
+static bool may_join(const struct batch *b, const struct drill_row *row)
+{
+	return row->kind != DRILL_RESTART || b->jobs == 1 || b->n > b->jobs;
+}
+
 static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const char *scenarios,
 			 struct sim_error *err)
 {
@@ -224,7 +231,7 @@ static int run_remaining(struct batch b, struct drill_row *rows, size_t n, const
 	for (enum rank rank = LONGEST; rank <= LAST; rank++)
 		for (struct drill_row *row = rows;
 		     row < rows + n && status == 0 && !drill_stopped(b.d); row++)
-			if (is_due(row) && rank_of(row, b.jobs) == rank) {
+			if (is_due(row) && rank_of(row, b.jobs) == rank && may_join(&b, row)) {
 				free(row->path);
 				status = drill_save(b.d, b.rows[b.n++] = row, scenarios, err);
 			}
