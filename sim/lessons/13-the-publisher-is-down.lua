@@ -48,6 +48,7 @@ step("A user's change", "The user of 1001 presses a key on the phone to forward 
 local forward = ask("Which phone rings?",
 	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward", "1002 rings" })
 ada:forward "1002"
+expect(ada, "StationForwardStat", { on = true }, within "30s")
 settle "5s"
 cleo:call "1001"
 expect(ben, "StationCallState", RINGS, within "5s", clause "REP-04")

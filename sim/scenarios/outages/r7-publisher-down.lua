@@ -27,6 +27,7 @@ expect_refused(function() c:set_line("SEP000000000001", { cfb = "1002" }) end,
 
 -- A user feature needs no publisher, and reaches the other subscriber.
 ada:forward "1002"
+expect(ada, "StationForwardStat", { on = true }, within "30s")
 settle "5s"
 rings(cleo, "1001", ben, "REP-04")
 
