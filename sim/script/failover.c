@@ -95,7 +95,8 @@ static int finish(lua_State *L, struct waiting *w)
 static void account(lua_State *L, const struct waiting *w)
 {
 	const struct sim_expectation *x = &w->x;
-	const bool looks_back = x->kind > EXPECT_TALK;
+	const bool looks_back = x->kind == EXPECT_PRESERVED || x->kind == EXPECT_DROPPED ||
+				x->kind == EXPECT_FAILOVER;
 
 	if (x->kind != EXPECT_PRESERVED)
 		account_late(L, w->looked_ns - PAUSE_NS - x->began_ns - x->within_ns, &w->pace);

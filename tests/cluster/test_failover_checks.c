@@ -256,6 +256,9 @@ static const struct {
 	{ IVR "c:kill 'ccm1:callmanager' ",
 	  "never(ivr, 'DeviceOutOfService', { cause = 'CTIMANAGER_FAILURE' }, within '1s')",
 	  "never(ivr, 'DeviceInService', { node = 'ccm3' }, within '1s')", "with another cause" },
+	{ IVR "local m = mark() c:freeze 'ccm1:callmanager' advance '9s' "
+	      "never(ivr, 'DeviceOutOfService', { cause = 'CTIMANAGER_FAILURE' }, after(m), ",
+	  "within '5s')", "within '1s')", "with another cause" },
 	{ THREE "c:freeze 'ccm1' advance '9s' ", AT_BACKUP("1s"), AT_BACKUP("4s"),
 	  "within counts only from the check" },
 	{ IVR "c:freeze 'ccm1:callmanager' advance '9s' ",

@@ -321,7 +321,7 @@ void account_absent(lua_State *L, const struct wanted *w, int64_t until_ns)
 	f->subject->from_ns = w->from_ns;
 	f->because = f->down ? subject_obstacle(e, f->subject) : NULL;
 	f->down = f->because != NULL;
-	faults_look_beside(e, w, f);
+	faults_look_beside(e, w, until_ns, f);
 	if (!w->within_ns && until_ns <= w->from_ns)
 		warning_add(e, WARNING, f->line, "empty-window",
 			    "never has checked a time span of zero length");

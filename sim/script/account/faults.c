@@ -82,7 +82,7 @@ void account_moved(struct engine *e, const struct actor *actor)
 		faults_expected(e->account, actor, events[i]);
 }
 
-void faults_look_beside(struct engine *e, const struct wanted *w, struct fact *f)
+void faults_look_beside(struct engine *e, const struct wanted *w, int64_t until_ns, struct fact *f)
 {
 	const struct fault *fault = &e->account->last_fault;
 	struct wanted wider = *w;
@@ -101,6 +101,7 @@ void faults_look_beside(struct engine *e, const struct wanted *w, struct fact *f
 		}
 	search_begin(&search, e, &wider);
 	search.passive = true;
+	search.until_ns = until_ns;
 	f->beside.fault = fault->line;
 	if (!search_look(&search))
 		return;

@@ -183,8 +183,8 @@ void fields_judge(struct engine *e, const struct site *site, size_t index);
 void faults_witness(struct engine *e, const struct actor *actor, int64_t from_ns, bool lasting);
 /* The scenario knows that the actor gets such events. */
 void faults_expected(struct account *a, const struct actor *actor, const char *event);
-/* A never has passed. Sets f->beside. */
-void faults_look_beside(struct engine *e, const struct wanted *w, struct fact *f);
+/* A never has passed, with a window that ended at until_ns. Sets f->beside. */
+void faults_look_beside(struct engine *e, const struct wanted *w, int64_t until_ns, struct fact *f);
 /* The first is also for a run that has failed, which it may explain. */
 void faults_judge_opens(struct engine *e);
 void faults_judge(struct engine *e);
