@@ -35,6 +35,8 @@ static const struct sdl_type *const types[] = {
 	&cm_sipd,
 	&cm_sip_cdpc,
 	&cm_far_end,
+	&cm_mgcpd,
+	&cm_gateway_cdpc,
 	&cm_sip_registrar,
 	&cm_sip_binding,
 	&wire_handler,
@@ -45,8 +47,10 @@ static const struct sdl_type *const types[] = {
 
 void cm_program(struct sdl_config *config, struct cm_context *context)
 {
-	*context =
-		(struct cm_context){ .incarnation = config->incarnation, .far_end = &cm_far_end };
+	*context = (struct cm_context){ .incarnation = config->incarnation,
+					.far_end = &cm_far_end,
+					.mgcpd = &cm_mgcpd,
+					.gateway_cdpc = &cm_gateway_cdpc };
 	config->types = srst_is_router(config->node) ? types + 1 : types;
 	config->types_n = sizeof types / sizeof types[0] - 1;
 	config->accept_type = 0;

@@ -22,11 +22,12 @@ struct cm_outside_phones;
 /* What all processes of one CallManager may read. One process writes each field; the host owns the
  * struct, zeroed, and keeps it until the program is destroyed. */
 struct cm_context {
-	uint64_t incarnation;		  /* cm_program, from the configuration */
-	const struct sdl_type *far_end;	  /* cm_program; Da creates it, but is in a lower layer */
-	struct cm_registry *registry;	  /* Da: numbers, and where they are registered */
-	struct cm_hunt_plan *hunt_plan;	  /* Da */
-	struct cm_trunk_plan *trunk_plan; /* Da; see trunk_plan.h for other writers */
+	uint64_t incarnation; /* cm_program, from the configuration */
+	/* cm_program; Da creates these, but is in a lower layer */
+	const struct sdl_type *far_end, *mgcpd, *gateway_cdpc;
+	struct cm_registry *registry;		  /* Da: numbers, and where they are registered */
+	struct cm_hunt_plan *hunt_plan;		  /* Da */
+	struct cm_trunk_plan *trunk_plan;	  /* Da; see trunk_plan.h for other writers */
 	struct cm_park_numbers *park_numbers;	  /* ParkManager */
 	struct cm_outside_phones *outside_phones; /* Da; see outside_phones.h for other writers */
 	struct sdl_pid sip_registrar;  /* DeviceManager; none until the node needs a SIP port */

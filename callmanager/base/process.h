@@ -35,6 +35,8 @@ enum {
 	CM_SIP_CDPC = 27,
 	CM_SIP_BINDING = 28,
 	CM_FAR_END = 32, /* 29 to 31 are in wire.h */
+	CM_MGCPD = 33,
+	CM_GATEWAY_CDPC = 34,
 };
 
 extern const struct sdl_type cm_db;
@@ -63,6 +65,13 @@ extern const struct sdl_type cm_hunt_list_cdrc;
 extern const struct sdl_type cm_sipd;
 extern const struct sdl_type cm_sip_cdpc;
 extern const struct sdl_type cm_far_end;
+extern const struct sdl_type cm_mgcpd;
+extern const struct sdl_type cm_gateway_cdpc;
+
+/* It passes signals on to the simulated gateways. */
+#define CM_PHONE_INIT                                                                              \
+	((struct sdl_pid){                                                                         \
+		.node = 101, .app = SDL_APP_PHONES, .type = PHONES_PHONE_INIT, .inst = 1 })
 
 /* The longest number, with its end. Longer ones are refused where they come in. */
 #define CM_DN_SIZE 51

@@ -148,7 +148,7 @@ static int lose_peer(struct sdl_process *self, uint32_t cause)
 		sdl_info(self, "preserved");
 		if (leg->is->kind == DEVICE_KIND__DEVICE_CONFERENCE_BRIDGE)
 			leg_use(self, LEG_USE__LEG_PRESERVED);
-		else if (!leg_is_trunk(leg))
+		else if (!leg_is_trunk(leg) || !leg->is->outside)
 			leg_tell_preserved(self);
 		return LEG_PRESERVED;
 	}

@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "common/base/srst.h"
+
 void leg_forget_route(struct leg *leg)
 {
 	free(leg->route);
@@ -16,7 +18,7 @@ static void report_exhausted(struct sdl_process *self, const CcRoute *route, uin
 	const struct alarm_param params[] = { { "RouteListName", route->route_list },
 					      { "Reason", cause_name(CAUSE_CALL, (int)cause) } };
 
-	if (route->route_list)
+	if (route->route_list && !srst_is_router(sdl_self(self).node))
 		sdl_alarm(self, ALARM_RouteListExhausted, params, params[1].value ? 2 : 1);
 }
 
@@ -29,7 +31,7 @@ static void drop_node(CcRouteStep *step)
 static uint8_t next_node(struct sdl_process *self, CcRouteStep *step)
 {
 	for (; step->n_node; drop_node(step))
-		if (step->node[0] <= SDL_NODES_MAX &&
+		if (step->node[0] <= SRST_NODE_LAST &&
 		    sdl_link_up(self, (uint8_t)step->node[0], SDL_APP_CALLMANAGER))
 			return (uint8_t)step->node[0];
 	return 0;

@@ -380,7 +380,7 @@ static int on_off_hook(struct sdl_process *self, const struct sdl_signal *sig)
 	if (leg->is->kind == DEVICE_KIND__DEVICE_SCCP_PHONE && cm_throttle_call(self))
 		return leg_fail(self, CM_THROTTLED_CAUSE);
 	/* A SIP phone has already collected the number, which is empty for a hotline. */
-	if (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE || leg->is->outside)
+	if (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE || leg_is_trunk(leg))
 		return LEG_CALL_INITIATED;
 	return leg_dial_tone(self);
 }

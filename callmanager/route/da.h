@@ -47,6 +47,7 @@ sdl_handler da_on_register, da_on_registered, da_on_unregister, da_on_unregister
 /* ---- trunks (da_trunks.c) -------------------------------------------------------------------- */
 /* Ends the load of the trunk plan, and has the running trunks read it again. */
 void da_trunks_loaded(struct sdl_process *self);
-sdl_handler da_on_trunk_setup, da_on_route_used, da_on_gateways_cut, da_on_test_call;
+sdl_handler da_on_trunk_setup, da_on_route_used, da_on_gateway_poll, da_on_gateway_register,
+	da_on_gateway_setup, da_on_gateways_cut, da_on_test_call;
 
 #endif

@@ -1,4 +1,4 @@
-/* Da's part in SIP trunks: it loads them, and hands calls to those of its node. */
+/* Da's part in SIP trunks and gateways: it loads them, and hands calls to those of its node. */
 #include "callmanager/route/da.h"
 
 #include "callmanager/route/trunk_plan.h"
@@ -15,13 +15,18 @@ void da_trunks_loaded(struct sdl_process *self)
 		ind.trunk = trunk->config->name;
 		if (!sdl_pid_none(trunk->sipd))
 			sdl_send(self, trunk->sipd, SIG_CcTrunkConfigInd, &ind);
+		if (!sdl_pid_none(trunk->mgcpd))
+			sdl_send(self, trunk->mgcpd, SIG_CcTrunkConfigInd, &ind);
 	}
 	cm_trunk_plan_load_end(plan);
-}
+	for (uint32_t at = 0; (trunk = cm_trunk_plan_next(plan, &at));) {
+		GatewayName ind = GATEWAY_NAME__INIT;
 
-static struct sdl_pid create_far_end(struct sdl_process *self)
-{
-	return sdl_create(self, cm_context(self)->far_end);
+		ind.gateway = trunk->config->name;
+		if (trunk->config->mgcp && trunk->runs_here && !trunk->ran_here &&
+		    cm_context(self)->initialization_state == CM_INITIALIZED)
+			sdl_send(self, CM_PHONE_INIT, SIG_GatewayConfigured, &ind);
+	}
 }
 
 int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
@@ -32,7 +37,7 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	const struct cm_trunk *trunk = step ? cm_trunk_plan_find(plan, step->trunk) : NULL;
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
-	if (!trunk || !cm_trunk_available(trunk)) {
+	if (!trunk || !cm_trunk_available(self, trunk)) {
 		rej.setup = setup->setup;
 		rej.cause = CAUSE_CALL_TEMPORARYFAILURE;
 		sdl_send(self, sig->from, SIG_CcSetupRej, &rej);
@@ -42,7 +47,10 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		cm_trunk_plan_used(plan, step);
 		da_tell_others(self, SIG_DaRouteUsedInd, step);
 	}
-	sdl_relay(self, trunk->config->gateway ? create_far_end(self) : trunk->sipd, sig);
+	sdl_relay(self,
+		  trunk->config->gateway ? sdl_create(self, cm_context(self)->gateway_cdpc)
+					 : trunk->sipd,
+		  sig);
 	return sdl_state(self);
 }
 
@@ -60,6 +68,35 @@ int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
 
 int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	sdl_relay(self, create_far_end(self), sig);
+	sdl_relay(self, sdl_create(self, cm_context(self)->far_end), sig);
+	return sdl_state(self);
+}
+
+int da_on_gateway_poll(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_send(self, sig->from, SIG_GatewayKeepAliveAck, NULL);
+	return sdl_state(self);
+}
+
+/* A gateway that registers again has given its old registration up. */
+int da_on_gateway_register(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan,
+						    ((const GatewayName *)sig->msg)->gateway);
+
+	if (!trunk || !trunk->config->mgcp || !trunk->runs_here) {
+		sdl_send(self, sig->from, SIG_GatewayRegisterReject, NULL);
+		return sdl_state(self);
+	}
+	if (!sdl_pid_none(trunk->mgcpd))
+		sdl_send(self, trunk->mgcpd, SIG_GatewayClosed, NULL);
+	trunk->mgcpd = sdl_create(self, cm_context(self)->mgcpd);
+	sdl_relay(self, trunk->mgcpd, sig);
+	return sdl_state(self);
+}
+
+int da_on_gateway_setup(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	sdl_relay(self, sdl_create(self, cm_context(self)->gateway_cdpc), sig);
 	return sdl_state(self);
 }

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/gateway_timer.h"
 #include "common/base/same_text.h"
+#include "common/base/srst.h"
 #include "common/sip/message.h"
 
 #define LOCAL_KEY_SIZE 512
@@ -181,6 +183,9 @@ void cm_trunk_plan_load(struct cm_trunk_plan *plan, const struct sdl_process *se
 static void carry_over(struct cm_trunk *trunk, const struct cm_trunk *before)
 {
 	trunk->sipd = before->sipd;
+	if (trunk->config->mgcp)
+		trunk->mgcpd = before->mgcpd;
+	trunk->ran_here = before->runs_here && before->config->mgcp == trunk->config->mgcp;
 	trunk->resetting = before->resetting;
 	for (size_t i = 0; i < trunk->destinations_n; i++)
 		for (size_t k = 0; k < before->destinations_n; k++)
@@ -244,6 +249,16 @@ struct cm_trunk *cm_trunk_plan_next(const struct cm_trunk_plan *plan, uint32_t *
 	const struct entry *entry = roster_next(&by_name, &plan->now.trunks, at);
 
 	return entry ? entry->trunk : NULL;
+}
+
+bool cm_trunk_available(const struct sdl_process *self, const struct cm_trunk *trunk)
+{
+	if (!trunk->config->gateway)
+		return cm_trunk_started(trunk) && trunk->down != (1u << trunk->destinations_n) - 1;
+	if (trunk->config->mgcp && !srst_is_router(sdl_self(self).node))
+		return !sdl_pid_none(trunk->mgcpd);
+	return trunk->runs_here && sdl_link_up(self, CM_PHONE_INIT.node, SDL_APP_PHONES) &&
+	       (!trunk->down || gateway_is_timed(sdl_params(self)));
 }
 
 struct cm_trunk *cm_trunk_plan_by_source(const struct cm_trunk_plan *plan,

@@ -25,9 +25,11 @@ struct cm_trunk {
 	uint32_t node[SDL_NODES_MAX]; /* that run it; this node first */
 	size_t nodes_n;
 	bool runs_here;
+	bool ran_here;			 /* before the last load, with the same protocol */
 	struct cm_trunk_tallies tallies; /* looked up by the first call after a load */
 	/* Written by callmanager/trunk, and kept across loads for as long as the trunk runs here. */
 	struct sdl_pid sipd;
+	struct sdl_pid mgcpd; /* none unless an MGCP gateway is registered here */
 	bool resetting;
 	uint32_t
 		down; /* a bit for each destination that calls skip; 1 for a gateway that is cut off */
@@ -60,12 +62,8 @@ static inline bool cm_trunk_started(const struct cm_trunk *trunk)
 	return !sdl_pid_none(trunk->sipd) && !trunk->resetting;
 }
 
-static inline bool cm_trunk_available(const struct cm_trunk *trunk)
-{
-	if (trunk->config->gateway)
-		return trunk->runs_here && !trunk->down;
-	return cm_trunk_started(trunk) && trunk->down != (1u << trunk->destinations_n) - 1;
-}
+/* Whether this node can send it a call. */
+bool cm_trunk_available(const struct sdl_process *self, const struct cm_trunk *trunk);
 
 /* The trunks to try for a pattern that names a trunk or a route list. The route has no steps if the
  * list is disabled or none of its nodes can be reached. It is valid until the next call. pool is the

@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "callmanager/call/throttle.h"
-#include "callmanager/route/trunk_plan.h"
 #include "callmanager/sip/sip_call.h"
 #include "callmanager/station/station.h"
 #include "callmanager/trunk/trunk.h"
+#include "callmanager/trunk/trunk_call.h"
 #include "callmanager/wire/wire.h"
 #include "common/base/quick_text.h"
 #include "common/msg/clone.h"
@@ -72,6 +72,7 @@ struct sip_cdpc {
 	size_t next;	       /* the destination to try next */
 	uint64_t gci;
 	bool answered;
+	bool negotiating;	 /* a provisional response had SDP */
 	bool awaits_invite;	 /* as in any of its rows among the calls */
 	uint64_t listed;	 /* the key of its row among the calls, or 0 */
 	char number[CM_DN_SIZE]; /* of the outside party */
@@ -97,10 +98,7 @@ struct cm_trunk_call *cm_trunk_call(const struct sdl_process *self, uint64_t id,
 
 static void drop(struct sdl_process *self, struct sdl_pid leg)
 {
-	CcDeviceRelease req = CC_DEVICE_RELEASE__INIT;
-
-	req.cause = CAUSE_CALL_TEMPORARYFAILURE;
-	sdl_send(self, leg, SIG_CcDeviceReleaseReq, &req);
+	cm_trunk_release(self, leg, CAUSE_CALL_TEMPORARYFAILURE, NULL);
 }
 
 void cm_trunk_calls_drop(struct sdl_process *self, struct sdl_pid sipd)
@@ -246,25 +244,13 @@ static bool try_destination(struct sdl_process *self)
 static void give_up(struct sdl_process *self, uint32_t cause, bool reroute)
 {
 	struct sip_cdpc *c = sdl_data(self);
-	CcDeviceRelease req = CC_DEVICE_RELEASE__INIT;
-	CcRoute rest = *c->setup->route;
 
-	rest.step++;
-	rest.n_step--;
-	rest.has_cause = true;
-	rest.cause = req.cause = cause;
-	req.route = reroute ? &rest : NULL;
 	sip_call_close(self, &c->call);
-	sdl_send(self, c->call.leg, SIG_CcDeviceReleaseReq, &req);
+	cm_trunk_release(self, c->call.leg, cause, reroute ? c->setup->route : NULL);
 	forget_setup(self);
 }
 
-static bool stops(const struct sdl_process *self, enum param_id flag)
-{
-	return param_value(sdl_params(self), flag) != 0;
-}
-
-/* A loop must not be rerouted: each of its hops would multiply the attempts. */
+/* Only a failure of the destination itself is a reason to try the trunk's next one (RTE-04). */
 static bool refused(struct sdl_process *self, struct sip_call *call, const SipResponse *res)
 {
 	const struct sip_cdpc *c = sdl_data(self);
@@ -274,14 +260,10 @@ static bool refused(struct sdl_process *self, struct sip_call *call, const SipRe
 	if (!c->setup || res->status < 400)
 		return false;
 	sdl_info(self, "destination %zu failed with %u, cause %u", c->next, res->status, cause);
-	if (cause == CAUSE_CALL_UNALLOCATEDNUMBER)
-		give_up(self, cause, !stops(self, PARAM_STOP_ROUTING_ON_UNALLOCATED));
-	else if (cause == CAUSE_CALL_USERBUSY)
-		give_up(self, cause, !stops(self, PARAM_STOP_ROUTING_ON_BUSY));
-	else if (cause == CAUSE_CALL_EXCHANGEROUTINGERROR ||
-		 (res->status != 408 && res->status / 100 != 5))
+	if (c->negotiating || !cm_trunk_reroutes(self, cause))
 		give_up(self, cause, false);
-	else if (!try_destination(self))
+	else if (cause == CAUSE_CALL_UNALLOCATEDNUMBER || cause == CAUSE_CALL_USERBUSY ||
+		 (res->status != 408 && res->status / 100 != 5) || !try_destination(self))
 		give_up(self, cause, true);
 	return true;
 }
@@ -301,11 +283,7 @@ static void stop(struct sdl_process *self)
 {
 	struct sip_cdpc *c = sdl_data(self);
 
-	if (c->trunk) {
-		--*c->tallies.in_progress;
-		*c->tallies.active -= c->answered;
-		*c->tallies.completed += c->answered;
-	}
+	cm_trunk_count_end(&c->tallies, c->answered);
 	free(c->incoming);
 	free(c->setup);
 }
@@ -323,70 +301,41 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 			     c->number, c->call.party, (unsigned)(c->gci >> 32), (unsigned)c->gci);
 }
 
-static struct cm_trunk_tallies tallies_of(struct sdl_process *self, const char *trunk)
-{
-	return (struct cm_trunk_tallies){
-		.attempted = sdl_tally(self, "Cisco SIP", trunk, "CallsAttempted"),
-		.in_progress = sdl_tally(self, "Cisco SIP", trunk, "CallsInProgress"),
-		.active = sdl_tally(self, "Cisco SIP", trunk, "CallsActive"),
-		.completed = sdl_tally(self, "Cisco SIP", trunk, "CallsCompleted"),
-	};
-}
-
-/* Returns NULL if the trunk has just been removed. */
-static const TrunkConfig *join_trunk(struct sdl_process *self, const char *name, const char *number)
+static void join_trunk(struct sdl_process *self, const char *name, const char *number)
 {
 	struct sip_cdpc *c = sdl_data(self);
-	struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, name);
+	const struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, name);
 
 	c->trunk = sdl_label(self, name);
-	if (trunk && !trunk->tallies.attempted)
-		trunk->tallies = tallies_of(self, name);
-	c->tallies = trunk ? trunk->tallies : tallies_of(self, name);
-	++*c->tallies.attempted;
-	++*c->tallies.in_progress;
+	c->tallies = cm_trunk_count_call(self, "Cisco SIP", name);
 	text_copy(c->number, sizeof(c->number), number);
-	if (!trunk)
-		return NULL;
-	c->sipd = trunk->sipd;
-	return trunk->config;
+	if (trunk) /* it may just have been removed */
+		c->sipd = trunk->sipd;
 }
 
-/* The outside party is the leg's line. Its search space applies to the calls that it places, diverts
- * or transfers. */
-static struct sdl_pid create_leg(struct sdl_process *self, char **css, size_t css_n)
+static struct sdl_pid create_leg(struct sdl_process *self)
 {
 	struct sip_cdpc *c = sdl_data(self);
-	const struct sdl_pid leg = sdl_create(self, &cm_line_cdpc);
-	const struct cm_trunk *trunk = cm_trunk_plan_find(cm_context(self)->trunk_plan, c->trunk);
 	LineConfig line = LINE_CONFIG__INIT;
 	CcLegInit init = CC_LEG_INIT__INIT;
 
-	line.index = 1;
 	line.dn = c->number;
 	line.display = c->incoming ? c->incoming->name : NULL;
-	line.css = css;
-	line.n_css = css_n;
-	line.pool = trunk ? trunk->config->pool : NULL;
 	init.device = (char *)c->trunk;
-	init.kind = DEVICE_KIND__DEVICE_SIP_TRUNK;
-	init.device_pid = sdl_pid_pack(sdl_self(self));
 	init.line = &line;
 	init.has_outside = init.outside = true;
 	init.trunk_call = c->incoming;
-	sdl_send(self, leg, SIG_CcLegInit, &init);
-	return leg;
+	return cm_trunk_create_leg(self, &init);
 }
 
 static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sip_cdpc *c = sdl_data(self);
 	const CcSetup *setup = sig->msg;
-	const TrunkConfig *config = join_trunk(self, setup->route->step[0]->trunk, setup->called);
 
+	join_trunk(self, setup->route->step[0]->trunk, setup->called);
 	c->setup = msg_clone(setup);
-	sdl_relay(self, create_leg(self, config ? config->css : NULL, config ? config->n_css : 0),
-		  sig);
+	sdl_relay(self, create_leg(self), sig);
 	return AWAITING_LEG;
 }
 
@@ -410,8 +359,7 @@ static int on_invite(struct sdl_process *self, const struct sdl_signal *sig)
 		return SDL_STOP;
 	}
 	sip_call_receive(self, &c->call, sig->from, sig->msg);
-	sdl_send(self, create_leg(self, c->incoming->css, c->incoming->n_css), SIG_CcOffHookReq,
-		 NULL);
+	sdl_send(self, create_leg(self), SIG_CcOffHookReq, NULL);
 	return AWAITING_LEG;
 }
 
@@ -510,6 +458,9 @@ static int on_other(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sip_cdpc *c = sdl_data(self);
 
+	if (sig->number == SIG_SipRinging && sdl_pid_equal(sig->from, c->call.pid) &&
+	    ((const SipResponse *)sig->msg)->sdp)
+		c->negotiating = true;
 	sip_call_signal(self, &c->call, sig);
 	return IN_CALL;
 }

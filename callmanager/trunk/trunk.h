@@ -1,8 +1,10 @@
-/* trunk.h - SIP trunks. docs/trunks.md describes their behavior.
+/* trunk.h - SIP trunks and gateways. docs/trunks.md and docs/gateways.md describe their behavior.
  *
  *	SIPD	one trunk on one node: its OPTIONS ping and service state
  *	SIPCdpc	one call on a trunk: the device of one leg, and the user of one dialog at a time
- *	FarEnd	one call to a gateway, or one test call: the device of a leg, without a protocol
+ *	MGCPD	the registration of one MGCP gateway
+ *	GatewayCdpc one call through a gateway: the device of one leg
+ *	FarEnd	one test call: the device of a leg, without a protocol
  *
  * A call carries the trunks that it has yet to try (CcRoute), so a route list needs no process.
  */

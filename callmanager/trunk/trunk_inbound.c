@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "callmanager/route/forwarding.h"
-#include "callmanager/route/trunk_plan.h"
 #include "callmanager/trunk/sip_cdpc.h"
+#include "callmanager/trunk/trunk_call.h"
 #include "callmanager/wire/wire.h"
 #include "common/base/utf8.h"
 #include "common/sip/message.h"
@@ -67,15 +67,9 @@ static uint32_t read_called(const TrunkConfig *config, const WireMessage *invite
 			    char called[CM_DN_SIZE])
 {
 	char dialed[CM_DN_SIZE];
-	const char *kept = dialed, *prefix = config->prefix ? config->prefix : "";
 
-	if (!read_user(invite->uri, dialed))
+	if (!read_user(invite->uri, dialed) || !cm_trunk_inbound_number(config, dialed, called))
 		return 484;
-	if (config->has_significant_digits && strlen(dialed) > config->significant_digits)
-		kept += strlen(dialed) - config->significant_digits;
-	if (strlen(prefix) + strlen(kept) >= CM_DN_SIZE)
-		return 484;
-	stpcpy(stpcpy(called, prefix), kept);
 	return called[strspn(called, KEYS "ABCD")] ? 404 : 0;
 }
 
@@ -121,8 +115,6 @@ static void start_call(struct sdl_process *self, const struct sdl_signal *sig,
 	call.name = read_name(caller->display ? caller->display : invite->from->display, name);
 	if (withheld & SIP_WITHHELD_NAME)
 		call.name = (char *)SIP_ANONYMOUS_NAME;
-	call.css = config->css;
-	call.n_css = config->n_css;
 	/* SIPHandler has refused an INVITE with no hops left. */
 	call.max_forwards = invite->has_max_forwards && invite->max_forwards < CM_MAX_FORWARDS
 				    ? invite->max_forwards - 1

@@ -10,6 +10,9 @@
  * keeps their numbers in separate partitions. */
 #define SRST_NODE_SHARED SRST_NODE_LAST
 
+/* The partition of a site at the shared router, by its number. */
+#define SRST_PARTITION "site%u"
+
 static inline bool srst_is_router(unsigned node)
 {
 	return node >= SRST_NODE_FIRST && node <= SRST_NODE_LAST;

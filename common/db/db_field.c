@@ -37,6 +37,9 @@
 #define MAP_KEY	   (ADMIN_KEY | ADMIN_NEEDED | ADMIN_BRIEF | ADMIN_FIXED)
 #define FORWARDING "Call Forward Settings"
 
+#define IN_GATEWAY(name, title)                                                                    \
+	.how = ADMIN_LATER, .key = (name), .label = (title), .section = "Simulated Gateway"
+
 #define HUNT_OPTION(member)                                                                        \
 	.reference = ADMIN_REF_HUNTOPTION, .initial = DB_HUNT_NEXT_MEMBER,                         \
 	WORDS("next_member", "this_group", "next_group", "stop"), .section = "Hunt Options",       \

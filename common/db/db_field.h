@@ -78,6 +78,7 @@ struct admin_column {
 	int initial, min, max;	    /* its default and range; max also limits a list */
 	const char *const *words;   /* a keyword's spellings in a topology, for the enums from 1 */
 	bool digits;		    /* a leading \+ is stored as + */
+	bool several;		    /* a list in a topology, and stored with commas */
 	bool mapped;		    /* the device of a number, in devicenumplanmap */
 	const char *rule, *refusal; /* its CHECK constraint, and the message as in db_rule.def */
 	const char *read;     /* SQL for the value that programs use, if not the stored one; for

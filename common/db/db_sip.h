@@ -84,6 +84,8 @@ int db_set_route(struct db *db, const char *pattern_pkid, const char *target, st
 int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t), void *arg,
 		  struct db_error *err);
 
+bool db_gateway_is_mgcp(const struct db_gateway *gateway);
+bool db_gateway_is_isdn(const struct db_gateway *gateway);
 /* The CallManagers of a gateway: its own group if it has one, otherwise that of its pool. */
 int db_gateway_group(struct db *db, const struct db_gateway *gateway, struct db_group *group,
 		     struct db_error *err);

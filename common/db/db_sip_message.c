@@ -5,7 +5,7 @@
 #include "common/db/db_page.h"
 #include "common/db/db_sip.h"
 
-static int send_way_out(void *arg, const struct db_trunk *row, bool gateway)
+static int send_way_out(void *arg, const struct db_trunk *row, const struct db_gateway *gateway)
 {
 	DbNumbersRes page = DB_NUMBERS_RES__INIT;
 	TrunkConfig t = TRUNK_CONFIG__INIT, *one = &t;
@@ -23,7 +23,8 @@ static int send_way_out(void *arg, const struct db_trunk *row, bool gateway)
 	}
 	t.name = (char *)row->name;
 	t.pool = (char *)row->pool;
-	t.has_gateway = t.gateway = gateway;
+	t.has_gateway = t.gateway = gateway != NULL;
+	t.has_mgcp = t.mgcp = gateway && db_gateway_is_mgcp(gateway);
 	t.node = nodes;
 	t.n_node = db_page_nodes(nodes, &row->group);
 	t.all_nodes = row->all_nodes;
@@ -47,7 +48,7 @@ static int send_way_out(void *arg, const struct db_trunk *row, bool gateway)
 
 static int send_trunk(void *arg, const struct db_trunk *row)
 {
-	return send_way_out(arg, row, false);
+	return send_way_out(arg, row, NULL);
 }
 
 /* To a CallManager, a gateway is a trunk without destinations. */
@@ -62,7 +63,7 @@ static int send_gateway(void *arg, const void *record)
 			      .prefix = row->prefix };
 	const int rc = db_gateway_group(s->db, row, &t.group, s->err);
 
-	return rc ? rc : send_way_out(arg, &t, true);
+	return rc ? rc : send_way_out(arg, &t, row);
 }
 
 static int send_local_group(void *arg, const void *record)

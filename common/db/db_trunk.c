@@ -249,6 +249,19 @@ int db_each_trunk(struct db *db, int (*each)(void *arg, const struct db_trunk *t
 	return rc ? unreadable(db, err) : 0;
 }
 
+bool db_gateway_is_mgcp(const struct db_gateway *gateway)
+{
+	return *gateway->protocol != 'H' && *gateway->protocol != 'h';
+}
+
+bool db_gateway_is_isdn(const struct db_gateway *gateway)
+{
+	enum { AUTO = 1, ISDN };
+
+	return gateway->circuit == AUTO ? !strcasestr(gateway->name, "AALN/")
+					: gateway->circuit == ISDN;
+}
+
 int db_gateway_group(struct db *db, const struct db_gateway *gateway, struct db_group *group,
 		     struct db_error *err)
 {

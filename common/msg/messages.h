@@ -18,5 +18,6 @@
 #include "sim.pb-c.h"
 #include "rtp.pb-c.h"
 #include "outside.pb-c.h"
+#include "gateway.pb-c.h"
 
 #endif

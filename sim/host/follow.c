@@ -15,6 +15,9 @@
 #include "common/msg/address.h"
 #include "sim/host/follow_private.h"
 #include "sim/host/fault/replication.h"
+#include "sim/host/fault/wiring.h"
+#include "sim/host/gateway.h"
+#include "sim/topology/trunk_place.h"
 
 /* What has changed since the last look. */
 struct changes {
@@ -217,6 +220,24 @@ static int follow_trunks(struct sim_host *host, const struct changes *changes,
 	return 0;
 }
 
+static int follow_gateways(struct sim_host *host, const struct sim_topology *before,
+			   struct sim_error *err)
+{
+	for (size_t i = 0; i < before->gateways_n; i++) {
+		const char *name = before->gateways[i].name;
+		const struct db_gateway *now = sim_topology_gateway(topology_of(host), name);
+
+		if (now && !strcmp(now->name, name))
+			continue;
+		sim_wiring_forget(host, name);
+		sim_host_plug_gateway(host, name);
+	}
+	sim_host_plug_gateway(host, NULL);
+	if (topology_of(host)->gateways_n && !sim_host_program(host, "phones"))
+		return follow_plug(host, NULL, err);
+	return 0;
+}
+
 static int follow_users(struct sim_host *host, struct sim_error *err)
 {
 	struct sim_reading r = follow_writing(host, err);
@@ -281,6 +302,8 @@ static int follow_objects(struct sim_host *host, const struct sim_topology *befo
 		rc = follow_devices(host, before, changes->devices, err);
 	if (!rc)
 		rc = follow_trunks(host, changes, err);
+	if (!rc && (sites || topology_of(host)->gateways != before->gateways))
+		rc = follow_gateways(host, before, err);
 	if (!rc && changes->auto_restart)
 		follow_auto_restart(host, err);
 	if (!rc && !host->ops->is_virtual && topology_of(host)->sip_trunks_n &&
@@ -374,5 +397,6 @@ void sim_host_follow_pools(struct sim_host *host, const char *device)
 	} else if (!device) {
 		follow_layout(host, &before, false, &changes, &unread);
 		free_names(&changes.devices);
+		sim_host_plug_gateway(host, NULL);
 	}
 }

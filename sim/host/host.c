@@ -16,6 +16,7 @@
 #include "sdl/real.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
+#include "sim/host/gateway.h"
 #include "sim/topology/topology.h"
 
 const char *sim_state_name(enum sim_state state)
@@ -47,7 +48,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 {
 	const struct sim_topology *t = options->topology;
 	struct param_set params;
-	bool phones = false;
+	bool phones = t->gateways_n > 0;
 
 	assert(ops->start && ops->kill && ops->term && ops->freeze && ops->thaw && ops->post &&
 	       ops->now && ops->turn && ops->poke && ops->alarms);
@@ -404,6 +405,7 @@ void sim_host_plug_phones(struct sim_host *host)
 	for (size_t i = 0; p && i < t->nodes_n; i++)
 		if (*t->nodes[i].name)
 			plug_bridge(host, p, (uint32_t)i + 1);
+	sim_host_plug_gateway(host, NULL);
 	for (size_t i = 0; p && i < t->devices_n; i++) {
 		if (sim_device_simulated(&t->devices[i]))
 			sim_host_plug(host, p, &t->devices[i]);

@@ -184,6 +184,7 @@ struct sim_host {
 	void *listener_arg;
 	uint64_t fault_seq;
 	struct sim_outside_cut outside_cuts[SIM_OUTSIDE_CUTS_MAX];
+	bool gateway_was_cut;
 	const struct sim_program *leaked_close; /* see sim_host_leaked_close() */
 	struct sim_network network;
 	struct sim_power_state power;

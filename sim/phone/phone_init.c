@@ -3,6 +3,7 @@
  *
  *   ready: PhonePlug ............ a new phone
  *          OutsidePlug .......... a new outside peer, or new options for one
+ *          GatewayPlug .......... a new gateway, or a new configuration for one
  *          PhoneUnplug .......... one goes, when its calls have ended; it says so (PhoneUnplugged)
  *          PhoneCommand ......... to the phone of that name
  *          CcmInService ......... told to every phone, in the order they were plugged in; to
@@ -41,8 +42,15 @@ struct entry {
 	UT_hash_handle hh;
 };
 
+struct gateway_entry {
+	struct sdl_pid pid;
+	UT_hash_handle hh;
+	char name[];
+};
+
 struct phone_init {
 	struct entry *phones;
+	struct gateway_entry *gateways;
 	uint32_t ports; /* given out */
 	uint32_t bridges;
 	uint64_t announced; /* a bit per node that has been in service */
@@ -51,7 +59,7 @@ struct phone_init {
 
 static sdl_handler on_plug, on_outside_plug, on_unplug, on_unplugged, on_command, on_ccm_in_service,
 	on_link_out_of_service, on_register_req, on_register_done, on_pace, on_network, on_wiring,
-	on_group;
+	on_group, on_gateway_signal;
 
 static const struct sdl_state states[] = {
 	[READY] = { .name = "ready", .waits = "" },
@@ -72,6 +80,11 @@ static const struct sdl_row rows[] = {
 	{ READY, SIG_SimNetwork, on_network, 0 },
 	{ READY, SIG_PhoneWiring, on_wiring, 0 },
 	{ READY, SIG_PhoneGroup, on_group, 0 },
+	{ READY, SIG_GatewayPlug, on_gateway_signal, 0 },
+	{ READY, SIG_GatewayConfigured, on_gateway_signal, 0 },
+	{ READY, SIG_GatewaySetup, on_gateway_signal, 0 },
+	{ READY, SIG_GatewayCallInfo, on_gateway_signal, 0 },
+	{ READY, SIG_GatewayRelease, on_gateway_signal, 0 },
 	{ READY, SIG_MtpOpen, sim_mtp_on_request, 0 },
 	{ READY, SIG_MtpClose, sim_mtp_on_request, 0 },
 	{ READY, SIG_RtpDigit, sim_mtp_on_digit, 0 },
@@ -244,6 +257,45 @@ static int on_unplugged(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+/* ---- gateways ------------------------------------------------------------------------------ */
+
+static bool relay_to_gateway(struct sdl_process *self, const char *name,
+			     const struct sdl_signal *sig)
+{
+	struct phone_init *init = sdl_data(self);
+	const size_t length = strlen(name);
+	struct gateway_entry *e;
+
+	HASH_FIND(hh, init->gateways, name, length, e);
+	if (!e && sig->number == SIG_GatewayPlug) {
+		e = checked_calloc(1, sizeof(*e) + length + 1);
+		e->pid = sdl_create(self, &sim_gateway);
+		memcpy(e->name, name, length + 1);
+		HASH_ADD_KEYPTR(hh, init->gateways, e->name, length, e);
+	}
+	if (e)
+		sdl_relay(self, e->pid, sig);
+	return e != NULL;
+}
+
+/* Each of these messages begins with the name. */
+static int on_gateway_signal(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const char *name;
+
+	memcpy(&name, (const char *)sig->msg + offsetof(GatewayName, gateway), sizeof(name));
+	relay_to_gateway(self, name, sig);
+	return READY;
+}
+
+static void tell_gateways(struct sdl_process *self)
+{
+	const struct phone_init *init = sdl_data(self);
+
+	for (const struct gateway_entry *e = init->gateways; e; e = e->hh.next)
+		sdl_send(self, e->pid, SIG_GatewayNetworkChanged, NULL);
+}
+
 /* ---- PhoneCommand -------------------------------------------------------------------------- */
 static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -252,7 +304,7 @@ static int on_command(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (e)
 		sdl_relay(self, e->pid, sig);
-	else
+	else if (!relay_to_gateway(self, command->phone, sig))
 		sim_phone_result(self, sig->from, command->verb, command->phone,
 				 CTIERR_INVALID_DEVICE_NAME, "no phone of that name is plugged in");
 	return READY;
@@ -277,6 +329,7 @@ static int on_ccm_in_service(struct sdl_process *self, const struct sdl_signal *
 	HASH_ITER (hh, init->phones, e, next)
 		if (e->bridge || (everybody && e->pid.type != PHONES_OUTSIDE_PEER))
 			sdl_send(self, e->pid, SIG_PhoneCmInService, &news);
+	tell_gateways(self);
 	return READY;
 }
 
@@ -343,6 +396,7 @@ static int on_network(struct sdl_process *self, const struct sdl_signal *sig)
 	HASH_ITER (hh, init->phones, e, next)
 		if (is_phone(e))
 			sdl_send(self, e->pid, SIG_PhoneNetworkChanged, NULL);
+	tell_gateways(self);
 	return READY;
 }
 
@@ -380,8 +434,14 @@ static int start(struct sdl_process *self)
 static void stop(struct sdl_process *self)
 {
 	struct phone_init *init = sdl_data(self);
+	struct gateway_entry *gateway = init->gateways;
 	struct entry *e, *next;
 
+	HASH_CLEAR(hh, init->gateways);
+	for (struct gateway_entry *after; gateway; gateway = after) {
+		after = gateway->hh.next;
+		free(gateway);
+	}
 	HASH_ITER (hh, init->phones, e, next) {
 		HASH_DEL(init->phones, e);
 		forget_again(e);

@@ -28,6 +28,8 @@
 /* The highest node number of anything that a phone registers with. */
 #define PHONE_NODES_MAX SIM_NETWORK_MAX
 #define MTP_CALLS_MAX	512
+/* Connected calls of all gateways together. */
+#define GATEWAY_PORTS 900
 
 /* Zero it, then set what the host sets. Has to live as long as the program. */
 struct phones_context {
@@ -40,7 +42,9 @@ struct phones_context {
 		struct sdl_pid leg; /* none: free */
 		bool heard[2];
 		int64_t changed_ns;
-	} mtp[MTP_CALLS_MAX]; /* see mtp.c */
+	} mtp[MTP_CALLS_MAX];		       /* see mtp.c */
+	bool gateway_port_used[GATEWAY_PORTS]; /* GatewayChannel writes these two */
+	unsigned gateway_ports_taken;
 };
 
 /* Fills types, types_n, accept_type and context of the config; all else is the host's. */

@@ -94,7 +94,7 @@ void sim_srst_send_numbers(struct sdl_process *self)
 	char *number = phone->srst.numbers;
 	char name[16], *site = name;
 
-	snprintf(name, sizeof(name), "site%u", (unsigned)phone->voice.site);
+	snprintf(name, sizeof(name), SRST_PARTITION, (unsigned)phone->voice.site);
 	for (uint32_t i = 0; i < phone->srst.numbers_n; i++, number += strlen(number) + 1) {
 		line_config__init(&lines[i]);
 		lines[i].index = i + 1;

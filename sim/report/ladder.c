@@ -100,6 +100,8 @@ bool report_is_keepalive(uint16_t number)
 	case SIG_StationKeepAliveAck:
 	case SIG_StationPoll:
 	case SIG_StationPollAck:
+	case SIG_GatewayKeepAlive:
+	case SIG_GatewayKeepAliveAck:
 	case SIG_SipRegisterRefresh:
 	case SIG_MediaTick:
 	case SIG_DoorQuery:

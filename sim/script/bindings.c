@@ -13,6 +13,7 @@
 #include "sim/base/data.h"
 #include "sim/base/spelling.h"
 #include "sim/state/mesh.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 #include "sim/base/wrap.h"
@@ -320,8 +321,9 @@ const char *engine_nearest_command(struct sim_nearest *near, enum sim_subject su
 	size_t n = sim_verbs(&verbs);
 
 	sim_nearest_of(near,
-		       subject == SIM_ON_CLUSTER ? "app phone outside spawn attach talk why node"
-						 : failover_methods(subject),
+		       subject == SIM_ON_CLUSTER
+			       ? "app phone gateway outside spawn attach talk why node"
+			       : failover_methods(subject),
 		       word);
 	for (size_t i = 0; i < n; i++)
 		if (verbs[i].subject == subject && (verbs[i].where & SIM_SCENARIO))
@@ -353,6 +355,8 @@ const char *engine_phone(lua_State *L, const char *name)
 	const struct sim_device *d;
 	struct sim_error err = { 0 };
 
+	if (sim_gateway_named(t, name))
+		return sim_gateway_named(t, name);
 	if (sim_outside_trunk(t, name))
 		return sim_outside_trunk(t, name);
 	if (sim_phone_resolve(t, e->db, &name, &err) < 0)
@@ -368,6 +372,21 @@ const char *engine_phone(lua_State *L, const char *name)
 static int new_phone(lua_State *L)
 {
 	engine_push_actor(L, ACTOR_PHONE, engine_phone(L, luaL_checkstring(L, 2)));
+	return 1;
+}
+
+static int new_gateway(lua_State *L)
+{
+	struct engine *e = engine_of(L);
+	const char *name = luaL_checkstring(L, 2);
+	const char *gateway = sim_gateway_named(engine_topology(e), name);
+	struct sim_error err = { 0 };
+
+	if (!gateway && (e->mode == ENGINE_RUN || !e->may_administer)) {
+		sim_gateway_unknown(engine_topology(e), name, &err);
+		engine_raise_error(L, &err);
+	}
+	engine_push_actor(L, ACTOR_PHONE, gateway ? gateway : name);
 	return 1;
 }
 
@@ -394,6 +413,8 @@ static int actor_index(lua_State *L)
 		lua_pushcfunction(L, engine_attach);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "phone")) {
 		lua_pushcfunction(L, new_phone);
+	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "gateway")) {
+		lua_pushcfunction(L, new_gateway);
 	} else if (a->kind == ACTOR_CLUSTER && !strcmp(key, "outside")) {
 		lua_pushlightuserdata(L, (void *)sim_verb(SIM_ON_CLUSTER, "start-outside"));
 		lua_pushboolean(L, true);

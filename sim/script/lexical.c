@@ -100,9 +100,11 @@ static void learn(struct lexer *l)
 		if (token_is(&ahead.now, "cluster"))
 			subject = SIM_ON_CLUSTER;
 		else if (ahead.now.kind == NAME && token_is(&ahead.next, ":"))
-			subject = token_is(&ahead.third, "phone") ? (int)SIM_ON_PHONE
-				  : token_is(&ahead.third, "app") ? subject_of_app(ahead)
-								  : -1;
+			subject =
+				token_is(&ahead.third, "phone") || token_is(&ahead.third, "gateway")
+					? (int)SIM_ON_PHONE
+				: token_is(&ahead.third, "app") ? subject_of_app(ahead)
+								: -1;
 		means(l, l->now.text, subject);
 	} else if (l->now.kind == NAME && token_is(&l->next, ",") && token_is(&l->third, "=")) {
 		means(l, l->now.text, -1);
@@ -127,7 +129,7 @@ static void no_verb(struct lexer *l, int subject, const struct token *verb)
 		return;
 	if (subject == SIM_ON_CLUSTER &&
 	    (token_is(verb, "app") || token_is(verb, "phone") || token_is(verb, "spawn") ||
-	     token_is(verb, "attach") || token_is(verb, "outside")))
+	     token_is(verb, "attach") || token_is(verb, "outside") || token_is(verb, "gateway")))
 		return;
 	engine_mistake(l->e, verb->line, verb->text, "there is no command '%s'%s", verb->text,
 		       engine_nearest_command(&near, (enum sim_subject)subject, verb->text));

@@ -14,6 +14,7 @@
 #include "sim/outside/outside.h"
 #include "sim/phone/phone.h"
 #include "sim/script/names.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/outside.h"
 
 /* ---- events -------------------------------------------------------------------------- */
@@ -31,6 +32,25 @@ static bool handles(uint16_t app, uint8_t type, uint16_t signal)
 static bool phone_receives(bool sip, uint16_t signal)
 {
 	return handles(SDL_APP_PHONES, sip ? PHONES_SIP_PHONE : PHONES_SCCP_PHONE, signal);
+}
+
+static bool gateway_receives(uint16_t signal)
+{
+	return handles(SDL_APP_PHONES, PHONES_GATEWAY, signal) ||
+	       handles(SDL_APP_PHONES, PHONES_GATEWAY_CHANNEL, signal);
+}
+
+static void check_gateway_event(lua_State *L, const struct db_gateway *g,
+				const struct wanted_step *step)
+{
+	if (!gateway_receives(step->signal))
+		engine_blame(L, step->name,
+			     "a gateway never receives %s; it has events such as GatewayCall",
+			     step->name);
+	if (signal_def(step->signal)->message == &gateway_registration__descriptor &&
+	    !db_gateway_is_mgcp(g) && !engine_of(L)->may_administer)
+		engine_blame(L, step->name, "%s is an H.323 gateway, which does not register",
+			     g->name);
 }
 
 static bool application_receives(const struct actor *a, uint16_t signal)
@@ -57,6 +77,12 @@ static void check_phone_event(lua_State *L, const struct wanted *w, const struct
 
 	if (!d)
 		d = sim_topology_device(engine_topology(e), phone);
+	if (!d && sim_topology_gateway(engine_topology(e), phone)) {
+		check_gateway_event(L, sim_topology_gateway(engine_topology(e), phone), step);
+		return;
+	}
+	if (!d && e->mode == ENGINE_CHECK && e->may_administer && gateway_receives(step->signal))
+		return;
 	if (d ? d->outside : sim_outside_trunk(engine_topology(e), phone) != NULL) {
 		if (!handles(SDL_APP_PHONES, PHONES_OUTSIDE_PEER, step->signal) &&
 		    !(queried && (own || other)))

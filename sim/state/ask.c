@@ -168,8 +168,10 @@ static void take_line(struct state_process *p, struct state_details *d, char *li
 			d->avoid_ns[rank] = number(&line);
 		else if (rank < p->group_n)
 			d->down[rank] = true;
-	} else if (!strcmp(key, "call") || !strcmp(key, "gateway")) {
+	} else if (!strcmp(key, "call")) {
 		take_call(p, line);
+	} else if (p->calls && !strcmp(key, "preserved")) {
+		p->calls->preserved = true;
 	} else if (p->calls && !strcmp(key, "gci")) {
 		COPY(p->calls->gci, rest(&line));
 	} else if (p->calls && !strcmp(key, "line")) {

@@ -66,7 +66,7 @@ struct sim_collected {
 /* Brings the collector up to date. The result is valid until time passes on the host. */
 struct sim_collector *sim_collector(struct sim_host *host);
 const struct sim_collected *sim_collected(const struct sim_collector *c, uint8_t node);
-/* Gateways and hunt lists raise no alarms, so this updates their records, which are among the trunks. */
+/* H.323 gateways and hunt lists raise no alarms, so this updates their records, which are among the trunks. */
 void sim_collector_place(struct sim_collector *c, bool hunt_lists);
 enum { SIM_MODEL_H323 = 62, SIM_MODEL_HUNT_LIST = 90, SIM_MODEL_MGCP = 121 };
 /* NULL if the node has no record of the device. Ignores case. */

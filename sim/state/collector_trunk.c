@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "callmanager/base/process.h"
 #include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/fault/wan.h"
@@ -53,7 +54,11 @@ void collector_trunk_alarm(struct collector_node *node, const struct alarm_line 
 
 	if (!name || status == SIM_NOT_SEEN)
 		return;
-	r = record_of(node, name, MODEL_SIP_TRUNK);
+	r = record_of(node, name,
+		      alarm->id == ALARM_MGCPGatewayGainedComm ||
+				      alarm->id == ALARM_MGCPGatewayLostComm
+			      ? SIM_MODEL_MGCP
+			      : MODEL_SIP_TRUNK);
 	set_status(r, status, time_ns);
 	if (alarm->id == ALARM_SIPStarted)
 		snprintf(r->address, sizeof(r->address), "%s", address ? address : "");
@@ -62,7 +67,8 @@ void collector_trunk_alarm(struct collector_node *node, const struct alarm_line 
 static void confirm(struct collector_node *node, const struct state_process *trunk, int64_t time_ns)
 {
 	const char *first = trunk->details->items ? trunk->details->items->address : NULL;
-	struct sim_registration *r = record_of(node, trunk->label, MODEL_SIP_TRUNK);
+	struct sim_registration *r = record_of(
+		node, trunk->label, trunk->pid.type == CM_MGCPD ? SIM_MODEL_MGCP : MODEL_SIP_TRUNK);
 
 	set_status(r, statuses[trunk->details->service], time_ns);
 	if (first && first[strspn(first, "0123456789.")] == ':')
@@ -70,10 +76,10 @@ static void confirm(struct collector_node *node, const struct state_process *tru
 	r->confirmed = true;
 }
 
-static void end_unconfirmed(struct collector_node *node, bool sip_too, int64_t time_ns)
+static void end_unconfirmed(struct collector_node *node, bool all, int64_t time_ns)
 {
 	for (struct sim_registration *r = node->is.trunks; r; r = r->hh.next) {
-		if (!r->confirmed && (sip_too || !r->sip))
+		if (!r->confirmed && (all || (!r->sip && r->model != SIM_MODEL_MGCP)))
 			set_status(r, SIM_UNREGISTERED, time_ns);
 		r->confirmed = false;
 	}
@@ -94,7 +100,7 @@ void collector_trunk_set(struct collector_node *node, const struct cluster_state
 	" JOIN callmanager c ON c.pkid = m.fkcallmanager WHERE d.tkproduct IS NOT 100090"          \
 	" AND routelistenabled = 't' AND d.tkclass " classes " ORDER BY +d.name, priority"
 
-/* Each goes to the first node that can serve it. An H.323 gateway does not register, and uses all. */
+/* A hunt list goes to the first node that can serve it. An H.323 gateway does not register, and uses all. */
 void sim_collector_place(struct sim_collector *c, bool hunt_lists)
 {
 	const struct sim_host_options *o = sim_host_options(c->host);
@@ -113,7 +119,8 @@ void sim_collector_place(struct sim_collector *c, bool hunt_lists)
 		const bool cut = sim_wan_between(c->host, sim_wan_site_of(c->host, node),
 						 sim_site_of_pool(o->topology, pool, NULL));
 
-		if (!p || p->state != SIM_READY || (cut && model != SIM_MODEL_HUNT_LIST) ||
+		if (model == SIM_MODEL_MGCP || !p || p->state != SIM_READY ||
+		    (cut && model != SIM_MODEL_HUNT_LIST) ||
 		    (r && model != SIM_MODEL_H323 && !strcmp(r->name, name)))
 			continue;
 		r = record_of(&c->nodes[node], name, model);

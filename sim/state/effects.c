@@ -10,6 +10,7 @@
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
 #include "sim/host/host_private.h"
+#include "sim/topology/trunk_place.h"
 
 #define REAL_PAUSE_NS INT64_C(50000000) /* between two reads that nobody has asked for */
 #define ORDERS_MAX    10000		/* unread ones; their entries are overwritten by then */
@@ -75,7 +76,11 @@ static bool spans(const struct effects *all, const struct uses *u, unsigned site
 				true;
 	for (unsigned i = 0; i < u->devices_n; i++) {
 		const struct sim_device *d = sim_topology_device(t, u->devices[i]);
+		const struct db_gateway *gateway =
+			d ? NULL : sim_topology_gateway(t, u->devices[i]);
 
+		if (gateway)
+			sides[sim_site_of_pool(t, gateway->pool, NULL) == site] = true;
 		if (d && d->kind == SIM_PHONE)
 			sides[sim_wan_site_of_device(all->host, d, NULL) == site] = true;
 	}
@@ -311,7 +316,7 @@ static void on_entry(void *arg, const struct sdl_record_entry *entry)
 static void on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
 	(void)before;
-	if (p->role == ROLE_STATION)
+	if (p->role == ROLE_STATION || p->role == ROLE_GATEWAY)
 		calls_changed(arg, p);
 	service_changed(arg, p);
 }
@@ -421,8 +426,8 @@ struct effects *effects_of(struct sim_host *host, bool continuously)
 		all->reader = sim_reader_new(host);
 		all->state = state_new(NULL);
 		all->state->host = host;
-		all->state->ignored = 1U << ROLE_BINDING | 1U << ROLE_TRUNK |
-				      1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
+		all->state->ignored =
+			1U << ROLE_BINDING | 1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
 		all->state->changed = on_change;
 		all->state->changed_arg = all;
 	}

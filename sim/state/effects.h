@@ -108,6 +108,8 @@ struct effect_fate {
 /* Returns a number for the device's newest call that also has the other device, which may be NULL.
  * Returns 0 if there is none. With `keep`, effects_fate() knows the call after its end. */
 unsigned effects_call(struct effects *all, const char *device, const char *other, bool keep);
+/* The gateway that the device's newest call has reached, or NULL. *id is the call as it shows it. */
+const char *effects_gateway(struct effects *all, const char *device, uint64_t *id);
 /* False if there is no such call. */
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate);
 

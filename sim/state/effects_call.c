@@ -1,7 +1,8 @@
 /* Whether a call has outlasted the faults that concerned it.
  *
  * A call has a party for each station that has it. A party whose CallManager is gone is an orphan, and
- * lasts as long as its phone keeps the call. No log tells what becomes of other orphans. */
+ * lasts as long as its phone keeps the call. No log tells what becomes of other orphans. A gateway
+ * reports its own calls, so its party is never an orphan. */
 #include "sim/state/effects_private.h"
 
 #include <stdlib.h>
@@ -18,6 +19,7 @@ struct party {
 	struct device *device;
 	uint8_t node;
 	bool connected, orphan, gone;
+	bool gateway, preserved;
 	struct party *next;			 /* of the call */
 	struct party *device_prev, *device_next; /* until it is gone */
 	UT_hash_handle hh;			 /* until it is an orphan, or gone */
@@ -49,7 +51,7 @@ static void party_uses(struct effects *all, const struct party *p, struct uses *
 {
 	uses_add(u, state_program_at(all->state, p->node, SDL_APP_CALLMANAGER));
 	for (const struct view *v = p->device->views; v; v = v->next)
-		if (!v->is.closed)
+		if (!v->is.closed || p->gateway)
 			view_uses(all, v, p->node, u);
 }
 
@@ -77,11 +79,12 @@ static bool is_unnoticed(struct effects *all, const struct call *c)
 			struct uses u = { 0 };
 
 			view_uses(all, v, p->node, &u);
-			if (v->is.closed || v->role == ROLE_STATION || view_noun(v) == NOUN_NONE ||
-			    v->program->state == SIM_FROZEN ||
+			if ((v->is.closed && !p->gateway) || v->role == ROLE_STATION ||
+			    view_noun(v) == NOUN_NONE || v->program->state == SIM_FROZEN ||
 			    !effect_concerns(all, c->fault, &u, false, true))
 				continue;
-			if (v->is.left_ns < c->fault->at_ns)
+			if (p->gateway ? !p->preserved || v->is.at == p->node
+				       : v->is.left_ns < c->fault->at_ns)
 				return true;
 			direct = true;
 		}
@@ -190,13 +193,22 @@ static struct party *join(struct effects *all, const struct state_process *stati
 	memcpy(p->id, is->id, sizeof(p->id));
 	p->call = c;
 	p->device = effects_device(all, station->label, true);
-	p->node = station->at;
+	p->gateway = station->role == ROLE_GATEWAY;
+	p->node = p->gateway ? is->node : station->at;
 	p->device->calls.live++;
 	LL_APPEND(c->parties, p);
 	feel(all, p, c->fault);
 	DL_PREPEND2(p->device->parties, p, device_prev, device_next);
 	HASH_ADD_STR(all->parties, id, p);
 	return p;
+}
+
+static bool has_phone(const struct call *c)
+{
+	for (const struct party *p = c->parties; p; p = p->next)
+		if (!p->gone && phone_of(p))
+			return true;
+	return false;
 }
 
 static void take_call(struct effects *all, const struct state_process *station,
@@ -210,18 +222,21 @@ static void take_call(struct effects *all, const struct state_process *station,
 	HASH_FIND_STR(all->parties, is->id, p);
 	if (p && (over || strcmp(p->call->gci, is->gci) != 0)) {
 		struct call *c = p->call;
-		const bool failed = over && is_failure(is->cause);
+		/* A call that one gateway refuses can go on to the next. */
+		const bool failed = over && is_failure(is->cause) && (!p->gateway || p->connected);
 
-		c->hung_up |= over && !c->failed && is->cause == CAUSE_CALL_NORMALCALLCLEARING;
+		c->hung_up |= over && (!c->failed || (p->gateway && has_phone(c))) &&
+			      is->cause == CAUSE_CALL_NORMALCALLCLEARING;
 		c->failed |= failed;
 		leave(all, p);
-		review(all, c, failed && phone_of(p));
+		review(all, c, failed && (p->gateway || phone_of(p)));
 		p = NULL;
 	}
 	if (over)
 		return;
 	p = p ? p : join(all, station, is);
 	p->connected = is->state == CTI_CALL_STATE__CONNECTED;
+	p->preserved = is->preserved;
 	p->call->answered |= p->connected;
 }
 
@@ -244,7 +259,9 @@ void calls_changed(struct effects *all, const struct state_process *station)
 			if (!p->connected || !phone_of(p))
 				leave(all, p);
 		}
-		review(all, p->call, !p->connected && phone_of(p));
+		if (p->gateway)
+			leave(all, p);
+		review(all, p->call, p->gateway || (!p->connected && phone_of(p)));
 	}
 }
 
@@ -266,9 +283,8 @@ void calls_phone_changed(struct effects *all, const struct view *v)
 		/* After an application has ended a preserved call, the phone sees only its stream end. */
 		for (const struct party *other = p->call->parties; other && was_kept;
 		     other = other->next)
-			p->call->hung_up |= !phone_of(other) && !other->gone && !p->call->failed &&
-
-					    p->call->fault == v->blamed;
+			p->call->hung_up |= !phone_of(other) && !other->gateway && !other->gone &&
+					    !p->call->failed && p->call->fault == v->blamed;
 		review(all, p->call, true);
 		p = v->device->parties;
 	}
@@ -277,7 +293,7 @@ void calls_phone_changed(struct effects *all, const struct view *v)
 void calls_hung_up(struct effects *all, const char *device)
 {
 	const struct device *d = effects_device(all, device, false);
-	struct party *p = d ? d->parties : NULL;
+	struct party *p = d && d->noun != NOUN_GATEWAY ? d->parties : NULL;
 
 	/* The key ends the active call, or else the newest. */
 	for (struct party *other = p; other; other = other->device_next)
@@ -354,6 +370,18 @@ unsigned effects_call(struct effects *all, const char *device, const char *other
 		LL_PREPEND(all->kept, p->call);
 	}
 	return p ? p->call->number : 0;
+}
+
+const char *effects_gateway(struct effects *all, const char *device, uint64_t *id)
+{
+	const struct device *d = effects_device(all, device, false);
+	const struct party *p = d && d->parties ? d->parties->call->parties : NULL;
+
+	while (p && (!p->gateway || p->gone || p->device == d))
+		p = p->next;
+	if (p)
+		*id = strtoull(p->id, NULL, 10);
+	return p ? p->device->name : NULL;
 }
 
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)

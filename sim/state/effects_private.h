@@ -25,7 +25,7 @@ struct target {
 	struct target *next;
 };
 
-enum noun { NOUN_PHONE, NOUN_PORT, NOUN_ROUTE_POINT, NOUN_PROVIDER, NOUN_NONE };
+enum noun { NOUN_PHONE, NOUN_PORT, NOUN_ROUTE_POINT, NOUN_GATEWAY, NOUN_PROVIDER, NOUN_NONE };
 
 /* Devices or providers that had the same fate. */
 struct tally {

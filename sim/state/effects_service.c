@@ -236,6 +236,10 @@ static bool is_view(struct effects *all, const struct state_process *p)
 			effects_device(all, p->label, true)->client = logs ? p->client : 0;
 		return p->client && !logs;
 	}
+	if (p->role == ROLE_GATEWAY) {
+		effects_device(all, p->label, true)->noun = NOUN_GATEWAY;
+		return true;
+	}
 	if (p->role != ROLE_STATION)
 		return p->role >= ROLE_PHONE && p->role <= ROLE_PROVIDER && p->role != ROLE_BINDING;
 	d = effects_device(all, p->label, true);
@@ -278,6 +282,7 @@ void service_changed(struct effects *all, const struct state_process *p)
 	v->is.closed = !at && (p->phase == PHASE_CLOSED || p->phase == PHASE_ENDED) &&
 		       !(v->blamed && effect_lasts(v->blamed, FAULT_STOPS | FAULT_DIVIDES) &&
 			 (shared || p->program->state == SIM_DOWN));
+	v->is.closed |= p->role == ROLE_GATEWAY && !v->is.was_at; /* H.323 does not register */
 	if (v->is.closed && !shared && p->program->state != SIM_DOWN)
 		end_outage(v);
 	if (p->role == ROLE_PHONE && !at)
@@ -300,7 +305,9 @@ struct effect_service *effects_service(struct effects *all, const char *device, 
 							     : app,
 			   false);
 
-	if (!app)
+	if (!app && d && d->noun == NOUN_GATEWAY)
+		v = d->views;
+	else if (!app)
 		v = view_of(d, ROLE_PHONE, NULL)     ? view_of(d, ROLE_PHONE, NULL)
 		    : view_of(d, ROLE_STATION, NULL) ? view_of(d, ROLE_STATION, NULL)
 						     : view_of(d, ROLE_CONTROLLER, NULL);

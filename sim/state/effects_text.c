@@ -53,7 +53,8 @@ static void put_count(struct sdl_text *text, unsigned n, const char *noun, const
 
 static void put_tally(const struct effects *all, const struct tally *t, struct sdl_text *text)
 {
-	static const char *const nouns[] = { "phone", "port", "route point", "provider" };
+	static const char *const nouns[] = { "phone", "port", "route point", "gateway",
+					     "provider" };
 	static const char *const verbs[] = {
 		"moved to",	      "returned to",	      "registered with",
 		"lost service",	      "still out of service", "unregistered",

@@ -76,6 +76,7 @@ void state_explain_program(struct state_explanation *x, const struct state_progr
 void state_explain_links(struct state_explanation *x, const struct state_program *p);
 /* What keeps those nodes, a bit for each, from using the trunk. */
 void state_explain_trunk(struct state_explanation *x, const char *trunk, uint32_t nodes);
+void state_explain_gateway(struct state_explanation *x, const char *name);
 void state_explain_site(struct state_explanation *x, unsigned site);
 void state_explanation_free(struct state_explanation *x);
 

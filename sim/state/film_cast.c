@@ -7,6 +7,7 @@
 #include "common/db/db_sip.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
+#include "sim/topology/trunk_place.h"
 
 static struct film_thing *cast(struct sim_film *f, enum film_kind kind, const char *name,
 			       json_t *description)
@@ -86,13 +87,14 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 	for (size_t i = 0; i < t->gateways_n; i++) {
 		const struct db_gateway *gateway = &t->gateways[i];
 		struct db_group group = { .n_members = 0 };
+		struct film_thing *thing;
 
 		if (f->host->options.db)
 			db_gateway_group(f->host->options.db, gateway, &group, NULL);
-		copy_group(cast_device(f, FILM_GATEWAY, gateway->name, "",
-				       cast_pool(f, gateway->pool ? gateway->pool : "", "", &group))
-				   ->group,
-			   &group);
+		thing = cast_device(f, FILM_GATEWAY, gateway->name, "",
+				    cast_pool(f, gateway->pool ? gateway->pool : "", "", &group));
+		copy_group(thing->group, &group);
+		thing->router = sim_gateway_router(t, gateway);
 	}
 }
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 
@@ -46,15 +47,27 @@ static const struct state_process *first_of(const struct film_thing *device)
 
 /* ---- where it is ---- */
 
-/* A trunk runs on several nodes at once, and a gateway can be used from each member of its group. */
+/* A trunk runs on several nodes at once, and an H.323 gateway can be used from each member of its
+ * group. */
 static void place_route(const struct sim_film *f, const struct film_thing *thing,
 			struct film_device *d)
 {
+	const struct state_process *gateway =
+		state_next(f->state, NULL, FILM_NAME(thing), ROLE_GATEWAY);
+
 	memcpy(d->group, thing->group, sizeof(d->group));
 	STATE_EACH (p, f->state, FILM_NAME(thing), ROLE_TRUNK)
 		if (p->details->service != SERVICE_NONE && p->program->state == SIM_READY)
 			d->listed |= UINT64_C(1) << p->at;
-	for (const uint8_t *node = thing->group; thing->device == FILM_GATEWAY && *node; node++) {
+	if (gateway && gateway->phase != PHASE_STANDBY) {
+		d->at = gateway->at;
+		d->listed |= (uint64_t)srst_is_router(d->at) << d->at;
+		d->phase = d->at			 ? PHASE_IN_SERVICE
+			   : gateway->phase == PHASE_OFF ? PHASE_OFF
+							 : PHASE_OUT;
+		return;
+	}
+	for (const uint8_t *node = thing->group; gateway && *node; node++) {
 		const struct state_program *p =
 			state_program_at(f->state, *node, SDL_APP_CALLMANAGER);
 
@@ -63,6 +76,8 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 	}
 	for (const uint8_t *node = thing->group; *node && !d->at; node++)
 		d->at = d->listed >> *node & 1 ? *node : 0;
+	if (gateway && !d->listed && thing->router)
+		d->listed = UINT64_C(1) << thing->router;
 	if (d->listed && !d->at)
 		d->at = (uint8_t)__builtin_ctzll(d->listed);
 	d->phase = d->at ? PHASE_IN_SERVICE : PHASE_OUT;
@@ -114,15 +129,15 @@ static size_t known_calls(const struct film_thing *thing, uint8_t at,
 	size_t n = 0;
 
 	for (const struct state_process *p = first_of(thing); p; p = p->next) {
-		if (p->role == ROLE_STATION
-			    ? p->at != at
-			    : p->role != ROLE_TRUNK_CALL && p->role != ROLE_GATEWAY_CALL)
+		if (p->role == ROLE_STATION ? p->at != at
+					    : p->role != ROLE_TRUNK_CALL && p->role != ROLE_GATEWAY)
 			continue;
 		*served = true;
 		for (const struct state_call *c = p->calls; c && n < CALLS_MAX; c = c->next) {
 			if (c->state == CTI_CALL_STATE__IDLE)
 				continue;
-			calls[n] = (struct film_call){ .state = (uint8_t)c->state };
+			calls[n] = (struct film_call){ .state = c->preserved ? FILM_CALL_PRESERVED
+									     : (uint8_t)c->state };
 			memcpy(calls[n].gci, c->gci, strnlen(c->gci, sizeof(calls->gci) - 1));
 			memcpy(calls[n].line, c->line, strnlen(c->line, sizeof(calls->line) - 1));
 			memcpy(calls[n++].party, c->party,
@@ -174,7 +189,7 @@ static void record(struct sim_film *f, struct film_thing *thing)
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
 		film_set(f, thing->wait, NULL, 0);
 	n = known_calls(thing, d.at, calls, &served);
-	if (!n)
+	if (!n && thing->device != FILM_GATEWAY)
 		n = orphaned_calls(thing, &d, &before, served, calls);
 	thing->hung_up = false;
 	if (n && !thing->calls)

@@ -69,6 +69,7 @@ struct film_thing {
 	enum film_device_kind device;
 	unsigned site;
 	uint8_t group[STATE_GROUP_MAX];
+	uint8_t router; /* of a gateway with SRST patterns */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
 	struct film_thing *calls, *wait, *next_dirty;

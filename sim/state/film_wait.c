@@ -86,7 +86,7 @@ static bool may_wait(const struct sim_film *f, const struct film_thing *thing)
 {
 	const struct film_device *d = (const void *)thing->value->bytes;
 
-	if (thing->device >= FILM_TRUNK || d->phase == PHASE_CLOSED || d->phase == PHASE_OFF)
+	if (thing->device == FILM_TRUNK || d->phase == PHASE_CLOSED || d->phase == PHASE_OFF)
 		return false;
 	if (d->phase != PHASE_IN_SERVICE || d->at != thing->group[0] ||
 	    !is_ready(f, d->at, SDL_APP_CALLMANAGER) || film_is_cut_off(f, thing->site, d->at))
@@ -124,7 +124,9 @@ static void sample_devices(struct sim_film *f, struct cluster_state *all)
 			continue;
 		if (may_wait(f, thing) && (all || is_example(thing, examples, &n))) {
 			x.state = all ? all : look(f, FILM_NAME(thing));
-			state_explain_device(&x, FILM_NAME(thing));
+			(thing->device == FILM_GATEWAY
+				 ? state_explain_gateway
+				 : state_explain_device)(&x, FILM_NAME(thing));
 		}
 		record(f, thing, &x);
 		if (!all)

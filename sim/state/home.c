@@ -11,11 +11,14 @@
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/base/progress.h"
+#include "sim/state/state.h"
 #include "sim/topology/topology.h"
 #include "sim/state/door.h"
 #include "sim/state/history.h"
+#include "sim/topology/trunk_place.h"
 
-#define POLL_NS 100000000LL
+#define POLL_NS	    100000000LL
+#define GATEWAYS_NS 10000000000LL
 
 struct homes {
 	const struct sim_topology *topology;
@@ -124,6 +127,40 @@ static size_t count_away(struct sim_host *host, const size_t *expected, int64_t 
 			 deadline_ns);
 }
 
+/* The MGCP gateways that are not at the first activated member of their group. */
+static size_t gateways_away(struct sim_host *host)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	struct cluster_state *s = state_new(host);
+	size_t away = 0;
+
+	state_look(s, state_program_at(s, SIM_NODE_PHONES, SDL_APP_PHONES), SIM_DOOR_ABOUT,
+		   ROLE_GATEWAY, NULL);
+	for (const struct db_gateway *g = t->gateways; g < t->gateways + t->gateways_n; g++) {
+		const struct state_process *p = state_next(s, NULL, g->name, ROLE_GATEWAY);
+		uint32_t nodes[SIM_TOPOLOGY_MEMBERS], home = 0;
+
+		for (size_t i = sim_gateway_nodes(t, g, nodes); i-- > 0;)
+			home = t->nodes[nodes[i] - 1].callmanager ? nodes[i] : home;
+		if (home && strlen(g->name) <= SIM_GATEWAY_NAME_MAX)
+			away += !p || (db_gateway_is_mgcp(g) && p->at != home);
+	}
+	state_destroy(&s);
+	return away;
+}
+
+/* `why` explains a gateway that stays away. */
+static void await_gateways(struct sim_host *host)
+{
+	const int64_t deadline_ns = sim_host_now(host) + GATEWAYS_NS;
+
+	while (sim_host_options(host)->topology->gateways_n && gateways_away(host) &&
+	       sim_host_now(host) < deadline_ns && !sim_host_interrupted(host))
+		if (sim_host_until(host, NULL, NULL, sim_host_now(host) + POLL_NS / 10) ==
+		    SIM_BROKEN)
+			break;
+}
+
 size_t sim_phones_counted(struct sim_host *host, int64_t deadline_ns, int64_t patience_ns,
 			  struct sim_progress *progress)
 {
@@ -146,6 +183,7 @@ size_t sim_phones_counted(struct sim_host *host, int64_t deadline_ns, int64_t pa
 			    SIM_BROKEN)
 			break;
 	}
+	await_gateways(host);
 	return away;
 }
 
@@ -163,6 +201,8 @@ size_t sim_phones_home(struct sim_host *host, struct sim_history *history, int64
 		}
 	if (sim_host_until(host, all_home, &h, deadline_ns) == SIM_DONE && h.missing)
 		h.missing = sim_phones_counted(host, deadline_ns, 0, NULL);
+	else
+		await_gateways(host);
 	roster_free(&h.by_name);
 	free(h.home);
 	return h.missing;

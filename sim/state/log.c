@@ -10,6 +10,7 @@
 #include "common/log/alarm.h"
 #include "common/msg/address.h"
 #include "sdl/view/fields.h"
+#include "sim/phone/gateway.h"
 
 static bool follows(const struct cluster_state *s, enum state_role role)
 {
@@ -177,7 +178,8 @@ static void on_alarm(struct cluster_state *s, const struct sdl_record_entry *e)
 	struct state_process *p;
 	const char *trunk;
 
-	if (!follows(s, ROLE_TRUNK) || !memmem(e->payload, e->payload_len, "-SIP", 4))
+	if (!follows(s, ROLE_TRUNK) || !(memmem(e->payload, e->payload_len, "-SIP", 4) ||
+					 memmem(e->payload, e->payload_len, "-MGCP", 5)))
 		return;
 	snprintf(line, sizeof(line), "%.*s", (int)e->payload_len, e->payload);
 	if (alarm_parse(&alarm, line) < 0 || state_service_of(alarm.id) == SERVICES ||
@@ -225,32 +227,70 @@ static void call_changed(struct cluster_state *s, struct state_process *p,
 	p->changed_call = NULL;
 }
 
+static void set_call(struct cluster_state *s, struct state_process *p, struct state_call *now,
+		     uint64_t gci, bool closed)
+{
+	struct state_call **call = &p->calls;
+
+	snprintf(now->gci, sizeof(now->gci), "%u|%u", (unsigned)(gci >> 32), (unsigned)gci);
+	while (*call && strcmp((*call)->id, now->id) != 0)
+		call = &(*call)->next;
+	if (!*call)
+		*call = checked_calloc(1, sizeof(*now));
+	now->next = (*call)->next;
+	**call = *now;
+	if (closed) {
+		free(*call);
+		*call = now->next;
+		now->state = CTI_CALL_STATE__IDLE;
+	}
+	call_changed(s, p, now);
+}
+
 static void on_call(struct cluster_state *s, struct state_program *program,
 		    const struct sdl_record_entry *e, const ProtobufCMessage *m)
 {
 	struct state_process *p = state_find(s, program, sdl_pid_pack(e->to));
 	const CtiCallNotify *is = ((const CcCallInd *)m)->call;
 	const char *party = is->outgoing ? is->called : is->calling;
-	struct state_call now = { .state = is->state, .cause = is->cause }, **call;
+	struct state_call now = { .state = is->state, .cause = is->cause };
 
 	if (!p)
 		return;
 	snprintf(now.id, sizeof(now.id), "%u|%u", e->node, is->ci);
-	snprintf(now.gci, sizeof(now.gci), "%u|%u", (unsigned)(is->gci >> 32), (unsigned)is->gci);
 	snprintf(now.line, sizeof(now.line), "%s", is->dn);
 	snprintf(now.party, sizeof(now.party), "%s", party ? party : "");
-	for (call = &p->calls; *call && strcmp((*call)->id, now.id) != 0;)
-		call = &(*call)->next;
-	if (!*call)
-		*call = checked_calloc(1, sizeof(now));
-	now.next = (*call)->next;
-	**call = now;
-	if (((const CcCallInd *)m)->kind == CALL_IND_KIND__CALL_CLOSED) {
-		free(*call);
-		*call = now.next;
-		now.state = CTI_CALL_STATE__IDLE;
-	}
-	call_changed(s, p, &now);
+	set_call(s, p, &now, is->gci, ((const CcCallInd *)m)->kind == CALL_IND_KIND__CALL_CLOSED);
+}
+
+/* The call has the ID that the gateway shows. */
+static void on_gateway_call(struct cluster_state *s, struct state_program *program,
+			    const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	struct state_process *p = state_find(s, program, sdl_pid_pack(e->to));
+	const GatewayCall *is = (const GatewayCall *)m;
+	struct state_call now = { .state = gateway_cti_state(is->state),
+				  .cause = is->cause,
+				  .node = (uint8_t)is->node,
+				  .preserved = is->state == GATEWAY_CALL__STATE__Preserved };
+
+	snprintf(now.id, sizeof(now.id), "%u", (unsigned)e->from.inst);
+	snprintf(now.line, sizeof(now.line), "%s", is->inbound ? is->calling : is->called);
+	snprintf(now.party, sizeof(now.party), "%s", is->inbound ? is->called : is->calling);
+	if (p && is->has_gci)
+		set_call(s, p, &now, is->gci, is->state == GATEWAY_CALL__STATE__Ended);
+}
+
+static void on_gateway_moved(struct cluster_state *s, struct state_program *program,
+			     const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	struct state_process *p = state_find(s, program, sdl_pid_pack(e->to));
+
+	if (!p)
+		return;
+	p->at = e->number == SIG_GatewayRegistered ? (uint8_t)((const GatewayRegistration *)m)->node
+						   : 0;
+	changed(s, p, p->phase);
 }
 
 static void on_device_event(struct cluster_state *s, struct state_program *program,
@@ -311,6 +351,11 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 		return station ? on_unregistration : NULL;
 	case SIG_CcCallInd:
 		return station && follows(s, ROLE_LEG) ? on_call : NULL;
+	case SIG_GatewayCall:
+		return follows(s, ROLE_GATEWAY) ? on_gateway_call : NULL;
+	case SIG_GatewayRegistered:
+	case SIG_GatewayUnregistered:
+		return follows(s, ROLE_GATEWAY) ? on_gateway_moved : NULL;
 	case SIG_DeviceInService:
 	case SIG_DeviceOutOfService:
 	case SIG_DeviceClosed:
@@ -344,7 +389,7 @@ static void on_signal(struct cluster_state *s, const struct sdl_record_entry *e)
 	    !follows(s, state_role_of(e->to)))
 		return;
 	p = state_find(s, state_program_at(s, e->node, e->app), sdl_pid_pack(e->to));
-	if (p && !state_is_registered(p))
+	if (p && p->role != ROLE_GATEWAY && !state_is_registered(p))
 		p->at = e->from.node;
 }
 

@@ -24,7 +24,8 @@ static const struct kind {
 	{ SDL_APP_CALLMANAGER, CM_HUNT_LIST_CDRC, ROLE_HUNT },
 	{ SDL_APP_CALLMANAGER, CM_SIPD, ROLE_TRUNK },
 	{ SDL_APP_CALLMANAGER, CM_SIP_CDPC, ROLE_TRUNK_CALL },
-	{ SDL_APP_CALLMANAGER, CM_FAR_END, ROLE_GATEWAY_CALL },
+	{ SDL_APP_CALLMANAGER, CM_MGCPD, ROLE_TRUNK },
+	{ SDL_APP_CALLMANAGER, CM_GATEWAY_CDPC, ROLE_GATEWAY_CALL },
 	{ SDL_APP_CALLMANAGER, CM_SIP_REGISTRAR, ROLE_SIP_PORT },
 	{ SDL_APP_CALLMANAGER, CM_CC, ROLE_CALL_CONTROL },
 	{ SDL_APP_CTIMANAGER, CTIM_CTI_DEVICE_LINE_MGR, ROLE_CONTROLLER },
@@ -32,6 +33,8 @@ static const struct kind {
 	{ SDL_APP_PHONES, PHONES_SCCP_PHONE, ROLE_PHONE },
 	{ SDL_APP_PHONES, PHONES_SIP_PHONE, ROLE_PHONE },
 	{ SDL_APP_PHONES, PHONES_OUTSIDE_PEER, ROLE_OUTSIDE_PEER },
+	{ SDL_APP_PHONES, PHONES_GATEWAY, ROLE_GATEWAY },
+	{ SDL_APP_PHONES, PHONES_GATEWAY_CHANNEL, ROLE_CHANNEL },
 	{ SDL_APP_CTI, CTI_TYPE_PROVIDER, ROLE_PROVIDER },
 };
 #define KINDS (sizeof(kinds) / sizeof(kinds[0]))
@@ -61,6 +64,8 @@ static const struct {
 	{ ROLE_CONTROLLER, PHASE_IN_SERVICE, "in_service" },
 	{ ROLE_CONTROLLER, PHASE_RETURNING, "await_rehome" },
 	{ ROLE_CONTROLLER, PHASE_OUT, "waiting" },
+	{ ROLE_GATEWAY, PHASE_IN_SERVICE, "fallback" },
+	{ ROLE_GATEWAY, PHASE_STANDBY, "ready" },
 	{ ROLE_BINDING, PHASE_STANDBY, "standby" },
 	{ ROLE_BINDING, PHASE_CLOSED, "removed" },
 	{ ROLE_PROVIDER, PHASE_JOINING, "connecting" },
@@ -146,6 +151,8 @@ void state_enter(struct state_process *p, uint16_t state)
 
 enum state_service state_service_of(enum alarm_id alarm)
 {
+	if (alarm == ALARM_MGCPGatewayGainedComm || alarm == ALARM_MGCPGatewayLostComm)
+		return alarm == ALARM_MGCPGatewayGainedComm ? SERVICE_FULL : SERVICE_NONE;
 	return alarm == ALARM_SIPStarted				 ? SERVICE_UNKNOWN
 	       : alarm == ALARM_SIPTrunkISV				 ? SERVICE_FULL
 	       : alarm == ALARM_SIPTrunkPartiallyISV			 ? SERVICE_PARTIAL

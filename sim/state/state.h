@@ -38,9 +38,11 @@ enum state_role {
 	ROLE_HANDLER,	 /* a provider, in its CTIManager */
 	ROLE_LEG,
 	ROLE_HUNT,
-	ROLE_TRUNK,
+	ROLE_TRUNK, /* or the registration of an MGCP gateway */
 	ROLE_TRUNK_CALL,
+	ROLE_GATEWAY, /* a simulated gateway itself; it has its calls only from the event log */
 	ROLE_GATEWAY_CALL,
+	ROLE_CHANNEL, /* a call on a simulated gateway; its ID is the number of the channel */
 	ROLE_SIP_PORT,
 	ROLE_CALL_CONTROL,
 	ROLE_OUTSIDE_PEER,
@@ -88,6 +90,8 @@ struct state_call {
 	CtiCallState state;	  /* of a station's or trunk's call */
 	uint32_t cause;		  /* from the log: of its last change */
 	char line[64], party[64]; /* numbers */
+	uint8_t node;		  /* this and the next: on a gateway itself */
+	bool preserved;
 	struct state_call *next;
 };
 

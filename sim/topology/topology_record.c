@@ -78,7 +78,7 @@ static void describe(const struct admin_column *c, const char *table, topology_v
 	char initial[TEXT_SIZE] = "none", limits[TEXT_SIZE] = "";
 	struct topology_field f = { .table = table,
 				    .name = c->key,
-				    .type = c->list ? "list of strings" : "string",
+				    .type = c->list || c->several ? "list of strings" : "string",
 				    .default_text = initial,
 				    .limits = c->limits ? c->limits : limits,
 				    .help = c->help };
@@ -236,6 +236,19 @@ static struct db_names read_members(struct loader *l, const struct admin_kind *k
 	return members;
 }
 
+/* The database refuses a text that is long enough to be cut here. */
+static const char *read_several(struct loader *l, const char *owner, const struct admin_column *c)
+{
+	char joined[TEXT_SIZE] = "";
+	size_t n;
+	const char **texts = data_texts(&l->d, owner, c->key, &n);
+
+	for (size_t i = 0; i < n; i++)
+		snprintf(joined + strlen(joined), sizeof(joined) - strlen(joined), "%s%s",
+			 i ? "," : "", texts[i]);
+	return n ? sim_topology_text(l->t, joined) : NULL;
+}
+
 static void read_record(struct loader *l, const char *name, void *record, const void *arg)
 {
 	const struct admin_kind *kind = arg;
@@ -247,6 +260,8 @@ static void read_record(struct loader *l, const char *name, void *record, const 
 			continue;
 		if (c->list)
 			*DB_SET(struct db_names, record, c) = read_members(l, kind, name, c);
+		else if (c->several)
+			*DB_SET(const char *, record, c) = read_several(l, name, c);
 		else if (c->words)
 			*DB_SET(int, record, c) = read_keyword(l, name, c);
 		else if (c->type == ADMIN_WHOLE)

@@ -1,7 +1,10 @@
 #include "sim/topology/trunk_place.h"
 
 #include <string.h>
+#include <stdio.h>
 #include <strings.h>
+
+#include "sim/topology/site.h"
 
 const struct db_trunk *sim_topology_trunk(const struct sim_topology *t, const char *name)
 {
@@ -105,4 +108,43 @@ const struct db_route_group *sim_route_member_next(const struct sim_topology *t,
 		}
 	}
 	return (*at)++ == t->pool_route_groups_n ? sim_topology_route_group(t, member) : NULL;
+}
+
+const char *sim_gateway_named(const struct sim_topology *t, const char *name)
+{
+	const struct db_gateway *gateway = sim_topology_gateway(t, name);
+
+	return gateway && strlen(name) <= SIM_GATEWAY_NAME_MAX ? gateway->name : NULL;
+}
+
+size_t sim_gateway_nodes(const struct sim_topology *t, const struct db_gateway *gateway,
+			 uint32_t nodes[SIM_TOPOLOGY_MEMBERS])
+{
+	const struct sim_group *g =
+		sim_topology_group_of(t, &(struct sim_device){ .pool = gateway->pool });
+
+	for (size_t i = 0; gateway->group && i < t->groups_n; i++)
+		if (!strcmp(t->groups[i].name, gateway->group))
+			g = &t->groups[i];
+	for (size_t i = 0; g && i < g->nodes_n; i++)
+		nodes[i] = (uint32_t)sim_topology_node(t, g->nodes[i]);
+	return g ? g->nodes_n : 0;
+}
+
+uint8_t sim_gateway_router(const struct sim_topology *t, const struct db_gateway *gateway)
+{
+	const unsigned site = sim_site_of_pool(t, gateway->pool, NULL);
+
+	return site && gateway->srst_patterns && *gateway->srst_patterns ? t->sites[site - 1].router
+									 : 0;
+}
+
+void sim_gateway_patterns(const struct db_gateway *gateway, struct sim_srst_patterns *patterns)
+{
+	char *rest = patterns->text;
+
+	snprintf(rest, sizeof(patterns->text), "%s",
+		 gateway->srst_patterns ? gateway->srst_patterns : "");
+	for (patterns->n = 0; rest && *rest; patterns->n++)
+		patterns->pattern[patterns->n] = strsep(&rest, ",");
 }

@@ -16,6 +16,21 @@ const struct db_route_list *sim_topology_route_list(const struct sim_topology *t
 uint32_t sim_trunk_nodes(const struct sim_topology *t, const struct db_trunk *trunk);
 uint32_t sim_route_list_nodes(const struct sim_topology *t, const struct db_route_list *list);
 
+/* The usual spelling of a gateway that commands can control, or NULL. The event log keeps only
+ * SIM_GATEWAY_NAME_MAX characters of a name, so that excludes longer ones. */
+#define SIM_GATEWAY_NAME_MAX 63
+const char *sim_gateway_named(const struct sim_topology *t, const char *name);
+/* The node numbers of a gateway's group, in order. Returns how many there are. */
+size_t sim_gateway_nodes(const struct sim_topology *t, const struct db_gateway *gateway,
+			 uint32_t nodes[SIM_TOPOLOGY_MEMBERS]);
+/* The SRST router that uses it; 0 if it has no SRST patterns, or its site has no router. */
+uint8_t sim_gateway_router(const struct sim_topology *t, const struct db_gateway *gateway);
+struct sim_srst_patterns {
+	char text[DB_DN], *pattern[DB_DN];
+	size_t n;
+};
+void sim_gateway_patterns(const struct db_gateway *gateway, struct sim_srst_patterns *patterns);
+
 /* The trunks of a route list in configured order, each once. Returns their number; trunks must have room for
  * all trunks of the topology. */
 size_t sim_route_list_trunks(const struct sim_topology *t, const struct db_route_list *list,

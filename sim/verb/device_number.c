@@ -6,6 +6,7 @@
 #include "common/base/e164.h"
 #include "common/db/db.h"
 #include "sim/base/nearest.h"
+#include "sim/topology/trunk_place.h"
 
 struct search {
 	const struct sim_topology *topology;
@@ -75,12 +76,30 @@ static bool looks_like_number(const char *text)
 	return isdigit((unsigned char)*text) || *e164_plain(text) == '+';
 }
 
+int sim_gateway_unknown(const struct sim_topology *topology, const char *name,
+			struct sim_error *err)
+{
+	struct sim_nearest near;
+
+	if (sim_topology_gateway(topology, name))
+		return sim_blame(err, name,
+				 "to control gateway %s, give it a name of at most %d characters",
+				 name, SIM_GATEWAY_NAME_MAX);
+	sim_nearest_begin(&near, name);
+	for (size_t i = 0; i < topology->gateways_n; i++)
+		sim_nearest_try(&near, topology->gateways[i].name);
+	return sim_blame(err, name, "there is no gateway '%s' in %s%s", name, topology->name,
+			 sim_nearest_says(&near));
+}
+
 int sim_phone_unknown(const struct sim_topology *topology, const char *name, struct sim_error *err)
 {
 	const char *resolved = name;
 	const struct sim_device *other;
 	struct sim_nearest near;
 
+	if (sim_topology_gateway(topology, name))
+		return sim_gateway_unknown(topology, name, err);
 	sim_device_resolve(topology, NULL, &resolved, err);
 	other = sim_topology_device(topology, resolved);
 	if (other && other->kind != SIM_PHONE)
@@ -98,6 +117,8 @@ int sim_phone_unknown(const struct sim_topology *topology, const char *name, str
 		if (d->kind == SIM_PHONE)
 			sim_nearest_try(&near, by_number ? number : d->name);
 	}
+	for (size_t i = 0; !looks_like_number(name) && i < topology->gateways_n; i++)
+		sim_nearest_try(&near, topology->gateways[i].name);
 	return sim_blame(err, name, "there is no phone '%s' in %s%s", name, topology->name,
 			 sim_nearest_says(&near));
 }

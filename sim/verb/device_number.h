@@ -22,5 +22,7 @@ int sim_phone_resolve(const struct sim_topology *topology, struct db *db, const 
 		      struct sim_error *err);
 /* Reports that name is not a phone, with the valid choices. Returns -1. */
 int sim_phone_unknown(const struct sim_topology *topology, const char *name, struct sim_error *err);
+int sim_gateway_unknown(const struct sim_topology *topology, const char *name,
+			struct sim_error *err);
 
 #endif

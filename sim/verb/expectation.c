@@ -4,11 +4,14 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "callmanager/trunk/trunk_call.h"
 #include "common/base/e164.h"
+#include "common/base/srst.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
 #include "sim/state/explain.h"
 #include "sim/topology/nearest.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
@@ -83,12 +86,28 @@ static int check_wanted(const struct sim_expectation *x, const struct sim_topolo
 	return 0;
 }
 
+/* What CallManager makes of a number that comes in through that gateway, which may be NULL. */
+static const char *inbound(const struct db_gateway *g, const char *dialed, char number[CM_DN_SIZE])
+{
+	TrunkConfig config = TRUNK_CONFIG__INIT;
+
+	if (!g)
+		return dialed;
+	config.has_significant_digits = true;
+	config.significant_digits = (uint32_t)g->significant_digits;
+	config.prefix = (char *)g->prefix;
+	return cm_trunk_inbound_number(&config, dialed, number) ? number : dialed;
+}
+
 /* A number that several devices share, or none has, is only dialed. */
 static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
 			struct sim_error *err)
 {
-	const char *callee = e164_plain(x->wanted);
-	const bool is_number = *callee && !callee[strspn(callee, "0123456789*#+")];
+	const char *dialed = e164_plain(x->wanted);
+	const bool is_number = *dialed && !dialed[strspn(dialed, "0123456789*#+")];
+	char number[CM_DN_SIZE];
+	const char *callee =
+		inbound(is_number ? sim_topology_gateway(t, x->subject) : NULL, dialed, number);
 	struct sim_error shared;
 	const struct sim_device *d = sim_device_resolve(t, db, &callee, &shared) == 0
 					     ? sim_topology_device(t, callee)
@@ -111,7 +130,9 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 			    struct sim_error *err)
 {
 	const bool of_phone = x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER;
-	const char *name = e164_plain(x->subject), *trunk = sim_outside_trunk(t, name);
+	const char *name = e164_plain(x->subject);
+	const char *gateway = x->kind == EXPECT_FAILOVER ? NULL : sim_gateway_named(t, name);
+	const char *trunk = gateway ? gateway : sim_outside_trunk(t, name);
 	const struct sim_device *d;
 	struct sim_nearest near;
 	char copy[SIM_NAME_SIZE];
@@ -121,7 +142,11 @@ int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology
 	d = sim_topology_device(t, name);
 	if (of_phone && !trunk && (!d || d->kind != SIM_PHONE))
 		return sim_phone_unknown(t, name, err);
-	if (!of_phone && !d)
+	if (!of_phone && gateway && !db_gateway_is_mgcp(sim_topology_gateway(t, name)))
+		return sim_blame(err, name,
+				 "wait_for_node: %s is an H.323 gateway, which does not register",
+				 name);
+	if (!of_phone && !d && !gateway)
 		return sim_blame(err, name, "%s: there is no device '%s'%s",
 				 sim_expected_name(x->kind), name,
 				 sim_nearest_device(&near, t, name));
@@ -204,8 +229,9 @@ static void press(struct look *l, enum sim_subject subject, const char *name, co
 static const struct state_process *phone_of(struct look *l, const char *name)
 {
 	struct state_program *phones = state_program_at(l->phones, SIM_NODE_PHONES, SDL_APP_PHONES);
-	const enum state_role role =
-		sim_host_outside(l->host, name) ? ROLE_OUTSIDE_PEER : ROLE_PHONE;
+	const enum state_role role = sim_host_outside(l->host, name)	    ? ROLE_OUTSIDE_PEER
+				     : sim_gateway_named(l->topology, name) ? ROLE_GATEWAY
+									    : ROLE_PHONE;
 
 	if (!*name || !phones || phones->state != SIM_READY)
 		return NULL;
@@ -218,7 +244,8 @@ static bool is_simulated(const struct look *l, const char *name)
 {
 	const struct sim_device *d = sim_topology_device(l->topology, name);
 
-	return sim_host_outside(l->host, name) || (d && sim_device_simulated(d));
+	return sim_host_outside(l->host, name) || sim_gateway_named(l->topology, name) ||
+	       (d && sim_device_simulated(d));
 }
 
 static const struct state_shown *shown_in(const struct state_process *phone,
@@ -252,11 +279,11 @@ static bool is_free(const struct state_process *phone, bool may_hold)
 
 static const char *state_of(const struct state_process *phone)
 {
-	const struct state_shown *s = phone->details->shown;
+	enum display_state last = DISPLAY_IDLE;
 
-	while (s && s->next)
-		s = s->next;
-	return display_name(s ? s->state : DISPLAY_IDLE);
+	for (const struct state_shown *s = phone->details->shown; s; s = s->next)
+		last = s->state == DISPLAY_IDLE ? last : s->state;
+	return display_name(last);
 }
 
 static int is_silent(struct look *l, const char *name)
@@ -266,9 +293,15 @@ static int is_silent(struct look *l, const char *name)
 
 uint8_t sim_device_node(struct sim_host *host, const char *device)
 {
-	const struct state_process *server =
-		state_server(effects_state(effects_of(host, false)), device);
+	const struct cluster_state *s = effects_state(effects_of(host, false));
+	const struct state_process *gateway = state_next(s, NULL, device, ROLE_GATEWAY);
+	const struct state_process *server = gateway ? NULL : state_server(s, device);
 
+	if (gateway && srst_is_router(gateway->at))
+		return gateway->at;
+	STATE_EACH (p, s, device, ROLE_TRUNK)
+		if (gateway && p->at == gateway->at && p->program->state != SIM_FROZEN)
+			server = p;
 	return server ? server->at : 0;
 }
 
@@ -308,7 +341,9 @@ static bool is_ready(struct look *l, const char *name)
 
 	if (is_simulated(l, name) && !phone)
 		is_silent(l, name);
-	else if (d && (phone || (port && !port->closed)) && !sim_device_node(l->host, name))
+	else if ((d ? phone || (port && !port->closed)
+		    : phone && phone->role == ROLE_GATEWAY && phone->phase != PHASE_STANDBY) &&
+		 !sim_device_node(l->host, name))
 		say(l, EXPECTATION_PENDING, name, "%s is not registered", who);
 	else if (phone && d && !is_free(phone, true))
 		say(l, EXPECTATION_PENDING, name, "%s is %s in another call", who, state_of(phone));
@@ -336,7 +371,7 @@ static void answer(struct look *l, const struct state_process *caller,
 		   const struct state_process *callee)
 {
 	const struct sim_expectation *x = l->x;
-	const bool arrived = !sim_topology_device(l->topology, x->subject) ||
+	const bool arrived = sim_outside_trunk(l->topology, x->subject) ||
 			     effects_call(l->effects, x->subject, x->other, false);
 
 	if (!arrived || shown_in(caller, DISPLAY_CONNECTED))
@@ -351,8 +386,9 @@ static void answer(struct look *l, const struct state_process *caller,
 static bool hears(const struct state_process *phone, const struct state_shown *call,
 		  const struct state_process *other)
 {
-	/* Only between two simulated phones is the other side known to send. */
-	const bool both = other && other->role == ROLE_PHONE && phone->role == ROLE_PHONE;
+	/* Only between two simulated phones or gateways is the other side known to send. */
+	const bool both =
+		other && other->role != ROLE_OUTSIDE_PEER && phone->role != ROLE_OUTSIDE_PEER;
 
 	return call && call->audio >= (both ? DISPLAY_HEARD : DISPLAY_OPEN);
 }
@@ -363,7 +399,7 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	struct sim_expectation *x = l->x;
 	const struct state_shown *a = shown_in(caller, DISPLAY_CONNECTED);
 	const struct state_shown *b = callee ? shown_in(callee, DISPLAY_CONNECTED) : NULL;
-	const bool is_trunk = !sim_topology_device(l->topology, x->subject);
+	const bool is_trunk = sim_outside_trunk(l->topology, x->subject);
 	const char *who = label(l->topology, x->subject);
 
 	if (!a || (callee && !b) || !hears(caller, a, callee) ||
@@ -392,12 +428,43 @@ static int look_connected(struct look *l, const struct state_process *caller,
 	return say(l, EXPECTATION_MET, "", "both are connected, and audio flows");
 }
 
+/* A gateway has many calls. Hides all but the newest one from `least` to `most`, or else its tone. */
+static void show_only(const struct state_process *p, uint64_t least, uint64_t most)
+{
+	bool found = false;
+
+	for (struct state_shown *s = p && p->role == ROLE_GATEWAY ? p->details->shown : NULL; s;
+	     s = s->next) {
+		const bool wanted = s->id && !found && s->id >= least && s->id <= most;
+
+		if (s->id && !wanted)
+			s->state = DISPLAY_IDLE;
+		found |= wanted;
+	}
+}
+
+/* Only the call itself tells which gateway a number leads to. */
+static const struct state_process *callee_of(struct look *l)
+{
+	struct sim_expectation *x = l->x;
+	uint64_t id = 0;
+
+	if (x->step > TALK_DIAL && !sim_topology_device(l->topology, x->other)) {
+		const char *gateway = effects_gateway(l->effects, x->subject, &id);
+
+		COPY(x->other, gateway ? gateway : "");
+	}
+	if (!is_simulated(l, x->other))
+		return NULL;
+	show_only(phone_of(l, x->other), id, id);
+	return phone_of(l, x->other);
+}
+
 static int look_talk(struct look *l)
 {
 	struct sim_expectation *x = l->x;
 	const struct state_process *caller = phone_of(l, x->subject);
-	const struct state_process *callee =
-		is_simulated(l, x->other) ? phone_of(l, x->other) : NULL;
+	const struct state_process *callee = callee_of(l);
 	const char *who = label(l->topology, x->subject);
 
 	if (x->step <= TALK_DIAL) {
@@ -408,6 +475,8 @@ static int look_talk(struct look *l)
 		if (x->step == TALK_READY)
 			go_to(l, TALK_DIAL);
 		if (has_lasted(l, l->hold_ns)) {
+			for (const struct state_shown *s = caller->details->shown; s; s = s->next)
+				x->ids[0] = MAX(x->ids[0], s->id);
 			press(l, SIM_ON_PHONE, x->subject, "call", x->wanted);
 			go_to(l, TALK_RING);
 			has_lasted(l, l->hold_ns);
@@ -416,6 +485,7 @@ static int look_talk(struct look *l)
 	}
 	if (!caller)
 		return is_silent(l, x->subject);
+	show_only(caller, x->ids[0] + 1, UINT64_MAX);
 	if ((shown_in(caller, DISPLAY_BUSY) || shown_in(caller, DISPLAY_REORDER)) &&
 	    has_lasted(l, l->hold_ns))
 		return say(l, EXPECTATION_FAILED, *x->other ? x->other : x->subject,

@@ -66,6 +66,11 @@ int sim_outside_resolve(const struct sim_topology *topology, struct db *db, cons
 		*name = trunk;
 		return 0;
 	}
+	if (sim_topology_gateway(topology, given))
+		return sim_blame(err, given,
+				 "%s is a gateway, which is always simulated; use c:gateway or "
+				 "'rehome phone'",
+				 given);
 	if (sim_phone_resolve(topology, db, name, err) < 0)
 		return -1;
 	d = sim_topology_device(topology, *name);
@@ -345,7 +350,8 @@ int sim_do_start_outside(struct sim_call *call)
 
 int sim_do_outside(struct sim_call *call)
 {
-	if (!sim_host_outside(call->host, call->subject))
+	if (!sim_host_outside(call->host, call->subject) &&
+	    !sim_gateway_named(sim_host_options(call->host)->topology, call->subject))
 		return sim_fail(call->err, SIM_USAGE,
 				"%s %s: only outside phones and trunk peers have this command",
 				call->subject, call->verb->name);

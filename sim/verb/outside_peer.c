@@ -48,6 +48,8 @@ static const char *peer_name(const struct sim_topology *t, const char *text)
 
 	if (sim_topology_node(t, text) > 0 || !strcmp(text, "phones"))
 		return NULL;
+	if (sim_gateway_named(t, text))
+		return sim_gateway_named(t, text);
 	if (!strcmp(text, SIM_OUTSIDE) || parse_address(text, &address))
 		return text;
 	if (trunk)
@@ -152,7 +154,8 @@ static int find_device(struct sim_call *call, struct sim_outside_peer *peer)
 
 static int find_addresses(struct sim_call *call, struct sim_outside_peer *peer)
 {
-	if (strcmp(peer->name, SIM_OUTSIDE) != 0 && !parse_address(peer->name, peer->addresses))
+	if (!peer->gateway && strcmp(peer->name, SIM_OUTSIDE) != 0 &&
+	    !parse_address(peer->name, peer->addresses))
 		return find_device(call, peer);
 	peer->addresses_n = 1;
 	return 0;
@@ -180,13 +183,15 @@ static int read_sides(struct sim_call *call, struct sides *s)
 				"cluster; make one side a node or a program",
 				call->verb->name);
 	snprintf(s->peer.name, sizeof(s->peer.name), "%s", first ? first : second);
+	s->peer.gateway = sim_gateway_named(t, s->peer.name) != NULL;
 	n = sim_host_target(call->host, call->args[s->peer_is_first], s->programs, call->err);
 	for (int i = 0; i < n; i++) {
 		struct sim_program *p = s->programs[i];
 
 		/* The cut of a dead CallManager can still hold back its closes. */
 		if ((p->state != SIM_DOWN || call->verb->run == sim_do_heal) &&
-		    (p->app == SDL_APP_CALLMANAGER || p->node > SDL_NODES_MAX) &&
+		    (p->app == SDL_APP_CALLMANAGER ||
+		     (p->node > SDL_NODES_MAX && !s->peer.gateway)) &&
 		    !srst_is_router(p->node))
 			s->programs[s->programs_n++] = p;
 	}

@@ -10,6 +10,7 @@
 #include "sim/base/spelling.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside_peer.h"
 #include "sim/verb/usage.h"
@@ -132,7 +133,8 @@ int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_
 	case SIM_ARG_DEVICE:
 		if (topology && sim_device_resolve(topology, NULL, &text, err) < 0)
 			return -1;
-		if (topology && !sim_topology_device(topology, text))
+		if (topology && !sim_topology_device(topology, text) &&
+		    !(!strcmp(arg->name, "phone") && sim_gateway_named(topology, text)))
 			return sim_blame(err, text, "there is no device '%s' in %s%s", text,
 					 topology->name, sim_nearest_device(&near, topology, text));
 		return 0;

@@ -21,6 +21,7 @@
 #include "sim/state/effects.h"
 #include "sim/state/history.h"
 #include "sim/host/outside.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
@@ -158,10 +159,17 @@ static int read_audio(const struct sim_call *call, PhoneCommand *m, char path[PA
 int sim_do_phone(struct sim_call *call)
 {
 	PhoneCommand m = PHONE_COMMAND__INIT;
+	const bool gateway =
+		sim_gateway_named(sim_host_options(call->host)->topology, call->subject);
 	char path[PATH_MAX];
 
-	if (check_line(call) < 0 || read_audio(call, &m, path) < 0)
+	if ((!gateway && check_line(call) < 0) || read_audio(call, &m, path) < 0)
 		return -1;
+	m.calling = text(call, "from");
+	if (m.calling && !gateway)
+		return sim_fail(call->err, SIM_USAGE,
+				"%s call: only a gateway can call from another number",
+				call->subject);
 	m.phone = (char *)(uintptr_t)call->subject;
 	m.verb = (char *)(uintptr_t)call->verb->name;
 	m.number = text(call, "number");
@@ -508,6 +516,10 @@ static int find_subject(struct sim_call *call)
 							   ""));
 	}
 	call->program = sim_host_program(call->host, "phones");
+	if (call->program && sim_gateway_named(t, call->subject)) {
+		call->subject = sim_gateway_named(t, call->subject);
+		return 0;
+	}
 	if (sim_outside_trunk(t, call->subject)) {
 		call->subject = sim_outside_trunk(t, call->subject);
 		return need_outside_peer(call);
@@ -537,7 +549,8 @@ static int resolve_numbers(struct sim_call *call)
 			continue;
 		if (sim_device_resolve(o->topology, o->db, name, call->err) < 0)
 			return -1;
-		if (sim_topology_device(o->topology, *name))
+		if (sim_topology_device(o->topology, *name) ||
+		    (call->verb->run == sim_do_unplug && sim_gateway_named(o->topology, *name)))
 			continue;
 		for (size_t k = 0;
 		     k < o->topology->sip_trunks_n && !strcmp(call->verb->name, "reset"); k++)

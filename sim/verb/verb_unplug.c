@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/host/fault/wiring.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
@@ -15,6 +16,10 @@ int sim_do_unplug(struct sim_call *call)
 	const struct sim_device *d;
 	struct sim_call own = *call;
 
+	if (sim_gateway_named(o->topology, name))
+		return sim_host_unplug_gateway(call->host, sim_gateway_named(o->topology, name),
+					       sim_verb_fault(call->verb) == FAULT_UNPLUG,
+					       call->err);
 	if (!of_phone && sim_phone_resolve(o->topology, o->db, &name, call->err) < 0)
 		return -1;
 	d = sim_topology_device(o->topology, name);

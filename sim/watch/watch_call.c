@@ -369,7 +369,8 @@ static void leg_handles(struct watch *w, const struct sdl_record_entry *e,
 		break;
 	case SIG_CtiNewCallAcceptTimer:
 		/* A trunk is no CTI device; its INVITE has a timeout for each destination. */
-		if (leg->state == LEG_CALL_PRESENT && leg->device.type != CM_SIP_CDPC)
+		if (leg->state == LEG_CALL_PRESENT && leg->device.type != CM_SIP_CDPC &&
+		    leg->device.type != CM_GATEWAY_CDPC)
 			expect(w, leg->pid, ~S(LEG_CALL_PRESENT), WATCH_OFFER_ENDS);
 		break;
 	case SIG_CcAppLostInd:

@@ -177,7 +177,7 @@ static void on_signal(struct watch *w, const struct sdl_record_entry *e)
 		on_response(&p->events, e->node, ((const SipWireRespond *)m)->message);
 	else if (e->number == SIG_CcCallInd && e->to.type == CM_STATION_D)
 		on_call(w, (const CcCallInd *)m);
-	else if (e->number == SIG_CcSetupReq && e->to.type == CM_FAR_END)
+	else if (e->number == SIG_CcSetupReq && e->to.type == CM_GATEWAY_CDPC)
 		add(&p->events, "%u. ccm%u gateway at %ld ms: %s to %s", ++p->attempts, e->node,
 		    ms_since(w, p->began_ns), ((const CcSetup *)m)->calling,
 		    ((const CcSetup *)m)->called);

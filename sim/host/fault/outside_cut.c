@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/msg/messages.h"
+#include "sim/host/gateway.h"
 #include "sim/host/host_private.h"
 
 static bool in_force(const struct sim_outside_cut *c)
@@ -17,6 +18,11 @@ static int apply(struct sim_host *host, const struct sim_outside_cut *c, bool cu
 {
 	LinkFault fault = LINK_FAULT__INIT;
 
+	if (c->gateway) {
+		host->gateway_was_cut = true;
+		sim_host_plug_gateway(host, c->name);
+		return 0;
+	}
 	fault.app = SDL_APP_OUTSIDE;
 	fault.has_cut = fault.has_ip = fault.has_port = fault.has_received = true;
 	fault.cut = cut;
@@ -36,7 +42,8 @@ static void note(struct sim_host *host, enum sim_fault_kind kind, const struct s
 static bool same(const struct sim_outside_cut *a, const struct sim_outside_cut *b)
 {
 	return a->program == b->program && a->received == b->received &&
-	       sdl_address_equal(a->address, b->address);
+	       (a->gateway || b->gateway ? !strcmp(a->name, b->name)
+					 : sdl_address_equal(a->address, b->address));
 }
 
 /* The entry of that cut, or else an unused one, or NULL. */
@@ -60,6 +67,7 @@ int sim_host_cut_outside(struct sim_host *host, struct sim_program *program,
 {
 	struct sim_outside_cut cut = { .program = program,
 				       .incarnation = program->incarnation,
+				       .gateway = peer->gateway,
 				       .received = received };
 
 	snprintf(cut.name, sizeof(cut.name), "%s", peer->name);
@@ -115,6 +123,8 @@ void sim_host_restore_outside_cuts(struct sim_host *host, const struct sim_progr
 	for (size_t i = 0; i < SIM_OUTSIDE_CUTS_MAX; i++)
 		if (host->outside_cuts[i].program == program && in_force(&host->outside_cuts[i]))
 			apply(host, &host->outside_cuts[i], true, &unread);
+	if (host->gateway_was_cut) /* the cuts of the last incarnation have ended */
+		sim_host_plug_gateway(host, NULL);
 }
 
 bool sim_host_sends_nothing_outside(const struct sim_host *host, const struct sim_program *program)
@@ -123,7 +133,7 @@ bool sim_host_sends_nothing_outside(const struct sim_host *host, const struct si
 		const struct sim_outside_cut *c = &host->outside_cuts[i];
 
 		if (in_force(c) && c->program == program && !c->received && !c->address.ip &&
-		    !c->address.port)
+		    !c->address.port && !c->gateway)
 			return true;
 	}
 	return false;
@@ -136,7 +146,7 @@ void sim_outside_cut_ended(struct sim_host *host, const struct sim_program *prog
 	for (size_t i = 0; i < SIM_OUTSIDE_CUTS_MAX; i++) {
 		const struct sim_outside_cut *c = &host->outside_cuts[i];
 
-		if (in_force(c) && c->program == program && !c->received)
+		if (in_force(c) && c->program == program && !c->received && !c->gateway)
 			host->leaked_close = program;
 	}
 }

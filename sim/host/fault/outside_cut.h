@@ -14,6 +14,7 @@ struct sim_outside_peer {
 	char name[64];					  /* SIM_OUTSIDE, a device or an address */
 	struct sdl_address addresses[SIM_PEER_ADDRESSES]; /* 0 matches any IP address or port */
 	size_t addresses_n;
+	bool gateway; /* its one address means nothing */
 };
 
 /* One direction between a program and one address. It ends with the program's incarnation. */
@@ -22,7 +23,7 @@ struct sim_outside_cut {
 	uint64_t incarnation;
 	char name[64];
 	struct sdl_address address;
-	bool received;
+	bool received, gateway;
 };
 
 /* Blocks what the program sends to the peer or, with `received`, what it receives from it. */

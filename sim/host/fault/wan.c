@@ -99,7 +99,7 @@ static void cut_peers(struct sim_host *host, struct sim_program *p)
 	}
 }
 
-/* A gateway has no address that could be cut, so the CallManager is told which pools it has lost. */
+/* By default, a CallManager skips an H.323 gateway behind a failed link without trying it. */
 static void cut_gateways(struct sim_host *host, struct sim_program *p)
 {
 	const struct sim_topology *t = host->options.topology;

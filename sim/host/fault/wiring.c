@@ -8,8 +8,9 @@
 #include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "sim/host/barrier.h"
+#include "sim/host/gateway.h"
 #include "sim/host/host_private.h"
-#include "sim/topology/topology.h"
+#include "sim/topology/trunk_place.h"
 
 struct unplugged {
 	UT_hash_handle hh;
@@ -122,25 +123,42 @@ void sim_wiring_forget(struct sim_host *host, const char *phone)
 	free(u);
 }
 
-int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool unplugged,
-		    struct sim_error *err)
+static int set_unplugged(struct sim_host *host, const char *name, bool unplugged,
+			 struct sim_error *err)
 {
-	const size_t len = strlen(phone->name);
+	const size_t len = strlen(name);
 	struct unplugged *u;
 
-	if (sim_host_is_unplugged(host, phone->name) == unplugged)
-		return sim_fail(err, SIM_USAGE, "%s is already %s", phone->name,
+	if (sim_host_is_unplugged(host, name) == unplugged)
+		return sim_fail(err, SIM_USAGE, "%s is already %s", name,
 				unplugged ? "unplugged" : "plugged in");
-	sim_fault_log(host, unplugged ? FAULT_UNPLUG : FAULT_PLUG, .a = phone->name);
+	sim_fault_log(host, unplugged ? FAULT_UNPLUG : FAULT_PLUG, .a = name);
 	if (unplugged) {
 		u = checked_calloc(1, sizeof(*u) + len + 1);
-		memcpy(u->name, phone->name, len);
+		memcpy(u->name, name, len);
 		wiring_of(host);
 		HASH_ADD_KEYPTR(hh, host->wiring->unplugged, u->name, (unsigned)len, u);
 	} else {
-		sim_wiring_forget(host, phone->name);
+		sim_wiring_forget(host, name);
 	}
+	return 0;
+}
+
+int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool unplugged,
+		    struct sim_error *err)
+{
+	if (set_unplugged(host, phone->name, unplugged, err) < 0)
+		return -1;
 	sim_host_rewire(host, phone);
+	return 0;
+}
+
+int sim_host_unplug_gateway(struct sim_host *host, const char *gateway, bool unplugged,
+			    struct sim_error *err)
+{
+	if (set_unplugged(host, gateway, unplugged, err) < 0)
+		return -1;
+	sim_host_plug_gateway(host, gateway);
 	return 0;
 }
 
@@ -152,6 +170,8 @@ void sim_host_plug_all(struct sim_host *host)
 	for (size_t i = 0; host->wiring && host->wiring->unplugged && i < t->devices_n; i++)
 		if (sim_host_is_unplugged(host, t->devices[i].name))
 			sim_host_unplug(host, &t->devices[i], false, &unread);
+	for (size_t i = 0; host->wiring && host->wiring->unplugged && i < t->gateways_n; i++)
+		sim_host_unplug_gateway(host, t->gateways[i].name, false, &unread);
 }
 
 /* ---- the network ---- */

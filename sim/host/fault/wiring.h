@@ -13,8 +13,10 @@
 /* Removes power and network from a simulated phone, or restores them. -1 if it is so already. */
 int sim_host_unplug(struct sim_host *host, const struct sim_device *phone, bool unplugged,
 		    struct sim_error *err);
+int sim_host_unplug_gateway(struct sim_host *host, const char *gateway, bool unplugged,
+			    struct sim_error *err);
 bool sim_host_is_unplugged(const struct sim_host *host, const char *phone);
-/* Plugs in all phones that are unplugged. */
+/* Plugs in all phones and gateways that are unplugged. */
 void sim_host_plug_all(struct sim_host *host);
 /* Sends a running phone its present PhoneWiring. */
 void sim_host_rewire(struct sim_host *host, const struct sim_device *phone);

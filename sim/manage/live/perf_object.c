@@ -234,6 +234,7 @@ const struct perf_object *perf_object_at(size_t i)
 		{ "Cisco SIP Station", false, sample_server },
 		{ "Cisco Hunt Lists", true, sample_hunt_lists },
 		{ "Cisco MGCP Gateways", true, sample_server },
+		{ "Cisco H323", true, sample_server },
 		{ "Cisco Recording", false, sample_server },
 	};
 	static const struct perf_object *const machine[] = { &perf_memory, &perf_process,

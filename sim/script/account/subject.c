@@ -16,6 +16,7 @@
 #include "sim/script/names.h"
 #include "sim/script/search.h"
 #include "sim/state/effects.h"
+#include "sim/topology/trunk_place.h"
 
 #define CODE	"impossible-event"
 #define STEP_NS 1000000	  /* until a simulated program has handled a command */
@@ -38,7 +39,7 @@ static bool is_about_call(uint16_t signal)
 	if (is_jtapi(signal))
 		return !strstr(name_of(signal), "Prov") &&
 		       matcher_event_sets(signal, "global_call_handle");
-	return signal == SIG_OutsideCall ||
+	return signal == SIG_OutsideCall || signal == SIG_GatewayCall ||
 	       (signal != SIG_Response &&
 		(sdl_field_known(signal, "call_handle") || sdl_field_known(signal, "call_id") ||
 		 sdl_field_known(signal, "call_reference")));
@@ -71,7 +72,9 @@ static bool ends_call(const struct wanted_step *step)
 	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++)
 		if (strstr(step->name, parts[i]))
 			return true;
-	return matcher_in_list("DISCONNECTED, IDLE, OnHook", wanted_field(step, "state"), NULL);
+	return matcher_in_list(step->signal == SIG_GatewayCall ? "Ended"
+							       : "DISCONNECTED, IDLE, OnHook",
+			       wanted_field(step, "state"), NULL);
 }
 
 /* ---- numbers ------------------------------------------------------------------------- */
@@ -192,6 +195,8 @@ static const char *phone_obstacle(struct engine *e, const struct subject *s, str
 	const struct effect_service *service = effects_service(all, s->actor.name, NULL);
 	const struct effect_calls calls = effects_calls(all, s->actor.name, NULL);
 
+	if (sim_gateway_named(engine_topology(e), s->actor.name))
+		return s->steps->ends_call ? without_call(&calls, s) : NULL;
 	/* The far end of a trunk has no state in the cluster. */
 	if (!service)
 		return sim_host_outside(e->host, s->actor.name) ? NULL : "has not been started";

@@ -192,6 +192,8 @@ static void tallies(struct live_query *q, struct live_query_node *n, json_t *kep
 						    : "PRISpansInService";
 		if (r->sip) {
 			put(q, n, "Cisco SIP", r->name, "CallsActive", 0);
+		} else if (r->model == SIM_MODEL_H323) {
+			put(q, n, "Cisco H323", r->name, "CallsActive", 0);
 		} else if (r->model == SIM_MODEL_HUNT_LIST) {
 			put(q, n, "Cisco Hunt Lists", r->name, "HuntListInService", up);
 			put(q, n, COUNTER_OF_CALLMANAGER, "", "HuntListsInService", up);

@@ -264,6 +264,11 @@ static void ask(struct cluster_state *state)
 					     : p->app == SDL_APP_PHONES ? SIM_DOOR_PROCESSES
 									: 0),
 			   ROLE_ANY, NULL);
+		if (p->app == SDL_APP_PHONES && p->source &&
+		    sim_host_options(state->host)->topology->gateways_n) {
+			state_look(state, p, SIM_DOOR_ABOUT, ROLE_GATEWAY, NULL);
+			state_look(state, p, SIM_DOOR_ABOUT, ROLE_CHANNEL, NULL);
+		}
 		if (!p->source && p->app == SDL_APP_CALLMANAGER &&
 		    (p->state == SIM_FROZEN || p->state == SIM_READY))
 			state_recall(state, p);

@@ -213,7 +213,7 @@ int sim_do_status(struct sim_call *call)
 	show_devices(s, call->out);
 	state_print_gaps(s, call->out);
 	sim_outside_status(s, call->out);
-	sim_trunks_print(s, call->out);
+	sim_trunks_print(s, call->compared, call->out);
 	fputc('\n', call->out);
 	show_providers(s, call->out);
 	state_destroy(&s);

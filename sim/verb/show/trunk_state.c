@@ -1,12 +1,14 @@
 #include "sim/verb/show/trunk_state.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "sdl/view/text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/host/fault/wan.h"
+#include "sim/host/fault/wiring.h"
+#include "sim/state/explain.h"
 
 #define CELL_SIZE 400
 
@@ -126,7 +128,7 @@ json_t *sim_trunk_state(const struct cluster_state *view, const struct db_trunk 
 /* ---- gateways ------------------------------------------------------------------------------- */
 
 static bool describe_gateway(const struct cluster_state *view, const struct db_gateway *gateway,
-			     unsigned node, json_t *nodes, json_t *calls)
+			     unsigned node, json_t *nodes)
 {
 	const struct sim_topology *t = topology_of(view);
 	const char *reason = "";
@@ -135,7 +137,10 @@ static bool describe_gateway(const struct cluster_state *view, const struct db_g
 	if (server && sim_wan_between(view->host, sim_wan_site_of(view->host, (uint8_t)node),
 				      sim_site_of_pool(t, gateway->pool, NULL)))
 		reason = "a WAN link is down";
-	add_calls(view, server, gateway->name, ROLE_GATEWAY_CALL, calls);
+	if (server && sim_host_is_cut_outside(view->host, server->is, gateway->name))
+		reason = "it is cut off";
+	if (sim_host_is_unplugged(view->host, gateway->name))
+		reason = "it is unplugged";
 	json_array_append_new(nodes, json_pack("{s:o, s:s, s:s, s:[]}", "node",
 					       sim_json_text(t->nodes[node - 1].name), "service",
 					       service_names[*reason ? SERVICE_NONE : SERVICE_FULL],
@@ -143,26 +148,53 @@ static bool describe_gateway(const struct cluster_state *view, const struct db_g
 	return !*reason;
 }
 
+/* The gateway's own view of its calls, which includes the preserved ones. */
+static json_t *channels_of(const struct cluster_state *view, const char *gateway)
+{
+	json_t *channels = json_array();
+
+	STATE_EACH (p, view, gateway, ROLE_CHANNEL)
+		if (p->calls)
+			json_array_append_new(
+				channels,
+				json_pack("{s:s, s:s, s:o, s:o, s:s}", "call", p->calls->id,
+					  "state",
+					  p->calls->preserved
+						  ? "PRESERVED"
+						  : state_enum_name(&cti_call_state__descriptor,
+								    (int)p->calls->state),
+					  "line", sim_json_text(p->calls->line), "party",
+					  sim_json_text(p->calls->party), "gci", p->calls->gci));
+	return channels;
+}
+
 json_t *sim_gateway_state(const struct cluster_state *view, const struct db_gateway *gateway)
 {
-	struct db *db = sim_host_options(view->host)->db;
+	const struct state_process *self = state_next(view, NULL, gateway->name, ROLE_GATEWAY);
+	const uint8_t at = self ? self->at : 0;
 	json_t *nodes = json_array(), *calls = json_array();
-	struct db_group group = { .n_members = 0 };
+	uint32_t group[SIM_TOPOLOGY_MEMBERS];
+	const size_t n = sim_gateway_nodes(topology_of(view), gateway, group);
+	bool serves = false;
 	size_t up = 0;
 
-	if (db)
-		db_gateway_group(db, gateway, &group, NULL);
-	for (int i = 0; i < group.n_members; i++)
-		if ((size_t)group.members[i] <= topology_of(view)->nodes_n)
-			up += describe_gateway(view, gateway, (unsigned)group.members[i], nodes,
-					       calls);
-	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b}", "name",
+	for (size_t i = 0; i < n; i++)
+		if (describe_gateway(view, gateway, group[i], nodes)) {
+			serves |= at == group[i] || (self && self->phase == PHASE_STANDBY);
+			up++;
+		}
+	for (const struct state_program *p = view->programs; p; p = p->next)
+		if (p->source == SOURCE_ANSWER)
+			add_calls(view, p, gateway->name, ROLE_GATEWAY_CALL, calls);
+	return json_pack("{s:o, s:s, s:s, s:b, s:o, s:o, s:b, s:o, s:o}", "name",
 			 sim_json_text(gateway->name), "service",
-			 service_names[!up			     ? SERVICE_NONE
-				       : up < json_array_size(nodes) ? SERVICE_PARTIAL
-								     : SERVICE_FULL],
-			 "transport", toupper(*gateway->protocol) == 'H' ? "H.323" : "MGCP", "ping",
-			 false, "nodes", nodes, "calls", calls, "gateway", true);
+			 service_names[!serves	? SERVICE_NONE
+				       : up < n ? SERVICE_PARTIAL
+						: SERVICE_FULL],
+			 "transport", db_gateway_is_mgcp(gateway) ? "MGCP" : "H.323", "ping", false,
+			 "nodes", nodes, "calls", calls, "gateway", true, "at",
+			 sim_json_text(at ? state_node_name(view, at).text : ""), "channels",
+			 channels_of(view, gateway->name));
 }
 
 json_t *sim_member_state(const struct cluster_state *view, const char *name)
@@ -272,22 +304,29 @@ static void add_trunk(struct sim_table *table, const json_t *trunk)
 	const char *service = sim_json_string(trunk, "service");
 	const bool unpinged = !json_is_true(json_object_get(trunk, "ping")) &&
 			      !strcmp(service, service_names[SERVICE_UNKNOWN]);
+	const char *at = sim_json_string(trunk, "at");
+	const json_t *channels = json_object_get(trunk, "channels");
 	char cell[CELL_SIZE];
 
 	for (size_t i = 0; i == 0 || i < json_array_size(nodes); i++) {
 		const json_t *node = json_array_get(nodes, i);
+		const char *details = node_details(node, cell);
 
+		if (!*details && *at && !strcmp(at, sim_json_string(node, "node")))
+			details = "registered";
 		if (i == 0)
 			sim_table_row(table, "%s\t%s%s\t%zu\t%s\t%s",
 				      sim_json_string(trunk, "name"), service,
 				      unpinged ? " (no ping)" : "",
-				      json_array_size(json_object_get(trunk, "calls")),
-				      node ? sim_json_string(node, "node") : "-",
-				      node_details(node, cell));
+				      json_array_size(channels ? channels
+							       : json_object_get(trunk, "calls")),
+				      node ? sim_json_string(node, "node") : "-", details);
 		else
 			sim_table_row(table, "\t\t\t%s\t%s", sim_json_string(node, "node"),
-				      node_details(node, cell));
+				      details);
 	}
+	if (strchr(at, ':')) /* a router */
+		sim_table_row(table, "\t\t\t%s\tfallback", at);
 }
 
 static void add_route_list(struct sim_table *table, const json_t *list)
@@ -301,7 +340,7 @@ static void add_route_list(struct sim_table *table, const json_t *list)
 		      joined(json_object_get(list, "trunks"), "name", trunks), reason);
 }
 
-void sim_trunks_print(const struct cluster_state *view, FILE *out)
+void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out)
 {
 	const struct sim_topology *t = topology_of(view);
 	struct sim_table *table;
@@ -324,6 +363,8 @@ void sim_trunks_print(const struct cluster_state *view, FILE *out)
 		for (size_t i = 0; i < t->gateways_n; i++) {
 			json_t *gateway = sim_gateway_state(view, &t->gateways[i]);
 
+			if (compared)
+				json_object_del(gateway, "at");
 			add_trunk(table, gateway);
 			json_decref(gateway);
 		}

@@ -23,6 +23,6 @@ json_t *sim_member_state(const struct cluster_state *view, const char *name);
 json_t *sim_route_list_state(const struct cluster_state *view, const struct db_route_list *list);
 
 /* Prints the tables of `rehome status`, each after an empty line. */
-void sim_trunks_print(const struct cluster_state *view, FILE *out);
+void sim_trunks_print(const struct cluster_state *view, bool compared, FILE *out);
 
 #endif

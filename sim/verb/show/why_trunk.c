@@ -66,18 +66,18 @@ static void add_node(struct sim_table *table, const struct sim_why *w, const jso
 		sim_json_string(to, "reason"));
 }
 
-static void show_calls(struct sim_why *w, const json_t *calls)
+static void show_calls(struct sim_why *w, const json_t *calls, bool channels)
 {
 	struct sim_table *table = sim_table_new();
 	const json_t *call;
 	size_t i;
 
-	sim_table_row(table, "CALL\tSTATE\tLINE\tOTHER PARTY");
+	sim_table_row(table, "%s\tSTATE\tLINE\tOTHER PARTY", channels ? "CHANNEL" : "CALL");
 	json_array_foreach(calls, i, call)
 		sim_table_row(table, "%s\t%s\t%s\t%s", sim_json_string(call, "call"),
 			      sim_json_string(call, "state"), sim_json_string(call, "line"),
 			      sim_json_string(call, "party"));
-	sim_why_show(w, "calls", &table, "tttt");
+	sim_why_show(w, channels ? "channels" : "calls", &table, "tttt");
 }
 
 static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
@@ -108,7 +108,7 @@ static void explain_trunk(struct sim_why *w, const struct cluster_state *view,
 	json_array_foreach(json_object_get(state, "nodes"), i, node) add_node(table, w, node);
 	sim_why_show(w, "destinations", &table, "ttttt");
 	if (json_array_size(json_object_get(state, "calls")))
-		show_calls(w, json_object_get(state, "calls"));
+		show_calls(w, json_object_get(state, "calls"), false);
 	json_decref(state);
 }
 
@@ -116,21 +116,27 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 			    const struct db_gateway *gateway)
 {
 	json_t *state = sim_gateway_state(view, gateway), *node;
+	struct state_explanation x = { .state = w->state };
 	struct sim_table *table = sim_table_new();
 	size_t i;
 
-	SIM_WHY_SAY(w, "%s: %s gateway in pool %s, %s; its calls ring and are never answered",
-		    "%s is an %s gateway in pool %s, and its status is %s. Its calls ring and are "
-		    "never answered.",
-		    gateway->name, sim_json_string(state, "transport"), gateway->pool,
-		    sim_json_string(state, "service"));
+	SIM_WHY_SAY(w, "%s: %s gateway in pool %s, %s%s",
+		    "%s is an %s gateway in pool %s, and its status is %s%s.", gateway->name,
+		    sim_json_string(state, "transport"), gateway->pool,
+		    sim_json_string(state, "service"),
+		    w->terse && !gateway->answer ? "; its calls ring and are never answered" : "");
+	if (!w->terse)
+		state_explain_gateway(&x, gateway->name);
+	sim_why_say_all(w, &x);
 	sim_table_row(table, "NODE\tSERVICE\tREASON");
 	json_array_foreach(json_object_get(state, "nodes"), i, node)
 		sim_table_row(table, "%s\t%s\t%s", sim_json_string(node, "node"),
 			      sim_json_string(node, "service"), sim_json_string(node, "reason"));
 	sim_why_show(w, "nodes", &table, "ttt");
+	if (!w->terse && json_array_size(json_object_get(state, "channels")))
+		show_calls(w, json_object_get(state, "channels"), true);
 	if (json_array_size(json_object_get(state, "calls")))
-		show_calls(w, json_object_get(state, "calls"));
+		show_calls(w, json_object_get(state, "calls"), false);
 	json_decref(state);
 }
 

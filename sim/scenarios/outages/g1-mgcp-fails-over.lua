@@ -1,0 +1,13 @@
+-- Reports G1 and G2 of docs/gateways.md. The node of an MGCP gateway loses power. The gateway moves to
+-- the next node 30 s after the last response to its keepalives, which it sends every 15 s.
+local c = cluster("gateways", { realistic = true, virtual = true })
+local gateway = c:gateway "hq-gw"
+
+local first = expect(gateway, "GatewayKeepAliveAck", from(mark()), within "16s", clause "GWY-01")
+local last = expect(gateway, "GatewayKeepAliveAck", from(mark()), within "16s", clause "GWY-01")
+assert(math.abs(last.at - first.at - 15e9) < 1e8, "the keepalives are not 15 s apart")
+
+c:power_off "ccm1"
+never(gateway, "GatewayUnregistered", within "29s", clause "GWY-01")
+expect(gateway, "GatewayRegistered", { node = "ccm2" }, within "2s", clause "GWY-01")
+expect(c, "MGCPGatewayGainedComm", { DeviceName = "hq-gw", NodeID = "ccm2" }, within "1s")
