@@ -33,6 +33,7 @@ struct gateway_slot {
 	struct sdl_pid pid;
 	struct sdl_pid cdpc; /* of an outbound call */
 	uint32_t channel;
+	char *calling;
 	GatewayCall *call; /* its last event, or NULL; own copy */
 	enum display_audio audio;
 	bool answered, released; /* it has been told to */

@@ -76,6 +76,7 @@ static struct gateway_slot *start_channel(struct sdl_process *self, GatewayChann
 	s->pid = sdl_create(self, &sim_gateway_channel);
 	s->cdpc = sdl_pid_unpack(start->cdpc);
 	s->channel = start->channel = free_channel(g);
+	s->calling = checked_strdup(start->setup->calling);
 	LL_PREPEND(g->slots, s);
 	start->gateway = g->is;
 	start->unreachable = g->unreachable;
@@ -104,6 +105,7 @@ static struct gateway_slot *slot_of(const struct gateway *g, struct sdl_pid pid)
 static void free_slot(struct gateway_slot **list, struct gateway_slot *s)
 {
 	LL_DELETE(*list, s);
+	free(s->calling);
 	free(s->call);
 	free(s);
 }
@@ -269,7 +271,8 @@ static uint32_t act_on(struct sdl_process *self, const PhoneCommand *m,
 {
 	struct gateway_slot *s = ((struct gateway *)sdl_data(self))->slots;
 
-	while (s && (s->released || (m->line && s->channel != m->line) || (suits && !suits(s))))
+	while (s && (s->released || (m->line && s->channel != m->line) || (suits && !suits(s)) ||
+		     (m->calling && strcmp(m->calling, s->calling) != 0)))
 		s = s->next;
 	if (!s) {
 		sdl_text_put(text, "there is no %scall%s",

@@ -117,15 +117,20 @@ const char *sim_gateway_named(const struct sim_topology *t, const char *name)
 	return gateway && strlen(name) <= SIM_GATEWAY_NAME_MAX ? gateway->name : NULL;
 }
 
+const struct sim_group *sim_gateway_group(const struct sim_topology *t,
+					  const struct db_gateway *gateway)
+{
+	for (size_t i = 0; gateway->group && i < t->groups_n; i++)
+		if (!strcmp(t->groups[i].name, gateway->group))
+			return &t->groups[i];
+	return sim_topology_group_of(t, &(struct sim_device){ .pool = gateway->pool });
+}
+
 size_t sim_gateway_nodes(const struct sim_topology *t, const struct db_gateway *gateway,
 			 uint32_t nodes[SIM_TOPOLOGY_MEMBERS])
 {
-	const struct sim_group *g =
-		sim_topology_group_of(t, &(struct sim_device){ .pool = gateway->pool });
+	const struct sim_group *g = sim_gateway_group(t, gateway);
 
-	for (size_t i = 0; gateway->group && i < t->groups_n; i++)
-		if (!strcmp(t->groups[i].name, gateway->group))
-			g = &t->groups[i];
 	for (size_t i = 0; g && i < g->nodes_n; i++)
 		nodes[i] = (uint32_t)sim_topology_node(t, g->nodes[i]);
 	return g ? g->nodes_n : 0;

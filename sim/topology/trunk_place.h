@@ -20,7 +20,10 @@ uint32_t sim_route_list_nodes(const struct sim_topology *t, const struct db_rout
  * SIM_GATEWAY_NAME_MAX characters of a name, so that excludes longer ones. */
 #define SIM_GATEWAY_NAME_MAX 63
 const char *sim_gateway_named(const struct sim_topology *t, const char *name);
-/* The node numbers of a gateway's group, in order. Returns how many there are. */
+/* Its own CallManager group, or else that of its pool; may be NULL. */
+const struct sim_group *sim_gateway_group(const struct sim_topology *t,
+					  const struct db_gateway *gateway);
+/* The node numbers of that group, in order. Returns how many there are. */
 size_t sim_gateway_nodes(const struct sim_topology *t, const struct db_gateway *gateway,
 			 uint32_t nodes[SIM_TOPOLOGY_MEMBERS]);
 /* The SRST router that uses it; 0 if it has no SRST patterns, or its site has no router. */

@@ -13,7 +13,9 @@
 #include "sim/host/outside.h"
 #include "sim/host/process_types.h"
 #include "sim/host/fault/wan.h"
+#include "sim/topology/trunk_place.h"
 #include "sim/watch/proof.h"
+#include "sim/watch/watch_gateway.h"
 #include "sim/watch/watch_private.h"
 #include "sim/watch/watch_wan.h"
 
@@ -173,6 +175,8 @@ static void all_hang_up(struct sim_host *host, const struct watch *w)
 	/* One that was removed goes when its user has. */
 	watch_each_added(w, hang_up, host);
 	outside_hang_up(host, w);
+	for (size_t i = 0; i < t->gateways_n; i++)
+		hang_up(host, t->gateways[i].name);
 	for (size_t i = 0; i < n; i++)
 		if (p[i].app == SDL_APP_CTI && p[i].state == SIM_READY) {
 			struct dropping d = { .host = host, .program = &p[i] };
@@ -302,6 +306,9 @@ static bool rests(struct sim_host *host, const struct watch *w, struct answer *a
 				  p[i].name);
 	if (w->strict && sim_host_now(host) < w->delayed_ns + ROUND_NS)
 		return no(a, WATCH_REST_PROGRAMS, "a link is still slow");
+	a->rule = WATCH_REST_GATEWAYS;
+	if (!watch_gateways_rest(w, a->why, sizeof(a->why)))
+		return false;
 	return !w->strict || watch_census(w, &a->rule, a->why, sizeof(a->why));
 }
 

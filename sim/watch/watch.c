@@ -1,5 +1,6 @@
 /* Programs, and the reading of the records. */
 #include "sim/watch/watch_hunt.h"
+#include "sim/watch/watch_gateway.h"
 #include "sim/watch/watch_private.h"
 #include "sim/watch/watch_wan.h"
 
@@ -414,6 +415,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	watch_outside_entry(w, e);
 	watch_replica_entry(w, e);
 	watch_power_entry(w, e);
+	if (e->app == SDL_APP_PHONES)
+		watch_gateway_entry(w, e);
 	if (e->app == SDL_APP_CALLMANAGER) {
 		watch_call_entry(w, e);
 		watch_hunt_entry(w, e);
@@ -491,6 +494,7 @@ void watch_destroy(struct watch **watch)
 	watch_limits_free(w->limits);
 	watch_guesses_free(w->guesses);
 	watch_wan_free(w->wan);
+	free(w->gateways);
 	watch_outside_free(&w->outside);
 	free(w->predicted);
 	sim_reader_destroy(&w->reader);

@@ -147,6 +147,8 @@ struct watch {
 	struct watch_predicted *predicted; /* NULL before the first prediction */
 	struct watch_replicas replicas;
 	struct watch_power power;
+	struct watch_gateway *gateways; /* by instance */
+	size_t gateways_n;
 	const struct sdl_type *types[4][WATCH_TYPES];
 	struct watch_story *stories;
 	size_t stories_n;

@@ -7,6 +7,7 @@
 #include "sdl/view/text.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/state/explain.h"
+#include "sim/topology/trunk_place.h"
 
 static const struct watch_program *known(const struct watch *w, const struct state_program *p)
 {
@@ -118,6 +119,12 @@ void watch_why(struct watch *w)
 
 		state_explain_device(&x, name);
 		report(w, &x, name, original ? judge_device(w, &x, original) : NULL);
+	}
+	for (size_t i = 0; i < now->gateways_n; i++) {
+		struct state_explanation x = { .state = s };
+
+		state_explain_gateway(&x, now->gateways[i].name);
+		report(w, &x, now->gateways[i].name, NULL);
 	}
 	for (struct state_program *p = s->programs; p; p = p->next) {
 		struct state_explanation x = { .state = s };

@@ -1,9 +1,11 @@
 /* Calls to gateways, local route groups and voice mail ports, and how status and why show them. */
 #include "tests/lib/scenario.h"
+#include "tests/lib/failure_gateways.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
 #include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "common/db/db.h"
@@ -241,6 +243,17 @@ START_TEST(each_voice_mail_port_of_a_hunt_pilot_answers_one_call)
 }
 END_TEST
 
+START_TEST(gwy_02_gwy_04_gwy_06_each_cell_of_the_failure_table_holds)
+{
+	char *text = failure_gateway_scenario(_i);
+
+	scenario_set_up();
+	scenario_passes(text);
+	scenario_tear_down();
+	free(text);
+}
+END_TEST
+
 #define LIVE(name)     SUITE_CASE_WITH(name, up, verbs_down)
 #define SCRIPTED(name) SUITE_CASE_WITH(name, scenario_set_up, scenario_tear_down)
 
@@ -255,6 +268,8 @@ int main(int argc, char **argv)
 		SCRIPTED(a_trunk_is_at_the_site_of_its_pool_and_uses_its_local_route_group),
 		SCRIPTED(a_ringing_gateway_call_ends_with_the_node_of_the_gateway),
 		SCRIPTED(each_voice_mail_port_of_a_hunt_pilot_answers_one_call),
+		SUITE_LOOP(gwy_02_gwy_04_gwy_06_each_cell_of_the_failure_table_holds, 0,
+			   failure_gateway_cells()),
 	};
 
 	return suite_main(argc, argv, "cluster/test_gateway", cases,

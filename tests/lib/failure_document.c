@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "tests/lib/failure_states.h"
+#include "tests/lib/failure_gateways.h"
 
 static const char intro[] =
 	"# Failure table\n"
@@ -216,6 +217,7 @@ char *failure_document(void)
 	table(out, node_failures);
 	table(out, other_failures);
 	table(out, partitions);
+	failure_gateway_document(out);
 	fprintf(out, "\n%s\n", outcomes);
 	fputs("| Outcome | Meaning | Application events | Phone display | Media | "
 	      "Phone registration | Requirements |\n"

@@ -226,6 +226,12 @@ void probe_revive(struct probe *p);
 /* ---- probe_call.c -------------------------------------------------------------------- */
 
 void probe_key(struct probe *p, const char *phone, const char *key, const char *number);
+/* The caller with that index who calls through the gateway. NULL if there is no such gateway or channel,
+ * or if another gateway is in use. */
+const struct sim_device *probe_gateway_caller(struct probe *p, const char *name, size_t nth);
+/* Like probe_key, for a phone or such a caller. */
+void probe_caller_key(struct probe *p, const struct sim_device *caller, const char *key,
+		      const char *number);
 /* Places a call, alone or in addition to those in progress. Its caller presses no keys yet. */
 void probe_place(struct probe *p, const struct sim_device *caller, bool alone);
 /* Waits until the latest call is offered, or has been elsewhere for grace_ns. Returns the former. */

@@ -1,5 +1,6 @@
 /* Probe calls: placing them, and judging what the application does with them. */
 #include "sim/script/drill/probe.h"
+#include "common/base/gateway_timer.h"
 
 #include <string.h>
 
@@ -31,7 +32,7 @@ void probe_place(struct probe *p, const struct sim_device *caller, bool alone)
 	v->call = alone ? v->calls : v->call + 1;
 	*v->call = (struct probe_call){ .caller = caller, .dialed_ns = probe_now(p) };
 	v->refused = NULL;
-	probe_key(p, caller->name, "call", p->work->number);
+	probe_caller_key(p, caller, "call", p->work->number);
 }
 
 bool probe_await_offer(struct probe *p, int64_t grace_ns)
@@ -39,6 +40,8 @@ bool probe_await_offer(struct probe *p, int64_t grace_ns)
 	const struct probe_call *call = p->view.call;
 	int64_t dialing_ns = param_ns(&p->params, PARAM_T302_TIMER) + PROBE_SETTLE_NS;
 
+	if (p->view.gateway) /* it may try two silent nodes first */
+		dialing_ns += 2 * gateway_timeout_ns(&p->params, PARAM_H225_CONNECT_TIMEOUT);
 	while (!call->offered_ns &&
 	       !(call->routed_ns ? probe_expired(p, call->routed_ns, grace_ns)
 				 : probe_expired(p, call->dialed_ns, dialing_ns)))
@@ -75,7 +78,7 @@ void probe_press_keys(struct probe *p)
 				   *call->keys == ',' ? PROBE_SECOND : wait_ns))
 			continue;
 		if (*call->keys != ',')
-			probe_key(p, call->caller->name, "dial", (char[]){ *call->keys, '\0' });
+			probe_caller_key(p, call->caller, "dial", (char[]){ *call->keys, '\0' });
 		call->keys++;
 		call->key_ns = probe_now(p);
 	}
@@ -147,7 +150,7 @@ static void end_consultation(struct probe *p, const struct probe_call *call)
 void probe_end_call(struct probe *p, struct probe_call *call)
 {
 	if (call->dialed_ns)
-		probe_key(p, call->caller->name, "hangup", NULL);
+		probe_caller_key(p, call->caller, "hangup", NULL);
 	call->dialed_ns = 0;
 }
 

@@ -93,6 +93,12 @@ void probe_choose_callers(struct probe *p, const json_t *avoid)
 	struct probe_work *w = p->work;
 	struct caller first = { 0 }, c;
 
+	if (probe_view_is_outside(&p->view, w->callers[0])) {
+		while (w->callers_n < PROBE_CALLS_MAX &&
+		       (c.device = probe_gateway_caller(p, w->callers[0]->name, w->callers_n)))
+			w->callers[w->callers_n++] = c.device;
+		return;
+	}
 	describe_caller(p, w->callers[0], NULL, &first);
 	for (size_t i = p->topology->devices_n; i-- > 0 && w->callers_n < PROBE_CALLS_MAX;)
 		if (&p->devices[i] != w->callers[0] &&

@@ -117,8 +117,11 @@ static void add_caller(lua_State *L, struct probe *p, struct probe_work *w, cons
 
 	if (w->callers_n == PROBE_CALLS_MAX)
 		engine_blame(L, name, "probe: give at most %d callers", PROBE_CALLS_MAX);
+	d = d ? d : probe_gateway_caller(p, name, w->callers_n);
 	if (!d || !d->lines_n)
-		engine_blame(L, name, "probe: the caller '%s' must be a phone of %s with a line",
+		engine_blame(L, name,
+			     "probe: the caller '%s' must be a phone of %s with a line, or a free "
+			     "channel of one gateway",
 			     name, p->topology->name);
 	w->callers[w->callers_n++] = d;
 }

@@ -56,6 +56,10 @@ static const struct sim_device *first_away(const struct probe *p)
 {
 	const struct probe_view *v = &p->view;
 
+	/* A gateway need not switch back, but must have left a node that has failed. */
+	if (v->gateway_node && probe_view_home(v, &v->outside->device) &&
+	    (v->gateway_node > SDL_NODES_MAX || !(v->callmanagers & PROBE_NODE(v->gateway_node))))
+		return &v->outside->device;
 	for (const struct probe_phone *phone = v->phones; phone; phone = phone->hh.next) {
 		unsigned home = probe_view_home(v, phone->device);
 

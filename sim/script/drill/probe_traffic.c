@@ -24,7 +24,7 @@ void probe_traffic_begin(struct probe *p)
 		struct probe_caller *c = &p->traffic.callers[i];
 
 		if (p->traffic.on && c->calling)
-			probe_key(p, p->works->callers[i]->name, "hangup", NULL);
+			probe_caller_key(p, p->works->callers[i], "hangup", NULL);
 		*c = (struct probe_caller){ .due_ns =
 						    probe_now(p) + first_ns + (int64_t)i * gap_ns };
 	}
@@ -41,8 +41,8 @@ void probe_traffic_tick(struct probe *p)
 		if (probe_now(p) < c->due_ns)
 			continue;
 		c->calling = !c->calling;
-		probe_key(p, w->callers[i]->name, c->calling ? "call" : "hangup",
-			  c->calling ? w->number : NULL);
+		probe_caller_key(p, w->callers[i], c->calling ? "call" : "hangup",
+				 c->calling ? w->number : NULL);
 		c->due_ns = probe_now(p) + SHORTEST_CALL_NS;
 		if (c->calling)
 			c->due_ns += (int64_t)prng_below(&p->e->random,
@@ -106,7 +106,7 @@ void probe_traffic_end(struct probe *p)
 	sim_host_pace_begin(p->e->host, &p->pace);
 	for (int round = 0; round < HANGUPS; round++) {
 		for (size_t i = 0; i < callers_of(p); i++)
-			probe_key(p, p->works->callers[i]->name, "hangup", NULL);
+			probe_caller_key(p, p->works->callers[i], "hangup", NULL);
 		probe_pause(p, PROBE_RELEASE_NS);
 	}
 	probe_pause(p, p->works->takes_ns);

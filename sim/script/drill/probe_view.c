@@ -12,6 +12,7 @@
 #include "ctimanager/client/client.h"
 #include "sdl/view/fields.h"
 #include "sim/host/host_private.h"
+#include "sim/topology/trunk_place.h"
 
 /* Handles and sequence numbers are unique within one library. */
 struct key {
@@ -267,9 +268,16 @@ static void sum_up_lines(struct probe_view *v)
 	}
 }
 
+bool probe_view_is_outside(const struct probe_view *v, const struct sim_device *device)
+{
+	return v->gateway && device && !strcmp(device->name, v->gateway->name);
+}
+
 unsigned probe_view_home(const struct probe_view *v, const struct sim_device *device)
 {
-	const struct sim_group *g = sim_topology_group_of(topology_of(v), device);
+	const struct sim_group *g = probe_view_is_outside(v, device)
+					    ? sim_gateway_group(topology_of(v), v->gateway)
+					    : sim_topology_group_of(topology_of(v), device);
 
 	for (size_t i = 0; g && i < g->nodes_n; i++) {
 		unsigned node = (unsigned)sim_topology_node(topology_of(v), g->nodes[i]);
@@ -406,6 +414,9 @@ static void on_phone(struct probe_view *v, const struct sim_event *e, const void
 		on_registration(v, e->label, ((const StationRegisterAck *)m)->node);
 	} else if (e->number == SIG_SipRegisterOk && ((const SipRegisterOk *)m)->expires_s) {
 		on_registration(v, e->label, ((const SipRegisterOk *)m)->node);
+	} else if (e->number == SIG_GatewayRegistered && v->gateway &&
+		   !strcmp(e->label, v->gateway->name)) {
+		v->gateway_node = ((const GatewayRegistration *)m)->node;
 	} else {
 		probe_view_call_phone(v, e, m);
 	}

@@ -137,6 +137,13 @@ struct probe_view {
 	unsigned providers_n; /* the highest number in any library */
 	struct probe_line *lines;
 	struct probe_phone *phones;
+	const struct db_gateway *gateway; /* of the callers, or NULL */
+	unsigned gateway_node;		  /* where it registered last */
+	struct probe_outside {
+		struct sim_device device;
+		struct sim_line line;
+		char number[12];
+	} outside[PROBE_CALLS_MAX];
 	struct probe_call calls[PROBE_CALLS_MAX], *call; /* call is the latest, and never NULL */
 	unsigned unprompted; /* the PROBE_EXTRAS that it has also requested without a call */
 	struct probe_period period;
@@ -166,6 +173,8 @@ const struct probe_leg *probe_call_leg(const struct probe_call *call);
 int64_t probe_call_active_ns(const struct probe_call *call);
 /* The working CallManager with the highest priority for a device; 0 = none. */
 unsigned probe_view_home(const struct probe_view *v, const struct sim_device *device);
+/* Whether it stands for a caller on the gateway. */
+bool probe_view_is_outside(const struct probe_view *v, const struct sim_device *device);
 
 enum probe_login {
 	PROBE_LOGGED_OUT,

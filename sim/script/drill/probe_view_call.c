@@ -239,9 +239,11 @@ static void on_caller(struct probe_call *call, const struct sim_event *e, const 
 {
 	bool connected = e->number == SIG_SipOk || sdl_field_is(m, "state", "Connected");
 	bool failed = e->number == SIG_SipFailure || sdl_field_is(m, "tone", "ReorderTone") ||
-		      sdl_field_is(m, "tone", "LineBusyTone");
+		      sdl_field_is(m, "tone", "LineBusyTone") ||
+		      (e->number == SIG_GatewayCall && sdl_field_is(m, "state", "Ended"));
 
-	if (connected || failed || sdl_field_is(m, "tone", "AlertingTone"))
+	if (connected || failed || sdl_field_is(m, "tone", "AlertingTone") ||
+	    (e->number == SIG_GatewayCall && sdl_field_is(m, "state", "RingOut")))
 		call->routed_ns = e->time_ns;
 	if (connected)
 		call->caller_connected = true;
@@ -252,7 +254,10 @@ static void on_caller(struct probe_call *call, const struct sim_event *e, const 
 void probe_view_call_phone(struct probe_view *v, const struct sim_event *e, const void *m)
 {
 	for (struct probe_call *call = v->calls; call <= v->call; call++)
-		if (call->caller && !strcmp(e->label, call->caller->name)) {
+		if (call->caller && !strcmp(e->label, call->caller->name) &&
+		    (!probe_view_is_outside(v, call->caller) ||
+		     (sdl_field_is(m, "inbound", "true") &&
+		      sdl_field_is(m, "calling", call->caller->lines->dn)))) {
 			on_caller(call, e, m);
 			return;
 		}

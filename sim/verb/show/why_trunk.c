@@ -127,6 +127,8 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 		    w->terse && !gateway->answer ? "; its calls ring and are never answered" : "");
 	if (!w->terse)
 		state_explain_gateway(&x, gateway->name);
+	if (w->json && x.server && db_gateway_is_mgcp(gateway))
+		json_object_set(w->json, "node", json_object_get(state, "at"));
 	sim_why_say_all(w, &x);
 	sim_table_row(table, "NODE\tSERVICE\tREASON");
 	json_array_foreach(json_object_get(state, "nodes"), i, node)

@@ -6,12 +6,13 @@ from .conversation import Conversation
 from .device import Device, Line
 from .errors import (BridgeError, CommandError, Error, ExpectationFailed, InvalidRequest,
                      LoginError, RequestError, Timeout, Unreachable)
+from .gateway import Gateway
 from .phone import Phone
 from .program import Program
 from .provider import Capability, Provider, connect
 
 __all__ = [
     "BridgeError", "Call", "Capability", "Cluster", "CommandError", "Conversation", "Device",
-    "Error", "ExpectationFailed", "InvalidRequest", "Line", "LoginError", "Phone", "Program",
-    "Provider", "RequestError", "Timeout", "Unreachable", "connect", "events",
+    "Error", "ExpectationFailed", "Gateway", "InvalidRequest", "Line", "LoginError", "Phone",
+    "Program", "Provider", "RequestError", "Timeout", "Unreachable", "connect", "events",
 ]

@@ -21,6 +21,7 @@ from ._source import EventSource
 from .conversation import Conversation
 from .device import Line
 from .errors import BridgeError, CommandError, InvalidRequest
+from .gateway import Gateway
 from .phone import Phone
 from .program import Program
 from .provider import Provider, host_list
@@ -119,6 +120,10 @@ class Cluster:
     def phone(self, name: str, *, line: int | None = None) -> Phone:
         """Returns a phone by number or device name. `line` is the position of the line to use."""
         return Phone(self, name, line)
+
+    def gateway(self, name: str, channel: int | None = None) -> Gateway:
+        """Returns a gateway. With `channel`, its commands act only on the call there."""
+        return Gateway(self, name, channel)
 
     def talk(self, caller: Phone | str, callee: Phone | Line | str, *,
              timeout: float | None = None) -> Conversation:

@@ -10,7 +10,7 @@ enum { TRUNKS = 3, GATEWAY = TRUNKS, LOCAL = 2 }; /* the last member; the last r
 enum { SILENCE_MS = 700, EXPIRES_MS = 6000, PING_UP_MS = 1000, PING_DOWN_MS = 2500 };
 #define PING "ping = true, ping_up = 10, ping_down = 25, ping_retry_ms = 100, ping_retries = 2"
 
-/* The first one also fails the pings. A response with a cause of 38 or more is rerouted. */
+/* The first one also fails the pings. A cause of 38 or more leads to the next destination. */
 static const struct response {
 	const char *name;
 	unsigned cause;
@@ -157,7 +157,7 @@ static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned 
 		if (responds && !strcmp(t->response->name, "answer") && *r->parties == '1')
 			probe_expect(r->p, "%.4s talks to *", r->parties); /* a phone calls */
 		if (r->cause < 38)
-			return r->cause == r->unstopped ? NEXT_TRUNK : OVER;
+			return r->cause == r->unstopped || r->cause == 21 ? NEXT_TRUNK : OVER;
 		if (responds ? !strcmp(t->response->name, "trying") : t->udp)
 			r->ms += responds ? EXPIRES_MS : SILENCE_MS;
 	}

@@ -268,6 +268,8 @@ static void write_parameters(struct plan_drawn *d, FILE *f)
 			d->phones + plan_roll(&d->dice, 2));
 	write_park_parameters(d, f);
 	plan_security_parameters(d, f);
+	if (d->gateways && plan_chance(&d->dice, 60))
+		fputs("\t\t[\"Allow Peer to Preserve H.323 Calls\"] = true,\n", f);
 	plan_overload_parameters(d, f);
 	fprintf(f, "\t},\n");
 }
@@ -295,6 +297,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	plan_security(d);
 	plan_hunting(d);
 	plan_outside(d);
+	plan_gateways(d);
 	if (d->races) {
 		d->nodes = 2 + plan_roll(&d->dice, 2);
 		d->phones = PLAN_RACE_PHONES;
@@ -319,6 +322,7 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 	plan_dialing_tables(d, f);
 	write_devices(d, f);
 	plan_outside_trunks(d, f);
+	plan_gateway_tables(d, f);
 	write_features(d, f);
 	write_users(d, f);
 	if (d->races)

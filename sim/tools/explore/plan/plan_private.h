@@ -34,6 +34,7 @@ struct plan_drawn {
 	struct prng hunt_dice;
 	unsigned outside_phones, trunks;
 	struct prng outside_dice;
+	unsigned gateways;
 };
 
 #define PLAN_SPARES 4 /* devices that are added and removed */
@@ -155,6 +156,12 @@ void plan_outside_number(const struct plan_drawn *d, struct prng *dice, char *dn
 /* Starts their simulated peers. */
 void plan_outside_begin(struct plan_steps *s);
 
+/* ---- gateways (plan_gateway.c) -------------------------------------------------------- */
+/* Decides whether there are any. Call it after plan_outside(). 3000 leads to them. */
+void plan_gateways(struct plan_drawn *d);
+bool plan_has_gateways(const struct plan_steps *s);
+void plan_gateway_tables(const struct plan_drawn *d, FILE *f);
+
 /* ---- steps (plan_step.c) ------------------------------------------------------------- */
 void plan_steps(struct plan_drawn *d);
 /* One more step, some time after the one before. Texts in the order of the verb's arguments, NULL
@@ -234,6 +241,8 @@ plan_act plan_outside_key, plan_outside_call, plan_outside_app, plan_outside_pre
 plan_act plan_set_group, plan_set_pool, plan_set_device_pool, plan_set_cti, plan_set_line,
 	plan_associate, plan_user_group, plan_demote, plan_reset, plan_activation;
 void plan_change_line(struct plan_steps *s, const struct sim_device *d);
+/* plan_gateway.c */
+plan_act plan_gateway_call, plan_gateway_key, plan_gateway_fault;
 /* plan_unplug.c */
 plan_act plan_fault_unplug;
 /* plan_spare.c */
