@@ -99,7 +99,7 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 		res.text = DB_DEVICE_TOO_LONG;
 		sdl_answer(a, SIG_CtiDbDeviceRes, &res);
 	}
-	device_info__free_unpacked(res.info, NULL);
+	free(res.info);
 	db_device_config_free(&config);
 	db_device_free(&dev);
 }
@@ -127,7 +127,7 @@ static int add_to_page(void *arg, const char *device)
 		bytes += device_info__get_packed_size(info) + PER_INFO;
 	p->more = p->n == p->max || (p->n && p->bytes + bytes > PAGE_BYTES);
 	if (p->more) {
-		device_info__free_unpacked(info, NULL);
+		free(info);
 		return 1;
 	}
 	p->info[p->n] = info;
@@ -158,7 +158,7 @@ static void serve_device_list(struct db *db, const CtiDbDeviceListReq *req, stru
 	sdl_answer(a, SIG_CtiDbDeviceListRes, &res);
 	for (size_t i = 0; i < page.n; i++) {
 		free(page.name[i]);
-		device_info__free_unpacked(page.info[i], NULL);
+		free(page.info[i]);
 	}
 }
 

@@ -1,6 +1,8 @@
 /* Db: what call processing asks the database. Runs in the host's database thread. */
 #include "callmanager/base/process.h"
+#include "common/db/db_cache.h"
 #include "common/db/db_message.h"
+#include "common/msg/clone.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -233,7 +235,7 @@ static void send_whole_page(void *answer, const DbNumbersRes *page)
 }
 
 /* One walk over all search spaces, numbers and patterns, answered in pages: the last one says so. */
-static void serve_numbers(struct db *db, struct sdl_answer *a)
+static bool read_numbers(struct db *db, struct sdl_answer *a)
 {
 	struct page *page = calloc(1, sizeof *page);
 	struct db_error err = { 0 };
@@ -250,6 +252,33 @@ static void serve_numbers(struct db *db, struct sdl_answer *a)
 	db_read_end(db);
 	page_send(page, &err, false);
 	free(page);
+	return !err.code;
+}
+
+struct keeping {
+	struct db_cached *pages;
+	struct sdl_answer *answer;
+};
+
+static bool keep_page(void *arg, uint16_t number, const void *page)
+{
+	struct keeping *k = arg;
+
+	db_cached_add(k->pages, msg_clone(page));
+	return sdl_answer(k->answer, number, page);
+}
+
+static void serve_numbers(struct db *db, struct sdl_answer *a)
+{
+	struct keeping k = { db_cached(db, __func__, ""), a };
+
+	if (!k.pages)
+		read_numbers(db, a);
+	else if (!k.pages->complete)
+		k.pages->complete = read_numbers(db, &(struct sdl_answer){ keep_page, &k });
+	else
+		for (size_t i = 0; i < k.pages->parts_n; i++)
+			sdl_answer(a, SIG_DbNumbersRes, k.pages->parts[i]);
 }
 
 struct park_rows {

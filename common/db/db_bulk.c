@@ -31,6 +31,14 @@ int db_load_end(struct db *db, struct db_error *err)
 	return q.rc ? q.rc : db_forget_changes(db, err);
 }
 
+void db_journal(struct db *db, bool on)
+{
+	db->load.no_undo = !on;
+	sqlite3_exec(db->sq,
+		     on ? "PRAGMA main.journal_mode = memory" : "PRAGMA main.journal_mode = off",
+		     NULL, NULL, NULL);
+}
+
 void db_map(struct db *db, bool on)
 {
 	sqlite3_exec(db->sq, on ? "PRAGMA mmap_size = 1073741824" : "PRAGMA mmap_size = 0", NULL,

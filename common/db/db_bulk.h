@@ -11,6 +11,10 @@
 int db_load_begin(struct db *db, bool undo, struct db_error *err);
 int db_load_end(struct db *db, struct db_error *err);
 
+/* For a database in memory. While this is off, writes are faster but cannot be rolled back, so
+ * discard or recycle the database after any error. Call it outside a transaction. */
+void db_journal(struct db *db, bool on);
+
 /* Maps the file into memory, which makes large reads faster. If another process truncates the file,
  * a read raises SIGBUS, so turn it off afterwards. Call it outside a transaction. */
 void db_map(struct db *db, bool on);

@@ -7,6 +7,7 @@
 #include "common/base/checked.h"
 #include "common/base/phone_model.h"
 #include "common/db/db_private.h"
+#include "common/msg/clone.h"
 
 #define LINE_OVERHEAD 3 /* tag and length of a packed line */
 
@@ -89,8 +90,8 @@ static LineInfo *read_line(sqlite3_stmt *row)
 	return line;
 }
 
-int db_device_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo **info,
-		   struct db_error *err)
+static int query_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo **info,
+		      struct db_error *err)
 {
 	static const struct db_fact none[DB_FACTS_MAX];
 	sqlite3_stmt *row = db_bind(db, DB_S_DEVICE_INFO, "t", name);
@@ -119,4 +120,26 @@ int db_device_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo
 	}
 	*info = d;
 	return d ? 0 : db_error_set(err, DB_ENOTFOUND, "There is no device '%s'.", name);
+}
+
+int db_device_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo **info,
+		   struct db_error *err)
+{
+	struct db_cached *c = db_cached(db, __func__, name);
+	DeviceInfo *queried = NULL;
+	int rc;
+
+	if (c && c->complete && *(size_t *)c->parts[0] == bytes_max) {
+		*info = msg_clone(c->parts[1]);
+		return 0;
+	}
+	rc = query_info(db, name, bytes_max, &queried, err);
+	*info = msg_clone(queried);
+	if (!rc && c && !c->complete) {
+		db_cached_add(c, db_cache_copy(&bytes_max, sizeof(bytes_max)));
+		db_cached_add(c, msg_clone(queried));
+		c->complete = true;
+	}
+	device_info__free_unpacked(queried, NULL);
+	return rc;
 }

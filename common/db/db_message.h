@@ -49,7 +49,7 @@ size_t db_css_order(char *css[2], DeviceKind kind, char *of_line, char *of_devic
 DeviceKind db_device_kind(int device_class, int model, enum db_protocol protocol);
 
 /* Describes a device for applications. Lines that would make the packed description larger than
- * bytes_max are omitted. After success, free *info with device_info__free_unpacked(). */
+ * bytes_max are omitted. After success, free *info with free(). */
 int db_device_info(struct db *db, const char *name, size_t bytes_max, DeviceInfo **info,
 		   struct db_error *err);
 

@@ -17,11 +17,14 @@
 
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
+#define SMALL_BYTES  (4 << 20)
 
-/* SQLite's own statistics are not used, and take a mutex for every allocation. */
-__attribute__((constructor(101))) static void disable_statistics(void)
+__attribute__((constructor(101))) static void configure_sqlite(void)
 {
+	/* SQLite's own statistics are not used, and take a mutex for every allocation. */
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+	/* By default, each transient table, such as that of an IN list, allocates 20 pages. */
+	sqlite3_config(SQLITE_CONFIG_PAGECACHE, NULL, 0, 0);
 }
 
 /* Reading a setting back: SQLite ignores a pragma that it does not know or cannot obey. */
@@ -230,7 +233,18 @@ static int open_buffer(struct db **db, unsigned char *image, size_t size, size_t
 		rc = settings_memory(*db, err);
 	if (rc)
 		db_close(db);
+	else
+		sqlite3_file_control((*db)->sq, "main", SQLITE_FCNTL_FILE_POINTER,
+				     (void *)&(*db)->image);
 	return rc;
+}
+
+bool db_is_small_image(struct db *db)
+{
+	sqlite3_int64 size;
+
+	return db->image && !db->image->pMethods->xFileSize(db->image, &size) &&
+	       size <= SMALL_BYTES;
 }
 
 int db_open_image(struct db **out, unsigned char *image, size_t size, unsigned flags,
@@ -436,6 +450,7 @@ void db_close(struct db **db)
 	sqlite3_close_v2((*db)->sq);
 	if ((*db)->mapping)
 		munmap((*db)->mapping, (*db)->mapping_size);
+	db_cache_clear(*db);
 	sqlite3_free((*db)->load.triggers);
 	free(*db);
 	*db = NULL;

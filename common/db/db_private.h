@@ -4,6 +4,7 @@
 
 #include "common/base/prng.h"
 #include "common/db/db.h"
+#include "common/db/db_cache.h"
 #include "common/db/db_cluster.h"
 #include "common/db/db_schema.h"
 #include "common/db/db_statements.h"
@@ -35,6 +36,11 @@ struct db {
 	size_t mapping_size;
 	struct db_cluster cluster;
 	struct db_load load;
+	sqlite3_file *image; /* of a database that was opened from an image in memory */
+	bool from_fresh;     /* from db_memory(), or a replica of such a database */
+	int64_t rows_before; /* written before the connection was recycled */
+	struct db_cache_entry *cache;
+	unsigned cache_version;
 };
 
 /* The id of a statement whose text is built at run time; it is prepared once for each text. Consumes
@@ -124,6 +130,13 @@ int db_open_image(struct db **out, unsigned char *image, size_t size, unsigned f
 		  struct db_error *err);
 /* Takes ownership of a mapping of `room` bytes that begins with an image. */
 int db_open_mapping(struct db **out, void *mapping, size_t size, size_t room, struct db_error *err);
+/* Whether it is in memory, and not much larger than a new database. */
+bool db_is_small_image(struct db *db);
+/* Whether it is such a database, and is known to have the schema of a new one. */
+bool db_is_like_fresh(struct db *db);
+/* Forgets all but the contents, the parsed schema and the statements. If this returns false, the
+ * connection can only be closed. */
+bool db_reset(struct db *db);
 /* Gives the connection's stream of pkids a random seed. */
 void db_draw_seed(struct db *db);
 

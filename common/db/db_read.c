@@ -185,7 +185,8 @@ static void read_device(sqlite3_stmt *stmt, struct db_device *dev)
 	dev->enbloc = db_column_flag(stmt, 16);
 }
 
-int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err)
+static int query_device(struct db *db, const char *name, struct db_device *dev,
+			struct db_error *err)
 {
 	sqlite3_stmt *stmt = db_bind(db, DB_S_DEVICE, "t", name);
 	int rc;
@@ -207,6 +208,27 @@ int db_device_by_name(struct db *db, const char *name, struct db_device *dev, st
 	}
 	sqlite3_reset(stmt);
 	return rc;
+}
+
+int db_device_by_name(struct db *db, const char *name, struct db_device *dev, struct db_error *err)
+{
+	struct db_cached *c = db_cached(db, __func__, name);
+
+	if (!c || !c->complete) {
+		const int rc = query_device(db, name, dev, err);
+
+		if (rc || !c)
+			return rc;
+		db_cached_add(c, db_cache_copy(dev, sizeof(*dev)));
+		db_cached_add(c, dev->lines);
+		db_cached_add(c, dev->dial_rules);
+		c->complete = true;
+	}
+	*dev = *(struct db_device *)c->parts[0];
+	dev->lines = db_cache_copy(dev->lines, dev->n_lines * sizeof(*dev->lines));
+	dev->dial_rules =
+		db_cache_copy(dev->dial_rules, dev->n_dial_rules * sizeof(*dev->dial_rules));
+	return 0;
 }
 
 void db_device_free(struct db_device *dev)

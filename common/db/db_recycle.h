@@ -12,6 +12,8 @@ struct db_template;
 void db_recycle(struct db **db);
 /* The same for a database from db_clone(). */
 void db_template_recycle(struct db_template *t, struct db **db);
+/* The same for a replica. Only small replicas of a database from db_memory() are reused. */
+void db_replica_recycle(struct db **db);
 
 /* Prepares all statements of the template's next clone, or of the next db_memory() if `t` is NULL.
  * This pays off in a process that is about to fork many children, which each use that clone. */

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -10,8 +11,13 @@
 #include <unistd.h>
 
 #include "common/db/db_private.h"
+#include "common/db/db_recycle.h"
 
 #define GROWTH_BYTES (64 << 20) /* a replica in memory can grow by this plus its initial size */
+#define SPARES	     4
+
+/* Connections of discarded replicas. Parsing the schema is most of the cost of a small replica. */
+static _Atomic(struct db *) spares[SPARES];
 
 static void fail(struct db_query *q)
 {
@@ -20,10 +26,15 @@ static void fail(struct db_query *q)
 
 static void take_image(struct db_query *q, struct db_origin *origin)
 {
-	size_t size;
-	unsigned char *image = db_image(q, &size);
+	sqlite3_int64 length = 0;
+	unsigned char *image = q->db->image ? sqlite3_serialize(q->db->sq, "main", &length,
+								SQLITE_SERIALIZE_NOCOPY)
+					    : NULL;
+	size_t size = (size_t)length;
+	unsigned char *copy = image ? NULL : db_image(q, &size);
 	ssize_t n;
 
+	image = image ? image : copy;
 	if (!image)
 		return;
 	n = origin->fd = memfd_create("rehome-replica", MFD_CLOEXEC);
@@ -35,7 +46,7 @@ static void take_image(struct db_query *q, struct db_origin *origin)
 		origin->size = size;
 	if (n < 0 && origin->fd >= 0)
 		close(origin->fd);
-	sqlite3_free(image);
+	sqlite3_free(copy);
 }
 
 static void open_in_file(struct db_query *q, const struct db_origin *origin, const char *path)
@@ -53,16 +64,46 @@ static void open_in_file(struct db_query *q, const struct db_origin *origin, con
 		q->rc = db_open(&q->db, path, DB_READ_WRITE, q->err);
 }
 
+static bool map_origin(void *at, const struct db_origin *origin)
+{
+	return mmap(at, origin->size, PROT_READ | PROT_WRITE,
+		    MAP_PRIVATE | MAP_NORESERVE | MAP_FIXED, origin->fd, 0) != MAP_FAILED;
+}
+
+void db_replica_recycle(struct db **db)
+{
+	if (*db && db_is_like_fresh(*db) && db_reset(*db))
+		for (int i = 0; *db && i < SPARES; i++)
+			*db = atomic_exchange(&spares[i], *db);
+	db_close(db);
+}
+
+static struct db *reuse_spare(const struct db_origin *origin)
+{
+	const sqlite3_int64 size = (sqlite3_int64)origin->size;
+	struct db *db = NULL;
+
+	for (int i = 0; !db && i < SPARES; i++)
+		db = atomic_exchange(&spares[i], NULL);
+	if (!db)
+		return NULL;
+	db_draw_seed(db);
+	/* Only a write can make SQLite's file longer. */
+	if (db->image->pMethods->xWrite(db->image, "", 1, size - 1) ||
+	    db->image->pMethods->xTruncate(db->image, size) || !map_origin(db->mapping, origin))
+		db_close(&db);
+	return db;
+}
+
 static void open_in_memory(struct db_query *q, const struct db_origin *origin)
 {
 	const size_t room = 2 * origin->size + GROWTH_BYTES;
-	const int rights = PROT_READ | PROT_WRITE, flags = MAP_PRIVATE | MAP_NORESERVE;
-	void *mapping = mmap(NULL, room, rights, flags | MAP_ANONYMOUS, -1, 0);
+	void *mapping = mmap(NULL, room, PROT_READ | PROT_WRITE,
+			     MAP_PRIVATE | MAP_NORESERVE | MAP_ANONYMOUS, -1, 0);
 
 	if (mapping == MAP_FAILED) {
 		fail(q);
-	} else if (mmap(mapping, origin->size, rights, flags | MAP_FIXED, origin->fd, 0) ==
-		   MAP_FAILED) {
+	} else if (!map_origin(mapping, origin)) {
 		fail(q);
 		munmap(mapping, room);
 	} else {
@@ -81,20 +122,27 @@ int db_replica_new(struct db **out, struct db_origin *origin, const char *path,
 		   struct db_error *err)
 {
 	struct db_query q = { origin->db, "Copying the database", err, 0 };
+	const bool reusable = !path && db_is_like_fresh(origin->db);
 
 	if (!origin->size)
 		take_image(&q, origin);
-	q.db = NULL;
+	q.db = !q.rc && reusable ? reuse_spare(origin) : NULL;
 	if (!q.rc && path)
 		open_in_file(&q, origin, path);
-	else if (!q.rc)
+	else if (!q.rc && !q.db)
 		open_in_memory(&q, origin);
+	if (!q.rc)
+		q.db->from_fresh = reusable;
 	/* The base is kept where users' queries do not list it. Clients of listChange keep their
-	 * position when the node catches up, so that log must not get IDs of its own. */
-	db_query_run(&q, "INSERT INTO sqlite_sequence"
-			 " SELECT 'rehomereplica', coalesce(max(id), 0) FROM rehomechange;"
-			 "CREATE TRIGGER rehome_replica_log BEFORE INSERT ON rehomeobjectchange"
-			 " BEGIN SELECT RAISE(IGNORE); END");
+	 * position when the node catches up, so that log must not get IDs of its own. A
+	 * temporary trigger does not change the schema cookie. */
+	db_query_run(&q,
+		     "INSERT INTO sqlite_sequence"
+		     " SELECT 'rehomereplica', coalesce(max(id), 0) FROM rehomechange;"
+		     "CREATE %s TRIGGER IF NOT EXISTS rehome_replica_log"
+		     " BEFORE INSERT ON rehomeobjectchange"
+		     " BEGIN SELECT RAISE(IGNORE); END",
+		     path ? "" : "TEMP");
 	if (q.rc)
 		db_close(&q.db);
 	if (q.rc && path)
@@ -116,15 +164,15 @@ void db_replica_remove(const char *path)
 
 int64_t db_replica_base(struct db *db)
 {
-	struct db_query q = { .db = db, .doing = "" };
 	const unsigned broken = db->broken;
 	sqlite3_stmt *stmt;
 	int64_t base = -1;
+	int rc;
 
 	if (broken) /* a simulated lock must not make a replica pass for the shared database */
 		db_break(db, 0);
-	stmt = db_query_rows(&q, "SELECT seq FROM sqlite_sequence WHERE name = 'rehomereplica'");
-	while (db_query_next(&q, stmt))
+	stmt = db_bind(db, DB_S_REPLICA_BASE, "");
+	while (db_row(stmt, &rc))
 		base = sqlite3_column_int64(stmt, 0);
 	if (broken)
 		db_break(db, broken);
@@ -147,21 +195,15 @@ int db_replica_seal(struct db *db, struct db_error *err)
 int db_forwards_written(struct db *db, int64_t *cursor, void (*each)(void *arg, const char *number),
 			void *arg, struct db_error *err)
 {
-	struct db_query q = { db, "Reading the changes", err, 0 };
-	sqlite3_stmt *stmt = db_query_rows(
-		&q,
-		"SELECT h.id, iif(h.tablename = 'numplandynamic', '*' || h.rowpkid, c.fknumplan)"
-		" FROM rehomechange AS h LEFT JOIN callforwarddynamic AS c"
-		" ON h.tablename = 'callforwarddynamic' AND c.pkid = h.rowpkid"
-		" WHERE h.id > %lld ORDER BY h.id",
-		(long long)*cursor);
+	sqlite3_stmt *stmt = db_bind(db, DB_S_FORWARDS_WRITTEN, "l", *cursor);
+	int rc;
 
-	while (db_query_next(&q, stmt)) {
+	while (db_row(stmt, &rc)) {
 		*cursor = sqlite3_column_int64(stmt, 0);
 		if (db_column_text(stmt, 1))
 			each(arg, db_query_text(stmt, 1));
 	}
-	return q.rc;
+	return rc ? db_last_error(db, "Reading the changes", err) : 0;
 }
 
 /* A change of numplan would make every CallManager read all numbers again. */
@@ -211,7 +253,7 @@ int db_replicated_tables(struct db *db)
 
 int64_t db_rows_written(struct db *db)
 {
-	return sqlite3_total_changes64(db->sq);
+	return sqlite3_total_changes64(db->sq) - db->rows_before;
 }
 
 unsigned db_broken(const struct db *db)

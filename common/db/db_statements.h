@@ -14,6 +14,8 @@
 #define DB_CSS_NAME(fk)                                                                            \
 	" CASE WHEN " fk " IS NOT NULL THEN"                                                       \
 	" (SELECT name FROM callingsearchspace WHERE pkid = " fk ") END"
+/* SQLite builds a table for an IN list of three or more values each time that a statement runs. */
+#define DB_IS_ENDPOINT "d.tkclass NOT IN (2, 7) AND d.tkclass <> 18"
 /* Number ?1 in either spelling. A database upgraded from version 2 may have both. */
 #define DB_IS_NUMBER	  E164_SQL_SAME("n.dnorpattern", "?1")
 #define DB_EXACT_FIRST	  " ORDER BY n.dnorpattern <> ?1"
@@ -77,6 +79,13 @@
 	X(UNDO, "ROLLBACK TO writer")                                                              \
 	X(SNAPSHOT, "SELECT max(rowid) FROM sqlite_master")                                        \
 	X(DATA_VERSION, "PRAGMA data_version")                                                     \
+	/* replicas */                                                                             \
+	X(REPLICA_BASE, "SELECT seq FROM sqlite_sequence WHERE name = 'rehomereplica'")            \
+	X(FORWARDS_WRITTEN,                                                                        \
+	  "SELECT h.id, iif(h.tablename = 'numplandynamic', '*' || h.rowpkid, c.fknumplan)"        \
+	  " FROM rehomechange AS h LEFT JOIN callforwarddynamic AS c"                              \
+	  " ON h.tablename = 'callforwarddynamic' AND c.pkid = h.rowpkid"                          \
+	  " WHERE h.id > ?1 ORDER BY h.id")                                                        \
 	/* lookups: name -> pkid */                                                                \
 	X(NODE_PKID, "SELECT pkid FROM processnode WHERE name = ?1")                               \
 	X(CALLMANAGER_PKID, "SELECT c.pkid FROM callmanager AS c JOIN processnode AS n"            \
@@ -88,7 +97,7 @@
 	X(DIALRULES_PKID, "SELECT pkid FROM dialrules WHERE name = ?1")                            \
 	/* The first row counts. UNION ALL avoids the second half if the spelling is exact. */     \
 	X(DEVICE_PKID,                                                                             \
-	  "SELECT pkid FROM device WHERE name = ?1 AND tkclass NOT IN (2, 7, 18)"                  \
+	  "SELECT pkid FROM device AS d WHERE name = ?1 AND " DB_IS_ENDPOINT                       \
 	  " UNION ALL SELECT * FROM (SELECT pkid FROM device WHERE name = ?1 COLLATE NOCASE"       \
 	  " AND tkclass NOT IN (2, 7, 18) ORDER BY name LIMIT 1)")                                 \
 	X(ENDUSER_PKID, "SELECT pkid FROM enduser WHERE userid = ?1")                              \
@@ -252,8 +261,8 @@
 	X(MEMBERS, "SELECT c.ctiid FROM callmanagergroupmember AS m"                               \
 		   " JOIN callmanager AS c ON c.pkid = m.fkcallmanager"                            \
 		   " WHERE m.fkcallmanagergroup = ?1 ORDER BY m.priority")                         \
-	X(DEVICE, "SELECT " DB_DEVICE_COLUMNS DB_DEVICE_TABLES                                     \
-		  " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18)")                            \
+	X(DEVICE,                                                                                  \
+	  "SELECT " DB_DEVICE_COLUMNS DB_DEVICE_TABLES " WHERE d.name = ?1 AND " DB_IS_ENDPOINT)   \
 	X(DEVICES, "SELECT " DB_DEVICE_COLUMNS ", (SELECT n.dnorpattern"                           \
 		   " FROM devicenumplanmap AS m JOIN numplan AS n ON n.pkid = m.fknumplan"         \
 		   " WHERE m.fkdevice = d.pkid ORDER BY m.numplanindex)" DB_DEVICE_TABLES          \
@@ -343,20 +352,19 @@
 			      " ORDER BY d.name")                                                  \
 	X(CONTROLLED_ENDUSER_AFTER, DB_CONTROLLED_AFTER("enduser"))                                \
 	X(CONTROLLED_APPUSER_AFTER, DB_CONTROLLED_AFTER("applicationuser"))                        \
-	X(DEVICE_INFO,                                                                             \
-	  "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"                       \
-	  " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                              \
-	  " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"                  \
-	  " m.label, gn.dnorpattern, gr.name"                                                      \
-	  " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"                            \
-	  " LEFT JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"                                \
-	  " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                                        \
-	  " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"                          \
-	  " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"                      \
-	  " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                               \
-	  " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                               \
-	  " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"                       \
-	  " WHERE d.name = ?1 AND d.tkclass NOT IN (2, 7, 18) ORDER BY m.numplanindex")            \
+	X(DEVICE_INFO, "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"          \
+		       " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                 \
+		       " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"     \
+		       " m.label, gn.dnorpattern, gr.name"                                         \
+		       " FROM device AS d JOIN typemodel AS t ON t.enum = d.tkmodel"               \
+		       " LEFT JOIN devicenumplanmap AS m ON m.fkdevice = d.pkid"                   \
+		       " LEFT JOIN numplan AS n ON n.pkid = m.fknumplan"                           \
+		       " LEFT JOIN routepartition AS r ON r.pkid = n.fkroutepartition"             \
+		       " LEFT JOIN pickupgrouplinemap AS gl ON gl.fknumplan_line = n.pkid"         \
+		       " LEFT JOIN pickupgroup AS g ON g.pkid = gl.fkpickupgroup"                  \
+		       " LEFT JOIN numplan AS gn ON gn.pkid = g.fknumplan_pickup"                  \
+		       " LEFT JOIN routepartition AS gr ON gr.pkid = gn.fkroutepartition"          \
+		       " WHERE d.name = ?1 AND " DB_IS_ENDPOINT " ORDER BY m.numplanindex")        \
 	X(PERSONS, "SELECT name, number FROM (SELECT coalesce(nullif(u.displayname, ''),"          \
 		   " nullif(trim(coalesce(u.firstname, '') || ' ' || coalesce(u.lastname, '')),"   \
 		   " ''), u.userid) AS name, coalesce(nullif(u.telephonenumber, ''),"              \

@@ -111,8 +111,13 @@ void db_template_prepare(struct db_template *t)
 
 int db_memory(struct db **out, struct db_error *err)
 {
+	int rc;
+
 	pthread_once(&fresh_once, expand_fresh);
-	return db_clone(out, &fresh, err);
+	rc = db_clone(out, &fresh, err);
+	if (!rc)
+		(*out)->from_fresh = true;
+	return rc;
 }
 
 /* Whether the connection has a statement that is not in its table. */
@@ -127,48 +132,65 @@ static bool has_foreign_statement(struct db *db)
 	return others > 0;
 }
 
-/* To SQLite this looks like a write by another process: it sees a different change counter and
- * drops its cached pages, but keeps the parsed schema because the schema cookie is the same. */
-static bool restore_image(struct db *db, const struct db_template *t)
+static bool has_cookie_of(struct db *db, const struct db_template *t)
 {
-	enum { COOKIE = 40 }; /* offset in the file's header */
-	struct db_query q = { .db = db, .doing = "" };
-	sqlite3_file *file = NULL;
+	enum { COOKIE = 40 }; /* offset of the schema cookie in the file's header */
 	unsigned char cookie[4];
+
+	return t->image && db->image &&
+	       !db->image->pMethods->xRead(db->image, cookie, sizeof(cookie), COOKIE) &&
+	       !memcmp(cookie, t->image + COOKIE, sizeof(cookie));
+}
+
+bool db_is_like_fresh(struct db *db)
+{
+	return db->from_fresh && db_is_small_image(db) && has_cookie_of(db, &fresh);
+}
+
+bool db_reset(struct db *db)
+{
+	struct db blank = { .sq = db->sq,
+			    .image = db->image,
+			    .mapping = db->mapping,
+			    .mapping_size = db->mapping_size };
+	struct db_query q = { .db = db, .doing = "" };
 	char *drops;
 
+	db_break(db, 0);
+	db_cache_clear(db);
+	for (int id = 0; id < DB_S_COUNT; id++) {
+		blank.stmts[id] = db->stmts[id];
+		if (sqlite3_stmt_busy(blank.stmts[id]))
+			sqlite3_reset(blank.stmts[id]);
+	}
+	*db = blank;
 	if (!sqlite3_get_autocommit(db->sq) || has_foreign_statement(db))
 		return false;
 	/* Dropping a table would make SQLite prepare all statements again. */
 	drops = db_query_join(&q, ";",
 			      "SELECT iif(type = 'table', printf('DELETE FROM temp.\"%%w\"', name),"
 			      " printf('DROP %%s IF EXISTS temp.\"%%w\"', type, name)) FROM"
-			      " temp.sqlite_schema WHERE sql NOT NULL ORDER BY type = 'table'");
+			      " temp.sqlite_schema WHERE sql NOT NULL"
+			      " AND name <> 'rehome_replica_log' ORDER BY type = 'table'");
 	db_query_run(&q, "%s", drops);
 	sqlite3_free(drops);
-	sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
-	return !q.rc && file && file->pMethods &&
-	       !file->pMethods->xRead(file, cookie, sizeof(cookie), COOKIE) &&
-	       !memcmp(cookie, t->image + COOKIE, sizeof(cookie)) &&
-	       !file->pMethods->xWrite(file, t->image, (int)t->size, 0) &&
-	       !file->pMethods->xTruncate(file, (sqlite3_int64)t->size) &&
-	       !sqlite3_db_release_memory(db->sq);
+	db->rows_before = sqlite3_total_changes64(db->sq);
+	return !q.rc && !sqlite3_db_release_memory(db->sq);
+}
+
+/* To SQLite this looks like a write by another process. It keeps the parsed schema, because the
+ * schema cookie is the same. */
+static bool restore_image(struct db *db, const struct db_template *t)
+{
+	sqlite3_file *file = db->image;
+
+	return has_cookie_of(db, t) && !file->pMethods->xWrite(file, t->image, (int)t->size, 0) &&
+	       !file->pMethods->xTruncate(file, (sqlite3_int64)t->size);
 }
 
 void db_template_recycle(struct db_template *t, struct db **db)
 {
-	struct db blank = { 0 };
-
-	if (!*db)
-		return;
-	db_break(*db, 0);
-	blank.sq = (*db)->sq;
-	for (int id = 0; id < DB_S_COUNT; id++) {
-		blank.stmts[id] = (*db)->stmts[id];
-		sqlite3_reset(blank.stmts[id]);
-	}
-	**db = blank;
-	if (t->image && restore_image(*db, t))
+	if (*db && db_reset(*db) && restore_image(*db, t))
 		*db = atomic_exchange(&t->ready, *db);
 	db_close(db);
 }

@@ -64,8 +64,13 @@ static int read_groups(struct db *db, struct db_user *user)
 int db_user_by_id(struct db *db, const char *userid, struct db_user *user, struct db_error *err)
 {
 	static const struct db_fact none[DB_FACTS_MAX];
+	struct db_cached *c = db_cached(db, __func__, userid);
 	int rc = 0;
 
+	if (c && c->complete) {
+		*user = *(struct db_user *)c->parts[0];
+		return 0;
+	}
 	memset(user, 0, sizeof(*user));
 	snprintf(user->userid, sizeof(user->userid), "%s", userid);
 	for (int application = 0; application < 2 && !rc; application++) {
@@ -79,6 +84,10 @@ int db_user_by_id(struct db *db, const char *userid, struct db_user *user, struc
 		sqlite3_reset(stmt);
 		user->application = application;
 		rc = read_groups(db, user);
+		if (!rc && c) {
+			db_cached_add(c, db_cache_copy(user, sizeof(*user)));
+			c->complete = true;
+		}
 		if (!rc)
 			return 0;
 	}

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/db/db_cache.h"
 #include "common/db/db_cluster.h"
 #include "common/db/db_replica.h"
 #include "common/msg/messages.h"
@@ -176,6 +177,7 @@ void sdl_database_resource(struct sdl_resource *resource, struct sdl_database *p
 struct filling {
 	struct param_set *params;
 	uint8_t node;
+	struct db_cached *kept; /* pairs of ID and value; or NULL */
 };
 
 static const char *service_name(enum db_service service)
@@ -201,17 +203,35 @@ static int fill(void *arg, const struct db_parameter *p)
 	enum param_id id = service ? param_stored(service, p->name) : PARAM_IDS;
 	char why[256];
 
-	if (id != PARAM_IDS && p->value && (!p->node_id || p->node_id == f->node) &&
-	    param_set_parse(f->params, id, p->value, why, sizeof(why)))
+	if (id == PARAM_IDS || !p->value || (p->node_id && p->node_id != f->node))
+		return 0;
+	if (param_set_parse(f->params, id, p->value, why, sizeof(why))) {
 		fprintf(stderr, "%s: %s; the parameter keeps its former value\n", p->name, why);
+		f->kept = NULL;
+	} else if (f->kept) {
+		db_cached_add(f->kept, db_cache_copy(&id, sizeof(id)));
+		db_cached_add(f->kept, db_cache_copy(p->value, strlen(p->value) + 1));
+	}
 	return 0;
 }
 
 int sdl_database_params(struct db *db, uint8_t node, struct param_set *params, struct db_error *err)
 {
-	struct filling f = { .params = params, .node = node };
+	const char key[] = { (char)node, '\0' };
+	struct filling f = { params, node, db_cached(db, __func__, key) };
+	char why[256];
+	int rc;
 
-	return db_each_parameter(db, fill, &f, err);
+	if (f.kept && f.kept->complete) {
+		for (size_t i = 0; i < f.kept->parts_n; i += 2)
+			param_set_parse(params, *(enum param_id *)f.kept->parts[i],
+					f.kept->parts[i + 1], why, sizeof(why));
+		return 0;
+	}
+	rc = db_each_parameter(db, fill, &f, err);
+	if (f.kept)
+		f.kept->complete = !rc;
+	return rc;
 }
 
 int sdl_database_of_run(struct sdl_real_options *o, struct sdl_database *place, uint8_t notify_type,

@@ -1,5 +1,7 @@
 /* A recycled database cannot be told from a new one. */
 #include "common/db/db_recycle.h"
+#include "common/db/db_cache.h"
+#include "common/db/db_replica.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -80,12 +82,106 @@ START_TEST(statements_are_kept_and_temporary_tables_are_emptied)
 }
 END_TEST
 
+static void execute(struct db *on, const char *sql)
+{
+	ck_assert_int_eq(sqlite3_exec(db_sqlite(on), sql, NULL, NULL, NULL), SQLITE_OK);
+}
+
+/* Makes, checks, changes and discards a replica. Returns whether its connection was reused. */
+static bool use_replica(void)
+{
+	static const char *const same[] = { "SELECT name FROM routepartition ORDER BY 1",
+					    "SELECT * FROM region", "PRAGMA integrity_check",
+					    "SELECT * FROM rehomeobjectchange" };
+	struct db_origin origin = { .db = db };
+	struct db *replica;
+	bool reused;
+
+	OK(db_replica_new(&replica, &origin, NULL, &err));
+	db_origin_release(&origin);
+	reused = sqlite3_total_changes(db_sqlite(replica)) > 1;
+	ck_assert_int_eq(db_rows_written(replica), 1);
+	ck_assert_int_eq(db_replica_base(replica), db_last_change(db));
+	execute(replica, "UPDATE routepartition SET description = 'not logged'");
+	for (size_t i = 0; i < sizeof(same) / sizeof(same[0]); i++)
+		ck_assert_uint_eq(db_fixture_hash_rows(replica, same[i]),
+				  db_fixture_hash_rows(db, same[i]));
+	OK(db_add_partition(replica, "private", &err));
+	db_break(replica, DB_LOCKED | DB_FULL);
+	db_replica_recycle(&replica);
+	return reused;
+}
+
+START_TEST(a_replica_is_reused_for_another_size_but_not_for_another_schema)
+{
+	open_and_fill();
+	use_replica();
+	execute(db, "UPDATE region SET defaultcodec = zeroblob(100000)");
+	ck_assert(use_replica());
+	db_recycle(&db);
+	open_and_fill();
+	ck_assert(use_replica());
+	execute(db, "ALTER TABLE region ADD COLUMN own");
+	ck_assert(!use_replica());
+	ck_assert(!use_replica());
+	db_close(&db);
+}
+END_TEST
+
+static bool was_cached(void)
+{
+	struct db_cached *c = db_cached(db, __func__, "key");
+	const bool complete = c && c->complete;
+
+	if (c)
+		c->complete = true;
+	return complete;
+}
+
+static bool finds_user(void)
+{
+	struct db_user user;
+
+	return db_user_by_id(db, "reader", &user, &err) == 0;
+}
+
+START_TEST(the_cache_hides_no_write_rollback_lock_or_reuse)
+{
+	static const char add[] = "INSERT INTO applicationuser (name) VALUES ('reader')";
+	static const char remove[] = "DELETE FROM applicationuser WHERE name = 'reader'";
+
+	open_and_fill();
+	ck_assert(!was_cached() && !finds_user());
+	ck_assert(was_cached());
+	execute(db, add);
+	ck_assert(!was_cached() && finds_user());
+	db_break(db, DB_LOCKED);
+	ck_assert(!finds_user());
+	db_break(db, 0);
+	OK(db_begin(db, &err));
+	execute(db, remove);
+	ck_assert(!finds_user());
+	db_rollback(db);
+	ck_assert(finds_user());
+	execute(db, remove);
+	ck_assert(!finds_user());
+	execute(db, add);
+	ck_assert(finds_user());
+	db_recycle(&db);
+	OK(db_memory(&db, &err));
+	ck_assert(!finds_user());
+	db_close(&db);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(the_connection_is_reused_without_its_rows_and_faults),
 		SUITE_CASE(no_transaction_or_change_of_the_schema_survives),
 		SUITE_CASE(statements_are_kept_and_temporary_tables_are_emptied),
+		SUITE_CASE(a_replica_is_reused_for_another_size_but_not_for_another_schema),
+		SUITE_CASE(the_cache_hides_no_write_rollback_lock_or_reuse),
 	};
 
 	return suite_main(argc, argv, "unit/test_db_recycle", cases,

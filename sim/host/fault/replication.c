@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/db/db_recycle.h"
 #include "sdl/database.h"
 #include "sim/host/fault/replication_private.h"
 #include "sim/topology/topology.h"
@@ -171,7 +172,7 @@ static void discard(struct sim_host *host, uint8_t node)
 	struct sim_replication *r = host->replication;
 	struct store *s = &r->stores[node];
 
-	db_close(&s->db);
+	db_replica_recycle(&s->db);
 	if (*s->path)
 		db_replica_remove(s->path);
 	s->replica = (struct sim_replica){ 0 };
