@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "common/db/db.h"
+#include "common/db/db_bulk.h"
 #include "common/db/db_recycle.h"
 #include "sim/base/output.h"
 #include "sim/state/mesh.h"
@@ -66,11 +66,15 @@ static int up(struct running *r, struct sim_error *err)
 					      p->topology->realistic ? BACKLOG_MAX : EVENTS_MAX,
 				      .record_size = TRIAL_RECORD_SIZE };
 	struct db_error why = { 0 };
+	int rc;
 
 	if (db_memory(&r->db, &why) < 0)
 		return sim_fail(err, SIM_UNKNOWN, "cannot create the database: %s", why.text);
 	db_seed(r->db, p->seed);
-	if (sim_topology_fill(p->topology, r->db, err) < 0)
+	db_journal(r->db, false);
+	rc = sim_topology_fill(p->topology, r->db, err);
+	db_journal(r->db, true);
+	if (rc < 0)
 		return -1;
 	o.db = r->db;
 	if (sim_host_virtual(&r->host, &o, err) < 0)
