@@ -60,8 +60,7 @@ bool watch_check(struct watch *w, enum watch_rule rule, bool ok, const char *for
 
 	if (!w->strict && rule >= WATCH_TRUE_CAUSE && rule <= WATCH_WINDOW)
 		return true;
-	if (w->coverage)
-		__atomic_fetch_add(&w->coverage->reached[rule], 1, __ATOMIC_RELAXED);
+	w->reached[rule]++;
 	if (ok)
 		return true;
 	va_start(ap, format);
@@ -481,6 +480,8 @@ void watch_destroy(struct watch **watch)
 
 	if (!w)
 		return;
+	for (int rule = 0; w->coverage && rule < WATCH_RULES; rule++)
+		__atomic_fetch_add(&w->coverage->reached[rule], w->reached[rule], __ATOMIC_RELAXED);
 	watch_apps_free(w);
 	watch_calls_free(w->calls);
 	watch_lives_free(w->lives);

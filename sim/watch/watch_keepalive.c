@@ -187,6 +187,11 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 		param_set_defaults(&w->phone_params);
 		param_set_read(&w->phone_params, (const char *)e->payload, e->payload_len, why,
 			       sizeof(why));
+		for (int sip = 0; sip < 2; sip++) {
+			const struct watch_keepalive k = { .sip = sip };
+
+			w->phone_limit_ns[sip] = interval_ns(w, &k) + patience_ns(w, &k);
+		}
 	}
 	w->phones_isolated |= e->number == SIG_SimNetwork && e->kind == SDL_REC_IN;
 	p = w->phone_params.speed ? watch_place_of(w, out ? e->from : e->to) : NULL;
@@ -208,9 +213,7 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 static void look_at_station(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
-	const int64_t most = param_value(&w->phone_params, PARAM_STATION_KEEPALIVES_MISSED_MAX);
-	const int64_t limit_ns = is_independent(w) ? interval_ns(w, k) + patience_ns(w, k)
-						   : (most + 1) * interval_ns(w, k);
+	const int64_t limit_ns = w->phone_limit_ns[k->sip];
 	const int64_t since_ns = MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns);
 
 	/* A skewed clock runs a few percent slow. */
@@ -225,20 +228,21 @@ void watch_keepalive_look(struct watch *w)
 {
 	const struct sdl_pid phones = { .node = SIM_NODE_PHONES, .app = SDL_APP_PHONES };
 	const struct sim_program *program = sim_host_program_at(w->host, phones.node, phones.app);
+	int64_t now_ns, since_ns;
 
 	/* Only exploration gives all nodes the same parameters. */
 	if (!w->strict || !w->phone_params.speed || !program || program->state != SIM_READY)
 		return;
+	now_ns = watch_own_ns(w, phones, w->now_ns);
+	since_ns = watch_own_ns(w, phones, program->since_ns);
 	for (size_t i = 0; i < w->topology->devices_n; i++) {
 		const struct watch_place *p = &w->places[i];
 		const struct watch_keepalive *k = &p->keepalive;
-		const int64_t silent_ns =
-			watch_own_ns(w, phones, w->now_ns) -
-			MAX(k->heard_ns, watch_own_ns(w, phones, program->since_ns));
+		const int64_t silent_ns = now_ns - MAX(k->heard_ns, since_ns);
 
 		if (p->node)
 			watch_check(w, WATCH_PHONE_LEAVES,
-				    silent_ns <= interval_ns(w, k) + patience_ns(w, k) + SLACK_NS,
+				    silent_ns <= w->phone_limit_ns[k->sip] + SLACK_NS,
 				    "%s stays with node %u after %lld ms of silence", name_of(w, p),
 				    p->node, (long long)(silent_ns / NS_PER_MS));
 	}

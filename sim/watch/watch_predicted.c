@@ -253,7 +253,7 @@ static void on_watched(struct watch *w, const struct sdl_record_entry *e)
 		const char *spec = watched->all[i];
 		char *rest = item;
 
-		if (strncmp(spec, name, n) != 0 || !is_receiver(w, e, spec + n))
+		if (*spec != *name || strncmp(spec, name, n) != 0 || !is_receiver(w, e, spec + n))
 			continue;
 		snprintf(item, sizeof(item), "%s", spec);
 		strsep(&rest, " ");

@@ -86,6 +86,7 @@ struct watch {
 	struct sim_reader *reader;
 	struct sim_fault fault; /* of the current entry, if that is an SDL_REC_FAULT */
 	struct watch_coverage *coverage;
+	uint64_t reached[WATCH_RULES]; /* added to the coverage at the end: workers share that */
 	unsigned rare;
 	struct watch_breach breach;
 	int64_t now_ns; /* of the entry being looked at */
@@ -140,6 +141,7 @@ struct watch {
 	struct watch_limits *limits;
 	struct watch_guesses *guesses;
 	struct param_set phone_params;	 /* of the phones program; speed 0 = not known */
+	int64_t phone_limit_ns[2];	 /* the longest silence that they allow: SCCP, SIP */
 	bool phones_isolated;		 /* their network has changed */
 	struct watch_wan *wan;		 /* NULL without sites */
 	struct watch_progress *progress; /* NULL unless the watch is strict */

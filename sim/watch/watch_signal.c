@@ -54,11 +54,15 @@ static bool matches(const ProtobufCMessage *m, const char *field, const char *pa
 void watch_signal_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	const struct contract *const end = contracts + sizeof(contracts) / sizeof(contracts[0]);
+	static _Thread_local bool has_none[SIGNAL_COUNT];
 	ProtobufCMessage *m = NULL;
 
-	if (!w->strict || (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN))
+	if (!w->strict || (e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
+	    e->number >= SIGNAL_COUNT || has_none[e->number])
 		return;
+	has_none[e->number] = true;
 	for (const struct contract *c = contracts; c < end; c++) {
+		has_none[c->signal] = false;
 		if (c->signal != e->number || (c->sender && (e->from.app != SDL_APP_CALLMANAGER ||
 							     e->from.type != c->sender)))
 			continue;
