@@ -10,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/msg/signal.h"
+#include "common/base/checked.h"
+#include "common/msg/codec.h"
 #include "sdl/view/meaning.h"
 #include "sdl/view/text.h"
 
@@ -262,17 +263,40 @@ static void put_fields(struct sdl_text *t, const ProtobufCMessage *message, int 
 	}
 }
 
+/* The codec builds a whole message in `space`. If it declines, that holds a shallow copy of what
+ * protobuf-c has unpacked. */
+struct unpacked {
+	ProtobufCMessage *original;
+	_Alignas(8) uint8_t space[];
+};
+
 ProtobufCMessage *sdl_fields_unpack(uint16_t signal, const uint8_t *bytes, size_t len)
 {
 	const struct signal_def *def = signal_def(signal);
+	const size_t room = def ? def->message->sizeof_message + 256 + 8 * len : 0;
+	struct unpacked *u;
 
-	return def ? protobuf_c_message_unpack(def->message, NULL, len, bytes) : NULL;
+	if (!def)
+		return NULL;
+	u = checked_malloc(sizeof(*u) + room);
+	u->original = NULL;
+	if (bytes && msg_codecs[signal].unpack(bytes, bytes + len,
+					       &(struct msg_space){ u->space, u->space + room }))
+		return (void *)u->space;
+	u->original = protobuf_c_message_unpack(def->message, NULL, len, bytes);
+	if (u->original)
+		return memcpy(u->space, u->original, def->message->sizeof_message);
+	free(u);
+	return NULL;
 }
 
 void sdl_fields_free(ProtobufCMessage **message)
 {
-	if (*message)
-		protobuf_c_message_free_unpacked(*message, NULL);
+	struct unpacked *u = *message ? (struct unpacked *)(void *)*message - 1 : NULL;
+
+	if (u && u->original)
+		protobuf_c_message_free_unpacked(u->original, NULL);
+	free(u);
 	*message = NULL;
 }
 
