@@ -29,13 +29,13 @@ void type_index_init(struct type_index *t, struct sdl_program *p, const struct s
 	t->row = must_calloc(cells, sizeof *t->row);
 	for (uint16_t i = 0; i < def->rows_n; i++) {
 		const struct sdl_row *r = &def->rows[i];
+		uint16_t *column = &t->row[t->column[r->signal]];
 
-		for (uint8_t s = 0; s < def->states_n; s++) {
-			uint16_t *cell = &t->row[s * t->columns + t->column[def->rows[i].signal]];
-
-			if (r->state == s || (r->state == SDL_ANY && !*cell))
-				*cell = (uint16_t)(i + 1);
-		}
+		if (r->state < def->states_n)
+			column[(size_t)r->state * t->columns] = (uint16_t)(i + 1);
+		for (size_t cell = 0; r->state == SDL_ANY && cell < cells; cell += t->columns)
+			if (!column[cell])
+				column[cell] = (uint16_t)(i + 1);
 	}
 }
 

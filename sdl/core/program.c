@@ -85,10 +85,13 @@ static void note_beginning(struct sdl_program *p)
 
 struct sdl_program *sdl_program_new(const struct sdl_config *config, int64_t now)
 {
-	struct sdl_program *p = calloc(1, sizeof *p);
+	struct sdl_program *p = malloc(sizeof *p);
 
+	_Static_assert(sizeof *p - offsetof(struct sdl_program, scratch) < sizeof p->scratch + 8,
+		       "scratch must be last");
 	if (!p)
 		abort();
+	memset(p, 0, offsetof(struct sdl_program, scratch));
 	p->config = *config;
 	p->params = *config->params;
 	p->name = copy_text(config->name);
@@ -546,8 +549,12 @@ void program_each_of(struct sdl_program *p, uint8_t type,
 void sdl_program_each(struct sdl_program *p, void (*visit)(void *arg, struct sdl_process *process),
 		      void *arg)
 {
-	for (int i = 0; i < 256; i++)
+	for (int i = 0, left = p->config.types_n; left && i < 256; i++) {
+		if (!p->types[i])
+			continue;
 		program_each_of(p, (uint8_t)i, visit, arg);
+		left--;
+	}
 }
 
 const struct sdl_type *sdl_process_type(const struct sdl_process *process)

@@ -223,6 +223,8 @@ const struct sdl_record_entry *sdl_record_next(const struct sdl_record *r,
 		head = sdl_record_head(r);
 		if (cursor->at >= head)
 			return NULL;
+		for (size_t ahead = PREFETCH; ahead <= PREFETCH + CACHE_LINE; ahead += CACHE_LINE)
+			__builtin_prefetch(ring->bytes + ((cursor->at + ahead) & (ring->size - 1)));
 		len = entry_len(ring, cursor->at, head);
 		e = len ? taken(r, cursor->at, len) : NULL;
 		atomic_thread_fence(memory_order_acquire);

@@ -55,10 +55,13 @@ void peer_touch(struct links *l, struct peer *peer)
 
 struct links *links_new(struct sdl_program *p)
 {
-	struct links *l = calloc(1, sizeof *l);
+	struct links *l = malloc(sizeof *l);
 
+	_Static_assert(sizeof *l - offsetof(struct links, frame) < sizeof l->frame + 8,
+		       "frame must be last");
 	if (!l)
 		abort();
+	memset(l, 0, offsetof(struct links, frame));
 	l->program = p;
 	return l;
 }

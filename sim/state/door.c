@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/quick_text.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/core/core.h"
@@ -173,9 +174,9 @@ static void look_at_process(void *arg, struct sdl_process *process)
 	door->processes = sim_grow(door->processes, door->processes_n, sizeof(*p));
 	p = &door->processes[door->processes_n++];
 	p->pid = process->pid;
-	snprintf(p->type, sizeof(p->type), "%s", type->name);
-	snprintf(p->state, sizeof(p->state), "%s", type->states[process->state].name);
-	snprintf(p->label, sizeof(p->label), "%s", sdl_process_label(process));
+	text_copy(p->type, sizeof(p->type), type->name);
+	text_copy(p->state, sizeof(p->state), type->states[process->state].name);
+	text_copy(p->label, sizeof(p->label), sdl_process_label(process));
 	p->since_ns = process->since;
 	p->born_ns = process->born;
 	for (const struct timer *r = process->timers; r; r = r->next)
