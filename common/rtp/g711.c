@@ -1,6 +1,8 @@
 /* Both laws are floating-point formats: a sign, a 3-bit segment and a 4-bit step within the segment. */
 #include "common/rtp/g711.h"
 
+#include <pthread.h>
+
 enum { SIGN = 0x80, ULAW_BIAS = 132, ALAW_INVERTED_BITS = 0x55 };
 
 /* 0 below 256, and one more for each doubling. */
@@ -47,16 +49,33 @@ static int16_t from_alaw(uint8_t byte)
 	return (int16_t)(code & SIGN ? magnitude : -magnitude);
 }
 
+/* A-law, then u-law. Neither depends on the two lowest bits of a sample. */
+static uint8_t encoded[2][1 << 14];
+static int16_t decoded[2][256];
+static pthread_once_t tables_once = PTHREAD_ONCE_INIT;
+
+static void fill_tables(void)
+{
+	for (int i = 0; i < 1 << 14; i++) {
+		encoded[0][i] = to_alaw((int16_t)(i << 2));
+		encoded[1][i] = to_ulaw((int16_t)(i << 2));
+	}
+	for (int i = 0; i < 256; i++) {
+		decoded[0][i] = from_alaw((uint8_t)i);
+		decoded[1][i] = from_ulaw((uint8_t)i);
+	}
+}
+
 void g711_encode(enum g711_law law, const int16_t *samples, uint8_t *bytes, size_t n)
 {
+	pthread_once(&tables_once, fill_tables);
 	for (size_t i = 0; i < n; i++)
-		bytes[i] = law == G711_ULAW ? to_ulaw(samples[i]) : to_alaw(samples[i]);
+		bytes[i] = encoded[law == G711_ULAW][(uint16_t)samples[i] >> 2];
 }
 
 void g711_decode(enum g711_law law, const uint8_t *bytes, int16_t *samples, size_t n)
 {
-	int16_t (*const decode)(uint8_t) = law == G711_ULAW ? from_ulaw : from_alaw;
-
+	pthread_once(&tables_once, fill_tables);
 	for (size_t i = 0; i < n; i++)
-		samples[i] = decode(bytes[i]);
+		samples[i] = decoded[law == G711_ULAW][bytes[i]];
 }
