@@ -77,9 +77,9 @@ const char *param_unit_name(enum param_unit unit)
 enum param_id param_by_name(const char *service, const char *name)
 {
 	for (int i = 0; i < PARAM_IDS; i++) {
-		if (service && strcasecmp(service, param_service_name(defs[i].service)) != 0)
+		if ((*name | 0x20) != (*defs[i].name | 0x20) || strcasecmp(name, defs[i].name) != 0)
 			continue;
-		if (strcasecmp(name, defs[i].name) == 0)
+		if (!service || strcasecmp(service, param_service_name(defs[i].service)) == 0)
 			return (enum param_id)i;
 	}
 	return PARAM_IDS;
@@ -338,7 +338,9 @@ int64_t param_ns(const struct param_set *set, enum param_id id)
 	default:
 		abort();
 	}
-	return set->value[id] * unit_ns / (def->scaled && set->speed > 1 ? set->speed : 1);
+	if (def->scaled && set->speed > 1)
+		return set->value[id] * unit_ns / set->speed;
+	return set->value[id] * unit_ns;
 }
 
 const char *param_text(const struct param_set *set, enum param_id id)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/db/db_replica.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/checklist.h"
 #include "sim/admin/depend.h"
@@ -482,7 +483,9 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 	} else if (!rc) {
 		admin_open(&w->admin, db);
 		w->admin.reads_files = true;
-		rc = admin_parameter_table(db, false, &e);
+		/* Only parameters need the table, but its error is what reports a lock. */
+		if (db_broken(db) || !strcmp(w->kind->name, "parameter"))
+			rc = admin_parameter_table(db, false, &e);
 		if (!rc)
 			rc = do_writing(w, w->operation->run, &e);
 		if (rc == DB_EINUSE)
