@@ -144,6 +144,7 @@ void peer_line_transmit(struct links *l, struct peer *peer, const uint8_t *frame
 	if (!config->world->is_untimed ||
 	    !config->world->is_untimed(config->world_data, frame, len))
 		peer->sent = l->program->now;
+	peer_await_ack(l, peer);
 	if (!hold(l, peer, frame, len) && line_send(l, peer, frame, len) == SDL_SEND_FULL)
 		peer_out_of_service(l, peer, LINK_REASON__LINK_QUEUE_FULL);
 }
@@ -166,7 +167,11 @@ void peer_line_release_held(struct links *l, struct peer *peer)
 
 static void line_fault(struct links *l, struct peer *peer, bool cut, int64_t delay)
 {
-	peer->recheck |= peer->line_closed || conns_have_held_close(l);
+	peer->recheck |= peer->line_closed || conns_have_held_close(l) || peer->retry_until;
+	if (delay != peer->delay)
+		peer->added_delay = delay > peer->delay && peer->retry_until && peer->in_service
+					    ? delay - peer->delay
+					    : 0;
 	peer->cut = cut;
 	peer->delay = delay;
 	for (struct held *h = peer->held_first; h && !cut; h = h->next)

@@ -139,12 +139,16 @@ void peer_out_of_service(struct links *l, struct peer *peer, enum _LinkReason re
 	}
 }
 
+static void follow_network(struct links *l, struct peer *peer);
+
 void peer_in_service(struct links *l, struct peer *peer)
 {
 	peer->in_service = true;
 	peer->reason = LINK_REASON__LINK_NONE;
 	peer->heard = l->program->now;
 	peer->since = l->program->now;
+	peer->lost_until = peer->retry_until = 0;
+	follow_network(l, peer);
 	peer_touch(l, peer);
 	peer_note_state(l, peer);
 	peer_alarm(l, peer, true);
@@ -352,13 +356,48 @@ static int64_t earlier(int64_t a, int64_t b)
 	return a < b ? a : b;
 }
 
+static int64_t retry_time(const struct links *l, const struct peer *peer)
+{
+	return peer_outlasts_silence(l, peer)
+		       ? 0
+		       : param_ns(&l->program->params, PARAM_SDL_LINK_TCP_RETRY_TIME);
+}
+
+/* A sudden delay is a loss of that length, after which TCP has adapted to it. */
+static void follow_network(struct links *l, struct peer *peer)
+{
+	const int64_t now = l->program->now, retry = retry_time(l, peer);
+
+	if (!retry)
+		peer->retry_until = 0;
+	else if (peer->lost_until <= now)
+		peer->retry_until = now + (retry > interval(l) ? retry : interval(l));
+	peer->lost_until = peer->cut || peer->cut_in ? INT64_MAX : now + peer->added_delay;
+	peer->added_delay = 0;
+}
+
+void peer_await_ack(struct links *l, struct peer *peer)
+{
+	if (!peer->retry_until || peer->lost_until <= l->program->now)
+		return;
+	peer->retry_until = earlier(peer->retry_until, l->program->now + retry_time(l, peer));
+	peer_touch(l, peer);
+}
+
+static int64_t retries_end(const struct peer *peer)
+{
+	return peer->retry_until && peer->retry_until <= peer->lost_until ? peer->retry_until
+									  : INT64_MAX;
+}
+
 /* When the peer next needs supervision. */
 static int64_t due_of(const struct links *l, const struct peer *peer)
 {
 	int64_t at = peer->recheck ? l->program->now : peer_line_held_until(peer);
 
 	if (peer->in_service)
-		return earlier(at, earlier(peer->heard + limit(l, peer), peer->sent + interval(l)));
+		return earlier(earlier(at, retries_end(peer)),
+			       earlier(peer->heard + limit(l, peer), peer->sent + interval(l)));
 	return peer->line_up ? earlier(at, peer->next_hello) : at;
 }
 
@@ -388,12 +427,14 @@ static bool supervise(struct links *l, struct peer *peer)
 	int64_t now = l->program->now;
 	bool beat = false;
 
-	if (peer->recheck)
+	if (peer->recheck) {
+		follow_network(l, peer);
 		release_closes(l, peer);
+	}
 	peer_line_release_held(l, peer);
 	if (peer->in_service) {
 		beat = now - peer->sent >= interval(l);
-		if (silent(l, peer)) {
+		if (silent(l, peer) || now >= retries_end(peer)) {
 			peer_out_of_service(l, peer, LINK_REASON__LINK_SILENCE);
 			beat = false;
 		} else if (beat) {
@@ -461,6 +502,14 @@ bool links_up(const struct links *l, uint8_t node, uint16_t app)
 	const struct peer *peer = peer_find(l, node, app);
 
 	return peer && peer->in_service;
+}
+
+bool links_cut(const struct links *l, uint16_t app)
+{
+	for (const struct peer *peer = l->peers; peer; peer = peer->next)
+		if (peer->app == app && (peer->cut || peer->cut_in))
+			return true;
+	return false;
 }
 
 bool links_ended(const struct links *l, const struct sdl_envelope *e, uint64_t session)

@@ -7,6 +7,10 @@
  * a malformed frame, never by silently dropping; then this side's session ends, so that nothing
  * that was queued before is ever delivered, and only a new hello brings the link back. Any frame
  * counts as life; heartbeats are sent only when idle.
+ *
+ * With an SDL Link TCP Retry Time, a link also imitates TCP on a lost network: it fails that long after
+ * its next frame, and at the latest one keepalive interval after the loss. Only an injected fault starts
+ * this timer. The operating system of a frozen or busy peer would still acknowledge the frames.
  */
 #ifndef SDL_LINK_LINK_H
 #define SDL_LINK_LINK_H
@@ -48,6 +52,9 @@ struct peer {
 	bool line_closed; /* behind a cut; line_up still has the earlier state */
 	bool line_back;	  /* and the host has connected it again since */
 	int64_t delay;
+	int64_t added_delay; /* by the last fault, until supervision has seen it */
+	int64_t lost_until;  /* the network is lost until then; INT64_MAX during a cut */
+	int64_t retry_until; /* the link fails if that outlasts this time; 0 = not set */
 	uint16_t out_count;
 	size_t out_len;
 	uint8_t *out; /* frame being filled; allocated when first used */
@@ -101,6 +108,7 @@ void links_flush(struct links *l);
 void links_goodbye(struct links *l);
 
 bool links_up(const struct links *l, uint8_t node, uint16_t app);
+bool links_cut(const struct links *l, uint16_t app);
 /* Has the session of the link by which it came ended since? */
 bool links_ended(const struct links *l, const struct sdl_envelope *e, uint64_t session);
 void links_send(struct links *l, const struct sdl_envelope *e);
@@ -119,6 +127,8 @@ void peer_send_hello(struct links *l, struct peer *peer);
 /* Independent phones and their CallManagers supervise each other phone by phone, so their link has no
  * timeout. */
 bool peer_outlasts_silence(const struct links *l, const struct peer *peer);
+/* A frame is being sent. If the network is lost, its retransmissions begin. */
+void peer_await_ack(struct links *l, struct peer *peer);
 void peer_in_service(struct links *l, struct peer *peer);
 void peer_out_of_service(struct links *l, struct peer *peer, enum _LinkReason reason);
 /* line.c */
