@@ -18,7 +18,8 @@ static const struct sdl_state states[] = {
 	[DIALOG_LINGERING] = { .name = "lingering", .waits = "retransmissions, for 32 s" },
 };
 
-static sdl_handler on_data, on_timer, on_session_timer, on_retry_timer, on_down, on_close, on_bye;
+static sdl_handler on_data, on_timer, on_session_timer, on_retry_timer, on_down, on_close, on_bye,
+	on_ignore_refresh;
 
 #define TO_END (TO(DIALOG_ENDING) | TO(DIALOG_LINGERING) | TO_STOP)
 
@@ -45,6 +46,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_SipWireClose, on_close, TO_STOP },
 	{ SDL_ANY, SIG_SipCancel, on_bye, TO_END },
 	{ SDL_ANY, SIG_SipBye, on_bye, TO_END },
+	{ SDL_ANY, SIG_SipWireIgnoreRefresh, on_ignore_refresh, 0 },
 	{ SDL_ANY, SIG_SipRinging, dialog_on_answer, 0 },
 	{ SDL_ANY, SIG_SipOk, dialog_on_answer, TO(DIALOG_CONFIRMED) },
 	{ SDL_ANY, SIG_SipFailure, dialog_on_answer, TO_END },
@@ -318,6 +320,8 @@ static int on_data(struct sdl_process *self, const struct sdl_signal *sig)
 	const WireMessage *m = data->message;
 	struct wire_exchange *x;
 
+	if (d->ignores_refresh && !m->status && m->method == METHOD(UPDATE) && !m->sdp)
+		return sdl_state(self);
 	if (m->sdp && m->sdp->unusable)
 		sdl_info(self, DIALOG_SDP_UNUSABLE);
 	if (!m->status) {
@@ -446,6 +450,15 @@ static int on_bye(struct sdl_process *self, const struct sdl_signal *sig)
 		dialog_refuse(self, normal ? 480 : sip_status_of_cause(bye->cause), bye->cause);
 	dialog_end(self, true, bye->cause);
 	return dialog_advance(self);
+}
+
+static int on_ignore_refresh(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct dialog *d = sdl_data(self);
+
+	(void)sig;
+	d->ignores_refresh = true;
+	return sdl_state(self);
 }
 
 /* The timer ends a dialog whose first signal never comes, and one that the owner forgets. */

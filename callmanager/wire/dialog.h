@@ -16,7 +16,7 @@
 #include "callmanager/wire/exchange.h"
 #include "callmanager/wire/offer.h"
 
-#define DIALOG_SESSION_S     1800
+#define DIALOG_UNANSWERED_S  1800
 #define DIALOG_EXCHANGES_MAX 128
 #define DIALOG_SDP_UNUSABLE  "the SDP has no unencrypted G.711 audio (RTP/AVP) over unicast IPv4"
 
@@ -81,6 +81,7 @@ struct dialog {
 	/* Session timer */
 	uint32_t session_s, min_se_s;
 	bool we_refresh, refresh_due, peer_has_update;
+	bool ignores_refresh; /* see SipWireIgnoreRefresh */
 
 	/* Transfer */
 	uint32_t our_refer; /* the user's number of the last REFER */
@@ -174,7 +175,9 @@ void dialog_sdp_note_address(struct dialog *d, const WireSdp *theirs);
 /* With sdp NULL, an answer that rejects the stream. */
 WireSdp *dialog_sdp_write(struct sdl_process *self, const SipSdp *sdp, struct dialog_sdp_out *out);
 /* Notes what the peer's INVITE or UPDATE, or its 2xx to ours, says about session timers. */
-void dialog_session_read(struct dialog *d, const WireMessage *m);
+void dialog_session_read(struct sdl_process *self, const WireMessage *m);
+/* The SIP Session Expires Timer. */
+uint32_t dialog_session_limit_s(const struct sdl_process *self);
 /* Adds the session headers to a request, or to the 2xx for the peer's request. */
 void dialog_session_write(const struct dialog *d, WireMessage *m, const WireMessage *request);
 void dialog_session_restart(struct sdl_process *self);

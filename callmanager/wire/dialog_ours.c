@@ -162,7 +162,7 @@ int dialog_on_start(struct sdl_process *self, const struct sdl_signal *sig)
 	if (start->t1_ms)
 		d->link.t1_ms = start->t1_ms;
 	d->wants_refusal = start->wants_refusal;
-	d->session_s = DIALOG_SESSION_S;
+	d->session_s = dialog_session_limit_s(self);
 	build_first(self, start->invite, &m, &memory);
 	keep_base(d, &m);
 	dialog_send_offer(self, &m);

@@ -120,7 +120,7 @@ static void take_success(struct sdl_process *self, const SipWireData *data)
 	x->phase = WIRE_ACCEPTED;
 	x->resend_at = x->deadline = 0;
 	if (d->state == DIALOG_CONFIRMED) {
-		dialog_session_read(d, m);
+		dialog_session_read(self, m);
 		dialog_session_restart(self);
 	}
 	if (!d->ours_refreshes) {

@@ -111,17 +111,24 @@ static bool has_timer(const WireMessage *m)
 	       sip_has_token(m->require, m->n_require, "timer");
 }
 
+uint32_t dialog_session_limit_s(const struct sdl_process *self)
+{
+	return (uint32_t)param_value(sdl_params(self), PARAM_SIP_SESSION_EXPIRES_TIMER);
+}
+
 /* Every call has a timer, so that one whose peer has vanished ends. If the peer does not take part,
  * this side refreshes. */
-void dialog_session_read(struct dialog *d, const WireMessage *m)
+void dialog_session_read(struct sdl_process *self, const WireMessage *m)
 {
+	struct dialog *d = sdl_data(self);
+	const uint32_t limit_s = dialog_session_limit_s(self);
 	const WireRefresher peer = m->status ? WIRE_REFRESHER__WIRE_UAS : WIRE_REFRESHER__WIRE_UAC;
 	const uint32_t least_s = MAX(m->status ? d->min_se_s : m->min_se_s, WIRE_MIN_SE_S);
 
 	if (m->n_allow)
 		d->peer_has_update = sip_has_token(m->allow, m->n_allow, "UPDATE");
-	d->session_s = m->session_expires_s ? m->session_expires_s : DIALOG_SESSION_S;
-	d->session_s = MAX(MIN(d->session_s, DIALOG_SESSION_S), least_s);
+	d->session_s = m->session_expires_s ? m->session_expires_s : limit_s;
+	d->session_s = MAX(MIN(d->session_s, limit_s), least_s);
 	/* A peer whose 2xx has a longer interval than ours would refresh too late. */
 	if (!m->session_expires_s ||
 	    (m->status ? m->session_expires_s > d->session_s : !has_timer(m)))
@@ -136,7 +143,7 @@ void dialog_session_write(const struct dialog *d, WireMessage *m, const WireMess
 {
 	static char *const timer[] = { "timer" };
 
-	if (request && !request->session_expires_s && !has_timer(request))
+	if (d->ignores_refresh || (request && !request->session_expires_s && !has_timer(request)))
 		return;
 	m->min_se_s = request || !d->min_se_s ? 0 : MAX(d->min_se_s, WIRE_MIN_SE_S);
 	m->session_expires_s = MAX(d->session_s, m->min_se_s);
@@ -155,6 +162,10 @@ void dialog_session_restart(struct sdl_process *self)
 	const uint32_t margin_s = d->session_s / 3 < 32 ? d->session_s / 3 : 32;
 
 	d->refresh_due = false;
-	sdl_timer_start(self, SIG_SipWireSessionTimer,
+	if (d->ignores_refresh)
+		sdl_timer_stop(self, SIG_SipWireSessionTimer);
+	else
+		sdl_timer_start(
+			self, SIG_SipWireSessionTimer,
 			WIRE_SECONDS(d->we_refresh ? d->session_s / 2 : d->session_s - margin_s));
 }

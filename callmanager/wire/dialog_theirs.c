@@ -165,8 +165,9 @@ int dialog_on_admit(struct sdl_process *self, const struct sdl_signal *sig)
 	sdl_send(self, d->user, SIG_SipInvite, invite);
 	wire_forget(&d->wanted);
 	sdl_timer_start(self, SIG_SipWireSessionTimer,
-			WIRE_SECONDS(expires_s && expires_s < DIALOG_SESSION_S ? expires_s
-									       : DIALOG_SESSION_S));
+			WIRE_SECONDS(expires_s && expires_s < DIALOG_UNANSWERED_S
+					     ? expires_s
+					     : DIALOG_UNANSWERED_S));
 	return dialog_advance(self);
 }
 
@@ -219,7 +220,7 @@ static void progress(struct sdl_process *self, struct wire_exchange *x, const Wi
 		dialog_retarget(self, request);
 	if (m.status >= 200 && (dialog_established(d) || !update)) {
 		wire_advertise(&m);
-		dialog_session_read(d, request);
+		dialog_session_read(self, request);
 		dialog_session_write(d, &m, request);
 		dialog_session_restart(self);
 	}

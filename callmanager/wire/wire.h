@@ -50,6 +50,9 @@
  * receives SipFailure 491 and then that SipInvite, and can try again at any time. If the peer answers
  * a session refresh with another address, the dialog asks it for an offer, which the user receives
  * like an UPDATE.
+ *
+ * A simulated peer can send SipWireIgnoreRefresh right after wire_dial() or wire_admit(). The dialog then
+ * has no session timer, and does not respond to an UPDATE without an offer.
  */
 #ifndef CALLMANAGER_WIRE_WIRE_H
 #define CALLMANAGER_WIRE_WIRE_H

@@ -192,6 +192,8 @@ static void send_invite(struct sdl_process *self, struct peer_call *call)
 	if (!peer->plug->delayed_offer)
 		invite.sdp = peer_media_describe(peer, call, true, &sdp);
 	call->dialog = wire_dial(self, &target, &invite, &head);
+	if (peer->plug->ignore_refresh)
+		sdl_send(self, call->dialog, SIG_SipWireIgnoreRefresh, NULL);
 }
 
 /* Prefers the nodes at which a phone is registered. Returns false if all have been tried. */
@@ -354,6 +356,8 @@ void peer_call_offered(struct sdl_process *self, const struct sdl_signal *sig)
 			 "Replaces: %s;to-tag=%s;from-tag=%s", data->message->call_id,
 			 data->message->from->tag, data->tag);
 	wire_admit(self, sig->from, sdl_self(self), 1, peer->plug->phone);
+	if (peer->plug->ignore_refresh)
+		sdl_send(self, sig->from, SIG_SipWireIgnoreRefresh, NULL);
 }
 
 void peer_answer(struct sdl_process *self, struct peer_call *call)

@@ -35,7 +35,8 @@ enum {
 	PASSWORD,
 	NUMBER,
 	DESTINATION,
-	WITHHOLD
+	WITHHOLD,
+	IGNORE_REFRESH
 };
 
 /* An OutsidePlug and what it points to. */
@@ -238,6 +239,7 @@ static int read_options(struct setup *s)
 	if (args[TRANSPORT])
 		s->plug.tcp = is(args[TRANSPORT], "tcp");
 	s->plug.delayed_offer = is(args[OFFER], "delayed");
+	s->plug.has_ignore_refresh = s->plug.ignore_refresh = args[IGNORE_REFRESH] != NULL;
 	if (args[CODEC])
 		s->plug.codec = is(args[CODEC], "pcma") ? SIM_RTP_ALAW : SIM_RTP_ULAW;
 	if (args[NUMBER])
