@@ -178,6 +178,8 @@ struct sdl_type {
 	/* Optional. Called for each signal before its row is looked up; sig->msg is NULL. A deferred
 	 * signal is saved, and a discarded one is logged as stale. Sends and changes nothing. */
 	enum sdl_admission (*admit)(struct sdl_process *self, const struct sdl_signal *sig);
+	/* Optional. Called after an instance has sent a signal to another program. */
+	void (*sent)(struct sdl_process *self, struct sdl_pid to, uint16_t number);
 	/* A served type has this and nothing above but name and number. */
 	sdl_serve *serve;
 };
@@ -208,6 +210,8 @@ bool sdl_released_timing(const struct sdl_process *self);
 struct sdl_pid sdl_local(const struct sdl_process *self, uint8_t type);
 /* Is the link to that program in service? True for the program itself. */
 bool sdl_link_up(const struct sdl_process *self, uint8_t node, uint16_t app);
+/* Whether a fault blocks either direction of the link to a program of that kind. */
+bool sdl_link_cut(const struct sdl_process *self, uint16_t app);
 
 /* ---- what a handler may do ----------------------------------------------------------------- */
 /* Packs msg (a protobuf-c message of the signal's type; NULL = all fields absent, only for messages

@@ -29,7 +29,7 @@ enum leg_state {
 	LEG_CALL_PROCEEDING = 3, /* on its way to the called line */
 	LEG_CALL_DELIVERED = 4,	 /* the other side rings */
 	LEG_CALL_PRESENT = 5,	 /* offered to an application */
-	LEG_CALL_RECEIVED = 6,	 /* rings here */
+	LEG_CALL_RECEIVED = 6,	 /* rings here, or is still OFFERING at an unreachable phone */
 	LEG_CONNECT_REQUEST = 7, /* answered here; another device may have been faster */
 	LEG_ACTIVE10 = 8,
 	LEG_HOLD = 9,
@@ -374,6 +374,7 @@ sdl_handler leg_on_remote_hold;
 sdl_handler leg_on_remote_retrieve;
 
 /* ---- being called (leg_called.c) -------------------------------------------------------------- */
-sdl_handler leg_on_setup, leg_on_accept, leg_on_answer, leg_on_not_accepted, leg_on_not_answered;
+sdl_handler leg_on_setup, leg_on_accept, leg_on_answer, leg_on_not_accepted, leg_on_not_answered,
+	leg_on_reached;
 
 #endif

@@ -5,14 +5,36 @@
 #include "common/base/quick_text.h"
 #include "common/base/same_text.h"
 
-static void ring(struct sdl_process *self)
+static void alert(struct sdl_process *self)
 {
 	struct leg *leg = sdl_data(self);
 
-	leg_rings(self);
 	sdl_send(self, leg->peer, SIG_CcAlertInd, NULL);
 	leg_tell(self, CTI_CALL_STATE__ACCEPTED, 0);
 	leg_pickup_rings(self);
+}
+
+static void ring(struct sdl_process *self)
+{
+	leg_rings(self);
+	alert(self);
+}
+
+/* The ring timer runs, but the caller hears nothing until the phone has the call (PHN-13). */
+static int await_phone(struct sdl_process *self)
+{
+	const struct leg *leg = sdl_data(self);
+
+	leg_rings(self);
+	sdl_send(self, leg->device, SIG_StationPathProbe, NULL);
+	return LEG_CALL_RECEIVED;
+}
+
+int leg_on_reached(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	(void)sig;
+	alert(self);
+	return LEG_CALL_RECEIVED;
 }
 
 static void take_parties(struct leg *leg, const CcSetup *setup)
@@ -66,6 +88,8 @@ int leg_on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	leg_pickup_tell(self, setup);
 	if (!leg_is_phone(leg) || leg->is->outside)
 		return LEG_CALL_PRESENT;
+	if (leg->is->unreachable || sdl_link_cut(self, SDL_APP_PHONES))
+		return await_phone(self);
 	ring(self);
 	return LEG_CALL_RECEIVED;
 }
@@ -103,10 +127,8 @@ int leg_on_not_accepted(struct sdl_process *self, const struct sdl_signal *sig)
 	if (leg_is_trunk(leg)) /* SIPCdpc limits the wait, and may still try another destination */
 		return sdl_state(self);
 	/* An outside device need not report that it rings; its INVITE has its own timeout. */
-	if (leg->is->outside) {
-		ring(self);
-		return LEG_CALL_RECEIVED;
-	}
+	if (leg->is->outside)
+		return await_phone(self);
 	leg->alone = true;
 	return leg_forward(self, cm_forward_unregistered(leg->is->line, leg->is->kind),
 			   FEATURE_REASON__FORWARDNOANSWER, CAUSE_CALL_DESTINATIONOUTOFORDER);

@@ -200,6 +200,13 @@ int leg_on_device_lost(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 
 	(void)sig;
+	/* The call never reached the phone, so it is one to an unregistered line (PHN-14). */
+	if (sdl_state(self) == LEG_CALL_RECEIVED && leg->cti == CTI_CALL_STATE__OFFERING) {
+		leg->alone = true;
+		return leg_forward(self, cm_forward_unregistered(leg->is->line, leg->is->kind),
+				   FEATURE_REASON__FORWARDNOANSWER,
+				   CAUSE_CALL_DESTINATIONOUTOFORDER);
+	}
 	if (sdl_state(self) == LEG_CONNECT_REQUEST) /* there is no stream to preserve yet */
 		return leg_clear(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
 	if (!sdl_pid_none(leg->peer))

@@ -91,7 +91,8 @@ static LegStand stand(const struct leg *leg)
 	case LEG_CALL_PRESENT:
 		return LEG_STAND__STAND_OFFERED;
 	case LEG_CALL_RECEIVED:
-		return LEG_STAND__STAND_RINGING;
+		return leg->cti == CTI_CALL_STATE__OFFERING ? LEG_STAND__STAND_OFFERED
+							    : LEG_STAND__STAND_RINGING;
 	case LEG_ACTIVE10:
 		return LEG_STAND__STAND_CONNECTED;
 	case LEG_HOLD:

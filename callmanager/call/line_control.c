@@ -17,7 +17,7 @@ static const struct sdl_state states[] = {
 	[CLOSED] = { "closed", 0, PARAM_NONE, "the end of its last leg, and of the device" },
 };
 
-static sdl_handler on_init, on_config, on_forward, on_setup, on_setup_closed, on_off_hook,
+static sdl_handler on_init, on_config, on_forward, on_path, on_setup, on_setup_closed, on_off_hook,
 	on_initiate, on_initiate_closed, on_consult, on_consult_closed, on_leg_use, on_close,
 	on_open, on_end;
 
@@ -41,6 +41,8 @@ static const struct sdl_row rows[] = {
 	{ CLOSED, SIG_CcLineEndInd, on_end, TO_STOP },
 	{ SDL_ANY, SIG_CcLineInit, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CcForwardInd, on_forward, 0 },
+	{ SDL_ANY, SIG_StationPathLost, on_path, 0 },
+	{ SDL_ANY, SIG_StationPathAck, on_path, 0 },
 	{ SDL_ANY, SIG_CcLegUseInd, on_leg_use, 0 },
 	{ SDL_ANY, SIG_CcLineCloseReq, on_close, TO(LOCKED) | TO(CLOSED) },
 	{ SDL_ANY, SIG_CcLineOpenInd, sdl_ignore, 0 },
@@ -54,6 +56,7 @@ struct line_control {
 	uint32_t used[LEG_USE__LEG_ENDED]; /* legs that are active, held */
 	bool closing;			   /* the device waits for the last leg */
 	bool kept;			   /* a leg has kept a port or route point from moving */
+	bool path_lost;			   /* see callmanager/station/phone_path.c */
 };
 
 static void stop(struct sdl_process *self)
@@ -127,6 +130,14 @@ static int on_forward(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
+static int on_path(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct line_control *line = sdl_data(self);
+
+	line->path_lost = sig->number == SIG_StationPathLost;
+	return sdl_state(self);
+}
+
 /* ---- calls ---------------------------------------------------------------------------------- */
 
 static uint32_t calls(const struct line_control *line)
@@ -173,6 +184,7 @@ static struct sdl_pid new_leg(struct sdl_process *self, const CcLineInit *is)
 	init.device_pid = sdl_pid_pack(line->device);
 	init.line = is->line;
 	init.has_outside = init.outside = is->outside;
+	init.has_unreachable = init.unreachable = line->path_lost;
 	sdl_send(self, leg, SIG_CcLegInit, &init);
 	line->used[LEG_USE__LEG_ACTIVE]++;
 	return leg;

@@ -389,8 +389,13 @@ int shared_line_on_redirect(struct sdl_process *self, const struct sdl_signal *s
 	if (!s->chosen)
 		return RINGING;
 	if (req->alone && count(s, HAS_IT) + count(s, ASKED) > 1) { /* the others ring on */
+		CcSetupRej why = CC_SETUP_REJ__INIT;
+
+		/* Its release may come after the same request of the last one, which must succeed. */
+		s->chosen->place = GONE;
 		s->chosen = NULL;
-		res.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;
+		why.cause = res.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;
+		remember(self, &why);
 		sdl_send(self, sig->from, SIG_CcRedirectRes, &res);
 		return RINGING;
 	}

@@ -236,4 +236,5 @@ const struct sdl_type cm_station_d = {
 	.start = start,
 	.stop = stop,
 	.about = about,
+	.sent = cm_phone_sent,
 };

@@ -54,7 +54,7 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_SipRefer, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_SipInfo, sdl_ignore, 0 },
 
-	{ SDL_ANY, SIG_SipTrying, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_SipTrying, sip_station_on_response, 0 },
 	{ SDL_ANY, SIG_SipRinging, sip_station_on_response, 0 },
 	{ SDL_ANY, SIG_SipOk, sip_station_on_response, 0 },
 	{ SDL_ANY, SIG_SipAck, sip_station_on_request, 0 },
@@ -318,4 +318,5 @@ const struct sdl_type cm_sip_station_d = {
 	.start = start,
 	.stop = stop,
 	.about = about,
+	.sent = cm_phone_sent,
 };

@@ -402,7 +402,9 @@ int sip_station_on_response(struct sdl_process *self, const struct sdl_signal *s
 	if (!dialog && !d->phone.station.outside && sig->number == SIG_SipOk && res->sdp &&
 	    res->call_id < SIP_PHONE_CALLS && res->cseq == 1)
 		end_crossing(self, res);
-	return pass(self, dialog, sig);
+	if (dialog && dialog->outside && res->status < 200 && call_of(self, dialog))
+		cm_phone_reached(self, call_of(self, dialog));
+	return sig->number == SIG_SipTrying ? sdl_state(self) : pass(self, dialog, sig);
 }
 
 /* SipAck and SipCancel. */

@@ -60,6 +60,7 @@ struct cm_phone {
 	OutOfServiceCause cause; /* why it goes */
 	bool says_goodbye;	 /* the phone waits to be told that it is unregistered */
 	bool falls_back;	 /* it leaves for a better CallManager */
+	bool path_lost;		 /* a StationPathProbe is unanswered */
 	int ordered;		 /* an administrator sent it away: enum cause of UNREG, or 0 */
 };
 
@@ -80,6 +81,15 @@ sdl_handler cm_phone_on_init, cm_phone_on_remote, cm_phone_on_config, cm_phone_o
 	cm_phone_on_stream_lost, cm_phone_on_preserved, cm_phone_on_data,
 	cm_phone_on_no_auto_accept, cm_phone_on_dtmf, cm_phone_on_feature_res, cm_phone_on_park_res,
 	cm_phone_on_parked, cm_phone_on_pickup_res, cm_phone_on_leave, cm_phone_on_closed;
+
+/* ---- an unreachable phone (phone_path.c) ----------------------------------------------------- */
+sdl_handler cm_phone_on_path_lost, cm_phone_on_path_probe, cm_phone_on_path_ack,
+	cm_phone_on_send_failed;
+/* sdl_type.sent */
+void cm_phone_sent(struct sdl_process *self, struct sdl_pid to, uint16_t number);
+bool cm_phone_unreachable(struct sdl_process *self);
+/* The phone has received the call, which may now ring. */
+void cm_phone_reached(struct sdl_process *self, struct cm_station_call *call);
 
 /* ---- data of its own ------------------------------------------------------------------------- */
 /* More than that at a time is refused, either way. */

@@ -299,6 +299,9 @@ void cm_phone_auto_answer(struct sdl_process *self, struct cm_station_call *call
 {
 	const struct cm_phone *p = sdl_data(self);
 
+	call->answer_due = cm_phone_unreachable(self);
+	if (call->answer_due)
+		return;
 	if (cm_station_answers_pickup(self, call)) {
 		cm_phone_answer(self, call);
 		return;

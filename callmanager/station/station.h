@@ -76,6 +76,10 @@ struct cm_station_call {
 	struct msg_parties parties;
 	CcLineCall line_call;
 	bool reported; /* the other devices of the line have appearances of it */
+	/* See phone_path.c. */
+	bool reached;	 /* the phone is known to have the call */
+	bool probed;	 /* the leg waits for that */
+	bool answer_due; /* so does auto answer */
 };
 
 /* Who has asked for something, and is to be answered. */

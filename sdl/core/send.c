@@ -96,6 +96,11 @@ bool sdl_link_up(const struct sdl_process *self, uint8_t node, uint16_t app)
 	       links_up(self->type->program->links, node, app);
 }
 
+bool sdl_link_cut(const struct sdl_process *self, uint16_t app)
+{
+	return links_cut(self->type->program->links, app);
+}
+
 /* ---- sends --------------------------------------------------------------------------------- */
 int64_t sdl_pack(uint16_t number, const void *msg, uint8_t *buffer, size_t size)
 {
@@ -166,6 +171,8 @@ static void send_packed(struct sdl_process *self, struct sdl_pid from, struct sd
 		program_note_text(p, SDL_REC_MALFORMED, self->pid, "signal to nobody: not sent");
 	else
 		program_route(p, &e);
+	if (self->type->def->sent && (to.node != self->pid.node || to.app != self->pid.app))
+		self->type->def->sent(self, to, number);
 }
 
 void sdl_send(struct sdl_process *self, struct sdl_pid to, uint16_t number, const void *msg)

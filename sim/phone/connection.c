@@ -140,6 +140,17 @@ void sim_connection_free(struct phone_connection *connection)
 	}
 }
 
+void sim_connection_interrupt(struct sdl_process *self)
+{
+	struct sim_phone *phone = sdl_data(self);
+
+	if (sdl_pid_none(phone->place.station) || phone->connection.reported ||
+	    phone->connection.closed)
+		return;
+	phone->connection.reported = true;
+	sdl_send(self, phone->place.station, SIG_StationPathLost, NULL);
+}
+
 void sim_connection_resume(struct sdl_process *self)
 {
 	struct sim_phone *phone = sdl_data(self);
@@ -160,7 +171,7 @@ void sim_connection_end(struct sdl_process *self)
 	struct sim_phone *phone = sdl_data(self);
 
 	phone->place.station = (struct sdl_pid){ 0 };
-	phone->connection.closed = false;
+	phone->connection.closed = phone->connection.reported = false;
 	if (phone->connection.held)
 		sdl_info(self, PHONE_NOTE_DISCARDED);
 	sim_connection_free(&phone->connection);

@@ -30,7 +30,8 @@ struct phone_connection {
 	uint64_t polled;	 /* a bit per node whose answer is outstanding */
 	struct phone_held *held; /* outgoing signals, oldest first; owned */
 	int64_t avoid_until_ns[PHONE_GROUP_MAX]; /* by rank in the group */
-	bool closed; /* by the CallManager, which the phone cannot know yet */
+	bool closed;   /* by the CallManager, which the phone cannot know yet */
+	bool reported; /* StationPathLost was sent, and its probe has not arrived */
 };
 
 /* 0 for a number that cannot be a node of a phone. */
@@ -49,6 +50,9 @@ int64_t sim_connection_answer_ns(struct sdl_process *self);
 void sim_connection_open(struct sdl_process *self);
 /* Sends to the phone's process in its CallManager, or holds the signal. */
 void sim_phone_to_station(struct sdl_process *self, uint16_t number, const void *msg);
+/* Notifies the phone's process in its CallManager that TCP would get no acknowledgments from now on.
+ * This is part of the simulation, so it needs neither power nor a path. */
+void sim_connection_interrupt(struct sdl_process *self);
 /* The path to `at` is open again: sends what is held. */
 void sim_connection_resume(struct sdl_process *self);
 /* The connection is over: discards what is held, and stops its timers. */

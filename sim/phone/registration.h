@@ -137,8 +137,8 @@ sdl_handler sim_phone_on_start, sim_phone_on_unplug, sim_phone_on_cm_in_service,
 	sim_phone_on_stream_started, sim_phone_on_media_failure, sim_phone_on_command;
 /* supervision.c */
 sdl_handler sim_phone_on_silence, sim_phone_on_no_answer, sim_phone_on_closed,
-	sim_phone_on_poll_due, sim_phone_on_poll_ack, sim_phone_on_network, sim_phone_on_wiring,
-	sim_phone_on_group, sim_phone_on_reboot_due;
+	sim_phone_on_poll_due, sim_phone_on_poll_ack, sim_phone_on_probe, sim_phone_on_network,
+	sim_phone_on_wiring, sim_phone_on_group, sim_phone_on_reboot_due;
 /* For supervision.c; each returns the next state. The phone looks for a member from the top of its
  * group; it has lost the CallManager; it forgets `target`. */
 int sim_phone_choose(struct sdl_process *self);

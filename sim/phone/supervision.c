@@ -105,6 +105,17 @@ int sim_phone_on_poll_ack(struct sdl_process *self, const struct sdl_signal *sig
 	return sim_connection_answered(self, sig) && was_down ? reconsider(self) : sdl_state(self);
 }
 
+int sim_phone_on_probe(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct sim_phone *phone = sdl_data(self);
+
+	if (sim_phone_from_station(self, sig)) {
+		phone->connection.reported = false;
+		sdl_send(self, sig->from, SIG_StationPathAck, NULL);
+	}
+	return sdl_state(self);
+}
+
 int sim_phone_on_network(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sim_phone *phone = sdl_data(self);
@@ -117,6 +128,8 @@ int sim_phone_on_network(struct sdl_process *self, const struct sdl_signal *sig)
 		if (state == PHONE_REGISTERING && !phone->place.turn)
 			return sim_phone_choose(self);
 		sim_connection_resume(self);
+	} else {
+		sim_connection_interrupt(self);
 	}
 	if (state == PHONE_OFF || state == PHONE_UNPLUGGED)
 		return state;
@@ -132,6 +145,7 @@ static int power_off(struct sdl_process *self)
 {
 	struct sim_phone *phone = sdl_data(self);
 
+	sim_connection_interrupt(self);
 	if (phone->voice.receiving || phone->voice.transmitting)
 		sim_media_vanish(self, phone->voice.port);
 	phone->voice.receiving = phone->voice.transmitting = false;

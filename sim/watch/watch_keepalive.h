@@ -20,6 +20,8 @@ struct watch_keepalive {
 
 /* For entries of the phones program, before the phone's place is updated. */
 void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e);
+/* For entries of a CallManager. */
+void watch_keepalive_station_entry(struct watch *w, const struct sdl_record_entry *e);
 /* Checks the deadlines. */
 void watch_keepalive_look(struct watch *w);
 /* Whether the link between programs of these kinds stays up however long it is silent. */

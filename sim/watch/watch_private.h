@@ -34,6 +34,7 @@ struct watch_station {
 	int64_t refused_ns;	/* when it last refused to open a line; 0 = never */
 	struct sdl_pid rehomer; /* the last one to ask for a rehome */
 	bool rehomer_left;	/* that one has closed the device since */
+	int64_t unsent_ns;	/* its first signal that an unplugged phone missed; 0 = none */
 };
 
 struct watch_place {

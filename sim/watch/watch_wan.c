@@ -226,7 +226,7 @@ static void phone_entry(struct watch *w, const struct sdl_record_entry *e)
 	if (pid.type != PHONES_SCCP_PHONE && pid.type != PHONES_SIP_PHONE)
 		return;
 	phone = roster_find(&phones, &w->wan->phones, &key, sizeof(key));
-	if (sends && phone && e->to.app == SDL_APP_CALLMANAGER)
+	if (sends && phone && e->to.app == SDL_APP_CALLMANAGER && e->number != SIG_StationPathLost)
 		phone_sends(w, e, phone);
 	else if ((e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN) &&
 		 (e->number == SIG_PhoneStart || e->number == SIG_PhoneWiring))
