@@ -321,6 +321,8 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 	if (program->state == SIM_DOWN)
 		program->started_ns = sim_host_now(host);
 	program->state = state;
+	if (state == SIM_READY)
+		sim_host_set_server(host, program->node, true);
 	sim_replication_changed(host);
 	program->since_ns = sim_host_now(host);
 	if (program->app == SDL_APP_MANAGEMENT && host->collecting)

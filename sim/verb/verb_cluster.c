@@ -25,6 +25,15 @@ static int targets(struct sim_call *call, struct sim_program *found[SIM_PROGRAMS
 	return sim_host_target(call->host, both, found, call->err);
 }
 
+/* If the target is a whole node, its server stops with its programs. */
+static void stop_server(struct sim_call *call)
+{
+	const int node = sim_topology_node(sim_host_options(call->host)->topology, call->args[0]);
+
+	if (node > 0 && !call->args[1])
+		sim_host_set_server(call->host, (unsigned)node, false);
+}
+
 typedef int strike(struct sim_host *host, struct sim_program *program, struct sim_error *err);
 
 /* Of a node those programs are struck that are in a state to be; of a single program an error is
@@ -38,6 +47,8 @@ static int each(struct sim_call *call, strike *one, bool (*fit)(const struct sim
 	for (int i = 0; i < n; i++) {
 		if (n > 1 && !fit(found[i]))
 			continue;
+		if (fit(found[i]) && (one == sim_host_freeze || one == sim_host_term))
+			stop_server(call);
 		if (one(call->host, found[i], call->err) < 0)
 			return -1;
 		done++;
@@ -118,6 +129,8 @@ int sim_do_kill(struct sim_call *call)
 		return sim_fail(
 			call->err, SIM_USAGE, "kill %s: %s", call->args[0],
 			sim_call_wording(call, "no program is running", "nothing there runs"));
+	if (kept && runs(found[0]))
+		stop_server(call);
 	return n < 0 ? -1 : sim_host_kill_all(call->host, found, kept, call->err);
 }
 

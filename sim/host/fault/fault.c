@@ -79,8 +79,11 @@ int sim_host_kill_all(struct sim_host *host, struct sim_program *const *programs
 	for (size_t i = 0; n > 1 && !host->ops->is_virtual && i < n; i++)
 		if (programs[i]->pid > 0 && programs[i]->state != SIM_FROZEN)
 			host->ops->freeze(host, programs[i], err);
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n; i++) {
 		programs[i]->unplugged = n > 1;
+		if (n > 1)
+			sim_host_set_server(host, programs[i]->node, false);
+	}
 	for (size_t i = 0; i < n; i++)
 		if (sim_host_kill(host, programs[i], err) < 0)
 			return -1;

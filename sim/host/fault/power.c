@@ -100,6 +100,17 @@ void sim_power_resume(struct sim_host *host, const struct sim_program *p)
 
 /* ---- nodes ---- */
 
+bool sim_host_server_up(const struct sim_host *host, uint8_t node)
+{
+	return node <= SDL_NODES_MAX && host->power.servers[node].up;
+}
+
+void sim_host_set_server(struct sim_host *host, unsigned node, bool up)
+{
+	if (node <= SDL_NODES_MAX && host->power.servers[node].up != up)
+		host->power.servers[node] = (struct sim_server){ up, sim_host_now(host) };
+}
+
 static bool without_power(const struct sim_host *host, const void *arg,
 			  const struct sim_program *from, const struct sim_program *to)
 {
@@ -117,6 +128,7 @@ int sim_host_power_off(struct sim_host *host, uint8_t node, struct sim_error *er
 				name);
 	sim_fault_log(host, FAULT_POWER_OFF, .a = name);
 	host->power.nodes[node].state = SIM_POWER_OFF;
+	sim_host_set_server(host, node, false);
 	sim_host_add_barrier(host, without_power, NULL);
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
 		if (p->node != node)

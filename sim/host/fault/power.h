@@ -22,6 +22,11 @@ int sim_host_boot(struct sim_host *host, uint8_t node, struct sim_error *err);
 /* Nodes that are not servers are always on. */
 enum sim_power sim_host_power(const struct sim_host *host, uint8_t node);
 
+/* A node's server is up from when one of its programs becomes ready until a fault is aimed at the whole
+ * node. Faults of single services leave it up. Numbers that are not those of servers are ignored. */
+void sim_host_set_server(struct sim_host *host, unsigned node, bool up);
+bool sim_host_server_up(const struct sim_host *host, uint8_t node);
+
 /* Ends all boot and start times now. */
 void sim_power_hurry(struct sim_host *host);
 /* Whether the program is waiting for its node to boot or for its start time to pass. */

@@ -10,6 +10,10 @@ struct sim_power_state {
 		bool holds_closes; /* its CallManager was killed while cut off from all outside peers */
 		int64_t booted_ns; /* when the last boot ends or has ended */
 	} nodes[SDL_NODES_MAX + 1];
+	struct sim_server {
+		bool up; /* see sim_host_server_up() */
+		int64_t since_ns;
+	} servers[SDL_NODES_MAX + 1];
 	int64_t launch_ns[SIM_PROGRAMS_MAX]; /* of a pending start; 0 = none */
 	bool used; /* a start has been delayed; otherwise there is no deadline to look for */
 };

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #include "common/base/checked.h"
@@ -65,20 +66,54 @@ static bool barred(const struct sim_host *host, uint8_t a, uint8_t b)
 	return false;
 }
 
-bool sim_host_nodes_connected(const struct sim_host *host, uint8_t a, uint8_t b)
+/* Keeps the programs whose paths stand for those of the server: the ready ones, or all if none is ready
+ * but the server is up. */
+static size_t keep_live(const struct sim_host *host, const struct sim_program **programs, size_t n)
+{
+	size_t ready = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (programs[i]->state == SIM_READY && !programs[i]->ending)
+			programs[ready++] = programs[i];
+	return !ready && sim_host_server_up(host, programs[0]->node) ? n : ready;
+}
+
+static int64_t path_open_since(const struct sim_host *host, const struct sim_program *from,
+			       const struct sim_program *to)
+{
+	if (sim_host_is_blocked(host, from, to))
+		return INT64_MAX;
+	return MAX(host->network.paths[from - host->programs][to - host->programs].changed_ns,
+		   host->power.servers[from->node].since_ns);
+}
+
+int64_t sim_host_nodes_connected_since(const struct sim_host *host, uint8_t a, uint8_t b)
 {
 	const struct sim_program *from[SIM_PROGRAMS_MAX], *to[SIM_PROGRAMS_MAX];
-	const size_t from_n = programs_of(host, a, from), to_n = programs_of(host, b, to);
+	size_t from_n = programs_of(host, a, from), to_n = programs_of(host, b, to);
+	int64_t oldest_ns = INT64_MAX;
 
-	if (!from_n || !to_n)
-		return !barred(host, a, b) && (!from_n || sim_host_nodes_connected(host, a, a)) &&
-		       (!to_n || sim_host_nodes_connected(host, b, b));
+	if (!from_n || !to_n) {
+		const bool up = (!from_n || keep_live(host, from, from_n)) &&
+				(!to_n || keep_live(host, to, to_n));
+
+		return up && !barred(host, a, b) ? sim_host_now(host) : INT64_MAX;
+	}
+	from_n = keep_live(host, from, from_n);
+	to_n = keep_live(host, to, to_n);
 	for (size_t i = 0; i < from_n; i++)
-		for (size_t k = 0; k < to_n; k++)
-			if (sim_host_reaches(host, from[i], to[k]) &&
-			    sim_host_reaches(host, to[k], from[i]))
-				return true;
-	return false;
+		for (size_t k = 0; k < to_n; k++) {
+			const int64_t out_ns = path_open_since(host, from[i], to[k]);
+			const int64_t back_ns = path_open_since(host, to[k], from[i]);
+
+			oldest_ns = MIN(oldest_ns, MAX(out_ns, back_ns));
+		}
+	return oldest_ns;
+}
+
+bool sim_host_nodes_connected(const struct sim_host *host, uint8_t a, uint8_t b)
+{
+	return sim_host_nodes_connected_since(host, a, b) != INT64_MAX;
 }
 
 struct db *sim_host_database(const struct sim_host *host, uint8_t node)

@@ -28,9 +28,11 @@ struct sim_replica {
 
 /* The number of the publisher: the lowest node. */
 uint8_t sim_host_publisher(const struct sim_host *host);
-/* Whether a ready program of one node reaches one of the other; with a == b, whether the node is up.
+/* Whether the servers of two nodes reach each other; with a == b, whether the server is up.
  * A node without programs fails only by losing power or its WAN. */
 bool sim_host_nodes_connected(const struct sim_host *host, uint8_t a, uint8_t b);
+/* When their oldest open path opened; INT64_MAX if they are not connected. */
+int64_t sim_host_nodes_connected_since(const struct sim_host *host, uint8_t a, uint8_t b);
 
 struct sim_replica sim_host_replica(const struct sim_host *host, uint8_t node);
 /* Whether any node is stale. */

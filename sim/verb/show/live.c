@@ -6,6 +6,7 @@
 
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
+#include "sim/host/fault/replication.h"
 #include "sim/phone/phone.h"
 #include "sim/state/state.h"
 #include "sim/verb/show/metrics.h"
@@ -40,23 +41,24 @@ static bool reaches(const struct live_query *q, const struct sim_program *p)
 	return p && sim_host_reaches(q->call->host, q->from ? q->from : p, p);
 }
 
-/* A node has no program for its platform. It responds if one of its programs does, or if none of
- * them is running and it has not lost power. */
+/* A node has no program for its platform. It responds if one of its programs does. If none is ready, it
+ * responds unless the whole node was killed, frozen or powered off. */
 static bool node_responds(const struct live_query *q, uint8_t node)
 {
 	size_t n;
 	const struct sim_program *programs = sim_host_programs(q->call->host, &n);
-	bool silent = false;
+	bool silent = false, ready = false;
 
 	for (const struct sim_program *p = programs; p < programs + n; p++) {
 		if (p->node != node)
 			continue;
 		if (p == q->from || reaches(q, p))
 			return true;
-		silent = silent || p->state == SIM_READY || p->state == SIM_FROZEN ||
-			 (p->state == SIM_DOWN && p->unplugged);
+		ready = ready || p->state == SIM_READY;
+		silent = silent || p->state == SIM_FROZEN || (p->state == SIM_DOWN && p->unplugged);
 	}
-	return !silent;
+	return !ready && (!silent || sim_host_nodes_connected(
+					     q->call->host, q->from ? q->from->node : node, node));
 }
 
 static bool is_node(const struct live_query *q, const char *text, const char *name, uint8_t number)

@@ -146,20 +146,19 @@ static int64_t connection_since(const struct platform *p, uint8_t node, bool con
 	size_t n;
 	const struct sim_host *host = p->call->host;
 	const struct sim_program *all = sim_host_programs(p->call->host, &n);
-	int64_t oldest_ns = sim_host_now(host), last_ns = 0;
+	int64_t last_ns = 0;
 
+	if (connected && node != p->number)
+		return sim_host_nodes_connected_since(host, p->number, node);
 	for (const struct sim_program *a = all; a < all + n; a++)
 		for (const struct sim_program *b = all; a->node == p->number && b < all + n; b++) {
 			const int64_t since_ns = MAX(sim_host_path_since(host, a, b),
 						     sim_host_path_since(host, b, a));
 
-			if (b->node != node)
-				continue;
-			last_ns = MAX(last_ns, since_ns);
-			if (sim_host_reaches(host, a, b) && sim_host_reaches(host, b, a))
-				oldest_ns = MIN(oldest_ns, since_ns);
+			if (b->node == node)
+				last_ns = MAX(last_ns, since_ns);
 		}
-	return connected || !last_ns ? oldest_ns : last_ns;
+	return last_ns ? last_ns : sim_host_now(host);
 }
 
 static void show_connection(const struct platform *p, uint8_t node)
