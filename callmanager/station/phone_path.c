@@ -111,7 +111,7 @@ int cm_phone_on_send_failed(struct sdl_process *self, const struct sdl_signal *s
 	(void)sig;
 	sdl_info(self, "%s cannot be reached", p->station.name);
 	closed.device_name = p->station.name;
-	closed.below = p->connection + 1;
+	closed.below = p->connection ? p->connection + 1 : 0;
 	sdl_send(self, p->pid, SIG_StationClosed, &closed);
 	return cm_phone_leave(self, OUT_OF_SERVICE_CAUSE__DEVICE_FAILURE,
 			      CAUSE_UNREG_CONNECTIVITY_ERROR);

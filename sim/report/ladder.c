@@ -102,6 +102,9 @@ bool report_is_keepalive(uint16_t number)
 	case SIG_StationPollAck:
 	case SIG_GatewayKeepAlive:
 	case SIG_GatewayKeepAliveAck:
+	case SIG_StationPathLost:
+	case SIG_StationPathProbe:
+	case SIG_StationPathAck:
 	case SIG_SipRegisterRefresh:
 	case SIG_MediaTick:
 	case SIG_DoorQuery:

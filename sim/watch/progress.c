@@ -114,6 +114,7 @@ static void check_link(struct watch *w, const struct sim_program *p, const struc
 	struct watch_progress *g = w->progress;
 	const enum progress_path path = path_to(w, p, peer);
 	const bool works = path == PROGRESS_WORKS, met = works == is_linked(w, p, peer);
+	const int64_t retry_ns = progress_timer(w, PARAM_SDL_LINK_TCP_RETRY_TIME);
 	int64_t timers_ns = path == PROGRESS_SILENT || w->split ? detection_ns(w) : 0;
 
 	if (path == PROGRESS_SILENT && watch_link_outlasts_silence(w, p->app, peer->app))
@@ -126,6 +127,10 @@ static void check_link(struct watch *w, const struct sim_program *p, const struc
 	if (path == PROGRESS_SILENT && !met && is_running(peer) && !is_linked(w, peer, p) &&
 	    !sim_host_is_blocked(w->host, peer, p))
 		timers_ns *= HALF_OPEN_TIMEOUTS;
+	if (path == PROGRESS_SILENT && retry_ns &&
+	    (sim_host_is_blocked(w->host, p, peer) || sim_host_is_blocked(w->host, peer, p)))
+		timers_ns = MAX(retry_ns, progress_timer(w, PARAM_SDL_LINK_KEEPALIVE_INTERVAL)) +
+			    HELLO_NS;
 	if (path != PROGRESS_UNSURE &&
 	    progress_due(w, met, works ? g->settled_ns : g->paths_ns, timers_ns))
 		watch_check(w, works ? WATCH_LINK_RETURNS : WATCH_LINK_LOST, met,

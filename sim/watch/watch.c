@@ -423,6 +423,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 		if (w->strict)
 			watch_answer_entry(w, e);
 		watch_overload_entry(w, e);
+		watch_keepalive_station_entry(w, e);
 	}
 	if (e->app == SDL_APP_CALLMANAGER)
 		watch_station_entry(w, e);

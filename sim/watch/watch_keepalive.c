@@ -8,6 +8,7 @@
 
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
+#include "sdl/view/fields.h"
 #include "sim/phone/sccp_phone.h"
 #include "sim/phone/sip_phone.h"
 
@@ -201,22 +202,73 @@ void watch_keepalive_entry(struct watch *w, const struct sdl_record_entry *e)
 		sdl_program_each(sim_host_running(w->host, phones), check_state, w);
 	if (e->kind == SDL_REC_SIGNAL || e->kind == SDL_REC_IN)
 		handles(w, e, p);
-	else if (out && e->to.app == SDL_APP_CALLMANAGER)
+	else if (out && e->to.app == SDL_APP_CALLMANAGER && e->number != SIG_StationPathLost)
 		sends(w, e, p);
 	else if (e->kind == SDL_REC_STATE && e->state == PHONE_OFF)
-		p->keepalive =
-			(struct watch_keepalive){ .sip = p->keepalive.sip, .off_ns = e->time_ns };
+		p->keepalive = (struct watch_keepalive){ .sip = p->keepalive.sip,
+							 .off_ns = e->time_ns,
+							 .off_node = p->node };
 	else if (e->kind == SDL_REC_STATE)
 		p->keepalive.off_ns = p->keepalive.sent_ns = p->keepalive.polled_ns = 0;
+}
+
+/* Whether the phone was unplugged after it had registered, and the station must know that by now. */
+static bool is_unplugged(const struct watch *w, const struct watch_station *s)
+{
+	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
+
+	return k->off_ns && k->off_node == s->pid.node && k->off_ns > s->since_ns &&
+	       w->now_ns > MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns) + SLACK_NS &&
+	       !watch_troubled(w) && !sim_host_options(w->host)->busy_ns;
+}
+
+static void check_ringing(struct watch *w, const struct sdl_record_entry *e,
+			  const struct watch_station *s)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	const CcCallInd *ind = (const CcCallInd *)m;
+
+	watch_check(w, WATCH_NO_RINGBACK,
+		    ind->kind != CALL_IND_KIND__CALL_STATE ||
+			    ind->call->state != CTI_CALL_STATE__ACCEPTED,
+		    "a call rings at %s, which is unplugged", s->device->name);
+	sdl_fields_free(&m);
+}
+
+void watch_keepalive_station_entry(struct watch *w, const struct sdl_record_entry *e)
+{
+	const bool out = e->kind == SDL_REC_OUT && e->to.app == SDL_APP_PHONES &&
+			 e->number != SIG_StationPathProbe;
+
+	if (!w->strict || (!out && (e->kind != SDL_REC_SIGNAL || e->number != SIG_CcCallInd)))
+		return;
+	for (size_t i = 0; i < w->stations_n; i++) {
+		struct watch_station *s = &w->stations[i];
+
+		if (!sdl_pid_equal(s->pid, out ? e->from : e->to) || !s->device ||
+		    !is_unplugged(w, s))
+			continue;
+		if (!out)
+			check_ringing(w, e, s);
+		else if (!s->unsent_ns)
+			s->unsent_ns = w->now_ns;
+	}
 }
 
 static void look_at_station(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
 	const int64_t limit_ns = w->phone_limit_ns[k->sip];
+	const int64_t link_ns = param_ns(&w->phone_params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
 	const int64_t since_ns = MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns);
 
 	/* A skewed clock runs a few percent slow. */
+	if (s->unsent_ns && !watch_troubled(w))
+		watch_check(w, WATCH_SEND_FAILS,
+			    w->now_ns - MAX(s->unsent_ns, w->troubled_ns + link_ns) <=
+				    retransmit_ns(w, k) * 11 / 10 + SLACK_NS,
+			    "node %u still has %s, %lld ms after a failed send", s->pid.node,
+			    s->device->name, (long long)((w->now_ns - s->unsent_ns) / NS_PER_MS));
 	if (k->off_ns && !watch_troubled(w))
 		watch_check(w, WATCH_UNPLUGGED,
 			    w->now_ns - since_ns <= limit_ns + limit_ns / 10 + SLACK_NS,

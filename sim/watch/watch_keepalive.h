@@ -16,6 +16,7 @@ struct watch_keepalive {
 	uint8_t hung;
 	uint64_t lost;	/* a bit per node that it has left and that has not answered a poll since */
 	int64_t off_ns; /* by the host's clock: since when it is unplugged */
+	uint8_t off_node; /* where it was registered then */
 };
 
 /* For entries of the phones program, before the phone's place is updated. */
