@@ -315,14 +315,20 @@ int64_t explain_link_timeout(const struct state_explanation *x, const struct sta
 	const struct state_program *to = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
 	const unsigned wan = sim_wan_between(host, site, sim_wan_site_seen(host, node, site));
 	struct param_set params;
-	int64_t left_ns;
+	int64_t left_ns, limit_ns, retry_ns;
 
 	if (!to)
 		return -1;
 	sim_host_params(host, from->node, &params);
+	limit_ns = param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
+	retry_ns = param_ns(&params, PARAM_SDL_LINK_TCP_RETRY_TIME);
+	if (retry_ns && (sim_host_is_blocked(host, from->is, to->is) ||
+			 sim_host_is_blocked(host, to->is, from->is)))
+		limit_ns = MIN(limit_ns,
+			       MAX(retry_ns, param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_INTERVAL)));
 	left_ns = MAX(sim_host_path_since(host, from->is, to->is),
 		      wan ? sim_wan_link(host, wan)->since_ns : 0) +
-		  param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) - x->state->now_ns;
+		  limit_ns - x->state->now_ns;
 	return MAX(left_ns, -1);
 }
 
