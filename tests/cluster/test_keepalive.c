@@ -37,6 +37,58 @@ START_TEST(phn_07_the_first_start_is_immediate_whichever_node_is_ready_first)
 }
 END_TEST
 
+static void call_unreachable(const char *name, const char *fault, bool realistic)
+{
+	for (int sip = 0; sip < 2; sip++) {
+		FILE *file = fopen("tests/cluster/keepalive/unreachable.lua", "r");
+		char text[8000] = "";
+		const int n =
+			snprintf(text, sizeof(text),
+				 "local CASE, FAULT, SIP, REALISTIC = '%s', '%s', %s, %s ", name,
+				 fault, sip ? "true" : "false", realistic ? "true" : "false");
+
+		ck_assert(file && fread(text + n, 1, sizeof(text) - (size_t)n - 1, file) &&
+			  feof(file));
+		fclose(file);
+		scenario_passes(text);
+	}
+}
+
+START_TEST(phn_13_phn_14_an_unreachable_phone_does_not_ring_and_is_unregistered)
+{
+	static const char *const names[] = { "unregistered", "no_answer", "shared",
+					     "hunt",	     "reorder",	  "transfer" };
+
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		call_unreachable(names[i], "cut", true);
+		for (int realistic = 0; realistic < 2; realistic++) {
+			call_unreachable(names[i], "unplug", realistic);
+			call_unreachable(names[i], "wan", realistic);
+		}
+	}
+}
+END_TEST
+
+START_TEST(phn_13_a_call_rings_when_the_path_returns_in_time)
+{
+	for (int realistic = 0; realistic < 2; realistic++) {
+		call_unreachable("short", "cut", realistic);
+		call_unreachable("short", "wan", realistic);
+	}
+}
+END_TEST
+
+START_TEST(phn_13_a_silent_outside_phone_causes_no_ringback)
+{
+	scenario_passes(
+		"local c = cluster 'sip-lab'\n"
+		"local caller = c:phone '1001'\n"
+		"c:outside('2001'):unplug()\n"
+		"caller:call '2001'\n"
+		"never(caller, 'StationStartTone', { tone = 'AlertingTone' }, within '10s')");
+}
+END_TEST
+
 static int command(const char *name, const char *argument)
 {
 	return verb_do(SIM_ON_CLUSTER, name, "", argument, NULL);
@@ -83,6 +135,9 @@ int main(int argc, char **argv)
 		IN_LUA(phn_08_phn_09_an_unplugged_phone_is_missed_by_its_keepalives),
 		IN_LUA(phn_08_phn_09_the_same_with_independent_keepalives),
 		IN_LUA(phn_02_phones_notice_a_connection_that_only_one_side_has_closed),
+		IN_LUA(phn_13_phn_14_an_unreachable_phone_does_not_ring_and_is_unregistered),
+		IN_LUA(phn_13_a_call_rings_when_the_path_returns_in_time),
+		IN_LUA(phn_13_a_silent_outside_phone_causes_no_ringback),
 		IN_LUA(an_independent_phone_moves_to_its_new_group_when_it_is_opened),
 		SUITE_CASE_WITH(phn_09_why_explains_an_unplugged_phone_and_wrong_input_is_refused,
 				verbs_up, verbs_down),

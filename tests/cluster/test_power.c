@@ -20,6 +20,7 @@ SCENARIO(pwr_04_nodes_without_services_and_new_nodes_get_power, "nodes")
 SCENARIO(cal_04_a_conference_ends_while_its_node_has_no_power, "conference")
 SCENARIO(pwr_02_a_conference_survives_a_crash_of_its_node_but_no_power_loss, "bridge")
 SCENARIO(pwr_05_every_kind_of_restart_takes_the_start_time, "start-time")
+SCENARIO(mgr_15_a_lost_network_drops_a_link_in_2_to_10_s, "blip")
 SCENARIO(pwr_07_link_alarms_have_the_address_of_the_peer, "alarms")
 
 static const struct {
@@ -130,6 +131,26 @@ START_TEST(pwr_06_show_network_cluster_shows_unreachable_nodes)
 }
 END_TEST
 
+START_TEST(pwr_06_a_server_outlives_its_services)
+{
+	verbs_advance(10);
+	done("kill", "ccm3:ctimanager", NULL);
+	done("kill", "ccm3", "callmanager");
+	done("term", "ccm2:ctimanager", NULL);
+	done("freeze", "ccm2:callmanager", NULL);
+	done("platform", "ccm1", "show network cluster");
+	verb_says("ccm2 Subscriber authenticated using TCP since Wed Jan  1 10:00:00 2025\n");
+	verb_says("ccm3 Subscriber authenticated using TCP since Wed Jan  1 10:00:00 2025\n");
+	done("platform", "ccm1", "utils dbreplication runtimestate");
+	verb_says("(g_4)          (2) Setup Completed");
+	done("kill", "ccm2", NULL);
+	done("cut", "ccm1", "ccm3");
+	done("platform", "ccm1", "show network cluster");
+	verb_says("ccm2 Subscriber not authenticated");
+	verb_says("ccm3 Subscriber not authenticated");
+}
+END_TEST
+
 #define SCENARIO_CASE(name) SUITE_CASE_WITH(name, scenario_set_up, scenario_tear_down)
 
 int main(int argc, char **argv)
@@ -144,6 +165,8 @@ int main(int argc, char **argv)
 		SCENARIO_CASE(pwr_02_a_conference_survives_a_crash_of_its_node_but_no_power_loss),
 		SCENARIO_CASE(a_run_says_so_if_a_close_passes_an_outside_cut),
 		SCENARIO_CASE(pwr_05_every_kind_of_restart_takes_the_start_time),
+		SCENARIO_CASE(mgr_15_a_lost_network_drops_a_link_in_2_to_10_s),
+		SUITE_CASE_WITH(pwr_06_a_server_outlives_its_services, up_realistic, verbs_down),
 		SCENARIO_CASE(pwr_07_link_alarms_have_the_address_of_the_peer),
 		SUITE_CASE_WITH(pwr_04_pwr_05_status_and_why_show_each_phase, up_realistic,
 				verbs_down),

@@ -191,12 +191,65 @@ START_TEST(realistic_values_are_in_range_and_an_override_survives_even_if_it_is_
 }
 END_TEST
 
+/* The ranges are those of the sources in docs/outages.md, or of the assumption in the table. */
+START_TEST(realistic_values_agree_with_their_sources)
+{
+	static const struct {
+		enum param_id id;
+		int64_t least, most;
+	} sources[] = {
+		{ PARAM_SDL_LINK_KEEPALIVE_INTERVAL, 10000, 10000 },
+		{ PARAM_SDL_LINK_KEEPALIVE_TIMEOUT, 30000, 30000 },
+		{ PARAM_SDL_LINK_TCP_RETRY_TIME, 2000, 2000 },
+		{ PARAM_STATION_OWN_KEEPALIVES, 1, 1 },
+		{ PARAM_STATION_KEEPALIVE_INTERVAL, 30, 30 },
+		{ PARAM_STATION_KEEPALIVES_MISSED_MAX, 3, 3 },
+		{ PARAM_STATION_STANDBY_KEEPALIVE_INTERVAL, 60, 60 },
+		{ PARAM_STATION_TCP_RETRY_TIME, 20, 25 },
+		{ PARAM_STATION_AVOID_TIME, 600, 600 },
+		{ PARAM_SIP_STATION_KEEPALIVE_INTERVAL, 120, 120 },
+		{ PARAM_SIP_STATION_KEEPALIVE_DELTA, 5, 5 },
+		{ PARAM_STATION_REGISTRATION_RATE, 10, 10 },
+		{ PARAM_FALLBACK_QUEUE_DEPTH, 10, 10 },
+		{ PARAM_STATION_BOOT_TIME, 60, 60 },
+		{ PARAM_CONNECTION_MONITOR_DURATION, 120, 120 },
+		{ PARAM_SRST_REGISTRATION_TIME, 10, 20 },
+		{ PARAM_CCM_START_TIME, 30, 120 },
+		{ PARAM_CTIM_START_TIME, 30, 30 },
+		{ PARAM_WEB_START_TIME, 180, 180 },
+		{ PARAM_NODE_BOOT_TIME, 300, 900 },
+		{ PARAM_PROVIDER_OPEN_TIME, 1000, 1000 },
+		{ PARAM_PROVIDER_OPEN_DEVICE_TIME, 10, 60 },
+		{ PARAM_STRICT_JTAPI, 1, 1 },
+		{ PARAM_CTI_DIGITS_MTP, 2, 2 },
+		{ PARAM_REPLICATION, 1, 1 },
+		{ PARAM_REPLICATION_CATCH_UP_TIME, 10, 10 },
+	};
+	struct param_set set;
+	size_t n;
+
+	param_realistic_table(&n);
+	ck_assert_uint_eq(n, sizeof(sources) / sizeof(sources[0]));
+	param_set_defaults(&set);
+	param_set_realistic(&set);
+	for (size_t i = 0; i < n; i++) {
+		const int64_t value = param_value(&set, sources[i].id);
+
+		ck_assert_msg(value >= sources[i].least && value <= sources[i].most, "%s",
+			      param_def(sources[i].id)->name);
+	}
+	ck_assert_int_le(param_value(&set, PARAM_SDL_LINK_TCP_RETRY_TIME),
+			 param_def(PARAM_SDL_LINK_KEEPALIVE_TIMEOUT)->value);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		SUITE_CASE(every_default_is_accepted_by_its_own_range),
 		SUITE_CASE(every_parameter_is_found_by_service_and_name_and_no_other_has_both),
 		SUITE_CASE(the_published_defaults_are_the_defaults),
+		SUITE_CASE(realistic_values_agree_with_their_sources),
 		SUITE_CASE(speed_shortens_long_timers_and_never_the_links),
 		SUITE_CASE(a_value_outside_its_range_is_refused_with_the_range_and_changes_nothing),
 		SUITE_CASE(what_is_no_number_is_refused_by_name),

@@ -52,9 +52,6 @@ local function unplug_and_plug(limit, boot)
 	c:unplug "1001"
 	expect(sip[1], "MediaStreamStopped", { reason = "MEDIA_SILENCE" }, from(m), within "3s")
 	expect_refused(function() sccp[1]:call "3001" end, "unplugged")
-	sccp[2]:call "1001"
-	never(other, "StationCallState", within "5s")
-	sccp[2]:hangup()
 	local gone = expect(app, "DeviceOutOfService", { cause = "DEVICE_FAILURE" }, after(m), within(limit .. "s"))
 	assert(gone.took >= (limit - 30) * 1000)
 	expect(sip[1], "SipBye", from(m), within "10s")
