@@ -166,7 +166,7 @@ int main(int argc, char **argv)
 		SCENARIO_CASE(a_run_says_so_if_a_close_passes_an_outside_cut),
 		SCENARIO_CASE(pwr_05_every_kind_of_restart_takes_the_start_time),
 		SCENARIO_CASE(mgr_15_a_lost_network_drops_a_link_in_2_to_10_s),
-		SUITE_CASE_WITH(pwr_06_a_server_outlives_its_services, up_realistic, verbs_down),
+		SUITE_CASE_WITH(pwr_06_a_server_outlives_its_services, verbs_up, verbs_down),
 		SCENARIO_CASE(pwr_07_link_alarms_have_the_address_of_the_peer),
 		SUITE_CASE_WITH(pwr_04_pwr_05_status_and_why_show_each_phase, up_realistic,
 				verbs_down),

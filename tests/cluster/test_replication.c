@@ -268,8 +268,10 @@ START_TEST(rep_03_changes_need_the_publisher)
 	refused("platform", "sub", UPDATE, SIM_FAILED, "read-only on sub");
 	refused("activate", "sub", "webdialer", SIM_FAILED, "read-only on sub");
 	run("kill", "pub", "callmanager");
-	run("set_pool", "s", "s");
 	run("freeze", "pub", "ctimanager");
+	run("set_pool", "s", "s");
+	run("thaw", "pub", "ctimanager");
+	run("freeze", "pub", NULL);
 	refused("set_pool", "s", "f", SIM_FAILED, "the publisher pub is down");
 	refused("administer", "add partition P", NULL, SIM_FAILED, "the publisher pub is down");
 	refused("platform", "far", UPDATE, SIM_FAILED, "the publisher pub is down");
