@@ -173,7 +173,10 @@ static bool matches(const char *patterns, const char *name)
 static bool is_received(uint16_t signal)
 {
 	return matcher_receives(0, signal) || matcher_receives(PHONE_SCCP, signal) ||
-	       matcher_receives(PHONE_SIP, signal);
+	       matcher_receives(PHONE_SIP, signal) || signal == SIG_GatewayCall ||
+	       signal == SIG_GatewayRegistered || signal == SIG_GatewayUnregistered ||
+	       signal == SIG_GatewayAuditReq || signal == SIG_GatewayKeepAliveAck ||
+	       signal == SIG_GatewayDigits;
 }
 
 /* A request, command or timer that passes through a phone or application. */
@@ -328,6 +331,7 @@ static void enumeration(struct reference_table *t)
 		&sip_refer_kind__descriptor,
 		&sip_event__descriptor,
 		&outside_call__state__descriptor,
+		&gateway_call__state__descriptor,
 		&rtp_peer_state__descriptor,
 		NULL,
 	};
