@@ -224,6 +224,10 @@ START_TEST(realistic_values_agree_with_their_sources)
 		{ PARAM_CTI_DIGITS_MTP, 2, 2 },
 		{ PARAM_REPLICATION, 1, 1 },
 		{ PARAM_REPLICATION_CATCH_UP_TIME, 10, 10 },
+		{ PARAM_GATEWAY_KEEPALIVE_INTERVAL, 15, 15 },
+		{ PARAM_MGCP_KEEPALIVE_TIMEOUT, 30, 30 },
+		{ PARAM_H225_KEEPALIVE_TIMEOUT, 60, 60 },
+		{ PARAM_H225_CONNECT_TIMEOUT, 15, 15 },
 	};
 	struct param_set set;
 	size_t n;
