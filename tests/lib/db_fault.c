@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_cache.h"
 #include "common/msg/messages.h"
 
 #define TYPES_MAX  40
@@ -42,6 +43,7 @@ static void serve_with_fault(const struct sdl_type *type, void *resource,
 	case DB_FAULT_SILENT:
 		break;
 	case DB_FAULT_ERROR:
+		db_cache_clear(resource); /* or no statement would run */
 		sqlite3_progress_handler(db_sqlite(resource), 1, interrupt, &steps);
 		type->serve(resource, request, a);
 		sqlite3_progress_handler(db_sqlite(resource), 0, NULL, NULL);
