@@ -398,6 +398,10 @@ static int on_register_ack(struct sdl_process *self, const struct sdl_signal *si
 
 	if (asked)
 		stop_asking(self);
+	if (node == g->at) { /* it got two requests, and only the later one counts */
+		g->mgcpd = sig->from;
+		return supervise(self);
+	}
 	if (!asked ||
 	    (sdl_state(self) == GATEWAY_REGISTERED && !may_switch_back(self, rank_of(g, node)))) {
 		sdl_send(self, sig->from, SIG_GatewayClosed, NULL);

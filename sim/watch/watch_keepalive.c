@@ -259,7 +259,8 @@ static void look_at_station(struct watch *w, const struct watch_station *s)
 {
 	const struct watch_keepalive *k = &w->places[s->device - w->topology->devices].keepalive;
 	const int64_t limit_ns = w->phone_limit_ns[k->sip];
-	const int64_t link_ns = param_ns(&w->phone_params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT);
+	const int64_t link_ns =
+		s->unsent_ns ? param_ns(&w->phone_params, PARAM_SDL_LINK_KEEPALIVE_TIMEOUT) : 0;
 	const int64_t since_ns = MAX(MAX(k->off_ns, w->troubled_ns), w->delayed_ns);
 
 	/* A skewed clock runs a few percent slow. */

@@ -51,7 +51,7 @@ static const struct example {
 	const char *behavior;
 	const char *actions;	    /* that the healthy run finds */
 	const char *rows, *outcome; /* the rows that do not pass, and their code or reason */
-	const char *number, *cluster;
+	const char *number, *cluster, *from;
 	int pause_ms;
 	const char *sample; /* the rows to run; NULL = SAMPLE */
 	const char *keys;
@@ -78,7 +78,15 @@ static const struct example {
 	  "ccm1 is the only CallManager of its group 'b'", "6002", .cluster = RESTRICTED },
 	{ "managers = { 'ccm1' }", "answer", "@(cti|node)*", "ccm1 has the only CTIManager",
 	  .cluster = "one-ctimanager", .sample = NODES ",callm*-killed-idle" },
+	{ "", "answer", .cluster = "gateways", .from = "hq-gw", .sample = "*" },
+	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = "*" },
+	{ "", "answer", .cluster = "gateways", .from = "hq-gw", .sample = NODES,
+	  .realistic = true },
+	{ "", "answer", .cluster = "gateways", .from = "branch-gw", .sample = NODES,
+	  .realistic = true },
 	/* Bugs. */
+	{ "function resume(call) app:drop(call.device) end", "answer", "cti*-@(ringing|connected)",
+	  .outcome = "dropped-call", .cluster = "gateways", .from = "branch-gw" },
 	{ ON("ProviderOutOfService",
 	     "local usual = handle" HANDLE("") "advance '10s' app:provider_close() advance '1s' "
 					       "handle = usual app:provider_open()"),
@@ -140,6 +148,7 @@ static void run_healthy(const struct example *e, const char *rows)
 	drill = (struct drill){ .cluster = e->cluster ? e->cluster : "three-nodes",
 				.application = application,
 				.number = e->number ? e->number : "6001",
+				.caller = e->from,
 				.startup_ms = 30000,
 				.recovery_ms = 15000,
 				.pause_ms = e->pause_ms ? e->pause_ms : 5000,

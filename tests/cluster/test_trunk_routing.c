@@ -186,33 +186,58 @@ START_TEST(rte_04_a_refused_connection_or_an_unusable_address_is_left_at_once)
 }
 END_TEST
 
-START_TEST(rte_05_a_refusal_ends_the_call_with_its_cause)
+START_TEST(rte_05_the_cause_of_a_refusal_decides_whether_the_next_member_is_tried)
 {
 	static const struct {
 		uint32_t status, cause;
+		unsigned attempts;
 		const char *headers;
 	} refusals[] = {
-		{ 404, 1, NULL },
-		{ 486, 17, NULL },
-		{ 480, 18, NULL },
-		{ 403, 21, NULL },
-		{ 484, 28, NULL },
-		{ 603, 21, NULL },
-		{ 483, 25, NULL },
-		{ 503, 17, "Reason: Q.850;cause=17\n" },
-		{ 480, 99, "Reason: Q.850;cause=99\n" },
+		{ 404, 1, 1, NULL },
+		{ 486, 17, 1, NULL },
+		{ 480, 18, 3, NULL },
+		{ 403, 21, 3, NULL },
+		{ 484, 28, 3, NULL },
+		{ 603, 21, 3, NULL },
+		{ 483, 25, 1, NULL },
+		{ 503, 17, 1, "Reason: Q.850;cause=17\n" },
+		{ 480, 99, 3, "Reason: Q.850;cause=99\n" },
 	};
+	unsigned exhausted = 0;
 
 	trunk_add_three();
 	trunk_start();
 	for (size_t i = 0; i < sizeof(refusals) / sizeof(refusals[0]); i++) {
 		const uint32_t ci = trunk_dial_watched();
 
-		refuse(0, refusals[i].status, refusals[i].headers);
+		for (unsigned member = 0; member < refusals[i].attempts; member++)
+			refuse(member, refusals[i].status, refusals[i].headers);
 		ck_assert_uint_eq(trunk_failure(ci, SECONDS(1)), refusals[i].cause);
 		no_invite_at(1);
+		exhausted += refusals[i].attempts == 3;
+		ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_RouteListExhausted), exhausted);
 	}
-	ck_assert_uint_eq(trunk_alarms("ccm1", ALARM_RouteListExhausted), 0);
+}
+END_TEST
+
+START_TEST(rte_05_a_call_is_not_rerouted_once_media_negotiation_has_begun)
+{
+	uint32_t ci;
+
+	trunk_add_three();
+	trunk_start();
+	ci = trunk_dial_watched();
+	for (unsigned i = 0; i < 2; i++) {
+		const WireMessage *invite = invite_at(i);
+
+		sip_peer_reply(peer[i], invite, 183, NULL,
+			       i ? sip_peer_sdp(peer[i], "sendrecv") : NULL);
+		trunk_wait(MS(100));
+		sip_peer_reply(peer[i], invite, 503, NULL, NULL);
+		SIP_REQUEST(peer[i], "ACK");
+	}
+	ck_assert_uint_eq(trunk_failure(ci, SECONDS(1)), CAUSE_CALL_TEMPORARYFAILURE);
+	no_invite_at(2);
 }
 END_TEST
 
@@ -488,7 +513,8 @@ int main(int argc, char **argv)
 		CASE(rte_04_a_silent_destination_is_left_after_six_retries),
 		CASE(rte_04_a_destination_that_only_says_trying_is_cancelled_when_the_invite_expires),
 		CASE(rte_04_a_refused_connection_or_an_unusable_address_is_left_at_once),
-		CASE(rte_05_a_refusal_ends_the_call_with_its_cause),
+		CASE(rte_05_the_cause_of_a_refusal_decides_whether_the_next_member_is_tried),
+		CASE(rte_05_a_call_is_not_rerouted_once_media_negotiation_has_begun),
 		SUITE_LOOP(rte_05_each_stop_routing_flag_lets_its_own_cause_go_on, 0, 2),
 		CASE(rte_06_an_exhausted_list_raises_one_alarm_and_reports_the_last_cause),
 		CASE(rte_02_a_circular_group_takes_turns_across_nodes),

@@ -1,5 +1,6 @@
 /* The deadlines of a probe. They are upper bounds, which delay only a step that does not pass. */
 #include "sim/script/drill/probe.h"
+#include "sim/topology/site.h"
 
 /* libcti may spend this long on CTIManagers that do not respond, with its default timers. */
 #define CONNECTING_NS (60 * PROBE_SECOND)
@@ -19,10 +20,28 @@ int64_t probe_detection_ns(const struct probe *p)
 	return link + 3 * PROBE_SECOND * p->view.heartbeat_s / p->params.speed;
 }
 
+/* The longest time for which a phone stays in SRST after its CallManager is back. */
+static int64_t srst_ns(const struct probe *p)
+{
+	int64_t longest = 0;
+
+	for (size_t i = 0; i < p->topology->sites_n; i++)
+		for (size_t k = 0; k < p->topology->sites[i].pools_n; k++) {
+			const struct sim_site_pool *pool = &p->topology->sites[i].pools[k];
+			const int64_t wait = pool->connection_monitor_s < 0
+						     ? ns(p, PARAM_CONNECTION_MONITOR_DURATION)
+						     : pool->connection_monitor_s * PROBE_SECOND;
+
+			if (pool->srst && wait > longest)
+				longest = wait;
+		}
+	return longest;
+}
+
 int64_t probe_rehoming_ns(const struct probe *p)
 {
 	int64_t rate = param_value(&p->params, PARAM_STATION_REGISTRATION_RATE);
-	int64_t total = probe_detection_ns(p) + ns(p, PARAM_STATION_RETRY_INTERVAL);
+	int64_t total = probe_detection_ns(p) + ns(p, PARAM_STATION_RETRY_INTERVAL) + srst_ns(p);
 
 	if (rate)
 		total += 2 * PROBE_SECOND * (int64_t)p->topology->devices_n / rate;

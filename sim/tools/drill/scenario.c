@@ -34,6 +34,10 @@ static void write_cluster(const struct drill *d, const struct drill_row *row, FI
 	      "\t\t-- Phones must not end a call because the application sends no media.\n"
 	      "\t\t[\"Media Tick Interval\"] = 60000,\n",
 	      f);
+	if (d->topology->sites_n && !d->realistic)
+		fputs("\t\t-- Phones return from SRST at once.\n"
+		      "\t\t[\"Connection Monitor Duration\"] = 1,\n",
+		      f);
 	if (drill_shortens_heartbeat(d, row))
 		fprintf(f,
 			"\t\t-- A silent CTIManager is detected after 2.25 intervals.\n"

@@ -71,6 +71,22 @@ def test_checks_do_not_pass_vacuously_and_faults_have_effects(cluster):
     assert effect.startswith("kill ccm1:callmanager: ") and effect.endswith("; 1 call dropped")
 
 
+@pytest.mark.rehome("gateways")
+def test_a_gateway_places_answers_and_preserves_calls(cluster):
+    gateway = cluster.gateway("hq-gw")
+    gateway.wait_for_node("ccm1")
+    provider = cluster.connect("ivr", "ivr")
+    provider.open_line("6001")
+    gateway.call("5556001", caller="5550123")
+    provider.wait_for(ev.NewCall, calling="5550123")
+    call = cluster.talk("1002", "95550199")
+    cluster.kill("ccm1:callmanager")
+    call.expect_preserved()
+    gateway.wait_for_node("ccm2")
+    gateway.unplug()
+    assert "unplugged" in cluster.why("hq-gw")
+
+
 @pytest.mark.rehome("branch-office")
 def test_a_phone_can_be_awaited_at_its_srst_router(cluster):
     cluster.kill("ccm1")
