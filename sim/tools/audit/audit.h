@@ -8,7 +8,8 @@
  *	result.c				puts everything into one JSON object,
  *	terminal.c, page.c			which these show
  *
- * Only the simulation decides where a device or a call goes. The other files read its results.
+ * Only the simulation decides where a device or a call goes, except for gateways (gateway.h). The other
+ * files read its results.
  */
 #ifndef SIM_AUDIT_AUDIT_H
 #define SIM_AUDIT_AUDIT_H
@@ -84,6 +85,8 @@ struct audit_way {
 	const struct audit_site *site;	   /* of its pool */
 	const struct audit_site *location; /* the site that it names itself, or else the same */
 	const char *unchecked;		   /* why the destinations of a trunk are not all known */
+	uint32_t nodes[SIM_TOPOLOGY_MEMBERS]; /* the group of a gateway, up to the first 0 */
+	bool srst;			      /* it is a gateway with SRST patterns */
 	UT_hash_handle hh;
 };
 
@@ -113,7 +116,8 @@ struct audit_call {
 	uint32_t cause;	  /* Q.850, if nothing rings */
 	const struct audit_way *way;	 /* on which it leaves the cluster, or NULL */
 	const struct audit_way *in_turn; /* one at another site that shares such calls with it */
-	const char *timed_out;		 /* a trunk before that one, which does not respond */
+	const char *timed_out;		 /* a way before that one, which does not respond */
+	int wait_s;			 /* for that way, if it is a gateway */
 	const char *unchecked;		 /* why the result is not known, or NULL */
 	const struct audit_pattern *first_pattern,
 		*pattern;   /* of the dialed number; the last one */
@@ -207,6 +211,7 @@ struct audit {
 	struct sim_topology *topology;
 	struct db *db; /* a copy in memory */
 
+	struct param_set *params; /* by node, or 0 for the cluster; set by audit_run */
 	struct audit_load limits[AUDIT_NODES];
 	int64_t provider_limits[AUDIT_NODES];
 	struct audit_pool *pools;

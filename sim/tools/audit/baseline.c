@@ -197,15 +197,17 @@ static bool is_simulated(const json_t *was, const json_t *result)
 	return now;
 }
 
-/* Whether a finding can be missing because of that. None depends on what lies behind a trunk or an SRST
- * router, and a guess about servers or CTIManagers is the same in each audit that makes it. */
-static bool can_hide(const json_t *entry)
+/* Whether the finding can be missing because of that. None depends on what lies behind a trunk, and a
+ * guess about servers or CTIManagers is the same in each audit that makes it. */
+static bool can_hide(const json_t *entry, const json_t *k)
 {
 	static const char *const harmless[] = {
 		"far ends",	"calls in SRST",    "calls to phones in SRST",
 		"site outages", "CTIManager lists", "locations"
 	};
 
+	if (audit_is(k, "check", "srst-calls") && audit_is(entry, "check", "srst-calls"))
+		return true;
 	for (size_t i = 0; i < sizeof(harmless) / sizeof(harmless[0]); i++)
 		if (audit_is(entry, "what", harmless[i]))
 			return false;
@@ -236,7 +238,7 @@ static bool is_rechecked(const json_t *k, const json_t *old, const json_t *resul
 		const json_t *before =
 			audit_member(old, "not_checked", "reason", audit_text(entry, "reason"));
 
-		if (!can_hide(entry) ||
+		if (!can_hide(entry, k) ||
 		    json_equal(json_object_get(entry, "names"), json_object_get(before, "names")))
 			continue;
 		if (audit_flag(k, "emergency") && audit_is(entry, "what", AUDIT_EMERGENCY_CALLS))

@@ -131,6 +131,8 @@ audit_check_prepare audit_prepare_dialing;
 audit_check_run audit_check_emergency_numbers, audit_check_hindrances, audit_check_emergency_site,
 	audit_check_access_code;
 audit_check_prepare audit_prepare_emergency_site;
+/* srst_call.c */
+audit_check_run audit_check_srst_calls;
 /* finding_service.c */
 audit_check_run audit_check_route, audit_check_pattern, audit_check_forward, audit_check_pilot;
 audit_check_prepare audit_prepare_routes;
@@ -144,9 +146,9 @@ audit_check_run audit_check_publisher, audit_check_subscribers, audit_check_shar
 	audit_check_srst_capacity, audit_check_monitor, audit_check_unregistered;
 extern const char audit_unregistered_sql[];
 /* unchecked.c */
-audit_check_run audit_check_simulated, audit_check_server_site, audit_check_srst_calls,
-	audit_check_taken_calls, audit_check_phone_sites, audit_check_webdialer,
-	audit_check_forward_failover, audit_check_export;
+audit_check_run audit_check_simulated, audit_check_server_site, audit_check_taken_calls,
+	audit_check_phone_sites, audit_check_webdialer, audit_check_forward_failover,
+	audit_check_export;
 extern const char audit_export_sql[];
 
 #endif

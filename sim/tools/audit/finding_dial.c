@@ -255,6 +255,7 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 		json_array_append_new(finding->objects, sim_json_text(name));
 	fix(a, finding, l);
 	audit_mention_guess(a, finding, d);
+	audit_scenario_gateway(a, finding, f, l->caller, d->number);
 	free(numbers);
 	return finding;
 }

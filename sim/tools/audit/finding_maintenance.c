@@ -1,6 +1,7 @@
 /* Findings about the order of --maintenance. */
 #include "sim/tools/audit/check.h"
 
+#include "sim/tools/audit/gateway.h"
 #include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/service.h"
 #include "sim/tools/audit/sites.h"
@@ -58,14 +59,23 @@ static struct audit_finding *check_devices(struct audit *a, const struct audit_s
 	return finding;
 }
 
+static bool is_blocked(struct audit *a, const struct audit_failure *f, const struct audit_caller *c,
+		       size_t device, size_t dial)
+{
+	const enum audit_reach reach = audit_reach(a, f->state, c, device, dial);
+
+	return (reach == AUDIT_IN_SRST ? audit_srst_call(a, f, c, dial).reach : reach) >=
+	       AUDIT_NO_SERVICE;
+}
+
 /* The first emergency number that the step takes from that phone, or NULL. */
-static const char *lost_number(const struct audit *a, const struct audit_step *s,
+static const char *lost_number(struct audit *a, const struct audit_step *s,
 			       const struct audit_caller *c, size_t device)
 {
 	for (size_t k = 0; k < a->plan->dials_n; k++)
 		if (a->plan->dials[k].emergency &&
 		    audit_reach(a, audit_healthy(a), c, device, k) == AUDIT_WORKS &&
-		    audit_reach(a, s->down.state, c, device, k) >= AUDIT_NO_SERVICE)
+		    is_blocked(a, &s->down, c, device, k))
 			return a->plan->dials[k].number;
 	return NULL;
 }

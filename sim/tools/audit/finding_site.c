@@ -11,20 +11,6 @@
 
 /* ---- phones -------------------------------------------------------------------------- */
 
-/* Whether the topology or database has that site, with the same nodes. */
-static bool is_stored(const struct audit *a, const struct audit_site *site)
-{
-	struct sim_error unknown;
-	const int number =
-		site == a->sites ? -1 : sim_site_number(a->topology, site->name, &unknown);
-
-	for (unsigned node = 1; number > 0 && node <= a->topology->nodes_n; node++)
-		if (audit_has(site->nodes, node) !=
-		    (sim_site_of_node(a->topology, audit_node(a, node)) == (unsigned)number))
-			return false;
-	return number > 0;
-}
-
 /* With `declared`, the scenario uses the sites of the topology. */
 static void write_scenario(struct audit *a, struct audit_finding *finding,
 			   const struct audit_site *site, bool declared)
@@ -145,7 +131,7 @@ struct audit_outcome audit_check_srst(struct audit *a, const struct audit_subjec
 	if (!finding)
 		return audit_outcome(NULL, site_doubt(a, site));
 	fix_srst(a, finding, site, pools);
-	write_scenario(a, finding, site, is_stored(a, site));
+	write_scenario(a, finding, site, audit_site_is_stored(a, site));
 	return audit_failed(finding);
 }
 

@@ -274,6 +274,11 @@ static void put_body(FILE *f, const json_t *result)
 		fputs("</dl>\n", f);
 	}
 	put_sites(f, result);
+	if (audit_size(result, "gateways")) {
+		fputs("<h2>Gateways</h2>\n<dl>", f);
+		audit_view_gateways(&view, result);
+		fputs("</dl>\n", f);
+	}
 	put_failures(f, result);
 	fputs("<h2 id=\"limits\">Limits of this audit</h2>\n<dl>", f);
 	audit_view_limits(&view, result);

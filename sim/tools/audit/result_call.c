@@ -7,6 +7,7 @@
 #include "common/base/checked.h"
 #include "sim/base/json_text.h"
 #include "sim/tools/audit/finding.h"
+#include "sim/tools/audit/gateway.h"
 #include "sim/tools/audit/sites.h"
 #include "sim/tools/audit/view.h"
 
@@ -115,7 +116,9 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 		return audit_format(
 			a, "%s%sleaves on %s %s%s", way, *way ? " and " : "",
 			call->way->trunk ? "trunk" : "gateway", call->way->name,
-			call->timed_out
+			call->wait_s ? audit_format(a, " after waiting %d s for gateway %s",
+						    call->wait_s, call->timed_out)
+			: call->timed_out
 				? audit_format(a, " after trunk %s has timed out", call->timed_out)
 				: "");
 	if (!call->ringing_n)
@@ -267,6 +270,7 @@ static json_t *services_json(struct audit *a, const struct audit_failure *f)
 struct tally {
 	size_t phones[AUDIT_FAILS + 1];
 	const struct audit_call *example[AUDIT_FAILS + 1];
+	const char *srst_text[AUDIT_FAILS + 1]; /* if no phone outside SRST has that result */
 	json_t *via;
 	bool remote; /* some call does not leave at the site */
 };
@@ -277,22 +281,29 @@ static const char *way_out(const struct audit *a, const struct audit_call *call)
 }
 
 /* A phone counts once, with the worst result of its lines. worst is scratch space, by device. */
-static void count_site(const struct audit *a, const struct audit_state *s,
+static void count_site(struct audit *a, const struct audit_failure *f,
 		       const struct audit_site *site, size_t dial, uint8_t *worst, struct tally *t)
 {
 	AUDIT_EACH_INDEX (k, &site->callers) {
 		const struct audit_caller *c = &a->plan->callers[k];
-		const struct audit_call *call = audit_dial_call(a, s, c, dial);
+		const struct audit_call *call = audit_dial_call(a, f->state, c, dial);
+		struct audit_srst_call srst = { .reach = AUDIT_NOT_DIALABLE };
 		bool works = false;
 
 		for (size_t i = 0; i < c->devices_n; i++) {
-			const enum audit_reach reach = audit_reach(a, s, c, c->devices[i], dial);
+			enum audit_reach reach = audit_reach(a, f->state, c, c->devices[i], dial);
 			uint8_t *w = &worst[c->devices[i]];
 
-			*w = reach >= *w ? (uint8_t)(reach + 1) : *w;
 			t->example[reach] = t->example[reach] ? t->example[reach] : call;
 			works = works || reach == AUDIT_WORKS;
+			if (reach == AUDIT_IN_SRST && srst.reach == AUDIT_NOT_DIALABLE)
+				srst = audit_srst_call(a, f, c, dial);
+			reach = reach == AUDIT_IN_SRST ? srst.reach : reach;
+			*w = reach >= *w ? (uint8_t)(reach + 1) : *w;
 		}
+		t->srst_text[srst.reach] = srst.text;
+		if (srst.reach == AUDIT_WORKS)
+			audit_add_name(t->via, srst.way->name);
 		if (works) {
 			audit_add_name(t->via, way_out(a, call));
 			t->remote = t->remote || !call->way || call->in_turn ||
@@ -321,7 +332,9 @@ static const char *tally_text(struct audit *a, const struct tally *t, size_t pho
 
 		if (!n)
 			continue;
-		part = fixed[reach] ? fixed[reach] : audit_call_text(a, NULL, t->example[reach]);
+		part = fixed[reach]	   ? fixed[reach]
+		       : t->example[reach] ? audit_call_text(a, NULL, t->example[reach])
+					   : t->srst_text[reach];
 		if (reach == AUDIT_WORKS && json_array_size(t->via) > 1)
 			part = audit_format(a, "%s, or goes another way", part);
 		if (n < phones)
@@ -331,13 +344,13 @@ static const char *tally_text(struct audit *a, const struct tally *t, size_t pho
 	return text;
 }
 
-static json_t *site_json(struct audit *a, const struct audit_state *s,
+static json_t *site_json(struct audit *a, const struct audit_failure *f,
 			 const struct audit_site *site, size_t dial)
 {
 	struct tally t = { .via = json_array() };
 	size_t phones = 0, failing;
 
-	count_site(a, s, site, dial, a->plan->worst, &t);
+	count_site(a, f, site, dial, a->plan->worst, &t);
 	for (size_t i = 0; i <= AUDIT_FAILS; i++)
 		phones += t.phones[i];
 	failing = t.phones[AUDIT_FAILS] + t.phones[AUDIT_NO_SERVICE];
@@ -356,7 +369,7 @@ static json_t *site_json(struct audit *a, const struct audit_state *s,
 }
 
 /* The sites are in the order of their first callers. */
-static json_t *dial_json(struct audit *a, const struct audit_state *s, const json_t *healthy,
+static json_t *dial_json(struct audit *a, const struct audit_failure *f, const json_t *healthy,
 			 const bool *changed)
 {
 	const struct audit_plan *plan = a->plan;
@@ -369,7 +382,7 @@ static json_t *dial_json(struct audit *a, const struct audit_state *s, const jso
 		if (site->callers.of[0] != k)
 			continue;
 		for (size_t i = 0; changed[site - a->sites] && i < plan->dials_n; i++)
-			add_change(list, site_json(a, s, site, i), healthy, position + i);
+			add_change(list, site_json(a, f, site, i), healthy, position + i);
 		position += plan->dials_n;
 	}
 	return list;
@@ -390,7 +403,7 @@ void audit_describe_calls(struct audit *a, const struct audit_failure *f, const 
 				 numbers_json(a, f->state, json_object_get(healthy, "hunt_pilots"),
 					      changed, true),
 				 "dial",
-				 dial_json(a, f->state, json_object_get(healthy, "dial"),
+				 dial_json(a, f, json_object_get(healthy, "dial"),
 					   changed + a->numbers_n + a->pilots_n),
 				 "services", services_json(a, f)));
 	free(changed);

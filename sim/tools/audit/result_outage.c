@@ -2,6 +2,7 @@
 #include "sim/tools/audit/finding.h"
 
 #include "sim/base/json_text.h"
+#include "sim/tools/audit/gateway.h"
 #include "sim/tools/audit/maintenance.h"
 #include "sim/tools/audit/sites.h"
 
@@ -75,6 +76,8 @@ void audit_describe_outage(struct audit *a, const struct audit_failure *f, json_
 						    : NULL));
 	if (f->step)
 		json_object_set_new(state, "step", step_json(a, f->step));
+	else
+		json_object_set_new(state, "gateway_moves", audit_gateway_moves_json(a, f));
 	if (!a->topology->realistic || f->scope == AUDIT_HEALTHY)
 		return;
 	list = json_array();
@@ -219,6 +222,7 @@ void audit_describe_sites(struct audit *a, json_t *result)
 	for (size_t i = 0; i < a->sites_n; i++)
 		json_array_append_new(sites, site_json(a, &a->sites[i]));
 	json_object_set_new(result, "sites", sites);
+	json_object_set_new(result, "gateways", audit_gateways_json(a));
 	json_object_set(result, "site_commands", a->site_commands);
 	assume_sites(a, result);
 	if (a->topology->realistic)

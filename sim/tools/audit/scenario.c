@@ -6,6 +6,9 @@
 
 #include "common/base/checked.h"
 #include "sim/base/lua_text.h"
+#include "sim/tools/audit/gateway.h"
+#include "sim/tools/audit/sites.h"
+#include "sim/topology/trunk_place.h"
 
 #define APPS_MAX       32	  /* of a scenario */
 #define SCENARIO_MAX   (1u << 20) /* bytes */
@@ -250,14 +253,14 @@ static void write_caller(struct audit *a, FILE *out, const struct audit_number *
 	      out);
 }
 
-static void write_call(FILE *out, const struct audit_number *n, const char *clause)
+static void write_call(FILE *out, const char *number, const char *clause)
 {
 	sim_lua_print(
 		out,
 		"caller:call \"$\"\n"
 		"expect(caller, \"StationCallState\", { state = \"RingOut\" }, within \"10s\", "
 		"clause \"$\")\n",
-		n->dial, clause);
+		number, clause);
 }
 
 void audit_scenario_call(struct audit *a, struct audit_finding *finding,
@@ -277,7 +280,7 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 	fputc('\n', out);
 	if (waiting) {
 		fputs("-- The application fails while a call rings.\n", out);
-		write_call(out, n, "RTP-09");
+		write_call(out, n->dial, "RTP-09");
 		fputs("c:kill \"app:audit1\"\n"
 		      "never(caller, \"StationStartTone\", { tone = \"ReorderTone\" }, within "
 		      "\"2s\", "
@@ -293,7 +296,7 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 		if (!f)
 			fputs("-- A new call arrives while no application has the route point.\n",
 			      out);
-		write_call(out, n, n->device ? "APF-04" : "HNT-10");
+		write_call(out, n->dial, n->device ? "APF-04" : "HNT-10");
 	}
 	end(finding, out, true);
 }
@@ -310,6 +313,71 @@ void audit_scenario_external_call(struct audit *a, struct audit_finding *finding
 		      admin_word(a, key));
 	write_caller(a, out, n, audit_callmanagers(a));
 	fputc('\n', out);
-	write_call(out, n, "APF-04");
+	write_call(out, n->dial, "APF-04");
 	end(finding, out, true);
+}
+
+/* The caller's own phones may be outside phones, or have these search spaces on another line. */
+static void write_similar_phone(struct audit *a, FILE *out, const struct audit_caller *c)
+{
+	sim_lua_print(out,
+		      "\n-- A phone with the same pool and search spaces.\n"
+		      "c:administer \"add partition " AUDIT_NAME "\"\n"
+		      "c:administer(\"add number 00000000/" AUDIT_NAME "\" ..\n"
+		      "\t\" --fkcallingsearchspace_sharedlineappear $\")\n"
+		      "c:administer(\"add phone " CALLER " --model 7935 --pool $\" ..\n"
+		      "\t\" --callingsearchspace $\")\n"
+		      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
+		      "local caller = c:phone \"" CALLER "\"\n"
+		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
+		      "settle \"15s\"\n\n",
+		      admin_word(a, c->css[0]), admin_word(a, c->pool), admin_word(a, c->css[1]));
+}
+
+void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,
+			    const struct audit_failure *f, const struct audit_caller *c,
+			    const char *number)
+{
+	bool possible = true;
+	FILE *out;
+
+	if (strcmp(f->kind, "gateway") != 0)
+		return;
+	out = begin(a, finding);
+	write_similar_phone(a, out, c);
+	for (const struct audit_way *way = a->ways; way < a->ways + a->ways_n; way++)
+		if (way->needs == f && !way->trunk) {
+			sim_lua_print(out, "c:unplug \"$\"\n", way->name);
+			possible = possible && strlen(way->name) <= SIM_GATEWAY_NAME_MAX;
+		}
+	fputs("advance \"3s\"\n\n-- If the fix is a SIP trunk, give it a far end here.\n", out);
+	write_call(out, number, "GWY-09");
+	end(finding, out, possible);
+}
+
+void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
+			      const struct audit_failure *f, const struct audit_caller *c,
+			      const char *number, const struct audit_srst_call *call)
+{
+	FILE *out = audit_scenario_begin(a, finding);
+
+	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
+	write_similar_phone(a, out, c);
+	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n"
+	      "local start = mark()\n",
+	      out);
+	write_failure(a, out, f);
+	if (f->wan)
+		sim_lua_print(out, "c:fail_wan \"$\"\n", f->wan->name);
+	fputs("expect(caller, \"StationRegisterAck\", from(start), within \"5m\")\n"
+	      "advance \"3s\"\n",
+	      out);
+	write_call(out, number, "GWY-07");
+	if (call->truncated)
+		sim_lua_print(out,
+			      "never(c:gateway \"$\", \"GatewayCall\", { called = \"$\" },\n"
+			      "\tfrom(start), within \"1s\")\n",
+			      call->way->name, call->truncated);
+	end(finding, out,
+	    audit_site_is_stored(a, c->site) && (!f->wan || audit_site_is_stored(a, f->wan)));
 }

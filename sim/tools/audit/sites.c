@@ -282,4 +282,19 @@ void audit_complete_sites(struct audit *a)
 			a->devices[i].phone_site = site = a->devices[i].pool->place->site;
 			audit_add_index(a, &site->phones, i);
 		}
+	for (size_t i = 0; i < a->places_n; i++)
+		a->places[i].site->srst |= a->places[i].srst != NULL;
+}
+
+bool audit_site_is_stored(const struct audit *a, const struct audit_site *site)
+{
+	struct sim_error unknown;
+	const int number =
+		site == a->sites ? -1 : sim_site_number(a->topology, site->name, &unknown);
+
+	for (unsigned node = 1; number > 0 && node <= a->topology->nodes_n; node++)
+		if (audit_has(site->nodes, node) !=
+		    (sim_site_of_node(a->topology, audit_node(a, node)) == (unsigned)number))
+			return false;
+	return number > 0;
 }

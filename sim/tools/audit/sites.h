@@ -21,7 +21,9 @@ struct audit_site {
 		named; /* those that are assumed because their name or description has that of the site */
 	size_t devices_n; /* includes trunks and gateways */
 	struct audit_indexes phones, callers, ways;
-	struct audit_failure *wan; /* NULL if it has no WAN link */
+	struct audit_indexes gateways; /* of its pools, whatever their own location */
+	bool srst;		       /* one of its pools has it */
+	struct audit_failure *wan;     /* NULL if it has no WAN link */
 };
 
 /* One for each pool, including those without devices. */
@@ -50,6 +52,8 @@ void audit_complete_sites(struct audit *a);
 struct audit_site *audit_pool_site(const struct audit *a, const char *pool);
 /* Whether the main site stands for a location only because that is the largest without SRST. */
 bool audit_main_is_guessed(const struct audit *a);
+/* Whether the topology or database has that site, with the same nodes. */
+bool audit_site_is_stored(const struct audit *a, const struct audit_site *site);
 struct audit_site *audit_node_site(const struct audit *a, unsigned node);
 /* Where a phone is, or the application that opens another device. */
 const struct audit_site *audit_device_site(const struct audit_device *d);

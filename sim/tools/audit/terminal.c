@@ -343,6 +343,9 @@ void audit_show(const json_t *result, enum audit_length length)
 	show_decisions(result, length == AUDIT_DETAILS);
 	if (length != AUDIT_BRIEF) {
 		show_sites(result, max);
+		if (audit_size(result, "gateways"))
+			show_heading("Gateways", "", "");
+		audit_view_gateways(&view, result);
 		show_effects(result, max);
 		show_failures(result, length == AUDIT_DETAILS);
 	}

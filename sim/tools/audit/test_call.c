@@ -9,7 +9,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/tools/audit/service.h"
+#include "sim/tools/audit/gateway.h"
 
 #define CALLER "audit.caller"
 
@@ -99,6 +99,19 @@ static void take(struct audit_call *r, const struct audit_way *way)
 		r->in_turn = other;
 }
 
+static void note_timeout(struct test_call *t, const struct audit_way *way)
+{
+	const struct audit *a = t->cluster->audit;
+	const int wait_s =
+		way->trunk ? 0
+			   : audit_gateway_wait_s(a, (size_t)(way - a->ways), t->callmanager->node);
+
+	if (way->trunk ? !way->trunk->ping.enabled : wait_s > 0) {
+		t->result->timed_out = way->name;
+		t->result->wait_s = wait_s;
+	}
+}
+
 /* Gateways and the far ends of trunks are not simulated. They respond unless they have failed, or a WAN
  * failure cuts them off. */
 static void on_route(struct test_call *t, const CcRoute *route)
@@ -117,8 +130,8 @@ static void on_route(struct test_call *t, const CcRoute *route)
 		if (!way || (way->trunk && !way->trunk->destinations_n && !way->unchecked))
 			continue;
 		taken = try_step(t, step, way);
-		if (taken < 0 && !r->way && way->trunk && !way->trunk->ping.enabled)
-			r->timed_out = way->name;
+		if (taken < 0 && !r->way)
+			note_timeout(t, way);
 		if (taken > 0) {
 			take(r, way);
 			circle = step->group;

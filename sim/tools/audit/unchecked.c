@@ -75,32 +75,6 @@ struct audit_outcome audit_check_phone_sites(struct audit *a, const struct audit
 					   : NULL);
 }
 
-static bool has_phone_in_srst(const struct audit *a, const struct audit_site *site,
-			      const struct audit_failure *f)
-{
-	AUDIT_EACH_INDEX (i, &site->phones)
-		if (audit_in_srst(a, f->state, i))
-			return true;
-	return false;
-}
-
-struct audit_outcome audit_check_srst_calls(struct audit *a, const struct audit_subject *s)
-{
-	const struct audit_site *site = &a->sites[s->i];
-	bool used = site->wan && has_phone_in_srst(a, site, site->wan);
-
-	for (const struct audit_failure *f = a->failures; !used && f < a->failures + a->failures_n;
-	     f++)
-		used = !audit_is_local(f) && has_phone_in_srst(a, site, f);
-	if (!used || !a->plan->dials_n)
-		return audit_passed();
-	return audit_not_checked(
-		site->ways.n ? "they depend on the SRST router's dial plan, which an export does "
-			       "not hold"
-			     : "the site has no gateway or trunk, so they depend on a PSTN line "
-			       "and the SRST router's dial plan, which an export does not hold");
-}
-
 struct audit_outcome audit_check_taken_calls(struct audit *a, const struct audit_subject *s)
 {
 	for (const struct audit_caller *c = a->plan->callers;

@@ -88,6 +88,8 @@ void audit_topic_end(struct audit_topic *t);
 void audit_view_sites(const struct audit_view *v, const json_t *result);
 void audit_view_outage(const struct audit_view *v, const json_t *state);
 void audit_view_step(const struct audit_view *v, const json_t *step);
+/* Whether connected calls survive. Gateways that behave alike share a sentence. */
+void audit_view_gateways(const struct audit_view *v, const json_t *result);
 
 /* Describes the healthy cluster or a failure; the applications and assumptions; and the calls to route
  * points whose applications fail. */

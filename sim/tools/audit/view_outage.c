@@ -1,4 +1,4 @@
-/* The sentences about sites, SRST, recovery times and maintenance. */
+/* The sentences about sites, gateways, SRST, recovery times and maintenance. */
 #include "sim/tools/audit/view.h"
 
 #include <stdlib.h>
@@ -51,6 +51,53 @@ void audit_view_sites(const struct audit_view *v, const json_t *result)
 		    (audit_size(site, "nodes") || audit_size(result, "sites") <= v->lines_max))
 			audit_say(&t, false, "%s", text);
 		free(text);
+	}
+	audit_topic_end(&t);
+}
+
+static void view_connected(const struct audit_view *v, const json_t *result, const char *key,
+			   const char *label)
+{
+	struct audit_topic t = { v, label, SIZE_MAX, 0 };
+	json_t *alike = json_object(), *list;
+	const char *text;
+
+	AUDIT_EACH (gateway, result, "gateways") {
+		text = audit_text(json_object_get(gateway, key), "text");
+		if (*text && !json_object_get(alike, text))
+			json_object_set_new(alike, text, json_array());
+		json_array_append(json_object_get(alike, text), json_object_get(gateway, "name"));
+	}
+	json_object_foreach(alike, text, list)
+	{
+		char *names = audit_join(list, v->names_max);
+
+		audit_say(&t, false, "%s: connected calls %s", names, text);
+		free(names);
+	}
+	json_decref(alike);
+}
+
+void audit_view_gateways(const struct audit_view *v, const json_t *result)
+{
+	view_connected(v, result, "node_failure", "node fails");
+	view_connected(v, result, "wan_failure", "WAN fails");
+}
+
+static void view_gateway_moves(const struct audit_view *v, const json_t *state)
+{
+	struct audit_topic t = { v, "gateways", v->lines_max, 0 };
+
+	AUDIT_EACH (move, state, "gateway_moves") {
+		const char *to =
+			audit_flag(move, "fallback") ? "its SRST router" : audit_text(move, "to");
+		char outage[64] = "";
+
+		if (audit_number(move, "outage_s"))
+			snprintf(outage, sizeof(outage), ", after up to %lld s without new calls",
+				 audit_number(move, "outage_s"));
+		audit_say(&t, !*to, "%s %s%s%s", audit_text(move, "name"),
+			  *to ? "moves to " : "has no CallManager", to, outage);
 	}
 	audit_topic_end(&t);
 }
@@ -118,6 +165,7 @@ void audit_view_outage(const struct audit_view *v, const json_t *state)
 		 : audit_size(state, "in_srst") == 1 ? "phone"
 						     : "phones");
 	say_names(&srst, false, count, state, "in_srst");
+	view_gateway_moves(v, state);
 	if (audit_number(state, "recovery_s"))
 		audit_say(&time, false, "the last device that recovers is back within %lld s",
 			  audit_number(state, "recovery_s"));

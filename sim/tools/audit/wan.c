@@ -29,7 +29,7 @@ void audit_wan_configure(struct audit_cluster *c)
 	t->pools = memcpy(audit_alloc(a, t->pools_n, sizeof(*t->pools)), t->pools,
 			  t->pools_n * sizeof(*t->pools));
 	t->sites = audit_alloc(a, t->sites_n = a->sites_n + 1, sizeof(*t->sites));
-	t->gateways_n = 0; /* test_call.c decides which of them a call reaches */
+	t->gateways_n = 0; /* see gateway.h */
 	t->sites_declared = t->sites_fixed = true;
 	for (size_t i = 0; i < a->places_n; i++)
 		t->sites[index_of(a, a->places[i].site)].pools_n++;

@@ -6,6 +6,7 @@
 
 #include "common/db/db_sip.h"
 #include "sim/tools/audit/sites.h"
+#include "sim/topology/trunk_place.h"
 
 const struct audit_way *audit_way(const struct audit *a, const char *name)
 {
@@ -89,6 +90,9 @@ void audit_add_ways(struct audit *a)
 		const char *at = strrchr(t->gateways[i].name, '@');
 
 		way = add_way(a, t->gateways[i].name, t->gateways[i].pool);
+		way->srst = t->gateways[i].srst_patterns && *t->gateways[i].srst_patterns;
+		sim_gateway_nodes(t, &t->gateways[i], way->nodes);
+		audit_add_index(a, &a->sites[way->site - a->sites].gateways, i);
 		add_failure(a, hosts, way, at ? at + 1 : way->name);
 	}
 	for (size_t i = 0; i < t->sip_trunks_n; i++) {
