@@ -116,8 +116,10 @@ START_TEST(a_call_waits_for_a_dead_h323_gateway)
 	lab(H323, "['H225 TCP Timer'] = 7");
 	f = audit_element(audit_json(0, "lab.lua --realistic --no-report"), "failures", "name",
 			  "gateway gw");
-	audit_assert(audit_element(f, "dial", "number", "911"), "text",
-		     "'leaves on gateway hq after waiting 7 s for gateway gw'");
+	audit_assert(audit_element(f, "dial", "number", "911"), "wait_s", "7");
+	ck_assert_int_eq(rehome_run("audit lab.lua --realistic --no-report --details"), 0);
+	rehome_says("after waiting 7 s");
+	rehome_says("gw, hq: connected calls drop");
 	simulate("c:unplug 'gw' advance '5m' phone:call '911'\n"
 		 "never(c:gateway 'hq', 'GatewayCall', within '6900ms')\n"
 		 "expect(c:gateway 'hq', 'GatewayCall', within '200ms')");
@@ -130,7 +132,7 @@ static const struct {
 	{ H323 "srst_patterns = { '8XXX' }", "911", "srst-emergency-call-fails", "911" },
 	{ MGCP "srst_patterns = { '9.!' }", "911", "srst-emergency-call-fails", "'9.!,911'" },
 	{ MGCP SRST "group = 'near'", "911", "srst-emergency-call-fails", "911 --group g" },
-	{ H323 SRST, "8123", "srst-call-fails", "911,8.XXX" },
+	{ H323 SRST "answer = true", "8123", "srst-call-fails", "911,8.XXX" },
 };
 
 START_TEST(a_call_that_fails_in_srst_has_a_finding_and_a_scenario)

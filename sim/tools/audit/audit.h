@@ -117,7 +117,7 @@ struct audit_call {
 	const struct audit_way *way;	 /* on which it leaves the cluster, or NULL */
 	const struct audit_way *in_turn; /* one at another site that shares such calls with it */
 	const char *timed_out;		 /* a way before that one, which does not respond */
-	int wait_s;			 /* for that way, if it is a gateway */
+	int wait_s;			 /* for all such ways that are gateways */
 	const char *unchecked;		 /* why the result is not known, or NULL */
 	const struct audit_pattern *first_pattern,
 		*pattern;   /* of the dialed number; the last one */

@@ -204,6 +204,7 @@ static json_t *describe_failure(const json_t *f, bool exact)
 	char *text;
 	FILE *out = audit_text_open(&text, &size);
 	json_t *group;
+	long long outage_s = 0;
 	bool lost = audit_size(f, "out_of_service") || audit_apps_lost(f);
 
 	AUDIT_EACH (move, f, "moves")
@@ -223,6 +224,11 @@ static json_t *describe_failure(const json_t *f, bool exact)
 	put_part(out, calls, exact, "other number fails", "other numbers fail");
 	if (exact && audit_number(f, "recovery_s"))
 		fprintf(out, "; back within %lld s", audit_number(f, "recovery_s"));
+	AUDIT_EACH (move, f, "gateway_moves")
+		outage_s = outage_s ? outage_s : audit_number(move, "outage_s");
+	if (outage_s)
+		fprintf(out, "%sMGCP failover takes up to %lld s", ftell(out) ? "; " : "",
+			outage_s);
 	fclose(out);
 	group = json_pack("{s:s, s:s, s:[], s:[]}", "effect",
 			  size ? text : "no device, application or test call is affected", "tone",

@@ -116,7 +116,7 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 		return audit_format(
 			a, "%s%sleaves on %s %s%s", way, *way ? " and " : "",
 			call->way->trunk ? "trunk" : "gateway", call->way->name,
-			call->wait_s ? audit_format(a, " after waiting %d s for gateway %s",
+			call->wait_s ? audit_format(a, " after waiting %d s until %s times out",
 						    call->wait_s, call->timed_out)
 			: call->timed_out
 				? audit_format(a, " after trunk %s has timed out", call->timed_out)
@@ -272,6 +272,7 @@ struct tally {
 	const struct audit_call *example[AUDIT_FAILS + 1];
 	const char *srst_text[AUDIT_FAILS + 1]; /* if no phone outside SRST has that result */
 	json_t *via;
+	int wait_s;  /* the longest for a dead gateway */
 	bool remote; /* some call does not leave at the site */
 };
 
@@ -306,6 +307,7 @@ static void count_site(struct audit *a, const struct audit_failure *f,
 			audit_add_name(t->via, srst.way->name);
 		if (works) {
 			audit_add_name(t->via, way_out(a, call));
+			t->wait_s = call->wait_s > t->wait_s ? call->wait_s : t->wait_s;
 			t->remote = t->remote || !call->way || call->in_turn ||
 				    call->way->location != site;
 		}
@@ -354,7 +356,7 @@ static json_t *site_json(struct audit *a, const struct audit_failure *f,
 	for (size_t i = 0; i <= AUDIT_FAILS; i++)
 		phones += t.phones[i];
 	failing = t.phones[AUDIT_FAILS] + t.phones[AUDIT_NO_SERVICE];
-	return json_pack("{s:o, s:o, s:s, s:I, s:I, s:o, s:b, s:o}", "site",
+	return json_pack("{s:o, s:o, s:s, s:I, s:I, s:o, s:b, s:o, s:o*}", "site",
 			 sim_json_text(site->name), "number",
 			 sim_json_text(a->plan->dials[dial].number), "result",
 			 failing && failing + t.phones[AUDIT_NOT_DIALABLE] == phones ? "lost"
@@ -365,7 +367,8 @@ static json_t *site_json(struct audit *a, const struct audit_failure *f,
 						 : "not_dialable",
 			 "phones", (json_int_t)phones, "failing", (json_int_t)failing, "via", t.via,
 			 "local", json_array_size(t.via) && !t.remote, "text",
-			 sim_json_text(tally_text(a, &t, phones)));
+			 sim_json_text(tally_text(a, &t, phones)), "wait_s",
+			 t.wait_s ? json_integer(t.wait_s) : NULL);
 }
 
 /* The sites are in the order of their first callers. */

@@ -253,8 +253,22 @@ static void write_caller(struct audit *a, FILE *out, const struct audit_number *
 	      out);
 }
 
-static void write_call(FILE *out, const char *number, const char *clause)
+static void write_call(const struct audit *a, FILE *out, const char *number, const char *clause)
 {
+	/* A call that is answered at once has no RingOut. */
+	for (size_t i = 0; i < a->topology->gateways_n; i++)
+		if (a->topology->gateways[i].answer) {
+			sim_lua_print(
+				out,
+				"local dialed = mark()\ncaller:call \"$\"\neventually(function()\n"
+				"\treturn seen(caller, \"StationCallState\", { state = \"RingOut\" "
+				"}, from(dialed)) +\n"
+				"\t\tseen(caller, \"StationCallState\", { state = \"Connected\" }, "
+				"from(dialed)) > 0\n"
+				"end, within \"10s\", clause \"$\")\n",
+				number, clause);
+			return;
+		}
 	sim_lua_print(
 		out,
 		"caller:call \"$\"\n"
@@ -280,7 +294,7 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 	fputc('\n', out);
 	if (waiting) {
 		fputs("-- The application fails while a call rings.\n", out);
-		write_call(out, n->dial, "RTP-09");
+		write_call(a, out, n->dial, "RTP-09");
 		fputs("c:kill \"app:audit1\"\n"
 		      "never(caller, \"StationStartTone\", { tone = \"ReorderTone\" }, within "
 		      "\"2s\", "
@@ -296,7 +310,7 @@ void audit_scenario_call(struct audit *a, struct audit_finding *finding,
 		if (!f)
 			fputs("-- A new call arrives while no application has the route point.\n",
 			      out);
-		write_call(out, n->dial, n->device ? "APF-04" : "HNT-10");
+		write_call(a, out, n->dial, n->device ? "APF-04" : "HNT-10");
 	}
 	end(finding, out, true);
 }
@@ -313,7 +327,7 @@ void audit_scenario_external_call(struct audit *a, struct audit_finding *finding
 		      admin_word(a, key));
 	write_caller(a, out, n, audit_callmanagers(a));
 	fputc('\n', out);
-	write_call(out, n->dial, "APF-04");
+	write_call(a, out, n->dial, "APF-04");
 	end(finding, out, true);
 }
 
@@ -351,7 +365,7 @@ void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,
 			possible = possible && strlen(way->name) <= SIM_GATEWAY_NAME_MAX;
 		}
 	fputs("advance \"3s\"\n\n-- If the fix is a SIP trunk, give it a far end here.\n", out);
-	write_call(out, number, "GWY-09");
+	write_call(a, out, number, "GWY-09");
 	end(finding, out, possible);
 }
 
@@ -372,7 +386,7 @@ void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
 	fputs("expect(caller, \"StationRegisterAck\", from(start), within \"5m\")\n"
 	      "advance \"3s\"\n",
 	      out);
-	write_call(out, number, "GWY-07");
+	write_call(a, out, number, "GWY-07");
 	if (call->truncated)
 		sim_lua_print(out,
 			      "never(c:gateway \"$\", \"GatewayCall\", { called = \"$\" },\n"

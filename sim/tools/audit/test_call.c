@@ -108,7 +108,7 @@ static void note_timeout(struct test_call *t, const struct audit_way *way)
 
 	if (way->trunk ? !way->trunk->ping.enabled : wait_s > 0) {
 		t->result->timed_out = way->name;
-		t->result->wait_s = wait_s;
+		t->result->wait_s += wait_s;
 	}
 }
 

@@ -140,7 +140,8 @@ char *audit_dial_words(const json_t *call)
 								 : "not checked",
 		      out);
 	/* The text has several parts if the site's phones get different results. */
-	if (audit_dial_fails(call) || strstr(audit_text(call, "text"), "; "))
+	if (audit_dial_fails(call) || strstr(audit_text(call, "text"), "; ") ||
+	    audit_number(call, "wait_s"))
 		fprintf(out, ": the call %s", audit_text(call, "text"));
 	else if (*via)
 		fprintf(out, ", via %s", via);
