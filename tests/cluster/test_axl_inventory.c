@@ -125,6 +125,12 @@ START_TEST(gateways_and_voice_mail_are_the_objects_of_rehome_admin)
 			     "devicePoolName><sigDigits>4</sigDigits></h323Gateway>");
 	stored_is("SELECT tkmodel || ' ' || gatewaysigdigits FROM device WHERE name = '192.0.2.1'",
 		  "62 4");
+	managed_admin(m, "change gateway 192.0.2.1 --gatewaypreserve t --gatewaycircuit cas "
+			 "--gatewaysrstpatterns 9.!,911");
+	ok("updateH323Gateway", "<name>192.0.2.1</name><sigDigits>5</sigDigits>");
+	stored_is("SELECT printf('%d %s %d %s', gatewaysigdigits, gatewaypreserve, gatewaycircuit,"
+		  " gatewaysrstpatterns) FROM device WHERE name = '192.0.2.1'",
+		  "5 t 3 9.!,911");
 	ok("listH323Gateway", "<returnedTags><name/></returnedTags>");
 	IS("//return", "192.0.2.1");
 	ok("listGateway", "<searchCriteria><domainName>gw%%</domainName></searchCriteria>");

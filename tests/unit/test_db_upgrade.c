@@ -113,7 +113,7 @@ START_TEST(every_row_of_version_7_keeps_its_values)
 }
 END_TEST
 
-/* No release wrote versions 3, 4 and 6, so they are made from the release before them. */
+/* No release wrote versions 3, 4, 6 and 8, so they are made from an earlier release. */
 static void take_version(int version)
 {
 	if (version >= 5)
@@ -127,10 +127,26 @@ static void take_version(int version)
 
 START_TEST(every_row_of_an_unreleased_version_keeps_its_values)
 {
-	const int version = (int[]){ 3, 4, 6 }[_i];
+	const int version = (int[]){ 3, 4, 6, 8 }[_i];
 
 	take_version(version);
 	keeps_every_row(version);
+}
+END_TEST
+
+START_TEST(a_gateway_of_version_8_gets_the_default_settings)
+{
+	take_version(8);
+	db_fixture_edit(
+		path, "INSERT INTO device (name, tkclass, tkmodel, tkdeviceprotocol, fkdevicepool)"
+		      " SELECT 'gw', 2, 62, 7, min(pkid) FROM devicepool");
+	after_upgrade((const char *[]){
+		"gatewaychannels = 0 AND gatewayanswer = 'f' AND gatewaycircuit = 1"
+		" AND gatewaypreserve = 'f' AND gatewayswitchback = 1"
+		" AND gatewayswitchbackdelay = 10 AND gatewayswitchbacktime IS NULL"
+		" AND gatewaysrstpatterns IS NULL FROM device WHERE name = 'gw'",
+		NULL });
+	db_close(&db);
 }
 END_TEST
 
@@ -386,7 +402,8 @@ int main(int argc, char **argv)
 		  .setup = set_up,
 		  .teardown = db_fixture_folder_down,
 		  .loop_to = 4 },
-		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 3),
+		LOOP(every_row_of_an_unreleased_version_keeps_its_values, 4),
+		CASE(a_gateway_of_version_8_gets_the_default_settings),
 		LOOP(local_route_groups_that_axl_kept_as_text_become_mappings, 2),
 		LOOP(numplandynamic_shows_the_message_waiting_lamp, 2),
 		CASE(the_mappings_of_version_6_stay),

@@ -111,6 +111,15 @@ START_TEST(gateways_are_read_from_sections_plain_files_and_trunks)
 		" ORDER BY deviceselectionorder",
 		"S0/DS1-0@a.example.com 192.0.2.1");
 	SELECTS(UNCHECKED, "number|1001|");
+
+	/* Another import keeps what an export does not hold. */
+	bat_query("UPDATE device SET gatewaypreserve = 't', gatewaycircuit = 3, gatewayprefixdn = "
+		  "'1',"
+		  " gatewaysrstpatterns = '911' WHERE name = '192.0.2.1'");
+	bat_import(SECTIONS);
+	SELECTS("SELECT gatewayprefixdn, gatewaypreserve, gatewaycircuit, gatewaysrstpatterns"
+		" FROM device WHERE name = '192.0.2.1'",
+		"8|t|3|911");
 }
 
 static const char *const strange_gateways[] = {

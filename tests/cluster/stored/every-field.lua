@@ -142,7 +142,12 @@ return {
 	gateways = {
 		{ "gw1", protocol = v("gateway.protocol", "MGCP", "H.323"), pool = v("gateway.pool", "p1", "p2"),
 		  group = add("gateway.group", "g2"), css = add("gateway.css", "S"),
-		  significant_digits = add("gateway.significant_digits", 4), prefix = add("gateway.prefix", "1") },
+		  significant_digits = add("gateway.significant_digits", 4), prefix = add("gateway.prefix", "1"),
+		  channels = add("gateway.channels", 23), answer = add("gateway.answer", true),
+		  circuit = add("gateway.circuit", "cas"), preserve = add("gateway.preserve", true),
+		  switchback = add("gateway.switchback", "never"), switchback_delay = add("gateway.switchback_delay", 5),
+		  switchback_time = add("gateway.switchback_time", "02:30"),
+		  srst_patterns = add("gateway.srst_patterns", { "9.!", "911" }) },
 		add("topology.gateways", { "gw2", protocol = "MGCP", pool = "p1" }),
 	},
 	route_groups = {
