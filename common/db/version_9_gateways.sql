@@ -13,7 +13,16 @@ CREATE TABLE rehome_add_device (
 		CHECK (gatewayswitchbacktime GLOB '[0-2][0-9]:[0-5][0-9]' AND gatewayswitchbacktime < '24'),
 	-- Patterns separated by commas. A dot can only follow an access code of one digit.
 	gatewaysrstpatterns TEXT CONSTRAINT RH_GATEWAY_PATTERNS
-		CHECK (length(gatewaysrstpatterns) <= 50 AND gatewaysrstpatterns NOT GLOB '*[^0-9*#X!.,]*'
+		CHECK (length(gatewaysrstpatterns) <= 50 AND gatewaysrstpatterns NOT GLOB '*[^][0-9*#X!.,-]*'
 		AND gatewaysrstpatterns NOT GLOB '*[^,]?.*'
-		AND ',' || gatewaysrstpatterns || ',' NOT GLOB '*[.,][.,]*')
+		AND ',' || gatewaysrstpatterns || ',' NOT GLOB '*[.,][.,]*'
+		-- Brackets enclose one ascending range of digits.
+		AND gatewaysrstpatterns || ',' NOT GLOB '*[[-][^0-9]*'
+		AND gatewaysrstpatterns || ',' NOT GLOB '*[[]?[^-]*' AND gatewaysrstpatterns || ',' NOT GLOB '*-?[^]]*'
+		AND ',,' || gatewaysrstpatterns NOT GLOB '*[^[]?-*' AND ',,' || gatewaysrstpatterns NOT GLOB '*[^-]?]*'
+		AND gatewaysrstpatterns NOT GLOB '*[1-9]-0*' AND gatewaysrstpatterns NOT GLOB '*[2-9]-1*'
+		AND gatewaysrstpatterns NOT GLOB '*[3-9]-2*' AND gatewaysrstpatterns NOT GLOB '*[4-9]-3*'
+		AND gatewaysrstpatterns NOT GLOB '*[5-9]-4*' AND gatewaysrstpatterns NOT GLOB '*[6-9]-5*'
+		AND gatewaysrstpatterns NOT GLOB '*[7-9]-6*' AND gatewaysrstpatterns NOT GLOB '*[8-9]-7*'
+		AND gatewaysrstpatterns NOT GLOB '*[9-9]-8*')
 );

@@ -257,8 +257,10 @@ static bool tell_router(struct sdl_process *self)
 static int follow_network(struct sdl_process *self)
 {
 	struct gateway *g = sdl_data(self);
+	const uint64_t before = g->unreachable;
 
 	g->unreachable = unreachable_nodes(self);
+	g->tried &= g->unreachable | ~before;
 	g->router_told = g->router_told || tell_router(self);
 	tell_path(self, 0, false);
 	if (!is_usable(self, g->target))

@@ -208,6 +208,7 @@ void gateway_calls_about(const struct gateway *g, struct sdl_text *text)
 {
 	if (g->slots)
 		sdl_text_put(text, "busy 1\n");
+	sdl_text_put(text, "cause %u\n", g->failure);
 	if (g->failure)
 		display_put(text, 0,
 			    g->failure == CAUSE_CALL_USERBUSY ? DISPLAY_BUSY : DISPLAY_REORDER,
@@ -330,6 +331,8 @@ static void show(struct sdl_process *self, struct sdl_text *text)
 		sdl_text_put(text, " at node %u", g->at);
 	sdl_text_put(text, "; %u channel%s in use", gateway_calls(g),
 		     gateway_calls(g) == 1 ? "" : "s");
+	if (g->failure)
+		sdl_text_put(text, "; the last inbound call failed with cause %u", g->failure);
 	for (const struct gateway_slot *s = g->slots; s; s = s->next)
 		if (s->call)
 			sdl_text_put(text, "; %u: %s from %s to %s", s->channel,

@@ -519,6 +519,8 @@ uint32_t actions_observe(void *arg, const struct sdl_record_entry *e)
 		return 0;
 	if (e->kind == SDL_REC_INFO && (why = split_note(e, CM_KEY_REFUSED, " ", note)))
 		action_refuse(a, note, why);
+	else if (e->number == SIG_GatewayKeepAlive) /* it tries another node if this is lost */
+		return 0;
 	else if (e->app == SDL_APP_CALLMANAGER)
 		in_callmanager(a, e);
 	else if (e->app == SDL_APP_PHONES && e->kind == SDL_REC_OUT)

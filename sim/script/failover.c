@@ -267,7 +267,8 @@ static int do_hangup(lua_State *L)
 		engine_blame(L, "hangup", "write call:hangup(), with a colon");
 	loops_step(L);
 	if (engine_of(L)->mode == ENGINE_RUN)
-		engine_perform(L, sim_verb(SIM_ON_PHONE, "hangup"), call->subject, NULL);
+		engine_perform(L, sim_verb(SIM_ON_PHONE, "hangup"), call->subject,
+			       *call->channel ? call->channel : NULL);
 	return 0;
 }
 

@@ -11,7 +11,11 @@
 
 #include "common/base/cause.h"
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "common/msg/address.h"
+#include "sim/topology/trunk_place.h"
+
+#define RELEASE_NS INT64_C(500000000) /* until the last party of a call has been released */
 
 struct party {
 	char id[sizeof(((struct state_call *)0)->id)];
@@ -20,7 +24,8 @@ struct party {
 	uint8_t node;
 	bool connected, orphan, gone;
 	bool gateway, preserved;
-	struct party *next;			 /* of the call */
+	bool restarts;	    /* its circuit, when the gateway moves to or from its router */
+	struct party *next; /* of the call */
 	struct party *device_prev, *device_next; /* until it is gone */
 	UT_hash_handle hh;			 /* until it is an orphan, or gone */
 };
@@ -33,6 +38,8 @@ struct call {
 	struct effect *fault;
 	bool answered, keep;
 	bool hung_up;	   /* before any party lost it */
+	int64_t left_ns;   /* when a party left normally; 0 if a hangup is under way */
+	bool changed;	   /* a party has left it since it was kept */
 	bool failed;	   /* a party has lost it, but the others may go on */
 	struct call *next; /* among those that are kept */
 	UT_hash_handle hh;
@@ -53,6 +60,8 @@ static void party_uses(struct effects *all, const struct party *p, struct uses *
 	for (const struct view *v = p->device->views; v; v = v->next)
 		if (!v->is.closed || p->gateway)
 			view_uses(all, v, p->node, u);
+	if (p->restarts && p->device->views)
+		view_uses(all, p->device->views, p->device->views->is.at, u);
 }
 
 static struct uses call_uses(struct effects *all, const struct call *c)
@@ -64,6 +73,22 @@ static struct uses call_uses(struct effects *all, const struct call *c)
 	return u;
 }
 
+/* Until the gateway has found another node, it may yet fall back and drop the call. */
+static bool may_fall_back(struct effects *all, const struct party *p)
+{
+	const struct view *v = p->device->views;
+	struct uses u = { 0 };
+
+	if (!p->restarts || p->gone || !v || srst_is_router(v->is.at))
+		return false;
+	view_uses(all, v, v->is.at, &u);
+	for (size_t i = all->n; i-- > 0 && all->list[i]->at_ns >= v->is.since_ns;)
+		if (effect_lasts(all->list[i], FAULT_STOPS | FAULT_DIVIDES) &&
+		    effect_concerns(all, all->list[i], &u, false, true))
+			return true;
+	return !v->is.at;
+}
+
 /* A silent fault has reached a call when it has taken each party that depends on it out of service. If
  * it only lies between the parties, it must have broken a link. */
 static bool is_unnoticed(struct effects *all, const struct call *c)
@@ -71,6 +96,9 @@ static bool is_unnoticed(struct effects *all, const struct call *c)
 	const struct uses whole = call_uses(all, c);
 	bool direct = false;
 
+	for (const struct party *p = c->parties; p; p = p->next)
+		if (may_fall_back(all, p))
+			return true;
 	if (!effect_lasts(c->fault, FAULT_DIVIDES) ||
 	    !effect_concerns(all, c->fault, &whole, false, true))
 		return false;
@@ -165,6 +193,14 @@ static bool is_failure(uint32_t cause)
 	       cause == CAUSE_CALL_CTIMANAGER_FAILURE || cause == CAUSE_CALL_CALLMANAGER_FAILURE;
 }
 
+static bool restarts(const struct effects *all, const char *gateway)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	const struct db_gateway *g = sim_topology_gateway(t, gateway);
+
+	return g && db_gateway_is_mgcp(g) && db_gateway_is_isdn(g) && sim_gateway_router(t, g);
+}
+
 static struct party *join(struct effects *all, const struct state_process *station,
 			  const struct state_call *is)
 {
@@ -194,6 +230,7 @@ static struct party *join(struct effects *all, const struct state_process *stati
 	p->call = c;
 	p->device = effects_device(all, station->label, true);
 	p->gateway = station->role == ROLE_GATEWAY;
+	p->restarts = p->gateway && restarts(all, station->label);
 	p->node = p->gateway ? is->node : station->at;
 	p->device->calls.live++;
 	LL_APPEND(c->parties, p);
@@ -228,6 +265,7 @@ static void take_call(struct effects *all, const struct state_process *station,
 		c->hung_up |= over && (!c->failed || (p->gateway && has_phone(c))) &&
 			      is->cause == CAUSE_CALL_NORMALCALLCLEARING;
 		c->failed |= failed;
+		c->left_ns = all->state->now_ns;
 		leave(all, p);
 		review(all, c, failed && (p->gateway || phone_of(p)));
 		p = NULL;
@@ -298,12 +336,40 @@ void calls_hung_up(struct effects *all, const char *device)
 	/* The key ends the active call, or else the newest. */
 	for (struct party *other = p; other; other = other->device_next)
 		p = other->connected && !p->connected ? other : p;
-	if (p)
+	if (p) {
 		p->call->hung_up = true;
+		p->call->left_ns = 0;
+	}
 	if (p && p->orphan && !phone_of(p)) {
 		leave(all, p);
 		review(all, p->call, false);
 	}
+}
+
+/* A call goes on without a party that has transferred or parked it, or was hunted past. */
+static void forget_leaver(const struct effects *all, struct call *c)
+{
+	unsigned live = 0;
+
+	for (const struct party *p = c->parties; p; p = p->next)
+		live += !p->gone;
+	if (c->hung_up && c->left_ns && !c->fault && !c->failed &&
+	    (live > 1 || all->state->now_ns > c->left_ns + RELEASE_NS)) {
+		c->hung_up = false;
+		c->changed = c->keep;
+	}
+}
+
+static void touch(struct effects *all, struct call *c, struct effect *e)
+{
+	forget_leaver(all, c);
+	if (c->hung_up || (c->fault && c->fault->index >= e->index))
+		return;
+	if (c->fault)
+		c->fault->preserved += c->answered;
+	for (struct party *p = c->parties; p; p = p->next)
+		feel(all, p, c->fault);
+	c->fault = e;
 }
 
 void calls_touch(struct effects *all, struct effect *e)
@@ -311,14 +377,19 @@ void calls_touch(struct effects *all, struct effect *e)
 	for (struct call *c = all->calls; c; c = c->hh.next) {
 		const struct uses u = call_uses(all, c);
 
-		if (c->fault == e || c->hung_up || !effect_concerns(all, e, &u, false, false))
-			continue;
-		if (c->fault)
-			c->fault->preserved += c->answered;
-		for (struct party *p = c->parties; p; p = p->next)
-			feel(all, p, c->fault);
-		c->fault = e;
+		if (effect_concerns(all, e, &u, false, false))
+			touch(all, c, e);
 	}
+}
+
+void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e)
+{
+	const uint8_t from = v->is.was_at;
+
+	for (const struct party *p = v->device->parties; p; p = p->device_next)
+		if (srst_is_router(from) || srst_is_router(to) ||
+		    (p->node == from && !p->preserved))
+			touch(all, p->call, e);
 }
 
 void calls_count_preserved(struct effects *all, unsigned *counts)
@@ -366,6 +437,7 @@ unsigned effects_call(struct effects *all, const char *device, const char *other
 	while (p && other && !has_party(p->call, other))
 		p = p->device_next;
 	if (p && keep && !p->call->keep) {
+		forget_leaver(all, p->call);
 		p->call->keep = true;
 		LL_PREPEND(all->kept, p->call);
 	}
@@ -394,7 +466,8 @@ bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)
 		c = c->next;
 	if (!c)
 		return false;
-	fate->outcome = c->outcome == CALL_GOES_ON && c->hung_up ? CALL_ENDED : c->outcome;
+	fate->outcome =
+		c->changed || (c->outcome == CALL_GOES_ON && c->hung_up) ? CALL_ENDED : c->outcome;
 	fate->fault = c->fault ? c->fault->text : NULL;
 	fate->unnoticed = c->fault && c->outcome == CALL_GOES_ON && is_unnoticed(all, c);
 	u = call_uses(all, c);

@@ -148,6 +148,8 @@ void calls_changed(struct effects *all, const struct state_process *station);
 void calls_phone_changed(struct effects *all, const struct view *v);
 void calls_hung_up(struct effects *all, const char *device);
 void calls_touch(struct effects *all, struct effect *e);
+/* A switchback touches calls although it follows a repair. */
+void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e);
 /* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index]. */
 void calls_count_preserved(struct effects *all, unsigned *counts);
 void calls_forget(struct effects *all);

@@ -171,6 +171,8 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 						       .longest_ns = now_ns - e->at_ns });
 		v->is.returns++;
 		feel(all, v, e);
+		if (v->role == ROLE_GATEWAY)
+			calls_gateway_moves(all, v, node, e);
 	}
 	end_outage(v);
 	if (!v->is.was_at)

@@ -1,6 +1,7 @@
 /* Why a gateway is where it is, and what a failure would do to its calls. */
 #include "sim/state/explain_private.h"
 
+#include "common/base/cause.h"
 #include "common/base/gateway_timer.h"
 #include "common/base/srst.h"
 #include "sim/host/fault/outside_cut.h"
@@ -63,7 +64,7 @@ static void explain_mgcp(struct state_explanation *x, const struct subject *g)
 	if (registered)
 		FACT("It is registered with %s.", NODE(at));
 	else if (at)
-		FACT("It is in fallback, so %s handles its calls.", NODE(at));
+		FACT("It is in fallback, so it sends its calls to %s.", NODE(at));
 	else
 		FACT("It is not registered, so new calls fail.");
 	if (at && !explain_path(x, g, at)) {
@@ -117,6 +118,17 @@ static void explain_h323(struct state_explanation *x, const struct subject *g)
 		     g->is->preserve ? "A call drops if it loses a node, because" : "Also,");
 }
 
+static void explain_last_call(struct state_explanation *x, const struct subject *g)
+{
+	const uint32_t cause = g->self->cause;
+
+	FACT("The last inbound call failed with cause %u%s.", cause,
+	     cause == CAUSE_CALL_NOCIRCAVAIL ? ": no channel was free"
+	     : cause == CAUSE_CALL_UNALLOCATEDNUMBER
+		     ? ": the number was not found; check significant_digits, prefix and css"
+		     : "");
+}
+
 void state_explain_gateway(struct state_explanation *x, const char *name)
 {
 	const struct sim_topology *t = sim_host_options(x->state->host)->topology;
@@ -141,6 +153,8 @@ void state_explain_gateway(struct state_explanation *x, const char *name)
 		STEP(CONFIGURATION, ADMINISTRATOR, -1, "Its CallManager group has no members.");
 	else
 		(db_gateway_is_mgcp(g.is) ? explain_mgcp : explain_h323)(x, &g);
+	if (g.self && g.self->cause)
+		explain_last_call(x, &g);
 	if (g.is->srst_patterns && !sim_gateway_router(t, g.is))
 		FACT("Its SRST patterns have no effect, because its site has no SRST router.");
 	else if (!g.is->srst_patterns && g.site && t->sites[g.site - 1].router)

@@ -6,7 +6,9 @@
 
 #include "common/base/e164.h"
 #include "common/db/db.h"
+#include "common/msg/messages.h"
 #include "sim/topology/topology.h"
+#include "sim/topology/trunk_place.h"
 
 bool sim_park_range_is_usable(const char *pattern)
 {
@@ -46,6 +48,21 @@ static const char *unused_of(const struct sim_device *d)
 							    : NULL;
 }
 
+static const char *unused_of_gateway(const struct db_gateway *g)
+{
+	const int policy = (int)g->switchback;
+
+	if (db_gateway_is_mgcp(g) && g->preserve)
+		return "preserve is only for H.323; MGCP always preserves calls";
+	if (!db_gateway_is_mgcp(g) && policy != GATEWAY_PLUG__SWITCHBACK__GRACEFUL)
+		return "switchback is only for MGCP";
+	if (g->switchback_time && policy != GATEWAY_PLUG__SWITCHBACK__SCHEDULED)
+		return "switchback_time needs switchback = \"scheduled\"";
+	if (g->switchback_delay != 10 && policy != GATEWAY_PLUG__SWITCHBACK__DELAYED)
+		return "switchback_delay needs switchback = \"delayed\"";
+	return NULL;
+}
+
 static void warn(FILE *out, const struct sim_topology *t, const char *what, const char *why)
 {
 	fprintf(out, "warning: %s: %s: a setting has no effect: %s\n", t->path, what, why);
@@ -62,6 +79,9 @@ static void warn_of_all(FILE *out, const struct sim_topology *t)
 			warn(out, t, t->devices[i].name, why);
 		before = why;
 	}
+	for (size_t i = 0; i < t->gateways_n; i++)
+		if (unused_of_gateway(&t->gateways[i]))
+			warn(out, t, t->gateways[i].name, unused_of_gateway(&t->gateways[i]));
 	for (size_t i = 0; i < t->patterns_n; i++)
 		if (t->patterns[i].route && t->patterns[i].css)
 			warn(out, t, t->patterns[i].pattern, "css is only for translations");

@@ -86,11 +86,12 @@ static int check_wanted(const struct sim_expectation *x, const struct sim_topolo
 	return 0;
 }
 
-/* What CallManager makes of a number that comes in through that gateway, which may be NULL. */
-static const char *inbound(const struct db_gateway *g, const char *dialed, char number[CM_DN_SIZE])
+const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
+			       char number[SIM_NAME_SIZE])
 {
 	TrunkConfig config = TRUNK_CONFIG__INIT;
 
+	_Static_assert(SIM_NAME_SIZE >= CM_DN_SIZE, "a number fits");
 	if (!g)
 		return dialed;
 	config.has_significant_digits = true;
@@ -105,9 +106,9 @@ static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t,
 {
 	const char *dialed = e164_plain(x->wanted);
 	const bool is_number = *dialed && !dialed[strspn(dialed, "0123456789*#+")];
-	char number[CM_DN_SIZE];
-	const char *callee =
-		inbound(is_number ? sim_topology_gateway(t, x->subject) : NULL, dialed, number);
+	char number[SIM_NAME_SIZE];
+	const char *callee = sim_inbound_number(
+		is_number ? sim_topology_gateway(t, x->subject) : NULL, dialed, number);
 	struct sim_error shared;
 	const struct sim_device *d = sim_device_resolve(t, db, &callee, &shared) == 0
 					     ? sim_topology_device(t, callee)
@@ -393,6 +394,14 @@ static bool hears(const struct state_process *phone, const struct state_shown *c
 	return call && call->audio >= (both ? DISPLAY_HEARD : DISPLAY_OPEN);
 }
 
+static void find_channel(struct look *l, const struct state_process *gateway)
+{
+	state_look(l->phones, gateway->program, SIM_DOOR_ABOUT, ROLE_CHANNEL, l->x->subject);
+	STATE_EACH (p, l->phones, l->x->subject, ROLE_CHANNEL)
+		if (p->pid.inst == l->x->ids[0] && p->calls)
+			COPY(l->x->channel, p->calls->id);
+}
+
 static int look_connected(struct look *l, const struct state_process *caller,
 			  const struct state_process *callee)
 {
@@ -422,6 +431,8 @@ static int look_connected(struct look *l, const struct state_process *caller,
 			   : effects_call(l->effects, x->subject, callee ? x->other : NULL, true);
 	x->ids[0] = a->id;
 	x->ids[1] = b ? b->id : 0;
+	if (caller->role == ROLE_GATEWAY)
+		find_channel(l, caller);
 	if (!x->call)
 		return say(l, EXPECTATION_FAILED, x->subject, "%s is connected to another party",
 			   who);

@@ -40,6 +40,7 @@ struct sim_expectation {
 	uint64_t ids[2]; /* of that call on the two phones; 0 = that end is not simulated */
 
 	/* The result of a look. */
+	char channel[SIM_NAME_SIZE]; /* of a talk from a gateway; otherwise "" */
 	enum sim_expectation_verdict verdict;
 	char seen[400];
 	char culprit[SIM_NAME_SIZE]; /* the device or application whose `why` explains a timeout */
@@ -64,6 +65,9 @@ void sim_expectation_print(const struct sim_expectation *x, const struct sim_top
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err);
 
+/* What CallManager makes of a number that comes in through that gateway, which may be NULL. */
+const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
+			       char number[SIM_NAME_SIZE]);
 /* The node that serves a device, or 0. */
 uint8_t sim_device_node(struct sim_host *host, const char *device);
 /* Writes what `rehome why` says, or nothing if the name is unknown. */

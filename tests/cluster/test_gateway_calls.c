@@ -199,6 +199,62 @@ START_TEST(a_check_of_a_gateway_call_cannot_pass_by_mistake)
 }
 END_TEST
 
+#define BRANCH_PRI                                                                                 \
+	"strict() " REALISTIC "c:administer 'change gateway hq-gw --pool branch "                  \
+	"--gatewaysrstpatterns 8.[2-9]XX' advance '1m' "
+
+START_TEST(gwy_04_checks_follow_a_gateway_into_fallback_and_back)
+{
+	scenario_ends(BRANCH_PRI "local call = c:talk(mgcp, '2001') c:kill 'ccm1' c:kill 'ccm2'\n"
+				 "call:expect_preserved(within '10s')\n",
+		      SIM_FAILED, 3, "have not detected");
+	scenario_passes(BRANCH_PRI
+			"c:fail_wan 'branch' advance '10m' local call = c:talk('2001', '8200')\n"
+			"c:restore_wan 'branch'\n"
+			"assert(expect(mgcp, 'GatewayRegistered', within '1m').node == '1')\n"
+			"call:expect_dropped()\n");
+	scenario_passes(
+		"strict() " GATEWAYS
+		"c:administer 'change gateway hq-gw --gatewayswitchback immediate' advance '1m'\n"
+		"c:kill 'ccm1' mgcp:wait_for_node 'ccm2' local call = c:talk(mgcp, '1001')\n"
+		"c:start 'ccm1' mgcp:wait_for_node 'ccm1' call:expect_preserved(within '1m')\n");
+}
+END_TEST
+
+START_TEST(a_strict_scenario_can_use_several_calls_retries_and_transfers)
+{
+	scenario_passes("strict() " GATEWAYS
+			"local first = c:talk(mgcp, '1001') c:talk(mgcp, '1002') first:hangup()\n"
+			"a:wait_for_state 'IDLE' b:wait_for_state 'CONNECTED'\n"
+			"h323:call '5551003' never(a, 'StationCallState', within '5s')\n");
+	scenario_passes(
+		"strict() " GATEWAYS
+		"c:power_off 'ccm1' h323:call '1001' expect(h323, 'GatewayCall', within '20s')\n");
+	scenario_passes(
+		"strict() " GATEWAYS
+		"c:talk(h323, '1001') a:transfer '1002' b:wait_for_state 'RINGING' b:answer()\n"
+		"b:wait_for_state 'CONNECTED' a:transfer() a:wait_for_state 'IDLE' advance "
+		"'100ms'\n"
+		"c:cut('branch-gw', 'ccm1') b:wait_for_state 'IDLE'\n");
+}
+END_TEST
+
+START_TEST(a_malformed_srst_pattern_is_refused)
+{
+	static const char *const patterns[] = { "9T",	"91.X",	 "9.",	  "9[",	   "9[2",
+						"9[2-", "9[2-9", "92-9]", "]",	   "-1",
+						"[]",	"[29]",	 "[9-2]", "[X-9]", "[2-9-9]" };
+	char text[300];
+
+	for (size_t i = 0; i < sizeof(patterns) / sizeof(patterns[0]); i++) {
+		snprintf(text, sizeof(text),
+			 GATEWAYS "c:administer 'change gateway hq-gw --gatewaysrstpatterns=%s'\n",
+			 patterns[i]);
+		scenario_ends(text, SIM_USAGE, 2, "an SRST pattern");
+	}
+}
+END_TEST
+
 START_TEST(mistakes_with_gateways_are_explained)
 {
 	scenario_refused(GATEWAYS "c:gateway 'hq-gx'\n", 2, "there is no gateway 'hq-gx'");
@@ -227,6 +283,9 @@ int main(int argc, char **argv)
 		CASE(a_gateway_can_be_added_changed_and_removed_in_a_running_cluster),
 		CASE(a_gateway_exchanges_rtp_with_a_trunk_and_needs_no_phone),
 		CASE(a_check_of_a_gateway_call_cannot_pass_by_mistake),
+		CASE(gwy_04_checks_follow_a_gateway_into_fallback_and_back),
+		CASE(a_strict_scenario_can_use_several_calls_retries_and_transfers),
+		CASE(a_malformed_srst_pattern_is_refused),
 		CASE(mistakes_with_gateways_are_explained),
 	};
 

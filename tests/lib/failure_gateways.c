@@ -98,7 +98,9 @@ void failure_gateway_document(FILE *out)
 	      "and in\n"
 	      "the default and realistic modes. For H.323, the settings are the gateway's "
 	      "`preserve` and\n"
-	      "the parameter Allow Peer to Preserve H.323 Calls.\n\n| Call state | Gateway |",
+	      "the parameter Allow Peer to Preserve H.323 Calls. If only the gateway is lost, a "
+	      "route list\n"
+	      "offers a ringing outbound call to its next member.\n\n| Call state | Gateway |",
 	      out);
 	for (int f = 0; f < FAULTS; f++)
 		fprintf(out, " %s |", faults[f].title);

@@ -10,6 +10,8 @@
 #include "sim/script/fiber.h"
 #include "sim/script/matcher.h"
 #include "sim/state/effects.h"
+#include "sim/topology/trunk_place.h"
+#include "sim/verb/expectation.h"
 
 #define FACTS_MAX 20000
 #define MS_NS	  1000000
@@ -482,6 +484,7 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 {
 	struct engine *e = engine_of(L);
 	const char *number = call->args[actor->subject == SIM_ON_APP];
+	char inbound[SIM_NAME_SIZE];
 	struct fact *f;
 
 	account_command(L, call);
@@ -489,8 +492,11 @@ void account_acted(lua_State *L, const struct actor *actor, const struct sim_cal
 	    sim_verb_fault(call->verb) && !sim_call_injects(call->verb, call->args))
 		e->account->unchecked_repair = engine_line(L);
 	if (!e->account || e->view.block || strcmp(call->verb->name, "call") != 0 ||
-	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number ||
-	    !*number || may_be_dialed(e, e164_plain(number)))
+	    (actor->subject != SIM_ON_APP && actor->subject != SIM_ON_PHONE) || !number || !*number)
+		return;
+	number = sim_inbound_number(sim_topology_gateway(engine_topology(e), actor->name), number,
+				    inbound);
+	if (!*number || may_be_dialed(e, e164_plain(number)))
 		return;
 	f = account_fact(e->account, FACT_CALL, true, "%s", actor->name);
 	if (!f || (f->line && !f->settled))

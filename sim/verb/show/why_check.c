@@ -78,6 +78,8 @@ static void write_check(struct sim_call *call, const struct sim_expectation *x)
 			   sim_json_text(x->other), "began", (json_int_t)x->began_ns, "since",
 			   (json_int_t)x->step_ns, "step", (int)x->step, "call", (int)x->call,
 			   "ids", ids[0], ids[1]);
+	if (*x->channel)
+		json_object_set_new(answer, "channel", json_string(x->channel));
 	if (key->verb)
 		json_object_set_new(
 			answer, "run",

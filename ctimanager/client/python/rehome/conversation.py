@@ -31,4 +31,4 @@ class Conversation:
 
     def hangup(self) -> None:
         """Hangs up the caller."""
-        self._cluster.phone(self._caller).hangup()
+        self._cluster.run("phone", self._caller, "hangup", line=self._state.get("channel"))

@@ -310,7 +310,7 @@ static const char tables[] =
 	"\t\t{ 'SEP000000001004', dn = '1004', pool = 'g1', enbloc = true },\n\t},\n"
 	"\tsites = { branch = { pools = { { 'g1', srst = true, connection_monitor = 0 } } } },\n"
 	"\tgateways = { { 'gw', protocol = '%s', pool = 'g1', group = 'n%u', channels = %u,\n"
-	"\t\tcircuit = '%s', preserve = %s, switchback = '%s', switchback_delay = 1,\n"
+	"\t\tcircuit = '%s', preserve = %s, switchback = '%s', switchback_delay = %d,\n"
 	"\t\tsignificant_digits = 3, prefix = '1', srst_patterns = { '8.XXX' } } },\n"
 	"\troute_groups = { { 'rg', trunks = { 'gw' } } },\n"
 	"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
@@ -333,7 +333,8 @@ void probe_gateways(struct probe *p, FILE *topology)
 	m.channels = 1 + probe_roll(p, 2);
 	m.switchback = probe_roll(p, 4);
 	fprintf(topology, tables, m.mgcp ? "MGCP" : "H.323", m.c, m.channels,
-		m.isdn ? "isdn" : "cas", preserve ? "true" : "false", switchbacks[m.switchback],
+		m.isdn ? "isdn" : "cas", preserve && !m.mgcp ? "true" : "false",
+		switchbacks[m.mgcp ? m.switchback : 0], m.mgcp && m.switchback == DELAYED ? 1 : 10,
 		m.timed, m.allowed);
 	CLUSTER(&m, "set_group", "g1|ccm%u", m.a);
 	probe_expect(p, "watch only|watch GatewayCall state node cause channel calling called");

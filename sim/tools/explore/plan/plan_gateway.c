@@ -21,11 +21,7 @@ bool plan_has_gateways(const struct plan_steps *s)
 /* All on one line, so that the shrinker can remove them together. */
 void plan_gateway_tables(const struct plan_drawn *d, FILE *f)
 {
-	static const char *const options[] = { "channels = 1",
-					       "answer = true",
-					       "preserve = true",
-					       "circuit = \"cas\"",
-					       "switchback = \"immediate\"",
+	static const char *const options[] = { "channels = 1", "answer = true", "circuit = \"cas\"",
 					       "srst_patterns = { \"3XXX\" }" };
 	struct prng dice;
 
@@ -34,8 +30,12 @@ void plan_gateway_tables(const struct plan_drawn *d, FILE *f)
 	prng_key(&dice, d->plan->seed, "explore", "gateway tables");
 	fputs("\tgateways = {", f);
 	for (unsigned i = 1; i <= d->gateways; i++) {
+		const bool mgcp = plan_chance(&dice, 60);
+
 		fprintf(f, " { \"gw%u\", pool = \"p%u\"", i, 1 + plan_roll(&dice, 2));
-		fprintf(f, ", protocol = \"%s\"", plan_chance(&dice, 60) ? "MGCP" : "H.323");
+		fprintf(f, ", protocol = \"%s\"", mgcp ? "MGCP" : "H.323");
+		if (plan_chance(&dice, 55))
+			fputs(mgcp ? ", switchback = \"immediate\"" : ", preserve = true", f);
 		for (size_t k = 0; k < sizeof(options) / sizeof(options[0]); k++)
 			if (plan_chance(&dice, k ? 55 : 20))
 				fprintf(f, ", %s", options[k]);

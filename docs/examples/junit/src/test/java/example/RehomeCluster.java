@@ -175,7 +175,11 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
 
         /** Hangs up the caller. */
         public void hangup() throws IOException, InterruptedException {
-            run("phone", caller, "hangup");
+            if (state.contains("\"channel\":")) {
+                run("phone", caller, "hangup", "--line=" + member(state, "channel"));
+            } else {
+                run("phone", caller, "hangup");
+            }
         }
 
         private void expect(String kind, Duration within) throws IOException, InterruptedException {
