@@ -401,6 +401,8 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 	if (w->progress)
 		watch_progress_entry(w, e);
 	watch_predicted_entry(w, e);
+	if (w->strict && e->app == SDL_APP_CALLMANAGER)
+		watch_contracts_entry(w, e);
 	if (watch_wan_entry(w, e))
 		return;
 	common_entry(w, e);
@@ -438,6 +440,7 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 void watch_look(struct watch *w)
 {
 	sim_reader_read(w->reader, entry, w);
+	watch_contracts_look(w);
 	watch_pairs_look(w);
 	watch_keepalive_look(w);
 	if (w->progress)
@@ -485,6 +488,7 @@ void watch_destroy(struct watch **watch)
 		__atomic_fetch_add(&w->coverage->reached[rule], w->reached[rule], __ATOMIC_RELAXED);
 	watch_apps_free(w);
 	watch_calls_free(w->calls);
+	watch_contracts_free(w->contracts);
 	watch_lives_free(w->lives);
 	watch_requests_free(w->requests);
 	free(w->asked);

@@ -134,7 +134,7 @@ static enum watch_rule judge_phone(struct watch *w, const struct pair_leg *l)
 {
 	struct watch_phone_call call;
 
-	if (!talks(l) || l->busy || !l->phone)
+	if (!(talks(l) || l->state == LEG_PRESERVED) || l->busy || !l->phone)
 		return WATCH_RULES;
 	call = watch_phone_call(w, l->device, l->ci);
 	if (!call.known)
@@ -181,7 +181,7 @@ static void look(struct watch *w)
 		l->phone_wrong = judge_phone(w, l);
 		still = b && b->wrong == l->wrong && sdl_pid_equal(b->peer, l->peer) &&
 			b->state == l->state;
-		if (!talks(l))
+		if (!talks(l) && l->state != LEG_PRESERVED)
 			continue;
 		check(w, WATCH_PAIRED, l, still);
 		check(w, WATCH_BOTH_HEAR, l, still);

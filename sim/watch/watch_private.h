@@ -118,6 +118,7 @@ struct watch {
 	int64_t administered_ns; /* by then changes were made of which no note tells; 0 = never */
 	struct watch_app *apps;
 	struct watch_calls *calls;
+	struct watch_contracts *contracts;
 	struct watch_lives *lives;
 	struct watch_requests *requests;
 	struct watch_asked { /* a request without a response so far, or an open device */
@@ -265,6 +266,11 @@ bool watch_calls_consulting(const struct watch_calls *c);
 bool watch_calls_at(const struct watch_calls *c, struct sdl_pid device);
 void watch_calls_node_gone(struct watch_calls *c, uint8_t node);
 void watch_call_entry(struct watch *w, const struct sdl_record_entry *e);
+
+/* call/contract.c: entries of CallManagers and SRST routers. */
+void watch_contracts_entry(struct watch *w, const struct sdl_record_entry *e);
+void watch_contracts_look(struct watch *w);
+void watch_contracts_free(struct watch_contracts *all);
 
 /* watch_sip.c: SIP phones: entries of phones, and of CallManagers. */
 void watch_sip_phone(struct watch *w, const struct sdl_record_entry *e);
