@@ -195,6 +195,8 @@ static void write_users(struct plan_drawn *d, FILE *f)
 			u + 1, plan_chance(&d->dice, 50) ? "true" : "false",
 			all ? ", \"Standard CTI Allow Control of All Devices\"" : "");
 		write_rights(&rights, f);
+		if (d->races)
+			fprintf(f, ", \"Standard CTI Allow Calling Number Modification\"");
 		plan_security_groups(d, f, u);
 		fprintf(f, " },\n\t\t\tdevices = {");
 		for (unsigned i = 0; i < d->user_devices_n[u]; i++)
@@ -230,19 +232,27 @@ static void write_park_parameters(struct plan_drawn *d, FILE *f)
 		fprintf(f, "\t\t[\"Auto Call Pickup Enabled\"] = true,\n");
 }
 
-/* No limit gets in the way of the calls, and their timers are short. */
+/* Few limits get in the way of the calls, and their timers are short. */
 static void write_race_settings(struct plan_drawn *d, FILE *f)
 {
+	const char *partition = d->partitions ? "/red" : "";
+
 	fprintf(f,
-		"\tline_groups = { { \"lg1\", algorithm = \"%s\", members = { \"%u\", \"%u\" } } "
+		"\tline_groups = { { \"lg1\", algorithm = \"%s\", members = { \"%u%s\", \"%u%s\" } "
+		"} "
 		"},\n",
-		plan_chance(&d->dice, 75) ? "broadcast" : "circular", 999 + d->phones,
-		1000 + d->phones);
+		plan_chance(&d->dice, 75) ? "broadcast" : "circular", 999 + d->phones, partition,
+		1000 + d->phones, partition);
+	if (!d->patterns) /* for numbers of any length */
+		fprintf(f, "\ttranslations = { { \"3!\", mask = \"1003\", calling_mask = \"41XX\" "
+			   "} },\n");
 	fprintf(f, "\thunt_lists = { { \"hl1\", group = \"g1\", line_groups = { \"lg1\" } } },\n"
 		   "\thunt_pilots = { { \"7100\", hunt_list = \"hl1\" } },\n\tparameters = {\n");
 	fprintf(f, "\t\t[\"Call Park Reversion Timer\"] = %u,\n", PLAN_RACE_TIMER_S);
 	fprintf(f, "\t\t[\"Maximum Hold Duration Timer\"] = %u,\n", PLAN_RACE_TIMER_S / 60);
 	fprintf(f, "\t\t[\"Maximum Call Duration Timer\"] = %u,\n", 2 * PLAN_RACE_TIMER_S / 60);
+	if (plan_chance(&d->dice, 20))
+		fprintf(f, "\t\t[\"Maximum Ad Hoc Conference\"] = 3,\n");
 	if (plan_chance(&d->dice, 50))
 		fprintf(f, "\t\t[\"Auto Call Pickup Enabled\"] = true,\n");
 	plan_security_parameters(d, f);
@@ -303,7 +313,8 @@ int plan_cluster(struct plan_drawn *d, struct sim_error *err)
 		d->phones = PLAN_RACE_PHONES;
 		d->ports = PLAN_RACE_PORTS;
 		d->points = 0;
-		d->partitions = d->hunting = false;
+		d->partitions = plan_chance(&d->dice, 50);
+		d->hunting = false;
 	}
 	fprintf(f, "return {\n\tnodes = {");
 	for (unsigned i = 1; i <= d->nodes; i++)

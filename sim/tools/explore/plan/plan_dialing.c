@@ -45,6 +45,10 @@ void plan_dialing_line(struct plan_drawn *d, FILE *f, bool phone)
 	unsigned reach = plan_roll(&d->line_dice, 5);
 	bool answers = plan_chance(&d->line_dice, 30);
 
+	if (d->races) { /* all lines reach each other */
+		in = 1;
+		reach = 0;
+	}
 	if (d->partitions && in)
 		fprintf(f, ", partition = \"%s\"", partitions[in]);
 	if (d->partitions)

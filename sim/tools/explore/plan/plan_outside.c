@@ -234,8 +234,14 @@ void plan_outside_call(struct plan_steps *s)
 		press(s, &ends[p == ends], "resume", NULL);
 		break;
 	case 1:
+		third = any_party(s);
 		press(s, p, "hold", NULL);
+		if (plan_chance(&s->dice, 50)) { /* it resumes while another party rings */
+			press(s, &ends[p == ends], "transfer", third.dn);
+			press(s, &ends[p == ends], "transfer", NULL);
+		}
 		press(s, p, "resume", NULL);
+		press(s, &third, "answer", NULL);
 		break;
 	case 2:
 		consult(s, p, "transfer");

@@ -19,7 +19,7 @@ enum party { A, B, C, D, S, T, ROLES, GROUP, PARKED };
 enum action {
 	ACCEPT, ANSWER, AUTO, BLIND, CALL, CONFERENCE, CONSULT, DETECT, DIAL, DIRECT, DROP, DTMF, FORWARD,
 	FORWARDED, HOLD, INVITE, JOIN, LAMP, OFFHOOK, PARK, PICKUP, REDIRECT, REMOVE, RESTART, RESUME, RTP,
-	SELECT, SEND, TRANSFER, UNLAMP, UNPARK, ACTIONS
+	SELECT, SEND, SEVER, TRANSFER, UNLAMP, UNPARK, ACTIONS
 };
 
 struct move {
@@ -35,11 +35,13 @@ struct move {
 #define RACE(...) { .kind = RACES, __VA_ARGS__ }
 #define LATE(...) { .kind = RACES_TIMER, __VA_ARGS__ }
 #define TALK      DO(A, CALL, B), DO(B, ANSWER)
+#define THREE     TALK, DO(B, INVITE, C), DO(C, ANSWER), DO(B, CONFERENCE)
+#define LONG      "0000000000000000000000000000000000000000000000000" /* one digit below the limit */
 #define BOTH      TALK, DO(A, CONSULT, D), DO(D, ANSWER), DO(B, CONSULT, C)
 
 /* The steps of a feature, and the interruptions that suit it best. */
 static const struct scene {
-	struct move steps[10], rivals[7];
+	struct move steps[13], rivals[7];
 } scenes[] = {
 	/* A call is answered, gets a digit and ends. */
 	{ { RACE(A, CALL, B), RACE(B, ANSWER), RACE(A, DTMF, .digits = "5"), RACE(B, DROP) },
@@ -118,6 +120,57 @@ static const struct scene {
 	/* A ringing call is picked up. */
 	{ { DO(A, CALL, B), RACE(C, PICKUP), RACE(C, ANSWER) },
 	  { DO(A, DROP), DO(B, ANSWER), DO(D, PICKUP) } },
+	/* The older of two ringing calls is picked up by a line that has calls. */
+	{ { DO(C, CALL, T), DO(A, CALL, B), DO(D, CALL, GROUP), RACE(C, PICKUP), RACE(C, PICKUP) },
+	  { DO(A, DROP), DO(B, DROP), DO(S, PICKUP) } },
+	/* Requests name a party's own number, an unassigned one or a busy one. */
+	{ { TALK, DO(B, REDIRECT, B), DO(B, BLIND, B), DO(B, BLIND, .digits = "777"),
+	    DO(B, BLIND, A), RACE(B, REDIRECT, .digits = "777"), RACE(B, BLIND, C) },
+	  { DO(A, BLIND, D), DO(A, DROP), DO(A, PARK), DO(B, DROP), DO(B, CONSULT, D) } },
+	/* A ringing call is redirected in vain, and then successfully. */
+	{ { DO(A, OFFHOOK), DO(A, DIAL, .digits = "10#"), DO(A, DROP), DO(A, CALL, B),
+	    RACE(B, REDIRECT, .digits = "777"), RACE(B, REDIRECT, C), RACE(C, REDIRECT, A) },
+	  { DO(A, DROP), DO(A, PARK), DO(D, PICKUP) } },
+	/* A call is preserved, and its parties try to use features. */
+	{ { TALK, DO(A, SEVER, B), DO(A, PARK), DO(B, BLIND, C), RACE(A, HOLD), RACE(B, CONSULT, C) },
+	  { DO(A, REDIRECT, C), DO(B, DTMF, .digits = "5"), DO(A, INVITE, C), DO(B, DROP) } },
+	/* A conference hears a digit, cannot be parked, and has a preserved party. */
+	{ { THREE, DO(A, DTMF, .digits = "5"), DO(C, PARK), DO(A, SEVER, B), RACE(C, DROP) },
+	  { DO(A, DROP), DO(B, REMOVE) } },
+	/* A party of a conference tries to begin another one. */
+	{ { THREE, DO(A, INVITE, D), DO(D, ANSWER), RACE(A, CONFERENCE) },
+	  { DO(B, DROP), DO(C, DROP), DO(D, DROP), DO(A, DIRECT) } },
+	/* A conference call moves to another phone of the group. */
+	{ { DO(B, CALL, GROUP), DO(S, ANSWER), DO(B, INVITE, C), DO(C, ANSWER), DO(B, CONFERENCE),
+	    DO(S, HOLD), RACE(T, RESUME) },
+	  { DO(C, DROP), DO(B, REMOVE), DO(S, RESUME) } },
+	/* A redirected call moves to another phone of the group. */
+	{ { TALK, DO(B, REDIRECT, GROUP), DO(S, ANSWER), DO(S, HOLD), RACE(T, RESUME) },
+	  { DO(A, HOLD), DO(S, CONSULT, C), DO(A, SEVER, T) } },
+	/* An application retrieves a parked call, whose party cannot redirect it. */
+	{ { TALK, DO(B, PARK), DO(A, REDIRECT, D), RACE(C, UNPARK, PARKED) },
+	  { DO(A, PARK), DO(A, DROP), DO(C, DROP), DO(A, SEVER, B), DO(C, SEVER, B) } },
+	/* A parked party's transfer is abandoned. */
+	{ { TALK, DO(B, PARK), DO(A, CONSULT, C), DO(C, ANSWER), RACE(A, TRANSFER) },
+	  { DO(A, DROP), DO(C, DROP), DO(C, REDIRECT, D), DO(A, SEVER, B), DO(C, SEVER, B) } },
+	/* Numbers are empty, too long or as long as possible, and a key has no tone. */
+	{ { DO(C, OFFHOOK), DO(C, DIAL, .digits = "#"), DO(D, OFFHOOK), TALK,
+	    DO(A, DTMF, .digits = "+"), DO(D, DIAL, .digits = "3"), RACE(D, DIAL, .digits = LONG "#") },
+	  { DO(D, DIAL, .digits = LONG "0"), DO(D, DROP) } },
+	/* A party of two conferences tries to connect them. */
+	{ { THREE, DO(B, HOLD), DO(B, CALL, D), DO(D, ANSWER), DO(D, INVITE, GROUP), DO(S, ANSWER),
+	    DO(D, CONFERENCE), RACE(B, DIRECT) },
+	  { DO(B, JOIN), DO(B, DIRECT), DO(A, DROP) } },
+	/* A line with an active call consults for its held one. */
+	{ { TALK, DO(B, HOLD), DO(B, CALL, C), RACE(B, CONSULT, D), RACE(B, DIRECT) },
+	  { DO(B, RESTART), DO(A, REDIRECT, D), DO(B, JOIN) } },
+	/* A call is redirected several times, also in vain. */
+	{ { TALK, DO(B, REDIRECT, C), DO(C, REDIRECT, .digits = "777"), DO(C, ANSWER),
+	    RACE(C, REDIRECT, D), RACE(D, ANSWER) },
+	  { DO(A, HOLD), DO(B, PICKUP), DO(A, SEVER, B) } },
+	/* A call is transferred to the group, and a phone that the caller cannot reach answers. */
+	{ { TALK, DO(B, CONSULT, GROUP), DO(B, TRANSFER), DO(A, SEVER, T), RACE(T, ANSWER) },
+	  { DO(S, ANSWER), DO(A, HOLD) } },
 	/* Two phones answer a call to the group. */
 	{ { RACE(A, CALL, GROUP), RACE(S, ANSWER), DO(T, ANSWER) },
 	  { DO(A, DROP), DO(S, DROP), DO(T, DROP), DO(T, REDIRECT, B) } },
@@ -188,9 +241,10 @@ static const struct command {
 	[RTP] = { NULL, "setrtp", false, NULL },
 	[SELECT] = { "select", NULL, true, NULL },
 	[SEND] = { NULL, "passthrough", true, NULL },
+	[SEVER] = { NULL, NULL, false, NULL }, /* the link between two parties' nodes */
 	[TRANSFER] = { "transfer", "complete", false, JOINED },
 	[UNLAMP] = { NULL, "mwi_off", true, NULL },
-	[UNPARK] = { NULL, "unpark", true, NULL },
+	[UNPARK] = { NULL, "unpark", true, PLACED "," ANSWERED },
 };
 
 struct race {
@@ -280,6 +334,16 @@ static const char *number_of(const struct race *r, const struct move *m, char pa
 	return m->to == PARKED ? park : m->to == GROUP ? r->group : r->device[m->to]->lines[0].dn;
 }
 
+static void redirect_with_options(struct race *r, const struct sim_device *d, const char *number)
+{
+	const char *const originals[] = { "", "", "4000", d->lines[0].dn };
+	const unsigned original = roll(r, COUNT(originals)), options = roll(r, 4);
+
+	plan_add(r->s, SIM_ON_APP, r->app, "redirect", d->name, number, "", "",
+		 options & 1 ? "4100" : "", options & 2 ? "address" : "", originals[original],
+		 original ? "" : "true", NULL);
+}
+
 static void perform(struct race *r, const struct move *m, bool by_app, int64_t wait_ns)
 {
 	const struct command *a = &actions[m->action];
@@ -288,7 +352,13 @@ static void perform(struct race *r, const struct move *m, bool by_app, int64_t w
 	const char *number = number_of(r, m, park);
 
 	r->damaged |= !a->key && !a->request;
-	if (!a->key && !a->request)
+	if (m->action == SEVER)
+		plan_add(r->s, SIM_ON_CLUSTER, "", "drop_link",
+			 r->s->programs[callmanager_of(r, m->role)].name,
+			 r->s->programs[callmanager_of(r, m->to)].name, NULL);
+	else if (m->action == REDIRECT && chance(r, 40))
+		redirect_with_options(r, d, number);
+	else if (!a->key && !a->request)
 		plan_add(r->s, SIM_ON_CLUSTER, "", "reset", d->name, "", "true", NULL);
 	else if (a->request && (by_app || !a->key || d->kind != SIM_PHONE))
 		plan_add(r->s, SIM_ON_APP, r->app, a->request, d->name, number, NULL);
