@@ -175,11 +175,13 @@ static void locking(struct joining *j, struct side *side, const struct turn *t)
 static void must_commit(struct joining *j)
 {
 	const struct side *s = j->sides;
-	size_t connected = 0;
+	size_t connected = 0, seats = 0;
 
-	for (size_t i = 0; i < j->n; i++)
-		connected += s[i].agreed && is_connected(s[i].agreed->stand);
-	if (j->added ? connected < j->n : !connected || (s[0].agreed->seat && s[1].agreed->seat)) {
+	for (size_t i = 0; i < j->n; i++) {
+		connected += is_connected(s[i].agreed->stand);
+		seats += s[i].agreed->seat != 0;
+	}
+	if (j->added ? connected < j->n : !connected || seats == 2) {
 		must_finish(j, j->added ? CTIERR_CONFERENCE_INVALID_PARTICIPANT
 					: CTIERR_TRANSFERFAILED);
 		return;

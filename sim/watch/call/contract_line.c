@@ -228,7 +228,7 @@ static void must_ring_on(struct shared *s)
 {
 	s->state = RINGING;
 	for (struct sharer *a = s->all; a; a = a->next)
-		if (s->now && a->answered && !a->gone && s->state == RINGING)
+		if (s->now && a->ack && a->answered && !a->gone && s->state == RINGING)
 			must_join(s, a);
 }
 
