@@ -54,14 +54,13 @@ static const json_t *wan(const json_t *result)
 	return audit_element(result, "failures", "kind", "wan");
 }
 
-static const char *survival(const json_t *result, const char *key)
+static const json_t *survival(const json_t *result, const char *key)
 {
-	return audit_text(json_object_get(audit_element(result, "gateways", "name", "gw"), key),
-			  "result");
+	return json_object_get(audit_element(result, "gateways", "name", "gw"), key);
 }
 
 static const struct {
-	const char *gateway, *parameters, *wan_in_database;
+	const char *gateway, *parameters, *wan_result;
 } kinds[] = {
 	{ MGCP, "", "unknown" },
 	{ MGCP SRST "group = 'one'", "", "unknown" },
@@ -81,11 +80,10 @@ START_TEST(connected_calls_end_as_predicted)
 	lab(kinds[_i].gateway, kinds[_i].parameters);
 	r = audit_json(0, "lab.lua --no-report");
 	simulate("local call = c:talk(gw, '2001') c:power_off 'a' call:expect_%s(within '3m')",
-		 survival(r, "node_failure"));
+		 audit_text(survival(r, "node_failure"), "simulated"));
 	simulate("local call = c:talk(gw, '2001') c:fail_wan 'w' call:expect_%s(within '3m')",
-		 survival(r, "wan_failure"));
-	r = audit_json(0, "--database lab.db --no-report");
-	ck_assert_str_eq(survival(r, "wan_failure"), kinds[_i].wan_in_database);
+		 audit_text(survival(r, "wan_failure"), "simulated"));
+	ck_assert_str_eq(audit_text(survival(r, "wan_failure"), "result"), kinds[_i].wan_result);
 }
 END_TEST
 

@@ -46,10 +46,16 @@ static json_t *node_json(const struct audit *a, unsigned node)
 
 static json_t *outcome(const char *result, const char *text)
 {
-	return json_pack("{s:s, s:s}", "result", result, "text", text);
+	return json_pack("{s:s, s:s, s:s}", "result", result, "simulated", result, "text", text);
 }
 
-/* A database may come from an export, so only a topology states a setting by leaving it out. */
+/* An export lacks the router's settings, so their defaults prove nothing about a real gateway. */
+static json_t *unknown(const char *simulated, const char *text)
+{
+	return json_pack("{s:s, s:s, s:s}", "result", "unknown", "simulated", simulated, "text",
+			 text);
+}
+
 static json_t *h323_calls(struct audit *a, const struct db_gateway *g, unsigned node)
 {
 	const bool allowed = param_value(&a->params[node], PARAM_PRESERVE_H323_CALLS);
@@ -59,12 +65,10 @@ static json_t *h323_calls(struct audit *a, const struct db_gateway *g, unsigned 
 		return outcome("preserved", "are preserved");
 	audit_query(a, "SELECT 1 FROM processconfig WHERE paramname = ?1",
 		    param_def(PARAM_PRESERVE_H323_CALLS)->name, &stated);
-	if (!allowed && (stated || !a->on_database))
+	if (!allowed && stated)
 		return outcome("dropped",
 			       "drop, because Allow Peer to Preserve H.323 Calls is off");
-	if (!a->on_database)
-		return outcome("dropped", "drop, because the gateway does not preserve calls");
-	return outcome("unknown", allowed ? "drop unless the gateway has 'call preserve'"
+	return unknown("dropped", allowed ? "drop unless the gateway has 'call preserve'"
 					  : "drop unless both the gateway and CallManager are set "
 					    "to preserve them");
 }
@@ -80,12 +84,13 @@ static json_t *connected_calls(struct audit *a, size_t gateway, uint32_t lost)
 		return json_null();
 	if (!db_gateway_is_mgcp(g))
 		return h323_calls(a, g, node);
-	if (first_node(a, gateway, lost) || !db_gateway_is_isdn(g) ||
-	    (!falls_back && !a->on_database))
+	if (first_node(a, gateway, lost) || !db_gateway_is_isdn(g))
 		return outcome("preserved", "are preserved");
-	if (falls_back && (g->circuit != CIRCUIT_AUTO || !a->on_database))
+	if (falls_back && g->circuit != CIRCUIT_AUTO)
 		return outcome("dropped", "drop, because MGCP fallback restarts an ISDN circuit");
-	return outcome("unknown", "drop if the circuit is ISDN and the router has MGCP fallback");
+	return falls_back ? unknown("dropped", "drop at MGCP fallback if the circuit is ISDN")
+			  : unknown("preserved",
+				    "drop if the circuit is ISDN and the router has MGCP fallback");
 }
 
 json_t *audit_gateways_json(struct audit *a)

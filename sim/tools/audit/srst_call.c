@@ -157,11 +157,9 @@ static const char *doubt_about(const struct audit *a, const struct audit_site *s
 	if (!site->ways.n)
 		return "the site has no gateway or trunk, so they depend on a PSTN line and the "
 		       "SRST router's dial plan, which an export does not hold";
-	return a->on_database ? "they depend on the SRST router's dial plan, which an export does "
-				"not hold; state it with rehome admin change gateway NAME "
-				"--gatewaysrstpatterns LIST"
-			      : "they depend on the SRST router's dial plan; state it in the "
-				"srst_patterns of a gateway at the site";
+	return "they depend on the SRST router's dial plan, which an export does not hold; "
+	       "state it with srst_patterns in a topology, or with rehome admin change "
+	       "gateway NAME --gatewaysrstpatterns LIST";
 }
 
 /* A finding covers only the failures that are like the mildest. */
