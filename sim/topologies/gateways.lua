@@ -10,19 +10,19 @@ return {
 	},
 
 	gateways = {
-		{ "hq-gw", protocol = "MGCP", pool = "headquarters", channels = 23, significant_digits = 4 },
 		{ "branch-gw", protocol = "H.323", pool = "branch", channels = 4, significant_digits = 4,
 			srst_patterns = { "9.XXXXXXX", "911" } },
+		{ "hq-gw", protocol = "MGCP", pool = "headquarters", channels = 23, significant_digits = 4 },
 	},
 	route_groups = { { "hq", trunks = { "hq-gw" } }, { "branch", trunks = { "branch-gw" } } },
 	local_route_groups = { { "Local" } },
 	pool_route_groups = {
-		{ "headquarters", local_group = "Local", route_group = "hq" },
 		{ "branch", local_group = "Local", route_group = "branch" },
+		{ "headquarters", local_group = "Local", route_group = "hq" },
 	},
 	route_lists = {
-		{ "pstn", route_groups = { "Local", "hq", "branch" } },
 		{ "emergency", route_groups = { "Local" } },
+		{ "pstn", route_groups = { "Local", "hq", "branch" } },
 	},
 	route_patterns = {
 		{ "9.[2-9]XXXXXX", route_list = "pstn", discard = "PreDot" },
