@@ -1,5 +1,5 @@
 /* Ten simulated minutes of a power loss in realistic mode, and how their cost grows with the number
- * of phones. */
+ * of phones and with gateways. */
 #include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,18 +12,20 @@
 #include "sim/tools/bench/cluster.h"
 
 #define PHONES	       40000
-#define PAIRS	       4 /* of nodes, which back each other up */
+#define GATEWAYS       200 /* for that many phones */
+#define PAIRS	       4   /* of nodes, which back each other up */
 #define MINUTE_NS      INT64_C(60000000000)
 #define OUTAGE_MINUTES 10
-#define TOPOLOGY_SIZE  4096
+#define TOPOLOGY_SIZE  16384
 
 struct costs {
-	size_t phones;
+	size_t phones, gateways;
 	struct bench_samples seconds, phone_us, mib;
 };
 
-/* Every node is the primary of an equal share of the phones, of which half speak SIP. */
-static void write_topology(char text[TOPOLOGY_SIZE], size_t each)
+/* Every node is the primary of an equal share of the phones, of which half speak SIP, and of the
+ * gateways. Those all use MGCP, because an idle H.323 gateway sends nothing. */
+static void write_topology(char text[TOPOLOGY_SIZE], size_t each, size_t gateways)
 {
 	FILE *f = fmemopen(text, TOPOLOGY_SIZE, "w");
 
@@ -43,6 +45,10 @@ static void write_topology(char text[TOPOLOGY_SIZE], size_t each)
 		fprintf(f, "{ 'SEP%012zu', count = %zu, dn = '%zu', pool = 'p%zu'%s },\n",
 			1 + i * each, each, 100000 + i * each, i / 2,
 			i % 2 ? ", model = 7961, sip = true" : "");
+	fputs("},\ngateways = {\n", f);
+	for (size_t i = 0; i < gateways; i++)
+		fprintf(f, "{ 'S0/DS1-0@gw%zu', protocol = 'MGCP', pool = 'p%zu' },\n", i,
+			i % (2 * PAIRS));
 	fputs("},\nparameters = { ['Maximum Number of Registered Devices'] = 15000 } }", f);
 	fclose(f);
 }
@@ -68,6 +74,28 @@ static int check_registered(struct bench_cluster *c, size_t phones, struct sim_e
 			registered(c->host), phones);
 }
 
+/* Each gateway must be at its primary, except that node 2 has those of a failed node 1. */
+static int check_gateways(struct bench_cluster *c, size_t gateways, bool failed,
+			  struct sim_error *err)
+{
+	for (uint8_t node = failed ? 2 : 1; node <= 2 * PAIRS; node++) {
+		const struct sdl_program *p = sim_host_running(
+			c->host, sim_host_program_at(c->host, node, SDL_APP_CALLMANAGER));
+		const size_t n = p ? sdl_program_alarms(p, ALARM_MGCPGatewayGainedComm) -
+						 sdl_program_alarms(p, ALARM_MGCPGatewayLostComm)
+				   : 0;
+		size_t expected = 0;
+
+		for (size_t i = 0; i < gateways; i++)
+			expected +=
+				node == (failed && i % (2 * PAIRS) == 0 ? 2 : i % (2 * PAIRS) + 1);
+		if (n != expected)
+			return sim_fail(err, SIM_FAILED, "bench: ccm%d has %zu gateways, not %zu",
+					node, n, expected);
+	}
+	return 0;
+}
+
 static double memory(void)
 {
 	return sim_proc_memory(getpid()) + sim_proc_shared_memory(getpid());
@@ -80,7 +108,8 @@ static int run_outage(struct bench_cluster *c, struct costs *costs, double befor
 	int64_t start;
 
 	if (bench_cluster_rest(c, MINUTE_NS / 6, err) < 0 ||
-	    check_registered(c, costs->phones, err) < 0)
+	    check_registered(c, costs->phones, err) < 0 ||
+	    check_gateways(c, costs->gateways, false, err) < 0)
 		return -1;
 	start = bench_cpu_ns();
 	if (sim_host_power_off(c->host, 1, err) < 0)
@@ -95,6 +124,8 @@ static int run_outage(struct bench_cluster *c, struct costs *costs, double befor
 	bench_sample(&costs->seconds, cpu_ns / 1e9);
 	bench_sample(&costs->phone_us, cpu_ns / 1e3 / (double)costs->phones);
 	bench_sample(&costs->mib, (peak - before) / (1 << 20));
+	if (check_gateways(c, costs->gateways, true, err) < 0)
+		return -1;
 	return check_registered(c, costs->phones, err);
 }
 
@@ -109,7 +140,7 @@ static int sample(struct costs *costs, struct sim_error *err)
 	/* Otherwise the cluster would reuse what earlier ones have freed, and seem smaller. */
 	malloc_trim(0);
 	before = memory();
-	write_topology(topology, costs->phones / (4 * PAIRS));
+	write_topology(topology, costs->phones / (4 * PAIRS), costs->gateways);
 	c = bench_cluster_new(&spec, err);
 	if (!c)
 		return -1;
@@ -142,11 +173,15 @@ static size_t rounded(size_t phones)
 int bench_row_outage(struct bench *bench, struct sim_error *err)
 {
 	const size_t phones = bench->devices_max < PHONES ? bench->devices_max : PHONES;
-	struct costs s[2] = { { .phones = rounded((phones + 9) / 10) },
-			      { .phones = rounded(phones) } };
+	const size_t gateways = (phones * GATEWAYS + PHONES - 1) / PHONES;
+	struct costs s[3] = { { .phones = rounded((phones + 9) / 10) },
+			      { .phones = rounded(phones) },
+			      { .phones = rounded(phones), .gateways = gateways } };
+	struct bench_figure *f;
+	char name[48];
 
-	for (unsigned i = 0; i < 2 * bench->repeat; i++)
-		if ((i % 2 == 0 || i / 2 < bench->repeat_slow) && sample(&s[i % 2], err) < 0)
+	for (unsigned i = 0; i < 3 * bench->repeat; i++)
+		if ((i % 3 == 0 || i / 3 < bench->repeat_slow) && sample(&s[i % 3], err) < 0)
 			return -1;
 	report(bench, "outage", "s", s, (struct bench_samples[]){ s[0].seconds, s[1].seconds },
 	       "60");
@@ -154,5 +189,9 @@ int bench_row_outage(struct bench *bench, struct sim_error *err)
 	       (struct bench_samples[]){ s[0].phone_us, s[1].phone_us }, "ratio 0.77 or more");
 	report(bench, "outage.memory", "MiB", s, (struct bench_samples[]){ s[0].mib, s[1].mib },
 	       "2048");
+	snprintf(name, sizeof(name), "outage.gateways.%zu", gateways);
+	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &s[2].seconds);
+	bench_yardstick(f, "the same without gateways", &s[1].seconds);
+	bench_aim(f, gateways == GATEWAYS ? "ratio 0.834 or more" : "");
 	return 0;
 }
