@@ -22,6 +22,7 @@ struct watched_leg {
 	struct sdl_pid consulting; /* the same of the peer, which has said so; none: it is not */
 	bool deferred; /* an outside device has been told where to send, but has not answered */
 	bool app_lost;
+	bool rivaled; /* its device has had another call since it was preserved */
 	int64_t created_ns;
 };
 
@@ -205,6 +206,22 @@ static void station_state(struct watch *w, struct station *s, uint8_t state)
 				    watch_state_name(w, c->legs[i].pid, c->legs[i].state));
 }
 
+static void note_rivals(struct watch_calls *c, struct watched_leg *leg)
+{
+	for (struct watched_leg *other = c->legs; other < c->legs + c->legs_n; other++)
+		if (other != leg && sdl_pid_equal(other->device, leg->device)) {
+			other->rivaled |= other->state == LEG_PRESERVED;
+			leg->rivaled |= leg->state == LEG_PRESERVED;
+		}
+}
+
+bool watch_calls_preserved_alone(const struct watch_calls *c, struct sdl_pid pid)
+{
+	const struct watched_leg *leg = leg_of(c, pid);
+
+	return leg && leg->state == LEG_PRESERVED && !leg->rivaled;
+}
+
 static void state(struct watch *w, const struct sdl_record_entry *e)
 {
 	struct watched_leg *leg = leg_of(w->calls, e->to);
@@ -220,6 +237,8 @@ static void state(struct watch *w, const struct sdl_record_entry *e)
 			leg->caller = 0;
 		}
 	}
+	if (leg)
+		note_rivals(w->calls, leg);
 	if (s)
 		station_state(w, s, (uint8_t)e->state);
 }

@@ -132,9 +132,11 @@ static enum watch_rule judge(const struct watch_pairs *p, const struct pair_leg 
 /* The phone of a connected leg. */
 static enum watch_rule judge_phone(struct watch *w, const struct pair_leg *l)
 {
+	/* A preserved call cannot be held, so another call takes the phone's voice path from it. */
+	const bool preserved = w->strict && watch_calls_preserved_alone(w->calls, l->pid);
 	struct watch_phone_call call;
 
-	if (!(talks(l) || l->state == LEG_PRESERVED) || l->busy || !l->phone)
+	if (!(talks(l) || preserved) || l->busy || !l->phone)
 		return WATCH_RULES;
 	call = watch_phone_call(w, l->device, l->ci);
 	if (!call.known)

@@ -264,6 +264,8 @@ void watch_calls_free(struct watch_calls *c);
 bool watch_calls_consulting(const struct watch_calls *c);
 /* Whether that device process has a leg. */
 bool watch_calls_at(const struct watch_calls *c, struct sdl_pid device);
+/* Whether that leg is preserved, and has been the only call of its device since then. */
+bool watch_calls_preserved_alone(const struct watch_calls *c, struct sdl_pid pid);
 void watch_calls_node_gone(struct watch_calls *c, uint8_t node);
 void watch_call_entry(struct watch *w, const struct sdl_record_entry *e);
 
