@@ -43,6 +43,9 @@ void watch_config_set(struct watch *w, const char *text)
 
 	if (sscanf(text, "%79s %399s", key, value) != 2)
 		return;
+	/* Once the database is the reference, it holds only for later registrations. */
+	if (w->administered_ns && (!strncmp(key, "group/", 6) || strstr(key, "pool")))
+		w->administered_ns = w->now_ns;
 	s = setting(w, key);
 	if (!s) {
 		w->settings = watch_more(w->settings, w->settings_n, sizeof(*s));

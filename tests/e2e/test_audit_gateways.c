@@ -130,7 +130,7 @@ static const struct {
 	{ H323 "srst_patterns = { '8XXX' }", "911", "srst-emergency-call-fails", "911" },
 	{ MGCP "srst_patterns = { '9.!' }", "911", "srst-emergency-call-fails", "'9.!,911'" },
 	{ MGCP SRST "group = 'near'", "911", "srst-emergency-call-fails", "911 --group g" },
-	{ H323 SRST "answer = true", "8123", "srst-call-fails", "911,8.XXX" },
+	{ H323 SRST "answer = true", "8123", "srst-call-fails", "911,8.1XX" },
 };
 
 START_TEST(a_call_that_fails_in_srst_has_a_finding_and_a_scenario)

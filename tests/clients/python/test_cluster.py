@@ -81,8 +81,8 @@ def test_a_gateway_places_answers_and_preserves_calls(cluster):
     provider.wait_for(ev.NewCall, calling="5550123")
     call = cluster.talk("1002", "95550199")
     cluster.kill("ccm1:callmanager")
-    call.expect_preserved()
     gateway.wait_for_node("ccm2")
+    call.expect_preserved(1)
     gateway.unplug()
     assert "unplugged" in cluster.why("hq-gw")
 

@@ -336,11 +336,12 @@ scene("After a transfer and a refusal, the rest of a route starts at the new cal
 	end, { rings(A.dn), to_trunk1(), process("SIPCdpc", { about = containing(call .. "gci " .. B.number .. "/") }) })
 	check(function()
 		trunk1:reject "503"
-		inspect(B.callmanager, "FarEnd")
+		advance "10ms"
+		inspect(B.callmanager, "GatewayCdpc")
 	end, {
 		ended(503),
 		gateway_call { attempt = 1, node = B },
-		process("FarEnd", { label = either("gw1", "gw2"), about = text("gateway " .. B.number .. "/", POSITIVE, call) }),
+		process("GatewayCdpc", { label = either("gw1", "gw2"), about = containing(call) }),
 	})
 	check(function() b:hangup() end, { told("4000", { state = "IDLE", calling = B.dn }) })
 end)
@@ -424,12 +425,12 @@ scene("Simultaneous calls take turns in a circular route group, and test calls e
 	end, {})
 	check(function()
 		thaw_batch(host.callmanager)
-		inspect_host "FarEnd"
+		inspect_host "GatewayCdpc"
 	end, {
 		gateway_call { attempt = 1, from = "anonymous", to = "1800" },
 		gateway_call { attempt = 2, from = "anonymous", to = "1800" },
-		process("FarEnd", { label = "gw1" }),
-		process("FarEnd", { label = "gw2" }),
+		process("GatewayCdpc", { label = "gw1" }),
+		process("GatewayCdpc", { label = "gw2" }),
 	})
 	check(function()
 		c:test_call(host.name, "1091")

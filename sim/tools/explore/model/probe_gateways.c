@@ -311,10 +311,10 @@ static const char tables[] =
 	"\tsites = { branch = { pools = { { 'g1', srst = true, connection_monitor = 0 } } } },\n"
 	"\tgateways = { { 'gw', protocol = '%s', pool = 'g1', group = 'n%u', channels = %u,\n"
 	"\t\tcircuit = '%s', preserve = %s, switchback = '%s', switchback_delay = %d,\n"
-	"\t\tsignificant_digits = 3, prefix = '1', srst_patterns = { '8.XXX' } } },\n"
+	"\t\tsignificant_digits = 3, prefix = '1', srst_patterns = { '8.[0-9]XX' } } },\n"
 	"\troute_groups = { { 'rg', trunks = { 'gw' } } },\n"
 	"\troute_lists = { { 'rl', route_groups = { 'rg' }, group = 'g3' } },\n"
-	"\troute_patterns = { { '9.XXX', route_list = 'rl', discard = 'PreDot' } },\n"
+	"\troute_patterns = { { '9.[0-9]XX', route_list = 'rl', discard = 'PreDot' } },\n"
 	"\tparameters = { ['Station Independent KeepAlives'] = %d, ['Station Boot Time'] = 10,\n"
 	"\t\t['Allow Peer to Preserve H.323 Calls'] = %d },\n";
 
