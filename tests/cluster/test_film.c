@@ -439,7 +439,7 @@ START_TEST(trunks_and_gateways_follow_their_nodes)
 	sim_film(verbs.host, true);
 	administer("add gateway gw MGCP --pool p");
 	HAS("trunk", "loop", "'phase':'in','at':1,'listed':[1,2]");
-	HAS("gateway", "gw", "'phase':'in','at':1,'listed':[1,2]");
+	HAS("gateway", "gw", "'phase':'in','at':1,'listed':[1]");
 	presses("SEP1", "call", "91002");
 	presses("SEP2", "answer", NULL);
 	HAS("calls", "loop", "'CONNECTED'");

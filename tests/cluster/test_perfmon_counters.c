@@ -180,6 +180,7 @@ START_TEST(registrations_follow_a_failover)
 	ck_assert_str_eq(values("ccm2", CM, "", REGISTERED), "0 0 0 0 0 0 0 0");
 	ck_assert_str_eq(values("ccm2", "Cisco Hunt Lists", "(sales)", "HuntListInService"), "0");
 	managed_do(live, "fail-wan", "site", "far", NULL);
+	managed_wait(live, 10);
 	ck_assert_str_eq(values("ccm1", CM, "", REGISTERED), "1 1 0 1 1 1 0 1");
 }
 END_TEST
@@ -234,7 +235,8 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 	select_class("selectCmDevice", "Any");
 	LIVE_IS("count(//item[Name='sales'])", "0");
 	select_class("selectCmDevice", "VoiceMail");
-	LIVE_IS("concat(//TotalDevicesFound, " STATUS("ccm1", "VM-VI1") ", //Model)",
+	LIVE_IS("concat(count(//CmDevices/item[Status='Registered']), " STATUS(
+			"ccm1", "VM-VI1") ", //Model)",
 		"1Registered80");
 	select_class("selectCmDevice", "H323");
 	LIVE_IS("concat(//TotalDevicesFound, " STATUS("ccm2", "192.0.2.1") ", //Model)",

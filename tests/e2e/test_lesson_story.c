@@ -11,7 +11,13 @@
 #include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
-enum { LESSONS = 19, RELEASED_LESSONS = 16, STEP_WORDS_MAX = 48, WHY_WORDS_MAX = 36 };
+enum {
+	LESSONS = 20,
+	RELEASED_LESSONS = 16,
+	CHALLENGES = 3,
+	STEP_WORDS_MAX = 48,
+	WHY_WORDS_MAX = 36
+};
 
 static struct sim_run run;
 static struct student student;
@@ -125,7 +131,8 @@ START_TEST(a_lesson_is_a_short_story_in_plain_words)
 	ck_assert(run.steps_n >= 3 && run.steps_n <= 7);
 	ck_assert_uint_eq(run.steps_total, run.steps_n);
 	ck_assert_uint_eq(run.questions_total * 100, lesson_maximum(&student));
-	ck_assert_int_eq(run.challenge, _i >= RELEASED_LESSONS);
+	ck_assert_int_eq(run.challenge,
+			 _i >= RELEASED_LESSONS && _i < RELEASED_LESSONS + CHALLENGES);
 	forget();
 }
 END_TEST
@@ -239,7 +246,7 @@ int main(int argc, char **argv)
 
 	cases[0].loop_to = LESSONS;
 	cases[1].loop_to = RELEASED_LESSONS;
-	cases[2].loop_to = LESSONS - RELEASED_LESSONS;
+	cases[2].loop_to = CHALLENGES;
 	return suite_main(argc, argv, "e2e/test_lesson_story", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

@@ -11,7 +11,7 @@ local c = cluster([[ return {
 		{ "S0/SU0/DS1-1@branch", protocol = "MGCP", circuit = "cas", srst_patterns = { "8.XXXX" } },
 		{ "AALN/S0/SU1/0@branch", protocol = "MGCP", srst_patterns = { "911" } },
 	},
-} ]], { realistic = true, virtual = true })
+} ]], { realistic = true, virtual = true, speed = 1 })
 local pri, analog = c:gateway "S0/SU0/DS1-0@branch", c:gateway "AALN/S0/SU1/0@branch"
 local on_pri, on_analog = c:talk(pri, "2001"), c:talk(analog, "2002")
 local on_cas = c:talk("S0/SU0/DS1-1@branch", "2003")

@@ -8,7 +8,7 @@ local c = cluster([[ return {
 	phones = { { "SEP000000001001", count = 3, dn = "1001" } },
 	gateways = { { "plain", protocol = "H.323" }, { "preserving", protocol = "H.323", preserve = true } },
 	parameters = { ["Allow Peer to Preserve H.323 Calls"] = true },
-} ]], { realistic = true, virtual = true })
+} ]], { realistic = true, virtual = true, speed = 1 })
 local plain = c:gateway "plain"
 local lost, kept = c:talk(plain, "1001"), c:talk("preserving", "1002")
 

@@ -137,8 +137,7 @@ static void explain_gateway(struct sim_why *w, const struct cluster_state *view,
 	sim_why_show(w, "nodes", &table, "ttt");
 	if (!w->terse && json_array_size(json_object_get(state, "channels")))
 		show_calls(w, json_object_get(state, "channels"), true);
-	if (json_array_size(json_object_get(state, "calls")) &&
-	    (w->terse || w->json || !json_array_size(json_object_get(state, "channels"))))
+	if (json_array_size(json_object_get(state, "calls")))
 		show_calls(w, json_object_get(state, "calls"), false);
 	json_decref(state);
 }

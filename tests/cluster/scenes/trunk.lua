@@ -425,7 +425,9 @@ scene("Simultaneous calls take turns in a circular route group, and test calls e
 	end, {})
 	check(function()
 		thaw_batch(host.callmanager)
+		advance "10ms"
 		inspect_host "GatewayCdpc"
+		if host ~= ccm1 then inspect(ccm1.callmanager, "GatewayCdpc") end -- gw2 is registered there
 	end, {
 		gateway_call { attempt = 1, from = "anonymous", to = "1800" },
 		gateway_call { attempt = 2, from = "anonymous", to = "1800" },
