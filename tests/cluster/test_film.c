@@ -451,6 +451,7 @@ START_TEST(trunks_and_gateways_follow_their_nodes)
 	HAS("gateway", "gw", "'phase':'in','at':2,'listed':[2]");
 	does("kill", "ccm2", NULL);
 	HAS("trunk", "loop", "'phase':'out','at':0");
+	verbs_advance(1);
 	HAS("gateway", "gw", "'phase':'out','at':0");
 	down();
 }

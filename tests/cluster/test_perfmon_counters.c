@@ -220,6 +220,8 @@ START_TEST(a_counter_of_an_absent_feature_is_zero_and_says_so)
 }
 END_TEST
 
+/* A backup also lists the devices that came to it while the cluster was starting. */
+#define IN_SERVICE	   "count(//CmDevices/item[Status='Registered'])"
 #define STATUS(node, name) "//CmNodes/item[Name='" node "']//item[Name='" name "']/Status"
 
 static void select_class(const char *operation, const char *class)
@@ -235,14 +237,12 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 	select_class("selectCmDevice", "Any");
 	LIVE_IS("count(//item[Name='sales'])", "0");
 	select_class("selectCmDevice", "VoiceMail");
-	LIVE_IS("concat(count(//CmDevices/item[Status='Registered']), " STATUS(
-			"ccm1", "VM-VI1") ", //Model)",
-		"1Registered80");
+	LIVE_IS("concat(" IN_SERVICE ", " STATUS("ccm1", "VM-VI1") ", //Model)", "1Registered80");
 	select_class("selectCmDevice", "H323");
 	LIVE_IS("concat(//TotalDevicesFound, " STATUS("ccm2", "192.0.2.1") ", //Model)",
 		"2Unknown62");
 	select_class("selectCmDevice", "Gateway");
-	LIVE_IS("concat(//TotalDevicesFound, " STATUS("ccm1", PRI) ", //Protocol)",
+	LIVE_IS("concat(" IN_SERVICE ", " STATUS("ccm1", PRI) ", //Protocol)",
 		"3RegisteredUnknown");
 	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
 	select_class("selectCmDevice", "Gateway");
