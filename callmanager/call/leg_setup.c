@@ -441,7 +441,7 @@ static int to_line(struct sdl_process *self, const CcRedirect *req)
 	struct cm_party calling;
 	DaRes res = DA_RES__INIT;
 
-	if (picker->node > SDL_NODES_MAX ||
+	if (picker->node > SRST_NODE_LAST ||
 	    !sdl_link_up(self, (uint8_t)picker->node, SDL_APP_CALLMANAGER))
 		return leg_stay(self, CAUSE_CALL_TEMPORARYFAILURE);
 	leg_text(leg->digits, picker->dn);

@@ -245,6 +245,7 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 	LIVE_IS("concat(" IN_SERVICE ", " STATUS("ccm1", PRI) ", //Protocol)",
 		"3RegisteredUnknown");
 	managed_do(live, "kill", "target", "ccm1:callmanager", NULL);
+	managed_wait(live, 10);
 	select_class("selectCmDevice", "Gateway");
 	LIVE_IS("concat(" STATUS("ccm1", PRI) ", " STATUS("ccm2", PRI) ")",
 		"UnRegisteredRegistered");
