@@ -250,6 +250,7 @@ START_TEST(risport_lists_gateways_and_voice_mail_ports_by_class)
 	LIVE_IS("concat(" STATUS("ccm1", PRI) ", " STATUS("ccm2", PRI) ")",
 		"UnRegisteredRegistered");
 	managed_admin(live, "remove gateway AALN/S0/SU1/0@hq.example.com");
+	managed_wait(live, 2000);
 	select_class("selectCmDeviceExt", "Gateway");
 	LIVE_IS("concat(//TotalDevicesFound, count(//item[Status='Registered']))", "32");
 }

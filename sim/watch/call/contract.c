@@ -418,7 +418,8 @@ void watch_contracts_look(struct watch *w)
 	};
 	size_t left;
 
-	if (!w->contracts || !w->contracts->judged)
+	/* After a violation, turns are skipped, so a contract can outlive its process. */
+	if (!w->contracts || !w->contracts->judged || w->breach.broken)
 		return;
 	w->contracts->judged = false;
 	for (struct sim_program *p = sim_host_programs(w->host, &left); left--; p++) {
