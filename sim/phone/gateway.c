@@ -274,10 +274,8 @@ static int follow_network(struct sdl_process *self)
 
 /* ---- handlers ------------------------------------------------------------------------------- */
 
-static void configure(struct sdl_process *self, const GatewayPlug *plug)
+static void configure(struct sdl_process *self, struct gateway *g, const GatewayPlug *plug)
 {
-	struct gateway *g = sdl_data(self);
-
 	if (!g->is) {
 		sdl_label(self, plug->gateway);
 		sdl_watch(self, 0, SDL_APP_CALLMANAGER);
@@ -304,7 +302,7 @@ static int on_plug(struct sdl_process *self, const struct sdl_signal *sig)
 	struct gateway *g = sdl_data(self);
 	const int64_t boot_ns = g->is ? param_ns(sdl_params(self), PARAM_STATION_BOOT_TIME) : 0;
 
-	configure(self, sig->msg);
+	configure(self, g, sig->msg);
 	if (g->is->off)
 		g->unreachable = UINT64_MAX;
 	if (g->is->off || !g->is->mgcp) {

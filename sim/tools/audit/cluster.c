@@ -117,8 +117,8 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, struct sim_err
 	if (start_programs(c, err) < 0)
 		return -1;
 	a->params = audit_alloc(a, AUDIT_NODES, sizeof(*a->params));
-	for (uint8_t node = 0; node <= a->topology->nodes_n; node++)
-		sim_host_params(c->host, node, &a->params[node]);
+	for (size_t node = 0; node <= a->topology->nodes_n; node++)
+		sim_host_params(c->host, (uint8_t)node, &a->params[node]);
 	plug_phones(c);
 	if (audit_cluster_advance(c, AUDIT_SECOND_NS, err) < 0)
 		return -1;

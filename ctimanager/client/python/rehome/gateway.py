@@ -5,7 +5,7 @@ from .phone import Phone
 
 
 class Gateway(Phone):
-    """Plays the parties in the telephone network. A command acts on the newest call that suits it."""
+    """Plays the parties in the telephone network. Commands act on the newest suitable call."""
 
     def __repr__(self) -> str:
         return f"<Gateway {self.name}>"
