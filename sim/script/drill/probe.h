@@ -226,7 +226,7 @@ void probe_revive(struct probe *p);
 /* ---- probe_call.c -------------------------------------------------------------------- */
 
 void probe_key(struct probe *p, const char *phone, const char *key, const char *number);
-/* The caller with that index who calls through the gateway. NULL if there is no such gateway or channel,
+/* The gateway's caller with that index. NULL if there is no such gateway or channel,
  * or if another gateway is in use. */
 const struct sim_device *probe_gateway_caller(struct probe *p, const char *name, size_t nth);
 /* Like probe_key, for a phone or such a caller. */

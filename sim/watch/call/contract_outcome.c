@@ -13,7 +13,7 @@ static void must_end_consultation(struct call_leg *l, uint32_t lost)
 	l->consult_request = NULL;
 }
 
-/* Everybody who has the call or waits for it learns the same cause. */
+/* All parties that have the call or wait for it get the same cause. */
 void must_clear(struct call_leg *l, uint32_t cause)
 {
 	const bool completed = l->counts && l->connected && cause == CAUSE_CALL_NORMALCALLCLEARING;
