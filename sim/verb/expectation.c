@@ -1,26 +1,23 @@
-#include "sim/verb/expectation.h"
+/* Evaluates a prepared check against the present state of the cluster. */
+#include "sim/verb/expectation_private.h"
 
 #include <stdarg.h>
 #include <string.h>
 #include <sys/param.h>
 
-#include "callmanager/trunk/trunk_call.h"
-#include "common/base/e164.h"
 #include "common/base/srst.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
 #include "sim/state/explain.h"
-#include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 
 #define MS_NS INT64_C(1000000)
 /* Commands are asynchronous, so what holds at the first look may be from before the last one. */
-#define HOLD_NS		  (100 * MS_NS)
-#define ANSWER_NS	  (500 * MS_NS) /* that an application has to answer by itself */
-#define POLL_NS		  (500 * MS_NS)
-#define COPY(array, text) snprintf(array, sizeof(array), "%s", text)
+#define HOLD_NS	  (100 * MS_NS)
+#define ANSWER_NS (500 * MS_NS) /* that an application has to answer by itself */
+#define POLL_NS	  (500 * MS_NS)
 
 enum { TALK_READY, TALK_DIAL, TALK_RING, TALK_CONNECT, TALK_FLOW };
 
@@ -33,147 +30,6 @@ struct look {
 	int64_t now_ns, hold_ns;
 	struct sim_error *err;
 };
-
-const char *sim_expected_name(enum sim_expected kind)
-{
-	static const char *const names[EXPECTED_KINDS] = { "wait_for_state", "wait_for_node",
-							   "talk",	     "expect_preserved",
-							   "expect_dropped", "expect_failover" };
-
-	return names[kind];
-}
-
-/* ---- names ---- */
-
-/* People know phones by their numbers. */
-static const char *label(const struct sim_topology *t, const char *device)
-{
-	const struct sim_device *d = sim_topology_device(t, device);
-
-	return d && d->kind == SIM_PHONE && d->lines_n ? d->lines[0].dn : device;
-}
-
-static const char *short_name(const char *app)
-{
-	return strncmp(app, "app:", 4) ? app : app + 4;
-}
-
-static int state_named(const char *name)
-{
-	int state = DISPLAY_IDLE;
-
-	while (state < DISPLAY_CHANGING &&
-	       strcmp(display_name((enum display_state)state), name) != 0)
-		state++;
-	return state;
-}
-
-static int check_wanted(const struct sim_expectation *x, const struct sim_topology *t,
-			struct sim_error *err)
-{
-	const char *name = sim_expected_name(x->kind);
-	struct sim_nearest near;
-
-	if (x->kind == EXPECT_STATE && state_named(x->wanted) == DISPLAY_CHANGING)
-		return sim_blame(err, x->wanted,
-				 "%s: there is no phone state '%s'; use IDLE, DIALING, RINGBACK, "
-				 "RINGING, CONNECTED, ONHOLD, BUSY, REORDER or REMOTE",
-				 name, x->wanted);
-	if ((x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER) &&
-	    !sim_server_number(t, x->wanted))
-		return sim_blame(err, x->wanted, "%s: there is no node '%s'%s", name, x->wanted,
-				 sim_nearest_node(&near, t, x->wanted));
-	return 0;
-}
-
-const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
-			       char number[SIM_NAME_SIZE])
-{
-	TrunkConfig config = TRUNK_CONFIG__INIT;
-
-	_Static_assert(SIM_NAME_SIZE >= CM_DN_SIZE, "a number fits");
-	if (!g)
-		return dialed;
-	config.has_significant_digits = true;
-	config.significant_digits = (uint32_t)g->significant_digits;
-	config.prefix = (char *)g->prefix;
-	return cm_trunk_inbound_number(&config, dialed, number) ? number : dialed;
-}
-
-/* A number that several devices share, or none has, is only dialed. */
-static int prepare_talk(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
-			struct sim_error *err)
-{
-	const char *dialed = e164_plain(x->wanted);
-	const bool is_number = *dialed && !dialed[strspn(dialed, "0123456789*#+")];
-	char number[SIM_NAME_SIZE];
-	const char *callee = sim_inbound_number(
-		is_number ? sim_topology_gateway(t, x->subject) : NULL, dialed, number);
-	struct sim_error shared;
-	const struct sim_device *d = sim_device_resolve(t, db, &callee, &shared) == 0
-					     ? sim_topology_device(t, callee)
-					     : NULL;
-	struct sim_nearest near;
-
-	if (!is_number && (!d || !d->lines_n))
-		return sim_blame(err, x->wanted,
-				 "talk: '%s' is neither a number nor a device with a line%s",
-				 x->wanted, sim_nearest_device(&near, t, x->wanted));
-	if (d && !strcmp(d->name, x->subject))
-		return sim_blame(err, x->wanted, "talk: %s cannot call itself", label(t, d->name));
-	COPY(x->other, d ? d->name : "");
-	if (!is_number)
-		COPY(x->wanted, d->lines[0].dn);
-	return 0;
-}
-
-int sim_expectation_prepare(struct sim_expectation *x, const struct sim_topology *t, struct db *db,
-			    struct sim_error *err)
-{
-	const bool of_phone = x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER;
-	const char *name = e164_plain(x->subject);
-	const char *gateway = x->kind == EXPECT_FAILOVER ? NULL : sim_gateway_named(t, name);
-	const char *trunk = gateway ? gateway : sim_outside_trunk(t, name);
-	const struct sim_device *d;
-	struct sim_nearest near;
-	char copy[SIM_NAME_SIZE];
-
-	if ((of_phone ? sim_phone_resolve : sim_device_resolve)(t, db, &name, err) < 0)
-		return -1;
-	d = sim_topology_device(t, name);
-	if (of_phone && !trunk && (!d || d->kind != SIM_PHONE))
-		return sim_phone_unknown(t, name, err);
-	if (!of_phone && gateway && !db_gateway_is_mgcp(sim_topology_gateway(t, name)))
-		return sim_blame(err, name,
-				 "wait_for_node: %s is an H.323 gateway, which does not register",
-				 name);
-	if (!of_phone && !d && !gateway)
-		return sim_blame(err, name, "%s: there is no device '%s'%s",
-				 sim_expected_name(x->kind), name,
-				 sim_nearest_device(&near, t, name));
-	COPY(copy, d ? d->name : trunk);
-	COPY(x->subject, copy);
-	return x->kind == EXPECT_TALK ? prepare_talk(x, t, db, err) : check_wanted(x, t, err);
-}
-
-void sim_expectation_print(const struct sim_expectation *x, const struct sim_topology *t,
-			   char *text, size_t size)
-{
-	const char *who = label(t, x->subject);
-
-	if (x->kind == EXPECT_STATE)
-		snprintf(text, size, "%s is %s", who, x->wanted);
-	else if (x->kind == EXPECT_NODE)
-		snprintf(text, size, "%s is registered with %s", who, x->wanted);
-	else if (x->kind == EXPECT_TALK)
-		snprintf(text, size, "%s talks with %s", who, x->wanted);
-	else if (x->kind == EXPECT_FAILOVER)
-		snprintf(text, size, "%s of %s fails over to %s", x->subject, short_name(x->other),
-			 x->wanted);
-	else
-		snprintf(text, size, "the call from %s to %s is %s", who, x->wanted,
-			 x->kind == EXPECT_PRESERVED ? "preserved" : "dropped");
-}
 
 /* ---- results ---- */
 

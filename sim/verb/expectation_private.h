@@ -1,0 +1,35 @@
+/* expectation_private.h - names that both preparing and evaluating a check use. */
+#ifndef SIM_VERB_EXPECTATION_PRIVATE_H
+#define SIM_VERB_EXPECTATION_PRIVATE_H
+
+#include <string.h>
+
+#include "sim/base/display.h"
+#include "sim/verb/expectation.h"
+
+#define COPY(array, text) snprintf(array, sizeof(array), "%s", text)
+
+/* People know phones by their numbers. */
+static inline const char *label(const struct sim_topology *t, const char *device)
+{
+	const struct sim_device *d = sim_topology_device(t, device);
+
+	return d && d->kind == SIM_PHONE && d->lines_n ? d->lines[0].dn : device;
+}
+
+static inline const char *short_name(const char *app)
+{
+	return strncmp(app, "app:", 4) ? app : app + 4;
+}
+
+static inline int state_named(const char *name)
+{
+	int state = DISPLAY_IDLE;
+
+	while (state < DISPLAY_CHANGING &&
+	       strcmp(display_name((enum display_state)state), name) != 0)
+		state++;
+	return state;
+}
+
+#endif
