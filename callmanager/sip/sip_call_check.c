@@ -154,7 +154,11 @@ static void defer(struct sdl_process *self, struct sip_call *call)
 /* The far end holds the call in an answer, or in an offer that cannot be refused. */
 static void follow(struct sdl_process *self, struct sip_call *call)
 {
-	if (call->far != SIP_FAR_HOLDS || call->holding || call->media == SIP_MEDIA_CLOSED)
+	/* A connected leg has no media while the other party holds the call. */
+	const bool can_hold = call->media != SIP_MEDIA_CLOSED ||
+			      (sip_call_talks(call) && !sip_call_leg_held(call));
+
+	if (call->far != SIP_FAR_HOLDS || call->holding || !can_hold)
 		return;
 	call->holding = true;
 	sip_call_ask_leg(self, call, SIG_CtiLineCallHoldReq);

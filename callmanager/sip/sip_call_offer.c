@@ -54,6 +54,7 @@ static bool activate(struct sdl_process *self, struct sip_call *call,
 	call->before = call->own;
 	call->own = *now;
 	call->far = far;
+	call->holding = false;
 	if (restarts)
 		sdl_send(self, call->leg, SIG_CcMediaRestartReq, NULL);
 	return restarts;

@@ -269,6 +269,25 @@ START_TEST(the_answer_to_an_offerless_reinvite_holds_and_resumes)
 }
 END_TEST
 
+/* X takes so long to answer the re-INVITE of a resume that A holds the call again. */
+START_TEST(a_hold_in_a_200_counts_while_the_other_party_holds)
+{
+	x_calls_a();
+	agents_press(PHONE_A, "hold", NULL);
+	cm_press(&lab, PHONE_A, "resume", NULL);
+	cluster_advance(lab.c, MS(50));
+	cm_press(&lab, PHONE_A, "hold", NULL);
+	cluster_advance(lab.c, MS(50));
+	x->hold = "sendonly";
+	agents_run(SECONDS(1));
+	ck_assert_uint_eq(held_legs(), 2);
+	agent_hold(x, NULL);
+	ck_assert_uint_eq(held_legs(), 1);
+	agents_press(PHONE_A, "resume", NULL);
+	agent_talks_to_phone(x, PHONE_A, PCMU);
+}
+END_TEST
+
 START_TEST(a_call_can_begin_on_hold)
 {
 	agents_press(PHONE_A, "call", "2001");
@@ -365,6 +384,7 @@ int main(int argc, char **argv)
 		CASE(another_law_is_taken_if_the_other_party_has_it),
 		AGENT_LOOP(the_answer_has_the_offers_law_and_a_matching_direction, 3),
 		CASE(the_answer_to_an_offerless_reinvite_holds_and_resumes),
+		CASE(a_hold_in_a_200_counts_while_the_other_party_holds),
 		AGENT_LOOP(a_call_can_begin_on_hold, 3),
 		AGENT_LOOP(phones_with_awkward_habits_are_resumed, 4),
 		AGENT_LOOP(crossing_offers_always_settle, 32),
