@@ -250,6 +250,7 @@ static int on_cm_status(struct sdl_process *self, const struct sdl_signal *sig)
 	if (was == m->in_service)
 		return sdl_state(self);
 	d->backlog = status->backlog;
+	d->overruled = 0;
 	return m->in_service ? member_up(self, m) : member_down(self, m);
 }
 
@@ -308,6 +309,11 @@ static int on_unregister_notify(struct sdl_process *self, const struct sdl_signa
 		m->phone = 0;
 	if (!ctim_device_attached(self) || sig->from.node != d->node)
 		return sdl_state(self);
+	if (notify->cause != OUT_OF_SERVICE_CAUSE__REHOME_TO_HIGHER_PRIORITY_CM)
+		d->overruled = 0;
+	else if (m && d->overruled < OVERRULED_MAX &&
+		 better(d, m->node, (uint8_t)notify->target_node))
+		d->overruled++;
 	ctim_device_leave(self, notify->cause,
 			  notify->cause == OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE
 				  ? CTIERR_CLUSTER_LINK_FAILURE
@@ -376,6 +382,8 @@ static void adopt(struct sdl_process *self, const DeviceConfig *config)
 	/* CallManagers that know of the interest in a phone hear of its new group. */
 	for (uint8_t i = 0; i < d->members_n; i++)
 		changed |= d->members_n != old_n || d->members[i].node != old[i].node;
+	if (changed)
+		d->overruled = 0;
 	for (uint8_t i = 0; i < d->members_n && changed; i++)
 		d->members[i].interest = false;
 	for (uint8_t i = 0; i < old_n; i++) {

@@ -151,6 +151,10 @@ struct member {
 	bool retried;	/* it was asked again in this round after refusing */
 };
 
+/* CTIManagers that have different orders of a group would rehome a device back and forth forever.
+ * The first move makes them read the group again if they can; after the second, the device stays. */
+#define OVERRULED_MAX 2
+
 /* Ordered by size: there are tens of thousands. */
 struct device {
 	char *name;	 /* the process's label; NULL until it is known */
@@ -172,6 +176,7 @@ struct device {
 	uint8_t lost;	   /* node of a CallManager out of our reach that may still think it has the
 			      device */
 	uint8_t target;	   /* node to rehome to; 0 = none */
+	uint8_t overruled; /* how often another CTIManager has rehomed it down our group */
 	bool vacant;	   /* a port that no application has registered */
 	bool vacating;	   /* it becomes vacant when the pending requests have been answered */
 	bool passive;	   /* as its CallManager was told */

@@ -126,7 +126,7 @@ int ctim_device_rehome_or_stay(struct sdl_process *self)
 	for (uint8_t i = 0; i < d->members_n && d->members[i].node != d->node; i++) {
 		struct member *m = &d->members[i];
 
-		if (!m->in_service || m->no_rehome)
+		if (!m->in_service || m->no_rehome || d->overruled == OVERRULED_MAX)
 			continue;
 		if (d->target != m->node) {
 			d->target = m->node;
