@@ -386,6 +386,8 @@ static void destroy(struct effects *all)
 	HASH_CLEAR(hh, all->devices);
 	for (struct device *next; d; d = next) {
 		next = d->hh.next;
+		for (const struct view *v = d->views; v; v = v->next)
+			free(v->counted);
 		FREE_LIST(d->views);
 		free(d->felt.effects);
 		free(d);

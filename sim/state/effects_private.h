@@ -84,7 +84,9 @@ struct view {
 	bool preserved;			     /* during this outage, the phone has kept a call */
 	int64_t first_ns;		     /* of its first arrival */
 	uint64_t opened_seq;
-	struct effect *blamed; /* for this outage */
+	struct effect *blamed;	      /* for this outage */
+	const struct tally **counted; /* the tallies that include it */
+	size_t counted_n;
 	struct view *next;
 };
 
@@ -139,7 +141,8 @@ void service_changed(struct effects *all, const struct state_process *p);
 void view_uses(struct effects *all, const struct view *v, uint8_t node, struct uses *u);
 /* NOUN_NONE if another view counts for it. */
 enum noun view_noun(const struct view *v);
-void tally_add(struct tally **list, struct tally like);
+/* Returns the tally in the list, or NULL for NOUN_NONE. */
+struct tally *tally_add(struct tally **list, struct tally like);
 
 /* ---- effects_call.c ---- */
 

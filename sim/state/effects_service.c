@@ -63,12 +63,12 @@ enum noun view_noun(const struct view *v)
 	return v->role == ROLE_OBSERVER ? NOUN_NONE : v->device->noun;
 }
 
-void tally_add(struct tally **list, struct tally like)
+struct tally *tally_add(struct tally **list, struct tally like)
 {
 	struct tally **t = list;
 
 	if (like.noun == NOUN_NONE)
-		return;
+		return NULL;
 	while (*t &&
 	       ((*t)->noun < like.noun ||
 		((*t)->noun == like.noun && ((*t)->fate != like.fate || (*t)->node != like.node))))
@@ -76,10 +76,26 @@ void tally_add(struct tally **list, struct tally like)
 	if (*t && (*t)->noun == like.noun) {
 		(*t)->count += like.count;
 		(*t)->longest_ns = MAX((*t)->longest_ns, like.longest_ns);
-		return;
+		return *t;
 	}
 	like.next = *t;
 	*t = memcpy(checked_malloc(sizeof(like)), &like, sizeof(like));
+	return *t;
+}
+
+/* A device that has the same fate twice is still one device. */
+static void count_once(struct view *v, struct effect *e, struct tally like)
+{
+	struct tally *t = tally_add(&e->tallies, like);
+
+	if (!t)
+		return;
+	for (size_t i = 0; i < v->counted_n; i++)
+		if (v->counted[i] == t)
+			return;
+	v->counted = checked_realloc(v->counted, ++v->counted_n * sizeof(struct tally *));
+	v->counted[v->counted_n - 1] = t;
+	t->count++;
 }
 
 /* ---- blame ---- */
@@ -155,20 +171,20 @@ static void arrive(struct effects *all, struct view *v, uint8_t node)
 	const enum noun noun = view_noun(v);
 
 	if (fault && e != fault && v->is.left_ns <= e->at_ns)
-		tally_add(&fault->tallies, (struct tally){ .noun = noun,
-							   .fate = OUT_FOR,
-							   .count = 1,
-							   .longest_ns = now_ns - v->is.left_ns });
+		count_once(v, fault,
+			   (struct tally){ .noun = noun,
+					   .fate = OUT_FOR,
+					   .longest_ns = now_ns - v->is.left_ns });
 	else if (fault && node == v->is.was_at)
 		e = fault;
 	if (e) {
-		tally_add(&e->tallies, (struct tally){ .noun = noun,
-						       .fate = v->preserved ? MOVED_AFTER_CALL
-							       : node == v->is.was_at ? RETURNED
-										      : MOVED,
-						       .node = node,
-						       .count = 1,
-						       .longest_ns = now_ns - e->at_ns });
+		count_once(v, e,
+			   (struct tally){ .noun = noun,
+					   .fate = v->preserved		  ? MOVED_AFTER_CALL
+						   : node == v->is.was_at ? RETURNED
+									  : MOVED,
+					   .node = node,
+					   .longest_ns = now_ns - e->at_ns });
 		v->is.returns++;
 		feel(all, v, e);
 		if (v->role == ROLE_GATEWAY)

@@ -140,6 +140,14 @@ static const struct {
 	const char *text, *effects; /* without times */
 	const char *note;
 } runs[] = {
+	/* The CTIManagers disagree on the group, so the route point moves to ccm2 twice. */
+	{ THREE "local a = c:app('a', { user = 'ivr', ctimanagers = { 'ccm3' } }) "
+		"local b = c:app('b', { user = 'ivr', ctimanagers = { 'ccm1' } }) "
+		"a:open 'CTIRP_5000' advance '1s' c:break_replication 'ccm3' "
+		"c:set_group('devices', 'ccm2,ccm1') advance '3s' b:open 'CTIRP_5000' "
+		"expect_failover(a, 'CTIRP_5000', 'ccm2') advance '1s'",
+	  "break_replication ccm3: 1 route point moved to ccm2; 1 route point moved to ccm1|",
+	  NULL },
 	{ IVR TALK "c:kill 'ccm1' " PRESERVED FAILOVER,
 	  "kill ccm1: 6 phones moved to ccm2; 1 port moved to ccm2; 1 provider moved to ccm2; 2 "
 	  "phones "
