@@ -176,11 +176,28 @@ static void stop_at_deadline(struct shrinking *s)
 		settle(s, &try);
 }
 
+/* A trial ends at its violation, but a scenario would go on to steps that may be impossible. */
+static void without_unreached(struct shrinking *s)
+{
+	struct trial t = { .plan = s->plan, .mutants = s->mutants };
+	struct plan try = *s->plan;
+
+	if (s->rule == WATCH_CRASH)
+		return;
+	trial_run(&t);
+	if (t.steps_done >= try.steps_n)
+		return;
+	try.rest_ns = try.steps[t.steps_done].after_ns;
+	try.steps_n = t.steps_done;
+	settle(s, &try);
+}
+
 void shrink_failed(struct plan *plan, enum watch_rule rule, struct mutant_set mutants)
 {
 	struct shrinking s = { .plan = plan, .rule = rule, .mutants = mutants };
 
 	without_failed(&s);
+	without_unreached(&s);
 	stop_at_deadline(&s);
 }
 
