@@ -65,6 +65,7 @@ static const struct sdl_row rows[] = {
 	  SEEKING | ARRIVED | ENDED },
 	{ SDL_ANY, SIG_CtiExistingCallCompletedNotify, ctim_device_on_existing_completed, ARRIVED },
 	{ WAITING, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, SEEKING | ENDED },
+	{ IN_SERVICE, SIG_CtiDeviceRetryTimer, ctim_device_on_retry, TO(AWAIT_REHOME) },
 	{ SDL_ANY, SIG_CtiDeviceRetryTimer, sdl_ignore, 0 },
 	{ SDL_ANY, SIG_CtiDeviceRegisterNotifyWithLineInfo, on_register_notify, ARRIVED },
 	{ SDL_ANY, SIG_CtiDeviceUnregisterNotify, on_unregister_notify, SEEKING | ARRIVED | ENDED },
@@ -250,7 +251,7 @@ static int on_cm_status(struct sdl_process *self, const struct sdl_signal *sig)
 	if (was == m->in_service)
 		return sdl_state(self);
 	d->backlog = status->backlog;
-	d->overruled = 0;
+	d->rehomes = 0;
 	return m->in_service ? member_up(self, m) : member_down(self, m);
 }
 
@@ -310,10 +311,9 @@ static int on_unregister_notify(struct sdl_process *self, const struct sdl_signa
 	if (!ctim_device_attached(self) || sig->from.node != d->node)
 		return sdl_state(self);
 	if (notify->cause != OUT_OF_SERVICE_CAUSE__REHOME_TO_HIGHER_PRIORITY_CM)
-		d->overruled = 0;
-	else if (m && d->overruled < OVERRULED_MAX &&
-		 better(d, m->node, (uint8_t)notify->target_node))
-		d->overruled++;
+		d->rehomes = 0;
+	else if (d->rehomes < PROMPT_REHOMES && !ctim_device_is_phone(d))
+		d->rehomes++;
 	ctim_device_leave(self, notify->cause,
 			  notify->cause == OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE
 				  ? CTIERR_CLUSTER_LINK_FAILURE
@@ -383,7 +383,7 @@ static void adopt(struct sdl_process *self, const DeviceConfig *config)
 	for (uint8_t i = 0; i < d->members_n; i++)
 		changed |= d->members_n != old_n || d->members[i].node != old[i].node;
 	if (changed)
-		d->overruled = 0;
+		d->rehomes = 0;
 	for (uint8_t i = 0; i < d->members_n && changed; i++)
 		d->members[i].interest = false;
 	for (uint8_t i = 0; i < old_n; i++) {

@@ -151,9 +151,9 @@ struct member {
 	bool retried;	/* it was asked again in this round after refusing */
 };
 
-/* CTIManagers that have different orders of a group would rehome a device back and forth forever.
- * The first move makes them read the group again if they can; after the second, the device stays. */
-#define OVERRULED_MAX 2
+/* A rehome is undone at once if the nodes disagree on the group, or on who can be reached. After this
+ * many, each further one waits for CtiDeviceRetryTimer (CMF-07). */
+#define PROMPT_REHOMES 3
 
 /* Ordered by size: there are tens of thousands. */
 struct device {
@@ -176,7 +176,7 @@ struct device {
 	uint8_t lost;	   /* node of a CallManager out of our reach that may still think it has the
 			      device */
 	uint8_t target;	   /* node to rehome to; 0 = none */
-	uint8_t overruled; /* how often another CTIManager has rehomed it down our group */
+	uint8_t rehomes;   /* since the group or the state of a member last changed */
 	bool vacant;	   /* a port that no application has registered */
 	bool vacating;	   /* it becomes vacant when the pending requests have been answered */
 	bool passive;	   /* as its CallManager was told */

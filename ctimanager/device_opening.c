@@ -230,7 +230,7 @@ int ctim_device_seek(struct sdl_process *self)
 int ctim_device_on_retry(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
-	return ctim_device_seek_anew(self);
+	return sdl_state(self) == WAITING ? ctim_device_seek_anew(self) : ctim_device_arrive(self);
 }
 
 int ctim_device_on_open_turn(struct sdl_process *self, const struct sdl_signal *sig)

@@ -22,6 +22,8 @@
 #include "common/base/cti_error.h"
 
 #define NS_PER_S INT64_C(1000000000)
+/* A stale node and a current one may each name the other as the better member (CMF-07). */
+#define PROMPT_REGROUPS 3
 
 const struct sdl_state sim_phone_states[PHONE_STATES] = {
 	[PHONE_UNPLUGGED] = { .name = "unplugged", .waits = "PhoneInit to say what it is" },
@@ -159,9 +161,13 @@ static void take_group(struct sdl_process *self, const uint32_t *group, size_t g
 {
 	struct sim_phone *phone = sdl_data(self);
 
-	if (!sim_srst_active(self) && sim_place_take_group(&phone->place, group, group_n))
-		memset(phone->connection.avoid_until_ns, 0,
-		       sizeof(phone->connection.avoid_until_ns));
+	if (sim_srst_active(self) || !sim_place_take_group(&phone->place, group, group_n)) {
+		phone->place.regroups = 0;
+		return;
+	}
+	if (phone->place.regroups < PROMPT_REGROUPS)
+		phone->place.regroups++;
+	memset(phone->connection.avoid_until_ns, 0, sizeof(phone->connection.avoid_until_ns));
 }
 
 int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const uint32_t *group,
@@ -173,6 +179,8 @@ int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const
 	phone->lamps = 0; /* the CallManager sends those that are on */
 	take_group(self, group, group_n);
 	sim_place_registered(self, &phone->place, station, keepalive_s);
+	if (phone->place.regroups == PROMPT_REGROUPS)
+		sdl_timer_start_param(self, SIG_StationTokenTimer, PARAM_STATION_RETRY_INTERVAL);
 	/* A better member may have come into service on the way. */
 	return sim_phone_settle_in(self, PHONE_REGISTERED);
 }

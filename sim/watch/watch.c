@@ -355,6 +355,7 @@ static void common_entry(struct watch *w, const struct sdl_record_entry *e)
 		gone(w, e->node, e->app);
 		break;
 	case SDL_REC_FAULT:
+		w->faulted_ns = e->time_ns;
 		fault(w, &w->fault);
 		break;
 	case SDL_REC_SIGNAL:

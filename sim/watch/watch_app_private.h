@@ -34,7 +34,6 @@ struct app_device {
 	bool registered;
 	struct app_media media; /* if it is registered */
 	int64_t served_ns;	/* when it last came into service */
-	unsigned rehomes;	/* in a row, each just after it came into service */
 	bool uncertain;		/* a DeviceRegister has timed out, and may have taken effect */
 	bool line_barred; /* a LineOpen was refused because the line is restricted or removed */
 	enum app_service service;

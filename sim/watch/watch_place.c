@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "callmanager/base/process.h"
 #include "callmanager/cti/cti_station_d.h"
@@ -14,6 +15,8 @@
 
 /* CMF-18: later than this a CallManager knows what is registered at the others. */
 #define HEARD_OF_WITHIN_NS INT64_C(1000000000)
+/* CMF-07: each CTIManager may ask for a few, and begins again when a link comes up. */
+#define QUICK_REHOMES_MAX 20
 
 /* ---- what CallManagers hold ---------------------------------------------------------- */
 
@@ -172,6 +175,34 @@ static void station_stopped(struct watch *w, const struct sdl_record_entry *e)
 		*s = w->stations[--w->stations_n];
 }
 
+static void check_rehomes(struct watch *w, const struct sim_device *d, bool rehomes)
+{
+	struct watch_use *use = &w->uses[d - w->topology->devices];
+	const int64_t pause_ns = watch_parameter(w, "Station Registration Retry Interval", 5) *
+				 INT64_C(1000000000) / MAX(sim_host_options(w->host)->speed, 1);
+
+	if (!rehomes || use->rehomed_ns < MAX(w->faulted_ns, w->now_ns - pause_ns / 2))
+		use->rehomes = 0;
+	if (!rehomes)
+		return;
+	use->rehomed_ns = w->now_ns;
+	use->rehomes++;
+	watch_check(w, WATCH_REHOME_PAUSES, use->rehomes <= QUICK_REHOMES_MAX,
+		    "%s has rehomed %u times in quick succession", d->name, use->rehomes);
+}
+
+static void station_gone(struct watch *w, const struct sdl_record_entry *e)
+{
+	ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+	const CcDevice *gone = (const CcDevice *)m;
+	const struct sim_device *d = m ? sim_topology_device(w->topology, gone->device) : NULL;
+
+	if (d)
+		check_rehomes(w, d,
+			      gone->cause == OUT_OF_SERVICE_CAUSE__REHOME_TO_HIGHER_PRIORITY_CM);
+	sdl_fields_free(&m);
+}
+
 void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 {
 	bool leg = e->to.type == CM_LINE_CDPC || e->to.type == CM_PARK_SLOT ||
@@ -199,6 +230,8 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 		if (e->number == SIG_CcResetInd && e->to.type == CM_CTI_STATION_D &&
 		    e->state == CTI_STATION_REGISTERED)
 			station_reset(w, e);
+		if (e->number == SIG_CcDeviceGoneInd && e->to.type == CM_CTI_REGISTRAR)
+			station_gone(w, e);
 		break;
 	case SDL_REC_OUT:
 		if (e->number == SIG_CtiLineOpenLineRes && e->from.type == CM_CTI_STATION_D)

@@ -53,6 +53,8 @@ struct watch_use {
 	bool auto_accept_on, auto_accept_off;
 	bool register_asked; /* with DeviceRegister */
 	int64_t closed_ns;   /* when one of them last gave it up or lost it; 0 = never */
+	int64_t rehomed_ns;  /* when it last left for a better member */
+	unsigned rehomes;    /* in quick succession, without a fault in between */
 };
 
 struct watch_program {
@@ -112,6 +114,7 @@ struct watch {
 	struct watch_line *lines;
 	size_t lines_n;
 	int64_t delayed_ns;  /* until then, frames may be held by a line that is no longer slow */
+	int64_t faulted_ns;  /* of the last fault or repair */
 	int64_t troubled_ns; /* when a line or a program was last as it should not be */
 	struct watch_setting *settings;
 	size_t settings_n;

@@ -3,10 +3,6 @@
 
 #include <string.h>
 
-/* Members that return one by one and a changed group explain a few quick rehomes, but not more. */
-#define QUICK_REHOMES_MAX 12
-#define QUICK_NS	  INT64_C(1000000000)
-
 static bool legal_cause(int cause)
 {
 	return cause >= 1001 && cause <= 1009;
@@ -36,11 +32,6 @@ static void device_out(struct watch *w, struct watch_app *a, struct app_device *
 		watch_check(w, WATCH_OOS_ORDER, d->lines[i].service != TOLD_IN_SERVICE,
 			    "%s: %s out of service before its line %s", a->name, d->name,
 			    d->lines[i].dn);
-	d->rehomes = rehome && w->now_ns - d->served_ns < QUICK_NS ? d->rehomes + 1 : 0;
-	if (rehome)
-		watch_check(w, WATCH_REHOME_ENDS, d->rehomes <= QUICK_REHOMES_MAX,
-			    "%s: %s has rehomed %u times without a pause", a->name, d->name,
-			    d->rehomes);
 	watch_cause_of_outage(w, a, d, cause);
 	d->service = TOLD_OUT_OF_SERVICE;
 	d->cause = cause;
