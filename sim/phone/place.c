@@ -134,7 +134,6 @@ static void leave(struct sdl_process *self, struct phone_place *p)
 	sim_place_done(self, p, false);
 	sim_connection_end(self);
 	p->reset_due = p->starts_anew = p->booting = false;
-	p->regroups = 0;
 	sdl_timer_stop(self, SIG_StationTokenTimer);
 	sdl_timer_stop(self, SIG_StationRetryTimer);
 	sim_place_set(self, p, &p->target, 0);

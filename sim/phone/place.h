@@ -23,7 +23,7 @@ struct phone_place {
 	bool starts_anew;		/* ... and to start anew before */
 	bool booting;			/* does so */
 	uint8_t missed;			/* keepalives without an answer */
-	uint8_t regroups;		/* moves in a row that gave it another group */
+	uint8_t regroups;		/* responses in a row that gave it another group */
 	uint32_t keepalive_s;
 
 	/* The group that it reads when it boots; 0 = no member. */

@@ -147,6 +147,7 @@ int sim_phone_lose(struct sdl_process *self)
 		phone->protocol->streaming(self) && !sdl_mutant(self, MUTANT_PHONE_MOVES_STREAMING);
 
 	phone->place.paced = true;
+	phone->place.regroups = 0;
 	phone->protocol->clear_calls(self, streaming);
 	if (!streaming)
 		return sim_phone_choose(self);
@@ -160,6 +161,7 @@ int sim_phone_lose(struct sdl_process *self)
 static void take_group(struct sdl_process *self, const uint32_t *group, size_t group_n)
 {
 	struct sim_phone *phone = sdl_data(self);
+	const uint64_t refused = phone->place.refused;
 
 	if (sim_srst_active(self) || !sim_place_take_group(&phone->place, group, group_n)) {
 		phone->place.regroups = 0;
@@ -167,6 +169,8 @@ static void take_group(struct sdl_process *self, const uint32_t *group, size_t g
 	}
 	if (phone->place.regroups < PROMPT_REGROUPS)
 		phone->place.regroups++;
+	else /* those that have rejected it are asked again only after the retry interval */
+		phone->place.refused = refused;
 	memset(phone->connection.avoid_until_ns, 0, sizeof(phone->connection.avoid_until_ns));
 }
 
@@ -242,6 +246,7 @@ int sim_phone_reset(struct sdl_process *self, const struct sdl_signal *sig, bool
 
 	if (sim_phone_from_station(self, sig)) {
 		phone->place.reset_due = true;
+		phone->place.regroups = 0;
 		phone->place.starts_anew |= !restart_only;
 	}
 	return sim_phone_settle(self);

@@ -189,6 +189,7 @@ static void say_in_service(struct state_explanation *x, const struct state_proce
 			   unsigned usable)
 {
 	const unsigned rank = state_rank(c, c->at);
+	const int64_t retry_ns = state_timer(c, SIG_CtiDeviceRetryTimer);
 
 	if (explain_obstacle(x, c->program, sim_wan_site_of(x->state->host, c->program->node),
 			     c->at, SDL_APP_CALLMANAGER)) {
@@ -211,6 +212,11 @@ static void say_in_service(struct state_explanation *x, const struct state_proce
 		STEP(UNDER_WAY, ANSWER, -1,
 		     "%s opens it again when it learns that its registration on %s has ended.",
 		     TITLE(c->program), NODE(c->at));
+	} else if (usable < rank && retry_ns >= 0) {
+		DUE(REFUSED, "tries again", retry_ns,
+		    "Its last attempt to move to %s was refused or undone. %s considers it again "
+		    "in %s.",
+		    NODE(c->group[usable]), TITLE(c->program), LASTS(retry_ns));
 	} else if (usable < rank && !explain_recent(x, c->program, c->group[usable])) {
 		say_last_refusal(x, "An attempt to open it", c);
 		STEP(REFUSED, ADMINISTRATOR, -1,

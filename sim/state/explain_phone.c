@@ -129,7 +129,8 @@ static void say_return(struct state_explanation *x, const struct state_process *
 		return;
 	else if (token_ns >= 0)
 		DUE(REFUSED, "asks again", token_ns,
-		    "The phone's last attempt to move to %s was declined. It asks again in %s.",
+		    "The phone's last attempt to move to %s was declined or undone. It asks again "
+		    "in %s.",
 		    NODE(node), LASTS(token_ns));
 	else if (!explain_recent(x, phone->program, node) && poll_ns >= 0)
 		DUE(DISTRUST, "polls", poll_ns,

@@ -39,7 +39,10 @@ advance "5s"
 a:open "CTIRP_5000"
 advance "1s"
 for _, device in ipairs(ALL) do b:open(device) end
-paced({ "CTIRP_5000" }, function() c:clear_faults() end, "ccm1")
+paced({ "CTIRP_5000" }, function()
+	assert(c:why("CTIRP_5000"):find "undone", c:why "CTIRP_5000")
+	c:clear_faults()
+end, "ccm1")
 
 -- ccm2 misses a change to the order of the group.
 c:break_replication "ccm2"
@@ -47,4 +50,18 @@ c:set_group("g", "ccm2,ccm1")
 advance "3s"
 c:restart "ccm1:callmanager"
 paced(ALL, function() c:repair_replication "ccm2" end, "ccm2")
+
+-- Each node rejects the phones, and names the other as the only member.
+c:set_group("g", "ccm1")
+advance "3s"
+c:break_replication "ccm2"
+c:set_group("g", "ccm2")
+c:restart "ccm2:callmanager"
+advance "10s"
+local m = mark()
+advance "20s"
+local rejections = seen(c:phone "1001", "StationRegisterReject", from(m))
+assert(rejections >= 4 and rejections <= 12, rejections .. " rejections")
+c:repair_replication "ccm2"
+c:phone("1001"):wait_for_node("ccm2", within "60s")
 c:rest()
