@@ -93,6 +93,8 @@ static void on_audio(struct watch *w, struct outside_listener *l, const RtpPeerC
 {
 	if (m->state == RTP_PEER_STATE__RTP_HEARD) {
 		l->port = is_phone(m) ? m->port : 0;
+		l->ip = m->ip;
+		l->from_ip = m->from_ip;
 		l->must_hear = l->must_hear && l->port;
 	} else if (m->port == l->port) {
 		if (l->must_hear)
@@ -121,6 +123,14 @@ static void on_call(struct watch *w, struct outside_listener *l, const OutsideCa
 		l->port = 0;
 }
 
+/* A call of that peer has had no ACK or no session refresh, so it ends for both parties. */
+static void on_timeout(struct watch_outside *o, const struct outside_listener *peer)
+{
+	for (struct outside_listener *l = o->listeners; l < o->listeners + o->listeners_n; l++)
+		if (l == peer || l->from_ip == peer->ip)
+			l->must_hear = false;
+}
+
 static void peer_handles(struct watch *w, struct outside_listener *l, uint16_t number,
 			 const ProtobufCMessage *m)
 {
@@ -129,8 +139,8 @@ static void peer_handles(struct watch *w, struct outside_listener *l, uint16_t n
 	} else if (number == SIG_OutsideCall) {
 		on_call(w, l, (const OutsideCall *)m);
 	} else if (number == SIG_SipBye) {
-		/* Some call has had no ACK or no session refresh, which does not follow from the kill. */
-		l->must_hear = l->must_hear && !((const SipDialog *)m)->silent;
+		if (((const SipDialog *)m)->silent)
+			on_timeout(&w->outside, l);
 	} else if (number == SIG_OutsidePlug) {
 		w->outside.vanished = w->outside.vanished || *l->name;
 		snprintf(l->name, sizeof(l->name), "%s", ((const OutsidePlug *)m)->phone);

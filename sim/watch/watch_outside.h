@@ -18,6 +18,7 @@ struct watch_outside {
 		char name[SIM_NAME_SIZE];
 		char party[64];		       /* of its connected call; "": none */
 		uint32_t port;		       /* at which it hears a phone; 0: none */
+		uint32_t ip, from_ip;	       /* its own address, and that phone's */
 		struct outside_legs forgotten; /* when it last started or was unplugged */
 		bool unplugged;
 		bool must_hear; /* a CallManager has died since, and nothing else has happened */
