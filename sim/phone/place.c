@@ -168,7 +168,7 @@ bool sim_place_boot(struct sdl_process *self, struct phone_place *p)
 	sim_place_none(self, p);
 	read_configuration(self, p);
 	p->refused = 0;
-	p->booting = true;
+	p->booting = p->paced = true;
 	sdl_timer_start_param(self, SIG_StationRetryTimer, PARAM_STATION_BOOT_TIME);
 	return true;
 }
