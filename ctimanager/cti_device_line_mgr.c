@@ -25,6 +25,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/station_timer.h"
 #include "ctimanager/device.h"
 #include "sdl/view/text.h"
 
@@ -312,7 +313,7 @@ static int on_unregister_notify(struct sdl_process *self, const struct sdl_signa
 		return sdl_state(self);
 	if (notify->cause != OUT_OF_SERVICE_CAUSE__REHOME_TO_HIGHER_PRIORITY_CM)
 		d->rehomes = 0;
-	else if (d->rehomes < PROMPT_REHOMES && !ctim_device_is_phone(d))
+	else if (d->rehomes < STATION_PROMPT_MOVES && !ctim_device_is_phone(d))
 		d->rehomes++;
 	ctim_device_leave(self, notify->cause,
 			  notify->cause == OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE

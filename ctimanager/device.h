@@ -151,10 +151,6 @@ struct member {
 	bool retried;	/* it was asked again in this round after refusing */
 };
 
-/* A rehome is undone at once if the nodes disagree on the group, or on who can be reached. After this
- * many, each further one waits for CtiDeviceRetryTimer (CMF-07). */
-#define PROMPT_REHOMES 3
-
 /* Ordered by size: there are tens of thousands. */
 struct device {
 	char *name;	 /* the process's label; NULL until it is known */

@@ -5,6 +5,7 @@
 
 #include <utlist.h>
 
+#include "common/base/station_timer.h"
 #include "ctimanager/device.h"
 
 static int enter_service(struct sdl_process *self);
@@ -81,7 +82,7 @@ static int enter_service(struct sdl_process *self)
 		ctim_device_settle_opener(self, o);
 	for (struct call *c = d->calls; c; c = c->next)
 		c->fresh = false;
-	if (d->rehomes == PROMPT_REHOMES)
+	if (d->rehomes == STATION_PROMPT_MOVES)
 		sdl_timer_start_param(self, SIG_CtiDeviceRetryTimer, PARAM_STATION_RETRY_INTERVAL);
 	return ctim_device_rehome_or_stay(self);
 }
@@ -125,7 +126,7 @@ int ctim_device_rehome_or_stay(struct sdl_process *self)
 
 	if (ctim_device_is_phone(d) || sdl_mutant(self, MUTANT_IGNORE_GROUP_ORDER))
 		return stay(d);
-	if (d->rehomes == PROMPT_REHOMES && sdl_timer_running(self, SIG_CtiDeviceRetryTimer))
+	if (d->rehomes == STATION_PROMPT_MOVES && sdl_timer_running(self, SIG_CtiDeviceRetryTimer))
 		return stay(d);
 	for (uint8_t i = 0; i < d->members_n && d->members[i].node != d->node; i++) {
 		struct member *m = &d->members[i];

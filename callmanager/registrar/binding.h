@@ -23,10 +23,11 @@ struct cm_binding {
 	bool cisco;
 	char *user_agent;
 
-	bool partial;  /* it is counted in PartiallyRegisteredPhone */
-	bool restart;  /* the station must register again when it is idle */
-	bool waiting;  /* the station must unregister, but has a call */
-	uint8_t ended; /* why the last contact was removed, of the set UNREG; 0: none was */
+	bool partial;	  /* it is counted in PartiallyRegisteredPhone */
+	bool restart;	  /* the station must register again when it is idle */
+	uint8_t contests; /* restarts in a row while another node also claimed the phone */
+	bool waiting;	  /* the station must unregister, but has a call */
+	uint8_t ended;	  /* why the last contact was removed, of the set UNREG; 0: none was */
 	int64_t ended_ns;
 	char *refusal; /* the last one since the phone registered, or NULL */
 	int64_t refused_ns;

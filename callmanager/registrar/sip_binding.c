@@ -8,6 +8,7 @@
 
 #include "callmanager/route/registry.h"
 #include "callmanager/wire/wire.h"
+#include "common/base/station_timer.h"
 #include "common/sip/uri.h"
 
 enum {
@@ -427,6 +428,19 @@ static int on_changed(struct sdl_process *self, const struct sdl_signal *sig)
 	return settle(self);
 }
 
+/* Two nodes that disagree on the group displace each other without end (CMF-07). */
+static bool must_pause(struct sdl_process *self)
+{
+	struct cm_binding *b = sdl_data(self);
+
+	if (!should_serve(self) ||
+	    !cm_registry_device(cm_context(self)->registry, b->device, sdl_self(self).node))
+		b->contests = 0;
+	else if (b->contests <= STATION_PROMPT_MOVES)
+		b->contests++;
+	return b->contests > STATION_PROMPT_MOVES;
+}
+
 /* Other phones cannot be told to restart, so only their station does. */
 static int on_notify(struct sdl_process *self, const struct sdl_signal *sig)
 {
@@ -437,9 +451,12 @@ static int on_notify(struct sdl_process *self, const struct sdl_signal *sig)
 	    !sdl_pid_equal(sig->from, b->station))
 		return sdl_state(self);
 	b->restart = true;
-	if (!b->cisco || !cm_binding_contact(self))
+	if (b->cisco && cm_binding_contact(self))
+		cm_binding_service_control(self, notify->restart_only);
+	else if (must_pause(self))
+		sdl_timer_start_param(self, SIG_SipBindingTimer, PARAM_STATION_RETRY_INTERVAL);
+	else
 		return settle(self);
-	cm_binding_service_control(self, notify->restart_only);
 	return sdl_state(self);
 }
 

@@ -20,10 +20,9 @@
 #include <string.h>
 
 #include "common/base/cti_error.h"
+#include "common/base/station_timer.h"
 
 #define NS_PER_S INT64_C(1000000000)
-/* A stale node and a current one may each name the other as the better member (CMF-07). */
-#define PROMPT_REGROUPS 3
 
 const struct sdl_state sim_phone_states[PHONE_STATES] = {
 	[PHONE_UNPLUGGED] = { .name = "unplugged", .waits = "PhoneInit to say what it is" },
@@ -167,7 +166,7 @@ static void take_group(struct sdl_process *self, const uint32_t *group, size_t g
 		phone->place.regroups = 0;
 		return;
 	}
-	if (phone->place.regroups < PROMPT_REGROUPS)
+	if (phone->place.regroups < STATION_PROMPT_MOVES)
 		phone->place.regroups++;
 	else /* those that have rejected it are asked again only after the retry interval */
 		phone->place.refused = refused;
@@ -183,7 +182,7 @@ int sim_phone_registered(struct sdl_process *self, struct sdl_pid station, const
 	phone->lamps = 0; /* the CallManager sends those that are on */
 	take_group(self, group, group_n);
 	sim_place_registered(self, &phone->place, station, keepalive_s);
-	if (phone->place.regroups == PROMPT_REGROUPS)
+	if (phone->place.regroups == STATION_PROMPT_MOVES)
 		sdl_timer_start_param(self, SIG_StationTokenTimer, PARAM_STATION_RETRY_INTERVAL);
 	/* A better member may have come into service on the way. */
 	return sim_phone_settle_in(self, PHONE_REGISTERED);

@@ -197,10 +197,19 @@ static void station_gone(struct watch *w, const struct sdl_record_entry *e)
 	const CcDevice *gone = (const CcDevice *)m;
 	const struct sim_device *d = m ? sim_topology_device(w->topology, gone->device) : NULL;
 
-	if (d)
+	if (d && !d->outside)
 		check_rehomes(w, d,
 			      gone->cause == OUT_OF_SERVICE_CAUSE__REHOME_TO_HIGHER_PRIORITY_CM);
 	sdl_fields_free(&m);
+}
+
+/* An outside phone is registered with all members, and moves when one displaces another. */
+static void station_displaced(struct watch *w, const struct sdl_record_entry *e)
+{
+	const struct watch_station *s = station_of(w, e->to);
+
+	if (s && s->device && s->device->outside)
+		check_rehomes(w, s->device, true);
 }
 
 void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
@@ -232,6 +241,8 @@ void watch_station_entry(struct watch *w, const struct sdl_record_entry *e)
 			station_reset(w, e);
 		if (e->number == SIG_CcDeviceGoneInd && e->to.type == CM_CTI_REGISTRAR)
 			station_gone(w, e);
+		if (e->number == SIG_DaDuplicateInd)
+			station_displaced(w, e);
 		break;
 	case SDL_REC_OUT:
 		if (e->number == SIG_CtiLineOpenLineRes && e->from.type == CM_CTI_STATION_D)
