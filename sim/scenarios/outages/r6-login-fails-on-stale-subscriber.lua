@@ -7,7 +7,7 @@ local c = cluster([[ return {
 	nodes = { "pub", "sub" }, groups = { all = { "sub", "pub" } }, pools = { all = "all" },
 	ports = { { "CTIP_6001", dn = "6001" } },
 	users = { uccx = { application = true, password = "uccx", groups = {}, devices = { "CTIP_6001" } } },
-} ]], { speed = 10 })
+} ]], { speed = 2 }) -- the first login opens the stale copy, and must beat the Directory Login Timer
 
 local broken = mark()
 c:break_replication "sub"
