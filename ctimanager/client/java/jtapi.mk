@@ -1,4 +1,4 @@
-# `make jtapi`: jtapi.jar, its sources and its POM. Included by the top-level Makefile.
+# `make jtapi`: jtapi.jar, its sources, its POM and the conformance kit. Included by the Makefile.
 JAVAC ?= javac
 JAVA  ?= java
 
@@ -12,7 +12,7 @@ JTAPI_JAVAC  = $(JAVAC) $(QUICK_JVM:%=-J%) @$B/jtapi/jdk-options -encoding UTF-8
                -Xlint:all,-options $(if $(filter 1,$(WERROR)),-Werror)
 JTAPI_TOOL   = $(JAVA) $(QUICK_JVM) -cp $B/jtapi/tools:$B/jtapi.jar rehome.tools.$(1)
 
-jtapi: $B/jtapi.jar $B/jtapi-sources.jar $B/jtapi.pom
+jtapi: $B/jtapi.jar $B/jtapi-sources.jar $B/jtapi.pom $B/rehome-conformance.jar
 
 $B/jtapi/jdk-options:
 	@version=$$($(JAVAC) -version 2>&1) || { \
@@ -50,6 +50,16 @@ $B/jtapi.jar: $B/jtapi/gen.stamp $(shell find $(JTAPI)/src) $B/jtapi.pom LICENSE
 
 $B/jtapi-sources.jar: $B/jtapi.jar
 	$(call JTAPI_TOOL,Archiver) $@ $B/jtapi/gen $(JTAPI)/src
+
+KIT := $(JTAPI)/conformance/rehome/conformance
+$B/rehome-conformance.jar: $B/jtapi.jar $(shell find $(KIT))
+	@rm -rf $B/jtapi/kit && mkdir -p $B/jtapi/kit/META-INF
+	$(JTAPI_JAVAC) -cp $< -d $B/jtapi/kit $(KIT)/*.java
+	@cp $(filter-out %.java,$(wildcard $(KIT)/*)) $B/jtapi/kit/rehome/conformance
+	@cp LICENSE $B/jtapi/kit/META-INF
+	@printf '%s\n' 'Manifest-Version: 1.0' 'Main-Class: rehome.conformance.Main' 'Class-Path: jtapi.jar' \
+		'Implementation-Version: $(VERSION)' >$B/jtapi/kit/META-INF/MANIFEST.MF
+	$(call JTAPI_TOOL,Archiver) $@ $B/jtapi/kit
 
 jtapi-support: $B/jtapi.jar $B/jtapi-sources.jar
 	$(call JTAPI_TOOL,SupportTable) $< docs/jtapi-support.md

@@ -1,4 +1,4 @@
--- The topology of flows.txt, which gives these numbers their names.
+-- The topology of the conformance flows. flows.ini assigns their roles.
 return {
   nodes = { "ccm1", "ccm2", "ccm3" },
   groups = { main = { "ccm2", "ccm3" } },
@@ -10,7 +10,6 @@ return {
     { "B", lines = { { dn = "1002", pickup_group = "sales", busy_trigger = 4 }, { dn = "1102" } } },
     { "C", dn = "1003", pickup_group = "sales" },
     { "D", dn = "1004", pickup_group = "support", busy_trigger = 1 },
-    { "E", dn = "1005" },
     { "X", dn = "2000" },
     { "Y", dn = "2000" },
     { "U", dn = "3000", model = "Third-party SIP Device (Basic)", digest_user = "u",
@@ -35,7 +34,7 @@ return {
       password = "app",
       groups = { "Standard CTI Enabled", "Standard CTI Allow Call Park Monitoring",
                  "Standard CTI Allow Calling Number Modification" },
-      devices = { "A", "B", "C", "D", "E", "X", "Y", "P", "R" },
+      devices = { "A", "B", "C", "D", "X", "Y", "P", "R" },
     },
   },
   parameters = { ["Call Park Reversion Timer"] = 11 },
