@@ -51,6 +51,8 @@ class ConformanceTest {
         }
         if (System.getenv("REHOME_WRITE_LOG") != null) {
             INCLUDED.flows.putAll(log.flows);
+            INCLUDED.flows.keySet()
+                    .retainAll(Flow.ALL.stream().map(Flow::toString).collect(Collectors.toSet()));
             Files.write(Paths.get(LOG), INCLUDED.toString().getBytes(StandardCharsets.UTF_8));
         }
         Comparison comparison = new Comparison(INCLUDED, log, flow.name::equals);
@@ -82,10 +84,11 @@ class ConformanceTest {
                 flows.stream().filter(flow -> flow.has("differs"))
                         .map(flow -> "| `" + flow + "` | " + flow.text("differs") + " |"),
                 flows.stream().map(ConformanceTest::row)).collect(Collectors.toList());
-        assertEquals(String.join("\n", rows), page.subList(0, page.indexOf("## Notation")).stream()
+        assertEquals(String.join("\n", rows), page
+                .subList(page.indexOf("## Differences"), page.indexOf("## Notation")).stream()
                 .filter(line -> line.startsWith("| `")).collect(Collectors.joining("\n")));
         long matching = flows.stream().filter(flow -> !flow.has("differs")).count();
-        String summary = "Of the " + flows.size() + " flows, " + matching + " match";
+        String summary = "Of the " + flows.size() + " flows with a source, " + matching + " match";
         assertTrue(String.join(" ", page).contains(summary), summary);
     }
 

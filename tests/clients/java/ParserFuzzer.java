@@ -10,9 +10,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import rehome.conformance.*;
 
-/** A mutation fuzzer for the jar's parsers, run by tests/fuzz/fuzz_jtapi and by ParserTest. */
+/** A mutation fuzzer for the jars' parsers, run by tests/fuzz/fuzz_jtapi and by ParserTest. */
 final class ParserFuzzer {
+    private static final String KIT_LOG = "jar 1\nflow f\ngiven x\nwhen y\nall P A a=b,\n #2 Q, R\n"
+            + "state c=d\ntimes P=1s\nflow f\ngiven x\nwhen y\nall R, P A\nthrows E\nfailed\n";
+    private static final Log UNCHANGED = sealed(KIT_LOG);
     private static final String[] SEEDS = {
         "{\"event\":\"Response\",\"id\":-12,\"more\":true,\"a\":null,\"b\":false}",
         "{\"devices\":[{\"name\":\"\\u00e9\\n\\\"\\\\\",\"lines\":[{},[]]}], \"c\": [1, 2]}",
@@ -21,6 +25,8 @@ final class ParserFuzzer {
         "ivr, 1, 123, tftp, 69, capf, 3804, .\\certs, true, false; desk,2,,,,,,,false;",
         "tls://relay.invalid:2750?sha256=" + new String(new char[64]).replace('\0', 'a'),
         "-----BEGIN CERTIFICATE-----\r\nTUlJ\r\nQg==\r\n-----END CERTIFICATE-----\r\n",
+        "ctimanagers = a, b\r\nuser: 'u' # c\nB2 = SEP1 \\+12\npark=yes\nversion=14.0\nPILOT=7",
+        KIT_LOG,
     };
 
     private ParserFuzzer() {
@@ -111,6 +117,30 @@ final class ParserFuzzer {
         Map<String, String> ini = IniFile.parse(
                 ("#\n" + text + "\nLast=1").getBytes(StandardCharsets.UTF_8));
         require("1".equals(ini.get("last")), "a line affects the next one");
+        checkKit(input, text);
+    }
+
+    private static void checkKit(byte[] input, String text) {
+        try {
+            new Lab(new TextFile("lab", input));
+        } catch (KitException e) {
+            require(e.getMessage().matches("lab(:\\d+)?: .+"), e.getMessage());
+        }
+        try {
+            Log log = sealed(text);
+            require(new Comparison(log, sealed(text), name -> true)
+                    .flows(Comparison.Verdict.DIFFERENT).isEmpty(), "a log differs from its copy");
+            Comparison comparison = new Comparison(log, UNCHANGED, name -> true);
+            comparison.print(line -> require(line.matches("[ -~\n]*"), "a control code"), true);
+            require(new Page(comparison).toString().endsWith("</main>\n"), "the page is cut off");
+        } catch (KitException e) {
+            require(e.getMessage().startsWith("log"), e.getMessage());
+        }
+    }
+
+    private static Log sealed(String text) {
+        String whole = Log.seal("rehome-conformance-log 1\n" + text);
+        return Log.read(new TextFile("log", whole.getBytes(StandardCharsets.UTF_8)), "log");
     }
 
     static void checkJson(Map<String, Object> object) {

@@ -91,6 +91,7 @@ public final class Comparison {
 
     static String describe(Log log) {
         return log.name + ": " + log.header.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals("runs"))
                 .map(entry -> entry.getKey() + " " + entry.getValue())
                 .collect(Collectors.joining(", "));
     }

@@ -81,7 +81,7 @@ final class FlowRun {
             for (Observer.Received one : received) {
                 step.events.add(values.describe(one));
                 if (flow.needsOperator() && one.name.endsWith("Service")) {
-                    step.times.put(one.name, String.format(Locale.ROOT, "%.1fs",
+                    step.times.put(one.name, String.format(Locale.ROOT, "%.2fs",
                             (one.timeMs - received.get(0).timeMs) / 1000.0));
                 }
             }

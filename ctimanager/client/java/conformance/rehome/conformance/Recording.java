@@ -86,8 +86,8 @@ final class Recording {
 
     private void printPlan(Map<Role, String> forwards) {
         out.accept("\nThe kit will run " + Main.count(flows.size(), "flow") + ", "
-                + Main.count(options.runs, "time") + " each, with JTAPI " + log.header.get("jar")
-                + ". It will make, answer, transfer, forward and end calls, using only:");
+                + Main.count(options.runs, "time") + " each. The jar is " + log.header.get("jar")
+                + ".\nThe flows make, answer, transfer, forward and end calls, using only:");
         lab.numbers.forEach((role, numbers) -> {
             if (role == Role.PARK || role.kind != Role.Kind.DERIVED) {
                 out.accept(String.format("  %-10s%-17s%s", role, lab.devices.getOrDefault(role, ""),

@@ -7,7 +7,7 @@ public enum Role {
     C(Kind.PHONE, "a third phone"),
     D(Kind.PHONE, "a fourth phone"),
     B2(Kind.PHONE, "phone B with the number of a second line"),
-    SHARED(Kind.DERIVED, "the line of X and Y"),
+    SHARED(Kind.DERIVED, "phones X and Y with a shared line"),
     X(Kind.PHONE, "a phone that shares a line with Y"),
     Y(Kind.PHONE, "a phone that shares a line with X"),
     P(Kind.VIRTUAL, "a CTI port"),
