@@ -8,11 +8,12 @@ import com.cisco.jtapi.extensions.CiscoCall;
 import com.cisco.jtapi.extensions.CiscoCallChangedEv;
 import com.cisco.jtapi.extensions.CiscoConnection;
 import com.cisco.jtapi.extensions.CiscoFeatureReason;
-import javax.telephony.Call;
+import java.util.List;
 import javax.telephony.InvalidPartyException;
 import javax.telephony.TerminalConnection;
 import javax.telephony.callcontrol.CallControlTerminal;
 import javax.telephony.callcontrol.events.CallCtlEv;
+import javax.telephony.events.CallEv;
 import javax.telephony.events.Ev;
 import org.junit.jupiter.api.Test;
 
@@ -163,16 +164,41 @@ class RedirectTest extends CallFixture {
     }
 
     @Test
-    void pickup_moves_a_ringing_call() throws Throwable {
+    void pickup_has_a_short_call_and_then_moves_the_ringing_one() throws Throwable {
         inEveryOrder("ABCE", () -> {
             prepare("A call 1002");
-            Call call = terminal("C").pickup(address("C"));
-            assertFeature(CallCtlEv.CAUSE_CALL_PICKUP, CiscoFeatureReason.REASON_CALLPICKUP,
-                    log.shows("Offered 1003, Dropped B, Disconnected 1002",
-                            "Alerting 1003, Ringing C").get(0));
+            CiscoCall call = (CiscoCall) terminal("C").pickup(address("C"));
+            List<Ev> events = log.shows(pickupCall("C"),
+                    "#2 Offered 1003, Dropped B, Disconnected 1002, Alerting 1003, Ringing C");
+            for (int i : new int[] {3, 7}) {
+                assertFeature(CallCtlEv.CAUSE_CALL_PICKUP, CiscoFeatureReason.REASON_CALLPICKUP,
+                        events.get(i));
+            }
+            CiscoCall own = (CiscoCall) ((CallEv) events.get(0)).getCall();
+            assertEquals("1003>null now 1003>null via null", parties(own));
+            assertEquals(3, own.getCallID().getCallManagerID());
             assertSame(call, terminal("E").groupPickup(address("E"), "7900"));
-            log.shows("Offered 1005, Dropped C, Disconnected 1003, Alerting 1005, Ringing E");
+            log.shows(pickupCall("E"),
+                    "#2 Offered 1005, Dropped C, Disconnected 1003, Alerting 1005, Ringing E");
         });
+    }
+
+    @Test
+    void the_pickup_key_has_a_short_call_that_a_snapshot_does_not_repeat() throws Exception {
+        observe("C");
+        prepare("A call 1002");
+        cluster.run("phone C pickup");
+        log.shows(pickupCall("C"),
+                "#2 Active, Offered 1003, Established 1001, Alerting 1003, Ringing C");
+        observe("");
+        log.take();
+        observe("C");
+        log.shows("Active, Established 1001, Alerting 1003, Ringing C");
+    }
+
+    private String pickupCall(String name) throws Exception {
+        return String.format("Active, Initiated %1$s, Talking %2$s, Dropped %2$s,"
+                + " Disconnected %1$s, Invalid, ObservationEnded", address(name), name);
     }
 
     @Test

@@ -65,6 +65,10 @@ final class LegTracker {
         if (event.has("called_pilot") && !report.outgoing && !model.showsHuntPilots()) {
             model.provider.allows(Leniency.HUNT_MEMBER);
         }
+        if (report.reason == CiscoFeatureReason.REASON_CALLPICKUP && !existing && !report.remote
+                && report.ringing() && on(line).stream().noneMatch(own -> own.report.dialing())) {
+            showPickupCall(line, event);
+        }
         Leg leg = new Leg(event.text("call"), line, existing);
         leg.record(report);
         legs.put(leg.handle, leg);
@@ -92,6 +96,21 @@ final class LegTracker {
             update.causes.reason = report.reason;
         }
         update.applyWhenReady();
+    }
+
+    /**
+     * CUCM takes a line off hook to pick up, and ends that call before it offers the other one.
+     * Rehome's CallManager does not, so the call is made here. It takes its ID from the offered
+     * leg, which is the same in every provider and is not the ID of any other call.
+     */
+    private void showPickupCall(Line line, Message offer) {
+        String handle = offer.text("call");
+        appeared(line, Message.of("call", handle, "global_call", handle, "state", "DIALTONE",
+                "outgoing", true, "reason", (long) CiscoFeatureReason.REASON_NORMAL,
+                "calling", line.address.getName(), "calling_name", offer.text("called_name")),
+                false);
+        ended(legs.get(handle), CiscoCallEv.CAUSE_NORMALCALLCLEARING,
+                CiscoFeatureReason.REASON_CALLPICKUP, false);
     }
 
     /** Gives the application's Call its ID, and the legs that were reported before the caller's. */
@@ -186,9 +205,10 @@ final class LegTracker {
         }
     }
 
-    /** Whether a leg that ends for this reason gives its place in the call to another party. */
+    /** Whether a leg that ends for this reason gives its place to another party or call. */
     private static boolean replaces(int reason, Report last) {
         return reason != last.reason && (reason == CiscoFeatureReason.REASON_PARK
+                || reason == CiscoFeatureReason.REASON_CALLPICKUP && last.dialing()
                 || reason == CiscoFeatureReason.REASON_TRANSFER
                 || reason == CiscoFeatureReason.REASON_CONFERENCE);
     }

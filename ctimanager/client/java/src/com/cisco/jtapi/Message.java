@@ -21,9 +21,15 @@ final class Message {
 
     /** The response to a request that the bridge cannot answer. */
     static Message failure(String result, String text) {
-        Map<String, String> fields = new HashMap<>();
-        fields.put("result", result);
-        fields.put("text", text);
+        return of("result", result, "text", text);
+    }
+
+    /** Takes keys and values in turn. A number must be a Long. */
+    static Message of(Object... pairs) {
+        Map<Object, Object> fields = new HashMap<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            fields.put(pairs[i], pairs[i + 1]);
+        }
         return new Message(fields);
     }
 
