@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.cisco.jtapi.extensions.CiscoAddress;
 import com.cisco.jtapi.extensions.CiscoProvider;
 import com.cisco.jtapi.extensions.CiscoTerminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.telephony.InvalidArgumentException;
 import javax.telephony.InvalidStateException;
 import javax.telephony.MethodNotSupportedException;
 import javax.telephony.PlatformException;
@@ -41,7 +42,8 @@ class StrictTest extends LinesFixture {
     }
 
     private void assertWarnings(String suffix, Leniency... kinds) {
-        assertEquals(Stream.of(kinds).map(kind -> "jtapi: " + kind.text + suffix + "\n")
+        assertEquals(Stream.of(kinds)
+                .map(kind -> "jtapi: " + kind.text + (kind.isEnforced() ? suffix : "") + "\n")
                 .collect(Collectors.joining()), stderr.toString().replaceAll(".*has ended\n", ""));
     }
 
@@ -86,7 +88,7 @@ class StrictTest extends LinesFixture {
             hangUp();
         }
         assertWarnings(". Realistic mode enforces this.", Leniency.EARLY_PROVIDER,
-                Leniency.UNOBSERVED_CALLER, Leniency.EARLY_REQUEST, Leniency.UNOBSERVED_CALLS,
+                Leniency.UNOBSERVED_CALLER, Leniency.UNOBSERVED_REQUEST, Leniency.UNOBSERVED_CALLS,
                 Leniency.STANDARD_PICKUP);
     }
 
@@ -111,19 +113,20 @@ class StrictTest extends LinesFixture {
     }
 
     @Test
-    void a_strict_provider_starts_out_of_service() throws Exception {
+    void a_strict_program_that_does_not_wait_gets_only_warnings() throws Exception {
         restartWith("Strict JTAPI");
-        Recorder events = cluster.recorder();
-        provider.addObserver(events);
-        assertEquals(Provider.OUT_OF_SERVICE, provider.getState());
-        assertNull(provider.getTerminals());
-        assertNull(provider.getAddresses());
-        assertThrows(InvalidArgumentException.class, () -> provider.getAddress("1001"));
-        assertThrows(InvalidStateException.class, provider::createCall);
-        cluster.advance(1000);
-        events.expect("ProvOutOfServiceEv", "ProvInServiceEv");
         assertEquals(5, provider.getTerminals().length);
-        assertWarnings("", Leniency.EARLY_PROVIDER);
+        assertEquals(8, provider.getAddresses().length);
+        assertEquals(Provider.IN_SERVICE, provider.getState());
+        cluster.run("slow ccm3:callmanager ccm1:ctimanager 2s");
+        address("C").addCallObserver(log);
+        Future<?> placed = cluster.async(() -> newCall().offHook(address("C"), terminal("C")));
+        Future<Integer> state = cluster.async(address("C")::getState);
+        cluster.run("slow ccm3:callmanager ccm1:ctimanager 0ms");
+        cluster.advance(3000);
+        assertNotNull(placed.get());
+        assertEquals(CiscoAddress.IN_SERVICE, state.get());
+        assertWarnings("", Leniency.EARLY_PROVIDER, Leniency.EARLY_REQUEST);
     }
 
     @Test
@@ -142,7 +145,8 @@ class StrictTest extends LinesFixture {
         assertThrows(InvalidStateException.class, terminal("A")::getIPV4Address);
         assertThrows(InvalidStateException.class,
                 ((CallControlAddress) address("A"))::cancelForwarding);
-        assertWarnings("", Leniency.EARLY_REQUEST);
+        assertNull(((CallControlAddress) address("A")).getForwarding());
+        assertWarnings("", Leniency.UNOBSERVED_REQUEST);
         Recorder events = cluster.recorder();
         terminal("A").addObserver(events);
         events.expect("CiscoTermOutOfServiceEv A 100", "CiscoTermInServiceEv A");

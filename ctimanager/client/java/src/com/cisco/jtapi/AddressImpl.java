@@ -262,8 +262,8 @@ public class AddressImpl extends Endpoint<AddressObserver> implements AddressBas
         try {
             return forwarding(bestLine().request("LineGetForwardInfo", null, null).check());
         } catch (InvalidStateException e) {
-            throw new PlatformExceptionImpl(
-                    CiscoJtapiException.CTIERR_LINE_OUT_OF_SERVICE, e.getMessage());
+            // Cisco documents a wrong result for an address that is out of service, not an error.
+            return null;
         }
     }
 

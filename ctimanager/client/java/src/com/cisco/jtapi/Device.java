@@ -247,7 +247,7 @@ final class Device extends Openable {
 
     /** Makes a blocking request on the device or one of its lines, opening it for that long. */
     Outcome request(Openable subject, Supplier<Request> build) throws InvalidStateException {
-        boolean early = isEarly(subject);
+        Leniency early = admit(subject);
         provider.change(() -> {
             subject.users++;
             retry();
@@ -269,20 +269,27 @@ final class Device extends Openable {
         }
     }
 
-    /** Whether a request must wait for its subject to open. A strict provider throws instead. */
-    boolean isEarly(Openable subject) throws InvalidStateException {
+    /**
+     * Returns what a request relies on if its subject is not in service yet, and otherwise null.
+     * A strict provider throws if the subject has no observer.
+     */
+    Leniency admit(Openable subject) throws InvalidStateException {
         synchronized (provider.lock) {
-            if (provider.strict) {
-                requireInService(subject, !subject.hasState());
+            if (subject.isNeeded()) {
+                return subject.inService ? null : Leniency.EARLY_REQUEST;
             }
-            return !subject.inService;
+            if (provider.strict) {
+                provider.allows(Leniency.UNOBSERVED_REQUEST);
+                requireInService(subject, null);
+            }
+            return Leniency.UNOBSERVED_REQUEST;
         }
     }
 
-    void requireInService(Openable subject, boolean early) throws InvalidStateException {
+    void requireInService(Openable subject, Leniency early) throws InvalidStateException {
         provider.requireInService();
-        if (early && (provider.strict || subject.inService)) {
-            provider.allows(Leniency.EARLY_REQUEST);
+        if (early != null && subject.inService) {
+            provider.allows(early);
         }
         if (!subject.inService) {
             boolean unregistered = terminal instanceof CiscoMediaTerminal && !isRegistered();

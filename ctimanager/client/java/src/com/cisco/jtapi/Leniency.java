@@ -1,11 +1,13 @@
 package com.cisco.jtapi;
 
-/** What Cisco's jar refuses, and this one accepts unless the cluster has Strict JTAPI set. */
+/** What Cisco's guide rules out, and this jar accepts with a warning unless it is strict. */
 enum Leniency {
-    EARLY_PROVIDER("the provider is out of service when getProvider returns, and has no terminals"
-            + " or addresses yet; wait for ProvInServiceEv"),
-    EARLY_REQUEST("a request fails unless its terminal or address is in service; add an observer"
-            + " and wait for CiscoTermInServiceEv or CiscoAddrInServiceEv"),
+    EARLY_PROVIDER("the provider may still be out of service when getProvider returns; wait for"
+            + " ProvInServiceEv"),
+    EARLY_REQUEST("a request may fail right after an observer is added; wait for"
+            + " CiscoTermInServiceEv or CiscoAddrInServiceEv"),
+    UNOBSERVED_REQUEST("a request fails unless its terminal or address is in service; add an"
+            + " observer and wait for CiscoTermInServiceEv or CiscoAddrInServiceEv"),
     UNOBSERVED_CALLS("getCalls, getConnections and getTerminalConnections omit calls without a"
             + " call observer; call addCallObserver"),
     UNOBSERVED_CALLER("a call can be made only from a terminal or address with a call observer;"
@@ -22,5 +24,10 @@ enum Leniency {
 
     Leniency(String rule) {
         text = "with Cisco's JTAPI, " + rule;
+    }
+
+    /** Strict mode only warns about what can work on a real cluster. */
+    boolean isEnforced() {
+        return this != EARLY_PROVIDER && this != EARLY_REQUEST && this != HUNT_MEMBER;
     }
 }

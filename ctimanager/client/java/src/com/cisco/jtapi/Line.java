@@ -34,7 +34,7 @@ final class Line extends Openable {
 
     /** Opens the line if necessary, and blocks until it is known to be in service. */
     String awaitHandle() throws InvalidStateException {
-        boolean early = device().isEarly(this);
+        Leniency early = device().admit(this);
         provider.change(() -> {
             if (!hasCallObservers() && !provider.allows(Leniency.UNOBSERVED_CALLER)) {
                 throw new PlatformExceptionImpl(this + ": " + Leniency.UNOBSERVED_CALLER.text);

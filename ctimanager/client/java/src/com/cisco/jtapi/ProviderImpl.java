@@ -56,13 +56,7 @@ public final class ProviderImpl extends Session implements ProviderBase {
     /** Ends the login. */
     void start() {
         starting = isInService();
-        state = strict && starting ? OUT_OF_SERVICE : state;
-        schedule(STARTING_MS, () -> {
-            if (strict && starting) {
-                enterService();
-            }
-            starting = false;
-        });
+        schedule(STARTING_MS, () -> starting = false);
     }
 
     private void enterService() {
@@ -156,9 +150,7 @@ public final class ProviderImpl extends Session implements ProviderBase {
 
     @Override
     public int getState() {
-        if (!strict) {
-            starting = false; // the application has looked, so it needs no warning
-        }
+        starting = false; // the application has looked, so it needs no warning
         return state;
     }
 
@@ -208,8 +200,8 @@ public final class ProviderImpl extends Session implements ProviderBase {
     @Override
     public Address[] getAddresses() throws ResourceUnavailableException {
         synchronized (lock) {
-            return !hasDomain() ? null
-                    : array(domain.addresses(), address -> address, new CiscoAddress[0]);
+            warnIfStarting();
+            return array(domain.addresses(), address -> address, new CiscoAddress[0]);
         }
     }
 
@@ -230,7 +222,8 @@ public final class ProviderImpl extends Session implements ProviderBase {
 
     @Override
     public Terminal[] getTerminals() throws ResourceUnavailableException {
-        return hasDomain() ? array(domain.terminals(), each -> each, new CiscoTerminal[0]) : null;
+        warnIfStarting();
+        return array(domain.terminals(), each -> each, new CiscoTerminal[0]);
     }
 
     @Override
@@ -242,8 +235,8 @@ public final class ProviderImpl extends Session implements ProviderBase {
 
     @Override
     public CiscoMediaTerminal[] getMediaTerminals() throws ResourceUnavailableException {
-        return !hasDomain() ? null
-                : array(domain.terminals(), ProviderImpl::asPort, new CiscoMediaTerminal[0]);
+        warnIfStarting();
+        return array(domain.terminals(), ProviderImpl::asPort, new CiscoMediaTerminal[0]);
     }
 
     @Override
@@ -256,9 +249,7 @@ public final class ProviderImpl extends Session implements ProviderBase {
     }
 
     private <T> T found(T object, String what) throws InvalidArgumentException {
-        if (!hasDomain()) {
-            throw new InvalidArgumentExceptionImpl(what + ": " + Leniency.EARLY_PROVIDER.text);
-        }
+        warnIfStarting();
         if (object == null) {
             throw new InvalidArgumentExceptionImpl(what + " is not in provider's domain."
                     + " Check the controlled devices of user " + user + ".");

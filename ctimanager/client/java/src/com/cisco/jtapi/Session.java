@@ -34,7 +34,7 @@ abstract class Session extends ObjectContainer {
     volatile String failure;
     /** Whether the cluster has Strict JTAPI set. */
     volatile boolean strict;
-    /** Whether Cisco's provider would still be out of service after getProvider. */
+    /** getProvider has just returned, and the application has not looked at the state. */
     volatile boolean starting;
 
     private final int timeoutSeconds;
@@ -57,18 +57,21 @@ abstract class Session extends ObjectContainer {
     /** Whether the application gets its way. Warns once about each kind in either case. */
     boolean allows(Leniency leniency) {
         if (bridge.warned.add(leniency)) {
-            bridge.warn(leniency.text + (strict || leniency == Leniency.HUNT_MEMBER
+            bridge.warn(leniency.text + (strict || !leniency.isEnforced()
                     ? "" : ". Realistic mode enforces this."));
         }
-        return !strict;
+        return !strict || !leniency.isEnforced();
     }
 
-    boolean hasDomain() {
-        return !starting || allows(Leniency.EARLY_PROVIDER);
+    void warnIfStarting() {
+        if (starting) {
+            allows(Leniency.EARLY_PROVIDER);
+        }
     }
 
     void requireInService() throws InvalidStateException {
-        if (!hasDomain() || !isInService()) {
+        warnIfStarting();
+        if (!isInService()) {
             throw new InvalidStateExceptionImpl(this, InvalidStateException.PROVIDER_OBJECT, state,
                     CiscoJtapiException.CTIERR_PROVIDER_NOT_OPEN, unavailable().text("text"));
         }
@@ -163,7 +166,7 @@ abstract class Session extends ObjectContainer {
 
     /** Reads the model, including what the thread has just begun to observe. */
     <T> T read(Supplier<T> getter) {
-        if (!strict && !Delivery.inCallback() && !Thread.holdsLock(lock)) {
+        if (!Delivery.inCallback() && !Thread.holdsLock(lock)) {
             awaitOpens();
         }
         synchronized (lock) {

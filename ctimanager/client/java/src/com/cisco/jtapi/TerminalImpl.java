@@ -115,7 +115,7 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
 
     /** Reads something that is known only while the terminal is in service. */
     private <T> T readInService(Supplier<T> getter) throws InvalidStateException {
-        boolean early = device.isEarly(device);
+        Leniency early = device.admit(device);
         // Even a callback waits for this terminal, because it may just have added the observer.
         provider.await(() -> !provider.opening.contains(device)
                 && Collections.disjoint(provider.opening, lines));
