@@ -37,8 +37,12 @@ struct cc {
 
 /* A handle of a call from before a restart must not fit a call of now: the base moves on with the
  * time, and by a second's worth of calls with each start, however soon it follows. A CallManager
- * makes far fewer legs in a second than this, and the numbers last for days. */
-#define CI_PER_SECOND 8192
+ * makes far fewer legs in a second than this, and the numbers last for days.
+ *
+ * TAPI keeps only 22 bits of an identifier and JTAPI 24, so a power of two would repeat the same
+ * IDs after a restart every 512 or 2048 seconds. With this value, two bases within an hour differ
+ * by at least 900 in 22 bits and 3600 in 24, and none are equal for 48 days. */
+#define CI_PER_SECOND 8271
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 {
