@@ -115,6 +115,7 @@ class StrictTest extends LinesFixture {
     @Test
     void a_strict_program_that_does_not_wait_gets_only_warnings() throws Exception {
         restartWith("Strict JTAPI");
+        provider = (CiscoProvider) cluster.peer().getProvider(LOGIN);
         assertEquals(5, provider.getTerminals().length);
         assertEquals(8, provider.getAddresses().length);
         assertEquals(Provider.IN_SERVICE, provider.getState());
@@ -142,7 +143,7 @@ class StrictTest extends LinesFixture {
         becomeStrict();
         assertThrows(InvalidStateException.class, () -> dial("A", "1003"));
         assertThrows(InvalidStateException.class, () -> terminal("A").sendData("<x/>"));
-        assertThrows(InvalidStateException.class, terminal("A")::getIPV4Address);
+        assertThrows(InvalidStateException.class, terminal("A")::getDeviceState);
         assertThrows(InvalidStateException.class,
                 ((CallControlAddress) address("A"))::cancelForwarding);
         assertNull(((CallControlAddress) address("A")).getForwarding());

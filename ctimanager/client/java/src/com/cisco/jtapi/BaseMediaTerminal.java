@@ -6,6 +6,7 @@ import com.cisco.jtapi.extensions.CiscoRTPParams;
 import com.cisco.jtapi.extensions.CiscoRegistrationException;
 import com.cisco.jtapi.extensions.CiscoUnregistrationException;
 import java.net.InetAddress;
+import java.util.function.Supplier;
 import javax.telephony.InvalidArgumentException;
 import javax.telephony.InvalidStateException;
 import javax.telephony.PrivilegeViolationException;
@@ -43,6 +44,12 @@ abstract class BaseMediaTerminal extends TerminalImpl {
             throw new CiscoUnregistrationExceptionImpl(
                     outcome.code(), "cannot unregister " + this + ": " + outcome.text());
         }
+    }
+
+    /** Cisco defines these terminals as registered while they are in service. */
+    @Override
+    <T> T probe(Supplier<T> getter) {
+        return provider.read(getter);
     }
 
     public boolean isRegisteredByThisApp() {

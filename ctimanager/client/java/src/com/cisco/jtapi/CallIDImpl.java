@@ -5,7 +5,7 @@ import com.cisco.jtapi.extensions.CiscoCall;
 /** The ID of a call. The IDs of two Call objects for the same call are equal. */
 public final class CallIDImpl extends ObjectContainer implements CallIDBase {
     private static final int NODE_SHIFT = 24;
-    private static final int NUMBER_MASK = (1 << NODE_SHIFT) - 1;
+    static final int NUMBER_MASK = (1 << NODE_SHIFT) - 1;
 
     private final CallImpl call;
     /** An ID taken before the call has a number must stay usable as the key of a map. */

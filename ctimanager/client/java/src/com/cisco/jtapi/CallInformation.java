@@ -112,7 +112,7 @@ abstract class CallInformation extends CallObject implements CallBase {
 
     @Override
     public String getGlobalizedCallingParty() {
-        return Objects.toString(parties.currentCalling.shown, "");
+        return Objects.toString(parties.offeredBy.shown, "");
     }
 
     @Override

@@ -240,8 +240,9 @@ final class CallModel {
     }
 
     CiscoCall call(CiscoRTPHandle handle) {
-        Leg leg = RTPHandleImpl.legOf(handle);
-        return leg == null || leg.ended ? null : leg.connection.call;
+        Leg known = RTPHandleImpl.legOf(handle);
+        Leg leg = known == null ? null : legs.get(known.handle);
+        return leg == null || leg.connection == null ? null : leg.connection.call;
     }
 
     Connection[] connections(AddressImpl address) {

@@ -11,6 +11,8 @@ final class CallParties {
     volatile Party currentCalling = Party.NONE;
     volatile Party currentCalled = Party.NONE;
     volatile Party lastRedirecting = Party.NONE;
+    /** The caller when the call was last offered. A transfer does not change it. */
+    volatile Party offeredBy = Party.NONE;
     volatile Terminal callingTerminal;
     private boolean routed;
 
@@ -27,6 +29,7 @@ final class CallParties {
         currentCalling = known.currentCalling;
         currentCalled = known.currentCalled;
         callingTerminal = known.callingTerminal;
+        offeredBy = known.offeredBy;
         routed = known.routed;
     }
 
@@ -58,6 +61,9 @@ final class CallParties {
         if (!routed) {
             calling = from;
             currentCalling = from;
+        }
+        if (!routed || report.ringing()) {
+            offeredBy = from;
         }
         if (report.dialing() || to == Party.NONE || from == Party.NONE) {
             return;

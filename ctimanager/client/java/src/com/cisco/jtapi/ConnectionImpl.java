@@ -23,12 +23,12 @@ import javax.telephony.TerminalConnection;
 public class ConnectionImpl extends CallObject implements ConnectionBase {
     final CallImpl call;
     final AddressImpl address;
+    final ConnectionIDImpl id = new ConnectionIDImpl(this);
     final List<TerminalConnectionImpl> terminals = new ArrayList<>(1);
     volatile ConnectionState state = ConnectionState.IDLE;
     /** The pilot through which the call reached this party, if it has a connection; or null. */
     volatile AddressImpl pilot;
 
-    private final ConnectionIDImpl id = new ConnectionIDImpl(this);
     private final String displayName;
     private final int reason;
     private volatile TerminalConnectionImpl requestController;

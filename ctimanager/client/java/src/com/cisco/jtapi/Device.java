@@ -262,11 +262,14 @@ final class Device extends Openable {
             return Outcome.of(provider.request(request)).state(
                     terminal, InvalidStateException.TERMINAL_OBJECT, CiscoTerminal.OUT_OF_SERVICE);
         } finally {
-            provider.change(() -> {
-                subject.users--;
-                reconcile();
-            });
+            provider.change(() -> use(subject, -1));
         }
+    }
+
+    /** Changes the number of methods that need the device or one of its lines open. */
+    void use(Openable subject, int change) {
+        subject.users += change;
+        reconcile();
     }
 
     /**

@@ -17,6 +17,8 @@ final class Leg {
     /** The leg was found by a snapshot, so its earlier states are not reported. */
     final boolean existing;
 
+    /** The handle that the application sees as the call leg ID. */
+    volatile String id;
     /** The latest report, other than that of the leg's end. */
     Report report;
     /** The call that the cluster last placed the leg in. */
@@ -50,6 +52,7 @@ final class Leg {
 
     Leg(String handle, Line line, boolean existing) {
         this.handle = handle;
+        this.id = handle;
         this.line = line;
         this.existing = existing;
     }

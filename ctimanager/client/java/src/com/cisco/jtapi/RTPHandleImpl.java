@@ -17,7 +17,19 @@ public final class RTPHandleImpl implements RTPHandleBase {
 
     @Override
     public int getHandle() {
-        return CallIDImpl.pack(leg.handle);
+        return CallIDImpl.pack(leg.id);
+    }
+
+    /** A call that survives a CTIManager failure has a new Leg with the same handle. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof RTPHandleImpl
+                && leg.handle.equals(((RTPHandleImpl) other).leg.handle);
+    }
+
+    @Override
+    public int hashCode() {
+        return leg.handle.hashCode();
     }
 
     @Override

@@ -192,6 +192,7 @@ final class Reconciler {
                     old.call.observers.accept(new CiscoCallChangedEvImpl(old.call,
                             context(Ev.META_UNKNOWN), call, old, leg.terminalConnection()));
                 }
+                connection.id.bind(leg);
                 leg.connection = connection;
             }
         }

@@ -125,6 +125,24 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
         }
     }
 
+    /** Reads something about the terminal's registration. A closed phone opens for that long. */
+    <T> T probe(Supplier<T> getter) {
+        synchronized (provider.lock) {
+            if (device.hasState()) {
+                return getter.get();
+            }
+            provider.change(() -> device.use(device, 1));
+        }
+        try {
+            provider.await(() -> !provider.opening.contains(device));
+            synchronized (provider.lock) {
+                return getter.get();
+            }
+        } finally {
+            provider.change(() -> device.use(device, -1));
+        }
+    }
+
     @Override
     List<Device> devices() {
         return device.removed ? Collections.emptyList() : Collections.singletonList(device);
@@ -195,7 +213,7 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
 
     @Override
     public boolean isRegistered() {
-        return getState() == IN_SERVICE;
+        return probe(() -> device.inService);
     }
 
     @Override
@@ -244,7 +262,14 @@ public class TerminalImpl extends TerminalDefaults implements TerminalBase {
 
     @Override
     public InetAddress getIPV4Address() throws InvalidStateException, MethodNotSupportedException {
-        return readInService(() -> device.ip);
+        // It needs a registered phone, but no observer.
+        InetAddress ip = probe(() -> device.inService ? device.ip : null);
+        if (ip == null) {
+            synchronized (provider.lock) {
+                device.requireInService(device, null);
+            }
+        }
+        return ip;
     }
 
     @Override
