@@ -1,5 +1,6 @@
 package com.cisco.jtapi;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,9 +17,12 @@ import com.cisco.jtapi.extensions.CiscoUnregistrationException;
 import java.net.InetAddress;
 import java.util.Arrays;
 import javax.telephony.PlatformException;
+import javax.telephony.events.ProvInServiceEv;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Registering CTI ports and route points. */
 class RegistrationTest extends ProviderFixture {
@@ -115,6 +119,29 @@ class RegistrationTest extends ProviderFixture {
         cluster.run("start ccm1:callmanager");
         cluster.advance(30_000);
         assertTrue(port.isRegistered());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PORT1", "ROUTE"})
+    void an_outage_refuses_unregister_and_one_register_can_follow(String name) throws Throwable {
+        BaseMediaTerminal device = (BaseMediaTerminal) terminal(name);
+        Executable register = () -> device.register(null, 0, G711,
+                CiscoMediaTerminal.DYNAMIC_MEDIA_REGISTRATION, null, null,
+                CiscoMediaTerminal.IP_ADDRESSING_MODE_IPV4);
+        register.execute();
+        observe(name);
+        cluster.run("kill ccm1:ctimanager");
+        refused(CiscoRegistrationException.class, "DEVICE_ALREADY_REGISTERED", register);
+        cluster.run("kill ccm2:ctimanager");
+        refused(CiscoUnregistrationException.class, "PROVIDER_NOT_OPEN", device::unregister);
+        refused(CiscoRegistrationException.class, "PROVIDER_NOT_OPEN", register);
+        assertTrue(device.isRegisteredByThisApp() && !device.isRegistered());
+        events.on(ProvInServiceEv.class, event -> assertDoesNotThrow(register));
+        cluster.run("start ccm1:ctimanager");
+        cluster.advance(60_000);
+        assertTrue(device.isRegistered());
+        assertTrue(errors.toString().contains(Leniency.REGISTER_AGAIN.text), errors::toString);
+        refused(CiscoRegistrationException.class, "DEVICE_ALREADY_REGISTERED", register);
     }
 
     @Test

@@ -29,6 +29,8 @@ final class Device extends Openable {
     private final Queue<Runnable> changes = new ArrayDeque<>(1);
     /** Whether it was last known to be registered with a CallManager; null if it is closed. */
     private Boolean atCallManager;
+    /** An outage has refused unregister, so the next register may replace the registration. */
+    private boolean replaceable;
 
     Device(TerminalImpl terminal, boolean restricted) {
         super(terminal.provider, "device_handle", "DeviceClose");
@@ -66,19 +68,24 @@ final class Device extends Openable {
     /** Changes the registration, opening the device if necessary, and passes on the response. */
     void register(Registration wanted, Consumer<Message> done) {
         provider.domain.hinted |= terminal instanceof CiscoMediaTerminal;
+        Consumer<Message> finish = response -> {
+            replaceable = !response.ok()
+                    && (replaceable || wanted == Registration.UNREGISTERED && isRegistered());
+            done.accept(response);
+        };
         changes.add(() -> {
             Message error = check(wanted);
             if (error != null) {
-                done.accept(error);
+                finish.accept(error);
                 return;
             }
             Request request = handle == null ? openRequest() : newRequest("DeviceRegister");
             send(wanted.addTo(request), response -> {
                 registered(wanted, response);
                 if (response.ok() && !isRegistered()) {
-                    afterCallManager(() -> done.accept(response));
+                    afterCallManager(() -> finish.accept(response));
                 } else {
-                    done.accept(response);
+                    finish.accept(response);
                 }
             });
         });
@@ -120,8 +127,11 @@ final class Device extends Openable {
             return isRegistered() ? null
                     : Message.failure("DEVICE_NOT_OPEN", "this provider has not registered it");
         }
-        return !isRegistered() ? null
-                : Message.failure("DEVICE_ALREADY_REGISTERED", "this provider has registered it");
+        if (isRegistered() && !(replaceable && provider.allows(Leniency.REGISTER_AGAIN))) {
+            return Message.failure("DEVICE_ALREADY_REGISTERED",
+                    "this provider has registered it; a registration survives failovers");
+        }
+        return null;
     }
 
     private void registered(Registration wanted, Message response) {

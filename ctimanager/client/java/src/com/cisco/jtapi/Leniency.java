@@ -18,6 +18,8 @@ enum Leniency {
             + " and handle MediaTermConnDtmfEv"),
     HUNT_MEMBER("observing a member of a hunt list gives inconsistent events unless the feature is"
             + " enabled; call setHuntListFeatureEnabled(true) before getProvider"),
+    REGISTER_AGAIN("a terminal stays registered if unregister fails, so register may fail too;"
+            + " check isRegisteredByThisApp"),
     STANDARD_PICKUP("pickupFromGroup is not supported; use CiscoTerminal.pickup or groupPickup");
 
     final String text;
@@ -28,6 +30,7 @@ enum Leniency {
 
     /** Strict mode only warns about what can work on a real cluster. */
     boolean isEnforced() {
-        return this != EARLY_PROVIDER && this != EARLY_REQUEST && this != HUNT_MEMBER;
+        return this != EARLY_PROVIDER && this != EARLY_REQUEST && this != HUNT_MEMBER
+                && this != REGISTER_AGAIN;
     }
 }
