@@ -42,7 +42,8 @@ final class FlowCheck {
                 compare(statement, "these fields of the call", words, Statement.fields(words)
                         .keySet().stream().map(key -> key + "=" + step.state.getOrDefault(key, "?"))
                         .collect(Collectors.toList()));
-            } else if (!statement.keyword.matches("source|needs|omit|ours|differs|times|checksum")) {
+            } else if (!statement.keyword
+                    .matches("source|needs|omit|ours|differs|times|checksum")) {
                 compareEvents(statement);
             }
         }

@@ -116,7 +116,7 @@ public final class Log {
             runs.add(new Run());
             return runs.get(runs.size() - 1);
         } else if (statement.keyword.equals("unfinished")) {
-            unfinished.addAll(Statement.words(statement.text));
+            unfinished.add(statement.text);
         } else if (run == null) {
             header.put(statement.keyword, statement.text);
         } else if (statement.isAction()) {
@@ -173,7 +173,7 @@ public final class Log {
     public String toString() {
         StringBuilder text = new StringBuilder(MAGIC + " " + FORMAT + "\n");
         header.forEach((key, value) -> text.append(key + " " + value + "\n"));
-        text.append(unfinished.isEmpty() ? "" : "unfinished " + String.join(" ", unfinished) + "\n");
+        unfinished.forEach(flow -> text.append("unfinished " + flow + "\n"));
         flows.forEach((flow, runs) -> runs.forEach(
                 run -> text.append("\nflow " + flow + "\n" + run)));
         return seal(text.toString());

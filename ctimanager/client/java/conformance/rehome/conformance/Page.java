@@ -46,7 +46,7 @@ public final class Page {
         lefts.removeAll(agreed);
         rights.removeAll(agreed);
         while (!lefts.isEmpty() || !rights.isEmpty()) {
-            // Of two facts that do not pair, the one whose partner is farther away gets its own row.
+            // Of two unpaired facts, the one whose partner is farther away gets its own row.
             int order = Long.compare(distance(lefts, rights), distance(rights, lefts));
             boolean paired = distance(lefts, rights) == 0;
             String left = paired || order >= 0 ? lefts.remove(0) : null;

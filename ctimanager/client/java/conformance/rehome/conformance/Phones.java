@@ -141,7 +141,12 @@ final class Phones implements AutoCloseable {
     }
 
     private String forward(Role role) throws Exception {
-        return Session.list(((CallControlAddress) session.address(role)).getForwarding()).stream()
+        CallControlForwarding[] rules =
+                ((CallControlAddress) session.address(role)).getForwarding();
+        if (!session.isInService(role)) { // the result is valid only in service
+            throw new KitException(name(role) + " went out of service");
+        }
+        return Session.list(rules).stream()
                 .filter(rule -> rule.getType() == CallControlForwarding.FORWARD_UNCONDITIONALLY
                         && rule.getDestinationAddress() != null)
                 .map(CallControlForwarding::getDestinationAddress).findAny().orElse("");

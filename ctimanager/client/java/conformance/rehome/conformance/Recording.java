@@ -125,7 +125,8 @@ final class Recording {
         }
         int done = flows.size() - log.unfinished.size();
         out.accept("\nRecorded " + done + " of " + Main.count(flows.size(), "flow") + " in "
-                + log.name + "." + (failed.isEmpty() ? "" : " Failed: " + String.join(", ", failed)));
+                + log.name + "."
+                + (failed.isEmpty() ? "" : " Failed: " + String.join(", ", failed)));
         if (done > 0) {
             out.accept("Next: java -jar rehome-conformance.jar compare " + log.name);
         }
