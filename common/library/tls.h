@@ -2,8 +2,8 @@
 #ifndef COMMON_LIBRARY_TLS_H
 #define COMMON_LIBRARY_TLS_H
 
+#include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
-#include <gnutls/pkcs12.h>
 #include <gnutls/x509.h>
 
 #include "common/library/library.h"
@@ -17,24 +17,18 @@
 #define gnutls_certificate_get_peers LIBRARY_SYMBOL(gnutls, gnutls_certificate_get_peers)
 #define gnutls_certificate_server_set_request LIBRARY_SYMBOL(gnutls, gnutls_certificate_server_set_request)
 #define gnutls_certificate_set_x509_key_mem LIBRARY_SYMBOL(gnutls, gnutls_certificate_set_x509_key_mem)
+#define gnutls_cipher_deinit LIBRARY_SYMBOL(gnutls, gnutls_cipher_deinit)
+#define gnutls_cipher_encrypt LIBRARY_SYMBOL(gnutls, gnutls_cipher_encrypt)
+#define gnutls_cipher_init LIBRARY_SYMBOL(gnutls, gnutls_cipher_init)
 #define gnutls_credentials_set LIBRARY_SYMBOL(gnutls, gnutls_credentials_set)
 #define gnutls_deinit LIBRARY_SYMBOL(gnutls, gnutls_deinit)
 #define gnutls_error_is_fatal LIBRARY_SYMBOL(gnutls, gnutls_error_is_fatal)
 #define gnutls_free LIBRARY_SYMBOL(gnutls, gnutls_free)
 #define gnutls_handshake LIBRARY_SYMBOL(gnutls, gnutls_handshake)
+#define gnutls_hash_fast LIBRARY_SYMBOL(gnutls, gnutls_hash_fast)
+#define gnutls_hmac_fast LIBRARY_SYMBOL(gnutls, gnutls_hmac_fast)
 #define gnutls_init LIBRARY_SYMBOL(gnutls, gnutls_init)
 #define gnutls_load_file LIBRARY_SYMBOL(gnutls, gnutls_load_file)
-#define gnutls_pkcs12_bag_deinit LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_deinit)
-#define gnutls_pkcs12_bag_init LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_init)
-#define gnutls_pkcs12_bag_set_crt LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_crt)
-#define gnutls_pkcs12_bag_set_data LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_data)
-#define gnutls_pkcs12_bag_set_friendly_name LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_friendly_name)
-#define gnutls_pkcs12_bag_set_key_id LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_bag_set_key_id)
-#define gnutls_pkcs12_deinit LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_deinit)
-#define gnutls_pkcs12_export2 LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_export2)
-#define gnutls_pkcs12_generate_mac2 LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_generate_mac2)
-#define gnutls_pkcs12_init LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_init)
-#define gnutls_pkcs12_set_bag LIBRARY_SYMBOL(gnutls, gnutls_pkcs12_set_bag)
 #define gnutls_priority_set_direct LIBRARY_SYMBOL(gnutls, gnutls_priority_set_direct)
 #define gnutls_record_check_pending LIBRARY_SYMBOL(gnutls, gnutls_record_check_pending)
 #define gnutls_record_get_direction LIBRARY_SYMBOL(gnutls, gnutls_record_get_direction)

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "common/library/tls.h"
+#include "sim/web/pkcs12.h"
 #include "sim/web/web_private.h"
 
 #define DAY_S	   86400
@@ -242,34 +243,22 @@ void certificate_free(struct certificate *c)
 	free(c->pem);
 	free(c->key);
 	free(c->authority);
-	gnutls_free(c->pkcs12.data);
+	free(c->pkcs12.data);
 }
 
-/* 3DES and SHA-1 are the one choice that Java 8, OpenSSL 3 and every Windows read by default. */
 static void export_pkcs12(struct pair *p, const struct pair *issuer, struct certificate *c)
 {
-	gnutls_datum_t id = { (unsigned char[]){ 1 }, 1 }, key = { 0 };
-	gnutls_pkcs12_bag_t bags[2];
-	gnutls_pkcs12_t file;
+	gnutls_datum_t key = { 0 }, chain[2] = { 0 };
 
-	if (gnutls_pkcs12_init(&file) < 0 || gnutls_pkcs12_bag_init(&bags[0]) < 0 ||
-	    gnutls_pkcs12_bag_init(&bags[1]) < 0)
-		abort();
-	check(p, gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_DER, c->password,
-						   GNUTLS_PKCS_PKCS12_3DES, &key));
-	check(p, gnutls_pkcs12_bag_set_data(bags[0], GNUTLS_BAG_PKCS8_ENCRYPTED_KEY, &key));
-	check(p, gnutls_pkcs12_bag_set_crt(bags[1], p->crt));
-	check(p, gnutls_pkcs12_bag_set_crt(bags[1], issuer->crt));
-	for (int i = 0; i < 2; i++) {
-		check(p, gnutls_pkcs12_bag_set_key_id(bags[i], 0, &id));
-		check(p, gnutls_pkcs12_bag_set_friendly_name(bags[i], 0, "rehome"));
-		check(p, gnutls_pkcs12_set_bag(file, bags[i]));
-		gnutls_pkcs12_bag_deinit(bags[i]);
-	}
-	check(p, gnutls_pkcs12_generate_mac2(file, GNUTLS_MAC_SHA1, c->password));
-	check(p, gnutls_pkcs12_export2(file, GNUTLS_X509_FMT_DER, &c->pkcs12));
+	check(p, gnutls_x509_privkey_export2_pkcs8(p->key, GNUTLS_X509_FMT_DER, NULL,
+						   GNUTLS_PKCS_PLAIN, &key));
+	check(p, gnutls_x509_crt_export2(p->crt, GNUTLS_X509_FMT_DER, &chain[0]));
+	check(p, gnutls_x509_crt_export2(issuer->crt, GNUTLS_X509_FMT_DER, &chain[1]));
+	if (!p->error)
+		check(p, pkcs12_write(&key, chain, c->password, &c->pkcs12));
 	gnutls_free(key.data);
-	gnutls_pkcs12_deinit(file);
+	gnutls_free(chain[0].data);
+	gnutls_free(chain[1].data);
 }
 
 static void describe(struct pair *p, const struct certificate *c)

@@ -64,6 +64,20 @@ START_TEST(grp_06_openssl_is_admitted_only_with_the_users_current_certificate)
 }
 END_TEST
 
+/* The key derivation works in blocks of 32 characters. .NET accepts 300,000 iterations. */
+START_TEST(pkcs12_files_have_100000_iterations_and_any_length_of_password)
+{
+	rehome_script(functions,
+		      "for n in 1 31 32 100; do password=$(seq -s '~' 99 | cut -c -$n)\n"
+		      "admin add usercert guarded --file $n.p12 --password $password\n"
+		      "openssl pkcs12 -in $n.p12 -passin pass:$password -info -nodes >out 2>&1\n"
+		      "test $(grep -c 'Iteration 100000$' out) = 2\n"
+		      "openssl pkey -in out -pubout >public\n"
+		      "openssl x509 -in out -pubkey -noout | cmp - public\n"
+		      "admin remove usercert guarded; done\n");
+}
+END_TEST
+
 START_TEST(grp_06_a_certified_bridge_needs_no_user_key_and_loses_its_own_on_revocation)
 {
 	rehome_script(functions,
@@ -135,6 +149,7 @@ int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		CASE(grp_06_openssl_is_admitted_only_with_the_users_current_certificate),
+		CASE(pkcs12_files_have_100000_iterations_and_any_length_of_password),
 		CASE(grp_06_a_certified_bridge_needs_no_user_key_and_loses_its_own_on_revocation),
 		CASE(usr_05_failed_logins_count_against_the_clients_own_address),
 		CASE(a_remote_client_names_no_key_and_has_limits),
