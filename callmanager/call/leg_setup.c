@@ -576,6 +576,7 @@ int leg_redirect_in(struct sdl_process *self, const struct cm_forward *to, Featu
 
 	req.destination = (char *)to->to;
 	req.scope = &scope;
+	req.has_reset_original_called = req.reset_original_called = reason == FEATURE_REASON__REFER;
 	return leg_ask_redirect(self, &req, reason);
 }
 

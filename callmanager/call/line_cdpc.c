@@ -564,7 +564,8 @@ static int on_blind_transfer(struct sdl_process *self, const struct sdl_signal *
 	/* It is this line that sends him there: what it reaches counts, as for a consult call. */
 	to.to = req->destination;
 	to.scope = cm_scope(leg->is->line->css, leg->is->line->n_css);
-	return leg_redirect_in(self, &to, FEATURE_REASON__BLINDTRANSFER);
+	return leg_redirect_in(self, &to,
+			       req->refer ? FEATURE_REASON__REFER : FEATURE_REASON__BLINDTRANSFER);
 }
 
 /* Both sides want to leave: neither does. */

@@ -39,6 +39,7 @@ void sip_call_on_refer(struct sdl_process *self, struct sip_call *call, const Si
 	if (!refer->has_replaces) {
 		req.ci = call->ci;
 		req.destination = refer->refer_to;
+		req.has_refer = req.refer = true;
 		sdl_send(self, call->leg, SIG_CtiLineCallTransferBlindReq, &req);
 	} else if (refer->replaces == call->id || !call->owner->transfer ||
 		   !call->owner->transfer(self, call, refer->replaces)) {

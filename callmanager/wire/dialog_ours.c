@@ -79,7 +79,8 @@ static void add_diversion(const struct dialog *d, const SipInvite *invite, WireM
 	m->diversion = memory->diversion;
 	m->diversion[m->n_diversion++] =
 		wire_name(&memory->diverted[0], invite->last_redirecting, NULL, here);
-	if (differs(invite->original_called, invite->last_redirecting))
+	if (differs(invite->original_called, invite->last_redirecting) &&
+	    differs(invite->original_called, invite->to))
 		m->diversion[m->n_diversion++] =
 			wire_name(&memory->diverted[1], invite->original_called, NULL, here);
 }

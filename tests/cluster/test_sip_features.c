@@ -152,6 +152,8 @@ START_TEST(a_blind_transfer_moves_the_transferees_media)
 	z = agent_answer(Z);
 	ck_assert(agents_talk(x, z));
 	ck_assert_str_eq(z->invite->from->uri->user, "2001");
+	ck_assert_uint_eq(z->invite->n_diversion, 1);
+	ck_assert_str_eq(z->invite->diversion[0]->uri->user, "2002");
 	ck_assert_str_eq(x->party, "2003");
 }
 END_TEST

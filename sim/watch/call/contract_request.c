@@ -80,14 +80,20 @@ static uint32_t redirect(struct call_leg *l, const CtiLineCallRedirectReq *m)
 		      m->address_css);
 }
 
-static uint32_t transfer(struct call_leg *l, char *to)
+static uint32_t transfer(struct call_leg *l, const CtiLineCallToReq *m)
 {
+	char *to = m->destination;
+
 	if (!is_dialable(to))
 		return CTIERR_TRANSFERFAILED_DESTINATION_UNALLOCATED;
 	if (consults(l) || same_text(to, l->is->line->dn))
 		return consults(l) ? CTIERR_TRANSFERFAILED_OUTSTANDING_TRANSFER
 				   : CTIERR_TRANSFERFAILED;
-	return leaves(l, (CcRedirect){ .destination = to, .reason = FEATURE_REASON__BLINDTRANSFER },
+	return leaves(l,
+		      (CcRedirect){ .destination = to,
+				    .reason = m->refer ? FEATURE_REASON__REFER
+						       : FEATURE_REASON__BLINDTRANSFER,
+				    .reset_original_called = m->refer },
 		      true);
 }
 
@@ -170,7 +176,7 @@ static uint32_t result_of(struct call_leg *l, const struct turn *t)
 	if (s == SIG_CtiLineCallRedirectReq && (talks || offered))
 		return redirect(l, t->msg);
 	if (s == SIG_CtiLineCallTransferBlindReq && talks)
-		return transfer(l, ((CtiLineCallToReq *)t->msg)->destination);
+		return transfer(l, t->msg);
 	if ((s == SIG_CtiLineCallTransferSetupReq || s == SIG_CtiLineCallConferenceSetupReq) &&
 	    talks)
 		return consult(l, t, ((CtiLineCallToReq *)t->msg)->destination);
