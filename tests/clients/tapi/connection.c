@@ -2,7 +2,11 @@
  * Settings, logins and TLS.
  * Libraries: -lws2_32
  */
+#define SECURITY_WIN32
 #include "tests/clients/tapi/host.h"
+
+#include <security.h>
+#include <wincrypt.h>
 
 #define RELAY(...) (snprintf(text, sizeof(text), __VA_ARGS__), set("REHOME_RELAY", text))
 
@@ -167,6 +171,83 @@ static void grp_06_a_user_certificate_is_presented(void)
 	CHECK(refused("revoked"));
 }
 
+typedef void (*function)(void);
+
+/* Replaces a function that the DLL imports, to return what only Windows does. Returns the old one. */
+static function replace_import(const char *name, function with)
+{
+	char *base = (char *)GetModuleHandleA("tapi32.dll");
+	const IMAGE_NT_HEADERS *nt = (void *)(base + ((IMAGE_DOS_HEADER *)base)->e_lfanew);
+	DWORD table = nt->OptionalHeader.DataDirectory[IMAGE_DIRECTORY_ENTRY_IMPORT].VirtualAddress;
+
+	for (const IMAGE_IMPORT_DESCRIPTOR *from = (void *)(base + table); from->Name; from++) {
+		const ULONG_PTR *entry = (void *)(base + from->OriginalFirstThunk);
+
+		for (function *slot = (void *)(base + from->FirstThunk); *entry; entry++, slot++) {
+			function old = *slot;
+
+			if (strcmp(base + *entry + offsetof(IMAGE_IMPORT_BY_NAME, Name), name) != 0)
+				continue;
+			VirtualProtect(slot, sizeof(*slot), PAGE_READWRITE, &(DWORD){ 0 });
+			*slot = with;
+			return old;
+		}
+	}
+	test_abort("the DLL does not import %s", name);
+	return NULL;
+}
+
+static function schannel;
+static int credential_requests;
+
+static SECURITY_STATUS WINAPI ask_for_credentials(CredHandle *credentials, CtxtHandle *context,
+						  WCHAR *name, ULONG requests, ULONG reserved1,
+						  ULONG order, SecBufferDesc *input,
+						  ULONG reserved2, CtxtHandle *next,
+						  SecBufferDesc *output, ULONG *granted,
+						  TimeStamp *expiry)
+{
+	if (input && credential_requests-- > 0)
+		return SEC_I_INCOMPLETE_CREDENTIALS;
+	return ((INITIALIZE_SECURITY_CONTEXT_FN_W)schannel)(credentials, context, name, requests,
+							    reserved1, order, input, reserved2,
+							    next, output, granted, expiry);
+}
+
+static void the_handshake_continues_once_without_a_certificate(void)
+{
+	schannel = replace_import("InitializeSecurityContextW", (function)ask_for_credentials);
+	credential_requests = 1;
+	CHECK_EQ(log_in(), 0);
+	credential_requests = 2;
+	CHECK(refused("Windows needs a user certificate"));
+	replace_import("InitializeSecurityContextW", schannel);
+}
+
+static HCERTSTORE WINAPI deny_import(CRYPT_DATA_BLOB *file, const WCHAR *password, DWORD flags)
+{
+	(void)file, (void)password, (void)flags;
+	SetLastError(ERROR_ACCESS_DENIED);
+	return NULL;
+}
+
+static void a_failed_import_is_explained(void)
+{
+	function import = replace_import("PFXImportCertStore", (function)deny_import);
+
+	CHECK(refused("ivr.p12 into the Windows user's profile (error 5"));
+	replace_import("PFXImportCertStore", import);
+	shell("head -c 1000 ivr.p12 >cut.p12 && : >empty.p12 && "
+	      "openssl pkcs12 -export -nokeys -in ivr.pem -passout pass:sesame -out public.p12");
+	set("REHOME_CERT_FILE", "cut.p12");
+	CHECK(refused("cut.p12 is damaged"));
+	set("REHOME_CERT_FILE", "empty.p12");
+	CHECK(refused("empty.p12 is damaged"));
+	set("REHOME_CERT_FILE", "public.p12");
+	CHECK(refused("private key"));
+	set("REHOME_CERT_FILE", NULL);
+}
+
 static void a_silent_server_times_out(void)
 {
 	struct sockaddr_in address = { .sin_family = AF_INET,
@@ -224,7 +305,9 @@ int main(void)
 	only_the_pinned_certificate_is_accepted();
 	only_the_clusters_authority_is_accepted();
 	only_a_valid_certificate_for_the_relay_is_accepted();
+	the_handshake_continues_once_without_a_certificate();
 	grp_06_a_user_certificate_is_presented();
+	a_failed_import_is_explained();
 	a_silent_server_times_out();
 	the_log_is_bounded();
 	return test_end();

@@ -37,6 +37,25 @@ struct tls {
 
 /* ---- the user's certificate ---- */
 
+/* `code` is the error of PFXImportCertStore, which Wine does not set. */
+static void explain_import(const char *path, CRYPT_DATA_BLOB *file, DWORD code, char *error)
+{
+	const char *bytes = (const char *)file->pbData;
+
+	if (strstr(bytes, "-----BEGIN"))
+		dll_error(error, 0, "the certificate %s is PEM, not PKCS#12; " REISSUE, path);
+	else if (!PFXIsPFXBlob(file))
+		dll_error(error, 0, "the certificate %s is damaged or not PKCS#12; " REISSUE, path);
+	else if (code && code != ERROR_INVALID_PASSWORD)
+		dll_error(error, code,
+			  "cannot import the certificate %s into the Windows user's profile", path);
+	else
+		dll_error(error, code,
+			  "cannot open the certificate %s; check CertificatePassword or "
+			  "REHOME_CERT_PASSWORD, and that it has a private key, or " REISSUE,
+			  path);
+}
+
 /* Returns the certificate that has the private key. */
 static PCCERT_CONTEXT import_certificate(const struct tapi_settings *s, char *error)
 {
@@ -52,18 +71,16 @@ static PCCERT_CONTEXT import_certificate(const struct tapi_settings *s, char *er
 		return NULL;
 	}
 	password = dll_wide(s->cert_password, CP_UTF8);
+	SetLastError(0);
 	store = PFXImportCertStore(&blob, password, CRYPT_USER_KEYSET);
+	if (!store)
+		explain_import(s->cert_file, &blob, GetLastError(), error);
 	while (store && (c = CertEnumCertificatesInStore(store, c)))
 		if (CertGetCertificateContextProperty(c, CERT_KEY_PROV_INFO_PROP_ID, NULL,
 						      &(DWORD){ 0 }))
 			break;
-	if (!c && strstr(bytes, "-----BEGIN"))
-		dll_error(error, 0, "the certificate %s is PEM, not PKCS#12; " REISSUE,
-			  s->cert_file);
-	else if (!c)
-		dll_error(error, 0,
-			  "cannot open the certificate %s; check CertificatePassword or "
-			  "REHOME_CERT_PASSWORD, or " REISSUE,
+	if (store && !c)
+		dll_error(error, 0, "the certificate %s has no private key; " REISSUE,
 			  s->cert_file);
 	if (store)
 		CertCloseStore(store, 0);
@@ -226,6 +243,7 @@ static void consume(struct tls *t, const SecBufferDesc *list)
 static bool handshake(struct tls *t, ULONGLONG end, char *error)
 {
 	SECURITY_STATUS status = SEC_I_CONTINUE_NEEDED;
+	bool asked = false;
 
 	for (bool first = true; status != SEC_E_OK; first = false) {
 		SecBuffer in[2] = { { 0, SECBUFFER_TOKEN, t->input } },
@@ -249,6 +267,16 @@ static bool handshake(struct tls *t, ULONGLONG end, char *error)
 			FreeContextBuffer(out.pvBuffer);
 		if (status == SEC_E_INCOMPLETE_MESSAGE)
 			continue;
+		/* The relay asks every client for a certificate. If Schannel has none to send, it
+		 * leaves the input unused, and continues without one when it is called again. */
+		if (status == SEC_I_INCOMPLETE_CREDENTIALS) {
+			if (asked)
+				return dll_error(error, (DWORD)status,
+						 "Windows needs a user certificate that it can "
+						 "use; " REISSUE);
+			asked = true;
+			continue;
+		}
 		if (status != SEC_E_OK && status != SEC_I_CONTINUE_NEEDED)
 			return dll_error(
 				error, (DWORD)status,
