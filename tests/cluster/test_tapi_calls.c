@@ -107,7 +107,7 @@ START_TEST(a_transfer_of_a_held_call_makes_it_pending)
 	tsp_ok(act(HOLD, call));
 	tsp_ok(tapi_setup_transfer(tapi, call, "1006", &consult));
 	tsp_expect(call, "ONHOLD ONHOLDPENDTRANSFER");
-	ck_assert_uint_eq(tsp_call(consult)->related_id, tsp_call(call)->id);
+	ck_assert_uint_ne(tsp_call(consult)->id, tsp_call(call)->id);
 }
 END_TEST
 

@@ -357,10 +357,8 @@ START_TEST(a_conference_keeps_its_call_id_through_a_ctimanager_failure)
 	tsp_do("kill ccm3:ctimanager");
 	tsp_advance(5000);
 	ck_assert_int_eq(tapi_conference_calls(tapi, active(line), calls, CALLS_MAX), 3);
-	for (int i = 0; i < 3; i++) {
+	for (int i = 0; i < 3; i++)
 		ck_assert_uint_eq(tsp_call(calls[i])->id, id);
-		ck_assert_uint_eq(tsp_call(calls[i])->related_id, i ? id : 0);
-	}
 }
 END_TEST
 

@@ -6,10 +6,14 @@
 #define SETTING_UP                                                                                 \
 	(LINECALLSTATE_DIALTONE | LINECALLSTATE_DIALING | LINECALLSTATE_PROCEEDING |               \
 	 LINECALLSTATE_RINGBACK)
-#define REASON_CONFERENCE 9
-#define CAUSE_QUIET_CLEAR 515 /* the call is preserved */
-#define REASON_PICKUP	  11
-#define REASON_UNPARK	  16
+#define UNROUTED	      (LINECALLSTATE_UNKNOWN | LINECALLSTATE_DIALTONE | LINECALLSTATE_DIALING)
+#define REASON_REDIRECT	      6
+#define REASON_BLIND_TRANSFER 7
+#define REASON_CONFERENCE     9
+#define REASON_PICKUP	      11
+#define REASON_UNPARK	      16
+#define CAUSE_QUIET_CLEAR     515 /* the call is preserved */
+#define CALL_NUMBER_BITS      22  /* of dwCallID; JTAPI has 24 */
 
 static const struct {
 	const char *name;
@@ -43,13 +47,13 @@ static const uint32_t disconnect_modes[][2] = {
 	{ 200, LINEDISCONNECTMODE_FORWARDED },	  { 508, LINEDISCONNECTMODE_TEMPFAILURE },
 };
 
-/* By FeatureReason. The others leave the call's reason as it is. */
+/* By FeatureReason. The others are DIRECT. */
 static const uint32_t reasons[] = {
 	[2] = LINECALLREASON_TRANSFER, [3] = LINECALLREASON_FWDNOANSWER,
 	[4] = LINECALLREASON_FWDBUSY,  [5] = LINECALLREASON_FWDUNCOND,
 	[6] = LINECALLREASON_REDIRECT, [7] = LINECALLREASON_TRANSFER,
 	[11] = LINECALLREASON_PICKUP,  [15] = LINECALLREASON_REMINDER,
-	[16] = LINECALLREASON_UNPARK,
+	[16] = LINECALLREASON_UNPARK,  [24] = LINECALLREASON_UNKNOWN,
 };
 
 struct tapi_call *tapi_call_new(struct tapi_service *s, struct tapi_line *line, const char *wire)
@@ -103,19 +107,25 @@ struct tapi_view *tapi_view_of(const struct tapi_call *call, const struct tapi_o
 	return view;
 }
 
+uint32_t tapi_call_mode(const struct tapi_view *view)
+{
+	if (view->call->state == LINECALLSTATE_DISCONNECTED &&
+	    view->open->api_version < TAPI_VERSION_2 &&
+	    view->call->mode >= LINEDISCONNECTMODE_NUMBERCHANGED)
+		return LINEDISCONNECTMODE_UNKNOWN; /* the others are new in 2.0 */
+	return view->call->mode;
+}
+
 void tapi_post_state(struct tapi_service *s, struct tapi_view *view)
 {
 	const struct tapi_call *call = view->call;
-	uint32_t mode = call->mode;
+	uint32_t mode = tapi_call_mode(view);
 
 	if (call->state == LINECALLSTATE_CONFERENCED && call->conference) {
 		const struct tapi_view *parent = tapi_view_of(call->conference, view->open);
 
 		mode = parent ? parent->handle : 0;
 	}
-	if (call->state == LINECALLSTATE_DISCONNECTED && view->open->api_version < TAPI_VERSION_2 &&
-	    mode >= LINEDISCONNECTMODE_NUMBERCHANGED)
-		mode = LINEDISCONNECTMODE_UNKNOWN; /* the others are new in 2.0 */
 	tapi_post(s, view->open, view->handle, LINE_CALLSTATE, call->state, mode,
 		  view->tell_privilege ? view->privilege : 0);
 	view->tell_privilege = false;
@@ -272,8 +282,34 @@ static uint32_t call_id(const char *global_call)
 	const char *colon = strchr(global_call, ':');
 	char *end;
 	unsigned long node = strtoul(colon ? colon + 1 : global_call, &end, 10);
+	unsigned long number = *end ? strtoul(end + 1, NULL, 10) : 0;
 
-	return (uint32_t)(node << 24 | (*end ? strtoul(end + 1, NULL, 10) & 0xffffff : 0));
+	return (uint32_t)(node << CALL_NUMBER_BITS | number % (1UL << CALL_NUMBER_BITS));
+}
+
+/* The origin and the reason say how the call came to the line. Later features change neither. */
+static uint32_t set_origin(struct tapi_call *call, struct tapi_json event, uint32_t reason)
+{
+	if (call->outgoing || reason == REASON_PICKUP)
+		call->origin = LINECALLORIGIN_OUTBOUND;
+	else
+		call->origin = tapi_json_number(event, "calling_kind") == 1
+				       ? LINECALLORIGIN_EXTERNAL
+				       : LINECALLORIGIN_INTERNAL;
+	if (!call->outgoing && reason < TAPI_COUNT(reasons) && reasons[reason])
+		call->reason = reasons[reason];
+	return LINECALLINFOSTATE_ORIGIN | LINECALLINFOSTATE_REASON;
+}
+
+/* If the number is `fixed`, only its name can change. */
+static uint32_t update_called(struct tapi_call *call, struct tapi_json event, bool fixed)
+{
+	const char *field =
+		*tapi_json_text(event, "original_called") ? "original_called" : "called";
+
+	if (fixed && strcmp(tapi_json_text(event, field), call->parties[TAPI_CALLED].number) != 0)
+		return 0;
+	return update_party(call, TAPI_CALLED, event, field);
 }
 
 /* Returns the LINECALLINFOSTATE_ flags of what has changed. */
@@ -281,34 +317,40 @@ static uint32_t update_info(struct tapi_call *call, struct tapi_json event, uint
 {
 	bool redirected = *tapi_json_text(event, "last_redirecting") != '\0';
 	bool is_new = call->state == LINECALLSTATE_UNKNOWN;
-	uint32_t reason = tapi_json_number(event, "reason"), origin = LINECALLORIGIN_OUTBOUND;
-	uint32_t changes = is_new ? LINECALLINFOSTATE_ORIGIN | LINECALLINFOSTATE_REASON : 0;
+	uint32_t reason = tapi_json_number(event, "reason");
+	uint32_t changes = update_number(&call->id, call_id(tapi_json_text(event, "global_call")),
+					 is_new ? 0 : LINECALLINFOSTATE_CALLID);
 
-	changes |= update_number(&call->id, call_id(tapi_json_text(event, "global_call")),
-				 is_new ? 0 : LINECALLINFOSTATE_CALLID);
 	if (call->is_conference)
 		return changes;
-	if (!call->outgoing)
-		origin = tapi_json_number(event, "calling_kind") == 1 ? LINECALLORIGIN_EXTERNAL
-								      : LINECALLORIGIN_INTERNAL;
-	changes |= update_number(&call->origin, origin, LINECALLINFOSTATE_ORIGIN);
-	/* A call stays DIRECT for its caller, wherever it is sent. */
-	if (reason < TAPI_COUNT(reasons) && reasons[reason] &&
-	    (!call->outgoing || reason == REASON_UNPARK))
+	is_new |= call->origin == LINECALLORIGIN_CONFERENCE; /* the last party of a conference */
+	if (is_new)
+		changes |= set_origin(call, event, reason);
+	else if (!call->routed && reason == REASON_UNPARK)
 		changes |= update_number(&call->reason, reasons[reason], LINECALLINFOSTATE_REASON);
-	changes |= update_party(call, TAPI_CALLER, event, "calling");
-	changes |= update_party(call, TAPI_CALLED, event,
-				*tapi_json_text(event, "original_called") ? "original_called"
-									  : "called");
+	if (redirected) {
+		changes |= update_party(call, TAPI_REDIRECTING, event, "last_redirecting");
+		/* The target of a consultation transfer gets another ID, and stays the called party. */
+		if (!call->outgoing && call->state & (LINECALLSTATE_CONNECTED | HELD) &&
+		    changes == LINECALLINFOSTATE_REDIRECTINGID && reason != REASON_CONFERENCE)
+			call->reversed = true;
+		changes |= update_party(call, TAPI_REDIRECTION, event,
+					call->reversed ? "calling" : "called");
+	}
+	changes |= update_party(call, TAPI_CALLER, event, call->reversed ? "called" : "calling");
+	if (is_new && reason == REASON_BLIND_TRANSFER && !call->outgoing)
+		changes |= update_party(call, TAPI_CALLED, event, "last_redirecting");
+	else
+		changes |= update_called(call, event,
+					 call->routed || (!is_new && reason == REASON_REDIRECT));
+	/* A remote call is CONNECTED while it is being dialed. */
+	call->routed |=
+		call->remote ? redirected : !(state & (UNROUTED | LINECALLSTATE_PROCEEDING));
 	if (state == LINECALLSTATE_CONNECTED || state & HELD)
 		changes |= update_party(call, TAPI_CONNECTED, event,
 					call->outgoing ? "called" : "calling");
 	else if (tapi_set_party(&call->parties[TAPI_CONNECTED], "", ""))
 		changes |= LINECALLINFOSTATE_CONNECTEDID;
-	if (redirected) {
-		changes |= update_party(call, TAPI_REDIRECTING, event, "last_redirecting");
-		changes |= update_party(call, TAPI_REDIRECTION, event, "called");
-	}
 	return changes;
 }
 
@@ -343,7 +385,6 @@ static void link_consultation(struct tapi_service *s, struct tapi_call *call, co
 
 	if (!TAPI_COPY(call->primary, wire) || !primary)
 		return;
-	call->related_id = primary->id;
 	/* A consultation that the phone's user has begun does not say what it is for. */
 	if (primary->held_state == LINECALLSTATE_ONHOLD)
 		tapi_hold_for(s, primary,
@@ -353,24 +394,50 @@ static void link_consultation(struct tapi_service *s, struct tapi_call *call, co
 		tapi_hold_for(s, primary, primary->held_state);
 }
 
+/* In CUCM the PickUp key makes a call, which ends before the picked-up call is offered. Rehome's
+ * CallManager makes none, so this one gets the ID that is furthest from those in use. */
+static void report_pickup_key(struct tapi_service *s, struct tapi_line *line,
+			      struct tapi_json event)
+{
+	struct tapi_call *call = tapi_call_new(s, line, "");
+
+	call->id = call_id(tapi_json_text(event, "global_call")) ^ 1U << (CALL_NUMBER_BITS - 1);
+	tapi_set_party(&call->parties[TAPI_CALLER], line->dn, line->display);
+	tapi_set_state(s, call, LINECALLSTATE_DIALTONE, LINEDIALTONEMODE_UNAVAIL);
+	tapi_announce(s, call, NULL);
+	tapi_set_state(s, call, LINECALLSTATE_PROCEEDING, 0);
+	tapi_end_call(s, call);
+}
+
+/* Returns NULL unless the event is about an active call on an open line. */
+static struct tapi_call *add_call(struct tapi_service *s, struct tapi_json event, const char *wire,
+				  uint32_t state)
+{
+	struct tapi_line *line = tapi_get(s, TAPI_KEY_LINE, tapi_json_text(event, "line_handle"));
+	struct tapi_call *call;
+
+	if (!line || !*wire || state == LINECALLSTATE_IDLE)
+		return NULL;
+	call = tapi_call_new(s, line, wire);
+	if (tapi_json_number(event, "reason") == REASON_PICKUP) {
+		tapi_reply_early(s, call, TAPI_PICKED_UP_CALL);
+		if (!call->views && state == LINECALLSTATE_OFFERING &&
+		    !strcmp(tapi_json_text(event, "event"), "NewCall"))
+			report_pickup_key(s, line, event);
+	} else if (state == LINECALLSTATE_DIALTONE && !*tapi_json_text(event, "consult_of")) {
+		tapi_reply_early(s, call, TAPI_UNPARKED_CALL);
+	}
+	return call;
+}
+
 void tapi_on_call(struct tapi_service *s, struct tapi_json event)
 {
 	const char *wire = tapi_json_text(event, "call"), *other;
 	struct tapi_call *call = tapi_get(s, TAPI_KEY_CALL, wire);
 	uint32_t mode = 0, state = state_of(event, &mode), changes, before;
 
-	if (!call) {
-		struct tapi_line *line =
-			tapi_get(s, TAPI_KEY_LINE, tapi_json_text(event, "line_handle"));
-
-		if (!line || !*wire || state == LINECALLSTATE_IDLE)
-			return;
-		call = tapi_call_new(s, line, wire);
-		if (tapi_json_number(event, "reason") == REASON_PICKUP)
-			tapi_reply_early(s, call, TAPI_PICKED_UP_CALL);
-		else if (state == LINECALLSTATE_DIALTONE && !*tapi_json_text(event, "consult_of"))
-			tapi_reply_early(s, call, TAPI_UNPARKED_CALL);
-	}
+	if (!call && !(call = add_call(s, event, wire, state)))
+		return;
 	before = call->state;
 	if (state & (LINECALLSTATE_DISCONNECTED | LINECALLSTATE_IDLE)) {
 		if (tapi_json_number(event, "reason") == REASON_CONFERENCE && tapi_absorb(s, call))
@@ -378,6 +445,10 @@ void tapi_on_call(struct tapi_service *s, struct tapi_json event)
 		if (state == LINECALLSTATE_IDLE) {
 			tapi_end_call(s, call);
 			return;
+		}
+		if (before & UNROUTED) {
+			call->outgoing = tapi_json_flag(event, "outgoing");
+			tapi_post_info(s, call, update_info(call, event, state));
 		}
 		tapi_set_state(s, call, state, mode);
 		tapi_announce(s, call, NULL);
@@ -394,6 +465,8 @@ void tapi_on_call(struct tapi_service *s, struct tapi_json event)
 	else if (before & HELD)
 		call->held_state = LINECALLSTATE_ONHOLD;
 	changes = update_info(call, event, state);
+	if (call->is_conference)
+		tapi_share_call_id(s, call);
 	if (tapi_json_number(event, "call_cause") == CAUSE_QUIET_CLEAR) {
 		state = LINECALLSTATE_DISCONNECTED;
 		mode = LINEDISCONNECTMODE_TEMPFAILURE;

@@ -17,12 +17,22 @@ static void move_leg(struct tapi_service *s, struct tapi_call *from, struct tapi
 	to->held_state = from->held_state;
 }
 
+void tapi_share_call_id(struct tapi_service *s, const struct tapi_call *conference)
+{
+	for (struct tapi_call *party = conference->line->calls; party; party = party->next) {
+		if (party->conference == conference && party->id != conference->id) {
+			party->id = conference->id;
+			tapi_post_info(s, party, LINECALLINFOSTATE_CALLID);
+		}
+	}
+}
+
 static void join(struct tapi_service *s, struct tapi_call *conference, struct tapi_call *party)
 {
 	tapi_set_wire(s, TAPI_KEY_CALL, party->wire, "", NULL);
 	*party->joining = *party->primary = '\0';
 	party->conference = conference;
-	party->related_id = conference->id;
+	tapi_share_call_id(s, conference);
 	tapi_set_state(s, party, LINECALLSTATE_CONFERENCED, 0);
 }
 
@@ -149,9 +159,10 @@ static struct tapi_call *collapse(struct tapi_service *s, struct tapi_call *conf
 		call->matched = false;
 	if (!(call = find_party(conference, other)) && !(call = find_party(conference, NULL)))
 		call = tapi_call_new(s, conference->line, "");
+	/* A consultation call can inherit the leg of an incoming call, and still is the caller. */
+	call->reversed = !conference->outgoing && (call->outgoing || call->reversed);
 	move_leg(s, conference, call);
 	call->conference = NULL;
-	call->related_id = 0;
 	tapi_end_call(s, conference);
 	return call;
 }

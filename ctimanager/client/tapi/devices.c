@@ -1,6 +1,8 @@
 /* The user's devices and lines, and their TAPI device IDs. An ID is not used twice. */
 #include "ctimanager/client/tapi/internal.h"
 
+#define HASH_SEED 2166136261
+
 static void list(struct tapi_service *s, const char *after);
 
 /* FNV-1a, because applications store permanent IDs. */
@@ -9,6 +11,15 @@ static uint32_t hash(uint32_t seed, const char *text)
 	for (; *text; text++)
 		seed = (seed ^ (unsigned char)*text) * 16777619;
 	return (seed * 16777619) & INT32_MAX;
+}
+
+/* Returns the first unused permanent ID from `id` on, and reserves it. */
+static uint32_t reserve_id(struct tapi_service *s, enum tapi_key kind, uint32_t id, void *owner)
+{
+	while (tapi_get(s, kind, &id))
+		id = (id + 1) & INT32_MAX;
+	tapi_set(s, kind, &id, owner);
+	return id;
 }
 
 static struct tapi_device *add_device(struct tapi_service *s, struct tapi_json info)
@@ -20,7 +31,8 @@ static struct tapi_device *add_device(struct tapi_service *s, struct tapi_json i
 	device->kind = !strcmp(kind, "port")	      ? TAPI_PORT
 		       : !strcmp(kind, "route_point") ? TAPI_ROUTE_POINT
 						      : TAPI_IP_PHONE;
-	device->permanent_id = hash(2166136261, device->name);
+	device->permanent_id =
+		reserve_id(s, TAPI_KEY_PHONE_ID, hash(HASH_SEED, device->name), device);
 	LL_PREPEND(s->devices, device);
 	tapi_set(s, TAPI_KEY_DEVICE_NAME, device->name, device);
 	if (device->kind != TAPI_ROUTE_POINT) {
@@ -43,7 +55,9 @@ static void describe_line(struct tapi_service *s, struct tapi_device *device, st
 		line->device = device;
 		TAPI_COPY(line->dn, dn);
 		TAPI_COPY(line->partition, partition);
-		line->permanent_id = hash(hash(device->permanent_id, dn), partition);
+		line->permanent_id =
+			reserve_id(s, TAPI_KEY_LINE_ID,
+				   hash(hash(hash(HASH_SEED, device->name), dn), partition), line);
 		LL_APPEND(device->lines, line);
 		s->lines = tapi_allocate(s->lines, (s->lines_n + 1) * sizeof(void *));
 		s->lines[line->id = s->lines_n++] = line;
@@ -71,6 +85,7 @@ static void remove_unlisted_lines(struct tapi_service *s, struct tapi_device *de
 		}
 		tapi_close_line(s, line);
 		line->removed = true;
+		tapi_set(s, TAPI_KEY_LINE_ID, &line->permanent_id, NULL);
 		*link = line->next;
 		tapi_broadcast(s, TAPI_LINE, TAPI_VERSION_2, LINE_REMOVE, line->id);
 	}
@@ -87,6 +102,7 @@ static void remove_device(struct tapi_service *s, struct tapi_device *device)
 	tapi_close_device(s, device);
 	remove_unlisted_lines(s, device);
 	device->removed = true;
+	tapi_set(s, TAPI_KEY_PHONE_ID, &device->permanent_id, NULL);
 	tapi_set(s, TAPI_KEY_DEVICE_NAME, device->name, NULL);
 	if (device->kind != TAPI_ROUTE_POINT)
 		tapi_broadcast(s, TAPI_PHONE, TAPI_VERSION_2, PHONE_REMOVE, device->id);
@@ -194,6 +210,9 @@ void tapi_free_devices(struct tapi_service *s)
 
 		tapi_close_device(s, device);
 		tapi_set(s, TAPI_KEY_DEVICE_NAME, device->name, NULL);
+		tapi_set(s, TAPI_KEY_PHONE_ID, &device->permanent_id, NULL);
+		for (const struct tapi_line *line = device->lines; line; line = line->next)
+			tapi_set(s, TAPI_KEY_LINE_ID, &line->permanent_id, NULL);
 		s->devices = device->next;
 		free(device);
 	}

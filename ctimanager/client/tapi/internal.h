@@ -22,6 +22,8 @@
 
 /* The key spaces of the service's one hash table: numbers first, then strings. */
 enum tapi_key {
+	TAPI_KEY_LINE_ID, /* permanent IDs */
+	TAPI_KEY_PHONE_ID,
 	TAPI_KEY_OPEN,
 	TAPI_KEY_VIEW,
 	TAPI_KEY_DEVICE_NAME,
@@ -175,6 +177,8 @@ tapi_handler tapi_on_conference_started, tapi_on_conference_ended;
  * is NULL, `open` gets `handle` for it. */
 struct tapi_call *tapi_conference_of(struct tapi_service *s, struct tapi_call *call,
 				     struct tapi_open *open, uint32_t handle);
+/* Gives the conferenced calls the ID of their conference call. */
+void tapi_share_call_id(struct tapi_service *s, const struct tapi_call *conference);
 /* If the call is ending because it is being merged, makes it a conferenced call. */
 bool tapi_absorb(struct tapi_service *s, struct tapi_call *call);
 /* Follows the members of a call event. Returns the call that now stands for the leg. */

@@ -129,7 +129,7 @@ struct tapi_call {
 	uint32_t state, mode; /* LINECALLSTATE_, and its detail */
 	int64_t since;	      /* host->now when it entered the state */
 	uint32_t origin, reason;
-	uint32_t id, related_id;
+	uint32_t id;
 	uint32_t app_specific;
 	char app_name[TAPI_NAME_SIZE]; /* of the application that made, accepted or answered it */
 	struct tapi_party parties[TAPI_ROLES];
@@ -143,6 +143,8 @@ struct tapi_call {
 	char joining[TAPI_WIRE_SIZE];  /* the call that this one is being merged into */
 	uint32_t held_state;	       /* what being on hold means */
 	bool announced, is_conference, outgoing, remote;
+	bool routed;	 /* it has reached its first destination */
+	bool reversed;	 /* it was incoming, and has become the caller by being sent elsewhere */
 	bool unanswered; /* it is being dropped for that */
 	bool has_members, matched;
 };

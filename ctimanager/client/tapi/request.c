@@ -306,6 +306,9 @@ int32_t tapi_act(struct tapi_service *s, enum tapi_action action, uint32_t call,
 	tapi_ask_call(s, view, actions[action].name);
 	if (actions[action].field)
 		tapi_put_text(s, actions[action].field, number);
+	/* When the caller leaves, the other party calls the destination. */
+	if (action == TAPI_REDIRECT && (view->call->outgoing || view->call->reversed))
+		tapi_put_json(s, "reset_original_called", "true");
 	return tapi_send(s);
 }
 

@@ -160,6 +160,8 @@ int32_t tapi_conference_calls(struct tapi_service *s, uint32_t call, uint32_t *c
 int32_t tapi_set_app_specific(struct tapi_service *s, uint32_t call, uint32_t value);
 /* The LINECALLFEATURE_ flags that can be used through the handle now; all, if it is NULL. */
 uint32_t tapi_call_features(const struct tapi_view *view);
+/* The detail of the call's state, as the handle's API version defines it. */
+uint32_t tapi_call_mode(const struct tapi_view *view);
 /* A request ID whose reply, with this result, is sent at once. It is for asynchronous functions
  * that need no CTIManager. */
 int32_t tapi_reply_now(struct tapi_service *s, struct tapi_open *open, int32_t result);

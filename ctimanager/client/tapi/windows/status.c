@@ -191,7 +191,6 @@ static int32_t get_call_info(struct tapi_service *s, HCALL handle, LINECALLINFO 
 				       : LINEMEDIAMODE_INTERACTIVEVOICE,
 		.dwAppSpecific = call->app_specific,
 		.dwCallID = call->id,
-		.dwRelatedCallID = call->related_id,
 		.dwCallStates = caps_call_states(open->line),
 		.dwMonitorDigitModes = view->digit_modes,
 		.dwOrigin = call->origin,
@@ -234,7 +233,7 @@ LONG WINAPI lineGetCallStatus(HCALL handle, LPLINECALLSTATUS result)
 		return dll_leave(error);
 	LINECALLSTATUS status = {
 		.dwCallState = view->call->state,
-		.dwCallStateMode = view->call->mode,
+		.dwCallStateMode = tapi_call_mode(view),
 		.dwCallPrivilege = view->privilege,
 		.dwCallFeatures = tapi_call_features(view),
 	};
