@@ -2,7 +2,6 @@
 #ifndef COMMON_LIBRARY_TLS_H
 #define COMMON_LIBRARY_TLS_H
 
-#include <gnutls/crypto.h>
 #include <gnutls/gnutls.h>
 #include <gnutls/x509.h>
 
@@ -17,16 +16,11 @@
 #define gnutls_certificate_get_peers LIBRARY_SYMBOL(gnutls, gnutls_certificate_get_peers)
 #define gnutls_certificate_server_set_request LIBRARY_SYMBOL(gnutls, gnutls_certificate_server_set_request)
 #define gnutls_certificate_set_x509_key_mem LIBRARY_SYMBOL(gnutls, gnutls_certificate_set_x509_key_mem)
-#define gnutls_cipher_deinit LIBRARY_SYMBOL(gnutls, gnutls_cipher_deinit)
-#define gnutls_cipher_encrypt LIBRARY_SYMBOL(gnutls, gnutls_cipher_encrypt)
-#define gnutls_cipher_init LIBRARY_SYMBOL(gnutls, gnutls_cipher_init)
 #define gnutls_credentials_set LIBRARY_SYMBOL(gnutls, gnutls_credentials_set)
 #define gnutls_deinit LIBRARY_SYMBOL(gnutls, gnutls_deinit)
 #define gnutls_error_is_fatal LIBRARY_SYMBOL(gnutls, gnutls_error_is_fatal)
 #define gnutls_free LIBRARY_SYMBOL(gnutls, gnutls_free)
 #define gnutls_handshake LIBRARY_SYMBOL(gnutls, gnutls_handshake)
-#define gnutls_hash_fast LIBRARY_SYMBOL(gnutls, gnutls_hash_fast)
-#define gnutls_hmac_fast LIBRARY_SYMBOL(gnutls, gnutls_hmac_fast)
 #define gnutls_init LIBRARY_SYMBOL(gnutls, gnutls_init)
 #define gnutls_load_file LIBRARY_SYMBOL(gnutls, gnutls_load_file)
 #define gnutls_priority_set_direct LIBRARY_SYMBOL(gnutls, gnutls_priority_set_direct)

@@ -64,11 +64,11 @@ START_TEST(grp_06_openssl_is_admitted_only_with_the_users_current_certificate)
 }
 END_TEST
 
-/* The key derivation works in blocks of 32 characters. .NET accepts 300,000 iterations. */
+/* .NET accepts 300,000 iterations. */
 START_TEST(pkcs12_files_have_100000_iterations_and_any_length_of_password)
 {
 	rehome_script(functions,
-		      "for n in 1 31 32 100; do password=$(seq -s '~' 99 | cut -c -$n)\n"
+		      "for n in 1 100; do password=$(seq -s '~' 99 | cut -c -$n)\n"
 		      "admin add usercert guarded --file $n.p12 --password $password\n"
 		      "openssl pkcs12 -in $n.p12 -passin pass:$password -info -nodes >out 2>&1\n"
 		      "test $(grep -c 'Iteration 100000$' out) = 2\n"
