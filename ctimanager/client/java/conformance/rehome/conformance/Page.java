@@ -27,6 +27,7 @@ public final class Page {
     private void section(String title, Verdict verdict) {
         List<String> flows = comparison.flows(verdict);
         add(flows.isEmpty() ? "" : "<h2>%s: %s</h2>", title, Main.count(flows.size(), "flow"));
+        add(verdict == Verdict.DIFFERENT ? "<p>%s</p>" : "", String.join(", ", flows));
         for (String flow : flows) {
             add("<details %s><summary>%s</summary><table><tr><th>%s<th>%s",
                     verdict == Verdict.DIFFERENT ? "open" : "", flow, comparison.left.name,

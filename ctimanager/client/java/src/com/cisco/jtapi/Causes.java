@@ -66,6 +66,7 @@ final class Causes {
         switch (reason) {
         case CiscoFeatureReason.REASON_TRANSFER:
         case CiscoFeatureReason.REASON_BLINDTRANSFER:
+        case CiscoFeatureReason.REASON_REFER:
             return CallCtlEv.CAUSE_TRANSFER;
         case CiscoFeatureReason.REASON_FORWARDALL:
         case CiscoFeatureReason.REASON_FORWARDBUSY:
@@ -96,6 +97,7 @@ final class Causes {
         switch (featureReason) {
         case CiscoFeatureReason.REASON_TRANSFER:
         case CiscoFeatureReason.REASON_BLINDTRANSFER:
+        case CiscoFeatureReason.REASON_REFER:
             return CiscoConnection.REASON_TRANSFERREDCALL;
         case CiscoFeatureReason.REASON_FORWARDALL:
             return CiscoConnection.REASON_FORWARDALL;
