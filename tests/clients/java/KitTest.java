@@ -125,6 +125,7 @@ class KitTest {
     void interruption_at_any_step_leaves_the_phones_as_they_were(String flow) throws Exception {
         host.cluster.run("phone 48153 forward 48154");
         startWitness(host.peer(), host::sleep);
+        host.simulated = true; // skips the test calls
         AtomicInteger checks = new AtomicInteger();
         host.interruption = () -> checks.incrementAndGet() < 0;
         run(0, flow);
@@ -135,7 +136,7 @@ class KitTest {
             assertHas("interrupted", run(2, flow));
             assertEquals("48153 to 48154", phones(), "after " + passed + " checks");
         }
-        assertHas("No flow was compared. 1 did not run", host.kit(2, "compare " + log));
+        assertHas("No flow was compared. 1 could not be", host.kit(2, "compare " + log));
     }
 
     /** Runs the commands as soon as A's call rings. */
@@ -159,9 +160,29 @@ class KitTest {
         assertEquals("48152 busy, 48154 busy", phones());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "phone 48153 call 48154 | has a call that the kit did not make | 48153 busy, 48154 busy",
+        "kill ccm1:ctimanager | went out of service | ''",
+        "unplug SEP0011223344A3 | A cannot call C | ''"})
+    void disturbance_stops_the_run(String command, String error, String left) throws Exception {
+        whileRinging(command);
+        assertHas(error, run(2, "blind-transfer"));
+        assertEquals(left, phones());
+    }
+
+    @Test
+    void call_that_reaches_a_phone_without_a_role_stops_the_run() throws Exception {
+        assertHas("a call reached 48154", host.kit(2, "run " + write(read(LAB) + "UNUSED = 48154")
+                + " " + log + QUICK + "unknown-number"));
+        startWitness(host.peer(), host::sleep);
+        assertEquals("", phones());
+    }
+
     @Test
     void cleanup_that_cannot_finish_says_what_is_left() throws Exception {
         host.cluster.run("phone 48153 forward 48154");
+        assertHas("a test phone is forwarded", run(2, "ctimanager-fails --failures"));
         whileRinging("kill ccm1:ctimanager", "kill ccm3:ctimanager");
         assertHas("On phone C (SEP0011223344A3), end any call and forward all calls to 48154.",
                 run(2, "hold"));
@@ -248,7 +269,7 @@ class KitTest {
         "One, Two, Three~state called=B | 1 | + called=B",
         "One, Two, Three~throws Error | 1 | + throws Error",
         "One, Two, Three~times Two=9.0s | 0 | No difference",
-        "One, Two, Three~unfinished g | 1 | 1 did not run to the end",
+        "One, Two, Three~unfinished g | 1 | 1 could not be compared",
         "One, Two, Three~when A unhold | 2 | with other steps"})
     void only_an_order_that_varies_and_times_are_ignored(String runs, int status, String result)
             throws Exception {
@@ -274,7 +295,7 @@ class KitTest {
                 ms -> LockSupport.parkNanos(ms * 1_000_000));
         try (Subprocess kit = new Subprocess("setsid", "sh", "-c", "echo $$; exec java"
                 + " -XX:TieredStopAtLevel=1 -jar \"$REHOME_BUILD/rehome-conformance.jar\" run "
-                + LAB + " " + log + " --yes --runs 20 --flows forward-caller")) {
+                + LAB + " " + log + " --yes --runs 20 --quiet-ms 200 --flows forward-caller")) {
             String group = kit.readLine();
             while (!phones().equals("48151 busy, 48152 to 48153, 48153 busy")) {
                 assertTrue(kit.process.isAlive());

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -74,7 +75,8 @@ public final class Comparison {
     }
 
     private int incomplete() {
-        return flows(Verdict.FAILED).size() + flows(Verdict.UNFINISHED).size();
+        return flows(Verdict.FAILED).size() + flows(Verdict.UNFINISHED).size()
+                + flows(Verdict.CHANGED).size();
     }
 
     int exitStatus() {
@@ -86,7 +88,7 @@ public final class Comparison {
         return (compared() == 0 ? "No flow was compared."
                 : (different == 0 ? "No difference in " : "Differences in " + different + " of ")
                         + Main.count(compared(), "flow") + ".")
-                + (incomplete() == 0 ? "" : " " + incomplete() + " did not run to the end.");
+                + (incomplete() == 0 ? "" : " " + incomplete() + " could not be compared.");
     }
 
     static String describe(Log log) {
@@ -94,6 +96,14 @@ public final class Comparison {
                 .filter(entry -> !entry.getKey().equals("runs"))
                 .map(entry -> entry.getKey() + " " + entry.getValue())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** A reason for differences that the user may not have thought of, or an empty string. */
+    String hint() {
+        return flows(Verdict.DIFFERENT).isEmpty()
+                || Objects.equals(left.header.get("phones"), right.header.get("phones")) ? ""
+                : "The phones' protocols differ. In Rehome, a SIP phone ends a failed call by"
+                        + " itself, and an SCCP phone does not.";
     }
 
     /** The flows that were not compared, by reason. */
@@ -110,7 +120,8 @@ public final class Comparison {
 
     /** Without details, only the first difference of each flow is shown. */
     public void print(Consumer<String> out, boolean details) {
-        out.accept(summary() + "\n  - " + describe(left) + "\n  + " + describe(right));
+        out.accept(summary() + "\n  - " + describe(left) + "\n  + " + describe(right) + "\n"
+                + hint());
         for (String flow : flows(Verdict.DIFFERENT)) {
             int count = steps.get(flow).stream().mapToInt(step -> step.differences.size()).sum();
             out.accept("\n" + flow + ": " + Main.count(count, "difference")

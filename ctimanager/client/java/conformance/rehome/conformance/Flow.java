@@ -1,5 +1,6 @@
 package rehome.conformance;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -43,6 +44,12 @@ public final class Flow {
             }
         }
         return flows;
+    }
+
+    static Flow testCall(Role caller, Role called) {
+        String text = String.format("flow test%ngiven other %s connect %s; other %<s answer",
+                caller, called);
+        return readAll(new TextFile("", text.getBytes(StandardCharsets.UTF_8))).get(0);
     }
 
     public boolean has(String keyword) {

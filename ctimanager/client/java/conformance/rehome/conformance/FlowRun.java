@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import javax.telephony.Provider;
 
 /** Runs a flow once, with two new providers, and records what the first one observes. */
 final class FlowRun {
@@ -39,6 +38,12 @@ final class FlowRun {
             phones = second;
             session.observer.listener = clock.host::observed;
             phones.take();
+            recordAll();
+        }
+    }
+
+    private void recordAll() throws Exception {
+        try {
             for (Statement statement : flow.statements) {
                 if (statement.isAction() && !result.failed) {
                     record(statement);
@@ -49,7 +54,7 @@ final class FlowRun {
             }
         } finally {
             if (outstanding != null) {
-                out.accept(outstanding.text + ", if you stopped it.");
+                out.accept("\n" + Host.Task.HANG_UP.text + " now. " + outstanding.text + ".");
             }
         }
     }
@@ -91,10 +96,10 @@ final class FlowRun {
 
     private void checkUndisturbed() throws Exception {
         clock.checkInterruption();
-        if (!flow.needsOperator() && session.provider.getState() != Provider.IN_SERVICE) {
-            throw new KitException("lost the connection to the CTIManager; check the cluster");
-        }
         phones.checkForeignCalls();
+        if (!flow.needsOperator()) {
+            phones.checkLab();
+        }
     }
 
     private void perform(List<String> words) throws Exception {
@@ -164,7 +169,8 @@ final class FlowRun {
         if (task.undo != null) {
             outstanding = task.undo;
         }
-        if (clock.host.ask(task.text + ",\nthen press Enter.") == null) {
+        String node = task == Host.Task.STOP_CTIMANAGER ? lab.ctimanagers.split(",")[0] : "";
+        if (clock.host.ask(task.text + node + ",\nthen press Enter.") == null) {
             clock.checkInterruption();
             throw new KitException("the input ended; guided failures need an operator");
         }

@@ -13,8 +13,7 @@ public interface Host {
         STOP_CALLMANAGER("Stop the Cisco CallManager service on the node where phone A is"
                 + " registered", START_CALLMANAGER),
         START_CTIMANAGER("Start the Cisco CTIManager service again", null),
-        STOP_CTIMANAGER("Stop the Cisco CTIManager service on the first node in \"ctimanagers\"",
-                START_CTIMANAGER),
+        STOP_CTIMANAGER("Stop the Cisco CTIManager service on ", START_CTIMANAGER),
         HANG_UP("Hang up phones A and B", null);
 
         public final String text;

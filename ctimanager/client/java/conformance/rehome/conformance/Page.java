@@ -16,7 +16,7 @@ public final class Page {
                 Comparison.describe(comparison.right));
         add("<p class=note>A, B and C are the test phones, and #2 is the observer's second call."
                 + " A second provider performs the steps that start with \"other\"."
-                + " Causes that are normal are left out.</p>");
+                + " Causes that are normal are left out. %s</p>", comparison.hint());
         section("Different", Verdict.DIFFERENT);
         section("The same", Verdict.SAME);
         comparison.omissions().forEach((reason, flows) -> add("<h2>Not compared: %s %s</h2><p>%s",

@@ -1,6 +1,7 @@
 package rehome.conformance;
 
 import com.cisco.jtapi.extensions.CiscoCall;
+import com.cisco.jtapi.extensions.CiscoOutOfServiceEv;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import javax.telephony.callcontrol.CallControlForwarding;
 final class Phones implements AutoCloseable {
     /** Each phone's own destination of Call Forward All, or an empty string. */
     final Map<Role, String> forwards = new EnumMap<>(Role.class);
+    /** The calls that the flow has created, in either provider. */
+    final List<CiscoCall> made = new ArrayList<>();
     Session session;
     private final Lab lab;
     private boolean inUse;
@@ -47,6 +50,7 @@ final class Phones implements AutoCloseable {
     void take() throws Exception {
         check();
         inUse = true;
+        session.observer.received.clear();
         for (Role role : lab.phones()) {
             if (!forwards.get(role).isEmpty()) {
                 session.await(Clock.TIMEOUT_MS, role + " stays forwarded",
@@ -61,6 +65,34 @@ final class Phones implements AutoCloseable {
                 throw busy(role);
             }
         }
+    }
+
+    /** Stops the run if the lab is not as its file says, which would give false differences. */
+    void checkLab() throws Exception {
+        if (session.provider.getState() != Provider.IN_SERVICE || session.observer.received.stream()
+                .anyMatch(one -> one.event instanceof CiscoOutOfServiceEv)) {
+            throw new KitException("a phone or the CTIManager went out of service; run again when"
+                    + " the cluster is stable");
+        }
+        for (Call call : session.observer.calls) {
+            for (Connection party : Session.list(call.getConnections())) {
+                if (!session.clock.await(1000, () -> isForeign(call) || !isStranger(party))) {
+                    throw new KitException("a call reached " + party.getAddress().getName()
+                            + " on a device that " + lab.file + " does not name; check the numbers,"
+                            + " and their partitions and forwards");
+                }
+            }
+        }
+    }
+
+    private boolean isStranger(Connection party) {
+        String role = session.roleOf(party.getAddress());
+        boolean unexpected = role.equals(Lab.OTHER)
+                ? Lab.dialable(party.getAddress().getName()).matches("[0-9+*#]+")
+                : role.equals(Role.UNUSED.name()) || lab.phones().contains(Role.valueOf(role));
+        int state = party.getState();
+        return unexpected && Session.list(party.getTerminalConnections()).isEmpty()
+                && (state == Connection.ALERTING || state == Connection.CONNECTED);
     }
 
     /** Ends the calls and restores the forwards, or throws an error that says what is left. */
@@ -167,10 +199,13 @@ final class Phones implements AutoCloseable {
         return isForeign(leg.getConnection().getCall());
     }
 
-    /** Whether somebody else has called a test device. The kit must leave such a call alone. */
+    /** Whether somebody else has made the call. The kit must leave such a call alone. */
     boolean isForeign(Call seen) {
         CiscoCall call = (CiscoCall) session.find(seen).orElse(seen);
-        return session.roleOf(call.getCallingAddress()).equals(Lab.OTHER) && connected(call) < 2;
+        return made.stream().noneMatch(own -> Session.hasId(own, call.getCallID()))
+                && (session.roleOf(call.getCallingAddress()).equals(Lab.OTHER)
+                        || session.roleOf(call.getCalledAddress()).equals(Lab.OTHER))
+                && connected(call) < 2;
     }
 
     /** Counts the test lines that have made or answered the call. */

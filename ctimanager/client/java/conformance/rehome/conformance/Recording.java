@@ -47,6 +47,11 @@ final class Recording {
                 lab.numbers.put(Role.BUSY, new ArrayList<>());
             }
             select();
+            if (flows.stream().anyMatch(Flow::needsOperator)
+                    && !phones.forwards.values().stream().allMatch(String::isEmpty)) {
+                throw new KitException("a test phone is forwarded, which the kit could not restore"
+                        + " during an outage; cancel the forward, or omit --failures");
+            }
             printPlan(phones.forwards);
         }
         if (!options.yes && !("" + host.ask("Continue? [y/N]")).matches("(?i) *y(es)? *")) {
@@ -85,8 +90,9 @@ final class Recording {
     }
 
     private void printPlan(Map<Role, String> forwards) {
+        int runs = flows.stream().allMatch(Flow::needsOperator) ? 1 : options.runs;
         out.accept("\nThe kit will run " + Main.count(flows.size(), "flow") + ", "
-                + Main.count(options.runs, "time") + " each. The jar is " + log.header.get("jar")
+                + Main.count(runs, "time") + " each. The jar is " + log.header.get("jar")
                 + ".\nThe flows make, answer, transfer, forward and end calls, using only:");
         lab.numbers.forEach((role, numbers) -> {
             if (role == Role.PARK || role.kind != Role.Kind.DERIVED) {
@@ -110,6 +116,9 @@ final class Recording {
     /** Prints its own errors, because an interrupted JVM exits as soon as it returns. */
     private void recordAll() {
         try {
+            if (!host.isSimulated()) {
+                callEachPhone();
+            }
             for (Flow flow : flows) {
                 out.accept("[" + (flows.indexOf(flow) + 1) + "/" + flows.size() + "] " + flow);
                 record(flow);
@@ -126,9 +135,25 @@ final class Recording {
         int done = flows.size() - log.unfinished.size();
         out.accept("\nRecorded " + done + " of " + Main.count(flows.size(), "flow") + " in "
                 + log.name + "."
-                + (failed.isEmpty() ? "" : " Failed: " + String.join(", ", failed)));
+                + (failed.isEmpty() ? "" : " These ended early: " + String.join(", ", failed)));
         if (done > 0) {
             out.accept("Next: java -jar rehome-conformance.jar compare " + log.name);
+        }
+    }
+
+    private void callEachPhone() throws Exception {
+        for (Role role : lab.phones()) {
+            Role caller = role == Role.A ? Role.B : Role.A;
+            if (lab.devices.containsKey(caller)
+                    && flows.stream().anyMatch(flow -> flow.roles().contains(role))) {
+                out.accept("Test call from " + caller + " to " + role);
+                FlowRun run = new FlowRun(Flow.testCall(caller, role), lab, clock, out);
+                run.run();
+                if (run.result.failed) {
+                    throw new KitException(caller + " cannot call " + role + "; check that both are"
+                            + " plugged in, and their calling search spaces.\n" + run.failure);
+                }
+            }
         }
     }
 

@@ -40,7 +40,7 @@ final class Request {
         CiscoAddress address = session.address(who);
         switch (verb) {
             case "connect":
-                session.provider.createCall().connect(terminal, address, number(0));
+                newCall().connect(terminal, address, number(0));
                 break;
             case "answer":
                 leg().answer();
@@ -115,7 +115,7 @@ final class Request {
                 break;
             case "consult":
             case "consult-for-conference":
-                CiscoCall consult = (CiscoCall) session.provider.createCall();
+                CiscoCall consult = newCall();
                 consult.setConferenceEnable(!verb.equals("consult"));
                 consult.consult(leg(), number(0));
                 break;
@@ -158,6 +158,12 @@ final class Request {
             default:
                 throw new KitException("flows.txt has the unknown request " + verb);
         }
+    }
+
+    private CiscoCall newCall() throws Exception {
+        CiscoCall call = (CiscoCall) session.provider.createCall();
+        phones.made.add(call);
+        return call;
     }
 
     private String number(int index) {

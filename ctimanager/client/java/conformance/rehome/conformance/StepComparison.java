@@ -31,8 +31,9 @@ final class StepComparison {
                 int count = counts.merge(event.key(), 1, Integer::sum);
                 String key = event.key() + (count > 1 ? " (" + count + ")" : "");
                 texts.put(key, event.toString());
-                // Media events follow the phones' responses, which race with call control.
-                if (!event.name.startsWith("CiscoRTP")) {
+                // Media events follow the phones' responses, which race with call control. So do
+                // the two phones of a shared line with each other.
+                if (!event.name.startsWith("CiscoRTP") && !event.subject.equals(Role.Y.name())) {
                     positions.put(key, positions.size());
                 }
             }

@@ -69,8 +69,8 @@ public final class TextFile {
             }
             Files.move(Paths.get(partial), Paths.get(path), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new KitException("cannot write " + path + ":"
-                    + (" " + e.getMessage()).replace(" " + partial, ""));
+            throw new KitException("cannot write " + path + "; check that its folder exists, is"
+                    + " writable and has free space");
         }
     }
 
