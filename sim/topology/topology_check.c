@@ -389,20 +389,42 @@ void sim_topology_warn_of_shared_lines(const struct sim_topology *t)
 	free(all);
 }
 
-static bool user_group(const char *name)
+struct group_search {
+	const char *name;
+	struct sim_nearest *near;
+	bool found;
+};
+
+static int try_user_group(void *arg, const char *name)
 {
+	struct group_search *s = arg;
+
+	s->found = s->found || !strcmp(name, s->name);
+	if (s->near)
+		sim_nearest_try(s->near, name);
+	return 0;
+}
+
+/* Whether a new database has the group. *fresh is opened when it is first needed. */
+static bool user_group(struct db **fresh, const char *name, struct sim_nearest *near)
+{
+	struct group_search s = { .name = name };
+
 	for (unsigned bit = 1; db_group_name(bit); bit <<= 1)
 		if (!strcmp(db_group_name(bit), name))
 			return true;
-	return false;
-}
-
-static const char *nearest_user_group(struct sim_nearest *near, const char *name)
-{
 	sim_nearest_begin(near, name);
+	if (*fresh || db_memory(fresh, NULL) == 0)
+		db_each_name(*fresh, DB_KIND_USER_GROUP, try_user_group, &s, NULL);
+	s.near = near; /* comparing spellings is slow, so it is left to a second pass */
+	if (*fresh && !s.found)
+		db_each_name(*fresh, DB_KIND_USER_GROUP, try_user_group, &s, NULL);
+	if (s.found || *sim_nearest_hint(near))
+		return s.found;
+	sim_nearest_begin(near, name); /* the likely choices */
 	for (unsigned bit = 1; db_group_name(bit); bit <<= 1)
 		sim_nearest_try(near, db_group_name(bit));
-	return sim_nearest_says(near);
+	return false;
 }
 
 static const char *nearest_parameter(struct sim_nearest *near, const char *name)
@@ -416,17 +438,20 @@ static const char *nearest_parameter(struct sim_nearest *near, const char *name)
 static int check_users(const struct sim_topology *t, struct sim_error *err)
 {
 	struct sim_nearest near;
+	struct db *fresh = NULL;
+	int rc = 0;
 
 	for (size_t i = 0; i < t->users_n; i++) {
 		const struct sim_user *u = &t->users[i];
 
-		for (size_t k = 0; k < u->groups_n; k++)
-			if (!user_group(u->groups[k]))
-				return wrong(t, err, u->name, u->groups[k],
-					     "user %s: there is no user group '%s'%s", u->name,
-					     u->groups[k], nearest_user_group(&near, u->groups[k]));
+		for (size_t k = 0; k < u->groups_n && !rc; k++)
+			if (!user_group(&fresh, u->groups[k], &near))
+				rc = wrong(t, err, u->name, u->groups[k],
+					   "user %s: there is no user group '%s'%s", u->name,
+					   u->groups[k], sim_nearest_says(&near));
 	}
-	return 0;
+	db_close(&fresh);
+	return rc;
 }
 
 static int check_parameters(const struct sim_topology *t, struct sim_error *err)

@@ -414,6 +414,58 @@ START_TEST(an_unknown_path_is_named_as_text)
 }
 END_TEST
 
+START_TEST(blank_credentials_leave_the_decision_to_the_cookie)
+{
+	static const char *const blank[] = { "", " ", "Basic", "basic ", "Basic Og==", "Basic Og" };
+	/* ":x", "script:", and a colon followed by a zero byte */
+	static const char *const wrong[] = { "Basic Ong=", "Basic c2NyaXB0Og==", "Basic OgA=",
+					     "Bearer x" };
+	char session[33];
+
+	read_status();
+	read_session(session);
+	m->user = NULL;
+	for (size_t i = 0; i < sizeof(blank) / sizeof(blank[0]); i++) {
+		m->authorization = blank[i];
+		ck_assert_uint_eq(status_with("JSESSIONIDSSO=@", session), 200);
+		ck_assert_uint_eq(status_with("JSESSIONIDSSO=0@", session), 401);
+		ck_assert_uint_eq(status_with("", session), 401);
+	}
+	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+		m->authorization = wrong[i];
+		ck_assert_uint_eq(status_with("JSESSIONIDSSO=@", session), 401);
+	}
+}
+END_TEST
+
+START_TEST(a_topology_can_name_every_group_that_axl_lists)
+{
+	char source[4000], path[60], *end = source;
+	int listed;
+
+	managed_soap(m, "/axl/", AXL("listUserGroup", ""));
+	listed = atoi(managed_xpath(m, "count(//userGroup)"));
+	ck_assert_int_ge(listed, 30);
+	end += sprintf(end,
+		       "return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },\n"
+		       "users = { reader = { password = 'x', groups = { 'Standard AXL Read Only "
+		       "API Access' } },\n"
+		       "all = { password = 'x', groups = {");
+	for (int i = 1; i <= listed; i++) {
+		snprintf(path, sizeof(path), "//userGroup[%d]/name", i);
+		end += sprintf(end, "'%s',", managed_xpath(m, path));
+	}
+	sprintf(end, "} } } }");
+	managed_destroy(&m);
+	m = managed_new(source);
+	m->user = "reader";
+	m->password = "x";
+	managed_soap(m, "/axl/", AXL("getUser", "<userid>all</userid>"));
+	ck_assert_int_eq(atoi(managed_xpath(m, "count(//userGroup)")), listed);
+	ck_assert_uint_eq(write_status(), 403);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(test) SUITE_CASE_WITH(test, set_up, tear_down)
@@ -434,6 +486,8 @@ int main(int argc, char **argv)
 		CASE(webdialer_hands_the_port_over_when_management_is_activated_or_deactivated),
 		CASE(a_phone_in_the_default_pool_registers),
 		CASE(an_unknown_path_is_named_as_text),
+		CASE(blank_credentials_leave_the_decision_to_the_cookie),
+		CASE(a_topology_can_name_every_group_that_axl_lists),
 	};
 
 	return suite_main(argc, argv, "cluster/test_manage_access", cases,

@@ -96,7 +96,7 @@ static const char *request(struct managed *m, const char *target, const char *bo
 				    .query = strchr(target, '?') ? strchr(target, '?') + 1 : NULL,
 				    .body = body ? body : "",
 				    .body_n = body ? strlen(body) : 0,
-				    .authorization = m->user ? authorization : NULL,
+				    .authorization = m->user ? authorization : m->authorization,
 				    .cookie = m->cookie,
 				    .content_type = type,
 				    .soap_action = m->soap_action,

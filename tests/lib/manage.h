@@ -15,6 +15,7 @@ struct managed {
 	uint8_t node;
 	const char *user, *password; /* user NULL: no credentials */
 	const char *cookie, *soap_action;
+	const char *authorization; /* the header, if there is no user */
 	struct manage_reply reply; /* the latest */
 };
 

@@ -399,6 +399,20 @@ static const char *log_in_basic(struct manage_call *call, const char *header, st
 	return why;
 }
 
+/* Some clients blank their credentials once they have a cookie. "Og" is ":" in Base64. */
+static bool has_credentials(const char *header)
+{
+	if (!header)
+		return false;
+	header += strspn(header, " \t");
+	if (strncasecmp(header, "Basic", 5) != 0)
+		return *header != '\0';
+	header += 5 + strspn(header + 5, " \t");
+	if (!strncmp(header, "Og", 2))
+		header += 2 + strspn(header + 2, "= \t");
+	return *header != '\0';
+}
+
 bool manage_authenticate(struct manage_call *call, bool required)
 {
 	const char *why = "This service needs a user name and password; 'rehome env' prints those "
@@ -408,7 +422,7 @@ bool manage_authenticate(struct manage_call *call, bool required)
 	if (resume_session(call, &err) == 0)
 		err.code = 0;
 	/* A browser repeats Basic credentials by itself, even after a logout from the pages. */
-	if (required && call->request->authorization && !err.code &&
+	if (required && has_credentials(call->request->authorization) && !err.code &&
 	    (why = log_in_basic(call, call->request->authorization, &err)))
 		call->user[0] = '\0';
 	if (err.code) {
