@@ -9,6 +9,7 @@
 #include "common/base/cti_error.h"
 #include "common/db/db_message.h"
 #include "common/db/db_name.h"
+#include "common/db/db_phone_rights.h"
 
 /* Device names of one answer, and their bytes; a list goes page by page. */
 #define PAGE_MAX   1024
@@ -39,12 +40,19 @@ static void serve_settings(struct db *db, const CtiUserSettingsReq *req, struct 
 	CtiUserSettingsRes res = CTI_USER_SETTINGS_RES__INIT;
 	struct db_error err;
 	struct db_user user = { 0 };
+	struct db_missing_group missing[DB_PHONE_GROUPS_N] = { 0 };
+	char *groups[DB_PHONE_GROUPS_N];
 	int rc = db ? db_user_by_id(db, req->user, &user, &err) : DB_EMISSING;
 
 	res.async_response = req->async_response;
 	res.has_devices = rc == 0 && req->count_devices;
 	if (res.has_devices)
 		rc = db_each_controlled(db, req->user, count_device, &res.devices, &err);
+	if (rc == 0)
+		rc = db_missing_groups(db, req->user, NULL, missing, &err);
+	res.missing_group = groups;
+	for (int i = 0; i < rc && i < DB_PHONE_GROUPS_N; i++)
+		groups[res.n_missing_group++] = (char *)(uintptr_t)missing[i].group;
 	if (rc == DB_ENOTFOUND)
 		res.result = CTIERR_DIRECTORY_LOGIN_FAILED;
 	else if (rc < 0)
@@ -67,15 +75,18 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 	struct db_error err = { .text = "there is no database" };
 	struct db_device dev;
 	struct db_device_config config;
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
 	int rc = db ? db_find_device(db, req->device, &dev, &err) : DB_EMISSING;
-	int controls = 0;
+	int controls = 0, lacks = 0;
 
 	res.cookie = req->cookie;
 	res.name = req->device;
 	if (rc == 0) {
 		controls = db_controls(db, req->user, dev.name, &err);
-		if (controls < 0)
-			rc = controls;
+		if (controls >= 0 && req->strict)
+			lacks = db_missing_groups(db, req->user, dev.name, missing, &err);
+		if (controls < 0 || lacks < 0)
+			rc = controls < 0 ? controls : lacks;
 		else if (req->describe)
 			rc = db_device_info(db, dev.name, PAGE_BYTES, &res.info, &err);
 		if (rc < 0)
@@ -91,6 +102,9 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 	res.has_controlled = true;
 	res.controlled = controls > 0;
 	res.device = &config.message;
+	res.missing_group = lacks ? missing[0].text : NULL;
+	if (lacks && res.info)
+		res.info->has_restricted = res.info->restricted = true;
 	if (req->describe)
 		res.device->n_line = res.device->n_dial_rule = 0;
 	if (!sdl_answer(a, SIG_CtiDbDeviceRes, &res)) {
@@ -107,11 +121,22 @@ static void serve_device(struct db *db, const CtiDbDeviceReq *req, struct sdl_an
 struct page {
 	struct db *db;
 	bool describe;
+	const char *strict_user; /* whose groups restrict phones; NULL = they do not */
 	DeviceInfo *info[PAGE_MAX];
 	char *name[PAGE_MAX];
 	size_t n, max, bytes;
 	bool more;
 };
+
+static void restrict_phone(void *arg, const char *phone, const char *model, unsigned groups)
+{
+	DeviceInfo *info = arg;
+
+	(void)phone;
+	(void)model;
+	(void)groups;
+	info->has_restricted = info->restricted = true;
+}
 
 static int add_to_page(void *arg, const char *device)
 {
@@ -121,8 +146,13 @@ static int add_to_page(void *arg, const char *device)
 	struct db_error err;
 	int rc = p->describe ? db_device_info(p->db, device, PAGE_BYTES, &info, &err) : 0;
 
-	if (rc < 0)
+	if (info && p->strict_user && info->kind == DEVICE_CLASS__PHONE)
+		rc = db_each_barred_phone(p->db, p->strict_user, device, restrict_phone, info,
+					  &err);
+	if (rc < 0) {
+		free(info);
 		return rc;
+	}
 	if (info)
 		bytes += device_info__get_packed_size(info) + PER_INFO;
 	p->more = p->n == p->max || (p->n && p->bytes + bytes > PAGE_BYTES);
@@ -145,6 +175,7 @@ static void serve_device_list(struct db *db, const CtiDbDeviceListReq *req, stru
 	struct db_error err;
 	int rc;
 
+	page.strict_user = req->strict ? req->user : NULL;
 	page.max = req->page && req->page < PAGE_MAX ? req->page : PAGE_MAX;
 	rc = db ? db_each_controlled_after(db, req->user, req->after, add_to_page, &page, &err)
 		: DB_EMISSING;

@@ -134,6 +134,7 @@ static void look_up(struct sdl_process *self, const struct opener *o)
 
 	req.cookie = o->id;
 	req.user = asked->login_id;
+	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	req.device = asked->name ? asked->name : asked->open->device;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceReq, &req);
 	cti_handler_device_open__free_unpacked(asked, NULL);
@@ -409,7 +410,7 @@ static uint32_t verdict(struct sdl_process *self, const struct opener *o, const 
 	if (res->result != DB_RESULT__DB_OK || !res->device)
 		return CTIERR_DB_ERROR;
 	asked = ctim_opener_unpack(o);
-	error = ctim_device_admits(asked, res->device, controlled);
+	error = ctim_device_admits(asked, res->device, controlled, res->missing_group);
 	cti_handler_device_open__free_unpacked(asked, NULL);
 	return error ? error : ctim_device_media_conflict(d, o);
 }
@@ -504,7 +505,9 @@ static int on_db_device(struct sdl_process *self, const struct sdl_signal *sig)
 
 		if (!error)
 			return admit_opener(self, o, res->device);
-		ctim_device_answer_open(self, o, error);
+		ctim_device_refuse_open(self, o, error,
+					error == CTIERR_DEVICE_RESTRICTED ? res->missing_group
+									  : NULL);
 	}
 	return d->openers ? sdl_state(self) : ctim_device_retire(self);
 }

@@ -24,15 +24,20 @@ bool ctim_device_is_phone(const struct device *d)
 	       d->kind == DEVICE_KIND__DEVICE_SIP_PHONE;
 }
 
+bool ctim_strict_phone_rights(struct sdl_process *self)
+{
+	return param_value(sdl_params(self), PARAM_STRICT_PHONE_RIGHTS) != 0;
+}
+
 uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig *config,
-			    bool controlled)
+			    bool controlled, bool lacks_group)
 {
 	const DeviceOpen *req = open->open;
 	bool media = req->has_registration && req->registration != MEDIA_REGISTRATION__NO_MEDIA;
 
 	if (!controlled && !open->super_provider)
 		return CTIERR_ACCESS_TO_DEVICE_DENIED;
-	if (config->has_cti_allowed && !config->cti_allowed)
+	if (lacks_group || (config->has_cti_allowed && !config->cti_allowed))
 		return CTIERR_DEVICE_RESTRICTED;
 	switch (config->kind) {
 	case DEVICE_KIND__DEVICE_SIP_PHONE:

@@ -184,7 +184,9 @@ struct device {
 bool ctim_device_is_phone(const struct device *d);
 /* May this opener open that device? 0 or a CTIERR code. USR-01, USR-06, GRP-04, DEV-02, PRT-04. */
 uint32_t ctim_device_admits(const CtiHandlerDeviceOpen *open, const DeviceConfig *config,
-			    bool controlled);
+			    bool controlled, bool lacks_group);
+/* Whether a missing user group restricts a phone (GRP-10). */
+bool ctim_strict_phone_rights(struct sdl_process *self);
 /* Is it about one application's media, and not about the device? */
 bool ctim_device_error_is_media(uint32_t result);
 
@@ -360,6 +362,9 @@ void ctim_device_respond(struct sdl_process *self, const struct opener *o, uint3
 			 uint32_t result);
 /* Answers a DeviceOpen: success, and where the device stands, or the error. */
 void ctim_device_answer_open(struct sdl_process *self, struct opener *o, uint32_t result);
+/* `why` replaces the usual text of the error, unless it is NULL. */
+void ctim_device_refuse_open(struct sdl_process *self, struct opener *o, uint32_t result,
+			     const char *why);
 /* Answers a LineOpen; on an error the line is taken away from the opener again. */
 void ctim_device_answer_line(struct sdl_process *self, struct opener *o, struct line_user *u,
 			     uint32_t result);

@@ -79,14 +79,23 @@ static void alarm_refused(struct sdl_process *self, const struct opener *o, uint
 	cti_handler_device_open__free_unpacked(request, NULL);
 }
 
+void ctim_device_refuse_open(struct sdl_process *self, struct opener *o, uint32_t result,
+			     const char *why)
+{
+	Response res = RESPONSE__INIT;
+
+	alarm_refused(self, o, result);
+	res.seq = o->seq;
+	res.result = result;
+	res.text = (char *)(uintptr_t)(why ? why : cti_error_text(result));
+	sdl_send(self, o->handler, SIG_Response, &res);
+	ctim_device_remove_opener(sdl_data(self), o);
+}
+
 void ctim_device_answer_open(struct sdl_process *self, struct opener *o, uint32_t result)
 {
-	struct device *d = sdl_data(self);
-
 	if (result) {
-		alarm_refused(self, o, result);
-		ctim_device_respond(self, o, o->seq, result);
-		ctim_device_remove_opener(d, o);
+		ctim_device_refuse_open(self, o, result, NULL);
 		return;
 	}
 	answer_opened(self, o);

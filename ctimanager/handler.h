@@ -41,6 +41,7 @@ struct handler_control {
 	bool busy;		   /* a round is under way */
 	bool again;		   /* something has changed since it began */
 	bool demoted;		   /* control of all devices was taken away */
+	uint8_t missing_groups;	   /* the number that its phones require, and the user lacks */
 };
 
 /* What an application may ask for beside the events of what it has open (ProviderOpen.filter). */
@@ -101,6 +102,8 @@ uint32_t ctim_handler_capabilities(const CtiUserSettingsRes *res);
 
 /* The user's rights and devices as they change (handler_control.c). */
 void ctim_handler_control_begin(struct sdl_process *self);
+/* Raises alarms if more groups are missing than before (GRP-10). */
+void ctim_handler_note_groups(struct sdl_process *self, const CtiUserSettingsRes *res);
 void ctim_handler_control_free(struct handler_control *c);
 /* Is the list the answer to a question of its own? Then it is taken, and the next state returned. */
 bool ctim_handler_control_asked(const CtiDbDeviceListRes *list);

@@ -19,6 +19,8 @@
 /* Names of one answer of the database; questions of an application have cookies below that bit. */
 #define PAGE	  1024
 #define OWN_ROUND (UINT64_C(1) << 32)
+/* The cookie of a question about an open device. The other bits are its handle. */
+#define RECHECK (UINT64_C(1) << 63)
 
 static void ask_list(struct sdl_process *self, const char *after)
 {
@@ -30,6 +32,7 @@ static void ask_list(struct sdl_process *self, const char *after)
 	req.after = (char *)(uintptr_t)after;
 	req.has_page = true;
 	req.page = PAGE;
+	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	/* At login, descriptions serve only to detect later changes. */
 	req.has_describe = req.describe = h->extended || h->control.complete;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceListReq, &req);
@@ -43,6 +46,7 @@ static void ask_device(struct sdl_process *self, char *device, uint64_t cookie)
 	req.cookie = cookie;
 	req.user = h->user;
 	req.device = device;
+	req.has_strict = req.strict = ctim_strict_phone_rights(self);
 	req.has_describe = req.describe = true;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceReq, &req);
 }
@@ -84,7 +88,7 @@ int ctim_handler_on_user_changed(struct sdl_process *self, const struct sdl_sign
 	if ((change->user && strcmp(change->user, h->user) != 0) ||
 	    sdl_mutant(self, MUTANT_CONTROL_FOR_EVER))
 		return READY;
-	if (change->devices && !h->extended)
+	if (change->devices && !h->extended && !ctim_strict_phone_rights(self))
 		return READY;
 	if (h->control.busy)
 		h->control.again = true;
@@ -112,6 +116,19 @@ int ctim_handler_on_user_retry(struct sdl_process *self, const struct sdl_signal
 
 /* ---- groups --------------------------------------------------------------------------------- */
 
+void ctim_handler_note_groups(struct sdl_process *self, const CtiUserSettingsRes *res)
+{
+	struct cti_handler *h = sdl_data(self);
+
+	if (res->n_missing_group > h->control.missing_groups)
+		for (size_t i = 0; i < res->n_missing_group; i++)
+			ctim_alarm(self, ALARM_CtiUserGroupMissing,
+				   { "CTIconnectionId", ctim_decimal(h->provider_id).text },
+				   { "LoginUserId", h->user },
+				   { "UserGroup", res->missing_group[i] });
+	h->control.missing_groups = (uint8_t)res->n_missing_group;
+}
+
 int ctim_handler_on_user_settings(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_handler *h = sdl_data(self);
@@ -125,6 +142,7 @@ int ctim_handler_on_user_settings(struct sdl_process *self, const struct sdl_sig
 		return look_later(self);
 	if (res->result || !res->cti_enabled)
 		return ctim_handler_shut(self, CTIERR_DIRECTORY_LOGIN_NOT_ALLOWED);
+	ctim_handler_note_groups(self, res);
 	h->capabilities = ctim_handler_capabilities(res);
 	if (h->capabilities != before) {
 		event.has_provider_id = true;
@@ -163,14 +181,15 @@ static bool is_super(const struct cti_handler *h)
 }
 
 /* The device's CTIDeviceLineMgr closes it; CtiManager passes it on behind an open that is under way. */
-static void take_away(struct sdl_process *self, const struct ctim_provider_device *d)
+static void take_away(struct sdl_process *self, const struct ctim_provider_device *d,
+		      uint32_t reason)
 {
 	CtiHandlerDeviceRelease release = CTI_HANDLER_DEVICE_RELEASE__INIT;
 
 	release.device = (char *)(uintptr_t)d->name;
 	release.has_device_handle = release.has_reason = true;
 	release.device_handle = d->handle;
-	release.reason = CTIERR_ACCESS_TO_DEVICE_DENIED;
+	release.reason = reason;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiHandlerDeviceRelease, &release);
 }
 
@@ -254,7 +273,7 @@ static int settle(struct sdl_process *self)
 	if (!is_super(h))
 		for (uint32_t at = 0; (d = ctim_provider_next_device(&h->provider, &at));)
 			if (!name_list_has(&c->next, d->name))
-				take_away(self, d);
+				take_away(self, d, CTIERR_ACCESS_TO_DEVICE_DENIED);
 	name_list_free(&c->known);
 	c->known = c->next;
 	c->next = (struct name_list){ 0 };
@@ -262,6 +281,9 @@ static int settle(struct sdl_process *self)
 	c->busy = c->demoted = false;
 	for (size_t i = 0; h->extended && i < c->acquired.n; i++)
 		ask_device(self, c->acquired.name[i], OWN_ROUND);
+	if (c->missing_groups && ctim_strict_phone_rights(self))
+		for (uint32_t at = 0; (d = ctim_provider_next_device(&h->provider, &at));)
+			ask_device(self, d->name, RECHECK | d->handle);
 	if (c->again)
 		look(self);
 	return READY;
@@ -323,7 +345,7 @@ static uint32_t may_acquire(const struct cti_handler *h, const CtiDbDeviceRes *r
 	asked.kind = h->kind;
 	config = *res->device;
 	config.n_line = res->info->n_line; /* only their number matters */
-	return ctim_device_admits(&asked, &config, res->controlled);
+	return ctim_device_admits(&asked, &config, res->controlled, res->missing_group);
 }
 
 /* An acquired device was read again after a change in the database. */
@@ -349,6 +371,21 @@ static int refresh_acquired(struct sdl_process *self, const CtiDbDeviceRes *res)
 	return READY;
 }
 
+/* Closes an open phone if the user now lacks a group that it requires (GRP-10). */
+static int recheck(struct sdl_process *self, const CtiDbDeviceRes *res)
+{
+	struct cti_handler *h = sdl_data(self);
+	const struct ctim_provider_device *d =
+		ctim_provider_device(&h->provider, res->cookie & ~RECHECK);
+
+	if (d && res->missing_group)
+		take_away(self, d, CTIERR_DEVICE_RESTRICTED);
+	if (res->info || res->result == DB_RESULT__DB_NOT_FOUND || h->control.busy)
+		return READY;
+	h->control.busy = true;
+	return look_later(self);
+}
+
 int ctim_handler_on_db_device(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_handler *h = sdl_data(self);
@@ -359,6 +396,8 @@ int ctim_handler_on_db_device(struct sdl_process *self, const struct sdl_signal 
 	DeviceInfo *info = res->info;
 	uint32_t error = may_acquire(h, res);
 
+	if (res->cookie & RECHECK)
+		return recheck(self, res);
 	if (res->cookie & OWN_ROUND)
 		return refresh_acquired(self, res);
 	if (!r)
@@ -405,6 +444,6 @@ int ctim_handler_on_deacquire(struct sdl_process *self, const struct sdl_signal 
 	tell(self, name, DEVICE_CHANGE__REMOVED);
 	for (uint32_t at = 0; (d = ctim_provider_next_device(&h->provider, &at));)
 		if (!strcmp(d->name, name))
-			take_away(self, d);
+			take_away(self, d, CTIERR_ACCESS_TO_DEVICE_DENIED);
 	return READY;
 }

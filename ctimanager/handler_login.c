@@ -287,6 +287,7 @@ int ctim_handler_on_user_settings_res(struct sdl_process *self, const struct sdl
 		   { "Version", ctim_decimal(PROTOCOL_VERSION).text },
 		   { "CTIconnectionId", ctim_decimal(h->provider_id).text },
 		   { "IPAddress", ctim_address(h->ip).text });
+	ctim_handler_note_groups(self, res);
 	tell_open(self);
 	ctim_handler_control_begin(self);
 	ctim_handler_monitor_parks(self, false);

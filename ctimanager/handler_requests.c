@@ -10,6 +10,7 @@
 #include "common/base/e164.h"
 #include "common/msg/cti_relay.h"
 #include "ctimanager/alarm.h"
+#include "ctimanager/device.h"
 #include "ctimanager/handler.h"
 
 /* ---- requests ------------------------------------------------------------------------------ */
@@ -52,6 +53,7 @@ int ctim_handler_on_get_device_info(struct sdl_process *self, const struct sdl_s
 	list.cookie = req->seq;
 	list.user = h->user;
 	list.after = req->after;
+	list.has_strict = list.strict = ctim_strict_phone_rights(self);
 	list.has_describe = list.describe = true;
 	sdl_send(self, sdl_local(self, CTIM_DB_ACCESS), SIG_CtiDbDeviceListReq, &list);
 	return READY;

@@ -143,6 +143,8 @@ enum db_user_group {
 	DB_GROUP_CALLING_NUMBER = 1 << 3,
 	DB_GROUP_SRTP_KEYS = 1 << 4,
 	DB_GROUP_SECURE_CONNECTION = 1 << 5,
+	DB_GROUP_CONNECTED_XFER = 1 << 6,
+	DB_GROUP_ROLLOVER = 1 << 7,
 };
 /* "Standard CTI Enabled" for DB_GROUP_CTI_ENABLED; NULL if it is not exactly one known bit. */
 const char *db_group_name(unsigned group);

@@ -69,6 +69,16 @@
 	" LEFT JOIN functionrole AS r ON r.pkid = x.fkfunctionrole WHERE m.fk" user " = ?1"        \
 	" ORDER BY 1, 2"
 
+/* What determines the groups that a phone requires. AXL stores no value for "No Rollover". */
+#define DB_PHONE_RIGHTS(tables, condition)                                                         \
+	"SELECT d.name, t.name, EXISTS (SELECT 1 FROM rehomeaxl WHERE owner = d.pkid AND"          \
+	" element = 'outboundCallRollover') FROM " tables " CROSS JOIN typemodel AS t"             \
+	" WHERE t.enum = d.tkmodel AND d.tkclass = 1 AND d.tkmodel <> 72"                          \
+	" AND d.allowcticontrolflag = 't'" condition " ORDER BY +d.name"
+#define DB_CONTROLLED_RIGHTS(user)                                                                 \
+	DB_PHONE_RIGHTS(user "devicemap AS m CROSS JOIN device AS d ON d.pkid = m.fkdevice",       \
+			" AND m.fk" user " = ?1 AND m.tkuserassociation = 1")
+
 #define DB_STATEMENTS(X)                                                                           \
 	/* transactions */                                                                         \
 	X(BEGIN, "BEGIN IMMEDIATE")                                                                \
@@ -352,6 +362,10 @@
 			      " ORDER BY d.name")                                                  \
 	X(CONTROLLED_ENDUSER_AFTER, DB_CONTROLLED_AFTER("enduser"))                                \
 	X(CONTROLLED_APPUSER_AFTER, DB_CONTROLLED_AFTER("applicationuser"))                        \
+	X(RIGHTS_DEVICE, DB_PHONE_RIGHTS("device AS d", " AND d.name = ?1"))                       \
+	X(RIGHTS_ALL, DB_PHONE_RIGHTS("device AS d", ""))                                          \
+	X(RIGHTS_ENDUSER, DB_CONTROLLED_RIGHTS("enduser"))                                         \
+	X(RIGHTS_APPUSER, DB_CONTROLLED_RIGHTS("applicationuser"))                                 \
 	X(DEVICE_INFO, "SELECT d.name, d.tkclass, d.tkmodel, t.name, d.tkdeviceprotocol,"          \
 		       " d.allowcticontrolflag, n.dnorpattern, r.name, m.display,"                 \
 		       " n.allowcticontrolflag, m.maxnumcalls, m.busytrigger, n.tkautoanswer,"     \

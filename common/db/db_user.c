@@ -17,6 +17,9 @@ static const struct {
 	{ DB_GROUP_CALLING_NUMBER, "Standard CTI Allow Calling Number Modification" },
 	{ DB_GROUP_SRTP_KEYS, "Standard CTI Allow Reception of SRTP Key Material" },
 	{ DB_GROUP_SECURE_CONNECTION, "Standard CTI Secure Connection" },
+	{ DB_GROUP_CONNECTED_XFER,
+	  "Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
+	{ DB_GROUP_ROLLOVER, "Standard CTI Allow Control of Phones supporting Rollover Mode" },
 };
 #define GROUP_NAMES (sizeof(group_names) / sizeof(group_names[0]))
 

@@ -130,9 +130,10 @@ static int read_all(struct checklist *c, struct db_error *e)
 	if (!rc)
 		rc = db_user_by_id(c->request->db, c->user, &c->u, e);
 	c->known = !rc;
-	if (!rc)
-		return read_devices(c, e);
-	return rc == DB_ENOTFOUND ? 0 : rc;
+	if (rc)
+		return rc == DB_ENOTFOUND ? 0 : rc;
+	c->missing_n = db_missing_groups(c->request->db, c->user, NULL, c->missing, e);
+	return c->missing_n < 0 ? c->missing_n : read_devices(c, e);
 }
 
 int checklist_run(const struct check_request *request, struct check_line lines[CHECK_LINES_MAX],

@@ -24,7 +24,7 @@ enum check_state {
 struct check_line {
 	int step; /* 1..CHECK_STEPS */
 	enum check_state state;
-	char text[400];
+	char text[800];
 	/* The object to fix, if it is a particular one: its type in `rehome admin`, or NULL, and its
 	 * key. A line's key is its device and `index`, which is 0 if the line must be added. */
 	const char *kind;

@@ -3,6 +3,7 @@
 #define SIM_ADMIN_CHECKLIST_PRIVATE_H
 
 #include "common/base/param.h"
+#include "common/db/db_phone_rights.h"
 #include "sim/admin/checklist.h"
 
 struct checklist {
@@ -13,6 +14,8 @@ struct checklist {
 	struct db_user u;
 	struct db_device *devices; /* Controlled Devices */
 	size_t devices_n;
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
+	int missing_n;
 	struct db_node nodes[DB_NODES_MAX];
 	int nodes_n;
 	struct param_set params; /* clusterwide */

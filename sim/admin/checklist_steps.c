@@ -233,6 +233,9 @@ void check_user_groups(struct checklist *c)
 		check_say(c, 6, CHECK_MISSING,
 			  "%s cannot open a provider; rehome admin add membership %s '%s'", c->user,
 			  c->word, db_group_name(DB_GROUP_CTI_ENABLED));
+	for (int i = 0; i < c->missing_n; i++)
+		check_say(c, 6, CHECK_MISSING, "%s; rehome admin add membership %s '%s'",
+			  c->missing[i].text, c->word, c->missing[i].group);
 	if (is_super(c) && !(c->u.groups & DB_GROUP_SECURE_CONNECTION))
 		check_say(c, 6, CHECK_NOTE,
 			  "%s can control all devices over an unencrypted connection; rehome admin "

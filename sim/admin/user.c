@@ -6,6 +6,7 @@
 
 #include "common/base/phone_model.h"
 #include "common/db/db_name.h"
+#include "common/db/db_phone_rights.h"
 #include "common/db/db_sip.h"
 #include "common/sip/default_password.h"
 #include "sim/admin/admin.h"
@@ -99,6 +100,22 @@ static int warn_of_device(struct admin *a, const char *user, const char *device,
 	return 0;
 }
 
+/* GRP-10, for one device or (NULL) for all of the user's. */
+static int warn_of_phones(struct admin *a, const char *user, const char *device,
+			  struct db_error *err)
+{
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
+	struct db_user u;
+	int n;
+
+	if (db_user_by_id(a->db, user, &u, NULL) < 0 || !(u.groups & DB_GROUP_CTI_ENABLED))
+		return 0;
+	n = db_missing_groups(a->db, user, device, missing, err);
+	for (int i = 0; i < n; i++)
+		admin_warn(a, "%s", missing[i].text);
+	return n < 0 ? n : 0;
+}
+
 static int warn_of_groups(struct admin *a, const char *user, struct db_error *err)
 {
 	struct db_user u;
@@ -118,7 +135,8 @@ void sim_admin_warn_of(struct db *db, const char *user, const char *device, FILE
 	struct admin a;
 
 	admin_open(&a, db);
-	if ((device ? warn_of_device(&a, user, device, &e) : warn_of_groups(&a, user, &e)) < 0)
+	if ((device ? warn_of_device(&a, user, device, &e) : warn_of_groups(&a, user, &e)) < 0 ||
+	    warn_of_phones(&a, user, device, &e) < 0)
 		fprintf(out, "warning: %s\n", e.text);
 	for (size_t i = 0; i < a.warnings_n; i++)
 		fprintf(out, "warning: %s\n", a.warnings[i]);
@@ -139,7 +157,7 @@ static int warn_of_list(struct admin *a, const struct admin_object *o, struct db
 	free(names);
 	if (!rc && o->text[admin_column(o->kind, "usergroups", 10)])
 		rc = warn_of_groups(a, userid(o), err);
-	return rc;
+	return rc || !devices ? rc : warn_of_phones(a, userid(o), NULL, err);
 }
 
 /* The hash includes the user's name, so it does not survive a change of that. */
@@ -244,7 +262,9 @@ int admin_controlled_add(struct admin *a, struct admin_object *o, struct db_erro
 	int rc = admin_refer(a, ADMIN_REF_DEVICE, device, pkid, sizeof(pkid), err);
 
 	rc = rc ? rc : db_associate(a->db, userid(o), device, err);
-	return rc ? rc : warn_of_device(a, userid(o), device, err);
+	if (!rc)
+		rc = warn_of_device(a, userid(o), device, err);
+	return rc ? rc : warn_of_phones(a, userid(o), device, err);
 }
 
 int admin_controlled_remove(struct admin *a, struct admin_object *o, struct db_error *err)

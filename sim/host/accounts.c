@@ -8,7 +8,7 @@
 #include <sys/random.h>
 #include <unistd.h>
 
-#include "common/db/db.h"
+#include "common/db/db_phone_rights.h"
 
 static int store(struct db *db, const char *name, const char *password, const char *const *groups,
 		 struct db_error *e)
@@ -50,10 +50,17 @@ int sim_host_make_service_user(struct sim_host *host, struct sim_error *err)
 {
 	const char *const groups[] = { db_group_name(DB_GROUP_CTI_ENABLED),
 				       db_group_name(DB_GROUP_CONTROL_ALL), NULL };
+	struct db_error e;
 
 	if (*host->service_password)
 		return 0;
-	return make_user(host, SIM_SERVICE_USER, groups, host->service_password, err);
+	if (make_user(host, SIM_SERVICE_USER, groups, host->service_password, err) < 0)
+		return -1;
+	/* An older database has the user without these groups. */
+	if (db_join_phone_groups(host->options.db, SIM_SERVICE_USER, &e) == 0)
+		return 0;
+	*host->service_password = '\0';
+	return sim_fail(err, SIM_FAILED, "user " SIM_SERVICE_USER ": %s", e.text);
 }
 
 int sim_host_make_administrator(struct sim_host *host, struct sim_error *err)

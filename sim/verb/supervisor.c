@@ -13,15 +13,17 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/db/db_bulk.h"
+#include "common/db/db_phone_rights.h"
 #include "common/db/db_snapshot.h"
 #include "sim/host/activation.h"
-#include "sim/state/collector.h"
-#include "sim/state/mesh.h"
-#include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
+#include "sim/state/collector.h"
 #include "sim/state/history.h"
 #include "sim/state/home.h"
+#include "sim/state/mesh.h"
 #include "sim/topology/topology_bulk.h"
+#include "sim/verb/control.h"
 #include "sim/verb/listen.h"
 #include "sim/verb/save.h"
 #include "sim/verb/show/outside_state.h"
@@ -56,7 +58,8 @@ struct report {
 	char dir[SIM_RUN_DIR_SIZE];
 	int cluster;
 	size_t programs;
-	char port_errors[2048]; /* the warning about SIP ports that are not open, or "" */
+	char port_errors[2048];	   /* the warning about SIP ports that are not open, or "" */
+	char missing_groups[1500]; /* likewise about user groups */
 };
 
 static struct db *make_database(const char *dir, const struct sim_topology *topology,
@@ -296,6 +299,46 @@ static void note_port_errors(const struct supervisor *s, struct report *r)
 	state_destroy(&ports);
 }
 
+struct group_warning {
+	struct db *db;
+	struct db_missing_group first[DB_PHONE_GROUPS_N];
+	int first_n;
+	size_t users;
+};
+
+static int check_groups(void *arg, const char *name)
+{
+	struct group_warning *w = arg;
+	struct db_missing_group later[DB_PHONE_GROUPS_N];
+	struct db_user user;
+	int n;
+
+	if (db_user_by_id(w->db, name, &user, NULL) < 0 || !(user.groups & DB_GROUP_CTI_ENABLED))
+		return 0;
+	n = db_missing_groups(w->db, name, NULL, w->users ? later : w->first, NULL);
+	if (n > 0 && !w->users++)
+		w->first_n = n;
+	return 0;
+}
+
+/* GRP-10. An imported cluster can have thousands of such users, so only the first is named. */
+static void note_missing_groups(const struct supervisor *s, struct report *r)
+{
+	FILE *text = fmemopen(r->missing_groups, sizeof(r->missing_groups) - 1, "w");
+	struct group_warning w = { .db = s->db };
+
+	if (!text)
+		abort();
+	db_each_cti_user(s->db, check_groups, &w, NULL);
+	for (int i = 0; i < w.first_n; i++)
+		fprintf(text, "warning: %s; realistic mode enforces this\n", w.first[i].text);
+	if (w.users > 1)
+		fprintf(text,
+			"warning: %zu users lack such a group; see 'rehome admin checklist USER'\n",
+			w.users);
+	fclose(text);
+}
+
 static void fill_report(const struct supervisor *s, struct report *r)
 {
 	r->ready_ns = s->ready_ns;
@@ -304,8 +347,10 @@ static void fill_report(const struct supervisor *s, struct report *r)
 	r->cluster = s->dir.cluster;
 	if (s->host)
 		sim_host_programs(s->host, &r->programs);
-	if (!r->err.status)
-		note_port_errors(s, r);
+	if (r->err.status)
+		return;
+	note_port_errors(s, r);
+	note_missing_groups(s, r);
 }
 
 static void show_relay(const char *dir)
@@ -356,6 +401,7 @@ static int show(const struct report *r, const struct sim_up *up, struct sim_erro
 	sim_sip_hint(up->topology, &up->listen, (uint8_t)r->cluster, up->notes, stdout);
 	fflush(stdout);
 	fputs(r->port_errors, stderr);
+	fputs(r->missing_groups, stderr);
 	return 0;
 }
 

@@ -457,6 +457,30 @@ START_TEST(pending_requests_fail_before_a_line_is_closed_by_force)
 }
 END_TEST
 
+#define CONNECTED_XFER "'Standard CTI Allow Control of Phones supporting Connected Xfer and conf'"
+
+START_TEST(grp_10_a_phone_is_listed_while_the_user_is_in_its_group)
+{
+	uint32_t line;
+
+	tsp_do("admin change parameter ctimanager 'Strict Phone Rights' --paramvalue true");
+	tsp_do("kill ccm3:ctimanager");
+	tsp_do("start ccm3:ctimanager");
+	tsp_advance(5000);
+	tsp_new("strict", "ivr", "ccm3");
+	tsp_initialize();
+	ck_assert_uint_eq(tsp_line_id("1301"), UINT32_MAX);
+	tsp_do("join-group ivr " CONNECTED_XFER);
+	tsp_take_one(0, LINE_CREATE);
+	tsp_expect(0, "PHONE_CREATE");
+	line = tsp_open("1301");
+	tsp_do("leave-group ivr " CONNECTED_XFER);
+	tsp_take_one(line, LINE_CLOSE);
+	tsp_take_one(0, LINE_REMOVE);
+	tsp_expect(0, "PHONE_REMOVE");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -481,6 +505,7 @@ int main(int argc, char **argv)
 		TSP_CASE(stale_and_mistaken_handles_are_errors),
 		TSP_CASE(a_line_can_be_closed_with_requests_pending),
 		TSP_CASE(pending_requests_fail_before_a_line_is_closed_by_force),
+		TSP_CASE(grp_10_a_phone_is_listed_while_the_user_is_in_its_group),
 	};
 
 	return suite_main(argc, argv, "cluster/test_tapi_lines", cases,

@@ -226,6 +226,23 @@ START_TEST(a_checklist_is_of_one_user)
 }
 END_TEST
 
+START_TEST(chk_06_grp_10_a_phone_can_require_a_group)
+{
+	one_device();
+	DONE("add membership ivr 'Standard CTI Enabled'");
+	DONE("add phone SEP1 --devicepool p --model 6921");
+	STATE("CHK-06", "ok");
+	DONE("add controlled ivr SEP1");
+	rehome_says("Rollover Mode', which CUCM requires for SEP1 (Cisco 6921)");
+	STATE("CHK-06", "missing");
+	DONE("add membership ivr 'Standard CTI Allow Control of Phones supporting Rollover Mode'");
+	STATE("CHK-06", "ok");
+	DONE("add phone SEP2 --devicepool p --model 8841");
+	DONE("add membership ivr 'Standard CTI Allow Control of All Devices'");
+	STATE("CHK-06", "missing");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
@@ -240,6 +257,7 @@ int main(int argc, char **argv)
 		CASE(chk_08_the_ctimanagers_that_the_application_was_told_run),
 		CASE(chk_08_chk_09_a_running_cluster_knows_what_its_applications_do),
 		CASE(a_checklist_is_of_one_user),
+		CASE(chk_06_grp_10_a_phone_can_require_a_group),
 	};
 
 	return suite_main(argc, argv, "e2e/test_admin_checklist", cases,

@@ -32,7 +32,8 @@
 #define USER(groups)                                                                               \
 	"users = { ivr = { application = true, password = 'x', groups = { " groups                 \
 	" }, devices = { 'RP' } } }, "
-#define IVR USER("'Standard CTI Enabled'")
+#define SUPER "'Standard CTI Enabled', 'Standard CTI Allow Control of All Devices'"
+#define IVR   USER("'Standard CTI Enabled'")
 #define HUNT_LIST(members, list)                                                                   \
 	"line_groups = { { 'M', members = { " members                                              \
 	" } } }, hunt_lists = { { 'H', group = 'g', "                                              \
@@ -198,6 +199,16 @@ static const struct row {
 		  IVR TRUNK("pool = 'p', significant_digits = 3, prefix = '5'"),
 	  "", 0, "", NULL },
 	/* logins */
+	{ PHONE("pool = 'p', css = 'All', model = 8841") POINT("cfna = '1001'") USER(SUPER), "", 0,
+	  "missing-cti-group:ivr", "Add a CTI group" },
+	{ PHONE("pool = 'p', css = 'All', model = 8841") POINT("cfna = '1001'") USER(
+		  SUPER
+		  ", 'Standard CTI Allow Control of Phones supporting Connected Xfer and conf'"),
+	  "", 0, "", NULL },
+	{ PHONE("pool = 'p', css = 'All', model = 6921") "users = { u = { password = 'x', groups = "
+							 "{ " SUPER " } }, v = { password = 'x', "
+							 "groups = { " SUPER " } } }",
+	  "", 0, "missing-cti-group:end users", NULL },
 	{ PHONES POINT("cfna = '1001'") USER("") "apps = { ivr = { ctimanagers = { 'a', 'b' } } }",
 	  "", 1, "application-cannot-log-in:ivr", "is not in Standard CTI Enabled" },
 	{ PHONES POINT("cfna = '1001'") IVR

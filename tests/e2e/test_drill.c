@@ -136,6 +136,27 @@ END_TEST
 
 #define CASE(t) SUITE_CASE_WITH(t, set_up, rehome_tear_down)
 
+START_TEST(grp_10_a_missing_group_is_reported_everywhere)
+{
+	static const char missing[] = "which CUCM requires for SEP1 (Cisco 8841)";
+
+	rehome_write(
+		"lab.lua",
+		"return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },\n"
+		"phones = { { 'SEP1', dn = '5000', model = 8841 }, { 'SEP2', dn = '1002' } },\n"
+		"users = { ivr = { password = 'x', groups = { 'Standard CTI Enabled' }, devices = "
+		"{ 'SEP1' } } } }");
+	runs(2, DRILL "lab.lua --junit out.xml -- false", missing);
+	ck_assert(rehome_wrote("out.xml", missing));
+	ck_assert(rehome_wrote("rehome-report/drill/index.html", missing));
+	runs(2, DRILL "lab.lua --json -- false", "\"user ivr is not in");
+	rehome_write("login.lua",
+		     "local c = cluster 'lab.lua'\nc:app('ivr', { ctimanagers = { 'a' } })\n");
+	runs(0, "run login.lua", "note: user ivr is not in");
+	runs(0, "up lab.lua", missing);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -143,6 +164,7 @@ int main(int argc, char **argv)
 		CASE(an_application_that_cannot_run_twice_passes_on_a_database_that_stays_unchanged),
 		CASE(errors_say_what_is_wrong),
 		CASE(an_interrupt_stops_the_clusters_and_lets_the_application_clean_up),
+		CASE(grp_10_a_missing_group_is_reported_everywhere),
 	};
 
 	return suite_main(argc, argv, "e2e/test_drill", cases, sizeof(cases) / sizeof(cases[0]));

@@ -470,6 +470,18 @@ START_TEST(randomly_damaged_exports_import_twice_or_fail_with_a_place)
 }
 END_TEST
 
+START_TEST(grp_10_outbound_call_rollover_is_stored)
+{
+	bat_import(CLUSTER PHONES "Outbound Call Rollover\nSEP1,P,7931,rollover to any line\n"
+				  "SEP2,P,7931,No Rollover\nSEP3,P,7931,Sometimes\n");
+	SELECTS("SELECT name, value FROM device JOIN rehomeaxl ON owner = pkid",
+		"SEP1|Rollover to any line");
+	ck_assert(bat_noted("warnings", "Outbound Call Rollover", "SEP3"));
+	bat_import(PHONES "Outbound Call Rollover\nSEP1,P,7931,No Rollover\n");
+	SELECTS("SELECT count(*) FROM rehomeaxl", "0");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, bat_set_up, bat_tear_down)
@@ -493,6 +505,7 @@ int main(int argc, char **argv)
 		CASE(users_get_their_groups_and_devices_but_no_credentials),
 		CASE(random_spreadsheet_forms_give_the_same_database),
 		CASE(randomly_damaged_exports_import_twice_or_fail_with_a_place),
+		CASE(grp_10_outbound_call_rollover_is_stored),
 	};
 
 	cases[0].loop_to = (int)(sizeof(errors) / sizeof(errors[0]));

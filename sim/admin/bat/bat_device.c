@@ -2,6 +2,7 @@
 #include "sim/admin/bat/bat_route.h"
 
 #include <ctype.h>
+#include <sqlite3.h>
 #include <string.h>
 #include <strings.h>
 
@@ -247,6 +248,43 @@ static void note_controllers(struct bat *bat, const struct bat_row *row, const c
 	}
 }
 
+/* The setting determines which users can control the phone (GRP-10). It is stored where AXL has it. */
+static int write_rollover(struct bat *bat, struct bat_row *row, const struct bat_draft *d,
+			  struct db_error *e)
+{
+	static const char *const values[] = { "No Rollover", "Rollover Within Same DN",
+					      "Rollover to any line", NULL };
+	static const char clear[] =
+		"DELETE FROM rehomeaxl WHERE element = 'outboundCallRollover' AND "
+		"value <> ?2 AND owner = (SELECT pkid FROM device WHERE name = ?1)";
+	static const char set[] =
+		"INSERT OR IGNORE INTO rehomeaxl (owner, element, value) SELECT pkid, "
+		"'outboundCallRollover', ?2 FROM device WHERE name = ?1";
+	const int before = sqlite3_total_changes(db_sqlite(bat->admin->db));
+	const char *const *value = values, *args[2] = { d->name };
+
+	if (!bat_has(row, BAT_F_ROLLOVER, 0))
+		return 0;
+	while (*value && strcasecmp(*value, bat_get(row, BAT_F_ROLLOVER, 0)) != 0)
+		value++;
+	args[1] = *value;
+	if (!*value)
+		bat_warn(bat,
+			 "the Outbound Call Rollover of these phones is unknown and is ignored",
+			 d->name);
+	else if (admin_run(bat->admin, &d->object, "Changing", clear, 2, args, e) ||
+		 (value != values &&
+		  admin_run(bat->admin, &d->object, "Changing", set, 2, args, e)))
+		return e->code;
+	if (sqlite3_total_changes(db_sqlite(bat->admin->db)) == before)
+		return 0;
+	bat->modified = true;
+	row->outcome = row->outcome == BAT_UNCHANGED ? BAT_CHANGED : row->outcome;
+	/* This notifies a running cluster. */
+	return admin_run(bat->admin, &d->object, "Changing",
+			 "UPDATE device SET name = name WHERE name = ?1", 1, args, e);
+}
+
 static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e)
 {
 	const struct bat_place at = name_place(row);
@@ -284,7 +322,7 @@ static int write_device(struct bat *bat, struct bat_row *row, struct db_error *e
 		row->outcome = d.outcome;
 	bat_marks(bat, row, 0, d.name);
 	note_controllers(bat, row, d.name);
-	if (bat_write_lines(bat, row, d.name, e))
+	if (write_rollover(bat, row, &d, e) || bat_write_lines(bat, row, d.name, e))
 		return e->code;
 	bat_count(bat, d.object.kind, row->outcome);
 	return 0;

@@ -4,7 +4,8 @@ local c = cluster [[ return {
 	nodes = { "ccm1" }, groups = { g = { "ccm1" } }, pools = { p = "g" },
 	phones = { { "SEP000000001001", dn = "1001", model = 8845 }, { "SEP000000001002", dn = "1002" } },
 	translations = { { "6.X+#", discard = "PreDot Trailing-#" } },
-	users = { ivr = { application = true, password = "ivr", groups = { "Standard CTI Enabled" },
+	users = { ivr = { application = true, password = "ivr",
+		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of Phones supporting Connected Xfer and conf" },
 		devices = { "SEP000000001001" } } },
 	parameters = { ["T302 Timer"] = 60000 },
 } ]]

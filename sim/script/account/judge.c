@@ -202,6 +202,29 @@ static void judge_whole(struct engine *e)
 			    "the scenario starts a cluster, but has neither a check nor an action");
 }
 
+/* GRP-10. Only the first alarm becomes a note. */
+static void judge_user_groups(struct engine *e)
+{
+	const char *name = alarm_def(ALARM_CtiUserGroupMissing)->name;
+
+	for (size_t i = 0; e->history && i < sim_history_n(e->history); i++) {
+		const struct sim_event *event = sim_history_at(e->history, i);
+		char line[ALARM_LINE_MAX];
+		struct alarm_line alarm;
+
+		if (event->kind != SIM_EVENT_ALARM ||
+		    !memmem(event->bytes, event->len, name, strlen(name)))
+			continue;
+		snprintf(line, sizeof(line), "%.*s", (int)event->len, event->bytes);
+		if (alarm_parse(&alarm, line) == 0 && alarm.id == ALARM_CtiUserGroupMissing)
+			warning_add(e, NOTE, 1, "missing-group",
+				    "user %s is not in '%s', which CUCM requires for some of its "
+				    "phones; realistic mode enforces this",
+				    alarm_value(&alarm, "LoginUserId"),
+				    alarm_value(&alarm, "UserGroup"));
+	}
+}
+
 void account_judge(struct engine *e)
 {
 	const struct account *a = e->account;
@@ -211,6 +234,7 @@ void account_judge(struct engine *e)
 	for (size_t i = 0; i < a->sites_n; i++)
 		judge_keys(e, &a->sites[i]);
 	faults_judge_opens(e);
+	judge_user_groups(e);
 	/* A run that ended early has not reached the rest for that reason. */
 	if (e->fatal)
 		return;

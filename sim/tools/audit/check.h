@@ -115,10 +115,11 @@ audit_check_prepare audit_prepare_routers;
 /* finding_maintenance.c */
 audit_check_run audit_check_order, audit_check_step, audit_check_restarted_application;
 /* finding_application.c */
-audit_check_run audit_check_login, audit_check_role, audit_check_cti_control,
-	audit_check_ctimanagers, audit_check_ctimanager_limit, audit_check_provider_limit;
+audit_check_run audit_check_login, audit_check_role, audit_check_phone_rights,
+	audit_check_cti_control, audit_check_ctimanagers, audit_check_ctimanager_limit,
+	audit_check_provider_limit;
 audit_check_prepare audit_prepare_ctimanagers;
-extern const char audit_role_sql[], audit_cti_control_sql[];
+extern const char audit_role_sql[], audit_phone_rights_sql[], audit_cti_control_sql[];
 /* finding_route_point.c */
 audit_check_run audit_check_route_point;
 /* finding_trunk.c */

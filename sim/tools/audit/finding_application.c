@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "common/db/db_phone_rights.h"
 #include "sim/base/json_text.h"
+#include "sim/host/host.h"
 #include "sim/tools/audit/service.h"
 
 #define NAMES_SHOWN 3
@@ -282,6 +284,63 @@ struct audit_outcome audit_check_role(struct audit *a, const struct audit_subjec
 		json_array_append(finding->devices, d->name);
 	}
 	return audit_outcome(finding, doubt);
+}
+
+const char audit_phone_rights_sql[] =
+	"SELECT name FROM applicationuser WHERE name NOT IN ('" AUDIT_NAME "', '" SIM_SERVICE_USER
+	"') "
+	"UNION SELECT userid FROM enduser WHERE pkid IN (SELECT fkenduser FROM enduserdirgroupmap) "
+	"ORDER BY 1";
+
+struct listing {
+	struct audit *a;
+	struct audit_finding *finding;
+};
+
+static void list_phone(void *arg, const char *phone, const char *model, unsigned groups)
+{
+	const struct listing *l = arg;
+	const struct audit_device *d = audit_device(l->a, phone);
+
+	(void)model;
+	(void)groups;
+	if (d)
+		audit_finding_device(l->a, l->finding, (size_t)(d - l->a->devices));
+}
+
+/* Phones work without their application, so this is a warning. End users can be many, and share one. */
+struct audit_outcome audit_check_phone_rights(struct audit *a, const struct audit_subject *s)
+{
+	static const char people[] = "end users";
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
+	struct audit_finding *finding;
+	struct db_user user;
+	int n;
+
+	if (db_user_by_id(a->db, s->name, &user, NULL) < 0 || !(user.groups & DB_GROUP_CTI_ENABLED))
+		return audit_passed();
+	n = db_missing_groups(a->db, s->name, NULL, missing, NULL);
+	if (n <= 0)
+		return audit_outcome(NULL, n ? "their phones cannot be read" : NULL);
+	finding = user.application ? NULL : audit_finding_of(a, "missing-cti-group", people, NULL);
+	if (!finding) {
+		finding = audit_finding_add(a, AUDIT_SITE, "missing-cti-group",
+					    user.application ? s->name : people);
+		finding->summary = audit_format(a, "Applications cannot open some phones: %s%s%s.",
+						missing[0].text, n > 1 ? "; " : "",
+						n > 1 ? missing[1].text : "");
+	}
+	audit_finding_about(finding, s->name);
+	json_array_append_new(finding->objects, sim_json_text(s->name));
+	finding->advice = json_array_size(finding->objects) > 1
+				  ? "Other end users lack such a group too. Add each user to its "
+				    "missing groups."
+				  : "Add the user to each missing group.";
+	db_each_barred_phone(a->db, s->name, NULL, list_phone, &(struct listing){ a, finding },
+			     NULL);
+	for (int i = 0; i < n; i++)
+		AUDIT_FIX(a, finding, "add", "membership", s->name, missing[i].group);
+	return audit_failed(finding);
 }
 
 enum { DEVICE, IS_ROUTE_POINT, USER, DEVICE_ALLOWS, BARRED_LINE };

@@ -79,12 +79,15 @@ static void end(struct audit_finding *finding, FILE *out, bool possible)
 
 static void write_user(FILE *out)
 {
-	fprintf(out,
-		"\n-- A user for the stand-ins of the applications.\n"
-		"c:administer \"add applicationuser " AUDIT_NAME " --password " AUDIT_NAME "\"\n"
-		"c:administer \"add membership " AUDIT_NAME " '%s'\"\n"
-		"c:administer \"add membership " AUDIT_NAME " '%s'\"\n",
-		db_group_name(DB_GROUP_CTI_ENABLED), db_group_name(DB_GROUP_CONTROL_ALL));
+	static const unsigned groups[] = { DB_GROUP_CTI_ENABLED, DB_GROUP_CONTROL_ALL,
+					   DB_GROUP_CONNECTED_XFER, DB_GROUP_ROLLOVER };
+
+	fputs("\n-- A user for the stand-ins of the applications.\n"
+	      "c:administer \"add applicationuser " AUDIT_NAME " --password " AUDIT_NAME "\"\n",
+	      out);
+	for (size_t i = 0; i < sizeof(groups) / sizeof(groups[0]); i++)
+		fprintf(out, "c:administer \"add membership " AUDIT_NAME " '%s'\"\n",
+			db_group_name(groups[i]));
 }
 
 /* Defines the variable appN. An application without a list tries the first node. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "common/db/db_phone_rights.h"
 #include "sim/tools/audit/sites.h"
 
 #define OPENS_AT_ONCE 1024
@@ -43,6 +44,7 @@ int audit_stand_ins_configure(struct audit *a, struct db_error *why)
 					   .password = AUDIT_NAME };
 
 	if (db_add_user(a->db, &user, why) < 0 ||
+	    db_join_phone_groups(a->db, AUDIT_NAME, why) < 0 ||
 	    db_join_group(a->db, AUDIT_NAME, db_group_name(DB_GROUP_CTI_ENABLED), why) < 0)
 		return -1;
 	return db_join_group(a->db, AUDIT_NAME, db_group_name(DB_GROUP_CONTROL_ALL), why);

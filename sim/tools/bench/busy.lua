@@ -14,7 +14,8 @@ return {
 	},
 	ports = { { "CTIP_300001", count = %d, dn = "300001", pool = "one" } },
 	users = { bench = { application = true, password = "bench",
-		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices" } } },
+		groups = { "Standard CTI Enabled", "Standard CTI Allow Control of All Devices",
+			"Standard CTI Allow Control of Phones supporting Connected Xfer and conf" } } },
 	parameters = { ["Maximum Number of Registered Devices"] = 1000000,
 		["Maximum Devices Per Provider"] = 1000000, ["Maximum Devices Per Node"] = 1000000 },
 }

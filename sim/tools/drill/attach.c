@@ -228,8 +228,10 @@ static void serve(void *arg)
 		    sim_host_interrupted(s->host);
 }
 
-/* The number of the application's connections. With a user, only those that log in as that user. */
-static int count_connections(struct sim_host *host, struct sim_program *app, const char *user)
+/* The number of the application's connections. With a user, only those that log in as that user.
+ * The names of all its users become keys of `users`, unless that is NULL. */
+static int count_connections(struct sim_host *host, struct sim_program *app, const char *user,
+			     json_t *users)
 {
 	int n = 0;
 
@@ -238,12 +240,16 @@ static int count_connections(struct sim_host *host, struct sim_program *app, con
 		struct cluster_state *s = state_new(host);
 		bool found = p && p->state != SIM_DOWN && !*user;
 
-		if (p && *user)
+		if (p && (*user || users))
 			state_ask(s, state_program_at(s, p->node, p->app), SIM_DOOR_ABOUT,
 				  ROLE_PROVIDER, NULL, SECOND_NS);
-		STATE_EACH (provider, s, NULL, ROLE_PROVIDER)
-			found |= provider->details->user &&
-				 !strcasecmp(provider->details->user, user);
+		STATE_EACH (provider, s, NULL, ROLE_PROVIDER) {
+			const char *name = provider->details->user;
+
+			found |= name && !strcasecmp(name, user);
+			if (name && users)
+				json_object_set_new(users, name, json_true());
+		}
 		state_destroy(&s);
 		n += found;
 	}
@@ -261,19 +267,20 @@ static bool is_further_connection(struct sim_host *host, const struct sim_progra
 
 static json_t *find(struct sim_host *host, const char *name, const char *user)
 {
-	json_t *apps = json_array(), *others = json_array();
+	json_t *apps = json_array(), *others = json_array(), *users = json_object();
 
 	for (struct sim_program *p = host->programs; p < host->programs + host->programs_n; p++) {
-		const int n = sim_host_spawned(host, p) ? count_connections(host, p, "") : 0;
+		const int n = sim_host_spawned(host, p) ? count_connections(host, p, "", NULL) : 0;
 
 		if (!n || is_further_connection(host, p))
 			continue;
-		if ((*name && strcmp(p->name + 4, name) != 0) || !count_connections(host, p, user))
+		if ((*name && strcmp(p->name + 4, name) != 0) ||
+		    !count_connections(host, p, user, *user ? NULL : users))
 			json_array_append_new(others, json_sprintf("%s is not tested.", p->name));
 		else if (!json_array_append_new(apps, json_pack("[s, i]", p->name + 4, n)))
 			host->drilled = p;
 	}
-	return json_pack("{s:o, s:o}", "apps", apps, "others", others);
+	return json_pack("{s:o, s:o, s:o}", "apps", apps, "others", others, "users", users);
 }
 
 static void run_row(struct session *s, const char *path)

@@ -187,6 +187,7 @@ static int explain_healthy(const struct drill *d, struct sim_error *err)
 	fprintf(stderr,
 		"rehome: drill: the healthy run did not pass, so no fault was injected.\n%.*s\n%s",
 		(int)strcspn(cells.cause, "\n"), cells.cause, series_text(r, "log"));
+	drill_show_missing_groups(d, stderr);
 	return sim_fail(err, r->verdict == SIM_UNKNOWN ? SIM_UNKNOWN : SIM_USAGE, "%s", "");
 }
 
@@ -225,7 +226,8 @@ static int run(struct drill *d, const struct sim_command *c, struct sim_error *e
 	if (d->supervisor || (d->relay.fixed ? d->relay.port : d->relay.listen))
 		d->jobs = 1; /* rows cannot share a cluster or a port */
 	sim_job_interruptible();
-	if ((d->supervisor && drill_choose(d, c, err) < 0) || drill_run(d, err) < 0)
+	if ((d->supervisor && drill_choose(d, c, err) < 0) ||
+	    drill_find_missing_groups(d, err) < 0 || drill_run(d, err) < 0)
 		return -1;
 	sim_job_checked(drill_count(d, "passed"));
 	return conclude(d, page, junit, err);
@@ -248,6 +250,8 @@ void drill_free(struct drill *d)
 	free(d->rows);
 	d->rows = NULL;
 	d->rows_n = 0;
+	json_decref(d->missing_groups);
+	d->missing_groups = NULL;
 	sim_topology_destroy(&d->topology);
 }
 

@@ -96,6 +96,7 @@ struct drill {
 	char report[400];      /* the directory of the bundles and the page */
 	const char *scenarios; /* the directory of the scenarios */
 	bool json, terminal;
+	json_t *missing_groups; /* sentences; see drill_find_missing_groups */
 
 	struct drill_row healthy, *rows;
 	struct drill_row others[DRILL_OTHERS]; /* the healthy runs of further numbers and keys */
@@ -223,11 +224,14 @@ char *drill_notes(const struct drill *d);
 const char *drill_table_note(const struct drill *d);
 /* An array of sentences that say what the verdicts do not cover. The caller frees it. */
 json_t *drill_unchecked(const struct drill *d);
+/* Finds the groups that the phones of the application require, and its user lacks. */
+int drill_find_missing_groups(struct drill *d, struct sim_error *err);
 
 /* ---- table.c, page.c ----------------------------------------------------------------- */
 
 void drill_show_begin(const struct drill *d);
 void drill_show_progress(struct drill *d, const struct series *s, const struct series_job *jobs);
+void drill_show_missing_groups(const struct drill *d, FILE *out);
 void drill_show_end(const struct drill *d, const char *page);
 int drill_write_page(const struct drill *d, const char *path, struct sim_error *err);
 

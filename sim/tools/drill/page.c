@@ -185,6 +185,9 @@ int drill_write_page(const struct drill *d, const char *path, struct sim_error *
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
 	put_head(out.file, d);
+	for (size_t i = 0; i < json_array_size(d->missing_groups); i++)
+		xml_put(out.file, "<p><strong>Warning:</strong> ",
+			json_string_value(json_array_get(d->missing_groups, i)), ".</p>\n");
 	if (d->healthy.device)
 		put_results(out.file, d);
 	fputs("<h2>Healthy run</h2>\n", out.file);

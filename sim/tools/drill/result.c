@@ -163,6 +163,7 @@ json_t *drill_json(const struct drill *d)
 	json_object_set_new(all, "numbers", numbers_json(d));
 	json_object_set_new(all, "failures", drill_failures(d));
 	json_object_set_new(all, "unchecked", drill_unchecked(d));
+	json_object_set(all, "missing_groups", d->missing_groups);
 	json_object_set_new(all, "took_ms", json_integer((series_now() - d->began_ns) / 1000000));
 	return all;
 }
@@ -176,6 +177,10 @@ static void add_notes(const struct drill *d, json_t *told)
 		json_array_append_new(notes, json_pack("{s:i, s:s, s:O}", "line", (int)i + 1,
 						       "severity", "not checked", "message",
 						       json_array_get(unchecked, i)));
+	for (size_t i = 0; i < json_array_size(d->missing_groups); i++)
+		json_array_append_new(notes, json_pack("{s:i, s:s, s:O}", "line", 1, "severity",
+						       "missing group", "message",
+						       json_array_get(d->missing_groups, i)));
 	json_object_set_new(told, "warnings", notes);
 	json_decref(unchecked);
 }

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "common/db/db_phone_rights.h"
+#include "sim/base/json_text.h"
+
 #define LINES_SHOWN 5
 
 static void print_steps(const json_t *work, FILE *f)
@@ -192,4 +195,31 @@ json_t *drill_unchecked(const struct drill *d)
 	}
 	json_decref(seen);
 	return all;
+}
+
+static int add_missing_groups(struct drill *d, struct db *db, const char *user,
+			      struct sim_error *err)
+{
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
+	struct db_error why;
+	const int n = db_missing_groups(db, user, NULL, missing, &why);
+
+	for (int i = 0; i < n; i++)
+		json_array_append_new(d->missing_groups, sim_json_text(missing[i].text));
+	return n < 0 ? sim_fail(err, SIM_UNKNOWN, "drill: %s", why.text) : 0;
+}
+
+int drill_find_missing_groups(struct drill *d, struct sim_error *err)
+{
+	json_t *users = json_object_get(d->found, "users");
+	struct db *db = NULL;
+	int rc = sim_topology_scratch(d->topology, 1, &db, err);
+
+	d->missing_groups = json_array();
+	if (!rc && d->user)
+		rc = add_missing_groups(d, db, d->user, err);
+	for (void *at = json_object_iter(users); at && !rc; at = json_object_iter_next(users, at))
+		rc = add_missing_groups(d, db, json_object_iter_key(at), err);
+	db_close(&db);
+	return rc;
 }

@@ -174,6 +174,13 @@ static void show_table(const struct drill *d)
 	fputs(drill_table_note(d), stdout);
 }
 
+void drill_show_missing_groups(const struct drill *d, FILE *out)
+{
+	for (size_t i = 0; i < json_array_size(d->missing_groups); i++)
+		fprintf(out, "warning: %s\n",
+			json_string_value(json_array_get(d->missing_groups, i)));
+}
+
 void drill_show_end(const struct drill *d, const char *page)
 {
 	char *notes = drill_notes(d), *profile = drill_profile(d), rerun[DRILL_RERUN_SIZE];
@@ -202,6 +209,7 @@ void drill_show_end(const struct drill *d, const char *page)
 	sim_wrap_help(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (%s)\n", *notes ? "\n" : "", page, d->scenarios,
 	       drill_rerun(d, d->clock_rate, rerun));
+	drill_show_missing_groups(d, stdout);
 	printf("%u recovered, %u failed, %u unknown, %u skipped in %.0f s\n",
 	       drill_count(d, "passed"), drill_count(d, "failed"), drill_count(d, "unknown"),
 	       drill_count(d, "skipped"), (double)(series_now() - d->began_ns) / 1e9);
