@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/db/db_phone_rights.h"
 #include "common/db/db_stock.h"
 #include "sim/manage/axl/axl.h"
 #include "tests/lib/manage.h"
@@ -83,7 +84,9 @@ START_TEST(the_response_has_the_version_of_the_request)
 		{ API "1.0", NULL, "1.0" },
 		{ "urn:other", "CUCM:DB ver=12.0 listCss", "12.0" },
 		{ "urn:other", NULL, "11.5" },
-		{ API "10.5", NULL, NULL },
+		{ API "10.5", NULL, "10.5" },
+		{ "urn:other", "CUCM:DB ver=10.0", "10.0" },
+		{ API "9.1", NULL, NULL },
 		{ API "14.0", "CUCM:DB ver=99.0", NULL },
 	};
 	char start[200];
@@ -95,7 +98,8 @@ START_TEST(the_response_has_the_version_of_the_request)
 		snprintf(start, sizeof(start),
 			 "<soapenv:Body><ns:listCssResponse xmlns:ns=\"" API "%s\" sequence=\"7\">",
 			 cases[i][2] ? cases[i][2] : "");
-		has(cases[i][2] ? start : "Supported axl versions are 11.x, 12.x, 14.0 and 15.0");
+		has(cases[i][2] ? start
+				: "Supported axl versions are 10.x, 11.x, 12.x, 14.0 and 15.0");
 	}
 	managed_get(m, "/axl/");
 	has("The AXL Web Service is working and accepting requests.");
@@ -604,6 +608,41 @@ START_TEST(gateways_local_route_groups_and_srst_references_survive_updates)
 }
 END_TEST
 
+START_TEST(version_10_omits_later_elements)
+{
+	for (int major = 10; major <= 11; major++) {
+		managed_soap(m, "/axl/",
+			     "<getPhone xmlns=\"" API
+			     "%d.5\"><name>SEP000000000001</name></getPhone>",
+			     major);
+		IS("//phone/name", "SEP000000000001");
+		IS("count(//elinGroup)", major == 10 ? "0" : "1");
+	}
+}
+END_TEST
+
+START_TEST(grp_10_rollover_requires_its_group_and_notifies_the_cluster)
+{
+	static const char *const values[] = { "Rollover to any line", "No Rollover" };
+	struct db_missing_group missing[DB_PHONE_GROUPS_N];
+
+	for (int i = 0; i < 2; i++) {
+		ck_assert_int_eq(sqlite3_exec(db_sqlite(m->db), "DELETE FROM rehomechange", NULL,
+					      NULL, NULL),
+				 0);
+		ok("updatePhone",
+		   "<name>SEP000000000001</name><outboundCallRollover>%s</outboundCallRollover>",
+		   values[i]);
+		ck_assert_int_eq(db_missing_groups(m->db, "ivr", NULL, missing, NULL), !i);
+		ck_assert_int_eq(sqlite3_exec(db_sqlite(m->db),
+					      "DELETE FROM rehomechange WHERE tablename = 'device'",
+					      NULL, NULL, NULL),
+				 0);
+		ck_assert_int_gt(sqlite3_changes(db_sqlite(m->db)), 0);
+	}
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -628,6 +667,8 @@ int main(int argc, char **argv)
 		CASE(parameters_are_found_by_their_internal_names),
 		CASE(a_header_names_the_elements_that_are_not_simulated),
 		CASE(gateways_local_route_groups_and_srst_references_survive_updates),
+		CASE(version_10_omits_later_elements),
+		CASE(grp_10_rollover_requires_its_group_and_notifies_the_cluster),
 	};
 
 	return suite_main(argc, argv, "cluster/test_axl_objects", cases,

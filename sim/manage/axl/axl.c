@@ -35,9 +35,9 @@ static const struct version {
 	const char *name;
 	int schema;
 } versions[] = {
-	{ "1.0", 115 }, /* means the oldest supported version */
-	{ "11.0", 110 }, { "11.5", 115 }, { "12.0", 120 },
-	{ "12.5", 125 }, { "14.0", 140 }, { "15.0", 150 },
+	{ "1.0", 115 }, /* an alias of 11.5 */
+	{ "10.0", 100 }, { "10.5", 105 }, { "11.0", 110 }, { "11.5", 115 },
+	{ "12.0", 120 }, { "12.5", 125 }, { "14.0", 140 }, { "15.0", 150 },
 };
 
 static int fault(struct axl_request *request, int code, const char *text, const char *more)
@@ -227,7 +227,7 @@ static void respond(struct axl_request *request, const struct envelope *e)
 	if (!version) {
 		manage_refuse(request->call, STATUS_INCORRECT,
 			      "Incorrect axl version. Supported axl versions are "
-			      "11.x, 12.x, 14.0 and 15.0");
+			      "10.x, 11.x, 12.x, 14.0 and 15.0");
 		return;
 	}
 	request->version = version->schema;

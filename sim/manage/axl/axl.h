@@ -32,7 +32,7 @@ struct axl_request {
 	FILE *out;		  /* call->out */
 	const xmlNode *operation; /* the Body's first child */
 	const char *name;	  /* its local name */
-	int version;		  /* of the schema: 110, 115, 120, 125, 140 or 150 */
+	int version;		  /* of the schema: 100 for 10.0, 115 for 11.5 */
 	const void *subject;	  /* for the operation: whatever its finder has put here */
 	void *state;		  /* from its family's open */
 	struct axl_throttle *throttle;
