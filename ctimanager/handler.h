@@ -30,6 +30,7 @@ enum handler_state {
 #define CAPABILITY_SUPER	16
 #define CAPABILITY_MODIFY_CGPN	32
 #define CAPABILITY_PARK_MONITOR 64
+#define CAPABILITY_AUTO_PICKUP	128 /* from a parameter, not from a group */
 
 /* What it knows of the user's rights (handler_control.c). */
 struct handler_control {
@@ -98,7 +99,7 @@ sdl_handler ctim_handler_on_user_settings_res;
 sdl_handler ctim_handler_on_still_opening, ctim_handler_on_open_time;
 void ctim_handler_forget_password(struct cti_handler *h);
 /* What a user's groups allow, as CAPABILITY_... */
-uint32_t ctim_handler_capabilities(const CtiUserSettingsRes *res);
+uint32_t ctim_handler_capabilities(struct sdl_process *self, const CtiUserSettingsRes *res);
 
 /* The user's rights and devices as they change (handler_control.c). */
 void ctim_handler_control_begin(struct sdl_process *self);

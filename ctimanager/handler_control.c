@@ -143,7 +143,7 @@ int ctim_handler_on_user_settings(struct sdl_process *self, const struct sdl_sig
 	if (res->result || !res->cti_enabled)
 		return ctim_handler_shut(self, CTIERR_DIRECTORY_LOGIN_NOT_ALLOWED);
 	ctim_handler_note_groups(self, res);
-	h->capabilities = ctim_handler_capabilities(res);
+	h->capabilities = ctim_handler_capabilities(self, res);
 	if (h->capabilities != before) {
 		event.has_provider_id = true;
 		event.provider_id = h->provider_id;

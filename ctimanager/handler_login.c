@@ -224,9 +224,12 @@ int ctim_handler_on_no_answer_to_login(struct sdl_process *self, const struct sd
 	return refuse_login(self, CTIERR_DIRECTORY_LOGIN_TIMEOUT);
 }
 
-uint32_t ctim_handler_capabilities(const CtiUserSettingsRes *res)
+uint32_t ctim_handler_capabilities(struct sdl_process *self, const CtiUserSettingsRes *res)
 {
+	const bool auto_pickup = param_value(sdl_params(self), PARAM_AUTO_CALL_PICKUP_ENABLED);
+
 	return (uint32_t)((res->super_provider ? CAPABILITY_SUPER : 0) |
+			  (auto_pickup ? CAPABILITY_AUTO_PICKUP : 0) |
 			  (res->modify_calling_number ? CAPABILITY_MODIFY_CGPN : 0) |
 			  (res->park_monitoring ? CAPABILITY_PARK_MONITOR : 0) |
 			  (res->srtp_key_material ? CAPABILITY_SRTP_KEYS : 0));
@@ -281,7 +284,7 @@ int ctim_handler_on_user_settings_res(struct sdl_process *self, const struct sdl
 		sdl_timer_start(self, SIG_CtiProviderOpenTimer, open_ns);
 		return keep_opening(self);
 	}
-	h->capabilities = ctim_handler_capabilities(res);
+	h->capabilities = ctim_handler_capabilities(self, res);
 	ctim_alarm(self, ALARM_CtiProviderOpened, { "LoginUserId", h->user },
 		   { "SeqNumber", ctim_decimal(h->open_seq).text },
 		   { "Version", ctim_decimal(PROTOCOL_VERSION).text },

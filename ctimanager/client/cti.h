@@ -104,6 +104,7 @@ enum {
 	CTI_MAY_CONTROL_ALL_DEVICES = 16,
 	CTI_MAY_MODIFY_CALLING_NUMBER = 32,
 	CTI_MAY_MONITOR_PARK = 64,
+	CTI_MAY_AUTO_PICKUP = 128, /* the parameter Auto Call Pickup Enabled */
 };
 
 /* Longest texts, without their end. Users as the database has them: over 31 a CTIManager refuses. */

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.cisco.jtapi.extensions.CiscoCall;
 import com.cisco.jtapi.extensions.CiscoCallID;
 import com.cisco.jtapi.extensions.CiscoConnection;
+import com.cisco.jtapi.extensions.CiscoProviderCapabilities;
 import com.cisco.jtapi.extensions.CiscoRTPHandle;
 import com.cisco.jtapi.extensions.CiscoRTPOutputStartedEv;
 import com.cisco.jtapi.extensions.CiscoTerminal;
@@ -150,5 +151,15 @@ class IdentifierTest extends CallFixture {
         assertTrue(terminal("A").isRegistered());
         cluster.run("kill ccm2:ctimanager", "kill ccm1:ctimanager");
         assertFalse(terminal("A").isRegistered());
+    }
+
+    @Test
+    void can_auto_pickup_follows_the_service_parameter() {
+        assertFalse(((CiscoProviderCapabilities) provider.getCapabilities()).canAutoPickup());
+        stop();
+        start(new Cluster("return { nodes = { 'ccm1', 'ccm2' },"
+                + " parameters = { ['Auto Call Pickup Enabled'] = true }, users = { app = {"
+                + " password = 'app', groups = { 'Standard CTI Enabled' } } } }"));
+        assertTrue(((CiscoProviderCapabilities) provider.getCapabilities()).canAutoPickup());
     }
 }

@@ -180,6 +180,14 @@ class KitTest {
     }
 
     @Test
+    void phone_that_needs_another_group_gets_an_error() throws Exception {
+        host = new KitHost(new Cluster(write(read(TOPOLOGY).replace("count", "model = 8841, count")
+                .replace("nodes", "parameters = { ['Strict Phone Rights'] = 1 }, nodes"))
+                .toString()));
+        assertHas("SEP0011223344A1 is restricted", run(2, "hold"));
+    }
+
+    @Test
     void cleanup_that_cannot_finish_says_what_is_left() throws Exception {
         host.cluster.run("phone 48153 forward 48154");
         assertHas("a test phone is forwarded", run(2, "ctimanager-fails --failures"));

@@ -30,6 +30,7 @@ class Capability(enum.IntFlag):
     CONTROL_ALL_DEVICES = 16
     MODIFY_CALLING_NUMBER = 32
     MONITOR_PARK = 64
+    AUTO_PICKUP = 128
 
 
 def connect(user: str | None = None, password: str | None = None,

@@ -16,6 +16,7 @@ final class ProviderFeatures {
     private static final int ALL_DEVICES = 16;
     private static final int CALLING_NUMBER = 32;
     private static final int PARK = 64;
+    private static final int AUTO_PICKUP = 128;
 
     /** Whether phones and ports stay open to report their registrations. */
     boolean monitorsTerminals;
@@ -35,7 +36,8 @@ final class ProviderFeatures {
     }
 
     CiscoProviderCapabilities capabilities() {
-        return new CiscoProviderCapabilitiesImpl(may(ALL_DEVICES), may(PARK), may(CALLING_NUMBER));
+        return new CiscoProviderCapabilitiesImpl(may(ALL_DEVICES), may(PARK), may(CALLING_NUMBER),
+                may(AUTO_PICKUP));
     }
 
     void userChanged(Message event) {
