@@ -444,7 +444,7 @@ START_TEST(a_topology_can_name_every_group_that_axl_lists)
 	int listed;
 
 	managed_soap(m, "/axl/", AXL("listUserGroup", ""));
-	listed = atoi(managed_xpath(m, "count(//userGroup)"));
+	listed = (int)strtol(managed_xpath(m, "count(//userGroup)"), NULL, 10);
 	ck_assert_int_ge(listed, 30);
 	end += sprintf(end,
 		       "return { nodes = { 'a' }, groups = { g = { 'a' } }, pools = { p = 'g' },\n"
@@ -461,7 +461,7 @@ START_TEST(a_topology_can_name_every_group_that_axl_lists)
 	m->user = "reader";
 	m->password = "x";
 	managed_soap(m, "/axl/", AXL("getUser", "<userid>all</userid>"));
-	ck_assert_int_eq(atoi(managed_xpath(m, "count(//userGroup)")), listed);
+	ck_assert_int_eq((int)strtol(managed_xpath(m, "count(//userGroup)"), NULL, 10), listed);
 	ck_assert_uint_eq(write_status(), 403);
 }
 END_TEST

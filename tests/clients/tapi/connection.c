@@ -186,7 +186,8 @@ static function replace_import(const char *name, function with)
 		for (function *slot = (void *)(base + from->FirstThunk); *entry; entry++, slot++) {
 			function old = *slot;
 
-			if (strcmp(base + *entry + offsetof(IMAGE_IMPORT_BY_NAME, Name), name) != 0)
+			if (strcmp((char *)((IMAGE_IMPORT_BY_NAME *)(base + *entry))->Name, name) !=
+			    0)
 				continue;
 			VirtualProtect(slot, sizeof(*slot), PAGE_READWRITE, &(DWORD){ 0 });
 			*slot = with;
