@@ -184,7 +184,7 @@ class KitTest {
         host = new KitHost(new Cluster(write(read(TOPOLOGY).replace("count", "model = 8841, count")
                 .replace("nodes", "parameters = { ['Strict Phone Rights'] = 1 }, nodes"))
                 .toString()));
-        assertHas("SEP0011223344A1 is restricted", run(2, "hold"));
+        assertHas(":5: SEP0011223344A1 is restricted; allow CTI control", run(2, "hold"));
     }
 
     @Test
