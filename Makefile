@@ -1,5 +1,5 @@
 # Rehome. Targets: all (default), jtapi, tapi, tests, check, asan, valgrind, fuzz, fuzz-nightly, install,
-# uninstall, deb, image, dist, clean; see README.md and docs/install.md.
+# uninstall, deb, image, dist, clean; see README.md and docs/guides/install.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
@@ -67,7 +67,7 @@ PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html si
             *.svg *.wsdl) $(wildcard $(addprefix sim/tools/bench/*.,lua java xml cfg) \
             sim/tools/bench/windows/*.c)))
 # The pages that `rehome reference` prints.
-PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/%.md,topologies events codes parameters)))
+PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/reference/%.md,topologies events codes parameters)))
 GENERATED = $(GEN_H) $(SQL_INC) $(PAGE_INC) $B/gen/sonames.h
 
 # One archive per folder; includes point one way: common <- sdl <- {callmanager, ctimanager} <- sim.
@@ -92,7 +92,7 @@ TESTS := $(patsubst tests/%.c,$B/tests/%,$(wildcard tests/*/test_*.c))
 TESTLIB := $(call obj,$(filter-out $(wildcard tests/*/test_*.c tests/fuzz/*.c),$(wildcard tests/*/*.c)))
 # Targets of libFuzzer: tests/fuzz/fuzz_NAME.c; see scripts/fuzz.
 FUZZERS := $(patsubst tests/fuzz/%.c,$B/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
-# Applications that ship with the cluster: sim/apps/NAME/main.c; see docs/applications.md.
+# Applications that ship with the cluster: sim/apps/NAME/main.c; see docs/reference/applications.md.
 APPS := $(shell sed -n 's/^APP_KIND(\(.*\))$$/\1/p' sim/app/kind.def)
 PROGRAMS := $B/rehome $B/callmanager $B/ctimanager $B/phones $B/ctiapp $B/management $(APPS:%=$B/%)
 
@@ -211,7 +211,7 @@ $B/obj/tests/%.o: NO_FORTIFY := -U_FORTIFY_SOURCE
 $B/requirements $B/requirements-tests:
 	@missing=$$(scripts/requirements $(if $(filter %-tests,$@),--tests)) || { \
 		echo "Cannot build Rehome. Missing:"; echo "$$missing" | sed 's/^/  /'; \
-		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/install.md."; exit 1; } >&2
+		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/guides/install.md."; exit 1; } >&2
 	@mkdir -p $(@D) && touch $@
 $(TESTLIB) $(TESTS:$B/%=$B/obj/%.o) $(call obj,$(SRC_tapi)): | $B/requirements-tests
 

@@ -8,7 +8,7 @@
 static const unsigned phone_groups[DB_PHONE_GROUPS_N] = { DB_GROUP_CONNECTED_XFER,
 							  DB_GROUP_ROLLOVER };
 
-/* Cisco states the rules by series. docs/topologies.md lists the sources. */
+/* Cisco states the rules by series. docs/reference/topologies.md lists the sources. */
 static unsigned required_groups(const char *model, bool rolls_over)
 {
 	static const struct {

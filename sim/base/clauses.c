@@ -72,7 +72,8 @@ const struct sim_clause *sim_clauses(size_t *n)
 {
 	char path[PATH_MAX];
 
-	if (!clauses.read && sim_place(path, sizeof(path), "docs/clauses.md", "clauses.md")) {
+	if (!clauses.read &&
+	    sim_place(path, sizeof(path), "docs/internals/clauses.md", "clauses.md")) {
 		FILE *f = fopen(path, "re");
 
 		if (f) {

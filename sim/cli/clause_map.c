@@ -273,7 +273,8 @@ int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
 
 	if (!m.n)
 		return sim_fail(err, SIM_USAGE,
-				"cannot find docs/clauses.md in this directory, its parents or the "
+				"cannot find docs/internals/clauses.md in this directory, its "
+				"parents or the "
 				"installation");
 	m.rows = calloc(m.n, sizeof(*m.rows));
 	if (!m.rows)

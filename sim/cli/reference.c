@@ -14,22 +14,22 @@ static const struct {
 	{
 		"topologies",
 		"fields of a topology file, phone models, built-in topologies",
-#include "page/docs/topologies.md.inc"
+#include "page/docs/reference/topologies.md.inc"
 	},
 	{
 		"events",
 		"events of applications and phones with their fields, and alarms",
-#include "page/docs/events.md.inc"
+#include "page/docs/reference/events.md.inc"
 	},
 	{
 		"codes",
 		"causes, reasons, states and errors",
-#include "page/docs/codes.md.inc"
+#include "page/docs/reference/codes.md.inc"
 	},
 	{
 		"parameters",
 		"service, enterprise and jtapi.ini parameters",
-#include "page/docs/parameters.md.inc"
+#include "page/docs/reference/parameters.md.inc"
 	},
 };
 

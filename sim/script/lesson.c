@@ -1,4 +1,4 @@
-/* The functions of lessons (docs/lessons.md). In a plain run nobody answers: settings take their reference
+/* The functions of lessons (docs/reference/lessons.md). In a plain run nobody answers: settings take their reference
  * solutions, and every goal must be met. */
 #include <ctype.h>
 #include <lauxlib.h>

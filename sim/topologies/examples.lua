@@ -1,4 +1,4 @@
--- What the examples of docs/verbs.md are about: three-nodes, and for each verb that needs it a second group, a second
+-- What the examples of docs/reference/verbs.md are about: three-nodes, and for each verb that needs it a second group, a second
 -- pool, a site, park numbers and a pickup group.
 return {
 	nodes = { "ccm1", "ccm2", "ccm3" },

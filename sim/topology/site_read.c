@@ -1,5 +1,5 @@
 /* Reads the pools of a database, and makes sites of its locations and SRST references. The rules are
- * in docs/topologies.md, "Sites in a database". */
+ * in docs/reference/topologies.md, "Sites in a database". */
 #include "sim/topology/site.h"
 
 #include <ctype.h>

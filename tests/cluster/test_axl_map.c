@@ -397,7 +397,7 @@ START_TEST(the_manual_lists_each_type_with_its_operations)
 {
 	static const char *const verbs[] = { "get", "list", "add", "update", "remove" };
 	static char manual[30000];
-	FILE *file = fopen("docs/axl.md", "r");
+	FILE *file = fopen("docs/reference/axl.md", "r");
 	size_t rows = 0, hidden = 0;
 
 	ck_assert_ptr_nonnull(file);
@@ -418,7 +418,8 @@ START_TEST(the_manual_lists_each_type_with_its_operations)
 		snprintf(row + n, sizeof(row) - (size_t)n, "%s | %s%s",
 			 type->can == AXL_CAN_ALL ? " all" : "", type->kind ? "`" : "",
 			 type->kind ? type->kind : "");
-		ck_assert_msg(strstr(manual, row) != NULL, "docs/axl.md needs the row %s", row);
+		ck_assert_msg(strstr(manual, row) != NULL, "docs/reference/axl.md needs the row %s",
+			      row);
 	}
 	for (const char *at = strstr(manual, "\n| Type |"); at && at[1] == '|';
 	     at = strchr(at + 1, '\n'))

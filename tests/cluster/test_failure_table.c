@@ -315,13 +315,14 @@ START_TEST(the_document_is_that_of_the_table)
 {
 	char *now = failure_document();
 	char *there = calloc(1, strlen(now) + 2);
-	FILE *f = fopen("docs/failure-table.md", "re");
+	FILE *f = fopen("docs/internals/failure-table.md", "re");
 
 	ck_assert_msg(f, "run from the sources' top directory");
 	ck_assert_ptr_nonnull(there);
-	ck_assert_msg(fread(there, 1, strlen(now) + 1, f) == strlen(now) && !strcmp(there, now),
-		      "docs/failure-table.md is old: build/tests/cluster/test_failure_table "
-		      "--document >docs/failure-table.md");
+	ck_assert_msg(
+		fread(there, 1, strlen(now) + 1, f) == strlen(now) && !strcmp(there, now),
+		"docs/internals/failure-table.md is old: build/tests/cluster/test_failure_table "
+		"--document >docs/internals/failure-table.md");
 	fclose(f);
 	free(there);
 	free(now);

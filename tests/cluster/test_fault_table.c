@@ -1,6 +1,6 @@
 /* Every row of sim/host/fault/fault.def, through everything that handles faults or shows their effect.
  *
- * --document prints the table of faults in docs/scenarios.md. */
+ * --document prints the table of faults in docs/reference/scenarios.md. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -639,7 +639,7 @@ static void document(FILE *f)
 START_TEST(the_manual_has_the_table)
 {
 	static char page[200000];
-	FILE *f = fopen("docs/scenarios.md", "re");
+	FILE *f = fopen("docs/reference/scenarios.md", "re");
 	char *table;
 	size_t size;
 
@@ -649,9 +649,9 @@ START_TEST(the_manual_has_the_table)
 	f = checked_memstream(&table, &size);
 	document(f);
 	fclose(f);
-	ck_assert_msg(
-		strstr(page, table),
-		"replace the table of faults in docs/scenarios.md with the output of --document");
+	ck_assert_msg(strstr(page, table),
+		      "replace the table of faults in docs/reference/scenarios.md with the output "
+		      "of --document");
 	free(table);
 }
 END_TEST

@@ -1,4 +1,4 @@
-/* Refused actions: found for every kind of actor, and judged by the rules in docs/scenarios.md. */
+/* Refused actions: found for every kind of actor, and judged by the rules in docs/reference/scenarios.md. */
 #include <stdio.h>
 #include <string.h>
 

@@ -100,7 +100,7 @@ END_TEST
 
 START_TEST(the_lua_examples_of_the_manual_pass_as_one_scenario)
 {
-	FILE *page = fopen("docs/scenarios.md", "re");
+	FILE *page = fopen("docs/reference/scenarios.md", "re");
 	char line[500], text[8000] = "";
 	bool in_example = false;
 

@@ -1,4 +1,4 @@
-/* Checks that proved nothing, by the rules in docs/scenarios.md, and correct ones that look alike. */
+/* Checks that proved nothing, by the rules in docs/reference/scenarios.md, and correct ones that look alike. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -176,8 +176,8 @@ START_TEST(released_numbers_keep_their_meaning)
 	fclose(out);
 	for (; fgets(line + 1, sizeof(line) - 1, released); n++)
 		ck_assert_msg(strstr(now, line),
-			      "%s:%zu no longer holds:%sSee docs/compatibility.md", path, n + 1,
-			      line);
+			      "%s:%zu no longer holds:%sSee docs/reference/compatibility.md", path,
+			      n + 1, line);
 	ck_assert_uint_gt(n, 2000);
 	fclose(released);
 	free(now);

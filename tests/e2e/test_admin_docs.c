@@ -1,4 +1,4 @@
-/* The session of docs/administration.md, as it stands there: each command says what the page says. */
+/* The session of docs/reference/administration.md, as it stands there: each command says what the page says. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -16,7 +16,7 @@ static void set_up(void)
 {
 	const char *build = getenv("REHOME_BUILD");
 	static char full[PATH_MAX], path[PATH_MAX * 2];
-	FILE *f = fopen("docs/administration.md", "re");
+	FILE *f = fopen("docs/reference/administration.md", "re");
 
 	ck_assert_ptr_nonnull(f);
 	ck_assert_uint_lt(fread(page, 1, sizeof(page) - 1, f), sizeof(page) - 1);

@@ -1,4 +1,4 @@
-/* docs/walkthrough.md shows what happens: its ladders are those of a run on each host, and the files
+/* docs/internals/walkthrough.md shows what happens: its ladders are those of a run on each host, and the files
  * that it sends its reader to are there. */
 #include "tests/lib/suite.h"
 
@@ -39,8 +39,9 @@ END_TEST
 /* `folder/file.c`, as the walk names them. */
 START_TEST(the_files_that_the_page_names_are_there)
 {
-	FILE *f =
-		popen("cat docs/architecture.md docs/walkthrough.md docs/call-processing.md", "r");
+	FILE *f = popen("cat docs/internals/architecture.md docs/internals/walkthrough.md "
+			"docs/internals/call-processing.md",
+			"r");
 	char *at, *end;
 	int n = 0;
 

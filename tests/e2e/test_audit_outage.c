@@ -358,7 +358,7 @@ static void assert_times(const json_t *failure, const char *fault, int half_min,
 	ck_assert_int_le(audit_number(r, "all_s"), all_max);
 }
 
-/* The bounds follow from docs/outages.md: 10 registrations a second, and 22 to 52 s to notice a loss. */
+/* The bounds follow from docs/reference/outages.md: 10 registrations a second, and 22 to 52 s to notice a loss. */
 START_TEST(realistic_times_are_those_of_the_manual)
 {
 	const json_t *r;

@@ -20,10 +20,8 @@ static void set_up(void)
 	rehome_set_up();
 	ck_assert_ptr_nonnull(getcwd(here, sizeof(here)));
 	snprintf(line, sizeof(line),
-		 "cd %s && mkdir -p docs bin && ln -s %.1000s/sim sim && ln -s %.1000s/docs/* "
-		 "docs/ "
-		 "&& "
-		 "rm docs/verbs.md && ln -s %.1000s bin/rehome",
+		 "cd %s && mkdir bin && ln -s %.1000s/sim %.1000s/docs . && ln -s %.1000s "
+		 "bin/rehome",
 		 rehome_place, here, here, rehome_program);
 	ck_assert_int_eq(system(line), 0);
 }

@@ -1,4 +1,4 @@
-/* The commands of docs/explore.md that spread seeds over machines, as they stand there, but with
+/* The commands of docs/internals/explore.md that spread seeds over machines, as they stand there, but with
  * few seeds: each does its share, and the files together have every seed once. */
 #include "tests/lib/suite.h"
 
@@ -34,7 +34,7 @@ static void set_up(void)
 {
 	const char *build = getenv("REHOME_BUILD");
 	char path[PATH_MAX], search[PATH_MAX * 2];
-	FILE *f = fopen("docs/explore.md", "re");
+	FILE *f = fopen("docs/internals/explore.md", "re");
 
 	ck_assert_ptr_nonnull(f);
 	memset(document, 0, sizeof(document));
@@ -63,7 +63,7 @@ static char *command(const char *begins)
 	const char *at = strstr(document, begins);
 	const char *seeds, *end;
 
-	ck_assert_msg(at != NULL, "docs/explore.md has no '%s'", begins);
+	ck_assert_msg(at != NULL, "docs/internals/explore.md has no '%s'", begins);
 	end = strchr(at, '\n');
 	seeds = strstr(at, "--seeds ");
 	ck_assert(seeds && seeds < end);

@@ -153,7 +153,7 @@ START_TEST(the_installed_manual_links_to_installed_files)
 	must("cd $D/share/doc/rehome && grep -oh ']([^)#:]*[)#]' *.md | tr -d ']()#' | sort -u | "
 	     "xargs ls -d 2>&1 >/dev/null");
 	must("grep -q \"^sed .*$ONCE/prefix/share/rehome/examples/\" "
-	     "$D/share/doc/rehome/tutorial-ci.md");
+	     "$D/share/doc/rehome/tutorials/ci.md");
 }
 END_TEST
 

@@ -129,11 +129,10 @@ START_TEST(the_index_lists_every_page)
 
 	ck_assert_ptr_nonnull(strstr(readme, "](docs/README.md)"));
 	ck_assert_ptr_nonnull(strstr(index, "](../CONTRIBUTING.md)"));
-	ck_assert_int_eq(glob("docs/*.md", 0, NULL, &pages), 0);
+	ck_assert_int_eq(glob("docs/*/*.md", 0, NULL, &pages), 0);
 	for (char **page = pages.gl_pathv; *page; page++) {
-		snprintf(link, sizeof(link), "](%s)", basename(*page));
-		ck_assert_msg(!strcmp(*page, "docs/README.md") || strstr(index, link),
-			      "docs/README.md does not list %s", *page);
+		snprintf(link, sizeof(link), "](%s)", *page + strlen("docs/"));
+		ck_assert_msg(strstr(index, link), "docs/README.md does not list %s", *page);
 	}
 	globfree(&pages);
 	free(index);
@@ -164,35 +163,37 @@ START_TEST(only_the_compatibility_page_names_commits)
 
 	ck_assert(has_commit_hash("since `68d249a`."));
 	ck_assert(!has_commit_hash("defaced 14085551500 SEP00005e005320"));
-	ck_assert_int_eq(glob("{README,docs/*}.md", GLOB_BRACE, NULL, &pages), 0);
+	ck_assert_int_eq(glob("{README,docs/*,docs/*/*}.md", GLOB_BRACE, NULL, &pages), 0);
 	for (char **page = pages.gl_pathv; *page; page++) {
 		char *text = read_prose(*page);
 
-		if (strcmp(*page, "docs/compatibility.md") != 0)
+		if (strcmp(*page, "docs/reference/compatibility.md") != 0)
 			ck_assert_msg(!has_commit_hash(text), "%s names a commit; give the version",
 				      *page);
 		free(text);
 	}
 	globfree(&pages);
 	for (size_t i = 0; i < RELEASES; i++)
-		ck_assert_msg(shell("test $(grep -o $2 docs/compatibility.md | wc -l) = 1",
-				    released_commits[i]) == 0,
-			      "docs/compatibility.md must name %s once", released_commits[i]);
+		ck_assert_msg(
+			shell("test $(grep -o $2 docs/reference/compatibility.md | wc -l) = 1",
+			      released_commits[i]) == 0,
+			"docs/reference/compatibility.md must name %s once", released_commits[i]);
 }
 END_TEST
 
 START_TEST(the_compatibility_page_is_short)
 {
-	ck_assert_msg(shell("test $(wc -l <docs/compatibility.md) -lt 150", "") == 0,
-		      "keep docs/compatibility.md under 150 lines; move rules to reference pages");
+	ck_assert_msg(shell("test $(wc -l <docs/reference/compatibility.md) -lt 150", "") == 0,
+		      "keep docs/reference/compatibility.md under 150 lines; move rules to "
+		      "reference pages");
 }
 END_TEST
 
 START_TEST(links_resolve_in_the_source_tree)
 {
-	ck_assert_int_eq(broken_links("{.,docs}/*.md"), 0);
+	ck_assert_int_eq(broken_links("{.,docs,docs/*}/*.md"), 0);
 	ck_assert(!resolves("README.md", "docs/missing.md"));
-	ck_assert(!resolves("README.md", "docs/install.md#missing"));
+	ck_assert(!resolves("README.md", "docs/guides/install.md#missing"));
 }
 END_TEST
 
@@ -202,7 +203,7 @@ START_TEST(links_resolve_in_the_installed_manual)
 
 	ck_assert_int_eq(
 		shell("make -s B=\"${REHOME_BUILD:-build}\" PREFIX=$1 LDCONFIG=: install", ""), 0);
-	snprintf(pattern, sizeof(pattern), "%s/share/doc/rehome/*.md", rehome_place);
+	snprintf(pattern, sizeof(pattern), "%s/share/doc/rehome/{*,*/*}.md", rehome_place);
 	ck_assert_int_eq(broken_links(pattern), 0);
 	ck_assert(rehome_wrote("share/doc/rehome/README.md", "](index.md)"));
 	ck_assert(rehome_wrote("share/doc/rehome/index.md", "](README.md)"));
@@ -232,7 +233,7 @@ START_TEST(each_tutorial_works_from_an_installed_copy)
 {
 	const char *page = tutorials.gl_pathv[_i];
 
-	if (!strcmp(page, "docs/tutorial-sip.md")) {
+	if (!strcmp(page, "docs/tutorials/sip.md")) {
 		sip_client_require("baresip");
 		sip_client_require("sipp");
 		sip_client_require("tshark");
@@ -244,7 +245,7 @@ END_TEST
 
 int main(int argc, char **argv)
 {
-	if (glob("docs/tutorial-*.md", 0, NULL, &tutorials) != 0) {
+	if (glob("docs/tutorials/*.md", 0, NULL, &tutorials) != 0) {
 		fputs("no tutorials found; run this test from the top of the source tree\n",
 		      stderr);
 		return 2;

@@ -50,7 +50,7 @@ START_TEST(the_program_of_the_manual_is_the_one_that_is_compiled_and_run)
 	char *program = read_file("docs/examples/answer.c");
 	int lines = 0;
 
-	check_block("docs/libcti.md", "program");
+	check_block("docs/reference/libcti.md", "program");
 	for (const char *c = program; *c; c++)
 		lines += *c == '\n';
 	ck_assert_int_le(lines, 40);

@@ -518,7 +518,7 @@ END_TEST
 START_TEST(the_manual_of_the_verbs_is_that_of_the_table)
 {
 	static char written[sizeof(rehome_output)];
-	FILE *f = fopen("docs/verbs.md", "re");
+	FILE *f = fopen("docs/reference/verbs.md", "re");
 	size_t n;
 
 	ck_assert_ptr_nonnull(f);
@@ -527,7 +527,7 @@ START_TEST(the_manual_of_the_verbs_is_that_of_the_table)
 	written[n] = '\0';
 	ck_assert_int_eq(rehome_run("manual"), 0);
 	ck_assert_msg(!strcmp(rehome_output, written),
-		      "docs/verbs.md is old: rehome manual >docs/verbs.md");
+		      "docs/reference/verbs.md is old: rehome manual >docs/reference/verbs.md");
 }
 END_TEST
 

@@ -28,15 +28,16 @@ static void set_up(void)
 	ck_assert_ptr_nonnull(getcwd(root, sizeof(root)));
 	ck_assert_ptr_nonnull(mkdtemp(dir));
 	ck_assert_int_eq(chdir(dir), 0);
-	ck_assert_int_eq(run("mkdir -p scripts docs build tests/unit build/tests/unit sdl/core "
-			     "callmanager sim/base sim/app sim/apps/ivr && git init -q . 2>&1"),
-			 0);
+	ck_assert_int_eq(
+		run("mkdir -p scripts docs/internals build tests/unit build/tests/unit sdl/core "
+		    "callmanager sim/base sim/app sim/apps/ivr && git init -q . 2>&1"),
+		0);
 	ck_assert_int_eq(setenv("ROOT", root, 1), 0);
 	/* make asan and scripts/coverage export their own build directory. */
 	ck_assert_int_eq(unsetenv("B"), 0);
 	ck_assert_int_eq(unsetenv("MAKEFLAGS"), 0);
 	ck_assert_int_eq(run("cp \"$ROOT\"/scripts/* scripts/ && cp \"$ROOT\"/.clang-format ."), 0);
-	ck_assert_int_eq(run("echo '- USR-05 A clause' >docs/clauses.md"), 0);
+	ck_assert_int_eq(run("echo '- USR-05 A clause' >docs/internals/clauses.md"), 0);
 }
 
 static void tear_down(void)
@@ -416,7 +417,7 @@ START_TEST(setup_lists_what_to_install_where_there_is_no_dpkg)
 {
 	ck_assert_int_eq(set_up_machine(), 1);
 	ck_assert_ptr_nonnull(strstr(output, "this is not Debian"));
-	ck_assert_ptr_nonnull(strstr(output, "docs/install.md"));
+	ck_assert_ptr_nonnull(strstr(output, "docs/guides/install.md"));
 	ck_assert_ptr_nonnull(
 		strstr(output, "\n  program protoc with protoc-gen-c, or protoc-c\n"));
 	ck_assert_ptr_nonnull(strstr(output, "\n  library libzmq with its headers\n"));

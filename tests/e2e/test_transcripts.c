@@ -74,7 +74,7 @@ END_TEST
 
 START_TEST(the_transcript_of_the_manual_passes_as_it_stands)
 {
-	FILE *f = fopen("docs/transcripts.md", "re");
+	FILE *f = fopen("docs/reference/transcripts.md", "re");
 	FILE *to = fopen(path, "we");
 	char line[400];
 	bool in = false;

@@ -1,4 +1,4 @@
-/* docs/failure-table.md, from the table. */
+/* docs/internals/failure-table.md, from the table. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -92,7 +92,8 @@ char *failure_gateway_scenario(int cell)
 void failure_gateway_document(FILE *out)
 {
 	fputs("\n## Calls through a gateway\n\n"
-	      "A [gateway](gateways.md) and a phone are at one site with SRST, and use different "
+	      "A [gateway](../reference/gateways.md) and a phone are at one site with SRST, and "
+	      "use different "
 	      "nodes at\n"
 	      "the main site. The outcome applies to both parties, to inbound and outbound calls, "
 	      "and in\n"

@@ -128,7 +128,7 @@ static char *contents(const char *path)
 START_TEST(the_guide_shows_this_very_program_in_at_most_40_lines)
 {
 	static const char mark[] = "<!-- program: docs/examples/answer.c -->\n```c\n";
-	char *guide = contents("docs/libcti.md");
+	char *guide = contents("docs/reference/libcti.md");
 	char *program = contents("docs/examples/answer.c");
 	char *shown = strstr(guide, mark);
 	size_t lines = 0;

@@ -1,5 +1,5 @@
 /* libcti when memory runs out. tests/clients/c/allocations.c does the work, and can also try every
- * allocation against a running cluster; see docs/libcti.md. */
+ * allocation against a running cluster; see docs/reference/libcti.md. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-"""The rounds and checks of scripts/soak. The method is described in docs/testing.md."""
+"""The rounds and checks of scripts/soak. The method is described in docs/internals/testing.md."""
 from __future__ import annotations
 
 import argparse
@@ -53,7 +53,7 @@ def sample_process(name: str, pid: int, extra_kib: int = 0) -> Sample:
 
 
 def sample_disk(directory: Path) -> Sample:
-    """Logs grow until they wrap or rotate, so their limits are those of docs/files.md."""
+    """Logs grow until they wrap or rotate, so their limits are those of docs/reference/files.md."""
     kib: Counter[str] = Counter()
     logs: Counter[str] = Counter()
     others = 0

@@ -33,13 +33,13 @@ START_TEST(a_change_of_schema_or_stock_rows_needs_a_new_version)
 
 		ck_assert_int_eq(v->number, 2 + (int)i);
 		OK(db_build(&db, &(struct db_schema){ db_current_schema.versions, i + 1 }, &err));
-		ck_assert_msg(
-			db_fingerprint(db) == v->fingerprint && i < COUNT(stock_rows) &&
-				db_fixture_hash(db) == stock_rows[i],
-			"Version %d has changed: undo that and add a migration (docs/database.md). "
-			"If it is new, enter fingerprint %#" PRIx64 " in db_schema.c and "
-			"stock_rows %#" PRIx64 " in this test.",
-			v->number, db_fingerprint(db), db_fixture_hash(db));
+		ck_assert_msg(db_fingerprint(db) == v->fingerprint && i < COUNT(stock_rows) &&
+				      db_fixture_hash(db) == stock_rows[i],
+			      "Version %d has changed: undo that and add a migration "
+			      "(docs/reference/database.md). "
+			      "If it is new, enter fingerprint %#" PRIx64 " in db_schema.c and "
+			      "stock_rows %#" PRIx64 " in this test.",
+			      v->number, db_fingerprint(db), db_fixture_hash(db));
 		ck_assert_int_eq(
 			db_fixture_int(db, "SELECT count(*) FROM pragma_foreign_key_check"), 0);
 		db_close(&db);

@@ -21,7 +21,7 @@ static char *read_page(const char *topic)
 	struct sim_error err;
 	char path[100], *page;
 
-	snprintf(path, sizeof(path), "docs/%s.md", topic);
+	snprintf(path, sizeof(path), "docs/reference/%s.md", topic);
 	page = sim_data_file(path, "page", &err);
 	ck_assert_msg(page, "%s", err.text);
 	return page;
@@ -39,11 +39,13 @@ START_TEST(the_page_is_current_and_describes_every_row)
 {
 	char *page = read_page(topics[_i]), *fresh = reference_refresh(page);
 
-	ck_assert_msg(!strcmp(page, fresh), "run: make && build/rehome reference %s >docs/%s.md",
-		      topics[_i], topics[_i]);
+	ck_assert_msg(!strcmp(page, fresh),
+		      "run: make && build/rehome reference %s >docs/reference/%s.md", topics[_i],
+		      topics[_i]);
 	ck_assert_msg(!strstr(page, REFERENCE_MISSING),
-		      "replace " REFERENCE_MISSING " in docs/%s.md", topics[_i]);
-	ck_assert_msg(!strstr(page, "---|\n\n"), "docs/%s.md has an empty table", topics[_i]);
+		      "replace " REFERENCE_MISSING " in docs/reference/%s.md", topics[_i]);
+	ck_assert_msg(!strstr(page, "---|\n\n"), "docs/reference/%s.md has an empty table",
+		      topics[_i]);
 	free(page);
 	free(fresh);
 }

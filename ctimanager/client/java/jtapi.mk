@@ -62,6 +62,6 @@ $B/rehome-conformance.jar: $B/jtapi.jar $(shell find $(KIT))
 	$(call JTAPI_TOOL,Archiver) $@ $B/jtapi/kit
 
 jtapi-support: $B/jtapi.jar $B/jtapi-sources.jar
-	$(call JTAPI_TOOL,SupportTable) $< docs/jtapi-support.md
+	$(call JTAPI_TOOL,SupportTable) $< docs/reference/jtapi-support.md
 
 .PHONY: jtapi jtapi-support

@@ -33,7 +33,7 @@ static const struct {
 	{ "REORDER", LINECALLSTATE_DISCONNECTED, 0 },
 };
 
-/* From the call causes of docs/codes.md. */
+/* From the call causes of docs/reference/codes.md. */
 static const uint32_t disconnect_modes[][2] = {
 	{ 0, LINEDISCONNECTMODE_NORMAL },	  { 1, LINEDISCONNECTMODE_BADADDRESS },
 	{ 3, LINEDISCONNECTMODE_UNREACHABLE },	  { 16, LINEDISCONNECTMODE_NORMAL },

@@ -50,7 +50,7 @@ $B/tapi/support.md: $(call tapi_obj,x64) $(TAPI)/windows/exports
 	$(TAPI_EXPORTS) table x64 $(filter %.o,$^) >$@.new
 	@mv $@.new $@
 tapi-support: $B/tapi/support.md
-	cp $< docs/tapi-support.md
+	cp $< docs/reference/tapi-support.md
 
 # For scripts/lint, like lint-flags.
 tapi-lint-flags: $B/tapi/requirements

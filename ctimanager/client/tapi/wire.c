@@ -1,4 +1,4 @@
-/* Requests to the bridge, and the lines that come back. See docs/app-bridge.md. */
+/* Requests to the bridge, and the lines that come back. See docs/reference/app-bridge.md. */
 #include "ctimanager/client/tapi/internal.h"
 
 #define LINE_MAX_BYTES (4 << 20)

@@ -1,4 +1,4 @@
--- Reports G1 and G2 of docs/gateways.md. The node of an MGCP gateway loses power. The gateway moves to
+-- Reports G1 and G2 of docs/reference/gateways.md. The node of an MGCP gateway loses power. The gateway moves to
 -- the next node 30 s after the last response to its keepalives, which it sends every 15 s.
 local c = cluster("gateways", { realistic = true, virtual = true, speed = 1 })
 local gateway = c:gateway "hq-gw"

@@ -1,4 +1,4 @@
--- Reports G1 and G2 of docs/gateways.md. The CallManager of an MGCP gateway crashes. The connected call
+-- Reports G1 and G2 of docs/reference/gateways.md. The CallManager of an MGCP gateway crashes. The connected call
 -- is preserved, the ringing one is cleared, and new calls fail until the gateway has registered again.
 local c = cluster("gateways", { realistic = true, virtual = true, speed = 1 })
 local gateway = c:gateway "hq-gw"

@@ -1,4 +1,4 @@
--- Report G3 of docs/gateways.md. By default, an MGCP gateway returns to its primary node when it has no
+-- Report G3 of docs/reference/gateways.md. By default, an MGCP gateway returns to its primary node when it has no
 -- call. It can also return at once, after a delay, or at a time of day. A simulation starts at 10:00.
 local c = cluster([[ return {
 	nodes = { "ccm1", "ccm2" },

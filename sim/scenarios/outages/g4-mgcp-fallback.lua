@@ -1,4 +1,4 @@
--- Report G4 of docs/gateways.md. A branch loses its WAN link, and its MGCP gateways fall back to the
+-- Report G4 of docs/reference/gateways.md. A branch loses its WAN link, and its MGCP gateways fall back to the
 -- router. Analog and CAS calls survive. ISDN calls drop, and drop again when the link returns.
 local c = cluster([[ return {
 	nodes = { "ccm1" },

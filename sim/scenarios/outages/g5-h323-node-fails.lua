@@ -1,4 +1,4 @@
--- Reports G2, G4 and G5 of docs/gateways.md. The node of two H.323 calls loses power. New calls wait 15 s
+-- Reports G2, G4 and G5 of docs/reference/gateways.md. The node of two H.323 calls loses power. New calls wait 15 s
 -- for it, and then use the next node. A call drops when its keepalive expires, unless preservation is
 -- configured on the gateway and in CallManager.
 local c = cluster([[ return {

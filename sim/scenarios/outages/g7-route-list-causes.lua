@@ -1,4 +1,4 @@
--- Report G7 of docs/gateways.md. A route list tries its next member after every failure except an
+-- Report G7 of docs/reference/gateways.md. A route list tries its next member after every failure except an
 -- unallocated number (1), a busy user (17) and a lack of bandwidth (125), but not after an answer.
 local c = cluster("gateways", { virtual = true })
 local first, second, phone = c:gateway "hq-gw", c:gateway "branch-gw", c:phone "1001"

@@ -83,7 +83,8 @@ json_t *audit_baseline_read(const char *path, struct sim_error *err)
 	if (!text && errno == EFBIG)
 		sim_fail(err, SIM_USAGE,
 			 "audit: the baseline %s is larger than %d MiB; check that it is the "
-			 "output of 'rehome audit --json', and shorten it as docs/audit.md "
+			 "output of 'rehome audit --json', and shorten it as "
+			 "docs/reference/audit.md "
 			 "describes",
 			 path, FILE_MAX_MIB);
 	else if (!text)

@@ -1,4 +1,4 @@
-/* The result of an audit as JSON; docs/audit.md describes the keys. */
+/* The result of an audit as JSON; docs/reference/audit.md describes the keys. */
 #include "sim/tools/audit/check.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* The results of test calls, in words and as JSON; docs/audit.md describes the keys. */
+/* The results of test calls, in words and as JSON; docs/reference/audit.md describes the keys. */
 #include "sim/tools/audit/service.h"
 
 #include <string.h>

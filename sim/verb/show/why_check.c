@@ -1,4 +1,4 @@
-/* rehome why NAME --check JSON: one look of a check, for test libraries. docs/python.md has the format. */
+/* rehome why NAME --check JSON: one look of a check, for test libraries. docs/reference/python.md has the format. */
 #include "sim/verb/show/why_private.h"
 
 #include <stdlib.h>

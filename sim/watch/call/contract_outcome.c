@@ -1,4 +1,4 @@
-/* When a leg must end, be preserved or be forwarded: the outcomes of docs/failure-table.md. A turn
+/* When a leg must end, be preserved or be forwarded: the outcomes of docs/internals/failure-table.md. A turn
  * that none of these rules covers must not end the leg or stop its media. */
 #include "sim/watch/call/contract_leg.h"
 

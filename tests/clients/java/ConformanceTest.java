@@ -73,7 +73,7 @@ class ConformanceTest {
 
     @Test
     void manual_lists_every_flow_and_difference() throws IOException {
-        List<String> page = Files.readAllLines(Paths.get("docs/jtapi-conformance.md"));
+        List<String> page = Files.readAllLines(Paths.get("docs/reference/jtapi-conformance.md"));
         List<Flow> flows =
                 Flow.ALL.stream().filter(flow -> flow.has("source")).collect(Collectors.toList());
         for (Flow flow : flows) {

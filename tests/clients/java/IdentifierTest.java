@@ -27,7 +27,7 @@ import javax.telephony.InvalidStateException;
 import javax.telephony.events.ConnCreatedEv;
 import org.junit.jupiter.api.Test;
 
-/** The relations between identifiers and states that docs/jtapi.md lists. */
+/** The relations between identifiers and states that docs/reference/jtapi.md lists. */
 class IdentifierTest extends CallFixture {
     private int connectionId(String name) throws Exception {
         return connection(name).getConnectionID().intValue();

@@ -22,7 +22,7 @@ class RequirementCoverageTest {
     @Test
     void every_observable_failover_requirement_has_a_jtapi_test() throws IOException {
         Set<String> untested = new TreeSet<>();
-        for (String line : Files.readAllLines(Paths.get("docs/clauses.md"))) {
+        for (String line : Files.readAllLines(Paths.get("docs/internals/clauses.md"))) {
             if (line.matches("- ((CMF|CTF|APF)-\\d\\d|MGR-06) .*")) {
                 untested.add(line.split(" ")[1]);
             }

@@ -16,7 +16,7 @@ import javax.telephony.Provider;
 /**
  * The calls of a cluster's first provider according to the jtapi.* events of scenarios
  * (sim/state/jtapi.c). They must equal the jar's, except as "Differences from the jar" in
- * docs/events.md lists.
+ * docs/reference/events.md lists.
  */
 final class ScenarioModel {
     /** The call ID in the events of providers, terminals and addresses. */

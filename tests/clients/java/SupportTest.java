@@ -32,7 +32,7 @@ import javax.telephony.events.Ev;
 import org.junit.jupiter.api.Test;
 import rehome.tools.SupportTable;
 
-/** Checks that docs/jtapi-support.md is current and true. */
+/** Checks that docs/reference/jtapi-support.md is current and true. */
 class SupportTest {
     private final SupportTable table;
 
@@ -46,7 +46,7 @@ class SupportTest {
 
     @Test
     void the_page_is_current() throws IOException {
-        String page = read(Paths.get("docs/jtapi-support.md"));
+        String page = read(Paths.get("docs/reference/jtapi-support.md"));
         assertTrue(page.equals(table.update(page)), "run `make jtapi-support`");
     }
 

@@ -1,5 +1,5 @@
 -- Single SIP requests to the registrar, and their exact responses and alarms. See library.lua, and
--- docs/scenarios.md for the syntax of send_sip.
+-- docs/reference/scenarios.md for the syntax of send_sip.
 --
 -- PHONE has the lines 2001 and 2002, the user u1, and the group ccm1, ccm2. OTHER has the line 2009,
 -- the user u9, and only ccm3, which is full. An address is locked out after two failed logins.

@@ -1,4 +1,4 @@
-/* The kinds of steps. One more is a row here and a function; see docs/explore.md. */
+/* The kinds of steps. One more is a row here and a function; see docs/internals/explore.md. */
 #include "sim/tools/explore/plan/plan_private.h"
 #include "sim/tools/explore/plan/plan_wan.h"
 

@@ -1,4 +1,4 @@
-/* Variations of a plan that has taken a rare transition; see "Steering" in docs/explore.md. */
+/* Variations of a plan that has taken a rare transition; see "Steering" in docs/internals/explore.md. */
 #include "sim/tools/explore/plan/plan_private.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 package com.cisco.jtapi;
 
-/** A request to the bridge; see docs/app-bridge.md. */
+/** A request to the bridge; see docs/reference/app-bridge.md. */
 final class Request {
     /** At three bytes per character, this is within the bridge's limit of 64 KiB per line. */
     private static final int LENGTH_MAX = 20000;

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The values of jtapi.ini and the rehome.* system properties; see docs/jtapi.md. */
+/** The values of jtapi.ini and the rehome.* system properties; see docs/reference/jtapi.md. */
 final class Settings {
-    /** The defaults and ranges are those of docs/parameters.md. */
+    /** The defaults and ranges are those of docs/reference/parameters.md. */
     enum Timer {
         HEARTBEAT("DesiredServerHeartbeatInterval", 30, 86400, "heartbeat_s"),
         OPEN("ProviderOpenRequestTimeout", 200, 3600, "open_timeout_s"),
