@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/cause.h"
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/param.h"
 #include "common/base/phone_model.h"
@@ -19,14 +20,32 @@
 #define NAME_SIZE 80
 #define NAMES_MAX 100
 
+/* The last row of a table of codes can list some by name and value only. The page chooses them. */
+#define OTHERS "| Others |"
+
+/* Whether the text has the name in backticks before any of the characters in `stop`. */
+static bool has_name(const char *text, const char *stop, const char *name)
+{
+	char quoted[NAME_SIZE + 2];
+
+	snprintf(quoted, sizeof(quoted), "`%s`", name);
+	return memmem(text, strcspn(text, stop), quoted, strlen(quoted)) != NULL;
+}
+
+/* The newline before the old row that has the name in its first cell, or NULL. */
+static const char *old_row(const struct reference_table *t, const char *name)
+{
+	for (const char *row = t->old_rows; (row = strstr(row, "\n|")); row++)
+		if (has_name(row + 2, "|\n", name))
+			return row;
+	return NULL;
+}
+
 /* Ends a row with the last cell of the old row for that name. */
 static void meaning(struct reference_table *t, const char *name)
 {
-	char start[NAME_SIZE + 10];
-	const char *row, *cell = NULL, *end = NULL;
+	const char *row = old_row(t, name), *cell = NULL, *end = NULL;
 
-	snprintf(start, sizeof(start), "\n| `%s` |", name);
-	row = strstr(t->old_rows, start);
 	if (row) {
 		end = memrchr(row + 1, '|', strcspn(row + 1, "\n"));
 		cell = memrchr(row, '|', (size_t)(end - row));
@@ -72,13 +91,14 @@ static bool first_time(struct seen *seen, const char *name)
 static void topology_row(void *table, const struct topology_field *f)
 {
 	struct reference_table *t = table;
-	char start[NAME_SIZE + 10];
 
 	if (strcmp(f->table, t->arguments) != 0)
 		return;
-	fprintf(t->out, "| `%s` | %s | %s | %s", f->name, f->type, f->default_text, f->limits);
-	snprintf(start, sizeof(start), "\n| `%s` |", f->name);
-	if (f->help && !strstr(t->old_rows, start))
+	fprintf(t->out, "| `%s` | %s", f->name, f->type);
+	if (*f->limits)
+		fprintf(t->out, " (%s)", f->limits);
+	fprintf(t->out, " | %s", f->default_text);
+	if (f->help && !old_row(t, f->name))
 		fprintf(t->out, " | %c%s. |\n", toupper(*f->help), f->help + 1);
 	else
 		meaning(t, f->name);
@@ -89,21 +109,29 @@ static void topology(struct reference_table *t)
 	topology_each_field(topology_row, t);
 }
 
+static const char *without_vendor(const char *name)
+{
+	const size_t n = strlen("Cisco ");
+
+	return strncmp(name, "Cisco ", n) == 0 ? name + n : name;
+}
+
 static void models(struct reference_table *t)
 {
 	static const char *const protocols[] = { "none", "SCCP", "SIP", "SCCP, SIP" };
 	const struct phone_model *m;
 
 	for (size_t i = 0; (m = phone_model_at(i)); i++) {
-		fprintf(t->out, "| `%d` | %s", m->box ? m->box : m->number, m->name);
+		fprintf(t->out, "| `%s`", without_vendor(m->name));
 		if (m->alias)
-			fprintf(t->out, " (or %s)", m->alias);
-		fprintf(t->out, " | %d | %s | %s | %d", m->number, protocols[m->protocols],
+			fprintf(t->out, " or `%s`", without_vendor(m->alias));
+		fprintf(t->out, " (%d) | %s%s | %s | %d", m->number, protocols[m->protocols],
+			m->enbloc ? " en bloc" : "",
 			protocols[m->cti_over_sip ? m->protocols : m->protocols & PHONE_SCCP],
 			m->lines);
 		if (m->max_lines > m->lines)
 			fprintf(t->out, " (%d)", m->max_lines);
-		fprintf(t->out, " | %s |\n", m->enbloc ? "yes" : "no");
+		fputs(" |\n", t->out);
 	}
 }
 
@@ -131,8 +159,8 @@ static void parameters(struct reference_table *t)
 			continue;
 		param_print(&defaults, id, value, sizeof(value));
 		admin_parameter_range(d, range, sizeof(range));
-		fprintf(t->out, "| `%s` | %s | %s | %s | %s. |\n", d->name, value, range,
-			d->scaled ? "yes" : "", d->help);
+		fprintf(t->out, "| `%s` | %s | %s%s | %s. |\n", d->name, value, range,
+			d->scaled ? ", scaled" : "", d->help);
 	}
 }
 
@@ -257,13 +285,17 @@ static void field_row(struct reference_table *t, const ProtobufCFieldDescriptor 
 	meaning(t, name);
 }
 
-static void field_rows(struct reference_table *t, const ProtobufCFieldDescriptor *f)
+/* The members of a structure are listed at its first use in the table. */
+static void field_rows(struct reference_table *t, const ProtobufCFieldDescriptor *f,
+		       struct seen *seen)
 {
 	const ProtobufCMessageDescriptor *inner = f->descriptor;
 	char path[NAME_SIZE];
 
 	field_row(t, f, f->name);
-	for (unsigned i = 0; f->type == PROTOBUF_C_TYPE_MESSAGE && i < inner->n_fields; i++) {
+	if (f->type != PROTOBUF_C_TYPE_MESSAGE || !first_time(seen, inner->name))
+		return;
+	for (unsigned i = 0; i < inner->n_fields; i++) {
 		snprintf(path, sizeof(path), "%s.%s%s", f->name,
 			 f->label == PROTOBUF_C_LABEL_REPEATED ? "N." : "", inner->fields[i].name);
 		field_row(t, &inner->fields[i], path);
@@ -279,7 +311,7 @@ static void fields(struct reference_table *t)
 
 		for (unsigned i = 0; i < m->n_fields && is_selected(t, s); i++)
 			if (first_time(&seen, m->fields[i].name))
-				field_rows(t, &m->fields[i]);
+				field_rows(t, &m->fields[i], &seen);
 	}
 }
 
@@ -341,25 +373,114 @@ static void enumeration(struct reference_table *t)
 			value_row(t, (*e)->values[i].name, (*e)->values[i].value);
 }
 
+static bool is_other(const struct reference_table *t, const char *name)
+{
+	const char *row = strstr(t->old_rows, OTHERS);
+
+	return row && has_name(row, "\n", name);
+}
+
+static void cause_rows(struct reference_table *t, enum cause_set set)
+{
+	const char *name;
+	int value, n = 0;
+
+	for (size_t i = 0; (name = cause_at(set, i, &value)); i++)
+		if (!is_other(t, name))
+			value_row(t, name, value);
+	for (size_t i = 0; (name = cause_at(set, i, &value)); i++)
+		if (is_other(t, name))
+			fprintf(t->out, "%s `%s` (%d)", n++ ? "," : OTHERS "  |", name, value);
+	if (n)
+		fputs(" |\n", t->out);
+}
+
 static void causes(struct reference_table *t)
 {
 	static const char *const sets[CAUSE_SETS] = { "CALL", "UNREG", "REGFAIL", "INIT" };
-	const char *name;
-	int value;
 
 	for (enum cause_set set = 0; set < CAUSE_SETS; set++)
-		for (size_t i = 0; (name = cause_at(set, i, &value)); i++)
-			if (!strcmp(sets[set], t->arguments))
-				value_row(t, name, value);
+		if (!strcmp(sets[set], t->arguments))
+			cause_rows(t, set);
 }
 
 static void errors(struct reference_table *t)
 {
 	uint32_t code;
+	int n = 0;
 
 	for (size_t i = 0; cti_error_at(i, &code) == 0; i++)
-		fprintf(t->out, "| `%s` | 0x%08X | %d | %s |\n", cti_error_name(code), code,
-			(int32_t)code, cti_error_text(code));
+		if (!is_other(t, cti_error_name(code)))
+			fprintf(t->out, "| `%s` | 0x%08X (%d) | %s |\n", cti_error_name(code), code,
+				(int32_t)code, cti_error_text(code));
+	for (size_t i = 0; cti_error_at(i, &code) == 0; i++)
+		if (is_other(t, cti_error_name(code)))
+			fprintf(t->out, "%s `%s` (0x%08X)", n++ ? "," : OTHERS "  |",
+				cti_error_name(code), code);
+	if (n)
+		fputs(" |\n", t->out);
+}
+
+/* ---- removing repetition ---- */
+
+struct row {
+	const char *name; /* the first cell; NULL once an earlier row has taken it */
+	const char *rest; /* from the bar after that cell */
+};
+
+/* Writes the rest of an event's row. A long list of fields refers to the first row that has it. */
+static void write_event_rest(FILE *out, const struct row *rows, const struct row *row)
+{
+	const size_t length = 1 + strcspn(row->rest + 1, "|");
+	int fields_n = 1;
+
+	for (size_t i = 0; i < length; i++)
+		fields_n += row->rest[i] == ',';
+	for (const struct row *r = rows; fields_n > 3 && r < row; r++) {
+		if (r->name && strncmp(r->rest, row->rest, length + 1) == 0) {
+			fprintf(out, " | as %s %s\n", r->name, row->rest + length);
+			return;
+		}
+	}
+	fprintf(out, " %s\n", row->rest);
+}
+
+/* Writes a table's rows. Those that differ only in their first cell become one. */
+static void write_merged(const struct reference_table *t,
+			 void (*generate)(struct reference_table *t))
+{
+	struct reference_table plain = *t;
+	struct row *rows = NULL;
+	char *text = NULL, *save;
+	size_t size, n = 0;
+
+	plain.out = checked_memstream(&text, &size);
+	generate(&plain);
+	fclose(plain.out);
+	for (char *line = strtok_r(text, "\n", &save); line; line = strtok_r(NULL, "\n", &save)) {
+		char *bar = strchrnul(line + 1, '|');
+
+		bar[-1] = '\0';
+		rows = checked_realloc(rows, (n + 1) * sizeof(*rows));
+		rows[n++] = (struct row){ line + strlen("| "), bar };
+	}
+	for (size_t i = 0; i < n; i++) {
+		if (!rows[i].name)
+			continue;
+		fprintf(t->out, "| %s", rows[i].name);
+		for (size_t j = i + 1; j < n; j++) {
+			if (rows[j].name && !strcmp(rows[j].rest, rows[i].rest)) {
+				fprintf(t->out, ", %s", rows[j].name);
+				rows[j].name = NULL;
+			}
+		}
+		if (generate == events)
+			write_event_rest(t->out, rows, &rows[i]);
+		else
+			fprintf(t->out, " %s\n", rows[i].rest);
+	}
+	free(rows);
+	free(text);
 }
 
 void reference_table(struct reference_table *t, const char *name)
@@ -368,12 +489,11 @@ void reference_table(struct reference_table *t, const char *name)
 		const char *name, *heading;
 		void (*rows)(struct reference_table *t);
 	} tables[] = {
-		{ "topology", "Field | Type | Default | Limits | Meaning", topology },
-		{ "models", "Model | Name | typemodel | Protocols | CTI over | Lines | En bloc",
-		  models },
+		{ "topology", "Field | Type (limits) | Default | Meaning", topology },
+		{ "models", "Models (typemodel) | Protocols | CTI over | Lines", models },
 		{ "user_groups", "User group | Meaning", user_groups },
 		{ "shipped", "Topology | Meaning", shipped },
-		{ "parameters", "Parameter | Default | Range | Scaled | Effect", parameters },
+		{ "parameters", "Parameter | Default | Range | Effect", parameters },
 		{ "realistic", "Parameter | Default | Realistic | Basis | Source", realistic },
 		{ "events", "Event | Fields | Meaning", events },
 		{ "internal", "Signal | Fields", internal },
@@ -382,7 +502,7 @@ void reference_table(struct reference_table *t, const char *name)
 		{ "alarm_parameters", "Parameter | Meaning", alarm_parameters },
 		{ "enumeration", "Name | Value | Meaning", enumeration },
 		{ "causes", "Name | Value | Meaning", causes },
-		{ "errors", "Name | Value | In alarms | Message", errors },
+		{ "errors", "Name | Value | Message", errors },
 	};
 
 	for (size_t i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
@@ -392,7 +512,7 @@ void reference_table(struct reference_table *t, const char *name)
 		for (const char *c = tables[i].heading; c; c = strchr(c + 1, '|'))
 			fputs("---|", t->out);
 		fputc('\n', t->out);
-		tables[i].rows(t);
+		write_merged(t, tables[i].rows);
 		return;
 	}
 	fputs("| " REFERENCE_MISSING " |\n", t->out);

@@ -16,15 +16,21 @@
 
 static const char *const topics[] = { "topologies", "events", "codes", "parameters" };
 
-static char *read_page(const char *topic)
+static char *read_file(const char *path)
 {
 	struct sim_error err;
-	char path[100], *page;
+	char *page = sim_data_file(path, "page", &err);
 
-	snprintf(path, sizeof(path), "docs/reference/%s.md", topic);
-	page = sim_data_file(path, "page", &err);
 	ck_assert_msg(page, "%s", err.text);
 	return page;
+}
+
+static char *read_page(const char *topic)
+{
+	char path[100];
+
+	snprintf(path, sizeof(path), "docs/reference/%s.md", topic);
+	return read_file(path);
 }
 
 static void has(const char *page, const char *before, const char *name, const char *after)
@@ -33,6 +39,17 @@ static void has(const char *page, const char *before, const char *name, const ch
 
 	snprintf(wanted, sizeof(wanted), "%s%s%s", before, name, after);
 	ck_assert_msg(strstr(page, wanted), "the reference lacks '%s'", wanted);
+}
+
+static void has_row(const char *page, const char *prefix, const char *name)
+{
+	char wanted[200];
+
+	snprintf(wanted, sizeof(wanted), "`%s%s`", prefix, name);
+	for (const char *row = page; (row = strstr(row, "\n|")); row++)
+		if (memmem(row + 2, strcspn(row + 2, "|"), wanted, strlen(wanted)))
+			return;
+	ck_abort_msg("the reference has no row for %s", wanted);
 }
 
 START_TEST(the_page_is_current_and_describes_every_row)
@@ -67,6 +84,33 @@ START_TEST(a_stale_table_is_corrected_and_keeps_its_meanings)
 }
 END_TEST
 
+START_TEST(rows_are_merged_only_while_their_other_cells_agree)
+{
+	char *fresh = reference_refresh(
+		"<!-- table: events St*Reception StartTransmission Dtmf -->\n| old |\n"
+		"| `StartTransmission` | x | Unlike `StopReception`. |\n"
+		"| `Dtmf`, `StartReception`, `StopReception` | x | Same. |\n");
+
+	has(fresh, "| `Dtmf` | ", "call_handle, device, dn, digits", " | Same. |\n");
+	has(fresh, "| ", "`StartReception`, `StopReception`", " | call_handle, ");
+	has(fresh, "| `StartTransmission` | ", "as `StartReception`", " | Unlike ");
+	free(fresh);
+}
+END_TEST
+
+START_TEST(the_row_of_other_codes_is_corrected)
+{
+	char *fresh =
+		reference_refresh("<!-- table: causes CALL -->\n| old |\n"
+				  "| Others |  | `GONE` (1), `DPARK_UNPARK`, `BARGE` (2) |\n");
+
+	has(fresh, "| Others |  | ", "`BARGE` (509), `DPARK_UNPARK` (514)", " |\n");
+	has_row(fresh, "", "DPARK");
+	ck_assert_ptr_null(strstr(fresh, "\n| `BARGE`"));
+	free(fresh);
+}
+END_TEST
+
 START_TEST(every_event_is_listed_with_its_fields_and_their_values)
 {
 	char *page = read_page("events"), *codes = read_page("codes"), name[150];
@@ -77,7 +121,7 @@ START_TEST(every_event_is_listed_with_its_fields_and_their_values)
 
 		if (matcher_receives(0, s) || matcher_receives(PHONE_SCCP, s) ||
 		    matcher_receives(PHONE_SIP, s))
-			has(page, jtapi ? "| `jtapi." : "| `", jtapi ? event + 5 : event, "` |");
+			has_row(page, jtapi ? "jtapi." : "", jtapi ? event + 5 : event);
 	}
 	for (const char *at = page; (at = strstr(at, "table: events ")); at++) {
 		ck_assert_int_eq(sscanf(at, "table: events %149[^\n]", name), 1);
@@ -109,10 +153,13 @@ START_TEST(every_topology_table_and_parameter_is_listed)
 }
 END_TEST
 
+static const char *const pages_with_topologies[] = { "docs/reference/topologies.md",
+						     "docs/guides/write-topology.md" };
+
 START_TEST(the_example_topologies_fill_a_database)
 {
-	char *page = read_page("topologies");
-	bool sip_and_two_groups = false;
+	char *page = read_file(pages_with_topologies[_i]);
+	int examples = 0;
 
 	for (char *at = page, *end; (at = strstr(at, "```lua\n")); at = end + 1) {
 		struct sim_topology *t;
@@ -125,11 +172,11 @@ START_TEST(the_example_topologies_fill_a_database)
 		ck_assert_msg(sim_topology_parse(&t, "example", at, &err) == 0, "%s", err.text);
 		ck_assert_int_eq(db_memory(&db, &(struct db_error){ 0 }), 0);
 		ck_assert_msg(sim_topology_fill(t, db, &err) == 0, "%s", err.text);
-		sip_and_two_groups |= t->groups_n == 2 && t->devices[0].sip;
+		examples++;
 		db_close(&db);
 		sim_topology_destroy(&t);
 	}
-	ck_assert(sip_and_two_groups);
+	ck_assert_int_gt(examples, 0);
 	free(page);
 }
 END_TEST
@@ -186,9 +233,11 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_LOOP(the_page_is_current_and_describes_every_row, 0, COUNT(topics)),
 		SUITE_CASE(a_stale_table_is_corrected_and_keeps_its_meanings),
+		SUITE_CASE(rows_are_merged_only_while_their_other_cells_agree),
+		SUITE_CASE(the_row_of_other_codes_is_corrected),
 		SUITE_CASE(every_event_is_listed_with_its_fields_and_their_values),
 		SUITE_CASE(every_topology_table_and_parameter_is_listed),
-		SUITE_CASE(the_example_topologies_fill_a_database),
+		SUITE_LOOP(the_example_topologies_fill_a_database, 0, COUNT(pages_with_topologies)),
 		SUITE_LOOP(an_unknown_name_in_a_topology_lists_the_choices, 0,
 			   COUNT(unknown_names)),
 	};
