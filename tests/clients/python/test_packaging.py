@@ -26,7 +26,7 @@ def check_installation(site, root, work):
     [package] = distributions(path=[str(site)])
     assert f"rehome {package.version}\n" == run("rehome", "--version")
     assert (site / "rehome/py.typed").exists()
-    manual = (root / "docs/reference/python.md").read_text()
+    manual = (root / "docs/guides/pytest.md").read_text()
     (work / "test_port.py").write_text(manual.split("```python\n")[1].split("```")[0])
     run(sys.executable, "-m", "pytest", "test_port.py", cwd=work, PYTHONPATH=str(site),
         PYTHONDONTWRITEBYTECODE="")
