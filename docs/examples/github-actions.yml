@@ -25,7 +25,7 @@ jobs:
       SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
       SCENARIOS: scenarios
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Install Rehome
         id: install
         run: |
@@ -47,7 +47,7 @@ jobs:
             --junit junit-real.xml --summary "$GITHUB_STEP_SUMMARY"
       - name: Publish JUnit and reports
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: rehome-report-${{ matrix.shard }}
           path: |

@@ -3,7 +3,7 @@
 # commit hash. Merge requests show the JUnit results; reports are published as artifacts.
 # Add --allow-spawn if your scenarios start your own application. If they all do, remove the virtual-time step.
 default:
-  image: debian:12
+  image: debian:13
 
 variables:
   SCENARIOS: scenarios
