@@ -316,6 +316,7 @@ static void read_words(lua_State *L, const char *line, struct words *w)
 	struct shell_words words;
 	const char *why = NULL;
 	size_t used = 0;
+	bool too_many;
 	int result;
 
 	if (trimmed_length(line) >= sizeof(text))
@@ -330,7 +331,10 @@ static void read_words(lua_State *L, const char *line, struct words *w)
 		w->word[w->n++] = w->text + used;
 		used += n;
 	}
+	too_many = result == 0 && words.n > WORDS_MAX;
 	shell_words_free(&words);
+	if (too_many)
+		engine_raise(L, SIM_USAGE, "too many words; the limit is %d", WORDS_MAX);
 	if (result < 0 || !w->n)
 		engine_raise(L, SIM_USAGE, "%s", result < 0 ? why : "expected a command after >");
 }

@@ -218,6 +218,17 @@ START_TEST(new_leaves_what_is_there_and_refuses_what_it_does_not_know)
 }
 END_TEST
 
+START_TEST(a_command_with_too_many_words_is_refused)
+{
+	rehome_write(
+		"a.transcript",
+		"> cluster three-nodes\n"
+		"> sql select 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1 + 1\n");
+	ck_assert_int_eq(rehome_run("run %s/a.transcript --no-report", rehome_place), 2);
+	rehome_says("too many words; the limit is 32");
+}
+END_TEST
+
 START_TEST(a_new_transcript_states_the_latest_format)
 {
 	ck_assert_int_eq(rehome_run("new transcript %s/a", rehome_place), 0);
@@ -245,6 +256,7 @@ int main(int argc, char **argv)
 		CASE(a_transcript_is_checked_before_anything_starts),
 		CASE(the_format_is_1_by_default_and_rewrite_does_not_change_it),
 		CASE(the_format_is_read_with_a_byte_order_mark_crlf_and_blanks_and_is_kept_in_the_bundle),
+		CASE(a_command_with_too_many_words_is_refused),
 		CASE(a_new_transcript_states_the_latest_format),
 		SUITE_STRESS(what_new_makes_runs_whatever_the_cluster, set_up, rehome_tear_down),
 		CASE(new_leaves_what_is_there_and_refuses_what_it_does_not_know),
