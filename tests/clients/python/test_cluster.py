@@ -140,6 +140,10 @@ def test_database(cluster):
     assert (status["speed"], len(status["nodes"])) == (4, 2)
     cluster.run("set-line", "6001", cfa="1001")
 
+@pytest.mark.rehome("my.db")
+def test_database_as_topology(cluster):
+    test_database(cluster)
+
 @pytest.mark.rehome("users")
 @pytest.mark.parametrize("name", ["../x"])
 def test_fails(cluster, name):
@@ -152,7 +156,7 @@ def test_unknown_topology(cluster): pass
 def test_unknown_argument(cluster): pass
 """)
     result = pytester.runpytest(*PLUGIN, "--strict-markers", "--junitxml=junit.xml")
-    result.assert_outcomes(passed=1, failed=1, errors=2)
+    result.assert_outcomes(passed=2, failed=1, errors=2)
     [report] = (pytester.path / "rehome-report").iterdir()
     result.stdout.fnmatch_lines(["E*three-nodes*", "E*did you mean 'speed'*", "42 words",
                                  "*Rehome reports*", str(report)])

@@ -36,9 +36,10 @@ def pytest_configure(config: pytest.Config) -> None:
 def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
     """A Rehome cluster for this test alone. Configure it with @pytest.mark.rehome."""
     settings = _settings(request.node)
-    if settings.get("database"):
-        folder = request.getfixturevalue("tmp_path_factory").mktemp("rehome")
-        settings["database"] = _copy_database(Path(settings["database"]), folder)
+    for key in ("topology", "database"):
+        if settings.get(key) and (key == "database" or _is_database(Path(settings[key]))):
+            folder = request.getfixturevalue("tmp_path_factory").mktemp("rehome")
+            settings[key] = _copy_database(Path(settings[key]), folder)
     _report_path(request.node).unlink(missing_ok=True)  # of an earlier run
     with Cluster(**settings) as started:
         _running[request.node] = started
@@ -113,6 +114,12 @@ def _settings(item: pytest.Item) -> dict[str, Any]:
         if key in ("topology", "database") and value and (item.path.parent / value).is_file():
             settings[key] = item.path.parent / value
     return settings
+
+
+def _is_database(path: Path) -> bool:
+    with suppress(OSError), path.open("rb") as file:
+        return file.read(16) == b"SQLite format 3\0"
+    return False
 
 
 def _copy_database(original: Path, folder: Path) -> Path:
