@@ -70,6 +70,13 @@ def test_the_junit_example_passes_and_reports_a_failure(root, build, tmp_path):
             RehomeCluster cluster = new RehomeCluster("--nodes=1");
             @org.junit.jupiter.api.Test
             void fails() throws Exception { cluster.run("kill", "ccm9"); }
+            @org.junit.jupiter.api.BeforeEach
+            void refusesAnotherCluster() {
+                System.setProperty("rehome.cluster", "other");
+                org.junit.jupiter.api.Assertions.assertThrows(IllegalStateException.class,
+                        () -> cluster.provider("ivr", "ivr", 1));
+                System.clearProperty("rehome.cluster");
+            }
         }""")
     jars = [f"junit-platform-{name}" for name in ("commons", "console", "engine", "launcher",
                                                   "reporting")]

@@ -65,6 +65,11 @@ public final class RehomeCluster implements BeforeEachCallback, AfterEachCallbac
      */
     public Provider provider(String user, String password, int... nodes)
             throws JtapiPeerUnavailableException {
+        String selected = System.getProperty("rehome.cluster", System.getenv("REHOME_CLUSTER"));
+        if (relay == null && selected != null && !selected.isEmpty() && !selected.equals(name)) {
+            throw new IllegalStateException("the provider would connect to cluster " + selected
+                    + " instead of the test's own; unset REHOME_CLUSTER and rehome.cluster");
+        }
         String hosts =
                 Arrays.stream(nodes).mapToObj(this::address).collect(Collectors.joining(","));
         boolean replaced = relay != null && password.equals(user)
