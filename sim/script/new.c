@@ -88,6 +88,9 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 		fputs("call:expect_preserved(within \"2s\")\n\ncall:hangup()\n", f);
 	if (c->called && sim_topology_group_of(t, c->caller) == group && !t->auto_restart)
 		fprintf(f, "caller:wait_for_node \"%s\"\n", group->nodes[1]);
+	if (c->called && sim_topology_group_of(t, c->called) == group && !t->auto_restart)
+		fprintf(f, "c:phone(\"%s\"):wait_for_node \"%s\"\n", c->called->name,
+			group->nodes[1]);
 }
 
 static void write_scenario(FILE *f, const struct sim_topology *t, const struct cast *c)
