@@ -283,7 +283,7 @@ static void read_menu(struct sim_data *d, struct voice_file *f, struct voice_men
 	lua_getfield(d->L, -1, "say");
 	if (lua_type(d->L, -1) != LUA_TSTRING || lua_rawlen(d->L, -1) > 500)
 		data_stop(d, m->name,
-			  "%s: say = \"...\" is what the caller hears, 500 characters at "
+			  "%s: say = \"...\" is what the caller hears, 500 bytes at "
 			  "most",
 			  what);
 	m->say = sim_memory_text(d->memory, lua_tostring(d->L, -1));
