@@ -137,7 +137,8 @@ START_TEST(sip_calls_are_measured_beside_kamailio)
 		return;
 	}
 	ck_assert_msg(status == 0, "%s", rehome_output);
-	rehome_says("stateful Kamailio, fm allocator");
+	rehome_says("stateful Kamailio with dialogs");
+	rehome_says("stateful Kamailio without dialogs");
 	rehome_says("sip.call.2000");
 	rehome_says("sip.memory.200");
 	rehome_says("sip.registration");

@@ -22,6 +22,7 @@ struct run {
 	struct bench *bench;
 	struct bench_cluster *cluster;
 	pid_t callee, kamailio;
+	enum bench_kamailio role;
 };
 
 static double cluster_cpu_s(struct bench_cluster *c)
@@ -45,6 +46,7 @@ static unsigned calls_per_round(const struct run *r, unsigned rate)
 static int cpu(struct run *r, const char *name, unsigned rate, struct sim_error *err)
 {
 	const unsigned n = calls_per_round(r, rate);
+	const bool dialogs = r->role == BENCH_KAMAILIO_DIALOGS;
 	struct bench_samples ours = { 0 }, theirs = { 0 };
 	struct bench_figure *f;
 
@@ -60,8 +62,10 @@ static int cpu(struct run *r, const char *name, unsigned rate, struct sim_error 
 			     (sim_proc_tree(r->kamailio, sim_proc_cpu_s) - their_s) * 1e6 / n);
 	}
 	f = bench_figure(&r->bench->report, name, "us", BENCH_LOWER, &ours);
-	bench_yardstick(f, "stateful Kamailio, fm allocator", &theirs);
-	bench_aim(f, r->bench->quick ? "" : "ratio 1 or more");
+	bench_yardstick(
+		f, dialogs ? "stateful Kamailio with dialogs" : "stateful Kamailio without dialogs",
+		&theirs);
+	bench_aim(f, r->bench->quick || !dialogs ? "" : "ratio 1 or more");
 	return 0;
 }
 
@@ -75,6 +79,19 @@ static int fill(struct run *r, unsigned calls, struct bench_samples *kib, struct
 	return 0;
 }
 
+/* Starts Kamailio in that role, in place of any other, and warms it up. */
+static int start_proxy(struct run *r, enum bench_kamailio role, struct sim_error *err)
+{
+	bench_sip_stop(r->kamailio);
+	r->role = role;
+	r->kamailio = bench_sip_kamailio(r->cluster, role, err);
+	if (r->kamailio < 0)
+		return -1;
+	if (r->bench->quick)
+		return 0;
+	return bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, FILL_CALLS / 2, FILL_RATE, err);
+}
+
 /* The rounds at the high rate count toward the calls of sip.memory. Those at the low rate come last,
  * while the ended dialogs are too young to expire by themselves. */
 static int measure_calls(struct run *r, struct sim_error *err)
@@ -83,15 +100,16 @@ static int measure_calls(struct run *r, struct sim_error *err)
 	const unsigned first = quick ? 2 * QUICK_CALLS : FILL_CALLS;
 	const unsigned all = quick ? 2 * QUICK_CALLS : GROWTH_CALLS;
 	const unsigned timed = r->bench->repeat * calls_per_round(r, HIGH_RATE);
-	struct bench_samples before = { 0 }, after = { 0 };
+	struct bench_samples before = { 0 }, after = { 0 }, unused = { 0 };
 	struct bench_figure *f;
 	char name[48];
 
-	if ((!quick &&
-	     bench_sip_call(r->cluster, BENCH_SIP_KAMAILIO, first / 2, FILL_RATE, err) < 0) ||
-	    fill(r, first, &before, err) < 0 || cpu(r, "sip.call.2000", HIGH_RATE, err) < 0 ||
+	if (start_proxy(r, BENCH_KAMAILIO_DIALOGS, err) < 0 || fill(r, first, &before, err) < 0 ||
+	    cpu(r, "sip.call.2000", HIGH_RATE, err) < 0 ||
 	    fill(r, timed + first < all ? all - timed : first, &after, err) < 0 ||
-	    cpu(r, "sip.call", LOW_RATE, err) < 0)
+	    cpu(r, "sip.call", LOW_RATE, err) < 0 || fill(r, first, &unused, err) < 0 ||
+	    start_proxy(r, BENCH_KAMAILIO_PROXY, err) < 0 ||
+	    cpu(r, "sip.call.no-dialogs", LOW_RATE, err) < 0)
 		return -1;
 	snprintf(name, sizeof(name), "sip.memory.%u", all);
 	f = bench_figure(&r->bench->report, name, "KiB", BENCH_LOWER, &after);
@@ -121,9 +139,7 @@ static int calls(struct bench *b, struct sim_error *err)
 	r.cluster = cluster_of(topology, err);
 	if (!r.cluster)
 		return -1;
-	ok = (r.callee = bench_sip_callee(r.cluster, err)) > 0 &&
-	     (r.kamailio = bench_sip_kamailio(r.cluster, false, err)) > 0 &&
-	     measure_calls(&r, err) == 0;
+	ok = (r.callee = bench_sip_callee(r.cluster, err)) > 0 && measure_calls(&r, err) == 0;
 	bench_sip_stop(r.kamailio);
 	bench_sip_stop(r.callee);
 	bench_cluster_destroy(&r.cluster);
@@ -172,7 +188,7 @@ static int registrations(struct bench *b, struct sim_error *err)
 	c = cluster_of(topology, err);
 	if (!c)
 		return -1;
-	kamailio = bench_sip_kamailio(c, true, err);
+	kamailio = bench_sip_kamailio(c, BENCH_KAMAILIO_REGISTRAR, err);
 	ok = kamailio > 0 && bytes_per_phone(c, 0, phones, &ours, err) == 0 &&
 	     bytes_per_phone(c, kamailio, phones, &theirs, err) == 0;
 	bench_sip_stop(kamailio);

@@ -166,8 +166,13 @@ pid_t bench_sip_callee(struct bench_cluster *c, struct sim_error *err)
 			    BENCH_SIP_CALLEE, "callee.log", "sipp did not start", err);
 }
 
-pid_t bench_sip_kamailio(struct bench_cluster *c, bool registrar, struct sim_error *err)
+pid_t bench_sip_kamailio(struct bench_cluster *c, enum bench_kamailio role, struct sim_error *err)
 {
+	static const char *const definitions[] = {
+		[BENCH_KAMAILIO_PROXY] = "",
+		[BENCH_KAMAILIO_DIALOGS] = " -A DIALOGS",
+		[BENCH_KAMAILIO_REGISTRAR] = " -A PASSWORD=\"" BENCH_SIP_PASSWORD "\"",
+	};
 	pid_t pid;
 
 	if (write_file(c, "kamailio.cfg", kamailio_cfg, err) < 0)
@@ -177,7 +182,7 @@ pid_t bench_sip_kamailio(struct bench_cluster *c, bool registrar, struct sim_err
 		    "kamailio -DD -E -f kamailio.cfg -Y . -O 2 -x fm -X fm -m 512 -b 4000000 "
 		    "-l udp:127.%d.0.%d:%d -A CALLEE=\"sip:127.%d.0.%d:%d\"%s",
 		    c->dir.cluster, BENCH_SIP_KAMAILIO, PORT, c->dir.cluster, BENCH_SIP_CALLEE,
-		    PORT, registrar ? " -A PASSWORD=\"" BENCH_SIP_PASSWORD "\"" : "");
+		    PORT, definitions[role]);
 	return await_server(c, pid, BENCH_SIP_KAMAILIO, "kamailio.log", "Kamailio did not start",
 			    err);
 }
