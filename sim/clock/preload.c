@@ -41,7 +41,7 @@
 /* NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): those of the C library */
 
 /* Not declared without _FORTIFY_SOURCE, or before glibc 2.35. */
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTBEGIN(clang-diagnostic-reserved-identifier) */
 int __poll_chk(struct pollfd *fds, nfds_t n, int ms, size_t size);
 int __ppoll_chk(struct pollfd *fds, nfds_t n, const struct timespec *timeout, const sigset_t *mask,
 		size_t size);
@@ -52,7 +52,7 @@ const char *__asan_default_options(void)
 {
 	return "verify_asan_link_order=0";
 }
-/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* NOLINTEND(clang-diagnostic-reserved-identifier) */
 #if !__GLIBC_PREREQ(2, 35)
 int epoll_pwait2(int fd, struct epoll_event *events, int n, const struct timespec *timeout,
 		 const sigset_t *mask);
