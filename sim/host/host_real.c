@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/syscall.h>
 #include <sys/timerfd.h>
 #include <time.h>
 #include <unistd.h>
@@ -282,6 +283,21 @@ static int find_programs(struct host_real *r, struct sim_error *err)
 	return 0;
 }
 
+/* Without pidfds, the end of a program would go unnoticed. */
+static int check_kernel(struct sim_error *err)
+{
+	const int fd = (int)syscall(SYS_pidfd_open, getpid(), 0);
+
+	if (fd < 0)
+		return sim_fail(
+			err, SIM_USAGE,
+			"pidfd_open: %s; a real-time cluster needs Linux 5.3 or later, and a "
+			"container must allow this system call",
+			strerror(errno));
+	close(fd);
+	return 0;
+}
+
 int sim_host_real(struct sim_host **host, const struct sim_host_options *options,
 		  struct sim_error *err)
 {
@@ -305,7 +321,8 @@ int sim_host_real(struct sim_host **host, const struct sim_host_options *options
 	r->alarms = options->all_alarms ? sdl_log_hold(path) : -1;
 	snprintf(path, sizeof(path), "%s/harness.rec", options->dir);
 	sim_host_log(&r->host, sdl_record_create(path, OWN_RECORD), path, "harness");
-	if (r->epoll < 0 || find_programs(r, err) < 0 || make_keys(options, true, err) < 0 ||
+	if (r->epoll < 0 || check_kernel(err) < 0 || find_programs(r, err) < 0 ||
+	    make_keys(options, true, err) < 0 ||
 	    sim_run_dir_set_listen(options->dir, &options->listen, err) < 0 ||
 	    sim_run_dir_set_realistic(options->dir, r->host.options.realistic, err) < 0 ||
 	    sim_run_dir_set_speed(options->dir, options->speed, err) < 0) {
