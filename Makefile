@@ -1,5 +1,5 @@
-# Rehome. Targets: all (default), jtapi, tapi, tests, check, asan, valgrind, fuzz, fuzz-nightly, install,
-# uninstall, deb, image, dist, clean; see README.md and docs/guides/install.md.
+# Rehome. Targets: all (default), jtapi, tapi, manual, tests, check, asan, valgrind, fuzz, fuzz-nightly,
+# install, uninstall, deb, image, dist, clean; see README.md and docs/guides/install.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
@@ -40,7 +40,7 @@ PKGCFLAGS := $(call pkg,--cflags $(PKGS) libxml-2.0 libarchive zlib sndfile samp
 # CPPFLAGS, CFLAGS, LDFLAGS and LDLIBS belong to the user. They follow the project's flags and so override
 # them, except for -fPIC, which the shared libraries need.
 ALL_CFLAGS = -std=c11 -D_GNU_SOURCE -pthread -fno-semantic-interposition $(OPT) $(WARN) $(SAN) -I. -I$B/gen \
-             $(VERSION_FLAG) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
+             $(VERSION_FLAG) $(NO_MUTANTS) $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) $(NO_FORTIFY)
 LINK = $(CC) -pthread $(OPT) $(WARN) $(SAN) $(CFLAGS) -fPIC $(LDFLAGS)
 LIBS := -Wl,--push-state,--as-needed $(call pkg,--libs $(PKGS)) -ldl -Wl,--pop-state -pthread -lm $(LDLIBS)
 # Loaded on first use; see common/library/library.h.
@@ -147,7 +147,7 @@ $B/obj/libcti.o: $(call plain,$(LIB_client)) $(PLAIN_BASE)
 	@rm $@.unchecked $@.common
 	$(OBJCOPY) --wildcard --keep-global-symbol='cti_*' $@
 # ld -r and objcopy need machine code, so these objects are left out of link-time optimization.
-$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o: NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
+$(call plain_obj,$(SRC_cti) $(SRC_sdl) $(SRC_common)) $(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o: private NO_LTO := $(if $(findstring -flto,$(CC) $(OPT) $(CFLAGS)),-fno-lto)
 $B/libcti.a: $B/obj/libcti.o
 $B/libcti.so.$(SOVERSION): $B/obj/libcti.o
 	$(LINK) -shared -Wl,-soname,$(@F) -Wl,--as-needed -o $@ $< $(LIBS)
@@ -205,8 +205,8 @@ $(TESTS): $B/tests/%: $B/obj/tests/%.o $B/tests/fixtures.a $B/tests/librehome.so
 	$(LINK) $(TEST_LD) -o $@ $^ -Wl,-rpath,'$$ORIGIN/..' -Wl,--unresolved-symbols=ignore-in-shared-libs \
 		$(TESTLIBS) $(LIBS)
 # Nobody waits for tests' own code, but for its compilation. _FORTIFY_SOURCE needs optimization.
-$B/obj/tests/%.o: OPT := -O0 -g
-$B/obj/tests/%.o: NO_FORTIFY := -U_FORTIFY_SOURCE
+$B/obj/tests/%: OPT := -O0 -g
+$B/obj/tests/%: NO_FORTIFY := -U_FORTIFY_SOURCE
 
 $B/requirements $B/requirements-tests:
 	@missing=$$(scripts/requirements $(if $(filter %-tests,$@),--tests)) || { \
@@ -218,18 +218,43 @@ $(TESTLIB) $(TESTS:$B/%=$B/obj/%.o) $(call obj,$(SRC_tapi)): | $B/requirements-t
 # Only the sources that name REHOME_VERSION are compiled with it, and again when it changes.
 VERSIONED := $(shell grep -rlw --include='*.c' REHOME_VERSION common sdl callmanager ctimanager sim tests)
 VERSIONED_O := $(call obj,$(VERSIONED)) $(call plain,$(call obj,$(VERSIONED)))
-$(VERSIONED_O) lint-flags: VERSION_FLAG := -DREHOME_VERSION='"$(VERSION)"'
+$(VERSIONED_O) lint-flags: private VERSION_FLAG := -DREHOME_VERSION='"$(VERSION)"'
 $(VERSIONED_O): $B/version
 $B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-version)
 	@mkdir -p $(@D) && echo $(VERSION) >$@
 .PHONY: new-version
 
+# The commands spend their time in the engine and in libraries, and -Og compiles them in half the time.
+SRC_commands := $(filter-out $(patsubst %,sim/tools/%/%,bench bridge relay),$(filter \
+                $(patsubst %,sim/%/%,admin apps cli manage report script tools topology verb web),$(SRC_sim)))
+ifeq ($(origin OPT),file)
+$(call obj,$(SRC_commands)) $B/obj/prefix/commands.h.gch $(GEN_O): private OPT := -Og -g1
+endif
+
+# precompile NAME,HEADER,OBJECTS. A precompiled header is valid only for objects with the same options.
+define precompile
+$(1).h.gch: $(2) | $(GENERATED)
+	@mkdir -p $$(@D) && echo '#include "$(2)"' >$(1).h
+	$$(CC) $$(ALL_CFLAGS) -MMD -MP -x c-header -c -o $$@ $(1).h
+$(3): $(1).h.gch
+$(3): private PRECOMPILED := -include $(1).h
+endef
+ifneq ($(PRECOMPILE),0)
+SRC_engine := $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) $(SRC_cti) \
+              $(filter $(patsubst %,sim/%/%,app host outside phone state tools watch),$(filter-out $(SRC_commands),$(SRC_sim)))
+$(eval $(call precompile,$B/obj/prefix/engine,sdl/prefix.h,$(call obj,$(SRC_engine))))
+$(eval $(call precompile,$B/plain/obj/prefix,sdl/prefix.h,$(call plain_obj,$(MUTATED))))
+$(eval $(call precompile,$B/obj/prefix/commands,sim/verb/prefix.h,$(call obj,$(SRC_commands))))
+$(eval $(call precompile,$B/obj/tests/prefix,sdl/prefix.h,$(call obj,$(wildcard $(patsubst %,tests/%/*.c,cluster lib proc unit)))))
+endif
+
+$B/plain/obj/%: private NO_MUTANTS := -DREHOME_NO_MUTANTS
 $B/obj/%.o: %.c | $(GENERATED)
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 $B/plain/obj/%.o: %.c | $(GENERATED)
 	@mkdir -p $(@D)
-	$(CC) $(ALL_CFLAGS) -DREHOME_NO_MUTANTS -MMD -MP -c -o $@ $<
+	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
 	$(CC) -std=c11 $(OPT) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
@@ -300,6 +325,13 @@ valgrind:
 lint-flags: $(GENERATED)
 	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
 
+manual: $B/manual/index.html
+$B/manual/index.html: README.md CONTRIBUTING.md $(wildcard docs/* docs/*/* packaging/manual/* packaging/manual/*/*)
+	@command -v mkdocs >/dev/null || { \
+		echo "Cannot build the manual: MkDocs is missing. On Debian, run: sudo apt install mkdocs" >&2; exit 1; }
+	@packaging/manual/generate $(@D)
+install deb: $(if $(wildcard $B/manual)$(filter manual,$(MAKECMDGOALS)),manual)
+
 # Some shells pass PREFIX=~/dir on unexpanded.
 home = $(if $(filter ~ ~/%,$(firstword $(1))),$(HOME)$(patsubst ~%,%,$(1)),$(1))
 # The jar is optional: it is installed, up to date, if it has been built or is being built.
@@ -320,4 +352,4 @@ dist:
 clean:
 	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean
+.PHONY: all manual tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean

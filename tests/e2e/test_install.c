@@ -2,9 +2,14 @@
 #include "tests/lib/peer.h"
 #include "tests/lib/suite.h"
 
+#include <errno.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -201,6 +206,47 @@ START_TEST(the_package_declares_its_libraries_and_runs_where_it_is_unpacked)
 	     "XDG_RUNTIME_DIR=$D/run ../root/usr/bin/rehome run --host=real --allow-spawn "
 	     "--retry-unknown 3 "
 	     "../root/usr/share/doc/rehome/examples/spawn-python.lua 2>&1");
+	must("grep -q ^uthash.h $D/root/usr/share/doc/rehome/copyright");
+}
+END_TEST
+
+START_TEST(the_notices_cover_the_parts_that_were_built)
+{
+	must("B=$D packaging/notices");
+	ck_assert_msg(strstr(output, "utlist.h") && strstr(output, "Redistribution") &&
+			      !strstr(output, "jsmn"),
+		      "%s", output);
+	must("mkdir -p $D/tapi/x64 $D/manual && touch $D/tapi/x64/tapi32.dll && B=$D "
+	     "packaging/notices >$D/notices");
+	must("grep -A12 ^jsmn.h $D/notices | grep 'Permission is hereby granted'");
+	must("grep '^The mingw-w64 runtime' $D/notices && grep ^lunr.js $D/notices");
+}
+END_TEST
+
+START_TEST(a_checkout_on_windows_has_the_same_bytes)
+{
+	must("cp -R .gitattributes Makefile scripts packaging tests/fuzz/corpus/sip $D && cd $D && "
+	     "git init -q && git config core.autocrlf true && git add . 2>&1 && "
+	     "git checkout-index -a --prefix=.git/copy/ && diff -rq -x .git . .git/copy");
+}
+END_TEST
+
+START_TEST(a_kernel_that_is_too_old_is_named)
+{
+	struct sock_filter filter[] = {
+		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_pidfd_open, 0, 1),
+		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
+		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+	};
+	const struct sock_fprog program = { sizeof(filter) / sizeof(filter[0]), filter };
+
+	ck_assert_int_eq(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0), 0);
+	ck_assert_int_eq(prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program), 0);
+	setenv("XDG_RUNTIME_DIR", dir, 1);
+	must("$B/rehome run sim/scenarios/first.lua --no-report 2>&1");
+	must("! $B/rehome run sim/scenarios/first.lua --no-report --host=real 2>&1");
+	ck_assert_msg(strstr(output, "needs Linux 5.3"), "%s", output);
 }
 END_TEST
 
@@ -257,6 +303,9 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(the_notices_cover_the_parts_that_were_built, set_up, remove_all),
+		SUITE_CASE_WITH(a_checkout_on_windows_has_the_same_bytes, set_up, remove_all),
+		SUITE_CASE_WITH(a_kernel_that_is_too_old_is_named, set_up, remove_all),
 		SUITE_CASE_WITH(programs_library_header_and_scenarios_are_installed, install_all,
 				remove_all),
 		SUITE_CASE_WITH(what_is_installed_runs_far_from_the_sources, install_all,

@@ -189,6 +189,30 @@ START_TEST(the_compatibility_page_is_short)
 }
 END_TEST
 
+START_TEST(the_manual_is_short)
+{
+	ck_assert_msg(shell("test $(wc -l <README.md) -le 110", "") == 0,
+		      "keep README.md within 110 lines");
+	ck_assert_msg(shell("test $(cat $2 | wc -w) -lt 25000", "docs/tutorials/* docs/guides/*") ==
+			      0,
+		      "keep the tutorials and guides under 25,000 words");
+	ck_assert_msg(shell("test $(cat $2 | wc -w) -lt 120000",
+			    "docs/*.md docs/tutorials/* docs/guides/* docs/reference/*") == 0,
+		      "keep the manual, without its internals, under 120,000 words");
+}
+END_TEST
+
+/* Messages and comments name pages. Released SQL and test data cannot be edited. */
+START_TEST(the_pages_that_the_source_names_exist)
+{
+	ck_assert_int_eq(
+		shell("scripts/sources | grep -vE '^tests/|[.]sql$' | "
+		      "xargs grep -ohIE 'docs/[a-z/-]+[.]md' | sort -u | xargs ls >/dev/null",
+		      ""),
+		0);
+}
+END_TEST
+
 START_TEST(links_resolve_in_the_source_tree)
 {
 	ck_assert_int_eq(broken_links("{.,docs,docs/*}/*.md"), 0);
@@ -245,7 +269,8 @@ END_TEST
 
 int main(int argc, char **argv)
 {
-	if (glob("docs/tutorials/*.md", 0, NULL, &tutorials) != 0) {
+	if (glob("docs/{tutorials/*,guides/{save-cluster,write-test,write-topology}}.md",
+		 GLOB_BRACE, NULL, &tutorials) != 0) {
 		fputs("no tutorials found; run this test from the top of the source tree\n",
 		      stderr);
 		return 2;
@@ -257,6 +282,8 @@ int main(int argc, char **argv)
 		SUITE_CASE(the_index_lists_every_page),
 		SUITE_CASE(only_the_compatibility_page_names_commits),
 		SUITE_CASE(the_compatibility_page_is_short),
+		SUITE_CASE(the_manual_is_short),
+		SUITE_CASE(the_pages_that_the_source_names_exist),
 		SUITE_CASE(links_resolve_in_the_source_tree),
 		SUITE_CASE_WITH(links_resolve_in_the_installed_manual, set_up, rehome_tear_down),
 	};
