@@ -1,4 +1,4 @@
-# The Rehome image; see docs/guides/container.md. Podman and Buildah need `--format docker` to keep the health check.
+# The Rehome image; see docs/reference/image.md. Podman and Buildah need `--format docker` to keep the health check.
 ARG BASE_IMAGE=docker.io/library/debian:bookworm-slim
 
 # `make image` puts a package at the top of the context. Without one, it is compiled here.

@@ -1,5 +1,5 @@
 # Rehome. Targets: all (default), jtapi, tapi, manual, tests, check, asan, valgrind, fuzz, fuzz-nightly,
-# install, uninstall, deb, image, dist, clean; see README.md and docs/guides/install.md.
+# install, uninstall, deb, image, dist, clean; see README.md and docs/reference/building.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
 MAKEFLAGS += --no-builtin-rules
@@ -211,7 +211,7 @@ $B/obj/tests/%: NO_FORTIFY := -U_FORTIFY_SOURCE
 $B/requirements $B/requirements-tests:
 	@missing=$$(scripts/requirements $(if $(filter %-tests,$@),--tests)) || { \
 		echo "Cannot build Rehome. Missing:"; echo "$$missing" | sed 's/^/  /'; \
-		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/guides/install.md."; exit 1; } >&2
+		echo "On Debian and Ubuntu run scripts/setup; for other systems see docs/reference/building.md."; exit 1; } >&2
 	@mkdir -p $(@D) && touch $@
 $(TESTLIB) $(TESTS:$B/%=$B/obj/%.o) $(call obj,$(SRC_tapi)): | $B/requirements-tests
 

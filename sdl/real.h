@@ -108,7 +108,7 @@ void sdl_real_parse(struct sdl_real_options *o, int argc, char **argv, const str
 		    void *input);
 
 /* ---- a program that the harness has started by a command of somebody's (c:spawn) ------------- */
-/* What its environment says; docs/scenarios.md tells it to people. */
+/* What its environment says; docs/reference/scenarios.md tells it to people. */
 #define SDL_JOIN_NODES	     "REHOME_NODES" /* the names of nodes 1, 2, ..., separated by commas */
 #define SDL_JOIN_NAME	     "REHOME_APP"   /* the application's name in the run */
 #define SDL_JOIN_ADDRESS     "REHOME_ADDRESS" /* its own: 127.c.0.n */

@@ -4,7 +4,7 @@
  *	SIPBinding	one per phone; keeps its contacts, and decides whether this node serves it
  *
  * While this node serves a phone, its SIPBinding is registered through SIPStationInit, as a
- * simulated phone would be. docs/sip.md describes the rules.
+ * simulated phone would be. docs/reference/sip.md describes the rules.
  */
 #ifndef CALLMANAGER_REGISTRAR_H
 #define CALLMANAGER_REGISTRAR_H

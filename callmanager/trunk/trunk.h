@@ -1,4 +1,4 @@
-/* trunk.h - SIP trunks and gateways. docs/trunks.md and docs/gateways.md describe their behavior.
+/* trunk.h - SIP trunks and gateways. docs/reference/trunks.md and docs/reference/gateways.md describe their behavior.
  *
  *	SIPD	one trunk on one node: its OPTIONS ping and service state
  *	SIPCdpc	one call on a trunk: the device of one leg, and the user of one dialog at a time

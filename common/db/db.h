@@ -310,7 +310,7 @@ int db_remove_line(struct db *db, const char *device, int index, struct db_error
 int db_add_park_number(struct db *db, const char *pattern, const char *partition, const char *node,
 		       struct db_error *err);
 
-/* A route pattern or a translation pattern; docs/topologies.md has the syntax. */
+/* A route pattern or a translation pattern; docs/reference/topologies.md has the syntax. */
 struct db_pattern_spec {
 	const char *pattern;
 	const char *partition; /* NULL = none */

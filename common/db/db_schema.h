@@ -2,7 +2,7 @@
  *
  * The first version creates the schema and each later one is a migration. New and existing
  * databases go through the same steps. Programs use db.h, which applies db_current_schema; tests
- * pass their own lists here. See "Adding a migration" in docs/database.md.
+ * pass their own lists here. See "Adding a migration" in docs/internals/schema.md.
  */
 #ifndef COMMON_DB_DB_SCHEMA_H
 #define COMMON_DB_DB_SCHEMA_H

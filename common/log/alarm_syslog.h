@@ -3,7 +3,7 @@
  *	<190>17: ccm1: Mar 05 2026 14:07:31.042 UTC : %UC_CALLMANAGER-6-EndPointUnregistered: %[...
  *
  * The alarm lines of alarm.h are made for scenarios, and have names where CUCM has numbers. This
- * module converts them; docs/logs.md lists the differences.
+ * module converts them; docs/reference/logs.md lists the differences.
  */
 #ifndef COMMON_LOG_ALARM_SYSLOG_H
 #define COMMON_LOG_ALARM_SYSLOG_H

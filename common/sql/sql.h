@@ -2,7 +2,7 @@
  * and prints them.
  *
  * The database is SQLite; published statements are written for Informix. sql_translate() parses a
- * statement and rewrites it so that it gives Informix's answer or fails. docs/database.md lists the
+ * statement and rewrites it so that it gives Informix's answer or fails. docs/reference/database.md lists the
  * rules, and sql_parser.h describes the translator.
  *
  * The text is untrusted: one statement, at most SQL_STATEMENT_MAX bytes, rows only (no change of

@@ -1,7 +1,7 @@
 /* sql_function: Informix's functions that SQLite lacks, or has with another meaning.
  *
  * They are registered as ifx_NAME, because the schema's constraints rely on SQLite's own. Each
- * returns NULL if an argument is NULL. docs/database.md describes them.
+ * returns NULL if an argument is NULL. docs/reference/database.md describes them.
  *
  * Source: Informix Guide to SQL: Syntax.
  */

@@ -2,7 +2,7 @@
  *
  * The dialect is that of sql.h, except that "..." is always a string, as in CUCM. A statement can use
  * only ordinary tables, views and known functions. Password hashes read as NULL and cannot be
- * written. docs/axl.md lists the rules and limits.
+ * written. docs/reference/axl.md lists the rules and limits.
  *
  * The connection's limits and handlers are restored afterward.
  */

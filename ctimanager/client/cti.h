@@ -313,7 +313,7 @@ struct cti_event {
 	/* ProviderGetDeviceInfo, ProviderDeviceAcquire, a created or changed device */
 	const struct cti_device_info *const *devices;
 	size_t devices_n;
-	/* Calls; see "Parties" and "Shared lines" in docs/libcti.md. */
+	/* Calls; see "Parties" and "Shared lines" in docs/reference/cti.md. */
 	const char *calling_name;
 	const char *called_name;
 	const char *original_called_name;
@@ -406,7 +406,7 @@ struct cti_provider {
 	 * (no such file, others may read it, no CTIManager knows it any more) is answered with
 	 * USER_NOT_AUTH_FOR_SECURITY, and the response's text says what is wrong. */
 	const char *key;
-	/* Enables the events and behavior listed under "Extended providers" in docs/libcti.md. */
+	/* Enables the events and behavior listed under "Extended providers" in docs/reference/cti.md. */
 	bool extended;
 	/* Timers of this provider; 0 = the value of the jtapi.ini parameter. */
 	uint32_t retry_s;	     /* ProviderRetryInterval */
@@ -570,8 +570,9 @@ struct cti_options {
 	uint8_t cluster;     /* c of 127.c.0.n; 0 = 1 */
 	uint8_t node;	     /* own node number 101..253; 0 = the first that is free */
 	const char *run_dir; /* where to keep the record; NULL = nowhere */
-	const char *keys;    /* directory of keys, see docs/security.md; NULL = run_dir/keys */
-	int speed;	     /* of the cluster's scaled timers; 0 = 1 */
+	const char
+		*keys; /* directory of keys, see docs/reference/security.md; NULL = run_dir/keys */
+	int speed;     /* of the cluster's scaled timers; 0 = 1 */
 };
 /* app is borrowed until cti_close(). options may be NULL. NULL: one sentence in why. */
 CTI_API struct cti *cti_open(const struct cti_app *app, const struct cti_options *options,

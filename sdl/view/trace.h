@@ -13,7 +13,7 @@
  * *Saved or *NotSent where a signal was not handled. In the brackets stands the class of the signal,
  * then the queue lengths: H, N, L as in the field, V the lowest class.
  *
- * The data of a call's signals begins with "CI=leg GCI=call@node"; see docs/logs.md. DaRes is
+ * The data of a call's signals begins with "CI=leg GCI=call@node"; see docs/reference/logs.md. DaRes is
  * followed by the lines of its digit analysis, and SocketData and SocketSend by their SIP messages.
  *
  * Source: public descriptions of CallManager SDL traces.

@@ -3,7 +3,7 @@
  *
  * A kind is an application of libcti: callbacks of cti.h, written once. The frame runs it as a program of
  * its own on the real host, and in virtual time; keeps its provider and its devices open through every
- * fault; ends the media of its calls; tells its user what happened. docs/applications.md says how to add one.
+ * fault; ends the media of its calls; tells its user what happened. docs/internals/adding-applications.md says how to add one.
  *
  * All that the kind does happens in its callbacks, where cti_data() is its own data. Before each of them the
  * frame has done its part: a device that is told to be in service can be used.

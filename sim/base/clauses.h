@@ -1,7 +1,7 @@
 /*
  * clauses.h - the specification's clauses, and what asserts them.
  *
- * The list is docs/clauses.md: an item that begins with its id, over indented lines. Found from the
+ * The list is docs/internals/clauses.md: an item that begins with its id, over indented lines. Found from the
  * working directory upwards, and beside the programs.
  */
 #ifndef SIM_HARNESS_CLAUSES_H

@@ -1,7 +1,7 @@
 /*
  * job.h - what the commands that give a verdict have in common: run, drill, audit, explore, import
  * and bench. A job exits with 0 only if it checked something, was not interrupted and wrote all of
- * its results. It never leaves an earlier job's result in place of its own. See docs/jobs.md.
+ * its results. It never leaves an earlier job's result in place of its own. See docs/reference/jobs.md.
  *
  * sim/cli/jobs.c calls sim_job_begin, sim_job_invalidate (for --junit and DIR/VERB/index.html) and
  * sim_job_end. The command itself sets no signal handler and raises no signal. It does this:

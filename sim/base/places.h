@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Finds `name` ("docs/clauses.md"); `installed` is its name below share/rehome. */
+/* Finds `name` ("docs/internals/clauses.md"); `installed` is its name below share/rehome. */
 bool sim_place(char *path, size_t size, const char *name, const char *installed);
 /* A path as a page in `folder` links to it; both exist. */
 void sim_place_link(char *link, size_t size, const char *folder, const char *path);

@@ -3,7 +3,7 @@
  *
  * The command restarts itself with the library of preload.h, but stays on the real clock, so that its
  * progress, durations, --timeout and files are not affected. Only the worker process of a run starts
- * the faster clock, and the programs that it starts inherit that. See docs/drill.md.
+ * the faster clock, and the programs that it starts inherit that. See docs/reference/drill.md.
  */
 #ifndef SIM_CLOCK_RATE_H
 #define SIM_CLOCK_RATE_H

@@ -1,5 +1,5 @@
 /*
- * relay.h - the harness's side of the relay (docs/relay.md).
+ * relay.h - the harness's side of the relay (docs/reference/remote.md).
  *
  * The real host opens the port and starts the relay process (sim/tools/relay), which deals with the
  * clients. For each application, that process sends the host a request with one end of a socket pair.

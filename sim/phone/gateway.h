@@ -1,5 +1,5 @@
 /*
- * gateway.h - simulated MGCP and H.323 gateways. docs/gateways.md describes their behavior.
+ * gateway.h - simulated MGCP and H.323 gateways. docs/reference/gateways.md describes their behavior.
  *
  *	Gateway		one gateway: its registration (gateway.c), and its channels and commands
  *			(gateway_calls.c)

@@ -1,6 +1,6 @@
 /* xsi.h - a phone's reply to an XML Services Interface (XSI) object.
  *
- * Nothing is displayed. docs/libcti.md lists the replies and the URIs that are executed.
+ * Nothing is displayed. docs/reference/cti.md lists the replies and the URIs that are executed.
  * Source: Cisco Unified IP Phone Services Application Development Notes.
  */
 #ifndef SIM_PHONE_XSI_H

@@ -3,7 +3,7 @@
  *
  * A scenario runs three times at most: checked without a cluster (verbs, arguments, names),
  * rehearsed on the virtual host before a real run, and run. What it may use and what its functions
- * mean is told in docs/scenarios.md; what it may call comes from the table of verbs.
+ * mean is told in docs/reference/scenarios.md; what it may call comes from the table of verbs.
  */
 #ifndef SIM_SCRIPT_SCRIPT_H
 #define SIM_SCRIPT_SCRIPT_H
@@ -23,7 +23,7 @@ struct sim_saw;
 
 struct sim_command;
 
-/* ---- lessons: scenarios that ask (docs/lessons.md) ------------------------------------ */
+/* ---- lessons: scenarios that ask (docs/reference/lessons.md) ------------------------------------ */
 #define SIM_CHOICES_MAX 12
 struct sim_lesson {
 	const char *title, *clause, *text;

@@ -1,4 +1,4 @@
-/* predicted.h - the command that states what a model predicts; see docs/explore.md. */
+/* predicted.h - the command that states what a model predicts; see docs/internals/explore.md. */
 #ifndef SIM_VERB_PREDICTED_H
 #define SIM_VERB_PREDICTED_H
 

@@ -1,4 +1,4 @@
-/* The rules of docs/guides/jobs.md: no job reports success for something that it did not check. */
+/* The rules of docs/reference/jobs.md: no job reports success for something that it did not check. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 

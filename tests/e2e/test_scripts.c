@@ -417,7 +417,7 @@ START_TEST(setup_lists_what_to_install_where_there_is_no_dpkg)
 {
 	ck_assert_int_eq(set_up_machine(), 1);
 	ck_assert_ptr_nonnull(strstr(output, "this is not Debian"));
-	ck_assert_ptr_nonnull(strstr(output, "docs/guides/install.md"));
+	ck_assert_ptr_nonnull(strstr(output, "docs/reference/building.md"));
 	ck_assert_ptr_nonnull(
 		strstr(output, "\n  program protoc with protoc-gen-c, or protoc-c\n"));
 	ck_assert_ptr_nonnull(strstr(output, "\n  library libzmq with its headers\n"));

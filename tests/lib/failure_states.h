@@ -38,7 +38,7 @@ extern const size_t failure_rows_n;
 /* How a party fares, and what is seen of it. */
 struct fate {
 	char letter;
-	const char *word; /* in the table of docs/failure-table.md */
+	const char *word; /* in the table of docs/internals/failure-table.md */
 	/* Its calls end with that cause, and its device changes service; NULL = not so. */
 	const char *cause, *service;
 	/* Each call leaves that on its phone's screen. */

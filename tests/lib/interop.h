@@ -6,7 +6,7 @@
  *	interop_run("provision.js", "");
  *	rehome_says("registered");
  *
- * The scripts are in tests/interop. docs/testing.md describes their environment.
+ * The scripts are in tests/interop. docs/internals/testing.md describes their environment.
  */
 #ifndef TESTS_LIB_INTEROP_H
 #define TESTS_LIB_INTEROP_H

@@ -18,7 +18,7 @@
  * Arguments: --list prints the names; any other word runs only the cases that contain it.
  * When REHOME_VERDICTS names a directory, one file per program is written there, a JSON object
  * a line: {"test":...,"case":...,"clauses":[...],"verdict":"passed"|"failed"|"skipped"}.
- * docs/testing.md lists the other environment variables.
+ * docs/internals/testing.md lists the other environment variables.
  */
 #ifndef TESTS_LIB_SUITE_H
 #define TESTS_LIB_SUITE_H

@@ -36,7 +36,7 @@ START_TEST(a_change_of_schema_or_stock_rows_needs_a_new_version)
 		ck_assert_msg(db_fingerprint(db) == v->fingerprint && i < COUNT(stock_rows) &&
 				      db_fixture_hash(db) == stock_rows[i],
 			      "Version %d has changed: undo that and add a migration "
-			      "(docs/reference/database.md). "
+			      "(docs/internals/schema.md). "
 			      "If it is new, enter fingerprint %#" PRIx64 " in db_schema.c and "
 			      "stock_rows %#" PRIx64 " in this test.",
 			      v->number, db_fingerprint(db), db_fixture_hash(db));

@@ -1,4 +1,4 @@
-/* The settings of tapi32.dll. docs/tapi.md lists their names. Text is UTF-8; "" or 0 is unset. */
+/* The settings of tapi32.dll. docs/reference/tapi.md lists their names. Text is UTF-8; "" or 0 is unset. */
 #ifndef TAPI_SETTINGS_H
 #define TAPI_SETTINGS_H
 

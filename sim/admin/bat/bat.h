@@ -11,7 +11,7 @@
  * Reading keeps only the cells that bat_column.def lists, so credentials are never stored or
  * printed. Writing uses the object types of kind.h. What Rehome does not model goes into the report
  * and is not an error. Functions return 0, or a code of DB_CODES with a message that names the file,
- * row and column. See docs/import.md.
+ * row and column. See docs/reference/import.md.
  */
 #ifndef SIM_ADMIN_BAT_BAT_H
 #define SIM_ADMIN_BAT_BAT_H

@@ -1,7 +1,7 @@
 /*
  * file.h - what callers hear and may press: the file of autoattendant and ivr.
  *
- * docs/applications.md shows one; sim/applications has them. Everything lives as long as the memory that
+ * docs/reference/applications.md shows one; sim/applications has them. Everything lives as long as the memory that
  * it was read into.
  */
 #ifndef SIM_VOICE_FILE_H

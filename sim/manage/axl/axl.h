@@ -3,7 +3,7 @@
  *
  * axl.c selects the version and the operation, checks the user's rights, and writes the envelope. An
  * operation writes the content of <return> to request->out, or calls one of the fault functions,
- * which discard whatever has been written. See docs/axl.md.
+ * which discard whatever has been written. See docs/reference/axl.md.
  */
 #ifndef SIM_MANAGE_AXL_AXL_H
 #define SIM_MANAGE_AXL_AXL_H

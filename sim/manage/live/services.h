@@ -1,4 +1,4 @@
-/* services.h - RisPort70, PerfMon and ControlCenter. See docs/serviceability.md. */
+/* services.h - RisPort70, PerfMon and ControlCenter. See docs/reference/serviceability.md. */
 #ifndef SIM_MANAGE_LIVE_SERVICES_H
 #define SIM_MANAGE_LIVE_SERVICES_H
 

@@ -1,5 +1,5 @@
 /*
- * pages.h - the administration pages, at /ccmadmin (docs/management.md).
+ * pages.h - the administration pages, at /ccmadmin (docs/reference/management.md).
  *
  * Lists and forms are generated from the object types of sim/admin/kind.h, so a new type needs no
  * code here. label.def can improve its labels.

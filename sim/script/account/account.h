@@ -2,7 +2,7 @@
  * account.h - finds the checks and handlers of a scenario that proved nothing.
  *
  * The language's functions report here what they did. At the end of a run that has passed so far,
- * account_judge compares that with the scenario's text and fills run->warnings. docs/scenarios.md
+ * account_judge compares that with the scenario's text and fills run->warnings. docs/reference/scenarios.md
  * lists the rules. Every function does nothing in the check pass and for a transcript.
  */
 #ifndef SIM_SCRIPT_ACCOUNT_ACCOUNT_H

@@ -1,7 +1,7 @@
 /*
  * probe.h - probe(): checks that any application is in service and handles calls as it normally does.
  *
- * docs/drill.md describes the functions and the rules. probe.c and probe_options.c have the Lua
+ * docs/reference/drill.md describes the functions and the rules. probe.c and probe_options.c have the Lua
  * interface. probe_service.c judges providers and lines, probe_call.c single calls, probe_load.c series
  * of calls, and probe_recover.c the call that a fault interrupts.
  * probe_timers.c derives the deadlines from the cluster's parameters.
@@ -119,7 +119,7 @@ bool probe_expired(const struct probe *p, int64_t since_ns, int64_t span_ns);
 void probe_pause(struct probe *p, int64_t span_ns);
 /* Ends the run as unknown if the machine was too busy to judge the application. */
 void probe_check_load(struct probe *p);
-/* Ends the run. code is a stable name for the cause; docs/drill.md lists them. */
+/* Ends the run. code is a stable name for the cause; docs/reference/drill.md lists them. */
 __attribute__((noreturn, format(printf, 4, 5))) void
 probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const char *format, ...);
 /* Records a finding, and takes the value. */

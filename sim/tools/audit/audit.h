@@ -1,5 +1,5 @@
 /*
- * audit.h - `rehome audit`: what each failure does to a configuration. See docs/audit.md.
+ * audit.h - `rehome audit`: what each failure does to a configuration. See docs/reference/audit.md.
  *
  *	config.c, applications.c, failures.c	read what is to be simulated
  *	service.h				selects the test calls

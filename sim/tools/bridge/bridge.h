@@ -1,6 +1,6 @@
 /*
  * bridge.h - `rehome app-bridge`: CTI for any language. Requests come as lines of JSON, answers and
- * events go out as lines of JSON; docs/app-bridge.md is the manual.
+ * events go out as lines of JSON; docs/reference/app-bridge.md is the manual.
  *
  *	{"request":"DeviceOpen","id":2,"provider":1,"device":"CTIP_6001","registration":"watch"}
  *	{"event":"Response","id":2,"request":"DeviceOpen","result":"OK","device_handle":"1"}

@@ -1,4 +1,4 @@
-/* class.h - `rehome class` (docs/class.md). One process serves all pages and owns the store. It forks a
+/* class.h - `rehome class` (docs/guides/class.md). One process serves all pages and owns the store. It forks a
  * console for each student. */
 #ifndef SIM_TOOLS_CLASS_CLASS_H
 #define SIM_TOOLS_CLASS_CLASS_H

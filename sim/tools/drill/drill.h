@@ -4,7 +4,7 @@
  * matrix.c lists the rows, and numbers.c the further numbers to call. scenario.c writes each as a
  * scenario around probe() (sim/script/drill/probe.h), and schedule.c runs them with the runner of
  * `rehome run`. result.c and summary.c derive what table.c, page.c and the JSON and JUnit output show.
- * command.c reads the options. See docs/drill.md.
+ * command.c reads the options. See docs/reference/drill.md.
  */
 #ifndef SIM_DRILL_DRILL_H
 #define SIM_DRILL_DRILL_H
@@ -184,7 +184,7 @@ int drill_shrink(struct drill *d, drill_runner *run, struct sim_error *err);
 
 /* ---- failure.c ----------------------------------------------------------------------- */
 
-/* An array with an object for each cause; docs/drill.md lists the keys. */
+/* An array with an object for each cause; docs/reference/drill.md lists the keys. */
 json_t *drill_failures(const struct drill *d);
 /* One of them as sentences, one paragraph per line, without its rows and output. Free the result. */
 char *drill_failure_text(const json_t *group);

@@ -1,7 +1,7 @@
 /* answers.h - finds out which line of an answer file answers which question.
  *
  * The lines are either in the order of the questions, or each starts with the number of its question,
- * as in "2. ccm1" or "Q2: ccm1". A name or a title can come first. See docs/lessons.md. */
+ * as in "2. ccm1" or "Q2: ccm1". A name or a title can come first. See docs/reference/lessons.md. */
 #ifndef SIM_TOOLS_LESSON_ANSWERS_H
 #define SIM_TOOLS_LESSON_ANSWERS_H
 

@@ -1,7 +1,7 @@
 /*
  * lesson.h - `rehome lesson`: scenarios that ask before they strike, and grade what was answered.
  *
- * A lesson is a scenario of sim/lessons that calls lesson, ask and reveal (docs/lessons.md). Whoever takes
+ * A lesson is a scenario of sim/lessons that calls lesson, ask and reveal (docs/reference/lessons.md). Whoever takes
  * it has a seat: at a terminal (terminal.c), where answers may also come from a file, a line each, or at a
  * page. Results go there and, on request, to a file as CSV or JSON.
  */

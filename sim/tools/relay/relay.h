@@ -1,5 +1,5 @@
 /*
- * relay.h - the relay process, which the harness starts (sim/host/relay.h). See docs/relay.md.
+ * relay.h - the relay process, which the harness starts (sim/host/relay.h). See docs/reference/remote.md.
  *
  * Each connection has a process of its own, so a slow or malformed client affects nobody else.
  */

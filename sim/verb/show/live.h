@@ -1,7 +1,7 @@
 /*
  * live.h - the `live` command, which gives the management services live state as JSON.
  *
- * docs/serviceability.md describes its filters. The output is {"nodes": [...], "rows": [...]}. Each
+ * docs/reference/serviceability.md describes its filters. The output is {"nodes": [...], "rows": [...]}. Each
  * row names its node. Only `counters` and `calls` send a query to a server.
  */
 #ifndef SIM_VERB_LIVE_H

@@ -1,6 +1,6 @@
 /* trunk_state.h - the live state of trunks and route lists, for `status`, `why` and the console.
  *
- * docs/trunks.md describes the JSON. The programs must have been asked with SIM_DOOR_ABOUT.
+ * docs/reference/trunks.md describes the JSON. The programs must have been asked with SIM_DOOR_ABOUT.
  */
 #ifndef SIM_VERB_TRUNK_STATE_H
 #define SIM_VERB_TRUNK_STATE_H

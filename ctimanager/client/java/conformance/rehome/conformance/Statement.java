@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A keyword and its text, in flows.txt or a log. docs/reference/jtapi-conformance.md has the notation. */
+/** A keyword and its text, in flows.txt or a log. conformance-flows.md has the notation. */
 public final class Statement {
     /** The file and line. */
     public final String place;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Derives the tables of docs/reference/jtapi-support.md from the jar, which must be on the class path. */
+/** Derives the tables of jtapi-support.md from the jar, which must be on the class path. */
 public final class SupportTable {
     private static final String MARKER = "<!-- `make jtapi-support` generates the rest. -->\n";
 

@@ -36,7 +36,7 @@ final class Bridges {
         return new ProviderImpl(bridge, login);
     }
 
-    /** Returns the number of the cluster if the host selects one, as in docs/reference/app-bridge.md. */
+    /** Returns the number of the cluster if the host selects one, as in app-bridge.md. */
     static String cluster(Map<String, String> environment, String host) {
         if (!environment.getOrDefault("REHOME_RUN", "").isEmpty()
                 || !environment.getOrDefault("REHOME_CLUSTER", "").isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.regex.*;
 import javax.net.ssl.KeyManager;
 
-/** A connection to the relay (docs/guides/relay.md). Tests can use it to run commands on the cluster. */
+/** A connection to the relay (remote.md). Tests can use it to run commands on the cluster. */
 public final class RelayConnection implements AutoCloseable {
     static final int SILENCE_SECONDS = 30;
     /** The groups are the scheme, the host, the port and the fingerprint. */
