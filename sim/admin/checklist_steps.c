@@ -86,11 +86,10 @@ static const char *kind_of(const struct db_device *d)
 void check_devices(struct checklist *c)
 {
 	if (!c->devices_n && !is_super(c)) {
-		check_say(
-			c, 2, CHECK_MISSING,
-			"no device to control; rehome admin add port NAME --devicepool POOL, then "
-			"rehome admin add controlled %s NAME",
-			c->word);
+		check_say(c, 2, CHECK_MISSING,
+			  "no device to control; rehome admin add port NAME --devicepool POOL; "
+			  "rehome admin add controlled %s NAME",
+			  c->word);
 		return;
 	}
 	for (size_t i = 0; i < c->devices_n; i++) {

@@ -1,5 +1,6 @@
 #include "sim/base/wrap.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -8,63 +9,105 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 #define COLUMNS_USUAL 80
 #define COLUMNS_LEAST 20
 #define COLUMNS_HELP  100
+#define INDENT_LEAST  2
 
-unsigned sim_wrap_columns(void)
+static unsigned columns_of(int fd)
 {
 	struct winsize w;
 
-	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &w) == 0 && w.ws_col > COLUMNS_LEAST
-		       ? w.ws_col
-		       : COLUMNS_USUAL;
+	return ioctl(fd, TIOCGWINSZ, &w) == 0 && w.ws_col > COLUMNS_LEAST ? w.ws_col
+									  : COLUMNS_USUAL;
 }
 
-/* Letters of UTF-8 have one first byte each. */
+unsigned sim_wrap_columns(void)
+{
+	return columns_of(STDOUT_FILENO);
+}
+
+/* Counts UTF-8 characters, except those of escape sequences. */
 static unsigned letters(const char *text, size_t n)
 {
 	unsigned sum = 0;
 
 	for (size_t i = 0; i < n; i++)
-		sum += (text[i] & 0xc0) != 0x80;
+		if (text[i] == '\033')
+			i += 1 + strspn(text + i + 1, "[0123456789;");
+		else
+			sum += (text[i] & 0xc0) != 0x80;
 	return sum;
 }
 
-/* Columns are two blanks apart; what has no room there goes on further left. */
-static unsigned last_column(const char *line, unsigned columns)
+/* Where the last column begins that leaves enough room. Columns are two blanks apart. */
+static unsigned last_column(const char *line, size_t n, unsigned columns)
 {
 	unsigned begin = strncmp(line, "* ", 2) ? 0 : 2;
 
-	for (unsigned i = 2; i < columns / 2 && line[i - 1] && line[i] && line[i] != '\n'; i++)
-		if (line[i - 2] == ' ' && line[i - 1] == ' ')
-			begin = i;
+	for (size_t i = 2; i < n; i++)
+		if (line[i - 2] == ' ' && line[i - 1] == ' ' && line[i] != ' ') {
+			if (letters(line, i) > SIM_WRAP_INDENT_MAX(columns))
+				break;
+			begin = letters(line, i);
+		}
 	return begin;
+}
+
+/* Within a sentence, "rehome" is a verb or the name of a cluster. */
+static bool starts_command(const char *line, const char *word)
+{
+	if (word - line > 1 && isalnum((unsigned char)word[-2]))
+		return false;
+	word += *word == '(';
+	return !strncmp(word, "sipp -", 6) ||
+	       (!strncmp(word, "rehome ", 7) && word[7 + strcspn(word + 7, ": \n")] != ':');
+}
+
+/* The length of the word, or of the whole command that it starts. */
+static size_t unbreakable(const char *line, const char *word)
+{
+	bool quoted = false;
+	size_t n = 0;
+
+	if (!strncmp(word, "'rehome ", 8))
+		n = 1 + strcspn(word + 1, "'\n");
+	else if (starts_command(line, word))
+		for (; word[n] && word[n] != '\n'; n++) {
+			quoted ^= word[n] == '\'' && (quoted || word[n - 1] != '\\');
+			if (!quoted && strchr(";, ", word[n]) && word[n + 1] == ' ')
+				break;
+		}
+	return n + strcspn(word + n, " \n");
 }
 
 static void put_line(FILE *out, const char *line, size_t n, unsigned columns)
 {
-	unsigned indent = last_column(line, columns), at = 0;
-	const char *end = line + n;
+	const unsigned indent = last_column(line, n, columns);
+	const bool json = !strncmp(line + strspn(line, " ["), "{\"", 2);
+	unsigned at = 0;
 
-	while (line < end) {
-		size_t blanks = strspn(line, " ");
-		size_t word = blanks + strcspn(line + blanks, " \n");
+	for (const char *next = line; next < line + n;) {
+		const size_t blanks = strspn(next, " ");
+		const char *word = next + blanks, *end = word + unbreakable(line, word);
+		const unsigned width = letters(word, (size_t)(end - word));
+		const unsigned below = indent && indent + width > columns ? INDENT_LEAST : indent;
 
-		if (at > indent && at + letters(line, word) > columns) {
-			fprintf(out, "\n%*s", (int)indent, "");
-			at = indent;
-			line += blanks;
-			word -= blanks;
+		if (!json && at > below && at + blanks + width > columns) {
+			if (width)
+				fprintf(out, "\n%*s", (int)below, "");
+			at = below;
+			next = word;
 		}
-		for (size_t i = 0; i < word; i++) {
-			const bool no_break = !strncmp(line + i, "\u00a0", 2);
+		at += (unsigned)(word - next) + width;
+		for (; next < end; next++) {
+			const bool no_break = !strncmp(next, "\u00a0", 2);
 
-			fputc(no_break ? ' ' : line[i], out);
-			i += no_break;
+			fputc(no_break ? ' ' : *next, out);
+			next += no_break;
 		}
-		at += letters(line, word);
-		line += word;
 	}
 }
 
@@ -99,9 +142,18 @@ void sim_wrap(const char *format, ...)
 
 void sim_wrap_help(const char *text)
 {
-	unsigned columns = isatty(STDOUT_FILENO) ? sim_wrap_columns() : COLUMNS_HELP;
+	unsigned columns = sim_wrap_columns();
 
 	sim_wrap_to(stdout, text, columns < COLUMNS_HELP ? columns : COLUMNS_HELP);
+	fflush(stdout);
+}
+
+void sim_wrap_report(const char *text)
+{
+	if (isatty(STDOUT_FILENO))
+		sim_wrap_help(text);
+	else
+		sim_wrap_to(stdout, text, COLUMNS_HELP);
 	fflush(stdout);
 }
 
@@ -116,4 +168,73 @@ void sim_wrap_prose(const char *text)
 			*c = ' ';
 	sim_wrap("%s\n", own);
 	free(own);
+}
+
+/* ---- wrapping streams ---------------------------------------------------------------- */
+
+static struct filter {
+	FILE *plain, *wrapping;
+	char *pending;
+	size_t pending_n;
+} output, errors;
+
+static ssize_t write_wrapped(void *cookie, const char *bytes, size_t n)
+{
+	struct filter *f = cookie;
+	char *text;
+	size_t size;
+	FILE *wrapped;
+
+	f->pending = checked_realloc(f->pending, f->pending_n + n + 1);
+	memcpy(f->pending + f->pending_n, bytes, n);
+	f->pending_n += n;
+	f->pending[f->pending_n] = '\0';
+	if (n >= BUFSIZ && bytes[n - 1] != '\n') /* a full buffer: the rest of the line follows */
+		return (ssize_t)n;
+	wrapped = checked_memstream(&text, &size);
+	/* A child may have redirected the descriptor. Text with a carriage return is redrawn. */
+	if (isatty(fileno(f->plain)) && strcspn(f->pending, "\r") == f->pending_n)
+		sim_wrap_to(wrapped, f->pending, columns_of(fileno(f->plain)));
+	else
+		fwrite(f->pending, 1, f->pending_n, wrapped);
+	fclose(wrapped);
+	f->pending_n = 0;
+	if (fwrite(text, 1, size, f->plain) < size || fflush(f->plain) != 0)
+		n = 0;
+	free(text);
+	return (ssize_t)n;
+}
+
+static bool set_filter(struct filter *f, FILE **stream, bool on)
+{
+	const bool was_on = *stream == f->wrapping;
+
+	if (on && !f->wrapping && isatty(fileno(*stream))) {
+		f->plain = *stream;
+		f->wrapping =
+			fopencookie(f, "w", (cookie_io_functions_t){ .write = write_wrapped });
+		if (!f->wrapping)
+			abort();
+		setlinebuf(f->wrapping);
+	}
+	if (f->wrapping) {
+		fflush(*stream);
+		*stream = on ? f->wrapping : f->plain;
+	}
+	return was_on;
+}
+
+bool sim_wrap_stdout(bool on)
+{
+	return set_filter(&output, &stdout, on);
+}
+
+void sim_wrap_stderr(void)
+{
+	set_filter(&errors, &stderr, true);
+}
+
+unsigned sim_wrap_width(const FILE *stream)
+{
+	return stream == output.wrapping && isatty(STDOUT_FILENO) ? sim_wrap_columns() : 0;
 }

@@ -20,6 +20,7 @@
 #include "sim/tools/console/console.h"
 #include "sim/base/output.h"
 #include "sim/base/quote.h"
+#include "sim/base/wrap.h"
 #include "sim/verb/control.h"
 #include "sim/verb/listen.h"
 #include "sim/verb/save.h"
@@ -238,7 +239,7 @@ static int sim_admin_command(struct sim_command *command, struct sim_error *err)
 	return sim_admin_run(command->cluster, command->rest, command->rest_n, ask_cluster, err);
 }
 
-int sim_command_run(struct sim_command *command, struct sim_error *err)
+static int dispatch(struct sim_command *command, struct sim_error *err)
 {
 	static const struct {
 		const char *verb;
@@ -294,4 +295,35 @@ int sim_command_run(struct sim_command *command, struct sim_error *err)
 		return status < 0 ? err->status : status;
 	}
 	return in_cluster(command, err);
+}
+
+/* Output that is never wrapped: data for programs, logs, CUCM's formats, and that of line editors. */
+static bool is_verbatim(const struct sim_command *command)
+{
+	static const char *const commands[] = { "alarms",  "app-bridge", "call",  "completion",
+						"env",	   "events",	 "live",  "manual",
+						"metrics", "platform",	 "shell", "sql",
+						"trace" };
+	static const char *const options[] = { "dot", "film", "json", "matrix", "programs", "tap" };
+	const bool admin = command->verb == sim_verb(SIM_ON_CLUSTER, "admin");
+
+	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++)
+		if (command->verb == sim_verb(SIM_ON_CLUSTER, commands[i]))
+			return true;
+	for (size_t i = 0; i < sizeof(options) / sizeof(options[0]); i++)
+		if (sim_command_value(command, options[i]))
+			return true;
+	for (size_t i = 0; admin && i < command->rest_n; i++)
+		if (!strcmp(command->rest[i], "export") || !strcmp(command->rest[i], "--json"))
+			return true;
+	return false;
+}
+
+int sim_command_run(struct sim_command *command, struct sim_error *err)
+{
+	const bool before = sim_wrap_stdout(!is_verbatim(command));
+	const int status = dispatch(command, err);
+
+	sim_wrap_stdout(before);
+	return status;
 }

@@ -93,7 +93,7 @@ static void show_reference(void)
 			show_command(v, out);
 	}
 	fclose(out);
-	sim_wrap_help(text);
+	sim_wrap_report(text);
 	free(text);
 }
 

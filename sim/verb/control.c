@@ -15,6 +15,7 @@
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 #include "sim/base/spelling.h"
+#include "sim/base/table.h"
 #include "sim/host/host_private.h"
 
 #define CLIENT_MS  2000 /* how long a client may take to say its line, or to read the answer */
@@ -389,7 +390,7 @@ static int exchange(int fd, const char *line, FILE *out, struct sim_error *err)
 		return SIM_UNKNOWN;
 	}
 	status = (int)json_integer_value(json_object_get(answer, "status"));
-	fputs(json_string_value(json_object_get(answer, "output")), out);
+	sim_table_reprint(json_string_value(json_object_get(answer, "output")), out);
 	if (status)
 		sim_fail(err, (enum sim_exit)status, "%s",
 			 json_string_value(json_object_get(answer, "error")));

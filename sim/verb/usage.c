@@ -7,7 +7,7 @@
 #include "sim/base/spelling.h"
 
 #define USAGE_COLUMNS 80
-#define ERROR_COLUMNS 92 /* leaves room for "rehome: " */
+#define ERROR_COLUMNS 72 /* leaves room for "rehome: " */
 
 const char *sim_arg_short(const struct sim_arg *arg)
 {

@@ -119,7 +119,7 @@ static void print_line(void *arg, const char *line)
 	if (*first && at_terminal)
 		fputs("\r\033[K", stdout); /* over the prompt */
 	*first = false;
-	puts(line);
+	sim_wrap("%s\n", line);
 }
 
 static size_t show_changes(struct prompt *p)
@@ -220,8 +220,13 @@ static void run(struct prompt *p, char **words, size_t n)
 			 "this command is not available at the prompt; run 'rehome COMMAND' in a "
 			 "shell");
 	} else {
+		/* The commands that inspect print data, or wrap their own text. */
+		sim_wrap_stdout(command.verb->task != SIM_TASK_INSPECT &&
+				!sim_command_value(&command, "json") &&
+				!sim_command_value(&command, "programs"));
 		status = sim_control_ask(p->dir, command.verb, command.subject, command.args,
 					 stdout, &err);
+		sim_wrap_stdout(false);
 		complain(p, status, err.text);
 	}
 	free(command.rest);

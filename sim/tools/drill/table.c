@@ -77,7 +77,7 @@ static void show_indented(char *text)
 		char indented[2000];
 
 		snprintf(indented, sizeof(indented), "    %.1900s\n", line);
-		sim_wrap_help(indented);
+		sim_wrap_report(indented);
 	}
 	free(text);
 }
@@ -191,7 +191,7 @@ void drill_show_end(const struct drill *d, const char *page)
 	json_decref(failures);
 	show_matrix(d);
 	putchar('\n');
-	sim_wrap_help(profile);
+	sim_wrap_report(profile);
 	free(profile);
 	if (!d->terminal)
 		show_table(d);
@@ -201,12 +201,12 @@ void drill_show_end(const struct drill *d, const char *page)
 
 		snprintf(text, sizeof(text), "%s    %.900s\n", i ? "" : "Not checked:\n",
 			 json_string_value(json_array_get(unchecked, i)));
-		sim_wrap_help(text);
+		sim_wrap_report(text);
 	}
 	if (json_array_size(unchecked))
 		putchar('\n');
 	json_decref(unchecked);
-	sim_wrap_help(notes);
+	sim_wrap_report(notes);
 	printf("%sreport: %s\nscenarios: %s/ROW.lua (%s)\n", *notes ? "\n" : "", page, d->scenarios,
 	       drill_rerun(d, d->clock_rate, rerun));
 	drill_show_missing_groups(d, stdout);

@@ -237,6 +237,7 @@ static void show_progress(const struct hunts *all)
 	}
 	fprintf(stderr, "%u of %u mutants, %llu seeds tried%s", done, all->n, seeds,
 		isatty(2) ? "\r" : "\n");
+	fflush(stderr);
 }
 
 static void run(const struct explore *x, struct hunts *all, bool ranged)
@@ -263,6 +264,7 @@ static void run(const struct explore *x, struct hunts *all, bool ranged)
 	}
 	if (isatty(2))
 		fputs("\033[K", stderr);
+	fflush(stderr);
 }
 
 /* ---- results ------------------------------------------------------------------------- */

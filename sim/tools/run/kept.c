@@ -124,7 +124,7 @@ static void help(void)
 			continue;
 		sim_verb_usage(&verbs[i], usage, sizeof(usage));
 		snprintf(line, sizeof(line), "  %s\n", usage);
-		sim_wrap_help(line);
+		sim_wrap_report(line);
 	}
 }
 
