@@ -174,7 +174,7 @@ int checklist_run(const struct check_request *request, struct check_line lines[C
 static bool show(const struct check_line *lines, size_t n, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
-	bool missing = false;
+	size_t missing = 0, notes = 0;
 
 	sim_table_row(t, "REQUIREMENT\tSTEP\tSTATE\tDETAILS");
 	for (int step = 1; step <= 9; step++)
@@ -183,12 +183,20 @@ static bool show(const struct check_line *lines, size_t n, FILE *out)
 
 			if (l->step != step)
 				continue;
-			missing = missing || l->state == CHECK_MISSING;
+			missing += l->state == CHECK_MISSING;
+			notes += l->state == CHECK_NOTE;
 			sim_table_row(t, "CHK-%02d\t%s\t%s\t%s", step, steps[step],
 				      states[l->state], l->text);
 		}
+	if (missing)
+		fprintf(out, "Not ready: %zu problem%s to fix", missing, missing == 1 ? "" : "s");
+	else
+		fputs("Ready: nothing to fix", out);
+	if (notes)
+		fprintf(out, ", %zu note%s", notes, notes == 1 ? "" : "s");
+	fputs(".\n", out);
 	sim_table_print(&t, out);
-	return missing;
+	return missing > 0;
 }
 
 static bool show_json(const struct check_line *lines, size_t n, FILE *out)

@@ -243,26 +243,32 @@ static void print_list(const char *what, const json_t *list)
 		printf("        %s %s\n", what, json_string_value(v));
 }
 
-static void print_text(const struct map *m)
+static void print_text(const struct map *m, bool details)
 {
+	const size_t room = 38; /* for the text, in 80 columns */
 	size_t covered = 0;
 
+	for (size_t i = 0; i < m->n; i++)
+		covered +=
+			json_array_size(m->rows[i].scenarios) || json_array_size(m->rows[i].tests);
+	printf("%zu requirements, %zu checked by a scenario or a test%s\n", m->n, covered,
+	       details ? "" : "; --details lists those");
 	for (size_t i = 0; i < m->n; i++) {
 		const struct row *r = &m->rows[i];
-		const char *best = sim_clause_scenario(r->clause->id);
-		bool asserted = json_array_size(r->scenarios) || json_array_size(r->tests);
+		const char *best = details ? sim_clause_scenario(r->clause->id) : NULL;
+		const bool cut = !details && strlen(r->clause->text) > room;
 
-		covered += asserted;
-		printf("%s  real %-7s  virtual %-7s  %.70s%s\n", r->clause->id,
+		printf("%s  real %-7s  virtual %-7s  %.*s%s\n", r->clause->id,
 		       names[r->real] ? names[r->real] : "-",
-		       names[r->virtual_] ? names[r->virtual_] : "-", r->clause->text,
-		       strlen(r->clause->text) > 70 ? "..." : "");
+		       names[r->virtual_] ? names[r->virtual_] : "-", cut ? (int)room : -1,
+		       r->clause->text, cut ? "..." : "");
 		if (best)
 			printf("        best example: %s\n", best);
-		print_list("scenario", r->scenarios);
-		print_list("test", r->tests);
+		if (details) {
+			print_list("scenario", r->scenarios);
+			print_list("test", r->tests);
+		}
 	}
-	printf("%zu requirements, %zu checked by a scenario or a test\n", m->n, covered);
 }
 
 int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
@@ -289,7 +295,7 @@ int sim_cmd_clauses(struct sim_command *command, struct sim_error *err)
 		if (sim_command_value(command, "json"))
 			print_json(&m);
 		else
-			print_text(&m);
+			print_text(&m, sim_command_value(command, "details") != NULL);
 	}
 	for (size_t i = 0; i < m.n; i++) {
 		json_decref(m.rows[i].scenarios);

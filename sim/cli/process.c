@@ -6,6 +6,7 @@
 #include "sdl/view/table.h"
 #include "sim/cli/cli.h"
 #include "sim/base/json_text.h"
+#include "sim/base/wrap.h"
 #include "sim/host/process_types.h"
 
 static const uint16_t apps[] = { SDL_APP_CALLMANAGER, SDL_APP_CTIMANAGER, SDL_APP_PHONES,
@@ -39,7 +40,7 @@ static void list_types(void)
 
 	json_object_foreach(all, program, names)
 	{
-		printf("%s:", program);
+		printf("%s:%*s", program, 12 - (int)strlen(program), "");
 		json_array_foreach(names, i, name)
 		{
 			printf(" %s", json_string_value(name));
@@ -87,6 +88,35 @@ static json_t *type_json(const struct sdl_type *type)
 			 "states", states, "rows", rows);
 }
 
+static void list_rows(const struct sdl_type *type, unsigned state)
+{
+	for (const struct sdl_row *row = type->rows; row < type->rows + type->rows_n; row++) {
+		if (row->state != state)
+			continue;
+		printf("  %-34s  %s", signal_def(row->signal)->name,
+		       row->handler == sdl_save	    ? "saved"
+		       : row->handler == sdl_ignore ? "ignored"
+		       : row->next		    ? "->"
+						    : "handled");
+		for (unsigned s = 0; s < type->states_n; s++)
+			if (row->next & TO(s))
+				printf(" %s", type->states[s].name);
+		puts(row->next & TO_STOP ? " (stop)" : "");
+	}
+}
+
+static void list_states(const struct sdl_type *type)
+{
+	printf("%s (type %u); --matrix shows it as a table, with its timers\n", type->name,
+	       type->number);
+	for (unsigned s = 0; s < type->states_n; s++) {
+		printf("\n%s\n", type->states[s].name);
+		list_rows(type, s);
+	}
+	puts("\nin any state");
+	list_rows(type, SDL_ANY);
+}
+
 static const struct sdl_type *by_name(const char *name)
 {
 	for (size_t i = 0; i < sizeof(apps) / sizeof(apps[0]); i++)
@@ -118,6 +148,8 @@ int sim_cmd_process(struct sim_command *command, struct sim_error *err)
 		printf("%s is a database-thread worker and has no states\n", type->name);
 	else if (sim_command_value(command, "dot"))
 		sdl_table_dot(type, stdout);
+	else if (sim_wrap_width(stdout))
+		list_states(type);
 	else
 		sdl_table_matrix(type, stdout);
 	return 0;

@@ -1,7 +1,8 @@
-/* The examples of verbs that the command itself does, run by a shell as they stand. */
+/* The examples of the commands that run in rehome's own process work, and fit 80 columns. */
 #include "sim/verb/verb.h"
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/terminal.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -9,7 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-static char output[1 << 20];
 static char here[PATH_MAX];
 
 /* A place with what the examples read, and nothing of the tree that they could write. */
@@ -29,19 +29,9 @@ static void set_up(void)
 static int run_line(const char *line)
 {
 	char command[PATH_MAX];
-	size_t n;
-	FILE *f;
 
-	snprintf(command, sizeof(command),
-		 "bash -c 'cd %s && PATH=bin:$PATH && eval \"$1\" </dev/null 2>&1' - \"$(cat "
-		 "<<'END'\n"
-		 "%s\nEND\n)\"",
-		 rehome_place, line);
-	f = popen(command, "re");
-	ck_assert_ptr_nonnull(f);
-	n = fread(output, 1, sizeof(output) - 1, f);
-	output[n] = '\0';
-	return pclose(f);
+	snprintf(command, sizeof(command), "cd %s && PATH=bin:$PATH && %s", rehome_place, line);
+	return terminal_run(command);
 }
 
 static void runs(const char *verb)
@@ -49,7 +39,9 @@ static void runs(const char *verb)
 	const struct sim_verb *v = sim_verb(SIM_ON_CLUSTER, verb);
 
 	ck_assert_ptr_nonnull(v);
-	ck_assert_msg(run_line(v->example) == 0, "%s: %s\n%s", verb, v->example, output);
+	ck_assert_msg(run_line(v->example) == 0, "%s: %s\n%s", verb, v->example, rehome_output);
+	if (!strstr(v->example, "--json") && !strstr(v->example, "--dot"))
+		terminal_fits(verb);
 }
 
 /* It goes on until it is ended; what it says first is where it is. */
@@ -62,8 +54,8 @@ static void serves(const char *verb)
 	snprintf(line, sizeof(line),
 		 "exec 3< <(exec %s) && read -r says <&3 && echo \"$says\" && kill $! && wait $!",
 		 v->example);
-	ck_assert_msg(run_line(line) == 0, "%s: %s\n%s", verb, v->example, output);
-	ck_assert_msg(strstr(output, "http://127.") != NULL, "%s: %s", verb, output);
+	ck_assert_msg(run_line(line) == 0, "%s: %s\n%s", verb, v->example, rehome_output);
+	ck_assert_msg(strstr(rehome_output, "http://127.") != NULL, "%s: %s", verb, rehome_output);
 }
 
 START_TEST(each_example_of_what_the_command_does_itself_runs)
@@ -76,7 +68,7 @@ START_TEST(each_example_of_what_the_command_does_itself_runs)
 	for (size_t i = 0; i < 3; i++)
 		runs(first[i]);
 	runs("start-app");
-	ck_assert_msg(run_line("rehome activate ccm1 management") == 0, "%s", output);
+	ck_assert_msg(run_line("rehome activate ccm1 management") == 0, "%s", rehome_output);
 	for (size_t i = 0; i < n; i++)
 		if ((verbs[i].where & SIM_HERE) && strcmp(verbs[i].name, "up") != 0 &&
 		    strcmp(verbs[i].name, "run") != 0 && strcmp(verbs[i].name, "down") != 0 &&

@@ -32,9 +32,8 @@ static int take(const char *options)
 START_TEST(lessons_are_listed_with_what_they_are_about)
 {
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_tells((const char *[]){ "SCORE\n00-introduction  ",
-				       "PHN-02  Introduction to the terms",
-				       "-/600  <- next\n01-callmanager-dies  ", "-/300\n", NULL });
+	rehome_tells((const char *[]){ "SCORE\n00-introduction  ", "  Introduction to the terms",
+				       "-/600 (next)\n01-callmanager-dies  ", "-/300\n", NULL });
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
 	rehome_says("there is no lesson 'moon', and no such file; 'rehome lesson' lists them");
@@ -310,8 +309,7 @@ START_TEST(the_best_score_of_the_users_own_answers_is_kept)
 	ck_assert_int_eq(rehome_typed("1\n2\n", "lesson 6"), 1);
 	ck_assert_int_eq(rehome_typed("2\n1\n2\n1\n1\n1\n", "lesson 0"), 1);
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_tells(
-		(const char *[]){ " 0/600\n01-", "-/300  <- next\n02-", " 200/200\n07-", NULL });
+	rehome_tells((const char *[]){ " 0/600\n01-", "-/300 (next)\n02-", " 200/200\n07-", NULL });
 }
 END_TEST
 
@@ -333,7 +331,7 @@ START_TEST(an_unusable_progress_file_is_reported_and_left_alone)
 	}
 	ck_assert_int_eq(rehome_run("lesson"), 0);
 	rehome_says("warning: your scores are not shown: ");
-	rehome_says("-/600  <- next");
+	rehome_says("-/600 (next)");
 }
 END_TEST
 

@@ -35,7 +35,7 @@ START_TEST(mgr_01_mgr_02_a_cluster_of_three_nodes_runs_three_programs_of_each_ki
 	rehome_says("3 nodes, 7 programs");
 	ck_assert_int_eq(rehome_programs("callmanager"), 3);
 	ck_assert_int_eq(rehome_programs("ctimanager"), 3);
-	ck_assert_int_eq(rehome_run("status"), 0);
+	ck_assert_int_eq(rehome_run("status --details"), 0);
 	rehome_says("ccm3:ctimanager");
 	rehome_says("in service");
 	rehome_says("CTIRP_5000");

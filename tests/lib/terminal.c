@@ -90,3 +90,48 @@ void terminal_type(struct terminal *t, const char *keys)
 {
 	ck_assert_int_eq(write(t->fd, keys, strlen(keys)), (ssize_t)strlen(keys));
 }
+
+int terminal_run(const char *line)
+{
+	const char *const argv[] = { "/bin/bash", "-c", "eval \"$0\" </dev/null", line, NULL };
+	char *to = rehome_output, *start = to;
+	struct terminal t;
+	size_t n = 0;
+	int status;
+
+	terminal_start(&t, (char *const *)(uintptr_t)argv);
+	for (ssize_t got; (got = read(t.fd, rehome_output + n, REHOME_OUTPUT - 1 - n)) > 0;)
+		n += (size_t)got;
+	ck_assert_uint_lt(n, REHOME_OUTPUT - 1);
+	rehome_output[n] = '\0';
+	for (const char *from = rehome_output; from < rehome_output + n; from++)
+		if (*from == '\033')
+			from += 1 + strspn(from + 1, "[?0123456789;");
+		else if (*from == '\r')
+			to = from[1] == '\n' ? to : start;
+		else if ((*to++ = *from) == '\n')
+			start = to;
+	*to = '\0';
+	ck_assert_int_eq(waitpid(t.pid, &status, 0), t.pid);
+	close(t.fd);
+	return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+void terminal_fits(const char *command)
+{
+	static const char *const data[] = { "alarms",  "env",	   "events", "live",
+					    "metrics", "platform", "sql",    "trace" };
+
+	for (size_t i = 0; i < sizeof(data) / sizeof(data[0]); i++)
+		if (!strcmp(command, data[i]))
+			return;
+	for (const char *line = rehome_output, *end; (end = strchr(line, '\n')); line = end + 1) {
+		const char *text = line + strspn(line, " ");
+		size_t width = 0;
+
+		for (const char *c = line; c < end; c++)
+			width += (*c & 0xc0) != 0x80;
+		if (width > 80 && strpbrk(text, " \n") != end && strncmp(text, "rehome ", 7) != 0)
+			ck_abort_msg("%s: too wide: %.*s", command, (int)(end - line), line);
+	}
+}

@@ -26,4 +26,9 @@ void terminal_shows(struct terminal *t, const char *what);
 void terminal_draws(struct terminal *t, const char *what);
 void terminal_type(struct terminal *t, const char *keys);
 
+/* Runs a line of bash with its output on a terminal, and keeps the visible text in rehome_output. Returns the exit status. */
+int terminal_run(const char *line);
+/* Fails if that text is wider than 80 columns, except for a lone word or command to copy, and for the commands that print data. */
+void terminal_fits(const char *command);
+
 #endif

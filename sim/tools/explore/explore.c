@@ -279,7 +279,8 @@ int sim_explore_command(struct sim_command *command, struct sim_error *err)
 	run(&x, began);
 	status = status_of(&x, err);
 	if (status >= 0 || err->status != SIM_USAGE)
-		explore_report(&x, began, sim_command_value(command, "rows") != NULL);
+		explore_report(&x, began, sim_command_value(command, "details") != NULL,
+			       sim_command_value(command, "rows") != NULL);
 	munmap(x.shared, sizeof(*x.shared));
 	free(x.known);
 	free(x.failed);

@@ -98,6 +98,6 @@ int explore_mutants(const struct explore *x, const char *names, bool ranged, str
 /* True once a second on a terminal, otherwise every ten seconds. */
 bool explore_progress_due(int64_t *shown_ns);
 void explore_progress(const struct explore *x, int64_t began_ns);
-void explore_report(const struct explore *x, int64_t began_ns, bool rows);
+void explore_report(const struct explore *x, int64_t began_ns, bool details, bool rows);
 
 #endif

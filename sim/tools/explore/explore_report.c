@@ -7,6 +7,7 @@
 
 #include "callmanager/wire/offer.h"
 #include "sim/base/job.h"
+#include "sim/base/wrap.h"
 #include "sim/host/process_types.h"
 
 #define APPS	     4
@@ -122,14 +123,18 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 	double seconds = (double)(explore_now() - began_ns) / 1e9;
 	uint64_t done = atomic_load(&s->done);
 	unsigned rows, taken;
+	char line[200];
 
 	count_rows(&s->coverage, &rows, &taken, LIST_NOTHING);
-	fprintf(stderr,
-		"%s%llu seeds (%.0f%%), %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u%s",
-		isatty(2) ? "\r" : "", (unsigned long long)done, percent_done(x, seconds),
-		(double)done / seconds, (unsigned long long)atomic_load(&s->broken),
-		rules_reached(&s->coverage), (unsigned)WATCH_RULES, taken, rows,
-		isatty(2) ? "  " : "\n");
+	snprintf(line, sizeof(line),
+		 "%llu seeds (%.0f%%), %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u",
+		 (unsigned long long)done, percent_done(x, seconds), (double)done / seconds,
+		 (unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
+		 (unsigned)WATCH_RULES, taken, rows);
+	if (isatty(2))
+		dprintf(2, "\r%.*s\033[K", (int)sim_wrap_columns() - 1, line);
+	else
+		fprintf(stderr, "%s\n", line);
 }
 
 static void report_resumed(const struct explore *x)
@@ -145,21 +150,8 @@ static void report_resumed(const struct explore *x)
 		printf("seed %llu failed earlier\n", (unsigned long long)x->failed[i]);
 }
 
-void explore_report(const struct explore *x, int64_t began_ns, bool rows)
+static void report_invariants(const struct explore_shared *s)
 {
-	const struct explore_shared *s = x->shared;
-	double seconds = (double)(explore_now() - began_ns) / 1e9;
-	uint64_t done = atomic_load(&s->done);
-	unsigned all, taken;
-
-	if (rows) {
-		printf("\ntransitions never taken:\n");
-		count_rows(&s->coverage, &all, &taken, LIST_NEVER);
-		printf("\ntransitions taken fewer than %d times:\n", WATCH_RARE);
-		count_rows(&s->coverage, &all, &taken, LIST_RARE);
-		printf("\ntransitions taken, by process:\n");
-	}
-	count_rows(&s->coverage, &all, &taken, rows ? LIST_PROCESSES : LIST_NOTHING);
 	printf("\ninvariant        clause  checks\n");
 	for (int i = 0; i < WATCH_RULES; i++)
 		printf("%-16s %-7s %llu\n", watch_rule_def((enum watch_rule)i)->name,
@@ -167,17 +159,40 @@ void explore_report(const struct explore *x, int64_t began_ns, bool rows)
 		       (unsigned long long)s->coverage.reached[i]);
 	printf("%llu recoveries were interrupted at one of their signals\n",
 	       (unsigned long long)atomic_load(&s->interruptions));
+}
+
+void explore_report(const struct explore *x, int64_t began_ns, bool details, bool rows)
+{
+	const struct explore_shared *s = x->shared;
+	double seconds = (double)(explore_now() - began_ns) / 1e9;
+	uint64_t done = atomic_load(&s->done);
+	unsigned all, taken;
+
+	if (isatty(2))
+		dprintf(2, "\r\033[K");
+	count_rows(&s->coverage, &all, &taken, LIST_NOTHING);
+	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed\n", x->commit,
+	       (unsigned long long)done, seconds, (double)done / (seconds > 0 ? seconds : 1),
+	       (unsigned long long)atomic_load(&s->signals),
+	       (unsigned long long)atomic_load(&s->broken));
+	if (*sim_job_signal)
+		printf("interrupted: the remaining seeds were not run\n");
+	printf("%u of %u invariants checked, %u of %u transitions taken%s\n",
+	       rules_reached(&s->coverage), (unsigned)WATCH_RULES, taken, all,
+	       details || rows ? "" : "; see --details");
 	if (x->steer)
 		printf("%llu variations of seeds that took rare transitions\n",
 		       (unsigned long long)atomic_load(&s->variations));
 	if (x->resumed)
 		report_resumed(x);
-	if (*sim_job_signal)
-		printf("interrupted: the remaining seeds were not run\n");
-	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed, %u of %u "
-	       "transitions taken\n",
-	       x->commit, (unsigned long long)done, seconds,
-	       (double)done / (seconds > 0 ? seconds : 1),
-	       (unsigned long long)atomic_load(&s->signals),
-	       (unsigned long long)atomic_load(&s->broken), taken, all);
+	if (details)
+		report_invariants(s);
+	if (rows) {
+		printf("\ntransitions never taken:\n");
+		count_rows(&s->coverage, &all, &taken, LIST_NEVER);
+		printf("\ntransitions taken fewer than %d times:\n", WATCH_RARE);
+		count_rows(&s->coverage, &all, &taken, LIST_RARE);
+		printf("\ntransitions taken, by process:\n");
+		count_rows(&s->coverage, &all, &taken, LIST_PROCESSES);
+	}
 }

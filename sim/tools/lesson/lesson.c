@@ -139,11 +139,11 @@ json_t *lesson_place(const char *path)
 static void print_list(const json_t *all)
 {
 	struct sim_table *t = sim_table_new();
-	const char *mark = "  <- next";
+	const char *mark = " (next)";
 	json_t *one;
 	size_t i;
 
-	sim_table_row(t, "LESSON\tCLAUSE\tTITLE\tSCORE");
+	sim_table_row(t, "LESSON\tTITLE\tSCORE");
 	json_array_foreach(all, i, one)
 	{
 		const json_t *points = json_object_get(one, "points");
@@ -152,8 +152,8 @@ static void print_list(const json_t *all)
 
 		if (done)
 			snprintf(score, sizeof(score), "%lld", json_integer_value(points));
-		sim_table_row(t, "%s\t%s\t%s\t%s/%lld%s", sim_json_string(one, "name"),
-			      sim_json_string(one, "clause"), sim_json_string(one, "title"), score,
+		sim_table_row(t, "%s\t%s\t%s/%lld%s", sim_json_string(one, "name"),
+			      sim_json_string(one, "title"), score,
 			      json_integer_value(json_object_get(one, "max")), done ? "" : mark);
 		if (!done)
 			mark = "";

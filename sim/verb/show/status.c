@@ -1,9 +1,11 @@
 /* rehome status, as tables. */
 #include "sim/verb/verb.h"
 
+#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/app/kind.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
@@ -13,6 +15,7 @@
 #include "sim/state/film.h"
 #include "sim/state/explain.h"
 #include "sim/topology/site.h"
+#include "sim/verb/device_number.h"
 #include "sim/verb/replication.h"
 #include "sim/verb/show/outside_state.h"
 #include "sim/verb/show/snapshot.h"
@@ -20,6 +23,13 @@
 #include "sim/verb/wan.h"
 
 #define SINCE(at_ns) state_seconds(sim_host_now(s->host) - (at_ns)).text
+
+enum { ARG_JSON, ARG_PROGRAMS, ARG_FILM, ARG_EFFECTS, ARG_DETAILS, ARG_FILTER };
+
+/* How many rows a table has, and how many of those are ready, in service or registered. */
+struct tally {
+	size_t up, all;
+};
 
 /* The remark on a program that is ready: its overload, or where its page is. */
 static const char *page_of(struct sim_host *host, const struct state_program *p, char *text,
@@ -48,9 +58,10 @@ static const char *page_of(struct sim_host *host, const struct state_program *p,
 	return text;
 }
 
-static void show_programs(const struct cluster_state *s, FILE *out)
+static struct tally show_programs(const struct cluster_state *s, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
+	struct tally n = { 0 };
 
 	sim_table_row(t, "PROGRAM\tSTATE\tPID\tSINCE\tSIGNALS\t");
 	for (const struct state_program *p = s->programs; p; p = p->next) {
@@ -60,6 +71,8 @@ static void show_programs(const struct cluster_state *s, FILE *out)
 
 		if (p->is->removed)
 			continue;
+		n.all += !p->is->deactivated;
+		n.up += !p->is->deactivated && ready && p->source == SOURCE_ANSWER;
 		if (p->is->pid)
 			snprintf(pid, sizeof(pid), "%d", (int)p->is->pid);
 		if (p->source == SOURCE_ANSWER)
@@ -74,11 +87,13 @@ static void show_programs(const struct cluster_state *s, FILE *out)
 				      : p->is->end);
 	}
 	sim_table_print(&t, out);
+	return n;
 }
 
-static void show_links(const struct cluster_state *s, FILE *out)
+static struct tally show_links(const struct cluster_state *s, bool all, FILE *out)
 {
 	struct sim_table *t = sim_table_new();
+	struct tally n = { 0 };
 
 	sim_table_row(t, "LINK\t\tSTATE\tSINCE\t");
 	for (const struct state_program *p = s->programs; p; p = p->next)
@@ -88,13 +103,18 @@ static void show_links(const struct cluster_state *s, FILE *out)
 			const struct sim_door_link *b = other && other->source == SOURCE_ANSWER
 								? state_link(other, p)
 								: NULL;
+			const bool up = a->in_service && (!b || b->in_service);
 
 			/* Once per pair: by the first that answers. */
 			if (!other || other->is->removed || (b && other->is < p->is))
 				continue;
+			n.all++;
+			n.up += up;
+			if (up && !all)
+				continue;
 			sim_table_row(
 				t, "%s\t%s\t%s\t%s\t%s", p->name, other->name,
-				a->in_service && (!b || b->in_service)	? "in service"
+				up					? "in service"
 				: a->in_service || (b && b->in_service) ? "one side only"
 									: "out of service",
 				SINCE(a->since_ns),
@@ -102,14 +122,29 @@ static void show_links(const struct cluster_state *s, FILE *out)
 					? ""
 					: state_enum_name(&link_reason__descriptor, a->reason));
 		}
-	sim_table_print(&t, out);
+	if (all || n.up < n.all) {
+		fputc('\n', out);
+		sim_table_print(&t, out);
+	} else {
+		sim_table_destroy(&t);
+	}
+	return n;
 }
 
-static void show_devices(const struct cluster_state *s, FILE *out)
+static bool is_registered(const struct cluster_state *s, const char *device)
+{
+	STATE_EACH (station, s, device, ROLE_STATION)
+		if (station->program->source == SOURCE_ANSWER && state_is_registered(station))
+			return true;
+	return false;
+}
+
+static struct tally show_devices(const struct cluster_state *s, FILE *out)
 {
 	static const char *const kinds[] = { "phone", "port", "route point" };
 	const struct sim_topology *topology = sim_host_options(s->host)->topology;
 	struct sim_table *t = sim_table_new();
+	struct tally n = { .all = topology->devices_n };
 
 	sim_table_row(t, "DEVICE\tKIND\tNUMBER\tREGISTERED AT\tSTATE");
 	for (size_t i = 0; i < topology->devices_n; i++) {
@@ -127,11 +162,13 @@ static void show_devices(const struct cluster_state *s, FILE *out)
 						      station->state,
 						      from == SOURCE_LOG ? " (last known)" : "",
 						      unplugged ? ", unplugged" : "");
+		n.up += is_registered(s, d->name);
 		if (!rows)
 			sim_table_row(t, "%s\t%s\t%s\t%s\t%s", d->name, kinds[d->kind],
 				      d->lines[0].dn, "-", unplugged ? "unplugged" : "");
 	}
 	sim_table_print(&t, out);
+	return n;
 }
 
 static void show_providers(const struct cluster_state *s, FILE *out)
@@ -146,13 +183,13 @@ static void show_providers(const struct cluster_state *s, FILE *out)
 	sim_table_print(&t, out);
 }
 
-static void show_stale(const struct sim_call *call)
+static void show_stale(const struct sim_call *call, FILE *out)
 {
 	char text[SIM_STALE_TEXT_SIZE];
 
 	for (uint8_t node = 1; node <= sim_host_options(call->host)->topology->nodes_n; node++)
 		if (sim_stale_text(call->host, node, text))
-			fprintf(call->out, "%s\n", text);
+			fprintf(out, "%s\n", text);
 }
 
 static void show_effects(const struct sim_call *call)
@@ -160,7 +197,7 @@ static void show_effects(const struct sim_call *call)
 	struct effects *all = effects_of(call->host, false);
 	json_t *list = effects_json(all, 0);
 
-	if (call->args[0]) {
+	if (call->args[ARG_JSON]) {
 		sim_json_print(call->out,
 			       json_pack("{s:I, s:o}", "next", (json_int_t)effects_count(all),
 					 "effects", list));
@@ -172,27 +209,142 @@ static void show_effects(const struct sim_call *call)
 	json_decref(list);
 }
 
+/* Whether a cell matches, or a part of one such as ccm1 in ccm1:callmanager. */
+static bool row_matches(const char *heading, const char *row, const char *filter)
+{
+	for (size_t at = 0, n; row[at]; at += n + strspn(row + at + n, " ")) {
+		const char *gap = strstr(row + at, "  "), *title = heading + strnlen(heading, at);
+		char cell[300];
+
+		n = gap ? (size_t)(gap - row) - at : strlen(row + at);
+		if (!strncmp(title, "PID", 3) || !strncmp(title, "SIGNALS", 7))
+			continue; /* these look like directory numbers */
+		snprintf(cell, sizeof(cell), "%.*s", (int)n, row + at);
+		if (!strcasecmp(filter, cell) || !fnmatch(filter, cell, FNM_CASEFOLD))
+			return true;
+		for (char *rest = cell, *part; (part = strtok_r(rest, ":,\\", &rest));)
+			if (!fnmatch(filter, part + (*part == ' '), FNM_CASEFOLD))
+				return true;
+	}
+	return false;
+}
+
+/* Prints the matching rows under their headings. Blank lines separate the tables. */
+static int show_matches(const struct sim_call *call, char *tables)
+{
+	const struct sim_host_options *o = sim_host_options(call->host);
+	const char *filter = call->args[ARG_FILTER], *device = filter;
+	const char *heading = NULL, *shown = NULL, *first = NULL;
+	bool whole = false;
+	struct sim_error shared; /* a shared number still matches the rows that show it */
+
+	sim_device_resolve(o->topology, o->db, &device, &shared);
+	for (const char *line; (line = strsep(&tables, "\n"));) {
+		if (!*line || !heading) {
+			heading = *line ? line : NULL;
+			continue;
+		}
+		if (*line != ' ') { /* a trunk continues on indented lines */
+			first = line;
+			whole = row_matches(heading, line, filter) ||
+				row_matches(heading, line, device);
+		}
+		if (!whole && !row_matches(heading, line, filter))
+			continue;
+		if (shown != heading)
+			fprintf(call->out, "%s%s\n", shown ? "\n" : "", heading);
+		if (first && first != line)
+			fprintf(call->out, "%s\n", first);
+		fprintf(call->out, "%s\n", line);
+		shown = heading;
+		first = NULL;
+	}
+	return shown ? 0
+		     : sim_fail(call->err, SIM_FAILED,
+				"status: nothing matches '%s'; use * for part of a name", filter);
+}
+
+static int show_tables(const struct sim_call *call, struct cluster_state *s)
+{
+	const struct sim_host_options *o = sim_host_options(call->host);
+	/* Transcripts and scenarios can match the released layout. */
+	const bool released = call->compared || !call->interactive;
+	const bool all = released || call->args[ARG_DETAILS];
+	struct tally devices = { 0 }, programs, links;
+	int result = 0;
+	char *tables;
+	size_t size;
+	FILE *out = checked_memstream(&tables, &size);
+
+	if (!released) {
+		devices = show_devices(s, out);
+		state_print_gaps(s, out);
+		fputc('\n', out);
+	}
+	programs = show_programs(s, out);
+	sim_sites_print(call->host, out);
+	links = show_links(s, all, out);
+	show_stale(call, out);
+	if (released) {
+		fputc('\n', out);
+		show_devices(s, out);
+		state_print_gaps(s, out);
+	}
+	sim_outside_status(s, out);
+	sim_trunks_print(s, call->compared, out);
+	if (all || state_next(s, NULL, NULL, ROLE_HANDLER)) {
+		fputc('\n', out);
+		show_providers(s, out);
+	}
+	fclose(out);
+	if (call->args[ARG_FILTER]) {
+		result = show_matches(call, tables);
+	} else {
+		if (o->cluster) /* scripts read the network and the directory from the first line */
+			fprintf(call->out, "%s%s%s on 127.%d.0.0/24, %s\n",
+				strstr(o->topology->name, "topology") ? "" : "topology ",
+				o->topology->name, o->realistic ? " in realistic mode" : "",
+				o->cluster, o->dir);
+		if (!released)
+			fprintf(call->out,
+				"%zu of %zu devices registered, %zu of %zu programs ready, %zu of "
+				"%zu links in service\n",
+				devices.up, devices.all, programs.up, programs.all, links.up,
+				links.all);
+		fprintf(call->out, "%s%s", o->cluster || !released ? "\n" : "", tables);
+	}
+	free(tables);
+	return result;
+}
+
 int sim_do_status(struct sim_call *call)
 {
 	const struct sim_host_options *o = sim_host_options(call->host);
 	const int what = SIM_DOOR_PROCESSES | SIM_DOOR_LINKS |
 			 (sim_has_trunks(o->topology) ? SIM_DOOR_ABOUT : 0);
 	struct cluster_state *s;
+	int result;
 
-	if (call->args[3]) {
+	for (int i = ARG_JSON; call->args[ARG_FILTER] && i <= ARG_EFFECTS; i++)
+		if (call->args[i])
+			return sim_fail(call->err, SIM_USAGE,
+					"status: a filter cannot be combined with --%s",
+					call->verb->args[i].name);
+	if (call->args[ARG_EFFECTS]) {
 		show_effects(call);
 		return 0;
 	}
-	if (call->args[2]) {
+	if (call->args[ARG_FILM]) {
 		char *film = sim_film_json(sim_film(call->host, false),
-					   strtoull(call->args[2], NULL, 10));
+					   strtoull(call->args[ARG_FILM], NULL, 10));
 
 		fprintf(call->out, "%s\n", film);
 		free(film);
 		return 0;
 	}
-	if (call->args[0] || call->args[1]) {
-		sim_snapshot_write(call->host, call->args[1] != NULL, call->interactive, call->out);
+	if (call->args[ARG_JSON] || call->args[ARG_PROGRAMS]) {
+		sim_snapshot_write(call->host, call->args[ARG_PROGRAMS] != NULL, call->interactive,
+				   call->out);
 		return 0;
 	}
 	s = state_new(call->host);
@@ -200,22 +352,7 @@ int sim_do_status(struct sim_call *call)
 		state_ask(s, p, what, ROLE_ANY, NULL, STATE_ANSWER_NS);
 	if (!call->compared)
 		state_recall_silent(s);
-	if (o->cluster)
-		fprintf(call->out, "%s%s%s on 127.%d.0.0/24, %s\n\n",
-			strstr(o->topology->name, "topology") ? "" : "topology ", o->topology->name,
-			o->realistic ? " in realistic mode" : "", o->cluster, o->dir);
-	show_programs(s, call->out);
-	sim_sites_print(call->host, call->out);
-	fputc('\n', call->out);
-	show_links(s, call->out);
-	show_stale(call);
-	fputc('\n', call->out);
-	show_devices(s, call->out);
-	state_print_gaps(s, call->out);
-	sim_outside_status(s, call->out);
-	sim_trunks_print(s, call->compared, call->out);
-	fputc('\n', call->out);
-	show_providers(s, call->out);
+	result = show_tables(call, s);
 	state_destroy(&s);
-	return 0;
+	return result;
 }
