@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "sdl/view/text.h"
 #include "sim/admin/admin.h"
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
 #include "sim/base/wrap.h"
 #include "sim/cli/cli.h"
 #include "sim/cli/section.h"
+#include "sim/cli/topic.h"
 #include "sim/tools/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/call/call.h"
@@ -81,7 +83,8 @@ static void short_overview(FILE *out)
 	fputs("\nEveryday commands:\n", out);
 	for (const struct sim_section *s = sim_sections; s->task; s++)
 		list_commands(s, false, out);
-	fputs("\nRun 'rehome help --all' for all commands, or 'rehome help COMMAND' for details.\n",
+	fputs("\nFor more, run 'rehome help --all', 'rehome help COMMAND' or 'rehome help "
+	      "TOPIC'.\n",
 	      out);
 }
 
@@ -99,7 +102,8 @@ static void overview(FILE *out)
 	for (const char *const *line = sim_conventions; *line; line++)
 		fprintf(out, "%s\n", *line);
 	fputs("Exit status: 0 passed, 1 failed, 2 usage or input error, 3 unknown.\n\n"
-	      "Run 'rehome help COMMAND' for a command's arguments, options and an example.\n",
+	      "Run 'rehome help COMMAND' for a command's arguments, options and an example.\n"
+	      "Run 'rehome help TOPIC' to search the manual, as in 'rehome help srst'.\n",
 	      out);
 }
 
@@ -118,7 +122,10 @@ static void subject_help(enum sim_subject subject, FILE *out)
 		char usage[SIM_USAGE_SIZE];
 
 		sim_usage_brief(v, usage, sizeof(usage));
-		sim_table_row(table, "  %s\t%s", sim_on_command_line(v) ? usage : v->name, v->help);
+		sim_table_row(table, "  %s\t%s",
+			      sim_on_command_line(v) ? usage + strlen(word) + strlen(" NAME ")
+						     : v->name,
+			      v->help);
 	}
 	sim_table_print(&table, out);
 	fprintf(out, "\nRun 'rehome help %s COMMAND' for a command's options and an example.\n",
@@ -208,6 +215,46 @@ static int topic_help(int n, char **topic, FILE *out, struct sim_error *err)
 	return 0;
 }
 
+/* Like topic_help, but searches the manual for words that are not a command. */
+static int help_or_search(int n, char **words, FILE *out, struct sim_error *err)
+{
+	const enum sim_subject subject = sim_subject_named(words[0]);
+	const char *hint;
+	char topic[200];
+	struct sdl_text text = sdl_text_in(topic, sizeof(topic));
+	struct sim_error unknown = { 0 };
+	int pages;
+
+	for (int i = 0; i < n; i++)
+		sdl_text_put(&text, "%s%s", i ? " " : "", words[i]);
+	if (subject || sim_verb(SIM_ON_CLUSTER, words[0])) {
+		const bool command = n == 1 || *words[1] == '-' || !strcmp(words[0], "admin") ||
+				     (subject && sim_verb(subject, words[n > 2 ? 2 : 1]));
+
+		if (command || sim_topic_list(topic, SIM_TOPIC_HEADING, out) <= 0)
+			return topic_help(n, words, out, err);
+		fprintf(out, "\nFor the command, run 'rehome help %s'.\n", words[0]);
+		return 0;
+	}
+	sim_command_unknown(SIM_ON_CLUSTER, words[0], &unknown);
+	hint = strstr(unknown.text, "did you mean ");
+	pages = sim_topic_list(topic, hint ? SIM_TOPIC_EXACT : SIM_TOPIC_ANY, out);
+	if (pages > 0) {
+		if (hint && n == 1)
+			fprintf(out, "\nIf you wanted a command, %s\n", hint);
+		return 0;
+	}
+	if (pages < 0)
+		return sim_fail(err, SIM_USAGE,
+				"%s\nCannot search the manual: it is not installed in "
+				"PREFIX/share/doc/rehome.",
+				unknown.text);
+	if (hint)
+		return sim_fail(err, SIM_USAGE, "%s", unknown.text);
+	return sim_fail(err, SIM_USAGE, "%s\nNo page of the manual mentions '%s'.", unknown.text,
+			topic);
+}
+
 /* After an option, -h may be that option's value. */
 static bool ends_with_help(int argc, char **argv)
 {
@@ -231,7 +278,8 @@ bool sim_command_wants_help(int argc, char **argv)
 
 int sim_command_help(int argc, char **argv, struct sim_error *err)
 {
-	int n = argc - ends_with_help(argc, argv), result = 0;
+	const bool option = ends_with_help(argc, argv);
+	int n = argc - option, result = 0;
 	char *text;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
@@ -243,7 +291,7 @@ int sim_command_help(int argc, char **argv, struct sim_error *err)
 	else if (n == 0 || *argv[0] == '-')
 		short_overview(out);
 	else
-		result = topic_help(n, argv, out, err);
+		result = (option ? topic_help : help_or_search)(n, argv, out, err);
 	fclose(out);
 	sim_wrap_help(text);
 	free(text);

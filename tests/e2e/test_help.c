@@ -1,4 +1,4 @@
-/* The help is complete and fits 100 columns; the everyday commands fit one screen. */
+/* The help is complete and fits 80 columns, and it finds the pages of the manual. */
 #include <string.h>
 
 #include "sim/base/spelling.h"
@@ -14,12 +14,14 @@ static void fits(runner *run, int status, const char *command, const char *suffi
 {
 	char *to = rehome_output;
 	size_t column = 0;
+	bool json = false;
 
 	ck_assert_msg(run("%s %s", command, suffix) == status, "%s %s: %s", command, suffix,
 		      rehome_output);
 	for (const char *from = rehome_output; *from; from++) {
 		column = *from == '\n' ? 0 : column + 1;
-		if (column > 100)
+		json = column && (json || (column == 3 && *from == '{'));
+		if (column > (json || !strcmp(command, "manual") ? 100 : 80))
 			ck_abort_msg("%s %s: a line is too long at '%.40s'", command, suffix, from);
 		if (*from != '\n' && *from != ' ')
 			*to++ = *from;
@@ -133,6 +135,38 @@ START_TEST(every_argument_is_explained_and_every_usage_error_fits)
 }
 END_TEST
 
+START_TEST(a_topic_lists_pages_and_a_misspelled_command_gets_a_suggestion)
+{
+	ck_assert_int_eq(rehome_run("help sRsT"), 0);
+	rehome_says("reference/outages.md");
+	ck_assert_int_eq(rehome_run("help statu"), 2);
+	rehome_says("did you mean 'status'?");
+	ck_assert_int_eq(rehome_run("help srst qqqqq"), 2);
+	ck_assert_int_eq(rehome_run("srst --help"), 2);
+}
+END_TEST
+
+START_TEST(an_installed_manual_is_searched_best_page_first)
+{
+	rehome_script(
+		"",
+		"mkdir -p bin share/rehome && cp \"$program\" bin && doc=$PWD/share/doc/rehome\n"
+		"bin/rehome help zebra 2>out || [ $? = 2 ]\n"
+		"grep -q 'manual: it is not installed' out\n"
+		"mkdir -p $doc/reference $doc/guides $doc/html/reference\n"
+		"printf '# A\\n```\\n# zebra\\n```\\n' >$doc/guides/a.md\n"
+		"printf '# B\\n## Call a zebra\\n## Other\\n' >$doc/guides/b.md\n"
+		"echo '# Zebras' >$doc/reference/verbs.md\n"
+		"printf '%s\\n' Zebras \"  $doc/reference/verbs.md\" B '  Sections: Call a zebra' "
+		"\"  $doc/guides/b.md\" A \"  $doc/guides/a.md\" >expected\n"
+		"bin/rehome help zebra | diff expected -\n"
+		"bin/rehome help call zebra | grep guides/b.md\n"
+		"bin/rehome help call 1001 | grep 'usage: rehome call'\n"
+		"touch $doc/html/reference/verbs.html\n"
+		"bin/rehome help zebra | grep $doc/html/reference/verbs.html\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
@@ -143,6 +177,10 @@ int main(int argc, char **argv)
 				rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(every_argument_is_explained_and_every_usage_error_fits,
 				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(a_topic_lists_pages_and_a_misspelled_command_gets_a_suggestion,
+				rehome_set_up, rehome_tear_down),
+		SUITE_CASE_WITH(an_installed_manual_is_searched_best_page_first, rehome_set_up,
+				rehome_tear_down),
 	};
 
 	cases[0].loop_to = 4;

@@ -166,10 +166,10 @@ END_TEST
 START_TEST(help_about_phones_or_applications_lists_their_verbs)
 {
 	ck_assert_int_eq(rehome_run("phone --help"), 0);
-	rehome_says("\n  phone NAME call NUMBER ");
+	rehome_says("\n  call NUMBER ");
 	ck_assert_int_eq(rehome_run("app ivr --help"), 0);
-	rehome_says("\n  app NAME open ");
-	ck_assert(!rehome_said("phone NAME"));
+	rehome_says("\n  open ");
+	ck_assert(!rehome_said("offhook"));
 	ck_assert_int_eq(rehome_run("app ivr open --help"), 0);
 	rehome_says("usage: rehome app NAME open ");
 	ck_assert_int_eq(rehome_run("app ivr nosuch --help"), 2);
