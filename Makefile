@@ -228,7 +228,9 @@ $B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-v
 SRC_commands := $(filter-out $(patsubst %,sim/tools/%/%,bench bridge relay),$(filter \
                 $(patsubst %,sim/%/%,admin apps cli manage report script tools topology verb web),$(SRC_sim)))
 ifeq ($(origin OPT),file)
-$(call obj,$(SRC_commands)) $B/obj/prefix/commands.h.gch $(GEN_O): private OPT := -Og -g1
+$(call obj,$(SRC_commands)) $B/obj/prefix/commands.h.gch: private OPT := -Og -g1
+# This is straight-line code, which -O2 does not make faster.
+$B/gen/codec.o: private OPT := -O1 -g1
 endif
 
 # precompile NAME,HEADER,OBJECTS. A precompiled header is valid only for objects with the same options.
