@@ -205,11 +205,11 @@ END_TEST
 /* Messages and comments name pages. Released SQL and test data cannot be edited. */
 START_TEST(the_pages_that_the_source_names_exist)
 {
-	ck_assert_int_eq(
-		shell("scripts/sources | grep -vE '^tests/|[.]sql$' | "
-		      "xargs grep -ohIE 'docs/[a-z/-]+[.]md' | sort -u | xargs ls >/dev/null",
-		      ""),
-		0);
+	ck_assert_int_eq(shell("scripts/sources | grep -vE '^tests/|[.]sql$' | "
+			       "xargs grep -ohIP '(?<![$])docs/[a-z/-]+[.]md' | sort -u | xargs ls "
+			       ">/dev/null",
+			       ""),
+			 0);
 }
 END_TEST
 
