@@ -13,7 +13,6 @@ struct collision {
 
 struct upgrade {
 	struct db_query *file;
-	struct db_query before, after; /* new databases of the two versions */
 	int old_version;
 	struct collision *found;
 };
@@ -36,7 +35,7 @@ static void check(struct upgrade *u, const char *type, const char *table, const 
 {
 	struct collision *c;
 
-	if (is_taken(&u->before, type, table, name) || !is_taken(u->file, type, table, name))
+	if (!is_taken(u->file, type, table, name))
 		return;
 	c = calloc(1, sizeof(*c));
 	if (!c)
@@ -58,24 +57,34 @@ static void check(struct upgrade *u, const char *type, const char *table, const 
 	u->found = c;
 }
 
-static void find(struct upgrade *u)
+/* Each object, with '' as its column, and each column of a table. */
+#define NAMES                                                                                      \
+	"(SELECT type, name, '' AS col, -1 AS cid FROM main.sqlite_schema UNION ALL"               \
+	" SELECT s.type, s.name, c.name, cid FROM main.sqlite_schema AS s,"                        \
+	" pragma_table_xinfo(s.name) AS c WHERE s.type = 'table')"
+#define KEY(column) "lower((type = 'trigger') || name || '.' || " column ")"
+
+/* Applies the version to the reference database, and checks the names that it adds there. */
+static void find(struct upgrade *u, struct db_query *reference, const struct db_version *version)
 {
-	sqlite3_stmt *objects =
-		db_query_rows(&u->after, "SELECT type, name FROM sqlite_schema WHERE"
-					 " name NOT GLOB 'sqlite_*' ORDER BY 2 DESC");
+	sqlite3_stmt *added;
 
-	while (db_query_next(&u->after, objects)) {
-		const char *type = db_query_text(objects, 0), *name = db_query_text(objects, 1);
-		sqlite3_stmt *columns;
+	db_query_run(reference, "CREATE TEMP TABLE known AS SELECT " KEY("col") " FROM " NAMES);
+	db_apply_version(reference, version);
+	added = db_query_rows(reference,
+			      "SELECT type, name, col FROM %s WHERE name NOT GLOB 'sqlite_*'"
+			      " AND %s NOT IN known AND (col = '' OR %s IN known)"
+			      " ORDER BY name DESC, cid",
+			      NAMES, KEY("col"), KEY("''"));
+	while (db_query_next(reference, added)) {
+		const char *name = db_query_text(added, 1), *column = db_query_text(added, 2);
 
-		if (strcmp(type, "table") || !is_taken(&u->before, type, NULL, name)) {
-			check(u, type, NULL, name);
-			continue;
-		}
-		columns = db_query_rows(&u->after, "SELECT name FROM pragma_table_info(%Q)", name);
-		while (db_query_next(&u->after, columns))
-			check(u, "column", name, db_query_text(columns, 0));
+		if (*column)
+			check(u, "column", name, column);
+		else
+			check(u, db_query_text(added, 0), NULL, name);
 	}
+	db_query_run(reference, "DROP TABLE known");
 }
 
 /* Copies the user's values to the new table or column if all of them satisfy its constraints. */
@@ -105,24 +114,14 @@ static bool copy_values(struct upgrade *u, const struct collision *c)
 	return copied;
 }
 
-void db_upgrade_to(struct db_query *q, const struct db_schema *schema, size_t index,
-		   sqlite3_str *notes)
+static void upgrade_customized(struct db_query *q, struct db_query *reference,
+			       const struct db_version *old, sqlite3_str *notes)
 {
-	const struct db_version *old = &schema->versions[index - 1];
-	struct upgrade u = { q, *q, *q, old->number, NULL };
+	struct upgrade u = { q, old->number, NULL };
 
-	if (!q->rc && db_fingerprint(q->db) != old->fingerprint) {
-		u.before.db = u.after.db = NULL;
-		u.before.rc = db_build(&u.before.db, &(struct db_schema){ schema->versions, index },
-				       q->err);
-		u.after.rc = db_build(&u.after.db,
-				      &(struct db_schema){ schema->versions, index + 1 }, q->err);
-		find(&u);
-		db_close(&u.before.db);
-		db_close(&u.after.db);
-		if (!q->rc)
-			q->rc = u.before.rc ? u.before.rc : u.after.rc;
-	}
+	find(&u, reference, old + 1);
+	if (!q->rc)
+		q->rc = reference->rc;
 	for (const struct collision *c = u.found; c && !q->rc; c = c->next) {
 		if (c->table)
 			db_rename_column(q, c->table, c->name, c->new_name);
@@ -145,4 +144,26 @@ void db_upgrade_to(struct db_query *q, const struct db_schema *schema, size_t in
 		sqlite3_free(c->name);
 		sqlite3_free(c->new_name);
 	}
+}
+
+void db_upgrade_from(struct db_query *q, const struct db_schema *schema, int from,
+		     sqlite3_str *notes)
+{
+	/* A new database that is kept at the same version as the file. */
+	struct db_query reference = { .doing = q->doing, .err = q->err };
+	struct db_schema applied = *schema;
+
+	while (db_schema_latest(&applied) > from)
+		applied.n--;
+	if (!q->rc && q->db->verified.customized) {
+		q->rc = reference.rc = db_build(&reference.db, &applied, q->err);
+		db_query_run(&reference, "PRAGMA foreign_keys = 0; BEGIN");
+	}
+	for (size_t i = applied.n; i < schema->n && !q->rc; i++) {
+		if (reference.db)
+			upgrade_customized(q, &reference, &schema->versions[i - 1], notes);
+		else
+			db_apply_version(q, &schema->versions[i]);
+	}
+	db_close(&reference.db);
 }

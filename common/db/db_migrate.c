@@ -83,9 +83,7 @@ static void apply_after(struct db_query *q, const struct db_schema *schema, int 
 	/* The sqlite3 shell does not enforce foreign keys, so a file may have violations already. */
 	const int before = db_violations(q);
 
-	for (size_t i = 1; i < schema->n; i++)
-		if (schema->versions[i].number > from)
-			db_upgrade_to(q, schema, i, notes);
+	db_upgrade_from(q, schema, from, notes);
 	if (db_violations(q) > before && !q->rc)
 		q->rc = db_error_set(q->err, DB_ECONSTRAINT,
 				     "%s: the result would violate a foreign key.", q->doing);

@@ -24,9 +24,10 @@ void db_rename_column(struct db_query *q, const char *table, const char *from, c
 /* The number of foreign key violations. A table that cannot be checked counts as one. */
 int db_violations(struct db_query *q);
 
-/* Applies version `index` of the schema. Objects and columns that a user has added under the names
- * that it defines are renamed first; a line for each of them is appended to `notes`. */
-void db_upgrade_to(struct db_query *q, const struct db_schema *schema, size_t index,
-		   sqlite3_str *notes);
+/* Applies the versions after `from`, which db_verify() has returned. Objects and columns that a
+ * user has added under the names that a version defines are renamed first; a line for each of them
+ * is appended to `notes`. */
+void db_upgrade_from(struct db_query *q, const struct db_schema *schema, int from,
+		     sqlite3_str *notes);
 
 #endif

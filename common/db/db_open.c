@@ -322,11 +322,15 @@ static void move_to_memory(struct db_query *q, unsigned flags)
 {
 	size_t size;
 	unsigned char *image = db_image(q, &size);
+	struct db_verified verified;
 
 	if (!image)
 		return;
+	verified = q->db->verified;
 	db_close(&q->db);
 	q->rc = db_open_image(&q->db, image, size, flags, q->err);
+	if (!q->rc)
+		q->db->verified = verified;
 }
 
 /* Opens the file without upgrading it, and returns its version. */

@@ -23,6 +23,13 @@ struct db_load {
 	uint32_t pkid; /* the first field of the next one; 0 = random */
 };
 
+/* The result of the last successful db_verify(). */
+struct db_verified {
+	int version;
+	uint64_t fingerprint;
+	bool customized; /* the definitions differ from those of a new database */
+};
+
 struct db {
 	sqlite3 *sq;
 	sqlite3_stmt *stmts[DB_S_COUNT]; /* prepared at first use */
@@ -36,6 +43,7 @@ struct db {
 	size_t mapping_size;
 	struct db_cluster cluster;
 	struct db_load load;
+	struct db_verified verified;
 	sqlite3_file *image; /* of a database that was opened from an image in memory */
 	bool from_fresh;     /* from db_memory(), or a replica of such a database */
 	int64_t rows_before; /* written before the connection was recycled */

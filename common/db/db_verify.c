@@ -171,18 +171,22 @@ static void compare_rows(struct comparison *c, const struct stock *s)
 	}
 }
 
-/* Looks for everything that a new database of the schema's last version has. */
-static void compare(struct db_query *q, const char *path, const struct db_schema *schema)
+/* Looks for everything that a new database of the schema's last version has. Returns whether the
+ * definitions differ. */
+static bool compare(struct db_query *q, const char *path, const struct db_schema *schema)
 {
 	struct comparison c = { q, { .doing = q->doing, .err = q->err }, path };
 	sqlite3_stmt *objects;
 	struct stock stock;
+	bool customized;
 
 	if (schema->versions == db_current_schema.versions && schema->n == db_current_schema.n)
 		c.reference.rc = db_memory(&c.reference.db, q->err);
 	else
 		c.reference.rc = db_build(&c.reference.db, schema, q->err);
-	if (!c.reference.rc && fingerprint(q->db, false) != fingerprint(c.reference.db, false))
+	customized =
+		!c.reference.rc && fingerprint(q->db, false) != fingerprint(c.reference.db, false);
+	if (customized)
 		compare_objects(&c);
 	objects = db_query_rows(&c.reference, "SELECT type, name" OBJECTS " ORDER BY name");
 	while (db_query_next(&c.reference, objects))
@@ -191,6 +195,21 @@ static void compare(struct db_query *q, const char *path, const struct db_schema
 	db_close(&c.reference.db);
 	if (c.reference.rc)
 		q->rc = c.reference.rc;
+	return customized;
+}
+
+static void check_complete(struct db_query *q, const char *path, const struct db_schema *schema)
+{
+	const struct db_version *version = &schema->versions[schema->n - 1];
+	struct db_verified now = { version->number, db_fingerprint(q->db), false };
+	struct db_verified *last = &q->db->verified;
+
+	if (now.fingerprint && now.fingerprint == last->fingerprint && now.version == last->version)
+		return;
+	if (now.fingerprint != version->fingerprint)
+		now.customized = compare(q, path, schema);
+	if (!q->rc)
+		*last = now;
 }
 
 /* SQLite reports missing pages as unspecified damage, and pads a partial last page with zeros.
@@ -245,8 +264,8 @@ int db_verify(struct db_query *q, const char *path, const struct db_schema *sche
 			path, version, latest,
 			version > latest ? "a newer Rehome wrote it, so upgrade Rehome to open it"
 					 : "it predates the first release and cannot be upgraded");
-	} else if (db_fingerprint(q->db) != applied.versions[applied.n - 1].fingerprint) {
-		compare(q, path, &applied);
+	} else {
+		check_complete(q, path, &applied);
 	}
 	return version;
 }
