@@ -18,6 +18,9 @@ struct db_fresh {
 	const struct db_fresh_run *runs;
 	size_t runs_n;
 	const char *bytes; /* of all runs, in order */
+	const uint64_t
+		*hashes; /* from db_each_hash(), for a new database of each version; sorted */
+	size_t hashes_n;
 };
 
 extern const struct db_fresh db_fresh;

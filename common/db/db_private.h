@@ -124,6 +124,8 @@ char *db_query_join(struct db_query *q, const char *separator, const char *forma
 /* ---- schema versions ------------------------------------------------------------------------ */
 
 int db_schema_latest(const struct db_schema *schema);
+/* Reports the terms of db_fingerprint(): a hash of each definition and of each stock row. */
+int db_each_hash(struct db *db, void (*each)(void *arg, uint64_t hash, bool row), void *arg);
 /* Returns the database's version, or sets q->rc. Call it inside a transaction. */
 int db_verify(struct db_query *q, const char *path, const struct db_schema *schema);
 /* Call it inside a transaction, with foreign keys off. */

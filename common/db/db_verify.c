@@ -1,5 +1,6 @@
 /* Checks that a file is a complete Rehome database of a supported version. */
 #include "common/db/db_bulk.h"
+#include "common/db/db_fresh.h"
 #include "common/db/db_private.h"
 
 #include <stdio.h>
@@ -63,29 +64,69 @@ static uint64_t hash_sql(uint64_t hash, const char *sql)
 	return hash;
 }
 
-static uint64_t fingerprint(struct db *db, bool with_rows)
+int db_each_hash(struct db *db, void (*each)(void *arg, uint64_t hash, bool row), void *arg)
 {
 	struct db_query q = { .db = db, .doing = "" };
 	sqlite3_stmt *objects = db_query_rows(&q, "SELECT type, name, sql" OBJECTS);
-	uint64_t sum = 0; /* a sum does not depend on the order of the rows */
 
 	while (db_query_next(&q, objects)) {
 		uint64_t hash = hash_sql(0xcbf29ce484222325, db_query_text(objects, 2));
 		struct stock stock;
 
-		sum += hash;
-		if (!with_rows ||
-		    !stock_of(db_query_text(objects, 0), db_query_text(objects, 1), &stock))
+		each(arg, hash, false);
+		if (!stock_of(db_query_text(objects, 0), db_query_text(objects, 1), &stock))
 			continue;
 		for (sqlite3_stmt *rows = stock_rows(&q, &stock); db_query_next(&q, rows);)
-			sum += hash_sql(hash, db_query_text(rows, 0));
+			each(arg, hash_sql(hash, db_query_text(rows, 0)), true);
 	}
-	return q.rc ? 0 : sum;
+	return q.rc;
+}
+
+static bool is_built_in(uint64_t hash)
+{
+	size_t low = 0, high = db_fresh.hashes_n;
+
+	while (low < high) {
+		const size_t middle = (low + high) / 2;
+
+		if (db_fresh.hashes[middle] < hash)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low < db_fresh.hashes_n && db_fresh.hashes[low] == hash;
+}
+
+/* Sums of hashes, which do not depend on the order of the rows. */
+struct sums {
+	uint64_t all, definitions;
+	uint64_t built_in; /* without what users have added */
+	bool added_definitions;
+};
+
+static void add_hash(void *arg, uint64_t hash, bool row)
+{
+	struct sums *s = arg;
+
+	s->all += hash;
+	s->definitions += row ? 0 : hash;
+	if (is_built_in(hash))
+		s->built_in += hash;
+	else if (!row)
+		s->added_definitions = true;
+}
+
+/* All are 0 if the database cannot be read. */
+static struct sums sums_of(struct db *db)
+{
+	struct sums s = { 0 };
+
+	return db_each_hash(db, add_hash, &s) ? (struct sums){ 0 } : s;
 }
 
 uint64_t db_fingerprint(struct db *db)
 {
-	return fingerprint(db, true);
+	return sums_of(db).all;
 }
 
 struct comparison {
@@ -173,7 +214,8 @@ static void compare_rows(struct comparison *c, const struct stock *s)
 
 /* Looks for everything that a new database of the schema's last version has. Returns whether the
  * definitions differ. */
-static bool compare(struct db_query *q, const char *path, const struct db_schema *schema)
+static bool compare(struct db_query *q, const char *path, const struct db_schema *schema,
+		    uint64_t definitions)
 {
 	struct comparison c = { q, { .doing = q->doing, .err = q->err }, path };
 	sqlite3_stmt *objects;
@@ -184,8 +226,7 @@ static bool compare(struct db_query *q, const char *path, const struct db_schema
 		c.reference.rc = db_memory(&c.reference.db, q->err);
 	else
 		c.reference.rc = db_build(&c.reference.db, schema, q->err);
-	customized =
-		!c.reference.rc && fingerprint(q->db, false) != fingerprint(c.reference.db, false);
+	customized = !c.reference.rc && definitions != sums_of(c.reference.db).definitions;
 	if (customized)
 		compare_objects(&c);
 	objects = db_query_rows(&c.reference, "SELECT type, name" OBJECTS " ORDER BY name");
@@ -201,13 +242,16 @@ static bool compare(struct db_query *q, const char *path, const struct db_schema
 static void check_complete(struct db_query *q, const char *path, const struct db_schema *schema)
 {
 	const struct db_version *version = &schema->versions[schema->n - 1];
-	struct db_verified now = { version->number, db_fingerprint(q->db), false };
+	const struct sums sums = sums_of(q->db);
+	struct db_verified now = { version->number, sums.all, false };
 	struct db_verified *last = &q->db->verified;
 
 	if (now.fingerprint && now.fingerprint == last->fingerprint && now.version == last->version)
 		return;
-	if (now.fingerprint != version->fingerprint)
-		now.customized = compare(q, path, schema);
+	if (sums.built_in == version->fingerprint)
+		now.customized = sums.added_definitions;
+	else if (sums.all != version->fingerprint)
+		now.customized = compare(q, path, schema, sums.definitions);
 	if (!q->rc)
 		*last = now;
 }

@@ -1,10 +1,14 @@
 /* Run by the build: prints the C source of db_fresh (see db_fresh.h). */
+#include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_fresh.h"
 #include "common/db/db_private.h"
 
-#define GAP_MIN 16 /* zeros that end a run */
+#define GAP_MIN	    16 /* zeros that end a run */
+#define HASHES_STEP 1024
 
 /* The library refers to the image, which does not exist yet. */
 const struct db_fresh db_fresh;
@@ -24,6 +28,51 @@ static bool next_run(const unsigned char *image, size_t size, struct db_fresh_ru
 	return run->length > 0;
 }
 
+static uint64_t *hashes;
+static size_t hashes_n;
+
+static void note_hash(void *arg, uint64_t hash, bool row)
+{
+	(void)arg, (void)row;
+	if (hashes_n % HASHES_STEP == 0)
+		hashes = checked_realloc(hashes, (hashes_n + HASHES_STEP) * sizeof(*hashes));
+	hashes[hashes_n++] = hash;
+}
+
+static void collect_hashes(struct db_query *q)
+{
+	const struct db_version *versions = db_current_schema.versions;
+
+	q->rc = db_build(&q->db, &(struct db_schema){ versions, 1 }, q->err);
+	db_query_run(q, "PRAGMA foreign_keys = 0; BEGIN");
+	for (size_t i = 0; i < db_current_schema.n && !q->rc; i++) {
+		if (i)
+			db_apply_version(q, &versions[i]);
+		if (!q->rc && db_each_hash(q->db, note_hash, NULL))
+			q->rc = db_error_set(q->err, DB_ECORRUPT,
+					     "Cannot read the stock rows of version %d.",
+					     versions[i].number);
+	}
+	db_close(&q->db);
+}
+
+static int by_value(const void *first, const void *second)
+{
+	const uint64_t *a = first, *b = second;
+
+	return (*a > *b) - (*a < *b);
+}
+
+static void print_hashes(void)
+{
+	qsort(hashes, hashes_n, sizeof(*hashes), by_value);
+	puts("static const uint64_t hashes[] = {");
+	for (size_t i = 0; i < hashes_n; i++)
+		if (!i || hashes[i] != hashes[i - 1])
+			printf("0x%" PRIx64 ",\n", hashes[i]);
+	puts("};");
+}
+
 static void print_source(const unsigned char *image, size_t size)
 {
 	struct db_fresh_run run = { 0 };
@@ -38,8 +87,11 @@ static void print_source(const unsigned char *image, size_t size)
 			printf("\\%o", image[run.offset + i]);
 		puts("\"");
 	}
-	printf(";\nconst struct db_fresh db_fresh = "
-	       "{ %zu, runs, sizeof(runs) / sizeof(runs[0]), bytes };\n",
+	puts(";");
+	print_hashes();
+	printf("const struct db_fresh db_fresh = "
+	       "{ %zu, runs, sizeof(runs) / sizeof(runs[0]), bytes,"
+	       " hashes, sizeof(hashes) / sizeof(hashes[0]) };\n",
 	       size);
 }
 
@@ -50,7 +102,9 @@ int main(void)
 	unsigned char *image;
 	size_t size;
 
-	q.rc = db_build(&q.db, &db_current_schema, &err);
+	collect_hashes(&q);
+	if (!q.rc)
+		q.rc = db_build(&q.db, &db_current_schema, &err);
 	image = db_image(&q, &size);
 	db_close(&q.db);
 	if (!image) {
