@@ -16,7 +16,8 @@ struct budget {
 	int64_t bytes_left;
 };
 
-static _Thread_local struct budget budget;
+/* Every allocation reads this. In a shared library, the default model would call a function. */
+static _Thread_local struct budget budget __attribute__((tls_model("initial-exec")));
 static sqlite3_mem_methods heap; /* SQLite's own; constant once main() runs */
 
 static int64_t now_ms(void)
