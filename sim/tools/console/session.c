@@ -36,7 +36,7 @@ struct session {
 	char *before;	  /* the scenario after which all was done; NULL = none */
 	int64_t after_ns; /* when that was over */
 	struct act *acts;
-	size_t n, last_number;
+	size_t n, capacity, last_number;
 };
 
 static void *must(void *p)
@@ -57,7 +57,7 @@ void session_clear(struct session *s)
 		free(s->acts[i].line);
 	free(s->acts);
 	s->acts = NULL;
-	s->n = 0;
+	s->n = s->capacity = 0;
 }
 
 void session_destroy(struct session **session)
@@ -250,7 +250,10 @@ size_t session_begin(struct session *s, int64_t now_ns, const char *line, bool h
 {
 	if (s->n == ACTS_MAX)
 		return 0;
-	s->acts = must(realloc(s->acts, (s->n + 1) * sizeof(*s->acts)));
+	if (s->n == s->capacity) {
+		s->capacity = s->capacity ? 2 * s->capacity : 16;
+		s->acts = must(realloc(s->acts, s->capacity * sizeof(*s->acts)));
+	}
 	s->acts[s->n++] = (struct act){ .number = ++s->last_number,
 					.began_ns = now_ns,
 					.held = held,
