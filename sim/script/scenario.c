@@ -7,6 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/base/shell_text.h"
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "sim/admin/admin.h"
 #include "sim/clock/rate.h"
 #include "sim/host/clock_check.h"
@@ -178,8 +179,10 @@ static void engine_end(struct engine *e)
 	report_chart_destroy(&e->chart);
 	sim_host_destroy(&e->host);
 	live_trace_destroy(&e->live);
-	if (e->db)
+	if (e->on_database || e->run->options.real)
 		db_close(&e->db);
+	else
+		db_recycle(&e->db);
 	if (e->dir.lock >= 0)
 		sim_run_dir_remove(&e->dir);
 	sim_topology_destroy(&e->topology);
