@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -18,6 +19,7 @@
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
 #define SMALL_BYTES  (4 << 20)
+#define READ_BYTES   65536 /* the largest page, and so the most that SQLite reads at once */
 
 __attribute__((constructor(101))) static void configure_sqlite(void)
 {
@@ -407,9 +409,57 @@ static bool is_whole(const char *path, struct stat *st)
 	       S_ISREG(st->st_mode);
 }
 
+/* Like db_image(), for a file without a log, but does not parse the schema. NULL on failure. */
+static unsigned char *read_image(struct db *db, size_t *size)
+{
+	struct db_query q = { .db = db, .doing = "" };
+	sqlite3_file *file = NULL;
+	unsigned char *image;
+	sqlite3_int64 n;
+
+	if (db_query_int(&q, "PRAGMA application_id") != DB_APPLICATION_ID ||
+	    sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file) ||
+	    file->pMethods->xFileSize(file, &n) || n < READ_BYTES)
+		return NULL;
+	*size = (size_t)n;
+	image = sqlite3_malloc64((sqlite3_uint64)n);
+	for (sqlite3_int64 at = 0; image && at < n; at += READ_BYTES) {
+		if (file->pMethods->xRead(file, image + at, (int)MIN(n - at, READ_BYTES), at)) {
+			sqlite3_free(image);
+			return NULL;
+		}
+	}
+	if (image)
+		image[18] = image[19] = 1;
+	return image;
+}
+
+/* Verifying the copy instead of the file saves parsing the schema twice. If that fails, the file
+ * gives the more exact error. */
+static int copy_and_check(struct db_query *q, const char *path, unsigned flags)
+{
+	struct db_query copy = { .doing = "" };
+	size_t size;
+	unsigned char *image = q->rc ? NULL : read_image(q->db, &size);
+	int version;
+
+	if (image && !db_open_image(&copy.db, image, size, flags, NULL)) {
+		version = check_content(&copy, path, &db_current_schema);
+		if (!copy.rc) {
+			db_close(&q->db);
+			q->db = copy.db;
+			return version;
+		}
+		db_close(&copy.db);
+	}
+	version = check_content(q, path, &db_current_schema);
+	move_to_memory(q, flags);
+	return version;
+}
+
 /* A read-only connection creates the -wal and -shm files but cannot remove them. An unused database is
  * therefore copied without locks, and copied again with them if a writer has appeared meanwhile. */
-static int open_copy(struct db_query *q, const char *path, const struct db_schema *schema)
+static int open_copy(struct db_query *q, const char *path, unsigned flags)
 {
 	struct stat before, after;
 	int version;
@@ -417,32 +467,44 @@ static int open_copy(struct db_query *q, const char *path, const struct db_schem
 	if (!access(path, R_OK) && is_whole(path, &before)) {
 		q->db = db_new();
 		q->rc = connect_alone(q->db, path, q->err);
-		version = check_content(q, path, schema);
-		move_to_memory(q, SQLITE_DESERIALIZE_READONLY);
+		version = copy_and_check(q, path, flags);
 		if (q->rc != DB_EREADONLY && is_whole(path, &after) &&
 		    before.st_mtim.tv_sec == after.st_mtim.tv_sec &&
 		    before.st_mtim.tv_nsec == after.st_mtim.tv_nsec)
 			return version;
 		db_close(&q->db);
 	}
-	version = open_file(q, path, DB_READ_ONLY, schema);
-	move_to_memory(q, SQLITE_DESERIALIZE_READONLY);
+	version = open_file(q, path, DB_READ_ONLY, &db_current_schema);
+	move_to_memory(q, flags);
 	return version;
 }
 
-int db_open_snapshot(struct db **out, const char *path, struct db_error *err)
+static int open_in_memory(struct db **out, const char *path, unsigned flags, struct db_error *err)
 {
 	const struct db_schema *schema = &db_current_schema;
 	char doing[256];
 	struct db_query q = { .doing = doing, .err = err };
 
 	snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
-	if (open_copy(&q, path, schema) < db_schema_latest(schema) && !q.rc)
+	if (open_copy(&q, path, flags) < db_schema_latest(schema) && !q.rc) {
 		upgrade(&q, path, DB_READ_ONLY, schema);
+		if (flags != SQLITE_DESERIALIZE_READONLY)
+			move_to_memory(&q, flags);
+	}
 	if (q.rc)
 		db_close(&q.db);
 	*out = q.db;
 	return q.rc;
+}
+
+int db_open_snapshot(struct db **out, const char *path, struct db_error *err)
+{
+	return open_in_memory(out, path, SQLITE_DESERIALIZE_READONLY, err);
+}
+
+int db_open_scratch(struct db **out, const char *path, struct db_error *err)
+{
+	return open_in_memory(out, path, SQLITE_DESERIALIZE_RESIZEABLE, err);
 }
 
 void db_close(struct db **db)
@@ -489,23 +551,6 @@ void db_break(struct db *db, unsigned how)
 struct sqlite3 *db_sqlite(struct db *db)
 {
 	return db->sq;
-}
-
-int db_open_scratch(struct db **out, const char *path, struct db_error *err)
-{
-	struct db_query q = { .doing = "" };
-	int rc = db_open_snapshot(&q.db, path, err);
-	unsigned char *image;
-	size_t size;
-
-	*out = NULL;
-	if (rc)
-		return rc;
-	image = db_image(&q, &size);
-	if (!image)
-		abort();
-	db_close(&q.db);
-	return db_open_image(out, image, size, SQLITE_DESERIALIZE_RESIZEABLE, err);
 }
 
 /* Copies all pages into the empty file of `db`. */
