@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "sim/base/data.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_field.h"
@@ -156,7 +157,7 @@ static uint64_t round_trip(const char *changed)
 	same_for_the_harness(written, read);
 	sim_topology_destroy(&written);
 	sim_topology_destroy(&read);
-	db_close(&db);
+	db_recycle(&db);
 	free(text);
 	free(body);
 	return hash;

@@ -222,7 +222,9 @@ static void type_in_the_rest(void)
 	}
 }
 
-static void up(void)
+static struct db_template *company;
+
+static void fill_once(void)
 {
 	OK(db_memory(&db, &err));
 	db_seed(db, 11);
@@ -232,6 +234,14 @@ static void up(void)
 	add_lines();
 	give_rights();
 	type_in_the_rest();
+	company = db_template_new(db);
+	db_close(&db);
+}
+
+static void up(void)
+{
+	OK(db_clone(&db, company, &err));
+	db_seed(db, 12);
 }
 
 static void down(void)
@@ -334,5 +344,6 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(the_queries_are_over_every_table, up, down),
 	};
 
+	suite_once(fill_once);
 	return suite_main(argc, argv, "unit/test_sql_published", cases, N(cases));
 }
