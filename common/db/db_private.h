@@ -46,6 +46,7 @@ struct db {
 	struct db_verified verified;
 	sqlite3_file *image; /* of a database that was opened from an image in memory */
 	bool from_fresh;     /* from db_memory(), or a replica of such a database */
+	bool recycled;	     /* still has its old contents; db_clone() replaces them */
 	int64_t rows_before; /* written before the connection was recycled */
 	struct db_cache_entry *cache;
 	unsigned cache_version;

@@ -54,9 +54,22 @@ void db_template_destroy(struct db_template **t)
 	*t = NULL;
 }
 
+/* To SQLite this looks like a write by another process. It keeps the parsed schema, because the
+ * schema cookie is the same. */
+static bool restore_image(struct db *db, const struct db_template *t)
+{
+	sqlite3_file *file = db->image;
+
+	db->recycled = false;
+	return !file->pMethods->xWrite(file, t->image, (int)t->size, 0) &&
+	       !file->pMethods->xTruncate(file, (sqlite3_int64)t->size);
+}
+
 int db_clone(struct db **out, struct db_template *t, struct db_error *err)
 {
 	*out = atomic_exchange(&t->ready, NULL);
+	if (*out && (*out)->recycled && !restore_image(*out, t))
+		db_close(out);
 	if (!*out)
 		return clone_image(out, t, err);
 	db_draw_seed(*out); /* not that of a process forked from the same one */
@@ -178,20 +191,12 @@ bool db_reset(struct db *db)
 	return !q.rc && !sqlite3_db_release_memory(db->sq);
 }
 
-/* To SQLite this looks like a write by another process. It keeps the parsed schema, because the
- * schema cookie is the same. */
-static bool restore_image(struct db *db, const struct db_template *t)
-{
-	sqlite3_file *file = db->image;
-
-	return has_cookie_of(db, t) && !file->pMethods->xWrite(file, t->image, (int)t->size, 0) &&
-	       !file->pMethods->xTruncate(file, (sqlite3_int64)t->size);
-}
-
 void db_template_recycle(struct db_template *t, struct db **db)
 {
-	if (*db && db_reset(*db) && restore_image(*db, t))
+	if (*db && db_reset(*db) && has_cookie_of(*db, t)) {
+		(*db)->recycled = true;
 		*db = atomic_exchange(&t->ready, *db);
+	}
 	db_close(db);
 }
 
