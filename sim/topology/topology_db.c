@@ -426,11 +426,30 @@ int sim_topology_fill(const struct sim_topology *topology, struct db *db, struct
 	return fill(topology, db, NULL, err);
 }
 
+/* Faster, but a failed write stays half done, which could change its error message. */
+static bool fill_without_journal(const struct sim_topology *t, uint64_t seed, struct db **db)
+{
+	struct sim_error ignored;
+
+	if (db_memory(db, NULL) < 0)
+		return false;
+	db_seed(*db, seed);
+	db_journal(*db, false);
+	if (sim_topology_fill(t, *db, &ignored) < 0) {
+		db_close(db);
+		return false;
+	}
+	db_journal(*db, true);
+	return true;
+}
+
 int sim_topology_scratch(const struct sim_topology *t, uint64_t seed, struct db **db,
 			 struct sim_error *err)
 {
 	struct db_error e = { 0 };
 
+	if (!t->from_database && fill_without_journal(t, seed, db))
+		return 0;
 	if ((t->from_database ? db_open_scratch(db, t->path, &e) : db_memory(db, &e)) < 0)
 		return sim_fail(err, t->from_database ? SIM_USAGE : SIM_UNKNOWN, "%s", e.text);
 	db_seed(*db, seed);
