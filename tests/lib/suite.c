@@ -135,13 +135,23 @@ static int case_share(const char *name)
 	return strncmp(name, "e2e/", 4) ? 1 : suite_share("REHOME_TEST_E2E_SHARE");
 }
 
-/* Slow tools run a sample of each loop. Sweeps are the long loops of the virtual-time cluster tests. */
+/* Sweeps are the long loops of the virtual-time cluster tests, and all loops of these programs. */
+static bool is_sweep(const char *name, const struct suite_case *c)
+{
+	static const char *const costly[] = { "compat/test_clients", "compat/test_files",
+					      "unit/test_db_upgrade" };
+
+	for (size_t i = 0; i < sizeof(costly) / sizeof(costly[0]); i++)
+		if (!strcmp(name, costly[i]))
+			return true;
+	return !strncmp(name, "cluster/", 8) && c->loop_to - c->loop_from >= SWEEP_MIN;
+}
+
+/* Slow tools run a sample of each loop. */
 static int loop_share(const char *name, const struct suite_case *c)
 {
-	bool sweep = !strncmp(name, "cluster/", 8) && c->loop_to - c->loop_from >= SWEEP_MIN;
-
 	return suite_share("REHOME_TEST_SHARE") * case_share(name) *
-	       (sweep ? suite_share("REHOME_TEST_SWEEP_SHARE") : 1);
+	       (is_sweep(name, c) ? suite_share("REHOME_TEST_SWEEP_SHARE") : 1);
 }
 
 static int processes_n; /* that this run of the program will fork for its cases */
