@@ -9,6 +9,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/app/app.h"
@@ -304,7 +305,7 @@ static void up(void)
 static void down(void)
 {
 	cluster_destroy(&c);
-	db_close(&database);
+	db_recycle(&database);
 }
 
 /* The phone has called the route point, and the port has answered. */

@@ -10,6 +10,7 @@
 
 #include "common/base/prng.h"
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -109,7 +110,7 @@ static void up(void)
 static void down(void)
 {
 	cluster_destroy(&c);
-	db_close(&database);
+	db_recycle(&database);
 }
 
 /* ---- hands and eyes ------------------------------------------------------------------------ */

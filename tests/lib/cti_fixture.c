@@ -8,6 +8,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "tests/lib/db_fault.h"
 
@@ -255,7 +256,7 @@ void cti_fixture_up_real(void)
 void cti_fixture_down(void)
 {
 	cluster_destroy(&fx->c);
-	db_close(&database);
+	db_recycle(&database);
 	free(fx);
 	fx = NULL;
 	real_ccm = false;

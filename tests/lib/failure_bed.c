@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/watch/rest.h"
@@ -311,7 +312,7 @@ void bed_down(void)
 	sim_history_destroy(&bed.history);
 	sim_reader_destroy(&bed.reader);
 	sim_host_destroy(&bed.host);
-	db_close(&bed.db);
+	db_template_recycle(filled, &bed.db);
 }
 
 void bed_join(enum party p, enum party_kind kind)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "ctimanager/client/program.h"
 #include "sim/base/words.h"
 #include "sim/host/host.h"
@@ -367,7 +368,7 @@ void tsp_down(void)
 		free(p->requests.at);
 		free(p->events.at);
 	}
-	db_close(&bed.db);
+	db_recycle(&bed.db);
 	sim_topology_destroy(&bed.topology);
 	free(bed.output);
 	memset(&bed, 0, sizeof(bed));

@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_recycle.h"
 #include "common/msg/messages.h"
 #include "ctimanager/client/program.h"
 #include "sim/base/words.h"
@@ -101,7 +102,7 @@ static void destroy_cluster(void)
 	if (cluster.history)
 		sim_history_destroy(&cluster.history);
 	sim_host_destroy(&cluster.host);
-	db_close(&cluster.db);
+	db_recycle(&cluster.db);
 	sim_topology_destroy(&cluster.topology);
 	for (size_t i = 0; i < cluster.apps_n; i++)
 		json_decref(cluster.apps[i].bridge.asked);
