@@ -174,7 +174,7 @@ $B/rehome: $B/obj/sim/cli/main.o $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager)
 $B/rehome $B/phones: LIBS += $(XMLLIBS)
 $B/softphone: LIBS += $(CURSESLIBS)
 $(PROGRAMS):
-	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
+	$(LINK) $(PROGRAM_LD) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
 
 $B/man/rehome.1: $B/rehome
 	@mkdir -p $(@D)
@@ -293,8 +293,10 @@ include tests/clients/clients.mk
 # With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
 # It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
 # pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
+# lld links it in a quarter of the time, and its programs start sooner without relocations.
 ifdef SANITIZED
-ASAN := B=$(SANITIZED) CC=clang MUTATED= TEST_LD= NO_UNDEFINED= OPT='-O0 -g1' \
+ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' \
+        TEST_LD=-fuse-ld=lld PROGRAM_LD='-fuse-ld=lld -no-pie' \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
         -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls'
 FUZZ := $(ASAN)
@@ -315,7 +317,7 @@ fuzz:
 fuzzers: $(FUZZERS) $B/fuzz/seeds $B/rehome
 $(FUZZERS): $B/fuzz/%: $B/obj/tests/fuzz/%.o $(call obj,tests/lib/pinger.c) $(LIB_sim) $(LIB_callmanager) $(LIB_ctimanager) $(LIB_client) $(LIB_tapi) $(BASE)
 	@mkdir -p $(@D)
-	$(LINK) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(XMLLIBS)
+	$(LINK) $(PROGRAM_LD) -fsanitize=fuzzer -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS) $(XMLLIBS)
 $B/fuzz/seeds: $B/obj/tests/fuzz/seeds.o $(BASE)
 	@mkdir -p $(@D)
 	$(LINK) -o $@ $(filter %.o,$^) -Wl,--start-group $(filter %.a,$^) -Wl,--end-group $(LIBS)
