@@ -9,6 +9,7 @@
 
 #define NAMES_SHOWN   6
 #define COLUMNS_SHOWN 12
+#define TYPES_SHOWN   5
 #define ROWS_SHOWN    10
 #define WIDTH_MAX     100
 
@@ -397,13 +398,16 @@ void bat_print(const json_t *report, bool verbose, FILE *out)
 						  BAT_SKIPPED };
 	const json_t *objects = json_object_get(report, "objects"), *entry;
 	const size_t files = json_array_size(json_object_get(report, "ignored_files"));
+	/* A long table would push the warnings off a terminal. */
+	const bool hidden =
+		!verbose && sim_wrap_width(out) && json_array_size(objects) > TYPES_SHOWN;
 	size_t columns = 0, at;
 
 	print_notes(out, report, verbose);
-	if (json_array_size(objects))
+	if (!hidden && json_array_size(objects))
 		fprintf(out, "\n%-16s%10s%10s%11s%10s\n", "TYPE", "ADDED", "CHANGED", "UNCHANGED",
 			"SKIPPED");
-	for (size_t i = 0; i < json_array_size(objects); i++) {
+	for (size_t i = 0; !hidden && i < json_array_size(objects); i++) {
 		const json_t *counts = json_array_get(objects, i);
 
 		fprintf(out, "%-16s", json_string_value(json_object_get(counts, "kind")));
@@ -418,4 +422,6 @@ void bat_print(const json_t *report, bool verbose, FILE *out)
 	if (!verbose && files + columns)
 		fprintf(out, "\nIgnored %zu file%s and %zu column%s; --verbose lists them.\n",
 			files, files == 1 ? "" : "s", columns, columns == 1 ? "" : "s");
+	if (hidden)
+		fputs("--verbose counts the objects of each type.\n", out);
 }
