@@ -98,11 +98,17 @@ static void overview(FILE *out)
 void sim_admin_help(const char *const *words, size_t n, FILE *out)
 {
 	const struct admin_kind *kind = NULL;
+	const struct work_operation *o = work_operations;
+	struct db_error unknown;
 
+	while (n > 1 && o->name && strcmp(o->name, words[0]) != 0)
+		o++;
 	for (size_t i = 0; i < n && !kind; i++)
 		kind = admin_kind(words[i]);
 	if (kind)
 		help_of_kind(kind, out);
+	else if (n > 1 && o->can && *words[1] != '-' && work_no_kind(words[1], &unknown))
+		fprintf(out, "%s\n", unknown.text);
 	else
 		overview(out);
 }

@@ -8,11 +8,13 @@
 #include <unistd.h>
 
 #include "common/db/db_replica.h"
+#include "sdl/view/text.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/checklist.h"
 #include "sim/admin/depend.h"
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
+#include "sim/admin/sentence.h"
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
@@ -100,6 +102,45 @@ static int complain(struct work *w, const struct db_error *e)
 	return w->err->status;
 }
 
+/* Appends the names that a query finds to the error message. */
+static void suggest(struct work *w, const char *lead, const char *sql, const char *value)
+{
+	struct db_error unread;
+	struct sentence s;
+	char names[400];
+
+	sentence_begin(&s, "SELECT group_concat(quote(name), ', ') FROM (%s ORDER BY 1 LIMIT 6)",
+		       sql);
+	if (admin_look(&w->admin, s.text, value ? 1 : 0, &value, names, sizeof(names), &unread) ||
+	    !*names)
+		return;
+	sentence_begin(&s, " %s %s.", lead, names);
+	sim_error_append(w->err, s.text);
+}
+
+/* Reports a failed operation, with hints that apply only to the command line. */
+static int complain_with_hints(struct work *w, const struct db_error *e)
+{
+	const int status = complain(w, e);
+
+	if (w->operation->sets && !strcmp(e->key, "RH_DEVICE_WITHOUT_POOL")) {
+		sim_error_append(w->err, " Use --devicepool NAME.");
+		suggest(w, "Pools with a CallManager include",
+			"SELECT name FROM devicepool WHERE fkcallmanagergroup IN "
+			"(SELECT fkcallmanagergroup FROM callmanagergroupmember)",
+			NULL);
+	}
+	if (e->code == DB_ENOTFOUND && w->kind && w->words_n && w->operation->run != work_add &&
+	    admin_column(w->kind, "lines", strlen("lines")) >= 0)
+		suggest(w, "That number is on",
+			"SELECT DISTINCT d.name FROM device d "
+			"JOIN devicenumplanmap m ON m.fkdevice = d.pkid "
+			"JOIN numplan n ON n.pkid = m.fknumplan "
+			"WHERE n.dnorpattern IN (?1, '\\' || ?1)",
+			w->words[0]);
+	return status;
+}
+
 /* ---- words --------------------------------------------------------------------------- */
 
 const struct work_option work_options[] = {
@@ -129,7 +170,12 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 	char word[64];
 
 	snprintf(word, sizeof(word), "%.*s", (int)(n < 60 ? n : 60), name);
-	sim_nearest_begin(&near, word);
+	if (!strncmp(word, "forward", 7) && admin_column(w->kind, "lines", strlen("lines")) >= 0)
+		return db_error_set(e, DB_EINPUT,
+				    "There is no %s column '%s'; forwards belong to a number, so "
+				    "see 'rehome admin change number --help'.",
+				    w->kind->title, word);
+	sim_nearest_begin(&near, strcmp(word, "owner") ? word : "enduser");
 	for (const struct admin_column *c = w->kind->columns; c->name; c++)
 		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
 						      !strncmp(c->name, "tk", 2)));
@@ -187,16 +233,26 @@ static int take_option(struct work *w, const char *const *words, size_t n, size_
 	return value ? 0 : db_error_set(e, DB_EINPUT, "%.100s needs a value.", given);
 }
 
-static int no_kind(const char *word, struct db_error *e)
+int work_no_kind(const char *word, struct db_error *e)
 {
 	struct sim_nearest near;
+	char endings[300];
+	struct sdl_text text = sdl_text_in(endings, sizeof(endings));
+	const size_t n = strlen(word);
 
-	sim_nearest_begin(&near, strcasecmp(word, "trunk") ? word : "siptrunk");
-	for (size_t i = 0; admin_kind_at(i); i++)
-		sim_nearest_try(&near, admin_kind_at(i)->name);
+	sim_nearest_begin(&near, word);
+	for (size_t i = 0; admin_kind_at(i); i++) {
+		const char *name = admin_kind_at(i)->name;
+
+		sim_nearest_try(&near, name);
+		if (n > 2 && strlen(name) > n && !strcasecmp(name + strlen(name) - n, word))
+			sdl_text_put(&text, "%s '%s'", text.wanted ? " or" : "; did you mean",
+				     name);
+	}
+	sdl_text_put(&text, "%s", text.wanted ? "?" : *sim_nearest_hint(&near) ? near.says : ".");
 	return db_error_set(e, DB_EINPUT,
 			    "There is no object type '%.60s'; 'rehome admin kinds' lists them%s",
-			    word, *sim_nearest_hint(&near) ? near.says : ".");
+			    word, endings);
 }
 
 static int no_operation(const char *word, struct db_error *e)
@@ -221,7 +277,7 @@ static int take_word(struct work *w, const char *word, struct db_error *e)
 	if (w->operation->can && !w->kind) {
 		w->kind = w->object.kind = admin_kind(word);
 		if (!w->kind)
-			return no_kind(word, e);
+			return work_no_kind(word, e);
 		if (!(w->kind->can & w->operation->can))
 			return db_error_set(
 				e, DB_EINPUT, "%s is not supported for the object type '%s'.%s%s",
@@ -409,11 +465,11 @@ int work_run(struct work *w, const char *const *words, size_t n)
 	if (!w->operation->writes) {
 		status = w->operation->run(w, &e);
 		if (status < 0)
-			status = complain(w, &e);
+			status = complain_with_hints(w, &e);
 	} else if (do_writing(w, run_with_impact, &e)) {
 		if (e.code == DB_EINUSE)
 			work_in_use(w, &e);
-		status = complain(w, &e);
+		status = complain_with_hints(w, &e);
 	} else {
 		if (*w->dir && (w->admin.keys_changed || db_last_change(w->db) != before))
 			status = tell(w);

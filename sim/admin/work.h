@@ -68,6 +68,9 @@ int work_run(struct work *w, const char *const *words, size_t n);
 /* The key that the words say, into w->object. */
 int work_key(struct work *w, bool adding, struct db_error *e);
 
+/* Reports an unknown object type, and suggests similar ones. */
+int work_no_kind(const char *word, struct db_error *e);
+
 int work_read_password(struct work *w, struct db_error *e); /* operation.c */
 int work_add(struct work *w, struct db_error *e);
 int work_change(struct work *w, struct db_error *e);
