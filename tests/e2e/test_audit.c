@@ -118,7 +118,7 @@ START_TEST(ctimanagers_are_assumed_unless_they_are_given)
 		     "[{'name':'ivr','user':'ivr','devices':1,'ctimanagers':['c','b'],"
 		     "'ctimanagers_from':'assumed'},{'name':'(no user)','user':null,'devices':1,"
 		     "'ctimanagers':['c','b'],'ctimanagers_from':'assumed'}]");
-	runs(0, "audit lab.db --brief", "uses c, b (assumed)");
+	runs(0, "audit lab.db", "uses c, b (assumed)");
 	ck_assert(!rehome_said("Without a failure"));
 
 	app = audit_json(0, "lab.db --ctimanagers person=b,a --ctimanagers a,c");
@@ -131,7 +131,7 @@ END_TEST
 
 START_TEST(the_failover_of_outside_phones_is_stated_as_an_assumption)
 {
-	runs(0, "audit sip-lab --brief", "Each outside phone is set up with every node");
+	runs(0, "audit sip-lab", "Each outside phone is set up with every node");
 }
 END_TEST
 

@@ -92,8 +92,10 @@ static json_t *site_json(const struct audit *a, const struct audit_site *s)
 {
 	json_t *pools = json_array(), *apps = json_array();
 	const char *srst = NULL;
-	size_t elsewhere = 0;
+	size_t elsewhere = 0, phones = 0;
 
+	AUDIT_EACH_INDEX (i, &s->phones)
+		phones += !sim_device_is_voice_mail(a->devices[i].is);
 	for (const struct audit_place *p = a->places; p < a->places + a->places_n; p++)
 		if (p->site == s) {
 			json_array_append_new(pools, sim_json_text(p->pool));
@@ -108,7 +110,7 @@ static json_t *site_json(const struct audit *a, const struct audit_site *s)
 			 sim_json_text(s->alias), "nodes", nodes_json(a, s->nodes), "nodes_assumed",
 			 nodes_json(a, s->assumed), "pools", pools, "srst", sim_json_text(srst),
 			 "applications", apps, "devices_elsewhere", (json_int_t)elsewhere, "phones",
-			 (json_int_t)s->phones.n);
+			 (json_int_t)phones);
 }
 
 static void assume(json_t *result, bool holds, const char *text)

@@ -35,6 +35,20 @@ static void write_comment(FILE *out, const char *text)
 	fputc('\n', out);
 }
 
+/* Each audit numbers its files again, so a run names its finding. Names must not control the terminal. */
+static void write_title(FILE *out, const char *summary)
+{
+	char *text = checked_strdup(summary);
+
+	for (unsigned char *c = (unsigned char *)text; *c; c++)
+		if (*c == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0) /* U+0080 to U+009F */
+			c[0] = c[1] = '?';
+		else if (*c < ' ' || *c == '\177')
+			*c = '?';
+	sim_lua_print(out, "say \"Tests whether this finding is fixed: $\"\n\n", text);
+	free(text);
+}
+
 FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 {
 	FILE *out = checked_memstream(&finding->scenario, &finding->scenario_size);
@@ -45,6 +59,7 @@ FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
 	fputs("--\n-- From rehome audit. It states what should happen, so it fails "
 	      "until that is fixed.\n\n",
 	      out);
+	write_title(out, finding->summary);
 	sim_lua_print(out, "local c = cluster(\"$\", {\n$",
 		      is_file && realpath(a->source, path) ? path : a->source,
 		      a->topology->auto_restart ? "\tauto_restart = false,\n" : "");
@@ -174,8 +189,9 @@ void audit_scenario_device(struct audit *a, struct audit_finding *finding,
 	else
 		sim_lua_print(out,
 			      "-- A phone without service refuses this, which fails the run.\n"
-			      "strict()\nc:phone(\"$\"):offhook()\n",
-			      d->is->name);
+			      "strict()\nc:phone(\"$\"):offhook()\nadvance \"1s\"\n"
+			      "assert(c:node \"$\", \"$ is not registered\")\n",
+			      d->is->name, d->is->name, d->is->name);
 	end(finding, out, true);
 }
 

@@ -201,12 +201,47 @@ static void show_failures(const json_t *result, bool details)
 
 /* ---- decisions ----------------------------------------------------------------------- */
 
-/* Commands are not wrapped, so that they can be copied. */
+/* The length of the first shell word or, if that is an option, of the option and its value. */
+static size_t argument_length(const char *text)
+{
+	bool quoted = false, option = *text == '-';
+	size_t n = 0;
+
+	for (; text[n]; n++)
+		if (text[n] == '\'') {
+			quoted = !quoted;
+		} else if (!quoted && text[n] == '\\' && text[n + 1]) {
+			n++;
+		} else if (!quoted && text[n] == ' ') {
+			if (!option)
+				break;
+			option = false;
+		}
+	return n;
+}
+
+/* On a terminal, a long command continues after a backslash, so that it can be copied. */
 static void show_command(const char *label, const char *before, const char *text)
 {
-	printf("   %-*s%s", INDENT - 3, label, before);
-	put(text, SIZE_MAX);
+	const size_t width = series_on_terminal() ? sim_wrap_columns() - strlen(" \\") : SIZE_MAX;
+	const bool wrapping = sim_wrap_stdout(false);
+	size_t column = (size_t)printf("   %-*s%s", INDENT - 3, label, before);
+
+	for (bool first = true; *text; first = false) {
+		const size_t n = argument_length(text);
+
+		if (!first && column + 1 + n > width) {
+			column = INDENT + 2 + n > width ? 3 : INDENT + 2;
+			printf(" \\\n%*s", (int)column, "");
+		} else if (!first) {
+			column += (size_t)printf(" ");
+		}
+		put(text, n);
+		column += n;
+		text += n + (text[n] == ' ');
+	}
 	putchar('\n');
+	sim_wrap_stdout(wrapping);
 }
 
 static void show_finding(const json_t *finding, bool details)
@@ -276,10 +311,12 @@ static void show_decisions(const json_t *result, bool details)
 {
 	const json_t *old = json_object_get(result, "baseline");
 	const size_t n = audit_size(result, "decisions");
-	char count[60];
+	char count[100];
 
 	snprintf(count, sizeof(count),
-		 n == 1 ? ": 1 decision to make" : ": %zu decisions to make, worst first", n);
+		 n == 1 ? ": 1 decision to make"
+			: ": %zu decisions to make, emergency calls first, then by severity",
+		 n);
 	if (n)
 		show_heading(old ? "New findings" : "Findings", "", count);
 	AUDIT_EACH (decision, result, "decisions")
@@ -312,10 +349,15 @@ static void show_outcome(const json_t *result)
 /* In a file or a pipe, the verdict is one line, and the last. */
 static void show_verdict(const json_t *result)
 {
+	const json_t *first = json_array_get(json_object_get(result, "decisions"), 0);
 	char tally[AUDIT_TALLY_SIZE];
 	json_t *text =
 		json_sprintf("%s %s", audit_text(result, "summary"), audit_tally(result, tally));
 
+	if (!audit_number(result, "exit_status") && audit_flag(first, "emergency"))
+		printf("The exit status is 0. To fail on these emergency calls, use --fail-on "
+		       "%s.\n",
+		       audit_text(first, "severity"));
 	show_outcome(result);
 	fputs(": ", stdout);
 	if (series_on_terminal()) {
@@ -351,7 +393,10 @@ void audit_show(const json_t *result, enum audit_length length)
 	}
 	show_heading("Limits of this audit", "", "");
 	audit_view_limits(&view, result);
-	audit_view_assumptions(&view, result);
+	if (length == AUDIT_BRIEF)
+		show_line(NULL, "assumed", "--details lists the assumptions.", false);
+	else
+		audit_view_assumptions(&view, result);
 	AUDIT_EACH (command, result, "site_commands")
 		show_command(command_index ? "" : "keep --site", "", json_string_value(command));
 	putchar('\n');
