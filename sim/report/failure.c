@@ -9,7 +9,7 @@
 #include "sim/report/report_private.h"
 
 #define LINE_SIZE   600
-#define DEVICES_MAX 12 /* told one by one */
+#define DEVICES_MAX 3 /* more would push the reason for the failure off a terminal */
 
 struct last_lines {
 	char **lines;

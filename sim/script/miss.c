@@ -8,16 +8,21 @@
 #include "sim/script/engine.h"
 #include "sim/verb/expectation.h"
 
-void engine_why(struct engine *e, const char *name, char *text, size_t size)
+static void read_why(struct engine *e, const char *name, bool wrapped, char *text, size_t size)
 {
 	char *said = NULL;
 	size_t n;
 	FILE *out = checked_memstream(&said, &n);
 
-	sim_why_print(e->host, name, out);
+	sim_why_print(e->host, name, wrapped, out);
 	fclose(out);
 	snprintf(text, size, "%.*s", (int)(n ? n - 1 : 0), said);
 	free(said);
+}
+
+void engine_why(struct engine *e, const char *name, char *text, size_t size)
+{
+	read_why(e, name, true, text, size);
 }
 
 static void explain(struct engine *e, const char *subject, char *text, size_t size)
@@ -27,7 +32,7 @@ static void explain(struct engine *e, const char *subject, char *text, size_t si
 
 	/* A transcript compares its errors. */
 	if (*subject && !e->transcript)
-		engine_why(e, subject, said, sizeof(said));
+		read_why(e, subject, false, said, sizeof(said));
 	if (*said)
 		sdl_text_put(&out, "\nwhy %s:", subject);
 	for (char *rest = said, *line; (line = strtok_r(rest, "\n", &rest));)

@@ -6,6 +6,8 @@
 #include <sys/param.h>
 
 #include "common/base/srst.h"
+#include "common/db/db.h"
+#include "sdl/view/text.h"
 #include "sim/host/host_private.h"
 #include "sim/state/effects.h"
 #include "sim/state/explain.h"
@@ -507,6 +509,31 @@ static int look_failover(struct look *l)
 		   x->wanted);
 }
 
+/* Extends the result if the device cannot register with the wanted node. */
+static void say_not_in_group(const struct look *l)
+{
+	const int node = sim_topology_node(l->topology, l->x->wanted);
+	const size_t used = strlen(l->x->seen);
+	struct sdl_text text = sdl_text_in(l->x->seen + used, sizeof(l->x->seen) - used);
+	struct db_device d;
+	bool member = false;
+
+	if (node <= 0 || !state_configured(sim_host_options(l->host)->db, l->x->subject, &d))
+		return;
+	for (int i = 0; i < (int)d.group.n_members; i++)
+		member |= (int)d.group.members[i] == node;
+	if (!member) {
+		sdl_text_put(&text, "; %s is not in its CallManager group (", l->x->wanted);
+		for (int i = 0; i < (int)d.group.n_members; i++)
+			sdl_text_put(&text, "%s%s", i ? ", " : "",
+				     state_node_name(effects_state(l->effects),
+						     (uint8_t)d.group.members[i])
+					     .text);
+		sdl_text_put(&text, "%s)", d.group.n_members ? "" : "empty");
+	}
+	db_device_free(&d);
+}
+
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,
 			 struct sim_error *err)
 {
@@ -535,6 +562,9 @@ int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64
 		return result;
 	if (l.now_ns >= x->began_ns + x->within_ns + slack_ns)
 		x->verdict = EXPECTATION_TIMEOUT;
+	if (x->verdict == EXPECTATION_TIMEOUT &&
+	    (x->kind == EXPECT_NODE || x->kind == EXPECT_FAILOVER))
+		say_not_in_group(&l);
 	x->next_ns = MIN(x->next_ns, x->began_ns + x->within_ns + slack_ns);
 	return result;
 }

@@ -70,7 +70,8 @@ const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
 			       char number[SIM_NAME_SIZE]);
 /* The node that serves a device, or 0. */
 uint8_t sim_device_node(struct sim_host *host, const char *device);
-/* Writes what `rehome why` says, or nothing if the name is unknown. */
-void sim_why_print(struct sim_host *host, const char *name, FILE *out);
+/* Writes what `rehome why` says, or nothing if the name is unknown. Unless it is wrapped, each
+ * paragraph is one line. */
+void sim_why_print(struct sim_host *host, const char *name, bool wrapped, FILE *out);
 
 #endif

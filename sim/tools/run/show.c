@@ -317,6 +317,8 @@ static void refusals(const struct series_result *r, const char *by)
 {
 	char *effects = show_faults(r, EFFECTS_MAX), *text = show_problems(r);
 
+	if (*effects && series_on_terminal())
+		indented("effects when the scenario ended:\n", by);
 	indented(effects, by);
 	indented(text, by);
 	free(effects);

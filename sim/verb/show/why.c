@@ -28,7 +28,7 @@ static void print(struct sim_why *w, const char *text)
 	if (w->terse)
 		fputs(text, w->call->out);
 	else
-		sim_wrap_to(w->call->out, text, COLUMNS);
+		sim_wrap_to(w->call->out, text, w->wrapped ? COLUMNS : UINT16_MAX);
 }
 
 void sim_why_say(struct sim_why *w, const char *format, ...)
@@ -404,12 +404,13 @@ static int why_name(struct sim_why *w)
 	return unknown_name(w);
 }
 
-static int explain(struct sim_call *call)
+static int explain(struct sim_call *call, bool wrapped)
 {
 	struct sim_why why = { .call = call,
 			       .name = e164_plain(call->args[0]),
 			       .state = state_new(call->host),
-			       .terse = call->compared };
+			       .terse = call->compared,
+			       .wrapped = wrapped };
 	struct sim_why *w = &why;
 	int result;
 
@@ -431,10 +432,10 @@ static int explain(struct sim_call *call)
 
 int sim_do_why(struct sim_call *call)
 {
-	return call->args[3] ? sim_why_check(call, call->args[3]) : explain(call);
+	return call->args[3] ? sim_why_check(call, call->args[3]) : explain(call, true);
 }
 
-void sim_why_print(struct sim_host *host, const char *name, FILE *out)
+void sim_why_print(struct sim_host *host, const char *name, bool wrapped, FILE *out)
 {
 	struct sim_error unread = { 0 };
 
@@ -443,5 +444,6 @@ void sim_why_print(struct sim_host *host, const char *name, FILE *out)
 				    .args = { name },
 				    .out = out,
 				    .interactive = true,
-				    .err = &unread });
+				    .err = &unread },
+		wrapped);
 }

@@ -55,7 +55,7 @@ static json_t *message(struct sim_host *host, const struct sim_expectation *x)
 	if (x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED)
 		fprintf(out, " within %g s", (double)x->within_ns / 1e9);
 	fprintf(out, ", but %s\n", x->seen);
-	sim_why_print(host, x->culprit, out);
+	sim_why_print(host, x->culprit, true, out);
 	fclose(out);
 	text[size - 1] = '\0';
 	json = sim_json_text(text);

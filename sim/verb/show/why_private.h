@@ -16,6 +16,7 @@ struct sim_why {
 	/* Transcripts compare the output, and the time that it takes. They keep the terse wording and
 	 * the queries of version 0.2.0. */
 	bool terse;
+	bool wrapped;
 	json_t *json; /* what is told is gathered there; NULL: it is printed */
 	bool said, after_table;
 };
