@@ -151,9 +151,8 @@ START_TEST(results_that_are_resumed_do_not_hide_what_had_failed)
 	/* The second is cut short, as by a full disk, and is lived through again. */
 	ck_assert_int_eq(shell("sed -i 's/passed/failed/' r.jsonl && truncate -s -9 r.jsonl"), 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1..2 --resume r.jsonl >said 2>&1"), 1);
-	ck_assert_int_eq(shell("grep -q '^1 seeds already have results, 1 of them failed' said"),
-			 0);
-	ck_assert_int_eq(shell("grep -q ': 1 seeds in .* 0 failed' said"), 0);
+	ck_assert_int_eq(shell("grep -q '^1 seed already has a result, 1 of them failed' said"), 0);
+	ck_assert_int_eq(shell("grep -q ': 1 seed in .* 0 failed' said"), 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1..2 --resume r.jsonl >said 2>&1"), 1);
 	ck_assert_int_eq(shell("grep -q ': 0 seeds in' said"), 0);
 }
@@ -168,7 +167,7 @@ START_TEST(resume_counts_each_seed_once_and_reports_what_it_ignores)
 			       "sed 's/\"commit\":\"/&x/' r.jsonl >>m"),
 			 0);
 	ck_assert_int_eq(shell("rehome explore --seeds 1 --resume m >said 2>&1"), 1);
-	ck_assert_int_eq(shell("grep -q '^1 seeds already have results, 1 of them failed' said && "
+	ck_assert_int_eq(shell("grep -q '^1 seed already has a result, 1 of them failed' said && "
 			       "grep -q '^seed 1 failed earlier' said && "
 			       "grep -q 'other commits ignored: 1$' said"),
 			 0);
@@ -180,7 +179,7 @@ START_TEST(resume_runs_a_seed_that_only_a_mutant_search_has_used)
 	ck_assert_int_eq(shell("rehome explore --mutant no-oos-before-is --out m >said 2>&1"), 0);
 	ck_assert_int_eq(
 		shell("seed=$(sed 's/.*\"seed\":\"\\([0-9]*\\).*/\\1/' m) && "
-		      "rehome explore --seeds $seed --resume m 2>&1 | grep -q ': 1 seeds in'"),
+		      "rehome explore --seeds $seed --resume m 2>&1 | grep -q ': 1 seed in'"),
 		0);
 }
 END_TEST

@@ -235,8 +235,8 @@ static void show_progress(const struct hunts *all)
 		done += all->hunts[i].done;
 		seeds += all->hunts[i].seeds;
 	}
-	fprintf(stderr, "%u of %u mutants, %llu seeds tried%s", done, all->n, seeds,
-		isatty(2) ? "\r" : "\n");
+	fprintf(stderr, "%u of %u mutants, %llu seed%s tried%s", done, all->n, seeds,
+		seeds == 1 ? "" : "s", isatty(2) ? "\r" : "\n");
 	fflush(stderr);
 }
 
@@ -300,7 +300,7 @@ static unsigned report_calm(const struct explore *x, const struct hunts *all)
 			printf("seed %llu fails without any mutant: rehome explore --seeds %llu\n",
 			       seed, seed);
 	}
-	printf("%u seeds without any mutant, %u failed\n", lived, broken);
+	printf("%u seed%s without any mutant, %u failed\n", lived, lived == 1 ? "" : "s", broken);
 	return broken;
 }
 

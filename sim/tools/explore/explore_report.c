@@ -127,10 +127,10 @@ void explore_progress(const struct explore *x, int64_t began_ns)
 
 	count_rows(&s->coverage, &rows, &taken, LIST_NOTHING);
 	snprintf(line, sizeof(line),
-		 "%llu seeds (%.0f%%), %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u",
-		 (unsigned long long)done, percent_done(x, seconds), (double)done / seconds,
-		 (unsigned long long)atomic_load(&s->broken), rules_reached(&s->coverage),
-		 (unsigned)WATCH_RULES, taken, rows);
+		 "%llu seed%s (%.0f%%), %.1f/s, %llu failed, invariants %u/%u, transitions %u/%u",
+		 (unsigned long long)done, done == 1 ? "" : "s", percent_done(x, seconds),
+		 (double)done / seconds, (unsigned long long)atomic_load(&s->broken),
+		 rules_reached(&s->coverage), (unsigned)WATCH_RULES, taken, rows);
 	if (isatty(2))
 		dprintf(2, "\r%.*s\033[K", (int)sim_wrap_columns() - 1, line);
 	else
@@ -145,7 +145,9 @@ static void report_resumed(const struct explore *x)
 		printf("%s has no earlier results for these seeds and this commit\n", x->resumed);
 		return;
 	}
-	printf("%zu seeds already have results, %zu of them failed\n", x->known_n, x->known_failed);
+	printf("%zu %s, %zu of them failed\n", x->known_n,
+	       x->known_n == 1 ? "seed already has a result" : "seeds already have results",
+	       x->known_failed);
 	for (size_t i = 0; i < x->known_failed && i < FAILED_NAMED; i++)
 		printf("seed %llu failed earlier\n", (unsigned long long)x->failed[i]);
 }
@@ -171,8 +173,9 @@ void explore_report(const struct explore *x, int64_t began_ns, bool details, boo
 	if (isatty(2))
 		dprintf(2, "\r\033[K");
 	count_rows(&s->coverage, &all, &taken, LIST_NOTHING);
-	printf("commit %s: %llu seeds in %.1f s (%.1f/s), %llu signals, %llu failed\n", x->commit,
-	       (unsigned long long)done, seconds, (double)done / (seconds > 0 ? seconds : 1),
+	printf("commit %s: %llu seed%s in %.1f s (%.1f/s), %llu signals, %llu failed\n", x->commit,
+	       (unsigned long long)done, done == 1 ? "" : "s", seconds,
+	       (double)done / (seconds > 0 ? seconds : 1),
 	       (unsigned long long)atomic_load(&s->signals),
 	       (unsigned long long)atomic_load(&s->broken));
 	if (*sim_job_signal)
