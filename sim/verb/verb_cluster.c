@@ -239,13 +239,19 @@ int sim_do_start(struct sim_call *call)
 
 int sim_do_restart(struct sim_call *call)
 {
+	const char *name;
 	struct wait w;
 
 	w.n = targets(call, w.found);
+	name = w.n == 1 && call->args[1] ? w.found[0]->name : call->args[0];
 	if (w.n > 0 && sim_host_remote(call->host, w.found[0]))
 		return sim_fail(call->err, SIM_USAGE,
 				"%s is a remote application; restart it on its own machine",
 				w.found[0]->name);
+	if (w.n > 0 && call->interactive && !call->compared && none_left(&w) &&
+	    sim_host_power(call->host, w.found[0]->node) != SIM_POWER_OFF)
+		return sim_fail(call->err, SIM_USAGE, "restart: %s is down; run 'rehome start %s'",
+				name, name);
 	if (sim_do_kill(call) < 0 || w.n < 0 || each(call, sim_host_start, down) < 0)
 		return -1;
 	return await_ready(call, &w);
