@@ -68,7 +68,7 @@ static void list_commands(const struct sim_section *task, bool all, FILE *out)
 static void introduction(FILE *out)
 {
 	fputs("rehome: run a virtual CallManager cluster and test how it handles failures\n"
-	      "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n\n"
+	      "usage: rehome [--cluster NAME] COMMAND [ARGUMENT ...]\n"
 	      "Getting started:\n"
 	      "  rehome up --nodes 3           Start a cluster with phones.\n"
 	      "  rehome phone 1002 call 1003   Place a call.\n"
@@ -83,7 +83,7 @@ static void short_overview(FILE *out)
 	fputs("\nEveryday commands:\n", out);
 	for (const struct sim_section *s = sim_sections; s->task; s++)
 		list_commands(s, false, out);
-	fputs("\nFor more, run 'rehome help --all', 'rehome help COMMAND' or 'rehome help "
+	fputs("For more, run 'rehome help --all', 'rehome help COMMAND' or 'rehome help "
 	      "TOPIC'.\n",
 	      out);
 }

@@ -69,8 +69,9 @@ START_TEST(the_everyday_commands_fit_one_screen)
 	for (const char *at = rehome_output; *at; at = strchr(at, '\n') + 1, lines++)
 		ck_assert_msg(strcspn(at, "\n") <= 80, "too wide: %.80s", at);
 	ck_assert_uint_lt(lines, 24);
-	rehome_tells((const char *const[]){ "\n  up ", "\n  phone ", "\n  console ", "\n  lesson ",
-					    "'rehome help --all'", NULL });
+	rehome_tells((const char *const[]){ "\n  up ", "\n  save ", "\n  phone ", "\n  console ",
+					    "\n  audit ", "\n  lesson ", "'rehome help --all'",
+					    NULL });
 	for (const struct sim_verb *v = verbs; v < verbs + n; v++) {
 		char row[100];
 
