@@ -139,7 +139,7 @@ START_TEST(faults_from_the_command_line_do_what_they_say)
 	rehome_says("is down: killed by signal 9");
 	ck_assert_int_eq(rehome_run("freeze ccm2:ctimanager"), 0);
 	/* The other node is not told of the end; it sees its connection close. */
-	rehome_until(0, "status", "LINK_DISCONNECTED");
+	rehome_until(0, "status --details", "LINK_DISCONNECTED");
 	rehome_says("frozen");
 	ck_assert_int_eq(rehome_run("thaw ccm2:ctimanager"), 0);
 	ck_assert_int_eq(rehome_run("start ccm1"), 0);

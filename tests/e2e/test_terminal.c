@@ -66,6 +66,7 @@ START_TEST(reports_and_errors_fit_and_data_is_as_in_a_pipe)
 	rehome_says("PARAMNAME\n    FKPROCESSNODE");
 	fits("kill ccm9", 2, "rehome: kill: there is no target");
 	fits("kill ccm1", 0, "");
+	fits("restart ccm1", 2, "rehome: restart: ccm1 is down; run 'rehome start ccm1'");
 	fits("status", 0, "topology examples");
 	fits("status --effects", 0, "kill ccm1");
 	for (const struct sim_verb *v = verbs; v < verbs + n; v++)
@@ -92,7 +93,9 @@ END_TEST
 START_TEST(details_are_behind_an_option)
 {
 	fits("explore --seeds 1", 0, "commit ");
-	ck_assert(!rehome_said("ONE_PLACE"));
+	ck_assert(rehome_said(": 1 seed in ") && !rehome_said("ONE_PLACE"));
+	fits("admin add user alice --help", 0, "There is no object type 'user'");
+	fits("help down", 0, "usage: rehome down [--discard] [--directory DIR]");
 	fits("explore --seeds 1 --details", 0, "commit ");
 	rehome_says("\nONE_PLACE ");
 	fits("clauses", 0, "");
@@ -127,7 +130,44 @@ START_TEST(status_starts_with_a_summary_and_takes_a_filter)
 	fits("status 1001 --json", 2, "rehome: status: a filter cannot be combined with --json");
 	ck_assert_int_eq(rehome_run("kill ccm2:ctimanager"), 0);
 	rehome_until(0, "status", "4 of 5 programs ready, 5 of 7 links in service");
-	rehome_says("out of service");
+	ck_assert(rehome_said("not opened") && !rehome_said("LINK"));
+	ck_assert_int_eq(rehome_run("admin add phone SEP9 --dn 2001 --pool Default"), 0);
+	rehome_until(0, "status 2001", "empty group");
+	ck_assert_int_eq(rehome_run("kill ccm2"), 0);
+	ck_assert_int_eq(rehome_run("kill ccm1"), 0);
+	rehome_until(0, "status 1001", "no CallManager");
+}
+END_TEST
+
+/* Runs the command in the test's own directory. */
+static void fits_here(const char *words, int status)
+{
+	char line[2 * PATH_MAX + 400];
+
+	snprintf(line, sizeof(line), "top=$PWD; cd '%s' && '%s' %s", rehome_place, rehome_program,
+		 words);
+	ck_assert_msg(terminal_run(line) == status, "%s: %.2000s", words, rehome_output);
+	terminal_fits(words);
+}
+
+START_TEST(an_audit_and_its_scenario_say_what_to_do_next)
+{
+	fits_here("import \"$top\"/docs/examples/three-sites --database a.db", 0);
+	ck_assert(rehome_said("Warnings:") && !rehome_said("UNCHANGED"));
+	fits_here("audit a.db", 1);
+	rehome_tells((const char *[]){ "then by severity", "change group CMG-West \\\n",
+				       "main (21 phones)", NULL });
+	fits_here("run rehome-report/audit/finding-1.lua", 1);
+	rehome_tells((const char *[]){ "is fixed: Group CMG-West", "DEVICE_OUT_OF_SERVICE", NULL });
+	ck_assert(!rehome_said("SEP00005E005327"));
+	fits_here("admin --database a.db change group CMG-West --members "
+		  "west-sub.example.com,hq-sub1.example.com",
+		  0);
+	fits_here("run rehome-report/audit/finding-1.lua", 0);
+	rehome_tells((const char *[]){ "when the scenario ended:\n", "verdict: passed\n", NULL });
+	fits_here("audit a.db --brief", 0);
+	rehome_tells((const char *[]){ "not checked", "--fail-on warning", NULL });
+	ck_assert(!rehome_said("Each application"));
 }
 END_TEST
 
@@ -150,6 +190,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(reports_and_errors_fit_and_data_is_as_in_a_pipe, rehome_set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(a_wide_table_of_the_cluster_is_folded_by_columns, rehome_set_up,
+				rehome_tear_down),
+		SUITE_CASE_WITH(an_audit_and_its_scenario_say_what_to_do_next, rehome_set_up,
 				rehome_tear_down),
 		SUITE_CASE_WITH(details_are_behind_an_option, rehome_set_up, rehome_tear_down),
 		SUITE_CASE_WITH(status_starts_with_a_summary_and_takes_a_filter,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/db/db.h"
 #include "sim/app/kind.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
@@ -94,6 +95,7 @@ static struct tally show_links(const struct cluster_state *s, bool all, FILE *ou
 {
 	struct sim_table *t = sim_table_new();
 	struct tally n = { 0 };
+	bool listed = all;
 
 	sim_table_row(t, "LINK\t\tSTATE\tSINCE\t");
 	for (const struct state_program *p = s->programs; p; p = p->next)
@@ -110,8 +112,9 @@ static struct tally show_links(const struct cluster_state *s, bool all, FILE *ou
 				continue;
 			n.all++;
 			n.up += up;
-			if (up && !all)
+			if (!all && (up || other->state == SIM_DOWN))
 				continue;
+			listed = true;
 			sim_table_row(
 				t, "%s\t%s\t%s\t%s\t%s", p->name, other->name,
 				up					? "in service"
@@ -122,7 +125,7 @@ static struct tally show_links(const struct cluster_state *s, bool all, FILE *ou
 					? ""
 					: state_enum_name(&link_reason__descriptor, a->reason));
 		}
-	if (all || n.up < n.all) {
+	if (listed) {
 		fputc('\n', out);
 		sim_table_print(&t, out);
 	} else {
@@ -139,7 +142,45 @@ static bool is_registered(const struct cluster_state *s, const char *device)
 	return false;
 }
 
-static struct tally show_devices(const struct cluster_state *s, FILE *out)
+static bool has_empty_group(const struct cluster_state *s, const char *device)
+{
+	struct db_device d;
+	bool empty;
+
+	if (!state_configured(sim_host_options(s->host)->db, device, &d))
+		return false;
+	empty = !d.group.n_members;
+	db_device_free(&d);
+	return empty;
+}
+
+/* Why no CallManager has the device. Unlike state_explain_device(), this asks no program for details. */
+static const char *unregistered_state(const struct cluster_state *s, const struct sim_device *d)
+{
+	const struct state_process *p =
+		state_next(s, NULL, d->name, d->kind == SIM_PHONE ? ROLE_PHONE : ROLE_CONTROLLER);
+	const struct state_program *phones = state_program_at(s, SIM_NODE_PHONES, SDL_APP_PHONES);
+
+	if (d->outside)
+		return "awaits REGISTER";
+	if (!p && d->kind != SIM_PHONE)
+		return "not opened";
+	if (!p)
+		return phones && phones->source == SOURCE_ANSWER && has_empty_group(s, d->name)
+			       ? "empty group"
+			       : "not running";
+	if (p->phase == PHASE_PRESERVED)
+		return "call preserved";
+	if (state_is_registered(p))
+		return "connection lost";
+	if (p->phase == PHASE_QUEUED || p->phase == PHASE_JOINING)
+		return "registering";
+	if (state_timer(p, SIG_StationRetryTimer) >= 0)
+		return "waits to retry";
+	return "no CallManager";
+}
+
+static struct tally show_devices(const struct cluster_state *s, bool released, FILE *out)
 {
 	static const char *const kinds[] = { "phone", "port", "route point" };
 	const struct sim_topology *topology = sim_host_options(s->host)->topology;
@@ -165,7 +206,10 @@ static struct tally show_devices(const struct cluster_state *s, FILE *out)
 		n.up += is_registered(s, d->name);
 		if (!rows)
 			sim_table_row(t, "%s\t%s\t%s\t%s\t%s", d->name, kinds[d->kind],
-				      d->lines[0].dn, "-", unplugged ? "unplugged" : "");
+				      d->lines[0].dn, "-",
+				      unplugged	 ? "unplugged"
+				      : released ? ""
+						 : unregistered_state(s, d));
 	}
 	sim_table_print(&t, out);
 	return n;
@@ -277,7 +321,7 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 	FILE *out = checked_memstream(&tables, &size);
 
 	if (!released) {
-		devices = show_devices(s, out);
+		devices = show_devices(s, released, out);
 		state_print_gaps(s, out);
 		fputc('\n', out);
 	}
@@ -287,7 +331,7 @@ static int show_tables(const struct sim_call *call, struct cluster_state *s)
 	show_stale(call, out);
 	if (released) {
 		fputc('\n', out);
-		show_devices(s, out);
+		show_devices(s, released, out);
 		state_print_gaps(s, out);
 	}
 	sim_outside_status(s, out);
