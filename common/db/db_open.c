@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <sodium.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/base/utf8.h"
 #include "common/db/db_fresh.h"
 #include "common/db/db_snapshot.h"
@@ -479,6 +481,56 @@ static int open_copy(struct db_query *q, const char *path, unsigned flags)
 	return version;
 }
 
+struct upgraded {
+	unsigned char *before, *after;
+	size_t before_size, after_size;
+};
+
+/* A drill, or a run of several scenarios, opens the same old file many times. */
+static _Atomic(struct upgraded *) last_upgraded;
+
+static void upgraded_free(struct upgraded *u)
+{
+	if (!u)
+		return;
+	sqlite3_free(u->before);
+	sqlite3_free(u->after);
+	free(u);
+}
+
+static void open_upgraded(struct db_query *q, const struct upgraded *u, unsigned flags)
+{
+	unsigned char *image = sqlite3_malloc64(u->after_size);
+
+	if (!image)
+		abort();
+	memcpy(image, u->after, u->after_size);
+	db_close(&q->db);
+	q->rc = db_open_image(&q->db, image, u->after_size, flags, q->err);
+}
+
+static void upgrade_copy(struct db_query *q, const char *path, unsigned flags)
+{
+	struct upgraded *u = atomic_exchange(&last_upgraded, NULL);
+	size_t size = 0;
+	unsigned char *before = db_is_small_image(q->db) ? db_image(q, &size) : NULL;
+
+	if (u && before && size == u->before_size && !memcmp(before, u->before, size)) {
+		sqlite3_free(before);
+		open_upgraded(q, u, flags);
+	} else {
+		upgraded_free(u);
+		move_to_memory(q, SQLITE_DESERIALIZE_RESIZEABLE);
+		if (!q->rc)
+			q->rc = db_migrate(q->db, path, &db_current_schema, false, q->err);
+		move_to_memory(q, flags);
+		u = checked_malloc(sizeof(*u));
+		*u = (struct upgraded){ .before = before, .before_size = size };
+		u->after = before ? db_image(q, &u->after_size) : NULL;
+	}
+	upgraded_free(u->after ? atomic_exchange(&last_upgraded, u) : u);
+}
+
 static int open_in_memory(struct db **out, const char *path, unsigned flags, struct db_error *err)
 {
 	const struct db_schema *schema = &db_current_schema;
@@ -486,11 +538,8 @@ static int open_in_memory(struct db **out, const char *path, unsigned flags, str
 	struct db_query q = { .doing = doing, .err = err };
 
 	snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
-	if (open_copy(&q, path, flags) < db_schema_latest(schema) && !q.rc) {
-		upgrade(&q, path, DB_READ_ONLY, schema);
-		if (flags != SQLITE_DESERIALIZE_READONLY)
-			move_to_memory(&q, flags);
-	}
+	if (open_copy(&q, path, flags) < db_schema_latest(schema) && !q.rc)
+		upgrade_copy(&q, path, flags);
 	if (q.rc)
 		db_close(&q.db);
 	*out = q.db;

@@ -1,5 +1,6 @@
 /* The released database, with and without users' additions, upgraded to the current version. */
 #include "common/db/db_schema.h"
+#include "common/db/db_snapshot.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
 
@@ -384,6 +385,28 @@ START_TEST(any_new_name_can_belong_to_an_object_of_a_user)
 }
 END_TEST
 
+START_TEST(each_copy_of_an_old_file_has_its_current_rows)
+{
+	static const char add[] = "INSERT INTO routepartition (name) VALUES ('Added')";
+
+	unpack("1d5cae2a", "");
+	for (int i = 0; i < 2; i++) {
+		OK(db_open_scratch(&db, path, &err));
+		holds("count(*) = 0 FROM routepartition WHERE name = 'Added'");
+		holds("user_version > 7 FROM pragma_user_version");
+		ck_assert_int_eq(sqlite3_exec(db_sqlite(db), add, NULL, NULL, NULL), SQLITE_OK);
+		db_close(&db);
+	}
+	OK(db_open_snapshot(&db, path, &err));
+	ck_assert_int_eq(sqlite3_exec(db_sqlite(db), add, NULL, NULL, NULL), SQLITE_READONLY);
+	db_close(&db);
+	db_fixture_edit(path, add);
+	OK(db_open_snapshot(&db, path, &err));
+	holds("count(*) = 1 FROM routepartition WHERE name = 'Added'");
+	db_close(&db);
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, db_fixture_folder_down)
 #define LOOP(t, n)                                                                                 \
 	{                                                                                          \
@@ -406,6 +429,7 @@ int main(int argc, char **argv)
 		CASE(a_gateway_of_version_8_gets_the_default_settings),
 		LOOP(local_route_groups_that_axl_kept_as_text_become_mappings, 2),
 		LOOP(numplandynamic_shows_the_message_waiting_lamp, 2),
+		CASE(each_copy_of_an_old_file_has_its_current_rows),
 		CASE(the_mappings_of_version_6_stay),
 		CASE(an_srst_reference_that_axl_kept_as_text_becomes_an_object),
 		CASE(devices_get_their_product_without_firing_triggers),
