@@ -298,7 +298,7 @@ ifdef SANITIZED
 ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' \
         TEST_LD=-fuse-ld=lld PROGRAM_LD='-fuse-ld=lld -no-pie' \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
-        -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls'
+        -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
 FUZZ := $(ASAN)
 else
 ASAN := B=build-asan CC='$(CC)' MUTATED= OPT='-Og -g1' \

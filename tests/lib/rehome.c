@@ -4,12 +4,15 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <ftw.h>
+#include <poll.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#define POLL_MS 25 /* without a pause, a waiting test takes a whole core */
 
 char rehome_place[] = "/tmp/rehome-e2e-XXXXXX";
 char rehome_output[REHOME_OUTPUT];
@@ -146,13 +149,15 @@ void rehome_says(const char *what)
 
 int rehome_until(int status, const char *words, const char *what)
 {
-	int tries = 10000, last;
+	int tries = 0, last;
 
 	do {
+		if (tries)
+			poll(NULL, 0, POLL_MS);
 		last = rehome_run("%s", words);
 		ck_assert_msg(status < 0 || last == status, "%s: status %d: %s", words, last,
 			      rehome_output);
-	} while (!rehome_said(what) && --tries);
+	} while (!rehome_said(what) && ++tries < 10000);
 	rehome_says(what);
 	return last;
 }
