@@ -212,6 +212,10 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	if (find(command, dir, err) < 0)
 		return err->status;
 	memcpy(args, command->args, sizeof(args));
+	/* Scripts written for a release look for the rows of healthy links. */
+	if (command->verb->run == sim_do_status && !isatty(STDOUT_FILENO) &&
+	    !sim_command_value(command, "filter"))
+		args[sim_verb_option(command->verb, "details", strlen("details"))] = "true";
 	if (at >= 0) { /* the supervisor has a different working directory */
 		const char *given = args[at] ? args[at] : ".";
 

@@ -117,7 +117,9 @@ START_TEST(status_starts_with_a_summary_and_takes_a_filter)
 		{ "'route point'", "CTIRP_5000", "CTIP_6001" },
 		{ "CCM2", "\nccm2:ctimanager ", "ccm1:callmanager" },
 		{ "ccm2 --details", "\n\nLINK ", "CTIP_6001" },
-		{ "", "5 of 5 programs ready, 7 of 7 links in service\n\nDEVICE ", "LINK" },
+		{ "", "5 of 5 programs ready, 7 of 7 links in service\n\nDEVICE ",
+		  "out of service" },
+		{ "", "\n\nLINK ", "out of service" },
 	};
 
 	rehome_until(0, "status", "\n8 of 13 devices registered");
@@ -130,6 +132,7 @@ START_TEST(status_starts_with_a_summary_and_takes_a_filter)
 	fits("status 1001 --json", 2, "rehome: status: a filter cannot be combined with --json");
 	ck_assert_int_eq(rehome_run("kill ccm2:ctimanager"), 0);
 	rehome_until(0, "status", "4 of 5 programs ready, 5 of 7 links in service");
+	fits("status", 0, "");
 	ck_assert(rehome_said("not opened") && !rehome_said("LINK"));
 	ck_assert_int_eq(rehome_run("admin add phone SEP9 --dn 2001 --pool Default"), 0);
 	rehome_until(0, "status 2001", "empty group");
