@@ -4,6 +4,7 @@
  * Every clock gains (rate - 1) times the real time since the origin, so processes with the same
  * setting agree, and the differences between clocks stay as they are. Waits are rounded up.
  */
+/* NOLINTNEXTLINE(clang-diagnostic-reserved-macro-identifier) */
 #undef _FORTIFY_SOURCE /* its inline wrappers have the names that are defined here */
 #include "sim/clock/preload.h"
 
@@ -75,7 +76,7 @@ int epoll_pwait2(int fd, struct epoll_event *events, int n, const struct timespe
 #define LIBC(name)    (load(), libc.name)
 
 static struct {
-	WRAPPED(DECLARE)
+	WRAPPED(DECLARE) /* NOLINT(clang-diagnostic-reserved-identifier) */
 } libc;
 static int64_t rate, origin_ns; /* a rate of 0 means that load() has not run */
 

@@ -106,7 +106,7 @@ def guards():
                     headers={"Content-Type": 'Text/XML; Charset="ISO-8859-1"'})
     assert "caf\xe9" in latin.text and latin.headers["Content-Type"] == "text/xml; charset=utf-8"
     with connect(CCM1) as large:
-        large.sendall(b"POST /axl/ HTTP/1.1\r\nContent-Length: 2097153\r\n\r\n")
+        large.sendall(b"POST /axl/ HTTP/1.1\r\nHost: ccm1:8443\r\nContent-Length: 2097153\r\n\r\n")
         assert b" 413 " in large.recv(100)
 
     idle = [socket.create_connection((CCM1, 8443)) for _ in range(520)]
@@ -117,7 +117,7 @@ def guards():
     stalled = [connect(CCM1) for _ in range(40)]
     for connection in stalled:
         connection.sendall(f"POST /axl/ HTTP/1.1\r\nAuthorization: {HEADERS['Authorization']}\r\n"
-                           "Content-Length: 1000\r\n\r\n<".encode())
+                           "Host: ccm1:8443\r\nContent-Length: 1000\r\n\r\n<".encode())
 
     def add_and_get(number):
         name = f"<name>P{number}</name>"

@@ -11,6 +11,7 @@
 #include <cti.h>
 #include <dlfcn.h>
 #include <errno.h>
+#include <gnu/libc-version.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
@@ -33,6 +34,7 @@ static long fail_at, step;
 static char **args;
 static int outcome = REFUSED;
 
+/* NOLINTBEGIN(clang-diagnostic-reserved-identifier): the names of glibc and the sanitizer */
 __attribute__((weak)) void *__interceptor_malloc(size_t size);
 
 /* AddressSanitizer does not survive a failure while it sets up a new thread. */
@@ -61,6 +63,7 @@ REPLACE(realloc, (void *ptr, size_t size), ptr, size)
 
 __attribute__((weak)) __typeof__(pthread_create) __interceptor_pthread_create;
 __attribute__((weak)) __typeof__(posix_memalign) __interceptor_posix_memalign;
+/* NOLINTEND(clang-diagnostic-reserved-identifier) */
 #define NEXT(name)                                                                                 \
 	(__interceptor_##name ? __interceptor_##name : (__typeof__(&(name)))dlsym(RTLD_NEXT, #name))
 
@@ -135,6 +138,12 @@ static int trial(long n)
 				  WEXITSTATUS(status) == NOT_REACHED))
 		return WEXITSTATUS(status);
 	if (WIFSIGNALED(status) && WTERMSIG(status) != SIGALRM && strcasestr(said, "out of memory"))
+		return SAID;
+	/* libzmq's threads block all signals, and the abort() of this glibc then runs no handler. */
+	if (strverscmp(gnu_get_libc_version(), "2.41") >= 0 && WIFSIGNALED(status) &&
+	    WTERMSIG(status) == SIGABRT &&
+	    (strstr(said, "std::bad_alloc") || strstr(said, strerror(ENOMEM)) ||
+	     strstr(said, "session_base.cpp")))
 		return SAID;
 	printf("allocation %ld: status %#x: %s\n", n, (unsigned)status, said);
 	return WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM ? STALLED : SILENT;

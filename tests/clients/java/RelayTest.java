@@ -207,7 +207,8 @@ class RelayTest {
         try (Socket unused = new Socket()) {
             unused.bind(new InetSocketAddress("127.0.0.1", 0));
             set("relay", "127.0.0.1:" + unused.getLocalPort());
-            fails(FAILURE, "Connection refused; check REHOME_RELAY");
+            fails(FAILURE, "Connection refused"); // some JDKs add to these words
+            fails(FAILURE, "; check REHOME_RELAY");
         }
     }
 
