@@ -4,6 +4,7 @@
 
 #include "tests/lib/rehome.h"
 #include "tests/lib/sip_client.h"
+#include "tests/lib/sip_client_private.h"
 #include "tests/lib/suite.h"
 
 #define CCM1 "127.1.0.1"
@@ -95,7 +96,12 @@ START_TEST(baresip_holds_resumes_and_transfers)
 	baresip_do(&alice, "hold", "");
 	rehome_until(0, "why 2001", "ONHOLD");
 	baresip_do(&alice, "resume", "");
-	baresip_hears(&alice, 0, MOMENT_MS);
+	/* baresip 1.1 closes its recording when it holds a call, so only its log shows the new stream. */
+	if (rehome_wrote("2001.log", "baresip v1.1."))
+		for (const time_t began = time(NULL); !rehome_wrote("2001.log", "SSRC changed");)
+			sip_client_pause(&alice, began, "the resumed stream");
+	else
+		baresip_hears(&alice, 0, MOMENT_MS);
 	baresip_do(&alice, "hangup", "");
 	baresip_await(&alice, "CALL_CLOSED");
 
