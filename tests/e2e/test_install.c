@@ -303,9 +303,6 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		SUITE_CASE_WITH(the_notices_cover_the_parts_that_were_built, set_up, remove_all),
-		SUITE_CASE_WITH(a_checkout_on_windows_has_the_same_bytes, set_up, remove_all),
-		SUITE_CASE_WITH(a_kernel_that_is_too_old_is_named, set_up, remove_all),
 		SUITE_CASE_WITH(programs_library_header_and_scenarios_are_installed, install_all,
 				remove_all),
 		SUITE_CASE_WITH(what_is_installed_runs_far_from_the_sources, install_all,
@@ -333,6 +330,9 @@ int main(int argc, char **argv)
 				remove_all),
 		SUITE_CASE_WITH(only_the_java_tests_need_a_jdk_and_they_skip_except_in_ci, set_up,
 				remove_all),
+		SUITE_CASE_WITH(the_notices_cover_the_parts_that_were_built, set_up, remove_all),
+		SUITE_CASE_WITH(a_checkout_on_windows_has_the_same_bytes, set_up, remove_all),
+		SUITE_CASE_WITH(a_kernel_that_is_too_old_is_named, set_up, remove_all),
 	};
 #ifdef REHOME_SANITIZED
 	/* Sanitized libraries are for our own tests; nobody installs them. */
