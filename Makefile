@@ -224,14 +224,26 @@ $B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-v
 	@mkdir -p $(@D) && echo $(VERSION) >$@
 .PHONY: new-version
 
-# The commands spend their time in the engine and in libraries, and -Og compiles them in half the time.
-SRC_commands := $(filter-out $(patsubst %,sim/tools/%/%,bench bridge relay),$(filter \
-                $(patsubst %,sim/%/%,admin apps cli manage report script tools topology verb web),$(SRC_sim)))
+# Code is optimized according to the time that programs spend in it: -O1 compiles in three quarters of the
+# time of -O2, and -Og in half. A value of OPT from the command line applies to everything.
+below = $(filter $(1:%=%/%),$(SRC_common) $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) $(SRC_sim))
+SRC_commands := $(filter-out $(call below,$(addprefix sim/tools/,bench bridge relay)), \
+                $(call below,$(addprefix sim/,admin apps cli manage report script tools topology verb web)))
+SRC_harness := $(call below,common/db common/sql $(addprefix sim/,app base host outside phone state))
+# These run for every signal.
+SRC_hot := $(call below,common/base common/msg sdl/core sdl/link sdl/virt)
 ifeq ($(origin OPT),file)
 $(call obj,$(SRC_commands)) $B/obj/prefix/commands.h.gch: private OPT := -Og -g1
-# This is straight-line code, which -O2 does not make faster.
-$B/gen/codec.o: private OPT := -O1 -g1
+# The servers do not link the objects that contain mutants, and the codecs are straight-line code.
+$(call obj,$(SRC_harness) $(filter-out $(SRC_hot) $(SRC_sim),$(MUTATED))) $(call plain_obj,$(SRC_harness)) \
+	$B/gen/codec.o: private OPT := -O1 -g1
+$(GEN_O): private OPT := -Og -g1
 endif
+ifdef HOT_OPT
+$(call obj,$(SRC_hot)): private override OPT := $(HOT_OPT)
+endif
+# Huge pages save the compiler a tenth of its time, where the kernel gives them only on request.
+$B/%.o: export GLIBC_TUNABLES ?= glibc.malloc.hugetlb=1
 
 # precompile NAME,HEADER,OBJECTS. A precompiled header is valid only for objects with the same options.
 define precompile
@@ -242,8 +254,8 @@ $(3): $(1).h.gch
 $(3): private PRECOMPILED := -include $(1).h
 endef
 ifneq ($(PRECOMPILE),0)
-SRC_engine := $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) $(SRC_cti) \
-              $(filter $(patsubst %,sim/%/%,app host outside phone state tools watch),$(filter-out $(SRC_commands),$(SRC_sim)))
+SRC_engine := $(SRC_cti) $(filter-out $(SRC_commands) $(if $(HOT_OPT),$(SRC_hot)), \
+              $(call below,sdl callmanager ctimanager $(addprefix sim/,app host media outside phone state tools watch)))
 $(eval $(call precompile,$B/obj/prefix/engine,sdl/prefix.h,$(call obj,$(SRC_engine))))
 $(eval $(call precompile,$B/plain/obj/prefix,sdl/prefix.h,$(call plain_obj,$(MUTATED))))
 $(eval $(call precompile,$B/obj/prefix/commands,sim/verb/prefix.h,$(call obj,$(SRC_commands))))
@@ -252,11 +264,11 @@ endif
 
 $B/plain/obj/%: private NO_MUTANTS := -DREHOME_NO_MUTANTS
 $B/obj/%.o: %.c | $(GENERATED)
-	@mkdir -p $(@D)
-	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+	@$(if $(wildcard $(@D)),,mkdir -p $(@D))
+	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -pipe -MMD -MP -c -o $@ $<
 $B/plain/obj/%.o: %.c | $(GENERATED)
-	@mkdir -p $(@D)
-	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
+	@$(if $(wildcard $(@D)),,mkdir -p $(@D))
+	$(CC) $(PRECOMPILED) $(ALL_CFLAGS) -pipe -MMD -MP -c -o $@ $<
 $B/gen/%.pb-c.o: $B/gen/%.pb-c.c
 	$(CC) -std=c11 $(OPT) $(SAN) -I$B/gen $(CPPFLAGS) $(PKGCFLAGS) $(CFLAGS) -fPIC $(NO_LTO) -c -o $@ $<
 $B/gen/%.pb-c.c $B/gen/%.pb-c.h: common/proto/%.proto | $B/requirements
@@ -293,11 +305,13 @@ include tests/clients/clients.mk
 # With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
 # It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
 # pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
+# clang 14 does not look for uses after return by default, so the code for that is omitted.
 # lld links it in a quarter of the time.
 ifdef SANITIZED
-ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' \
+ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' HOT_OPT='-O1 -g1 -fno-omit-frame-pointer' \
         TEST_LD=-fuse-ld=lld PROGRAM_LD=-fuse-ld=lld \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
+        -fsanitize-address-use-after-return=never \
         -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
 FUZZ := $(ASAN)
 else
