@@ -159,7 +159,7 @@ static void refuse(const struct request *r, struct cm_outside_phone *phone,
 	if (why == &too_brief)
 		response.min_expires_s = seconds(r, PARAM_SIP_MINIMUM_REGISTER_EXPIRES);
 	response.has_retry_after_s = why == &throttled;
-	response.retry_after_s = seconds(r, PARAM_FAILED_LOGIN_TIMER);
+	response.retry_after_s = cm_retry_after_s(r->self, PARAM_FAILED_LOGIN_TIMER);
 	wire_respond(r->self, r->asker, &response, false);
 	r->a->refusals++;
 	if (why == &unknown_user || why == &wrong_password)

@@ -40,13 +40,19 @@ void cm_refusal_alarm(struct sdl_process *self, const struct cm_outside_phone *p
 	sdl_alarm(self, ALARM_EndPointTransientConnection, params, phone ? 5 : 3);
 }
 
+uint32_t cm_retry_after_s(const struct sdl_process *self, enum param_id timer)
+{
+	const int64_t second = 1000000000;
+
+	return (uint32_t)((param_ns(sdl_params(self), timer) + second - 1) / second);
+}
+
 void cm_sip_unavailable(struct sdl_process *self, struct sdl_pid asker)
 {
 	WireMessage response = WIRE_MESSAGE__INIT;
 
 	response.status = 503;
 	response.has_retry_after_s = true;
-	response.retry_after_s =
-		(uint32_t)param_value(sdl_params(self), PARAM_STATION_RETRY_INTERVAL);
+	response.retry_after_s = cm_retry_after_s(self, PARAM_STATION_RETRY_INTERVAL);
 	wire_respond(self, asker, &response, false);
 }

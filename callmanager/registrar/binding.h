@@ -41,6 +41,8 @@ void cm_binding_send(struct sdl_process *self, struct cm_outside_phone *phone, u
 /* Raises EndPointTransientConnection unless it is too early for *next_ns. phone may be NULL. */
 void cm_refusal_alarm(struct sdl_process *self, const struct cm_outside_phone *phone,
 		      const SipBindingEvent *refusal, int64_t *next_ns);
+/* The time that a timer takes on the clock of an outside phone, which knows nothing of --speed. */
+uint32_t cm_retry_after_s(const struct sdl_process *self, enum param_id timer);
 /* Answers 503 with Retry-After. */
 void cm_sip_unavailable(struct sdl_process *self, struct sdl_pid asker);
 

@@ -146,6 +146,22 @@ START_TEST(usr_05_guessing_locks_out_only_the_address_that_guesses)
 }
 END_TEST
 
+START_TEST(usr_05_retry_after_follows_the_speed_of_the_cluster)
+{
+	struct sip_peer *p;
+
+	reg_make();
+	cluster_params(reg.c)->speed = 8;
+	reg_start();
+	p = UDP_PEER(150);
+	for (int i = 0; i < 5; i++)
+		REGISTER_GETS(403, p, .password = "guess");
+	ck_assert_uint_eq(REGISTER(p, 0)->retry_after_s, 8); /* 7.5 s */
+	reg_wait(8);
+	REGISTER_GETS(200, p, 0);
+}
+END_TEST
+
 START_TEST(usr_05_an_address_cannot_try_many_users_and_a_stale_nonce_is_no_failure)
 {
 	struct sip_peer *p = UDP_PEER(150);
@@ -571,6 +587,8 @@ int main(int argc, char **argv)
 		CASE(reg_02_each_refusal_has_its_status_and_alarm),
 		CASE(reg_02_wrong_passwords_neither_flood_the_log_nor_end_a_registration),
 		CASE(usr_05_guessing_locks_out_only_the_address_that_guesses),
+		SUITE_CASE_WITH(usr_05_retry_after_follows_the_speed_of_the_cluster, NULL,
+				reg_down),
 		CASE(usr_05_an_address_cannot_try_many_users_and_a_stale_nonce_is_no_failure),
 		BOTH(reg_01_a_response_cannot_be_replayed),
 		CASE(reg_01_a_nonce_expires_and_cannot_be_forged),
