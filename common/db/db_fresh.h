@@ -18,8 +18,8 @@ struct db_fresh {
 	const struct db_fresh_run *runs;
 	size_t runs_n;
 	const char *bytes; /* of all runs, in order */
-	const uint64_t
-		*hashes; /* from db_each_hash(), for a new database of each version; sorted */
+	/* From db_each_hash(), for a new database of each version; sorted. */
+	const uint64_t *hashes;
 	size_t hashes_n;
 };
 

@@ -1,27 +1,22 @@
-#include "common/db/db_private.h"
+#include "common/db/db_open.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <sodium.h>
-#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/base/checked.h"
 #include "common/base/utf8.h"
 #include "common/db/db_fresh.h"
-#include "common/db/db_snapshot.h"
 
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
 #define SMALL_BYTES  (4 << 20)
-#define READ_BYTES   65536 /* the largest page, and so the most that SQLite reads at once */
 
 __attribute__((constructor(101))) static void configure_sqlite(void)
 {
@@ -167,7 +162,7 @@ void db_draw_seed(struct db *db)
 	prng_key(&db->prng, seed, "", "pkid");
 }
 
-static struct db *db_new(void)
+struct db *db_new(void)
 {
 	struct db *db = calloc(1, sizeof(*db));
 
@@ -291,7 +286,7 @@ static int check_path(const char *path, enum db_mode mode, struct db_error *err)
 	return 0;
 }
 
-static int check_content(struct db_query *q, const char *path, const struct db_schema *schema)
+int db_check_content(struct db_query *q, const char *path, const struct db_schema *schema)
 {
 	int version;
 
@@ -303,7 +298,7 @@ static int check_content(struct db_query *q, const char *path, const struct db_s
 
 /* To read along with writers SQLite has to write beside the file. Who may not can read what lies there alone:
  * without a log nobody writes it just now. */
-static int connect_alone(struct db *db, const char *path, struct db_error *err)
+int db_connect_alone(struct db *db, const char *path, struct db_error *err)
 {
 	char whole[PATH_MAX], uri[3 * PATH_MAX + 20];
 	size_t n;
@@ -321,8 +316,7 @@ static int connect_alone(struct db *db, const char *path, struct db_error *err)
 	return connect_file(db, uri, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, err);
 }
 
-/* Replaces the connection with one to a private copy. flags: SQLITE_DESERIALIZE_... */
-static void move_to_memory(struct db_query *q, unsigned flags)
+void db_move_to_memory(struct db_query *q, unsigned flags)
 {
 	size_t size;
 	unsigned char *image = db_image(q, &size);
@@ -337,9 +331,8 @@ static void move_to_memory(struct db_query *q, unsigned flags)
 		q->db->verified = verified;
 }
 
-/* Opens the file without upgrading it, and returns its version. */
-static int open_file(struct db_query *q, const char *path, enum db_mode mode,
-		     const struct db_schema *schema)
+int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
+		 const struct db_schema *schema)
 {
 	const bool writes = mode == DB_READ_WRITE;
 	int version;
@@ -349,10 +342,10 @@ static int open_file(struct db_query *q, const char *path, enum db_mode mode,
 	if (!q->rc)
 		q->rc = connect_file(q->db, path,
 				     writes ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY, q->err);
-	version = check_content(q, path, schema);
+	version = db_check_content(q, path, schema);
 	if (q->rc == DB_EREADONLY && !writes) {
-		q->rc = connect_alone(q->db, path, q->err);
-		version = check_content(q, path, schema);
+		q->rc = db_connect_alone(q->db, path, q->err);
+		version = db_check_content(q, path, schema);
 	}
 	if (!q->rc)
 		q->rc = settings_file(q->db, path, mode, q->err);
@@ -363,18 +356,18 @@ static void upgrade(struct db_query *q, const char *path, enum db_mode mode,
 		    const struct db_schema *schema)
 {
 	if (mode == DB_READ_ONLY) {
-		move_to_memory(q, SQLITE_DESERIALIZE_RESIZEABLE);
+		db_move_to_memory(q, SQLITE_DESERIALIZE_RESIZEABLE);
 	} else if (mode == DB_READ_LIVE) {
 		db_close(&q->db);
-		open_file(q, path, DB_READ_WRITE, schema);
+		db_open_file(q, path, DB_READ_WRITE, schema);
 	}
 	if (!q->rc)
 		q->rc = db_migrate(q->db, path, schema, mode != DB_READ_ONLY, q->err);
 	if (mode == DB_READ_ONLY) {
-		move_to_memory(q, SQLITE_DESERIALIZE_READONLY);
+		db_move_to_memory(q, SQLITE_DESERIALIZE_READONLY);
 	} else if (mode == DB_READ_LIVE && !q->rc) {
 		db_close(&q->db);
-		open_file(q, path, mode, schema);
+		db_open_file(q, path, mode, schema);
 	}
 }
 
@@ -385,7 +378,7 @@ int db_open_schema(struct db **out, const char *path, enum db_mode mode,
 	struct db_query q = { .doing = doing, .err = err };
 
 	snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
-	if (open_file(&q, path, mode, schema) < db_schema_latest(schema) && !q.rc)
+	if (db_open_file(&q, path, mode, schema) < db_schema_latest(schema) && !q.rc)
 		upgrade(&q, path, mode, schema);
 	if (q.rc)
 		db_close(&q.db);
@@ -396,164 +389,6 @@ int db_open_schema(struct db **out, const char *path, enum db_mode mode,
 int db_open(struct db **out, const char *path, enum db_mode mode, struct db_error *err)
 {
 	return db_open_schema(out, path, mode, &db_current_schema, err);
-}
-
-/* Whether the file alone is the whole database: no connection or crash has left a log. */
-static bool is_whole(const char *path, struct stat *st)
-{
-	char real[PATH_MAX], wal[PATH_MAX + 8], journal[PATH_MAX + 8];
-
-	if (!realpath(path, real))
-		return false;
-	snprintf(wal, sizeof(wal), "%s-wal", real);
-	snprintf(journal, sizeof(journal), "%s-journal", real);
-	return access(wal, F_OK) && access(journal, F_OK) && !stat(real, st) &&
-	       S_ISREG(st->st_mode);
-}
-
-/* Like db_image(), for a file without a log, but does not parse the schema. NULL on failure. */
-static unsigned char *read_image(struct db *db, size_t *size)
-{
-	struct db_query q = { .db = db, .doing = "" };
-	sqlite3_file *file = NULL;
-	unsigned char *image;
-	sqlite3_int64 n;
-
-	if (db_query_int(&q, "PRAGMA application_id") != DB_APPLICATION_ID ||
-	    sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file) ||
-	    file->pMethods->xFileSize(file, &n) || n < READ_BYTES)
-		return NULL;
-	*size = (size_t)n;
-	image = sqlite3_malloc64((sqlite3_uint64)n);
-	for (sqlite3_int64 at = 0; image && at < n; at += READ_BYTES) {
-		if (file->pMethods->xRead(file, image + at, (int)MIN(n - at, READ_BYTES), at)) {
-			sqlite3_free(image);
-			return NULL;
-		}
-	}
-	if (image)
-		image[18] = image[19] = 1;
-	return image;
-}
-
-/* Verifying the copy instead of the file saves parsing the schema twice. If that fails, the file
- * gives the more exact error. */
-static int copy_and_check(struct db_query *q, const char *path, unsigned flags)
-{
-	struct db_query copy = { .doing = "" };
-	size_t size;
-	unsigned char *image = q->rc ? NULL : read_image(q->db, &size);
-	int version;
-
-	if (image && !db_open_image(&copy.db, image, size, flags, NULL)) {
-		version = check_content(&copy, path, &db_current_schema);
-		if (!copy.rc) {
-			db_close(&q->db);
-			q->db = copy.db;
-			return version;
-		}
-		db_close(&copy.db);
-	}
-	version = check_content(q, path, &db_current_schema);
-	move_to_memory(q, flags);
-	return version;
-}
-
-/* A read-only connection creates the -wal and -shm files but cannot remove them. An unused database is
- * therefore copied without locks, and copied again with them if a writer has appeared meanwhile. */
-static int open_copy(struct db_query *q, const char *path, unsigned flags)
-{
-	struct stat before, after;
-	int version;
-
-	if (!access(path, R_OK) && is_whole(path, &before)) {
-		q->db = db_new();
-		q->rc = connect_alone(q->db, path, q->err);
-		version = copy_and_check(q, path, flags);
-		if (q->rc != DB_EREADONLY && is_whole(path, &after) &&
-		    before.st_mtim.tv_sec == after.st_mtim.tv_sec &&
-		    before.st_mtim.tv_nsec == after.st_mtim.tv_nsec)
-			return version;
-		db_close(&q->db);
-	}
-	version = open_file(q, path, DB_READ_ONLY, &db_current_schema);
-	move_to_memory(q, flags);
-	return version;
-}
-
-struct upgraded {
-	unsigned char *before, *after;
-	size_t before_size, after_size;
-};
-
-/* A drill, or a run of several scenarios, opens the same old file many times. */
-static _Atomic(struct upgraded *) last_upgraded;
-
-static void upgraded_free(struct upgraded *u)
-{
-	if (!u)
-		return;
-	sqlite3_free(u->before);
-	sqlite3_free(u->after);
-	free(u);
-}
-
-static void open_upgraded(struct db_query *q, const struct upgraded *u, unsigned flags)
-{
-	unsigned char *image = sqlite3_malloc64(u->after_size);
-
-	if (!image)
-		abort();
-	memcpy(image, u->after, u->after_size);
-	db_close(&q->db);
-	q->rc = db_open_image(&q->db, image, u->after_size, flags, q->err);
-}
-
-static void upgrade_copy(struct db_query *q, const char *path, unsigned flags)
-{
-	struct upgraded *u = atomic_exchange(&last_upgraded, NULL);
-	size_t size = 0;
-	unsigned char *before = db_is_small_image(q->db) ? db_image(q, &size) : NULL;
-
-	if (u && before && size == u->before_size && !memcmp(before, u->before, size)) {
-		sqlite3_free(before);
-		open_upgraded(q, u, flags);
-	} else {
-		upgraded_free(u);
-		move_to_memory(q, SQLITE_DESERIALIZE_RESIZEABLE);
-		if (!q->rc)
-			q->rc = db_migrate(q->db, path, &db_current_schema, false, q->err);
-		move_to_memory(q, flags);
-		u = checked_malloc(sizeof(*u));
-		*u = (struct upgraded){ .before = before, .before_size = size };
-		u->after = before ? db_image(q, &u->after_size) : NULL;
-	}
-	upgraded_free(u->after ? atomic_exchange(&last_upgraded, u) : u);
-}
-
-static int open_in_memory(struct db **out, const char *path, unsigned flags, struct db_error *err)
-{
-	const struct db_schema *schema = &db_current_schema;
-	char doing[256];
-	struct db_query q = { .doing = doing, .err = err };
-
-	snprintf(doing, sizeof(doing), "Opening database '%.200s'", path);
-	if (open_copy(&q, path, flags) < db_schema_latest(schema) && !q.rc)
-		upgrade_copy(&q, path, flags);
-	if (q.rc)
-		db_close(&q.db);
-	*out = q.db;
-	return q.rc;
-}
-
-int db_open_snapshot(struct db **out, const char *path, struct db_error *err)
-{
-	return open_in_memory(out, path, SQLITE_DESERIALIZE_READONLY, err);
-}
-
-int db_open_scratch(struct db **out, const char *path, struct db_error *err)
-{
-	return open_in_memory(out, path, SQLITE_DESERIALIZE_RESIZEABLE, err);
 }
 
 void db_close(struct db **db)

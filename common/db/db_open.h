@@ -1,0 +1,19 @@
+/* db_open.h - the steps of opening a file that db_snapshot.c shares with db_open.c. */
+#ifndef COMMON_DB_DB_OPEN_H
+#define COMMON_DB_DB_OPEN_H
+
+#include "common/db/db_private.h"
+
+/* A handle without a connection. */
+struct db *db_new(void);
+/* Connects without locks. Returns DB_EREADONLY if the file has a write-ahead log. */
+int db_connect_alone(struct db *db, const char *path, struct db_error *err);
+/* Verifies the schema, and returns its version. */
+int db_check_content(struct db_query *q, const char *path, const struct db_schema *schema);
+/* Opens the file without upgrading it, and returns its version. */
+int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
+		 const struct db_schema *schema);
+/* Replaces the connection with one to a private copy. flags: SQLITE_DESERIALIZE_... */
+void db_move_to_memory(struct db_query *q, unsigned flags);
+
+#endif
