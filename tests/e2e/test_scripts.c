@@ -350,6 +350,15 @@ static void add_program(const char *name, const char *script)
 	ck_assert_int_eq(chmod(path, 0755), 0);
 }
 
+START_TEST(run_tests_keeps_other_files_in_the_log_directory)
+{
+	add_program("test_a", "[ -z \"$REHOME_TEST_LOGS\" ] && echo '1 passed, 0 failed'");
+	write_file("docs/mine.log", "");
+	ck_assert_msg(run("REHOME_TEST_LOGS=docs scripts/run-tests build 2>&1") == 0, "%s", output);
+	ck_assert_int_eq(run("test -e docs/mine.log -a -e docs/unit-test_a.log"), 0);
+}
+END_TEST
+
 START_TEST(run_tests_sums_what_the_programs_say)
 {
 	add_program("test_a", "echo 'unit/test_a: 3 passed, 0 failed'");
@@ -724,6 +733,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(
 			tidy_says_that_the_build_is_older_than_the_sources_and_blames_nothing_else),
 		SUITE_CASE(run_tests_sums_what_the_programs_say),
+		SUITE_CASE(run_tests_keeps_other_files_in_the_log_directory),
 		SUITE_CASE(run_tests_counts_a_program_that_breaks_off_as_a_failure),
 		SUITE_CASE(run_tests_kills_a_program_that_hangs_and_its_children),
 		SUITE_CASE(run_tests_without_any_program_is_an_error_of_use),
