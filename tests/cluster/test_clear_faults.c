@@ -3,6 +3,7 @@
 
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/sweep.h"
 
 static const char *const faults[] = {
 	"",
@@ -31,6 +32,8 @@ START_TEST(every_fault_and_every_call_ends_in_both_modes)
 	char text[2000];
 
 	for (size_t i = 0; i < 2 * sizeof(faults) / sizeof(faults[0]); i++) {
+		if (!sweep_takes(i))
+			continue;
 		snprintf(text, sizeof(text),
 			 "local c = cluster('branch-office', { realistic = %s })\n"
 			 "local a, b = c:phone '1001', c:phone '2001'\n"

@@ -10,6 +10,7 @@
 #include "sim/base/quote.h"
 #include "tests/lib/pages.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/sweep.h"
 
 #define HOSTILE	  "--<img src=x onerror='a'> \"$(b)\" `c` &amp; %41+\\ \u00e9;"
 #define PAGES_MAX 2000
@@ -269,7 +270,8 @@ START_TEST(every_kind_is_added_edited_and_deleted_as_its_commands_would)
 	const struct admin_kind *kind;
 
 	for (size_t i = 0; (kind = admin_kind_at(i)); i++) {
-		if (!(kind->can & ADMIN_CAN_ADD) || strstr(kind->from, "rehomekey"))
+		if (!(kind->can & ADMIN_CAN_ADD) || strstr(kind->from, "rehomekey") ||
+		    !sweep_takes(i))
 			continue;
 		pages_open("/ccmadmin/%s", kind->name);
 		pages_follow("Add New");
@@ -393,6 +395,8 @@ START_TEST(every_column_can_be_searched)
 	for (size_t i = 0; (kind = admin_kind_at(i)); i++) {
 		int all;
 
+		if (!sweep_takes(i))
+			continue;
 		pages_open("/ccmadmin/%s", kind->name);
 		all = pages_count("//tbody/tr");
 		for (const struct admin_column *c = kind->columns; c->name; c++) {

@@ -13,6 +13,7 @@
 #include "sim/script/script.h"
 #include "sim/tools/explore/trial.h"
 #include "sim/watch/watch.h"
+#include "tests/lib/sweep.h"
 
 #define SCENES	"tests/cluster/scenes/"
 #define SCENE_S 60 /* in real time; a scene takes milliseconds unless a program loops */
@@ -120,13 +121,12 @@ static void require_pass(const struct sim_run *run, const struct findings *found
 /* Stops at the first failure, and keeps its scenario. */
 static void play(const char *subject)
 {
-	const int share = suite_share("REHOME_TEST_SWEEP_SHARE");
 	char directory[] = "/tmp/scenes-XXXXXX", path[100];
 	static struct sim_run run;
 
 	ck_assert_ptr_nonnull(mkdtemp(directory));
 	snprintf(path, sizeof(path), "%s/%s.lua", directory, subject);
-	for (int number = 1 + suite_offset(share), more = true; more; number += share) {
+	for (int number = 1 + sweep_first(), more = true; more; number += sweep_share()) {
 		struct findings found = { 0 };
 		const struct sim_run_options options = { .seed = 1,
 							 .speed = 1,

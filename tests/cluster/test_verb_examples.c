@@ -2,6 +2,7 @@
 #include "sim/verb/outside.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/sweep.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -186,7 +187,8 @@ START_TEST(each_example_of_a_scenario_runs)
 
 	for (size_t i = 0; i < n; i++)
 		if ((verbs[i].where & SIM_SCENARIO) && (verbs[i].where & SIM_VIRTUAL)) {
-			run_scenario(&verbs[i]);
+			if (sweep_takes(runs))
+				run_scenario(&verbs[i]);
 			runs++;
 		}
 	ck_assert_uint_gt(runs, 60);
@@ -268,7 +270,8 @@ START_TEST(each_example_of_a_command_line_runs)
 
 	for (size_t i = 0; i < n; i++)
 		if ((verbs[i].where & SIM_COMMAND) && (verbs[i].where & SIM_VIRTUAL)) {
-			run_line(&verbs[i]);
+			if (sweep_takes(runs))
+				run_line(&verbs[i]);
 			runs++;
 		}
 	ck_assert_uint_gt(runs, 60);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "tests/lib/rehome.h"
+#include "tests/lib/sweep.h"
 
 /* On the real host at a time. Their programs do little; with sanitizers it is three times as much. */
 #if defined(REHOME_SANITIZED)
@@ -56,7 +57,7 @@ static void show(const json_t *run)
 }
 
 /* Runs one in `share` of them with those options; what does not pass is shown, and told at the end. */
-static void all_pass(const char *options, int share)
+static void all_pass(const char *options, int share, int first)
 {
 	json_t *last = json_object(); /* the run of each scenario that counts */
 	char command[PATH_MAX + 300], *line = NULL;
@@ -68,7 +69,7 @@ static void all_pass(const char *options, int share)
 
 	snprintf(command, sizeof(command),
 		 "%s run sim/scenarios sim/lessons --json --no-report --shard %d/%d %s 2>&1",
-		 rehome_program, 1 + suite_offset(share), share, options);
+		 rehome_program, 1 + first, share, options);
 	f = popen(command, "re");
 	ck_assert_ptr_nonnull(f);
 	while (getline(&line, &size, f) > 0) {
@@ -91,9 +92,16 @@ static void all_pass(const char *options, int share)
 	json_decref(last);
 }
 
+static void repeats_pass(const char *options)
+{
+	const int share = suite_share("REHOME_TEST_REPEAT_SHARE");
+
+	all_pass(options, share, suite_offset(share));
+}
+
 START_TEST(scenarios_pass_on_the_virtual_host)
 {
-	all_pass("--host=virtual --jobs 2", 1);
+	all_pass("--host=virtual --jobs 2", sweep_share(), sweep_first());
 }
 END_TEST
 
@@ -101,16 +109,14 @@ END_TEST
  * while on the real host, where timers are as short. */
 START_TEST(scenarios_pass_on_the_virtual_host_however_late_programs_and_they_themselves_are)
 {
-	all_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'",
-		 suite_share("REHOME_TEST_REPEAT_SHARE"));
+	repeats_pass("--host=virtual --jobs 2 --speed 5 --busy 100ms --name '*.lua'");
 }
 END_TEST
 
 /* What an overloaded machine left open is run again; what failed never is. */
 START_TEST(scenarios_pass_on_the_real_host_the_long_timers_five_times_as_fast)
 {
-	all_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME,
-		 suite_share("REHOME_TEST_REPEAT_SHARE"));
+	repeats_pass("--host=real --speed 5 --retry-unknown 3 --jobs " AT_A_TIME);
 }
 END_TEST
 
