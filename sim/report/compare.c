@@ -89,9 +89,18 @@ static int64_t end_of(const struct saved_report *run)
 	return INT64_MAX;
 }
 
-/* In which order programs came up is chance; when the first application starts, all is at rest. */
+/* The order in which programs start and phones register is random. A report that does not say when
+ * the cluster was ready is compared from the start of its first application. */
 static size_t begin_of(const struct saved_report *run)
 {
+	const int64_t ready_ns = json_integer_value(json_object_get(run->data, "ready"));
+	size_t first = 0;
+
+	if (ready_ns) {
+		while (first < run->rows_n && run->rows[first].at_ns <= ready_ns)
+			first++;
+		return first;
+	}
 	for (size_t i = 0; i < run->rows_n; i++)
 		if (run->rows[i].kind == REPORT_PROGRAM && run->rows[i].from &&
 		    run->programs[run->rows[i].from->program].app == SDL_APP_CTI)

@@ -85,6 +85,7 @@ static void head(struct report_writer *w, const struct report_model *m)
 		      json_integer(((in->time_of_day_ns + m->from_ns) % day_ns + day_ns) % day_ns));
 	report_member(w, "source", masked(in->source ? in->source : ""));
 	report_member(w, "zero", json_integer(m->from_ns / 1000));
+	report_member(w, "ready", json_integer(since(m, in->ready_ns)));
 	report_member(w, "to", json_integer(since(m, m->to_ns)));
 	report_member(w, "lost", json_integer((json_int_t)m->history.lost));
 	report_member(w, "deleted", json_boolean(in->records_deleted));

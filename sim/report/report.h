@@ -111,6 +111,7 @@ struct sim_report {
 	const char *repeat; /* the line that repeats the run */
 	const char *
 		unstruck; /* where a fault waited in vain, as sim_host_unstruck tells it; "" = none */
+	int64_t ready_ns; /* when the cluster had started; 0 if unknown */
 	const struct sim_report_refusal *refusals;
 	size_t refusals_n;
 	const struct sim_report_warning *warnings;

@@ -415,6 +415,7 @@ static void page_fill(struct page *p, struct engine *e, const char *commit)
 					.topology = e->topology->name,
 					.repeat = run->repeat,
 					.unstruck = run->unstruck,
+					.ready_ns = run->ready_ns,
 					.refusals = run->refusals,
 					.refusals_n = run->refusals_n,
 					.warnings = run->warnings,

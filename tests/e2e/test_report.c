@@ -289,6 +289,26 @@ START_TEST(two_runs_are_compared_and_their_first_difference_is_marked)
 }
 END_TEST
 
+/* In some seeds, the first phone registers with its backup before it moves home. */
+START_TEST(runs_of_different_seeds_are_compared_from_the_end_of_the_start)
+{
+#define CALL                                                                                       \
+	"local c = cluster 'three-nodes' local b = c:phone '1002' c:phone('1001'):call '1002'\n"   \
+	"advance '1s' b:answer() advance '1s' "
+#define CHECK "never(c, 'SDLLinkOOS', within '1s')\n"
+	rehome_write("stays.lua", CALL CHECK);
+	rehome_write("ends.lua", CALL "b:hangup() " CHECK);
+	rehome_script("",
+		      "\"$program\" run stays.lua --seed 4 --report r\n"
+		      "for seed in 1 2 3; do\n"
+		      "  \"$program\" run ends.lua --seed $seed --report r\n"
+		      "  \"$program\" compare r/stays-virtual-4 r/ends-virtual-$seed >out || :\n"
+		      "  grep 'about SEP000000000002' out\n"
+		      "  grep StationStopMediaTransmission out\n"
+		      "done\n");
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, tear_down)
@@ -301,6 +321,8 @@ int main(int argc, char **argv)
 		CASE(the_chart_shows_the_counts_at_the_pointer_and_faults_as_text),
 		CASE(names_with_markup_in_them_are_shown_and_not_run),
 		CASE(two_runs_are_compared_and_their_first_difference_is_marked),
+		SUITE_CASE_WITH(runs_of_different_seeds_are_compared_from_the_end_of_the_start,
+				rehome_set_up, rehome_tear_down),
 		CASE(a_part_of_a_run_is_a_picture_for_slides),
 		SUITE_CASE_WITH(what_cannot_be_drawn_is_said, rehome_set_up, rehome_tear_down),
 	};
