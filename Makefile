@@ -324,7 +324,8 @@ asan-build:
 	@scripts/build $(ASAN) all tests
 # Three times the work leaves no room for more at a time.
 asan: asan-build
-	REHOME_TEST_JOBS=$${REHOME_TEST_JOBS:-$$(($$(nproc) + 1))} $(MAKE) $(ASAN) check
+	REHOME_TEST_JOBS=$${REHOME_TEST_JOBS:-$$(($$(nproc) + 1))} REHOME_TEST_TIMEOUT=$${REHOME_TEST_TIMEOUT:-3600} \
+		$(MAKE) $(ASAN) check
 # Fuzzers by libFuzzer, built beside the rest; scripts/fuzz runs them.
 fuzz:
 	$(MAKE) $(FUZZ) fuzzers

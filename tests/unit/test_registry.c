@@ -223,7 +223,7 @@ END_TEST
 
 START_TEST(a_number_in_many_partitions_is_found_in_each_also_after_a_reload)
 {
-	static char names[40][8];
+	static char names[40][16];
 
 	for (int step = 1; step <= 3; step++) {
 		cm_registry_load_begin(r);
