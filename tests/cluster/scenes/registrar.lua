@@ -75,8 +75,8 @@ end
 
 local TRYING = response(100, { known = true })
 local NO_CONTACT = response(200, { known = true, expires = 0 })
-local LOCKED_OUT = response(503, { retry_after = 9000, warning = "too many" })
-local NODE_IS_FULL = response(503, { node = ccm3, retry_after = 5 })
+local LOCKED_OUT = response(503, { retry_after = 900, warning = "too many" }) -- at speed 10
+local NODE_IS_FULL = response(503, { node = ccm3, retry_after = 1 })
 
 -- A request of a CallManager to the phone.
 local function request(address, message)
