@@ -6,6 +6,9 @@
 
 enum { DN = 2001, REFRESH_MS = 5000, ENDS_MS = 13000, TAKEOVER_MS = 800, LINK_MS = 4200 };
 
+/* When two standbys take over at once, the worse one can keep the phone for this long. */
+enum { STEP_BACK_MS = 500 };
+
 enum change { TOGGLE, CUT, REGROUP };
 
 struct registration {
@@ -40,7 +43,8 @@ static unsigned change(struct registration *r, enum change what, unsigned node)
 {
 	if (what == REGROUP) {
 		probe_regroup(r->p, 0);
-		return 2 * REFRESH_MS + TAKEOVER_MS; /* the old member notices a refresh later */
+		/* The old member notices a refresh later. */
+		return 2 * REFRESH_MS + TAKEOVER_MS + STEP_BACK_MS;
 	}
 	if (what == TOGGLE) {
 		probe_toggle(r->p, node);
@@ -54,7 +58,7 @@ static unsigned change(struct registration *r, enum change what, unsigned node)
 		if (r->cut >> node & 1)
 			probe_check(r->p, WATCH_BINDING_ENDS, ENDS_MS - REFRESH_MS - 200);
 	}
-	return REFRESH_MS + 200 + TAKEOVER_MS;
+	return REFRESH_MS + 200 + TAKEOVER_MS + STEP_BACK_MS;
 }
 
 /* A node comes, goes or changes its rank, possibly during a call. */
