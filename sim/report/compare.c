@@ -89,15 +89,21 @@ static int64_t end_of(const struct saved_report *run)
 	return INT64_MAX;
 }
 
-/* The order in which programs start and phones register is random. A report that does not say when
- * the cluster was ready is compared from the start of its first application. */
-static size_t begin_of(const struct saved_report *run)
+/* 0 if the report does not say when the cluster had started. */
+static int64_t ready_of(const struct saved_report *run)
 {
-	const int64_t ready_ns = json_integer_value(json_object_get(run->data, "ready"));
+	return json_integer_value(json_object_get(run->data, "ready"));
+}
+
+/* The order in which programs start and phones register is random. Unless both reports say when that
+ * was over, they are compared from the start of the first application. */
+static size_t begin_of(const struct saved_report runs[2], int side)
+{
+	const struct saved_report *run = &runs[side];
 	size_t first = 0;
 
-	if (ready_ns) {
-		while (first < run->rows_n && run->rows[first].at_ns <= ready_ns)
+	if (ready_of(&runs[0]) && ready_of(&runs[1])) {
+		while (first < run->rows_n && run->rows[first].at_ns <= ready_of(run))
 			first++;
 		return first;
 	}
@@ -164,7 +170,7 @@ bool compare_runs(const struct saved_report runs[2], struct difference *first)
 
 	*first = (struct difference){ .at_ns = INT64_MAX, .inside = true };
 	for (int side = 0; side < 2; side++)
-		for (size_t i = one ? 0 : begin_of(&runs[side]); i < runs[side].rows_n; i++)
+		for (size_t i = one ? 0 : begin_of(runs, side); i < runs[side].rows_n; i++)
 			if (counts(&runs[side], &runs[side].rows[i]))
 				take(&talks, &runs[side], side, &runs[side].rows[i]);
 	HASH_ITER (hh, talks, t, next) {
