@@ -42,9 +42,7 @@ void cm_refusal_alarm(struct sdl_process *self, const struct cm_outside_phone *p
 
 uint32_t cm_retry_after_s(const struct sdl_process *self, enum param_id timer)
 {
-	const int64_t second = 1000000000;
-
-	return (uint32_t)((param_ns(sdl_params(self), timer) + second - 1) / second);
+	return (uint32_t)((param_ns(sdl_params(self), timer) + CM_NS_PER_S - 1) / CM_NS_PER_S);
 }
 
 void cm_sip_unavailable(struct sdl_process *self, struct sdl_pid asker)
