@@ -305,13 +305,11 @@ include tests/clients/clients.mk
 # With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
 # It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
 # pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
-# clang 14 does not look for uses after return by default, so the code for that is omitted.
 # lld links it in a quarter of the time.
 ifdef SANITIZED
 ASAN := B=$(SANITIZED) CC=clang MUTATED= NO_UNDEFINED= OPT='-O0 -g1' HOT_OPT='-O1 -g1 -fno-omit-frame-pointer' \
         TEST_LD=-fuse-ld=lld PROGRAM_LD=-fuse-ld=lld \
         SAN='-DREHOME_SANITIZED -fsanitize=address,undefined,fuzzer-no-link -fsanitize-trap=undefined \
-        -fsanitize-address-use-after-return=never \
         -fno-sanitize=pointer-overflow -fno-sanitize-coverage=trace-cmp,stack-depth,indirect-calls,pc-table'
 FUZZ := $(ASAN)
 else
