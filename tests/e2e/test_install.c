@@ -280,11 +280,11 @@ START_TEST(page_tests_are_skipped_without_a_browser_except_in_ci)
 	must("ln -s \"$(command -v rm)\" $D/rm");
 	setenv("REHOME_VERDICTS", dir, 1);
 	must("CI= REHOME_TEST_LOGS=$D/logs REHOME_TEST_UNDER=\"env PATH=$D\" scripts/run-tests "
-	     "\"$B\" e2e/test_report 2>&1");
+	     "\"$B\" e2e/test_report_map 2>&1");
 	ck_assert_msg(strstr(output, " skipped: page tests need Chromium or Google Chrome\n"), "%s",
 		      output);
-	must("grep -c '\"verdict\":\"skipped\"' $D/e2e-test_report.jsonl");
-	must("! CI=true PATH=$D \"$B\"/tests/e2e/test_report 2>&1");
+	must("grep -c '\"verdict\":\"skipped\"' $D/e2e-test_report_map.jsonl");
+	must("! CI=true PATH=$D \"$B\"/tests/e2e/test_report_map 2>&1");
 	ck_assert_msg(strstr(output, "CI=true allows no skipped test"), "%s", output);
 }
 END_TEST
