@@ -73,6 +73,9 @@ static void make_host(lua_State *L, struct engine *e)
 		bundle_begin(e);
 	if (sim_host_up(e->host, sim_host_now(e->host) + READY_NS, &e->err) < 0)
 		engine_raise(L, (enum sim_exit)e->err.status, "%.2000s", e->err.text);
+	/* Otherwise the first fault would wait until all logs are read, after a mark has been set. */
+	if (e->account && e->run->options.real)
+		effects_of(e->host, true);
 }
 
 static void borrow_host(lua_State *L, struct engine *e)
