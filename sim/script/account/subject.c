@@ -310,6 +310,7 @@ static struct received look_back(struct engine *e, const struct fact *f,
 				 const struct subject_step *step)
 {
 	struct wanted *w = checked_calloc(1, sizeof(*w));
+	const bool needs_line = f->subject->actor.kind == ACTOR_APP && needs_device(step->signal);
 	struct received r = { 0 };
 	struct search search;
 
@@ -319,13 +320,15 @@ static struct received look_back(struct engine *e, const struct fact *f,
 		const struct sim_event *event = sim_history_at(e->history, i);
 		ProtobufCMessage *m;
 
+		if ((r.line || !needs_line) && (r.longer_text || !*step->text))
+			break;
 		if (event->kind != SIM_EVENT_SIGNAL || !search_actor(&search, event))
 			continue;
 
 		r.longer_text = r.longer_text || (event->number == step->signal &&
 						  has_longer_text(event, step->text));
 
-		if (r.line || w->actor.kind != ACTOR_APP || !needs_device(event->number))
+		if (r.line || !needs_line || !needs_device(event->number))
 			continue;
 		m = sdl_fields_unpack(event->number, event->bytes, event->len);
 		if (m && names(m, "device", step->device)) {
