@@ -93,7 +93,8 @@ static int start_proxy(struct run *r, enum bench_kamailio role, struct sim_error
 }
 
 /* The rounds at the high rate count toward the calls of sip.memory. Those at the low rate come last,
- * while the ended dialogs are too young to expire by themselves. */
+ * while the ended dialogs are too young to expire by themselves. Before them, filling takes more than
+ * the 5 seconds for which Kamailio keeps the transactions of its warm-up. */
 static int measure_calls(struct run *r, struct sim_error *err)
 {
 	const bool quick = r->bench->quick;
@@ -107,8 +108,9 @@ static int measure_calls(struct run *r, struct sim_error *err)
 	if (start_proxy(r, BENCH_KAMAILIO_DIALOGS, err) < 0 || fill(r, first, &before, err) < 0 ||
 	    cpu(r, "sip.call.2000", HIGH_RATE, err) < 0 ||
 	    fill(r, timed + first < all ? all - timed : first, &after, err) < 0 ||
-	    cpu(r, "sip.call", LOW_RATE, err) < 0 || fill(r, first, &unused, err) < 0 ||
+	    cpu(r, "sip.call", LOW_RATE, err) < 0 ||
 	    start_proxy(r, BENCH_KAMAILIO_PROXY, err) < 0 ||
+	    fill(r, first + first / 2, &unused, err) < 0 ||
 	    cpu(r, "sip.call.no-dialogs", LOW_RATE, err) < 0)
 		return -1;
 	snprintf(name, sizeof(name), "sip.memory.%u", all);
