@@ -13,12 +13,14 @@
 
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
+#include "sim/script/script.h"
 
 /* Check cannot skip a case, so a skipped case fails with a message that has this prefix. */
 #define SKIP_PREFIX "suite_skip: "
 
 #define SWEEP_MIN     20
 #define PREPARED_FROM 12
+#define WARMED_FROM   4
 
 /* The leak check of each case scans all that the case has inherited, which costs more than opening
  * a database does. */
@@ -170,6 +172,16 @@ static void prepare_new_database(void)
 	suite_prepare(NULL);
 }
 
+/* Valgrind translates code when it first runs, and a forked case inherits the translations. */
+static void warm_up(const char *scenario)
+{
+	static struct sim_run run;
+
+	sim_scenario_run(&run, scenario,
+			 &(struct sim_run_options){ .seed = 1, .speed = 1, .quiet = true });
+	sim_run_free(&run);
+}
+
 static void (*once[4])(void) = { prepare_new_database };
 static size_t once_n = 1;
 
@@ -311,6 +323,7 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 {
 	unsigned count[OUTCOMES] = { 0 };
 	const bool e2e = !strncmp(name, "e2e/", 4);
+	const char *scenario = getenv("REHOME_TEST_WARM_UP");
 	FILE *verdicts;
 
 	if (argc == 2 && strcmp(argv[1], "--list") == 0) {
@@ -328,6 +341,8 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 		if (argc < 2 ? in_sample(name, cases, n, i) : wanted(cases[i].name, argc, argv))
 			processes_n += 1 + (cases[i].loop_to - cases[i].loop_from) /
 						   loop_share(name, &cases[i]);
+	if (scenario && processes_n >= WARMED_FROM && !strncmp(name, "cluster/", 8))
+		warm_up(scenario);
 	for (size_t i = 0; i < n; i++) {
 		enum outcome outcome;
 
