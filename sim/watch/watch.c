@@ -195,7 +195,8 @@ bool watch_same_instant(const struct watch *w, uint8_t node, uint16_t app, int64
 {
 	const struct watch_program *p = program_at(w, node, app);
 
-	return then_ns == w->now_ns || (p && p->frozen_ns <= then_ns && p->thawed_ns == w->now_ns);
+	/* A turn that a freeze interrupts keeps its time, which may be that of an earlier thaw. */
+	return then_ns == w->now_ns || (p && p->frozen_ns <= then_ns && w->now_ns <= p->thawed_ns);
 }
 
 /* The harness names programs, the records number them. */
