@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sdl/view/text.h"
+
 const struct admin_kind *admin_kind_at(size_t i)
 {
 	static const struct admin_kind *const tables[] = { admin_device_kinds, admin_plan_kinds,
@@ -125,6 +127,28 @@ int admin_column(const struct admin_kind *kind, const char *name, size_t length)
 	for (size_t i = 0; i < length; i++)
 		underscored[i] = name[i] == '-' ? '_' : name[i];
 	return find_column(kind, underscored, length);
+}
+
+int admin_check_ambiguous(const struct admin_kind *kind, const char *name, size_t length,
+			  struct db_error *e)
+{
+	enum { SHOWN = 4 };
+	char list[SHOWN * 64];
+	struct sdl_text text = sdl_text_in(list, sizeof(list));
+	unsigned n = 0;
+
+	for (const struct admin_column *c = kind->columns; length > 2 && c->name; c++) {
+		const char *own = short_name(c->name);
+
+		if ((begins(own, name, length) || ends(own, name, length)) && ++n <= SHOWN)
+			sdl_text_put(&text, "%s%s", n > 1 ? ", " : "", own);
+	}
+	if (n > SHOWN)
+		sdl_text_put(&text, " and %u more", n - SHOWN);
+	if (n < 2)
+		return 0;
+	return db_error_set(e, DB_EINPUT, "Column '%.*s' is ambiguous; use one of %s.", (int)length,
+			    name, list);
 }
 
 void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size)

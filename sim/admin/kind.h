@@ -25,6 +25,9 @@ size_t admin_columns(const struct admin_kind *kind);
 /* The column of that name, with or without its fk or tk, or the only one that begins or ends so: its
  * place, or -1. */
 int admin_column(const struct admin_kind *kind, const char *name, size_t length);
+/* For a name that admin_column has not found: fails with the candidates if it abbreviates several. */
+int admin_check_ambiguous(const struct admin_kind *kind, const char *name, size_t length,
+			  struct db_error *e);
 /* "PHONE NAME [NAME]": the words that say which object. */
 void admin_key_usage(const struct admin_kind *kind, bool with_words, char *buf, size_t size);
 

@@ -112,6 +112,8 @@ static int choose(struct listing *l, struct db_error *e)
 		size_t length = strcspn(list, ",");
 		int column = admin_column(kind, list, length);
 
+		if (column < 0 && admin_check_ambiguous(kind, list, length, e))
+			return e->code;
 		if (column < 0 || n == 12)
 			return db_error_set(
 				e, DB_EINPUT,

@@ -175,6 +175,8 @@ static int no_column(const struct work *w, const char *name, size_t n, struct db
 				    "There is no %s column '%s'; forwards belong to a number, so "
 				    "see 'rehome admin change number --help'.",
 				    w->kind->title, word);
+	if (admin_check_ambiguous(w->kind, name, n, e))
+		return e->code;
 	sim_nearest_begin(&near, strcmp(word, "owner") ? word : "enduser");
 	for (const struct admin_column *c = w->kind->columns; c->name; c++)
 		sim_nearest_try(&near, c->name + 2 * (!strncmp(c->name, "fk", 2) ||
