@@ -165,6 +165,7 @@ START_TEST(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points)
 	answer("1\n2\n4,2,1,3\n");
 	ck_assert_int_eq(take(""), 1);
 	rehome_says("= the correct answer is: ccm2\n  your answer: ccm1\n  The port moves");
+	rehome_says("  partly correct: 33 of 100 points\n");
 	rehome_says("1 of 3 correct, 133 of 300 points\n");
 	answer("2\n");
 	ck_assert_int_eq(take(""), 1);

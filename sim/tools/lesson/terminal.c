@@ -138,6 +138,8 @@ static void revealed(struct student *s, const struct lesson_answer *a)
 	sim_wrap("%s %s\n", a->points == 100 ? "= correct:" : "= the correct answer is:", a->right);
 	if (a->points < 100)
 		sim_wrap("  your answer: %s\n", *a->given ? a->given : "none");
+	if (a->points > 0 && a->points < 100)
+		sim_wrap("  partly correct: %u of 100 points\n", a->points);
 	sim_wrap("  %s\n", a->why);
 }
 
