@@ -16,8 +16,8 @@ struct loss {
 	const struct audit_call *call;
 	size_t dial;
 	struct audit_failures failures;
-	json_t *numbers, *sites, *first_phones; /* in the first failure; the last is a set */
-	json_t *all_sites, *phones, *calls;	/* sets */
+	json_t *numbers, *sites, *first_phones;	    /* in the first failure; the last is a set */
+	json_t *all_sites, *pools, *phones, *calls; /* sets */
 	struct audit_finding *finding;
 };
 
@@ -49,6 +49,7 @@ static struct loss *loss_for(struct audit *a, struct losses *all, const struct l
 	l->sites = audit_json_scratch(a, json_array());
 	l->first_phones = audit_json_scratch(a, json_object());
 	l->all_sites = audit_json_scratch(a, json_object());
+	l->pools = audit_json_scratch(a, json_object());
 	l->phones = audit_json_scratch(a, json_object());
 	l->calls = audit_json_scratch(a, json_object());
 	return l;
@@ -82,6 +83,7 @@ static bool collect(struct audit *a, struct losses *all, const struct loss *like
 						       : ""),
 				json_true());
 	json_object_set_nocheck(l->all_sites, c->site->name, json_true());
+	json_object_set_nocheck(l->pools, c->pool, json_true());
 	audit_add_failure(a, &l->failures, f);
 	if (l->failure == f) {
 		audit_add_name(l->numbers, a->plan->dials[like->dial].number);
@@ -218,6 +220,19 @@ static void fix(struct audit *a, struct audit_finding *finding, const struct los
 	}
 }
 
+/* The fix names the settings of the first caller only. */
+static void mention_pools(struct audit *a, struct audit_finding *finding, const struct loss *l)
+{
+	json_t *pools = audit_json_scratch(a, json_array()), *unused;
+	const char *name;
+
+	json_object_foreach(l->pools, name, unused)
+		json_array_append_new(pools, sim_json_text(name));
+	if (json_array_size(pools) > 1)
+		finding->advice = audit_format(a, "%s The phones are in pools %s.", finding->advice,
+					       audit_some_names(a, pools));
+}
+
 /* ---- findings ------------------------------------------------------------------------ */
 
 static struct audit_finding *report(struct audit *a, const struct loss *l)
@@ -245,8 +260,9 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 		audit_count(a, json_object_size(l->first_phones), "phone"),
 		a->sites_n > 1 ? audit_format(a, " at %s", audit_some_names(a, l->sites)) : "",
 		numbers, audit_when(a, f), audit_call_text(a, NULL, l->call),
-		more ? audit_format(a, " Such calls also fail in %s.",
-				    audit_count(a, more, "other failure"))
+		more ? audit_format(a, " Such calls also fail in %s, for %s in all.",
+				    audit_count(a, more, "other failure"),
+				    audit_count(a, json_object_size(l->phones), "phone"))
 		     : "");
 	json_object_foreach(l->phones, name, unused)
 		json_array_append(finding->devices, audit_device(a, name)->name);
@@ -254,6 +270,7 @@ static struct audit_finding *report(struct audit *a, const struct loss *l)
 	json_object_foreach(l->all_sites, name, unused)
 		json_array_append_new(finding->objects, sim_json_text(name));
 	fix(a, finding, l);
+	mention_pools(a, finding, l);
 	audit_mention_guess(a, finding, d);
 	audit_scenario_gateway(a, finding, f, l->caller, d->number);
 	free(numbers);
