@@ -89,7 +89,7 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 	put_count(text, e->preserved + preserved, "call", "preserved");
 	put_count(text, e->dropped, "call", "dropped");
 	if (!text->wanted && e->is_fault && !e->incomplete)
-		sdl_text_put(text, "no device, provider or call was affected");
+		sdl_text_put(text, "no registration, provider or existing call was affected");
 	if (e->incomplete)
 		sdl_text_put(text, "%sthe event log overflowed, so %s", text->wanted ? "; " : "",
 			     text->wanted ? "there may be more" : "the effect is not known");

@@ -178,7 +178,7 @@ static const struct {
 	  "ccm2|",
 	  NULL },
 	{ THREE "c:slow('ccm1', 'phones', '1ms') advance '1s' c:reset '1001' advance '1m' " TALK,
-	  "slow ccm1 phones 1ms: no device, provider or call was affected|", NULL },
+	  "slow ccm1 phones 1ms: no registration, provider or existing call was affected|", NULL },
 	{ THREE "c:at('ccm1:callmanager', 'CcSetupReq', 'kill ccm1') c:phone('1001'):call '1002' "
 		"c:phone('1003'):wait_for_node 'ccm2' advance '1s'",
 	  "kill ccm1: 8 phones moved to ccm2; 1 call dropped|", NULL },
@@ -191,7 +191,8 @@ static const struct {
 	  "c:freeze 'ccm1' never(c:phone '1001', 'StationRegisterAck', after(mark()), within '1s')",
 	  "freeze ccm1: 8 phones not yet aware of it|", "the run ended 1.0 s later" },
 	{ THREE "c:freeze 'ccm1' advance '1s' c:thaw 'ccm1' " TALK,
-	  "freeze ccm1: no device, provider or call was affected|", "it ended before" },
+	  "freeze ccm1: no registration, provider or existing call was affected|",
+	  "it ended before" },
 	{ IVR "c:kill 'ccm2:ctimanager' never(ivr, 'ProviderOutOfService', within '5s')",
 	  "kill ccm2:ctimanager: 3 links lost|", "ivr uses ccm1:ctimanager and ccm1:callmanager" },
 	{ THREE "c:kill 'ccm1' c:phone('1002'):wait_for_state 'IDLE' advance '1s'",
