@@ -230,11 +230,17 @@ static int help_or_search(int n, char **words, FILE *out, struct sim_error *err)
 	if (subject || sim_verb(SIM_ON_CLUSTER, words[0])) {
 		const bool command = n == 1 || *words[1] == '-' || !strcmp(words[0], "admin") ||
 				     (subject && sim_verb(subject, words[n > 2 ? 2 : 1]));
+		int status;
 
-		if (command || sim_topic_list(topic, SIM_TOPIC_HEADING, out) <= 0)
-			return topic_help(n, words, out, err);
-		fprintf(out, "\nFor the command, run 'rehome help %s'.\n", words[0]);
-		return 0;
+		if (!command && sim_topic_list(topic, SIM_TOPIC_HEADING, out) > 0) {
+			fprintf(out, "\nFor the command, run 'rehome help %s'.\n", words[0]);
+			return 0;
+		}
+		status = topic_help(n, words, out, err);
+		if (!command && !status)
+			fputs("To search the manual for these words instead, put them in quotes.\n",
+			      out);
+		return status;
 	}
 	sim_command_unknown(SIM_ON_CLUSTER, words[0], &unknown);
 	hint = strstr(unknown.text, "did you mean ");

@@ -163,6 +163,8 @@ START_TEST(an_installed_manual_is_searched_best_page_first)
 		"bin/rehome help zebra | diff expected -\n"
 		"bin/rehome help call zebra | grep guides/b.md\n"
 		"bin/rehome help call 1001 | grep 'usage: rehome call'\n"
+		"bin/rehome help call other | grep 'put them in quotes'\n"
+		"bin/rehome help 'call other' | grep guides/b.md\n"
 		"touch $doc/html/reference/verbs.html\n"
 		"bin/rehome help zebra | grep $doc/html/reference/verbs.html\n");
 }
