@@ -231,6 +231,12 @@ START_TEST(links_resolve_in_the_installed_manual)
 	ck_assert_int_eq(broken_links(pattern), 0);
 	ck_assert(rehome_wrote("share/doc/rehome/README.md", "](index.md)"));
 	ck_assert(rehome_wrote("share/doc/rehome/index.md", "](README.md)"));
+	ck_assert_int_eq(
+		shell("cd $1/share/doc/rehome/guides && "
+		      "grep -q \"^cp $1/share/rehome/examples/Ivr.java\" drill-application.md && "
+		      "! grep -rE --exclude=install.md '/usr/share/(rehome|java)|@PREFIX@' .",
+		      ""),
+		0);
 }
 END_TEST
 
