@@ -427,8 +427,10 @@ struct call *ctim_device_note_call(struct device *d, const CtiCallNotify *n)
 	}
 	if (n->has_gci)
 		c->gci = n->gci;
-	if (n->has_state)
+	if (n->has_state && n->state != c->state) {
 		c->state = n->state;
+		c->fresh = false; /* NewCall must give the first state (CAL-06) */
+	}
 	if (n->has_reason)
 		c->reason = n->reason;
 	if (n->has_outgoing)

@@ -432,7 +432,7 @@ static void tell_own_call(struct sdl_process *self, const struct sdl_signal *sig
 }
 
 /* What happens to a call before its line is in service is told then: as a snapshot, and as a new
- * call if it is one. */
+ * call if it is one and is still in its first state. */
 int ctim_device_on_call_notify(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct device *d = sdl_data(self);
