@@ -43,3 +43,13 @@ with rehome.Cluster("office.lua", timeout=120) as cluster:
         phone.hangup()
         call.wait_for_state("IDLE")
         phone.wait_for_state("IDLE")
+
+    # Since 0.3.0, the package has gateways and polls failover checks with `rehome why --check`.
+    if hasattr(cluster, "talk"):
+        cluster.expect_failover(provider, "PORT", "ccm3")
+        cluster.gateway("hq-gw").wait_for_node("ccm1")
+        preserved = cluster.talk("hq-gw", "5551003")
+        dropped = cluster.talk("branch-gw", "5551002")
+        cluster.kill("ccm1:callmanager")
+        dropped.expect_dropped()
+        preserved.expect_preserved(within=1)

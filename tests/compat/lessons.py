@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from urllib.request import ProxyHandler, Request, build_opener
 
 QUESTIONS = json.loads(Path("questions.json").read_bytes())
+GRADED = [question for question, _, _ in QUESTIONS if question[5:] != ["setting"]]
 
 
 def fill_store() -> list[tuple[str, str]]:
@@ -23,6 +24,7 @@ def fill_store() -> list[tuple[str, str]]:
         text = json.dumps(question, separators=(",", ":"))
         row = db.execute("INSERT INTO question(id, lesson, clause, solution) VALUES (?, ?, ?, ?)",
                          (text, question[0].removesuffix(".lua"), clause, solution)).lastrowid
+        solution = solution or "a"  # a setting has none
         wrong = solution[::-1] if question[3] else "b" if solution == "a" else "a"
         db.executemany("INSERT INTO answer VALUES (?, ?, ?)", [(1, row, solution), (2, row, wrong)])
     db.commit()
@@ -43,9 +45,10 @@ def check(link: str, students: list[tuple[str, str]]) -> None:
     for (name, secret), points in zip(students, (100, 0)):
         own = [row for row in rows if row["name"].lstrip("'") == name]
         assert len(own) == len(QUESTIONS), (name, len(own))
-        assert all(row["given"] and int(row["points"]) == points for row in own), own
+        assert all(row["given"] for row in own), own
+        assert [int(row["points"]) for row in own if row["points"]] == [points] * len(GRADED), own
         for lesson in json.loads(get(secret, "/lessons"))["lessons"]:
-            count = sum(row[0][0] == lesson["name"] + ".lua" for row in QUESTIONS)
+            count = sum(question[0] == lesson["name"] + ".lua" for question in GRADED)
             assert lesson["points"] == (count * points if count else None), lesson
 
 

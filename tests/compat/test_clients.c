@@ -4,11 +4,16 @@
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
 
-/* The scenarios run Ivr.class on the released jtapi.jar, which finds rehome in PATH. */
-static void run_drill(int release, const char *folder, const char *options)
+static void require_java(void)
 {
 	if (system("command -v java >/dev/null"))
 		suite_skip("no Java for the released jar; scripts/setup --tests installs it");
+}
+
+/* The scenarios run Ivr.class on the released jtapi.jar, which finds rehome in PATH. */
+static void run_drill(int release, const char *folder, const char *options)
+{
+	require_java();
 	released_enter(released_commits[release]);
 	released_sh("rehome run %s --host=real --allow-spawn --no-report %s >log && "
 		    "grep -qE '^(2|verdict:) passed' log || { cat log; false; }",
@@ -44,16 +49,28 @@ START_TEST(the_released_python_package_handles_calls_after_a_failover)
 }
 END_TEST
 
+START_TEST(the_conformance_kit_reads_a_released_log)
+{
+	require_java();
+	released_enter(released_commits[_i]);
+	released_sh("kit=$(dirname '%s')/rehome-conformance.jar; "
+		    "python3 -S \"$SOURCE\"/tests/compat/conformance.py \"$kit\" conformance.log",
+		    rehome_program);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
 		RELEASED_CASE(the_released_jar_passes_the_saved_drill_scenarios,
 			      RELEASE_0_1_0_SECOND),
-		RELEASED_CASE(the_released_jar_passes_a_drill_scenario_through_the_relay,
-			      RELEASE_0_2_0),
-		RELEASED_CASE(the_relay_answers_the_released_lines_as_before, RELEASE_0_2_0),
+		RELEASED_RANGE(the_released_jar_passes_a_drill_scenario_through_the_relay,
+			       RELEASE_0_2_0, RELEASE_0_2_0),
+		RELEASED_RANGE(the_relay_answers_the_released_lines_as_before, RELEASE_0_2_0,
+			       RELEASE_0_2_0),
 		RELEASED_CASE(the_released_python_package_handles_calls_after_a_failover,
 			      RELEASE_0_1_0_SECOND),
+		RELEASED_CASE(the_conformance_kit_reads_a_released_log, RELEASE_0_3_0),
 	};
 
 	return suite_main(argc, argv, "compat/test_clients", cases,

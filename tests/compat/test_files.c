@@ -1,6 +1,7 @@
 /* The files that the releases wrote open whole. */
 #include <glob.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tests/lib/released.h"
@@ -10,11 +11,11 @@
 
 /* In an order in which they can be imported. */
 #define KINDS                                                                                      \
-	"node service group location srst devicepool partition searchspace dialrules number "      \
+	"location node service group srst devicepool partition searchspace dialrules number "      \
 	"pickupgroup phone port routepoint voicemailport line linegroup huntlist huntpilot "       \
 	"sipprofile siptrunk gateway routegroup localroutegroup poolroutegroup routelist "         \
 	"parknumber routepattern translation voicemailpilot groupmember parameter usergroup "      \
-	"enduser applicationuser membership controlled"
+	"enduser applicationuser membership controlled application"
 /* Runs a shell command with $k set to each kind that the release exported. */
 #define EACH_KIND(command) "for k in " KINDS "; do [ ! -f exports/$k.csv ] || " command "; done; "
 
@@ -29,6 +30,7 @@ static const struct {
 	  "ctip_6001", "DeviceOutOfService", "5 programs from their event logs, 1 fault" },
 	{ 9, "", "SEPC", "sepc", "SipInvite", "7 programs from their event logs, 1 fault" },
 	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 6 faults" },
+	{ 10, "", "SEPC", "sepc", "SipInvite", "8 programs from their event logs, 2 faults" },
 };
 
 /* Every row of the released exports is in the database, which may have gained rows and columns.
@@ -130,6 +132,98 @@ START_TEST(a_lesson_is_graded_and_appended_to_the_released_grades)
 }
 END_TEST
 
+START_TEST(a_lesson_shows_its_steps_and_exports_the_same_grades)
+{
+	static const char take[] = "lesson ./lesson.lua --answers answers.txt --student";
+
+	released_enter(released_commits[_i]);
+	ck_assert_int_eq(rehome_run("%s s1 --export now.json", take), 1);
+	rehome_tells((const char *[]){
+		"The first crash", "The phone's group lists ccm1, and then ccm2.\n\n",
+		"Where does the phone register?", "It is the next member of the group.",
+		"The second crash", "Which node follows ccm2?", "Only ccm3 is still running.",
+		NULL });
+	rehome_write("compare.py",
+		     "import json\n"
+		     "old, new = (json.load(open(f)) for f in ('grades.json', 'now.json'))\n"
+		     "rows = zip(old.pop('answers'), new.pop('answers'), strict=True)\n"
+		     "for then, now in (old, new), *rows:\n"
+		     "  assert then.items() <= now.items(), now\n");
+	released_sh("python3 -S compare.py; cp grades.csv before.csv");
+	ck_assert_int_eq(rehome_run("%s s2 --export grades.csv", take), 1);
+	released_sh("sed '1d; s/^s1/s2/' before.csv | cat before.csv - | diff - grades.csv");
+}
+END_TEST
+
+START_TEST(lesson_scores_are_listed_and_survive_an_update)
+{
+	released_enter(released_commits[_i]);
+	setenv("XDG_STATE_HOME", rehome_place, 1);
+	rehome_write("compare.py", "import json, sys\n"
+				   "scores = json.load(open('lessons.json'))['points']\n"
+				   "scores['01-callmanager-dies'] = int(sys.argv[1])\n"
+				   "listed = {row['name']: row['points'] for row in "
+				   "json.load(sys.stdin) if row['done']}\n"
+				   "assert listed == scores, listed\n");
+	released_sh("mkdir -p rehome; cp lessons.json rehome; rehome lesson --json | python3 -S "
+		    "compare.py 233");
+	released_sh("printf '2\\n2\\n4 2 3 1\\n' | rehome lesson 01-callmanager-dies >log; "
+		    "rehome lesson --json | python3 -S compare.py 300");
+}
+END_TEST
+
+/* Each edit makes one check false, so a check that no longer checks anything is noticed. */
+START_TEST(the_failover_checks_pass_on_the_released_database)
+{
+	static const struct {
+		const char *edit;
+		int line;
+	} mistakes[] = {
+		{ "s/RINGING/ONHOLD/", 11 },
+		{ "s/5551002/5559999/", 16 },
+		{ "/^expect_failover/s/ccm2/ccm3/", 18 },
+		{ "s/^mgcp:expect_preserved/h323:expect_preserved/", 19 },
+		{ "s/^h323:expect_dropped/mgcp:expect_dropped/", 20 },
+		{ "/^c:gateway/s/ccm2/ccm1/", 21 },
+	};
+	char place[32];
+
+	released_enter(released_commits[_i]);
+	DONE("run failover.lua --strict --no-report");
+	for (size_t i = 0; i < sizeof(mistakes) / sizeof(mistakes[0]); i++) {
+		released_sh("sed '%s' failover.lua >wrong.lua", mistakes[i].edit);
+		ck_assert_int_eq(rehome_run("run wrong.lua --no-report"), 1);
+		snprintf(place, sizeof(place), "wrong.lua:%d: ", mistakes[i].line);
+		rehome_says(place);
+	}
+}
+END_TEST
+
+/* A film is stored only in a report, with the scripts that play it. Rehome never reads it back,
+ * but must still find the signals in that page. */
+START_TEST(a_report_that_has_a_film_opens_without_its_bundle)
+{
+	released_enter(released_commits[_i]);
+	released_sh("tar -xOf bundles.tar.xz story-virtual-1/report.html "
+		    ">report.html; "
+		    "tar -xOf bundles.tar.xz story-real-1/report.html >other.html");
+	ck_assert(rehome_wrote("report.html", "id=\"film-data\">{\"since\":0,"));
+	DONE("ladder report.html --device SEPC --svg ladder.svg");
+	ck_assert(rehome_wrote("ladder.svg", "SipInvite"));
+	DONE("compare report.html other.html");
+}
+END_TEST
+
+START_TEST(status_prints_the_film_that_the_release_printed)
+{
+	released_enter(released_commits[_i]);
+	released_sh("cp film.txt film.transcript");
+	DONE("run film.transcript --rewrite --no-report");
+	released_sh("tail -n 1 film.transcript >now.json; "
+		    "python3 -S \"$SOURCE\"/tests/compat/film.py film.json now.json");
+}
+END_TEST
+
 START_TEST(a_transcript_passes)
 {
 	released_enter(released_commits[_i]);
@@ -144,6 +238,7 @@ START_TEST(a_saved_audit_scenario_shows_its_finding)
 		[RELEASE_0_1_0_SECOND] = { "finding-1.lua:28: MGR-09:",
 					   "finding-2.lua:25: CTF-01:" },
 		[RELEASE_0_2_0] = { "finding-1.lua:29: MGR-09:", "finding-2.lua:26: CTF-01:" },
+		[RELEASE_0_3_0] = { "finding-1.lua:32: MGR-09:", "finding-2.lua:29: CTF-01:" },
 	};
 
 	released_enter(released_commits[_i]);
@@ -164,7 +259,11 @@ START_TEST(an_audit_baseline_keeps_its_findings_and_keys)
 		     "unchanged = new['baseline']['unchanged']\n"
 		     "assert len(unchanged) == len(old['findings']) > 0, new['baseline']\n"
 		     "new['findings'] += unchanged\n"
+		     "new['decisions'] = json.load(open('plain.json'))['decisions']\n"
 		     "json.dump(new, open('all.json', 'w'))\n");
+	/* With a baseline, only the new findings have decisions. */
+	released_sh(
+		"rehome audit --database cluster.db --no-report --json >plain.json || [ $? = 1 ]");
 	released_sh("xz -d baseline.json.xz; rehome audit --database cluster.db --no-report --json "
 		    "--baseline baseline.json >now.json; python3 -S compare.py; "
 		    "python3 -S \"$SOURCE\"/tests/compat/json_keys.py baseline.json all.json");
@@ -229,8 +328,13 @@ int main(int argc, char **argv)
 		RELEASED_CASE(a_saved_audit_scenario_shows_its_finding, RELEASE_0_1_0_SECOND),
 		RELEASED_CASE(an_audit_baseline_keeps_its_findings_and_keys, RELEASE_0_2_0),
 		RELEASED_CASE(a_class_resumes_with_its_links_students_and_grades, RELEASE_0_2_0),
-		RELEASED_CASE(axl_returns_the_objects_that_were_added_through_it,
-			      RELEASE_0_1_0_SECOND),
+		RELEASED_RANGE(axl_returns_the_objects_that_were_added_through_it,
+			       RELEASE_0_1_0_SECOND, RELEASE_0_2_0),
+		RELEASED_CASE(a_lesson_shows_its_steps_and_exports_the_same_grades, RELEASE_0_3_0),
+		RELEASED_CASE(lesson_scores_are_listed_and_survive_an_update, RELEASE_0_3_0),
+		RELEASED_CASE(the_failover_checks_pass_on_the_released_database, RELEASE_0_3_0),
+		RELEASED_CASE(a_report_that_has_a_film_opens_without_its_bundle, RELEASE_0_3_0),
+		RELEASED_CASE(status_prints_the_film_that_the_release_printed, RELEASE_0_3_0),
 		SUITE_CASE_WITH(transcripts_keep_their_event_order, rehome_set_up,
 				rehome_tear_down),
 		CASE(the_keys_and_the_stored_password_open_an_encrypted_connection),

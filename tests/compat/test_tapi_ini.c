@@ -110,7 +110,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		RELEASED_CASE(released_settings_keep_their_meaning, RELEASE_0_2_0),
+		RELEASED_RANGE(released_settings_keep_their_meaning, RELEASE_0_2_0, RELEASE_0_2_0),
 	};
 
 	if (argc == 3 && !strcmp(argv[1], "--print")) {

@@ -292,11 +292,12 @@ END_TEST
 
 START_TEST(a_lesson_without_steps_is_played_one_fault_at_a_time)
 {
-	char path[PATH_MAX + 30];
+	char path[PATH_MAX + 50];
 	glob_t files;
 
-	snprintf(path, sizeof(path), "%s/tests/compat/*/lesson.lua", console_page_root);
-	ck_assert_int_eq(glob(path, 0, NULL, &files), 0);
+	snprintf(path, sizeof(path), "%s/tests/compat/{68d249a,1d5cae2a}/lesson.lua",
+		 console_page_root);
+	ck_assert_int_eq(glob(path, GLOB_BRACE, NULL, &files), 0);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		begin(files.gl_pathv[i]);
 		browser_shows(FLOW ".includes('is about to be killed')");

@@ -5,17 +5,19 @@
 #include "tests/lib/rehome.h"
 
 /* Indexes of released_commits. */
-enum { RELEASE_0_1_0_FIRST, RELEASE_0_1_0_SECOND, RELEASE_0_2_0, RELEASES };
+enum { RELEASE_0_1_0_FIRST, RELEASE_0_1_0_SECOND, RELEASE_0_2_0, RELEASE_0_3_0, RELEASES };
 
 /* The folders of tests/compat, oldest first. */
 extern const char *const released_commits[RELEASES];
 
-/* A case that runs with each index of released_commits in _i, from the release `first` on. */
-#define RELEASED_CASE(t, first)                                                                    \
+/* A case that runs with each index of released_commits in _i, from `first` to `last`. */
+#define RELEASED_RANGE(t, first, last)                                                             \
 	{                                                                                          \
 		.name = #t, .test = (t), .setup = rehome_set_up, .teardown = rehome_tear_down,     \
-		.loop_from = (first), .loop_to = RELEASES                                          \
+		.loop_from = (first), .loop_to = (last) + 1                                        \
 	}
+/* The same, up to the latest release. */
+#define RELEASED_CASE(t, first) RELEASED_RANGE(t, first, RELEASES - 1)
 
 /* After rehome_set_up(): copies a release's files into the test's directory and makes that the
  * working directory. Archives stay packed. $SOURCE becomes the root of the source tree. */

@@ -114,6 +114,14 @@ START_TEST(every_row_of_version_7_keeps_its_values)
 }
 END_TEST
 
+START_TEST(every_row_of_version_9_keeps_its_values)
+{
+	unpack("7db930c9", "");
+	unpack("7db930c9", ".v9.bak"); /* only an upgrade would write it */
+	keeps_every_row(9);
+}
+END_TEST
+
 /* No release wrote versions 3, 4, 6 and 8, so they are made from an earlier release. */
 static void take_version(int version)
 {
@@ -420,6 +428,7 @@ int main(int argc, char **argv)
 		CASE(every_released_row_keeps_its_values),
 		CASE(every_row_of_version_5_keeps_its_values),
 		CASE(every_row_of_version_7_keeps_its_values),
+		CASE(every_row_of_version_9_keeps_its_values),
 		{ .name = "version_5_is_marked_if_an_import_may_have_left_something_out",
 		  .test = version_5_is_marked_if_an_import_may_have_left_something_out,
 		  .setup = set_up,

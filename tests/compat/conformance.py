@@ -1,0 +1,50 @@
+"""Checks that the conformance kit reads all of a released log, and can compare it with its own.
+
+usage: conformance.py KIT LOG
+"""
+import html
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+
+def facts(flow: str) -> list[str]:
+    """Returns the steps, events, fields, times and exceptions of a flow in a log."""
+    found = []
+    for line in re.sub(r",\n +", ", ", flow).splitlines():
+        keyword, _, text = line.partition(" ")
+        if keyword == "all":
+            found += text.split(", ")
+        elif keyword in ("state", "times"):
+            found += text.split()
+        elif keyword not in ("", "checksum"):
+            found.append(line)
+    return found
+
+
+def shown(section: str) -> str:
+    """Returns the last cell of each row, which is the log's column or is common to both logs."""
+    return " ".join(html.unescape(re.sub("<[^>]*>", "", row.rpartition("<td")[2].partition(">")[2]))
+                    for row in section.splitlines()) + " "
+
+
+def main(kit: str, log: str) -> None:
+    command = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", kit,
+               "compare", log, "--html", "page.html"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    # Status 1 means that a flow differs, which a corrected result can cause.
+    assert result.returncode in (0, 1), result.stdout + result.stderr
+    page = Path("page.html").read_text(encoding="utf-8")
+    sections = dict(re.findall("<summary>(.*?)</summary>(.*?)</details>", page, re.DOTALL))
+    flows = Path(log).read_text(encoding="utf-8").split("\nflow ")[1:]
+    assert flows, f"{log} has no flow"
+    for flow in flows:
+        name, _, body = flow.partition("\n")
+        assert name in sections, f"{name} was not compared:\n{result.stdout}"
+        lost = [fact for fact in facts(body) if f" {fact} " not in shown(sections[name])]
+        assert not lost, (name, lost)
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
