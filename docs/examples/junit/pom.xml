@@ -28,7 +28,7 @@
     <dependency>
       <groupId>rehome</groupId>
       <artifactId>jtapi</artifactId>
-      <version>0.3.0</version>
+      <version>0.4.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
