@@ -181,10 +181,10 @@ START_TEST(only_the_compatibility_page_names_commits)
 }
 END_TEST
 
-START_TEST(the_compatibility_page_is_short)
+START_TEST(the_upgrading_page_is_short)
 {
-	ck_assert_msg(shell("test $(wc -l <docs/reference/compatibility.md) -lt 150", "") == 0,
-		      "keep docs/reference/compatibility.md under 150 lines; move rules to "
+	ck_assert_msg(shell("test $(wc -l <docs/reference/upgrading.md) -lt 150", "") == 0,
+		      "keep docs/reference/upgrading.md under 150 lines; move rules to "
 		      "reference pages");
 }
 END_TEST
@@ -287,7 +287,7 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(a_wrong_tutorial_fails, set_up, rehome_tear_down),
 		SUITE_CASE(the_index_lists_every_page),
 		SUITE_CASE(only_the_compatibility_page_names_commits),
-		SUITE_CASE(the_compatibility_page_is_short),
+		SUITE_CASE(the_upgrading_page_is_short),
 		SUITE_CASE(the_manual_is_short),
 		SUITE_CASE(the_pages_that_the_source_names_exist),
 		SUITE_CASE(links_resolve_in_the_source_tree),
