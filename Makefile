@@ -58,14 +58,15 @@ GEN_O := $(patsubst common/proto/%.proto,$B/gen/%.pb-c.o,$(PROTO))
 # The database's schema, as lines of a C string.
 SQL_INC := $(patsubst common/db/%.sql,$B/gen/%.sql.inc,$(wildcard common/db/*.sql))
 
-in_sim = $(wildcard $(addprefix sim/*/,$(1)) $(addprefix sim/*/*/,$(1)) $(addprefix sim/tools/explore/*/,$(1)))
+# The windows folder of the benchmark is not compiled here.
+in_sim = $(filter-out sim/verify/bench/windows/%,$(wildcard $(foreach d,* */* */*/*,$(addprefix sim/$d/,$(1)))))
 
 # Pages, likewise: that of a run's report, and page/FOLDER/NAME of the others; and scenarios of the benchmarks.
 PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html sim/report/*.css \
             sim/report/*.js)) \
             $(patsubst sim/%,$B/gen/page/%.inc,$(filter-out sim/report/%,$(call in_sim,*.html *.css *.js \
-            *.svg *.wsdl) $(wildcard $(addprefix sim/tools/bench/*.,lua java xml cfg) \
-            sim/tools/bench/windows/*.c)))
+            *.svg *.wsdl) $(wildcard $(addprefix sim/verify/bench/*.,lua java xml cfg) \
+            sim/verify/bench/windows/*.c)))
 # The pages that `rehome reference` prints.
 PAGE_INC += $(patsubst %,$B/gen/page/%.inc,$(wildcard $(patsubst %,docs/reference/%.md,topologies events codes parameters)))
 GENERATED = $(GEN_H) $(SQL_INC) $(PAGE_INC) $B/gen/sonames.h
@@ -93,7 +94,7 @@ TESTLIB := $(call obj,$(filter-out $(wildcard tests/*/test_*.c tests/fuzz/*.c),$
 # Targets of libFuzzer: tests/fuzz/fuzz_NAME.c; see scripts/fuzz.
 FUZZERS := $(patsubst tests/fuzz/%.c,$B/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
 # Applications that ship with the cluster: sim/apps/NAME/main.c; see docs/reference/applications.md.
-APPS := $(shell sed -n 's/^APP_KIND(\(.*\))$$/\1/p' sim/app/kind.def)
+APPS := $(shell sed -n 's/^APP_KIND(\(.*\))$$/\1/p' sim/apps/framework/kind.def)
 PROGRAMS := $B/rehome $B/callmanager $B/ctimanager $B/phones $B/ctiapp $B/management $(APPS:%=$B/%)
 
 # Manual pages and the completion of bash, from the programs' own tables.
@@ -165,7 +166,7 @@ $B/%.a:
 $B/callmanager: $B/obj/callmanager/main.o $(call plain,$(LIB_callmanager)) $(PLAIN_BASE)
 $B/ctimanager: $B/obj/ctimanager/main.o $(call plain,$(LIB_ctimanager)) $(PLAIN_BASE)
 $B/phones: $B/obj/sim/phone/main.o $(call plain,$(LIB_sim) $(LIB_callmanager)) $(PLAIN_BASE)
-$B/ctiapp: $B/obj/sim/app/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
+$B/ctiapp: $B/obj/sim/apps/framework/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
 $(APPS:%=$B/%): $B/%: $B/obj/sim/apps/%/main.o $(call plain,$(LIB_sim) $(LIB_client)) $(PLAIN_BASE)
 $B/webdialer: $(call plain,$(LIB_ctimanager))
 $B/webdialer $B/management: LIBS += $(XMLLIBS)
@@ -227,9 +228,9 @@ $B/version: $(if $(filter $(VERSION),$(shell cat $B/version 2>/dev/null)),,new-v
 # Code is optimized according to the time that programs spend in it: -O1 compiles in three quarters of the
 # time of -O2, and -Og in half. A value of OPT from the command line applies to everything.
 below = $(filter $(1:%=%/%),$(SRC_common) $(SRC_sdl) $(SRC_callmanager) $(SRC_ctimanager) $(SRC_sim))
-SRC_commands := $(filter-out $(call below,$(addprefix sim/tools/,bench bridge relay)), \
-                $(call below,$(addprefix sim/,admin apps cli manage report script tools topology verb web)))
-SRC_harness := $(call below,common/db common/sql $(addprefix sim/,app base host outside phone state))
+SRC_commands := $(filter-out $(call below,sim/apps/framework sim/tools/bridge sim/tools/relay), \
+                $(call below,$(addprefix sim/,admin apps cli manage report script tools topology verb verify/explore web)))
+SRC_harness := $(call below,common/db common/sql $(addprefix sim/,apps/framework base host outside phone state))
 # These run for every signal.
 SRC_hot := $(call below,common/base common/msg sdl/core sdl/link sdl/virt)
 ifeq ($(origin OPT),file)
@@ -255,7 +256,7 @@ $(3): private PRECOMPILED := -include $(1).h
 endef
 ifneq ($(PRECOMPILE),0)
 SRC_engine := $(SRC_cti) $(filter-out $(SRC_commands) $(if $(HOT_OPT),$(SRC_hot)), \
-              $(call below,sdl callmanager ctimanager $(addprefix sim/,app host media outside phone state tools watch)))
+              $(call below,sdl callmanager ctimanager $(addprefix sim/,apps host media outside phone state tools verify)))
 $(eval $(call precompile,$B/obj/prefix/engine,sdl/prefix.h,$(call obj,$(SRC_engine))))
 $(eval $(call precompile,$B/plain/obj/prefix,sdl/prefix.h,$(call plain_obj,$(MUTATED))))
 $(eval $(call precompile,$B/obj/prefix/commands,sim/verb/prefix.h,$(call obj,$(SRC_commands))))

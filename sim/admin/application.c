@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "common/db/db_site.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/places.h"
 #include "sim/topology/app_spec.h"
 

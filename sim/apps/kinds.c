@@ -1,15 +1,15 @@
 /* The applications that ship with the cluster. */
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 
 #include <string.h>
 
 #define APP_KIND(name) extern const struct sim_app_kind sim_##name;
-#include "sim/app/kind.def"
+#include "sim/apps/framework/kind.def"
 #undef APP_KIND
 
 static const struct sim_app_kind *const kinds[] = {
 #define APP_KIND(name) &sim_##name,
-#include "sim/app/kind.def"
+#include "sim/apps/framework/kind.def"
 #undef APP_KIND
 	NULL,
 };

@@ -12,7 +12,7 @@
 
 #include "sim/admin/admin.h"
 #include "sim/cli/completion.h"
-#include "sim/tools/bench/bench.h"
+#include "sim/verify/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/bridge/recorded.h"
 #include "sim/tools/call/call.h"
@@ -29,7 +29,7 @@
 #include "sim/verb/supervisor.h"
 #include "sim/tools/audit/audit.h"
 #include "sim/tools/drill/drill.h"
-#include "sim/tools/explore/explore.h"
+#include "sim/verify/explore/explore.h"
 #include "sim/tools/import/import.h"
 #include "sim/tools/lesson/lesson.h"
 #include "sim/tools/replay/replay.h"

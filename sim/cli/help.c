@@ -12,7 +12,7 @@
 #include "sim/cli/cli.h"
 #include "sim/cli/section.h"
 #include "sim/cli/topic.h"
-#include "sim/tools/bench/bench.h"
+#include "sim/verify/bench/bench.h"
 #include "sim/tools/bridge/bridge.h"
 #include "sim/tools/call/call.h"
 #include "sim/verb/usage.h"

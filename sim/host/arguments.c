@@ -10,7 +10,7 @@
 
 #include "common/base/srst.h"
 #include "sdl/real.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/topology/topology.h"
 
 __attribute__((format(printf, 2, 3))) static void add(struct arguments *a, const char *format, ...)

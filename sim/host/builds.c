@@ -29,7 +29,7 @@ bool sim_builds_differ(const char *folder, char *names, size_t size)
 	static const char *const programs[] = {
 		"callmanager", "ctimanager", "phones", "ctiapp", "management",
 #define APP_KIND(name) #name,
-#include "sim/app/kind.def"
+#include "sim/apps/framework/kind.def"
 	};
 	size_t n = 0;
 

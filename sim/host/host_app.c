@@ -7,7 +7,7 @@
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/clock/rate.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/wan.h"

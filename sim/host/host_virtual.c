@@ -13,7 +13,7 @@
 #include "ctimanager/ctimanager.h"
 #include "sdl/database.h"
 #include "sdl/virt.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/host/arguments.h"
 #include "sim/host/busy.h"
 #include "sim/host/fault/replication.h"

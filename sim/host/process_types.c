@@ -7,7 +7,7 @@
 
 #include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
-#include "sim/app/app.h"
+#include "sim/apps/framework/app.h"
 #include "sim/host/management.h"
 #include "sim/phone/phones.h"
 

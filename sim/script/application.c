@@ -10,7 +10,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/data.h"
 #include "sim/topology/nearest.h"
 #include "sim/script/fiber.h"

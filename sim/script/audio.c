@@ -8,7 +8,7 @@
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
 #include "common/rtp/tone.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

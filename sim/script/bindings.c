@@ -17,7 +17,7 @@
 #include "sim/verb/device_number.h"
 #include "sim/verb/outside.h"
 #include "sim/base/wrap.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/names.h"

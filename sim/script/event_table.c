@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sdl/view/fields.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"
 #include "sim/script/option.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/wrap.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/refusal.h"
 
 #define FIBERS_MAX 1000

@@ -8,7 +8,7 @@
 #include "common/msg/released.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"

@@ -8,7 +8,7 @@
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 #include "sim/base/nearest.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/matcher.h"

@@ -4,7 +4,7 @@
  * nothing prints an address, there is no bytecode, no finaliser and no weak table. Instructions,
  * memory and what C does for them are bounded, and no pcall swallows the end: what one call may do is
  * refused by its size, what many do is charged as if it were instructions. */
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/matcher.h"
 #include "sim/script/sandbox.h"
 

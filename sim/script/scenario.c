@@ -12,7 +12,7 @@
 #include "sim/clock/rate.h"
 #include "sim/host/clock_check.h"
 #include "sim/host/pace.h"
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/report/chart.h"
 #include "sim/script/fiber.h"
 #include "sim/script/live_trace.h"

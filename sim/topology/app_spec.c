@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/nearest.h"
 #include "sim/topology/topology.h"
 

@@ -21,7 +21,7 @@ struct sim_app_spec {
 	 * clear. */
 	const char *key;
 	/* "JTAPI", "TAPI", "DIRECT" (MGR-11): an application that does what verbs tell it; or one that ships
-	 * with the cluster (sim/app/kind.h): "autoattendant" ... NULL = JTAPI. */
+	 * with the cluster (sim/apps/framework/kind.h): "autoattendant" ... NULL = JTAPI. */
 	const char *kind;
 	const char *config;	 /* of a kind that ships: sim_app_file_find; NULL = none */
 	const char *config_text; /* replaces the contents of the file that config names; or NULL */

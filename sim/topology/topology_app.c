@@ -1,6 +1,6 @@
 /* The applications of a topology: apps = { aa = { kind = "autoattendant", ... } }. */
 #include "sim/topology/topology_reader.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/places.h"
 #include "sim/topology/app_spec.h"
 #include "sim/topology/nearest.h"

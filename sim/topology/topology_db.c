@@ -12,7 +12,7 @@
 #include "common/db/db_name.h"
 #include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/places.h"
 #include "sim/topology/site.h"
 #include "sim/topology/topology_bulk.h"

@@ -1,4 +1,4 @@
-/* The `predicted` command, which sim/watch/watch_predicted.c checks later from the event log. */
+/* The `predicted` command, which sim/verify/invariants/watch_predicted.c checks later from the event log. */
 #include "sim/verb/predicted.h"
 
 #include <fnmatch.h>

@@ -1,7 +1,7 @@
 /* What verbs can be about. */
 #include <string.h>
 
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/verb/verb.h"
 
 static const struct sim_subject_def subjects[SIM_SUBJECTS] = {

@@ -9,7 +9,7 @@
 #include "sim/host/fault/power.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/outside_peer.h"
-#include "sim/watch/rest.h"
+#include "sim/verify/invariants/rest.h"
 #include "sim/verb/power.h"
 
 #define READY_NS 20000000000LL

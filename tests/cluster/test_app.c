@@ -8,7 +8,7 @@
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/app/app.h"
+#include "sim/apps/framework/app.h"
 #include "sim/media/media.h"
 
 #define CALL   (UINT64_C(1) << 32 | 17)

@@ -12,7 +12,7 @@
 #include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/app/app.h"
+#include "sim/apps/framework/app.h"
 
 #define PHONE "SEP000000000001"
 /* Where calls of the route point go: CFOF, CFNA. */

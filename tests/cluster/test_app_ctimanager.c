@@ -7,7 +7,7 @@
 
 #include "common/base/cti_error.h"
 #include "common/msg/address.h"
-#include "sim/app/app.h"
+#include "sim/apps/framework/app.h"
 
 #define IVR "ivr"
 

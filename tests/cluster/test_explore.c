@@ -1,7 +1,7 @@
 /* Exploration: a seed means the same life each time; a known mistake is found, and shrinks to a
  * scenario that fails in the same way. */
 #include "callmanager/call/leg.h"
-#include "sim/tools/explore/explore_private.h"
+#include "sim/verify/explore/explore_private.h"
 #include "tests/lib/suite.h"
 
 #include <glob.h>
@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
-#include "sim/tools/explore/shrink.h"
+#include "sim/verify/explore/shrink.h"
 #include "sim/script/script.h"
 
 #define SEEDS 40

@@ -1,6 +1,6 @@
 /* Each kind of recovery is interrupted at its signals, under all invariants. The test takes a sample
  * of the cases; REHOME_INTERRUPT_EVERY=1 runs all of them. */
-#include "sim/tools/explore/shrink.h"
+#include "sim/verify/explore/shrink.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Seeds that are checked against a model: they pass, and each of their invariants can fail. */
-#include "sim/tools/explore/explore_private.h"
+#include "sim/verify/explore/explore_private.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"
 
@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
-#include "sim/tools/explore/shrink.h"
+#include "sim/verify/explore/shrink.h"
 
 static struct plan plan;
 

@@ -3,7 +3,7 @@
 #include "common/base/mutant.h"
 #include "sim/cli/cli.h"
 #include "sim/script/script.h"
-#include "sim/tools/explore/trial.h"
+#include "sim/verify/explore/trial.h"
 #include "tests/lib/suite.h"
 
 #include <stdio.h>

@@ -11,7 +11,7 @@
 #include "sim/host/fault/fault.h"
 #include "sim/state/mesh.h"
 #include "sim/verb/verb.h"
-#include "sim/watch/watch_private.h"
+#include "sim/verify/invariants/watch_private.h"
 
 #define SECOND_NS INT64_C(1000000000)
 

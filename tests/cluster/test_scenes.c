@@ -11,8 +11,8 @@
 #include "common/log/alarm.h"
 #include "common/msg/signal.h"
 #include "sim/script/script.h"
-#include "sim/tools/explore/trial.h"
-#include "sim/watch/watch.h"
+#include "sim/verify/explore/trial.h"
+#include "sim/verify/invariants/watch.h"
 #include "tests/lib/sweep.h"
 
 #define SCENES	"tests/cluster/scenes/"

@@ -4,7 +4,7 @@
 #include "common/msg/messages.h"
 #include "common/msg/released.h"
 #include "sdl/link/link_admin.h"
-#include "sim/tools/explore/trial.h"
+#include "sim/verify/explore/trial.h"
 #include "tests/lib/cluster.h"
 #include "tests/lib/suite.h"
 

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/actions.h"
 #include "tests/lib/scenario.h"
 #include "tests/lib/suite.h"

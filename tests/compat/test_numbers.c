@@ -8,7 +8,7 @@
 #include "common/base/cti_error.h"
 #include "sdl/core/record_ring.h"
 #include "sdl/link/frame.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/apps/desk/desk.h"
 #include "sim/host/host.h"
 #include "sim/host/process_types.h"

@@ -75,7 +75,7 @@ START_TEST(the_busy_recovery_fails_if_calls_are_not_preserved)
 {
 	static const char *const mutants[] = { "nothing-preserved", "phone-moves-streaming" };
 	char text[8000] = "local N = 50\n";
-	FILE *f = fopen("sim/tools/bench/busy.lua", "re");
+	FILE *f = fopen("sim/verify/bench/busy.lua", "re");
 
 	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
 	fclose(f);

@@ -87,7 +87,7 @@ END_TEST
 START_TEST(the_report_of_a_large_run_is_small_and_has_all_faults)
 {
 	char text[4000] = "local N = 2000\n";
-	FILE *f = fopen("sim/tools/bench/report.lua", "re");
+	FILE *f = fopen("sim/verify/bench/report.lua", "re");
 
 	ck_assert(f && fread(text + strlen(text), 1, sizeof(text) - 20, f) > 0);
 	fclose(f);

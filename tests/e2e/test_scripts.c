@@ -30,7 +30,7 @@ static void set_up(void)
 	ck_assert_int_eq(chdir(dir), 0);
 	ck_assert_int_eq(
 		run("mkdir -p scripts docs/internals build tests/unit build/tests/unit sdl/core "
-		    "callmanager sim/base sim/app sim/apps/ivr && git init -q . 2>&1"),
+		    "callmanager sim/base sim/apps/framework sim/apps/ivr && git init -q . 2>&1"),
 		0);
 	ck_assert_int_eq(setenv("ROOT", root, 1), 0);
 	/* make asan and scripts/coverage export their own build directory. */
@@ -122,14 +122,14 @@ static const struct {
 	  "behaviour keeps no writable data", "is writable (.bss)" },
 	{ "sdl/core/a.c", "const char *names[] = { \"a\" };\n", true,
 	  "behaviour keeps no writable data", "names is writable (.data" },
-	{ "sim/app/a.c", CALLS("f", "rand"), true, "behaviour reaches no clock",
-	  "sim/app/a.c: calls rand" },
+	{ "sim/apps/framework/a.c", CALLS("f", "rand"), true, "behaviour reaches no clock",
+	  "sim/apps/framework/a.c: calls rand" },
 	{ "sim/apps/ivr/page.c", CALLS("f", "getpid"), true, "behaviour reaches no clock",
 	  "sim/apps/ivr/page.c: calls getpid" },
 	{ "sim/apps/ivr/a.c", CALLS("f", "sqlite3_step"), true, "behaviour reaches no clock",
 	  "sim/apps/ivr/a.c: calls sqlite3_step" },
-	{ "sim/app/a.c", "int n;\n", true, "behaviour keeps no writable data",
-	  "sim/app/a.o: n is writable" },
+	{ "sim/apps/framework/a.c", "int n;\n", true, "behaviour keeps no writable data",
+	  "sim/apps/framework/a.o: n is writable" },
 	{ "sim/apps/ivr/a.c", "int n;\n", true, "behaviour keeps no writable data",
 	  "sim/apps/ivr/a.o: n is writable" },
 	{ "scripts/a", "#!/bin/bash\nif true\n", false, "scripts are well-formed", "scripts/a" },
@@ -174,7 +174,7 @@ START_TEST(tidy_follows_calls_into_helpers_and_front_ends)
 {
 	const char *offence = indirect[_i].offence;
 	const char *const sources[][2] = {
-		{ "sim/app/real.c", CALLS("front", "rand") },
+		{ "sim/apps/framework/real.c", CALLS("front", "rand") },
 		{ "sim/base/pure.c", CALLS("pure", "hash64") },
 		{ "sim/base/outer.c", CALLS("outer", "inner") },
 		{ "sim/base/inner.c", CALLS("inner", "rand") },
@@ -195,11 +195,29 @@ END_TEST
 START_TEST(layers_are_checked_by_symbols_too)
 {
 	write_file("sim/base/low.c", CALLS("low", "high"));
-	write_file("sim/app/high.c", CALLS("high", "low"));
+	write_file("sim/apps/framework/high.c", CALLS("high", "low"));
 	compile("sim/base/low.c");
-	compile("sim/app/high.c");
+	compile("sim/apps/framework/high.c");
 	ck_assert_int_eq(run("scripts/layers build 2>&1"), 1);
-	ck_assert_str_eq(output, "sim/base/low.c: uses high from sim/app/high.c\n");
+	ck_assert_str_eq(output, "sim/base/low.c: uses high from sim/apps/framework/high.c\n");
+}
+END_TEST
+
+START_TEST(commands_enter_the_verification_code_only_by_its_entry_points)
+{
+	ck_assert_int_eq(run("mkdir -p sim/verify/invariants sim/verb sim/cli"), 0);
+	write_file("sim/verify/invariants/rest.c", CALLS("rest_check", "census"));
+	write_file("sim/verify/invariants/census.c", CALLS("census", "rest_check"));
+	write_file("sim/verb/a.c", CALLS("a", "rest_check"));
+	write_file("sim/verb/b.c", CALLS("b", "census"));
+	write_file("sim/cli/c.c", CALLS("c", "census"));
+	compile("sim/verify/invariants/rest.c");
+	compile("sim/verify/invariants/census.c");
+	compile("sim/verb/a.c");
+	compile("sim/verb/b.c");
+	compile("sim/cli/c.c");
+	ck_assert_int_eq(run("scripts/layers build 2>&1"), 1);
+	ck_assert_str_eq(output, "sim/verb/b.c: uses census from sim/verify/invariants/census.c\n");
 }
 END_TEST
 
@@ -630,7 +648,7 @@ static const char *const mutated_tree[][2] = {
 			     "\t\tunchecked = 2;\n"
 			     "\treturn seed % 3;\n"
 			     "}\n" },
-	{ "sim/tools/explore/explore_result.c",
+	{ "sim/verify/explore/explore_result.c",
 	  "#include <stdint.h>\n#include <stdio.h>\n#include <stdlib.h>\n"
 	  "#include <string.h>\n#include <unistd.h>\n"
 	  "struct explore { FILE *out; };\n"
@@ -652,7 +670,7 @@ static const char *const mutated_tree[][2] = {
 		    "    if (!strchr(known, '0' + seed))\n"
 		    "      explore_write(&out, seed, &(int){ f(seed) != seed % 3 }, 0);\n"
 		    "}\n" },
-	{ "Makefile", "build/rehome: main.c callmanager/f.c sim/tools/explore/explore_result.c\n"
+	{ "Makefile", "build/rehome: main.c callmanager/f.c sim/verify/explore/explore_result.c\n"
 		      "\t$(CC) -w -o $@ $^\n"
 		      "all tests client-tests build/tests/librehome.so: build/rehome\n"
 		      "lint-flags:\n"
@@ -666,7 +684,7 @@ static const char *const mutated_tree[][2] = {
 
 START_TEST(mutate_explores_each_mutation_with_the_seeds_that_reach_it)
 {
-	ck_assert_int_eq(run("mkdir -p sim/tools/explore"), 0);
+	ck_assert_int_eq(run("mkdir -p sim/verify/explore"), 0);
 	for (size_t i = 0; i < sizeof(mutated_tree) / sizeof(mutated_tree[0]); i++)
 		write_file(mutated_tree[i][0], mutated_tree[i][1]);
 	ck_assert_int_eq(run("mkdir tree && mv .git [!t]* tests tree"), 0);
@@ -723,6 +741,7 @@ int main(int argc, char **argv)
 			   sizeof(indirect) / sizeof(indirect[0])),
 		SUITE_CASE(tidy_lets_good_sources_pass),
 		SUITE_CASE(layers_are_checked_by_symbols_too),
+		SUITE_CASE(commands_enter_the_verification_code_only_by_its_entry_points),
 		SUITE_CASE(tidy_finds_mutant_code_outside_rehome),
 		SUITE_CASE(every_way_for_a_step_to_fail_is_counted),
 		SUITE_CASE(the_offset_of_samples_follows_from_the_commit),

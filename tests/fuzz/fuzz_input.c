@@ -8,7 +8,7 @@
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/cli/cli.h"
-#include "sim/tools/audit/verdict.h"
+#include "sim/tools/audit/output/verdict.h"
 #include "tests/fuzz/input.h"
 
 static size_t count_lines(const char *text)

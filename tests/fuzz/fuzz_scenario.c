@@ -4,7 +4,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "sim/script/account/account.h"
+#include "sim/script/warnings/account.h"
 #include "sim/script/script.h"
 #include "tests/fuzz/input.h"
 

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "sim/tools/audit/view.h"
+#include "sim/tools/audit/output/view.h"
 #include "tests/lib/rehome.h"
 
 /* rehome_set_up, and makes the place the working directory. */

@@ -7,7 +7,7 @@
 #include "common/db/db_recycle.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
-#include "sim/watch/rest.h"
+#include "sim/verify/invariants/rest.h"
 #include "sim/state/door.h"
 #include "sim/state/mesh.h"
 #include "sim/topology/topology.h"

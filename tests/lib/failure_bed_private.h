@@ -3,7 +3,7 @@
 #ifndef TESTS_LIB_FAILURE_BED_PRIVATE_H
 #define TESTS_LIB_FAILURE_BED_PRIVATE_H
 
-#include "sim/watch/watch.h"
+#include "sim/verify/invariants/watch.h"
 #include "sim/state/history.h"
 #include "tests/lib/failure_bed.h"
 

@@ -1,5 +1,5 @@
 /* --baseline, --fail-on and the verdict of `rehome audit`, on results that are written by hand. */
-#include "sim/tools/audit/verdict.h"
+#include "sim/tools/audit/output/verdict.h"
 
 #include <string.h>
 

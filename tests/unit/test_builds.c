@@ -13,7 +13,7 @@ static char folder[] = "/tmp/rehome-builds-XXXXXX";
 static const char *const programs[] = {
 	"callmanager", "ctimanager", "phones", "ctiapp", "management",
 #define APP_KIND(name) #name,
-#include "sim/app/kind.def"
+#include "sim/apps/framework/kind.def"
 };
 enum { PROGRAMS = sizeof(programs) / sizeof(programs[0]) };
 

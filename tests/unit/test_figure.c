@@ -1,11 +1,11 @@
-#include "sim/tools/bench/figure.h"
+#include "sim/verify/bench/figure.h"
 
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/tools/bench/bench.h"
+#include "sim/verify/bench/bench.h"
 #include "tests/lib/suite.h"
 
 static struct bench_samples samples(double a, double b, double c)

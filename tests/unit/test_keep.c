@@ -1,5 +1,5 @@
 /* The .keep files of applications: their layout, and files that cannot be used. */
-#include "sim/app/keep.h"
+#include "sim/apps/framework/keep.h"
 #include "sim/apps/attendant/attendant.h"
 #include "sim/apps/softphone/softphone.h"
 #include "tests/lib/db_fixture.h"
@@ -38,7 +38,8 @@ START_TEST(the_layouts_are_those_of_the_release)
 		size_t size = kind == &sim_softphone ? 40808 : kind == &sim_attendant ? 40912 : 0;
 
 		ck_assert_msg(kind->lasting_size == size,
-			      "the .keep layout of %s changed: convert old files in sim/app/keep.c",
+			      "the .keep layout of %s changed: convert old files in "
+			      "sim/apps/framework/keep.c",
 			      kind->name);
 	}
 	ck_assert_uint_eq(sizeof(struct desk_past), 408);

@@ -1,5 +1,5 @@
 /* The file of autoattendant and ivr: what it may say, and when somebody is there. */
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/apps/voice/file.h"
 #include "tests/lib/suite.h"
 

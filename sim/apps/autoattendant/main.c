@@ -1,5 +1,5 @@
 /* main.c - the program autoattendant on the real host. */
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 
 extern const struct sim_app_kind sim_autoattendant;
 

@@ -2,7 +2,7 @@
  * desk.h - what somebody who controls phones over CTI has before him: lines, calls, and what was.
  *
  * Data and functions, without a terminal or a page: softphone draws it in one, the attendant's console on the
- * other. A kind of application (sim/app/kind.h) puts a `struct sim_desk` into its data and calls, in its callbacks,
+ * other. A kind of application (sim/apps/framework/kind.h) puts a `struct sim_desk` into its data and calls, in its callbacks,
  *
  *	sim_desk_begin(&desk)			in begin, then sim_desk_open() for each phone, port or route point
  *	sim_desk_event(&desk, cti, e)	in on_event
@@ -40,7 +40,7 @@
 
 #include <uthash.h>
 
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 
 #define DESK_NOTE_MAX	 200
 #define DESK_HISTORY_MAX 100

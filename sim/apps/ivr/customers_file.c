@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/apps/voice/file.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "common/base/e164.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/nearest.h"
 
 #define PORTS_MAX 2000

@@ -20,7 +20,7 @@
 
 #include <uthash.h>
 
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/apps/voice/file.h"
 
 enum caller_state {

@@ -11,7 +11,7 @@
 #include <sys/stat.h>
 
 #include "common/sip/default_password.h"
-#include "sim/app/frame.h"
+#include "sim/apps/framework/frame.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/web/envelope.h"

@@ -2,7 +2,7 @@
 #ifndef SIM_WEBDIALER_SERVER_H
 #define SIM_WEBDIALER_SERVER_H
 
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 
 /* Where it listens with --shared-port: a format for the run directory and the node number. */
 #define WD_SOCKET "%s/webdialer-%u"

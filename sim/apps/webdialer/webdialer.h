@@ -11,7 +11,7 @@
 #include <uthash.h>
 
 #include "sdl/login_throttle.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 
 enum wd_result {
 #define RESULT(number, name, text) WD_##name = number,

@@ -1,5 +1,5 @@
 /* The options, output files and exit status of `rehome audit`. */
-#include "sim/tools/audit/finding.h"
+#include "sim/tools/audit/findings/finding.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -10,9 +10,9 @@
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
-#include "sim/tools/audit/maintenance.h"
-#include "sim/tools/audit/verdict.h"
-#include "sim/tools/audit/service.h"
+#include "sim/tools/audit/simulate/maintenance.h"
+#include "sim/tools/audit/output/verdict.h"
+#include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/run/series.h"
 
 #define JOBS_BY_DEFAULT 4 /* at most; each needs its own memory */

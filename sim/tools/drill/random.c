@@ -6,7 +6,7 @@
 #include "common/base/checked.h"
 #include "sim/base/lua_text.h"
 #include "sim/base/output.h"
-#include "sim/tools/explore/plan/plan.h"
+#include "sim/verify/explore/plan/plan.h"
 
 #define STEPS_MAX   12
 #define PAUSE_MS    1200 /* at most, unless the planner wants more */

@@ -7,7 +7,7 @@
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
-#include "sim/app/kind.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
 #include "sim/host/fault/power.h"

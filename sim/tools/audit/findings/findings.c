@@ -1,0 +1,286 @@
+/* The list of findings, and the parts that their texts and commands share. */
+#include "sim/tools/audit/findings/finding.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <string.h>
+#include <unistd.h>
+#include <utlist.h>
+
+#include "common/base/shell_text.h"
+#include "sim/base/json_text.h"
+#include "sim/base/output.h"
+#include "sim/tools/audit/simulate/service.h"
+#include "sim/tools/audit/output/verdict.h"
+
+struct audit_finding *audit_finding_add(struct audit *a, enum audit_scope scope, const char *kind,
+					const char *subject)
+{
+	struct audit_finding *finding = audit_alloc(a, 0, sizeof(*finding));
+
+	*finding = (struct audit_finding){
+		.severity = scope == AUDIT_PAIR	  ? AUDIT_NOTE
+			    : scope == AUDIT_SITE ? AUDIT_WARNING
+						  : AUDIT_CRITICAL,
+		.check = a->check,
+		.kind = kind,
+		.subject = subject,
+		.devices = json_array(),
+		.objects = json_array(),
+		.commands = json_array(),
+		.cucm = json_array(),
+		.about = json_array(),
+	};
+	DL_APPEND(a->findings, finding);
+	a->findings_n++;
+	return finding;
+}
+
+void audit_findings_free(struct audit *a)
+{
+	for (struct audit_finding *k = a->findings; k; k = k->next) {
+		json_decref(k->devices);
+		json_decref(k->objects);
+		json_decref(k->commands);
+		json_decref(k->cucm);
+		json_decref(k->about);
+		free(k->scenario);
+	}
+	json_decref(a->checks);
+	json_decref(a->not_checked);
+}
+
+void audit_finding_failure(struct audit *a, struct audit_finding *finding,
+			   const struct audit_failure *f)
+{
+	if (f->scope != AUDIT_HEALTHY)
+		audit_add_failure(a, &finding->failures, f);
+}
+
+void audit_finding_device(struct audit *a, struct audit_finding *finding, size_t device)
+{
+	const char *name = a->devices[device].is->name;
+
+	if (!finding->listed)
+		finding->listed = audit_json_scratch(a, json_object());
+	if (!json_object_get(finding->listed, name))
+		json_array_append(finding->devices, a->devices[device].name);
+	json_object_set_nocheck(finding->listed, name, json_true());
+}
+
+bool audit_finding_shows(const struct audit_finding *finding, const struct audit_failure *f)
+{
+	AUDIT_EACH_FAILURE (g, finding->failures)
+		if (g == f)
+			return true;
+	return f->scope == AUDIT_HEALTHY && !finding->failures.n;
+}
+
+struct audit_finding *audit_finding_of(const struct audit *a, const char *kind, const char *subject,
+				       const struct audit_failure *f)
+{
+	for (struct audit_finding *k = a->findings; k; k = k->next)
+		if ((!subject || !strcmp(k->subject, subject)) &&
+		    !strncmp(k->kind, kind, strlen(kind)) && (!f || audit_finding_shows(k, f)))
+			return k;
+	return NULL;
+}
+
+struct audit_finding *audit_last_finding(const struct audit *a)
+{
+	return a->findings && a->findings->prev->check == a->check ? a->findings->prev : NULL;
+}
+
+void audit_finding_about(struct audit_finding *finding, const char *name)
+{
+	json_array_append_new(finding->about, sim_json_text(name));
+}
+
+void audit_add_name(json_t *list, const char *name)
+{
+	if (!audit_lists(list, name))
+		json_array_append_new(list, sim_json_text(name));
+}
+
+/* ---- texts --------------------------------------------------------------------------- */
+
+const char *audit_quoted(struct audit *a, const char *word)
+{
+	size_t size = 4 * strlen(word) + 8;
+
+	return shell_text(word, audit_alloc(a, size, 1), size);
+}
+
+const char *audit_some_names(struct audit *a, const json_t *list)
+{
+	char *names = audit_join(list, 3);
+	const char *kept = sim_memory_text(a->memory, names);
+
+	free(names);
+	return kept;
+}
+
+const char *audit_count(struct audit *a, size_t n, const char *noun)
+{
+	return audit_format(a, "%zu %s%s", n, noun, n == 1 ? "" : "s");
+}
+
+const char *audit_when(struct audit *a, const struct audit_failure *f)
+{
+	if (f->scope == AUDIT_HEALTHY)
+		return "even without a failure";
+	return audit_format(a, "when %s%s fail%s", f->wan ? "the " : "", f->name,
+			    f->scope == AUDIT_PAIR ? "" : "s");
+}
+
+/* ---- commands ------------------------------------------------------------------------ */
+
+json_t *audit_admin_command(struct audit *a, const char *const *words)
+{
+	const char *command = "rehome admin";
+
+	if (a->cluster || a->on_database)
+		command =
+			audit_format(a, "%s --%s %s", command, a->cluster ? "cluster" : "database",
+				     audit_quoted(a, a->cluster ? a->cluster : a->source));
+	for (; *words; words++)
+		command = audit_format(a, "%s %s", command, audit_quoted(a, *words));
+	return sim_json_text(command);
+}
+
+void audit_fix(struct audit *a, struct audit_finding *finding, const char *const *words)
+{
+	json_t *command = audit_admin_command(a, words);
+
+	if (!audit_lists(finding->commands, json_string_value(command))) {
+		audit_menu_of_command(a, finding, words);
+		json_array_append(finding->commands, command);
+	}
+	json_decref(command);
+}
+
+void audit_fix_limit(struct audit *a, struct audit_finding *finding, enum param_id limit,
+		     unsigned node, const int64_t needed[AUDIT_NODES])
+{
+	const struct param_def *def = param_def(limit);
+	const char *service = def->service == PARAM_CALLMANAGER ? "callmanager" : "ctimanager";
+	size_t n;
+	const char **own = audit_query(a,
+				       "SELECT n.name FROM processconfig c JOIN processnode n "
+				       "ON n.pkid = c.fkprocessnode WHERE c.paramname = ?1",
+				       def->name, &n);
+	int64_t most = 0;
+
+	for (size_t i = 0; i < n; i++)
+		if (!strcmp(own[i], audit_node(a, node))) {
+			AUDIT_FIX(a, finding, "change", "parameter", service, def->name, own[i],
+				  "--paramvalue", audit_format(a, "%lld", (long long)needed[node]));
+			return;
+		}
+	for (size_t i = 0; i < AUDIT_NODES; i++)
+		most = needed[i] > most ? needed[i] : most;
+	AUDIT_FIX(a, finding, "change", "parameter", service, def->name, "--paramvalue",
+		  audit_format(a, "%lld", (long long)most));
+}
+
+const char *audit_fix_service(struct audit *a, struct audit_finding *finding, const char *service,
+			      uint32_t avoid)
+{
+	const char *name = NULL;
+	size_t nodes = 0;
+
+	for (unsigned node = 1; node <= a->topology->nodes_n; node++) {
+		nodes += *audit_node(a, node) != '\0';
+		if (!name && *audit_node(a, node) && !audit_has(avoid, node))
+			name = audit_node(a, node);
+	}
+	if (!name && nodes == SIM_TOPOLOGY_NODES)
+		return NULL;
+	if (!name) {
+		do
+			name = audit_format(a, "ccm%zu", ++nodes);
+		while (sim_topology_node(a->topology, name));
+		AUDIT_FIX(a, finding, "add", "node", name);
+	}
+	AUDIT_FIX(a, finding, "change", "service", name, service, "--isactive", "t");
+	return name;
+}
+
+/* ---- the list ------------------------------------------------------------------------ */
+
+static int worst_first(const struct audit_finding *l, const struct audit_finding *r)
+{
+	size_t l_devices = json_array_size(l->devices), r_devices = json_array_size(r->devices);
+
+	if (l->severity != r->severity)
+		return l->severity < r->severity ? -1 : 1;
+	if (l->emergency != r->emergency)
+		return l->emergency ? -1 : 1;
+	return (l_devices < r_devices) - (l_devices > r_devices);
+}
+
+/* An object can be added only once, so only the first finding that needs it keeps the command. */
+void audit_drop_repeated_additions(const json_t *result)
+{
+	json_t *seen = json_object();
+
+	AUDIT_EACH (k, result, "findings")
+		for (size_t i = 0; i < audit_size(k, "commands");) {
+			json_t *commands = json_object_get(k, "commands");
+			const char *command = json_string_value(json_array_get(commands, i));
+
+			if (json_object_get(seen, command) && strstr(command, " add ")) {
+				json_array_remove(commands, i);
+			} else {
+				json_object_set_new(seen, command, json_true());
+				i++;
+			}
+		}
+	json_decref(seen);
+}
+
+void audit_complete_findings(struct audit *a)
+{
+	size_t number = 0;
+
+	for (struct audit_finding *k = a->findings; k; k = k->next)
+		if (k->raise.needed)
+			audit_fix_limit(a, k, PARAM_MAX_REGISTERED_DEVICES, k->raise.node,
+					k->raise.needed);
+	audit_add_reservations(a);
+	DL_SORT(a->findings, worst_first); /* keeps the order of equal ones */
+	for (struct audit_finding *k = a->findings; k; k = k->next)
+		k->number = ++number;
+}
+
+/* ---- scenario files ------------------------------------------------------------------ */
+
+static void remove_scenarios(const char *directory)
+{
+	DIR *dir = opendir(directory);
+
+	for (const struct dirent *e; dir && (e = readdir(dir));)
+		if (fnmatch("finding-[1-9]*.lua", e->d_name, 0) == 0)
+			unlinkat(dirfd(dir), e->d_name, 0);
+	if (dir)
+		closedir(dir);
+}
+
+int audit_write_scenarios(struct audit *a, const char *directory, struct sim_error *err)
+{
+	if (!sim_output_holds_input(directory))
+		remove_scenarios(directory);
+	for (struct audit_finding *finding = a->findings; finding; finding = finding->next) {
+		struct sim_output out;
+
+		if (!finding->scenario)
+			continue;
+		finding->path = audit_format(a, "%s/finding-%zu.lua", directory, finding->number);
+		if (sim_output_open(&out, finding->path, SIM_OUTPUT_REPLACE, err) < 0)
+			return -1;
+		fputs(finding->scenario, out.file);
+		if (sim_output_commit(&out, err) < 0)
+			return -1;
+	}
+	return 0;
+}

@@ -1,0 +1,416 @@
+/* Writes the scenarios that show findings. They run on both backends, on a copy of the configuration. */
+#include "sim/tools/audit/findings/finding.h"
+
+#include <limits.h>
+#include <string.h>
+
+#include "common/base/checked.h"
+#include "sim/base/lua_text.h"
+#include "sim/tools/audit/simulate/gateway.h"
+#include "sim/tools/audit/simulate/sites.h"
+#include "sim/topology/trunk_place.h"
+
+#define APPS_MAX       32	  /* of a scenario */
+#define SCENARIO_MAX   (1u << 20) /* bytes */
+#define NAMES_PER_LINE 4
+#define COMMENT_WIDTH  90
+#define CALLER	       "audit.caller"
+
+static void write_comment(FILE *out, const char *text)
+{
+	size_t column = 0;
+
+	fputs("-- ", out);
+	for (; *text; text++) {
+		bool blank = (unsigned char)*text <= ' ';
+
+		if (blank && column > COMMENT_WIDTH - 10) {
+			fputs("\n-- ", out);
+			column = 0;
+		} else {
+			fputc(blank ? ' ' : *text, out);
+			column++;
+		}
+	}
+	fputc('\n', out);
+}
+
+/* Each audit numbers its files again, so a run names its finding. Names must not control the terminal. */
+static void write_title(FILE *out, const char *summary)
+{
+	char *text = checked_strdup(summary);
+
+	for (unsigned char *c = (unsigned char *)text; *c; c++)
+		if (*c == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0) /* U+0080 to U+009F */
+			c[0] = c[1] = '?';
+		else if (*c < ' ' || *c == '\177')
+			*c = '?';
+	sim_lua_print(out, "say \"Tests whether this finding is fixed: $\"\n\n", text);
+	free(text);
+}
+
+FILE *audit_scenario_begin(struct audit *a, struct audit_finding *finding)
+{
+	FILE *out = checked_memstream(&finding->scenario, &finding->scenario_size);
+	bool is_file = a->on_database || strchr(a->source, '/') || strstr(a->source, ".lua");
+	char path[PATH_MAX];
+
+	write_comment(out, finding->summary);
+	fputs("--\n-- From rehome audit. It states what should happen, so it fails "
+	      "until that is fixed.\n\n",
+	      out);
+	write_title(out, finding->summary);
+	sim_lua_print(out, "local c = cluster(\"$\", {\n$",
+		      is_file && realpath(a->source, path) ? path : a->source,
+		      a->topology->auto_restart ? "\tauto_restart = false,\n" : "");
+	return out;
+}
+
+static FILE *begin(struct audit *a, struct audit_finding *finding)
+{
+	FILE *out = audit_scenario_begin(a, finding);
+
+	if (a->topology->sites_n)
+		fputs("\tsites = {}, -- SRST would hide that the cluster has lost a phone.\n", out);
+	fputs("\t-- These only make the run shorter.\n", out);
+	if (a->topology->realistic)
+		fputs("\trealistic = false,\n", out);
+	fputs("\tparameters = { [\"Owner Alive Timer\"] = 2, [\"Password Hash Memory\"] = 8 "
+	      "},\n})\n",
+	      out);
+	return out;
+}
+
+static void end(struct audit_finding *finding, FILE *out, bool possible)
+{
+	fclose(out);
+	if (possible && finding->scenario_size < SCENARIO_MAX)
+		return;
+	free(finding->scenario);
+	finding->scenario = NULL;
+}
+
+/* ---- parts --------------------------------------------------------------------------- */
+
+static void write_user(FILE *out)
+{
+	static const unsigned groups[] = { DB_GROUP_CTI_ENABLED, DB_GROUP_CONTROL_ALL,
+					   DB_GROUP_CONNECTED_XFER, DB_GROUP_ROLLOVER };
+
+	fputs("\n-- A user for the stand-ins of the applications.\n"
+	      "c:administer \"add applicationuser " AUDIT_NAME " --password " AUDIT_NAME "\"\n",
+	      out);
+	for (size_t i = 0; i < sizeof(groups) / sizeof(groups[0]); i++)
+		fprintf(out, "c:administer \"add membership " AUDIT_NAME " '%s'\"\n",
+			db_group_name(groups[i]));
+}
+
+/* Defines the variable appN. An application without a list tries the first node. */
+static void write_app(struct audit *a, FILE *out, size_t number, const struct audit_app *app)
+{
+	fputc('\n', out);
+	write_comment(out, audit_format(a, "Application %s.", app->name));
+	fprintf(out,
+		"local app%zu = c:app(\"audit%zu\", { user = \"" AUDIT_NAME
+		"\", password = \"" AUDIT_NAME "\",\n\tctimanagers = {",
+		number, number);
+	for (size_t i = 0; i < CTI_CTIMANAGERS_MAX && (!i || app->ctimanagers[i]); i++)
+		sim_lua_print(out, "$ \"$\"", i ? "," : "",
+			      audit_node(a, app->ctimanagers[i] ? app->ctimanagers[i]
+								: (unsigned)a->topology->nodes_n));
+	fputs(" } })\n", out);
+}
+
+static void write_open(FILE *out, const struct audit_device *d)
+{
+	sim_lua_print(out, "app1:open(\"$\", { media = \"none\", auto_accept = true })\n",
+		      d->is->name);
+}
+
+/* Opens the phones of the application, or its other devices. */
+static void write_opens(FILE *out, size_t number, const struct audit_app *app, bool phones)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < app->devices_n; i++)
+		if ((app->devices[i]->is->kind == SIM_PHONE) == phones) {
+			fputs(n ? "" : "for _, device in ipairs {", out);
+			fputs(n++ % NAMES_PER_LINE ? " " : "\n\t", out);
+			sim_lua_print(out, "\"$\",", app->devices[i]->is->name);
+		}
+	if (n)
+		fprintf(out, "\n} do app%zu:open(device, { media = \"%s\" }) end\n", number,
+			phones ? "watch" : "none");
+}
+
+static void write_failure(struct audit *a, FILE *out, const struct audit_failure *f)
+{
+	for (unsigned node = 1; node <= a->topology->nodes_n; node++) {
+		bool callmanager = audit_has(f->callmanagers, node);
+		bool ctimanager = audit_has(f->ctimanagers, node);
+
+		if (callmanager || ctimanager)
+			sim_lua_print(out, "c:kill \"$$\"\n", audit_node(a, node),
+				      !ctimanager   ? ":callmanager"
+				      : callmanager ? ""
+						    : ":ctimanager");
+	}
+}
+
+/* ---- scenarios ----------------------------------------------------------------------- */
+
+static void write_in_service(FILE *out, size_t app, const char *what, const char *clause)
+{
+	fprintf(out,
+		"eventually(function()\n"
+		"\treturn seen(app%zu, \"%sInService\", from(start)) >\n"
+		"\t\tseen(app%zu, \"%sOutOfService\", from(start))\n"
+		"end, within \"45s\", clause \"%s\")\n",
+		app, what, app, what, clause);
+}
+
+void audit_scenario_device(struct audit *a, struct audit_finding *finding,
+			   const struct audit_failure *f, const struct audit_device *d)
+{
+	FILE *out = begin(a, finding);
+
+	if (d->is->kind != SIM_PHONE) {
+		write_user(out);
+		fputs("local start = mark()\n", out);
+		write_app(a, out, 1, d->owner);
+		write_open(out, d);
+		fputs("expect(app1, \"DeviceInService\", within \"10s\")\n", out);
+	}
+	fputc('\n', out);
+	write_failure(a, out, f);
+	fputs("advance \"3s\"\n\n", out);
+	if (d->is->kind != SIM_PHONE)
+		write_in_service(out, 1, "Device", "CMF-01");
+	else
+		sim_lua_print(out,
+			      "-- A phone without service refuses this, which fails the run.\n"
+			      "strict()\nc:phone(\"$\"):offhook()\nadvance \"1s\"\n"
+			      "assert(c:node \"$\", \"$ is not registered\")\n",
+			      d->is->name, d->is->name, d->is->name);
+	end(finding, out, true);
+}
+
+void audit_scenario_capacity(struct audit *a, struct audit_finding *finding,
+			     const struct audit_failure *f)
+{
+	FILE *out = begin(a, finding);
+	struct audit_app all = { .name = "that opens all ports and route points" };
+	uint32_t left = audit_ctimanagers(a) & ~f->ctimanagers;
+
+	all.devices = audit_alloc(a, a->devices_n, sizeof(struct audit_device *));
+	for (size_t i = 0; i < a->devices_n; i++)
+		if (a->devices[i].is->kind != SIM_PHONE && a->devices[i].owner)
+			all.devices[all.devices_n++] = &a->devices[i];
+	fputs("local start = mark()\n", out);
+	if (all.devices_n && left) {
+		all.ctimanagers[0] = (uint8_t)__builtin_ctz(left);
+		write_user(out);
+		write_app(a, out, 1, &all);
+		write_opens(out, 1, &all, false);
+		fputs("settle \"60s\"\n", out);
+	}
+	fputc('\n', out);
+	write_failure(a, out, f);
+	fputs("never(c, \"NumDevRegExceeded\", within \"15s\", from(start))\n", out);
+	end(finding, out, true);
+}
+
+void audit_scenario_applications(struct audit *a, struct audit_finding *finding,
+				 const struct audit_failure *f, const struct audit_app *const *apps,
+				 size_t n, const char *alarm)
+{
+	FILE *out = begin(a, finding);
+
+	write_user(out);
+	fputs("local start = mark()\n", out);
+	for (size_t i = 0; i < n && i < APPS_MAX; i++) {
+		write_app(a, out, i + 1, apps[i]);
+		if (alarm) {
+			write_opens(out, i + 1, apps[i], false);
+			write_opens(out, i + 1, apps[i], true);
+		}
+	}
+	fputs("settle \"60s\"\n\n", out);
+	write_failure(a, out, f);
+	if (alarm)
+		fprintf(out, "never(c, \"%s\", within \"15s\", from(start), clause \"MGR-09\")\n",
+			alarm);
+	else
+		fputs("advance \"1s\"\n", out);
+	for (size_t i = 0; !alarm && i < n && i < APPS_MAX; i++)
+		write_in_service(out, i + 1, "Provider", "CTF-01");
+	end(finding, out, n + a->topology->apps_n <= APPS_MAX);
+}
+
+/* A word of an administration command, which has quotes but no escapes. */
+static const char *admin_word(struct audit *a, const char *word)
+{
+	return audit_format(a, strchr(word, '\'') ? "\"%s\"" : "'%s'", word);
+}
+
+static void write_caller(struct audit *a, FILE *out, const struct audit_number *n, uint32_t nodes)
+{
+	fputs("\n-- A phone that can reach the number.\n", out);
+	sim_lua_print(out, "c:administer \"add group " AUDIT_NAME " $\"\n",
+		      admin_word(a, audit_node(a, (unsigned)__builtin_ctz(nodes))));
+	fputs("c:administer \"add devicepool " AUDIT_NAME " " AUDIT_NAME "\"\n"
+	      "c:administer \"add partition " AUDIT_NAME "\"\n",
+	      out);
+	sim_lua_print(out, "c:administer \"add searchspace " AUDIT_NAME " $\"\n",
+		      admin_word(a, *n->partition ? n->partition : AUDIT_NAME));
+	fputs("c:administer(\"add phone " CALLER " --model 7935 --pool " AUDIT_NAME "\" ..\n"
+	      "\t\" --callingsearchspace " AUDIT_NAME "\")\n"
+	      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
+	      "local caller = c:phone \"" CALLER "\"\n"
+	      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
+	      "settle \"15s\"\n",
+	      out);
+}
+
+static void write_call(const struct audit *a, FILE *out, const char *number, const char *clause)
+{
+	/* A call that is answered at once has no RingOut. */
+	for (size_t i = 0; i < a->topology->gateways_n; i++)
+		if (a->topology->gateways[i].answer) {
+			sim_lua_print(
+				out,
+				"local dialed = mark()\ncaller:call \"$\"\neventually(function()\n"
+				"\treturn seen(caller, \"StationCallState\", { state = \"RingOut\" "
+				"}, from(dialed)) +\n"
+				"\t\tseen(caller, \"StationCallState\", { state = \"Connected\" }, "
+				"from(dialed)) > 0\n"
+				"end, within \"10s\", clause \"$\")\n",
+				number, clause);
+			return;
+		}
+	sim_lua_print(
+		out,
+		"caller:call \"$\"\n"
+		"expect(caller, \"StationCallState\", { state = \"RingOut\" }, within \"10s\", "
+		"clause \"$\")\n",
+		number, clause);
+}
+
+void audit_scenario_call(struct audit *a, struct audit_finding *finding,
+			 const struct audit_failure *f, const struct audit_number *n)
+{
+	bool waiting = !f && audit_call_lost(&a->forwarding[n - a->numbers].waiting);
+	bool later = f || audit_call_lost(&a->forwarding[n - a->numbers].later);
+	FILE *out = begin(a, finding);
+
+	write_caller(a, out, n, audit_callmanagers(a) & ~(f ? f->callmanagers : 0));
+	if ((f || waiting) && n->device && audit_healthy(a)->at[n->device - a->devices]) {
+		write_user(out);
+		write_app(a, out, 1, n->device->owner);
+		write_open(out, n->device);
+		fputs("expect(app1, \"LineInService\", within \"10s\")\nsettle \"10s\"\n", out);
+	}
+	fputc('\n', out);
+	if (waiting) {
+		fputs("-- The application fails while a call rings.\n", out);
+		write_call(a, out, n->dial, "RTP-09");
+		fputs("c:kill \"app:audit1\"\n"
+		      "never(caller, \"StationStartTone\", { tone = \"ReorderTone\" }, within "
+		      "\"2s\", "
+		      "clause \"APF-03\")\n"
+		      "caller:hangup()\nsettle \"10s\"\n\n",
+		      out);
+	}
+	if (f) {
+		write_failure(a, out, f);
+		fputs("advance \"3s\"\n", out);
+	}
+	if (later) {
+		if (!f)
+			fputs("-- A new call arrives while no application has the route point.\n",
+			      out);
+		write_call(a, out, n->dial, n->device ? "APF-04" : "HNT-10");
+	}
+	end(finding, out, true);
+}
+
+void audit_scenario_external_call(struct audit *a, struct audit_finding *finding,
+				  const struct audit_number *n, const char *key)
+{
+	FILE *out = begin(a, finding);
+
+	sim_lua_print(out,
+		      "\n-- Simulated calls are internal; without this forward, they go the "
+		      "external way.\n"
+		      "c:administer \"change number $ --cfnaintdestination ''\"\n",
+		      admin_word(a, key));
+	write_caller(a, out, n, audit_callmanagers(a));
+	fputc('\n', out);
+	write_call(a, out, n->dial, "APF-04");
+	end(finding, out, true);
+}
+
+/* The caller's own phones may be outside phones, or have these search spaces on another line. */
+static void write_similar_phone(struct audit *a, FILE *out, const struct audit_caller *c)
+{
+	sim_lua_print(out,
+		      "\n-- A phone with the same pool and search spaces.\n"
+		      "c:administer \"add partition " AUDIT_NAME "\"\n"
+		      "c:administer(\"add number 00000000/" AUDIT_NAME "\" ..\n"
+		      "\t\" --fkcallingsearchspace_sharedlineappear $\")\n"
+		      "c:administer(\"add phone " CALLER " --model 7935 --pool $\" ..\n"
+		      "\t\" --callingsearchspace $\")\n"
+		      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
+		      "local caller = c:phone \"" CALLER "\"\n"
+		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
+		      "settle \"15s\"\n\n",
+		      admin_word(a, c->css[0]), admin_word(a, c->pool), admin_word(a, c->css[1]));
+}
+
+void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,
+			    const struct audit_failure *f, const struct audit_caller *c,
+			    const char *number)
+{
+	bool possible = true;
+	FILE *out;
+
+	if (strcmp(f->kind, "gateway") != 0)
+		return;
+	out = begin(a, finding);
+	write_similar_phone(a, out, c);
+	for (const struct audit_way *way = a->ways; way < a->ways + a->ways_n; way++)
+		if (way->needs == f && !way->trunk) {
+			sim_lua_print(out, "c:unplug \"$\"\n", way->name);
+			possible = possible && strlen(way->name) <= SIM_GATEWAY_NAME_MAX;
+		}
+	fputs("advance \"3s\"\n\n-- If the fix is a SIP trunk, give it a far end here.\n", out);
+	write_call(a, out, number, "GWY-09");
+	end(finding, out, possible);
+}
+
+void audit_scenario_srst_call(struct audit *a, struct audit_finding *finding,
+			      const struct audit_failure *f, const struct audit_caller *c,
+			      const char *number, const struct audit_srst_call *call)
+{
+	FILE *out = audit_scenario_begin(a, finding);
+
+	fputs("\trealistic = false, -- This only makes the run shorter.\n})\n", out);
+	write_similar_phone(a, out, c);
+	fputs("advance \"10s\" -- A gateway does not fall back while the cluster starts.\n"
+	      "local start = mark()\n",
+	      out);
+	write_failure(a, out, f);
+	if (f->wan)
+		sim_lua_print(out, "c:fail_wan \"$\"\n", f->wan->name);
+	fputs("expect(caller, \"StationRegisterAck\", from(start), within \"5m\")\n"
+	      "advance \"3s\"\n",
+	      out);
+	write_call(a, out, number, "GWY-07");
+	if (call->truncated)
+		sim_lua_print(out,
+			      "never(c:gateway \"$\", \"GatewayCall\", { called = \"$\" },\n"
+			      "\tfrom(start), within \"1s\")\n",
+			      call->way->name, call->truncated);
+	end(finding, out,
+	    audit_site_is_stored(a, c->site) && (!f->wan || audit_site_is_stored(a, f->wan)));
+}

@@ -1,0 +1,413 @@
+/* The terminal output of an audit. The decisions come first, and the verdict is the last line. */
+#include "sim/tools/audit/audit.h"
+
+#include <string.h>
+
+#include "common/base/shell_text.h"
+#include "sim/base/wrap.h"
+#include "sim/tools/audit/output/view.h"
+#include "sim/tools/run/series.h"
+
+#define NAMES_MAX    3
+#define LINES_MAX    10
+#define GROUPS_MAX   12 /* of sites or failures */
+#define FINDINGS_MAX 3	/* of a decision */
+#define INDENT	     15
+#define COLUMNS_MAX  100
+
+#define BOLD   "\033[1m"
+#define RED    "\033[1;31m"
+#define GREEN  "\033[32m"
+#define YELLOW "\033[33m"
+
+static const char *color(const char *escape)
+{
+	return series_on_terminal() ? escape : "";
+}
+
+static const char *plain(void)
+{
+	return color("\033[0m");
+}
+
+/* Names come from users' files, and must not control the terminal. */
+static void put(const char *text, size_t n)
+{
+	for (const unsigned char *c = (const unsigned char *)text; *c && n; c++, n--)
+		if (*c == 0xc2 && c[1] >= 0x80 && c[1] < 0xa0 && n > 1) { /* U+0080 to U+009F */
+			putchar('?');
+			c++;
+			n--;
+		} else {
+			putchar(*c < ' ' || *c == '\177' ? '?' : *c);
+		}
+}
+
+/* Continues a line at that column, and indents further lines. */
+static void put_wrapped(const char *text, size_t column, size_t indent)
+{
+	size_t width = series_on_terminal() && sim_wrap_columns() < COLUMNS_MAX ? sim_wrap_columns()
+										: COLUMNS_MAX;
+
+	for (bool first = true; *text; first = false) {
+		size_t word = strcspn(text, " ");
+
+		if (!first && column + 1 + word > width)
+			column = (size_t)printf("\n%*s", (int)indent, "") - 1;
+		else if (!first)
+			column += (size_t)printf(" ");
+		put(text, word);
+		column += word;
+		text += word + (text[word] == ' ');
+	}
+	printf("%s\n", plain());
+}
+
+static void show_line(void *arg, const char *label, const char *text, bool bad)
+{
+	(void)arg;
+	printf("   %-*s%s", INDENT - 3, label, color(bad ? RED : ""));
+	put_wrapped(text, INDENT, INDENT + 2);
+}
+
+static const struct audit_view view = { show_line, NULL, NAMES_MAX, LINES_MAX };
+
+static void show_heading(const char *before, const char *name, const char *after)
+{
+	printf("\n%s%s", color(BOLD), before);
+	put(name, SIZE_MAX);
+	printf("%s%s\n", after, plain());
+}
+
+static void show_names(const char *label, const json_t *object, const char *key, size_t max)
+{
+	char *names = audit_names(object, key, max);
+
+	if (*names)
+		show_line(NULL, label, names, false);
+	free(names);
+}
+
+/* ---- sites and failures -------------------------------------------------------------- */
+
+static void show_members(const json_t *group, const char *after)
+{
+	char *names = audit_names(group, "names", NAMES_MAX);
+	json_t *text = json_sprintf("%s%s", names, after);
+
+	printf("   %s", color(BOLD));
+	put_wrapped(json_string_value(text), 3, 3);
+	json_decref(text);
+	free(names);
+}
+
+static void show_rest(size_t n, size_t max, const char *what)
+{
+	if (n > max)
+		printf("   The report and --details have %zu more group%s of %s.\n", n - max,
+		       n - max == 1 ? "" : "s", what);
+}
+
+static void show_sites(const json_t *result, size_t max)
+{
+	json_t *groups = audit_site_groups(result);
+	const json_t *first = json_array_get(groups, 0);
+
+	if (!*audit_text(first, "calls") && audit_size(result, "sites") == 1)
+		json_array_clear(groups);
+	if (json_array_size(groups))
+		show_heading("Sites", "", "");
+	for (size_t i = 0; i < json_array_size(groups) && i < max; i++) {
+		const json_t *g = json_array_get(groups, i);
+		char phones[40];
+
+		snprintf(phones, sizeof(phones), " (%lld phone%s)", audit_number(g, "phones"),
+			 audit_number(g, "phones") == 1 ? "" : "s");
+		show_members(g, phones);
+		if (*audit_text(g, "calls"))
+			show_line(NULL, "  can call", audit_text(g, "calls"),
+				  audit_flag(g, "calls_lost"));
+		if (*audit_text(g, "losses"))
+			show_line(NULL, "  but needs", audit_text(g, "losses"), true);
+		if (*audit_text(g, "wan"))
+			show_line(NULL, "  no WAN", audit_text(g, "wan"),
+				  audit_flag(g, "wan_lost"));
+	}
+	show_rest(json_array_size(groups), max, "sites");
+	json_decref(groups);
+}
+
+/* The steps of --maintenance are always shown in full. */
+static void show_effects(const json_t *result, size_t max)
+{
+	json_t *groups = audit_failure_groups(result);
+	size_t n = 0, pairs = 0, harmless = 0;
+
+	show_heading("Failures", "", "");
+	AUDIT_EACH_OF (g, groups) {
+		if (audit_is(g, "kind", "maintenance") || n++ >= max)
+			continue;
+		show_members(g, "");
+		printf("     %s", color(audit_is(g, "tone", "lost") ? RED : ""));
+		put_wrapped(audit_text(g, "effect"), 5, 5);
+	}
+	show_rest(n, max, "failures");
+	AUDIT_EACH_OF (g, groups) {
+		const size_t members = audit_is(g, "kind", "pair") ? audit_size(g, "names") : 0;
+
+		pairs += members;
+		harmless +=
+			audit_is(g, "tone", "lost") || audit_is(g, "tone", "doubt") ? 0 : members;
+	}
+	if (pairs)
+		printf("   %zu of %zu pairs leave everything in service.\n", harmless, pairs);
+	json_decref(groups);
+}
+
+static void show_state(const json_t *f)
+{
+	char step[40];
+
+	snprintf(step, sizeof(step),
+		 "Maintenance step %lld: ", audit_number(json_object_get(f, "step"), "number"));
+	show_heading(audit_is(f, "kind", "maintenance") ? step
+		     : audit_is(f, "kind", "node")	? "When node "
+		     : audit_is(f, "kind", "wan")	? "When the "
+							: "When ",
+		     audit_text(f, "name"), audit_is(f, "kind", "maintenance") ? "" : " fails");
+	audit_view_failure(&view, f);
+}
+
+/* Recovery times and restart steps are what their options ask for, so they need no --details. */
+static void show_failures(const json_t *result, bool details)
+{
+	size_t timed = 0;
+
+	if (details) {
+		show_heading("Without a failure", "", "");
+		audit_view_failure(&view, audit_state_at(result, 0));
+	}
+	AUDIT_EACH (f, result, "failures")
+		if (audit_is(f, "kind", "maintenance") ||
+		    (!audit_is(f, "kind", "pair") &&
+		     (details || (audit_size(f, "recovery") && timed++ < 3 * (size_t)GROUPS_MAX))))
+			show_state(f);
+	show_rest(timed, 3 * (size_t)GROUPS_MAX, "recovery times");
+	if (details && audit_size(result, "application_failures")) {
+		show_heading("When the application of a route point fails", "", "");
+		audit_view_application_failures(&view, result);
+	}
+}
+
+/* ---- decisions ----------------------------------------------------------------------- */
+
+/* The length of the first shell word or, if that is an option, of the option and its value. */
+static size_t argument_length(const char *text)
+{
+	bool quoted = false, option = *text == '-';
+	size_t n = 0;
+
+	for (; text[n]; n++)
+		if (text[n] == '\'') {
+			quoted = !quoted;
+		} else if (!quoted && text[n] == '\\' && text[n + 1]) {
+			n++;
+		} else if (!quoted && text[n] == ' ') {
+			if (!option)
+				break;
+			option = false;
+		}
+	return n;
+}
+
+/* On a terminal, a long command continues after a backslash, so that it can be copied. */
+static void show_command(const char *label, const char *before, const char *text)
+{
+	const size_t width = series_on_terminal() ? sim_wrap_columns() - strlen(" \\") : SIZE_MAX;
+	const bool wrapping = sim_wrap_stdout(false);
+	size_t column = (size_t)printf("   %-*s%s", INDENT - 3, label, before);
+
+	for (bool first = true; *text; first = false) {
+		const size_t n = argument_length(text);
+
+		if (!first && column + 1 + n > width) {
+			column = INDENT + 2 + n > width ? 3 : INDENT + 2;
+			printf(" \\\n%*s", (int)column, "");
+		} else if (!first) {
+			column += (size_t)printf(" ");
+		}
+		put(text, n);
+		column += n;
+		text += n + (text[n] == ' ');
+	}
+	putchar('\n');
+	sim_wrap_stdout(wrapping);
+}
+
+static void show_finding(const json_t *finding, bool details)
+{
+	char word[PATH_MAX];
+
+	fputs("   ", stdout);
+	put_wrapped(audit_text(finding, "summary"), 3, 3);
+	show_names("devices", finding, "devices", details ? 2 * (size_t)NAMES_MAX : NAMES_MAX);
+	if (*audit_text(finding, "settle"))
+		show_line(NULL, "to settle", audit_text(finding, "settle"), false);
+	show_line(NULL, "fix", audit_text(finding, "advice"), false);
+	AUDIT_EACH (place, finding, "cucm")
+		if (details || place_index < FINDINGS_MAX)
+			show_line(NULL, place_index ? "" : "where", json_string_value(place),
+				  false);
+	AUDIT_EACH (command, finding, "commands")
+		if (details || command_index < LINES_MAX)
+			show_command(command_index ? "" : "in Rehome", "",
+				     json_string_value(command));
+	if (!details && audit_size(finding, "commands") > LINES_MAX)
+		show_command("", "", "--details has further commands");
+	if (*audit_text(finding, "scenario"))
+		show_command("to see it", "rehome run ",
+			     shell_text(audit_text(finding, "scenario"), word, sizeof(word)));
+	if (details && *audit_text(finding, "source"))
+		show_line(NULL, "source", audit_text(finding, "source"), false);
+}
+
+static void show_title(const json_t *decision, size_t number)
+{
+	char label[AUDIT_TALLY_SIZE];
+	int column;
+
+	fputs(color(audit_is(decision, "severity", "critical") || audit_flag(decision, "emergency")
+			    ? RED
+		    : audit_is(decision, "severity", "warning") ? YELLOW
+								: BOLD),
+	      stdout);
+	column = printf("%zu. %s: ", number, audit_decision_label(decision, label));
+	printf("%s%s", plain(), color(BOLD));
+	put_wrapped(audit_text(decision, "title"), (size_t)column, 3);
+}
+
+/* Of many findings of one check, the first stands for all. */
+static void show_decision(const json_t *result, const json_t *decision, size_t number, bool details)
+{
+	const size_t n = audit_size(decision, "findings");
+	struct audit_topic also = { &view, "also fixes", details ? SIZE_MAX : FINDINGS_MAX, 0 };
+
+	putchar('\n');
+	show_title(decision, number);
+	if (audit_size(decision, "objects") > 2)
+		show_names("concerns", decision, "objects", details ? SIZE_MAX : LINES_MAX);
+	AUDIT_EACH (index, decision, "findings")
+		if (details || !index_index || n <= FINDINGS_MAX)
+			show_finding(audit_finding_at(result, index), details);
+	if (!details && n > FINDINGS_MAX)
+		printf("   The report and --details have %zu more findings like this.\n", n - 1);
+	AUDIT_EACH (index, decision, "consequences")
+		audit_say(&also, false, "%s",
+			  audit_text(audit_finding_at(result, index), "summary"));
+	audit_topic_end(&also);
+}
+
+static void show_decisions(const json_t *result, bool details)
+{
+	const json_t *old = json_object_get(result, "baseline");
+	const size_t n = audit_size(result, "decisions");
+	char count[100];
+
+	snprintf(count, sizeof(count),
+		 n == 1 ? ": 1 decision to make"
+			: ": %zu decisions to make, emergency calls first, then by severity",
+		 n);
+	if (n)
+		show_heading(old ? "New findings" : "Findings", "", count);
+	AUDIT_EACH (decision, result, "decisions")
+		show_decision(result, decision, decision_index + 1, details);
+	if (n && audit_is(result, "source", "topology")) {
+		putchar('\n');
+		put_wrapped(
+			"The commands change a running cluster. For a lasting fix, make the same "
+			"change in the topology.",
+			0, 0);
+	}
+	if (audit_size(old, "resolved") || audit_size(old, "not_rechecked"))
+		show_heading("Findings of ", audit_text(old, "file"), " that are gone");
+	audit_view_baseline(&view, result);
+}
+
+/* ---- the whole ----------------------------------------------------------------------- */
+
+static void show_outcome(const json_t *result)
+{
+	const char *tone = audit_tone(result);
+
+	printf("%s%s%s",
+	       color(!strcmp(tone, "passed")   ? GREEN
+		     : !strcmp(tone, "failed") ? RED
+					       : YELLOW),
+	       audit_text(result, "outcome"), plain());
+}
+
+/* In a file or a pipe, the verdict is one line, and the last. */
+static void show_verdict(const json_t *result)
+{
+	const json_t *first = json_array_get(json_object_get(result, "decisions"), 0);
+	char tally[AUDIT_TALLY_SIZE];
+	json_t *text =
+		json_sprintf("%s %s", audit_text(result, "summary"), audit_tally(result, tally));
+
+	if (!audit_number(result, "exit_status") && audit_flag(first, "emergency"))
+		printf("The exit status is 0. To fail on these emergency calls, use --fail-on "
+		       "%s.\n",
+		       audit_text(first, "severity"));
+	show_outcome(result);
+	fputs(": ", stdout);
+	if (series_on_terminal()) {
+		put_wrapped(json_string_value(text), strlen(audit_text(result, "outcome")) + 2, 0);
+	} else {
+		put(json_string_value(text), SIZE_MAX);
+		putchar('\n');
+	}
+	json_decref(text);
+}
+
+void audit_show(const json_t *result, enum audit_length length)
+{
+	const size_t max = length == AUDIT_DETAILS ? SIZE_MAX : GROUPS_MAX;
+	char tally[AUDIT_TALLY_SIZE];
+
+	printf("%sAudit of %s ", color(BOLD), audit_text(result, "source"));
+	put(audit_text(result, "configuration"), SIZE_MAX);
+	printf("%s: %zu node%s, %lld device%s\n", plain(), audit_size(result, "nodes"),
+	       audit_size(result, "nodes") == 1 ? "" : "s", audit_number(result, "devices"),
+	       audit_number(result, "devices") == 1 ? "" : "s");
+	fputs("Result: ", stdout);
+	show_outcome(result);
+	printf(". %s\n", audit_check_tally(result, tally));
+	show_decisions(result, length == AUDIT_DETAILS);
+	if (length != AUDIT_BRIEF) {
+		show_sites(result, max);
+		if (audit_size(result, "gateways"))
+			show_heading("Gateways", "", "");
+		audit_view_gateways(&view, result);
+		show_effects(result, max);
+		show_failures(result, length == AUDIT_DETAILS);
+	}
+	show_heading("Limits of this audit", "", "");
+	audit_view_limits(&view, result);
+	if (length == AUDIT_BRIEF)
+		show_line(NULL, "assumed", "--details lists the assumptions.", false);
+	else
+		audit_view_assumptions(&view, result);
+	AUDIT_EACH (command, result, "site_commands")
+		show_command(command_index ? "" : "keep --site", "", json_string_value(command));
+	putchar('\n');
+	/* On a terminal, the beginning has scrolled away. */
+	AUDIT_EACH (decision, result, "decisions")
+		if (series_on_terminal())
+			show_title(decision, decision_index + 1);
+	if (*audit_text(result, "report")) {
+		fputs("report: ", stdout);
+		put(audit_text(result, "report"), SIZE_MAX);
+		putchar('\n');
+	}
+	show_verdict(result);
+}

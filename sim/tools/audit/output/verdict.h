@@ -1,0 +1,27 @@
+/* verdict.h - --baseline, --fail-on and --junit. They work on the JSON of audit_result. */
+#ifndef SIM_AUDIT_VERDICT_H
+#define SIM_AUDIT_VERDICT_H
+
+#include "sim/base/error.h"
+#include "sim/tools/audit/output/view.h"
+
+/* 0 for "critical", 1 for "warning", 2 for "note"; otherwise -1. */
+int audit_rank(const char *severity);
+
+/* Read the output of `rehome audit --json`, of this or an earlier release. NULL with *err. */
+json_t *audit_baseline_read(const char *path, struct sim_error *err);
+json_t *audit_baseline_parse(const char *path, const char *text, size_t n, struct sim_error *err);
+/* Leaves only the new findings in `findings`, and adds `baseline`. */
+void audit_baseline_apply(json_t *result, const json_t *old, const char *path);
+/* Call it on the findings that are shown. */
+void audit_drop_repeated_additions(const json_t *result);
+
+/* Adds `decisions`, which refer to the findings that are shown. */
+void audit_decide(json_t *result);
+
+/* Adds `outcome` and `exit_status`, and completes `summary`. fail_on may be NULL. */
+void audit_conclude(json_t *result, const char *fail_on);
+int audit_write_junit(const json_t *result, const char *path, int64_t began_ns,
+		      struct sim_error *err);
+
+#endif

@@ -1,0 +1,255 @@
+/* Which numbers of a dial plan are emergency numbers, and which of them each caller needs. */
+#include "sim/tools/audit/simulate/service.h"
+
+#include <string.h>
+
+#include "callmanager/route/dial_pattern.h"
+
+/* The first two are emergency numbers wherever they appear. The others can also be extensions. */
+static const char *const emergency_numbers[] = { "911", "112", "999", "000", "110", "111", "119" };
+static const char *const access_codes[] = { "", "9", "0", "8" };
+#define UNAMBIGUOUS 2
+#define COUNT(list) (sizeof(list) / sizeof((list)[0]))
+#define GUESSES_MAX (AUDIT_DIALS_MAX * 3 / 4) /* with the numbers before them */
+
+static bool ends_with(const char *text, const char *end)
+{
+	return strlen(text) >= strlen(end) && !strcmp(text + strlen(text) - strlen(end), end);
+}
+
+/* Without its access code. */
+static const char *bare(const char *number)
+{
+	return number + (strlen(number) == 4);
+}
+
+bool audit_is_unambiguous(const char *number)
+{
+	return !strcmp(bare(number), emergency_numbers[0]) ||
+	       !strcmp(bare(number), emergency_numbers[1]);
+}
+
+/* It may have a prefix. */
+static bool is_well_known(const char *digits)
+{
+	for (size_t i = 0; i < COUNT(emergency_numbers); i++)
+		if (ends_with(digits, emergency_numbers[i]))
+			return true;
+	return false;
+}
+
+static bool is_literal(const struct audit_pattern *p)
+{
+	return p->emergency || !strpbrk(p->pattern, "X![?@");
+}
+
+/* ---- recognizing them ---------------------------------------------------------------- */
+
+static void add(struct audit *a, const char *number, enum audit_standing standing)
+{
+	struct audit_plan *plan = a->plan;
+	struct audit_dial *d = plan->dials;
+
+	while (d < plan->dials + plan->dials_n && strcmp(d->number, number) != 0)
+		d++;
+	if (d == plan->dials + plan->dials_n) {
+		if (plan->dials_n >= (standing == AUDIT_GUESSED ? GUESSES_MAX : AUDIT_DIALS_MAX)) {
+			plan->dropped = sim_memory_text(a->memory, number);
+			return;
+		}
+		plan->dials[plan->dials_n++].number = sim_memory_text(a->memory, number);
+	}
+	d->emergency = true;
+	d->standing = standing > d->standing ? standing : d->standing;
+}
+
+static bool says_emergency(const char *text)
+{
+	static const char *const words[] = { "emergen", "notruf", "urgence", "e911" };
+
+	for (size_t i = 0; i < COUNT(words); i++)
+		if (strcasestr(text, words[i]) && !strcasestr(text, "non-") &&
+		    !strcasestr(text, "non "))
+			return true;
+	return false;
+}
+
+/* Whether the pattern is made for the number: it has at most one wildcard, for a single digit. */
+static bool is_made_for(const struct cm_pattern *p, const char *number)
+{
+	size_t wildcards = 0;
+
+	if (p->n != strlen(number))
+		return false;
+	for (size_t i = 0; i < p->n; i++) {
+		const uint32_t key = 1u << (number[i] - '0'), set = p->element[i].set;
+
+		if (!(set & key) || p->element[i].many || p->element[i].optional)
+			return false;
+		wildcards += set != key;
+	}
+	return wildcards <= 1;
+}
+
+static void add_pattern(struct audit *a, const struct audit_pattern *p)
+{
+	const bool named =
+		p->emergency || says_emergency(p->description) || says_emergency(p->partition);
+	const char *macro = strchr(p->pattern, '@'), *plain = audit_instance(a, p->pattern, 0);
+	struct cm_pattern parsed;
+
+	if (macro) { /* the North American plan, which is the default, has 911 */
+		plain = audit_format(a, "%.*s911", (int)(macro - p->pattern), p->pattern);
+		add(a, audit_instance(a, plain, 0), AUDIT_GUESSED);
+	}
+	if (macro || !cm_pattern_parse(&parsed, p->pattern))
+		return;
+	if (!p->blocked && *plain &&
+	    (p->emergency || (named && is_literal(p) && strlen(plain) <= 5)))
+		add(a, plain, p->emergency ? AUDIT_CERTAIN : AUDIT_GUESSED);
+	for (size_t i = 0; parsed.n <= 4 && i < COUNT(emergency_numbers); i++)
+		for (size_t k = 0; k < COUNT(access_codes); k++) {
+			char number[8];
+
+			snprintf(number, sizeof(number), "%s%s", access_codes[k],
+				 emergency_numbers[i]);
+			/* 9112 and 8XXX are likely to be extensions, but 9.112 is not. */
+			if (is_made_for(&parsed, number) &&
+			    (!k || parsed.dot == 1 || !strcmp(plain, "9911")) &&
+			    ((!p->blocked && (named || !p->translation)) ||
+			     (i < UNAMBIGUOUS && is_literal(p))))
+				add(a, number,
+				    !is_literal(p)	       ? AUDIT_GUESSED
+				    : i < UNAMBIGUOUS || named ? AUDIT_CERTAIN
+							       : AUDIT_LITERAL);
+		}
+}
+
+/* Emergency Responder takes the calls at a route point. */
+void audit_add_emergency_numbers(struct audit *a)
+{
+	for (size_t i = 0; i < a->numbers_n; i++)
+		if (!strcmp(a->numbers[i].pattern, "911"))
+			add(a, a->numbers[i].pattern, AUDIT_CERTAIN);
+	for (size_t i = 0; i < a->plan->patterns_n; i++)
+		add_pattern(a, &a->plan->patterns[i]);
+}
+
+bool audit_is_emergency_number(const struct audit *a, const char *number)
+{
+	for (size_t i = 0; i < a->plan->dials_n; i++)
+		if (!strcmp(a->plan->dials[i].number, number))
+			return a->plan->dials[i].standing == AUDIT_CERTAIN;
+	return false;
+}
+
+bool audit_is_side_number(const struct audit *a, const struct audit_dial *d)
+{
+	for (size_t i = 0;
+	     d->emergency && !d->required && d->standing == AUDIT_GUESSED && i < a->plan->dials_n;
+	     i++)
+		if (a->plan->dials[i].standing == AUDIT_CERTAIN)
+			return true;
+	return false;
+}
+
+/* ---- calls that only seem to work ---------------------------------------------------- */
+
+static bool is_emergency_route(const struct audit *a, const struct audit_dial *d,
+			       const char *target)
+{
+	for (const struct audit_pattern *p = a->plan->patterns;
+	     p < a->plan->patterns + a->plan->patterns_n; p++)
+		if (!strcmp(p->target, target) && is_literal(p) &&
+		    ends_with(p->pattern, bare(d->number)))
+			return true;
+	return false;
+}
+
+/* A phone that lacks the pattern 911 may reach 9.!, which sends 11, or the tie line 9XX. */
+void audit_judge_call(const struct audit *a, const struct audit_dial *d, struct audit_call *call)
+{
+	const struct audit_pattern *p = call->first_pattern;
+	const bool has_own = d->standing != AUDIT_GUESSED;
+
+	if (!d->emergency || call->unchecked || !(call->way || call->ringing_n))
+		return;
+	if (p && is_literal(p))
+		call->unchecked =
+			call->way && audit_is_unambiguous(d->number) && !is_well_known(call->digits)
+				? "the dial plan changes the number to one that is not a known "
+				  "emergency number"
+				: audit_unchecked(a, "schedule", p->partition);
+	else if (!p || !call->way)
+		call->diverted =
+			has_own && call->ringing_n && a->devices[call->ringing[0]].phone_site;
+	else if (audit_is_unambiguous(d->number) && !ends_with(call->digits, bare(d->number)))
+		call->diverted = true;
+	else if (has_own && !is_literal(call->pattern)) {
+		call->diverted = !is_emergency_route(a, d, call->pattern->target);
+		if (!call->diverted)
+			call->unchecked = "they miss the emergency pattern, and only a wildcard "
+					  "takes them to its route";
+	}
+}
+
+/* ---- which numbers a caller needs ---------------------------------------------------- */
+
+static bool is_barred(const struct audit *a, const struct audit_caller *c, size_t dial)
+{
+	const struct audit_call *call = audit_dial_call(a, audit_healthy(a), c, dial);
+
+	return call->diverted ||
+	       (!call->forwards_n && !call->unchecked &&
+		(call->blocked ||
+		 (call->unmatched && !(call->first_pattern && is_literal(call->first_pattern)))));
+}
+
+/* Whether some caller has the number but not the other one, as in another country. */
+static bool are_apart(const struct audit *a, size_t dial, size_t other)
+{
+	for (const struct audit_caller *c = a->plan->callers;
+	     c < a->plan->callers + a->plan->callers_n; c++)
+		if (!is_barred(a, c, dial) && is_barred(a, c, other))
+			return true;
+	return false;
+}
+
+/* Whether a caller that has only the other number is served. A guess never replaces a literal number,
+ * nor does 9911, which needs an access code, replace 911. */
+static enum audit_need replacement(const struct audit *a, size_t dial, size_t other)
+{
+	const struct audit_dial *d = &a->plan->dials[dial], *o = &a->plan->dials[other];
+
+	if (!d->emergency || d->required || !o->emergency || !strcmp(o->number + 1, d->number) ||
+	    (o->standing == AUDIT_GUESSED && d->standing != AUDIT_GUESSED))
+		return AUDIT_NEEDED;
+	if (o->standing == AUDIT_GUESSED)
+		return AUDIT_PERHAPS_REPLACED;
+	if (!strcmp(d->number + 1, o->number) ||
+	    (d->standing != AUDIT_CERTAIN && o->standing == AUDIT_CERTAIN))
+		return AUDIT_REPLACED;
+	return o->standing == AUDIT_CERTAIN &&
+			       (!audit_is_unambiguous(d->number) || are_apart(a, dial, other))
+		       ? AUDIT_REPLACED
+		       : AUDIT_PERHAPS_REPLACED;
+}
+
+void audit_find_needs(struct audit *a)
+{
+	struct audit_plan *plan = a->plan;
+
+	plan->needs = audit_alloc(a, plan->callers_n * plan->dials_n, 1);
+	for (size_t dial = 0; dial < plan->dials_n; dial++)
+		for (size_t other = 0; other < plan->dials_n; other++) {
+			const enum audit_need need = replacement(a, dial, other);
+
+			for (size_t i = 0; need != AUDIT_NEEDED && i < plan->callers_n; i++) {
+				uint8_t *best = &plan->needs[i * plan->dials_n + dial];
+
+				if (need > *best && is_barred(a, &plan->callers[i], dial) &&
+				    !is_barred(a, &plan->callers[i], other))
+					*best = (uint8_t)need;
+			}
+		}
+}

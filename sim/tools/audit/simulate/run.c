@@ -1,0 +1,303 @@
+/* Runs the simulations of an audit. The healthy cluster is started once, and each failure runs in a fork
+ * of it, which writes its results to shared memory. */
+#include "sim/tools/audit/simulate/simulation.h"
+
+#include <errno.h>
+#include <stdalign.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sim/tools/audit/simulate/maintenance.h"
+#include "sim/tools/audit/simulate/service.h"
+
+#define BRIEF_MAX 100 /* failures in one task */
+
+enum task_kind { FAILURE, POWER_LOSS, APPLICATION, MAINTENANCE, BRANCHES, BRIEF };
+
+struct task {
+	enum task_kind kind;
+	const struct audit_failure *failure;
+	struct audit_indexes brief; /* local failures, which share a fork */
+	struct audit_state *branches;
+	const struct audit_app *app;
+	pid_t pid;
+	char error[300];
+};
+
+struct run {
+	struct audit *audit;
+	struct audit_cluster cluster;
+	struct task *tasks;
+	size_t tasks_n;
+	struct audit_state *branches; /* when all are isolated */
+};
+
+static const char *task_name(const struct task *t)
+{
+	return t->failure    ? t->failure->name
+	       : t->app	     ? t->app->name
+	       : t->branches ? "the branches"
+			     : "the restart order";
+}
+
+/* ---- shared memory ------------------------------------------------------------------- */
+
+static void *take(char *base, size_t *used, size_t n, size_t size)
+{
+	void *p = base ? base + *used : NULL;
+
+	*used += (n * size / alignof(max_align_t) + 1) * alignof(max_align_t);
+	return p;
+}
+
+/* A state with room for that many calls. Only the pages that are used take memory. */
+static struct audit_state *take_state(const struct audit *a, struct audit_state state, size_t calls,
+				      char *base, size_t *used)
+{
+	struct audit_state *shared;
+
+	if (!state.at) {
+		state.at = take(base, used, a->devices_n, 1);
+		state.srst = take(base, used, a->devices_n, sizeof(bool));
+		state.recovery = take(base, used, a->pools_n, sizeof(*state.recovery));
+		state.power_loss = take(base, used, a->pools_n, sizeof(*state.power_loss));
+	}
+	if (!state.apps)
+		state.apps = take(base, used, a->apps_n, sizeof(*state.apps));
+	state.changes = take(base, used, calls, sizeof(*state.changes));
+	shared = take(base, used, 1, sizeof(state));
+	if (shared)
+		*shared = state;
+	return shared;
+}
+
+static bool is_brief(const struct audit *a, const struct audit_failure *f)
+{
+	return f->host || (f->branch && !a->topology->realistic);
+}
+
+/* Returns the size needed; with a base, also sets the pointers. */
+static size_t lay_out(struct run *r, char *base)
+{
+	struct audit *a = r->audit;
+	const struct audit_state *healthy = audit_healthy(a), own = { 0 };
+	const size_t calls = audit_calls_n(a) - a->plan->forwards_n;
+	size_t used = 0;
+
+	r->tasks = take(base, &used, a->failures_n + AUDIT_NODES + a->apps_n, sizeof(*r->tasks));
+	a->forwarding = take(base, &used, a->numbers_n, sizeof(*a->forwarding));
+	r->branches = take_state(a, own, 0, base, &used);
+	for (struct audit_failure *f = a->failures + 1; f < a->failures + a->failures_n; f++) {
+		const struct audit_state shared = {
+			.at = healthy->at,
+			.srst = f->branch && base ? r->branches->srst : healthy->srst,
+			.branch = f->wan,
+			.apps = f->host ? healthy->apps : NULL,
+		};
+
+		f->state = take_state(a, is_brief(a, f) ? shared : own,
+				      audit_is_local(f) ? f->calls.n : calls, base, &used);
+	}
+	for (size_t i = 0; i < a->steps_n; i++) {
+		a->steps[i].down.before = i ? a->steps[i - 1].after : healthy;
+		a->steps[i].down.state = take_state(a, own, calls, base, &used);
+		a->steps[i].after = take_state(a, own, 0, base, &used);
+	}
+	return used;
+}
+
+/* ---- the tasks ----------------------------------------------------------------------- */
+
+static bool owns_number(const struct audit *a, const struct audit_app *app)
+{
+	for (size_t i = 0; i < a->numbers_n; i++)
+		if (a->numbers[i].device->owner == app)
+			return true;
+	return false;
+}
+
+/* While a node is full, a device that waits for a place would take that of an unplugged phone. */
+static bool can_undo(const struct audit *a)
+{
+	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
+		if (audit_healthy(a)->load[node].registered >= a->limits[node].registered)
+			return false;
+	return true;
+}
+
+static void add_failures(struct run *r)
+{
+	struct audit *a = r->audit;
+	struct task *t = NULL;
+	bool branches = false;
+
+	for (const struct audit_failure *f = a->failures + 1; f < a->failures + a->failures_n; f++)
+		if (!is_brief(a, f))
+			r->tasks[r->tasks_n++].failure = f;
+		else
+			branches = branches || f->branch;
+	if (branches)
+		r->tasks[r->tasks_n++] = (struct task){ BRANCHES, .branches = r->branches };
+	for (const struct audit_failure *f = a->failures + 1; f < a->failures + a->failures_n;
+	     f++) {
+		if (!is_brief(a, f))
+			continue;
+		if (!t)
+			*(t = &r->tasks[r->tasks_n++]) = (struct task){ BRIEF, .failure = f };
+		audit_add_index(a, &t->brief, (size_t)(f - a->failures));
+		if (t->brief.n == BRIEF_MAX || (f->branch && !can_undo(a)))
+			t = NULL;
+	}
+}
+
+static int plan(struct run *r, struct sim_error *err)
+{
+	struct audit *a = r->audit;
+	void *shared;
+
+	a->shared_size = lay_out(r, NULL);
+	shared = mmap(NULL, a->shared_size, PROT_READ | PROT_WRITE,
+		      MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+	if (shared == MAP_FAILED)
+		return sim_fail(err, SIM_UNKNOWN, "audit: cannot allocate memory: %s",
+				strerror(errno));
+	lay_out(r, a->shared = shared);
+	if (a->steps_n) /* the longest task starts first */
+		r->tasks[r->tasks_n++].kind = MAINTENANCE;
+	add_failures(r);
+	for (size_t i = 1; a->topology->realistic && i < a->failures_n; i++)
+		if (!strcmp(a->failures[i].kind, "node"))
+			r->tasks[r->tasks_n++] =
+				(struct task){ POWER_LOSS, .failure = &a->failures[i] };
+	for (size_t i = 0; i < a->apps_n; i++)
+		if (owns_number(a, &a->apps[i]))
+			r->tasks[r->tasks_n++] = (struct task){ APPLICATION, .app = &a->apps[i] };
+	return 0;
+}
+
+/* ---- forks --------------------------------------------------------------------------- */
+
+static int simulate(struct audit_cluster *c, const struct task *t, struct sim_error *err)
+{
+	switch (t->kind) {
+	case FAILURE:
+		return audit_cluster_fail(c, t->failure, err);
+	case POWER_LOSS:
+		return audit_cluster_power_off(c, t->failure, err);
+	case APPLICATION:
+		return audit_call_without(c, t->app, err);
+	case MAINTENANCE:
+		return audit_maintain(c, err);
+	case BRANCHES:
+		return audit_wan_fail_branches(c, t->branches, err);
+	case BRIEF:
+		break;
+	}
+	AUDIT_EACH_INDEX (i, &t->brief)
+		if (audit_fail_briefly(c, &c->audit->failures[i], i_at + 1 < t->brief.n, err) < 0)
+			return -1;
+	return 0;
+}
+
+static int start(struct audit_cluster *c, struct task *t, struct sim_error *err)
+{
+	pid_t parent = getpid(), pid = fork();
+	int result;
+
+	if (pid < 0)
+		return sim_fail(err, SIM_UNKNOWN, "audit: cannot start a process: %s; try --jobs 1",
+				strerror(errno));
+	if (pid > 0) {
+		t->pid = pid;
+		return 0;
+	}
+	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent)
+		_exit(SIM_UNKNOWN);
+	result = simulate(c, t, err);
+	if (result < 0)
+		snprintf(t->error, sizeof(t->error), "%.250s", err->text);
+	_exit(result < 0 ? SIM_UNKNOWN : 0);
+}
+
+static int finish(const struct task *t, struct sim_error *err)
+{
+	int status = 0;
+
+	while (waitpid(t->pid, &status, 0) < 0)
+		if (errno != EINTR)
+			return sim_fail(err, SIM_UNKNOWN, "audit: waitpid: %s", strerror(errno));
+	if (WIFSIGNALED(status))
+		return sim_fail(err, SIM_UNKNOWN,
+				"audit: the simulation of %s ended with signal %d; if memory is "
+				"short, try --jobs 1",
+				task_name(t), WTERMSIG(status));
+	if (WEXITSTATUS(status))
+		return sim_fail(err, SIM_UNKNOWN, "audit: no result for the failure of %s: %s",
+				task_name(t), t->error);
+	return 0;
+}
+
+int audit_fork_failure(struct audit_cluster *c, const struct audit_failure *f,
+		       struct sim_error *err)
+{
+	struct task *t =
+		mmap(NULL, sizeof(*t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	int result;
+
+	if (t == MAP_FAILED)
+		return sim_fail(err, SIM_UNKNOWN, "cannot allocate memory: %s", strerror(errno));
+	t->failure = f;
+	result = start(c, t, err) < 0 ? -1 : finish(t, err);
+	munmap(t, sizeof(*t));
+	return result;
+}
+
+/* Tasks are collected in order, so the error that is reported does not depend on timing. */
+static int run_tasks(struct run *r, struct sim_error *err)
+{
+	struct audit *a = r->audit;
+	size_t started = 0, done = 0;
+	int result = 0;
+
+	for (; done < r->tasks_n && result == 0; done++) {
+		while (started < r->tasks_n && started - done < a->jobs && result == 0)
+			started += (result = start(&r->cluster, &r->tasks[started], err)) == 0;
+		if (result < 0)
+			break;
+		sim_progress_show(&a->progress, "Simulating failures, part %zu of %zu", done + 1,
+				  r->tasks_n);
+		result = finish(&r->tasks[done], err);
+	}
+	for (; done < started; done++) {
+		kill(r->tasks[done].pid, SIGKILL);
+		waitpid(r->tasks[done].pid, NULL, 0);
+	}
+	return result;
+}
+
+int audit_run(struct audit *a, struct sim_error *err)
+{
+	struct run r = { .audit = a };
+	size_t size = 0, used = 0;
+	int result;
+
+	take_state(a, (struct audit_state){ 0 }, audit_calls_n(a), NULL, &size);
+	a->failures->state = take_state(a, (struct audit_state){ 0 }, audit_calls_n(a),
+					audit_alloc(a, size, 1), &used);
+	sim_progress_show(&a->progress, "Starting the cluster with %zu devices", a->devices_n);
+	result = audit_cluster_start(&r.cluster, a, err);
+	if (result == 0)
+		result = audit_cluster_fail(&r.cluster, a->failures, err);
+	if (result == 0) {
+		audit_find_needs(a);
+		audit_find_affected_calls(a);
+		result = plan(&r, err) < 0 ? -1 : run_tasks(&r, err);
+	}
+	if (result == 0)
+		audit_index_changes(a);
+	audit_cluster_stop(&r.cluster);
+	return result;
+}

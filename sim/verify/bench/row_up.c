@@ -1,0 +1,105 @@
+/* The time that `rehome up` takes with a large imported database, and how it grows with the size; and
+ * the time of `rehome save`. */
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sim/verify/bench/bench.h"
+#include "sim/verify/bench/export.h"
+#include "sim/verify/bench/external.h"
+
+#define DEVICES 40000
+
+struct saves {
+	struct bench_samples save, copy;
+};
+
+static int time_command(char **argv, struct bench_samples *seconds, struct sim_error *err)
+{
+	const int64_t start = bench_now_ns();
+	struct bench_external command = { 0 };
+	int status = -1;
+
+	if (bench_external_start(&command, argv, err) < 0)
+		return -1;
+	waitpid(command.pid, &status, 0);
+	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9);
+	close(command.socket);
+	return status ? sim_fail(err, SIM_FAILED, "bench: %s %s failed", argv[0], argv[1]) : 0;
+}
+
+/* `ready` is the output of `rehome up`, whose second word is the name of the cluster. */
+static int sample_save(const char *ready, const char *dir, struct saves *saves,
+		       struct sim_error *err)
+{
+	char cluster[32] = "", file[SIM_RUN_DIR_SIZE + 20], in[sizeof(file) + 3], out[sizeof(in)];
+	char *save[] = { "/proc/self/exe", "save", file, "--cluster", cluster, NULL };
+	char *copy[] = { "dd", in, out, "bs=1M", "conv=fsync", "status=none", NULL };
+
+	sscanf(ready, "cluster %31s", cluster);
+	snprintf(file, sizeof(file), "%s/saved.db", dir);
+	snprintf(in, sizeof(in), "if=%s", file);
+	snprintf(out, sizeof(out), "of=%s/copy.db", dir);
+	return time_command(save, &saves->save, err) < 0 ? -1
+							 : time_command(copy, &saves->copy, err);
+}
+
+/* Adds the seconds until the cluster is ready, times `scale`. saves may be NULL. */
+static int sample(size_t devices, double scale, struct bench_samples *seconds, struct saves *saves,
+		  struct sim_error *err)
+{
+	char database[SIM_RUN_DIR_SIZE + 20], owner[16], output[1024] = "";
+	char *argv[] = { "/proc/self/exe", "up", "--foreground", "--owner", owner, "--database",
+			 database,	   NULL };
+	struct bench_external up = { 0 };
+	struct sim_run_dir dir;
+	int64_t start;
+	int result;
+
+	if (bench_scratch_dir(&dir, err) < 0)
+		return -1;
+	snprintf(database, sizeof(database), "%s/up.db", dir.path);
+	snprintf(owner, sizeof(owner), "%d", (int)getpid());
+	result = bench_export_import(database, devices, err);
+	start = bench_now_ns();
+	if (result == 0)
+		result = bench_external_start(&up, argv, err);
+	/* The command writes its whole report at once. */
+	if (result == 0 &&
+	    (read(up.socket, output, sizeof(output) - 1) <= 0 || strstr(output, "not registered")))
+		result = sim_fail(err, SIM_FAILED, "bench: the cluster did not start. %s", output);
+	bench_sample(seconds, (double)(bench_now_ns() - start) / 1e9 * scale);
+	if (result == 0 && saves)
+		result = sample_save(output, dir.path, saves, err);
+	bench_external_stop(&up);
+	sim_run_dir_remove(&dir);
+	return result;
+}
+
+int bench_row_up(struct bench *bench, struct sim_error *err)
+{
+	const size_t large = bench->devices_max < DEVICES ? bench->devices_max : DEVICES;
+	const size_t small = (large + 9) / 10;
+	struct bench_samples seconds = { 0 }, baseline = { 0 };
+	struct saves saves = { 0 };
+	struct bench_figure *f;
+	char name[64];
+
+	for (unsigned i = 0; i < bench->repeat; i++)
+		if (sample(small, (double)large / (double)small, &baseline, NULL, err) < 0 ||
+		    sample(large, 1, &seconds, &saves, err) < 0)
+			return -1;
+	snprintf(name, sizeof(name), "up.%zu", large);
+	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &seconds);
+	snprintf(name, sizeof(name), "at the rate of %zu devices", small);
+	bench_yardstick(f, name, &baseline);
+	if (large == DEVICES)
+		bench_aim(f, "7.5");
+	snprintf(name, sizeof(name), "save.%zu", large);
+	f = bench_figure(&bench->report, name, "s", BENCH_LOWER, &saves.save);
+	bench_yardstick(f, "copying the file with dd", &saves.copy);
+	if (large == DEVICES)
+		bench_aim(f, "2");
+	return 0;
+}

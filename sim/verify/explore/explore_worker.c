@@ -1,0 +1,199 @@
+/* What a worker does with a seed. */
+#include "sim/verify/explore/explore_private.h"
+
+#include <malloc.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "common/base/checked.h"
+#include "sim/base/job.h"
+
+#define STEER_AFTER    200 /* seeds; until then, most transitions are rare */
+#define STEER_PATIENCE 8   /* variations in a row without a rare transition */
+#define SWEEP_ONE_IN   10  /* seeds; it gets one variation */
+#define STEER_MAX      100 /* variations of one seed */
+
+int64_t explore_now(void)
+{
+	struct timespec t;
+
+	clock_gettime(CLOCK_MONOTONIC, &t);
+	return (int64_t)t.tv_sec * 1000000000 + t.tv_nsec;
+}
+
+struct watch_breach explore_death(int status)
+{
+	bool hung = WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+	struct watch_breach b = { .broken = true, .rule = hung ? WATCH_LIVELOCK : WATCH_CRASH };
+
+	snprintf(b.text, sizeof(b.text), "%s %d", WIFSIGNALED(status) ? "signal" : "exit status",
+		 WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
+	return b;
+}
+
+static void run_variation(struct explore_job *job, struct trial *t)
+{
+	memcpy(job->varied, t->plan->steps, sizeof(job->varied));
+	job->varied_n = t->plan->steps_n;
+	job->varied_rest_ns = t->plan->rest_ns;
+	trial_run(t);
+	job->varied_n = 0;
+}
+
+/* Interrupts a recovery of the plan at one of its signals. If that fails, it replaces the plan and its
+ * breach replaces that of the trial. */
+static void interrupt(struct explore *x, struct explore_job *job, struct plan *plan,
+		      struct trial *trial, struct prng *dice)
+{
+	const struct sweep *s = trial->sweep;
+	const size_t point = sweep_draw(s, dice);
+	const enum sweep_fault fault = (enum sweep_fault)prng_below(dice, SWEEP_FAULTS);
+	const unsigned victim = fault != SWEEP_CUT && prng_chance(dice, 1, 2)
+					? s->points[point].program
+					: (unsigned)prng_below(dice, s->programs_n);
+	struct plan *varied = checked_malloc(sizeof(*varied));
+	struct trial t = { .plan = varied, .coverage = trial->coverage };
+
+	*varied = *plan;
+	if (sweep_vary(s, varied, point, victim, fault)) {
+		run_variation(job, &t);
+		atomic_fetch_add(&x->shared->interruptions, 1);
+	}
+	if (t.breach.broken) {
+		*plan = *varied;
+		trial->breach = t.breach;
+	}
+	free(varied);
+}
+
+/* Runs variations of the plan, and continues from each that takes a rare transition. If one fails, it
+ * replaces the plan and its breach replaces that of the trial. */
+static void steer(struct explore *x, struct explore_job *job, struct plan *plan,
+		  struct trial *trial)
+{
+	struct plan *varied = checked_malloc(sizeof(*varied));
+	size_t after = trial->rare_after;
+	struct prng dice;
+
+	prng_key(&dice, plan->seed, "explore", "variations");
+	for (unsigned n = 0, dull = 0; n < STEER_MAX && dull < STEER_PATIENCE; n++, dull++) {
+		struct trial t = { .plan = varied, .coverage = trial->coverage };
+
+		*varied = *plan;
+		plan_vary(varied, after, &dice);
+		run_variation(job, &t);
+		atomic_fetch_add(&x->shared->variations, 1);
+		if (t.breach.broken || t.rare_after)
+			*plan = *varied;
+		if (t.rare_after) {
+			after = t.rare_after;
+			dull = 0;
+		}
+		trial->breach = t.breach;
+		if (t.breach.broken || atomic_load(&x->shared->stop) || *sim_job_signal)
+			break;
+	}
+	free(varied);
+}
+
+/* Draws, lives, writes the result; a breach leaves its bundle. */
+static void live(struct explore *x, struct explore_job *job, struct plan *plan)
+{
+	struct trial trial = { .plan = plan, .coverage = &x->shared->coverage };
+	uint64_t seed = atomic_load(&job->seed);
+	struct sim_error err = { 0 };
+	int64_t began = explore_now();
+	struct prng dice;
+
+	prng_key(&dice, seed, "explore", "interruption");
+	if ((prng_chance(&dice, 1, SWEEP_ONE_IN) || x->steer) && !plan_seed_model(seed))
+		trial.sweep = checked_calloc(1, sizeof(*trial.sweep));
+	if (plan_draw(plan, seed, &err) < 0) {
+		trial.breach = (struct watch_breach){ .broken = true, .rule = WATCH_UP };
+		snprintf(trial.breach.text, sizeof(trial.breach.text), "%.390s", err.text);
+	} else {
+		trial_run(&trial);
+	}
+	if (trial.sweep && trial.sweep->points_n && !trial.breach.broken)
+		interrupt(x, job, plan, &trial, &dice);
+	free(trial.sweep);
+	if (x->steer && !trial.breach.broken && trial.rare_after && !plan_seed_model(seed) &&
+	    atomic_load(&x->shared->done) >= STEER_AFTER)
+		steer(x, job, plan, &trial);
+	explore_write(x, seed, &trial, (double)(explore_now() - began) / 1e6);
+	atomic_fetch_add(&x->shared->signals, trial.signals);
+	atomic_fetch_add(&x->shared->done, 1);
+	if (!trial.breach.broken)
+		return;
+	atomic_fetch_add(&x->shared->broken, 1);
+	atomic_store(&job->doing, EXPLORE_LEAVES);
+	if (plan->topology)
+		explore_bundle(x, plan, &trial.breach);
+}
+
+static void inherit(struct explore *x, struct explore_job *job, struct plan *plan)
+{
+	struct watch_breach breach = explore_death(atomic_load(&job->status));
+	struct sim_error err = { 0 };
+
+	atomic_store(&job->doing, EXPLORE_LEAVES);
+	if (plan_draw(plan, atomic_load(&job->seed), &err) < 0)
+		return;
+	if (job->varied_n) {
+		memcpy(plan->steps, job->varied, sizeof(plan->steps));
+		plan->steps_n = job->varied_n;
+		plan->rest_ns = job->varied_rest_ns;
+		job->varied_n = 0;
+	}
+	explore_bundle(x, plan, &breach);
+}
+
+static void work(struct explore *x, struct explore_job *job,
+		 void (*how)(struct explore *x, struct explore_job *job, struct plan *plan))
+{
+	struct plan *plan = checked_malloc(sizeof(*plan));
+
+	how(x, job, plan);
+	plan_free(plan);
+	free(plan);
+	atomic_store(&job->doing, EXPLORE_NOTHING);
+}
+
+void explore_worker(struct explore *x, unsigned number)
+{
+	struct explore_shared *s = x->shared;
+	struct explore_job *job = &s->job[number];
+
+	/* Keep freed memory, above all the event log, or each seed faults its pages in again. */
+	mallopt(M_MMAP_THRESHOLD, TRIAL_RECORD_SIZE * 3 / 2);
+	mallopt(M_TRIM_THRESHOLD, TRIAL_RECORD_SIZE * 4);
+	if (!getenv("NOKEEP"))
+		if (atomic_load(&job->doing) == EXPLORE_INHERITS)
+			work(x, job, inherit);
+	while (!atomic_load(&s->stop) && !*sim_job_signal) {
+		uint64_t i = atomic_fetch_add(&s->next, 1);
+		uint64_t seed = x->first + i;
+
+		if (i > x->last - x->first)
+			break;
+		if (i % x->shards != x->shard - 1 ||
+		    (x->outside_only && !plan_seed_has_outside(seed) &&
+		     plan_seed_model(seed) != PLAN_REGISTRATION) ||
+		    (x->model && plan_seed_model(seed) != x->model) ||
+		    (x->realistic_only && !plan_seed_is_realistic(seed)))
+			continue;
+		if (explore_known(x, seed)) {
+			atomic_fetch_add(&s->resumed, 1);
+			continue;
+		}
+		atomic_store(&job->seed, seed);
+		atomic_store(&job->doing, EXPLORE_LIVES);
+		work(x, job, live);
+	}
+	_exit(0);
+}
