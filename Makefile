@@ -1,4 +1,4 @@
-# Rehome. Targets: all (default), jtapi, tapi, manual, tests, check, asan, valgrind, fuzz, fuzz-nightly,
+# Rehome. Targets: all (default), jtapi, tapi, manual, docs, tests, check, asan, valgrind, fuzz, fuzz-nightly,
 # install, uninstall, deb, image, dist, clean; see README.md and docs/reference/building.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
@@ -343,6 +343,13 @@ valgrind:
 lint-flags: $(GENERATED)
 	@printf '%s\n' $(filter-out -W%,$(ALL_CFLAGS)) -Ictimanager/client
 
+# The support tables are read from the jar and the DLL, so they need a JDK and mingw-w64.
+docs: $B/rehome $B/tests/cluster/test_fault_table $B/tests/cluster/test_failure_table \
+      $(if $(shell command -v $(JAVAC)),jtapi-support) $(if $(shell command -v $(MINGW_x64)gcc),tapi-support)
+	@scripts/docs $B
+	@$(if $(filter jtapi-support,$^),,echo "Not updated: jtapi-support.md needs a JDK; run scripts/setup --tests.")
+	@$(if $(filter tapi-support,$^),,echo "Not updated: tapi-support.md needs mingw-w64; run scripts/setup --tapi.")
+
 manual: $B/manual/index.html
 $B/manual/index.html: README.md CONTRIBUTING.md $(wildcard docs/* docs/*/* packaging/manual/* packaging/manual/*/*)
 	@command -v mkdocs >/dev/null || { \
@@ -370,4 +377,4 @@ dist:
 clean:
 	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all manual tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean
+.PHONY: all manual docs tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean

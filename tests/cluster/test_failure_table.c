@@ -319,10 +319,8 @@ START_TEST(the_document_is_that_of_the_table)
 
 	ck_assert_msg(f, "run from the sources' top directory");
 	ck_assert_ptr_nonnull(there);
-	ck_assert_msg(
-		fread(there, 1, strlen(now) + 1, f) == strlen(now) && !strcmp(there, now),
-		"docs/internals/failure-table.md is old: build/tests/cluster/test_failure_table "
-		"--document >docs/internals/failure-table.md");
+	ck_assert_msg(fread(there, 1, strlen(now) + 1, f) == strlen(now) && !strcmp(there, now),
+		      "docs/internals/failure-table.md is out of date; run make docs");
 	fclose(f);
 	free(there);
 	free(now);

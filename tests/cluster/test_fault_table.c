@@ -649,9 +649,9 @@ START_TEST(the_manual_has_the_table)
 	f = checked_memstream(&table, &size);
 	document(f);
 	fclose(f);
-	ck_assert_msg(strstr(page, table),
-		      "replace the table of faults in docs/reference/scenarios.md with the output "
-		      "of --document");
+	ck_assert_msg(
+		strstr(page, table),
+		"the table of faults in docs/reference/scenarios.md is out of date; run make docs");
 	free(table);
 }
 END_TEST

@@ -527,7 +527,7 @@ START_TEST(the_manual_of_the_verbs_is_that_of_the_table)
 	written[n] = '\0';
 	ck_assert_int_eq(rehome_run("manual"), 0);
 	ck_assert_msg(!strcmp(rehome_output, written),
-		      "docs/reference/verbs.md is old: rehome manual >docs/reference/verbs.md");
+		      "docs/reference/verbs.md is out of date; run make docs");
 }
 END_TEST
 

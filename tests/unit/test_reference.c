@@ -56,8 +56,7 @@ START_TEST(the_page_is_current_and_describes_every_row)
 {
 	char *page = read_page(topics[_i]), *fresh = reference_refresh(page);
 
-	ck_assert_msg(!strcmp(page, fresh),
-		      "run: make && build/rehome reference %s >docs/reference/%s.md", topics[_i],
+	ck_assert_msg(!strcmp(page, fresh), "docs/reference/%s.md is out of date; run make docs",
 		      topics[_i]);
 	ck_assert_msg(!strstr(page, REFERENCE_MISSING),
 		      "replace " REFERENCE_MISSING " in docs/reference/%s.md", topics[_i]);

@@ -47,7 +47,7 @@ class SupportTest {
     @Test
     void the_page_is_current() throws IOException {
         String page = read(Paths.get("docs/reference/jtapi-support.md"));
-        assertTrue(page.equals(table.update(page)), "run `make jtapi-support`");
+        assertTrue(page.equals(table.update(page)), "run `make docs`");
     }
 
     @Test

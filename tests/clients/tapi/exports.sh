@@ -34,5 +34,5 @@ done
 in_make uninstall DESTDIR="$PWD/root" PREFIX=/usr
 check "both are uninstalled" test ! -e root/usr/share/rehome
 in_make "$(realpath --relative-base="$root" "$REHOME_BUILD")/tapi/support.md"
-check "docs/reference/tapi-support.md is current (make tapi-support)" diff "$root/docs/reference/tapi-support.md" "$REHOME_BUILD/tapi/support.md"
+check "docs/reference/tapi-support.md is current (make docs)" diff "$root/docs/reference/tapi-support.md" "$REHOME_BUILD/tapi/support.md"
 echo "1..$count"

@@ -22,7 +22,7 @@ import java.util.zip.ZipFile;
 
 /** Derives the tables of jtapi-support.md from the jar, which must be on the class path. */
 public final class SupportTable {
-    private static final String MARKER = "<!-- `make jtapi-support` generates the rest. -->\n";
+    private static final String MARKER = "<!-- `make docs` generates the rest. -->\n";
 
     private final List<Class<?>> interfaces = new ArrayList<>();
     private final List<Class<?>> implementations = new ArrayList<>();
