@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/base/process.h"
 #include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/db/db.h"
@@ -149,12 +148,12 @@ static void confirm(struct sim_collector *c, struct collector_node *node,
 		return;
 	r = record_of(node, process->label);
 	r->confirmed = true;
-	r->sip = process->pid.type == CM_SIP_STATION_D;
+	r->sip = state_protocol_of(process->pid) == VIA_SIP;
 	if (r->status != SIM_REGISTERED || r->time_ns < process->born_ns)
 		set_status(r, SIM_REGISTERED, 0, process->born_ns);
 	set_station(node, r, sdl_pid_pack(process->pid));
 	device = sim_topology_device(sim_host_options(c->host)->topology, r->name);
-	if (process->pid.type != CM_CTI_STATION_D && !(device && device->outside))
+	if (state_protocol_of(process->pid) != VIA_CTI && !(device && device->outside))
 		sim_host_address(c->host, SIM_NODE_PHONES, r->address);
 	if (!r->model && state_configured(sim_host_options(c->host)->db, r->name, &d)) {
 		r->model = d.model;

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "callmanager/base/process.h"
 #include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/host/fault/wan.h"
@@ -68,7 +67,8 @@ static void confirm(struct collector_node *node, const struct state_process *tru
 {
 	const char *first = trunk->details->items ? trunk->details->items->address : NULL;
 	struct sim_registration *r = record_of(
-		node, trunk->label, trunk->pid.type == CM_MGCPD ? SIM_MODEL_MGCP : MODEL_SIP_TRUNK);
+		node, trunk->label,
+		state_protocol_of(trunk->pid) == VIA_MGCP ? SIM_MODEL_MGCP : MODEL_SIP_TRUNK);
 
 	set_status(r, statuses[trunk->details->service], time_ns);
 	if (first && first[strspn(first, "0123456789.")] == ':')

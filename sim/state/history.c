@@ -5,11 +5,11 @@
 #include <string.h>
 #include <uthash.h>
 
-#include "callmanager/wire/wire.h"
 #include "common/msg/address.h"
 #include "common/msg/signal.h"
 #include "sdl/view/fields.h"
 #include "sim/state/jtapi.h"
+#include "sim/state/state.h"
 
 struct label {
 	uint64_t pid;
@@ -196,8 +196,7 @@ static void derive_jtapi(struct sim_history *h, const struct sdl_record_entry *e
 {
 	ProtobufCMessage *m;
 
-	if (e->to.app != SDL_APP_CTI || e->to.type != APP_CTI_APPLICATION ||
-	    !sim_jtapi_wants(e->number))
+	if (!state_is_application(e->to) || !sim_jtapi_wants(e->number))
 		return;
 	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 	if (m)
@@ -208,7 +207,7 @@ static void derive_jtapi(struct sim_history *h, const struct sdl_record_entry *e
 static bool of_endpoint(const struct sdl_record_entry *e)
 {
 	/* An outside peer's SIP stack has its label, but also handles what the peer sends. */
-	if (e->to.app == SDL_APP_PHONES && e->to.type >= WIRE_HANDLER && e->to.type <= WIRE_DIALOG)
+	if (state_is_peer_stack(e->to))
 		return false;
 	return (e->to.app == SDL_APP_PHONES || e->to.app == SDL_APP_CTI) &&
 	       e->number != SIG_MediaTick && e->number != SIG_MediaTickTimer;

@@ -359,7 +359,7 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 	case SIG_DeviceInService:
 	case SIG_DeviceOutOfService:
 	case SIG_DeviceClosed:
-		return observer && e->to.type == APP_CTI_APPLICATION ? on_device_event : NULL;
+		return observer && state_is_application(e->to) ? on_device_event : NULL;
 	case SIG_DeviceClose:
 		return observer ? on_device_close : NULL;
 	case SIG_ProviderClosed:

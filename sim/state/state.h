@@ -48,6 +48,8 @@ enum state_role {
 	ROLE_OUTSIDE_PEER,
 };
 
+enum state_protocol { VIA_NONE, VIA_SCCP, VIA_SIP, VIA_CTI, VIA_MGCP };
+
 enum state_phase {
 	PHASE_STARTING, /* not in service yet; this is also any state that has no other phase */
 	PHASE_QUEUED,	/* it waits for its turn to register */
@@ -256,6 +258,10 @@ bool state_configured(struct db *db, const char *name, struct db_device *device)
 
 /* ROLE_ANY if the process has none. */
 enum state_role state_role_of(struct sdl_pid pid);
+enum state_protocol state_protocol_of(struct sdl_pid pid);
+/* Processes without a role: the one that gets libcti's events, and an outside peer's SIP stack. */
+bool state_is_application(struct sdl_pid pid);
+bool state_is_peer_stack(struct sdl_pid pid);
 enum state_phase state_phase_of(struct sdl_pid pid, uint16_t state);
 /* "?" if it is not known. */
 const char *state_name_of(struct sdl_pid pid, uint16_t state);

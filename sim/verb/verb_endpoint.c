@@ -259,8 +259,7 @@ static void look_at(struct opening *o, const struct sim_event *e)
 	ProtobufCMessage *m;
 
 	if (e->time_ns < o->since_ns || e->kind != SIM_EVENT_SIGNAL ||
-	    e->to.node != o->program->node || e->to.app != o->program->app ||
-	    e->to.type != APP_CTI_APPLICATION)
+	    e->to.node != o->program->node || !state_is_application(e->to))
 		return;
 	if (e->number == SIG_ProviderInService)
 		o->open = true;

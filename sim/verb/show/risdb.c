@@ -1,7 +1,6 @@
 /* show risdb ...: what is registered on a node, as its RIS data collector would have it. Each table
  * is a head, lines of comma-separated values, and its total. The columns of phone and phoneextn are
  * those that scripts of the field look for; those of the others follow CISCO-CCM-MIB. */
-#include "callmanager/base/process.h"
 #include "sim/state/explain.h"
 #include "sim/verb/show/platform.h"
 #include "sim/state/collector.h"
@@ -55,7 +54,7 @@ static void look(struct query *q, uint16_t app, bool cti)
 	q->list = checked_calloc(HASH_COUNT(q->state->processes) + 1, sizeof(*q->list));
 	STATE_EACH (p, q->state, NULL, app == SDL_APP_CALLMANAGER ? ROLE_STATION : ROLE_ANY)
 		if (*p->label &&
-		    (p->role != ROLE_STATION || cti == (p->pid.type == CM_CTI_STATION_D)))
+		    (p->role != ROLE_STATION || cti == (state_protocol_of(p->pid) == VIA_CTI)))
 			q->list[q->n++] = p;
 	qsort(q->list, q->n, sizeof(*q->list), by_label);
 }
@@ -135,7 +134,7 @@ static void phone(struct query *q)
 		bool up = state_is_registered(q->list[i]);
 
 		registered += up;
-		sip += up && q->list[i]->pid.type == CM_SIP_STATION_D;
+		sip += up && state_protocol_of(q->list[i]->pid) == VIA_SIP;
 	}
 	title(q, "Phone", NULL);
 	fprintf(q->p->out,
