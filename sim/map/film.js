@@ -147,7 +147,7 @@ class Film {
 
 	noticeMark(t, mark) {
 		this.marks.push({ t, ...mark });
-		if (mark.fault && (mark.role !== 'informs' || mark.fault === 'administer'))
+		if (mark.fault && (mark.role !== 'informs' || mark.label))
 			this.happen(t, EVENT.fault, mark);
 		else if (!mark.fault && this.beats.length)
 			this.beats.at(-1).closed = true;

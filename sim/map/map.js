@@ -139,7 +139,7 @@ class ClusterMap {
 
 	// A note is [words, whom they are about]. Those with the same words are joined.
 	notes(key, names, more = []) {
-		const faults = this.film.faults.filter(f => names.includes(f.a) && f.name !== 'overload').map(f =>
+		const faults = this.film.faults.filter(f => names.includes(f.a) && !f.value.label).map(f =>
 			[f.value.wording.replace(/^(was|got a) /, ''), f.b.replace(/^app:/, '').split(':')[0] + (f.value.detail ? ` (${f.value.detail})` : '')]);
 		const all = new Map();
 		for (const [words, whom] of [...faults, ...more])

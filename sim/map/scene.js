@@ -1,9 +1,10 @@
 // What the map shows at the film's position: whether each connection works, and what is awaited.
 /* global lastAtMost, serverTitle, plural */
-/* exported obstacle, viewOf, placeOf, waitOf, poolSummary, programWord, nodePairs, callsOf, callWords, listCalls, sessionsOf, wanFault */
+/* exported obstacle, viewOf, placeOf, waitOf, poolSummary, programWord, nodePairs, callsOf, callWords, listCalls, sessionsOf, wanFault, faultIs */
 const AWAITED = { server: 'waits for a server of its group', call: 'waits for the call to end', turn: 'waits its turn',
 	application: 'waits for an application', administrator: 'needs an administrator' };
-const STOP_WORDS = { power_off: 'no power', term: 'shut down', deactivate: 'not activated', code_red: 'Code Red' };
+const FAULT_BITS = { kills: 1, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
+const faultIs = (row, target, property) => row.on === target && (row.properties & FAULT_BITS[property]) > 0;
 
 // A view reads things by `key`: 'value' at the film's position, or 'last'.
 const viewOf = film => ({ film, key: 'value', faults: film.faults });
@@ -20,15 +21,15 @@ function obstacle(view, site, server, client) {
 		return is ? is.state : 'down';
 	if (server.b !== 'router' && site !== is.site && (wanFault(view, site) || wanFault(view, is.site)))
 		return 'unreachable';
-	return client && view.faults.some(f => f.name === 'cut' && (f.a === client && f.b === server.name || f.a === server.name && f.b === client)) ?
-		'unreachable' : '';
+	return client && view.faults.some(f => faultIs(f[view.key], 'pair', 'divides') &&
+		(f.a === client && f.b === server.name || f.a === server.name && f.b === client)) ? 'unreachable' : '';
 }
 
 function programWord(film, program) {
-	const { state, fault, booting, yellow } = program.value;
+	const { state, stop, booting, yellow } = program.value;
 	if (state === 'ready')
-		return fault ? 'shutting down' : yellow ? 'Code Yellow' : film.faults.some(f => f.name === 'overload' && f.a === program.name) ? 'overloaded' : '';
-	return state === 'down' ? STOP_WORDS[fault] || 'down' : state === 'starting' && booting ? 'booting' : state;
+		return stop ? 'shutting down' : yellow ? 'Code Yellow' : film.faults.find(f => f.value.label && f.a === program.name)?.value.label ?? '';
+	return state === 'down' ? stop?.label || 'down' : state === 'starting' && booting ? 'booting' : state;
 }
 
 // ---- devices ----
@@ -139,7 +140,7 @@ function nodePairs(film) {
 		const [a, b] = [Math.min(from.a, to.a), Math.max(from.a, to.a)];
 		const pair = pairs.get(a << 8 | b) || pairs.set(a << 8 | b, { a, b, looks: new Set(), notes: new Map() }).get(a << 8 | b);
 		const blocked = obstacle(view, from.value.site, to, from.name), peer = film.nodeName(to.a);
-		pair.cut = pair.cut || film.faults.some(f => f.name === 'cut' && f.a === from.name && f.b === to.name);
+		pair.cut = pair.cut || film.faults.some(f => faultIs(f.value, 'pair', 'divides') && f.a === from.name && f.b === to.name);
 		if (!link.value || from.value.state !== 'ready' || !link.value.up && (blocked === 'down' || blocked === 'starting'))
 			continue;
 		const look = !link.value.up ? 'broken' : blocked ? 'belief' : 'use';

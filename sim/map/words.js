@@ -1,5 +1,5 @@
 // Captions: what a beat of the film means, in words for somebody who is new to CUCM.
-/* global EVENT, lastAtMost, plural, listOf */
+/* global EVENT, lastAtMost, plural, listOf, faultIs */
 /* exported caption, faultLabel, clockOf, countdown, deviceLabel, programTitle, serverTitle, ROLE_NAMES */
 const ROLE_NAMES = { callmanager: 'CallManager', ctimanager: 'CTIManager' };
 const SENTENCES_MAX = 3;
@@ -58,14 +58,15 @@ function faultSubjects(film, mark, names) {
 }
 
 function faultSentences(film, marks) {
-	const dark = marks.filter(mark => mark.fault === 'power_off').map(mark => mark.a + ':'), kinds = new Map();
+	const dark = marks.filter(mark => faultIs(mark, 'node', 'kills')).map(mark => mark.a + ':'), kinds = new Map();
 	for (const mark of marks)
-		if (mark.fault === 'remove' ? !mark.a.startsWith('app:') || marks.length === 1 : mark.fault !== 'kill' || !dark.some(node => mark.a.startsWith(node)))
+		if (faultIs(mark, 'program', 'configures') ? !mark.a.startsWith('app:') || marks.length === 1 :
+			!faultIs(mark, 'program', 'kills') || faultIs(mark, 'program', 'internal') || !dark.some(node => mark.a.startsWith(node)))
 			kinds.set(mark.fault + mark.role, [...kinds.get(mark.fault + mark.role) || [], mark]);
 	return [...kinds.values()].map(all => {
 		const [mark] = all, pair = mark.on === 'pair';
 		if (mark.on === 'text')
-			return 'the configuration was changed';
+			return mark.label;
 		// A cut is logged for each direction.
 		const way = pair ? all.filter(m => !all.some(o => o.a === m.b && o.b === m.a) || m.a.split(':')[0] <= m.b.split(':')[0]) : all;
 		const subjects = faultSubjects(film, mark, way.map(m => m.a));

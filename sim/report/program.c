@@ -106,10 +106,10 @@ static enum report_verb mark_of(const struct sim_fault *f)
 	const bool pair = sim_fault_def(f->kind)->target == FAULT_ON_PAIR;
 
 	if (sim_fault_role(f) == FAULT_ENDS)
-		return f->kind == FAULT_THAW	? REPORT_THAW
-		       : f->kind == FAULT_START ? REPORT_START
-		       : pair			? REPORT_HEAL
-						: REPORT_RESTORE;
+		return sim_fault_affects(f, FAULT_SUSPENDS) ? REPORT_THAW
+		       : sim_fault_affects(f, FAULT_KILLS)  ? REPORT_START
+		       : pair				    ? REPORT_HEAL
+							    : REPORT_RESTORE;
 	if (pair)
 		return sim_fault_has(f, FAULT_LOSES | FAULT_DIVIDES) ? REPORT_CUT : REPORT_SLOW;
 	return sim_fault_has(f, FAULT_KILLS)	    ? REPORT_KILL

@@ -210,8 +210,8 @@ static bool is_noticed(struct effects *all, const struct effect *e, const char *
 static bool interrupts_service(const struct effect *e)
 {
 	for (const struct target *t = e->targets; t; t = t->next)
-		if ((sim_fault_def(t->kind)->properties & (FAULT_STOPS | FAULT_DIVIDES) ||
-		     t->kind == FAULT_DROP_LINK) &&
+		if (sim_fault_def(t->kind)->properties &
+			    (FAULT_STOPS | FAULT_DIVIDES | FAULT_DISCONNECTS) &&
 		    !(t->a && t->name))
 			return true;
 	return false;

@@ -17,6 +17,8 @@
 #define SMALL_MAX 200  /* devices */
 #define RESYNC_NS INT64_C(2000000000)
 
+static json_t *fault_json(const struct sim_fault *fault);
+
 /* ---- programs, their links and their providers ---- */
 
 static const char *role_of(const struct state_program *p)
@@ -97,16 +99,19 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 		    p->fault == FAULT_REMOVE || (p->is->removed && !p->since_ns) ||
 				    (p->is->deactivated && !p->since_ns)
 			    ? NULL
-			    : json_pack("{s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*}", "site",
-					sim_json_text(sim_site_name(
-						t, sim_wan_site_of(f->host, p->node))),
-					"state", sim_state_name(p->state), "fault",
-					p->fault ? sim_fault_def(p->fault)->name : NULL, "booting",
-					p->node < 64 && f->booting >> p->node & 1 ? json_true()
-										  : NULL,
-					"yellow", p->code_yellow ? json_true() : NULL, "kind",
-					sim_host_app_kind(f->host, p->is), "device",
-					sim_host_app_device(f->host, p->is))) &&
+			    : json_pack(
+				      "{s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*, s:o*}", "site",
+				      sim_json_text(
+					      sim_site_name(t, sim_wan_site_of(f->host, p->node))),
+				      "state", sim_state_name(p->state), "fault",
+				      p->fault ? sim_fault_def(p->fault)->name : NULL, "booting",
+				      p->node < 64 && f->booting >> p->node & 1 ? json_true()
+										: NULL,
+				      "yellow", p->code_yellow ? json_true() : NULL, "kind",
+				      sim_host_app_kind(f->host, p->is), "device",
+				      sim_host_app_device(f->host, p->is), "stop",
+				      p->fault ? fault_json(&(struct sim_fault){ .kind = p->fault })
+					       : NULL)) &&
 	    p->app == SDL_APP_CALLMANAGER)
 		film_touch_all(f);
 	if (app)
@@ -186,8 +191,9 @@ static json_t *fault_json(const struct sim_fault *fault)
 	char detail[100];
 
 	sim_fault_values(fault, detail, sizeof(detail));
-	return json_pack("{s:s, s:s, s:s, s:s}", "on", targets[def->target], "wording",
-			 def->wording, "detail", detail, "end", sim_fault_command(def->end));
+	return json_pack("{s:s, s:s, s:s, s:s, s:s*, s:i}", "on", targets[def->target], "wording",
+			 def->wording, "detail", detail, "end", sim_fault_command(def->end),
+			 "label", def->label, "properties", (int)def->properties);
 }
 
 static bool ends(const struct sim_film *f, const struct sim_fault *now, const struct sim_fault *old)
@@ -210,6 +216,8 @@ static void keep_fault(struct sim_film *f, const struct sdl_record_entry *e)
 
 	sim_fault_parse(&fault->is, e->payload, e->payload_len);
 	name = sim_fault_def(fault->is.kind)->name;
+	if (sim_fault_has(&fault->is, FAULT_DIVIDES))
+		fault->divides = sim_fault_def(fault->is.kind)->target;
 	snprintf(key, sizeof(key), "%s %s %s", name, fault->is.a, fault->is.b);
 	fault->thing =
 		film_thing(f, FILM_FAULT, key,
@@ -251,7 +259,8 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 			continue;
 		if (fault.kind == FAULT_START)
 			state_follow_program(f->state, e->time_ns, p, SIM_STARTING);
-		if (fault.kind == FAULT_POWER_OFF)
+		if (sim_fault_def(fault.kind)->target == FAULT_ON_NODE &&
+		    sim_fault_has(&fault, FAULT_KILLS))
 			f->booting |= UINT64_C(1) << p->node;
 		if (fault.kind == FAULT_BOOTED)
 			f->booting &= ~(UINT64_C(1) << p->node);

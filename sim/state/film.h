@@ -18,17 +18,18 @@
  *	["site", name]                        {id}
  *	["node", name, number]                {site}
  *	["pool", name]                        {site, group, router}
- *	["program", name, node, role]         {site, state, fault, booting, yellow, kind, device}
+ *	["program", name, node, role]         {site, state, fault, booting, yellow, kind, device, stop}
  *	["link", program, peer]               {up}
  *	["provider", program]                 {at, listed, group}
  *	[kind of device, name, number, pool]  {phase, at, listed, seen, group}
  *	["calls", device]                     [[gci, state, line, party]]
  *	["wait", name of a thing]             {awaits, brief, until}
- *	["fault", name, a, b]                 {on, wording, detail, end}
+ *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
  *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with its "role"
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
+ * "stop" describes a program's "fault" like the value of a fault. "properties" has FAULT_ bits.
  */
 #ifndef SIM_STATE_FILM_H
 #define SIM_STATE_FILM_H

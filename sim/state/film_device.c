@@ -34,7 +34,7 @@ bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node)
 
 	for (const struct film_fault *fault = f->faults; fault; fault = fault->next)
 		for (int i = 0; i < 2 && ends[0] != ends[1]; i++)
-			if (fault->is.kind == FAULT_FAIL_WAN && ends[i] && ends[i] <= t->sites_n &&
+			if (fault->divides == FAULT_ON_SITE && ends[i] && ends[i] <= t->sites_n &&
 			    !strcmp(fault->is.a, t->sites[ends[i] - 1].id))
 				return true;
 	return false;

@@ -88,6 +88,7 @@ struct film_change {
 /* A fault that lasts, and that is not a state of a program. */
 struct film_fault {
 	struct sim_fault is;
+	enum sim_fault_target divides; /* its target if it has FAULT_DIVIDES, else 0 */
 	struct film_thing *thing;
 	struct film_fault *next;
 };

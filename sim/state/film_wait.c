@@ -92,7 +92,7 @@ static bool may_wait(const struct sim_film *f, const struct film_thing *thing)
 	    !is_ready(f, d->at, SDL_APP_CALLMANAGER) || film_is_cut_off(f, thing->site, d->at))
 		return true;
 	for (const struct film_fault *fault = f->faults; fault; fault = fault->next)
-		if (fault->is.kind == FAULT_CUT)
+		if (fault->divides == FAULT_ON_PAIR)
 			return true;
 	return false;
 }

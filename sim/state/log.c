@@ -87,7 +87,7 @@ void state_follow_fault(struct cluster_state *s, int64_t at_ns, const struct sim
 			set_program(s, p, SIM_DOWN);
 		else if (sim_fault_has(f, FAULT_SUSPENDS))
 			set_program(s, p, SIM_FROZEN);
-		else if (f->kind == FAULT_THAW)
+		else if (sim_fault_affects(f, FAULT_SUSPENDS))
 			set_program(s, p, SIM_READY);
 	}
 }

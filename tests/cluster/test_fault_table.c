@@ -601,7 +601,9 @@ static void document(FILE *f)
 					       "delays messages",
 					       "divides the cluster",
 					       "holds back configuration changes",
-					       "changes the configuration" };
+					       "changes the configuration",
+					       "closes a connection",
+					       "makes clocks and timers run fast or slow" };
 
 	fputs("| Fault | Target | Effect | Ended by |\n|---|---|---|---|\n", f);
 	for (int i = 0; fault_row(i); i++) {

@@ -261,7 +261,9 @@ START_TEST(a_log_that_has_wrapped_is_corrected_from_the_programs)
 	HAS("phone", "SEPF", "'at':21");
 	HAS("program", "ccm2:callmanager", "'state':'down','fault':'kill'");
 	HAS("provider", "app:ivr", "'at':1");
+	HAS("program", "ccm2:callmanager", "'stop':{'on':'program','wording':'was killed'");
 	HAS("fault", "fail_wan", "'on':'site'");
+	HAS("fault", "fail_wan", "'end':'restore_wan','properties':40");
 	/* It follows the log again. */
 	does("start", "ccm2:callmanager", NULL);
 	does("restore_wan", "branch", NULL);

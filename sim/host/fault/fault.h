@@ -38,6 +38,7 @@ enum sim_fault_target {
 	FAULT_ON_DATAGRAMS,
 };
 
+/* Films contain these numbers, and sim/map/scene.js knows some of them. */
 enum {
 	FAULT_KILLS = 1,      /* programs end at once */
 	FAULT_SHUTS_DOWN = 2, /* programs end gracefully, and log their own end */
@@ -47,6 +48,9 @@ enum {
 	FAULT_DIVIDES = 32,	  /* a part becomes unreachable, and no connection is closed */
 	FAULT_HIDES_CHANGES = 64, /* programs may learn of configuration changes late */
 	FAULT_CONFIGURES = 128,	  /* it is itself a configuration change */
+	FAULT_DISCONNECTS = 256,  /* a connection is closed, and can be opened again at once */
+	FAULT_SKEWS = 512,	  /* its value is the error of a clock, in ppm */
+	FAULT_INTERNAL = 1024,	  /* the program's own activity triggers it */
 	FAULT_STOPS = FAULT_KILLS | FAULT_SHUTS_DOWN | FAULT_SUSPENDS,
 };
 
@@ -58,6 +62,7 @@ struct sim_fault_def {
 	enum sim_fault_kind end;
 	unsigned properties;
 	const char *wording;	  /* follows the first target in a sentence */
+	const char *label;	  /* on the map: the state of a program, or the caption of a note */
 	const char *values;	  /* the printf format of up to three numbers after the targets */
 	const char *command;	  /* NULL = the name; "" = there is none */
 	enum sim_fault_kind logs; /* if the command logs another row instead of this one */
@@ -90,6 +95,8 @@ void sim_fault_values(const struct sim_fault *fault, char *text, size_t size);
 enum sim_fault_role sim_fault_role(const struct sim_fault *fault);
 /* Whether the entry begins a fault that has any of those properties. */
 bool sim_fault_has(const struct sim_fault *fault, unsigned properties);
+/* The same, but the entry may also end such a fault. */
+bool sim_fault_affects(const struct sim_fault *fault, unsigned properties);
 /* Whether the entry names the program, or its node: 0 = no, 1 = as a, 2 = as b. */
 int sim_fault_names(const struct sim_fault *fault, const char *program);
 /* What has stopped a program after an entry that names it, if it was `stopped_by` before. */

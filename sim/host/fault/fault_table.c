@@ -24,7 +24,7 @@ static const struct sim_fault_def rows[FAULT_KINDS] = {
 	ROW(id, text, FAULT_BEGINS, on, words, .end = FAULT_##until, .properties = bits,           \
 	    __VA_ARGS__)
 #define REPAIR(id, text, on, words, ...) ROW(id, text, FAULT_ENDS, on, words, __VA_ARGS__)
-#define NOTE(id, text, on, words)	 ROW(id, text, FAULT_INFORMS, on, words, .command = "")
+#define NOTE(id, text, on, ...)		 ROW(id, text, FAULT_INFORMS, on, __VA_ARGS__, .command = "")
 #include "sim/host/fault/fault.def"
 };
 
@@ -147,6 +147,14 @@ enum sim_fault_role sim_fault_role(const struct sim_fault *f)
 bool sim_fault_has(const struct sim_fault *f, unsigned properties)
 {
 	return (rows[f->kind].properties & properties) && sim_fault_role(f) == FAULT_BEGINS;
+}
+
+bool sim_fault_affects(const struct sim_fault *f, unsigned properties)
+{
+	for (const struct sim_fault_def *row = rows; f->kind && row < rows + FAULT_KINDS; row++)
+		if (row->end == f->kind && (row->properties & properties))
+			return true;
+	return rows[f->kind].properties & properties;
 }
 
 /* The rest of a program's name after the target, or NULL if the target is not it or its node. */

@@ -148,7 +148,7 @@ function drawLinks() {
 		if (a === b || !link && !back)
 			return el('td');
 		const up = (!link || link.up) && (!back || back.up), half = !up && ((link && link.up) || (back && back.up));
-		const cut = lastingFault('cut', a.name, b.name);
+		const cut = repairable('heal', a.name, b.name);
 		const words = a.name + ' to ' + b.name + ': ' + (up ? 'in service' : half ? 'one side only' : 'out of service') +
 			(cut ? ', cut' : '');
 		return el('td', {}, el('button', { type: 'button', class: 'link-cell ' + (up ? 'up' : half ? 'half' : 'oos') + (cut ? ' cut' : ''),

@@ -1,5 +1,5 @@
 // What can be done to each part of the map. The actions apply to the present, so they read the film's last values.
-/* global film, model, player, el, $, plural, post, say, act, choose, tell, openMenu, closeMenu, latestCalls, lastingFault, rings, talks, holds,
+/* global film, model, player, el, $, plural, post, say, act, choose, tell, openMenu, closeMenu, latestCalls, repairable, rings, talks, holds,
    takeInHand, HANDS, story, storyPlays */
 /* exported actionsFor, applicationMenu, drawSuggestion */
 const OPENED_MAX = 20; // devices that an application from the page opens
@@ -23,19 +23,19 @@ function overloadAction(program) {
 	if (program?.b !== 'callmanager' || program.last.state !== 'ready')
 		return false;
 	const node = film.nodeName(program.a);
-	return lastingFault('overload', program.name) ? action('Relieve', 'end the overload', () => act('relieve', { node }), 'good') :
+	return repairable('relieve', program.name) ? action('Relieve', 'end the overload', () => act('relieve', { node }), 'good') :
 		action('Overload', 'refuse new calls (Code Yellow)', () => act('overload', { node }), 'cold');
 }
 
 const cutAction = (a, b, cut) => action(cut ? 'Heal' : 'Cut', 'link to ' + b, () => act(cut ? 'heal' : 'cut', { a, b }), cut ? 'good' : '');
 const bootAction = target => action('Start', 'power ' + target + ' on', () => act('start', { target }), 'good');
-const nodesAreCut = (a, b) => [...film.lasting].some(f => f.name === 'cut' && [f.a, f.b].map(name => name.split(':')[0]).sort().join() === [a, b].sort().join());
+const nodesAreCut = (a, b) => [...film.lasting].some(f => f.last.end === 'heal' && [f.a, f.b].map(name => name.split(':')[0]).sort().join() === [a, b].sort().join());
 const folded = (title, actions) => actions.length > 0 && el('details', {}, el('summary', {}, title), actions);
 
 function nodeActions({ name, a }) {
-	const own = film.of.program.filter(p => p.a === a && p.last && p.last.fault !== 'deactivate'), broken = lastingFault('break_replication', name);
+	const own = film.of.program.filter(p => p.a === a && p.last && p.last.stop?.on !== 'service'), broken = repairable('repair_replication', name);
 	const others = film.of.node.filter(node => node.last && node.a !== a);
-	if (own.some(p => p.last.fault === 'power_off'))
+	if (own.some(p => p.last.stop?.on === 'node'))
 		return [bootAction(name)];
 	return [...stopActions(name, own), action('Power off', 'peers hear only silence', () => act('power_off', { node: name }), 'bad'),
 		overloadAction(film.program(a)), others.some(node => node.a < a) && (broken ?
@@ -48,15 +48,15 @@ function programActions(program) {
 	const { name, last } = program, user = name.slice(4);
 	const peers = program.b === 'application' ? film.of.program.filter(p => p.b === 'ctimanager' && p.last).map(p => p.name) :
 		[...new Set(film.of.link.filter(l => l.last && (l.name === name || l.a === name)).map(l => l.name === name ? l.a : l.name))];
-	if (last.fault === 'power_off')
+	if (last.stop?.on === 'node')
 		return [bootAction(film.nodeName(program.a))];
 	return [HANDS[last.kind] && last.state === 'ready' && keypadAction({ subject: last.kind, name: user }, last.device, user),
 		...stopActions(name, [program]), overloadAction(program),
-		folded('Cut or heal a link', peers.map(peer => cutAction(name, peer, lastingFault('cut', name, peer))))];
+		folded('Cut or heal a link', peers.map(peer => cutAction(name, peer, repairable('heal', name, peer))))];
 }
 
 function siteActions({ name, last }) {
-	const down = lastingFault('fail_wan', last.id), flapping = model.sites.find(s => s.name === name)?.flapping, site = { site: name };
+	const down = repairable('restore_wan', last.id), flapping = model.sites.find(s => s.name === name)?.flapping, site = { site: name };
 	return [(!down || flapping) && action('Fail WAN', 'isolate the site', () => act('fail_wan', site), 'bad'),
 		!flapping && action('Flap WAN', 'down for 60 s and up for 30 s, until restored', () => act('flap_wan', { ...site, down: '60s', up: '30s' }), 'cold'),
 		(down || flapping) && action('Restore WAN', '', () => act('restore_wan', site), 'good')];

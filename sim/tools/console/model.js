@@ -19,7 +19,7 @@ const nodeColour = node => 'c' + ((node - 1) % 8 + 1);
 // Actions apply to the present, whichever moment the map shows.
 const latestCalls = name => (film.named.calls.get(name)?.last || []).filter(([, state]) => state !== 'UNKNOWN')
 	.map(([, state, , party]) => ({ state, party }));
-const lastingFault = (name, a, b) => [...film.lasting].some(f => f.name === name && (f.a === a && (!b || f.b === b) || b && f.a === b && f.b === a));
+const repairable = (command, a, b) => [...film.lasting].some(f => f.last.end === command && (f.a === a && (!b || f.b === b) || b && f.a === b && f.b === a));
 
 function onPrograms(list, sites) {
 	const old = model.programs;

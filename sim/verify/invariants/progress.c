@@ -205,9 +205,9 @@ static void on_fault(struct watch *w, const struct sim_fault *f)
 	if (sim_fault_def(f->kind)->target == FAULT_ON_DATABASE)
 		unsure_ns = 2 * progress_timer(w, PARAM_DATABASE_POLL_INTERVAL);
 	/* Only a later heartbeat reveals a frame that was lost with its connection. */
-	if (f->kind == FAULT_DROP_LINK)
+	if (sim_fault_has(f, FAULT_DISCONNECTS))
 		unsure_ns = detection_ns(w);
-	if (f->kind == FAULT_DROP_LINK && (strstr(f->a, "app:") || strstr(f->b, "app:")))
+	if (sim_fault_has(f, FAULT_DISCONNECTS) && (strstr(f->a, "app:") || strstr(f->b, "app:")))
 		g->dropped_ns = w->now_ns;
 	g->unsure_ns = MAX(g->unsure_ns, w->now_ns + unsure_ns);
 }

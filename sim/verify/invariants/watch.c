@@ -220,19 +220,21 @@ static struct watch_program *program_named(struct watch *w, const char *name)
 static void struck(struct watch *w, const struct sim_fault *f)
 {
 	struct watch_program *p = program_named(w, f->a);
+	const bool suspends = sim_fault_has(f, FAULT_SUSPENDS);
+	const bool resumes = !suspends && sim_fault_affects(f, FAULT_SUSPENDS);
 
 	if (!p)
 		return;
-	if (f->kind == FAULT_FREEZE && p->thawed_ns != w->now_ns)
+	if (suspends && p->thawed_ns != w->now_ns)
 		p->frozen_ns = w->now_ns;
-	if (f->kind == FAULT_THAW)
+	if (resumes)
 		p->thawed_ns = w->now_ns;
-	if (f->kind == FAULT_TERM)
+	if (sim_fault_has(f, FAULT_SHUTS_DOWN) && !sim_fault_has(f, FAULT_CONFIGURES))
 		p->ending = p->up;
-	else if (f->kind == FAULT_KILL || f->kind == FAULT_CRASH)
+	else if (sim_fault_has(f, FAULT_KILLS))
 		gone(w, p->node, p->app);
-	else if (f->kind == FAULT_FREEZE || f->kind == FAULT_THAW)
-		watch_life_struck(w, f->kind == FAULT_FREEZE, p->node, p->app);
+	else if (suspends || resumes)
+		watch_life_struck(w, suspends, p->node, p->app);
 }
 
 static void skewed(struct watch *w, const char *name, long long ppm)
@@ -273,11 +275,11 @@ static void line_struck(struct watch *w, const struct sim_fault *f)
 	}
 	if (w->now_ns + line->delay_ms * INT64_C(1000000) > w->delayed_ns)
 		w->delayed_ns = w->now_ns + line->delay_ms * INT64_C(1000000);
-	if (f->kind == FAULT_SLOW) {
+	if (!sim_fault_affects(f, FAULT_DIVIDES)) {
 		line->slow = delay_ms > 0;
 		line->delay_ms = delay_ms;
 	} else {
-		line->cut = f->kind == FAULT_CUT;
+		line->cut = sim_fault_has(f, FAULT_DIVIDES);
 	}
 	w->troubled_ns = w->now_ns;
 }
@@ -298,11 +300,12 @@ static void fault(struct watch *w, const struct sim_fault *f)
 		watch_config_administered(w, f->a);
 	if (target == FAULT_ON_PROGRAM)
 		struck(w, f);
-	if (f->kind == FAULT_SKEW)
+	if (sim_fault_affects(f, FAULT_SKEWS))
 		skewed(w, f->a, f->values[0]);
-	if (f->kind == FAULT_THAW || f->kind == FAULT_DROP_LINK)
+	if (sim_fault_affects(f, FAULT_SUSPENDS | FAULT_DISCONNECTS) &&
+	    !sim_fault_has(f, FAULT_SUSPENDS))
 		w->troubled_ns = w->now_ns;
-	if (f->kind == FAULT_CUT || f->kind == FAULT_HEAL || f->kind == FAULT_SLOW)
+	if (target == FAULT_ON_PAIR && sim_fault_affects(f, FAULT_DELAYS | FAULT_DIVIDES))
 		line_struck(w, f);
 }
 

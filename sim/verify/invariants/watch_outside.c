@@ -62,11 +62,14 @@ static void acted(struct watch *w)
 static void on_fault(struct watch *w, const struct sim_fault *f)
 {
 	struct watch_outside *o = &w->outside;
+	const bool noise = sim_fault_def(f->kind)->target == FAULT_ON_DATAGRAMS;
+	const bool kills = sim_fault_has(f, FAULT_KILLS);
 
-	o->noisy |= f->kind == FAULT_NOISE && sim_fault_role(f) == FAULT_BEGINS;
-	if (f->kind == FAULT_START || f->kind == FAULT_NOISE)
+	o->noisy |= noise && sim_fault_role(f) == FAULT_BEGINS;
+	if (noise || (!kills && sim_fault_affects(f, FAULT_KILLS)))
 		return;
-	if (f->kind != FAULT_KILL || !strstr(f->a, sim_server_suffix(SDL_APP_CALLMANAGER))) {
+	if (!kills || sim_fault_has(f, FAULT_INTERNAL) ||
+	    !strstr(f->a, sim_server_suffix(SDL_APP_CALLMANAGER))) {
 		acted(w);
 		return;
 	}

@@ -19,20 +19,23 @@ static void judge_close(struct watch *w)
 
 static void on_note(struct watch *w, const struct sim_fault *f)
 {
+	const enum sim_fault_target target = sim_fault_def(f->kind)->target;
+	const bool dark = target == FAULT_ON_NODE && sim_fault_has(f, FAULT_KILLS);
 	const struct sim_program *removed;
 	int node = 0;
 
-	if (f->kind == FAULT_DROP_LINK)
+	if (sim_fault_has(f, FAULT_DISCONNECTS))
 		w->power.dropped_ns = w->now_ns;
-	else if (f->kind == FAULT_POWER_OFF || f->kind == FAULT_BOOTED)
+	else if (dark || f->kind == FAULT_BOOTED)
 		node = sim_topology_node(w->topology, f->a);
-	else if (f->kind == FAULT_REMOVE && (removed = sim_host_program(w->host, f->a)))
+	else if (target == FAULT_ON_PROGRAM && sim_fault_has(f, FAULT_CONFIGURES) &&
+		 (removed = sim_host_program(w->host, f->a)))
 		node = removed->node;
 	if (node < 1 || node > SDL_NODES_MAX)
 		return;
 	if (f->kind == FAULT_BOOTED && w->power.closed_ns)
 		judge_close(w);
-	w->power.dark[node] = f->kind == FAULT_POWER_OFF;
+	w->power.dark[node] = dark;
 	w->power.since_ns[node] = w->troubled_ns = w->now_ns;
 }
 

@@ -85,9 +85,9 @@ static void note(struct watch *w, const struct sim_fault *f)
 	struct link *link;
 	int site;
 
-	if (f->kind == FAULT_DROP_LINK)
+	if (sim_fault_has(f, FAULT_DISCONNECTS))
 		w->wan->dropped_until_ns = w->now_ns + IN_FLIGHT_NS;
-	if (f->kind != FAULT_FAIL_WAN && f->kind != FAULT_RESTORE_WAN)
+	if (sim_fault_def(f->kind)->target != FAULT_ON_SITE || !sim_fault_affects(f, FAULT_DIVIDES))
 		return;
 	site = sim_site_number(sim_host_options(w->host)->topology, f->a, &unknown);
 	if (site < 0)
@@ -95,8 +95,8 @@ static void note(struct watch *w, const struct sim_fault *f)
 	link = link_of(w, (unsigned)site);
 	w->split = true;
 	w->troubled_ns = w->now_ns;
-	link->failed = f->kind == FAULT_FAIL_WAN;
-	if (f->kind == FAULT_FAIL_WAN)
+	link->failed = sim_fault_has(f, FAULT_DIVIDES);
+	if (link->failed)
 		link->failed_ns = w->now_ns;
 	else if (w->now_ns - link->failed_ns > 2 * parameter_ns(w, PARAM_STATION_RETRY_INTERVAL))
 		link->long_outage_ended_ns = w->now_ns;
