@@ -145,6 +145,7 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 {
 	struct order *o = all->orders && all->orders->after < entry->seq ? all->orders : NULL;
 	char text[SIM_NOTE_SIZE];
+	const bool placed = sim_fault_has(f, FAULT_INTERNAL) && *sim_fault_command(f->kind);
 	struct effect *e;
 
 	if (o && o->effect)
@@ -154,9 +155,9 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 	*e = (struct effect){ .index = all->n,
 			      .text = checked_strdup(o && o->kind == EFFECT_INJECTS ? o->text
 										    : text),
-			      .line = o && o->line		    ? o->line
-				      : o || f->kind == FAULT_CRASH ? all->placed_line
-								    : 0,
+			      .line = o && o->line  ? o->line
+				      : o || placed ? all->placed_line
+						    : 0,
 			      .seq = entry->seq,
 			      .at_ns = entry->time_ns };
 	all->list = checked_realloc(all->list, ++all->n * sizeof(struct effect *));
@@ -170,8 +171,7 @@ static bool undoes(const struct target *repair, const struct target *t)
 {
 	const struct sim_fault_def *def = sim_fault_def(t->kind);
 
-	if (repair->kind == FAULT_START && t->kind != FAULT_BREAK_REPLICATION &&
-	    t->kind != FAULT_SKEW)
+	if (repair->kind == FAULT_START && !(def->properties & (FAULT_HIDES_CHANGES | FAULT_SKEWS)))
 		return t->a == repair->a;
 	return def->end == repair->kind && t->a == repair->a && t->b == repair->b &&
 	       t->site == repair->site &&
