@@ -132,6 +132,12 @@ static const struct {
 	  "sim/apps/framework/a.o: n is writable" },
 	{ "sim/apps/ivr/a.c", "int n;\n", true, "behaviour keeps no writable data",
 	  "sim/apps/ivr/a.o: n is writable" },
+	{ "sim/state/a.h", "#define A (p.type == CM_SIP_STATION_D)\n", false,
+	  "only role.c interprets process types", "sim/state/a.h:1" },
+	{ "sim/verify/invariants/a.h", "#define A FAULT_CUT\n", false,
+	  "faults are told apart by target", "sim/verify/invariants/a.h:1" },
+	{ "sim/map/a.js", "f.name === 'heal';\n", false, "faults are told apart by target",
+	  "sim/map/a.js:1" },
 	{ "scripts/a", "#!/bin/bash\nif true\n", false, "scripts are well-formed", "scripts/a" },
 	{ "sdl/a.h", "int   a;\n", false, "sources are in the project's format", "sdl/a.h:1" },
 };
@@ -146,6 +152,9 @@ START_TEST(tidy_finds_each_breach_and_names_its_place)
 	if (strstr(breaches[_i].rule, "format") &&
 	    run("clang-format --version | grep -q 'version 14'") != 0)
 		return;
+	ck_assert_int_eq(run("mkdir -p sim/state sim/map sim/verify/invariants sim/host/fault && "
+			     "cp \"$ROOT\"/sim/host/fault/fault.def sim/host/fault"),
+			 0);
 	write_file(breaches[_i].path, breaches[_i].text);
 	if (breaches[_i].compiled)
 		compile(breaches[_i].path);
