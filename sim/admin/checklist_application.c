@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/checklist_private.h"
 
 /* An application of the user, as the running cluster says. */
@@ -43,11 +44,9 @@ static int ask(struct checklist *c, const char *verb, line_reader *read, struct 
 	struct sim_error err = { 0 };
 	char *text = NULL, *save;
 	size_t size = 0;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 	int status;
 
-	if (!f)
-		abort();
 	status = c->request->ask(c->request->arg, verb, f, &err);
 	fclose(f);
 	for (char *line = strtok_r(text, "\n", &save); line && !status;

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_replica.h"
 #include "sdl/view/text.h"
 #include "sim/admin/admin.h"
@@ -520,9 +521,7 @@ static int do_line(const char *line, struct db *db, struct sim_topology *topolog
 		abort();
 	w->err = err;
 	w->db = db;
-	w->out = open_memstream(&listed, &size);
-	if (!w->out)
-		abort();
+	w->out = checked_memstream(&listed, &size);
 	rc = take_line(w, line, &words, &e);
 	if (!rc && topology) {
 		struct admin_object said = w->object;

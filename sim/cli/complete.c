@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/checked.h"
 #include "sim/cli/completion.h"
 #include "sim/verb/show/platform.h"
 #include "sim/cli/shell.h"
@@ -128,10 +129,8 @@ static void tell_rehome(struct look *l, const char *const *line, size_t n)
 	const char *words[SHELL_WORDS_MAX + 3] = { "--cluster", l->shell->cluster };
 	char *text = NULL, *save = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	for (size_t i = 0; i < n; i++)
 		words[2 + i] = line[i];
 	words[2 + n] = l->begin;
@@ -203,23 +202,14 @@ static void look_on_verbs(struct look *l)
 	free(whole);
 }
 
-static char *copy_of(const char *text)
-{
-	char *copy = strdup(text);
-
-	if (!copy)
-		abort();
-	return copy;
-}
-
 void shell_candidates(const struct shell *shell, const char *text, const char *begin,
 		      void (*told)(void *arg, const char *word), void *arg)
 {
-	struct look l = { .shell = shell, .begin = begin, .text = copy_of(text) };
+	struct look l = { .shell = shell, .begin = begin, .text = checked_strdup(text) };
 
 	look_on_phrases(&l);
 	free(l.text);
-	l.text = copy_of(text);
+	l.text = checked_strdup(text);
 	look_on_verbs(&l);
 	for (size_t i = 0; i < l.told_n; i++) {
 		told(arg, l.told[i]);

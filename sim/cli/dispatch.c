@@ -10,6 +10,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/admin.h"
 #include "sim/cli/completion.h"
 #include "sim/verify/bench/bench.h"
@@ -58,11 +59,9 @@ static int up_with_passwords(struct sim_up *up, struct sim_topology *topology,
 {
 	char *notes = NULL;
 	size_t size;
-	FILE *out = open_memstream(&notes, &size);
+	FILE *out = checked_memstream(&notes, &size);
 	int status;
 
-	if (!out)
-		abort();
 	sim_listen_replace_passwords(topology, out);
 	fclose(out);
 	up->notes = notes;

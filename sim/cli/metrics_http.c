@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/checked.h"
 #include "sim/verb/control.h"
 #include "sim/host/run_dir.h"
 #include "sim/web/web.h"
@@ -15,10 +16,8 @@ static void on_metrics(void *cluster, const struct web_request *request)
 	char dir[SIM_RUN_DIR_SIZE];
 	struct sim_error err = { 0 };
 	char *text = NULL;
-	FILE *out = open_memstream(&text, &answer.size);
+	FILE *out = checked_memstream(&text, &answer.size);
 
-	if (!out)
-		abort();
 	if (sim_run_dir_find(dir, cluster, &err) < 0 ||
 	    sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, "metrics"), "", none, out, &err) != 0) {
 		answer.status = 503;

@@ -7,6 +7,7 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
@@ -81,9 +82,7 @@ static int show_help(struct shell *shell, const struct shell_words *words, const
 	    (sim_verb(SIM_ON_CLUSTER, words->word[1]) || sim_subject_named(words->word[1])))
 		return sim_command_help((int)words->n - 1, (char **)(uintptr_t)(words->word + 1),
 					err);
-	out = open_memstream(&text, &size);
-	if (!out)
-		abort();
+	out = checked_memstream(&text, &size);
 	fputs("Shell commands:\n", out);
 	for (size_t i = 0; i < OWN; i++)
 		if (own[i].help)
@@ -218,11 +217,9 @@ static int do_paged(struct shell *shell, const char *line, struct sim_error *err
 {
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 	int status;
 
-	if (!out)
-		abort();
 	status = do_platform(shell, line, out, err);
 	fclose(out);
 	shell_page(text);

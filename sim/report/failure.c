@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "sdl/view/trace.h"
 #include "sim/report/report_private.h"
@@ -18,10 +19,8 @@ struct last_lines {
 
 static FILE *text_open(char **text, size_t *n)
 {
-	FILE *f = open_memstream(text, n);
+	FILE *f = checked_memstream(text, n);
 
-	if (!f)
-		abort();
 	return f;
 }
 

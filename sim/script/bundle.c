@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
@@ -585,10 +586,8 @@ static char *state_of_programs(const struct engine *e, const char *devices)
 	struct sim_host *host = e->host;
 	size_t ready = 0, n;
 	char *text = NULL;
-	FILE *f = open_memstream(&text, &n);
+	FILE *f = checked_memstream(&text, &n);
 
-	if (!f)
-		abort();
 	for (size_t i = 0; i < host->programs_n; i++) {
 		const struct sim_program *p = &host->programs[i];
 

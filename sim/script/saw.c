@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -156,10 +157,8 @@ static void look(struct sim_saw *saw, struct engine *e, size_t i, int64_t *last_
 	char line[600];
 	size_t size = 0;
 	struct told told = { .line = line, .at_ns = event->time_ns };
-	FILE *f = open_memstream(&told.text, &size);
+	FILE *f = checked_memstream(&told.text, &size);
 
-	if (!f)
-		abort();
 	sim_history_print(e->history, i, line, sizeof(line));
 	fputs(signal_def(event->number)->name, f);
 	if (m)

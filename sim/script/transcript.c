@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_wording.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -90,10 +91,8 @@ char *transcript_scenario(const char *text)
 {
 	char *scenario = NULL;
 	size_t size = 0, number = 0;
-	FILE *f = open_memstream(&scenario, &size);
+	FILE *f = checked_memstream(&scenario, &size);
 
-	if (!f)
-		abort();
 	for (const char *line = text; *line; line = next_line(line)) {
 		number++;
 		if (*line == '>')
@@ -461,10 +460,8 @@ static char *indented(const char *text)
 {
 	char *result = NULL;
 	size_t size = 0;
-	FILE *f = open_memstream(&result, &size);
+	FILE *f = checked_memstream(&result, &size);
 
-	if (!f)
-		abort();
 	for (; *text; text = next_line(text)) {
 		size_t n = line_length(text);
 

@@ -11,6 +11,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/places.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
@@ -184,9 +185,7 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 	call.subject = json_string_value(json_object_get(request, "name"));
 	if (!call.subject)
 		call.subject = "";
-	call.out = open_memstream(&output, &size);
-	if (!call.out)
-		abort();
+	call.out = checked_memstream(&output, &size);
 	result = sim_control_args(json_object_get(request, "args"), call.verb, call.args, &err);
 	if (result == 0 && !strcmp(call.verb->name, "down")) {
 		if (sim_control_before_down)

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/xml_text.h"
 
 #define KEPT_MAX       65536 /* bytes of one list */
@@ -130,10 +131,8 @@ static int xml_of(struct axl_work *w, const struct axl_element *e, const xmlNode
 {
 	char *text = NULL;
 	size_t n;
-	struct copy c = { w, open_memstream(&text, &n), NULL, LATEST_VERSION, 0 };
+	struct copy c = { w, checked_memstream(&text, &n), NULL, LATEST_VERSION, 0 };
 
-	if (!c.out)
-		abort();
 	(all ? copy_all : copy_one)(&c, e, node);
 	fclose(c.out);
 	*xml = axl_print(w, "%s", text);

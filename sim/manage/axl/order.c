@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
+
 struct member {
 	const char *pkid; /* of what it refers to */
 	long position;
@@ -150,11 +152,9 @@ static int join_names(struct axl_work *w, const struct axl_members *members, con
 {
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 	int rc = 0;
 
-	if (!out)
-		abort();
 	for (size_t i = 0; i < members->n && !rc; i++) {
 		const char *name;
 

@@ -11,6 +11,7 @@
 
 #include <editline/readline.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/base/input.h"
 #include "sim/verb/control.h"
@@ -89,10 +90,8 @@ static void show_help(void)
 {
 	char *text = NULL;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	sim_call_help(out);
 	fclose(out);
 	sim_wrap_help(text);

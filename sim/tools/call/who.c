@@ -3,20 +3,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
 #include "sim/host/run_dir.h"
 
 #define MODEL_CTI_PORT 72 /* typemodel; ports are of the class of phones */
-
-static char *copy(const char *text)
-{
-	char *own = strdup(text);
-
-	if (!own)
-		abort();
-	return own;
-}
 
 static int take(void *arg, const struct db_number *n)
 {
@@ -29,8 +21,8 @@ static int take(void *arg, const struct db_number *n)
 	if (!who->parties)
 		abort();
 	p = &who->parties[who->n++];
-	p->dn = copy(n->dn);
-	p->device = copy(n->device);
+	p->dn = checked_strdup(n->dn);
+	p->device = checked_strdup(n->device);
 	p->phone = n->device_class == 1 && n->model != MODEL_CTI_PORT;
 	return 0;
 }

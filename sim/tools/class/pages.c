@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/base/csv.h"
 #include "sim/base/json_text.h"
@@ -177,11 +178,9 @@ static void on_grades(void *arg, const struct web_request *r)
 	struct class_room *room = arg;
 	char *text;
 	size_t size;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 	int rc;
 
-	if (!f)
-		abort();
 	/* Without a byte order mark, Excel assumes a legacy encoding. */
 	fputs("\xef\xbb\xbfname,lesson,clause,question,given,right,points\r\n", f);
 	rc = sqlite3_exec(room->db, "SELECT * FROM grades", put_row, f, NULL);

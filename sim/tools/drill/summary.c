@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db_phone_rights.h"
 #include "sim/base/json_text.h"
 
@@ -117,10 +118,8 @@ static char *printed(const struct drill *d, void (*print)(const struct drill *d,
 {
 	char *text;
 	size_t size;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 
-	if (!f)
-		abort();
 	print(d, f);
 	fclose(f);
 	return text;

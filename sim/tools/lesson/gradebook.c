@@ -8,6 +8,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "common/base/checked.h"
 #include "sim/base/csv.h"
 #include "sim/base/output.h"
 #include "sim/tools/lesson/lesson.h"
@@ -128,10 +129,8 @@ static char *format_rows(const struct layout *l, const struct student *s, const 
 {
 	char *text = NULL;
 	size_t size;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 
-	if (!f)
-		abort();
 	if (l->unterminated)
 		fputs(l->style.line_end, f);
 	if (!l->has_heading)

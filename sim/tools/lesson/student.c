@@ -3,19 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/blank.h"
 #include "sim/tools/lesson/lesson.h"
 
 #define LINE_MAX_BYTES 1000
-
-static char *copy(const char *text)
-{
-	char *own = strdup(text);
-
-	if (!own)
-		abort();
-	return own;
-}
 
 /* ---- answers --------------------------------------------------------------------------------- */
 
@@ -128,10 +120,8 @@ static char *join(const char *const *texts, size_t n)
 {
 	char *all = NULL;
 	size_t size = 0;
-	FILE *f = open_memstream(&all, &size);
+	FILE *f = checked_memstream(&all, &size);
 
-	if (!f)
-		abort();
 	for (size_t i = 0; i < n; i++)
 		fprintf(f, "%s%s", i ? ", " : "", texts[i]);
 	fclose(f);
@@ -147,9 +137,9 @@ static void begin(void *arg, const struct sim_lesson *lesson, bool check)
 	free(s->title);
 	free(s->clause);
 	free(s->text);
-	s->title = copy(lesson->title);
-	s->clause = copy(lesson->clause);
-	s->text = copy(lesson->text);
+	s->title = checked_strdup(lesson->title);
+	s->clause = checked_strdup(lesson->clause);
+	s->text = checked_strdup(lesson->text);
 	if (!check && s->seat && s->seat->begun)
 		s->seat->begun(s);
 }
@@ -168,18 +158,18 @@ static size_t question(void *arg, const struct sim_question *q, size_t *chosen)
 	if (s->n == LESSON_QUESTIONS_MAX)
 		return s->n;
 	a->kind = q->kind;
-	a->question = copy(q->text);
+	a->question = checked_strdup(q->text);
 	a->choices_n = n;
 	a->order = q->order;
 	if (q->kind == SIM_GOAL) {
-		a->given = copy(q->choices[*chosen]);
+		a->given = checked_strdup(q->choices[*chosen]);
 	} else if (s->seat->hear(s, q, order)) {
 		*chosen = order[0];
 		for (size_t i = 0; i < n; i++)
 			given[i] = q->choices[order[i]];
 		a->given = join(given, n);
 	} else {
-		a->given = copy("");
+		a->given = checked_strdup("");
 	}
 	a->chosen = *chosen;
 	return s->n++;
@@ -221,7 +211,7 @@ static void reveal(void *arg, size_t number, const char *const *answer, size_t n
 	else
 		a->points = split(a->given, answer, n, given) ? lesson_grade(given, answer, n) : 0;
 	free(a->why);
-	a->why = copy(why);
+	a->why = checked_strdup(why);
 	if (s->seat->revealed)
 		s->seat->revealed(s, a);
 }

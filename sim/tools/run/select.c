@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/base/output.h"
 
 bool series_name_matches(const char *path, const char *pattern)
@@ -81,21 +82,12 @@ static const char *skip_reason(const struct series *s, const struct sim_run *run
 	return NULL;
 }
 
-static char *copy(const char *text)
-{
-	char *c = strdup(text);
-
-	if (!c)
-		abort();
-	return c;
-}
-
 void series_skip(struct series *s, const char *path, const char *reason)
 {
 	s->skips = realloc(s->skips, (s->skips_n + 1) * sizeof(*s->skips));
 	if (!s->skips)
 		abort();
-	s->skips[s->skips_n++] = (struct series_skip){ copy(path), reason };
+	s->skips[s->skips_n++] = (struct series_skip){ checked_strdup(path), reason };
 }
 
 /* Counts over all shards. */
@@ -125,7 +117,8 @@ static void look(struct series *s, const char *path, const struct series_choice 
 	sim_output_protect(path);
 	if (sim_scenario_check(run, path, &run->err) < 0) {
 		s->items[s->items_n++] =
-			(struct series_item){ .path = copy(path), .error = copy(run->err.text) };
+			(struct series_item){ .path = checked_strdup(path),
+					      .error = checked_strdup(run->err.text) };
 		if (!t->invalid++)
 			*err = run->err;
 	} else if (selected(run, choice, t)) {
@@ -136,7 +129,7 @@ static void look(struct series *s, const char *path, const struct series_choice 
 		if (reason && t->skipped++ % choice->shards == choice->shard - 1)
 			series_skip(s, path, reason);
 		if (!reason && t->chosen++ % choice->shards == choice->shard - 1)
-			s->items[s->items_n++] = (struct series_item){ .path = copy(path),
+			s->items[s->items_n++] = (struct series_item){ .path = checked_strdup(path),
 								       .seeded = run->seeded,
 								       .seed = run->options.seed };
 	}
@@ -212,8 +205,9 @@ static void list_bad_paths(struct series *s, const char *const *paths, size_t pa
 		size_t n = 0;
 
 		if (sim_scenarios_find(&paths[i], 1, &found, &n, &err) < 0)
-			s->items[s->items_n++] = (struct series_item){ .path = copy(paths[i]),
-								       .error = copy(err.text) };
+			s->items[s->items_n++] =
+				(struct series_item){ .path = checked_strdup(paths[i]),
+						      .error = checked_strdup(err.text) };
 		for (size_t k = 0; k < n; k++) {
 			sim_output_protect(found[k]);
 			series_skip(s, found[k], "another path has no scenario");

@@ -119,10 +119,8 @@ char *show_failure(const struct series_result *r, unsigned columns)
 	const bool explained = json_is_true(json_object_get(r->told, "explained"));
 	char *text = NULL;
 	size_t n;
-	FILE *f = open_memstream(&text, &n);
+	FILE *f = checked_memstream(&text, &n);
 
-	if (!f)
-		abort();
 	fprintf(f, "%s\n%s", series_text(r, "why"), series_text(r, "log"));
 	if (r->verdict != SIM_USAGE && !explained)
 		section(f,
@@ -165,10 +163,8 @@ char *show_remarks(const struct series_result *r)
 	const unsigned warnings = count_warnings(r);
 	char *text = NULL;
 	size_t n;
-	FILE *f = open_memstream(&text, &n);
+	FILE *f = checked_memstream(&text, &n);
 
-	if (!f)
-		abort();
 	if (expects_nothing(r))
 		fputs("the scenario has no expectations; only its actions were checked\n", f);
 	if (r->verdict == SIM_PASSED && warnings)
@@ -184,10 +180,8 @@ char *show_refusals(const struct series_result *r)
 	const json_t *list = json_object_get(r->told, "refusals");
 	char *text = NULL;
 	size_t n;
-	FILE *f = open_memstream(&text, &n);
+	FILE *f = checked_memstream(&text, &n);
 
-	if (!f)
-		abort();
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const char *action, *error, *message;
 		int line, count;
@@ -211,10 +205,8 @@ char *show_warnings(const struct series_result *r)
 	const json_t *list = json_object_get(r->told, "warnings");
 	char *text = NULL;
 	size_t n;
-	FILE *f = open_memstream(&text, &n);
+	FILE *f = checked_memstream(&text, &n);
 
-	if (!f)
-		abort();
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const char *severity, *message;
 		int line;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
@@ -64,8 +65,7 @@ void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, 
 		json_object_set_new(w->json, key, sim_table_json(table, types));
 		return;
 	}
-	if (!(out = open_memstream(&text, &size)))
-		abort();
+	out = checked_memstream(&text, &size);
 	fputs(w->said ? "\n" : "", out);
 	sim_table_fit(table, out, w->terse ? SIZE_MAX : COLUMNS);
 	w->after_table = !w->terse;

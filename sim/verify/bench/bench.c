@@ -5,6 +5,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
 #include "sim/base/job.h"
 
 static const struct bench_row rows[] = {
@@ -147,10 +148,8 @@ static void keep_finished(const struct bench *b, bool json)
 	struct sim_error unread;
 	char *text;
 	size_t size;
-	FILE *out = open_memstream(&text, &size);
+	FILE *out = checked_memstream(&text, &size);
 
-	if (!out)
-		abort();
 	if (!json)
 		fputc('\n', out); /* after the ^C of a terminal */
 	print_figures(b, json, out, &unread);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/db/db.h"
 #include "sim/base/proc.h"
 #include "sim/state/mesh.h"
@@ -68,11 +69,9 @@ static int make_topology(struct bench_cluster *c, struct sim_error *err)
 {
 	char *text = NULL;
 	size_t size = 0;
-	FILE *f = open_memstream(&text, &size);
+	FILE *f = checked_memstream(&text, &size);
 	int result;
 
-	if (!f)
-		abort();
 	write_names(f, &c->spec);
 	if (c->spec.ports)
 		write_ports(f, &c->spec);

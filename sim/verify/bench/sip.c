@@ -13,6 +13,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "common/base/checked.h"
+
 #define PORT	      5060
 #define WORDS_MAX     48
 #define POLL_NS	      INT64_C(50000000)
@@ -248,11 +250,9 @@ int bench_sip_register(struct bench_cluster *c, unsigned server, unsigned from, 
 {
 	char arguments[200], *users = NULL;
 	size_t size = 0;
-	FILE *f = open_memstream(&users, &size);
+	FILE *f = checked_memstream(&users, &size);
 	int result;
 
-	if (!f)
-		abort();
 	fputs("SEQUENTIAL\n", f);
 	for (unsigned n = BENCH_SIP_FIRST_PHONE + from; n < BENCH_SIP_FIRST_PHONE + to; n++)
 		fprintf(f, "%u;[authentication username=%u password=" BENCH_SIP_PASSWORD "]\n", n,
