@@ -90,6 +90,8 @@ LIB_tapi        := $B/librehome-tapi.a
 LIB_sim         := $B/librehome-sim.a
 
 TESTS := $(patsubst tests/%.c,$B/tests/%,$(wildcard tests/*/test_*.c))
+# Those of scripts/check. They may use no program besides Rehome and the tools that build it.
+QUICK_TESTS := $(filter $B/tests/unit/% $B/tests/cluster/% $B/tests/e2e/test_failover,$(TESTS))
 TESTLIB := $(call obj,$(filter-out $(wildcard tests/*/test_*.c tests/fuzz/*.c),$(wildcard tests/*/*.c)))
 # Targets of libFuzzer: tests/fuzz/fuzz_NAME.c; see scripts/fuzz.
 FUZZERS := $(patsubst tests/fuzz/%.c,$B/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
@@ -102,6 +104,7 @@ MAN := $(PROGRAMS:$B/%=$B/man/%.1)
 
 all: $(PROGRAMS) $B/libcti.a $B/libcti.so $B/librehome-clock.so $(MAN) $B/completion/rehome
 tests: $(TESTS)
+quick-tests: $(QUICK_TESTS)
 
 # Only rehome and the tests contain mutants. libcti and the other programs link the archives in $B/plain,
 # for which each source that names a mutant is compiled a second time, without it.
@@ -303,6 +306,11 @@ include ctimanager/client/tapi/tapi.mk
 check: all tests
 	scripts/run-tests $B
 include tests/clients/clients.mk
+# The two parts of `make check`, each with its own logs.
+check-quick: all quick-tests
+	REHOME_TEST_OMIT='$(patsubst $B/tests/%,%,$(filter-out $(QUICK_TESTS),$(TESTS) $(CLIENT_TESTS)))' scripts/run-tests $B
+check-rest: all tests client-tests
+	REHOME_TEST_OMIT="$$REHOME_TEST_OMIT $(QUICK_TESTS:$B/tests/%=%)" REHOME_TEST_LOGS=$B/test-logs/rest scripts/run-tests $B
 # With SANITIZED=DIRECTORY, as in CI, `make asan` and `make fuzz` share one build there that is quick to compile.
 # It traps on undefined behavior without a message, and its fuzzers do not trace comparisons. The check for
 # pointer overflow is left to gcc, because clang 14 also reports NULL + 0, the end of an empty array.
@@ -377,4 +385,4 @@ dist:
 clean:
 	rm -rf $B build-asan build-fuzz build-sanitized
 -include $(shell find $B/obj $B/plain -name '*.d' 2>/dev/null)
-.PHONY: all manual docs tests check asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean
+.PHONY: all manual docs tests quick-tests check check-quick check-rest asan asan-build valgrind fuzz fuzzers fuzz-nightly lint-flags install uninstall deb image dist clean

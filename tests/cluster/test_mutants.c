@@ -1,5 +1,5 @@
 /* A test that cannot fail proves nothing: each mutant breaks the clause that it says, in a scenario
- * that asserts it, and passes without as all scenarios do (e2e/test_scenarios). */
+ * that asserts it, and passes without as all scenarios do (cluster/test_scenarios). */
 #include "common/base/mutant.h"
 #include "sim/cli/cli.h"
 #include "sim/script/script.h"

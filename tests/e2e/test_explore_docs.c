@@ -194,6 +194,17 @@ START_TEST(an_interrupted_run_says_so)
 }
 END_TEST
 
+/* The scope of scripts/mutate and its list of equivalent mutations name code, so both can go out of date. */
+START_TEST(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent)
+{
+	ck_assert_int_eq(
+		shell("'%s'/scripts/mutate --list >all && sed 's/:[0-9]* / /' all >list", root), 0);
+	ck_assert_int_eq(
+		shell("grep '^[a-z]' '%s'/tests/equivalent-mutations.txt | grep -vxFf list", root),
+		1);
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -205,6 +216,8 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(resume_counts_each_seed_once_and_reports_what_it_ignores, set_up,
 				tear_down),
 		SUITE_CASE_WITH(an_interrupted_run_says_so, set_up, tear_down),
+		SUITE_CASE_WITH(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent,
+				set_up, tear_down),
 		SUITE_CASE_WITH(the_shards_of_a_ci_matrix_are_all_seeds, set_up, tear_down),
 		SUITE_CASE_WITH(results_name_the_commit_of_the_program_wherever_it_is_run, set_up,
 				tear_down),

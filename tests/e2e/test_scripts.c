@@ -38,6 +38,9 @@ static void set_up(void)
 	ck_assert_int_eq(unsetenv("MAKEFLAGS"), 0);
 	ck_assert_int_eq(run("cp \"$ROOT\"/scripts/* scripts/ && cp \"$ROOT\"/.clang-format ."), 0);
 	ck_assert_int_eq(run("echo '- USR-05 A clause' >docs/internals/clauses.md"), 0);
+	ck_assert_int_eq(run("mkdir -p sim/host/fault && "
+			     "echo 'FAULT(CUT, \"cut\", PAIR, HEAL, 0)' >sim/host/fault/fault.def"),
+			 0);
 }
 
 static void tear_down(void)
@@ -152,9 +155,7 @@ START_TEST(tidy_finds_each_breach_and_names_its_place)
 	if (strstr(breaches[_i].rule, "format") &&
 	    run("clang-format --version | grep -q 'version 14'") != 0)
 		return;
-	ck_assert_int_eq(run("mkdir -p sim/state sim/map sim/verify/invariants sim/host/fault && "
-			     "cp \"$ROOT\"/sim/host/fault/fault.def sim/host/fault"),
-			 0);
+	ck_assert_int_eq(run("mkdir -p sim/state sim/map sim/verify/invariants"), 0);
 	write_file(breaches[_i].path, breaches[_i].text);
 	if (breaches[_i].compiled)
 		compile(breaches[_i].path);
@@ -302,7 +303,7 @@ START_TEST(the_analyzer_skips_only_files_that_it_has_passed_in_their_present_for
 		0);
 	write_file("bin/clang-tidy",
 		   "#!/bin/sh\ncase $1$2 in --version) echo LLVM version 14.0 ;;\n"
-		   "*--checks=) echo $3 >>build/analyzed ;; esac\n");
+		   "*) echo $2 >>build/analyzed ;; esac\n");
 	ck_assert_int_eq(run("chmod +x bin/* && PATH=$PWD/bin:$PATH scripts/lint --record"), 0);
 	ck_assert_int_eq(run(analyses[_i][0]), 0);
 	ck_assert_int_eq(run(": >build/analyzed && PATH=$PWD/bin:$PATH scripts/lint >/dev/null && "
@@ -484,6 +485,21 @@ START_TEST(setup_without_root_says_what_root_has_to_type)
 }
 END_TEST
 
+START_TEST(setup_for_the_quick_tests_adds_only_their_libraries)
+{
+	ck_assert_int_eq(run("mkdir bin"), 0);
+	add_command("dpkg-query", "exit 1");
+	add_command("apt-get", "exit 1");
+	add_command("id", "echo 1000");
+	ck_assert_int_eq(set_up_machine(), 1);
+	ck_assert_int_eq(
+		run("for level in build quick; do PATH=$PWD/bin scripts/setup --$level 2>&1 "
+		    "| xargs -n 1 >$level; done; grep -vxFf build quick"),
+		0);
+	ck_assert_str_eq(output, "check\nlibjsmn-dev\n");
+}
+END_TEST
+
 START_TEST(setup_continues_without_a_browser_except_in_ci)
 {
 	ck_assert_int_eq(
@@ -601,16 +617,6 @@ START_TEST(scripts_show_what_they_do_and_refuse_options_that_they_do_not_have)
 {
 	write_file("ask", unknown_options);
 	ck_assert_int_eq(run("bash ask"), 0);
-	ck_assert_str_eq(output, "");
-}
-END_TEST
-
-/* The scope and the list of equivalent mutations name code, so both can go out of date. */
-START_TEST(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent)
-{
-	ck_assert_int_eq(
-		run("\"$ROOT\"/scripts/mutate --list >all && sed 's/:[0-9]* / /' all >list"), 0);
-	run("grep '^[a-z]' \"$ROOT\"/tests/equivalent-mutations.txt | grep -vxFf list");
 	ck_assert_str_eq(output, "");
 }
 END_TEST
@@ -769,9 +775,9 @@ int main(int argc, char **argv)
 		SUITE_CASE(setup_lists_what_to_install_where_there_is_no_dpkg),
 		SUITE_CASE(setup_says_nothing_and_needs_no_root_when_nothing_is_missing),
 		SUITE_CASE(setup_without_root_says_what_root_has_to_type),
+		SUITE_CASE(setup_for_the_quick_tests_adds_only_their_libraries),
 		SUITE_CASE(setup_continues_without_a_browser_except_in_ci),
 		SUITE_CASE(setup_installs_the_npm_clients_once_and_requires_them_only_in_ci),
-		SUITE_CASE(mutate_finds_its_whole_scope_and_each_mutation_listed_as_equivalent),
 		SUITE_LOOP(mutate_rejects_bad_options_before_it_builds, 0,
 			   sizeof(bad_mutate) / sizeof(bad_mutate[0])),
 		SUITE_CASE(mutate_explores_each_mutation_with_the_seeds_that_reach_it),

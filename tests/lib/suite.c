@@ -141,7 +141,7 @@ static int case_share(const char *name)
 static bool is_sweep(const char *name, const struct suite_case *c)
 {
 	static const char *const costly[] = { "compat/test_clients", "compat/test_files",
-					      "unit/test_db_upgrade" };
+					      "interop/test_axl_map", "unit/test_db_upgrade" };
 
 	for (size_t i = 0; i < sizeof(costly) / sizeof(costly[0]); i++)
 		if (!strcmp(name, costly[i]))

@@ -165,6 +165,6 @@ int main(int argc, char **argv)
 	cases[0].loop_to = ARCHIVES;
 	cases[1].loop_to = FORMATS;
 	suite_once(make_all);
-	return suite_main(argc, argv, "unit/test_import_archive", cases,
+	return suite_main(argc, argv, "interop/test_import_archive", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

@@ -441,5 +441,5 @@ int main(int argc, char **argv)
 		cases[i].setup = set_up;
 		cases[i].teardown = tear_down;
 	}
-	return suite_main(argc, argv, "cluster/test_axl_map", cases, N(cases));
+	return suite_main(argc, argv, "interop/test_axl_map", cases, N(cases));
 }

@@ -1,0 +1,97 @@
+#include "tests/lib/series.h"
+
+#include <check.h>
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/lib/rehome.h"
+
+#define TOLD_MAX 4000 /* Check cuts longer messages */
+
+/* What did not pass in the end: a line each for the test's message. */
+static char told[TOLD_MAX];
+static size_t told_n;
+
+static const char *text(const json_t *o, const char *key)
+{
+	const char *value = json_string_value(json_object_get(o, key));
+
+	return value ? value : "";
+}
+
+/* The reason begins with the file and line of the expectation, if it was one. */
+static void tell(const json_t *run)
+{
+	const char *why = text(run, "why");
+	const char *path = text(run, "scenario");
+	bool has_path = strncmp(why, path, strlen(path)) == 0;
+
+	told_n += (size_t)snprintf(told + told_n, TOLD_MAX - told_n, "\n\t%s (%s): %s%s%.*s",
+				   text(run, "verdict"), text(run, "class"), has_path ? "" : path,
+				   has_path ? "" : ": ", (int)strcspn(why, "\n"), why);
+	if (told_n > TOLD_MAX - 1)
+		told_n = TOLD_MAX - 1;
+}
+
+/* All that is known of it goes into the log, also of a run that is repeated. */
+static void show(const json_t *run)
+{
+	printf("%s (%s), attempt %lld, after %.1f s: %s\n%s\n%s%s\n%s\nrepeat with: %s\n\n",
+	       text(run, "verdict"), text(run, "class"),
+	       json_integer_value(json_object_get(run, "attempt")),
+	       json_number_value(json_object_get(run, "took_s")), text(run, "scenario"),
+	       text(run, "why"), text(run, "output"), text(run, "last"), text(run, "state"),
+	       text(run, "repeat"));
+	fflush(stdout);
+}
+
+size_t series_passes(const char *arguments)
+{
+	json_t *last = json_object(); /* the run of each scenario that counts */
+	char command[PATH_MAX + 300], *line = NULL;
+	const char *path;
+	json_t *run;
+	size_t size = 0;
+	FILE *f;
+	int status;
+
+	snprintf(command, sizeof(command), "%s run --json --no-report %s 2>&1", rehome_program,
+		 arguments);
+	f = popen(command, "re");
+	ck_assert_ptr_nonnull(f);
+	while (getline(&line, &size, f) > 0) {
+		run = json_loads(line, 0, NULL);
+		if (!run)
+			printf("%s", line);
+		if (!strcmp(text(run, "event"), "result")) {
+			json_object_set(last, text(run, "scenario"), run);
+			if (strcmp(text(run, "verdict"), "passed") != 0)
+				show(run);
+			if (!strcmp(text(run, "class"), "overload"))
+				printf("overloaded %s\n", text(run, "scenario"));
+			else if (!strcmp(text(run, "verdict"), "unknown"))
+				tell(run); /* a repetition must not hide a failure of the harness */
+		}
+		json_decref(run);
+	}
+	free(line);
+	status = pclose(f);
+	json_object_foreach(last, path, run) if (strcmp(text(run, "verdict"), "passed") != 0)
+		tell(run);
+	ck_assert_msg(status == 0 && !told_n, "%s\n\tAll that is known of them is above.", told);
+	size = json_object_size(last);
+	json_decref(last);
+	return size;
+}
+
+void series_shipped_pass(const char *options, int share, int first)
+{
+	char arguments[250];
+
+	snprintf(arguments, sizeof(arguments), "sim/scenarios sim/lessons --shard %d/%d %s",
+		 1 + first, share, options);
+	ck_assert_uint_gt(series_passes(arguments), (size_t)(100 / share));
+}
