@@ -2,13 +2,11 @@
 #include "tests/lib/rehome.h"
 #include "tests/lib/series.h"
 #include "tests/lib/suite.h"
+#include "tests/lib/sweep.h"
 
 START_TEST(scenarios_pass_on_the_virtual_host)
 {
-	const int share =
-		suite_share("REHOME_TEST_SWEEP_SHARE") * suite_share("REHOME_TEST_CLUSTER_SHARE");
-
-	series_shipped_pass("--host=virtual --jobs 2", share, suite_offset(share));
+	series_shipped_pass("--host=virtual --jobs 2", sweep_share(), sweep_first());
 }
 END_TEST
 

@@ -141,6 +141,8 @@ static const struct {
 	  "faults are told apart by target", "sim/verify/invariants/a.h:1" },
 	{ "sim/map/a.js", "f.name === 'heal';\n", false, "faults are told apart by target",
 	  "sim/map/a.js:1" },
+	{ "tests/unit/test_a.c", "#include \"tests/lib/browser.h\"\n", false,
+	  "quick tests need no outside program", "tests/unit/test_a.c:1" },
 	{ "scripts/a", "#!/bin/bash\nif true\n", false, "scripts are well-formed", "scripts/a" },
 	{ "sdl/a.h", "int   a;\n", false, "sources are in the project's format", "sdl/a.h:1" },
 };

@@ -11,6 +11,7 @@
 #include <sys/times.h>
 #include <unistd.h>
 
+#include "common/base/hash.h"
 #include "common/db/db.h"
 #include "common/db/db_recycle.h"
 #include "sim/script/script.h"
@@ -305,18 +306,16 @@ static bool deferred(const struct suite_case *c)
 	return c->stress && stress && !strcmp(stress, "0");
 }
 
-/* Whether a case is in the sample of its program. The sample is never empty. */
-static bool in_sample(const char *name, const struct suite_case *cases, size_t n, size_t index)
+/* Whether a case is in the sample of its program. Programs begin at different cases, so that the
+ * samples of all commits are of similar size even though many programs have few cases. */
+static bool in_sample(const char *name, const struct suite_case *cases, size_t index)
 {
-	int share = case_share(name), before = 0, total = 0;
+	const int share = case_share(name);
+	int position = (int)(hash64_text(0, name) % (uint64_t)share);
 
-	for (size_t i = 0; i < n; i++) {
-		total += !deferred(&cases[i]);
-		before += i < index && !deferred(&cases[i]);
-	}
-	if (share > total)
-		share = total;
-	return share < 2 || before % share == suite_offset(share);
+	for (size_t i = 0; i < index; i++)
+		position += !deferred(&cases[i]);
+	return position % share == suite_offset(share);
 }
 
 int suite_main(int argc, char **argv, const char *name, const struct suite_case *cases, size_t n)
@@ -338,7 +337,7 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 	verdicts = open_verdicts(name);
 	/* End-to-end tests use their databases in other programs. */
 	for (size_t i = 0; i < n && !e2e; i++)
-		if (argc < 2 ? in_sample(name, cases, n, i) : wanted(cases[i].name, argc, argv))
+		if (argc < 2 ? in_sample(name, cases, i) : wanted(cases[i].name, argc, argv))
 			processes_n += 1 + (cases[i].loop_to - cases[i].loop_from) /
 						   loop_share(name, &cases[i]);
 	if (scenario && processes_n >= WARMED_FROM && !strncmp(name, "cluster/", 8))
@@ -352,7 +351,7 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 			printf("deferred %s\n", cases[i].name);
 			continue;
 		}
-		if (argc < 2 && !in_sample(name, cases, n, i)) {
+		if (argc < 2 && !in_sample(name, cases, i)) {
 			printf("unsampled %s\n", cases[i].name);
 			continue;
 		}
@@ -363,7 +362,7 @@ int suite_main(int argc, char **argv, const char *name, const struct suite_case 
 	if (verdicts)
 		fclose(verdicts);
 	printf("%s: %u passed, %u failed\n", name, count[PASSED], count[FAILED]);
-	if (count[PASSED] + count[FAILED] + count[SKIPPED] == 0) {
+	if (argc > 1 && count[PASSED] + count[FAILED] + count[SKIPPED] == 0) {
 		fprintf(stderr, "%s: no case has such a name; see --list\n", name);
 		return 2;
 	}

@@ -70,7 +70,7 @@ static int sampled_main(char **argv, size_t n)
 
 static const char *program;
 
-START_TEST(the_samples_of_an_end_to_end_program_are_never_empty_and_together_complete)
+START_TEST(the_samples_of_an_end_to_end_program_together_run_each_case_once)
 {
 	int runs[6] = { 0 }, number;
 	char command[4200], line[100];
@@ -91,10 +91,10 @@ START_TEST(the_samples_of_an_end_to_end_program_are_never_empty_and_together_com
 				passed++;
 			}
 		ck_assert_int_eq(pclose(f), 0);
-		ck_assert(passed == 1 || (passed == 2 && _i == 6));
+		ck_assert_int_le(passed, _i == 6 ? 2 : 1);
 	}
 	for (int i = 0; i < _i; i++)
-		ck_assert_int_eq(runs[i] > 0, i != 1);
+		ck_assert_int_eq(runs[i], i != 1);
 }
 END_TEST
 
@@ -105,9 +105,7 @@ int main(int argc, char **argv)
 		SUITE_CASE(leading_ids_become_clauses),
 		SUITE_CASE_WITH(a_fixture_runs_in_the_process_of_its_case, set_value, NULL),
 		SUITE_LOOP(a_loop_case_counts_from_its_first_to_before_its_last, 3, 5),
-		SUITE_LOOP(
-			the_samples_of_an_end_to_end_program_are_never_empty_and_together_complete,
-			1, 7),
+		SUITE_LOOP(the_samples_of_an_end_to_end_program_together_run_each_case_once, 1, 7),
 	};
 
 	if (argc == 3 && !strcmp(argv[1], "--sampled"))
