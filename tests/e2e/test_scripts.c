@@ -139,7 +139,7 @@ static const struct {
 	  "only role.c interprets process types", "sim/state/a.h:1" },
 	{ "sim/verify/invariants/a.h", "#define A FAULT_CUT\n", false,
 	  "faults are told apart by target", "sim/verify/invariants/a.h:1" },
-	{ "sim/map/a.js", "f.name === 'heal';\n", false, "faults are told apart by target",
+	{ "sim/map/a.js", "f.name === 'cut';\n", false, "faults are told apart by target",
 	  "sim/map/a.js:1" },
 	{ "tests/unit/test_a.c", "#include \"tests/lib/browser.h\"\n", false,
 	  "quick tests need no outside program", "tests/unit/test_a.c:1" },
@@ -496,7 +496,7 @@ START_TEST(setup_for_the_quick_tests_adds_only_their_libraries)
 	ck_assert_int_eq(set_up_machine(), 1);
 	ck_assert_int_eq(
 		run("for level in build quick; do PATH=$PWD/bin scripts/setup --$level 2>&1 "
-		    "| xargs -n 1 >$level; done; grep -vxFf build quick"),
+		    "| xargs -n 1 >$level.txt; done; grep -vxFf build.txt quick.txt"),
 		0);
 	ck_assert_str_eq(output, "check\nlibjsmn-dev\n");
 }
