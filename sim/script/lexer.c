@@ -1,6 +1,5 @@
 #include "sim/script/lexer.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "sim/base/lua_token.h"
@@ -17,8 +16,7 @@ static void read_text(const struct sim_lua_token *from, struct token *t)
 	const size_t n = from->n - 1 - closed;
 
 	t->whole = closed && !memchr(from->at, '\\', from->n) && n < sizeof(t->text);
-	snprintf(t->text, sizeof(t->text), "%.*s",
-		 (int)(n < sizeof(t->text) ? n : sizeof(t->text) - 1), from->at + 1);
+	memcpy(t->text, from->at + 1, n < sizeof(t->text) ? n : sizeof(t->text) - 1);
 }
 
 static struct token read_token(struct lexer *l)
@@ -32,7 +30,7 @@ static struct token read_token(struct lexer *l)
 		t.kind = END;
 	} else if (from.kind == SIM_LUA_NAME) {
 		t.kind = NAME;
-		snprintf(t.text, sizeof(t.text), "%.*s", (int)(from.n < 100 ? from.n : 100), l->p);
+		memcpy(t.text, l->p, from.n < 100 ? from.n : 100);
 	} else if (from.kind == SIM_LUA_STRING) {
 		t.kind = TEXT;
 		read_text(&from, &t);
@@ -62,5 +60,5 @@ void lexer_begin(struct lexer *l, struct engine *e)
 
 bool token_is(const struct token *t, const char *what)
 {
-	return (t->kind == NAME || t->kind == OTHER) && !strcmp(t->text, what);
+	return *t->text == *what && (t->kind == NAME || t->kind == OTHER) && !strcmp(t->text, what);
 }
