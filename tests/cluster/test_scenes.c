@@ -18,31 +18,44 @@
 #define SCENES	"tests/cluster/scenes/"
 #define SCENE_S 60 /* in real time; a scene takes milliseconds unless a program loops */
 
-static void append_file(FILE *to, const char *name)
+/* Parsing a whole file takes longer than playing one of its scenes. So unless `kept` is 0, this blanks
+ * the unindented definitions of scenes, except for the one that begins at that line. */
+static void append_file(FILE *to, const char *name, long kept)
 {
-	char path[100];
+	char path[100], *line = NULL;
+	bool blank = false;
+	size_t size = 0;
 	FILE *from;
 
 	snprintf(path, sizeof(path), SCENES "%s.lua", name);
 	from = fopen(path, "r");
 	ck_assert_msg(from, "cannot open %s", path);
-	for (int c; (c = getc(from)) != EOF;)
-		putc(c, to);
+	for (long number = 1; getline(&line, &size, from) > 0; number++) {
+		if (!strncmp(line, "scene(", strlen("scene(")))
+			blank = kept && number != kept;
+		fputs(blank ? "\n" : line, to);
+		blank = blank && strcmp(line, "end)\n") != 0;
+	}
+	free(line);
 	fclose(from);
 }
 
-/* The subject comes first, so that errors have its line numbers. */
-static void write_scenario(const char *path, const char *subject, int number)
+/* `scene` is an entry of the list of scenes, or NULL for a scenario that says that list. The subject
+ * comes first, so that errors have its line numbers. */
+static void write_scenario(const char *path, const char *subject, const char *scene)
 {
 	const char *words = getenv("REHOME_SCENE");
 	FILE *f = fopen(path, "w");
 
 	ck_assert_ptr_nonnull(f);
 	fputs("local function define_scenes() ", f);
-	append_file(f, subject);
+	append_file(f, subject, scene ? strtol(scene, NULL, 10) : 0);
 	fputs("end\n", f);
-	append_file(f, "library");
-	fprintf(f, "define_scenes()\nplay(%d, [[%s]])\n", number, words ? words : "");
+	append_file(f, "library", 0);
+	if (scene)
+		fprintf(f, "define_scenes()\nplay(%s)\n", scene);
+	else
+		fprintf(f, "define_scenes()\nlist_scenes([[%s]])\n", words ? words : "");
 	ck_assert_int_eq(fclose(f), 0);
 }
 
@@ -122,11 +135,16 @@ static void require_pass(const struct sim_run *run, const struct findings *found
 static void play(const char *subject)
 {
 	char directory[] = "/tmp/scenes-XXXXXX", path[100];
-	static struct sim_run run;
+	static struct sim_run list, run;
 
 	ck_assert_ptr_nonnull(mkdtemp(directory));
 	snprintf(path, sizeof(path), "%s/%s.lua", directory, subject);
-	for (int number = 1 + sweep_first(), more = true; more; number += sweep_share()) {
+	write_scenario(path, subject, NULL);
+	alarm(SCENE_S);
+	sim_scenario_run(&list, path,
+			 &(struct sim_run_options){ .seed = 1, .speed = 1, .quiet = true });
+	ck_assert_msg(list.verdict == SIM_PASSED, "%s", list.err.text);
+	for (size_t i = (size_t)sweep_first(); i < list.said_n; i += (size_t)sweep_share()) {
 		struct findings found = { 0 };
 		const struct sim_run_options options = { .seed = 1,
 							 .speed = 1,
@@ -136,14 +154,14 @@ static void play(const char *subject)
 							 .over = on_over,
 							 .over_arg = &found };
 
-		write_scenario(path, subject, number);
+		write_scenario(path, subject, list.said[i].text);
 		alarm(SCENE_S);
 		sim_scenario_run(&run, path, &options);
 		require_pass(&run, &found);
-		more = run.said_n > 0;
 		sim_run_free(&run);
 	}
 	alarm(0);
+	sim_run_free(&list);
 	unlink(path);
 	rmdir(directory);
 }

@@ -27,8 +27,10 @@ function scene(name, requirements, variants, steps)
 	if not steps then
 		variants, steps = settings.variants or { {} }, variants
 	end
+	local _, position = pcall(error, "", 3)
 	for number, variant in ipairs(variants) do
 		scenes[#scenes + 1] = {
+			line = tonumber(position:match ":(%d+): $"),
 			name = name .. (variant.name and " [" .. variant.name .. "]" or ""),
 			requirements = requirements,
 			variant = variant,
@@ -40,15 +42,23 @@ end
 
 local playing
 
--- Plays the nth of the scenes whose names contain the words. The test program reads what it says.
-function play(n, words)
+-- Says the arguments of play() for each scene whose name contains the words.
+function list_scenes(words)
+	local counts = {}
+	assert(#scenes > 0, "the file has no scenes")
+	for _, s in ipairs(scenes) do
+		counts[s.line] = (counts[s.line] or 0) + 1
+		if s.name:find(words, 1, true) then say(s.line .. ", " .. counts[s.line]) end
+	end
+end
+
+-- Plays the nth of the scenes that are defined at that line. The test program reads what it says.
+function play(defined_at, n)
 	local chosen = {}
 	for _, s in ipairs(scenes) do
-		if s.name:find(words, 1, true) then chosen[#chosen + 1] = s end
+		if s.line == defined_at then chosen[#chosen + 1] = s end
 	end
-	assert(#scenes > 0, "the file has no scenes")
-	playing = chosen[n]
-	if not playing then return end
+	playing = assert(chosen[n], "there is no such scene")
 	say(playing.requirements .. ": " .. playing.name)
 	clause(playing.requirements) -- fails if there is no such requirement
 	pause_ms = settings.pause
