@@ -173,7 +173,7 @@ static struct cell cell_of(enum fault fault, unsigned i)
 			      .way = &ways[first + i % ways_of(fault)] };
 }
 
-static void live(enum fault fault, unsigned i)
+static void run_cell(enum fault fault, unsigned i)
 {
 	struct cell cell = cell_of(fault, i);
 	const char *why;
@@ -188,6 +188,21 @@ static void live(enum fault fault, unsigned i)
 	why = bed_rest();
 	ck_assert_msg(!*why, "%s: at rest: %s", name_of(&cell), why);
 	bed_down();
+}
+
+/* The cells of a batch share a process, which saves page faults. With fewer than 20 batches, a loop
+ * would not be sampled as a sweep. */
+#define BATCHES 27
+
+static void live(enum fault fault, unsigned batch)
+{
+	for (unsigned i = batch; i < failure_rows_n * ways_of(fault); i += BATCHES) {
+		const struct cell cell = cell_of(fault, i);
+
+		/* The assertions of the fixture do not name the cell. */
+		fprintf(stderr, "batch %u: %s\n", batch, name_of(&cell));
+		run_cell(fault, i);
+	}
 }
 
 /* ---- for who adds a row: what there is to be seen ------------------------------------------ */
@@ -327,7 +342,7 @@ START_TEST(the_document_is_that_of_the_table)
 }
 END_TEST
 
-#define CELLS(t, fault) SUITE_LOOP(t, 0, (int)(failure_rows_n * ways_of(fault)))
+#define CELLS(t) SUITE_LOOP(t, 0, BATCHES)
 
 /* --document: the table as Markdown; --observe [STATE]: what each cell shows, for who adds a row. */
 int main(int argc, char **argv)
@@ -336,18 +351,15 @@ int main(int argc, char **argv)
 		SUITE_LOOP(observed, 0, (int)(failure_rows_n * WAYS)),
 	};
 	const struct suite_case cases[] = {
-		CELLS(cal_02_cal_05_cmf_13_ctf_07_what_is_not_in_the_path_of_a_call_does_not_matter,
-		      NOTHING),
-		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_ctf_08_the_callmanager_of_a_dies, NODE_A),
-		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_the_callmanager_of_b_dies, NODE_B),
-		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_the_callmanager_of_a_third_party_dies,
-		      NODE_C),
-		CELLS(cal_03_cal_04_cmf_03_the_phones_die, PROGRAM),
-		CELLS(apf_03_the_application_of_a_dies, APP_A),
-		CELLS(apf_03_the_application_of_b_dies, APP_B),
-		CELLS(cal_02_cal_03_cal_04_the_nodes_of_a_and_b_do_not_hear_each_other, CUT_NODES),
-		CELLS(cal_02_cal_03_cmf_14_the_phones_and_the_callmanager_of_a_do_not_hear_each_other,
-		      CUT_PHONES),
+		CELLS(cal_02_cal_05_cmf_13_ctf_07_what_is_not_in_the_path_of_a_call_does_not_matter),
+		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_ctf_08_the_callmanager_of_a_dies),
+		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_the_callmanager_of_b_dies),
+		CELLS(cal_02_cal_03_cal_05_cmf_04_cmf_14_the_callmanager_of_a_third_party_dies),
+		CELLS(cal_03_cal_04_cmf_03_the_phones_die),
+		CELLS(apf_03_the_application_of_a_dies),
+		CELLS(apf_03_the_application_of_b_dies),
+		CELLS(cal_02_cal_03_cal_04_the_nodes_of_a_and_b_do_not_hear_each_other),
+		CELLS(cal_02_cal_03_cmf_14_the_phones_and_the_callmanager_of_a_do_not_hear_each_other),
 		SUITE_CASE(the_document_is_that_of_the_table),
 	};
 

@@ -243,14 +243,24 @@ START_TEST(each_voice_mail_port_of_a_hunt_pilot_answers_one_call)
 }
 END_TEST
 
+/* The cells of a batch share a process, and so reuse its database connections. With fewer than 20
+ * batches, the loop would not be sampled as a sweep. */
+#define BATCHES 27
+
 START_TEST(gwy_02_gwy_04_gwy_06_each_cell_of_the_failure_table_holds)
 {
-	char *text = failure_gateway_scenario(_i);
+	const int cells = failure_gateway_cells();
 
 	scenario_set_up();
-	scenario_passes(text);
+	for (int cell = _i; cell < cells; cell += BATCHES) {
+		char *text = failure_gateway_scenario(cell);
+		struct sim_run *run = scenario_run(text, 1);
+
+		ck_assert_msg(run->verdict == SIM_PASSED, "cell %d: %s", cell, run->err.text);
+		scenario_done(run);
+		free(text);
+	}
 	scenario_tear_down();
-	free(text);
 }
 END_TEST
 
@@ -268,8 +278,7 @@ int main(int argc, char **argv)
 		SCRIPTED(a_trunk_is_at_the_site_of_its_pool_and_uses_its_local_route_group),
 		SCRIPTED(a_ringing_gateway_call_ends_with_the_node_of_the_gateway),
 		SCRIPTED(each_voice_mail_port_of_a_hunt_pilot_answers_one_call),
-		SUITE_LOOP(gwy_02_gwy_04_gwy_06_each_cell_of_the_failure_table_holds, 0,
-			   failure_gateway_cells()),
+		SUITE_LOOP(gwy_02_gwy_04_gwy_06_each_cell_of_the_failure_table_holds, 0, BATCHES),
 	};
 
 	return suite_main(argc, argv, "cluster/test_gateway", cases,

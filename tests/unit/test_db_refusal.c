@@ -1,4 +1,5 @@
 /* What the database refuses, and how it says so. */
+#include "common/db/db_recycle.h"
 #include "tests/lib/db_admin.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
@@ -109,11 +110,17 @@ static const struct {
 
 START_TEST(the_database_itself_refuses_what_is_wrong)
 {
-	ck_assert_int_ne(sqlite3_exec(db_sqlite(db), wrong[_i].sql, NULL, NULL, NULL), SQLITE_OK);
-	db_last_error(db, "Writing", &err);
-	ck_assert_msg(!strcmp(err.key, wrong[_i].key), "%s: %s: %s", wrong[_i].sql, err.key,
-		      err.text);
-	ck_assert_msg(!strchr(err.text, '{'), "%s", err.text);
+	for (size_t i = 0; i < sizeof(wrong) / sizeof(wrong[0]); i++) {
+		db_fixture_up();
+		ck_assert_msg(sqlite3_exec(db_sqlite(db), wrong[i].sql, NULL, NULL, NULL) !=
+				      SQLITE_OK,
+			      "%s is accepted", wrong[i].sql);
+		db_last_error(db, "Writing", &err);
+		ck_assert_msg(!strcmp(err.key, wrong[i].key), "%s: %s: %s", wrong[i].sql, err.key,
+			      err.text);
+		ck_assert_msg(!strchr(err.text, '{'), "%s", err.text);
+		db_recycle(&db);
+	}
 }
 END_TEST
 
@@ -250,11 +257,7 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		SUITE_CASE_WITH(a_fourth_member_of_a_group_is_refused, db_fixture_up,
 				db_fixture_down),
-		{ .name = "the_database_itself_refuses_what_is_wrong",
-		  .test = the_database_itself_refuses_what_is_wrong,
-		  .setup = db_fixture_up,
-		  .teardown = db_fixture_down,
-		  .loop_to = (int)(sizeof(wrong) / sizeof(wrong[0])) },
+		SUITE_CASE(the_database_itself_refuses_what_is_wrong),
 		SUITE_CASE_WITH(usr_03_a_device_without_pool_is_refused, db_fixture_up,
 				db_fixture_down),
 		SUITE_CASE_WITH(a_line_is_taken_once_and_a_number_is_shared, db_fixture_up,

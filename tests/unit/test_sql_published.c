@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db.h"
+#include "common/db/db_replica.h"
 #include "common/sql/sql.h"
 #include "tests/lib/suite.h"
 
@@ -276,19 +277,34 @@ static void bare(char *text)
 	*to = 0;
 }
 
-START_TEST(a_query_that_administrators_publish_runs_as_it_stands)
+static void check_query(size_t i)
 {
 	char *text = NULL;
 	size_t size = 0;
 	FILE *out = open_memstream(&text, &size);
-	int rc = sql_run(db, queries[_i].statement, out, &err);
+	int rc = sql_run(db, queries[i].statement, out, &err);
 
 	fclose(out);
-	ck_assert_msg(rc == 0, "%s: %s", queries[_i].statement, err.text);
+	ck_assert_msg(rc == 0, "%s: %s", queries[i].statement, err.text);
 	bare(text);
-	ck_assert_msg(!strcmp(text, queries[_i].wanted), "%s\nprinted\n%s", queries[_i].statement,
+	ck_assert_msg(!strcmp(text, queries[i].wanted), "%s\nprinted\n%s", queries[i].statement,
 		      text);
 	free(text);
+}
+
+/* Opening the database takes longer than a query, so it is replaced only after a write. */
+START_TEST(a_query_that_administrators_publish_runs_as_it_stands)
+{
+	for (size_t i = 0; i < N(queries); i++) {
+		const int64_t written = db_rows_written(db);
+
+		db_seed(db, 12);
+		check_query(i);
+		if (db_rows_written(db) != written) {
+			down();
+			up();
+		}
+	}
 }
 END_TEST
 
@@ -336,11 +352,7 @@ END_TEST
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
-		{ .name = "a_query_that_administrators_publish_runs_as_it_stands",
-		  .test = a_query_that_administrators_publish_runs_as_it_stands,
-		  .setup = up,
-		  .teardown = down,
-		  .loop_to = (int)N(queries) },
+		SUITE_CASE_WITH(a_query_that_administrators_publish_runs_as_it_stands, up, down),
 		SUITE_CASE_WITH(the_queries_are_over_every_table, up, down),
 	};
 
