@@ -19,6 +19,7 @@ static struct managed *m;
 static void set_up(void)
 {
 	m = managed_new("three-nodes");
+	managed_hash_cheaply(m);
 	managed_admin(m, "add applicationuser script --password 'pa:ss w\xc3\xb6rd'");
 }
 

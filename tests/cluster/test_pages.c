@@ -17,6 +17,7 @@
 static void set_up(void)
 {
 	pages_begin("three-nodes");
+	managed_hash_cheaply(pages_cluster);
 }
 
 static void admin(const char *line)

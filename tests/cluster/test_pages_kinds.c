@@ -17,6 +17,8 @@
 
 static char folder[] = "/tmp/rehome-pages-XXXXXX", twin[64];
 static struct db *twin_reader;
+/* These stay open, because preparing their statements takes longer than running them. */
+static struct admin pages_admin, twin_admin;
 
 /* A copy of the database receives the commands that the pages show. */
 static void set_up(void)
@@ -54,12 +56,18 @@ static void set_up(void)
 	snprintf(sql, sizeof(sql), "VACUUM INTO '%s'", twin);
 	ck_assert_int_eq(sqlite3_exec(db_sqlite(pages_cluster->db), sql, NULL, NULL, NULL), 0);
 	ck_assert_msg(db_open(&twin_reader, twin, DB_READ_ONLY, &e) == 0, "%s", e.text);
+	admin_open(&pages_admin, pages_cluster->db);
+	admin_open(&twin_admin, twin_reader);
+	ck_assert_int_eq(admin_parameter_table(pages_cluster->db, false, &e), 0);
+	ck_assert_int_eq(admin_parameter_table(twin_reader, false, &e), 0);
 }
 
 static void tear_down(void)
 {
 	char path[80];
 
+	admin_close(&pages_admin);
+	admin_close(&twin_admin);
 	pages_end();
 	db_close(&twin_reader);
 	for (int i = 0; i < 3; i++) {
@@ -80,22 +88,18 @@ static int print_row(void *arg, const struct admin_kind *kind, const char *const
 	return 0;
 }
 
-static char *contents(struct db *db)
+static char *contents(struct admin *a)
 {
 	const struct admin_kind *kind;
 	struct db_error e = { 0 };
-	struct admin a;
 	char *text = NULL;
 	size_t size;
 	FILE *out = open_memstream(&text, &size);
 
-	admin_open(&a, db);
-	ck_assert_int_eq(admin_parameter_table(db, false, &e), 0);
 	for (size_t i = 0; (kind = admin_kind_at(i)); i++)
 		if (!strstr(kind->from, "rehomekey"))
-			ck_assert_msg(!admin_list_objects(&a, kind, NULL, print_row, out, &e), "%s",
+			ck_assert_msg(!admin_list_objects(a, kind, NULL, print_row, out, &e), "%s",
 				      e.text);
-	admin_close(&a);
 	fclose(out);
 	return text;
 }
@@ -131,8 +135,8 @@ static void expect_same_as_commands(void)
 
 	for (char *line = strtok_r(commands, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest))
 		run_command(line);
-	ours = contents(pages_cluster->db);
-	theirs = contents(twin_reader);
+	ours = contents(&pages_admin);
+	theirs = contents(&twin_admin);
 	while (ours[at] && ours[at] == theirs[at])
 		at++;
 	at = ours[at] == theirs[at] ? at : at < 60 ? 0 : at - 60;

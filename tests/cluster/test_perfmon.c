@@ -219,6 +219,7 @@ END_TEST
 
 static void log_in_as_reader(void)
 {
+	managed_hash_cheaply(live);
 	managed_admin(live, "add applicationuser reader --password secret");
 	managed_do(live, "join_group", "user", "reader", "group", "Standard CCM Read Only", NULL);
 	live->user = "reader";

@@ -73,7 +73,7 @@ static void set_up(void)
 	map = axl_map_new();
 	for (size_t i = 0; i < N(lines); i++)
 		managed_admin(m, lines[i]);
-	managed_admin(m, "change parameter enterprise 'Password Hash Memory' --paramvalue 8");
+	managed_hash_cheaply(m);
 	version = N(versions) - 1;
 }
 

@@ -172,24 +172,37 @@ static void drop_namespaces(xmlNode *node)
 	}
 }
 
+/* Keeps the last document, because a test may evaluate hundreds of expressions on one reply. */
+static xmlDoc *parse(const struct manage_reply *reply)
+{
+	static xmlDoc *doc;
+	static xmlChar *body;
+	static size_t body_n;
+
+	if (doc && body_n == reply->body_n && !memcmp(body, reply->body, body_n))
+		return doc;
+	xmlFreeDoc(doc);
+	doc = xmlReadMemory(reply->body, (int)reply->body_n, NULL, NULL,
+			    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_HUGE);
+	ck_assert_msg(doc, "the reply (%u) is not XML: %.1000s", reply->status, reply->body);
+	drop_namespaces(xmlDocGetRootElement(doc));
+	xmlFree(body);
+	body_n = reply->body_n;
+	body = xmlStrndup((const xmlChar *)reply->body, (int)body_n);
+	return doc;
+}
+
 const char *managed_xpath(const struct managed *m, const char *expression)
 {
 	static xmlChar *text;
-	xmlDoc *doc = xmlReadMemory(m->reply.body, (int)m->reply.body_n, NULL, NULL,
-				    XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_HUGE);
-	xmlXPathContext *context;
-	xmlXPathObject *result;
+	xmlXPathContext *context = xmlXPathNewContext(parse(&m->reply));
+	xmlXPathObject *result = xmlXPathEvalExpression((const xmlChar *)expression, context);
 
-	ck_assert_msg(doc, "the reply (%u) is not XML: %.1000s", m->reply.status, m->reply.body);
-	drop_namespaces(xmlDocGetRootElement(doc));
-	context = xmlXPathNewContext(doc);
-	result = xmlXPathEvalExpression((const xmlChar *)expression, context);
 	ck_assert_msg(result, "invalid XPath: %s", expression);
 	xmlFree(text);
 	text = xmlXPathCastToString(result);
 	xmlXPathFreeObject(result);
 	xmlXPathFreeContext(context);
-	xmlFreeDoc(doc);
 	return (const char *)text;
 }
 
@@ -218,6 +231,11 @@ void managed_admin(struct managed *m, const char *line)
 
 	ck_assert_msg(sim_admin_line(m->db, line, &err) == 0, "%s: %s", line, err.text);
 	managed_do(m, "poke", NULL);
+}
+
+void managed_hash_cheaply(struct managed *m)
+{
+	managed_admin(m, "change parameter enterprise 'Password Hash Memory' --paramvalue 8");
 }
 
 void managed_wait(struct managed *m, int64_t ms)

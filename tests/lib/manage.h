@@ -39,6 +39,8 @@ const char *managed_xpath(const struct managed *m, const char *expression);
 void managed_do(struct managed *m, const char *verb, ...) __attribute__((sentinel));
 /* Runs a line of `rehome admin` that must succeed, and notifies the cluster. */
 void managed_admin(struct managed *m, const char *line);
+/* Lowers the cost of hashing new passwords, which by default exceeds that of most tests. */
+void managed_hash_cheaply(struct managed *m);
 void managed_wait(struct managed *m, int64_t ms);
 
 #endif

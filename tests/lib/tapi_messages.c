@@ -102,12 +102,13 @@ static void check_order(const struct tsp_process *p, const struct tapi_message *
 		!(m->param1 &
 		  ~(uint32_t)(LINECALLINFOSTATE_NUMMONITORS | LINECALLINFOSTATE_NUMOWNERINCR |
 			      LINECALLINFOSTATE_NUMOWNERDECR | LINECALLINFOSTATE_APPSPECIFIC));
+	const bool reply = is_reply(m);
 	int service = -1;
 
 	for (const struct tsp_message *e = p->messages; e < p->messages + p->messages_n; e++) {
 		const struct tapi_message *old = &e->m;
 
-		if (is_reply(m) && is_reply(old) && old->param1 == m->param1)
+		if (reply && old->param1 == m->param1 && is_reply(old))
 			ck_abort_msg("request %u has two replies", m->param1);
 		if (!m->device || old->device != m->device)
 			continue;

@@ -11,6 +11,7 @@
 #include "common/msg/messages.h"
 #include "sim/state/mesh.h"
 #include "sim/topology/topology.h"
+#include "tests/lib/suite.h"
 
 #define PATIENCE MS(8000)
 
@@ -33,8 +34,9 @@ static const char topology_text[] =
 
 struct app apps[2];
 struct sim_host *host;
-static struct sim_topology *topology;
+static struct sim_topology *topology, *default_topology;
 static struct db *db;
+static struct db_template *default_db;
 
 static struct call *call_of(struct app *a, const struct cti_event *e)
 {
@@ -138,22 +140,37 @@ static void start_app(struct app *a, const char *name, const char *node)
 	until(is_open, a, "the provider");
 }
 
-void cluster_up(void)
-{
-	cluster_up_with(topology_text);
-}
-
-void cluster_up_with(const char *text)
+static void fill(const char *text)
 {
 	struct sim_error err = { 0 };
 	struct db_error why = { 0 };
-	struct sim_host_options o = { .seed = 1, .speed = 1, .record_size = 1 << 20 };
 
 	ck_assert_msg(sim_topology_parse(&topology, "bad-requests", text, &err) == 0, "%s",
 		      err.text);
 	ck_assert_int_eq(db_memory(&db, &why), 0);
 	db_seed(db, 1);
 	ck_assert_msg(sim_topology_fill(topology, db, &err) == 0, "%s", err.text);
+}
+
+static void fill_once(void)
+{
+	fill(topology_text);
+	default_topology = topology;
+	default_db = db_template_new(db);
+	suite_prepare(default_db);
+	db_close(&db);
+}
+
+__attribute__((constructor)) static void before_cases(void)
+{
+	suite_once(fill_once);
+}
+
+static void start_cluster(void)
+{
+	struct sim_error err = { 0 };
+	struct sim_host_options o = { .seed = 1, .speed = 1, .record_size = 1 << 20 };
+
 	o.topology = topology;
 	o.db = db;
 	ck_assert_msg(sim_host_virtual(&host, &o, &err) == 0, "%s", err.text);
@@ -162,9 +179,29 @@ void cluster_up_with(const char *text)
 	start_app(&apps[1], "acd", "ccm2");
 }
 
+void cluster_up(void)
+{
+	struct db_error why = { 0 };
+
+	topology = default_topology;
+	ck_assert_msg(db_clone(&db, default_db, &why) == 0, "%s", why.text);
+	db_seed(db, 2); /* seed 1 would repeat the keys of the existing rows */
+	start_cluster();
+}
+
+void cluster_up_with(const char *text)
+{
+	fill(text);
+	start_cluster();
+}
+
 void cluster_down(void)
 {
 	sim_host_destroy(&host);
+	if (topology == default_topology) {
+		db_template_recycle(default_db, &db);
+		return;
+	}
 	db_recycle(&db);
 	sim_topology_destroy(&topology);
 }
