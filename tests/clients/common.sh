@@ -2,6 +2,8 @@
 # Sourced by the test scripts of this directory, which run from the root of the source tree.
 REHOME_BUILD=$(realpath "${REHOME_BUILD:-build}") || exit 2
 export REHOME_BUILD PATH=$REHOME_BUILD:$PATH
+# Otherwise each report runs git status.
+export REHOME_COMMIT=${REHOME_COMMIT:-0123456789ab}
 unset REHOME_RUN REHOME_CLUSTER REHOME_HOSTS
 
 # skip REASON: reports the whole script as one skipped test, or as a failed one with CI=true.

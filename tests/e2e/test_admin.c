@@ -4,7 +4,6 @@
 #include "tests/lib/suite.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,7 +19,7 @@ static char file[200];
 static void database(void)
 {
 	snprintf(file, sizeof(file), "%s/t.db", rehome_place);
-	ck_assert_msg(rehome_run("admin create %s --topology three-nodes", file) == 0, "%s",
+	ck_assert_msg(rehome_here("admin create %s --topology three-nodes", file) == 0, "%s",
 		      rehome_output);
 }
 
@@ -355,9 +354,9 @@ END_TEST
 /* Looks until the program has recorded that. */
 static void in_trace(const char *program, const char *what)
 {
-	for (int i = 0; i < 10000 && !(rehome_run("trace %s", program) == 0 && rehome_said(what));
+	for (int i = 0; i < 1000 && !(rehome_run("trace %s", program) == 0 && rehome_said(what));
 	     i++)
-		poll(NULL, 0, 1);
+		rehome_pause(i);
 	rehome_says(what);
 }
 
@@ -398,8 +397,8 @@ END_TEST
 /* Looks until status says that. */
 static void status_says(const char *what)
 {
-	for (int i = 0; i < 10000 && !(rehome_run("status") == 0 && rehome_said(what)); i++)
-		poll(NULL, 0, 1);
+	for (int i = 0; i < 1000 && !(rehome_run("status") == 0 && rehome_said(what)); i++)
+		rehome_pause(i);
 	rehome_says(what);
 }
 
@@ -440,8 +439,8 @@ static void talks(void)
 
 static void raises(const char *alarm)
 {
-	for (int i = 0; i < 5000 && !(rehome_run("alarms") == 0 && rehome_said(alarm)); i++)
-		poll(NULL, 0, 2);
+	for (int i = 0; i < 1000 && !(rehome_run("alarms") == 0 && rehome_said(alarm)); i++)
+		rehome_pause(i);
 	rehome_says(alarm);
 }
 

@@ -140,7 +140,9 @@ static const char *has_calls(const json_t *unused)
 
 static void await(comparison *differs, const json_t *prediction)
 {
-	for (time_t end = time(NULL) + PATIENCE_S;;) {
+	const time_t end = time(NULL) + PATIENCE_S;
+
+	for (int i = 0;; rehome_pause(i++)) {
 		const char *what;
 
 		must("status --json");

@@ -63,7 +63,9 @@ static bool leaves_on(const char *phone, const char *gateway)
 
 static void await(bool (*holds)(const char *, const char *), const char *phone, const char *what)
 {
-	for (time_t end = time(NULL) + PATIENCE_S;;) {
+	const time_t end = time(NULL) + PATIENCE_S;
+
+	for (int i = 0;; rehome_pause(i++)) {
 		ck_assert_int_eq(rehome_run("status --json"), 0);
 		json_decref(status);
 		status = json_loads(rehome_output, 0, NULL);

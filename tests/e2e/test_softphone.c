@@ -167,8 +167,8 @@ static void set_up_people(void)
 {
 	rehome_set_up();
 	ck_assert_msg(rehome_run("up softphones") == 0, "%s", rehome_output);
-	while (rehome_run("softphone ada forward") != 0) /* until its line is in service */
-		;
+	for (int i = 0; rehome_run("softphone ada forward") != 0; i++)
+		rehome_pause(i); /* until its line is in service */
 }
 
 START_TEST(app_01_a_command_prints_whom_it_finds_in_the_directory)
@@ -221,17 +221,18 @@ START_TEST(app_01_a_call_is_passed_on_by_name)
 	ck_assert_int_eq(rehome_run("softphone ada forward"), 0);
 	ck_assert_int_eq(rehome_run("softphone ada call Dan"), 0);
 	rehome_press(4, "answer");
-	while (rehome_run("softphone ada transfer Zoe") != 1 || !strstr(rehome_output, "nobody"))
-		; /* until they are connected */
+	for (int i = 0; rehome_run("softphone ada transfer Zoe") != 1 || !rehome_said("nobody");
+	     i++)
+		rehome_pause(i); /* until they are connected */
 	ck_assert_int_eq(rehome_run("softphone ada transfer Ben"), 0);
 	rehome_press(2, "answer");
-	while (rehome_run("softphone ada transfer") != 0)
-		;
+	for (int i = 0; rehome_run("softphone ada transfer") != 0; i++)
+		rehome_pause(i);
 	ck_assert_int_eq(rehome_run("phone SEP000000000001 call 6001"), 0);
-	while (rehome_run("softphone ada redirect Fay") != 0)
-		;
-	while (rehome_run("softphone fay answer") != 0)
-		;
+	for (int i = 0; rehome_run("softphone ada redirect Fay") != 0; i++)
+		rehome_pause(i);
+	for (int i = 0; rehome_run("softphone fay answer") != 0; i++)
+		rehome_pause(i);
 }
 END_TEST
 

@@ -224,12 +224,12 @@ START_TEST(a_killed_run_leaves_nothing_of_the_program)
 	do
 		ck_assert_ptr_nonnull(fgets(said, sizeof(said), f));
 	while (!strstr(said, "waiting"));
-	while (running(word) < 2)
-		;
+	for (int i = 0; running(word) < 2; i++)
+		rehome_pause(i);
 	kill(run, SIGKILL);
 	pclose(f);
-	while (running(word))
-		;
+	for (int i = 0; running(word); i++)
+		rehome_pause(i);
 }
 END_TEST
 

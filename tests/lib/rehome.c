@@ -12,7 +12,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define POLL_MS 25 /* without a pause, a waiting test takes a whole core */
+#define PAUSE_STEP_MS  10
+#define PAUSE_STEPS    20
+#define UNTIL_ATTEMPTS 2000
 
 char rehome_place[] = "/tmp/rehome-e2e-XXXXXX";
 char rehome_output[REHOME_OUTPUT];
@@ -99,9 +101,14 @@ int rehome_typed(const char *lines, const char *words)
 	return status;
 }
 
+void rehome_pause(int attempt)
+{
+	poll(NULL, 0, PAUSE_STEP_MS * (attempt < PAUSE_STEPS ? attempt + 1 : PAUSE_STEPS));
+}
+
 void rehome_press(int phone, const char *key)
 {
-	while (rehome_run("phone SEP%012d %s", phone, key) != 0)
+	for (int i = 0; rehome_run("phone SEP%012d %s", phone, key) != 0; rehome_pause(i++))
 		ck_assert_msg(rehome_said("nothing rings") || rehome_said("no call is ") ||
 				      rehome_said("a call is active"),
 			      "%s", rehome_output);
@@ -132,9 +139,11 @@ static bool is_talking(int phone)
 
 void rehome_talk(int phone)
 {
-	do
+	for (int i = 0;; rehome_pause(i++)) {
 		ck_assert_int_eq(rehome_run("trace phones"), 0);
-	while (!is_talking(phone));
+		if (is_talking(phone))
+			return;
+	}
 }
 
 bool rehome_said(const char *what)
@@ -153,11 +162,11 @@ int rehome_until(int status, const char *words, const char *what)
 
 	do {
 		if (tries)
-			poll(NULL, 0, POLL_MS);
+			rehome_pause(tries - 1);
 		last = rehome_run("%s", words);
 		ck_assert_msg(status < 0 || last == status, "%s: status %d: %s", words, last,
 			      rehome_output);
-	} while (!rehome_said(what) && ++tries < 10000);
+	} while (!rehome_said(what) && ++tries < UNTIL_ATTEMPTS);
 	rehome_says(what);
 	return last;
 }
@@ -237,6 +246,8 @@ void rehome_set_up(void)
 	setenv("XDG_RUNTIME_DIR", rehome_place, 1);
 	unsetenv("REHOME_CLUSTER");
 	setenv("XDG_STATE_HOME", rehome_place, 1);
+	/* Otherwise each report and result file runs git status. */
+	setenv("REHOME_COMMIT", "0123456789ab", 0);
 	watch_over_place();
 }
 
@@ -313,7 +324,7 @@ void rehome_tear_down(void)
 	clusters = opendir(path);
 	for (const struct dirent *e; clusters && (e = readdir(clusters));)
 		if (e->d_name[0] != '.')
-			rehome_run("down --cluster '%s'", e->d_name);
+			rehome_run("down --discard --cluster '%s'", e->d_name);
 	if (clusters)
 		closedir(clusters);
 	nftw(rehome_place, remove_one, 16, FTW_DEPTH | FTW_PHYS);

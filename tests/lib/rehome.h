@@ -37,6 +37,9 @@ void rehome_talk(int phone);
 /* The output has that, or the test fails and shows it. */
 void rehome_says(const char *what);
 bool rehome_said(const char *what);
+/* Pauses a polling loop, which would otherwise occupy a core. The pause grows from 10 to 200 ms with
+ * the number of the attempt, counted from 0. */
+void rehome_pause(int attempt);
 /* Runs it until it says that. Each time it has to end with that status; -1: with any. The last one. */
 int rehome_until(int status, const char *words, const char *what);
 /* It has all of them in that order; the last one is NULL. */
