@@ -30,6 +30,15 @@ static int shell(const char *command, const char *argument)
 	return WEXITSTATUS(status);
 }
 
+/* Installs into $INSTALLED, which all cases share, unless an earlier case has done so. */
+static void install(void)
+{
+	ck_assert_int_eq(shell("test -e $INSTALLED/done || { make -s B=\"${REHOME_BUILD:-build}\" "
+			       "PREFIX=$INSTALLED LDCONFIG=: install && touch $INSTALLED/done; }",
+			       ""),
+			 0);
+}
+
 static void set_up(void)
 {
 	rehome_set_up();
@@ -225,15 +234,16 @@ START_TEST(links_resolve_in_the_installed_manual)
 {
 	char pattern[PATH_MAX];
 
-	ck_assert_int_eq(
-		shell("make -s B=\"${REHOME_BUILD:-build}\" PREFIX=$1 LDCONFIG=: install", ""), 0);
+	install();
+	ck_assert_int_eq(shell("ln -s $INSTALLED/share $1", ""), 0);
 	snprintf(pattern, sizeof(pattern), "%s/share/doc/rehome/{*,*/*}.md", rehome_place);
 	ck_assert_int_eq(broken_links(pattern), 0);
 	ck_assert(rehome_wrote("share/doc/rehome/README.md", "](index.md)"));
 	ck_assert(rehome_wrote("share/doc/rehome/index.md", "](README.md)"));
 	ck_assert_int_eq(
 		shell("cd $1/share/doc/rehome/guides && "
-		      "grep -q \"^cp $1/share/rehome/examples/Ivr.java\" drill-application.md && "
+		      "grep -q \"^cp $INSTALLED/share/rehome/examples/Ivr.java\" "
+		      "drill-application.md && "
 		      "! grep -rE --exclude=install.md '/usr/share/(rehome|java)|@PREFIX@' .",
 		      ""),
 		0);
@@ -269,12 +279,19 @@ START_TEST(each_tutorial_works_from_an_installed_copy)
 		sip_client_require("tshark");
 		network_isolate();
 	}
-	ck_assert_msg(shell("tests/lib/follow-tutorial $2", page) == 0, "%s failed", page);
+	install();
+	ck_assert_msg(
+		shell("tests/lib/follow-tutorial $INSTALLED/share/doc/rehome/${2#docs/} $INSTALLED",
+		      page) == 0,
+		"%s failed", page);
 }
 END_TEST
 
 int main(int argc, char **argv)
 {
+	char installed[] = "/tmp/rehome-manual-XXXXXX";
+	int status;
+
 	if (glob("docs/{tutorials/*,guides/{save-cluster,write-test,write-topology}}.md",
 		 GLOB_BRACE, NULL, &tutorials) != 0) {
 		fputs("no tutorials found; run this test from the top of the source tree\n",
@@ -295,5 +312,8 @@ int main(int argc, char **argv)
 	};
 
 	cases[0].loop_to = (int)tutorials.gl_pathc;
-	return suite_main(argc, argv, "e2e/test_manual", cases, sizeof(cases) / sizeof(cases[0]));
+	if (!mkdtemp(installed) || setenv("INSTALLED", installed, 1))
+		return 2;
+	status = suite_main(argc, argv, "e2e/test_manual", cases, sizeof(cases) / sizeof(cases[0]));
+	return system("rm -rf \"$INSTALLED\"") ? 2 : status;
 }
