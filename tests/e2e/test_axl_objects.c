@@ -8,11 +8,10 @@ START_TEST(cisco_axl_and_zeep_provision_and_remove_objects)
 	interop_require();
 	ck_assert_msg(rehome_run("up --management") == 0, "%s", rehome_output);
 	interop_run("axl_objects.js", "");
-	interop_run("axl_objects.py", "");
+	interop_run("axl_client.py", "axl_objects axl_trunks");
 	ck_assert_int_eq(rehome_run("admin list device"), 0);
 	ck_assert(rehome_said("SEP000000000001") && !rehome_said("AA0") &&
 		  !rehome_said("RP_Sales"));
-	interop_run("axl_trunks.py", "");
 	ck_assert_int_eq(rehome_run("admin export siptrunk"), 0);
 	ck_assert(rehome_said("\"127.c.0.91:5060,127.c.0.92:5060\",UDP,"));
 	ck_assert_int_eq(rehome_run("admin list phone '*BB01' --columns outside --json"), 0);

@@ -1,22 +1,13 @@
 """zeep provisions a phone and its user, copies and edits what it gets, and removes them."""
-import os
 from typing import Any
 
-import requests
-from zeep import Client, Settings
 from zeep.exceptions import Fault
 from zeep.helpers import serialize_object
-from zeep.transports import Transport
+
+from axl_client import axl
 
 PHONE, COPY = "SEP00000000AA01", "SEP00000000AA02"
 NUMBER = {"pattern": "7001", "routePartitionName": None}
-
-session = requests.Session()
-session.auth = (os.environ["AXL_USERNAME"], os.environ["AXL_PASSWORD"])
-client = Client(f"{os.environ['AXL_SCHEMAS']}/12.5/AXLAPI.wsdl",
-                transport=Transport(session=session), settings=Settings(xml_huge_tree=True))
-axl = client.create_service("{http://www.cisco.com/AXLAPIService/}AXLAPIBinding",
-                            f"https://{os.environ['CUCM_ADDRESS']}:8443/axl/")
 
 
 def without_uuids(value: Any) -> Any:

@@ -2,13 +2,11 @@
 import os
 import subprocess
 
-import requests
 from lxml import etree
-from zeep import Client, Settings
-from zeep.transports import Transport
+
+from axl_client import URL, axl, session
 
 SCHEMAS = os.environ["AXL_SCHEMAS"]
-URL = f"https://{os.environ['CUCM_ADDRESS']}:8443/axl/"
 PHONE = "SEP000000000002"
 REQUESTS = {
     "executeSQLQuery": "<sql>select *, 1 + 1 from device</sql>",
@@ -22,11 +20,7 @@ REQUESTS = {
 }
 
 
-def use_zeep(session: requests.Session) -> None:
-    client = Client(f"{SCHEMAS}/12.5/AXLAPI.wsdl", transport=Transport(session=session),
-                    settings=Settings(xml_huge_tree=True))
-    axl = client.create_service("{http://www.cisco.com/AXLAPIService/}AXLAPIBinding", URL)
-
+def use_zeep() -> None:
     queue = axl.listChange().queueInfo
     subprocess.run([os.environ["REHOME"], "admin", "change", "phone", PHONE,
                     "--description", "Lobby"], check=True)
@@ -42,8 +36,26 @@ def use_zeep(session: requests.Session) -> None:
     assert axl.resetPhone(uuid=change.uuid)["return"] == change.uuid
 
 
-def validate(session: requests.Session, version: str) -> None:
-    schema = etree.XMLSchema(file=f"{SCHEMAS}/{version}/AXLSoap.xsd")
+def response_schema(version: str) -> etree.XMLSchema:
+    """Compiles only the definitions that the responses use; the whole schema takes a second."""
+    root = etree.parse(f"{SCHEMAS}/{version}/AXLSoap.xsd").getroot()
+    unused = {}
+    for definition in root.iterfind("*[@name]"):
+        unused.setdefault(definition.get("name"), []).append(definition)
+    needed = [f"{name}Response" for name in REQUESTS]
+    while needed:
+        for definition in unused.pop(needed.pop(), []):
+            references = definition.xpath(".//@type|.//@base|.//@ref|.//@itemType|.//@memberTypes")
+            needed += [name.split(":")[-1] for name in " ".join(references).split()]
+    for definitions in unused.values():
+        for definition in definitions:
+            definition.clear()
+            root.remove(definition)
+    return etree.XMLSchema(root)
+
+
+def validate(version: str) -> None:
+    schema = response_schema(version)
     for name, content in REQUESTS.items():
         response = session.post(URL, headers={"Content-Type": "text/xml"}, data=(
             '<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
@@ -53,8 +65,6 @@ def validate(session: requests.Session, version: str) -> None:
         schema.assertValid(etree.fromstring(response.content).find("{*}Body")[0])
 
 
-with requests.Session() as http:
-    http.auth = (os.environ["AXL_USERNAME"], os.environ["AXL_PASSWORD"])
-    use_zeep(http)
-    for schema_version in ("11.5", "12.0", "12.5", "14.0", "15.0"):
-        validate(http, schema_version)
+use_zeep()
+for schema_version in ("11.5", "12.0", "12.5", "14.0", "15.0"):
+    validate(schema_version)

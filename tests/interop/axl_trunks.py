@@ -1,18 +1,9 @@
 """zeep provisions a trunk with its route and a third-party phone, and removes the route again."""
-import os
 from typing import Any
 
-import requests
-from zeep import Client, Settings
 from zeep.exceptions import Fault
-from zeep.transports import Transport
 
-session = requests.Session()
-session.auth = (os.environ["AXL_USERNAME"], os.environ["AXL_PASSWORD"])
-client = Client(f"{os.environ['AXL_SCHEMAS']}/12.5/AXLAPI.wsdl",
-                transport=Transport(session=session), settings=Settings(xml_huge_tree=True))
-axl = client.create_service("{http://www.cisco.com/AXLAPIService/}AXLAPIBinding",
-                            f"https://{os.environ['CUCM_ADDRESS']}:8443/axl/")
+from axl_client import axl
 
 
 def destination(host: int, order: int) -> Any:
