@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "tests/lib/released.h"
 #include "tests/lib/suite.h"
@@ -16,8 +17,36 @@
 	"sipprofile siptrunk gateway routegroup localroutegroup poolroutegroup routelist "         \
 	"parknumber routepattern translation voicemailpilot groupmember parameter usergroup "      \
 	"enduser applicationuser membership controlled application"
-/* Runs a shell command with $k set to each kind that the release exported. */
-#define EACH_KIND(command) "for k in " KINDS "; do [ ! -f exports/$k.csv ] || " command "; done; "
+
+/* Calls the function with each kind that the release exported. */
+static void each_kind(void (*function)(const char *database, const char *kind),
+		      const char *database)
+{
+	char kinds[] = KINDS, path[100];
+
+	for (char *rest = kinds, *kind; (kind = strsep(&rest, " "));) {
+		snprintf(path, sizeof(path), "exports/%s.csv", kind);
+		if (access(path, F_OK) == 0)
+			function(database, kind);
+	}
+}
+
+static void export_kind(const char *database, const char *kind)
+{
+	char name[100];
+
+	ck_assert_msg(rehome_here("admin --database %s export %s", database, kind) == 0, "%s: %s",
+		      kind, rehome_output);
+	snprintf(name, sizeof(name), "now-%s.csv", kind);
+	rehome_write(name, rehome_output);
+}
+
+static void import_kind(const char *database, const char *kind)
+{
+	ck_assert_msg(rehome_here("admin --database %s import %s exports/%s.csv --update", database,
+				  kind, kind) == 0,
+		      "%s: %s", kind, rehome_output);
+}
 
 /* What is known about the bundles of each release. */
 static const struct {
@@ -49,10 +78,8 @@ static void has_the_exported_rows(const char *database)
 		"    assert any(all(n[k] in (v, chr(39) + v) or (v, n[k]) == ('', 'Hub_None') and\n"
 		"                   name == 'gateway.csv' for k, v in row.items())\n"
 		"               for n in new), row\n");
-	released_sh(
-		EACH_KIND(
-			"rehome admin --database %s export $k >now-$k.csv") "python3 -S compare.py",
-		database);
+	each_kind(export_kind, database);
+	released_sh("python3 -S compare.py");
 	DONE("admin --database %s show searchspace All --json", database);
 	rehome_says("\"=1+1\"");
 	DONE("admin --database %s show routepattern 9.!/Intern --json", database);
@@ -80,8 +107,7 @@ START_TEST(the_exports_import_unchanged)
 		released_sh("cut -d, -f1 exports/enduser.csv | rehome admin --database new.db "
 			    "import enduser >log");
 	}
-	released_sh(
-		EACH_KIND("rehome admin --database new.db import $k exports/$k.csv --update >log"));
+	each_kind(import_kind, "new.db");
 	has_the_exported_rows("new.db");
 }
 END_TEST

@@ -193,12 +193,12 @@ START_TEST(what_is_exported_makes_the_same_cluster_again)
 		was[i] = strdup(rehome_output);
 		ck_assert_ptr_nonnull(was[i]);
 		write_rows(was[i]);
-		ck_assert_msg(rehome_run("admin --database %s import %s %s --update", other,
-					 kinds[i], csv) == 0,
+		ck_assert_msg(rehome_here("admin --database %s import %s %s --update", other,
+					  kinds[i], csv) == 0,
 			      "%s: %s", kinds[i], rehome_output);
 	}
 	for (size_t i = 0; i < KINDS; i++) {
-		ck_assert_int_eq(rehome_run("admin --database %s export %s", other, kinds[i]), 0);
+		ck_assert_int_eq(rehome_here("admin --database %s export %s", other, kinds[i]), 0);
 		ck_assert_str_eq(rehome_output, was[i]);
 		free(was[i]);
 	}

@@ -253,10 +253,11 @@ static void lab(const char *fields)
 START_TEST(a_weak_configuration_gets_its_finding_and_a_sound_one_none)
 {
 	const struct row *r = &rows[_i];
-	char options[200];
+	char options[200], fields[2000];
 
 	audit_set_up();
-	lab(r->topology);
+	snprintf(fields, sizeof(fields), CLUSTER "%s", r->topology);
+	audit_topology(fields);
 	snprintf(options, sizeof(options), "lab.lua --no-report %s", r->options);
 	ck_assert_str_eq(findings_of(audit_json(r->status, options)), r->findings);
 	if (r->says) {

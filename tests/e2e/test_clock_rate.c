@@ -125,7 +125,8 @@ START_TEST(a_program_that_does_not_follow_is_refused)
 	snprintf(text, sizeof(text), "cmd = { 'sh', '-c', '%s' }", obstacles[_i].command);
 	write_scenario(text, strstr(text, "sleep") ? "for i = 1, 30 do advance '1s' end"
 						   : "expect(x, 'LineInService', within '20m')");
-	runs(obstacles[_i].why ? 2 : 0, RUN, obstacles[_i].why ? obstacles[_i].why : "passed");
+	runs(obstacles[_i].why ? 2 : 0, RUN "--no-report",
+	     obstacles[_i].why ? obstacles[_i].why : "passed");
 	ck_assert_int_eq(rehome_servers(), 0);
 }
 END_TEST

@@ -261,7 +261,7 @@ START_TEST(the_users_flags_are_added_to_every_command)
 	must("! grep -e ' -c ' $D/plan | grep -v -e '-std=c11 .*/b/gen .*-DMINE .*-fmine'");
 	must("! grep -v -e ' -c ' $D/plan | grep -v -e '-fmine .*-Lmine'");
 	must("! grep -e -Werror $D/plan");
-	must(PLAN "WERROR=1 | grep -c -e -Werror");
+	must(PLAN "WERROR=1 | grep -m 1 -e -Werror");
 }
 END_TEST
 

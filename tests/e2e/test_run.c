@@ -30,7 +30,8 @@ START_TEST(an_interrupted_run_ends_by_the_signal_and_leaves_neither_program_nor_
 		      "sim/scenarios/failover-story.lua", (char *)NULL);
 		_exit(127);
 	}
-	while (rehome_programs("ctiapp") == 0)
+	/* The run is short, so the pause must not grow. */
+	for (; rehome_programs("ctiapp") == 0; rehome_pause(0))
 		ck_assert_int_eq(waitpid(pid, &status, WNOHANG), 0);
 	ck_assert_int_eq(kill(pid, interrupts[_i]), 0);
 	ck_assert_int_eq(waitpid(pid, &status, 0), pid);
@@ -217,7 +218,7 @@ START_TEST(what_did_not_come_is_unknown_where_records_were_overwritten_unread)
 		 "local a = c:phone 'SEP000000000001'\n"
 		 "local m = mark()\n"
 		 "c:kill('ccm1', 'callmanager')\n"
-		 "advance '500m'\n%s\n",
+		 "advance '200m'\n%s\n",
 		 absences[_i]);
 	rehome_write("lost.lua", text);
 	ck_assert_int_eq(rehome_run("run %s/lost.lua --no-report --record-size 1", rehome_place),

@@ -12,13 +12,18 @@ void audit_set_up(void)
 	ck_assert_int_eq(chdir(rehome_place), 0);
 }
 
-void audit_lab(const char *fields)
+void audit_topology(const char *fields)
 {
 	char text[4000];
 
 	snprintf(text, sizeof(text), "return {\n%s\n}\n", fields);
 	rehome_write("lab.lua", text);
-	ck_assert_msg(rehome_run("admin create lab.db --topology lab.lua") == 0, "%.2000s",
+}
+
+void audit_lab(const char *fields)
+{
+	audit_topology(fields);
+	ck_assert_msg(rehome_here("admin create lab.db --topology lab.lua") == 0, "%.2000s",
 		      rehome_output);
 }
 

@@ -11,6 +11,8 @@
 void audit_set_up(void);
 /* Writes a topology with these fields to lab.lua, and creates lab.db from it. */
 void audit_lab(const char *fields);
+/* Like audit_lab, but writes only lab.lua. */
+void audit_topology(const char *fields);
 /* Requires that exit status, and a CUCM menu in every finding.
  * The result is valid until the next call. */
 const json_t *audit_json(int status, const char *options);

@@ -175,18 +175,25 @@ const char *rtp_sink_await(int sink, unsigned payload_type)
 		(struct sdl_address){ ntohl(from.sin_addr.s_addr), ntohs(from.sin_port) }, sender);
 }
 
-unsigned tshark(const char *file, const char *filter, const char *fields)
+static void run_tshark(const char *file, const char *filter, const char *fields,
+		       const char *options)
 {
 	struct sip_client c;
-	unsigned frames = 0;
 
 	/* It warns on its standard error if it runs as root. */
 	sip_client_start(&c, "tshark",
 			 "tshark -n -r '%s' -Y '%s' -T fields $(printf ' -e %%s' %s) "
 			 "-o ip.check_checksum:TRUE -o udp.check_checksum:TRUE "
-			 "-o tcp.check_checksum:TRUE 2>tshark.errors",
-			 file, filter, fields);
+			 "-o tcp.check_checksum:TRUE %s 2>tshark.errors",
+			 file, filter, fields, options);
 	sip_client_finish(&c);
+}
+
+unsigned tshark(const char *file, const char *filter, const char *fields)
+{
+	unsigned frames = 0;
+
+	run_tshark(file, filter, fields, "");
 	for (const char *at = rehome_output; (at = strchr(at, '\n')); at++)
 		frames++;
 	return frames;
@@ -197,7 +204,9 @@ void tshark_accepts(const char *file)
 	const char *faulty = "_ws.malformed || _ws.expert.severity >= error || "
 			     "(tcp.analysis.flags && !tcp.analysis.reused_ports)";
 
-	ck_assert_msg(tshark(file, faulty, "frame.number _ws.expert.message") == 0,
+	/* A table of protocols follows the faulty frames. The filter does not apply to it. */
+	run_tshark(file, faulty, "frame.number _ws.expert.message", "-z io,phs");
+	ck_assert_msg(rehome_output[strspn(rehome_output, "\n")] == '=',
 		      "faulty frames in %s:\n%.2000s", file, rehome_output);
-	ck_assert_msg(tshark(file, "sip", "frame.number") > 0, "%s has no SIP", file);
+	ck_assert_msg(rehome_said(" sip "), "%s has no SIP:\n%.2000s", file, rehome_output);
 }
