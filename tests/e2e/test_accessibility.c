@@ -41,9 +41,10 @@ static void add_axe(void)
 	browser_ask("window.problems = []");
 }
 
-/* Dark mode changes only colors. */
+/* Dark mode changes only colors. axe-core ignores the colors of a transparent page. */
 static void check(const char *what, const char *selector)
 {
+	browser_paint(true);
 	for (int dark = 0; dark < 2; dark++) {
 		browser_dark(dark);
 		browser_askf("{ const found = await accessibilityProblems('%s', %s); found && "
@@ -51,6 +52,7 @@ static void check(const char *what, const char *selector)
 			     selector, dark ? "['color-contrast', 'link-in-text-block']" : "null",
 			     what, dark ? "dark" : "light");
 	}
+	browser_paint(false);
 }
 
 static void report_problems(void)

@@ -38,9 +38,6 @@ static void add_functions(void)
 {
 	console_page_add_checks();
 	browser_ask(functions);
-	/* This saves the painting, and changes neither layout nor clicks. */
-	if (!getenv("REHOME_PICTURES"))
-		browser_ask("document.body.style.opacity = 0");
 }
 
 static void set_up(void)

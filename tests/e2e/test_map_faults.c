@@ -210,8 +210,8 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	browser_open(path);
 	console_page_add_checks();
 	browser_ask(functions);
-	/* Painting would take most of the time. */
-	browser_ask("document.querySelector('main').remove(), document.body.style.opacity = 0");
+	/* The other sections would add to each layout. */
+	browser_ask("document.querySelector('main').remove()");
 	problem = checked_memstream(&problems, &size);
 	ck_assert(fault_row(0));
 	for (int i = 0; fault_row(i); i++)

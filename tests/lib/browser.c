@@ -32,6 +32,7 @@ static struct {
 	char session[64];
 	char home[40];
 	char *answer;
+	char hider[24]; /* identifies the script that hides each new page; empty while painting */
 } browser;
 
 /* The installed browser, or NULL. */
@@ -64,6 +65,8 @@ static void start(const char *program, int in, int out)
 		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
 		/* Without a GPU, an animation costs a software-rendered frame 60 times a second. */
 		"--force-prefers-reduced-motion", "--no-zygote",
+		/* No page uses WebGL, whose software implementation is slow to start. */
+		"--disable-software-rasterizer", "--use-gl=disabled",
 		/* One process starts faster than five. Only the headless shell works that way. */
 		strstr(program, "headless-shell") ? "--single-process" : NULL, NULL
 	};
@@ -251,6 +254,7 @@ void browser_begin(void)
 	tell("Page.enable", NULL);
 	tell("Runtime.enable", NULL);
 	tell("Log.enable", NULL);
+	browser_paint(false);
 }
 
 static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *ftw)
@@ -523,6 +527,7 @@ double browser_worked(void)
 	double worked = -1;
 	size_t i;
 
+	browser_paint(true);
 	tell("Performance.enable", json_pack("{s:s}", "timeDomain", "threadTicks"));
 	result = ask("Performance.getMetrics", NULL);
 	json_array_foreach(json_object_get(result, "metrics"), i,
@@ -534,6 +539,31 @@ double browser_worked(void)
 }
 
 /* ---- looks --------------------------------------------------------------------------------- */
+/* Chromium does not rasterize a transparent page. A constructed style sheet adds nothing to the
+ * DOM, and no security policy forbids it. */
+void browser_paint(bool paint)
+{
+	static const char hide[] =
+		"document.adoptedStyleSheets = [new CSSStyleSheet()], "
+		"document.adoptedStyleSheets[0].replaceSync(':root { opacity: 0 }')";
+	const bool painting = !browser.hider[0];
+
+	if (paint == painting || getenv("REHOME_PICTURES"))
+		return;
+	if (paint) {
+		tell("Page.removeScriptToEvaluateOnNewDocument",
+		     json_pack("{s:s}", "identifier", browser.hider));
+		browser.hider[0] = '\0';
+	} else {
+		json_t *added = ask("Page.addScriptToEvaluateOnNewDocument",
+				    json_pack("{s:s}", "source", hide));
+
+		snprintf(browser.hider, sizeof(browser.hider), "%s", text_of(added, "identifier"));
+		json_decref(added);
+	}
+	browser_ask(paint ? "void (document.adoptedStyleSheets = [])" : hide);
+}
+
 void browser_size(int width, int height)
 {
 	tell("Emulation.setDeviceMetricsOverride",
@@ -550,6 +580,8 @@ void browser_dark(bool dark)
 
 static void save(const char *method, json_t *params, const char *path)
 {
+	browser_paint(true);
+
 	json_t *result = ask(method, params);
 	const char *text = text_of(result, "data");
 	size_t n = strlen(text);

@@ -46,6 +46,10 @@ void browser_click_button(const char *words);
 /* Seconds of a processor that the page has worked so far: the same, however much else the machine does. */
 double browser_worked(void);
 
+/* By default pages are transparent, unless REHOME_PICTURES is set, because painting them in software is
+ * expensive. Layout, focus and clicks are not affected. browser_worked(), browser_picture() and
+ * browser_print() turn painting on. */
+void browser_paint(bool paint);
 void browser_size(int width, int height);
 void browser_dark(bool dark);
 /* For looking at it: a PNG of what is in sight, a PDF of the page as printed. */
