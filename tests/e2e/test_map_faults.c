@@ -21,8 +21,8 @@
 
 static uint64_t next; /* the part of the film that the page lacks */
 static char row[60];
-static char *problems;
-static FILE *problem;
+/* The page gets all statements for a row at once, so that it renders no frames between them. */
+static FILE *script;
 
 /* ---- what the programs say, in the format of mapFacts() ---- */
 
@@ -107,23 +107,13 @@ static char *facts_of_programs(void)
 
 /* ---- the page ---- */
 
-static void expect_nothing(const char *moment, const char *answer)
-{
-	if (*answer)
-		fprintf(problem, "%s, %s: %s\n", row, moment, answer);
-}
-
 /* With `keep`, the page returns to this moment later. */
 static void compare(const char *moment, bool keep)
 {
 	char *part = sim_film_json(sim_film(verbs.host, true), next), *facts = facts_of_programs();
 
 	next = strtoull(strstr(part, "\"next\":") + strlen("\"next\":"), NULL, 10);
-	expect_nothing(moment,
-		       browser_askf("reel.add(%s), player.load(reel, reel.start, reel.now), "
-				    "window.moment = [reel.now, %s], %d && moments.push(moment), "
-				    "differences(moment)",
-				    part, facts, keep));
+	fprintf(script, "compare('%s', %s, %s, %d);", moment, part, facts, keep);
 	free(part);
 	free(facts);
 }
@@ -162,14 +152,17 @@ static bool repair(enum sim_fault_kind kind)
 static void play(enum sim_fault_kind kind, bool realistic)
 {
 	const struct sim_fault_def *logged = sim_fault_def(fault_logged_as(kind));
+	char *text;
+	size_t size;
 
 	snprintf(row, sizeof(row), "%s%s", sim_fault_def(kind)->name,
 		 realistic ? " (realistic)" : "");
 	fault_cluster_up(realistic);
 	next = 0;
-	browser_ask("window.reel = new Film(), window.moments = [], 0");
+	script = checked_memstream(&text, &size);
+	fprintf(script, "window.row = '%s', window.reel = new Film(), window.moments = [];", row);
 	compare("before", true);
-	browser_ask("window.healthy = mapLook()");
+	fputs("window.healthy = mapLook();", script);
 	verbs_advance(1);
 	fault_inject(kind);
 	compare_over_time("fault");
@@ -178,14 +171,25 @@ static void play(enum sim_fault_kind kind, bool realistic)
 	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "clear_faults", "", NULL, NULL) == 0, "%s: %s", row,
 		      verbs.err.text);
 	compare("after clear_faults", true);
-	expect_nothing("going back",
-		       browser_ask("moments.reverse().map(differences).find(d => d) ?? ''"));
-	expect_nothing("at the fault",
-		       browser_askf("concealed('%s', '%s')", logged->name, logged->wording));
+	fputs("expectNothing('going back', moments.reverse().map(differences).find(d => d));",
+	      script);
+	fprintf(script, "expectNothing('at the fault', concealed('%s', '%s'))", logged->name,
+		logged->wording);
+	fclose(script);
+	browser_ask(text);
+	free(text);
 	verbs_down();
 }
 
 static const char functions[] =
+	"window.problems = '';"
+	"function expectNothing(moment, found) {"
+	"  if (found) problems += `${row}, ${moment}: ${found}\\n` }"
+	"function compare(name, part, facts, keep) {"
+	"  reel.add(part), player.load(reel, reel.start, reel.now);"
+	"  const moment = [reel.now, facts];"
+	"  if (keep) moments.push(moment);"
+	"  expectNothing(name, differences(moment)) }"
 	"function differences([t, expected]) { player.goTo(t); const shown = mapFacts();"
 	"  return [...shown.filter(f => !expected.includes(f)).map(f => 'shows ' + f),"
 	"    ...expected.filter(f => !shown.includes(f)).map(f => 'lacks ' + f)].join('; ') }"
@@ -202,7 +206,7 @@ static const char functions[] =
 START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 {
 	char path[200];
-	size_t size;
+	const char *problems;
 
 	rehome_write("empty.lua", "cluster [[ return { nodes = { 'ccm1' } } ]]");
 	ck_assert_int_eq(rehome_run("run empty.lua --report r"), 0);
@@ -212,14 +216,12 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	browser_ask(functions);
 	/* The other sections would add to each layout. */
 	browser_ask("document.querySelector('main').remove()");
-	problem = checked_memstream(&problems, &size);
 	ck_assert(fault_row(0));
 	for (int i = 0; fault_row(i); i++)
 		play(fault_row(i), _i);
-	fclose(problem);
+	problems = browser_ask("problems");
 	fputs(problems, stdout);
 	ck_assert_msg(!*problems, "%.3000s", problems);
-	free(problems);
 }
 END_TEST
 
