@@ -160,6 +160,7 @@ int main(int argc, char **argv)
 		CASE(a_report_is_accessible),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_accessibility", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

@@ -332,6 +332,7 @@ int main(int argc, char **argv)
 		CASE(who_has_not_the_token_does_nothing_and_bad_requests_are_told_why),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_attendant", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

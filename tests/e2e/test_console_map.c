@@ -156,6 +156,7 @@ int main(int argc, char **argv)
 		CASE(an_application_is_started_by_keyboard_and_the_saved_scenario_runs),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_console_map", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

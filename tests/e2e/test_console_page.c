@@ -712,6 +712,7 @@ int main(int argc, char **argv)
 		CASE(lists_say_when_they_omit_entries),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_console_page", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

@@ -366,6 +366,7 @@ int main(int argc, char **argv)
 		CASE(the_header_shows_realistic_mode),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_lesson_page", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

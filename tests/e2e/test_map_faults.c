@@ -233,6 +233,7 @@ int main(int argc, char **argv)
 		  console_page_tear_down, .loop_to = 2 },
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_map_faults", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

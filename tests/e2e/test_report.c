@@ -327,5 +327,6 @@ int main(int argc, char **argv)
 		SUITE_CASE_WITH(what_cannot_be_drawn_is_said, rehome_set_up, rehome_tear_down),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_report", cases, sizeof(cases) / sizeof(cases[0]));
 }

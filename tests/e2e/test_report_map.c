@@ -175,6 +175,7 @@ int main(int argc, char **argv)
 				console_page_set_up_real, console_page_tear_down),
 	};
 
+	browser_share();
 	return suite_main(argc, argv, "e2e/test_report_map", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }

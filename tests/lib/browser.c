@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -22,15 +23,31 @@
 #define GIVE_UP_S  90
 #define AGAIN_MS   20 /* or sooner, if something has happened */
 
-static struct {
+#define ORIGINS_MAX 8
+
+struct chromium {
 	pid_t pid;
 	int to, from;
-	char *got; /* what has come and is not read yet */
+	char home[40];
+};
+
+/* The browser of browser_share(), in memory that the runner shares with its cases. */
+static struct shared_browser {
+	struct chromium process;
+	pid_t runner;
+	bool dirty; /* a case is using it, or did not leave it in a known state */
+	char origins[ORIGINS_MAX][80]; /* that the last case visited */
+	size_t origins_n;	       /* may exceed ORIGINS_MAX */
+} * shared;
+
+static struct {
+	struct chromium process;
+	bool borrowed; /* the process is the shared one */
+	char *got;     /* what has come and is not read yet */
 	size_t got_n, got_size;
 	json_int_t asked;
 	char asking[300]; /* the last question, for who gets no answer */
-	char session[64];
-	char home[40];
+	char target[64], session[64];
 	char *answer;
 	char hider[24]; /* identifies the script that hides each new page; empty while painting */
 } browser;
@@ -53,7 +70,7 @@ static const char *find_program(void)
 									 : NULL;
 }
 
-static void start(const char *program, int in, int out)
+static void start(const char *program, const char *directory, int in, int out)
 {
 	char home[80];
 	/* The sandbox needs rights that containers rarely give; the pages are our own. */
@@ -72,8 +89,8 @@ static void start(const char *program, int in, int out)
 	};
 	int null = open("/dev/null", O_RDWR);
 
-	snprintf(home, sizeof(home), "--user-data-dir=%s", browser.home);
-	setenv("HOME", browser.home, 1);
+	snprintf(home, sizeof(home), "--user-data-dir=%s", directory);
+	setenv("HOME", directory, 1);
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	for (int i = 0; i < 3; i++)
 		dup2(null, i);
@@ -88,8 +105,8 @@ static void complain_of_end(void)
 {
 	int status = 0;
 
-	waitpid(browser.pid, &status, 0);
-	browser.pid = 0;
+	waitpid(browser.process.pid, &status, 0);
+	browser.process.pid = 0;
 	ck_abort_msg("Chromium ended, status %d", status);
 }
 
@@ -101,7 +118,7 @@ static void say(json_t *message)
 
 	snprintf(browser.asking, sizeof(browser.asking), "%s", text);
 	for (size_t at = 0; at < n;) {
-		ssize_t wrote = write(browser.to, text + at, n - at);
+		ssize_t wrote = write(browser.process.to, text + at, n - at);
 
 		if (wrote <= 0)
 			complain_of_end();
@@ -118,7 +135,7 @@ static json_t *hear(void)
 
 	while (!(end = browser.got ? memchr(browser.got + searched, '\0', browser.got_n - searched)
 				   : NULL)) {
-		struct pollfd p = { .fd = browser.from, .events = POLLIN };
+		struct pollfd p = { .fd = browser.process.from, .events = POLLIN };
 		ssize_t n;
 
 		searched = browser.got_n;
@@ -130,7 +147,7 @@ static json_t *hear(void)
 		ck_assert_msg(poll(&p, 1, SILENCE_MS) > 0,
 			      "Chromium says nothing any more; the last question was %s",
 			      browser.asking);
-		n = read(browser.from, browser.got + browser.got_n,
+		n = read(browser.process.from, browser.got + browser.got_n,
 			 browser.got_size - browser.got_n);
 		if (n <= 0)
 			complain_of_end();
@@ -152,11 +169,29 @@ static const char *text_of(const json_t *o, const char *key)
 	return text ? text : "";
 }
 
+static void remember_origin(const char *origin)
+{
+	if (strncmp(origin, "http", 4) != 0 && strncmp(origin, "file", 4) != 0)
+		return;
+	for (size_t i = 0; i < shared->origins_n && i < ORIGINS_MAX; i++)
+		if (strcmp(shared->origins[i], origin) == 0)
+			return;
+	if (shared->origins_n < ORIGINS_MAX)
+		snprintf(shared->origins[shared->origins_n], sizeof(shared->origins[0]), "%s",
+			 origin);
+	shared->origins_n++;
+}
+
 static void on_event(const json_t *event)
 {
 	const char *method = text_of(event, "method");
 	const json_t *params = json_object_get(event, "params");
 
+	if (browser.borrowed && strcmp(method, "Page.frameNavigated") == 0)
+		remember_origin(text_of(json_object_get(params, "frame"), "securityOrigin"));
+	/* The page of a finished case is no longer checked. */
+	if (strcmp(text_of(event, "sessionId"), browser.session) != 0)
+		return;
 	if (strcmp(method, "Runtime.exceptionThrown") == 0) {
 		const json_t *details = json_object_get(params, "exceptionDetails");
 
@@ -213,22 +248,17 @@ static void tell(const char *method, json_t *params)
 }
 
 /* ---- life ---------------------------------------------------------------------------------- */
-void browser_begin(void)
+static void launch(struct chromium *c, const char *program, bool own_group)
 {
-	const char *program = find_program();
 	int in[2], out[2];
-	json_t *result;
 
-	if (!program)
-		suite_skip("page tests need Chromium or Google Chrome");
-	snprintf(browser.home, sizeof(browser.home), "/tmp/rehome-browser-XXXXXX");
-	ck_assert_ptr_nonnull(mkdtemp(browser.home));
-	signal(SIGPIPE, SIG_IGN);
+	snprintf(c->home, sizeof(c->home), "/tmp/rehome-browser-XXXXXX");
+	ck_assert_ptr_nonnull(mkdtemp(c->home));
 	/* Out of the way of the two numbers that it wants. */
 	ck_assert_int_eq(pipe2(in, O_CLOEXEC), 0);
 	ck_assert_int_eq(pipe2(out, O_CLOEXEC), 0);
-	browser.to = fcntl(in[1], F_DUPFD_CLOEXEC, 10);
-	browser.from = fcntl(out[0], F_DUPFD_CLOEXEC, 10);
+	c->to = fcntl(in[1], F_DUPFD_CLOEXEC, 10);
+	c->from = fcntl(out[0], F_DUPFD_CLOEXEC, 10);
 	int its_in = fcntl(in[0], F_DUPFD_CLOEXEC, 10);
 	int its_out = fcntl(out[1], F_DUPFD_CLOEXEC, 10);
 
@@ -236,25 +266,17 @@ void browser_begin(void)
 		close(in[i]);
 		close(out[i]);
 	}
-	browser.pid = fork();
-	ck_assert_int_ge(browser.pid, 0);
-	if (browser.pid == 0)
-		start(program, its_in, its_out);
+	pid_t pid = fork();
+
+	if (pid == 0) {
+		if (own_group)
+			setpgid(0, 0);
+		start(program, c->home, its_in, its_out);
+	}
+	ck_assert_int_gt(pid, 0);
+	c->pid = pid;
 	close(its_in);
 	close(its_out);
-	browser.session[0] = '\0';
-	result = ask("Target.createTarget", json_pack("{s:s}", "url", "about:blank"));
-	json_t *attached =
-		ask("Target.attachToTarget",
-		    json_pack("{s:s, s:b}", "targetId", text_of(result, "targetId"), "flatten", 1));
-
-	snprintf(browser.session, sizeof(browser.session), "%s", text_of(attached, "sessionId"));
-	json_decref(attached);
-	json_decref(result);
-	tell("Page.enable", NULL);
-	tell("Runtime.enable", NULL);
-	tell("Log.enable", NULL);
-	browser_paint(false);
 }
 
 static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *ftw)
@@ -265,28 +287,145 @@ static int remove_one(const char *path, const struct stat *st, int kind, struct 
 	return remove(path);
 }
 
-/* Its answer may get lost, for it ends at once. */
-static void close_it(void)
+/* The response to the request may get lost, because Chromium exits at once. */
+static void shut_down(const struct chromium *c)
 {
+	static const char request[] = "{\"id\":0,\"method\":\"Browser.close\"}";
 	char rest[4096];
 
-	say(json_pack("{s:I, s:s}", "id", ++browser.asked, "method", "Browser.close"));
-	while (read(browser.from, rest, sizeof(rest)) > 0)
-		;
-	waitpid(browser.pid, NULL, 0);
+	signal(SIGPIPE, SIG_IGN);
+	if (c->pid > 0) {
+		if (write(c->to, request, sizeof(request)) > 0)
+			while (read(c->from, rest, sizeof(rest)) > 0)
+				;
+		waitpid(c->pid, NULL, 0);
+	}
+	close(c->to);
+	close(c->from);
+	nftw(c->home, remove_one, 16, FTW_DEPTH | FTW_PHYS);
+}
+
+/* After a failed case, its page may be in an endless loop and a message may be half read. The signal
+ * goes to the process group because the program can be a wrapper script. */
+static void kill_shared_if_dirty(void)
+{
+	if (shared->dirty)
+		kill(-shared->process.pid, SIGKILL);
+}
+
+/* The cases inherit this exit handler. If the runner is killed, Chromium exits when its pipe closes. */
+static void stop_shared(void)
+{
+	if (getpid() != shared->runner)
+		return;
+	kill_shared_if_dirty();
+	shut_down(&shared->process);
+}
+
+static void start_shared(void)
+{
+	const char *program = find_program();
+	struct shared_browser *memory;
+
+	if (!program)
+		return;
+	memory = mmap(NULL, sizeof(*memory), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
+		      0);
+	ck_assert(memory != MAP_FAILED);
+	memory->runner = getpid();
+	launch(&memory->process, program, true);
+	shared = memory;
+	ck_assert_int_eq(atexit(stop_shared), 0);
+}
+
+void browser_share(void)
+{
+	suite_once(start_shared);
+}
+
+static bool borrow(void)
+{
+	if (!shared)
+		return false;
+	kill_shared_if_dirty();
+	if (shared->dirty)
+		return false;
+	shared->dirty = true;
+	browser.process = shared->process;
+	return true;
+}
+
+/* A browser context for each case would be simpler, but crashes Chromium with --single-process. */
+static void clear_site_data(void)
+{
+	if (!shared->origins_n)
+		return;
+	tell("Network.clearBrowserCookies", NULL);
+	tell("Network.clearBrowserCache", NULL);
+	while (shared->origins_n)
+		tell("Storage.clearDataForOrigin",
+		     json_pack("{s:s, s:s}", "origin", shared->origins[--shared->origins_n],
+			       "storageTypes", "all"));
+}
+
+/* Closes the tab, and stops reading at the end of a message, where the next case will continue. */
+static void give_back(void)
+{
+	bool closed = false;
+
+	browser.session[0] = '\0';
+	say(json_pack("{s:I, s:s, s:{s:s}}", "id", ++browser.asked, "method", "Target.closeTarget",
+		      "params", "targetId", browser.target));
+	for (bool answered = false; !answered || !closed || browser.got_n;) {
+		json_t *message = hear();
+
+		answered |= json_integer_value(json_object_get(message, "id")) == browser.asked;
+		closed |= strcmp(text_of(message, "method"), "Target.detachedFromTarget") == 0;
+		on_event(message);
+		json_decref(message);
+	}
+	shared->dirty = shared->origins_n > ORIGINS_MAX;
+}
+
+void browser_begin(void)
+{
+	json_t *result;
+
+	browser.borrowed = borrow();
+	if (!browser.borrowed) {
+		const char *program = find_program();
+
+		if (!program)
+			suite_skip("page tests need Chromium or Google Chrome");
+		launch(&browser.process, program, false);
+	}
+	signal(SIGPIPE, SIG_IGN);
+	browser.session[0] = '\0';
+	result = ask("Target.createTarget", json_pack("{s:s}", "url", "about:blank"));
+	snprintf(browser.target, sizeof(browser.target), "%s", text_of(result, "targetId"));
+	json_decref(result);
+	result = ask("Target.attachToTarget",
+		     json_pack("{s:s, s:b}", "targetId", browser.target, "flatten", 1));
+	snprintf(browser.session, sizeof(browser.session), "%s", text_of(result, "sessionId"));
+	json_decref(result);
+	if (browser.borrowed)
+		clear_site_data();
+	tell("Page.enable", NULL);
+	tell("Runtime.enable", NULL);
+	tell("Log.enable", NULL);
+	browser_paint(false);
 }
 
 void browser_end(void)
 {
-	if (!browser.home[0])
+	if (!browser.process.home[0])
 		return;
-	if (browser.pid > 0)
-		close_it();
-	close(browser.to);
-	close(browser.from);
+	if (!browser.borrowed)
+		shut_down(&browser.process);
+	else if (browser.process.pid > 0)
+		give_back();
 	free(browser.got);
 	free(browser.answer);
-	nftw(browser.home, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 	memset(&browser, 0, sizeof(browser));
 }
 
@@ -341,7 +480,7 @@ void browser_shows(const char *script)
 				     browser_ask("document.body.innerText"));
 		}
 		/* What the page itself would wait for gets lost when it goes elsewhere. */
-		poll(&(struct pollfd){ .fd = browser.from, .events = POLLIN }, 1, AGAIN_MS);
+		poll(&(struct pollfd){ .fd = browser.process.from, .events = POLLIN }, 1, AGAIN_MS);
 	}
 }
 

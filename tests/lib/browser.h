@@ -9,13 +9,16 @@
  *
  * Scripts are JavaScript expressions; an `await` may stand in them. A test fails by itself when the
  * page throws or breaks its own security policy; it is skipped if no browser is installed. Nothing outside 127/8 is
- * reached, any certificate is taken. The browser ends with the test, however that ends.
+ * reached, any certificate is taken. The browser ends with the case, or with the program if it is shared.
  */
 #ifndef TESTS_LIB_BROWSER_H
 #define TESTS_LIB_BROWSER_H
 
 #include <stdbool.h>
 
+/* Call this before suite_main() to start one browser for all cases. Each case gets a new tab, without
+ * cookies, cache or storage. After a case fails, each remaining case starts its own browser. */
+void browser_share(void);
 void browser_begin(void);
 void browser_end(void);
 
