@@ -641,6 +641,9 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 	rehome_write("busy.lua", busy);
 	console_page_open("--play", "busy.lua");
 	browser_shows("telling.begun && (telling.auto = false, runAhead(), story.over)");
+	/* The first painting must not be part of the measurement. */
+	browser_paint(true);
+	browser_ask("await new Promise(requestAnimationFrame)");
 	browser_ask("await leaveSteps(), await moveTime('pause'), choose('signals')");
 	ck_assert_str_eq(browser_ask("film.of.device.length"), "10000");
 	worked = browser_worked();
