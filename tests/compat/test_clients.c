@@ -49,16 +49,6 @@ START_TEST(the_released_python_package_handles_calls_after_a_failover)
 }
 END_TEST
 
-START_TEST(the_conformance_kit_reads_a_released_log)
-{
-	require_java();
-	released_enter(released_commits[_i]);
-	released_sh("kit=$(dirname '%s')/rehome-conformance.jar; "
-		    "python3 -S \"$SOURCE\"/tests/compat/conformance.py \"$kit\" conformance.log",
-		    rehome_program);
-}
-END_TEST
-
 int main(int argc, char **argv)
 {
 	const struct suite_case cases[] = {
@@ -70,7 +60,6 @@ int main(int argc, char **argv)
 			       RELEASE_0_2_0),
 		RELEASED_CASE(the_released_python_package_handles_calls_after_a_failover,
 			      RELEASE_0_1_0_SECOND),
-		RELEASED_CASE(the_conformance_kit_reads_a_released_log, RELEASE_0_3_0),
 	};
 
 	return suite_main(argc, argv, "compat/test_clients", cases,

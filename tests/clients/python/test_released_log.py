@@ -1,12 +1,9 @@
-"""Checks that the conformance kit reads all of a released log, and can compare it with its own.
-
-usage: conformance.py KIT LOG
-"""
+"""The conformance kit reads all of a released log, and can compare it with its own."""
 import html
 import re
 import subprocess
-import sys
-from pathlib import Path
+
+import pytest
 
 
 def facts(flow: str) -> list[str]:
@@ -29,22 +26,23 @@ def shown(section: str) -> str:
                     for row in section.splitlines()) + " "
 
 
-def main(kit: str, log: str) -> None:
+@pytest.mark.parametrize("release", ["7db930c9"])
+def test_the_conformance_kit_reads_a_released_log(release, root, build, tmp_path):
+    kit = build / "rehome-conformance.jar"
+    if not kit.exists():
+        pytest.skip("no rehome-conformance.jar; scripts/setup --tests installs a JDK")
+    log = root / "tests/compat" / release / "conformance.log"
     command = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar", kit,
                "compare", log, "--html", "page.html"]
-    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     # Status 1 means that a flow differs, which a corrected result can cause.
     assert result.returncode in (0, 1), result.stdout + result.stderr
-    page = Path("page.html").read_text(encoding="utf-8")
+    page = (tmp_path / "page.html").read_text(encoding="utf-8")
     sections = dict(re.findall("<summary>(.*?)</summary>(.*?)</details>", page, re.DOTALL))
-    flows = Path(log).read_text(encoding="utf-8").split("\nflow ")[1:]
+    flows = log.read_text(encoding="utf-8").split("\nflow ")[1:]
     assert flows, f"{log} has no flow"
     for flow in flows:
         name, _, body = flow.partition("\n")
         assert name in sections, f"{name} was not compared:\n{result.stdout}"
         lost = [fact for fact in facts(body) if f" {fact} " not in shown(sections[name])]
         assert not lost, (name, lost)
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])
