@@ -1,430 +1,37 @@
-/* Chromium's own debugging protocol over a pair of pipes: JSON messages that end with a NUL. */
+/* What tests do with a page: scripts, keys, clicks and pictures. */
 #include "tests/lib/browser.h"
-#include "tests/lib/suite.h"
+#include "tests/lib/chromium.h"
 
 #include <check.h>
-#include <fcntl.h>
-#include <ftw.h>
-#include <jansson.h>
-#include <poll.h>
-#include <signal.h>
 #include <sodium.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <time.h>
-#include <unistd.h>
 
-#define SILENCE_MS 180000 /* longer than any answer takes, also on a machine under load */
-#define GIVE_UP_S  90
-#define AGAIN_MS   20 /* or sooner, if something has happened */
-
-#define ORIGINS_MAX 8
-
-struct chromium {
-	pid_t pid;
-	int to, from;
-	char home[40];
-};
-
-/* The browser of browser_share(), in memory that the runner shares with its cases. */
-static struct shared_browser {
-	struct chromium process;
-	pid_t runner;
-	bool dirty; /* a case is using it, or did not leave it in a known state */
-	char origins[ORIGINS_MAX][80]; /* that the last case visited */
-	size_t origins_n;	       /* may exceed ORIGINS_MAX */
-} * shared;
+#define GIVE_UP_S 90
+#define AGAIN_MS  20 /* or sooner, if something has happened */
 
 static struct {
-	struct chromium process;
-	bool borrowed; /* the process is the shared one */
-	char *got;     /* what has come and is not read yet */
-	size_t got_n, got_size;
-	json_int_t asked;
-	char asking[300]; /* the last question, for who gets no answer */
-	char target[64], session[64];
 	char *answer;
 	char hider[24]; /* identifies the script that hides each new page; empty while painting */
 } browser;
 
-/* The installed browser, or NULL. */
-static const char *find_program(void)
-{
-	/* The first is Chromium without what a window needs; it starts in a third of the time. */
-	static const char *const names[] = { "chromium-headless-shell", "chromium",
-					     "google-chrome" };
-	char command[80];
-
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		snprintf(command, sizeof(command), "command -v %s >/dev/null", names[i]);
-		if (system(command) == 0)
-			return names[i];
-	}
-	/* On Ubuntu this is a placeholder that fails unless the snap is installed. */
-	return system("chromium-browser --version >/dev/null 2>&1") == 0 ? "chromium-browser"
-									 : NULL;
-}
-
-static void start(const char *program, const char *directory, int in, int out)
-{
-	char home[80];
-	/* The sandbox needs rights that containers rarely give; the pages are our own. */
-	const char *argv[] = {
-		"chromium", home, "--headless", "--remote-debugging-pipe", "--no-sandbox",
-		"--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking",
-		"--disable-component-update", "--disable-extensions", "--disable-sync",
-		"--no-first-run", "--no-default-browser-check", "--ignore-certificate-errors",
-		"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
-		/* Without a GPU, an animation costs a software-rendered frame 60 times a second. */
-		"--force-prefers-reduced-motion", "--no-zygote",
-		/* No page uses WebGL, whose software implementation is slow to start. */
-		"--disable-software-rasterizer", "--use-gl=disabled",
-		/* One process starts faster than five. Only the headless shell works that way. */
-		strstr(program, "headless-shell") ? "--single-process" : NULL, NULL
-	};
-	int null = open("/dev/null", O_RDWR);
-
-	snprintf(home, sizeof(home), "--user-data-dir=%s", directory);
-	setenv("HOME", directory, 1);
-	prctl(PR_SET_PDEATHSIG, SIGKILL);
-	for (int i = 0; i < 3; i++)
-		dup2(null, i);
-	/* 3 and 4 are what it listens and speaks on; `in` and `out` are above them. */
-	if (dup2(in, 3) < 0 || dup2(out, 4) < 0)
-		_exit(126);
-	execvp(program, (char *const *)(uintptr_t)argv);
-	_exit(127);
-}
-
-static void complain_of_end(void)
-{
-	int status = 0;
-
-	waitpid(browser.process.pid, &status, 0);
-	browser.process.pid = 0;
-	ck_abort_msg("Chromium ended, status %d", status);
-}
-
-/* ---- messages ------------------------------------------------------------------------------ */
-static void say(json_t *message)
-{
-	char *text = json_dumps(message, JSON_COMPACT);
-	size_t n = strlen(text) + 1;
-
-	snprintf(browser.asking, sizeof(browser.asking), "%s", text);
-	for (size_t at = 0; at < n;) {
-		ssize_t wrote = write(browser.process.to, text + at, n - at);
-
-		if (wrote <= 0)
-			complain_of_end();
-		at += (size_t)wrote;
-	}
-	free(text);
-	json_decref(message);
-}
-
-static json_t *hear(void)
-{
-	size_t searched = 0;
-	char *end;
-
-	while (!(end = browser.got ? memchr(browser.got + searched, '\0', browser.got_n - searched)
-				   : NULL)) {
-		struct pollfd p = { .fd = browser.process.from, .events = POLLIN };
-		ssize_t n;
-
-		searched = browser.got_n;
-		if (browser.got_size - browser.got_n < 65536) {
-			browser.got_size = browser.got_size * 2 + 131072;
-			browser.got = realloc(browser.got, browser.got_size);
-			ck_assert_ptr_nonnull(browser.got);
-		}
-		ck_assert_msg(poll(&p, 1, SILENCE_MS) > 0,
-			      "Chromium says nothing any more; the last question was %s",
-			      browser.asking);
-		n = read(browser.process.from, browser.got + browser.got_n,
-			 browser.got_size - browser.got_n);
-		if (n <= 0)
-			complain_of_end();
-		browser.got_n += (size_t)n;
-	}
-	json_error_t error;
-	json_t *message = json_loads(browser.got, JSON_ALLOW_NUL, &error);
-
-	ck_assert_msg(message != NULL, "Chromium says %s: %.300s", error.text, browser.got);
-	browser.got_n -= (size_t)(end + 1 - browser.got);
-	memmove(browser.got, end + 1, browser.got_n);
-	return message;
-}
-
-static const char *text_of(const json_t *o, const char *key)
-{
-	const char *text = json_string_value(json_object_get(o, key));
-
-	return text ? text : "";
-}
-
-static void remember_origin(const char *origin)
-{
-	if (strncmp(origin, "http", 4) != 0 && strncmp(origin, "file", 4) != 0)
-		return;
-	for (size_t i = 0; i < shared->origins_n && i < ORIGINS_MAX; i++)
-		if (strcmp(shared->origins[i], origin) == 0)
-			return;
-	if (shared->origins_n < ORIGINS_MAX)
-		snprintf(shared->origins[shared->origins_n], sizeof(shared->origins[0]), "%s",
-			 origin);
-	shared->origins_n++;
-}
-
-static void on_event(const json_t *event)
-{
-	const char *method = text_of(event, "method");
-	const json_t *params = json_object_get(event, "params");
-
-	if (browser.borrowed && strcmp(method, "Page.frameNavigated") == 0)
-		remember_origin(text_of(json_object_get(params, "frame"), "securityOrigin"));
-	/* The page of a finished case is no longer checked. */
-	if (strcmp(text_of(event, "sessionId"), browser.session) != 0)
-		return;
-	if (strcmp(method, "Runtime.exceptionThrown") == 0) {
-		const json_t *details = json_object_get(params, "exceptionDetails");
-
-		ck_abort_msg("the page throws: %s",
-			     text_of(json_object_get(details, "exception"), "description"));
-	}
-	if (strcmp(method, "Log.entryAdded") == 0) {
-		const json_t *entry = json_object_get(params, "entry");
-
-		/* What a server answers is for the test to judge. */
-		ck_assert_msg(strcmp(text_of(entry, "level"), "error") != 0 ||
-				      strcmp(text_of(entry, "source"), "network") == 0,
-			      "the page is wrong: %s", text_of(entry, "text"));
-	}
-}
-
-/* Takes params; returns the result, or NULL if it is an error, which is in *why then. */
-static json_t *try(const char *method, json_t *params, char *why, size_t why_size)
-{
-	json_t *message = json_pack("{s:I, s:s, s:o}", "id", ++browser.asked, "method", method,
-				    "params", params ? params : json_object());
-	json_t *result;
-
-	if (browser.session[0])
-		json_object_set_new(message, "sessionId", json_string(browser.session));
-	say(message);
-	for (;;) {
-		message = hear();
-		if (json_integer_value(json_object_get(message, "id")) == browser.asked)
-			break;
-		on_event(message);
-		json_decref(message);
-	}
-	result = json_incref(json_object_get(message, "result"));
-	if (!result)
-		snprintf(why, why_size, "%s",
-			 text_of(json_object_get(message, "error"), "message"));
-	json_decref(message);
-	return result;
-}
-
-static json_t *ask(const char *method, json_t *params)
-{
-	char why[300];
-	json_t *result = try(method, params, why, sizeof(why));
-
-	ck_assert_msg(result != NULL, "%s: %s", method, why);
-	return result;
-}
-
-static void tell(const char *method, json_t *params)
-{
-	json_decref(ask(method, params));
-}
-
-/* ---- life ---------------------------------------------------------------------------------- */
-static void launch(struct chromium *c, const char *program, bool own_group)
-{
-	int in[2], out[2];
-
-	snprintf(c->home, sizeof(c->home), "/tmp/rehome-browser-XXXXXX");
-	ck_assert_ptr_nonnull(mkdtemp(c->home));
-	/* Out of the way of the two numbers that it wants. */
-	ck_assert_int_eq(pipe2(in, O_CLOEXEC), 0);
-	ck_assert_int_eq(pipe2(out, O_CLOEXEC), 0);
-	c->to = fcntl(in[1], F_DUPFD_CLOEXEC, 10);
-	c->from = fcntl(out[0], F_DUPFD_CLOEXEC, 10);
-	int its_in = fcntl(in[0], F_DUPFD_CLOEXEC, 10);
-	int its_out = fcntl(out[1], F_DUPFD_CLOEXEC, 10);
-
-	for (int i = 0; i < 2; i++) {
-		close(in[i]);
-		close(out[i]);
-	}
-	pid_t pid = fork();
-
-	if (pid == 0) {
-		if (own_group)
-			setpgid(0, 0);
-		start(program, c->home, its_in, its_out);
-	}
-	ck_assert_int_gt(pid, 0);
-	c->pid = pid;
-	close(its_in);
-	close(its_out);
-}
-
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *ftw)
-{
-	(void)st;
-	(void)kind;
-	(void)ftw;
-	return remove(path);
-}
-
-/* The response to the request may get lost, because Chromium exits at once. */
-static void shut_down(const struct chromium *c)
-{
-	static const char request[] = "{\"id\":0,\"method\":\"Browser.close\"}";
-	char rest[4096];
-
-	signal(SIGPIPE, SIG_IGN);
-	if (c->pid > 0) {
-		if (write(c->to, request, sizeof(request)) > 0)
-			while (read(c->from, rest, sizeof(rest)) > 0)
-				;
-		waitpid(c->pid, NULL, 0);
-	}
-	close(c->to);
-	close(c->from);
-	nftw(c->home, remove_one, 16, FTW_DEPTH | FTW_PHYS);
-}
-
-/* After a failed case, its page may be in an endless loop and a message may be half read. The signal
- * goes to the process group because the program can be a wrapper script. */
-static void kill_shared_if_dirty(void)
-{
-	if (shared->dirty)
-		kill(-shared->process.pid, SIGKILL);
-}
-
-/* The cases inherit this exit handler. If the runner is killed, Chromium exits when its pipe closes. */
-static void stop_shared(void)
-{
-	if (getpid() != shared->runner)
-		return;
-	kill_shared_if_dirty();
-	shut_down(&shared->process);
-}
-
-static void start_shared(void)
-{
-	const char *program = find_program();
-	struct shared_browser *memory;
-
-	if (!program)
-		return;
-	memory = mmap(NULL, sizeof(*memory), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1,
-		      0);
-	ck_assert(memory != MAP_FAILED);
-	memory->runner = getpid();
-	launch(&memory->process, program, true);
-	shared = memory;
-	ck_assert_int_eq(atexit(stop_shared), 0);
-}
-
 void browser_share(void)
 {
-	suite_once(start_shared);
-}
-
-static bool borrow(void)
-{
-	if (!shared)
-		return false;
-	kill_shared_if_dirty();
-	if (shared->dirty)
-		return false;
-	shared->dirty = true;
-	browser.process = shared->process;
-	return true;
-}
-
-/* A browser context for each case would be simpler, but crashes Chromium with --single-process. */
-static void clear_site_data(void)
-{
-	if (!shared->origins_n)
-		return;
-	tell("Network.clearBrowserCookies", NULL);
-	tell("Network.clearBrowserCache", NULL);
-	while (shared->origins_n)
-		tell("Storage.clearDataForOrigin",
-		     json_pack("{s:s, s:s}", "origin", shared->origins[--shared->origins_n],
-			       "storageTypes", "all"));
-}
-
-/* Closes the tab, and stops reading at the end of a message, where the next case will continue. */
-static void give_back(void)
-{
-	bool closed = false;
-
-	browser.session[0] = '\0';
-	say(json_pack("{s:I, s:s, s:{s:s}}", "id", ++browser.asked, "method", "Target.closeTarget",
-		      "params", "targetId", browser.target));
-	for (bool answered = false; !answered || !closed || browser.got_n;) {
-		json_t *message = hear();
-
-		answered |= json_integer_value(json_object_get(message, "id")) == browser.asked;
-		closed |= strcmp(text_of(message, "method"), "Target.detachedFromTarget") == 0;
-		on_event(message);
-		json_decref(message);
-	}
-	shared->dirty = shared->origins_n > ORIGINS_MAX;
+	chromium_share();
 }
 
 void browser_begin(void)
 {
-	json_t *result;
-
-	browser.borrowed = borrow();
-	if (!browser.borrowed) {
-		const char *program = find_program();
-
-		if (!program)
-			suite_skip("page tests need Chromium or Google Chrome");
-		launch(&browser.process, program, false);
-	}
-	signal(SIGPIPE, SIG_IGN);
-	browser.session[0] = '\0';
-	result = ask("Target.createTarget", json_pack("{s:s}", "url", "about:blank"));
-	snprintf(browser.target, sizeof(browser.target), "%s", text_of(result, "targetId"));
-	json_decref(result);
-	result = ask("Target.attachToTarget",
-		     json_pack("{s:s, s:b}", "targetId", browser.target, "flatten", 1));
-	snprintf(browser.session, sizeof(browser.session), "%s", text_of(result, "sessionId"));
-	json_decref(result);
-	if (browser.borrowed)
-		clear_site_data();
-	tell("Page.enable", NULL);
-	tell("Runtime.enable", NULL);
-	tell("Log.enable", NULL);
+	chromium_begin();
 	browser_paint(false);
 }
 
 void browser_end(void)
 {
-	if (!browser.process.home[0])
-		return;
-	if (!browser.borrowed)
-		shut_down(&browser.process);
-	else if (browser.process.pid > 0)
-		give_back();
-	free(browser.got);
+	chromium_end();
 	free(browser.answer);
 	memset(&browser, 0, sizeof(browser));
 }
@@ -434,7 +41,8 @@ void browser_end(void)
 static bool evaluate(const char *script)
 {
 	char why[300] = "";
-	json_t *result = try("Runtime.evaluate",
+	json_t *result =
+		chromium_try("Runtime.evaluate",
 			     json_pack("{s:s, s:b, s:b, s:b}", "expression", script,
 				       "returnByValue", 1, "awaitPromise", 1, "replMode", 1),
 			     why, sizeof(why));
@@ -446,7 +54,7 @@ static bool evaluate(const char *script)
 		browser.answer = strdup(why);
 	else if (thrown)
 		browser.answer =
-			strdup(text_of(json_object_get(thrown, "exception"), "description"));
+			strdup(chromium_text(json_object_get(thrown, "exception"), "description"));
 	else if (json_is_string(value))
 		browser.answer = strdup(json_string_value(value));
 	else
@@ -480,7 +88,7 @@ void browser_shows(const char *script)
 				     browser_ask("document.body.innerText"));
 		}
 		/* What the page itself would wait for gets lost when it goes elsewhere. */
-		poll(&(struct pollfd){ .fd = browser.process.from, .events = POLLIN }, 1, AGAIN_MS);
+		chromium_wait(AGAIN_MS);
 	}
 }
 
@@ -529,9 +137,9 @@ static void go(const char *method, json_t *where)
 	json_t *result;
 
 	browser_ask("document.left = true");
-	result = ask(method, where);
-	ck_assert_msg(!json_object_get(result, "errorText"), "%s: %s", browser.asking,
-		      text_of(result, "errorText"));
+	result = chromium_ask(method, where);
+	ck_assert_msg(!json_object_get(result, "errorText"), "%s: %s", chromium_last_request(),
+		      chromium_text(result, "errorText"));
 	json_decref(result);
 	browser_shows("!document.left && document.readyState === 'complete'");
 }
@@ -562,10 +170,10 @@ static const struct {
 
 static void stroke(const char *type, const char *key, const char *text, int code, int modifiers)
 {
-	tell("Input.dispatchKeyEvent",
-	     json_pack("{s:s, s:s, s:s, s:s, s:i, s:i}", "type", type, "key", key, "code", key,
-		       "text", strcmp(type, "keyUp") == 0 ? "" : text, "windowsVirtualKeyCode",
-		       code, "modifiers", modifiers));
+	chromium_tell("Input.dispatchKeyEvent",
+		      json_pack("{s:s, s:s, s:s, s:s, s:i, s:i}", "type", type, "key", key, "code",
+				key, "text", strcmp(type, "keyUp") == 0 ? "" : text,
+				"windowsVirtualKeyCode", code, "modifiers", modifiers));
 }
 
 void browser_press(const char *key)
@@ -589,7 +197,7 @@ void browser_press(const char *key)
 
 void browser_type(const char *text)
 {
-	tell("Input.insertText", json_pack("{s:s}", "text", text));
+	chromium_tell("Input.insertText", json_pack("{s:s}", "text", text));
 }
 
 static void press_mouse(int times)
@@ -599,9 +207,9 @@ static void press_mouse(int times)
 
 	ck_assert_int_eq(sscanf(browser_ask("window.middle"), "%lf %lf", &x, &y), 2);
 	for (int i = 0; i < 2; i++)
-		tell("Input.dispatchMouseEvent",
-		     json_pack("{s:s, s:f, s:f, s:s, s:i}", "type", types[i], "x", x, "y", y,
-			       "button", "left", "clickCount", times));
+		chromium_tell("Input.dispatchMouseEvent",
+			      json_pack("{s:s, s:f, s:f, s:s, s:i}", "type", types[i], "x", x, "y",
+					y, "button", "left", "clickCount", times));
 }
 
 /* An element, as a JavaScript expression. As a user does it waits until it is there, stands still, and has nothing over
@@ -667,10 +275,10 @@ double browser_worked(void)
 	size_t i;
 
 	browser_paint(true);
-	tell("Performance.enable", json_pack("{s:s}", "timeDomain", "threadTicks"));
-	result = ask("Performance.getMetrics", NULL);
+	chromium_tell("Performance.enable", json_pack("{s:s}", "timeDomain", "threadTicks"));
+	result = chromium_ask("Performance.getMetrics", NULL);
 	json_array_foreach(json_object_get(result, "metrics"), i,
-			   metric) if (strcmp(text_of(metric, "name"), "TaskDuration") == 0)
+			   metric) if (strcmp(chromium_text(metric, "name"), "TaskDuration") == 0)
 		worked = json_number_value(json_object_get(metric, "value"));
 	json_decref(result);
 	ck_assert_msg(worked >= 0, "Chromium does not say how much a page has worked");
@@ -690,14 +298,15 @@ void browser_paint(bool paint)
 	if (paint == painting || getenv("REHOME_PICTURES"))
 		return;
 	if (paint) {
-		tell("Page.removeScriptToEvaluateOnNewDocument",
-		     json_pack("{s:s}", "identifier", browser.hider));
+		chromium_tell("Page.removeScriptToEvaluateOnNewDocument",
+			      json_pack("{s:s}", "identifier", browser.hider));
 		browser.hider[0] = '\0';
 	} else {
-		json_t *added = ask("Page.addScriptToEvaluateOnNewDocument",
-				    json_pack("{s:s}", "source", hide));
+		json_t *added = chromium_ask("Page.addScriptToEvaluateOnNewDocument",
+					     json_pack("{s:s}", "source", hide));
 
-		snprintf(browser.hider, sizeof(browser.hider), "%s", text_of(added, "identifier"));
+		snprintf(browser.hider, sizeof(browser.hider), "%s",
+			 chromium_text(added, "identifier"));
 		json_decref(added);
 	}
 	browser_ask(paint ? "void (document.adoptedStyleSheets = [])" : hide);
@@ -705,24 +314,24 @@ void browser_paint(bool paint)
 
 void browser_size(int width, int height)
 {
-	tell("Emulation.setDeviceMetricsOverride",
-	     json_pack("{s:i, s:i, s:i, s:b}", "width", width, "height", height,
-		       "deviceScaleFactor", 1, "mobile", width < 600));
+	chromium_tell("Emulation.setDeviceMetricsOverride",
+		      json_pack("{s:i, s:i, s:i, s:b}", "width", width, "height", height,
+				"deviceScaleFactor", 1, "mobile", width < 600));
 }
 
 void browser_dark(bool dark)
 {
-	tell("Emulation.setEmulatedMedia",
-	     json_pack("{s:[{s:s, s:s}]}", "features", "name", "prefers-color-scheme", "value",
-		       dark ? "dark" : "light"));
+	chromium_tell("Emulation.setEmulatedMedia",
+		      json_pack("{s:[{s:s, s:s}]}", "features", "name", "prefers-color-scheme",
+				"value", dark ? "dark" : "light"));
 }
 
 static void save(const char *method, json_t *params, const char *path)
 {
 	browser_paint(true);
 
-	json_t *result = ask(method, params);
-	const char *text = text_of(result, "data");
+	json_t *result = chromium_ask(method, params);
+	const char *text = chromium_text(result, "data");
 	size_t n = strlen(text);
 	unsigned char *bytes = malloc(n + 1);
 	FILE *f = fopen(path, "we");
