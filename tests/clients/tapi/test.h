@@ -75,6 +75,8 @@ static inline void test_begin(void)
 	_setmode(_fileno(stdin), _O_BINARY);
 	if (!image || strncmp(image + sizeof(IMAGE_DOS_HEADER), "Wine ", 5) == 0)
 		test_abort("Rehome's tapi32.dll was not loaded");
+	fputs("(the runner must not mix this unfinished line with TAP) ", stderr);
+	fflush(stderr);
 	test_report(true, __LINE__, "Rehome's tapi32.dll was loaded");
 }
 
