@@ -502,8 +502,8 @@ int db_user_has_role(struct db *db, const struct db_user *user, const char *role
 		     struct db_error *err);
 /* Slow by intent (10 us to 100 ms by its cost): not on a thread that keeps links alive. */
 bool db_password_matches(const struct db_user *user, const char *password);
-/* A second password of the user, with which the applications of a running cluster log in to a
- * CTIManager. It is derived from the stored hash and the cluster's key (db_cluster.h), so it changes
+/* A second password of the user, with which the applications of a running cluster log in to its
+ * services. It is derived from the stored hash and the cluster's key (db_cluster.h), so it changes
  * with either. "" if the user has no password. */
 #define DB_SESSION_PASSWORD 33
 void db_session_password(struct db *db, const struct db_user *user, char text[DB_SESSION_PASSWORD]);

@@ -216,6 +216,10 @@ int db_explain(struct db *db, struct db_error *err, const char *doing,
 		}
 	}
 	n = strlen(err->text);
+	if (rc == SQLITE_INTERRUPT && db->verified.customized)
+		snprintf(err->text + n, sizeof(err->text) - n,
+			 "; check the triggers that were added to the database");
+	n = strlen(err->text);
 	if (n + 1 < sizeof(err->text))
 		memcpy(err->text + n, ".", 2);
 	return err->code;

@@ -112,6 +112,14 @@ static void real_address(sqlite3_context *context, int n, sqlite3_value **value)
 		sqlite3_result_value(context, value[0]);
 }
 
+void db_add_functions(struct db *db)
+{
+	sqlite3_create_function(db->sq, "small_letters", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC,
+				NULL, small_letters, NULL, NULL);
+	sqlite3_create_function(db->sq, "ifx_address", 1, SQLITE_UTF8, db, real_address, NULL,
+				NULL);
+}
+
 static int settings_common(struct db *db, const char *path, struct db_error *err)
 {
 	static const struct setting settings[] = {
@@ -122,10 +130,7 @@ static int settings_common(struct db *db, const char *path, struct db_error *err
 		{ "PRAGMA cache_size = -1024", "PRAGMA cache_size", "-1024" },
 	};
 
-	sqlite3_create_function(db->sq, "small_letters", 1, SQLITE_UTF8 | SQLITE_DETERMINISTIC,
-				NULL, small_letters, NULL, NULL);
-	sqlite3_create_function(db->sq, "ifx_address", 1, SQLITE_UTF8, db, real_address, NULL,
-				NULL);
+	db_add_functions(db);
 	/* Informix compares case in LIKE; this pragma has no value to read back. */
 	sqlite3_exec(db->sq, "PRAGMA case_sensitive_like = 1", NULL, NULL, NULL);
 	return apply(db, settings, sizeof(settings) / sizeof(settings[0]), path, err);
@@ -290,6 +295,8 @@ int db_check_content(struct db_query *q, const char *path, const struct db_schem
 {
 	int version;
 
+	if (!q->rc)
+		db_distrust(q->db->sq);
 	db_query_run(q, "BEGIN");
 	version = db_verify(q, path, schema);
 	db_query_run(q, "COMMIT");
@@ -301,12 +308,13 @@ int db_check_content(struct db_query *q, const char *path, const struct db_schem
 int db_connect_alone(struct db *db, const char *path, struct db_error *err)
 {
 	char whole[PATH_MAX], uri[3 * PATH_MAX + 20];
+	struct stat log;
 	size_t n;
 
 	if (!realpath(path, whole))
 		return DB_EREADONLY; /* as *err says */
 	snprintf(uri, sizeof(uri), "%s-wal", whole);
-	if (access(uri, F_OK) == 0)
+	if (stat(uri, &log) == 0 && log.st_size)
 		return DB_EREADONLY;
 	n = (size_t)sprintf(uri, "file:");
 	for (const char *c = whole; *c; c++)
@@ -316,19 +324,26 @@ int db_connect_alone(struct db *db, const char *path, struct db_error *err)
 	return connect_file(db, uri, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, err);
 }
 
+void db_move_to_image(struct db_query *q, unsigned char *image, size_t size, unsigned flags)
+{
+	const struct db_verified verified = q->db->verified;
+
+	db_close(&q->db);
+	q->rc = db_open_image(&q->db, image, size, flags, q->err);
+	if (q->rc)
+		return;
+	q->db->verified = verified;
+	db_distrust(q->db->sq);
+	db_watch_progress(q->db);
+}
+
 void db_move_to_memory(struct db_query *q, unsigned flags)
 {
 	size_t size;
 	unsigned char *image = db_image(q, &size);
-	struct db_verified verified;
 
-	if (!image)
-		return;
-	verified = q->db->verified;
-	db_close(&q->db);
-	q->rc = db_open_image(&q->db, image, size, flags, q->err);
-	if (!q->rc)
-		q->db->verified = verified;
+	if (image)
+		db_move_to_image(q, image, size, flags);
 }
 
 int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
@@ -343,12 +358,17 @@ int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
 		q->rc = connect_file(q->db, path,
 				     writes ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY, q->err);
 	version = db_check_content(q, path, schema);
-	if (q->rc == DB_EREADONLY && !writes) {
+	if ((q->rc == DB_EREADONLY || q->rc == DB_EACCESS) && q->db->sq && !writes) {
 		q->rc = db_connect_alone(q->db, path, q->err);
 		version = db_check_content(q, path, schema);
 	}
-	if (!q->rc)
-		q->rc = settings_file(q->db, path, mode, q->err);
+	if (q->rc)
+		return version;
+	db_file_remember(q->db);
+	q->rc = settings_file(q->db, path, mode, q->err);
+	/* The first read takes the shared lock, which the exclusive one in db_file_restore needs. */
+	if (q->db->file.was_rollback && db_query_int(q, "PRAGMA user_version"))
+		db_file_converted(q->db);
 	return version;
 }
 
@@ -395,6 +415,7 @@ void db_close(struct db **db)
 {
 	if (!*db)
 		return;
+	db_file_restore(*db);
 	for (int id = 0; id < DB_S_COUNT; id++)
 		sqlite3_finalize((*db)->stmts[id]);
 	sqlite3_close_v2((*db)->sq);
@@ -419,16 +440,10 @@ int db_limit_pages(struct db *db, int pages, struct db_error *err)
 	return q.rc;
 }
 
-static int stop(void *arg)
-{
-	(void)arg;
-	return 1;
-}
-
 void db_break(struct db *db, unsigned how)
 {
 	db->broken = how;
-	sqlite3_progress_handler(db->sq, how & DB_LOCKED ? 1 : 0, stop, NULL);
+	db_watch_progress(db);
 	db_limit_pages(db, how & DB_FULL ? 1 : 0, NULL); /* no more than there are */
 }
 
@@ -459,25 +474,31 @@ static int copy_memory(struct db *source, const char *path, const char *doing, s
 			 : copy_pages(db, source->sq, doing, err);
 
 	db_close(&db);
-	if (rc)
-		unlink(path);
 	return rc;
 }
 
-int db_copy_to(struct db *db, const char *path, struct db_error *err)
+/* Creates an empty file that only its owner can read, because a database holds password hashes. SQLite
+ * reports most failures better when it tries to open the path. */
+static int create_private(const char *path, struct db_error *err)
+{
+	const int fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+
+	if (fd < 0 && errno == EEXIST)
+		return db_error_set(err, DB_EEXISTS,
+				    "'%s' already exists; remove it or choose another path.", path);
+	if (fd < 0 && (errno == ENOSPC || errno == EDQUOT))
+		return db_error_set(err, DB_EFULL, "Cannot create '%s': the disk is full.", path);
+	if (fd >= 0)
+		close(fd);
+	return 0;
+}
+
+static int copy_file(struct db *db, const char *path, const char *doing, struct db_error *err)
 {
 	static const struct db_fact none[DB_FACTS_MAX];
 	sqlite3_stmt *stmt = NULL;
-	char doing[256];
 	int rc;
 
-	if (access(path, F_OK) == 0)
-		return db_error_set(err, DB_EEXISTS,
-				    "'%s' already exists; remove it or choose another path.", path);
-	snprintf(doing, sizeof(doing), "Copying the database to '%.200s'", path);
-	/* VACUUM is slower, but a file's pages would leave the copy in WAL mode. */
-	if (sqlite3_get_autocommit(db->sq) && pragma_is(db->sq, "PRAGMA journal_mode", "memory"))
-		return copy_memory(db, path, doing, err);
 	rc = sqlite3_prepare_v2(db->sq, "VACUUM INTO ?1", -1, &stmt, NULL);
 	if (!rc)
 		rc = sqlite3_bind_text(stmt, 1, path, -1, SQLITE_STATIC);
@@ -488,6 +509,23 @@ int db_copy_to(struct db *db, const char *path, struct db_error *err)
 	else
 		rc = 0;
 	sqlite3_finalize(stmt);
+	return rc;
+}
+
+int db_copy_to(struct db *db, const char *path, struct db_error *err)
+{
+	int rc = create_private(path, err);
+	char doing[256];
+
+	if (rc)
+		return rc;
+	snprintf(doing, sizeof(doing), "Copying the database to '%.200s'", path);
+	/* VACUUM is slower, but a file's pages would leave the copy in WAL mode. */
+	rc = sqlite3_get_autocommit(db->sq) && pragma_is(db->sq, "PRAGMA journal_mode", "memory")
+		     ? copy_memory(db, path, doing, err)
+		     : copy_file(db, path, doing, err);
+	if (rc)
+		unlink(path);
 	return rc;
 }
 
@@ -513,17 +551,11 @@ static int copy_fresh(struct db *db, const char *path, struct db_error *err)
 int db_create(struct db **out, const char *path, struct db_error *err)
 {
 	struct db *db;
-	int rc, fd;
+	int rc = create_private(path, err);
 
 	*out = NULL;
-	fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-	if (fd < 0 && errno == EEXIST)
-		return db_error_set(err, DB_EEXISTS,
-				    "'%s' already exists; remove it or choose another path.", path);
-	if (fd < 0 && (errno == ENOSPC || errno == EDQUOT))
-		return db_error_set(err, DB_EFULL, "Cannot create '%s': the disk is full.", path);
-	if (fd >= 0)
-		close(fd);
+	if (rc)
+		return rc;
 	db = db_new();
 	rc = connect_file(db, path, SQLITE_OPEN_READWRITE, err);
 	/* First the tables: else all of them would lie in the log before. */
@@ -533,7 +565,7 @@ int db_create(struct db **out, const char *path, struct db_error *err)
 		rc = settings_file(db, path, DB_READ_WRITE, err);
 	if (rc)
 		db_close(&db);
-	if (rc && fd >= 0)
+	if (rc)
 		unlink(path);
 	*out = db;
 	return rc;

@@ -8,8 +8,11 @@
 #include "common/db/db_cluster.h"
 #include "common/db/db_schema.h"
 #include "common/db/db_statements.h"
+#include "common/db/db_untrusted.h"
 
 #include <sqlite3.h>
+#include <sys/types.h>
+#include <time.h>
 
 #define DB_APPLICATION_ID  0x52656831 /* "Reh1" in the file's header */
 #define DB_UPGRADE_BUSY_MS 60000      /* how long to wait for another process's upgrade */
@@ -30,6 +33,16 @@ struct db_verified {
 	bool customized; /* the definitions differ from those of a new database */
 };
 
+/* The file of a connection from db_open(). */
+struct db_file {
+	dev_t device;
+	ino_t inode;
+	bool was_rollback;	   /* it was not in WAL mode, and may be written */
+	unsigned char header[100]; /* from that time */
+	bool converted;		   /* this connection has switched it to WAL mode */
+	struct timespec modified;  /* just after that */
+};
+
 struct db {
 	sqlite3 *sq;
 	sqlite3_stmt *stmts[DB_S_COUNT]; /* prepared at first use */
@@ -44,6 +57,8 @@ struct db {
 	struct db_cluster cluster;
 	struct db_load load;
 	struct db_verified verified;
+	struct db_work work;
+	struct db_file file;
 	sqlite3_file *image; /* of a database that was opened from an image in memory */
 	bool from_fresh;     /* from db_memory(), or a replica of such a database */
 	bool recycled;	     /* still has its old contents; db_clone() replaces them */

@@ -1,5 +1,6 @@
 /* Readers: configuration as the programs need it. */
 #include "common/base/discard.h"
+#include "common/base/node_name.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_private.h"
 
@@ -49,6 +50,15 @@ int db_nodes(struct db *db, struct db_node nodes[DB_NODES_MAX], struct db_error 
 		db_column(stmt, 0, nodes[n].name, sizeof(nodes[n].name));
 		nodes[n].node_id = sqlite3_column_int(stmt, 1);
 		nodes[n].services = (unsigned)sqlite3_column_int64(stmt, 2);
+		/* Both become parts of file names. A file need not satisfy its constraints. */
+		if (!node_name_valid(nodes[n].name) || nodes[n].node_id < 1 ||
+		    nodes[n].node_id > DB_NODES_MAX) {
+			sqlite3_reset(stmt);
+			return db_error_set(err, DB_ECORRUPT,
+					    "The database is damaged: node '%s' has an invalid "
+					    "name or number; restore it from a backup.",
+					    nodes[n].name);
+		}
 		n++;
 	}
 	return rc ? unreadable(db, err) : n;

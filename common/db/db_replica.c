@@ -131,8 +131,11 @@ int db_replica_new(struct db **out, struct db_origin *origin, const char *path,
 		open_in_file(&q, origin, path);
 	else if (!q.rc && !q.db)
 		open_in_memory(&q, origin);
-	if (q.db)
+	if (q.db) {
 		q.db->from_fresh = reusable;
+		q.db->verified.customized |= origin->db->verified.customized;
+		db_watch_progress(q.db);
+	}
 	/* The base is kept where users' queries do not list it. Clients of listChange keep their
 	 * position when the node catches up, so that log must not get IDs of its own. A
 	 * temporary trigger does not change the schema cookie. */

@@ -121,8 +121,7 @@ static void open_upgraded(struct db_query *q, const struct upgraded *u, unsigned
 	if (!image)
 		abort();
 	memcpy(image, u->after, u->after_size);
-	db_close(&q->db);
-	q->rc = db_open_image(&q->db, image, u->after_size, flags, q->err);
+	db_move_to_image(q, image, u->after_size, flags);
 }
 
 static void upgrade_copy(struct db_query *q, const char *path, unsigned flags)

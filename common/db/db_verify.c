@@ -159,10 +159,25 @@ static void compare_columns(struct comparison *c, const char *table)
 	}
 }
 
+/* Tables are exempt, because users add columns to them. */
+static void compare_text(struct comparison *c, const char *type, const char *name, const char *sql)
+{
+	char *text = db_query_join(c->file, "",
+				   "SELECT sql FROM sqlite_schema WHERE type = %Q AND name = %Q",
+				   type, name);
+
+	if (!c->file->rc && hash_sql(1, text ? text : "") != hash_sql(1, sql))
+		c->file->rc = db_error_set(c->file->err, DB_ECORRUPT,
+					   "Database '%.300s' has a changed definition of %s '%s'; "
+					   "restore it from a backup.",
+					   c->path, type, name);
+	sqlite3_free(text);
+}
+
 static void compare_objects(struct comparison *c)
 {
 	/* Tables come first, because a dropped table takes its indexes and triggers with it. */
-	sqlite3_stmt *objects = db_query_rows(&c->reference, "SELECT type, name" OBJECTS
+	sqlite3_stmt *objects = db_query_rows(&c->reference, "SELECT type, name, sql" OBJECTS
 							     " ORDER BY type <> 'table', name");
 
 	while (db_query_next(&c->reference, objects)) {
@@ -174,6 +189,8 @@ static void compare_objects(struct comparison *c)
 			missing(c, type, name, NULL);
 		else if (!strcmp(type, "table"))
 			compare_columns(c, name);
+		else
+			compare_text(c, type, name, db_query_text(objects, 2));
 	}
 }
 
@@ -252,8 +269,10 @@ static void check_complete(struct db_query *q, const char *path, const struct db
 		now.customized = sums.added_definitions;
 	else if (sums.all != version->fingerprint)
 		now.customized = compare(q, path, schema, sums.definitions);
-	if (!q->rc)
-		*last = now;
+	if (q->rc)
+		return;
+	*last = now;
+	db_watch_progress(q->db);
 }
 
 /* SQLite reports missing pages as unspecified damage, and pads a partial last page with zeros.

@@ -1,5 +1,6 @@
 #include "common/sql/sql.h"
 #include "common/db/db.h"
+#include "common/db/db_untrusted.h"
 #include "common/sql/sql_function.h"
 #include "common/sql/sql_parser.h"
 #include "common/sql/sql_run.h"
@@ -101,7 +102,7 @@ void sql_restore_connection(struct db *db, const struct sql_limits *before)
 {
 	sqlite3 *sq = db_sqlite(db);
 
-	sqlite3_progress_handler(sq, 0, NULL, NULL);
+	db_watch_progress(db);
 	sqlite3_set_authorizer(sq, NULL, NULL);
 	for (size_t i = 0; i < BOUNDS; i++)
 		sqlite3_limit(sq, bounds[i].what, before->values[i]);

@@ -7,6 +7,7 @@
 
 #include "common/db/db_cache.h"
 #include "common/db/db_cluster.h"
+#include "common/db/db_file.h"
 #include "common/db/db_replica.h"
 #include "common/msg/messages.h"
 #include "sdl/real.h"
@@ -130,7 +131,8 @@ static void *select_database(void *arg, void *resource)
 	struct db *db, *old = resource;
 
 	sdl_database_file(place->path, place->node, file);
-	if (!strcmp(file, place->file) || open_file(&db, place, NULL))
+	if ((!strcmp(file, place->file) && !db_is_replaced(old, file)) ||
+	    open_file(&db, place, NULL))
 		return resource;
 	sdl_database_switch(place, db);
 	db_break(db, db_broken(old));

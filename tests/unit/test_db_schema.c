@@ -1,4 +1,7 @@
 /* Schema versions never change, and a database that lacks a part of its version is refused. */
+#include "common/db/db_replica.h"
+#include "common/db/db_snapshot.h"
+#include "common/db/db_untrusted.h"
 #include "common/db/db_schema.h"
 #include "tests/lib/db_fixture.h"
 #include "tests/lib/suite.h"
@@ -119,6 +122,11 @@ START_TEST(an_incomplete_database_is_refused_with_the_missing_part)
 		{ "DROP TRIGGER change_device_update", "trigger 'change_device_update'" },
 		{ "DROP VIEW rehomeplace", "view 'rehomeplace'" },
 		{ "DROP INDEX RH_DEVICE_TAKEN", "index 'RH_DEVICE_TAKEN'" },
+		{ "DROP VIEW rehomeplace; CREATE VIEW rehomeplace AS SELECT 1",
+		  "changed definition of view 'rehomeplace'" },
+		{ "DROP TRIGGER change_device_update; CREATE TRIGGER change_device_update"
+		  " AFTER UPDATE ON device BEGIN SELECT 1; END",
+		  "changed definition of trigger" },
 		{ "DELETE FROM typemodel WHERE enum = 7", "row 'Cisco 7960' of table typemodel" },
 		{ "DELETE FROM securityprofile", "of table securityprofile" },
 		{ "UPDATE processnode SET name = 'x' WHERE nodeid = 1;"
@@ -172,6 +180,62 @@ START_TEST(additions_and_deleted_unused_rows_are_accepted)
 }
 END_TEST
 
+static void assert_stopped(void)
+{
+	ck_assert_int_eq(db_add_partition(db, "P", &err), DB_ELIMIT);
+	SAYS("check the triggers");
+}
+
+/* The pragma starts a nested statement for each row, which must not renew the limit. */
+START_TEST(an_endless_trigger_is_stopped_in_the_file_and_in_its_copies)
+{
+	const int limit_ms = db_statement_limit_ms;
+	struct db_origin origin = { 0 };
+
+	db_fixture_edit(path,
+			"CREATE TRIGGER mine AFTER INSERT ON routepartition BEGIN"
+			" SELECT count(*) FROM (WITH RECURSIVE c(x) AS (SELECT 'srst' UNION ALL"
+			" SELECT x FROM c) SELECT x FROM c), pragma_table_info(x); END");
+	for (int i = 0; i < 3; i++) { /* the second copy comes from the cache of upgrades */
+		db_statement_limit_ms = limit_ms;
+		OK(i < 2 ? db_open_scratch(&db, path, &err)
+			 : db_open(&db, path, DB_READ_WRITE, &err));
+		db_statement_limit_ms = 20;
+		assert_stopped();
+		db_statement_limit_ms = limit_ms;
+		origin.db = db;
+		OK(db_replica_new(&db, &origin, NULL, &err));
+		db_break(db, DB_LOCKED);
+		db_break(db, 0);
+		db_statement_limit_ms = 20;
+		assert_stopped();
+		db_close(&db);
+		db_origin_release(&origin);
+		db_close(&origin.db);
+	}
+	db_statement_limit_ms = limit_ms;
+}
+END_TEST
+
+START_TEST(a_node_that_violates_its_constraints_is_refused)
+{
+	static const char *const edits[] = {
+		"UPDATE processnode SET name = '../x' WHERE nodeid = 2",
+		"UPDATE callmanager SET ctiid = -5 WHERE ctiid = 1",
+	};
+	struct db_node nodes[DB_NODES_MAX];
+	char sql[200];
+
+	for (size_t i = 0; i < COUNT(edits); i++) {
+		snprintf(sql, sizeof(sql), "PRAGMA ignore_check_constraints = 1; %s", edits[i]);
+		OK(db_open_scratch(&db, path, &err));
+		ck_assert_int_eq(sqlite3_exec(db_sqlite(db), sql, NULL, NULL, NULL), 0);
+		ck_assert_int_eq(db_nodes(db, nodes, &err), DB_ECORRUPT);
+		db_close(&db);
+	}
+}
+END_TEST
+
 #define CASE(t) SUITE_CASE_WITH(t, set_up, db_fixture_folder_down)
 
 int main(int argc, char **argv)
@@ -186,6 +250,8 @@ int main(int argc, char **argv)
 		CASE(a_truncated_database_is_refused),
 		CASE(an_unsupported_version_is_refused),
 		CASE(additions_and_deleted_unused_rows_are_accepted),
+		CASE(an_endless_trigger_is_stopped_in_the_file_and_in_its_copies),
+		CASE(a_node_that_violates_its_constraints_is_refused),
 	};
 
 	return suite_main(argc, argv, "unit/test_db_schema", cases,

@@ -183,7 +183,6 @@ static int publish(struct db *memory, const char *path, struct db_error *e)
 {
 	struct draft draft;
 	struct sim_error err;
-	struct db *db = NULL;
 	int rc;
 
 	if (sim_output_prepare(path, &err) < 0)
@@ -192,9 +191,6 @@ static int publish(struct db *memory, const char *path, struct db_error *e)
 		return db_error_set(e, DB_EIO, "Cannot create '%.300s': %s.", path,
 				    strerror(errno));
 	rc = db_copy_to(memory, draft.path, e);
-	if (!rc)
-		rc = db_open(&db, draft.path, DB_READ_WRITE, e); /* sets the journal mode */
-	db_close(&db);
 	if (!rc)
 		remove_orphans(path);
 	if (!rc && renameat2(AT_FDCWD, draft.path, AT_FDCWD, path, RENAME_NOREPLACE) < 0 &&

@@ -1,0 +1,93 @@
+#include "common/db/db_file.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#include "common/db/db_open.h"
+
+enum { WRITE_VERSION = 18, ROLLBACK_JOURNAL = 1 }; /* an offset in the header, and its value */
+
+/* Closing another descriptor of the file would release SQLite's locks. */
+static sqlite3_file *file_of(struct db *db)
+{
+	sqlite3_file *file = NULL;
+
+	sqlite3_file_control(db->sq, "main", SQLITE_FCNTL_FILE_POINTER, (void *)&file);
+	return file;
+}
+
+void db_file_remember(struct db *db)
+{
+	sqlite3_file *file = file_of(db);
+	struct db_file *f = &db->file;
+	struct stat st = { 0 };
+
+	stat(sqlite3_db_filename(db->sq, "main"), &st);
+	f->device = st.st_dev;
+	f->inode = st.st_ino;
+	f->was_rollback = !sqlite3_db_readonly(db->sq, "main") &&
+			  !file->pMethods->xRead(file, f->header, sizeof(f->header), 0) &&
+			  f->header[WRITE_VERSION] == ROLLBACK_JOURNAL;
+}
+
+void db_file_converted(struct db *db)
+{
+	struct stat st;
+
+	db->file.converted =
+		db->file.was_rollback && !stat(sqlite3_db_filename(db->sq, "main"), &st);
+	if (db->file.converted)
+		db->file.modified = st.st_mtim;
+}
+
+static bool is_unchanged(struct db *db)
+{
+	const char *name = sqlite3_db_filename(db->sq, "main");
+	struct stat file, log;
+
+	return (stat(sqlite3_filename_wal(name), &log) || !log.st_size) && !stat(name, &file) &&
+	       file.st_ino == db->file.inode && file.st_mtim.tv_sec == db->file.modified.tv_sec &&
+	       file.st_mtim.tv_nsec == db->file.modified.tv_nsec;
+}
+
+/* Every connection in WAL mode holds a shared lock, so the exclusive one proves that there is no other.
+ * SQLite takes the same lock to delete the log when it closes. */
+void db_file_restore(struct db *db)
+{
+	/* The format versions, the change counter, and its copy with SQLite's version. */
+	static const int fields[][2] = { { WRITE_VERSION, 2 }, { 24, 4 }, { 92, 8 } };
+	sqlite3_file *file = db->file.converted ? file_of(db) : NULL;
+	unsigned char header[sizeof(db->file.header)];
+
+	if (!file || file->pMethods->xLock(file, SQLITE_LOCK_EXCLUSIVE) || !is_unchanged(db) ||
+	    file->pMethods->xRead(file, header, sizeof(header), 0))
+		return;
+	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++)
+		memcpy(header + fields[i][0], db->file.header + fields[i][0], (size_t)fields[i][1]);
+	file->pMethods->xWrite(file, header, sizeof(header), 0);
+}
+
+bool db_is_replaced(struct db *db, const char *path)
+{
+	struct stat st;
+
+	return db->file.inode && lstat(path, &st) == 0 && S_ISREG(st.st_mode) &&
+	       (st.st_ino != db->file.inode || st.st_dev != db->file.device);
+}
+
+int db_reopen(struct db *db, const char *path, struct db_error *err)
+{
+	struct db *other, old = *db;
+	const int rc = db_open(&other, path, DB_READ_WRITE, err);
+
+	if (rc)
+		return rc;
+	*db = *other;
+	*other = old;
+	db->cluster = old.cluster;
+	db->released_wording = old.released_wording;
+	db_add_functions(db);
+	db_break(db, old.broken);
+	db_close(&other);
+	return 0;
+}
