@@ -15,7 +15,7 @@
 static int store_config(struct admin *a, struct admin_object *o, const char *config,
 			struct db_error *err)
 {
-	char path[SIM_APP_PATH], *text = NULL;
+	char path[SIM_APP_PATH], whole[SIM_APP_PATH], *text = NULL;
 	struct sim_error why;
 	int rc;
 
@@ -29,8 +29,8 @@ static int store_config(struct admin *a, struct admin_object *o, const char *con
 		text = sim_app_file_find(config, path, &why);
 		if (!text)
 			return db_error_set(err, DB_EINPUT, "%.550s.", why.text);
-		if (sim_place_absolute(path, sizeof(path), config))
-			config = path;
+		if (sim_place_absolute(whole, sizeof(whole), path))
+			config = whole;
 	}
 	rc = admin_run(a, o, "Changing",
 		       "UPDATE rehomeapplication SET config = ?2, configtext = ?3 WHERE pkid = ?1",

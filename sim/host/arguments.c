@@ -108,6 +108,8 @@ static void add_app(const struct sim_host *host, struct arguments *a, const stru
 		add_file(host, a, app, "config", app->config);
 	if (app->shipped && *sim_app_settings_folder(app->shipped, app->settings))
 		add(a, "--config-dir=%s", sim_app_settings_folder(app->shipped, app->settings));
+	if (app->gate)
+		add(a, "--gate=%s", app->gate);
 	if (app->clock)
 		add(a, "--clock=%s", app->clock);
 	if (app->key)

@@ -90,9 +90,20 @@ const char *sim_host_app_device(struct sim_host *host, const struct sim_program 
 
 static int read_kind(const struct sim_app_spec *spec, struct sim_app *app, struct sim_error *err)
 {
+	const struct sim_gate *before = sim_gate_set(spec->gate ? spec->gate : sim_gate());
 	struct sim_app_setup setup;
+	char key[PATH_MAX];
 	int result = sim_app_spec_read(spec, &setup, err);
 
+	if (!result && spec->key && strchr(spec->key, '/')) {
+		result = sim_gate_read(key, spec->key, err);
+		app->key = result ? NULL : checked_strdup(key);
+	} else if (spec->key) {
+		app->key = checked_strdup(spec->key);
+	}
+	if (setup.memory && sim_gate())
+		app->gate = sim_memory_text(setup.memory, sim_gate()->folder);
+	sim_gate_set(before);
 	app->kind = setup.kind;
 	app->shipped = setup.shipped;
 	app->memory = setup.memory;
@@ -171,7 +182,6 @@ static int app_make(struct sim_host *host, const struct sim_app_spec *spec, stru
 	app->password = checked_strdup(password ? password : "");
 	app->name = checked_strdup(spec->name);
 	app->instance = checked_strdup(spec->instance ? spec->instance : spec->name);
-	app->key = spec->key ? checked_strdup(spec->key) : NULL;
 	app->heartbeat_s = spec->heartbeat_s;
 	app->extended = spec->extended;
 	app->callbacks = spec->callbacks;

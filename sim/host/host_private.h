@@ -73,7 +73,8 @@ struct sim_app {
 	char *user;
 	char *password;
 	char *instance;
-	char *key; /* NULL = in the clear */
+	char *key;	  /* NULL = in the clear */
+	const char *gate; /* the only folder that its configuration may read, or NULL */
 	uint8_t ctimanagers[10];
 	size_t ctimanagers_n;
 	int heartbeat_s;

@@ -202,10 +202,12 @@ void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec)
 	const unsigned kinds = NAME_DEVICE | NAME_NUMBER | NAME_PARTITION | NAME_USER;
 	char path[SIM_APP_PATH];
 	struct sim_error unread;
+	const struct sim_gate *before = sim_gate_set(spec->gate ? spec->gate : sim_gate());
 	char *config = spec->config && !spec->config_text
 			       ? sim_app_file_find(spec->config, path, &unread)
 			       : NULL;
 
+	sim_gate_set(before);
 	names_introduce(e, NAME_USER, spec->user);
 	names_introduce_words(e, kinds, config ? config : spec->config_text);
 	free(config);

@@ -165,7 +165,17 @@ static void cluster_options(lua_State *L, struct engine *e)
 /* A name, a path, or the text of a topology itself. */
 static int load_topology(struct engine *e, const char *name)
 {
-	if (strncmp(name + sim_blank_span(name), "return", 6) != 0 || sim_is_database(name)) {
+	char path[PATH_MAX];
+
+	if (strncmp(name + sim_blank_span(name), "return", 6) != 0 ||
+	    (!sim_gate() && sim_is_database(name))) {
+		/* That of --topology is the user's own choice. */
+		if (name != e->run->options.topology &&
+		    (strpbrk(name, "/.") || sim_is_database(name))) {
+			if (sim_gate_read(path, name, &e->err) < 0)
+				return -1;
+			name = path;
+		}
 		e->on_database = sim_topology_names_database(name);
 		return sim_topology_open(&e->topology, name, &e->err);
 	}

@@ -5,6 +5,7 @@
 #include <lua.h>
 
 #include "common/base/prng.h"
+#include "sim/base/gate.h"
 #include "sim/base/nearest.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -52,10 +53,13 @@ struct engine {
 	enum engine_mode mode;
 	struct sim_run *run;
 	const char *path;
-	char chunk[50];	    /* what Lua calls it in its errors, which have no room for a path */
-	const char *source; /* the file's text while it runs */
-	char *text;	    /* the same, kept for the bundle */
-	bool bundle;	    /* it leaves one */
+	char chunk[50];	      /* what Lua calls it in its errors, which have no room for a path */
+	const char *source;   /* the file's text while it runs */
+	char *text;	      /* the same, kept for the bundle */
+	bool bundle;	      /* it leaves one */
+	struct sim_gate gate; /* of a lesson */
+	char folder[PATH_MAX];
+	const struct sim_gate *outer_gate;
 	lua_State *L;
 	struct prng random; /* math.random */
 
@@ -252,6 +256,8 @@ void engine_add_app(lua_State *L, const char *name);
 int engine_wait_app(lua_State *L, const struct sim_program *program);
 int engine_attach(lua_State *L); /* attach.c */
 int engine_beside(lua_State *L);
+/* Limits access to files if the scenario is known to be a lesson. */
+void engine_gate(struct engine *e);
 /* Introduces the names that an application will use (names.h). */
 void engine_introduce_app(struct engine *e, const struct sim_app_spec *spec);
 void engine_check_options(lua_State *L, int options, const char *const *known);

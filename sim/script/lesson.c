@@ -38,7 +38,8 @@ static int do_lesson(lua_State *L)
 		engine_raise(
 			L, SIM_USAGE,
 			"write lesson { title = \"...\", clause = \"CMF-01\", text = \"...\" }");
-	e->run->checks = true;
+	e->run->checks = e->run->is_lesson = true;
+	engine_gate(e);
 	if (t)
 		t->begin(t->arg, &lesson, e->mode == ENGINE_CHECK);
 	return 0;
@@ -120,6 +121,7 @@ static size_t pose(struct engine *e, const struct sim_question *q, size_t *chose
 {
 	const struct sim_lesson_taker *t = e->run->options.lesson;
 
+	e->run->is_lesson = true;
 	if (e->mode == ENGINE_CHECK) {
 		e->run->questions_total += q->kind != SIM_SETTING;
 		e->run->challenge = e->run->challenge || q->kind == SIM_GOAL;

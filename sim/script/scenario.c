@@ -135,6 +135,16 @@ static int execute(struct engine *e)
 	return e->fatal ? -1 : 0;
 }
 
+void engine_gate(struct engine *e)
+{
+	const struct sim_lesson_taker *taker = e->run->options.lesson;
+
+	if (!e->run->is_lesson && (!taker || taker->plays_scenarios))
+		return;
+	e->gate = (struct sim_gate){ sim_gate_folder(e->folder, e->path), e->run->bundle };
+	sim_gate_set(&e->gate);
+}
+
 static void engine_begin(struct engine *e, struct sim_run *run, enum engine_mode mode)
 {
 	const char *slash = strrchr(run->path, '/');
@@ -147,6 +157,8 @@ static void engine_begin(struct engine *e, struct sim_run *run, enum engine_mode
 	snprintf(e->chunk, sizeof(e->chunk), "%.49s", slash ? slash + 1 : run->path);
 	e->dir.lock = e->dir.number = -1;
 	prng_key(&e->random, run->options.seed, "scenario", "math.random");
+	e->outer_gate = sim_gate();
+	engine_gate(e);
 }
 
 /* A program can still fail while it shuts down; the report must then say so. */
@@ -191,6 +203,7 @@ static void engine_end(struct engine *e)
 	free(e->lines);
 	names_free(e);
 	actions_destroy(&e->actions);
+	sim_gate_set(e->outer_gate);
 }
 
 static void forget_told(struct sim_told **list, size_t *n)

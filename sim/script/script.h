@@ -51,6 +51,7 @@ struct sim_lesson_taker {
 	void (*reveal)(void *arg, size_t question, const char *const *answer, size_t n,
 		       const char *why);
 	void *arg;
+	bool plays_scenarios; /* a file that is not a lesson keeps its access to files */
 };
 
 struct sim_run_options {
@@ -146,6 +147,7 @@ struct sim_run {
 	bool spawns;	     /* it starts programs of this machine, and is for the real host */
 	bool attaches;	     /* among them is a remote application */
 	bool asserts;	     /* it has verdicts of its own, by assert() or c:rest() */
+	bool is_lesson;	     /* it has called lesson{} or asked a question */
 	bool checks;	     /* it can fail by error() or c:rest(), or is a lesson */
 	bool is_data;	     /* the file only returns a table, so it cannot be run */
 	uint64_t loop_steps; /* that the check pass needed; see loops.h */

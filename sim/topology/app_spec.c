@@ -126,5 +126,6 @@ void sim_app_spec_of(const struct sim_application *app, struct sim_app_spec *spe
 				       .config = app->config,
 				       .config_text = app->config_text,
 				       .clock = app->clock,
-				       .key = app->key };
+				       .key = app->key,
+				       .gate = app->gate };
 }

@@ -6,6 +6,7 @@
 #include <stddef.h>
 
 #include "sim/base/error.h"
+#include "sim/base/gate.h"
 
 struct sim_app_spec {
 	const char *name;		/* "ivr": the program is app:ivr */
@@ -23,7 +24,8 @@ struct sim_app_spec {
 	/* "JTAPI", "TAPI", "DIRECT" (MGR-11): an application that does what verbs tell it; or one that ships
 	 * with the cluster (sim/apps/framework/kind.h): "autoattendant" ... NULL = JTAPI. */
 	const char *kind;
-	const char *config;	 /* of a kind that ships: sim_app_file_find; NULL = none */
+	const char *config;	     /* of a kind that ships: sim_app_file_find; NULL = none */
+	const struct sim_gate *gate; /* for its files; NULL = that of the thread */
 	const char *config_text; /* replaces the contents of the file that config names; or NULL */
 	const char
 		*clock; /* what time it is there when it starts: "Sun 03:00"; NULL = the host's */

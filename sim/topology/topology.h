@@ -17,6 +17,7 @@
 
 #include "common/base/phone_model.h"
 #include "sim/base/error.h"
+#include "sim/base/gate.h"
 
 struct db;
 struct db_gateway;
@@ -156,6 +157,7 @@ struct sim_application { /* one that starts with the cluster */
 	const char *config_text; /* of a path: the copy in a database, or NULL */
 	const char *clock;
 	const char *key;
+	const struct sim_gate *gate; /* as in struct sim_app_spec */
 };
 
 struct sim_parameter {
@@ -169,7 +171,8 @@ struct sim_topology {
 	bool realistic;	   /* parameters start from common/base/param_realistic.def */
 	const char *path;  /* NULL = generated */
 	bool from_database;
-	const char *source; /* the text of the file, for the bundle; NULL = generated */
+	const struct sim_gate *gate; /* for the applications that it stores, if it is one */
+	const char *source;	     /* the text of the file, for the bundle; NULL = generated */
 	struct sim_node *nodes;
 	size_t nodes_n;
 	struct sim_group *groups;

@@ -100,7 +100,7 @@ void sim_topology_anchor_configs(struct sim_topology *topology)
 	for (size_t i = 0; i < topology->apps_n; i++) {
 		struct sim_application *a = &topology->apps[i];
 
-		if (a->config && sim_app_config_is_path(a->config) &&
+		if (!a->gate && a->config && sim_app_config_is_path(a->config) &&
 		    sim_place_absolute(path, sizeof(path), a->config))
 			a->config = sim_topology_text(topology, path);
 	}

@@ -327,7 +327,7 @@ static int fill_app(const struct sim_topology *t, const struct sim_application *
 		.autostart = true,
 		.ctimanagers_n = a->ctimanagers_n,
 	};
-	char path[SIM_APP_PATH], *text = NULL;
+	char path[SIM_APP_PATH], whole[SIM_APP_PATH], *text = NULL;
 	int rc;
 
 	memcpy((void *)row.ctimanagers, (const void *)a->ctimanagers,
@@ -337,8 +337,8 @@ static int fill_app(const struct sim_topology *t, const struct sim_application *
 		if (!text)
 			return db_error_set(e, DB_EINPUT, "application %s: %.400s", a->name,
 					    err.text);
-		if (sim_place_absolute(path, sizeof(path), a->config))
-			row.config = path;
+		if (sim_place_absolute(whole, sizeof(whole), path))
+			row.config = whole;
 	}
 	rc = db_add_application(db, &row, e);
 	free(text);

@@ -218,6 +218,7 @@ static int read_app(void *arg, const struct db_application *a)
 		.config_text = topology_kept(t, a->config_text),
 		.clock = topology_kept(t, a->clock),
 		.key = topology_kept(t, a->key),
+		.gate = t->gate,
 	};
 	return 0;
 }
@@ -253,6 +254,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 {
 	struct sim_reading r = { .err = err };
 	struct db_error e = { 0 };
+	struct sim_gate *gate;
+	char folder[PATH_MAX];
 	int result = 0;
 
 	*topology = NULL;
@@ -264,6 +267,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 	r.t->path = kept(&r, path);
 	r.t->name = r.t->path;
 	r.t->from_database = true;
+	r.t->gate = gate = sim_topology_alloc(r.t, sizeof(*gate));
+	gate->folder = kept(&r, sim_gate_folder(folder, path));
 	result = sim_reading_nodes(&r);
 	if (result == 0)
 		result = sim_fail(

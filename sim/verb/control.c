@@ -300,7 +300,8 @@ void sim_control_serve(int listening, struct sim_host *host, bool *down)
 static json_t *argument(const struct sim_arg *arg, const char *text)
 {
 	char path[PATH_MAX];
-	const bool file = arg->type == SIM_ARG_FILE && sim_place_absolute(path, sizeof(path), text);
+	const bool file =
+		sim_arg_is_path(arg, text) && sim_place_absolute(path, sizeof(path), text);
 
 	return json_string(file ? path : text);
 }

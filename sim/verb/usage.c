@@ -36,6 +36,7 @@ static const char *value_name(const struct sim_arg *option)
 	case SIM_ARG_NODES:
 		return "nodes";
 	case SIM_ARG_FILE:
+	case SIM_ARG_NEW_FILE:
 		return "file";
 	case SIM_ARG_DIRECTORY:
 		return "dir";

@@ -61,6 +61,8 @@ enum sim_arg_type {
 	SIM_ARG_MUTANTS, /* several, with commas */
 	SIM_ARG_TEXT,
 	SIM_ARG_FILE,
+	SIM_ARG_NEW_FILE,     /* one that a command in a scenario writes */
+	SIM_ARG_NAME_OR_FILE, /* a file if it has a slash or ends in .lua */
 	SIM_ARG_DIRECTORY,
 	SIM_ARG_COUNT,	 /* whole number, 0 or more */
 	SIM_ARG_ORDINAL, /* which of several: 1 = the first, up to 1,000,000 */
@@ -164,6 +166,8 @@ int sim_verb_check(const struct sim_verb *verb, const char *const *args,
 		   struct sim_error *err);
 /* In place of a value that is not known before the run: any will do. */
 #define SIM_VALUE_ANY "\x01"
+/* Whether the value of the argument names a file or a directory. */
+bool sim_arg_is_path(const struct sim_arg *arg, const char *text);
 /* One argument alone. */
 int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_topology *topology,
 		  bool (*app_known)(void *arg, const char *name), void *app_arg,

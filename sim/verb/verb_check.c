@@ -7,6 +7,7 @@
 
 #include "common/base/e164.h"
 #include "common/msg/messages.h"
+#include "sim/apps/framework/kind.h"
 #include "sim/base/spelling.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/site.h"
@@ -102,6 +103,13 @@ static int fault_check(const char *text, const struct sim_topology *topology,
 	if (sim_words_parse(&words, text, err) < 0)
 		return -1;
 	return sim_verb_check(words.verb, words.args, topology, app_known, app_arg, err);
+}
+
+bool sim_arg_is_path(const struct sim_arg *arg, const char *text)
+{
+	return arg->type == SIM_ARG_FILE || arg->type == SIM_ARG_NEW_FILE ||
+	       arg->type == SIM_ARG_DIRECTORY ||
+	       (arg->type == SIM_ARG_NAME_OR_FILE && sim_app_config_is_path(text));
 }
 
 int sim_arg_check(const struct sim_arg *arg, const char *text, const struct sim_topology *topology,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/e164.h"
 #include "common/db/db.h"
@@ -14,6 +15,7 @@
 #include "common/rtp/tone.h"
 #include "sdl/view/fields.h"
 #include "sdl/view/text.h"
+#include "sim/base/gate.h"
 #include "sim/base/places.h"
 #include "sim/state/door.h"
 #include "sim/host/fault/replication.h"
@@ -618,6 +620,33 @@ bool sim_verb_has_effect(const struct sim_verb *verb)
 	       verb->run == sim_do_rest || sim_verb_fault(verb);
 }
 
+/* Runs the command with the paths that the gate allows. */
+static int run_gated(struct sim_call *call)
+{
+	const char *given[SIM_ARGS_MAX];
+	char *own[SIM_ARGS_MAX] = { 0 };
+	int result = 0;
+
+	memcpy(given, call->args, sizeof(given));
+	for (unsigned i = 0; sim_gate() && !result && i < sim_verb_args(call->verb); i++) {
+		const struct sim_arg *arg = &call->verb->args[i];
+
+		if (!given[i] || !sim_arg_is_path(arg, given[i]))
+			continue;
+		own[i] = checked_calloc(1, PATH_MAX);
+		result = (arg->type == SIM_ARG_NEW_FILE ? sim_gate_write : sim_gate_read)(
+			own[i], given[i], call->err);
+		call->args[i] = *own[i] ? own[i] : NULL;
+	}
+	if (!result)
+		result = run_tracked(call);
+	for (unsigned i = 0; i < SIM_ARGS_MAX; i++) {
+		call->args[i] = own[i] ? given[i] : call->args[i];
+		free(own[i]);
+	}
+	return result;
+}
+
 int sim_verb_run(struct sim_call *call)
 {
 	const struct sim_topology *t = sim_host_options(call->host)->topology;
@@ -633,7 +662,7 @@ int sim_verb_run(struct sim_call *call)
 		add_hint(call);
 		return -1;
 	}
-	result = run_tracked(call);
+	result = run_gated(call);
 	if (result == 0)
 		result = sim_host_replicate(call->host, call->err);
 	if (result < 0)

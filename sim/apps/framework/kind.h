@@ -136,6 +136,8 @@ const void *sim_app_settings(const struct sim_app_kind *kind, struct sim_memory 
 /* For a kind's read: the absolute path of the sound file that the key names, or NULL if it is absent.
  * Stops unless the file can be played. */
 const char *sim_app_read_sound(struct sim_data *d, const char *what, const char *key);
+/* Likewise for a built-in name, which has no slash or dot, or a path. *gated: see sim/base/gate.h. */
+const char *sim_app_read_source(struct sim_data *d, const char *what, const char *key, bool *gated);
 /* The folder that relative paths in the settings were resolved against; "" if there are none. */
 const char *sim_app_settings_folder(const struct sim_app_kind *kind, const void *settings);
 /* The text that `config` means: itself ("return { ... }"), sim/applications/NAME.lua from the working

@@ -10,16 +10,18 @@
 #include "sim/apps/framework/app.h"
 #include "sim/apps/framework/frame.h"
 #include "sim/apps/framework/keep.h"
+#include "sim/base/gate.h"
 
 struct arguments {
 	const char *config;
 	const char *clock;
 	const char *keep;
 	const char *folder;
+	struct sim_gate gate;
 	char set[4000]; /* "return { ... }" of --set */
 };
 
-enum { KEY_CONFIG = 0x400, KEY_CLOCK, KEY_SET, KEY_KEEP, KEY_FOLDER };
+enum { KEY_CONFIG = 0x400, KEY_CLOCK, KEY_SET, KEY_KEEP, KEY_FOLDER, KEY_GATE };
 
 /* KEY=VALUE becomes a field; a number stays one. */
 static void add_field(struct arguments *a, struct argp_state *state, const char *text)
@@ -46,6 +48,9 @@ static error_t parse(int key, char *arg, struct argp_state *state)
 		break;
 	case KEY_FOLDER:
 		a->folder = arg;
+		break;
+	case KEY_GATE:
+		a->gate.folder = arg;
 		break;
 	case KEY_KEEP:
 		a->keep = arg;
@@ -80,6 +85,7 @@ static const struct argp_option options[] = {
 	{ "config-dir", KEY_FOLDER, "DIR", 0,
 	  "Directory of the sound files that the configuration names (default: that of --config)",
 	  0 },
+	{ "gate", KEY_GATE, "DIR", OPTION_HIDDEN, NULL, 0 }, /* from the supervisor; see gate.h */
 	{ "set", KEY_SET, "KEY=VALUE", 0,
 	  "Set a configuration field instead of using --config; may be repeated", 0 },
 	{ "clock", KEY_CLOCK, "TIME", 0,
@@ -119,8 +125,10 @@ static const void *read_config(const struct sim_app_kind *kind, const struct arg
 	char path[SIM_APP_PATH];
 	char *text = sim_app_file_find(config, path, err);
 	struct sim_app_file file = { .name = path, .text = text, .folder = a->folder };
+	const struct sim_gate *before = sim_gate_set(a->gate.folder ? &a->gate : NULL);
 	const void *settings = text ? sim_app_settings(kind, memory, &file, err) : NULL;
 
+	sim_gate_set(before);
 	free(text);
 	return settings;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/apps/framework/kind.h"
+#include "sim/base/gate.h"
 #include "sim/base/nearest.h"
 #include "sim/base/places.h"
 #include "sim/media/wav.h"
@@ -29,8 +30,11 @@ static const char *find_folder(struct reading *r)
 {
 	char *folder = (char *)r->settings + r->kind->settings_size;
 
+	/* A database may come from a machine with other folders. */
+	if (r->file->folder && !realpath(r->file->folder, folder))
+		return sim_gate() ? realpath(sim_gate()->folder, folder) : NULL;
 	if (r->file->folder)
-		return realpath(r->file->folder, folder);
+		return folder;
 	if (!strcmp(r->file->name, INLINE_NAME) || !realpath(r->file->name, folder))
 		return NULL;
 	strrchr(folder, '/')[folder == strrchr(folder, '/')] = '\0';
@@ -41,7 +45,7 @@ const char *sim_app_read_sound(struct sim_data *d, const char *what, const char 
 {
 	const char *name = data_text(d, what, key);
 	const char *folder = name && *name != '/' ? find_folder((struct reading *)d) : "";
-	char path[2 * PATH_MAX];
+	char named[2 * PATH_MAX], path[PATH_MAX];
 	struct sim_error err;
 
 	if (!name)
@@ -53,9 +57,23 @@ const char *sim_app_read_sound(struct sim_data *d, const char *what, const char 
 				  : "%s: %s needs an absolute path, unless the configuration is a "
 				    "file",
 			  what, key);
-	snprintf(path, sizeof(path), "%s%s%s", folder, *folder ? "/" : "", name);
-	if (sim_wav_check(path, &err) < 0)
+	snprintf(named, sizeof(named), "%s%s%s", folder, *folder ? "/" : "", name);
+	if (sim_gate_read(path, named, &err) < 0 || sim_wav_check(path, &err) < 0)
 		data_stop(d, name, "%s: %s: %s", what, key, err.text);
+	return sim_memory_text(d->memory, path);
+}
+
+const char *sim_app_read_source(struct sim_data *d, const char *what, const char *key, bool *gated)
+{
+	const char *name = data_text(d, what, key);
+	char path[PATH_MAX];
+	struct sim_error err;
+
+	*gated = sim_gate() != NULL;
+	if (!name || !strpbrk(name, "/."))
+		return name;
+	if (sim_gate_read(path, name, &err) < 0)
+		data_stop(d, name, "%s: %s", key, err.text);
 	return sim_memory_text(d->memory, path);
 }
 
@@ -134,11 +152,12 @@ char *sim_app_file_find(const char *config, char path[SIM_APP_PATH], struct sim_
 {
 	struct sim_nearest near;
 
-	snprintf(path, SIM_APP_PATH, "%s", config);
 	if (!strncmp(config, "return", 6)) {
 		snprintf(path, SIM_APP_PATH, INLINE_NAME);
 		return copy(config);
 	}
+	if (sim_app_config_is_path(config) && sim_gate_read(path, config, err) < 0)
+		return NULL;
 	if (!sim_app_config_is_path(config) && !sim_app_bundled(config, ".lua", path, &near)) {
 		sim_blame(err, config,
 			  "config %s: there is no sim/applications/%s.lua here or above, nor "

@@ -12,6 +12,7 @@
 
 #include <sqlite3.h>
 
+#include "common/db/db_untrusted.h"
 #include "sdl/program.h"
 
 enum { IVR_CUSTOMERS = 20 };
@@ -19,6 +20,7 @@ enum { IVR_CUSTOMERS = 20 };
 struct customers {
 	sqlite3 *db;
 	sqlite3_stmt *by_number;
+	struct db_work work;
 };
 
 extern const struct sdl_type ivr_customers;

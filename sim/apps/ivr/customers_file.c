@@ -44,14 +44,27 @@ static int authorize(void *arg, int action, const char *a, const char *b, const 
 		       : SQLITE_DENY;
 }
 
-static bool load(struct customers *c, const char *path, char *why, size_t why_size)
+static bool connect_to(struct customers *c, const char *path, int flags, bool gated)
+{
+	if (sqlite3_open_v2(path, &c->db, flags, NULL))
+		return false;
+	db_distrust(c->db);
+	db_bound_work(c->db, &c->work);
+	sqlite3_db_config(c->db, SQLITE_DBCONFIG_DEFENSIVE, 1, (int *)NULL);
+	sqlite3_db_config(c->db, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, (int *)NULL);
+	if (gated)
+		sqlite3_limit(c->db, SQLITE_LIMIT_ATTACHED, 0);
+	return true;
+}
+
+static bool load(struct customers *c, const char *path, bool gated, char *why, size_t why_size)
 {
 	struct sim_error err;
 	char *text, *message = NULL;
 	bool done;
 
 	if (!ends_in(path, ".sql")) {
-		done = sqlite3_open_v2(path, &c->db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK;
+		done = connect_to(c, path, SQLITE_OPEN_READONLY, gated);
 		if (!done)
 			snprintf(why, why_size, "%s: %s", path, sqlite3_errmsg(c->db));
 		return done;
@@ -62,7 +75,7 @@ static bool load(struct customers *c, const char *path, char *why, size_t why_si
 		return false;
 	}
 	sim_blank_normalize(text, strlen(text), SIM_SYNTAX_SQL);
-	done = sqlite3_open_v2(":memory:", &c->db, SQLITE_OPEN_READWRITE, NULL) == SQLITE_OK &&
+	done = connect_to(c, ":memory:", SQLITE_OPEN_READWRITE, gated) &&
 	       sqlite3_set_authorizer(c->db, authorize, NULL) == SQLITE_OK &&
 	       sqlite3_exec(c->db, text, NULL, NULL, &message) == SQLITE_OK;
 	if (!done)
@@ -77,7 +90,8 @@ static void *open_customers(void *arg, char *why, size_t why_size)
 	static const char sql[] =
 		"SELECT * FROM customer WHERE number = ?1 ORDER BY number LIMIT 1";
 	struct customers *c = calloc(1, sizeof(*c));
-	const char *file = arg;
+	const struct voice_file *settings = arg;
+	const char *file = settings->customers;
 	struct sim_nearest near;
 	char path[SIM_APP_PATH];
 
@@ -89,7 +103,7 @@ static void *open_customers(void *arg, char *why, size_t why_size)
 			 "customers = \"%s\": there is no sim/applications/%s.sql here or above; "
 			 "give its path%s",
 			 file, file, sim_nearest_says(&near));
-	} else if (load(c, path, why, why_size)) {
+	} else if (load(c, path, settings->gated, why, why_size)) {
 		sqlite3_busy_timeout(c->db, BUSY_MS);
 		if (sqlite3_prepare_v2(c->db, sql, -1, &c->by_number, NULL) == SQLITE_OK)
 			return c;
@@ -103,11 +117,9 @@ static void *open_customers(void *arg, char *why, size_t why_size)
 
 void ivr_customers_resource(struct sdl_resource *resource, const void *settings)
 {
-	const char *file = ((const struct voice_file *)settings)->customers;
-
-	if (!file)
+	if (!((const struct voice_file *)settings)->customers)
 		return;
 	*resource = (struct sdl_resource){ .open = open_customers,
 					   .close = close_customers,
-					   .arg = (void *)(uintptr_t)file };
+					   .arg = (void *)(uintptr_t)settings };
 }

@@ -374,7 +374,7 @@ void voice_file_read(struct sim_data *d, struct voice_file *f, bool ivr)
 	read_hours(d, f);
 	if (ivr) {
 		read_groups(d, f);
-		f->customers = data_text(d, "the file", "customers");
+		f->customers = sim_app_read_source(d, "the file", "customers", &f->gated);
 	}
 	read_menus(d, f, ivr);
 	f->open = menu_named(d, f, "open", f->menus_n == 1 ? f->menus[0].name : "welcome");

@@ -74,6 +74,7 @@ struct voice_file {
 	struct voice_group *groups;
 	size_t groups_n;
 	const char *customers; /* a database; NULL = none */
+	bool gated;	       /* its script may not attach other files; see gate.h */
 };
 
 /* The table on top of the stack. ivr: with groups of agents, customers and collected digits. */

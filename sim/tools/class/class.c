@@ -98,7 +98,7 @@ static int try_limits(void)
 /* A lesson has a fixed seed, and its questions must not depend on settings, so one run gives them all. */
 static void add_lesson(const char *name)
 {
-	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, &room };
+	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, &room, false };
 	const char *file, *dot;
 
 	if (room.error.status || lesson_find(name, path, &room.error) < 0 ||

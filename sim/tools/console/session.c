@@ -156,7 +156,7 @@ static void put_subject(FILE *f, enum sim_subject subject, const char *whom)
 static bool is_allowed(const struct sim_verb *verb)
 {
 	/* A web page gets no access to files. */
-	if (verb->args[0].type == SIM_ARG_FILE)
+	if (sim_arg_is_path(&verb->args[0], ""))
 		return false;
 	return (verb->where & SIM_COMMAND) &&
 	       ((verb->where & SIM_SCENARIO) || verb->run == sim_do_start_app ||

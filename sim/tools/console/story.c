@@ -95,6 +95,7 @@ int story_new(struct story **story, const char *name, bool lesson, struct sim_er
 	s->student.seat = &seat;
 	s->student.arg = s;
 	lesson_taker(&s->student, &s->taker);
+	s->taker.plays_scenarios = !lesson;
 	*story = s;
 	if (lesson && lesson_find(name, s->path, err) < 0) {
 		story_destroy(story);

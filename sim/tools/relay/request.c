@@ -112,7 +112,7 @@ static int check_command(const struct sim_verb *verb, const char *const *args, c
 
 		if (!args[i] || args[i] == own_file)
 			continue;
-		if (type == SIM_ARG_FILE || type == SIM_ARG_DIRECTORY)
+		if (sim_arg_is_path(&verb->args[i], args[i]))
 			return sim_fail(err, SIM_USAGE, "%s: the relay does not accept file names",
 					verb->name);
 		if (type == SIM_ARG_FAULT && (sim_words_parse(&fault, args[i], err) < 0 ||
