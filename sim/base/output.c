@@ -138,13 +138,13 @@ static size_t folder_length(const char *path)
 }
 
 /* Creates every component that a slash follows. */
-static int make_parents(char *path)
+static int make_parents(char *path, mode_t mode)
 {
 	for (char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
 		int error;
 
 		*slash = '\0';
-		error = access(path, F_OK) == 0 || mkdir(path, 0777) == 0 ? 0 : errno;
+		error = access(path, F_OK) == 0 || mkdir(path, mode) == 0 ? 0 : errno;
 		*slash = '/';
 		if (error && error != EEXIST)
 			return error;
@@ -159,7 +159,7 @@ static int resolve(struct sim_output *out)
 	struct stat file, proc;
 
 	for (int i = 0; i < SYMLINKS_MAX; i++) {
-		int error = make_parents(out->target);
+		int error = make_parents(out->target, 0777);
 		size_t keep;
 		ssize_t n;
 
@@ -200,7 +200,7 @@ static int check_access(const char *target)
 
 /* ---- opening ------------------------------------------------------------------------- */
 
-int sim_output_folder(const char *path, struct sim_error *err)
+static int make_folder(const char *path, mode_t mode, struct sim_error *err)
 {
 	char inside[PATH_MAX];
 	int error = ENAMETOOLONG;
@@ -208,10 +208,20 @@ int sim_output_folder(const char *path, struct sim_error *err)
 	if (!*path)
 		return sim_fail(err, SIM_USAGE, "the name of the output folder is empty");
 	if (snprintf(inside, sizeof(inside), "%s/", path) < (int)sizeof(inside))
-		error = make_parents(inside);
+		error = make_parents(inside, mode);
 	if (!error && access(inside, W_OK | X_OK) < 0)
 		error = errno;
 	return error ? cannot_write(err, path, strerror(error)) : 0;
+}
+
+int sim_output_folder(const char *path, struct sim_error *err)
+{
+	return make_folder(path, 0777, err);
+}
+
+int sim_output_private_folder(const char *path, struct sim_error *err)
+{
+	return make_folder(path, 0700, err);
 }
 
 static int prepare(struct sim_output *out, const char *path, enum sim_output_mode mode,

@@ -60,6 +60,8 @@ bool sim_is_database(const char *path);
 
 /* Creates a folder and its parents. */
 int sim_output_folder(const char *path, struct sim_error *err);
+/* The same, but only the owner has access to those that it creates. */
+int sim_output_private_folder(const char *path, struct sim_error *err);
 /* Does the checks of sim_output_open and creates the folders, but not the file. Call before long work. */
 int sim_output_prepare(const char *path, struct sim_error *err);
 /* Whether the path is a pipe, a device or a descriptor, which cannot be replaced. */

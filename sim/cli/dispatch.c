@@ -19,6 +19,7 @@
 #include "sim/tools/call/call.h"
 #include "sim/tools/class/class.h"
 #include "sim/tools/console/console.h"
+#include "sim/base/gate.h"
 #include "sim/base/output.h"
 #include "sim/base/quote.h"
 #include "sim/base/wrap.h"
@@ -91,6 +92,14 @@ static int up_with_addresses(const struct sim_command *command, struct sim_up *u
 	return up_with_passwords(up, topology, err);
 }
 
+/* SQLite keeps its log beside the file. */
+static bool is_read_only(const char *file)
+{
+	char folder[PATH_MAX];
+
+	return access(file, W_OK) != 0 || access(sim_gate_folder(folder, file), W_OK) != 0;
+}
+
 int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 {
 	const char *name = sim_command_value(command, "topology");
@@ -118,13 +127,22 @@ int sim_cmd_up(struct sim_command *command, struct sim_error *err)
 				"up: %s: %s; 'rehome admin create FILE' creates one", database,
 				strerror(errno));
 	up.database = database ? file : NULL;
+	up.copy = sim_command_value(command, "copy") != NULL;
+	if (up.copy && !database)
+		return sim_fail(err, SIM_USAGE, "up: --copy needs a database file");
+	if (database && !up.copy && is_read_only(file)) {
+		up.copy = true;
+		up.notes = "the database or its folder is read-only, so the cluster runs on a "
+			   "copy; 'rehome save FILE' saves it\n";
+	}
 	if (name && sim_command_value(command, "nodes"))
 		return sim_fail(err, SIM_USAGE, "up: a topology cannot be combined with --nodes");
 	if (up.speed < 1 || up.speed > 1000)
 		return sim_fail(err, SIM_USAGE, "up: --speed must be 1 to 1000");
-	if ((database ? sim_topology_read(&topology, file, err)
-	     : name   ? sim_topology_load(&topology, name, err)
-		      : sim_topology_generate(&topology, number(command, "nodes", 3), err)) < 0)
+	if ((up.copy	? sim_topology_read_only(&topology, file, err)
+	     : database ? sim_topology_read(&topology, file, err)
+	     : name	? sim_topology_load(&topology, name, err)
+			: sim_topology_generate(&topology, number(command, "nodes", 3), err)) < 0)
 		return err->status;
 	sim_topology_anchor_configs(topology);
 	topology->realistic |= sim_command_value(command, "realistic") != NULL;
@@ -162,7 +180,9 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 	int status, supervisor;
 
 	if (find(command, dir, err) < 0)
-		return err->status;
+		return sim_keep_killed(sim_cluster_name(command->cluster), given, args[0] != NULL)
+			       ? 0
+			       : err->status;
 	supervisor = sim_control_supervisor(dir, err);
 	if (supervisor < 0)
 		return err->status;
@@ -204,7 +224,7 @@ static int save(struct sim_command *command, struct sim_error *err)
 static int in_cluster(struct sim_command *command, struct sim_error *err)
 {
 	int at = sim_verb_option(command->verb, "directory", strlen("directory"));
-	char dir[SIM_RUN_DIR_SIZE], directory[PATH_MAX];
+	char dir[SIM_RUN_DIR_SIZE];
 	const char *args[SIM_ARGS_MAX];
 	int status;
 
@@ -215,14 +235,11 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	if (command->verb->run == sim_do_status && !isatty(STDOUT_FILENO) &&
 	    !sim_command_value(command, "filter"))
 		args[sim_verb_option(command->verb, "details", strlen("details"))] = "true";
-	if (at >= 0) { /* the supervisor has a different working directory */
-		const char *given = args[at] ? args[at] : ".";
-
-		args[at] = realpath(given, directory);
-		if (!args[at]) {
-			sim_fail(err, SIM_USAGE, "--directory %s: %s", given, strerror(errno));
-			return SIM_USAGE;
-		}
+	if (at >= 0 && !args[at])
+		args[at] = ".";
+	if (at >= 0 && access(args[at], F_OK) != 0) {
+		sim_fail(err, SIM_USAGE, "--directory %s: %s", args[at], strerror(errno));
+		return SIM_USAGE;
 	}
 	status = sim_control_ask(dir, command->verb, command->subject, args, stdout, err);
 	if (status)

@@ -29,18 +29,27 @@ static int store(struct db *db, const char *name, const char *password, const ch
 	return rc;
 }
 
-/* In a simulation the password is all zeros, so that runs are repeatable. */
+/* In a simulation the password is all zeros, so that runs are repeatable. Otherwise it is the user's
+ * session password, which is new at each start and needs no change to a saved database. */
 static int make_user(struct sim_host *host, const char *name, const char *const *groups,
 		     char password[SIM_PASSWORD_SIZE], struct sim_error *err)
 {
 	struct db_error e = { 0 };
+	const bool real = !sim_host_is_virtual(host);
+	struct db *db = host->options.db;
 	uint64_t random[2] = { 0 };
+	struct db_user user;
+	int rc = 0;
 
-	if (!sim_host_is_virtual(host) && getrandom(random, sizeof(random), 0) != sizeof(random))
+	if (real && getrandom(random, sizeof(random), 0) != sizeof(random))
 		return sim_fail(err, SIM_UNKNOWN, "cannot get random bytes: %s", strerror(errno));
 	snprintf(password, SIM_PASSWORD_SIZE, "%016llx%016llx", (unsigned long long)random[0],
 		 (unsigned long long)random[1]);
-	if (store(host->options.db, name, password, groups, &e) == 0)
+	if (!real || db_user_by_id(db, name, &user, NULL) || !*user.secret)
+		rc = store(db, name, password, groups, &e);
+	if (!rc && real && !(rc = db_user_by_id(db, name, &user, &e)))
+		db_session_password(db, &user, password);
+	if (!rc)
 		return 0;
 	*password = '\0';
 	return sim_fail(err, SIM_FAILED, "user %s: %s", name, e.text);

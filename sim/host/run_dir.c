@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <ftw.h>
 #include <limits.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,11 +19,13 @@
 #include "common/base/hash.h"
 #include "common/base/public_address.h"
 
+#include "sdl/database.h"
 #include "sdl/real.h"
 #include "sdl/view/text.h"
 
 #define CLUSTERS_MAX 254
-#define BASE_MAX     50 /* bytes; leaves room for a cluster's name and a socket's */
+#define COPY_WAIT_MS 10000 /* for the supervisor to replace a lost database file */
+#define BASE_MAX     50	   /* bytes; leaves room for a cluster's name and a socket's */
 
 const char *sim_cluster_name(const char *option)
 {
@@ -182,7 +185,25 @@ static void drop_base(const char *path)
 		close(fd);
 }
 
-static void sweep(const char *base_path)
+static int stat_in(const char *dir, const char *name, struct stat *st)
+{
+	char path[SIM_RUN_DIR_SIZE + 16];
+
+	snprintf(path, sizeof(path), "%.89s/%s", dir, name);
+	return lstat(path, st);
+}
+
+/* See sim_run_dir_guard_changes. */
+static bool has_changes(const char *path)
+{
+	struct stat st;
+
+	return sim_run_dir_has(path, "keep") && !stat_in(path, SDL_DATABASE_FILE, &st) &&
+	       S_ISREG(st.st_mode) &&
+	       (st.st_mtime || (!stat_in(path, SDL_DATABASE_FILE "-wal", &st) && st.st_size));
+}
+
+static void sweep(const char *base_path, sim_run_dir_rescue *rescue, void *arg)
 {
 	DIR *dir = opendir(base_path);
 	struct dirent *e;
@@ -193,11 +214,25 @@ static void sweep(const char *base_path)
 		if (e->d_name[0] == '.')
 			continue;
 		snprintf(path, sizeof(path), "%s/%s", base_path, e->d_name);
-		if (strlen(path) < SIM_RUN_DIR_SIZE && !runs(path))
+		if (strlen(path) < SIM_RUN_DIR_SIZE && !runs(path) &&
+		    (!has_changes(path) || (rescue && rescue(arg, path))))
 			sim_remove_tree(path);
 	}
 	if (dir)
 		closedir(dir);
+}
+
+void sim_run_dir_sweep(sim_run_dir_rescue *rescue, void *arg)
+{
+	char path[SIM_RUN_DIR_SIZE];
+	struct sim_error unread;
+	const int lock = base(path, false, &unread) < 0 ? -1 : lock_base(path);
+
+	if (lock < 0)
+		return;
+	sweep(path, rescue, arg);
+	rmdir(path); /* refused while a cluster has a directory in it */
+	close(lock);
 }
 
 /* By an application that outlived its cluster: it goes on looking for one of that number. */
@@ -356,6 +391,55 @@ int sim_run_dir_speed(const char *path)
 	return speed > 1 ? speed : 1;
 }
 
+void sim_run_dir_guard_changes(const char *path, struct db *db)
+{
+	char file[SIM_RUN_DIR_SIZE + 16];
+	struct sim_error unread;
+
+	write_line(path, "keep", "", &unread);
+	if (!db)
+		return;
+	/* The log is emptied and the time is set to 0, so that any later write shows in one of them. */
+	sqlite3_exec(db_sqlite(db),
+		     "PRAGMA synchronous = 0; PRAGMA wal_checkpoint(TRUNCATE);"
+		     " PRAGMA synchronous = 1",
+		     NULL, NULL, NULL);
+	snprintf(file, sizeof(file), "%s/" SDL_DATABASE_FILE, path);
+	utimensat(AT_FDCWD, file, (struct timespec[]){ { 0, UTIME_OMIT }, { 0, 0 } }, 0);
+}
+
+/* "" if the file is missing. */
+static char *identify_file(const char *dir, char id[48])
+{
+	char path[SIM_RUN_DIR_SIZE + 16];
+	struct stat st;
+
+	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, dir);
+	*id = '\0';
+	if (stat(path, &st) == 0)
+		snprintf(id, 48, "%ju %ju", (uintmax_t)st.st_dev, (uintmax_t)st.st_ino);
+	return id;
+}
+
+int sim_run_dir_link_file(const char *dir, const char *file, struct sim_error *err)
+{
+	char path[SIM_RUN_DIR_SIZE + 16], id[48];
+
+	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, dir);
+	if (symlink(file, path) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
+	return write_line(dir, "inode", identify_file(dir, id), err);
+}
+
+bool sim_run_dir_lost_file(const char *dir)
+{
+	char then[48], now[48];
+	struct stat st;
+
+	return !stat_in(dir, SDL_DATABASE_FILE, &st) && S_ISLNK(st.st_mode) &&
+	       strcmp(read_line(dir, "inode", then, sizeof(then)), identify_file(dir, now)) != 0;
+}
+
 static int make(struct sim_run_dir *dir, const char *base_path, const char *name,
 		struct sim_error *err)
 {
@@ -367,6 +451,11 @@ static int make(struct sim_run_dir *dir, const char *base_path, const char *name
 	if (mkdir(dir->path, 0700) < 0) {
 		if (errno != EEXIST)
 			return sim_fail(err, SIM_USAGE, "%s: %s", dir->path, strerror(errno));
+		if (!runs(dir->path) && has_changes(dir->path))
+			return sim_fail(err, SIM_USAGE,
+					"%s has the unsaved changes of a killed cluster; move "
+					"that folder away, or choose another name with --cluster",
+					dir->path);
 		return sim_fail(
 			err, SIM_USAGE,
 			"cluster %s is already running; stop it with 'rehome down --cluster "
@@ -391,7 +480,7 @@ int sim_run_dir_new(struct sim_run_dir *dir, const char *name, struct sim_error 
 	base_lock = take_base(base_path, err);
 	if (base_lock < 0)
 		return -1;
-	sweep(base_path);
+	sweep(base_path, NULL, NULL);
 	result = make(dir, base_path, name, err);
 	close(base_lock);
 	if (result == 0)
@@ -463,7 +552,11 @@ int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_e
 		return -1;
 	snprintf(path, SIM_RUN_DIR_SIZE, "%.50s/%.31s", base_path, name);
 	snprintf(which, sizeof(which), "'%s'%s", name, origin(name));
-	return runs(path) ? 0 : not_running(base_path, which, false, err);
+	if (!runs(path))
+		return not_running(base_path, which, false, err);
+	for (int ms = 0; ms < COPY_WAIT_MS && sim_run_dir_lost_file(path); ms += 10)
+		usleep(10000);
+	return 0;
 }
 
 int sim_run_dir_find_number(char path[SIM_RUN_DIR_SIZE], int cluster, struct sim_error *err)

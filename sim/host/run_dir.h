@@ -5,7 +5,7 @@
  * $TMPDIR or /tmp and rehome-<uid>. If that is too long for sockets, it is /tmp/rehome-<uid>-<hash>.
  * A cluster's directory bears its name and holds cluster.db, the records, the programs' logs,
  * alarms.log, the token and the control socket. Its supervisor keeps a lock in it; a directory that
- * nobody locks is left over from one that was killed, and goes.
+ * nobody locks is left over from one that was killed, and is removed once its changes are safe.
  *
  * The number c (node n lives on 127.c.0.n) is the first that is free, held by an abstract socket
  * which is released when the supervisor and all its programs are dead.
@@ -34,8 +34,19 @@ struct sim_run_dir {
 const char *sim_cluster_name(const char *option);
 
 /* Makes the directory of the cluster `name` (NULL: a name of its own for a run) and takes a number.
- * Removes what killed supervisors left. A cluster of that name that runs: an error. */
+ * Sweeps without a rescue. A cluster of that name that runs: an error. */
 int sim_run_dir_new(struct sim_run_dir *dir, const char *name, struct sim_error *err);
+/* Gets the directory of a killed cluster that has unsaved changes. Returns whether it may be removed. */
+typedef bool sim_run_dir_rescue(void *arg, const char *path);
+/* Removes what killed supervisors left. */
+void sim_run_dir_sweep(sim_run_dir_rescue *rescue, void *arg);
+/* From now on, a change to cluster.db protects the directory from removal after a kill. db is NULL if
+ * that is a link, whose replacement by a copy counts as a change. */
+void sim_run_dir_guard_changes(const char *path, struct db *db);
+/* Makes cluster.db a link to a user's file. */
+int sim_run_dir_link_file(const char *dir, const char *file, struct sim_error *err);
+/* Whether that link now leads to another file, or to none. */
+bool sim_run_dir_lost_file(const char *dir);
 /* Removes it with all that is in it, and lets the number go. */
 void sim_run_dir_remove(struct sim_run_dir *dir);
 

@@ -32,7 +32,7 @@
 #define LINES_MAX	 20000
 #define THREAD_BYTES_MIN (1 << 20) /* of alarms */
 
-/* Whether a user has put a database into a bundle, or has opened the bundle's own for writing. That
+/* Whether a user has put a database into a bundle, or has changed the bundle's own. That
  * switches it to write-ahead logging, which byte 18 of its header records. */
 static bool holds_users_database(const char *bundle)
 {
@@ -219,12 +219,16 @@ static void write_trace(const struct engine *e, const struct sim_log *log)
 static void copy_database(const struct engine *e)
 {
 	struct db_error why;
+	struct stat folder;
 	char path[800];
 
 	snprintf(path, sizeof(path), "%s/cluster.db", e->run->bundle);
 	/* A scenario can leave its database locked or damaged, which is no fault of the disk. */
 	if (db_copy_to(e->db, path, &why) && (why.code == DB_EFULL || why.code == DB_EIO))
 		unwritten(e, "", why.text);
+	/* It has no more secrets than the topology beside it, and CI may upload it as another user. */
+	if (!e->on_database && stat(e->run->bundle, &folder) == 0)
+		chmod(path, folder.st_mode & 0666);
 }
 
 static const char *verdict_name(enum sim_exit verdict)

@@ -1,26 +1,9 @@
 /* The database of a scenario's cluster: filled from a topology, or copied from a user's file. */
 #include <lauxlib.h>
 
-#include "common/db/db_snapshot.h"
 #include "sim/host/host_private.h"
 #include "sim/script/engine.h"
 #include "sim/verb/supervisor.h"
-
-static int copy_file(struct engine *e)
-{
-	struct db_error why = { 0 };
-	struct db *source = NULL;
-	char path[SIM_RUN_DIR_SIZE + 16];
-	int rc = db_open_snapshot(&source, e->topology->path, &why);
-
-	snprintf(path, sizeof(path), "%s/cluster.db", e->dir.path);
-	if (rc == 0)
-		rc = db_copy_to(source, path, &why);
-	if (rc == 0)
-		rc = db_open(&e->db, path, DB_READ_WRITE, &why);
-	db_close(&source);
-	return rc ? sim_fail(&e->err, SIM_USAGE, "%s", why.text) : 0;
-}
 
 static int create(struct engine *e)
 {
@@ -31,8 +14,6 @@ static int create(struct engine *e)
 	}
 	if (sim_run_dir_new(&e->dir, NULL, &e->err) < 0)
 		return -1;
-	if (e->on_database)
-		return copy_file(e);
 	e->db = sim_database_make(e->dir.path, e->topology, &e->err);
 	return e->db ? 0 : -1;
 }

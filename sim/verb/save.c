@@ -18,6 +18,7 @@
 #include "sdl/database.h"
 #include "sim/base/output.h"
 #include "sim/base/quote.h"
+#include "sim/host/run_dir.h"
 
 #define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
 #define STAMP	   "%Y%m%d-%H%M%S"
@@ -74,7 +75,7 @@ static bool write_all(int fd, const struct image *image)
 static bool write_temporary(const struct image *image, const char *folder, const char *temporary,
 			    const struct stat *old)
 {
-	int fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0644), saved;
+	int fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600), saved;
 	char self[40];
 	bool named, done;
 
@@ -83,7 +84,7 @@ static bool write_temporary(const struct image *image, const char *folder, const
 	if (named && fd >= 0)
 		close(fd);
 	if (named)
-		fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+		fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
 		return false;
 	done = (!old || fchmod(fd, old->st_mode & 0777) == 0 || errno == EPERM) &&
@@ -167,6 +168,25 @@ static int write_image(const struct image *image, const char *path, const struct
 		fsync(fd);
 		close(fd);
 	}
+	return result;
+}
+
+int sim_save_pages(struct sqlite3 *sq, const char *link, struct sim_error *err)
+{
+	char temporary[PATH_MAX];
+	sqlite3_int64 size = 0;
+	unsigned char *bytes = sqlite3_serialize(sq, "main", &size, 0);
+	int result = 0;
+
+	snprintf(temporary, sizeof(temporary), "%s.new", link);
+	errno = ENOMEM;
+	if (!bytes ||
+	    !write_temporary(&(struct image){ .bytes = bytes, .size = (size_t)size }, "", temporary,
+			     NULL) ||
+	    rename(temporary, link) < 0)
+		result = cannot_write(link, err);
+	unlink(temporary);
+	sqlite3_free(bytes);
 	return result;
 }
 
@@ -359,15 +379,15 @@ static void remove_oldest(const char *folder, const char *newest)
 	free((void *)files);
 }
 
-static int keep_in(const char *folder, const char *cluster, const struct image *image, FILE *out,
-		   struct sim_error *err)
+static int keep_in(const char *folder, const char *cluster, const struct image *image,
+		   const char *reason, FILE *out, struct sim_error *err)
 {
 	char path[PATH_MAX], stamp[STAMP_SIZE], *quoted;
 	time_t now = time(NULL) - 1;
 
 	if (!*folder)
 		return sim_fail(err, SIM_USAGE, "neither XDG_STATE_HOME nor HOME is set");
-	if (sim_output_folder(folder, err) < 0)
+	if (sim_output_private_folder(folder, err) < 0)
 		return -1;
 	do {
 		stamp_of(++now, stamp);
@@ -375,32 +395,65 @@ static int keep_in(const char *folder, const char *cluster, const struct image *
 	} while (access(path, F_OK) == 0);
 	if (write_image(image, path, NULL, err) < 0)
 		return -1;
-	chmod(path, 0600);
 	utimensat(AT_FDCWD, path, (struct timespec[]){ { now, 0 }, { now, 0 } }, 0);
 	remove_oldest(folder, path);
 	quoted = sim_shell_quoted(path);
 	fprintf(out,
-		"The cluster had unsaved changes. To start it again:\n    rehome up %s\n"
+		"%s. To start it again:\n    rehome up %s\n"
 		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
-		quoted, SIM_KEPT_COPIES);
+		reason, quoted, SIM_KEPT_COPIES);
 	free(quoted);
 	return 0;
 }
 
-int sim_keep(const char *dir, const char *folder, FILE *out, struct sim_error *err)
+int sim_keep(const char *dir, const char *folder, const char *reason, FILE *out,
+	     struct sim_error *err)
 {
 	const char *cluster = strrchr(dir, '/') + 1;
 	struct image image = { 0 };
-	char beside[PATH_MAX];
+	char usual[PATH_MAX], beside[PATH_MAX];
 	int result = 0;
 
+	sim_keep_folder(usual);
+	folder = folder ? folder : usual;
 	if (take_image(dir, &image, err) < 0) {
 		fprintf(out, "warning: the changes cannot be kept: %s\n", err->text);
-	} else if (!is_saved(dir, &image) && keep_in(folder, cluster, &image, out, err) < 0) {
+	} else if (!is_saved(dir, &image) &&
+		   keep_in(folder, cluster, &image, reason, out, err) < 0) {
 		fprintf(out, "warning: %s\n", err->text);
 		snprintf(beside, sizeof(beside), "%.*s.kept", (int)(cluster - dir), dir);
-		result = keep_in(beside, cluster, &image, out, err);
+		result = keep_in(beside, cluster, &image, reason, out, err);
 	}
 	db_close(&image.db);
 	return result;
+}
+
+struct rescue {
+	const char *cluster, *folder;
+	bool discard;
+	int found;
+};
+
+static bool rescue(void *arg, const char *dir)
+{
+	struct rescue *r = arg;
+	const char *name = strrchr(dir, '/') + 1;
+	struct sim_error err;
+	char reason[120];
+
+	if (r->cluster && strcmp(name, r->cluster) != 0)
+		return false;
+	snprintf(reason, sizeof(reason), "Cluster %.40s was killed, and had unsaved changes", name);
+	if (r->discard || sim_keep(dir, r->folder, reason, stderr, &err) == 0)
+		return ++r->found;
+	fprintf(stderr, "warning: %s; the changes remain in %s\n", err.text, dir);
+	return false;
+}
+
+int sim_keep_killed(const char *cluster, const char *folder, bool discard)
+{
+	struct rescue r = { cluster, folder, discard, 0 };
+
+	sim_run_dir_sweep(rescue, &r);
+	return r.found;
 }

@@ -17,11 +17,19 @@
  * cluster runs on, or -1. */
 int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err);
 
+/* Replaces a symbolic link with an exact copy of the connection's database. */
+struct sqlite3;
+int sim_save_pages(struct sqlite3 *sq, const char *link, struct sim_error *err);
+
 /* The default folder for sim_keep: rehome in XDG_STATE_HOME or ~/.local/state. "" if there is none. */
 void sim_keep_folder(char folder[PATH_MAX]);
-/* Saves a copy in the folder under a new name, unless sim_save has saved the same contents. Deletes
- * the oldest copies, and prints how to start the new one. If the folder cannot be written, it uses
- * one beside the run directory. */
-int sim_keep(const char *dir, const char *folder, FILE *out, struct sim_error *err);
+/* Saves a copy in the folder (NULL: the default) under a new name, unless sim_save has saved the same
+ * contents. Deletes the oldest copies, and prints the reason and how to start the new one. If the
+ * folder cannot be written, it uses one beside the run directory. */
+int sim_keep(const char *dir, const char *folder, const char *reason, FILE *out,
+	     struct sim_error *err);
+/* Does that for a cluster (NULL: all) whose supervisor was killed, and removes its run directory.
+ * Returns how many had changes. */
+int sim_keep_killed(const char *cluster, const char *folder, bool discard);
 
 #endif

@@ -7,13 +7,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "common/db/db_bulk.h"
+#include "common/db/db_file.h"
 #include "common/db/db_phone_rights.h"
 #include "common/db/db_snapshot.h"
 #include "sim/host/activation.h"
@@ -24,6 +24,7 @@
 #include "sim/state/mesh.h"
 #include "sim/topology/topology_bulk.h"
 #include "sim/verb/control.h"
+#include "sim/verb/document.h"
 #include "sim/verb/listen.h"
 #include "sim/verb/save.h"
 #include "sim/verb/show/outside_state.h"
@@ -39,11 +40,11 @@ struct supervisor {
 	const struct sim_up *up;
 	struct sim_run_dir dir;
 	struct db *db;
+	struct sim_document *document; /* NULL unless it runs on a user's file */
 	struct sim_host *host;
 	int control;
 	int signals;
 	int owner;	  /* a pidfd, or -1 */
-	int held;	  /* the file that it runs on, locked; -1 = its own */
 	int64_t ready_ns; /* how long readiness took */
 	size_t away;	  /* phones that are not registered yet */
 	struct sim_progress progress;
@@ -62,6 +63,18 @@ struct report {
 	char missing_groups[1500]; /* likewise about user groups */
 };
 
+static struct db *copy_database(const char *file, const char *path, struct sim_error *err)
+{
+	struct db_error e = { 0 };
+	struct db *source, *db = NULL;
+
+	if (db_open_snapshot(&source, file, &e) || db_check_pages(source, &e) ||
+	    db_copy_to(source, path, &e) || db_open(&db, path, DB_READ_WRITE, &e))
+		sim_fail(err, SIM_USAGE, "%s", e.text);
+	db_close(&source);
+	return db;
+}
+
 static struct db *make_database(const char *dir, const struct sim_topology *topology,
 				struct sim_progress *progress, struct sim_error *err)
 {
@@ -71,6 +84,8 @@ static struct db *make_database(const char *dir, const struct sim_topology *topo
 	bool loaded;
 
 	snprintf(path, sizeof(path), "%s/cluster.db", dir);
+	if (topology->from_database)
+		return copy_database(topology->path, path, err);
 	loaded =
 		sim_topology_is_large(topology) && sim_topology_bulk_load(topology, path, progress);
 	if ((loaded ? db_open(&db, path, DB_READ_WRITE, &e) : db_create(&db, path, &e)) < 0) {
@@ -88,30 +103,12 @@ struct db *sim_database_make(const char *dir, const struct sim_topology *topolog
 	return make_database(dir, topology, &(struct sim_progress){ 0 }, err);
 }
 
-/* The run directory's database is the file itself; while the cluster runs no other one may have it. */
-static struct db *database_of(struct supervisor *s, const char *file, struct sim_error *err)
+static int open_database(struct supervisor *s, struct sim_error *err)
 {
-	struct db_error e = { 0 };
-	char path[256];
-	struct db *db;
-
-	s->held = open(file, O_RDONLY | O_CLOEXEC);
-	if (s->held < 0 || flock(s->held, LOCK_EX | LOCK_NB) < 0) {
-		sim_fail(err, SIM_USAGE, "%s: %s", file,
-			 errno == EWOULDBLOCK ? "another cluster is using it" : strerror(errno));
-		return NULL;
-	}
-	snprintf(path, sizeof(path), "%s/cluster.db", s->dir.path);
-	if (symlink(file, path) < 0) {
-		sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
-		return NULL;
-	}
-	if (db_open(&db, path, DB_READ_WRITE, &e) < 0 || db_check_pages(db, &e) < 0) {
-		sim_fail_db(err, file, &e);
-		if (db)
-			db_close(&db);
-	}
-	return db;
+	if (s->up->database && !s->up->copy)
+		return sim_document_open(&s->document, s->dir.path, s->up->database, &s->db, err);
+	s->db = make_database(s->dir.path, s->up->topology, &s->progress, err);
+	return s->db ? 0 : -1;
 }
 
 static int signals_open(struct sim_error *err)
@@ -150,14 +147,15 @@ static void wait_phones(struct supervisor *s)
 
 static int activate_management(struct supervisor *s, struct sim_error *err)
 {
-	const struct sim_topology *t = s->up->topology;
+	struct db_node nodes[DB_NODES_MAX];
 	struct db_error e = { 0 };
+	int n = db_nodes(s->db, nodes, &e);
 
-	for (size_t i = 0; i < t->nodes_n; i++)
-		if (t->nodes[i].management &&
-		    db_set_service(s->db, t->nodes[i].name, DB_SERVICE_MANAGEMENT, true, &e) < 0)
-			return sim_fail_db(err, s->up->database, &e);
-	return 0;
+	for (int i = 0; i < n; i++)
+		if (!(nodes[i].services & 1u << DB_SERVICE_MANAGEMENT) &&
+		    db_set_service(s->db, nodes[i].name, DB_SERVICE_MANAGEMENT, true, &e) < 0)
+			n = -1;
+	return n < 0 ? sim_fail_db(err, s->up->database, &e) : 0;
 }
 
 static int begin(struct supervisor *s, struct sim_error *err)
@@ -171,9 +169,8 @@ static int begin(struct supervisor *s, struct sim_error *err)
 	s->signals = signals_open(err);
 	if (s->signals < 0 || sim_run_dir_new(&s->dir, name, err) < 0)
 		return -1;
-	s->db = s->up->database ? database_of(s, s->up->database, err)
-				: make_database(s->dir.path, s->up->topology, &s->progress, err);
-	if (!s->db || (s->up->database && s->up->management && activate_management(s, err) < 0))
+	if (open_database(s, err) < 0 ||
+	    (s->up->database && s->up->management && activate_management(s, err) < 0))
 		return -1;
 	if (s->up->listen.n && sim_listen_check_passwords(s->db, "up", !s->up->database, err) < 0)
 		return -1;
@@ -194,6 +191,8 @@ static int begin(struct supervisor *s, struct sim_error *err)
 		return -1;
 	wait_phones(s);
 	s->ready_ns = sim_host_now(s->host) - start;
+	if (!s->up->owner || s->document)
+		sim_run_dir_guard_changes(s->dir.path, s->document ? NULL : s->db);
 	s->commits = db_commits(s->db);
 	return 0;
 }
@@ -204,16 +203,23 @@ static void end(struct supervisor *s)
 		close(s->control);
 	if (s->host)
 		sim_host_destroy(&s->host);
-	if (s->db)
-		db_close(&s->db);
+	sim_document_close(&s->document, &s->db);
 	if (s->dir.lock >= 0)
 		sim_run_dir_remove(&s->dir);
 	if (s->signals >= 0)
 		close(s->signals);
 	if (s->owner >= 0)
 		close(s->owner);
-	if (s->held >= 0)
-		close(s->held);
+}
+
+/* Follows the document to its copy. */
+static void reconnect(struct supervisor *s)
+{
+	char path[SIM_RUN_DIR_SIZE + 16];
+
+	snprintf(path, sizeof(path), "%s/cluster.db", s->dir.path);
+	if (s->document && db_is_replaced(s->db, path))
+		db_reopen(s->db, path, NULL);
 }
 
 /* Services may have been activated by somebody who tells nobody. What does not start is shown by
@@ -229,16 +235,20 @@ static void follow(struct supervisor *s, int64_t *version)
 
 static const struct supervisor *serving;
 
-/* A cluster with an owner belongs to a test or a tool. */
+/* A cluster with an owner belongs to a test or a tool, unless it runs on a file. */
 static int keep_changes(const char *folder, FILE *out, struct sim_error *err)
 {
 	const struct supervisor *s = serving;
-	char usual[PATH_MAX];
+	const int lost = s->document ? sim_document_update(s->document, err) : 0;
+	char reason[PATH_MAX + 80] = "The cluster had unsaved changes";
 
-	if (s->up->database || s->up->owner || db_commits(s->db) == s->commits)
+	if (s->document ? !lost : s->up->owner || db_commits(s->db) == s->commits)
 		return 0;
-	sim_keep_folder(usual);
-	return sim_keep(s->dir.path, folder ? folder : usual, out, err);
+	if (lost)
+		snprintf(reason, sizeof(reason),
+			 "%s was moved, replaced or deleted, so the cluster continued on a copy",
+			 s->up->database);
+	return lost < 0 ? -1 : sim_keep(s->dir.path, folder, reason, out, err);
 }
 
 static int before_down(struct sim_call *call)
@@ -273,6 +283,7 @@ static void serve(struct supervisor *s)
 			break;
 		if (fds[1].revents || fds[3].revents)
 			break;
+		reconnect(s);
 		sim_host_until(s->host, NULL, NULL, 0);
 		while (sim_host_broken(s->host))
 			;
@@ -412,7 +423,7 @@ static struct supervisor *supervisor_new(const struct sim_up *up)
 	if (!s)
 		abort();
 	s->up = up;
-	s->held = s->owner = s->control = s->signals = s->dir.lock = s->dir.number = -1;
+	s->owner = s->control = s->signals = s->dir.lock = s->dir.number = -1;
 	return s;
 }
 
@@ -484,6 +495,8 @@ int sim_up(const struct sim_up *up, struct sim_error *err)
 	int pipe_fds[2];
 	pid_t pid;
 
+	if (!up->owner || up->cluster)
+		sim_keep_killed(up->owner ? up->cluster : NULL, NULL, false);
 	fflush(stdout);
 	if (up->foreground)
 		return supervise(up, -1, terminal, err);

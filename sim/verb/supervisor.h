@@ -3,8 +3,8 @@
  *
  * `rehome up` leaves one: in a session of its own, it holds the run directory, the number and all
  * programs, serves the control socket and ends on the verb down, SIGTERM or SIGINT. When it is
- * killed its programs die with it (they asked for that at their start), and the next `up` removes
- * the directory.
+ * killed its programs die with it (they asked for that at their start), and the next `up` keeps
+ * its unsaved changes and removes the directory.
  */
 #ifndef SIM_HARNESS_SUPERVISOR_H
 #define SIM_HARNESS_SUPERVISOR_H
@@ -19,6 +19,7 @@ struct sim_up {
 	/* Absolute path of a database that is there and holds the topology: it is used in place, and
 	 * stays. NULL: one is made and goes with the cluster. */
 	const char *database;
+	bool copy; /* run on a copy of that database */
 	/* The ID of a process whose exit ends the cluster, or NULL. By default such a cluster has a
 	 * unique name. */
 	const char *owner;
@@ -34,7 +35,8 @@ struct sim_up {
  * the cluster. Returns the exit status; *err has a text when it is not 0. */
 int sim_up(const struct sim_up *up, struct sim_error *err);
 
-/* The database of a run directory, filled from the topology: <dir>/cluster.db. NULL with *err. */
+/* The database of a run directory, filled from the topology or copied from its file:
+ * <dir>/cluster.db. NULL with *err. */
 struct db *sim_database_make(const char *dir, const struct sim_topology *topology,
 			     struct sim_error *err);
 

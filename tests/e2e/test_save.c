@@ -1,4 +1,4 @@
-/* `rehome save`, and the copy that `rehome down` keeps. */
+/* A cluster's database file, `rehome save`, and the copy that `rehome down` keeps. */
 #include "tests/lib/rehome.h"
 #include "tests/lib/suite.h"
 
@@ -7,6 +7,8 @@ static const char functions[] =
 	"refused() { status=$1 text=$2; shift 2; s=0; \"$@\" >out 2>&1 || s=$?; cat out;"
 	" [ $s = $status ] && grep -q -e \"$text\" out; }\n"
 	"has() { rehome admin --database \"$1\" show partition \"$2\"; }\n"
+	"kept() { sed -n 's/^ *rehome up //p' out; }\n"
+	"soon() { until \"$@\"; do sleep 0.1; done; }\n"
 	"export XDG_STATE_HOME=$PWD/state\n";
 
 START_TEST(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy)
@@ -62,7 +64,7 @@ START_TEST(down_keeps_the_last_copies_of_unsaved_changes)
 		      "rehome up --nodes 1\n"
 		      "rehome sql \"insert into routepartition (name) values ('Kept')\"\n"
 		      "rehome down >out\n"
-		      "has \"$(sed -n 's/^ *rehome up //p' out)\" Kept\n"
+		      "has \"$(kept)\" Kept\n"
 		      "[ ! -e state/rehome/old-20200101-000000.db ]\n"
 		      "ls state/rehome/old-20200102-000000.db state/rehome/mine.db\n"
 		      "ls state/rehome/changed-20190101-000000.db\n"
@@ -85,7 +87,108 @@ START_TEST(down_keeps_the_last_copies_of_unsaved_changes)
 		      "rehome admin add partition Elsewhere\n"
 		      "rehome down >out\n"
 		      "grep warning out\n"
-		      "has \"$(sed -n 's/^ *rehome up //p' out)\" Elsewhere\n");
+		      "has \"$(kept)\" Elsewhere\n");
+}
+END_TEST
+
+START_TEST(the_file_alone_gets_each_change_and_only_changes)
+{
+	rehome_script(functions,
+		      "umask 022\n"
+		      "rehome up --nodes 1 --management\n"
+		      "rehome activate ccm1 webdialer\n"
+		      "rehome env | grep AXL_PASSWORD >password\n"
+		      "rehome save lab.db\n"
+		      "rehome down\n"
+		      "rehome admin create new.db\n"
+		      "[ \"$(stat -c %a lab.db new.db | uniq)\" = 600 ]\n"
+		      "cp lab.db before.db\n"
+		      "refused 2 comma rehome admin --database lab.db add partition a,b\n"
+		      "rehome up lab.db --management\n"
+		      "rehome env | grep AXL_PASSWORD | grep -v -F -f password\n"
+		      "rehome down\n"
+		      "cmp lab.db before.db; [ ! -e lab.db-wal ]\n"
+		      "rehome up lab.db\n"
+		      "rehome admin add partition One\n"
+		      "copied() { rm -f copy.db*; cp lab.db copy.db; has copy.db One; }\n"
+		      "soon copied\n");
+}
+END_TEST
+
+START_TEST(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_replaced)
+{
+	rehome_script(functions,
+		      "rehome admin create other.db --topology three-nodes\n"
+		      "rehome up --nodes 1 --management\n"
+		      "rehome save first.db\n"
+		      "rehome down\n"
+		      "for how in 'mv lab.db moved.db' 'rm lab.db' 'mv new.db lab.db'; do\n"
+		      "  cp first.db lab.db; cp other.db new.db\n"
+		      "  rehome up lab.db\n"
+		      "  rehome admin add partition Before\n"
+		      "  $how\n"
+		      "  rehome save rescue.db --force\n"
+		      "  has rescue.db Before\n"
+		      /* The supervisor and the CallManager must both see the new phone. */
+		      "  rehome admin add phone SEP000000002001 --pool devices --dn 2001\n"
+		      "  registered() { rehome why 2001 | grep 'registered on'; }\n"
+		      "  soon registered\n"
+		      "  rehome down --directory kept >out\n"
+		      "  grep 'lab.db was moved, replaced or deleted' out\n"
+		      "  [ \"$(dirname \"$(kept)\")\" -ef kept ]; [ $(stat -c %a kept) = 700 ]\n"
+		      "  rehome admin --database \"$(kept)\" show phone SEP000000002001\n"
+		      "  [ ! -e lab.db-wal ]\n"
+		      "done\n"
+		      "has moved.db Before\n"
+		      "cmp lab.db other.db\n");
+}
+END_TEST
+
+START_TEST(the_changes_of_a_killed_supervisor_are_kept)
+{
+	rehome_script(functions,
+		      "gone() { ! rehome status; }\n"
+		      "killed() {\n"
+		      "  rm -f ready; mkfifo ready\n"
+		      "  \"$program\" up --nodes 1 --management --foreground >ready &\n"
+		      "  { read -r line; \"$@\"; kill -9 $!; } <ready\n"
+		      "  wait $! || soon gone\n"
+		      "}\n"
+		      "killed rehome admin list node\n"
+		      "refused 2 'no cluster' rehome down\n"
+		      "killed rehome admin add partition One\n"
+		      /* A test's cluster must neither delete the changes nor take them. */
+		      "rehome up --nodes 1 --owner $$ --cluster test\n"
+		      "rehome down --cluster test\n"
+		      "[ ! -e state ]\n"
+		      "rehome up --nodes 1 2>out\n"
+		      "has \"$(kept)\" One\n"
+		      "[ $(stat -c %a state) = 700 ]\n"
+		      "rehome down\n"
+		      "killed rehome admin add partition Two\n"
+		      "rehome down 2>out\n"
+		      "has \"$(kept)\" Two\n");
+}
+END_TEST
+
+START_TEST(a_database_in_a_read_only_folder_is_read_and_runs_as_a_copy)
+{
+	rehome_script(
+		functions,
+		"mkdir ro\n"
+		"rehome admin create ro/lab.db --topology three-nodes\n"
+		"has ro/lab.db None || rm -f ro/lab.db-shm\n" /* leaves an empty log */
+		"cp ro/lab.db before.db\n"
+		"chmod 555 ro; trap 'chmod 755 ro' EXIT\n"
+		"[ $(id -u) != 0 ] || rehome() {\n"
+		"  setpriv --inh-caps=-all --bounding-set=-dac_override \"$program\" \"$@\"; }\n"
+		"rehome admin --database ro/lab.db list node\n"
+		"rehome sql --database ro/lab.db 'select name from device'\n"
+		"rehome up ro/lab.db | grep 'runs on a copy'\n"
+		"rehome admin add partition One\n"
+		"rehome down >out\n"
+		"has \"$(kept)\" One\n"
+		"cmp ro/lab.db before.db\n");
 }
 END_TEST
 
@@ -96,6 +199,10 @@ int main(int argc, char **argv)
 	const struct suite_case cases[] = {
 		CASE(save_replaces_a_file_only_with_force_and_only_with_a_whole_copy),
 		CASE(down_keeps_the_last_copies_of_unsaved_changes),
+		CASE(the_file_alone_gets_each_change_and_only_changes),
+		CASE(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_replaced),
+		CASE(the_changes_of_a_killed_supervisor_are_kept),
+		CASE(a_database_in_a_read_only_folder_is_read_and_runs_as_a_copy),
 	};
 
 	return suite_main(argc, argv, "e2e/test_save", cases, sizeof(cases) / sizeof(cases[0]));

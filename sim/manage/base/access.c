@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "common/base/checked.h"
+#include "common/db/db_cluster.h"
 #include "common/sip/default_password.h"
 #include "sdl/login_throttle.h"
 #include "sim/web/session.h"
@@ -297,7 +298,10 @@ static bool check_password(struct manage_call *call, const char *password, bool 
 	v = shared ? find_verified(a, own.digest) : NULL;
 	if (!v) {
 		pthread_mutex_unlock(&a->lock);
-		if (!db_password_matches(&call->connection->user, password))
+		if (!(*db_cluster(call->connection->db)->key &&
+		      db_session_password_matches(call->connection->db, &call->connection->user,
+						  password)) &&
+		    !db_password_matches(&call->connection->user, password))
 			return false;
 		pthread_mutex_lock(&a->lock);
 		v = shared ? &a->verified[a->next_verified++ % VERIFIED_MAX] : &own;

@@ -8,9 +8,11 @@
 
 #include "common/db/db_bulk.h"
 #include "common/db/db_cluster.h"
+#include "common/db/db_file.h"
 #include "sdl/database.h"
 #include "sim/admin/key.h"
 #include "sim/admin/node.h"
+#include "sim/host/run_dir.h"
 
 #define CONNECTIONS_MAX 32
 #define STATEMENTS_MAX	500
@@ -36,7 +38,7 @@ static int use_file(const struct manage *m, struct manage_connection *c, const c
 	struct manage_connection opened = { .db = m->options.db };
 	int rc;
 
-	if (c->db && !strcmp(c->file, file))
+	if (c->db && !strcmp(c->file, file) && !db_is_replaced(c->db, file))
 		return 0;
 	if (!opened.db) {
 		rc = db_open(&opened.db, file, DB_READ_WRITE, err);
@@ -48,6 +50,8 @@ static int use_file(const struct manage *m, struct manage_connection *c, const c
 	*db_cluster(opened.db) =
 		(struct db_cluster){ .number = m->options.cluster ? m->options.cluster : 1,
 				     .realistic = m->options.realistic };
+	if (m->options.dir)
+		sim_run_dir_token(m->options.dir, db_cluster(opened.db)->key);
 	admin_open(&opened.admin, opened.db);
 	opened.admin.exposed = m->options.exposed;
 	rc = admin_parameter_table(opened.db, m->options.realistic, err);

@@ -17,7 +17,6 @@
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
-#include "common/db/db_snapshot.h"
 #include "sdl/real.h"
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
@@ -54,38 +53,15 @@ static int rehome(const struct drill *d, const char **words)
 }
 
 /* `rehome up` would change the user's database, and upgrade it. */
-static int copy_database(struct drill *d, char *path, size_t size, struct sim_error *err)
-{
-	const char *tmp = getenv("TMPDIR");
-	struct db_error why = { 0 };
-	struct db *source = NULL;
-	int result;
-
-	snprintf(d->copy, sizeof(d->copy), "%s/rehome-drill-XXXXXX", tmp && *tmp ? tmp : "/tmp");
-	if (!mkdtemp(d->copy)) {
-		sim_fail(err, SIM_UNKNOWN, "drill: %s: %s", d->copy, strerror(errno));
-		*d->copy = '\0';
-		return -1;
-	}
-	snprintf(path, size, "%s/cluster.db", d->copy);
-	result = db_open_snapshot(&source, d->cluster, &why);
-	if (result == 0)
-		result = db_copy_to(source, path, &why);
-	db_close(&source);
-	return result ? sim_fail_db(err, "drill", &why) : 0;
-}
-
 static int start_cluster(struct drill *d, const struct sim_command *c, struct sim_error *err)
 {
 	static const char *const passed[] = { "--listen", "--relay-at" };
-	const char *pid = d->own + 6, *user = sim_is_database(d->cluster) ? NULL : d->user;
+	const bool database = sim_is_database(d->cluster);
+	const char *pid = d->own + 6, *user = database ? NULL : d->user;
 	const char *up[16] = { "rehome", "up", "--relay", "--cluster", d->own, "--owner", pid };
-	char copy[PATH_MAX + 16];
 	size_t n = 7;
 	int status;
 
-	if (sim_is_database(d->cluster) && copy_database(d, copy, sizeof(copy), err) < 0)
-		return -1;
 	snprintf(d->own, sizeof(d->own), "drill-%d", (int)getpid());
 	setenv(SIM_CLUSTER_VARIABLE, d->own, 1);
 	for (size_t i = 0; i < 2; i++)
@@ -95,9 +71,9 @@ static int start_cluster(struct drill *d, const struct sim_command *c, struct si
 		}
 	if (d->realistic)
 		up[n++] = "--realistic";
-	if (*d->copy || sim_command_value(c, "listen"))
-		up[n++] = *d->copy ? "--database" : "--random-passwords";
-	up[n] = *d->copy ? copy : d->cluster;
+	if (database || sim_command_value(c, "listen"))
+		up[n++] = database ? "--copy" : "--random-passwords";
+	up[n] = d->cluster;
 	if ((status = rehome(d, up))) {
 		*d->own = '\0';
 		return sim_fail(err, (enum sim_exit)status, "drill: the cluster did not start");
@@ -200,8 +176,6 @@ void drill_detach(struct drill *d)
 			;
 	if (*d->own)
 		rehome(d, (const char *[]){ "rehome", "down", NULL });
-	if (*d->copy)
-		sim_remove_tree(d->copy);
 	json_decref(d->found);
 }
 

@@ -85,9 +85,8 @@ struct drill {
 	unsigned numbers_max; /* besides `number` */
 
 	struct sim_relay_options relay; /* of each row's cluster */
-	char copy[PATH_MAX]; /* of --attach: the folder with a copy of the database, or "" */
-	int supervisor;	     /* the connection of --attach, or 0 */
-	char own[32];	     /* the cluster that the drill has started; "" = none */
+	int supervisor;			/* the connection of --attach, or 0 */
+	char own[32];			/* the cluster that the drill has started; "" = none */
 	char database[SIM_RUN_DIR_SIZE + 16];
 	json_t *found;	   /* the applications; see attach.c */
 	const char *app;   /* its name, in found; NULL = it is started as "drill" */

@@ -101,7 +101,7 @@ void lesson_record(const char *name, unsigned points)
 	struct sim_error err;
 	struct place p;
 	int result = find_place(&p)
-			     ? sim_output_folder(p.folder, &err)
+			     ? sim_output_private_folder(p.folder, &err)
 			     : sim_fail(&err, SIM_USAGE, "neither XDG_STATE_HOME nor HOME is set");
 	/* The file is replaced, so the lock against other consoles and terminals is on its folder. */
 	const int lock = open(p.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);

@@ -42,14 +42,14 @@ class Cluster:
     """Starts a cluster, which runs until `close()` or until this process exits.
 
     `topology` is a built-in name or a file, by default "three-nodes". A `database` is used in
-    place. `speed` divides the long protocol timers. `timeout` is the default for all waiting.
-    `realistic` gives outages their real length. With REHOME_RELAY, this takes a turn on that
-    running cluster instead, which must match the arguments that are given.
+    place, unless `copy` is set. `speed` divides the long protocol timers. `timeout` is the default
+    for all waiting. `realistic` gives outages their real length. With REHOME_RELAY, this takes a
+    turn on that running cluster instead, which must match the arguments that are given.
     """
 
     def __init__(self, topology: File | None = None, *, database: File | None = None,
                  speed: int = ANY_SPEED, timeout: float = DEFAULT_TIMEOUT,
-                 realistic: bool | None = None) -> None:
+                 realistic: bool | None = None, copy: bool = False) -> None:
         self.timeout = timeout
         self._earlier_faults = 0
         self._applications: dict[EventSource, str] = {}
@@ -64,7 +64,7 @@ class Cluster:
         self._environment = dict(os.environ)
         up = command_line("up", topology or (None if database else "three-nodes"),
                           database=database, speed=speed, realistic=realistic, foreground=True,
-                          owner=os.getpid())
+                          owner=os.getpid(), copy=copy)
         # In its own session it survives a signal to our process group, and can clean up.
         self._process = subprocess.Popen(up, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                          stderr=subprocess.STDOUT, start_new_session=True)

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import re
 import zlib
-from contextlib import closing, suppress
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, Callable, Generator, Iterator
 
@@ -36,12 +36,10 @@ def pytest_configure(config: pytest.Config) -> None:
 def cluster(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[Cluster]:
     """A Rehome cluster for this test alone. Configure it with @pytest.mark.rehome."""
     settings = _settings(request.node)
-    for key in ("topology", "database"):
-        if settings.get(key) and (key == "database" or _is_database(Path(settings[key]))):
-            folder = request.getfixturevalue("tmp_path_factory").mktemp("rehome")
-            settings[key] = _copy_database(Path(settings[key]), folder)
+    topology = settings.get("topology")
+    copy = bool(settings.get("database") or (topology and _is_database(Path(topology))))
     _report_path(request.node).unlink(missing_ok=True)  # of an earlier run
-    with Cluster(**settings) as started:
+    with Cluster(**settings, copy=copy) as started:
         _running[request.node] = started
         monkeypatch.setenv("REHOME_CLUSTER", started.name)
         yield started
@@ -120,19 +118,6 @@ def _is_database(path: Path) -> bool:
     with suppress(OSError), path.open("rb") as file:
         return file.read(16) == b"SQLite format 3\0"
     return False
-
-
-def _copy_database(original: Path, folder: Path) -> Path:
-    import sqlite3  # optional in Python, and every pytest run loads this plugin
-
-    copy = folder / original.name
-    try:
-        with closing(sqlite3.connect(f"{original.resolve().as_uri()}?mode=rw", uri=True)) as source:
-            with closing(sqlite3.connect(copy)) as target:
-                source.backup(target)
-    except sqlite3.Error as error:
-        raise Error(f"{original}: {error}; 'rehome admin create FILE' creates a database") from None
-    return copy
 
 
 def _report_path(item: pytest.Item) -> Path:
