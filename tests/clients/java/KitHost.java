@@ -21,6 +21,8 @@ final class KitHost implements Host, AutoCloseable {
     final Cluster cluster;
     /** The kit asks this before and during every step. */
     BooleanSupplier interruption = () -> false;
+    /** Runs whenever the kit waits, which it also does during its cleanup. */
+    Runnable meanwhile = () -> { };
     UnaryOperator<String> operator = this::operate;
     boolean simulated;
     /** What the last command printed. */
@@ -71,6 +73,7 @@ final class KitHost implements Host, AutoCloseable {
 
     @Override
     public void sleep(long ms) {
+        meanwhile.run();
         cluster.advance(ms);
     }
 

@@ -160,9 +160,75 @@ class KitTest {
         assertEquals("48152 busy, 48154 busy", phones());
     }
 
+    /** The kit's call from 1 to 2 is ringing. The last column has the phones that stay busy. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "phone 48153 call 48154 | has a call that the kit did not make | 48153 busy, 48154 busy",
+        "3 call 48154 | did not make | 3 4",
+        "3 call 48151 | did not make | 1 3",
+        "3 offhook | did not make | 3",
+        "4 call 48153, 3 answer | did not make | 3 4",
+        "1 hangup, 1 call 48152 | did not make | 1 2",
+        "3 call 48151, 3 hangup | did not make | ''",
+        "2 answer | has answered a test call on SEP0011223344A2 | ''",
+        "2 answer, 2 transfer 48153, 3 answer, 2 transfer | did not make | 1 3",
+        "2 answer, 2 conference 48154, 4 answer, 2 conference | did not make | 1 2 4"})
+    void person_at_a_phone_stops_the_run_and_keeps_the_call(String keys, String error, String left)
+            throws Exception {
+        host.simulated = true;
+        whileRinging(keys.replaceAll("(^|, )", "$1phone 4815").split(", "));
+        assertHas(error, run(2, "hold"));
+        assertEquals(left, phones().replaceAll("4815| busy,?", ""));
+    }
+
+    @Test
+    void call_at_any_time_from_the_first_check_to_the_cleanup_is_left_alone() throws Exception {
+        startWitness(host.peer(), host::sleep);
+        host.simulated = true;
+        AtomicInteger waits = new AtomicInteger();
+        host.meanwhile = waits::incrementAndGet;
+        run(0, "call-both|hold");
+        for (int total = waits.get(), passed = 0; passed < total; passed++) {
+            Files.deleteIfExists(log);
+            waits.set(passed);
+            host.meanwhile = () -> {
+                if (waits.getAndDecrement() == 0) {
+                    host.cluster.run("phone 48153 call 48152");
+                }
+            };
+            assertHas("has a call that the kit did not make", run(2, "call-both|hold"));
+            assertEquals("48152 busy, 48153 busy", phones(), "after " + passed + " waits");
+            host.cluster.run("phone 48153 hangup");
+        }
+    }
+
+    /** The person starts when the jar has sent the given request. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "port-accept | CallInitiate | X call 6001",
+        "route-select | CallInitiate | X call 5012",
+        "unpark | CallPark | A hangup, X call 1004, D answer, D park",
+        "ctimanager-fails | CallAnswer | X call 1001"})
+    void other_call_is_not_routed_retrieved_or_ended(String flow, String request, String keys)
+            throws Exception {
+        host.close();
+        host = new KitHost(new Cluster("tests/clients/java/flows.lua"));
+        host.simulated = true;
+        host.meanwhile = () -> {
+            if (host.cluster.requests().toString().contains(request)) {
+                host.meanwhile = () -> { };
+                host.cluster.run(keys.replaceAll("(^|, )", "$1phone ").split(", "));
+            }
+        };
+        assertHas("has a call that the kit did not make", host.kit(2,
+                "run tests/clients/java/flows.ini " + log + " --failures" + QUICK + flow));
+        Terminal person = host.cluster.provider("ccm3;login=app;passwd=app").getTerminal("X");
+        person.addCallObserver(events -> { });
+        host.sleep(100);
+        assertNotNull(person.getTerminalConnections());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
         "kill ccm1:ctimanager | went out of service | ''",
         "unplug SEP0011223344A3 | A cannot call C | ''"})
     void disturbance_stops_the_run(String command, String error, String left) throws Exception {
@@ -192,7 +258,7 @@ class KitTest {
         host.cluster.run("phone 48153 forward 48154");
         assertHas("a test phone is forwarded", run(2, "ctimanager-fails --failures"));
         whileRinging("kill ccm1:ctimanager", "kill ccm3:ctimanager");
-        assertHas("On phone C (SEP0011223344A3), end any call and forward all calls to 48154.",
+        assertHas("On phone C (SEP0011223344A3), end any test call and forward all calls to 48154.",
                 run(2, "hold"));
     }
 

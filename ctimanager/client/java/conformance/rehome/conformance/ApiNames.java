@@ -57,6 +57,15 @@ final class ApiNames {
         return type.getField(name).getInt(null);
     }
 
+    /** Runs code that uses a class or method which an older jar lacks, and which is optional. */
+    static void ifPresent(Runnable use) {
+        try {
+            use.run();
+        } catch (LinkageError e) {
+            return; // the caller has a default
+        }
+    }
+
     private static Optional<String> find(Field[] fields, Predicate<String> names, int value) {
         return Arrays.stream(fields).filter(field -> {
             try {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import javax.telephony.Call;
 
 /** Runs a flow once, with two new providers, and records what the first one observes. */
 final class FlowRun {
@@ -63,18 +64,20 @@ final class FlowRun {
         Log.Step step = new Log.Step(statement);
         result.steps.add(step);
         session.observer.received.clear();
+        List<String> words = null;
         try {
             String actions = statement.keyword.matches("given|when") ? statement.text
                     : statement.toString();
             for (String action : actions.split(";")) {
+                words = Statement.words(action);
                 checkUndisturbed();
-                perform(Statement.words(action));
-                clock.settle();
+                perform(words);
+                finish(words);
             }
         } catch (KitException e) {
             throw e;
         } catch (Exception | LinkageError e) {
-            clock.settle();
+            finish(words);
             step.thrown = ApiNames.exception(e);
             result.failed = !flow.mayThrow(statement);
             failure = "\"" + statement + "\" threw " + step.thrown + ": " + e.getMessage();
@@ -94,9 +97,24 @@ final class FlowRun {
         }
     }
 
+    /** Waits for the events of an action, and adopts the calls that the cluster made for it. */
+    private void finish(List<String> words) throws Exception {
+        clock.settle();
+        boolean takes = words.stream().anyMatch(word -> word.matches("unpark|(group-)?pickup"));
+        boolean moves = takes || words.stream()
+                .anyMatch(word -> word.matches("park|conference|(transfer|redirect).*"));
+        for (Call call : phones.foreignCalls(session)) {
+            // Taking a call begins with a temporary one, and moving a call can change its ID.
+            if (takes && call.getState() == Call.INVALID || moves && phones.own.leadTo(call)
+                    || words.get(0).equals("rehome")) {
+                phones.own.add(call);
+            }
+        }
+    }
+
     private void checkUndisturbed() throws Exception {
         clock.checkInterruption();
-        phones.checkForeignCalls();
+        phones.checkUnused(session);
         if (!flow.needsOperator()) {
             phones.checkLab();
         }

@@ -1,24 +1,29 @@
 package rehome.conformance;
 
-import com.cisco.jtapi.extensions.CiscoCall;
 import com.cisco.jtapi.extensions.CiscoOutOfServiceEv;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import javax.telephony.*;
 import javax.telephony.callcontrol.CallControlAddress;
 import javax.telephony.callcontrol.CallControlForwarding;
+import javax.telephony.events.*;
 
 /** The second provider. It observes all test phones, and leaves them as it found them. */
 final class Phones implements AutoCloseable {
     /** Each phone's own destination of Call Forward All, or an empty string. */
     final Map<Role, String> forwards = new EnumMap<>(Role.class);
-    /** The calls that the flow has created, in either provider. */
-    final List<CiscoCall> made = new ArrayList<>();
+    final OwnCalls own = new OwnCalls();
+    /** The devices that the kit has told to answer, until they do. */
+    final Set<String> answering = ConcurrentHashMap.newKeySet();
     Session session;
     private final Lab lab;
+    private final Set<TerminalConnection> ringing = ConcurrentHashMap.newKeySet();
+    private volatile String answeredByHand;
     private boolean inUse;
 
     Phones(Session session) {
@@ -39,11 +44,7 @@ final class Phones implements AutoCloseable {
             forwards.put(role, forward(role));
         }
         session.clock.settle();
-        for (Role role : lab.phones()) {
-            if (!legs(role).isEmpty()) {
-                throw busy(role);
-            }
-        }
+        checkIdle();
     }
 
     /** Cancels the forwards, which would send test calls to other people. */
@@ -59,10 +60,43 @@ final class Phones implements AutoCloseable {
         }
     }
 
-    void checkForeignCalls() throws Exception {
+    private void note(CallEv event) {
+        own.note(event);
+        TerminalConnection leg =
+                event instanceof TermConnEv ? ((TermConnEv) event).getTerminalConnection() : null;
+        if (event instanceof TermConnRingingEv) {
+            ringing.add(leg);
+        } else if (event instanceof TermConnPassiveEv) {
+            ringing.remove(leg);
+        } else if (event instanceof TermConnActiveEv && ringing.remove(leg)
+                && !answering.remove(leg.getTerminal().getName())) {
+            answeredByHand = leg.getTerminal().getName();
+        }
+    }
+
+    /** The calls of others that either provider has seen, including those that have ended. */
+    List<Call> foreignCalls(Session first) throws Exception {
+        List<Call> calls = session.seenCalls();
+        calls.addAll(first.seenCalls());
+        calls.removeIf(own::contains);
+        return calls;
+    }
+
+    /** Stops the run if somebody else has used a test device. */
+    void checkUnused(Session first) throws Exception {
+        checkIdle();
+        if (!foreignCalls(first).isEmpty()) {
+            throw busy("a test device");
+        } else if (answeredByHand != null) {
+            throw new KitException("a person or auto answer has answered a test call on "
+                    + answeredByHand + "; run again when nobody uses that phone");
+        }
+    }
+
+    private void checkIdle() throws InvalidArgumentException {
         for (Role role : lab.phones()) {
             if (session.isInService(role) && legs(role).stream().anyMatch(this::isForeign)) {
-                throw busy(role);
+                throw busy(name(role));
             }
         }
     }
@@ -76,7 +110,7 @@ final class Phones implements AutoCloseable {
         }
         for (Call call : session.observer.calls) {
             for (Connection party : Session.list(call.getConnections())) {
-                if (!session.clock.await(1000, () -> isForeign(call) || !isStranger(party))) {
+                if (!session.clock.await(1000, () -> !own.contains(call) || !isStranger(party))) {
                     throw new KitException("a call reached " + party.getAddress().getName()
                             + " on a device that " + lab.file + " does not name; check the numbers,"
                             + " and their partitions and forwards");
@@ -95,14 +129,25 @@ final class Phones implements AutoCloseable {
                 && (state == Connection.ALERTING || state == Connection.CONNECTED);
     }
 
-    /** Ends the calls and restores the forwards, or throws an error that says what is left. */
+    /** Ends its calls and restores the forwards, or throws an error that says what is left. */
     @Override
-    public void close() {
-        List<Role> left = inUse ? lab.phones() : new ArrayList<>();
+    public void close() throws InvalidArgumentException {
+        try {
+            if (inUse) {
+                restoreAll();
+                checkIdle();
+            }
+        } finally {
+            session.close();
+        }
+    }
+
+    private void restoreAll() {
+        List<Role> left = lab.phones();
         try {
             session.clock.await(Clock.TIMEOUT_MS, () -> {
                 // Ctrl-C also reaches the processes that a jar has started.
-                if (inUse && session.provider.getState() == Provider.SHUTDOWN) {
+                if (session.provider.getState() == Provider.SHUTDOWN) {
                     session = new Session(lab, session.clock, false);
                     observe();
                     session.clock.settle();
@@ -112,8 +157,6 @@ final class Phones implements AutoCloseable {
             });
         } catch (Exception e) {
             throw notRestored(left);
-        } finally {
-            session.close();
         }
         if (!left.isEmpty()) {
             throw notRestored(left);
@@ -123,8 +166,9 @@ final class Phones implements AutoCloseable {
     private KitException notRestored(List<Role> roles) {
         StringBuilder text = new StringBuilder("cannot confirm that the phones are restored.");
         for (Role role : roles) {
-            text.append("\nOn " + name(role) + ", end any call and " + (forwards.get(role).isEmpty()
-                    ? "cancel any forward." : "forward all calls to " + forwards.get(role) + "."));
+            text.append("\nOn " + name(role) + ", end any test call and "
+                    + (forwards.get(role).isEmpty() ? "cancel any forward."
+                            : "forward all calls to " + forwards.get(role) + "."));
         }
         return new KitException(text.toString());
     }
@@ -185,27 +229,19 @@ final class Phones implements AutoCloseable {
     }
 
     private void observe() throws Exception {
+        session.observer.listener = events -> Session.list(events).forEach(this::note);
         for (Role role : lab.phones()) {
             session.terminal(role).addObserver(session.observer);
             session.terminal(role).addCallObserver(session.observer);
         }
     }
 
-    private List<TerminalConnection> legs(Role role) throws Exception {
+    private List<TerminalConnection> legs(Role role) throws InvalidArgumentException {
         return Session.list(session.terminal(role).getTerminalConnections());
     }
 
     private boolean isForeign(TerminalConnection leg) {
-        return isForeign(leg.getConnection().getCall());
-    }
-
-    /** Whether somebody else has made the call. The kit must leave such a call alone. */
-    boolean isForeign(Call seen) {
-        CiscoCall call = (CiscoCall) session.find(seen).orElse(seen);
-        return made.stream().noneMatch(own -> Session.hasId(own, call.getCallID()))
-                && (session.roleOf(call.getCallingAddress()).equals(Lab.OTHER)
-                        || session.roleOf(call.getCalledAddress()).equals(Lab.OTHER))
-                && connected(call) < 2;
+        return !own.contains(leg.getConnection().getCall());
     }
 
     /** Counts the test lines that have made or answered the call. */
@@ -215,9 +251,9 @@ final class Phones implements AutoCloseable {
                         && !Session.list(party.getTerminalConnections()).isEmpty()).count();
     }
 
-    private KitException busy(Role role) {
-        return new KitException(name(role) + " has a call that the kit did not make; run again"
-                + " when it is idle");
+    private KitException busy(String device) {
+        return new KitException(device + " has a call that the kit did not make; run again when it"
+                + " is idle");
     }
 
     private String name(Role role) {

@@ -128,7 +128,9 @@ final class Recording {
             out.accept("Stopped: " + (host.isInterrupted() && !(e instanceof KitException)
                     ? "interrupted" : Main.explain(e)));
             for (Throwable cleanup : e.getSuppressed()) {
-                out.accept("Error: " + Main.explain(cleanup));
+                if (!Main.explain(cleanup).equals(Main.explain(e))) {
+                    out.accept("Error: " + Main.explain(cleanup));
+                }
             }
             stopped = true;
         }

@@ -43,7 +43,9 @@ final class Request {
                 newCall().connect(terminal, address, number(0));
                 break;
             case "answer":
-                leg().answer();
+                TerminalConnection ringing = leg();
+                phones.answering.add(terminal.getName());
+                ringing.answer();
                 break;
             case "hold":
                 leg().hold();
@@ -85,6 +87,8 @@ final class Request {
                         Collections.singletonList(Lab.dialable(connection().park())));
                 break;
             case "unpark":
+                // The number could hold somebody else's call by now.
+                connection(phones.session, Role.PARK.name());
                 terminal.unPark(address, number(0));
                 break;
             case "pickup":
@@ -162,7 +166,7 @@ final class Request {
 
     private CiscoCall newCall() throws Exception {
         CiscoCall call = (CiscoCall) session.provider.createCall();
-        phones.made.add(call);
+        phones.own.add(call);
         return call;
     }
 
@@ -188,8 +192,11 @@ final class Request {
 
     /** The provider need not observe the role. */
     private CiscoConnection connection() throws Exception {
-        String line = session.roleOf(session.address(who));
-        return (CiscoConnection) newest(() -> Session.list(session.provider.getCalls()).stream()
+        return connection(session, session.roleOf(session.address(who)));
+    }
+
+    private CiscoConnection connection(Session viewer, String line) throws Exception {
+        return (CiscoConnection) newest(() -> Session.list(viewer.provider.getCalls()).stream()
                 .flatMap(call -> Session.list(call.getConnections()).stream())
                 .filter(party -> session.roleOf(party.getAddress()).equals(line)),
                 party -> party.getCall());
@@ -205,9 +212,11 @@ final class Request {
     private <T> T newest(Callable<Stream<T>> candidates, Function<T, Call> callOf)
             throws Exception {
         Callable<Optional<T>> find = () -> candidates.call()
-                .filter(candidate -> !phones.isForeign(callOf.apply(candidate)))
+                .filter(candidate -> phones.own.contains(callOf.apply(candidate)))
                 .max(Comparator.comparing(callOf.andThen(session.observer.calls::indexOf)));
         session.await(Clock.TIMEOUT_MS / 4, who + " has no call", () -> find.call().isPresent());
+        // A request for one call can put another on hold.
+        phones.checkUnused(session);
         return find.call().get();
     }
 }

@@ -1,6 +1,7 @@
 package rehome.conformance;
 
 import com.cisco.jtapi.extensions.*;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -86,6 +87,15 @@ final class Session implements AutoCloseable {
     CiscoCall activeCall() {
         return (CiscoCall) observer.calls.stream().filter(call -> call.getState() == Call.ACTIVE)
                 .reduce((older, newer) -> newer).orElse(null);
+    }
+
+    /** The observer does not get the calls that are only being routed. */
+    List<Call> seenCalls() throws ResourceUnavailableException {
+        List<Call> calls = new ArrayList<>(observer.calls);
+        if (provider.getState() == Provider.IN_SERVICE) {
+            calls.addAll(list(provider.getCalls()));
+        }
+        return calls;
     }
 
     String roleOf(Address address) {
