@@ -79,15 +79,20 @@ struct suspect {
 	int64_t until_ns;
 };
 
+struct connection {
+	struct sdl_pid handler;
+	char *certificate; /* as in CtiProviderOpenReq, or NULL */
+};
+
 static struct roster_key pid_of(const void *row)
 {
 	return (struct roster_key){ row, sizeof(struct sdl_pid) };
 }
 
-static const struct roster_kind by_pid = { sizeof(struct sdl_pid), pid_of };
+static const struct roster_kind by_pid = { sizeof(struct connection), pid_of };
 
 struct cti_manager {
-	struct roster handlers; /* CTIHandlers, by their address */
+	struct roster handlers; /* struct connection, by the address of its CTIHandler */
 	struct suspect suspects[SUSPECTS];
 	uint32_t next_suspect;
 	struct login_throttle logins;
@@ -200,7 +205,7 @@ static int on_conn_accepted(struct sdl_process *self, const struct sdl_signal *s
 	if (is_suspect(self, conn->ip))
 		begin.refusal = CTIERR_TEMPORARY_FAILURE;
 	count_connection(self, begin.refusal ? 0 : 1);
-	roster_add(&by_pid, &m->handlers, &handler);
+	roster_add(&by_pid, &m->handlers, &(struct connection){ .handler = handler });
 	sdl_conn_own(self, sig->from, handler);
 	sdl_send(self, handler, SIG_CtiHandlerStart, &begin);
 	return sdl_state(self);
@@ -216,14 +221,21 @@ static struct throttle_limits limits_of(const struct sdl_process *self)
 					 .window_ns = param_ns(params, PARAM_FAILED_LOGIN_TIMER) };
 }
 
-static void tell_verdict(struct sdl_process *self, const struct throttle_attempt *attempt,
-			 enum throttle_verdict verdict)
+static void answer_login(struct sdl_process *self, const struct throttle_attempt *attempt,
+			 uint32_t result)
 {
 	CtiProceedWithAppLogin proceed = CTI_PROCEED_WITH_APP_LOGIN__INIT;
 
 	proceed.async_response = attempt->async_response;
-	proceed.result = verdict == THROTTLE_REFUSE ? CTIERR_TEMPORARY_FAILURE : CTIERR_SUCCESS;
+	proceed.result = result;
 	sdl_send(self, attempt->who, SIG_CtiProceedWithAppLogin, &proceed);
+}
+
+static void tell_verdict(struct sdl_process *self, const struct throttle_attempt *attempt,
+			 enum throttle_verdict verdict)
+{
+	answer_login(self, attempt,
+		     verdict == THROTTLE_REFUSE ? CTIERR_TEMPORARY_FAILURE : CTIERR_SUCCESS);
 }
 
 static void tell_verdicts(struct sdl_process *self)
@@ -248,6 +260,24 @@ static void await_end_of_count(struct sdl_process *self)
 		sdl_timer_stop(self, SIG_CtiFailedLoginTimer);
 }
 
+/* Returns false if another connection has the certificate. It is held until the connection ends. */
+static bool claim(struct cti_manager *m, struct connection *c, const char *certificate)
+{
+	const struct connection *other;
+
+	free(c->certificate);
+	c->certificate = NULL;
+	if (!certificate)
+		return true;
+	for (uint32_t at = 0; (other = roster_next(&by_pid, &m->handlers, &at));)
+		if (other->certificate && !strcmp(other->certificate, certificate))
+			return false;
+	c->certificate = strdup(certificate);
+	if (!c->certificate)
+		abort();
+	return true;
+}
+
 static int on_provider_open_req(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct cti_manager *m = sdl_data(self);
@@ -257,10 +287,15 @@ static int on_provider_open_req(struct sdl_process *self, const struct sdl_signa
 						  .async_response = req->async_response,
 						  .ip = req->ip,
 						  .user = req->login_id };
+	struct connection *c = roster_find(&by_pid, &m->handlers, &sig->from, sizeof(sig->from));
 	enum throttle_verdict verdict = THROTTLE_PROCEED;
 
-	if (!roster_find(&by_pid, &m->handlers, &sig->from, sizeof(sig->from)))
+	if (!c)
 		return READY; /* its connection is over already */
+	if (!claim(m, c, req->certificate)) {
+		answer_login(self, &attempt, CTIERR_PROVIDER_ALREADY_OPEN);
+		return READY;
+	}
 	if (!sdl_mutant(self, MUTANT_LOGIN_NEVER_THROTTLED))
 		verdict = throttle_ask(&m->logins, &attempt, &limits, sdl_now(self));
 	if (verdict != THROTTLE_WAIT)
@@ -335,15 +370,17 @@ static int on_handler_ended(struct sdl_process *self, const struct sdl_signal *s
 {
 	struct cti_manager *m = sdl_data(self);
 	const CtiHandlerEndedNotify *notify = sig->msg;
-	struct sdl_pid *handler = roster_find(&by_pid, &m->handlers, &sig->from, sizeof(sig->from));
+	struct connection *c = roster_find(&by_pid, &m->handlers, &sig->from, sizeof(sig->from));
 
 	if (notify->has_suspect_ip)
 		suspect(self, notify->suspect_ip);
 	/* Who does not wait for the outcome has guessed all the same. */
 	login_over(self, sig->from, THROTTLE_WRONG);
 	count_connection(self, notify->rejected ? 0 : -1);
-	if (handler)
-		roster_remove(&by_pid, &m->handlers, handler);
+	if (c) {
+		free(c->certificate);
+		roster_remove(&by_pid, &m->handlers, c);
+	}
 	count_devices(self, sig->from, "", -(int64_t)notify->devices);
 	return sdl_state(self);
 }
@@ -432,12 +469,12 @@ static int tell_handlers(struct sdl_process *self, char *user, bool devices)
 {
 	struct cti_manager *m = sdl_data(self);
 	CtiUserConfigChanged changed = CTI_USER_CONFIG_CHANGED__INIT;
-	const struct sdl_pid *handler;
+	const struct connection *c;
 
 	changed.user = user;
 	changed.has_devices = changed.devices = devices;
-	for (uint32_t at = 0; (handler = roster_next(&by_pid, &m->handlers, &at));)
-		sdl_send(self, *handler, SIG_CtiUserConfigChanged, &changed);
+	for (uint32_t at = 0; (c = roster_next(&by_pid, &m->handlers, &at));)
+		sdl_send(self, c->handler, SIG_CtiUserConfigChanged, &changed);
 	return READY;
 }
 
@@ -523,9 +560,12 @@ static void stop(struct sdl_process *self)
 {
 	struct cti_manager *m = sdl_data(self);
 	struct device **row;
+	struct connection *c;
 
 	for (uint32_t at = 0; (row = roster_next(&by_name, &m->devices, &at));)
 		forget(m, *row);
+	for (uint32_t at = 0; (c = roster_next(&by_pid, &m->handlers, &at));)
+		free(c->certificate);
 	roster_free(&m->handlers);
 	throttle_free(&m->logins);
 }

@@ -131,6 +131,9 @@ int ctim_handler_on_provider_open(struct sdl_process *self, const struct sdl_sig
 	open.server_heartbeat = h->heartbeat_s;
 	open.has_ip = true;
 	open.ip = h->ip;
+	/* CUCM issues a certificate for each instance ID, and allows one provider with it (GRP-06). */
+	if (h->identity && *h->instance && param_value(sdl_params(self), PARAM_STRICT_INSTANCE_IDS))
+		open.certificate = h->owner;
 	sdl_send(self, sdl_local(self, CTIM_CTI_MANAGER), SIG_CtiProviderOpenReq, &open);
 	return AWAIT_AUTH;
 }

@@ -330,7 +330,9 @@ static int on_open_response(struct sdl_process *self, const struct sdl_signal *s
 	if (m->result != CTIERR_SUCCESS) {
 		sdl_info(self, "CTIManager of node %u refuses: %s", p->nodes[p->current],
 			 cti_error_name(m->result));
-		if (!cti_provider_error_passes(m->result))
+		/* After a loss, the CTIManager may still have this provider's old connection. */
+		if (!cti_provider_error_passes(m->result) &&
+		    (m->result != CTIERR_PROVIDER_ALREADY_OPEN || p->open_seq))
 			return end(self, m->result);
 		p->last_refusal = m->result;
 		p->refusal_text[0] = '\0';

@@ -112,6 +112,11 @@ final class Login {
             throw failure(Codes.error(result), "the user needs a secure connection; "
                     + (settings.isRemote() ? "set REHOME_CERT_FILE to the file from 'rehome admin"
                     + " add usercert " + user + "'" : "run java with -Drehome.key=" + user));
+        case "PROVIDER_ALREADY_OPEN":
+            throw new ProviderUnavailableExceptionImpl(
+                    ProviderUnavailableException.CAUSE_INVALID_ARGUMENT, Codes.error(result),
+                    "user " + user + " already has a secure provider with this InstanceID; shut it"
+                    + " down, or use another InstanceID");
         default:
             throw failure(Codes.error(result), response.text("text"));
         }
