@@ -1,6 +1,7 @@
 package com.cisco.jtapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.ByteArrayOutputStream;
@@ -25,6 +26,7 @@ final class KitHost implements Host, AutoCloseable {
     Runnable meanwhile = () -> { };
     UnaryOperator<String> operator = this::operate;
     boolean simulated;
+    ClassLoader loader = Main.class.getClassLoader();
     /** What the last command printed. */
     String output;
     private final CallLog rules;
@@ -38,7 +40,9 @@ final class KitHost implements Host, AutoCloseable {
     String kit(int status, String line) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(bytes, true);
-        int actual = Main.run(line.split(" +"), this, stream, stream);
+        int actual = assertDoesNotThrow(() -> (int) loader.loadClass(Main.class.getName())
+                .getMethod("run", String[].class, Host.class, PrintStream.class, PrintStream.class)
+                .invoke(null, line.split(" +"), this, stream, stream));
         output = new String(bytes.toByteArray(), UTF_8);
         assertEquals(status, actual, output);
         return output.replaceAll("\\s+", " ");

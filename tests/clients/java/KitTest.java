@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
 
 import com.cisco.jtapi.extensions.CiscoAddress;
+import com.cisco.jtapi.extensions.CiscoJtapiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import rehome.conformance.Log;
 class KitTest {
     private static final String TOPOLOGY = "docs/examples/conformance.lua";
     private static final String LAB = "docs/examples/conformance.ini";
+    private static final String ALL_ROLES = "tests/clients/java/flows.ini";
     private static final String INCLUDED =
             "ctimanager/client/java/conformance/rehome/conformance/rehome.log";
     private static final String QUICK = " --runs 1 --quiet-ms 30 --flows ";
@@ -44,7 +46,8 @@ class KitTest {
     void start() throws IOException {
         log = directory.resolve("lab.log");
         topology = write(read(TOPOLOGY).replace("count = 3", "count = 4").replace("users = {",
-                "parameters = { ['Strict JTAPI'] = 1 }, users = { w = { application = true,"
+                "parameters = { ['Strict JTAPI'] = 1, ['Strict Instance IDs'] = 1 },"
+                + " users = { w = { application = true,"
                 + " password = 'w', groups = { 'Standard CTI Enabled' }, devices = {"
                 + " 'SEP0011223344A1', 'SEP0011223344A2', 'SEP0011223344A3', 'SEP0011223344A4'"
                 + " } },"));
@@ -68,6 +71,13 @@ class KitTest {
     private Path logOf(String... runs) throws IOException {
         String flow = "\nflow f\nwhen A hold\nall ";
         return write(Log.seal("rehome-conformance-log 1" + flow + String.join(flow, runs) + "\n"));
+    }
+
+    /** Changes to the cluster that has every role. */
+    private void useAllRoles() {
+        host.close();
+        host = new KitHost(new Cluster("tests/clients/java/flows.lua"));
+        host.simulated = true;
     }
 
     private String run(int status, String flows) {
@@ -117,6 +127,7 @@ class KitTest {
         assertEquals("48152 to 48154", phones());
         assertHas("No difference in 46 flows.", host.kit(0, "compare " + log));
         String flows = read(log).replaceFirst("checksum .*", "");
+        assertHas("skipped port-accept needs P", flows);
         assertFalse(flows.matches("(?s).*(\\d{3}|SEP|ccm|tester|change-me).*"), flows);
     }
 
@@ -210,17 +221,15 @@ class KitTest {
         "ctimanager-fails | CallAnswer | X call 1001"})
     void other_call_is_not_routed_retrieved_or_ended(String flow, String request, String keys)
             throws Exception {
-        host.close();
-        host = new KitHost(new Cluster("tests/clients/java/flows.lua"));
-        host.simulated = true;
+        useAllRoles();
         host.meanwhile = () -> {
             if (host.cluster.requests().toString().contains(request)) {
                 host.meanwhile = () -> { };
                 host.cluster.run(keys.replaceAll("(^|, )", "$1phone ").split(", "));
             }
         };
-        assertHas("has a call that the kit did not make", host.kit(2,
-                "run tests/clients/java/flows.ini " + log + " --failures" + QUICK + flow));
+        assertHas("has a call that the kit did not make",
+                host.kit(2, "run " + ALL_ROLES + " " + log + " --failures" + QUICK + flow));
         Terminal person = host.cluster.provider("ccm3;login=app;passwd=app").getTerminal("X");
         person.addCallObserver(events -> { });
         host.sleep(100);
@@ -251,6 +260,51 @@ class KitTest {
                 .replace("nodes", "parameters = { ['Strict Phone Rights'] = 1 }, nodes"))
                 .toString()));
         assertHas(":5: SEP0011223344A1 is restricted; allow CTI control", run(2, "hold"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"options = InstanceID=1;CertPath=certs", "options = certpath = certs",
+        "options = InstanceID=a~options2 = CAPF=c; instanceid = A", "options2 = InstanceID=2", ""})
+    void one_certificate_is_refused_before_any_login(String options) throws Exception {
+        if (options.isEmpty()) {
+            host.cluster.ini.put("SecurityProperty", "tester,1,123,t,69,c,3804,certs,true,false");
+        }
+        assertHas("a different InstanceID into each of \"options\" and \"options2\"", host.kit(2,
+                "run " + write(read(LAB) + options.replace('~', '\n')) + " " + log));
+        assertEquals("[]", host.cluster.requests().toString());
+    }
+
+    @Test
+    void two_certificates_are_enough_for_a_cluster_that_refuses_a_second_use() throws Exception {
+        String secure = ";CertPath=certs;InstanceID=";
+        host.record(write(read(LAB) + "options = " + secure + "1\noptions2 = " + secure + 2), log,
+                "--failures --flows hold|ctimanager-fails");
+        String login = "ccm3;login=tester;passwd=change-me" + secure + 1;
+        host.cluster.provider(login);
+        assertEquals(CiscoJtapiException.CTIERR_PROVIDER_ALREADY_OPEN,
+                ((CiscoJtapiException) assertThrows(ProviderUnavailableException.class,
+                        () -> host.cluster.provider(login))).getErrorCode());
+    }
+
+    @Test
+    void older_jar_skips_and_names_only_the_flows_that_need_more() throws Exception {
+        useAllRoles();
+        host.loader = new OlderJar("setHuntListFeatureEnabled", "getBusyTrigger", "getVersion",
+                "isRestricted", "CiscoTerminalProtocol", "CiscoAddrEvFilter", "CiscoCallChangedEv",
+                "CiscoAddrParkStatusEv", "groupPickup", "REDIRECT_NORMAL", "getCallingAddressPI",
+                "isSuccess", "getSecurityPropertyForInstance", "CiscoConferenceStartEv",
+                "CiscoConsultCallActiveEv", "CiscoRTPInputStartedEv");
+        String skipped = "busy|hunt-caller|park|pickup-without-call|redirect-original-called";
+        String command = "run " + ALL_ROLES + " " + log + QUICK + skipped;
+        String output = host.kit(0, command + "|park-parker|consult-transfer");
+        assertHas("Recorded 2 of", output);
+        for (String flow : skipped.split("\\|")) {
+            assertTrue(output.matches(".*a newer jtapi.jar:[-a-z, ]* " + flow + "[ ,].*"), output);
+            assertHas("skipped " + flow + " needs a newer jtapi.jar", read(log));
+        }
+        assertHas("calling-pi=NoSuchMethodError", read(log));
+        Files.delete(log);
+        assertHas("Recorded 0 of", host.kit(2, command));
     }
 
     @Test

@@ -77,6 +77,10 @@ public final class Flow {
         return used.contains("rehome");
     }
 
+    boolean callsPilot() {
+        return used.contains(Role.PILOT.name()) || used.contains(Role.BROADCAST.name());
+    }
+
     public boolean needsOperator() {
         return used.contains("operator");
     }

@@ -32,9 +32,8 @@ final class FlowRun {
     }
 
     void run() throws Exception {
-        boolean huntLists = flow.has("hunt-lists");
-        try (Session first = new Session(lab, clock, huntLists);
-                Phones second = new Phones(new Session(lab, clock, huntLists))) {
+        try (Session first = new Session(lab, clock, lab.options, flow);
+                Phones second = new Phones(new Session(lab, clock, lab.options2, flow))) {
             session = first;
             phones = second;
             session.observer.listener = clock.host::observed;
@@ -74,9 +73,9 @@ final class FlowRun {
                 perform(words);
                 finish(words);
             }
-        } catch (KitException e) {
-            throw e;
-        } catch (Exception | LinkageError e) {
+        } catch (KitException | ReflectiveOperationException e) {
+            throw e; // a constant that the jar lacks is not a result
+        } catch (Exception e) {
             finish(words);
             step.thrown = ApiNames.exception(e);
             result.failed = !flow.mayThrow(statement);

@@ -1,6 +1,7 @@
 package rehome.conformance;
 
 import static rehome.conformance.ApiNames.constant;
+import static rehome.conformance.ApiNames.ifPresent;
 import static rehome.conformance.Session.hasId;
 import static rehome.conformance.Session.list;
 
@@ -36,39 +37,56 @@ final class FlowValues {
         event = received.event;
         attribute("cause", Ev.class, e -> cause(e.getCause()));
         attribute("ctl", CallCtlEv.class, e -> cause(e.getCallControlCause()));
-        attribute("cisco", CiscoCallEv.class, e -> e.getCiscoCause() == 0 ? Event.NORMAL
-                : constant(e.getCiscoCause(), "CAUSE_", CiscoCallEv.class));
-        attribute("reason", CiscoCallEv.class,
-                e -> constant(e.getCiscoFeatureReason(), "REASON_", CiscoFeatureReason.class));
+        // An older jar can lack any of Cisco's types, and then sends no such event.
+        ifPresent(() -> {
+            attribute("cisco", CiscoCallEv.class, e -> e.getCiscoCause() == 0 ? Event.NORMAL
+                    : constant(e.getCiscoCause(), "CAUSE_", CiscoCallEv.class));
+            attribute("reason", CiscoCallEv.class,
+                    e -> constant(e.getCiscoFeatureReason(), "REASON_", CiscoFeatureReason.class));
+        });
         attribute("meta", CallEv.class, e -> constant(e.getMetaCode(), "META_", Ev.class));
-        attribute("controller", CiscoTransferStartEv.class, e -> role(e.getTransferController()));
-        attribute("controller", CiscoTransferEndEv.class, e -> role(e.getTransferController()));
-        attribute("controller", CiscoConferenceStartEv.class,
-                e -> role(e.getHeldConferenceController()));
-        attribute("controller-address", CiscoTransferStartEv.class,
-                e -> session.roleOf(e.getTransferControllerAddress()));
-        attribute("controller-address", CiscoConferenceStartEv.class,
-                e -> session.roleOf(e.getConferenceControllerAddress()));
-        attribute("final", CiscoTransferStartEv.class, e -> position(e.getFinalCall()));
-        attribute("final", CiscoConferenceStartEv.class, e -> position(e.getFinalCall()));
-        attribute("final", CiscoCallChangedEv.class, e -> position(e.getSurvivingCall()));
-        attribute("success", CiscoTransferEndEv.class, CiscoTransferEndEv::isSuccess);
-        attribute("success", CiscoConferenceEndEv.class, CiscoConferenceEndEv::isSuccess);
-        attribute("held", CiscoConsultCallActiveEv.class, e -> role(e.getHeldTerminalConnection()));
+        ifPresent(this::describeTransfer);
+        ifPresent(this::describeConference);
+        ifPresent(() -> attribute("final", CiscoCallChangedEv.class,
+                e -> position(e.getSurvivingCall())));
+        ifPresent(() -> attribute("held", CiscoConsultCallActiveEv.class,
+                e -> role(e.getHeldTerminalConnection())));
         attribute("digit", MediaTermConnDtmfEv.class,
                 e -> e.getDtmfDigit() == '5' ? "5" : Lab.OTHER); // the only one that flows send
-        attribute("park", CiscoAddrParkStatusEv.class,
-                e -> ApiNames.oneOf(e.getParkState(), CiscoAddrParkStatusEv.class, "PARKED",
-                        "REMINDER", "RETRIEVED", "ABANDONED", "FORWARDED"));
-        attribute("parked", CiscoAddrParkStatusEv.class,
-                e -> session.lab.roleOfNumber(e.getParkedParty()));
-        attribute("call-id", CiscoRTPInputStartedEv.class, e -> firstWith(e.getCallID()));
-        attribute("handle", CiscoRTPInputStartedEv.class, e -> owner(e.getCiscoRTPHandle()));
+        ifPresent(() -> {
+            attribute("park", CiscoAddrParkStatusEv.class,
+                    e -> ApiNames.oneOf(e.getParkState(), CiscoAddrParkStatusEv.class, "PARKED",
+                            "REMINDER", "RETRIEVED", "ABANDONED", "FORWARDED"));
+            attribute("parked", CiscoAddrParkStatusEv.class,
+                    e -> session.lab.roleOfNumber(e.getParkedParty()));
+        });
+        ifPresent(() -> {
+            attribute("call-id", CiscoRTPInputStartedEv.class, e -> firstWith(e.getCallID()));
+            attribute("handle", CiscoRTPInputStartedEv.class, e -> owner(e.getCiscoRTPHandle()));
+        });
         fields.values().removeIf(Event.NORMAL::equals);
         Event result = new Event(event instanceof CallEv ? position(((CallEv) event).getCall()) : 0,
                 received.name, subject());
         result.attributes.putAll(fields);
         return result;
+    }
+
+    private void describeTransfer() {
+        attribute("controller", CiscoTransferStartEv.class, e -> role(e.getTransferController()));
+        attribute("controller-address", CiscoTransferStartEv.class,
+                e -> session.roleOf(e.getTransferControllerAddress()));
+        attribute("final", CiscoTransferStartEv.class, e -> position(e.getFinalCall()));
+        attribute("controller", CiscoTransferEndEv.class, e -> role(e.getTransferController()));
+        attribute("success", CiscoTransferEndEv.class, e -> e.isSuccess());
+    }
+
+    private void describeConference() {
+        attribute("controller", CiscoConferenceStartEv.class,
+                e -> role(e.getHeldConferenceController()));
+        attribute("controller-address", CiscoConferenceStartEv.class,
+                e -> session.roleOf(e.getConferenceControllerAddress()));
+        attribute("final", CiscoConferenceStartEv.class, e -> position(e.getFinalCall()));
+        attribute("success", CiscoConferenceEndEv.class, e -> e.isSuccess());
     }
 
     /** The newest active call. Its identifiers are compared with those of the other provider. */
@@ -86,8 +104,8 @@ final class FlowValues {
         put("modified-calling", () -> session.roleOf(call.getModifiedCallingAddress()));
         put("modified-called", () -> session.roleOf(call.getModifiedCalledAddress()));
         put("last-redirected", () -> session.roleOf(call.getLastRedirectedAddress()));
-        put("calling-pi", call::getCallingAddressPI);
-        put("current-calling-pi", call::getCurrentCallingAddressPI);
+        put("calling-pi", () -> call.getCallingAddressPI());
+        put("current-calling-pi", () -> call.getCurrentCallingAddressPI());
         put("call-id", () -> firstWith(call.getCallID()));
         put("call-id-shared", () -> other.find(call).isPresent());
         CiscoCallID id = call.getCallID();
@@ -119,7 +137,10 @@ final class FlowValues {
         }
     }
 
-    /** A getter that fails, or that this jar lacks, is a result too. */
+    /**
+     * A getter that fails, or that this jar lacks, is a result too. Pass a lambda, because a method
+     * reference would be linked by the caller.
+     */
     private void put(String key, Callable<Object> getter) {
         try {
             fields.put(key, "" + getter.call());

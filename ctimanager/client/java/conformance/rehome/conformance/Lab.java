@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The user's file with the login and the roles. Errors never quote it: it can hold a password. */
@@ -21,7 +23,9 @@ public final class Lab {
     String ctimanagers;
     String user;
     String password;
+    /** The ends of the provider strings: of the recorded provider, and of the second one. */
     String options = "";
+    String options2;
     String version;
     private final Map<String, Integer> lines = new HashMap<>();
 
@@ -45,11 +49,30 @@ public final class Lab {
             throw new KitException(file + ": add the line \""
                     + (user == null ? "user = NAME" : "ctimanagers = HOST, HOST") + "\"");
         }
+        options2 = options2 == null ? options : options2;
+    }
+
+    /** CUCM can mark a certificate as compromised if two providers use it at once. */
+    void checkCertificates(boolean secureByDefault) {
+        String first = instance(options);
+        String second = instance(options2);
+        boolean secure = secureByDefault
+                || (options + options2).matches("(?is).*;\\s*(InstanceID|CertPath|CAPF)\\s*=.*");
+        if (secure && (first.isEmpty() || second.isEmpty() || first.equalsIgnoreCase(second))) {
+            throw new KitException(file + ": every flow opens two providers, and CUCM allows only"
+                    + " one for each certificate. Give user " + user + " a second CAPF profile, and"
+                    + " put a different InstanceID into each of \"options\" and \"options2\".");
+        }
+    }
+
+    private static String instance(String options) {
+        Matcher last = Pattern.compile("(?is).*;\\s*InstanceID\\s*=([^;]*).*").matcher(options);
+        return last.matches() ? last.group(1).trim() : "";
     }
 
     private void set(String key, String value) {
         require(!value.isEmpty(), key, "the value is missing; add it, or remove the line");
-        require(key.equals("OPTIONS") || !value.contains(";"), key,
+        require(key.startsWith("OPTIONS") || !value.contains(";"), key,
                 "JTAPI does not allow a semicolon here; remove it");
         List<String> words = new ArrayList<>(Statement.words(value.replace(',', ' ')));
         switch (key) {
@@ -64,6 +87,9 @@ public final class Lab {
                 break;
             case "OPTIONS":
                 options = ";" + value;
+                break;
+            case "OPTIONS2":
+                options2 = ";" + value;
                 break;
             case "VERSION":
                 require(value.matches("\\d\\d?(\\.\\d([.(]\\d(\\.\\d{5}(-\\d+)?)?\\)?)?)?(SU\\d)?"),

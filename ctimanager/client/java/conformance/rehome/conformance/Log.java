@@ -66,6 +66,8 @@ public final class Log {
     final Map<String, String> header = new LinkedHashMap<>();
     /** The selected flows that did not get to run. */
     final Set<String> unfinished = new LinkedHashSet<>();
+    /** The selected flows that the lab, the options or the jar ruled out, and what each needs. */
+    final Map<String, String> skipped = new LinkedHashMap<>();
     final String name;
 
     Log(String name) {
@@ -117,6 +119,8 @@ public final class Log {
             return runs.get(runs.size() - 1);
         } else if (statement.keyword.equals("unfinished")) {
             unfinished.add(statement.text);
+        } else if (statement.keyword.equals("skipped")) {
+            return run; // for the reader only
         } else if (run == null) {
             header.put(statement.keyword, statement.text);
         } else if (statement.isAction()) {
@@ -174,6 +178,7 @@ public final class Log {
         StringBuilder text = new StringBuilder(MAGIC + " " + FORMAT + "\n");
         header.forEach((key, value) -> text.append(key + " " + value + "\n"));
         unfinished.forEach(flow -> text.append("unfinished " + flow + "\n"));
+        skipped.forEach((flow, need) -> text.append("skipped " + flow + " needs " + need + "\n"));
         flows.forEach((flow, runs) -> runs.forEach(
                 run -> text.append("\nflow " + flow + "\n" + run)));
         return seal(text.toString());

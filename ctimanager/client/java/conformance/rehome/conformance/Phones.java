@@ -148,7 +148,7 @@ final class Phones implements AutoCloseable {
             session.clock.await(Clock.TIMEOUT_MS, () -> {
                 // Ctrl-C also reaches the processes that a jar has started.
                 if (session.provider.getState() == Provider.SHUTDOWN) {
-                    session = new Session(lab, session.clock, false);
+                    session = new Session(lab, session.clock, lab.options2, null);
                     observe();
                     session.clock.settle();
                 }

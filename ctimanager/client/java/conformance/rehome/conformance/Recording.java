@@ -6,9 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** The command "run": checks the lab, shows the plan, asks, and records the flows. */
 final class Recording {
+    private static final String NEWER_JAR = "a newer jtapi.jar";
+
     private final Options options;
     private final Host host;
     private final Consumer<String> out;
@@ -33,20 +36,17 @@ final class Recording {
         if (new File(log.name).exists()) {
             throw new KitException(log.name + " exists; remove it, or name another log");
         }
+        lab.checkCertificates(Session.isSecureByDefault(host));
         lab.password = lab.password != null ? lab.password : host.password(lab.user);
         if (lab.password == null) {
             throw new KitException("no password; set JTAPI_PASSWORD, or add it to " + lab.file);
         }
         out.accept("Checking the devices at " + lab.ctimanagers + "...");
-        try (Phones phones = new Phones(new Session(lab, clock, false))) {
+        try (Phones phones = new Phones(new Session(lab, clock, lab.options2, null))) {
             Session session = phones.session;
             Survey.run(session, log);
             phones.check();
-            if (lab.devices.containsKey(Role.D)
-                    && session.address(Role.D).getBusyTrigger(session.terminal(Role.D)) == 1) {
-                lab.numbers.put(Role.BUSY, new ArrayList<>());
-            }
-            select();
+            select(session);
             if (flows.stream().anyMatch(Flow::needsOperator)
                     && !phones.forwards.values().stream().allMatch(String::isEmpty)) {
                 throw new KitException("a test phone is forwarded, which the kit could not restore"
@@ -64,19 +64,18 @@ final class Recording {
         return stopped ? 2 : failed.isEmpty() ? 0 : 1;
     }
 
-    private void select() {
+    private void select(Session session) throws Exception {
         Map<String, List<String>> skipped = new LinkedHashMap<>();
         for (Flow flow : Flow.ALL) {
             if (!options.selects(flow.name) || flow.needsRehome() && !host.isSimulated()) {
                 continue;
             }
-            String missing = flow.roles().stream().filter(role -> !lab.numbers.containsKey(role))
-                    .map(role -> role + " (" + role.meaning + ")").findFirst()
-                    .orElse(flow.needsOperator() && !options.failures ? "--failures" : null);
+            String missing = missing(flow, session);
             if (missing == null) {
                 flows.add(flow);
             } else {
                 skipped.computeIfAbsent(missing, key -> new ArrayList<>()).add(flow.name);
+                log.skipped.put(flow.name, missing);
             }
         }
         if (!skipped.isEmpty()) {
@@ -87,6 +86,21 @@ final class Recording {
             throw new KitException(skipped.isEmpty() ? "no flow of the kit matches --flows"
                     : "no flow can run; add what the skipped flows need");
         }
+    }
+
+    /** Returns the first thing that the flow needs and does not have, or null. */
+    private String missing(Flow flow, Session session) throws Exception {
+        try {
+            if (flow.roles().contains(Role.BUSY) && lab.devices.containsKey(Role.D)
+                    && session.address(Role.D).getBusyTrigger(session.terminal(Role.D)) == 1) {
+                lab.numbers.put(Role.BUSY, new ArrayList<>());
+            }
+        } catch (LinkageError e) {
+            return NEWER_JAR;
+        }
+        return flow.roles().stream().filter(role -> !lab.numbers.containsKey(role))
+                .map(role -> role + " (" + role.meaning + ")").findFirst()
+                .orElse(flow.needsOperator() && !options.failures ? "--failures" : null);
     }
 
     private void printPlan(Map<Role, String> forwards) {
@@ -134,10 +148,15 @@ final class Recording {
             }
             stopped = true;
         }
-        int done = flows.size() - log.unfinished.size();
+        List<String> skipped = flows.stream().map(Flow::toString).filter(log.skipped::containsKey)
+                .collect(Collectors.toList());
+        int done = flows.size() - log.unfinished.size() - skipped.size();
         out.accept("\nRecorded " + done + " of " + Main.count(flows.size(), "flow") + " in "
                 + log.name + "."
-                + (failed.isEmpty() ? "" : " These ended early: " + String.join(", ", failed)));
+                + (failed.isEmpty() ? "" : " These ended early: " + String.join(", ", failed))
+                + (skipped.isEmpty() ? ""
+                        : "\nThese need " + NEWER_JAR + ": " + String.join(", ", skipped)));
+        stopped |= done == 0;
         if (done > 0) {
             out.accept("Next: java -jar rehome-conformance.jar compare " + log.name);
         }
@@ -163,7 +182,16 @@ final class Recording {
         for (int i = 0; i < (flow.needsOperator() ? 1 : options.runs); i++) {
             clock.checkInterruption();
             FlowRun run = new FlowRun(flow, lab, clock, out);
-            run.run();
+            try {
+                run.run();
+            } catch (LinkageError | ReflectiveOperationException e) {
+                if (e.getSuppressed().length > 0) {
+                    throw e; // the cleanup has failed too
+                }
+                out.accept("  Skipped: it needs " + NEWER_JAR + " (" + e + ")");
+                log.skipped.put(flow.name, NEWER_JAR);
+                break;
+            }
             log.add(flow.name, run.result);
             if (run.result.failed) {
                 out.accept("  Failed: " + run.failure);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -16,15 +17,21 @@ final class Session implements AutoCloseable {
     final Clock clock;
     final Observer observer;
     final CiscoProvider provider;
+    /** Null unless the flow calls a hunt pilot, because older jars lack the hunt list feature. */
+    private final CiscoJtapiProperties hunting;
 
-    Session(Lab lab, Clock clock, boolean huntLists) throws Exception {
+    /** The options are one of the lab's two. The flow is null if none is to be recorded. */
+    Session(Lab lab, Clock clock, String options, Flow flow) throws Exception {
         this.lab = lab;
         this.clock = clock;
         observer = new Observer(clock);
         CiscoJtapiPeer peer = (CiscoJtapiPeer) clock.host.peer();
-        peer.getJtapiProperties().setHuntListFeatureEnabled(huntLists);
+        hunting = flow != null && flow.callsPilot() ? peer.getJtapiProperties() : null;
+        if (hunting != null) {
+            hunting.setHuntListFeatureEnabled(flow.has("hunt-lists"));
+        }
         String login = lab.ctimanagers + ";login=" + lab.user + ";passwd=" + lab.password
-                + ";appinfo=rehome-conformance" + lab.options;
+                + ";appinfo=rehome-conformance" + options;
         try {
             provider = (CiscoProvider) peer.getProvider(login);
         } catch (RuntimeException e) {
@@ -48,6 +55,20 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         provider.shutdown();
+        if (hunting != null) {
+            hunting.setHuntListFeatureEnabled(false); // the peer outlives the provider
+        }
+    }
+
+    /** Whether jtapi.ini makes logins secure. The jar then picks a certificate by itself. */
+    static boolean isSecureByDefault(Host host) throws JtapiPeerUnavailableException {
+        try {
+            Map<?, ?> first = ((CiscoJtapiPeer) host.peer()).getJtapiProperties()
+                    .getSecurityPropertyForInstance();
+            return first != null && "true".equals("" + first.get("securityOption"));
+        } catch (LinkageError e) {
+            return false; // this jar predates secure connections
+        }
     }
 
     /** JTAPI returns null for an empty array. */

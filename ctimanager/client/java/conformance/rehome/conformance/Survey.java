@@ -25,8 +25,9 @@ final class Survey {
         Set<String> protocols = new TreeSet<>();
         for (Role role : lab.phones()) {
             checkSharing(session, role);
-            protocols.add(ApiNames.constant(session.terminal(role).getProtocol(), "PROTOCOL_",
-                    CiscoTerminalProtocol.class));
+            CiscoTerminal phone = session.terminal(role);
+            ApiNames.ifPresent(() -> protocols.add(ApiNames.constant(phone.getProtocol(),
+                    "PROTOCOL_", CiscoTerminalProtocol.class)));
         }
         for (Role role : lab.numbers.keySet()) {
             for (String number : lab.numbers.get(role)) {
@@ -41,9 +42,12 @@ final class Survey {
             lab.numbers.put(Role.SHARED, lab.numbers.get(Role.Y));
         }
         log.header.put("jar", jarVersion());
-        log.header.put("cluster",
-                lab.version != null ? lab.version : version(session.provider.getVersion()));
-        log.header.put("phones", String.join(" and ", protocols));
+        log.header.put("cluster", lab.version != null ? lab.version : "unknown");
+        if (lab.version == null) {
+            ApiNames.ifPresent(
+                    () -> log.header.put("cluster", version(session.provider.getVersion())));
+        }
+        log.header.put("phones", protocols.isEmpty() ? "unknown" : String.join(" and ", protocols));
     }
 
     private static Terminal findDevice(Session session, Role role) throws Exception {
@@ -54,10 +58,12 @@ final class Survey {
                 .orElseThrow(() -> lab.error(role.name(), "user " + lab.user + " has no device "
                         + name + "; check the name and the user's Controlled Devices"));
         lab.devices.put(role, terminal.getName());
-        if (((CiscoTerminal) terminal).isRestricted()) {
-            throw lab.error(role.name(), name + " is restricted; allow CTI control of it, and add"
-                    + " the user to the \"Standard CTI Allow Control of Phones\" groups");
-        }
+        ApiNames.ifPresent(() -> {
+            if (((CiscoTerminal) terminal).isRestricted()) {
+                throw lab.error(role.name(), name + " is restricted; allow CTI control of it, and"
+                        + " add the user to the \"Standard CTI Allow Control of Phones\" groups");
+            }
+        });
         if (terminal instanceof CiscoRouteTerminal != (role == Role.R)
                 || role != Role.R && terminal instanceof CiscoMediaTerminal != (role == Role.P)
                 || !lab.roleOfDevice(name).equals(role == Role.B2 ? "B" : role.name())) {
