@@ -16,9 +16,9 @@ const char *shell_text(const char *text, char *buf, size_t size)
 		return buf;
 	}
 	buf[0] = '\'';
-	for (; *text && n + sizeof("'\\'''") <= size; text++)
+	for (; *text && n + sizeof(SHELL_APOSTROPHE "'") <= size; text++)
 		if (*text == '\'')
-			n += (size_t)sprintf(buf + n, "'\\''");
+			n += (size_t)sprintf(buf + n, SHELL_APOSTROPHE);
 		else
 			buf[n++] = *text;
 	strcpy(buf + n, "'");

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/checked.h"
 #include "sim/admin/checklist_private.h"
 #include "sim/admin/work.h"
 #include "sim/base/json_text.h"
-#include "sim/base/quote.h"
 #include "sim/base/table.h"
 
 static const char *const steps[] = {
@@ -29,11 +29,13 @@ const char *checklist_step_name(int step)
 	return steps[step];
 }
 
+#pragma GCC diagnostic ignored "-Wformat-nonliteral" /* the start of a checked format */
 void check_say(struct checklist *c, int step, enum check_state state, const char *format, ...)
 {
 	const struct check_line omitted = { .step = step,
 					    .state = CHECK_NOTE,
 					    .text = "further findings are omitted" };
+	const char *command = strstr(format, "; rehome ");
 	struct check_line *line = &c->lines[c->lines_n];
 	va_list ap;
 
@@ -50,6 +52,15 @@ void check_say(struct checklist *c, int step, enum check_state state, const char
 	va_start(ap, format);
 	vsnprintf(line->text, sizeof(line->text), format, ap);
 	va_end(ap);
+	if (command) { /* A name in the text could imitate that marker. */
+		char *before = checked_strdup(format);
+
+		before[command - format + 2] = '\0';
+		va_start(ap, format);
+		line->command_at = (size_t)vsnprintf(NULL, 0, before, ap);
+		va_end(ap);
+		free(before);
+	}
 }
 
 void check_about(struct checklist *c, const char *kind, const char *key, int index)
@@ -146,7 +157,6 @@ int checklist_run(const struct check_request *request, struct check_line lines[C
 		abort();
 	c->request = request;
 	c->user = request->user;
-	c->word = sim_shell_quoted(c->user);
 	c->lines = lines;
 	rc = read_all(c, e);
 	if (!rc) {
@@ -164,7 +174,6 @@ int checklist_run(const struct check_request *request, struct check_line lines[C
 	for (size_t i = 0; i < c->devices_n; i++)
 		db_device_free(&c->devices[i]);
 	free(c->devices);
-	free(c->word);
 	free(c);
 	return rc;
 }

@@ -25,6 +25,7 @@ struct check_line {
 	int step; /* 1..CHECK_STEPS */
 	enum check_state state;
 	char text[800];
+	size_t command_at; /* where the command that ends the text begins, after "; "; 0 = none */
 	/* The object to fix, if it is a particular one: its type in `rehome admin`, or NULL, and its
 	 * key. A line's key is its device and `index`, which is 0 if the line must be added. */
 	const char *kind;

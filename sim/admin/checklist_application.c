@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "sim/admin/checklist_private.h"
 
 /* An application of the user, as the running cluster says. */
@@ -110,15 +111,15 @@ static void check_run(struct checklist *c, const struct running *r)
 	else if (!*r->name)
 		check_say(c, 9, CHECK_MISSING,
 			  "no application runs as %s; rehome start-app NAME --user %s", c->user,
-			  c->word);
+			  SHELL_WORD(c->user));
 	else if (strcmp(r->state, "ready") != 0)
 		check_say(c, 9, CHECK_MISSING, "application %s is %s; rehome start app:%s", r->name,
-			  r->state, r->name);
+			  r->state, SHELL_WORD(r->name));
 	else if (!strcmp(r->provider, "-"))
 		check_say(c, 9, CHECK_MISSING,
 			  "application %s is running but has no provider open; complete the steps "
 			  "above, then restart it: rehome term app:%s, rehome start app:%s",
-			  r->name, r->name, r->name);
+			  r->name, SHELL_WORD(r->name), SHELL_WORD(r->name));
 	else
 		check_say(c, 9, CHECK_OK, "application %s has its provider open at %s", r->name,
 			  r->provider);

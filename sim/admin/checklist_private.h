@@ -9,7 +9,6 @@
 struct checklist {
 	const struct check_request *request;
 	const char *user;
-	char *word; /* the user, quoted for a command */
 	bool known; /* there is such a user */
 	struct db_user u;
 	struct db_device *devices; /* Controlled Devices */

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "common/base/phone_model.h"
+#include "common/base/shell_text.h"
 #include "sim/admin/checklist_private.h"
-#include "sim/base/quote.h"
 
 static int64_t seconds(const struct checklist *c, enum param_id id)
 {
@@ -36,7 +36,8 @@ static void check_ringing(struct checklist *c, int64_t dead_s)
 					  "(%lld s), so forward on failure rarely applies; rehome "
 					  "admin change line %s %d --cfnaduration %lld",
 					  l->dn, (long long)ring, (long long)dead_s,
-					  c->devices[i].name, l->index, (long long)dead_s + 1);
+					  SHELL_WORD(c->devices[i].name), l->index,
+					  (long long)dead_s + 1);
 				check_about(c, "line", c->devices[i].name, l->index);
 			}
 		}
@@ -89,7 +90,7 @@ void check_devices(struct checklist *c)
 		check_say(c, 2, CHECK_MISSING,
 			  "no device to control; rehome admin add port NAME --devicepool POOL; "
 			  "rehome admin add controlled %s NAME",
-			  c->word);
+			  SHELL_WORD(c->user));
 		return;
 	}
 	for (size_t i = 0; i < c->devices_n; i++) {
@@ -100,7 +101,7 @@ void check_devices(struct checklist *c)
 			check_say(c, 2, CHECK_MISSING,
 				  "%s does not allow CTI control; rehome admin change %s %s "
 				  "--allowcticontrolflag t",
-				  d->name, kind_of(d), d->name);
+				  d->name, kind_of(d), SHELL_WORD(d->name));
 			check_about(c, kind_of(d), d->name, 0);
 		}
 		if (d->protocol == DB_PROTOCOL_SIP && (!m || !m->cti_over_sip)) {
@@ -128,7 +129,7 @@ void check_numbers(struct checklist *c)
 		if (!d->n_lines) {
 			check_say(c, 3, CHECK_MISSING,
 				  "%s has no directory number; rehome admin add line %s 1 NUMBER",
-				  d->name, d->name);
+				  d->name, SHELL_WORD(d->name));
 			check_about(c, "line", d->name, 0);
 		}
 		for (size_t k = 0; k < d->n_lines; k++, lines++)
@@ -136,7 +137,8 @@ void check_numbers(struct checklist *c)
 				check_say(c, 3, CHECK_MISSING,
 					  "%s on %s does not allow CTI control; rehome admin "
 					  "change line %s %d --allowcticontrolflag t",
-					  d->lines[k].dn, d->name, d->name, d->lines[k].index);
+					  d->lines[k].dn, d->name, SHELL_WORD(d->name),
+					  d->lines[k].index);
 				check_about(c, "line", d->name, d->lines[k].index);
 			}
 	}
@@ -165,7 +167,6 @@ static bool runs(const struct db_node *n, enum db_service service)
 static void check_group(struct checklist *c, const struct db_device *d)
 {
 	const struct db_group *g = &d->group;
-	char *word = sim_shell_quoted(g->name);
 	int serving = 0;
 
 	for (int i = 0; i < g->n_members; i++)
@@ -174,7 +175,7 @@ static void check_group(struct checklist *c, const struct db_device *d)
 		check_say(c, 4, CHECK_MISSING,
 			  "device pool %s: CallManager group %s has no member that runs Cisco "
 			  "CallManager; rehome admin change group %s --members A,B",
-			  d->device_pool, g->name, word);
+			  d->device_pool, g->name, SHELL_WORD(g->name));
 	else if (serving == 1)
 		check_say(c, 4, CHECK_NOTE,
 			  "CallManager group %s has only one active member, so its devices cannot "
@@ -182,7 +183,6 @@ static void check_group(struct checklist *c, const struct db_device *d)
 			  g->name);
 	if (serving < 2)
 		check_about(c, *g->name ? "group" : kind_of(d), *g->name ? g->name : d->name, 0);
-	free(word);
 }
 
 void check_groups(struct checklist *c)
@@ -207,20 +207,21 @@ void check_user(struct checklist *c)
 	if (!c->known) {
 		check_say(c, 5, CHECK_MISSING,
 			  "there is no user %s; rehome admin add applicationuser %s --password -",
-			  c->user, c->word);
+			  c->user, SHELL_WORD(c->user));
 		return;
 	}
 	if (!*c->u.secret) {
 		check_say(c, 5, CHECK_MISSING,
 			  "%s has no password, so it cannot log in; rehome admin change %s %s "
 			  "--password -",
-			  c->user, c->u.application ? "applicationuser" : "enduser", c->word);
+			  c->user, c->u.application ? "applicationuser" : "enduser",
+			  SHELL_WORD(c->user));
 		check_about(c, c->u.application ? "applicationuser" : "enduser", c->user, 0);
 	}
 	if (!c->devices_n && !is_super(c))
 		check_say(c, 5, CHECK_MISSING,
 			  "%s controls no device; rehome admin add controlled %s DEVICE", c->user,
-			  c->word);
+			  SHELL_WORD(c->user));
 	if (!check_said(c, 5))
 		check_say(c, 5, CHECK_OK, "%s %s has a password and Controlled Devices",
 			  c->u.application ? "application user" : "end user", c->user);
@@ -230,16 +231,17 @@ void check_user_groups(struct checklist *c)
 {
 	if (!(c->u.groups & DB_GROUP_CTI_ENABLED))
 		check_say(c, 6, CHECK_MISSING,
-			  "%s cannot open a provider; rehome admin add membership %s '%s'", c->user,
-			  c->word, db_group_name(DB_GROUP_CTI_ENABLED));
+			  "%s cannot open a provider; rehome admin add membership %s %s", c->user,
+			  SHELL_WORD(c->user), SHELL_WORD(db_group_name(DB_GROUP_CTI_ENABLED)));
 	for (int i = 0; i < c->missing_n; i++)
-		check_say(c, 6, CHECK_MISSING, "%s; rehome admin add membership %s '%s'",
-			  c->missing[i].text, c->word, c->missing[i].group);
+		check_say(c, 6, CHECK_MISSING, "%s; rehome admin add membership %s %s",
+			  c->missing[i].text, SHELL_WORD(c->user), SHELL_WORD(c->missing[i].group));
 	if (is_super(c) && !(c->u.groups & DB_GROUP_SECURE_CONNECTION))
 		check_say(c, 6, CHECK_NOTE,
 			  "%s can control all devices over an unencrypted connection; rehome admin "
-			  "add membership %s '%s'",
-			  c->user, c->word, db_group_name(DB_GROUP_SECURE_CONNECTION));
+			  "add membership %s %s",
+			  c->user, SHELL_WORD(c->user),
+			  SHELL_WORD(db_group_name(DB_GROUP_SECURE_CONNECTION)));
 	if (!check_said(c, 6))
 		check_say(c, 6, CHECK_OK, "%s is in %s", c->user,
 			  db_group_name(DB_GROUP_CTI_ENABLED));

@@ -7,9 +7,9 @@
 #include <sqlite3.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/base/grow.h"
-#include "sim/base/quote.h"
 #include "sim/topology/site.h"
 
 #define RESETS_SHOWN 5
@@ -232,17 +232,15 @@ static void add_reset(struct admin_impact *impact, const struct pool *pool, stru
 {
 	const bool single = pool->moved_in == 1 && !pool->members_changed && !pool->group_changed;
 	char *device = single ? device_name(db, pool->moved_id) : NULL;
-	char *name = sim_shell_quoted(device		      ? device
-				      : pool->members_changed ? pool->group
-							      : pool->name);
+	const char *name = device ? device : pool->members_changed ? pool->group : pool->name;
 
 	if (device)
 		add(&impact->resets, "rehome reset%s %s%s", options, *name == '-' ? "-- " : "",
-		    name);
+		    SHELL_WORD(name));
 	else
 		add(&impact->resets, "rehome reset%s --%s%c%s", options,
-		    pool->members_changed ? "group" : "pool", *name == '-' ? '=' : ' ', name);
-	free(name);
+		    pool->members_changed ? "group" : "pool", *name == '-' ? '=' : ' ',
+		    SHELL_WORD(name));
 	free(device);
 }
 
@@ -269,7 +267,7 @@ static char *note_of(const struct admin_impact *impact)
 static void add_warning(struct admin_impact *impact, const struct admin_placement *p,
 			const struct pool *pool, const char *options)
 {
-	char *name = sim_shell_quoted(pool->primary ? pool->primary : pool->group);
+	const char *name = pool->primary ? pool->primary : pool->group;
 	const char *end_of_options = *name == '-' ? "-- " : "";
 	const char *have;
 	size_t n = 0;
@@ -282,26 +280,23 @@ static void add_warning(struct admin_impact *impact, const struct admin_placemen
 		add(&impact->warnings,
 		    "%zu %s no CallManager, because none is activated in group '%s'; "
 		    "\"rehome admin%s change service --isactive t %s%s callmanager\" activates one",
-		    n, have, pool->group, options, end_of_options, name);
+		    n, have, pool->group, options, end_of_options, SHELL_WORD(name));
 	else
 		add(&impact->warnings,
 		    "%zu %s no CallManager, because group '%s' is empty; "
 		    "\"rehome admin%s change group --members NODE %s%s\" adds one",
-		    n, have, pool->group, options, end_of_options, name);
-	free(name);
+		    n, have, pool->group, options, end_of_options, SHELL_WORD(name));
 }
 
 static void add_move(struct admin_impact *impact, const char *kind, const char *name,
 		     const char *was, const char *now, const char *options)
 {
-	char *quoted = sim_shell_quoted(name);
-
 	if (strcmp(was, now) != 0 && impact->warnings.n < MOVES_SHOWN)
 		add(&impact->warnings,
 		    "%s '%s' has no site of its own, and is now assumed to be at %s instead of %s; "
 		    "\"rehome admin%s change %s --site SITE %s%s\" places it",
-		    kind, name, now, was, options, kind, *quoted == '-' ? "-- " : "", quoted);
-	free(quoted);
+		    kind, name, now, was, options, kind, *name == '-' ? "-- " : "",
+		    SHELL_WORD(name));
 }
 
 /* Warns of nodes and pools that the change has moved to another site without naming that site. */

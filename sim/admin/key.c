@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sdl/deferred_keys.h"
 #include "sdl/real.h"
 #include "sim/base/output.h"
@@ -130,7 +131,7 @@ int admin_userkey_add(struct admin *a, struct admin_object *o, struct db_error *
 		return db_error_set(err, DB_EEXISTS,
 				    "User '%s' already has a key (%.40s). 'rehome admin change "
 				    "userkey %s --file FILE' replaces it and revokes the old one.",
-				    user, key.public_key, user);
+				    user, key.public_key, SHELL_WORD(user));
 	return make(a, user, admin_text(o, "file"), err);
 }
 

@@ -4,6 +4,7 @@
 #include <jansson.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sim/admin/user.h"
 #include "sim/admin/work.h"
 #include "sim/base/json_text.h"
@@ -90,8 +91,8 @@ int work_create(struct work *w, struct db_error *e)
 	if (w->cluster)
 		return db_error_set(e, DB_EINPUT,
 				    "create makes a new database; to copy a running cluster, use "
-				    "'rehome save FILE --cluster %.80s'.",
-				    w->cluster);
+				    "'rehome save FILE --cluster %s'.",
+				    SHELL_WORD(w->cluster));
 	if (w->database || (w->topology && sim_is_database(w->topology)))
 		return db_error_set(
 			e, DB_EINPUT,
@@ -110,7 +111,7 @@ int work_create(struct work *w, struct db_error *e)
 	sim_topology_destroy(&topology);
 	if (!rc && !w->json)
 		fprintf(w->out, "%s: created; configure it with 'rehome admin --database %s ...'\n",
-			path, path);
+			path, SHELL_WORD(path));
 	if (!rc && w->json)
 		sim_json_print(w->out, json_pack("{s:s}", "database", path));
 	return rc;

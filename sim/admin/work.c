@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db_replica.h"
 #include "sdl/view/text.h"
 #include "sim/admin/admin.h"
@@ -19,7 +20,6 @@
 #include "sim/admin/transfer.h"
 #include "sim/admin/unsimulated.h"
 #include "sim/base/nearest.h"
-#include "sim/base/quote.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/run_dir.h"
 #include "sim/topology/topology.h"
@@ -401,13 +401,9 @@ static int run_with_impact(struct work *w, struct db_error *e)
 		admin_placement_destroy(&before);
 		return rc;
 	}
-	if (selected) {
-		char *quoted = sim_shell_quoted(selected);
-
+	if (selected)
 		snprintf(options, sizeof(options), " --%s %s", w->database ? "database" : "cluster",
-			 quoted);
-		free(quoted);
-	}
+			 SHELL_WORD(selected));
 	admin_impact_find(&w->impact, &before, w->db, options, *w->dir != '\0');
 	return 0;
 }

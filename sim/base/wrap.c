@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 
 #define COLUMNS_USUAL 80
 #define COLUMNS_LEAST 20
@@ -69,15 +70,22 @@ static bool starts_command(const char *line, const char *word)
 /* The length of the word, or of the whole command that it starts. */
 static size_t unbreakable(const char *line, const char *word)
 {
+	const char *start = word + (*word == '(');
+	const bool enclosed =
+		(*start == '\'' || *start == '"') && !strncmp(start + 1, "rehome ", 7);
+	size_t n = enclosed ? (size_t)(start - word) + 1 : 0;
 	bool quoted = false;
-	size_t n = 0;
 
-	if (!strncmp(word, "'rehome ", 8))
-		n = 1 + strcspn(word + 1, "'\n");
-	else if (starts_command(line, word))
+	if (enclosed || starts_command(line, word))
 		for (; word[n] && word[n] != '\n'; n++) {
-			quoted ^= word[n] == '\'' && (quoted || word[n - 1] != '\\');
-			if (!quoted && strchr(";, ", word[n]) && word[n + 1] == ' ')
+			if (quoted &&
+			    !strncmp(word + n, SHELL_APOSTROPHE, strlen(SHELL_APOSTROPHE)))
+				n += strlen(SHELL_APOSTROPHE) - 1;
+			else if (word[n] == '\'' && (quoted || strchr(" =:", word[n - 1])))
+				quoted = !quoted;
+			else if (!quoted &&
+				 (enclosed ? word[n] == *start
+					   : strchr(";, ", word[n]) && word[n + 1] == ' '))
 				break;
 		}
 	return n + strcspn(word + n, " \n");

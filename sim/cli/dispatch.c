@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "sim/admin/admin.h"
 #include "sim/cli/completion.h"
 #include "sim/verify/bench/bench.h"
@@ -21,7 +22,6 @@
 #include "sim/tools/console/console.h"
 #include "sim/base/gate.h"
 #include "sim/base/output.h"
-#include "sim/base/quote.h"
 #include "sim/base/wrap.h"
 #include "sim/verb/control.h"
 #include "sim/verb/listen.h"
@@ -205,19 +205,17 @@ int sim_cmd_down(struct sim_command *command, struct sim_error *err)
 static int save(struct sim_command *command, struct sim_error *err)
 {
 	const char *file = sim_command_value(command, "file");
-	char dir[SIM_RUN_DIR_SIZE], *quoted;
+	char dir[SIM_RUN_DIR_SIZE];
 	int result = find(command, dir, err);
 
 	if (result == 0)
 		result = sim_save(dir, file, sim_command_value(command, "force") != NULL, err);
 	if (result < 0)
 		return err->status;
-	quoted = sim_shell_quoted(file);
 	if (result)
 		printf("%s already has every change, because the cluster runs on it\n", file);
 	else
-		printf("%s: saved; start it with: rehome up %s\n", file, quoted);
-	free(quoted);
+		printf("%s: saved; start it with: rehome up %s\n", file, SHELL_WORD(file));
 	return 0;
 }
 

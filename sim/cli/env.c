@@ -4,10 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sdl/real.h"
 #include "sim/base/json_text.h"
-#include "sim/base/quote.h"
 #include "sim/cli/cli.h"
 #include "sim/host/run_dir.h"
 #include "sim/web/web.h"
@@ -40,7 +40,7 @@ static int find_node(const char *dir, int cluster, const char *name, struct sim_
 			return sim_fail(err, SIM_USAGE,
 					"env: management is not activated on %s; run 'rehome "
 					"activate %s management'",
-					name, name);
+					name, SHELL_WORD(name));
 	}
 	if (name)
 		return sim_fail(err, SIM_USAGE,
@@ -49,7 +49,7 @@ static int find_node(const char *dir, int cluster, const char *name, struct sim_
 	return sim_fail(err, SIM_USAGE,
 			"env: management is not activated; run 'rehome activate %s management', or "
 			"start the cluster with 'rehome up --management'",
-			n ? nodes[0].name : "NODE");
+			SHELL_WORD(n ? nodes[0].name : "NODE"));
 }
 
 static int read_password(const char *dir, char *password, int size, struct sim_error *err)
@@ -73,10 +73,7 @@ static int read_password(const char *dir, char *password, int size, struct sim_e
 
 static void print_export(const char *name, const char *value)
 {
-	char *quoted = sim_shell_quoted(value);
-
-	printf("export %s=%s\n", name, quoted);
-	free(quoted);
+	printf("export %s=%s\n", name, SHELL_WORD(value));
 }
 
 static int add_management(json_t *variables, const char *dir, const char *name,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/clock/rate.h"
@@ -224,7 +225,7 @@ int sim_host_app(struct sim_host *host, const struct sim_app_spec *spec,
 	if (p && p->state != SIM_DOWN)
 		return sim_fail(err, SIM_USAGE,
 				"there is an application %s already: 'rehome kill %s' ends it",
-				spec->name, name);
+				spec->name, SHELL_WORD(name));
 	if (spec->command && sim_host_is_virtual(host))
 		return sim_fail(err, SIM_USAGE,
 				"application %s: external programs need --host=real", spec->name);

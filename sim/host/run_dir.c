@@ -18,6 +18,7 @@
 
 #include "common/base/hash.h"
 #include "common/base/public_address.h"
+#include "common/base/shell_text.h"
 
 #include "sdl/database.h"
 #include "sdl/real.h"
@@ -460,7 +461,7 @@ static int make(struct sim_run_dir *dir, const char *base_path, const char *name
 			err, SIM_USAGE,
 			"cluster %s is already running; stop it with 'rehome down --cluster "
 			"%s', or choose another name with --cluster NAME",
-			dir->name, dir->name);
+			dir->name, SHELL_WORD(dir->name));
 	}
 	dir->lock = lock_dir(dir->path, O_CREAT);
 	if (dir->lock < 0)

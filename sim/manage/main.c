@@ -10,6 +10,7 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sdl/database.h"
 #include "sdl/real.h"
 #include "sim/apps/webdialer/server.h"
@@ -67,7 +68,7 @@ static void on_webdialer(void *arg, const struct web_request *request)
 		web_say(request, 404,
 			"WebDialer is not running on this node; 'rehome activate %s webdialer' "
 			"activates it.\n",
-			node);
+			SHELL_WORD(node));
 	else if (error)
 		web_say(request, error == ETIMEDOUT ? 504 : 503,
 			"WebDialer does not respond; 'rehome status' shows its state.\n");

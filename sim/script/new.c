@@ -165,7 +165,7 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 	const char *topology = sim_command_value(command, "topology");
 	const char *ending = transcript ? ".transcript" : ".lua";
 	size_t n = strlen(name), k = strlen(ending);
-	char path[600], word[700];
+	char path[600];
 
 	if (n > 500)
 		return sim_fail(err, SIM_USAGE, "new: the name is too long");
@@ -173,7 +173,7 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 		 n > k && !strcmp(name + n - k, ending) ? "" : ending);
 	if (make(path, transcript, topology ? topology : "three-nodes", err) < 0)
 		return -1;
-	printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path,
-	       shell_text(path, word, sizeof(word)), transcript ? " --rewrite" : "");
+	printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path, SHELL_WORD(path),
+	       transcript ? " --rewrite" : "");
 	return 0;
 }

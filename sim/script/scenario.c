@@ -294,7 +294,7 @@ int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *
 void sim_run_repeat(struct sim_run *run)
 {
 	const struct sim_run_options *o = &run->options;
-	char path[600], speed[48] = "", busy[32] = "", mutants[MUTANTS_NAMES_SIZE] = "";
+	char speed[48] = "", busy[32] = "", mutants[MUTANTS_NAMES_SIZE] = "";
 
 	if (o->speed > 1)
 		snprintf(speed, sizeof(speed), " --speed %d", o->speed);
@@ -305,9 +305,9 @@ void sim_run_repeat(struct sim_run *run)
 		snprintf(busy, sizeof(busy), " --busy %dms", o->busy_ms);
 	mutants_names(o->mutants, mutants, sizeof(mutants));
 	snprintf(run->repeat, sizeof(run->repeat),
-		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s",
-		 shell_text(run->path, path, sizeof(path)), o->real ? "real" : "virtual",
-		 (unsigned long long)o->seed, speed, o->realistic ? " --realistic" : "", busy,
+		 "rehome run %s --host=%s --seed %llu%s%s%s%s%s%s%s%s%s", SHELL_WORD(run->path),
+		 o->real ? "real" : "virtual", (unsigned long long)o->seed, speed,
+		 o->realistic ? " --realistic" : "", busy,
 		 run->spawns && (o->allow_spawn || !run->attaches) ? " --allow-spawn" : "",
 		 o->relay.on ? " --relay" : "", o->strict ? " --strict" : "",
 		 o->strict_budgets ? " --strict-budgets" : "", *mutants ? " --mutant " : "",

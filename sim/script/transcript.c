@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db_wording.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
@@ -149,7 +150,7 @@ static void check_subject(lua_State *L, const struct sim_command *c)
 	for (size_t i = 0; i < e->apps_n; i++)
 		sim_nearest_try(&near, e->apps[i]);
 	engine_blame(L, c->subject, "there is no application '%s'; 'start-app %s' starts one%s",
-		     c->subject, c->subject, sim_nearest_says(&near));
+		     c->subject, SHELL_WORD(c->subject), sim_nearest_says(&near));
 }
 
 static void check(lua_State *L, const struct sim_command *c)

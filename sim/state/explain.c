@@ -9,10 +9,10 @@
 #include <utlist.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/base/srst.h"
 #include "common/db/db.h"
 #include "sdl/view/text.h"
-#include "sim/base/quote.h"
 #include "sim/base/spelling.h"
 #include "sim/host/fault/outside_cut.h"
 #include "sim/host/host_private.h"
@@ -121,14 +121,11 @@ static void say_remedy(struct state_explanation *x, enum sim_fault_kind fault, c
 		       const char *b)
 {
 	const enum sim_fault_kind end = sim_fault_def(fault)->end;
-	char *first = sim_shell_quoted(a), *second = sim_shell_quoted(b);
 
 	if (end)
-		FACT("To undo that, run 'rehome" STATE_NBSP "%s%s%s%s%s'.",
-		     sim_hyphenated(sim_fault_command(end)).text, *a ? STATE_NBSP : "",
-		     *a ? first : "", *b ? STATE_NBSP : "", *b ? second : "");
-	free(first);
-	free(second);
+		FACT("To undo that, run 'rehome %s%s%s%s%s'.",
+		     sim_hyphenated(sim_fault_command(end)).text, *a ? " " : "",
+		     *a ? SHELL_WORD(a) : "", *b ? " " : "", *b ? SHELL_WORD(b) : "");
 }
 
 /* ---- obstacles ---- */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/cti_error.h"
+#include "common/base/shell_text.h"
 #include "sim/host/host_private.h"
 
 #define NAMED_MAX 3 /* devices that the explanation of an application names */
@@ -113,9 +114,8 @@ static void say_devices(struct state_explanation *x, struct state_program *app, 
 	state_recall(x->state, app);
 	STATE_EACH (o, x->state, NULL, ROLE_OBSERVER)
 		if (o->program == app && o->phase == PHASE_OUT && named++ < NAMED_MAX)
-			FACT("%s has been out of service for %s; see 'rehome" STATE_NBSP
-			     "why" STATE_NBSP "%s'.",
-			     o->label, AGO(o->since_ns), o->label);
+			FACT("%s has been out of service for %s; see 'rehome why %s'.", o->label,
+			     AGO(o->since_ns), SHELL_WORD(o->label));
 	if (named > NAMED_MAX)
 		FACT("The other %u are not listed.", named - NAMED_MAX);
 }

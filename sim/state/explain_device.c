@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sdl/view/text.h"
 #include "sim/host/fault/wan.h"
@@ -108,12 +109,11 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 			"The CallManager group %s of its device pool %s has no members.",
 			d->group.name, d->device_pool);
 		NEXT(ADMINISTRATOR, -1,
-		     "%s until the group has a member; run 'rehome" STATE_NBSP "admin" STATE_NBSP
-		     "change" STATE_NBSP "group" STATE_NBSP "%s" STATE_NBSP "--members" STATE_NBSP
+		     "%s until the group has a member; run 'rehome admin change group %s --members "
 		     "NODE'.",
 		     x->server ? "When it next registers, it stays out of service"
 			       : "It cannot register",
-		     d->group.name);
+		     SHELL_WORD(d->group.name));
 		return;
 	}
 	if (!differs)
@@ -135,9 +135,9 @@ static void say_group(struct state_explanation *x, const struct db_device *d,
 		     "unregistered until you remove it and its lines, and add them again.");
 	else if (x->server)
 		NEXT(ADMINISTRATOR, -1,
-		     "The change takes effect when it next registers; 'rehome" STATE_NBSP
-		     "reset" STATE_NBSP "%s' makes it do so as soon as it is idle.",
-		     d->name);
+		     "The change takes effect when it next registers; 'rehome reset %s' makes it "
+		     "do so as soon as it is idle.",
+		     SHELL_WORD(d->name));
 	else
 		NEXT(SERVER, -1,
 		     "It learns of the change when it next reaches a member of its old group.");
@@ -177,9 +177,8 @@ static void explain_simulated(struct state_explanation *x, const char *name,
 
 	if (sim_host_is_unplugged(x->state->host, name)) {
 		STEP(UNPLUGGED, ADMINISTRATOR, -1,
-		     "The phone is unplugged. It boots and registers after 'rehome" STATE_NBSP
-		     "plug" STATE_NBSP "%s'.",
-		     name);
+		     "The phone is unplugged. It boots and registers after 'rehome plug %s'.",
+		     SHELL_WORD(name));
 	} else if (phones && explain_failure(x, phones)) {
 		x->standing = STANDING_OUT;
 		NEXT(SERVER, -1,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/phone_model.h"
+#include "common/base/shell_text.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
@@ -274,7 +275,7 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		result = sim_fail(
 			err, SIM_USAGE,
 			"%s has no node; 'rehome admin --database %s add node NAME' adds one", path,
-			path);
+			SHELL_WORD(path));
 	if (result >= 0)
 		result = sim_reading_groups(&r);
 	if (result == 0)

@@ -1,5 +1,6 @@
 #include "sim/verb/power.h"
 
+#include "common/base/shell_text.h"
 #include "sim/state/recovery.h"
 #include "sim/host/fault/power.h"
 #include "sim/topology/topology.h"
@@ -26,7 +27,7 @@ int sim_require_power(const struct sim_call *call, const char *node)
 	case SIM_POWER_OFF:
 		return sim_fail(call->err, SIM_USAGE,
 				"%s is powered off; use another node, or boot it with 'start %s'",
-				node, node);
+				node, SHELL_WORD(node));
 	case SIM_POWER_BOOTING:
 		return sim_fail(call->err, SIM_USAGE, "%s is booting; use another node, or wait",
 				node);

@@ -14,10 +14,10 @@
 #include <unistd.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db_snapshot.h"
 #include "sdl/database.h"
 #include "sim/base/output.h"
-#include "sim/base/quote.h"
 #include "sim/host/run_dir.h"
 
 #define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
@@ -382,7 +382,7 @@ static void remove_oldest(const char *folder, const char *newest)
 static int keep_in(const char *folder, const char *cluster, const struct image *image,
 		   const char *reason, FILE *out, struct sim_error *err)
 {
-	char path[PATH_MAX], stamp[STAMP_SIZE], *quoted;
+	char path[PATH_MAX], stamp[STAMP_SIZE];
 	time_t now = time(NULL) - 1;
 
 	if (!*folder)
@@ -397,12 +397,10 @@ static int keep_in(const char *folder, const char *cluster, const struct image *
 		return -1;
 	utimensat(AT_FDCWD, path, (struct timespec[]){ { now, 0 }, { now, 0 } }, 0);
 	remove_oldest(folder, path);
-	quoted = sim_shell_quoted(path);
 	fprintf(out,
 		"%s. To start it again:\n    rehome up %s\n"
 		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
-		reason, quoted, SIM_KEPT_COPIES);
-	free(quoted);
+		reason, SHELL_WORD(path), SIM_KEPT_COPIES);
 	return 0;
 }
 

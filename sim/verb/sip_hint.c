@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "common/db/db_sip.h"
 #include "sdl/socket.h"
 #include "sim/base/table.h"
@@ -142,7 +143,8 @@ static void print_trunk(const struct hint *h, const struct db_trunk *trunk)
 		 pings, ip, d->port, ip, ip);
 	fprintf(h->out, "\nThe far end of trunk %s is %s:%d. To call in from there:\n", trunk->name,
 		ip, d->port);
-	fprintf(h->out, "  sipp -sn uac%s -m 1 -s %s %s\n", options, answering_number(h->t),
+	fprintf(h->out, "  sipp -sn uac%s -m 1 -s %s %s\n", options,
+		SHELL_WORD(answering_number(h->t)),
 		server(h, sim_topology_group_of(h->t, &place), 0, node));
 	for (const struct sim_pattern *p = h->t->patterns; p < h->t->patterns + h->t->patterns_n;
 	     p++)

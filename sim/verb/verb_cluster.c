@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "common/msg/messages.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/power.h"
@@ -251,7 +252,7 @@ int sim_do_restart(struct sim_call *call)
 	if (w.n > 0 && call->interactive && !call->compared && none_left(&w) &&
 	    sim_host_power(call->host, w.found[0]->node) != SIM_POWER_OFF)
 		return sim_fail(call->err, SIM_USAGE, "restart: %s is down; run 'rehome start %s'",
-				name, name);
+				name, SHELL_WORD(name));
 	if (sim_do_kill(call) < 0 || w.n < 0 || each(call, sim_host_start, down) < 0)
 		return -1;
 	return await_ready(call, &w);

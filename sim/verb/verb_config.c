@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/admin/admin.h"
 #include "sim/admin/impact.h"
@@ -59,7 +60,8 @@ static int with_impact(struct sim_call *call, int (*change)(struct sim_call *cal
 	}
 	if (dir && !sim_host_is_virtual(call->host) &&
 	    strcmp(strrchr(dir, '/') + 1, SIM_CLUSTER_DEFAULT) != 0)
-		snprintf(options, sizeof(options), " --cluster %s", strrchr(dir, '/') + 1);
+		snprintf(options, sizeof(options), " --cluster %s",
+			 SHELL_WORD(strrchr(dir, '/') + 1));
 	admin_impact_find(&impact, &before, db, options, true);
 	admin_impact_print(&impact, call->out);
 	admin_impact_free(&impact);

@@ -8,6 +8,7 @@
 #include "common/base/checked.h"
 #include "common/base/cti_error.h"
 #include "common/base/e164.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "common/db/db_sip.h"
 #include "common/msg/address.h"
@@ -464,7 +465,7 @@ static int suits(struct sim_call *call)
 					 "it follows its configuration file and takes no commands",
 					 "it does what its file says, and has no verbs"));
 	return sim_fail(call->err, SIM_USAGE, "write 'rehome %s %s %s'",
-			sim_subject_def(subject)->word, call->subject,
+			sim_subject_def(subject)->word, SHELL_WORD(call->subject),
 			sim_call_wording(call, "COMMAND", "VERB"));
 }
 
@@ -492,7 +493,8 @@ static int need_outside_peer(struct sim_call *call)
 			"%s is outside the cluster; to control it, simulate it with %s%s%s",
 			call->subject,
 			call->interactive ? "'rehome start-outside " : "c:outside \"",
-			call->subject, call->interactive ? "'" : "\"");
+			call->interactive ? SHELL_WORD(call->subject) : call->subject,
+			call->interactive ? "'" : "\"");
 }
 
 static int find_subject(struct sim_call *call)
@@ -511,7 +513,7 @@ static int find_subject(struct sim_call *call)
 			       : sim_fail(call->err, SIM_USAGE,
 					  "there is no application '%s'; 'start-app %s' "
 					  "starts one%s",
-					  call->subject, call->subject,
+					  call->subject, SHELL_WORD(call->subject),
 					  sim_call_wording(call,
 							   ", and 'rehome applications' lists them",
 							   ""));

@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/spelling.h"
 
 /* Who acts in the examples: ivr, and two phones. */
@@ -31,11 +32,10 @@ __attribute__((format(printf, 2, 3))) static void put(struct line *l, const char
 /* A word as a shell takes it. */
 static void put_word(struct line *l, const char *word, size_t n)
 {
-	bool plain = n > 0;
+	char text[SHELL_WORD_SIZE];
 
-	for (size_t i = 0; i < n; i++)
-		plain = plain && (isalnum((unsigned char)word[i]) || strchr("-_.,:/+", word[i]));
-	put(l, plain ? "%.*s" : "'%.*s'", (int)n, word);
+	snprintf(text, sizeof(text), "%.*s", (int)n, word);
+	put(l, "%s", SHELL_WORD(text));
 }
 
 static const struct sim_arg *arg_of(const struct sim_verb *verb, const char *name, size_t n)

@@ -5,9 +5,9 @@
 
 #include <sqlite3.h>
 
+#include "common/base/shell_text.h"
 #include "sim/admin/node.h"
 #include "sim/admin/work.h"
-#include "sim/base/quote.h"
 #include "tests/lib/pages.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/sweep.h"
@@ -331,7 +331,8 @@ END_TEST
 
 static void add_hostile(const char *format)
 {
-	char *word = sim_shell_quoted(&HOSTILE[2]), line[1000], *end = line;
+	const char *word = SHELL_WORD(&HOSTILE[2]);
+	char line[1000], *end = line;
 
 	for (; *format; format++)
 		if (*format == '@')
@@ -340,7 +341,6 @@ static void add_hostile(const char *format)
 			*end++ = *format;
 	*end = '\0';
 	managed_admin(pages_cluster, line);
-	free(word);
 }
 
 /* pages_open checks the markup of each page. */

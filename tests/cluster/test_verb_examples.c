@@ -60,7 +60,7 @@ static const struct before befores[] = {
 	{ SIM_ON_CLUSTER, "restore_wan", "c:fail_wan \"branch\"" },
 	{ SIM_ON_CLUSTER, "relieve", "c:overload \"ccm1\"" },
 	{ SIM_ON_CLUSTER, "unlock_database", "c:lock_database()" },
-	{ SIM_ON_CLUSTER, "repair_replication", "c:break_replication 'ccm2'" },
+	{ SIM_ON_CLUSTER, "repair_replication", "c:break_replication \"ccm2\"" },
 	{ SIM_ON_CLUSTER, "plug", "c:unplug \"1001\"" },
 	{ SIM_ON_CLUSTER, "free_disk", "c:fill_disk()" },
 	{ SIM_ON_PHONE, "dial", "a:offhook()" },

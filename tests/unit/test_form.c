@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "common/base/prng.h"
-#include "sim/base/quote.h"
+#include "common/base/shell_text.h"
 #include "sim/base/words.h"
 #include "sim/web/form.h"
 #include "tests/lib/suite.h"
@@ -102,14 +102,13 @@ START_TEST(a_quoted_word_is_one_word_in_the_rehome_shell)
 {
 	for (int i = 0; i < ROUNDS; i++) {
 		const char *text = random_text("a '\"\\$;*"), *why;
-		char *quoted = sim_shell_quoted(text);
+		const char *quoted = SHELL_WORD(text);
 		struct shell_words words;
 
 		ck_assert_msg(shell_words_read(&words, quoted, &why) == 0 && words.n == 1 &&
 				      !strcmp(words.word[0], text),
 			      "%s", quoted);
 		shell_words_free(&words);
-		free(quoted);
 	}
 }
 END_TEST

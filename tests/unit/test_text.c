@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "common/base/shell_text.h"
 #include "common/base/utf8.h"
 #include "common/base/xml_text.h"
 #include "sdl/view/text.h"
@@ -41,23 +40,6 @@ START_TEST(bytes_that_are_no_letter_are_shown_as_such)
 }
 END_TEST
 
-START_TEST(a_text_is_one_word_of_a_shell)
-{
-	static const char *const words[][2] = {
-		{ "sim/scenarios/first.lua", "sim/scenarios/first.lua" },
-		{ "My Files/a.lua", "'My Files/a.lua'" },
-		{ "anna's.lua", "'anna'\\''s.lua'" },
-		{ "$(a)", "'$(a)'" },
-		{ "", "''" },
-	};
-	char buf[40];
-
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-		ck_assert_str_eq(shell_text(words[i][0], buf, sizeof buf), words[i][1]);
-	ck_assert_str_eq(shell_text("a b c d e f", buf, 10), "'a b '");
-}
-END_TEST
-
 START_TEST(capitals_of_other_alphabets_become_small_letters)
 {
 	char text[] = "GRÜSSE, Łódź, ŽIŽKA; ΌΜΗΡΟΣ; ЁЛКА, Ґ; × 中 😀 \xd0";
@@ -88,7 +70,6 @@ int main(int argc, char **argv)
 		SUITE_LOOP(bytes_that_are_no_letter_are_shown_as_such, 0,
 			   sizeof texts / sizeof *texts),
 		SUITE_CASE(formatted_text_is_cut_and_counted_as_by_snprintf),
-		SUITE_CASE(a_text_is_one_word_of_a_shell),
 		SUITE_CASE(capitals_of_other_alphabets_become_small_letters),
 	};
 

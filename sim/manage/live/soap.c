@@ -3,6 +3,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/shell_text.h"
+
 void live_open(FILE *out, const char *name)
 {
 	fprintf(out, "<ns1:%s>", name);
@@ -81,10 +83,10 @@ static int check_rate(struct live_request *r, const struct live_interface *inter
 		return 0;
 	return sim_fail(&r->err, SIM_FAILED,
 			"%s %lld requests per minute. To raise the limit, run: rehome admin change "
-			"parameter enterprise '%s' --paramvalue NUMBER",
+			"parameter enterprise %s --paramvalue NUMBER",
 			interface->rate_fault,
 			(long long)param_value(r->call->params, interface->rate),
-			param_def(interface->rate)->name);
+			SHELL_WORD(param_def(interface->rate)->name));
 }
 
 static int respond(struct live_request *r, const struct live_interface *interface,

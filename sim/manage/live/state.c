@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/manage/live/query.h"
 
@@ -152,7 +153,7 @@ int live_check(const struct manage_call *call, const struct live_node *node,
 			action == LIVE_STOP	 ? "term"
 			: action == LIVE_RESTART ? "restart"
 						 : "deactivate",
-			node->name);
+			SHELL_WORD(node->name));
 	if (service->state == LIVE_NOT_ACTIVATED && action != LIVE_ACTIVATE &&
 	    action != LIVE_DEACTIVATE)
 		return sim_fail(err, SIM_USAGE, "%s is not activated on %s; activate it first",

@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "sim/admin/work.h"
-#include "sim/base/quote.h"
 #include "sim/host/run_dir.h"
 
 struct change_step *change_add(struct page *p, struct change *change, unsigned operation,
@@ -40,11 +40,9 @@ void change_ties(struct page *p, struct change *change, const char *kind, const 
 
 const char *change_quoted(struct page *p, const char *word)
 {
-	char *quoted = sim_shell_quoted(word);
-	const char *kept = sim_memory_text(p->memory, quoted);
+	const size_t size = SHELL_TEXT_SIZE(word);
 
-	free(quoted);
-	return kept;
+	return shell_text(word, sim_memory_alloc(p->memory, size), size);
 }
 
 /* A cluster's database is in a directory that has the cluster's name. */
@@ -60,7 +58,7 @@ const char *change_cluster_option(struct page *p)
 	}
 	if (!name || !strcmp(name + 1, SIM_CLUSTER_DEFAULT))
 		return "";
-	return page_text(p, " --cluster %s", change_quoted(p, name + 1));
+	return page_text(p, " --cluster %s", SHELL_WORD(name + 1));
 }
 
 const char *change_program(struct page *p, const char *verb)

@@ -95,7 +95,9 @@ static void write_command(struct page *p, const char *command)
 /* A finding can end with the command that fixes it. Only the last step has no page for that. */
 static void write_line(struct page *p, const struct subject *s, const struct check_line *l)
 {
-	char *text = page_text(p, "%s", l->text), *command = strstr(text, "; rehome ");
+	char *text = page_text(p, "%s", l->text);
+	char *command =
+		l->command_at && l->command_at < strlen(text) ? text + l->command_at - 2 : NULL;
 	char *option = l->step == 8 ? strstr(text, "pass --ctimanagers") : NULL;
 
 	if (command)

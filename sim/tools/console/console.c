@@ -10,6 +10,7 @@
 #include <sys/timerfd.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/console/rows.h"
@@ -331,7 +332,8 @@ static void on_save(void *arg, const struct web_request *request)
 	else if (c->remote)
 		console_answer(c, request->id,
 			       json_pack("{s:i, s:o, s:b}", "status", 0, "output",
-					 json_sprintf("rehome run %s.lua --host=virtual", name),
+					 json_sprintf("rehome run %s.lua --host=virtual",
+						      SHELL_WORD(name)),
 					 "download", true));
 	else
 		console_answer(c, request->id,

@@ -5,6 +5,9 @@ const DEVICE_ROW = 26;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
 let tab = '', frame = 0, paneDrawn = 0, paneTimer = 0;
 
+// As shell_text() in C.
+const shellWord = text => /^[-\w./:,+@%=]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
+
 // ---- requests --------------------------------------------------------------------------------
 async function post(path, body) {
 	try {
@@ -225,8 +228,8 @@ function drawAdmin() {
 		box.replaceChildren();
 		return;
 	}
-	const command =
-		'rehome ' + (own[0].state === 'frozen' ? 'thaw ' : 'start ') + (own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name);
+	const command = 'rehome ' + (own[0].state === 'frozen' ? 'thaw ' : 'start ') +
+		shellWord(own[0].power === 'off' ? model.nodes[own[0].node - 1] : own[0].name);
 	if (!box.textContent.endsWith(command))
 		box.replaceChildren('For administration pages, run ', el('code', {}, command));
 }

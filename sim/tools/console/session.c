@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/nearest.h"
 #include "sim/base/spelling.h"
 #include "sim/base/data.h"
@@ -582,6 +583,6 @@ int session_save(const struct session *s, const char *name, char *said, size_t s
 	if (rc == 0 && s->before)
 		rc = check_file(path, err);
 	if (rc == 0)
-		snprintf(said, size, "rehome run %s --host=virtual", path);
+		snprintf(said, size, "rehome run %s --host=virtual", SHELL_WORD(path));
 	return rc;
 }

@@ -64,7 +64,6 @@ static void put_head(FILE *f, const struct drill *d)
 	unsigned passed = drill_count(d, "passed"), failed = drill_count(d, "failed"),
 		 unknown = drill_count(d, "unknown");
 	const char *verdict = failed ? "failed" : unknown || !passed ? "unknown" : "passed";
-	char word[4096];
 
 	fprintf(f,
 		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
@@ -73,8 +72,7 @@ static void put_head(FILE *f, const struct drill *d)
 		"<h1 class=\"%s\">Failover drill <span class=\"badge\">%s</span></h1>\n",
 		verdict, style, verdict, verdict);
 	for (const char *const *c = d->command; *c; c++)
-		xml_put(f, c == d->command ? "<p><code>" : " ", shell_text(*c, word, sizeof(word)),
-			"");
+		xml_put(f, c == d->command ? "<p><code>" : " ", SHELL_WORD(*c), "");
 	if (d->supervisor)
 		xml_put(f, "<p><code>app:", d->app, "");
 	xml_put(f, "</code> on ", d->cluster,

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/lua_text.h"
 
 #define ITEMS_PER_LINE	 4
@@ -490,7 +491,7 @@ void drill_write_scenario(const struct drill *d, const struct drill_row *row, FI
 		"-- %s\n--\n"
 		"-- Written by rehome drill. Run it from the directory in which the drill ran:\n"
 		"--     %s PATH/%s.lua\n\n",
-		row->title, drill_rerun(d, drill_clock_rate(d, row), rerun), row->name);
+		row->title, drill_rerun(d, drill_clock_rate(d, row), rerun), SHELL_WORD(row->name));
 	write_cluster(d, row, f);
 	if (row->kind == DRILL_START)
 		write_start_target(row, "c:kill \"$:$\"\n", f);

@@ -12,13 +12,13 @@
 
 #include <sqlite3.h>
 
+#include "common/base/shell_text.h"
 #include "common/db/db_bulk.h"
 #include "common/db/db_schema.h"
 #include "common/db/db_snapshot.h"
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
-#include "sim/base/quote.h"
 #include "sim/base/wrap.h"
 #include "sim/tools/import/source.h"
 
@@ -283,7 +283,7 @@ static void print_summary(const char *database, const json_t *report, bool verbo
 		{ "placeholders", "placeholder", "placeholders" },
 		{ "assumed", "assumed setting", "assumed settings" },
 	};
-	char counts[200] = "", *quoted = sim_shell_quoted(database);
+	char counts[200] = "";
 
 	for (size_t i = 0; i < sizeof(gaps) / sizeof(gaps[0]); i++) {
 		const size_t n = json_array_size(json_object_get(report, gaps[i].key));
@@ -298,8 +298,7 @@ static void print_summary(const char *database, const json_t *report, bool verbo
 	if (json_is_true(json_object_get(report, "dry_run")))
 		puts("\nNothing was written. To import, run the command without --dry-run.");
 	else
-		printf("\nNext: rehome audit --database %s\n", quoted);
-	free(quoted);
+		printf("\nNext: rehome audit --database %s\n", SHELL_WORD(database));
 }
 
 int import_command(struct sim_command *command, struct sim_error *err)

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
 #include "sim/base/output.h"
@@ -258,7 +259,7 @@ static void go_on(const struct sim_command *c, const struct student *s, const ch
 	const char *name = sim_json_string(place, "lesson");
 
 	if (json_is_object(next))
-		printf("next: rehome lesson %s (%s)\n", sim_json_string(next, "name"),
+		printf("next: rehome lesson %s (%s)\n", SHELL_WORD(sim_json_string(next, "name")),
 		       sim_json_string(next, "title"));
 	fflush(stdout);
 	if (*name && at->answered == at->asked && !sim_command_value(c, "answers") &&

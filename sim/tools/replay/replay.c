@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
+#include "common/base/shell_text.h"
 #include "sdl/view/trace.h"
 #include "sim/base/json_text.h"
 #include "sim/verb/command.h"
@@ -122,7 +123,7 @@ static int no_bundle(const char *dir, int error, struct sim_error *err)
 		*strrchr(found.gl_pathv[0], '/') = '\0';
 		sim_fail(err, SIM_USAGE, "%s is %s; to replay %s, use: rehome replay %s", dir,
 			 scenario ? what : "a directory of bundles",
-			 scenario ? "its bundle" : "one of them", found.gl_pathv[0]);
+			 scenario ? "its bundle" : "one of them", SHELL_WORD(found.gl_pathv[0]));
 	} else {
 		sim_fail(err, SIM_USAGE,
 			 "%s is %s; replay needs a bundle directory, such as "

@@ -10,14 +10,14 @@
 
 void parity_repeat(struct sim_run *run, struct mutant_set mutants)
 {
-	char path[600], names[MUTANTS_NAMES_SIZE], speed[32] = "";
+	char names[MUTANTS_NAMES_SIZE], speed[32] = "";
 
 	mutants_names(mutants, names, sizeof(names));
 	if (run->options.speed > 1)
 		snprintf(speed, sizeof(speed), " --speed %d", run->options.speed);
 	snprintf(run->repeat, sizeof(run->repeat), "rehome run %s --parity --seed %llu%s%s%s%s%s",
-		 shell_text(run->path, path, sizeof(path)), (unsigned long long)run->options.seed,
-		 speed, run->options.realistic ? " --realistic" : "",
+		 SHELL_WORD(run->path), (unsigned long long)run->options.seed, speed,
+		 run->options.realistic ? " --realistic" : "",
 		 run->options.strict ? " --strict" : "", *names ? " --mutant " : "", names);
 }
 

@@ -262,15 +262,13 @@ static void indented(const char *text, const char *by)
 static void where(const struct series_result *r, const char *by)
 {
 	const char *bundle = series_text(r, "bundle");
-	char word[1300];
 
 	if (*bundle)
 		printf("%sreport: %s/report.html\n", by, bundle);
 	if (r->verdict != SIM_PASSED && *series_text(r, "repeat"))
 		printf("%srepeat with: %s\n", by, series_text(r, "repeat"));
 	if (r->verdict != SIM_PASSED && *bundle)
-		printf("%sstep through it: rehome replay %s --step\n", by,
-		       shell_text(bundle, word, sizeof(word)));
+		printf("%sstep through it: rehome replay %s --step\n", by, SHELL_WORD(bundle));
 }
 
 static void show_times(const struct series_result *r)
@@ -436,7 +434,8 @@ void show_result(const struct series *s, const struct series_result *r)
 
 static void show_kept(const struct series *s)
 {
-	printf("the cluster stays up: rehome --cluster %s status | shell | down\n", s->kept);
+	printf("the cluster stays up: rehome --cluster %s status | shell | down\n",
+	       SHELL_WORD(s->kept));
 }
 
 static void list_failures(const struct series *s)

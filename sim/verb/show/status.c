@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/apps/framework/kind.h"
 #include "sim/base/json_text.h"
@@ -53,7 +54,7 @@ static const char *page_of(struct sim_host *host, const struct state_program *p,
 		return "";
 	if (kind->own_page)
 		snprintf(text, size, "has a page: rehome %s %s page", kind->name,
-			 strchr(p->name, ':') + 1);
+			 SHELL_WORD(strchr(p->name, ':') + 1));
 	else
 		snprintf(text, size, "https://%s%s", https, kind->page);
 	return text;

@@ -7,6 +7,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/base/shell_text.h"
 #include "common/db/db.h"
 #include "sim/base/json_text.h"
 #include "sim/base/wrap.h"
@@ -176,7 +177,7 @@ static void say_power(struct sim_why *w, uint8_t only)
 			sim_why_say(w,
 				    "%s is powered off: its peers hear nothing and wait for their "
 				    "own timers. 'start %s' boots it.",
-				    name.text, name.text);
+				    name.text, SHELL_WORD(name.text));
 		for (const struct state_program *p = w->state->programs;
 		     p && power != SIM_POWER_OFF; p = p->next)
 			if (p->node == node && sim_host_phase(host, p->is, phase))
@@ -199,11 +200,11 @@ static void say_overloads(struct sim_why *w)
 		else if (!w->terse && state_look(w->state, p, 0, ROLE_CALL_CONTROL, NULL))
 			sim_why_say(w,
 				    "%s is overloaded, with a delay of %u ms. %s To undo that, run "
-				    "'rehome" STATE_NBSP "relieve" STATE_NBSP "%s'.",
+				    "'rehome relieve %s'.",
 				    p->name, p->is->overload_ms,
 				    p->code_yellow ? "It is in Code Yellow, and refuses new calls."
 						   : "It still accepts new calls.",
-				    state_node_name(w->state, p->node).text);
+				    SHELL_WORD(state_node_name(w->state, p->node).text));
 	}
 }
 

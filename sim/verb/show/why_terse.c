@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "common/base/shell_text.h"
 #include "sim/host/fault/wan.h"
 #include "sim/host/fault/wiring.h"
 
@@ -277,7 +278,7 @@ void sim_why_terse_device(struct sim_why *w)
 	if (device && device->outside) {
 		PUT("; an outside phone, which registers over SIP");
 	} else if (sim_host_is_unplugged(w->call->host, w->name)) {
-		PUT("; is unplugged, until 'plug %s'", w->name);
+		PUT("; is unplugged, until 'plug %s'", SHELL_WORD(w->name));
 		if (station)
 			put_timer(t, station, SIG_StationKeepAliveTimer,
 				  "; its CallManager gives it up in ");

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "common/base/mutant.h"
+#include "common/base/shell_text.h"
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/table.h"
@@ -124,7 +125,7 @@ static void leave(const struct explore *x, struct hunt *h, struct plan *plan)
 	if (!h->untold)
 		printf("%s: minimized to %zu of %zu steps; repeat with: rehome run --mutant %s "
 		       "%s.lua\n",
-		       name, plan->steps_n, steps_n, name, path);
+		       name, plan->steps_n, steps_n, SHELL_WORD(name), SHELL_WORD(path));
 	fflush(stdout);
 }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import shlex
 import tempfile
 import threading
 from contextlib import ExitStack, suppress
@@ -61,7 +62,8 @@ class Remote(ExitStack):
         if user and password is None:
             password = variable("REHOME_PASSWORD")
             if not password or variable("REHOME_USER").lower() not in ("", user.lower()):
-                raise InvalidRequest(f"spawn: give password=, or use 'rehome env --user {user}'")
+                raise InvalidRequest("spawn: give password=, or use "
+                                     f"'rehome env --user {shlex.quote(user)}'")
         if (old := self.processes.get(f"app:{name}")) and not old.exit_reason():
             raise CommandError(f"spawn: there is an application {name} already; use another name")
         (placeholder := RelayChannel(self.address, name=name)).finish()  # creates the fault target

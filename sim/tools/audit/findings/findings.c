@@ -106,7 +106,7 @@ void audit_add_name(json_t *list, const char *name)
 
 const char *audit_quoted(struct audit *a, const char *word)
 {
-	size_t size = 4 * strlen(word) + 8;
+	size_t size = SHELL_TEXT_SIZE(word);
 
 	return shell_text(word, audit_alloc(a, size, 1), size);
 }

@@ -246,7 +246,6 @@ static void show_command(const char *label, const char *before, const char *text
 
 static void show_finding(const json_t *finding, bool details)
 {
-	char word[PATH_MAX];
 
 	fputs("   ", stdout);
 	put_wrapped(audit_text(finding, "summary"), 3, 3);
@@ -266,7 +265,7 @@ static void show_finding(const json_t *finding, bool details)
 		show_command("", "", "--details has further commands");
 	if (*audit_text(finding, "scenario"))
 		show_command("to see it", "rehome run ",
-			     shell_text(audit_text(finding, "scenario"), word, sizeof(word)));
+			     SHELL_WORD(audit_text(finding, "scenario")));
 	if (details && *audit_text(finding, "source"))
 		show_line(NULL, "source", audit_text(finding, "source"), false);
 }

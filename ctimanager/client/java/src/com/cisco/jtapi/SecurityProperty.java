@@ -63,10 +63,14 @@ final class SecurityProperty {
     Settings require(Settings settings) {
         if (select(settings) == null) {
             throw RelayTls.refusal(String.format("user %s has no certificate in the certificate"
-                    + " path '%s'; run 'rehome admin add usercert %1$s --file %1$s.pem' on the"
+                    + " path '%s'; run 'rehome admin add usercert %3$s --file %3$s.pem' on the"
                     + " cluster's machine, and copy the file there or name it in REHOME_CERT_FILE",
-                    get("user"), get("CertPath")));
+                    get("user"), get("CertPath"), shellWord(get("user"))));
         }
         return select(settings);
+    }
+
+    private static String shellWord(String text) {
+        return text.matches("[-\\w./:,+@%=]+") ? text : "'" + text.replace("'", "'\"'\"'") + "'";
     }
 }
