@@ -9,6 +9,7 @@
 
 #define IS_TEXT	   .place = 't', .type = ADMIN_TEXT
 #define IS_DIGITS  .place = 't', .type = ADMIN_TEXT, .digits = true, .limits = "50 digits"
+#define IS_TIME	   .place = 't', .type = ADMIN_TEXT, .time = true, .limits = "`\"HH:MM\"`"
 #define IS_REFERS  .place = 't', .type = ADMIN_REFERS
 #define IS_KEYWORD .place = 't', .type = ADMIN_REFERS
 #define IS_WHOLE   .place = 't', .type = ADMIN_WHOLE

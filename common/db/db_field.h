@@ -77,7 +77,9 @@ struct admin_column {
 	size_t offset;
 	int initial, min, max;	    /* its default and range; max also limits a list */
 	const char *const *words;   /* a keyword's spellings in a topology, for the enums from 1 */
-	bool digits;		    /* a leading \+ is stored as + */
+	bool digits;		    /* to dial; a leading \+ is stored as + */
+	bool time;		    /* of day, as HH:MM */
+	bool identifier;	    /* any text, but often digits, such as a user ID */
 	bool several;		    /* a list in a topology, and stored with commas */
 	bool mapped;		    /* the device of a number, in devicenumplanmap */
 	const char *rule, *refusal; /* its CHECK constraint, and the message as in db_rule.def */

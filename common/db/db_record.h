@@ -25,6 +25,7 @@ enum db_record {
 /* clang-format off */
 #define DB_MEMBER_TEXT(member)	  const char *member;
 #define DB_MEMBER_DIGITS(member)  const char *member;
+#define DB_MEMBER_TIME(member)	  const char *member;
 #define DB_MEMBER_REFERS(member)  const char *member;
 #define DB_MEMBER_MAPPED(member)  const char *member;
 #define DB_MEMBER_KEYWORD(member) unsigned member;

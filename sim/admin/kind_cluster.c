@@ -177,6 +177,7 @@ static const struct admin_column parameter_columns[] = {
 	  .match = "p.pkid",
 	  .help = "node that the value applies to; EnterpriseWideData means the whole cluster" },
 	{ .name = "paramvalue",
+	  .identifier = true,
 	  .how = ADMIN_WORD | ADMIN_NEEDED | ADMIN_BRIEF,
 	  .place = 't',
 	  .expression = "coalesce(t.paramvalue, q.preset)",

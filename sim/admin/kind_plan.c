@@ -128,15 +128,17 @@ static const struct admin_column pickup_columns[] = {
 		  .reference = ADMIN_REF_DISCARD,                                                  \
 		  .help = "digits to discard: PreDot, Trailing-#, or both" },                      \
 		{ .name = "calledpartytransformationmask",                                         \
+		  .digits = true,                                                                  \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
 		  .help = "mask applied to the called number" },                                   \
 		{ .name = "prefixdigitsout",                                                       \
+		  .digits = true,                                                                  \
 		  .how = ADMIN_BRIEF,                                                              \
 		  .place = 't',                                                                    \
 		  .help = "digits prepended to the called number" },                               \
 	{                                                                                          \
-		.name = "callingpartytransformationmask", .place = 't',                            \
+		.name = "callingpartytransformationmask", .digits = true, .place = 't',            \
 		.help = "mask applied to the calling number"                                       \
 	}
 

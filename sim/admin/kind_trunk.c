@@ -61,6 +61,7 @@ static const struct admin_column trunk_columns[] = {
 	  .place = 's',
 	  .help = "final digits to keep of an inbound called number: 0 to 32, or 99 for all" },
 	{ .name = "prefixdn",
+	  .digits = true,
 	  .place = 's',
 	  .help = "digits prepended to an inbound called number" },
 	{ .name = "fklocation",

@@ -67,7 +67,7 @@ static const struct admin_column enduser_columns[] = {
 	  .place = 't',
 	  .help = "last name; by default the userid" },
 	{ .name = "department", .place = 't', .help = "department" },
-	{ .name = "telephonenumber", .place = 't', .help = "telephone number" },
+	{ .name = "telephonenumber", .identifier = true, .place = 't', .help = "telephone number" },
 	{ .name = "mailid", .place = 't', .help = "email address" },
 	{ .name = "allowcticontrolflag",
 	  .type = ADMIN_FLAG,

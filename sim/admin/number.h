@@ -6,7 +6,7 @@
 
 #define ADMIN_FORWARD(where, column, about)                                                        \
 	{                                                                                          \
-		.name = column, .place = (where), .help = about                                    \
+		.name = column, .place = (where), .digits = true, .help = about                    \
 	}
 #define ADMIN_NUMBER_CSS(where, column, about)                                                     \
 	{                                                                                          \
@@ -16,7 +16,10 @@
 /* where: the place of table numplan, which `n` is called in kind.from; c: callforwarddynamic, whose
  * place is 'c'. */
 #define ADMIN_NUMBER_COLUMNS(where, n, c)                                                          \
-	{ .name = "cfadestination", .place = 'c', .help = "Call Forward All destination" },        \
+	{ .name = "cfadestination",                                                                \
+	  .place = 'c',                                                                            \
+	  .digits = true,                                                                          \
+	  .help = "Call Forward All destination" },                                                \
 		ADMIN_NUMBER_CSS('c', "cfa", "calling search space for Call Forward All"),         \
 		ADMIN_FORWARD(where, "cfbdestination",                                             \
 			      "Call Forward Busy destination for external calls"),                 \

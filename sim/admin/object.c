@@ -24,14 +24,6 @@ static int broken(struct db_error *err, const struct admin_object *o, const char
 	return db_error_set(err, DB_EINPUT, "%s '%.200s': %s.", o->kind->title, key, what);
 }
 
-/* Columns that hold digits to dial, as opposed to a pattern. */
-static bool holds_digits(const struct admin_column *c)
-{
-	return c->digits || strstr(c->name, "destination") || strstr(c->name, "mask") ||
-	       !strcmp(c->name, "prefixdigitsout") || !strcmp(c->name, "prefixdn") ||
-	       !strcmp(c->name, "devicefailuredn");
-}
-
 /* What is bound for a column; NULL = NULL. */
 static const char *bound(const struct admin_object *o, size_t i)
 {
@@ -41,7 +33,7 @@ static const char *bound(const struct admin_object *o, size_t i)
 
 	if (!text || !*text)
 		return text && (c->how & ADMIN_MAY_BE_EMPTY) ? admin_empty : NULL;
-	return text != e164_plain(text) && holds_digits(c) ? e164_plain(text) : text;
+	return c->digits ? e164_plain(text) : text;
 }
 
 static bool is_row(const struct admin_column *c)

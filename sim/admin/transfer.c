@@ -37,8 +37,9 @@ struct import {
 	struct csv csv;
 	int columns[CSV_CELLS_MAX]; /* of the kind; -1: passed over */
 	size_t n;
-	size_t titles; /* rows before the heading */
-	size_t row;    /* data rows so far */
+	char times[ADMIN_COLUMNS_MAX][SHEET_TIME_SIZE]; /* these can outgrow their cells */
+	size_t titles;					/* rows before the heading */
+	size_t row;					/* data rows so far */
 	size_t added, changed;
 	struct sim_progress progress;
 };
@@ -177,9 +178,8 @@ static int update(struct import *im, const struct admin_object *o, struct db_err
 /* Whether the schema allows neither blanks nor apostrophes in a column. */
 static bool is_token(const struct admin_column *c)
 {
-	return c->type == ADMIN_WHOLE || c->type == ADMIN_FLAG || !strcmp(c->name, "dnorpattern") ||
-	       !strcmp(c->name, "prefixdigitsout") || strstr(c->name, "transformationmask") ||
-	       !strcmp(c->name, "prefixdn") || (strstr(c->name, "destination") && c->place != 'x');
+	return c->type == ADMIN_WHOLE || c->type == ADMIN_FLAG || (c->digits && !c->identifier) ||
+	       !strcmp(c->name, "dnorpattern");
 }
 
 /* A spreadsheet can save an escaped cell in a plain row (see csv.h). Only in free text is that ambiguous. */
@@ -236,6 +236,8 @@ static const char *restore_cell(const struct import *im, const struct admin_colu
 	if (dn && is_literal(im) && !strpbrk(*cell, "eE,") &&
 	    (is_pattern(im->w->kind, c) || !sheet_is_decimal(*cell)))
 		return NULL;
+	if (c->several && sheet_is_decimal(*cell)) /* of patterns */
+		return sheet_restore(cell, SHEET_DIGITS);
 	if (is_pattern(im->w->kind, c)) {
 		why = sheet_restore(cell, SHEET_PATTERN);
 		if (sheet_is_decimal(*cell) && !discards(im))
@@ -247,7 +249,7 @@ static const char *restore_cell(const struct import *im, const struct admin_colu
 	if (is_literal(im) || sim_blank_span(*cell) || sim_blank_end(*cell, n) != n)
 		return NULL;
 	if ((c->how & ADMIN_KEY) || c->type == ADMIN_REFERS || c->type == ADMIN_LIST ||
-	    !strcmp(c->name, "paramvalue") || !strcmp(c->name, "telephonenumber"))
+	    c->identifier)
 		return sheet_restore(cell, SHEET_NAME);
 	return NULL;
 }
@@ -262,6 +264,8 @@ static int restore_cells(struct import *im, struct db_error *e)
 			continue;
 		c = &im->w->kind->columns[im->columns[i]];
 		why = restore_cell(im, c, &im->csv.cells[i]);
+		if (c->time && sheet_time(im->csv.cells[i], im->times[im->columns[i]]))
+			im->csv.cells[i] = im->times[im->columns[i]];
 		if (why)
 			return db_error_set(e, DB_EINPUT, "column %zu (%s): '%.40s' %s.", i + 1,
 					    c->name, im->csv.cells[i], why);

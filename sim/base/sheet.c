@@ -1,5 +1,6 @@
 #include "sim/base/sheet.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -100,6 +101,28 @@ const char *sheet_restore(char **cell, enum sheet_value value)
 	if (whole && (value == SHEET_DIGITS || (value == SHEET_NAME && sheet_is_decimal(*cell))))
 		(*cell)[whole] = '\0';
 	return NULL;
+}
+
+bool sheet_time(const char *text, char time[SHEET_TIME_SIZE])
+{
+	const size_t n = strspn(text, digits);
+	unsigned long hour = strtoul(text, NULL, 10);
+	const char *minutes, *rest;
+	bool pm;
+
+	if (n < 1 || n > 2 || text[n] != ':' || strspn(minutes = text + n + 1, digits) != 2)
+		return false;
+	rest = minutes + 2;
+	if (!strncmp(rest, ":00", 3))
+		rest += rest[3] == '.' || rest[3] == ',' ? 4 + strspn(rest + 4, "0") : 3;
+	rest += sim_blank_span(rest);
+	pm = !strcasecmp(rest, "PM") || !strcasecmp(rest, "p.m.");
+	if (*rest && (hour > 12 || !(pm || !strcasecmp(rest, "AM") || !strcasecmp(rest, "a.m."))))
+		return false;
+	if (*rest)
+		hour = hour % 12 + (pm ? 12 : 0);
+	snprintf(time, SHEET_TIME_SIZE, "%02lu:%.2s", hour % 100, minutes);
+	return true;
 }
 
 static bool is_amount(const char *text)

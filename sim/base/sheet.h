@@ -18,6 +18,10 @@ enum sheet_value {
  * *cell and its text. Returns NULL, or the end of a message ("is in scientific ...") if the value
  * cannot be restored. */
 const char *sheet_restore(char **cell, enum sheet_value value);
+#define SHEET_TIME_SIZE 6
+/* Reads a time of day such as 3:30, 03:30:00 or 3:30:00 AM, and writes it as HH:MM. Returns false for
+ * any other text, such as one with seconds. */
+bool sheet_time(const char *text, char time[SHEET_TIME_SIZE]);
 /* Whether the text is three or more digits followed by ".0". */
 bool sheet_is_decimal(const char *text);
 /* "t" or "f" for TRUE and FALSE as spreadsheets write them in other languages; else the text. */
