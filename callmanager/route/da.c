@@ -209,8 +209,8 @@ static void route_park(struct sdl_process *self, const DaReq *req, struct cm_rou
 
 static void note_step(void *self, const struct cm_pattern_step *s)
 {
-	sdl_info(self, PATTERN_NOTE_FORMAT, s->kind, s->pattern, s->called, s->calling, s->digits,
-		 s->partition ? s->partition : "", s->css ? s->css : "");
+	sdl_info(self, PATTERN_NOTE_FORMAT, s->kind, 0, s->pattern, 0, s->called, 0, s->calling, 0,
+		 s->digits, 0, s->partition ? s->partition : "", 0, s->css ? s->css : "");
 }
 
 static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)

@@ -269,11 +269,13 @@ void sdl_info(struct sdl_process *self, const char *format, ...)
 {
 	char text[512];
 	va_list args;
+	size_t n; /* a pattern note contains zero bytes */
 
 	va_start(args, format);
-	vsnprintf(text, sizeof text, format, args);
+	n = (size_t)vsnprintf(text, sizeof text, format, args);
 	va_end(args);
-	program_note_text(self->type->program, SDL_REC_INFO, self->pid, text);
+	program_note(self->type->program, SDL_REC_INFO, self->pid, self->pid, 0, 0, text,
+		     n < sizeof text ? n : sizeof text - 1);
 }
 
 void sdl_note_offer(struct sdl_process *self, uint16_t row, const char *text)

@@ -26,7 +26,7 @@ struct request {
 	struct sdl_pid leg;
 	char digits[NUMBER_SIZE], calling[NUMBER_SIZE];
 	char pss[PSS_SIZE];
-	char *steps[STEPS_MAX]; /* pattern notes, without their prefix */
+	struct pattern_note *steps[STEPS_MAX];
 	size_t steps_n;
 	struct request *prev, *next;
 };
@@ -196,14 +196,11 @@ static void put_match(const struct output *out, const struct match *m)
 }
 
 /* Prints the match of a pattern and makes m the search that follows, unless the call is blocked. */
-static void put_step(const struct sdl_analysis *a, struct request *r, char *note, struct match *m,
-		     const struct output *out)
+static void put_step(const struct sdl_analysis *a, struct request *r, const char *const *field,
+		     struct match *m, const struct output *out)
 {
-	const char *field[PATTERN_NOTE_FIELDS];
 	bool own_css;
 
-	for (size_t i = 0; i < PATTERN_NOTE_FIELDS; i++)
-		field[i] = or_else(strsep(&note, "|"), "");
 	m->digits = field[PATTERN_NOTE_DIGITS];
 	m->pattern = field[PATTERN_NOTE_PATTERN];
 	m->partition = field[PATTERN_NOTE_PARTITION];
@@ -228,7 +225,7 @@ static void put_analysis(const struct sdl_analysis *a, struct request *r, const 
 	struct match m = { .digits = res->digits, .calling = r->calling, .pss = r->pss };
 
 	for (size_t i = 0; i < r->steps_n; i++)
-		put_step(a, r, r->steps[i], &m, out);
+		put_step(a, r, r->steps[i]->field, &m, out);
 	if (m.blocked || res->result == DA_RESULT__DA_TRUNK) /* the last step is the result */
 		return;
 	m.more = res->result == DA_RESULT__DA_MORE;
@@ -262,12 +259,11 @@ static void on_request(struct sdl_analysis *a, const struct sdl_record_entry *e,
 /* A note directly follows its request. */
 static void on_note(struct sdl_analysis *a, const struct sdl_record_entry *e)
 {
-	const size_t skip = strlen(PATTERN_NOTE_PREFIX);
 	struct request *r = a->pending ? a->pending->prev : NULL;
 
 	if (r && r->leg.node == e->node && r->steps_n < STEPS_MAX)
-		r->steps[r->steps_n++] =
-			checked(strndup((const char *)e->payload + skip, e->payload_len - skip));
+		pattern_note_read(r->steps[r->steps_n++] = checked(malloc(sizeof(**r->steps))),
+				  e->payload, e->payload_len);
 }
 
 static void on_response(struct sdl_analysis *a, const struct sdl_record_entry *e, const DaRes *res,

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/log/pattern_note.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
 #include "sim/report/ladder_sip.h"
@@ -325,9 +326,16 @@ static void on_text(struct ladder *l, enum report_kind kind, const struct sdl_re
 {
 	uint32_t process = report_process(l->m, e->to);
 	struct report_row *row = report_row_new(l->m, kind, e->time_ns);
+	const char *text = (const char *)e->payload;
+	char shown[512];
 
+	if (pattern_note_is(text, e->payload_len) && e->payload_len <= sizeof(shown)) {
+		for (size_t i = 0; i < e->payload_len; i++)
+			shown[i] = text[i] ? text[i] : '|';
+		text = shown;
+	}
 	row->from = row->to = process;
-	row->text = report_name_n(&l->m->names, (const char *)e->payload, e->payload_len);
+	row->text = report_name_n(&l->m->names, text, e->payload_len);
 	row->chain = report_chain(l->m, &e->tag);
 	row->device = report_name_n(&l->m->names, e->tag.device, sizeof(e->tag.device));
 }

@@ -47,11 +47,10 @@ static void on_request(struct test_call *t, const DaReq *m)
 static void on_pattern(struct test_call *t, const struct sdl_record_entry *e)
 {
 	struct audit_call *r = t->result;
-	char note[1024], *rest = note + strlen(PATTERN_NOTE_PREFIX), *field[PATTERN_NOTE_FIELDS];
+	struct pattern_note note;
+	const char **field = note.field;
 
-	snprintf(note, sizeof(note), "%.*s", (int)e->payload_len, (const char *)e->payload);
-	for (size_t i = 0; i < PATTERN_NOTE_FIELDS; i++)
-		field[i] = rest ? strsep(&rest, "|") : "";
+	pattern_note_read(&note, e->payload, e->payload_len);
 	r->pattern = audit_pattern(t->cluster->audit, field[PATTERN_NOTE_PATTERN],
 				   field[PATTERN_NOTE_PARTITION]);
 	r->first_pattern = r->first_pattern || t->dialed ? r->first_pattern : r->pattern;
