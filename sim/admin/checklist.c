@@ -230,11 +230,11 @@ static bool show_json(const struct check_line *lines, size_t n, FILE *out)
 	return missing;
 }
 
-static int ask_cluster(void *arg, const char *verb, FILE *out, struct sim_error *err)
+static int ask_cluster(void *arg, const char *verb, bool json, FILE *out, struct sim_error *err)
 {
 	const struct work *w = arg;
 
-	return w->ask(w->dir, verb, out, err);
+	return w->ask(w->dir, verb, json, out, err);
 }
 
 int work_checklist(struct work *w, struct db_error *e)

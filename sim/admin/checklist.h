@@ -37,8 +37,8 @@ struct check_request {
 	struct db *db;
 	const char *user;
 	const char *ctimanagers; /* "A,B", or NULL */
-	/* Runs a command without arguments and returns its exit status. NULL: the cluster is stopped. */
-	int (*ask)(void *arg, const char *verb, FILE *out, struct sim_error *err);
+	/* Runs a command, perhaps with --json, and returns its exit status. NULL: the cluster is stopped. */
+	int (*ask)(void *arg, const char *verb, bool json, FILE *out, struct sim_error *err);
 	void *arg;
 };
 

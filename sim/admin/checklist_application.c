@@ -5,56 +5,81 @@
 #include "common/base/checked.h"
 #include "common/base/shell_text.h"
 #include "sim/admin/checklist_private.h"
+#include "sim/base/json_text.h"
+
+#define NODES_SIZE 1400
 
 /* An application of the user, as the running cluster says. */
 struct running {
 	char name[80];
-	char managers[1400];
+	char managers[NODES_SIZE];
 	char state[20];
-	char provider[1400]; /* "-": none is open */
+	char provider[NODES_SIZE]; /* "-": none is open */
 };
 
-typedef void line_reader(const struct checklist *c, const char *line, struct running *found);
-
-/* Of `applications`, which lists those that the cluster has started: five words. */
-static void read_started(const struct checklist *c, const char *line, struct running *found)
-{
-	struct running r;
-	char user[200];
-
-	if (sscanf(line, "%79s %199s %1399s %19s %1399s", r.name, user, r.managers, r.state,
-		   r.provider) == 5 &&
-	    !strcmp(user, c->user))
-		*found = r;
-}
-
-/* Of `status`: of one from outside the cluster knows the provider alone, by its user. */
-static void read_from_outside(const struct checklist *c, const char *line, struct running *found)
-{
-	char user[200], node[DB_NAME], state[20];
-
-	if (sscanf(line, "%199s %128[^ :]:ctimanager %19s", user, node, state) == 3 &&
-	    !strcmp(user, c->user) && !strcmp(state, "ready"))
-		strcpy(found->provider, node);
-}
-
-/* What the verb prints is read line by line. */
-static int ask(struct checklist *c, const char *verb, line_reader *read, struct running *found,
-	       struct db_error *e)
+/* Returns the output of a command, to free(), or NULL. */
+static char *ask(struct checklist *c, const char *verb, bool json, struct db_error *e)
 {
 	struct sim_error err = { 0 };
-	char *text = NULL, *save;
+	char *text = NULL;
 	size_t size = 0;
 	FILE *f = checked_memstream(&text, &size);
-	int status;
+	int status = c->request->ask(c->request->arg, verb, json, f, &err);
 
-	status = c->request->ask(c->request->arg, verb, f, &err);
 	fclose(f);
-	for (char *line = strtok_r(text, "\n", &save); line && !status;
-	     line = strtok_r(NULL, "\n", &save))
-		read(c, line, found);
+	if (!status)
+		return text;
 	free(text);
-	return status ? db_error_set(e, DB_EIO, "%.400s", err.text) : 0;
+	db_error_set(e, DB_EIO, "%.400s", err.text);
+	return NULL;
+}
+
+static void list_nodes(char text[NODES_SIZE], const json_t *nodes)
+{
+	size_t n = 0;
+
+	strcpy(text, "-");
+	for (size_t i = 0; i < json_array_size(nodes) && n < NODES_SIZE; i++)
+		n += (size_t)snprintf(text + n, NODES_SIZE - n, "%s%s", i ? "," : "",
+				      json_string_value(json_array_get(nodes, i)));
+}
+
+/* Among the applications that the cluster has started. */
+static int find_started(struct checklist *c, struct running *r, struct db_error *e)
+{
+	char *text = ask(c, "applications", true, e);
+	json_t *all = text ? json_loads(text, 0, NULL) : NULL;
+	const int rc = text ? 0 : e->code;
+
+	for (size_t i = 0; i < json_array_size(all); i++) {
+		const json_t *app = json_array_get(all, i);
+
+		if (strcmp(sim_json_string(app, "user"), c->user) != 0)
+			continue;
+		snprintf(r->name, sizeof(r->name), "%s", sim_json_string(app, "application"));
+		snprintf(r->state, sizeof(r->state), "%s", sim_json_string(app, "state"));
+		list_nodes(r->managers, json_object_get(app, "ctimanagers"));
+		list_nodes(r->provider, json_object_get(app, "provider"));
+	}
+	json_decref(all);
+	free(text);
+	return rc;
+}
+
+/* Of an application outside the cluster, `status` has only the provider, after the user's name. */
+static int find_outside(struct checklist *c, struct running *r, struct db_error *e)
+{
+	char *text = ask(c, "status", false, e), node[DB_NAME], state[20];
+	const size_t n = strlen(c->user);
+	const int rc = text ? 0 : e->code;
+
+	for (char *rest = text, *line; (line = strsep(&rest, "\n"));)
+		if (!strncmp(line, c->user, n) && !strncmp(line + n, "  ", 2) &&
+		    sscanf(line + n, " %128[^ :]:ctimanager %19s", node, state) == 2 &&
+		    !strcmp(state, "ready"))
+			strcpy(r->provider, node);
+	free(text);
+	return rc;
 }
 
 static bool has_ctimanager(const struct checklist *c, const char *name, bool *known)
@@ -70,7 +95,7 @@ static bool has_ctimanager(const struct checklist *c, const char *name, bool *kn
 
 static void check_list(struct checklist *c, const char *list)
 {
-	char names[1400];
+	char names[NODES_SIZE];
 	int serving = 0;
 	bool known;
 
@@ -129,10 +154,10 @@ int check_application(struct checklist *c, struct db_error *e)
 {
 	struct running r = { .name = "" };
 	const char *list = c->request->ctimanagers;
-	int rc = c->request->ask ? ask(c, "applications", read_started, &r, e) : 0;
+	int rc = c->request->ask ? find_started(c, &r, e) : 0;
 
 	if (!rc && c->request->ask && !*r.name)
-		rc = ask(c, "status", read_from_outside, &r, e);
+		rc = find_outside(c, &r, e);
 	if (rc)
 		return rc;
 	if (!list && *r.name)

@@ -386,7 +386,7 @@ static void close_database(struct work *w)
 /* What runs is told; one that cannot be told looks by itself within a second. */
 static int tell(struct work *w)
 {
-	return w->ask(w->dir, "poke", w->out, w->err);
+	return w->ask(w->dir, "poke", false, w->out, w->err);
 }
 
 /* Runs the operation, and finds what it does to the CallManagers of devices. */

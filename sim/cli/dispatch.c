@@ -245,11 +245,15 @@ static int in_cluster(struct sim_command *command, struct sim_error *err)
 	return status;
 }
 
-static int ask_cluster(const char *dir, const char *verb, FILE *out, struct sim_error *err)
+static int ask_cluster(const char *dir, const char *name, bool json, FILE *out,
+		       struct sim_error *err)
 {
-	const char *none[SIM_ARGS_MAX] = { 0 };
+	const struct sim_verb *verb = sim_verb(SIM_ON_CLUSTER, name);
+	const char *args[SIM_ARGS_MAX] = { 0 };
 
-	return sim_control_ask(dir, sim_verb(SIM_ON_CLUSTER, verb), "", none, out, err);
+	if (json)
+		args[sim_verb_option(verb, "json", strlen("json"))] = "true";
+	return sim_control_ask(dir, verb, "", args, out, err);
 }
 
 static int sim_admin_command(struct sim_command *command, struct sim_error *err)

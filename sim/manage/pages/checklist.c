@@ -11,9 +11,9 @@ struct subject {
 	const struct admin_kind *kind; /* NULL if the user does not exist */
 };
 
-static int ask(void *arg, const char *verb, FILE *out, struct sim_error *err)
+static int ask(void *arg, const char *verb, bool json, FILE *out, struct sim_error *err)
 {
-	char *text = manage_command(arg, verb, NULL, err);
+	char *text = manage_command(arg, verb, json ? json_pack("{s:b}", "json", true) : NULL, err);
 
 	if (!text)
 		return SIM_FAILED;
