@@ -36,12 +36,17 @@ static int store(struct admin *a, const struct admin_object *o, const struct adm
 	rc = admin_run(a, o, "Setting the members of", s.text, 1, pkid, err);
 	for (char *save, *name = strtok_r(names, ",", &save); name && !rc;
 	     name = strtok_r(NULL, ",", &save)) {
-		size_t n;
+		size_t n = strlen(name);
+		char found[DB_PKID];
 
-		name += strspn(name, " ");
-		n = strlen(name);
-		while (n && name[n - 1] == ' ')
-			name[--n] = '\0';
+		/* Blanks around a member are padding, unless they are part of a name. */
+		if ((*name == ' ' || name[n - 1] == ' ') &&
+		    admin_refer(a, list->reference, name, found, sizeof(found),
+				&(struct db_error){ 0 })) {
+			while (n && name[n - 1] == ' ')
+				name[--n] = '\0';
+			name += strspn(name, " ");
+		}
 		rc = add_member(a, o, list, name, place++, err);
 	}
 	free(names);

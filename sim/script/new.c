@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "common/base/shell_text.h"
+#include "sim/base/lua_text.h"
 #include "sim/base/output.h"
 #include "sim/verb/command.h"
 #include "sim/script/script.h"
@@ -52,7 +53,8 @@ static void write_application(FILE *f, const struct sim_topology *t, const struc
 	const char *device = c->controlled->name;
 
 	/* Some clusters come with an application of the user's name. */
-	fprintf(f, "\nlocal app = c:app(\"app\", { user = \"%s\", ctimanagers = {", c->user->name);
+	sim_lua_print(f, "\nlocal app = c:app(\"app\", { user = \"$\", ctimanagers = {",
+		      c->user->name);
 	for (size_t i = 0, n = 0; i < t->nodes_n && n < 2; i++)
 		if (t->nodes[i].ctimanager)
 			fprintf(f, "%s\"%s\"", n++ ? ", " : " ", t->nodes[i].name);
@@ -95,13 +97,14 @@ static void write_failover(FILE *f, const struct sim_topology *t, const struct c
 
 static void write_scenario(FILE *f, const struct sim_topology *t, const struct cast *c)
 {
-	fprintf(f,
+	sim_lua_print(
+		f,
 		"-- Describe what this scenario tests.\n"
 		"--\n"
 		"-- Run it with `rehome run FILE --narrate`. See scenarios.md and verbs.md in the "
 		"manual.\n\n"
 		"strict() -- a refused action or a warning fails the scenario\n\n"
-		"local c = cluster \"%s\"\n",
+		"local c = cluster \"$\"\n",
 		c->topology);
 	if (c->controlled)
 		write_application(f, t, c);
@@ -124,7 +127,7 @@ static void write_transcript(FILE *f, const struct cast *c)
 		"# Describe what this transcript tests. `rehome run --rewrite FILE` fills in the "
 		"expected output.\n"
 		"> format %d\n> cluster %s\n",
-		MSG_TIMING_LATEST, c->topology);
+		MSG_TIMING_LATEST, SHELL_WORD(c->topology));
 	if (c->caller && c->called)
 		fprintf(f,
 			"> phone %s call %s\n> settle 10s\n> phone %s answer\n> settle 10s\n"

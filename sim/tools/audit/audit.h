@@ -332,6 +332,8 @@ uint32_t audit_members(const struct audit *a, const struct sim_group *group);
 /* Reads a list of node names separated by commas. Returns their number. */
 int audit_read_nodes(struct audit *a, const char *option, const char *list, uint8_t *nodes,
 		     size_t max, struct sim_error *err);
+/* The = of an option NAME=NODE,NODE, or NULL if it has no NAME. Names and nodes can contain =, too. */
+const char *audit_find_equals(struct audit *a, const char *option);
 /* These results live as long as the audit. */
 void *audit_alloc(struct audit *a, size_t n, size_t size);
 const char *audit_format(struct audit *a, const char *format, ...)

@@ -76,7 +76,7 @@ static int read_options(struct audit *a, const struct sim_command *c, struct sim
 		 a->cluster ? a->cluster : a->source);
 	for (int named = 0; named < 2; named++)
 		for (size_t i = 0; (value = sim_command_nth(c, "ctimanagers", i)); i++) {
-			if (!!strchr(value, '=') != named)
+			if (!!audit_find_equals(a, value) != named)
 				continue;
 			if (audit_set_ctimanagers(a, value, err) < 0)
 				return -1;

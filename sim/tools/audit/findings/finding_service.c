@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/tools/audit/output/view.h"
 #include "sim/tools/audit/simulate/service.h"
 
 static struct audit_finding *add(struct audit *a, const struct audit_failure *f, const char *kind,
@@ -198,10 +199,10 @@ static struct audit_finding *report_pattern(struct audit *a, const struct audit_
 static struct audit_finding *report_forward(struct audit *a, const struct audit_service *s,
 					    const struct audit_call *call)
 {
-	char *rest = (char *)sim_memory_text(a->memory, s->devices);
 	const char *kind = s->bare ? "forward-without-search-space" : "forward-fails";
 	struct audit_finding *finding = audit_finding_of(a, kind, "forwards", NULL);
-	const char *first = audit_format(a, "%.*s", (int)strcspn(rest, ","), rest);
+	const char *device = json_string_value(json_array_get(s->names, 0));
+	const char *first = device ? device : audit_format(a, "pilot %s", s->pilot);
 
 	if (!finding) {
 		finding = add(a, a->failures, kind, "forwards");
@@ -220,18 +221,20 @@ static struct audit_finding *report_forward(struct audit *a, const struct audit_
 		finding->advice = s->bare ? "Give each forward a search space of its own."
 					  : "Correct the destination or the search space of each "
 					    "forward. The calls of the healthy cluster list them.";
-		if (audit_device(a, first))
+		if (device)
 			audit_fix_menu(a, finding, "number",
 				       audit_format(a, "the lines of %s", first), s->forward);
 		else
-			audit_fix_menu(a, finding, "huntpilot", first + strlen("pilot "),
-				       "Call Forward Settings");
+			audit_fix_menu(a, finding, "huntpilot", s->pilot, "Call Forward Settings");
 	}
 	audit_finding_about(finding, audit_format(a, "%s %s", s->forward, s->dial));
-	for (const char *name; (name = strsep(&rest, ","));)
-		if (audit_device(a, name))
-			audit_finding_device(a, finding,
-					     (size_t)(audit_device(a, name) - a->devices));
+	AUDIT_EACH_OF (name, s->names) {
+		const struct audit_device *d =
+			json_is_string(name) ? audit_device(a, json_string_value(name)) : NULL;
+
+		if (d)
+			audit_finding_device(a, finding, (size_t)(d - a->devices));
+	}
 	return finding;
 }
 

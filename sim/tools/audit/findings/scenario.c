@@ -247,22 +247,16 @@ void audit_scenario_applications(struct audit *a, struct audit_finding *finding,
 	end(finding, out, n + a->topology->apps_n <= APPS_MAX);
 }
 
-/* A word of an administration command, which has quotes but no escapes. */
-static const char *admin_word(struct audit *a, const char *word)
-{
-	return audit_format(a, strchr(word, '\'') ? "\"%s\"" : "'%s'", word);
-}
-
 static void write_caller(struct audit *a, FILE *out, const struct audit_number *n, uint32_t nodes)
 {
 	fputs("\n-- A phone that can reach the number.\n", out);
 	sim_lua_print(out, "c:administer \"add group " AUDIT_NAME " $\"\n",
-		      admin_word(a, audit_node(a, (unsigned)__builtin_ctz(nodes))));
+		      audit_quoted(a, audit_node(a, (unsigned)__builtin_ctz(nodes))));
 	fputs("c:administer \"add devicepool " AUDIT_NAME " " AUDIT_NAME "\"\n"
 	      "c:administer \"add partition " AUDIT_NAME "\"\n",
 	      out);
 	sim_lua_print(out, "c:administer \"add searchspace " AUDIT_NAME " $\"\n",
-		      admin_word(a, *n->partition ? n->partition : AUDIT_NAME));
+		      audit_quoted(a, *n->partition ? n->partition : AUDIT_NAME));
 	fputs("c:administer(\"add phone " CALLER " --model 7935 --pool " AUDIT_NAME "\" ..\n"
 	      "\t\" --callingsearchspace " AUDIT_NAME "\")\n"
 	      "c:administer \"add line " CALLER " 1 00000000/" AUDIT_NAME "\"\n"
@@ -343,7 +337,7 @@ void audit_scenario_external_call(struct audit *a, struct audit_finding *finding
 		      "\n-- Simulated calls are internal; without this forward, they go the "
 		      "external way.\n"
 		      "c:administer \"change number $ --cfnaintdestination ''\"\n",
-		      admin_word(a, key));
+		      audit_quoted(a, key));
 	write_caller(a, out, n, audit_callmanagers(a));
 	fputc('\n', out);
 	write_call(a, out, n->dial, "APF-04");
@@ -364,7 +358,8 @@ static void write_similar_phone(struct audit *a, FILE *out, const struct audit_c
 		      "local caller = c:phone \"" CALLER "\"\n"
 		      "expect(caller, \"StationRegisterAck\", within \"15s\")\n"
 		      "settle \"15s\"\n\n",
-		      admin_word(a, c->css[0]), admin_word(a, c->pool), admin_word(a, c->css[1]));
+		      audit_quoted(a, c->css[0]), audit_quoted(a, c->pool),
+		      audit_quoted(a, c->css[1]));
 }
 
 void audit_scenario_gateway(struct audit *a, struct audit_finding *finding,

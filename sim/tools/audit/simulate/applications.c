@@ -210,7 +210,7 @@ static int assign_named(struct audit *a, const char *name, const uint8_t nodes[C
 
 int audit_set_ctimanagers(struct audit *a, const char *option, struct sim_error *err)
 {
-	const char *equals = strrchr(option, '=');
+	const char *equals = audit_find_equals(a, option);
 	uint8_t nodes[CTI_CTIMANAGERS_MAX] = { 0 };
 
 	if (audit_read_nodes(a, "ctimanagers", equals ? equals + 1 : option, nodes,

@@ -155,6 +155,20 @@ int audit_read_nodes(struct audit *a, const char *option, const char *list, uint
 	return (int)n;
 }
 
+const char *audit_find_equals(struct audit *a, const char *option)
+{
+	uint8_t nodes[SIM_TOPOLOGY_NODES];
+	struct sim_error ignored;
+	const char *equals = NULL, *list = option;
+
+	while (strchr(list, '=') &&
+	       audit_read_nodes(a, "", list, nodes, SIM_TOPOLOGY_NODES, &ignored) < 0) {
+		equals = strchr(list, '=');
+		list = equals + 1;
+	}
+	return equals;
+}
+
 static int read_limits(struct audit *a, struct sim_error *err)
 {
 	for (unsigned node = 1; node <= a->topology->nodes_n; node++) {

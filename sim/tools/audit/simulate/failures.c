@@ -64,7 +64,7 @@ static bool has_room_for_site(const struct audit *a)
 
 int audit_add_site(struct audit *a, const char *option, struct sim_error *err)
 {
-	const char *equals = strchr(option, '=');
+	const char *equals = audit_find_equals(a, option);
 	const char *list = equals ? equals + 1 : option;
 	const char *name = equals && equals > option
 				   ? audit_format(a, "site %.*s", (int)(equals - option), option)

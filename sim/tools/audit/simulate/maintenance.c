@@ -28,6 +28,20 @@ uint32_t audit_omitted_nodes(const struct audit *a)
 	return nodes;
 }
 
+/* The length of the first node in the list. A name can contain +, so the longest one is taken. */
+static size_t name_length(struct audit *a, const char *list)
+{
+	size_t n = strcspn(list, ",");
+	struct sim_error ignored;
+	uint8_t node;
+
+	while (memchr(list, '+', n) &&
+	       audit_read_nodes(a, "", audit_format(a, "%.*s", (int)n, list), &node, 1, &ignored) <
+		       0)
+		n = (size_t)((const char *)memrchr(list, '+', n) - list);
+	return n;
+}
+
 int audit_plan_maintenance(struct audit *a, const char *order, struct sim_error *err)
 {
 	struct audit_step step = { 0 };
@@ -35,7 +49,7 @@ int audit_plan_maintenance(struct audit *a, const char *order, struct sim_error 
 
 	a->steps = audit_alloc(a, AUDIT_NODES, sizeof(*a->steps));
 	for (const char *c = order;; c++) {
-		const size_t n = strcspn(c, ",+");
+		const size_t n = name_length(a, c);
 		uint8_t node;
 
 		if (strspn(c, " \t") >= n)

@@ -208,7 +208,7 @@ static void list_voice_mail(struct audit *a)
  * forwards that replace a route point's application have calls of their own. */
 static void list_forwards(struct audit *a, const char *name)
 {
-	enum { DIAL, FIRST, SECOND, BORROWED, ROUTE_POINT, POOL, DEVICES, COLUMNS };
+	enum { DIAL, FIRST, SECOND, BORROWED, ROUTE_POINT, POOL, DEVICES, NAMES, PILOT, COLUMNS };
 	const bool all = !strcmp(name, "cfa"), failure = !strcmp(name, "devicefailure");
 	const char *column = failure ? "devicefailuredn" : audit_format(a, "%sdestination", name);
 	const char *table = all ? "c" : "n";
@@ -220,7 +220,9 @@ static void list_forwards(struct audit *a, const char *name)
 			"SELECT %s, coalesce(f.name, l.name), iif(f.name IS NULL, s.name, ''), "
 			"f.name IS NULL AND coalesce(l.name, s.name) NOT NULL, d.tkclass = 10, "
 			"min(p.name), group_concat(DISTINCT iif(d.tkclass = 7, 'pilot ' || "
-			"n.dnorpattern, d.name)) FROM numplan n "
+			"n.dnorpattern, d.name)), "
+			"json_group_array(DISTINCT iif(d.tkclass = 7, NULL, d.name)), "
+			"min(iif(d.tkclass = 7, n.dnorpattern, NULL)) FROM numplan n "
 			"LEFT JOIN callforwarddynamic c ON c.fknumplan = n.pkid "
 			"JOIN devicenumplanmap m ON m.fknumplan = n.pkid JOIN device d ON d.pkid = "
 			"m.fkdevice LEFT JOIN devicepool p ON p.pkid = d.fkdevicepool "
@@ -240,7 +242,10 @@ static void list_forwards(struct audit *a, const char *name)
 					   .css = { row[FIRST], row[SECOND] },
 					   .pool = *row[POOL] ? row[POOL] : any_pool(a),
 					   .forward = column,
-					   .devices = row[DEVICES] };
+					   .devices = row[DEVICES],
+					   .names = audit_json_scratch(
+						   a, json_loads(row[NAMES], 0, NULL)),
+					   .pilot = row[PILOT] };
 
 		if (*row[ROUTE_POINT] != '1' || !strncmp(name, "cfb", 3))
 			add(a, s);

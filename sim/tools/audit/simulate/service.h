@@ -62,7 +62,9 @@ struct audit_service {
 	const struct audit_caller *caller;   /* NULL: the call starts at the main site */
 	const char *css[2], *pool;
 	const char *forward; /* the column, such as "cfurdestination" */
-	const char *devices; /* that have the forward, separated by commas */
+	const char *devices; /* and hunt pilots that have the forward, for display */
+	const json_t *names; /* of those devices; null stands for the pilots */
+	const char *pilot;   /* the lowest of them, or "" */
 	bool local; /* its route has a local route group, so only callers of that pool are alike */
 	bool bare;  /* the forward has no search space, and is called as in CUCM: without any */
 	const char *skipped; /* why no call exercises it, or NULL */
