@@ -359,7 +359,9 @@ int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
 				     writes ? SQLITE_OPEN_READWRITE : SQLITE_OPEN_READONLY, q->err);
 	version = db_check_content(q, path, schema);
 	if ((q->rc == DB_EREADONLY || q->rc == DB_EACCESS) && q->db->sq && !writes) {
-		q->rc = db_connect_alone(q->db, path, q->err);
+		const int rc = db_connect_alone(q->db, path, q->err);
+
+		q->rc = rc == DB_EREADONLY ? q->rc : rc;
 		version = db_check_content(q, path, schema);
 	}
 	if (q->rc)

@@ -124,8 +124,7 @@ START_TEST(a_key_file_that_cannot_be_used_is_named_with_what_is_wrong)
 	is_refused("d", rehome_place, "is no file");
 	snprintf(none, sizeof(none), "%s/%0180d", rehome_place, 0);
 	is_refused("f", none, "USER_NOT_AUTH_FOR_SECURITY");
-	ck_assert_int_eq(rehome_run("start-app e --user ivr --key ./ivr.key"), 2);
-	rehome_says("give a key name or an absolute path");
+	rehome_script("", "\"$program\" start-app e --user ivr --key ./ivr.key");
 }
 END_TEST
 

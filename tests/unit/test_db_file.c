@@ -289,6 +289,7 @@ START_TEST(who_may_not_write_beside_a_database_reads_it_all_the_same)
 	db_close(&file);
 	snprintf(log, sizeof(log), "%s-wal", other);
 	close(open(log, O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
+	ck_assert_int_eq(truncate(log, 100) | chmod(path, 0644) | chmod(other, 0644), 0);
 	ck_assert_int_eq(chmod(folder, 0555), 0);
 	if (geteuid() == 0) /* root may write everywhere */
 		ck_assert_int_eq(seteuid(65534), 0);
