@@ -332,6 +332,9 @@ void ctim_device_send_close(struct sdl_process *self, uint8_t node, const struct
 /* The device is nowhere any more: pending requests fail, calls end, openers are told. */
 void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32_t request_error,
 		       uint32_t call_cause);
+/* Closes the media and lines that only this opener has at the CallManager. Call it before removing
+ * an opener from a device that may stay there. The last opener is left to ctim_device_retire(). */
+void ctim_device_withdraw(struct sdl_process *self, const struct opener *o);
 /* Nobody takes it: it is closed for all (CMF-11). */
 int ctim_device_give_up(struct sdl_process *self);
 /* Lines that it has no longer are closed for all; it is registered nowhere. */

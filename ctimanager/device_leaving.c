@@ -71,13 +71,14 @@ void ctim_device_leave(struct sdl_process *self, OutOfServiceCause cause, uint32
 
 /* ---- from its openers ----------------------------------------------------------------------- */
 
-/* What only this opener has at the CallManager ends there; others stay. */
-static void withdraw(struct sdl_process *self, const struct opener *o)
+void ctim_device_withdraw(struct sdl_process *self, const struct opener *o)
 {
 	struct device *d = sdl_data(self);
 	uint8_t node = d->node ? d->node : d->candidate;
 	const bool asked = o->registering || o->may_have;
 
+	if (o == d->openers && !o->next)
+		return;
 	if (node && (o->has_registration ? o->registered || asked : o->changes && asked))
 		ctim_device_send_close(self, node, o, true);
 	for (const struct line_user *u = o->lines; u; u = u->next)
@@ -95,8 +96,7 @@ static int part(struct sdl_process *self, struct opener *o, const CtiHandlerDevi
 	/* USR-04. An opener that still waits for the database gets that response, which is newer. */
 	if (taken && o->state == OPENER_LOOKUP)
 		return sdl_state(self);
-	if (!last)
-		withdraw(self, o);
+	ctim_device_withdraw(self, o);
 	if (taken)
 		ctim_device_tell_closed(self, o, release->reason);
 	else

@@ -330,8 +330,10 @@ static int media_refused(struct sdl_process *self, const struct pending *asked, 
 	struct device *d = sdl_data(self);
 	struct opener *o = ctim_device_opener(d, asked->opener);
 
-	if (o)
+	if (o) {
+		ctim_device_withdraw(self, o);
 		ctim_device_tell_closed(self, o, error);
+	}
 	if (asked->kind == PENDING_OPEN) {
 		ctim_device_end_turn(self, ctim_device_member(d, asked->node));
 		return ctim_device_seek(self);
