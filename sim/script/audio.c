@@ -139,9 +139,8 @@ static bool hears(void *arg)
 	return x->heard;
 }
 
-static int polled(lua_State *L, int status, lua_KContext ctx);
-
-static int ask(lua_State *L, struct listening *x)
+/* Returns when to ask again. */
+static int64_t ask(struct listening *x)
 {
 	struct sim_host *host = x->e->host;
 	struct sim_program *phones = sim_host_program(host, "phones");
@@ -154,7 +153,7 @@ static int ask(lua_State *L, struct listening *x)
 		sim_host_post(host, phones, PHONES_PHONE_INIT, SIG_PhoneCommand, &command,
 			      &ignored);
 	x->e->view.expecting = true;
-	return engine_wait(L, hears, x, sim_host_now(host) + POLL_NS, polled);
+	return sim_host_now(host) + POLL_NS;
 }
 
 static int polled(lua_State *L, int status, lua_KContext ctx)
@@ -169,7 +168,7 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 	engine_interrupted(L);
 	x->waited = x->waited || !x->heard;
 	if (!x->heard && now < x->deadline_ns + sim_host_slack(e->host, &x->pace))
-		return ask(L, x);
+		return engine_wait_again(L, hears, x, ask(x), polled);
 	snprintf(j->seen, sizeof(j->seen), "%s", x->report);
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
 		engine_miss(L, j, &x->pace, x->phone, "expected that %s, but %s", j->text,
@@ -237,7 +236,7 @@ static int do_expect_audio(lua_State *L)
 	x->deadline_ns = x->began_ns + j->deadline_ns;
 	sim_host_pace_begin(e->host, &x->pace);
 	x->pace.since_ns = e->run->ready_ns; /* the gap can lie anywhere in the call */
-	return ask(L, x);
+	return engine_wait(L, hears, x, ask(x), polled);
 }
 
 void audio_open(struct engine *e)

@@ -245,7 +245,7 @@ static int expected(lua_State *L, int status, lua_KContext ctx)
 
 	(void)status;
 	if (later)
-		return engine_wait(L, found, x, later, expected);
+		return engine_wait_again(L, found, x, later, expected);
 	ended(L, x);
 	j = judged_of(L, x);
 	if (e->until != SIM_DONE)
@@ -394,7 +394,7 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 
 	(void)status;
 	if (later)
-		return engine_wait(L, holds, c, later, condition_done);
+		return engine_wait_again(L, holds, c, later, condition_done);
 	if (c->raised) {
 		lua_xmove(c->L, L, 1);
 		lua_error(L);

@@ -132,7 +132,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 			engine_perform(L, x->key.verb, x->key.subject,
 				       *x->key.argument ? x->key.argument : NULL);
 		e->view.expecting = true;
-		return engine_wait(L, has_news, w, x->next_ns, look);
+		return engine_wait_again(L, has_news, w, x->next_ns, look);
 	}
 	snprintf(j->seen, sizeof(j->seen), "%s", x->seen);
 	if (x->verdict != EXPECTATION_MET)
@@ -207,7 +207,7 @@ static int begin(lua_State *L, const struct sim_expectation *x, int options)
 	w->next = sim_history_n(e->history);
 	sim_host_pace_begin(e->host, &w->pace);
 	e->until = SIM_DONE;
-	return look(L, LUA_OK, (lua_KContext)w);
+	return engine_continue(L, w, look);
 }
 
 /* ---- the functions ---- */

@@ -8,6 +8,7 @@
 #include "sim/script/warnings/account.h"
 #include "sim/script/refusal.h"
 
+#define AGAIN	   (-1) /* in place of the number of results: call the continuation again */
 #define FIBERS_MAX 1000
 #define FINISH_MAX 100 /* expectations begun after the last line; a handler may loop forever */
 /* The longest that a handler's never or always may go on after the last line. */
@@ -261,7 +262,24 @@ static enum sim_until drive(lua_State *L, struct drive *d, int64_t deadline_ns)
 	}
 }
 
+int engine_continue(lua_State *L, void *arg, lua_KFunction then)
+{
+	int results;
+
+	do
+		results = then(L, LUA_OK, (lua_KContext)arg);
+	while (results == AGAIN);
+	return results;
+}
+
 int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, lua_KFunction then)
+{
+	engine_wait_again(L, done, arg, deadline_ns, then); /* a fiber does not return from it */
+	return engine_continue(L, arg, then);
+}
+
+int engine_wait_again(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns,
+		      lua_KFunction then)
 {
 	struct engine *e = engine_of(L);
 	struct drive d = { .e = e, .done = done, .arg = arg };
@@ -275,7 +293,7 @@ int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, 
 
 		e->until = fibers_run(e) ? drive(L, &d, deadline_ns)
 					 : sim_host_until(e->host, look, &d, deadline_ns);
-		return then(L, LUA_OK, (lua_KContext)arg);
+		return AGAIN;
 	}
 	if (L != f->L || !lua_isyieldable(L))
 		engine_raise(L, SIM_USAGE,

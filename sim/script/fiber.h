@@ -19,6 +19,12 @@ typedef bool fiber_done(void *arg);
  * with arg as its context, and what ended the wait in the engine's `until`. It is the last thing
  * that a function of Lua does: return engine_wait(...). arg is a userdata on its stack. */
 int engine_wait(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns, lua_KFunction then);
+/* For a `then` that has to wait once more. It is called again after it has returned, so the stack
+ * does not grow. Call such a function only through engine_wait or engine_continue. */
+int engine_wait_again(lua_State *L, fiber_done *done, void *arg, int64_t deadline_ns,
+		      lua_KFunction then);
+/* Calls `then` without waiting first. */
+int engine_continue(lua_State *L, void *arg, lua_KFunction then);
 /* No deadline. */
 #define FIBER_FOREVER (INT64_MAX / 4)
 

@@ -206,7 +206,7 @@ static int settled(lua_State *L, int status, lua_KContext ctx)
 	if (e->until == SIM_DEADLINE && !is_quiet(q)) {
 		if (sim_host_now(e->host) >= q->end)
 			engine_raise(L, SIM_FAILED, "the cluster did not settle in time");
-		return engine_wait(L, is_quiet, q, next_look(q), settled);
+		return engine_wait_again(L, is_quiet, q, next_look(q), settled);
 	}
 	return passed(L, status, ctx);
 }

@@ -117,7 +117,7 @@ static int block_judged(lua_State *L, int status, lua_KContext ctx)
 	engine_broken(L, e->until);
 	engine_interrupted(L);
 	if (e->until == SIM_DEADLINE && later > sim_host_now(e->host))
-		return engine_wait(L, all_refused, b, later, block_judged);
+		return engine_wait_again(L, all_refused, b, later, block_judged);
 	e->run->judged[b->judged].at_ns = sim_host_now(e->host);
 	for (uint32_t i = b->first; i <= actions_count(e->actions); i++)
 		if (actions_at(e->actions, i)->block == b->number)
