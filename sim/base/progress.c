@@ -2,6 +2,8 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/ioctl.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -23,7 +25,8 @@ struct sim_progress sim_progress_on(int fd)
 
 void sim_progress_show(struct sim_progress *progress, const char *format, ...)
 {
-	char line[200];
+	struct winsize size;
+	char line[500];
 	va_list ap;
 
 	if (!progress || !progress->fd || now_ms() < progress->due_ms)
@@ -31,6 +34,10 @@ void sim_progress_show(struct sim_progress *progress, const char *format, ...)
 	va_start(ap, format);
 	vsnprintf(line, sizeof(line), format, ap);
 	va_end(ap);
+	/* A line that wraps cannot be replaced. Two columns are left for "^C". */
+	if (ioctl(progress->fd, TIOCGWINSZ, &size) == 0 && size.ws_col > 6 &&
+	    strlen(line) + 2 >= size.ws_col)
+		memcpy(line + size.ws_col - 6, "...", 4);
 	dprintf(progress->fd, "\r%s\033[K", line);
 	progress->due_ms = now_ms() + INTERVAL_MS;
 	progress->shown = true;

@@ -8,6 +8,7 @@
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sim/host/follow_private.h"
+#include "sim/host/task.h"
 #include "sim/topology/topology.h"
 
 #define SETTLE_NS 20000000000LL
@@ -161,7 +162,8 @@ static int shut_down(struct sim_host *host, struct sim_program *p, struct sim_er
 	if (deactivate(host, p, err) < 0)
 		return -1;
 	if (p && !is_down(p))
-		sim_host_until(host, is_down, p, sim_host_now(host) + SETTLE_NS);
+		sim_host_await(host, is_down, p, sim_host_now(host) + SETTLE_NS, "%s to shut down",
+			       p->name);
 	return 0;
 }
 
@@ -180,7 +182,8 @@ static bool has_started(void *arg)
 
 int follow_await_start(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
-	sim_host_until(host, has_started, p, sim_host_now(host) + SETTLE_NS);
+	sim_host_await(host, has_started, p, sim_host_now(host) + SETTLE_NS, "%s to start",
+		       p->name);
 	if (p->state == SIM_READY)
 		return 0;
 	sim_host_broken(host);
@@ -249,7 +252,8 @@ int sim_host_follow_services(struct sim_host *host, struct sim_error *err)
 			return -1;
 	if (settled(host))
 		return 0;
-	until = sim_host_until(host, settled, host, sim_host_now(host) + SETTLE_NS);
+	until = sim_host_await(host, settled, host, sim_host_now(host) + SETTLE_NS,
+			       "services to start or shut down");
 	broken = sim_host_broken(host); /* a program that could not start is settled, too */
 	if (broken)
 		return sim_fail(err, SIM_FAILED, "%s did not start: %s", broken->name, broken->end);

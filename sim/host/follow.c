@@ -17,6 +17,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/gateway.h"
+#include "sim/host/task.h"
 #include "sim/topology/trunk_place.h"
 
 /* What has changed since the last look. */
@@ -359,7 +360,7 @@ static int read_changes(struct sim_host *host, struct changes *changes, struct s
 	return unreadable(&e, err);
 }
 
-int sim_host_follow(struct sim_host *host, struct sim_error *err)
+static int follow(struct sim_host *host, struct sim_error *err)
 {
 	const struct sim_topology before = *topology_of(host);
 	struct changes changes = { 0 };
@@ -380,6 +381,17 @@ int sim_host_follow(struct sim_host *host, struct sim_error *err)
 	}
 	free_names(&changes.devices);
 	free_names(&changes.apps);
+	return rc;
+}
+
+/* Changes are applied in order, and completely even if the command is interrupted. */
+int sim_host_follow(struct sim_host *host, struct sim_error *err)
+{
+	int rc;
+
+	sim_task_lock(host, NULL);
+	rc = follow(host, err);
+	sim_task_unlock();
 	return rc;
 }
 

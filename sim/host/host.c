@@ -17,6 +17,7 @@
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/gateway.h"
+#include "sim/host/task.h"
 #include "sim/topology/topology.h"
 
 const char *sim_state_name(enum sim_state state)
@@ -441,6 +442,7 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 		sim_host_point_met(host, program, e);
 	if (host->listener)
 		host->listener(host->listener_arg, program, e);
+	sim_tasks_hear(program, e);
 }
 
 void sim_host_ended(struct sim_host *host, struct sim_program *program, struct sim_fate fate,
@@ -525,7 +527,8 @@ static void catch_up(struct sim_host *host)
 
 bool sim_host_interrupted(const struct sim_host *host)
 {
-	return host->options.interrupted && *host->options.interrupted;
+	return (host->options.interrupted && *host->options.interrupted) ||
+	       sim_task_interrupted(host);
 }
 
 enum sim_until sim_host_turn(struct sim_host *host, int64_t deadline_ns)

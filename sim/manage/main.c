@@ -25,7 +25,7 @@ struct program {
 	struct web *web;
 	struct public_address here;
 	char ip[SDL_ADDRESS_SIZE], address[40], database[256], keys[256], webdialer[256];
-	pthread_mutex_t asking; /* the supervisor serves one request at a time */
+	pthread_mutex_t asking; /* one request to the supervisor at a time */
 	int closing;		/* becomes readable at shutdown */
 };
 

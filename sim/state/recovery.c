@@ -8,6 +8,7 @@
 #include "sim/host/fault/power.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/host_private.h"
+#include "sim/host/task.h"
 #include "sim/state/state.h"
 #include "sim/topology/topology.h"
 
@@ -138,8 +139,9 @@ int sim_host_clear_faults(struct sim_host *host, int64_t timeout_ns, struct sim_
 					  faulty_ns + CALLS_NS + sim_host_slack(host, NULL));
 		if (!s.left ? was_clean : now >= end_ns || sim_host_interrupted(host))
 			break;
-		sim_host_until(host, NULL, NULL,
-			       now + MIN(MAX(ROUND_NS, (now - began_ns) / 10), 25 * ROUND_NS));
+		sim_host_await(host, NULL, NULL,
+			       now + MIN(MAX(ROUND_NS, (now - began_ns) / 10), 25 * ROUND_NS),
+			       "recovery: %s", s.left ? left : "a final check");
 	}
 	host->broken = broken ? broken : host->broken;
 	if (!s.left)

@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
@@ -15,15 +16,18 @@
 #include "sim/base/places.h"
 #include "sim/base/json_text.h"
 #include "sim/base/nearest.h"
+#include "sim/base/progress.h"
 #include "sim/base/spelling.h"
 #include "sim/base/table.h"
 #include "sim/host/host_private.h"
+#include "sim/host/task.h"
 
-#define CLIENT_MS  2000 /* how long a client may take to say its line, or to read the answer */
-#define ANSWER_MAX (64u << 20)
-#define ANSWER_MS  60000
-/* After that it is told that we wait: longer than what a verb waits for by itself. */
-#define PATIENCE_MS 25000
+#define CLIENT_MS   2000 /* how long a client may take to say its line, or to read the answer */
+#define ANSWER_MAX  (64u << 20)
+#define ANSWER_MS   60000
+#define PATIENCE_MS 25000 /* of silence, after which the user is warned */
+#define SECOND_NS   INT64_C(1000000000)
+#define NOTICE_S    10 /* until the first progress message if there is no terminal */
 
 static int address_of(struct sockaddr_un *a, const char *dir, struct sim_error *err)
 {
@@ -194,13 +198,18 @@ static char *do_request(const json_t *request, struct sim_host *host, bool *down
 	} else if (result == 0) {
 		result = sim_verb_run(&call);
 	}
+	if (sim_task_interrupted(host))
+		result = sim_fail(&err, SIM_UNKNOWN,
+				  "the cluster was shut down during the wait for %s",
+				  sim_task_interrupted(host));
 	fclose(call.out);
 	text = reply(result < 0 ? err.status : 0, output, result < 0 ? err.text : NULL);
 	free(output);
 	return text;
 }
 
-char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down)
+static char *respond(const char *line, size_t len, struct sim_host *host, bool *down,
+		     bool *progress)
 {
 	json_error_t why;
 	json_t *request = sim_json_parse(line, len, 0, &why);
@@ -209,10 +218,16 @@ char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bo
 	if (!json_is_object(request)) {
 		text = reply(SIM_USAGE, NULL, "the request is not a JSON object");
 	} else {
+		*progress = json_is_true(json_object_get(request, "progress"));
 		text = do_request(request, host, down);
 	}
 	json_decref(request);
 	return text;
+}
+
+char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down)
+{
+	return respond(line, len, host, down, &(bool){ false });
 }
 
 /* Reads up to a line feed. Returns its length, or -1: too long, too slow, or gone. */
@@ -265,14 +280,64 @@ static bool is_owner(int fd)
 	       (who.uid == geteuid() || who.uid == 0);
 }
 
-void (*sim_control_drill)(int fd, int listening, struct sim_host *host, bool *down);
+void (*sim_control_drill)(int fd, struct sim_host *host);
+
+struct client {
+	int fd;
+	struct sim_host *host;
+	bool *down;
+	int64_t began_ns, seconds; /* of the wait, and as last reported */
+	bool progress;
+};
+
+/* A client that has not read the last report gets no other, so there is always room. */
+static bool watch_client(void *arg, const char *waiting_for)
+{
+	struct client *c = arg;
+	const int64_t seconds = (sim_host_now(c->host) - c->began_ns) / SECOND_NS;
+	int unread;
+
+	if (c->progress && seconds > c->seconds && ioctl(c->fd, TIOCOUTQ, &unread) == 0 &&
+	    !unread) {
+		json_t *report = json_pack("{s:o, s:I}", "waiting", sim_json_text(waiting_for),
+					   "seconds", (json_int_t)seconds);
+		char line[4096];
+		const size_t n = json_dumpb(report, line, sizeof(line) - 1, JSON_COMPACT);
+
+		line[n] = '\n';
+		send(c->fd, line, n + 1, MSG_NOSIGNAL);
+		json_decref(report);
+		c->seconds = seconds;
+	}
+	return poll(&(struct pollfd){ .fd = c->fd }, 1, 0) <= 0;
+}
+
+static void serve_client(void *arg)
+{
+	char line[SIM_CONTROL_MAX];
+	struct client *c = arg;
+	const ssize_t n = read_line(c->fd, line, sizeof(line), CLIENT_MS);
+
+	if (sim_control_drill && n == 5 && !memcmp(line, SIM_CONTROL_DRILL, 5)) {
+		sim_control_drill(c->fd, c->host);
+	} else {
+		char *text;
+
+		sim_task_set_watch(watch_client);
+		text = n < 0 ? reply(SIM_USAGE, NULL, "a request is one line of at most 64 KiB")
+			     : respond(line, (size_t)n, c->host, c->down, &c->progress);
+		if (write_all(c->fd, text, strlen(text)))
+			write_all(c->fd, "\n", 1);
+		free(text);
+	}
+	close(c->fd);
+	free(c);
+}
 
 void sim_control_serve(int listening, struct sim_host *host, bool *down)
 {
-	static char line[SIM_CONTROL_MAX];
 	int fd = accept4(listening, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
-	ssize_t n;
-	char *text;
+	struct client *c;
 
 	if (fd < 0)
 		return;
@@ -280,18 +345,11 @@ void sim_control_serve(int listening, struct sim_host *host, bool *down)
 		close(fd);
 		return;
 	}
-	n = read_line(fd, line, sizeof(line), CLIENT_MS);
-	if (sim_control_drill && n == 5 && !memcmp(line, SIM_CONTROL_DRILL, 5)) {
-		sim_control_drill(fd, listening, host, down);
-		close(fd);
-		return;
-	}
-	text = n < 0 ? reply(SIM_USAGE, NULL, "a request is one line of at most 64 KiB")
-		     : sim_control_answer(line, (size_t)n, host, down);
-	if (write_all(fd, text, strlen(text)))
-		write_all(fd, "\n", 1);
-	free(text);
-	close(fd);
+	c = checked_calloc(1, sizeof(*c));
+	*c = (struct client){
+		.fd = fd, .host = host, .down = down, .began_ns = sim_host_now(host)
+	};
+	sim_task_start(host, serve_client, c);
 }
 
 /* ---- client -------------------------------------------------------------------------- */
@@ -308,9 +366,9 @@ static json_t *argument(const struct sim_arg *arg, const char *text)
 
 static char *request_line(const struct sim_verb *verb, const char *subject, const char *const *args)
 {
-	json_t *o = json_pack("{s:s, s:s, s:s, s:b, s:{}}", "verb", verb->name, "subject",
+	json_t *o = json_pack("{s:s, s:s, s:s, s:b, s:b, s:{}}", "verb", verb->name, "subject",
 			      sim_subject_def(verb->subject)->word, "name", subject ? subject : "",
-			      "patient", 1, "args");
+			      "patient", 1, "progress", 1, "args");
 	json_t *list = json_object_get(o, "args");
 	char *text;
 
@@ -325,9 +383,39 @@ static char *request_line(const struct sim_verb *verb, const char *subject, cons
 	return text;
 }
 
-/* The whole answer, up to the end of the connection; NULL if `cancel` becomes readable first. */
-static char *read_answer(int fd, int cancel, bool unlimited)
+struct waiting {
+	struct sim_progress progress;
+	json_int_t noticed_s;
+};
+
+/* Shows the progress lines at the start of the text, and removes them. Returns the remaining length. */
+static size_t take_progress(struct waiting *w, char *text, size_t n)
 {
+	static const char start[] = "{\"waiting\":";
+	const char *end;
+
+	while (n > strlen(start) && !memcmp(text, start, strlen(start)) &&
+	       (end = memchr(text, '\n', n))) {
+		json_t *report = json_loadb(text, (size_t)(end - text), 0, NULL);
+		const json_int_t seconds = json_integer_value(json_object_get(report, "seconds"));
+		const char *what = sim_json_string(report, "waiting");
+
+		sim_progress_show(&w->progress, "Waiting %lld s for %s", seconds, what);
+		if (!w->progress.fd && seconds >= w->noticed_s + NOTICE_S) {
+			fprintf(stderr, "rehome: waiting %lld s for %s\n", seconds, what);
+			w->noticed_s = 2 * seconds;
+		}
+		json_decref(report);
+		n -= (size_t)(end + 1 - text);
+		memmove(text, end + 1, n);
+	}
+	return n;
+}
+
+/* The whole answer, up to the end of the connection; NULL if `cancel` becomes readable first. */
+static char *read_answer(int fd, int cancel)
+{
+	struct waiting w = { .progress = sim_progress_on(STDERR_FILENO) };
 	size_t n = 0, size = 65536;
 	char *text = malloc(size + 1);
 
@@ -341,16 +429,17 @@ static char *read_answer(int fd, int cancel, bool unlimited)
 		int ready = poll(p, 2, PATIENCE_MS);
 
 		if (!ready) {
+			sim_progress_clear(&w.progress);
 			fputs("rehome: the cluster's supervisor is busy, or stopped; waiting\n",
 			      stderr);
-			ready = poll(p, 2, unlimited ? -1 : ANSWER_MS - PATIENCE_MS);
+			ready = poll(p, 2, ANSWER_MS - PATIENCE_MS);
 		}
 		if (ready <= 0 || !p[0].revents)
 			break;
 		got = recv(fd, text + n, size - n, 0);
 		if (got <= 0)
 			break;
-		n += (size_t)got;
+		n = take_progress(&w, text, n + (size_t)got);
 		if (n == size) {
 			size *= 2;
 			if (size > ANSWER_MAX)
@@ -358,6 +447,7 @@ static char *read_answer(int fd, int cancel, bool unlimited)
 			text = realloc(text, size + 1);
 		}
 	}
+	sim_progress_clear(&w.progress);
 	if (n == 0) {
 		free(text);
 		return NULL;
@@ -368,12 +458,9 @@ static char *read_answer(int fd, int cancel, bool unlimited)
 
 char *sim_control_exchange(int fd, const char *line, int cancel)
 {
-	/* That command has a timeout of its own. */
-	const bool unlimited = strstr(line, "\"verb\":\"clear_faults\"") != NULL;
-
 	if (!write_all(fd, line, strlen(line)) || !write_all(fd, "\n", 1))
 		return NULL;
-	return read_answer(fd, cancel, unlimited);
+	return read_answer(fd, cancel);
 }
 
 static int exchange(int fd, const char *line, FILE *out, struct sim_error *err)

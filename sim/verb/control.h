@@ -5,6 +5,8 @@
  *	{"verb":"kill","subject":"cluster"|"phone"|"app","name":"ivr","args":{"target":"ccm1"}}
  *	{"status":0,"output":"...","error":"..."}
  * With "patient":true a verb of an application is answered when the cluster has answered that.
+ * With "progress":true a command that waits first sends lines such as {"waiting":"ccm1 to start"}.
+ * Closing the connection ends the wait.
  * A management program adds "from" with its node number, so that a cut applies to its requests.
  * A request has at most 64 KiB. Only the owner of the cluster is served.
  */
@@ -17,13 +19,13 @@
 
 /* Server: a listening socket in the directory; -1 with *err. */
 int sim_control_listen(const char *dir, struct sim_error *err);
-/* Takes one waiting client, does what it asks with the host, answers. *down is set by the verb
- * down. */
+/* Takes one waiting client, and starts a task (sim/host/task.h) that runs its command and answers.
+ * *down is set by the verb down. */
 void sim_control_serve(int listening, struct sim_host *host, bool *down);
 
 /* A client that sends this line gets that function. The relay and management send only commands. */
 #define SIM_CONTROL_DRILL "drill"
-extern void (*sim_control_drill)(int fd, int listening, struct sim_host *host, bool *down);
+extern void (*sim_control_drill)(int fd, struct sim_host *host);
 
 /* Does one request line; the answer is allocated. Apart for tests and fuzzing. */
 char *sim_control_answer(const char *line, size_t len, struct sim_host *host, bool *down);

@@ -11,6 +11,7 @@
 #include "common/sip/digest.h"
 #include "common/sip/message.h"
 #include "sdl/view/fields.h"
+#include "sim/host/task.h"
 #include "sim/state/history.h"
 #include "sim/host/outside.h"
 #include "sim/media/rtp.h"
@@ -320,8 +321,9 @@ static int wait_started(const struct setup *s, int64_t since_ns)
 		if (p && p->state == SIM_READY)
 			w.awaited |= 1U << s->nodes[i];
 	}
-	sim_host_until(call->host, has_started, &w,
-		       since_ns + REGISTER_NS + sim_host_slack(call->host, NULL));
+	sim_host_await(call->host, has_started, &w,
+		       since_ns + REGISTER_NS + sim_host_slack(call->host, NULL), "%s to %s",
+		       s->plug.phone, s->plug.user ? "register" : "start");
 	sim_history_destroy(&w.history);
 	if (*w.error && !w.registered)
 		return sim_fail(call->err, SIM_FAILED, "%s %s", s->plug.phone, w.error);

@@ -18,6 +18,7 @@
 #include "common/db/db_snapshot.h"
 #include "sim/host/activation.h"
 #include "sim/host/run_dir.h"
+#include "sim/host/task.h"
 #include "sim/state/collector.h"
 #include "sim/state/history.h"
 #include "sim/state/home.h"
@@ -48,6 +49,8 @@ struct supervisor {
 	int64_t ready_ns; /* how long readiness took */
 	size_t away;	  /* phones that are not registered yet */
 	struct sim_progress progress;
+	int64_t version; /* db_data_version of the last change that was followed */
+	bool following;
 	int64_t commits; /* db_commits when the cluster became ready */
 };
 
@@ -224,13 +227,16 @@ static void reconnect(struct supervisor *s)
 
 /* Services may have been activated by somebody who tells nobody. What does not start is shown by
  * status; what could not be read is looked at again. */
-static void follow(struct supervisor *s, int64_t *version)
+static void follow(void *arg)
 {
+	struct supervisor *s = arg;
 	int64_t now = db_data_version(s->db);
 	struct sim_error err;
 
-	if (now != *version && (sim_host_follow(s->host, &err) == 0 || err.status != SIM_UNKNOWN))
-		*version = now;
+	s->following = true;
+	if (sim_host_follow(s->host, &err) == 0 || err.status != SIM_UNKNOWN)
+		s->version = now;
+	s->following = false;
 }
 
 static const struct supervisor *serving;
@@ -264,10 +270,10 @@ static int before_down(struct sim_call *call)
 /* Serves until the end. An unordered death of a program is shown by status, and ends nothing. */
 static void serve(struct supervisor *s)
 {
-	int64_t version = db_data_version(s->db);
 	struct sim_error err;
 	bool down = false;
 
+	s->version = db_data_version(s->db);
 	serving = s;
 	sim_control_before_down = before_down;
 	while (!down) {
@@ -277,20 +283,21 @@ static void serve(struct supervisor *s)
 			{ .fd = sim_host_fd(s->host), .events = POLLIN },
 			{ .fd = s->owner, .events = POLLIN },
 		};
+		const int idle_ms = sim_collector_runs(s->host) ? COLLECT_MS : LOOK_MS;
 
-		if (poll(fds, 4, sim_collector_runs(s->host) ? COLLECT_MS : LOOK_MS) < 0 &&
-		    errno != EINTR)
+		if (poll(fds, 4, sim_tasks_timeout_ms(s->host, idle_ms)) < 0 && errno != EINTR)
 			break;
 		if (fds[1].revents || fds[3].revents)
 			break;
 		reconnect(s);
 		sim_host_until(s->host, NULL, NULL, 0);
-		while (sim_host_broken(s->host))
-			;
+		sim_tasks_run(s->host);
 		if (fds[0].revents)
 			sim_control_serve(s->control, s->host, &down);
-		follow(s, &version);
+		if (!s->following && db_data_version(s->db) != s->version)
+			sim_task_start(s->host, follow, s);
 	}
+	sim_tasks_end(s->host);
 	if (!down && keep_changes(NULL, stdout, &err) < 0)
 		fprintf(stderr, "rehome: the unsaved changes are lost: %s\n", err.text);
 	fflush(stdout);

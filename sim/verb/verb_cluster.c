@@ -8,6 +8,7 @@
 #include "common/msg/messages.h"
 #include "sim/host/activation.h"
 #include "sim/host/fault/power.h"
+#include "sim/host/task.h"
 #include "sim/topology/topology.h"
 #include "sim/verb/outside_peer.h"
 #include "sim/verify/invariants/rest.h"
@@ -151,6 +152,7 @@ struct wait {
 	const struct sim_host *host;
 	struct sim_program *found[SIM_PROGRAMS_MAX];
 	int n;
+	int64_t told_ns; /* to shut down */
 };
 
 static bool none_starting(void *arg)
@@ -186,7 +188,8 @@ static int await_ready(struct sim_call *call, struct wait *w)
 			fprintf(call->out, "%s is %s\n", w->found[i]->name, phase);
 	if (call->args[2] || sim_host_standing(call->host))
 		return 0;
-	switch (sim_host_until(call->host, none_starting, w, sim_host_now(call->host) + READY_NS)) {
+	switch (sim_host_await(call->host, none_starting, w, sim_host_now(call->host) + READY_NS,
+			       "%s to start", call->args[0])) {
 	case SIM_DONE:
 	case SIM_BROKEN:
 		for (int i = 0; i < w->n; i++)
@@ -232,7 +235,8 @@ int sim_do_start(struct sim_call *call)
 	for (int i = 0; i < w.n && !sim_host_standing(call->host); i++)
 		sim_host_ask(call->host, w.found[i]);
 	if (w.n > 0 && !none_ending(&w) && !sim_host_standing(call->host))
-		sim_host_until(call->host, none_ending, &w, sim_host_now(call->host) + READY_NS);
+		sim_host_await(call->host, none_ending, &w, sim_host_now(call->host) + READY_NS,
+			       "%s to shut down", call->args[0]);
 	if (w.n < 0 || each(call, sim_host_start, down) < 0)
 		return -1;
 	return await_ready(call, &w);
@@ -258,17 +262,28 @@ int sim_do_restart(struct sim_call *call)
 	return await_ready(call, &w);
 }
 
+/* Another command may have started a program again. */
+static bool all_ended(void *arg)
+{
+	const struct wait *w = arg;
+
+	for (int i = 0; i < w->n; i++)
+		if (w->found[i]->state != SIM_DOWN && w->found[i]->started_ns <= w->told_ns)
+			return false;
+	return true;
+}
+
 int sim_do_term(struct sim_call *call)
 {
-	struct wait w;
+	struct wait w = { .told_ns = sim_host_now(call->host) };
 
 	w.n = targets(call, w.found);
 	if (w.n < 0 || each(call, sim_host_term, moves) < 0)
 		return -1;
 	if (sim_host_standing(call->host))
 		return 0;
-	if (sim_host_until(call->host, none_left, &w, sim_host_now(call->host) + READY_NS) ==
-	    SIM_DEADLINE)
+	if (sim_host_await(call->host, all_ended, &w, sim_host_now(call->host) + READY_NS,
+			   "%s to shut down", call->args[0]) == SIM_DEADLINE)
 		return sim_fail(call->err, SIM_FAILED, "%s has not ended after 20 s",
 				call->args[0]);
 	return 0;

@@ -18,6 +18,7 @@
 #include "sdl/view/text.h"
 #include "sim/base/gate.h"
 #include "sim/base/places.h"
+#include "sim/host/task.h"
 #include "sim/state/door.h"
 #include "sim/host/fault/replication.h"
 #include "sim/topology/nearest.h"
@@ -95,14 +96,17 @@ static int command(struct sim_call *call, uint8_t type, uint16_t number, const v
 	int64_t wait_ns = patient ? PATIENT_NS : value(call, "file") ? FILE_NS : ANSWER_NS;
 	int result;
 
+	sim_task_lock(call->program, call->verb); /* a result names nothing but its command */
 	if (call->watch)
 		sim_host_listen(call->host, hear, &a);
 	result = sim_host_post_action(call->host, call->program, type, number, msg, call->action,
 				      call->err);
 	if (result == 0 && call->watch && call->program->state != SIM_FROZEN)
-		sim_host_until(call->host, came, &a, sim_host_now(call->host) + wait_ns);
+		sim_host_await(call->host, came, &a, sim_host_now(call->host) + wait_ns,
+			       "%s to answer", call->subject);
 	if (call->watch)
 		sim_host_listen(call->host, NULL, NULL);
+	sim_task_unlock();
 	if (result == 0 && patient && !a.came)
 		fprintf(call->out, "%s %s: there is no answer yet\n", call->subject,
 			call->verb->name);
@@ -298,8 +302,9 @@ static int wait_provider(struct sim_call *call, struct sim_program *p, int64_t s
 	struct sim_error unread;
 	int result = 0;
 
-	sim_host_until(call->host, open_or_refused, &o,
-		       sim_host_now(call->host) + PROVIDER_NS + sim_host_slack(call->host, NULL));
+	sim_host_await(call->host, open_or_refused, &o,
+		       sim_host_now(call->host) + PROVIDER_NS + sim_host_slack(call->host, NULL),
+		       "%s to open its provider", p->name);
 	if (o.refused) /* it would wait for other words of its user; who types them starts it anew */
 		sim_host_kill(call->host, p, &unread);
 	if (o.refused)
@@ -406,7 +411,8 @@ int sim_do_start_app(struct sim_call *call)
 	free(own);
 	if (result < 0)
 		return -1;
-	sim_host_until(call->host, left_start, p, sim_host_now(call->host) + READY_NS);
+	sim_host_await(call->host, left_start, p, sim_host_now(call->host) + READY_NS,
+		       "%s to start", p->name);
 	if (p->state == SIM_READY)
 		return call->watch ? wait_provider(call, p, begun, spec.user) : 0;
 	sim_host_broken(call->host);

@@ -21,6 +21,7 @@
 #include "sim/base/job.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
+#include "sim/host/task.h"
 #include "sim/state/recovery.h"
 #include "sim/state/state.h"
 #include "sim/state/history.h"
@@ -182,24 +183,20 @@ void drill_detach(struct drill *d)
 /* ---- in the supervisor ---- */
 
 struct session {
-	struct pollfd fds[2]; /* the drill, and the control socket */
+	struct pollfd drill;
 	struct sim_host *host;
 	struct sim_run_options options;
-	bool *down;
 	volatile sig_atomic_t ended;
 };
 
-/* Answers another client, and notices the end of the drill or of the cluster. */
+/* Lets the supervisor serve other clients, and notices the end of the drill or of the cluster. */
 static void serve(void *arg)
 {
 	struct session *s = arg;
-	sigset_t pending;
 
-	if (poll(s->fds, 2, 0) > 0 && s->fds[1].revents)
-		sim_control_serve(s->fds[1].fd, s->host, s->down);
-	sigpending(&pending);
-	s->ended |= *s->down || (s->fds[0].revents & ~POLLIN) || !sigisemptyset(&pending) ||
-		    sim_host_interrupted(s->host);
+	sim_task_yield(sim_host_now(s->host));
+	poll(&s->drill, 1, 0);
+	s->ended |= (s->drill.revents & ~POLLIN) || sim_host_interrupted(s->host);
 }
 
 /* The number of the application's connections. With a user, only those that log in as that user.
@@ -270,7 +267,7 @@ static void run_row(struct session *s, const char *path)
 	if (tries && !s->ended)
 		sim_scenario_run(run, path, &s->options);
 	series_retain(run, RETAIN_BRIEF);
-	worker_tell(run, "", dup(s->fds[0].fd));
+	worker_tell(run, "", dup(s->drill.fd));
 	sim_run_free(run);
 	free(run);
 }
@@ -281,14 +278,13 @@ static void respond(int fd, json_t *response)
 	json_decref(response);
 }
 
-void drill_serve(int fd, int listening, struct sim_host *host, bool *down)
+void drill_serve(int fd, struct sim_host *host)
 {
 	static bool busy;
 	struct session s = {
-		{ { fd, POLLIN | POLLRDHUP, 0 }, { listening, POLLIN, 0 } },
+		{ fd, POLLIN | POLLRDHUP, 0 },
 		host,
 		{ .real = true, .seed = 1, .speed = 1, .attached = host, .serve = serve },
-		down,
 		0
 	};
 	struct sim_error unread;
@@ -307,7 +303,7 @@ void drill_serve(int fd, int listening, struct sim_host *host, bool *down)
 	s.options.over_arg = &s;
 	s.options.history = sim_history_new(host);
 	for (serve(&s); !s.ended; serve(&s)) {
-		json_t *r = s.fds[0].revents ? json_loadfd(fd, JSON_DISABLE_EOF_CHECK, NULL) : NULL;
+		json_t *r = s.drill.revents ? json_loadfd(fd, JSON_DISABLE_EOF_CHECK, NULL) : NULL;
 
 		s.options.report = sim_json_string(r, "report");
 		if (*s.options.report)
@@ -315,14 +311,15 @@ void drill_serve(int fd, int listening, struct sim_host *host, bool *down)
 		else if (chdir(sim_json_string(r, "cwd")) == 0)
 			respond(fd,
 				find(host, sim_json_string(r, "app"), sim_json_string(r, "user")));
-		else if (s.fds[0].revents)
+		else if (s.drill.revents)
 			respond(fd,
 				json_pack("{s:s}", "error", "the cluster cannot use this path"));
 		json_decref(r);
 		sim_host_broken(host);
-		sim_host_until(host, NULL, NULL, sim_host_now(host) + SECOND_NS / 100);
+		sim_host_await(host, NULL, NULL, sim_host_now(host) + SECOND_NS / 100, "the drill");
 	}
-	if (host->overrides[PARAM_MEDIA_TICK_INTERVAL] && !*down) /* every row sets it */
+	/* Every row sets that parameter. */
+	if (host->overrides[PARAM_MEDIA_TICK_INTERVAL] && !sim_task_interrupted(host))
 		sim_host_clear_faults(host, 5 * SECOND_NS, &unread);
 	for (size_t i = 0; i < host->programs_n; i++)
 		sim_host_override(host, &host->programs[i], true);

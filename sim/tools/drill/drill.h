@@ -122,7 +122,7 @@ int drill_choose(struct drill *d, const struct sim_command *c, struct sim_error 
 json_t *drill_ask(const struct drill *d, json_t *request);
 /* Returns when the cluster is restored, or removed if it is the drill's own. */
 void drill_detach(struct drill *d);
-void drill_serve(int fd, int listening, struct sim_host *host, bool *down);
+void drill_serve(int fd, struct sim_host *host);
 
 /* ---- matrix.c ------------------------------------------------------------------------ */
 

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/input.h"
+#include "sim/host/task.h"
 #include "sim/verb/command.h"
 #include "sim/verb/control.h"
 #include "sim/base/words.h"
@@ -49,14 +50,14 @@ void kept_serve(struct sim_host *host, const char *dir)
 			{ .fd = sim_host_fd(host), .events = POLLIN },
 		};
 
-		if (poll(fds, 2, LOOK_MS) < 0 && errno != EINTR)
+		if (poll(fds, 2, sim_tasks_timeout_ms(host, LOOK_MS)) < 0 && errno != EINTR)
 			break;
 		sim_host_until(host, NULL, NULL, 0);
-		while (sim_host_broken(host))
-			;
+		sim_tasks_run(host);
 		if (fds[0].revents)
 			sim_control_serve(control, host, &down);
 	}
+	sim_tasks_end(host);
 	if (control >= 0)
 		close(control);
 }

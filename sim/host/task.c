@@ -1,0 +1,230 @@
+#include "sim/host/task.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/param.h>
+#include <ucontext.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
+#include "sim/host/host_private.h"
+
+#if __has_include(<sanitizer/common_interface_defs.h>)
+#include <sanitizer/common_interface_defs.h>
+#pragma weak __sanitizer_start_switch_fiber
+#pragma weak __sanitizer_finish_switch_fiber
+#define TELL_SANITIZER(function, ...) ((function) ? (function)(__VA_ARGS__) : (void)0)
+#else
+#define TELL_SANITIZER(function, ...) ((void)0)
+#endif
+
+#define STACK_SIZE (8u << 20)
+#define GUARD_SIZE (1u << 20)
+#define LOOK_NS	   2000000   /* event logs grow without waking the supervisor */
+#define WATCH_NS   100000000 /* the longest time between two calls of a watch */
+
+struct task {
+	struct task *next;
+	struct sim_host *host;
+	ucontext_t context;
+	void *stack;
+	void (*run)(void *arg);
+	sim_task_watch *watch;
+	void *arg;
+	int64_t wake_ns;
+	const void *lock[2];
+	bool abandoned, ending, interrupted, ended;
+	char waiting_for[400];
+	/* Its own values of these members of the host, while it is not running. */
+	struct sim_program *broken;
+	sim_listener *listener;
+	void *listener_arg;
+};
+
+static struct task *tasks, *current;
+static ucontext_t supervisor;
+
+/* swapcontext() would make AddressSanitizer print a warning. */
+static void switch_to(const ucontext_t *to, ucontext_t *from)
+{
+	volatile bool back = false;
+	void *frames[1] = { NULL };
+
+	getcontext(from);
+	if (!back) {
+		back = true;
+		TELL_SANITIZER(__sanitizer_start_switch_fiber, frames, to->uc_stack.ss_sp,
+			       to->uc_stack.ss_size);
+		setcontext(to);
+	}
+	TELL_SANITIZER(__sanitizer_finish_switch_fiber, *frames, NULL, NULL);
+	(void)frames;
+}
+
+static void enter(void)
+{
+	TELL_SANITIZER(__sanitizer_finish_switch_fiber, NULL,
+		       (const void **)&supervisor.uc_stack.ss_sp, &supervisor.uc_stack.ss_size);
+	current->run(current->arg);
+	current->ended = true;
+	TELL_SANITIZER(__sanitizer_start_switch_fiber, NULL, supervisor.uc_stack.ss_sp,
+		       supervisor.uc_stack.ss_size);
+}
+
+static void share_broken(struct sim_program *broken)
+{
+	for (struct task *t = tasks; t; t = t->next)
+		t->broken = t->broken ? t->broken : broken;
+}
+
+static void resume(struct task *t)
+{
+	struct sim_host *host = t->host;
+	const struct sim_program *known = host->broken = t->broken;
+
+	sim_host_listen(host, t->listener, t->listener_arg);
+	current = t;
+	switch_to(&t->context, &supervisor);
+	current = NULL;
+	t->listener = host->listener;
+	t->listener_arg = host->listener_arg;
+	sim_host_listen(host, NULL, NULL);
+	t->broken = sim_host_broken(host);
+	if (t->broken != known)
+		share_broken(t->broken);
+	if (t->ended) {
+		LL_DELETE(tasks, t);
+		munmap(t->stack, STACK_SIZE);
+		free(t);
+	}
+}
+
+void sim_task_start(struct sim_host *host, void (*run)(void *arg), void *arg)
+{
+	struct task *t = checked_calloc(1, sizeof(*t));
+
+	*t = (struct task){ .host = host, .run = run, .arg = arg };
+	t->stack = mmap(NULL, STACK_SIZE, PROT_READ | PROT_WRITE,
+			MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK, -1, 0);
+	if (t->stack == MAP_FAILED || mprotect(t->stack, GUARD_SIZE, PROT_NONE) < 0)
+		abort();
+	getcontext(&t->context);
+	t->context.uc_stack = (stack_t){ .ss_sp = t->stack, .ss_size = STACK_SIZE };
+	t->context.uc_link = &supervisor;
+	makecontext(&t->context, enter, 0);
+	LL_APPEND(tasks, t);
+	resume(t);
+}
+
+void sim_task_set_watch(sim_task_watch *watch)
+{
+	current->watch = watch;
+}
+
+static bool at_once(void *arg)
+{
+	(void)arg;
+	return true;
+}
+
+void sim_tasks_run(struct sim_host *host)
+{
+	struct task *t, *next;
+
+	if (tasks) /* the host finishes what the last turn began, such as plugging in phones */
+		sim_host_until(host, at_once, NULL, 0);
+	share_broken(sim_host_broken(host));
+	LL_FOREACH_SAFE(tasks, t, next)
+	{
+		t->abandoned = t->abandoned || (t->watch && !t->watch(t->arg, t->waiting_for));
+		resume(t);
+	}
+}
+
+int sim_tasks_timeout_ms(const struct sim_host *host, int idle_ms)
+{
+	int64_t ns = idle_ms * INT64_C(1000000);
+
+	for (const struct task *t = tasks; t; t = t->next)
+		ns = MIN(MIN(ns, WATCH_NS), t->wake_ns - sim_host_now(host));
+	return (int)((MAX(ns, 0) + 999999) / 1000000);
+}
+
+void sim_tasks_end(struct sim_host *host)
+{
+	for (struct task *t = tasks; t; t = t->next)
+		t->ending = true;
+	while (tasks)
+		sim_tasks_run(host);
+}
+
+void sim_tasks_hear(struct sim_program *program, const struct sdl_envelope *e)
+{
+	for (const struct task *t = tasks; t; t = t->next)
+		if (t != current && t->listener)
+			t->listener(t->listener_arg, program, e);
+}
+
+void sim_task_yield(int64_t wake_ns)
+{
+	struct task *t = current;
+
+	t->wake_ns = wake_ns;
+	switch_to(&supervisor, &t->context);
+	t->interrupted = t->ending || (t->abandoned && t->lock[0] != t->host);
+}
+
+const char *sim_task_interrupted(const struct sim_host *host)
+{
+	return current && current->host == host && current->interrupted ? current->waiting_for
+									: NULL;
+}
+
+enum sim_until sim_host_await(struct sim_host *host, bool (*done)(void *arg), void *arg,
+			      int64_t deadline_ns, const char *format, ...)
+{
+	va_list ap;
+
+	if (!current || sim_task_interrupted(host))
+		return sim_host_until(host, done, arg, deadline_ns);
+	va_start(ap, format);
+	vsnprintf(current->waiting_for, sizeof(current->waiting_for), format, ap);
+	va_end(ap);
+	while (!done || !done(arg)) {
+		if (host->broken)
+			return SIM_BROKEN;
+		if (current->interrupted || sim_host_now(host) >= deadline_ns)
+			return SIM_DEADLINE;
+		sim_task_yield(done ? MIN(deadline_ns, sim_host_now(host) + LOOK_NS) : deadline_ns);
+	}
+	return SIM_DONE;
+}
+
+static bool is_locked(const void *object, const void *use)
+{
+	for (const struct task *t = tasks; t; t = t->next)
+		if (t->lock[0] == object && t->lock[1] == use)
+			return true;
+	return false;
+}
+
+void sim_task_lock(const void *object, const void *use)
+{
+	if (!current)
+		return;
+	while (is_locked(object, use)) {
+		snprintf(current->waiting_for, sizeof(current->waiting_for), "an earlier command");
+		sim_task_yield(sim_host_now(current->host) + LOOK_NS);
+	}
+	current->lock[0] = object;
+	current->lock[1] = use;
+	current->interrupted = current->ending;
+}
+
+void sim_task_unlock(void)
+{
+	if (current)
+		current->lock[0] = current->lock[1] = NULL;
+}
