@@ -477,10 +477,17 @@ void host_child_look_for_stops(struct sim_host *host)
 	for (size_t i = 0; i < host->programs_n; i++) {
 		struct sim_program *p = &host->programs[i];
 		siginfo_t info = { 0 };
+		const int change = p->state == SIM_FROZEN ? WCONTINUED : WSTOPPED;
 
-		if (p->pid <= 0 || p->state == SIM_FROZEN ||
-		    waitid(P_PID, (id_t)p->pid, &info, WSTOPPED | WNOHANG) < 0 || !info.si_pid)
+		if (p->pid <= 0 || waitid(P_PID, (id_t)p->pid, &info, change | WNOHANG) < 0 ||
+		    !info.si_pid)
 			continue;
+		/* This also continues the rest of its process group. */
+		if (p->state == SIM_FROZEN) {
+			sim_host_thaw(host, p, &(struct sim_error){ 0 });
+			continue;
+		}
+		sim_fault_log(host, FAULT_FREEZE, .a = p->name);
 		snprintf(p->end, sizeof(p->end), "was stopped by signal %d", info.si_status);
 		p->fate = (struct sim_fate){ SIM_STOPPED, info.si_status };
 		sim_host_state(host, p, SIM_FROZEN);
@@ -491,6 +498,8 @@ void host_child_look_for_stops(struct sim_host *host)
 
 int host_child_thaw(struct sim_host *host, struct sim_program *p, struct sim_error *err)
 {
+	p->end[0] = '\0';
+	p->fate = (struct sim_fate){ SIM_ALIVE, 0 };
 	if (host_child_strike(host, p, SIGCONT) < 0)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", p->name, strerror(errno));
 	return 0;

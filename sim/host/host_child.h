@@ -64,7 +64,7 @@ void sim_host_remove_logs(struct sim_host *host, const struct sim_program *progr
 
 /* Something came from its control channel, or, if not, its end did. */
 void host_child_happened(struct sim_host *host, struct sim_program *p, bool control);
-/* A stop that nobody ordered: somebody else's hand on the machine. */
+/* Notices programs that were stopped or continued by a signal from outside, and logs that. */
 void host_child_look_for_stops(struct sim_host *host);
 /* Kills it where it still runs, and lets go of all that belongs to it. */
 void host_child_end(struct sim_host *host, struct sim_program *p);
