@@ -46,7 +46,8 @@ void must_dial(struct call_leg *l, const char *digits, bool complete)
 	n = strlen(all);
 	if (l->shown == CTI_CALL_STATE__DIALTONE)
 		must_show(l, CTI_CALL_STATE__DIALING, 0);
-	if (n && all[n - 1] == '#' && (fails || (asked && strlen(asked->digits) < n))) {
+	if (n && all[n - 1] == '#' &&
+	    ((fails && !complete) || (asked && strlen(asked->digits) < n))) {
 		all[n - 1] = '\0';
 		complete = true;
 	}
