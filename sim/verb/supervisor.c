@@ -221,8 +221,8 @@ static void reconnect(struct supervisor *s)
 	char path[SIM_RUN_DIR_SIZE + 16];
 
 	snprintf(path, sizeof(path), "%s/cluster.db", s->dir.path);
-	if (s->document && db_is_replaced(s->db, path))
-		db_reopen(s->db, path, NULL);
+	if (s->document && db_is_replaced(s->db, path) && db_reopen(s->db, path, NULL) == 0)
+		s->version = -1;
 }
 
 /* Services may have been activated by somebody who tells nobody. What does not start is shown by
