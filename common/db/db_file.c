@@ -52,13 +52,16 @@ static bool is_unchanged(struct db *db)
 
 /* Every connection in WAL mode holds a shared lock, so the exclusive one proves that there is no other.
  * SQLite takes the same lock to delete the log when it closes. */
-void db_file_restore(struct db *db)
+void db_file_finish(struct db *db)
 {
 	/* The format versions, the change counter, and its copy with SQLite's version. */
 	static const int fields[][2] = { { WRITE_VERSION, 2 }, { 24, 4 }, { 92, 8 } };
 	sqlite3_file *file = db->file.converted ? file_of(db) : NULL;
 	unsigned char header[sizeof(db->file.header)];
 
+	/* Closing does this only if no other program has the file open. */
+	if (db->file.inode && sqlite3_total_changes(db->sq))
+		sqlite3_wal_checkpoint_v2(db->sq, "main", SQLITE_CHECKPOINT_PASSIVE, NULL, NULL);
 	if (!file || file->pMethods->xLock(file, SQLITE_LOCK_EXCLUSIVE) || !is_unchanged(db) ||
 	    file->pMethods->xRead(file, header, sizeof(header), 0))
 		return;

@@ -368,7 +368,7 @@ int db_open_file(struct db_query *q, const char *path, enum db_mode mode,
 		return version;
 	db_file_remember(q->db);
 	q->rc = settings_file(q->db, path, mode, q->err);
-	/* The first read takes the shared lock, which the exclusive one in db_file_restore needs. */
+	/* The first read takes the shared lock, which the exclusive one in db_file_finish needs. */
 	if (q->db->file.was_rollback && db_query_int(q, "PRAGMA user_version"))
 		db_file_converted(q->db);
 	return version;
@@ -417,7 +417,7 @@ void db_close(struct db **db)
 {
 	if (!*db)
 		return;
-	db_file_restore(*db);
+	db_file_finish(*db);
 	for (int id = 0; id < DB_S_COUNT; id++)
 		sqlite3_finalize((*db)->stmts[id]);
 	sqlite3_close_v2((*db)->sq);

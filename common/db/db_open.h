@@ -22,7 +22,7 @@ void db_move_to_image(struct db_query *q, unsigned char *image, size_t size, uns
  * and when the connection closes; the last one undoes it if nothing else has changed. */
 void db_file_remember(struct db *db);
 void db_file_converted(struct db *db);
-void db_file_restore(struct db *db);
+void db_file_finish(struct db *db);
 /* Registers the SQL functions that refer to the handle. */
 void db_add_functions(struct db *db);
 

@@ -386,6 +386,9 @@ static void close_database(struct work *w)
 /* What runs is told; one that cannot be told looks by itself within a second. */
 static int tell(struct work *w)
 {
+	if (sim_run_dir_file_state(w->dir) == SIM_FILE_COPIED)
+		admin_warn(&w->admin, "the cluster has lost its database file and runs on a copy; "
+				      "'rehome save FILE' saves it");
 	return w->ask(w->dir, "poke", false, w->out, w->err);
 }
 

@@ -25,6 +25,7 @@
 #include "sdl/view/text.h"
 
 #define CLUSTERS_MAX 254
+#define ID_SIZE	     80
 #define COPY_WAIT_MS 10000 /* for the supervisor to replace a lost database file */
 #define BASE_MAX     50	   /* bytes; leaves room for a cluster's name and a socket's */
 
@@ -409,36 +410,43 @@ void sim_run_dir_guard_changes(const char *path, struct db *db)
 	utimensat(AT_FDCWD, file, (struct timespec[]){ { 0, UTIME_OMIT }, { 0, 0 } }, 0);
 }
 
-/* "" if the file is missing. */
-static char *identify_file(const char *dir, char id[48])
+/* The inodes of the file that cluster.db links to, and of its logs. False if it is not a link. */
+static bool identify_file(const char *dir, char id[ID_SIZE])
 {
-	char path[SIM_RUN_DIR_SIZE + 16];
-	struct stat st;
+	static const char *const suffixes[] = { "", "-wal", "-shm" };
+	struct sdl_text text = sdl_text_in(id, ID_SIZE);
+	char link[SIM_RUN_DIR_SIZE + 16], file[PATH_MAX + 8];
+	ssize_t n;
 
-	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, dir);
-	*id = '\0';
-	if (stat(path, &st) == 0)
-		snprintf(id, 48, "%ju %ju", (uintmax_t)st.st_dev, (uintmax_t)st.st_ino);
-	return id;
+	snprintf(link, sizeof(link), "%s/" SDL_DATABASE_FILE, dir);
+	n = readlink(link, file, PATH_MAX);
+	for (size_t i = 0; n > 0 && i < sizeof(suffixes) / sizeof(suffixes[0]); i++) {
+		struct stat st = { 0 };
+
+		snprintf(file + n, 8, "%s", suffixes[i]);
+		stat(file, &st);
+		sdl_text_put(&text, "%ju ", (uintmax_t)st.st_ino);
+	}
+	return n > 0;
 }
 
-int sim_run_dir_link_file(const char *dir, const char *file, struct sim_error *err)
+int sim_run_dir_note_file(const char *dir, struct sim_error *err)
 {
-	char path[SIM_RUN_DIR_SIZE + 16], id[48];
+	char id[ID_SIZE];
 
-	snprintf(path, sizeof(path), "%s/" SDL_DATABASE_FILE, dir);
-	if (symlink(file, path) < 0)
-		return sim_fail(err, SIM_UNKNOWN, "%s: %s", path, strerror(errno));
-	return write_line(dir, "inode", identify_file(dir, id), err);
+	identify_file(dir, id);
+	return write_line(dir, "inodes", id, err);
 }
 
-bool sim_run_dir_lost_file(const char *dir)
+enum sim_file_state sim_run_dir_file_state(const char *dir)
 {
-	char then[48], now[48];
-	struct stat st;
+	char then[ID_SIZE], now[ID_SIZE];
 
-	return !stat_in(dir, SDL_DATABASE_FILE, &st) && S_ISLNK(st.st_mode) &&
-	       strcmp(read_line(dir, "inode", then, sizeof(then)), identify_file(dir, now)) != 0;
+	if (!*read_line(dir, "inodes", then, sizeof(then)))
+		return SIM_FILE_IN_PLACE;
+	if (!identify_file(dir, now))
+		return SIM_FILE_COPIED;
+	return strcmp(then, now) != 0 ? SIM_FILE_LOST : SIM_FILE_IN_PLACE;
 }
 
 static int make(struct sim_run_dir *dir, const char *base_path, const char *name,
@@ -555,7 +563,8 @@ int sim_run_dir_find(char path[SIM_RUN_DIR_SIZE], const char *name, struct sim_e
 	snprintf(which, sizeof(which), "'%s'%s", name, origin(name));
 	if (!runs(path))
 		return not_running(base_path, which, false, err);
-	for (int ms = 0; ms < COPY_WAIT_MS && sim_run_dir_lost_file(path); ms += 10)
+	for (int ms = 0; ms < COPY_WAIT_MS && sim_run_dir_file_state(path) == SIM_FILE_LOST;
+	     ms += 10)
 		usleep(10000);
 	return 0;
 }

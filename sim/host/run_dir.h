@@ -43,10 +43,14 @@ void sim_run_dir_sweep(sim_run_dir_rescue *rescue, void *arg);
 /* From now on, a change to cluster.db protects the directory from removal after a kill. db is NULL if
  * that is a link, whose replacement by a copy counts as a change. */
 void sim_run_dir_guard_changes(const char *path, struct db *db);
-/* Makes cluster.db a link to a user's file. */
-int sim_run_dir_link_file(const char *dir, const char *file, struct sim_error *err);
-/* Whether that link now leads to another file, or to none. */
-bool sim_run_dir_lost_file(const char *dir);
+/* If cluster.db is a link to a user's file, the first function notes which file that is, once it is open. */
+enum sim_file_state {
+	SIM_FILE_IN_PLACE, /* or there is no such link */
+	SIM_FILE_LOST,	   /* it or its log has been moved, replaced or deleted */
+	SIM_FILE_COPIED,   /* and a copy has replaced the link */
+};
+int sim_run_dir_note_file(const char *dir, struct sim_error *err);
+enum sim_file_state sim_run_dir_file_state(const char *dir);
 /* Removes it with all that is in it, and lets the number go. */
 void sim_run_dir_remove(struct sim_run_dir *dir);
 

@@ -31,14 +31,15 @@ struct sim_document {
 	int stop; /* an eventfd while the thread runs, or -1 */
 };
 
-/* A full checkpoint locks out writers, so it is only for what readers held back. */
+/* The log is also emptied, because SQLite would apply a leftover or committed one to whatever file
+ * has that name later. That locks out writers, so it is done only when needed. */
 static void checkpoint(struct sim_document *d)
 {
-	int logged = 0, moved = 0;
+	int logged = 0;
 
-	sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_PASSIVE, &logged, &moved);
-	if (moved < logged)
-		sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_FULL, NULL, NULL);
+	sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_PASSIVE, &logged, NULL);
+	if (logged > 0)
+		sqlite3_wal_checkpoint_v2(d->sq, NULL, SQLITE_CHECKPOINT_TRUNCATE, NULL, NULL);
 }
 
 /* The write lock is never released, so a program that has yet to notice the copy cannot commit a
@@ -52,7 +53,7 @@ static int continue_on_copy(struct sim_document *d, struct sim_error *err)
 		return sim_fail(err, SIM_FAILED, "%s: %s", d->file, sqlite3_errmsg(d->sq));
 	if (sim_save_pages(d->sq, d->link, err) < 0)
 		return -1;
-	/* SQLite would apply the log to the next file of that name. */
+	/* The next file of that name must not share the log and its lock. */
 	for (int i = 0; i < 2; i++) {
 		snprintf(log, sizeof(log), "%s%s", d->file, i ? "-shm" : "-wal");
 		unlink(log);
@@ -67,7 +68,7 @@ int sim_document_update(struct sim_document *d, struct sim_error *err)
 
 	pthread_mutex_lock(&d->lock);
 	if (!d->lost) {
-		const bool lost = sim_run_dir_lost_file(d->dir);
+		const bool lost = sim_run_dir_file_state(d->dir) == SIM_FILE_LOST;
 
 		checkpoint(d);
 		result = lost || !sqlite3_get_autocommit(d->sq) ? continue_on_copy(d, err) : 0;
@@ -107,8 +108,8 @@ int sim_document_open(struct sim_document **document, const char *dir, const cha
 				errno == EWOULDBLOCK ? "another cluster is using it"
 						     : strerror(errno));
 	snprintf(d->link, sizeof(d->link), "%s/" SDL_DATABASE_FILE, dir);
-	if (sim_run_dir_link_file(dir, file, err) < 0)
-		return -1;
+	if (symlink(file, d->link) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "%s: %s", d->link, strerror(errno));
 	if (db_open(db, d->link, DB_READ_WRITE, &e) < 0 || db_check_pages(*db, &e) < 0)
 		return sim_fail_db(err, file, &e);
 	/* The first read opens the log, which must happen while the file has its name. */
@@ -116,6 +117,8 @@ int sim_document_open(struct sim_document **document, const char *dir, const cha
 	    sqlite3_busy_timeout(d->sq, UPDATE_MS) ||
 	    sqlite3_exec(d->sq, "PRAGMA user_version", NULL, NULL, NULL))
 		return sim_fail(err, SIM_USAGE, "%s: %s", file, sqlite3_errmsg(d->sq));
+	if (sim_run_dir_note_file(dir, err) < 0)
+		return -1;
 	d->stop = eventfd(0, EFD_CLOEXEC);
 	if (d->stop < 0 || pthread_create(&d->thread, NULL, run, d))
 		abort();

@@ -2,8 +2,8 @@
  * document.h - the user's database file that a cluster runs on.
  *
  * A thread moves each change from SQLite's log into the file, so that a copy of the file alone is
- * complete. If the file is moved, replaced or deleted, the thread turns cluster.db from a link into a
- * copy, and the programs follow (see db_is_replaced).
+ * complete. If the file or its log is moved, replaced or deleted, the thread turns cluster.db from a
+ * link into a copy, and the programs follow (see db_is_replaced).
  */
 #ifndef SIM_VERB_DOCUMENT_H
 #define SIM_VERB_DOCUMENT_H

@@ -15,10 +15,12 @@
 
 #include "common/base/checked.h"
 #include "common/base/shell_text.h"
+#include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
 #include "sdl/database.h"
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
+#include "sim/topology/app_spec.h"
 
 #define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
 #define STAMP	   "%Y%m%d-%H%M%S"
@@ -190,6 +192,30 @@ int sim_save_pages(struct sqlite3 *sq, const char *link, struct sim_error *err)
 	return result;
 }
 
+static int check_application(void *arg, const struct db_application *a)
+{
+	const struct sim_app_spec spec = {
+		.name = a->name, .kind = a->kind, .config = a->config, .config_text = a->config_text
+	};
+	struct sim_error why;
+
+	if (a->autostart && sim_app_spec_check(&spec, &why) < 0)
+		fprintf(arg, "warning: application %s cannot start from there: %s\n", a->name,
+			why.text);
+	return 0;
+}
+
+/* The saved file can read only from its own folder. */
+static void check_applications(const struct image *image, const char *path, FILE *out)
+{
+	char folder[PATH_MAX];
+	const struct sim_gate gate = { sim_gate_folder(folder, path), NULL };
+	const struct sim_gate *before = sim_gate_set(&gate);
+
+	db_each_application(image->db, check_application, out, NULL);
+	sim_gate_set(before);
+}
+
 /* ---- rehome save --------------------------------------------------------------------------- */
 
 static bool ends_in(const char *text, const char *end)
@@ -270,8 +296,10 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 	if (result == 0)
 		result = write_image(&image, exists && realpath(path, real) ? real : path,
 				     exists ? &old : NULL, err);
-	if (result == 0)
+	if (result == 0) {
 		note_saved(dir, path);
+		check_applications(&image, path, stderr);
+	}
 	db_close(&image.db);
 	if (held >= 0)
 		close(held);
@@ -401,6 +429,7 @@ static int keep_in(const char *folder, const char *cluster, const struct image *
 		"%s. To start it again:\n    rehome up %s\n"
 		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
 		reason, SHELL_WORD(path), SIM_KEPT_COPIES);
+	check_applications(image, path, out);
 	return 0;
 }
 

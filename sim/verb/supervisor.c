@@ -252,7 +252,8 @@ static int keep_changes(const char *folder, FILE *out, struct sim_error *err)
 		return 0;
 	if (lost)
 		snprintf(reason, sizeof(reason),
-			 "%s was moved, replaced or deleted, so the cluster continued on a copy",
+			 "%s or its log was moved, replaced or deleted, so the cluster continued "
+			 "on a copy",
 			 s->up->database);
 	return lost < 0 ? -1 : sim_keep(s->dir.path, folder, reason, out, err);
 }

@@ -111,7 +111,8 @@ START_TEST(the_file_alone_gets_each_change_and_only_changes)
 		      "rehome up lab.db\n"
 		      "rehome admin add partition One\n"
 		      "copied() { rm -f copy.db*; cp lab.db copy.db; has copy.db One; }\n"
-		      "soon copied\n");
+		      "soon copied\n"
+		      "soon [ ! -s lab.db-wal ]\n");
 }
 END_TEST
 
@@ -122,7 +123,8 @@ START_TEST(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_repla
 		      "rehome up --nodes 1 --management\n"
 		      "rehome save first.db\n"
 		      "rehome down\n"
-		      "for how in 'mv lab.db moved.db' 'rm lab.db' 'mv new.db lab.db'; do\n"
+		      "for how in 'mv lab.db moved.db' 'rm lab.db' 'rm lab.db-shm' 'mv new.db "
+		      "lab.db'; do\n"
 		      "  cp first.db lab.db; cp other.db new.db\n"
 		      "  rehome up lab.db\n"
 		      "  rehome admin add partition Before\n"
@@ -130,11 +132,16 @@ START_TEST(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_repla
 		      "  rehome save rescue.db --force\n"
 		      "  has rescue.db Before\n"
 		      /* The supervisor and the CallManager must both see the new phone. */
-		      "  rehome admin add phone SEP000000002001 --pool devices --dn 2001\n"
+		      "  rehome admin add phone SEP000000002001 --pool devices --dn 2001 2>&1 |"
+		      " grep 'runs on a copy'\n"
+		      "  if [ -e moved.db ] && ! has moved.db Direct; then\n"
+		      "    rehome admin --database moved.db add partition Direct\n"
+		      "    cp moved.db alone.db; has alone.db Direct\n"
+		      "  fi\n"
 		      "  registered() { rehome why 2001 | grep 'registered on'; }\n"
 		      "  soon registered\n"
 		      "  rehome down --directory kept >out\n"
-		      "  grep 'lab.db was moved, replaced or deleted' out\n"
+		      "  grep 'lab.db or its log was moved, replaced or deleted' out\n"
 		      "  [ \"$(dirname \"$(kept)\")\" -ef kept ]; [ $(stat -c %a kept) = 700 ]\n"
 		      "  rehome admin --database \"$(kept)\" show phone SEP000000002001\n"
 		      "  [ ! -e lab.db-wal ]\n"
@@ -171,6 +178,25 @@ START_TEST(the_changes_of_a_killed_supervisor_are_kept)
 }
 END_TEST
 
+START_TEST(a_saved_application_needs_its_files_in_the_folder_of_the_database)
+{
+	rehome_script(
+		functions,
+		"mkdir -p lab/conf elsewhere\n"
+		"echo 'CREATE TABLE customer (number);' >lab/conf/c.sql\n"
+		"echo 'return { route_point = \"CTIRP_5000\", ports = { \"CTIP_6001\" },"
+		" customers = \"c.sql\", menus = { m = { say = \"x\" } } }' >lab/conf/ivr.lua\n"
+		"rehome up --nodes 1\n"
+		"rehome admin add application ivr --kind ivr --config lab/conf/ivr.lua\n"
+		"refused 0 'c.sql is not in' rehome save elsewhere/a.db\n"
+		"[ -z \"$(rehome save lab/a.db 2>&1 | grep warning)\" ]\n"
+		"rehome down\n"
+		"refused 2 'c.sql is not in' rehome up elsewhere/a.db\n"
+		"mv lab moved\n"
+		"rehome up moved/a.db\n");
+}
+END_TEST
+
 START_TEST(a_database_in_a_read_only_folder_is_read_and_runs_as_a_copy)
 {
 	rehome_script(
@@ -202,6 +228,7 @@ int main(int argc, char **argv)
 		CASE(the_file_alone_gets_each_change_and_only_changes),
 		CASE(a_cluster_continues_on_a_copy_when_its_file_is_moved_deleted_or_replaced),
 		CASE(the_changes_of_a_killed_supervisor_are_kept),
+		CASE(a_saved_application_needs_its_files_in_the_folder_of_the_database),
 		CASE(a_database_in_a_read_only_folder_is_read_and_runs_as_a_copy),
 	};
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/apps/framework/kind.h"
 #include "sim/base/gate.h"
@@ -30,11 +31,12 @@ static const char *find_folder(struct reading *r)
 {
 	char *folder = (char *)r->settings + r->kind->settings_size;
 
-	/* A database may come from a machine with other folders. */
-	if (r->file->folder && !realpath(r->file->folder, folder))
-		return sim_gate() ? realpath(sim_gate()->folder, folder) : NULL;
-	if (r->file->folder)
+	if (r->file->folder && realpath(r->file->folder, folder))
 		return folder;
+	/* A database may come from a machine with other folders, and the gate finds its files. */
+	if (r->file->folder)
+		return sim_gate() && snprintf(folder, PATH_MAX, "%s", r->file->folder) ? folder
+										       : NULL;
 	if (!strcmp(r->file->name, INLINE_NAME) || !realpath(r->file->name, folder))
 		return NULL;
 	strrchr(folder, '/')[folder == strrchr(folder, '/')] = '\0';
@@ -66,13 +68,16 @@ const char *sim_app_read_sound(struct sim_data *d, const char *what, const char 
 const char *sim_app_read_source(struct sim_data *d, const char *what, const char *key, bool *gated)
 {
 	const char *name = data_text(d, what, key);
-	char path[PATH_MAX];
+	char beside[2 * PATH_MAX], path[PATH_MAX];
+	const char *folder;
 	struct sim_error err;
 
 	*gated = sim_gate() != NULL;
 	if (!name || !strpbrk(name, "/."))
 		return name;
-	if (sim_gate_read(path, name, &err) < 0)
+	folder = *name == '/' || access(name, F_OK) == 0 ? NULL : find_folder((struct reading *)d);
+	snprintf(beside, sizeof(beside), "%s%s%s", folder ? folder : "", folder ? "/" : "", name);
+	if (sim_gate_read(path, beside, &err) < 0)
 		data_stop(d, name, "%s: %s", key, err.text);
 	return sim_memory_text(d->memory, path);
 }
