@@ -76,7 +76,7 @@ static void tear_down(void)
 	close(watch);
 	ck_assert_int_eq(chdir(home), 0);
 	sim_remove_tree(place);
-	strcpy(place + strlen(place) - 6, "XXXXXX");
+	memset(place + strlen(place) - 6, 'X', 6);
 }
 
 /* Runs the attempts without the gate, which proves that they reach files, and then with it. */

@@ -33,8 +33,8 @@ static void tear_down(void)
 	close(listening);
 	snprintf(text, sizeof(text), "%s/control", dir);
 	unlink(text);
-	rmdir(strcpy(text, dir));
-	strcpy(strrchr(dir, '-'), "-XXXXXX");
+	rmdir(dir);
+	memset(dir + strlen(dir) - 6, 'X', 6);
 }
 
 /* Sends a request in which ' stands for ", and returns the connection. */

@@ -82,7 +82,7 @@ static const char *read_format(const char *p, FILE *format)
 	for (const char *end;; p = skip(p))
 		if (*p == '"' && (end = skip(p)))
 			fwrite(p + 1, 1, (size_t)(end - p) - 2, format);
-		else if (!isspace(*p) && !isupper(*p) && !strchr("_\\", *p))
+		else if (!isspace(*p) && !isupper(*p) && *p != '_' && *p != '\\')
 			return p;
 }
 
