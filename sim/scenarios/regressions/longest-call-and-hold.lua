@@ -21,6 +21,7 @@ end
 local m = talk()
 never(bert, "StationCallState", { state = "OnHook" }, within "1500ms", from(m), clause "CAL-01")
 expect(bert, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
+expect(anna, "StationCallState", { state = "OnHook" }, within "3s", from(m), clause "CAL-01")
 expect(c, "MaxCallDurationTimeout", { DeviceName = "SEP000000000001", DirNum = "1001" }, within "1s", from(m))
 
 talk()
