@@ -338,14 +338,16 @@ void ctim_device_tell_line_out_of_service(struct sdl_process *self, const struct
 	alarm_line_out_of_service(self, o, u);
 }
 
-/* CMF-06: told once; again only when it got worse. */
+/* CMF-06: told once; again only when it got worse. A device that is still recovering from a failure
+ * rehomes without an event, so the failure of that rehome has none either. */
 static bool has_to_know(const struct device *d, const struct opener *o)
 {
 	if (o->state != OPENER_OPEN || o->told == cause_for(d, o))
 		return false;
 	return o->told == OUT_OF_SERVICE_CAUSE__CAUSE_NONE ||
 	       cause_for(d, o) == OUT_OF_SERVICE_CAUSE__NOCALLMANAGER_AVAILABLE ||
-	       cause_for(d, o) == OUT_OF_SERVICE_CAUSE__REHOMING_FAILURE;
+	       (cause_for(d, o) == OUT_OF_SERVICE_CAUSE__REHOMING_FAILURE &&
+		o->told != OUT_OF_SERVICE_CAUSE__CALLMANAGER_FAILURE);
 }
 
 void ctim_device_tell_out_of_service(struct sdl_process *self)

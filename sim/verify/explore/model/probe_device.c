@@ -90,7 +90,8 @@ static void tell(struct devices *m, struct device *d, enum cause cause)
 	cause = !cause && is_passive(m, d) ? UNREGISTERED : cause;
 	for (unsigned i = 0; i < APPS; i++) {
 		if (!(d->openers >> i & 1) || cause == d->told[i] ||
-		    (cause && cause < NO_MEMBER && d->told[i] > UNTOLD))
+		    (cause && cause < NO_MEMBER && d->told[i] > UNTOLD) ||
+		    (cause == REHOME_FAILED && d->told[i] == FAILURE))
 			continue;
 		d->told[i] = cause;
 		if (cause)
