@@ -28,7 +28,7 @@ int64_t explore_now(void)
 
 struct watch_breach explore_death(int status)
 {
-	bool hung = WIFSIGNALED(status) && WTERMSIG(status) == SIGALRM;
+	bool hung = WIFSIGNALED(status) && WTERMSIG(status) == SIGPROF;
 	struct watch_breach b = { .broken = true, .rule = hung ? WATCH_LIVELOCK : WATCH_CRASH };
 
 	snprintf(b.text, sizeof(b.text), "%s %d", WIFSIGNALED(status) ? "signal" : "exit status",

@@ -26,7 +26,7 @@ static bool kills(struct trial *t)
 		_exit(0);
 	}
 	return pid > 0 && waitpid(pid, &status, 0) == pid && WIFSIGNALED(status) &&
-	       WTERMSIG(status) != SIGALRM;
+	       WTERMSIG(status) != SIGPROF;
 }
 
 bool shrink_still_fails(struct shrinking *s, const struct plan *plan, bool *failed)

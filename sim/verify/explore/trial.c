@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 #include "common/db/db_bulk.h"
@@ -14,7 +15,7 @@
 #include "sim/verify/invariants/rest.h"
 #include "sim/verify/invariants/watch_private.h"
 
-#define TRIAL_S	   120 /* by the clock on the wall; a life takes milliseconds */
+#define TRIAL_S	   120 /* of CPU time; a run takes milliseconds */
 #define WHY_EVERY  32  /* steps between two checks of rehome why */
 #define UP_NS	   30000000000LL
 #define EVENTS_MAX 20000 /* at one instant: many times what so small a cluster has */
@@ -228,7 +229,7 @@ void trial_run(struct trial *trial)
 	struct sim_error err = { 0 };
 	bool begun;
 
-	alarm(TRIAL_S);
+	setitimer(ITIMER_PROF, &(struct itimerval){ .it_value.tv_sec = TRIAL_S }, NULL);
 	trial->rare_after = 0;
 	trial->waited_ns = -1;
 	begun = up(&r, &err) == 0 && start_apps(&r, &err) == 0;
@@ -257,5 +258,5 @@ void trial_run(struct trial *trial)
 	watch_destroy(&r.watch);
 	sim_host_destroy(&r.host);
 	db_recycle(&r.db);
-	alarm(0);
+	setitimer(ITIMER_PROF, &(struct itimerval){ 0 }, NULL);
 }
