@@ -1,4 +1,4 @@
-#include "sim/verb/save.h"
+#include "sim/verb/save_private.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -9,12 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
-#include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
-#include "common/base/checked.h"
-#include "common/base/shell_text.h"
 #include "common/db/db_site.h"
 #include "common/db/db_snapshot.h"
 #include "sdl/database.h"
@@ -22,17 +18,7 @@
 #include "sim/host/run_dir.h"
 #include "sim/topology/app_spec.h"
 
-#define SAVED_LINK "saved" /* in the run directory: points to the file that was saved last */
-#define STAMP	   "%Y%m%d-%H%M%S"
-#define STAMP_SIZE 40
-
-struct image {
-	struct db *db;
-	const unsigned char *bytes; /* belong to db */
-	size_t size;
-};
-
-static int take_image(const char *dir, struct image *image, struct sim_error *err)
+int save_take_image(const char *dir, struct save_image *image, struct sim_error *err)
 {
 	struct db_error e = { 0 };
 	char path[PATH_MAX];
@@ -60,7 +46,7 @@ static int cannot_write(const char *path, struct sim_error *err)
 			     : strerror(errno));
 }
 
-static bool write_all(int fd, const struct image *image)
+static bool write_all(int fd, const struct save_image *image)
 {
 	for (size_t done = 0; done < image->size;) {
 		const ssize_t n = write(fd, image->bytes + done, image->size - done);
@@ -74,8 +60,8 @@ static bool write_all(int fd, const struct image *image)
 
 /* Writes the image under the name `temporary`. Where the file system allows it, the file has no name
  * until it is complete. */
-static bool write_temporary(const struct image *image, const char *folder, const char *temporary,
-			    const struct stat *old)
+static bool write_temporary(const struct save_image *image, const char *folder,
+			    const char *temporary, const struct stat *old)
 {
 	int fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600), saved;
 	char self[40];
@@ -121,7 +107,7 @@ static void remove_leftovers(const char *folder)
 
 /* SQLite would apply the log of the old database to the new one. Closing the last connection moves the
  * log into the old file, so that file is whole at every moment. False: a program has it open. */
-static bool remove_logs(const char *path)
+bool save_remove_logs(const char *path)
 {
 	static const char *const suffixes[] = { "-wal", "-journal", "-shm" };
 	char log[PATH_MAX + 16];
@@ -144,8 +130,8 @@ static bool remove_logs(const char *path)
 	return true;
 }
 
-static int write_image(const struct image *image, const char *path, const struct stat *old,
-		       struct sim_error *err)
+int save_write_image(const struct save_image *image, const char *path, const struct stat *old,
+		     struct sim_error *err)
 {
 	char copy[PATH_MAX], temporary[PATH_MAX + 32];
 	const char *folder;
@@ -157,7 +143,7 @@ static int write_image(const struct image *image, const char *path, const struct
 	snprintf(temporary, sizeof(temporary), "%s/.rehome-save-%d", folder, (int)getpid());
 	remove_leftovers(folder);
 	written = write_temporary(image, folder, temporary, old);
-	if (written && (old || access(path, F_OK) != 0) && !remove_logs(path))
+	if (written && (old || access(path, F_OK) != 0) && !save_remove_logs(path))
 		result = sim_fail(err, SIM_USAGE,
 				  "another program has %s open; close it, or choose another name",
 				  path);
@@ -183,8 +169,8 @@ int sim_save_pages(struct sqlite3 *sq, const char *link, struct sim_error *err)
 	snprintf(temporary, sizeof(temporary), "%s.new", link);
 	errno = ENOMEM;
 	if (!bytes ||
-	    !write_temporary(&(struct image){ .bytes = bytes, .size = (size_t)size }, "", temporary,
-			     NULL) ||
+	    !write_temporary(&(struct save_image){ .bytes = bytes, .size = (size_t)size }, "",
+			     temporary, NULL) ||
 	    rename(temporary, link) < 0)
 		result = cannot_write(link, err);
 	unlink(temporary);
@@ -206,7 +192,7 @@ static int check_application(void *arg, const struct db_application *a)
 }
 
 /* The saved file can read only from its own folder. */
-static void check_applications(const struct image *image, const char *path, FILE *out)
+void save_check_applications(const struct save_image *image, const char *path, FILE *out)
 {
 	char folder[PATH_MAX];
 	const struct sim_gate gate = { sim_gate_folder(folder, path), NULL };
@@ -218,7 +204,7 @@ static void check_applications(const struct image *image, const char *path, FILE
 
 /* ---- rehome save --------------------------------------------------------------------------- */
 
-static bool ends_in(const char *text, const char *end)
+bool save_ends_in(const char *text, const char *end)
 {
 	return strlen(text) >= strlen(end) && !strcmp(text + strlen(text) - strlen(end), end);
 }
@@ -267,7 +253,7 @@ static bool is_inside(const char *path, const char *dir)
 int sim_save(const char *dir, const char *path, bool replace, struct sim_error *err)
 {
 	char own[PATH_MAX], real[PATH_MAX];
-	struct image image = { 0 };
+	struct save_image image = { 0 };
 	struct stat old, running;
 	const bool exists = stat(path, &old) == 0;
 	int held = -1, result;
@@ -280,7 +266,7 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 					  "the cluster runs on %s, which already has every change; "
 					  "give another name to make a copy",
 					  path);
-	if (ends_in(path, ".lua") || ends_in(path, ".transcript"))
+	if (save_ends_in(path, ".lua") || save_ends_in(path, ".transcript"))
 		return sim_fail(err, SIM_USAGE,
 				"%s: the copy is a database, not a text file; give a name such as "
 				"lab.db",
@@ -292,195 +278,16 @@ int sim_save(const char *dir, const char *path, bool replace, struct sim_error *
 						 "%s is in the cluster's run directory, which "
 						 "'rehome down' deletes; choose another place",
 						 path)
-				      : take_image(dir, &image, err);
+				      : save_take_image(dir, &image, err);
 	if (result == 0)
-		result = write_image(&image, exists && realpath(path, real) ? real : path,
-				     exists ? &old : NULL, err);
+		result = save_write_image(&image, exists && realpath(path, real) ? real : path,
+					  exists ? &old : NULL, err);
 	if (result == 0) {
 		note_saved(dir, path);
-		check_applications(&image, path, stderr);
+		save_check_applications(&image, path, stderr);
 	}
 	db_close(&image.db);
 	if (held >= 0)
 		close(held);
 	return result;
-}
-
-/* ---- the copy at shutdown ------------------------------------------------------------------ */
-
-void sim_keep_folder(char folder[PATH_MAX])
-{
-	const char *state = getenv("XDG_STATE_HOME"), *home = getenv("HOME");
-
-	if (state && *state == '/')
-		snprintf(folder, PATH_MAX, "%s/rehome", state);
-	else if (home && *home == '/')
-		snprintf(folder, PATH_MAX, "%s/.local/state/rehome", home);
-	else
-		*folder = '\0';
-}
-
-static bool is_saved(const char *dir, const struct image *image)
-{
-	char path[PATH_MAX], block[65536];
-	size_t at = 0, n;
-	FILE *f;
-
-	snprintf(path, sizeof(path), "%s/" SAVED_LINK, dir);
-	f = fopen(path, "re");
-	while (f && (n = fread(block, 1, sizeof(block), f)) > 0 && n <= image->size - at &&
-	       !memcmp(block, image->bytes + at, n))
-		at += n;
-	if (f)
-		fclose(f);
-	return at == image->size;
-}
-
-struct copy {
-	const char *path;
-	time_t made;
-};
-
-static int newest_first(const void *left, const void *right)
-{
-	const struct copy *a = left, *b = right;
-
-	return (a->made < b->made) - (a->made > b->made);
-}
-
-static void stamp_of(time_t when, char stamp[STAMP_SIZE])
-{
-	struct tm local;
-
-	strftime(stamp, STAMP_SIZE, STAMP ".db", localtime_r(&when, &local));
-}
-
-/* A new copy has the time in its name as its modification time. One that has been changed since is
- * somebody's cluster. The changes of a killed cluster can be in the log alone. */
-static bool is_unchanged_copy(const char *path, struct stat *st)
-{
-	char stamp[STAMP_SIZE], log[PATH_MAX + NAME_MAX + 8];
-	struct stat logged;
-
-	if (stat(path, st) < 0)
-		return false;
-	stamp_of(st->st_mtime, stamp);
-	snprintf(log, sizeof(log), "%s-wal", path);
-	return ends_in(path, stamp) && !st->st_mtim.tv_nsec &&
-	       (stat(log, &logged) < 0 || !logged.st_size);
-}
-
-/* A copy that a cluster runs on stays. */
-static void remove_copy(const char *path)
-{
-	const int fd = open(path, O_RDONLY | O_CLOEXEC);
-
-	if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0 && remove_logs(path))
-		unlink(path);
-	if (fd >= 0)
-		close(fd);
-}
-
-static void remove_oldest(const char *folder, const char *newest)
-{
-	struct dirent **files = NULL;
-	const int found = scandir(folder, &files, NULL, NULL);
-	struct copy *copies = checked_calloc(found > 0 ? (size_t)found : 1, sizeof(*copies));
-	size_t n = 0;
-
-	for (int i = 0; i < found; i++) {
-		char path[PATH_MAX + NAME_MAX + 2];
-		struct stat st;
-
-		snprintf(path, sizeof(path), "%s/%s", folder, files[i]->d_name);
-		if (strcmp(path, newest) != 0 && is_unchanged_copy(path, &st))
-			copies[n++] = (struct copy){ checked_strdup(path), st.st_mtime };
-		free(files[i]);
-	}
-	qsort(copies, n, sizeof(*copies), newest_first);
-	for (size_t i = 0; i < n; i++) {
-		if (i + 1 >= SIM_KEPT_COPIES)
-			remove_copy(copies[i].path);
-		free((void *)copies[i].path);
-	}
-	free(copies);
-	free((void *)files);
-}
-
-static int keep_in(const char *folder, const char *cluster, const struct image *image,
-		   const char *reason, FILE *out, struct sim_error *err)
-{
-	char path[PATH_MAX], stamp[STAMP_SIZE];
-	time_t now = time(NULL) - 1;
-
-	if (!*folder)
-		return sim_fail(err, SIM_USAGE, "neither XDG_STATE_HOME nor HOME is set");
-	if (sim_output_private_folder(folder, err) < 0)
-		return -1;
-	do {
-		stamp_of(++now, stamp);
-		snprintf(path, sizeof(path), "%.3900s/%.64s-%s", folder, cluster, stamp);
-	} while (access(path, F_OK) == 0);
-	if (write_image(image, path, NULL, err) < 0)
-		return -1;
-	utimensat(AT_FDCWD, path, (struct timespec[]){ { now, 0 }, { now, 0 } }, 0);
-	remove_oldest(folder, path);
-	fprintf(out,
-		"%s. To start it again:\n    rehome up %s\n"
-		"Only the last %d unchanged copies are kept; move the file to keep it for good.\n",
-		reason, SHELL_WORD(path), SIM_KEPT_COPIES);
-	check_applications(image, path, out);
-	return 0;
-}
-
-int sim_keep(const char *dir, const char *folder, const char *reason, FILE *out,
-	     struct sim_error *err)
-{
-	const char *cluster = strrchr(dir, '/') + 1;
-	struct image image = { 0 };
-	char usual[PATH_MAX], beside[PATH_MAX];
-	int result = 0;
-
-	sim_keep_folder(usual);
-	folder = folder ? folder : usual;
-	if (take_image(dir, &image, err) < 0) {
-		fprintf(out, "warning: the changes cannot be kept: %s\n", err->text);
-	} else if (!is_saved(dir, &image) &&
-		   keep_in(folder, cluster, &image, reason, out, err) < 0) {
-		fprintf(out, "warning: %s\n", err->text);
-		snprintf(beside, sizeof(beside), "%.*s.kept", (int)(cluster - dir), dir);
-		result = keep_in(beside, cluster, &image, reason, out, err);
-	}
-	db_close(&image.db);
-	return result;
-}
-
-struct rescue {
-	const char *cluster, *folder;
-	bool discard;
-	int found;
-};
-
-static bool rescue(void *arg, const char *dir)
-{
-	struct rescue *r = arg;
-	const char *name = strrchr(dir, '/') + 1;
-	struct sim_error err;
-	char reason[120];
-
-	if (r->cluster && strcmp(name, r->cluster) != 0)
-		return false;
-	snprintf(reason, sizeof(reason), "Cluster %.40s was killed, and had unsaved changes", name);
-	if (r->discard || sim_keep(dir, r->folder, reason, stderr, &err) == 0)
-		return ++r->found;
-	fprintf(stderr, "warning: %s; the changes remain in %s\n", err.text, dir);
-	return false;
-}
-
-int sim_keep_killed(const char *cluster, const char *folder, bool discard)
-{
-	struct rescue r = { cluster, folder, discard, 0 };
-
-	sim_run_dir_sweep(rescue, &r);
-	return r.found;
 }
