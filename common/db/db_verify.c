@@ -347,6 +347,9 @@ int db_check_pages(struct db *db, struct db_error *err)
 	if (!q.rc && result && *result == '*')
 		q.rc = db_error_set(err, DB_ECORRUPT,
 				    "The database is damaged; restore it from a backup.");
+	/* All cells are known to be sound. A mapped page would be checked again at every visit. */
+	if (!q.rc && result && !strcmp(result, "ok"))
+		db_query_run(&q, "PRAGMA cell_size_check = 0");
 	sqlite3_free(result);
 	return q.rc;
 }

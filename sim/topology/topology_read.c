@@ -254,8 +254,9 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		     struct sim_error *err)
 {
 	struct sim_reading r = { .err = err };
-	struct db_error e = { 0 };
+	struct db_error e = { 0 }, damage = { 0 };
 	struct sim_gate *gate;
+	bool damaged;
 	char folder[PATH_MAX];
 	int result = 0;
 
@@ -263,6 +264,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 	if (mode == DB_READ_ONLY ? db_open_snapshot(&r.db, path, &e)
 				 : db_open(&r.db, path, mode, &e))
 		return sim_fail_db(err, NULL, &e);
+	/* `rehome up` relies on this check. It comes first because it makes the reads faster. */
+	damaged = mode == DB_READ_WRITE && db_check_pages(r.db, &damage);
 	db_map(r.db, true);
 	r.t = sim_topology_new();
 	r.t->path = kept(&r, path);
@@ -292,6 +295,8 @@ static int read_file(struct sim_topology **topology, const char *path, enum db_m
 		result = sim_reading_trunks(&r);
 	if (result == 0 && db_each_parameter(r.db, read_parameter, &r, &e))
 		result = sim_reading_failed(&r, &e);
+	if (result == 0 && damaged)
+		result = sim_fail_db(err, path, &damage);
 	for (size_t i = 0; i < r.t->parameters_n; i++)
 		sim_topology_apply(r.t, &r.t->parameters[i]);
 	db_close(&r.db);

@@ -110,7 +110,7 @@ int sim_document_open(struct sim_document **document, const char *dir, const cha
 	snprintf(d->link, sizeof(d->link), "%s/" SDL_DATABASE_FILE, dir);
 	if (symlink(file, d->link) < 0)
 		return sim_fail(err, SIM_UNKNOWN, "%s: %s", d->link, strerror(errno));
-	if (db_open(db, d->link, DB_READ_WRITE, &e) < 0 || db_check_pages(*db, &e) < 0)
+	if (db_open(db, d->link, DB_READ_WRITE, &e) < 0)
 		return sim_fail_db(err, file, &e);
 	/* The first read opens the log, which must happen while the file has its name. */
 	if (sqlite3_open_v2(file, &d->sq, SQLITE_OPEN_READWRITE, NULL) ||

@@ -476,6 +476,32 @@ START_TEST(calls_go_on_while_the_database_is_locked_and_who_writes_is_told)
 }
 END_TEST
 
+START_TEST(up_refuses_a_damaged_page_that_it_would_not_read)
+{
+	sqlite3_stmt *root;
+	sqlite3 *sq;
+	off_t at;
+	int fd;
+
+	database();
+	ck_assert_int_eq(sqlite3_open(file, &sq), 0);
+	ck_assert_int_eq(sqlite3_exec(sq, "CREATE TABLE notes(text)", NULL, NULL, NULL), 0);
+	sqlite3_prepare_v2(sq,
+			   "SELECT (rootpage - 1) * page_size FROM sqlite_schema, pragma_page_size"
+			   " WHERE name = 'notes'",
+			   -1, &root, NULL);
+	ck_assert_int_eq(sqlite3_step(root), SQLITE_ROW);
+	at = sqlite3_column_int64(root, 0);
+	sqlite3_finalize(root);
+	sqlite3_close(sq);
+	fd = open(file, O_WRONLY | O_CLOEXEC);
+	ck_assert_int_eq(pwrite(fd, "noise", 5, at), 5);
+	close(fd);
+	ck_assert_int_eq(rehome_run("up %s", file), 1);
+	rehome_says("t.db: The database is damaged; restore it from a backup.");
+}
+END_TEST
+
 START_TEST(calls_go_on_while_the_database_is_damaged_and_up_refuses_it_afterwards)
 {
 	const char noise[4096] = "noise noise noise noise noise noise noise";
@@ -558,6 +584,7 @@ int main(int argc, char **argv)
 		CASE(a_locked_database_is_named_as_such_and_readers_go_on),
 		CASE(a_read_only_database_is_shown_and_not_changed),
 		CASE(a_damaged_database_is_named_as_such),
+		CASE(up_refuses_a_damaged_page_that_it_would_not_read),
 		CASE(chk_05_usr_04_on_a_running_cluster_programs_are_told_at_once),
 		CASE(the_verbs_that_do_the_same_warn_as_admin_does),
 		CASE(a_cluster_runs_on_a_database_and_leaves_what_was_changed),
