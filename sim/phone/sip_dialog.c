@@ -417,6 +417,8 @@ static uint32_t obey(struct sdl_process *self, const SipRefer *refer)
 		call->try_again = false;
 		return 202;
 	case SIP_REFER_KIND__SIP_REFER_RESUME:
+		if (phone->off_hook)
+			sim_sip_stop_dialling(self);
 		if (call->state == SIP_HELD)
 			call->state = SIP_CONNECTED;
 		call->done = call->state == SIP_RESUMING;

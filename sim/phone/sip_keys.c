@@ -193,8 +193,11 @@ static uint32_t press_on(const struct press *p, bool (*is)(const struct sip_call
 	return CTIERR_SUCCESS;
 }
 
+/* Like answering, resuming abandons a number that is being dialed. */
 static uint32_t press_resume(const struct press *p)
 {
+	if (p->phone->off_hook && (call_that(p, held) || p->phone->remote_hold))
+		sim_sip_stop_dialling(p->self);
 	if (call_that(p, held) || !p->phone->remote_hold)
 		return press_on(p, held, sim_sip_resume, "no call is held");
 	send_key(p, STATION_SOFT_KEY__Resume, NULL);
