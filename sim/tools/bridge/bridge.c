@@ -263,7 +263,7 @@ int sim_bridge_command(struct sim_command *command, struct sim_error *err)
 				     sim_command_value(command, "ctimanager"), err);
 	cluster = result < 0 ? -1 : sim_run_dir_cluster(dir, err);
 	snprintf(db, sizeof(db), "%s/cluster.db", dir);
-	if (cluster > 0 && sim_topology_read(&topology, db, err) == 0) {
+	if (cluster > 0 && sim_topology_read_only(&topology, db, err) == 0) {
 		if (path) {
 			in->fd = wait_for_client(path, err);
 			b.out = in->fd < 0 ? NULL : fdopen(in->fd, "w");

@@ -142,7 +142,7 @@ int sim_events_command(struct sim_command *command, struct sim_error *err)
 				"there is no application '%s'; 'rehome applications' lists them",
 				name);
 	snprintf(path, sizeof(path), "%s/cluster.db", f.dir);
-	if (sim_topology_read(&topology, path, err) < 0)
+	if (sim_topology_read_only(&topology, path, err) < 0)
 		return -1;
 	snprintf(f.prefix, sizeof(f.prefix), "%s-%d.", name, SDL_APP_CTI);
 	sim_record_dir_incomplete(f.dir, stderr);
