@@ -102,6 +102,9 @@ static void on_provider_answer(struct sim_app *app, const struct cti_event *e)
 {
 	struct app_device *device, *next;
 
+	/* The refusal of an earlier login says nothing about the one that replaced it. */
+	if (e->result && app->provider_number && e->provider != app->provider_number)
+		return;
 	app->provider_opening = false;
 	app->provider_open = e->result == CTIERR_SUCCESS;
 	HASH_ITER (hh, app->book.devices, device, next) {
