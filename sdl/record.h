@@ -42,6 +42,7 @@ enum sdl_record_kind {
 	SDL_REC_FAULT = 19,	/* the harness struck; payload: the verb line */
 	SDL_REC_END = 20,	/* orderly end; number: exit status */
 	SDL_REC_OFFER = 21,	/* SIP offer/answer transition; number: its row; payload: text */
+	SDL_REC_CALL = 22,	/* a decision about a call; number: SIG_CallNote; payload: that */
 };
 
 /* Entries are 8-byte aligned; len is the whole length with header and padding. */

@@ -248,6 +248,8 @@ const char *sdl_label(struct sdl_process *self, const char *text);
 /* A decision, in words, for the trace (AppInfo). */
 void sdl_info(struct sdl_process *self, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
+/* Records a decision about a call: a CallNote, which is borrowed. */
+void sdl_note_call(struct sdl_process *self, const void *note);
 /* Records a SIP offer/answer transition, for detailed traces and for coverage. */
 void sdl_note_offer(struct sdl_process *self, uint16_t row, const char *text);
 /* An alarm, with those of its parameters that are known; borrowed. */

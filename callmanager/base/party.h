@@ -6,7 +6,7 @@
 #ifndef CALLMANAGER_PARTY_H
 #define CALLMANAGER_PARTY_H
 
-#include "callmanager/base/process.h"
+#include "callmanager/base/note.h"
 #include "common/db/db.h"
 
 /* The number that the parties of a conference see. */

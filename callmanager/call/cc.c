@@ -39,9 +39,9 @@ struct cc {
  * time, and by a second's worth of calls with each start, however soon it follows. A CallManager
  * makes far fewer legs in a second than this, and the numbers last for days.
  *
- * TAPI keeps only 22 bits of an identifier and JTAPI 24, so a power of two would repeat the same
- * IDs after a restart every 512 or 2048 seconds. With this value, two bases within an hour differ
- * by at least 900 in 22 bits and 3600 in 24, and none are equal for 48 days. */
+ * A node's range (cm_call_id) has 19 bits, so a power of two would repeat the same IDs after a restart
+ * every 64 seconds. With this value, two bases within ten minutes differ by at least 467 there, and
+ * none are equal for six days. */
 #define CI_PER_SECOND 8271
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -55,7 +55,8 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	return sdl_state(self);
 }
 
-bool cm_throttle_call(struct sdl_process *self)
+bool cm_throttle_call(struct sdl_process *self, uint64_t gci, const char *device,
+		      const char *calling)
 {
 	struct cm_context *context = cm_context(self);
 
@@ -64,6 +65,7 @@ bool cm_throttle_call(struct sdl_process *self)
 	context->calls_throttled++;
 	sdl_count(self, COUNTER_CALLS_REJECTED_DUE_TO_THROTTLING, 1);
 	sdl_info(self, "Code Yellow: the new call is refused");
+	CM_NOTE(self, gci, CODE_YELLOW, .device = (char *)device, .number = (char *)calling);
 	return true;
 }
 

@@ -63,7 +63,7 @@ static void stop(struct sdl_process *self)
 {
 	struct hunt_list_cdrc *h = sdl_data(self);
 
-	if (h->call) {
+	if (h->call && !h->call->setup->trial) {
 		const char *list = h->call->pilot->hunt_list;
 
 		--*sdl_tally(self, "Cisco Hunt Lists", list, "CallsInProgress");
@@ -95,6 +95,15 @@ static CcScope scope_of(char **css)
 	return scope;
 }
 
+static void note_over(struct sdl_process *self, NoteForward forward, char *to)
+{
+	struct hunt_list_cdrc *h = sdl_data(self);
+
+	CM_NOTE(self, shared_line_gci(&h->line), HUNT_OVER, .number = h->pilot.number,
+		.pattern = h->pilot.dn, .partition = h->pilot.partition, .forward = forward,
+		.to = to);
+}
+
 /* No member has had the call, so the caller is still waiting for a response to its setup. */
 static int reject(struct sdl_process *self)
 {
@@ -110,8 +119,11 @@ static int reject(struct sdl_process *self)
 		rej.cause = CAUSE_CALL_NOANSWERFROMUSER;
 	else if (h->overall == HUNT_OUTCOME__HUNT_BUSY)
 		rej.cause = CAUSE_CALL_USERBUSY;
-	if (!h->out_of_service)
+	if (!h->out_of_service) {
 		rej.forward = unanswered ? pilot->cfna : pilot->cfb;
+		note_over(self, unanswered ? FORWARD(HUNT_NO_ANSWER) : FORWARD(HUNT_BUSY),
+			  rej.forward);
+	}
 	rej.has_reason = rej.forward != NULL;
 	rej.reason = unanswered ? FEATURE_REASON__FORWARDNOANSWER : FEATURE_REASON__FORWARDBUSY;
 	rej.scope = rej.forward ? &scope : NULL;
@@ -131,6 +143,7 @@ static int give_up(struct sdl_process *self)
 	h->over = true;
 	if (sdl_state(self) == OFFERING)
 		return reject(self);
+	note_over(self, FORWARD(HUNT_NO_ANSWER), h->call->pilot->cfna);
 	if (!h->call->pilot->cfna)
 		return shared_line_release_caller(self, CAUSE_CALL_NOANSWERFROMUSER);
 	req.destination = h->call->pilot->cfna;
@@ -159,6 +172,13 @@ static void ask(struct sdl_process *self)
 		    sdl_link_up(self, (uint8_t)pilot->node[i], SDL_APP_CALLMANAGER))
 			h->asked = (uint8_t)pilot->node[i];
 	if (!h->asked) {
+		CallNote why = { .kind = h->refused ? NOTED(HUNT_LIST_DISABLED)
+						    : NOTED(HUNT_LIST_DOWN),
+				 .group = pilot->hunt_list };
+
+		for (size_t i = 0; i < pilot->n_node && !h->refused; i++)
+			why.nodes |= cm_node_bit(pilot->node[i]);
+		cm_note(self, shared_line_gci(&h->line), &why);
 		sdl_info(self, "hunt list %s is out of service", pilot->hunt_list);
 		h->out_of_service = h->over = true;
 		return;
@@ -169,6 +189,9 @@ static void ask(struct sdl_process *self)
 	req.cursor = h->cursor;
 	req.last = h->last;
 	req.overall = h->overall;
+	req.has_gci = true;
+	req.gci = shared_line_gci(&h->line);
+	req.has_trial = req.trial = h->line.setup->trial;
 	sdl_send(self, cm_singleton(h->asked, CM_HUNT_LIST_CONTROL), SIG_CcHuntNextReq, &req);
 }
 
@@ -206,20 +229,22 @@ static int next_step(struct sdl_process *self)
 struct offer {
 	struct sdl_process *self;
 	CcSetup setup;
+	uint32_t devices;
 };
 
 static void offer_to_device(void *arg, const struct cm_registration *is)
 {
 	struct offer *o = arg;
 
+	o->devices++;
 	shared_line_offer(o->self, &o->setup, is->node, is->device);
 }
 
-static void offer_to_member(struct sdl_process *self, const char *member, bool idle_only)
+static void offer_to_member(struct sdl_process *self, const char *member, const CcHuntStep *step)
 {
 	struct hunt_list_cdrc *h = sdl_data(self);
 	const CcTransfer *transferred = h->line.now;
-	struct offer o = { self, *h->line.setup };
+	struct offer o = { self, *h->line.setup, 0 };
 	struct sdl_pid id = sdl_self(self);
 	char dn[CM_MEMBER_SIZE];
 
@@ -229,7 +254,7 @@ static void offer_to_member(struct sdl_process *self, const char *member, bool i
 	o.setup.partition = strchr(dn, '/');
 	if (o.setup.partition)
 		*o.setup.partition++ = '\0';
-	o.setup.has_idle_only = o.setup.idle_only = idle_only;
+	o.setup.has_idle_only = o.setup.idle_only = step->idle_only;
 	/* To the devices of a shared line, each attempt is a call of its own. */
 	id.app = (uint16_t)(0x8000 | ++h->members);
 	o.setup.pilot = h->pilot.pilot;
@@ -245,6 +270,8 @@ static void offer_to_member(struct sdl_process *self, const char *member, bool i
 	}
 	cm_registry_each_appearance(cm_context(self)->registry, dn, o.setup.partition,
 				    offer_to_device, &o);
+	CM_NOTE(self, o.setup.gci, MEMBER, .number = dn, .pattern = dn,
+		.partition = o.setup.partition, .group = step->line_group, .value = o.devices);
 }
 
 /* ---- handlers ------------------------------------------------------------------------------- */
@@ -274,7 +301,8 @@ static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
 	h->line.caller = sig->from;
 	h->line.setup = msg_clone(&setup);
 	sdl_label(self, init->pilot->hunt_list);
-	++*sdl_tally(self, "Cisco Hunt Lists", init->pilot->hunt_list, "CallsInProgress");
+	if (!setup.trial)
+		++*sdl_tally(self, "Cisco Hunt Lists", init->pilot->hunt_list, "CallsInProgress");
 	sdl_timer_start(self, SIG_MaxHuntTimer,
 			scaled_ns(self, max_s ? max_s : MAX_HUNT_DEFAULT_S));
 	return next_step(self);
@@ -299,7 +327,7 @@ static int on_step(struct sdl_process *self, const struct sdl_signal *sig)
 	h->cursor = msg_clone(step->cursor);
 	h->last = HUNT_OUTCOME__HUNT_NOT_AVAILABLE;
 	for (size_t i = 0; i < step->n_member; i++)
-		offer_to_member(self, step->member[i], step->idle_only);
+		offer_to_member(self, step->member[i], step);
 	if (shared_line_none_left(&h->line))
 		return next_step(self);
 	sdl_timer_start(self, SIG_RnaReversionTimer, scaled_ns(self, step->rna_timeout_s));
@@ -315,6 +343,7 @@ static int on_rna_timeout(struct sdl_process *self, const struct sdl_signal *sig
 	if (h->asked || sdl_timer_running(self, SIG_RnaReversionTimer))
 		return sdl_state(self);
 	note(h, HUNT_OUTCOME__HUNT_NO_ANSWER);
+	CM_NOTE(self, shared_line_gci(&h->line), RNA_TIMEOUT, .group = h->call->pilot->hunt_list);
 	if (sdl_mutant(self, MUTANT_HUNT_RINGS_ON))
 		return sdl_state(self);
 	shared_line_withdraw(self);
@@ -323,8 +352,11 @@ static int on_rna_timeout(struct sdl_process *self, const struct sdl_signal *sig
 
 static int on_max_hunt(struct sdl_process *self, const struct sdl_signal *sig)
 {
+	struct hunt_list_cdrc *h = sdl_data(self);
+
 	(void)sig;
-	note(sdl_data(self), HUNT_OUTCOME__HUNT_NO_ANSWER);
+	note(h, HUNT_OUTCOME__HUNT_NO_ANSWER);
+	CM_NOTE(self, shared_line_gci(&h->line), MAX_HUNT, .group = h->call->pilot->hunt_list);
 	shared_line_withdraw(self);
 	return give_up(self);
 }

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "callmanager/base/note.h"
 #include "common/base/roster.h"
 #include "common/db/db_hunt.h"
 
@@ -168,7 +169,7 @@ static char **next_member(const struct hunt_list_control *c, const LineGroupConf
 }
 
 /* Puts the group's next members into the response and the cursor. False if none is left. */
-static bool choose(struct sdl_process *self, const LineGroupConfig *g, CcHuntStep *step)
+static bool choose(struct sdl_process *self, const LineGroupConfig *g, bool trial, CcHuntStep *step)
 {
 	CcHuntCursor *at = step->cursor;
 
@@ -186,6 +187,9 @@ static bool choose(struct sdl_process *self, const LineGroupConfig *g, CcHuntSte
 	at->tried[at->n_tried++] = step->member[0];
 	step->rna_timeout_s = g->rna_timeout_s;
 	step->idle_only = g->algorithm == DB_LONGEST_IDLE;
+	step->line_group = g->name;
+	if (trial)
+		return true;
 	/* The turn is taken now, so that simultaneous calls go to different members. */
 	if (g->algorithm == DB_CIRCULAR)
 		record_use(self, g->name, step->member[0]);
@@ -219,7 +223,7 @@ static bool stays_in_group(const LineGroupConfig *g, CcHuntCursor *at, HuntOutco
 }
 
 /* False if hunting is over. As in CUCM, a line group without members ends it. */
-static bool advance(struct sdl_process *self, const HuntListConfig *list, HuntOutcome outcome,
+static bool advance(struct sdl_process *self, const HuntListConfig *list, const CcHuntNext *req,
 		    CcHuntStep *step)
 {
 	CcHuntCursor *at = step->cursor;
@@ -228,17 +232,31 @@ static bool advance(struct sdl_process *self, const HuntListConfig *list, HuntOu
 		const LineGroupConfig *g = cm_hunt_plan_group(cm_context(self)->hunt_plan,
 							      list->line_group[at->group]);
 		uint32_t option;
+		bool ends, skips;
 
-		if (!g || !g->n_member)
+		if (!g || !g->n_member) {
+			CM_NOTE(self, req->gci, NO_MEMBERS, .group = list->line_group[at->group]);
 			return false;
-		if ((!at->n_tried || stays_in_group(g, at, outcome)) && choose(self, g, step))
+		}
+		if ((!at->n_tried || stays_in_group(g, at, req->last)) &&
+		    choose(self, g, req->trial, step))
 			return true;
 		option = option_for(g, at->outcome);
-		if (option == DB_HUNT_THIS_GROUP || option == DB_HUNT_STOP)
+		ends = option == DB_HUNT_THIS_GROUP || option == DB_HUNT_STOP;
+		skips = g->algorithm != DB_BROADCAST && at->n_tried < g->n_member;
+		/* The option matters only if it leaves somebody out. */
+		if (skips || (ends && at->group + 1 < list->n_line_group))
+			CM_NOTE(self, req->gci, HUNT_OPTION, .group = g->name, .value = option,
+				.cause = at->outcome);
+		else if (at->group + 1 == list->n_line_group)
+			CM_NOTE(self, req->gci, HUNT_EXHAUSTED, .group = list->name);
+		if (ends)
 			return false;
 		at->n_tried = 0;
 		at->outcome = HUNT_OUTCOME__HUNT_NOT_AVAILABLE;
 	}
+	if (!list->n_line_group)
+		CM_NOTE(self, req->gci, HUNT_EXHAUSTED, .group = list->name);
 	return false;
 }
 
@@ -275,7 +293,7 @@ static int on_next(struct sdl_process *self, const struct sdl_signal *sig)
 	at.tried = tried;
 	step.cursor = &at;
 	step.in_service = list != NULL;
-	if (list && !advance(self, list, req->last, &step))
+	if (list && !advance(self, list, req, &step) && !req->trial)
 		raise_exhausted(self, list->name, req->overall);
 	sdl_send(self, sig->from, SIG_CcHuntNextRes, &step);
 	return READY;

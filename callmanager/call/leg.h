@@ -146,6 +146,7 @@ struct leg {
 	bool awaits_take;      /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
 	bool taken;	       /* it ends because another device of the line continues the call */
 	bool passed_over;      /* it ends because its hunt list moves on */
+	bool trial;	       /* it has no device; see CcTestCall */
 };
 
 static inline void leg_text(char to[CM_DN_SIZE], const char *from)
@@ -220,6 +221,10 @@ void leg_answer_redirect(struct sdl_process *self, uint32_t result);
 void leg_answer_unpark(struct sdl_process *self, uint32_t result);
 
 /* ---- the end --------------------------------------------------------------------------------- */
+/* Logs a note about this leg's line and device. */
+void leg_note(struct sdl_process *self, CallNote *note);
+/* Logs the reason, and clears the leg. */
+int leg_end(struct sdl_process *self, NoteKind why, uint32_t cause);
 /* Over: tells the peer (if any), the device and the line. */
 int leg_clear(struct sdl_process *self, uint32_t cause);
 /* Over, and told so: ends when the last answers are there. */
@@ -229,8 +234,7 @@ int leg_finish(struct sdl_process *self);
 int leg_fail(struct sdl_process *self, uint32_t cause);
 
 /* Onwards to where the line's configuration says, or else the caller is told. */
-int leg_forward(struct sdl_process *self, struct cm_forward forward, FeatureReason reason,
-		uint32_t cause);
+int leg_forward(struct sdl_process *self, NoteKind why, struct cm_forward forward, uint32_t cause);
 sdl_handler leg_on_released, leg_on_disconnect, leg_on_peer_lost, leg_on_link_down,
 	leg_on_stream_lost, leg_on_device_lost, leg_on_app_lost, leg_on_late_answer, leg_on_closed,
 	leg_on_device_release;
@@ -345,7 +349,9 @@ sdl_handler leg_on_pickup, leg_on_pickup_refused;
 /* ---- digits ---------------------------------------------------------------------------------- */
 /* Of a number, by keys or by an application; in a connected call, for the other side to hear. */
 sdl_handler leg_on_digits, leg_on_no_digits, leg_on_digits_complete, leg_on_dial, leg_on_play_dtmf,
-	leg_on_dtmf;
+	leg_on_dtmf, leg_on_trial;
+/* The digits cannot be a number. Returns the next state. */
+int leg_invalid_number(struct sdl_process *self, const char *digits);
 
 /* ---- consult calls --------------------------------------------------------------------------- */
 /* This leg ends, and with it the consulting; lost: a node or device was (CAL-03). */

@@ -130,8 +130,9 @@ int leg_on_not_accepted(struct sdl_process *self, const struct sdl_signal *sig)
 	if (leg->is->outside)
 		return await_phone(self);
 	leg->alone = true;
-	return leg_forward(self, cm_forward_unregistered(leg->is->line, leg->is->kind),
-			   FEATURE_REASON__FORWARDNOANSWER, CAUSE_CALL_DESTINATIONOUTOFORDER);
+	return leg_forward(self, NOTED(NOT_ACCEPTED),
+			   cm_forward_unregistered(leg->is->line, leg->is->kind),
+			   CAUSE_CALL_DESTINATIONOUTOFORDER);
 }
 
 int leg_on_not_answered(struct sdl_process *self, const struct sdl_signal *sig)
@@ -139,6 +140,6 @@ int leg_on_not_answered(struct sdl_process *self, const struct sdl_signal *sig)
 	struct leg *leg = sdl_data(self);
 
 	(void)sig;
-	return leg_forward(self, cm_forward_no_answer(leg->is->line),
-			   FEATURE_REASON__FORWARDNOANSWER, CAUSE_CALL_NOANSWERFROMUSER);
+	return leg_forward(self, NOTED(NO_ANSWER), cm_forward_no_answer(leg->is->line),
+			   CAUSE_CALL_NOANSWERFROMUSER);
 }

@@ -174,7 +174,7 @@ int leg_on_consult_end(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	consult_free(leg);
 	if (end->has_lost && !sdl_mutant(self, MUTANT_CONSULT_OUTLIVES_NODE))
-		return leg_clear(self, end->lost);
+		return leg_end(self, NOTED(CONSULT_LOST), end->lost);
 	leg_tell_consulting(self);
 	return sdl_state(self);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "callmanager/call/throttle.h"
 #include "callmanager/route/park_numbers.h"
 #include "callmanager/route/registry.h"
 
@@ -31,6 +32,13 @@ static bool ends_with_terminator(struct sdl_process *self)
 	       !cm_park_numbers_node(park, &caller, leg->digits, NULL);
 }
 
+int leg_invalid_number(struct sdl_process *self, const char *digits)
+{
+	leg_note(self,
+		 &(CallNote){ .kind = *digits ? NOTED(INVALID_NUMBER) : NOTED(NOTHING_DIALED) });
+	return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
+}
+
 /* Some more digits of the number, or with complete the last ones. */
 static int dial(struct sdl_process *self, const char *digits, bool complete)
 {
@@ -46,7 +54,7 @@ static int dial(struct sdl_process *self, const char *digits, bool complete)
 		complete = true;
 	}
 	if (have + more >= CM_DN_SIZE)
-		return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
+		return leg_invalid_number(self, digits);
 	memcpy(leg->digits + have, digits, more);
 	leg->digits[have + more] = '\0';
 	/* A SIP phone without dial rules leaves it to the CallManager whether # is a terminator. */
@@ -57,12 +65,24 @@ static int dial(struct sdl_process *self, const char *digits, bool complete)
 	}
 	if (complete && !leg_number_valid(leg->digits) &&
 	    (leg->digits[0] || hotline(self) == CM_HOTLINE_NONE))
-		return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
+		return leg_invalid_number(self, leg->digits);
 	cm_kept_party_set(&leg->called, leg->digits, NULL);
 	leg_analyse(self, complete);
 	if (complete)
 		return LEG_CALL_PROCEEDING;
 	return LEG_OVERLAP_SENDING | SDL_REENTER;
+}
+
+int leg_on_trial(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	struct leg *leg = sdl_data(self);
+	const CcTestCall *call = sig->msg;
+
+	leg->trial = leg->outgoing = true;
+	leg->gci = (uint64_t)sdl_self(self).node << 32 | leg->ci;
+	if (cm_context(self)->code_yellow)
+		return leg_end(self, NOTED(CODE_YELLOW), CM_THROTTLED_CAUSE);
+	return dial(self, call->called, call->complete);
 }
 
 int leg_dial_tone(struct sdl_process *self)
@@ -90,7 +110,7 @@ int leg_on_no_digits(struct sdl_process *self, const struct sdl_signal *sig)
 	(void)sig;
 	if (hotline(self) != CM_HOTLINE_NONE)
 		return dial(self, "", true);
-	return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
+	return leg_invalid_number(self, "");
 }
 
 int leg_on_digits_complete(struct sdl_process *self, const struct sdl_signal *sig)

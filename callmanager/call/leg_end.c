@@ -2,11 +2,32 @@
  * application; and when it does not (CAL-02..05, APF-03). */
 #include "callmanager/call/leg.h"
 
+void leg_note(struct sdl_process *self, CallNote *note)
+{
+	const struct leg *leg = sdl_data(self);
+
+	note->number = leg->is->line->dn;
+	note->partition = leg->is->line->partition;
+	note->device = leg->is->device;
+	note->device_kind = leg->is->kind;
+	cm_note(self, leg->gci, note);
+}
+
+int leg_end(struct sdl_process *self, NoteKind why, uint32_t cause)
+{
+	leg_note(self, &(CallNote){ .kind = why, .cause = cause });
+	return leg_clear(self, cause);
+}
+
 int leg_clear(struct sdl_process *self, uint32_t cause)
 {
 	struct leg *leg = sdl_data(self);
 	CcRelease rel = CC_RELEASE__INIT;
 
+	if (leg->trial) {
+		leg_note(self, CM_NOTE_OF(TRIAL_OVER, .cause = cause));
+		return SDL_STOP;
+	}
 	if (leg_is_trunk(leg)) { /* the end of its dialog stops the media */
 		leg->media.sending = false;
 		leg->media.rx = LEG_RX_CLOSED;
@@ -44,7 +65,7 @@ int leg_fail(struct sdl_process *self, uint32_t cause)
 	bool busy = cause == CAUSE_CALL_USERBUSY || cause == CAUSE_CALL_CALLREJECTED;
 
 	/* A SIP phone plays the tone by itself: its call is over (DEV-09..11). On hold nobody hears one. */
-	if (!leg_is_phone(leg) || !leg->outgoing || leg->stays_held ||
+	if (!leg_is_phone(leg) || !leg->outgoing || leg->stays_held || leg->trial ||
 	    (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE &&
 	     !sdl_mutant(self, MUTANT_SIP_REORDER_KEEPS_CALL)))
 		return leg_clear(self, cause);
@@ -54,15 +75,23 @@ int leg_fail(struct sdl_process *self, uint32_t cause)
 	return LEG_DISCONNECT_REQUEST;
 }
 
-int leg_forward(struct sdl_process *self, struct cm_forward forward, FeatureReason reason,
-		uint32_t cause)
+int leg_forward(struct sdl_process *self, NoteKind why, struct cm_forward forward, uint32_t cause)
 {
 	const struct leg *leg = sdl_data(self);
 
 	/* Until a member has answered, the hunt list decides where the call goes (HNT-08). */
-	if (!forward.to || (leg->hunted && leg->shared))
+	if (leg->hunted && leg->shared)
+		return leg_end(self, why, cause);
+	leg_note(self, &(CallNote){ .kind = why,
+				    .cause = cause,
+				    .forward = forward.kind,
+				    .to = (char *)forward.to });
+	if (!forward.to)
 		return leg_clear(self, cause);
-	return leg_redirect_in(self, &forward, reason);
+	return leg_redirect_in(self, &forward,
+			       forward.kind == FORWARD(BY_DEVICE) ? FEATURE_REASON__FORWARDALL
+			       : forward.kind == FORWARD(BUSY)	  ? FEATURE_REASON__FORWARDBUSY
+							       : FEATURE_REASON__FORWARDNOANSWER);
 }
 
 int leg_on_released(struct sdl_process *self, const struct sdl_signal *sig)
@@ -91,7 +120,8 @@ int leg_on_disconnect(struct sdl_process *self, const struct sdl_signal *sig)
 	bool offered = state == LEG_CALL_PRESENT || state == LEG_CALL_RECEIVED;
 
 	leg_answer(self, sig, CTIERR_SUCCESS);
-	return leg_clear(self, offered ? CAUSE_CALL_CALLREJECTED : CAUSE_CALL_NORMALCALLCLEARING);
+	return offered ? leg_end(self, NOTED(DECLINED), CAUSE_CALL_CALLREJECTED)
+		       : leg_end(self, NOTED(HUNG_UP), CAUSE_CALL_NORMALCALLCLEARING);
 }
 
 /* An outside phone that refuses a call is treated like a line that is busy, does not answer or is
@@ -102,34 +132,27 @@ int leg_on_device_release(struct sdl_process *self, const struct sdl_signal *sig
 	const CcDeviceRelease *req = sig->msg;
 	const LineConfig *line = leg->is->line;
 	const int state = sdl_state(self);
+	struct cm_forward forward = { .to = NULL };
 
 	if (state != LEG_CALL_PRESENT && state != LEG_CALL_RECEIVED)
-		return leg_clear(self, req->cause);
+		return leg_end(self, NOTED(RELEASED), req->cause);
 	if (req->route)
 		return leg_reroute(self, req);
 	leg->alone = true;
-	if (leg_number_valid(req->forward)) {
-		const struct cm_forward to = { .to = req->forward,
-					       .scope = cm_scope(line->css, line->n_css) };
-
-		return leg_forward(self, to, FEATURE_REASON__FORWARDALL, req->cause);
-	}
-	if (!leg_is_phone(leg))
-		return leg_clear(self, req->cause);
-	switch (req->cause) {
-	case CAUSE_CALL_USERBUSY:
-		return leg_forward(self, cm_forward_busy(line), FEATURE_REASON__FORWARDBUSY,
-				   req->cause);
-	case CAUSE_CALL_NOUSERRESPONDING:
-	case CAUSE_CALL_NOANSWERFROMUSER:
-		return leg_forward(self, cm_forward_no_answer(line),
-				   FEATURE_REASON__FORWARDNOANSWER, req->cause);
-	case CAUSE_CALL_DESTINATIONOUTOFORDER:
-		return leg_forward(self, cm_forward_unregistered(line, leg->is->kind),
-				   FEATURE_REASON__FORWARDNOANSWER, req->cause);
-	default:
-		return leg_clear(self, req->cause);
-	}
+	if (leg_number_valid(req->forward))
+		forward = (struct cm_forward){ .to = req->forward,
+					       .scope = cm_scope(line->css, line->n_css),
+					       .kind = FORWARD(BY_DEVICE) };
+	else if (!leg_is_phone(leg))
+		return leg_end(self, NOTED(RELEASED), req->cause);
+	else if (req->cause == CAUSE_CALL_USERBUSY)
+		forward = cm_forward_busy(line);
+	else if (req->cause == CAUSE_CALL_NOUSERRESPONDING ||
+		 req->cause == CAUSE_CALL_NOANSWERFROMUSER)
+		forward = cm_forward_no_answer(line);
+	else if (req->cause == CAUSE_CALL_DESTINATIONOUTOFORDER)
+		forward = cm_forward_unregistered(line, leg->is->kind);
+	return leg_forward(self, NOTED(RELEASED), forward, req->cause);
 }
 
 /* The stream goes on if it flows and nothing was under way; everything else ends (CAL-02, CAL-03).
@@ -146,6 +169,7 @@ static int lose_peer(struct sdl_process *self, uint32_t cause)
 	leg_answer_redirect(self, CTIERR_CLUSTER_LINK_FAILURE);
 	if (keep) {
 		sdl_info(self, "preserved");
+		leg_note(self, CM_NOTE_OF(PRESERVED, .cause = cause));
 		if (leg->is->kind == DEVICE_KIND__DEVICE_CONFERENCE_BRIDGE)
 			leg_use(self, LEG_USE__LEG_PRESERVED);
 		else if (!leg_is_trunk(leg) || !leg->is->outside)
@@ -172,6 +196,8 @@ int leg_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (sdl_mutant(self, MUTANT_LEG_LEAKED))
 		return sdl_state(self);
+	if (called_lost || leg->peer.node == status->node)
+		leg_note(self, CM_NOTE_OF(NODE_LOST, .nodes = cm_node_bit(status->node)));
 	if (called_lost) {
 		leg->target = 0;
 		leg_watch(self);
@@ -191,7 +217,7 @@ int leg_on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 int leg_on_stream_lost(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	(void)sig;
-	return leg_clear(self, CAUSE_CALL_NORMALCALLCLEARING);
+	return leg_end(self, NOTED(STREAM_LOST), CAUSE_CALL_NORMALCALLCLEARING);
 }
 
 /* The device's own streams end: the other side's user hears it, and hangs up. */
@@ -203,10 +229,11 @@ int leg_on_device_lost(struct sdl_process *self, const struct sdl_signal *sig)
 	/* The call never reached the phone, so it is one to an unregistered line (PHN-14). */
 	if (sdl_state(self) == LEG_CALL_RECEIVED && leg->cti == CTI_CALL_STATE__OFFERING) {
 		leg->alone = true;
-		return leg_forward(self, cm_forward_unregistered(leg->is->line, leg->is->kind),
-				   FEATURE_REASON__FORWARDNOANSWER,
+		return leg_forward(self, NOTED(DEVICE_LOST),
+				   cm_forward_unregistered(leg->is->line, leg->is->kind),
 				   CAUSE_CALL_DESTINATIONOUTOFORDER);
 	}
+	leg_note(self, CM_NOTE_OF(DEVICE_LOST, .cause = CAUSE_CALL_DESTINATIONOUTOFORDER));
 	if (sdl_state(self) == LEG_CONNECT_REQUEST) /* there is no stream to preserve yet */
 		return leg_clear(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
 	if (!sdl_pid_none(leg->peer))
@@ -226,13 +253,13 @@ int leg_on_app_lost(struct sdl_process *self, const struct sdl_signal *sig)
 
 	(void)sig;
 	if (!waiting)
-		return leg_clear(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
+		return leg_end(self, NOTED(APPLICATION_LOST), CAUSE_CALL_DESTINATIONOUTOFORDER);
 	leg->alone = true;
-	return leg_forward(self,
+	return leg_forward(self, NOTED(APPLICATION_LOST),
 			   sdl_mutant(self, MUTANT_CFNA_ON_APP_FAILURE)
 				   ? cm_forward_no_answer(leg->is->line)
 				   : cm_forward_on_failure(leg->is->line),
-			   FEATURE_REASON__FORWARDNOANSWER, CAUSE_CALL_DESTINATIONOUTOFORDER);
+			   CAUSE_CALL_DESTINATIONOUTOFORDER);
 }
 
 int leg_finish(struct sdl_process *self)

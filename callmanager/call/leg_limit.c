@@ -33,5 +33,6 @@ int leg_on_too_long(struct sdl_process *self, const struct sdl_signal *sig)
 						{ "DirNum", leg->is->line->dn },
 						{ "CallId", call } },
 		  3);
-	return leg_clear(self, CAUSE_CALL_NORMALCALLCLEARING);
+	return leg_end(self, held ? NOTED(HELD_TOO_LONG) : NOTED(TOO_LONG),
+		       CAUSE_CALL_NORMALCALLCLEARING);
 }

@@ -185,7 +185,7 @@ static int send_when_known(struct sdl_process *self)
 		return sdl_state(self);
 	if (rtp && !m->deferred) {
 		if (!cm_rtp_agree(&m->rtp, &m->peer_rtp))
-			return leg_clear(self, CAUSE_CALL_BEARERCAPNIMPL);
+			return leg_end(self, NOTED(NO_COMMON_CODEC), CAUSE_CALL_BEARERCAPNIMPL);
 		if (!m->adopted && awaits_mtp(self, m))
 			return sdl_state(self);
 		if (!leg->is->outside && !m->adopted)
@@ -223,7 +223,7 @@ int leg_on_media_open(struct sdl_process *self, const struct sdl_signal *sig)
 	if (m->rx != LEG_RX_OPENING || res->open != m->open)
 		return sdl_state(self);
 	if (!res->ok)
-		return leg_clear(self, CAUSE_CALL_RESOURCESNAVAIL);
+		return leg_end(self, NOTED(NO_MEDIA), CAUSE_CALL_RESOURCESNAVAIL);
 	m->deferred = res->deferred;
 	if (!m->deferred) {
 		sdl_timer_stop(self, SIG_MediaExchangeTimer);
@@ -301,7 +301,7 @@ int leg_on_media_timeout(struct sdl_process *self, const struct sdl_signal *sig)
 
 	(void)sig;
 	if (!leg->media.mtp_asked)
-		return leg_clear(self, CAUSE_CALL_RECOVERYONTIMEREXPIRY);
+		return leg_end(self, NOTED(NO_MEDIA), CAUSE_CALL_RECOVERYONTIMEREXPIRY);
 	sdl_info(self, "no MTP is available, so RFC 4733 digits cause no events");
 	++*sdl_tally(self, COUNTER_OF_CALLMANAGER, "", "MTPOutOfResources");
 	leg->media.mtp = MTP_NONE;

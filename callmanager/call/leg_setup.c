@@ -27,6 +27,7 @@ static void analyse(struct sdl_process *self, bool complete, const struct cm_sco
 	req.complete = complete;
 	req.has_external = req.external = leg_is_trunk(leg);
 	req.pool = leg->is->line->pool;
+	req.has_trial = req.trial = leg->trial;
 	req.scope = scope->n || scope->partition ? &msg : NULL;
 	req.calling = leg->presented[0] ? leg->presented : leg->is->line->dn;
 	sdl_send(self, sdl_local(self, CM_DA), SIG_DaReq, &req);
@@ -156,6 +157,7 @@ int leg_stay(struct sdl_process *self, uint32_t cause)
 	leg->reason = leg->undo->reason;
 	leg->hops = leg->undo->hops;
 	leg_forget_undo(leg);
+	leg_note(self, CM_NOTE_OF(NOT_SENT_ON, .cause = cause));
 	leg_redirect_res(self, cause);
 	return (int)leg->before;
 }
@@ -181,8 +183,11 @@ static int hop(struct sdl_process *self, const struct cm_forward *to, FeatureRea
 		cm_kept_party_set(&leg->original_called, from, line);
 	if (++leg->hops > CM_FORWARD_HOPS_MAX && !sdl_mutant(self, MUTANT_FORWARDED_FOR_EVER)) {
 		sdl_info(self, "forwarded too often, last to %s", to->to);
+		leg_note(self, CM_NOTE_OF(TOO_MANY_FORWARDS, .value = CM_FORWARD_HOPS_MAX));
 		return leg_not_routed(self, CAUSE_CALL_NOROUTETODDESTINATION);
 	}
+	CM_NOTE(self, leg->gci, SENT_ON, .number = (char *)from, .to = (char *)to->to,
+		.partition = line ? line->partition : NULL, .feature = reason);
 	leg->reason = reason;
 	cm_kept_party_set(&leg->last_redirecting, from, line);
 	leg_route_in(self, to->to, &to->scope);
@@ -229,9 +234,20 @@ static void fill_setup(struct leg *leg, CcSetup *setup, const DaRes *res, struct
 	setup->has_max_forwards = leg_is_trunk(leg);
 	setup->max_forwards =
 		leg->is->trunk_call ? leg->is->trunk_call->max_forwards : CM_MAX_FORWARDS;
+	setup->has_trial = setup->trial = leg->trial;
 	setup->has_hops = true;
 	setup->hops = leg->hops;
 	setup->has_consults = setup->consults = leg->setup_consults = leg_consults(leg);
+}
+
+static bool reaches(struct sdl_process *self, uint32_t node)
+{
+	const struct leg *leg = sdl_data(self);
+
+	if (node <= SRST_NODE_LAST && sdl_link_up(self, (uint8_t)node, SDL_APP_CALLMANAGER))
+		return true;
+	CM_NOTE(self, leg->gci, NODE_UNREACHABLE, .nodes = cm_node_bit(node));
+	return false;
 }
 
 static int set_up(struct sdl_process *self, const DaRes *res)
@@ -240,8 +256,7 @@ static int set_up(struct sdl_process *self, const DaRes *res)
 	CcSetup setup = CC_SETUP__INIT;
 	struct cm_party calling;
 
-	if (res->node > SRST_NODE_LAST ||
-	    !sdl_link_up(self, (uint8_t)res->node, SDL_APP_CALLMANAGER))
+	if (!reaches(self, res->node))
 		return leg_not_routed(self, CAUSE_CALL_TEMPORARYFAILURE);
 	leg->target = (uint8_t)res->node;
 	leg_watch(self);
@@ -310,6 +325,8 @@ int leg_on_da_res(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (leg->target || strcmp(res->digits, leg->digits) != 0)
 		return sdl_state(self); /* for digits to which others came meanwhile */
+	for (size_t i = 0; i < res->n_note; i++)
+		cm_note(self, leg->gci, res->note[i]);
 	if (res->called)
 		leg_text(leg->digits, res->called);
 	if (res->calling)
@@ -329,7 +346,10 @@ int leg_on_da_res(struct sdl_process *self, const struct sdl_signal *sig)
 	case DA_RESULT__DA_NONE:
 		return leg_not_routed(self, res->cause);
 	default:
-		return sdl_state(self);
+		if (!leg->trial)
+			return sdl_state(self);
+		CM_NOTE(self, leg->gci, AWAITS_DIGITS, .number = leg->digits);
+		return leg_on_digits_complete(self, sig);
 	}
 }
 
@@ -343,6 +363,8 @@ int leg_on_setup_rej(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	leg->target = 0;
 	leg_watch(self);
+	if (rej->would_take)
+		return leg_clear(self, 0);
 	if (leg->route)
 		return leg_try_trunk(self);
 	if (!rej->forward || leg->pickup)
@@ -441,8 +463,7 @@ static int to_line(struct sdl_process *self, const CcRedirect *req)
 	struct cm_party calling;
 	DaRes res = DA_RES__INIT;
 
-	if (picker->node > SRST_NODE_LAST ||
-	    !sdl_link_up(self, (uint8_t)picker->node, SDL_APP_CALLMANAGER))
+	if (!reaches(self, picker->node))
 		return leg_stay(self, CAUSE_CALL_TEMPORARYFAILURE);
 	leg_text(leg->digits, picker->dn);
 	leg->pickup = true;
@@ -503,6 +524,7 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	if (!req->route)
 		leg->hops = forwarded(req->reason) ? (uint8_t)(leg->hops + 1) : 0;
 	if (leg->hops > CM_FORWARD_HOPS_MAX) {
+		leg_note(self, CM_NOTE_OF(TOO_MANY_FORWARDS, .value = CM_FORWARD_HOPS_MAX));
 		leg_redirect_res(self, CAUSE_CALL_NOROUTETODDESTINATION);
 		return sdl_state(self);
 	}
@@ -510,6 +532,9 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	save_undo(leg, hops);
 	if (req->route)
 		return to_next_trunk(self, req);
+	CM_NOTE(self, leg->gci, SENT_ON, .number = req->from, .to = req->destination,
+		.partition = req->from_party ? req->from_party->partition : NULL,
+		.device = req->picker ? req->picker->device : NULL, .feature = req->reason);
 	leg->reason = req->reason;
 	if (req->calling)
 		leg_text(leg->presented, req->calling);

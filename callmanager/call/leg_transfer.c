@@ -235,6 +235,7 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far)
 {
 	struct leg *leg = sdl_data(self);
+	const uint64_t old_gci = leg->gci;
 	bool other_gci;
 
 	leg_media_stop(self);
@@ -243,6 +244,9 @@ static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand fa
 	leg->media.remote_hold = far == LEG_STAND__STAND_HELD;
 	leg_count_pair(self);
 	other_gci = note(leg, t);
+	if (!is_seat(leg))
+		leg_note(self, CM_NOTE_OF(JOINED, .to = t->number, .calling = t->from,
+					  .feature = t->reason, .old_gci = old_gci));
 	leg->peer_consults = leg->told_consults = false;
 	leg_tell_consulting(self);
 	forget(self);
@@ -354,7 +358,9 @@ int leg_on_released_transferring(struct sdl_process *self, const struct sdl_sign
 /* The peer's node, or that of the new one: a leg that transfers watches no other. */
 int leg_on_link_down_transferring(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	(void)sig;
+	const SdlLinkStatus *status = sig->msg;
+
+	leg_note(self, CM_NOTE_OF(NODE_LOST, .nodes = cm_node_bit(status->node)));
 	leg_end_consult(self, CAUSE_CALL_CALLMANAGER_FAILURE);
 	return leg_clear(self, CAUSE_CALL_CALLMANAGER_FAILURE);
 }

@@ -15,10 +15,12 @@ void leg_forget_route(struct leg *leg)
 
 static void report_exhausted(struct sdl_process *self, const CcRoute *route, uint32_t cause)
 {
+	const struct leg *leg = sdl_data(self);
 	const struct alarm_param params[] = { { "RouteListName", route->route_list },
 					      { "Reason", cause_name(CAUSE_CALL, (int)cause) } };
 
-	if (route->route_list && !srst_is_router(sdl_self(self).node))
+	CM_NOTE(self, leg->gci, ROUTE_EXHAUSTED, .group = route->route_list, .cause = cause);
+	if (route->route_list && !leg->trial && !srst_is_router(sdl_self(self).node))
 		sdl_alarm(self, ALARM_RouteListExhausted, params, params[1].value ? 2 : 1);
 }
 
@@ -30,11 +32,18 @@ static void drop_node(CcRouteStep *step)
 /* Returns the first node of the step that can be reached, or 0. */
 static uint8_t next_node(struct sdl_process *self, CcRouteStep *step)
 {
-	for (; step->n_node; drop_node(step))
+	const struct leg *leg = sdl_data(self);
+	uint64_t skipped = 0;
+
+	for (; step->n_node; drop_node(step)) {
 		if (step->node[0] <= SRST_NODE_LAST &&
 		    sdl_link_up(self, (uint8_t)step->node[0], SDL_APP_CALLMANAGER))
-			return (uint8_t)step->node[0];
-	return 0;
+			break;
+		skipped |= cm_node_bit(step->node[0]);
+	}
+	if (skipped)
+		CM_NOTE(self, leg->gci, NODE_UNREACHABLE, .device = step->trunk, .nodes = skipped);
+	return step->n_node ? (uint8_t)step->node[0] : 0;
 }
 
 uint32_t leg_offer_to_trunk(struct sdl_process *self)
@@ -64,7 +73,7 @@ int leg_try_trunk(struct sdl_process *self)
 	return cause ? leg_not_routed(self, cause) : sdl_state(self);
 }
 
-/* Another node may have listed the step's nodes, with itself first. */
+/* Moves the node to the front, if it runs the trunk. */
 static void prefer(CcRouteStep *step, uint32_t node)
 {
 	for (size_t i = 1; i < step->n_node; i++)
@@ -81,7 +90,8 @@ void leg_set_route(struct sdl_process *self, const CcRoute *route)
 	leg_forget_route(leg);
 	leg->route = msg_clone(route);
 	for (size_t i = 0; i < route->n_step; i++)
-		prefer(leg->route->step[i], sdl_self(self).node);
+		prefer(leg->route->step[i],
+		       route->step[i]->has_first ? route->step[i]->first : sdl_self(self).node);
 }
 
 int leg_reroute(struct sdl_process *self, const CcDeviceRelease *req)
@@ -89,6 +99,7 @@ int leg_reroute(struct sdl_process *self, const CcDeviceRelease *req)
 	struct leg *leg = sdl_data(self);
 	CcRedirect redirect = CC_REDIRECT__INIT;
 
+	leg_note(self, CM_NOTE_OF(RELEASED, .cause = req->cause));
 	if (!req->route->n_step) {
 		report_exhausted(self, req->route, req->cause);
 		return leg_clear(self, req->cause);

@@ -42,7 +42,7 @@ static sdl_handler on_init, on_off_hook, on_initiate, on_unpark, on_alert, on_co
 	on_nothing_to_complete, on_redirect_refused, on_not_incoming, on_blind_transfer;
 
 #define TO_RELEASE (TO(LEG_RELEASE_REQUEST))
-#define TO_FAILURE (TO(LEG_DISCONNECT_REQUEST) | TO_RELEASE)
+#define TO_FAILURE (TO(LEG_DISCONNECT_REQUEST) | TO_RELEASE | TO_STOP) /* a trial just stops */
 /* It was held here when its peer sent it on: it still is. */
 #define TO_CONNECTED (TO(LEG_ACTIVE10) | TO(LEG_HOLD))
 #define TO_BEFORE                                                                                  \
@@ -59,6 +59,8 @@ static const struct sdl_row rows[] = {
 	  TO(LEG_CALL_INITIATED) | TO(LEG_CALL_PROCEEDING) | TO_FAILURE },
 	{ LEG_NULL, SIG_CcConsultInit, leg_on_consult,
 	  TO(LEG_CALL_INITIATED) | TO(LEG_CALL_PROCEEDING) | TO_FAILURE },
+	{ LEG_NULL, SIG_CcTestCallReq, leg_on_trial,
+	  TO(LEG_OVERLAP_SENDING) | TO(LEG_CALL_PROCEEDING) | TO_FAILURE },
 	{ LEG_NULL, SIG_CcTransferReq, leg_on_join, TO(LEG_TRANSFERRING) },
 	{ LEG_NULL, SIG_CcTransferCancel, leg_on_dropped, TO_STOP },
 	{ LEG_NULL, SIG_CcConsultEndInd, leg_on_dropped, TO_STOP },
@@ -292,7 +294,7 @@ static int start(struct sdl_process *self)
 {
 	struct leg *leg = sdl_data(self);
 
-	leg->ci = cm_context(self)->ci_base + sdl_self(self).inst;
+	leg->ci = cm_call_id(self, sdl_self(self).inst);
 	leg->reason = FEATURE_REASON__NORMAL;
 	cc_line_call__init(&leg->line_call);
 	return LEG_NULL;
@@ -302,7 +304,7 @@ static void about(struct sdl_process *self, struct sdl_text *text)
 {
 	const struct leg *leg = sdl_data(self);
 
-	if (!leg->is)
+	if (!leg->is || leg->trial)
 		return;
 	sdl_text_put(text, "call %u|%u\ngci %u|%u\n", sdl_self(self).node, leg->ci,
 		     (unsigned)(leg->gci >> 32), (unsigned)leg->gci);
@@ -370,7 +372,7 @@ int leg_dial(struct sdl_process *self, const char *number)
 	cm_kept_party_set(&leg->called, number, NULL);
 	leg_tell(self, CTI_CALL_STATE__DIALING, 0);
 	if (!leg_number_valid(number))
-		return leg_fail(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
+		return leg_invalid_number(self, number);
 	leg_route(self, number, true);
 	return LEG_CALL_PROCEEDING;
 }
@@ -381,7 +383,8 @@ static int on_off_hook(struct sdl_process *self, const struct sdl_signal *sig)
 
 	(void)sig;
 	leg_begin_outgoing(self);
-	if (leg->is->kind == DEVICE_KIND__DEVICE_SCCP_PHONE && cm_throttle_call(self))
+	if (leg->is->kind == DEVICE_KIND__DEVICE_SCCP_PHONE &&
+	    cm_throttle_call(self, leg->gci, leg->is->device, leg->is->line->dn))
 		return leg_fail(self, CM_THROTTLED_CAUSE);
 	/* A SIP phone has already collected the number, which is empty for a hotline. */
 	if (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE || leg_is_trunk(leg))

@@ -19,7 +19,7 @@ static const struct sdl_state states[] = {
 
 static sdl_handler on_init, on_config, on_forward, on_path, on_setup, on_setup_closed, on_off_hook,
 	on_initiate, on_initiate_closed, on_consult, on_consult_closed, on_leg_use, on_close,
-	on_open, on_end;
+	on_open, on_end, on_trial;
 
 static const struct sdl_row rows[] = {
 	{ INITIAL, SIG_CcLineInit, on_init, TO(READY) },
@@ -40,6 +40,7 @@ static const struct sdl_row rows[] = {
 	{ CLOSED, SIG_CcConsultReq, on_consult_closed, 0 },
 	{ CLOSED, SIG_CcLineEndInd, on_end, TO_STOP },
 	{ SDL_ANY, SIG_CcLineInit, sdl_ignore, 0 },
+	{ SDL_ANY, SIG_CcTestCallReq, on_trial, 0 },
 	{ SDL_ANY, SIG_CcForwardInd, on_forward, 0 },
 	{ SDL_ANY, SIG_StationPathLost, on_path, 0 },
 	{ SDL_ANY, SIG_StationPathAck, on_path, 0 },
@@ -173,9 +174,9 @@ static bool own(const CcSetup *setup, const CcLineInit *is)
 	       !strcmp(setup->own_device, is->device);
 }
 
-static struct sdl_pid new_leg(struct sdl_process *self, const CcLineInit *is)
+static struct sdl_pid create_leg(struct sdl_process *self, const CcLineInit *is)
 {
-	struct line_control *line = sdl_data(self);
+	const struct line_control *line = sdl_data(self);
 	struct sdl_pid leg = sdl_create(self, &cm_line_cdpc);
 	CcLegInit init = CC_LEG_INIT__INIT;
 
@@ -186,8 +187,59 @@ static struct sdl_pid new_leg(struct sdl_process *self, const CcLineInit *is)
 	init.has_outside = init.outside = is->outside;
 	init.has_unreachable = init.unreachable = line->path_lost;
 	sdl_send(self, leg, SIG_CcLegInit, &init);
-	line->used[LEG_USE__LEG_ACTIVE]++;
 	return leg;
+}
+
+static struct sdl_pid new_leg(struct sdl_process *self, const CcLineInit *is)
+{
+	struct line_control *line = sdl_data(self);
+
+	line->used[LEG_USE__LEG_ACTIVE]++;
+	return create_leg(self, is);
+}
+
+/* Returns whether a new call of this line is refused for having too many. */
+static bool refuses_own_call(struct sdl_process *self, const CcLineInit *is)
+{
+	if (!full(sdl_data(self), is->line))
+		return false;
+	CM_NOTE(self, 0, MAX_CALLS, .number = is->line->dn, .device = is->device,
+		.value = is->line->max_calls);
+	return true;
+}
+
+static bool throttles(struct sdl_process *self, const CcLineInit *is)
+{
+	return cm_throttle_call(self, 0, is->device, is->line->dn);
+}
+
+/* A hunt list ignores the forwards of its members. */
+static void note(struct sdl_process *self, const CcSetup *setup, const CcLineInit *is,
+		 NoteKind kind, const struct cm_forward *forward)
+{
+	const int64_t ring_s = cm_ring_duration_ns(sdl_params(self), is->line) / 1000000000;
+
+	cm_note(self, setup->gci,
+		&(CallNote){ .kind = kind,
+			     .number = setup->called,
+			     .pattern = is->line->dn,
+			     .partition = is->line->partition,
+			     .device = is->device,
+			     .device_kind = is->kind,
+			     .forward = setup->has_hunted ? FORWARD(NONE) : forward->kind,
+			     .to = (char *)forward->to,
+			     .value = kind == NOTED(OFFERED)	    ? (uint32_t)ring_s
+				      : kind == NOTED(BUSY_TRIGGER) ? is->line->busy_trigger
+								    : is->line->max_calls });
+}
+
+static NoteKind why_busy(const struct line_control *line, const CcSetup *setup,
+			 const CcLineInit *is)
+{
+	return own(setup, is)				  ? NOTED(OWN_LINE)
+	       : port_taken(line, is) || setup->idle_only ? NOTED(IN_USE)
+	       : full(line, is->line)			  ? NOTED(MAX_CALLS)
+							  : NOTED(BUSY_TRIGGER);
 }
 
 static void reject(struct sdl_process *self, const struct sdl_signal *sig, uint32_t cause,
@@ -196,9 +248,15 @@ static void reject(struct sdl_process *self, const struct sdl_signal *sig, uint3
 	const CcSetup *setup = sig->msg;
 	CcScope scope = cm_scope_message(&forward.scope);
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
+	const CcLineInit *is = what(self);
 	struct cm_party party;
 
-	cm_party_set_line(&party, setup->called, what(self)->line, true);
+	note(self, setup, is,
+	     cause == CAUSE_CALL_USERBUSY		 ? why_busy(sdl_data(self), setup, is)
+	     : cause == CAUSE_CALL_DESTINATIONOUTOFORDER ? NOTED(UNREGISTERED)
+							 : NOTED(FORWARDS_ALL),
+	     &forward);
+	cm_party_set_line(&party, setup->called, is->line, true);
 	rej.party = cm_party_message(&party);
 	rej.setup = setup->setup;
 	rej.cause = cause;
@@ -224,6 +282,23 @@ static int on_picked_up(struct sdl_process *self, const struct sdl_signal *sig)
 	return READY;
 }
 
+static void end_trial(struct sdl_process *self, const struct sdl_signal *sig, const CcLineInit *is)
+{
+	const struct cm_forward later = cm_forward_no_answer(is->line);
+
+	note(self, sig->msg, is, NOTED(OFFERED), &later);
+	cm_end_trial(self, sig);
+}
+
+static int on_trial(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const CcLineInit *is = what(self);
+
+	if (!refuses_own_call(self, is))
+		sdl_relay(self, create_leg(self, is), sig);
+	return sdl_state(self);
+}
+
 static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct line_control *line = sdl_data(self);
@@ -241,6 +316,8 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		 (busy(line, is) && !sdl_mutant(self, MUTANT_PORT_NEVER_BUSY)))
 		reject(self, sig, CAUSE_CALL_USERBUSY, cm_forward_busy(config),
 		       FEATURE_REASON__FORWARDBUSY);
+	else if (setup->trial)
+		end_trial(self, sig, is);
 	else
 		sdl_relay(self, new_leg(self, is), sig);
 	return READY;
@@ -261,14 +338,13 @@ static int on_setup_closed(struct sdl_process *self, const struct sdl_signal *si
 
 static int on_off_hook(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	struct line_control *line = sdl_data(self);
 	const CcLineInit *is = what(self);
 	CcRelease rej = CC_RELEASE__INIT;
 
 	/* An SCCP phone needs a leg to hear reorder, so its leg throttles the call. */
-	if (full(line, is->line))
+	if (refuses_own_call(self, is))
 		rej.cause = CAUSE_CALL_USERBUSY;
-	else if (is->kind != DEVICE_KIND__DEVICE_SCCP_PHONE && cm_throttle_call(self))
+	else if (is->kind != DEVICE_KIND__DEVICE_SCCP_PHONE && throttles(self, is))
 		rej.cause = CM_THROTTLED_CAUSE;
 	if (rej.cause)
 		sdl_send(self, sig->from, SIG_CcOffHookRej, &rej);
@@ -292,11 +368,11 @@ static int on_initiate(struct sdl_process *self, const struct sdl_signal *sig)
 	struct line_control *line = sdl_data(self);
 	const CcLineInit *is = what(self);
 
-	if (full(line, is->line))
+	if (refuses_own_call(self, is))
 		refuse(self, sig, CTIERR_MAXCALL_LIMIT_REACHED);
 	else if (port_taken(line, is))
 		refuse(self, sig, CTIERR_CALL_ALREADY_EXISTS);
-	else if (cm_throttle_call(self))
+	else if (throttles(self, is))
 		refuse(self, sig, CM_THROTTLED_RESULT);
 	else
 		sdl_relay(self, new_leg(self, is), sig);
@@ -317,11 +393,11 @@ static int on_consult(struct sdl_process *self, const struct sdl_signal *sig)
 	CcConsultGranted res = CC_CONSULT_GRANTED__INIT;
 	uint32_t speaking = line->used[LEG_USE__LEG_ACTIVE] - (req->active ? 1 : 0);
 
-	if (full(line, is->line)) {
+	if (refuses_own_call(self, is)) {
 		res.result = CTIERR_MAXCALL_LIMIT_REACHED;
 	} else if (is->kind == DEVICE_KIND__DEVICE_CTI_PORT && speaking > 0) {
 		res.result = CTIERR_CALL_ALREADY_EXISTS;
-	} else if (cm_throttle_call(self)) {
+	} else if (throttles(self, is)) {
 		res.result = CM_THROTTLED_RESULT;
 	} else {
 		res.result = CTIERR_SUCCESS;

@@ -153,8 +153,10 @@ void shared_line_offer(struct sdl_process *self, const CcSetup *call, uint8_t no
 	struct shared_line *s = sdl_data(self);
 	CcSetup setup = *call;
 
-	if (node < 1 || node > SRST_NODE_LAST || !sdl_link_up(self, node, SDL_APP_CALLMANAGER))
+	if (node < 1 || node > SRST_NODE_LAST || !sdl_link_up(self, node, SDL_APP_CALLMANAGER)) {
+		CM_NOTE(self, call->gci, NODE_UNREACHABLE, .nodes = cm_node_bit(node));
 		return;
+	}
 	if (node != sdl_self(self).node)
 		sdl_watch(self, node, SDL_APP_CALLMANAGER);
 	s->chosen = NULL;
@@ -217,7 +219,8 @@ int shared_line_on_ack(struct sdl_process *self, const struct sdl_signal *sig)
 /* Busy says more than out of order, and where to go instead more than either. */
 static unsigned weight(const CcSetupRej *rej)
 {
-	return (rej->forward ? 2u : 0u) + (rej->cause == CAUSE_CALL_USERBUSY ? 1u : 0u);
+	return (rej->would_take ? 4u : 0u) + (rej->forward ? 2u : 0u) +
+	       (rej->cause == CAUSE_CALL_USERBUSY ? 1u : 0u);
 }
 
 /* Nobody is left. The caller goes on to where the line forwards, as long as nobody has had the
@@ -227,7 +230,7 @@ static int nobody(struct sdl_process *self)
 	struct shared_line *s = sdl_data(self);
 	CcSetupRej none = CC_SETUP_REJ__INIT;
 
-	if (s->hooks)
+	if (s->hooks && !(s->why && s->why->would_take))
 		return s->hooks->none_left(self);
 	none.cause = CAUSE_CALL_TEMPORARYFAILURE;
 	if (!s->why)
@@ -485,10 +488,15 @@ int shared_line_on_link_down(struct sdl_process *self, const struct sdl_signal *
 {
 	struct shared_line *s = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
+	bool used = status->node == s->caller.node;
 
 	for (size_t i = 0; i < s->n; i++)
-		if (s->all[i].node == status->node)
+		if (s->all[i].node == status->node) {
+			used |= s->all[i].place == ASKED || s->all[i].place == HAS_IT;
 			s->all[i].place = GONE;
+		}
+	if (used)
+		CM_NOTE(self, shared_line_gci(s), NODE_LOST, .nodes = cm_node_bit(status->node));
 	if (sdl_state(self) == ENDING)
 		return shared_line_end(self);
 	if (status->node == s->caller.node ||

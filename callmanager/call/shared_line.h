@@ -58,6 +58,11 @@ struct shared_line {
 	uint32_t refusal; /* of one of them, or 0 */
 };
 
+static inline uint64_t shared_line_gci(const struct shared_line *s)
+{
+	return s->now ? s->now->gci : s->setup->gci;
+}
+
 void shared_line_stop(struct sdl_process *self);
 sdl_handler shared_line_on_ack, shared_line_on_reject, shared_line_on_alert, shared_line_on_connect,
 	shared_line_on_released, shared_line_on_winner_gone, shared_line_on_redirect,

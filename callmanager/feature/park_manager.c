@@ -2,7 +2,7 @@
  * CTIManagers of them (GRP-02): each change as it comes, and all that is parked when a link comes into
  * service. */
 #include "callmanager/route/park_numbers.h"
-#include "callmanager/base/process.h"
+#include "callmanager/base/note.h"
 
 #include <string.h>
 
@@ -219,6 +219,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		sdl_relay(self, m->places[i].slot, sig);
 		return sdl_state(self);
 	}
+	CM_NOTE(self, setup->gci, NOTHING_PARKED, .number = setup->called);
 	rej.setup = setup->setup;
 	rej.cause = CAUSE_CALL_UNALLOCATEDNUMBER;
 	rej.dn = setup->called;

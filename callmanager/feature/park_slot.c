@@ -328,6 +328,12 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	CcSetupAck ack = CC_SETUP_ACK__INIT;
 	CtiParty slot = CTI_PARTY__INIT;
 
+	if (setup->trial) {
+		CM_NOTE(self, setup->gci, OFFERED, .number = s->number,
+			.calling = s->parked.id.number, .feature = FEATURE_REASON__UNPARK);
+		cm_end_trial(self, sig);
+		return sdl_state(self);
+	}
 	s->caller = (struct park_party){ .leg = sig->from };
 	cm_party_set(&s->caller.id, setup->calling, setup->calling_party);
 	s->parked.agreed = false;
@@ -348,6 +354,7 @@ static int on_busy(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcSetup *setup = sig->msg;
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
+	CM_NOTE(self, setup->gci, NOTHING_PARKED, .number = setup->called);
 	rej.setup = setup->setup;
 	rej.cause = CAUSE_CALL_UNALLOCATEDNUMBER;
 	rej.dn = setup->called;
@@ -476,6 +483,8 @@ static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 	if (state < SLOT_PARKED || state == SLOT_OVER || sdl_mutant(self, MUTANT_PARK_NUMBER_KEPT))
 		return state;
 	if (status->node == s->parked.leg.node) {
+		CM_NOTE(self, s->gci, NODE_LOST, .number = s->number,
+			.nodes = cm_node_bit(status->node));
 		if (state == SLOT_RETRIEVING)
 			park_slot_release(self, &s->caller, CAUSE_CALL_CALLMANAGER_FAILURE);
 		s->lost = true;

@@ -11,7 +11,6 @@
 
 #include "common/base/hash.h"
 #include "common/base/quick_text.h"
-#include "common/log/pattern_note.h"
 
 enum { READY = 0, LOADING = 1 };
 
@@ -143,7 +142,7 @@ static void list_appearances(struct sdl_process *self, const struct cm_route *ro
 }
 
 static void answer(struct sdl_process *self, const struct sdl_signal *sig,
-		   const struct cm_route *route)
+		   const struct cm_route *route, struct cm_notes *notes)
 {
 	const DaReq *req = sig->msg;
 	bool forward = route->result == DA_RESULT__DA_FORWARD;
@@ -172,7 +171,9 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 	res.hunt = route->hunt;
 	if (route->result == DA_RESULT__DA_TRUNK)
 		res.route = cm_trunk_plan_route(cm_context(self)->trunk_plan, self, route->pattern,
-						req->pool);
+						req, notes);
+	res.note = notes->list;
+	res.n_note = route->result == DA_RESULT__DA_MORE ? 0 : notes->n;
 	res.appearance = all.list;
 	res.n_appearance = all.n;
 	sdl_send(self, sig->from, SIG_DaRes, &res);
@@ -181,7 +182,8 @@ static void answer(struct sdl_process *self, const struct sdl_signal *sig,
 }
 
 /* What is nobody's number may be a park number, or become one: as dialed, or as patterns left it. */
-static void route_park(struct sdl_process *self, const DaReq *req, struct cm_route *route)
+static void route_park(struct sdl_process *self, const DaReq *req, struct cm_route *route,
+		       struct cm_notes *notes)
 {
 	const struct cm_park_numbers *park = cm_context(self)->park_numbers;
 	const struct cm_park_caller dialed = { cm_context(self)->registry,
@@ -196,6 +198,7 @@ static void route_park(struct sdl_process *self, const DaReq *req, struct cm_rou
 	}
 	if (cm_park_numbers_node(park, &dialed, req->digits, NULL)) {
 		translated = dialed;
+		notes->n = 1;
 		text_copy(route->called, sizeof route->called, req->digits);
 		text_copy(route->calling, sizeof route->calling, req->calling);
 	}
@@ -205,32 +208,31 @@ static void route_park(struct sdl_process *self, const DaReq *req, struct cm_rou
 	route->result = DA_RESULT__DA_ROUTE;
 	route->cause = 0;
 	route->dn = route->called;
-}
-
-static void note_step(void *self, const struct cm_pattern_step *s)
-{
-	sdl_info(self, PATTERN_NOTE_FORMAT, s->kind, 0, s->pattern, 0, s->called, 0, s->calling, 0,
-		 s->digits, 0, s->partition ? s->partition : "", 0, s->css ? s->css : "");
+	notes->n--; /* it said that nothing matches */
+	cm_notes_add(notes, CM_NOTE_OF(PARK_NUMBER, .number = route->called, .node = route->node,
+				       .partition = (char *)route->partition));
 }
 
 static int on_digits(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct da *da = sdl_data(self);
 	const DaReq *req = sig->msg;
+	struct cm_notes notes;
 	const struct cm_query q = { .digits = req->digits,
 				    .complete = req->complete,
 				    .scope = cm_scope_of(req->scope),
 				    .calling = req->calling,
 				    .external = req->external,
-				    .step = note_step,
-				    .arg = self };
-	struct cm_route route = cm_registry_route(da->registry, &q);
+				    .notes = &notes };
+	struct cm_route route;
 
-	route_park(self, req, &route);
+	notes.n = 0;
+	route = cm_registry_route(da->registry, &q);
+	route_park(self, req, &route, &notes);
 	if (route.result == DA_RESULT__DA_FORWARD && sdl_mutant(self, MUTANT_NO_CFNA_WHEN_CLOSED))
 		route = (struct cm_route){ .result = DA_RESULT__DA_NONE,
 					   .cause = CAUSE_CALL_UNALLOCATEDNUMBER };
-	answer(self, sig, &route);
+	answer(self, sig, &route, &notes);
 	return sdl_state(self);
 }
 
@@ -259,6 +261,10 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	}
 	forward = cm_registry_forward(da->registry, dn, setup->partition, setup->has_max_forwards,
 				      &rej.reason);
+	CM_NOTE(self, setup->gci, UNREGISTERED, .number = setup->called, .pattern = (char *)dn,
+		.partition = setup->partition, .device = setup->device,
+		.forward = setup->has_hunted ? FORWARD(NONE) : forward.kind,
+		.to = (char *)forward.to);
 	scope = cm_scope_message(&forward.scope);
 	rej.setup = setup->setup;
 	rej.cause = CAUSE_CALL_DESTINATIONOUTOFORDER;

@@ -35,9 +35,20 @@ int da_on_trunk_setup(struct sdl_process *self, const struct sdl_signal *sig)
 	const CcSetup *setup = sig->msg;
 	const CcRouteStep *step = setup->route->n_step ? setup->route->step[0] : NULL;
 	const struct cm_trunk *trunk = step ? cm_trunk_plan_find(plan, step->trunk) : NULL;
+	const bool available = trunk && cm_trunk_available(self, trunk);
+	CallNote is = { .kind = available ? NOTED(OFFERED) : NOTED(TRUNK_STOPPED),
+			.number = setup->called,
+			.device = step ? step->trunk : NULL,
+			.device_kind = DEVICE_KIND__DEVICE_SIP_TRUNK };
 	CcSetupRej rej = CC_SETUP_REJ__INIT;
 
-	if (!trunk || !cm_trunk_available(self, trunk)) {
+	if (trunk && !available)
+		is.kind = trunk->config->gateway    ? NOTED(GATEWAY_ABSENT)
+			  : cm_trunk_started(trunk) ? NOTED(TRUNK_DOWN)
+						    : NOTED(TRUNK_STOPPED);
+	if (!available || setup->trial) {
+		cm_note(self, setup->gci, &is);
+		rej.has_would_take = rej.would_take = available;
 		rej.setup = setup->setup;
 		rej.cause = CAUSE_CALL_TEMPORARYFAILURE;
 		sdl_send(self, sig->from, SIG_CcSetupRej, &rej);
@@ -68,7 +79,16 @@ int da_on_gateways_cut(struct sdl_process *self, const struct sdl_signal *sig)
 
 int da_on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
-	sdl_relay(self, sdl_create(self, cm_context(self)->far_end), sig);
+	const struct da *da = sdl_data(self);
+	const CcTestCall *call = sig->msg;
+	const struct sdl_pid caller =
+		call->dn ? cm_registry_line(da->registry, call->dn, call->partition, call->device)
+			 : sdl_create(self, cm_context(self)->far_end);
+
+	if (sdl_pid_none(caller))
+		CM_NOTE(self, 0, NO_SERVICE, .number = call->dn, .device = call->device);
+	else
+		sdl_relay(self, caller, sig);
 	return sdl_state(self);
 }
 

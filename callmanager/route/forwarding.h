@@ -10,7 +10,7 @@
 #ifndef CALLMANAGER_FORWARDING_H
 #define CALLMANAGER_FORWARDING_H
 
-#include "callmanager/base/process.h"
+#include "callmanager/base/note.h"
 #include "callmanager/base/scope.h"
 
 /* The field's Forward Maximum Hop Count. */
@@ -23,6 +23,7 @@ struct cm_forward {
 	const char *to; /* NULL: nowhere */
 	struct cm_scope scope;
 	const char *from_name; /* of a number that is registered nowhere; may be NULL */
+	NoteForward kind;      /* the setting that applies, even if it is empty */
 };
 
 /* Makes a copy of a line's configuration apply to a call from a trunk. */

@@ -38,20 +38,13 @@ struct cm_registration {
 	bool again;   /* and have changed since */
 };
 
-/* A translation or route pattern that was applied; see common/log/pattern_note.h. */
-struct cm_pattern_step {
-	const char *kind, *pattern, *partition, *css; /* the last two may be NULL */
-	const char *digits, *called, *calling;
-};
-
 struct cm_query {
 	const char *digits;
 	bool complete; /* no more will come */
 	bool external; /* the caller is on a trunk */
 	struct cm_scope scope;
-	const char *calling; /* NULL: nobody asks what becomes of it */
-	void (*step)(void *arg, const struct cm_pattern_step *step); /* may be NULL */
-	void *arg;
+	const char *calling;	/* NULL: nobody asks what becomes of it */
+	struct cm_notes *notes; /* gets each step of the analysis; may be NULL */
 };
 
 /* Where a number leads. Texts are borrowed until the registry changes. */

@@ -1,12 +1,12 @@
 /* Digit analysis: who is meant by digits, as far as the caller may know. */
 #include "callmanager/route/registry_private.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "common/base/srst.h"
 #include "common/base/quick_text.h"
-#include "common/log/pattern_note.h"
 
 /* So many translations on the way: a circle of them ends. */
 #define TRANSLATIONS_MAX 12
@@ -136,9 +136,10 @@ static bool search(struct search *s, struct cm_registry *r, const char *digits)
 
 /* ---- where it is ---------------------------------------------------------------------------- */
 
-static struct cm_forward forward_to(const struct forwards *f, const struct forwarded *to)
+static struct cm_forward forward_to(const struct forwards *f, NoteForward kind,
+				    const struct forwarded *to)
 {
-	struct cm_forward forward = { .to = to->to, .from_name = f->name };
+	struct cm_forward forward = { .to = to->to, .from_name = f->name, .kind = kind };
 
 	if (to->css) {
 		forward.scope = (struct cm_scope){ .css = { to->css }, .n = 1 };
@@ -156,20 +157,22 @@ static struct cm_forward forward_to(const struct forwards *f, const struct forwa
 static struct cm_forward forward_of(const struct number *n, bool external, FeatureReason *reason)
 {
 	const struct forwards *f = n->forwards;
+	const struct forwarded *cfna;
 	bool cti = n->kind == DEVICE_KIND__DEVICE_CTI_PORT ||
 		   n->kind == DEVICE_KIND__DEVICE_ROUTE_POINT;
 
 	*reason = FEATURE_REASON__FORWARDNOANSWER;
 	if (!f)
-		return (struct cm_forward){ .to = NULL };
+		return (struct cm_forward){ .kind = FORWARD(UNREGISTERED) };
 	if (f->cfa.to) {
 		*reason = FEATURE_REASON__FORWARDALL;
-		return forward_to(f, &f->cfa);
+		return forward_to(f, FORWARD(ALL), &f->cfa);
 	}
-	if (external && f->external)
-		return forward_to(f, cti && f->external->cfna.to ? &f->external->cfna
-								 : &f->external->cfur);
-	return forward_to(f, cti && f->cfna.to ? &f->cfna : &f->cfur);
+	cfna = external && f->external ? &f->external->cfna : &f->cfna;
+	if (cti && cfna->to)
+		return forward_to(f, FORWARD(NO_ANSWER), cfna);
+	return forward_to(f, FORWARD(UNREGISTERED),
+			  external && f->external ? &f->external->cfur : &f->cfur);
 }
 
 static const struct cm_registration *is(const struct line *l)
@@ -195,8 +198,18 @@ static size_t devices_of(const struct number *n)
 	return devices;
 }
 
+/* Notes what the digits match. */
+static void note(const struct cm_registry *r, const struct cm_query *q, const struct number *n,
+		 CallNote *is)
+{
+	is->number = (char *)q->digits;
+	is->pattern = n ? (char *)n->dn : NULL;
+	is->partition = n ? (char *)registry_partition_name(r, n->partition) : NULL;
+	cm_notes_add(q->notes, is);
+}
+
 static void found(struct cm_route *route, const struct cm_registry *r, const struct number *n,
-		  bool external)
+		  const struct cm_query *q)
 {
 	const struct cm_registration *best = NULL;
 	size_t devices = devices_of(n);
@@ -205,6 +218,7 @@ static void found(struct cm_route *route, const struct cm_registry *r, const str
 	route->partition = registry_partition_name(r, n->partition);
 	if (devices > 1) {
 		route->result = DA_RESULT__DA_SHARED;
+		note(r, q, n, CM_NOTE_OF(SHARED_LINE, .value = (uint32_t)devices));
 		return;
 	}
 	for (const struct line *l = n->lines; l; l = l->next_of_number)
@@ -213,13 +227,59 @@ static void found(struct cm_route *route, const struct cm_registry *r, const str
 	if (best) {
 		route->result = DA_RESULT__DA_ROUTE;
 		route->node = best->node;
+		note(r, q, n,
+		     CM_NOTE_OF(LINE, .device = (char *)best->device, .node = best->node,
+				.device_kind = (DeviceKind)best->kind));
 		return;
 	}
-	route->forward = forward_of(n, external, &route->reason);
+	route->forward = forward_of(n, q->external, &route->reason);
 	route->result = route->forward.to ? DA_RESULT__DA_FORWARD : DA_RESULT__DA_NONE;
 	/* Taken from its last device, a number is still there, and nobody's. */
 	route->cause = n->kind == DEVICE_KIND__DEVICE_UNKNOWN ? CAUSE_CALL_UNALLOCATEDNUMBER
 							      : CAUSE_CALL_DESTINATIONOUTOFORDER;
+	note(r, q, n,
+	     &(CallNote){ .kind = n->kind ? NOTED(UNREGISTERED) : NOTED(NO_DEVICE),
+			  .device_kind = (DeviceKind)n->kind,
+			  .forward = route->forward.kind,
+			  .to = (char *)route->forward.to });
+}
+
+/* ---- the nearest miss ----------------------------------------------------------------------- */
+
+static void match_anywhere(void *arg, void *what, unsigned looseness)
+{
+	struct search *s = arg;
+
+	if (what && (!s->best || looseness < s->looseness)) {
+		s->best = what;
+		s->looseness = looseness;
+	}
+}
+
+static bool begins_anywhere(void *arg, void *what)
+{
+	struct search *s = arg;
+
+	if (!best_of(s->r, what))
+		match_anywhere(s, what, UINT_MAX);
+	return s->best != NULL;
+}
+
+/* Finds what the digits would match in a partition that the caller lacks. A phone that sends single
+ * keys fails at the first one that leads nowhere, so the start of a pattern counts too. */
+static void note_no_match(struct cm_registry *r, const struct cm_query *q)
+{
+	struct search s = { .r = r };
+	const struct cm_trie_walk walk = { match_anywhere, begins_anywhere, &s };
+
+	if (!q->notes)
+		return;
+	if (!cm_pattern_is_one(q->digits))
+		match_anywhere(&s, registry_first_of(r, q->digits), 0);
+	cm_trie_find(&r->trie, q->digits, &walk);
+	note(r, q, s.best,
+	     CM_NOTE_OF(NO_MATCH, .css = (char **)q->scope.css, .n_css = q->scope.n,
+			.value = s.best ? s.best->usage : 0));
 }
 
 /* ---- patterns ------------------------------------------------------------------------------- */
@@ -283,30 +343,23 @@ static bool has_own_css(const struct number *n)
 	return n->usage == DB_USAGE_TRANSLATION && !n->pattern->use_originator_css;
 }
 
-static const char *step_kind(const struct number *n)
+static void note_pattern(const struct cm_registry *r, const struct cm_query *q,
+			 const struct number *n, struct cm_route *to)
 {
-	if (blocked(n))
-		return PATTERN_NOTE_BLOCKED;
-	if (n->usage != DB_USAGE_TRANSLATION)
-		return PATTERN_NOTE_ROUTE;
-	return has_own_css(n) ? PATTERN_NOTE_TRANSLATION : PATTERN_NOTE_ORIGINATOR;
-}
+	PatternConfig *p = n->pattern;
 
-static void report_step(const struct cm_registry *r, const struct cm_query *q,
-			const struct number *n, const struct cm_route *to)
-{
-	const struct cm_pattern_step step = {
-		.kind = step_kind(n),
-		.pattern = n->dn,
-		.partition = registry_partition_name(r, n->partition),
-		.css = n->pattern->css,
-		.digits = q->digits,
-		.called = to->called,
-		.calling = to->calling,
-	};
-
-	if (q->step)
-		q->step(q->arg, &step);
+	note(r, q, n,
+	     &(CallNote){ .kind = blocked(n)			     ? NOTED(BLOCKED)
+				  : n->usage == DB_USAGE_TRANSLATION ? NOTED(TRANSLATED)
+								     : NOTED(ROUTE_PATTERN),
+			  .to = to->called,
+			  .calling = to->calling,
+			  .device = p->trunk,
+			  .group = p->route_list,
+			  .css = &p->css,
+			  .n_css = set(p->css) ? 1 : 0,
+			  .own_css = has_own_css(n) && !blocked(n),
+			  .value = n->usage });
 }
 
 /* A pattern's result is analyzed in the same search space, unless it is a translation with its own
@@ -326,10 +379,11 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 	text_copy(to.calling, sizeof to.calling, q->calling);
 	if (!s.best) {
 		to.cause = CAUSE_CALL_UNALLOCATEDNUMBER;
+		note_no_match(r, q);
 		return to;
 	}
 	if (!is_pattern(s.best)) {
-		found(&to, r, s.best, q->external);
+		found(&to, r, s.best, q);
 		return to;
 	}
 	if (s.best->pattern->hunt && !blocked(s.best)) {
@@ -337,16 +391,21 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 		to.hunt = s.best->pattern->hunt;
 		to.dn = s.best->dn;
 		to.partition = registry_partition_name(r, s.best->partition);
+		note(r, q, s.best, CM_NOTE_OF(HUNT_PILOT, .group = to.hunt->hunt_list));
 		return to;
 	}
 	if (blocked(s.best))
-		report_step(r, q, s.best, &to);
+		note_pattern(r, q, s.best, &to);
+	else if (translations == TRANSLATIONS_MAX)
+		note(r, q, s.best, CM_NOTE_OF(TRANSLATION_LOOP, .value = TRANSLATIONS_MAX));
 	if (blocked(s.best) || translations == TRANSLATIONS_MAX)
 		return nowhere(CAUSE_CALL_NOROUTETODDESTINATION);
-	if (!transform(s.best, to.called))
+	if (!transform(s.best, to.called)) {
+		note(r, q, s.best, CM_NOTE_OF(NO_DIGITS_LEFT, .value = s.best->usage));
 		return nowhere(CAUSE_CALL_INVALIDNUMBERFORMAT);
+	}
 	show_as(s.best, to.calling);
-	report_step(r, q, s.best, &to);
+	note_pattern(r, q, s.best, &to);
 	if (s.best->pattern->trunk || s.best->pattern->route_list) {
 		to.result = DA_RESULT__DA_TRUNK;
 		to.pattern = s.best->pattern;

@@ -17,6 +17,7 @@ struct entry {
 	struct cm_trunk *trunk;	  /* of a trunk */
 	uint64_t route;		  /* of a trunk: the last route that has it */
 	size_t next;		  /* of a circular group: the member whose turn it is */
+	uint32_t sender;	  /* of a trunk: the node that had the last turn */
 };
 
 struct tables {
@@ -219,10 +220,11 @@ void cm_trunk_plan_load_end(struct cm_trunk_plan *plan)
 	struct entry *entry;
 
 	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->next.trunks, &at));) {
-		const struct cm_trunk *before = cm_trunk_plan_find(plan, entry->name);
+		const struct entry *before = find(&plan->now.trunks, entry->name);
 
+		entry->sender = before ? before->sender : 0;
 		if (before && entry->trunk->runs_here)
-			carry_over(entry->trunk, before);
+			carry_over(entry->trunk, before->trunk);
 	}
 	for (uint32_t at = 0; (entry = roster_next(&by_name, &plan->next.groups, &at));) {
 		const struct entry *before = find(&plan->now.groups, entry->name);
@@ -283,9 +285,45 @@ struct cm_trunk *cm_trunk_plan_by_source(const struct cm_trunk_plan *plan,
 
 /* ---- routes --------------------------------------------------------------------------------- */
 
-/* A trunk that is in several groups of a list is tried once. */
-static void add_step(struct cm_trunk_plan *plan, const char *name, char *circular_group)
+/* One route as it is put together. */
+struct routing {
+	struct cm_trunk_plan *plan;
+	const struct sdl_process *self;
+	const DaReq *req;
+	struct cm_notes *notes;
+	uint32_t caller; /* the node that counts as the caller's */
+};
+
+static bool is_reachable(const struct routing *r, uint32_t node)
 {
+	return node <= SDL_NODES_MAX && sdl_link_up(r->self, (uint8_t)node, SDL_APP_CALLMANAGER);
+}
+
+/* If the node that counts as the caller does not run a SIP trunk, the trunk's nodes take turns (RTE-03). */
+static uint32_t choose_sender(const struct routing *r, struct entry *entry)
+{
+	uint64_t nodes = 0;
+
+	for (size_t i = 0; i < entry->trunk->nodes_n; i++)
+		nodes |= cm_node_bit(entry->trunk->node[i]);
+	if (nodes & cm_node_bit(r->caller))
+		return r->caller;
+	for (uint32_t i = 0; i < SDL_NODES_MAX; i++) {
+		const uint32_t node = (entry->sender + i) % SDL_NODES_MAX + 1;
+
+		if (!(nodes & cm_node_bit(node)) || !is_reachable(r, node))
+			continue;
+		if (!r->req->trial)
+			entry->sender = node;
+		return node;
+	}
+	return r->caller;
+}
+
+/* A trunk that is in several groups of a list is tried once. */
+static void add_step(const struct routing *r, const char *name, char *circular_group)
+{
+	struct cm_trunk_plan *plan = r->plan;
 	struct entry *entry = find(&plan->now.trunks, name);
 	CcRouteStep *step;
 
@@ -293,53 +331,65 @@ static void add_step(struct cm_trunk_plan *plan, const char *name, char *circula
 		return;
 	entry->route = plan->routes;
 	step = &plan->steps->row[plan->route.n_step];
-	plan->steps->list[plan->route.n_step++] = step;
 	cc_route_step__init(step);
 	step->trunk = entry->trunk->config->name;
 	step->node = entry->trunk->node;
 	step->n_node = entry->trunk->nodes_n;
 	step->group = circular_group;
-}
-
-static void add_group(struct cm_trunk_plan *plan, const char *name)
-{
-	const struct entry *entry = find(&plan->now.groups, name);
-	const RouteGroupConfig *group = entry ? (const RouteGroupConfig *)entry->config : NULL;
-
-	for (size_t i = 0; group && i < group->n_trunk; i++)
-		if (group->circular)
-			add_step(plan, group->trunk[(entry->next + i) % group->n_trunk],
-				 group->name);
-		else
-			add_step(plan, group->trunk[i], NULL);
+	step->first = entry->trunk->config->gateway ? plan->node : choose_sender(r, entry);
+	step->has_first = step->first != plan->node;
+	plan->steps->list[plan->route.n_step++] = step;
 }
 
 /* A local route group has no members of its own, so a pool that does not set it skips it. */
-static const char *group_for(const struct cm_trunk_plan *plan, const char *name, const char *pool)
+static void add_group(const struct routing *r, char *name)
 {
 	char key[LOCAL_KEY_SIZE];
 	const struct entry *local =
-		pool ? find(&plan->now.locals, local_key(key, pool, name)) : NULL;
+		r->req->pool ? find(&r->plan->now.locals, local_key(key, r->req->pool, name))
+			     : NULL;
+	const struct entry *entry =
+		find(&r->plan->now.groups,
+		     local ? ((const LocalRouteGroupConfig *)local->config)->route_group : name);
+	const RouteGroupConfig *group = entry ? (const RouteGroupConfig *)entry->config : NULL;
 
-	return local ? ((const LocalRouteGroupConfig *)local->config)->route_group : name;
+	if (!group || !group->n_trunk)
+		cm_notes_add(r->notes, CM_NOTE_OF(NO_TRUNKS, .group = group ? group->name : name,
+						  .device = local ? NULL : r->req->pool));
+	for (size_t i = 0; group && i < group->n_trunk; i++)
+		if (group->circular)
+			add_step(r, group->trunk[(entry->next + i) % group->n_trunk], group->name);
+		else
+			add_step(r, group->trunk[i], NULL);
 }
 
-static bool in_service(const RouteListConfig *list, const struct sdl_process *self)
+/* Unless a list runs on all nodes, it runs on the first node of its group that can be reached. */
+static void add_list(struct routing *r, const RouteListConfig *list)
 {
-	bool reached = list->all_nodes;
+	bool runs = list->all_nodes;
+	uint64_t nodes = 0;
 
-	for (size_t i = 0; i < list->n_node && !reached; i++)
-		reached = list->node[i] <= SDL_NODES_MAX &&
-			  sdl_link_up(self, (uint8_t)list->node[i], SDL_APP_CALLMANAGER);
-	return reached && list->enabled;
+	for (size_t i = 0; i < list->n_node && !runs; i++) {
+		runs = is_reachable(r, list->node[i]);
+		r->caller = list->node[i];
+		nodes |= cm_node_bit(list->node[i]);
+	}
+	if (!list->enabled)
+		cm_notes_add(r->notes, CM_NOTE_OF(ROUTE_LIST_DISABLED, .group = list->name));
+	else if (!runs)
+		cm_notes_add(r->notes,
+			     CM_NOTE_OF(ROUTE_LIST_DOWN, .group = list->name, .nodes = nodes));
+	else
+		for (size_t i = 0; i < list->n_route_group; i++)
+			add_group(r, list->route_group[i]);
 }
 
 CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_process *self,
-			     const PatternConfig *pattern, const char *pool)
+			     const PatternConfig *pattern, const DaReq *req, struct cm_notes *notes)
 {
-	const struct entry *entry =
+	struct routing r = { plan, self, req, notes, plan->node };
+	const struct entry *list =
 		pattern->route_list ? find(&plan->now.lists, pattern->route_list) : NULL;
-	const RouteListConfig *list = entry ? (const RouteListConfig *)entry->config : NULL;
 
 	if (!plan->steps)
 		plan->steps = checked_calloc(1, sizeof(*plan->steps));
@@ -348,12 +398,11 @@ CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_proces
 	plan->route.step = plan->steps->list;
 	plan->route.route_list = pattern->route_list;
 	if (pattern->trunk)
-		add_step(plan, pattern->trunk, NULL);
-	else if (list && in_service(list, self))
-		for (size_t i = 0; i < list->n_route_group; i++)
-			add_group(plan, group_for(plan, list->route_group[i], pool));
+		add_step(&r, pattern->trunk, NULL);
+	else if (list)
+		add_list(&r, (const RouteListConfig *)list->config);
 	/* Calls that are analyzed in one burst must not all start at the same trunk. */
-	if (plan->route.n_step)
+	if (plan->route.n_step && !req->trial)
 		cm_trunk_plan_used(plan, plan->route.step[0]);
 	return &plan->route;
 }

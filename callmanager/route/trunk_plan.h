@@ -5,7 +5,7 @@
 #ifndef CALLMANAGER_TRUNK_PLAN_H
 #define CALLMANAGER_TRUNK_PLAN_H
 
-#include "callmanager/base/process.h"
+#include "callmanager/base/note.h"
 #include "common/base/roster.h"
 #include "sdl/socket.h"
 
@@ -66,10 +66,11 @@ static inline bool cm_trunk_started(const struct cm_trunk *trunk)
 bool cm_trunk_available(const struct sdl_process *self, const struct cm_trunk *trunk);
 
 /* The trunks to try for a pattern that names a trunk or a route list. The route has no steps if the
- * list is disabled or none of its nodes can be reached. It is valid until the next call. pool is the
- * caller's, or NULL; it selects the local route groups. */
+ * list is disabled or none of its nodes can be reached. It is valid until the next call. The pool of
+ * the request selects the local route groups. */
 CcRoute *cm_trunk_plan_route(struct cm_trunk_plan *plan, const struct sdl_process *self,
-			     const PatternConfig *pattern, const char *pool);
+			     const PatternConfig *pattern, const DaReq *req,
+			     struct cm_notes *notes);
 /* The next call to the step's circular group starts after the step's trunk. */
 void cm_trunk_plan_used(struct cm_trunk_plan *plan, const CcRouteStep *step);
 

@@ -171,7 +171,7 @@ int cm_appearance_on_report(struct sdl_process *self, const struct sdl_signal *s
 	a = store(s, a, line, report);
 	stop_unused_timer(self);
 	if (!a->ci && !own)
-		a->ci = context->ci_base + CI_OFFSET + ++context->appearances;
+		a->ci = cm_call_id(self, ++context->appearances) + CI_OFFSET;
 	notify(self, a, call->state, call->cause);
 	return sdl_state(self);
 }

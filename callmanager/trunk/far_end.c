@@ -2,6 +2,8 @@
  * after the given time. It never sends or receives media. */
 #include "callmanager/trunk/trunk.h"
 
+#include "callmanager/trunk/trunk_call.h"
+
 enum { INITIAL = 0, AWAITING_LEG = 1, IN_CALL = 2 };
 
 static const struct sdl_state states[] = {
@@ -13,7 +15,7 @@ static const struct sdl_state states[] = {
 static sdl_handler on_test_call, on_leg_created, on_leg, on_held_long_enough;
 
 static const struct sdl_row rows[] = {
-	{ INITIAL, SIG_CcTestCallReq, on_test_call, TO(AWAITING_LEG) },
+	{ INITIAL, SIG_CcTestCallReq, on_test_call, TO(AWAITING_LEG) | TO_STOP },
 	{ AWAITING_LEG, SIG_CcCallInd, on_leg_created, TO(IN_CALL) },
 	{ AWAITING_LEG, SIG_CcTestCallTimer, sdl_save, 0 },
 	{ IN_CALL, SIG_CcCallInd, on_leg, TO_STOP },
@@ -32,6 +34,20 @@ struct far_end {
 	uint32_t ci;
 };
 
+/* The leg of a trial needs no device. */
+static int try_from_trunk(struct sdl_process *self, CcLegInit *init)
+{
+	CcTestCall call = *((struct far_end *)sdl_data(self))->test;
+	const struct cm_trunk *trunk =
+		cm_trunk_plan_find(cm_context(self)->trunk_plan, call.device);
+	char called[CM_DN_SIZE];
+
+	if (trunk && cm_trunk_inbound_number(trunk->config, call.called, called))
+		call.called = called;
+	sdl_send(self, cm_trunk_create_leg(self, init), SIG_CcTestCallReq, &call);
+	return SDL_STOP;
+}
+
 static int on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct far_end *f = sdl_data(self);
@@ -49,6 +65,8 @@ static int on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 	init.device_pid = sdl_pid_pack(sdl_self(self));
 	init.line = &line;
 	init.has_outside = init.outside = true;
+	if (call->trial)
+		return try_from_trunk(self, &init);
 	f->leg = sdl_create(self, &cm_line_cdpc);
 	sdl_send(self, f->leg, SIG_CcLegInit, &init);
 	sdl_send(self, f->leg, SIG_CcOffHookReq, NULL);

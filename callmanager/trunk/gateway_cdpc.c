@@ -174,7 +174,7 @@ static int on_inbound(struct sdl_process *self, const struct sdl_signal *sig)
 		release_channel(self, CAUSE_CALL_TEMPORARYFAILURE);
 	} else if (!cm_trunk_inbound_number(trunk->config, setup->called, c->called)) {
 		release_channel(self, CAUSE_CALL_INVALIDNUMBERFORMAT);
-	} else if (cm_throttle_call(self)) {
+	} else if (cm_throttle_call(self, 0, c->gateway, c->calling)) {
 		release_channel(self, CM_THROTTLED_CAUSE);
 	} else {
 		sdl_send(self, create_leg(self), SIG_CcOffHookReq, NULL);

@@ -70,6 +70,7 @@ struct sip_cdpc {
 	CcTrunkCall *incoming; /* own copy, until the leg has it */
 	CcSetup *setup;	       /* own copy, until an outgoing call is answered or given up */
 	size_t next;	       /* the destination to try next */
+	struct sdl_address destination; /* that was tried last */
 	uint64_t gci;
 	bool answered;
 	bool negotiating;	 /* a provisional response had SDP */
@@ -236,6 +237,7 @@ static bool try_destination(struct sdl_process *self)
 	if (c->next >= trunk->destinations_n)
 		return false;
 	target = target_of(self, trunk, c->next++);
+	c->destination = target.flow.remote;
 	dial(self, &target);
 	return true;
 }
@@ -250,6 +252,15 @@ static void give_up(struct sdl_process *self, uint32_t cause, bool reroute)
 	forget_setup(self);
 }
 
+static void note_failure(struct sdl_process *self, uint32_t status, uint32_t cause)
+{
+	const struct sip_cdpc *c = sdl_data(self);
+	char address[SDL_ADDRESS_SIZE];
+
+	CM_NOTE(self, c->gci, DESTINATION_FAILED, .device = (char *)c->trunk,
+		.to = sdl_address_text(c->destination, address), .value = status, .cause = cause);
+}
+
 /* Only a failure of the destination itself is a reason to try the trunk's next one (RTE-04). */
 static bool refused(struct sdl_process *self, struct sip_call *call, const SipResponse *res)
 {
@@ -260,6 +271,7 @@ static bool refused(struct sdl_process *self, struct sip_call *call, const SipRe
 	if (!c->setup || res->status < 400)
 		return false;
 	sdl_info(self, "destination %zu failed with %u, cause %u", c->next, res->status, cause);
+	note_failure(self, res->status, cause);
 	if (c->negotiating || !cm_trunk_reroutes(self, cause))
 		give_up(self, cause, false);
 	else if (cause == CAUSE_CALL_UNALLOCATEDNUMBER || cause == CAUSE_CALL_USERBUSY ||
@@ -353,7 +365,7 @@ static int on_invite(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	struct sip_cdpc *c = sdl_data(self);
 
-	if (cm_throttle_call(self)) {
+	if (cm_throttle_call(self, 0, c->trunk, c->number)) {
 		sip_call_refuse(self, sig->from, sig->msg, sip_status_of_cause(CM_THROTTLED_CAUSE),
 				CM_THROTTLED_CAUSE);
 		return SDL_STOP;
@@ -449,6 +461,7 @@ static int on_expired(struct sdl_process *self, const struct sdl_signal *sig)
 	bye.has_cause = true;
 	bye.cause = CAUSE_CALL_RECOVERYONTIMEREXPIRY;
 	sdl_send(self, c->call.pid, SIG_SipBye, &bye);
+	note_failure(self, 0, bye.cause);
 	if (!try_destination(self))
 		give_up(self, bye.cause, true);
 	return IN_CALL;

@@ -1,34 +1,17 @@
-/* pattern_note: the note that Da leaves in the event log for each translation or route pattern
- * that it applies. DaRes has only the final result, and traces show every step.
+/* pattern_note: how releases up to 0.3.0 logged each translation or route pattern that Da applied.
  *
- * After the prefix, the payload has the members of enum pattern_note_field as consecutive C strings.
- * Logs of earlier releases have | between them instead, which a name can also contain.
+ * After the prefix, an SDL_REC_INFO entry has the kind, pattern, called number, calling number, digits,
+ * partition and search space, separated by zero bytes or by |.
  */
 #ifndef COMMON_LOG_PATTERN_NOTE_H
 #define COMMON_LOG_PATTERN_NOTE_H
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <string.h>
 
+#include "common/msg/messages.h"
+
 #define PATTERN_NOTE_PREFIX "pattern step: "
-#define PATTERN_NOTE_FORMAT PATTERN_NOTE_PREFIX "%s%c%s%c%s%c%s%c%s%c%s%c%s" /* each %c is 0 */
-
-enum pattern_note_field {
-	PATTERN_NOTE_KIND, /* one of the four below */
-	PATTERN_NOTE_PATTERN,
-	PATTERN_NOTE_CALLED,  /* after the pattern's transformations */
-	PATTERN_NOTE_CALLING, /* likewise */
-	PATTERN_NOTE_DIGITS,  /* that matched */
-	PATTERN_NOTE_PARTITION,
-	PATTERN_NOTE_CSS, /* of a translation pattern */
-	PATTERN_NOTE_FIELDS
-};
-
-#define PATTERN_NOTE_TRANSLATION "translation"
-#define PATTERN_NOTE_ORIGINATOR	 "originator" /* a translation that keeps the search space */
-#define PATTERN_NOTE_ROUTE	 "route"
-#define PATTERN_NOTE_BLOCKED	 "blocked"
 
 static inline bool pattern_note_is(const void *text, size_t length)
 {
@@ -37,25 +20,33 @@ static inline bool pattern_note_is(const void *text, size_t length)
 }
 
 struct pattern_note {
-	char text[1024];
-	const char *field[PATTERN_NOTE_FIELDS]; /* in `text`; "" if missing */
+	CallNote note; /* points into the rest */
+	char text[1024], *css;
 };
 
 /* Requires pattern_note_is. */
-static inline void pattern_note_read(struct pattern_note *note, const void *payload, size_t length)
+static inline void pattern_note_read(struct pattern_note *p, const void *payload, size_t length)
 {
 	const char *separator = memchr(payload, '\0', length) ? "" : "|";
-	char *at = note->text + strlen(PATTERN_NOTE_PREFIX), *end;
+	char *at = p->text + strlen(PATTERN_NOTE_PREFIX), *end, *kind;
+	CallNote *n = &p->note;
+	char **const fields[] = { &kind,      &n->pattern,   &n->to, &n->calling,
+				  &n->number, &n->partition, &p->css };
 
-	length = length < sizeof(note->text) ? length : sizeof(note->text) - 1;
-	end = (char *)memcpy(note->text, payload, length) + length;
+	*n = (CallNote){ .css = &p->css, .n_css = 1 };
+	length = length < sizeof(p->text) ? length : sizeof(p->text) - 1;
+	end = (char *)memcpy(p->text, payload, length) + length;
 	*end = '\0';
-	for (size_t i = 0; i < PATTERN_NOTE_FIELDS; i++) {
-		note->field[i] = at;
+	for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+		*fields[i] = at;
 		at += strcspn(at, separator);
 		if (at < end)
 			*at++ = '\0';
 	}
+	n->own_css = !strcmp(kind, "translation");
+	n->kind = n->own_css || !strcmp(kind, "originator") ? NOTED(TRANSLATED)
+		  : !strcmp(kind, "blocked")		    ? NOTED(BLOCKED)
+							    : NOTED(ROUTE_PATTERN);
 }
 
 #endif

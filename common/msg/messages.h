@@ -10,6 +10,7 @@
 #include "sip_registrar.pb-c.h"
 #include "sip_stack.pb-c.h"
 #include "call.pb-c.h"
+#include "call_note.pb-c.h"
 #include "cti.pb-c.h"
 #include "cti_sdl.pb-c.h"
 #include "ctimanager.pb-c.h"
@@ -19,5 +20,8 @@
 #include "rtp.pb-c.h"
 #include "outside.pb-c.h"
 #include "gateway.pb-c.h"
+
+#define NOTED(kind)   NOTE_KIND__NOTE_##kind
+#define FORWARD(kind) NOTE_FORWARD__FORWARD_##kind
 
 #endif

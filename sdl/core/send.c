@@ -269,13 +269,23 @@ void sdl_info(struct sdl_process *self, const char *format, ...)
 {
 	char text[512];
 	va_list args;
-	size_t n; /* a pattern note contains zero bytes */
+	size_t n;
 
 	va_start(args, format);
 	n = (size_t)vsnprintf(text, sizeof text, format, args);
 	va_end(args);
 	program_note(self->type->program, SDL_REC_INFO, self->pid, self->pid, 0, 0, text,
 		     n < sizeof text ? n : sizeof text - 1);
+}
+
+void sdl_note_call(struct sdl_process *self, const void *note)
+{
+	uint8_t packed[2048]; /* its names and numbers are bounded */
+	const int64_t len = sdl_pack(SIG_CallNote, note, packed, sizeof packed);
+
+	if (len >= 0)
+		program_note(self->type->program, SDL_REC_CALL, self->pid, self->pid, SIG_CallNote,
+			     self->state, packed, (size_t)len);
 }
 
 void sdl_note_offer(struct sdl_process *self, uint16_t row, const char *text)

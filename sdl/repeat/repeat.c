@@ -41,9 +41,10 @@ static bool counts(const struct sdl_record_entry *e)
 	case SDL_REC_ALARM:
 	case SDL_REC_MALFORMED:
 	case SDL_REC_FAULT:
-	case SDL_REC_OFFER: /* older logs have none */
+	case SDL_REC_OFFER: /* older logs have none of these two */
+	case SDL_REC_CALL:
 		return false;
-	case SDL_REC_INFO: /* logs of the first release have no pattern notes */
+	case SDL_REC_INFO: /* only older logs have pattern notes */
 		return !pattern_note_is(e->payload, e->payload_len);
 	case SDL_REC_STALE:
 		return !is_from_outside(e);

@@ -196,24 +196,24 @@ static void put_match(const struct output *out, const struct match *m)
 }
 
 /* Prints the match of a pattern and makes m the search that follows, unless the call is blocked. */
-static void put_step(const struct sdl_analysis *a, struct request *r, const char *const *field,
+static void put_step(const struct sdl_analysis *a, struct request *r, const CallNote *step,
 		     struct match *m, const struct output *out)
 {
-	bool own_css;
-
-	m->digits = field[PATTERN_NOTE_DIGITS];
-	m->pattern = field[PATTERN_NOTE_PATTERN];
-	m->partition = field[PATTERN_NOTE_PARTITION];
-	m->called = field[PATTERN_NOTE_CALLED];
-	m->presented = field[PATTERN_NOTE_CALLING];
-	own_css = !strcmp(field[PATTERN_NOTE_KIND], PATTERN_NOTE_TRANSLATION);
-	m->translation = own_css || !strcmp(field[PATTERN_NOTE_KIND], PATTERN_NOTE_ORIGINATOR);
-	m->blocked = !strcmp(field[PATTERN_NOTE_KIND], PATTERN_NOTE_BLOCKED);
+	if (step->kind != NOTED(TRANSLATED) && step->kind != NOTED(ROUTE_PATTERN) &&
+	    step->kind != NOTED(BLOCKED))
+		return;
+	m->digits = or_else(step->number, "");
+	m->pattern = or_else(step->pattern, "");
+	m->partition = or_else(step->partition, "");
+	m->called = or_else(step->to, "");
+	m->presented = or_else(step->calling, "");
+	m->translation = step->kind == NOTED(TRANSLATED);
+	m->blocked = step->kind == NOTED(BLOCKED);
 	put_match(out, m);
-	if (own_css) {
+	if (step->own_css) {
 		struct sdl_text pss = sdl_text_in(r->pss, sizeof(r->pss));
 
-		put_space(a, r->leg.node, field[PATTERN_NOTE_CSS], &pss);
+		put_space(a, r->leg.node, step->n_css ? step->css[0] : "", &pss);
 	}
 	if (!m->blocked)
 		*m = (struct match){ .digits = m->called, .calling = m->presented, .pss = r->pss };
@@ -225,13 +225,15 @@ static void put_analysis(const struct sdl_analysis *a, struct request *r, const 
 	struct match m = { .digits = res->digits, .calling = r->calling, .pss = r->pss };
 
 	for (size_t i = 0; i < r->steps_n; i++)
-		put_step(a, r, r->steps[i]->field, &m, out);
+		put_step(a, r, &r->steps[i]->note, &m, out);
+	for (size_t i = 0; i < res->n_note; i++)
+		put_step(a, r, res->note[i], &m, out);
 	if (m.blocked || res->result == DA_RESULT__DA_TRUNK) /* the last step is the result */
 		return;
 	m.more = res->result == DA_RESULT__DA_MORE;
 	m.pattern = res->dn;
 	m.partition = or_else(res->partition, "");
-	/* These differ only in a log without pattern notes. */
+	/* These differ only in a log of the first release, which has no notes. */
 	m.called = or_else(res->called, m.digits);
 	m.presented = or_else(res->calling, m.calling);
 	put_match(out, &m);

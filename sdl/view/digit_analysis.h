@@ -1,8 +1,8 @@
 /*
  * digit_analysis.h - CUCM's "Digit analysis:" trace lines. Private to sdl/view.
  *
- * They are built from the entries of an event log: the search spaces that Da loaded, DaReq, the
- * notes of common/log/pattern_note.h, and DaRes, which completes an analysis.
+ * They are built from the entries of an event log: the search spaces that Da loaded, DaReq, and
+ * DaRes, which completes an analysis. Older logs also have the notes of common/log/pattern_note.h.
  */
 #ifndef SDL_VIEW_DIGIT_ANALYSIS_H
 #define SDL_VIEW_DIGIT_ANALYSIS_H

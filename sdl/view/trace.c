@@ -283,6 +283,7 @@ static void put_details(struct sdl_trace *trace, struct sdl_text *t,
 			const struct sdl_record_entry *e)
 {
 	const struct sdl_type *type = type_of(trace, e->to);
+	char fields[SDL_TRACE_LINE_MAX] = "";
 
 	if (!trace->options.details)
 		return;
@@ -301,6 +302,11 @@ static void put_details(struct sdl_trace *trace, struct sdl_text *t,
 	case SDL_REC_OFFER:
 		sdl_text_put(t, "offer/answer ");
 		put_payload_text(t, e);
+		break;
+	case SDL_REC_CALL:
+		if (trace->message)
+			sdl_fields_print(trace->message, fields, sizeof(fields));
+		sdl_text_put(t, "decision %s", fields);
 		break;
 	case SDL_REC_PARAMS:
 		sdl_text_put(t, "parameters ");
@@ -386,6 +392,7 @@ static size_t put_entry(struct sdl_trace *trace, const struct sdl_record_entry *
 	case SDL_REC_PARAMS:
 	case SDL_REC_DRAW:
 	case SDL_REC_OFFER:
+	case SDL_REC_CALL:
 		put_details(trace, &t, entry);
 		break;
 	case SDL_REC_LINK:
@@ -404,10 +411,10 @@ static size_t put_entry(struct sdl_trace *trace, const struct sdl_record_entry *
 	return t.wanted;
 }
 
-/* NULL if the entry is not a signal, or is malformed. */
+/* NULL if the entry has no message, or is malformed. */
 static ProtobufCMessage *message_of(const struct sdl_record_entry *e)
 {
-	if (e->kind < SDL_REC_SIGNAL || e->kind > SDL_REC_SAVED)
+	if ((e->kind < SDL_REC_SIGNAL || e->kind > SDL_REC_SAVED) && e->kind != SDL_REC_CALL)
 		return NULL;
 	return sdl_fields_unpack(e->number, e->payload, e->payload_len);
 }

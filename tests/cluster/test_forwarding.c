@@ -24,12 +24,12 @@ static void start(void)
 }
 
 #define SEES(phone, what) CM_SEES(&k, phone, what)
-#define FORWARD(device, number, ...)                                                               \
+#define SET_FORWARD(device, number, ...)                                                           \
 	cm_forward(&k, device, &(struct db_line_spec){ .index = 1, .dn = (number), __VA_ARGS__ })
 
 START_TEST(cal_01_a_phone_that_forwards_all_calls_does_not_ring)
 {
-	FORWARD(PHONE_B, "1002", .cfa = "1004");
+	SET_FORWARD(PHONE_B, "1002", .cfa = "1004");
 	start();
 	cm_press(&k, PHONE_A, "call", "1002");
 	SEES(PHONE_D, RingIn);
@@ -41,7 +41,7 @@ END_TEST
 
 START_TEST(cal_01_a_phone_that_is_registered_nowhere_forwards_all_calls_on)
 {
-	FORWARD(PHONE_B, "1002", .cfa = "1004");
+	SET_FORWARD(PHONE_B, "1002", .cfa = "1004");
 	cm_cluster_start(&k, 3);
 	cm_plug(&k, PHONE_A);
 	cm_plug(&k, PHONE_D);
@@ -54,7 +54,7 @@ END_TEST
 
 START_TEST(cal_01_a_busy_phone_forwards_on_busy)
 {
-	FORWARD(PHONE_D, "1004", .cfb = "1003", .max_calls = 1, .busy_trigger = 1);
+	SET_FORWARD(PHONE_D, "1004", .cfb = "1003", .max_calls = 1, .busy_trigger = 1);
 	start();
 	cm_press(&k, PHONE_A, "call", "1004");
 	SEES(PHONE_D, RingIn);
@@ -67,7 +67,7 @@ END_TEST
 
 START_TEST(cal_01_a_phone_that_does_not_answer_forwards_after_its_ring_duration)
 {
-	FORWARD(PHONE_D, "1004", .cfna = "1003", .cfna_duration_s = 5);
+	SET_FORWARD(PHONE_D, "1004", .cfna = "1003", .cfna_duration_s = 5);
 	start();
 	cm_press(&k, PHONE_A, "call", "1004");
 	SEES(PHONE_D, RingIn);
@@ -95,8 +95,8 @@ END_TEST
 
 START_TEST(apf_04_forwards_between_ports_that_nobody_has_open_end_with_an_error)
 {
-	FORWARD("CTIP_1", "6001", .cfna = "6002");
-	FORWARD("CTIP_2", "6002", .cfna = "6001");
+	SET_FORWARD("CTIP_1", "6001", .cfna = "6002");
+	SET_FORWARD("CTIP_2", "6002", .cfna = "6001");
 	start();
 	cm_press(&k, PHONE_A, "call", "6001");
 	SEES(PHONE_A, InvalidNumber);
@@ -106,8 +106,8 @@ END_TEST
 
 START_TEST(cal_01_phones_that_forward_all_to_each_other_end_with_an_error)
 {
-	FORWARD(PHONE_B, "1002", .cfa = "1004");
-	FORWARD(PHONE_D, "1004", .cfa = "1002");
+	SET_FORWARD(PHONE_B, "1002", .cfa = "1004");
+	SET_FORWARD(PHONE_D, "1004", .cfa = "1002");
 	start();
 	cm_press(&k, PHONE_A, "call", "1002");
 	SEES(PHONE_A, InvalidNumber);
@@ -117,8 +117,8 @@ END_TEST
 
 START_TEST(cal_01_phones_that_do_not_answer_and_forward_to_each_other_end_with_an_error)
 {
-	FORWARD(PHONE_B, "1002", .cfna = "1004", .cfna_duration_s = 1);
-	FORWARD(PHONE_D, "1004", .cfna = "1002", .cfna_duration_s = 1);
+	SET_FORWARD(PHONE_B, "1002", .cfna = "1004", .cfna_duration_s = 1);
+	SET_FORWARD(PHONE_D, "1004", .cfna = "1002", .cfna_duration_s = 1);
 	start();
 	cm_press(&k, PHONE_A, "call", "1002");
 	SEES(PHONE_B, RingIn);

@@ -38,7 +38,7 @@ static void render(const struct sdl_envelope *e, uint8_t kind)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct input in = { data, size };
-	uint8_t kind = (uint8_t)(input_byte(&in) % SDL_REC_OFFER + 1);
+	uint8_t kind = (uint8_t)(input_byte(&in) % SDL_REC_CALL + 1);
 	struct sdl_envelope e;
 	struct arena arena;
 	int64_t n = envelope_read(&e, in.at, in.left);

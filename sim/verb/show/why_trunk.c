@@ -6,7 +6,6 @@
 
 #include "callmanager/route/registry.h"
 #include "common/db/db_message.h"
-#include "common/log/pattern_note.h"
 #include "sim/base/json_text.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/show/outside_state.h"
@@ -233,9 +232,8 @@ bool sim_why_trunk(struct sim_why *w)
 
 struct analysis {
 	struct cm_registry *registry;
-	json_t *partitions;	       /* the keys are those that have a pattern; "" is none */
-	char blocked[DB_DN + DB_NAME]; /* the pattern that rejected the last number, or "" */
-	size_t unchecked;	       /* how many of those an import could not represent */
+	json_t *partitions; /* the keys are those that have a pattern; "" is none */
+	size_t unchecked;   /* blocking patterns that an import could not represent */
 };
 
 static int load_pattern(void *arg, const struct db_pattern *row)
@@ -261,42 +259,32 @@ static int load_space(void *arg, const char *name, const char *partition)
 	return 0;
 }
 
-static void note_step(void *arg, const struct cm_pattern_step *step)
-{
-	struct analysis *a = arg;
-
-	if (!strcmp(step->kind, PATTERN_NOTE_BLOCKED))
-		snprintf(a->blocked, sizeof(a->blocked), "%s%s%s", step->pattern,
-			 step->partition ? "/" : "", step->partition ? step->partition : "");
-}
-
 /* The caller is not known, so the number is analyzed once for each partition. Returns the trunk or
  * route list, or NULL. */
 static const char *analyze(struct sim_why *w, struct analysis *a, const char *partition,
 			   json_t *told)
 {
+	struct cm_notes notes = { .n = 0 };
 	const struct cm_query query = { .digits = w->name,
 					.complete = true,
 					.scope = { .partition = *partition ? partition : NULL },
-					.step = note_step,
-					.arg = a };
+					.notes = &notes };
 	const struct cm_route route = cm_registry_route(a->registry, &query);
+	const CallNote *last = notes.list[notes.n - 1];
 	char key[DB_DN + DB_NAME];
 	const char *target;
 
-	if (*a->blocked && !json_object_get(told, a->blocked) &&
-	    say_unchecked(w, OF_PATTERN, a->blocked)) {
+	snprintf(key, sizeof(key), "%s%s%s", last->pattern ? last->pattern : "",
+		 last->partition ? "/" : "", last->partition ? last->partition : "");
+	if (last->kind == NOTED(BLOCKED) && !json_object_get(told, key) &&
+	    say_unchecked(w, OF_PATTERN, key)) {
 		SIM_WHY_SAY(w, "%s: CallManagers reject the calls that match %s",
-			    "CallManagers reject calls to %s, which matches %s.", w->name,
-			    a->blocked);
-		json_object_set_new(told, a->blocked, json_true());
+			    "CallManagers reject calls to %s, which matches %s.", w->name, key);
+		json_object_set_new(told, key, json_true());
 		a->unchecked++;
 	}
-	*a->blocked = '\0';
 	if (route.result != DA_RESULT__DA_TRUNK)
 		return NULL;
-	snprintf(key, sizeof(key), "%s%s%s", route.dn, route.partition ? "/" : "",
-		 route.partition ? route.partition : "");
 	if (json_object_get(told, key))
 		return NULL;
 	json_object_set_new(told, key, json_true());

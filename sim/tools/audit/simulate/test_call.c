@@ -5,7 +5,6 @@
 #include "common/base/cause.h"
 #include "common/base/same_text.h"
 #include "common/db/db_sip.h"
-#include "common/log/pattern_note.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/view/fields.h"
@@ -44,22 +43,18 @@ static void on_request(struct test_call *t, const DaReq *m)
 		 m->scope ? m->scope->n_css : 0);
 }
 
-static void on_pattern(struct test_call *t, const struct sdl_record_entry *e)
+static void on_pattern(struct test_call *t, const CallNote *n)
 {
 	struct audit_call *r = t->result;
-	struct pattern_note note;
-	const char **field = note.field;
 
-	pattern_note_read(&note, e->payload, e->payload_len);
-	r->pattern = audit_pattern(t->cluster->audit, field[PATTERN_NOTE_PATTERN],
-				   field[PATTERN_NOTE_PARTITION]);
+	r->pattern = audit_pattern(t->cluster->audit, n->pattern, n->partition ? n->partition : "");
 	r->first_pattern = r->first_pattern || t->dialed ? r->first_pattern : r->pattern;
-	r->blocked = !strcmp(field[PATTERN_NOTE_KIND], PATTERN_NOTE_BLOCKED);
+	r->blocked = n->kind == NOTED(BLOCKED);
 	if (r->pattern && r->pattern->unchecked)
 		r->unchecked = r->pattern->unchecked;
 	if (r->pattern && !r->pattern->originator && !r->blocked)
 		on_scope(t, &r->pattern->css, 1);
-	snprintf(r->digits, sizeof(r->digits), "%s", field[PATTERN_NOTE_CALLED]);
+	snprintf(r->digits, sizeof(r->digits), "%s", n->to);
 }
 
 /* 0 if no node of the step takes the call, 1 if one does, and -1 if one does but cannot reach the
@@ -166,6 +161,9 @@ static void on_analysis(struct test_call *t, const DaRes *m)
 	const struct audit *a = t->cluster->audit;
 	struct audit_call *r = t->result;
 
+	for (size_t i = 0; i < m->n_note; i++)
+		if (m->note[i]->kind <= NOTED(BLOCKED))
+			on_pattern(t, m->note[i]);
 	if (t->dialed && r->forwards_n < AUDIT_FORWARDS_MAX)
 		snprintf(r->forwards[r->forwards_n++], DB_DN, "%s", m->digits);
 	t->dialed = true;
@@ -188,8 +186,6 @@ static void follow(struct test_call *t, const struct sdl_record_entry *e)
 	bool to_caller = sdl_pid_equal(e->to, t->leg);
 	ProtobufCMessage *m;
 
-	if (e->kind == SDL_REC_INFO && pattern_note_is(e->payload, e->payload_len))
-		on_pattern(t, e);
 	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
 	    (!to_caller && e->number != SIG_CcLegInit && e->number != SIG_DaReq))
 		return;

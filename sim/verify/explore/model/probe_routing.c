@@ -26,6 +26,7 @@ struct routing {
 		const struct response *response;
 		unsigned cut;		     /* nodes, as bits */
 		unsigned state[PROBE_NODES]; /* changes whenever an alarm is due; 0: not running */
+		unsigned turn[PROBE_NODES];  /* where each caller's search for a sender begins */
 	} trunks[TRUNKS + 1];
 	struct probe_order members[2], list;
 	unsigned turn[PROBE_NODES][2]; /* of each route group */
@@ -110,8 +111,11 @@ static unsigned change(struct routing *r)
 		probe_toggle(p, node);
 		for (t = r->trunks; t < r->trunks + TRUNKS; t++)
 			t->cut &= p->up;
-		if (p->up != 1u << node) /* it has been killed or started */
+		if (p->up != 1u << node) { /* it has been killed or started */
 			memset(r->turn[node], 0, sizeof(r->turn[node]));
+			for (t = r->trunks; t < r->trunks + TRUNKS; t++)
+				t->turn[node] = 0;
+		}
 	} else if (what == 9) {
 		probe_regroup(p, probe_roll(p, 2));
 	} else if (what == 10) {
@@ -164,11 +168,30 @@ static enum outcome try_node(struct routing *r, const struct trunk *t, unsigned 
 	return outcome;
 }
 
-static enum outcome try_trunk(struct routing *r, const struct trunk *t, unsigned caller)
+/* home: the node that counts as the caller. */
+static unsigned sender(struct routing *r, struct trunk *t, unsigned caller, unsigned home)
+{
+	if (t == &r->trunks[GATEWAY])
+		return caller;
+	for (unsigned i = 0; i < PROBE_NODES && !runs(r, t, home); i++) {
+		const unsigned node = (t->turn[caller] + i) % PROBE_NODES;
+
+		if (runs(r, t, node)) {
+			t->turn[caller] = node + 1;
+			return node;
+		}
+	}
+	return home;
+}
+
+static enum outcome try_trunk(struct routing *r, const struct trunk *t, unsigned first,
+			      unsigned caller)
 {
 	const struct probe_order *nodes = &r->p->groups[t->group];
-	enum outcome outcome = try_node(r, t, caller);
+	enum outcome outcome = try_node(r, t, first);
 
+	if (outcome == SKIPPED)
+		outcome = try_node(r, t, caller);
 	for (unsigned i = 0; i < nodes->n && outcome == SKIPPED; i++)
 		outcome = try_node(r, t, nodes->at[i]);
 	return outcome;
@@ -178,25 +201,30 @@ static enum outcome try_trunk(struct routing *r, const struct trunk *t, unsigned
 static void try_list(struct routing *r, unsigned caller, unsigned pool)
 {
 	const unsigned turns[] = { r->turn[caller][0], r->turn[caller][1] };
-	const bool in_service =
-		!r->disabled && probe_first(&r->p->groups[1], r->p->up) != PROBE_NONE;
+	const unsigned home = probe_first(&r->p->groups[1], r->p->up);
+	const bool in_service = !r->disabled && home != PROBE_NONE;
 	enum outcome outcome = SKIPPED;
-	unsigned tried = 0;
+	unsigned listed = 0;
 
 	for (unsigned i = 0; in_service && i < r->list.n; i++) {
 		const unsigned g = r->list.at[i] == LOCAL ? pool : r->list.at[i];
 
-		for (unsigned k = 0; g != LOCAL && k < r->members[g].n && outcome != OVER; k++) {
+		for (unsigned k = 0; g != LOCAL && k < r->members[g].n; k++) {
 			const unsigned place = (r->circular[g] * turns[g] + k) % r->members[g].n;
 			const unsigned member = r->members[g].at[place];
+			unsigned first;
 
-			if (tried >> member & 1)
+			if (listed >> member & 1)
 				continue;
-			outcome = try_trunk(r, &r->trunks[member], caller);
+			listed |= 1u << member;
+			first = sender(r, &r->trunks[member], caller, home);
+			if (outcome == OVER)
+				continue;
+			outcome = try_trunk(r, &r->trunks[member], first, caller);
 			for (unsigned node = 0; node < PROBE_NODES; node++)
-				if (outcome != SKIPPED || (!tried && node == caller))
+				if (outcome != SKIPPED ||
+				    (listed == 1u << member && node == caller))
 					r->turn[node][g] = place + 1;
-			tried |= 1u << member;
 		}
 	}
 	if (outcome != OVER)
@@ -216,7 +244,7 @@ static void call_out(struct routing *r)
 		 number == 1090 ? "1090 *=unconditional" : "nobody*");
 	probe_press(p, 1001 + node, "call", number);
 	if (number == 3000)
-		try_trunk(r, r->trunks, node);
+		try_trunk(r, r->trunks, sender(r, r->trunks, node, node), node);
 	else
 		try_list(r, node, node);
 	probe_expect(p, r->cause ? "%u fails with cause %u" : "%u hears ringback", 1001 + node,
