@@ -14,6 +14,7 @@ static void complete(CallNote *n)
 	n->has_feature = n->feature != 0;
 	n->has_device_kind = n->device_kind != 0;
 	n->has_own_css = n->own_css;
+	n->has_prefix = n->prefix;
 	n->has_old_gci = n->old_gci != 0;
 }
 

@@ -82,7 +82,10 @@ int leg_on_trial(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->gci = (uint64_t)sdl_self(self).node << 32 | leg->ci;
 	if (cm_context(self)->code_yellow)
 		return leg_end(self, NOTED(CODE_YELLOW), CM_THROTTLED_CAUSE);
-	return dial(self, call->called, call->complete);
+	if (call->dn || !call->partition)
+		return dial(self, call->called, call->complete);
+	leg_route_in(self, call->called, &(struct cm_scope){ .partition = call->partition });
+	return LEG_CALL_PROCEEDING;
 }
 
 int leg_dial_tone(struct sdl_process *self)

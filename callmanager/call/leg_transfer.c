@@ -207,8 +207,10 @@ int leg_on_dropped(struct sdl_process *self, const struct sdl_signal *sig)
 }
 
 /* Returns whether the device knows the call by another GCI. */
-static bool note(struct leg *leg, const CcTransfer *t)
+static bool note(struct sdl_process *self, const CcTransfer *t)
 {
+	struct leg *leg = sdl_data(self);
+	const uint64_t old_gci = leg->gci;
 	bool other_gci = leg->told && leg->gci != t->gci;
 
 	cm_kept_party_set(leg_far(leg), t->number, t->party);
@@ -217,6 +219,9 @@ static bool note(struct leg *leg, const CcTransfer *t)
 		cm_kept_party_set(&leg->last_redirecting, t->from, t->from_party);
 	leg->reason = t->reason;
 	leg->gci = t->gci;
+	if (!is_seat(leg))
+		leg_note(self, CM_NOTE_OF(JOINED, .to = t->number, .calling = t->from,
+					  .feature = t->reason, .old_gci = old_gci));
 	return other_gci;
 }
 
@@ -226,7 +231,7 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 
 	if (!leg_from_peer(leg, sig))
 		return sdl_state(self);
-	if (note(leg, sig->msg))
+	if (note(self, sig->msg))
 		leg_tell_gci(self);
 	leg_tell(self, leg->cti, 0);
 	return sdl_state(self);
@@ -235,7 +240,6 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far)
 {
 	struct leg *leg = sdl_data(self);
-	const uint64_t old_gci = leg->gci;
 	bool other_gci;
 
 	leg_media_stop(self);
@@ -243,10 +247,7 @@ static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand fa
 	leg->media.local_hold = leg->before == LEG_HOLD;
 	leg->media.remote_hold = far == LEG_STAND__STAND_HELD;
 	leg_count_pair(self);
-	other_gci = note(leg, t);
-	if (!is_seat(leg))
-		leg_note(self, CM_NOTE_OF(JOINED, .to = t->number, .calling = t->from,
-					  .feature = t->reason, .old_gci = old_gci));
+	other_gci = note(self, t);
 	leg->peer_consults = leg->told_consults = false;
 	leg_tell_consulting(self);
 	forget(self);
@@ -286,7 +287,7 @@ int leg_on_transfer_done(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->peer = (struct sdl_pid){ 0 };
 	leg_watch(self);
 	leg->reason = commit->reason;
-	return leg_clear(self, CAUSE_CALL_NORMALCALLCLEARING);
+	return leg_end(self, NOTED(LEFT), CAUSE_CALL_NORMALCALLCLEARING);
 }
 
 /* The new peer may not have answered yet: then this side waits for it, whatever it was. It never calls

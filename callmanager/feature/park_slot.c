@@ -335,6 +335,7 @@ static int on_setup(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	s->caller = (struct park_party){ .leg = sig->from };
+	s->caller_gci = setup->gci;
 	cm_party_set(&s->caller.id, setup->calling, setup->calling_party);
 	s->parked.agreed = false;
 	ack.setup = setup->setup;
@@ -372,6 +373,7 @@ static int still_parked(struct sdl_process *self, uint32_t cause)
 {
 	struct park_slot *s = sdl_data(self);
 
+	CM_NOTE(self, s->caller_gci, IN_USE, .number = s->parked.id.number);
 	sdl_send(self, s->parked.leg, SIG_CcTransferCancel, NULL);
 	park_slot_release(self, &s->caller, cause);
 	s->caller = (struct park_party){ .agreed = false };
@@ -420,6 +422,7 @@ static int on_gone_retrieving(struct sdl_process *self, const struct sdl_signal 
 	}
 	if (!park_slot_from(sig, &s->parked))
 		return cm_stranger(self, sig);
+	CM_NOTE(self, s->caller_gci, NOTHING_PARKED, .number = s->number);
 	park_slot_release(self, &s->caller, CAUSE_CALL_NORMALCALLCLEARING);
 	return park_slot_over(self);
 }
@@ -485,8 +488,10 @@ static int on_link_down(struct sdl_process *self, const struct sdl_signal *sig)
 	if (status->node == s->parked.leg.node) {
 		CM_NOTE(self, s->gci, NODE_LOST, .number = s->number,
 			.nodes = cm_node_bit(status->node));
-		if (state == SLOT_RETRIEVING)
+		if (state == SLOT_RETRIEVING) {
+			CM_NOTE(self, s->caller_gci, NODE_LOST, .nodes = cm_node_bit(status->node));
 			park_slot_release(self, &s->caller, CAUSE_CALL_CALLMANAGER_FAILURE);
+		}
 		s->lost = true;
 		return park_slot_over(self);
 	}

@@ -35,7 +35,7 @@ struct park_slot {
 	bool rings;	      /* who was put in the parked party's place has not answered yet */
 	CcTransfer *transfer; /* who is about to be; own copy */
 	bool next_gone;	      /* and has ended already */
-	uint64_t gci;
+	uint64_t gci, caller_gci;
 	bool told;		 /* who watches park numbers was told of the parked call */
 	bool lost;		 /* it ends because a node was */
 	char number[CM_DN_SIZE]; /* the park number; "" = none yet */

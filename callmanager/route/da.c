@@ -203,8 +203,17 @@ static void route_park(struct sdl_process *self, const DaReq *req, struct cm_rou
 		text_copy(route->calling, sizeof route->calling, req->calling);
 	}
 	route->node = cm_park_numbers_node(park, &translated, route->called, &route->partition);
-	if (!route->node)
+	if (!route->node) {
+		CallNote *miss = notes->list[notes->n - 1];
+		const char *partition;
+
+		if (miss->kind == NOTED(NO_MATCH) && !miss->partition &&
+		    cm_park_numbers_node(park, NULL, route->called, &partition)) {
+			miss->pattern = miss->number;
+			miss->partition = (char *)partition;
+		}
 		return;
+	}
 	route->result = DA_RESULT__DA_ROUTE;
 	route->cause = 0;
 	route->dn = route->called;

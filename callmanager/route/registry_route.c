@@ -279,7 +279,7 @@ static void note_no_match(struct cm_registry *r, const struct cm_query *q)
 	cm_trie_find(&r->trie, q->digits, &walk);
 	note(r, q, s.best,
 	     CM_NOTE_OF(NO_MATCH, .css = (char **)q->scope.css, .n_css = q->scope.n,
-			.value = s.best ? s.best->usage : 0));
+			.value = s.best ? s.best->usage : 0, .prefix = s.looseness == UINT_MAX));
 }
 
 /* ---- patterns ------------------------------------------------------------------------------- */

@@ -35,16 +35,21 @@ struct far_end {
 };
 
 /* The leg of a trial needs no device. */
-static int try_from_trunk(struct sdl_process *self, CcLegInit *init)
+static int start_trial(struct sdl_process *self, CcLegInit *init)
 {
 	CcTestCall call = *((struct far_end *)sdl_data(self))->test;
 	const struct cm_trunk *trunk =
 		cm_trunk_plan_find(cm_context(self)->trunk_plan, call.device);
 	char called[CM_DN_SIZE];
+	struct sdl_pid leg;
 
 	if (trunk && cm_trunk_inbound_number(trunk->config, call.called, called))
 		call.called = called;
-	sdl_send(self, cm_trunk_create_leg(self, init), SIG_CcTestCallReq, &call);
+	if (trunk)
+		leg = cm_trunk_create_leg(self, init);
+	else
+		sdl_send(self, leg = sdl_create(self, &cm_line_cdpc), SIG_CcLegInit, init);
+	sdl_send(self, leg, SIG_CcTestCallReq, &call);
 	return SDL_STOP;
 }
 
@@ -66,7 +71,7 @@ static int on_test_call(struct sdl_process *self, const struct sdl_signal *sig)
 	init.line = &line;
 	init.has_outside = init.outside = true;
 	if (call->trial)
-		return try_from_trunk(self, &init);
+		return start_trial(self, &init);
 	f->leg = sdl_create(self, &cm_line_cdpc);
 	sdl_send(self, f->leg, SIG_CcLegInit, &init);
 	sdl_send(self, f->leg, SIG_CcOffHookReq, NULL);

@@ -4,29 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/state/state.h"
+#include "sim/state/calls.h"
 
 /* ---- calls --------------------------------------------------------------------------------- */
-struct leg {
-	uint64_t key;
-	uint64_t gci;
-	UT_hash_handle hh;
-};
-
-static void learn(struct leg **legs, uint64_t key, uint64_t gci)
-{
-	struct leg *leg;
-
-	HASH_FIND(hh, *legs, &key, sizeof(key), leg);
-	if (leg)
-		return;
-	leg = calloc(1, sizeof(*leg));
-	if (!leg)
-		abort();
-	leg->key = key;
-	leg->gci = gci;
-	HASH_ADD(hh, *legs, key, sizeof(leg->key), leg);
-}
+/* The first signals of a leg precede the one that makes it a party. */
+#define AHEAD_NS 5000000
 
 /* By its global handle; by that of the leg as long as nobody has told the other. */
 static uint32_t call_name(struct report_model *m, const struct report_row *row)
@@ -41,60 +23,27 @@ static uint32_t call_name(struct report_model *m, const struct report_row *row)
 	return report_name(&m->names, text);
 }
 
-static uint64_t known(struct leg *const *legs, uint64_t key)
-{
-	struct leg *leg;
-
-	HASH_FIND(hh, *legs, &key, sizeof(key), leg);
-	return leg ? leg->gci : 0;
-}
-
-/* A process that is one leg of one call: what it says belongs to that call. */
-static bool is_leg(uint64_t pid)
-{
-	const enum state_role role = state_role_of(sdl_pid_unpack(pid));
-
-	return role == ROLE_LEG || role == ROLE_TRUNK_CALL;
-}
-
 void report_calls(struct report_model *m)
 {
-	struct leg *legs = NULL, *pids = NULL, *leg, *next;
+	struct calls *calls = calls_new(NULL, NULL);
+	const struct report_item *item = m->history.items, *end = item + m->history.n;
 
-	for (size_t i = 0; i < m->rows_n; i++) {
-		const struct report_row *row = &m->rows[i];
-
-		if (row->gci && row->leg)
-			learn(&legs, row->leg, row->gci);
-	}
-	for (size_t i = 0; i < m->rows_n; i++) {
-		struct report_row *row = &m->rows[i];
-		uint64_t ends[2];
-
+	for (struct report_row *row = m->rows; row && row < m->rows + m->rows_n; row++) {
 		if (row->kind > REPORT_DISCARDED)
 			continue;
-		if (!row->gci && row->leg)
-			row->gci = known(&legs, row->leg);
-		ends[0] = m->process_at[row->from]->key.pid;
-		ends[1] = m->process_at[row->to]->key.pid;
-		for (size_t k = 0; k < 2; k++) {
-			if (!is_leg(ends[k]))
-				continue;
-			if (row->gci)
-				learn(&pids, ends[k], row->gci);
-			else
-				row->gci = known(&pids, ends[k]);
+		for (; item < end && item->at_ns <= row->at_ns + AHEAD_NS; item++)
+			if (item->entry)
+				calls_follow(calls, item->entry);
+		for (size_t k = 0; k < 3 && !row->gci; k++) {
+			const struct call_party *p = calls_party(
+				calls, k ? m->process_at[k == 1 ? row->from : row->to]->key.pid
+					 : row->leg);
+
+			row->gci = p ? p->call->gci : 0;
 		}
 		row->call = call_name(m, row);
 	}
-	HASH_ITER (hh, legs, leg, next) {
-		HASH_DEL(legs, leg);
-		free(leg);
-	}
-	HASH_ITER (hh, pids, leg, next) {
-		HASH_DEL(pids, leg);
-		free(leg);
-	}
+	calls_destroy(&calls);
 }
 
 /* ---- keepalives ---------------------------------------------------------------------------- */

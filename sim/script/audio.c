@@ -12,6 +12,7 @@
 #include "sim/script/fiber.h"
 #include "sim/script/loops.h"
 #include "sim/script/option.h"
+#include "sim/verb/expectation.h"
 
 #define MS_NS	INT64_C(1000000)
 #define POLL_NS (100 * MS_NS)
@@ -171,8 +172,8 @@ static int polled(lua_State *L, int status, lua_KContext ctx)
 		return engine_wait_again(L, hears, x, ask(x), polled);
 	snprintf(j->seen, sizeof(j->seen), "%s", x->report);
 	if (!x->heard || (x->gap_ns >= 0 && x->longest_gap_ms * MS_NS > x->gap_ns))
-		engine_miss(L, j, &x->pace, x->phone, "expected that %s, but %s", j->text,
-			    x->report);
+		engine_miss(L, j, &x->pace, x->phone, &(struct sim_checked){ .caller = x->phone },
+			    "expected that %s, but %s", j->text, x->report);
 	account_checked(e, actor_at(L, 1), 0);
 	account_heard(L, x->last, x->gap_ns >= 0 && !x->waited);
 	account_late(L, now - POLL_NS - x->deadline_ns, &x->pace);

@@ -179,14 +179,15 @@ void engine_check_target(lua_State *L, const char *verb, const char *target);
 void engine_perform(lua_State *L, const struct sim_verb *verb, const char *subject,
 		    const char *argument);
 
+struct sim_checked;
+struct sim_why_query;
 /* miss.c: ends the scenario because a check was not met, and adds the `why` of subject unless that is
- * "". pace is NULL if the check has not failed by waiting too long. */
-__attribute__((noreturn, format(printf, 5, 6))) void engine_miss(lua_State *L, struct sim_judged *j,
-								 const struct sim_pace *pace,
-								 const char *subject,
-								 const char *format, ...);
-/* Writes "" if the name is unknown. */
-void engine_why(struct engine *e, const char *name, char *text, size_t size);
+ * "", and the story of the checked call, if there is one. pace is NULL if the check has not failed by waiting too long. */
+__attribute__((noreturn, format(printf, 6, 7))) void
+engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace, const char *subject,
+	    const struct sim_checked *checked, const char *format, ...);
+/* The caller frees the result. */
+char *engine_why(struct engine *e, const struct sim_why_query *question, struct sim_error *err);
 
 /* failover.c: the methods that it adds to actors, separated by spaces. */
 void failover_open(struct engine *e);

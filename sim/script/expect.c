@@ -11,6 +11,7 @@
 #include "sim/script/option.h"
 #include "sim/script/search.h"
 #include "sim/script/wanted.h"
+#include "sim/verb/expectation.h"
 
 #define SHOWN_MAX 10 /* events that are told when an expectation fails */
 
@@ -140,7 +141,8 @@ __attribute__((noreturn)) static void miss(lua_State *L, struct sim_judged *j,
 		    !pace	 ? ""
 		    : *j->device ? j->device
 				 : j->actor,
-		    "%s%s%s\nlast events:%s", what, j->text, missing, seen);
+		    &(struct sim_checked){ 0 }, "%s%s%s\nlast events:%s", what, j->text, missing,
+		    seen);
 }
 
 /* ---- waiting ------------------------------------------------------------------------- */
@@ -403,8 +405,9 @@ static int condition_done(lua_State *L, int status, lua_KContext ctx)
 	if (e->until != SIM_DONE)
 		engine_interrupted(L);
 	if ((e->until == SIM_DONE) == c->always)
-		engine_miss(L, j, c->always ? NULL : &c->until.pace, "", "%s: the condition %s",
-			    j->text, c->always ? "did not stay true" : "did not become true");
+		engine_miss(L, j, c->always ? NULL : &c->until.pace, "", &(struct sim_checked){ 0 },
+			    "%s: the condition %s", j->text,
+			    c->always ? "did not stay true" : "did not become true");
 	if (!c->always)
 		account_late(L, sim_host_now(e->host) - c->until.protocol_ns, &c->until.pace);
 	if (is_always_true(c->L))

@@ -118,6 +118,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	struct engine *e = w->e;
 	struct sim_error err = { 0 };
 	struct sim_judged *j = &e->run->judged[w->judged];
+	struct sim_checked checked;
 
 	(void)status;
 	engine_broken(L, e->until);
@@ -137,6 +138,7 @@ static int look(lua_State *L, int status, lua_KContext ctx)
 	snprintf(j->seen, sizeof(j->seen), "%s", x->seen);
 	if (x->verdict != EXPECTATION_MET)
 		engine_miss(L, j, x->verdict == EXPECTATION_TIMEOUT ? &w->pace : NULL, x->culprit,
+			    sim_expectation_checked(x, &checked) ? &checked : NULL,
 			    "%sexpected that %s, but %s",
 			    x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED
 				    ? "timed out: "
@@ -282,11 +284,14 @@ static int do_question(lua_State *L)
 	struct sim_expectation x = { .kind = EXPECT_NODE };
 	struct sim_error err = { 0 };
 	struct actor device = { .kind = ACTOR_PHONE };
-	char text[4000];
+	struct sim_why_query question = { name, .wrapped = true, .instant = e->looking };
 	uint8_t node;
 
 	if (!name)
 		engine_blame(L, method, "write c:%s(\"1001\") or phone:%s()", method, method);
+	if (self->kind == ACTOR_CLUSTER && !strcmp(method, "why") && !lua_isnoneornil(L, 3) &&
+	    (!lua_istable(L, 3) || !lua_getfield(L, 3, "from") || !(question.from = name_at(L, 4))))
+		engine_blame(L, method, "write c:why(\"1002\", { from = \"1001\" })");
 	loops_step(L);
 	if (e->mode == ENGINE_CHECK) {
 		e->guessed = e->queried = true;
@@ -296,14 +301,21 @@ static int do_question(lua_State *L)
 	if (e->looking && e->run->options.real && !strcmp(method, "why"))
 		engine_raise(L, SIM_USAGE,
 			     "a condition of eventually or always cannot call why in real time");
+	if (e->looking && question.from)
+		engine_raise(L, SIM_USAGE,
+			     "a condition of eventually or always cannot call why with from");
 	e->queries++;
 	if (!strcmp(method, "why")) {
-		engine_why(e, name, text, sizeof(text));
-		if (!*text)
+		char *text = engine_why(e, &question, &err);
+
+		lua_pushstring(L, text);
+		free(text);
+		if (err.status && question.from)
+			engine_raise_error(L, &err);
+		if (err.status)
 			engine_blame(L, name,
 				     "why: '%s' is not a device, application, node or call", name);
 		account_checked(e, &(struct actor){ .kind = ACTOR_CLUSTER }, sim_host_now(e->host));
-		lua_pushstring(L, text);
 		return 1;
 	}
 	snprintf(x.subject, sizeof(x.subject), "%s", name);

@@ -8,43 +8,41 @@
 #include "sim/script/engine.h"
 #include "sim/verb/expectation.h"
 
-static void read_why(struct engine *e, const char *name, bool wrapped, char *text, size_t size)
+char *engine_why(struct engine *e, const struct sim_why_query *question, struct sim_error *err)
 {
 	char *said = NULL;
 	size_t n;
 	FILE *out = checked_memstream(&said, &n);
 
-	sim_why_print(e->host, name, wrapped, out);
+	sim_why_print(e->host, question, out, err);
 	fclose(out);
-	snprintf(text, size, "%.*s", (int)(n ? n - 1 : 0), said);
+	said[n ? n - 1 : 0] = '\0';
+	return said;
+}
+
+static void explain(struct engine *e, const char *subject, const struct sim_checked *checked,
+		    char *text, size_t size)
+{
+	const struct sim_why_query question = { subject, .checked = checked, .instant = true };
+	struct sdl_text out = sdl_text_in(text, size);
+	struct sim_error unread;
+	/* A transcript compares its errors. */
+	char *said = e->transcript || (!*subject && !checked) ? checked_strdup("")
+							      : engine_why(e, &question, &unread);
+
+	if (*said)
+		sdl_text_put(&out, "\nwhy%s%s:", *subject ? " " : "", subject);
+	e->run->explained = *said && *subject;
+	for (char *rest = said, *line; (line = strtok_r(rest, "\n", &rest));)
+		sdl_text_put(&out, "\n  %s", line);
 	free(said);
 }
 
-void engine_why(struct engine *e, const char *name, char *text, size_t size)
-{
-	read_why(e, name, true, text, size);
-}
-
-static void explain(struct engine *e, const char *subject, char *text, size_t size)
-{
-	char said[1200] = "";
-	struct sdl_text out = sdl_text_in(text, size);
-
-	/* A transcript compares its errors. */
-	if (*subject && !e->transcript)
-		read_why(e, subject, false, said, sizeof(said));
-	if (*said)
-		sdl_text_put(&out, "\nwhy %s:", subject);
-	for (char *rest = said, *line; (line = strtok_r(rest, "\n", &rest));)
-		sdl_text_put(&out, "\n  %s", line);
-	e->run->explained = *said;
-}
-
 void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace,
-		 const char *subject, const char *format, ...)
+		 const char *subject, const struct sim_checked *checked, const char *format, ...)
 {
 	struct engine *e = engine_of(L);
-	char text[2200], why[1400], late[200];
+	char text[2200], why[3600], late[200];
 	/* What fails in virtual time too is not due to this machine. */
 	const bool overloaded = pace && j->line != e->run->rehearsal_line &&
 				sim_host_overloaded(e->host, pace, late, sizeof(late));
@@ -55,7 +53,7 @@ void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace
 	va_end(ap);
 	j->verdict = SIM_UNKNOWN;
 	engine_interrupted(L);
-	explain(e, subject, why, sizeof(why));
+	explain(e, subject, checked, why, sizeof(why));
 	j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
 	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
 	e->run->missed_line = j->line;

@@ -12,6 +12,7 @@
 
 #include <uthash.h>
 
+#include "common/db/db.h"
 #include "sim/host/host.h"
 
 enum sim_registration_status {
@@ -68,6 +69,16 @@ struct sim_collector *sim_collector(struct sim_host *host);
 const struct sim_collected *sim_collected(const struct sim_collector *c, uint8_t node);
 /* H.323 gateways and hunt lists raise no alarms, so this updates their records, which are among the trunks. */
 void sim_collector_place(struct sim_collector *c, bool hunt_lists);
+/* An enabled hunt list or H.323 gateway, and the nodes of its CallManager group in order. */
+struct sim_route_place {
+	char name[DB_NAME], pool[DB_NAME];
+	int model;
+	uint8_t nodes[SDL_NODES_MAX];
+	size_t nodes_n;
+};
+/* Returns false if the database cannot be read. */
+bool sim_each_route_place(struct sim_host *host, bool hunt_lists,
+			  void (*each)(void *arg, const struct sim_route_place *place), void *arg);
 enum { SIM_MODEL_H323 = 62, SIM_MODEL_HUNT_LIST = 90, SIM_MODEL_MGCP = 121 };
 /* NULL if the node has no record of the device. Ignores case. */
 const struct sim_registration *sim_collected_device(const struct sim_collected *node,

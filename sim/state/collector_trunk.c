@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/quick_text.h"
 #include "common/db/db.h"
 #include "sim/host/fault/wan.h"
 #include "sim/state/state_private.h"
@@ -100,37 +101,65 @@ void collector_trunk_set(struct collector_node *node, const struct cluster_state
 	" JOIN callmanager c ON c.pkid = m.fkcallmanager WHERE d.tkproduct IS NOT 100090"          \
 	" AND routelistenabled = 't' AND d.tkclass " classes " ORDER BY +d.name, priority"
 
-/* A hunt list goes to the first node that can serve it. An H.323 gateway does not register, and uses all. */
-void sim_collector_place(struct sim_collector *c, bool hunt_lists)
+bool sim_each_route_place(struct sim_host *host, bool hunt_lists,
+			  void (*each)(void *arg, const struct sim_route_place *place), void *arg)
 {
-	const struct sim_host_options *o = sim_host_options(c->host);
+	struct db *db = sim_host_options(host)->db;
 	const char *sql = hunt_lists ? MEMBERS_SQL("IN (2, 7)") : MEMBERS_SQL("= 2");
-	struct sim_registration *r = NULL;
+	struct sim_route_place place = { .nodes_n = 0 };
 	sqlite3_stmt *rows = NULL;
-	int rc = sqlite3_prepare_v2(db_sqlite(o->db), sql, -1, &rows, NULL);
+	int rc = db ? sqlite3_prepare_v2(db_sqlite(db), sql, -1, &rows, NULL) : SQLITE_ERROR;
 
 	while (rows && (rc = sqlite3_step(rows)) == SQLITE_ROW) {
 		const char *name = (const char *)sqlite3_column_text(rows, 0);
-		const char *pool = (const char *)sqlite3_column_text(rows, 1);
-		const uint8_t node = (uint8_t)sqlite3_column_int(rows, 2);
-		const int model = sqlite3_column_int(rows, 3);
-		const struct sim_program *p =
-			sim_host_program_at(c->host, node, SDL_APP_CALLMANAGER);
-		const bool cut = sim_wan_between(c->host, sim_wan_site_of(c->host, node),
-						 sim_site_of_pool(o->topology, pool, NULL));
 
-		if (model == SIM_MODEL_MGCP || !p || p->state != SIM_READY ||
-		    (cut && model != SIM_MODEL_HUNT_LIST) ||
-		    (r && model != SIM_MODEL_H323 && !strcmp(r->name, name)))
-			continue;
-		r = record_of(&c->nodes[node], name, model);
-		r->confirmed = true;
-		set_status(r, model == SIM_MODEL_H323 ? SIM_STATUS_UNKNOWN : SIM_REGISTERED,
-			   sim_host_now(c->host));
+		if (place.nodes_n && strcmp(place.name, name) != 0) {
+			each(arg, &place);
+			place.nodes_n = 0;
+		}
+		text_copy(place.name, sizeof(place.name), name);
+		text_copy(place.pool, sizeof(place.pool),
+			  (const char *)sqlite3_column_text(rows, 1));
+		place.model = sqlite3_column_int(rows, 3);
+		if (place.model != SIM_MODEL_MGCP && place.nodes_n < SDL_NODES_MAX)
+			place.nodes[place.nodes_n++] = (uint8_t)sqlite3_column_int(rows, 2);
 	}
-	for (size_t i = 0; rc == SQLITE_DONE && i <= SDL_NODES_MAX; i++)
-		end_unconfirmed(&c->nodes[i], false, sim_host_now(c->host));
+	if (place.nodes_n)
+		each(arg, &place);
 	sqlite3_finalize(rows);
+	return rc == SQLITE_DONE;
+}
+
+/* A hunt list goes to the first node that can serve it. An H.323 gateway does not register, and uses all. */
+static void place_route(void *arg, const struct sim_route_place *place)
+{
+	struct sim_collector *c = arg;
+	const unsigned site = sim_site_of_pool(sim_host_options(c->host)->topology,
+					       *place->pool ? place->pool : NULL, NULL);
+
+	for (const uint8_t *node = place->nodes; node < place->nodes + place->nodes_n; node++) {
+		const struct sim_program *p =
+			sim_host_program_at(c->host, *node, SDL_APP_CALLMANAGER);
+		struct sim_registration *r;
+
+		if (!p || p->state != SIM_READY ||
+		    (place->model != SIM_MODEL_HUNT_LIST &&
+		     sim_wan_between(c->host, sim_wan_site_of(c->host, *node), site)))
+			continue;
+		r = record_of(&c->nodes[*node], place->name, place->model);
+		r->confirmed = true;
+		set_status(r, place->model == SIM_MODEL_H323 ? SIM_STATUS_UNKNOWN : SIM_REGISTERED,
+			   sim_host_now(c->host));
+		if (place->model != SIM_MODEL_H323)
+			return;
+	}
+}
+
+void sim_collector_place(struct sim_collector *c, bool hunt_lists)
+{
+	if (sim_each_route_place(c->host, hunt_lists, place_route, c))
+		for (size_t i = 0; i <= SDL_NODES_MAX; i++)
+			end_unconfirmed(&c->nodes[i], false, sim_host_now(c->host));
 }
 
 void collector_trunk_free(struct collector_node *node)

@@ -8,13 +8,11 @@
 
 #include "common/base/checked.h"
 #include "common/msg/address.h"
-#include "sdl/view/fields.h"
 #include "sim/host/host_private.h"
 #include "sim/topology/trunk_place.h"
 
 #define REAL_PAUSE_NS INT64_C(50000000) /* between two reads that nobody has asked for */
 #define ORDERS_MAX    10000		/* unread ones; their entries are overwritten by then */
-#define RECENT_MAX    200		/* faults that a repair can end */
 
 struct device *effects_device(struct effects *all, const char *name, bool make)
 {
@@ -68,7 +66,7 @@ void uses_add(struct uses *u, const struct state_program *p)
 static bool spans(const struct effects *all, const struct uses *u, unsigned site)
 {
 	const struct sim_topology *t = sim_host_options(all->host)->topology;
-	bool sides[2] = { u->outside, false };
+	bool sides[2] = { u->outside || u->far_end, false };
 
 	for (unsigned i = 0; i < u->programs_n; i++)
 		if (u->programs[i]->app != SDL_APP_PHONES)
@@ -159,7 +157,9 @@ static struct effect *effect_of(struct effects *all, const struct sdl_record_ent
 				      : o || placed ? all->placed_line
 						    : 0,
 			      .seq = entry->seq,
-			      .at_ns = entry->time_ns };
+			      .at_ns = entry->time_ns,
+			      .down_before = all->down,
+			      .down_after = all->down };
 	all->list = checked_realloc(all->list, ++all->n * sizeof(struct effect *));
 	all->list[e->index] = e;
 	if (o)
@@ -200,6 +200,7 @@ static void add_target(struct effects *all, struct effect *e, struct target like
 		return;
 	}
 	LL_PREPEND(e->targets, t);
+	routes_follow_fault(all, e, t);
 }
 
 static void add_targets(struct effects *all, struct effect *e, const struct sim_fault *f)
@@ -278,16 +279,6 @@ static void on_link_lost(struct effects *all, const struct sdl_record_entry *ent
 		e->links++;
 }
 
-static void on_command(struct effects *all, const struct sdl_record_entry *entry)
-{
-	ProtobufCMessage *m = sdl_fields_unpack(entry->number, entry->payload, entry->payload_len);
-	const PhoneCommand *command = (const PhoneCommand *)m;
-
-	if (m && (!strcmp(command->verb, "hangup") || !strcmp(command->verb, "onhook")))
-		calls_hung_up(all, command->phone);
-	sdl_fields_free(&m);
-}
-
 static void on_entry(void *arg, const struct sdl_record_entry *entry)
 {
 	struct effects *all = arg;
@@ -299,9 +290,6 @@ static void on_entry(void *arg, const struct sdl_record_entry *entry)
 		pass_orders(all, entry->time_ns, all->seq + 1);
 	if (entry->kind == SDL_REC_LINK && !entry->state)
 		on_link_lost(all, entry);
-	else if ((entry->kind == SDL_REC_SIGNAL || entry->kind == SDL_REC_IN) &&
-		 entry->number == SIG_PhoneCommand)
-		on_command(all, entry);
 	state_follow(all->state, entry);
 	if (entry->kind != SDL_REC_STATE || state_role_of(entry->to) != ROLE_CALL_CONTROL ||
 	    state_phase_of(entry->to, entry->state) != PHASE_THROTTLED)
@@ -316,8 +304,8 @@ static void on_entry(void *arg, const struct sdl_record_entry *entry)
 static void on_change(void *arg, const struct state_process *p, enum state_phase before)
 {
 	(void)before;
-	if (p->role == ROLE_STATION || p->role == ROLE_GATEWAY)
-		calls_changed(arg, p);
+	if (p->role == ROLE_TRUNK)
+		routes_trunk_changed(arg, p);
 	service_changed(arg, p);
 }
 
@@ -374,7 +362,6 @@ static void resynchronize(struct effects *all)
 			state_recall(answers, p);
 	all->busy = false;
 	all->lost = sim_reader_lost(all->reader);
-	calls_forget(all);
 	state_replace(all->state, &answers);
 }
 
@@ -382,7 +369,6 @@ static void destroy(struct effects *all)
 {
 	struct device *d = all->devices;
 
-	calls_free(all);
 	HASH_CLEAR(hh, all->devices);
 	for (struct device *next; d; d = next) {
 		next = d->hh.next;
@@ -432,12 +418,23 @@ struct effects *effects_of(struct sim_host *host, bool continuously)
 			1U << ROLE_BINDING | 1U << ROLE_TRUNK_CALL | 1U << ROLE_GATEWAY_CALL;
 		all->state->changed = on_change;
 		all->state->changed_arg = all;
+		state_follow_calls(all->state, effects_on_call, all);
 	}
 	host->tracking.continuous |= continuously;
 	follow_logs(all, true);
 	if (!all->busy && !sim_host_standing(host) && sim_reader_lost(all->reader) != all->lost)
 		resynchronize(all);
 	return all;
+}
+
+struct effects *effects_known(const struct sim_host *host)
+{
+	return host->effects;
+}
+
+void effects_update(struct effects *all)
+{
+	follow_logs(all, true);
 }
 
 void effects_begin(struct sim_host *host, enum effect_command kind, const char *text, int line)

@@ -14,7 +14,7 @@
 
 #include <jansson.h>
 
-#include "sim/state/state.h"
+#include "sim/state/calls.h"
 
 #define EFFECT_TEXT_SIZE 600
 
@@ -36,6 +36,11 @@ void effects_end(struct sim_host *host);
 /* Brings the tracker up to date. If a log has overflowed, it asks the programs, which takes time on a
  * real host. With `continuously`, it follows the logs from now on whenever time passes. */
 struct effects *effects_of(struct sim_host *host, bool continuously);
+
+/* The tracker as it is. effects_of() must have been called. */
+struct effects *effects_known(const struct sim_host *host);
+/* Reads what has been logged since, without asking a program. */
+void effects_update(struct effects *all);
 
 /* ---- faults ---- */
 
@@ -73,6 +78,7 @@ int effects_unnoticed(struct effects *all, size_t index, const struct effect_che
 
 /* ---- devices and providers ---- */
 
+/* It follows the calls, and their steps name their faults. */
 const struct cluster_state *effects_state(const struct effects *all);
 /* Whether entries have been lost since the start, so that what is not known may have happened. */
 bool effects_incomplete(const struct effects *all);
@@ -96,7 +102,7 @@ struct effect_service *effects_service(struct effects *all, const char *device, 
 
 /* ---- calls ---- */
 
-enum effect_outcome { CALL_GOES_ON, CALL_ENDED, CALL_DROPPED, CALL_NOT_KNOWN };
+enum effect_outcome { FATE_GOES_ON, FATE_ENDED, FATE_DROPPED, FATE_NOT_KNOWN };
 
 struct effect_fate {
 	enum effect_outcome outcome;

@@ -1,85 +1,88 @@
-/* Whether a call has outlasted the faults that concerned it.
- *
- * A call has a party for each station that has it. A party whose CallManager is gone is an orphan, and
- * lasts as long as its phone keeps the call. No log tells what becomes of other orphans. A gateway
- * reports its own calls, so its party is never an orphan. */
+/* Which fault has touched a call or stood in its way, and whether the call has outlasted it. */
 #include "sim/state/effects_private.h"
 
 #include <stdlib.h>
 #include <string.h>
-#include <utlist.h>
 
-#include "common/base/cause.h"
 #include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "common/msg/address.h"
+#include "sim/host/fault/outside_cut.h"
 #include "sim/topology/trunk_place.h"
 
-#define RELEASE_NS INT64_C(500000000) /* until the last party of a call has been released */
+#define RELEASE_NS	 INT64_C(500000000) /* until the last party of a call has been released */
+#define LINE_MAX_DEVICES 4
 
-struct party {
-	char id[sizeof(((struct state_call *)0)->id)];
-	struct call *call;
-	struct device *device;
-	uint8_t node;
-	bool connected, orphan, gone;
-	bool gateway, preserved;
-	bool restarts;	    /* its circuit, when the gateway moves to or from its router */
-	struct party *next; /* of the call */
-	struct party *device_prev, *device_next; /* until it is gone */
-	UT_hash_handle hh;			 /* until it is an orphan, or gone */
-};
-
-struct call {
-	char gci[sizeof(((struct state_call *)0)->gci)];
-	unsigned number;
-	struct party *parties;
+/* A call's mark. */
+struct blame {
 	enum effect_outcome outcome;
-	struct effect *fault;
-	bool answered, keep;
-	bool hung_up;	   /* before any party lost it */
-	int64_t left_ns;   /* when a party left normally; 0 if a hangup is under way */
-	bool changed;	   /* a party has left it since it was kept */
-	bool failed;	   /* a party has lost it, but the others may go on */
-	struct call *next; /* among those that are kept */
-	UT_hash_handle hh;
+	struct effect *fault;	 /* the newest that has touched it */
+	bool was_answered;	 /* by then */
+	bool changed;		 /* a party has left it since it was kept */
+	struct effect *obstacle; /* has kept it from the destination that it tried last */
+	unsigned *counter;	 /* of rerouted or failed calls, which includes it */
 };
 
-static const struct view *phone_of(const struct party *p)
-{
-	const struct view *v = p->device->views;
+#define EACH_PARTY(p, c)                                                                           \
+	for (const struct call_party *(p) = next_party((c)->parties); (p);                         \
+	     (p) = next_party((p)->next))
 
-	while (v && v->role != ROLE_PHONE)
-		v = v->next;
-	return v;
+/* A simulated gateway speaks for itself, and a conference goes with its parties. */
+static const struct call_party *next_party(const struct call_party *p)
+{
+	while (p && (!p->role || p->role == ROLE_GATEWAY_CALL))
+		p = p->next;
+	return p;
 }
 
-static void party_uses(struct effects *all, const struct party *p, struct uses *u)
+static struct blame *blame_of(const struct call *c)
 {
-	uses_add(u, state_program_at(all->state, p->node, SDL_APP_CALLMANAGER));
-	for (const struct view *v = p->device->views; v; v = v->next)
-		if (!v->is.closed || p->gateway)
-			view_uses(all, v, p->node, u);
-	if (p->restarts && p->device->views)
-		view_uses(all, p->device->views, p->device->views->is.at, u);
+	return c->mark;
+}
+
+static struct device *device_of(struct effects *all, const struct call_party *p)
+{
+	return effects_device(all, p->device->name, true);
+}
+
+/* Whether the channel's circuit restarts when its gateway moves to or from its router. */
+static bool restarts(const struct effects *all, const struct call_party *p)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	const struct db_gateway *g =
+		p->role == ROLE_GATEWAY ? sim_topology_gateway(t, p->device->name) : NULL;
+
+	return g && db_gateway_is_mgcp(g) && db_gateway_is_isdn(g) && sim_gateway_router(t, g);
 }
 
 static struct uses call_uses(struct effects *all, const struct call *c)
 {
-	struct uses u = { .outside = !c->parties->next };
+	struct uses u = { 0 };
+	unsigned inside = 0;
 
-	for (const struct party *p = c->parties; p; p = p->next)
-		party_uses(all, p, &u);
+	EACH_PARTY(p, c)
+	{
+		const struct view *views = device_of(all, p)->views;
+
+		uses_add(&u, state_program_at(all->state, p->node, SDL_APP_CALLMANAGER));
+		inside += p->role != ROLE_TRUNK_CALL;
+		for (const struct view *v = views; v; v = v->next)
+			if (!v->is.closed || p->role == ROLE_GATEWAY)
+				view_uses(all, v, p->node, &u);
+		if (views && restarts(all, p))
+			view_uses(all, views, views->is.at, &u);
+	}
+	u.outside = inside < 2;
 	return u;
 }
 
 /* Until the gateway has found another node, it may yet fall back and drop the call. */
-static bool may_fall_back(struct effects *all, const struct party *p)
+static bool may_fall_back(struct effects *all, const struct call_party *p)
 {
-	const struct view *v = p->device->views;
+	const struct view *v = device_of(all, p)->views;
 	struct uses u = { 0 };
 
-	if (!p->restarts || p->gone || !v || srst_is_router(v->is.at))
+	if (p->gone || !v || !restarts(all, p) || srst_is_router(v->is.at))
 		return false;
 	view_uses(all, v, v->is.at, &u);
 	for (size_t i = all->n; i-- > 0 && all->list[i]->at_ns >= v->is.since_ns;)
@@ -94,287 +97,258 @@ static bool may_fall_back(struct effects *all, const struct party *p)
 static bool is_unnoticed(struct effects *all, const struct call *c)
 {
 	const struct uses whole = call_uses(all, c);
+	const struct effect *fault = blame_of(c)->fault;
 	bool direct = false;
 
-	for (const struct party *p = c->parties; p; p = p->next)
-		if (may_fall_back(all, p))
-			return true;
-	if (!effect_lasts(c->fault, FAULT_DIVIDES) ||
-	    !effect_concerns(all, c->fault, &whole, false, true))
+	EACH_PARTY(p, c)
+	if (may_fall_back(all, p))
+		return true;
+	if (!effect_lasts(fault, FAULT_DIVIDES) ||
+	    !effect_concerns(all, fault, &whole, false, true))
 		return false;
-	for (const struct party *p = c->parties; p; p = p->next)
-		for (const struct view *v = p->device->views; v && !p->gone; v = v->next) {
-			struct uses u = { 0 };
+	EACH_PARTY(p, c)
+	for (const struct view *v = device_of(all, p)->views; v && !p->gone; v = v->next) {
+		const bool gateway = p->role == ROLE_GATEWAY;
+		struct uses u = { 0 };
 
-			view_uses(all, v, p->node, &u);
-			if ((v->is.closed && !p->gateway) || v->role == ROLE_STATION ||
-			    view_noun(v) == NOUN_NONE || v->program->state == SIM_FROZEN ||
-			    !effect_concerns(all, c->fault, &u, false, true))
-				continue;
-			if (p->gateway ? !p->preserved || v->is.at == p->node
-				       : v->is.left_ns < c->fault->at_ns)
-				return true;
-			direct = true;
-		}
-	return !direct && !whole.outside && !c->fault->links && !c->fault->tallies &&
-	       !c->fault->open;
+		view_uses(all, v, p->node, &u);
+		if ((v->is.closed && !gateway) || v->role == ROLE_STATION ||
+		    view_noun(v) == NOUN_NONE || v->program->state == SIM_FROZEN ||
+		    !effect_concerns(all, fault, &u, false, true))
+			continue;
+		if (gateway ? !p->preserved || v->is.at == p->node : v->is.left_ns < fault->at_ns)
+			return true;
+		direct = true;
+	}
+	return !direct && !whole.outside && !fault->links && !fault->tallies && !fault->open;
 }
 
-static void feel(struct effects *all, const struct party *p, const struct effect *e)
+static void feel(struct effects *all, const struct call_party *p, const struct effect *e)
 {
-	effect_feel(&p->device->felt, e);
-	for (const struct view *v = p->device->views; v && e; v = v->next)
+	struct device *d = device_of(all, p);
+
+	effect_feel(&d->felt, e);
+	for (const struct view *v = d->views; v && e; v = v->next)
 		if (v->role == ROLE_OBSERVER)
 			effect_feel(&effects_device(all, v->program->name, true)->felt, e);
 }
 
-static void release(struct effects *all, struct party *p)
+static void settle(struct effects *all, const struct call *c, enum effect_outcome outcome)
 {
-	if (!p->orphan && !p->gone)
-		HASH_DEL(all->parties, p);
-	p->orphan = true;
-}
+	struct blame *b = blame_of(c);
 
-static void leave(struct effects *all, struct party *p)
-{
-	if (p->gone)
+	if (b->outcome != FATE_GOES_ON)
 		return;
-	release(all, p);
-	p->gone = true;
-	DL_DELETE2(p->device->parties, p, device_prev, device_next);
-	p->device->calls.live--;
-	p->device->calls.ended_ns = all->state->now_ns;
-}
-
-static void free_call(struct call *c)
-{
-	FREE_LIST(c->parties);
-	free(c);
-}
-
-static void finish(struct effects *all, struct call *c, enum effect_outcome outcome)
-{
-	c->outcome = outcome;
-	for (struct party *p = c->parties; p; p = p->next) {
-		if (outcome == CALL_DROPPED)
-			p->device->calls.dropped_ns = all->state->now_ns;
-		feel(all, p, c->fault);
-		leave(all, p);
+	b->outcome = outcome;
+	if (b->fault && outcome != FATE_NOT_KNOWN) {
+		b->fault->dropped += outcome == FATE_DROPPED;
+		b->fault->preserved += outcome != FATE_DROPPED && b->was_answered;
 	}
-	HASH_DEL(all->calls, c);
-	if (!c->keep)
-		free_call(c);
+	if (b->counter && outcome == FATE_DROPPED)
+		--*b->counter;
+	EACH_PARTY(p, c)
+	{
+		struct effect_calls *calls = &device_of(all, p)->calls;
+
+		if (outcome == FATE_DROPPED)
+			calls->dropped_ns = all->state->now_ns;
+		if (!p->gone) {
+			calls->live--;
+			calls->ended_ns = all->state->now_ns;
+		}
+		feel(all, p, b->fault);
+	}
 }
 
-/* lost: a phone has lost the call without hanging up. */
-static void review(struct effects *all, struct call *c, bool lost)
-{
-	bool live = false, known = false, dropped;
+/* ---- new calls ---- */
 
-	for (const struct party *p = c->parties; p; p = p->next) {
-		known = known || !p->orphan || p->gone || phone_of(p);
-		live = live || (!p->gone && (!p->orphan || phone_of(p)));
+static struct effect *lasting_on(struct effects *all, const struct uses *u)
+{
+	for (size_t i = all->n; i-- > 0 && i + RECENT_MAX > all->n;)
+		if (effect_lasts(all->list[i], FAULT_STOPS | FAULT_DIVIDES | FAULT_DISCONNECTS) &&
+		    effect_concerns(all, all->list[i], u, false, true))
+			return all->list[i];
+	return NULL;
+}
+
+struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node)
+{
+	const struct uses u = { .programs = { state_program_at(all->state, node,
+							       SDL_APP_CALLMANAGER) },
+				.devices = { name, SIM_OUTSIDE },
+				.programs_n = 1,
+				.devices_n = 2,
+				.far_end = !effects_device(all, name, true)->views };
+
+	return lasting_on(all, &u);
+}
+
+/* What keeps that node from a device. */
+static struct effect *fault_of_device(struct effects *all, const char *name, uint8_t node)
+{
+	const struct device *d = effects_device(all, name, false);
+	struct uses u = { 0 };
+
+	uses_add(&u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
+	for (const struct view *v = d ? d->views : NULL; v; v = v->next) {
+		if (v->blamed)
+			return v->blamed;
+		if (!v->is.closed)
+			view_uses(all, v, v->is.was_at, &u);
 	}
-	lost = lost && !c->hung_up && c->fault;
-	if ((live || !known) && !lost)
+	return lasting_on(all, &u);
+}
+
+static struct effect *fault_of_step(struct effects *all, const struct call *c,
+				    const struct call_step *step)
+{
+	const struct state_program *own =
+		state_program_at(all->state, step->node, SDL_APP_CALLMANAGER);
+	const struct sim_device *devices[LINE_MAX_DEVICES];
+	const CallNote *note = step->note;
+	struct uses u = { 0 };
+	struct effect *e = NULL;
+
+	uses_add(&u, own);
+	switch (note->kind) {
+	case NOTED(NO_MATCH): /* a phone in SRST has lost the rest of the dial plan */
+		for (uint8_t node = 1; srst_is_router(step->node) && node <= SDL_NODES_MAX; node++)
+			uses_add(&u, state_program_at(all->state, node, SDL_APP_CALLMANAGER));
+		return srst_is_router(step->node) ? lasting_on(all, &u) : NULL;
+	case NOTED(CODE_YELLOW):
+		for (size_t i = all->n; i-- > 0 && !e;)
+			if (all->list[i]->code_yellow &&
+			    effect_concerns(all, all->list[i], &u, false, false))
+				e = all->list[i];
+		return e;
+	case NOTED(TRUNK_DOWN):
+	case NOTED(DESTINATION_FAILED):
+		return effects_fault_of_way(all, note->device, step->node);
+	case NOTED(RELEASED):
+	case NOTED(GATEWAY_ABSENT):
+		if (note->kind == NOTED(RELEASED) && !call_cause_is_failure(note->cause))
+			return NULL;
+		e = fault_of_device(all, note->device, step->node);
+		return e ? e : effects_fault_of_way(all, note->device, step->node);
+	case NOTED(UNREGISTERED):
+	case NOTED(MEMBER):
+	case NOTED(NOT_ACCEPTED):
+	case NOTED(DEVICE_LOST):
+	case NOTED(APPLICATION_LOST):
+	case NOTED(NO_SERVICE):
+	case NOTED(NO_MEDIA):
+		for (size_t n = call_line_devices(sim_host_options(all->host)->topology, NULL, note,
+						  devices, LINE_MAX_DEVICES);
+		     n-- > 0 && !e;)
+			e = fault_of_device(all, devices[n]->name, step->node);
+		return e;
+	case NOTED(DROPPED):
+		return blame_of(c)->fault;
+	default:
+		for (uint64_t nodes = note->nodes; nodes; nodes &= nodes - 1)
+			uses_add(&u, state_program_at(all->state, (uint8_t)__builtin_ctzll(nodes),
+						      SDL_APP_CALLMANAGER));
+		return note->nodes ? lasting_on(all, &u) : NULL;
+	}
+}
+
+static void count(const struct call *c, unsigned *counter)
+{
+	struct blame *b = blame_of(c);
+
+	if (c->trial || b->outcome != FATE_GOES_ON)
 		return;
-	dropped = c->fault && (lost || (c->failed && !c->hung_up));
-	if (c->fault) {
-		c->fault->dropped += dropped;
-		c->fault->preserved += !dropped && c->answered;
+	if (b->counter)
+		--*b->counter;
+	b->counter = counter;
+	++*counter;
+}
+
+static void on_step(struct effects *all, const struct call *c, struct call_step *step)
+{
+	struct blame *b = blame_of(c);
+	struct effect *e =
+		all->n && call_step_is_obstacle(step) ? fault_of_step(all, c, step) : NULL;
+
+	if (e) {
+		step->fault = e->text;
+		b->obstacle = c->answered ? NULL : e;
+	} else if (step->note->kind == NOTED(OFFERED) && b->obstacle) {
+		count(c, &b->obstacle->rerouted);
+		b->obstacle = NULL;
 	}
-	finish(all, c, dropped ? CALL_DROPPED : CALL_ENDED);
 }
 
-static bool is_failure(uint32_t cause)
+void effects_on_call(void *arg, const struct call_event *event)
 {
-	return cause == CAUSE_CALL_DESTINATIONOUTOFORDER || cause == CAUSE_CALL_NETOUTOFORDER ||
-	       cause == CAUSE_CALL_TEMPORARYFAILURE || cause == CAUSE_CALL_RECOVERYONTIMEREXPIRY ||
-	       cause == CAUSE_CALL_CTIMANAGER_FAILURE || cause == CAUSE_CALL_CALLMANAGER_FAILURE;
-}
+	struct effects *all = arg;
+	struct call *c = event->call;
+	struct blame *b =
+		event->kind == CALL_BEGINS ? c->mark = checked_calloc(1, sizeof(*b)) : c->mark;
+	const struct call_party *p = event->party;
+	const bool counts = p && p == next_party(p) && b->outcome == FATE_GOES_ON;
 
-static bool restarts(const struct effects *all, const char *gateway)
-{
-	const struct sim_topology *t = sim_host_options(all->host)->topology;
-	const struct db_gateway *g = sim_topology_gateway(t, gateway);
-
-	return g && db_gateway_is_mgcp(g) && db_gateway_is_isdn(g) && sim_gateway_router(t, g);
-}
-
-static struct party *join(struct effects *all, const struct state_process *station,
-			  const struct state_call *is)
-{
-	struct party *p = checked_calloc(1, sizeof(*p));
-	struct call *c;
-
-	HASH_FIND_STR(all->calls, is->gci, c);
-	/* A CallManager that has restarted uses its IDs again. */
-	if (c && c->parties->orphan && !c->parties->gone && c->parties->node == station->at &&
-	    station->program->since_ns >= (c->fault ? c->fault->at_ns : 0)) {
-		HASH_DEL(all->calls, c);
-		snprintf(c->gci, sizeof(c->gci), "%u", c->number);
-		HASH_ADD_STR(all->calls, gci, c);
-		c = NULL;
-	}
-	if (!c) {
-		c = checked_calloc(1, sizeof(*c));
-		memcpy(c->gci, is->gci, sizeof(c->gci));
-		c->number = ++all->calls_made;
-		HASH_ADD_STR(all->calls, gci, c);
+	if (event->kind == CALL_BEGINS && !c->trial) {
 		for (size_t i = all->n; i-- > 0 && i + 16 > all->n;)
 			all->list[i]->met |=
 				all->list[i]->open ||
 				(all->list[i]->links && effect_lasts(all->list[i], FAULT_DIVIDES));
-	}
-	memcpy(p->id, is->id, sizeof(p->id));
-	p->call = c;
-	p->device = effects_device(all, station->label, true);
-	p->gateway = station->role == ROLE_GATEWAY;
-	p->restarts = p->gateway && restarts(all, station->label);
-	p->node = p->gateway ? is->node : station->at;
-	p->device->calls.live++;
-	LL_APPEND(c->parties, p);
-	feel(all, p, c->fault);
-	DL_PREPEND2(p->device->parties, p, device_prev, device_next);
-	HASH_ADD_STR(all->parties, id, p);
-	return p;
-}
-
-static bool has_phone(const struct call *c)
-{
-	for (const struct party *p = c->parties; p; p = p->next)
-		if (!p->gone && phone_of(p))
-			return true;
-	return false;
-}
-
-static void take_call(struct effects *all, const struct state_process *station,
-		      const struct state_call *is)
-{
-	const bool over = is->state == CTI_CALL_STATE__IDLE ||
-			  is->state == CTI_CALL_STATE__REORDER ||
-			  is->state == CTI_CALL_STATE__DISCONNECTED;
-	struct party *p;
-
-	HASH_FIND_STR(all->parties, is->id, p);
-	if (p && (over || strcmp(p->call->gci, is->gci) != 0)) {
-		struct call *c = p->call;
-		/* A call that one gateway refuses can go on to the next. */
-		const bool failed = over && is_failure(is->cause) && (!p->gateway || p->connected);
-
-		c->hung_up |= over && (!c->failed || (p->gateway && has_phone(c))) &&
-			      is->cause == CAUSE_CALL_NORMALCALLCLEARING;
-		c->failed |= failed;
-		c->left_ns = all->state->now_ns;
-		leave(all, p);
-		review(all, c, failed && (p->gateway || phone_of(p)));
-		p = NULL;
-	}
-	if (over)
-		return;
-	p = p ? p : join(all, station, is);
-	p->connected = is->state == CTI_CALL_STATE__CONNECTED;
-	p->preserved = is->preserved;
-	p->call->answered |= p->connected;
-}
-
-void calls_changed(struct effects *all, const struct state_process *station)
-{
-	if (station->phase != PHASE_ENDED) {
-		if (station->changed_call)
-			take_call(all, station, station->changed_call);
-		return;
-	}
-	for (const struct state_call *is = station->calls; is; is = is->next) {
-		struct party *p;
-
-		HASH_FIND_STR(all->parties, is->id, p);
-		if (!p)
-			continue;
-		release(all, p);
-		if (!p->connected || station->program->state != SIM_DOWN) {
-			p->call->failed = true;
-			if (!p->connected || !phone_of(p))
-				leave(all, p);
-		}
-		if (p->gateway)
-			leave(all, p);
-		review(all, p->call, p->gateway || (!p->connected && phone_of(p)));
+	} else if (event->kind == CALL_STEP) {
+		on_step(all, c, event->step);
+	} else if (event->kind == CALL_PARTY_JOINS && counts) {
+		device_of(all, p)->calls.live++;
+		feel(all, p, b->fault);
+	} else if (event->kind == CALL_PARTY_LEAVES && counts) {
+		device_of(all, p)->calls.live--;
+		device_of(all, p)->calls.ended_ns = all->state->now_ns;
+	} else if (event->kind == CALL_FAILS && b->obstacle && !(b->fault && c->failed)) {
+		count(c, &b->obstacle->failed);
+	} else if (event->kind == CALL_IS_LOST && b->fault) {
+		settle(all, c, FATE_DROPPED);
+	} else if (event->kind == CALL_ENDS) {
+		settle(all, c,
+		       c->outcome == CALL_NOT_KNOWN	      ? FATE_NOT_KNOWN
+		       : b->fault && c->failed && !c->hung_up ? FATE_DROPPED
+							      : FATE_ENDED);
 	}
 }
 
-void calls_phone_changed(struct effects *all, const struct view *v)
-{
-	const struct state_process *phone =
-		state_next(all->state, NULL, v->device->name, ROLE_PHONE);
-	const bool keeps = phone && phone->phase == PHASE_PRESERVED;
-
-	for (struct party *p = v->device->parties; p;) {
-		const bool was_kept = p->orphan && v->preserved;
-
-		if (keeps && p->connected) {
-			release(all, p);
-			p = p->device_next;
-			continue;
-		}
-		leave(all, p);
-		/* After an application has ended a preserved call, the phone sees only its stream end. */
-		for (const struct party *other = p->call->parties; other && was_kept;
-		     other = other->next)
-			p->call->hung_up |= !phone_of(other) && !other->gateway && !other->gone &&
-					    !p->call->failed && p->call->fault == v->blamed;
-		review(all, p->call, true);
-		p = v->device->parties;
-	}
-}
-
-void calls_hung_up(struct effects *all, const char *device)
-{
-	const struct device *d = effects_device(all, device, false);
-	struct party *p = d && d->noun != NOUN_GATEWAY ? d->parties : NULL;
-
-	/* The key ends the active call, or else the newest. */
-	for (struct party *other = p; other; other = other->device_next)
-		p = other->connected && !p->connected ? other : p;
-	if (p) {
-		p->call->hung_up = true;
-		p->call->left_ns = 0;
-	}
-	if (p && p->orphan && !phone_of(p)) {
-		leave(all, p);
-		review(all, p->call, false);
-	}
-}
+/* ---- existing calls ---- */
 
 /* A call goes on without a party that has transferred or parked it, or was hunted past. */
 static void forget_leaver(const struct effects *all, struct call *c)
 {
 	unsigned live = 0;
 
-	for (const struct party *p = c->parties; p; p = p->next)
-		live += !p->gone;
-	if (c->hung_up && c->left_ns && !c->fault && !c->failed &&
+	EACH_PARTY(p, c)
+	live += !p->gone;
+	if (c->hung_up && c->left_ns && !blame_of(c)->fault && !c->failed &&
 	    (live > 1 || all->state->now_ns > c->left_ns + RELEASE_NS)) {
 		c->hung_up = false;
-		c->changed = c->keep;
+		blame_of(c)->changed = c->kept;
 	}
 }
 
 static void touch(struct effects *all, struct call *c, struct effect *e)
 {
-	forget_leaver(all, c);
-	if (c->hung_up || (c->fault && c->fault->index >= e->index))
+	struct blame *b = blame_of(c);
+
+	if (b->outcome != FATE_GOES_ON)
 		return;
-	if (c->fault)
-		c->fault->preserved += c->answered;
-	for (struct party *p = c->parties; p; p = p->next)
-		feel(all, p, c->fault);
-	c->fault = e;
+	forget_leaver(all, c);
+	if (c->hung_up || (b->fault && b->fault->index >= e->index))
+		return;
+	if (b->fault)
+		b->fault->preserved += b->was_answered;
+	EACH_PARTY(p, c)
+	feel(all, p, b->fault);
+	b->fault = e;
+	b->was_answered = c->answered;
 }
 
 void calls_touch(struct effects *all, struct effect *e)
 {
-	for (struct call *c = all->calls; c; c = c->hh.next) {
+	for (struct call *c = all->state->calls->live; c; c = c->next) {
 		const struct uses u = call_uses(all, c);
 
 		if (effect_concerns(all, e, &u, false, false))
@@ -384,38 +358,25 @@ void calls_touch(struct effects *all, struct effect *e)
 
 void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e)
 {
+	const struct call_device *d = calls_device(all->state->calls, v->device->name);
 	const uint8_t from = v->is.was_at;
 
-	for (const struct party *p = v->device->parties; p; p = p->device_next)
-		if (srst_is_router(from) || srst_is_router(to) ||
-		    (p->node == from && !p->preserved))
+	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
+		if (p->role == ROLE_GATEWAY && (srst_is_router(from) || srst_is_router(to) ||
+						(p->node == from && !p->preserved)))
 			touch(all, p->call, e);
 }
 
 void calls_count_preserved(struct effects *all, unsigned *counts)
 {
-	for (const struct call *c = all->calls; c; c = c->hh.next)
-		if (c->fault && c->answered && !is_unnoticed(all, c)) {
-			counts[c->fault->index]++;
-			for (struct party *p = c->parties; p; p = p->next)
-				feel(all, p, c->fault);
-		}
-}
+	for (const struct call *c = all->state->calls->live; c; c = c->next) {
+		const struct blame *b = blame_of(c);
 
-void calls_forget(struct effects *all)
-{
-	struct call *c, *next;
-
-	HASH_ITER (hh, all->calls, c, next)
-		finish(all, c, CALL_NOT_KNOWN);
-}
-
-void calls_free(struct effects *all)
-{
-	calls_forget(all);
-	for (struct call *next; all->kept; all->kept = next) {
-		next = all->kept->next;
-		free_call(all->kept);
+		if (b->outcome != FATE_GOES_ON || !b->was_answered || is_unnoticed(all, c))
+			continue;
+		counts[b->fault->index]++;
+		EACH_PARTY(p, c)
+		feel(all, p, b->fault);
 	}
 }
 
@@ -423,53 +384,60 @@ void calls_free(struct effects *all)
 
 static bool has_party(const struct call *c, const char *device)
 {
-	for (const struct party *p = c->parties; p; p = p->next)
-		if (!p->gone && !strcmp(p->device->name, device))
-			return true;
+	EACH_PARTY(p, c)
+	if (!p->gone && !strcmp(p->device->name, device))
+		return true;
 	return false;
+}
+
+static struct call *newest_call(struct effects *all, const char *device, const char *other)
+{
+	const struct call_device *d = calls_device(all->state->calls, device);
+	struct call *newest = NULL;
+
+	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
+		if (!p->gone && p == next_party(p) && blame_of(p->call)->outcome == FATE_GOES_ON &&
+		    (!other || has_party(p->call, other)))
+			newest = p->call;
+	return newest;
 }
 
 unsigned effects_call(struct effects *all, const char *device, const char *other, bool keep)
 {
-	const struct device *d = effects_device(all, device, false);
-	const struct party *p = d ? d->parties : NULL;
+	struct call *c = newest_call(all, device, other);
 
-	while (p && other && !has_party(p->call, other))
-		p = p->device_next;
-	if (p && keep && !p->call->keep) {
-		forget_leaver(all, p->call);
-		p->call->keep = true;
-		LL_PREPEND(all->kept, p->call);
+	if (c && keep && !c->kept) {
+		forget_leaver(all, c);
+		c->kept = true;
 	}
-	return p ? p->call->number : 0;
+	return c ? c->number : 0;
 }
 
 const char *effects_gateway(struct effects *all, const char *device, uint64_t *id)
 {
-	const struct device *d = effects_device(all, device, false);
-	const struct party *p = d && d->parties ? d->parties->call->parties : NULL;
+	const struct call *c = newest_call(all, device, NULL);
 
-	while (p && (!p->gateway || p->gone || p->device == d))
-		p = p->next;
-	if (p)
-		*id = strtoull(p->id, NULL, 10);
-	return p ? p->device->name : NULL;
+	for (const struct call_party *p = c ? c->parties : NULL; p; p = p->next)
+		if (p->role == ROLE_GATEWAY && !p->gone && strcmp(p->device->name, device) != 0) {
+			*id = p->id;
+			return p->device->name;
+		}
+	return NULL;
 }
 
 bool effects_fate(struct effects *all, unsigned call, struct effect_fate *fate)
 {
-	const struct call *c = all->kept;
+	const struct call *c = calls_numbered(all->state->calls, call);
+	const struct blame *b = c ? blame_of(c) : NULL;
 	struct sdl_text text = sdl_text_in(fate->uses, sizeof(fate->uses));
 	struct uses u;
 
-	while (c && c->number != call)
-		c = c->next;
-	if (!c)
+	if (!c || !c->kept)
 		return false;
 	fate->outcome =
-		c->changed || (c->outcome == CALL_GOES_ON && c->hung_up) ? CALL_ENDED : c->outcome;
-	fate->fault = c->fault ? c->fault->text : NULL;
-	fate->unnoticed = c->fault && c->outcome == CALL_GOES_ON && is_unnoticed(all, c);
+		b->changed || (b->outcome == FATE_GOES_ON && c->hung_up) ? FATE_ENDED : b->outcome;
+	fate->fault = b->fault ? b->fault->text : NULL;
+	fate->unnoticed = b->fault && b->outcome == FATE_GOES_ON && is_unnoticed(all, c);
 	u = call_uses(all, c);
 	uses_print(&u, "", &text);
 	return true;

@@ -6,12 +6,15 @@
 #include "sim/state/effects.h"
 #include "sim/state/state_private.h"
 
+#define RECENT_MAX 200 /* faults that are searched */
+
 /* What a device, provider or call depends on. */
 struct uses {
 	const struct state_program *programs[12];
 	const char *devices[4];
 	unsigned programs_n, devices_n;
 	bool outside; /* it may have a party outside the cluster */
+	bool far_end; /* its devices are trunks, whose far ends are at the main site */
 };
 
 /* What one log entry of a fault or repair names. */
@@ -25,7 +28,16 @@ struct target {
 	struct target *next;
 };
 
-enum noun { NOUN_PHONE, NOUN_PORT, NOUN_ROUTE_POINT, NOUN_GATEWAY, NOUN_PROVIDER, NOUN_NONE };
+enum noun {
+	NOUN_PHONE,
+	NOUN_PORT,
+	NOUN_ROUTE_POINT,
+	NOUN_GATEWAY,
+	NOUN_PROVIDER,
+	NOUN_TRUNK,
+	NOUN_HUNT_LIST,
+	NOUN_NONE
+};
 
 /* Devices or providers that had the same fate. */
 struct tally {
@@ -37,7 +49,13 @@ struct tally {
 		OUT_FOR,
 		OUT,
 		OUT_IN_CALL,
-		UNAWARE
+		UNAWARE,
+		REGISTERING,
+		STOPPED, /* from here on, they are those of effects_route.c */
+		STARTED,
+		TAKEN_OVER,
+		LOST_NODE,
+		UNREACHABLE
 	} fate;
 	uint8_t node;
 	unsigned count;
@@ -57,6 +75,8 @@ struct effect {
 	struct tally *tallies;
 	unsigned open; /* outages that last */
 	unsigned links, preserved, dropped;
+	unsigned failed, rerouted;	  /* calls that it has kept from a destination */
+	uint32_t down_before, down_after; /* CallManagers, as bits by node */
 };
 
 struct order {
@@ -93,7 +113,6 @@ struct view {
 /* Providers are filed under their program's name, and those without a log under their user. */
 struct device {
 	struct view *views;
-	struct party *parties;
 	enum noun noun;
 	uint8_t client; /* of a user: the node number of the last program with a log that logged in */
 	struct effect_calls calls;
@@ -116,10 +135,7 @@ struct effects {
 	struct effect **list;
 	size_t n;
 	struct device *devices;
-	struct party *parties; /* by call ID */
-	struct call *calls;    /* those that go on, by global call ID */
-	struct call *kept;
-	unsigned calls_made;
+	uint32_t down; /* as in an effect */
 };
 
 /* ---- effects.c ---- */
@@ -146,17 +162,21 @@ struct tally *tally_add(struct tally **list, struct tally like);
 
 /* ---- effects_call.c ---- */
 
-void calls_changed(struct effects *all, const struct state_process *station);
-/* A phone's own view has changed. */
-void calls_phone_changed(struct effects *all, const struct view *v);
-void calls_hung_up(struct effects *all, const char *device);
+call_observer effects_on_call;
+/* The lasting fault that keeps a node from a trunk or gateway, or NULL. */
+struct effect *effects_fault_of_way(struct effects *all, const char *name, uint8_t node);
 void calls_touch(struct effects *all, struct effect *e);
 /* A switchback touches calls although it follows a repair. */
 void calls_gateway_moves(struct effects *all, const struct view *v, uint8_t to, struct effect *e);
 /* Adds the calls that go on, and that have outlasted their fault so far, to counts[effect's index]. */
 void calls_count_preserved(struct effects *all, unsigned *counts);
-void calls_forget(struct effects *all);
-void calls_free(struct effects *all);
+
+/* ---- effects_route.c ---- */
+
+void routes_follow_fault(struct effects *all, struct effect *e, const struct target *t);
+void routes_trunk_changed(struct effects *all, const struct state_process *p);
+/* Adds to lists[effect's index]. */
+void routes_count(struct effects *all, struct tally **lists);
 
 /* ---- effects_text.c ---- */
 

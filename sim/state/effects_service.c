@@ -303,8 +303,6 @@ void service_changed(struct effects *all, const struct state_process *p)
 	v->is.closed |= p->role == ROLE_GATEWAY && !v->is.was_at; /* H.323 does not register */
 	if (v->is.closed && !shared && p->program->state != SIM_DOWN)
 		end_outage(v);
-	if (p->role == ROLE_PHONE && !at)
-		calls_phone_changed(all, v);
 }
 
 struct effect_service *effects_service(struct effects *all, const char *device, const char *app)

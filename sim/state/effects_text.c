@@ -53,13 +53,21 @@ static void put_count(struct sdl_text *text, unsigned n, const char *noun, const
 
 static void put_tally(const struct effects *all, const struct tally *t, struct sdl_text *text)
 {
-	static const char *const nouns[] = { "phone", "port", "route point", "gateway",
-					     "provider" };
-	static const char *const verbs[] = {
-		"moved to",	      "returned to",	      "registered with",
-		"lost service",	      "still out of service", "unregistered",
-		"not yet aware of it"
-	};
+	static const char *const nouns[] = { "phone",	 "port",  "route point", "gateway",
+					     "provider", "trunk", "hunt list" };
+	static const char *const verbs[] = { "moved to",
+					     "returned to",
+					     "registered with",
+					     "lost service",
+					     "still out of service",
+					     "unregistered",
+					     "not yet aware of it",
+					     "still registering",
+					     "went out of service",
+					     "back in service",
+					     "moved to",
+					     "lost a node",
+					     "became unreachable" };
 
 	put_count(text, t->count, nouns[t->noun], verbs[t->fate]);
 	if (t->node)
@@ -88,6 +96,8 @@ static void describe(const struct effects *all, const struct effect *e, struct t
 		sdl_text_put(text, "%sCode Yellow began", text->wanted ? "; " : "");
 	put_count(text, e->preserved + preserved, "call", "preserved");
 	put_count(text, e->dropped, "call", "dropped");
+	put_count(text, e->rerouted, "call", "rerouted");
+	put_count(text, e->failed, "new call", "failed");
 	if (!text->wanted && e->is_fault && !e->incomplete)
 		sdl_text_put(text, "no registration, provider or existing call was affected");
 	if (e->incomplete)
@@ -109,6 +119,15 @@ static const struct effect *hidden_from(struct effects *all, const struct view *
 	return NULL;
 }
 
+/* A CallManager counts a phone as registered a moment before the phone itself does. */
+static bool is_registering(const struct effects *all, const struct view *v)
+{
+	STATE_EACH (station, all->state, v->device->name, ROLE_STATION)
+		if (v->role == ROLE_PHONE && station->born_ns >= v->is.left_ns)
+			return true;
+	return false;
+}
+
 static void count_open(struct effects *all, const struct view *v, struct tally **open)
 {
 	const struct effect *e = v->is.at ? hidden_from(all, v) : v->is.closed ? NULL : v->blamed;
@@ -119,7 +138,8 @@ static void count_open(struct effects *all, const struct view *v, struct tally *
 					  .fate = v->is.at ? UNAWARE
 						  : v->preserved && v->device->calls.live
 							  ? OUT_IN_CALL
-							  : OUT,
+						  : is_registering(all, v) ? REGISTERING
+									   : OUT,
 					  .count = 1 });
 }
 
@@ -132,6 +152,7 @@ json_t *effects_json(struct effects *all, size_t from)
 	for (const struct device *d = all->devices; d; d = d->hh.next)
 		for (const struct view *v = d->views; v; v = v->next)
 			count_open(all, v, open);
+	routes_count(all, open);
 	calls_count_preserved(all, preserved);
 	for (size_t i = 0; i < all->n; i++) {
 		const struct effect *e = all->list[i];

@@ -54,7 +54,8 @@ struct state_text state_duration(int64_t ns)
 
 struct state_text state_node_name(const struct cluster_state *s, uint8_t node)
 {
-	const char *name = sim_server_name(sim_host_options(s->host)->topology, node);
+	const char *name =
+		s->host ? sim_server_name(sim_host_options(s->host)->topology, node) : NULL;
 
 	for (const struct state_program *p = s->programs; p && (!name || !*name); p = p->next)
 		if (p->node == node)

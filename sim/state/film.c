@@ -9,7 +9,6 @@
 
 #include "common/base/checked.h"
 #include "common/base/srst.h"
-#include "sdl/view/fields.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
 
@@ -158,6 +157,12 @@ static void on_change(void *arg, const struct state_process *p, enum state_phase
 	f->programs_dirty = true;
 }
 
+static void on_call(void *arg, const struct call_event *event)
+{
+	if (event->kind == CALL_PARTY_CHANGES)
+		film_touch(arg, film_find(arg, FILM_DEVICE, event->party->device->name));
+}
+
 static void use_state(struct sim_film *f, struct cluster_state *s)
 {
 	state_destroy(&f->state);
@@ -170,6 +175,7 @@ static void use_state(struct sim_film *f, struct cluster_state *s)
 		f->things[i]->subject = NULL;
 	STATE_EACH (p, s, NULL, ROLE_ANY)
 		on_change(f, p, p->phase);
+	state_follow_calls(s, on_call, f);
 }
 
 /* ---- marks and faults ---- */
@@ -274,29 +280,6 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 
 /* ---- following ---- */
 
-/* A simulated outside phone logs its own calls, under the label of its process. */
-static void on_peer(struct sim_film *f, const struct sdl_record_entry *e)
-{
-	char key[24], label[SIM_NAME_SIZE];
-	struct film_thing *device;
-	ProtobufCMessage *m;
-
-	snprintf(key, sizeof(key), "%u", (unsigned)e->to.inst);
-	if (e->kind == SDL_REC_LABEL) {
-		snprintf(label, sizeof(label), "%.*s", (int)e->payload_len, e->payload);
-		json_object_set_new(f->peers, key, sim_json_text(label));
-		return;
-	}
-	device = film_find(f, FILM_DEVICE, sim_json_string(f->peers, key));
-	m = device ? sdl_fields_unpack(e->number, e->payload, e->payload_len) : NULL;
-	if (m) {
-		device->peer = true;
-		device->hung_up = ((const OutsideCall *)m)->state == OUTSIDE_CALL__STATE__Ended;
-		film_touch(f, device);
-	}
-	sdl_fields_free(&m);
-}
-
 static void on_entry(void *arg, const struct sdl_record_entry *e)
 {
 	struct sim_film *f = arg;
@@ -315,10 +298,6 @@ static void on_entry(void *arg, const struct sdl_record_entry *e)
 	    e->kind == SDL_REC_LINK ||
 	    (e->kind == SDL_REC_STATE && state_role_of(e->to) == ROLE_CALL_CONTROL))
 		f->programs_dirty = true;
-	else if ((e->kind == SDL_REC_LABEL ||
-		  (e->kind == SDL_REC_SIGNAL && e->number == SIG_OutsideCall)) &&
-		 state_role_of(e->to) == ROLE_OUTSIDE_PEER)
-		on_peer(f, e);
 }
 
 /* The host knows of programs that have no log, or that died without a word. */
@@ -392,7 +371,6 @@ static void destroy(struct sim_film *f)
 	film_store_free(f);
 	state_destroy(&f->state);
 	sim_reader_destroy(&f->reader);
-	json_decref(f->peers);
 	free(f->sessions);
 	free(f);
 }
@@ -401,9 +379,7 @@ struct sim_film *sim_film(struct sim_host *host, bool continuously)
 {
 	if (!host->film) {
 		host->film = checked_calloc(1, sizeof(*host->film));
-		*host->film = (struct sim_film){ .host = host,
-						 .reader = sim_reader_new(host),
-						 .peers = json_object() };
+		*host->film = (struct sim_film){ .host = host, .reader = sim_reader_new(host) };
 		use_state(host->film, state_new(NULL));
 		host->filming = (struct sim_filming){ follow_logs, destroy, false };
 	}

@@ -123,51 +123,28 @@ static void place(const struct film_thing *thing, struct film_device *d)
 
 /* ---- its calls ---- */
 
-static size_t known_calls(const struct film_thing *thing, uint8_t at,
-			  struct film_call calls[CALLS_MAX], bool *served)
+/* Only a simulated phone or peer tells what becomes of a call that has lost its CallManager. That of
+ * another device is shown as unknown, until the device is back. */
+static size_t calls_of(const struct sim_film *f, const struct film_thing *thing, uint8_t at,
+		       struct film_call calls[CALLS_MAX])
 {
+	const struct call_device *d = calls_device(f->state->calls, FILM_NAME(thing));
+	const bool tells = thing->device == FILM_PHONE || (d && d->simulated);
 	size_t n = 0;
 
-	for (const struct state_process *p = first_of(thing); p; p = p->next) {
-		if (p->role == ROLE_STATION ? p->at != at
-					    : p->role != ROLE_TRUNK_CALL && p->role != ROLE_GATEWAY)
+	for (const struct call_party *p = d ? d->parties : NULL; p && n < CALLS_MAX;
+	     p = p->device_next) {
+		if (p->state == CTI_CALL_STATE__IDLE || p->role == ROLE_GATEWAY_CALL ||
+		    (p->orphan ? !tells && at : p->role == ROLE_STATION && p->node != at))
 			continue;
-		*served = true;
-		for (const struct state_call *c = p->calls; c && n < CALLS_MAX; c = c->next) {
-			if (c->state == CTI_CALL_STATE__IDLE)
-				continue;
-			calls[n] = (struct film_call){ .state = c->preserved ? FILM_CALL_PRESERVED
-									     : (uint8_t)c->state };
-			memcpy(calls[n].gci, c->gci, strnlen(c->gci, sizeof(calls->gci) - 1));
-			memcpy(calls[n].line, c->line, strnlen(c->line, sizeof(calls->line) - 1));
-			memcpy(calls[n++].party, c->party,
-			       strnlen(c->party, sizeof(calls->party) - 1));
-		}
-	}
-	return n;
-}
-
-/* No CallManager knows a call that has lost its own, so it is carried over from the last value. Only
- * a simulated phone tells when it ends. */
-static size_t orphaned_calls(const struct film_thing *thing, const struct film_device *d,
-			     const struct film_device *before, bool served,
-			     struct film_call calls[CALLS_MAX])
-{
-	const struct film_value *last = thing->calls ? thing->calls->value : NULL;
-	const bool phone = thing->device == FILM_PHONE;
-	const bool lost = before->at && !(d->listed >> before->at & 1);
-	size_t n = 0;
-
-	for (size_t i = 0; last && i < last->size / sizeof(*calls); i++) {
-		struct film_call *c = memcpy(&calls[n], last->bytes + i * sizeof(*c), sizeof(*c));
-		const bool talked = c->state == CTI_CALL_STATE__CONNECTED;
-
-		if (phone ? !served && (d->at || d->phase == PHASE_PRESERVED) &&
-				    (talked || c->state == FILM_CALL_PRESERVED)
-			  : !thing->hung_up && (talked ? lost : c->state == FILM_CALL_PRESERVED)) {
-			c->state = phone || thing->peer ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
-			n++;
-		}
+		calls[n] = (struct film_call){ .state = (uint8_t)p->state };
+		if (p->orphan || p->preserved)
+			calls[n].state =
+				tells || p->preserved ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
+		snprintf(calls[n].gci, sizeof(calls->gci), "%u|%u", (unsigned)(p->call->gci >> 32),
+			 (unsigned)p->call->gci);
+		memcpy(calls[n].line, p->line, strnlen(p->line, sizeof(calls->line) - 1));
+		memcpy(calls[n++].party, p->far, strnlen(p->far, sizeof(calls->party) - 1));
 	}
 	return n;
 }
@@ -176,7 +153,6 @@ static void record(struct sim_film *f, struct film_thing *thing)
 {
 	struct film_device d, before;
 	struct film_call calls[CALLS_MAX];
-	bool served = false;
 	size_t n;
 
 	memset(&d, 0, sizeof(d)); /* its padding is compared too */
@@ -188,10 +164,7 @@ static void record(struct sim_film *f, struct film_thing *thing)
 	film_set(f, thing, &d, sizeof(d));
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
 		film_set(f, thing->wait, NULL, 0);
-	n = known_calls(thing, d.at, calls, &served);
-	if (!n && thing->device != FILM_GATEWAY)
-		n = orphaned_calls(thing, &d, &before, served, calls);
-	thing->hung_up = false;
+	n = calls_of(f, thing, d.at, calls);
 	if (n && !thing->calls)
 		thing->calls =
 			film_thing(f, FILM_CALLS, FILM_NAME(thing),

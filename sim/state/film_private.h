@@ -2,6 +2,7 @@
 #ifndef SIM_STATE_FILM_PRIVATE_H
 #define SIM_STATE_FILM_PRIVATE_H
 
+#include "sim/state/calls.h"
 #include "sim/state/film.h"
 #include "sim/state/state_private.h"
 
@@ -61,11 +62,9 @@ struct film_thing {
 	char *description; /* JSON */
 	struct film_value *value;
 	int64_t changed_ns;
-	bool cast;    /* it is in the configuration */
-	bool kept;    /* while old changes are dropped */
-	bool dirty;   /* a device whose processes have changed */
-	bool hung_up; /* an outside phone has ended its call */
-	bool peer;    /* an outside phone is simulated */
+	bool cast;  /* it is in the configuration */
+	bool kept;  /* while old changes are dropped */
+	bool dirty; /* a device whose processes have changed */
 	enum film_device_kind device;
 	unsigned site;
 	uint8_t group[STATE_GROUP_MAX];
@@ -114,7 +113,6 @@ struct sim_film {
 	struct film_thing *dirty;
 	const struct state_process **sessions; /* providers and handlers, oldest first */
 	size_t sessions_n;
-	json_t *peers; /* the labels of simulated outside phones, by instance */
 	bool programs_dirty;
 
 	/* film_cast.c */

@@ -1,10 +1,9 @@
 /* The state from the event log. */
-#include "sim/state/state_private.h"
+#include "sim/state/calls_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <utlist.h>
 
 #include "common/base/checked.h"
 #include "common/log/alarm.h"
@@ -36,6 +35,8 @@ static void changed(struct cluster_state *s, struct state_process *p, enum state
 	}
 	if (s->changed)
 		s->changed(s->changed_arg, p, before);
+	if (s->calls)
+		calls_process_changed(s->calls, p);
 }
 
 static void end(struct cluster_state *s, struct state_process *p)
@@ -56,6 +57,8 @@ static void set_program(struct cluster_state *s, struct state_program *program,
 {
 	program->state = state;
 	program->since_ns = s->now_ns;
+	if (s->calls && state == SIM_DOWN && program->app == SDL_APP_CALLMANAGER)
+		calls_node_ended(s->calls, program->node);
 	for (struct state_process *p = s->processes, *next; p; p = next) {
 		next = p->hh.next;
 		if (p->program == program && state == SIM_DOWN)
@@ -187,6 +190,7 @@ static void on_alarm(struct cluster_state *s, const struct sdl_record_entry *e)
 	    !(p = view_of(s, state_program_at(s, e->node, e->app), trunk, ROLE_TRUNK)))
 		return;
 	state_details_of(p)->service = state_service_of(alarm.id);
+	state_details_of(p)->alarmed = true;
 	changed(s, p, p->phase);
 }
 
@@ -219,14 +223,6 @@ static void on_unregistration(struct cluster_state *s, struct state_program *pro
 		end(s, p);
 }
 
-static void call_changed(struct cluster_state *s, struct state_process *p,
-			 const struct state_call *c)
-{
-	p->changed_call = c;
-	changed(s, p, p->phase);
-	p->changed_call = NULL;
-}
-
 static void set_call(struct cluster_state *s, struct state_process *p, struct state_call *now,
 		     uint64_t gci, bool closed)
 {
@@ -242,9 +238,8 @@ static void set_call(struct cluster_state *s, struct state_process *p, struct st
 	if (closed) {
 		free(*call);
 		*call = now->next;
-		now->state = CTI_CALL_STATE__IDLE;
 	}
-	call_changed(s, p, now);
+	changed(s, p, p->phase);
 }
 
 static void on_call(struct cluster_state *s, struct state_program *program,
@@ -350,9 +345,9 @@ static on_message *handler_of(const struct cluster_state *s, const struct sdl_re
 	case SIG_DaUnregisterReq:
 		return station ? on_unregistration : NULL;
 	case SIG_CcCallInd:
-		return station && follows(s, ROLE_LEG) ? on_call : NULL;
+		return station && follows(s, ROLE_LEG) && !s->calls ? on_call : NULL;
 	case SIG_GatewayCall:
-		return follows(s, ROLE_GATEWAY) ? on_gateway_call : NULL;
+		return follows(s, ROLE_GATEWAY) && !s->calls ? on_gateway_call : NULL;
 	case SIG_GatewayRegistered:
 	case SIG_GatewayUnregistered:
 		return follows(s, ROLE_GATEWAY) ? on_gateway_moved : NULL;
@@ -414,6 +409,8 @@ void state_follow(struct cluster_state *s, const struct sdl_record_entry *e)
 	enum state_role role;
 
 	s->now_ns = e->time_ns;
+	if (s->calls)
+		calls_follow(s->calls, e);
 	switch (e->kind) {
 	case SDL_REC_SIGNAL:
 	case SDL_REC_IN:
@@ -487,6 +484,9 @@ void state_correct(struct cluster_state *s, const char *device, uint8_t node, in
 
 void state_replace(struct cluster_state *s, struct cluster_state **answers)
 {
+	struct calls *calls = s->calls;
+
+	s->calls = NULL; /* what has become of them is not known */
 	s->now_ns = (*answers)->now_ns;
 	for (struct state_process *p = s->processes, *next; p; p = next) {
 		next = p->hh.next;
@@ -509,16 +509,11 @@ void state_replace(struct cluster_state *s, struct cluster_state **answers)
 		p->at = is->at;
 		p->client = is->client;
 		p->born_ns = is->born_ns;
-		FREE_LIST(p->calls);
 		changed(s, p, p->phase);
-		for (const struct state_call *c = is->calls; c && is->role == ROLE_STATION;
-		     c = c->next) {
-			struct state_call *copy = memcpy(checked_malloc(sizeof(*c)), c, sizeof(*c));
-
-			LL_PREPEND(p->calls, copy);
-			call_changed(s, p, copy);
-		}
 	}
+	s->calls = calls;
+	if (calls)
+		calls_replace(calls, *answers);
 	state_destroy(answers);
 }
 

@@ -1,4 +1,4 @@
-#include "sim/state/state_private.h"
+#include "sim/state/calls_private.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,6 +55,7 @@ void state_destroy(struct cluster_state **state)
 
 	if (!s)
 		return;
+	calls_destroy(&s->calls);
 	subject = s->subjects;
 	HASH_CLEAR(hh, s->processes);
 	HASH_CLEAR(hh, s->subjects);

@@ -137,6 +137,7 @@ struct state_details {
 	const char *device, *partition, *pilot; /* of a leg */
 	uint64_t peer;
 	enum state_service service; /* of a trunk */
+	bool alarmed;		    /* from the log: an alarm has reported that service */
 	bool resetting;		    /* a trunk */
 	struct state_item *items;
 	struct state_shown *shown; /* of a phone or outside peer */
@@ -158,8 +159,7 @@ struct state_process {
 	uint32_t cause;	 /* an OutOfServiceCause or, if it is closed, a CTIERR code */
 	DeviceKind kind; /* of a station from the log */
 	struct state_call *calls;
-	const struct state_call *changed_call; /* during a state_change; IDLE if it was closed */
-	const struct state_details *details;   /* never NULL */
+	const struct state_details *details; /* never NULL */
 	/* private */
 	struct state_subject *subject;
 	struct state_process *next;
@@ -181,6 +181,8 @@ struct cluster_state {
 	unsigned ignored; /* a bit for each role; ROLE_LEG stands for the calls of stations */
 	state_change *changed;
 	void *changed_arg;
+	struct calls
+		*calls; /* NULL unless it follows them (calls.h); its processes then have none */
 	/* private */
 	struct state_process *processes;
 	struct state_subject *subjects;

@@ -34,7 +34,7 @@ void state_remove(struct cluster_state *s, struct state_process *p);
 
 const struct state_process *state_server_of(const struct state_subject *device);
 /* Replaces the processes of a state that follows the log with those of *answers, which is destroyed.
- * Reports the ends of those that are gone, and then each process and call as a change. */
+ * Reports the ends of those that are gone, and then each process as a change. */
 void state_replace(struct cluster_state *s, struct cluster_state **answers);
 
 /* The process's details, to be changed. */

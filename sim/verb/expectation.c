@@ -404,10 +404,10 @@ static int look_preserved(struct look *l, const struct effect_fate *fate, const 
 	const char *who = ends->lost ? ends->lost : x->subject;
 
 	/* The explanation is better once a phone knows. */
-	if (fate->outcome == CALL_DROPPED)
+	if (fate->outcome == FATE_DROPPED)
 		return say(l, ends->lost ? EXPECTATION_FAILED : EXPECTATION_PENDING, who,
 			   "it was dropped after '%s'", fate->fault);
-	if (ends->lost || fate->outcome == CALL_ENDED)
+	if (ends->lost || fate->outcome == FATE_ENDED)
 		return say(l, EXPECTATION_FAILED, who,
 			   "it has ended: a party has hung up or left it");
 	if (!has_lasted(l, x->within_ns))
@@ -433,11 +433,11 @@ static int look_dropped(struct look *l, const struct effect_fate *fate, const st
 {
 	const char *who = l->x->subject;
 
-	if (fate->outcome == CALL_ENDED)
+	if (fate->outcome == FATE_ENDED)
 		return say(l, EXPECTATION_FAILED, who, "%s",
 			   fate->fault ? "a party has hung up or left it"
 				       : "it ended before any fault touched it");
-	if (fate->outcome == CALL_DROPPED && !ends->kept)
+	if (fate->outcome == FATE_DROPPED && !ends->kept)
 		return say(l, EXPECTATION_MET, "", "it was dropped after '%s'", fate->fault);
 	if (!fate->fault)
 		return say(l, EXPECTATION_PENDING, who,
@@ -456,7 +456,7 @@ static int look_fate(struct look *l)
 		return sim_fail(l->err, SIM_USAGE,
 				"%s: this cluster has no such call; make one with talk",
 				sim_expected_name(l->x->kind));
-	if (fate.outcome == CALL_NOT_KNOWN)
+	if (fate.outcome == FATE_NOT_KNOWN)
 		return sim_fail(
 			l->err, SIM_UNKNOWN,
 			"%s: event log entries of the call were overwritten before they were read",
@@ -532,6 +532,13 @@ static void say_not_in_group(const struct look *l)
 		sdl_text_put(&text, "%s)", d.group.n_members ? "" : "empty");
 	}
 	db_device_free(&d);
+}
+
+bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked)
+{
+	*checked = (struct sim_checked){ x->call, x->kind == EXPECT_STATE ? NULL : x->subject };
+	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER &&
+	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }
 
 int sim_expectation_look(struct sim_expectation *x, struct sim_host *host, int64_t slack_ns,

@@ -70,8 +70,23 @@ const char *sim_inbound_number(const struct db_gateway *g, const char *dialed,
 			       char number[SIM_NAME_SIZE]);
 /* The node that serves a device, or 0. */
 uint8_t sim_device_node(struct sim_host *host, const char *device);
-/* Writes what `rehome why` says, or nothing if the name is unknown. Unless it is wrapped, each
- * paragraph is one line. */
-void sim_why_print(struct sim_host *host, const char *name, bool wrapped, FILE *out);
+/* The call that a failed check is about. With neither member, it is guessed. */
+struct sim_checked {
+	unsigned call;	    /* see effects_call() */
+	const char *caller; /* a device, whose last call it is */
+};
+/* Returns false if the check is about no call. */
+bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked);
+
+struct sim_why_query {
+	const char *name;		   /* "": only the checked call */
+	const char *from;		   /* may be NULL */
+	const struct sim_checked *checked; /* its story is added; may be NULL */
+	bool wrapped;			   /* otherwise each paragraph is one line */
+	bool instant;			   /* no time may pass in a simulation */
+};
+/* Writes what `rehome why` says. */
+int sim_why_print(struct sim_host *host, const struct sim_why_query *question, FILE *out,
+		  struct sim_error *err);
 
 #endif

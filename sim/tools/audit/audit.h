@@ -124,6 +124,10 @@ struct audit_call {
 	char digits[DB_DN]; /* the result of the last pattern */
 	char forwards[AUDIT_FORWARDS_MAX][DB_DN];
 	size_t forwards_n;
+	struct audit_hunt_option {
+		char group[DB_NAME]; /* whose hunt option has left members out, or "" */
+		uint8_t outcome;     /* the HuntOutcome that it applies to */
+	} hunt_option;
 	uint32_t ringing[AUDIT_RINGING_MAX]; /* indexes of the first devices that get the call */
 	size_t ringing_n;		     /* may exceed the array */
 };

@@ -2,7 +2,7 @@
  * call.h - `rehome call`: calls by hand on a running cluster, with every change of state as it
  * happens.
  *
- * Changes are what the CallManagers' device processes hear of their legs (CcCallInd, media), and
+ * Changes are those of the call model (sim/state/calls.h), and
  * what phones are given to show (a park number), read from the records of the cluster; nothing in
  * the cluster knows that somebody looks.
  */
@@ -27,7 +27,7 @@ size_t call_view_read(struct call_view *view, void (*print)(void *arg, const cha
 
 /* ---- who.c: who has which number -------------------------------------------------------------- */
 struct call_who {
-	struct call_party {
+	struct call_number {
 		char *dn;
 		char *device;
 		bool phone;
@@ -37,6 +37,6 @@ struct call_who {
 int call_who_read(struct call_who *who, const char *dir, struct sim_error *err);
 void call_who_free(struct call_who *who);
 /* By its name, or by a number of it; a phone first. NULL: nobody. */
-const struct call_party *call_who_find(const struct call_who *who, const char *name);
+const struct call_number *call_who_find(const struct call_who *who, const char *name);
 
 #endif

@@ -186,7 +186,7 @@ static void complain(struct prompt *p, int status, const char *text)
 /* A phone verb's subject and numbers may be names of devices, and the other way round. */
 static bool resolve(struct prompt *p, const struct sim_verb *verb, char **words, size_t n)
 {
-	const struct call_party *party = call_who_find(&p->who, words[1]);
+	const struct call_number *party = call_who_find(&p->who, words[1]);
 	char text[200];
 
 	if (!party || !party->phone) {
@@ -198,7 +198,7 @@ static bool resolve(struct prompt *p, const struct sim_verb *verb, char **words,
 	}
 	words[1] = party->device;
 	for (size_t i = 2; i < n; i++) {
-		const struct call_party *called = call_who_find(&p->who, words[i]);
+		const struct call_number *called = call_who_find(&p->who, words[i]);
 
 		if (called && verb->args[0].type == SIM_ARG_DIGITS)
 			words[i] = called->dn;

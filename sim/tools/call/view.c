@@ -13,6 +13,7 @@
 #include "sdl/view/fields.h"
 #include "sim/host/process_types.h"
 #include "sim/host/run_dir.h"
+#include "sim/state/calls.h"
 
 #define LINE_SIZE 300
 #define DAY_NS	  INT64_C(86400000000000)
@@ -33,14 +34,6 @@ struct phone_name {
 	UT_hash_handle hh;
 };
 
-/* A leg that has been told of. */
-struct leg {
-	uint64_t key; /* node and ci */
-	CtiCallState state;
-	char who[80]; /* number and device, as they are shown */
-	UT_hash_handle hh;
-};
-
 /* A line that waits for those of other records that are older. */
 struct shown {
 	int64_t time_ns;
@@ -52,7 +45,8 @@ struct call_view {
 	char dir[SIM_RUN_DIR_SIZE];
 	int64_t day_ns;
 	struct source *sources;
-	struct leg *legs;
+	struct calls *calls;
+	struct cluster_state *nodes; /* only for their names */
 	struct phone_name *phones;
 	struct shown *shown;
 	size_t shown_n;
@@ -93,6 +87,7 @@ static void look_for_records(struct call_view *v, bool from_end)
 	while (d && (e = readdir(d))) {
 		char path[SIM_RUN_DIR_SIZE + 300];
 		struct source *s;
+		size_t length;
 
 		HASH_FIND_STR(v->sources, e->d_name, s);
 		if (s || !is_looked_at(e->d_name))
@@ -107,8 +102,15 @@ static void look_for_records(struct call_view *v, bool from_end)
 		s->name = must(strdup(e->d_name));
 		if (from_end)
 			s->shown_from = sdl_record_head(s->record);
-		if (sdl_real_record_app(s->name, &(size_t){ 0 }) == SDL_APP_CALLMANAGER)
-			s->cursor.at = s->shown_from;
+		if (sdl_real_record_app(s->name, &length) == SDL_APP_CALLMANAGER) {
+			const struct sdl_record_entry *first =
+				sdl_record_next(s->record, &s->cursor);
+
+			snprintf(path, sizeof(path), "%.*s", (int)length, s->name);
+			if (first)
+				state_program_add(v->nodes, first->node, first->app, path);
+			s->cursor = (struct sdl_record_cursor){ .at = s->shown_from };
+		}
 		HASH_ADD_KEYPTR(hh, v->sources, s->name, strlen(s->name), s);
 	}
 	if (d)
@@ -140,27 +142,6 @@ static const char *enum_name(const ProtobufCEnumDescriptor *set, int number)
 	return value ? value->name : "?";
 }
 
-static struct leg *leg_of(struct call_view *v, uint32_t node, uint32_t ci)
-{
-	uint64_t key = (uint64_t)node << 32 | ci;
-	struct leg *leg;
-
-	HASH_FIND(hh, v->legs, &key, sizeof(key), leg);
-	if (leg)
-		return leg;
-	leg = must(calloc(1, sizeof(*leg)));
-	leg->key = key;
-	leg->state = CTI_CALL_STATE__UNKNOWN_CALL_STATE;
-	HASH_ADD(hh, v->legs, key, sizeof(leg->key), leg);
-	return leg;
-}
-
-static void forget(struct call_view *v, struct leg *leg)
-{
-	HASH_DEL(v->legs, leg);
-	free(leg);
-}
-
 static const char *text_of(const char *text)
 {
 	return text ? text : "";
@@ -187,41 +168,48 @@ static void describe(const CtiCallNotify *call, bool with_parties, char *to, siz
 		snprintf(to + n, size - n, "  %s", cause_name(CAUSE_CALL, (int)call->cause));
 }
 
-static void on_call(struct call_view *v, const struct sdl_record_entry *e, const CcCallInd *ind)
+static void on_party(struct call_view *v, const struct call_event *event, const char *who)
 {
-	const CtiCallNotify *call = ind->call;
-	struct leg *leg = leg_of(v, e->node, call->ci);
-	bool same = leg->state == call->state;
+	const CcMediaSend *to = event->stream;
+	const CallIndKind kind = event->told ? event->told->kind : CALL_IND_KIND__CALL_STATE;
+	const struct call_party *p = event->party;
 	char what[LINE_SIZE + 64], more[LINE_SIZE];
 
-	snprintf(leg->who, sizeof(leg->who), "%-6.50s %-15.20s", call->dn, call->device);
-	leg->state = call->state;
-	describe(call, call->state != CTI_CALL_STATE__IDLE, more, sizeof(more));
-	snprintf(what, sizeof(what), "%-12.60s%s",
-		 ind->kind == CALL_IND_KIND__CALL_PARTY
-			 ? "(parties)"
-			 : enum_name(&cti_call_state__descriptor, (int)call->state),
-		 more);
-	if (ind->kind == CALL_IND_KIND__CALL_CLOSED)
-		forget(v, leg);
-	else if (!same || ind->kind == CALL_IND_KIND__CALL_PARTY)
-		show(v, e->time_ns, leg->who, what);
-}
-
-static void on_media(struct call_view *v, const struct sdl_record_entry *e, uint32_t ci,
-		     const CcMediaSend *to)
-{
-	const struct leg *leg = leg_of(v, e->node, ci);
-	char what[LINE_SIZE];
-
-	if (!leg->who[0])
-		return; /* of before we looked */
-	if (to)
+	if (to) {
 		snprintf(what, sizeof(what), "  streams to %u.%u.%u.%u:%u", to->ip >> 24,
 			 to->ip >> 16 & 255, to->ip >> 8 & 255, to->ip & 255, to->port);
-	else
+	} else if (!event->told) {
 		snprintf(what, sizeof(what), "  stops streaming");
-	show(v, e->time_ns, leg->who, what);
+	} else {
+		describe(event->told->call, p->state != CTI_CALL_STATE__IDLE, more, sizeof(more));
+		snprintf(what, sizeof(what), "%-12.60s%s",
+			 kind == CALL_IND_KIND__CALL_PARTY
+				 ? "(parties)"
+				 : enum_name(&cti_call_state__descriptor, (int)p->state),
+			 more);
+	}
+	if (event->told ? kind == CALL_IND_KIND__CALL_PARTY ||
+				  (kind != CALL_IND_KIND__CALL_CLOSED && event->before != p->state)
+			: !p->closed)
+		show(v, v->calls->now_ns, who, what);
+}
+
+/* Shows each change of a party, and each obstacle that a call meets. */
+static void on_call(void *arg, const struct call_event *event)
+{
+	struct call_view *v = arg;
+	const struct call_party *p = event->party;
+	char who[80], what[LINE_SIZE];
+	struct sdl_text text = sdl_text_in(what, sizeof(what));
+
+	snprintf(who, sizeof(who), "%-6.50s %-15.20s", p ? p->line : "", p ? p->device->name : "");
+	if (event->kind == CALL_PARTY_CHANGES)
+		on_party(v, event, who);
+	if (event->kind != CALL_STEP || event->call->trial || !call_step_is_obstacle(event->step))
+		return;
+	call_step_text(&(struct call_names){ .state = v->nodes }, event->call, event->step, &text);
+	if (*what)
+		show(v, v->calls->now_ns, who, what);
 }
 
 static void on_label(struct call_view *v, const struct sdl_record_entry *e)
@@ -280,26 +268,20 @@ static void look_at(struct call_view *v, const struct sdl_record_entry *e)
 {
 	ProtobufCMessage *m;
 
+	calls_follow(v->calls, e);
 	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
-	    (e->number != SIG_CcCallInd && e->number != SIG_CcMediaSendReq &&
-	     e->number != SIG_CcMediaSendStopReq && e->number != SIG_MediaHeard &&
-	     e->number != SIG_Shown && e->number != SIG_StationDisplayPromptStatus))
+	    (e->number != SIG_MediaHeard && e->number != SIG_Shown &&
+	     e->number != SIG_StationDisplayPromptStatus))
 		return;
 	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
 	if (!m)
 		return;
-	if (e->number == SIG_CcCallInd)
-		on_call(v, e, (const CcCallInd *)m);
-	else if (e->number == SIG_StationDisplayPromptStatus)
+	if (e->number == SIG_StationDisplayPromptStatus)
 		on_prompt(v, e, (const StationDisplayPrompt *)m);
 	else if (e->number == SIG_MediaHeard)
 		on_words(v, e, (const MediaStreamEvent *)m);
-	else if (e->number == SIG_Shown)
-		on_shown(v, e, (const Shown *)m);
-	else if (e->number == SIG_CcMediaSendReq)
-		on_media(v, e, ((const CcMediaSend *)m)->ci, (const CcMediaSend *)m);
 	else
-		on_media(v, e, ((const CcMediaEnd *)m)->ci, NULL);
+		on_shown(v, e, (const Shown *)m);
 	sdl_fields_free(&m);
 }
 
@@ -327,6 +309,8 @@ struct call_view *call_view_new(const char *dir)
 
 	snprintf(v->dir, sizeof(v->dir), "%s", dir);
 	v->day_ns = sim_record_day_ns();
+	v->calls = calls_new(on_call, v);
+	v->nodes = state_new(NULL);
 	look_for_records(v, true);
 	return v;
 }
@@ -338,8 +322,8 @@ void call_view_destroy(struct call_view **view)
 
 	HASH_ITER (hh, v->sources, s, next)
 		drop_source(v, s);
-	while (v->legs)
-		forget(v, v->legs);
+	calls_destroy(&v->calls);
+	state_destroy(&v->nodes);
 	while (v->phones) {
 		struct phone_name *p = v->phones;
 

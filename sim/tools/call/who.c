@@ -13,7 +13,7 @@
 static int take(void *arg, const struct db_number *n)
 {
 	struct call_who *who = arg;
-	struct call_party *p;
+	struct call_number *p;
 
 	if (!n->device[0])
 		return 0;
@@ -57,12 +57,12 @@ void call_who_free(struct call_who *who)
 	*who = (struct call_who){ 0 };
 }
 
-const struct call_party *call_who_find(const struct call_who *who, const char *name)
+const struct call_number *call_who_find(const struct call_who *who, const char *name)
 {
-	const struct call_party *found = NULL;
+	const struct call_number *found = NULL;
 
 	for (size_t i = 0; i < who->n; i++) {
-		const struct call_party *p = &who->parties[i];
+		const struct call_number *p = &who->parties[i];
 
 		if (strcmp(p->device, name) != 0 && !e164_same(p->dn, name))
 			continue;

@@ -5,10 +5,9 @@
 #include <uthash.h>
 
 #include "common/msg/messages.h"
-#include "sdl/view/fields.h"
 #include "sim/base/json_text.h"
 #include "sim/report/report.h"
-#include "sim/state/state.h"
+#include "sim/state/calls.h"
 #include "sim/tools/console/rows.h"
 
 static const size_t batch_rows[ROWS_CLASSES] = {
@@ -32,20 +31,14 @@ struct flow {
 	UT_hash_handle hh;
 };
 
-/* The last that a device was told of a call. */
-struct told_call {
-	uint64_t key; /* node and ci */
-	struct sdl_record_entry *entry;
-	UT_hash_handle hh;
-};
-
 struct news {
 	json_t *lists[LISTS];
 	struct rows *batch, *history;
 	json_t *connected, *connected_history;
 	struct report_chart *chart;
 	struct flow *flows;
-	struct told_call *calls;
+	struct calls *calls;
+	json_t *changed_calls; /* by their IDs */
 	uint64_t lost;
 	bool programs, any;
 	void (*alarm)(void *arg, const struct sdl_record_entry *entry);
@@ -59,6 +52,8 @@ static void *must(void *p)
 	return p;
 }
 
+static call_observer on_call;
+
 struct news *news_new(void)
 {
 	struct news *n = must(calloc(1, sizeof(*n)));
@@ -67,6 +62,8 @@ struct news *news_new(void)
 		n->lists[i] = json_array();
 	n->batch = rows_new(batch_rows);
 	n->history = rows_new(history_rows);
+	n->calls = calls_new(on_call, n);
+	n->changed_calls = json_object();
 	n->connected = json_object();
 	n->connected_history = json_object();
 	n->chart = report_chart_new();
@@ -85,6 +82,8 @@ void news_reset(struct news *n)
 	json_decref(news_tell(n, 0));
 	rows_clear(n->history);
 	json_object_clear(n->connected_history);
+	calls_destroy(&n->calls);
+	n->calls = calls_new(on_call, n);
 	report_chart_destroy(&n->chart);
 	n->chart = report_chart_new();
 }
@@ -100,6 +99,8 @@ void news_destroy(struct news **news)
 		json_decref(n->lists[i]);
 	rows_destroy(&n->batch);
 	rows_destroy(&n->history);
+	calls_destroy(&n->calls);
+	json_decref(n->changed_calls);
 	json_decref(n->connected);
 	json_decref(n->connected_history);
 	report_chart_destroy(&n->chart);
@@ -151,56 +152,26 @@ static void on_process(struct news *n, const struct sdl_record_entry *e)
 			   e->kind == SDL_REC_LABEL ? rows_payload(e) : NULL, state));
 }
 
-static json_t *call_json(struct sdl_pid station, const CcCallInd *ind)
+/* Of many changes to a call in one batch, the last one counts. */
+static void on_call(void *arg, const struct call_event *event)
 {
-	const CtiCallNotify *c = ind->call;
-	const ProtobufCEnumValue *state =
-		protobuf_c_enum_descriptor_get_value(&cti_call_state__descriptor, (int)c->state);
-	bool over = ind->kind == CALL_IND_KIND__CALL_CLOSED || c->state == CTI_CALL_STATE__IDLE;
-	const char *party = c->outgoing ? c->called : c->calling;
-
-	return json_pack("[o, o, s, o, o, o]", pid_json(station),
-			 json_sprintf("%u|%u", station.node, c->ci),
-			 over || !state ? "" : state->name, sim_json_text(c->dn),
-			 sim_json_text(party ? party : ""),
-			 json_sprintf("%u|%u", (unsigned)(c->gci >> 32), (unsigned)c->gci));
-}
-
-/* Neither a CallManager nor the phone knows the GCI of a preserved call, so keep it here. */
-static void note_connected(struct news *n, struct sdl_pid station, const CcCallInd *ind)
-{
+	struct news *n = arg;
+	const struct call_party *p = event->party;
+	const uint64_t gci = event->call->gci;
 	json_t *call;
 
-	if (ind->call->state != CTI_CALL_STATE__CONNECTED)
+	if (!event->told || !is_station(p->process))
 		return;
-	call = call_json(station, ind);
-	json_object_set(n->connected_history, ind->call->device, call);
-	json_object_set_new(n->connected, ind->call->device, call);
-}
-
-/* Many of a call may come at once: the last one counts, and only that is read. */
-static void on_call(struct news *n, const struct sdl_record_entry *e)
-{
-	ProtobufCMessage *m;
-	struct told_call *c;
-	uint64_t key;
-
-	if (!is_station(e->to))
-		return;
-	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-	if (!m)
-		return;
-	key = (uint64_t)e->to.node << 32 | ((const CcCallInd *)m)->call->ci;
-	note_connected(n, e->to, (const CcCallInd *)m);
-	sdl_fields_free(&m);
-	HASH_FIND(hh, n->calls, &key, sizeof(key), c);
-	if (!c) {
-		c = must(calloc(1, sizeof(*c)));
-		c->key = key;
-		HASH_ADD(hh, n->calls, key, sizeof(c->key), c);
+	call = json_pack(
+		"[o, o, s, o, o, o]", pid_json(p->process), json_sprintf("%u|%u", p->node, p->id),
+		p->state ? state_enum_name(&cti_call_state__descriptor, (int)p->state) : "",
+		sim_json_text(p->line), sim_json_text(p->far),
+		json_sprintf("%u|%u", (unsigned)(gci >> 32), (unsigned)gci));
+	if (p->state == CTI_CALL_STATE__CONNECTED) {
+		json_object_set(n->connected_history, p->device->name, call);
+		json_object_set(n->connected, p->device->name, call);
 	}
-	c->entry = must(realloc(c->entry, e->len));
-	memcpy(c->entry, e, e->len);
+	json_object_set_new(n->changed_calls, json_string_value(json_array_get(call, 1)), call);
 	n->any = true;
 }
 
@@ -280,14 +251,13 @@ bool news_shows(const struct sdl_record_entry *e)
 void news_take(struct news *n, const struct sdl_record_entry *e)
 {
 	report_chart_add(n->chart, e);
+	calls_follow(n->calls, e);
 	switch (e->kind) {
 	case SDL_REC_IN:
 		on_signal(n, e);
 		break;
 	case SDL_REC_SIGNAL:
-		if (e->number == SIG_CcCallInd)
-			on_call(n, e);
-		else if (e->number == SIG_Shown || e->number == SIG_MediaHeard)
+		if (e->number == SIG_Shown || e->number == SIG_MediaHeard)
 			keep(n, ROWS_DISPLAY, e);
 		break;
 	case SDL_REC_OUT:
@@ -348,18 +318,11 @@ static json_t *take_flows(struct news *n)
 static json_t *take_calls(struct news *n)
 {
 	json_t *list = json_array();
-	struct told_call *c, *next;
+	const char *id;
+	json_t *call;
 
-	HASH_ITER (hh, n->calls, c, next) {
-		const struct sdl_record_entry *e = c->entry;
-		ProtobufCMessage *m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-
-		json_array_append_new(list, call_json(e->to, (const CcCallInd *)m));
-		sdl_fields_free(&m);
-		HASH_DEL(n->calls, c);
-		free(c->entry);
-		free(c);
-	}
+	json_object_foreach(n->changed_calls, id, call) json_array_append(list, call);
+	json_object_clear(n->changed_calls);
 	return list;
 }
 

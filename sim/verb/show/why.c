@@ -278,6 +278,8 @@ static bool why_device(struct sim_why *w)
 	if (outside && w->json)
 		json_object_set_new(w->json, "bindings", sim_bindings_json(w->state, w->name));
 	show_processes(w);
+	if (!w->terse)
+		sim_why_last_call(w);
 	return true;
 }
 
@@ -389,7 +391,7 @@ static bool why_terse_node(struct sim_why *w)
 	       sim_host_replica(w->call->host, node).state != SIM_REPLICA_CURRENT;
 }
 
-static int why_name(struct sim_why *w)
+int sim_why_name(struct sim_why *w)
 {
 	const struct sim_host_options *o = sim_host_options(w->call->host);
 
@@ -402,22 +404,26 @@ static int why_name(struct sim_why *w)
 		return -1;
 	if (sim_topology_device(o->topology, w->name) ? why_device(w) : sim_why_routed_number(w))
 		return 0;
-	return unknown_name(w);
+	return !w->terse && !w->instant && sim_why_is_number(w->name) ? sim_why_number(w)
+								      : unknown_name(w);
 }
 
-static int explain(struct sim_call *call, bool wrapped)
+static int explain(struct sim_call *call, const struct sim_why_query *q)
 {
 	struct sim_why why = { .call = call,
-			       .name = e164_plain(call->args[0]),
+			       .name = e164_plain(q->name),
 			       .state = state_new(call->host),
-			       .terse = call->compared,
-			       .wrapped = wrapped };
+			       .terse = call->compared && !q->from,
+			       .wrapped = q->wrapped,
+			       .instant = q->instant };
 	struct sim_why *w = &why;
 	int result;
 
 	if (call->args[1])
 		w->json = json_pack("{s:[], s:[], s:[]}", "says", "processes", "calls");
-	result = why_name(w);
+	result = q->from ? sim_why_from(w, q->from) : *w->name || !q->checked ? sim_why_name(w) : 0;
+	if (q->checked)
+		sim_why_checked_call(w, q->checked);
 	if (result == 0 && w->terse && !named_node(w))
 		say_power(w, 0);
 	if (result == 0) {
@@ -433,18 +439,18 @@ static int explain(struct sim_call *call, bool wrapped)
 
 int sim_do_why(struct sim_call *call)
 {
-	return call->args[3] ? sim_why_check(call, call->args[3]) : explain(call, true);
+	const struct sim_why_query q = { call->args[0], call->args[4], .wrapped = true };
+
+	return call->args[3] ? sim_why_check(call, call->args[3]) : explain(call, &q);
 }
 
-void sim_why_print(struct sim_host *host, const char *name, bool wrapped, FILE *out)
+int sim_why_print(struct sim_host *host, const struct sim_why_query *question, FILE *out,
+		  struct sim_error *err)
 {
-	struct sim_error unread = { 0 };
-
-	explain(&(struct sim_call){ .verb = sim_verb(SIM_ON_CLUSTER, "why"),
-				    .host = host,
-				    .args = { name },
-				    .out = out,
-				    .interactive = true,
-				    .err = &unread },
-		wrapped);
+	return explain(&(struct sim_call){ .verb = sim_verb(SIM_ON_CLUSTER, "why"),
+					   .host = host,
+					   .out = out,
+					   .interactive = true,
+					   .err = err },
+		       question);
 }

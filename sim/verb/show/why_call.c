@@ -1,8 +1,10 @@
-/* rehome why CALL: both of its ends. */
+/* rehome why CALL: its story, and both of its ends. */
 #include "sim/verb/show/why_private.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#include "sim/state/effects.h"
 
 static void show_leg(struct sim_table *table, struct sim_why *w, const struct state_process *leg)
 {
@@ -36,7 +38,7 @@ static void show_leg(struct sim_table *table, struct sim_why *w, const struct st
 }
 
 /* No CallManager that answers has the call. Its ID begins with the number of its node. */
-static int not_found(struct sim_why *w)
+static int not_found(struct sim_why *w, bool told)
 {
 	const unsigned long node = strtoul(w->name, NULL, 10);
 	const struct state_program *p =
@@ -57,6 +59,20 @@ static int not_found(struct sim_why *w)
 			    "If it was connected, its phones keep it until one of them hangs up.");
 		return 0;
 	}
+	if (told)
+		return 0;
+	if (!w->terse && effects_state(effects_known(w->call->host))->calls->dropped)
+		return sim_fail(
+			w->call->err, SIM_USAGE,
+			"why: call %s is not known; %u older calls have been dropped, because only "
+			"the last %d that ended are kept",
+			w->name, effects_state(effects_known(w->call->host))->calls->dropped,
+			CALLS_ENDED_MAX);
+	if (!w->terse && effects_incomplete(effects_known(w->call->host)))
+		return sim_fail(w->call->err, SIM_USAGE,
+				"why: call %s is not known, but an event log has overflowed since "
+				"the start",
+				w->name);
 	if (p && p->source != SOURCE_ANSWER && !w->terse)
 		return sim_fail(w->call->err, SIM_USAGE,
 				"why: %s cannot be asked for call %s; phones may have preserved "
@@ -73,8 +89,22 @@ static bool has_peer(const struct state_process *leg, const struct state_process
 	return leg->calls && sdl_pid_pack(other->pid) == leg->details->peer;
 }
 
+static bool tell_story(struct sim_why *w)
+{
+	char *number;
+	const uint64_t node = strtoull(w->name, &number, 10), id = strtoull(number + 1, NULL, 10);
+	const struct calls *all = effects_state(effects_of(w->call->host, false))->calls;
+	const struct call *c =
+		node <= UINT8_MAX && id <= UINT32_MAX ? calls_with_id(all, node << 32 | id) : NULL;
+
+	if (c && !c->trial)
+		sim_why_story(w, c, NULL);
+	return c && !c->trial;
+}
+
 int sim_why_call(struct sim_why *w)
 {
+	const bool told = !w->terse && tell_story(w);
 	const struct state_process *leg = NULL;
 	struct sim_table *table;
 
@@ -83,7 +113,7 @@ int sim_why_call(struct sim_why *w)
 		if (!leg && p->calls && !strcmp(p->calls->id, w->name))
 			leg = p;
 	if (!leg)
-		return not_found(w);
+		return not_found(w, told);
 	table = sim_table_new();
 	sim_table_row(table,
 		      "CALL\tDEVICE\tLINE\tOTHER PARTY\tGCI\tSTATE\tSINCE\tWAITS FOR\tTIMERS");

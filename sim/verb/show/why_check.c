@@ -48,6 +48,8 @@ static json_t *message(struct sim_host *host, const struct sim_expectation *x)
 	char expected[400], *text = NULL;
 	size_t size;
 	FILE *out = checked_memstream(&text, &size);
+	struct sim_checked checked;
+	struct sim_error unread;
 	json_t *json;
 
 	sim_expectation_print(x, sim_host_options(host)->topology, expected, sizeof(expected));
@@ -55,7 +57,12 @@ static json_t *message(struct sim_host *host, const struct sim_expectation *x)
 	if (x->verdict == EXPECTATION_TIMEOUT && x->kind != EXPECT_PRESERVED)
 		fprintf(out, " within %g s", (double)x->within_ns / 1e9);
 	fprintf(out, ", but %s\n", x->seen);
-	sim_why_print(host, x->culprit, true, out);
+	sim_why_print(host,
+		      &(struct sim_why_query){
+			      .name = x->culprit,
+			      .checked = sim_expectation_checked(x, &checked) ? &checked : NULL,
+			      .wrapped = true },
+		      out, &unread);
 	fclose(out);
 	text[size - 1] = '\0';
 	json = sim_json_text(text);

@@ -4,8 +4,9 @@
 
 #include "sdl/view/text.h"
 #include "sim/base/table.h"
+#include "sim/state/calls.h"
 #include "sim/state/explain.h"
-#include "sim/verb/verb.h"
+#include "sim/verb/expectation.h"
 
 #define SIM_WHY_TEXT_SIZE 900 /* of a sentence */
 
@@ -19,6 +20,9 @@ struct sim_why {
 	bool wrapped;
 	json_t *json; /* what is told is gathered there; NULL: it is printed */
 	bool said, after_table;
+	bool instant;		     /* no time may pass in a simulation */
+	unsigned told;		     /* the number of the call whose story was told last */
+	char subject[SIM_NAME_SIZE]; /* storage for name */
 };
 
 /* ---- why.c ---- */
@@ -40,7 +44,21 @@ void sim_why_show(struct sim_why *w, const char *key, struct sim_table **table, 
  * refused an unknown caller. */
 void sim_why_sip_ports(struct sim_why *w, const struct cluster_state *ports, bool strangers);
 
+/* Explains w->name, whatever it stands for. */
+int sim_why_name(struct sim_why *w);
+
+/* ---- why_story.c ---- */
+/* caller: the calling device, if the call has no parties. Time may pass, which can free the call. */
+void sim_why_story(struct sim_why *w, const struct call *c, const char *caller);
+/* Tells the last call of the device w->name if it has failed or was dropped. */
+void sim_why_last_call(struct sim_why *w);
+void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked);
+
 /* ---- the questions ---- */
+/* why_from.c */
+bool sim_why_is_number(const char *name);
+int sim_why_from(struct sim_why *w, const char *from);
+int sim_why_number(struct sim_why *w);
 int sim_why_call(struct sim_why *w);			    /* why_call.c */
 int sim_why_check(struct sim_call *call, const char *text); /* why_check.c */
 /* why_trunk.c. False if the name is not a trunk or route list, or not a number that leads to one. */

@@ -31,6 +31,13 @@ static void call_lines(struct watch *w, const bool *only)
 		}
 }
 
+static void call_all(struct watch *w)
+{
+	call_lines(w, NULL);
+	if (!w->breach.broken && watch_trial(w) && !w->partial && !w->breach.broken)
+		quiesce(w);
+}
+
 /* A phone learns of a changed group only from a running member, outside peers need minutes,
  * and a phone without members belongs in SRST. */
 static bool can_stay_degraded(const struct watch *w)
@@ -76,11 +83,12 @@ void proof_run(struct sim_host *host, struct watch *w)
 	watch_replica_isolation(w);
 	w->partial = can_stay_degraded(w);
 	if (w->partial && quiesce(w))
-		call_lines(w, NULL);
+		call_all(w);
 	w->partial = false;
 	if (!w->breach.broken && quiesce(w))
-		call_lines(w, NULL);
+		call_all(w);
 	for (size_t i = 0; i < n && !w->breach.broken; i++)
 		if (p[i].app == SDL_APP_CTI)
 			close_provider(w, &p[i]);
+	watch_reasons(w);
 }

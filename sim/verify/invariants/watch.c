@@ -1,6 +1,7 @@
 /* Programs, and the reading of the records. */
 #include "sim/verify/invariants/watch_hunt.h"
 #include "sim/verify/invariants/watch_gateway.h"
+#include "sim/state/calls.h"
 #include "sim/verify/invariants/watch_private.h"
 #include "sim/verify/invariants/watch_wan.h"
 
@@ -400,6 +401,9 @@ static void entry(void *arg, const struct sdl_record_entry *e)
 {
 	struct watch *w = arg;
 
+	watch_story_entry(w, e);
+	if (e->kind == SDL_REC_CALL || calls_is_trial(e)) /* the checkers keep their own model */
+		return;
 	if (e->kind == SDL_REC_FAULT)
 		sim_fault_parse(&w->fault, e->payload, e->payload_len);
 	w->now_ns = e->time_ns;
@@ -514,6 +518,7 @@ void watch_destroy(struct watch **watch)
 	free(w->uses);
 	free(w->lines);
 	free(w->stories);
+	state_destroy(&w->story);
 	watch_config_free(w);
 	free(w);
 	*watch = NULL;

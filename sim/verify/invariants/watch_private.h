@@ -105,6 +105,7 @@ struct watch {
 	bool guessed;		  /* a wrong password may have been tried */
 	unsigned ends;		  /* of programs */
 	struct proof_call *proof; /* the call that proof.c is making, or NULL */
+	struct cluster_state *story; /* follows the calls for watch_story.c */
 	unsigned legs[SDL_NODES_MAX + 1];
 	int64_t last_tick;
 	int64_t register_ns;	/* of the last DeviceRegister; 0 = never */
@@ -350,5 +351,12 @@ void watch_life_gone(struct watch_lives *l, uint8_t node, uint16_t app);
 /* That program is frozen or thawed. */
 void watch_life_struck(struct watch *w, bool frozen, uint8_t node, uint16_t app);
 void watch_life_entry(struct watch *w, const struct sdl_record_entry *e);
+
+/* ---- watch_story.c ---- */
+void watch_story_entry(struct watch *w, const struct sdl_record_entry *e);
+/* Checks the calls that have ended since the last time. */
+void watch_reasons(struct watch *w);
+/* In a quiet cluster, compares a trial with a call. Returns whether it has placed one. */
+bool watch_trial(struct watch *w);
 
 #endif

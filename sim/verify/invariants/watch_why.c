@@ -112,6 +112,7 @@ void watch_why(struct watch *w)
 
 	watch_look(w);
 	w->now_ns = sim_host_now(w->host);
+	watch_reasons(w);
 	for (size_t i = 0; i < now->devices_n; i++) {
 		const char *name = now->devices[i].name;
 		const struct sim_device *original = sim_topology_device(w->topology, name);

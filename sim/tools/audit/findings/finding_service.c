@@ -286,6 +286,7 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 	const size_t i = s->i;
 	const struct audit_number *n = &a->numbers[i];
 	const struct audit_failure *f = a->failures, *end = a->failures + a->failures_n;
+	const struct audit_hunt_option *option;
 	struct audit_finding *finding;
 
 	while (f < end && !lost_call(a, f, i))
@@ -304,7 +305,17 @@ struct audit_outcome audit_check_pilot(struct audit *a, const struct audit_subje
 	for (const struct audit_failure *g = f; f->scope && g < end; g++)
 		if (audit_is_like(f, g) && lost_call(a, g, i))
 			audit_finding_failure(a, finding, g);
-	if (n->hunt_list->enabled) {
+	option = &lost_call(a, f, i)->hunt_option;
+	if (*option->group) {
+		finding->advice = audit_format(
+			a,
+			"The %s hunt option of line group %s leaves out the other members. "
+			"Let it try the next one.",
+			option->outcome ? "Busy" : "Not Available", option->group);
+		AUDIT_FIX(a, finding, "change", "linegroup", option->group,
+			  option->outcome ? "--huntalgorithm-busy" : "--huntalgorithm-notavailable",
+			  "next-member");
+	} else if (n->hunt_list->enabled) {
 		finding->advice =
 			"Add a member that stays in service, or forward the pilot's calls.";
 		audit_fix_menu(a, finding, "huntlist", n->hunt_list->name, "members");

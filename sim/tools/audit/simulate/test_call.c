@@ -1,4 +1,5 @@
-/* Makes a test call, and follows it in the event log until it rings, leaves the cluster or fails. */
+/* Makes a test call, and reads its story until it rings, leaves the cluster or fails. The signals of
+ * digit analysis add what the story omits: all search spaces, and the trunks that were not tried. */
 #include "sim/tools/audit/simulate/test_call.h"
 
 #include "callmanager/route/forwarding.h"
@@ -11,18 +12,6 @@
 #include "sim/tools/audit/simulate/gateway.h"
 
 #define CALLER "audit.caller"
-
-static void on_leg(struct test_call *t, struct sdl_pid leg, const CcLegInit *m)
-{
-	const struct audit *a = t->cluster->audit;
-	const struct audit_device *d = audit_device(a, m->device);
-	struct audit_call *r = t->result;
-
-	if (!strcmp(m->device, CALLER))
-		t->leg = leg;
-	if (d && r->ringing_n++ < AUDIT_RINGING_MAX)
-		r->ringing[r->ringing_n - 1] = (uint32_t)(d - a->devices);
-}
 
 /* The next number is looked up in these search spaces. A placeholder among them has all partitions. */
 static void on_scope(struct test_call *t, const char *const *css, size_t n)
@@ -47,7 +36,7 @@ static void on_pattern(struct test_call *t, const CallNote *n)
 {
 	struct audit_call *r = t->result;
 
-	r->pattern = audit_pattern(t->cluster->audit, n->pattern, n->partition ? n->partition : "");
+	r->pattern = audit_pattern(t->cluster->audit, n->pattern, n->partition);
 	r->first_pattern = r->first_pattern || t->dialed ? r->first_pattern : r->pattern;
 	r->blocked = n->kind == NOTED(BLOCKED);
 	if (r->pattern && r->pattern->unchecked)
@@ -161,9 +150,6 @@ static void on_analysis(struct test_call *t, const DaRes *m)
 	const struct audit *a = t->cluster->audit;
 	struct audit_call *r = t->result;
 
-	for (size_t i = 0; i < m->n_note; i++)
-		if (m->note[i]->kind <= NOTED(BLOCKED))
-			on_pattern(t, m->note[i]);
 	if (t->dialed && r->forwards_n < AUDIT_FORWARDS_MAX)
 		snprintf(r->forwards[r->forwards_n++], DB_DN, "%s", m->digits);
 	t->dialed = true;
@@ -181,36 +167,65 @@ static void on_analysis(struct test_call *t, const DaRes *m)
 		on_route(t, m->route);
 }
 
-static void follow(struct test_call *t, const struct sdl_record_entry *e)
+static void note_hunt_option(struct audit_hunt_option *option, const CallNote *n)
 {
-	bool to_caller = sdl_pid_equal(e->to, t->leg);
-	ProtobufCMessage *m;
+	snprintf(option->group, sizeof(option->group), "%s", n->group);
+	option->outcome = (uint8_t)n->cause;
+}
 
-	if ((e->kind != SDL_REC_SIGNAL && e->kind != SDL_REC_IN) ||
-	    (!to_caller && e->number != SIG_CcLegInit && e->number != SIG_DaReq))
-		return;
-	m = sdl_fields_unpack(e->number, e->payload, e->payload_len);
-	if (m && e->number == SIG_CcLegInit)
-		on_leg(t, e->to, (const CcLegInit *)m);
-	else if (m && e->number == SIG_DaReq)
-		on_request(t, (const DaReq *)m);
-	else if (m && e->number == SIG_DaRes)
-		on_analysis(t, (const DaRes *)m);
-	else if (m && e->number == SIG_CcSetupRej)
-		t->result->cause = ((const CcSetupRej *)m)->cause;
-	else if (m && e->number == SIG_CcReleaseInd && !t->result->cause)
-		t->result->cause = ((const CcRelease *)m)->cause;
-	sdl_fields_free(&m);
+static void on_call(void *arg, const struct call_event *event)
+{
+	struct test_call *t = arg;
+	const struct audit *a = t->cluster->audit;
+	const CallNote *n = event->step ? event->step->note : NULL;
+	const struct audit_device *d =
+		n && n->kind == NOTED(OFFERED) ? audit_device(a, n->device) : NULL;
+	struct audit_call *r = t->result;
+
+	if (d && r->ringing_n++ < AUDIT_RINGING_MAX)
+		r->ringing[r->ringing_n - 1] = (uint32_t)(d - a->devices);
+	if (event->kind == CALL_FAILS)
+		r->cause = event->call->cause;
+	else if (n && n->kind <= NOTED(BLOCKED))
+		on_pattern(t, n);
+	else if (n && n->kind == NOTED(HUNT_OPTION))
+		note_hunt_option(&r->hunt_option, n);
+	else if (n && (n->kind == NOTED(NOT_SENT_ON) || n->kind == NOTED(APPLICATION_LOST)))
+		r->cause = n->cause;
+}
+
+/* The steps of an analysis follow its response in the log. */
+static void end_analysis(struct test_call *t, ProtobufCMessage **response)
+{
+	if (*response)
+		on_analysis(t, (const DaRes *)*response);
+	sdl_fields_free(response);
 }
 
 void audit_call_follow(void *cluster, struct sim_host *host)
 {
 	struct test_call *t = ((struct audit_cluster *)cluster)->call;
+	ProtobufCMessage *response = NULL, *request;
 
 	(void)host;
 	for (const struct sdl_record_entry *e;
-	     t && !t->over && (e = sdl_record_next(t->callmanager->record, &t->cursor));)
-		follow(t, e);
+	     t && !t->over && (e = sdl_record_next(t->callmanager->record, &t->cursor));) {
+		if (e->kind != SDL_REC_CALL)
+			end_analysis(t, &response);
+		if (!t->over)
+			calls_follow(t->calls, e);
+		if (e->kind != SDL_REC_SIGNAL || t->over)
+			continue;
+		if (e->number == SIG_DaRes)
+			response = sdl_fields_unpack(e->number, e->payload, e->payload_len);
+		request = e->number == SIG_DaReq
+				  ? sdl_fields_unpack(e->number, e->payload, e->payload_len)
+				  : NULL;
+		if (request)
+			on_request(t, (const DaReq *)request);
+		sdl_fields_free(&request);
+	}
+	end_analysis(t, &response);
 }
 
 static bool is_over(void *t)
@@ -227,9 +242,11 @@ int audit_call_watch(struct test_call *t, struct audit_call *result, struct sim_
 	t->result = result;
 	t->over = false;
 	t->cursor.at = sdl_record_head(t->callmanager->record);
+	t->calls = calls_new(on_call, t);
 	t->cluster->call = t;
 	sim_host_until(host, is_over, t, sim_host_now(host) + STEP_NS);
 	t->cluster->call = NULL;
+	calls_destroy(&t->calls);
 	if (t->analyses > CM_FORWARD_HOPS_MAX && !result->ringing_n && !result->way)
 		result->cause = 0; /* a loop */
 	if (!result->unchecked && !result->ringing_n && !result->way)

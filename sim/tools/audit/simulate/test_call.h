@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "sim/state/calls.h"
 #include "sim/tools/audit/simulate/simulation.h"
 #include "sim/tools/audit/simulate/sites.h"
 
@@ -22,7 +23,7 @@ struct request {
 struct test_call {
 	struct audit_cluster *cluster;
 	struct sim_program *callmanager;
-	struct sdl_pid leg; /* the caller's */
+	struct calls *calls; /* while it is watched */
 	unsigned analyses;
 	bool external, emergency;
 	const char *gap;   /* why the current search spaces may lack a number, or NULL */

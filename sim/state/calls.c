@@ -1,0 +1,366 @@
+/* The calls of the model, and their steps. */
+#include "sim/state/calls_private.h"
+
+#include <jansson.h>
+#include <stdlib.h>
+#include <string.h>
+#include <utlist.h>
+
+#include "common/base/checked.h"
+#include "common/base/quick_text.h"
+#include "common/msg/address.h"
+#include "common/msg/clone.h"
+#include "sdl/view/fields.h"
+#include "sim/host/host_private.h"
+
+#define TRIAL_BIT  0x80000000U /* in the action of a tag */
+#define NUMBER_KEY (UINT64_C(1) << 63)
+
+struct calls *calls_new(call_observer *observer, void *arg)
+{
+	struct calls *all = checked_calloc(1, sizeof(*all));
+
+	all->observer = observer;
+	all->observer_arg = arg;
+	return all;
+}
+
+void calls_tell(struct calls *all, struct call_event event)
+{
+	if (all->observer)
+		all->observer(all->observer_arg, &event);
+}
+
+/* ---- finding ---- */
+
+static void *find(const struct call_key *table, uint64_t key)
+{
+	struct call_key *entry;
+
+	HASH_FIND(hh, table, &key, sizeof(key), entry);
+	return entry ? entry->of : NULL;
+}
+
+static void unindex(struct call_key **table, struct call_key *entry)
+{
+	if (entry && entry->of) {
+		HASH_DEL(*table, entry);
+		entry->of = NULL;
+	}
+}
+
+void calls_index(struct call_key **table, struct call_key *entry, uint64_t key, void *of)
+{
+	struct call_key *old;
+
+	HASH_FIND(hh, *table, &key, sizeof(key), old);
+	unindex(table, old);
+	entry->key = key;
+	entry->of = of;
+	HASH_ADD(hh, *table, key, sizeof(key), entry);
+}
+
+struct call *calls_numbered(const struct calls *all, unsigned number)
+{
+	return find(all->by_id, NUMBER_KEY | number);
+}
+
+struct call_party *calls_party(const struct calls *all, uint64_t key)
+{
+	return find(all->parties, key);
+}
+
+struct call *calls_with_id(const struct calls *all, uint64_t id)
+{
+	const struct call_party *p = calls_party(all, id);
+
+	return p ? p->call : find(all->by_id, id);
+}
+
+/* ---- beginning and end ---- */
+
+static void drop(struct calls *all, struct call **list, struct call *c)
+{
+	for (struct call_party *p = c->parties; p; p = p->next) {
+		calls_close_party(all, p);
+		for (size_t i = 0; i < 3; i++)
+			unindex(&all->parties, &p->keys[i]);
+	}
+	for (const struct call_step *step = c->steps; step; step = step->next)
+		free(step->note);
+	FREE_LIST(c->parties);
+	FREE_LIST(c->steps);
+	unindex(&all->by_id, &c->keys[0]);
+	unindex(&all->by_id, &c->keys[1]);
+	DL_DELETE(*list, c);
+	free(c->mark);
+	free(c);
+}
+
+void calls_destroy(struct calls **calls)
+{
+	struct calls *all = *calls;
+	struct call_device *d;
+
+	if (!all)
+		return;
+	all->observer = NULL;
+	while (all->live)
+		drop(all, &all->live, all->live);
+	while (all->ended)
+		drop(all, &all->ended, all->ended);
+	while (all->kept)
+		drop(all, &all->kept, all->kept);
+	d = all->devices;
+	HASH_CLEAR(hh, all->devices);
+	for (struct call_device *next; d; d = next) {
+		next = d->hh.next;
+		free(d);
+	}
+	json_decref(all->peers);
+	free(all);
+	*calls = NULL;
+}
+
+static void make_room(struct calls *all)
+{
+	for (; all->ended_n > CALLS_ENDED_MAX; all->ended_n--) {
+		struct call *oldest = all->ended;
+
+		if (oldest->kept) {
+			DL_DELETE(all->ended, oldest);
+			DL_APPEND(all->kept, oldest);
+			oldest->archived = true;
+		} else {
+			drop(all, &all->ended, oldest);
+			all->dropped++;
+		}
+	}
+}
+
+static struct call *begin(struct calls *all, uint64_t gci, uint32_t trial)
+{
+	struct call *c = checked_calloc(1, sizeof(*c));
+
+	make_room(all);
+	c->gci = gci;
+	c->trial = trial;
+	c->number = ++all->made;
+	c->began_ns = all->now_ns;
+	DL_APPEND(all->live, c);
+	calls_index(&all->by_id, &c->keys[0], NUMBER_KEY | c->number, c);
+	if (gci)
+		calls_index(&all->by_id, &c->keys[1], gci, c);
+	calls_tell(all, (struct call_event){ CALL_BEGINS, .call = c });
+	return c;
+}
+
+struct call *calls_get(struct calls *all, uint64_t gci, bool fresh)
+{
+	struct call *c = fresh || !gci ? NULL : find(all->by_id, gci);
+
+	if (!c || c->archived)
+		return begin(all, gci, 0);
+	if (c->over) { /* a called party is told of it after the caller has left */
+		DL_DELETE(all->ended, c);
+		DL_APPEND(all->live, c);
+		all->ended_n--;
+		c->over = false;
+	}
+	return c;
+}
+
+void calls_fail(struct calls *all, struct call *c, uint32_t cause)
+{
+	if (c->outcome >= CALL_ANSWERED)
+		return;
+	c->outcome = CALL_FAILED;
+	c->cause = cause;
+	calls_tell(all, (struct call_event){ CALL_FAILS, .call = c });
+}
+
+void calls_end(struct calls *all, struct call *c)
+{
+	if (c->over)
+		return;
+	c->over = true;
+	c->ended_ns = all->now_ns;
+	if (c->failed && !c->hung_up && c->outcome < CALL_FAILED)
+		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
+	else if (c->outcome < CALL_FAILED && !c->trial)
+		c->outcome = CALL_ENDED;
+	DL_DELETE(all->live, c);
+	DL_APPEND(all->ended, c);
+	all->ended_n++;
+	calls_tell(all, (struct call_event){ CALL_ENDS, .call = c });
+}
+
+/* ---- steps ---- */
+
+static CallNote *keep_note(const CallNote *note)
+{
+	CallNote whole = *note;
+	char **const strings[] = { &whole.number, &whole.pattern, &whole.partition, &whole.device,
+				   &whole.group,  &whole.to,	  &whole.calling };
+
+	whole.base = (ProtobufCMessage)PROTOBUF_C_MESSAGE_INIT(&call_note__descriptor);
+	for (size_t i = 0; i < sizeof(strings) / sizeof(strings[0]); i++)
+		*strings[i] = *strings[i] ? *strings[i] : (char *)"";
+	return msg_clone(&whole);
+}
+
+void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallNote *note)
+{
+	struct call_step *step = checked_calloc(1, sizeof(*step)), *middle = c->steps;
+
+	*step = (struct call_step){ keep_note(note), all->now_ns, .node = node };
+	if (c->steps_n == CALL_STEPS_MAX) {
+		for (unsigned i = 0; i < CALL_STEPS_MAX / 2; i++)
+			middle = middle->next;
+		DL_DELETE(c->steps, middle);
+		free(middle->note);
+		free(middle);
+		c->steps_n--;
+		c->steps_omitted++;
+	}
+	DL_APPEND(c->steps, step);
+	c->steps_n++;
+	if (note->kind <= NOTED(AWAITS_DIGITS) && c->steps_n == 1)
+		text_copy(c->dialed, sizeof(c->dialed), note->number);
+	if (note->kind == NOTED(OFFERED) && c->outcome == CALL_DIALING)
+		c->outcome = CALL_OFFERED;
+	calls_tell(all, (struct call_event){ CALL_STEP, .call = c, .step = step });
+}
+
+bool call_step_is_obstacle(const struct call_step *step)
+{
+	switch (step->note->kind) {
+	case NOTED(TRANSLATED):
+	case NOTED(ROUTE_PATTERN):
+	case NOTED(LINE):
+	case NOTED(SHARED_LINE):
+	case NOTED(HUNT_PILOT):
+	case NOTED(PARK_NUMBER):
+	case NOTED(AWAITS_DIGITS):
+	case NOTED(OFFERED):
+	case NOTED(FORWARDS_ALL):
+	case NOTED(SENT_ON):
+	case NOTED(NOT_SENT_ON):
+	case NOTED(JOINED):
+	case NOTED(HUNT_OVER):
+	case NOTED(HUNG_UP):
+	case NOTED(LEFT):
+	case NOTED(STREAM_LOST):
+	case NOTED(PRESERVED):
+	case NOTED(ANSWERED):
+	case NOTED(HELD):
+	case NOTED(RESUMED):
+		return false;
+	case NOTED(MEMBER):
+		return !step->note->value;
+	default:
+		return true;
+	}
+}
+
+const struct call_step *call_reason(const struct call *c)
+{
+	const bool failed = c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED;
+	const struct call_step *reason = NULL;
+
+	for (const struct call_step *step = c->steps; step; step = step->next)
+		if (call_step_is_obstacle(step) ||
+		    (!failed &&
+		     (step->note->kind == NOTED(HUNG_UP) || step->note->old_gci ||
+		      step->note->kind == NOTED(LEFT) || step->note->kind == NOTED(STREAM_LOST))))
+			reason = step;
+	return reason;
+}
+
+/* ---- notes ---- */
+
+static uint32_t trial_of(const struct sdl_record_entry *e)
+{
+	return sim_tag_action(&e->tag) & TRIAL_BIT ? sim_tag_action(&e->tag) : 0;
+}
+
+bool calls_is_trial(const struct sdl_record_entry *e)
+{
+	return trial_of(e) != 0;
+}
+
+static void on_note(struct calls *all, const struct sdl_record_entry *e, const CallNote *note)
+{
+	struct call *c = note->gci ? find(all->by_id, note->gci) : NULL;
+	struct call *old = note->old_gci != note->gci ? find(all->by_id, note->old_gci) : NULL;
+	struct call_party *p = calls_party(all, sdl_pid_pack(e->to));
+
+	if (note->kind == NOTED(RECORD_OPENED) || note->kind == NOTED(RECORD_CLOSED)) {
+		if (p)
+			p->records = note->kind == NOTED(RECORD_OPENED);
+		return;
+	}
+	/* A leg logs its first notes before its device has handled the CcCallInd that announces it. */
+	if (!c || (trial_of(e) && c->trial != trial_of(e)))
+		c = begin(all, note->gci, trial_of(e));
+	if (old)
+		calls_add_step(all, old, e->node, note);
+	if (note->kind != NOTED(TRIAL_OVER))
+		calls_add_step(all, c, e->node, note);
+	if (note->kind != NOTED(TRIAL_OVER) && note->gci)
+		return;
+	if (!note->gci && !c->trial && note->device) {
+		text_copy(c->calling, sizeof(c->calling), note->number);
+		calls_make_device(all, note->device)->last_call = c->number;
+	}
+	if (note->cause || !note->gci)
+		calls_fail(all, c, note->cause);
+	calls_end(all, c);
+}
+
+void calls_follow(struct calls *all, const struct sdl_record_entry *e)
+{
+	ProtobufCMessage *m;
+
+	all->now_ns = e->time_ns;
+	if (e->kind != SDL_REC_CALL) {
+		calls_follow_party(all, e);
+		return;
+	}
+	m = sdl_fields_unpack(SIG_CallNote, e->payload, e->payload_len);
+	if (m)
+		on_note(all, e, (const CallNote *)m);
+	sdl_fields_free(&m);
+}
+
+struct calls *state_follow_calls(struct cluster_state *s, call_observer *observer, void *arg)
+{
+	s->calls = calls_new(observer, arg);
+	s->calls->state = s;
+	calls_replace(s->calls, s);
+	return s->calls;
+}
+
+/* ---- trials ---- */
+
+uint32_t calls_try(struct sim_host *host, uint8_t node, CcTestCall *call, struct sim_error *err)
+{
+	const uint32_t id = TRIAL_BIT | ++host->trials;
+
+	call->has_trial = call->trial = true;
+	return sim_host_post_action(host, sim_host_program_at(host, node, SDL_APP_CALLMANAGER),
+				    CM_DA, SIG_CcTestCallReq, call, id, err) < 0
+		       ? 0
+		       : id;
+}
+
+struct call *calls_trial(const struct calls *all, uint32_t id)
+{
+	struct call *const lists[] = { all->ended, all->live };
+
+	for (size_t i = 0; i < 2; i++)
+		for (struct call *c = lists[i]; c; c = c->next)
+			if (c->trial == id)
+				return c;
+	return NULL;
+}

@@ -1,0 +1,29 @@
+/* calls_private.h - what calls.c, calls_party.c and the state share. */
+#ifndef SIM_STATE_CALLS_PRIVATE_H
+#define SIM_STATE_CALLS_PRIVATE_H
+
+#include "sim/state/calls.h"
+#include "sim/state/state_private.h"
+
+/* ---- calls.c ---- */
+
+/* A newer owner takes a key over. */
+void calls_index(struct call_key **table, struct call_key *entry, uint64_t key, void *of);
+void calls_tell(struct calls *all, struct call_event event);
+/* With `fresh`, an older call with that ID is from before a restart. */
+struct call *calls_get(struct calls *all, uint64_t gci, bool fresh);
+void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallNote *note);
+void calls_fail(struct calls *all, struct call *c, uint32_t cause);
+void calls_end(struct calls *all, struct call *c);
+
+/* ---- calls_party.c ---- */
+
+struct call_device *calls_make_device(struct calls *all, const char *name);
+void calls_follow_party(struct calls *all, const struct sdl_record_entry *e);
+void calls_process_changed(struct calls *all, const struct state_process *p);
+void calls_node_ended(struct calls *all, uint8_t node);
+/* Forgets what has become of all calls, and takes those of the processes of `answers`. */
+void calls_replace(struct calls *all, const struct cluster_state *answers);
+void calls_close_party(struct calls *all, struct call_party *p);
+
+#endif

@@ -1,0 +1,112 @@
+/* What a fault does to hunt lists, SIP trunks and H.323 gateways. They register nowhere, so this follows
+ * from the nodes that run them. */
+#include "sim/state/effects_private.h"
+
+#include <string.h>
+
+#include "sim/host/fault/wan.h"
+#include "sim/state/collector.h"
+#include "sim/topology/trunk_place.h"
+
+struct counting {
+	struct effects *all;
+	struct tally **lists; /* by the index of the effect */
+};
+
+void routes_follow_fault(struct effects *all, struct effect *e, const struct target *t)
+{
+	if (!t->a || t->b || t->a->app != SDL_APP_CALLMANAGER || t->a->node > SDL_NODES_MAX)
+		return;
+	if (!t->repairs && (sim_fault_def(t->kind)->properties & FAULT_STOPS))
+		all->down |= 1U << t->a->node;
+	else if (t->kind == FAULT_START || t->kind == FAULT_THAW)
+		all->down &= ~(1U << t->a->node);
+	e->down_after = all->down;
+}
+
+void routes_trunk_changed(struct effects *all, const struct state_process *p)
+{
+	struct effect *e = p->details->alarmed && p->details->service == SERVICE_NONE &&
+					   state_protocol_of(p->pid) == VIA_SIP &&
+					   p->phase != PHASE_ENDED
+				   ? effects_fault_of_way(all, p->label, p->at)
+				   : NULL;
+	struct felt *felt = e ? &effects_device(all, p->label, true)->felt : NULL;
+
+	if (!e || (felt->n && felt->effects[felt->n - 1] == e))
+		return;
+	effect_feel(felt, e);
+	tally_add(&e->tallies,
+		  (struct tally){ .noun = NOUN_TRUNK, .fate = UNREACHABLE, .count = 1 });
+}
+
+static uint8_t first_running(const struct sim_route_place *r, uint32_t down)
+{
+	for (size_t i = 0; i < r->nodes_n; i++)
+		if (!(down >> r->nodes[i] & 1))
+			return r->nodes[i];
+	return 0;
+}
+
+/* Whether a WAN failure of the effect separates the gateway from all of its nodes. */
+static bool is_cut_off(const struct effects *all, const struct effect *e,
+		       const struct sim_route_place *r)
+{
+	const unsigned site =
+		sim_site_of_pool(sim_host_options(all->host)->topology, r->pool, NULL);
+	bool cut = false;
+
+	for (const struct target *t = e->targets; t; t = t->next)
+		cut |= !t->repairs && t->site && t->site == site;
+	for (size_t i = 0; i < r->nodes_n; i++)
+		cut &= sim_wan_site_of(all->host, r->nodes[i]) != site;
+	return cut;
+}
+
+static void count_route(void *arg, const struct sim_route_place *r)
+{
+	const struct counting *c = arg;
+	const enum noun noun = r->model == SIM_MODEL_HUNT_LIST ? NOUN_HUNT_LIST
+			       : r->model == SIM_MODEL_H323    ? NOUN_GATEWAY
+							       : NOUN_TRUNK;
+	uint32_t nodes = 0;
+
+	for (size_t i = 0; i < r->nodes_n; i++)
+		nodes |= 1U << r->nodes[i];
+	for (size_t i = 0; i < c->all->n; i++) {
+		const struct effect *e = c->all->list[i];
+		const uint8_t from = first_running(r, e->down_before),
+			      to = first_running(r, e->down_after);
+		struct tally is = { .noun = noun, .count = 1 };
+
+		if (noun == NOUN_GATEWAY && is_cut_off(c->all, e, r))
+			is.fate = UNREACHABLE;
+		else if (!from != !to)
+			is.fate = to ? STARTED : STOPPED;
+		else if (noun == NOUN_HUNT_LIST && from != to)
+			is = (struct tally){ noun, TAKEN_OVER, to, .count = 1 };
+		else if (noun != NOUN_HUNT_LIST && (nodes & e->down_after & ~e->down_before))
+			is.fate = LOST_NODE;
+		else
+			continue;
+		tally_add(&c->lists[i], is);
+	}
+}
+
+void routes_count(struct effects *all, struct tally **lists)
+{
+	const struct sim_topology *t = sim_host_options(all->host)->topology;
+	struct counting c = { all, lists };
+
+	if (all->n)
+		sim_each_route_place(all->host, true, count_route, &c);
+	for (size_t i = 0; i < t->sip_trunks_n; i++) {
+		struct sim_route_place trunk = { .nodes_n = 0 };
+
+		for (uint8_t node = 1; node <= SDL_NODES_MAX; node++)
+			if (sim_trunk_nodes(t, &t->sip_trunks[i]) >> node & 1 &&
+			    state_program_at(all->state, node, SDL_APP_CALLMANAGER))
+				trunk.nodes[trunk.nodes_n++] = node;
+		count_route(&c, &trunk);
+	}
+}

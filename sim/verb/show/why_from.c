@@ -1,0 +1,201 @@
+/* rehome why NUMBER [--from DEVICE]: a CallManager routes a trial call, and its story is the answer. */
+#include "sim/verb/show/why_private.h"
+
+#include <string.h>
+
+#include "common/base/e164.h"
+#include "common/base/quick_text.h"
+#include "common/base/shell_text.h"
+#include "common/db/db.h"
+#include "sim/state/effects.h"
+#include "sim/topology/nearest.h"
+#include "sim/topology/trunk_place.h"
+#include "sim/verb/device_number.h"
+#include "sim/verb/expectation.h"
+
+/* A trial takes a few signals, unless a node that it needs is silent. */
+#define VIRTUAL_WAIT_NS INT64_C(250000000)
+
+struct trial {
+	struct effects *effects;
+	uint32_t id;
+};
+
+static struct call *call_of(const struct trial *t)
+{
+	effects_update(t->effects);
+	return calls_trial(effects_state(t->effects)->calls, t->id);
+}
+
+static bool is_over(void *arg)
+{
+	const struct call *c = call_of(arg);
+
+	return c && c->over;
+}
+
+/* NULL with an error. */
+static struct call *try_call(struct sim_why *w, uint8_t node, CcTestCall *request,
+			     const char *calling)
+{
+	struct sim_host *host = w->call->host;
+	struct trial t = { effects_of(host, false), 0 };
+	struct call *c;
+
+	request->called = (char *)w->name;
+	t.id = calls_try(host, node, request, w->call->err);
+	if (!t.id)
+		return NULL;
+	sim_host_until(host, is_over, &t,
+		       sim_host_now(host) + sim_host_slack(host, NULL) +
+			       (sim_host_is_virtual(host) ? VIRTUAL_WAIT_NS : STATE_ANSWER_NS));
+	c = call_of(&t);
+	if (!c) {
+		sim_fail(w->call->err, SIM_UNKNOWN, "why: the CallManager on %s does not answer",
+			 state_node_name(w->state, node).text);
+		return NULL;
+	}
+	text_copy(c->calling, sizeof(c->calling), calling);
+	text_copy(c->dialed, sizeof(c->dialed), w->name);
+	return c;
+}
+
+static uint8_t first_ready(struct sim_host *host, uint32_t nodes)
+{
+	for (uint8_t node = 1; node <= SDL_NODES_MAX; node++) {
+		const struct sim_program *p = sim_host_program_at(host, node, SDL_APP_CALLMANAGER);
+
+		if (nodes >> node & 1 && p && p->state == SIM_READY)
+			return node;
+	}
+	return 0;
+}
+
+/* The node at which a call from the trunk or gateway arrives, or 0. */
+static uint8_t node_of_way(struct sim_host *host, const struct db_trunk *trunk,
+			   const struct db_gateway *gateway)
+{
+	const struct sim_topology *t = sim_host_options(host)->topology;
+	struct state_explanation x = { .state = trunk ? NULL : state_read(host, gateway->name) };
+	uint8_t node;
+
+	if (trunk)
+		return first_ready(host, sim_trunk_nodes(t, trunk));
+	state_explain_gateway(&x, gateway->name);
+	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
+	state_explanation_free(&x);
+	state_destroy(&x.state);
+	return node;
+}
+
+/* The caller's line is the one that was named, or else its first. */
+static int find_line(struct sim_why *w, const char *device, const char *named, struct db_line *line)
+{
+	struct db_device d;
+	size_t i = 0;
+	bool found;
+
+	if (!state_configured(sim_host_options(w->call->host)->db, device, &d))
+		return sim_fail(w->call->err, SIM_UNKNOWN, "why: cannot read %s from the database",
+				device);
+	while (i < d.n_lines && !e164_same(d.lines[i].dn, named))
+		i++;
+	found = d.n_lines > 0;
+	if (found)
+		*line = d.lines[i < d.n_lines ? i : 0];
+	db_device_free(&d);
+	return found ? 0 : sim_fail(w->call->err, SIM_USAGE, "why: --from: %s has no line", device);
+}
+
+bool sim_why_is_number(const char *name)
+{
+	return *name && !name[strspn(name, "0123456789*#+")] && strlen(name) < CALL_NUMBER_SIZE - 1;
+}
+
+int sim_why_from(struct sim_why *w, const char *from)
+{
+	const struct sim_host_options *o = sim_host_options(w->call->host);
+	const struct db_trunk *trunk = sim_topology_trunk(o->topology, from);
+	const struct db_gateway *gateway = sim_topology_gateway(o->topology, from);
+	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(from);
+	CcTestCall request = CC_TEST_CALL__INIT;
+	char device[DB_NAME];
+	struct db_line line;
+	struct sim_nearest near;
+	const struct call *c;
+	uint8_t node;
+
+	if (!sim_why_is_number(w->name))
+		return sim_fail(w->call->err, SIM_USAGE,
+				"why: with --from, give the number that is dialed: up to 50 of "
+				"0-9, *, # and +");
+	request.complete = request.external = trunk || gateway;
+	if (!request.external && sim_device_resolve(o->topology, o->db, &name, w->call->err) < 0)
+		return -1;
+	if (!request.external && !sim_topology_device(o->topology, name))
+		return sim_fail(w->call->err, SIM_USAGE,
+				"why: --from: there is no device, trunk or gateway '%s'%s", from,
+				sim_nearest_device(&near, o->topology, from));
+	text_copy(request.device = device, sizeof(device), name);
+	if (!request.external && find_line(w, device, e164_plain(from), &line) < 0)
+		return -1;
+	if (!request.external) {
+		request.dn = (char *)e164_plain(line.dn);
+		request.partition = *line.partition ? line.partition : NULL;
+	}
+	node = request.external ? node_of_way(w->call->host, trunk, gateway)
+				: sim_device_node(w->call->host, device);
+	if (!node) {
+		sim_why_say(w,
+			    "A call from %s to %s would fail, because no CallManager serves the "
+			    "caller.",
+			    from, w->name);
+		w->name = strcpy(w->subject, device);
+		return sim_why_name(w);
+	}
+	c = try_call(w, node, &request, from);
+	if (c)
+		sim_why_story(w, c, device);
+	return c ? 0 : -1;
+}
+
+int sim_why_number(struct sim_why *w)
+{
+	const uint8_t node = first_ready(w->call->host, UINT32_MAX);
+	CcTestCall request = CC_TEST_CALL__INIT;
+	char partition[DB_NAME] = "";
+	const struct call *c;
+	struct sim_nearest near;
+
+	if (!node)
+		return sim_fail(w->call->err, SIM_UNKNOWN,
+				"why: no CallManager is running to analyze %s", w->name);
+	request.device = (char *)"rehome why";
+	request.complete = true;
+	c = try_call(w, node, &request, "");
+	/* The caller is not known, so it is one that reaches the number. */
+	if (c && c->steps && c->steps->note->kind == NOTED(NO_MATCH) &&
+	    *c->steps->note->partition && !c->steps->note->prefix) {
+		text_copy(request.partition = partition, sizeof(partition),
+			  c->steps->note->partition);
+		c = try_call(w, node, &request, "");
+	}
+	if (!c)
+		return -1;
+	if (c->steps && c->steps->note->kind == NOTED(NO_MATCH)) {
+		sim_why_say(
+			w,
+			"%s is not assigned: no number or pattern in any partition matches it%s.",
+			w->name,
+			sim_nearest_device(&near, sim_host_options(w->call->host)->topology,
+					   w->name));
+		return 0;
+	}
+	sim_why_story(w, c, NULL);
+	if (*partition)
+		sim_why_say(w,
+			    "That holds for callers who reach partition %s. To check one, run "
+			    "'rehome why %s --from DEVICE'.",
+			    partition, SHELL_WORD(w->name));
+	return 0;
+}
