@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/state/calls.h"
 #include "sim/state/state_private.h"
 #include "tests/fuzz/input.h"
 
@@ -49,6 +50,17 @@ static void follow(struct cluster_state *s, struct input *in)
 	free(e);
 }
 
+static void tell(void *state, const struct call_event *event)
+{
+	const struct call_names names = { .state = state };
+	char line[200];
+	struct sdl_text text = sdl_text_in(line, sizeof(line));
+
+	if (event->step && !call_step_repeats(event->call, event->step))
+		call_step_text(&names, event->call, event->step, &text);
+	call_headline(&names, event->call, &text);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct cluster_state *s = state_new(NULL);
@@ -62,6 +74,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		abort();
 	state_describe(state_add(s, program, 1, ROLE_BINDING, "x"),
 		       strndup((const char *)data, size));
+	if (size & 1)
+		state_follow_calls(s, tell, s);
 	while (in.left)
 		follow(s, &in);
 	for (const struct state_program *p = s->programs; p; p = p->next)

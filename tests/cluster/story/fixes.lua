@@ -1,0 +1,22 @@
+-- Each broken dial plan names its cause, and the commands that it prints make the call work.
+c:outside("main", { respond = "ring" })
+for _, case in ipairs {
+	{ "912125550100", "2001", "its partition PSTN is not in the search space Lobby of the caller" },
+	{ "1002", "2002", "is in partition Staff, and no search space is set for the caller" },
+	{ "0", "1001", "changes it to 1002", "no search space is set for the translation pattern 0" },
+	{ "1005", "1001", "Forward All of 1005 sends the call to 1002", "for the forward of 1005" },
+	{ "1003", "1001", "the forwards form a loop" },
+	{ "7002", "1001", "The hunt list Closed is disabled" },
+	{ "9011", "1001", "the route pattern 9.0!, which is set to block calls" },
+} do
+	local text = try(case[1], case[2], "would fail with reorder tone", table.unpack(case, 3))
+	for words in text:gmatch "rehome admin ([^\n]*)" do
+		c:administer(words)
+	end
+	advance "2s"
+	assert(not c:why(case[1], { from = case[2] }):find "would fail", "not fixed: " .. text)
+end
+try("61", "1001", "the patterns form a loop")
+try("8801", "1007", "the park number 8801, but it is in partition Park")
+try("4999", "1001", "No number or pattern in any partition matches 4999")
+try("07", "spare", "would be offered to 1007")

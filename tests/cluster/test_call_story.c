@@ -1,0 +1,117 @@
+/* The stories of calls: rehome why, its trials, failed checks and effect lines. The scenarios are in
+ * story/, and a failure's line number includes the lines of setup.lua. */
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/json_text.h"
+#include "tests/lib/scenario.h"
+#include "tests/lib/suite.h"
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static const char *const scenarios[] = { "fixes", "trial", "stories", "many" };
+
+START_TEST(why_explains_calls)
+{
+	scenario_passes_after_setup("tests/cluster/story", scenarios[_i]);
+}
+END_TEST
+
+static struct sim_run *run_after_setup(const char *text)
+{
+	char all[8000];
+	FILE *f = fopen("tests/cluster/story/setup.lua", "r");
+	size_t n;
+
+	ck_assert_ptr_nonnull(f);
+	n = fread(all, 1, sizeof(all) - 1, f);
+	fclose(f);
+	snprintf(all + n, sizeof(all) - n, "%s", text);
+	return scenario_run(all, 1);
+}
+
+static const struct {
+	const char *text, *says;
+} misses[] = {
+	{ "c:talk('2001', '1002')", "its partition Staff was not in the search space Lobby" },
+	{ "c:talk('1001', '7002')", "The hunt list Closed was disabled" },
+	{ "call('2001', '1002') c:phone('1002'):wait_for_state('RINGING', within '1s')",
+	  "search space Lobby" },
+	{ "call('1001', '5000') expect(c:phone '2001', 'StationCallState', within '1s')",
+	  "Forward No Answer of 5000 sent the call to 1007" },
+	{ "local t = c:talk('1001', '1007') c:phone('1007'):hold() advance '1s' c:kill 'ccm1' "
+	  "t:expect_preserved(within '5s')",
+	  "1007 put the call on hold" },
+};
+
+START_TEST(a_failed_check_tells_the_story_of_its_call_once)
+{
+	struct sim_run *run = run_after_setup(misses[_i].text);
+	const char *found = strstr(run->err.text, misses[_i].says);
+
+	ck_assert_int_eq(run->verdict, SIM_FAILED);
+	ck_assert_msg(found && !strstr(found + 1, misses[_i].says), "%s", run->err.text);
+	scenario_done(run);
+}
+END_TEST
+
+#define KILL_CCM2 "c:kill 'ccm2' advance '1s' "
+#define ROUTES                                                                                     \
+	"2 phones still out of service; 1 trunk went out of service; 1 trunk lost a node; 1 hunt " \
+	"list went out of service"
+
+static const struct {
+	const char *text, *effect;
+} effects[] = {
+	{ KILL_CCM2 "try('1002', '1001', 'would fail')", ROUTES },
+	/* A wrong number is not the fault's doing. */
+	{ KILL_CCM2 "call('1001', '1002') call('2001', '1006') call('2002', '4999') "
+		    "call('1006', '1001') assert(c:why '1001')",
+	  ROUTES "; 1 call rerouted; 2 new calls failed" },
+	{ "local ivr = c:app 'ivr' ivr:open 'CTIRP_5000' advance '1s' call('1001', '5000') "
+	  "c:kill 'app:ivr' c:phone('1007'):wait_for_state 'RINGING' c:phone('1007'):answer() "
+	  "c:phone('1001'):wait_for_state 'CONNECTED'",
+	  "1 route point still out of service; 1 provider still out of service; 1 call rerouted" },
+};
+
+START_TEST(an_effect_line_counts_new_calls_and_routes)
+{
+	struct sim_run *run = run_after_setup(effects[_i].text);
+
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	ck_assert_str_eq(sim_json_string(json_array_get(run->effects, 0), "effect"),
+			 effects[_i].effect);
+	scenario_done(run);
+}
+END_TEST
+
+/* Programs use the low 24 bits of a global call ID as a key for the whole cluster. */
+START_TEST(each_node_has_its_own_range_of_call_ids)
+{
+	struct sim_run *run = run_after_setup(
+		"local seen = {} for _, phone in ipairs { '1001', '1002', '2001' } do "
+		"call(phone, '4999') local id = c:why(phone):match '%d+|(%d+)' or '0' "
+		"local range = tonumber(id) % 2^24 // 2^19 assert(not seen[range], id) "
+		"seen[range] = true end");
+
+	ck_assert_msg(run->verdict == SIM_PASSED, "%s", run->err.text);
+	scenario_done(run);
+}
+END_TEST
+
+#define EACH(test, n)                                                                              \
+	{                                                                                          \
+#test, test, scenario_set_up, scenario_tear_down, .loop_to = (int)(n)              \
+	}
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		EACH(why_explains_calls, COUNT(scenarios)),
+		EACH(a_failed_check_tells_the_story_of_its_call_once, COUNT(misses)),
+		EACH(an_effect_line_counts_new_calls_and_routes, COUNT(effects)),
+		EACH(each_node_has_its_own_range_of_call_ids, 1),
+	};
+
+	return suite_main(argc, argv, "cluster/test_call_story", cases, COUNT(cases));
+}
