@@ -18,13 +18,14 @@ static const struct sdl_state states[] = {
 	[CODE_YELLOW] = { "code_yellow", SIG_CodeYellowDurationTimer, PARAM_NONE, NULL },
 };
 
-static sdl_handler on_init, on_delay, on_delay_throttling, on_code_red;
+static sdl_handler on_init, on_delay, on_delay_throttling, on_code_red, on_cdr_alarm;
 
 static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcInitReq, on_init, 0 },
 	{ READY, SIG_CcOverloadInd, on_delay, TO(CODE_YELLOW) },
 	{ CODE_YELLOW, SIG_CcOverloadInd, on_delay_throttling, TO(READY) },
 	{ CODE_YELLOW, SIG_CodeYellowDurationTimer, on_code_red, 0 },
+	{ SDL_ANY, SIG_CdrAlarmInd, on_cdr_alarm, 0 },
 };
 
 #define DURATION_UNLIMITED 99999
@@ -146,6 +147,15 @@ static int on_code_red(struct sdl_process *self, const struct sdl_signal *sig)
 	raise_alarm(self, ALARM_CodeRedEntry, rest, sizeof rest / sizeof rest[0]);
 	sdl_halt(self, CM_EXIT_CODE_RED);
 	return CODE_YELLOW;
+}
+
+static int on_cdr_alarm(struct sdl_process *self, const struct sdl_signal *sig)
+{
+	const CdrAlarm *ind = sig->msg;
+
+	if (ind->alarm >= ALARM_CDRAgentSendFileFailed && ind->alarm <= ALARM_CDRWriteFailed)
+		sdl_alarm(self, ind->alarm, &(struct alarm_param){ "Reason", ind->reason }, 1);
+	return sdl_state(self);
 }
 
 const struct sdl_type cm_cc = {

@@ -4,7 +4,8 @@
  * change to another peer in leg_transfer.c, consult calls in leg_consult.c, pickup in leg_pickup.c, what
  * device and applications are told in leg_view.c, how long it may last in leg_limit.c, the counters in
  * leg_count.c, conference members in leg_members.c, the move to another device of a shared line in
- * leg_shared.c, routes over trunks in leg_trunk.c, the end in leg_end.c.
+ * leg_shared.c, routes over trunks in leg_trunk.c, call detail records in leg_record.c, the end in
+ * leg_end.c.
  *
  * A leg is one party's half of a call, at the node of the party's device. It speaks with its device
  * (StationD, CTIStationD), with its LineControl, which made it, and with the other leg. Nobody else
@@ -84,6 +85,7 @@ struct leg_undo {
 	char presented[CM_DN_SIZE];
 	uint8_t hops;
 	FeatureReason reason;
+	FeatureReason asked; /* the reason of the redirect; REASON_NONE: a trunk has failed */
 };
 
 struct leg {
@@ -139,14 +141,15 @@ struct leg {
 	/* What others see in place of the line's own number, if that was changed at a redirect, or
 	 * by a pattern. */
 	char presented[CM_DN_SIZE];
-	struct leg_undo *undo; /* NULL unless the peer has asked for a redirect */
-	CcRoute *route;	       /* own copy, while a set-up to a trunk is under way */
-	CcMembers *members;    /* own copy; NULL: not in a conference */
-	CcLineCall line_call;  /* id 0: the call began with this leg */
-	bool awaits_take;      /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
-	bool taken;	       /* it ends because another device of the line continues the call */
-	bool passed_over;      /* it ends because its hunt list moves on */
-	bool trial;	       /* it has no device; see CcTestCall */
+	struct leg_undo *undo;	   /* NULL unless the peer has asked for a redirect */
+	CcRoute *route;		   /* own copy, while a set-up to a trunk is under way */
+	CcMembers *members;	   /* own copy; NULL: not in a conference */
+	struct leg_record *record; /* NULL: it has no call detail record to write */
+	CcLineCall line_call;	   /* id 0: the call began with this leg */
+	bool awaits_take; /* it ended in LEG_CONNECT_REQUEST; target is the caller's node */
+	bool taken;	  /* it ends because another device of the line continues the call */
+	bool passed_over; /* it ends because its hunt list moves on */
+	bool trial;	  /* it has no device; see CcTestCall */
 };
 
 static inline void leg_text(char to[CM_DN_SIZE], const char *from)
@@ -300,6 +303,22 @@ void leg_count_pair(struct sdl_process *self);
 void leg_count_connected(struct sdl_process *self);
 void leg_count_encrypted(struct sdl_process *self);
 void leg_count_end(struct sdl_process *self, uint32_t cause);
+
+/* ---- call detail records (leg_record.c) ------------------------------------------------------ */
+/* join: the feature that has made the call, if any. Returns NULL if the node writes no records. */
+struct leg_record *leg_record_open(struct sdl_process *self, FeatureReason join, bool originates);
+void leg_record_forwarded(struct leg *leg, FeatureReason reason);
+/* A set-up has been accepted. Call it while the leg still describes its previous peer. */
+void leg_record_routed(struct sdl_process *self, const CcSetupAck *ack, uint8_t node);
+/* A transfer has given the leg its new peer. */
+void leg_record_joined(struct sdl_process *self, uint64_t old_gci, LegStand far);
+/* Asks a new peer for its device and leg ID. */
+void leg_record_identify(struct sdl_process *self);
+void leg_record_connected(struct sdl_process *self);
+/* These write the record, if there is one. own: this leg's party has ended the call. */
+void leg_record_end(struct sdl_process *self, bool own, uint32_t cause);
+void leg_record_split(struct sdl_process *self, FeatureReason feature);
+sdl_handler leg_on_identify, leg_on_identified;
 
 /* leg_limit.c: from now on. */
 void leg_limit_call(struct sdl_process *self);

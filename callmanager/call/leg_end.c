@@ -16,6 +16,7 @@ void leg_note(struct sdl_process *self, CallNote *note)
 int leg_end(struct sdl_process *self, NoteKind why, uint32_t cause)
 {
 	leg_note(self, &(CallNote){ .kind = why, .cause = cause });
+	leg_record_end(self, true, cause);
 	return leg_clear(self, cause);
 }
 
@@ -28,6 +29,7 @@ int leg_clear(struct sdl_process *self, uint32_t cause)
 		leg_note(self, CM_NOTE_OF(TRIAL_OVER, .cause = cause));
 		return SDL_STOP;
 	}
+	leg_record_end(self, !sdl_pid_none(leg->peer), cause);
 	if (leg_is_trunk(leg)) { /* the end of its dialog stops the media */
 		leg->media.sending = false;
 		leg->media.rx = LEG_RX_CLOSED;
@@ -64,6 +66,7 @@ int leg_fail(struct sdl_process *self, uint32_t cause)
 	struct leg *leg = sdl_data(self);
 	bool busy = cause == CAUSE_CALL_USERBUSY || cause == CAUSE_CALL_CALLREJECTED;
 
+	leg_record_end(self, false, cause);
 	/* A SIP phone plays the tone by itself: its call is over (DEV-09..11). On hold nobody hears one. */
 	if (!leg_is_phone(leg) || !leg->outgoing || leg->stays_held || leg->trial ||
 	    (leg->is->kind == DEVICE_KIND__DEVICE_SIP_PHONE &&
@@ -167,6 +170,7 @@ static int lose_peer(struct sdl_process *self, uint32_t cause)
 	leg->peer = (struct sdl_pid){ 0 };
 	leg_watch(self);
 	leg_answer_redirect(self, CTIERR_CLUSTER_LINK_FAILURE);
+	leg_record_end(self, false, cause);
 	if (keep) {
 		sdl_info(self, "preserved");
 		leg_note(self, CM_NOTE_OF(PRESERVED, .cause = cause));
@@ -234,6 +238,7 @@ int leg_on_device_lost(struct sdl_process *self, const struct sdl_signal *sig)
 				   CAUSE_CALL_DESTINATIONOUTOFORDER);
 	}
 	leg_note(self, CM_NOTE_OF(DEVICE_LOST, .cause = CAUSE_CALL_DESTINATIONOUTOFORDER));
+	leg_record_end(self, true, CAUSE_CALL_DESTINATIONOUTOFORDER);
 	if (sdl_state(self) == LEG_CONNECT_REQUEST) /* there is no stream to preserve yet */
 		return leg_clear(self, CAUSE_CALL_DESTINATIONOUTOFORDER);
 	if (!sdl_pid_none(leg->peer))

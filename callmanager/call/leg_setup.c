@@ -189,6 +189,7 @@ static int hop(struct sdl_process *self, const struct cm_forward *to, FeatureRea
 	CM_NOTE(self, leg->gci, SENT_ON, .number = (char *)from, .to = (char *)to->to,
 		.partition = line ? line->partition : NULL, .feature = reason);
 	leg->reason = reason;
+	leg_record_forwarded(leg, reason);
 	cm_kept_party_set(&leg->last_redirecting, from, line);
 	leg_route_in(self, to->to, &to->scope);
 	return sdl_state(self);
@@ -388,6 +389,7 @@ int leg_on_setup_ack(struct sdl_process *self, const struct sdl_signal *sig)
 			leg_use(self, LEG_USE__LEG_ACTIVE);
 	}
 	leg->pickup = false;
+	leg_record_routed(self, ack, sig->from.node);
 	leg_forget_route(leg);
 	leg_forget_undo(leg);
 	leg_set_peer(self, sig->from);
@@ -419,6 +421,7 @@ int leg_on_take(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	}
 	leg_set_peer(self, winner);
+	leg_record_identify(self);
 	cm_kept_party_set(leg_far(leg), take->number ? take->number : leg_far(leg)->number,
 			  take->party);
 	sdl_send(self, winner, SIG_CcTakeRes, NULL);
@@ -530,6 +533,7 @@ int leg_on_redirect_by_peer(struct sdl_process *self, const struct sdl_signal *s
 	}
 	leg->before = (enum leg_state)sdl_state(self);
 	save_undo(leg, hops);
+	leg->undo->asked = req->route ? FEATURE_REASON__REASON_NONE : req->reason;
 	if (req->route)
 		return to_next_trunk(self, req);
 	CM_NOTE(self, leg->gci, SENT_ON, .number = req->from, .to = req->destination,
@@ -661,6 +665,7 @@ int leg_on_redirected(struct sdl_process *self, const struct sdl_signal *sig)
 		leg->peer = (struct sdl_pid){ 0 };
 		leg_watch(self);
 		leg_answer_redirect(self, CTIERR_SUCCESS);
+		leg_record_split(self, leg->reason);
 		return leg_clear(self, CAUSE_CALL_REDIRECTED);
 	}
 	/* Our own forward: there is no other way out. */

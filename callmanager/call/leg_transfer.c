@@ -240,14 +240,17 @@ int leg_on_other_caller(struct sdl_process *self, const struct sdl_signal *sig)
 static void take_over(struct sdl_process *self, const CcTransfer *t, LegStand far)
 {
 	struct leg *leg = sdl_data(self);
+	const uint64_t old_gci = leg->gci;
 	bool other_gci;
 
+	leg_record_split(self, t->reason);
 	leg_media_stop(self);
 	leg_set_peer(self, sdl_pid_unpack(t->new_peer));
 	leg->media.local_hold = leg->before == LEG_HOLD;
 	leg->media.remote_hold = far == LEG_STAND__STAND_HELD;
 	leg_count_pair(self);
 	other_gci = note(self, t);
+	leg_record_joined(self, old_gci, far);
 	leg->peer_consults = leg->told_consults = false;
 	leg_tell_consulting(self);
 	forget(self);
@@ -287,6 +290,7 @@ int leg_on_transfer_done(struct sdl_process *self, const struct sdl_signal *sig)
 	leg->peer = (struct sdl_pid){ 0 };
 	leg_watch(self);
 	leg->reason = commit->reason;
+	leg_record_split(self, commit->reason);
 	return leg_end(self, NOTED(LEFT), CAUSE_CALL_NORMALCALLCLEARING);
 }
 

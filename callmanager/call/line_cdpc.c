@@ -261,6 +261,8 @@ static const struct sdl_row rows[] = {
 	{ SDL_ANY, SIG_CcTransferReq, leg_on_transfer_refused, 0 },
 	{ SDL_ANY, SIG_CcPullReq, leg_on_pull_refused, 0 },
 	{ SDL_ANY, SIG_CcMembersInd, leg_on_members, 0 },
+	{ SDL_ANY, SIG_CcIdentifyReq, leg_on_identify, 0 },
+	{ SDL_ANY, SIG_CcIdentifyRes, leg_on_identified, 0 },
 	{ SDL_ANY, SIG_CcCallerInd, leg_on_other_caller, 0 },
 	{ SDL_ANY, SIG_CcMediaOpenRes, leg_on_media_open, TO_RELEASE },
 	{ SDL_ANY, SIG_MtpOpened, leg_on_mtp_opened, TO_RELEASE },
@@ -335,6 +337,7 @@ static void stop(struct sdl_process *self)
 	leg_media_set_offer(leg, NULL);
 	leg_set_members(leg, NULL, 0);
 	free(leg->transfer);
+	free(leg->record);
 }
 
 static int on_init(struct sdl_process *self, const struct sdl_signal *sig)
@@ -361,6 +364,7 @@ void leg_begin_outgoing(struct sdl_process *self)
 	leg_take_diversion(leg);
 	sdl_count(self, COUNTER_CALLS_ATTEMPTED, 1);
 	leg_count(self, true);
+	leg_record_open(self, FEATURE_REASON__REASON_NONE, true);
 	leg_tell(self, CTI_CALL_STATE__DIALTONE, 0);
 }
 
@@ -437,6 +441,7 @@ int leg_connected(struct sdl_process *self)
 	struct leg *leg = sdl_data(self);
 
 	leg_count_connected(self);
+	leg_record_connected(self);
 	leg_answer_unpark(self, CTIERR_SUCCESS);
 	leg_pickup_gone(self);
 	leg->hops = 0;

@@ -31,6 +31,8 @@ static const char *const names[][2] = {
 	{ "ParkMonitoringForwardNoRetrieveTimeout", "Park Monitoring Forward No Retrieve Timer" },
 	{ "MaxCallDurationTimeout", "Maximum Call Duration Timer" },
 	{ "MaxHoldDurationTimeout", "Maximum Hold Duration Timer" },
+	{ "CdrEnabled", "CDR Enabled Flag" },
+	{ "CdrLogCallsWithZeroDurationFlag", "CDR Log Calls with Zero Duration Flag" },
 	{ "MaxAdHocConference", "Maximum Ad Hoc Conference" },
 	{ "ApplicationHeartbeatMinInterval", "Application Heartbeat Minimum Interval" },
 	{ "ApplicationHeartbeatMaxInterval", "Application Heartbeat Maximum Interval" },

@@ -326,7 +326,8 @@ static bool is_verbatim(const struct sim_command *command)
 						"env",	   "events",	 "live",  "manual",
 						"metrics", "platform",	 "shell", "sql",
 						"trace" };
-	static const char *const options[] = { "dot", "film", "json", "matrix", "programs", "tap" };
+	static const char *const options[] = { "csv",	 "dot",	     "film", "json",
+					       "matrix", "programs", "tap" };
 	const bool admin = command->verb == sim_verb(SIM_ON_CLUSTER, "admin");
 
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++)

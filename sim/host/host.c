@@ -8,12 +8,14 @@
 
 #include "callmanager/base/callmanager.h"
 #include "callmanager/base/process.h"
+#include "common/base/checked.h"
 #include "common/base/srst.h"
 #include "common/db/db_replica.h"
 #include "common/msg/address.h"
 #include "common/msg/messages.h"
 #include "sdl/database.h"
 #include "sdl/real.h"
+#include "sim/host/cdr.h"
 #include "sim/host/fault/replication.h"
 #include "sim/host/fault/wiring.h"
 #include "sim/host/gateway.h"
@@ -57,6 +59,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 	host->options = *options;
 	host->first = t;
 	host->replication = sim_replication_new();
+	host->cdr = checked_calloc(1, sizeof(*host->cdr));
 	host->groupless = json_object();
 	host->options.realistic |= t->realistic;
 	if (host->options.speed < 1)
@@ -84,6 +87,7 @@ void sim_host_init(struct sim_host *host, const struct sim_host_ops *ops,
 void sim_host_free(struct sim_host *host)
 {
 	sim_replication_free(host);
+	sim_cdr_free(host);
 	if (host->film)
 		host->filming.destroy(host->film);
 	if (host->effects)
@@ -321,6 +325,9 @@ void sim_host_state(struct sim_host *host, struct sim_program *program, enum sim
 {
 	if (program->state == SIM_DOWN)
 		program->started_ns = sim_host_now(host);
+	if (program->state == SIM_DOWN && state != SIM_DOWN &&
+	    program->app == SDL_APP_CALLMANAGER && host->cdr->nodes[program->node].open)
+		sim_cdr_close(host, program->node);
 	program->state = state;
 	if (state == SIM_READY)
 		sim_host_set_server(host, program->node, true);
@@ -438,6 +445,8 @@ void sim_host_control(struct sim_host *host, struct sim_program *program,
 		host->plug = host->plug || program->app == SDL_APP_PHONES;
 		sim_host_keep_separate(host, program);
 	}
+	if (e->number == SIG_CdrInd && program->app == SDL_APP_CALLMANAGER)
+		sim_cdr_write(host, program->node, e);
 	if (e->number == SIG_PointMet)
 		sim_host_point_met(host, program, e);
 	if (host->listener)
@@ -493,8 +502,9 @@ struct sim_program *sim_host_broken(struct sim_host *host)
 int64_t sim_host_deadline(const struct sim_host *host)
 {
 	const int64_t power_ns = sim_power_deadline(host), wan_ns = sim_wan_next(host);
+	const int64_t fault_ns = power_ns < wan_ns ? power_ns : wan_ns, cdr_ns = host->cdr->due_ns;
 
-	return power_ns < wan_ns ? power_ns : wan_ns;
+	return cdr_ns && cdr_ns < fault_ns ? cdr_ns : fault_ns;
 }
 
 void sim_host_advance(struct sim_host *host)
@@ -502,6 +512,8 @@ void sim_host_advance(struct sim_host *host)
 	sim_power_advance(host);
 	if (sim_wan_next(host) <= sim_host_now(host))
 		sim_wan_advance(host);
+	if (host->cdr->due_ns && host->cdr->due_ns <= sim_host_now(host))
+		sim_cdr_advance(host);
 }
 
 /* What was put off while programs were at work. */

@@ -150,6 +150,7 @@ struct sim_host {
 	struct effects *effects; /* likewise */
 	struct sim_tracking tracking;
 	struct sim_replication *replication;
+	struct sim_cdr *cdr;
 	struct sim_wiring *wiring; /* NULL until it is needed */
 	struct sim_program *broken;
 	bool restart; /* a service is to be started again */

@@ -17,6 +17,7 @@
 #include "sim/base/output.h"
 #include "sim/base/clauses.h"
 #include "sim/host/alarm_log.h"
+#include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
 #include "sim/base/places.h"
 #include "sim/host/process_types.h"
@@ -569,6 +570,8 @@ void bundle_write(struct engine *e)
 	sim_history_update(e->history);
 	alarms = begin_alarms(e);
 	if (sim_host_save_records(e->host, e->run->bundle, &err) < 0)
+		unwritten(e, "", err.text);
+	if (sim_cdr_save(e->host, e->run->bundle, &err) < 0)
 		unwritten(e, "", err.text);
 	write_events(e);
 	copy_database(e);

@@ -245,6 +245,7 @@ int sim_do_status(struct sim_call *call);	/* status.c */
 int sim_do_applications(struct sim_call *call); /* applications.c */
 int sim_do_why(struct sim_call *call);		/* why.c */
 int sim_do_live(struct sim_call *call);		/* live.c */
+int sim_do_cdr(struct sim_call *call);		/* cdr.c */
 int sim_do_metrics(struct sim_call *call);	/* metrics.c */
 int sim_do_platform(struct sim_call *call);	/* sim/verb/show/platform.c */
 

@@ -266,9 +266,11 @@ START_TEST(parameters_have_the_names_and_values_of_cucm)
 	ok("getServiceParameter", "<processNodeName>ccm1</processNodeName><name>T302 "
 				  "Timer</name><service>Cisco CallManager</service>");
 	IS("//value", "4000");
-	selects("select count(*) from processconfig where paramname in ('ClusterID', 'CdrEnabled')",
+	selects("select count(*) from processconfig where paramname in ('ClusterID', 'MohEnabled')",
 		"1");
-	warns("'CdrEnabled'");
+	warns("'MohEnabled'");
+	selects("select distinct paramvalue from processconfig where paramname = 'CdrEnabled'",
+		"F");
 }
 END_TEST
 
@@ -315,8 +317,8 @@ START_TEST(a_value_that_rehome_never_stores_gets_a_warning)
 		  "Music" },
 		{ "numplan where tkpatternusage = 8", "8" },
 		{ "enduserdevicemap where tkuserassociation = 2", "2" },
-		{ "processconfig where lower(paramname) like lower('%CDR%')", "CDR" },
-		{ "processconfig p where 'CdrEnabled' = p.paramname", "CdrEnabled" },
+		{ "processconfig where lower(paramname) like lower('%MOH%')", "MOH" },
+		{ "processconfig p where 'MohEnabled' = p.paramname", "MohEnabled" },
 		{ "device where tkclass in (1, 2, 8) and tkmodel = 7 and tkclass <> 254", NULL },
 		{ "device d, typemodel m where m.name like 'Cisco%' and d.name = 'absent'", NULL },
 		{ "numplan where tkpatternusage = 3 and tkpatternusage not in (8)", NULL },
