@@ -281,6 +281,10 @@ static void write_parameters(struct plan_drawn *d, FILE *f)
 	if (d->gateways && plan_chance(&d->dice, 60))
 		fputs("\t\t[\"Allow Peer to Preserve H.323 Calls\"] = true,\n", f);
 	plan_overload_parameters(d, f);
+	if (d->plan->seed % 16 == 11)
+		fputs("\t\t[\"CDR Enabled Flag\"] = true,\n"
+		      "\t\t[\"CDR Log Calls with Zero Duration Flag\"] = true,\n",
+		      f);
 	fprintf(f, "\t},\n");
 }
 

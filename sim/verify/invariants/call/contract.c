@@ -35,7 +35,8 @@ static const bool optional[SIGNAL_COUNT] = {
 	[SIG_CcCallClosedAck] = true,	 [SIG_CcConferenceGoneAck] = true,
 	[SIG_CcConferenceAddRes] = true, [SIG_CcParkOverInd] = true,
 	[SIG_CcParkOverAck] = true,	 [SIG_DbParkNumbersReq] = true,
-	[SIG_CcHuntIdleInd] = true,
+	[SIG_CcHuntIdleInd] = true,	 [SIG_CdrInd] = true,
+	[SIG_CcIdentifyReq] = true,	 [SIG_CcIdentifyRes] = true,
 };
 
 /* ---- memory ---------------------------------------------------------------------------------- */
