@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "common/base/checked.h"
 #include "common/db/db.h"
@@ -77,7 +78,12 @@ static int make_topology(struct bench_cluster *c, struct sim_error *err)
 		write_ports(f, &c->spec);
 	if (c->spec.bridges)
 		fputs("phones = { { \"SEP000000000001\", dn = \"1001\", pool = \"p1\" } },\n", f);
-	fputs("parameters = { [\"Maximum Number of Registered Devices\"] = \"1000000\",\n"
+	fputs("parameters = {\n", f);
+	if (c->spec.records)
+		fputs("[\"CDR Enabled Flag\"] = \"True\",\n"
+		      "[\"CDR Log Calls with Zero Duration Flag\"] = \"True\",\n",
+		      f);
+	fputs("[\"Maximum Number of Registered Devices\"] = \"1000000\",\n"
 	      "[\"Maximum Devices Per Provider\"] = \"1000000\",\n"
 	      "[\"Maximum Devices Per Node\"] = \"1000000\" },\n"
 	      "users = { " USER " = { application = true, password = \"" USER "\", groups = {\n"
@@ -141,8 +147,10 @@ static int fill_database(struct bench_cluster *c, struct sim_error *err)
 static int make_database(struct bench_cluster *c, struct sim_error *err)
 {
 	const bool generated = !c->spec.topology;
+	char name[32]; /* a cluster with records runs beside one without */
 
-	if (c->spec.real && sim_run_dir_new(&c->dir, NULL, err) < 0)
+	snprintf(name, sizeof(name), "run-%d-cdr", (int)getpid());
+	if (c->spec.real && sim_run_dir_new(&c->dir, c->spec.records ? name : NULL, err) < 0)
 		return -1;
 	if (generated && last.image)
 		return copy_database(c, err);

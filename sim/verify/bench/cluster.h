@@ -27,6 +27,7 @@ struct bench_cluster_spec {
 	bool controlled;      /* the ports are the user's Controlled Devices */
 	bool external;	      /* the caller brings its own application instead of load.h */
 	bool bridges;	      /* there are conference bridges, and a phone beside them */
+	bool records;	      /* every call gets a call detail record */
 	bool relay;	      /* real host: the cluster has a relay, on any free port */
 	size_t record_size;   /* virtual host: 0 = its default */
 	const char *topology; /* Lua text that replaces the generated topology */

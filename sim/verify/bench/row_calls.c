@@ -59,6 +59,40 @@ static int measure(struct bench *b, const struct calls *k, struct bench_samples 
 	return result;
 }
 
+/* Two clusters take short turns, so that the machine's load affects both alike. */
+static int row_records(struct bench *b, const struct calls *k, struct sim_error *err)
+{
+	struct bench_cluster_spec spec = {
+		.nodes = k->nodes, .ports = 2 * IN_FLIGHT, .spread = k->nodes, .real = k->real
+	};
+	int64_t (*const now_ns)(void) = k->real ? bench_now_ns : bench_cpu_ns;
+	const uint64_t n = b->quick ? 400 : 2000;
+	struct bench_samples rates[2] = { 0 };
+	struct bench_cluster *c[2] = { 0 };
+	struct bench_figure *f;
+	int result = 0;
+
+	for (int i = 0; i < 2 && result == 0; i++, spec.records = true)
+		result = (c[i] = bench_cluster_new(&spec, err))
+				 ? bench_cluster_open(c[i], 0, spec.ports, err)
+				 : -1;
+	for (unsigned i = 0; i < (b->quick ? 2 : 22) && result == 0; i++) {
+		const int64_t start = now_ns();
+
+		result = bench_cluster_call(c[i % 2], IN_FLIGHT, n, err);
+		bench_sample(&rates[i % 2], (double)n * 1e9 / (double)(now_ns() - start));
+	}
+	for (int i = 0; i < 2 && c[i]; i++)
+		bench_cluster_destroy(&c[i]);
+	if (result < 0)
+		return -1;
+	f = bench_figure(&b->report, k->real ? "calls.real.2.cdr" : "calls.virtual.2.cdr",
+			 "calls/s", BENCH_HIGHER, &rates[1]);
+	bench_yardstick(f, "without call detail records", &rates[0]);
+	bench_aim(f, "ratio 0.85 or more");
+	return 0;
+}
+
 static int row(struct bench *b, const struct calls *k, struct sim_error *err)
 {
 	struct bench_samples rates = { 0 }, signals = { 0 }, us = { 0 }, each = { 0 }, sent = { 0 };
@@ -78,6 +112,8 @@ static int row(struct bench *b, const struct calls *k, struct sim_error *err)
 	snprintf(name, sizeof(name), "%s.each", k->name);
 	f = bench_figure(&b->report, name, "us", BENCH_LOWER, &us);
 	bench_message_baselines(b, f, messages, 1e6);
+	if (k->nodes == 2 && row_records(b, k, err) < 0)
+		return -1;
 	if (k->real || k->nodes > 2)
 		return 0;
 	for (unsigned i = 0; i < b->repeat; i++)
