@@ -7,7 +7,9 @@
 
 #include "callmanager/base/callmanager.h"
 #include "ctimanager/ctimanager.h"
+#include "sdl/view/trace.h"
 #include "sim/apps/framework/app.h"
+#include "sim/host/host.h"
 #include "sim/host/management.h"
 #include "sim/phone/phones.h"
 
@@ -73,6 +75,11 @@ const struct sdl_type *sim_type_of(void *arg, uint16_t app, uint8_t number)
 	if (slot->key != key || !slot->type)
 		*slot = (struct cached_type){ key, look_up(app, number) };
 	return slot->type;
+}
+
+int64_t sim_host_day_ns(const struct sim_host *host)
+{
+	return sim_host_is_virtual(host) ? SDL_TRACE_VIRTUAL_DAY_NS : sim_record_day_ns();
 }
 
 int64_t sim_record_day_ns(void)

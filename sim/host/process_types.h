@@ -10,6 +10,9 @@ const struct sdl_type *sim_type_of(void *arg, uint16_t app, uint8_t number);
 
 /* The time of day, since midnight, at the zero of a real host's clock (CLOCK_MONOTONIC). */
 int64_t sim_record_day_ns(void);
+/* The same for the clock of either kind of host. */
+struct sim_host;
+int64_t sim_host_day_ns(const struct sim_host *host);
 /* The same moment as the time since 1970. */
 int64_t sim_record_epoch_ns(void);
 

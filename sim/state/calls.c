@@ -105,6 +105,7 @@ void calls_destroy(struct calls **calls)
 	if (!all)
 		return;
 	all->observer = NULL;
+	calls_forget_records(all, 0);
 	while (all->live)
 		drop(all, &all->live, all->live);
 	while (all->ended)
@@ -277,6 +278,49 @@ const struct call_step *call_reason(const struct call *c)
 	return reason;
 }
 
+/* ---- detail records ---- */
+
+struct call_record {
+	uint64_t leg, gci;
+	UT_hash_handle hh;
+};
+
+static void on_record(struct calls *all, uint64_t leg, const CallNote *note)
+{
+	struct call_record *r;
+
+	HASH_FIND(hh, all->records, &leg, sizeof(leg), r);
+	if (r) {
+		HASH_DEL(all->records, r);
+		free(r);
+	}
+	if (note->kind != NOTED(RECORD_OPENED))
+		return;
+	r = checked_calloc(1, sizeof(*r));
+	r->leg = leg;
+	r->gci = note->gci;
+	HASH_ADD(hh, all->records, leg, sizeof(leg), r);
+}
+
+void calls_forget_records(struct calls *all, uint8_t node)
+{
+	struct call_record *r = all->records;
+
+	HASH_CLEAR(hh, all->records);
+	for (struct call_record *next; r; r = next) {
+		struct call *c = find(all->by_id, r->gci);
+
+		next = r->hh.next;
+		if (node && sdl_pid_unpack(r->leg).node != node) {
+			HASH_ADD(hh, all->records, leg, sizeof(r->leg), r);
+			continue;
+		}
+		if (node && c)
+			c->unrecorded_at = node;
+		free(r);
+	}
+}
+
 /* ---- notes ---- */
 
 static uint32_t trial_of(const struct sdl_record_entry *e)
@@ -293,11 +337,9 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 {
 	struct call *c = note->gci ? find(all->by_id, note->gci) : NULL;
 	struct call *old = note->old_gci != note->gci ? find(all->by_id, note->old_gci) : NULL;
-	struct call_party *p = calls_party(all, sdl_pid_pack(e->to));
 
 	if (note->kind == NOTED(RECORD_OPENED) || note->kind == NOTED(RECORD_CLOSED)) {
-		if (p)
-			p->records = note->kind == NOTED(RECORD_OPENED);
+		on_record(all, sdl_pid_pack(e->to), note);
 		return;
 	}
 	/* A leg logs its first notes before its device has handled the CcCallInd that announces it. */

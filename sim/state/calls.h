@@ -68,7 +68,6 @@ struct call_party {
 	bool orphan;	/* no CallManager has it any more */
 	bool gone;	/* it has left the call, but may still hear a tone */
 	bool closed;	/* its device no longer has it */
-	bool records;	/* it has yet to write the call's detail record */
 	struct call_party *next;
 	/* private */
 	struct call_party *device_prev, *device_next;
@@ -134,6 +133,7 @@ struct calls {
 	struct call *kept;
 	unsigned ended_n;
 	struct call_key *by_id, *parties;
+	struct call_record *records; /* that are open */
 	struct call_device *devices;
 	struct json_t *peers;
 };

@@ -156,8 +156,6 @@ static void orphan(struct calls *all, struct call_party *p, bool node_ended)
 	p->orphan = true;
 	if (node_ended && !p->gone)
 		add_step(all, p, NOTED(NODE_ENDED));
-	if (node_ended && p->records)
-		p->call->unrecorded_at = p->node;
 	p->call->failed |= counts(p) && !p->gone && (!connected || !node_ended) &&
 			   (p->role == ROLE_STATION || p->outgoing);
 	if (!connected || !counts(p) || (!node_ended && !phone))
@@ -170,14 +168,13 @@ static void orphan(struct calls *all, struct call_party *p, bool node_ended)
 void calls_node_ended(struct calls *all, uint8_t node)
 {
 	all->now_ns = all->state->now_ns;
+	calls_forget_records(all, node);
 	for (struct call_device *d = all->devices; d; d = d->hh.next)
 		for (struct call_party *p = d->parties; p;)
 			if (p->node == node && p->role != ROLE_GATEWAY && !p->orphan) {
 				orphan(all, p, true);
 				p = d->parties;
 			} else {
-				if (p->node == node && p->records)
-					p->call->unrecorded_at = node;
 				p = p->device_next;
 			}
 }
@@ -318,7 +315,6 @@ static struct call_party *take(struct calls *all, const struct call_party *is, u
 	calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, p->call, p, .told = told,
 					     .before = before });
 	if (moved) {
-		p->records = moved->records;
 		moved->call->left_ns = all->now_ns;
 		calls_close_party(all, moved);
 		review(all, moved->call, false);
@@ -514,6 +510,7 @@ static uint64_t id_of(const char *text)
 void calls_replace(struct calls *all, const struct cluster_state *answers)
 {
 	all->now_ns = answers->now_ns;
+	calls_forget_records(all, 0);
 	while (all->live) {
 		all->live->outcome = CALL_NOT_KNOWN;
 		for (struct call_party *p = all->live->parties; p; p = p->next)

@@ -15,6 +15,8 @@ struct call *calls_get(struct calls *all, uint64_t gci, bool fresh);
 void calls_add_step(struct calls *all, struct call *c, uint8_t node, const CallNote *note);
 void calls_fail(struct calls *all, struct call *c, uint32_t cause);
 void calls_end(struct calls *all, struct call *c);
+/* The open detail records of a node are lost. With 0, all are forgotten, and no call is marked. */
+void calls_forget_records(struct calls *all, uint8_t node);
 
 /* ---- calls_party.c ---- */
 

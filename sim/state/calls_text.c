@@ -435,8 +435,8 @@ static void put_routing(const struct telling *t)
 			    n->device);
 		break;
 	default:
-		PUT("%s %s no trunk or gateway left to try.",
-		    *n->group ? "The route list" : "The route pattern", HAD);
+		PUT("The route %s%s %s no trunk or gateway left to try.",
+		    *n->group ? "list " : "pattern", n->group, HAD);
 	}
 }
 

@@ -11,8 +11,6 @@
 #include "sim/host/fault/wiring.h"
 #include "sim/host/process_types.h"
 
-#define VIRTUAL_DAY_NS INT64_C(36000000000000) /* a simulation starts at 10:00 */
-
 struct state_text state_calls_text(const struct cluster_state *s, const char *device)
 {
 	struct state_text calls = { "" };
@@ -30,8 +28,7 @@ struct state_text state_calls_text(const struct cluster_state *s, const char *de
 /* The Python package of version 0.2.0 looks for "on NODE since". */
 static void say_registered(struct state_explanation *x, const struct state_process *station)
 {
-	const int64_t day_ns =
-		sim_host_is_virtual(x->state->host) ? VIRTUAL_DAY_NS : sim_record_day_ns();
+	const int64_t day_ns = sim_host_day_ns(x->state->host);
 	const int64_t s = ((day_ns + station->born_ns) / 1000000000 % 86400 + 86400) % 86400;
 
 	FACT("%s has been registered on" STATE_NBSP "%s" STATE_NBSP

@@ -68,7 +68,8 @@ static const struct {
 	{ KILL_CCM2 "call('1001', '1002') call('2001', '1006') call('2002', '4999') "
 		    "call('1006', '1001') assert(c:why '1001')",
 	  ROUTES "; 1 call rerouted; 2 new calls failed" },
-	{ "local ivr = c:app 'ivr' ivr:open 'CTIRP_5000' advance '1s' call('1001', '5000') "
+	{ "local ivr = c:app('ivr', { user = 'ivr', ctimanagers = { 'ccm1' } }) ivr:open "
+	  "'CTIRP_5000' advance '1s' call('1001', '5000') "
 	  "c:kill 'app:ivr' c:phone('1007'):wait_for_state 'RINGING' c:phone('1007'):answer() "
 	  "c:phone('1001'):wait_for_state 'CONNECTED'",
 	  "1 route point still out of service; 1 provider still out of service; 1 call rerouted" },
@@ -90,7 +91,7 @@ START_TEST(each_node_has_its_own_range_of_call_ids)
 {
 	struct sim_run *run = run_after_setup(
 		"local seen = {} for _, phone in ipairs { '1001', '1002', '2001' } do "
-		"call(phone, '4999') local id = c:why(phone):match '%d+|(%d+)' or '0' "
+		"call(phone, '4999') local id = c:why(phone):match '|(%d+)' or '0' "
 		"local range = tonumber(id) % 2^24 // 2^19 assert(not seen[range], id) "
 		"seen[range] = true end");
 

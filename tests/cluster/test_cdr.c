@@ -9,6 +9,8 @@
 #include "sim/base/csv.h"
 #include "sim/host/cdr.h"
 #include "sim/host/run_dir.h"
+#include "sim/state/calls.h"
+#include "sim/state/effects.h"
 #include "tests/lib/suite.h"
 #include "tests/lib/verbs.h"
 
@@ -340,38 +342,39 @@ START_TEST(a_parked_call_is_split_and_joined_on_behalf_of_park)
 }
 END_TEST
 
-static void count_notes(void *arg, const struct sdl_record_entry *e)
-{
-	CallNote *note = e->kind == SDL_REC_CALL
-				 ? call_note__unpack(NULL, e->payload_len, e->payload)
-				 : NULL;
-	int *open = arg;
-
-	if (note && e->node <= 3)
-		open[e->node] +=
-			(note->kind == NOTED(RECORD_OPENED)) - (note->kind == NOTED(RECORD_CLOSED));
-	call_note__free_unpacked(note, NULL);
-}
-
 START_TEST(a_node_that_dies_loses_its_records_and_ends_the_others)
 {
-	struct sim_reader *reader;
-	int open[4] = { 0 };
-
 	up(ENABLED);
 	talk("SEP1", "1002", "SEP2", 1);
 	talk("SEP4", "1003", "SEP3", 8);
+	run("cdr", NULL, NULL);
+	verb_explains("No call has lost its record");
 	run("kill", "ccm3", NULL);
 	verbs_advance(5);
 	press("SEP1", "hangup", NULL, 1);
 	press("SEP3", "hangup", NULL, 1);
 	has_records(1);
 	record("callingPartyNumber=1001 origCause_value=0 destCause_value=41 duration=10");
-	reader = sim_reader_new(verbs.host);
-	sim_reader_read(reader, count_notes, open);
-	sim_reader_destroy(&reader);
-	ck_assert_int_eq(open[2], 0);
-	ck_assert_int_eq(open[3], 1);
+	press("SEP2", "call", "1001", 1);
+	run("cdr", NULL, NULL);
+	verb_explains("1004     1003    3|1048578  ccm3 went down");
+	verb_explains("1002     1001    -          the phone was not registered");
+	ck_assert_ptr_null(strstr(strstr(verbs.text, "BECAUSE"), "2|"));
+}
+END_TEST
+
+START_TEST(a_trial_has_no_record)
+{
+	CcTestCall call = CC_TEST_CALL__INIT;
+	uint32_t trial;
+
+	up(ALL);
+	call.device = (char *)"SEP1";
+	call.called = (char *)"9999";
+	trial = calls_try(verbs.host, 2, &call, &verbs.err);
+	verbs_advance(1);
+	has_records(0);
+	ck_assert(calls_trial(effects_state(effects_of(verbs.host, false))->calls, trial)->over);
 }
 END_TEST
 
@@ -386,6 +389,8 @@ START_TEST(an_srst_router_writes_nothing)
 	talk("SEP1", "1002", "SEP2", 5);
 	press("SEP1", "hangup", NULL, 1);
 	has_records(0);
+	run("cdr", NULL, NULL);
+	verb_explains("10:03:20  1001     1002    21|10485761  an SRST router handled it");
 }
 END_TEST
 
@@ -491,6 +496,7 @@ int main(int argc, char **argv)
 		CASE(a_parked_call_is_split_and_joined_on_behalf_of_park),
 		CASE(a_node_that_dies_loses_its_records_and_ends_the_others),
 		CASE(an_srst_router_writes_nothing),
+		CASE(a_trial_has_no_record),
 		CASE(a_file_covers_one_interval_and_goes_to_the_publisher),
 		CASE(a_restart_completes_the_open_file),
 		BOTH(files_wait_while_the_publisher_is_down_or_cut_off),

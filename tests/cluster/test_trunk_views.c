@@ -88,7 +88,8 @@ START_TEST(why_follows_a_number_to_its_route)
 	ask("why", "7000");
 	verb_explains("route pattern 7XXX, which sends it to trunk quiet as 7000.");
 	verb_explains("route pattern 7000/Far, which sends it to trunk named as 7000.");
-	ck_assert_int_ne(verb_do(SIM_ON_CLUSTER, "why", "", "8000", NULL), 0);
+	ask("why", "8000");
+	verb_explains("8000 is not assigned");
 }
 END_TEST
 

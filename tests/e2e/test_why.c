@@ -55,7 +55,8 @@ START_TEST(cmf_08_why_names_the_call_that_a_port_waits_for)
 	done("phone SEP000000000003 hangup");
 	why_says("CTIP_6001", "CTIP_6001 has been registered on ccm1 since");
 	why_says("SEP000000000003", "SEP000000000003 has been registered on ccm1 since");
-	ck_assert_int_eq(rehome_run("why %s", call), 2);
+	why_says(call, "1003 hung up");
+	ck_assert_int_eq(rehome_run("why 2|1"), 2);
 	rehome_says("there is no call 2|");
 }
 END_TEST

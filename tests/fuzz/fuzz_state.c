@@ -38,7 +38,7 @@ static void follow(struct cluster_state *s, struct input *in)
 	if (!e)
 		abort();
 	e->kind = choice & 31;
-	e->number = signals[choice >> 5];
+	e->number = e->kind == SDL_REC_CALL ? SIG_CallNote : signals[choice >> 5];
 	e->state = input_byte(in) & 15;
 	e->to = process_of(input_byte(in));
 	e->from = process_of(input_byte(in));

@@ -526,11 +526,20 @@ START_TEST(signals_without_a_call_of_their_own_are_found_by_the_handle_of_their_
 	struct sim_report report = plain_report();
 	CallRequest answer = CALL_REQUEST__INIT;
 	CallEvent event = CALL_EVENT__INIT;
+	CtiCallNotify leg = CTI_CALL_NOTIFY__INIT;
+	CcCallInd told = CC_CALL_IND__INIT;
 
 	answer.call_handle = event.call_handle = UINT64_C(1) << 32 | 17;
 	event.device = event.dn = (char *)"5000";
 	event.has_global_call_handle = true;
 	event.global_call_handle = UINT64_C(1) << 32 | 4;
+	leg.device = leg.dn = event.dn;
+	leg.ci = 17;
+	leg.has_gci = leg.has_state = true;
+	leg.gci = event.global_call_handle;
+	leg.state = CTI_CALL_STATE__OFFERING;
+	told.call = &leg;
+	message(SDL_REC_SIGNAL, 0, cm, cm, SIG_CcCallInd, &told);
 	across(MS(1), app, cm, SIG_CallAnswer, &answer);
 	across(MS(5), cm, app, SIG_NewCall, &event);
 	write_report(&report);

@@ -3,10 +3,15 @@
 #include <string.h>
 
 #include "common/base/checked.h"
+#include "common/base/srst.h"
 #include "sim/base/csv.h"
 #include "sim/base/table.h"
 #include "sim/host/cdr.h"
 #include "sim/host/host_private.h"
+#include "sim/host/process_types.h"
+#include "sim/state/calls.h"
+#include "sim/state/effects.h"
+#include "sim/state/explain.h"
 #include "sim/verb/verb.h"
 
 static void add_row(struct sim_table *t, const struct sim_topology *topology, char *const *c)
@@ -43,7 +48,8 @@ static void print_records(struct sim_call *call)
 			add_row(t, call->host->options.topology, csv.cells);
 	sim_table_print(&t, call->out);
 	if (!call->host->cdr->files)
-		fputs("No records yet. A CallManager reads CDR Enabled Flag when it starts.\n",
+		fputs("No records yet. A CallManager reads CDR Enabled Flag when it starts. Calls\n"
+		      "of less than a second also need CDR Log Calls with Zero Duration Flag.\n",
 		      call->out);
 	csv_close(&csv);
 	fclose(f);
@@ -73,6 +79,61 @@ static void print_files(struct sim_call *call)
 			host->options.dir);
 }
 
+/* Why a fault has kept the call from having a record; "" if none has. */
+static struct state_text no_record(const struct cluster_state *state, const struct call *c)
+{
+	struct state_text why = { "" };
+
+	if (c->unrecorded_at)
+		snprintf(why.text, sizeof(why.text), "%.40s went down",
+			 state_node_name(state, c->unrecorded_at).text);
+	else if (c->steps && c->steps->note->kind == NOTED(NO_SERVICE))
+		strcpy(why.text, "the phone was not registered");
+	else if (srst_is_router((unsigned)(c->gci >> 32)))
+		strcpy(why.text, "an SRST router handled it");
+	return why;
+}
+
+static void print_unrecorded(struct sim_call *call)
+{
+	const struct effects *effects = effects_of(call->host, false);
+	const struct cluster_state *state = effects_state(effects);
+	const int64_t day_ns = sim_host_is_virtual(call->host) ? sim_host_day_ns(call->host)
+							       : sim_record_epoch_ns();
+	struct sim_table *t = NULL;
+	size_t lost = 0;
+
+	for (unsigned i = 1; i <= state->calls->made; i++) {
+		const struct call *c = calls_numbered(state->calls, i);
+		const int64_t s = c ? (day_ns + c->began_ns) / 1000000000 % 86400 : 0;
+		char id[24] = "-";
+
+		if (!c || c->trial || (!*c->dialed && !c->answered) || !*no_record(state, c).text)
+			continue;
+		if (!lost++)
+			sim_table_row(t = sim_table_new(),
+				      "UTC\tCALLING\tCALLED\tCALL\tNO RECORD BECAUSE");
+		if (c->gci)
+			snprintf(id, sizeof(id), "%u|%u", (unsigned)(c->gci >> 32),
+				 (unsigned)c->gci);
+		sim_table_row(t, "%02d:%02d:%02d\t%s\t%s\t%s\t%s", (int)(s / 3600),
+			      (int)(s / 60 % 60), (int)(s % 60), c->calling, c->dialed, id,
+			      no_record(state, c).text);
+	}
+	if (t) {
+		fputc('\n', call->out);
+		sim_table_print(&t, call->out);
+		fputc('\n', call->out);
+	}
+	for (size_t node = 1; node <= call->host->options.topology->nodes_n; node++)
+		lost += call->host->cdr->nodes[node].lost;
+	if (state->calls->dropped || effects_incomplete(effects))
+		fputs("Other calls may lack a record: not all calls of this run are still known.\n",
+		      call->out);
+	else if (!lost)
+		fputs("No call has lost its record to a fault.\n", call->out);
+}
+
 static bool is_enabled(const struct sim_host *host)
 {
 	struct param_set params;
@@ -96,6 +157,7 @@ int sim_do_cdr(struct sim_call *call)
 		      call->out);
 	} else {
 		print_records(call);
+		print_unrecorded(call);
 		print_files(call);
 	}
 	return 0;

@@ -183,12 +183,10 @@ int sim_why_number(struct sim_why *w)
 	if (!c)
 		return -1;
 	if (c->steps && c->steps->note->kind == NOTED(NO_MATCH)) {
+		sim_nearest_device(&near, sim_host_options(w->call->host)->topology, w->name);
 		sim_why_say(
-			w,
-			"%s is not assigned: no number or pattern in any partition matches it%s.",
-			w->name,
-			sim_nearest_device(&near, sim_host_options(w->call->host)->topology,
-					   w->name));
+			w, "%s is not assigned: no number or pattern in any partition matches it%s",
+			w->name, *sim_nearest_hint(&near) ? near.says : ".");
 		return 0;
 	}
 	sim_why_story(w, c, NULL);

@@ -12,9 +12,8 @@
 #include "sim/state/effects.h"
 #include "sim/topology/trunk_place.h"
 
-#define VIRTUAL_DAY_NS (INT64_C(10) * 3600 * 1000000000)
-#define CULPRITS_MAX   4 /* whose present state is explained */
-#define KEY_SIZE       (DB_DN + DB_NAME)
+#define CULPRITS_MAX 4 /* whose present state is explained */
+#define KEY_SIZE     (DB_DN + DB_NAME)
 
 /* ---- fixes ---- */
 
@@ -268,8 +267,7 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 {
 	struct sim_host *host = w->call->host;
 	const struct call_names names = { effects_state(effects_known(host)),
-					  sim_host_is_virtual(host) ? VIRTUAL_DAY_NS
-								    : sim_record_day_ns() };
+					  sim_host_day_ns(host) };
 	json_t *story = w->json ? story_json(c) : NULL;
 	char line[SIM_WHY_TEXT_SIZE];
 	struct sdl_text text = sdl_text_in(line, sizeof(line));

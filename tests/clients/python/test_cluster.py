@@ -69,6 +69,10 @@ def test_checks_do_not_pass_vacuously_and_faults_have_effects(cluster):
     assert cluster.node("6001") == "ccm2" and "ccm1 was killed" in cluster.why("6001")
     [effect] = cluster.effects()
     assert effect.startswith("kill ccm1:callmanager: ") and effect.endswith("; 1 call dropped")
+    cluster.phone("1001").wait_for_node("ccm2")
+    assert "would fail" in cluster.why("4999", caller="1001")
+    with pytest.raises(rehome.ExpectationFailed, match=r"(?s)1001 called 4999.*matched 4999"):
+        cluster.talk("1001", "4999")
 
 
 @pytest.mark.rehome("gateways")

@@ -17,7 +17,8 @@ local c = cluster [[ return {
 		{ "SEP000000002002", dn = "2002", pool = "lobby", model = 8845 },
 	},
 	route_points = { { "CTIRP_5000", dn = "5000", pool = "hq", cfna = "1007" } },
-	users = { { "ivr", devices = { "CTIRP_5000" } } },
+	users = { ivr = { application = true, password = "ivr", devices = { "CTIRP_5000" },
+		groups = { "Standard CTI Enabled" } } },
 	translations = { { "0", mask = "1002" }, { "61", mask = "62" }, { "62", mask = "61" } },
 	line_groups = {
 		{ "Agents", algorithm = "top_down", not_available = "stop", members = { "1006", "1007" } },

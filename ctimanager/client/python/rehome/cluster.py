@@ -153,9 +153,9 @@ class Cluster:
         """Returns the node or router with which a device is registered."""
         return cast("str | None", json.loads(self.run("why", device, json=True)).get("node"))
 
-    def why(self, subject: Target) -> str:
-        """Explains the state of a device, application, node or call."""
-        return self.run("why", subject).strip()
+    def why(self, subject: Target, *, caller: str | None = None) -> str:
+        """Explains a device, application, node or call, or what a call from `caller` would do."""
+        return self.run("why", subject, **{"from": caller}).strip()
 
     def effects(self) -> list[str]:
         """Returns a line for each fault so far: "kill ccm1: 8 phones moved to ccm2 in 4 ms"."""
