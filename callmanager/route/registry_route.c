@@ -397,7 +397,7 @@ static struct cm_route route(struct cm_registry *r, const struct cm_query *q, in
 	if (blocked(s.best))
 		note_pattern(r, q, s.best, &to);
 	else if (translations == TRANSLATIONS_MAX)
-		note(r, q, s.best, CM_NOTE_OF(TRANSLATION_LOOP, .value = TRANSLATIONS_MAX));
+		note(r, q, s.best, CM_NOTE_OF(TRANSLATION_LOOP, .value = s.best->usage));
 	if (blocked(s.best) || translations == TRANSLATIONS_MAX)
 		return nowhere(CAUSE_CALL_NOROUTETODDESTINATION);
 	if (!transform(s.best, to.called)) {

@@ -26,6 +26,7 @@ static void explain(struct engine *e, const char *subject, const struct sim_chec
 	const struct sim_why_query question = { subject, .checked = checked, .instant = true };
 	struct sdl_text out = sdl_text_in(text, size);
 	struct sim_error unread;
+	char *rest;
 	/* A transcript compares its errors. */
 	char *said = e->transcript || (!*subject && !checked) ? checked_strdup("")
 							      : engine_why(e, &question, &unread);
@@ -33,7 +34,12 @@ static void explain(struct engine *e, const char *subject, const struct sim_chec
 	if (*said)
 		sdl_text_put(&out, "\nwhy%s%s:", *subject ? " " : "", subject);
 	e->run->explained = *said && *subject;
-	for (char *rest = said, *line; (line = strtok_r(rest, "\n", &rest));)
+	/* The end of a story has its cause. A line has at least 12 characters, and gains 2. */
+	for (rest = said; strlen(rest) * 7 / 6 + 200 > size && strchr(rest, '\n');)
+		rest = strchr(rest, '\n') + 1;
+	if (rest != said)
+		sdl_text_put(&out, "\n  (The beginning is left out.)");
+	for (char *line; (line = strtok_r(rest, "\n", &rest));)
 		sdl_text_put(&out, "\n  %s", line);
 	free(said);
 }
@@ -42,7 +48,7 @@ void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace
 		 const char *subject, const struct sim_checked *checked, const char *format, ...)
 {
 	struct engine *e = engine_of(L);
-	char text[2200], why[3600], late[200];
+	char text[2200], why[2800], late[200];
 	/* What fails in virtual time too is not due to this machine. */
 	const bool overloaded = pace && j->line != e->run->rehearsal_line &&
 				sim_host_overloaded(e->host, pace, late, sizeof(late));
@@ -53,7 +59,7 @@ void engine_miss(lua_State *L, struct sim_judged *j, const struct sim_pace *pace
 	va_end(ap);
 	j->verdict = SIM_UNKNOWN;
 	engine_interrupted(L);
-	explain(e, subject, checked, why, sizeof(why));
+	explain(e, subject, checked, why, sizeof(why) - strlen(text));
 	j->verdict = overloaded ? SIM_UNKNOWN : SIM_FAILED;
 	e->run->blame = overloaded ? SIM_BLAME_OVERLOAD : SIM_BLAME_PRODUCT;
 	e->run->missed_line = j->line;

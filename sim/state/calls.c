@@ -186,7 +186,7 @@ void calls_end(struct calls *all, struct call *c)
 		return;
 	c->over = true;
 	c->ended_ns = all->now_ns;
-	if (c->failed && !c->hung_up && c->outcome < CALL_FAILED)
+	if ((c->lost || (c->failed && !c->hung_up)) && c->outcome < CALL_FAILED)
 		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
 	else if (c->outcome < CALL_FAILED && !c->trial)
 		c->outcome = CALL_ENDED;
@@ -282,6 +282,7 @@ const struct call_step *call_reason(const struct call *c)
 
 struct call_record {
 	uint64_t leg, gci;
+	int64_t began_ns;
 	UT_hash_handle hh;
 };
 
@@ -299,6 +300,7 @@ static void on_record(struct calls *all, uint64_t leg, const CallNote *note)
 	r = checked_calloc(1, sizeof(*r));
 	r->leg = leg;
 	r->gci = note->gci;
+	r->began_ns = all->now_ns;
 	HASH_ADD(hh, all->records, leg, sizeof(leg), r);
 }
 
@@ -315,8 +317,10 @@ void calls_forget_records(struct calls *all, uint8_t node)
 			HASH_ADD(hh, all->records, leg, sizeof(r->leg), r);
 			continue;
 		}
-		if (node && c)
+		if (node && c && !c->unrecorded++) {
 			c->unrecorded_at = node;
+			c->unrecorded_ns = r->began_ns;
+		}
 		free(r);
 	}
 }

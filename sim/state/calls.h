@@ -89,7 +89,10 @@ struct call {
 	bool hung_up;	       /* before any party lost it; the observer may clear it */
 	int64_t left_ns;       /* when a party last left; 0 while a hangup is under way */
 	bool failed;	       /* a party has lost it, but the others may go on */
-	uint8_t unrecorded_at; /* the node that ended before it wrote the call's detail record */
+	bool lost;	       /* and there is nobody left for them to talk to */
+	uint8_t unrecorded_at; /* the node that ended before it wrote the call's detail records */
+	unsigned unrecorded;   /* how many */
+	int64_t unrecorded_ns; /* when the first of those began */
 	bool kept;	       /* the observer sets this to keep it after its end */
 	void *mark;	       /* the observer's; the model frees it */
 	struct call *prev, *next;

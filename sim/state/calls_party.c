@@ -91,6 +91,7 @@ void calls_close_party(struct calls *all, struct call_party *p)
 static void review(struct calls *all, struct call *c, bool lost)
 {
 	bool live = false, known = false, legs = false;
+	unsigned left = 0;
 
 	for (const struct call_party *p = c->parties; p; p = p->next) {
 		const bool seen = !p->orphan || call_party_is_phone(all, p);
@@ -98,11 +99,12 @@ static void review(struct calls *all, struct call *c, bool lost)
 		legs |= !p->gone && !p->orphan;
 		known |= counts(p) && (seen || p->gone);
 		live |= counts(p) && seen && !p->gone;
+		left += counts(p) && !p->gone;
 	}
 	if (lost && !c->hung_up && !c->over) {
 		calls_tell(all, (struct call_event){ CALL_IS_LOST, .call = c });
-		if (!live)
-			c->failed = true;
+		c->failed |= !live;
+		c->lost |= c->answered && left < 2;
 	}
 	if (live || legs || (!known && c->parties->orphan && !c->parties->gone))
 		return;

@@ -499,11 +499,8 @@ static const struct phrase {
 	{ NOTED(NO_COMMON_CODEC), OF_PARTY, "had no codec in common with the other party", NULL },
 	{ NOTED(TOO_LONG), OF_PARTY, "reached the Maximum Call Duration Timer", NULL },
 	{ NOTED(HELD_TOO_LONG), OF_PARTY, "reached the Maximum Hold Duration Timer", NULL },
-	{ NOTED(PRESERVED), OF_PARTY, "preserved the call: the audio goes on, without features",
-	  NULL },
 	{ NOTED(NO_SERVICE), OF_PARTY, "was not registered, so it could not call",
 	  "is not registered, so it cannot call" },
-	{ NOTED(ANSWERED), OF_PARTY, "answered", NULL },
 	{ NOTED(HELD), OF_PARTY, "put the call on hold", NULL },
 	{ NOTED(RESUMED), OF_PARTY, "resumed the call", NULL },
 	{ NOTED(DROPPED), OF_PARTY, "lost its CallManager or its audio, and dropped the call",
@@ -533,6 +530,14 @@ static void put_phrase(const struct telling *t)
 						 : "route list",
 		    t->n->group);
 	PUT(" %s.", p->present && t->call->trial ? p->present : p->past);
+}
+
+static bool earlier(const struct telling *t, NoteKind kind)
+{
+	for (const struct call_step *s = t->call->steps; s != t->step; s = s->next)
+		if (s->note->kind == kind)
+			return true;
+	return false;
 }
 
 static void put_step(const struct telling *t)
@@ -594,6 +599,19 @@ static void put_step(const struct telling *t)
 		put_cause(t, n->cause);
 		PUT(".");
 		break;
+	case NOTED(PRESERVED):
+		put_party(t);
+		PUT(t->call->lost && earlier(t, NOTED(DROPPED))
+			    ? " stayed in the call, without audio."
+			    : " preserved the call: the audio went on, without features.");
+		break;
+	case NOTED(ANSWERED):
+		put_party(t);
+		PUT(earlier(t, NOTED(SHARED_LINE)) ? " answered on %s." : " answered.", n->device);
+		break;
+	case NOTED(NOT_SENT_ON):
+		PUT("That failed, so the call stayed where it was.");
+		break;
 	case NOTED(DEVICE_LOST):
 		PUT("%s lost contact with %s, which had the call for %s.", NODE(t->step->node),
 		    n->device, n->number);
@@ -646,6 +664,16 @@ bool call_step_repeats(const struct call *c, const struct call_step *step)
 	for (const struct call_step *s = c->steps; loop && s != step; s = s->next)
 		seen |= s->note->kind == n->kind && !strcmp(s->note->number, n->number) &&
 			!strcmp(s->note->device, n->device);
+	/* Each leg logs a lost node, and a hangup can be seen at the phone and at its leg. */
+	for (const struct call_step *s = c->steps; s != step; s = s->next)
+		if (s->note->kind == NOTED(NODE_LOST))
+			seen |= n->kind == NOTED(NODE_LOST) && s->node == step->node &&
+				s->note->nodes == n->nodes &&
+				step->at_ns - s->at_ns < INT64_C(1000000000);
+		else if (s->note->kind == NOTED(NODE_ENDED) || s->note->kind == NOTED(HUNG_UP))
+			seen |= (n->kind == s->note->kind || (n->kind == NOTED(STREAM_LOST) &&
+							      s->note->kind == NOTED(HUNG_UP))) &&
+				!strcmp(s->note->device, n->device);
 	return seen;
 }
 
@@ -739,6 +767,8 @@ void call_headline(const struct call_names *names, const struct call *c, struct 
 		    : c->answered	       ? "ended at "
 					       : "ended unanswered at ");
 		put_time(t, c->ended_ns);
+	} else if (c->lost) {
+		PUT("was dropped at one end");
 	} else if (!put_parties(t, "rings at ", CTI_CALL_STATE__ACCEPTED) &&
 		   !put_parties(t, "is being offered to ", CTI_CALL_STATE__OFFERING) &&
 		   !put_parties(t, "is held by ", CTI_CALL_STATE__ONHOLD) &&

@@ -536,7 +536,8 @@ static void say_not_in_group(const struct look *l)
 
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked)
 {
-	*checked = (struct sim_checked){ x->call, x->kind == EXPECT_STATE ? NULL : x->subject };
+	*checked = (struct sim_checked){ x->call, x->kind == EXPECT_STATE ? NULL : x->subject,
+					 x->kind == EXPECT_TALK ? x->began_ns : 0 };
 	return x->kind != EXPECT_NODE && x->kind != EXPECT_FAILOVER &&
 	       (x->kind != EXPECT_TALK || x->step > TALK_DIAL);
 }

@@ -74,6 +74,7 @@ uint8_t sim_device_node(struct sim_host *host, const char *device);
 struct sim_checked {
 	unsigned call;	    /* see effects_call() */
 	const char *caller; /* a device, whose last call it is */
+	int64_t since_ns;   /* unless that began earlier */
 };
 /* Returns false if the check is about no call. */
 bool sim_expectation_checked(const struct sim_expectation *x, struct sim_checked *checked);

@@ -9,7 +9,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-static const char *const scenarios[] = { "fixes", "trial", "stories", "many" };
+static const char *const scenarios[] = { "fixes", "trial", "stories", "many", "branch" };
 
 START_TEST(why_explains_calls)
 {
@@ -39,6 +39,12 @@ static const struct {
 	  "search space Lobby" },
 	{ "call('1001', '5000') expect(c:phone '2001', 'StationCallState', within '1s')",
 	  "Forward No Answer of 5000 sent the call to 1007" },
+	{ "c:fail_wan 'branch' c:talk('3001', '1001', within '2s')", "WAN link of branch" },
+	/* The end of a long story is kept. */
+	{ "c:talk('1001', '1007') for _ = 1, 90 do c:phone('1007'):hold() advance '50ms' "
+	  "c:phone('1007'):resume() advance '50ms' end c:phone('1007'):unplug() "
+	  "c:phone('1001'):wait_for_state('IDLE', within '1s')",
+	  "and dropped the call" },
 	{ "local t = c:talk('1001', '1007') c:phone('1007'):hold() advance '1s' c:kill 'ccm1' "
 	  "t:expect_preserved(within '5s')",
 	  "1007 put the call on hold" },

@@ -21,8 +21,11 @@ START_TEST(a_failed_virtual_cluster_is_kept_for_verbs_at_a_prompt)
 		"wrong.lua", HEAD
 		"c:kill('ccm1', 'callmanager')\n"
 		"expect(ivr, 'DeviceInService', { node = 'ccm3' }, within '5s', from(mark()))\n");
-	rehome_write("lines", "status\nadvance 2s\nstart ccm1:callmanager\nadvance nothing\nfrob\n"
-			      "status\nquit\n");
+	rehome_write(
+		"lines",
+		"status\nadvance 2s\nstart ccm1:callmanager\nadvance nothing\nfrob\n"
+		"status\nrehome admin add translation 4999 --calledpartytransformationmask 1002\n"
+		"advance 1s\nwhy 4999 --from 1001\nquit\n");
 	snprintf(path, sizeof(path), "%s/lines", rehome_place);
 	rehome_in = path;
 	ck_assert_int_eq(
@@ -34,6 +37,7 @@ START_TEST(a_failed_virtual_cluster_is_kept_for_verbs_at_a_prompt)
 	rehome_says("advance: write a time as");
 	rehome_says("there is no command 'frob'");
 	rehome_says("ccm1:callmanager  ready");
+	rehome_says("from 1001 to 4999 would be offered to 1002");
 	rehome_says("verdict: failed");
 }
 END_TEST

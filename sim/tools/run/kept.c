@@ -86,12 +86,21 @@ static int advance(struct sim_host *host, const char *time, struct sim_error *er
 	return 0;
 }
 
-static int do_verb(struct sim_host *host, struct shell_words *words, struct sim_error *err)
+/* Also accepts the commands that others print, which begin with "rehome". */
+static int do_verb(struct sim_host *host, struct shell_words *words, const char *line,
+		   struct sim_error *err)
 {
 	struct sim_command command;
 	struct sim_call call = { .host = host, .out = stdout, .watch = true, .err = err };
-	int result = sim_command_parse(&command, (int)words->n, words->word, err);
+	const size_t first = words->n > 1 && !strcmp(words->word[0], "rehome");
+	int result;
 
+	if (!strcmp(words->word[first], "admin") && strstr(line, "admin ")) {
+		call.verb = sim_verb(SIM_ON_CLUSTER, "administer");
+		call.args[0] = strstr(line, "admin ") + strlen("admin ");
+		return sim_verb_run(&call);
+	}
+	result = sim_command_parse(&command, (int)(words->n - first), words->word + first, err);
 	if (result == 0 && (!command.verb->run || !(command.verb->where & SIM_VIRTUAL)))
 		result =
 			sim_fail(err, SIM_USAGE,
@@ -149,7 +158,7 @@ static bool do_line(struct sim_host *host, const char *line)
 		else if (!strcmp(words.word[0], "advance"))
 			result = advance(host, words.n > 1 ? words.word[1] : NULL, &err);
 		else
-			result = do_verb(host, &words, &err);
+			result = do_verb(host, &words, line, &err);
 	}
 	if (result < 0)
 		printf("%s\n", err.text);

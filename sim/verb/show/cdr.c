@@ -23,7 +23,8 @@ static void add_row(struct sim_table *t, const struct sim_topology *topology, ch
 
 	sim_table_row(t, "%02lu:%02lu:%02lu\t%s\t%s\t%s\t%s\t%s\t%s\t%s|%lu", s / 3600, s / 60 % 60,
 		      s % 60, c[CDR_callingPartyNumber], c[CDR_originalCalledPartyNumber],
-		      c[CDR_finalCalledPartyNumber], c[CDR_duration], cause,
+		      c[CDR_finalCalledPartyNumber], c[CDR_duration],
+		      strcmp(cause, "393216") != 0 ? cause : "split",
 		      node - 1 < topology->nodes_n ? topology->nodes[node - 1].name : "",
 		      c[CDR_globalCallID_callManagerId], strtoul(c[CDR_pkid], NULL, 16));
 }
@@ -85,8 +86,9 @@ static struct state_text no_record(const struct cluster_state *state, const stru
 	struct state_text why = { "" };
 
 	if (c->unrecorded_at)
-		snprintf(why.text, sizeof(why.text), "%.40s went down",
-			 state_node_name(state, c->unrecorded_at).text);
+		snprintf(why.text, sizeof(why.text),
+			 c->unrecorded > 1 ? "%.40s went down (%u records)" : "%.40s went down",
+			 state_node_name(state, c->unrecorded_at).text, c->unrecorded);
 	else if (c->steps && c->steps->note->kind == NOTED(NO_SERVICE))
 		strcpy(why.text, "the phone was not registered");
 	else if (srst_is_router((unsigned)(c->gci >> 32)))
@@ -105,7 +107,9 @@ static void print_unrecorded(struct sim_call *call)
 
 	for (unsigned i = 1; i <= state->calls->made; i++) {
 		const struct call *c = calls_numbered(state->calls, i);
-		const int64_t s = c ? (day_ns + c->began_ns) / 1000000000 % 86400 : 0;
+		const int64_t s = c ? (day_ns + (c->unrecorded ? c->unrecorded_ns : c->began_ns)) /
+						  1000000000 % 86400
+				    : 0;
 		char id[24] = "-";
 
 		if (!c || c->trial || (!*c->dialed && !c->answered) || !*no_record(state, c).text)

@@ -278,8 +278,7 @@ static bool why_device(struct sim_why *w)
 	if (outside && w->json)
 		json_object_set_new(w->json, "bindings", sim_bindings_json(w->state, w->name));
 	show_processes(w);
-	if (!w->terse)
-		sim_why_last_call(w);
+	sim_why_last_call(w);
 	return true;
 }
 

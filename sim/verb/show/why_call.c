@@ -11,12 +11,17 @@ static void show_leg(struct sim_table *table, struct sim_why *w, const struct st
 	const struct state_call *c = leg->calls;
 	struct state_explanation x = { .state = w->state };
 	const char *state = leg->state;
+	const struct call_party *party;
 
 	sim_table_row(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s", c->id, leg->details->device,
 		      c->line, c->party, c->gci, leg->state, SIM_WHY_SINCE(w, leg->since_ns),
 		      leg->waits ? leg->waits : "", leg->timers);
 	if (w->terse)
 		return;
+	party = calls_party(effects_state(effects_known(w->call->host))->calls,
+			    sdl_pid_pack(leg->pid));
+	if (party)
+		state = state_enum_name(&cti_call_state__descriptor, (int)party->state);
 	STATE_EACH (station, w->state, leg->details->device, ROLE_STATION)
 		for (const struct state_call *own = station->calls; own; own = own->next)
 			if (!strcmp(own->id, c->id))

@@ -6,7 +6,9 @@
 #include "common/base/e164.h"
 #include "common/base/quick_text.h"
 #include "common/base/shell_text.h"
+#include "common/base/srst.h"
 #include "common/db/db.h"
+#include "sim/host/fault/wan.h"
 #include "sim/state/effects.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
@@ -71,17 +73,13 @@ static uint8_t first_ready(struct sim_host *host, uint32_t nodes)
 	return 0;
 }
 
-/* The node at which a call from the trunk or gateway arrives, or 0. */
-static uint8_t node_of_way(struct sim_host *host, const struct db_trunk *trunk,
-			   const struct db_gateway *gateway)
+/* The node at which a call from the device or gateway arrives, or 0. */
+static uint8_t node_of(struct sim_host *host, const char *name, bool gateway)
 {
-	const struct sim_topology *t = sim_host_options(host)->topology;
-	struct state_explanation x = { .state = trunk ? NULL : state_read(host, gateway->name) };
+	struct state_explanation x = { .state = state_read(host, name) };
 	uint8_t node;
 
-	if (trunk)
-		return first_ready(host, sim_trunk_nodes(t, trunk));
-	state_explain_gateway(&x, gateway->name);
+	(gateway ? state_explain_gateway : state_explain_device)(&x, name);
 	node = x.server && x.standing != STANDING_OUT ? x.server->node : 0;
 	state_explanation_free(&x);
 	state_destroy(&x.state);
@@ -143,14 +141,22 @@ int sim_why_from(struct sim_why *w, const char *from)
 		request.dn = (char *)e164_plain(line.dn);
 		request.partition = *line.partition ? line.partition : NULL;
 	}
-	node = request.external ? node_of_way(w->call->host, trunk, gateway)
-				: sim_device_node(w->call->host, device);
+	node = trunk ? first_ready(w->call->host, sim_trunk_nodes(o->topology, trunk))
+		     : node_of(w->call->host, device, gateway != NULL);
+	if (srst_is_router(node) &&
+	    !request.external) { /* which has partitions only for its sites */
+		snprintf(line.partition, sizeof(line.partition), SRST_PARTITION,
+			 sim_wan_site_of_device(w->call->host,
+						sim_topology_device(o->topology, device), NULL));
+		request.partition = node == SRST_NODE_SHARED ? line.partition : NULL;
+	}
 	if (!node) {
 		sim_why_say(w,
 			    "A call from %s to %s would fail, because no CallManager serves the "
 			    "caller.",
 			    from, w->name);
 		w->name = strcpy(w->subject, device);
+		w->no_last_call = true;
 		return sim_why_name(w);
 	}
 	c = try_call(w, node, &request, from);
@@ -161,12 +167,20 @@ int sim_why_from(struct sim_why *w, const char *from)
 
 int sim_why_number(struct sim_why *w)
 {
+	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
 	const uint8_t node = first_ready(w->call->host, UINT32_MAX);
 	CcTestCall request = CC_TEST_CALL__INIT;
 	char partition[DB_NAME] = "";
 	const struct call *c;
 	struct sim_nearest near;
 
+	for (size_t i = 0; i < t->pickup_groups_n; i++)
+		if (!strcmp(t->pickup_groups[i].number, w->name)) {
+			sim_why_say(
+				w, "%s is the number of the pickup group %s, and cannot be called.",
+				w->name, t->pickup_groups[i].name);
+			return 0;
+		}
 	if (!node)
 		return sim_fail(w->call->err, SIM_UNKNOWN,
 				"why: no CallManager is running to analyze %s", w->name);

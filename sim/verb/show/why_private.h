@@ -20,7 +20,8 @@ struct sim_why {
 	bool wrapped;
 	json_t *json; /* what is told is gathered there; NULL: it is printed */
 	bool said, after_table;
-	bool instant;		     /* no time may pass in a simulation */
+	bool instant; /* no time may pass in a simulation */
+	bool no_last_call;
 	unsigned told;		     /* the number of the call whose story was told last */
 	char subject[SIM_NAME_SIZE]; /* storage for name */
 };

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <utlist.h>
 
 #include "common/base/checked.h"
 #include "common/base/shell_text.h"
@@ -128,6 +129,12 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 	key_of(key, n->pattern, n->partition);
 	if (n->kind == NOTED(NO_MATCH) && *n->partition && step->node <= SDL_NODES_MAX && caller)
 		fix_scope(w, c, step, caller);
+	else if (n->kind == NOTED(BLOCKED) && n->value == DB_USAGE_ROUTE && !*n->device &&
+		 !*n->group)
+		sim_why_say(
+			w,
+			"The pattern also has no trunk, gateway or route list. To change it, see "
+			"'rehome admin change routepattern --help'.");
 	else if (n->kind == NOTED(BLOCKED))
 		say_change(w, "allow it",
 			   n->value == DB_USAGE_TRANSLATION  ? "translation"
@@ -142,12 +149,9 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 		say_change(w, "hunt on", "linegroup", n->group, options[n->cause % 3],
 			   "next-member");
 	else if (n->kind == NOTED(TRANSLATION_LOOP) || n->kind == NOTED(NO_DIGITS_LEFT))
-		sim_why_say(
-			w, "To see the pattern, run 'rehome admin show %s %s'.",
-			SHELL_WORD(n->kind == NOTED(NO_DIGITS_LEFT) && n->value == DB_USAGE_ROUTE
-					   ? "routepattern"
-					   : "translation"),
-			SHELL_WORD(key));
+		sim_why_say(w, "To see the pattern, run:\n  rehome admin show %s %s",
+			    SHELL_WORD(n->value == DB_USAGE_ROUTE ? "routepattern" : "translation"),
+			    SHELL_WORD(key));
 	else if (n->kind == NOTED(NO_DEVICE))
 		sim_why_say(w, "To put it on a device, see 'rehome admin add line --help'.");
 	while (n->kind == NOTED(TOO_MANY_FORWARDS) && last != c->steps && !last->note->forward)
@@ -160,9 +164,31 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 
 /* ---- the present state of what stood in its way ---- */
 
+static void add_fact(struct state_explanation *x, const char *gateway, const char *fact)
+{
+	struct state_reason *r = checked_calloc(1, sizeof(*r));
+
+	if (asprintf(&r->text, "The gateway %s %s", gateway, fact) < 0)
+		abort();
+	LL_APPEND(x->reasons, r);
+}
+
+/* Only the gateway knows that, so a trial cannot. */
+static bool is_full(struct sim_host *host, const struct db_gateway *g)
+{
+	const struct call_device *d =
+		calls_device(effects_state(effects_known(host))->calls, g->name);
+	int used = 0;
+
+	for (const struct call_party *p = d ? d->parties : NULL; p; p = p->device_next)
+		used += p->role == ROLE_GATEWAY;
+	return g->channels && used >= (int)g->channels;
+}
+
 static void explain_culprit(struct sim_why *w, struct state_explanation *x, const char *name)
 {
 	const struct sim_topology *t = sim_host_options(w->call->host)->topology;
+	const struct db_gateway *gateway = sim_topology_gateway(t, name);
 	struct state_explanation own = { .state = x->state };
 
 	if (!*name || !strcmp(name, w->name))
@@ -171,13 +197,16 @@ static void explain_culprit(struct sim_why *w, struct state_explanation *x, cons
 		state_explain_trunk(x, name, sim_trunk_nodes(t, sim_topology_trunk(t, name)));
 		return;
 	}
-	if (sim_topology_gateway(t, name))
+	if (gateway)
 		state_explain_gateway(&own, name);
 	else if (sim_topology_device(t, name))
 		state_explain_device(&own, name);
+	if (gateway && own.standing == STANDING_OUT)
+		add_fact(x, name, "is out of service.");
+	else if (gateway && is_full(w->call->host, gateway))
+		add_fact(x, name, "has no free channel, so it refuses new calls with cause 34.");
 	if (own.standing == STANDING_OUT)
-		(sim_topology_gateway(t, name) ? state_explain_gateway
-					       : state_explain_device)(x, name);
+		(gateway ? state_explain_gateway : state_explain_device)(x, name);
 	state_explanation_free(&own);
 }
 
@@ -215,6 +244,8 @@ static void explain_culprits(struct sim_why *w, const struct call *c)
 		    (call_line_devices(o->topology, o->db, s->note, &d, 1) || *s->note->device))
 			snprintf(names[n++], SIM_NAME_SIZE, "%s",
 				 *s->note->device ? s->note->device : d->name);
+		for (size_t i = 0; i + 1 < n; i++)
+			n -= !strcmp(names[i], names[n - 1]);
 	}
 	if (!n && !nodes)
 		return;
@@ -302,13 +333,13 @@ void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 		caller = c->parties->device->name;
 	for (const struct call_step *s = c->steps; s && c->outcome == CALL_FAILED; s = s->next)
 		fix(w, c, s, caller);
-	if (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED)
+	if (c->lost || (c->outcome != CALL_ENDED && c->outcome != CALL_ANSWERED))
 		explain_culprits(w, c);
 }
 
 static bool went_wrong(const struct call *c)
 {
-	return c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED;
+	return c->outcome == CALL_FAILED || c->outcome == CALL_DROPPED || c->lost;
 }
 
 static const struct call *last_call(const struct calls *all, const char *device)
@@ -320,9 +351,13 @@ static const struct call *last_call(const struct calls *all, const char *device)
 
 void sim_why_last_call(struct sim_why *w)
 {
-	const struct calls *all = effects_state(effects_of(w->call->host, false))->calls;
-	const struct call *c = last_call(all, w->name);
+	const struct calls *all;
+	const struct call *c;
 
+	if (w->terse || w->no_last_call)
+		return;
+	all = effects_state(effects_of(w->call->host, false))->calls;
+	c = last_call(all, w->name);
 	if (c && went_wrong(c))
 		sim_why_story(w, c, NULL);
 	else if (!c && calls_device(all, w->name) && calls_device(all, w->name)->last_call)
@@ -330,6 +365,17 @@ void sim_why_last_call(struct sim_why *w)
 			w,
 			"Its last call is no longer known: only the last %d ended calls are kept.",
 			CALLS_ENDED_MAX);
+}
+
+static void explain_caller(struct sim_why *w, const char *caller)
+{
+	struct cluster_state *state = state_read(w->call->host, caller);
+	struct state_explanation x = { .state = state };
+
+	if (sim_topology_device(sim_host_options(w->call->host)->topology, caller))
+		state_explain_device(&x, caller);
+	sim_why_say_all(w, &x);
+	state_destroy(&state);
 }
 
 void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
@@ -341,6 +387,13 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 	const unsigned own = c ? c->number : 0;
 	const struct call *newest;
 
+	if (checked->since_ns && !checked->call && (!c || c->began_ns < checked->since_ns)) {
+		sim_why_say(w, "The logs of the CallManagers show no call from %s.",
+			    checked->caller);
+		if (strcmp(checked->caller, w->name) != 0)
+			explain_caller(w, checked->caller);
+		return;
+	}
 	if (c && own != w->told && (checked->caller || !c->over || own == all->made))
 		sim_why_story(w, c, NULL);
 	/* The call that the subject was waiting for may never have reached it. */

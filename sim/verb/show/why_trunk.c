@@ -225,7 +225,10 @@ static bool explain(struct sim_why *w, const char *name)
 
 bool sim_why_trunk(struct sim_why *w)
 {
-	return explain(w, w->name);
+	if (!explain(w, w->name))
+		return false;
+	sim_why_last_call(w);
+	return true;
 }
 
 /* ---- numbers -------------------------------------------------------------------------------- */

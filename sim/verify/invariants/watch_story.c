@@ -10,10 +10,10 @@
 #include "sim/host/fault/clear.h"
 #include "sim/state/calls.h"
 
-#define TRIAL_NS INT64_C(1000000000)
-#define DIALED_NS                                                                                  \
-	INT64_C(30000000000)	    /* includes a SIP phone's dial timer and the interdigit timer */
-#define OFFERS_NS INT64_C(50000000) /* until all devices of a line have the call */
+#define TRIAL_ONE_IN 4 /* a comparison adds 5% to the time of a seed */
+#define TRIAL_NS     INT64_C(1000000000)
+#define DIALED_NS    INT64_C(30000000000) /* includes the interdigit timers */
+#define OFFERS_NS    INT64_C(50000000)	  /* until all devices of a line have the call */
 
 void watch_story_entry(struct watch *w, const struct sdl_record_entry *e)
 {
@@ -175,7 +175,8 @@ bool watch_trial(struct watch *w)
 	struct db_error unread;
 	struct db_device d;
 
-	if (!caller || db_device_by_name(db, caller->name, &d, &unread) < 0)
+	if (!caller || (x.dice >> 16) % TRIAL_ONE_IN ||
+	    db_device_by_name(db, caller->name, &d, &unread) < 0)
 		return false;
 	db_each_number(db, choose_number, &x, &unread);
 	if (d.n_lines && *x.number) {

@@ -16,6 +16,7 @@ for _, case in ipairs {
 	advance "2s"
 	assert(not c:why(case[1], { from = case[2] }):find "would fail", "not fixed: " .. text)
 end
+try("900", "1001", "also has no trunk, gateway or route list")
 try("61", "1001", "the patterns form a loop")
 try("8801", "1007", "the park number 8801, but it is in partition Park")
 try("4999", "1001", "No number or pattern in any partition matches 4999")

@@ -2,7 +2,10 @@
 local c = cluster [[ return {
 	nodes = { "ccm1", "ccm2", "ccm3" },
 	groups = { first = { "ccm1", "ccm2" }, second = { "ccm2" }, third = { "ccm3" } },
-	pools = { hq = "first", solo = "second", lobby = "third" },
+	pools = { hq = "first", solo = "second", lobby = "third", far = "third" },
+	sites = { branch = { pools = { { "far", srst = true } } } },
+	gateways = { { "gw", protocol = "MGCP", pool = "lobby", channels = 1, answer = true } },
+	pickup_groups = { { "desk", number = "7900" } },
 	partitions = { "PSTN", "Staff", "Park" },
 	search_spaces = { Lobby = { "Park" }, All = { "Staff", "PSTN", "Park" } },
 	phones = {
@@ -15,6 +18,7 @@ local c = cluster [[ return {
 		{ "SEP000000001007", dn = "1007", pool = "hq", busy_trigger = 1 },
 		{ "SEP000000002001", dn = "2001", pool = "lobby", css = "Lobby" },
 		{ "SEP000000002002", dn = "2002", pool = "lobby", model = 8845 },
+		{ "SEP000000003001", count = 2, dn = "3001", pool = "far", partition = "Staff", css = "All" },
 	},
 	route_points = { { "CTIRP_5000", dn = "5000", pool = "hq", cfna = "1007" } },
 	users = { ivr = { application = true, password = "ivr", devices = { "CTIRP_5000" },
@@ -43,6 +47,7 @@ local c = cluster [[ return {
 	route_patterns = {
 		{ "9.1XXXXXXXXXX", route_list = "pstn", partition = "PSTN", discard = "PreDot" },
 		{ "9.0!", route_list = "pstn", block = true },
+		{ "8.1XX", gateway = "gw" }, { "900", block = true },
 	},
 } ]]
 

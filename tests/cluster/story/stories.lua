@@ -1,6 +1,6 @@
 -- A story outlasts its call, and the fault that it met.
 local function id(phone)
-	return c:why(phone):match "%d+|%d+" or "1|1" -- the check before the run has no text
+	return c:why(phone):match "%d+|%d+"
 end
 
 call("2001", "912125550100")

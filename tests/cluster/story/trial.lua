@@ -15,6 +15,7 @@ hangup "1001"
 says(c:why "7003", "hunt pilot of the hunt list Sales", "callers who reach partition Staff")
 says(c:why "8801", "park number of ccm1", "has no parked call")
 says(c:why "4999", "4999 is not assigned")
+says(c:why "7900", "the pickup group desk")
 c:talk("1001", "1007")
 c:phone("1001"):park()
 advance "1s"
