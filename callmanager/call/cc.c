@@ -153,7 +153,9 @@ static int on_cdr_alarm(struct sdl_process *self, const struct sdl_signal *sig)
 {
 	const CdrAlarm *ind = sig->msg;
 
-	if (ind->alarm >= ALARM_CDRAgentSendFileFailed && ind->alarm <= ALARM_CDRWriteFailed)
+	if (ind->alarm == ALARM_CDRAgentSendFileFailed ||
+	    ind->alarm == ALARM_CDRAgentSendFileFailedContinues ||
+	    ind->alarm == ALARM_CDRWriteFailed)
 		sdl_alarm(self, ind->alarm, &(struct alarm_param){ "Reason", ind->reason }, 1);
 	return sdl_state(self);
 }

@@ -19,6 +19,9 @@
  * it sets. test_matchers compares the list with the sources. */
 static const char *const raised[ALARM_IDS] = {
 	[ALARM_ApplicationConnectionDropped] = CONNECTION,
+	[ALARM_CDRAgentSendFileFailed] = "Reason",
+	[ALARM_CDRAgentSendFileFailedContinues] = "Reason",
+	[ALARM_CDRWriteFailed] = "Reason",
 	[ALARM_CMVersionMismatch] = "RemoteNodeID",
 	[ALARM_CallManagerOnline] = "CCMVersion",
 	[ALARM_CodeYellowEntry] = "ExpectedAverageDelay, EntryLatency, ExitLatency, SampleSize, "

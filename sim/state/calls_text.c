@@ -412,7 +412,7 @@ static void put_routing(const struct telling *t)
 						: TENSE("had no link to", "has no link to"));
 		if (put_nodes(t, n->nodes)) {
 			if (n->kind == NOTED(NODE_UNREACHABLE) && *n->device)
-				PUT(", on which the %s %s runs", way_noun(t), n->device);
+				PUT(", one of the nodes of the %s %s", way_noun(t), n->device);
 			PUT(".");
 		} else {
 			*t->text = before;

@@ -152,6 +152,18 @@ static void fix(struct sim_why *w, const struct call *c, const struct call_step 
 		sim_why_say(w, "To see the pattern, run:\n  rehome admin show %s %s",
 			    SHELL_WORD(n->value == DB_USAGE_ROUTE ? "routepattern" : "translation"),
 			    SHELL_WORD(key));
+	else if (n->kind == NOTED(NO_MATCH) && step == c->steps && caller &&
+		 !sim_topology_device(sim_host_options(w->call->host)->topology, caller) &&
+		 *c->calling)
+		sim_why_say(w,
+			    "The call came in through %s, so that is the number after its "
+			    "significant_digits and prefix.",
+			    caller);
+	else if (n->kind == NOTED(TRUNK_DOWN) &&
+		 (step == c->steps || step->prev->note->kind != n->kind))
+		sim_why_say(
+			w, "The far end of the trunk was down or unreachable; see 'rehome why %s'.",
+			SHELL_WORD(n->device));
 	else if (n->kind == NOTED(NO_DEVICE))
 		sim_why_say(w, "To put it on a device, see 'rehome admin add line --help'.");
 	while (n->kind == NOTED(TOO_MANY_FORWARDS) && last != c->steps && !last->note->forward)

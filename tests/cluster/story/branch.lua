@@ -14,4 +14,4 @@ try("3002", "3001", "would be offered to 3002", "branch:srst")
 
 c:outside("main"):call "4999"
 advance "1s"
-says(c:why "main", "matched 4999")
+says(c:why "main", "matched 4999", "came in through main")
