@@ -330,6 +330,7 @@ int leg_on_transferred(struct sdl_process *self, const struct sdl_signal *sig)
 		return sdl_state(self);
 	if (leg->new_peer_gone) {
 		leg->peer = (struct sdl_pid){ 0 };
+		leg_note(self, CM_NOTE_OF(CONSULT_LOST, .cause = leg->new_peer_gone));
 		return leg_clear(self, leg->new_peer_gone);
 	}
 	take_over(self, leg->transfer, commit->stand);

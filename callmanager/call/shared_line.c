@@ -488,7 +488,9 @@ int shared_line_on_link_down(struct sdl_process *self, const struct sdl_signal *
 {
 	struct shared_line *s = sdl_data(self);
 	const SdlLinkStatus *status = sig->msg;
-	bool used = status->node == s->caller.node;
+	const bool of_caller = status->node == s->caller.node ||
+			       (s->next && status->node == sdl_pid_unpack(s->next->new_peer).node);
+	bool used = of_caller;
 
 	for (size_t i = 0; i < s->n; i++)
 		if (s->all[i].node == status->node) {
@@ -499,8 +501,7 @@ int shared_line_on_link_down(struct sdl_process *self, const struct sdl_signal *
 		CM_NOTE(self, shared_line_gci(s), NODE_LOST, .nodes = cm_node_bit(status->node));
 	if (sdl_state(self) == ENDING)
 		return shared_line_end(self);
-	if (status->node == s->caller.node ||
-	    (s->next && status->node == sdl_pid_unpack(s->next->new_peer).node))
+	if (of_caller)
 		return on_caller_gone(self, sig);
 	return go_on(self);
 }

@@ -105,6 +105,7 @@ int park_slot_on_link_down_moving(struct sdl_process *self, const struct sdl_sig
 	    status->node != sdl_pid_unpack(s->transfer->new_peer).node)
 		return SLOT_MOVING;
 	s->lost = true;
+	CM_NOTE(self, s->gci, NODE_LOST, .nodes = cm_node_bit(status->node));
 	return end_moving(self, CAUSE_CALL_CALLMANAGER_FAILURE);
 }
 

@@ -190,6 +190,13 @@ void calls_end(struct calls *all, struct call *c)
 		c->outcome = c->answered ? CALL_DROPPED : CALL_FAILED;
 	else if (c->outcome < CALL_FAILED && !c->trial)
 		c->outcome = CALL_ENDED;
+	/* A leg that is being transferred does not log the loss of its device. */
+	for (const struct call_party *p = c->parties; p; p = p->next)
+		if (p->given_up && !call_reason(c))
+			calls_add_step(all, c, p->node,
+				       &(CallNote){ .kind = NOTED(DEVICE_LOST),
+						    .number = (char *)p->line,
+						    .device = p->device->name });
 	DL_DELETE(all->live, c);
 	DL_APPEND(all->ended, c);
 	all->ended_n++;
@@ -349,6 +356,7 @@ static void on_note(struct calls *all, const struct sdl_record_entry *e, const C
 	/* A leg logs its first notes before its device has handled the CcCallInd that announces it. */
 	if (!c || (trial_of(e) && c->trial != trial_of(e)))
 		c = begin(all, note->gci, trial_of(e));
+	c->hung_up |= note->kind == NOTED(LEFT) && !c->over && !c->lost;
 	if (old)
 		calls_add_step(all, old, e->node, note);
 	if (note->kind != NOTED(TRIAL_OVER))

@@ -66,6 +66,7 @@ struct call_party {
 	bool sends;	/* audio */
 	bool preserved; /* a channel that has lost its node */
 	bool orphan;	/* no CallManager has it any more */
+	bool given_up;	/* by its CallManager, which has unregistered its device */
 	bool gone;	/* it has left the call, but may still hear a tone */
 	bool closed;	/* its device no longer has it */
 	struct call_party *next;

@@ -156,6 +156,7 @@ static void orphan(struct calls *all, struct call_party *p, bool node_ended)
 	const bool phone = call_party_is_phone(all, p), lost = !connected && !p->gone;
 
 	p->orphan = true;
+	p->given_up = !node_ended && !p->gone;
 	if (node_ended && !p->gone)
 		add_step(all, p, NOTED(NODE_ENDED));
 	p->call->failed |= counts(p) && !p->gone && (!connected || !node_ended) &&

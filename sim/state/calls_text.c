@@ -670,7 +670,8 @@ bool call_step_repeats(const struct call *c, const struct call_step *step)
 			seen |= n->kind == NOTED(NODE_LOST) && s->node == step->node &&
 				s->note->nodes == n->nodes &&
 				step->at_ns - s->at_ns < INT64_C(1000000000);
-		else if (s->note->kind == NOTED(NODE_ENDED) || s->note->kind == NOTED(HUNG_UP))
+		else if (s->note->kind == NOTED(NODE_ENDED) ||
+			 s->note->kind == NOTED(DEVICE_LOST) || s->note->kind == NOTED(HUNG_UP))
 			seen |= (n->kind == s->note->kind || (n->kind == NOTED(STREAM_LOST) &&
 							      s->note->kind == NOTED(HUNG_UP))) &&
 				!strcmp(s->note->device, n->device);

@@ -322,8 +322,9 @@ void shrink_write(const struct plan *plan, const struct watch_breach *breach, bo
 		write_step(out, &plan->steps[i]);
 	}
 	write_time(out, plan->rest_ns);
-	fputs(breach->rule == WATCH_WHY ? "c:rest({ why = true })\n"
-	      : prove			? "c:rest({ prove = true })\n"
-					: "c:rest()\n",
+	fputs(breach->rule == WATCH_WHY || (breach->rule == WATCH_CALL_REASON && !prove)
+		      ? "c:rest({ why = true })\n"
+	      : prove ? "c:rest({ prove = true })\n"
+		      : "c:rest()\n",
 	      out);
 }

@@ -5,6 +5,7 @@
 
 #include "common/base/checked.h"
 #include "common/base/e164.h"
+#include "common/base/srst.h"
 #include "common/db/db.h"
 #include "common/msg/address.h"
 #include "sim/host/fault/clear.h"
@@ -138,7 +139,8 @@ static const struct sim_device *choose_caller(const struct watch *w, uint64_t di
 	for (size_t i = 0; i < t->devices_n; i++) {
 		const struct sim_device *d = &t->devices[(dice + i) % t->devices_n];
 
-		if (sim_device_simulated(d) && state_server(w->story, d->name))
+		if (sim_device_simulated(d) && state_server(w->story, d->name) &&
+		    !srst_is_router(state_server(w->story, d->name)->at))
 			return d;
 	}
 	return NULL;
