@@ -287,8 +287,8 @@ static int do_question(lua_State *L)
 	struct sim_why_query question = { name, .wrapped = true, .instant = e->looking };
 	uint8_t node;
 
-	if (!name &&
-	    (e->mode != ENGINE_CHECK || !e->guessed)) /* it may come from an earlier answer */
+	/* Before the run, a name that is taken from an earlier answer is missing. */
+	if (!self || (!name && (e->mode != ENGINE_CHECK || !e->guessed)))
 		engine_blame(L, method, "write c:%s(\"1001\") or phone:%s()", method, method);
 	if (self->kind == ACTOR_CLUSTER && !strcmp(method, "why") && !lua_isnoneornil(L, 3) &&
 	    (!lua_istable(L, 3) || !lua_getfield(L, 3, "from") || !(question.from = name_at(L, 4))))

@@ -125,7 +125,7 @@ void calls_destroy(struct calls **calls)
 
 static void make_room(struct calls *all)
 {
-	for (; all->ended_n > CALLS_ENDED_MAX; all->ended_n--) {
+	for (; all->ended && all->ended_n > CALLS_ENDED_MAX; all->ended_n--) {
 		struct call *oldest = all->ended;
 
 		if (oldest->kept) {

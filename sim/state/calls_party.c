@@ -106,7 +106,7 @@ static void review(struct calls *all, struct call *c, bool lost)
 		c->failed |= !live;
 		c->lost |= c->answered && left < 2;
 	}
-	if (live || legs || (!known && c->parties->orphan && !c->parties->gone))
+	if (live || legs || (!known && c->parties && c->parties->orphan && !c->parties->gone))
 		return;
 	for (struct call_party *p = c->parties; p; p = p->next)
 		if (p->orphan)

@@ -22,7 +22,7 @@ void calls_forget_records(struct calls *all, uint8_t node);
 
 struct call_device *calls_make_device(struct calls *all, const char *name);
 void calls_follow_party(struct calls *all, const struct sdl_record_entry *e);
-void calls_process_changed(struct calls *all, const struct state_process *p);
+void calls_process_changed(struct calls *all, const struct state_process *is);
 void calls_node_ended(struct calls *all, uint8_t node);
 /* Forgets what has become of all calls, and takes those of the processes of `answers`. */
 void calls_replace(struct calls *all, const struct cluster_state *answers);

@@ -22,7 +22,7 @@ struct telling {
 };
 
 #define PUT(...)	     sdl_text_put(t->text, __VA_ARGS__)
-#define TENSE(past, present) (t->call->trial ? present : past)
+#define TENSE(past, present) (t->call->trial ? (present) : (past))
 #define WAS		     TENSE("was", "is")
 #define HAD		     TENSE("had", "has")
 #define NODE(number)	     state_node_name(t->names->state, (uint8_t)(number)).text
@@ -661,11 +661,11 @@ bool call_step_repeats(const struct call *c, const struct call_step *step)
 							    (!strcmp(s->note->number, n->to) &&
 							     !strcmp(s->note->to, n->number))) &&
 							   s->note->feature == n->feature);
-	for (const struct call_step *s = c->steps; loop && s != step; s = s->next)
+	for (const struct call_step *s = c->steps; loop && s && s != step; s = s->next)
 		seen |= s->note->kind == n->kind && !strcmp(s->note->number, n->number) &&
 			!strcmp(s->note->device, n->device);
 	/* Each leg logs a lost node, and a hangup can be seen at the phone and at its leg. */
-	for (const struct call_step *s = c->steps; s != step; s = s->next)
+	for (const struct call_step *s = c->steps; s && s != step; s = s->next)
 		if (s->note->kind == NOTED(NODE_LOST))
 			seen |= n->kind == NOTED(NODE_LOST) && s->node == step->node &&
 				s->note->nodes == n->nodes &&

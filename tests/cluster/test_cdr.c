@@ -100,9 +100,10 @@ static size_t record(const char *wanted)
 	size_t found = 0;
 
 	for (size_t row = 2; row < rows_n; row++) {
-		char copy[1000], *rest = strcpy(copy, wanted), *word;
+		char copy[1000], *rest = copy, *word;
 		bool same = true;
 
+		snprintf(copy, sizeof(copy), "%s", wanted);
 		while ((word = strsep(&rest, " "))) {
 			const char *column = strsep(&word, "="), *value = cell(row, column);
 

@@ -118,7 +118,7 @@ int sim_why_from(struct sim_why *w, const char *from)
 	const char *name = trunk ? trunk->name : gateway ? gateway->name : e164_plain(from);
 	CcTestCall request = CC_TEST_CALL__INIT;
 	char device[DB_NAME];
-	struct db_line line;
+	struct db_line line = { 0 };
 	struct sim_nearest near;
 	const struct call *c;
 	uint8_t node;
@@ -155,7 +155,8 @@ int sim_why_from(struct sim_why *w, const char *from)
 			    "A call from %s to %s would fail, because no CallManager serves the "
 			    "caller.",
 			    from, w->name);
-		w->name = strcpy(w->subject, device);
+		text_copy(w->subject, sizeof(w->subject), device);
+		w->name = w->subject;
 		w->no_last_call = true;
 		return sim_why_name(w);
 	}

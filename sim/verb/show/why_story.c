@@ -399,7 +399,8 @@ void sim_why_checked_call(struct sim_why *w, const struct sim_checked *checked)
 	const unsigned own = c ? c->number : 0;
 	const struct call *newest;
 
-	if (checked->since_ns && !checked->call && (!c || c->began_ns < checked->since_ns)) {
+	if (checked->since_ns && checked->caller && !checked->call &&
+	    (!c || c->began_ns < checked->since_ns)) {
 		sim_why_say(w, "The logs of the CallManagers show no call from %s.",
 			    checked->caller);
 		if (strcmp(checked->caller, w->name) != 0)
