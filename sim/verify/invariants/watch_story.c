@@ -181,7 +181,8 @@ bool watch_trial(struct watch *w)
 	    db_device_by_name(db, caller->name, &d, &unread) < 0)
 		return false;
 	db_each_number(db, choose_number, &x, &unread);
-	if (d.n_lines && *x.number) {
+	/* The other checkers know only the model that the phone had at the start. */
+	if (d.n_lines && *x.number && d.model == caller->model) {
 		request.device = (char *)caller->name;
 		request.called = x.number;
 		request.dn = (char *)e164_plain(d.lines[0].dn);
