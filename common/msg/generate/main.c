@@ -1,7 +1,7 @@
 /* Run by the build: prints the C source of the codecs in common/msg/codec.h.
  *
  * It reads protobuf-c's descriptors, so the .proto files remain the only definition of a message.
- * Fields are addressed by their offsets, which are valid for the compiler that built this program.
+ * The output has no offsets or sizes as numbers, so it is valid for any target.
  */
 #include <ctype.h>
 #include <stdio.h>
@@ -76,6 +76,20 @@ static const char *descriptor_of(const ProtobufCMessageDescriptor *d)
 	return text;
 }
 
+/* The members of the struct that hold a field, and its count or its flag. */
+static const char *value_of(const ProtobufCFieldDescriptor *f)
+{
+	return f->name;
+}
+
+static const char *quantifier_of(const ProtobufCFieldDescriptor *f)
+{
+	static char text[300];
+
+	snprintf(text, sizeof text, "%s_%s", has_flag(f) ? "has" : "n", value_of(f));
+	return text;
+}
+
 /* ---- packing ---- */
 static void print_put_field(const ProtobufCFieldDescriptor *f)
 {
@@ -83,21 +97,21 @@ static void print_put_field(const ProtobufCFieldDescriptor *f)
 	const bool repeated = f->label == PROTOBUF_C_LABEL_REPEATED;
 
 	if (repeated)
-		printf("\tfor (size_t i = 0; i < AT(size_t, %u); i++) {\n"
+		printf("\tfor (size_t i = 0; i < AT(size_t, %s); i++) {\n"
 		       "\t\tif (end - out < %d) return NULL;\n",
-		       f->quantifier_offset, FIELD_MAX);
+		       quantifier_of(f), FIELD_MAX);
 	else if (has_flag(f))
-		printf("\tif (AT(protobuf_c_boolean, %u)) {\n", f->quantifier_offset);
+		printf("\tif (AT(protobuf_c_boolean, %s)) {\n", quantifier_of(f));
 	else if (f->label == PROTOBUF_C_LABEL_OPTIONAL)
-		printf("\tif (AT(%s, %u)) {\n", t->c, f->offset);
+		printf("\tif (AT(%s, %s)) {\n", t->c, value_of(f));
 	else
 		printf("\t{\n");
 	if (tag_width(f) == 2)
 		printf("\t\t*out++ = %u;\n", (tag_of(f) & 0x7f) | 0x80);
 	printf("\t\t*out++ = %u;\n", tag_width(f) == 2 ? tag_of(f) >> 7 : tag_of(f));
-	printf("\t\tout = codec_put_%s(out, %s%sAT(%s%s, %u)%s", t->put,
+	printf("\t\tout = codec_put_%s(out, %s%sAT(%s%s, %s)%s", t->put,
 	       t->wire == CODEC_LENGTH ? "end, " : "", t->cast, t->c, repeated ? " *" : "",
-	       f->offset, repeated ? "[i]" : "");
+	       value_of(f), repeated ? "[i]" : "");
 	if (f->type == PROTOBUF_C_TYPE_MESSAGE)
 		printf(", pack_%s", nested_name(f));
 	printf("); /* %s */\n%s\t}\n", f->name,
@@ -126,9 +140,9 @@ static void print_get_value(const ProtobufCFieldDescriptor *f)
 
 	printf("\t\tin = codec_get_%s(in + %d, end, ", t->get, tag_width(f));
 	if (f->label == PROTOBUF_C_LABEL_REPEATED)
-		printf("AT(%s *, %u) + i", t->c, f->offset);
+		printf("AT(%s *, %s) + i", t->c, value_of(f));
 	else
-		printf("m + %u", f->offset);
+		printf("&AT(char, %s)", value_of(f));
 	if (t->wire == CODEC_LENGTH)
 		printf(", space");
 	if (f->type == PROTOBUF_C_TYPE_MESSAGE)
@@ -144,13 +158,13 @@ static void print_get_field(const ProtobufCFieldDescriptor *f)
 		printf("\tif (end - in > 1 && in[0] == %u && in[1] == %u) {\n",
 		       (tag_of(f) & 0x7f) | 0x80, tag_of(f) >> 7);
 	if (f->label == PROTOBUF_C_LABEL_REPEATED)
-		printf("\t\tconst size_t n = AT(size_t, %u) = codec_count(in, end, %u);\n"
-		       "\t\tif (!(AT(%s *, %u) = codec_take(space, n * sizeof(%s)))) return NULL;\n"
+		printf("\t\tconst size_t n = AT(size_t, %s) = codec_count(in, end, %u);\n"
+		       "\t\tif (!(AT(%s *, %s) = codec_take(space, n * sizeof(%s)))) return NULL;\n"
 		       "\t\tfor (size_t i = 0; i < n; i++) {\n",
-		       f->quantifier_offset, tag_of(f), types[f->type].c, f->offset,
+		       quantifier_of(f), tag_of(f), types[f->type].c, value_of(f),
 		       types[f->type].c);
 	else if (has_flag(f))
-		printf("\t\tAT(protobuf_c_boolean, %u) = 1;\n", f->quantifier_offset);
+		printf("\t\tAT(protobuf_c_boolean, %s) = 1;\n", quantifier_of(f));
 	print_get_value(f);
 	printf("%s\t}%s\n", f->label == PROTOBUF_C_LABEL_REPEATED ? "\t\t}\n" : "",
 	       f->label == PROTOBUF_C_LABEL_REQUIRED ? " else return NULL;" : "");
@@ -160,9 +174,9 @@ static void print_unpack(const ProtobufCMessageDescriptor *d)
 {
 	printf("static void *unpack_%s(const uint8_t *in, const uint8_t *end, struct msg_space "
 	       "*space)\n"
-	       "{\n\tchar *m = codec_take(space, %zu);\n\n\tif (!m) return NULL;\n"
+	       "{\n\tchar *m = codec_take(space, sizeof(MESSAGE));\n\n\tif (!m) return NULL;\n"
 	       "\t(%s)->message_init((void *)m);\n",
-	       d->c_name, d->sizeof_message, descriptor_of(d));
+	       d->c_name, descriptor_of(d));
 	for (unsigned i = 0; i < d->n_fields; i++)
 		print_get_field(&d->fields[i]);
 	printf("\treturn in == end ? m : NULL;\n}\n");
@@ -189,26 +203,32 @@ static void print_message(const ProtobufCMessageDescriptor *d)
 		if (f->type == PROTOBUF_C_TYPE_MESSAGE)
 			print_message(f->descriptor);
 	}
+	printf("#define MESSAGE %s\n", d->c_name);
 	print_pack(d);
 	print_unpack(d);
+	printf("#undef MESSAGE\n");
 }
 
-/* Few messages have the same size, so the search is short. */
+/* Few messages have the same key, so the search is short. */
+#define KEY(d) ((d)->n_fields << 7 | (unsigned char)(d)->c_name[0])
+
 static void print_lookup(void)
 {
-	size_t size_max = 0;
+	bool done[MESSAGES_MAX] = { false };
 
 	printf("const struct msg_codec *msg_codec_of(const ProtobufCMessageDescriptor *d)\n{\n"
-	       "\tswitch (d->sizeof_message) {\n");
-	for (size_t i = 0; i < printed_n; i++)
-		if (printed[i]->sizeof_message > size_max)
-			size_max = printed[i]->sizeof_message;
-	for (size_t size = 0; size <= size_max; size += sizeof(void *)) {
-		printf("\tcase %zu:\n", size);
-		for (size_t i = 0; i < printed_n; i++)
-			if (printed[i]->sizeof_message == size)
-				printf("\t\tif (d == %s) return &codecs[%zu];\n",
-				       descriptor_of(printed[i]), i);
+	       "\tswitch (d->n_fields << 7 | (unsigned char)d->c_name[0]) {\n");
+	for (size_t first = 0; first < printed_n; first++) {
+		if (done[first])
+			continue;
+		printf("\tcase %u:\n", KEY(printed[first]));
+		for (size_t i = first; i < printed_n; i++) {
+			if (KEY(printed[i]) != KEY(printed[first]))
+				continue;
+			done[i] = true;
+			printf("\t\tif (d == %s) return &codecs[%zu];\n", descriptor_of(printed[i]),
+			       i);
+		}
 		printf("\t\tbreak;\n");
 	}
 	printf("\t}\n\treturn NULL;\n}\n");
@@ -223,7 +243,8 @@ int main(void)
 {
 	printf("/* Generated by %s. */\n"
 	       "#include \"common/msg/codec_value.h\"\n#include \"common/msg/messages.h\"\n"
-	       "#define AT(type, offset) (*(type *)(void *)((char *)m + (offset)))\n",
+	       "#define AT(type, member) (*(type *)(void *)((char *)m + offsetof(MESSAGE, "
+	       "member)))\n",
 	       __FILE__);
 	for (int i = SIG_NONE + 1; i < SIGNAL_COUNT; i++)
 		print_message(signal_def((uint16_t)i)->message);
