@@ -7,12 +7,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "common/base/utf8.h"
 #include "common/db/db_fresh.h"
+#include "common/db/db_mapping.h"
 
 /* Not SQLITE_OPEN_MEMORY: VACUUM INTO inherits the flags, and a copy would never reach the disk. */
 #define MEMORY_FLAGS (SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE)
@@ -422,7 +422,7 @@ void db_close(struct db **db)
 		sqlite3_finalize((*db)->stmts[id]);
 	sqlite3_close_v2((*db)->sq);
 	if ((*db)->mapping)
-		munmap((*db)->mapping, (*db)->mapping_size);
+		db_mapping_free((*db)->mapping, (*db)->mapping_size);
 	db_cache_clear(*db);
 	sqlite3_free((*db)->load.triggers);
 	free(*db);

@@ -10,6 +10,7 @@
 #include <sys/sendfile.h>
 #include <unistd.h>
 
+#include "common/db/db_mapping.h"
 #include "common/db/db_private.h"
 #include "common/db/db_recycle.h"
 
@@ -64,12 +65,6 @@ static void open_in_file(struct db_query *q, const struct db_origin *origin, con
 		q->rc = db_open(&q->db, path, DB_READ_WRITE, q->err);
 }
 
-static bool map_origin(void *at, const struct db_origin *origin)
-{
-	return mmap(at, origin->size, PROT_READ | PROT_WRITE,
-		    MAP_PRIVATE | MAP_NORESERVE | MAP_FIXED, origin->fd, 0) != MAP_FAILED;
-}
-
 void db_replica_recycle(struct db **db)
 {
 	if (*db && db_is_like_fresh(*db) && db_reset(*db))
@@ -90,7 +85,8 @@ static struct db *reuse_spare(const struct db_origin *origin)
 	db_draw_seed(db);
 	/* Only a write can make SQLite's file longer. */
 	if (db->image->pMethods->xWrite(db->image, "", 1, size - 1) ||
-	    db->image->pMethods->xTruncate(db->image, size) || !map_origin(db->mapping, origin))
+	    db->image->pMethods->xTruncate(db->image, size) ||
+	    !db_mapping_fill(db->mapping, origin->fd, origin->size))
 		db_close(&db);
 	return db;
 }
@@ -98,14 +94,13 @@ static struct db *reuse_spare(const struct db_origin *origin)
 static void open_in_memory(struct db_query *q, const struct db_origin *origin)
 {
 	const size_t room = 2 * origin->size + GROWTH_BYTES;
-	void *mapping = mmap(NULL, room, PROT_READ | PROT_WRITE,
-			     MAP_PRIVATE | MAP_NORESERVE | MAP_ANONYMOUS, -1, 0);
+	void *mapping = db_mapping_new(room);
 
-	if (mapping == MAP_FAILED) {
+	if (!mapping) {
 		fail(q);
-	} else if (!map_origin(mapping, origin)) {
+	} else if (!db_mapping_fill(mapping, origin->fd, origin->size)) {
 		fail(q);
-		munmap(mapping, room);
+		db_mapping_free(mapping, room);
 	} else {
 		q->rc = db_open_mapping(&q->db, mapping, origin->size, room, q->err);
 	}
