@@ -4,10 +4,11 @@
 #include <sqlite3.h>
 #include <stdarg.h>
 #include <string.h>
-#include <sys/mman.h>
 
+#include "sim/base/fork.h"
 #include "common/base/phone_model.h"
 #include "sdl/database.h"
+#include "sim/base/fork.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
 #include "sim/base/json_text.h"
@@ -387,7 +388,7 @@ void audit_free(struct audit *a)
 	for (size_t i = 0; i < a->devices_n; i++)
 		json_decref(a->devices[i].name);
 	if (a->shared)
-		munmap(a->shared, a->shared_size);
+		sim_shared_free(a->shared, a->shared_size);
 	db_close(&a->db);
 	sim_topology_destroy(&a->topology);
 	sim_memory_free(&a->memory);

@@ -5,11 +5,8 @@
 #include <errno.h>
 #include <stdalign.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
+#include "sim/base/fork.h"
 #include "sim/tools/audit/simulate/maintenance.h"
 #include "sim/tools/audit/simulate/service.h"
 
@@ -23,7 +20,8 @@ struct task {
 	struct audit_indexes brief; /* local failures, which share a fork */
 	struct audit_state *branches;
 	const struct audit_app *app;
-	pid_t pid;
+	struct audit_cluster *cluster;
+	struct sim_fork fork;
 	char error[300];
 };
 
@@ -159,9 +157,8 @@ static int plan(struct run *r, struct sim_error *err)
 	void *shared;
 
 	a->shared_size = lay_out(r, NULL);
-	shared = mmap(NULL, a->shared_size, PROT_READ | PROT_WRITE,
-		      MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-	if (shared == MAP_FAILED)
+	shared = sim_shared_new(a->shared_size);
+	if (!shared)
 		return sim_fail(err, SIM_UNKNOWN, "audit: cannot allocate memory: %s",
 				strerror(errno));
 	lay_out(r, a->shared = shared);
@@ -202,39 +199,36 @@ static int simulate(struct audit_cluster *c, const struct task *t, struct sim_er
 	return 0;
 }
 
-static int start(struct audit_cluster *c, struct task *t, struct sim_error *err)
+static int run_forked(void *arg)
 {
-	pid_t parent = getpid(), pid = fork();
-	int result;
+	struct task *t = arg;
+	struct sim_error err = { 0 };
 
-	if (pid < 0)
-		return sim_fail(err, SIM_UNKNOWN, "audit: cannot start a process: %s; try --jobs 1",
-				strerror(errno));
-	if (pid > 0) {
-		t->pid = pid;
+	if (simulate(t->cluster, t, &err) >= 0)
 		return 0;
-	}
-	if (prctl(PR_SET_PDEATHSIG, SIGKILL) < 0 || getppid() != parent)
-		_exit(SIM_UNKNOWN);
-	result = simulate(c, t, err);
-	if (result < 0)
-		snprintf(t->error, sizeof(t->error), "%.250s", err->text);
-	_exit(result < 0 ? SIM_UNKNOWN : 0);
+	snprintf(t->error, sizeof(t->error), "%.250s", err.text);
+	return SIM_UNKNOWN;
 }
 
-static int finish(const struct task *t, struct sim_error *err)
+static int start(struct audit_cluster *c, struct task *t, struct sim_error *err)
 {
-	int status = 0;
+	t->cluster = c;
+	if (sim_fork_start(&t->fork, run_forked, t) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "audit: cannot start a process: %s; try --jobs 1",
+				strerror(errno));
+	return 0;
+}
 
-	while (waitpid(t->pid, &status, 0) < 0)
-		if (errno != EINTR)
-			return sim_fail(err, SIM_UNKNOWN, "audit: waitpid: %s", strerror(errno));
-	if (WIFSIGNALED(status))
+static int finish(struct task *t, struct sim_error *err)
+{
+	if (sim_fork_wait(&t->fork) < 0)
+		return sim_fail(err, SIM_UNKNOWN, "audit: waitpid: %s", strerror(errno));
+	if (t->fork.signal)
 		return sim_fail(err, SIM_UNKNOWN,
 				"audit: the simulation of %s ended with signal %d; if memory is "
 				"short, try --jobs 1",
-				task_name(t), WTERMSIG(status));
-	if (WEXITSTATUS(status))
+				task_name(t), t->fork.signal);
+	if (t->fork.status)
 		return sim_fail(err, SIM_UNKNOWN, "audit: no result for the failure of %s: %s",
 				task_name(t), t->error);
 	return 0;
@@ -243,15 +237,14 @@ static int finish(const struct task *t, struct sim_error *err)
 int audit_fork_failure(struct audit_cluster *c, const struct audit_failure *f,
 		       struct sim_error *err)
 {
-	struct task *t =
-		mmap(NULL, sizeof(*t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+	struct task *t = sim_shared_new(sizeof(*t));
 	int result;
 
-	if (t == MAP_FAILED)
+	if (!t)
 		return sim_fail(err, SIM_UNKNOWN, "cannot allocate memory: %s", strerror(errno));
 	t->failure = f;
 	result = start(c, t, err) < 0 ? -1 : finish(t, err);
-	munmap(t, sizeof(*t));
+	sim_shared_free(t, sizeof(*t));
 	return result;
 }
 
@@ -271,10 +264,8 @@ static int run_tasks(struct run *r, struct sim_error *err)
 				  r->tasks_n);
 		result = finish(&r->tasks[done], err);
 	}
-	for (; done < started; done++) {
-		kill(r->tasks[done].pid, SIGKILL);
-		waitpid(r->tasks[done].pid, NULL, 0);
-	}
+	for (; done < started; done++)
+		sim_fork_cancel(&r->tasks[done].fork);
 	return result;
 }
 
