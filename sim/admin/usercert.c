@@ -76,7 +76,8 @@ static int read_options(const struct admin_object *o, struct certificate *c, str
 		c->starts = (c->expires < c->starts ? c->expires : c->starts) - DAY_S;
 	c->password = admin_text(o, "password");
 	if (pem ? c->password != NULL
-		: !file || fnmatch("*.p@(12|fx)", file, FNM_CASEFOLD | FNM_EXTMATCH))
+		: !file || (fnmatch("*.p12", file, FNM_CASEFOLD) &&
+			    fnmatch("*.pfx", file, FNM_CASEFOLD)))
 		return db_error_set(err, DB_EINPUT,
 				    "Specify a new output file: --file NAME.pem for PEM, which has "
 				    "no password, or --file NAME.p12 or NAME.pfx for PKCS#12.");

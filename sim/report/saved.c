@@ -120,14 +120,18 @@ static void read_rows(struct saved_report *r)
 /* The whole bundle is an input, except for pictures and pages that were made from it earlier. */
 static void protect_bundle(const char *path)
 {
+	static const char *const inputs[] = {
+		"*.json", "*.lua", "*.rec", "*.txt", "*.log", "*.mmd"
+	};
 	DIR *dir = opendir(path);
 	const struct dirent *e;
 	char file[PATH_MAX];
 
 	while (dir && (e = readdir(dir))) {
 		snprintf(file, sizeof(file), "%s/%s", path, e->d_name);
-		if (fnmatch("*.@(json|lua|rec|txt|log|mmd)", e->d_name, FNM_EXTMATCH) == 0)
-			sim_output_protect(file);
+		for (size_t i = 0; i < sizeof(inputs) / sizeof(inputs[0]); i++)
+			if (fnmatch(inputs[i], e->d_name, 0) == 0)
+				sim_output_protect(file);
 	}
 	if (dir)
 		closedir(dir);

@@ -69,6 +69,13 @@ static bool copy(const char *from, const char *to, struct sim_error *err)
 	return any;
 }
 
+static bool is_program_log(const char *name)
+{
+	return fnmatch("alarms.log*", name, 0) &&
+	       !(fnmatch("*.log", name, 0) && fnmatch("*.log.1", name, 0) &&
+		 fnmatch("*.log.lost", name, 0));
+}
+
 bool stack_copy_logs(const char *from, const char *to, struct sim_error *err)
 {
 	DIR *dir = opendir(from);
@@ -80,8 +87,7 @@ bool stack_copy_logs(const char *from, const char *to, struct sim_error *err)
 		struct stat st;
 
 		snprintf(source, sizeof(source), "%.300s/%.255s", from, e->d_name);
-		if (fnmatch("!(alarms).log?(.1|.lost)", e->d_name, FNM_EXTMATCH) != 0 ||
-		    stat(source, &st) < 0 || st.st_size == 0)
+		if (!is_program_log(e->d_name) || stat(source, &st) < 0 || st.st_size == 0)
 			continue;
 		snprintf(target, sizeof(target), "%.600s/%.255s", to, e->d_name);
 		any = copy(source, target, err) || any;
