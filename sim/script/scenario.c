@@ -78,6 +78,14 @@ static void judge_run(struct engine *e)
 	account_judge(e);
 }
 
+static void end_source(struct engine *e)
+{
+	transcript_end(e);
+	account_free(e);
+	e->text = (char *)(uintptr_t)e->source;
+	e->source = NULL;
+}
+
 static int execute(struct engine *e)
 {
 	char chunk[60];
@@ -127,11 +135,8 @@ static int execute(struct engine *e)
 		judge_run(e);
 	if (code && !e->fatal && e->mode == ENGINE_RUN && e->run->options.rewrite)
 		e->fatal = transcript_rewrite(e) < 0;
-	transcript_end(e);
-	account_free(e);
-	e->source = NULL;
+	end_source(e);
 	free(code);
-	e->text = text;
 	return e->fatal ? -1 : 0;
 }
 
@@ -248,8 +253,23 @@ static void forget(struct sim_run *run)
 	run->steps = NULL;
 }
 
+static void release_engine(struct sim_run *run)
+{
+	struct engine *e = run->engine;
+
+	if (e->source) {
+		fibers_end(e);
+		end_source(e);
+	}
+	engine_end(e);
+	free(e);
+	run->engine = NULL;
+}
+
 void sim_run_free(struct sim_run *run)
 {
+	if (run->engine)
+		release_engine(run);
 	forget(run);
 }
 
@@ -394,6 +414,7 @@ static void run_once(struct sim_run *run, bool bundle)
 		abort();
 	forget(run);
 	engine_begin(e, run, ENGINE_RUN);
+	run->engine = e;
 	e->bundle = bundle;
 	run->verdict = SIM_PASSED;
 	run->blame = SIM_BLAME_NONE;
@@ -414,8 +435,7 @@ static void run_once(struct sim_run *run, bool bundle)
 	sim_run_repeat(run);
 	if (e->host)
 		looked_back(e, bundle);
-	engine_end(e);
-	free(e);
+	release_engine(run);
 }
 
 void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_run_options *options)

@@ -17,6 +17,7 @@
 #define SIM_DOING_SIZE	   200
 #define SIM_NOT_A_SCENARIO "this is a topology or other data file, not a scenario"
 
+struct engine;
 struct sim_run;
 struct sim_run_dir;
 struct sim_saw;
@@ -191,6 +192,7 @@ struct sim_run {
 	/* Of a run that did not pass, owned; NULL = not known: the last trace records of who is
 	 * concerned, where programs and devices are, the last signals as a Mermaid diagram. */
 	char *last, *state, *ladder;
+	struct engine *engine; /* while it runs */
 };
 
 /* Checks a scenario without running anything: 0, or -1 with file:line in *err. judged gets what it
@@ -198,6 +200,7 @@ struct sim_run {
 int sim_scenario_check(struct sim_run *run, const char *path, struct sim_error *err);
 /* Checks, rehearses, runs, leaves the bundle. The verdict is in *run. */
 void sim_scenario_run(struct sim_run *run, const char *path, const struct sim_run_options *options);
+/* Also ends a run that a callback has left with longjmp; its cluster stands until then. */
 void sim_run_free(struct sim_run *run);
 /* Deletes the bundle that a run with this path would replace, if it says "passed". Returns whether
  * there was a bundle. */

@@ -1,66 +1,28 @@
-/* The server of the page, and its loop. */
+/* The console's requests and events, for any transport. */
 #include "sim/tools/console/console_private.h"
 
-#include <errno.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/signalfd.h>
-#include <sys/timerfd.h>
-#include <unistd.h>
 
 #include "common/base/shell_text.h"
 #include "sim/base/json_text.h"
-#include "sim/host/run_dir.h"
 #include "sim/tools/console/rows.h"
-#include "sim/tools/console/student.h"
 
-#define BATCH_NS      40000000 /* how often a page is told; a picture of film */
 #define PROGRAMS_NS   1000000000LL
 #define FILM_BATCHES  3		 /* a real cluster is asked less often */
 #define FILM_SENT_MAX (16 << 20) /* then pages start again from the film, whose size is bounded */
 #define CHART_BATCHES 8		 /* the whole chart is sent, so less often */
 
-const char console_page[] =
-#include "page/tools/console/console.html.inc"
-	;
-const char console_style[] =
-#include "report.css.inc"
-#include "page/map/map.css.inc"
-#include "page/tools/console/console.css.inc"
-#include "page/tools/console/class.css.inc"
-	;
-const char console_script[] =
-#include "sim/map/scripts.def"
-#include "page/tools/console/model.js.inc"
-#include "page/tools/console/menus.js.inc"
-#include "chart.js.inc"
-#include "page/tools/console/ladder.js.inc"
-#include "page/tools/console/calls.js.inc"
-#include "page/tools/console/trunks.js.inc"
-#include "page/tools/console/phone.js.inc"
-#include "page/tools/console/lesson.js.inc"
-#include "page/tools/console/story.js.inc"
-#include "page/tools/console/student.js.inc"
-#include "page/tools/console/console.js.inc"
-	;
-
 static void tell_time(struct console *c, uint64_t id);
 
 static bool is_watched(const struct console *c)
 {
-	return c->student ? !c->away : web_followers(c->web, CONSOLE_NEWS) > 0;
+	return c->transport->is_watched(c->arg);
 }
 
 void console_send(struct console *c, uint64_t follower, const char *event, const char *text)
 {
-	if (c->student)
-		console_tell_class(follower, event, text);
-	else if (follower)
-		web_tell_one(c->web, follower, event, text);
-	else
-		web_tell(c->web, CONSOLE_NEWS, event, text);
+	c->transport->send(c->arg, follower, event, text);
 }
 
 /* Takes the value. */
@@ -217,7 +179,7 @@ static void ask_film(struct console *c, bool whole)
 	json_decref(request);
 }
 
-static void ask_snapshot(struct console *c, uint64_t follower)
+void console_ask_snapshot(struct console *c, uint64_t follower)
 {
 	ask_status(c, "json", follower, "snapshot");
 }
@@ -237,13 +199,13 @@ static void on_events(void *arg, const struct web_request *request)
 	struct console *c = arg;
 
 	send_news(c); /* the new page gets these rows with the history */
-	if (!c->student)
-		web_follow(request, CONSOLE_NEWS);
+	if (c->transport->follow)
+		c->transport->follow(request);
 	tell_session(c, request->id);
 	tell_time(c, request->id);
 	console_tell_story(c, request->id);
 	send_history(c, request->id);
-	ask_snapshot(c, request->id);
+	console_ask_snapshot(c, request->id);
 	ask_film(c, true);
 }
 
@@ -251,12 +213,7 @@ void console_answer(struct console *c, uint64_t id, json_t *o)
 {
 	char *text = json_dumps(o, JSON_COMPACT);
 
-	if (c->student)
-		console_tell_class(id, "=", text ? text : "{}");
-	else
-		web_answer(c->web, id,
-			   &(struct web_answer){ .type = "application/json",
-						 .text = text ? text : "{}" });
+	c->transport->answer(c->arg, id, "application/json", text ? text : "{}");
 	free(text);
 	json_decref(o);
 }
@@ -314,7 +271,7 @@ static void on_scenario(void *arg, const struct web_request *request)
 	struct console *c = arg;
 	char *text = session_text(c->now.session);
 
-	web_answer(c->web, request->id, &(struct web_answer){ .text = text });
+	c->transport->answer(c->arg, request->id, NULL, text);
 	free(text);
 }
 
@@ -394,10 +351,7 @@ static void on_clear(void *arg, const struct web_request *request)
 	console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 }
 
-const struct web_route console_routes[] = {
-	{ "GET", "/", .text = console_page, .type = "text/html; charset=utf-8" },
-	{ "GET", "/console.css", .text = console_style, .type = "text/css; charset=utf-8" },
-	{ "GET", "/console.js", .text = console_script, .type = "text/javascript; charset=utf-8" },
+const struct web_route console_routes[CONSOLE_ROUTES] = {
 	{ "GET", "/events", .handler = on_events, .access = WEB_TOKEN },
 	{ "GET", "/scenario", .handler = on_scenario, .access = WEB_TOKEN },
 	{ "POST", "/do", .handler = on_do },
@@ -410,7 +364,19 @@ const struct web_route console_routes[] = {
 	{ 0 }
 };
 
-/* ---- the loop ---------------------------------------------------------------------------------- */
+bool console_request(struct console *c, uint64_t id, const char *path, const char *body)
+{
+	const struct web_route *r = console_routes;
+
+	while (r->method && strcmp(r->path, path) != 0)
+		r++;
+	if (r->method)
+		r->handler(c,
+			   &(struct web_request){ .id = id, .body = body, .body_n = strlen(body) });
+	return r->method;
+}
+
+/* ---- scenes and ticks -------------------------------------------------------------------------- */
 
 static void on_alarm(void *arg, const struct sdl_record_entry *e)
 {
@@ -427,7 +393,7 @@ void console_show(struct console *c)
 	send_history(c, 0);
 	json_object_clear(c->time);
 	console_tell_story(c, 0);
-	ask_snapshot(c, 0);
+	console_ask_snapshot(c, 0);
 	ask_film(c, true);
 	c->programs_ns = c->now.stage->now_ns; /* which may be earlier than it was */
 }
@@ -447,6 +413,9 @@ void console_tick(struct console *c)
 		session_cut(c->now.session, c->now.stage->deeds);
 		console_show(c);
 	}
+	if (c->now.stage->rerun)
+		ask_film(c, true);
+	c->now.stage->rerun = false;
 	send_news(c);
 	if (++c->ticks % CHART_BATCHES == 0 && is_watched(c) &&
 	    report_chart_changed(news_chart(c->now.news)))
@@ -458,81 +427,6 @@ void console_tick(struct console *c)
 		ask_programs(c);
 	if (c->now.stage->ops->move)
 		tell_time(c, 0);
-}
-
-static int ends_fd(void)
-{
-	sigset_t set;
-
-	sigemptyset(&set);
-	sigaddset(&set, SIGINT);
-	sigaddset(&set, SIGTERM);
-	return signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-}
-
-static void serve(struct console *c)
-{
-	const struct itimerspec often = { { 0, BATCH_NS }, { 0, BATCH_NS } };
-	int timer = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC | TFD_NONBLOCK);
-	struct pollfd fds[4] = { { .fd = web_fd(c->web), .events = POLLIN },
-				 { .fd = timer, .events = POLLIN },
-				 { .fd = c->now.stage->ops->fd(c->now.stage), .events = POLLIN },
-				 { .fd = ends_fd(), .events = POLLIN } };
-	uint64_t times;
-
-	timerfd_settime(timer, 0, &often, NULL);
-	while (!fds[3].revents && !c->over) {
-		fds[2].fd = c->now.stage->ops->fd(c->now.stage); /* the scene may change */
-		if (poll(fds, 4, -1) < 0 && errno != EINTR)
-			break;
-		if (fds[2].revents)
-			c->now.stage->ops->dispatch(c->now.stage);
-		if (read(timer, &times, sizeof(times)) > 0)
-			console_tick(c);
-		web_dispatch(c->web);
-	}
-	web_dispatch(c->web); /* pages are told why */
-	close(timer);
-	close(fds[3].fd);
-}
-
-static int play(struct console *c, const char *scenario, struct sim_error *err)
-{
-	/* Anything that does not look like a path may name a lesson. */
-	bool lesson = !strpbrk(scenario, "./");
-	struct story *story;
-
-	return story_new(&story, scenario, lesson, err) < 0
-		       ? -1
-		       : stage_story(&c->now.stage, &story, c->now.news, err);
-}
-
-static int open_stage(struct console *c, struct sim_command *command, struct sim_error *err)
-{
-	const char *host = sim_command_value(command, "host");
-	const char *topology = sim_command_value(command, "topology");
-	const char *scenario = sim_command_value(command, "play");
-	bool realistic = sim_command_value(command, "realistic") != NULL;
-	bool real = host ? strcmp(host, "virtual") != 0 : !realistic;
-
-	if (scenario && (topology || (host && real)))
-		return sim_fail(
-			err, SIM_USAGE,
-			"console: --play cannot be combined with a topology or --host=real");
-	if (realistic && (scenario || real))
-		return sim_fail(
-			err, SIM_USAGE, "console: --realistic cannot be combined with %s",
-			scenario ? "--play; set realistic = true in the scenario's cluster"
-				 : "--host=real; start the cluster with 'rehome up --realistic'");
-	if (scenario)
-		return play(c, scenario, err);
-	if (!real)
-		return stage_virtual(&c->now.stage, topology, realistic, c->now.news, err);
-	if (topology)
-		return sim_fail(err, SIM_USAGE,
-				"console: a topology or database requires --host=virtual; "
-				"omit it to show the running cluster");
-	return stage_real(&c->now.stage, sim_cluster_name(command->cluster), c->now.news, err);
 }
 
 struct scene console_scene(void)
@@ -550,64 +444,4 @@ void console_forget(struct scene *scene)
 	session_destroy(&scene->session);
 	news_destroy(&scene->news);
 	scene->stage = NULL;
-}
-
-static void end(struct console *c)
-{
-	console_forget(&c->home); /* its last answers still ask what is shown now */
-	console_forget(&c->now);
-	if (c->web)
-		web_destroy(&c->web);
-	json_decref(c->time);
-}
-
-int sim_console_command(struct sim_command *command, struct sim_error *err)
-{
-	const char *port = sim_command_value(command, "port");
-	const char *address = sim_command_value(command, "listen");
-	struct console c = { .now = console_scene(), .remote = address != NULL };
-	struct web_options o = { .address = address,
-				 .published = c.remote,
-				 .routes = console_routes,
-				 .arg = &c,
-				 .https = sim_command_value(command, "https") != NULL,
-				 .tls_min = "1.2" };
-	char dir[SIM_RUN_DIR_SIZE], url[320], file[SIM_RUN_DIR_SIZE + 20] = "";
-	unsigned long number = port ? strtoul(port, NULL, 10) : 0;
-	int result = 0;
-
-	o.port = (uint16_t)number;
-	web_hold_signals();
-	if (number > 65535)
-		result = sim_fail(err, SIM_USAGE,
-				  "console: --port must be 0 to 65535 (0 selects a free port)");
-	else
-		result = open_stage(&c, command, err);
-	/* A running cluster has a certificate authority. */
-	if (result == 0 && c.now.stage->ops->gone) {
-		result = sim_run_dir_find(dir, sim_cluster_name(command->cluster), err);
-		o.authority = dir;
-	}
-	if (result == 0)
-		result = web_new(&c.web, &o, err);
-	if (result == 0) {
-		snprintf(url, sizeof(url), "%s/#%s", web_address(c.web), web_token(c.web));
-		if (c.remote && o.authority) { /* for `rehome env` */
-			snprintf(file, sizeof(file), "%s/" SIM_CONSOLE_LINK, dir);
-			unlink(file);
-			if (symlink(url, file) < 0)
-				perror(file);
-		}
-		printf("the console is at %s\n", url);
-		fflush(stdout);
-		ask_snapshot(&c,
-			     UINT64_MAX); /* for nobody: the topology, of which sessions speak */
-		serve(&c);
-		if (c.over)
-			fputs("rehome: " STAGE_GONE "\n", stderr);
-		else if (*file)
-			unlink(file);
-	}
-	end(&c);
-	return result;
 }

@@ -1,5 +1,4 @@
 // What ties the page together: the stream of news, frames, menus and requests.
-const token = studentSecret || location.hash.slice(1);
 const TABS = [['signals', 'Signals'], ['calls', 'Calls'], ['devices', 'Devices'], ['chart', 'Chart'], ['trunks', 'Trunks'], ['links', 'Links'], ['alarms', 'Alarms'], ['session', 'Actions'], ['lessons', 'Lessons']];
 const DEVICE_ROW = 26;
 const PANE_MS = 100; // nobody reads faster than that; what one does oneself is shown at once
@@ -9,16 +8,6 @@ let tab = '', frame = 0, paneDrawn = 0, paneTimer = 0;
 const shellWord = text => /^[-\w./:,+@%=]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
 // ---- requests --------------------------------------------------------------------------------
-async function post(path, body) {
-	try {
-		const answer = await fetch(path, { method: 'POST', headers: { 'X-Rehome-Token': token },
-			body: JSON.stringify(body) });
-		return answer.ok ? await answer.json() : { status: 2, error: await answer.text() };
-	} catch (e) {
-		return { status: 3, error: 'the console is not responding' };
-	}
-}
-
 function say(text) {
 	$('said').textContent = text;
 	clearTimeout(say.timer);
@@ -287,15 +276,11 @@ function notice(text) {
 	$('notice').hidden = !text;
 }
 
-function listen() {
-	const events = new EventSource('events?token=' + encodeURIComponent(token));
-	const on = (name, does) => events.addEventListener(name, e => { does(JSON.parse(e.data)); draw(); });
-	events.onerror = () => {
-		live('not connected', false);
-		notice('Connection lost: the console or its cluster has shut down. Run "rehome console" and open the new address.');
-	};
-	if (studentSecret)
-		startStudent(events);
+// The transport passes each event to its handler.
+const handlers = new Map();
+
+function handleEvents() {
+	const on = (name, does) => handlers.set(name, text => { does(JSON.parse(text)); draw(); });
 	on('snapshot', s => {
 		onSnapshot(s);
 		if (s.host === 'real') { // its clock counts from the machine's start
@@ -329,8 +314,7 @@ function listen() {
 	});
 	on('story', onStory);
 	on('session', s => { model.session = s; changed.add('session'); });
-	on('gone', g => {
-		events.close();
+	on('gone', () => {
 		live('shut down', false);
 		document.body.classList.add('gone');
 		model.ready = false;
@@ -353,15 +337,9 @@ function start() {
 		e.preventDefault();
 		const answer = await post('save', { name: $('save-name').value });
 		if (answer.download)
-			el('a', { href: 'scenario?token=' + token, download: $('save-name').value + '.lua' }).click();
+			download('scenario', $('save-name').value + '.lua');
 		$('saved').replaceChildren(...answer.status ? [answer.error] : ['Saved. To run it: ', el('code', {}, answer.output)]);
 	});
 	$('clear').addEventListener('click', () => post('clear', {}));
-	if (token) {
-		listen();
-	} else {
-		live('no token', false);
-		notice('The access token is missing. Open the full address printed by "rehome console", including the part after #.');
-	}
+	handleEvents();
 }
-start();

@@ -17,7 +17,7 @@ const isSolved = l => l.done && (!l.challenge || l.points === l.max);
 const lessonNumber = name => /^\d/.test(name || '') ? String(parseInt(name, 10)) : '';
 
 async function drawLessons() {
-	const pane = $('pane-lessons'), answer = await (await fetch('lessons', { headers: { 'X-Rehome-Token': token } })).json();
+	const pane = $('pane-lessons'), answer = await get('lessons');
 	if (answer.status) {
 		pane.replaceChildren(el('p', { class: 'hint' }, answer.error));
 		return;

@@ -66,7 +66,7 @@ void console_on_lesson(void *arg, const struct web_request *request)
 	if ((name ? take(c, name, &err) : go_home(c, &err)) < 0) {
 		console_refuse(c, request->id, &err);
 	} else {
-		if (name && c->student)
+		if (name && c->own_lessons)
 			story_set_place(c->now.stage->story, o);
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));
 		console_show(c);

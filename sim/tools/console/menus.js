@@ -141,9 +141,9 @@ function applicationMenu(from, wanted) {
 // Until something else has been done, the page suggests a first failover, and then its repair.
 function drawSuggestion() {
 	const box = $('suggestion'), pool = film.of.pool.find(p => p.last?.group.length > 1 && p.counts.get(p.last.group[0]));
-	const repair = box.followed && model.session.length <= 1;
+	const actions = model.session.length - model.prepared, repair = box.followed && actions <= 1;
 	const button = (text, onclick, look) => el('button', { type: 'button', class: look, onclick }, text);
-	box.hidden = box.dismissed || !!story || !repair && (!pool || model.session.length > 0 || film.beats.some(beat => beat.fault));
+	box.hidden = box.dismissed || !!story || !repair && (!pool || actions > 0 || film.beats.some(beat => beat.fault));
 	if (box.hidden || box.repair === !!repair)
 		return;
 	box.repair = !!repair;

@@ -8,8 +8,6 @@
 
 #include "sim/state/film.h"
 
-#define SEED 1
-
 struct play {
 	pthread_t thread;
 	sem_t go, stood;
@@ -41,10 +39,17 @@ static void stand(struct play *p, enum play_state state)
 	p->state = PLAY_RUNS;
 }
 
-bool play_stand(struct play *p)
+bool play_stand(struct play *p, bool needs_answer)
 {
+	(void)needs_answer;
 	stand(p, PLAY_STANDS);
 	return !p->quits;
+}
+
+bool play_is_stuck(const struct play *p)
+{
+	(void)p;
+	return false;
 }
 
 /* When it is over others let time pass. */
@@ -101,7 +106,7 @@ struct play *play_new(const char *path, const struct sim_lesson_taker *taker)
 	snprintf(p->path, sizeof(p->path), "%s", path);
 	p->watch = (struct sim_watch){ .stepped = stepped, .arg = p };
 	p->options = (struct sim_run_options){ .lesson = taker,
-					       .seed = SEED,
+					       .seed = PLAY_SEED,
 					       .watch = &p->watch,
 					       .quiet = true,
 					       .film = true,

@@ -4,11 +4,16 @@
  * It has a thread, for it waits in the middle of things; but that runs only while play_turn does, and whoever
  * calls it has the cluster for himself before and after. While the scenario runs he only looks; when it is over
  * the cluster is his.
+ *
+ * The web page has no threads. Its first turn (sim/browser/play.c) runs the scenario to its end or to a
+ * question without an answer. To continue from there, begin a new play.
  */
 #ifndef SIM_CONSOLE_PLAY_H
 #define SIM_CONSOLE_PLAY_H
 
 #include "sim/script/script.h"
+
+#define PLAY_SEED 1
 
 struct play;
 
@@ -33,6 +38,8 @@ const struct sim_run *play_run(const struct play *play);
 int64_t play_ended_ns(const struct play *play);
 
 /* In the scenario, as in the taker's functions: it stands here until the next turn. False: it is given up. */
-bool play_stand(struct play *play);
+bool play_stand(struct play *play, bool needs_answer);
+/* Whether it stands and cannot continue. */
+bool play_is_stuck(const struct play *play);
 
 #endif

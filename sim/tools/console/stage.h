@@ -64,6 +64,7 @@ struct stage {
 	double speed;
 	size_t deeds; /* requests that are part of the run; fewer after a step back */
 	bool anew;    /* it was lived through again: what the page knows is not so any more */
+	bool rerun;   /* the story was run again to get further, so its film is a new one */
 	struct story *story; /* the scenario that is played; NULL = none */
 };
 

@@ -18,6 +18,7 @@ struct story {
 	struct student student;
 	struct sim_lesson_taker taker;
 	const struct sim_question *asked; /* NULL: nothing is */
+	struct sim_question question;	  /* a copy, because a stuck play has lost its stack */
 	size_t heard[LESSON_QUESTIONS_MAX][SIM_CHOICES_MAX];
 	size_t heard_n;
 	size_t said_before[LESSON_QUESTIONS_MAX]; /* lines of narration before each question */
@@ -33,12 +34,13 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 {
 	struct story *story = s->arg;
 
-	story->asked = q;
+	story->question = *q;
+	story->asked = &story->question;
 	story->said_before[s->n] = play_run(story->play)->said_n;
 	if (story_book && q->kind == SIM_PREDICTION && s->n == story->heard_n)
 		story->heard_n += story_book(story->path, s->n, q, story->heard[s->n], false);
 	/* Also when the answer is known: a run that is lived through again has the same turns. */
-	while (play_stand(story->play) && s->n >= story->heard_n)
+	while (play_stand(story->play, s->n >= story->heard_n) && s->n >= story->heard_n)
 		;
 	story->asked = NULL;
 	if (s->n >= story->heard_n)
@@ -114,6 +116,7 @@ void story_set_place(struct story *s, const json_t *from)
 static void end(struct story *s)
 {
 	play_destroy(&s->play);
+	s->asked = NULL;
 	lesson_forget(&s->student);
 }
 
@@ -126,29 +129,6 @@ void story_destroy(struct story **story)
 	free((*story)->told);
 	free(*story);
 	*story = NULL;
-}
-
-int story_begin(struct story *s, struct sim_error *err)
-{
-	const struct sim_run *run;
-
-	end(s);
-	s->play = play_new(s->path, &s->taker);
-	run = play_run(s->play);
-	if (play_turn(s->play) == PLAY_RUNS)
-		return 0;
-	if (run->err.text[0])
-		*err = run->err;
-	else
-		sim_fail(err, SIM_USAGE, "%s %s", s->path,
-			 s->asked ? "must create its cluster before the first question"
-				  : "does not create a cluster");
-	return -1;
-}
-
-struct sim_host *story_host(const struct story *s)
-{
-	return play_host(s->play);
 }
 
 static void record(struct story *s)
@@ -164,6 +144,31 @@ static void record(struct story *s)
 		lesson_record(name, lesson_points(&s->student));
 }
 
+int story_begin(struct story *s, struct sim_error *err)
+{
+	const struct sim_run *run;
+
+	end(s);
+	s->play = play_new(s->path, &s->taker);
+	run = play_run(s->play);
+	if (play_turn(s->play) == PLAY_RUNS) {
+		record(s);
+		return 0;
+	}
+	if (run->err.text[0])
+		*err = run->err;
+	else
+		sim_fail(err, SIM_USAGE, "%s %s", s->path,
+			 s->asked ? "must create its cluster before the first question"
+				  : "does not create a cluster");
+	return -1;
+}
+
+struct sim_host *story_host(const struct story *s)
+{
+	return play_host(s->play);
+}
+
 bool story_turn(struct story *s)
 {
 	while (!waits(s) && !story_over(s))
@@ -171,6 +176,11 @@ bool story_turn(struct story *s)
 			return true;
 	record(s);
 	return false;
+}
+
+bool story_must_begin_again(const struct story *s)
+{
+	return !waits(s) && play_is_stuck(s->play);
 }
 
 bool story_over(const struct story *s)
@@ -224,7 +234,7 @@ static json_t *answers(const struct story *story)
 	return all;
 }
 
-/* What was said and what was seen, as [ms, kind, text, clause]; the page puts them in order. */
+/* What was said and what was seen, as [ms, kind, text, clause, line]; the page puts them in order. */
 static json_t *events(const struct sim_run *run, int64_t now_ns)
 {
 	json_t *all = json_array();
@@ -238,9 +248,9 @@ static json_t *events(const struct sim_run *run, int64_t now_ns)
 
 		if (*j->seen && j->at_ns <= now_ns)
 			json_array_append_new(
-				all, json_pack("[f, s, o, s]", (double)j->at_ns / 1e6,
+				all, json_pack("[f, s, o, s, i]", (double)j->at_ns / 1e6,
 					       j->verdict == SIM_PASSED ? "seen" : "missed",
-					       sim_json_text(j->text), j->clause));
+					       sim_json_text(j->text), j->clause, j->line));
 	}
 	return all;
 }
@@ -264,6 +274,8 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 	json_object_update_new(o, json_pack("{s:i, s:i, s:b}", "steps", (int)run->steps_total,
 					    "max", (int)run->questions_total * 100, "challenge",
 					    run->challenge));
+	if (over)
+		json_object_set_new(o, "warnings", sim_run_warnings(run));
 	if (reached && waits(s))
 		json_object_set_new(o, "asks", question(s->asked));
 	text = json_dumps(o, JSON_COMPACT);

@@ -22,6 +22,8 @@ int story_begin(struct story *story, struct sim_error *err);
 struct sim_host *story_host(const struct story *story);
 /* One signal further; false: it waits for an answer, or is over. */
 bool story_turn(struct story *story);
+/* It has its answer, but only story_begin gets it further; see play.h. */
+bool story_must_begin_again(const struct story *story);
 /* Then the cluster is the user's. */
 bool story_over(const struct story *story);
 int64_t story_ended_ns(const struct story *story);

@@ -74,7 +74,7 @@ function resultContents() {
 		story.max > 0 && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
 		el('div', { class: 'choices ways' }, again && way('Try again', () => startLesson(story.lesson), true),
 			story.next && way(`Next lesson: ${story.next.title}`, () => startLesson(story.next.name), !again),
-			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', leaveSteps)),
+			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', () => leaveSteps())),
 		telling.left && el('p', { class: 'hint' }, 'Click anything on the map to break or repair it.')];
 }
 
@@ -182,8 +182,8 @@ function onNext() {
 	}
 }
 
-// The story is over, and its cluster goes on under the user's control.
-async function leaveSteps() {
+// The story is over, and its cluster is under the user's control. Time goes on, unless it is to stay `paused`.
+async function leaveSteps(paused) {
 	if (telling.left)
 		return;
 	clearTimeout(telling.timer);
@@ -192,7 +192,8 @@ async function leaveSteps() {
 	player.live = true;
 	extendTimeline();
 	drawStory();
-	await moveTime('go');
+	if (!paused)
+		await moveTime('go');
 }
 
 function onStory(s) {

@@ -16,17 +16,37 @@
 #include "sim/tools/lesson/lesson.h"
 #include "sim/verb/show/snapshot.h"
 
-#define TICK_MS	     40
-#define SETTLE_TICKS 10			/* until everything about a change has been sent */
-#define IDLE_TICKS   (300000 / TICK_MS) /* without a request, until time is paused */
+#define SETTLE_TICKS 10				/* until everything about a change has been sent */
+#define IDLE_TICKS   (300000 / CONSOLE_TICK_MS) /* without a request, until time is paused */
 
 static long cpu_max_s, memory_max_mib;
+static bool away; /* no page is open */
 
-void console_tell_class(uint64_t id, const char *word, const char *text)
+static void tell_class(uint64_t id, const char *word, const char *text)
 {
 	if (dprintf(STUDENT_MESSAGES, "%" PRIu64 " %s %s%c", id, word, text, 0) < 0)
 		_exit(1);
 }
+
+static bool is_watched(void *arg)
+{
+	(void)arg;
+	return !away;
+}
+
+static void send_event(void *arg, uint64_t follower, const char *event, const char *text)
+{
+	(void)arg;
+	tell_class(follower, event, text);
+}
+
+static void answer(void *arg, uint64_t id, const char *type, const char *text)
+{
+	(void)type;
+	send_event(arg, id, "=", text);
+}
+
+static const struct console_transport class = { is_watched, NULL, send_event, answer };
 
 char *console_question_id(const char *path, size_t n, const struct sim_question *q)
 {
@@ -51,7 +71,7 @@ static bool book(const char *path, size_t n, const struct sim_question *q, size_
 
 	for (size_t i = 0; given && i < (q->order ? q->choices_n : 1); i++)
 		word[i + 1] = (char)('a' + order[i]);
-	console_tell_class(0, word, id);
+	tell_class(0, word, id);
 	free(id);
 	if (recv(STUDENT_MESSAGES, first, sizeof(first), 0) <= 0)
 		_exit(1);
@@ -72,7 +92,7 @@ static void report_attempt(const char *path, const struct student *s)
 		points += a->kind == SIM_GOAL ? a->points : 0;
 	}
 	if (strspn(word + 1, "-") < s->n)
-		console_tell_class(points, word, path);
+		tell_class(points, word, path);
 }
 
 /* Runs before `more` bytes are allocated, and every 10 ms of CPU time with a negligible argument.
@@ -108,17 +128,13 @@ static void serve_request(struct console *c)
 
 	if (n <= 0 || !body)
 		_exit(0);
-	c->away = !strcmp(path, "/away");
-	for (const struct web_route *r = console_routes; r->method; r++)
-		if (!strcmp(r->path, path))
-			r->handler(c, &(struct web_request){ .id = strtoull(id, NULL, 10),
-							     .body = body,
-							     .body_n = strlen(body) });
+	away = !strcmp(path, "/away");
+	console_request(c, strtoull(id, NULL, 10), path, body);
 }
 
 void console_student(const char *topology)
 {
-	struct console c = { .now = console_scene(), .student = true };
+	struct console c = { .transport = &class, .now = console_scene(), .own_lessons = true };
 	struct sim_error err = { 0 };
 	bool over = false;
 
@@ -135,11 +151,11 @@ void console_student(const char *topology)
 		struct stage *s;
 
 		/* Sleep while no page is open or time stands still. */
-		if (poll(&requests, 1, c.away || still > SETTLE_TICKS ? -1 : TICK_MS) > 0) {
+		if (poll(&requests, 1, away || still > SETTLE_TICKS ? -1 : CONSOLE_TICK_MS) > 0) {
 			serve_request(&c);
 			still = idle = 0;
 		}
-		if (!c.away)
+		if (!away)
 			console_tick(&c);
 		s = c.now.stage;
 		if (!s->paused && (!s->story || !*story_waits(s->story) ||
@@ -148,7 +164,7 @@ void console_student(const char *topology)
 		s->paused = s->paused || idle > IDLE_TICKS;
 		if (!idle || over != (s->story && story_over(s->story))) {
 			over = s->story && story_over(s->story);
-			console_tell_class(over, "@", s->story ? story_path(s->story) : "");
+			tell_class(over, "@", s->story ? story_path(s->story) : "");
 		}
 	}
 }

@@ -87,8 +87,14 @@ static bool acts(const struct virtual *v)
 	return v->stage.story && !story_over(v->stage.story);
 }
 
+static void rerun(struct virtual *v);
+
 static bool move(struct virtual *v, int64_t deadline_ns)
 {
+	if (acts(v) && story_must_begin_again(v->stage.story)) {
+		rerun(v);
+		return false;
+	}
 	if (acts(v)) {
 		if (sim_host_now(v->host) >= deadline_ns)
 			return false;
@@ -168,7 +174,19 @@ static int begin_run(struct virtual *v, struct sim_error *err)
 	v->turns = v->stops_n = 0;
 	v->unread = false;
 	sim_reader_read(v->reader, visit, v);
+	if (v->stage.story && (!acts(v) || *story_waits(v->stage.story)))
+		v->stage.paused = true; /* as after "ahead" */
 	return 0;
+}
+
+static void rerun(struct virtual *v)
+{
+	struct sim_error err;
+
+	end_run(v);
+	if (begin_run(v, &err) < 0)
+		abort(); /* it has begun before, and it is deterministic */
+	v->stage.rerun = true;
 }
 
 /* ---- requests ----------------------------------------------------------------------------- */
