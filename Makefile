@@ -1,4 +1,4 @@
-# Rehome. Targets: all (default), jtapi, tapi, manual, docs, tests, check, asan, valgrind, fuzz, fuzz-nightly,
+# Rehome. Targets: all (default), jtapi, tapi, web, manual, docs, tests, check, asan, valgrind, fuzz, fuzz-nightly,
 # install, uninstall, deb, image, dist, clean; see README.md and docs/reference/building.md.
 # B is the build directory: `make CC=clang B=build-clang OPT=-O0` builds beside the usual one, and
 # `make B=build-debug OPT='-O0 -g3'` for a debugger: the usual one has lines for stacks, and no variables.
@@ -58,8 +58,8 @@ GEN_O := $(patsubst common/proto/%.proto,$B/gen/%.pb-c.o,$(PROTO))
 # The database's schema, as lines of a C string.
 SQL_INC := $(patsubst common/db/%.sql,$B/gen/%.sql.inc,$(wildcard common/db/*.sql))
 
-# The windows folder of the benchmark is not compiled here.
-in_sim = $(filter-out sim/verify/bench/windows/%,$(wildcard $(foreach d,* */* */*/*,$(addprefix sim/$d/,$(1)))))
+# The windows folder of the benchmark and the files of the web page are not compiled here.
+in_sim = $(filter-out sim/verify/bench/windows/% sim/browser/%,$(wildcard $(foreach d,* */* */*/*,$(addprefix sim/$d/,$(1)))))
 
 # Pages, likewise: that of a run's report, and page/FOLDER/NAME of the others; and scenarios of the benchmarks.
 PAGE_INC := $(patsubst sim/report/%,$B/gen/%.inc,$(wildcard sim/report/*.html sim/report/*.css \
@@ -302,6 +302,7 @@ $B/gen/page/docs/%.inc: docs/% sim/report/embed.sed
 
 include ctimanager/client/java/jtapi.mk
 include ctimanager/client/tapi/tapi.mk
+include packaging/web/web.mk
 
 check: all tests
 	scripts/run-tests $B

@@ -1,0 +1,26 @@
+/*
+ * browser.h - the simulator inside the web page. Each Worker is one process: worker.js gives it files and
+ * arguments and calls main(). See docs/internals/web-page.md.
+ */
+#ifndef SIM_BROWSER_BROWSER_H
+#define SIM_BROWSER_BROWSER_H
+
+#include "sim/verb/command.h"
+
+/* ---- console.c. After `console FILE` has returned 0, worker.js calls the other two. ---- */
+int browser_console(struct sim_command *command, struct sim_error *err);
+void browser_request(unsigned id, const char *path, const char *body);
+void browser_tick(void);
+
+/* ---- imports.js ---- */
+void browser_event(const char *name, const char *text);
+void browser_answer(unsigned id, const char *text);
+
+struct browser_range {
+	char *from, *to;
+};
+/* Calls run(arg), and then restores the memory below `top`, except for n ranges. */
+int browser_isolate(int (*run)(void *arg), void *arg, const void *top,
+		    const struct browser_range *kept, size_t n);
+
+#endif

@@ -1,0 +1,2 @@
+/* For sdl/real.h. The web page parses no options with argp. */
+struct argp;

@@ -1,0 +1,68 @@
+/* sim/base/fork.h and common/db/db_mapping.h, without processes or virtual memory. */
+#include <errno.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "common/db/db_mapping.h"
+#include "sim/base/fork.h"
+#include "sim/browser/browser.h"
+
+#define SHARED_MAX 8
+
+static struct browser_range shared[SHARED_MAX];
+
+void *sim_shared_new(size_t size)
+{
+	for (struct browser_range *r = shared; r < shared + SHARED_MAX; r++)
+		if (!r->from) {
+			r->from = calloc(1, size);
+			r->to = r->from ? r->from + size : NULL;
+			return r->from;
+		}
+	errno = ENOMEM;
+	return NULL;
+}
+
+void sim_shared_free(void *memory, size_t size)
+{
+	(void)size;
+	for (struct browser_range *r = shared; r < shared + SHARED_MAX; r++)
+		if (r->from == memory)
+			*r = (struct browser_range){ 0 };
+	free(memory);
+}
+
+int sim_fork_start(struct sim_fork *copy, int (*run)(void *arg), void *arg)
+{
+	*copy = (struct sim_fork){ .status =
+					   browser_isolate(run, arg, sbrk(0), shared, SHARED_MAX) };
+	return 0;
+}
+
+int sim_fork_wait(struct sim_fork *copy)
+{
+	(void)copy;
+	return 0;
+}
+
+void sim_fork_cancel(struct sim_fork *copy)
+{
+	(void)copy;
+}
+
+/* The browser provides a page of memory only when it is first used. */
+void *db_mapping_new(size_t room)
+{
+	return malloc(room);
+}
+
+bool db_mapping_fill(void *mapping, int fd, size_t size)
+{
+	return pread(fd, mapping, size, 0) == (ssize_t)size;
+}
+
+void db_mapping_free(void *mapping, size_t room)
+{
+	(void)room;
+	free(mapping);
+}

@@ -1,0 +1,153 @@
+// Bring your own: shows a topology, a database or a Bulk Administration export on the map, and audits it.
+/* global $, el, contents, clusters, openCluster, showCluster, runCommand, saveAs, setMode, mode, openText, decodeText, button, readLink, say */
+/* exported bring, startBring */
+const BYTES_MAX = 64 << 20, FILES_MAX = 2000, EXAMPLE_EXPORT = '/docs/examples/three-sites/';
+const REPORT = 'report/audit/';
+const bringing = { process: null, turn: 0 };
+
+const begins = (data, signature) => typeof data !== 'string' && [...signature].every((c, i) => data[i] === c.charCodeAt(0));
+const failure = (text, ...more) => $('brought').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
+
+// Runs a command, with its progress and a way to stop it. Resolves with null if other files have been brought meanwhile.
+async function step(title, args, files) {
+	const { turn } = bringing, progress = el('span', {}, title + '\u2026');
+	const process = bringing.process = runCommand(args, files, text => { progress.textContent = `${title}\u2026 ${text}`; });
+	const line = el('p', { id: 'step', role: 'status' }, progress, ' ', button('Stop', () => process.stop('You stopped it.')));
+	$('brought').append(line);
+	const result = await process.result;
+	line.remove();
+	return turn === bringing.turn ? result : null;
+}
+
+// Resolves with the files of a database, or null.
+async function importExport(files, name, skipInvalid) {
+	const [[first, data]] = files, alone = files.size === 1;
+	if (alone && ['BZh', '\xfd7zXZ', '\x28\xb5\x2f\xfd'].some(signature => begins(data, signature)))
+		return failure(`${first}: this page reads tar, zip and gzip. Unpack the file and bring the result, or install Rehome and use 'rehome import'.`);
+	const result = await step('Importing', ['import', '--database', name, ...skipInvalid ? ['--skip-invalid'] : [], '--', alone ? first : 'export'],
+		alone ? files : [...files].map(([path, bytes]) => ['export/' + path, bytes]));
+	if (result?.status)
+		return failure(result.error, result.error.includes('--skip-invalid') ? button('Import the valid rows only', () => bring(files, true), { id: 'skip-invalid' }) : '');
+	if (!result)
+		return null;
+	const [summary, ...rest] = result.output.trim().split('\n');
+	$('brought').append(el('details', { id: 'imported' }, el('summary', {}, summary), el('pre', {}, rest.join('\n').trim())));
+	return new Map([[name, result.files.get(name)]]);
+}
+
+// The report has no script. Its links name the scenarios beside it, which show each failure.
+function reportFrame(written, files) {
+	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
+	frame.addEventListener('load', () => frame.contentDocument.addEventListener('click', e => {
+		const href = e.target.closest('a')?.getAttribute('href'), name = href && decodeURIComponent(href);
+		if (!href)
+			return;
+		e.preventDefault();
+		if (written.has(REPORT + name))
+			openText(name, decodeText(written.get(REPORT + name)), { others: files });
+		else
+			frame.contentDocument.getElementById(name.slice(1))?.scrollIntoView();
+	}));
+	return frame;
+}
+
+async function downloadDatabase(name, files) {
+	const database = name.replace(/\.lua$/i, '.db');
+	const result = database === name ? { files } : await runCommand(['admin', 'create', database, '--topology', name], files).result;
+	if (result.status)
+		say(result.error);
+	else
+		saveAs(database, result.files.get(database));
+}
+
+function begin() {
+	bringing.process?.stop();
+	clusters.get('bring')?.stop();
+	clusters.delete('bring');
+	setMode('bring');
+	showCluster('bring');
+	$('brought').replaceChildren();
+	return ++bringing.turn;
+}
+
+// `files` maps names to bytes or text.
+async function bring(brought, skipInvalid) {
+	const turn = begin(), names = [...brought.keys()];
+	let name = names.find(n => begins(brought.get(n), 'SQLite format 3') || /\.db$/i.test(n)) ||
+		!names.some(n => /\.(csv|tar|zip|t?gz)$/i.test(n)) && names.find(n => /\.lua$/i.test(n)), files = brought;
+	if (!name) {
+		name = (names.length === 1 && /^\w[\w-]{0,40}/.exec(names[0])?.[0] || 'cluster') + '.db';
+		files = await importExport(brought, name, skipInvalid);
+	}
+	if (!files)
+		return;
+	const cluster = await openCluster('bring', name, files);
+	if (turn !== bringing.turn)
+		return;
+	if (cluster.stopped)
+		return failure(cluster.error);
+	if (cluster.isScenario) {
+		begin();
+		return openText(name, decodeText(files.get(name)), { others: files });
+	}
+	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
+	$('brought').prepend(tools);
+	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files);
+	if (result?.status > 1)
+		return failure(result.error);
+	if (!result)
+		return;
+	tools.append(button('Download the report', () => saveAs('audit.html', result.files.get(REPORT + 'index.html')), { id: 'download-report' }));
+	$('brought').append(reportFrame(result.files, files));
+}
+
+// ---- reading what was dropped or chosen ----
+
+// Adds [path, File] for an entry of a drop. It stops soon after the limit.
+async function collect(entry, path, found) {
+	if (entry.isFile)
+		return found.push([path, await new Promise((resolve, reject) => entry.file(resolve, reject))]);
+	const reader = entry.createReader();
+	for (let batch; found.length <= FILES_MAX && (batch = await new Promise((resolve, reject) => reader.readEntries(resolve, reject))).length;)
+		for (const child of batch)
+			await collect(child, (path && path + '/') + child.name, found);
+}
+
+async function receive(list, entries = []) {
+	const found = entries.length ? [] : [...list].map(file => [file.name, file]), files = new Map();
+	try {
+		for (const entry of entries)
+			await collect(entry, entry.isFile || entries.length > 1 ? entry.name : '', found);
+		if (!found.length || found.length > FILES_MAX || found.reduce((n, [, file]) => n + file.size, 0) > BYTES_MAX)
+			throw new Error(found.length ? 'The page takes at most 64 MB in 2,000 files. For more, install Rehome and use \'rehome import\' and \'rehome audit\'.' : 'The folder is empty.');
+		for (const [path, file] of found)
+			files.set(path, new Uint8Array(await file.arrayBuffer()));
+	} catch (e) {
+		begin();
+		return failure(e.message);
+	}
+	const [[name, bytes]] = files;
+	return mode === 'write' && files.size === 1 && /\.lua$/i.test(name) ? openText(name, decodeText(bytes)) : bring(files);
+}
+
+function startBring() {
+	const chooser = el('input', { type: 'file', id: 'chooser', multiple: true, hidden: true, onchange: () => receive(chooser.files).then(() => { chooser.value = ''; }) });
+	const example = () => bring(new Map(Object.entries(contents.files).filter(([path]) => path.startsWith(EXAMPLE_EXPORT)).map(([path, text]) => [path.slice(EXAMPLE_EXPORT.length), text])));
+	$('side').append(el('section', { id: 'bring', 'aria-label': 'Your cluster' }, el('div', { id: 'drop' },
+		el('p', { class: 'first' }, 'Drop a file or folder anywhere on this page, to see the cluster on the map and find out what each failure would break:'),
+		el('ul', { class: 'first' }, el('li', {}, 'an export from CUCM (Bulk Administration > Import/Export > Export), as tar, zip or CSV files'),
+			el('li', {}, 'a Rehome topology (.lua) or a saved database (.db)')),
+		el('p', { class: 'tools' }, button('Choose files', () => chooser.click(), { class: 'primary' }), chooser, button('Try the example export', example, { id: 'example-export' }),
+			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), el('span', { class: 'first' }, ' The files are read in this page, which cannot use the network.')))),
+	el('div', { id: 'brought' })));
+	// CodeMirror would insert a file's text.
+	for (const name of ['dragover', 'drop'])
+		addEventListener(name, e => {
+			if (!e.dataTransfer.types.includes('Files'))
+				return;
+			e.preventDefault();
+			e.stopPropagation();
+			if (name === 'drop')
+				receive(e.dataTransfer.files, [...e.dataTransfer.items].map(item => item.webkitGetAsEntry()).filter(entry => entry));
+		}, true);
+}

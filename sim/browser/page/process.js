@@ -1,0 +1,88 @@
+// Starts processes of the simulator. Each is a Worker with its own files and memory, so it can always be stopped.
+/* global $ */
+/* exported contents, loaded, Process, runCommand, transform */
+let contents; // { version, worker, files, notices }; see packaging/web/assemble
+
+// Compresses or decompresses. Throws a RangeError as soon as the result is longer than `most`.
+async function transform(bytes, stream, most = Infinity) {
+	const parts = [];
+	let length = 0;
+	await new Blob([bytes]).stream().pipeThrough(stream).pipeTo(new WritableStream({ write(part) {
+		if ((length += part.length) > most)
+			throw new RangeError('too long');
+		parts.push(part);
+	} }));
+	return new Uint8Array(await new Blob(parts).arrayBuffer());
+}
+
+function fromBase64(text) {
+	const binary = atob(text), bytes = new Uint8Array(binary.length);
+	for (let i = 0; i < bytes.length; i++)
+		bytes[i] = binary.charCodeAt(i);
+	return bytes;
+}
+
+const loaded = (async () => {
+	const unpack = id => transform(fromBase64($(id).textContent), new DecompressionStream('gzip'));
+	const [module, rest] = await Promise.all([unpack('engine').then(WebAssembly.compile), unpack('contents')]);
+	contents = JSON.parse(new TextDecoder().decode(rest));
+	return { module, url: URL.createObjectURL(new Blob([contents.worker], { type: 'text/javascript' })) };
+})();
+
+class Process {
+	// `files` maps names in its working directory to text or bytes. `started` resolves when main() has returned.
+	constructor(args, files, onEvent, state = []) {
+		Object.assign(this, { waiting: new Map(), next: 1, error: '', stopped: false });
+		this.started = loaded.then(({ module, url }) => {
+			if (!this.stopped) {
+				this.worker = new Worker(url);
+				this.worker.onerror = e => this.stop(`The simulator could not start (${e.message || 'no details'}).`);
+				this.worker.onmessage = ({ data }) => this.receive(data, onEvent);
+			}
+			return this.ask({ module, args, files, builtIn: [...Object.entries(contents.files), ...state] });
+		});
+	}
+
+	receive(message, onEvent) {
+		if (this.stopped)
+			return;
+		if (message.crash)
+			this.stop(message.crash);
+		else if (message.event === 'error')
+			this.error = message.text;
+		else if (message.event)
+			onEvent(message.event, message.text);
+		this.memory = message.memory || this.memory;
+		this.waiting.get(message.id)?.(message);
+		this.waiting.delete(message.id);
+	}
+
+	// Resolves with the answer, or with { status: 3 } if the process has stopped.
+	ask(message) {
+		if (this.stopped)
+			return Promise.resolve({ status: 3 });
+		return new Promise(resolve => {
+			this.waiting.set(this.next, resolve);
+			this.worker.postMessage({ ...message, id: this.next++ });
+		});
+	}
+
+	stop(why) {
+		this.error = this.stopped ? this.error : why || this.error;
+		this.stopped = true;
+		this.worker?.terminate();
+		this.waiting.forEach(resolve => resolve({ status: 3 }));
+		this.waiting.clear();
+	}
+}
+
+// Runs `rehome ARGS`. Its `result` resolves with { status, output, error, files }.
+function runCommand(args, files, onProgress) {
+	let output = '';
+	const process = new Process(args, files, (event, text) => event === 'progress' ? onProgress?.(text) : output += text);
+	process.result = process.started.then(result => {
+		process.stop();
+		return { ...result, output, error: process.error };
+	});
+	return process;
+}

@@ -1,0 +1,92 @@
+// The console's transport in the web page; see http.js of the console. Each mode has its own cluster, and only the one
+// that is shown advances.
+/* global $, el, model, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
+/* exported post, get, download, saveAs, openCluster, showCluster, clusters, startTransport */
+const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
+const clusters = new Map(); // by mode
+let shown = null;
+
+const ask = (path, body) => shown ? shown.ask({ path: '/' + path, body }) : Promise.resolve({});
+
+async function post(path, body) {
+	const { text } = await ask(path, JSON.stringify(body));
+	return text ? JSON.parse(text) : { status: 3, error: 'no cluster is running' };
+}
+const get = path => post(path, {});
+
+function saveAs(name, data) {
+	const href = URL.createObjectURL(new Blob([data], { type: 'application/octet-stream' }));
+	el('a', { href, download: name }).click();
+	setTimeout(() => URL.revokeObjectURL(href), PATIENCE_MS);
+}
+
+async function download(path, name, body = '') {
+	const { text } = await ask(path, body);
+	if (text)
+		saveAs(name, text);
+}
+
+function dispatch(name, text) {
+	handlers.get(name)?.(text);
+	onClusterEvent(name);
+}
+
+// Shows the mode's cluster, or that it has none.
+function showCluster(mode) {
+	const cluster = clusters.get(mode);
+	shown = cluster;
+	closeMenu();
+	dispatch('anew', '{}');
+	notice(cluster?.ready && cluster.stopped ? cluster.error : '');
+	Object.assign($('suggestion'), { followed: false, repair: undefined });
+	model.prepared = cluster?.prepared || 0;
+	document.body.classList.toggle('empty', !cluster?.ready || cluster.stopped);
+	if (cluster?.ready)
+		cluster.worker.postMessage({ path: '/events', body: '', id: -1 }); // which has no answer
+}
+
+// Replaces the mode's cluster with that of a topology, database or scenario among the files. Resolves with its process,
+// which has an `error` if it did not start, or with null if another one has replaced it meanwhile.
+async function openCluster(mode, name, files) {
+	const cluster = new Process(['console', '--', name], files, (event, text) => {
+		if (event === 'scenario')
+			cluster.isScenario = true;
+		else if (cluster === shown)
+			dispatch(event, text);
+	}, savedScores());
+	clusters.get(mode)?.stop();
+	clusters.set(mode, Object.assign(cluster, { busy: performance.now() }));
+	if (document.body.dataset.cluster === mode)
+		showCluster(mode);
+	if ((await cluster.started).status)
+		cluster.stop();
+	if (cluster !== clusters.get(mode))
+		return null;
+	Object.assign(cluster, { ready: !cluster.stopped, busy: 0 });
+	if (cluster === shown)
+		showCluster(mode);
+	return cluster;
+}
+
+function tick() {
+	const cluster = shown, waited = cluster?.busy && !cluster.stopped ? performance.now() - cluster.busy : 0;
+	$('working').hidden = waited < SLOW_MS;
+	if (waited > PATIENCE_MS)
+		cluster.stop('The simulation was stopped because it did not respond for 60 seconds. Longer runs need an installation of Rehome.');
+	if (!cluster?.ready || cluster.busy || cluster.stopped)
+		return;
+	cluster.busy = performance.now();
+	cluster.ask({}).then(() => {
+		cluster.busy = 0;
+		if (cluster.stopped && cluster === shown) {
+			live('stopped', false);
+			notice(cluster.error);
+		}
+	});
+}
+
+function startTransport() {
+	$('workspace').before(el('p', { id: 'working', role: 'status', hidden: true }, 'Simulating\u2026 ',
+		el('button', { type: 'button', onclick: () => shown.stop('You stopped the simulation.') }, 'Stop')));
+	setInterval(tick, TICK_MS);
+}

@@ -1,0 +1,220 @@
+// Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
+/* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, moveTime, contents, clusters, openCluster, runCommand,
+   saveAs, stored, store, storedNames, say, setMode, bring, forgetLink, button */
+/* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
+const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
+const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
+// `others` are the files that came with a link or an audit. `moment` is where the next film stops.
+const writing = { editor: null, name: '', saved: false, others: null, changed: false, moment: undefined, told: null, checks: [], marks: [] };
+
+const baseName = path => path.slice(path.lastIndexOf('/') + 1);
+
+// As the simulator reads a file: UTF-16 with a byte order mark, UTF-8, or else Windows-1252.
+function decodeText(bytes) {
+	try {
+		return new TextDecoder({ 0xfffe: 'utf-16le', 0xfeff: 'utf-16be' }[bytes[0] << 8 | bytes[1]] || 'utf-8', { fatal: true }).decode(bytes);
+	} catch (e) {
+		return new TextDecoder('windows-1252').decode(bytes);
+	}
+}
+
+// The open file, and those that it names. Text from a link gets only the files of that link.
+function filesToRun() {
+	const files = new Map([[writing.name, writing.editor.getValue()]]);
+	const own = name => [...files.values()].some(text => [name, name.slice(0, -4)].some(word => text.includes(`"${word}"`) || text.includes(`'${word}'`)));
+	for (const name of writing.others || !writing.saved ? [] : [...storedNames('file'), ...storedNames('file')])
+		if (!files.has(name) && own(name))
+			files.set(name, stored('file/' + name));
+	return new Map([...files, ...[...writing.others || []].filter(([name]) => name !== writing.name)]);
+}
+
+function drawFiles() {
+	const option = (value, name) => el('option', { value }, name), open = writing.saved ? writing.name : '';
+	$('files').replaceChildren(writing.saved ? '' : option('', writing.name), storedNames('file').length ?
+		el('optgroup', { label: 'Your files' }, storedNames('file').map(name => option(name, name))) : '', ...EXAMPLES.map(([label, folder]) =>
+		el('optgroup', { label }, Object.keys(contents.files).filter(path => path.startsWith(folder)).map(path => option(path, baseName(path))))));
+	$('files').value = open;
+	$('rename').disabled = $('delete').disabled = !writing.saved;
+}
+
+function unusedName(wanted) {
+	let name = wanted;
+	for (let i = 2; stored('file/' + name) !== null || '/sim/topologies/' + name in contents.files; i++)
+		name = `${wanted.slice(0, -4).slice(0, 55)}-${i}.lua`;
+	return name;
+}
+
+function saveText() {
+	if (!writing.saved)
+		writing.name = unusedName(writing.name);
+	store('file/' + writing.name, writing.editor.getValue());
+	store('open', writing.name);
+	if (!writing.saved) {
+		writing.saved = true;
+		forgetLink();
+		drawFiles();
+	}
+}
+
+function openText(name, text, options = {}) {
+	if (text.length > TEXT_MAX)
+		return say(`${name} is larger than 1 MB, which is the most that the editor takes.`);
+	Object.assign(writing, { name: FILE_NAME.test(name) ? name : 'unnamed.lua', saved: false, others: null, moment: undefined }, options);
+	setMode('write');
+	writing.editor.swapDoc(new CodeMirror.Doc(text, 'lua'));
+	drawFiles();
+	return run();
+}
+
+function openFile(value) {
+	if (value in contents.files)
+		return openText(baseName(value), contents.files[value]);
+	store('open', value);
+	return openText(value, stored('file/' + value), { saved: true });
+}
+
+// ---- results ----
+
+function clearResult(...children) {
+	writing.marks.splice(0).forEach(clear => clear());
+	writing.editor.clearGutter('verdicts');
+	writing.checks = [];
+	$('result').replaceChildren(...children);
+}
+
+function markLine(line, look, sign, title, onclick) {
+	const handle = writing.editor.getLineHandle(line - 1);
+	if (!handle)
+		return;
+	writing.editor.setGutterMarker(handle, 'verdicts', el('span', { class: look, title, onclick }, sign));
+	writing.editor.addLineClass(handle, 'background', 'line-' + look);
+	writing.marks.push(() => writing.editor.removeLineClass(handle, 'background', 'line-' + look));
+}
+
+// A message has a line for each mistake that begins with "FILE:LINE:".
+function report(text, look) {
+	const lines = text.split('\n').map(words => words.startsWith(writing.name + ':') && parseInt(words.slice(writing.name.length + 1), 10)).filter(line => line);
+	const show = () => lines.length && writing.editor.scrollIntoView({ line: Math.min(lines[0], writing.editor.lineCount()) - 1, ch: 0 }, 60);
+	lines.forEach(line => markLine(line, look, look === 'r1' ? '\u2717' : '!', text));
+	$('result').append(el('pre', { class: look, onclick: show }, text));
+	if (look === 'r1')
+		show();
+}
+
+async function run() {
+	Object.assign(writing, { changed: false, told: null });
+	clearResult(el('p', { class: 'hint' }, 'Running\u2026'));
+	const cluster = await openCluster('write', writing.name, filesToRun());
+	if (cluster?.stopped) {
+		clearResult(el('b', { class: 'r1' }, 'It did not run'));
+		report(cluster.error, 'r1');
+	} else if (cluster) {
+		clearResult(el('p', {}, el('b', { class: 'r0' }, 'The cluster is running. '), 'Click anything on the map to break it. ',
+			button('Audit it', () => bring(filesToRun()), { id: 'audit-text' })));
+	}
+}
+
+async function downloadReport(files, name) {
+	const { files: written, error } = await runCommand(['run', '--report', 'bundle', '--', name], files).result;
+	if (written?.has('bundle/report.html'))
+		saveAs(name.replace(/\.lua$/, '-report.html'), written.get('bundle/report.html'));
+	else
+		say(error || 'There is no report.');
+}
+
+// Shows the verdict at once, and then plays the film. A lesson is taken step by step.
+async function onWrittenStory() {
+	if (!story.over || !model.ready || !film.marks.some(mark => mark.over) || story === writing.told || story.lesson)
+		return;
+	const first = !writing.told, { name } = writing, files = filesToRun(), checks = story.events.filter(([, kind]) => kind !== 'said');
+	const warned = story.warnings.some(w => w.severity === 'warning');
+	writing.told = story;
+	if (first) {
+		clearResult(el('p', {}, el('b', { id: 'verdict', class: story.verdict ? 'r1' : warned ? 'r2' : 'r0' }, ['Passed', 'Failed', 'It has a mistake', 'No verdict'][story.verdict]),
+			story.verdict ? ' ' : `: ${plural(checks.length, 'check')}${warned ? ', with warnings' : ''}. `, button('Download the report', () => downloadReport(files, name))));
+		writing.checks = checks;
+		for (const [t, kind, text, , line] of checks)
+			if (kind === 'seen')
+				markLine(line, 'r0', '\u2713', text, () => player.goTo(t));
+		if (story.verdict)
+			report(story.error, 'r1');
+		story.warnings.forEach(w => report(`${name}:${w.line}: ${w.severity}: ${w.message}`, 'r2'));
+	}
+	if (story.max || telling.left)
+		return;
+	const moment = writing.moment ?? (story.verdict ? Infinity : undefined);
+	writing.moment = undefined;
+	await leaveSteps(true);
+	if (moment === undefined)
+		player.play(player.from);
+	else
+		player.goTo(moment);
+}
+
+// Marks the check that the film is waiting for.
+function followFilm() {
+	const line = model.ready && !writing.changed && writing.checks.find(([t]) => t >= player.t)?.[4];
+	if (line === writing.line)
+		return;
+	writing.editor.eachLine(handle => { writing.editor.removeLineClass(handle, 'wrap', 'line-now'); });
+	if ((writing.line = line))
+		writing.editor.addLineClass(line - 1, 'wrap', 'line-now');
+}
+
+// ---- the panel ----
+
+function rename() {
+	const typed = prompt('New name', writing.name)?.trim(), name = typed?.endsWith('.lua') ? typed : typed + '.lua';
+	if (!typed || name === writing.name)
+		return;
+	if (!FILE_NAME.test(name) || stored('file/' + name) !== null)
+		return say(FILE_NAME.test(name) ? `You already have a file ${name}.` : 'A name has at most 60 letters, digits, hyphens, underscores and periods.');
+	store('file/' + name, writing.editor.getValue());
+	store('file/' + writing.name, null);
+	openFile(name);
+}
+
+function remove() {
+	if (!confirm(`Delete ${writing.name} from this browser?`))
+		return;
+	store('file/' + writing.name, null);
+	writing.name = '';
+	enterWrite();
+}
+
+function enterWrite() {
+	writing.editor.refresh();
+	if (!writing.name)
+		openFile(stored('file/' + stored('open')) === null ? '/sim/scenarios/failover.lua' : stored('open'));
+}
+
+function startWrite() {
+	const box = el('div', { id: 'editor' });
+	$('side').append(el('section', { id: 'write', 'aria-label': 'Editor' }, el('div', { class: 'tools' },
+		button('Run', run, { id: 'run', class: 'primary', title: 'Ctrl+Enter' }),
+		el('select', { id: 'files', 'aria-label': 'File', onchange: e => { forgetLink(); openFile(e.target.value); } }),
+		button('Download', () => saveAs(writing.name, writing.editor.getValue()), { id: 'download-text', title: 'The same file runs with: rehome run FILE' }),
+		button('Rename', rename, { id: 'rename' }), button('Delete', remove, { id: 'delete' })), box, el('div', { id: 'result', role: 'status' })));
+	writing.editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true, indentUnit: 4,
+		gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: 'Topology or scenario; press Escape to leave',
+		extraKeys: { 'Ctrl-Enter': run, 'Cmd-Enter': run, 'Ctrl-S': run, 'Cmd-S': run, Esc: () => $('run').focus() } });
+	writing.editor.on('beforeChange', (editor, change) => {
+		if (editor.getValue().length - editor.getRange(change.from, change.to).length + change.text.join('\n').length > TEXT_MAX) {
+			change.cancel();
+			say('The editor takes at most 1 MB of text.');
+		}
+	});
+	writing.editor.on('changes', (editor, changes) => {
+		if (changes.some(change => change.origin !== 'setValue'))
+			saveText();
+		if (!writing.changed)
+			$('result').prepend(el('p', { class: 'hint' }, 'The text has changed since this result. Press Run or Ctrl+Enter.'));
+		writing.changed = true;
+	});
+	addEventListener('storage', () => { // another tab has edited it
+		const text = writing.saved && stored('file/' + writing.name);
+		if (text && text !== writing.editor.getValue())
+			writing.editor.setValue(text);
+	});
+	setInterval(() => clusters.has('write') && followFilm(), 100);
+}
