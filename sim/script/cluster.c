@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
@@ -163,12 +164,18 @@ static void cluster_options(lua_State *L, struct engine *e)
 }
 
 /* A name, a path, or the text of a topology itself. */
+/* The text of a topology can begin with a comment or a definition. */
+static bool is_topology_text(const char *name)
+{
+	return !strncmp(name + sim_blank_span(name), "return", 6) ||
+	       (strchr(name, '\n') && access(name, F_OK) < 0);
+}
+
 static int load_topology(struct engine *e, const char *name)
 {
 	char path[PATH_MAX];
 
-	if (strncmp(name + sim_blank_span(name), "return", 6) != 0 ||
-	    (!sim_gate() && sim_is_database(name))) {
+	if (!is_topology_text(name) || (!sim_gate() && sim_is_database(name))) {
 		/* That of --topology is the user's own choice. */
 		if (name != e->run->options.topology &&
 		    (strpbrk(name, "/.") || sim_is_database(name))) {
