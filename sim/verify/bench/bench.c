@@ -48,6 +48,8 @@ static const struct bench_row rows[] = {
 	{ "report", "size, cost and redraw time of the report of a mass failover",
 	  bench_row_report },
 	{ "class", "memory of a class that has taken a lesson", bench_row_class },
+	{ "web", "the web page in Chromium: its start, lessons, scenarios and audit",
+	  bench_row_web },
 	{ "seeds", "seeded simulations, as run by 'rehome explore'", bench_row_seeds },
 };
 

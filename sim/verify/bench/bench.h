@@ -112,6 +112,7 @@ int bench_row_outage(struct bench *bench, struct sim_error *err); /* row_outage.
 int bench_row_axl(struct bench *bench, struct sim_error *err);	  /* row_axl.c */
 int bench_row_pages(struct bench *bench, struct sim_error *err);  /* row_pages.c */
 int bench_row_class(struct bench *bench, struct sim_error *err);  /* row_class.c */
+int bench_row_web(struct bench *bench, struct sim_error *err);	  /* row_web.c */
 
 /* The verb. Exit status 1 when --compare found something slower. */
 int bench_command(struct sim_command *command, struct sim_error *err);

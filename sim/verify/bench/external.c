@@ -38,6 +38,12 @@ static bool write_source(const char *source, const char *path)
 	return f && fclose(f) == 0 && written;
 }
 
+bool bench_find_chromium(char path[PATH_MAX])
+{
+	return bench_find_program("chromium-headless-shell", path) ||
+	       bench_find_program("chromium", path) || bench_find_program("google-chrome", path);
+}
+
 int bench_external_compile(const char *source, const char *path, char **argv, struct sim_error *err)
 {
 	int status;

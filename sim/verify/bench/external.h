@@ -15,6 +15,13 @@ struct bench_external {
 
 /* Searches PATH and then sbin, which the PATH of an ordinary user lacks. */
 bool bench_find_program(const char *name, char path[PATH_MAX]);
+bool bench_find_chromium(char path[PATH_MAX]);
+/* A shell command that runs it as $0. Its sandbox needs rights that containers rarely give, and the
+ * pages are our own. */
+#define BENCH_CHROMIUM                                                                             \
+	"\"$0\" --headless --no-sandbox --disable-gpu --disable-dev-shm-usage "                    \
+	"--disable-background-networking --disable-component-update --no-first-run "               \
+	"'--host-resolver-rules=MAP * ~NOTFOUND' --window-size=1366,650"
 /* Writes the source to path and runs the compiler. Returns BENCH_SKIPPED, with *err unchanged, if
  * that is not in PATH. */
 int bench_external_compile(const char *source, const char *path, char **argv,

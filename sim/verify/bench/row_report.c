@@ -100,11 +100,8 @@ static int append_script(const char *page, size_t n, struct sim_error *err)
 	return 0;
 }
 
-/* The browser's sandbox needs rights that containers rarely give, and the page is our own. */
-static char command[] = "exec \"$0\" --headless --no-sandbox --disable-gpu --disable-dev-shm-usage "
-			"--disable-background-networking --disable-component-update --no-first-run "
-			"'--host-resolver-rules=MAP * ~NOTFOUND' --window-size=1366,650 "
-			"--user-data-dir=\"$1/browser\" --dump-dom \"$1/report.html\" 2>/dev/null";
+static char command[] = "exec " BENCH_CHROMIUM
+			" --user-data-dir=\"$1/browser\" --dump-dom \"$1/report.html\" 2>/dev/null";
 
 static int time_page(char *browser, char *bundle, struct bench_samples ms[MAP_TIMES],
 		     struct sim_error *err)
@@ -161,9 +158,7 @@ static int measure_map(struct bench *b, struct sim_error *err)
 	struct bench_samples ms[MAP_TIMES] = { 0 };
 	char browser[PATH_MAX], name[48];
 
-	if (!bench_find_program("chromium-headless-shell", browser) &&
-	    !bench_find_program("chromium", browser) &&
-	    !bench_find_program("google-chrome", browser)) {
+	if (!bench_find_chromium(browser)) {
 		fputs("  the map is skipped: chromium is not in PATH; install the package "
 		      "chromium\n",
 		      stderr);

@@ -1,0 +1,43 @@
+// Uses the web page as a person would, for `rehome bench web` and for the page's tests.
+/* global $, story, telling, model, film, pendingAsk, runCommand */
+/* exported until, takeLesson, runScenarios, mapIsLive */
+const pause = () => new Promise(resolve => setTimeout(resolve, 2));
+
+async function until(condition) {
+	let value;
+	while (!(value = condition()))
+		await pause();
+	return value;
+}
+
+const mapIsLive = () => typeof model !== 'undefined' && model.ready && film.things.length > 0 && !document.body.classList.contains('empty') &&
+	!!document.querySelector('#map svg path');
+
+// Takes the lesson from the list with the first choice of each question, and skips each film. Returns the answers as in an answer file.
+async function takeLesson(name) {
+	const before = story, answers = [];
+	$('mode-learn').click();
+	(await until(() => !$('pane-lessons').hidden && document.querySelector(`[data-lesson="${name}"]`))).click();
+	await until(() => story && story !== before && story.lesson === name && telling.begun);
+	while (telling.steps[telling.at] || !story.over) {
+		const asked = story.answers.length, buttons = [...document.querySelectorAll('.question button')];
+		if (pendingAsk(telling.steps[telling.at]) && buttons.length) {
+			const { order, choices } = story.asks;
+			answers.push(order ? choices.map((choice, i) => i + 1).join(' ') : '1');
+			buttons.slice(0, order ? choices.length + 1 : 1).forEach(button => button.click());
+			await until(() => story.answers.length > asked);
+		} else {
+			$('story-next').click();
+			await pause();
+		}
+	}
+	return answers.join('\n') + '\n';
+}
+
+// `files` is a list of [path, text]. Returns { scenario, status, why, hash } for each of the paths.
+async function runScenarios(files, paths) {
+	const { output, error } = await runCommand(['run', ...paths], files).result;
+	if (error)
+		throw new Error(error);
+	return output.split('\n').filter(line => line.startsWith('{')).map(line => JSON.parse(line));
+}
