@@ -363,7 +363,7 @@ manual: $B/manual/index.html
 $B/manual/index.html: README.md CONTRIBUTING.md $(wildcard docs/* docs/*/* packaging/manual/* packaging/manual/*/*)
 	@command -v mkdocs >/dev/null || { \
 		echo "Cannot build the manual: MkDocs is missing. On Debian, run: sudo apt install mkdocs" >&2; exit 1; }
-	@packaging/manual/generate $(@D)
+	@packaging/manual/generate $(@D) $W
 install deb: $(if $(wildcard $B/manual)$(filter manual,$(MAKECMDGOALS)),manual)
 
 # Some shells pass PREFIX=~/dir on unexpanded.
