@@ -2,7 +2,12 @@
 # See docs/internals/web-page.md.
 W := $B/web
 web: $W/index.html
-.PHONY: web
+# The page is optional. Once it has been built, the tests and the installation get a current one.
+web-if-built: all
+	@[ ! -f $W/engine.js ] || $(MAKE) --no-print-directory web
+check check-rest install deb: $(if $(filter web,$(MAKECMDGOALS)),web,$(if $(wildcard $W/engine.js),web-if-built))
+$B/manual/index.html: $(if $(filter web,$(MAKECMDGOALS)),$W/index.html,$(wildcard $W/index.html))
+.PHONY: web web-if-built
 
 # The rest runs programs that only the page needs.
 ifneq ($(filter web $W/%,$(MAKECMDGOALS)),)
@@ -10,7 +15,6 @@ ifeq ($(and $(shell command -v emcc),$(shell command -v tclsh),$(wildcard /usr/s
 $(error The web page needs Emscripten, Tcl and CodeMirror. On Debian, run scripts/setup --web)
 endif
 # NODE_PATH lets a Node.js that is not Debian's find the modules of Debian's Emscripten.
-EMAR := emar
 EMCC := NODE_PATH=/usr/share/nodejs emcc
 # Starting emcc takes longer than compiling most files, so this runs its compiler directly.
 WEB_CC := $(shell em-config LLVM_ROOT)/clang-$(shell em-config CLANG_ADD_VERSION) $(shell emcc --cflags)
@@ -30,24 +34,34 @@ WEB_SRC := $(filter-out $(WEB_REPLACED) $(WEB_UNUSED),$(SRC_common) $(SRC_sdl) $
 WEB_O := $(WEB_SRC:%.c=$W/obj/%.o) $(patsubst $B/%,$W/%,$(GEN_O) $B/gen/db_fresh.o $B/gen/codec.o)
 WEB_OWN_O := $(patsubst %.c,$W/obj/%.o,$(wildcard sim/browser/*.c))
 
-WEB_CFLAGS = -std=c11 -D_GNU_SOURCE -DREHOME_NO_MUTANTS -DREHOME_VERSION='"$(VERSION)"' -O1 -Wall \
-             -include glibc.h -Isim/browser/include -I. -I$B/gen $(WEB_INCLUDES)
+WEB_CFLAGS = -std=c11 -D_GNU_SOURCE -DREHOME_NO_MUTANTS $(VERSION_FLAG) -Os -Wall $(filter -Werror,$(WARN)) \
+             -Isim/browser/include -I. -I$B/gen $(WEB_INCLUDES)
+# Precompiled headers save a quarter of the time.
+$W/obj/%.pch: %.h $W/include/linked | $(GENERATED)
+	@mkdir -p $(@D)
+	$(WEB_CC) $(WEB_CFLAGS) -include glibc.h -MMD -MP -x c-header -o $@ $<
+$(SRC_commands:%.c=$W/obj/%.o): $W/obj/sim/verb/prefix.pch
+$(SRC_engine:%.c=$W/obj/%.o): $W/obj/sdl/prefix.pch
 $W/obj/%.o: %.c $W/include/linked | $(GENERATED)
 	@mkdir -p $(@D)
-	$(WEB_CC) $(WEB_CFLAGS) -MMD -MP -c -o $@ $<
+	$(WEB_CC) $(WEB_CFLAGS) $(or $(addprefix -include-pch ,$(filter %.pch,$^)),-include glibc.h) -MMD -MP -c -o $@ $<
 $W/gen/%.o: $B/gen/%.c $W/include/linked | $(GENERATED)
 	@mkdir -p $(@D)
 	$(WEB_CC) $(WEB_CFLAGS) -w -c -o $@ $<
+# musl's stdout is constant. The page does not use the function that replaces it.
+$W/obj/sim/base/wrap.o: private WEB_CFLAGS += -Wno-incompatible-pointer-types-discards-qualifiers
+$(VERSIONED:%.c=$W/obj/%.o): $B/version
+$(VERSIONED:%.c=$W/obj/%.o): private VERSION_FLAG := -DREHOME_VERSION='"$(VERSION)"'
 -include $(shell find $W/obj -name '*.d' 2>/dev/null)
 
-# A stack overflow would corrupt the heap, unless it is checked.
+# The stack is as large as on Linux. WEB_LDFLAGS=-sSTACK_OVERFLOW_CHECK=2 detects an overflow.
 $W/engine.js: $(WEB_OWN_O) $(WEB_O) $(WEB_LIBRARIES_O) sim/browser/imports.js
-	@rm -f $W/all.a && $(EMAR) rc $W/all.a $(WEB_O) $(WEB_LIBRARIES_O)
+	@rm -f $W/all.a && emar rc $W/all.a $(WEB_O) $(WEB_LIBRARIES_O)
 	$(EMCC) -O1 -g0 -o $@ $(WEB_OWN_O) $W/all.a --js-library sim/browser/imports.js -Wl,--error-limit=0 \
 		-sMODULARIZE -sEXPORT_NAME=loadEngine -sENVIRONMENT=worker -sINVOKE_RUN=0 -sDYNAMIC_EXECUTION=0 -sWASM_BIGINT \
 		-sASSERTIONS=0 -sTOTAL_STACK=8MB -sINITIAL_MEMORY=32MB -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB -sLLD_REPORT_UNDEFINED \
 		-sEXPORTED_FUNCTIONS=_main,_malloc,_free,_browser_request,_browser_tick \
-		-sEXPORTED_RUNTIME_METHODS=callMain,FS,ENV,allocateUTF8
+		-sEXPORTED_RUNTIME_METHODS=callMain,FS,ENV,allocateUTF8 $(WEB_LDFLAGS)
 
 # The console's page, style and scripts, as `rehome console` serves them.
 $W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/console/*.def sim/map/*.def)
@@ -55,8 +69,9 @@ $W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/c
 	$W/generate >$@.new
 	@mv $@.new $@
 
-WEB_FILES := docs/internals/clauses.md $(wildcard $(patsubst %,sim/%/*,lessons topologies applications)) \
-             $(patsubst %,sim/scenarios/%.lua,failover basic-call power-failure frozen-callmanager outages/g4-mgcp-fallback) \
+WEB_FILES := docs/internals/clauses.md docs/reference/scenarios.md docs/reference/topologies.md \
+             $(wildcard $(patsubst %,sim/%/*,lessons topologies applications)) \
+             $(patsubst %,sim/scenarios/%.lua,first-test failover basic-call power-failure frozen-callmanager outages/g4-mgcp-fallback) \
              $(wildcard docs/examples/three-sites/*)
 $W/index.html: packaging/web/assemble $W/engine.js $W/console.json $(wildcard sim/browser/*.js sim/browser/page/*) \
                $(WEB_FILES) LICENSE

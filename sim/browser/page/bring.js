@@ -35,7 +35,8 @@ async function importExport(files, name, skipInvalid) {
 	return new Map([[name, result.files.get(name)]]);
 }
 
-// The report has no script. Its links name the scenarios beside it, which show each failure.
+// The report has no script. Its links name the scenarios beside it, which show each failure. They have
+// the path of the database in the Worker, which a download would not find.
 function reportFrame(written, files) {
 	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
 	frame.addEventListener('load', () => frame.contentDocument.addEventListener('click', e => {
@@ -44,7 +45,7 @@ function reportFrame(written, files) {
 			return;
 		e.preventDefault();
 		if (written.has(REPORT + name))
-			openText(name, decodeText(written.get(REPORT + name)), { others: files });
+			openText(name, decodeText(written.get(REPORT + name)).replace('cluster("/work/', 'cluster("'), { others: files });
 		else
 			frame.contentDocument.getElementById(name.slice(1))?.scrollIntoView();
 	}));
@@ -90,6 +91,7 @@ async function bring(brought, skipInvalid) {
 		begin();
 		return openText(name, decodeText(files.get(name)), { others: files });
 	}
+	cluster.isDatabase = !/\.lua$/i.test(name);
 	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
 	$('brought').prepend(tools);
 	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files);

@@ -34,22 +34,22 @@ async function startPlay() {
 		return notice(cluster?.error || '');
 	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
 	model.prepared = cluster.prepared = 2;
-	await ask('/do', { subject: 'phone', name: '1001', verb: 'call', args: { number: '1002' } });
-	await ask('/time', { time: 'skip' }); // until it rings
-	await ask('/do', { subject: 'phone', name: '1002', verb: 'answer', args: {} });
+	ask('/do', { subject: 'phone', name: '1001', verb: 'call', args: { number: '1002' } });
+	ask('/time', { time: 'skip' }); // until it rings
+	ask('/do', { subject: 'phone', name: '1002', verb: 'answer', args: {} });
 }
 
 async function enter(name) {
 	setMode(name === 'learn' ? 'play' : name);
 	if (name === 'write')
 		enterWrite();
-	if (mode === 'play' && (!clusters.has('play') || clusters.get('play').stopped))
-		await startPlay();
+	if (mode !== 'play')
+		return;
+	choose(name === 'learn' ? 'lessons' : '');
 	if (name === 'play' && story)
-		await tell('lesson', {});
-	if (mode === 'play')
-		choose(name === 'learn' ? 'lessons' : '');
-	drawModes();
+		tell('lesson', {});
+	if (!clusters.has('play') || clusters.get('play').stopped)
+		await startPlay();
 }
 
 function onClusterEvent(name) {

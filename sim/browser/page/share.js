@@ -1,6 +1,6 @@
 // Links. The fragment is a query string with `lesson`, or with `files` and `t`. `files` is a list of [name, text] as JSON,
 // compressed with gzip, in base64url; the first file is opened. `t` is the moment in milliseconds.
-/* global el, listOf, model, player, story, openMenu, ask, transform, fromBase64, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
+/* global el, listOf, model, player, story, clusters, openMenu, ask, transform, fromBase64, mode, writing, filesToRun, FILE_NAME, TEXT_MAX */
 /* exported readLink, showLink */
 const LINK_FILES_MAX = 20;
 
@@ -32,7 +32,7 @@ async function shareable() {
 	if (story?.lesson)
 		return { fields: new URLSearchParams({ lesson: story.lesson }), about: 'The link opens this lesson, without your answers.' };
 	let files = mode === 'write' ? [...filesToRun()] : [];
-	if (mode === 'bring' && model.topology === 'own')
+	if (mode === 'bring' && clusters.get(mode)?.isDatabase)
 		return { about: 'A link cannot hold a database. Download the database or the report, and send the file.' };
 	if (model.ready && (mode !== 'write' || model.session.length && !writing.changed))
 		files = [['actions.lua', (await ask('scenario', '')).text], ...files.slice(1)];

@@ -1,11 +1,11 @@
 // Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
-/* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, moveTime, contents, clusters, openCluster, runCommand,
+/* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, showReference, contents, clusters, openCluster, runCommand,
    saveAs, stored, store, storedNames, say, setMode, bring, forgetLink, button */
 /* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
 // `others` are the files that came with a link or an audit. `moment` is where the next film stops.
-const writing = { editor: null, name: '', saved: false, others: null, changed: false, moment: undefined, told: null, checks: [], marks: [] };
+const writing = { editor: null, name: '', saved: false, others: null, changed: false, moment: undefined, told: false, checks: [], marks: [] };
 
 const baseName = path => path.slice(path.lastIndexOf('/') + 1);
 
@@ -102,7 +102,7 @@ function report(text, look) {
 }
 
 async function run() {
-	Object.assign(writing, { changed: false, told: null });
+	Object.assign(writing, { changed: false, told: false });
 	clearResult(el('p', { class: 'hint' }, 'Running\u2026'));
 	const cluster = await openCluster('write', writing.name, filesToRun());
 	if (cluster?.stopped) {
@@ -122,24 +122,32 @@ async function downloadReport(files, name) {
 		say(error || 'There is no report.');
 }
 
+// What `rehome run` prints.
+function showVerdict() {
+	const { name } = writing, files = filesToRun(), checks = story.events.filter(([, kind]) => kind !== 'said');
+	const remarks = [...story.warnings.map(w => `${name}:${w.line}: ${w.severity}: ${w.message}`),
+		...story.refusals.map(r => `${name}:${r.line}: refused: ${r.action}: ${r.error}: ${r.message}`),
+		story.unstruck && 'A fault was never injected: ' + story.unstruck,
+		!story.verdict && !checks.length && !story.asserts && 'The scenario has no expectations; only its actions were checked.'].filter(text => text);
+	clearResult(el('p', {}, el('b', { id: 'verdict', class: story.verdict ? 'r1' : remarks.length ? 'r2' : 'r0' }, ['Passed', 'Failed', 'It has a mistake', 'No verdict'][story.verdict]),
+		story.verdict ? ' ' : `: ${plural(checks.length, 'check')}${remarks.length ? ', with remarks' : ''}. `, button('Download the report', () => downloadReport(files, name))));
+	writing.checks = checks;
+	for (const [t, kind, text, , line] of checks)
+		if (kind === 'seen')
+			markLine(line, 'r0', '\u2713', text, () => player.goTo(t));
+	if (story.verdict)
+		report(story.error, 'r1');
+	remarks.forEach(text => report(text, 'r2'));
+	$('result').append(...(story.effects || []).map(({ fault, effect }) => el('pre', {}, `${fault}: ${effect}`)));
+}
+
 // Shows the verdict at once, and then plays the film. A lesson is taken step by step.
 async function onWrittenStory() {
-	if (!story.over || !model.ready || !film.marks.some(mark => mark.over) || story === writing.told || story.lesson)
+	if (!story.over || !model.ready || !film.marks.some(mark => mark.over) || story.lesson)
 		return;
-	const first = !writing.told, { name } = writing, files = filesToRun(), checks = story.events.filter(([, kind]) => kind !== 'said');
-	const warned = story.warnings.some(w => w.severity === 'warning');
-	writing.told = story;
-	if (first) {
-		clearResult(el('p', {}, el('b', { id: 'verdict', class: story.verdict ? 'r1' : warned ? 'r2' : 'r0' }, ['Passed', 'Failed', 'It has a mistake', 'No verdict'][story.verdict]),
-			story.verdict ? ' ' : `: ${plural(checks.length, 'check')}${warned ? ', with warnings' : ''}. `, button('Download the report', () => downloadReport(files, name))));
-		writing.checks = checks;
-		for (const [t, kind, text, , line] of checks)
-			if (kind === 'seen')
-				markLine(line, 'r0', '\u2713', text, () => player.goTo(t));
-		if (story.verdict)
-			report(story.error, 'r1');
-		story.warnings.forEach(w => report(`${name}:${w.line}: ${w.severity}: ${w.message}`, 'r2'));
-	}
+	if (!writing.told)
+		showVerdict();
+	writing.told = true;
 	if (story.max || telling.left)
 		return;
 	const moment = writing.moment ?? (story.verdict ? Infinity : undefined);
@@ -185,7 +193,7 @@ function remove() {
 function enterWrite() {
 	writing.editor.refresh();
 	if (!writing.name)
-		openFile(stored('file/' + stored('open')) === null ? '/sim/scenarios/failover.lua' : stored('open'));
+		openFile(stored('file/' + stored('open')) === null ? '/sim/scenarios/first-test.lua' : stored('open'));
 }
 
 function startWrite() {
@@ -194,7 +202,8 @@ function startWrite() {
 		button('Run', run, { id: 'run', class: 'primary', title: 'Ctrl+Enter' }),
 		el('select', { id: 'files', 'aria-label': 'File', onchange: e => { forgetLink(); openFile(e.target.value); } }),
 		button('Download', () => saveAs(writing.name, writing.editor.getValue()), { id: 'download-text', title: 'The same file runs with: rehome run FILE' }),
-		button('Rename', rename, { id: 'rename' }), button('Delete', remove, { id: 'delete' })), box, el('div', { id: 'result', role: 'status' })));
+		button('Rename', rename, { id: 'rename' }), button('Delete', remove, { id: 'delete' }),
+		button('Reference', showReference, { id: 'show-reference', 'aria-haspopup': 'dialog' })), box, el('div', { id: 'result', role: 'status' })));
 	writing.editor = new CodeMirror(box, { mode: 'lua', theme: 'rehome', lineNumbers: true, lineWrapping: true, matchBrackets: true, indentWithTabs: true, indentUnit: 4,
 		gutters: ['verdicts', 'CodeMirror-linenumbers'], screenReaderLabel: 'Topology or scenario; press Escape to leave',
 		extraKeys: { 'Ctrl-Enter': run, 'Cmd-Enter': run, 'Ctrl-S': run, 'Cmd-S': run, Esc: () => $('run').focus() } });

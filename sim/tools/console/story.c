@@ -275,7 +275,11 @@ char *story_tell(struct story *s, int64_t now_ns, bool all)
 					    "max", (int)run->questions_total * 100, "challenge",
 					    run->challenge));
 	if (over)
-		json_object_set_new(o, "warnings", sim_run_warnings(run));
+		json_object_update_new(o, json_pack("{s:o, s:o, s:o, s:b, s:O?}", "warnings",
+						    sim_run_warnings(run), "refusals",
+						    sim_run_refusals(run), "unstruck",
+						    sim_json_text(run->unstruck), "asserts",
+						    run->asserts, "effects", run->effects));
 	if (reached && waits(s))
 		json_object_set_new(o, "asks", question(s->asked));
 	text = json_dumps(o, JSON_COMPACT);

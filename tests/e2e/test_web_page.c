@@ -1,0 +1,456 @@
+/* The web page, from file:// in a browser. It is skipped unless `make web` has built the page. */
+#include "tests/lib/browser.h"
+#include "tests/lib/chromium.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/base/data.h"
+#include "sim/base/json_text.h"
+
+#define RESULT	"$('result').textContent"
+#define BROUGHT "$('brought').textContent"
+#define CAPTION "$('caption').textContent"
+#define AUDIT                                                                                      \
+	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
+#define EXPORT "docs/examples/three-sites"
+
+static char page[PATH_MAX + 32];
+
+/* Downloads go to `saved`, by name. */
+static void prepare_page(void)
+{
+	browser_run("sim/verify/bench/web.js");
+	browser_ask("window.saved = {}, saveAs = (name, data) => { saved[name] = data }, 0");
+	browser_shows("mode !== ''");
+}
+
+static void open_page(const char *fragment)
+{
+	char *address;
+
+	ck_assert_int_ge(asprintf(&address, "file://%s%s", page, fragment), 0);
+	browser_open("about:blank");
+	browser_open(address);
+	free(address);
+	prepare_page();
+}
+
+static void set_up(void)
+{
+	rehome_set_up();
+	snprintf(page, sizeof(page), "%.*sweb/index.html",
+		 (int)(basename(rehome_program) - rehome_program), rehome_program);
+	if (access(page, R_OK) < 0)
+		suite_skip("the web page has not been built; run make web");
+	setenv("REHOME_SPEECH", "", 1); /* the page has none */
+	browser_begin();
+	browser_size(1366, 650);
+	open_page("");
+	browser_ask("localStorage.clear()");
+}
+
+static void tear_down(void)
+{
+	if (access(page, R_OK) == 0) {
+		ck_assert_str_eq(browser_ask("performance.getEntriesByType('resource').filter(r => "
+					     "!/^(blob|data):/.test(r.name)).length"),
+				 "0");
+		browser_ask("localStorage.clear()");
+		browser_end();
+	}
+	rehome_tear_down();
+}
+
+/* Sets a variable of the page. Takes the value. */
+static void define(const char *name, json_t *value)
+{
+	char *text = json_dumps(value, JSON_ENCODE_ANY);
+
+	browser_askf("window.%s = %s, 0", name, text);
+	free(text);
+	json_decref(value);
+}
+
+static void says(const char *script, const char *text)
+{
+	define("wanted", json_string(text));
+	browser_showsf("%s.includes(wanted)", script);
+}
+
+/* Writes a download to the test's directory. */
+static void keep_download(const char *name)
+{
+	char path[PATH_MAX];
+	FILE *f;
+
+	browser_showsf("'%s' in saved", name);
+	snprintf(path, sizeof(path), "base64 -d >%s/%s", rehome_place, name);
+	f = popen(path, "w");
+	fputs(browser_askf("btoa(Array.from(new Uint8Array(await new Blob([saved['%s']])"
+			   ".arrayBuffer()), b => String.fromCharCode(b)).join(''))",
+			   name),
+	      f);
+	ck_assert_int_eq(pclose(f), 0);
+}
+
+/* Chooses a file of the test's directory. */
+static void choose_file(const char *name)
+{
+	json_t *input = chromium_ask(
+		"Runtime.evaluate",
+		json_pack("{s:s}", "expression", "$('brought').replaceChildren(), $('chooser')"));
+
+	chromium_tell("DOM.setFileInputFiles",
+		      json_pack("{s:[s++], s:s}", "files", rehome_place, "/", name, "objectId",
+				chromium_text(json_object_get(input, "result"), "objectId")));
+	json_decref(input);
+}
+
+static void write_and_run(const char *text)
+{
+	browser_ask("writing.editor.focus(), writing.editor.execCommand('selectAll')");
+	browser_type(text);
+	define("typed", json_string(text));
+	browser_shows("writing.editor.getValue() === typed");
+	browser_click("#run");
+}
+
+static void enter_write(void)
+{
+	browser_click("#mode-write");
+	says(RESULT, "Passed: 4 checks");
+}
+
+static void marks_line(int line)
+{
+	browser_showsf("writing.editor.lineInfo(%d).gutterMarkers.verdicts.className === 'r1'",
+		       line - 1);
+}
+
+/* Returns the fragment, which the caller frees. */
+static char *share(void)
+{
+	browser_click("#share");
+	browser_shows("!!$('link')");
+	return strdup(browser_ask("new URL($('link').value).hash"));
+}
+
+START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
+{
+	struct stat file;
+	char *link;
+
+	ck_assert(stat(page, &file) == 0 && file.st_size < 4000000);
+	says("document.querySelector('meta[http-equiv]').content", "default-src 'none';");
+	says(CAPTION, "1001 and 1002 are in a call");
+	says("$('map').textContent", "hotline");
+	browser_click_button("Kill the CallManager on ccm1");
+	says(CAPTION, "fail over to ccm2");
+	says("(await post('do', { verb: 'why', args: { name: '1001' } })).output", "preserved");
+	link = share();
+	open_page(link);
+	says("writing.editor.getValue()", "c:kill(\"ccm1:callmanager\")");
+	says(RESULT, "Passed");
+	browser_showsf(
+		"Math.abs(player.t - new URLSearchParams(location.hash.slice(1)).get('t')) < 0.01");
+	says(CAPTION, "fail over to ccm2");
+	free(link);
+
+	browser_click("#show-about");
+	says("$('about').textContent", "rehome drill");
+	says("$('about').textContent", "GNU LESSER GENERAL PUBLIC LICENSE");
+}
+END_TEST
+
+START_TEST(every_lesson_gives_the_native_score_which_is_kept)
+{
+	glob_t all;
+	char score[80];
+
+	ck_assert_int_eq(glob("sim/lessons/*.lua", 0, NULL, &all), 0);
+	for (size_t i = 0; i < all.gl_pathc; i++) {
+		char *name = basename(all.gl_pathv[i]);
+
+		*strrchr(name, '.') = '\0';
+		rehome_write("answers.txt", browser_askf("await takeLesson('%s')", name));
+		ck_assert_int_le(
+			rehome_run("lesson %s --answers %s/answers.txt", name, rehome_place), 1);
+		snprintf(score, sizeof(score), ", %s",
+			 browser_ask("document.querySelector('.score').textContent"));
+		rehome_says(score);
+	}
+	open_page("#lesson=03-no-member-left");
+	says("$('story-title').textContent", "Lesson 3");
+	browser_click("#mode-learn");
+	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc);
+	says("$('pane-lessons').textContent", score);
+	browser_click("#student-name");
+	browser_type("=A, b");
+	browser_press("Enter");
+	says("saved['rehome-scores.csv']",
+	     "\"'=A, b\",04-phones-move-by-themselves,Phones fail over on their own,200,");
+	globfree(&all);
+}
+END_TEST
+
+START_TEST(a_written_test_survives_a_reload_and_runs_natively)
+{
+	enter_write();
+	write_and_run("local c = cluster 'three-nodes'\nc:kill "
+		      "'ccm1'\nc:phone('1001'):wait_for_node 'ccm3'\n");
+	says(RESULT, "Failed");
+	marks_line(3);
+	write_and_run("local c = cluster 'three-nodes'\nc:kill "
+		      "'ccm1'\nc:phone('1001'):wait_for_node 'ccm2'\n");
+	says(RESULT, "Passed: 1 check.");
+	browser_reload();
+	prepare_page();
+	says(RESULT, "Passed: 1 check.");
+	browser_click("#download-text");
+	keep_download("first-test.lua");
+	ck_assert_int_eq(rehome_run("run --no-report %s/first-test.lua", rehome_place), 0);
+	browser_click_button("Download the report");
+	says("decodeText(saved['first-test-report.html'])", "wait_for_node");
+	browser_click("#show-reference");
+	says("[...document.querySelectorAll('#reference td code')].map(e => e.textContent)",
+	     "c:talk(FROM, TO)");
+}
+END_TEST
+
+START_TEST(a_mistake_is_shown_at_its_line_and_the_page_stays_usable)
+{
+	static const struct {
+		const char *text, *message;
+		int line;
+	} mistakes[] = {
+		{ "local c = cluster 'three-nodes'\nc:kil 'ccm1'\n", "did you mean", 2 },
+		{ "local c = cluster 'three-nodes'\n\nwhile true do end\n", "infinite loop", 3 },
+		{ "cluster 'three-nodes'\nlocal function f() return ('x'):gsub('.', f) end f()\n",
+		  "stack overflow", 0 },
+		{ "return {\n nodes = { 'a' },\n phonse = {} }\n",
+		  "a topology has no field 'phonse'", 3 },
+		{ "local c = cluster 'three-nodes'\nc:spawn { 'true', name = 'x' }\n",
+		  "run: rehome run first-test.lua --host=real --seed 1 --allow-spawn", 0 },
+		{ "local c = cluster 'three-nodes'\nc:kill 'ccm1'\nsettle '1s'\n",
+		  "has no expectations", 0 },
+		{ "local c = cluster 'three-nodes'\nc:phone('1001'):answer()\n", "2: refused", 0 },
+	};
+
+	enter_write();
+	for (size_t i = 0; i < sizeof(mistakes) / sizeof(mistakes[0]); i++) {
+		write_and_run(mistakes[i].text);
+		says(RESULT, mistakes[i].message);
+		if (mistakes[i].line)
+			marks_line(mistakes[i].line);
+	}
+	write_and_run("local c = cluster 'three-nodes'\nc:talk('1001', '1002')\nadvance '9000h'\n");
+	browser_click("#working button");
+	says(RESULT, "You stopped the simulation.");
+	browser_click("#mode-play");
+	says(CAPTION, "1001 and 1002 are in a call");
+}
+END_TEST
+
+/* With a maintenance plan, whose simulations are nested. */
+static void audits_as_natively(void)
+{
+	char path[PATH_MAX];
+	json_t *native, *found;
+
+	snprintf(path, sizeof(path), "%s/native/audit.json", rehome_place);
+	native = json_load_file(path, 0, NULL);
+	found = json_loads(browser_ask("(await runCommand('" AUDIT "'.split(' '), "
+				       "[['export.db', saved['export.db']]]).result).output"),
+			   0, NULL);
+	ck_assert_uint_gt(json_array_size(json_object_get(native, "findings")), 0);
+	ck_assert_msg(json_equal(native, found), "the page has %.2000s", json_dumps(found, 0));
+	json_decref(native);
+	json_decref(found);
+}
+
+START_TEST(an_export_is_audited_with_the_native_findings)
+{
+	char *script;
+
+	ck_assert_int_ge(asprintf(&script,
+				  "tar -czf export.tar.gz -C %s .\nmkdir native\ncd native\n"
+				  "\"$program\" import ../export.tar.gz --database export.db\n"
+				  "\"$program\" " AUDIT
+				  " >audit.json || test $? = 1\nmv export.db ../native.db\n",
+				  realpath(EXPORT, (char[PATH_MAX]){ 0 })),
+			 0);
+	rehome_script("", script);
+	free(script);
+	browser_click("#mode-bring");
+	says("$('drop').textContent", "Nothing leaves your computer");
+	choose_file("export.tar.gz");
+	says("$('audit').contentDocument.body.textContent", "Add a CallManager to group CMG-West");
+	says("$('map').textContent", "hq-sub1");
+	browser_click("#download-report");
+	says("decodeText(saved['audit.html'])", "Redundancy audit of export.db");
+	browser_click("#download-database");
+	browser_shows("'export.db' in saved");
+	audits_as_natively();
+
+	/* The report's scenarios use the database. */
+	browser_ask("$('audit').contentDocument.querySelector('a[href$=\".lua\"]').click()");
+	says(RESULT, "Failed"); /* until the finding is fixed */
+	says("writing.editor.getValue()", "cluster(\"export.db\"");
+	browser_click("#mode-bring");
+	choose_file("native.db");
+	says("$('audit').contentDocument.body.textContent", "Redundancy audit of native.db");
+}
+END_TEST
+
+START_TEST(a_dropped_topology_is_shown_and_a_damaged_file_is_explained)
+{
+	static const char *const refused[][2] = {
+		{ "cut.db", "it is truncated" },    { "cut.tar", "damaged or incomplete" },
+		{ "junk", "nothing to import" },    { "large.tar", "at most 64 MB" },
+		{ "packed.xz", "Unpack the file" },
+	};
+
+	rehome_script("", "\"$program\" admin create whole.db\nhead -c 50000 whole.db >cut.db\n"
+			  "seq 9000 >a.csv\ntar -c a.csv | head -c 9000 >cut.tar\nseq 9 >junk\n"
+			  "truncate -s 65M large.tar\nprintf '\\3757zXZ' >packed.xz\n");
+	browser_click("#mode-bring");
+	for (size_t i = 0; i < sizeof(refused) / sizeof(refused[0]); i++) {
+		choose_file(refused[i][0]);
+		says(BROUGHT, refused[i][1]);
+	}
+	browser_ask("const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File(["
+		    "contents.files['/sim/topologies/branch-office.lua']], 'lab.lua'));"
+		    "document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: "
+		    "true }))");
+	says("$('audit').contentDocument.body.textContent", "Redundancy audit of lab.lua");
+	browser_shows("mapIsLive()");
+	browser_click("#download-database");
+	keep_download("lab.db");
+	ck_assert_int_eq(rehome_run("admin --database %s/lab.db list srst", rehome_place), 0);
+}
+END_TEST
+
+START_TEST(a_link_stays_text_and_replaces_nothing)
+{
+	char *link;
+
+	enter_write();
+	browser_ask("store('file/a.lua', 'mine'), store('file/lab.lua', "
+		    "contents.files['/sim/topologies/hotline.lua'])");
+	link = strdup(
+		browser_ask("'#' + await linkFor([['a.lua', 'local c = cluster \"three-nodes\"\\n"
+			    "say \"<img src=x id=evil>\" error \"<b id=evil>\"']], 0)"));
+	open_page(link);
+	says(RESULT, "<b id=evil>");
+	ck_assert_str_eq(browser_ask("!$('evil') && storedNames('file').join()"), "a.lua,lab.lua");
+	write_and_run("local c = cluster 'lab.lua'\nsettle '1s'\n");
+	says(RESULT, "It did not run");
+	ck_assert_str_eq(browser_ask("stored('file/a.lua') + ' ' + writing.name + location.hash"),
+			 "mine a-2.lua");
+
+	link[strlen(link) / 2] = '\0';
+	open_page(link);
+	says("$('said').textContent", "This link is damaged");
+	free(link);
+	browser_ask("location.hash = await linkFor([['a.lua', ' '.repeat(3e6)]], 0)");
+	says("$('said').textContent", "more than 2 MB");
+	/* Any text is an error or a list of plainly named files. */
+	ck_assert_str_eq(
+		browser_ask("let seed = 1, good = 0; const next = n => (seed = seed * 48271 % "
+			    "2147483647) % n;"
+			    "const parts = ['a.lua', '../a.lua', 'x', '', 1, null, {}, [], "
+			    "['a.lua', 'x'], ['/a.lua', 'x'], ['a.lua']];"
+			    "const value = depth => depth && next(4) ? Array.from({ length: "
+			    "next(3) }, () => value(depth - 1)) : parts[next(parts.length)];"
+			    "for (let i = 0; i < 300; i++) { const text = String(await "
+			    "linkFor(value(2), 0)), at = next(2 * text.length);"
+			    "  const { files, error } = await readLink(text.slice(0, at) + "
+			    "text.slice(at + 1));"
+			    "  good += !!error || [...files].every(([name, t]) => name === 'a.lua' "
+			    "&& typeof t === 'string') } good"),
+		"300");
+}
+END_TEST
+
+START_TEST(every_virtual_scenario_has_the_native_trace_hash)
+{
+	json_t *files = json_array(), *native = json_object(), *runs;
+	struct sim_error err;
+	char *line = NULL;
+	size_t size = 0;
+	FILE *f;
+
+	ck_assert_int_ge(asprintf(&line,
+				  "%s run --json --no-report sim/scenarios sim/lessons "
+				  "tests/cluster/explored",
+				  rehome_program),
+			 0);
+	f = popen(line, "r");
+	while (getline(&line, &size, f) > 0) {
+		json_t *event = json_loads(line, 0, NULL);
+		const char *path = sim_json_string(event, "scenario");
+
+		if (json_object_get(event, "hash")) {
+			char *text = sim_data_file(path, "scenario", &err);
+
+			json_array_append_new(files, json_pack("[s, s]", path, text));
+			json_object_set(native, path, json_object_get(event, "hash"));
+			free(text);
+		}
+		json_decref(event);
+	}
+	ck_assert_int_eq(pclose(f), 0);
+	ck_assert_uint_gt(json_object_size(native), 400);
+	define("all", files);
+	browser_click("#mode-bring");
+	browser_ask("runScenarios(all, all.map(f => f[0])).then(r => window.runs = r, e => "
+		    "window.runs = [{ why: e.message }]), 0");
+	while (!strcmp(browser_ask("!!window.runs"), "false"))
+		chromium_wait(500);
+	runs = json_loads(browser_ask("runs"), 0, NULL);
+	for (size_t i = 0; i < json_array_size(runs); i++) {
+		const json_t *run = json_array_get(runs, i);
+		const char *path = sim_json_string(run, "scenario"),
+			   *why = sim_json_string(run, "why");
+
+		ck_assert_msg(!*why, "%s", why);
+		ck_assert_msg(
+			json_equal(json_object_get(run, "hash"), json_object_get(native, path)),
+			"%s has another trace hash in the web page", path);
+	}
+	ck_assert_uint_eq(json_array_size(runs), json_object_size(native));
+	json_decref(runs);
+	json_decref(native);
+	free(line);
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+	const struct suite_case cases[] = {
+		SUITE_CASE_WITH(play_opens_with_a_call_and_its_failover_can_be_shared, set_up,
+				tear_down),
+		SUITE_CASE_WITH(every_lesson_gives_the_native_score_which_is_kept, set_up,
+				tear_down),
+		SUITE_CASE_WITH(a_written_test_survives_a_reload_and_runs_natively, set_up,
+				tear_down),
+		SUITE_CASE_WITH(a_mistake_is_shown_at_its_line_and_the_page_stays_usable, set_up,
+				tear_down),
+		SUITE_CASE_WITH(an_export_is_audited_with_the_native_findings, set_up, tear_down),
+		SUITE_CASE_WITH(a_dropped_topology_is_shown_and_a_damaged_file_is_explained, set_up,
+				tear_down),
+		SUITE_CASE_WITH(a_link_stays_text_and_replaces_nothing, set_up, tear_down),
+		SUITE_CASE_WITH(every_virtual_scenario_has_the_native_trace_hash, set_up,
+				tear_down),
+	};
+
+	browser_share();
+	return suite_main(argc, argv, "e2e/test_web_page", cases, sizeof(cases) / sizeof(cases[0]));
+}
