@@ -10,56 +10,56 @@
 #include <ucontext.h>
 #include <unistd.h>
 
-long syscall(long number, ...)
+long syscall(long sysno, ...)
 {
-	(void)number;
+	(void)sysno;
 	errno = ENOSYS;
 	return -1;
 }
 
-ssize_t sendfile(int to, int from, off_t *offset, size_t count)
+ssize_t sendfile(int out_fd, int in_fd, off_t *offset, size_t count)
 {
-	return syscall(0, to, from, offset, count);
+	return syscall(0, out_fd, in_fd, offset, count);
 }
 
-int epoll_ctl(int set, int operation, int fd, struct epoll_event *event)
+int epoll_ctl(int epfd, int op, int fd, struct epoll_event *event)
 {
-	return (int)syscall(0, set, operation, fd, event);
+	return (int)syscall(0, epfd, op, fd, event);
 }
 
-int getcontext(ucontext_t *context)
+int getcontext(ucontext_t *ucp)
 {
-	return (int)syscall(0, context);
+	return (int)syscall(0, ucp);
 }
 
-int setcontext(const ucontext_t *context)
+int setcontext(const ucontext_t *ucp)
 {
-	return (int)syscall(0, context);
+	return (int)syscall(0, ucp);
 }
 
-int fallocate(int fd, int mode, off_t offset, off_t size)
+int fallocate(int fd, int mode, off_t offset, off_t len)
 {
-	return (int)syscall(0, fd, mode, offset, size);
+	return (int)syscall(0, fd, mode, offset, len);
 }
 
 /* So speech is a tone, as on a machine without espeak-ng. */
-int posix_spawnp(pid_t *child, const char *program, const posix_spawn_file_actions_t *actions,
-		 const posix_spawnattr_t *attributes, char *const argv[], char *const envp[])
+int posix_spawnp(pid_t *pid, const char *file, const posix_spawn_file_actions_t *actions,
+		 const posix_spawnattr_t *attrp, char *const argv[], char *const envp[])
 {
-	syscall(0, child, program, actions, attributes, argv, envp);
+	syscall(0, pid, file, actions, attrp, argv, envp);
 	return errno;
 }
 
-ssize_t getrandom(void *bytes, size_t size, unsigned flags)
+ssize_t getrandom(void *buffer, size_t length, unsigned flags)
 {
 	(void)flags;
-	return getentropy(bytes, size) < 0 ? -1 : (ssize_t)size;
+	return getentropy(buffer, length) < 0 ? -1 : (ssize_t)length;
 }
 
-int renameat2(int from_folder, const char *from, int to_folder, const char *to, unsigned flags)
+int renameat2(int oldfd, const char *old, int newfd, const char *new, unsigned flags)
 {
-	if (!flags || faccessat(to_folder, to, F_OK, 0) < 0)
-		return renameat(from_folder, from, to_folder, to);
+	if (!flags || faccessat(newfd, new, F_OK, 0) < 0)
+		return renameat(oldfd, old, newfd, new);
 	errno = EEXIST;
 	return -1;
 }

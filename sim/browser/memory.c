@@ -9,11 +9,11 @@
 
 #define SHARED_MAX 8
 
-static struct browser_range shared[SHARED_MAX];
+static struct browser_range ranges[SHARED_MAX];
 
 void *sim_shared_new(size_t size)
 {
-	for (struct browser_range *r = shared; r < shared + SHARED_MAX; r++)
+	for (struct browser_range *r = ranges; r < ranges + SHARED_MAX; r++)
 		if (!r->from) {
 			r->from = calloc(1, size);
 			r->to = r->from ? r->from + size : NULL;
@@ -23,19 +23,19 @@ void *sim_shared_new(size_t size)
 	return NULL;
 }
 
-void sim_shared_free(void *memory, size_t size)
+void sim_shared_free(void *shared, size_t size)
 {
 	(void)size;
-	for (struct browser_range *r = shared; r < shared + SHARED_MAX; r++)
-		if (r->from == memory)
+	for (struct browser_range *r = ranges; r < ranges + SHARED_MAX; r++)
+		if (r->from == shared)
 			*r = (struct browser_range){ 0 };
-	free(memory);
+	free(shared);
 }
 
 int sim_fork_start(struct sim_fork *copy, int (*run)(void *arg), void *arg)
 {
 	*copy = (struct sim_fork){ .status =
-					   browser_isolate(run, arg, sbrk(0), shared, SHARED_MAX) };
+					   browser_isolate(run, arg, sbrk(0), ranges, SHARED_MAX) };
 	return 0;
 }
 

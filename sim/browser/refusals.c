@@ -1,9 +1,9 @@
 /* What needs a real machine. Each function gives the user a message, unless only a refused one leads to it. */
+#include <archive.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "common/base/crash.h"
-#include "common/library/archive.h"
 #include "sdl/deferred_keys.h"
 #include "sdl/real.h"
 #include "sim/admin/key.h"

@@ -46,10 +46,9 @@
 #define HAVE_WMEMMOVE	      1
 #define HAVE_ZLIB_H	      1
 #define ICONV_CONST
-#define LLU			       "%llu"
-#define MOD_ZD			       "%zd"
-#define MOD_ZU			       "%zu"
-#define MAJOR_IN_SYSMACROS	       1
-#define VA_COPY			       va_copy
-#define __LIBARCHIVE_CONFIG_H_INCLUDED 1
-#define longlong		       long long
+#define LLU		   "%llu"
+#define MOD_ZD		   "%zd"
+#define MOD_ZU		   "%zu"
+#define MAJOR_IN_SYSMACROS 1
+#define VA_COPY		   va_copy
+#define longlong	   long long

@@ -1,5 +1,5 @@
 // Bring your own: shows a topology, a database or a Bulk Administration export on the map, and audits it.
-/* global $, el, contents, clusters, openCluster, showCluster, runCommand, saveAs, setMode, mode, openText, decodeText, button, readLink, say */
+/* global $, el, contents, clusters, openCluster, showCluster, runCommand, saveAs, setMode, mode, openText, decodeText, button, say */
 /* exported bring, startBring */
 const BYTES_MAX = 64 << 20, FILES_MAX = 2000, EXAMPLE_EXPORT = '/docs/examples/three-sites/';
 const REPORT = 'report/audit/';

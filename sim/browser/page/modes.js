@@ -1,5 +1,5 @@
 // The frame around the console: Play, Learn, Write and Bring your own. Play and Learn share a cluster.
-/* global $, el, model, story, tab, start, choose, post, tell, say, notice, startLesson, openMenu, contents, loaded, clusters, openCluster, showCluster,
+/* global $, el, model, story, tab, start, choose, tell, say, notice, startLesson, openMenu, contents, loaded, clusters, openCluster, showCluster,
    startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText, onWrittenStory, startBring, readLink, showLink */
 /* exported mode, onClusterEvent, forgetLink */
 const MODES = [['play', 'Play'], ['learn', 'Learn'], ['write', 'Write'], ['bring', 'Bring your own']];

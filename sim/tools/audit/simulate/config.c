@@ -5,12 +5,11 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "sim/base/fork.h"
 #include "common/base/phone_model.h"
 #include "sdl/database.h"
-#include "sim/base/fork.h"
 #include "sim/base/blank.h"
 #include "sim/base/data.h"
+#include "sim/base/fork.h"
 #include "sim/base/json_text.h"
 #include "sim/base/output.h"
 #include "sim/tools/audit/findings/finding.h"
