@@ -52,7 +52,8 @@ const lastingFaults = (film, name) => film.faults.filter(f => f.a === name).slic
 
 function explainProgram(film, program) {
 	const word = programWord(film, program), wait = waitOf(film, program.name);
-	const stop = program.value.fault && film.marks.findLast(m => m.fault === program.value.fault && m.t <= film.time);
+	const stop = program.value.fault && film.marks.findLast(m => m.fault === program.value.fault && m.t <= film.time &&
+		[program.name, program.name.split(':')[0]].includes(m.a));
 	const sessions = program.b === 'application' && sessionsOf(film, program);
 	return [capital(programTitle(film, program)), stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` :
 		word ? `Its state: ${word}.` : 'It is running.', ...lastingFaults(film, program.name),
