@@ -146,7 +146,7 @@ static int make(const char *path, bool transcript, const char *topology, struct 
 
 	if (lstat(path, &st) == 0)
 		return sim_fail(err, SIM_USAGE, "new: %s: %s", path, strerror(EEXIST));
-	if (sim_topology_load(&t, topology, err) < 0)
+	if (sim_topology_open(&t, topology, err) < 0)
 		return -1;
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0) {
 		sim_topology_destroy(&t);
