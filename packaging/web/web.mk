@@ -69,7 +69,7 @@ $W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/c
 	$W/generate >$@.new
 	@mv $@.new $@
 
-WEB_FILES := docs/internals/clauses.md docs/reference/scenarios.md docs/reference/topologies.md \
+WEB_FILES := docs/internals/clauses.md $(patsubst %,docs/reference/%.md,scenarios topologies verbs) \
              $(wildcard $(patsubst %,sim/%/*,lessons topologies applications)) \
              $(patsubst %,sim/scenarios/%.lua,first-test failover basic-call power-failure frozen-callmanager outages/g4-mgcp-fallback) \
              $(wildcard docs/examples/three-sites/*)

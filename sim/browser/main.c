@@ -47,16 +47,14 @@ static int dispatch(struct sim_command *command, struct sim_error *err)
 	static const struct {
 		const char *name;
 		int (*run)(struct sim_command *command, struct sim_error *err);
-	} commands[] = { { "console", browser_console },
-			 { "run", run_scenarios },
-			 { "import", import_command },
-			 { "audit", audit_command },
-			 { "admin", administer } };
+	} commands[] = { { "console", browser_console }, { "run", run_scenarios },
+			 { "import", import_command },	 { "audit", audit_command },
+			 { "admin", administer },	 { "new", sim_new_command } };
 
 	for (size_t i = 0; i < sizeof(commands) / sizeof(commands[0]); i++)
 		if (!strcmp(commands[i].name, command->verb->name))
 			return commands[i].run(command, err);
-	return sim_fail(err, SIM_USAGE, "'rehome %s' needs an installation", command->verb->name);
+	return sim_fail(err, SIM_USAGE, "this command needs an installation of Rehome");
 }
 
 int main(int argc, char **argv)

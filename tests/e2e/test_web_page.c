@@ -15,7 +15,7 @@
 #include "sim/base/json_text.h"
 
 #define RESULT	"$('result').textContent"
-#define BROUGHT "$('brought').textContent"
+#define BROUGHT "$('bringing').textContent"
 #define CAPTION "$('caption').textContent"
 #define AUDIT                                                                                      \
 	"audit export.db --json --no-report --maintenance hq-sub1.example.com,hq-sub2.example.com"
@@ -103,9 +103,8 @@ static void keep_download(const char *name)
 /* Chooses a file of the test's directory. */
 static void choose_file(const char *name)
 {
-	json_t *input = chromium_ask(
-		"Runtime.evaluate",
-		json_pack("{s:s}", "expression", "$('brought').replaceChildren(), $('chooser')"));
+	json_t *input =
+		chromium_ask("Runtime.evaluate", json_pack("{s:s}", "expression", "$('chooser')"));
 
 	chromium_tell("DOM.setFileInputFiles",
 		      json_pack("{s:[s++], s:s}", "files", rehome_place, "/", name, "objectId",
@@ -163,6 +162,16 @@ START_TEST(play_opens_with_a_call_and_its_failover_can_be_shared)
 	says(CAPTION, "fail over to ccm2");
 	free(link);
 
+	/* A later fault of the same kind does not change when this one was. */
+	browser_click("#mode-write");
+	write_and_run("local c = cluster 'three-nodes'\nc:kill 'ccm1'\nadvance '20s'\nc:kill "
+		      "'ccm2'\nadvance '5s'\n");
+	says(RESULT, "kill ccm2");
+	browser_shows("telling.left");
+	browser_shows("player.goTo(player.to), /killed.2[56].s.ago/.test(explainPart(film, "
+		      "film.named.program.get('ccm1:callmanager'), 0).flat().map(e => "
+		      "e?.textContent ?? e))");
+
 	browser_click("#show-about");
 	says("$('about').textContent", "rehome drill");
 	says("$('about').textContent", "GNU LESSER GENERAL PUBLIC LICENSE");
@@ -188,7 +197,12 @@ START_TEST(every_lesson_gives_the_native_score_which_is_kept)
 	}
 	open_page("#lesson=03-no-member-left");
 	says("$('story-title').textContent", "Lesson 3");
+	browser_ask("await until(() => telling.steps.length > 1), goToStep(1)");
+	browser_click("#mode-play");
+	says(CAPTION, "1001 and 1002 are in a call");
 	browser_click("#mode-learn");
+	browser_shows("telling.begun && telling.at === 1");
+	browser_click("#story-leave");
 	snprintf(score, sizeof(score), "Done: %zu of %zu", all.gl_pathc, all.gl_pathc);
 	says("$('pane-lessons').textContent", score);
 	browser_click("#student-name");
@@ -304,6 +318,9 @@ START_TEST(an_export_is_audited_with_the_native_findings)
 	says(RESULT, "Failed"); /* until the finding is fixed */
 	says("writing.editor.getValue()", "cluster(\"export.db\"");
 	browser_click("#mode-bring");
+	browser_click("#write-test");
+	says("(writing.name + " RESULT ")", "my-cluster.luaPassed");
+	browser_click("#mode-bring");
 	choose_file("native.db");
 	says("$('audit').contentDocument.body.textContent", "Redundancy audit of native.db");
 }
@@ -330,7 +347,9 @@ START_TEST(a_dropped_topology_is_shown_and_a_damaged_file_is_explained)
 		    "document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: "
 		    "true }))");
 	says("$('audit').contentDocument.body.textContent", "Redundancy audit of lab.lua");
-	browser_shows("mapIsLive()");
+	choose_file("junk");
+	says(BROUGHT, "nothing to import");
+	browser_shows("mapIsLive() && !!$('audit')");
 	browser_click("#download-database");
 	keep_download("lab.db");
 	ck_assert_int_eq(rehome_run("admin --database %s/lab.db list srst", rehome_place), 0);
@@ -350,10 +369,20 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 	open_page(link);
 	says(RESULT, "<b id=evil>");
 	ck_assert_str_eq(browser_ask("!$('evil') && storedNames('file').join()"), "a.lua,lab.lua");
-	write_and_run("local c = cluster 'lab.lua'\nsettle '1s'\n");
-	says(RESULT, "It did not run");
+	write_and_run("cluster 'three-nodes'\n");
 	ck_assert_str_eq(browser_ask("stored('file/a.lua') + ' ' + writing.name + location.hash"),
 			 "mine a-2.lua");
+	browser_ask("location.hash = await linkFor([['b.lua', 'cluster \"lab.lua\"']], 0)");
+	says(RESULT, "lab.lua: the topology cannot be read");
+
+	/* An edited scenario keeps the link's topology, although the user has one of that name. */
+	browser_ask("location.hash = await linkFor([['c.lua', 'cluster \"lab.lua\"'], "
+		    "['lab.lua', contents.files['/sim/topologies/branch-office.lua']]], 0)");
+	says(RESULT, "no expectations");
+	write_and_run("cluster('lab.lua'):fail_wan 'branch'\n");
+	browser_reload();
+	prepare_page();
+	says(RESULT, "Passed");
 
 	link[strlen(link) / 2] = '\0';
 	open_page(link);

@@ -1,38 +1,43 @@
 // Bring your own: shows a topology, a database or a Bulk Administration export on the map, and audits it.
 /* global $, el, contents, clusters, openCluster, showCluster, runCommand, saveAs, setMode, mode, openText, decodeText, button, say */
-/* exported bring, startBring */
+/* exported bring, bringing, startBring */
 const BYTES_MAX = 64 << 20, FILES_MAX = 2000, EXAMPLE_EXPORT = '/docs/examples/three-sites/';
 const REPORT = 'report/audit/';
-const bringing = { process: null, turn: 0 };
+// What is shown stays until other files have been opened. `files` are those of the cluster on the map.
+const bringing = { process: null, turn: 0, files: new Map() };
 
 const begins = (data, signature) => typeof data !== 'string' && [...signature].every((c, i) => data[i] === c.charCodeAt(0));
-const failure = (text, ...more) => $('brought').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
+const failure = (text, ...more) => $('bringing').append(el('pre', { class: 'r1', role: 'alert' }, text), ...more);
 
-// Runs a command, with its progress and a way to stop it. Resolves with null if other files have been brought meanwhile.
-async function step(title, args, files) {
-	const { turn } = bringing, progress = el('span', {}, title + '\u2026');
-	const process = bringing.process = runCommand(args, files, text => { progress.textContent = `${title}\u2026 ${text}`; });
-	const line = el('p', { id: 'step', role: 'status' }, progress, ' ', button('Stop', () => process.stop('You stopped it.')));
-	$('brought').append(line);
+// Runs a command, with its progress and a way to stop it. Resolves with null if another one has replaced it.
+async function step(title, args, files, owner, box) {
+	const progress = el('span', {}, title + '\u2026');
+	const process = owner.process = runCommand(args, files, text => { progress.textContent = `${title}\u2026 ${text}`; });
+	const line = el('p', { role: 'status' }, progress, ' ', button('Stop', () => process.stop('You stopped it.')));
+	box.append(line);
 	const result = await process.result;
 	line.remove();
-	return turn === bringing.turn ? result : null;
+	return owner.process === process ? result : null;
 }
 
-// Resolves with the files of a database, or null.
+function cancelStep(owner) {
+	owner?.process?.stop();
+	delete owner?.process;
+}
+
+// Resolves with { files, about } for the new database, or with nothing.
 async function importExport(files, name, skipInvalid) {
 	const [[first, data]] = files, alone = files.size === 1;
 	if (alone && ['BZh', '\xfd7zXZ', '\x28\xb5\x2f\xfd'].some(signature => begins(data, signature)))
 		return failure(`${first}: this page reads tar, zip and gzip. Unpack the file and bring the result, or install Rehome and use 'rehome import'.`);
 	const result = await step('Importing', ['import', '--database', name, ...skipInvalid ? ['--skip-invalid'] : [], '--', alone ? first : 'export'],
-		alone ? files : [...files].map(([path, bytes]) => ['export/' + path, bytes]));
+		alone ? files : [...files].map(([path, bytes]) => ['export/' + path, bytes]), bringing, $('bringing'));
 	if (result?.status)
 		return failure(result.error, result.error.includes('--skip-invalid') ? button('Import the valid rows only', () => bring(files, true), { id: 'skip-invalid' }) : '');
 	if (!result)
 		return null;
 	const [summary, ...rest] = result.output.trim().split('\n');
-	$('brought').append(el('details', { id: 'imported' }, el('summary', {}, summary), el('pre', {}, rest.join('\n').trim())));
-	return new Map([[name, result.files.get(name)]]);
+	return { files: new Map([[name, result.files.get(name)]]), about: el('details', { id: 'imported' }, el('summary', {}, summary), el('pre', {}, rest.join('\n').trim())) };
 }
 
 // The report has no script. Its links name the scenarios beside it, which show each failure. They have
@@ -61,46 +66,57 @@ async function downloadDatabase(name, files) {
 		saveAs(database, result.files.get(database));
 }
 
+async function writeTest(name, files) {
+	const { files: written, error } = await runCommand(['new', 'scenario', 'my-cluster', '--topology', name], files).result;
+	return error ? say(error) : openText('my-cluster.lua', decodeText(written.get('my-cluster.lua')));
+}
+
 function begin() {
-	bringing.process?.stop();
-	clusters.get('bring')?.stop();
-	clusters.delete('bring');
+	cancelStep(bringing);
 	setMode('bring');
-	showCluster('bring');
-	$('brought').replaceChildren();
+	$('bringing').replaceChildren();
 	return ++bringing.turn;
 }
 
-// `files` maps names to bytes or text.
-async function bring(brought, skipInvalid) {
-	const turn = begin(), names = [...brought.keys()];
-	let name = names.find(n => begins(brought.get(n), 'SQLite format 3') || /\.db$/i.test(n)) ||
-		!names.some(n => /\.(csv|tar|zip|t?gz)$/i.test(n)) && names.find(n => /\.lua$/i.test(n)), files = brought;
-	if (!name) {
-		name = (names.length === 1 && /^\w[\w-]{0,40}/.exec(names[0])?.[0] || 'cluster') + '.db';
-		files = await importExport(brought, name, skipInvalid);
-	}
-	if (!files)
-		return;
-	const cluster = await openCluster('bring', name, files);
-	if (turn !== bringing.turn)
-		return;
-	if (cluster.stopped)
-		return failure(cluster.error);
-	if (cluster.isScenario) {
-		begin();
-		return openText(name, decodeText(files.get(name)), { others: files });
-	}
-	cluster.isDatabase = !/\.lua$/i.test(name);
-	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
-	$('brought').prepend(tools);
-	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files);
+async function showAndAudit(cluster, name, files, about) {
+	const tools = el('p', { class: 'tools' }, el('b', {}, name), button('Write a test', () => writeTest(name, files), { id: 'write-test' }),
+		button('Download the database', () => downloadDatabase(name, files), { id: 'download-database' }));
+	cancelStep(clusters.get('bring'));
+	clusters.get('bring')?.stop();
+	clusters.set('bring', Object.assign(cluster, { isDatabase: !/\.lua$/i.test(name) })).delete('next');
+	bringing.files = files;
+	showCluster(mode);
+	$('brought').replaceChildren(tools, about || '', el('p', { id: 'trunk-note', class: 'hint' },
+		'On the map, a SIP trunk is out of service if its far end is not simulated. The audit assumes that it answers.'));
+	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files, cluster, $('brought'));
 	if (result?.status > 1)
-		return failure(result.error);
+		return $('brought').append(el('pre', { class: 'r1', role: 'alert' }, result.error));
 	if (!result)
 		return;
 	tools.append(button('Download the report', () => saveAs('audit.html', result.files.get(REPORT + 'index.html')), { id: 'download-report' }));
 	$('brought').append(reportFrame(result.files, files));
+}
+
+// `brought` maps names to bytes or text.
+async function bring(brought, skipInvalid) {
+	const turn = begin(), names = [...brought.keys()];
+	const own = names.find(n => begins(brought.get(n), 'SQLite format 3') || /\.db$/i.test(n)) ||
+		!names.some(n => /\.(csv|tar|zip|t?gz)$/i.test(n)) && names.find(n => /\.lua$/i.test(n));
+	const name = own || (names.length === 1 && /^\w[\w-]{0,40}/.exec(names[0])?.[0] || 'cluster') + '.db';
+	const { files, about } = own ? { files: brought } : await importExport(brought, name, skipInvalid) || {};
+	if (!files)
+		return;
+	$('bringing').replaceChildren(el('p', { role: 'status' }, 'Starting the cluster\u2026 ', button('Stop', () => clusters.get('next').stop('You stopped it.'))));
+	const cluster = await openCluster('next', name, files);
+	if (turn !== bringing.turn)
+		return;
+	$('bringing').replaceChildren();
+	if (cluster.stopped)
+		return failure(cluster.error);
+	if (!cluster.isScenario)
+		return showAndAudit(cluster, name, files, about);
+	cluster.stop();
+	return openText(name, decodeText(files.get(name)), { others: files });
 }
 
 // ---- reading what was dropped or chosen ----
@@ -140,8 +156,8 @@ function startBring() {
 		el('ul', { class: 'first' }, el('li', {}, 'an export from CUCM (Bulk Administration > Import/Export > Export), as tar, zip or CSV files'),
 			el('li', {}, 'a Rehome topology (.lua) or a saved database (.db)')),
 		el('p', { class: 'tools' }, button('Choose files', () => chooser.click(), { class: 'primary' }), chooser, button('Try the example export', example, { id: 'example-export' }),
-			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), el('span', { class: 'first' }, ' The files are read in this page, which cannot use the network.')))),
-	el('div', { id: 'brought' })));
+			el('span', {}, el('b', {}, 'Nothing leaves your computer.'), el('span', { class: 'first' }, ' The files are read in this page, which cannot use the network and forgets them when you leave it.')))),
+	el('div', { id: 'bringing' }), el('div', { id: 'brought' })));
 	// CodeMirror would insert a file's text.
 	for (const name of ['dragover', 'drop'])
 		addEventListener(name, e => {

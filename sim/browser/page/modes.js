@@ -1,64 +1,75 @@
-// The frame around the console: Play, Learn, Write and Bring your own. Play and Learn share a cluster.
-/* global $, el, model, story, tab, start, choose, tell, say, notice, startLesson, openMenu, contents, loaded, clusters, openCluster, showCluster,
+// The frame around the console: Play, Learn, Write and Bring your own. Each has its own cluster.
+/* global $, el, model, story, telling, goToStep, tab, start, choose, say, notice, startLesson, openMenu, contents, loaded, clusters, openCluster, showCluster,
    startTransport, download, stored, store, saveScore, startWrite, enterWrite, openText, onWrittenStory, startBring, readLink, showLink */
 /* exported mode, onClusterEvent, forgetLink */
 const MODES = [['play', 'Play'], ['learn', 'Learn'], ['write', 'Write'], ['bring', 'Bring your own']];
 const NEEDS_A_MACHINE = [['Real processes, which you can kill yourself', 'rehome up'], ['Testing your own application', 'rehome drill'],
 	['Scenarios that start other programs', 'rehome run --host=real --allow-spawn'], ['Real SIP phones, with sound', 'rehome up sip-lab'],
 	['AXL, RisPort70 and the administration pages', 'rehome up --management'], ['Further options of the audit', 'rehome audit']];
-let mode = '';
+let mode = '', lessonStep = 0; // where the open lesson was left for another mode
 
 const button = (text, onclick, attributes) => el('button', { type: 'button', onclick: e => onclick(e), ...attributes }, text);
 
-function drawModes() {
-	const current = mode !== 'play' ? mode : tab === 'lessons' || story ? 'learn' : 'play';
-	MODES.forEach(([name]) => $('mode-' + name).setAttribute('aria-pressed', name === current));
-	document.body.dataset.mode = current;
-	document.body.classList.toggle('film', mode === 'write' && !!story && !story.max);
+function setMode(name) {
+	if (mode === name)
+		return;
+	if (mode === 'learn' && story)
+		lessonStep = telling.at;
+	document.body.dataset.mode = mode = name;
+	MODES.forEach(([other]) => $('mode-' + other).setAttribute('aria-pressed', other === name));
+	choose('');
+	showCluster(name);
+	store('mode', name);
 }
 
-function setMode(name) {
-	if (mode !== name) {
-		document.body.dataset.cluster = mode = name;
-		choose('');
-		showCluster(name);
-	}
-	store('mode', name);
-	drawModes();
+async function openExample(name) {
+	const cluster = await openCluster(name, 'hotline.lua', [['hotline.lua', contents.files['/sim/topologies/hotline.lua']]]);
+	if (cluster?.stopped)
+		notice(cluster.error);
+	return cluster;
 }
 
 // The example has an application, and begins with a call.
 async function startPlay() {
-	const cluster = await openCluster('play', 'play.lua', [['play.lua', contents.files['/sim/topologies/hotline.lua']]]);
-	if (!cluster || cluster.stopped)
-		return notice(cluster?.error || '');
+	const cluster = await openExample('play');
+	if (!cluster)
+		return;
 	const ask = (path, body) => cluster.ask({ path, body: JSON.stringify(body) });
-	model.prepared = cluster.prepared = 2;
+	cluster.prepared = 2;
 	ask('/do', { subject: 'phone', name: '1001', verb: 'call', args: { number: '1002' } });
 	ask('/time', { time: 'skip' }); // until it rings
 	ask('/do', { subject: 'phone', name: '1002', verb: 'answer', args: {} });
 }
 
 async function enter(name) {
-	setMode(name === 'learn' ? 'play' : name);
+	const again = mode === name, running = clusters.has(name) && !clusters.get(name).stopped;
+	setMode(name);
 	if (name === 'write')
 		enterWrite();
-	if (mode !== 'play')
-		return;
-	choose(name === 'learn' ? 'lessons' : '');
-	if (name === 'play' && story)
-		tell('lesson', {});
-	if (!clusters.has('play') || clusters.get('play').stopped)
+	if (name === 'learn' && (again || !lessonStep))
+		choose('lessons');
+	if (name === 'learn' && !running)
+		await openExample('learn');
+	if (name === 'play' && !running)
 		await startPlay();
 }
 
 function onClusterEvent(name) {
+	model.prepared = clusters.get(mode)?.prepared || 0;
+	document.body.classList.toggle('film', mode === 'write' && !!story && !story.max);
 	if (story?.over && story.lesson && !story.verdict)
 		saveScore(story.lesson, story.points);
 	if (story && mode === 'write')
 		onWrittenStory();
-	if (name === 'story' || name === 'anew')
-		drawModes();
+	if (mode !== 'learn')
+		return;
+	if (name === 'snapshot' && !story)
+		choose('lessons');
+	if (telling.begun && lessonStep) {
+		telling.seen = telling.steps[lessonStep - 1]?.to ?? telling.seen;
+		goToStep(lessonStep);
+		lessonStep = 0;
+	}
 }
 
 // ---- links ----
@@ -75,7 +86,7 @@ async function followLink(fragment) {
 		return openText(name, text, { others: files, moment: t });
 	}
 	if (lesson || !mode)
-		await enter('play');
+		await enter(lesson ? 'learn' : 'play');
 	return lesson ? startLesson(lesson) : say(error);
 }
 
@@ -109,7 +120,7 @@ function startFrame() {
 		button('About', e => showAbout(e.currentTarget), { id: 'show-about', 'aria-haspopup': 'dialog' })),
 	el('div', { id: 'workspace' }, el('aside', { id: 'side' }), el('div', { id: 'console' }, inner)));
 	$('pane-lessons').after(scoreForm());
-	new MutationObserver(drawModes).observe($('pane-lessons'), { attributeFilter: ['hidden'] });
+	new MutationObserver(() => tab === 'lessons' && mode !== 'learn' && enter('learn')).observe($('pane-lessons'), { attributeFilter: ['hidden'] });
 	addEventListener('hashchange', () => location.hash && followLink(location.hash.slice(1)));
 	addEventListener('paste', e => {
 		const fragment = /^\S*#((?:lesson|t|files)=\S+)$/.exec(e.clipboardData.getData('text').trim());
@@ -129,5 +140,5 @@ startBring();
 $('modes').inert = true;
 loaded.then(() => {
 	$('modes').inert = false;
-	return location.hash ? followLink(location.hash.slice(1)) : enter(stored('mode') === 'write' ? 'write' : 'play');
+	return location.hash ? followLink(location.hash.slice(1)) : enter(MODES.some(([name]) => name === stored('mode')) ? stored('mode') : 'play');
 }, e => notice(`This browser cannot run the simulator (${e.message}). Use a current version of Chrome, Edge, Firefox or Safari.`));

@@ -1,4 +1,4 @@
-// Shows the manual's pages on scenarios and topologies. It knows only the Markdown that they use, and drops links.
+// Shows the manual's pages on scenarios, topologies and commands. It knows only the Markdown that they use, and drops links.
 /* global el, contents, openMenu */
 /* exported showReference */
 const inlineText = text => text.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').split('`').map((part, i) => i % 2 ? el('code', {}, part) : part.replaceAll('*', ''));
@@ -19,5 +19,10 @@ function showReference(e) {
 		const [title, ...blocks] = text.match(/^```[^]*?^```|^.+(\n(?!```).+)*/gm);
 		return el('details', { class: !i && 'page-title' }, el('summary', {}, inlineText(title)), blocks.map(textBlock));
 	});
-	openMenu(e.currentTarget, 'Reference', el('div', { id: 'reference' }, sections('scenarios'), sections('topologies')));
+	const all = ['scenarios', 'topologies', 'verbs'].flatMap(sections);
+	const search = el('input', { type: 'search', placeholder: 'Search', 'aria-label': 'Search', oninput() {
+		const plain = text => text.toLowerCase().replaceAll('_', '-'), wanted = plain(search.value.trim());
+		all.forEach(section => { section.hidden = !plain(section.textContent).includes(wanted); });
+	} });
+	openMenu(e.currentTarget, 'Reference', el('div', { id: 'reference' }, search, all));
 }

@@ -1,6 +1,6 @@
 // The console's transport in the web page; see http.js of the console. Each mode has its own cluster, and only the one
 // that is shown advances.
-/* global $, el, model, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
+/* global $, el, handlers, live, notice, closeMenu, Process, savedScores, onClusterEvent */
 /* exported post, get, download, saveAs, openCluster, showCluster, clusters, startTransport */
 const TICK_MS = 40, SLOW_MS = 1000, PATIENCE_MS = 60000;
 const clusters = new Map(); // by mode
@@ -39,7 +39,6 @@ function showCluster(mode) {
 	dispatch('anew', '{}');
 	notice(cluster?.ready && cluster.stopped ? cluster.error : '');
 	Object.assign($('suggestion'), { followed: false, repair: undefined });
-	model.prepared = cluster?.prepared || 0;
 	document.body.classList.toggle('empty', !cluster?.ready || cluster.stopped);
 	if (cluster?.ready)
 		cluster.worker.postMessage({ path: '/events', body: '', id: -1 }); // which has no answer
@@ -55,8 +54,8 @@ async function openCluster(mode, name, files) {
 			dispatch(event, text);
 	}, savedScores());
 	clusters.get(mode)?.stop();
-	clusters.set(mode, Object.assign(cluster, { busy: performance.now() }));
-	if (document.body.dataset.cluster === mode)
+	clusters.set(mode, Object.assign(cluster, { busy: TICK_MS }));
+	if (document.body.dataset.mode === mode)
 		showCluster(mode);
 	if ((await cluster.started).status)
 		cluster.stop();
@@ -68,14 +67,15 @@ async function openCluster(mode, name, files) {
 	return cluster;
 }
 
+// `busy` is for how long a cluster has not answered. It counts ticks, because the clock also runs while the computer sleeps.
 function tick() {
-	const cluster = shown, waited = cluster?.busy && !cluster.stopped ? performance.now() - cluster.busy : 0;
+	const cluster = shown, waited = cluster?.busy && !cluster.stopped ? cluster.busy += TICK_MS : 0;
 	$('working').hidden = waited < SLOW_MS;
 	if (waited > PATIENCE_MS)
 		cluster.stop('The simulation was stopped because it did not respond for 60 seconds. Longer runs need an installation of Rehome.');
 	if (!cluster?.ready || cluster.busy || cluster.stopped)
 		return;
-	cluster.busy = performance.now();
+	cluster.busy = TICK_MS;
 	cluster.ask({}).then(() => {
 		cluster.busy = 0;
 		if (cluster.stopped && cluster === shown) {

@@ -1,9 +1,10 @@
 // Write: an editor for topologies and scenarios. An example or a link becomes a file of the user's with the first edit.
 /* global CodeMirror, $, el, plural, model, player, film, story, telling, leaveSteps, showReference, contents, clusters, openCluster, runCommand,
-   saveAs, stored, store, storedNames, say, setMode, bring, forgetLink, button */
+   saveAs, stored, store, storedNames, say, setMode, bring, bringing, forgetLink, button */
 /* exported writing, startWrite, enterWrite, openText, filesToRun, decodeText, onWrittenStory, FILE_NAME, TEXT_MAX */
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
+const TEMPLATES = { 'new/scenario': '/sim/scenarios/first-test.lua', 'new/topology': '/sim/topologies/three-nodes.lua' };
 // `others` are the files that came with a link or an audit. `moment` is where the next film stops.
 const writing = { editor: null, name: '', saved: false, others: null, changed: false, moment: undefined, told: false, checks: [], marks: [] };
 
@@ -18,22 +19,26 @@ function decodeText(bytes) {
 	}
 }
 
-// The open file, and those that it names. Text from a link gets only the files of that link.
+// The open file, those that came with it, and those of the user that it names. A link gets none of the user's until it is edited.
 function filesToRun() {
-	const files = new Map([[writing.name, writing.editor.getValue()]]);
-	const own = name => [...files.values()].some(text => [name, name.slice(0, -4)].some(word => text.includes(`"${word}"`) || text.includes(`'${word}'`)));
-	for (const name of writing.others || !writing.saved ? [] : [...storedNames('file'), ...storedNames('file')])
-		if (!files.has(name) && own(name))
-			files.set(name, stored('file/' + name));
-	return new Map([...files, ...[...writing.others || []].filter(([name]) => name !== writing.name)]);
+	const files = new Map([[writing.name, writing.editor.getValue()], ...[...writing.others || []].filter(([name]) => name !== writing.name)]);
+	const own = writing.others && !writing.saved ? [] : [...storedNames('file').map(name => [name, stored('file/' + name)]), ...bringing.files];
+	const isNamed = name => [...files.values()].some(text => typeof text === 'string' && (text.includes(`"${name}"`) || text.includes(`'${name}'`)));
+	for (const [name, data] of [...own, ...own]) // a scenario names a topology, which names the file of an application
+		if (!files.has(name) && isNamed(name))
+			files.set(name, data);
+	return files;
 }
 
+const companions = () => [...writing.others || []].filter(([name, data]) => name !== writing.name && typeof data === 'string');
+
 function drawFiles() {
-	const option = (value, name) => el('option', { value }, name), open = writing.saved ? writing.name : '';
-	$('files').replaceChildren(writing.saved ? '' : option('', writing.name), storedNames('file').length ?
-		el('optgroup', { label: 'Your files' }, storedNames('file').map(name => option(name, name))) : '', ...EXAMPLES.map(([label, folder]) =>
-		el('optgroup', { label }, Object.keys(contents.files).filter(path => path.startsWith(folder)).map(path => option(path, baseName(path))))));
-	$('files').value = open;
+	const option = (value, name) => el('option', { value }, name), group = (label, options) => options.length ? el('optgroup', { label }, options) : '';
+	$('files').replaceChildren(writing.saved ? '' : option('', writing.name + ' (not saved)'), group('Your files', storedNames('file').map(name => option(name, name))),
+		group('Files that came with this one', companions().map(([name]) => option('with/' + name, name))),
+		group('New', [option('new/scenario', 'New scenario\u2026'), option('new/topology', 'New topology\u2026')]), ...EXAMPLES.map(([label, folder]) =>
+			group(label, Object.keys(contents.files).filter(path => path.startsWith(folder)).map(path => option(path, baseName(path).slice(0, -4))))));
+	$('files').value = writing.saved ? writing.name : '';
 	$('rename').disabled = $('delete').disabled = !writing.saved;
 }
 
@@ -45,8 +50,11 @@ function unusedName(wanted) {
 }
 
 function saveText() {
-	if (!writing.saved)
+	if (!writing.saved) {
+		writing.others = writing.others && new Map([...writing.others].filter(([name]) => name !== writing.name));
 		writing.name = unusedName(writing.name);
+		store('with/' + writing.name, companions().length ? JSON.stringify(companions()) : null);
+	}
 	store('file/' + writing.name, writing.editor.getValue());
 	store('open', writing.name);
 	if (!writing.saved) {
@@ -54,6 +62,16 @@ function saveText() {
 		forgetLink();
 		drawFiles();
 	}
+}
+
+// Returns a name that is free, or nothing.
+function askName(suggestion) {
+	const typed = prompt('Name of the file', suggestion)?.trim(), name = typed?.replace(/(\.lua)?$/, '.lua').replace(/\s+/g, '-');
+	if (!typed || name === writing.name && writing.saved)
+		return;
+	if (!FILE_NAME.test(name))
+		return say('A name can have only letters, digits, hyphens, underscores and periods, and at most 60 of them.');
+	return stored('file/' + name) === null ? name : say(`You already have a file ${name}.`);
 }
 
 function openText(name, text, options = {}) {
@@ -66,11 +84,19 @@ function openText(name, text, options = {}) {
 	return run();
 }
 
+// Opens an entry of the list of files.
 function openFile(value) {
 	if (value in contents.files)
 		return openText(baseName(value), contents.files[value]);
-	store('open', value);
-	return openText(value, stored('file/' + value), { saved: true });
+	if (value.startsWith('with/'))
+		return openText(baseName(value), writing.others.get(baseName(value)), { others: writing.others });
+	const name = value in TEMPLATES ? askName(unusedName(`my-${baseName(value)}.lua`)) : value;
+	if (!name)
+		return drawFiles();
+	if (value in TEMPLATES)
+		store('file/' + name, contents.files[TEMPLATES[value]]);
+	store('open', name);
+	return openText(name, stored('file/' + name), { saved: true, others: new Map(JSON.parse(stored('with/' + name))) });
 }
 
 // ---- results ----
@@ -99,6 +125,9 @@ function report(text, look) {
 	$('result').append(el('pre', { class: look, onclick: show }, text));
 	if (look === 'r1')
 		show();
+	if (text.includes("'rehome "))
+		$('result').append(el('p', { class: 'hint' }, 'This page has no command line. Reference lists the commands; in a scenario, ', el('code', {}, 'rehome fail-wan branch'),
+			' is written ', el('code', {}, 'c:fail_wan "branch"'), '.'));
 }
 
 async function run() {
@@ -106,7 +135,7 @@ async function run() {
 	clearResult(el('p', { class: 'hint' }, 'Running\u2026'));
 	const cluster = await openCluster('write', writing.name, filesToRun());
 	if (cluster?.stopped) {
-		clearResult(el('b', { class: 'r1' }, 'It did not run'));
+		clearResult(el('b', { class: 'r1' }, 'No result'));
 		report(cluster.error, 'r1');
 	} else if (cluster) {
 		clearResult(el('p', {}, el('b', { class: 'r0' }, 'The cluster is running. '), 'Click anything on the map to break it. ',
@@ -172,20 +201,20 @@ function followFilm() {
 // ---- the panel ----
 
 function rename() {
-	const typed = prompt('New name', writing.name)?.trim(), name = typed?.endsWith('.lua') ? typed : typed + '.lua';
-	if (!typed || name === writing.name)
+	const name = askName(writing.name);
+	if (!name)
 		return;
-	if (!FILE_NAME.test(name) || stored('file/' + name) !== null)
-		return say(FILE_NAME.test(name) ? `You already have a file ${name}.` : 'A name has at most 60 letters, digits, hyphens, underscores and periods.');
-	store('file/' + name, writing.editor.getValue());
-	store('file/' + writing.name, null);
+	for (const folder of ['file/', 'with/']) {
+		store(folder + name, stored(folder + writing.name));
+		store(folder + writing.name, null);
+	}
 	openFile(name);
 }
 
 function remove() {
 	if (!confirm(`Delete ${writing.name} from this browser?`))
 		return;
-	store('file/' + writing.name, null);
+	['file/', 'with/'].forEach(folder => store(folder + writing.name, null));
 	writing.name = '';
 	enterWrite();
 }
@@ -193,7 +222,7 @@ function remove() {
 function enterWrite() {
 	writing.editor.refresh();
 	if (!writing.name)
-		openFile(stored('file/' + stored('open')) === null ? '/sim/scenarios/first-test.lua' : stored('open'));
+		openFile(stored('file/' + stored('open')) === null ? TEMPLATES['new/scenario'] : stored('open'));
 }
 
 function startWrite() {
@@ -217,7 +246,7 @@ function startWrite() {
 		if (changes.some(change => change.origin !== 'setValue'))
 			saveText();
 		if (!writing.changed)
-			$('result').prepend(el('p', { class: 'hint' }, 'The text has changed since this result. Press Run or Ctrl+Enter.'));
+			$('result').prepend(el('p', { class: 'hint' }, `Saved in this browser as ${writing.name}. Press Run or Ctrl+Enter for a new result.`));
 		writing.changed = true;
 	});
 	addEventListener('storage', () => { // another tab has edited it

@@ -153,6 +153,6 @@ function drawSuggestion() {
 			box.followed = true;
 			act(repair ? 'start' : 'kill', { target });
 		}, 'primary'), repair ? ' and watch them return. New to CUCM? ' : ' and watch where its devices go. New to CUCM? ',
-		button('Take a lesson', () => box.closest('.student') ? choose('lessons') : tell('lesson', { name: '0' })),
+		button('Take a lesson', () => box.closest('.student, .page') ? choose('lessons') : tell('lesson', { name: '0' })),
 		el('button', { type: 'button', class: 'close', 'aria-label': 'Dismiss', onclick: () => { box.hidden = box.dismissed = true; } }, '×'));
 }
