@@ -76,17 +76,12 @@ static const char *descriptor_of(const ProtobufCMessageDescriptor *d)
 	return text;
 }
 
-/* The members of the struct that hold a field, and its count or its flag. */
-static const char *value_of(const ProtobufCFieldDescriptor *f)
-{
-	return f->name;
-}
-
+/* The member of the struct that holds a field's count or its flag. */
 static const char *quantifier_of(const ProtobufCFieldDescriptor *f)
 {
 	static char text[300];
 
-	snprintf(text, sizeof text, "%s_%s", has_flag(f) ? "has" : "n", value_of(f));
+	snprintf(text, sizeof text, "%s_%s", has_flag(f) ? "has" : "n", f->name);
 	return text;
 }
 
@@ -103,15 +98,15 @@ static void print_put_field(const ProtobufCFieldDescriptor *f)
 	else if (has_flag(f))
 		printf("\tif (AT(protobuf_c_boolean, %s)) {\n", quantifier_of(f));
 	else if (f->label == PROTOBUF_C_LABEL_OPTIONAL)
-		printf("\tif (AT(%s, %s)) {\n", t->c, value_of(f));
+		printf("\tif (AT(%s, %s)) {\n", t->c, f->name);
 	else
 		printf("\t{\n");
 	if (tag_width(f) == 2)
 		printf("\t\t*out++ = %u;\n", (tag_of(f) & 0x7f) | 0x80);
 	printf("\t\t*out++ = %u;\n", tag_width(f) == 2 ? tag_of(f) >> 7 : tag_of(f));
 	printf("\t\tout = codec_put_%s(out, %s%sAT(%s%s, %s)%s", t->put,
-	       t->wire == CODEC_LENGTH ? "end, " : "", t->cast, t->c, repeated ? " *" : "",
-	       value_of(f), repeated ? "[i]" : "");
+	       t->wire == CODEC_LENGTH ? "end, " : "", t->cast, t->c, repeated ? " *" : "", f->name,
+	       repeated ? "[i]" : "");
 	if (f->type == PROTOBUF_C_TYPE_MESSAGE)
 		printf(", pack_%s", nested_name(f));
 	printf("); /* %s */\n%s\t}\n", f->name,
@@ -140,9 +135,9 @@ static void print_get_value(const ProtobufCFieldDescriptor *f)
 
 	printf("\t\tin = codec_get_%s(in + %d, end, ", t->get, tag_width(f));
 	if (f->label == PROTOBUF_C_LABEL_REPEATED)
-		printf("AT(%s *, %s) + i", t->c, value_of(f));
+		printf("AT(%s *, %s) + i", t->c, f->name);
 	else
-		printf("&AT(char, %s)", value_of(f));
+		printf("&AT(char, %s)", f->name);
 	if (t->wire == CODEC_LENGTH)
 		printf(", space");
 	if (f->type == PROTOBUF_C_TYPE_MESSAGE)
@@ -161,8 +156,7 @@ static void print_get_field(const ProtobufCFieldDescriptor *f)
 		printf("\t\tconst size_t n = AT(size_t, %s) = codec_count(in, end, %u);\n"
 		       "\t\tif (!(AT(%s *, %s) = codec_take(space, n * sizeof(%s)))) return NULL;\n"
 		       "\t\tfor (size_t i = 0; i < n; i++) {\n",
-		       quantifier_of(f), tag_of(f), types[f->type].c, value_of(f),
-		       types[f->type].c);
+		       quantifier_of(f), tag_of(f), types[f->type].c, f->name, types[f->type].c);
 	else if (has_flag(f))
 		printf("\t\tAT(protobuf_c_boolean, %s) = 1;\n", quantifier_of(f));
 	print_get_value(f);
