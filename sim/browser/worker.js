@@ -1,7 +1,7 @@
 // One process of the simulator. It follows Emscripten's loader in the script of a Worker; page/process.js is the other side.
 /* global loadEngine */
 /* exported page */
-const WORK = '/work', MEMORY_MAX = 2 ** 31;
+const WORK = '/files', MEMORY_MAX = 2 ** 31;
 let engine, memory;
 const snapshots = []; // unused buffers of isolate()
 
@@ -76,7 +76,7 @@ async function start({ module, builtIn, files, args }) {
 	for (const [name, data] of files)
 		writeFile(WORK + '/' + name, data);
 	engine.callMain(args);
-	return { status: options.status, files: args[0] !== 'console' && readTree(WORK, new Map()) };
+	return { status: options.status, directory: WORK, files: args[0] !== 'console' && readTree(WORK, new Map()) };
 }
 
 function request({ id, path, body }) {

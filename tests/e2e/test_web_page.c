@@ -232,6 +232,10 @@ START_TEST(a_written_test_survives_a_reload_and_runs_natively)
 	ck_assert_int_eq(rehome_run("run --no-report %s/first-test.lua", rehome_place), 0);
 	browser_click_button("Download the report");
 	says("decodeText(saved['first-test-report.html'])", "wait_for_node");
+	/* A result does not claim to be that of text that was typed during the run. */
+	browser_ask("run(), writing.editor.replaceRange('error()', { line: 3, ch: 0 })");
+	says(RESULT, "Press Run or Ctrl+Enter for a new result.Passed");
+	ck_assert_str_eq(browser_ask("document.querySelectorAll('#editor .r0').length"), "0");
 	browser_click("#show-reference");
 	says("[...document.querySelectorAll('#reference td code')].map(e => e.textContent)",
 	     "c:talk(FROM, TO)");
@@ -383,6 +387,11 @@ START_TEST(a_link_stays_text_and_replaces_nothing)
 	browser_reload();
 	prepare_page();
 	says(RESULT, "Passed");
+
+	/* The first format of links. */
+	open_page("#t=9.000&files=H4sIAAAAAAACA4uOVsrPSdHLKU1U0lFKziktLkkt0lAvyShKTd"
+		  "XNy09JLVbXtMrOzMlRUE9OzjVUV4qNBQDo8y2QMgAAAA");
+	says(RESULT, "kill ccm1: 8 phones");
 
 	link[strlen(link) / 2] = '\0';
 	open_page(link);

@@ -42,7 +42,7 @@ async function importExport(files, name, skipInvalid) {
 
 // The report has no script. Its links name the scenarios beside it, which show each failure. They have
 // the path of the database in the Worker, which a download would not find.
-function reportFrame(written, files) {
+function reportFrame({ files: written, directory }, files) {
 	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
 	frame.addEventListener('load', () => frame.contentDocument.addEventListener('click', e => {
 		const href = e.target.closest('a')?.getAttribute('href'), name = href && decodeURIComponent(href);
@@ -50,7 +50,7 @@ function reportFrame(written, files) {
 			return;
 		e.preventDefault();
 		if (written.has(REPORT + name))
-			openText(name, decodeText(written.get(REPORT + name)).replace('cluster("/work/', 'cluster("'), { others: files });
+			openText(name, decodeText(written.get(REPORT + name)).replace(`cluster("${directory}/`, 'cluster("'), { others: files });
 		else
 			frame.contentDocument.getElementById(name.slice(1))?.scrollIntoView();
 	}));
@@ -94,7 +94,7 @@ async function showAndAudit(cluster, name, files, about) {
 	if (!result)
 		return;
 	tools.append(button('Download the report', () => saveAs('audit.html', result.files.get(REPORT + 'index.html')), { id: 'download-report' }));
-	$('brought').append(reportFrame(result.files, files));
+	$('brought').append(reportFrame(result, files));
 }
 
 // `brought` maps names to bytes or text.

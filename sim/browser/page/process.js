@@ -76,7 +76,7 @@ class Process {
 	}
 }
 
-// Runs `rehome ARGS`. Its `result` resolves with { status, output, error, files }.
+// Runs `rehome ARGS`. Its `result` resolves with { status, output, error, files, directory }.
 function runCommand(args, files, onProgress) {
 	let output = '';
 	const process = new Process(args, files, (event, text) => event === 'progress' ? onProgress?.(text) : output += text);

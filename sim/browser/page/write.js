@@ -5,8 +5,8 @@
 const FILE_NAME = /^\w[\w.-]{0,59}\.lua$/, TEXT_MAX = 1 << 20;
 const EXAMPLES = [['Example scenarios', '/sim/scenarios/'], ['Example topologies', '/sim/topologies/']];
 const TEMPLATES = { 'new/scenario': '/sim/scenarios/first-test.lua', 'new/topology': '/sim/topologies/three-nodes.lua' };
-// `others` are the files that came with a link or an audit. `moment` is where the next film stops.
-const writing = { editor: null, name: '', saved: false, others: null, changed: false, moment: undefined, told: false, checks: [], marks: [] };
+// `others` are the files that came with a link or an audit. `ran` are the files of the last run. `moment` is where the next film stops.
+const writing = { editor: null, name: '', saved: false, others: null, ran: null, changed: false, moment: undefined, told: false, checks: [], marks: [] };
 
 const baseName = path => path.slice(path.lastIndexOf('/') + 1);
 
@@ -101,16 +101,19 @@ function openFile(value) {
 
 // ---- results ----
 
+// The text can change during a run, as well as after it.
+const changeNote = () => el('p', { class: 'hint' }, `Saved in this browser as ${writing.name}. Press Run or Ctrl+Enter for a new result.`);
+
 function clearResult(...children) {
 	writing.marks.splice(0).forEach(clear => clear());
 	writing.editor.clearGutter('verdicts');
 	writing.checks = [];
-	$('result').replaceChildren(...children);
+	$('result').replaceChildren(writing.changed ? changeNote() : '', ...children);
 }
 
 function markLine(line, look, sign, title, onclick) {
 	const handle = writing.editor.getLineHandle(line - 1);
-	if (!handle)
+	if (!handle || writing.changed)
 		return;
 	writing.editor.setGutterMarker(handle, 'verdicts', el('span', { class: look, title, onclick }, sign));
 	writing.editor.addLineClass(handle, 'background', 'line-' + look);
@@ -131,9 +134,9 @@ function report(text, look) {
 }
 
 async function run() {
-	Object.assign(writing, { changed: false, told: false });
+	Object.assign(writing, { changed: false, told: false, ran: filesToRun() });
 	clearResult(el('p', { class: 'hint' }, 'Running\u2026'));
-	const cluster = await openCluster('write', writing.name, filesToRun());
+	const cluster = await openCluster('write', writing.name, writing.ran);
 	if (cluster?.stopped) {
 		clearResult(el('b', { class: 'r1' }, 'No result'));
 		report(cluster.error, 'r1');
@@ -153,7 +156,7 @@ async function downloadReport(files, name) {
 
 // What `rehome run` prints.
 function showVerdict() {
-	const { name } = writing, files = filesToRun(), checks = story.events.filter(([, kind]) => kind !== 'said');
+	const files = writing.ran, [name] = files.keys(), checks = story.events.filter(([, kind]) => kind !== 'said');
 	const remarks = [...story.warnings.map(w => `${name}:${w.line}: ${w.severity}: ${w.message}`),
 		...story.refusals.map(r => `${name}:${r.line}: refused: ${r.action}: ${r.error}: ${r.message}`),
 		story.unstruck && 'A fault was never injected: ' + story.unstruck,
@@ -246,7 +249,7 @@ function startWrite() {
 		if (changes.some(change => change.origin !== 'setValue'))
 			saveText();
 		if (!writing.changed)
-			$('result').prepend(el('p', { class: 'hint' }, `Saved in this browser as ${writing.name}. Press Run or Ctrl+Enter for a new result.`));
+			$('result').prepend(changeNote());
 		writing.changed = true;
 	});
 	addEventListener('storage', () => { // another tab has edited it
