@@ -44,6 +44,13 @@ static bool is_calm(const struct probe *p)
 	       p->step_ns < since;
 }
 
+/* Includes SIGKILL, which Wine sends to a process that is slow to finish exiting. */
+static bool exited_at_wine_start(const struct probe *p)
+{
+	return p->view.program->state == SIM_DOWN && !*p->view.user &&
+	       sim_host_app_of(p->e->host, p->view.program)->wine.used;
+}
+
 void probe_tick(struct probe *p)
 {
 	const struct sim_program *app = p->view.program;
@@ -57,7 +64,7 @@ void probe_tick(struct probe *p)
 		sim_host_broken(p->e->host);
 	/* A remote application may connect again. */
 	if (app->state == SIM_DOWN && !p->supervised && !sim_host_remote(p->e->host, app) &&
-	    (app->ordered || !sim_killed_by(app, SIGKILL)))
+	    (app->ordered || !sim_killed_by(app, SIGKILL) || exited_at_wine_start(p)))
 		probe_fail_exited(p);
 	engine_broken(p->e->L, p->e->until);
 	probe_press_keys(p);
@@ -181,8 +188,7 @@ void probe_fail(struct probe *p, enum sim_exit verdict, const char *code, const 
 	}
 	probe_explain_tapi(p, code, cause, sizeof(cause));
 	/* Wine's start keeps the processors busy, but that does not make a program exit. */
-	if (p->view.program->state == SIM_DOWN && !*p->view.user &&
-	    sim_host_app_of(p->e->host, p->view.program)->wine.used)
+	if (exited_at_wine_start(p))
 		end_run(p, verdict, code, cause);
 	probe_check_load(p);
 	if (sim_host_outpaced(p->e->host, p->view.period.began_ns, slow, sizeof(slow))) {

@@ -5,6 +5,7 @@ other=$TAPI_BUILD/../x86
 [ "$REHOME_TEST_TAPI" = x64 ] || other=$TAPI_BUILD/../x64
 mkdir good bare mixed single
 "$COMPILER" -Wall -Wextra -Werror -I"$SOURCE" -o good/ivr.exe "$SOURCE/tests/clients/tapi/drill/variant.c" -ltapi32 || exit
+cc -shared -fPIC -o linger.so "$SOURCE/tests/clients/linger.c" || exit
 cp "$TAPI_BUILD"/{tapi32.dll,tapi-ivr.exe} good && cp good/ivr.exe bare && cp good/ivr.exe "$other/tapi32.dll" mixed || exit
 cp good/* single && printf 'PrimaryCTIManager=ccm1\r\n' >single/tapi32.ini
 printf '#!/bin/sh\nexport WINEDLLOVERRIDES="mscoree=;mshtml="\ncd good && wine tapi-ivr.exe\n' >wrapper && chmod +x wrapper
@@ -30,9 +31,12 @@ check closes 1 "FAILED: .*did not reopen.*LINEDEVSTATE_OUTOFSERVICE" "${bug[@]}"
 check no-backup 1 "FAILED: .*no backup CTIManager.*tapi32.ini" "${bug[@]}" ctimanager-killed-idle -- wine single/ivr.exe &
 check no-dll 2 "bare/ivr.exe is a ..-bit program, but has no tapi32.dll beside it" --call 5000 -- wine bare/ivr.exe
 check other-width 2 "the tapi32.dll beside it is not. Copy Rehome's tapi/$REHOME_TEST_TAPI/" --call 5000 -- wine mixed/ivr.exe
-WINEDLLOVERRIDES+=';tapi32=b' check stubs 2 "status 7 .*silently runs its own stubs" --call 5000 -- wine good/ivr.exe
+# Wine kills a process that is slow to finish exiting.
+stubs="(status 7|signal 9) .*silently runs its own stubs"
+WINEDLLOVERRIDES+=';tapi32=b' check stubs 2 "$stubs" --call 5000 -- wine good/ivr.exe
+WINEDLLOVERRIDES+=';tapi32=b' check slow-exit 2 "$stubs" --call 5000 -- env LD_PRELOAD="$PWD/linger.so" LINGER=ivr.exe wine good/ivr.exe
 check clock-rate 2 "does not follow --clock-rate: it runs under Wine" --call 5000 --clock-rate 5 -- ./wrapper
 wait
 
 cat ./*.result
-echo 1..8
+echo 1..9
