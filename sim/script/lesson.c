@@ -17,6 +17,12 @@ struct question {
 	size_t number;
 };
 
+/* The texts are borrowed from the arguments. All but `why` can be NULL. */
+struct explanation {
+	const char *why, *hint;
+	const char *on, *shows; /* a part of the map, and words that it displays */
+};
+
 static const char *field(lua_State *L, const char *name)
 {
 	lua_getfield(L, 1, name);
@@ -132,19 +138,47 @@ static size_t pose(struct engine *e, const struct sim_question *q, size_t *chose
 	return t ? t->ask(t->arg, q, chosen) : 0;
 }
 
+/* Reads the last two arguments of reveal or goal. */
+static struct explanation read_explanation(lua_State *L, bool goal)
+{
+	const char *const known[] = { "on", "shows", goal ? "hint" : NULL, NULL };
+	struct explanation x = { .why = luaL_checkstring(L, 3) };
+
+	/* An explanation that ends in :gsub() is followed by its count. */
+	if (lua_isnoneornil(L, 4) || lua_isinteger(L, 4))
+		return x;
+	if (!lua_istable(L, 4))
+		engine_raise(L, SIM_USAGE,
+			     "the options of %s must be a table, such as { on = \"1001\", "
+			     "shows = \"on ccm2\" }",
+			     goal ? "goal" : "reveal");
+	engine_check_options(L, 4, known);
+	x.on = engine_option_text(L, 4, "on");
+	x.shows = engine_option_text(L, 4, "shows");
+	x.hint = engine_option_text(L, 4, "hint");
+	if (!x.on != !x.shows)
+		engine_raise(L, SIM_USAGE, "the options 'on' and 'shows' must be used together");
+	return x;
+}
+
 /* Every correct answer and goal passes through here. */
 static void disclose(struct engine *e, size_t number, const char *const *answer, size_t n,
-		     const char *why)
+		     const struct explanation *x)
 {
 	const struct sim_lesson_taker *t = e->run->options.lesson;
+	json_t *mark;
 	char *text;
 
 	if (e->mode == ENGINE_CHECK || !t)
 		return;
-	sim_film_mark(e->host, json_pack("{s:I}", "reveal", (json_int_t)number));
+	mark = json_pack("{s:I}", "reveal", (json_int_t)number);
+	if (x->on)
+		json_object_update_new(mark, json_pack("{s:o, s:o}", "on", sim_json_text(x->on),
+						       "shows", sim_json_text(x->shows)));
+	sim_film_mark(e->host, mark);
 	/* In a lesson without steps, an explanation keeps its line breaks. */
-	text = e->run->steps_n ? reflow(why) : NULL;
-	t->reveal(t->arg, number, answer, n, text ? text : why);
+	text = e->run->steps_n ? reflow(x->why) : NULL;
+	t->reveal(t->arg, number, answer, n, text ? text : x->why);
 	free(text);
 }
 
@@ -204,7 +238,7 @@ static int do_choose(lua_State *L)
 	return 2;
 }
 
-/* goal(text, met, "why"): as in eventually, a count of 0 is false. */
+/* goal(text, met, "why", options): as in eventually, a count of 0 is false. */
 static int do_goal(lua_State *L)
 {
 	struct engine *e = engine_of(L);
@@ -212,24 +246,24 @@ static int do_goal(lua_State *L)
 					.text = luaL_checkstring(L, 1),
 					.choices = { "met", "not met" },
 					.choices_n = 2 };
-	const char *why = luaL_checkstring(L, 3);
+	const struct explanation x = read_explanation(L, true);
 	size_t missed =
 		lua_type(L, 2) == LUA_TNUMBER ? lua_tonumber(L, 2) == 0 : !lua_toboolean(L, 2);
 
 	e->run->checks = true;
 	if (missed && e->mode == ENGINE_RUN && !e->run->options.lesson)
 		engine_raise(L, SIM_FAILED, "the reference solution misses the goal '%s'", q.text);
-	disclose(e, pose(e, &q, &missed), q.choices, 1, why);
+	disclose(e, pose(e, &q, &missed), q.choices, 1, &x);
 	return 0;
 }
 
-/* reveal(question, answer, "why"): answer is one of its choices, or the list in the right order. */
+/* reveal(question, answer, "why", options): answer is a choice, or all in the correct order. */
 static int do_reveal(lua_State *L)
 {
 	const struct question *q = luaL_checkudata(L, 1, QUESTION);
 	const char *answer[SIM_CHOICES_MAX];
 	size_t n = 1;
-	const char *why = luaL_checkstring(L, 3);
+	const struct explanation x = read_explanation(L, false);
 
 	if (q->is.order)
 		n = read_list(L, 2, answer);
@@ -240,7 +274,7 @@ static int do_reveal(lua_State *L)
 	if (q->is.order && n != q->is.choices_n)
 		engine_raise(L, SIM_USAGE, "the correct order for '%s' must include every answer",
 			     q->is.text);
-	disclose(engine_of(L), q->number, answer, n, why);
+	disclose(engine_of(L), q->number, answer, n, &x);
 	return 0;
 }
 

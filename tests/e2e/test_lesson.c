@@ -239,6 +239,10 @@ static const struct {
 	{ "cluster 'three-nodes' choose('x', { 'a', 'b' }, 'a')\n", "has no questions" },
 	{ "choose('x', { 'a', 'b' }, 'c')\n", "'c' is not among the answers of 'x'" },
 	{ "step('title')\n", "mine.lua:1:" },
+	{ "goal('x', true, '', 'hint')\n", "the options of goal must be a table" },
+	{ "goal('x', true, '', { on = '1001' })\n", "'on' and 'shows' must be used together" },
+	{ "goal('x', true, '', { on = 1001, shows = 'x' })\n", "on is a number, not a string" },
+	{ "reveal(ask('x', { 'a', 'b' }), 'a', '', { hint = 'x' })\n", "'hint'" },
 };
 
 START_TEST(a_teachers_slip_is_told_with_its_line)
@@ -270,6 +274,18 @@ START_TEST(steps_are_reflowed_and_a_scenario_can_have_its_own_step)
 				"step = goal + choose say('own ' .. step)\n");
 	ck_assert_int_eq(rehome_run("run own.lua"), 0);
 	rehome_says("own 5\n");
+}
+END_TEST
+
+START_TEST(an_explanation_can_point_at_the_map)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("on.lua", "cluster 'three-nodes'\n"
+			       "reveal(ask('x', { 'a', 'b' }), 'a', ('why'):gsub('w', 'W'))\n"
+			       "goal('y', true, 'why', { on = '1001', shows = 'on ccm1' })\n");
+	ck_assert_int_eq(rehome_typed("a\n", "lesson on.lua"), 0);
+	ck_assert(rehome_wrote("rehome-report/on-virtual-1/report.html",
+			       "\"reveal\":1,\"on\":\"1001\",\"shows\":\"on ccm1\""));
 }
 END_TEST
 
@@ -366,6 +382,7 @@ int main(int argc, char **argv)
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),
 		CASE(a_class_is_one_csv_file_and_a_student_one_json_file),
 		CASE(steps_are_reflowed_and_a_scenario_can_have_its_own_step),
+		CASE(an_explanation_can_point_at_the_map),
 		CASE(a_missed_goal_costs_points_but_fails_only_the_reference_solution),
 		CASE(the_best_score_of_the_users_own_answers_is_kept),
 		CASE(an_unusable_progress_file_is_reported_and_left_alone),
