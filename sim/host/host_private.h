@@ -185,7 +185,8 @@ struct sim_host {
 	sim_listener *listener;
 	void *listener_arg;
 	uint64_t fault_seq;
-	uint32_t trials; /* see calls_try() */
+	uint32_t command; /* identifies the fault or configuration command that is running, or 0 */
+	uint32_t trials;  /* see calls_try() */
 	struct sim_outside_cut outside_cuts[SIM_OUTSIDE_CUTS_MAX];
 	bool gateway_was_cut;
 	const struct sim_program *leaked_close; /* see sim_host_leaked_close() */

@@ -1,6 +1,6 @@
 'use strict';
 // Helpers for the pages that show the map. Text from a cluster only ever becomes text nodes and attributes.
-/* exported $, el, svg, plural, listOf, setChildren, setText, setAttributes, lastAtMost, openMenu */
+/* exported $, fillElement, el, svg, plural, listOf, setChildren, setText, setAttributes, lastAtMost, openMenu */
 const $ = id => document.getElementById(id);
 
 // An attribute that begins with "on" is a listener. False, null and undefined are left out.

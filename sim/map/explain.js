@@ -1,8 +1,7 @@
 // Why a part of the map is in its state at the film's position. It needs no server, so reports have it too.
-/* global el, listOf, plural, clockOf, countdown, deviceLabel, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf, poolSummary,
-   programWord, sessionsOf, nodePairs, callsOf, callWords, wanFault, capital */
-/* exported explainPart, waitWords, DEVICE_ENDINGS */
-const DEVICE_ENDINGS = { unaware: 'notices', out: 'registers' };
+/* global el, listOf, plural, capital, clockOf, countdown, deviceLabel, nodeTitle, programTitle, serverTitle, viewOf, obstacle, placeOf, waitOf,
+   waitWords, poolSummary, programWord, sessionsOf, nodePairs, callsOf, callWords, failureOf, wanFault, eventsOf, eventWords */
+/* exported explainPart */
 const ABOUT = {
 	callmanager: 'A CallManager registers devices and sets up their calls.',
 	ctimanager: 'A CTIManager connects applications to the CallManagers.',
@@ -11,89 +10,155 @@ const ABOUT = {
 	port: 'A port is a phone that exists only in software. It registers when an application opens it.',
 	'route point': 'A route point takes many calls at once. It registers when an application opens it.',
 	'outside phone': 'This is a SIP phone outside Rehome. It registers when it is started with its credentials.',
-	trunk: 'A trunk carries calls to and from another system.',
+	trunk: 'A trunk carries calls to and from another system, and is in service while that responds.',
 	gateway: 'A gateway leads to the public telephone network.',
 };
+const OUT_SENTENCES = {
+	off: 'It is unplugged.',
+	preserved: 'It has lost its CallManager. The call goes on, because audio does not pass through a server.',
+};
+const LINK_WORDS = {
+	use: 'works', belief: 'is silent, which has not been noticed yet', broken: 'has been given up', dead: 'is down with the node',
+};
+const ITEMS_MAX = 4, EVENTS_MAX = 12;
 
-// The longer forms of the words at a countdown.
-const WAITS = { 'gives up': 'gives up its silent server', keepalive: 'checks on its server with a keepalive', polls: 'checks whether its preferred server is back',
-	'joins router': 'registers with the SRST router', returns: 'ends its wait for a stable link, and returns', ready: 'is ready',
-	'needs an answer': 'asks a server, and needs an answer', notices: 'notices the failure', 'times out': 'is given up by its CTIManager', 'link times out': 'gives up its silent link' };
-
-const waitWords = (film, wait, long) => (long && WAITS[wait.words] || wait.words) + (wait.until ? ' in ' + countdown(wait.until - film.time) : '');
+const waitSentence = (film, wait, who = 'it') => wait && capital(waitWords(film, wait, who)) + '.';
 
 function whyBlocked(film, site, server, client) {
 	const blocked = obstacle(viewOf(film), site, server, client);
 	if (!blocked || !server?.value)
 		return '';
+	const title = capital(programTitle(film, server));
 	const wan = site !== server.value.site && [site, server.value.site].find(name => wanFault(viewOf(film), name));
-	return capital(programTitle(film, server)) + (blocked !== 'unreachable' ? ' is not available: ' + programWord(film, server) :
-		wan ? ` cannot be reached, because the WAN link of ${wan} is down` : ' is cut off') + '.';
+	if (blocked !== 'unreachable')
+		return `${title} is not available: ${programWord(film, server)}.`;
+	return wan ? `${title} cannot be reached, because the WAN link of ${wan} is down.` : `${title} is cut off.`;
+}
+
+// ---- devices ----
+
+function placeSentence(film, device, place) {
+	const { phase, twice, move } = device.value, server = serverTitle(film, place.node);
+	if (twice)
+		return `It is registered twice, with ${listOf(twice.map(node => serverTitle(film, node)))}, and both registrations are in use.`;
+	if (device.type === 'trunk')
+		return place.node ? 'It is in service.' : 'It is out of service.';
+	if (move === 'per call' && place.node)
+		return `It does not register. Each call tries the members of its group in order, and reaches ${server}.`;
+	if (place.look === 'unaware')
+		return `It still believes that it is registered with ${server}.`;
+	if (place.node)
+		return `It is registered with ${server}, ${place.away ? 'a backup' : 'the first member of its group'}.`;
+	return OUT_SENTENCES[phase] || 'It is not registered, so it cannot make or receive calls.';
+}
+
+function callSentences(film, device) {
+	const failure = failureOf(film, device);
+	return [
+		...callsOf(film, device).flatMap(leg => [
+			`Call: ${callWords(leg)}.`,
+			...(leg.path || []).map(hop => `It was ${hop.how} from ${hop.number}${hop.rule ? ` (${hop.rule})` : ''}.`),
+			leg.deaf && 'No audio arrives.',
+		]),
+		failure && `Its last call ${failure.outcome === 'failed' ? 'failed' : 'was dropped'}. ${failure.why || ''}`,
+	];
 }
 
 function explainDevice(film, device) {
-	const { listed, seen, phase } = device.value, pool = device.pool.value, place = placeOf(film, device);
-	const group = device.value.group || pool.group, rank = group.indexOf(place.node), name = node => serverTitle(film, node);
-	const wait = waitOf(film, device.name, device, DEVICE_ENDINGS[place.look]);
-	const state = place.look === 'unaware' ? `It still believes that it is registered with ${name(place.node)}.` :
-		place.node ? `It is registered with ${name(place.node)}${rank ? '' : ', the first member of its group'}.` :
-		{ off: 'It is unplugged.', preserved: 'It has lost its CallManager. The call goes on, because audio does not pass through a server.' }[phase] ||
-		'It is not registered, so it cannot make or receive calls.';
-	return [capital(device.type) + ' ' + deviceLabel(device) + (device.a ? ' (' + device.name + ')' : ''), state,
+	const { listed, seen, twice, media } = device.value, pool = device.pool.value, place = placeOf(film, device);
+	const group = device.value.group || pool.group, rank = group.indexOf(place.node), title = node => serverTitle(film, node);
+	const stale = device.value.group || twice ? [] : listed.filter(node => node !== place.node);
+	return [
+		capital(device.type) + ' ' + deviceLabel(device) + (device.number ? ` (${device.name})` : ''),
+		placeSentence(film, device, place),
 		...group.slice(0, rank < 0 ? group.length : rank + 1).map(node => whyBlocked(film, pool.site, film.program(node), device.type === 'phone' && 'phones')),
-		...device.value.group ? [] : listed.filter(node => node !== place.node).map(node => `${name(node)} still lists it as registered.`),
-		wait && `It ${waitWords(film, wait, true)}.`, ...callsOf(film, device).map(call => `Call: ${callWords(call)}.`),
-		...seen.map(([app, at]) => capital(programTitle(film, film.program(app, 'application'))) + ' sees it ' +
-			(at ? `in service on ${name(at)}.` : 'out of service.')), ABOUT[device.type]];
+		...stale.map(node => `${title(node)} still lists it as registered.`),
+		waitSentence(film, waitOf(film, device.name, place.look === 'unaware' || place.look === 'out')),
+		...callSentences(film, device),
+		...seen.map(({ app, at }) => capital(programTitle(film, film.program(app, 'application'))) + ' sees it ' +
+			(at ? `in service on ${title(at)}.` : 'out of service.')),
+		media && `It uses ${media} media.`,
+		ABOUT[device.type],
+	];
 }
 
-const lastingFaults = (film, name) => film.faults.filter(f => f.a === name).slice(0, 4)
-	.map(f => `It ${f.value.wording}${f.b ? ' ' + f.b : ''}${f.value.detail ? ' (' + f.value.detail + ')' : ''}.`);
+// ---- programs, nodes, sites and pools ----
+
+const lastingFaults = (film, name) => film.faults.filter(fault => fault.target === name).slice(0, ITEMS_MAX)
+	.map(({ value, peer }) => `It ${value.wording}${peer ? ' ' + peer : ''}${value.detail ? ` (${value.detail})` : ''}.`);
 
 function explainProgram(film, program) {
-	const word = programWord(film, program), wait = waitOf(film, program.name);
-	const stop = program.value.fault && film.marks.findLast(m => m.fault === program.value.fault && m.t <= film.time &&
-		[program.name, program.name.split(':')[0]].includes(m.a));
-	const sessions = program.b === 'application' && sessionsOf(film, program);
-	return [capital(programTitle(film, program)), stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` :
-		word ? `Its state: ${word}.` : 'It is running.', ...lastingFaults(film, program.name),
-		...sessions ? [...sessions.members.map(m => `CTIManager on ${film.nodeName(m.node)}: ${m.word}.`), `It has ${sessions.summary}.`] : [],
-		wait?.until && `It ${waitWords(film, wait, true)}.`, ABOUT[program.b]];
+	const word = programWord(film, program), wait = waitOf(film, program.name), names = [program.name, film.node(program.node)?.name];
+	const stop = program.value.fault && film.lastMark(film.time, mark => mark.fault === program.value.fault && names.includes(mark.target), Infinity);
+	const sessions = program.role === 'application' && sessionsOf(film, program);
+	return [
+		capital(programTitle(film, program)),
+		stop ? `It ${stop.wording} ${countdown(film.time - stop.t)} ago.` : word ? `Its state: ${word}.` : 'It is running.',
+		...lastingFaults(film, program.name),
+		...sessions ? sessions.members.map(member => `CTIManager on ${nodeTitle(film, member.node)}: ${member.word}.`) : [],
+		sessions && `It has ${sessions.summary}.`,
+		wait?.until && waitSentence(film, wait),
+		ABOUT[program.role],
+	];
 }
 
-const LINK_WORDS = { use: 'works', belief: 'is silent, which has not been noticed yet', broken: 'has been given up', dead: 'is down with the node' };
-const pairSentence = (film, pair) => `The link between ${film.nodeName(pair.a)} and ${film.nodeName(pair.b)} ${LINK_WORDS[pair.look]}.`;
+const pairSentence = (film, pair) => `The link between ${nodeTitle(film, pair.first)} and ${nodeTitle(film, pair.second)} ${LINK_WORDS[pair.look]}.`;
+
+function explainNode(film, node) {
+	const troubled = nodePairs(film).filter(pair => [pair.first, pair.second].includes(node.number) && pair.look !== 'use');
+	return [
+		'Node ' + node.name,
+		...film.present('program').filter(program => program.node === node.number)
+			.map(program => `${capital(programTitle(film, program))}: ${programWord(film, program) || 'running'}.`),
+		...lastingFaults(film, node.name),
+		...troubled.slice(0, ITEMS_MAX).map(pair => pairSentence(film, pair)),
+		'A node is one server of the cluster.',
+	];
+}
+
+function explainPool(film, pool) {
+	const { size, places, members } = poolSummary(film, pool);
+	return [
+		'Pool ' + pool.name,
+		`It has ${plural(size, 'device')}: ${listOf(places.map(place => place.n.toLocaleString('en') + ' ' + place.word))}.`,
+		`Each registers with the first of these that works: ${members.filter(m => m.rank).map(m => serverTitle(film, m.node)).join(', then ')}.`,
+		...members.map(member => whyBlocked(film, pool.value.site, film.program(member.node), 'phones')),
+	];
+}
 
 const EXPLAINERS = {
 	device: explainDevice,
 	program: explainProgram,
-	node: (film, node) => ['Node ' + node.name, ...film.present('program').filter(p => p.a === node.a)
-		.map(p => `${capital(programTitle(film, p))}: ${programWord(film, p) || 'running'}.`), ...lastingFaults(film, node.name),
-	...nodePairs(film).filter(pair => (pair.a === node.a || pair.b === node.a) && pair.look !== 'use').slice(0, 4).map(pair => pairSentence(film, pair)),
-	'A node is one server of the cluster.'],
-	pair: (film, pair) => ['SDL link', pair.cut && 'The network between the nodes is cut.', pairSentence(film, pair),
-		'The programs of a cluster exchange messages over these links, and give one up when it stays silent.'],
-	site: (film, site) => ['Site ' + site.name, wanFault(viewOf(film), site.name) ?
-		'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.',
-	waitOf(film, site.name) && `The ${waitWords(film, waitOf(film, site.name))}.`],
-	pool: (film, pool) => {
-		const { size, places, members } = poolSummary(film, pool);
-		return ['Pool ' + pool.name, `It has ${plural(size, 'device')}: ${listOf(places.map(p => p.n.toLocaleString('en') + ' ' + p.word))}.`,
-			`Each registers with the first of these that works: ${members.filter(m => m.rank).map(m => serverTitle(film, m.node)).join(', then ')}.`,
-			...members.map(m => whyBlocked(film, pool.value.site, film.program(m.node), 'phones'))];
-	},
+	node: explainNode,
+	pool: explainPool,
+	pair: (film, pair) => [
+		'SDL link',
+		pair.cut && 'The network between the nodes is cut.',
+		pairSentence(film, pair),
+		'The programs of a cluster exchange messages over these links, and give one up when it stays silent.',
+	],
+	site: (film, site) => [
+		'Site ' + site.name,
+		wanFault(viewOf(film), site.name) ? 'Its WAN link is down, so nothing passes between it and the other sites.' : 'Its WAN link works.',
+		waitSentence(film, waitOf(film, site.name), 'the'),
+	],
 };
 
-// Where a device has been, newest last.
-function deviceHistory(film, device, zero) {
-	const moves = device.values.slice(0, device.index + 1).map((value, i) => [device.times[i], value?.at || 0])
-		.filter(([, at], i, all) => at !== (all[i - 1]?.[1] || 0)).slice(-4);
-	return moves.length > 1 && el('ol', { class: 'history', 'aria-label': 'History' }, moves.map(([t, at]) =>
-		el('li', {}, el('time', {}, clockOf(t - zero, true)), at ? ' registered with ' + serverTitle(film, at) : ' not registered')));
+// Where a device has been, or what an application was told, newest last.
+function historyOf(film, part, zero) {
+	if (part.role === 'application')
+		return eventsOf(film, part, EVENTS_MAX).map(({ event, number }) => el('li', {}, `${number}. ${eventWords(film, event)} (${event.error || event.event})`));
+	if (part.kind !== 'device' || part.value.move === 'per call')
+		return [];
+	const moves = part.values.slice(0, part.index + 1).map((value, i) => ({ t: part.times[i], at: value?.at || 0 }))
+		.filter(({ at }, i, all) => at !== (all[i - 1]?.at || 0)).slice(-ITEMS_MAX);
+	return moves.length < 2 ? [] : moves.map(({ t, at }) =>
+		el('li', {}, el('time', {}, clockOf(t - zero, 1)), at ? ' registered with ' + serverTitle(film, at) : ' not registered'));
 }
 
-// Returns the title and the contents of a menu. A part is a thing, or a pair of nodes with the kind 'pair'.
+// Returns the title and the contents of a menu. A part is a thing, or a pair of nodes.
 function explainPart(film, part, zero) {
-	const [title, ...sentences] = EXPLAINERS[part.kind](film, part);
-	return [title, el('p', { class: 'why' }, sentences.filter(text => text).join(' ')), part.kind === 'device' && deviceHistory(film, part, zero)];
+	const [title, ...sentences] = EXPLAINERS[part.kind](film, part), history = historyOf(film, part, zero);
+	return [title, el('p', { class: 'why' }, sentences.filter(text => text).join(' ')),
+		history.length > 0 && el('ol', { class: 'history', 'aria-label': 'History' }, history)];
 }

@@ -1,8 +1,6 @@
-// What the map shows at the film's position: whether each connection works, and what is awaited.
-/* global lastAtMost, serverTitle, plural */
-/* exported obstacle, viewOf, placeOf, waitOf, poolSummary, programWord, nodePairs, callsOf, callWords, listCalls, sessionsOf, wanFault, faultIs */
-const AWAITED = { server: 'waits for a server of its group', call: 'waits for the call to end', turn: 'waits its turn',
-	application: 'waits for an application', administrator: 'needs an administrator' };
+// What the map shows at the film's position: where each device and application is, what works, and what is awaited.
+/* global serverTitle, nodeTitle, programTitle, programLabel, listOf, plural, countdown */
+/* exported faultIs, viewOf, wanFault, obstacle, programWord, placeOf, ownGroup, poolSummary, waitOf, waitWords, sessionsOf, nodePairs */
 const FAULT_BITS = { kills: 1, divides: 32, configures: 128, internal: 1024 }; // see sim/host/fault/fault.h
 const faultIs = (row, target, property) => row.on === target && (row.properties & FAULT_BITS[property]) > 0;
 
@@ -11,168 +9,215 @@ const viewOf = film => ({ film, key: 'value', faults: film.faults });
 
 function wanFault(view, site) {
 	const id = view.film.named.site.get(site)?.[view.key]?.id;
-	return id && view.faults.find(fault => fault[view.key].on === 'site' && fault.a === id);
+	return id && view.faults.find(fault => fault[view.key].on === 'site' && fault.target === id);
 }
 
-// Why somebody at a site cannot use a server, or ''. `client` is the name of that somebody's program, if cuts apply.
+const divides = (view, fault, from, to) => faultIs(fault[view.key], 'pair', 'divides') && fault.target === from && fault.peer === to;
+
+// Why somebody at a site cannot use a server, or ''. `client` is that somebody's name, if cuts apply.
 function obstacle(view, site, server, client) {
 	const is = server?.[view.key];
 	if (!is || is.state !== 'ready')
 		return is ? is.state : 'down';
-	if (server.b !== 'router' && site !== is.site && (wanFault(view, site) || wanFault(view, is.site)))
+	if (server.role !== 'router' && site !== is.site && (wanFault(view, site) || wanFault(view, is.site)))
 		return 'unreachable';
-	return client && view.faults.some(f => faultIs(f[view.key], 'pair', 'divides') &&
-		(f.a === client && f.b === server.name || f.a === server.name && f.b === client)) ? 'unreachable' : '';
+	const cut = client && view.faults.some(fault => divides(view, fault, client, server.name) || divides(view, fault, server.name, client));
+	return cut ? 'unreachable' : '';
 }
 
 function programWord(film, program) {
 	const { state, stop, booting, yellow } = program.value;
-	if (state === 'ready')
-		return stop ? 'shutting down' : yellow ? 'Code Yellow' : film.faults.find(f => f.value.label && f.a === program.name)?.value.label ?? '';
-	return state === 'down' ? stop?.label || 'down' : state === 'starting' && booting ? 'booting' : state;
+	if (state === 'down')
+		return stop?.label || 'down';
+	if (state !== 'ready')
+		return state === 'starting' && booting ? 'booting' : state;
+	if (stop || yellow)
+		return stop ? 'shutting down' : 'Code Yellow';
+	return film.faults.find(fault => fault.value.label && fault.target === program.name)?.value.label ?? '';
 }
 
 // ---- devices ----
 
-// Returns { look, word, node }. Devices with the same type, pool and value have the same place.
+const OUT_WORDS = { closed: 'not open', off: 'unplugged', preserved: 'call preserved', out: 'no service' };
+
+// The group of a gateway that does not use that of its pool, or null.
+function ownGroup(device) {
+	const { group } = device.value;
+	return group && group.join() !== device.pool.value.group.join() ? group : null;
+}
+
+// What lies between a device and its CallManager. A port or route point is reached through its CTIManager.
+function deviceObstacle(film, device, node) {
+	const server = film.program(node), controller = film.program(device.value.controller, 'ctimanager');
+	if (controller?.value)
+		return obstacle(viewOf(film), controller.value.site, server, controller.name);
+	if (device.type === 'port' || device.type === 'route point' || device.type === 'trunk')
+		return obstacle(viewOf(film), server.value?.site, server);
+	return obstacle(viewOf(film), device.pool.value.site, server, device.type === 'outside phone' ? '' : 'phones');
+}
+
+// Returns { look, word, note, node, away }. Devices with the same type, pool and value have the same place.
 function placeOf(film, device) {
-	const { phase, at, listed } = device.value, { site } = device.pool.value;
-	const phone = device.type === 'phone' || device.type === 'outside phone';
-	const server = film.program(at), blocked = at && obstacle(viewOf(film), phone ? site : server.value?.site, server, device.type === 'phone' && 'phones');
-	if (blocked || at && !listed.includes(at))
-		return { look: 'unaware', word: 'has not noticed', node: at };
-	if (at)
-		return { look: 'in', node: at, word: phase === 'kept' ? 'no application' : server.b === 'router' ? 'on the router' : 'on ' + serverTitle(film, at) };
-	const never = device.type === 'outside phone' && !device.values.slice(0, device.index).some(value => value?.at);
-	return { node: 0, look: never ? 'closed' : phase,
-		word: { closed: 'not open', off: 'unplugged', preserved: 'call preserved' }[phase] || (never ? 'not registered' : 'no service') };
+	const { phase, at, listed, twice, move, away } = device.value, title = node => serverTitle(film, node);
+	if (twice)
+		return { look: 'twice', node: at, word: 'on ' + listOf(twice.map(title)), note: 'registered twice' };
+	if (!at) {
+		const unstarted = device.type === 'outside phone' && !device.values.slice(0, device.index).some(value => value?.at);
+		return unstarted ? { look: 'closed', node: 0, word: 'not registered' } : { look: phase, node: 0, word: OUT_WORDS[phase] };
+	}
+	if (device.type === 'trunk')
+		return { look: 'in', node: at, word: 'in service' };
+	if (move === 'per call') {
+		const note = away ? `each tries ${title(device.value.group[0])} first` : 'does not register';
+		return { look: 'in', node: at, word: 'calls go to ' + title(at), note, away };
+	}
+	if (deviceObstacle(film, device, at) || !listed.includes(at))
+		return { look: 'unaware', node: at, word: 'has not noticed' };
+	if (phase === 'kept')
+		return { look: 'in', node: at, word: 'on ' + title(at), note: 'no application', away };
+	return { look: 'in', node: at, word: film.program(at).role === 'router' ? 'on the router' : 'on ' + title(at), away };
+}
+
+// [{ device, n }]: one device for each type and value.
+function alikeDevices(pool) {
+	const byValue = new Map();
+	for (const device of pool.devices) {
+		const known = device.value && byValue.get(device.value), same = known && known.find(group => group.device.type === device.type);
+		if (same)
+			same.n++;
+		else if (device.value)
+			byValue.set(device.value, [...known || [], { device, n: 1 }]);
+	}
+	return [...byValue.values()].flat();
+}
+
+// How a pool uses a member of its group: { look, word }.
+function memberUse(film, pool, { node, using, unaware, listed }) {
+	const server = film.program(node), blocked = obstacle(viewOf(film), pool.value.site, server, 'phones'), count = n => n.toLocaleString('en');
+	if (unaware)
+		return { look: 'belief', word: `${count(unaware)} still ${unaware > 1 ? 'rely' : 'relies'} on it` };
+	if (using)
+		return { look: 'use', word: 'serves ' + count(using) };
+	if (listed && server.value?.state === 'ready')
+		return { look: 'belief', word: 'still lists ' + count(listed) };
+	return blocked ? { look: 'dead', word: blocked } : { look: 'standby', word: 'standby' };
 }
 
 // Counts a pool's devices by place, and by node those that use it, only believe so, or are only listed there.
 function poolSummary(film, pool) {
-	const alike = new Map(), places = new Map(), nodes = new Map();
+	const places = new Map(), members = new Map();
+	const member = node => members.get(node) || members.set(node, { node, using: 0, unaware: 0, listed: 0 }).get(node);
 	let size = 0;
-	for (const device of pool.devices) {
-		const known = device.value && alike.get(device.value), same = known && known.find(group => group.device.type === device.type);
-		if (same)
-			same.n++;
-		else if (device.value)
-			alike.set(device.value, [...known || [], { device, n: 1 }]);
-	}
-	const member = node => nodes.get(node) || nodes.set(node, { node, using: 0, unaware: 0, listed: 0 }).get(node);
 	[...pool.value.group, pool.value.router].filter(node => node).forEach((node, i) => { member(node).rank = i + 1; });
-	for (const { device, n } of [...alike.values()].flat()) {
-		const place = placeOf(film, device), key = place.look + place.word;
-		places.set(key, { ...place, device, n: n + (places.get(key)?.n || 0) });
+	for (const { device, n } of alikeDevices(pool)) {
+		const place = placeOf(film, device), key = place.look + place.word, { twice, group, listed } = device.value;
+		const used = ownGroup(device) ? [] : twice || [place.node].filter(node => node);
+		places.set(key, { ...place, n: n + (places.get(key)?.n || 0) });
 		size += n;
-		if (place.node)
-			member(place.node)[place.look === 'in' ? 'using' : 'unaware'] += n;
-		for (const node of device.value.group ? [] : device.value.listed)
-			if (node !== place.node)
-				member(node).listed += n;
-	}
-	for (const m of nodes.values()) {
-		const blocked = obstacle(viewOf(film), pool.value.site, film.program(m.node), 'phones');
-		const stale = m.listed && film.program(m.node).value?.state === 'ready';
-		m.word = m.unaware ? `${m.unaware.toLocaleString('en')} still ${m.unaware > 1 ? 'rely' : 'relies'} on it` :
-			m.using ? 'serves ' + m.using.toLocaleString('en') : stale ? 'still lists ' + m.listed.toLocaleString('en') : blocked || 'standby';
-		m.look = m.unaware ? 'belief' : m.using ? 'use' : stale ? 'belief' : blocked ? 'dead' : 'standby';
+		for (const node of used)
+			member(node)[place.look === 'unaware' ? 'unaware' : 'using'] += n;
+		for (const node of group ? [] : listed.filter(other => !used.includes(other)))
+			member(node).listed += n;
 	}
 	const list = [...places.values()].sort((a, b) => (a.node || 999) - (b.node || 999) || a.look.localeCompare(b.look));
-	return { size, places: list, members: [...nodes.values()],
-		troubled: list.some(p => p.look === 'in' ? film.program(p.node).b === 'router' : p.look !== 'closed') };
+	return {
+		pool,
+		size,
+		places: list,
+		members: [...members.values()].map(m => ({ ...m, ...memberUse(film, pool, m) })),
+		troubled: list.some(place => place.look === 'in' ? place.away : place.look !== 'closed'),
+	};
 }
 
 // ---- waiting ----
 
-// A real-time run has no countdowns, but the film may show when the wait has ended by itself.
-function hindsight(film, thing, words) {
-	const i = thing.values.findIndex((value, k) => k > thing.index && (value?.at !== thing.value.at || value?.state !== thing.value.state));
-	const mark = lastAtMost(film.marks, film.time, m => m.t), until = thing.times[i];
-	const from = Math.max(thing.times[thing.index], film.marks.slice(0, mark + 1).findLast(m => m.fault)?.t ?? 0);
-	return until - from > 400 && !film.marks.some(m => m.fault && m.t > film.time && m.t <= until) ? { words, from, until } : null;
+const AWAITED = {
+	server: 'waits for a server of its group', call: 'waits for the call to end', turn: 'waits its turn',
+	application: 'waits for an application', administrator: 'needs an administrator',
+};
+// The longer forms of the words at a countdown.
+const LONG_WAITS = {
+	'gives up': 'gives up its silent server',
+	keepalive: 'checks on its server with a keepalive',
+	polls: 'checks whether its preferred server is back',
+	'joins router': 'registers with the SRST router',
+	returns: 'ends its wait for a stable link, and returns',
+	ready: 'is ready',
+	'times out': 'is given up by its CTIManager',
+	'link times out': 'gives up its silent link',
+};
+const SAME_TIMER_MS = 1500; // by which the end of a timer can differ between two readings
+
+// Returns { words, actor, from, until } for a timer, { words } for another wait, or null. Unless the thing is
+// `troubled`, only the end of a call is worth awaiting.
+function waitOf(film, name, troubled) {
+	const thing = film.named.wait.get(name), wait = thing?.value;
+	if (!(wait?.until > film.time && wait.brief))
+		return AWAITED[wait?.awaits] && (troubled || wait.awaits === 'call') ? { words: AWAITED[wait.awaits] } : null;
+	const actor = film.named.program.get(wait.actor), at = film.named.device.get(name)?.value?.at;
+	const stale = actor?.role === 'callmanager' && at && at !== actor.node;
+	let i = thing.index;
+	while (Math.abs(thing.values[i - 1]?.until - wait.until) < SAME_TIMER_MS)
+		i--;
+	return { words: stale ? 'drops its old registration' : wait.brief, actor, from: thing.times[i], until: wait.until };
 }
 
-// Returns { words, from, until } for a timer, { words } for another wait, or null. `track` is the thing that has to
-// change, and `ending` says how, if it is in trouble.
-function waitOf(film, name, track, ending) {
-	const wait = film.named.wait.get(name), is = wait?.value;
-	if (is?.until > film.time) {
-		let i = wait.index;
-		while (Math.abs(wait.values[i - 1]?.until - is.until) < 1500)
-			i--;
-		return { words: is.brief || 'needs an answer', from: wait.times[i], until: is.until };
-	}
-	return ending && hindsight(film, track, ending) || (AWAITED[is?.awaits] && (ending || is.awaits === 'call') ? { words: AWAITED[is.awaits] } : null);
+// The long form has a subject: `who`, or the program that has the timer.
+function waitWords(film, { words, actor, until }, who) {
+	const left = until ? ' in ' + countdown(until - film.time) : '';
+	if (who)
+		return `${actor ? programTitle(film, actor) : who} ${LONG_WAITS[words] || words}${left}`;
+	return (!actor ? '' : actor.role === 'callmanager' ? nodeTitle(film, actor.node) + ' ' : programLabel(actor) + ' ') + words + left;
 }
 
 // ---- applications ----
 
-// Its CTIManagers in order, each with { node, look, word }, and the devices that it has open.
+// How an application uses the CTIManager on a node: { look, word }.
+function sessionUse(film, app, { at, listed }, node) {
+	const blocked = obstacle(viewOf(film), app.value.site, film.program(node, 'ctimanager'), app.name), ready = app.value.state === 'ready';
+	if (node === at && ready)
+		return blocked ? { look: 'belief', word: 'still relies on it' } : { look: 'use', word: 'active' };
+	if (listed.includes(node) && (blocked === 'unreachable' || !ready))
+		return { look: 'belief', word: 'still lists it' };
+	if (blocked || !ready)
+		return { look: 'dead', word: blocked || 'unused' };
+	return { look: 'standby', word: 'backup' };
+}
+
+// Its CTIManagers in order, each with { node, rank, look, word }, and the devices that it has open: [{ device, at }].
 function sessionsOf(film, app) {
-	const provider = film.named.provider.get(app.name), { at, listed, group } = provider?.value || { at: 0, listed: [], group: [] };
-	const backup = group.find(node => node !== at && !obstacle(viewOf(film), app.value.site, film.program(node, 'ctimanager'), app.name));
-	const members = [...new Set([...group, ...listed, at])].filter(node => node).map(node => {
-		const blocked = obstacle(viewOf(film), app.value.site, film.program(node, 'ctimanager'), app.name);
-		const own = node === at && app.value.state === 'ready', theirs = listed.includes(node);
-		const [look, word] = own ? blocked ? ['belief', 'still relies on it'] : ['use', 'active'] :
-			theirs && (blocked === 'unreachable' || app.value.state !== 'ready') ? ['belief', 'still lists it'] :
-			blocked ? ['dead', blocked] : app.value.state === 'ready' ? ['standby', 'backup'] : ['dead', 'unused'];
-		return { node, look, word, rank: group.indexOf(node) + 1, spare: look === 'standby' && node !== backup };
-	});
-	const open = [];
+	const provider = film.named.provider.get(app.name)?.value || { at: 0, listed: [], group: [] }, { at, listed, group } = provider;
+	const members = [...new Set([...group, ...listed, at])].filter(node => node)
+		.map(node => ({ node, rank: group.indexOf(node) + 1, ...sessionUse(film, app, provider, node) }));
+	const backup = members.find(member => member.look === 'standby'), open = [];
+	for (const member of members)
+		member.spare = member.look === 'standby' && member !== backup;
 	for (const device of film.of.device)
-		for (const [node, where] of device.value?.seen || [])
-			if (node === app.a)
-				open.push([device, where]);
-	return { provider, members, open, at, summary: plural(open.length, 'device') + ' open' };
+		for (const seen of device.value?.seen || [])
+			if (seen.app === app.node)
+				open.push({ device, at: seen.at });
+	return { members, open, at, summary: plural(open.length, 'device') + ' open' };
 }
 
 // ---- links between nodes ----
 
-// For each pair of nodes: { a, b, look, cut, notes }. The notes have [words, peer] by node.
+// For each pair of nodes: { kind, first, second, look, cut, notes }. The notes have { words, whom } by node.
 function nodePairs(film) {
-	const pairs = new Map(), view = viewOf(film);
+	const pairs = new Map(), view = viewOf(film), nodes = new Set(film.present('node').map(node => node.number));
 	for (const link of film.of.link) {
-		const [from, to] = [link.name, link.a].map(name => film.named.program.get(name));
-		if (!from?.value || !to?.value || from.a === to.a || from.a > 20 || to.a > 20)
+		const from = film.named.program.get(link.name), to = film.named.program.get(link.peer);
+		if (!from?.value || !to?.value || from.node === to.node || !nodes.has(from.node) || !nodes.has(to.node))
 			continue;
-		const [a, b] = [Math.min(from.a, to.a), Math.max(from.a, to.a)];
-		const pair = pairs.get(a << 8 | b) || pairs.set(a << 8 | b, { a, b, looks: new Set(), notes: new Map() }).get(a << 8 | b);
-		const blocked = obstacle(view, from.value.site, to, from.name), peer = film.nodeName(to.a);
-		pair.cut = pair.cut || film.faults.some(f => faultIs(f.value, 'pair', 'divides') && f.a === from.name && f.b === to.name);
+		const first = Math.min(from.node, to.node), second = Math.max(from.node, to.node), key = first + ' ' + second;
+		const pair = pairs.get(key) || pairs.set(key, { kind: 'pair', first, second, looks: new Set(), notes: new Map() }).get(key);
+		const blocked = obstacle(view, from.value.site, to, from.name);
+		pair.cut ||= film.faults.some(fault => divides(view, fault, from.name, to.name));
 		if (!link.value || from.value.state !== 'ready' || !link.value.up && (blocked === 'down' || blocked === 'starting'))
 			continue;
 		const look = !link.value.up ? 'broken' : blocked ? 'belief' : 'use';
 		pair.looks.add(look);
 		if (look === 'belief' || look === 'broken' && !pair.cut)
-			pair.notes.set(from.a, [look === 'broken' ? 'has given up' : 'still relies on', peer]);
+			pair.notes.set(from.node, { words: look === 'broken' ? 'has given up' : 'still relies on', whom: nodeTitle(film, to.node) });
 	}
 	return [...pairs.values()].map(pair => ({ ...pair, look: ['belief', 'broken', 'use'].find(look => pair.looks.has(look)) || 'dead' }));
-}
-
-// ---- calls ----
-
-const callsOf = (film, device) => (film.named.calls.get(device.name)?.value || []).filter(call => call[1] !== 'UNKNOWN')
-	.map(([gci, state, line, party]) => ({ gci, state, line, party }));
-
-function callWords({ state, party }) {
-	const words = { OFFERING: 'rings from', ACCEPTED: 'rings from', PROCEEDING: 'calls', RINGBACK: 'calls', CONNECTED: 'talks to',
-		ONHOLD: 'holds', PRESERVED: 'still talks to' }[state];
-	return words ? party ? words + ' ' + party : words.replace(/ \w+$/, '') :
-		{ BUSY: 'busy tone', REORDER: 'call failed', DISCONNECTED: 'call ended' }[state] || 'dials';
-}
-
-// One { gci, legs: [[device, leg]], look } for each global call ID.
-function listCalls(film) {
-	const calls = new Map();
-	for (const thing of film.present('calls')) {
-		const device = film.named.device.get(thing.name);
-		for (const leg of device?.value ? callsOf(film, device) : [])
-			(calls.get(leg.gci) || calls.set(leg.gci, { gci: leg.gci, legs: [] }).get(leg.gci)).legs.push([device, leg]);
-	}
-	return [...calls.values()].map(call => {
-		const has = state => call.legs.some(([, leg]) => leg.state === state);
-		return { ...call, look: has('PRESERVED') ? 'preserved' : has('ONHOLD') ? 'held' : has('CONNECTED') ? 'talk' : 'ring' };
-	});
 }

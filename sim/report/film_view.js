@@ -35,9 +35,10 @@ function showOnMap(ns) {
 
 function signalsAction(part) {
 	return ['device', 'program', 'node'].includes(part.kind) && el('button', { type: 'button', onclick: () => {
+		const node = part.kind === 'node' ? part.number : part.node;
 		closeMenu();
 		$('device').value = part.kind === 'device' && texts.includes(part.name) ? part.name : '';
-		$('node').value = part.kind !== 'device' && part.a <= data.nodes.length ? part.a : 0;
+		$('node').value = node <= data.nodes.length ? node : 0;
 		filter();
 		goToTime((player.t - zero) * 1e6);
 	} }, 'Show its signals');

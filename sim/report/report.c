@@ -13,7 +13,7 @@ static const char page[] =
 	;
 static const char style[] =
 #include "report.css.inc"
-#include "page/map/map.css.inc"
+#include "sim/map/styles.def"
 	;
 static const char *const scripts[] = {
 #include "sim/map/scripts.def"

@@ -64,6 +64,7 @@ struct call_party {
 	uint32_t cause;
 	bool outgoing;
 	bool sends;	/* audio */
+	bool deaf;	/* the device has reported that no audio arrives */
 	bool preserved; /* a channel that has lost its node */
 	bool orphan;	/* no CallManager has it any more */
 	bool given_up;	/* by its CallManager, which has unregistered its device */
@@ -107,6 +108,7 @@ enum call_event_kind {
 	CALL_STEP,
 	CALL_PARTY_JOINS,
 	CALL_PARTY_CHANGES,
+	CALL_PARTY_HEARS, /* or stops hearing */
 	CALL_PARTY_LEAVES,
 	CALL_IS_LOST, /* a phone or gateway has lost it, and nobody had hung up */
 	CALL_FAILS,
@@ -162,6 +164,12 @@ struct call_device *calls_device(const struct calls *all, const char *name);
 /* Whether the party is a simulated phone, which tells what becomes of a call without a CallManager. */
 bool call_party_is_phone(const struct calls *all, const struct call_party *p);
 
+/* Whether audio reaches one party of a call from another. */
+static inline bool call_audio_flows(const struct call_party *from, const struct call_party *to)
+{
+	return from->sends && !to->deaf;
+}
+
 /* Whether a Q.850 cause means that something has failed. */
 bool call_cause_is_failure(uint32_t cause);
 /* Whether the step kept the call from a destination, or ended it against the will of its parties. */
@@ -195,6 +203,8 @@ size_t call_line_devices(const struct sim_topology *t, struct db *db, const Call
 			 const struct sim_device **devices, size_t max);
 /* The step that chose the search spaces of an analysis, or NULL for those of the caller. */
 const struct call_step *call_scope_step(const struct call *c, const struct call_step *step);
+/* "Forward No Answer" */
+const char *call_forward_name(NoteForward forward);
 /* The step whose forward a NOTE_SENT_ON follows, or NULL. */
 const struct call_step *call_forward_step(const struct call *c, const struct call_step *step);
 

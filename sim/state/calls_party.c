@@ -308,6 +308,7 @@ static struct call_party *take(struct calls *all, const struct call_party *is, u
 	}
 	p = p ? p : join(all, is, gci, device);
 	before = moved ? moved->state : p->state;
+	p->sends |= moved && moved->sends;
 	memcpy(p->far, is->far, sizeof(p->far));
 	p->state = is->state;
 	p->cause = is->cause;
@@ -387,6 +388,7 @@ static void on_stream(struct calls *all, const struct sdl_record_entry *e,
 	if (!p || p->orphan || p->closed)
 		return;
 	p->sends = to != NULL;
+	p->deaf = false; /* the streams are being replaced */
 	calls_tell(all, (struct call_event){ CALL_PARTY_CHANGES, p->call, p, .stream = to,
 					     .before = p->state });
 }
@@ -478,6 +480,45 @@ static void on_peer(struct calls *all, const struct sdl_record_entry *e, const P
 	review(all, p->call, false);
 }
 
+/* The event names no call, so it is ignored if the device could mean several. */
+static struct call_party *listener_of(struct calls *all, const struct sdl_record_entry *e,
+				      const ProtobufCMessage *m)
+{
+	char key[16];
+	const struct call_device *d = calls_device(
+		all, e->number == SIG_RtpPeerChanged ? sim_json_string(all->peers, peer_key(e, key))
+						     : ((const MediaStreamEvent *)m)->device);
+	struct call_party *found = NULL;
+
+	for (struct call_party *p = d ? d->parties : NULL; p; p = p->device_next) {
+		if (p->gone || p->role == ROLE_GATEWAY || p->state != CTI_CALL_STATE__CONNECTED)
+			continue;
+		if (found)
+			return NULL;
+		found = p;
+	}
+	return found;
+}
+
+static void on_heard(struct calls *all, const struct sdl_record_entry *e, const ProtobufCMessage *m)
+{
+	const bool deaf = e->number == SIG_RtpPeerChanged
+				  ? ((const RtpPeerChanged *)m)->state != RTP_PEER_STATE__RTP_HEARD
+				  : e->number == SIG_MediaStreamStopped;
+	struct call_party *p = listener_of(all, e, m);
+
+	if (!p || p->deaf == deaf)
+		return;
+	p->deaf = deaf;
+	calls_tell(all, (struct call_event){ CALL_PARTY_HEARS, p->call, .party = p });
+}
+
+static bool reports_hearing(const struct sdl_record_entry *e)
+{
+	return e->number == SIG_MediaStreamStarted || e->number == SIG_MediaStreamStopped ||
+	       (e->number == SIG_RtpPeerChanged && state_role_of(e->to) == ROLE_OUTSIDE_PEER);
+}
+
 void calls_follow_party(struct calls *all, const struct sdl_record_entry *e)
 {
 	void (*handler)(struct calls *, const struct sdl_record_entry *, const ProtobufCMessage *);
@@ -491,6 +532,7 @@ void calls_follow_party(struct calls *all, const struct sdl_record_entry *e)
 		  : e->number == SIG_GatewayCall  ? on_channel
 		  : e->number == SIG_PhoneCommand ? on_command
 		  : e->number == SIG_OutsideCall  ? on_peer
+		  : reports_hearing(e)		  ? on_heard
 		  : e->number == SIG_CcMediaSendReq || e->number == SIG_CcMediaSendStopReq
 			  ? on_stream
 			  : NULL;
@@ -531,6 +573,7 @@ void calls_replace(struct calls *all, const struct cluster_state *answers)
 						 .id = (uint32_t)id_of(c->id),
 						 .node = p->program->node,
 						 .state = c->state,
+						 .sends = c->state == CTI_CALL_STATE__CONNECTED,
 						 .outgoing = !strcmp(c->id, c->gci) };
 
 			text_copy(is.line, sizeof(is.line), c->line);

@@ -175,7 +175,7 @@ static void put_unregistered(const struct telling *t)
 
 /* ---- forwards ---- */
 
-static const char *forward_name(NoteForward forward)
+const char *call_forward_name(NoteForward forward)
 {
 	static const char *const names[] = {
 		[FORWARD(ALL)] = "Forward All",
@@ -215,8 +215,8 @@ static void put_sent_on(const struct telling *t)
 	const struct call_step *forward = call_forward_step(t->call, t->step);
 
 	if (forward)
-		PUT("%s of %s %s the call to %s.", forward_name(forward->note->forward), n->number,
-		    TENSE("sent", "sends"), n->to);
+		PUT("%s of %s %s the call to %s.", call_forward_name(forward->note->forward),
+		    n->number, TENSE("sent", "sends"), n->to);
 	else if (n->feature == FEATURE_REASON__CALLPICKUP)
 		PUT("%s picked up the call from %s.", n->to, n->number);
 	else if (n->feature == FEATURE_REASON__PARKREMINDER)
@@ -378,7 +378,7 @@ static void put_offered(const struct telling *t)
 			    : "");
 	if (n->forward && *n->to)
 		PUT(" Without an answer in %u" STATE_NBSP "s, %s sends it to %s.", n->value,
-		    forward_name(n->forward), n->to);
+		    call_forward_name(n->forward), n->to);
 }
 
 static void put_routing(const struct telling *t)
@@ -640,7 +640,7 @@ void call_step_text(const struct call_names *names, const struct call *c,
 		PUT(" That %s due to '%s'.", WAS, step->fault);
 	if (n->forward && !*n->to && n->kind != NOTED(OFFERED))
 		PUT("%s%s %s no %s destination.", text->wanted > before ? " " : "", n->number, HAD,
-		    forward_name(n->forward));
+		    call_forward_name(n->forward));
 }
 
 bool call_step_repeats(const struct call *c, const struct call_step *step)

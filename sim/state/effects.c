@@ -444,6 +444,7 @@ void effects_begin(struct sim_host *host, enum effect_command kind, const char *
 
 	if (all->depth++)
 		return;
+	host->command = (uint32_t)host->fault_seq + 1;
 	if (all->orders && host->fault_seq > all->orders->after + ORDERS_MAX)
 		drop_order(all);
 	o = checked_calloc(1, sizeof(*o));
@@ -458,8 +459,10 @@ void effects_begin(struct sim_host *host, enum effect_command kind, const char *
 
 void effects_end(struct sim_host *host)
 {
-	if (!--host->effects->depth)
-		host->effects->orders->prev->last = host->fault_seq;
+	if (--host->effects->depth)
+		return;
+	host->effects->orders->prev->last = host->fault_seq;
+	host->command = 0;
 }
 
 size_t effects_count(const struct effects *all)

@@ -170,7 +170,7 @@ bool explain_failure(struct state_explanation *x, const struct state_program *p)
 		explain_add(x,
 			    (struct state_reason){ BECAUSE_CHANGING, p,
 						   .until_ns = MAX(launch_ns - x->state->now_ns, 0),
-						   .brief = "ready" },
+						   .brief = "ready", .actor = p },
 			    "%s is %s, and will be ready in %s.", TITLE(p),
 			    power == SIM_POWER_BOOTING ? "booting" : "starting",
 			    LASTS(launch_ns - x->state->now_ns));

@@ -56,6 +56,8 @@ struct state_reason {
 	enum state_awaited awaited;
 	int64_t until_ns;  /* 0 = no timer is known to end the wait */
 	const char *brief; /* what happens then, for a countdown: "gives up"; may be NULL */
+	/* The program that acts then, if that is not the subject of the explanation itself. */
+	const struct state_program *actor;
 	char *text;
 	struct state_reason *next;
 };

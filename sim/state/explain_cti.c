@@ -59,8 +59,9 @@ static void say_outage(struct state_explanation *x, const struct state_process *
 			"The CTIManager on %s works now, but did not at the last attempt.",
 			NODE(usable));
 	if (p->phase == PHASE_OUT)
-		DUE(NOTHING, "tries again", retry_ns, "The provider tries %s again in %s.",
-		    explain_nodes(x, p->group, p->group_n).text, LASTS(retry_ns));
+		DUE_AT(p->program, NOTHING, "tries again", retry_ns,
+		       "The provider tries %s again in %s.",
+		       explain_nodes(x, p->group, p->group_n).text, LASTS(retry_ns));
 	else if (p->phase == PHASE_JOINING)
 		STEP(UNDER_WAY, ANSWER, answer_ns,
 		     "The provider is logging in on %s, and waits up to %s more for an answer.",
@@ -194,12 +195,14 @@ static void say_in_service(struct state_explanation *x, const struct state_proce
 	if (explain_obstacle(x, c->program, sim_wan_site_of(x->state->host, c->program->node),
 			     c->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
-		DUE(NOTHING, "gives up",
-		    explain_link_timeout(x, c->program,
-					 sim_wan_site_of(x->state->host, c->program->node), c->at),
-		    "%s has not noticed yet. It tries the next member of the group when its link "
-		    "to %s fails.",
-		    TITLE(c->program), NODE(c->at));
+		DUE_AT(c->program, NOTHING, "gives up",
+		       explain_link_timeout(x, c->program,
+					    sim_wan_site_of(x->state->host, c->program->node),
+					    c->at),
+		       "%s has not noticed yet. It tries the next member of the group when its "
+		       "link "
+		       "to %s fails.",
+		       TITLE(c->program), NODE(c->at));
 	} else if (c->phase == PHASE_RETURNING && c->calls) {
 		STEP(CALL, CALL, -1,
 		     "%s is available, but a device rehomes only when it is idle. It waits for the "
@@ -213,10 +216,11 @@ static void say_in_service(struct state_explanation *x, const struct state_proce
 		     "%s opens it again when it learns that its registration on %s has ended.",
 		     TITLE(c->program), NODE(c->at));
 	} else if (usable < rank && retry_ns >= 0) {
-		DUE(REFUSED, "tries again", retry_ns,
-		    "Its last attempt to move to %s was refused or undone. %s considers it again "
-		    "in %s.",
-		    NODE(c->group[usable]), TITLE(c->program), LASTS(retry_ns));
+		DUE_AT(c->program, REFUSED, "tries again", retry_ns,
+		       "Its last attempt to move to %s was refused or undone. %s considers it "
+		       "again "
+		       "in %s.",
+		       NODE(c->group[usable]), TITLE(c->program), LASTS(retry_ns));
 	} else if (usable < rank && !explain_recent(x, c->program, c->group[usable])) {
 		say_last_refusal(x, "An attempt to open it", c);
 		STEP(REFUSED, ADMINISTRATOR, -1,
@@ -263,9 +267,9 @@ static void say_controller(struct state_explanation *x, const struct state_proce
 		STEP(UNDER_WAY, ANSWER, -1, "%s is %s.", TITLE(c->program),
 		     c->phase == PHASE_CLOSED ? "closing it" : "looking up its configuration");
 	} else if (retry_ns >= 0) {
-		DUE(REFUSED, "tries again", retry_ns,
-		    "%s could not open it at any member, and tries again in %s.", TITLE(c->program),
-		    LASTS(retry_ns));
+		DUE_AT(c->program, REFUSED, "tries again", retry_ns,
+		       "%s could not open it at any member, and tries again in %s.",
+		       TITLE(c->program), LASTS(retry_ns));
 	} else if (usable == rank || !explain_recent(x, c->program, c->group[usable])) {
 		NEXT(SERVER, -1, "%s opens it again when %s is available.", TITLE(c->program),
 		     c->group_n == 1 ? NODE(c->group[0]) : "a member of its group");
@@ -364,10 +368,11 @@ void explain_cti_device(struct state_explanation *x, const char *device)
 		if (station->phase == PHASE_KEPT && station->program->source == SOURCE_ANSWER) {
 			const int64_t left_ns = state_timer(station, SIG_OwnerAliveTimer);
 
-			DUE(DOWN, "is released", left_ns,
-			    "%s has lost the CTIManager that had it open, and keeps it registered "
-			    "for another %s in case its application returns.",
-			    TITLE(station->program), LASTS(left_ns));
+			DUE_AT(station->program, DOWN, "releases it", left_ns,
+			       "%s has lost the CTIManager that had it open, and keeps it "
+			       "registered "
+			       "for another %s in case its application returns.",
+			       TITLE(station->program), LASTS(left_ns));
 		}
 	if (served)
 		say_absent_owners(x, device);

@@ -25,10 +25,11 @@ void explain_add(struct state_explanation *x, struct state_reason reason, const 
 		(struct state_reason){ BECAUSE_##why, NULL, AWAITS_##what, .until_ns = left_ns },  \
 		__VA_ARGS__)
 /* A timer. The cause may be NOTHING. */
-#define DUE(why, words, left_ns, ...)                                                              \
+#define DUE(...) DUE_AT(NULL, __VA_ARGS__)
+#define DUE_AT(who, why, words, left_ns, ...)                                                      \
 	explain_add(x,                                                                             \
 		    (struct state_reason){ BECAUSE_##why, NULL, AWAITS_TIMER, left_ns,             \
-					   .brief = words },                                       \
+					   .brief = words, .actor = who },                         \
 		    __VA_ARGS__)
 
 /* "the CallManager on ccm1", "the application ivr" */

@@ -13,7 +13,6 @@
 #include "sim/host/host_private.h"
 
 #define MARK_NS	  1000 /* a mark is this much later than what came before it */
-#define SMALL_MAX 200  /* devices */
 #define RESYNC_NS INT64_C(2000000000)
 
 static json_t *fault_json(const struct sim_fault *fault);
@@ -86,6 +85,7 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 {
 	const struct sim_topology *t = f->host->options.topology;
 	const bool app = p->node >= SIM_NODE_APP_FIRST;
+	const char *colon = strchr(p->name, ':');
 	struct film_thing *thing;
 
 	if (!p->is || (app && !p->since_ns && p->state == SIM_DOWN))
@@ -99,7 +99,8 @@ static void record_program(struct sim_film *f, const struct state_program *p)
 				    (p->is->deactivated && !p->since_ns)
 			    ? NULL
 			    : json_pack(
-				      "{s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*, s:o*}", "site",
+				      "{s:o, s:o, s:s, s:s*, s:o*, s:o*, s:s*, s:s*, s:o*}",
+				      "title", sim_json_text(colon ? colon + 1 : p->name), "site",
 				      sim_json_text(
 					      sim_site_name(t, sim_wan_site_of(f->host, p->node))),
 				      "state", sim_state_name(p->state), "fault",
@@ -157,12 +158,6 @@ static void on_change(void *arg, const struct state_process *p, enum state_phase
 	f->programs_dirty = true;
 }
 
-static void on_call(void *arg, const struct call_event *event)
-{
-	if (event->kind == CALL_PARTY_CHANGES)
-		film_touch(arg, film_find(arg, FILM_DEVICE, event->party->device->name));
-}
-
 static void use_state(struct sim_film *f, struct cluster_state *s)
 {
 	state_destroy(&f->state);
@@ -175,7 +170,7 @@ static void use_state(struct sim_film *f, struct cluster_state *s)
 		f->things[i]->subject = NULL;
 	STATE_EACH (p, s, NULL, ROLE_ANY)
 		on_change(f, p, p->phase);
-	state_follow_calls(s, on_call, f);
+	state_follow_calls(s, film_on_call, f);
 }
 
 /* ---- marks and faults ---- */
@@ -244,10 +239,11 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	if (!fault.kind)
 		return;
 	value = fault_json(&fault);
-	json_object_update_new(
-		value, json_pack("{s:s, s:s, s:o, s:o}", "fault", sim_fault_def(fault.kind)->name,
-				 "role", roles[sim_fault_role(&fault)], "a", sim_json_text(fault.a),
-				 "b", sim_json_text(fault.b)));
+	json_object_update_new(value, json_pack("{s:s, s:s, s:o, s:o, s:I}", "fault",
+						sim_fault_def(fault.kind)->name, "role",
+						roles[sim_fault_role(&fault)], "a",
+						sim_json_text(fault.a), "b", sim_json_text(fault.b),
+						"command", (json_int_t)e->tag.seq));
 	mark(f, value);
 	LL_FOREACH_SAFE(f->faults, old, next)
 	if (ends(f, &fault, &old->is) ||
@@ -294,6 +290,8 @@ static void on_entry(void *arg, const struct sdl_record_entry *e)
 	if (e->kind == SDL_REC_FAULT)
 		on_fault(f, e);
 	state_follow(f->state, e);
+	if (e->kind == SDL_REC_SIGNAL && e->app == SDL_APP_CTI)
+		film_follow_app(f, e);
 	if (e->kind == SDL_REC_FAULT || e->kind == SDL_REC_START || e->kind == SDL_REC_END ||
 	    e->kind == SDL_REC_LINK ||
 	    (e->kind == SDL_REC_STATE && state_role_of(e->to) == ROLE_CALL_CONTROL))
@@ -341,7 +339,7 @@ static void follow(struct sim_film *f, bool may_ask, bool finally)
 	/* Reading a large configuration after each of many changes would take too long. */
 	if (f->cast_programs != f->host->programs_n ||
 	    (f->cast_change != f->host->change &&
-	     (may_ask || f->devices_n <= SMALL_MAX ||
+	     (may_ask || f->devices_n <= FILM_SMALL_MAX ||
 	      sim_host_now(f->host) > f->cast_ns + film_pause_ns(f)))) {
 		flush(f);
 		film_cast(f);

@@ -18,18 +18,34 @@
  *	["site", name]                        {id}
  *	["node", name, number]                {site}
  *	["pool", name]                        {site, group, router}
- *	["program", name, node, role]         {site, state, fault, booting, yellow, kind, device, stop}
+ *	["program", name, node, role]         {title, site, state, fault, booting, yellow, kind, device,
+ *	                                       stop}
  *	["link", program, peer]               {up}
  *	["provider", program]                 {at, listed, group}
- *	[kind of device, name, number, pool]  {phase, at, listed, seen, group}
+ *	[kind of device, name, number, pool]  {phase, at, listed, seen, group, move, away, twice,
+ *	                                       controller, media}
  *	["calls", device]                     [[gci, state, line, party]]
- *	["wait", name of a thing]             {awaits, brief, until}
+ *	["story", device]                     {legs: [{gci, line, path, deaf, alone, peer}],
+ *	                                       failure: {outcome, dialed, why}}
+ *	["event", application]                {event, request, device, dn, node, cause, error, ...}
+ *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle}
+ *	["wait", name of a thing]             {awaits, brief, until, actor}
  *	["fault", name, a, b]                 {on, wording, detail, end, label, properties}
- *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with its "role"
+ *	["mark", "story" or "line"]           what sim_film_mark() got, or a fault with "role" and
+ *	                                      "command"
  *
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
- * "stop" describes a program's "fault" like the value of a fault. "properties" has FAULT_ bits.
+ * "move" is "failover", "return", or "per call" for a device that never registers. "away" means
+ * that it is not at its primary. "twice" has the nodes of registrations that are in use at once.
+ *
+ * A story has only the legs that differ from a direct call with audio. "path" has {number, how, rule}
+ * for each number that has passed the call on. No audio reaches a "deaf" leg. A leg without a
+ * CallManager is "alone", or has the device "peer" at its other end.
+ *
+ * "actor" is the program that has the timer, if that is not the thing itself. "stop" describes a
+ * program's "fault" like the value of a fault. "properties" has FAULT_ bits. The marks of one command
+ * have the same "command", unless that is 0.
  */
 #ifndef SIM_STATE_FILM_H
 #define SIM_STATE_FILM_H

@@ -80,9 +80,10 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 			    cast_pool(f, d->pool ? d->pool : "", d->name, NULL));
 	for (size_t i = 0; i < t->sip_trunks_n; i++) {
 		const struct db_trunk *trunk = &t->sip_trunks[i];
+		const struct film_thing *pool =
+			cast_pool(f, trunk->pool ? trunk->pool : "", "", &trunk->group);
 
-		cast_device(f, FILM_TRUNK, trunk->name, "",
-			    cast_pool(f, trunk->pool ? trunk->pool : "", "", &trunk->group));
+		cast_device(f, FILM_TRUNK, trunk->name, "", pool)->per_call = true;
 	}
 	for (size_t i = 0; i < t->gateways_n; i++) {
 		const struct db_gateway *gateway = &t->gateways[i];
@@ -94,6 +95,7 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 		thing = cast_device(f, FILM_GATEWAY, gateway->name, "",
 				    cast_pool(f, gateway->pool ? gateway->pool : "", "", &group));
 		copy_group(thing->group, &group);
+		thing->per_call = !db_gateway_is_mgcp(gateway);
 		thing->router = sim_gateway_router(t, gateway);
 	}
 }

@@ -1,15 +1,12 @@
 /* What a film records of a device: the views of the device itself, the CallManagers and the
- * applications, and its calls. */
+ * applications. */
 #include "sim/state/film_private.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
-
-#define CALLS_MAX 16 /* of one device; a route point or a trunk can have more */
 
 void film_touch(struct sim_film *f, struct film_thing *device)
 {
@@ -83,6 +80,18 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 	d->phase = d->at ? PHASE_IN_SERVICE : PHASE_OUT;
 }
 
+/* An open device is registered twice if two CTIManagers use different registrations of it. */
+static uint64_t serving_nodes(const struct film_thing *thing, const struct film_device *d)
+{
+	uint64_t nodes = 0;
+
+	for (const struct state_process *p = first_of(thing); p; p = p->next)
+		if (p->role == ROLE_CONTROLLER && p->program->state == SIM_READY &&
+		    state_is_registered(p))
+			nodes |= d->listed & UINT64_C(1) << p->at;
+	return nodes;
+}
+
 static void place(const struct film_thing *thing, struct film_device *d)
 {
 	const struct state_process *phone = NULL, *server = NULL, *controller = NULL;
@@ -114,6 +123,11 @@ static void place(const struct film_thing *thing, struct film_device *d)
 		d->at = server->at;
 	else if (controller && state_is_registered(controller) && d->listed >> controller->at & 1)
 		d->at = controller->at;
+	d->twice = serving_nodes(thing, d);
+	if (__builtin_popcountll(d->twice) < 2)
+		d->twice = 0;
+	if (d->at && controller && state_is_registered(controller) && controller->at == d->at)
+		d->controller = controller->program->node;
 	if (d->at)
 		d->phase = server && server->phase == PHASE_KEPT ? PHASE_KEPT : PHASE_IN_SERVICE;
 	else
@@ -121,39 +135,29 @@ static void place(const struct film_thing *thing, struct film_device *d)
 									       : PHASE_CLOSED;
 }
 
-/* ---- its calls ---- */
-
-/* Only a simulated phone or peer tells what becomes of a call that has lost its CallManager. That of
- * another device is shown as unknown, until the device is back. */
-static size_t calls_of(const struct sim_film *f, const struct film_thing *thing, uint8_t at,
-		       struct film_call calls[CALLS_MAX])
+/* A node outside the group, such as a router, comes last. */
+static size_t rank_of(const struct film_thing *thing, uint8_t node)
 {
-	const struct call_device *d = calls_device(f->state->calls, FILM_NAME(thing));
-	const bool tells = thing->device == FILM_PHONE || (d && d->simulated);
-	size_t n = 0;
+	size_t rank = 0;
 
-	for (const struct call_party *p = d ? d->parties : NULL; p && n < CALLS_MAX;
-	     p = p->device_next) {
-		if (p->state == CTI_CALL_STATE__IDLE || p->role == ROLE_GATEWAY_CALL ||
-		    (p->orphan ? !tells && at : p->role == ROLE_STATION && p->node != at))
-			continue;
-		calls[n] = (struct film_call){ .state = (uint8_t)p->state };
-		if (p->orphan || p->preserved)
-			calls[n].state =
-				tells || p->preserved ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
-		snprintf(calls[n].gci, sizeof(calls->gci), "%u|%u", (unsigned)(p->call->gci >> 32),
-			 (unsigned)p->call->gci);
-		memcpy(calls[n].line, p->line, strnlen(p->line, sizeof(calls->line) - 1));
-		memcpy(calls[n++].party, p->far, strnlen(p->far, sizeof(calls->party) - 1));
-	}
-	return n;
+	while (rank < STATE_GROUP_MAX && thing->group[rank] != node)
+		rank++;
+	return rank;
+}
+
+static enum film_move move_of(const struct film_thing *thing, uint8_t to)
+{
+	const uint8_t from = thing->last_at;
+
+	if (!from || from == to ||
+	    (rank_of(thing, from) == STATE_GROUP_MAX && !srst_is_router(from)))
+		return FILM_REGISTERED;
+	return rank_of(thing, to) < rank_of(thing, from) ? FILM_RETURNED : FILM_FAILED_OVER;
 }
 
 static void record(struct sim_film *f, struct film_thing *thing)
 {
 	struct film_device d, before;
-	struct film_call calls[CALLS_MAX];
-	size_t n;
 
 	memset(&d, 0, sizeof(d)); /* its padding is compared too */
 	before = thing->value ? *(const struct film_device *)(const void *)thing->value->bytes : d;
@@ -161,16 +165,18 @@ static void record(struct sim_film *f, struct film_thing *thing)
 		place_route(f, thing, &d);
 	else
 		place(thing, &d);
+	if (thing->per_call)
+		d.move = FILM_ROUTES;
+	else if (d.at)
+		d.move = d.at == before.at ? before.move : (uint8_t)move_of(thing, d.at);
+	if (d.at || d.phase == PHASE_CLOSED || d.phase == PHASE_OFF)
+		thing->last_at = d.at;
+	d.away = d.at && d.at != thing->group[0] && thing->device != FILM_TRUNK;
+	d.media = d.phase == PHASE_CLOSED ? 0 : thing->media;
 	film_set(f, thing, &d, sizeof(d));
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
 		film_set(f, thing->wait, NULL, 0);
-	n = calls_of(f, thing, d.at, calls);
-	if (n && !thing->calls)
-		thing->calls =
-			film_thing(f, FILM_CALLS, FILM_NAME(thing),
-				   json_pack("[s, o]", "calls", sim_json_text(FILM_NAME(thing))));
-	if (thing->calls)
-		film_set(f, thing->calls, calls, n * sizeof(*calls));
+	film_calls(f, thing);
 }
 
 void film_devices(struct sim_film *f)
@@ -216,28 +222,17 @@ json_t *film_device_json(const struct film_value *value)
 		[PHASE_PRESERVED] = "preserved", [PHASE_OFF] = "off",	[PHASE_CLOSED] = "closed",
 	};
 	const struct film_device *d = (const void *)value->bytes;
+	static const char *const moves[] = { NULL, "failover", "return", "per call" };
+	static const char *const media[] = { NULL, "static", "dynamic" };
 	json_t *seen = json_array();
 
 	for (size_t i = 0; i < FILM_SEEN_MAX && d->seen[i][0]; i++)
 		json_array_append_new(seen, json_pack("[i, i]", d->seen[i][0], d->seen[i][1]));
-	return json_pack("{s:s, s:i, s:o, s:o, s:o*}", "phase", phases[d->phase], "at", d->at,
-			 "listed", film_nodes_json(d->listed), "seen", seen, "group",
-			 *d->group ? film_group_json(d->group) : NULL);
-}
-
-json_t *film_calls_json(const struct film_value *value)
-{
-	const struct film_call *calls = (const void *)value->bytes;
-	json_t *list = json_array();
-
-	for (const struct film_call *c = calls; c < calls + value->size / sizeof(*c); c++)
-		json_array_append_new(
-			list,
-			json_pack("[s, s, o, o]", c->gci,
-				  c->state == FILM_CALL_PRESERVED ? "PRESERVED"
-				  : c->state == FILM_CALL_UNKNOWN
-					  ? "UNKNOWN"
-					  : state_enum_name(&cti_call_state__descriptor, c->state),
-				  sim_json_text(c->line), sim_json_text(c->party)));
-	return list;
+	return json_pack("{s:s, s:i, s:o, s:o, s:o*, s:s*, s:o*, s:o*, s:o*, s:s*}", "phase",
+			 phases[d->phase], "at", d->at, "listed", film_nodes_json(d->listed),
+			 "seen", seen, "group", *d->group ? film_group_json(d->group) : NULL,
+			 "move", moves[d->move], "away", d->away ? json_true() : NULL, "twice",
+			 d->twice ? film_nodes_json(d->twice) : NULL, "controller",
+			 d->controller ? json_integer(d->controller) : NULL, "media",
+			 media[d->media]);
 }

@@ -17,6 +17,8 @@ enum film_kind {
 	FILM_FAULT,
 	FILM_MARK,
 	FILM_CALLS, /* this and the following are details, which are dropped first */
+	FILM_STORY,
+	FILM_EVENT,
 	FILM_WAIT,
 	FILM_LINE,
 };
@@ -40,10 +42,18 @@ struct film_value {
 	_Alignas(8) char bytes[];
 };
 
+#define FILM_SMALL_MAX 200 /* devices */
+
+/* How a device has come to its node. */
+enum film_move { FILM_REGISTERED, FILM_FAILED_OVER, FILM_RETURNED, FILM_ROUTES };
+
 #define FILM_SEEN_MAX 4
 struct film_device {
-	uint64_t listed; /* a bit for each node */
+	uint64_t listed, twice; /* a bit for each node */
 	uint8_t phase, at;
+	uint8_t move, media; /* an enum film_move and a MediaRegistration */
+	uint8_t controller;  /* the node of its CTIManager */
+	bool away;
 	uint8_t seen[FILM_SEEN_MAX][2];
 	uint8_t group[STATE_GROUP_MAX]; /* of a trunk or gateway; ends with 0 */
 };
@@ -68,10 +78,13 @@ struct film_thing {
 	enum film_device_kind device;
 	unsigned site;
 	uint8_t group[STATE_GROUP_MAX];
-	uint8_t router; /* of a gateway with SRST patterns */
+	uint8_t router;	 /* of a gateway with SRST patterns */
+	uint8_t last_at; /* 0 = it has not been registered since it was closed or unplugged */
+	uint8_t media;
+	bool per_call; /* it does not register */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
-	struct film_thing *calls, *wait, *next_dirty;
+	struct film_thing *calls, *story, *wait, *next_dirty;
 	UT_hash_handle hh;
 	char key[]; /* the kind as a letter, and the name */
 };
@@ -90,6 +103,15 @@ struct film_fault {
 	enum sim_fault_target divides; /* its target if it has FAULT_DIVIDES, else 0 */
 	struct film_thing *thing;
 	struct film_fault *next;
+};
+
+/* A request of an application, which its response refers to. */
+#define FILM_REQUESTS_MAX 32
+struct film_request {
+	uint32_t seq;
+	uint16_t signal;
+	uint8_t node, media;
+	struct film_thing *device; /* may be NULL */
 };
 
 struct sim_film {
@@ -118,6 +140,9 @@ struct sim_film {
 	/* film_cast.c */
 	int64_t cast_change, cast_ns;
 	size_t cast_programs, devices_n;
+	/* film_app.c */
+	struct film_request requests[FILM_REQUESTS_MAX];
+	size_t requests_n; /* in all */
 	/* film_wait.c */
 	int64_t stale_ns, due_ns, sampled_ns; /* stale_ns: 0 = the countdowns are current */
 };
@@ -131,6 +156,8 @@ struct film_thing *film_thing(struct sim_film *f, enum film_kind kind, const cha
 /* Size 0 and NULL end the thing. These return whether the value has changed. */
 bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, size_t size);
 bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value);
+/* Adds an event about a device or application. Takes the value. */
+void film_event(struct sim_film *f, const char *name, json_t *value);
 char *film_print(struct sim_film *f, uint64_t since);
 void film_store_free(struct sim_film *f);
 json_t *film_ms(int64_t ns);
@@ -146,12 +173,23 @@ void film_touch_all(struct sim_film *f);
 /* Records the devices that were touched. */
 void film_devices(struct sim_film *f);
 json_t *film_device_json(const struct film_value *value);
-json_t *film_calls_json(const struct film_value *value);
 /* Whether a failed WAN link lies between the site and the node. */
 bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node);
 /* The nodes of a list that ends with 0, and of a set of bits. */
 json_t *film_group_json(const uint8_t group[STATE_GROUP_MAX]);
 json_t *film_nodes_json(uint64_t nodes);
+
+/* ---- film_call.c ---- */
+
+call_observer film_on_call;
+/* Records the calls of a device, and their stories. */
+void film_calls(struct sim_film *f, struct film_thing *device);
+json_t *film_calls_json(const struct film_value *value);
+
+/* ---- film_app.c ---- */
+
+/* Follows a signal within an application. */
+void film_follow_app(struct sim_film *f, const struct sdl_record_entry *e);
 
 /* ---- film_wait.c ---- */
 

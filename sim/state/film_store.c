@@ -7,6 +7,7 @@
 #include <sys/param.h>
 
 #include "common/base/checked.h"
+#include "sim/base/json_text.h"
 
 #define DETAILS_MAX	  8000
 #define CHANGES_MAX	  50000
@@ -139,8 +140,8 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 {
 	const struct film_value *old = thing->value;
 
-	/* The same mark can be set twice. */
-	if (thing->kind != FILM_MARK &&
+	/* The same mark or event can occur twice. */
+	if (thing->kind != FILM_MARK && thing->kind != FILM_EVENT &&
 	    (old && size ? old->size == size && !memcmp(old->bytes, bytes, size) : !old && !size))
 		return false;
 	if (f->changes_n == f->changes_size) {
@@ -152,7 +153,7 @@ bool film_set(struct sim_film *f, struct film_thing *thing, const void *bytes, s
 	f->changes[f->changes_n++] =
 		(struct film_change){ f->now_ns, f->seq++, thing, thing->value };
 	f->details_n += is_detail(thing);
-	if (thing->kind < FILM_MARK || thing->kind == FILM_CALLS)
+	if (thing->kind < FILM_MARK || thing->kind == FILM_CALLS || thing->kind == FILM_STORY)
 		f->events++;
 	if (thing->kind < FILM_MARK && !f->stale_ns)
 		f->stale_ns = MAX(f->now_ns, 1);
@@ -171,6 +172,16 @@ bool film_set_json(struct sim_film *f, struct film_thing *thing, json_t *value)
 
 	free(text);
 	return changed;
+}
+
+void film_event(struct sim_film *f, const char *name, json_t *value)
+{
+	struct film_thing *thing = film_find(f, FILM_EVENT, name);
+
+	if (!thing)
+		thing = film_thing(f, FILM_EVENT, name,
+				   json_pack("[s, o]", "event", sim_json_text(name)));
+	film_set_json(f, thing, value);
 }
 
 void film_store_free(struct sim_film *f)

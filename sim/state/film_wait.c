@@ -2,6 +2,7 @@
 #include "sim/state/film_private.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <sys/param.h>
 
 #include "sim/base/json_text.h"
@@ -37,19 +38,32 @@ static struct cluster_state *look(struct sim_film *f, const char *device)
 	return s;
 }
 
-/* A timer of the thing itself comes first, then anything else that it awaits. */
+/* A timer that the thing awaits comes first, then anything else that it awaits. The timer of an
+ * obstacle, such as a node that boots, belongs to that obstacle. */
 static int weight(const struct state_reason *r, const struct film_thing *thing)
 {
-	if (r->until_ns && (r->awaited || thing->kind != FILM_DEVICE))
+	const bool own =
+		r->program ? !strcmp(r->program->name, FILM_NAME(thing)) : thing->kind == FILM_SITE;
+
+	if (r->until_ns && r->brief && (r->awaited || own))
 		return 2;
 	return r->awaited != AWAITS_NOTHING;
+}
+
+static json_t *wait_json(const struct state_reason *r, const struct film_thing *thing)
+{
+	static const char *const names[] = { "timer",  "server", "timer",	"turn",
+					     "answer", "call",	 "application", "administrator" };
+	const bool other = r->actor && strcmp(r->actor->name, FILM_NAME(thing)) != 0;
+
+	return json_pack("{s:s, s:s*, s:o*, s:o*}", "awaits", names[r->awaited], "brief", r->brief,
+			 "until", r->until_ns ? film_ms(r->until_ns) : NULL, "actor",
+			 other ? sim_json_text(r->actor->name) : NULL);
 }
 
 /* The wait counts from the change that has caused it. Frees the explanation. */
 static void record(struct sim_film *f, struct film_thing *thing, struct state_explanation *x)
 {
-	static const char *const names[] = { "timer",  "server", "timer",	"turn",
-					     "answer", "call",	 "application", "administrator" };
 	struct film_thing *wait = thing->wait;
 	const struct state_reason *best = NULL;
 	const int64_t now_ns = f->now_ns;
@@ -63,11 +77,7 @@ static void record(struct sim_film *f, struct film_thing *thing, struct state_ex
 				   json_pack("[s, o]", "wait", sim_json_text(FILM_NAME(thing))));
 	if (wait) {
 		f->now_ns = MAX(MAX(f->stale_ns, thing->changed_ns), wait->changed_ns);
-		film_set_json(f, wait,
-			      !best ? NULL
-				    : json_pack("{s:s, s:s*, s:o*}", "awaits", names[best->awaited],
-						"brief", best->brief, "until",
-						best->until_ns ? film_ms(best->until_ns) : NULL));
+		film_set_json(f, wait, best ? wait_json(best, thing) : NULL);
 		f->now_ns = now_ns;
 	}
 	if (best && best->until_ns)
@@ -89,6 +99,7 @@ static bool may_wait(const struct sim_film *f, const struct film_thing *thing)
 	if (thing->device == FILM_TRUNK || d->phase == PHASE_CLOSED || d->phase == PHASE_OFF)
 		return false;
 	if (d->phase != PHASE_IN_SERVICE || d->at != thing->group[0] ||
+	    (thing->device < FILM_TRUNK && d->listed != UINT64_C(1) << d->at) ||
 	    !is_ready(f, d->at, SDL_APP_CALLMANAGER) || film_is_cut_off(f, thing->site, d->at))
 		return true;
 	for (const struct film_fault *fault = f->faults; fault; fault = fault->next)

@@ -13,7 +13,9 @@
 #include "sim/host/fault/replication.h"
 #include "sim/host/outside.h"
 #include "sim/state/door.h"
+#include "sim/base/json_text.h"
 #include "sim/state/effects.h"
+#include "sim/state/film.h"
 #include "sim/topology/nearest.h"
 #include "sim/topology/trunk_place.h"
 #include "sim/verb/device_number.h"
@@ -193,6 +195,9 @@ static int run_tracked(struct sim_call *call)
 		      line, call->line);
 	result = verb->run(call);
 	effects_end(call->host);
+	if (result < 0 && verb->task == SIM_TASK_CONFIGURE)
+		sim_film_mark(call->host,
+			      json_pack("{s:o}", "refused", sim_json_text(call->err->text)));
 	return result;
 }
 

@@ -3,7 +3,8 @@
  *
  * An entry is a line such as "slow ccm1:callmanager phones 200 ms". Only sim_fault_log() writes such
  * lines and only sim_fault_parse() reads them. Other code decides by the properties of a row, so that
- * a new fault needs no change there; see "Add a fault" in CONTRIBUTING.md.
+ * a new fault needs no change there; see "Add a fault" in CONTRIBUTING.md. The entries of one command
+ * have the same tag.seq, which is 0 for an entry without a command.
  */
 #ifndef SIM_HOST_FAULT_FAULT_H
 #define SIM_HOST_FAULT_FAULT_H

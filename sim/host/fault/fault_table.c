@@ -71,7 +71,8 @@ void sim_fault_write(struct sim_host *host, const struct sim_fault *given)
 					  .app = harness.app,
 					  .from = harness,
 					  .time_ns = sim_host_now(host),
-					  .seq = ++host->fault_seq };
+					  .seq = ++host->fault_seq,
+					  .tag.seq = host->command };
 	char text[SIM_NOTE_SIZE], values[100];
 
 	sim_fault_values(f, values, sizeof(values));

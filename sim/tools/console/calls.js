@@ -4,7 +4,7 @@
 const CALLS_MAX = 50;
 
 function callRows({ gci, legs }) {
-	return el('tbody', {}, ...legs.map(([device, leg], i) => el('tr', {},
+	return el('tbody', {}, ...legs.map(({ device, leg }, i) => el('tr', {},
 		i ? null : el('th', { scope: 'rowgroup', rowspan: legs.length }, gci || 'unknown'),
 		...[leg.line, device.name, leg.state.toLowerCase().replace('onhold', 'on hold'), leg.party, film.nodeName(device.value.at)]
 			.map(text => el('td', {}, text)))));

@@ -38,6 +38,7 @@ const player = new Player($('player'), {
 	isPaused: () => isVirtual() && model.paused,
 	onPlay: () => player.live && isVirtual() && moveTime(model.paused ? 'go' : 'pause'),
 	onSkip: () => isVirtual() && !storyPlays() && showPresent().then(() => moveTime('skip')),
+	onStep: way => stepStory(way),
 	onMove() {
 		$('now').hidden = player.live || storyPlays();
 		document.body.classList.toggle('replaying', !$('now').hidden);
@@ -101,17 +102,17 @@ function startTime() {
 // ---- the panes -------------------------------------------------------------------------------
 function drawList() {
 	const box = $('device-list'), find = $('device-find').value.trim().toLowerCase(), all = film.present('device');
-	const list = find ? all.filter(d => (d.name + ' ' + d.a + ' ' + d.type + ' ' + placeOf(film, d).word).toLowerCase().includes(find)) : all;
+	const list = find ? all.filter(d => (d.name + ' ' + d.number + ' ' + d.type + ' ' + placeOf(film, d).word).toLowerCase().includes(find)) : all;
 	const first = Math.max(0, Math.floor(box.scrollTop / DEVICE_ROW) - 3), n = Math.ceil(box.clientHeight / DEVICE_ROW) + 6;
 	const space = $('device-space');
 	space.style.height = list.length * DEVICE_ROW + 'px';
 	setChildren(space, list.slice(first, first + n).map((d, i) => {
-		d.row = d.row || el('button', { type: 'button', role: 'option', class: 'device-row', onclick: e => player.map.onPick(d, e.currentTarget) },
-			el('b', {}, d.a), el('span', {}, d.name), el('span', {}, d.type), el('span'), el('span'));
+		d.row = d.row || el('button', { type: 'button', role: 'option', class: 'device-row', onclick: e => player.map.parts.onPick(d, e.currentTarget) },
+			el('b', {}, d.number), el('span', {}, d.name), el('span', {}, d.type), el('span'), el('span'));
 		d.row.setAttribute('aria-setsize', list.length);
 		d.row.setAttribute('aria-posinset', first + i + 1);
 		d.row.children[3].textContent = placeOf(film, d).word;
-		d.row.children[4].textContent = callsOf(film, d).map(callWords).join(', ');
+		d.row.children[4].textContent = callsOf(film, d).map(leg => callWords(leg)).join(', ');
 		d.row.style.transform = 'translateY(' + (first + i) * DEVICE_ROW + 'px)';
 		return d.row;
 	}));
@@ -132,8 +133,8 @@ function drawChartPane() {
 
 function drawLinks() {
 	// One that is down has no links itself: the others tell.
-	const links = new Map(film.present('link').map(l => [l.name + '>' + l.a, l.value]));
-	const programs = film.present('program').filter(p => film.present('link').some(l => l.name === p.name || l.a === p.name));
+	const links = new Map(film.present('link').map(l => [l.name + '>' + l.peer, l.value]));
+	const programs = film.present('program').filter(p => film.present('link').some(l => l.name === p.name || l.peer === p.name));
 	const focus = document.activeElement.dataset.link;
 	const cell = (a, b) => {
 		const link = links.get(a.name + '>' + b.name), back = links.get(b.name + '>' + a.name);
@@ -224,7 +225,7 @@ function drawAdmin() {
 }
 
 function drawHead() {
-	const out = new Set(film.present('link').filter(l => !l.value.up).map(l => [l.name, l.a].sort().join(' '))).size;
+	const out = new Set(film.present('link').filter(l => !l.value.up).map(l => [l.name, l.peer].sort().join(' '))).size;
 	const tally = { calls: listCalls(film).length || '', links: out ? out + ' out' : '', trunks: trunksTally(), session: model.session.length || '' };
 	for (const [key, text] of Object.entries(tally)) {
 		const e = $('tab-' + key).lastChild;

@@ -20,25 +20,25 @@ function stopActions(target, programs) {
 }
 
 function overloadAction(program) {
-	if (program?.b !== 'callmanager' || program.last.state !== 'ready')
+	if (program?.role !== 'callmanager' || program.last.state !== 'ready')
 		return false;
-	const node = film.nodeName(program.a);
+	const node = film.nodeName(program.node);
 	return repairable('relieve', program.name) ? action('Relieve', 'end the overload', () => act('relieve', { node }), 'good') :
 		action('Overload', 'refuse new calls (Code Yellow)', () => act('overload', { node }), 'cold');
 }
 
 const cutAction = (a, b, cut) => action(cut ? 'Heal' : 'Cut', 'link to ' + b, () => act(cut ? 'heal' : 'cut', { a, b }), cut ? 'good' : '');
 const bootAction = target => action('Start', 'power ' + target + ' on', () => act('start', { target }), 'good');
-const nodesAreCut = (a, b) => [...film.lasting].some(f => f.last.end === 'heal' && [f.a, f.b].map(name => name.split(':')[0]).sort().join() === [a, b].sort().join());
+const nodesAreCut = (a, b) => [...film.lasting].some(f => f.last.end === 'heal' && [f.target, f.peer].map(name => name.split(':')[0]).sort().join() === [a, b].sort().join());
 const folded = (title, actions) => actions.length > 0 && el('details', {}, el('summary', {}, title), actions);
 
-function nodeActions({ name, a }) {
-	const own = film.of.program.filter(p => p.a === a && p.last && p.last.stop?.on !== 'service'), broken = repairable('repair_replication', name);
-	const others = film.of.node.filter(node => node.last && node.a !== a);
+function nodeActions({ name, number }) {
+	const own = film.of.program.filter(p => p.node === number && p.last && p.last.stop?.on !== 'service'), broken = repairable('repair_replication', name);
+	const others = film.of.node.filter(node => node.last && node.number !== number);
 	if (own.some(p => p.last.stop?.on === 'node'))
 		return [bootAction(name)];
 	return [...stopActions(name, own), action('Power off', 'peers hear only silence', () => act('power_off', { node: name }), 'bad'),
-		overloadAction(film.program(a)), others.some(node => node.a < a) && (broken ?
+		overloadAction(film.program(number)), others.some(node => node.number < number) && (broken ?
 			action('Repair replication', '', () => act('repair_replication', { node: name }), 'good') :
 			action('Break replication', 'miss configuration changes', () => act('break_replication', { node: name }), 'cold')),
 		folded('Cut or heal a link', others.map(node => cutAction(name, node.name, nodesAreCut(name, node.name))))];
@@ -46,10 +46,10 @@ function nodeActions({ name, a }) {
 
 function programActions(program) {
 	const { name, last } = program, user = name.slice(4);
-	const peers = program.b === 'application' ? film.of.program.filter(p => p.b === 'ctimanager' && p.last).map(p => p.name) :
-		[...new Set(film.of.link.filter(l => l.last && (l.name === name || l.a === name)).map(l => l.name === name ? l.a : l.name))];
+	const peers = program.role === 'application' ? film.of.program.filter(p => p.role === 'ctimanager' && p.last).map(p => p.name) :
+		[...new Set(film.of.link.filter(l => l.last && (l.name === name || l.peer === name)).map(l => l.name === name ? l.peer : l.name))];
 	if (last.stop?.on === 'node')
-		return [bootAction(film.nodeName(program.a))];
+		return [bootAction(film.nodeName(program.node))];
 	return [HANDS[last.kind] && last.state === 'ready' && keypadAction({ subject: last.kind, name: user }, last.device, user),
 		...stopActions(name, [program]), overloadAction(program),
 		folded('Cut or heal a link', peers.map(peer => cutAction(name, peer, repairable('heal', name, peer))))];
@@ -64,8 +64,8 @@ function siteActions({ name, last }) {
 
 function phoneActions(device) {
 	const calls = latestCalls(device.name), who = { subject: 'phone', name: device.name }, press = verb => () => act(verb, {}, who);
-	const free = film.of.device.find(d => d.type.endsWith('phone') && d.last?.at && d.a !== device.a && !latestCalls(d.name).length);
-	const number = el('input', { id: 'call-number', size: 8, value: free?.a || '', inputmode: 'tel', autocomplete: 'off' });
+	const free = film.of.device.find(d => d.type.endsWith('phone') && d.last?.at && d.number !== device.number && !latestCalls(d.name).length);
+	const number = el('input', { id: 'call-number', size: 8, value: free?.number || '', inputmode: 'tel', autocomplete: 'off' });
 	if (device.last.phase === 'off')
 		return [action('Plug in', 'boot and register', () => act('plug', { phone: device.name }), 'good')];
 	return [rings(calls) && action('Answer', '', press('answer'), 'good'), calls.length > 0 && action('Hang up', '', press('hangup'), 'bad'),
@@ -74,12 +74,12 @@ function phoneActions(device) {
 			e.preventDefault();
 			act('call', { number: number.value }, who);
 		} }, el('label', {}, 'Call ', number), ' ', el('button', { type: 'submit' }, 'Call')),
-		keypadAction(who, device.name, 'Phone ' + device.a), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad')];
+		keypadAction(who, device.name, 'Phone ' + device.number), action('Unplug', 'remove power and network', () => act('unplug', { phone: device.name }), 'bad')];
 }
 
 // The application that the page starts does nothing by itself.
 function portActions(device) {
-	const app = device.last.seen.map(([node]) => film.program(node, 'application')).find(p => p.last?.state === 'ready' && !p.last.kind);
+	const app = device.last.seen.map(seen => film.program(seen.app, 'application')).find(p => p.last?.state === 'ready' && !p.last.kind);
 	const calls = app ? latestCalls(device.name) : [], command = verb => () => act(verb, { device: device.name }, { subject: 'app', name: app.name.slice(4) });
 	if (device.last.phase === 'closed')
 		return [action('Start an application', 'which opens it', () => applicationMenu($('start-app'), device), 'good')];
@@ -91,7 +91,10 @@ const ACTIONS = {
 	program: programActions,
 	site: siteActions,
 	pool: () => [],
-	pair: ({ a, b }) => [cutAction(film.nodeName(a), film.nodeName(b), nodesAreCut(film.nodeName(a), film.nodeName(b)))],
+	pair({ first, second }) {
+		const a = film.nodeName(first), b = film.nodeName(second);
+		return [cutAction(a, b, nodesAreCut(a, b))];
+	},
 	device: device => device.type === 'phone' ? phoneActions(device) : portActions(device),
 };
 
@@ -113,7 +116,7 @@ function actionsFor(part) {
 
 // Starts an application, which opens the ports and route points that no other has open.
 function applicationMenu(from, wanted) {
-	const nodes = film.of.program.filter(p => p.b === 'ctimanager' && p.last).map(p => film.nodeName(p.a));
+	const nodes = film.of.program.filter(p => p.role === 'ctimanager' && p.last).map(p => film.nodeName(p.node));
 	const idle = film.of.device.filter(d => d.last?.phase === 'closed' && d !== wanted), devices = [...wanted ? [wanted] : [], ...idle].slice(0, OPENED_MAX);
 	const choice = (names, first) => el('select', {}, names.map(name => el('option', { selected: name === first }, name)));
 	const user = choice(model.users), active = choice(nodes), backup = choice([...nodes, 'none'], nodes[1] || 'none');

@@ -18,9 +18,8 @@ const changed = new Set(); // parts of the page that have to be drawn anew
 const programName = key => (model.programs.get(key) || { name: key }).name;
 const nodeColour = node => 'c' + ((node - 1) % 8 + 1);
 // Actions apply to the present, whichever moment the map shows.
-const latestCalls = name => (film.named.calls.get(name)?.last || []).filter(([, state]) => state !== 'UNKNOWN')
-	.map(([, state, , party]) => ({ state, party }));
-const repairable = (command, a, b) => [...film.lasting].some(f => f.last.end === command && (f.a === a && (!b || f.b === b) || b && f.a === b && f.b === a));
+const latestCalls = name => (film.named.calls.get(name)?.last || []).filter(leg => leg.state !== 'UNKNOWN');
+const repairable = (command, a, b) => [...film.lasting].some(f => f.last.end === command && (f.target === a && (!b || f.peer === b) || b && f.target === b && f.peer === a));
 
 function onPrograms(list, sites) {
 	const old = model.programs;
@@ -56,7 +55,7 @@ function onHistory(history) {
 function onRow(row) {
 	const [, kind, from, , name, device, text] = row;
 	if (kind === 'shown') { // name: the number of an agent who sees it at his phone
-		const agent = name && film.of.device.find(d => d.type === 'phone' && d.a === name);
+		const agent = name && film.of.device.find(d => d.type === 'phone' && d.number === name);
 		onShown(from, agent ? agent.name : device, text);
 	}
 	if (kind === 'alarm' && /^%UC_[^-]*-\d-SIP(Started|Stopped|Trunk)/.test(text))

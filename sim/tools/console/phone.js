@@ -121,10 +121,10 @@ function drawHands() {
 	for (const hand of hands.values()) {
 		const d = film.named.device.get(hand.device), calls = latestCalls(hand.device);
 		const at = d?.last?.at ? 'on ' + film.nodeName(d.last.at) : 'out of service';
-		const words = !d ? '' : hand.who.subject === 'phone' ? at : d.a + ' ' + at;
+		const words = !d ? '' : hand.who.subject === 'phone' ? at : d.number + ' ' + at;
 		if (hand.place.textContent !== words)
 			hand.place.textContent = words;
-		const lines = calls.map(callWords);
+		const lines = calls.map(leg => callWords(leg));
 		if (lines.join() !== hand.lines) {
 			hand.lines = lines.join();
 			hand.calls.replaceChildren(...lines.length ? lines.map(l => el('li', {}, l)) : [el('li', { class: 'empty' }, 'no calls')]);

@@ -1,8 +1,8 @@
 // Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
 // that it leaves, so going back changes nothing on the server.
 /* global film, model, player, ladder, OUTSIDE, el, $, post, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
-   faultLabel, capital, choiceForm, answerCard, startLesson, lessonNumber */
-/* exported story, storyPlays, onStory, forgetStory, refreshStory, storyMoved, leaveSteps, startStory */
+   fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, lessonNumber */
+/* exported story, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
 const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
 const READING_MS = 1200, WORD_MS = 200;
 
@@ -19,7 +19,7 @@ function beginsStep(mark, step) {
 	if (!step)
 		return mark.ready;
 	if (mark.fault)
-		return mark.role !== 'informs' && mark.t - step.fault?.t > 50;
+		return mark.role !== 'informs' && !!step.fault && mark.beat !== step.fault.beat;
 	return (mark.ask || 'say' in mark) && (!!step.fault || step.reveals.length > 0 || 'say' in mark && step.said.length > 0 && mark.t - step.from > 1);
 }
 
@@ -32,7 +32,7 @@ function findSteps() {
 		if (mark.over)
 			break;
 		if (beginsStep(mark, steps.at(-1)))
-			steps.push({ from: mark.t - BEFORE_MARK, title: mark.step, said: mark.text ? [mark.text] : [], asks: [], reveals: [] });
+			steps.push({ from: mark.t - BEFORE_MARK, title: mark.step, said: mark.text ? [mark.text] : [], asks: [], reveals: [], answers: [] });
 		const step = steps.at(-1);
 		if (mark.ask)
 			(step || { asks: [] }).asks.push({ n: asked++, t: mark.t });
@@ -40,6 +40,8 @@ function findSteps() {
 			step.said.push(mark.say.trim());
 		if (step && 'reveal' in mark)
 			step.reveals.push(mark.reveal);
+		if (step && 'reveal' in mark && mark.on)
+			step.answers.push(mark);
 		if (step && mark.fault && mark.role !== 'informs')
 			step.fault = step.fault || mark;
 	}
@@ -53,12 +55,18 @@ const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.en
 
 // ---- the column ----
 
+// It goes to the moment at which the map shows the answer.
+function answerLink(step, n) {
+	const mark = isShown(step) && step.answers.find(answer => answer.reveal === n);
+	return mark && el('button', { type: 'button', class: 'see', onclick: () => player.goToHighlight(mark, step.from, step.to) }, 'See it on the map');
+}
+
 function stepContents(step) {
-	const shown = isShown(step), ask = pendingAsk(step), beat = step.fault && film.beats.find(b => b.fault && b.end >= step.fault.t);
+	const shown = isShown(step), ask = pendingAsk(step), beat = step.fault?.beat;
 	const said = [...story.steps || telling.at || !story.text ? [] : [story.text.trim().replace(/\s+/g, ' ')], ...step.said];
 	const title = step.title || beat && capital(faultLabel(film, beat));
 	const numbers = [...new Set([...step.asks.map(a => a.n), ...shown ? step.reveals : []])].filter(n => story.answers[n] && (shown || story.answers[n].kind !== 'goal'));
-	const cards = ask ? [] : numbers.map(n => answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)));
+	const cards = ask ? [] : numbers.map(n => fillElement(answerCard(story.answers[n], story.answers[n].right !== null && shown && step.reveals.includes(n)), {}, [answerLink(step, n)]));
 	const count = step.asks.length > 1 ? ` ${step.asks.findIndex(a => a === ask) + 1}` : '';
 	return [title && el('h3', {}, title), ...said.flatMap(text => text.split(/\n\s*\n/)).map(text => el('p', {}, text)), ...cards,
 		ask && el('div', { class: 'question' }, el('b', {}, story.asks.setting ? 'Your choice' : 'Predict' + count), el('p', {}, story.asks.text),
@@ -96,6 +104,7 @@ function drawStory() {
 		telling.wanted ? 'Skip to its end' : 'Show it');
 	if (waited && document.activeElement === document.body) // a disabled button loses the focus
 		next.focus({ preventScroll: true });
+	player.highlight(shown && !telling.left ? step.answers : []);
 	if (key === telling.key)
 		return;
 	telling.key = key;
@@ -103,7 +112,7 @@ function drawStory() {
 	const last = flow.querySelector('.question') || flow.querySelector('.answer:is(.good, .bad)');
 	flow.scrollTop = last ? last.offsetTop - 4 : 0;
 	if (focused || telling.answering)
-		(flow.querySelector('button') || next).focus({ preventScroll: true });
+		(flow.querySelector('button:not(.see)') || next).focus({ preventScroll: true });
 	telling.answering = !!ask || telling.answering && next.disabled;
 }
 
@@ -182,6 +191,20 @@ function onNext() {
 	}
 }
 
+// For the keys of a presentation. Returns false if no story is being played.
+function stepStory(way) {
+	if (!storyPlays())
+		return false;
+	telling.auto = false;
+	if (way < 0)
+		goToStep(Math.max(telling.at - 1, 0));
+	else if (pendingAsk(telling.steps[telling.at]))
+		tell('answer', { question: story.answers.length + 1, skip: true });
+	else if (!$('story-next').disabled)
+		onNext();
+	return true;
+}
+
 // The story is over, and its cluster is under the user's control. Time goes on, unless it is to stay `paused`.
 async function leaveSteps(paused) {
 	if (telling.left)
@@ -216,6 +239,7 @@ function forgetStory() {
 	$('story-flow').replaceChildren();
 	player.rate = 0;
 	player.live = true;
+	player.highlight([]);
 	draw();
 }
 

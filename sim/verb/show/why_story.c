@@ -281,18 +281,20 @@ static void say_audio(struct sim_why *w, const struct call *c)
 {
 	const struct call_party *ends[2] = { NULL, NULL };
 	size_t n = 0;
+	bool there, back;
 
 	for (const struct call_party *p = c->parties; p; p = p->next)
 		if (!p->gone && p->role != ROLE_GATEWAY && n++ < 2)
 			ends[n - 1] = p;
 	if (n != 2 || !c->answered)
 		return;
-	if (ends[0]->sends == ends[1]->sends)
-		sim_why_say(w, ends[0]->sends ? "  Audio flows in both directions."
-					      : "  No audio flows.");
+	there = call_audio_flows(ends[0], ends[1]);
+	back = call_audio_flows(ends[1], ends[0]);
+	if (there == back)
+		sim_why_say(w, there ? "  Audio flows in both directions." : "  No audio flows.");
 	else
-		sim_why_say(w, "  Audio flows only from %s to %s.", ends[ends[1]->sends]->line,
-			    ends[ends[0]->sends]->line);
+		sim_why_say(w, "  Audio flows only from %s to %s.", ends[back]->line,
+			    ends[there]->line);
 }
 
 static json_t *story_json(const struct call *c)

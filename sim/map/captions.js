@@ -1,0 +1,193 @@
+// Captions: what a beat means, in words for somebody who is new to CUCM. The cause comes before the effect.
+/* global lastAtMost, plural, listOf, capital, ROLE_NAMES, deviceLabel, devicesTitle, nodeTitle, serverTitle, programTitle, duration,
+   faultIs, causeOfBeat, eventWords */
+/* exported caption, faultLabel */
+const SENTENCES_MAX = 3, SUBJECTS_NAMED = 4;
+
+// ---- faults ----
+
+function faultSubject(film, mark, name) {
+	const { program, device, node } = film.named;
+	if (mark.on === 'site')
+		return 'the site ' + (film.of.site.find(site => site.last?.id === name)?.name ?? name);
+	if (mark.on === 'phone' && device.has(name))
+		return device.get(name).type.replace('outside ', '') + ' ' + deviceLabel(device.get(name));
+	if (mark.on === 'pair' && program.get(name)?.role === 'phones')
+		return 'the phones';
+	if (program.has(name))
+		return programTitle(film, program.get(name));
+	const title = node.has(name) ? nodeTitle(film, node.get(name).number) : name;
+	if (mark.on === 'service')
+		return `the ${ROLE_NAMES[mark.peer] || mark.peer} service on ${title}`;
+	return title || (mark.on === 'database' ? 'the database' : 'the network');
+}
+
+// Several programs of a node are told as the node.
+function faultSubjects(film, mark, names) {
+	const distinct = [...new Set(names)].sort(), nodes = distinct.map(name => film.node(film.named.program.get(name)?.node));
+	const shared = node => node && nodes.indexOf(node) !== nodes.lastIndexOf(node);
+	const titles = [...new Set(distinct.map((name, i) => shared(nodes[i]) ? nodeTitle(film, nodes[i].number) : faultSubject(film, mark, name)))];
+	return titles.length > SUBJECTS_NAMED ? [...titles.slice(0, 3), plural(titles.length - 3, 'other')] : titles;
+}
+
+// A power loss kills the programs of its node, and a removal ends the applications. Neither is told twice.
+function isImplied(film, mark, marks) {
+	const program = film.named.program.get(mark.target), node = film.node(program?.node);
+	if (faultIs(mark, 'program', 'configures'))
+		return program?.role === 'application' && marks.length > 1;
+	return faultIs(mark, 'program', 'kills') && !faultIs(mark, 'program', 'internal') &&
+		marks.some(other => faultIs(other, 'node', 'kills') && other.target === node?.name);
+}
+
+// The marks have the same fault and role.
+function faultSentence(film, marks) {
+	const [mark] = marks, pair = mark.on === 'pair', rank = name => film.named.program.get(name)?.node ?? Infinity;
+	if (mark.on === 'text')
+		return mark.label;
+	// A cut is logged for each direction.
+	const ways = marks.filter(m => !pair || rank(m.target) <= rank(m.peer) || !marks.some(o => o.target === m.peer && o.peer === m.target));
+	const subjects = faultSubjects(film, mark, ways.map(m => m.target));
+	if (mark.role === 'ends' && mark.detail)
+		return listOf(subjects) + ' is back to normal';
+	return [
+		listOf(subjects),
+		subjects.length > 1 ? mark.wording.replace(/^was /, 'were ') : mark.wording,
+		pair && listOf(faultSubjects(film, mark, ways.map(m => m.peer))),
+		mark.detail && `(${mark.detail})`,
+	].filter(words => words).join(' ');
+}
+
+function faultSentences(film, marks) {
+	const alike = new Map();
+	for (const mark of marks.filter(m => !isImplied(film, m, marks))) {
+		const key = mark.fault + ' ' + mark.role;
+		(alike.get(key) || alike.set(key, []).get(key)).push(mark);
+	}
+	return [...alike.values()].map(same => faultSentence(film, same));
+}
+
+// For the timeline.
+const faultLabel = (film, beat) => faultSentences(film, beat.marks).join('; ').replace(/\b(the|was|were|site) /g, '');
+
+// ---- effects ----
+
+function linkSentence(film, links, back) {
+	const names = nodes => listOf([...nodes].sort((a, b) => a - b).map(node => nodeTitle(film, node)));
+	const from = new Set(links.map(link => link.from.node)), to = new Set(links.map(link => link.to.node)), all = new Set([...from, ...to]);
+	if (back)
+		return all.size === 2 ? `the link between ${names(all)} works again` : 'the links between the nodes work again';
+	if (to.size > 1)
+		return `${names(from)} ${from.size > 1 ? 'give up their' : 'gives up its'} silent links`;
+	return `${names(from)} ${from.size > 1 ? 'hear' : 'hears'} nothing from ${names(to)}, and ${from.size > 1 ? 'give' : 'gives'} up the link`;
+}
+
+// In the order of a caption. Each gets the event's words: `who` for its subjects, verb() to agree with them, and
+// the titles of `node`, `from` and `app`.
+const SENTENCES = {
+	changeRefused: e => 'a change is refused: ' + e.subjects.at(-1).refused,
+	ready: e => `${e.who} ${e.verb('is', 'are')} running`,
+	exits: e => `${e.who} ${e.verb('has', 'have')} ended`,
+	throttles: e => `${e.who} ${e.verb('refuse')} new calls (Code Yellow)`,
+	recovers: e => `${e.who} ${e.verb('accept')} new calls again`,
+	refused: e => `${e.app} is told: ${eventWords(e.film, e.subjects.at(-1))}`,
+	disconnects: e => `${e.who} ${e.verb('lose')} the CTIManager on ${e.node}`,
+	connects: e => `${e.who} ${e.verb('connect')} to the CTIManager on ${e.node}`,
+	switches: e => `${e.who} ${e.verb('switches', 'switch')} to the CTIManager on ${e.node}`,
+	givenUp: e => `the CTIManager on ${e.node} hears nothing from ${e.who}, and gives it up`,
+	callStep: e => [...new Set(e.subjects.map(step => step.text))].slice(-2).join(' '),
+	dropped: e => `the call of ${e.who} is dropped`,
+	preserved: e => `${e.who} ${e.verb('lose')} ${e.node}, but the call goes on`,
+	hangsUp: e => `the call ends for ${e.who}`,
+	twice: e => `${e.who} ${e.verb('is', 'are')} now registered twice, with ${e.from} and ${e.node}`,
+	leaves: e => `${e.who} ${e.verb('is', 'are')} no longer registered with ${e.node}`,
+	closes: e => `no application has ${e.who} open, so ${e.verb('it is', 'they are')} not registered`,
+	failsOver: e => `${e.who} ${e.verb('fail')} over to ${e.node}`,
+	returns: e => `${e.who} ${e.verb('return')} to ${e.node}`,
+	registers: e => `${e.who} ${e.verb('register')} with ${e.node}`,
+	routes: e => `${e.who} ${e.verb('does', 'do')} not register, and new calls can reach ${e.node}`,
+	trunkRuns: e => `${e.who} ${e.verb('is', 'are')} in service`,
+	noRoute: e => `${e.who} cannot carry new calls`,
+	unlisted: e => `${e.node} stops listing ${e.who} as registered`,
+	linkLost: e => linkSentence(e.film, e.subjects, false),
+	linkBack: e => linkSentence(e.film, e.subjects, true),
+	rings: e => `${e.node || 'a node'} tells ${e.who} to ring`,
+	talks: e => `${e.who} ${e.verb('is', 'are')} in a call`,
+	holds: e => `${e.who} ${e.verb('put')} a call on hold`,
+	busy: e => `${e.who} ${e.verb('get')} a busy tone`,
+	fails: e => `the call from ${e.who} cannot be connected`,
+	deaf: e => `no audio reaches ${e.who}`,
+	hears: e => `audio reaches ${e.who} again`,
+	seenOut: e => `${e.app} sees ${e.who} go out of service`,
+	seenIn: e => `${e.app} sees ${e.who} back in service on ${e.node}`,
+	kept: e => `${e.node} keeps ${e.who} registered in case the application returns`,
+	untracked: e => `no CallManager knows the call of ${e.who} any more`,
+	regrouped: ({ film, subjects: [{ pool, group, router }] }) => `pool ${pool.name} now uses ` +
+		([...group, router].filter(node => node).map(node => serverTitle(film, node)).join(', then ') || 'no CallManager'),
+	told: e => `${e.app} is told: ${eventWords(e.film, e.subjects.at(-1))}`,
+};
+const EVENT_ORDER = Object.keys(SENTENCES);
+const ARRIVALS = ['failsOver', 'returns', 'registers'];
+// An event is not told if the same beat has one of these about the same subject.
+const IMPLIED_BY = {
+	leaves: ARRIVALS, failsOver: ['twice'], unlisted: [...ARRIVALS, 'leaves', 'closes'], kept: ['closes', 'seenIn'],
+	noRoute: ['routes', 'trunkRuns'], seenOut: ['seenIn'], disconnects: ['connects', 'switches'], rings: ['talks'],
+	hangsUp: ['leaves', 'closes', 'dropped'], deaf: ['hangsUp', 'holds'], hears: ['hangsUp', 'talks', 'holds', 'deaf'],
+};
+
+// Whether the event still holds for the subject at the end of its beat.
+function stillHolds(film, event, subject, beat) {
+	const valueOf = thing => thing?.values[lastAtMost(thing.times, beat.end)];
+	if (ARRIVALS.includes(event.type))
+		return (valueOf(subject)?.at || event.node) === event.node;
+	if (event.type === 'deaf')
+		return !!valueOf(film.named.story.get(subject.name))?.legs?.some(leg => leg.deaf);
+	if (event.type === 'hears')
+		return !!valueOf(film.named.calls.get(subject.name))?.some(leg => leg.state === 'CONNECTED' || leg.state === 'PRESERVED');
+	return event.type !== 'twice' || !!valueOf(subject)?.twice;
+}
+
+// The events of a beat that are worth telling, in order. Arrivals at many nodes become one event.
+function toldEvents(film, beat) {
+	const ofType = types => beat.events.filter(event => types.includes(event.type)), events = [];
+	for (const type of EVENT_ORDER) {
+		const alike = ofType([type]), implied = new Set(alike.length ? ofType(IMPLIED_BY[type] || []).flatMap(e => e.subjects) : []);
+		const merged = new Map(), nodes = new Set(alike.map(event => event.node)), many = ARRIVALS.includes(type) && nodes.size > 2;
+		for (const event of type === 'ready' && beat.fault || type === 'told' && (events.length || beat.fault) ? [] : alike) {
+			const key = many ? '' : event.node + ' ' + event.app, subjects = event.subjects.filter(s => !implied.has(s) && stillHolds(film, event, s, beat));
+			merged.set(key, { ...event, servers: many && nodes.size, subjects: subjects.concat(merged.get(key)?.subjects || []) });
+		}
+		events.push(...[...merged.values()].filter(event => event.subjects.length));
+	}
+	return events;
+}
+
+function effectSentence(film, event) {
+	const subjects = [...new Set(event.subjects)], { kind } = subjects[0];
+	const programs = kind === 'program' && faultSubjects(film, {}, subjects.map(program => program.name));
+	const several = (programs || subjects).length > 1;
+	return SENTENCES[event.type]({
+		film,
+		subjects,
+		who: programs ? listOf(programs) : kind === 'device' && devicesTitle(subjects),
+		verb: (one, more) => several ? more || one : more ? one : one + 's',
+		node: event.servers ? event.servers + ' servers' : serverTitle(film, event.node),
+		from: serverTitle(film, event.from),
+		app: event.app && programTitle(film, film.program(event.app, 'application')),
+	});
+}
+
+// Names keep their case.
+const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|audio) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
+
+// Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
+function caption(film, beat, from) {
+	const found = beat.fault ? null : causeOfBeat(film, beat), cause = found?.t >= from ? found : null;
+	const marks = beat.fault ? beat.marks : cause?.beat.marks.filter(mark => mark.command === cause.command) || [];
+	const effects = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length).map(event => effectSentence(film, event));
+	return {
+		cause: asSentences(faultSentences(film, marks)),
+		repair: marks.every(mark => mark.role !== 'begins'),
+		delay: cause && effects.length ? duration(beat.end - cause.t) + ' later:' : '',
+		effect: asSentences(effects),
+	};
+}

@@ -1,0 +1,233 @@
+/* What a film records of calls: the legs of each device, and what their stories add to them. */
+#include "sim/state/film_private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/json_text.h"
+
+#define CALLS_MAX 16 /* of one device; a route point or a trunk can have more */
+#define HOPS_MAX  4  /* the first and the newest ones are kept */
+
+static json_t *gci_json(const struct call *c)
+{
+	return json_sprintf("%u|%u", (unsigned)(c->gci >> 32), (unsigned)c->gci);
+}
+
+/* ---- the story ---- */
+
+/* The same sentence as in `rehome why`. */
+static json_t *sentence(const struct sim_film *f, const struct call *c,
+			const struct call_step *step)
+{
+	char words[400] = "";
+	struct sdl_text text = sdl_text_in(words, sizeof(words));
+
+	if (step)
+		call_step_text(&(struct call_names){ .state = f->state }, c, step, &text);
+	return *words ? sim_json_text(words) : NULL;
+}
+
+/* How the step passes the call on to another number, or NULL. */
+static const char *hop_of(const struct call *c, const struct call_step *step)
+{
+	const CallNote *n = step->note;
+
+	if (n->kind == NOTED(TRANSLATED))
+		return "translated";
+	if (n->kind == NOTED(HUNT_PILOT))
+		return "hunted";
+	if (n->kind != NOTED(SENT_ON) || *n->device)
+		return NULL;
+	return call_forward_step(c, step)		  ? "forwarded"
+	       : n->feature == FEATURE_REASON__REDIRECT	  ? "redirected"
+	       : n->feature == FEATURE_REASON__CALLPICKUP ? "picked up"
+							  : "transferred";
+}
+
+/* The numbers that have passed the call on, or NULL. */
+static json_t *path_json(const struct call *c)
+{
+	json_t *path = NULL;
+
+	for (const struct call_step *step = c->steps; step; step = step->next) {
+		const char *how = hop_of(c, step);
+		const struct call_step *forward = how && step->note->kind == NOTED(SENT_ON)
+							  ? call_forward_step(c, step)
+							  : NULL;
+
+		if (step->note->kind == NOTED(NOT_SENT_ON))
+			json_array_remove(path, json_array_size(path) - 1);
+		if (!how)
+			continue;
+		path = path ? path : json_array();
+		if (json_array_size(path) == HOPS_MAX)
+			json_array_remove(path, 1);
+		json_array_append_new(
+			path,
+			json_pack("{s:o, s:s, s:s*}", "number", sim_json_text(step->note->number),
+				  "how", how, "rule",
+				  forward ? call_forward_name(forward->note->forward) : NULL));
+	}
+	return path;
+}
+
+/* A gateway has a party for its channel, and another one for the leg that has its audio. */
+static const struct call_party *audio_party(const struct call_party *p)
+{
+	for (const struct call_party *leg = p->call->parties; leg && p->role == ROLE_GATEWAY;
+	     leg = leg->next)
+		if (leg->device == p->device && leg->role == ROLE_GATEWAY_CALL && !leg->gone)
+			return leg;
+	return p;
+}
+
+/* What distinguishes the leg from one of a direct call with audio in both directions, or NULL. */
+static json_t *leg_json(const struct call_party *p)
+{
+	const struct call_party *own = audio_party(p), *far = NULL;
+	const bool talks = p->state == CTI_CALL_STATE__CONNECTED, lost = p->orphan || p->preserved;
+	json_t *path = path_json(p->call);
+	unsigned others = 0;
+	bool deaf;
+
+	for (const struct call_party *o = p->call->parties; o; o = o->next)
+		if (!o->gone && o->device != p->device && o == audio_party(o)) {
+			far = o;
+			others++;
+		}
+	deaf = talks && (own->deaf || (others == 1 && far->role && far->role != ROLE_GATEWAY &&
+				       !call_audio_flows(far, own)));
+	if (!path && !deaf && !lost)
+		return NULL;
+	return json_pack("{s:o, s:o, s:o*, s:o*, s:o*, s:o*}", "gci", gci_json(p->call), "line",
+			 sim_json_text(p->line), "path", path, "deaf", deaf ? json_true() : NULL,
+			 "alone", lost && !others ? json_true() : NULL, "peer",
+			 lost && others == 1 ? sim_json_text(far->device->name) : NULL);
+}
+
+/* The device's newest call if it was dropped, or if the device has placed it in vain; else NULL. */
+static json_t *failure_json(const struct sim_film *f, const struct call_device *d)
+{
+	const struct call *c = d ? calls_numbered(f->state->calls, d->last_call) : NULL;
+	const bool dropped = c && (c->outcome == CALL_DROPPED || c->lost);
+
+	if (!c ||
+	    !(dropped || (c->outcome == CALL_FAILED && (!c->parties || c->parties->device == d))))
+		return NULL;
+	return json_pack("{s:s, s:o, s:o*}", "outcome", dropped ? "dropped" : "failed", "dialed",
+			 sim_json_text(c->dialed), "why", sentence(f, c, call_reason(c)));
+}
+
+/* ---- following ---- */
+
+/* The steps that a caption tells. The legs show the others. */
+static bool is_notable(const struct call *c, const struct call_step *step)
+{
+	const NoteKind kind = step->note->kind;
+
+	if (kind == NOTED(NODE_ENDED) || call_step_repeats(c, step))
+		return false;
+	return hop_of(c, step) || kind == NOTED(JOINED) || kind == NOTED(MEMBER) ||
+	       call_step_is_obstacle(step);
+}
+
+void film_on_call(void *arg, const struct call_event *event)
+{
+	struct sim_film *f = arg;
+	const struct call *c = event->call;
+	const struct call_step *step = event->step;
+	json_t *text;
+
+	if (c->trial)
+		return;
+	if (event->party || event->kind == CALL_FAILS || event->kind == CALL_ENDS)
+		for (const struct call_party *p = c->parties; p; p = p->next)
+			film_touch(f, film_find(f, FILM_DEVICE, p->device->name));
+	if (step && !c->parties)
+		film_touch(f, film_find(f, FILM_DEVICE, step->note->device));
+	if (step && f->devices_n <= FILM_SMALL_MAX && is_notable(c, step) &&
+	    (text = sentence(f, c, step)))
+		film_event(f, "",
+			   json_pack("{s:o, s:o, s:o, s:o, s:b}", "gci", gci_json(c), "device",
+				     sim_json_text(step->note->device), "number",
+				     sim_json_text(step->note->number), "text", text, "obstacle",
+				     call_step_is_obstacle(step)));
+}
+
+/* ---- the legs ---- */
+
+/* Only a simulated phone or peer tells what becomes of a call that has lost its CallManager. That of
+ * another device is shown as unknown, until the device is back. */
+static bool describe(const struct film_thing *device, const struct call_party *p,
+		     struct film_call *leg)
+{
+	const struct film_device *d = (const void *)device->value->bytes;
+	const bool tells = device->device == FILM_PHONE || p->device->simulated;
+
+	if (p->state == CTI_CALL_STATE__IDLE || p->role == ROLE_GATEWAY_CALL ||
+	    (p->orphan ? !tells && d->at
+		       : p->role == ROLE_STATION && p->node != d->at && !(d->twice >> p->node & 1)))
+		return false;
+	*leg = (struct film_call){ .state = (uint8_t)p->state };
+	if (p->orphan || p->preserved)
+		leg->state = tells || p->preserved ? FILM_CALL_PRESERVED : FILM_CALL_UNKNOWN;
+	snprintf(leg->gci, sizeof(leg->gci), "%u|%u", (unsigned)(p->call->gci >> 32),
+		 (unsigned)p->call->gci);
+	memcpy(leg->line, p->line, strnlen(p->line, sizeof(leg->line) - 1));
+	memcpy(leg->party, p->far, strnlen(p->far, sizeof(leg->party) - 1));
+	return true;
+}
+
+static struct film_thing *detail(struct sim_film *f, const struct film_thing *device,
+				 enum film_kind kind)
+{
+	return film_thing(f, kind, FILM_NAME(device),
+			  json_pack("[s, o]", kind == FILM_CALLS ? "calls" : "story",
+				    sim_json_text(FILM_NAME(device))));
+}
+
+void film_calls(struct sim_film *f, struct film_thing *device)
+{
+	const struct call_device *d = calls_device(f->state->calls, FILM_NAME(device));
+	struct film_call calls[CALLS_MAX];
+	json_t *legs = NULL, *failure = failure_json(f, d), *leg;
+	size_t n = 0;
+
+	for (const struct call_party *p = d ? d->parties : NULL; p && n < CALLS_MAX;
+	     p = p->device_next) {
+		if (!describe(device, p, &calls[n]))
+			continue;
+		n++;
+		if ((leg = leg_json(p)))
+			json_array_append_new(legs = legs ? legs : json_array(), leg);
+	}
+	if (n && !device->calls)
+		device->calls = detail(f, device, FILM_CALLS);
+	if ((legs || failure) && !device->story)
+		device->story = detail(f, device, FILM_STORY);
+	if (device->story)
+		film_set_json(f, device->story,
+			      legs || failure
+				      ? json_pack("{s:o*, s:o*}", "legs", legs, "failure", failure)
+				      : NULL);
+	if (device->calls)
+		film_set(f, device->calls, calls, n * sizeof(*calls));
+}
+
+json_t *film_calls_json(const struct film_value *value)
+{
+	const struct film_call *calls = (const void *)value->bytes;
+	json_t *list = json_array();
+
+	for (const struct film_call *c = calls; c < calls + value->size / sizeof(*c); c++)
+		json_array_append_new(
+			list,
+			json_pack("[s, s, o, o]", c->gci,
+				  c->state == FILM_CALL_PRESERVED ? "PRESERVED"
+				  : c->state == FILM_CALL_UNKNOWN
+					  ? "UNKNOWN"
+					  : state_enum_name(&cti_call_state__descriptor, c->state),
+				  sim_json_text(c->line), sim_json_text(c->party)));
+	return list;
+}
