@@ -1,6 +1,7 @@
 -- The terms that the other lessons assume.
 lesson {
 	title = "Introduction to the terms",
+	chapter = "Basics",
 	clause = "PHN-02",
 	text = "How a telephone system survives the loss of a server, and how to read the map.",
 }
@@ -27,7 +28,8 @@ step("Nodes and phones", [[Cisco Unified Communications Manager (CUCM) is an off
 step("Registration", [[A phone must register (sign in) with a CallManager, and then has that node's
 	color on the map.
 
-	Phones belong to a pool. The pool shows their group: the CallManagers to try, in order.]])
+	Phones belong to a pool (device pool). It shows their group (CallManager group): the CallManagers to
+	try, in order.]])
 local q = ask("Phone 1001 is unplugged and plugged in again. Where does it register?", NODES)
 c:unplug "SEP000000000001"
 advance "3s"
@@ -60,12 +62,12 @@ local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "SEP000000000001"
 expect(menu, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "5s")
 settle "5s"
-reveal(q, "yes", [[The lines between the nodes link every CTIManager to every CallManager. A device that
-	the application can use is "in service".]])
+reveal(q, "yes", [[The lines between the nodes (SDL links) connect every CTIManager to every CallManager. A
+	device that the application can use is "in service".]])
 
-step("Ports and route points", [[Two kinds of device exist only in software. A port, such as 6001, is a
-	phone on which an application takes calls. A route point, such as 5000, receives many calls for
-	an application to distribute.]])
+step("Ports and route points", [[Two kinds of device exist only in software. A port (CTI port), such as
+	6001, is a phone on which an application takes calls. A route point, such as 5000, receives many
+	calls for an application to distribute.]])
 q = ask("The application opens 6001, but not 5000. On which number can it receive a call?",
 	{ "5000", "6001", "both" })
 anna:hangup()
@@ -107,5 +109,5 @@ for _, phone in ipairs { anna, ben, cleo } do
 	expect(phone, "StationRegisterAck", { node = "ccm1" }, within "60s", from(m), clause "CMF-15")
 end
 settle "10s"
-reveal(q, "it rehomes by itself", [[The cluster returns to its normal state without help. The next
-	lesson shows what an application sees during a failover.]])
+reveal(q, "it rehomes by itself", [[The cluster returns to its normal state without help. Lesson 1
+	shows what an application sees during a failover.]])

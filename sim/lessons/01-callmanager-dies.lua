@@ -1,6 +1,7 @@
 -- A CallManager fails.
 lesson {
 	title = "A CallManager fails",
+	chapter = "CallManager failures",
 	clause = "CMF-01",
 	text = "What an application sees when the CallManager of its device fails.",
 }
@@ -15,7 +16,7 @@ local c = cluster [[ return {
 } ]]
 
 step("The cast", [[The application menu is a voice menu. It connects to the CTIManager on ccm3 and
-	opens port 6001, a phone that exists only in software.
+	opens port 6001, a phone that exists only in software. That connection is its session (provider).
 
 	The port registers with the first CallManager of its group: ccm1, then ccm2.]])
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
@@ -25,8 +26,8 @@ settle "5s"
 
 step("The CallManager crashes", [[The CallManager on ccm1 is about to crash.
 
-	A port has a line, which is its number. The application is told when either goes out of
-	service or returns.]])
+	A port has a line, which is its number (directory number). The application is told when either
+	goes out of service or returns.]])
 local where = ask("Where will port 6001 be registered afterwards?", { "ccm1", "ccm2", "ccm3", "nowhere" })
 local provider = ask("What happens to the application's session with its CTIManager?",
 	{ "it goes out of service and comes back", "it stays in service", "it is closed" })

@@ -1,6 +1,7 @@
 -- The primary CallManager returns.
 lesson {
 	title = "The primary CallManager returns",
+	chapter = "CallManager failures",
 	clause = "CMF-08",
 	text = "When devices return to a CallManager that has recovered.",
 }

@@ -1,6 +1,7 @@
 -- Every CallManager in the group fails.
 lesson {
 	title = "Every CallManager in the group fails",
+	chapter = "CallManager failures",
 	clause = "CMF-05",
 	text = "What happens to a device that has no CallManager left.",
 }

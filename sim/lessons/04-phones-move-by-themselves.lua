@@ -1,6 +1,7 @@
 -- Phones fail over on their own.
 lesson {
 	title = "Phones fail over on their own",
+	chapter = "CallManager failures",
 	clause = "CMF-14",
 	text = "What happens to a call, and to its phones, when their CallManager fails.",
 }
@@ -49,8 +50,8 @@ ben:hangup()
 expect(anna, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), clause "CMF-14")
 expect(monitor, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, within "10s", from(m), clause "CMF-02")
 settle "10s"
-reveal(voice, "it continues", [[Audio flows directly between the phones, so the call is preserved. The
-	users can hang up, but they can no longer hold or transfer it.]])
+reveal(voice, "it continues", [[Audio flows directly between the phones, so the call survives (call
+	preservation). The users can hang up, but they can no longer hold or transfer it.]])
 reveal(moved, "when its user has hung up", [[A phone does not register during a preserved call, so only
 	one CallManager ever controls the call. The application finds the phone wherever it registers.]])
 reveal(other, "immediately", "It has no call to preserve, so it registers with the next member of its group.")

@@ -1,6 +1,7 @@
 -- A CTIManager fails.
 lesson {
 	title = "A CTIManager fails",
+	chapter = "CTIManager and application failures",
 	clause = "CTF-01",
 	text = "What an application loses, and gets back, when its CTIManager fails.",
 }
@@ -15,8 +16,8 @@ local c = cluster [[ return {
 } ]]
 local caller = c:phone "1001"
 
-step("The cast", [[An application reaches the cluster through a session with a CTIManager. The
-	application menu uses the one on ccm1, and has ccm2 as its backup.
+step("The cast", [[An application reaches the cluster through a session (provider) with a
+	CTIManager. The application menu uses the one on ccm1, and has ccm2 as its backup.
 
 	It opens port 6001, a software phone, which registers with the CallManager on ccm1.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })

@@ -1,6 +1,7 @@
 -- The primary CTIManager returns.
 lesson {
 	title = "The primary CTIManager returns",
+	chapter = "CTIManager and application failures",
 	clause = "CTF-05",
 	text = "Whether an application returns to a CTIManager that has recovered.",
 }
@@ -13,8 +14,8 @@ local c = cluster [[ return {
 		devices = { "CTIP_6001" } } },
 } ]]
 
-step("The cast", [[An application reaches the cluster through a CTIManager. The application menu uses
-	the one on ccm1, its primary, and has ccm2 as its backup.
+step("The cast", [[An application reaches the cluster through a session (provider) with a
+	CTIManager. The application menu uses the one on ccm1, its primary, and has ccm2 as its backup.
 
 	It opens port 6001, a phone that exists only in software.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })

@@ -1,6 +1,7 @@
 -- The application crashes.
 lesson {
 	title = "The application crashes",
+	chapter = "CTIManager and application failures",
 	clause = "APF-03",
 	text = "Where calls go when the application that should answer them is gone.",
 }
@@ -18,8 +19,8 @@ local no_answer, on_failure = c:phone "1007", c:phone "1008"
 
 step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes.
 
-	The route point has two fallback numbers: 1007 is its "forward on no answer", and 1008 its
-	"forward on failure".]])
+	The route point has two fallback numbers: 1007 is its "forward on no answer" (CFNA), and 1008
+	its "forward on failure" (CFOF).]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" } })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")

@@ -1,6 +1,7 @@
 -- The application hangs.
 lesson {
 	title = "The application hangs",
+	chapter = "CTIManager and application failures",
 	clause = "APF-02",
 	text = "How the cluster notices an application that has stopped responding.",
 }
@@ -17,9 +18,9 @@ local caller, on_failure = c:phone "1001", c:phone "1008"
 local RINGS = { state = "RingIn" }
 
 step("The cast", [[The application menu opens route point 5000, a number whose calls it distributes. If
-	it fails, waiting calls go to 1008.
+	it fails, waiting calls go to its failure number (CFOF), 1008.
 
-	Every 5 s, it sends its CTIManager a heartbeat: a message that says it is alive.]])
+	It is set to send its CTIManager a heartbeat every 5 s: a message that says it is alive.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1" }, heartbeat = "5s" })
 menu:open "CTIRP_5000"
 expect(menu, "LineInService", { device = "CTIRP_5000" }, within "5s")
@@ -44,7 +45,7 @@ expect(on_failure, "StationCallState", RINGS, within "5s", from(m), clause "APF-
 settle "5s"
 reveal(early, "nothing", "One missed heartbeat does not count as a failure.")
 reveal(when, "after about 10 s", [[After two heartbeat intervals without a message, CTIManager declares the
-	application failed and raises an alarm.]])
+	application failed, closes its session (provider) and raises an alarm.]])
 
 step("A second try", [[The caller hangs up. The application wakes up, connects again and reopens the
 	route point. Then 1001 calls 5000 once more.]])

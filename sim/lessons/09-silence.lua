@@ -1,6 +1,7 @@
 -- A CallManager hangs.
 lesson {
 	title = "A CallManager hangs",
+	chapter = "CallManager failures",
 	clause = "CMF-12",
 	text = "What happens when a CallManager stops responding, and later wakes up.",
 }

@@ -1,6 +1,7 @@
 -- The network is partitioned.
 lesson {
 	title = "The network is partitioned",
+	chapter = "Network and power failures",
 	clause = "CMF-17",
 	text = "What happens when two working nodes cannot reach each other.",
 }
@@ -30,7 +31,7 @@ expect(far, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s
 settle "5s"
 
 step("The network is cut", [[The network between the two nodes is about to be cut. This is a partition:
-	all programs keep running, but each node hears nothing from the other.]])
+	all programs keep running, but their connections (SDL links) carry nothing between the nodes.]])
 local sees = ask("Once the cut is noticed, where does the application far see 6001?", { "ccm1", "ccm2", "nowhere" })
 local two = ask("Where does the application near see it?", { "ccm1", "ccm2", "nowhere" })
 local m = mark()
@@ -40,7 +41,7 @@ expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "
 never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
 reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.")
 reveal(two, "ccm1", [[Its CTIManager can still reach the CallManager on ccm1. The port is now registered
-	twice: the cluster prefers staying available to staying consistent.]])
+	twice (split brain): the cluster prefers staying available to staying consistent.]])
 
 step("The network heals", "The network is about to be repaired. Each node will learn that the other also has port 6001.")
 local healed = ask("Where is the port registered afterwards?", { "ccm1", "ccm2", "each side keeps its own registration" })

@@ -1,6 +1,7 @@
 -- Both programs of a node crash at once.
 lesson {
 	title = "Both programs of a node crash",
+	chapter = "CTIManager and application failures",
 	clause = "CTF-08",
 	text = "What an application sees when it loses its CTIManager and its CallManager together.",
 }
@@ -13,8 +14,8 @@ local c = cluster [[ return {
 		devices = { "CTIRP_5000" } } },
 } ]]
 
-step("The cast", [[The application menu has a session with the CTIManager on ccm1. It opens route point
-	5000, a number whose calls it distributes, which registers with the CallManager on ccm1.
+step("The cast", [[The application menu has a session (provider) with the CTIManager on ccm1. It opens
+	route point 5000, a number whose calls it distributes, which registers with the CallManager on ccm1.
 
 	The backup for both is ccm2.]])
 local menu = c:app("menu", { ctimanagers = { "ccm1", "ccm2" } })

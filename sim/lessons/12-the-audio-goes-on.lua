@@ -1,6 +1,7 @@
 -- Two SIP phones are talking when their CallManager fails.
 lesson {
 	title = "The audio goes on",
+	chapter = "CallManager failures",
 	clause = "CAL-02",
 	text = "What two SIP phones hear when their CallManager fails during a call.",
 }
@@ -31,10 +32,10 @@ local audio = ask("What does 2001 hear after the crash?",
 c:kill "ccm1:callmanager"
 advance "1s"
 expect_audio(a, { tone = 900, gap = "400ms" }, within "1s", clause "CAL-02")
-reveal(audio, "the tone, without a gap", [[Audio flows directly between the phones. The CallManager only
-	told each of them the other's address.]])
+reveal(audio, "the tone, without a gap", [[Audio (RTP) flows directly between the phones. The CallManager
+	only told each of them the other's address.]])
 
-step("One side hangs up", "The user of 2001 is about to hang up. Normally, the other phone is then told that the call is over.")
+step("One side hangs up", "The user of 2001 is about to hang up. Normally, the other phone is then told that the call is over (BYE).")
 local bye = ask("What happens at 2002?",
 	{ "ccm2 tells it that the call is over", "2001 tells it that the call is over", "the audio stops, but nobody tells it" })
 a:hangup()

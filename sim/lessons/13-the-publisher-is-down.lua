@@ -1,6 +1,7 @@
 -- The publisher loses power while the subscribers have all the phones.
 lesson {
 	title = "The publisher is down",
+	chapter = "Network and power failures",
 	clause = "REP-03",
 	text = "What still works without the node that holds the configuration.",
 }
@@ -18,7 +19,7 @@ local ada, ben, cleo = c:phone "1001", c:phone "1002", c:phone "2001"
 local RINGS = { state = "RingIn" }
 
 step("The cast", [[One node, the publisher pub, holds the configuration database. The other nodes are
-	subscribers, and each has a copy of it.
+	subscribers, and each has a copy of it (replica).
 
 	Phones 1001 and 1002 are registered with sub1, and 2001 with sub2.]])
 settle "5s"
@@ -44,7 +45,7 @@ settle "5s"
 reveal(change, "the change is refused", [[No subscriber can take over. With a single writer, the copies never
 	disagree, but nobody can change the configuration during the outage.]])
 
-step("A user's change", "The user of 1001 presses a key on the phone to forward all calls to 1002. Then 2001 calls 1001 again.")
+step("A user's change", "The user of 1001 presses a key on the phone to forward all calls (CFA) to 1002. Then 2001 calls 1001 again.")
 local forward = ask("Which phone rings?",
 	{ "1001 rings, because the forward is refused", "1001 rings, because only sub1 knows the forward", "1002 rings" })
 ada:forward "1002"

@@ -1,6 +1,7 @@
 -- A branch office loses its WAN link.
 lesson {
 	title = "A branch office in SRST",
+	chapter = "Network and power failures",
 	clause = "WAN-05",
 	text = "What still works at a branch office that is cut off from its CallManagers.",
 }
@@ -34,7 +35,7 @@ settle "5s"
 step("The WAN fails", [[The WAN link is about to fail. Nothing tells the phones; they find out when
 	their regular keepalive messages get no answer.
 
-	Whenever 2001 is not registered, its calls are set to go to 1001.]])
+	Whenever 2001 is not registered, its calls are set to go to 1001 (CFUR).]])
 local inside = ask("Once the phones have noticed, can 2002 call 2001?",
 	{ "yes, through ccm1", "yes, through the router", "no" })
 local outside = ask("Where will a call from headquarters to 2001 ring?", { "at 2001", "at 1001", "nowhere" })

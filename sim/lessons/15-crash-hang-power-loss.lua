@@ -1,6 +1,7 @@
 -- Three nodes fail in three ways, with realistic timers.
 lesson {
 	title = "Crash, hang and power loss",
+	chapter = "Network and power failures",
 	clause = "PWR-02",
 	text = "Why the same outage lasts a second or a minute and a half, depending on how a node fails.",
 }

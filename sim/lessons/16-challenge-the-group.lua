@@ -1,6 +1,7 @@
 -- The student gives a CallManager group the backups that it needs.
 lesson {
 	title = "Challenge: choose the backups",
+	chapter = "Challenges",
 	clause = "PHN-02",
 	text = "Repair a CallManager group, so that the phones survive two different outages.",
 }

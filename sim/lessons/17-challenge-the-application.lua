@@ -1,6 +1,7 @@
 -- The student gives an application a backup CTIManager, and its route point a fallback.
 lesson {
 	title = "Challenge: keep the hotline open",
+	chapter = "Challenges",
 	clause = "CTF-01",
 	text = "Repair the configuration of an application, so that its callers always reach somebody.",
 }

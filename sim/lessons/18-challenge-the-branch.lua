@@ -1,6 +1,7 @@
 -- The student prepares a branch office for the loss of its WAN link.
 lesson {
 	title = "Challenge: prepare the branch",
+	chapter = "Challenges",
 	clause = "WAN-05",
 	text = "Repair the configuration of a branch office, so that it survives the loss of its WAN link.",
 }
@@ -37,7 +38,7 @@ never(desk, "StationRegisterAck", from(m), within "100s", clause "WAN-05")
 step("Your repair", [[The link is repaired, and you can change two settings.
 
 	In the next WAN failure, the branch's phones must be able to call each other. A call from
-	headquarters to 2001 must ring somewhere.]])
+	headquarters to 2001 must ring somewhere, using the forward for unregistered phones (CFUR).]])
 local fallback = choose("What do the branch's phones use when they lose ccm1?",
 	{ "nothing", "ccm2", "ccm3", "the branch's router (SRST)" }, "the branch's router (SRST)")
 local forward = choose("Where do calls to 2001 go while it is unregistered?", { "nowhere", "to 2002", "to 1001" }, "to 1001")

@@ -1,6 +1,7 @@
 -- Calls through MGCP and H.323 gateways when their node loses power.
 lesson {
 	title = "Does the customer's call survive?",
+	chapter = "Network and power failures",
 	clause = "GWY-02",
 	text = "What a failed node does to calls through MGCP and H.323 gateways.",
 }
@@ -17,8 +18,8 @@ local c = cluster([[ return {
 } ]], { realistic = true, virtual = true })
 local mgcp, h323 = c:gateway "mgcp", c:gateway "h323"
 
-step("Two customers call", [[A gateway connects the cluster to the public telephone network. An MGCP
-	gateway registers with one node, like a phone. An H.323 gateway picks a node for each call.
+step("Two customers call", [[A gateway connects the cluster to the public telephone network (PSTN).
+	An MGCP gateway registers with one node, like a phone. An H.323 gateway picks a node for each call.
 
 	Both use ccm1 first. The agents' phones are on ccm2.]])
 local first, second = c:talk(mgcp, "1001"), c:talk(h323, "1002")

@@ -72,7 +72,11 @@ static void check_text(const char *text, size_t words_max)
 
 	for (char *word = strtok_r(copy, " \n.,;:?()'\"", &rest); word;
 	     word = strtok_r(NULL, " \n.,;:?()'\"", &rest)) {
-		ck_assert_msg(!is_jargon(word), "%s: '%s' in: %s", run.title, word, text);
+		const char *at = text + (word - copy);
+		/* The real term may follow the plain one in parentheses. */
+		const bool term = at > text && at[-1] == '(' && at[strlen(word)] == ')';
+
+		ck_assert_msg(term || !is_jargon(word), "%s: '%s' in: %s", run.title, word, text);
 		words += strcmp(word, "s") != 0;
 	}
 	free(copy);
