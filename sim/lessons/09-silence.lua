@@ -19,17 +19,19 @@ local c = cluster [[ return {
 step("The cast", [[The application menu connects to the CTIManager on ccm3. It opens port 6001, a
 	software phone, which registers with the CallManager on ccm1.
 
-	The programs of the cluster exchange a heartbeat message every second, over the links between them.]])
+	The cluster's programs exchange heartbeat messages over their links (SDL links).]])
 local menu = c:app("menu", { ctimanagers = { "ccm3" } })
 menu:open "CTIP_6001"
 expect(menu, "LineInService", { device = "CTIP_6001", node = "ccm1" }, within "5s")
 settle "5s"
 
-step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze. Its connections stay open,
-	but it does not respond.
+step("The CallManager hangs", [[The CallManager on ccm1 is about to freeze, with its connections
+	still open.
 
-	At that moment, the application requests a call from 6001 to 2001.]])
-local when = ask("When does the CTIManager on ccm3 declare that CallManager failed?",
+	At that moment, the application requests a call from 6001 to 2001.
+
+	This simulator is set to one heartbeat per second, and to give up after three missed ones.]])
+local when = ask("With these settings, when does the CTIManager on ccm3 declare that CallManager failed?",
 	{ "immediately", "after about 3 s", "after 30 s", "never" })
 local request = ask("What response does the application get to its request?",
 	{ "no response", "an error, when the link times out", "success, when ccm1 resumes" })
@@ -40,8 +42,8 @@ expect(c, "SDLLinkOOS", { NodeID = "ccm3", RemoteNodeID = 1 }, within "5s", from
 expect(menu, "Response", { result = "CLUSTER_LINK_FAILURE" }, within "5s", from(m), clause "CMF-04")
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "5s", from(m), clause "CMF-01")
 settle "5s"
-reveal(when, "after about 3 s", [[A link goes out of service after 3 s without traffic, and the port then
-	fails over. A hang can be detected only by a timeout.]])
+reveal(when, "after about 3 s", [[Only a timeout can detect a hang. The 3 s are a setting of the simulator,
+	not a fact about real clusters. Its realistic mode assumes 20 to 30 s.]])
 reveal(request, "an error, when the link times out",
 	"Every request gets a response: either its result, or an error when the link is lost.")
 

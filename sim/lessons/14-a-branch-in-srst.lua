@@ -52,8 +52,8 @@ advance "2s"
 caller:call "2001"
 expect(operator, "StationCallState", { state = "RingIn" }, within "3s", clause "WAN-07")
 settle "5s"
-reveal(inside, "yes, through the router", [[After about a minute, each phone has given up both
-	CallManagers and registers with the router, which connects calls within the branch.]])
+reveal(inside, "yes, through the router", [[Each phone gives up both CallManagers, here after about
+	a minute, and registers with the router, which connects calls within the branch.]])
 reveal(outside, "at 1001", [[The cluster does not know about the router. For it, 2001 is
 	unregistered, so the call is forwarded. Real sites forward to the branch's public number.]])
 reveal(seen_as, "out of service", [[Applications cannot connect to the router. The phone works for its
@@ -73,7 +73,7 @@ expect(desk, "StationCallState", { state = "OnHook" }, within "3s")
 settle "5s"
 
 step("The WAN returns", [[The link is about to be repaired. The branch's phones are idle, and still
-	registered with the router.]])
+	registered with the router. Their timers have Cisco's default values.]])
 local back = ask("When does 2001 return to ccm1?", { "at once", "after two to three minutes", "when it is reset" })
 m = mark()
 c:restore_wan "branch"
@@ -82,6 +82,6 @@ expect(desk, "StationRegisterAck", { node = "ccm1" }, from(m), within "190s", cl
 expect(colleague, "StationRegisterAck", { node = "ccm1" }, from(m), within "190s", clause "WAN-08")
 expect(monitor, "DeviceInService", DESK, from(m), within "10s", clause "WAN-07")
 settle "10s"
-reveal(back, "after two to three minutes", [[The phone finds ccm1 within a minute. It then waits until
-	the link has been stable for two minutes, so that an unreliable link does not move it back and
-	forth.]])
+reveal(back, "after two to three minutes", [[The phone finds ccm1 within a minute, and waits until
+	the link has been stable for two minutes (Connection Monitor Duration), so that an unreliable link
+	cannot move it back and forth.]])

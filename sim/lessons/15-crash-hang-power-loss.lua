@@ -41,7 +41,7 @@ end
 step("The cast", [[The nodes ccm2, ccm3 and ccm4 each serve one phone and one application. The backup for
 	all of them is ccm1.
 
-	As in a real system, phones and applications check on their node every 30 s.]])
+	As in a real system, phones and applications check on their node every 30 s (keepalive, heartbeat).]])
 local sales, support, billing = clients("sales", 2), clients("support", 3), clients("billing", 4)
 settle "5s"
 
@@ -55,10 +55,11 @@ settle "5s"
 reveal(crash, TIMES[1], [[The operating system closes the connections of a dead program, so its peers know
 	at once. A test that only kills programs sees this best case.]])
 
-step("A hang and a power loss", [[Two faults are about to happen together. The programs on ccm3 hang, while
-	its operating system keeps running. The node ccm4 loses power.
+step("A hang and a power loss", [[The programs on ccm3 are about to hang, while its operating system keeps
+	running. The node ccm4 loses power.
 
-	Watch which countdown ends first.]])
+	A phone gives up after three unanswered checks or, in this simulator, 22 s after sending a packet that is
+	never acknowledged.]])
 local hang = ask("When does 1003, the phone of the hung node, register with ccm1?", TIMES)
 local loss = ask("When does 1004, the phone of the node without power?", TIMES)
 local apps = ask("Which applications are still waiting for their old node after 45 s?",
@@ -73,17 +74,20 @@ local app_time = timed("power loss: application", billing.app, CONNECTED, "ccm1"
 settle "5s"
 reveal(hang, TIMES[3], "It took " .. hang_time .. [[. The operating system still acknowledges every packet,
 	so the phone must count three unanswered checks.]])
-reveal(loss, TIMES[2], "It took " .. loss_time .. [[. A node without power closes nothing. The phone's next
-	check is not even acknowledged, and the phone gives up after about 22 s of retries.]])
+reveal(loss, TIMES[2], "It took " .. loss_time .. [[. A node without power closes nothing. The next
+	check is not even acknowledged, and the phone gives up when its retries end. Real times vary.]])
 reveal(apps, "those of the hung node and the node without power", [[Both faults look the same to an
-	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session appears to
-	work, but requests get no response.]])
+	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session (provider)
+	appears to work, but requests get no response.]])
 
-step("The power returns", "The node ccm4 is about to be switched on again.")
-local back = ask("When does phone 1004 return to ccm4?", TIMES)
+step("The power returns", [[The node ccm4 is about to be switched on again.
+
+	Start times vary between servers. This simulator is set to 5 minutes for booting, and another minute for starting
+	CallManager.]])
+local back = ask("With these settings, when does phone 1004 return to ccm4?", TIMES)
 m = mark()
 c:start "ccm4"
 local back_time = timed("power on: phone", billing.phone, REGISTERED, "ccm4", 300, 600, "PWR-04")
 settle "5s"
-reveal(back, TIMES[4], "It took " .. back_time .. [[. The node boots for 5 minutes, CallManager needs another
-	minute to start, and the phone finds it at its next check.]])
+reveal(back, TIMES[4], "It took " .. back_time .. [[. Power alone is not enough: the phone stays on its backup until
+	CallManager has started, and finds it at its next check.]])

@@ -36,8 +36,8 @@ second:expect_dropped(within "1m", clause "GWY-06")
 first:expect_preserved(within "1m", clause "GWY-02")
 reveal(survivors, "only the one on mgcp", [[MGCP preserves a connected call. An H.323 call drops when
 	its keepalive expires, unless preservation is configured on the gateway and in CallManager.]])
-reveal(gap, "within 30 seconds", [[After 30 seconds without a response, it registers with ccm2. Unlike
-	a phone, it does not wait for the end of its call.]])
+reveal(gap, "within 30 seconds", [[By default, it registers with ccm2 after 30 seconds without a
+	response. Unlike a phone, it does not wait for the end of its call.]])
 
 step("A third customer", [[ccm1 is still without power. A new call is about to arrive at h323, for the
 	phone 1003.]])
@@ -46,8 +46,8 @@ h323:call "1003"
 never(h323, "GatewayCall", within(scaled "14s"), clause "GWY-05")
 c:phone("1003"):wait_for_state("RINGING", within "10s", clause "GWY-05")
 settle "5s"
-reveal(delay, "after 15 seconds", [[Each call tries ccm1 first and waits for a timeout. Many sites
-	shorten that timeout to 3 seconds.]])
+reveal(delay, "after 15 seconds", [[Each call tries ccm1 first and waits for the gateway's default timeout.
+	Meanwhile, the carrier's own timer (T310) can clear the call, so many sites shorten the timeout to 3 seconds.]])
 
 step("The node returns", [[The third customer gives up, and ccm1 is about to boot. The first customer is
 	still talking.]])
