@@ -69,7 +69,8 @@ c:fail_wan "remote"
 c:kill "ccm1:callmanager"
 local called_first = can_call(m)
 goal("Calls work without the WAN and ccm1", called_first, [[The phones cannot reach the remote site, so the
-	group needs a backup in the office: ccm2.]])
+	group needs a backup in the office: ccm2.]],
+	{ hint = "Which nodes can the phones still reach while the WAN is down?" })
 
 step("Back to normal", "The WAN link and ccm1 are repaired, and the phones return to ccm1.")
 m = mark()
@@ -85,4 +86,5 @@ m = mark()
 c:power_off "ccm1"
 c:power_off "ccm2"
 goal("Calls work without the office's nodes", can_call(m), [[Nodes in one room can fail together, so the group
-	also needs a backup at the remote site: ccm3 or ccm4.]])
+	also needs a backup at the remote site: ccm3 or ccm4.]],
+	{ hint = "One power failure took down every member of the group." })

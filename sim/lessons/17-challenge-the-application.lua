@@ -18,6 +18,7 @@ local c = cluster([[ return {
 	apps = { hotline = { ctimanagers = { "ccm1" } } },
 } ]], { virtual = true })
 local caller, operator, hotline = c:phone "1001", c:phone "1002", c:app "hotline"
+local RINGS = { state = "RingIn" }
 
 local function open_devices()
 	hotline:open "CTIRP_5000"
@@ -54,17 +55,23 @@ step("A weak configuration", "The CTIManager on ccm1 crashes. Two others are run
 c:kill "ccm1:ctimanager"
 assert(not call_reaches_application())
 
-step("Your repair", [[You can change two settings. Calls must then reach the application when ccm1 or
-	ccm2 loses its CTIManager, even while the link to the remote site is down.
+step("Your repair", [[Calls must reach the application when ccm1 or ccm2 loses its CTIManager, even
+	while the remote site is unreachable.
 
-	If the application itself crashes, they must reach a person.]])
+	If the application crashes, waiting and new calls must reach a person. 5000 can forward on no answer (CFNA),
+	on failure (CFOF), or both.]])
 local list = choose("Which CTIManagers does the application use?",
 	{ "ccm1", "ccm2", "ccm1, then ccm2", "ccm1, then ccm3", "ccm2, then ccm1", "ccm3, then ccm2" }, "ccm1, then ccm2")
-local fallback = choose("Where does 5000 forward calls that nobody answers?", { "nowhere", "to 6001", "to 1002" }, "to 1002")
+local fallback = choose("Where does 5000 forward calls that the application does not take?", { "nowhere",
+	"to 6001 on no answer", "to 1002 on no answer", "to 1002 on failure", "to 1002 in both cases" }, "to 1002 in both cases")
 hang_up()
 c:start "ccm1:ctimanager"
 advance "40s"
-c:set_line("CTIRP_5000", { cfna = fallback:match "%d+" or "off" })
+local number = fallback:match "%d+" or "off"
+c:set_line("CTIRP_5000", {
+	cfna = fallback:find "failure" and "off" or number,
+	cfof = fallback:find "no answer" and "off" or number,
+})
 c:administer("change application hotline --ctimanagers " .. list:gsub(" then ", ""))
 advance "5s"
 open_devices()
@@ -73,8 +80,10 @@ step("Test 1: ccm1 and the link fail", [[The link to the remote site fails, and 
 	crashes. Then 1001 calls 5000.]])
 c:fail_wan "remote"
 c:kill "ccm1:ctimanager"
-goal("The application works without ccm1's CTIManager", call_reaches_application(), [[The application needs a
-	second CTIManager that it can reach. With the link down, that is only the one on ccm2.]])
+local without_ccm1 = call_reaches_application()
+goal("The application works without ccm1's CTIManager", without_ccm1, [[The application needs a
+	second CTIManager that it can reach. With the link down, that is only the one on ccm2.]],
+	{ hint = "The application found no CTIManager. Which ones are running, and on its side of the failed link?" })
 
 step("Test 2: ccm2 fails", [[The CTIManager on ccm1 starts again, but the link is still down. Now the
 	CTIManager on ccm2 crashes, and 1001 calls again.]])
@@ -82,12 +91,24 @@ hang_up()
 c:start "ccm1:ctimanager"
 advance "5s"
 c:kill "ccm2:ctimanager"
-goal("The application works without ccm2's CTIManager", call_reaches_application(), [[Any node can fail, so the
-	application needs both of the office's CTIManagers, in either order.]])
+goal("The application passes both CTIManager tests", call_reaches_application() and without_ccm1, [[Any node can
+	fail, so the application needs both of the office's CTIManagers, in either order.]],
+	{ hint = "You cannot know which CTIManager will fail. One setting must pass test 1 and test 2." })
 
-step("Test 3: the application crashes", "The application itself crashes, and 1001 calls once more.")
+step("Test 3: the application crashes", [[The link and ccm2 are repaired. 1001 calls 5000, and the application crashes
+	while that call is waiting.]])
 hang_up()
+c:restore_wan "remote"
+c:start "ccm2:ctimanager"
+assert(call_reaches_application())
+local m = mark()
 c:kill "app:hotline"
-goal("Callers reach a person without the application", call_reaches(operator, "StationCallState", { state = "RingIn" }),
-	[[The forward must lead to a phone that does not depend on the application: 1002. Port 6001
-	disappears together with the application.]])
+advance "1s"
+local rescued = seen(operator, "StationCallState", RINGS, from(m)) > 0
+
+step("Test 3, continued: a new call", "The caller hangs up. The application is still down, and 1001 calls once more.")
+hang_up()
+goal("Callers reach a person without the application", call_reaches(operator, "StationCallState", RINGS) and rescued,
+	[[Forward on failure rescues only waiting calls. New calls need forward on no answer, which Rehome also uses when
+	the other is unset. Forward to 1002, because port 6001 disappears with the application.]],
+	{ hint = "Compare the waiting call with the new one. Also check which devices exist without the application." })

@@ -67,7 +67,8 @@ if seen(colleague, "StationRegisterAck", from(m)) > 0 then
 end
 goal("The branch's phones can call each other", seen(desk, "StationCallState", RINGS, from(m)) > 0,
 	[[The fallback must be on the branch's side of the link: its router, or ccm3. ccm2 is as unreachable
-	as ccm1.]])
+	as ccm1.]],
+	{ hint = "The phones had nothing to register with. Look at which side of the failed link each candidate is on." })
 
 step("Test 2: from headquarters", "The link is still down, and phone 1002 at headquarters calls 2001.")
 m = mark()
@@ -75,4 +76,5 @@ caller:call "2001"
 advance "2s"
 goal("A call from headquarters to 2001 rings somewhere", seen(operator, "StationCallState", RINGS, from(m)) > 0,
 	[[For headquarters, every phone of the branch is unregistered, including 2002. The forward must lead to
-	a phone that it can reach: 1001.]])
+	a phone that it can reach: 1001.]],
+	{ hint = "Headquarters sees 2001 as unregistered. Which phones can it still ring?" })

@@ -204,8 +204,8 @@ END_TEST
 /* A row for each choice of the first setting and a word for each of the second: + for a goal that is met. */
 static const char *const outcomes[][7] = {
 	{ "-- +- -+ -+", "+- +- ++ ++", "-+ ++ -+ -+", "-+ ++ -+ -+" },
-	{ "-+- -+- -++", "+-- +-- +-+", "++- ++- +++", "-+- -+- -++", "++- ++- +++",
-	  "+-- +-- +-+" },
+	{ "--- --- --+ --- --+", "+-- +-- +-+ +-- +-+", "++- ++- +++ ++- +++",
+	  "--- --- --+ --- --+", "++- ++- +++ ++- +++", "+-- +-- +-+ +-- +-+" },
 	{ "-- -- -+", "-- -- -+", "+- +- ++", "+- +- ++" },
 };
 static size_t settings[2], choices_n[2];
@@ -222,7 +222,7 @@ START_TEST(every_combination_of_settings_is_graded_by_what_happens)
 {
 	settings[0] = 0;
 	do {
-		char row[40], *end = row;
+		char row[80], *end = row;
 
 		settings[1] = 0;
 		do {
@@ -239,18 +239,29 @@ START_TEST(every_combination_of_settings_is_graded_by_what_happens)
 }
 END_TEST
 
+START_TEST(a_challenge_without_a_repair_earns_no_points)
+{
+	memset(settings, 0, sizeof(settings));
+	take(RELEASED_LESSONS + (size_t)_i, &(struct lesson_seat){ .hear = set });
+	ck_assert_uint_gt(lesson_maximum(&student), 0);
+	ck_assert_uint_eq(lesson_points(&student), 0);
+	forget();
+}
+END_TEST
+
 int main(int argc, char **argv)
 {
 	struct suite_case cases[] = {
 		SUITE_CASE(a_lesson_is_a_short_story_in_plain_words),
 		SUITE_CASE(released_choices_keep_their_positions_and_points),
 		SUITE_CASE(every_combination_of_settings_is_graded_by_what_happens),
+		SUITE_CASE(a_challenge_without_a_repair_earns_no_points),
 		SUITE_CASE(jargon_is_recognized),
 	};
 
 	cases[0].loop_to = LESSONS;
 	cases[1].loop_to = RELEASED_LESSONS;
-	cases[2].loop_to = CHALLENGES;
+	cases[2].loop_to = cases[3].loop_to = CHALLENGES;
 	return suite_main(argc, argv, "e2e/test_lesson_story", cases,
 			  sizeof(cases) / sizeof(cases[0]));
 }
