@@ -12,13 +12,14 @@
 #include "sim/tools/lesson/lesson.h"
 
 enum {
-	LESSONS = 20,
+	LESSONS = 25,
 	RELEASED_LESSONS = 16,
-	CHALLENGES = 3,
+	CHALLENGES = 4,
 	STEP_WORDS_MAX = 48,
 	WHY_WORDS_MAX = 36
 };
 
+static const size_t challenges[CHALLENGES] = { 16, 17, 18, 24 };
 static struct sim_run run;
 static struct student student;
 
@@ -120,6 +121,8 @@ static void read_explanation(struct student *s, const struct lesson_answer *a)
 
 START_TEST(a_lesson_is_a_short_story_in_plain_words)
 {
+	bool challenge = false;
+
 	take((size_t)_i,
 	     &(struct lesson_seat){ .hear = read_question, .revealed = read_explanation });
 	check_text(student.title, 8);
@@ -135,8 +138,9 @@ START_TEST(a_lesson_is_a_short_story_in_plain_words)
 	ck_assert(run.steps_n >= 3 && run.steps_n <= 7);
 	ck_assert_uint_eq(run.steps_total, run.steps_n);
 	ck_assert_uint_eq(run.questions_total * 100, lesson_maximum(&student));
-	ck_assert_int_eq(run.challenge,
-			 _i >= RELEASED_LESSONS && _i < RELEASED_LESSONS + CHALLENGES);
+	for (size_t i = 0; i < CHALLENGES; i++)
+		challenge = challenge || challenges[i] == (size_t)_i;
+	ck_assert_int_eq(run.challenge, challenge);
 	forget();
 }
 END_TEST
@@ -201,37 +205,52 @@ END_TEST
 
 /* ---- challenges -------------------------------------------------------------------------------- */
 
-/* A row for each choice of the first setting and a word for each of the second: + for a goal that is met. */
+/* A row for each choice of the first setting and a word for each combination of the others: + for a
+ * goal that is met. */
 static const char *const outcomes[][7] = {
 	{ "-- +- -+ -+", "+- +- ++ ++", "-+ ++ -+ -+", "-+ ++ -+ -+" },
 	{ "--- --- --+ --- --+", "+-- +-- +-+ +-- +-+", "++- ++- +++ ++- +++",
 	  "--- --- --+ --- --+", "++- ++- +++ ++- +++", "+-- +-- +-+ +-- +-+" },
 	{ "-- -- -+", "-- -- -+", "+- +- ++", "+- +- ++" },
+	{ "--- --- --- --- +-- +-- +-- +-- --- --- --- --- --- --- --- ---",
+	  "--- --- --- --- +-- +-- +-- +-- --- --- --- --- --- --- --- ---",
+	  "--- --- --- --- ++- ++- ++- +++ --- --- --- --- --- --- --- ---" },
 };
-static size_t settings[2], choices_n[2];
+static size_t settings[3], choices_n[3], settings_n;
 
 static bool set(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
 {
-	ck_assert(q->kind == SIM_SETTING && s->n < 2);
+	ck_assert(q->kind == SIM_SETTING && s->n < 3);
+	settings_n = s->n + 1;
 	choices_n[s->n] = q->choices_n;
 	order[0] = settings[s->n];
 	return true;
 }
 
+/* Advances all settings but the first. Returns false when they wrap around. */
+static bool next_combination(void)
+{
+	for (size_t i = settings_n - 1; i > 0; i--) {
+		if (++settings[i] < choices_n[i])
+			return true;
+		settings[i] = 0;
+	}
+	return false;
+}
+
 START_TEST(every_combination_of_settings_is_graded_by_what_happens)
 {
-	settings[0] = 0;
+	memset(settings, 0, sizeof(settings));
 	do {
 		char row[80], *end = row;
 
-		settings[1] = 0;
 		do {
-			take(RELEASED_LESSONS + (size_t)_i, &(struct lesson_seat){ .hear = set });
-			for (size_t i = 2; i < student.n; i++)
+			take(challenges[_i], &(struct lesson_seat){ .hear = set });
+			for (size_t i = settings_n; i < student.n; i++)
 				*end++ = student.answers[i].points == 100 ? '+' : '-';
 			*end++ = ' ';
 			forget();
-		} while (++settings[1] < choices_n[1]);
+		} while (next_combination());
 		end[-1] = '\0';
 		ck_assert_pstr_eq(row, outcomes[_i][settings[0]]);
 	} while (++settings[0] < choices_n[0]);
@@ -242,7 +261,7 @@ END_TEST
 START_TEST(a_challenge_without_a_repair_earns_no_points)
 {
 	memset(settings, 0, sizeof(settings));
-	take(RELEASED_LESSONS + (size_t)_i, &(struct lesson_seat){ .hear = set });
+	take(challenges[_i], &(struct lesson_seat){ .hear = set });
 	ck_assert_uint_gt(lesson_maximum(&student), 0);
 	ck_assert_uint_eq(lesson_points(&student), 0);
 	forget();
