@@ -23,13 +23,13 @@ struct explanation {
 	const char *on, *shows; /* a part of the map, and words that it displays */
 };
 
-static const char *field(lua_State *L, const char *name)
+/* NULL if the value is neither a string nor a number. */
+static const char *field(lua_State *L, const char *name, const char *absent)
 {
-	lua_getfield(L, 1, name);
-	return lua_tostring(L, -1);
+	return lua_getfield(L, 1, name) == LUA_TNIL ? absent : lua_tostring(L, -1);
 }
 
-/* lesson { title = "...", clause = "CMF-01", text = "..." } */
+/* lesson { title = "...", text = "...", clause = "CMF-01", chapter = "..." } */
 static int do_lesson(lua_State *L)
 {
 	struct engine *e = engine_of(L);
@@ -37,13 +37,17 @@ static int do_lesson(lua_State *L)
 	struct sim_lesson lesson;
 
 	luaL_checktype(L, 1, LUA_TTABLE);
-	lesson.title = field(L, "title");
-	lesson.clause = field(L, "clause");
-	lesson.text = field(L, "text");
-	if (!lesson.title || !lesson.clause || !lesson.text)
-		engine_raise(
-			L, SIM_USAGE,
-			"write lesson { title = \"...\", clause = \"CMF-01\", text = \"...\" }");
+	lesson.title = field(L, "title", NULL);
+	lesson.text = field(L, "text", NULL);
+	lesson.clause = field(L, "clause", "");
+	lesson.chapter = field(L, "chapter", "");
+	if (!lesson.title || !lesson.text || !lesson.clause)
+		engine_raise(L, SIM_USAGE,
+			     "write lesson { title = \"...\", text = \"...\" }, and optionally "
+			     "clause = \"CMF-01\" and chapter = \"...\"");
+	/* Earlier releases ignored this key, whatever its type. */
+	if (!lesson.chapter)
+		lesson.chapter = "";
 	e->run->checks = e->run->is_lesson = true;
 	engine_gate(e);
 	if (t)

@@ -27,7 +27,8 @@ struct sim_command;
 /* ---- lessons: scenarios that ask (docs/reference/lessons.md) ------------------------------------ */
 #define SIM_CHOICES_MAX 12
 struct sim_lesson {
-	const char *title, *clause, *text;
+	const char *title, *text;
+	const char *clause, *chapter; /* "" if it has none */
 };
 enum sim_question_kind {
 	SIM_PREDICTION, /* ask, ask_order */

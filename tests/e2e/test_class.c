@@ -139,7 +139,7 @@ static void write_lesson(const char *question, const char *right, const char *re
 	char text[1000];
 
 	snprintf(text, sizeof(text),
-		 "lesson { title = 'Own', clause = 'CMF-01', text = 'Text' }\n"
+		 "lesson { title = 'Own', clause = 'CMF-01', text = 'Text', chapter = 'Mine' }\n"
 		 "local c = cluster [[ return { nodes = { 'ccm1' } } -- SOURCE ]]\n"
 		 "local q = ask('%s', { 'yes', 'no' })\n%s\nreveal(q, '%s', 'REASON')\n",
 		 question, rest, right);
@@ -643,6 +643,7 @@ START_TEST(a_student_joins_and_the_teacher_sees_the_answer)
 	browser_type("<b>s1</b>");
 	browser_press("Enter");
 	browser_shows("document.getElementById('student').textContent === '<b>s1</b>'");
+	browser_shows("document.querySelector('.lessons h2').textContent === 'Mine'");
 	browser_click("[data-lesson=own]");
 	browser_shows("!!document.querySelector('.question')");
 	ck_assert_str_eq(browser_ask("$('story').dispatchEvent(new KeyboardEvent('keydown', "

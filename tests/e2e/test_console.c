@@ -186,7 +186,7 @@ START_TEST(a_challenge_is_described_graded_and_recorded)
 	get("/lessons");
 	rehome_says("\"challenge\":true,\"done\":true,\"points\":100}");
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_says(" 100/200\n17-");
+	rehome_says(" 100/200\n");
 }
 END_TEST
 

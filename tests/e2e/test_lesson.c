@@ -32,11 +32,42 @@ static int take(const char *options)
 START_TEST(lessons_are_listed_with_what_they_are_about)
 {
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_tells((const char *[]){ "SCORE\n00-introduction  ", "  Introduction to the terms",
-				       "-/600 (next)\n01-callmanager-dies  ", "-/300\n", NULL });
+	rehome_tells((const char *[]){ "SCORE\n", "00-introduction  ",
+				       "  Introduction to the terms", "-/600 (next)\n",
+				       "01-callmanager-dies  ", "-/300\n", NULL });
 	rehome_says("11-power-failure");
 	ck_assert_int_eq(rehome_run("lesson moon"), 2);
 	rehome_says("there is no lesson 'moon', and no such file; 'rehome lesson' lists them");
+}
+END_TEST
+
+START_TEST(lessons_are_grouped_by_chapter_and_need_no_clause)
+{
+	static const char *const chapters[] = { "Phones", "Apps", "Phones", "Apps" };
+
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	ck_assert(mkdir("sim", 0700) == 0 && mkdir("sim/lessons", 0700) == 0);
+	for (int i = 0; i < 4; i++) {
+		char path[40], text[200];
+
+		snprintf(path, sizeof(path), "sim/lessons/0%d-x.lua", i);
+		snprintf(text, sizeof(text),
+			 "lesson { title = 'T%d', text = 'Text', chapter = '%s' }\n"
+			 "cluster 'three-nodes' goal('Goal', true, '')\n",
+			 i, chapters[i]);
+		rehome_write(path, text);
+	}
+	ck_assert_int_eq(rehome_run("lesson"), 0);
+	rehome_says("SCORE\n\nPhones\n00-x    T0     -/100 (next)\n02-x    T2     -/100\n"
+		    "\nApps\n01-x    T1     -/100\n03-x    T3     -/100\n");
+	ck_assert_int_eq(rehome_run("lesson --json"), 0);
+	rehome_says("\"chapter\": \"Apps\"");
+	ck_assert(strstr(rehome_output, "01-x") < strstr(rehome_output, "02-x"));
+	ck_assert_int_eq(rehome_typed("", "lesson 2 --export out.json"), 0);
+	rehome_tells((const char *[]){ "\nT2\n\nText", "next: rehome lesson 01-x (T1)", NULL });
+	ck_assert(rehome_wrote("out.json", "\"clause\": \"\""));
+	ck_assert_int_eq(rehome_typed("", "lesson 3"), 0);
+	ck_assert(!rehome_said("next:"));
 }
 END_TEST
 
@@ -326,7 +357,7 @@ START_TEST(the_best_score_of_the_users_own_answers_is_kept)
 	ck_assert_int_eq(rehome_typed("1\n2\n", "lesson 6"), 1);
 	ck_assert_int_eq(rehome_typed("2\n1\n2\n1\n1\n1\n", "lesson 0"), 1);
 	ck_assert_int_eq(rehome_run("lesson"), 0);
-	rehome_tells((const char *[]){ " 0/600\n01-", "-/300 (next)\n02-", " 200/200\n07-", NULL });
+	rehome_tells((const char *[]){ " 0/600\n", "00 (next)\n", " 200/200\n", NULL });
 }
 END_TEST
 
@@ -374,6 +405,7 @@ int main(int argc, char **argv)
 		CASE(a_teachers_slip_is_told_with_its_line),
 		CASE(lessons_are_listed_with_what_they_are_about),
 		CASE(lessons_are_found_by_number_or_name_and_accept_released_answers),
+		CASE(lessons_are_grouped_by_chapter_and_need_no_clause),
 		CASE(the_introduction_is_lesson_0),
 		CASE(the_choices_of_an_ordering_question_can_contain_commas),
 		CASE(an_unknown_lesson_points_to_the_list),

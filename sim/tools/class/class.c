@@ -39,8 +39,8 @@ static const char reword[] =
 static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
 {
 	(void)check;
-	class_sql(arg, "UPDATE lesson SET title = %Q, clause = %Q WHERE path = %Q", lesson->title,
-		  lesson->clause, path);
+	class_sql(arg, "UPDATE lesson SET title = %Q, clause = %Q, chapter = %Q WHERE path = %Q",
+		  lesson->title, lesson->clause, lesson->chapter, path);
 }
 
 static size_t on_ask(void *arg, const struct sim_question *q, size_t *chosen)
@@ -108,7 +108,7 @@ static void add_lesson(const char *name)
 	dot = strrchr(file, '.');
 	questions_n = 0;
 	graded = false;
-	if (!class_sql(&room, "INSERT INTO lesson VALUES (%.*Q, %Q, %Q, '')",
+	if (!class_sql(&room, "INSERT INTO lesson VALUES (%.*Q, %Q, %Q, '', '')",
 		       dot ? (int)(dot - file) : NAME_MAX, file, path, file))
 		sim_fail(&room.error, SIM_USAGE, "class: two lessons are named %s", file);
 	sim_scenario_run(&run, path,

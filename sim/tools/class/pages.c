@@ -43,9 +43,10 @@ static const char close_joining[] = "REPLACE INTO closed VALUES (1); SELECT '{}'
 /* A lesson is done when all its questions and goals have an answer. */
 static const char lessons[] =
 	"SELECT json_object('student', (SELECT name FROM student WHERE id = %ld), 'lessons',"
-	" json_group_array(json_object('name', name, 'title', title, 'clause', clause, 'max', max,"
+	" json_group_array(json_object('name', name, 'title', title, 'clause', clause,"
+	" 'chapter', chapter, 'max', max,"
 	" 'challenge', json(iif(goals, 'true', 'false')), 'done', json(iif(done, 'true', 'false')),"
-	" 'points', iif(done, points, NULL)))) FROM (SELECT name, title, l.clause,"
+	" 'points', iif(done, points, NULL)))) FROM (SELECT name, title, l.clause, chapter,"
 	" 100 * count(*) AS max, count(id ->> 5) AS goals, count(points) = count(*) AS done,"
 	" sum(points) AS points FROM lesson l JOIN question q ON q.lesson = name LEFT JOIN"
 	" (SELECT * FROM scored WHERE student = %ld) USING (n) WHERE offered"

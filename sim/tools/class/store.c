@@ -37,7 +37,7 @@ static const char schema[] =
 	" BEGIN DELETE FROM answer WHERE student = old.id; END;"
 	"DELETE FROM question WHERE n NOT IN (SELECT n FROM answer);"
 	"UPDATE question SET offered = 0;"
-	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause);"
+	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause, chapter);"
 	/* The body of a student's request for each lesson; see console/student.h. */
 	"CREATE TEMP VIEW opening AS SELECT name, path, json_object('name', path, 'lesson', name,"
 	" 'next', json((SELECT json_object('name', name, 'title', title) FROM lesson"

@@ -23,11 +23,19 @@ async function drawLessons() {
 		return;
 	}
 	const { lessons } = answer, next = lessons.find(l => !l.done), sum = key => lessons.reduce((n, l) => n + (l[key] || 0), 0);
+	const item = l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
+		class: l === next ? 'next' : isSolved(l) && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
+	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : (l === next ? 'next, ' : '') + l.max + ' points')));
+	const chapters = [];
+	for (const l of lessons) {
+		if (l.chapter !== chapters.at(-1)?.[0].chapter)
+			chapters.push([]);
+		chapters.at(-1).push(l);
+	}
 	pane.replaceChildren(el('p', { class: 'hint' }, 'A lesson asks you to predict a failure, and then shows it on its own simulated cluster. ' +
 		`Done: ${lessons.filter(l => l.done).length} of ${lessons.length}, with ${sum('points')} of ${sum('max')} points.`),
-	el('ol', { class: 'lessons' }, lessons.map(l => el('li', {}, el('button', { type: 'button', 'data-lesson': l.name,
-		class: l === next ? 'next' : isSolved(l) && 'done', onclick: () => startLesson(l.name) }, el('b', {}, lessonNumber(l.name)), el('span', {}, l.title),
-	el('small', {}, l.done ? `${isSolved(l) ? '\u2713 ' : ''}${l.points} of ${l.max}` : (l === next ? 'next, ' : '') + l.max + ' points'))))));
+	el('div', { class: 'lessons' }, chapters.map((all, i) => el('div', {},
+		(i > 0 || !!all[0].chapter) && el('h2', {}, all[0].chapter || 'Other lessons'), el('ol', {}, all.map(item))))));
 }
 
 function choiceForm(q, question) {

@@ -103,7 +103,8 @@ int story_new(struct story **story, const char *name, bool lesson, struct sim_er
 		story_destroy(story);
 		return -1;
 	}
-	s->place = lesson_place(s->path);
+	/* A class has its own list; see story_set_place. */
+	s->place = story_book ? json_pack("{s:n, s:n}", "lesson", "next") : lesson_place(s->path);
 	return 0;
 }
 

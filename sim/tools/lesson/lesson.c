@@ -48,6 +48,7 @@ static void note_lesson(void *arg, const struct sim_lesson *lesson, bool check)
 	(void)check;
 	json_object_set_new(arg, "clause", sim_json_text(lesson->clause));
 	json_object_set_new(arg, "title", sim_json_text(lesson->title));
+	json_object_set_new(arg, "chapter", sim_json_text(lesson->chapter));
 }
 
 /* An element of lesson_list, from the check pass. It has no title if the file is not a lesson. */
@@ -79,7 +80,7 @@ static json_t *describe(const char *path, const json_t *progress, struct sim_err
 	return o;
 }
 
-json_t *lesson_list(json_t *progress, struct sim_error *err)
+static json_t *list_by_number(json_t *progress, struct sim_error *err)
 {
 	char **paths = NULL;
 	size_t n = 0;
@@ -99,6 +100,43 @@ json_t *lesson_list(json_t *progress, struct sim_error *err)
 	forget_paths(paths, n);
 	json_decref(progress);
 	return all;
+}
+
+json_t *lesson_list(json_t *progress, struct sim_error *err)
+{
+	json_t *by_number = list_by_number(progress, err), *one;
+	json_t *all = by_number ? json_array() : NULL;
+	size_t i;
+
+	json_array_foreach(by_number, i, one)
+	{
+		const json_t *chapter = json_object_get(one, "chapter");
+		size_t at = i;
+
+		while (at && !json_equal(json_object_get(json_array_get(all, at - 1), "chapter"),
+					 chapter))
+			at--;
+		json_array_insert(all, at ? at : i, one);
+	}
+	json_decref(by_number);
+	return all;
+}
+
+/* The name and title of the lesson that follows in the list, or null. */
+static json_t *next_after(const char *name)
+{
+	struct sim_error ignored;
+	json_t *all = lesson_list(NULL, &ignored), *next = json_null();
+
+	for (size_t i = 1; i < json_array_size(all); i++) {
+		const json_t *one = json_array_get(all, i);
+
+		if (!strcmp(sim_json_string(json_array_get(all, i - 1), "name"), name))
+			next = json_pack("{s:O, s:O}", "name", json_object_get(one, "name"),
+					 "title", json_object_get(one, "title"));
+	}
+	json_decref(all);
+	return next;
 }
 
 static bool is_same_file(const char *a, const char *b)
@@ -122,39 +160,50 @@ json_t *lesson_place(const char *path)
 	if (i < n) {
 		name_of(paths[i], name);
 		json_object_set_new(place, "lesson", sim_json_text(name));
-	}
-	while (++i < n && json_is_null(json_object_get(place, "next"))) {
-		json_t *next = describe(paths[i], NULL, &ignored);
-
-		if (json_object_get(next, "title"))
-			json_object_set_new(place, "next",
-					    json_pack("{s:O, s:O}", "name",
-						      json_object_get(next, "name"), "title",
-						      json_object_get(next, "title")));
-		json_decref(next);
+		json_object_set_new(place, "next", next_after(name));
 	}
 	forget_paths(paths, n);
 	return place;
 }
 
+static int widest(const json_t *all, const char *key, const char *heading)
+{
+	size_t width = strlen(heading);
+
+	for (size_t i = 0; i < json_array_size(all); i++) {
+		const size_t n = strlen(sim_json_string(json_array_get(all, i), key));
+
+		width = n > width ? n : width;
+	}
+	return (int)width;
+}
+
+/* Each chapter is a table, so that its heading does not widen a column. Padding aligns them. */
 static void print_list(const json_t *all)
 {
+	const int names = widest(all, "name", "LESSON"), titles = widest(all, "title", "TITLE");
 	struct sim_table *t = sim_table_new();
-	const char *mark = " (next)";
+	const char *mark = " (next)", *chapter = "";
 	json_t *one;
 	size_t i;
 
-	sim_table_row(t, "LESSON\tTITLE\tSCORE");
+	sim_table_row(t, "%-*s\t%-*s\tSCORE", names, "LESSON", titles, "TITLE");
 	json_array_foreach(all, i, one)
 	{
 		const json_t *points = json_object_get(one, "points");
 		const bool done = json_is_integer(points);
 		char score[24] = "-";
 
+		if (strcmp(chapter, sim_json_string(one, "chapter")) != 0) {
+			chapter = sim_json_string(one, "chapter");
+			sim_table_print(&t, stdout);
+			t = sim_table_new();
+			printf("\n%s\n", *chapter ? chapter : "Other lessons");
+		}
 		if (done)
 			snprintf(score, sizeof(score), "%lld", json_integer_value(points));
-		sim_table_row(t, "%s\t%s\t%s/%lld%s", sim_json_string(one, "name"),
-			      sim_json_string(one, "title"), score,
+		sim_table_row(t, "%-*s\t%-*s\t%s/%lld%s", names, sim_json_string(one, "name"),
+			      titles, sim_json_string(one, "title"), score,
 			      json_integer_value(json_object_get(one, "max")), done ? "" : mark);
 		if (!done)
 			mark = "";
@@ -164,7 +213,8 @@ static void print_list(const json_t *all)
 
 static int list(bool json, struct sim_error *err)
 {
-	json_t *all = lesson_list(lesson_progress(), err), *one;
+	/* In JSON, a lesson's index is its number. */
+	json_t *all = (json ? list_by_number : lesson_list)(lesson_progress(), err), *one;
 	size_t i;
 
 	if (!all)

@@ -51,8 +51,9 @@ struct student {
 };
 
 /* ---- lesson.c: which there are ------------------------------------------------------------------ */
-/* The built-in lessons in order, each with name, clause, title, max, challenge, and with done and points
- * from `progress`, which it takes and which may be NULL. Returns NULL with *err. */
+/* The built-in lessons, each with name, clause, title, chapter, max, challenge, and with done and points
+ * from `progress`, which it takes and which may be NULL. Chapters are in the order of their lowest
+ * numbers, and the lessons of a chapter by number. Returns NULL with *err. */
 json_t *lesson_list(json_t *progress, struct sim_error *err);
 /* {"lesson": NAME, "next": {"name", "title"}} for a built-in lesson's file. Either can be null. */
 json_t *lesson_place(const char *path);

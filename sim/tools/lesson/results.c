@@ -34,8 +34,8 @@ static void json(FILE *f, const struct student *s, const char *name, const char 
 							 "kind", lesson_kind(a->kind)));
 	}
 	all = json_pack("{s:o, s:s, s:s, s:i, s:i, s:o}", "name", sim_json_text(name), "lesson",
-			lesson, "clause", s->clause, "points", (int)lesson_points(s), "of",
-			(int)lesson_maximum(s), "answers", answers);
+			lesson, "clause", s->clause ? s->clause : "", "points",
+			(int)lesson_points(s), "of", (int)lesson_maximum(s), "answers", answers);
 	json_dumpf(all, f, JSON_INDENT(1));
 	fputc('\n', f);
 	json_decref(all);

@@ -10,7 +10,10 @@
 
 static void begun(struct student *s)
 {
-	sim_wrap("\n%s (%s)\n\n", s->title, s->clause);
+	if (*s->clause)
+		sim_wrap("\n%s (%s)\n\n", s->title, s->clause);
+	else
+		sim_wrap("\n%s\n\n", s->title);
 	sim_wrap_prose(s->text);
 }
 
