@@ -5,6 +5,7 @@
 
 #include <glob.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -183,6 +184,59 @@ START_TEST(no_word_is_broken_at_the_edge_of_a_terminal)
 	terminal_start(&t, argv);
 	terminal_shows(&t, "to the CTIManager on ccm3 and\r\nopens port 6001");
 	terminal_shows(&t, "menu: LineOutOfService CTIP_6001\r\n                           cause=");
+	terminal_shows(&t, "3 of 3 correct");
+	while (read(t.fd, t.shown, sizeof(t.shown)) > 0)
+		;
+	ck_assert_int_eq(waitpid(t.pid, NULL, 0), t.pid);
+	close(t.fd);
+}
+END_TEST
+
+/* Reads the 12 choices "c1" to "c12" from the screen. at[n] gets the displayed number of "cN". */
+static void read_choices(struct terminal *t, int at[13])
+{
+	bool shuffled = false;
+
+	for (int i = 1; i <= 12; i++) {
+		char text[20];
+		long n;
+
+		snprintf(text, sizeof(text), "    %d  c", i);
+		terminal_shows(t, text);
+		while (!strchr(t->shown, '\n'))
+			ck_assert_int_eq(read(t->fd, memset(strchr(t->shown, 0), 0, 2), 1), 1);
+		n = strtol(t->shown, NULL, 10);
+		ck_assert(n >= 1 && n <= 12);
+		at[n] = i;
+		shuffled = shuffled || n != i;
+	}
+	ck_assert(shuffled); /* all but one of 12! orders are */
+}
+
+START_TEST(a_person_answers_by_the_numbers_of_shuffled_choices)
+{
+	char *const argv[] = { rehome_program, (char *)"lesson", (char *)"mixed.lua", NULL };
+	struct terminal t;
+	char typed[20];
+	int at[13] = { 0 };
+
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("mixed.lua", "cluster 'three-nodes'\n"
+				  "local all = {} for i = 1, 12 do all[i] = 'c' .. i end\n"
+				  "reveal(ask('One?', all), 'c5', '')\n"
+				  "reveal(ask_order('All?', all), all, '')\n"
+				  "goal('Set', choose('Set?', all, 'c2') == 'c2', '')\n");
+	terminal_start(&t, argv);
+	read_choices(&t, at);
+	snprintf(typed, sizeof(typed), "%d\n", at[5]);
+	terminal_type(&t, typed);
+	read_choices(&t, at);
+	for (int n = 1; n <= 12; n++) {
+		snprintf(typed, sizeof(typed), "%d%c", at[n], n < 12 ? ' ' : '\n');
+		terminal_type(&t, typed);
+	}
+	terminal_shows(&t, "Set?\r\n    1  c1\r\n    2  c2\r\n    3  c3\r\n");
+	terminal_type(&t, "2\n");
 	terminal_shows(&t, "3 of 3 correct");
 	while (read(t.fd, t.shown, sizeof(t.shown)) > 0)
 		;
@@ -411,6 +465,7 @@ int main(int argc, char **argv)
 		CASE(an_unknown_lesson_points_to_the_list),
 		CASE(who_knows_it_all_passes),
 		CASE(no_word_is_broken_at_the_edge_of_a_terminal),
+		CASE(a_person_answers_by_the_numbers_of_shuffled_choices),
 		CASE(who_knows_a_part_is_told_the_rest_and_gets_a_part_of_the_points),
 		CASE(a_class_is_one_csv_file_and_a_student_one_json_file),
 		CASE(steps_are_reflowed_and_a_scenario_can_have_its_own_step),

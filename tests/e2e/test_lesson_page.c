@@ -14,8 +14,10 @@
 #define FLOW  "$('story-flow').textContent"
 
 /* stage() tells what the lesson needs next, or '' while the page waits for the simulation. `lasted` has the
- * screen time of the current step, summed over its plays. */
+ * screen time of the current step, summed over its plays. This Math.random leaves the choices in the
+ * lesson's order. */
 static const char functions[] =
+	"Math.random = () => 0.999;"
 	"function stage() { const step = telling.steps[telling.at];"
 	"  if (!story || story === window.old || !telling.begun || story.answers.length < "
 	"answered) return '';"
@@ -238,11 +240,42 @@ START_TEST(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change)
 }
 END_TEST
 
+#define CHOICES                                                                                    \
+	"[...document.querySelectorAll('[data-choice]')].map(b => b.dataset.choice).join(' ')"
+
+START_TEST(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers)
+{
+	rehome_write("mixed.lua", "cluster 'three-nodes' step('One', 'Text')\n"
+				  "local one, all = ask('One?', { 'a', 'b', 'c' }), "
+				  "ask_order('All?', { 'x', 'y', 'z' })\n"
+				  "choose('Set?', { 'k', 'l' }, 'k')\n"
+				  "reveal(one, 'c', '') reveal(all, { 'z', 'y', 'x' }, '')\n");
+	browser_ask("Math.random = () => 0, 0");
+	begin("mixed.lua");
+	skip_to_decision();
+	ck_assert_str_eq(browser_ask(CHOICES), "3 2 1");
+	ck_assert_str_eq(
+		browser_ask("Math.random = () => 0.5, telling.key = '', drawStory(), " CHOICES),
+		"3 2 1");
+	browser_click_button("c");
+	browser_shows("story.asks.order && " CHOICES " === '1 3 2'");
+	ck_assert_str_eq(browser_ask("Math.random = () => 0, [3, 2, 1].map(n => { const b = "
+				     "document.querySelector(`[data-choice='${n}']`); b.click(); "
+				     "return b.textContent }).join()"),
+			 "1. z,2. y,3. x");
+	browser_click_button("Submit");
+	browser_shows("story.asks.setting && " CHOICES " === '1 2'");
+	browser_click_button("l");
+	browser_shows("story.answers.map(a => a.given).join(';') === 'c;z, y, x;l' && story.points "
+		      "=== 200");
+}
+END_TEST
+
 START_TEST(a_double_click_answers_one_question_and_a_reload_keeps_the_step)
 {
 	begin("01-callmanager-dies");
 	skip_to_decision();
-	browser_click(".choices button:nth-child(2)");
+	browser_click("[data-choice='2']");
 	browser_shows(FOCUS ".startsWith('it goes out')");
 	browser_ask("(window.told = 0, window.tell = () => window.told++)");
 	browser_click_again();
@@ -250,8 +283,9 @@ START_TEST(a_double_click_answers_one_question_and_a_reload_keeps_the_step)
 	browser_click_button("it goes out");
 	ck_assert_str_eq(browser_ask("told"), "1");
 	browser_reload();
-	browser_shows(FLOW ".startsWith('The CallManager crashes') && " FOCUS
-			   ".startsWith('it goes out')");
+	browser_shows(
+		FLOW ".startsWith('The CallManager crashes') && " FLOW
+		     ".includes('it goes out') && document.activeElement.matches('[data-choice]')");
 }
 END_TEST
 
@@ -359,6 +393,7 @@ int main(int argc, char **argv)
 		CASE(each_step_of_each_lesson_fits_a_laptop_screen_and_lasts_2_to_15_seconds),
 		CASE(no_labels_overlap_at_the_width_of_a_tablet),
 		CASE(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change),
+		CASE(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers),
 		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),
 		CASE(a_challenge_is_failed_and_then_passed),
 		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),

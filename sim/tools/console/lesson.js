@@ -38,20 +38,31 @@ async function drawLessons() {
 		(i > 0 || !!all[0].chapter) && el('h2', {}, all[0].chapter || 'Other lessons'), el('ol', {}, all.map(item))))));
 }
 
+let displayed = {}; // the latest question and its order, which must survive a redraw
+
+// The lesson's numbers of the choices, in the order in which they are displayed. Settings are not shuffled.
+function displayOrder(q) {
+	const key = JSON.stringify(q), numbers = [];
+	if (key !== displayed.key) {
+		q.choices.forEach((c, i) => numbers.splice(q.setting ? i : Math.floor(Math.random() * (i + 1)), 0, i + 1));
+		displayed = { key, numbers };
+	}
+	return displayed.numbers;
+}
+
 function choiceForm(q, question) {
-	const all = q.choices.map((c, i) => i + 1);
+	const all = displayOrder(q), choice = (n, onclick) => el('button', { type: 'button', 'data-choice': n, onclick }, q.choices[n - 1]);
 	if (!q.order)
-		return el('div', { class: 'choices' }, ...q.choices.map((c, i) => el('button', { type: 'button',
-			onclick: () => tell('answer', { question, answer: String(i + 1) }) }, c)));
+		return el('div', { class: 'choices' }, all.map(n => choice(n, () => tell('answer', { question, answer: String(n) }))));
 	// All are put in order by pressing one after another.
 	const order = [];
 	const done = el('button', { type: 'button', disabled: true, onclick: () => tell('answer', { question, answer: order.join(' ') }) }, 'Submit');
-	const buttons = all.map(n => el('button', { type: 'button', onclick: () => { order.push(n); show(); } }, q.choices[n - 1]));
+	const buttons = all.map(n => choice(n, () => { order.push(n); show(); }));
 	const again = el('button', { type: 'button', onclick: () => { order.length = 0; show(); } }, 'Reset');
 	function show() {
 		buttons.forEach((b, i) => {
-			b.disabled = order.includes(i + 1);
-			b.textContent = (b.disabled ? order.indexOf(i + 1) + 1 + '. ' : '') + q.choices[i];
+			b.disabled = order.includes(all[i]);
+			b.textContent = (b.disabled ? order.indexOf(all[i]) + 1 + '. ' : '') + q.choices[all[i] - 1];
 		});
 		done.disabled = order.length < all.length;
 		again.disabled = !order.length;

@@ -68,7 +68,7 @@ void lesson_record(const char *name, unsigned points);
 /* ---- terminal.c --------------------------------------------------------------------------------- */
 struct lesson_terminal {
 	struct sim_input in;
-	bool typing; /* somebody is there: asked again after a slip */
+	bool typing; /* a person answers: choices are shuffled, and a typo can be corrected */
 	struct sim_error *err;
 	bool unreadable;  /* *err is set; nothing more is asked, revealed or exported */
 	unsigned invalid; /* answers in the file that match no choice */

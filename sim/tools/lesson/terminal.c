@@ -3,8 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
+#include "common/base/prng.h"
 #include "sim/base/wrap.h"
 #include "sim/tools/lesson/lesson.h"
 
@@ -40,15 +42,41 @@ static bool read_answer(struct lesson_terminal *t, const struct sim_question *q,
 	return false;
 }
 
-static bool read_typed(struct lesson_terminal *t, const struct sim_question *q,
+/* Choice i of the result is choice from[i] of q. Settings keep their order. */
+static struct sim_question shuffled(const struct sim_question *q, size_t from[SIM_CHOICES_MAX])
+{
+	struct sim_question shown = *q;
+	struct timespec now;
+	struct prng prng;
+
+	clock_gettime(CLOCK_REALTIME, &now);
+	prng_key(&prng, (uint64_t)now.tv_sec << 32 | (uint64_t)now.tv_nsec, "lesson", "choices");
+	for (size_t i = 0; i < q->choices_n; i++) {
+		const size_t k = q->kind == SIM_PREDICTION ? (size_t)prng_below(&prng, i + 1) : i;
+
+		from[i] = from[k];
+		from[k] = i;
+	}
+	for (size_t i = 0; i < q->choices_n; i++)
+		shown.choices[i] = q->choices[from[i]];
+	return shown;
+}
+
+static bool ask_person(struct lesson_terminal *t, const struct sim_question *q,
 		       size_t order[SIM_CHOICES_MAX])
 {
+	size_t from[SIM_CHOICES_MAX] = { 0 };
+	const struct sim_question shown = shuffled(q, from);
 	char why[300];
 	int got;
 
+	put(&shown);
 	while ((got = sim_input_line(&t->in, t->err)) > 0) {
-		if (lesson_read(q, t->in.line, order, why, sizeof(why)))
+		if (lesson_read(&shown, t->in.line, order, why, sizeof(why))) {
+			for (size_t i = 0; i < (q->order ? q->choices_n : 1); i++)
+				order[i] = from[order[i]];
 			return true;
+		}
 		printf("  %s> ", why);
 		fflush(stdout);
 	}
@@ -108,17 +136,24 @@ static const struct answer_line *line_for(struct lesson_terminal *t, const struc
 	return NULL;
 }
 
+static bool ask_file(struct lesson_terminal *t, const struct sim_question *q,
+		     size_t order[SIM_CHOICES_MAX])
+{
+	const struct answer_line *line;
+
+	put(q);
+	line = line_for(t, q, t->asked);
+	return line && read_answer(t, q, line, order);
+}
+
 static bool hear(struct student *s, const struct sim_question *q, size_t order[SIM_CHOICES_MAX])
 {
 	struct lesson_terminal *t = s->arg;
-	const struct answer_line *line;
 	bool heard;
 
 	if (t->unreadable)
 		return false;
-	put(q);
-	line = t->typing ? NULL : line_for(t, q, t->asked);
-	heard = t->typing ? read_typed(t, q, order) : line && read_answer(t, q, line, order);
+	heard = t->typing ? ask_person(t, q, order) : ask_file(t, q, order);
 	if (!heard)
 		puts(q->kind == SIM_SETTING ? "  (no answer; the first choice applies)"
 					    : "  (no answer)");

@@ -22,9 +22,11 @@ async function takeLesson(name) {
 	while (telling.steps[telling.at] || !story.over) {
 		const asked = story.answers.length, buttons = [...document.querySelectorAll('.question button')];
 		if (pendingAsk(telling.steps[telling.at]) && buttons.length) {
-			const { order, choices } = story.asks;
-			answers.push(order ? choices.map((choice, i) => i + 1).join(' ') : '1');
-			buttons.slice(0, order ? choices.length + 1 : 1).forEach(button => button.click());
+			const { order, choices } = story.asks, numbers = order ? choices.map((choice, i) => i + 1) : [1];
+			answers.push(numbers.join(' '));
+			numbers.forEach(n => buttons.find(button => button.dataset.choice === String(n)).click());
+			if (order)
+				buttons[choices.length].click();
 			await until(() => story.answers.length > asked);
 		} else {
 			$('story-next').click();
