@@ -246,10 +246,10 @@ static int do_choose(lua_State *L)
 static int do_goal(lua_State *L)
 {
 	struct engine *e = engine_of(L);
-	const struct sim_question q = { .kind = SIM_GOAL,
-					.text = luaL_checkstring(L, 1),
-					.choices = { "met", "not met" },
-					.choices_n = 2 };
+	struct sim_question q = { .kind = SIM_GOAL,
+				  .text = luaL_checkstring(L, 1),
+				  .choices = { "met", "not met" },
+				  .choices_n = 2 };
 	const struct explanation x = read_explanation(L, true);
 	size_t missed =
 		lua_type(L, 2) == LUA_TNUMBER ? lua_tonumber(L, 2) == 0 : !lua_toboolean(L, 2);
@@ -257,6 +257,12 @@ static int do_goal(lua_State *L)
 	e->run->checks = true;
 	if (missed && e->mode == ENGINE_RUN && !e->run->options.lesson)
 		engine_raise(L, SIM_FAILED, "the reference solution misses the goal '%s'", q.text);
+	if (x.hint) {
+		char *hint = reflow(x.hint);
+
+		q.hint = lua_pushstring(L, hint);
+		free(hint);
+	}
 	disclose(e, pose(e, &q, &missed), q.choices, 1, &x);
 	return 0;
 }

@@ -40,7 +40,8 @@ struct sim_question {
 	const char *text;
 	const char *choices[SIM_CHOICES_MAX];
 	size_t choices_n;
-	bool order; /* all choices are to be put in order; else one is right */
+	bool order;	  /* all choices are to be put in order; else one is right */
+	const char *hint; /* of a goal; may be NULL */
 };
 /* Who takes the lesson. Texts are borrowed for the call. */
 struct sim_lesson_taker {

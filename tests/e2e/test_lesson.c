@@ -397,6 +397,23 @@ START_TEST(a_missed_goal_costs_points_but_fails_only_the_reference_solution)
 }
 END_TEST
 
+START_TEST(a_missed_goal_shows_its_hint_until_the_solution_is_requested)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	rehome_write("h.lua", "cluster 'three-nodes'\n"
+			      "goal('Goal', choose('One?', { 'x', 'y' }, 'y') == 'y', 'Take y.',\n"
+			      "     { hint = 'Not\\n\\tx.' })\n");
+	ck_assert_int_eq(rehome_typed("x\n", "lesson h.lua"), 1);
+	rehome_tells((const char *[]){ "= not met\n  Hint: Not x.\n", "--solutions", NULL });
+	ck_assert(!rehome_said("Take y."));
+	ck_assert_int_eq(rehome_typed("x\n", "lesson h.lua --solutions"), 1);
+	rehome_says("= not met\n  Take y.\n");
+	ck_assert_int_eq(rehome_typed("y\n", "lesson h.lua"), 0);
+	rehome_says("= met\n  Take y.\n");
+	ck_assert(!rehome_said("Hint") && !rehome_said("--solutions"));
+}
+END_TEST
+
 START_TEST(the_best_score_of_the_users_own_answers_is_kept)
 {
 	ck_assert_int_eq(chdir(rehome_place), 0);
@@ -471,6 +488,7 @@ int main(int argc, char **argv)
 		CASE(steps_are_reflowed_and_a_scenario_can_have_its_own_step),
 		CASE(an_explanation_can_point_at_the_map),
 		CASE(a_missed_goal_costs_points_but_fails_only_the_reference_solution),
+		CASE(a_missed_goal_shows_its_hint_until_the_solution_is_requested),
 		CASE(the_best_score_of_the_users_own_answers_is_kept),
 		CASE(an_unusable_progress_file_is_reported_and_left_alone),
 		CASE(lessons_are_true),

@@ -321,6 +321,26 @@ START_TEST(a_challenge_is_failed_and_then_passed)
 }
 END_TEST
 
+START_TEST(the_correct_answer_is_green_and_a_hint_precedes_the_solution)
+{
+	rehome_write("hint.lua",
+		     "cluster 'three-nodes' step('One', 'Text')\n"
+		     "reveal(ask('One?', { 'a', 'b' }), 'b', 'Why')\n"
+		     "goal('Goal', false, 'Solution', { hint = 'Clue' }) advance '1s'\n");
+	begin("hint.lua");
+	skip_to_decision();
+	browser_ask("pick('a')");
+	skip_to_decision();
+	browser_click("#story-back");
+	browser_shows("[...document.querySelectorAll('.answer b')].map(b => b.className + "
+		      "b.textContent).join() === "
+		      "'r1\u2717 Your answer: a,r0\u2713 The answer is: b,r1\u2717 Goal not met'");
+	browser_shows("/Hint: Clue\\s+Show the solution$/.test($('story-flow').innerText.trim())");
+	browser_click(".answer summary");
+	browser_shows("$('story-flow').innerText.includes('Solution')");
+}
+END_TEST
+
 START_TEST(a_lesson_without_steps_is_played_one_fault_at_a_time)
 {
 	char path[PATH_MAX + 50];
@@ -396,6 +416,7 @@ int main(int argc, char **argv)
 		CASE(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers),
 		CASE(a_double_click_answers_one_question_and_a_reload_keeps_the_step),
 		CASE(a_challenge_is_failed_and_then_passed),
+		CASE(the_correct_answer_is_green_and_a_hint_precedes_the_solution),
 		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),
 		CASE(only_the_lesson_acts_until_it_is_over),
 		CASE(the_header_shows_realistic_mode),

@@ -225,12 +225,12 @@ static json_t *answers(const struct story *story)
 		const struct lesson_answer *a = &s->answers[i];
 
 		json_array_append_new(
-			all, json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:i}", "kind",
+			all, json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:i, s:o}", "kind",
 				       lesson_kind(a->kind), "question", sim_json_text(a->question),
 				       "given", sim_json_text(a->given), "right",
 				       sim_json_text(a->right), "why", sim_json_text(a->why),
 				       "points", lesson_points_json(a), "said_before",
-				       (int)story->said_before[i]));
+				       (int)story->said_before[i], "hint", sim_json_text(a->hint)));
 	}
 	return all;
 }

@@ -394,6 +394,7 @@ int sim_lesson_command(struct sim_command *command, struct sim_error *err)
 	s = calloc(1, sizeof(*s));
 	if (!s)
 		abort();
+	s->solutions = sim_command_value(command, "solutions") != NULL;
 	result = lesson_sit(s, &at, answers, err) < 0 ? err->status : take(command, s, path, err);
 	lesson_stand(&at);
 	lesson_forget(s);

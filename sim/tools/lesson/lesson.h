@@ -26,6 +26,7 @@ struct lesson_answer {
 	char *given; /* "ccm2", or "DeviceOutOfService, DeviceInService"; "" = not answered */
 	char *right; /* NULL: not revealed */
 	char *why;   /* likewise */
+	char *hint;  /* of a missed goal, shown in place of `why`; may be NULL */
 	size_t choices_n;
 	size_t chosen; /* of a setting or a goal: the index of `given` */
 	bool order;
@@ -45,6 +46,7 @@ struct lesson_seat {
 struct student {
 	const struct lesson_seat *seat; /* NULL: the lesson is only looked at */
 	void *arg;			/* of the seat */
+	bool solutions;			/* were requested, so there are no hints */
 	char *title, *clause, *text;
 	struct lesson_answer answers[LESSON_QUESTIONS_MAX];
 	size_t n;

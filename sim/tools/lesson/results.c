@@ -9,15 +9,18 @@
 
 void lesson_show(const struct student *s)
 {
-	bool only_goals = true;
+	bool only_goals = true, hinted = false;
 	size_t right = 0;
 
 	for (size_t i = 0; i < s->n; i++) {
 		right += s->answers[i].points == 100;
 		only_goals = only_goals && s->answers[i].kind != SIM_PREDICTION;
+		hinted = hinted || s->answers[i].hint;
 	}
 	printf("\n%zu of %u %s, %u of %u points\n", right, lesson_maximum(s) / 100,
 	       only_goals ? "goals met" : "correct", lesson_points(s), lesson_maximum(s));
+	if (hinted)
+		puts("Try again, or add --solutions to see how to meet each goal.");
 }
 
 static void json(FILE *f, const struct student *s, const char *name, const char *lesson)

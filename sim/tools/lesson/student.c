@@ -163,6 +163,7 @@ static size_t question(void *arg, const struct sim_question *q, size_t *chosen)
 	a->order = q->order;
 	if (q->kind == SIM_GOAL) {
 		a->given = checked_strdup(q->choices[*chosen]);
+		a->hint = *chosen && q->hint && !s->solutions ? checked_strdup(q->hint) : NULL;
 	} else if (s->seat->hear(s, q, order)) {
 		*chosen = order[0];
 		for (size_t i = 0; i < n; i++)
@@ -258,6 +259,7 @@ void lesson_forget(struct student *s)
 		free(s->answers[i].given);
 		free(s->answers[i].right);
 		free(s->answers[i].why);
+		free(s->answers[i].hint);
 		s->answers[i] = (struct lesson_answer){ 0 };
 	}
 	free(s->title);

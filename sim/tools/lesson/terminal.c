@@ -169,7 +169,8 @@ static void revealed(struct student *s, const struct lesson_answer *a)
 	if (t->unreadable)
 		return;
 	if (a->kind == SIM_GOAL) {
-		sim_wrap("\nGoal: %s\n= %s\n  %s\n", a->question, a->given, a->why);
+		sim_wrap("\nGoal: %s\n= %s\n  %s%s\n", a->question, a->given,
+			 a->hint ? "Hint: " : "", a->hint ? a->hint : a->why);
 		return;
 	}
 	sim_wrap("\n%s\n", a->question);
