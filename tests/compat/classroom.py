@@ -31,7 +31,8 @@ def check() -> None:
     for key in "students", "questions", "answers":  # rows may gain columns
         assert [row[:len(released[key][0])] for row in state[key]] == released[key], state[key]
     grades = ask(TEACHER.fragment, "/grades.csv").read()
-    assert grades == Path("grades.csv").read_bytes(), grades
+    rows = zip(grades.split(b"\r\n"), Path("grades.csv").read_bytes().split(b"\r\n"), strict=True)
+    assert all(row == old or row.startswith(old + b",") for row, old in rows), grades
 
     # The third student has answered only the first question, and continues with the second.
     student, _, secret = released["students"][2][:3]

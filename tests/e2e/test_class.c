@@ -159,6 +159,7 @@ START_TEST(grades_are_those_of_the_lesson_command)
 	static const char *const orders[] = { "4 2 3 1", "4 2 1 3", "3 1 4 2", "1 2 4 3" };
 	static char expected[4000];
 	char typed[40], words[200];
+	const char *at;
 	FILE *f;
 
 	rehome_write("g.csv", "\xef\xbb\xbfname,lesson,clause,question,given,right,points\r\n");
@@ -181,11 +182,17 @@ START_TEST(grades_are_those_of_the_lesson_command)
 	ck_assert_ptr_nonnull(f);
 	ck_assert_uint_gt(fread(expected, 1, sizeof(expected) - 1, f), 0);
 	fclose(f);
-	ask(teacher, "/grades.csv", NULL, expected);
-	rehome_says("\"'=3, ");
+	ask(teacher, "/grades.csv", NULL, "\"'=3, ");
+	at = rehome_output;
+	/* A class has further columns. */
+	for (char *rest, *row = strtok_r(expected, "\r\n", &rest); row;
+	     row = strtok_r(NULL, "\r\n", &rest)) {
+		at = strstr(at, row);
+		ck_assert_msg(at && at[strlen(row)] == ',', "%s", row);
+	}
+	ck_assert_str_eq(strchr(at, '\r'), "\r\n");
 	rehome_says(",33\r\n");
 	rehome_says(",66\r\n");
-	ck_assert_str_eq(strstr(rehome_output, expected), expected);
 }
 END_TEST
 
@@ -216,17 +223,17 @@ START_TEST(only_the_first_answer_counts_and_it_survives_a_kill)
 	ask(s1, "/events", NULL, "\"given\":\"no\"");
 	ask(s1, "/answer", "{\"answer\":\"yes\"}", "no question is waiting");
 	ask(teacher, "/grades.csv", NULL,
-	    "\ns1,own,CMF-01,Sure?,no,yes,0\r\ns2,own,CMF-01,Sure?,,yes,0\r\n");
+	    "\ns1,own,CMF-01,Sure?,no,yes,0,no,0\r\ns2,own,CMF-01,Sure?,,yes,0,,0\r\n");
 	ck_assert_int_eq(rehome_run("class own.lua"), 2);
 	rehome_says("rehome-class.db: in use by another class");
 	stop(SIGTERM);
 
 	write_lesson("Sure?", "no", "");
 	start("own.lua");
-	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100\r\n");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100,no,100\r\n");
 	stop(SIGTERM);
 	start("1");
-	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100\r\n");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,no,no,100,no,100\r\n");
 }
 END_TEST
 
@@ -251,7 +258,7 @@ START_TEST(an_interrupted_write_is_rolled_back)
 	waitpid(writer, NULL, 0);
 	ck_assert_int_eq(access("rehome-class.db-journal", F_OK), 0);
 	start("own.lua");
-	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,yes,yes,100\r\n");
+	ask(teacher, "/grades.csv", NULL, "\ns1,own,CMF-01,Sure?,yes,yes,100,yes,100\r\n");
 }
 END_TEST
 
@@ -432,7 +439,7 @@ START_TEST(closing_and_removal_survive_a_kill)
 	remove_student(teacher, s1, "not in the class");
 	ask(teacher, "/state", NULL, "[1,\"s3\",");
 	ask(teacher, "/grades.csv", NULL,
-	    "points\r\ns2,own,CMF-01,Sure?,no,yes,0\r\ns3,own,CMF-01,Sure?,,yes,0\r\n");
+	    "points\r\ns2,own,CMF-01,Sure?,no,yes,0,no,0\r\ns3,own,CMF-01,Sure?,,yes,0,,0\r\n");
 }
 END_TEST
 
@@ -494,9 +501,10 @@ START_TEST(the_best_attempt_at_a_challenge_counts_as_a_whole)
 	attempt(s1, "second");
 	attempt(s1, "none");
 	ask(teacher, "/grades.csv", NULL,
-	    "\ns1,own,CMF-01,Which?,second,,\r\ns1,own,CMF-01,First,not met,met,0\r\n"
-	    "s1,own,CMF-01,Second,met,met,100\r\ns2,own,CMF-01,Which?,,,\r\n"
-	    "s2,own,CMF-01,First,,met,0\r\n");
+	    ",points,first_given,first_points\r\ns1,own,CMF-01,Which?,second,,,first,\r\n"
+	    "s1,own,CMF-01,First,not met,met,0,met,100\r\n"
+	    "s1,own,CMF-01,Second,met,met,100,not met,0\r\ns2,own,CMF-01,Which?,,,,,\r\n"
+	    "s2,own,CMF-01,First,,met,0,,0\r\n");
 	stop(SIGKILL);
 
 	start("own.lua");
@@ -509,6 +517,32 @@ START_TEST(the_best_attempt_at_a_challenge_counts_as_a_whole)
 		     "cluster 'three-nodes' goal('Edited', choose('?', { 'a', 'b' }, 'a'), '')");
 	attempt(s2, "a");
 	ask(teacher, "/state", NULL, "\"problem\":\"a lesson file has changed");
+}
+END_TEST
+
+START_TEST(a_first_attempt_is_neither_invented_for_an_old_store_nor_inherited)
+{
+	sqlite3 *db;
+
+	write_challenge("both");
+	start("own.lua");
+	join(s1, "s1");
+	attempt(s1, "first");
+	stop(SIGINT);
+	ck_assert_int_eq(sqlite3_open("rehome-class.db", &db), SQLITE_OK);
+	ck_assert_int_eq(sqlite3_exec(db, "DROP TABLE first_attempt", NULL, NULL, NULL), SQLITE_OK);
+	sqlite3_close(db);
+	start("own.lua");
+	attempt(s1, "both");
+	ask(teacher, "/grades.csv", NULL,
+	    "Which?,both,,,,\r\ns1,own,CMF-01,First,met,met,100,,\r\n");
+
+	join(s2, "s2");
+	attempt(s2, "none");
+	remove_student(teacher, s2, " 200 ");
+	join(s2, "s3");
+	attempt(s2, "second");
+	ask(teacher, "/grades.csv", NULL, "\ns3,own,CMF-01,Which?,second,,,second,\r\n");
 }
 END_TEST
 
@@ -686,12 +720,13 @@ START_TEST(the_teacher_sees_the_settings_and_goals_of_a_challenge)
 	browser_begin();
 	start("own.lua");
 	join(s1, "s1");
+	attempt(s1, "none");
 	attempt(s1, "second");
 	visit("teacher", teacher);
 	browser_shows("document.querySelectorAll('#students tr').length === 1");
-	ck_assert_str_eq(browser_ask("[...$('students').rows[0].cells].slice(2, 5).map(c => "
+	ck_assert_str_eq(browser_ask("[...$('students').rows[0].cells].slice(2, 6).map(c => "
 				     "c.textContent).join()"),
-			 "\u2717\u2713,2 of 2,100");
+			 "\u2717\u2713,2 of 2,100,0");
 	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('.card h3')].map(h => "
 				     "h.firstChild.data).join()"),
 			 "Setting: Which?,Goal: First,Goal: Second");
@@ -715,6 +750,7 @@ int main(int argc, char **argv)
 		CASE(closing_and_removal_survive_a_kill),
 		CASE(a_repeated_answer_does_not_go_to_the_next_question),
 		CASE(the_best_attempt_at_a_challenge_counts_as_a_whole),
+		CASE(a_first_attempt_is_neither_invented_for_an_old_store_nor_inherited),
 		CASE(the_teacher_sees_the_settings_and_goals_of_a_challenge),
 		CASE(a_lesson_beyond_the_limits_is_refused),
 		{ "a_process_that_reaches_a_limit_is_replaced",

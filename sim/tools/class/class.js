@@ -54,6 +54,7 @@ function studentRow(s, questions, marks) {
 	return el('tr', {}, ...[[el('b', {}, el('bdi', {}, s.name))],
 		[state.online[s.id] !== '1' ? el('small', {}, 'away') : open ? title(open) + (s.finished ? ' (finished)' : '') : 'exploring'],
 		questions.filter(isGraded).map(q => mark(q)), [`${given.length} of ${graded.length}`], [marks ? given.reduce((sum, a) => sum + a.points, 0) : ''],
+		[!marks ? '' : given.every(a => a.first) ? given.reduce((sum, a) => sum + a.firstPoints, 0) : el('small', {}, 'not recorded')],
 		[el('button', { type: 'button', className: 'link', onclick: () => prompt(`Whoever opens this link continues as ${s.name}.`, link(s.key)) }, 'Link')],
 		[el('button', { type: 'button', className: 'link', onclick: () => confirm(`Remove ${s.name} and delete all their answers? This cannot be undone.`) &&
 			change('remove', { key: s.key }) }, 'Remove')],
@@ -67,7 +68,8 @@ function questionCard(q, marks) {
 	return el('div', { className: 'card' }, el('h3', {}, heading(q), el('span', { className: 'count' }, `${answered.length} of ${state.students.length}`)),
 		...options.map(option => {
 			const who = answered.filter(s => s.answers[q.n].given === option), right = marks && option === q.right;
-			return el('div', { className: 'option' + (right ? ' r0' : '') }, el('span', {}, words(q, option) + (right ? ' ✓' : '')),
+			const first = q.kind ? [el('small', {}, ` (first attempt: ${answered.filter(s => s.answers[q.n].first === option).length})`)] : [];
+			return el('div', { className: 'option' + (right ? ' r0' : '') }, el('span', {}, words(q, option) + (right ? ' ✓' : ''), ...first),
 				el('div', { className: 'bar', style: `width: ${100 * who.length / (answered.length || 1)}%` }), el('b', {}, who.length),
 				el('small', {}, ...marks ? who.flatMap((s, k) => [k ? ', ' : '', el('bdi', {}, s.name)]) : []));
 		}));
@@ -95,7 +97,8 @@ async function refresh() {
 		state.lessons = state.lessons.map(([name, path, title]) => ({ name, path, title }));
 		state.questions = state.questions.map(([n, lesson, right, [, number, text, order, choices, kind]]) => ({ n, lesson, right, number, text, order, choices, kind }));
 		state.students = state.students.map(([id, name, key, lesson, finished]) => ({ id, name, key, lesson, finished,
-			answers: Object.fromEntries(state.answers.filter(a => a[0] === id).map(([, n, given, points]) => [n, { given, points }])) }))
+			answers: Object.fromEntries(state.answers.filter(a => a[0] === id).map(([, n, given, points, first, firstPoints]) =>
+				[n, { given, points, first, firstPoints }])) }))
 			.sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
 		draw();
 	}

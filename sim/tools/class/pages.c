@@ -58,7 +58,8 @@ static const char state[] =
 	"(SELECT json_group_array(json_array(n, lesson, solution, json(id))) FROM question WHERE "
 	"offered), 'students', (SELECT json_group_array(json_array(id, name, secret, lesson, "
 	"finished)) FROM student), 'answers', (SELECT json_group_array(json_array(student, n, "
-	"given, points)) FROM scored), 'closed', EXISTS (SELECT 1 FROM closed)) FROM class";
+	"given, points, first, first_points)) FROM attempts), "
+	"'closed', EXISTS (SELECT 1 FROM closed)) FROM class";
 
 /* Responds with a result of class_sql: JSON, or else the reason for a refusal. */
 static void respond(struct class_room *room, const struct web_request *r, const char *text)
@@ -183,7 +184,9 @@ static void on_grades(void *arg, const struct web_request *r)
 	int rc;
 
 	/* Without a byte order mark, Excel assumes a legacy encoding. */
-	fputs("\xef\xbb\xbfname,lesson,clause,question,given,right,points\r\n", f);
+	fputs("\xef\xbb\xbfname,lesson,clause,question,given,right,points,first_given,first_"
+	      "points\r\n",
+	      f);
 	rc = sqlite3_exec(room->db, "SELECT * FROM grades", put_row, f, NULL);
 	fclose(f);
 	web_answer(r->web, r->id,

@@ -18,11 +18,13 @@
 	" (SELECT group_concat(json_extract(choices, '$[' || (unicode(substr(" column              \
 	", key + 1))"                                                                              \
 	" - 97) || ']'), ', ') FROM json_each(choices) WHERE key < length(" column ")),"
-#define ANSWERS WORDS("given") WORDS("solution")
+#define ANSWERS	     WORDS("given") WORDS("solution")
+#define FIRST_ANSWER WORDS("first")
 
 /* Questions that have answers outlive their lesson. Points are computed as in lesson_grade() when they
  * are read, so correcting a solution regrades the answers. The settings and goals of a challenge are
- * questions too, whose answers are those of the student's best attempt. */
+ * questions too, whose answers are those of the student's best attempt. first_attempt has those of
+ * the first, unless it is older than that table. */
 static const char schema[] =
 	"PRAGMA synchronous = EXTRA; BEGIN; PRAGMA application_id = " FORMAT ";"
 	"CREATE TABLE IF NOT EXISTS class(code" SECRET ", teacher" SECRET ", port);"
@@ -32,9 +34,15 @@ static const char schema[] =
 	"CREATE TABLE IF NOT EXISTS question(n INTEGER PRIMARY KEY, id UNIQUE, lesson, clause,"
 	" solution DEFAULT '', offered, choices AS (json_extract(id, '$[4]')));"
 	"CREATE TABLE IF NOT EXISTS answer(student, n, given, PRIMARY KEY (n, student));"
+	"CREATE TABLE IF NOT EXISTS first_attempt(student, n, first, PRIMARY KEY (n, student));"
 	"CREATE TABLE IF NOT EXISTS closed(joining UNIQUE);" /* has a row while joining is closed */
 	"CREATE TEMP TRIGGER forget AFTER DELETE ON student"
-	" BEGIN DELETE FROM answer WHERE student = old.id; END;"
+	" BEGIN DELETE FROM answer WHERE student = old.id;"
+	" DELETE FROM first_attempt WHERE student = old.id; END;"
+	"CREATE TEMP TRIGGER keep_first BEFORE INSERT ON answer"
+	" WHEN (SELECT id ->> 5 FROM question WHERE n = new.n) IS NOT NULL"
+	" AND NOT EXISTS (SELECT 1 FROM answer WHERE student = new.student AND n = new.n)"
+	" BEGIN INSERT INTO first_attempt VALUES (new.student, new.n, new.given); END;"
 	"DELETE FROM question WHERE n NOT IN (SELECT n FROM answer);"
 	"UPDATE question SET offered = 0;"
 	"CREATE TEMP TABLE lesson(name UNIQUE, path, title, clause, chapter);"
@@ -47,9 +55,15 @@ static const char schema[] =
 	" 100 * (given = solution), (SELECT 100 * count(*) FROM json_each(choices) WHERE key > 0"
 	" AND instr(solution, substr(given, key, 2))) / (length(given) - 1))) AS points"
 	" FROM answer JOIN question USING (n);"
-	"CREATE TEMP VIEW grades AS SELECT name, q.lesson, clause, json_extract(q.id, "
-	"'$[2]')," ANSWERS " iif(q.id ->> 5 = 'setting', NULL, ifnull(points, 0))"
-	" FROM student s, question q LEFT JOIN scored a"
+	/* Any other question has only one attempt. */
+	"CREATE TEMP VIEW attempts AS SELECT student, n, given, points,"
+	" iif(id ->> 5 IS NULL, given, first) AS first, iif(id ->> 5 = 'goal',"
+	" 100 * (first = solution), points) AS first_points"
+	" FROM scored JOIN question USING (n) LEFT JOIN first_attempt USING (student, n);"
+	"CREATE TEMP VIEW grades AS SELECT name, q.lesson, clause, q.id ->> 2," ANSWERS
+	" iif(q.id ->> 5 = 'setting', NULL, ifnull(points, 0))," FIRST_ANSWER
+	" iif(q.id ->> 5 = 'setting', NULL, iif(given IS NULL, 0, first_points))"
+	" FROM student s, question q LEFT JOIN attempts a"
 	" ON a.student = s.id AND a.n = q.n WHERE q.lesson IN (SELECT lesson FROM question"
 	" JOIN answer USING (n)) ORDER BY name, q.lesson, json_extract(q.id, '$[1]');";
 
