@@ -57,7 +57,7 @@ function startFilm() {
 	const failed = data.verdicts.findLast(verdict => verdict[0] === 1);
 	film.add(filmData);
 	$('film').hidden = false;
-	$('source').hidden = !data.source;
+	$('source').hidden = !data.source || !!data.lesson;
 	$('source').firstChild.append(...sourceLines);
 	$('why').after(el('p', { id: 'bad-time', class: 'r2', role: 'alert', hidden: true }));
 	film.line?.values.forEach((line, i) => sourceLines[line - 1]?.setAttribute('data-time', sourceLines[line - 1].dataset.time ?? film.line.times[i]));
@@ -79,3 +79,5 @@ function startFilm() {
 
 if (filmData)
 	startFilm();
+else
+	$('facts').before($('lesson-steps'));

@@ -18,6 +18,8 @@ static const char style[] =
 static const char *const scripts[] = {
 #include "sim/map/scripts.def"
 	,
+#include "answer.js.inc"
+	,
 #include "report.js.inc"
 	,
 #include "film_view.js.inc"
@@ -108,7 +110,12 @@ static void plain(FILE *f, const struct sim_report *in)
 {
 	static const char *const results[] = { "passed", "failed", "unknown" };
 
-	fprintf(f, "<p>verdict: %s</p><p>", results[in->result]);
+	if (in->lesson)
+		fprintf(f, "<p>%lld of %lld points</p><p>",
+			json_integer_value(json_object_get(in->lesson, "points")),
+			json_integer_value(json_object_get(in->lesson, "of")));
+	else
+		fprintf(f, "<p>verdict: %s</p><p>", results[in->result]);
 	report_html_text(f, in->why);
 	fputs("</p><ul>", f);
 	for (size_t i = 0; i < in->verdicts_n; i++) {

@@ -74,9 +74,10 @@ function showHead() {
 	for (let i = 0; i < rows.n_rows; i++)
 		if (rows.k[i] <= DISCARDED)
 			signals++;
-	$('result').append(el('span', { class: 'badge r' + data.result },
-		RESULT_MARKS[data.result] + ' ' + RESULTS[data.result]));
-	$('title').textContent = data.title;
+	const { lesson } = data;
+	$('result').append(el('span', { class: 'badge r' + (lesson && lesson.points < lesson.of ? 2 : data.result) },
+		lesson ? `${lesson.points} of ${lesson.of} points` : RESULT_MARKS[data.result] + ' ' + RESULTS[data.result]));
+	$('title').textContent = lesson?.title || data.title;
 	$('why').textContent = data.why;
 	$('why').className = 'r' + data.result;
 	$('why').hidden = !data.why;
@@ -185,7 +186,18 @@ function showTimes() {
 			el('td', { class: 'took' }, t[1] < 0 ? 'not measured' : took(t[1])))));
 }
 
+function showLesson({ text, steps, answers }) {
+	const paragraphs = all => (all || '').split(/\n\s*\n/).map(one => el('p', {}, one));
+	const cards = step => answers.filter(a => a.step === step).map(a => answerCard(a, a.right !== null));
+	$('lesson-steps').hidden = false;
+	$('lesson-steps').append(...paragraphs(text), ...cards(0), ...steps.map((step, i) => el('div', { class: 'step' },
+		el('h2', {}, el('button', { type: 'button', class: 'link', title: 'Show on the map', onclick: () => showOnMap(step.ms * 1e6 - data.zero * 1e3) },
+			`${i + 1}. ${step.title}`)), paragraphs(step.text), cards(i + 1))));
+}
+
 showHead();
+if (data.lesson)
+	showLesson(data.lesson);
 showStory();
 showTimes();
 $('copy').addEventListener('click', copyLine);

@@ -453,19 +453,40 @@ static void page_free(struct page *p)
 	free(p->nodes);
 }
 
+/* NULL unless a student has taken a lesson to its end. */
+static json_t *lesson_results(const struct sim_run *run)
+{
+	const struct sim_lesson_taker *t = run->options.lesson;
+	json_t *results, *steps;
+
+	if (!t || !t->results || !run->questions_total || run->verdict != SIM_PASSED)
+		return NULL;
+	results = t->results(t->arg);
+	steps = json_array();
+	for (const struct sim_step *s = run->steps; s && s < run->steps + run->steps_n; s++)
+		json_array_append_new(
+			steps, json_pack("{s:f, s:o, s:o}", "ms", (double)s->at_ns / 1e6, "title",
+					 sim_json_text(s->title), "text", sim_json_text(s->text)));
+	json_object_set_new(results, "steps", steps);
+	return results;
+}
+
 static void write_page(struct engine *e, const char *commit, const char *film)
 {
 	const struct sim_run *run = e->run;
+	json_t *lesson = lesson_results(run);
 	struct page p;
 	char path[800], why[300];
 
 	page_fill(&p, e, commit);
 	p.report.film = film;
+	p.report.lesson = lesson;
 	p.report.source = e->text;
 	snprintf(path, sizeof(path), "%s/report.html", run->bundle);
 	if (sim_report_write(&p.report, path, why, sizeof(why)) < 0)
 		unwritten(e, "", why);
 	page_free(&p);
+	json_decref(lesson);
 }
 
 static void write_times(const struct engine *e)

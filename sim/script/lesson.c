@@ -127,7 +127,7 @@ static size_t read_list(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
 }
 
 /* Every question, setting and goal passes through here. Returns its number for disclose(). */
-static size_t pose(struct engine *e, const struct sim_question *q, size_t *chosen)
+static size_t pose(struct engine *e, struct sim_question *q, size_t *chosen)
 {
 	const struct sim_lesson_taker *t = e->run->options.lesson;
 
@@ -137,6 +137,7 @@ static size_t pose(struct engine *e, const struct sim_question *q, size_t *chose
 		e->run->challenge = e->run->challenge || q->kind == SIM_GOAL;
 		return 0;
 	}
+	q->step = e->run->steps_n;
 	if (t)
 		sim_film_mark(e->host, json_pack("{s:b}", "ask", true));
 	return t ? t->ask(t->arg, q, chosen) : 0;

@@ -42,6 +42,7 @@ struct sim_question {
 	size_t choices_n;
 	bool order;	  /* all choices are to be put in order; else one is right */
 	const char *hint; /* of a goal; may be NULL */
+	size_t step;	  /* in which it is asked, from 1; 0 = before the first */
 };
 /* Who takes the lesson. Texts are borrowed for the call. */
 struct sim_lesson_taker {
@@ -55,6 +56,8 @@ struct sim_lesson_taker {
 		       const char *why);
 	void *arg;
 	bool plays_scenarios; /* a file that is not a lesson keeps its access to files */
+	/* Optional, for the report: a new object with title, text, points, of and answers. */
+	json_t *(*results)(void *arg);
 };
 
 struct sim_run_options {

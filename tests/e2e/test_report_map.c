@@ -143,12 +143,17 @@ static void wait_for_phones(const char *what)
 
 START_TEST(the_reports_of_a_lesson_and_of_the_running_cluster_have_the_map)
 {
-	rehome_write("answers", "2\n2\n4 2 3 1\n");
-	ck_assert_int_eq(rehome_run("lesson 1 --answers answers --report r"), 0);
+	rehome_write("answers", "1\n2\n4 2 3 1\n");
+	ck_assert_int_eq(rehome_run("lesson 1 --answers answers --report r"), 1);
 	keep_only_the_report();
 	open_page("a copy.html", "");
-	browser_shows(STATE(
-		"ccm1:callmanager") " === 'ready' && $('source').textContent.includes('step(')");
+	browser_shows(STATE("ccm1:callmanager") " === 'ready' && $('source').hidden");
+	ck_assert_str_eq(browser_ask("$('result').textContent"), "200 of 300 points");
+	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('.step:nth-of-type(2) .bad "
+				     "b')].map(b => b.textContent).join()"),
+			 "\u2717 Your answer: ccm1,\u2713 The answer is: ccm2");
+	browser_click(".step:nth-of-type(3) button");
+	browser_shows(STATE("ccm1:callmanager") " === 'down'");
 	browser_ask("player.goTo(Infinity)");
 	browser_shows(STATE("app:menu") " === 'ready' && " DEVICES("2") " === 3");
 

@@ -98,7 +98,9 @@ static int try_limits(void)
 /* A lesson has a fixed seed, and its questions must not depend on settings, so one run gives them all. */
 static void add_lesson(const char *name)
 {
-	const struct sim_lesson_taker taker = { on_begin, on_ask, on_reveal, &room, false };
+	const struct sim_lesson_taker taker = {
+		.begin = on_begin, .ask = on_ask, .reveal = on_reveal, .arg = &room
+	};
 	const char *file, *dot;
 
 	if (room.error.status || lesson_find(name, path, &room.error) < 0 ||

@@ -222,15 +222,11 @@ static json_t *answers(const struct story *story)
 	json_t *all = json_array();
 
 	for (size_t i = 0; i < s->n; i++) {
-		const struct lesson_answer *a = &s->answers[i];
+		json_t *a = lesson_answer_json(&s->answers[i]);
 
-		json_array_append_new(
-			all, json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:i, s:o}", "kind",
-				       lesson_kind(a->kind), "question", sim_json_text(a->question),
-				       "given", sim_json_text(a->given), "right",
-				       sim_json_text(a->right), "why", sim_json_text(a->why),
-				       "points", lesson_points_json(a), "said_before",
-				       (int)story->said_before[i], "hint", sim_json_text(a->hint)));
+		json_object_set_new(a, "said_before",
+				    json_integer((json_int_t)story->said_before[i]));
+		json_array_append_new(all, a);
 	}
 	return all;
 }

@@ -27,6 +27,7 @@ struct lesson_answer {
 	char *right; /* NULL: not revealed */
 	char *why;   /* likewise */
 	char *hint;  /* of a missed goal, shown in place of `why`; may be NULL */
+	size_t step;
 	size_t choices_n;
 	size_t chosen; /* of a setting or a goal: the index of `given` */
 	bool order;
@@ -101,6 +102,8 @@ unsigned lesson_maximum(const struct student *s);
 const char *lesson_kind(enum sim_question_kind kind);
 /* a->points as JSON: null for a setting. */
 json_t *lesson_points_json(const struct lesson_answer *a);
+/* An answer as answerCard() in sim/report/answer.js takes it. */
+json_t *lesson_answer_json(const struct lesson_answer *a);
 void lesson_forget(struct student *s);
 /* What was answered by words: "2" or "ccm2"; "3 1 2" for an order. False: it is none, why says what would
  * be. order gets indices into the choices. */

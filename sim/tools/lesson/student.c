@@ -5,6 +5,7 @@
 
 #include "common/base/checked.h"
 #include "sim/base/blank.h"
+#include "sim/base/json_text.h"
 #include "sim/tools/lesson/lesson.h"
 
 #define LINE_MAX_BYTES 1000
@@ -158,6 +159,7 @@ static size_t question(void *arg, const struct sim_question *q, size_t *chosen)
 	if (s->n == LESSON_QUESTIONS_MAX)
 		return s->n;
 	a->kind = q->kind;
+	a->step = q->step;
 	a->question = checked_strdup(q->text);
 	a->choices_n = n;
 	a->order = q->order;
@@ -217,10 +219,22 @@ static void reveal(void *arg, size_t number, const char *const *answer, size_t n
 		s->seat->revealed(s, a);
 }
 
+static json_t *results(void *arg)
+{
+	const struct student *s = arg;
+	json_t *answers = json_array();
+
+	for (size_t i = 0; i < s->n; i++)
+		json_array_append_new(answers, lesson_answer_json(&s->answers[i]));
+	return json_pack("{s:o, s:o, s:i, s:i, s:o}", "title", sim_json_text(s->title), "text",
+			 sim_json_text(s->text), "points", (int)lesson_points(s), "of",
+			 (int)lesson_maximum(s), "answers", answers);
+}
+
 void lesson_taker(struct student *s, struct sim_lesson_taker *taker)
 {
 	*taker = (struct sim_lesson_taker){
-		.begin = begin, .ask = question, .reveal = reveal, .arg = s
+		.begin = begin, .ask = question, .reveal = reveal, .results = results, .arg = s
 	};
 }
 
@@ -250,6 +264,15 @@ const char *lesson_kind(enum sim_question_kind kind)
 json_t *lesson_points_json(const struct lesson_answer *a)
 {
 	return a->kind == SIM_SETTING ? json_null() : json_integer(a->points);
+}
+
+json_t *lesson_answer_json(const struct lesson_answer *a)
+{
+	return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:i}", "kind", lesson_kind(a->kind),
+			 "question", sim_json_text(a->question), "given", sim_json_text(a->given),
+			 "right", sim_json_text(a->right), "why", sim_json_text(a->why), "points",
+			 lesson_points_json(a), "hint", sim_json_text(a->hint), "step",
+			 (int)a->step);
 }
 
 void lesson_forget(struct student *s)
