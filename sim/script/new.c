@@ -1,4 +1,4 @@
-/* rehome new: a scenario that runs as it stands, or a transcript for --rewrite to complete. */
+/* rehome new: a scenario or lesson that runs as it stands, or a transcript for --rewrite to complete. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -135,25 +135,84 @@ static void write_transcript(FILE *f, const struct cast *c)
 			c->caller->name, c->called->lines[0].dn, c->called->name, c->caller->name);
 }
 
+/* ---- a lesson ------------------------------------------------------------------------ */
+
+/* A phone that has a backup node, or NULL. */
+static const struct sim_device *find_redundant_phone(const struct sim_topology *t)
+{
+	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
+		if (d->lines_n && sim_device_simulated(d) &&
+		    sim_topology_group_of(t, d)->nodes_n > 1)
+			return d;
+	return NULL;
+}
+
+static void write_lesson(FILE *f, const struct sim_topology *t, const char *topology)
+{
+	const struct sim_device *phone = find_redundant_phone(t);
+	const struct sim_group *group = sim_topology_group_of(t, phone);
+	const char *dn = phone->lines[0].dn, *first = group->nodes[0], *backup = group->nodes[1];
+
+	sim_lua_print(
+		f,
+		"-- Take this lesson with `rehome lesson FILE` or `rehome console --play FILE`.\n"
+		"-- See lessons.md in the manual.\n"
+		"lesson { title = \"A phone fails over\", text = \"Where a phone goes when its "
+		"CallManager fails.\" }\n\n"
+		"local c = cluster \"$\"\n"
+		"local phone = c:phone \"$\"\n\n"
+		"-- A step has a title and a text. Make at most one change in each.\n"
+		"step(\"The phone\", \"Phone $ is registered with $. Its group lists $ "
+		"next.\")\n\n",
+		topology, phone->name, dn, first, backup);
+	sim_lua_print(
+		f,
+		"step(\"The CallManager crashes\", \"The CallManager on $ is about to crash.\")\n"
+		"-- Ask before the fault. The student sees the choices in random order.\n"
+		"local where = ask(\"Where will $ register?\", { \"$\", \"$\", \"nowhere\" })\n"
+		"c:kill \"$:callmanager\"\n"
+		"-- The lesson fails unless the cluster does what it teaches.\n"
+		"phone:wait_for_node \"$\"\n"
+		"advance \"2s\"\n",
+		first, dn, first, backup, first, backup);
+	sim_lua_print(f,
+		      "-- Grade and explain. `on` names a part of the map, and `shows` the words "
+		      "that it displays.\n"
+		      "reveal(where, \"$\", \"It is the next member of the phone's CallManager "
+		      "group.\",\n"
+		      "\t{ on = \"$\", shows = \"on $\" })\n",
+		      backup, dn, backup);
+}
+
 /* ---- the command --------------------------------------------------------------------- */
 
-static int make(const char *path, bool transcript, const char *topology, struct sim_error *err)
+static int make(const char *path, const char *kind, const char *topology, struct sim_error *err)
 {
+	const bool lesson = !strcmp(kind, "lesson");
 	struct cast cast = { .topology = topology };
 	struct sim_topology *t;
 	struct sim_output out;
 	struct stat st;
+	int result = -1;
 
 	if (lstat(path, &st) == 0)
 		return sim_fail(err, SIM_USAGE, "new: %s: %s", path, strerror(EEXIST));
 	if (sim_topology_open(&t, topology, err) < 0)
 		return -1;
-	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0) {
+	if (lesson && !find_redundant_phone(t))
+		sim_fail(err, SIM_USAGE,
+			 "new: the lesson needs a phone with a backup CallManager, and %s has none",
+			 topology);
+	else
+		result = sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err);
+	if (result < 0) {
 		sim_topology_destroy(&t);
 		return -1;
 	}
 	find_cast(t, &cast);
-	if (transcript)
+	if (lesson)
+		write_lesson(out.file, t, topology);
+	else if (!strcmp(kind, "transcript"))
 		write_transcript(out.file, &cast);
 	else
 		write_scenario(out.file, t, &cast);
@@ -163,7 +222,8 @@ static int make(const char *path, bool transcript, const char *topology, struct 
 
 int sim_new_command(struct sim_command *command, struct sim_error *err)
 {
-	bool transcript = !strcmp(sim_command_value(command, "kind"), "transcript");
+	const char *kind = sim_command_value(command, "kind");
+	const bool transcript = !strcmp(kind, "transcript");
 	const char *name = sim_command_value(command, "name");
 	const char *topology = sim_command_value(command, "topology");
 	const char *ending = transcript ? ".transcript" : ".lua";
@@ -174,9 +234,12 @@ int sim_new_command(struct sim_command *command, struct sim_error *err)
 		return sim_fail(err, SIM_USAGE, "new: the name is too long");
 	snprintf(path, sizeof(path), "%s%s", name,
 		 n > k && !strcmp(name + n - k, ending) ? "" : ending);
-	if (make(path, transcript, topology ? topology : "three-nodes", err) < 0)
+	if (make(path, kind, topology ? topology : "three-nodes", err) < 0)
 		return -1;
-	printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path, SHELL_WORD(path),
-	       transcript ? " --rewrite" : "");
+	if (!strcmp(kind, "lesson"))
+		printf("%s: created; take it with: rehome lesson %s\n", path, SHELL_WORD(path));
+	else
+		printf("%s: created; run it with: rehome run %s --host=virtual%s\n", path,
+		       SHELL_WORD(path), transcript ? " --rewrite" : "");
 	return 0;
 }

@@ -454,6 +454,21 @@ START_TEST(an_unusable_progress_file_is_reported_and_left_alone)
 }
 END_TEST
 
+START_TEST(a_new_lesson_can_be_taken)
+{
+	ck_assert_int_eq(chdir(rehome_place), 0);
+	ck_assert_int_eq(rehome_run("new lesson mine"), 0);
+	rehome_says("mine.lua: created; take it with: rehome lesson mine.lua\n");
+	ck_assert(rehome_wrote("mine.lua", "{ on = \"1001\", shows = \"on ccm2\" }"));
+	ck_assert_int_eq(rehome_typed("ccm2\n", "lesson mine.lua"), 0);
+	rehome_says("100 of 100 points");
+	rehome_write("one.lua", "return { nodes = { 'ccm1' } }");
+	ck_assert_int_eq(rehome_run("new lesson none --topology one.lua"), 2);
+	rehome_says("needs a phone with a backup CallManager");
+	ck_assert_int_eq(access("none.lua", F_OK), -1);
+}
+END_TEST
+
 START_TEST(lessons_are_true)
 {
 	char all[40];
@@ -491,6 +506,7 @@ int main(int argc, char **argv)
 		CASE(a_missed_goal_shows_its_hint_until_the_solution_is_requested),
 		CASE(the_best_score_of_the_users_own_answers_is_kept),
 		CASE(an_unusable_progress_file_is_reported_and_left_alone),
+		CASE(a_new_lesson_can_be_taken),
 		CASE(lessons_are_true),
 	};
 

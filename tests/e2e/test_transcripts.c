@@ -214,7 +214,7 @@ START_TEST(new_leaves_what_is_there_and_refuses_what_it_does_not_know)
 	rehome_says("File exists");
 	ck_assert_int_eq(rehome_run("new scenario %s/none --topology nowhere", rehome_place), 2);
 	ck_assert_int_eq(rehome_run("new poem %s/p", rehome_place), 2);
-	rehome_says("valid choices: scenario, transcript");
+	rehome_says("valid choices: lesson, scenario, transcript");
 }
 END_TEST
 
