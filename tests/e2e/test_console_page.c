@@ -419,10 +419,10 @@ START_TEST(the_demo_begins_with_an_address_that_shows_its_story_and_ends_with_it
 			ck_assert_int_eq(sscanf(strstr(line, "http://"), "%99s", address), 1);
 	browser_open(address);
 	browser_shows("telling.begun && (window.call = telling.steps.findIndex(step => "
-		      "step.said.join().includes('1. Phone 1001 calls the route'))) >= 0 || void "
+		      "step.said.join().includes('1. Phone 1001 calls the app'))) >= 0 || void "
 		      "runAhead()");
 	browser_ask("telling.auto = false, goToStep(call)");
-	browser_shows("$('story-flow').textContent.includes('1. Phone 1001 calls the route')");
+	browser_shows("$('story-flow').textContent.includes('1. Phone 1001 calls the app')");
 	ck_assert_int_eq(rehome_processes("rehome", "--play", NULL), 1);
 	kill(-pid, SIGINT); /* Ctrl-C */
 	while (fgets(line, sizeof(line), demo))

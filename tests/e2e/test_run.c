@@ -3,8 +3,10 @@
 #include "tests/lib/suite.h"
 
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -39,6 +41,30 @@ START_TEST(an_interrupted_run_ends_by_the_signal_and_leaves_neither_program_nor_
 		      (unsigned)status);
 	ck_assert_int_eq(rehome_servers() + rehome_programs("ctiapp"), 0);
 	ck_assert_int_ne(access(directory, F_OK), 0);
+}
+END_TEST
+
+/* The program's wrapper runs the story in virtual time, and prints an address of the console. */
+static const char demo[] = "mkdir -p scripts build sim/scenarios; cp \"$ROOT\"/scripts/demo "
+			   "\"$ROOT\"/scripts/usage scripts\n"
+			   "ln -s /bin/true scripts/setup; ln -s /bin/true scripts/build\n"
+			   "ln -s \"$ROOT\"/sim/topologies \"$ROOT\"/sim/applications sim\n"
+			   "story=sim/scenarios/failover-story.lua; cp \"$ROOT/$story\" $story\n"
+			   "cat >build/rehome <<EOF\n#!/bin/bash\n"
+			   "[ \\$1 = console ] && exec echo console at http://127.0.0.1:40000/\n"
+			   "exec '$program' \"\\${@/--host=real/--no-report}\"\nEOF\n"
+			   "chmod +x build/rehome; unset B\n";
+
+START_TEST(the_demo_is_short_and_claims_only_what_has_passed)
+{
+	setenv("ROOT", getcwd((char[PATH_MAX]){ 0 }, PATH_MAX), 1);
+	rehome_script(demo, "scripts/demo >said\n"
+			    "test $(wc -l <said) -lt 50; test $(wc -L <said) -le 80\n"
+			    "test $(tail -n 3 said | grep -c '^  build/rehome ') = 3\n"
+			    "scripts/demo --checks >said; grep -q '^  seen .* APF-03 ' said\n"
+			    "sed -i '/^c:kill(.ccm1., .callmanager.)/d' $story\n"
+			    "status=0; scripts/demo >said 2>&1 || status=$?; test $status = 1\n"
+			    "test $(grep -c 'OK: ' said) = 1; tail -n 1 said | grep FAILED\n");
 }
 END_TEST
 
@@ -329,6 +355,7 @@ int main(int argc, char **argv)
 		CASE(how_a_run_is_looked_at_changes_nothing_of_it),
 		CASE(ways_to_look_at_a_run_that_do_not_go_together_are_refused),
 		CASE(a_run_leaves_its_bundle_and_junit),
+		CASE(the_demo_is_short_and_claims_only_what_has_passed),
 	};
 
 	return suite_main(argc, argv, "e2e/test_run", cases, sizeof(cases) / sizeof(cases[0]));

@@ -187,6 +187,7 @@ static int read_series(const struct sim_command *c, struct series *s, struct sim
 	s->keep = flag(c, "keep");
 	s->parity = flag(c, "parity");
 	s->list = flag(c, "list");
+	s->brief = flag(c, "brief");
 	if (series_read_output(c, "junit", &s->junit, err) < 0 ||
 	    series_read_output(c, "summary", &s->summary, err) < 0 ||
 	    series_read_output(c, "trace", &s->trace, err) < 0)
@@ -227,6 +228,7 @@ static void read_view(struct series *s)
 	s->terminal = s->form == SERIES_LINES && !job_talks(s) && series_on_terminal();
 	s->stream = s->form == SERIES_LINES && s->jobs == 1 &&
 		    (one || s->options.narrate || s->options.step);
+	s->brief = s->brief && one;
 }
 
 /* A person is at the terminal: the prompt is theirs at once. */

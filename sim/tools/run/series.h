@@ -80,6 +80,7 @@ struct series {
 	const struct series_observer *observer;
 	bool terminal; /* somebody watches: what runs is shown below what has been */
 	bool stream;   /* one at a time, and what it prints is shown at once */
+	bool brief;    /* with stream: no heading, and no summary unless the run fails */
 	const char *junit, *summary, *trace;
 	const char *junit_class; /* NULL = the backend */
 

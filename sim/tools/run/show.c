@@ -326,9 +326,28 @@ static const char *after_refusals(const struct series_result *r, const char *fai
 	return shown ? failure + n + 1 : failure;
 }
 
+static unsigned over_budget(const struct series_result *r)
+{
+	const json_t *times = json_object_get(r->told, "times");
+	unsigned n = json_is_true(json_object_get(times, "over"));
+	size_t i;
+	const json_t *row;
+
+	json_array_foreach(json_object_get(times, "times"), i, row) n +=
+		json_is_true(json_object_get(row, "over"));
+	return n;
+}
+
 /* Of a run that was shown as it went on. */
 static void show_whole(const struct series *s, const struct series_result *r)
 {
+	if (s->brief && r->verdict == SIM_PASSED && !over_budget(r)) {
+		char *problems = show_problems(r);
+
+		fputs(problems, stdout);
+		free(problems);
+		return;
+	}
 	refusals(r, "");
 	if (r->verdict != SIM_PASSED) {
 		char *failure = show_failure(r, s->terminal ? sim_wrap_columns() : 0);
@@ -346,18 +365,6 @@ static void show_whole(const struct series *s, const struct series_result *r)
 		if (*series_text(r, "hash"))
 			printf("trace hash: %s\n", series_text(r, "hash"));
 	}
-}
-
-static unsigned over_budget(const struct series_result *r)
-{
-	const json_t *times = json_object_get(r->told, "times");
-	unsigned n = json_is_true(json_object_get(times, "over"));
-	size_t i;
-	const json_t *row;
-
-	json_array_foreach(json_object_get(times, "times"), i, row) n +=
-		json_is_true(json_object_get(row, "over"));
-	return n;
 }
 
 static void show_line(const struct series *s, const struct series_result *r)
@@ -395,7 +402,7 @@ void show_started(const struct series *s, struct series_job *job)
 {
 	if (s->form == SERIES_JSON)
 		json_started(&job->result);
-	else if (s->stream) {
+	else if (s->stream && !s->brief) {
 		show_clear();
 		printf("scenario: %s\n", job->result.item->path);
 	}
