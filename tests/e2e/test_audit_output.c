@@ -67,11 +67,12 @@ START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
 	browser_open(page);
 	ck_assert_str_eq(browser_ask("document.title"),
 			 "Redundancy audit: passed for registration, but emergency calls fail");
-	ck_assert_str_eq(browser_ask("document.querySelectorAll('h1.passed, i').length"), "0");
+	ck_assert_str_eq(
+		browser_ask("document.querySelectorAll('h1.passed, i:not(:empty)').length"), "0");
 	ck_assert_str_eq(
 		browser_ask("[...document.querySelectorAll('h2')].map(h => h.innerText).join()"),
-		"Decisions,Sites,Failures,Limits of this audit");
-	ck_assert_str_eq(browser_ask("document.querySelector('h3').innerText"),
+		"Main findings,Decisions to make,Sites,Failures,Limits of this audit");
+	ck_assert_str_eq(browser_ask("document.querySelector('.decision h3').innerText"),
 			 "1. Use all nodes for trunk t warning, emergency calls");
 	ck_assert_str_eq(
 		browser_ask(
@@ -81,6 +82,40 @@ START_TEST(the_page_starts_with_the_decisions_and_groups_what_is_alike)
 	ck_assert_str_eq(
 		browser_ask("document.querySelector('#failures tbody tr').innerText"),
 		"c, c:callmanager\t\ncalls to 112, 911 from west, main FAIL; 1 other number fails");
+	browser_end();
+}
+END_TEST
+
+#define AFTER_FAILURE(name)                                                                        \
+	"player.t === player.film.now && $('moment').textContent.includes('" name " fails.')"
+
+/* The name of the group must not end the element that holds it. */
+START_TEST(the_page_shows_the_main_findings_on_the_map)
+{
+	char page[PATH_MAX];
+
+	rehome_write(
+		"lab.lua",
+		"return { nodes = { 'ccma', 'ccmb' }, groups = { ['</script>'] = { 'ccma' }, g = { "
+		"'ccmb', 'ccma' } }, "
+		"pools = { p = '</script>', q = 'g' }, sites = { west = { pools = { 'q' } } }, "
+		"phones = { { 'SEP1', dn = '1001', pool = 'p' }, { 'SEP2', dn = '2001', pool = 'q' "
+		"} } }");
+	rehome_script(functions, "sed 's/dn = .2001./count = 1000, &/' lab.lua >big.lua\n"
+				 "exits 1 audit big.lua; has rehome-report/audit/index.html 'no "
+				 "map: .* 1000 devices'\n"
+				 "exits 1 audit lab.lua\n");
+	snprintf(page, sizeof(page), "%s/rehome-report/audit/index.html", rehome_place);
+	browser_begin();
+	browser_open(page);
+	ck_assert_str_eq(browser_ask("document.querySelector('h1').innerText"), "Result: failed");
+	browser_shows(AFTER_FAILURE(
+		"ccma") " && $('moment').textContent.startsWith('Group </script> has')");
+	browser_shows("/ccma[^.]* killed/.test($('player').innerText)");
+	browser_ask("player.highlight = names => { window.highlighted = names; }");
+	browser_click("#decision-2 button");
+	browser_shows(AFTER_FAILURE("WAN of west") " && highlighted.includes('SEP2')");
+	browser_shows("player.film.marks.some(mark => mark.fault === 'fail_wan')");
 	browser_end();
 }
 END_TEST
@@ -168,6 +203,7 @@ int main(int argc, char **argv)
 		CASE(a_pass_says_that_emergency_calls_fail_and_junit_agrees_with_the_status),
 		CASE(the_page_starts_with_the_decisions_and_groups_what_is_alike),
 		CASE(a_fix_resolves_a_finding_although_far_ends_and_srst_are_not_checked),
+		CASE(the_page_shows_the_main_findings_on_the_map),
 		CASE(many_sites_that_are_alike_need_few_decisions_and_lines),
 		CASE(an_old_baseline_shows_what_changed),
 	};

@@ -311,6 +311,7 @@ START_TEST(an_export_is_audited_with_the_native_findings)
 	choose_file("export.tar.gz");
 	says("$('audit').contentDocument.body.textContent", "Add a CallManager to group CMG-West");
 	says("$('map').textContent", "hq-sub1");
+	says("$('audit').contentDocument.getElementById('player').textContent", "hq-sub1");
 	browser_click("#download-report");
 	says("decodeText(saved['audit.html'])", "Redundancy audit of export.db");
 	browser_click("#download-database");

@@ -40,10 +40,11 @@ async function importExport(files, name, skipInvalid) {
 	return { files: new Map([[name, result.files.get(name)]]), about: el('details', { id: 'imported' }, el('summary', {}, summary), el('pre', {}, rest.join('\n').trim())) };
 }
 
-// The report has no script. Its links name the scenarios beside it, which show each failure. They have
-// the path of the database in the Worker, which a download would not find.
+// The frame inherits this page's security policy, which allows the report's script by its hash and no other.
+// Its links name the scenarios beside it, which show each failure. They have the path of the database
+// in the Worker, which a download would not find.
 function reportFrame({ files: written, directory }, files) {
-	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
+	const frame = el('iframe', { id: 'audit', title: 'Audit report', sandbox: 'allow-same-origin allow-scripts', srcdoc: decodeText(written.get(REPORT + 'index.html')) });
 	frame.addEventListener('load', () => frame.contentDocument.addEventListener('click', e => {
 		const href = e.target.closest('a')?.getAttribute('href'), name = href && decodeURIComponent(href);
 		if (!href)
@@ -87,13 +88,15 @@ async function showAndAudit(cluster, name, files, about) {
 	bringing.files = files;
 	showCluster(mode);
 	$('brought').replaceChildren(tools, about || '', el('p', { id: 'trunk-note', class: 'hint' },
-		'On the map, a SIP trunk is out of service if its far end is not simulated. The audit assumes that it answers.'));
+		'On the live map, a SIP trunk is out of service if its far end is not simulated. The audit assumes that it answers.'));
 	const result = await step('Auditing', ['audit', '--jobs', '1', '--report', 'report', '--', name], files, cluster, $('brought'));
 	if (result?.status > 1)
 		return $('brought').append(el('pre', { class: 'r1', role: 'alert' }, result.error));
 	if (!result)
 		return;
 	tools.append(button('Download the report', () => saveAs('audit.html', result.files.get(REPORT + 'index.html')), { id: 'download-report' }));
+	if (document.fullscreenEnabled)
+		tools.append(button('Report in full screen', () => $('audit').requestFullscreen(), { id: 'enlarge-report' }));
 	$('brought').append(reportFrame(result, files));
 }
 

@@ -7,6 +7,7 @@
  *	checks.c and finding_*.c		judge the results; see check.h
  *	result.c				puts everything into one JSON object,
  *	terminal.c, page.c			which these show
+ *	moment.h				films the main findings for the page
  *
  * Only the simulation decides where a device or a call goes, except for gateways (gateway.h). The other
  * files read its results.
@@ -396,7 +397,9 @@ const char *audit_call_text(struct audit *a, const struct audit_number *n,
 
 enum audit_length { AUDIT_BRIEF, AUDIT_NORMAL, AUDIT_DETAILS };
 void audit_show(const json_t *result, enum audit_length length);
-int audit_write_page(const json_t *result, const char *path, struct sim_error *err);
+/* `map` is a result of audit_moments. */
+int audit_write_page(const json_t *result, const json_t *map, const char *path,
+		     struct sim_error *err);
 
 /* ---- command.c ----------------------------------------------------------------------- */
 

@@ -11,6 +11,7 @@
 #include "sim/base/output.h"
 #include "sim/host/run_dir.h"
 #include "sim/tools/audit/simulate/maintenance.h"
+#include "sim/tools/audit/simulate/moment.h"
 #include "sim/tools/audit/output/verdict.h"
 #include "sim/tools/audit/simulate/service.h"
 #include "sim/tools/run/series.h"
@@ -132,7 +133,9 @@ static int run(struct audit *a, const struct sim_command *c, const char *directo
 	audit_decide(result);
 	audit_conclude(result, sim_command_value(c, "fail-on"));
 	json_object_set_new(result, "report", sim_json_text(page));
-	if (page && (unwritten || audit_write_page(result, page, err) < 0)) {
+	if (page &&
+	    (unwritten || audit_write_page(result, audit_json_scratch(a, audit_moments(a, result)),
+					   page, err) < 0)) {
 		unwritten = true;
 		json_object_set_new(result, "report", sim_json_text(NULL));
 	}

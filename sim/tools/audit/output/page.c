@@ -1,5 +1,5 @@
-/* The HTML page of an audit: the verdict and the decisions, then the sites and failures that behave
- * alike. Details are folded, and are not printed. */
+/* The HTML page of an audit: the result, the main findings on the map and the decisions, then the sites
+ * and failures that behave alike. Details are folded, and are not printed. */
 #include "sim/tools/audit/audit.h"
 
 #include <stdlib.h>
@@ -17,6 +17,12 @@ static const char style[] =
 #include "report.css.inc"
 /* The second file overrides rules of the first. */
 #include "page/tools/audit/output/audit.css.inc"
+	;
+static const char map_style[] =
+#include "page/map/map.css.inc"
+	;
+static const char script[] =
+#include "sim/tools/audit/output/scripts.def"
 	;
 
 /* A long list is folded behind its first names. */
@@ -187,6 +193,57 @@ static void put_failures(FILE *f, const json_t *result)
 	json_decref(groups);
 }
 
+/* ---- the map ------------------------------------------------------------------------- */
+
+/* JSON has "<" only in strings, where it could end the element. */
+static void put_data(FILE *f, const char *id, const char *json)
+{
+	fprintf(f, "<script type=\"application/json\" id=\"%s\">", id);
+	for (; *json; json++)
+		if (*json == '<')
+			fputs("\\u003c", f);
+		else
+			putc(*json, f);
+	fputs("</script>\n", f);
+}
+
+/* The script fills the section in, and shows it. */
+static void put_map(FILE *f, const json_t *result, const json_t *map)
+{
+	const size_t n = audit_size(map, "moments");
+
+	if (*audit_text(map, "omitted"))
+		xml_put(f, "<p class=\"hint\" id=\"no-map\">This page has no map: ",
+			audit_text(map, "omitted"), ".</p>\n");
+	if (!n)
+		return;
+	fputs("<section id=\"on-map\" hidden><header><h2>Main findings</h2><span "
+	      "id=\"choices\"></span>",
+	      f);
+	if (n < audit_size(result, "decisions"))
+		fprintf(f,
+			"<span class=\"hint\">The map shows the first %zu of %zu decisions.</span>",
+			n, audit_size(result, "decisions"));
+	fputs("</header>\n<div id=\"moment\" aria-live=\"polite\"></div><div "
+	      "id=\"player\"></div></section>\n",
+	      f);
+}
+
+static void put_script(FILE *f, const json_t *map)
+{
+	char id[32], *moments = json_dumps(json_object_get(map, "moments"), JSON_COMPACT);
+
+	if (!moments)
+		return;
+	put_data(f, "moments", moments);
+	AUDIT_EACH (film, map, "films") {
+		snprintf(id, sizeof(id), "film-%zu", film_index);
+		put_data(f, id, json_string_value(film));
+	}
+	fprintf(f, "<script>%s</script>\n", script);
+	free(moments);
+}
+
 /* ---- the page ------------------------------------------------------------------------ */
 
 static void put_checks(FILE *f, const json_t *result)
@@ -212,28 +269,33 @@ static void put_checks(FILE *f, const json_t *result)
 	fputs("</tbody></table></details>\n", f);
 }
 
-static void put_head(FILE *f, const json_t *result)
+static void put_head(FILE *f, const json_t *result, const json_t *map)
 {
 	const char *outcome = audit_text(result, "outcome");
 	char tally[AUDIT_TALLY_SIZE], checks[AUDIT_TALLY_SIZE];
 
 	fprintf(f,
 		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+		"<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+		"style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; "
+		"form-action 'none'\">\n"
 		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
 		"<title>Redundancy audit: "
-		"%s</title>\n<style>\n%s</style>\n</head>\n<body>\n<main>\n"
-		"<h1 class=\"%s\">Redundancy audit of ",
-		outcome, style, audit_tone(result));
-	xml_put(f, "", audit_text(result, "configuration"), " ");
-	xml_put(f, "<span class=\"badge\">", outcome, "</span></h1>\n");
+		"%s</title>\n<style>\n%s%s</style>\n</head>\n<body>\n<main>\n"
+		"<h1 class=\"%s\">Result: %s</h1>\n",
+		outcome, style, audit_size(map, "moments") ? map_style : "", audit_tone(result),
+		outcome);
 	xml_put(f, "<p>", audit_text(result, "summary"), " ");
+	xml_put(f, "", audit_tally(result, tally), "</p>\n");
+	xml_put(f, "<p class=\"hint\">Redundancy audit of ", audit_text(result, "configuration"),
+		". ");
 	fprintf(f,
-		"%s</p>\n<p class=\"hint\">Nodes: %zu. Sites: %zu. Devices: %lld. Failures "
+		"Nodes: %zu. Sites: %zu. Devices: %lld. Failures "
 		"simulated: %zu. "
 		"<a href=\"#limits\">%s</a></p>\n",
-		audit_tally(result, tally), audit_size(result, "nodes"),
-		audit_size(result, "sites"), audit_number(result, "devices"),
-		audit_size(result, "failures"), audit_check_tally(result, checks));
+		audit_size(result, "nodes"), audit_size(result, "sites"),
+		audit_number(result, "devices"), audit_size(result, "failures"),
+		audit_check_tally(result, checks));
 }
 
 static void put_decisions(FILE *f, const json_t *result)
@@ -243,7 +305,7 @@ static void put_decisions(FILE *f, const json_t *result)
 
 	xml_put(f,
 		old ? "<h2 id=\"findings\">Decisions that are new since "
-		    : "<h2 id=\"findings\">Decisions",
+		    : "<h2 id=\"findings\">Decisions to make",
 		audit_text(old, "file"), "</h2>\n");
 	fputs(audit_size(result, "decisions") ? "" : "<p>None in what was checked.</p>\n", f);
 	if (audit_size(result, "decisions") > 2) {
@@ -290,14 +352,18 @@ static void put_body(FILE *f, const json_t *result)
 	put_checks(f, result);
 }
 
-int audit_write_page(const json_t *result, const char *path, struct sim_error *err)
+int audit_write_page(const json_t *result, const json_t *map, const char *path,
+		     struct sim_error *err)
 {
 	struct sim_output out;
 
 	if (sim_output_open(&out, path, SIM_OUTPUT_REPLACE, err) < 0)
 		return -1;
-	put_head(out.file, result);
+	put_head(out.file, result, map);
+	put_map(out.file, result, map);
 	put_body(out.file, result);
-	fputs("</main>\n</body>\n</html>\n", out.file);
+	fputs("</main>\n", out.file);
+	put_script(out.file, map);
+	fputs("</body>\n</html>\n", out.file);
 	return sim_output_commit(&out, err);
 }

@@ -6,14 +6,17 @@
 #include "common/base/srst.h"
 #include "common/base/station_timer.h"
 #include "common/msg/address.h"
+#include "sim/state/film.h"
 #include "sim/state/state.h"
 #include "sim/host/fault/power.h"
+#include "sim/host/fault/wan.h"
 #include "sim/tools/audit/simulate/sites.h"
 
-#define READY_NS     (5 * AUDIT_SECOND_NS)
-#define RECORD_SIZE  (1u << 20) /* only test calls read it, as they proceed */
-#define ROUNDS_MAX   30
-#define STALE_MAX_NS (AUDIT_SECOND_NS * 8 * 3600) /* longer than any keepalive timeout */
+#define READY_NS	(5 * AUDIT_SECOND_NS)
+#define RECORD_SIZE	(1u << 20)  /* only test calls read it, as they proceed */
+#define MAP_RECORD_SIZE (16u << 20) /* holds the registration of all devices */
+#define ROUNDS_MAX	30
+#define STALE_MAX_NS	(AUDIT_SECOND_NS * 8 * 3600) /* longer than any keepalive timeout */
 
 int audit_cluster_advance(struct audit_cluster *c, int64_t ns, struct sim_error *err)
 {
@@ -43,6 +46,16 @@ static int boot_at_once(struct audit *a, struct db_error *why)
 					  param_def(PARAM_STATION_BOOT_TIME)->name, "0", NULL, why);
 }
 
+/* The audit assumes that far ends answer, but none is simulated. A trunk stays in service if it has a
+ * loopback destination that it does not ping. */
+static void assume_far_ends(struct audit *a)
+{
+	size_t rows;
+
+	audit_query(a, "UPDATE sipprofile SET enableoutboundoptionsping = 'f'", NULL, &rows);
+	audit_query(a, "UPDATE siptrunkdestination SET address = '127.c.0.90'", NULL, &rows);
+}
+
 static int configure(struct audit_cluster *c, struct sim_error *err)
 {
 	struct audit *a = c->audit;
@@ -57,15 +70,19 @@ static int configure(struct audit_cluster *c, struct sim_error *err)
 	for (size_t i = 0; i < t->nodes_n; i++)
 		t->nodes[i].webdialer = t->nodes[i].management = false;
 	c->since_ns = audit_alloc(a, a->devices_n, sizeof(*c->since_ns));
-	audit_wan_configure(c);
+	t->sites_fixed = true;
+	if (!c->for_map)
+		audit_wan_configure(c);
 	db_seed(a->db, 1);
 	if (db_begin(a->db, &why) < 0 || audit_stand_ins_configure(a, &why) < 0 ||
-	    audit_callers_configure(a, &why) < 0 || share_database(a, &why) < 0 ||
+	    (!c->for_map && audit_callers_configure(a, &why) < 0) || share_database(a, &why) < 0 ||
 	    boot_at_once(a, &why) < 0)
 		return sim_fail(err, SIM_USAGE,
 				"audit: %s\nThe audit needs the names that start with " AUDIT_NAME
 				" for its test calls.",
 				why.text);
+	if (c->for_map)
+		assume_far_ends(a);
 	return 0;
 }
 
@@ -98,17 +115,32 @@ static void plug_phones(struct audit_cluster *c)
 			sim_host_plug(c->host, phones, d->is);
 }
 
-int audit_cluster_start(struct audit_cluster *c, struct audit *a, struct sim_error *err)
+/* The nodes are drawn where the audit has placed them, which --site can change. */
+static void start_film(struct audit_cluster *c)
+{
+	const struct audit *a = c->audit;
+
+	c->topology.devices_n = a->topology->devices_n;
+	for (unsigned node = 1; node <= a->topology->nodes_n; node++)
+		if (audit_node_site(a, node))
+			sim_wan_place(c->host, (uint8_t)node,
+				      audit_site_number(a, audit_node_site(a, node)));
+	sim_film(c->host, true);
+}
+
+int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
+			struct sim_error *err)
 {
 	const struct sim_host_options options = {
 		.topology = &c->topology,
 		.db = a->db,
 		.seed = 1,
-		.record_size = RECORD_SIZE,
+		.record_size = for_map ? MAP_RECORD_SIZE : RECORD_SIZE,
 		.watch = &c->watch,
 	};
 
 	*c = (struct audit_cluster){ .audit = a,
+				     .for_map = for_map,
 				     .failure = a->failures,
 				     .watch = { audit_call_follow, c } };
 	if (configure(c, err) < 0 || sim_host_virtual(&c->host, &options, err) < 0)
@@ -119,6 +151,8 @@ int audit_cluster_start(struct audit_cluster *c, struct audit *a, struct sim_err
 	a->params = audit_alloc(a, AUDIT_NODES, sizeof(*a->params));
 	for (size_t node = 0; node <= a->topology->nodes_n; node++)
 		sim_host_params(c->host, (uint8_t)node, &a->params[node]);
+	if (for_map)
+		start_film(c);
 	plug_phones(c);
 	if (audit_cluster_advance(c, AUDIT_SECOND_NS, err) < 0)
 		return -1;
@@ -291,7 +325,8 @@ int audit_cluster_settle(struct audit_cluster *c, int64_t first_ns, struct audit
 	return sim_fail(err, SIM_UNKNOWN, "the cluster does not settle");
 }
 
-static int inject(struct audit_cluster *c, const struct audit_failure *f, struct sim_error *err)
+int audit_cluster_inject(struct audit_cluster *c, const struct audit_failure *f,
+			 struct sim_error *err)
 {
 	struct sim_program *failing[SIM_PROGRAMS_MAX];
 	size_t n, failing_n = 0;
@@ -316,7 +351,8 @@ int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 {
 	const int64_t began_ns = sim_host_now(c->host);
 
-	if (inject(c, f, err) < 0 || audit_cluster_settle(c, AUDIT_SECOND_NS, f->state, err) < 0)
+	if (audit_cluster_inject(c, f, err) < 0 ||
+	    audit_cluster_settle(c, AUDIT_SECOND_NS, f->state, err) < 0)
 		return -1;
 	if (c->topology.realistic && f->scope != AUDIT_HEALTHY)
 		f->state->recovery_s = audit_measure(c, began_ns, f->state, f->state->recovery);

@@ -279,7 +279,7 @@ int audit_run(struct audit *a, struct sim_error *err)
 	a->failures->state = take_state(a, (struct audit_state){ 0 }, audit_calls_n(a),
 					audit_alloc(a, size, 1), &used);
 	sim_progress_show(&a->progress, "Starting the cluster with %zu devices", a->devices_n);
-	result = audit_cluster_start(&r.cluster, a, err);
+	result = audit_cluster_start(&r.cluster, a, false, err);
 	if (result == 0)
 		result = audit_cluster_fail(&r.cluster, a->failures, err);
 	if (result == 0) {

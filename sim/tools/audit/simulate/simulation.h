@@ -16,6 +16,7 @@
 struct audit_cluster {
 	struct audit *audit;
 	struct sim_topology topology; /* borrows from the audit's, but has no devices */
+	bool for_map; /* it is filmed, with its own sites, gateways and a program per application */
 	struct sim_host *host;
 	struct sim_watch watch;
 	struct test_call *call;		     /* the one that is being followed, or NULL */
@@ -30,8 +31,12 @@ struct audit_cluster {
 /* ---- cluster.c ----------------------------------------------------------------------- */
 
 /* The audit's own objects are in its database until audit_cluster_stop, which must follow in any case. */
-int audit_cluster_start(struct audit_cluster *c, struct audit *a, struct sim_error *err);
+int audit_cluster_start(struct audit_cluster *c, struct audit *a, bool for_map,
+			struct sim_error *err);
 void audit_cluster_stop(struct audit_cluster *c);
+/* Begins the failure, unless it is that of a gateway or far end. */
+int audit_cluster_inject(struct audit_cluster *c, const struct audit_failure *f,
+			 struct sim_error *err);
 /* Kills the programs of the failure, waits for the cluster to settle, and fills in f->state. */
 int audit_cluster_fail(struct audit_cluster *c, const struct audit_failure *f,
 		       struct sim_error *err);

@@ -31,6 +31,14 @@ bool audit_main_is_guessed(const struct audit *a)
 	return a->sites->alias && strcmp(a->sites->alias, AUDIT_HUB) != 0;
 }
 
+unsigned audit_site_number(const struct audit *a, const struct audit_site *site)
+{
+	for (unsigned i = 0; i < a->topology->sites_n; i++)
+		if (!strcasecmp(a->topology->sites[i].name, site->alias ? site->alias : site->name))
+			return i + 1;
+	return 0;
+}
+
 struct audit_site *audit_node_site(const struct audit *a, unsigned node)
 {
 	for (size_t i = 0; i < a->sites_n; i++)

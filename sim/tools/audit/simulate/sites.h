@@ -54,6 +54,8 @@ struct audit_site *audit_pool_site(const struct audit *a, const char *pool);
 bool audit_main_is_guessed(const struct audit *a);
 /* Whether the topology or database has that site, with the same nodes. */
 bool audit_site_is_stored(const struct audit *a, const struct audit_site *site);
+/* Its number in the topology; 0 for the main site, and for one that only --site defines. */
+unsigned audit_site_number(const struct audit *a, const struct audit_site *site);
 struct audit_site *audit_node_site(const struct audit *a, unsigned node);
 /* Where a phone is, or the application that opens another device. */
 const struct audit_site *audit_device_site(const struct audit_device *d);

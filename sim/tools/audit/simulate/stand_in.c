@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/db/db_phone_rights.h"
+#include "sim/host/fault/wan.h"
 #include "sim/tools/audit/simulate/sites.h"
 
 #define OPENS_AT_ONCE 1024
@@ -171,20 +172,44 @@ void audit_stand_ins_close_all(struct audit_cluster *c, const struct audit_devic
 		audit_stand_in_close(c, o->by->app);
 }
 
+/* The application's name, as far as a program can have it. */
+static const char *name_on_map(struct audit_cluster *c, size_t number)
+{
+	const char *own = c->audit->apps[number].name;
+	char *name = (char *)audit_format(c->audit, "%s", strlen(own) > 40 ? "" : own);
+
+	for (char *bad = name; (bad = strpbrk(bad, " /:"));)
+		*bad = '-';
+	return *name && !sim_host_program(c->host, audit_format(c->audit, "app:%s", name))
+		       ? name
+		       : audit_format(c->audit, "audit%zu", number);
+}
+
 static struct program *start_program(struct audit_cluster *c, size_t number, struct sim_error *err)
 {
 	struct program *p = audit_alloc(c->audit, 0, sizeof(*p));
-	const char *node = audit_node(c->audit, (unsigned)c->topology.nodes_n);
-	const struct sim_app_spec spec = { .name = audit_format(c->audit, "audit%zu", number),
-					   .ctimanagers = &node,
-					   .ctimanagers_n = 1,
-					   .callbacks = &p->callbacks };
+	const struct audit_app *app = &c->audit->apps[number];
+	const char *nodes[CTI_CTIMANAGERS_MAX] = { audit_node(c->audit,
+							      (unsigned)c->topology.nodes_n) };
+	struct sim_app_spec spec = { .name = c->for_map
+						     ? name_on_map(c, number)
+						     : audit_format(c->audit, "audit%zu", number),
+				     .ctimanagers = nodes,
+				     .ctimanagers_n = 1,
+				     .callbacks = &p->callbacks };
 	struct sim_program *started;
 
+	for (size_t i = 0; c->for_map && i < CTI_CTIMANAGERS_MAX && app->ctimanagers[i]; i++) {
+		nodes[i] = audit_node(c->audit, app->ctimanagers[i]);
+		spec.ctimanagers_n = i + 1;
+	}
 	p->cluster = c;
 	p->callbacks = (struct cti_app){ .data = p, .on_start = on_start, .on_event = on_event };
-	if (sim_host_app(c->host, &spec, &started, err) < 0 ||
-	    audit_cluster_advance(c, AUDIT_SECOND_NS / 100, err) < 0)
+	if (sim_host_app(c->host, &spec, &started, err) < 0)
+		return NULL;
+	if (c->for_map)
+		sim_wan_place(c->host, started->node, audit_site_number(c->audit, app->site));
+	if (audit_cluster_advance(c, AUDIT_SECOND_NS / 100, err) < 0)
 		return NULL;
 	p->node = started->node;
 	return p;
@@ -201,7 +226,7 @@ int audit_stand_ins_start(struct audit_cluster *c, struct sim_error *err)
 		struct audit_stand_in *s = &c->stand_ins[i];
 		struct program **p = &by_site[a->apps[i].site - a->sites];
 
-		if (!*p || (*p)->apps_n == CTI_PROVIDERS_MAX)
+		if (!*p || c->for_map || (*p)->apps_n == CTI_PROVIDERS_MAX)
 			*p = start_program(c, i, err);
 		if (!*p)
 			return -1;
