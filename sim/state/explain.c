@@ -324,6 +324,10 @@ int64_t explain_link_timeout(const struct state_explanation *x, const struct sta
 			 sim_host_is_blocked(host, to->is, from->is)))
 		limit_ns = MIN(limit_ns,
 			       MAX(retry_ns, param_ns(&params, PARAM_SDL_LINK_KEEPALIVE_INTERVAL)));
+	/* Only the peer hears nothing, and falls silent when it has given the link up. */
+	else if (!wan && to->state == SIM_READY && from->is->cut[to->is - host->programs] &&
+		 !to->is->cut[from->is - host->programs])
+		limit_ns *= 2;
 	left_ns = MAX(sim_host_path_since(host, from->is, to->is),
 		      wan ? sim_wan_link(host, wan)->since_ns : 0) +
 		  limit_ns - x->state->now_ns;

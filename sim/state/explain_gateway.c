@@ -54,6 +54,17 @@ static void explain_switchback(struct state_explanation *x, const struct subject
 		    "It switches back when %s answers its next poll.", NODE(better));
 }
 
+/* Whether the node has answered, and does not have the gateway's registration. */
+static bool is_unlisted(const struct state_explanation *x, const struct subject *g, uint8_t node)
+{
+	const struct state_program *server = state_program_at(x->state, node, SDL_APP_CALLMANAGER);
+
+	STATE_EACH (p, x->state, g->is->name, ROLE_TRUNK)
+		if (p->program == server && p->details->service != SERVICE_NONE)
+			return false;
+	return server && server->source == SOURCE_ANSWER;
+}
+
 static void explain_mgcp(struct state_explanation *x, const struct subject *g)
 {
 	const uint8_t at = g->self->at;
@@ -61,6 +72,17 @@ static void explain_mgcp(struct state_explanation *x, const struct subject *g)
 	const int64_t left_ns = state_timer(g->self, SIG_GatewaySilenceTimer);
 	uint8_t better;
 
+	if (registered && is_unlisted(x, g, at) &&
+	    !explain_is_blocked(x->state, g->self->program, g->site, at, SDL_APP_CALLMANAGER) &&
+	    !sim_host_is_cut_outside(x->state->host,
+				     state_program_at(x->state, at, SDL_APP_CALLMANAGER)->is,
+				     g->is->name)) {
+		STEP(UNDER_WAY, ANSWER, -1,
+		     "It believes that it is registered with %s, which no longer lists it. It "
+		     "registers again when it notices that.",
+		     NODE(at));
+		return;
+	}
 	if (registered)
 		FACT("It is registered with %s.", NODE(at));
 	else if (at)

@@ -5,6 +5,7 @@
 
 #include "common/base/cause.h"
 #include "common/base/srst.h"
+#include "sim/host/fault/wan.h"
 #include "sim/topology/topology.h"
 
 static const char *refusal_text(const char *name)
@@ -28,14 +29,17 @@ static const char *refusal_text(const char *name)
 
 /* The timeout of the link that all phones share with a silent CallManager; -1 if it does not apply. */
 static int64_t shared_timeout_ns(const struct state_explanation *x,
-				 const struct state_process *phone)
+				 const struct state_process *phone, unsigned site)
 {
 	const struct state_program *to = state_program_at(x->state, phone->at, SDL_APP_CALLMANAGER);
+	struct sim_host *host = x->state->host;
 	const struct sim_program *from = phone->program->is, *programs = x->state->programs->is;
 	struct param_set params;
 
-	sim_host_params(x->state->host, SIM_NODE_PHONES, &params);
+	sim_host_params(host, SIM_NODE_PHONES, &params);
+	/* Behind a failed WAN link, a phone does not learn what becomes of that link. */
 	if (!to || param_value(&params, PARAM_STATION_OWN_KEEPALIVES) ||
+	    sim_wan_between(host, site, sim_wan_site_seen(host, phone->at, site)) ||
 	    (to->source == SOURCE_ANSWER && !from->cut[to->is - programs] &&
 	     !to->is->cut[from - programs]))
 		return -1;
@@ -43,11 +47,12 @@ static int64_t shared_timeout_ns(const struct state_explanation *x,
 }
 
 /* The phone believes in a registration that does not work. */
-static void say_unnoticed(struct state_explanation *x, const struct state_process *phone)
+static void say_unnoticed(struct state_explanation *x, const struct state_process *phone,
+			  unsigned site)
 {
 	static const uint16_t timers[] = { SIG_StationRetransmitTimer, SIG_StationAnswerTimer,
 					   SIG_StationSilenceTimer };
-	const int64_t shared_ns = shared_timeout_ns(x, phone);
+	const int64_t shared_ns = shared_timeout_ns(x, phone, site);
 	int64_t left_ns = -1;
 
 	for (size_t i = 0; i < sizeof(timers) / sizeof(timers[0]); i++) {
@@ -209,14 +214,14 @@ static void say_registered(struct state_explanation *x, const struct state_proce
 		FACT("The phone is in SRST fallback, so applications cannot control it.");
 	if (explain_obstacle(x, phone->program, site, phone->at, SDL_APP_CALLMANAGER)) {
 		x->standing = STANDING_OUT;
-		say_unnoticed(x, phone);
+		say_unnoticed(x, phone, site);
 	} else if (phone->phase == PHASE_LEAVING && !phone->details->target) {
 		STEP(UNDER_WAY, ANSWER, state_timer(phone, SIG_StationAnswerTimer),
 		     "The phone is unregistering, and will then register again.");
 	} else if (!x->server && !phone->details->target) {
 		BECAUSE(UNDER_WAY, NULL, "%s has ended the registration or lost it.",
 			NODE(phone->at));
-		say_unnoticed(x, phone);
+		say_unnoticed(x, phone, site);
 	} else if (usable < rank || phone->details->target) {
 		say_return(x, phone, usable);
 	} else if (rank) {
