@@ -69,6 +69,7 @@ struct call_party {
 	bool orphan;	/* no CallManager has it any more */
 	bool given_up;	/* by its CallManager, which has unregistered its device */
 	bool gone;	/* it has left the call, but may still hear a tone */
+	bool spared;	/* it has left before anything failed */
 	bool closed;	/* its device no longer has it */
 	struct call_party *next;
 	/* private */
@@ -188,7 +189,8 @@ bool calls_is_trial(const struct sdl_record_entry *entry);
 /* What the sentences can look up. If the state has no host, lines have no devices. */
 struct call_names {
 	const struct cluster_state *state;
-	int64_t day_ns; /* the time of day at the zero of the host's clock */
+	int64_t day_ns;			     /* the time of day at the zero of the host's clock */
+	const struct sim_topology *topology; /* without a host, this tells gateways from trunks */
 };
 
 /* The sentences of a step; it may have none. */

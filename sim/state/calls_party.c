@@ -73,6 +73,7 @@ static void leave(struct calls *all, struct call_party *p)
 	if (p->gone)
 		return;
 	p->gone = true;
+	p->spared = !p->call->failed && !p->orphan;
 	p->sends = false;
 	calls_tell(all, (struct call_event){ CALL_PARTY_LEAVES, p->call, .party = p });
 }
@@ -94,7 +95,7 @@ static void review(struct calls *all, struct call *c, bool lost)
 	unsigned left = 0;
 
 	for (const struct call_party *p = c->parties; p; p = p->next) {
-		const bool seen = !p->orphan || call_party_is_phone(all, p);
+		const bool seen = !p->orphan || call_party_is_phone(all, p) || p->device->simulated;
 
 		legs |= !p->gone && !p->orphan;
 		known |= counts(p) && (seen || p->gone);

@@ -136,10 +136,10 @@ static const char *usage_noun(uint32_t usage)
 static const char *way_noun(const struct telling *t)
 {
 	const struct cluster_state *s = t->names->state;
+	const struct sim_topology *topology =
+		s->host ? sim_host_options(s->host)->topology : t->names->topology;
 
-	return s->host && sim_topology_gateway(sim_host_options(s->host)->topology, t->n->device)
-		       ? "gateway"
-		       : "trunk";
+	return topology && sim_topology_gateway(topology, t->n->device) ? "gateway" : "trunk";
 }
 
 static bool is_way(const struct telling *t)

@@ -238,6 +238,7 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	sim_fault_parse(&fault, e->payload, e->payload_len);
 	if (!fault.kind)
 		return;
+	f->disturbed = true;
 	value = fault_json(&fault);
 	json_object_update_new(value, json_pack("{s:s, s:s, s:o, s:o, s:I}", "fault",
 						sim_fault_def(fault.kind)->name, "role",
@@ -269,6 +270,8 @@ static void on_fault(struct sim_film *f, const struct sdl_record_entry *e)
 	}
 	if (sim_fault_def(fault.kind)->target == FAULT_ON_SITE)
 		film_touch_all(f);
+	if (sim_fault_def(fault.kind)->target == FAULT_ON_PAIR)
+		film_touch_gateways(f);
 	if (fault.kind == FAULT_SET)
 		f->cast_change = -1; /* set_group and the like leave host->change as it is */
 	f->sampled_ns = 0;
@@ -292,6 +295,8 @@ static void on_entry(void *arg, const struct sdl_record_entry *e)
 	state_follow(f->state, e);
 	if (e->kind == SDL_REC_SIGNAL && e->app == SDL_APP_CTI)
 		film_follow_app(f, e);
+	if (e->kind == SDL_REC_LINK && e->app == SDL_APP_PHONES)
+		film_touch_gateways(f);
 	if (e->kind == SDL_REC_FAULT || e->kind == SDL_REC_START || e->kind == SDL_REC_END ||
 	    e->kind == SDL_REC_LINK ||
 	    (e->kind == SDL_REC_STATE && state_role_of(e->to) == ROLE_CALL_CONTROL))
@@ -308,6 +313,7 @@ static void follow_host(struct sim_film *f)
 		    (is->state == SIM_STARTING && p->state == SIM_READY))
 			continue;
 		flush(f);
+		f->disturbed |= is->state == SIM_DOWN || is->state == SIM_FROZEN;
 		f->now_ns = MAX(f->now_ns, is->since_ns);
 		state_follow_program(f->state, is->since_ns, p, is->state);
 		f->programs_dirty = true;
@@ -322,6 +328,7 @@ static void resynchronize(struct sim_film *f)
 	for (struct state_program *p = s->programs; p; p = p->next)
 		if (p->app == SDL_APP_CTI && p->state != SIM_DOWN)
 			state_recall(s, p);
+	f->disturbed = true;
 	f->lost = sim_reader_lost(f->reader);
 	f->lost_ns = f->now_ns = MAX(f->now_ns, sim_host_now(f->host));
 	f->programs_dirty = true;

@@ -23,9 +23,10 @@
  *	["link", program, peer]               {up}
  *	["provider", program]                 {at, listed, group}
  *	[kind of device, name, number, pool]  {phase, at, listed, seen, group, move, away, twice,
- *	                                       controller, media}
+ *	                                       controller, media, timeout, drops}
  *	["calls", device]                     [[gci, state, line, party]]
- *	["story", device]                     {legs: [{gci, line, path, deaf, alone, peer}],
+ *	["story", device]                     {legs: [{gci, caller, line, path, parked, deaf, alone,
+ *	                                       peer}],
  *	                                       failure: {outcome, dialed, why}}
  *	["event", application]                {event, request, device, dn, node, cause, error, ...}
  *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle}
@@ -37,7 +38,9 @@
  * "at" is the node where a device or application itself believes to be, and "listed" has the nodes
  * that believe to serve it. "seen" has [node of an application, node where it sees the device].
  * "move" is "failover", "return", or "per call" for a device that never registers. "away" means
- * that it is not at its primary. "twice" has the nodes of registrations that are in use at once.
+ * that it is not at its primary, for which each call of such a gateway waits up to "timeout" ms.
+ * "drops" means that it does not preserve calls. "twice" has the nodes of registrations that are in
+ * use at once, and "controller" is the node of the CTIManager that has the device open.
  *
  * A story has only the legs that differ from a direct call with audio. "path" has {number, how, rule}
  * for each number that has passed the call on. No audio reaches a "deaf" leg. A leg without a

@@ -86,6 +86,8 @@ static json_t *on_response(struct sim_film *f, uint8_t node, const Response *res
 			  r ? signal_def(r->signal)->name : NULL, "device",
 			  r && r->device ? sim_json_text(FILM_NAME(r->device)) : NULL);
 	add_error(event, response->result);
+	if (response->text && *response->text)
+		json_object_set_new(event, "text", sim_json_text(response->text));
 	return event;
 }
 

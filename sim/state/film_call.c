@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "common/base/cause.h"
 #include "sim/base/json_text.h"
 
 #define CALLS_MAX 16 /* of one device; a route point or a trunk can have more */
@@ -24,7 +25,10 @@ static json_t *sentence(const struct sim_film *f, const struct call *c,
 	struct sdl_text text = sdl_text_in(words, sizeof(words));
 
 	if (step)
-		call_step_text(&(struct call_names){ .state = f->state }, c, step, &text);
+		call_step_text(
+			&(struct call_names){ .state = f->state,
+					      .topology = sim_host_options(f->host)->topology },
+			c, step, &text);
 	return *words ? sim_json_text(words) : NULL;
 }
 
@@ -82,11 +86,22 @@ static const struct call_party *audio_party(const struct call_party *p)
 	return p;
 }
 
+static bool is_parked(const struct call_party *p)
+{
+	const CallNote *last = NULL;
+
+	for (const struct call_step *step = p->call->steps; step; step = step->next)
+		if (step->note->kind == NOTED(JOINED) && !strcmp(step->note->number, p->line))
+			last = step->note;
+	return last && last->feature == FEATURE_REASON__PARK && !strcmp(last->to, p->far);
+}
+
 /* What distinguishes the leg from one of a direct call with audio in both directions, or NULL. */
 static json_t *leg_json(const struct call_party *p)
 {
 	const struct call_party *own = audio_party(p), *far = NULL;
 	const bool talks = p->state == CTI_CALL_STATE__CONNECTED, lost = p->orphan || p->preserved;
+	const bool parked = talks && is_parked(p);
 	json_t *path = path_json(p->call);
 	unsigned others = 0;
 	bool deaf;
@@ -98,25 +113,43 @@ static json_t *leg_json(const struct call_party *p)
 		}
 	deaf = talks && (own->deaf || (others == 1 && far->role && far->role != ROLE_GATEWAY &&
 				       !call_audio_flows(far, own)));
-	if (!path && !deaf && !lost)
+	if (!path && !deaf && !lost && !parked)
 		return NULL;
-	return json_pack("{s:o, s:o, s:o*, s:o*, s:o*, s:o*}", "gci", gci_json(p->call), "line",
-			 sim_json_text(p->line), "path", path, "deaf", deaf ? json_true() : NULL,
-			 "alone", lost && !others ? json_true() : NULL, "peer",
+	return json_pack("{s:o, s:b, s:o, s:o*, s:o*, s:o*, s:o*, s:o*}", "gci", gci_json(p->call),
+			 "caller", p->outgoing, "line", sim_json_text(p->line), "path", path,
+			 "parked", parked ? json_true() : NULL, "deaf",
+			 deaf && !parked ? json_true() : NULL, "alone",
+			 lost && !others ? json_true() : NULL, "peer",
 			 lost && others == 1 ? sim_json_text(far->device->name) : NULL);
+}
+
+/* A party that has left normally, such as one that parked the call, does not explain its end. */
+static bool was_dropped(const struct call *c, const struct call_device *d,
+			const struct call_step *reason)
+{
+	bool affected = false;
+
+	for (const struct call_party *p = c->parties; p; p = p->next)
+		affected |= p->device == d && !p->spared;
+	return affected && (c->outcome == CALL_DROPPED || c->lost ||
+			    (c->answered && c->over && reason && call_step_is_obstacle(reason)));
 }
 
 /* The device's newest call if it was dropped, or if the device has placed it in vain; else NULL. */
 static json_t *failure_json(const struct sim_film *f, const struct call_device *d)
 {
 	const struct call *c = d ? calls_numbered(f->state->calls, d->last_call) : NULL;
-	const bool dropped = c && (c->outcome == CALL_DROPPED || c->lost);
+	const struct call_step *reason;
+	bool dropped;
 
-	if (!c ||
-	    !(dropped || (c->outcome == CALL_FAILED && (!c->parties || c->parties->device == d))))
+	if (!c || !(c->failed || c->lost || c->outcome == CALL_FAILED))
+		return NULL;
+	reason = call_reason(c);
+	dropped = was_dropped(c, d, reason);
+	if (!dropped && (c->outcome != CALL_FAILED || (c->parties && c->parties->device != d)))
 		return NULL;
 	return json_pack("{s:s, s:o, s:o*}", "outcome", dropped ? "dropped" : "failed", "dialed",
-			 sim_json_text(c->dialed), "why", sentence(f, c, call_reason(c)));
+			 sim_json_text(c->dialed), "why", sentence(f, c, reason));
 }
 
 /* ---- following ---- */
@@ -126,10 +159,12 @@ static bool is_notable(const struct call *c, const struct call_step *step)
 {
 	const NoteKind kind = step->note->kind;
 
-	if (kind == NOTED(NODE_ENDED) || call_step_repeats(c, step))
+	if (kind == NOTED(NODE_ENDED) || kind == NOTED(NODE_LOST) ||
+	    (kind == NOTED(RELEASED) && step->note->cause == CAUSE_CALL_NORMALCALLCLEARING) ||
+	    call_step_repeats(c, step))
 		return false;
-	return hop_of(c, step) || kind == NOTED(JOINED) || kind == NOTED(MEMBER) ||
-	       call_step_is_obstacle(step);
+	return hop_of(c, step) || kind == NOTED(JOINED) || kind == NOTED(HUNG_UP) ||
+	       kind == NOTED(MEMBER) || call_step_is_obstacle(step);
 }
 
 void film_on_call(void *arg, const struct call_event *event)
@@ -141,7 +176,7 @@ void film_on_call(void *arg, const struct call_event *event)
 
 	if (c->trial)
 		return;
-	if (event->party || event->kind == CALL_FAILS || event->kind == CALL_ENDS)
+	if (!step || step->note->kind == NOTED(JOINED))
 		for (const struct call_party *p = c->parties; p; p = p->next)
 			film_touch(f, film_find(f, FILM_DEVICE, p->device->name));
 	if (step && !c->parties)

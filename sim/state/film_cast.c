@@ -72,6 +72,14 @@ static struct film_thing *cast_device(struct sim_film *f, enum film_device_kind 
 	return device;
 }
 
+static bool allows_preservation(const struct sim_film *f)
+{
+	struct param_set params;
+
+	sim_host_params(f->host, SIM_NODE_PHONES, &params);
+	return param_value(&params, PARAM_PRESERVE_H323_CALLS);
+}
+
 static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 {
 	for (const struct sim_device *d = t->devices; d && d < t->devices + t->devices_n; d++)
@@ -96,6 +104,7 @@ static void cast_devices(struct sim_film *f, const struct sim_topology *t)
 				    cast_pool(f, gateway->pool ? gateway->pool : "", "", &group));
 		copy_group(thing->group, &group);
 		thing->per_call = !db_gateway_is_mgcp(gateway);
+		thing->drops = thing->per_call && !(gateway->preserve && allows_preservation(f));
 		thing->router = sim_gateway_router(t, gateway);
 	}
 }

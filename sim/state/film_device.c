@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "common/base/gateway_timer.h"
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/host_private.h"
+#include "sim/topology/trunk_place.h"
 
 void film_touch(struct sim_film *f, struct film_thing *device)
 {
@@ -22,6 +24,14 @@ void film_touch_all(struct sim_film *f)
 	for (size_t i = 0; i < f->things_n; i++)
 		if (f->things[i]->kind == FILM_DEVICE && f->things[i]->cast)
 			film_touch(f, f->things[i]);
+}
+
+void film_touch_gateways(struct sim_film *f)
+{
+	const struct sim_topology *t = f->host->options.topology;
+
+	for (size_t i = 0; i < t->gateways_n; i++)
+		film_touch(f, film_find(f, FILM_DEVICE, t->gateways[i].name));
 }
 
 bool film_is_cut_off(const struct sim_film *f, unsigned site, uint8_t node)
@@ -44,6 +54,27 @@ static const struct state_process *first_of(const struct film_thing *device)
 
 /* ---- where it is ---- */
 
+/* Whether a gateway, which runs in that program, can send a call to the node. */
+static bool reaches(const struct sim_film *f, const struct film_thing *gateway,
+		    const struct state_program *own, uint8_t node)
+{
+	const struct state_program *p = state_program_at(f->state, node, SDL_APP_CALLMANAGER);
+	const struct sim_door_link *link = p ? state_link(own, p) : NULL;
+
+	if (!link || !link->in_service || p->state != SIM_READY ||
+	    film_is_cut_off(f, gateway->site, node))
+		return false;
+	for (const struct film_fault *fault = f->faults; fault; fault = fault->next) {
+		const int end =
+			fault->divides == FAULT_ON_PAIR ? sim_fault_names(&fault->is, p->name) : 0;
+		const char *other = end == 1 ? fault->is.b : fault->is.a;
+
+		if (end && (!strcmp(other, own->name) || !strcmp(other, FILM_NAME(gateway))))
+			return false;
+	}
+	return true;
+}
+
 /* A trunk runs on several nodes at once, and an H.323 gateway can be used from each member of its
  * group. */
 static void place_route(const struct sim_film *f, const struct film_thing *thing,
@@ -64,13 +95,8 @@ static void place_route(const struct sim_film *f, const struct film_thing *thing
 							 : PHASE_OUT;
 		return;
 	}
-	for (const uint8_t *node = thing->group; gateway && *node; node++) {
-		const struct state_program *p =
-			state_program_at(f->state, *node, SDL_APP_CALLMANAGER);
-
-		if (p && p->state == SIM_READY && !film_is_cut_off(f, thing->site, *node))
-			d->listed |= UINT64_C(1) << *node;
-	}
+	for (const uint8_t *node = thing->group; gateway && *node; node++)
+		d->listed |= (uint64_t)reaches(f, thing, gateway->program, *node) << *node;
 	for (const uint8_t *node = thing->group; *node && !d->at; node++)
 		d->at = d->listed >> *node & 1 ? *node : 0;
 	if (gateway && !d->listed && thing->router)
@@ -155,6 +181,17 @@ static enum film_move move_of(const struct film_thing *thing, uint8_t to)
 	return rank_of(thing, to) < rank_of(thing, from) ? FILM_RETURNED : FILM_FAILED_OVER;
 }
 
+/* For how long an H.323 gateway waits for a silent node, or 0. */
+static uint32_t setup_timeout_ms(const struct sim_film *f)
+{
+	struct param_set params;
+
+	sim_host_params(f->host, SIM_NODE_PHONES, &params);
+	if (!gateway_is_timed(&params))
+		return 0;
+	return (uint32_t)(gateway_timeout_ns(&params, PARAM_H225_CONNECT_TIMEOUT) / 1000000);
+}
+
 static void record(struct sim_film *f, struct film_thing *thing)
 {
 	struct film_device d, before;
@@ -167,11 +204,14 @@ static void record(struct sim_film *f, struct film_thing *thing)
 		place(thing, &d);
 	if (thing->per_call)
 		d.move = FILM_ROUTES;
-	else if (d.at)
+	else if (d.at && f->disturbed) /* at the start, a device may try a backup first */
 		d.move = d.at == before.at ? before.move : (uint8_t)move_of(thing, d.at);
 	if (d.at || d.phase == PHASE_CLOSED || d.phase == PHASE_OFF)
 		thing->last_at = d.at;
 	d.away = d.at && d.at != thing->group[0] && thing->device != FILM_TRUNK;
+	if (d.away && thing->per_call)
+		d.timeout_ms = d.at == before.at ? before.timeout_ms : setup_timeout_ms(f);
+	d.drops = thing->drops;
 	d.media = d.phase == PHASE_CLOSED ? 0 : thing->media;
 	film_set(f, thing, &d, sizeof(d));
 	if (thing->wait && (d.at != before.at || d.phase != before.phase))
@@ -228,11 +268,13 @@ json_t *film_device_json(const struct film_value *value)
 
 	for (size_t i = 0; i < FILM_SEEN_MAX && d->seen[i][0]; i++)
 		json_array_append_new(seen, json_pack("[i, i]", d->seen[i][0], d->seen[i][1]));
-	return json_pack("{s:s, s:i, s:o, s:o, s:o*, s:s*, s:o*, s:o*, s:o*, s:s*}", "phase",
-			 phases[d->phase], "at", d->at, "listed", film_nodes_json(d->listed),
-			 "seen", seen, "group", *d->group ? film_group_json(d->group) : NULL,
-			 "move", moves[d->move], "away", d->away ? json_true() : NULL, "twice",
-			 d->twice ? film_nodes_json(d->twice) : NULL, "controller",
-			 d->controller ? json_integer(d->controller) : NULL, "media",
-			 media[d->media]);
+	return json_pack(
+		"{s:s, s:i, s:o, s:o, s:o*, s:s*, s:o*, s:o*, s:o*, s:s*, s:o*, s:o*}", "phase",
+		phases[d->phase], "at", d->at, "listed", film_nodes_json(d->listed), "seen", seen,
+		"group", *d->group ? film_group_json(d->group) : NULL, "move", moves[d->move],
+		"away", d->away ? json_true() : NULL, "twice",
+		d->twice ? film_nodes_json(d->twice) : NULL, "controller",
+		d->controller ? json_integer(d->controller) : NULL, "media", media[d->media],
+		"timeout", d->timeout_ms ? json_integer(d->timeout_ms) : NULL, "drops",
+		d->drops ? json_true() : NULL);
 }

@@ -53,7 +53,8 @@ struct film_device {
 	uint8_t phase, at;
 	uint8_t move, media; /* an enum film_move and a MediaRegistration */
 	uint8_t controller;  /* the node of its CTIManager */
-	bool away;
+	bool away, drops;
+	uint32_t timeout_ms;
 	uint8_t seen[FILM_SEEN_MAX][2];
 	uint8_t group[STATE_GROUP_MAX]; /* of a trunk or gateway; ends with 0 */
 };
@@ -82,6 +83,7 @@ struct film_thing {
 	uint8_t last_at; /* 0 = it has not been registered since it was closed or unplugged */
 	uint8_t media;
 	bool per_call; /* it does not register */
+	bool drops;    /* a gateway that does not preserve its calls */
 	const struct film_thing *pool;
 	struct state_subject *subject; /* of a device; NULL while it has had no process */
 	struct film_thing *calls, *story, *wait, *next_dirty;
@@ -136,6 +138,7 @@ struct sim_film {
 	const struct state_process **sessions; /* providers and handlers, oldest first */
 	size_t sessions_n;
 	bool programs_dirty;
+	bool disturbed; /* there has been a fault or a change, or that is not known */
 
 	/* film_cast.c */
 	int64_t cast_change, cast_ns;
@@ -170,6 +173,7 @@ void film_cast(struct sim_film *f);
 
 void film_touch(struct sim_film *f, struct film_thing *device);
 void film_touch_all(struct sim_film *f);
+void film_touch_gateways(struct sim_film *f);
 /* Records the devices that were touched. */
 void film_devices(struct sim_film *f);
 json_t *film_device_json(const struct film_value *value);

@@ -311,8 +311,8 @@ static json_t *story_json(const struct call *c)
 void sim_why_story(struct sim_why *w, const struct call *c, const char *caller)
 {
 	struct sim_host *host = w->call->host;
-	const struct call_names names = { effects_state(effects_known(host)),
-					  sim_host_day_ns(host) };
+	const struct call_names names = { effects_state(effects_known(host)), sim_host_day_ns(host),
+					  NULL };
 	json_t *story = w->json ? story_json(c) : NULL;
 	char line[SIM_WHY_TEXT_SIZE];
 	struct sdl_text text = sdl_text_in(line, sizeof(line));
