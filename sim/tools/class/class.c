@@ -27,13 +27,13 @@ static const char defect[] =
 	" WHERE path = %Q AND offered AND (instr(id, char(0xfffd)) OR solution = ''"
 	" AND id ->> 5 IS NULL)";
 
-/* Gives the current ID to a stored question that a release has only reworded. */
+/* Gives the current ID to a stored question that a release has only reworded or extended. */
 static const char reword[] =
 	"WITH new(wording) AS (SELECT %Q) UPDATE OR IGNORE question SET id = wording FROM new"
 	" WHERE NOT offered AND json_remove(id, '$[4]', '$[2]') = json_remove(wording, '$[4]', "
 	"'$[2]')"
 	" AND same_text(id ->> 2, wording ->> 2)"
-	" AND json_array_length(choices) = json_array_length(wording, '$[4]') AND (SELECT"
+	" AND json_array_length(choices) <= json_array_length(wording, '$[4]') AND (SELECT"
 	" min(same_text(value, wording -> 4 ->> key)) FROM json_each(choices))";
 
 static void on_begin(void *arg, const struct sim_lesson *lesson, bool check)
