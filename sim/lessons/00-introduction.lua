@@ -37,7 +37,7 @@ c:plug "SEP000000000001"
 expect(anna, "StationRegisterAck", { node = "ccm1" }, within "10s")
 settle "5s"
 reveal(q, "ccm1", [[The first member of the group is the primary, and the others are backups. On the
-	map, a solid line is in use and a dotted line is the standby.]])
+	map, a solid line is in use and a dotted line is the standby.]], { on = "1001", shows = "on ccm1" })
 
 step("A call", [[Phone 1001 is about to call 1002. The map draws a call as a line between the two
 	phones, and a caption describes each change.]])
@@ -49,7 +49,7 @@ ben:answer()
 expect(anna, "MediaStreamStarted", within "5s")
 settle "5s"
 reveal(q, "the CallManager on ccm1", [[Phones set up calls only through their CallManager. The audio
-	then travels directly between the phones.]])
+	then travels directly between the phones.]], { on = "caption", shows = "ccm1 tells 1002 to ring" })
 
 step("Applications", [[An application, such as a voice menu, watches or controls calls. It appears
 	above the nodes.
@@ -63,7 +63,7 @@ menu:open "SEP000000000001"
 expect(menu, "LineInService", { device = "SEP000000000001", node = "ccm1" }, within "5s")
 settle "5s"
 reveal(q, "yes", [[The lines between the nodes (SDL links) connect every CTIManager to every CallManager. A
-	device that the application can use is "in service".]])
+	device that the application can use is "in service".]], { on = "menu", shows = "sees 1001 on ccm1" })
 
 step("Ports and route points", [[Two kinds of device exist only in software. A port (CTI port), such as
 	6001, is a phone on which an application takes calls. A route point, such as 5000, receives many
@@ -82,7 +82,7 @@ cleo:call "6001"
 expect(menu, "NewCall", { device = "CTIP_6001" }, within "5s")
 settle "5s"
 reveal(q, "6001", [[A port or route point is registered only while an application has it open. On the map,
-	6001 now has the color of ccm1, and 5000 has none.]])
+	6001 now has the color of ccm1, and 5000 has none.]], { on = "6001", shows = "rings from 1003" })
 
 step("Failover", [[The caller hangs up, and then the CallManager on ccm1 crashes. The map marks a fault
 	where it is.
@@ -95,7 +95,7 @@ c:kill "ccm1:callmanager"
 expect(ben, "StationRegisterAck", { node = "ccm2" }, within "60s", clause "PHN-02")
 settle "10s"
 reveal(q, "ccm2", [[ccm2 is next in the group; ccm3 is running, but it is not a member. The phones stay
-	in place on the map. Only their line and color change.]])
+	in place on the map. Only their line and color change.]], { on = "1002", shows = "on ccm2" })
 
 step("Rehoming", [[The CallManager on ccm1 is about to start again. Returning to an earlier member of the
 	group is called rehoming.
@@ -110,4 +110,4 @@ for _, phone in ipairs { anna, ben, cleo } do
 end
 settle "10s"
 reveal(q, "it rehomes by itself", [[The cluster returns to its normal state without help. Lesson 1
-	shows what an application sees during a failover.]])
+	shows what an application sees during a failover.]], { on = "1002", shows = "on ccm1" })

@@ -44,11 +44,12 @@ expect(menu, sequence {
 never(menu, "ProviderOutOfService", within "1s", from(m), clause "CMF-04")
 settle "10s"
 reveal(where, "ccm2", [[The port moves to the next working member of its group. ccm3 is running,
-	but it is not a member.]])
+	but it is not a member.]], { on = "6001", shows = "on ccm2" })
 reveal(provider, "it stays in service", [[The session is with the CTIManager on ccm3, which is still
-	running. Only the devices of the failed CallManager go out of service.]])
+	running. Only the devices of the failed CallManager go out of service.]], { on = "menu", shows = "ccm3: active" })
 reveal(told, { "the line is out of service", "the port is out of service", "the port is back", "the line is back" },
-	"A line goes out of service before its device, and returns after it.")
+	"A line goes out of service before its device, and returns after it.",
+	{ on = "menu", shows = { "line 6001 out", "port 6001 out", "port 6001 in", "line 6001 in" } })
 
 step("Calls work again", [[Phone 1001 has also moved to ccm2. It calls 6001, and the application
 	answers.

@@ -51,9 +51,10 @@ expect(menu, sequence {
 }, within "10s", from(m), clause "CMF-07")
 never(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "2s", from(m), clause "CMF-08")
 reveal(home, "6002 only", [[An idle port returns as soon as an earlier member of its group works again.
-	This is called rehoming.]])
+	This is called rehoming.]], { on = "6002", shows = "on ccm1" })
 reveal(cause, "it is moving to a preferred CallManager",
-	"The reason lets the application tell a planned move from a failure.")
+	"The reason lets the application tell a planned move from a failure.",
+	{ on = "menu", shows = "moves to a preferred CallManager" })
 
 step("The busy port", [[Port 6001 is still on ccm2, with its call. The caller talks for a few more
 	seconds, and then hangs up.]])
@@ -69,4 +70,5 @@ expect(menu, sequence {
 }, within "10s", from(m), clause "CMF-08")
 settle "10s"
 reveal(busy, "when its call has ended", [[Rehoming never interrupts a call, and there is no time limit.
-	A device that always has a call keeps working on the backup.]])
+	A device that always has a call keeps working on the backup.]],
+	{ on = "menu", shows = { "call at 6001 ended", "port 6001 in service on ccm1" } })

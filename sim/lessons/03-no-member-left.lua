@@ -35,7 +35,7 @@ c:kill "ccm2:callmanager"
 expect(menu, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(m), clause "CMF-05")
 never(menu, "DeviceInService", within "3s", from(m), clause "CMF-05")
 reveal(where, "nowhere", [[A device can register only with a member of its own group. ccm3 is running,
-	but it is not a member.]])
+	but it is not a member.]], { on = "6001", shows = "no service" })
 
 step("The backup returns", "The CallManager on ccm2 is about to start again.")
 local closed = ask("Does the application have to open 6001 again?",
@@ -44,7 +44,8 @@ c:start "ccm2:callmanager"
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-10")
 never(menu, "DeviceClosed", within "1s", from(m), clause "CMF-10")
 reveal(closed, "no: it stays open and returns to service automatically", [[CTIManager waits for a member
-	of the group, however long that takes. It closes a device only if running CallManagers reject it.]])
+	of the group, however long that takes. It closes a device only if running CallManagers reject it.]],
+	{ on = "menu", shows = "port 6001 in service on ccm2" })
 
 step("The reason", [[The CallManager on ccm2 is about to crash again, while ccm1 is still down.
 
@@ -57,4 +58,5 @@ expect(menu, "DeviceOutOfService", { device = "CTIP_6001", cause = "NOCALLMANAGE
 	within "10s", from(m), clause "CMF-05")
 settle "5s"
 reveal(cause, "no CallManager is available", [[This reason tells the application that no failover is
-	under way, and that the outage will last until somebody repairs a node.]])
+	under way, and that the outage will last until somebody repairs a node.]],
+	{ on = "menu", shows = "no CallManager is available" })

@@ -51,10 +51,13 @@ expect(anna, "StationRegisterAck", { node = "ccm2" }, within "10s", from(m), cla
 expect(monitor, "DeviceInService", { device = "SEP000000000001", node = "ccm2" }, within "10s", from(m), clause "CMF-02")
 settle "10s"
 reveal(voice, "it continues", [[Audio flows directly between the phones, so the call survives (call
-	preservation). The users can hang up, but they can no longer hold or transfer it.]])
+	preservation). The users can hang up, but they can no longer hold or transfer it.]],
+	{ on = "1001", shows = "still talks to 1002" })
 reveal(moved, "when its user has hung up", [[A phone does not register during a preserved call, so only
-	one CallManager ever controls the call. The application finds the phone wherever it registers.]])
-reveal(other, "immediately", "It has no call to preserve, so it registers with the next member of its group.")
+	one CallManager ever controls the call. The application finds the phone wherever it registers.]],
+	{ on = "caption", shows = { "hung up", "fail over to ccm2" } })
+reveal(other, "immediately", "It has no call to preserve, so it registers with the next member of its group.",
+	{ on = "1003", shows = { "on ccm2", "ms" } })
 
 step("Calls work again", "All three phones are now registered with ccm2, which sets up a call from 1003 to 1001.")
 idle:call "1001"

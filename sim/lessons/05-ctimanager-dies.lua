@@ -53,11 +53,13 @@ expect(menu, "ExistingCall", { device = "CTIP_6001", state = "CONNECTED" }, with
 never(caller, "MediaStreamStopped", within "1s", from(m), clause "CTF-07")
 reveal(told, { "the call is no longer visible", "the port is out of service", "the session is out of service", "the session is back" },
 	[[The loss is reported for calls, then devices, then the session. The session then reopens on the
-	backup CTIManager.]])
-reveal(where, "ccm1", "Its CallManager has not failed. Only the CTIManager that controls the port has changed.")
+	backup CTIManager.]],
+	{ on = "menu", shows = { "no longer visible", "port 6001 out", "session out", "session in" } })
+reveal(where, "ccm1", "Its CallManager has not failed. Only the CTIManager that controls the port has changed.",
+	{ on = "6001", shows = "on ccm1" })
 reveal(call, "it continues, and is reported to the application as an existing call", [[CallManager keeps
 	the devices of a failed CTIManager for a limited time, so their calls survive while the
-	application reopens them.]])
+	application reopens them.]], { on = "menu", shows = "existing call at 6001" })
 
 step("In control again", [[The application now works through ccm2. To show that it controls the call
 	again, it puts the caller on hold.]])

@@ -35,7 +35,7 @@ local m = mark()
 c:start "ccm1:ctimanager"
 never(menu, "ProviderOutOfService", within "10s", from(m), clause "CTF-05")
 reveal(back, "it stays where it is", [[Unlike devices, applications do not return to their primary,
-	because each move interrupts their view of every call.]])
+	because each move interrupts their view of every call.]], { on = "menu", shows = "moves only if it loses ccm2" })
 
 step("The backup crashes", "Now the CTIManager on ccm2, the last one in the application's list, is about to crash.")
 local second = ask("What does the application do now?",
@@ -45,4 +45,4 @@ c:kill "ccm2:ctimanager"
 expect(menu, "ProviderInService", { node = "ccm1" }, within "10s", from(m), clause "CTF-06")
 settle "5s"
 reveal(second, "it goes to ccm1", [[An application returns to its primary CTIManager when the backup fails,
-	or when the application restarts.]])
+	or when the application restarts.]], { on = "menu", shows = "ccm1: active" })

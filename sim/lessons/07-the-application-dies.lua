@@ -40,7 +40,8 @@ c:kill "app:menu"
 expect(on_failure, "StationCallState", { state = "RingIn" }, within "10s", clause "APF-03")
 settle "5s"
 reveal(first, "1008, the failure number", [[Forward on failure rescues the calls that were waiting at the
-	route point, still unanswered, when the application failed.]])
+	route point, still unanswered, when the application failed.]],
+	{ on = "1008", shows = "rings from 1001 forwarded from 5000" })
 
 step("A new call", "The application is still down. Now phone 1002 calls 5000.")
 local second = ask("Where does the call from 1002 go?",
@@ -50,4 +51,4 @@ expect(no_answer, "StationCallState", { state = "RingIn" }, within "10s", clause
 settle "5s"
 reveal(second, "1007, the no-answer number", [[Forward on no answer applies to calls that arrive while no
 	application has the route point open. They are forwarded immediately, so a route point needs both
-	numbers.]])
+	numbers.]], { on = "1007", shows = "rings from 1002 forwarded from 5000" })

@@ -43,9 +43,10 @@ never(on_failure, "StationCallState", RINGS, within(scaled "5s"), after(m), clau
 expect(c, "CtiProviderCloseHeartbeatTimeout", {}, within(scaled "12s"), from(m), clause "APF-02")
 expect(on_failure, "StationCallState", RINGS, within "5s", from(m), clause "APF-03")
 settle "5s"
-reveal(early, "nothing", "One missed heartbeat does not count as a failure.")
+reveal(early, "nothing", "One missed heartbeat does not count as a failure.", { on = "menu", shows = "times out in" })
 reveal(when, "after about 10 s", [[After two heartbeat intervals without a message, CTIManager declares the
-	application failed, closes its session (provider) and raises an alarm.]])
+	application failed, closes its session (provider) and raises an alarm.]],
+	{ on = "caption", shows = { "s later", "sent the call to 1008" } })
 
 step("A second try", [[The caller hangs up. The application wakes up, connects again and reopens the
 	route point. Then 1001 calls 5000 once more.]])
@@ -66,4 +67,5 @@ c:kill "app:menu"
 expect(on_failure, "StationCallState", RINGS, within "2s", clause "APF-03")
 settle "5s"
 reveal(how, "immediately", [[The connection of a crashed program closes, which is noticed within
-	milliseconds. Only a hang has to be detected by a timeout.]])
+	milliseconds. Only a hang has to be detected by a timeout.]],
+	{ on = "caption", shows = { "ms later", "sent the call to 1008" } })

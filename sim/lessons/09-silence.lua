@@ -43,9 +43,11 @@ expect(menu, "Response", { result = "CLUSTER_LINK_FAILURE" }, within "5s", from(
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "5s", from(m), clause "CMF-01")
 settle "5s"
 reveal(when, "after about 3 s", [[Only a timeout can detect a hang. The 3 s are a setting of the simulator,
-	not a fact about real clusters. Its realistic mode assumes 20 to 30 s.]])
+	not a fact about real clusters. Its realistic mode assumes 20 to 30 s.]],
+	{ on = "6001", shows = "on ccm2 after" })
 reveal(request, "an error, when the link times out",
-	"Every request gets a response: either its result, or an error when the link is lost.")
+	"Every request gets a response: either its result, or an error when the link is lost.",
+	{ on = "menu", shows = "call refused" })
 
 step("The CallManager wakes up", [[The CallManager on ccm1 is about to resume where it stopped. It still
 	believes that it has port 6001, and the request for the call is still in its queue.]])
@@ -56,6 +58,6 @@ c:thaw "ccm1:callmanager"
 expect(menu, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
 never(menu, "NewCall", within "2s", from(m), clause "CMF-17")
 reveal(woken, "it discards the request", [[Messages from a link that has timed out are discarded. Otherwise
-	ccm1 would place a call that has already been reported as failed.]])
+	ccm1 would place a call that has already been reported as failed.]], { on = "2001", shows = "on ccm2" })
 reveal(home, "ccm1", [[Once a new link is up, the idle port returns to ccm1. Both nodes briefly hold a
-	registration, and the earlier member of the group wins.]])
+	registration, and the earlier member of the group wins.]], { on = "6001", shows = "on ccm1" })

@@ -39,9 +39,11 @@ c:cut("ccm1", "ccm2")
 expect(far, "DeviceOutOfService", { device = "CTIP_6001" }, within "10s", from(m), clause "CMF-12")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm2" }, within "10s", from(m), clause "CMF-17")
 never(near, "DeviceOutOfService", within "2s", from(m), clause "CMF-13")
-reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.")
+reveal(sees, "ccm2", "ccm2 cannot distinguish an unreachable node from a failed one, so the port fails over.",
+	{ on = "far", shows = "sees 6001 on ccm2" })
 reveal(two, "ccm1", [[Its CTIManager can still reach the CallManager on ccm1. The port is now registered
-	twice (split brain): the cluster prefers staying available to staying consistent.]])
+	twice (split brain): the cluster prefers staying available to staying consistent.]],
+	{ on = "near", shows = "sees 6001 on ccm1" })
 
 step("The network heals", "The network is about to be repaired. Each node will learn that the other also has port 6001.")
 local healed = ask("Where is the port registered afterwards?", { "ccm1", "ccm2", "each side keeps its own registration" })
@@ -50,4 +52,4 @@ c:heal("ccm1", "ccm2")
 expect(far, "DeviceInService", { device = "CTIP_6001", node = "ccm1" }, within "20s", from(m), clause "CMF-17")
 settle "10s"
 reveal(healed, "ccm1", [[The registration on the earlier member of the group wins. The other is removed
-	once it has no calls.]])
+	once it has no calls.]], { on = "6001", shows = "on ccm1" })

@@ -40,10 +40,12 @@ expect(menu, sequence {
 }, within "10s", from(m), clause "CTF-08")
 never(menu, "DeviceOutOfService", { cause = "CALLMANAGER_FAILURE" }, within "1s", from(m), clause "CTF-08")
 reveal(cause, "the CTIManager failed", [[The CTIManager that would have reported the CallManager's failure
-	is also down, so the application sees only the loss of its CTIManager.]])
+	is also down, so the application sees only the loss of its CTIManager.]],
+	{ on = "menu", shows = "the CTIManager failed" })
 reveal(told, { "the route point is out of service", "the session is out of service", "the session is back", "the route point is back" },
 	[[The application first needs a session with the backup CTIManager. Only then can it reopen the route
-	point, which registers with ccm2.]])
+	point, which registers with ccm2.]],
+	{ on = "menu", shows = { "route point 5000 out", "session out", "session in", "route point 5000 in" } })
 
 step("The node returns", "The application and the route point are both on ccm2. The two programs on ccm1 are about to start again.")
 local returns = ask("What returns to ccm1?",
@@ -53,4 +55,4 @@ c:start "ccm1"
 expect(menu, "DeviceInService", { device = "CTIRP_5000", node = "ccm1" }, within "10s", from(m), clause "CMF-07")
 never(menu, "ProviderOutOfService", within "3s", from(m), clause "CTF-05")
 reveal(returns, "the route point only", [[Devices return to the earliest working member of their group.
-	Applications stay with their current CTIManager.]])
+	Applications stay with their current CTIManager.]], { on = "5000", shows = "on ccm1" })

@@ -33,7 +33,7 @@ c:kill "ccm1:callmanager"
 advance "1s"
 expect_audio(a, { tone = 900, gap = "400ms" }, within "1s", clause "CAL-02")
 reveal(audio, "the tone, without a gap", [[Audio (RTP) flows directly between the phones. The CallManager
-	only told each of them the other's address.]])
+	only told each of them the other's address.]], { on = "2001", shows = "still talks to 2002" })
 
 step("One side hangs up", "The user of 2001 is about to hang up. Normally, the other phone is then told that the call is over (BYE).")
 local bye = ask("What happens at 2002?",
@@ -42,7 +42,8 @@ a:hangup()
 expect(b, "RtpPeerChanged", { state = "RTP_GONE" }, within "5s", clause "CAL-04")
 never(b, "SipBye", within "1s")
 reveal(bye, "the audio stops, but nobody tells it", [[Each phone manages the call only with ccm1, and ccm2
-	knows nothing about it. Hold and transfer are impossible for the same reason.]])
+	knows nothing about it. Hold and transfer are impossible for the same reason.]],
+	{ on = "2002", shows = "call not cleared hears nothing" })
 
 step("A new call", "The user of 2002 hangs up too. The CallManager on ccm1 is still down, and 2001 calls 2002 again.")
 local next_call = ask("What happens to the new call?", { "the call fails until ccm1 is back", "ccm2 connects the call" })
@@ -53,4 +54,5 @@ expect(a, "OutsideCall", { state = "Connected", node = "ccm2" }, within "5s")
 expect_audio(b, { tone = 600 }, within "2s")
 settle "5s"
 reveal(next_call, "ccm2 connects the call", [[ccm2 already had the address of each phone. When its link to
-	ccm1 went down, it turned the standby registrations into active ones.]])
+	ccm1 went down, it turned the standby registrations into active ones.]],
+	{ on = "2001", shows = "on ccm2 talks to 2002" })

@@ -31,7 +31,8 @@ advance "5s"
 cleo:call "1001"
 expect(ada, "StationCallState", RINGS, within "5s", clause "REP-01")
 settle "5s"
-reveal(call, "1001 rings", "Each subscriber works from its own copy. Calls and registrations do not need the publisher.")
+reveal(call, "1001 rings", "Each subscriber works from its own copy. Calls and registrations do not need the publisher.",
+	{ on = "1001", shows = "rings from 2001" })
 
 step("An administrator's change", [[The caller hangs up. With the publisher still down, an administrator
 	tries to change a setting of phone 1001.]])
@@ -43,7 +44,7 @@ expect_refused(function() c:set_line("SEP000000000001", { cfb = "1002" }) end,
 	"the publisher pub is down", clause "REP-03")
 settle "5s"
 reveal(change, "the change is refused", [[No subscriber can take over. With a single writer, the copies never
-	disagree, but nobody can change the configuration during the outage.]])
+	disagree, but nobody can change the configuration during the outage.]], { on = "pub", shows = "change refused" })
 
 step("A user's change", "The user of 1001 presses a key on the phone to forward all calls (CFA) to 1002. Then 2001 calls 1001 again.")
 local forward = ask("Which phone rings?",
@@ -55,4 +56,5 @@ cleo:call "1001"
 expect(ben, "StationCallState", RINGS, within "5s", clause "REP-04")
 settle "5s"
 reveal(forward, "1002 rings", [[User features are the exception: any node accepts them and passes them to
-	the nodes that it reaches. If two nodes change the same forward, the later change wins.]])
+	the nodes that it reaches. If two nodes change the same forward, the later change wins.]],
+	{ on = "1002", shows = "rings from 2001 forwarded from 1001" })

@@ -53,11 +53,13 @@ caller:call "2001"
 expect(operator, "StationCallState", { state = "RingIn" }, within "3s", clause "WAN-07")
 settle "5s"
 reveal(inside, "yes, through the router", [[Each phone gives up both CallManagers, here after about
-	a minute, and registers with the router, which connects calls within the branch.]])
+	a minute, and registers with the router, which connects calls within the branch.]],
+	{ on = "2001", shows = { "on the router", "rings from 2002" } })
 reveal(outside, "at 1001", [[The cluster does not know about the router. For it, 2001 is
-	unregistered, so the call is forwarded. Real sites forward to the branch's public number.]])
+	unregistered, so the call is forwarded. Real sites forward to the branch's public number.]],
+	{ on = "1001", shows = "rings from 1002 forwarded from 2001" })
 reveal(seen_as, "out of service", [[Applications cannot connect to the router. The phone works for its
-	user, but no application can see or control it.]])
+	user, but no application can see or control it.]], { on = "monitor", shows = "sees 2001 out of service" })
 
 step("Two separate phone systems", [[Both calls are answered, and later they end.
 
@@ -84,4 +86,4 @@ expect(monitor, "DeviceInService", DESK, from(m), within "10s", clause "WAN-07")
 settle "10s"
 reveal(back, "after two to three minutes", [[The phone finds ccm1 within a minute, and waits until
 	the link has been stable for two minutes (Connection Monitor Duration), so that an unreliable link
-	cannot move it back and forth.]])
+	cannot move it back and forth.]], { on = "2001", shows = "on ccm1 after 2 min" })

@@ -53,7 +53,7 @@ timed("crash: phone", sales.phone, REGISTERED, "ccm1", 0, 1, "PHN-02")
 timed("crash: application", sales.app, CONNECTED, "ccm1", 0, 3, "CTF-08")
 settle "5s"
 reveal(crash, TIMES[1], [[The operating system closes the connections of a dead program, so its peers know
-	at once. A test that only kills programs sees this best case.]])
+	at once. A test that only kills programs sees this best case.]], { on = "caption", shows = { "ms later", "1002 fails over to ccm1" } })
 
 step("A hang and a power loss", [[The programs on ccm3 are about to hang, while its operating system keeps
 	running. The node ccm4 loses power.
@@ -73,12 +73,14 @@ timed("hang: application", support.app, CONNECTED, "ccm1", 45, 95, "CTF-01")
 local app_time = timed("power loss: application", billing.app, CONNECTED, "ccm1", 45, 95, "PWR-02")
 settle "5s"
 reveal(hang, TIMES[3], "It took " .. hang_time .. [[. The operating system still acknowledges every packet,
-	so the phone must count three unanswered checks.]])
+	so the phone must count three unanswered checks.]], { on = "1003", shows = "on ccm1 after" })
 reveal(loss, TIMES[2], "It took " .. loss_time .. [[. A node without power closes nothing. The next
-	check is not even acknowledged, and the phone gives up when its retries end. Real times vary.]])
+	check is not even acknowledged, and the phone gives up when its retries end. Real times vary.]],
+	{ on = "1004", shows = "on ccm1 after" })
 reveal(apps, "those of the hung node and the node without power", [[Both faults look the same to an
 	application: two intervals of silence. It took ]] .. app_time .. [[. Until then, its session (provider)
-	appears to work, but requests get no response.]])
+	appears to work, but requests get no response.]],
+	{ on = "billing", shows = { "after", "session in service on ccm1" } })
 
 step("The power returns", [[The node ccm4 is about to be switched on again.
 
@@ -90,4 +92,4 @@ c:start "ccm4"
 local back_time = timed("power on: phone", billing.phone, REGISTERED, "ccm4", 300, 600, "PWR-04")
 settle "5s"
 reveal(back, TIMES[4], "It took " .. back_time .. [[. Power alone is not enough: the phone stays on its backup until
-	CallManager has started, and finds it at its next check.]])
+	CallManager has started, and finds it at its next check.]], { on = "1004", shows = "on ccm4 after" })

@@ -35,9 +35,10 @@ mgcp:wait_for_node("ccm2", within "31s", clause "GWY-01")
 second:expect_dropped(within "1m", clause "GWY-06")
 first:expect_preserved(within "1m", clause "GWY-02")
 reveal(survivors, "only the one on mgcp", [[MGCP preserves a connected call. An H.323 call drops when
-	its keepalive expires, unless preservation is configured on the gateway and in CallManager.]])
+	its keepalive expires, unless preservation is configured on the gateway and in CallManager.]],
+	{ on = "mgcp", shows = "still talks to 1001" })
 reveal(gap, "within 30 seconds", [[By default, it registers with ccm2 after 30 seconds without a
-	response. Unlike a phone, it does not wait for the end of its call.]])
+	response. Unlike a phone, it does not wait for the end of its call.]], { on = "mgcp", shows = "on ccm2 after" })
 
 step("A third customer", [[ccm1 is still without power. A new call is about to arrive at h323, for the
 	phone 1003.]])
@@ -47,7 +48,8 @@ never(h323, "GatewayCall", within(scaled "14s"), clause "GWY-05")
 c:phone("1003"):wait_for_state("RINGING", within "10s", clause "GWY-05")
 settle "5s"
 reveal(delay, "after 15 seconds", [[Each call tries ccm1 first and waits for the gateway's default timeout.
-	Meanwhile, the carrier's own timer (T310) can clear the call, so many sites shorten the timeout to 3 seconds.]])
+	Meanwhile, the carrier's own timer (T310) can clear the call, so many sites shorten the timeout to 3 seconds.]],
+	{ on = "h323", shows = "tries ccm1 first, for up to 15 s" })
 
 step("The node returns", [[The third customer gives up, and ccm1 is about to boot. The first customer is
 	still talking.]])
@@ -60,4 +62,5 @@ mgcp:hangup()
 mgcp:wait_for_node("ccm1", within "5s", clause "GWY-03")
 settle "5s"
 reveal(back, "when it has no call", [[By default, the switchback waits until the gateway is idle. A busy
-	gateway can stay on its backup all day.]])
+	gateway can stay on its backup all day.]],
+	{ on = "caption", shows = "The call ends for mgcp. mgcp returns to ccm1" })

@@ -45,7 +45,8 @@ for _, phone in ipairs { first, second } do
 	expect(phone, "StationCallState", { state = "RingOut" }, within "5s", clause "RTP-01")
 end
 settle "5s"
-reveal(q, "both ring at 5000", "A route point holds many calls at once, while its application decides where each should go.")
+reveal(q, "both ring at 5000", "A route point holds many calls at once, while its application decides where each should go.",
+	{ on = "5000", shows = "rings from 1001 rings from 1002" })
 
 step("A port", [[menu has also opened port 6001, a software phone for one conversation. To play a greeting, it
 	sends the call from 1001 there (a redirect), and answers it.]])
@@ -58,7 +59,7 @@ expect(first, "MediaStreamStarted", within "5s")
 expect(menu, "CallClosed", { device = "CTIRP_5000", calling = "1001" }, within "5s", from(m))
 never(menu, "CallClosed", { calling = "1002" }, within "2s", from(m))
 reveal(q, "only the call from 1002", [[A redirected call leaves the route point. One public number can thus
-	feed many ports and phones.]])
+	feed many ports and phones.]], { on = "5000", shows = "rings from 1002" })
 
 step("A phone", [[menu redirects the other call to an agent's phone, 1003. The application desk has that phone
 	open, so it learns who is calling. It answers the call on the agent's behalf.]])
@@ -71,7 +72,7 @@ expect(agent, "MediaStreamStarted", within "5s", clause "USR-02")
 expect(second, "MediaStreamStarted", within "5s")
 settle "5s"
 reveal(q, "to phone 1003", [[An application only controls a phone, and the audio stays with the handset. At a port,
-	the application itself sends and receives the audio.]])
+	the application itself sends and receives the audio.]], { on = "1003", shows = "talks to 1002" })
 
 step("JTAPI or TAPI", [[Port 6002 has two lines, 6002 and 6003. Both applications have permission to use it.
 	First desk (TAPI) tries to open it, and then menu (JTAPI).]])
@@ -80,4 +81,5 @@ expect_refused(function() desk:open "CTIP_6002" end, clause "PRT-04")
 menu:open "CTIP_6002"
 expect(menu, "LineInService", { device = "CTIP_6002" }, times(2), within "5s", clause "PRT-01")
 settle "5s"
-reveal(q, "only menu", "Both interfaces control phones, ports and route points, but a port for TAPI must have exactly one line.")
+reveal(q, "only menu", "Both interfaces control phones, ports and route points, but a port for TAPI must have exactly one line.",
+	{ on = "desk", shows = "opening port 6002 refused" })

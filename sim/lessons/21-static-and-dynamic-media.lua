@@ -44,7 +44,7 @@ expect(first, "MediaStreamStarted", within "5s", clause "MED-01")
 expect(menu, "DeviceCallOpenLogicalChannel", { device = "CTIP_6002" }, within "5s", clause "MED-03")
 never(second, "MediaStreamStarted", within "2s", from(m), clause "MED-03")
 reveal(q, "only the call at 6001", [[CallManager already knows the static address. For the dynamic port, it has asked
-	menu for an address, and is still waiting.]])
+	menu for an address, and is still waiting.]], { on = "6002", shows = "hears nothing" })
 
 step("The address arrives", "menu replies with an address for the call at 6002, and the audio starts. Without a reply, the call would fail.")
 menu:setrtp "CTIP_6002"
@@ -63,7 +63,8 @@ spare:open("CTIP_6002", DYNAMIC)
 expect(spare, "LineInService", { device = "CTIP_6002" }, within "5s", clause "MED-05")
 settle "5s"
 reveal(q, "only 6002", [[A static port has one address, so only one application can terminate its media. Applications
-	with the same capabilities can share a dynamic port.]])
+	with the same capabilities can share a dynamic port.]],
+	{ on = "spare", shows = { "opening port 6001 refused", "port 6002 in service" } })
 
 step("A route point", [[menu now wants to talk to both callers at once, at route point 5000. It tries to open 5000
 	with static media, and with dynamic media if that is refused.]])
@@ -77,4 +78,5 @@ for _, phone in ipairs { first, second } do
 	expect(phone, "MediaStreamStarted", within "5s", clause "RTP-04")
 end
 settle "5s"
-reveal(q, "dynamic", "A route point has many calls at once. To keep their audio apart, each call needs its own address.")
+reveal(q, "dynamic", "A route point has many calls at once. To keep their audio apart, each call needs its own address.",
+	{ on = "5000", shows = "dynamic media" })

@@ -29,7 +29,8 @@ expect_refused(function() monitor = c:app("monitor", { ctimanagers = { "ccm1" } 
 	"DIRECTORY_LOGIN_NOT_ALLOWED", clause "GRP-01")
 never(monitor, "ProviderInService", within "1s")
 reveal(q, "no, the login is refused", [[The user of every application must be in the group Standard CTI Enabled. Other groups
-	add rights, such as monitoring parked calls, changing the calling number or receiving encryption keys.]])
+	add rights, such as monitoring parked calls, changing the calling number or receiving encryption keys.]],
+	{ on = "monitor", shows = "login refused" })
 
 step("Controlled Devices", [[An administrator adds the user to Standard CTI Enabled. The application logs in again,
 	and tries to open phones 1001 and 1002.]])
@@ -42,7 +43,8 @@ monitor:open(FIRST)
 expect(monitor, "LineInService", { device = FIRST }, within "5s", clause "USR-01")
 expect_refused(function() monitor:open(SECOND) end, "ACCESS_TO_DEVICE_DENIED", clause "USR-01")
 settle "5s"
-reveal(q, "only 1001", "The group only allows the login. The Controlled Devices decide what the application can open.")
+reveal(q, "only 1001", "The group only allows the login. The Controlled Devices decide what the application can open.",
+	{ on = "monitor", shows = { "phone 1001 in service", "opening phone 1002 refused" } })
 
 step("A super provider", [[The user also joins Standard CTI Allow Control of All Devices, which makes the application a
 	super provider. Its Controlled Devices still list only 1001. It asks for 1002 again.]])
@@ -56,7 +58,8 @@ monitor:open(SECOND)
 expect(monitor, "LineInService", { device = SECOND }, within "5s", clause "SUP-01")
 never(monitor, "DeviceClosed", within "1s", from(m))
 reveal(q, "1002 opens, and 1001 stays open", [[A super provider can take any controllable device, whatever its list says.
-	Its user should therefore also be in Standard CTI Secure Connection, which requires encryption.]])
+	Its user should therefore also be in Standard CTI Secure Connection, which requires encryption.]],
+	{ on = "monitor", shows = "sees 1001 on ccm1, 1002 on ccm1" })
 
 step("The limits", [[By default, one application may open 2,000 devices (Maximum Devices Per Provider), and all
 	applications on one CTIManager 800 (Maximum Devices Per Node).
@@ -71,7 +74,7 @@ expect(monitor, "LineInService", { device = THIRD }, within "5s", clause "MGR-09
 expect(c, "MaxDevicesPerProviderExceeded", within "5s", from(m), clause "MGR-07")
 never(monitor, "DeviceClosed", within "1s", from(m), clause "MGR-09")
 reveal(q, "1003 opens, and all three stay in service", [[Exceeding either limit raises an alarm for the administrator,
-	but the extra devices work.]])
+	but the extra devices work.]], { on = "monitor", shows = "3 devices open" })
 
 step("Within the limit", [[The application releases 1002, and is within its limit again. By opening and releasing
 	devices in batches, a super provider can work through a cluster of any size.]])

@@ -39,7 +39,7 @@ expect(menu, "CallClosed", { calling = "1002" }, within "6s", clause "RTP-09")
 expect(operator, "StationCallState", RINGS, within "2s", clause "RTP-09")
 never(menu, "CallClosed", { calling = "1001" }, within "1s", from(m), clause "RTP-09")
 reveal(q, "only the accepted call", [[An application must accept, answer or redirect each call in time. Otherwise
-	CallManager takes the call away, here to the no-answer number.]])
+	CallManager takes the call away, here to the no-answer number.]], { on = "5000", shows = "rings from 1001" })
 
 step("A crash while a call rings", [[The operator answers the call from 1002. The call from 1001 is still ringing at 5000.
 	Then the CallManager on ccm1, which controls both calls, crashes.]])
@@ -53,7 +53,7 @@ expect(menu, "CallClosed", { calling = "1001" }, within "10s", from(m), clause "
 first:wait_for_state("IDLE", clause "CAL-03")
 never(second, "MediaStreamStopped", within "2s", from(m), clause "CAL-02")
 reveal(q, "only the answered call", [[Audio that already flows needs no CallManager (call preservation). A call that is
-	still being set up does, and the backup knows nothing about it.]])
+	still being set up does, and the backup knows nothing about it.]], { on = "1002", shows = "still talks to 1003" })
 
 step("A transfer begins", [[The others hang up, and all phones are now on ccm2. 1001 calls the operator, who answers and
 	starts to transfer the call to 1002. This puts 1001 on hold while 1002 rings.]])
@@ -78,4 +78,4 @@ for _, phone in ipairs { first, second, operator } do
 end
 never(first, "MediaStreamStarted", within "2s", from(m), clause "CAL-03")
 reveal(q, "it is dropped", [[A call that is being changed needs its CallManager, even if it was answered earlier. This
-	applies to transfers, conferences and redirects alike.]])
+	applies to transfers, conferences and redirects alike.]], { on = "1001", shows = "last call dropped" })

@@ -20,7 +20,9 @@ struct question {
 /* The texts are borrowed from the arguments. All but `why` can be NULL. */
 struct explanation {
 	const char *why, *hint;
-	const char *on, *shows; /* a part of the map, and words that it displays */
+	const char *on; /* a part of the map, and words that it displays, in order */
+	const char *shows[SIM_CHOICES_MAX];
+	size_t shows_n;
 };
 
 /* NULL if the value is neither a string nor a number. */
@@ -143,6 +145,22 @@ static size_t pose(struct engine *e, struct sim_question *q, size_t *chosen)
 	return t ? t->ask(t->arg, q, chosen) : 0;
 }
 
+/* The texts of `shows`, which stay on the stack. */
+static size_t read_texts(lua_State *L, int i, const char *list[SIM_CHOICES_MAX])
+{
+	size_t n = 0;
+
+	luaL_checkstack(L, SIM_CHOICES_MAX + 1, "an explanation");
+	while (lua_geti(L, i, (lua_Integer)n + 1) != LUA_TNIL) {
+		if (n == SIM_CHOICES_MAX || !lua_isstring(L, -1))
+			engine_raise(L, SIM_USAGE,
+				     "'shows' must be a text, or a list of up to %d texts",
+				     SIM_CHOICES_MAX);
+		list[n++] = lua_tostring(L, -1);
+	}
+	return n;
+}
+
 /* Reads the last two arguments of reveal or goal. */
 static struct explanation read_explanation(lua_State *L, bool goal)
 {
@@ -159,9 +177,12 @@ static struct explanation read_explanation(lua_State *L, bool goal)
 			     goal ? "goal" : "reveal");
 	engine_check_options(L, 4, known);
 	x.on = engine_option_text(L, 4, "on");
-	x.shows = engine_option_text(L, 4, "shows");
+	if (lua_getfield(L, 4, "shows") == LUA_TTABLE)
+		x.shows_n = read_texts(L, lua_gettop(L), x.shows);
+	else if ((*x.shows = engine_option_text(L, 4, "shows")))
+		x.shows_n = 1;
 	x.hint = engine_option_text(L, 4, "hint");
-	if (!x.on != !x.shows)
+	if (!x.on != !x.shows_n)
 		engine_raise(L, SIM_USAGE, "the options 'on' and 'shows' must be used together");
 	return x;
 }
@@ -179,7 +200,9 @@ static void disclose(struct engine *e, size_t number, const char *const *answer,
 	mark = json_pack("{s:I}", "reveal", (json_int_t)number);
 	if (x->on)
 		json_object_update_new(mark, json_pack("{s:o, s:o}", "on", sim_json_text(x->on),
-						       "shows", sim_json_text(x->shows)));
+						       "shows", json_array()));
+	for (size_t i = 0; i < x->shows_n; i++)
+		json_array_append_new(json_object_get(mark, "shows"), sim_json_text(x->shows[i]));
 	sim_film_mark(e->host, mark);
 	/* In a lesson without steps, an explanation keeps its line breaks. */
 	text = e->run->steps_n ? reflow(x->why) : NULL;

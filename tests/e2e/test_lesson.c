@@ -370,7 +370,12 @@ START_TEST(an_explanation_can_point_at_the_map)
 			       "goal('y', true, 'why', { on = '1001', shows = 'on ccm1' })\n");
 	ck_assert_int_eq(rehome_typed("a\n", "lesson on.lua"), 0);
 	ck_assert(rehome_wrote("rehome-report/on-virtual-1/report.html",
-			       "\"reveal\":1,\"on\":\"1001\",\"shows\":\"on ccm1\""));
+			       "\"reveal\":1,\"on\":\"1001\",\"shows\":[\"on ccm1\"]"));
+	rehome_write(
+		"list.lua",
+		"cluster 'three-nodes' goal('y', true, 'why', { on = '1001', shows = { {} } })");
+	ck_assert_int_eq(rehome_run("run list.lua"), 2);
+	rehome_says("'shows' must be a text, or a list");
 }
 END_TEST
 
