@@ -64,7 +64,7 @@ $W/engine.js: $(WEB_OWN_O) $(WEB_O) $(WEB_LIBRARIES_O) sim/browser/imports.js
 		-sEXPORTED_RUNTIME_METHODS=callMain,FS,ENV,allocateUTF8 $(WEB_LDFLAGS)
 
 # The console's page, style and scripts, as `rehome console` serves them.
-$W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/console/*.def sim/tools/audit/*/*.def sim/map/*.def)
+$W/console.json: sim/browser/generate/main.c $(GENERATED) $(wildcard sim/tools/console/*.def sim/map/*.def)
 	$(CC) -I. -I$B/gen $(PKGCFLAGS) -o $W/generate $< $(call pkg,--libs jansson)
 	$W/generate >$@.new
 	@mv $@.new $@

@@ -7,7 +7,7 @@
 const CALL_EVENTS = {
 	OFFERING: 'rings', ACCEPTED: 'rings', CONNECTED: 'talks', ONHOLD: 'holds', BUSY: 'busy', REORDER: 'fails', UNKNOWN: 'untracked',
 };
-const MOVE_EVENTS = { failover: 'failsOver', return: 'returns', 'per call': 'routes' };
+const MOVE_EVENTS = { failover: 'failsOver', return: 'returns' };
 const LOSS_EVENTS = { preserved: 'preserved', closed: 'closes', out: 'leaves' };
 const NOWHERE = { phase: 'closed', at: 0, listed: [], seen: [] };
 // These decide only how much one caption tells. A large cluster needs longer for the same change.
@@ -15,6 +15,12 @@ const BEAT_SPAN_MS = 400, LARGE_SPAN_MS = 3000, BURST_MS = 50, COMMAND_MS = 1000
 
 // Whether a mark has a caption.
 const isTold = mark => !!mark.fault && (mark.role !== 'informs' || !!mark.label);
+
+function arrivalEvent(device, { move, away }) {
+	if (move === 'per call')
+		return device.type === 'trunk' ? 'trunkRuns' : away ? 'detours' : 'routes';
+	return MOVE_EVENTS[move] || 'registers';
+}
 
 class BeatWriter {
 	constructor(film) {
@@ -54,17 +60,19 @@ class BeatWriter {
 		return joins ? last : this.begin(t, false);
 	}
 
+	// Makes the beat the newest, by adding the later ones to it.
+	reopen(beat) {
+		for (const later of this.beats.splice(this.beats.lastIndexOf(beat) + 1))
+			beat.events.push(...later.events);
+		return beat;
+	}
+
 	// The marks of one command are one beat, even if real programs have reacted between them. So are commands that
 	// nothing separates.
 	beatFor(mark) {
 		const { id, beat } = this.command, last = this.beats.at(-1);
-		if (mark.command && mark.command === id && mark.t - beat.end < COMMAND_MS && mark.role === beat.marks.at(-1).role) {
-			for (const later of this.beats.splice(this.beats.lastIndexOf(beat) + 1)) {
-				beat.marks.push(...later.marks);
-				beat.events.push(...later.events);
-			}
-			return beat;
-		}
+		if (mark.command && mark.command === id && mark.t - beat.end < COMMAND_MS && mark.role === beat.marks.at(-1).role)
+			return this.reopen(beat);
 		return last?.fault && !last.closed && mark.t - last.end < 1 ? last : this.begin(mark.t, true);
 	}
 
@@ -112,11 +120,11 @@ class BeatWriter {
 	}
 
 	move(t, device, old, now) {
-		const { counts } = device.pool, last = this.beats.at(-1);
+		const { counts } = device.pool, { beat } = this.command;
 		if (now.at)
-			this.happen(t, device.type === 'trunk' ? 'trunkRuns' : MOVE_EVENTS[now.move] || 'registers', device, now.at);
-		else if (now.phase === 'off' && last?.fault)
-			last.end = t; // the plug is pulled a moment after its mark
+			this.happen(t, arrivalEvent(device, now), device, now.at);
+		else if (now.phase === 'off' && t - beat?.end < COMMAND_MS)
+			this.reopen(beat).end = t; // the plug is pulled a moment after its mark
 		else if (now.phase !== 'off' && now !== NOWHERE)
 			this.happen(t, now.move === 'per call' ? 'noRoute' : LOSS_EVENTS[now.phase], device, old.at);
 		counts.set(old.at, (counts.get(old.at) || 0) - 1).set(now.at, (counts.get(now.at) || 0) + 1);

@@ -2,6 +2,8 @@
 /* global lastAtMost, plural, listOf, capital, ROLE_NAMES, deviceLabel, devicesTitle, nodeTitle, serverTitle, programTitle, duration,
    faultIs, causeOfBeat, eventWords */
 /* exported caption, faultLabel */
+const DETECTIONS = ['failsOver', 'twice', 'leaves', 'preserved', 'unlisted', 'disconnects', 'switches', 'givenUp', 'linkLost'];
+const AT_ONCE_MS = 500;
 const SENTENCES_MAX = 3, SUBJECTS_NAMED = 4;
 
 // ---- faults ----
@@ -51,9 +53,10 @@ function faultSentence(film, marks) {
 		return listOf(subjects) + ' is back to normal';
 	return [
 		listOf(subjects),
-		subjects.length > 1 ? mark.wording.replace(/^was /, 'were ') : mark.wording,
+		subjects.length > 1 || subjects[0] === 'the phones' ? mark.wording.replace(/^was /, 'were ').replace(' its ', ' their ') : mark.wording,
 		pair && listOf(faultSubjects(film, mark, ways.map(m => m.peer))),
 		mark.detail && `(${mark.detail})`,
+		pair && faultIs(mark, 'pair', 'divides') && ways.length === marks.length && '(in one direction)',
 	].filter(words => words).join(' ');
 }
 
@@ -81,6 +84,12 @@ function linkSentence(film, links, back) {
 	return `${names(from)} ${from.size > 1 ? 'hear' : 'hears'} nothing from ${names(to)}, and ${from.size > 1 ? 'give' : 'gives'} up the link`;
 }
 
+// The global ID of the device's newest call at that time.
+function callIdAt(film, device, t) {
+	const calls = film.named.calls.get(device.name);
+	return calls.values[lastAtMost(calls.times, t)]?.at(-1)?.gci;
+}
+
 // In the order of a caption. Each gets the event's words: `who` for its subjects, verb() to agree with them, and
 // the titles of `node`, `from` and `app`.
 const SENTENCES = {
@@ -104,14 +113,15 @@ const SENTENCES = {
 	failsOver: e => `${e.who} ${e.verb('fail')} over to ${e.node}`,
 	returns: e => `${e.who} ${e.verb('return')} to ${e.node}`,
 	registers: e => `${e.who} ${e.verb('register')} with ${e.node}`,
-	routes: e => `${e.who} ${e.verb('does', 'do')} not register, and new calls can reach ${e.node}`,
+	routes: e => `calls at ${e.who} go to ${e.node}`,
+	detours: e => `each call at ${e.who} still tries its primary first, and then goes to ${e.node}`,
 	trunkRuns: e => `${e.who} ${e.verb('is', 'are')} in service`,
 	noRoute: e => `${e.who} cannot carry new calls`,
 	unlisted: e => `${e.node} stops listing ${e.who} as registered`,
 	linkLost: e => linkSentence(e.film, e.subjects, false),
 	linkBack: e => linkSentence(e.film, e.subjects, true),
-	rings: e => `${e.node || 'a node'} tells ${e.who} to ring`,
-	talks: e => `${e.who} ${e.verb('is', 'are')} in a call`,
+	rings: e => e.subjects[0].last?.group ? `a call is offered to ${e.who}` : `${e.node || 'a node'} tells ${e.who} to ring`,
+	talks: e => `${e.who} ${e.verb('is', 'are')} in ${new Set(e.subjects.map(device => callIdAt(e.film, device, e.time))).size > 1 ? 'calls' : 'a call'}`,
 	holds: e => `${e.who} ${e.verb('put')} a call on hold`,
 	busy: e => `${e.who} ${e.verb('get')} a busy tone`,
 	fails: e => `the call from ${e.who} cannot be connected`,
@@ -130,8 +140,8 @@ const ARRIVALS = ['failsOver', 'returns', 'registers'];
 // An event is not told if the same beat has one of these about the same subject.
 const IMPLIED_BY = {
 	leaves: ARRIVALS, failsOver: ['twice'], unlisted: [...ARRIVALS, 'leaves', 'closes'], kept: ['closes', 'seenIn'],
-	noRoute: ['routes', 'trunkRuns'], seenOut: ['seenIn'], disconnects: ['connects', 'switches'], rings: ['talks'],
-	hangsUp: ['leaves', 'closes', 'dropped'], deaf: ['hangsUp', 'holds'], hears: ['hangsUp', 'talks', 'holds', 'deaf'],
+	noRoute: ['routes', 'detours', 'trunkRuns'], seenOut: ['seenIn'], disconnects: ['connects', 'switches'], rings: ['talks'],
+	hangsUp: ['closes', 'dropped'], deaf: ['hangsUp', 'holds'], hears: ['hangsUp', 'talks', 'holds', 'deaf'],
 };
 
 // Whether the event still holds for the subject at the end of its beat.
@@ -141,9 +151,18 @@ function stillHolds(film, event, subject, beat) {
 		return (valueOf(subject)?.at || event.node) === event.node;
 	if (event.type === 'deaf')
 		return !!valueOf(film.named.story.get(subject.name))?.legs?.some(leg => leg.deaf);
+	if (event.type === 'hangsUp')
+		return valueOf(film.named.story.get(subject.name))?.failure?.outcome !== 'dropped';
 	if (event.type === 'hears')
 		return !!valueOf(film.named.calls.get(subject.name))?.some(leg => leg.state === 'CONNECTED' || leg.state === 'PRESERVED');
 	return event.type !== 'twice' || !!valueOf(subject)?.twice;
+}
+
+// Whether events of that type add nothing to a beat's fault and to the events that are told before them.
+function isRedundant(type, beat, earlier) {
+	if (type === 'hangsUp')
+		return earlier.some(event => event.type === 'callStep');
+	return type === 'ready' && beat.fault || type === 'told' && (beat.fault || earlier.length > 0);
 }
 
 // The events of a beat that are worth telling, in order. Arrivals at many nodes become one event.
@@ -152,7 +171,7 @@ function toldEvents(film, beat) {
 	for (const type of EVENT_ORDER) {
 		const alike = ofType([type]), implied = new Set(alike.length ? ofType(IMPLIED_BY[type] || []).flatMap(e => e.subjects) : []);
 		const merged = new Map(), nodes = new Set(alike.map(event => event.node)), many = ARRIVALS.includes(type) && nodes.size > 2;
-		for (const event of type === 'ready' && beat.fault || type === 'told' && (events.length || beat.fault) ? [] : alike) {
+		for (const event of isRedundant(type, beat, events) ? [] : alike) {
 			const key = many ? '' : event.node + ' ' + event.app, subjects = event.subjects.filter(s => !implied.has(s) && stillHolds(film, event, s, beat));
 			merged.set(key, { ...event, servers: many && nodes.size, subjects: subjects.concat(merged.get(key)?.subjects || []) });
 		}
@@ -161,12 +180,13 @@ function toldEvents(film, beat) {
 	return events;
 }
 
-function effectSentence(film, event) {
+function effectSentence(film, event, time) {
 	const subjects = [...new Set(event.subjects)], { kind } = subjects[0];
 	const programs = kind === 'program' && faultSubjects(film, {}, subjects.map(program => program.name));
 	const several = (programs || subjects).length > 1;
 	return SENTENCES[event.type]({
 		film,
+		time,
 		subjects,
 		who: programs ? listOf(programs) : kind === 'device' && devicesTitle(subjects),
 		verb: (one, more) => several ? more || one : more ? one : one + 's',
@@ -176,18 +196,27 @@ function effectSentence(film, event) {
 	});
 }
 
+// How the fault was noticed, if the beat is about that.
+function detection(marks, beat) {
+	const has = types => beat.events.some(event => types.includes(event.type)), is = property => marks.every(mark => faultIs(mark, mark.on, property));
+	if (!has(DETECTIONS) || has(['hangsUp']) && !has(['dropped']) && beat.start - marks[0].t > AT_ONCE_MS || marks.some(mark => mark.role !== 'begins'))
+		return '';
+	if (marks.some(mark => faultIs(mark, mark.on, 'divides')))
+		return ', after a timeout';
+	return is('kills') && beat.start - marks[0].t < AT_ONCE_MS ? ', because a crash closes its connections' : '';
+}
+
 // Names keep their case.
-const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|audio) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
+const asSentences = texts => texts.map(text => (/^(a|the|no|pool|phone|gateway|audio|each|calls) /.test(text) ? capital(text) : text).replace(/\.?$/, '.')).join(' ');
 
 // Returns { cause, repair, delay, effect }, all of which but `repair` are text. A cause before `from` is left out.
 function caption(film, beat, from) {
-	const found = beat.fault ? null : causeOfBeat(film, beat), cause = found?.t >= from ? found : null;
-	const marks = beat.fault ? beat.marks : cause?.beat.marks.filter(mark => mark.command === cause.command) || [];
-	const effects = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length).map(event => effectSentence(film, event));
+	const marks = beat.fault ? beat.marks : causeOfBeat(film, beat).filter(mark => mark.t >= from);
+	const effects = toldEvents(film, beat).slice(0, SENTENCES_MAX - !!marks.length).map(event => effectSentence(film, event, beat.end));
 	return {
 		cause: asSentences(faultSentences(film, marks)),
 		repair: marks.every(mark => mark.role !== 'begins'),
-		delay: cause && effects.length ? duration(beat.end - cause.t) + ' later:' : '',
+		delay: !beat.fault && marks.length && effects.length ? duration(beat.end - marks[0].t) + ` later${detection(marks, beat)}:` : '',
 		effect: asSentences(effects),
 	};
 }

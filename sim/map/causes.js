@@ -1,9 +1,13 @@
 // Which fault or repair explains a change: the newest one that concerns a program, node or site that the change involves.
 /* global isTold, lastAtMost */
-/* exported causeOfBeat, arrivalOf */
+/* exported isCause, causeOfBeat, arrivalOf */
 const CONFIGURED_EVENTS = ['regrouped', 'registers', 'leaves', 'closes', 'refused'];
-const CAUSELESS_EVENTS = ['rings', 'talks', 'holds', 'hangsUp', 'hears', 'busy', 'fails', 'told'];
+const CAUSELESS_EVENTS = ['rings', 'talks', 'holds', 'hangsUp', 'hears', 'busy', 'fails', 'told', 'callStep'];
 const SUBJECTS_MAX = 8; // of an event, that are examined
+const VALUES_MAX = 6; // earlier ones of a device
+
+// A node's recovery by itself, such as the end of its boot, is part of the repair that has led to it.
+const isCause = mark => isTold(mark) && !(mark.role === 'ends' && mark.on === 'node' && !mark.command);
 
 // The names and sites that a change involves.
 class Scope {
@@ -21,7 +25,7 @@ class Scope {
 
 	// With the members of its group up to the last of the nodes, or all of them for a router.
 	addDevice(device, t, nodes) {
-		const { film } = this, index = lastAtMost(device.times, t), values = device.values.slice(Math.max(index - 3, 0), index + 1);
+		const { film } = this, index = lastAtMost(device.times, t), values = device.values.slice(Math.max(index - VALUES_MAX, 0), index + 1);
 		const pool = device.pool.values[Math.max(lastAtMost(device.pool.times, t), 0)], group = values.at(-1)?.group || pool?.group || [];
 		const ranks = nodes.filter(node => node).map(node => group.includes(node) ? group.indexOf(node) : group.length);
 		this.names.add(device.name);
@@ -52,7 +56,7 @@ class Scope {
 
 	addEvent(event, t) {
 		const nodes = [event.node, event.from];
-		this.configured ||= CONFIGURED_EVENTS.includes(event.type);
+		this.configured = this.configured || CONFIGURED_EVENTS.includes(event.type);
 		if (event.app)
 			this.addApplication(this.film.program(event.app, 'application'), t, []);
 		for (const subject of event.subjects.slice(0, SUBJECTS_MAX))
@@ -86,18 +90,19 @@ class Scope {
 
 	// A repair explains only what follows within the same step of a lesson.
 	cause(t) {
-		const mark = this.film.lastMark(t, m => isTold(m) && this.has(m));
+		const mark = this.film.lastMark(t, m => isCause(m) && this.has(m));
 		return mark && (mark.role === 'begins' || !(this.film.lastMark(t, m => m.step)?.t > mark.t)) ? mark : null;
 	}
 }
 
-// Returns a mark or null.
+// Returns the marks of one beat, or none.
 function causeOfBeat(film, beat) {
 	const scope = new Scope(film), obstructed = beat.events.some(e => e.type === 'callStep' && e.subjects.some(step => step.obstacle));
 	for (const event of beat.events)
 		if (obstructed || !CAUSELESS_EVENTS.includes(event.type))
 			scope.addEvent(event, beat.end);
-	return scope.cause(beat.start);
+	const cause = scope.cause(beat.start);
+	return cause?.beat.marks.filter(mark => scope.has(mark) || mark.command === cause.command) || [];
 }
 
 // How long after its cause a device has come to its node, or null if that is no longer of interest.
@@ -109,6 +114,6 @@ function arrivalOf(film, device) {
 	while (device.values[i - 1]?.at === at)
 		i--;
 	scope.addDevice(device, device.times[i], [at]);
-	const cause = scope.cause(device.times[i]), newer = film.lastMark(film.time, mark => mark.step || isTold(mark) && scope.has(mark));
+	const cause = scope.cause(device.times[i]), newer = film.lastMark(film.time, mark => mark.step || isCause(mark) && scope.has(mark));
 	return cause && newer.t <= device.times[i] ? device.times[i] - cause.t : null;
 }

@@ -1,6 +1,6 @@
 // Draws devices, their pools, and the lines of their calls.
-/* global el, svg, plural, deviceLabel, nodeTitle, serverTitle, duration, placeOf, ownGroup, waitOf, callsOf, failureOf, callWords, callNotes,
-   arrivalOf, DETAIL */
+/* global el, svg, plural, abridged, nodeTitle, serverTitle, duration, placeOf, ownGroup, waitOf, callsOf, failureOf, callWords, callNotes,
+   arrivalOf, wanFault, viewOf, DETAIL */
 /* exported drawPool, drawGroup, drawBar, callWires */
 const POOL_DEVICES_MAX = 36, SMALL_POOL_MAX = 4, OPEN_STEP = 60;
 const ICONS = {
@@ -10,6 +10,8 @@ const ICONS = {
 	trunk: ['M6.5 2h11L23 12l-5.5 10h-11L1 12z', 'M7 10h10l-3-3M17 14H7l3 3'],
 	gateway: ['M12 1L23 9v13H1V9z', 'M7 13h10l-3-3M17 17H7'],
 };
+
+const COUNTED_WORDS = { unaware: n => n > 1 && 'have not noticed', preserved: () => 'in a preserved call' };
 
 const placeClass = (map, place) => place.look + (place.away ? ' away' : '') + map.color(place.node);
 
@@ -27,7 +29,8 @@ function drawIcon(map, key, device) {
 
 // The lines below the name of a device: [{ look, text }].
 function deviceNotes(map, device, place) {
-	const { film, short } = map, legs = callsOf(film, device), own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
+	const { film } = map, short = label => map.short(device, label);
+	const legs = callsOf(film, device), own = ownGroup(device), arrival = place.look === 'in' && arrivalOf(film, device);
 	const calls = legs.length > 2 ? [{ look: 'call ' + legs[0].state.toLowerCase(), text: plural(legs.length, 'call') }] :
 		legs.map(leg => ({ look: 'call ' + leg.state.toLowerCase() + (leg.deaf || leg.alone ? ' deaf' : ''), text: callWords(leg, short) }));
 	return [
@@ -41,13 +44,15 @@ function deviceNotes(map, device, place) {
 	].filter(note => note.text);
 }
 
-function drawDevice(map, device) {
+function drawUnit(map, device) {
 	const { film, parts } = map, key = 'device ' + device.name, place = placeOf(film, device), icon = drawIcon(map, key, device);
-	const wait = waitOf(film, device.name, place.look === 'unaware' || place.look === 'out');
+	const wait = waitOf(film, device.name, place.look === 'out');
 	const kind = device.type === 'phone' ? '' : device.type.replace('outside', 'SIP');
 	const names = device.value.group ? { 'data-trunk': device.name } :
 		{ 'data-device': device.name, 'data-site': device.pool.value.site, 'data-node': place.node ? film.nodeName(place.node) : '' };
-	const timer = map.timer(key, map.short(deviceLabel(device)), wait, { ring: icon, wire: `pool ${device.pool.name} member ${place.node}` });
+	const timer = map.timer(key, map.short(device), wait, { ring: icon, wire: `pool ${device.pool.name} member ${place.node}` });
+	if (device.value.twice)
+		icon.style.setProperty('--other', `var(--${map.color(device.value.twice.find(node => node !== place.node)).trim()})`);
 	icon.classList.toggle('timed', !!wait?.until);
 	if (ownGroup(device) && place.node && film.program(place.node).role !== 'router')
 		map.wireTo(key, icon, device.pool.value.site, film.program(place.node), place.look === 'in' ? 'use' : 'belief');
@@ -55,11 +60,11 @@ function drawDevice(map, device) {
 		icon,
 		parts.div(key + ' name', 'name', [
 			kind && parts.text(key + ' kind', 'small', kind + ' '),
-			parts.text(key + ' label', 'b', map.short(deviceLabel(device))),
+			parts.text(key + ' label', 'b', map.short(device)),
 		]),
 		parts.div(key + ' state', 'state', [
 			...deviceNotes(map, device, place).map(({ look, text }, i) => parts.text(`${key} note ${i}`, 'span', text + ' ', look)),
-			(wait?.until || place.look !== 'unaware' && !callsOf(film, device).length) && timer,
+			(wait?.until || !callsOf(film, device).length) && timer,
 		]),
 	], place.look + place.node), device.name, device.number);
 }
@@ -81,8 +86,8 @@ function drawGroup(map, key, thing, members, role) {
 		const id = `${key} member ${member.node}`, server = film.program(member.node, role);
 		const name = server?.role === 'router' ? 'SRST' : nodeTitle(film, member.node);
 		const chip = parts.button(id, thing, { class: 'member ' + member.look + map.color(member.node) }, [
-			parts.text(id + ' name', 'b', (member.rank ? member.rank + '.\u00a0' : '') + name),
-			parts.text(id + ' word', 'span', ': ' + member.word),
+			parts.text(id + ' name', 'b', `${member.rank ? member.rank + '.\u00a0' : ''}${name}:`),
+			parts.text(id + ' word', 'span', ' ' + member.word),
 		], member.look);
 		if (server?.value && member.look !== 'dead' && !member.spare && (role || map.wiresPools || member.look === 'belief'))
 			map.wireTo(id, chip, thing.value.site, server, member.look, { lane, width: member.using ? Math.min(2 + Math.log2(member.using), 6) / 14 : 0 });
@@ -102,9 +107,9 @@ function notableDevices(map, pool) {
 
 function drawCounts(map, key, { pool, size, places }, opened) {
 	const { film, parts } = map, example = pool.devices.find(device => device.value && film.named.wait.get(device.name)?.value?.until > film.time);
-	const who = example && `${example.type} ${map.short(deviceLabel(example))}`;
+	const who = example && `${example.type} ${map.short(example)}`;
 	const words = place => place.n.toLocaleString('en') + ' ' +
-		(place.look === 'in' ? 'on ' + serverTitle(film, place.node) : place.n > 1 ? place.word.replace('has ', 'have ') : place.word);
+		(place.look === 'in' ? 'on ' + serverTitle(film, place.node) : COUNTED_WORDS[place.look]?.(place.n) || place.word);
 	return parts.div(key + ' counts', 'counts', [
 		...places.filter(place => place.look !== 'in' || place.away && !place.note)
 			.map(place => parts.text(`${key} count ${place.look} ${place.word}`, 'span', words(place) + ' ', placeClass(map, place))),
@@ -117,30 +122,35 @@ function drawCounts(map, key, { pool, size, places }, opened) {
 // `summary` is the result of poolSummary().
 function drawPool(map, summary) {
 	const { parts } = map, { pool, size, places, members } = summary, key = 'pool ' + pool.name, opened = map.opened.get(key) || 0;
-	const folded = size > (map.detail === DETAIL.all ? POOL_DEVICES_MAX : map.detail === DETAIL.smallPools ? SMALL_POOL_MAX : 0);
+	const folded = size > (map.detail <= DETAIL.tight ? POOL_DEVICES_MAX : map.detail === DETAIL.smallPools ? SMALL_POOL_MAX : 0);
 	const devices = !folded || opened ? pool.devices.filter(device => device.value).slice(0, folded ? opened : size) : notableDevices(map, pool);
 	const more = folded && opened && size > opened && parts.toggle(key + ' more', { class: 'more' },
 		[parts.text(key + ' rest', 'span', 'Show more of ' + size.toLocaleString('en'))], () => map.open(key, opened + 4 * OPEN_STEP));
 	parts.get(key).style.setProperty('--size', devices.length);
 	return parts.name(parts.div(key, 'pool' + (folded ? ' large' : '') + (folded && opened ? ' open' : ''), [
 		parts.div(key + ' head', 'head', [
-			parts.button(key + ' name', pool, { class: 'title', title: pool.name }, [parts.text(key + ' title', 'span', 'Pool ' + pool.name + ' ')]),
+			parts.button(key + ' name', pool, { class: 'title', title: pool.name }, [parts.text(key + ' title', 'span', `Pool ${abridged(pool.name, 20)} `)]),
 			drawGroup(map, key, pool, members, ''),
 		]),
 		folded && Object.assign(drawBar(map, key, places), { onclick: () => map.open(key, opened ? 0 : OPEN_STEP) }),
 		folded && drawCounts(map, key, summary, opened),
-		devices.length > 0 && parts.div(key + ' devices', 'units', [...devices.map(device => drawDevice(map, device)), more]),
+		devices.length > 0 && parts.div(key + ' devices', 'units', [...devices.map(device => drawUnit(map, device)), more]),
 	]), pool.name);
 }
 
 // ---- calls ----
 
+const isCaller = leg => !!leg.caller || leg.state === 'PROCEEDING' || leg.state === 'RINGBACK';
+
 // A line between the parties, with an arrow at each end that audio reaches, and lines along the call's path.
 function wiresOfCall(map, { gci, legs, look, path }) {
-	const { film, icons } = map, [first, ...others] = [...legs].sort((a, b) => /RINGBACK|PROCEEDING/.test(b.leg.state) - /RINGBACK|PROCEEDING/.test(a.leg.state));
+	const { film, icons } = map, [first, ...others] = [...legs].sort((a, b) => isCaller(b.leg) - isCaller(a.leg));
 	const peer = !others.length && film.named.device.get(first.leg.peer);
 	const hears = end => !!end.leg && !end.leg.deaf && (look === 'talk' || look === 'preserved');
-	const stops = path.map(hop => [...icons.keys()].find(device => device.number === hop.number)).filter(device => device);
+	// The cluster forwards a call for a device behind a failed WAN link, so that call does not go there.
+	const reaches = device => device && (device.pool.value.site === first.device.pool.value.site ||
+		![device, first.device].some(end => wanFault(viewOf(film), end.pool.value.site)));
+	const stops = path.map(hop => [...icons.keys()].find(device => device.number === hop.number)).filter(reaches);
 	const wire = (key, from, to, more) => ({ key: `${gci} ${key}`, shape: 'call', from: icons.get(from), to: icons.get(to), ...more });
 	const ends = peer ? [{ device: peer }] : others;
 	if (look === 'ring' && stops.length)
@@ -151,7 +161,7 @@ function wiresOfCall(map, { gci, legs, look, path }) {
 			look: look === 'ring' || look === 'held' || hears(first) || hears(end) ? look : 'silent',
 			arrows: [hears(first), hears(end) || look === 'ring'],
 		})),
-		...stops.slice(-1).map(stop => wire('path', stop, ends.at(-1)?.device, { look: 'path', arrows: [false, true] })),
+		...stops.map((stop, i) => wire('path ' + (i + 1), stop, stops[i + 1] || ends.at(-1)?.device, { look: 'path', arrows: [false, true] })),
 	];
 }
 

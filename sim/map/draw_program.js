@@ -1,6 +1,6 @@
 // Draws nodes, their programs, and applications.
-/* global el, capital, duration, deviceLabel, nodeTitle, serverTitle, programTitle, programLabel, programWord, waitOf, sessionsOf, eventsOf, eventWords,
-   drawGroup, isTold, DETAIL */
+/* global el, capital, duration, nodeTitle, serverTitle, programTitle, programLabel, programWord, waitOf, sessionsOf, eventsOf, eventWords,
+   drawGroup, isTold, faultIs, DETAIL */
 /* exported drawProgram, drawNode, drawApplication */
 const PROGRAM_ORDER = ['ctimanager', 'service', 'callmanager'];
 const EVENTS_SHOWN = 8; // of all applications
@@ -26,7 +26,9 @@ function drawNotes(map, key, names, more = []) {
 	};
 	const faults = film.faults.filter(fault => names.includes(fault.target) && !fault.value.label).map(({ value, peer }) =>
 		({ words: value.wording.replace(/^(was|got a) /, ''), whom: whom(peer) + (value.detail ? ` (${value.detail})` : '') }));
-	for (const note of [...faults, ...more])
+	const incoming = film.faults.filter(fault => faultIs(fault.value, 'pair', 'divides') && names.includes(fault.peer) &&
+		!film.faults.some(back => back.target === fault.peer && back.peer === fault.target));
+	for (const note of [...faults, ...incoming.map(fault => ({ words: 'hears nothing from', whom: whom(fault.target) })), ...more])
 		all.set(note.words, (all.get(note.words) || new Set()).add(note.whom));
 	const texts = [...all].map(([words, set]) => words + ' ' + (set.size > 2 ? set.size + ' others' : [...set].sort().join(', ')));
 	return map.parts.text(key + ' notes', 'p', texts.join('; '), 'notes');
@@ -38,6 +40,8 @@ function drawNode(map, node) {
 	const shown = own.filter(program => map.detail < DETAIL.tiles || programWord(film, program) || map.points(program.name));
 	const dead = own.length && own.every(program => program.value.state === 'down');
 	const notes = map.pairs.map(pair => pair.notes.get(node.number)).filter(note => note);
+	if (!publisher && !dead && map.programs.some(program => program.node === map.nodes[0].number && program.value.state === 'down' && program.value.stop?.on === 'node'))
+		notes.push({ words: 'uses its own copy of', whom: 'the database' });
 	const refused = publisher && film.lastMark(film.time, mark => mark.refused || mark.step || isTold(mark))?.refused;
 	const wait = own.map(program => program.value.state === 'ready' && waitOf(film, program.name)).find(w => w?.until);
 	return parts.name(parts.div(key, 'server' + map.color(node.number) + (dead ? ' dead' : ''), [
@@ -59,10 +63,10 @@ function seesWords(map, app, { open, at, summary }) {
 	if (app.value.state !== 'ready' || at && !open.length)
 		return '';
 	if (!at)
-		return 'no CTIManager';
+		return 'no session';
 	if (open.length > 2)
 		return summary + (out ? `, ${out.toLocaleString('en')} out of service` : '');
-	return 'sees ' + open.map(seen => map.short(deviceLabel(seen.device)) + (seen.at ? ' on ' + serverTitle(map.film, seen.at) : ' out of service')).join(', ');
+	return 'sees ' + open.map(seen => map.short(seen.device) + (seen.at ? ' on ' + serverTitle(map.film, seen.at) : ' out of service')).join(', ');
 }
 
 // Its events since the last fault, in order. The time is given where it changes.
@@ -78,15 +82,18 @@ function drawEvents(map, key, app, most) {
 	});
 	parts.get(key + ' events', () => el('div', { role: 'group', 'aria-label': 'Events' }));
 	return parts.div(key + ' events', 'events' + (most > EVENTS_SHOWN / 2 ? ' wide' : ''),
-		items.length ? items : [parts.text(key + ' quiet', 'i', app.value.state === 'ready' ? 'no new events ' : '')]);
+		[app.value.state === 'ready' && parts.text(key + ' told', 'i', items.length ? 'It is told: ' : 'It is told nothing new. '), ...items]);
 }
 
 function drawApplication(map, app) {
 	const { film, parts } = map, key = 'app ' + app.name, sessions = sessionsOf(film, app), label = programLabel(app);
 	const sees = seesWords(map, app, sessions), wait = waitOf(film, app.name), troubled = !sessions.at || sessions.open.some(seen => !seen.at);
-	const lists = map.detail < DETAIL.bars && film.named.event.has(app.name);
-	const apps = map.programs.filter(program => program.role === 'application').length;
-	return parts.name(parts.div(key + ' row', 'client' + (apps > 2 ? ' stacked' : ''), [
+	const stays = sessions.members[0]?.look === 'standby' && sessions.members.some(member => member.look === 'use');
+	const lists = map.detail === DETAIL.all && film.named.event.has(app.name);
+	const all = map.programs.filter(program => program.role === 'application'), apps = all.length;
+	// The list is on the side that keeps the application near its CTIManager.
+	const mirrored = apps > 1 ? app === all[0] : sessions.members[0]?.node > (map.nodes.length + 1) / 2;
+	return parts.name(parts.div(key + ' row', 'client' + (apps > 2 ? ' stacked' : mirrored ? ' mirrored' : ''), [
 		parts.div(key, 'application', [
 			parts.div(key + ' head', 'head', [
 				drawProgram(map, app, label),
@@ -95,7 +102,8 @@ function drawApplication(map, app) {
 					wait?.until && map.timer(key, label, wait),
 				]),
 			]),
-			film.faults.some(fault => fault.target === app.name) && drawNotes(map, key, [app.name]),
+			(stays || film.faults.some(fault => fault.target === app.name)) &&
+				drawNotes(map, key, [app.name], stays ? [{ words: 'moves only if it loses', whom: nodeTitle(film, sessions.at) }] : []),
 			drawGroup(map, key, app, sessions.members, 'ctimanager'),
 		]),
 		lists && drawEvents(map, key, app, apps > 2 ? 2 : EVENTS_SHOWN / apps),

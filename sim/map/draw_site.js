@@ -1,5 +1,5 @@
 // Draws sites: applications above the nodes, and pools below. Sites and pools that there is no room for become tiles.
-/* global el, plural, viewOf, wanFault, waitOf, drawApplication, drawNode, drawProgram, drawPool, drawBar, DETAIL */
+/* global el, plural, abridged, viewOf, wanFault, waitOf, drawApplication, drawNode, drawProgram, drawPool, drawBar, DETAIL */
 /* exported drawSites, linkWires */
 const POOLS_UNFOLDED = 4, TILES_MAX = 60, LINKED_NODES_MAX = 4;
 
@@ -7,6 +7,7 @@ const isIsolated = (map, site) => !!wanFault(viewOf(map.film), site.name);
 const nodesAt = (map, site) => map.nodes.filter(node => node.value.site === site.name);
 const appsAt = (map, site) => map.programs.filter(program => program.role === 'application' && program.value.site === site.name);
 const routerOf = (map, site) => map.pools.get(site.name).map(({ pool }) => map.film.program(pool.value.router)).find(router => router?.value);
+const hasUnplugged = summary => summary.places.some(place => place.look === 'off');
 const isPointedPool = (map, { pool }) => map.points(pool.name) || map.pointedDevices.some(device => device.pool === pool);
 
 function drawWan(map, site) {
@@ -47,7 +48,7 @@ function drawTile(map, item, unfolded) {
 		places.set(place.look + place.word, { ...place, n: place.n + (places.get(place.look + place.word)?.n || 0) });
 	const title = item.name + ': ' + [...places.values()].map(place => plural(place.n, 'device') + ' ' + place.word).join(', ');
 	return map.parts.name(map.parts.toggle(key, { class: 'folded' + (item.failed ? ' down' : ''), 'aria-expanded': unfolded, title }, [
-		map.parts.text(key + ' name', 'b', (item.failed ? '\u2715 ' : '') + item.name + ' '),
+		map.parts.text(key + ' name', 'b', (item.failed ? '\u2715 ' : '') + (item.label || abridged(item.name, 10)) + ' '),
 		drawBar(map, key, [...places.values()]),
 	], () => map.open(key, !map.opened.get(key))), item.name);
 }
@@ -59,9 +60,9 @@ function fold(map, key, noun, items) {
 	const failed = tiles.filter(item => item.failed), troubled = tiles.filter(item => item.troubled);
 	const shown = !counted ? tiles : troubled.length > TILES_MAX ? failed : troubled;
 	const others = tiles.filter(item => !shown.includes(item));
-	const rest = counted && drawTile(map, { key, name: plural(others.length, 'other ' + noun), summaries: others.flatMap(item => item.summaries) }, false);
+	const rest = counted && drawTile(map, { key, name: 'others', label: plural(others.length, 'other ' + noun), summaries: others.flatMap(item => item.summaries) }, false);
 	if (rest)
-		rest.onclick = () => map.open(key, true);
+		Object.assign(rest, { onclick: () => map.open(key, true) }).classList.add('rest');
 	return { unfolded, tiles: tiles.length > 0 && map.parts.div(key, 'tiles', [...shown.map(item => drawTile(map, item, unfolded.includes(item))), rest]) };
 }
 
@@ -70,7 +71,8 @@ function drawPools(map, site) {
 	if (map.detail < DETAIL.tiles || summaries.length <= POOLS_UNFOLDED)
 		return map.parts.div(key, 'pools', summaries.map(summary => drawPool(map, summary)));
 	const { unfolded, tiles } = fold(map, key + ' tiles', 'pool', summaries.map(summary =>
-		({ key: 'pool ' + summary.pool.name, name: summary.pool.name, summaries: [summary], troubled: summary.troubled, fixed: isPointedPool(map, summary) })));
+		({ key: 'pool ' + summary.pool.name, name: summary.pool.name, summaries: [summary], failed: hasUnplugged(summary),
+			troubled: summary.troubled, fixed: isPointedPool(map, summary) })));
 	return map.parts.div(key, 'pools', [...unfolded.map(item => drawPool(map, item.summaries[0])), tiles]);
 }
 
@@ -80,7 +82,7 @@ function drawSite(map, site) {
 	const { parts } = map, key = 'site ' + site.name, remote = site !== map.sites[0];
 	return parts.div(key, 'site' + (remote ? ' remote' : '') + (isIsolated(map, site) ? ' isolated' : ''), [
 		parts.div(key + ' head', 'head', [
-			map.sites.length > 1 && parts.text(key + ' name', 'b', (remote ? site.name : 'main site') + ' '),
+			map.sites.length > 1 && parts.text(key + ' name', 'b', (remote ? abridged(site.name, 20) : 'main site') + ' '),
 			remote && !map.beside && drawWan(map, site),
 		]),
 		parts.div(key + ' apps', 'applications', appsAt(map, site).map(app => drawApplication(map, app))),
@@ -91,7 +93,7 @@ function drawSite(map, site) {
 
 function siteItem(map, site) {
 	const summaries = map.pools.get(site.name), router = routerOf(map, site);
-	const failed = isIsolated(map, site) || !!router && router.value.state !== 'ready';
+	const failed = isIsolated(map, site) || summaries.some(hasUnplugged) || !!router && router.value.state !== 'ready';
 	const fixed = nodesAt(map, site).length > 0 || appsAt(map, site).length > 0 || map.points(site.name) || summaries.some(s => isPointedPool(map, s));
 	return { key: 'site ' + site.name, name: site.name, site, summaries, failed, fixed, troubled: failed || summaries.some(s => s.troubled) };
 }

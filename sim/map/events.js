@@ -1,5 +1,5 @@
 // What an application is told, in words and in order.
-/* global lastAtMost, isTold, deviceLabel, serverTitle, nodeTitle */
+/* global lastAtMost, isCause, deviceLabel, serverTitle, nodeTitle */
 /* exported eventWords, eventsOf */
 const OUTAGE_CAUSES = {
 	CALLMANAGER_FAILURE: 'its CallManager failed',
@@ -13,10 +13,12 @@ const OUTAGE_CAUSES = {
 	LINE_RESTRICTED: 'its line is restricted',
 };
 const REQUEST_WORDS = {
-	ProviderOpen: 'login', ProviderDeviceAcquire: 'acquiring', DeviceOpen: 'opening', DeviceRegister: 'registering',
+	ClientProviderOpen: 'login', ProviderDeviceAcquire: 'acquiring', DeviceOpen: 'opening', DeviceRegister: 'registering',
 	LineCallInitiate: 'call',
 };
 const DEVICE_CHANGES = { CREATED: 'may now be opened', REMOVED: 'is taken away', CHANGED: 'was changed' };
+
+const callerOf = ({ calling, dn }) => calling && calling !== dn ? ` (from ${calling})` : '';
 
 // The events of sim/state/film_app.c. `is` has the words for the device, line and node of the event.
 const EVENT_WORDS = {
@@ -30,9 +32,9 @@ const EVENT_WORDS = {
 	DeviceClosed: (event, is) => `${is.device} closed` + (event.text ? ': ' + event.text : ''),
 	LineInService: event => `line ${event.dn} in service`,
 	LineOutOfService: event => `line ${event.dn} out of service`,
-	NewCall: event => `new call at ${event.dn}`,
+	NewCall: event => `new call at ${event.dn}${callerOf(event)}`,
 	ExistingCall: event => `existing call at ${event.dn}`,
-	CallClosed: event => `call at ${event.dn} ended`,
+	CallClosed: event => `call at ${event.dn} ended${callerOf(event)}`,
 	CallObservationEnded: event => `call at ${event.dn} no longer visible`,
 	DeviceCallOpenLogicalChannel: (event, is) => `${is.device} needs a media address`,
 	Response: (event, is) => [REQUEST_WORDS[event.request] || event.request || 'request', is.device, 'refused: ' + event.text]
@@ -50,7 +52,7 @@ function eventWords(film, event) {
 
 // The newest events since the last step or fault: [{ event, number, after }]. `after` is the time since a fault.
 function eventsOf(film, app, most) {
-	const thing = film.named.event.get(app.name), since = film.lastMark(film.time, mark => mark.step || isTold(mark));
+	const thing = film.named.event.get(app.name), since = film.lastMark(film.time, mark => mark.step || isCause(mark));
 	const first = thing ? lastAtMost(thing.times, (since?.beat?.start ?? since?.t ?? -1) - 1e-4) + 1 : 0, events = [];
 	for (let i = Math.max(first, thing?.index - most + 1); i <= thing?.index; i++)
 		events.push({ event: thing.values[i], number: i - first + 1, after: since?.fault ? thing.times[i] - since.beat.start : null });

@@ -7,21 +7,26 @@ const LEG_WORDS = {
 const TONE_WORDS = { BUSY: 'busy tone', REORDER: 'call failed', DISCONNECTED: 'call ended' };
 const HOP_WORDS = { forwarded: 'forwards', redirected: 'redirects', transferred: 'transfers' };
 
-// [{ gci, state, line, party, path, deaf, alone, peer }]; see sim/state/film.h.
+// [{ gci, state, line, party, caller, path, parked, deaf, alone, peer }]; see sim/state/film.h. A trunk's
+// or gateway's leg is `routed`.
 function callsOf(film, device) {
 	const stories = film.named.story.get(device.name)?.value?.legs || [];
 	return (film.named.calls.get(device.name)?.value || []).filter(leg => leg.state !== 'UNKNOWN')
-		.map(leg => ({ ...leg, ...stories.find(story => story.gci === leg.gci && story.line === leg.line) }));
+		.map(leg => ({ ...leg, routed: !!device.value?.group, ...stories.find(story => story.gci === leg.gci && story.line === leg.line) }));
 }
 
 // { outcome, dialed, why } if the device's newest call has failed or was dropped.
 const failureOf = (film, device) => film.named.story.get(device.name)?.value?.failure;
 
 // `short` can shorten a number.
-function callWords({ state, party, path, deaf, alone }, short = number => number) {
+function callWords({ state, party, routed, path, parked, deaf, alone }, short = number => number) {
 	const words = LEG_WORDS[state];
 	if (!words)
 		return TONE_WORDS[state] || 'dials';
+	if (routed && state === 'OFFERING')
+		return 'is offered a call';
+	if (parked)
+		return 'parked at ' + party;
 	if (alone)
 		return 'call not cleared';
 	if (words === 'calls' && path?.length)
@@ -51,16 +56,18 @@ function callNotes(film, device, calls, short) {
 	const notes = [], failure = failureOf(film, device), [leg] = callsOf(film, device);
 	const own = leg && calls.find(call => call.gci === leg.gci), hop = own?.path.at(-1);
 	if (hop && !['PROCEEDING', 'RINGBACK'].includes(leg.state) && LEG_WORDS[leg.state])
-		notes.push({ look: 'path', text: `${hop.how} from ${short(hop.number)}` });
+		notes.push({ look: 'path', text: leg.caller ? 'dialed ' + short(own.path[0].number) : `${hop.how} from ${short(hop.number)}` });
 	if (own?.look === 'held' && leg.state !== 'ONHOLD')
 		notes.push({ look: 'held', text: 'is on hold' });
 	else if (leg?.deaf)
 		notes.push({ look: 'silent', text: 'hears nothing' });
-	if (failure && !leg)
-		notes.push({ look: 'silent', text: 'last call ' + failure.outcome });
+	else if (leg?.state === 'PRESERVED' && !leg.alone)
+		notes.push({ look: 'note', text: 'audio needs no server' });
+	if (failure && (!leg || failure.outcome === 'dropped' && !LEG_WORDS[leg.state]))
+		notes.push({ look: 'silent', text: 'last call ' + failure.outcome + (failure.outcome === 'dropped' && device.value.drops ? ': H.323 does not preserve it' : '') });
 	const passed = device.number && calls.findLast(call => call !== own && call.path.some(h => h.number === device.number));
 	const passing = passed && passed.path.find(h => h.number === device.number);
 	if (HOP_WORDS[passing?.how])
-		notes.push({ look: 'path', text: passing.rule || HOP_WORDS[passing.how] + ' the call' });
+		notes.push({ look: 'path', text: leg ? `${passing.how} another call` : passing.rule || HOP_WORDS[passing.how] + ' the call' });
 	return notes;
 }

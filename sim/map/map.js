@@ -1,20 +1,22 @@
 // The map. Things stay where they are; connections change. It draws as much detail, as large, as fits its box.
-/* global el, setChildren, setText, countdown, Parts, Wires, shortLabels, poolSummary, nodePairs, listCalls, waitWords, drawSites, drawProgram,
+/* global el, setChildren, setText, countdown, Parts, Wires, deviceLabel, shortLabels, poolSummary, nodePairs, listCalls, waitWords, drawSites, drawProgram,
    linkWires, callWires */
 /* exported ClusterMap, DETAIL */
 
 // Each level folds more than the one before.
 const DETAIL = {
 	all: 0,
-	smallPools: 1, // a larger pool is a bar, with its notable devices
-	bars: 2, // every pool is; applications have no list of events
-	tiles: 3, // healthy sites and pools are tiles, and a node shows only its faulty programs
-	allTiles: 4, // those in trouble are tiles too
-	counts: 5, // healthy tiles are only counted
+	tight: 1, // devices keep no room for more words, and applications have no list of events
+	smallPools: 2, // a larger pool is a bar, with its notable devices
+	bars: 3, // every pool is a bar
+	tiles: 4, // healthy sites and pools are tiles, and a node shows only its faulty programs
+	allTiles: 5, // those in trouble are tiles too
+	counts: 6, // healthy tiles are only counted
 };
 const MAP_DEVICES_MAX = 120, MAP_SITES_MAX = 13, WIRED_POOLS_MAX = 8;
 const TEXT_PX = { least: 4, readable: 11, most: 40 };
-const TEXT_LINES = { most: 52, least: 27 }; // that the box's height has room for
+// A larger box needs larger text. It has at most this many lines and columns of 1 em, and at least that many lines.
+const LINES_MAX = 42, COLUMNS_MAX = 80, LINES_MIN = 27;
 const SERVER_EM = 10, SITE_EM = 19;
 
 const nameOrder = new Intl.Collator('en', { numeric: true });
@@ -41,6 +43,9 @@ class ClusterMap {
 	// ---- for the functions that draw ----
 
 	color(node) { return !node ? '' : this.film.program(node)?.role === 'router' ? ' m0' : ' m' + ((node - 1) % 8 + 1); }
+
+	// Shortens a number or name as far as it stays unique at the device's site.
+	short(device, label = deviceLabel(device)) { return this.shorteners.get(device.pool.value.site)(label); }
 
 	points(name) { return this.pointed.includes(name); }
 
@@ -81,7 +86,9 @@ class ClusterMap {
 		this.box.classList.toggle('scrolls', this.opened.size > 0);
 		for (let keep = !other; ; keep = true, this.detail++, this.size = 0) {
 			this.render(keep);
-			if (!offsetHeight || this.fit())
+			if (!offsetHeight || !offsetWidth)
+				return; // it is hidden
+			if (this.fit())
 				break;
 		}
 		this.placeGates();
@@ -102,7 +109,7 @@ class ClusterMap {
 			this.pools.get(pool.value.site)?.push(poolSummary(film, pool));
 		this.devices = [...this.pools.values()].flat().reduce((n, summary) => n + summary.size, 0);
 		const few = this.devices <= MAP_DEVICES_MAX ? film.present('device') : [];
-		this.short = shortLabels(few);
+		this.shorteners = new Map(this.sites.map(site => [site.name, shortLabels(few.filter(device => device.pool.value.site === site.name))]));
 		this.showsMedia = few.some(device => device.type === 'port' && device.value.media === 'dynamic');
 		this.pointedDevices = this.pointed.length ? film.of.device.filter(device => this.points(device.name) || this.points(device.number)) : [];
 	}
@@ -129,6 +136,7 @@ class ClusterMap {
 		this.wiresPools = (this.beside ? [...this.pools.values()].flat() : this.pools.get(this.sites[0]?.name) || []).length <= WIRED_POOLS_MAX;
 		Object.assign(this, { wires: [], timers: [], ages: [], icons: new Map() });
 		this.parts.begin(keep);
+		this.inner.classList.toggle('tight', this.detail >= DETAIL.tight);
 		setChildren(this.inner, [this.below.layer, this.drawBanner(), this.sites.length > 0 && drawSites(this), this.above.layer]);
 		this.tick();
 	}
@@ -160,8 +168,8 @@ class ClusterMap {
 	// Sets the text size. Returns false if there is too much detail for readable text.
 	fit() {
 		const height = this.box.offsetHeight, last = this.detail === DETAIL.counts;
-		const readable = Math.max(TEXT_PX.readable, Math.floor(height / TEXT_LINES.most));
-		const most = this.size || Math.max(Math.min(height / TEXT_LINES.least, TEXT_PX.most), 14);
+		const readable = Math.max(TEXT_PX.readable, Math.floor(Math.min(height / LINES_MAX, this.box.offsetWidth / COLUMNS_MAX)));
+		const most = this.size || Math.max(Math.min(height / LINES_MIN, TEXT_PX.most), 14);
 		for (const gate of this.box.querySelectorAll('.gate'))
 			gate.style.paddingTop = '';
 		if (this.size && (this.opened.size || this.fitsAt(this.size)))
@@ -184,7 +192,7 @@ class ClusterMap {
 	drawWires() {
 		const { drawn } = this.parts, crowded = !this.beside || this.devices > MAP_DEVICES_MAX;
 		const wires = [...this.wires, ...linkWires(this)].map(wire => ({ ...wire, to: drawn.get(wire.to), via: drawn.get(wire.via) }));
-		this.below.draw(wires, this.size, crowded ? [...this.box.querySelectorAll('.server, .pool')] : []);
+		this.below.draw(wires, this.size, [...this.box.querySelectorAll(crowded ? '.server, .pool' : '.pool')]);
 		this.above.draw(callWires(this), this.size);
 	}
 

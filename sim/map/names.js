@@ -1,9 +1,9 @@
 // How the map writes names and times.
 /* global plural, listOf */
-/* exported capital, ROLE_NAMES, deviceLabel, shortLabels, devicesTitle, nodeTitle, serverTitle, programTitle, programLabel, clockOf,
+/* exported capital, ROLE_NAMES, deviceLabel, abridged, shortLabels, devicesTitle, nodeTitle, serverTitle, programTitle, programLabel, clockOf,
    countdown, duration */
 const ROLE_NAMES = { callmanager: 'CallManager', ctimanager: 'CTIManager' };
-const LABEL_MAX = 7; // characters of a number
+const LABEL_MAX = 7, HOST_MAX = 16; // characters of a number and of a node's name
 
 const capital = text => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -17,10 +17,10 @@ function shortLabels(devices) {
 	const numbers = [...new Set(devices.map(device => device.number))];
 	return label => {
 		if (!/^\\?\+?\d+$/.test(label))
-			return withoutDomain(label);
+			return abridged(withoutDomain(label), HOST_MAX);
 		for (let n = 4; label.length > LABEL_MAX && numbers.includes(label) && n < label.length - 1; n++)
 			if (!numbers.some(other => other !== label && other.endsWith(label.slice(-n))))
-				return '\u2026' + label.slice(-n);
+				return '\u2026\u2060' + label.slice(-n); // with a word joiner
 		return label;
 	};
 }
@@ -33,10 +33,14 @@ function devicesTitle(devices) {
 
 // ---- nodes and programs ----
 
-// Without its domain, unless another node would then have the same name.
+// Similar names tend to differ at their end, so this keeps both ends.
+const abridged = (name, most) => name.length > most ? name.slice(0, most / 2 - 1) + '\u2026' + name.slice(-most / 2) : name;
+const shortHost = name => abridged(withoutDomain(name), HOST_MAX);
+
+// Shortened, unless another node would then have the same name.
 function nodeTitle(film, number) {
-	const name = film.nodeName(number), short = withoutDomain(name);
-	return short === name || film.of.node.some(node => node.number !== number && withoutDomain(node.name) === short) ? name : short;
+	const name = film.nodeName(number), short = shortHost(name);
+	return short === name || film.of.node.some(node => node.number !== number && shortHost(node.name) === short) ? name : short;
 }
 
 const serverTitle = (film, node) => film.program(node)?.role === 'router' ? 'the SRST router' : nodeTitle(film, node);

@@ -6,9 +6,10 @@
 const BEAT_MS = 1700, LIVE_BEAT_MS = 700, LIVE_BACKLOG = 4, LIVE_LAG_MS = 5000;
 const STEP_MIN_MS = 2000, STEP_MAX_MS = 15000;
 const LONG_BEAT_MS = 400; // its caption is shown from its start
+const SILENT_BEATS_MAX = 4;
 const SLIDER_KEYS = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
 const KEY = {
-	use: 'in use', standby: 'standby', belief: 'not noticed yet', away: 'on a backup', talk: 'call and audio', path: 'passed on', timer: 'timer',
+	use: 'in use', standby: 'standby', belief: 'not noticed yet', away: 'on a backup', talk: 'call with audio', held: 'silent or held', path: 'passed on', timer: 'timer',
 };
 
 class Player {
@@ -200,7 +201,13 @@ class Player {
 		if (beat === this.told && signature === this.toldSignature)
 			return;
 		Object.assign(this, { told: beat, toldSignature: signature });
-		const { cause = '', delay = '', effect = '', repair } = beat ? caption(film, beat, this.from) : {};
+		let words = {};
+		for (let k = i; film.beats[k]?.end >= this.from && k > i - SILENT_BEATS_MAX; k--) {
+			words = caption(film, film.beats[k], this.from);
+			if (words.effect || film.beats[k].fault)
+				break;
+		}
+		const { cause = '', delay = '', effect = '', repair } = words;
 		[cause && cause + ' ', delay && delay + ' ', effect].forEach((text, k) => setText(this.caption.children[k], text));
 		this.caption.firstChild.classList.toggle('repair', !!repair);
 		this.fitCaption();

@@ -18,7 +18,7 @@ const divides = (view, fault, from, to) => faultIs(fault[view.key], 'pair', 'div
 function obstacle(view, site, server, client) {
 	const is = server?.[view.key];
 	if (!is || is.state !== 'ready')
-		return is ? is.state : 'down';
+		return is?.state ?? (server?.index >= 0 ? 'down' : 'not activated');
 	if (server.role !== 'router' && site !== is.site && (wanFault(view, site) || wanFault(view, is.site)))
 		return 'unreachable';
 	const cut = client && view.faults.some(fault => divides(view, fault, client, server.name) || divides(view, fault, server.name, client));
@@ -38,7 +38,10 @@ function programWord(film, program) {
 
 // ---- devices ----
 
+const OUTSIDE_PEERS = 'outside'; // in a cut; see sim/host/fault/outside_cut.h
 const OUT_WORDS = { closed: 'not open', off: 'unplugged', preserved: 'call preserved', out: 'no service' };
+
+const isSoftware = device => device.type === 'port' || device.type === 'route point';
 
 // The group of a gateway that does not use that of its pool, or null.
 function ownGroup(device) {
@@ -51,31 +54,46 @@ function deviceObstacle(film, device, node) {
 	const server = film.program(node), controller = film.program(device.value.controller, 'ctimanager');
 	if (controller?.value)
 		return obstacle(viewOf(film), controller.value.site, server, controller.name);
-	if (device.type === 'port' || device.type === 'route point' || device.type === 'trunk')
+	if (isSoftware(device))
 		return obstacle(viewOf(film), server.value?.site, server);
 	return obstacle(viewOf(film), device.pool.value.site, server, device.type === 'outside phone' ? '' : 'phones');
 }
 
+// Unless it sends pings, a trunk stays in service when it is cut off.
+function trunkPlace(film, trunk) {
+	const { at, listed, group = [] } = trunk.value, view = viewOf(film);
+	const works = node => [trunk.name, OUTSIDE_PEERS].every(name => !obstacle(view, film.program(node)?.value?.site, film.program(node), name));
+	if (!at)
+		return { look: 'out', node: 0, word: group.some(works) ? 'without a far end' : OUT_WORDS.out };
+	return listed.some(works) ? { look: 'in', node: listed.find(works), word: 'in service' } : { look: 'out', node: 0, word: 'cut off' };
+}
+
+// Why a registered port or route point is of no use, or ''.
+function controlNote(film, device) {
+	const { phase, controller } = device.value;
+	if (phase === 'kept')
+		return 'no application';
+	return isSoftware(device) && film.program(controller, 'ctimanager')?.value?.state !== 'ready' ? 'no CTIManager' : '';
+}
+
 // Returns { look, word, note, node, away }. Devices with the same type, pool and value have the same place.
 function placeOf(film, device) {
-	const { phase, at, listed, twice, move, away } = device.value, title = node => serverTitle(film, node);
+	const { phase, at, listed, twice, move, away, timeout } = device.value, title = node => serverTitle(film, node);
+	if (device.type === 'trunk')
+		return trunkPlace(film, device);
 	if (twice)
 		return { look: 'twice', node: at, word: 'on ' + listOf(twice.map(title)), note: 'registered twice' };
 	if (!at) {
 		const unstarted = device.type === 'outside phone' && !device.values.slice(0, device.index).some(value => value?.at);
 		return unstarted ? { look: 'closed', node: 0, word: 'not registered' } : { look: phase, node: 0, word: OUT_WORDS[phase] };
 	}
-	if (device.type === 'trunk')
-		return { look: 'in', node: at, word: 'in service' };
 	if (move === 'per call') {
-		const note = away ? `each tries ${title(device.value.group[0])} first` : 'does not register';
+		const note = away ? `each tries ${title(device.value.group?.[0])} first${timeout ? ', for up to ' + countdown(timeout) : ''}` : 'does not register';
 		return { look: 'in', node: at, word: 'calls go to ' + title(at), note, away };
 	}
 	if (deviceObstacle(film, device, at) || !listed.includes(at))
 		return { look: 'unaware', node: at, word: 'has not noticed' };
-	if (phase === 'kept')
-		return { look: 'in', node: at, word: 'on ' + title(at), note: 'no application', away };
-	return { look: 'in', node: at, word: film.program(at).role === 'router' ? 'on the router' : 'on ' + title(at), away };
+	return { look: 'in', node: at, word: film.program(at).role === 'router' ? 'on the router' : 'on ' + title(at), note: controlNote(film, device), away };
 }
 
 // [{ device, n }]: one device for each type and value.
@@ -143,7 +161,7 @@ const LONG_WAITS = {
 	'joins router': 'registers with the SRST router',
 	returns: 'ends its wait for a stable link, and returns',
 	ready: 'is ready',
-	'times out': 'is given up by its CTIManager',
+	'times out': 'is given up by its CTIManager, which gets no heartbeat,',
 	'link times out': 'gives up its silent link',
 };
 const SAME_TIMER_MS = 1500; // by which the end of a timer can differ between two readings
@@ -179,7 +197,7 @@ function sessionUse(film, app, { at, listed }, node) {
 		return blocked ? { look: 'belief', word: 'still relies on it' } : { look: 'use', word: 'active' };
 	if (listed.includes(node) && (blocked === 'unreachable' || !ready))
 		return { look: 'belief', word: 'still lists it' };
-	if (blocked || !ready)
+	if (blocked || !ready || !at)
 		return { look: 'dead', word: blocked || 'unused' };
 	return { look: 'standby', word: 'backup' };
 }
@@ -211,7 +229,7 @@ function nodePairs(film) {
 		const first = Math.min(from.node, to.node), second = Math.max(from.node, to.node), key = first + ' ' + second;
 		const pair = pairs.get(key) || pairs.set(key, { kind: 'pair', first, second, looks: new Set(), notes: new Map() }).get(key);
 		const blocked = obstacle(view, from.value.site, to, from.name);
-		pair.cut ||= film.faults.some(fault => divides(view, fault, from.name, to.name));
+		pair.cut = pair.cut || film.faults.some(fault => divides(view, fault, from.name, to.name));
 		if (!link.value || from.value.state !== 'ready' || !link.value.up && (blocked === 'down' || blocked === 'starting'))
 			continue;
 		const look = !link.value.up ? 'broken' : blocked ? 'belief' : 'use';

@@ -84,7 +84,7 @@ class Track {
 		for (const { t } of this.knots)
 			if (this.pixel(t) - this.pixel(ticks.at(-1)) > TRACK.tick && end - this.pixel(t) > TRACK.tick)
 				ticks.push(t);
-		return [...to > from ? ticks : [], to].map(t => svg('g', { class: 'tick' },
+		return [...to > from ? ticks : [], to].map(t => svg('g', { class: 'axis' },
 			svg('line', { x1: this.pixel(t), x2: this.pixel(t), y1: TRACK.bottom, y2: TRACK.bottom + 4 }),
 			svg('text', { x: this.pixel(t), y: TRACK.height - 3, 'text-anchor': t === to ? 'end' : t === from ? 'start' : 'middle' }, clockOf(t - zero, decimals))));
 	}

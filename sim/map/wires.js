@@ -44,7 +44,7 @@ const WIRE_SHAPES = {
 	call(wire, first, second, via, em) {
 		const [a, b] = first.top <= second.top ? [first, second] : [second, first];
 		const above = box => (box.top - (0.85 + wire.lane % CALL_LANES * 0.33) * em).toFixed(1);
-		const turn = b.top - a.top > em ? `H${(b.x < a.x ? a.cell.left : a.cell.right).toFixed(1)}V${above(b)}` : '';
+		const turn = b.top - a.top > em / 3 ? `H${(b.x < a.x ? a.cell.left : a.cell.right).toFixed(1)}V${above(b)}` : '';
 		return `M${wirePoint(a.x, a.top - 0.15 * em)}V${above(a)}${turn}H${b.x.toFixed(1)}V${(b.top - 0.15 * em).toFixed(1)}`;
 	},
 };
@@ -71,14 +71,14 @@ class Wires {
 	// A wire is { key, shape, from, to, via, look, width, arrows, onclick }; from, to and via are elements, and its width
 	// is in em. It is left out if one of the obstacles is in its way.
 	draw(all, em, obstacles = []) {
-		const origin = this.layer.getBoundingClientRect(), walls = obstacles.map(e => ({ e, y: this.box(e, origin).y })), paths = new Map();
+		const origin = this.layer.getBoundingClientRect(), walls = obstacles.map(e => ({ e, ...this.box(e, origin) })), paths = new Map();
 		const wires = all.filter(wire => wire.from?.isConnected && wire.to?.isConnected);
 		const endOf = (wire, e) => {
 			const sharing = wire.shape === 'call' ? wires.filter(other => other.from === e || other.to === e) : [wire];
 			return this.box(e, origin, sharing.indexOf(wire), sharing.length);
 		};
-		const isBlocked = (wire, a, b) => !wire.via && walls.some(({ e, y }) =>
-			e !== wire.to && !e.contains(wire.from) && y > Math.min(a.bottom, b.bottom) && y < Math.max(a.top, b.top));
+		const isBlocked = (wire, a, b) => !wire.via && walls.some(({ e, y, left, right }) => e !== wire.to && !e.contains(wire.from) &&
+			y > Math.min(a.bottom, b.bottom) && y < Math.max(a.top, b.top) && left < Math.max(a.x, b.x) && right > Math.min(a.x, b.x));
 		const shapes = wires.flatMap((wire, lane) => {
 			const ends = [endOf(wire, wire.from), endOf(wire, wire.to)], via = wire.via?.isConnected && this.box(wire.via, origin);
 			const arrows = ends.filter((end, i) => wire.arrows?.[i]).map(end => arrowAt(end, em)).join('');

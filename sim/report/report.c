@@ -15,9 +15,11 @@ static const char style[] =
 #include "report.css.inc"
 #include "sim/map/styles.def"
 	;
-static const char *const scripts[] = {
+const char sim_report_map_script[] =
 #include "sim/map/scripts.def"
-	,
+	;
+static const char *const scripts[] = {
+	sim_report_map_script,
 #include "answer.js.inc"
 	,
 #include "report.js.inc"

@@ -157,4 +157,7 @@ int sim_report_write(const struct sim_report *report, const char *path, char *wh
 /* A signal that goes on for ever, and says nothing by itself. */
 bool report_is_keepalive(uint16_t number);
 
+/* The scripts of sim/map, for other pages that show the map. */
+extern const char sim_report_map_script[];
+
 #endif

@@ -37,8 +37,8 @@ static void follow_the_suggestion_and_go_back(void)
 	browser_shows(MOVED " && player.live");
 
 	/* As a drag does. The past stays on the map while the cluster changes. */
-	browser_ask("$('slider').value = 1000 * (alongPace(player.knots, 0, film.beats.find(b => "
-		    "b.fault).start) - 1) / player.length,"
+	browser_ask("$('slider').value = player.track.position(film.beats.find(b => b.fault).start "
+		    "- 1),"
 		    "$('slider').dispatchEvent(new Event('input'))");
 	browser_shows(HEALTHY);
 	browser_ask("await post('do', { verb: 'kill', args: { target: 'ccm2:ctimanager' } })");
@@ -103,10 +103,10 @@ START_TEST(an_application_is_started_by_keyboard_and_the_saved_scenario_runs)
 	console_page_tab_to("#menu [type=submit]");
 	browser_press("Enter");
 	browser_shows(
-		DEVICES("1") " === 13 && " TEXT(".application .member.use b") ".endsWith('ccm1')");
+		DEVICES("1") " === 13 && " TEXT(".application .member.use b") ".endsWith('ccm1:')");
 	browser_ask("await act('kill', { target: 'ccm1' })");
 	browser_shows(NODE("CTIRP_5000") " === 'ccm2' && " TEXT(
-		".application .member.use b") ".endsWith('ccm2')");
+		".application .member.use b") ".endsWith('ccm2:')");
 	console_page_tab_to("#tab-session");
 	browser_press("Enter");
 	console_page_tab_to("#save-name");

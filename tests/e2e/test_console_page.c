@@ -203,7 +203,7 @@ START_TEST(names_with_markup_are_shown_and_not_run)
 	console_page_add_checks();
 	browser_ask("onFilm(withMarkup(JSON.parse((await post('do', { verb: 'status', "
 		    "args: { film: '0' } })).output)))");
-	browser_shows("$('map').textContent.includes(MARKUP)");
+	browser_shows("$('map').textContent.includes(MARKUP_END)");
 	ck_assert_str_eq(browser_ask("markupProblems()"), "");
 	for (const char *const *pane = (const char *[]){ "devices", "links", NULL }; *pane; pane++)
 		browser_showsf("choose('%s'), drawNow(), $('panes').innerText.includes(MARKUP)",
@@ -521,9 +521,9 @@ START_TEST(the_trunks_tab_follows_a_failure_and_the_calls_tab_lists_trunk_legs)
 	browser_click("#tab-trunks");
 	browser_shows(TEXT("#pane-trunks") ".includes('Full Service')");
 	press("SEP1", "call", "number: '91002'");
-	browser_shows(
-		"listCalls(film).flatMap(c => c.legs).filter(([d]) => d.name === 'loop').length "
-		"=== 2");
+	browser_shows("listCalls(film).flatMap(c => c.legs).filter(({ device }) => device.name === "
+		      "'loop').length "
+		      "=== 2");
 	browser_ask("act('kill', { target: 'ccm2' }), 1");
 	browser_shows(TEXT("#pane-trunks") ".includes('Partial Service')");
 	browser_shows(TEXT("#tab-trunks .tally") " === '1 impaired'");
@@ -652,7 +652,8 @@ START_TEST(ten_thousand_devices_under_load_stay_fluid)
 		"await (async () => { const seen = new Set(); let calls = 0, n = 0;"
 		"for (const t of film.beats.flatMap(b => [(b.start + b.end) / 2, b.end])) {"
 		"player.goTo(t), n++; await new Promise(requestAnimationFrame);"
-		"seen.add(document.querySelector('.pool .member.use b')?.textContent.slice(-4));"
+		"seen.add(document.querySelector('.pool .member.use b')?.textContent.slice(-5, "
+		"-1));"
 		"calls += listCalls(film).length }"
 		"return seen.has('ccm1') && seen.has('ccm2') && calls ? n : 0 })()"));
 	ck_assert_int_gt(n, 0);

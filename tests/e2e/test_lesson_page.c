@@ -97,6 +97,23 @@ static void check_layout(const char *lesson, const char *at, bool whole)
 		browser_askf("problems.push('%s: ' + bad)", name);
 }
 
+/* Each question names what the map shows as its answer. Its link must lead to those words, highlighted. */
+static void check_answers(const char *lesson)
+{
+	browser_askf("telling.steps[telling.at].reveals.filter(n => story.answers[n].kind === "
+		     "'question').forEach(n => {"
+		     "  const step = telling.steps[telling.at], i = step.answers.findIndex(mark => "
+		     "mark.reveal === n);"
+		     "  document.querySelectorAll('#story .see')[i]?.click();"
+		     "  const lit = [...document.querySelectorAll('[data-highlight]')].map(e => "
+		     "e.textContent).join('').replace(/\\s+/g, ' ');"
+		     "  if (i < 0 || !step.answers[i].shows.every(words => lit.includes(words)))"
+		     "    problems.push(`%s: the map does not show the answer to "
+		     "'${story.answers[n].question}'`);"
+		     "  player.goTo(step.to) })",
+		     lesson);
+}
+
 /* Gives the first choice, or the listed order, for each question. */
 static void take(const char *lesson, bool whole)
 {
@@ -107,6 +124,8 @@ static void take(const char *lesson, bool whole)
 		at = stage();
 		if (!is(at, "begins") && !is(at, "plays"))
 			check_layout(lesson, at, whole);
+		if (whole && is(at, "shown"))
+			check_answers(lesson);
 		browser_ask(is(at, "question") ? "pick('')"
 			    : is(at, "plays")  ? "player.goTo(player.to)"
 					       : "$('story-next').click()");
@@ -128,7 +147,7 @@ static void report_problems(void)
 	ck_assert_msg(!*problems, "%.3000s", problems);
 }
 
-START_TEST(each_step_of_each_lesson_fits_a_laptop_screen_and_lasts_2_to_15_seconds)
+START_TEST(each_step_of_each_lesson_fits_a_laptop_screen_and_shows_its_answers)
 {
 	char pattern[PATH_MAX + 30];
 	glob_t files;
@@ -380,6 +399,27 @@ START_TEST(a_lesson_without_steps_is_played_one_fault_at_a_time)
 }
 END_TEST
 
+START_TEST(a_clicker_presents_a_lesson_without_a_score)
+{
+	stop_the_player();
+	begin("07-the-application-dies");
+	browser_click("#present");
+	browser_shows("$('player').getBoundingClientRect().height === innerHeight");
+	while (!is(stage(), "result")) {
+		browser_ask("answered += stage() === 'question'");
+		browser_press("PageDown");
+	}
+	ck_assert_str_eq(
+		browser_ask("story.answers.map(a => a.given + a.right.slice(0, 4)).join()"),
+		"1008,1007");
+	browser_press("PageUp");
+	browser_shows(FLOW ".startsWith('A new call')");
+	browser_press("Escape");
+	browser_shows("$('player').getBoundingClientRect().top > 0");
+	ck_assert_str_eq(browser_ask("(await get('lessons')).lessons.some(l => l.done)"), "false");
+}
+END_TEST
+
 START_TEST(only_the_lesson_acts_until_it_is_over)
 {
 	begin("01-callmanager-dies");
@@ -410,7 +450,7 @@ int main(int argc, char **argv)
 {
 #define CASE(t) SUITE_CASE_WITH(t, set_up, console_page_tear_down)
 	const struct suite_case cases[] = {
-		CASE(each_step_of_each_lesson_fits_a_laptop_screen_and_lasts_2_to_15_seconds),
+		CASE(each_step_of_each_lesson_fits_a_laptop_screen_and_shows_its_answers),
 		CASE(no_labels_overlap_at_the_width_of_a_tablet),
 		CASE(a_lesson_is_taken_by_keyboard_and_each_answer_follows_its_change),
 		CASE(predictions_are_shuffled_once_and_answered_by_the_lessons_numbers),
@@ -418,6 +458,7 @@ int main(int argc, char **argv)
 		CASE(a_challenge_is_failed_and_then_passed),
 		CASE(the_correct_answer_is_green_and_a_hint_precedes_the_solution),
 		CASE(a_lesson_without_steps_is_played_one_fault_at_a_time),
+		CASE(a_clicker_presents_a_lesson_without_a_score),
 		CASE(only_the_lesson_acts_until_it_is_over),
 		CASE(the_header_shows_realistic_mode),
 	};

@@ -1,7 +1,8 @@
 /* After each row of the fault table, and after its repair, the map in a browser shows what the programs say.
  *
  * The cluster runs in this process. The map gets its film, which follows the event log, in parts as the
- * console does. The expected values come from asking the programs. */
+ * console does. The expected values come from asking the programs, and from the explanations of
+ * `rehome why`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,9 +11,11 @@
 #include "common/base/srst.h"
 #include "sim/base/json_text.h"
 #include "sim/host/fault/wan.h"
+#include "sim/state/explain.h"
 #include "sim/state/film.h"
 #include "sim/state/state.h"
 #include "sim/topology/topology.h"
+#include "sim/topology/trunk_place.h"
 #include "tests/lib/browser.h"
 #include "tests/lib/console_page.h"
 #include "tests/lib/fault_rows.h"
@@ -78,7 +81,8 @@ static void describe_program(json_t *facts, const struct cluster_state *s,
 	if (p->app != SDL_APP_CTI)
 		return;
 	STATE_EACH (provider, s, NULL, ROLE_PROVIDER)
-		if (provider->program == p && state_is_registered(provider))
+		if (provider->program == p && p->state == SIM_READY &&
+		    state_is_registered(provider))
 			at = provider->at;
 	json_array_append_new(facts, json_sprintf("provider %s at %s", p->name, node_name(at)));
 }
@@ -105,17 +109,73 @@ static char *facts_of_programs(void)
 	return text;
 }
 
+/* ---- what `rehome why` says, in the format of wordProblems() ---- */
+
+/* Frees the explanation. */
+static void add_explanation(json_t *all, const char *name, struct state_explanation *x)
+{
+	static const char *const standings[] = { "home", "away", "out" };
+	json_t *reasons = json_array();
+
+	for (const struct state_reason *r = x->reasons; r; r = r->next)
+		json_array_append_new(reasons,
+				      json_pack("{s:s, s:s*, s:f, s:s*}", "text", r->text, "brief",
+						r->brief, "until", (double)r->until_ns / 1e6,
+						"actor", r->actor ? r->actor->name : NULL));
+	json_array_append_new(all, json_pack("{s:s, s:s, s:i, s:o}", "name", name, "standing",
+					     standings[x->standing], "server",
+					     x->server ? x->server->node : 0, "reasons", reasons));
+	state_explanation_free(x);
+}
+
+static char *explanations(void)
+{
+	const struct sim_topology *t = sim_host_options(verbs.host)->topology;
+	struct cluster_state *s = state_read(verbs.host, NULL);
+	json_t *all = json_array();
+	struct state_explanation x;
+	char *text;
+
+	for (size_t i = 0; i < t->devices_n; i++) {
+		x = (struct state_explanation){ .state = s };
+		state_explain_device(&x, t->devices[i].name);
+		add_explanation(all, t->devices[i].name, &x);
+	}
+	for (size_t i = 0; i < t->gateways_n; i++) {
+		x = (struct state_explanation){ .state = s };
+		state_explain_gateway(&x, t->gateways[i].name);
+		add_explanation(all, t->gateways[i].name, &x);
+	}
+	for (struct state_program *p = s->programs; p; p = p->next) {
+		if (p->is->removed || p->app == SDL_APP_PHONES)
+			continue;
+		x = (struct state_explanation){ .state = s };
+		if (p->app == SDL_APP_CTI)
+			state_explain_application(&x, p);
+		else
+			state_explain_program(&x, p);
+		add_explanation(all, p->name, &x);
+	}
+	text = json_dumps(all, JSON_COMPACT);
+	json_decref(all);
+	state_destroy(&s);
+	return text;
+}
+
 /* ---- the page ---- */
 
-/* With `keep`, the page returns to this moment later. */
-static void compare(const char *moment, bool keep)
+/* With `keep`, the page returns to this moment later. Words are compared only when no signals are on
+ * their way: `why` knows of a command before the programs do. */
+static void compare(const char *moment, bool keep, bool words)
 {
 	char *part = sim_film_json(sim_film(verbs.host, true), next), *facts = facts_of_programs();
+	char *why = words ? explanations() : checked_strdup("[]");
 
 	next = strtoull(strstr(part, "\"next\":") + strlen("\"next\":"), NULL, 10);
-	fprintf(script, "compare('%s', %s, %s, %d);", moment, part, facts, keep);
+	fprintf(script, "compare('%s', %s, %s, %s, %d);", moment, part, facts, why, keep);
 	free(part);
 	free(facts);
+	free(why);
 }
 
 /* At once, before anybody has noticed, after the first reactions, and after the slower timers. No moment
@@ -129,7 +189,7 @@ static void compare_over_time(const char *event)
 	for (size_t i = 0; i < sizeof(seconds) / sizeof(seconds[0]); i++) {
 		verbs_advance(seconds[i]);
 		snprintf(moment, sizeof(moment), "%d s after the %s", sum += seconds[i], event);
-		compare(moment, i == 1);
+		compare(moment, i == 1, i > 0);
 	}
 	verbs_advance(1);
 }
@@ -149,50 +209,87 @@ static bool repair(enum sim_fault_kind kind)
 	return true;
 }
 
-static void play(enum sim_fault_kind kind, bool realistic)
-{
-	const struct sim_fault_def *logged = sim_fault_def(fault_logged_as(kind));
-	char *text;
-	size_t size;
+static char *statements;
+static size_t statements_size;
 
-	snprintf(row, sizeof(row), "%s%s", sim_fault_def(kind)->name,
-		 realistic ? " (realistic)" : "");
+static void does(const char *command, const char *first, const char *second)
+{
+	ck_assert_msg(verb_do(SIM_ON_CLUSTER, command, "", first, second) == 0, "%s: %s", row,
+		      verbs.err.text);
+}
+
+static void begin_row(const char *name, const char *target, bool realistic)
+{
+	snprintf(row, sizeof(row), "%s %s%s", name, target, realistic ? " (realistic)" : "");
 	fault_cluster_up(realistic);
+	does("administer", "add gateway mgcp MGCP --pool hq", NULL);
+	does("administer", "add gateway h323 H.323 --pool far", NULL);
+	verbs_advance(5);
 	next = 0;
-	script = checked_memstream(&text, &size);
+	script = checked_memstream(&statements, &statements_size);
 	fprintf(script, "window.row = '%s', window.reel = new Film(), window.moments = [];", row);
-	compare("before", true);
+	compare("before", true, true);
 	fputs("window.healthy = mapLook();", script);
 	verbs_advance(1);
+}
+
+static void end_row(enum sim_fault_kind logged)
+{
+	does("clear_faults", NULL, NULL);
+	compare("after clear_faults", true, true);
+	fputs("expectNothing('going back', moments.reverse().map(differences).find(d => d));",
+	      script);
+	fprintf(script, "expectNothing('at the fault', concealed('%s', '%s'))",
+		sim_fault_def(logged)->name, sim_fault_def(logged)->wording);
+	fclose(script);
+	browser_ask(statements);
+	free(statements);
+	verbs_down();
+}
+
+static void play(enum sim_fault_kind kind, bool realistic)
+{
+	begin_row(sim_fault_def(kind)->name, "", realistic);
 	fault_inject(kind);
 	compare_over_time("fault");
 	if (repair(kind))
 		compare_over_time("repair");
-	ck_assert_msg(verb_do(SIM_ON_CLUSTER, "clear_faults", "", NULL, NULL) == 0, "%s: %s", row,
-		      verbs.err.text);
-	compare("after clear_faults", true);
-	fputs("expectNothing('going back', moments.reverse().map(differences).find(d => d));",
-	      script);
-	fprintf(script, "expectNothing('at the fault', concealed('%s', '%s'))", logged->name,
-		logged->wording);
-	fclose(script);
-	browser_ask(text);
-	free(text);
-	verbs_down();
+	end_row(fault_logged_as(kind));
+}
+
+/* The rows of the table strike a CallManager. These strike the application's side. */
+static void play_other_targets(bool realistic)
+{
+	static const struct {
+		enum sim_fault_kind kind;
+		const char *target, *peer;
+	} others[] = {
+		{ FAULT_CUT, "ccm1", "ccm2" },	   { FAULT_CUT, "app:ivr", "ccm1" },
+		{ FAULT_KILL, "ccm1", NULL },	   { FAULT_FREEZE, "ccm1:ctimanager", NULL },
+		{ FAULT_FREEZE, "app:ivr", NULL }, { FAULT_POWER_OFF, "ccm1", NULL },
+	};
+
+	for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
+		begin_row(sim_fault_def(others[i].kind)->name, others[i].target, realistic);
+		does(sim_fault_command(others[i].kind), others[i].target, others[i].peer);
+		compare_over_time("fault");
+		end_row(others[i].kind);
+	}
 }
 
 static const char functions[] =
 	"window.problems = '';"
 	"function expectNothing(moment, found) {"
 	"  if (found) problems += `${row}, ${moment}: ${found}\\n` }"
-	"function compare(name, part, facts, keep) {"
+	"function compare(name, part, facts, why, keep) {"
 	"  reel.add(part), player.load(reel, reel.start, reel.now);"
-	"  const moment = [reel.now, facts];"
+	"  const moment = [reel.now, facts, why];"
 	"  if (keep) moments.push(moment);"
 	"  expectNothing(name, differences(moment)) }"
-	"function differences([t, expected]) { player.goTo(t); const shown = mapFacts();"
+	"function differences([t, expected, why]) { player.goTo(t); const shown = mapFacts();"
 	"  return [...shown.filter(f => !expected.includes(f)).map(f => 'shows ' + f),"
-	"    ...expected.filter(f => !shown.includes(f)).map(f => 'lacks ' + f)].join('; ') }"
+	"    ...expected.filter(f => !shown.includes(f)).map(f => 'lacks ' + f),"
+	"    ...wordProblems(why)].join('; ') }"
 	"function concealed(fault, wording) {"
 	"  const mark = reel.marks.find(m => m.fault === fault && m.role === 'begins');"
 	"  if (!mark) return 'the film has no mark';"
@@ -219,6 +316,7 @@ START_TEST(the_map_equals_the_programs_after_each_fault_and_its_repair)
 	ck_assert(fault_row(0));
 	for (int i = 0; fault_row(i); i++)
 		play(fault_row(i), _i);
+	play_other_targets(_i);
 	problems = browser_ask("problems");
 	fputs(problems, stdout);
 	ck_assert_msg(!*problems, "%.3000s", problems);

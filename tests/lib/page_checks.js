@@ -1,13 +1,13 @@
 // Functions that tests run in the console and in reports. Those that end in "Problems" return '' if all is well.
-/* global axe, player, closeMenu */
-/* exported mapFacts, mapLook, layoutProblems, accessibilityProblems, withMarkup, markupProblems */
+/* global axe, player, closeMenu, serverTitle */
+/* exported mapFacts, mapLook, wordProblems, layoutProblems, accessibilityProblems, withMarkup, markupProblems */
 const selectAll = (selector, root = document) => [...root.querySelectorAll(selector)];
 
 // What the map shows, as sorted lines. test_map_faults.c derives the same lines from the programs.
 function mapFacts() {
-	const call = e => selectAll('.call', e).map(c => ' ' + c.classList[1]).join('');
+	const call = e => selectAll('.state .call', e).map(c => ' ' + c.classList[1]).join('');
 	const active = e => selectAll('.member', e).filter(m => /active|still relies/.test(m.textContent))
-		.map(m => m.firstChild.textContent.replace(/^\d+\.\s/, '')).join();
+		.map(m => m.firstChild.textContent.replace(/^\d+\.\s|:$/g, '')).join();
 	return [
 		...selectAll('[data-device]').map(e => `device ${e.dataset.device} in ${e.dataset.site} at ${e.dataset.node || '-'}${call(e)}`),
 		...selectAll('[data-program]').map(e => `program ${e.dataset.program} ${e.dataset.state}`),
@@ -23,9 +23,63 @@ function mapLook() {
 	return copy.textContent;
 }
 
+// ---- words ----
+
+// Each gets the text of a part, and its explanation: { name, standing, server, reasons }. It returns what is wrong.
+function deviceWordProblem(e, text, { standing, server, reasons }) {
+	const says = pattern => reasons.some(reason => pattern.test(reason.text)), serves = /\b(on|go to) \S/.test(e.querySelector('.place').textContent);
+	const place = !serves ? 'out' : e.matches('.away') ? 'away' : 'home', title = serverTitle(player.film, server).replace('SRST ', '');
+	// A port that has lost its application keeps its registration, but is of no use.
+	if (place !== standing && !e.matches('.twice') && !(/no application|no CTIManager/.test(text) && standing === 'out'))
+		return `is ${place}, not ${standing}`;
+	if (serves && server && !e.querySelector('.place').textContent.includes(title))
+		return 'is not on ' + title;
+	return [
+		[/has not noticed/, /believes|not noticed|gives .*up|cannot be asked|has not been|new calls fail/i],
+		[/unplugged/, /is unplugged/],
+		[/not open/, /No application|was closed|had it open/],
+		[/call preserved/, /call/],
+		[/no CTIManager/, /That CTIManager was last known|has yet to reopen it/],
+		[/no application/, /has lost the CTIManager/],
+		[/does not register|each tries/, /It does not register/],
+		[/registered twice|old registration/, /still lists it/],
+	].filter(([word, sentence]) => word.test(text) && !says(sentence)).join();
+}
+
+function programWordProblem(e, text, { standing, server, reasons }) {
+	const client = e.closest('.client'), word = e.querySelector('b').textContent.trim();
+	const sentence = { down: /was killed|crashed|ended|not running/, 'no power': /powered off/, 'not activated': /deactivated/ }[word] || new RegExp(word);
+	const active = client && selectAll('.member', client).find(member => member.textContent.endsWith('active'));
+	if (client && !!active !== (standing !== 'out'))
+		return `${active ? 'has' : 'lacks'} a session`;
+	if (active && !active.textContent.includes(serverTitle(player.film, server)))
+		return 'has a session elsewhere';
+	if (!client && e.matches('.down, .frozen, .starting') && standing !== 'out')
+		return 'is not running';
+	return standing === 'out' && !client && !reasons.some(reason => sentence.test(reason.text)) ? 'has another reason' : '';
+}
+
+// A countdown must be one that the part awaits, and must name another program that has the timer.
+function timerProblem(e, { name, reasons }) {
+	const { wait } = player.map.timers.find(timer => timer.wait.until && e.contains(timer.e)) || {};
+	const same = reason => Math.abs(reason.until - wait.until) < 1500 && (reason.actor ?? name) === (wait.actor?.name ?? name);
+	return wait && !reasons.some(same) ? 'has a countdown that is not its own' : '';
+}
+
+// Compares the words on the map with what `rehome why` says of each device and program.
+function wordProblems(explanations) {
+	return explanations.flatMap(why => {
+		const e = selectAll('[data-device], [data-trunk], [data-program]').find(part => Object.values(part.dataset)[0] === why.name);
+		if (!e)
+			return [];
+		const whole = e.closest('.application') || e, problem = (e.matches('.unit') ? deviceWordProblem : programWordProblem)(e, e.textContent, why) || timerProblem(whole, why);
+		return problem ? [`"${whole.textContent}" ${problem}; why says: ${why.reasons.map(reason => reason.text).join(' ')}`] : [];
+	});
+}
+
 // ---- layout ----
 
-// [text, left, top, right, bottom] of each line of text, without what is scrolled or clipped out of sight.
+// [text, left, top, right, bottom, node] of each line of text, without what is scrolled or clipped out of sight.
 function textBoxes(root) {
 	const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT), range = new Range(), boxes = [], windows = new Map();
 	const common = (a, b) => [Math.max(a[0], b[0]), Math.max(a[1], b[1]), Math.min(a[2], b[2]), Math.min(a[3], b[3])];
@@ -37,7 +91,7 @@ function textBoxes(root) {
 		range.selectNodeContents(node);
 		// The box of a line is higher than its letters.
 		for (const r of node.data.trim() ? range.getClientRects() : [])
-			boxes.push([node.data, ...common(windowOf(node.parentElement), [r.left, r.top + r.height / 6, r.right, r.bottom - r.height / 6])]);
+			boxes.push([node.data, ...common(windowOf(node.parentElement), [r.left, r.top + r.height / 6, r.right, r.bottom - r.height / 6]), node]);
 	}
 	return boxes;
 }
@@ -46,7 +100,8 @@ function textBoxes(root) {
 async function layoutProblems(whole) {
 	await new Promise(requestAnimationFrame);
 	const page = document.documentElement, map = document.getElementById('map'), boxes = textBoxes(document.getElementById('player'));
-	const overlap = (a, b) => Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > 1 && Math.min(a[4], b[4]) - Math.max(a[2], b[2]) > 1;
+	// A text with an ellipsis has two boxes.
+	const overlap = (a, b) => a[5] !== b[5] && Math.min(a[3], b[3]) - Math.max(a[1], b[1]) > 1 && Math.min(a[4], b[4]) - Math.max(a[2], b[2]) > 1;
 	const uncovered = e => {
 		const r = e.getBoundingClientRect();
 		return [r.top + 3, r.bottom - 3].every(y => e.contains(document.elementFromPoint(r.left + r.width / 2, y)));
@@ -72,6 +127,7 @@ async function accessibilityProblems(selector, rules) {
 // ---- names ----
 
 const MARKUP = '<u>"\'</script>&amp;\u00e9\u4e2d';
+const MARKUP_END = MARKUP.slice(-7); // the map shortens a long name
 
 // The same film, with markup in the names of nodes, devices, pools and applications, and in numbers.
 function withMarkup(part) {
@@ -81,7 +137,7 @@ function withMarkup(part) {
 
 // Shows each beat, and opens each menu.
 function markupProblems() {
-	const shown = new Set(), note = id => document.getElementById(id).textContent.includes(MARKUP) && shown.add(id);
+	const shown = new Set(), note = id => document.getElementById(id).textContent.includes(MARKUP_END) && shown.add(id);
 	const inspect = ids => document.querySelector('u') ? shown.add('markup') : ids.forEach(note);
 	for (const beat of player.film.beats) {
 		player.goTo(beat.end);

@@ -12,7 +12,9 @@ static const char script[] =
 #include "sim/tools/console/scripts.def"
 	;
 static const char audit_script[] =
-#include "sim/tools/audit/output/scripts.def"
+#include "sim/map/scripts.def"
+/* In the order of sim/tools/audit/output/page.c. */
+#include "page/tools/audit/output/audit.js.inc"
 	;
 
 int main(void)

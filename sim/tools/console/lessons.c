@@ -87,7 +87,9 @@ void console_on_answer(void *arg, const struct web_request *request)
 	answer = json_string_value(json_object_get(o, "answer"));
 	if (!story)
 		sim_fail(&err, SIM_USAGE, "no lesson is open");
-	if (err.status || story_answer(story, question, answer ? answer : "", &err) < 0)
+	if (!answer && !json_is_true(json_object_get(o, "skip")))
+		answer = "";
+	if (err.status || story_answer(story, question, answer, &err) < 0)
 		console_refuse(c, request->id, &err);
 	else
 		console_answer(c, request->id, json_pack("{s:i}", "status", 0));

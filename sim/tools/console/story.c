@@ -21,6 +21,7 @@ struct story {
 	struct sim_question question;	  /* a copy, because a stuck play has lost its stack */
 	size_t heard[LESSON_QUESTIONS_MAX][SIM_CHOICES_MAX];
 	size_t heard_n;
+	uint64_t skipped;			  /* a bit for each question */
 	size_t said_before[LESSON_QUESTIONS_MAX]; /* lines of narration before each question */
 	char *told;				  /* last */
 };
@@ -43,7 +44,7 @@ static bool hear(struct student *s, const struct sim_question *q, size_t order[S
 	while (play_stand(story->play, s->n >= story->heard_n) && s->n >= story->heard_n)
 		;
 	story->asked = NULL;
-	if (s->n >= story->heard_n)
+	if (s->n >= story->heard_n || story->skipped >> s->n & 1)
 		return false;
 	memcpy(order, story->heard[s->n], sizeof(story->heard[0]));
 	return true;
@@ -75,6 +76,12 @@ int story_answer(struct story *s, size_t question, const char *words, struct sim
 		return sim_fail(err, SIM_USAGE, "no question is waiting for an answer");
 	if (question && question != s->heard_n + 1)
 		return sim_fail(err, SIM_USAGE, "that question already has an answer");
+	if (!words && story_book)
+		return sim_fail(err, SIM_USAGE, "a question of a class cannot be skipped");
+	if (!words) {
+		s->skipped |= UINT64_C(1) << s->heard_n++;
+		return 0;
+	}
 	if (!lesson_read(s->asked, words, order, why, sizeof(why)))
 		return sim_fail(err, SIM_USAGE, "%s", why);
 	if (story_book && s->asked->kind == SIM_PREDICTION &&
@@ -136,7 +143,7 @@ static void record(struct story *s)
 {
 	const char *name = sim_json_string(s->place, "lesson");
 
-	if (s->recorded || !story_over(s) || play_run(s->play)->verdict != SIM_PASSED)
+	if (s->recorded || s->skipped || !story_over(s) || play_run(s->play)->verdict != SIM_PASSED)
 		return;
 	s->recorded = true;
 	if (story_results)

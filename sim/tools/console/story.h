@@ -35,7 +35,8 @@ extern bool (*story_book)(const char *, size_t n, const struct sim_question *, s
 extern void (*story_results)(const char *path, const struct student *student);
 /* Copies "lesson" and "next" (see lesson_place) from an object, for a class with its own list. */
 void story_set_place(struct story *story, const json_t *from);
-/* A number or a text, or all numbers in order. Questions count from 1; 0 is whichever is waiting. */
+/* A number or a text, or all numbers in order. Questions count from 1; 0 is whichever is waiting.
+ * NULL skips the question, and the lesson then gets no score. */
 int story_answer(struct story *story, size_t question, const char *words, struct sim_error *err);
 /* Why it stands: "" = it does not. */
 const char *story_waits(const struct story *story);

@@ -1,6 +1,6 @@
 // Plays a lesson or a scenario step by step. The simulation runs ahead to the next question, and the page plays the film
 // that it leaves, so going back changes nothing on the server.
-/* global film, model, player, ladder, OUTSIDE, el, $, post, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
+/* global film, model, player, ladder, OUTSIDE, el, $, post, say, tell, choose, changed, draw, moveTime, extendTimeline, setText, setChildren,
    fillElement, faultLabel, capital, choiceForm, answerCard, startLesson, lessonNumber */
 /* exported story, storyPlays, onStory, forgetStory, refreshStory, storyMoved, stepStory, leaveSteps, startStory */
 const BEFORE_MARK = 0.0005; // marks are at least a microsecond apart from what came before them
@@ -50,6 +50,7 @@ function findSteps() {
 
 const pendingAsk = step => story.asks && step?.asks.find(ask => ask.n === story.answers.length);
 const isAnswered = n => n < story.answers.length && story.answers[n].kind !== 'goal';
+const skipped = () => story.answers.some(answer => answer.kind === 'question' && !answer.given);
 const isShown = step => step.to !== undefined && telling.seen >= step.to;
 const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.end <= to);
 
@@ -58,7 +59,8 @@ const changes = (from, to) => film.beats.some(beat => beat.end > from && beat.en
 // It goes to the moment at which the map shows the answer.
 function answerLink(step, n) {
 	const mark = isShown(step) && step.answers.find(answer => answer.reveal === n);
-	return mark && el('button', { type: 'button', class: 'see', onclick: () => player.goToHighlight(mark, step.from, step.to) }, 'See it on the map');
+	const see = () => player.goToHighlight(mark, step.from, step.to) || say(`In this step, '${mark.on}' never shows '${mark.shows.join(', ')}'.`);
+	return mark && el('button', { type: 'button', class: 'see', onclick: see }, 'See it on the map');
 }
 
 function stepContents(step) {
@@ -79,7 +81,7 @@ function resultContents() {
 	if (story.verdict)
 		return [el('h3', {}, 'The scenario did not finish'), el('p', { class: 'bad' }, story.error)];
 	return [el('h3', {}, !story.max ? 'The scenario passed' : again ? 'The cluster did not survive every test' : 'Done'),
-		story.max > 0 && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
+		story.max > 0 && !skipped() && el('p', { class: 'score' }, `${story.points} of ${story.max} points`),
 		el('div', { class: 'choices ways' }, again && way('Try again', () => startLesson(story.lesson), true),
 			story.next && way(`Next lesson: ${story.next.title}`, () => startLesson(story.next.name), !again),
 			story.max > 0 && way('All lessons', () => choose('lessons')), !telling.left && way('Try this cluster yourself', () => leaveSteps())),
@@ -94,7 +96,7 @@ function drawStory() {
 	const next = $('story-next'), focused = $('story').contains(document.activeElement) || document.activeElement === document.body;
 	setText($('story-title'), (lessonNumber(story.lesson) && `Lesson ${lessonNumber(story.lesson)}: `) + (story.title || story.name));
 	$('story-place').replaceChildren(el('span', {}, done ? 'Result' : `Step ${at + 1}` + (total ? ' of ' + total : '')),
-		story.max ? el('span', {}, `${points} of ${story.max} points`) : '');
+		story.max && !skipped() ? el('span', {}, `${points} of ${story.max} points`) : '');
 	setChildren($('story-progress'), Array.from({ length: total > 30 ? 0 : total }, (_, i) => el('i', { class: i <= at && 'done' })));
 	$('story-back').disabled = !at;
 	next.hidden = done;
@@ -195,11 +197,14 @@ function onNext() {
 function stepStory(way) {
 	if (!storyPlays())
 		return false;
+	const flow = $('story-flow');
 	telling.auto = false;
 	if (way < 0)
 		goToStep(Math.max(telling.at - 1, 0));
 	else if (pendingAsk(telling.steps[telling.at]))
 		tell('answer', { question: story.answers.length + 1, skip: true });
+	else if (flow.scrollTop + flow.clientHeight < flow.scrollHeight - 4)
+		flow.scrollTop += 0.8 * flow.clientHeight;
 	else if (!$('story-next').disabled)
 		onNext();
 	return true;

@@ -22,7 +22,7 @@ function showMoment(n) {
 	player.zero = film.marks.find(mark => mark.ready).t;
 	player.load(film, player.zero, film.now);
 	player.goTo(film.now);
-	player.highlight?.(moment.names);
+	player.highlight(moment.names);
 }
 
 $('choices').append(...choices);

@@ -7,6 +7,7 @@
 
 #include "common/base/xml_text.h"
 #include "sim/base/output.h"
+#include "sim/report/report.h"
 #include "sim/tools/audit/output/view.h"
 
 #define NAMES_IN_VIEW 8
@@ -19,10 +20,11 @@ static const char style[] =
 #include "page/tools/audit/output/audit.css.inc"
 	;
 static const char map_style[] =
-#include "page/map/map.css.inc"
+#include "sim/map/styles.def"
 	;
+/* It follows the map's scripts. sim/browser/generate/main.c needs the same text for a hash. */
 static const char script[] =
-#include "sim/tools/audit/output/scripts.def"
+#include "page/tools/audit/output/audit.js.inc"
 	;
 
 /* A long list is folded behind its first names. */
@@ -240,7 +242,7 @@ static void put_script(FILE *f, const json_t *map)
 		snprintf(id, sizeof(id), "film-%zu", film_index);
 		put_data(f, id, json_string_value(film));
 	}
-	fprintf(f, "<script>%s</script>\n", script);
+	fprintf(f, "<script>%s%s</script>\n", sim_report_map_script, script);
 	free(moments);
 }
 

@@ -1,0 +1,272 @@
+/* What the map of a report draws: that it fits, and how it shows calls, causes and time. */
+#include "tests/lib/browser.h"
+#include "tests/lib/console_page.h"
+#include "tests/lib/rehome.h"
+#include "tests/lib/suite.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define UNIT(number)	"player.map.parts.named.get('" number "')[0].textContent"
+#define COUNT(selector) "document.querySelectorAll('" selector "').length"
+#define CAPTION		"$('caption').textContent.replace(/\\s+/g, ' ')"
+
+static void open_report(const char *scenario)
+{
+	char path[200];
+
+	rehome_write("s.lua", scenario);
+	ck_assert_msg(rehome_run("run s.lua --report r") == 0, "%s", rehome_output);
+	snprintf(path, sizeof(path), "%s/r/s-virtual-1/report.html", rehome_place);
+	browser_open("about:blank");
+	browser_open(path);
+	console_page_add_checks();
+	browser_ask("player.goTo(Infinity)");
+}
+
+/* Goes to what the scenario has said. */
+static void go_to(const char *said)
+{
+	browser_askf("player.goTo(film.marks.find(mark => mark.say === '%s').t)", said);
+}
+
+static void has(const char *expression, const char *words)
+{
+	const char *text = browser_askf("(%s).replace(/\\s+/g, ' ')", expression);
+
+	ck_assert_msg(strstr(text, words), "'%s' lacks '%s'", text, words);
+}
+
+/* ---- fitting ---- */
+
+static void fits(int width, int height, int least_px, const char *faults)
+{
+	browser_size(width, height);
+	browser_showsf("innerWidth === %d && player.map.cast.startsWith([$('map').offsetWidth, "
+		       "$('map').offsetHeight])",
+		       width);
+	ck_assert_str_eq(browser_ask("await layoutProblems(false)"), "");
+	ck_assert_str_eq(browser_ask("$('map').scrollHeight <= $('map').clientHeight"), "true");
+	ck_assert_str_eq(browser_askf("player.map.size >= %d || player.map.size", least_px),
+			 "true");
+	ck_assert_str_eq(browser_ask("[...document.querySelectorAll('#map :is(.isolated > .head > "
+				     "b, .folded.down b, .dead .title b)')]"
+				     "  .map(e => e.textContent.replace(/\\W/g, '')).filter((name, "
+				     "i, all) => all.indexOf(name) === i).sort().join()"),
+			 faults);
+}
+
+START_TEST(the_example_company_fits_a_laptop_and_fills_a_projector)
+{
+	ck_assert_int_eq(rehome_run("import %s/docs/examples/three-sites --database company.db",
+				    console_page_root),
+			 0);
+	open_report("local c = cluster 'company.db' c:fail_wan 'West' advance '10s'\n"
+		    "c:kill 'hq-sub1.example.com' advance '10s'");
+	fits(1366, 650, 11, "West,hqsub1");
+	ck_assert_str_eq(browser_ask("$('map').textContent.includes('example.com')"), "false");
+	browser_ask("document.body.classList.add('presenting')");
+	fits(1920, 1080, 20, "West,hqsub1");
+
+	/* What is pointed out is unfolded, and its number is shortened. */
+	browser_ask("player.highlight(['+12125550110'])");
+	has("document.querySelector('[data-highlight]').textContent", "\u2026\u20600110");
+}
+END_TEST
+
+START_TEST(among_many_sites_each_fault_stays_in_view)
+{
+	open_report("local c = cluster [[ local t = { nodes = { 'a', 'b' }, groups = { g = { 'a', "
+		    "'b' } },\n"
+		    "  pools = {}, sites = {}, phones = {} }\n"
+		    "for i = 100, 250 do t.pools['p' .. i] = 'g' t.sites['s' .. i] = { pools = { "
+		    "'p' .. i } }\n"
+		    "  t.phones[i - 99] = { 'SEP' .. i, dn = '1' .. i, pool = 'p' .. i } end "
+		    "return t ]]\n"
+		    "c:fail_wan 's170' c:unplug 'SEP249' c:kill 'b' advance '1s'");
+	fits(1366, 650, 11, "b,s170,s249");
+}
+END_TEST
+
+/* ---- calls ---- */
+
+START_TEST(a_call_shows_its_path_its_hold_and_its_audio)
+{
+	open_report(
+		"local c = cluster [[ return { nodes = { 'ccm1' }, groups = { g = { 'ccm1' } },\n"
+		"  pools = { hq = 'g', far = 'g' }, sites = { branch = { pools = { 'far' } } },\n"
+		"  phones = { { 'SEP1', count = 3, dn = '1001', pool = 'hq' }, { 'SEP9', dn = "
+		"'2001', pool = 'far' } } } ]]\n"
+		"local a, b = c:phone '1001', c:phone '1003'\n"
+		"c:set_line('SEP2', { cfa = '1003' }) advance '1s'\n"
+		"a:call '1002' advance '1s' say 'rings' b:answer() advance '1s' say 'talks'\n"
+		"b:hold() advance '1s' say 'held' a:hangup() advance '1s'\n"
+		"c:administer 'add linegroup agents 1003' c:administer 'add huntlist desk g "
+		"agents'\n"
+		"c:administer 'add huntpilot 7000 desk' advance '2s'\n"
+		"a:call '7000' advance '1s' say 'hunted' a:hangup() advance '1s'\n"
+		"a:call '4711' advance '20s' say 'failed' a:hangup() advance '1s'\n"
+		"c:talk(a, '2001') advance '1s' c:fail_wan 'branch' advance '2200ms' say 'silent'");
+	go_to("rings");
+	has(UNIT("1001"), "calls 1002 \u2192 1003");
+	has(UNIT("1002"), "Forward All");
+	has(UNIT("1003"), "rings from 1001 forwarded from 1002");
+	ck_assert_str_eq(browser_ask(COUNT(".call.ring") " + ' ' + " COUNT(".call.path")), "1 1");
+	go_to("talks");
+	has(UNIT("1001"), "talks to 1003 dialed 1002");
+	ck_assert_str_eq(browser_ask("document.querySelector('.arrows.talk').getAttribute('d')."
+				     "split('M').length - 1"),
+			 "2");
+	go_to("held");
+	has(UNIT("1001"), "is on hold");
+	has(UNIT("1003"), "holds 1001");
+	ck_assert_str_eq(browser_ask(COUNT(".call.held") " + ' ' + " COUNT(".arrows.held")), "1 0");
+	go_to("hunted");
+	has(UNIT("1003"), "hunted from 7000");
+	go_to("failed");
+	has("explainPart(film, film.named.device.get('SEP1'), 0)[1].textContent",
+	    "No number or pattern in any partition matched 4711.");
+	go_to("silent");
+	has(UNIT("1001"), "hears nothing");
+	ck_assert_str_eq(browser_ask(COUNT(".call.silent") " + ' ' + " COUNT(".arrows")), "1 0");
+}
+END_TEST
+
+START_TEST(only_those_who_lose_a_call_are_said_to)
+{
+	open_report("local c = cluster [[ return { nodes = { 'ccm1', 'ccm2' },\n"
+		    "  groups = { a = { 'ccm1', 'ccm2' }, b = { 'ccm2' } }, pools = { a = 'a', b = "
+		    "'b' },\n"
+		    "  phones = { { 'SEP1', dn = '1001', pool = 'a' }, { 'SEP2', dn = '2001', pool "
+		    "= 'b' } },\n"
+		    "  park_numbers = { { '77XX', node = 'ccm1' } } } ]]\n"
+		    "c:talk('2001', '1001') c:phone '1001':park() advance '3s' say 'parked' "
+		    "c:freeze 'ccm1' advance '6s'");
+	has(UNIT("2001"), "last call dropped");
+	ck_assert_str_eq(browser_ask(UNIT("1001") ".includes('call')"), "false");
+	go_to("parked");
+	has(UNIT("2001"), "parked at 7700");
+}
+END_TEST
+
+/* ---- causes and time ---- */
+
+static const char two_faults[] =
+	"local c = cluster([[ return { nodes = { 'ccm1', 'ccm2', 'ccm3' }, groups = { g = { "
+	"'ccm1', 'ccm2' } },\n"
+	"  pools = { p = 'g' }, phones = { { 'SEP1', dn = '1001' } } } ]], { realistic = true })\n"
+	"advance '1s' c:kill 'ccm1' advance '10s' c:start 'ccm1' advance '5m'\n"
+	"c:freeze 'ccm1' advance '20s' c:kill 'ccm3' advance '80s'";
+
+START_TEST(a_caption_begins_with_the_fault_that_caused_the_change)
+{
+	open_report(two_faults);
+	browser_ask("player.goTo(film.beats.findLast(beat => beat.events.some(e => e.type === "
+		    "'failsOver')).end)");
+	ck_assert_str_eq(browser_ask(CAPTION ".replace(/\\d+ s/, 'N s')"),
+			 "ccm1 was frozen. N s later, after a timeout: 1001 fails over to ccm2.");
+	ck_assert_str_eq(browser_ask("$('caption').getBoundingClientRect().bottom <= "
+				     "$('map').getBoundingClientRect().top"),
+			 "true");
+	ck_assert_str_eq(browser_ask(COUNT(".unit.away.m2")), "1");
+
+	/* The first failover takes milliseconds, and so has no width. */
+	ck_assert_str_eq(browser_ask("{ const i = film.beats.findIndex(beat => beat.fault), "
+				     "[fault, effect] = film.beats.slice(i);"
+				     "fault.fault && player.track.pixel(effect.end) - "
+				     "player.track.pixel(fault.end) < 1 }"),
+			 "true");
+	has("[...document.querySelectorAll('.axis')].map(e => e.textContent).join()", "0:00,");
+
+	/* Its registration travels to the backup, unless the user prefers reduced motion. */
+	for (int calm = 1; calm >= 0; calm--)
+		ck_assert_str_eq(
+			browser_askf(
+				"player.map.parts.calm = { matches: %d }, "
+				"player.goTo(film.beats.find(beat => beat.fault).end),"
+				"player.skip(1), [...document.querySelectorAll('.message')].map(e "
+				"=> e.dataset.text).join()",
+				calm),
+			calm ? "" : "register");
+
+	/* A page has one scope for all its scripts, and the later of two functions would win. */
+	ck_assert_str_eq(
+		browser_ask(
+			"[...document.scripts].flatMap(s => s.text.match(/^function \\w+/gm) || [])"
+			".filter((name, i, all) => all.indexOf(name) !== i).join()"),
+		"");
+}
+END_TEST
+
+/* Real programs can react to the first kill of a node before the second is logged. */
+START_TEST(the_marks_of_one_command_are_one_event)
+{
+	open_report("local c = cluster 'three-nodes' advance '1s' c:kill 'ccm1' advance '1s'");
+	browser_ask("{ const late = new Film(), change = late.change; let held;"
+		    "late.change = (t, thing, value) => value?.role === 'begins' && "
+		    "late.marks.at(-1)?.fault ?"
+		    "  held = [thing, value] : change.call(late, t, thing, value);"
+		    "late.add(filmData), change.call(late, late.beats.at(-1).end + 1, ...held), "
+		    "late.writer.count();"
+		    "player.load(late, late.start, late.now), player.goTo(Infinity) }");
+	ck_assert_str_eq(browser_ask(CAPTION), "ccm1 was killed. 8 phones fail over to ccm2.");
+	ck_assert_str_eq(browser_ask(COUNT(".track .fault")), "1");
+}
+END_TEST
+
+START_TEST(a_stale_registration_has_its_own_countdown)
+{
+	open_report("local c = cluster 'three-nodes' local ivr = c:app('ivr', { ctimanagers = { "
+		    "'ccm2' } })\n"
+		    "ivr:open 'CTIP_6001' advance '1s' c:cut('ccm1', 'ccm2') advance '20s'");
+	has(UNIT("6001"), "on ccm2 after");
+	has(UNIT("6001"), "ccm1 drops its old registration in");
+}
+END_TEST
+
+/* Each scenario ends with a countdown at the phone, which is compared with the phone's own change. */
+START_TEST(a_countdown_follows_the_timer_that_applies)
+{
+	static const char *const faults[][2] = {
+		{ "cluster 'three-nodes' advance '2s' c:cut('phones', 'ccm1', { one_way = true })",
+		  "1001" },
+		{ "cluster 'branch-office' advance '1s' c:fail_wan 'branch' advance '40s' c:kill "
+		  "'ccm1'",
+		  "2002" },
+	};
+	char scenario[300];
+
+	snprintf(scenario, sizeof(scenario), "local c = %s advance '1s' say 'waits' advance '20s'",
+		 faults[_i][0]);
+	open_report(scenario);
+	go_to("waits");
+	browser_askf("window.phone = film.of.device.find(d => d.number === '%s'), 0",
+		     faults[_i][1]);
+	ck_assert_str_eq(browser_ask("{ const { words, until } = waitOf(film, phone.name);"
+				     "const left = phone.times.find((t, i) => i > phone.index && "
+				     "!phone.values[i].at);"
+				     "words + ' ' + (Math.abs(until - left) < 1000) }"),
+			 "gives up true");
+}
+END_TEST
+
+int main(int argc, char **argv)
+{
+#define CASE(t) SUITE_CASE_WITH(t, console_page_set_up, console_page_tear_down)
+	const struct suite_case cases[] = {
+		CASE(the_example_company_fits_a_laptop_and_fills_a_projector),
+		CASE(among_many_sites_each_fault_stays_in_view),
+		CASE(a_call_shows_its_path_its_hold_and_its_audio),
+		CASE(a_caption_begins_with_the_fault_that_caused_the_change),
+		CASE(the_marks_of_one_command_are_one_event),
+		CASE(a_stale_registration_has_its_own_countdown),
+		CASE(only_those_who_lose_a_call_are_said_to),
+		{ "a_countdown_follows_the_timer_that_applies",
+		  a_countdown_follows_the_timer_that_applies, console_page_set_up,
+		  console_page_tear_down, .loop_to = 2 },
+	};
+
+	browser_share();
+	return suite_main(argc, argv, "e2e/test_map_drawing", cases,
+			  sizeof(cases) / sizeof(cases[0]));
+}
