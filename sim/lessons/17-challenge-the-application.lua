@@ -11,7 +11,7 @@ local c = cluster([[ return {
 	groups = { office = { "ccm1", "ccm2" } }, pools = { office = "office" },
 	sites = { remote = { nodes = { "ccm3" } } },
 	phones = { { "SEP000000000001", count = 2, dn = "1001" } },
-	route_points = { { "CTIRP_5000", dn = "5000" } },
+	route_points = { { "CTIRP_5000", dn = "5000", ring = 60 } },
 	ports = { { "CTIP_6001", dn = "6001" } },
 	users = { hotline = { application = true, password = "hotline", groups = { "Standard CTI Enabled" },
 		devices = { "CTIRP_5000", "CTIP_6001" } } },
@@ -100,10 +100,14 @@ step("Test 3: the application crashes", [[The link and ccm2 are repaired. 1001 c
 hang_up()
 c:restore_wan "remote"
 c:start "ccm2:ctimanager"
-assert(call_reaches_application())
+advance "2m"
 local m = mark()
+caller:call "5000"
+expect(hotline, "NewCall", { device = "CTIRP_5000" }, within "5s", from(m))
+hotline:accept "CTIRP_5000"
+expect(caller, "StationCallState", { state = "RingOut" }, within "5s", from(m))
 c:kill "app:hotline"
-advance "1s"
+advance "3s"
 local rescued = seen(operator, "StationCallState", RINGS, from(m)) > 0
 
 step("Test 3, continued: a new call", "The caller hangs up. The application is still down, and 1001 calls once more.")
