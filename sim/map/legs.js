@@ -15,7 +15,7 @@ function callsOf(film, device) {
 		.map(leg => ({ ...leg, routed: !!device.value?.group, ...stories.find(story => story.gci === leg.gci && story.line === leg.line) }));
 }
 
-// { outcome, dialed, why } if the device's newest call has failed or was dropped.
+// { outcome, why } if the device's newest call has failed or was dropped.
 const failureOf = (film, device) => film.named.story.get(device.name)?.value?.failure;
 
 // `short` can shorten a number.

@@ -27,7 +27,7 @@
  *	["calls", device]                     [[gci, state, line, party]]
  *	["story", device]                     {legs: [{gci, caller, line, path, parked, deaf, alone,
  *	                                       peer}],
- *	                                       failure: {outcome, dialed, why}}
+ *	                                       failure: {outcome, why}}
  *	["event", application]                {event, request, device, dn, node, cause, error, ...}
  *	["event", ""]                         a step of a call: {gci, device, number, text, obstacle}
  *	["wait", name of a thing]             {awaits, brief, until, actor}

@@ -148,8 +148,8 @@ static json_t *failure_json(const struct sim_film *f, const struct call_device *
 	dropped = was_dropped(c, d, reason);
 	if (!dropped && (c->outcome != CALL_FAILED || (c->parties && c->parties->device != d)))
 		return NULL;
-	return json_pack("{s:s, s:o, s:o*}", "outcome", dropped ? "dropped" : "failed", "dialed",
-			 sim_json_text(c->dialed), "why", sentence(f, c, reason));
+	return json_pack("{s:s, s:o*}", "outcome", dropped ? "dropped" : "failed", "why",
+			 sentence(f, c, reason));
 }
 
 /* ---- following ---- */
