@@ -339,7 +339,7 @@ void rehome_script(const char *functions, const char *text)
 	rehome_write("case.sh", text);
 	snprintf(command, sizeof(command),
 		 "cd '%s' && program='%s' sh -exc '. ./functions.sh; . ./case.sh' </dev/null >log "
-		 "2>&1 || { tail -c 2000 log; false; }",
+		 "2>&1 || { tail -n 35 log | tail -c 2000; false; }",
 		 rehome_place, rehome_program);
 	shell = popen(command, "r");
 	ck_assert_ptr_nonnull(shell);
